@@ -82,7 +82,7 @@ ALL_LDFLAGS = $(HARDEN_LD) $(SAN) $(LDFLAGS)
 MAINS    = tui/cli/main.c tui/cli/mkman.c tui/wall/watch_main.c
 CORE     = $(sort $(wildcard core/*/*.c core/*/*.sh))
 BACKENDS = $(sort $(filter-out $(AGENT),$(wildcard $(addprefix backends/*/*.,c sh pl sql))))
-TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c share/completion/*sh)))
+TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c tui/cmd/*/*.c share/completion/*sh)))
 AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
 # how to tell that no VM is missing because it reboots.

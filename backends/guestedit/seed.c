@@ -11,7 +11,7 @@
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "core/base/mem.h"
-#include "core/storage/userdata.h"
+#include "core/create/userdata.h"
 
 extern const char seed_boot_sh[];
 

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # on|off FIRST SECOND: routes TCP for a peer's FIRST address through its SECOND one, or
 # ends that. Prints what it has changed. Pings and Corosync stay on their own link, so
-# they still show its state. haunits.c and ha.sh know the table's number too.
+# they still show its state. backends/hasetup/systemd_units.c and ha.sh know the table's number too.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 table=5405 first=$2 second=$3

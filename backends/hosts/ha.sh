@@ -165,7 +165,7 @@ ha_joined() { timeout 60 cibadmin -Q -o status | grep -c '<node_state .* join="m
 ha_configure() { cibadmin --modify --allow-create -o configuration --xml-text "$1"; }
 ha_locate() { timeout 60 crm_resource --resource=xd-.guard --locate -Q; }
 
-# The operations of backends/ha/hayield.c, down to ha_unpause.
+# The operations of backends/ha/mixed_versions.c, down to ha_unpause.
 cib_folder=/var/lib/pacemaker/cib
 
 ha_feature_set() { timeout 60 cibadmin -Q --no-children | sed -n 's/.*<cib.* crm_feature_set="\([0-9.]*\)".*/\1/p'; }

@@ -99,7 +99,7 @@ mirror_filter() {
 }
 
 # Only an active unit disconnects cleanly at a shutdown. The file keeps this start
-# from adjusting the resources that run: see haunits.c.
+# from adjusting the resources that run: see backends/hasetup/systemd_units.c.
 mirror_enable() {
 	ha_put /run/xendeck-drbd-runs 644 </dev/null
 	trap 'rm -f "$root/run/xendeck-drbd-runs"' EXIT

@@ -505,7 +505,7 @@ health_corosync() {
 	}'
 }
 
-# backends/ha/hareserve.c writes the facts, and pads them with an unended line.
+# backends/ha/disk_reserve.c writes the facts, and pads them with an unended line.
 # Its unit starts before Pacemaker, and stops after it.
 health_reserve() { # ROOT
 	if [ -r "$1/run/xendeck-reserve/facts" ]; then

@@ -191,7 +191,7 @@ drbd_remove_meta() { ! lvm_exists "$lv.md" || lvm_remove "$lv.md"; }
 
 # In Linux 6.1, a thin LV's limit of 16 GiB overflows to 0 in DRBD's sanitize_disk_conf.
 # A resync then writes zeros where it should discard. The lower limit lasts until the LV
-# is resized or activated again; haunits.c sets it at boot.
+# is resized or activated again; backends/hasetup/systemd_units.c sets it at boot.
 drbd_limit_discards() {
 	device=$(readlink -f "$lv")
 	limit=/sys/block/${device##*/}/queue/discard_max_bytes

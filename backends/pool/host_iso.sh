@@ -34,7 +34,7 @@ iso_publish() {
 	stat -c %s "$1"
 }
 
-# PATH [everywhere]: that leaves a tombstone for guard; see backends/ha/hashelf.h.
+# PATH [everywhere]: that leaves a tombstone for guard; see backends/hasync/image_folder.h.
 iso_remove() {
 	idle "$1"
 	if [ "${2:-}" = everywhere ] && [ -f "$1" ]; then

@@ -14,7 +14,7 @@
 #include "backends/backup/fileaccess.h"
 #include "backends/guestedit/guestlook.h"
 #include "backends/guestedit/guestsetup.h"
-#include "backends/ha/hashelf.h"
+#include "backends/hasync/image_folder.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/disk.h"
 #include "backends/source/sources.h"

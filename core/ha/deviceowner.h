@@ -5,7 +5,7 @@
 #include "core/model/model.h"
 
 /* Whether a host's fence devices are its own. A later value outweighs an
- * earlier one. backends/ha/habmc.c stores these numbers. */
+ * earlier one. backends/fence/bmc_identity.c stores these numbers. */
 enum deviceowner {
 	DEVICE_UNASKED,
 	DEVICE_WAS_OFF, /* half of a test; it is reported as unverified */

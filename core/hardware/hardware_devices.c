@@ -13,7 +13,7 @@
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
-#include "core/storage/newvm.h"
+#include "core/create/newvm.h"
 #include "core/xen/vdev.h"
 #include "core/xen/xlpatch.h"
 

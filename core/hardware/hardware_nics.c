@@ -10,7 +10,7 @@
 #include "core/hardware/hardware_priv.h"
 #include "core/network/netspec.h"
 #include "core/network/vlan.h"
-#include "core/storage/newvm.h"
+#include "core/create/newvm.h"
 #include "core/xen/defread.h"
 #include "core/xen/vifspec.h"
 #include "core/xen/xledit.h"

@@ -90,7 +90,7 @@ check_settings(const struct haplan *h, size_t node, struct err *err)
 	return 0;
 }
 
-/* backends/ha/hayield.c helps only a host that has the CIB already. */
+/* backends/ha/mixed_versions.c helps only a host that has the CIB already. */
 static int
 check_releases(const struct hastack *s, struct err *err)
 {

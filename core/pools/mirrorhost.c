@@ -1,4 +1,4 @@
-/* Plans the steps of backends/ha/hamirror.c. */
+/* Plans the steps of backends/hasetup/drbd_setup.c. */
 #include "core/pools/mirrorhost.h"
 
 #include "core/base/str.h"

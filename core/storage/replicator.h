@@ -1,7 +1,7 @@
 #ifndef CORE_REPLICATOR_H
 #define CORE_REPLICATOR_H
 
-#include "core/ha/guard.h"
+#include "core/guard/guard.h"
 
 /* Guard's schedule of replication, for one cluster. */
 

@@ -97,7 +97,7 @@ power_off beta
 for status in 3 4 5 7 105; do
 	printf '#!/bin/sh\nexit %s\n' $status | install -D /dev/fd/0 "$tmp/broken/xendeck"
 	ln -sf /bin/true "$tmp/broken/sleep" && ln -sf /bin/true "$tmp/broken/logger"
-	[ "$(PATH=$tmp/broken:$PATH sh backends/ha/fence_peer.sh || echo $?)" = 1 ] || fail "DRBD gets the error $status"
+	[ "$(PATH=$tmp/broken:$PATH sh backends/fence/fence_peer.sh || echo $?)" = 1 ] || fail "DRBD gets the error $status"
 done
 on alpha 0 failover beta --confirm-down beta --yes
 drbd_is alpha root "${frozen% *}"

@@ -51,7 +51,7 @@ printf 'action=off\nplug=beta\ntoken=1s\n' | ssh alpha "$tmp/alpha/root/usr/sbin
 says err 'switch may be down'
 proves() { # MAC
 	echo "192.0.2.7 lladdr $1" >"$tmp/alpha/neighbours"
-	ssh alpha sh -s beta beta <backends/ha/neighbours.sh
+	ssh alpha sh -s beta beta <backends/fence/neighbours.sh
 }
 echo '/local/domain/0/backend/vif/9/0/mac = "02:00:00:00:00:0A"' >"$tmp/alpha/xenstore"
 proves 02:00:00:00:00:01 || fail 'a neighbour is no proof'

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/ha/hafiles.h"
+#include "backends/hasync/config_files.h"
 #include "backends/journal/journal_copy.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

@@ -4,7 +4,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/quote.h"
-#include "tui/commands/remedycall.h"
+#include "tui/call/remedycall.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

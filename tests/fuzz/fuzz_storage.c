@@ -8,8 +8,8 @@
 #include "core/commands/unfinished.h"
 #include "core/model/notice.h"
 #include "core/storage/leftovers.h"
-#include "core/storage/restore.h"
-#include "core/storage/restoretest.h"
+#include "core/restore/restore.h"
+#include "core/restore/restoretest.h"
 #include "core/storage/trash.h"
 #include "core/xen/xmconvert.h"
 

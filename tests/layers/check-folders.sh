@@ -1,9 +1,10 @@
 #!/bin/bash
 # A folder may call only the folders above it in share/doc/internals/architecture.md.
+# tui/cli has the table of the commands in tui/cmd, which call it and each other.
 # The calls come from the symbols of the object files.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-order=$(sed -nE 's,^\| `((core|backends|tui)/[a-z]+)` .*,\1,p' share/doc/internals/architecture.md)
+order=$(sed -nE 's,^\| `((core|backends|tui)/[a-z/]+)` .*,\1,p' share/doc/internals/architecture.md)
 sources=$(find core backends tui -name '*.[ch]')
 
 diff <(sort <<< "$order") <(xargs dirname <<< "$sources" | sort -u) ||
@@ -14,7 +15,7 @@ symbols=$(sed -n '/^backends\/agent\//d; s/\.c$/.o/p' <<< "$sources" | xargs nm 
 
 upward_calls() { # ORDER
 	awk 'NR == FNR { rank[$1] = NR; next }
-	    { folder = $1; sub(/\/[^\/]*$/, "", folder) }
+	    { folder = $1; sub(/\/[^\/]*$/, "", folder); sub(/^tui\/cmd\/.*/, "tui/cli", folder) }
 	    $3 == "U" { caller[$1 " " $2] = folder; next }
 	    { home[$2] = folder }
 	    END {

@@ -8,6 +8,6 @@ sentence='[a-z_.>-]*\b(msg|title|outcome)'
 search="(strstr|strcasestr|strncmp|sscanf)\($sentence,|strcmp\($sentence, [\"A-Z]"
 echo 'strstr(q->err.msg, "x")' | grep -qE "$search" || { echo 'the pattern is broken'; exit 1; }
 
-# These only lay sentences out, and newhosts.c reads those of ssh.
-others='^(core/(base/err|jobs/job_tell|planner/admission)|tui/cli/newhosts)\.c:'
+# These only lay sentences out, and tui/cmd/host/add_config.c reads those of ssh.
+others='^(core/(base/err|jobs/job_tell|planner/admission)|tui/cmd/host/add_config)\.c:'
 grep -rnE --include='*.c' "$search" core backends tui | { ! grep -vE "$others"; }

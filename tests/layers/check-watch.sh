@@ -58,6 +58,12 @@ for o in $linked; do
 	grep -qw -- "$o" <<< "$allowed" ||
 	    { echo "xendeck-watch links $o.o, which is not on the list"; bad=1; }
 done
+# The map has no folders, and a command may have the name of a file on the list.
+if hits=$(sed -n 's/^[^ ]*\/tui\.a(\([a-z0-9_]*\)\.o).*/\1.c/p' "$prog.map" |
+    grep -xF -f <(find tui/call tui/cmd tui/guard -name '*.c' -printf '%f\n')); then
+	printf 'xendeck-watch links a command:\n%s\n' "$hits"
+	bad=1
+fi
 
 symbols=$(nm -g --defined-only "$prog" | awk '{ print $3 }')
 grep -qx main <<< "$symbols" || { echo "nm tells no symbols"; exit 1; }

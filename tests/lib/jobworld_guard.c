@@ -4,7 +4,7 @@
 
 #include "backends/sim/simworld.h"
 #include "core/base/mem.h"
-#include "core/ha/guard.h"
+#include "core/guard/guard.h"
 #include "tests/lib/jobworld.h"
 
 enum { PLAY_MS = 5 * 60 * 1000, END_MS = 2 * 60 * 60 * 1000 };

@@ -99,7 +99,7 @@ mirror_db() {
 	for h in alpha beta; do
 		echo 'installed drbd-utils' >>"$tmp/$h/packages"
 		at $h 'systemctl enable drbd.service && : >/etc/modprobe.d/xendeck-drbd.conf'
-		[ $# = 1 ] || sed '1i #!/bin/sh' backends/ha/fence_peer.sh |
+		[ $# = 1 ] || sed '1i #!/bin/sh' backends/fence/fence_peer.sh |
 		    install /dev/fd/0 "$tmp/$h/root/usr/local/sbin/xendeck-fence-peer"
 	done
 	sed -i 's|/dev/alpha/|script=block-drbd,|g' "$tmp/alpha/etc/db.cfg"

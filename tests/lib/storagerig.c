@@ -22,7 +22,7 @@
 #include "core/model/notice.h"
 #include "tests/lib/file.h"
 #include "tests/lib/unit.h"
-#include "tui/commands/verb_call.h"
+#include "tui/call/call.h"
 
 enum {
 	TASK_WORD = 4, /* xendeck -c FILE task NAME */

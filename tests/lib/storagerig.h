@@ -6,7 +6,7 @@
 #include "core/jobs/jobs.h"
 #include "core/pools/pool.h"
 #include "tests/lib/world.h"
-#include "tui/commands/verb_entry.h"
+#include "tui/call/entry.h"
 
 /* The real planners, job engine and storage steps, on one host that is a
  * directory. The rig is the journal and the runner, and answers the steps that

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "backends/task/taskexec.h"
-#include "tui/cli/update_steps.h"
+#include "tui/cmd/host/update_steps.h"
 #include "tui/cli/verb.h"
 #include "tui/console/command_verb.h"
 

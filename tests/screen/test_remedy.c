@@ -5,7 +5,7 @@
 
 #include "core/protect/gap.h"
 #include "tests/lib/scene.h"
-#include "tui/commands/remedycall.h"
+#include "tui/call/remedycall.h"
 
 static struct scene s;
 

@@ -7,7 +7,7 @@
 
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/commands/verb_act_parse.h"
+#include "tui/call/verb_act_parse.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_row.h"
 #include "tui/views/keymap.h"

@@ -22,7 +22,7 @@
 #include "tests/lib/shot.h"
 #include "tests/lib/world.h"
 #include "tui/wall/wall.h"
-#include "tui/wall/wall_journal.h"
+#include "tui/session/wall_journal.h"
 
 #define GOLDEN "tests/screen/wall/"
 

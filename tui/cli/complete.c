@@ -9,7 +9,7 @@
 #include "core/actions/action.h"
 #include "core/base/str.h"
 #include "core/planner/goal.h"
-#include "core/storage/create.h"
+#include "core/create/create.h"
 #include "tui/cli/complete_value.h"
 #include "tui/cli/family.h"
 #include "tui/cli/options.h"

@@ -1,7 +1,7 @@
 #ifndef TUI_FAMILY_H
 #define TUI_FAMILY_H
 
-#include "tui/commands/verb_entry.h"
+#include "tui/call/entry.h"
 
 /* The commands that --help shows, each with those that belong to it. */
 

@@ -15,7 +15,7 @@
 #include "core/base/mem.h"
 #include "core/hosts/hastack.h"
 #include "tui/cli/forward_files.h"
-#include "tui/commands/verb_files.h"
+#include "tui/call/file_operands.h"
 #include "tui/console/console.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/hahosts.h"

@@ -12,7 +12,7 @@
 
 #include "core/base/guestpath.h"
 #include "core/base/mem.h"
-#include "tui/commands/verb_files.h"
+#include "tui/call/file_operands.h"
 
 /* 0 or -1; or 1 if the host is too old, and its own file may do. */
 static int

@@ -1,7 +1,7 @@
 #ifndef TUI_FORWARD_FILES_H
 #define TUI_FORWARD_FILES_H
 
-#include "tui/commands/verb_call.h"
+#include "tui/call/call.h"
 #include "tui/session/hopfiles.h"
 
 /* Which files travel with a forwarded command, from where it was typed. */

@@ -8,7 +8,7 @@
 #include "core/config/conf.h"
 #include "core/config/conf_errors.h"
 #include "core/query/query.h"
-#include "tui/commands/verb_call.h"
+#include "tui/call/call.h"
 
 /* One verb, one file, one entry in verbs.c. A verb returns its exit code, which
  * is an enum err_kind; the last is for hosts that could not be reached. */

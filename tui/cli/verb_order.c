@@ -10,7 +10,7 @@
 #include "core/base/suggest.h"
 #include "tui/cli/family.h"
 #include "tui/cli/verb.h"
-#include "tui/cli/verb_act.h"
+#include "tui/cmd/vm/verb_act.h"
 #include "tui/session/order_consent.h"
 #include "tui/session/preflight.h"
 

@@ -1,7 +1,7 @@
 #ifndef TUI_VERB_ORDER_H
 #define TUI_VERB_ORDER_H
 
-#include "tui/commands/verb_entry.h"
+#include "tui/call/entry.h"
 #include "tui/session/order.h"
 #include "tui/session/session.h"
 

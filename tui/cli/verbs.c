@@ -17,7 +17,7 @@
 #include "tui/cli/family.h"
 #include "tui/cli/verb.h"
 #include "tui/session/wiring.h"
-#include "tui/commands/verb_cluster.h"
+#include "tui/cmd/ha/cluster_start.h"
 
 const struct verb *const verbs[] = {
 	/* Only in the console. The first, so that its set hides the shell's. */

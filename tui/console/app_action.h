@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 #include "core/actions/action.h"
-#include "tui/commands/verb_act_parse.h"
+#include "tui/call/verb_act_parse.h"
 
 /* Begins actions on VMs. What comes of it is in ui.act, and the operator is told. */
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "tui/commands/verb_form.h"
+#include "tui/call/form_fields.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
 

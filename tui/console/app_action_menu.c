@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "core/model/lost.h"
-#include "tui/commands/verb_act_parse.h"
+#include "tui/call/verb_act_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_row.h"

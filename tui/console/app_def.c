@@ -1,6 +1,6 @@
 /* The definition of a VM: shown, with where the cluster's hosts differ; or asked
  * for to be edited, which the outside does, since it has the terminal. */
-#include "tui/commands/verb_edit_parse.h"
+#include "tui/call/edit_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_cmd.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "core/jobs/jobs.h"
-#include "tui/commands/history_query.h"
+#include "tui/call/history_query.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/command.h"

@@ -8,7 +8,7 @@
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/protect/poolforecast.h"
-#include "tui/commands/stats_query.h"
+#include "tui/call/stats_query.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_row.h"
 #include "tui/console/command_words.h"

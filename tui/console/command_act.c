@@ -11,7 +11,7 @@
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_words.h"
 #include "tui/session/target.h"
-#include "tui/commands/verb_act_parse.h"
+#include "tui/call/verb_act_parse.h"
 
 /* --- What is meant ------------------------------------------------------------ */
 

@@ -5,7 +5,7 @@
 #include <stddef.h>
 
 #include "core/actions/action.h"
-#include "tui/commands/verb_act_parse.h"
+#include "tui/call/verb_act_parse.h"
 #include "tui/console/command.h"
 
 /* The command line's verbs that act upon VMs. */

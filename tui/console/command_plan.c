@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "tui/commands/verb_plan_parse.h"
+#include "tui/call/verb_plan_parse.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_words.h"
 

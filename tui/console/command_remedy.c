@@ -2,7 +2,7 @@
  * but nobody has typed this one. */
 #include "tui/console/command_remedy.h"
 
-#include "tui/commands/remedycall.h"
+#include "tui/call/remedycall.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command.h"
 #include "tui/console/command_act.h"

@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "tui/commands/verb_act_parse.h"
-#include "tui/commands/verb_files.h"
-#include "tui/commands/verb_plan_parse.h"
+#include "tui/call/verb_act_parse.h"
+#include "tui/call/file_operands.h"
+#include "tui/call/verb_plan_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_ask.h"
 #include "tui/console/app_cmd.h"

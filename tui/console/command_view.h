@@ -1,7 +1,7 @@
 #ifndef TUI_COMMAND_VIEW_H
 #define TUI_COMMAND_VIEW_H
 
-#include "tui/commands/verb_entry.h"
+#include "tui/call/entry.h"
 
 /* The commands that only the console has. */
 extern const struct verb screen_set, screen_open, screen_filter, screen_find,

@@ -5,7 +5,7 @@
 
 #include "core/base/err.h"
 #include "core/model/model.h"
-#include "tui/commands/verb_call.h"
+#include "tui/call/call.h"
 #include "tui/term/words.h"
 
 struct app;

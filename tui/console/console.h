@@ -9,7 +9,7 @@
 #include "core/model/backend.h"
 #include "core/model/model.h"
 #include "core/replay/player.h"
-#include "tui/commands/verb_entry.h"
+#include "tui/call/entry.h"
 #include "tui/session/vmcon.h"
 #include "tui/session/vncview.h"
 #include "tui/session/wiring.h"

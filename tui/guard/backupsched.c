@@ -16,8 +16,8 @@
 #include "core/model/restoretest_vm.h"
 #include "core/storage/backup.h"
 #include "core/storage/leftovers.h"
-#include "core/storage/restore.h"
-#include "core/storage/restoretest.h"
+#include "core/restore/restore.h"
+#include "core/restore/restoretest.h"
 
 enum { FOR_TESTS = REQUEST_FOR_TEST | REQUEST_FOR_TEST_CLEANUP };
 enum { BACKUPS_MS = 60000, TEST_MS = 20000, DOUBLINGS = 8 };

@@ -1,7 +1,7 @@
 #ifndef TUI_BACKUPSCHED_H
 #define TUI_BACKUPSCHED_H
 
-#include "core/ha/guard.h"
+#include "core/guard/guard.h"
 #include "tui/session/work.h"
 
 /* Guard's scheduled backups and restore tests. All zeros is its first state. */

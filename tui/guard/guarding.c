@@ -1,4 +1,4 @@
-/* Connects core/ha/guard.h and the schedules to a session's jobs. */
+/* Connects core/guard/guard.h and the schedules to a session's jobs. */
 #include "tui/guard/guarding.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 #ifndef TUI_GUARDING_H
 #define TUI_GUARDING_H
 
-#include "core/ha/guard.h"
-#include "core/storage/mirrorcare.h"
+#include "core/guard/guard.h"
+#include "core/mirror/auto_repair.h"
 #include "tui/guard/backupsched.h"
 #include "tui/session/work.h"
 

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/ha/haforward.h"
-#include "backends/ha/haroster.h"
+#include "backends/hasync/forward_command.h"
+#include "backends/hasetup/host_list.h"
 #include "core/base/mem.h"
 #include "core/hosts/hostentry.h"
 #include "tui/session/settings.h"

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/ha/haready.h"
-#include "backends/ha/hastate.h"
+#include "backends/ha/readiness.h"
+#include "backends/journal/local_state.h"
 #include "backends/step/files.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "backends/ha/haforward.h"
+#include "backends/hasync/forward_command.h"
 #include "backends/observe/link.h"
 #include "backends/ssh/sshargs.h"
 #include "tui/session/hanode.h"

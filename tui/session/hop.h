@@ -4,7 +4,7 @@
 #include "core/base/err.h"
 #include "core/config/conf.h"
 
-/* The way of a command to guard's host: see backends/ha/haforward.h. */
+/* The way of a command to guard's host: see backends/hasync/forward_command.h. */
 
 struct hop {
 	const struct conf *conf;

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/ha/hatransfer.h"
+#include "backends/hasync/forward_transfer.h"
 #include "backends/source/companions.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/files.h"

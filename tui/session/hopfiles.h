@@ -3,7 +3,7 @@
 
 #include "tui/session/hop.h"
 
-/* The files of a forwarded command: see backends/ha/hatransfer.h. `typed` is a
+/* The files of a forwarded command: see backends/hasync/forward_transfer.h. `typed` is a
  * name as the command has it, and `path` is that file on this machine. */
 
 /* --- Where it was typed --- */

@@ -14,7 +14,7 @@
 #include "backends/guest/consremote.h"
 #include "backends/guest/vnctunnel.h"
 #include "backends/guestedit/appliance.h"
-#include "backends/ha/hastate.h"
+#include "backends/journal/local_state.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/peering.h"
 #include "backends/hosts/servercall.h"

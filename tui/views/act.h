@@ -9,7 +9,7 @@
 #include "core/base/err.h"
 #include "core/commands/plan.h"
 #include "core/planner/admission.h"
-#include "tui/commands/verb_call.h"
+#include "tui/call/call.h"
 #include "tui/session/order_consent.h"
 #include "tui/term/canvas.h"
 #include "tui/widgets/lineedit.h"

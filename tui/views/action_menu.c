@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "tui/commands/verb_synonym.h"
+#include "tui/call/synonyms.h"
 #include "tui/term/words.h"
 
 enum match {

@@ -1,7 +1,7 @@
 #ifndef TUI_ACTION_MENU_H
 #define TUI_ACTION_MENU_H
 
-#include "tui/commands/verb_entry.h"
+#include "tui/call/entry.h"
 #include "tui/term/canvas.h"
 
 /* The lines of the menu of actions, and those that its filter lets through. */

@@ -9,7 +9,7 @@
 #include "core/jobs/ledger.h"
 #include "core/model/model.h"
 #include "core/query/query.h"
-#include "tui/commands/listing.h"
+#include "tui/call/listing.h"
 
 /* What the verbs tell about the model, as text: for the shell, and for the
  * command line of the console. Each returns how many hosts or VMs it told

@@ -12,7 +12,7 @@
 #include "core/model/libvirt.h"
 #include "core/protect/protection.h"
 #include "core/model/room.h"
-#include "core/storage/vmsummary.h"
+#include "core/create/vmsummary.h"
 #include "tui/term/jsonout.h"
 #include "tui/term/text.h"
 #include "tui/views/report.h"

@@ -9,7 +9,7 @@
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
 #include "core/model/vmaddress.h"
-#include "tui/commands/verb_call.h"
+#include "tui/call/call.h"
 #include "tui/views/report.h"
 #include "tui/term/text.h"
 

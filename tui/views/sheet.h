@@ -3,7 +3,7 @@
 
 #include "core/base/guestpath.h"
 #include "core/base/mono.h"
-#include "tui/commands/form.h"
+#include "tui/call/form.h"
 #include "tui/widgets/doc.h"
 
 /* The two screens that are made from a command's table entry. */

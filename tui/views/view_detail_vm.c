@@ -12,7 +12,7 @@
 #include "core/model/lost.h"
 #include "core/protect/protection.h"
 #include "core/model/vmaddress.h"
-#include "core/storage/vmsummary.h"
+#include "core/create/vmsummary.h"
 #include "tui/table/graph.h"
 #include "tui/table/rows.h"
 #include "tui/term/text.h"

@@ -22,7 +22,7 @@
 #include "tui/term/term.h"
 #include "tui/wall/wall.h"
 #include "tui/wall/wall_hour.h"
-#include "tui/wall/wall_journal.h"
+#include "tui/session/wall_journal.h"
 #include "tui/session/wiring.h"
 
 enum {

@@ -1,0 +1,320 @@
+/* Finds out which machine a BMC belongs to: by the GUID that it reports, or by
+ * the address that a host reads from its own BMC. Many report a GUID that is
+ * not their host's UUID, so only a match with another host is a fault. */
+#include "backends/fence/bmc_identity.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "backends/fence/peer_probe.h"
+#include "backends/journal/local_state.h"
+#include "backends/hosts/servercall.h"
+#include "backends/os/argvcopy.h"
+#include "backends/step/files.h"
+#include "core/base/hash.h"
+#include "core/base/str.h"
+#include "core/ha/bmcguid.h"
+#include "core/validate/conf_fence.h"
+
+/* The names of fence_ipmilan, by their default interface. */
+#define LAN_AGENTS     "*fence_ipmilan *fence_idrac *fence_imm"
+#define LANPLUS_AGENTS "*fence_ipmilanplus *fence_ilo[345]"
+
+/* --- The record: a hash of the devices, and the result --- */
+
+enum { RECORD = 32 };
+
+static bool
+find_record(char path[PATH_MAX], const struct conf_host *h)
+{
+	struct hastate s;
+
+	if (hastate_init(&s, NULL) != 0)
+		return false;
+	snprintf(path, PATH_MAX, "%s-ha-device-%s", s.journal, h->name);
+	return true;
+}
+
+/* A sum, as `fence add` reorders the options for a new password. */
+static uint64_t
+hash_words(const char *words)
+{
+	char word[GLOBS_WORD];
+	uint64_t sum = 0;
+
+	while (globs_word(&words, word))
+		sum += hash_more(HASH_START, word, strlen(word));
+	return sum;
+}
+
+static const char *
+format_record(char out[RECORD], const struct conf_host *h,
+    enum deviceowner owner)
+{
+	uint64_t hash = HASH_START;
+
+	for (size_t i = 0; i < h->nfences; i++) {
+		const struct conf_fence *f = &h->fences[i];
+		uint64_t device = hash_words(f->agent) + hash_words(f->options);
+
+		hash = hash_more(hash, &device, sizeof device);
+	}
+	snprintf(out, RECORD, "%016" PRIx64 " %d\n", hash, (int)owner);
+	return out;
+}
+
+enum deviceowner
+habmc_recall(const struct conf_host *h)
+{
+	enum deviceowner owner = DEVICE_FOREIGN;
+	struct buf stored = BUF_INIT(RECORD);
+	char path[PATH_MAX], text[RECORD];
+
+	if (find_record(path, h))
+		files_read(&stored, path, NULL);
+	while (owner > DEVICE_UNASKED &&
+	    !str_same(stored.p, format_record(text, h, owner)))
+		owner--;
+	buf_free(&stored);
+	return owner;
+}
+
+/* If that fails, habmc_learn asks again. */
+static void
+record(const struct conf_host *h, enum deviceowner owner)
+{
+	char path[PATH_MAX], text[RECORD];
+
+	format_record(text, h, owner);
+	if (find_record(path, h))
+		files_write(path, text, strlen(text), NULL);
+}
+
+/* --- Asking --- */
+
+static bool
+speaks_ipmi(const struct conf_fence *f)
+{
+	char word[GLOBS_WORD];
+
+	return globs_match(LAN_AGENTS " " LANPLUS_AGENTS, f->agent) &&
+	    f->password_file != NULL &&
+	    conf_fence_option(word, f, CONF_FENCE_ADDRESS) != NULL;
+}
+
+/* Get System GUID: IPMI 2.0, section 22.14. */
+static char **
+guid_command(const struct conf_fence *f)
+{
+	static const struct {
+		const char *patterns, *flag;
+	} options[] = {
+		{ CONF_FENCE_ADDRESS, "-H" },
+		{ "ipport=*", "-p" },
+		{ CONF_FENCE_USER, "-U" },
+		{ "auth=*", "-A" },
+		{ "cipher=*", "-C" },
+		{ "privlvl=*", "-L" },
+		{ "target=*", "-t" },
+	};
+	char word[GLOBS_WORD];
+	const char *value = conf_fence_option(word, f, "lanplus=*");
+	bool plus = value != NULL ? globs_match("1 yes on true", value) :
+				    globs_match(LANPLUS_AGENTS, f->agent);
+	char **argv = argvcopy_new(TOOL_ARGV("ipmitool", "-I",
+	    plus ? "lanplus" : "lan", "-f", f->password_file));
+
+	for (size_t i = 0; i < sizeof options / sizeof *options; i++) {
+		value = conf_fence_option(word, f, options[i].patterns);
+		if (value != NULL)
+			argv = argvcopy_add(argvcopy_add(argv, options[i].flag),
+			    value);
+	}
+	argv = argvcopy_add(argv, "raw");
+	argv = argvcopy_add(argv, "0x06");
+	return argvcopy_add(argv, "0x37");
+}
+
+/* Each list has an answer by host, and is NULL until it is needed. */
+struct machines {
+	const struct conf *conf;
+	const char **uuids, **bmc_addresses;
+	struct arena mem;
+};
+
+/* Two hosts may have the same answer, so a lost one voids them all. */
+static const char **
+ask_hosts(struct machines *m, const char *operation)
+{
+	const char **v = arena_array(&m->mem, m->conf->nhosts, sizeof *v);
+	bool lost = false;
+
+	for (uint32_t i = 0; i < m->conf->nhosts; i++) {
+		struct err err = { 0 };
+		const char *answer =
+		    servercall_with(&m->mem, HOSTEXEC_AT(m->conf, i),
+			TOOL_ARGV(operation), NULL, 0, &err);
+
+		v[i] = answer != NULL ? answer : "";
+		lost |= err.kind == ERR_UNREACHABLE;
+	}
+	for (uint32_t i = 0; lost && i < m->conf->nhosts; i++)
+		v[i] = "";
+	return v;
+}
+
+/* Both return the number of hosts if the owner is unknown. */
+
+static size_t
+owner_by_guid(struct machines *m, const struct conf_fence *f)
+{
+	struct buf guid = BUF_INIT(TOOL_CAUSE);
+	size_t owner = m->conf->nhosts;
+	char **argv;
+
+	if (!speaks_ipmi(f))
+		return owner;
+	argv = guid_command(f);
+	if (tool_run((const char *const *)argv, NULL, &guid, f->timeout_ms,
+		NULL) == 0 &&
+	    guid.len > 0) {
+		if (m->uuids == NULL)
+			m->uuids = ask_hosts(m, "ha_uuid");
+		owner = bmcguid_owner(guid.p, m->uuids, m->conf->nhosts);
+	}
+	argvcopy_free(argv);
+	buf_free(&guid);
+	return owner;
+}
+
+/* With a plug or a target, one address serves several machines. */
+static size_t
+owner_by_address(struct machines *m, const struct conf_fence *f)
+{
+	size_t n = m->conf->nhosts, owner = n, matches = 0;
+	char word[GLOBS_WORD];
+	const char *address;
+
+	if (conf_fence_option(word, f, "plug=* port=* target=*") != NULL ||
+	    (address = conf_fence_option(word, f, CONF_FENCE_ADDRESS)) == NULL)
+		return n;
+	address =
+	    servercall_with(&m->mem, HOSTEXEC_AT(m->conf, conf_self(m->conf)),
+		TOOL_ARGV("ha_resolve", address), NULL, 0, &(struct err){ 0 });
+	if (address == NULL || address[0] == '\0')
+		return n;
+	if (m->bmc_addresses == NULL)
+		m->bmc_addresses = ask_hosts(m, "ha_bmc_address");
+	for (size_t i = 0; i < n; i++)
+		if (strcmp(m->bmc_addresses[i], address) == 0) {
+			owner = i;
+			matches++;
+		}
+	return matches == 1 ? owner : n;
+}
+
+/* Sets err for DEVICE_FOREIGN. */
+static enum deviceowner
+ask_devices(struct machines *m, uint32_t host, struct err *err)
+{
+	const struct conf_host *h = &m->conf->hosts[host];
+	enum deviceowner known = habmc_recall(h);
+	bool all = true;
+
+	for (size_t i = 0; i < h->nfences; i++) {
+		size_t owner = owner_by_guid(m, &h->fences[i]);
+
+		if (owner == m->conf->nhosts)
+			owner = owner_by_address(m, &h->fences[i]);
+		if (owner != host && owner < m->conf->nhosts) {
+			err_set(err, ERR_REFUSED,
+			    "the fence device of %s is the BMC of %s. Correct "
+			    "the addresses in their \"fence\" settings",
+			    h->name, m->conf->hosts[owner].name);
+			return DEVICE_FOREIGN;
+		}
+		all &= owner == host;
+	}
+	if (all)
+		return DEVICE_VERIFIED;
+	/* Without an answer, what is known stands. */
+	if (known == DEVICE_FOREIGN)
+		err_set(err, ERR_REFUSED,
+		    "the fence device of %s was the BMC of another host when "
+		    "it last answered. Correct its address",
+		    h->name);
+	return known > DEVICE_UNVERIFIED ? known : DEVICE_UNVERIFIED;
+}
+
+static bool
+is_fenceable_peer(const struct conf *conf, uint32_t host)
+{
+	const struct conf_host *h = &conf->hosts[host];
+
+	return !h->is_self && !conf_is_server(conf, host) && h->nfences > 0;
+}
+
+void
+habmc_note_off(const struct conf_host *h)
+{
+	if (habmc_recall(h) <= DEVICE_UNVERIFIED)
+		record(h, DEVICE_WAS_OFF);
+}
+
+/* Any outlet reports off after a cut. Only the right one boots the host. */
+static bool
+has_booted_host(const struct conf *conf, uint32_t host)
+{
+	struct hastate s;
+
+	return habmc_recall(&conf->hosts[host]) == DEVICE_WAS_OFF &&
+	    hastate_init(&s, NULL) == 0 &&
+	    haprobe_notes(conf, s.journal, host).powered;
+}
+
+void
+habmc_learn(const struct conf *conf)
+{
+	struct machines m = { .conf = conf };
+
+	for (uint32_t i = 0; i < conf->nhosts; i++) {
+		const struct conf_host *h = &conf->hosts[i];
+
+		if (is_fenceable_peer(conf, i) &&
+		    habmc_recall(h) != DEVICE_VERIFIED)
+			record(h,
+			    has_booted_host(conf, i) ?
+				DEVICE_VERIFIED :
+				ask_devices(&m, i, NULL));
+	}
+	arena_free(&m.mem);
+}
+
+int
+habmc_verify(const struct conf *conf, struct err *err)
+{
+	struct machines m = { .conf = conf };
+	struct buf unverified = BUF_INIT(BUF_UNLIMITED);
+	enum deviceowner owner = DEVICE_UNASKED;
+
+	for (uint32_t i = 0; owner != DEVICE_FOREIGN && i < conf->nhosts; i++) {
+		const struct conf_host *h = &conf->hosts[i];
+
+		if (!is_fenceable_peer(conf, i))
+			continue;
+		owner = ask_devices(&m, i, err);
+		record(h, owner);
+		if (owner == DEVICE_UNVERIFIED)
+			buf_printf(&unverified, "%s%s",
+			    unverified.len > 0 ? ", " : "", h->name);
+	}
+	if (owner != DEVICE_FOREIGN && unverified.len > 0)
+		printf("the fence device of %s is unverified, and could switch "
+		       "another machine. To verify it, see xendeck doctor\n",
+		    unverified.p);
+	else if (owner == DEVICE_VERIFIED)
+		puts("each fence device belongs to its host");
+	buf_free(&unverified);
+	arena_free(&m.mem);
+	return owner == DEVICE_FOREIGN ? -1 : 0;
+}

@@ -1,0 +1,218 @@
+/* Pacemaker's fence agent: it polls and acts, and core/ha/fencewait.c decides.
+ */
+#include "backends/fence/stonith_agent.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "backends/fence/bmc_identity.h"
+#include "backends/fence/peer_probe.h"
+#include "backends/fence/drbd_resume.h"
+#include "backends/step/files.h"
+#include "backends/step/tool.h"
+#include "core/base/units.h"
+
+struct agent {
+	const struct conf *conf;
+	const char *journal;
+	const struct hafence_call *call;
+	uint32_t host;
+	struct err report; /* the last one of its devices */
+};
+
+static struct mono
+now(void)
+{
+	return mono_add_ms(MONO_ZERO, tool_now_ms());
+}
+
+static int
+read_notes(struct fence_poll *p, const struct agent *a, struct err *err)
+{
+	struct haprobe_notes notes =
+	    haprobe_notes(a->conf, a->journal, a->host);
+
+	p->held = notes.held;
+	if (notes.distrusted)
+		return err_set(err, ERR_REFUSED,
+		    "the fence device of %s may be that of another host",
+		    a->call->host);
+	return 0;
+}
+
+static int
+take_poll(struct fence_poll *p, struct agent *a, bool with_device,
+    struct err *err)
+{
+	const char *gateway = a->call->gateway;
+	int64_t began_ms = tool_now_ms();
+	bool is_pair = a->call->first[0] != '\0';
+	int member;
+
+	*p = (struct fence_poll){ .power = POWER_UNASKED };
+	if (with_device) {
+		p->power = haprobe_power(a->conf, a->host, &a->report);
+		p->power_ms = tool_now_ms() - began_ms;
+		if (read_notes(p, a, err) != 0)
+			return -1;
+	}
+	p->answers = haprobe_answers(a->conf, a->host);
+	p->isolated = gateway[0] != '\0' && !haprobe_ping(gateway);
+	/* Of more hosts, quorum proves that the network works. Pacemaker
+	 * does not end this agent when that is lost. */
+	p->alone = !p->answers && (is_pair || haprobe_lacks_quorum()) &&
+	    !haprobe_network_works(a->conf, a->host);
+	member = haprobe_member(a->conf, a->host, err);
+	p->member = member > 0;
+	p->lost = mono_add_ms(now(), -haprobe_membership_age_ms());
+	return member < 0 ? -1 : 0;
+}
+
+static int
+explain_block(const struct agent *a, const struct fence_poll *p,
+    struct err *err)
+{
+	err_set(err, ERR_FAILED, "%s", a->report.msg);
+	if (p->power == POWER_OFF)
+		return err_prefix(err, "%s still answers pings", a->call->host);
+	if (p->held)
+		return err_prefix(err, "HA is on hold, or read_only is set");
+	if (p->alone && p->power == POWER_ON)
+		return err_set(err, ERR_FAILED,
+		    "nothing answers on the network towards %s, so the switch "
+		    "may be down. "
+		    "If the host hangs, run xendeck failover %s",
+		    a->call->host, a->call->host);
+	return -1;
+}
+
+/* One "off" counts until the membership changes. Pacemaker tries for ever, and
+ * the lost host may be unplugged or switched on meanwhile. */
+static int
+check_own_device(const struct agent *a, struct err *err)
+{
+	char path[PATH_MAX], ring[24];
+	struct buf noted = BUF_INIT(sizeof ring);
+	bool swapped;
+
+	snprintf(path, sizeof path, "%s-ha-swapped", a->journal);
+	snprintf(ring, sizeof ring, "%lld",
+	    (long long)haprobe_membership_changed_ms());
+	swapped = files_read(&noted, path, NULL) == 0 && noted.len > 0 &&
+	    strcmp(noted.p, ring) == 0;
+	buf_free(&noted);
+	if (!swapped) {
+		if (!haprobe_seems_off_itself(a->conf, a->host))
+			return 0;
+		files_write(path, ring, strlen(ring), NULL);
+	}
+	return err_set(err, ERR_REFUSED,
+	    "this host's own fence device has reported off, so the devices may "
+	    "be swapped. Switch %s off by hand, then run xendeck failover %s "
+	    "--confirm-down %s",
+	    a->call->host, a->call->host, a->call->host);
+}
+
+/* A hold may have begun during the wait for the turn. */
+static int
+cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
+    struct err *err)
+{
+	if (read_notes(p, a, err) != 0)
+		return -1;
+	if (p->held)
+		return explain_block(a, p, err);
+	p->power = haprobe_cut(a->conf, a->host,
+	    mono_before(by, MONO_NEVER) ? mono_diff_ms(by, now()) :
+					  HAPROBE_ANY_TIME,
+	    err);
+	return p->power == POWER_OFF ? 0 : -1;
+}
+
+static int
+fence(struct agent *a, struct fencewait *w, struct err *err)
+{
+	enum fencewait_step step = FENCEWAIT_ASK;
+	struct fence_poll p;
+
+	while (take_poll(&p, a, step == FENCEWAIT_ASK, err) == 0) {
+		step = fencewait_next(w, &p, now());
+		switch (step) {
+		case FENCEWAIT_POLL:
+			/* As the wait begins, so that it delays no cut. */
+			if (p.power == POWER_ON && w->counting &&
+			    !w->confirmed && check_own_device(a, err) != 0)
+				return -1;
+			tool_sleep(FENCEWAIT_PAUSE_MS, NULL);
+			break;
+		case FENCEWAIT_ASK: break;
+		case FENCEWAIT_CUT:
+			if (cut_power(a, &p, w->cut_by, err) == 0)
+				return 0;
+			if (p.power != POWER_ON || !fencewait_resume(w, now()))
+				return -1;
+			step = FENCEWAIT_ASK;
+			break;
+		case FENCEWAIT_IS_OFF: return 0;
+		case FENCEWAIT_IS_MEMBER:
+			return err_set(err, ERR_REFUSED,
+			    "Corosync reaches %s, so it keeps its power",
+			    a->call->host);
+		case FENCEWAIT_BLOCKED: return explain_block(a, &p, err);
+		}
+	}
+	return -1;
+}
+
+static enum fence_order
+order_of(const struct agent *a)
+{
+	const struct hafence_call *call = a->call;
+
+	if (call->token[0] == '\0')
+		return a->host < conf_self(a->conf) ? FENCE_SECOND :
+						      FENCE_FIRST;
+	if (call->first[0] == '\0')
+		return FENCE_MAJORITY;
+	return strcmp(call->first, call->host) == 0 ? FENCE_SECOND :
+						      FENCE_FIRST;
+}
+
+int
+hafence_off(const struct conf *conf, const char *journal,
+    const struct hafence_call *call, struct err *err)
+{
+	struct agent a = { conf, journal, call,
+		.host = conf_find_host(conf, call->host) };
+	struct fencewait w = { .order = order_of(&a), .began = now() };
+	int64_t running_ms;
+
+	if (a.host == CONF_NO_HOST || conf->hosts[a.host].is_self)
+		return err_set(err, ERR_REFUSED,
+		    "%.100s is no peer of this host", call->host);
+	if (call->token[0] != '\0' &&
+	    (units_parse_ms(&w.token_ms, call->token) != 0 ||
+		w.token_ms > INT32_MAX))
+		return err_set(err, ERR_CONF,
+		    "the fence agent has an invalid token; run xendeck ha "
+		    "enable");
+	/* corosync.conf keeps its token when fence_delay is lowered. */
+	if (w.token_ms > 0 && (running_ms = haprobe_token_ms()) > w.token_ms)
+		w.token_ms = running_ms;
+	if (fence(&a, &w, err) == 0) {
+		if (hathaw_here(conf, a.host, err) != 0)
+			fprintf(stderr, "%s\n", err->msg);
+		habmc_note_off(&conf->hosts[a.host]);
+		return 0;
+	}
+	/* Pacemaker retries at once, and for ever. */
+	tool_sleep(FENCEWAIT_PAUSE_MS, NULL);
+	return -1;
+}
+
+int
+hafence_test(const struct conf *conf, uint32_t host, struct err *err)
+{
+	return haprobe_power(conf, host, err) == POWER_ON ? 0 : -1;
+}

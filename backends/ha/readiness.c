@@ -1,0 +1,198 @@
+/* Keeps a host ready for a cold start, and for taking guard over. While all
+ * runs, nothing else would miss a name server, a login or a common time. */
+#include "backends/ha/readiness.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "backends/fence/bmc_identity.h"
+#include "backends/ha/mixed_versions.h"
+#include "backends/hosts/servercall.h"
+#include "backends/os/argvcopy.h"
+#include "backends/ssh/sshbatch.h"
+#include "backends/step/files.h"
+#include "core/base/str.h"
+#include "core/validate/conf_fence.h"
+#include "core/xen/hostsetup.h"
+
+enum { LOGIN_MS = 60000, SKEW_MAX_S = 30, REPORT_MAX = 3000 };
+
+/* Only a name of DNS: no address, and nothing that /etc/hosts would misread. */
+static char **
+add_name(char **words, const char *name)
+{
+	if (name == NULL || name[strspn(name, "0123456789.")] == '\0' ||
+	    globs_match("-* *[!A-Za-z0-9._-]*", name))
+		return words;
+	return argvcopy_add(words, name);
+}
+
+/* Its own name stays out, as that line would change `hostname -f`. */
+static int
+pin_names(const struct conf *conf, const char *mode, struct err *err)
+{
+	char **words = argvcopy_new(TOOL_ARGV("ha_pin", mode));
+	struct arena mem = { NULL };
+	char word[GLOBS_WORD];
+	int rc = 0;
+
+	for (const struct conf_host *h = conf->hosts;
+	     h < conf->hosts + conf->nhosts; h++) {
+		if (!h->is_self) {
+			words = add_name(words, h->address);
+			words = add_name(words, h->migration_address);
+		}
+		for (size_t i = 0; i < h->nfences; i++)
+			words = add_name(words,
+			    conf_fence_option(word, &h->fences[i],
+				CONF_FENCE_ADDRESS));
+	}
+	if (servercall_with(&mem, HOSTEXEC_AT(conf, conf_self(conf)),
+		(const char *const *)words, NULL, 0, err) == NULL)
+		rc = err_prefix(err,
+		    "cannot add the names of hosts and fence devices to "
+		    "/etc/hosts");
+	arena_free(&mem);
+	argvcopy_free(words);
+	return rc;
+}
+
+int
+haready_pin_names(const struct conf *conf, struct err *err)
+{
+	return pin_names(conf, "renew", err);
+}
+
+/* Only the host that is behind reports it, so a slow login adds no skew. */
+static void
+judge_clock(struct buf *rows, const char *peer, const char *seconds)
+{
+	long long theirs = strtoll(seconds, NULL, 10), ours = time(NULL);
+
+	if (theirs > ours + SKEW_MAX_S)
+		buf_printf(rows,
+		    "health\tclock of %s\twarning %lld s ahead of this host, "
+		    "which can block a failover. Run on both: timedatectl "
+		    "set-ntp true\n",
+		    peer, theirs - ours);
+}
+
+static void
+note_version(struct buf *rows, const char *peer, const char *text)
+{
+	char version[VERSION_TEXT];
+
+	if (version_differs(version, text))
+		buf_printf(rows, "other-version\t%s\txendeck %s\n", peer,
+		    version);
+}
+
+static void
+admit_older(struct buf *rows, const struct conf *conf, uint32_t host)
+{
+	struct err err = { 0 };
+
+	if (hayield_to_older(conf, host, &err) != 0)
+		buf_printf(rows,
+		    "health\tPacemaker of %s\twarning it is older, and cannot "
+		    "rejoin yet: %.*s\n",
+		    conf->hosts[host].name, (int)strcspn(err.msg, "\t\n"),
+		    err.msg);
+}
+
+static bool
+was_rejected(const struct tool *ssh)
+{
+	return ssh->status == TOOL_SSH_FAILED && ssh->errors.len > 0 &&
+	    (strstr(ssh->errors.p, "Permission denied (") != NULL ||
+		strstr(ssh->errors.p, "Host key verification failed") != NULL);
+}
+
+/* Returns whether the login works. An unreachable peer has its own alarm. */
+static bool
+check_peer(struct buf *rows, const struct conf *conf, uint32_t host)
+{
+	const char *peer = conf->hosts[host].name;
+	struct buf answer = BUF_INIT(TOOL_CAUSE);
+	struct err ignored = { 0 };
+	struct tool ssh;
+	bool works;
+	int rc = hostexec_start(&ssh,
+	    (struct hostexec){ conf, peer, SSHBATCH_UNSHARED },
+	    TOOL_ARGV("sh", "-c", "date +%s && { xendeck --version || :; }"),
+	    SPAWN_PIPES, &ignored);
+
+	ssh.stall_ms = LOGIN_MS;
+	works = rc == 0 && tool_finish(&ssh, &answer, &ignored) == 0 &&
+	    answer.len > 0;
+	if (works) {
+		judge_clock(rows, peer, answer.p);
+		note_version(rows, peer, str_next_line(answer.p));
+		admit_older(rows, conf, host);
+	} else if (was_rejected(&ssh)) {
+		buf_printf(rows,
+		    "health\tlogin to %s\twarning a key is rejected, so VMs "
+		    "would stay down after a reboot. On a machine that can log "
+		    "in to all hosts, run: xendeck ha enable\n",
+		    peer);
+	}
+	tool_free(&ssh);
+	buf_free(&answer);
+	return works;
+}
+
+static const char *
+report_path(char out[PATH_MAX])
+{
+	const char *root = getenv("UPDATE_ROOT");
+
+	snprintf(out, PATH_MAX, "%s" HAREADY_REPORT, root != NULL ? root : "");
+	return out;
+}
+
+int
+haready_check(const struct conf *conf, struct err *err)
+{
+	struct buf rows = BUF_INIT(REPORT_MAX);
+	char path[PATH_MAX];
+	bool all = true;
+	int rc;
+
+	buf_puts(&rows, "");
+	/* While the name server is down, another may give wrong answers. */
+	if (pin_names(conf, "keep", err) != 0)
+		buf_puts(&rows,
+		    "health\t/etc/hosts\twarning not updated, so a cold start "
+		    "may need DNS. For the cause, run: xendeck ha enable\n");
+	for (uint32_t i = 0; i < conf->nhosts; i++)
+		if (!conf->hosts[i].is_self && !conf_is_server(conf, i))
+			all &= check_peer(&rows, conf, i);
+	if (all)
+		habmc_learn(conf);
+	for (uint32_t i = 0; i < conf->nhosts; i++)
+		deviceowner_put_row(&rows, conf->hosts[i].name,
+		    habmc_recall(&conf->hosts[i]));
+	rc = files_write(report_path(path), rows.p, rows.len, err);
+	buf_free(&rows);
+	return rc;
+}
+
+bool
+haready_other_version(char out[VERSION_TEXT], const char *peer)
+{
+	struct buf rows = BUF_INIT(REPORT_MAX);
+	struct hostsetup facts = { 0 };
+	struct arena mem = { NULL };
+	char path[PATH_MAX];
+	bool differs;
+
+	if (files_read(&rows, report_path(path), NULL) == 0 && rows.len > 0)
+		hostsetup_read(&facts, &mem, rows.p, rows.len);
+	differs =
+	    version_differs(out, hostsetup_get(&facts, "other-version", peer));
+	arena_free(&mem);
+	buf_free(&rows);
+	return differs;
+}

@@ -1,0 +1,143 @@
+/* The files beside the journal that show its rank, and that guard runs here.
+ * They decide nothing about where guard runs: Pacemaker does. */
+#define _GNU_SOURCE
+#include "backends/journal/local_state.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/journal/journal.h"
+#include "backends/step/files.h"
+#include "core/base/mem.h"
+
+int
+hastate_init(struct hastate *s, struct err *err)
+{
+	const char *root = getenv("UPDATE_ROOT");
+	char *journal = journal_default_path(err);
+
+	if (journal == NULL)
+		return -1;
+	s->folder = (struct hafolder){ .path = s->path };
+	snprintf(s->path, sizeof s->path, "%s" CONF_HA_FOLDER,
+	    root != NULL ? root : "");
+	snprintf(s->file, sizeof s->file, "%s/" CONF_HA_FILE, s->path);
+	snprintf(s->journal, sizeof s->journal, "%s", journal);
+	snprintf(s->history, sizeof s->history, "%s-history", journal);
+	x_free(journal);
+	return 0;
+}
+
+static const char *
+path_of(char out[PATH_MAX], const struct hastate *s, const char *name)
+{
+	snprintf(out, PATH_MAX, "%s-ha-%s", s->journal, name);
+	return out;
+}
+
+int64_t
+hastate_stored_rank(const struct hastate *s)
+{
+	char path[PATH_MAX];
+	int64_t rank = 0;
+	struct buf text = BUF_INIT(32);
+
+	if (files_read(&text, path_of(path, s, "rank"), NULL) == 0 &&
+	    text.len > 0)
+		rank = strtoll(text.p, NULL, 10);
+	buf_free(&text);
+	return rank > 0 && rank < HASTATE_GUARD / 2 ? rank : 0;
+}
+
+int64_t
+hastate_rank(const struct hastate *s)
+{
+	struct flock lock = { .l_type = F_WRLCK };
+	char path[PATH_MAX];
+	int fd = open(path_of(path, s, "guard"), O_RDONLY | O_CLOEXEC);
+	bool runs = fd >= 0 && fcntl(fd, F_OFD_GETLK, &lock) == 0 &&
+	    lock.l_type != F_UNLCK;
+
+	if (fd >= 0)
+		close(fd);
+	return runs ? HASTATE_GUARD : hastate_stored_rank(s);
+}
+
+int
+hastate_set_rank(const struct hastate *s, int64_t rank, struct err *err)
+{
+	char path[PATH_MAX], text[32];
+
+	snprintf(text, sizeof text, "%" PRId64 "\n", rank);
+	return files_write(path_of(path, s, "rank"), text, strlen(text), err);
+}
+
+int
+hastate_claim(const struct hastate *s, struct err *err)
+{
+	char path[PATH_MAX];
+	int fd = open(path_of(path, s, "guard"),
+	    O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+
+	if (fd < 0)
+		return files_fail("open", path, err);
+	if (fcntl(fd, F_OFD_SETLK, &(struct flock){ .l_type = F_WRLCK }) == 0)
+		return 0;
+	close(fd);
+	return err_set(err, ERR_REFUSED, "guard runs on this host already");
+}
+
+/* Guard's notices make a new copy every 10 seconds. */
+static bool
+is_being_copied(const struct hastate *s, int64_t rank)
+{
+	enum { SILENCE_S = 25 };
+	char path[PATH_MAX];
+	struct stat st;
+
+	return rank % HASTATE_TERM != HASTATE_TERM - 1 &&
+	    stat(path_of(path, s, "rank"), &st) == 0 &&
+	    llabs(time(NULL) - st.st_mtime) < SILENCE_S;
+}
+
+static bool
+leads_term(int64_t rank)
+{
+	return rank == HASTATE_GUARD || rank % HASTATE_TERM == 0;
+}
+
+int
+hastate_admit(struct err *err)
+{
+	struct hastate s;
+	int64_t rank;
+
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	rank = hastate_rank(&s);
+	if (!leads_term(rank) && is_being_copied(&s, rank))
+		return err_set(err, ERR_REFUSED,
+		    "guard runs on another host, or did until a moment ago; "
+		    "start xendeck again");
+	return 0;
+}
+
+int
+hastate_begin_term(struct err *err)
+{
+	struct hastate s;
+	int64_t rank;
+
+	if (hastate_init(&s, err) != 0)
+		return -1;
+	rank = hastate_rank(&s);
+	if (leads_term(rank))
+		return 0;
+	return hastate_set_rank(&s, (rank / HASTATE_TERM + 1) * HASTATE_TERM,
+	    err);
+}

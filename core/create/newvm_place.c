@@ -1,0 +1,200 @@
+/* The host and pool of a new VM. The planner chooses among the hosts that have
+ * the pool, its space and the bridges. */
+#include <stdio.h>
+
+#include "core/actions/placement.h"
+#include "core/base/mem.h"
+#include "core/base/units.h"
+#include "core/config/confnet.h"
+#include "core/model/bridge.h"
+#include "core/model/mirror.h"
+#include "core/model/room.h"
+#include "core/planner/plannedvm.h"
+#include "core/create/newvm.h"
+
+static int64_t
+room_on(const struct plan *p, const struct model *m, const struct host *h)
+{
+	int64_t kb = 0;
+
+	room_left_kb(&kb, m, h);
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_START &&
+		    p->steps[i].req.host == h->id)
+			kb -= p->steps[i].req.value;
+	return kb;
+}
+
+static const struct pool *
+pool_for(const struct newvm *n, const struct model *m, uint32_t host)
+{
+	return n->pool != NULL ? pool_on(m, n->pool, host) :
+				 pool_choose(m, host, n->pool_name);
+}
+
+/* As placement_objects. */
+static bool
+is_ruled_out(char *why, size_t size, const struct newvm *n, uint32_t host,
+    const struct plan *p, const struct model *m)
+{
+	char name[OBS_NAME_MAX + 1];
+	const struct vm vm = { .cluster = n->cluster,
+		.name = name,
+		.conf = conf_find_vm(model_conf(m), n->cluster, n->name) };
+
+	snprintf(name, sizeof name, "%s", n->name);
+	return placement_objects(why, size, m, &vm, host, p);
+}
+
+static bool
+is_allowed(const struct newvm *n, const struct host *h, const struct plan *p,
+    const struct model *m)
+{
+	for (int i = 0; i < n->nnics; i++)
+		if (n->nics[i].network != NULL &&
+		    !confnet_works_on(n->nics[i].network, h->name))
+			return false;
+	return h->cluster == n->cluster && !host_kept_empty(h) &&
+	    pool_for(n, m, h->id) != NULL &&
+	    !is_ruled_out(NULL, 0, n, h->id, p, m);
+}
+
+static bool
+is_equipped(const struct newvm *n, uint32_t host, const struct model *m)
+{
+	const struct pool *pool = pool_for(n, m, host);
+	char bridge[DISK_PATH_MAX];
+
+	for (int i = 0; i < n->nnics; i++)
+		if ((n->nics[i].network == NULL ||
+			n->nics[i].network->type == NETWORK_BRIDGE) &&
+		    bridge_is_missing(bridge, m, host,
+			&(struct obs_nic){ .bridge = n->nics[i].bridge }))
+			return false;
+	return pool_room_kb(pool) > (pool_is_sparse(pool) ? 0 : n->disk_kb - 1);
+}
+
+static void
+begin_planner(struct plannedvm *c, const struct newvm *n, const struct plan *p,
+    const struct model *m)
+{
+	int vcpus = n->vcpus > 0 ? n->vcpus : 1;
+	const struct fleet_plannedvm vm = { .name = n->name,
+		.type = n->type,
+		.kb = room_needed_kb(n->type, n->mem_kb,
+		    n->maxmem_kb > n->mem_kb ? n->maxmem_kb : n->mem_kb,
+		    n->vcpus_max > vcpus ? n->vcpus_max : vcpus),
+		.vcpus = vcpus,
+		.priority = n->priority,
+		.host = MODEL_NONE };
+
+	plannedvm_init(c, &vm, p, m, n->cluster);
+}
+
+/* If no host can take it, the one with most free memory is the one to refuse
+ * it, or to keep it while it is stopped. */
+static uint32_t
+choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
+{
+	bool *usable = x_calloc(model_nhosts(m), sizeof *usable);
+	const struct host *roomy = NULL;
+	struct plannedvm planner;
+	uint32_t best;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		const struct host *h = model_host(m, i);
+
+		if (!is_allowed(n, h, p, m))
+			continue;
+		usable[i] = is_equipped(n, i, m);
+		if (roomy == NULL ||
+		    (usable[i] != usable[roomy->id] ?
+			    usable[i] :
+			    room_on(p, m, h) > room_on(p, m, roomy)))
+			roomy = h;
+	}
+	begin_planner(&planner, n, p, m);
+	best = plannedvm_choose(&planner, usable);
+	plannedvm_free(&planner);
+	x_free(usable);
+	return best == MODEL_NONE && roomy != NULL ? roomy->id : best;
+}
+
+static int
+refuse_place(const struct newvm *n, bool chosen, const struct model *m,
+    struct err *err)
+{
+	if (pool_check_hosts(m, n->cluster, err) != 0 ||
+	    (n->pool == NULL &&
+		pool_find(m, n->cluster, n->host, n->pool_name, err) == NULL))
+		return -1;
+	if (chosen && n->pool != NULL)
+		return err_set(err, ERR_FAILED,
+		    "host %s does not share pool %s",
+		    model_host(m, n->host)->name, n->pool->name);
+	return err_set(err, ERR_FAILED,
+	    "each host with the pool is in maintenance or ruled out for %s; "
+	    "choose one with --on",
+	    n->name);
+}
+
+int
+newvm_place(struct newvm *n, const struct plan *p, const struct model *m,
+    struct err *err)
+{
+	char needed[UNITS_TEXT], left[UNITS_TEXT];
+	bool chosen = n->host != MODEL_NONE;
+	int64_t room;
+
+	if (!chosen)
+		n->host = choose_host(n, p, m);
+	if (pool_for(n, m, n->host) == NULL)
+		return refuse_place(n, chosen, m, err);
+	n->pool = pool_for(n, m, n->host);
+	room = room_on(p, m, model_host(m, n->host));
+	if (!n->start || room >= n->mem_kb ||
+	    (n->moved != NULL && vm_copy_on(n->moved, n->host) != NULL))
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "cannot start %s on %s: it needs %s of memory, %s is free", n->name,
+	    model_host(m, n->host)->name, units_text_kb(needed, n->mem_kb),
+	    units_text_kb(left, room > 0 ? room : 0));
+}
+
+void
+newvm_tell_place(struct newvm *n, const struct plan *p, const struct model *m)
+{
+	const char *host = model_host(m, n->host)->name;
+	struct plannedvm planner;
+	enum seat_no no;
+	char why[TASK_VALUE];
+
+	if (is_ruled_out(why, sizeof why, n, n->host, p, m)) {
+		newvm_tell(n, "Warning: %s", why);
+		return;
+	}
+	begin_planner(&planner, n, p, m);
+	no = plannedvm_judge(&planner, n->host);
+	plannedvm_free(&planner);
+	if (no == SEAT_FORBIDDEN)
+		newvm_tell(n, "Warning: %s can run only PV guests.", host);
+	else if (no == SEAT_VCPUS && n->start)
+		newvm_tell(n,
+		    "Warning: %s will have more vCPUs than cpu_overcommit "
+		    "allows.",
+		    host);
+}
+
+void
+newvm_tell_unmirrored(struct newvm *n, const struct def *original)
+{
+	char path[DISK_PATH_MAX];
+	size_t at = 0;
+
+	if (mirror_next_disk(path, original, &at) && n->pool != NULL &&
+	    n->pool->kind->nested)
+		newvm_tell(n,
+		    "%s will not be mirrored until you run: xendeck protect %s "
+		    "--mirror",
+		    n->name, n->name);
+}

@@ -1,0 +1,415 @@
+/* What a new VM takes from its source, and what that source rules out. No
+ * option is dropped without a word. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/base/str.h"
+#include "core/create/create.h"
+#include "core/storage/iso.h"
+
+enum { INSTALL_KB = 20 << 20, NETBIOS_MAX = 15 };
+
+static int64_t
+whole_mib(int64_t kb)
+{
+	return (kb + 1023) / 1024 * 1024;
+}
+
+/* Without facts: a running machine, a new Debian, or the demo. */
+static bool
+is_tree(const struct create *c)
+{
+	return c->facts->kind == SOURCE_TREE ||
+	    strncmp(c->image, "debootstrap:", 12) == 0 ||
+	    strncmp(c->image, "ssh://", 6) == 0;
+}
+
+static int
+take_template(struct create *c, const struct model *m, struct err *err)
+{
+	const struct template *t = pool_find_template(m, c->template, err);
+
+	if (t == NULL)
+		return err_prefix(err, "--template");
+	c->source_kb[0] = whole_mib(t->kb);
+	for (size_t i = 0; i < t->nmore; i++)
+		c->source_kb[c->nsource++] = whole_mib(t->more_kb[i]);
+	if (c->root_kb == 0)
+		c->root_kb = c->source_kb[0];
+	if (c->root_kb < t->kb)
+		return err_set(err, ERR_USAGE,
+		    "--disk: template %s needs at least %" PRId64 "M", t->name,
+		    c->source_kb[0] / 1024);
+	c->template_setup = t->setup;
+	if (c->setup == NULL)
+		c->setup = t->setup;
+	if (c->type == NULL)
+		c->type = str_same(c->setup, "windows") ? "hvm" : t->type;
+	return 0;
+}
+
+/* A MAC address that another VM has is left to be drawn. */
+static void
+take_hardware(const struct create *c, struct newvm *n, const struct model *m)
+{
+	const struct sourceinfo *s = c->facts;
+
+	if (n->mem_kb == 0)
+		n->mem_kb = whole_mib(s->mem_kb);
+	if (n->vcpus == 0)
+		n->vcpus = s->vcpus;
+	for (size_t i = 0; i < s->nnics && i < NETSPEC_NICS; i++) {
+		const char *mac = s->nics[i].mac;
+
+		if (n->nnics <= (int)i)
+			n->nnics++;
+		if (n->nics[i].mac == NULL && !c->new_macs && *mac != '\0' &&
+		    newvm_check_address(m, n->cluster, mac, NULL) == 0)
+			n->nics[i].mac = mac;
+	}
+}
+
+static int
+check_boots(const struct create *c, struct err *err)
+{
+	const char *why = c->facts->unbootable;
+
+	if (why == NULL || c->kernel != NULL || str_same(c->setup, "none"))
+		return 0;
+	if (sourceinfo_lacks_driver(why))
+		return err_set(err, ERR_REFUSED,
+		    "Xen cannot boot this guest: %s. To import it unchanged, "
+		    "add "
+		    "--setup none",
+		    why);
+	if (c->type == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "Xen cannot boot this guest: %s. To import it anyway, add "
+		    "--type",
+		    why);
+	return 0;
+}
+
+static bool
+has_type(const char *types, const char *type)
+{
+	for (; *types != '\0'; types += strspn(types, "|")) {
+		size_t n = strcspn(types, "|");
+
+		if (n == strlen(type) && strncmp(types, type, n) == 0)
+			return true;
+		types += n;
+	}
+	return false;
+}
+
+/* If the exported VM did not use its disk's boot sector, that may be stale. */
+static const char *
+best_type(const struct sourceinfo *s)
+{
+	if (!str_same(s->type, "hvm") || (!s->uefi && !s->was_pv))
+		return s->type;
+	if (s->uefi && has_type(s->types, "pvh"))
+		return "pvh";
+	if (has_type(s->types, "pv") || (s->was_pv && s->uneditable != NULL))
+		return "pv";
+	return s->type;
+}
+
+static int
+take_image(struct create *c, struct newvm *n, const struct model *m,
+    struct err *err)
+{
+	const struct sourceinfo *s = c->facts = &inventory_of(m)->source;
+
+	if (s->error != NULL)
+		return err_set(err, ERR_FAILED, "%s", s->error);
+	for (size_t i = 0; i < s->ndisks; i++)
+		c->source_kb[i] = whole_mib(s->disk_kb[i]);
+	c->nsource = s->ndisks > 0 ? s->ndisks : 1;
+	if (c->root_kb > 0 && c->root_kb < c->source_kb[0])
+		return err_set(err, ERR_USAGE,
+		    "--disk: the image needs a disk of at least %" PRId64 "M",
+		    c->source_kb[0] / 1024);
+	if (check_boots(c, err) != 0)
+		return -1;
+	c->windows = str_same(s->system, "windows");
+	if (c->setup == NULL && s->fresh)
+		c->setup = "cloud-init";
+	if (c->setup == NULL)
+		c->setup =
+		    c->windows || s->uneditable != NULL ? "none" : "import";
+	if (c->type == NULL && s->type != NULL &&
+	    !str_same(c->setup, "windows"))
+		c->type = best_type(s);
+	if (c->type == NULL)
+		c->type = is_tree(c) && !str_same(c->setup, "windows") ? "pvh" :
+									 "hvm";
+	take_hardware(c, n, m);
+	return 0;
+}
+
+static void
+take_installer(struct create *c)
+{
+	if (c->setup == NULL)
+		c->setup = "none";
+	if (c->type == NULL)
+		c->type = "hvm";
+	if (c->root_kb == 0)
+		c->root_kb = INSTALL_KB;
+}
+
+static void
+measure(const struct create *c, struct newvm *n)
+{
+	n->type = str_same(c->type, "hvm") ? VM_TYPE_HVM :
+	    str_same(c->type, "pv")        ? VM_TYPE_PV :
+					     VM_TYPE_PVH;
+	if (n->mem_kb == 0)
+		n->mem_kb = CREATE_MEMORY_KB;
+	if (n->vcpus == 0)
+		n->vcpus = 1;
+	if (n->nnics == 0)
+		n->nnics = 1;
+	n->disk_kb =
+	    c->swap_kb + (c->root_kb > 0 ? c->root_kb : c->source_kb[0]);
+	for (size_t i = 1; i < c->nsource; i++)
+		n->disk_kb += c->source_kb[i];
+	for (size_t i = 0; i < c->nblank; i++)
+		n->disk_kb += c->blank_kb[i];
+}
+
+/* The first option that only the guest's own system could apply; or NULL. */
+static const char *
+guest_option(const struct newvm *n)
+{
+	char list[NETSPEC_LIST];
+
+	if (n->gateways != NULL || *netspec_gateways(list, &n->net) != '\0')
+		return "--gateway";
+	if (n->net.ndns > 0)
+		return "--dns";
+	return n->key_file != NULL ? "--ssh-key" : NULL;
+}
+
+int
+create_defaults(struct create *c, struct newvm *n, const struct model *m,
+    struct err *err)
+{
+	static const struct sourceinfo none;
+
+	c->facts = &none;
+	c->guest_option = guest_option(n);
+	c->nsource = 1;
+	if (c->template != NULL && take_template(c, m, err) != 0)
+		return -1;
+	if (c->image != NULL && take_image(c, n, m, err) != 0)
+		return -1;
+	if (c->iso != NULL && c->iso[0] != '/' &&
+	    iso_find(m, MODEL_NONE, c->iso, err) == NULL)
+		return err_prefix(err, "--iso");
+	if (c->iso != NULL)
+		take_installer(c);
+	c->windows |= str_same(c->setup, "windows");
+	measure(c, n);
+	if (n->type != VM_TYPE_HVM && (c->iso != NULL || c->windows))
+		return err_set(err, ERR_USAGE,
+		    "an installer ISO or Windows needs --type hvm");
+	return newvm_check_limits(n, err);
+}
+
+/* An address alone still serves dom0: it is the vif's ip=. */
+static int
+check_untouched(struct newvm *n, const struct create *c, struct err *err)
+{
+	const char *why = "with setup none, the guest is a plain copy";
+
+	if (c->iso != NULL)
+		why = "its installer sets the guest up";
+	else if (c->facts->uneditable != NULL)
+		why = c->facts->uneditable;
+	else if (str_same(c->facts->system, "windows"))
+		why = "an installed Windows cannot be changed";
+	if (c->guest_option != NULL && c->facts->uneditable != NULL &&
+	    !c->windows)
+		return err_set(err, ERR_REFUSED,
+		    "%s: cannot be applied, because %s. For a cloud image, add "
+		    "--setup cloud-init",
+		    c->guest_option, why);
+	if (c->guest_option != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s: cannot be applied, because %s", c->guest_option, why);
+	if (n->net.addressed)
+		newvm_tell(n,
+		    "Warning: the address is only recorded in the definition, "
+		    "because %s. Set it inside the guest.",
+		    why);
+	else if (c->facts->uneditable != NULL && !c->windows)
+		newvm_tell(n,
+		    "Warning: the guest is not adapted to Xen, because %s.",
+		    why);
+	return 0;
+}
+
+static int
+check_setup(struct newvm *n, const struct create *c, struct err *err)
+{
+	bool untouched = c->iso != NULL || str_same(c->setup, "none");
+
+	if (n->user_data != NULL &&
+	    (c->iso != NULL || !str_same(c->setup, "cloud-init")))
+		return err_set(err, ERR_USAGE,
+		    "--user-data: needs an image with cloud-init, and --setup "
+		    "cloud-init");
+	if (c->swap_kb > 0 && (untouched || c->windows))
+		newvm_tell(n,
+		    "Warning: the guest is not told to use its swap "
+		    "disk.");
+	if (untouched)
+		return check_untouched(n, c, err);
+	if (c->facts->uneditable != NULL &&
+	    (str_same(c->setup, "debian") || str_same(c->setup, "opensuse")))
+		return err_set(err, ERR_REFUSED,
+		    "--setup: cannot be applied, because %s",
+		    c->facts->uneditable);
+	if (!str_same(c->setup, "windows"))
+		return 0;
+	if (n->key_file != NULL)
+		return err_set(err, ERR_USAGE,
+		    "--ssh-key: cannot be applied to Windows");
+	if (strlen(n->name) > NETBIOS_MAX || strchr(n->name, '.') != NULL)
+		return err_set(err, ERR_USAGE,
+		    "a Windows name has at most %d characters and no dot",
+		    NETBIOS_MAX);
+	return 0;
+}
+
+static void
+tell_boot(struct newvm *n, const struct create *c)
+{
+	const struct sourceinfo *s = c->facts;
+
+	if (c->kernel == NULL && s->unbootable != NULL)
+		newvm_tell(n, "Warning: it will probably not boot: %s.",
+		    s->unbootable);
+	else if (c->kernel == NULL && s->types != NULL && s->type != NULL &&
+	    !has_type(s->types, c->type) &&
+	    !(s->was_pv && str_same(c->type, "pv")))
+		newvm_tell(n,
+		    "Warning: it will probably not boot as %s, but as %s%s%s.",
+		    c->type, s->type, s->why != NULL ? ": " : "",
+		    s->why != NULL ? s->why : "");
+	else if (c->kernel == NULL && s->uefi && str_same(c->type, "hvm"))
+		newvm_tell(n,
+		    "Warning: the exported VM used UEFI, and this one has a "
+		    "BIOS, so it may not boot.");
+	if (str_same(c->setup, "cloud-init") && s->system != NULL &&
+	    !s->cloud_init && s->uneditable == NULL)
+		newvm_tell(n,
+		    "Warning: the image has no cloud-init, so the guest will "
+		    "ignore its settings; omit --setup.");
+	if (c->kernel == NULL && (c->ramdisk != NULL || c->extra != NULL))
+		newvm_tell(n,
+		    "Warning: without --kernel, the guest's own kernel does "
+		    "not get %s.",
+		    c->ramdisk != NULL ? "--ramdisk" : "--extra");
+}
+
+static void
+tell_identity(struct newvm *n, const struct create *c)
+{
+	if (c->facts->fresh && str_same(c->setup, "cloud-init"))
+		newvm_tell(n,
+		    "This cloud image has never booted, so cloud-init sets it "
+		    "up as %s.",
+		    n->name);
+	else if (c->facts->cloud_init && str_same(c->setup, "import"))
+		newvm_tell(n,
+		    "This image has an identity or address of its own, so it "
+		    "keeps its host name. With --setup cloud-init, it becomes "
+		    "a new machine.");
+}
+
+static void
+tell_template(struct newvm *n, const struct create *c)
+{
+	const char *own = c->template_setup;
+	bool edited = str_same(own, "debian") || str_same(own, "opensuse");
+
+	if (str_same(c->setup, "none") &&
+	    (edited || str_same(own, "cloud-init")))
+		newvm_tell(n,
+		    "Warning: the SSH host keys of template %s were removed, "
+		    "and with setup none the guest gets no new ones.",
+		    c->template);
+	if (str_same(c->setup, "cloud-init") && edited)
+		newvm_tell(n,
+		    "Warning: template %s has setup %s. Unless it runs "
+		    "cloud-init, the guest ignores its settings and has no SSH "
+		    "host keys.",
+		    c->template, own);
+}
+
+static void
+tell_nics(struct newvm *n, const struct create *c)
+{
+	const struct sourceinfo *s = c->facts;
+
+	for (size_t i = 0; i < s->nnics && i < NETSPEC_NICS; i++) {
+		if (!c->new_macs && s->nics[i].mac[0] != '\0' &&
+		    n->nics[i].mac == NULL)
+			newvm_tell(n,
+			    "NIC %zu gets a new MAC address, because another "
+			    "VM has %s.",
+			    i + 1, s->nics[i].mac);
+		if (i > 0 && n->nics[i].bridge == NULL &&
+		    n->nics[i].network == NULL)
+			newvm_tell(n,
+			    "Warning: NIC %zu (network \"%.40s\") is on the "
+			    "default bridge; give --bridge for each NIC.",
+			    i + 1, s->nics[i].network);
+	}
+}
+
+bool
+create_needs_key(const struct create *c)
+{
+	if (c->iso != NULL || c->windows || str_same(c->setup, "none") ||
+	    str_same(c->setup, "windows"))
+		return false;
+	return c->template != NULL || c->facts->cloud_init ||
+	    str_same(c->setup, "cloud-init") ||
+	    strncmp(c->image, "debootstrap:", 12) == 0;
+}
+
+/* A guest that is edited may have a gateway of its own, so its step warns. */
+static void
+tell_access(struct newvm *n, const struct create *c)
+{
+	if (create_needs_key(c) && n->key_file == NULL && n->user_data == NULL)
+		newvm_tell(n,
+		    "Warning: without an SSH key, nobody can log in unless the "
+		    "image has a login.");
+	if ((str_same(c->setup, "cloud-init") ||
+		str_same(c->setup, "windows")) &&
+	    c->iso == NULL && netspec_unrouted(&n->net) == NETSPEC_V4)
+		newvm_tell(n,
+		    "Warning: without a gateway, only its own subnet can reach "
+		    "it.");
+}
+
+int
+create_check(struct newvm *n, const struct create *c, struct err *err)
+{
+	if (check_setup(n, c, err) != 0)
+		return -1;
+	tell_identity(n, c);
+	tell_boot(n, c);
+	tell_access(n, c);
+	tell_template(n, c);
+	for (size_t i = 0; i < c->facts->nnotes; i++)
+		newvm_tell(n, "%s", c->facts->notes[i]);
+	tell_nics(n, c);
+	return 0;
+}

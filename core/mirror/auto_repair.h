@@ -1,0 +1,20 @@
+#ifndef CORE_MIRRORCARE_H
+#define CORE_MIRRORCARE_H
+
+#include "core/guard/guard.h"
+
+/* Guard's schedule of repairs and comparisons of mirrors, in the cluster of
+ * ha enable. Begin with a zeroed one. */
+struct mirrorcare {
+	struct mirrorcare_vm *v;
+	size_t n, cap;
+	uint64_t comparison; /* the last such job; or 0 */
+};
+
+void mirrorcare_free(struct mirrorcare *c);
+/* Begins the jobs that are due. Returns whether one needs a fresh inventory,
+ * which it has if `listed`. */
+bool mirrorcare_turn(struct mirrorcare *c, const struct guard_io *io,
+    uint32_t cluster, struct mono now, bool listed);
+
+#endif

@@ -1,0 +1,46 @@
+#ifndef CORE_RESTORE_H
+#define CORE_RESTORE_H
+
+#include "core/storage/backup.h"
+#include "core/create/newvm.h"
+#include "core/storage/revive.h"
+
+/* Plans that bring back the backup of the inventory's manifest. */
+
+/* Its manifest; or NULL and why. id: the one asked for, or NULL. */
+const struct manifest *restore_manifest(const struct model *m, const char *vm,
+    const char *id, struct err *err);
+/* Whether a VM has that backup's name, but is not the one that it was made of.
+ */
+bool restore_is_foreign(const struct model *m);
+
+/* Its ID, with the store as in backup_label. */
+const char *restore_label(char out[BACKUP_LABEL], const struct manifest *x,
+    const struct model *m);
+
+/* Whether its restore test has failed. */
+bool restore_has_failed_test(const struct manifest *x, const struct model *m);
+/* -1 if its VM is lost, and has a newer replica. */
+int restore_check_newest(const struct manifest *x, const struct model *m,
+    struct err *err);
+
+/* As a new VM, or in place of a lost one. The caller frees n. */
+int restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
+    const struct revive *how, const struct model *m, struct err *err);
+/* Only its text, and the task that makes its disks. */
+int restore_prepare(struct newvm *n, const struct manifest *x,
+    const struct plan *p, const struct model *m, struct err *err);
+
+struct restore_over {
+	const struct vm *vm;
+	const char *vdev;  /* only that disk; or NULL */
+	const char *label; /* under which the old volumes are set aside */
+	/* Unless NULL, they are destroyed first instead, and listed here. */
+	struct buf *destroyed;
+};
+
+/* Into a stopped VM, unless the plan ends with its shutdown. */
+int restore_over(struct plan *p, const struct restore_over *how,
+    const struct model *m, struct err *err);
+
+#endif

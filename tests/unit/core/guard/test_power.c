@@ -1,0 +1,254 @@
+/* What guard makes of dead hosts whose devices show no sign of life. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/guard/guard_priv.h"
+#include "core/xen/lastknown.h"
+#include "tests/lib/unit.h"
+#include "tests/lib/world.h"
+
+static struct world w;
+static struct probes probes;
+static struct guard *g;
+
+static void
+ask(void *arg, uint32_t host, const char *lines)
+{
+	(void)arg;
+	(void)host;
+	(void)lines;
+}
+
+static void
+ask_power(void *arg, uint32_t host)
+{
+	ask(arg, host, NULL);
+}
+
+static void
+notice(void *arg, const struct notice *n)
+{
+	(void)arg;
+	notice_apply(w.model, n);
+}
+
+static void
+answer(uint32_t host, const char *what, const char *said, const char *arg)
+{
+	char line[100];
+
+	snprintf(line, sizeof line, "xendeck-probe:%s:%s\t%s\t\n", what, said,
+	    arg);
+	assert_int_equal(probes_add(&probes, host, line, strlen(line), w.now),
+	    1);
+}
+
+/* A minute passes, in which the hosts with a bit in `dead` answer nothing. */
+static void
+turn(unsigned dead)
+{
+	struct mono next = MONO_NEVER;
+
+	for (uint32_t i = 0; i < w.conf.nhosts; i++)
+		if ((dead & 1U << i) != 0)
+			world_link(&w, i, LINK_DOWN, "timed out");
+	w.now = mono_add_ms(w.now, 60000);
+	for (uint32_t i = 0; i < w.conf.nhosts; i++) {
+		bool lives = (dead & 1U << i) == 0;
+
+		if (lives)
+			world_send(&w, i);
+		answer(i, "power", "maybe", "-");
+		for (uint32_t k = 0; k < w.conf.nhosts; k++)
+			answer(k, "ping", lives ? "yes" : "no",
+			    w.conf.hosts[i].address);
+	}
+	model_tick(w.model, w.now, w.now.ns / 1000000, &next);
+	g->now = w.now;
+	guard_judge_hosts(g);
+}
+
+/* Only h1 has a VM. */
+static void
+begin(uint32_t nhosts)
+{
+	static const char safe[] = "xendomains\trestores\tno\n"
+				   "busy\t" LASTKNOWN_PACEMAKER "\tyes\n";
+	static const char web[] = "name='web'\nmemory=1024\n";
+	const struct def_file files[] = {
+		{ "/etc/xen/web.cfg", web, strlen(web), -1 },
+		{ HOSTSETUP_PATH, safe, strlen(safe), -1 },
+	};
+	const struct defs *d = defs_read(NULL, files, 2, NULL);
+
+	world_init(&w, 1, nhosts);
+	w.hold_defs = true;
+	w.conf.clusters[0].on_host_down = ON_AUTO;
+	w.conf.clusters[0].max_fences = 1;
+	for (uint32_t i = 0; i < nhosts; i++) {
+		struct conf_host *c = &w.conf.hosts[i];
+
+		c->fences = x_calloc(1, sizeof *c->fences);
+		c->fences[c->nfences++].agent = x_asprintf("fence_%u", i);
+		model_apply(w.model,
+		    &(struct event){
+			.type = EVENT_DEFS, .host = i, .u.defs = d });
+	}
+	defs_unref(d);
+	world_dom(&w, 1, 1, 1, "web");
+	probes_init(&probes);
+	g = guard_new(0,
+	    &(struct guard_io){ .model = w.model,
+		.probes = &probes,
+		.ask = ask,
+		.ask_power = ask_power,
+		.notice = notice });
+	turn(0);
+	assert_string_equal(g->unarmed, "");
+}
+
+static int
+end(void **state)
+{
+	(void)state;
+	guard_free(g);
+	probes_free(&probes);
+	world_free(&w);
+	return 0;
+}
+
+static void
+a_confirmation_lasts(void **state)
+{
+	(void)state;
+	begin(3);
+	turn(4);
+	assert_int_equal(g->proofs[2], PROOF_FENCE);
+	assert_int_equal(g->voters, 3);
+	guard_keep(g, NOTICE_DOWN, "h2", NOTICE_CONFIRMED);
+	turn(4);
+	assert_string_equal(g->unarmed, "");
+	turn(4 | 2);
+	assert_int_equal(g->proofs[1], PROOF_FENCE);
+	assert_int_equal(g->proofs[2], PROOF_NEEDLESS);
+	answer(2, "power", "yes", "-");
+	guard_judge_hosts(g);
+	assert_false(g->quorate);
+}
+
+static void
+a_cleared_slot_ends_the_proof_of_a_fence(void **state)
+{
+	(void)state;
+	begin(3);
+	turn(4);
+	guard_keep(g, NOTICE_DOWN, "h2", NOTICE_OFF);
+	turn(4);
+	assert_false(notice_is_down(w.model, model_host(w.model, 2)));
+}
+
+static void
+empty_hosts_use_up_no_fence(void **state)
+{
+	(void)state;
+	begin(6);
+	turn(1 | 4);
+	assert_string_equal(g->unarmed, "");
+	turn(1 | 2 | 4);
+	for (uint32_t i = 0; i < 3; i++)
+		assert_int_equal(g->proofs[i], PROOF_FENCE);
+}
+
+static void
+hosts_with_vms_do(void **state)
+{
+	(void)state;
+	begin(4);
+	world_dom(&w, 2, 1, 2, "db");
+	turn(0);
+	turn(2 | 4);
+	assert_int_equal(g->proofs[2], PROOF_MISSING);
+	assert_non_null(strstr(g->blocked, "max_fences"));
+}
+
+static void
+the_rate_limit_names_its_end(void **state)
+{
+	char until[32];
+	int64_t end_s;
+
+	(void)state;
+	begin(2);
+	w.conf.clusters[0].fence_interval_ms = 150000;
+	turn(0);
+	notice_apply(w.model,
+	    &(struct notice){ NOTICE_FENCED, 0, "h1", "off",
+		model_wall_ms(w.model) + NOTICE_LASTING_MS });
+	end_s = model_wall_ms(w.model) / 1000 + 150;
+	snprintf(until, sizeof until, ":%02d:%02d UTC", (int)(end_s / 60 % 60),
+	    (int)(end_s % 60));
+	for (int minute = 0; minute < 2; minute++) {
+		turn(0);
+		assert_non_null(strstr(g->unarmed, until));
+		assert_non_null(strstr(g->unarmed, "run xendeck failover"));
+	}
+	turn(0);
+	assert_string_equal(g->unarmed, "");
+}
+
+static void
+the_rate_limit_does_not_disarm_pacemaker(void **state)
+{
+	(void)state;
+	begin(2);
+	w.conf.clusters[0].ha = HA_ON_HOSTS;
+	w.conf.clusters[0].fence_interval_ms = 600000;
+	turn(0);
+	guard_keep(g, NOTICE_FENCED, "h1", "off");
+	turn(0);
+	assert_string_equal(g->unarmed, "");
+	turn(2);
+	assert_non_null(strstr(g->blocked, "max_fences"));
+}
+
+static void
+a_host_that_shut_its_guests_down_gets_time(void **state)
+{
+	struct obs_dom *web;
+
+	(void)state;
+	begin(3);
+	w.conf.clusters[0].boot_grace_ms = 5 * 60000;
+	world_undom(&w, 1, 1);
+	web = world_dom(&w, 1, 1, 1, "web");
+	web->flags |= DOM_SHUTDOWN;
+	web->reason = REASON_POWEROFF;
+	turn(0);
+	world_undom(&w, 1, 1);
+	turn(0);
+	turn(2);
+	assert_int_equal(g->proofs[1], PROOF_MISSING);
+	for (int minute = 0; minute < 5; minute++)
+		turn(2);
+	assert_int_equal(g->proofs[1], PROOF_FENCE);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(a_confirmation_lasts, end),
+		cmocka_unit_test_teardown(
+		    a_cleared_slot_ends_the_proof_of_a_fence, end),
+		cmocka_unit_test_teardown(empty_hosts_use_up_no_fence, end),
+		cmocka_unit_test_teardown(
+		    the_rate_limit_does_not_disarm_pacemaker, end),
+		cmocka_unit_test_teardown(hosts_with_vms_do, end),
+		cmocka_unit_test_teardown(the_rate_limit_names_its_end, end),
+		cmocka_unit_test_teardown(
+		    a_host_that_shut_its_guests_down_gets_time, end),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,705 @@
+/* Parses a command's words by its option table, for shell and console. */
+#include "tui/call/call.h"
+
+#include <ctype.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+
+#include "core/base/globs.h"
+#include "core/base/mem.h"
+#include "core/base/suggest.h"
+#include "core/base/units.h"
+#include "core/base/utf8.h"
+#include "core/commands/unfinished.h"
+#include "core/model/libvirt.h"
+#include "core/safety/safety.h"
+#include "core/storage/backup.h"
+#include "core/storage/leftovers.h"
+#include "tui/call/commas.h"
+#include "tui/call/file_operands.h"
+#include "tui/call/form_fields.h"
+#include "tui/call/name_operands.h"
+#include "tui/call/several_vms.h"
+#include "tui/session/target.h"
+#include "tui/term/text.h"
+
+static const struct verb_option *
+find_option(const struct verb *v, const char *name)
+{
+	/* In the shell, it is an option of the program. */
+	static const struct verb_option verbose = { .name = "--verbose" };
+	const struct verb_option *o;
+
+	if (strcmp(name, "--sworn") == 0)
+		name = "--confirm-down";
+	if (strcmp(name, "-y") == 0)
+		name = "--yes";
+	if (strcmp(name, verbose.name) == 0)
+		return &verbose;
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
+		if (strcmp(o->name, name) == 0 ||
+		    (o->alias != NULL && strcmp(o->alias, name) == 0))
+			break;
+	return o;
+}
+
+static char **
+find_value(const struct verb_call *call, const char *name)
+{
+	for (size_t i = call->options.n; i > 0; i -= 2)
+		if (strcmp(call->options.v[i - 2], name) == 0)
+			return &call->options.v[i - 1];
+	return NULL;
+}
+
+static void
+add_pair(struct verb_call *call, const char *name, const char *value)
+{
+	words_append(&call->options, name);
+	words_append(&call->options, value);
+}
+
+/* Whether it has names that verb_call_value reads one by one. A filter or a
+ * pattern may have commas of its own. */
+static bool
+has_names(const struct verb_option *o, const char *value)
+{
+	return (strcmp(o->name, "--without") == 0 ||
+		   (strcmp(o->name, "--confirm-down") == 0 &&
+		       strcmp(o->value, "HOST") == 0)) &&
+	    commas_has_names(value);
+}
+
+/* Scripts rely on a later --disk SIZE replacing an earlier one. */
+static bool
+is_list(const struct verb_option *o)
+{
+	return strstr(o->value, ",...") != NULL &&
+	    strcmp(o->value, "SIZE,...") != 0;
+}
+
+static int
+extend_list(char **list, const char *name, const char *value, struct err *err)
+{
+	char *earlier = *list;
+
+	if (strlen(earlier) + strlen(value) >= OBS_TEXT_MAX)
+		return err_set(err, ERR_USAGE,
+		    "%s: the list is longer than %d bytes", name, OBS_TEXT_MAX);
+	*list = x_asprintf("%s,%s", earlier, value);
+	x_free(earlier);
+	return 0;
+}
+
+static bool
+is_repeatable(const struct verb_option *o)
+{
+	return globs_match("--if --option --without --confirm-down", o->name);
+}
+
+/* A user who gives two of these means both, so neither may be dropped. But
+ * scripts override a store, a backup or a disk by repeating its option. */
+static bool
+names_subject(const struct verb_option *o)
+{
+	if (globs_match("--store --backup --disk", o->name))
+		return false;
+	return globs_match("DEVICE VDEV STORE VM ID URL HOST|auto", o->value) ||
+	    globs_match("--tcp --http --service", o->name);
+}
+
+/* A repeated option extends a list, overrides a choice, or is refused. */
+static int
+add_value(struct verb_call *call, const struct verb_option *o,
+    const char *value, struct err *err)
+{
+	char **earlier = find_value(call, o->name);
+
+	if (has_names(o, value)) {
+		struct words names = { 0 };
+
+		commas_split(&names, value);
+		for (size_t i = 0; i < names.n; i++)
+			add_pair(call, o->name, names.v[i]);
+		words_free(&names);
+		return 0;
+	}
+	if (earlier != NULL && is_list(o))
+		return extend_list(earlier, o->name, value, err);
+	if (earlier != NULL && strcmp(*earlier, value) != 0 &&
+	    !is_repeatable(o)) {
+		if (names_subject(o))
+			return err_set(err, ERR_USAGE,
+			    "%s is given twice; it takes one %s", o->name,
+			    o->value);
+		words_append(&call->overridden, o->name);
+	}
+	add_pair(call, o->name, value);
+	return 0;
+}
+
+/* Returns how many more words the option took (0 or 1), or -1. */
+static int
+read_option(struct verb_call *call, const char *word, const char *next,
+    struct err *err)
+{
+	const char *equals = strchr(word, '=');
+	const char *value = equals != NULL ? equals + 1 : next;
+	const struct verb_option *o;
+	char name[100], hint[128];
+
+	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
+	o = find_option(call->verb, name);
+	if (o == NULL)
+		return err_set(err, ERR_USAGE, "unknown option '%s'%s", name,
+		    suggest_text(&(struct suggest){ .best = verb_nearest_option(
+							call->verb, name) },
+			hint, sizeof hint));
+	if (o->value == NULL && equals != NULL)
+		return err_set(err, ERR_USAGE, "%s takes no value", o->name);
+	if (o->value != NULL && value == NULL)
+		return err_set(err, ERR_USAGE, "missing %s after %s", o->value,
+		    o->name);
+	if (o->value == NULL)
+		add_pair(call, o->name, "");
+	else if (add_value(call, o, value, err) != 0)
+		return -1;
+	return o->value != NULL && equals == NULL;
+}
+
+/* A VM's name may have a comma, so lists of VMs wait for the model. */
+static void
+add_operand(struct verb_call *call, const char *word)
+{
+	if (strstr(call->verb->args, "HOST...") != NULL &&
+	    commas_has_names(word))
+		commas_split(&call->args, word);
+	else
+		words_append(&call->args, word);
+}
+
+/* What a plan builder is given goes into definitions and the journal. */
+static int
+check_word(const struct verb *v, const char *word, struct err *err)
+{
+	bool strict = v->plan != NULL || v->list != NULL;
+	char clean[OBS_TEXT_MAX + 1];
+
+	utf8_clean(clean, sizeof clean, word, strlen(word));
+	if (strict && strcmp(clean, word) != 0)
+		return err_set(err, ERR_USAGE,
+		    "'%.40s' is longer than %d bytes or has control characters",
+		    clean, OBS_TEXT_MAX);
+	if (!v->raw && strlen(word) > PATH_MAX)
+		return err_set(err, ERR_USAGE,
+		    "'%.40s' is longer than %d bytes", clean, PATH_MAX);
+	return 0;
+}
+
+static int
+read_format(struct verb_call *call, struct err *err)
+{
+	const char *name = NULL;
+
+	if (verb_call_choice(&name, call, "--format", "json|csv", err) != 0)
+		return -1;
+	if (name == NULL)
+		return 0;
+	if (verb_call_flag(call, "--json"))
+		return err_set(err, ERR_USAGE,
+		    "--format cannot be used with --json");
+	call->format = strcmp(name, "csv") == 0 ? FORMAT_CSV : FORMAT_JSON;
+	return 0;
+}
+
+int
+verb_call_read(struct verb_call *call, const struct verb *v, int argc,
+    char *const *argv, struct err *err)
+{
+	bool options = !v->raw;
+
+	*call = (struct verb_call){ .verb = v };
+	if (getrandom(&call->seed, sizeof call->seed, 0) < 0)
+		return err_set(err, ERR_FAILED,
+		    "the kernel gives no random numbers");
+	for (int i = 0; i < argc; i++)
+		if (check_word(v, argv[i], err) != 0)
+			return -1;
+	for (int i = 0; i < argc; i++) {
+		int took = 0;
+
+		if (!options || argv[i][0] != '-' || argv[i][1] == '\0')
+			add_operand(call, argv[i]);
+		else if (strcmp(argv[i], "--") == 0)
+			options = false;
+		else
+			took = read_option(call, argv[i],
+			    i + 1 < argc ? argv[i + 1] : NULL, err);
+		if (took < 0)
+			return -1;
+		i += took;
+	}
+	return read_format(call, err);
+}
+
+int
+verb_call_operands(const struct verb_call *call, struct err *err)
+{
+	struct verb_operands o = verb_operands(call->verb);
+	const char *missing = call->verb->args;
+
+	if (call->args.n > o.n && !o.many)
+		return err_set(err, ERR_USAGE, "unexpected argument '%.100s'",
+		    call->args.v[o.n]);
+	if (call->args.n >= o.least)
+		return 0;
+	for (size_t i = 0; i < call->args.n; i++)
+		missing += verb_word_length(missing) + 1;
+	return err_set(err, ERR_USAGE, "missing %.*s",
+	    (int)strcspn(missing, " ."), missing);
+}
+
+void
+verb_call_free(struct verb_call *call)
+{
+	words_free(&call->args);
+	words_free(&call->options);
+	words_free(&call->overridden);
+	x_replace(&call->own_key, NULL);
+}
+
+static char *
+last_value(const struct verb_call *call, const char *name)
+{
+	char **value = find_value(call, name);
+
+	return value != NULL ? *value : NULL;
+}
+
+const char *
+verb_call_option(const struct verb_call *call, const char *name)
+{
+	return last_value(call, name);
+}
+
+bool
+verb_call_flag(const struct verb_call *call, const char *name)
+{
+	return verb_call_option(call, name) != NULL;
+}
+
+const char *
+verb_call_value(const struct verb_call *call, const char *name, size_t i)
+{
+	for (size_t k = 0; k < call->options.n; k += 2)
+		if (strcmp(call->options.v[k], name) == 0 && i-- == 0)
+			return call->options.v[k + 1];
+	return NULL;
+}
+
+static const char *
+why_unlisted(const struct model *m)
+{
+	return inventory_of(m)->error != NULL ? inventory_of(m)->error :
+						"the storage is not listed yet";
+}
+
+const char *
+verb_call_stored_vm(const struct verb_call *call, size_t i)
+{
+	const char *cluster = verb_call_option(call, "--cluster");
+	const char *word = call->args.v[i];
+	size_t n = cluster != NULL ? strlen(cluster) : 0;
+
+	return n > 0 && strncmp(word, cluster, n) == 0 && word[n] == '/' ?
+	    word + n + 1 :
+	    word;
+}
+
+static const char *
+source_of(const struct verb_call *call)
+{
+	if ((call->verb->wants & WANT_SOURCE) == 0)
+		return NULL;
+	if (strncmp(call->verb->args, "SOURCE", 6) == 0)
+		return call->args.n > 0 ? call->args.v[0] : NULL;
+	return verb_call_option(call, "--image");
+}
+
+static unsigned
+parts_of(const struct verb_call *call)
+{
+	const char *const *option = call->verb->wants_with;
+
+	while (option != NULL && *option != NULL &&
+	    verb_call_option(call, *option) == NULL)
+		option++;
+	return option == NULL || *option != NULL ? call->verb->wants : 0;
+}
+
+struct inventory_want
+verb_call_wants(const struct verb_call *call)
+{
+	bool has_path =
+	    call->args.n == 2 && strstr(call->verb->args, "PATH") != NULL;
+	bool has_id =
+	    call->args.n == 2 && strstr(call->verb->args, "[ID]") != NULL;
+	struct inventory_want want = { parts_of(call),
+		.cluster = verb_call_option(call, "--cluster"),
+		.backup = has_id ? call->args.v[1] :
+				   verb_call_option(call, "--backup"),
+		.source = source_of(call),
+		.path = has_path ? call->args.v[1] : NULL,
+		.store = verb_call_option(call, "--store") };
+
+	if (call->args.n == 1 || has_path || has_id)
+		want.vm = verb_call_stored_vm(call, 0);
+	if (want.vm != NULL && verb_names_takes_list(call->verb) &&
+	    commas_has_names(want.vm))
+		want.vm = NULL;
+	if (call->verb->wants != 0 && verb_call_flag(call, "--vm"))
+		want.parts |= WANT_POOLS;
+	if (call->verb->wants_with != NULL &&
+	    !verb_call_flag(call, "--add-pci") &&
+	    !verb_call_flag(call, "--remove-pci"))
+		want.parts &= ~(unsigned)WANT_PCI;
+	return want;
+}
+
+void
+verb_call_print(const struct verb_call *call, const struct listing *l)
+{
+	enum listing_format format =
+	    verb_call_flag(call, "--json") ? FORMAT_JSON : call->format;
+
+	if (l->one_value && format == FORMAT_TEXT)
+		printf("%s\n", l->rows->cells[l->rows->n - 1]);
+	else
+		listing_print(l, format, true);
+}
+
+static void
+list_named(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	struct verb_call split = *call;
+	struct err err;
+
+	if (call->verb->args[0] == '\0' &&
+	    verb_call_operands(call, &err) != 0) {
+		snprintf(out->note, sizeof out->note, "%s", err.msg);
+		return;
+	}
+	split.args = verb_names_operands(call, m);
+	call->verb->list(out, &split, m);
+	if (out->note[0] == '\0' && verb_names_check(&split, m, &err) != 0)
+		snprintf(out->note, sizeof out->note, "%s", err.msg);
+	words_free(&split.args);
+}
+
+void
+verb_call_list(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	*out = (struct listing){ .rows = NULL };
+	if (call->verb->wants == 0 || call->verb->live) {
+		list_named(out, call, m);
+		return;
+	}
+	if (!inventory_of(m)->known || inventory_of(m)->error != NULL)
+		snprintf(out->note, sizeof out->note, "%s", why_unlisted(m));
+	if (inventory_of(m)->known)
+		list_named(out, call, m);
+}
+
+/* The backup that a day or time has turned out to mean. */
+static void
+name_backup(struct verb_result *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct inventory_want want = verb_call_wants(call);
+	const struct manifest *x = &inventory_of(m)->manifest;
+	char date[TEXT_MAX];
+
+	if ((want.parts & (WANT_MANIFEST | WANT_FILES)) == 0 ||
+	    want.backup == NULL || x->found != 1 ||
+	    strcmp(want.backup, x->id) == 0)
+		return;
+	text_date(date, backup_id_ms(x->id));
+	verb_warn(out, "This is backup %s, from %s.", x->id, date);
+}
+
+static int
+plan_one(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	struct verb_call split = *call;
+	const struct vm *vm;
+	int rc;
+
+	if (call->verb->changes_vm && call->args.n > 0 &&
+	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL &&
+	    libvirt_check(m, vm->cluster, vm->name, err) != 0)
+		return -1;
+	split.args = verb_names_operands(call, m);
+	rc = call->verb->plan(out, &split, m, err);
+	words_free(&split.args);
+	name_backup(out, call, m);
+	verb_files_warn(out, rc, call, err);
+	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
+		const struct request *r = &out->plan.steps[i].req;
+
+		rc = safety_writable(conf, conf->hosts[r->host].cluster, err);
+		if (rc == 0)
+			rc = safety_check_libvirt(m, r, err);
+		if (rc == 0 && r->op == REQ_TASK && r->name != NULL &&
+		    (r->flags & REQUEST_RECOVERY) == 0)
+			rc = unfinished_check_vm(m, r->cluster, r->name, err);
+	}
+	if (rc == 0 && call->args.n > 0 &&
+	    strncmp(call->verb->args, "VM", 2) == 0 &&
+	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL)
+		task_name_subject(&out->plan, vm->name);
+	return rc;
+}
+
+int
+verb_call_plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	int rc;
+
+	*out = (struct verb_result){ .word = "" };
+	plan_init(&out->plan);
+	out->plan.seed = call->seed;
+	out->reads_source = source_of(call) != NULL;
+	if (parts_of(call) != 0 && !inventory_of(m)->known)
+		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
+	if (verb_several_is(call, m))
+		rc = verb_several_plan(out, plan_one, call, m, err);
+	else
+		rc = plan_one(out, call, m, err);
+	if (rc == 0 && (parts_of(call) & WANT_POOLS) != 0)
+		leftovers_add(&out->plan, m);
+	if (rc == 0 && out->plan.n == 0 && out->warning[0] == '\0')
+		strcpy(out->warning, "Nothing to do.");
+	if (rc != 0)
+		plan_free(&out->plan);
+	return rc;
+}
+
+void
+verb_call_order(struct order *o, const struct verb_call *call)
+{
+	o->call = call;
+	o->build = verb_call_plan;
+}
+
+bool
+verb_fits_domain(const struct vm *vm, const struct model *m)
+{
+	(void)m;
+	return vm_main(vm) != NULL;
+}
+
+const struct vm *
+verb_call_vm(const struct verb_call *call, const struct model *m,
+    struct err *err)
+{
+	return verb_call_find_vm(call->args.n == 1 ? call->args.v[0] : NULL, m,
+	    err);
+}
+
+const struct vm *
+verb_call_find_vm(const char *word, const struct model *m, struct err *err)
+{
+	struct targets t = { 0 };
+	const struct vm *vm = NULL;
+	bool many;
+
+	if (word == NULL || targets_add(&t, m, word, &many, err) == 0) {
+		if (t.n == 1)
+			vm = model_vm(m, t.v[0]);
+		else
+			err_set(err, ERR_USAGE, "expected one VM");
+	}
+	targets_free(&t);
+	return vm;
+}
+
+int
+verb_call_targets(struct targets *t, struct plan *p,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	bool many;
+
+	for (size_t i = 0; i < call->args.n; i++)
+		if (targets_add(t, m, call->args.v[i], &many, err) != 0)
+			return -1;
+	if (t->n == 0)
+		return err_set(err, ERR_USAGE, "expected VMs or patterns");
+	p->title = t->n == 1 ?
+	    x_asprintf("%s %s", call->verb->name, model_vm(m, t->v[0])->name) :
+	    x_asprintf("%s %zu VMs", call->verb->name, t->n);
+	return 0;
+}
+
+int
+verb_call_host(uint32_t *host, const char *name, const struct model *m,
+    struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	char hint[128];
+
+	*host = name != NULL ? conf_find_host(conf, name) : MODEL_NONE;
+	if (name == NULL || *host != CONF_NO_HOST)
+		return 0;
+	return err_set(err, ERR_USAGE, "there is no host '%.100s'%s", name,
+	    conf_suggest_host(conf, name, hint, sizeof hint));
+}
+
+/* name: what --cluster said, or NULL. */
+static int
+no_cluster(const struct conf *conf, const char *name, struct err *err)
+{
+	char all[200] = "", hint[128];
+	struct suggest s;
+
+	suggest_start(&s, name != NULL ? name : "");
+	for (size_t i = 0; i < conf->nclusters; i++) {
+		size_t n = strlen(all);
+
+		snprintf(all + n, sizeof all - n, "%s%s", n > 0 ? ", " : "",
+		    conf->clusters[i].name);
+		suggest_offer(&s, conf->clusters[i].name);
+	}
+	if (name == NULL)
+		return err_set(err, ERR_USAGE,
+		    "there are several clusters (%s); add --cluster or --on",
+		    all);
+	return err_set(err, ERR_USAGE,
+	    "--cluster: no cluster is called '%.100s'%s", name,
+	    suggest_text(&s, hint, sizeof hint));
+}
+
+int
+verb_call_place(uint32_t *cluster, uint32_t *host, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *name = verb_call_option(call, "--cluster");
+	const struct conf *conf = model_conf(m);
+	size_t candidates = 0;
+
+	if (verb_call_host(host, verb_call_option(call, "--on"), m, err) != 0)
+		return -1;
+	if (name != NULL &&
+	    (*cluster = conf_find_cluster(conf, name)) == CONF_NO_CLUSTER)
+		return no_cluster(conf, name, err);
+	if (*host != MODEL_NONE)
+		*cluster = conf->hosts[*host].cluster;
+	if (*cluster == CONF_NO_CLUSTER)
+		*cluster = conf_only_cluster(conf);
+	if (*cluster != CONF_NO_CLUSTER)
+		return 0;
+	for (uint32_t i = 0; i < conf->nclusters; i++)
+		if (conf->clusters[i].role == ROLE_XEN &&
+		    !conf->clusters[i].production) {
+			*cluster = i;
+			candidates++;
+		}
+	return candidates == 1 ? 0 : no_cluster(conf, NULL, err);
+}
+
+int
+verb_call_count(const struct verb_call *call, size_t n, struct err *err)
+{
+	return call->args.n == n ?
+	    0 :
+	    err_set(err, ERR_USAGE, "expected %s",
+		n > 0 ? call->verb->args : "no arguments");
+}
+
+int
+verb_call_size(int64_t *out, const char *text, struct err *err)
+{
+	if (text != NULL &&
+	    (units_parse_kb(out, text) != 0 || *out <= 0 ||
+		*out > INT64_C(1) << 40))
+		return err_set(err, ERR_USAGE,
+		    "'%s' is not a size such as 512M or 10G", text);
+	*out = (*out + 1023) / 1024 * 1024;
+	return 0;
+}
+
+int
+verb_call_number(int *out, const struct verb_call *call, const char *name,
+    int most, struct err *err)
+{
+	const char *text = verb_call_option(call, name);
+	char *end;
+	long n;
+
+	if (text == NULL)
+		return 0;
+	n = strtol(text, &end, 10);
+	if (*end != '\0' || n < 1 || n > most)
+		return err_set(err, ERR_USAGE,
+		    "%s needs a number from 1 to %d, not '%.40s'", name, most,
+		    text);
+	*out = (int)n;
+	return 0;
+}
+
+int
+verb_call_time(int64_t *ms, const struct verb_call *call, const char *name,
+    struct err *err)
+{
+	const char *text = verb_call_option(call, name);
+
+	if (text == NULL || (units_parse_ms(ms, text) == 0 && *ms > 0))
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "%s needs a time such as 90s or 2h, not '%.40s'", name, text);
+}
+
+int
+verb_call_choice(const char **out, const struct verb_call *call,
+    const char *name, const char *choices, struct err *err)
+{
+	char *text = last_value(call, name);
+
+	if (text == NULL)
+		return 0;
+	for (char *c = text; *c != '\0'; c++)
+		*c = (char)tolower((unsigned char)*c);
+	*out = text;
+	for (const char *s = choices; *s != '\0'; s += strspn(s, "|")) {
+		size_t n = strcspn(s, "|");
+
+		if (strlen(text) == n && strncmp(s, text, n) == 0)
+			return 0;
+		s += n;
+	}
+	return err_set(err, ERR_USAGE, "%s needs one of %s, not '%.40s'", name,
+	    choices, text);
+}
+
+int
+verb_call_filter(char text[QUERY_TEXT_MAX + 1], const struct verb_call *call,
+    size_t first, struct err *err)
+{
+	for (size_t i = first; i < call->args.n; i++) {
+		size_t n = strlen(text), room = QUERY_TEXT_MAX + 1 - n;
+
+		if ((size_t)snprintf(text + n, room, "%s%s", n > 0 ? " " : "",
+			call->args.v[i]) >= room)
+			return err_set(err, ERR_USAGE,
+			    "the filter is longer than %d bytes",
+			    QUERY_TEXT_MAX);
+	}
+	return 0;
+}

@@ -1,0 +1,351 @@
+/* Finds commands in a table and describes them. */
+#include "tui/call/entry.h"
+#include "core/base/globs.h"
+#include "core/base/suggest.h"
+#include "tui/call/file_operands.h"
+#include "tui/call/synonyms.h"
+
+#include <stdio.h>
+#include <string.h>
+
+const char *const verb_group_titles[GROUP_COUNT] = {
+	[GROUP_VIEW] = "View and monitor",
+	[GROUP_VM] = "Control VMs",
+	[GROUP_DEVICES] = "Change resources and devices",
+	[GROUP_CLUSTER] = "Migrate and balance",
+	[GROUP_HA] = "Handle host failures",
+	[GROUP_STORAGE] = "Create VMs and manage storage",
+	[GROUP_BACKUP] = "Protect, back up and restore",
+	[GROUP_SETUP] = "Set up and diagnose",
+};
+
+static const struct verb_option list_options[] = {
+	{ "--json", NULL, NULL, "the same as --format json" },
+	OPTION_FORMAT,
+	{ .name = NULL },
+};
+static const struct verb_option plan_options[] = {
+	OPTION_YES,
+	OPTION_DRY_RUN,
+	{ "--json", NULL, NULL, "print the steps and their results as JSON" },
+	{ .name = NULL },
+};
+static const struct verb_option action_options[] = {
+	{ "--on", NULL, "HOST",
+	    "the host to use; by default the VM's current or home host" },
+	{ "--timeout", NULL, "TIME",
+	    "stop waiting after this time, such as 90s; the action continues. "
+	    "By default there is no limit" },
+	{ .name = NULL },
+};
+
+/* The length of name if the line starts with its whole words, else 0. */
+static size_t
+leads(const char *name, const char *line)
+{
+	size_t n = strlen(name);
+
+	if (strncmp(name, line, n) != 0)
+		return 0;
+	return line[n] == '\0' || line[n] == ' ' ? n : 0;
+}
+
+/* In a row, whatever the order of the options: migrate --pool P --cold. */
+enum { REPLACEMENTS = 2 };
+
+/* The command that replaces v if the word is among its arguments; else v. */
+static const struct verb *
+replacement(const struct verb *const *table, const struct verb *v,
+    const char *word)
+{
+	size_t n = strcspn(word, "= ");
+
+	for (; v != NULL && *table != NULL; table++)
+		if ((*table)->replaces != NULL &&
+		    strcmp((*table)->replaces, v->name) == 0 &&
+		    strlen((*table)->with_option) == n &&
+		    strncmp((*table)->with_option, word, n) == 0)
+			return *table;
+	return v;
+}
+
+bool
+verb_in_shell(const struct verb *v)
+{
+	return v->plan != NULL || v->list != NULL || v->action != NULL ||
+	    v->report != NULL || v->run != NULL;
+}
+
+bool
+verb_in_console(const struct verb *v)
+{
+	return v->run == NULL || v->spawn != SPAWN_NEVER || v->key != NULL ||
+	    v->open != NULL || v->goal != NULL || v->list != NULL;
+}
+
+bool
+verb_is_public(const struct verb *v)
+{
+	return v->help != NULL && verb_in_shell(v);
+}
+
+static const struct verb *
+match(const struct verb *const *table, const char *line, size_t *length,
+    bool shell)
+{
+	const struct verb *const *all = table, *best = NULL;
+	size_t longest = 0;
+
+	for (; *table != NULL; table++) {
+		const char *const *alias = (*table)->aliases;
+		size_t n = leads((*table)->name, line);
+
+		if (n == 0 && (*table)->former != NULL)
+			n = leads((*table)->former, line);
+		while (n == 0 && alias != NULL && *alias != NULL)
+			n = leads(*alias++, line);
+		if (n > longest && (!shell || verb_in_shell(*table))) {
+			longest = n;
+			best = *table;
+		}
+	}
+	if (length != NULL)
+		*length = longest;
+	for (int pass = 0; pass < REPLACEMENTS; pass++)
+		for (const char *s = line; (s = strstr(s, " --")) != NULL;)
+			best = replacement(all, best, ++s);
+	return best;
+}
+
+const struct verb *
+verb_match(const struct verb *const *table, const char *line, size_t *length)
+{
+	return match(table, line, length, false);
+}
+
+/* `snapshot list LABEL --yes` is older than the subcommand, which takes neither
+ * option. */
+static bool
+snapshots_vm_called_list(const char *const *words, size_t n)
+{
+	for (size_t i = 2; i < n; i++)
+		if (globs_match("--yes --dry-run", words[i]))
+			return strcmp(words[0], "snapshot") == 0 &&
+			    strcmp(words[1], "list") == 0;
+	return false;
+}
+
+const struct verb *
+verb_match_words(const struct verb *const *table, const char *const *words,
+    size_t n, size_t *used)
+{
+	const struct verb *v;
+	char line[128];
+	size_t length;
+
+	*used = 1;
+	if (n == 0 || strchr(words[0], ' ') != NULL)
+		return NULL;
+	if (snapshots_vm_called_list(words, n))
+		return match(table, words[0], NULL, true);
+	snprintf(line, sizeof line, "%s %s", words[0],
+	    n > 1 && strchr(words[1], ' ') == NULL ? words[1] : "");
+	v = match(table, line, &length, true);
+	if (length > strlen(words[0]))
+		*used = 2;
+	for (int pass = 0; pass < REPLACEMENTS; pass++)
+		for (size_t i = 1; i < n; i++)
+			v = replacement(table, v, words[i]);
+	return v;
+}
+
+const char *
+verb_subcommand(const struct verb *v, const char *parent)
+{
+	size_t n = leads(parent, v->name);
+
+	return n > 0 && v->name[n] == ' ' ? v->name + n + 1 : NULL;
+}
+
+static const struct verb_option *
+file_options(const struct verb_file *files)
+{
+	static const struct verb_option options[] = {
+		{ "--here", NULL, NULL,
+		    "after ha enable: save it on this machine, in a script "
+		    "too" },
+		{ "--there", NULL, NULL,
+		    "after ha enable: mean files on guard's host" },
+		{ .name = NULL },
+	};
+
+	if (files == NULL || files->kind == FILE_SETTING)
+		return NULL;
+	return verb_files_is_result(files->kind) ? options : options + 1;
+}
+
+const struct verb_option *
+verb_option_at(const struct verb *v, size_t i)
+{
+	const struct verb_option *const tables[] = {
+		v->options,
+		v->action != NULL ? action_options : NULL,
+		v->action != NULL || v->plan != NULL ? plan_options : NULL,
+		v->list != NULL ? list_options : NULL,
+		file_options(v->files),
+	};
+
+	for (size_t t = 0; t < sizeof tables / sizeof tables[0]; t++)
+		for (const struct verb_option *o = tables[t];
+		     o != NULL && o->name != NULL; o++)
+			if (i-- == 0)
+				return o;
+	return NULL;
+}
+
+bool
+verb_has_option(const struct verb *v, const char *name)
+{
+	const struct verb_option *o;
+
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
+		if (strcmp(o->name, name) == 0)
+			return true;
+	return false;
+}
+
+const char *
+verb_nearest_option(const struct verb *v, const char *word)
+{
+	static const struct {
+		const char *name, *here;
+	} others[] = {
+		{ "--ram", "--memory" },
+		{ "--maxmem", "--max-memory" },
+		{ "--ip", "--address" },
+		{ "--gw", "--gateway" },
+		{ "--cpus", "--vcpus" },
+		{ "--cores", "--vcpus" },
+		{ "--size", "--disk" },
+		{ "--storage", "--pool" },
+		{ "--target", "--to" },
+		{ "--host", "--to" },
+		{ "--host", "--on" },
+		{ "--csv", "--format" },
+		{ "-n", "--dry-run" },
+	};
+	const struct verb_option *o;
+	struct suggest s;
+
+	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+		if (strcmp(others[i].name, word) == 0 &&
+		    verb_has_option(v, others[i].here))
+			return others[i].here;
+	/* Without the dashes, which would make short words look alike. */
+	word += strspn(word, "-");
+	if (strlen(word) < 2)
+		return NULL;
+	suggest_start(&s, word);
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
+		if (strncmp(o->name, "--", 2) != 0)
+			continue;
+		if (strncmp(o->name + 2, word, strlen(word)) == 0)
+			return o->name;
+		suggest_offer(&s, o->name + 2);
+	}
+	return s.best != NULL ? s.best - 2 : NULL;
+}
+
+int
+verb_word_length(const char *s)
+{
+	int n = 0, depth = 0;
+	bool quoted = false;
+
+	for (; s[n] != '\0' && (s[n] != ' ' || depth > 0 || quoted); n++) {
+		depth += (s[n] == '[') - (s[n] == ']');
+		quoted ^= s[n] == '`';
+	}
+	return n;
+}
+
+struct verb_operands
+verb_operands(const struct verb *v)
+{
+	struct verb_operands o = { .many = strstr(v->args, "...") != NULL };
+
+	for (const char *s = v->args; *s != '\0'; o.n++) {
+		int n = verb_word_length(s);
+
+		o.least += *s != '[' || s[n - 1] != ']';
+		s += n + (s[n] == ' ');
+	}
+	return o;
+}
+
+void
+verb_describe(char *out, size_t size, const struct verb *v)
+{
+	const char *args = v->line_args != NULL ? v->line_args : v->args;
+
+	snprintf(out, size, "%s%s%s: %s", v->name, args[0] != '\0' ? " " : "",
+	    args, v->help);
+}
+
+const char *
+verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
+{
+	const struct verb_option *o;
+
+	snprintf(out, VERB_USAGE_MAX, "%s", v->args);
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
+		size_t n = strlen(out);
+		bool required = leads("required:", o->help) > 0;
+
+		/* These come last, and mean nothing in the console. */
+		if (o == file_options(v->files))
+			break;
+		snprintf(out + n, VERB_USAGE_MAX - n,
+		    required ? "%s%s%s%s" : "%s[%s%s%s]", n > 0 ? " " : "",
+		    o->name, o->value != NULL ? " " : "",
+		    o->value != NULL ? o->value : "");
+	}
+	return out;
+}
+
+static bool
+is_parent(const struct verb *const *table, const char *word)
+{
+	while (*table != NULL && verb_subcommand(*table, word) == NULL)
+		table++;
+	return *table != NULL;
+}
+
+const char *
+verb_nearest(const struct verb *const *table,
+    bool (*test)(const struct verb *v), const char *word, const char *next)
+{
+	bool may_lack_parent = !is_parent(table, word);
+	const char *meant;
+	struct suggest one, two;
+	char both[128];
+
+	snprintf(both, sizeof both, "%s %.*s", word, (int)strcspn(next, " "),
+	    next);
+	meant = verb_synonym(both);
+	suggest_start(&one, word);
+	suggest_start(&two, both);
+	for (; meant == NULL && *table != NULL; table++) {
+		const char *name = (*table)->name, *sub = strchr(name, ' ');
+
+		if (!test(*table))
+			continue;
+		if (may_lack_parent && sub != NULL &&
+		    strcmp(sub + 1, word) == 0)
+			meant = name; /* its parent was left out */
+		suggest_offer(sub != NULL ? &two : &one, name);
+	}
+	if (meant != NULL)
+		return meant;
+	return two.best != NULL && two.distance <= 2 ? two.best : one.best;
+}

@@ -1,0 +1,230 @@
+/* What commands use to fill their forms. */
+#include "tui/call/form_fields.h"
+
+#include "core/actions/comeback.h"
+#include "core/base/format.h"
+#include "core/base/mem.h"
+#include "core/config/conf_print.h"
+#include "core/config/confkey.h"
+#include "core/ha/survivor.h"
+#include "core/model/notice.h"
+#include "core/pools/vmdisk.h"
+#include "core/safety/safety.h"
+#include "core/storage/revive.h"
+#include "tui/session/hanode.h"
+#include "tui/session/settings.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+void
+field_choice(struct field_offer *out, const char *value, const char *fmt, ...)
+{
+	struct field_choice *c = out->choices;
+
+	while (c < out->choices + out->n && strcmp(c->value, value) != 0)
+		c++;
+	if (c < out->choices + out->n || out->n == FORM_CHOICES)
+		return;
+	snprintf(c->value, sizeof c->value, "%s", value);
+	FORMAT_ARGS(c->note, fmt);
+	out->n++;
+}
+
+void
+field_initial(struct field_offer *out, const char *fmt, ...)
+{
+	FORMAT_ARGS(out->initial, fmt);
+}
+
+static void add_line(char *text, size_t size, const char *fmt, va_list ap)
+    __attribute__((format(printf, 3, 0)));
+
+static void
+add_line(char *text, size_t size, const char *fmt, va_list ap)
+{
+	size_t n = strlen(text);
+
+	if (n > 0 && n + 1 < size)
+		text[n++] = '\n';
+	vsnprintf(text + n, size - n, fmt, ap);
+}
+
+void
+verb_warn(struct verb_result *out, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	add_line(out->warning, sizeof out->warning, fmt, ap);
+	va_end(ap);
+}
+
+void
+verb_preview(struct verb_result *out, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	add_line(out->preview, sizeof out->preview, fmt, ap);
+	va_end(ap);
+}
+
+int
+verb_read_size(int64_t *kb, const char *option, const char *text, bool memory,
+    struct err *err)
+{
+	char mib[32];
+
+	if (text == NULL)
+		return 0;
+	if (memory && text[0] != '\0' && strlen(text) < sizeof mib - 1 &&
+	    text[strspn(text, "0123456789")] == '\0') {
+		snprintf(mib, sizeof mib, "%sM", text);
+		text = mib;
+	}
+	if (verb_call_size(kb, text, err) != 0)
+		return err_prefix(err, "%s", option);
+	return 0;
+}
+
+void
+field_offer_setting(struct field_offer *out, const char *key,
+    const struct conf *conf)
+{
+	char value[CONF_PRINT_VALUE];
+	const void *entry;
+	struct confkey k;
+
+	if (confkey_parse(&k, key, NULL) != 0 || k.setting == NULL)
+		return;
+	if ((entry = confkey_entry(&k, conf)) != NULL)
+		field_initial(out, "%s",
+		    conf_print_value(value, k.setting, entry));
+	if (k.setting->type == CONF_BOOL) {
+		field_choice(out, "false", "%s", "");
+		field_choice(out, "true", "%s", "");
+	}
+	for (const struct conf_word *w = k.setting->words;
+	     w != NULL && w->word != NULL; w++)
+		field_choice(out, w->word, "%s", "");
+}
+
+/* A guard of an earlier release names no file, and reads none again by itself.
+ */
+bool
+verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
+    const struct model *m)
+{
+	const struct notice *reads =
+	    notice_find(m, NOTICE_GUARD_FILE, cluster, "");
+	const char *name = model_conf(m)->clusters[cluster].name;
+	char *file = settings_file(model_conf(m));
+	bool unguarded = true;
+
+	/* On a busy host, guard's notices can come late. */
+	if (conf_ha_cluster(model_conf(m)) == cluster && hanode_runs_guard())
+		unguarded = false;
+	else if (notice_find(m, NOTICE_GUARD, cluster, "") == NULL)
+		verb_warn(out,
+		    "No guard runs for %s, so nothing keeps this up. %s", name,
+		    conf_ha_cluster(model_conf(m)) == cluster ?
+			"See xendeck ha status" :
+			"Start it with: systemctl enable --now xendeck-guard");
+	else if (reads == NULL)
+		verb_warn(out,
+		    "Guard needs a restart for this: systemctl restart "
+		    "xendeck-guard");
+	else if (strcmp(reads->text, file) != 0)
+		verb_warn(out,
+		    "Guard reads %s, so it will not see this. Use that file "
+		    "with -c.",
+		    reads->text);
+	else if (notice_find(m, NOTICE_HOLD, cluster, "") != NULL)
+		verb_warn(out, "Guard is on hold until: xendeck ha resume %s",
+		    name);
+	else
+		unguarded = false;
+	x_free(file);
+	return unguarded;
+}
+
+/* A fenced host is verified before the shutdown too, or the VM might stay off.
+ */
+static int
+begin_downtime(struct downtime *d, struct plan *p, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	struct action a;
+	struct err why;
+
+	if (survivor_can_prove(m, vm->cluster)) {
+		*d = (struct downtime){ .vm = vm, .first = (uint32_t)p->n };
+		survivor_add_proofs(p, m, vm->cluster);
+		action_init(&a, ACTION_SHUTDOWN, vm->id);
+		return action_plan(p, &a, m, err);
+	}
+	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, &why) != 0)
+		return err_set(err, why.kind,
+		    "%s. If that host is off, shut the VM down, repeat this, "
+		    "and run: xendeck start %s --confirm-down %s",
+		    why.msg, vm->name, vm->name);
+	return downtime_begin(d, p, vm, m, err);
+}
+
+int
+verb_stop(struct downtime *d, struct verb_result *out,
+    const struct verb_call *call, const struct vm *vm, const struct model *m,
+    struct err *err)
+{
+	*d = (struct downtime){ .vm = NULL };
+	if (vm->ncopies != 1)
+		return vmdisk_check_stopped(vm, m, err);
+	if (!verb_call_flag(call, "--stop"))
+		return err_set(err, ERR_REFUSED,
+		    "--stop: %s is running on %s; shut it down first, or let "
+		    "this option stop and restart it",
+		    vm->name, model_host(m, vm->host)->name);
+	if (begin_downtime(d, &out->plan, vm, m, err) != 0)
+		return -1;
+	x_replace(&out->plan.title, NULL); /* the change gives it one */
+	verb_warn(out,
+	    "%s is shut down first, and started again after the change.",
+	    vm->name);
+	return 0;
+}
+
+int
+verb_stop_checked(struct downtime *d, struct verb_result *out,
+    const struct verb_call *call, const struct vm *vm, const struct model *m,
+    struct err *err)
+{
+	uint32_t first = (uint32_t)out->plan.n;
+
+	if (vm->ncopies == 1 && verb_call_flag(call, "--stop") &&
+	    comeback_plan(&out->plan, m, vm, vm->host, err) != 0)
+		return -1;
+	if (verb_stop(d, out, call, vm, m, err) != 0)
+		return -1;
+	d->first = first;
+	return 0;
+}
+
+int
+verb_restart(const struct downtime *d, struct verb_result *out,
+    const struct model *m, struct err *err)
+{
+	const struct revive how = { .start = true };
+	const struct def *def;
+	uint32_t host;
+
+	if (d->vm == NULL)
+		return 0;
+	if (!survivor_can_prove(m, d->vm->cluster))
+		return downtime_end(d, &out->plan, false, m, err);
+	if ((def = vmdisk_definition(&host, d->vm, m, err)) == NULL)
+		return -1;
+	plan_chain(&out->plan, d->first);
+	return revive_start(&out->plan, &how, def, host, m, err);
+}

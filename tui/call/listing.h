@@ -1,0 +1,93 @@
+#ifndef TUI_LISTING_H
+#define TUI_LISTING_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/arena.h"
+#include "core/base/buf.h"
+#include "tui/call/subject.h"
+
+/* A table that a command shows: as text, as JSON Lines, or as a screen. */
+
+enum { LISTING_COLUMNS = 16 };
+
+struct listing_row {
+	const char *cells[LISTING_COLUMNS];
+	/* For JSON: a cell with a suffix ("_kb") is that number. */
+	const char *suffixes[LISTING_COLUMNS];
+	double numbers[LISTING_COLUMNS];
+	const char *typed; /* further members of its JSON object; or NULL */
+	bool alert;
+	size_t n;
+	const char *heading; /* the console shows it instead; or NULL */
+	const char
+	    *detail; /* the console shows it for the selected row; or NULL */
+	const char *opens; /* in place of the table's; or NULL */
+	const char
+	    *remedy; /* the command line that Enter runs instead; or NULL */
+	struct subject about;
+};
+
+/* In the console, the key runs this command on the selected row. */
+struct listing_key {
+	char key; /* 0 ends the table */
+	const char *label, *command;
+};
+
+struct listing {
+	const char *const *columns; /* in lower case; ends with NULL */
+	size_t shown; /* further columns are only in JSON; 0: none are */
+	const char *const
+	    *on_screen; /* the console's columns; NULL: the same */
+	const struct listing_key *keys; /* or NULL */
+	const char *opens; /* the command that Enter runs; or NULL */
+	bool one_value;    /* as text, the shell prints only the last cell */
+	struct listing_row *rows;
+	size_t n, cap;
+	int widths[LISTING_COLUMNS];
+	const char
+	    *units[LISTING_COLUMNS]; /* the suffix of a column's numbers */
+	char note[512];              /* why it is incomplete; or "" */
+	char hint[100];  /* for the shell: what needs attention; or "" */
+	char place[400]; /* for the console: the directory it lists; or "" */
+	struct arena mem;
+};
+
+void listing_free(struct listing *l);
+/* Begins a row, to which the next cells go. */
+void listing_row(struct listing *l);
+void listing_heading(struct listing *l, const char *text);
+void listing_detail(struct listing *l, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+/* What the row stands for, to the console's commands. Copies the names. */
+void listing_about(struct listing *l, const struct subject *about);
+/* "" is none. */
+void listing_remedy(struct listing *l, const char *command);
+void listing_text(struct listing *l, const char *text);
+void listing_size(struct listing *l, int64_t kb);
+/* Negative: unknown. */
+void listing_integer(struct listing *l, int64_t n);
+void listing_duration(struct listing *l, int64_t ms);
+void listing_number(struct listing *l, const char *text, const char *suffix,
+    double number);
+/* Only in JSON: the typed value of something that a cell has in words. A number
+ * that is negative or INT64_MAX is unknown, and left out. A word is one of
+ * ours, and needs no escapes. */
+void listing_json_bool(struct listing *l, const char *name, bool value);
+void listing_json_word(struct listing *l, const char *name, const char *word);
+void listing_json_number(struct listing *l, const char *name, int64_t value);
+/* Whether the row stands out on the screen. */
+void listing_alert(struct listing *l, bool alert);
+
+/* Appends that row, or for NULL the titles. */
+void listing_line(struct buf *out, const struct listing *l,
+    const struct listing_row *row);
+
+enum listing_format { FORMAT_TEXT, FORMAT_JSON, FORMAT_CSV };
+
+/* On standard output. Without titles, it continues an earlier table. */
+void
+listing_print(const struct listing *l, enum listing_format format, bool titles);
+
+#endif

@@ -1,0 +1,90 @@
+/* A remedy as a call of its command. */
+#include "tui/call/remedycall.h"
+
+#include <string.h>
+
+#include "tui/call/verb_act_parse.h"
+
+/* The reverse of quote_argv. */
+static void
+unquote(struct words *out, const char *s)
+{
+	while (*s != '\0') {
+		struct buf word = BUF_INIT(BUF_UNLIMITED);
+
+		for (bool quoted = false; *s != '\0' && (quoted || *s != ' ');
+		     s++)
+			if (*s == '\'')
+				quoted = !quoted;
+			else if (!quoted && s[0] == '\\' && s[1] != '\0')
+				buf_add(&word, ++s, 1);
+			else
+				buf_add(&word, s, 1);
+		words_append(out, word.len > 0 ? word.p : "");
+		buf_free(&word);
+		s += strspn(s, " ");
+	}
+}
+
+int
+remedycall_read(struct verb_call *call, const struct verb *const *table,
+    const char *line, struct err *err)
+{
+	size_t n = 0;
+	const struct verb *v = verb_match(table, line, &n);
+	struct words words = { 0 };
+	int rc;
+
+	*call = (struct verb_call){ .verb = NULL };
+	if (v == NULL) {
+		err_set(err, ERR_USAGE, "unknown command: %.100s", line);
+		return -1;
+	}
+	unquote(&words, line + n + strspn(line + n, " "));
+	rc = verb_call_read(call, v, (int)words.n, words.v, err);
+	words_free(&words);
+	return rc;
+}
+
+static int
+fill_action(struct order *o, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct buf notes = BUF_INIT(BUF_UNLIMITED);
+	struct verb_act_args args;
+	int rc = verb_act_read(&args, call, err);
+
+	if (rc == 0)
+		rc = verb_act_order(o, &args, m, &notes, err);
+	buf_free(&notes);
+	return rc;
+}
+
+static bool
+can_plan(const struct verb_call *call, const struct model *m)
+{
+	unsigned parts = verb_call_wants(call).parts;
+
+	return call->verb->plan != NULL &&
+	    (parts == 0 || (parts == WANT_POOLS && inventory_of(m)->known));
+}
+
+int
+remedycall_check(const struct verb *const *table, const char *line,
+    const struct model *m, struct err *err)
+{
+	struct order o = { .v = NULL };
+	struct verb_call call;
+	int rc = remedycall_read(&call, table, line, err);
+
+	if (rc == 0 && call.verb->action != NULL)
+		rc = fill_action(&o, &call, m, err);
+	else if (rc == 0 && can_plan(&call, m))
+		verb_call_order(&o, &call);
+	if (rc == 0 && (o.n > 0 || o.call != NULL) &&
+	    !order_plan(&o, m, NULL) && o.refusals != NULL)
+		rc = err_set(err, o.refused, "%s", o.refusals);
+	order_free(&o);
+	verb_call_free(&call);
+	return rc;
+}

@@ -1,0 +1,16 @@
+#ifndef TUI_REMEDYCALL_H
+#define TUI_REMEDYCALL_H
+
+#include "tui/call/call.h"
+
+/* The lines here are those of remedy_command(). */
+
+/* Free the call even after -1. */
+int remedycall_read(struct verb_call *call, const struct verb *const *table,
+    const char *line, struct err *err);
+/* -1 and why, if the command's own planner refuses it now. A command that needs
+ * more than the model and its pools passes. */
+int remedycall_check(const struct verb *const *table, const char *line,
+    const struct model *m, struct err *err);
+
+#endif

@@ -1,0 +1,173 @@
+/* Each VM gets the plan that it would get alone. Those plans do not know of
+ * each other, so whatever only one of them can have is refused. */
+#include "tui/call/several_vms.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/actions/mass.h"
+#include "core/base/mem.h"
+#include "core/pools/volplan.h"
+#include "tui/call/commas.h"
+#include "tui/call/form_fields.h"
+#include "tui/call/name_operands.h"
+
+/* The operands that name VMs; the others follow them. */
+static size_t
+count_names(const struct verb_call *call)
+{
+	size_t others = verb_operands(call->verb).n - 1;
+
+	return call->args.n > others ? call->args.n - others : 0;
+}
+
+bool
+verb_several_is(const struct verb_call *call, const struct model *m)
+{
+	struct targets t = { 0 };
+	bool many;
+
+	if (!call->verb->several || count_names(call) == 0)
+		return false;
+	targets_add(&t, m, call->args.v[0], &many, NULL);
+	many = count_names(call) > 1 || t.n > 1 ||
+	    (t.n == 0 && commas_has_names(call->args.v[0]));
+	targets_free(&t);
+	return many;
+}
+
+static int
+find_vms(struct targets *t, const struct verb_call *call, const struct model *m,
+    struct err *err)
+{
+	struct words names = { 0 };
+	bool many;
+	int rc = 0;
+
+	for (size_t i = 0; i < count_names(call); i++)
+		verb_names_split(&names, call->args.v[i], m);
+	for (size_t i = 0; rc == 0 && i < names.n; i++)
+		rc = targets_add(t, m, names.v[i], &many, err);
+	words_free(&names);
+	return rc;
+}
+
+static int
+check_options(const struct verb_call *call, struct err *err)
+{
+	const char *nic = verb_call_option(call, "--add-nic");
+
+	if (verb_call_flag(call, "--add-pci") || nic != NULL)
+		return err_set(err, ERR_USAGE,
+		    "%s: expected one VM, as several cannot share an address",
+		    nic != NULL ? "--add-nic" : "--add-pci");
+	return 0;
+}
+
+static bool
+saves_settings(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_CONFIGURE)
+			return true;
+	return false;
+}
+
+/* Moves a VM's steps to the plan. They wait for the previous VM's, which begin
+ * at that index, but do not need them to succeed. */
+static void
+take_steps(struct plan *p, uint32_t previous, struct plan *part)
+{
+	uint32_t first = (uint32_t)p->n;
+
+	for (size_t k = 0; k < part->n; k++) {
+		struct step *s = &part->steps[k];
+		uint32_t step = plan_add(p, &s->req, s->why);
+
+		for (size_t i = 0; i < s->nafter; i++)
+			plan_after(p, step, first + s->after[i]);
+		for (size_t i = 0; i < s->nbehind; i++)
+			plan_behind(p, step, first + s->behind[i]);
+		if (s->nafter + s->nbehind == 0)
+			for (uint32_t i = previous; i < first; i++)
+				plan_behind(p, step, i);
+	}
+}
+
+static int
+merge_result(struct verb_result *out, const struct verb_result *part,
+    const char *vm, struct err *err)
+{
+	if (saves_settings(&part->plan) && saves_settings(&out->plan))
+		return err_set(err, ERR_USAGE,
+		    "this changes the configuration; run it for one VM at a "
+		    "time");
+	if (strlen(out->warning) + strlen(vm) + strlen(part->warning) +
+		sizeof ":\n\n" >
+	    sizeof out->warning)
+		return err_set(err, ERR_USAGE,
+		    "too many VMs to show what happens to each; name fewer");
+	if (part->warning[0] != '\0')
+		verb_warn(out, "%s:\n%s", vm, part->warning);
+	if (part->plan.n > 0)
+		verb_preview(out, "%s", part->plan.title);
+	if (part->word[0] != '\0')
+		memcpy(out->word, part->word, sizeof out->word);
+	out->incomplete |= part->incomplete;
+	return 0;
+}
+
+static void
+put_operands(struct words *out, const struct vm *vm,
+    const struct verb_call *call, const struct model *m)
+{
+	char *name = x_asprintf("%s/%s",
+	    model_conf(m)->clusters[vm->cluster].name, vm->name);
+
+	*out = (struct words){ 0 };
+	words_append(out, name);
+	for (size_t i = count_names(call); i < call->args.n; i++)
+		words_append(out, call->args.v[i]);
+	x_free(name);
+}
+
+int
+verb_several_plan(struct verb_result *out, verb_several_one *plan_one,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct targets t = { 0 };
+	uint32_t previous = 0;
+	int rc =
+	    check_options(call, err) != 0 ? -1 : find_vms(&t, call, m, err);
+
+	for (size_t i = 0; rc == 0 && i < t.n; i++) {
+		const struct vm *vm = model_vm(m, t.v[i]);
+		struct verb_result part = { .word = "" };
+		struct verb_call one = *call;
+
+		plan_init(&part.plan);
+		part.plan.seed = one.seed = call->seed + i + 1;
+		one.one_of_many = true;
+		put_operands(&one.args, vm, call, m);
+		if (plan_one(&part, &one, m, err) != 0)
+			rc = err_prefix(err, "%.100s", vm->name);
+		else
+			rc = merge_result(out, &part, vm->name, err);
+		if (rc == 0 && part.plan.n > 0) {
+			take_steps(&out->plan, previous, &part.plan);
+			previous = (uint32_t)(out->plan.n - part.plan.n);
+		}
+		plan_free(&part.plan);
+		words_free(&one.args);
+	}
+	if (rc == 0 &&
+	    (volplan_check_space(&out->plan, m, err) != 0 ||
+		mass_check_room(&out->plan, m, err) != 0))
+		rc = err_prefix(err, "the %zu VMs do not fit together", t.n);
+	out->plan.title = x_asprintf("%s %zu VMs", call->verb->name, t.n);
+	out->explains = out->plan.n > 0;
+	if (out->word[0] != '\0')
+		snprintf(out->word, sizeof out->word, "%zu", t.n);
+	targets_free(&t);
+	return rc;
+}

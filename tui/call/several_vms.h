@@ -1,0 +1,18 @@
+#ifndef TUI_VERB_SEVERAL_H
+#define TUI_VERB_SEVERAL_H
+
+#include "tui/call/call.h"
+
+/* A command with `several` takes names, commas and patterns for its VM. */
+
+/* Whether the call names more than one VM. */
+bool verb_several_is(const struct verb_call *call, const struct model *m);
+
+typedef int verb_several_one(struct verb_result *out,
+    const struct verb_call *call, const struct model *m, struct err *err);
+
+/* Plans the VMs one after another, or refuses all. */
+int verb_several_plan(struct verb_result *out, verb_several_one *plan_one,
+    const struct verb_call *call, const struct model *m, struct err *err);
+
+#endif

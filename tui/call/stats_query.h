@@ -1,0 +1,20 @@
+#ifndef TUI_STATS_QUERY_H
+#define TUI_STATS_QUERY_H
+
+#include "core/monitor/timeline.h"
+#include "tui/call/call.h"
+
+/* clang-format off */
+#define OPTIONS_PERIOD \
+	{ "--since", NULL, "TIME", "the start: 7d, 22:00, yesterday or a date (1d)" }, \
+	{ "--until", NULL, "TIME", "the end (now)" }
+/* clang-format on */
+
+/* Sets w->from and w->to. */
+int stats_query_period(struct timeline_want *w, const struct verb_call *call,
+    int64_t wall_ms, struct err *err);
+/* Reads a call of `stats`, which has its operand. */
+int stats_query(struct timeline_want *w, const struct verb_call *call,
+    const struct conf *conf, int64_t wall_ms, struct err *err);
+
+#endif

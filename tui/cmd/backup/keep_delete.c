@@ -1,0 +1,175 @@
+/* backup keep and backup delete, which act on one backup. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/utf8.h"
+#include "core/storage/backup.h"
+#include "core/restore/restore.h"
+#include "tui/cmd/backup/list.h"
+
+enum { NOTE_MAX = 200 };
+
+/* Without its newest backup, a VM is only as safe as by the one before. */
+static void
+put_newest_left(struct task *t, const struct backup *gone,
+    const struct inventory *inv)
+{
+	int64_t newest_ms = 0;
+
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++)
+		if (b != gone && b->cluster == gone->cluster &&
+		    strcmp(b->vm, gone->vm) == 0 &&
+		    strcmp(b->store, gone->store) == 0 &&
+		    backup_id_ms(b->id) > newest_ms)
+			newest_ms = backup_id_ms(b->id);
+	if (newest_ms < backup_id_ms(gone->id))
+		STEP_PUT(&t->args,
+		    .backup.newest_left_ms = { true, newest_ms });
+}
+
+/* It must work without the manifest, which may be the damaged part. */
+static int
+plan_delete(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	const char *id = verb_call_option(call, "--backup");
+	char label[BACKUP_LABEL];
+	struct task t;
+
+	if (call->args.n != 1 || id == NULL)
+		return err_set(err, ERR_USAGE,
+		    "expected one VM and --backup ID");
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++) {
+		if (strcmp(b->vm, verb_call_stored_vm(call, 0)) != 0 ||
+		    strcmp(b->id, id) != 0)
+			continue;
+		if (b->note != NULL)
+			return err_set(err, ERR_REFUSED,
+			    "backup %s is kept (%.200s). First run: xendeck "
+			    "backup keep %s %s --release",
+			    id, b->note[0] != '\0' ? b->note : "no note", b->vm,
+			    id);
+		backup_label(label, BACKUP_SET(b), model_conf(m));
+		backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
+		STEP_PUT(&t.args, .backup.id = id);
+		put_newest_left(&t, b, inv);
+		task_step(&t, TASK_FINISH, TASKSTEP_FORGET,
+		    "delete backup %s of %s", id, label);
+		task_add(&out->plan, &t, "delete backup %s of %s", id, label);
+	}
+	snprintf(out->word, sizeof out->word, "%s",
+	    verb_call_stored_vm(call, 0));
+	if (out->plan.n == 0 && backup_id_ms(id) < 0)
+		return err_set(err, ERR_FAILED,
+		    "--backup: %.100s has no backup '%.60s'; deleting needs an "
+		    "exact ID from xendeck backup list",
+		    verb_call_stored_vm(call, 0), id);
+	if (out->plan.n == 0)
+		return backup_refuse_unknown(m, verb_call_stored_vm(call, 0),
+		    id, err);
+	if (out->plan.n > 1)
+		return err_set(err, ERR_FAILED,
+		    "several clusters or stores have that backup; add "
+		    "--cluster or --store");
+	return 0;
+}
+
+static int
+check_note(const struct verb_call *call, struct err *err)
+{
+	const char *note = verb_call_option(call, "--note");
+	char clean[NOTE_MAX + 1];
+
+	if (note == NULL)
+		return 0;
+	utf8_clean(clean, sizeof clean, note, strlen(note));
+	if (strcmp(clean, note) != 0)
+		return err_set(err, ERR_USAGE,
+		    "--note: expected one line of at most %d bytes", NOTE_MAX);
+	if (verb_call_flag(call, "--release"))
+		return err_set(err, ERR_USAGE, "--note: not with --release");
+	return 0;
+}
+
+static void
+add_pin(struct verb_result *out, const struct backup *b,
+    const struct verb_call *call, const struct model *m)
+{
+	bool release = verb_call_flag(call, "--release");
+	char label[BACKUP_LABEL];
+	struct task t;
+
+	backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
+	STEP_PUT(&t.args, .backup.id = b->id,
+	    .backup.note = verb_call_option(call, "--note"),
+	    .backup.release = release);
+	task_step(&t, TASK_FINISH, TASKSTEP_PIN, "%s backup %s of %s",
+	    release ? "release" : "keep", b->id,
+	    backup_label(label, BACKUP_SET(b), t.conf));
+	task_add(&out->plan, &t, "%s", t.steps[0].text);
+	verb_preview(out,
+	    release ? "Allow pruning to delete backup %s of %s." :
+		      "Keep backup %s of %s from pruning and deletion.",
+	    b->id, label);
+	out->harmless = !release;
+}
+
+/* In each store that has the ID. A damaged backup can be released too. */
+static int
+plan_keep(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct inventory_want want = verb_call_wants(call);
+	const char *id = want.backup;
+
+	if (verb_call_operands(call, err) != 0 || check_note(call, err) != 0)
+		return -1;
+	if (id == NULL || backup_id_ms(id) < 0 || inv->manifest.found > 1) {
+		if (restore_manifest(m, want.vm, id, err) == NULL)
+			return -1;
+		id = inv->manifest.id;
+	}
+	for (const struct backup *b = inv->backups;
+	     b < inv->backups + inv->nbackups; b++)
+		if (strcmp(b->vm, want.vm) == 0 && strcmp(b->id, id) == 0)
+			add_pin(out, b, call, m);
+	return out->plan.n > 0 ? 0 : backup_refuse_unknown(m, want.vm, id, err);
+}
+
+const struct verb verb_backup_delete = {
+	.name = "backup delete",
+	.group = GROUP_BACKUP,
+	.args = "VM",
+	.options =
+	    OPTIONS({ "--backup", NULL, "ID", "required: the one to delete" },
+		OPTION_CLUSTER, OPTION_STORE),
+	.help = "delete one backup",
+	.examples = "backup delete web1 --backup ID",
+	.plan = plan_delete,
+	.wants = WANT_BACKUPS,
+	.subjects = FOR_BACKUP,
+	.fields = &verb_backup_delete_form,
+};
+
+const struct verb verb_backup_keep = {
+	.name = "backup keep",
+	.group = GROUP_BACKUP,
+	.args = "VM [ID]",
+	.options = OPTIONS({ "--note", NULL, "TEXT", "why it is kept" },
+	    { "--release", NULL, NULL, "remove the mark" },
+	    { "--backup", NULL, "ID", "the same as ID; by default the newest" },
+	    OPTION_CLUSTER, OPTION_STORE),
+	.help = "keep a backup from pruning and deletion",
+	.details =
+	    "The mark is in the store, so it holds for every admin machine.",
+	.search = "pin protected",
+	.examples = "backup keep web1 --note 'before the upgrade'",
+	.plan = plan_keep,
+	.wants = WANT_MANIFEST,
+	.subjects = FOR_BACKUP,
+	.fields = &verb_backup_keep_form,
+};

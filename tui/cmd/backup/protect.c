@@ -1,0 +1,616 @@
+/* protect: gives each VM a rule of its own, and starts its first copies. */
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/actions/autostart.h"
+#include "core/base/globs.h"
+#include "core/base/mem.h"
+#include "core/base/str.h"
+#include "core/base/units.h"
+#include "core/base/window.h"
+#include "core/config/confedit.h"
+#include "core/model/devreach.h"
+#include "core/model/libvirt.h"
+#include "core/model/mirror.h"
+#include "core/pools/replicate.h"
+#include "core/pools/vmdisk.h"
+#include "core/protect/protection.h"
+#include "core/protect/replicaduty.h"
+#include "core/safety/safety.h"
+#include "core/storage/backup.h"
+#include "core/storage/protect.h"
+#include "core/create/relocate.h"
+#include "tui/call/choices.h"
+#include "tui/cmd/backup/protect_form.h"
+#include "tui/cmd/backup/protect_mirror.h"
+#include "tui/cmd/backup/protect_trial.h"
+#include "tui/session/settings.h"
+#include "tui/session/target.h"
+
+enum { VMS_MAX = 500 };
+
+/* What is to be done for one VM, once the settings are saved. */
+struct first {
+	const struct vm *vm;
+	struct backup_how backup; /* without stores: none */
+	uint32_t replica;         /* or MODEL_NONE */
+	const struct pool *move;  /* its disks go there instead; or NULL */
+	bool mirrored;            /* the plan changes its disks */
+};
+
+struct protect {
+	const struct verb_call *call;
+	const struct model *m;
+	struct verb_result *out;
+	struct buf changes;
+	char *stores, *exclude; /* those options, with blanks; or NULL */
+	const char *mode;       /* of --mode; or NULL */
+	struct plan trial;      /* shows that the copies can be made */
+	int64_t *promised_kb;
+	struct err *err;
+};
+
+static const struct {
+	const char *option, *setting;
+} retention[] = { { "--keep-last", "keep_last" },
+	{ "--keep-daily", "keep_daily" }, { "--keep-weekly", "keep_weekly" },
+	{ "--keep-monthly", "keep_monthly" } };
+
+enum { RETENTION = sizeof retention / sizeof *retention };
+
+/* NULL for "none" too, with which a form leaves a part out. */
+static const char *
+option(const struct protect *p, const char *name)
+{
+	const char *value = verb_call_option(p->call, name);
+
+	return value != NULL && strcasecmp(value, "none") == 0 ? NULL : value;
+}
+
+/* Returns whether the option was given. */
+static bool
+pass_on(struct protect *p, const char *key, const char *name,
+    const char *setting)
+{
+	if (option(p, name) != NULL)
+		confedit_add(&p->changes, key, setting, option(p, name));
+	return option(p, name) != NULL;
+}
+
+static int
+read_interval(int64_t *ms, const struct protect *p, const char *name)
+{
+	return protect_read_interval(ms, name, option(p, name), p->err);
+}
+
+/* --- The backup --- */
+
+/* To be freed. */
+static char *
+read_list(const struct protect *p, const char *name)
+{
+	char *list = x_strdup(option(p, name));
+
+	for (char *s = list; s != NULL && (s = strchr(s, ',')) != NULL;)
+		*s = ' ';
+	return list;
+}
+
+/* Returns whether the option was given. The word `end` removes the setting. */
+static bool
+pass_or_end(struct protect *p, const char *key, const char *value,
+    const char *setting, const char *end)
+{
+	if (value != NULL)
+		confedit_add(&p->changes, key, setting,
+		    strcasecmp(value, end) == 0 ? NULL : value);
+	return value != NULL;
+}
+
+/* The name of that device's volume, if it matches no other disk; else `word`.
+ */
+static const char *
+volume_of(char path[DISK_PATH_MAX], const char *word, const struct obs_disk *v,
+    size_t n)
+{
+	const char *name = word;
+	size_t matches = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (str_same(v[i].vdev, word) && v[i].target != NULL &&
+		    vmdisk_path(path, &v[i], NULL) == 0 &&
+		    str_same(str_base_name(path), str_base_name(v[i].target)))
+			name = str_base_name(path);
+	for (size_t i = 0; i < n; i++)
+		matches += backup_excludes(name, &v[i]);
+	return matches == 1 ? name : word;
+}
+
+/* The rule names volumes, as another disk may get a device's name. */
+static bool
+set_exclusions(struct protect *p, const char *key, const struct vm *vm)
+{
+	uint32_t host;
+	const struct def *d = vmdisk_any_definition(&host, vm, p->m, NULL);
+	char word[GLOBS_WORD], path[DISK_PATH_MAX];
+	struct buf list = BUF_INIT(BUF_UNLIMITED);
+
+	for (const char *rest = p->exclude;
+	     d != NULL && globs_word(&rest, word);)
+		buf_printf(&list, " %s",
+		    volume_of(path, word, d->disks, d->ndisks));
+	pass_or_end(p, key, list.len > 0 ? list.p + 1 : p->exclude, "exclude",
+	    "nothing");
+	buf_free(&list);
+	return p->exclude != NULL;
+}
+
+static int
+explain_extras(const struct protect *p, const struct vm *vm)
+{
+	char schedule[PROTECTION_SCHEDULE];
+	uint32_t host;
+	const struct def *d = vmdisk_any_definition(&host, vm, p->m, NULL);
+	size_t excluded = 0;
+	int64_t test_ms = 0;
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
+		if (backup_excludes(p->exclude, &d->disks[i])) {
+			verb_preview(p->out, "Leave out %s, %s.",
+			    d->disks[i].vdev, d->disks[i].target);
+			excluded++;
+		}
+	if (p->exclude != NULL && excluded == 0)
+		verb_preview(p->out, "Leave out no disk that it has now.");
+	if (option(p, "--test") == NULL ||
+	    strcasecmp(option(p, "--test"), "never") == 0)
+		return 0;
+	if (read_interval(&test_ms, p, "--test") != 0)
+		return -1;
+	verb_preview(p->out,
+	    "Restore, boot and check a copy %s, in a network of its own.",
+	    protection_schedule(schedule, test_ms, NULL));
+	return 0;
+}
+
+static void
+explain_backup(const struct protect *p, const struct vm *vm,
+    const struct conf_backup *rule, const char *store)
+{
+	const int kept[RETENTION] = { rule->keep_last, rule->keep_daily,
+		rule->keep_weekly, rule->keep_monthly };
+	char schedule[PROTECTION_SCHEDULE], n[RETENTION][16];
+	bool own = confstore_is_main(store);
+
+	for (size_t i = 0; i < RETENTION; i++)
+		if (own && option(p, retention[i].option) != NULL)
+			snprintf(n[i], sizeof n[i], "%s",
+			    option(p, retention[i].option));
+		else
+			snprintf(n[i], sizeof n[i], "%d", kept[i]);
+	verb_preview(p->out,
+	    "Back up %s %s%s%s. Keep the last %s, %s daily, %s weekly and %s "
+	    "monthly ones; delete the others.",
+	    vm->name, protection_schedule(schedule, rule->every_ms, rule->at),
+	    own ? "" : " in ", own ? "" : store, n[0], n[1], n[2], n[3]);
+}
+
+/* By the rule as it will be. */
+static void
+find_stores(const struct protect *p, struct first *f,
+    const struct conf_backup *rule)
+{
+	const struct confstore_list all = confstore_of(model_conf(p->m), rule);
+
+	f->backup =
+	    (struct backup_how){ .stop = rule->stop, .exclude = p->exclude };
+	for (size_t i = 0; i < all.n; i++) {
+		const struct conf_backup there =
+		    confstore_rule(model_conf(p->m), rule, all.v[i]);
+
+		explain_backup(p, f->vm, &there, all.v[i]);
+		if (there.stop && there.at != NULL && f->vm->ncopies > 0)
+			continue; /* it waits for its hour */
+		if (backupstate_age_ms(p->m, NOTICE_BACKUP, f->vm, all.v[i]) >
+		    there.every_ms)
+			f->backup.stores.v[f->backup.stores.n++] = all.v[i];
+	}
+}
+
+static int
+set_backup(struct protect *p, struct first *f)
+{
+	struct conf_backup rule = backupstate_rule(p->m, f->vm);
+	const char *at =
+	    option(p, "--at") != NULL ? option(p, "--at") : rule.at;
+	bool was_scheduled = rule.every_ms > 0, wanted;
+	char key[CONFKEY_TEXT], time[16];
+
+	protect_key(key, CONF_BACKUP, f->vm, p->m);
+	wanted = pass_on(p, key, "--backup", "every");
+	wanted |= pass_on(p, key, "--at", "at");
+	wanted |= pass_or_end(p, key, p->stores, "stores", CONFSTORE_MAIN);
+	wanted |= set_exclusions(p, key, f->vm);
+	wanted |=
+	    pass_or_end(p, key, option(p, "--test"), "test_every", "never");
+	for (size_t i = 0; i < RETENTION; i++)
+		wanted |=
+		    pass_on(p, key, retention[i].option, retention[i].setting);
+	if (p->mode != NULL) {
+		rule.stop = strcmp(p->mode, "stop") == 0;
+		confedit_add(&p->changes, key, "stop",
+		    rule.stop ? "true" : NULL);
+	} else if (!wanted) {
+		return 0;
+	}
+	if (read_interval(&rule.every_ms, p, "--backup") != 0)
+		return -1;
+	if (rule.every_ms == 0)
+		return err_set(p->err, ERR_USAGE,
+		    "--backup: %s has no schedule yet", f->vm->name);
+	if (option(p, "--at") == NULL &&
+	    (rule.every_ms % WINDOW_DAY_MS != 0 || !was_scheduled ||
+		(str_same(p->mode, "stop") && at == NULL))) {
+		at = rule.every_ms % WINDOW_DAY_MS == 0 ? PROTECT_NIGHT : NULL;
+		confedit_add(&p->changes, key, "at", at);
+	}
+	snprintf(time, sizeof time, "%s", at != NULL ? at : "");
+	rule.at = at != NULL ? time : NULL;
+	rule.stores = p->stores != NULL ? p->stores : rule.stores;
+	rule.exclude = p->exclude != NULL ? p->exclude : rule.exclude;
+	find_stores(p, f, &rule);
+	if (explain_extras(p, f->vm) != 0)
+		return -1;
+	if (f->move != NULL)
+		return 0;
+	if (verb_protect_try(p->out, f->vm, &rule, p->m, p->err) != 0)
+		return -1;
+	if (was_scheduled && f->backup.stores.n == 0 && p->exclude == NULL &&
+	    p->mode == NULL)
+		return 0;
+	return backup_plan(&p->trial, f->vm, f->backup, p->m, p->err);
+}
+
+/* --- The replica --- */
+
+static int
+find_host(struct protect *p, struct first *f)
+{
+	struct replicate r = { .vm = f->vm, .pool = option(p, "--pool") };
+	const char *name = option(p, "--replica");
+
+	f->move = protect_better_pool(f->vm, p->m);
+	if (f->move != NULL && f->mirrored)
+		return err_set(p->err, ERR_REFUSED,
+		    "--mirror: it needs thin LVM; first run: xendeck move %s "
+		    "--pool %s",
+		    f->vm->name, f->move->name);
+	if (f->move != NULL && !verb_call_flag(p->call, "--move"))
+		return err_set(p->err, ERR_REFUSED,
+		    "--move: a replica needs thin LVM or ZFS. This option "
+		    "first moves %s into the pool %s, with a short shutdown",
+		    f->vm->name, f->move->name);
+	if (name == NULL || strcasecmp(name, "auto") == 0)
+		r.to = protect_choose_host(p->promised_kb,
+		    f->move == NULL ? &p->trial : NULL, f->vm, r.pool, p->m,
+		    p->err);
+	else if (verb_call_host(&r.to, name, p->m, p->err) != 0)
+		return -1;
+	if ((f->replica = r.to) == MODEL_NONE)
+		return -1;
+	if (model_host(p->m, r.to)->cluster != f->vm->cluster ||
+	    r.to == devreach_origin(p->m, f->vm))
+		return err_set(p->err, ERR_USAGE,
+		    "--replica: expected another host of the cluster of %s",
+		    f->vm->name);
+	return f->move != NULL ? 0 :
+				 replicate_plan(&p->trial, &r, p->m, p->err);
+}
+
+static int
+set_loss(struct protect *p, const char *key, struct conf_replica *rule,
+    const struct vm *vm, bool is_new)
+{
+	const char *given = option(p, "--max-loss");
+	int64_t delay_ms =
+	    model_conf(p->m)->clusters[vm->cluster].fence_delay_ms;
+	struct buf text = BUF_INIT(UNITS_TEXT);
+
+	if (given != NULL && strcasecmp(given, "manual") == 0)
+		rule->max_loss_ms = 0;
+	else if (given != NULL ? strcasecmp(given, "auto") == 0 : is_new)
+		rule->max_loss_ms = protect_default_loss_ms(rule->every_ms,
+		    &model_conf(p->m)->clusters[vm->cluster]);
+	else if (read_interval(&rule->max_loss_ms, p, "--max-loss") != 0)
+		return -1;
+	if (rule->max_loss_ms > 0 &&
+	    rule->max_loss_ms <= rule->every_ms + delay_ms)
+		return err_set(p->err, ERR_USAGE,
+		    "--max-loss: it must exceed the interval plus fence_delay; "
+		    "try auto");
+	units_put_ms(&text, rule->max_loss_ms);
+	if (given != NULL || is_new)
+		confedit_add(&p->changes, key, "max_loss", text.p);
+	if (rule->max_loss_ms > 0)
+		verb_preview(p->out,
+		    "An automatic failover may lose its last %s.", text.p);
+	else
+		verb_preview(p->out,
+		    "Only an operator fails over to that replica.");
+	buf_free(&text);
+	return 0;
+}
+
+static int
+set_replica(struct protect *p, struct first *f)
+{
+	const struct conf_replica *found =
+	    conf_find_replica(model_conf(p->m), f->vm->cluster, f->vm->name);
+	const char *host = option(p, "--replica");
+	char key[CONFKEY_TEXT], schedule[PROTECTION_SCHEDULE];
+	struct conf_replica rule = { .match = NULL };
+
+	if (host == NULL && option(p, "--every") == NULL &&
+	    option(p, "--max-loss") == NULL && option(p, "--pool") == NULL)
+		return 0;
+	if (replicaduty_is_needless(f->vm, p->m)) {
+		verb_warn(p->out, "%s needs no replica: its disks are shared.",
+		    f->vm->name);
+		return 0;
+	}
+	if (host == NULL && found == NULL)
+		return err_set(p->err, ERR_USAGE,
+		    "--replica: %s has no replica yet", f->vm->name);
+	if (found != NULL)
+		rule = *found;
+	else
+		conf_section_defaults(CONF_REPLICA, &rule);
+	if (read_interval(&rule.every_ms, p, "--every") != 0 ||
+	    (host != NULL && find_host(p, f) != 0))
+		return -1;
+	if (protect_key(key, CONF_REPLICA, f->vm, p->m) && found == NULL)
+		confedit_add(&p->changes, key, "every", NULL);
+	if (host != NULL &&
+	    (found == NULL || !replicaduty_wants(p->m, f->vm, f->replica)))
+		confedit_add(&p->changes, key, "to",
+		    model_host(p->m, f->replica)->name);
+	pass_on(p, key, "--every", "every");
+	pass_on(p, key, "--pool", "pool");
+	if (f->move != NULL)
+		verb_warn(p->out,
+		    "%s first moves into the pool %s, and is shut down for its "
+		    "last changes.",
+		    f->vm->name, f->move->name);
+	verb_preview(p->out, "Replicate %s to %s %s.", f->vm->name,
+	    host != NULL ? model_host(p->m, f->replica)->name : rule.to,
+	    protection_schedule(schedule, rule.every_ms, NULL));
+	return set_loss(p, key, &rule, f->vm, found == NULL);
+}
+
+/* --- The mirror --- */
+
+/* It has no rule. --replica and --pool say where its other side goes. */
+static int
+add_mirror(struct protect *p, struct first *f)
+{
+	struct replicate r = { .vm = f->vm, .pool = option(p, "--pool") };
+
+	if (option(p, "--every") != NULL || option(p, "--max-loss") != NULL)
+		return err_set(p->err, ERR_USAGE,
+		    "--mirror: it gets every write at once, so leave out "
+		    "--every and --max-loss");
+	if (!verb_mirror_is_possible(f->vm, p->m))
+		return err_set(p->err, ERR_REFUSED,
+		    "--mirror: the hosts must be able to fence each other; "
+		    "first run: xendeck ha enable");
+	f->mirrored = !mirror_has(p->m, f->vm);
+	if (mirrorplan_check_settled(f->vm, p->m, p->err) != 0 ||
+	    (f->mirrored && find_host(p, f) != 0))
+		return -1;
+	r.to = f->replica;
+	f->replica = MODEL_NONE;
+	return verb_mirror_begin(p->out, &r, p->m, p->err);
+}
+
+/* --- The plan --- */
+
+static int
+set_rules(struct protect *p, struct first *f)
+{
+	char key[CONFKEY_TEXT];
+
+	if (safety_writable(model_conf(p->m), f->vm->cluster, p->err) != 0 ||
+	    libvirt_check(p->m, f->vm->cluster, f->vm->name, p->err) != 0 ||
+	    (verb_call_flag(p->call, "--mirror") ? add_mirror(p, f) :
+						   set_replica(p, f)) != 0 ||
+	    set_backup(p, f) != 0)
+		return -1;
+	protect_key(key, CONF_VM, f->vm, p->m);
+	if (pass_on(p, key, "--priority", "priority"))
+		verb_preview(p->out, "Give %s the priority %s.", f->vm->name,
+		    option(p, "--priority"));
+	return 0;
+}
+
+static int
+add_move(const struct protect *p, const struct first *f)
+{
+	struct newvm n = { .moved = f->vm,
+		.host = f->move->host,
+		.pool_name = f->move->name };
+	int rc = relocate_plan(&p->out->plan, &n, p->m, p->err);
+
+	newvm_free(&n);
+	return rc;
+}
+
+static int
+add_copies(const struct protect *p, const struct first *f)
+{
+	const struct replicate r = { f->vm, f->replica,
+		.pool = option(p, "--pool") };
+	struct plan *plan = &p->out->plan;
+	uint32_t backup;
+
+	if (f->replica != MODEL_NONE &&
+	    replicate_plan(plan, &r, p->m, p->err) != 0)
+		return -1;
+	backup = (uint32_t)plan->n;
+	if (f->backup.stores.n > 0 &&
+	    backup_plan(plan, f->vm, f->backup, p->m, p->err) != 0)
+		return -1;
+	if (f->backup.stores.n > 0 && f->replica != MODEL_NONE)
+		plan_behind(plan, backup, backup - 1);
+	return 0;
+}
+
+/* Moves come first, or guard would copy the old disks meanwhile. A guard makes
+ * the first copies itself, as soon as it has the rules. */
+static int
+add_steps(struct protect *p, const struct first *v, size_t n)
+{
+	struct plan *plan = &p->out->plan;
+	char hazard[AUTOSTART_TEXT];
+	bool guarded = true;
+	size_t saved;
+
+	for (size_t i = 0; i < n; i++) {
+		if (v[i].move != NULL && add_move(p, &v[i]) != 0)
+			return -1;
+		if ((v[i].replica != MODEL_NONE || v[i].mirrored) &&
+		    autostart_replica_hazard(hazard, p->m, v[i].vm))
+			verb_warn(p->out, "%s", hazard);
+		if (guarded &&
+		    (v[i].backup.stores.n > 0 || option(p, "--test") != NULL ||
+			v[i].replica != MODEL_NONE ||
+			option(p, "--backup") != NULL || p->mode != NULL))
+			guarded = !verb_warn_unguarded(p->out, v[i].vm->cluster,
+			    p->m);
+	}
+	if (guarded && p->trial.n + plan->n > 0 && !str_same(p->mode, "stop") &&
+	    !verb_call_flag(p->call, "--mirror"))
+		verb_preview(p->out,
+		    "Guard starts the copies that are due at once.");
+	if (p->changes.len > 0 &&
+	    settings_plan(p->out, p->changes.p, v->vm->host, p->m, p->err) != 0)
+		return -1;
+	if (p->out->incomplete) {
+		plan_cut(plan, 0);
+		return 0;
+	}
+	saved = plan->n;
+	for (size_t i = 0; !guarded && i < n; i++)
+		if (v[i].move == NULL && !v[i].mirrored &&
+		    add_copies(p, &v[i]) != 0)
+			return -1;
+	for (size_t i = saved; saved > 0 && i < plan->n; i++)
+		if (plan->steps[i].nafter == 0)
+			plan_after(plan, (uint32_t)i, (uint32_t)saved - 1);
+	return 0;
+}
+
+static int
+plan_targets(struct protect *p, const struct targets *t)
+{
+	struct first *v = x_calloc(t->n, sizeof *v);
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < t->n; i++) {
+		v[i] = (struct first){ model_vm(p->m, t->v[i]),
+			.replica = MODEL_NONE };
+		rc = set_rules(p, &v[i]);
+	}
+	if (rc == 0 && p->out->preview[0] == '\0' && p->out->warning[0] == '\0')
+		rc = err_set(p->err, ERR_USAGE,
+		    "nothing to change; try --backup daily or --replica auto, "
+		    "or end them with xendeck unprotect");
+	if (rc == 0)
+		rc = add_steps(p, v, t->n);
+	x_free(v);
+	return rc;
+}
+
+static int
+plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct protect p = { call, m, out,
+		.promised_kb = protect_promised_kb(m), .err = err };
+	struct targets t = { .v = NULL };
+	int rc = verb_call_targets(&t, &out->plan, call, m, err);
+
+	buf_init(&p.changes, BUF_UNLIMITED);
+	plan_init(&p.trial);
+	p.stores = read_list(&p, "--store");
+	p.exclude = read_list(&p, "--exclude");
+	if (rc == 0 && t.n > VMS_MAX)
+		rc = err_set(err, ERR_USAGE,
+		    "that is more than %d VMs; use protect --all", VMS_MAX);
+	if (rc == 0)
+		rc = verb_call_choice(&p.mode, call, "--mode", "snapshot|stop",
+		    err);
+	if (rc == 0)
+		rc = plan_targets(&p, &t);
+	plan_free(&p.trial);
+	buf_free(&p.changes);
+	x_free(p.stores);
+	x_free(p.exclude);
+	x_free(p.promised_kb);
+	targets_free(&t);
+	return rc;
+}
+
+const struct verb verb_protect = {
+	.name = "protect",
+	.group = GROUP_BACKUP,
+	.args = "VM...",
+	.options = OPTIONS(
+	    { "--backup", NULL, "INTERVAL",
+		"hourly, daily, weekly or such as 6h; none changes nothing" },
+	    { "--at", NULL, "TIME",
+		"the time of day of a daily or weekly backup (" PROTECT_NIGHT
+		")" },
+	    { "--mode", NULL, "MODE",
+		"snapshot, or stop to shut the VM down for each backup" },
+	    { "--keep-last", NULL, "N", "keep the newest N backups" },
+	    { "--keep-daily", NULL, "N", "and one for each of N days" },
+	    { "--keep-weekly", NULL, "N", "and one for each of N weeks" },
+	    { "--keep-monthly", NULL, "N", "and one for each of N months" },
+	    { "--store", NULL, "STORE,...",
+		"where the backups go; config store adds one beside main" },
+	    { "--exclude", NULL, "DISK,...",
+		"leave out disks, such as xvdb or *-swap; or nothing" },
+	    { "--test", NULL, "INTERVAL",
+		"how often guard boots and checks a backup; or never" },
+	    { "--replica", NULL, "HOST|auto",
+		"keep a copy of its local disks there; none changes nothing" },
+	    { "--every", NULL, "INTERVAL",
+		"how often the replica gets the changes (15m)" },
+	    { "--max-loss", NULL, "TIME|auto|manual",
+		"the writes that an automatic failover may lose" },
+	    { "--mirror", NULL, NULL,
+		"send every write there at once, so that none is lost" },
+	    { "--pool", NULL, "NAME", "the pool for the replica or mirror" },
+	    { "--move", NULL, NULL,
+		"first move disks from thick LVM or files into a thin pool" },
+	    { "--priority", NULL, "1-9",
+		"which VM gets memory first after a failure; 1 is highest" },
+	    { "--all", NULL, NULL,
+		"all present and future VMs: see protect-all" }),
+	.help = "schedule backups and a replica for VMs",
+	.details =
+	    "It saves a rule for each VM, and starts the first copies. "
+	    "Guard keeps them up. The accepted loss is three intervals "
+	    "and a minute by default, or more with a longer fence_delay. "
+	    "--mirror needs ha enable and thin LVM, and restarts the VM once.",
+	.search = "nightly replication ha priority retention mirror drbd",
+	.examples =
+	    "protect 'db*' --backup daily --keep-daily 14 --priority 1\n"
+	    "protect sandbox2 --backup daily --replica auto --every 5m",
+	.plan = plan,
+	.wants = WANT_POOLS,
+	.subjects = FOR_VM,
+	.fits = offer_fits_defined,
+	.fields = &verb_protect_form,
+};

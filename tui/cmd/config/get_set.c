@@ -1,0 +1,232 @@
+/* config get, set and unset. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/config/conf_print.h"
+#include "core/config/confedit.h"
+#include "core/model/unmatched.h"
+#include "tui/call/form_fields.h"
+#include "tui/session/settings.h"
+
+/* --- config get --- */
+
+static void
+add_row(struct listing *out, const struct confkey *k, const void *entry)
+{
+	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
+
+	listing_row(out);
+	listing_text(out, confkey_text(key, k));
+	listing_text(out, conf_print_value(value, k->setting, entry));
+	listing_detail(out, "%s", k->setting->doc);
+	listing_about(out,
+	    &(struct subject){ .kind = FOR_SETTING, .setting = key });
+}
+
+static void
+add_entry(struct listing *out, struct confkey k, const void *entry,
+    bool with_defaults)
+{
+	for (k.setting = conf_sections[k.kind->section].settings;
+	     k.setting->name != NULL; k.setting++)
+		if (with_defaults || !conf_print_is_default(k.setting, entry))
+			add_row(out, &k, entry);
+}
+
+static void
+add_all(struct listing *out, const struct conf *conf, bool with_defaults)
+{
+	const void *entry;
+	struct confkey k;
+
+	for (const struct confkind *kind = confkinds; kind->word != NULL;
+	     kind++)
+		for (size_t i = 0;
+		     (entry = confkey_entry_at(&k, conf, kind, i)) != NULL; i++)
+			add_entry(out, k, entry, with_defaults);
+}
+
+static int
+add_named(struct listing *out, const char *key, const struct conf *conf,
+    struct err *err)
+{
+	const void *entry;
+	struct confkey k;
+
+	if (confkey_parse(&k, key, err) != 0)
+		return -1;
+	if ((entry = confkey_entry(&k, conf)) == NULL)
+		return err_set(err, ERR_FAILED,
+		    "the configuration has no %.300s", key);
+	if (k.setting == NULL)
+		add_entry(out, k, entry, true);
+	else
+		add_row(out, &k, entry);
+	out->one_value = k.setting != NULL;
+	return 0;
+}
+
+static void
+list(struct listing *out, const struct verb_call *call, const struct model *m)
+{
+	static const char *const columns[] = { "key", "value", NULL };
+	static const struct listing_key keys[] = {
+		{ 'd', "Remove", "config unset" }, { .key = 0 }
+	};
+	struct err err;
+
+	if (call->args.n == 0) {
+		add_all(out, model_conf(m), verb_call_flag(call, "--all"));
+	} else if (verb_call_operands(call, &err) != 0 ||
+	    add_named(out, call->args.v[0], model_conf(m), &err) != 0) {
+		snprintf(out->note, sizeof out->note, "%s", err.msg);
+		return;
+	}
+	out->columns = columns;
+	out->keys = keys;
+	out->opens = "config set";
+}
+
+/* --- config set and unset --- */
+
+static void
+add_unmatched(void *arg, const char *key, const char *word)
+{
+	char *line =
+	    x_asprintf("Warning: \"%s\" in %s matches nothing.", word, key);
+
+	words_add(arg, line);
+	x_free(line);
+}
+
+/* Only of the names that this change adds; doctor reports all. */
+static void
+warn_of_unmatched(struct verb_result *out, const char *changes,
+    const struct model *m)
+{
+	struct words before = { 0 }, after = { 0 };
+	struct conf draft;
+	struct err ignored;
+
+	conf_init(&draft);
+	unmatched_each(model_conf(m), m, add_unmatched, &before);
+	if (settings_draft(&draft, model_conf(m), changes, &ignored) == 0)
+		unmatched_each(&draft, m, add_unmatched, &after);
+	for (size_t i = 0; i < after.n; i++) {
+		bool is_old = false;
+
+		for (size_t k = 0; k < before.n; k++)
+			is_old |= strcmp(before.v[k], after.v[i]) == 0;
+		if (!is_old)
+			verb_warn(out, "%s", after.v[i]);
+	}
+	words_free(&before);
+	words_free(&after);
+	conf_free(&draft);
+}
+
+/* The value may hold a password, so the title leaves it out. */
+static int
+plan_set(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	if (call->args.n == 0 || call->args.n % 2 != 0 ||
+	    call->args.n > WORDS_MAX)
+		return err_set(err, ERR_USAGE,
+		    "expected a key and its value, up to %d times",
+		    WORDS_MAX / 2);
+	for (size_t i = 0; i < call->args.n; i += 2)
+		confedit_add(&changes, call->args.v[i], NULL,
+		    call->args.v[i + 1]);
+	out->plan.title = x_asprintf("set %s%s", call->args.v[0],
+	    call->args.n > 2 ? " and more" : "");
+	out->harmless = true;
+	rc = settings_plan(out, changes.p, MODEL_NONE, m, err);
+	if (rc == 0 && out->plan.n > 0)
+		warn_of_unmatched(out, changes.p, m);
+	buf_free(&changes);
+	return rc;
+}
+
+static int
+plan_unset(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct confkey k;
+
+	if (verb_call_count(call, 1, err) != 0 ||
+	    confkey_parse(&k, call->args.v[0], err) != 0)
+		return -1;
+	out->plan.title = x_asprintf("remove %s", call->args.v[0]);
+	out->harmless = k.setting != NULL;
+	return settings_plan(out, call->args.v[0], MODEL_NONE, m, err);
+}
+
+static void
+offer_value(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	if (call->args.n > 0)
+		field_offer_setting(out, call->args.v[0], model_conf(m));
+}
+
+static const struct verb_field set_fields[] = {
+	{ "Key", .help = "such as cluster.NAME.fence_delay" },
+	{ "Value", .help = "without quotes; commas or blanks separate a list",
+	    .offer = offer_value },
+	{ .label = NULL },
+};
+
+const struct verb verb_config_get = {
+	.name = "config get",
+	.group = GROUP_SETUP,
+	.args = "[KEY]",
+	.options = OPTIONS({ "--all", NULL, NULL,
+	    "also the settings that have their default" }),
+	.help = "show a setting, an entry, or all settings",
+	.details = "A key is SETTING, storage.SETTING, alarms.SETTING or "
+		   "KIND.NAME.SETTING. The kinds are cluster, host, fence, vm, "
+		   "backup, replica, group, filter and command; pool, check "
+		   "and action have a number for their name. See "
+		   "xendeck.conf(5) for the settings.",
+	.examples = "config get\n"
+		    "config get cluster.berlin\n"
+		    "config get host.adler.reserve",
+	.list = list,
+	.offline = true,
+	.subjects = FOR_CLUSTER | FOR_HOST | FOR_SETTING,
+};
+
+const struct verb verb_config_set = {
+	.name = "config set",
+	.group = GROUP_SETUP,
+	.args = "KEY VALUE...",
+	.help = "change settings in the configuration file",
+	.details =
+	    "More pairs of key and value may follow. A list takes commas or "
+	    "blanks. It creates missing "
+	    "entries, keeps comments, checks the result, and keeps the old "
+	    "file as FILE.old. A new host's key is host.CLUSTER/NAME.SETTING.",
+	.examples =
+	    "config set cluster.berlin.on_host_down auto\n"
+	    "config set 'backup.test-*.every' weekly 'backup.test-*.at' 03:00",
+	.plan = plan_set,
+	.subjects = FOR_SETTING,
+	.fields = &(const struct verb_form){ "Change a setting",
+	    .fields = set_fields },
+};
+
+const struct verb verb_config_unset = {
+	.name = "config unset",
+	.group = GROUP_SETUP,
+	.args = "KEY",
+	.help = "remove a setting or an entry from the file",
+	.examples = "config unset host.adler.reserve\n"
+		    "config unset fence.adler",
+	.plan = plan_unset,
+	.subjects = FOR_SETTING,
+};

@@ -1,0 +1,115 @@
+/* config network. */
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/base/mem.h"
+#include "core/config/confedit.h"
+#include "core/config/confkey.h"
+#include "core/config/confnet.h"
+#include "tui/call/choices.h"
+#include "tui/cmd/config/settings_options.h"
+#include "tui/session/settings.h"
+
+/* A file that already has such a range must still load. */
+static int
+check_nat_range(const struct conf_network *was, const struct verb_call *call,
+    struct err *err)
+{
+	const char *type = verb_call_option(call, "--type");
+	const char *range = verb_call_option(call, "--range"), *rest;
+	bool nat = type != NULL ? strcasecmp(type, "nat") == 0 :
+				  was != NULL && was->type == NETWORK_NAT;
+	uint32_t first, last;
+
+	if (range == NULL && was != NULL)
+		range = was->range;
+	if (!nat || (rest = confnet_read(&first, range)) == NULL)
+		return 0;
+	if (confnet_read(&last, rest + strspn(rest, " -")) == NULL)
+		last = first;
+	for (uint64_t at = first; at <= last; at++)
+		if (at % 256 > 0 && at % 256 <= CONFNET_NAT_ROUTER)
+			return 0;
+	return err_set(err, ERR_CONF,
+	    "--range: vif-nat needs addresses that end in 1 to %d",
+	    CONFNET_NAT_ROUTER);
+}
+
+static int
+plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *type = verb_call_option(call, "--type"), *name;
+	char entry[CONFKEY_TEXT];
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	const struct conf_network *was;
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0)
+		return -1;
+	name = call->args.v[0];
+	was = confnet_find(model_conf(m), name, NULL);
+	if (check_nat_range(was, call, err) != 0)
+		return -1;
+	out->plan.title = x_asprintf("%s the network %s",
+	    was != NULL ? "change" : "add", name);
+	out->harmless = true;
+	if (was != NULL)
+		verb_preview(out, "Its VMs keep their NICs and addresses.");
+	if (type != NULL && strcasecmp(type, "bridge") != 0)
+		verb_preview(out,
+		    "Prepare each host with: xendeck host add HOST "
+		    "--forwarding");
+	snprintf(entry, sizeof entry, "network.%s", name);
+	verb_settings_changes(&changes, entry, call);
+	rc = settings_plan(out, changes.p, 0, m, err);
+	buf_free(&changes);
+	return rc;
+}
+
+static const struct verb_option options[] = {
+	{ "--type", NULL, "bridge|routed|nat",
+	    "routed and nat need no bridge" },
+	{ "--bridge", NULL, "NAME", "by default that of xl.conf" },
+	{ "--vlan", NULL, "N", "the tag of its guests' frames" },
+	{ "--subnet", NULL, "IP/N",
+	    "such as 192.0.2.0/24; by default guests use DHCP" },
+	{ "--range", NULL, "IP-IP",
+	    "the addresses for new VMs; by default all" },
+	{ "--gateway", NULL, "IP",
+	    "the default route; for routed, a host's address" },
+	{ "--dns", NULL, "IP,...", "name servers" },
+	{ "--only-on", NULL, "HOST,...", "where routed or NAT addresses work" },
+	{ .name = NULL },
+};
+
+static const struct verb_field fields[] = {
+	{ "Network", .help = "a new name adds a network",
+	    .offer = offer_networks },
+	{ "Type", "--type", .initial = "bridge", SETTING },
+	{ "Bridge", "--bridge", SETTING },
+	{ "VLAN", "--vlan", SETTING },
+	{ "Subnet", "--subnet", SETTING },
+	{ "Range", "--range", SETTING },
+	{ "Gateway", "--gateway", SETTING },
+	{ "DNS", "--dns", SETTING },
+	{ "Only on", "--only-on", SETTING },
+	{ .label = NULL },
+};
+
+const struct verb verb_config_network = {
+	.name = "config network",
+	.group = GROUP_SETUP,
+	.args = "NETWORK",
+	.options = options,
+	.help = "add or change a named network for VMs",
+	.search = "subnet vlan routed nat",
+	.examples =
+	    "config network dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1\n"
+	    "config network inner --type nat --subnet 10.8.0.0/24",
+	.plan = plan,
+	.subjects = FOR_CLUSTER | FOR_SETTING,
+	.rare = true,
+	.fields = &(const struct verb_form){ "Network", fields, true },
+};

@@ -1,0 +1,610 @@
+/* The settings screen, and its forms for a cluster, a host and a fence device.
+ * Their options are named after the settings that they change. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/base/weburl.h"
+#include "core/config/confedit.h"
+#include "core/config/confmanual.h"
+#include "core/config/confnet.h"
+#include "core/config/confstore.h"
+#include "core/model/notice.h"
+#include "core/validate/conf_fence.h"
+#include "tui/call/choices.h"
+#include "tui/cmd/config/settings_options.h"
+#include "tui/session/settings.h"
+
+/* --- The screen --- */
+
+static void
+add_row(struct listing *out, const char *name, const char *summary,
+    const struct subject *about, const char *form)
+{
+	char what[16];
+
+	snprintf(what, sizeof what, "%.*s", (int)strcspn(about->setting, "."),
+	    about->setting);
+	listing_row(out);
+	listing_text(out, what);
+	listing_text(out, name);
+	listing_text(out, summary);
+	listing_about(out, about);
+	out->rows[out->n - 1].opens = form;
+}
+
+static void
+add_cluster(struct listing *out, uint32_t cluster, const struct model *m)
+{
+	const struct conf_cluster *c = &model_conf(m)->clusters[cluster];
+	char key[CONFKEY_TEXT], ha[NOTICE_TEXT], text[2 * NOTICE_TEXT];
+	enum ha_state state = notice_ha(ha, m, cluster);
+	bool is_manual = c->on_host_down != ON_AUTO ||
+	    confmanual_cluster(model_conf(m), cluster);
+	const char *failover = is_manual ? "manual" : "automatic";
+
+	snprintf(key, sizeof key, "cluster.%s", c->name);
+	snprintf(text, sizeof text, "%s%s failover%s%s",
+	    c->production ? "production, " : "",
+	    c->ha == HA_BY_PACEMAKER ? "Pacemaker's" : failover,
+	    state != HA_UNUSED ? ", " : "", state != HA_UNUSED ? ha : "");
+	add_row(out, c->name, text,
+	    &(struct subject){
+		FOR_CLUSTER | FOR_SETTING, c->name, .setting = key },
+	    "config cluster");
+	listing_alert(out, state > HA_ARMED);
+}
+
+static void
+add_host(struct listing *out, const struct conf_host *h,
+    const struct conf *conf)
+{
+	char key[CONFKEY_TEXT], text[OBS_TEXT_MAX];
+	const struct subject about = { FOR_HOST | FOR_SETTING,
+		conf->clusters[h->cluster].name, h->name, .setting = key };
+
+	snprintf(key, sizeof key, "host.%s", h->name);
+	snprintf(text, sizeof text, "%s%s%s%s", h->user != NULL ? h->user : "",
+	    h->user != NULL ? "@" : "",
+	    h->address != NULL ? h->address : h->name,
+	    h->nfences == 0 ? ", no fence device" : "");
+	add_row(out, h->name, text, &about, "config host");
+	for (size_t i = 0; i < h->nfences; i++) {
+		const struct conf_fence *f = &h->fences[i];
+
+		snprintf(key, sizeof key, "fence.%s/%zu", h->name, i + 1);
+		snprintf(text, sizeof text, "%s %s", f->agent,
+		    f->options != NULL ? f->options : "");
+		add_row(out, key + strlen("fence."), text, &about,
+		    "config get");
+	}
+}
+
+static void
+add_store(struct listing *out, const struct conf_store *s)
+{
+	char key[CONFKEY_TEXT];
+
+	snprintf(key, sizeof key, "store.%s", s->name);
+	add_row(out, s->name, s->location,
+	    &(struct subject){ FOR_SETTING, .store = s->name, .setting = key },
+	    "config store");
+}
+
+static void
+add_network(struct listing *out, const struct conf_network *n)
+{
+	char key[CONFKEY_TEXT], text[CONFNET_SUMMARY];
+
+	snprintf(key, sizeof key, "network.%s", n->name);
+	add_row(out, n->name, confnet_summary(text, n),
+	    &(struct subject){
+		FOR_SETTING, .network = n->name, .setting = key },
+	    "config network");
+}
+
+static void
+add_numbered(struct listing *out, const char *kind, size_t i, const char *text)
+{
+	char key[CONFKEY_TEXT];
+
+	snprintf(key, sizeof key, "%s.%zu", kind, i + 1);
+	add_row(out, key + strlen(kind) + 1, text,
+	    &(struct subject){ FOR_SETTING, .setting = key }, NULL);
+}
+
+static void
+add_action(struct listing *out, const struct conf_reaction *r, size_t i)
+{
+	char text[2 * OBS_TEXT_MAX], site[WEBURL_SITE];
+
+	if (r->type == REACT_MAIL)
+		snprintf(text, sizeof text, "mail to %s, through %s", r->to,
+		    r->smtp != NULL ? weburl_site(site, r->smtp) : "sendmail");
+	else if (r->type == REACT_WEBHOOK)
+		snprintf(text, sizeof text, "webhook at %s",
+		    weburl_site(site, r->url));
+	else
+		snprintf(text, sizeof text, "%s",
+		    conf_word_of(conf_reaction_types, r->type));
+	add_numbered(out, "action", i, text);
+	if (r->type > REACT_BALANCE)
+		out->rows[out->n - 1].opens = "notify list";
+}
+
+static void
+add_monitoring(struct listing *out, const struct conf *conf)
+{
+	char text[OBS_TEXT_MAX], site[WEBURL_SITE];
+
+	for (size_t i = 0; i < conf->nreactions; i++)
+		add_action(out, &conf->reactions[i], i);
+	if (conf->heartbeat != NULL)
+		add_row(out, "", weburl_site(site, conf->heartbeat),
+		    &(struct subject){ FOR_SETTING, .setting = "heartbeat" },
+		    "notify list");
+	for (size_t i = 0; i < conf->nchecks; i++) {
+		const struct conf_check *c = &conf->checks[i];
+		const char *other = c->hosts != NULL ? c->hosts : c->machines;
+
+		snprintf(text, sizeof text, "%s on %s", c->name,
+		    c->vms != NULL ? c->vms : other);
+		add_numbered(out, "check", i, text);
+	}
+}
+
+static void
+list(struct listing *out, const struct verb_call *call, const struct model *m)
+{
+	static const char *const columns[] = { "kind", "name", "settings",
+		NULL };
+	static const struct listing_key keys[] = { { 'f', "Add fence",
+						       "fence add" },
+		{ 'h', "Add host", "host add" }, { 'm', "Mail", "notify add" },
+
+		{ 'b', "Store", "config store" },
+		{ 'n', "Network", "config network" },
+		{ 'a', "List all", "config get" },
+		{ 'd', "Remove", "config unset" }, { .key = 0 } };
+	const struct conf *conf = model_conf(m);
+
+	(void)call;
+	out->columns = columns;
+	out->keys = keys;
+	out->opens = "config get";
+	for (size_t i = 0; i < conf->nhosts; i++) {
+		if (i == 0 ||
+		    conf->hosts[i - 1].cluster != conf->hosts[i].cluster)
+			add_cluster(out, conf->hosts[i].cluster, m);
+		add_host(out, &conf->hosts[i], conf);
+	}
+	add_row(out, "backups",
+	    conf->backup_store != NULL ? conf->backup_store :
+					 "beside the journal",
+	    &(struct subject){ FOR_SETTING, .setting = "storage" }, NULL);
+	for (size_t i = 0; i < conf->nstores; i++)
+		add_store(out, &conf->stores[i]);
+	for (size_t i = 0; i < conf->nnetworks; i++)
+		add_network(out, &conf->networks[i]);
+	add_monitoring(out, conf);
+}
+
+/* --- config cluster --- */
+
+static void
+explain_failover(struct verb_result *out, uint32_t cluster,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+
+	verb_preview(out,
+	    "Guard will power a failed host off, and start its VMs elsewhere.");
+	for (size_t i = 0; i < conf->nhosts; i++)
+		if (conf->hosts[i].cluster == cluster &&
+		    conf->hosts[i].nfences == 0)
+			verb_warn(out,
+			    "%s has no fence device yet. Run: xendeck fence "
+			    "add %s",
+			    conf->hosts[i].name, conf->hosts[i].name);
+	verb_warn_unguarded(out, cluster, m);
+}
+
+static int
+plan_cluster(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *failover = verb_call_option(call, "--on-host-down");
+	const struct conf *conf = model_conf(m);
+	char entry[CONFKEY_TEXT];
+	uint32_t cluster, host = 0;
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0)
+		return -1;
+	if ((cluster = conf_find_cluster(conf, call->args.v[0])) ==
+	    CONF_NO_CLUSTER)
+		return err_set(err, ERR_USAGE, "no cluster is called '%.100s'",
+		    call->args.v[0]);
+	while (host + 1 < conf->nhosts && conf->hosts[host].cluster != cluster)
+		host++;
+	if (failover != NULL && strcmp(failover, "auto") == 0)
+		explain_failover(out, cluster, m);
+	out->plan.title =
+	    x_asprintf("change the settings of %s", call->args.v[0]);
+	out->harmless = true;
+	snprintf(entry, sizeof entry, "cluster.%s", call->args.v[0]);
+	verb_settings_changes(&changes, entry, call);
+	rc = settings_plan(out, changes.p, host, m, err);
+	buf_free(&changes);
+	return rc;
+}
+
+/* --- config host --- */
+
+static int
+plan_host(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	uint32_t cluster = CONF_NO_CLUSTER, host;
+	char entry[CONFKEY_TEXT];
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	bool exists;
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0)
+		return -1;
+	host = conf_find_host(conf, call->args.v[0]);
+	exists = host != CONF_NO_HOST;
+	if (exists)
+		cluster = conf->hosts[host].cluster;
+	else if (conf->nclusters > 1 && !verb_call_flag(call, "--cluster"))
+		return err_set(err, ERR_USAGE,
+		    "--cluster: needed for the new host '%.64s'",
+		    call->args.v[0]);
+	else if (verb_call_place(&cluster, &host, call, m, err) != 0)
+		return -1;
+	snprintf(entry, sizeof entry, "host.%s/%s",
+	    conf->clusters[cluster].name, call->args.v[0]);
+	out->plan.title =
+	    x_asprintf(exists ? "change the settings of %s" : "add the host %s",
+		call->args.v[0]);
+	out->harmless = exists;
+	if (!exists) {
+		confedit_add(&changes, entry, "name", call->args.v[0]);
+		verb_warn(out,
+		    "Until %s answers, no VM of %s can start or fail over "
+		    "without a confirmation.",
+		    call->args.v[0], conf->clusters[cluster].name);
+	}
+	verb_settings_changes(&changes, entry, call);
+	rc = settings_plan(out, changes.p, host, m, err);
+	buf_free(&changes);
+	return rc;
+}
+
+/* --- config store --- */
+
+static int
+plan_store(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	char entry[CONFKEY_TEXT];
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	bool exists;
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0)
+		return -1;
+	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL;
+	if (!exists && !verb_call_flag(call, "--location"))
+		return err_set(err, ERR_USAGE,
+		    "--location: needed for the new store '%.64s'",
+		    call->args.v[0]);
+	snprintf(entry, sizeof entry, "store.%s", call->args.v[0]);
+	out->plan.title = x_asprintf("%s the store %s",
+	    exists ? "change" : "add", call->args.v[0]);
+	out->harmless = !exists || !verb_call_flag(call, "--location");
+	if (!out->harmless)
+		verb_warn(out,
+		    "The existing backups stay in the old location.");
+	if (!exists)
+		verb_preview(out,
+		    "To use it, run: xendeck protect VM --store main,%s",
+		    call->args.v[0]);
+	verb_settings_changes(&changes, entry, call);
+	rc = settings_plan(out, changes.p, 0, m, err);
+	buf_free(&changes);
+	return rc;
+}
+
+/* --- fence add --- */
+
+static int
+put_agent_options(struct buf *all, const struct verb_call *call,
+    struct err *err)
+{
+	static const char *const named[] = { "--ip", "--username", "--plug" };
+	const char *value;
+	int rc = 0;
+
+	for (size_t i = 0; i < sizeof named / sizeof *named; i++) {
+		if ((value = verb_call_option(call, named[i])) == NULL)
+			continue;
+		if (strchr(value, ' ') != NULL)
+			rc = err_set(err, ERR_USAGE, "%s: expected one word",
+			    named[i]);
+		buf_printf(all, "%s=%s ", named[i] + 2, value);
+	}
+	for (size_t i = 0;
+	     (value = verb_call_value(call, "--option", i)) != NULL; i++)
+		buf_printf(all, "%s ", value);
+	return rc;
+}
+
+/* A new login must not cost a slow device its timeouts. */
+static void
+keep_other_options(struct buf *all, const char *old)
+{
+	char option[GLOBS_WORD], pattern[GLOBS_WORD + 2], word[GLOBS_WORD];
+
+	while (globs_word(&old, option)) {
+		const struct conf_fence given = { .options = all->p };
+
+		snprintf(pattern, sizeof pattern, "%.*s=*",
+		    (int)strcspn(option, "="), option);
+		if (conf_fence_option(word, &given,
+			globs_match(CONF_FENCE_USER, option) ? CONF_FENCE_USER :
+							       pattern) == NULL)
+			buf_printf(all, "%s ", option);
+	}
+}
+
+static int
+plan_fence(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *agent = verb_call_option(call, "--agent"), *place = "admin";
+	const struct conf *conf = model_conf(m);
+	bool has_password = call->password[0] != '\0';
+	char entry[CONFKEY_TEXT];
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	struct buf options = BUF_INIT(BUF_UNLIMITED);
+	uint32_t host;
+	size_t at;
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0 ||
+	    verb_call_host(&host, call->args.v[0], m, err) != 0 ||
+	    verb_call_choice(&place, call, "--run-on", "admin|peer", err) != 0)
+		return -1;
+	if (agent == NULL)
+		return err_set(err, ERR_USAGE,
+		    "--agent: expected a fence agent, such as fence_ipmilan");
+	if (has_password &&
+	    (strcmp(place, "peer") == 0 ||
+		verb_call_flag(call, "--password-file")))
+		return err_set(err, ERR_USAGE,
+		    "--password: not with a password file, which an agent on a "
+		    "peer needs");
+	rc = put_agent_options(&options, call, err);
+	at = conf_fence_find(&conf->hosts[host], agent, options.p);
+	if (at < conf->hosts[host].nfences)
+		keep_other_options(&options,
+		    conf->hosts[host].fences[at].options);
+	out->plan.title = x_asprintf(at < conf->hosts[host].nfences ?
+		"replace a fence device of %s" :
+		"add a fence device to %s",
+	    call->args.v[0]);
+	out->harmless = true;
+	verb_preview(out,
+	    "Ask %s for the power of %s, and save the device if it reports on. "
+	    "Nothing is switched.",
+	    agent, call->args.v[0]);
+	snprintf(entry, sizeof entry, "fence.%s/%zu", call->args.v[0], at + 1);
+	verb_settings_changes(&changes, entry, call);
+	if (has_password)
+		confedit_add(&changes, entry, "password_file",
+		    settings_plan_password(&out->plan, "fence", call->password,
+			conf));
+	if (options.len > 0)
+		confedit_add(&changes, entry, "options", options.p);
+	if (rc == 0)
+		rc = settings_plan(out, changes.p, host, m, err);
+	buf_free(&options);
+	buf_free(&changes);
+	return rc;
+}
+
+static void
+offer_all_hosts(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+
+	(void)call;
+	for (size_t i = 0; i < conf->nhosts; i++)
+		field_choice(out, conf->hosts[i].name, "%s",
+		    conf->hosts[i].nfences == 0 ? "no fence device" : "");
+}
+
+/* --- The entries --- */
+
+static const struct verb_field cluster_fields[] = {
+	{ "Cluster", .offer = offer_clusters },
+	{ "Failover", "--on-host-down", SETTING },
+	{ "Failback", "--on-host-back", SETTING },
+	{ "Fence delay", "--fence-delay", SETTING },
+	{ "Power on", "--power-on-after-fence", SETTING },
+	{ "Production", "--production", SETTING },
+	{ "Move disks", "--move-disks", SETTING },
+	{ .label = NULL },
+};
+
+static const struct verb_field host_fields[] = {
+	{ "Host", .help = "a new name adds a host", .offer = offer_all_hosts },
+	{ "Address", "--address", SETTING },
+	{ "User", "--user", SETTING },
+	{ "Port", "--port", SETTING },
+	{ "SSH key", "--key", SETTING },
+	{ "Migration", "--migration-address", SETTING },
+	{ "Reserve", "--reserve", SETTING },
+	{ "Cluster", "--cluster", .flags = FIELD_MORE | FIELD_FIRM,
+	    .offer = offer_clusters },
+	{ .label = NULL },
+};
+
+static const struct verb_field store_fields[] = {
+	{ "Store", .help = "a new name adds a store" },
+	{ "Location", "--location", SETTING },
+	{ "Every", "--every", SETTING },
+	{ "At", "--at", SETTING },
+	{ "Keep last", "--keep-last", SETTING },
+	{ "Keep daily", "--keep-daily", SETTING },
+	{ "Keep weekly", "--keep-weekly", SETTING },
+	{ "Keep monthly", "--keep-monthly", SETTING },
+	{ .label = NULL },
+};
+
+static const struct verb_field fence_fields[] = {
+	{ "Host", .offer = offer_all_hosts },
+	{ "Agent", "--agent", .flags = FIELD_PROPOSES | FIELD_REQUIRED,
+	    .initial = "fence_ipmilan",
+	    .words = "fence_ipmilan|fence_redfish|fence_apc|fence_sbd" },
+	{ "Address", .option = "--ip" },
+	{ "User", .option = "--username" },
+	{ "Password", "--password", "it goes into a private file",
+	    .flags = FIELD_SECRET },
+	{ "Outlet", .option = "--plug" },
+	{ "Options", .option = "--option" },
+	{ "Runs on", "--run-on", .flags = FIELD_MORE, .initial = "admin",
+	    .words = "admin|peer" },
+	{ "Level", "--level", .flags = FIELD_MORE },
+	{ "Timeout", "--timeout", .flags = FIELD_MORE },
+	{ .label = NULL },
+};
+
+const struct verb verb_settings = {
+	.name = "settings",
+	.group = GROUP_SETUP,
+	.args = "",
+	.help = "list the hosts, fence devices, receivers and checks",
+	.examples = "settings",
+	.list = list,
+	.offline = true,
+	.subjects = FOR_CLUSTER | FOR_HOST,
+	.key = "settings",
+};
+
+const struct verb verb_config_cluster = {
+	.name = "config cluster",
+	.group = GROUP_SETUP,
+	.args = "CLUSTER",
+	.options = OPTIONS({ "--on-host-down", NULL, "auto|suggest|nothing",
+			       "auto: guard fences a failed host and starts "
+			       "its VMs elsewhere" },
+	    { "--on-host-back", NULL, "auto|suggest|nothing",
+		"auto: guard moves the VMs back when the host returns" },
+	    { "--fence-delay", NULL, "TIME",
+		"how long a host must be unreachable first" },
+	    { "--power-on-after-fence", NULL, "true|false",
+		"power a fenced host on after the failover" },
+	    { "--production", NULL, "true|false",
+		"confirm interruptions by typing a name" },
+	    { "--move-disks", NULL, "true|false",
+		"let plans copy local disks" }),
+	.help = "switch automatic failover and other cluster settings",
+	.search = "ha high availability",
+	.examples = "config cluster berlin --on-host-down auto",
+	.plan = plan_cluster,
+	.subjects = FOR_CLUSTER,
+	.fields = &(const struct verb_form){ "Cluster settings", cluster_fields,
+	    true },
+};
+
+const struct verb verb_config_host = {
+	.name = "config host",
+	.files = FILES({ FILE_SETTING, .option = "--key" }),
+	.group = GROUP_SETUP,
+	.args = "HOST",
+	.options = OPTIONS({ "--address", NULL, "ADDRESS",
+			       "for SSH; by default its name" },
+	    { "--user", NULL, "NAME", "the account for SSH" },
+	    { "--port", NULL, "NUMBER", "the port for SSH" },
+	    { "--key", NULL, "FILE", "the private key for SSH" },
+	    { "--migration-address", NULL, "ADDRESS",
+		"by which the other hosts reach it" },
+	    { "--reserve", NULL, "SIZE",
+		"memory that is never planned for VMs" },
+	    { "--cluster", NULL, "NAME", "the cluster of a new host" }),
+	.help = "change a host's settings, or add a host",
+	.examples = "config host adler --reserve 4G\n"
+		    "config host eule --cluster berlin --address 10.0.0.5",
+	.plan = plan_host,
+	.subjects = FOR_CLUSTER | FOR_HOST,
+	.fields =
+	    &(const struct verb_form){ "Host settings", host_fields, true },
+};
+
+const struct verb verb_fence_add = {
+	.name = "fence add",
+	.files = FILES({ FILE_SETTING, .option = "--password-file" }),
+	.group = GROUP_HA,
+	.args = "HOST",
+	.options =
+	    OPTIONS({ "--agent", NULL, "PROGRAM",
+			"required: the fence agent, such as fence_ipmilan" },
+		{ "--ip", NULL, "ADDRESS", "the device's address" },
+		{ "--username", NULL, "NAME", "the account on the device" },
+		{ "--password", NULL, NULL,
+		    "read its password from the terminal or standard input" },
+		{ "--password-file", NULL, "FILE",
+		    "or use this file of yours" },
+		{ "--plug", NULL, "NAME",
+		    "the host's outlet, on a device with several" },
+		{ "--option", NULL, "KEY=VALUE",
+		    "more options of the agent, such as lanplus=1" },
+		{ "--run-on", NULL, "admin|peer",
+		    "on this machine, or on another host" },
+		{ "--level", NULL, "NUMBER",
+		    "devices of one level must all be off" },
+		{ "--timeout", NULL, "TIME",
+		    "the limit for one call of the agent" }),
+	.help = "test a new fence device for a host, and save it",
+	.details =
+	    "The host must be up, and the device must report that. The "
+	    "password goes into a private file beside the configuration. A "
+	    "device that the host has already gets the new login.",
+	.search = "stonith ipmi",
+	.examples = "fence add adler --agent fence_apc --ip 10.0.9.1 --plug 3",
+	.plan = plan_fence,
+	.subjects = FOR_HOST,
+	.fields = &(const struct verb_form){ "Add a fence device", fence_fields,
+	    true },
+};
+
+const struct verb verb_config_store = {
+	.name = "config store",
+	.group = GROUP_SETUP,
+	.args = "STORE",
+	.options =
+	    OPTIONS({ "--location", NULL, "DIR|URL",
+			"an absolute directory, or ssh://USER@HOST/PATH" },
+		{ "--every", NULL, "INTERVAL",
+		    "such as daily; 0 s: as each VM's rule says" },
+		{ "--at", NULL, "TIME", "the time of day, such as 03:30" },
+		{ "--keep-last", NULL, "N", "keep the newest N backups" },
+		{ "--keep-daily", NULL, "N", "and one for each of N days" },
+		{ "--keep-weekly", NULL, "N", "and one for each of N weeks" },
+		{ "--keep-monthly", NULL, "N",
+		    "and one for each of N months" }),
+	.help = "add or change a further backup store",
+	.search = "offsite second copy",
+	.examples = "config store attic --location /mnt/attic --at 03:30",
+	.plan = plan_store,
+	.subjects = FOR_CLUSTER | FOR_SETTING,
+	.rare = true,
+	.fields =
+	    &(const struct verb_form){ "Backup store", store_fields, true },
+};

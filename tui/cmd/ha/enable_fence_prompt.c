@@ -1,0 +1,129 @@
+/* The short form of `fence add`, for ha enable. The hosts test the answers. */
+#include "tui/cmd/ha/enable_fence_prompt.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/mem.h"
+#include "core/config/confedit.h"
+#include "tui/session/settings.h"
+#include "tui/term/password.h"
+
+enum { ANSWER = 256 };
+
+/* An empty answer keeps what is in out. */
+static int
+ask(char out[ANSWER], const char *question, struct err *err)
+{
+	char line[ANSWER];
+
+	fprintf(stderr, out[0] != '\0' ? "%s [%s]: " : "%s%s: ", question, out);
+	if (fgets(line, sizeof line, stdin) == NULL ||
+	    strchr(line, '\n') == NULL || strchr(line, '\t') != NULL)
+		return err_set(err, ERR_USAGE,
+		    "%s: expected a line of at most %d bytes, without tabs",
+		    question, ANSWER - 2);
+	if (line[0] != '\n')
+		snprintf(out, ANSWER, "%.*s", (int)strcspn(line, "\n"), line);
+	return 0;
+}
+
+static int
+ask_word(char out[ANSWER], const char *question, struct err *err)
+{
+	if (ask(out, question, err) != 0)
+		return -1;
+	if (out[0] == '\0' || strpbrk(out, " ,") != NULL)
+		return err_set(err, ERR_USAGE,
+		    "%s: expected one word; xendeck fence add takes other "
+		    "devices",
+		    question);
+	return 0;
+}
+
+/* The next host is offered the same. */
+struct device {
+	char agent[ANSWER], user[ANSWER];
+};
+
+static int
+ask_device(struct device *d, struct buf *changes, const char *entry,
+    struct err *err)
+{
+	char address[ANSWER] = "", more[ANSWER] = "", *options;
+
+	if (ask_word(address, "Address", err) != 0 ||
+	    ask_word(d->user, "User", err) != 0)
+		return -1;
+	if (strcmp(d->agent, "fence_ipmilan") == 0)
+		strcpy(more, "lanplus=1");
+	if (ask(more, "All other options, with spaces between, such as plug=3",
+		err) != 0)
+		return -1;
+	options = x_asprintf("ip=%s username=%s %s", address, d->user, more);
+	confedit_add(changes, entry, "agent", d->agent);
+	confedit_add(changes, entry, "options", options);
+	x_free(options);
+	return 0;
+}
+
+int
+askfences_ask(struct askfences *a, struct buf *changes, const struct hastack *h,
+    uint64_t seed, struct err *err)
+{
+	struct device d = { "fence_ipmilan", "" };
+
+	for (size_t i = 0; i < h->n; i++) {
+		const char *name = hastack_host(h, i)->name;
+		char entry[CONFKEY_TEXT], password[ANSWER], *file;
+
+		if (hastack_host(h, i)->nfences > 0 ||
+		    (a->known != NULL &&
+			conf_find_host(a->known, name) != CONF_NO_HOST))
+			continue;
+		fprintf(stderr,
+		    "Which BMC or PDU switches the power of %s?\n"
+		    "Answer \"none\" to confirm each failover of %s "
+		    "yourself.\n",
+		    name, name);
+		if (ask_word(d.agent, "Agent", err) != 0)
+			return -1;
+		if (strcmp(d.agent, "none") == 0) {
+			a->has_none = true;
+			continue;
+		}
+		snprintf(entry, sizeof entry, "fence.%s/1", name);
+		if (ask_device(&d, changes, entry, err) != 0 ||
+		    password_read(password, sizeof password, err) != 0)
+			return -1;
+		file = settings_password_file(h->conf, "fence", seed + i);
+		confedit_add(changes, entry, "password_file", file);
+		words_add(&a->files, file);
+		words_add(&a->passwords, password);
+		x_free(file);
+	}
+	return 0;
+}
+
+int
+askfences_store(const struct askfences *a, const struct conf *conf,
+    struct err *err)
+{
+	for (size_t i = 0; i < a->files.n; i++)
+		if (settings_begin(&(struct plan){ .password =
+						       a->passwords.v[i],
+				       .password_file = a->files.v[i] },
+			conf, err) != 0)
+			return -1;
+	return 0;
+}
+
+void
+askfences_free(struct askfences *a, bool keep)
+{
+	for (size_t i = 0; !keep && i < a->files.n; i++)
+		unlink(a->files.v[i]);
+	words_free(&a->files);
+	words_free(&a->passwords);
+}

@@ -1,0 +1,214 @@
+/* fence, ha hold and ha resume. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/actions/crm.h"
+#include "core/base/mem.h"
+#include "core/base/units.h"
+#include "core/ha/failover.h"
+#include "core/ha/fencing.h"
+#include "core/model/bootentry.h"
+#include "core/model/mirror.h"
+#include "core/model/notice.h"
+#include "core/model/wanted.h"
+#include "core/validate/conf_fence.h"
+#include "tui/call/call.h"
+#include "tui/call/form_fields.h"
+
+/* From another node, which will live to report the result. */
+static int
+fence_by_pacemaker(struct plan *p, const struct host *h, const struct model *m,
+    struct err *err)
+{
+	if (pacemaker_usable(m, h->cluster, err) == MODEL_NONE)
+		return -1;
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (i != h->id && model_host(m, i)->cluster == h->cluster &&
+		    model_host(m, i)->health == HOST_LIVE &&
+		    pacemaker_runs(m, i))
+			return crm_add(p, m, i, "fence", NULL, h->id, err);
+	return err_set(err, ERR_UNREACHABLE,
+	    "no other node of Pacemaker is reachable");
+}
+
+static int
+plan_fence(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *action = call->args.n == 2 ? call->args.v[1] : "status";
+	bool off = strcmp(action, "off") == 0, on = strcmp(action, "on") == 0;
+	const struct conf_host *twin;
+	const struct host *h;
+	bool by_pacemaker;
+	uint32_t host;
+
+	out->harmless = strcmp(action, "status") == 0;
+	if (call->args.n < 1 || call->args.n > 2 ||
+	    !(off || on || out->harmless))
+		return err_set(err, ERR_USAGE,
+		    "expected a host, then status, off or on");
+	if (verb_call_host(&host, call->args.v[0], m, err) != 0)
+		return -1;
+	h = model_host(m, host);
+	by_pacemaker = off && pacemaker_is_declared(m, h->cluster);
+	if (!by_pacemaker && model_conf(m)->hosts[host].nfences == 0)
+		return err_set(err, ERR_FAILED,
+		    "%s has no fence device; run xendeck fence add %s", h->name,
+		    h->name);
+	twin = conf_fence_twin(model_conf(m), &model_conf(m)->hosts[host]);
+	if (off && !by_pacemaker && twin != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s and %s have the same fence device, so this could cut "
+		    "the wrong host; correct their \"fence\" settings",
+		    h->name, twin->name);
+	if (!on && !by_pacemaker && fencing_obstacle(m, h) != NULL)
+		return err_set(err, ERR_FAILED, "%s %s", h->name,
+		    fencing_obstacle(m, h));
+	if (off && h->health == HOST_LIVE)
+		snprintf(out->warning, sizeof out->warning,
+		    "%s is up. Cutting its power crashes its VMs (%u running).",
+		    h->name, h->ncopies);
+	if (off ||
+	    (on &&
+		bootentry_warning(out->warning, sizeof out->warning, m, host,
+		    false)))
+		snprintf(out->word, sizeof out->word, "%s", h->name);
+	out->plan.title = out->harmless ?
+	    x_asprintf("check the power of %s", h->name) :
+	    x_asprintf("power %s %s", h->name, action);
+	if (by_pacemaker)
+		return fence_by_pacemaker(&out->plan, h, m, err);
+	failover_add_fence(&out->plan, h, action, 0, out->plan.title, m);
+	return 0;
+}
+
+/* A hold in another journal than guard's would stop nothing. */
+static int
+check_guards(const struct plan *p, const struct model *m, struct err *err)
+{
+	const struct conf_cluster *missing = NULL;
+	bool any = false;
+
+	for (size_t i = 0; i < p->n; i++) {
+		uint32_t cluster = p->steps[i].req.cluster;
+		const struct conf_cluster *c =
+		    &model_conf(m)->clusters[cluster];
+
+		if (notice_find(m, NOTICE_GUARD, cluster, "") != NULL ||
+		    c->ha == HA_ON_HOSTS)
+			any = true;
+		else if (missing == NULL || c->on_host_down == ON_AUTO)
+			missing = c;
+	}
+	if (missing == NULL || (any && missing->on_host_down != ON_AUTO))
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "no guard of cluster %s uses this journal, so a hold would not "
+	    "reach it. Join the group xendeck, or use guard's \"journal\". If "
+	    "guard is stopped, add --force",
+	    missing->name);
+}
+
+static bool
+has_fenced_mirror(const struct model *m, const char *cluster)
+{
+	FOR_EACH_HOST (h, m) {
+		struct mirror_side side = { 0 };
+
+		while (conf_about(model_conf(m), cluster, h->cluster) &&
+		    mirror_next_side(&side, m, h->id))
+			if (side.fenced)
+				return true;
+	}
+	return false;
+}
+
+static int
+plan_hold(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	bool hold = strcmp(call->verb->name, "ha hold") == 0;
+	const struct conf *conf = model_conf(m);
+	const char *name = call->args.n > 0 ? call->args.v[0] : NULL;
+	const char *duration = verb_call_option(call, "--for");
+	int64_t ms = 0;
+
+	if (duration != NULL &&
+	    (units_parse_ms(&ms, duration) != 0 || ms < 1000 ||
+		ms > NOTICE_LASTING_MS))
+		return err_set(err, ERR_USAGE, "--for needs a time such as 2h");
+	if (call->args.n > 1 ||
+	    (name != NULL && conf_find_cluster(conf, name) == CONF_NO_CLUSTER))
+		return err_set(err, ERR_USAGE,
+		    "expected the name of one cluster, or none for all");
+	out->harmless = true;
+	out->plan.title = x_strdup(hold ? "put HA on hold" : "resume HA");
+	for (uint32_t i = 0; i < conf->nhosts; i++) {
+		struct request r;
+
+		if (!hold && conf_about(conf, name, conf->hosts[i].cluster) &&
+		    wanted_is_halting(m, model_host(m, i)))
+			return err_set(err, ERR_REFUSED,
+			    "%s is about to power off; to cancel that, run "
+			    "xendeck cluster start",
+			    conf->hosts[i].name);
+		request_init(&r, hold ? REQ_HOLD : REQ_UNHOLD);
+		r.host = i;
+		if (ms > 0)
+			r.value = ms / 1000;
+		r.cluster = conf->hosts[i].cluster;
+		if ((i == 0 || conf->hosts[i - 1].cluster != r.cluster) &&
+		    conf_about(conf, name, r.cluster) &&
+		    (name != NULL || !conf->clusters[r.cluster].read_only))
+			plan_add(&out->plan, &r, out->plan.title);
+	}
+	if (hold && has_fenced_mirror(m, name))
+		verb_warn(out,
+		    "If a host hangs or is cut off during the hold, mirrored "
+		    "VMs on its peer stall until you run: xendeck failover "
+		    "HOST");
+	if (!hold || verb_call_option(call, "--force") != NULL)
+		return 0;
+	return check_guards(&out->plan, m, err);
+}
+
+const struct verb verb_fence = {
+	.name = "fence",
+	.aliases = (const char *const[]){ "host fence", NULL },
+	.group = GROUP_HA,
+	.args = "HOST [status|off|on]",
+	.help = "check or switch a host's power",
+	.examples = "fence adler status",
+	.plan = plan_fence,
+	.subjects = FOR_HOST,
+};
+
+static const struct verb_option hold_options[] = {
+	{ "--for", NULL, "TIME", "resume automatically after this time" },
+	{ "--force", NULL, NULL, "hold even if no guard is running" },
+	{ .name = NULL },
+};
+
+const struct verb verb_guard_hold = {
+	.name = "ha hold",
+	.former = "guard hold",
+	.group = GROUP_HA,
+	.args = "[CLUSTER]",
+	.options = hold_options,
+	.help = "suspend automatic failover",
+	.details = "Fails if no guard uses this journal.",
+	.examples = "ha hold berlin --for 2h",
+	.plan = plan_hold,
+	.subjects = FOR_CLUSTER,
+};
+
+const struct verb verb_guard_resume = {
+	.name = "ha resume",
+	.former = "guard resume",
+	.group = GROUP_HA,
+	.args = "[CLUSTER]",
+	.help = "resume automatic failover",
+	.examples = "ha resume berlin",
+	.plan = plan_hold,
+	.subjects = FOR_CLUSTER,
+};

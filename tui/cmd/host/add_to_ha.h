@@ -1,0 +1,20 @@
+#ifndef TUI_NEWNODES_H
+#define TUI_NEWNODES_H
+
+#include "core/hosts/haplan.h"
+#include "tui/cmd/ha/enable_fence_prompt.h"
+#include "tui/cmd/host/add_config.h"
+
+/* What `host add` needs besides while HA is on. Starts zeroed. */
+struct newnodes {
+	bool any; /* host joins Corosync */
+	struct haplan ha;
+	struct askfences fences;
+};
+
+/* Surveys the stack, and asks for the new hosts' fence devices, which enter h's
+ * draft. The seed names their password files. */
+int newnodes_gather(struct newnodes *n, struct newhosts *h, uint64_t seed,
+    struct err *err);
+
+#endif

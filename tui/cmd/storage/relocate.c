@@ -1,0 +1,74 @@
+/* relocate, which is also move --pool. */
+#include <stdio.h>
+
+#include "core/actions/placement.h"
+#include "core/base/mem.h"
+#include "core/pools/diskmove.h"
+#include "core/create/relocate.h"
+#include "tui/call/call.h"
+
+static int
+plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct newvm n = { .moved = verb_call_vm(call, m, err),
+		.pool_name = verb_call_option(call, "--pool") };
+	char rule[300] = "", label[DISKMOVE_LABEL];
+	int rc;
+
+	if (n.moved == NULL ||
+	    verb_call_host(&n.host, verb_call_option(call, "--to"), m, err) !=
+		0)
+		return -1;
+	if (n.pool_name == NULL && n.host == MODEL_NONE)
+		return err_set(err, ERR_USAGE, "missing --pool");
+	if (n.host == MODEL_NONE)
+		n.host = n.moved->host;
+	if (n.pool_name == NULL) {
+		const struct pool *roomy = pool_find(m,
+		    model_host(m, n.host)->cluster, n.host, NULL, err);
+
+		if (roomy == NULL)
+			return -1;
+		n.pool_name = roomy->name;
+	}
+	placement_objects(rule, sizeof rule, m, n.moved, n.host, NULL);
+	out->plan.title = x_asprintf("move %s to pool %s on %s", n.moved->name,
+	    n.pool_name, model_host(m, n.host)->name);
+	rc = relocate_plan(&out->plan, &n, m, err);
+	diskmove_label(label, m, n.moved->name, "moved");
+	snprintf(out->warning, sizeof out->warning,
+	    "%s is down while %s copied. The old disks are kept "
+	    "until: xendeck purge %s%s%s%s%.500s",
+	    n.moved->name, n.warm ? "the last changes are" : "its disks are",
+	    label, rule[0] != '\0' ? "\n" : "", rule,
+	    n.told.len > 0 ? "\n" : "", n.told.len > 0 ? n.told.p : "");
+	newvm_free(&n);
+	return rc;
+}
+
+static const struct verb_option options[] = {
+	{ "--to", NULL, "HOST", "a host of any cluster; else the VM's own" },
+	{ "--pool", NULL, "NAME",
+	    "the pool there; else the one with most space" },
+	{ "--with-disks", NULL, NULL, "ignored: it always copies the disks" },
+	{ "--cold", NULL, NULL, "ignored: it always stops the VM" },
+	{ .name = NULL },
+};
+
+const struct verb verb_relocate = {
+	.name = "relocate",
+	.group = GROUP_STORAGE,
+	.replaces = "move",
+	.with_option = "--pool",
+	.args = "VM",
+	.examples = "move test-web --to zeisig --pool local\n"
+		    "relocate test-web --to zeisig --pool local",
+	.options = options,
+	.help = "move a VM and its disks to another pool or cluster",
+	.plan = plan,
+	.changes_vm = true,
+	.wants = WANT_POOLS,
+	.subjects = FOR_VM,
+	.rare = true,
+};

@@ -1,0 +1,368 @@
+/* create, import and clone. */
+#include <fnmatch.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/base/units.h"
+#include "core/config/confstore.h"
+#include "core/create/clone.h"
+#include "core/storage/protect.h"
+#include "core/xen/defread.h"
+#include "tui/cmd/vm/create_check.h"
+#include "tui/cmd/vm/create_file.h"
+#include "tui/cmd/vm/create_form.h"
+#include "tui/cmd/vm/create_read.h"
+#include "tui/call/choices.h"
+
+static bool
+has_volume(const struct newvm *n, const char *role)
+{
+	char name[DISK_PATH_MAX];
+
+	snprintf(name, sizeof name, "/%s-%s", n->name, role);
+	return n->paths.len > 0 && strstr(n->paths.p, name) != NULL;
+}
+
+static void
+sum_up(struct verb_result *out, const struct newvm *n, const struct model *m)
+{
+	struct arena mem = { NULL };
+	struct def d = { .ndisks = 0 };
+	char memory[UNITS_TEXT];
+
+	def_read(&d, &mem, n->text.p, n->text.len);
+	snprintf(out->summary, sizeof out->summary,
+	    "Create %s on %s in %s: %s, %d vCPU%s, %zu disk%s in %s%s%s.",
+	    n->name, model_host(m, n->host)->name,
+	    model_conf(m)->clusters[n->cluster].name,
+	    units_text_kb(memory, d.mem_kb), d.vcpus, d.vcpus != 1 ? "s" : "",
+	    d.ndisks, d.ndisks != 1 ? "s" : "", n->pool->name,
+	    has_volume(n, "swap") ? "; one is swap" : "",
+	    has_volume(n, "seed") ? "; one holds its first-boot settings" : "");
+	arena_free(&mem);
+}
+
+static void
+measure(struct verb_result *out, const struct newvm *n, const struct model *m)
+{
+	const struct host *h = model_host(m, n->host);
+	const struct pool *p = n->pool;
+
+	if (n->start && h->facts.free_kb >= 0)
+		out->memory =
+		    (struct verb_usage){ "", h->facts.mem_kb - h->facts.free_kb,
+			    n->mem_kb, h->facts.mem_kb };
+	if (p->free_kb >= 0)
+		out->pool = (struct verb_usage){ "", p->size_kb - p->free_kb,
+			n->disk_kb, p->size_kb };
+	snprintf(out->memory.label, sizeof out->memory.label, "Memory of %s",
+	    h->name);
+	snprintf(out->pool.label, sizeof out->pool.label, "Pool %s", p->name);
+}
+
+enum { CLONES_MAX = 100 };
+
+static void
+describe(struct verb_result *out, const struct newvm *n, const struct model *m)
+{
+	char left[UNITS_TEXT];
+	struct buf coverage;
+
+	if (n->told.len > 0)
+		verb_warn(out, "%s", n->told.p);
+	if (n->nics[0].network == NULL ||
+	    n->nics[0].network->type != NETWORK_ROUTED)
+		verb_create_warn_gateways(out, &n->net);
+	buf_init(&coverage, sizeof out->warning);
+	protect_put_coverage(&coverage, n->name, n->pool, m);
+	verb_warn(out, "%s", coverage.p);
+	if (confstore_vm_rule(model_conf(m), n->cluster, n->name,
+		CONFSTORE_MAIN)
+		.every_ms != 0)
+		snprintf(out->remark, sizeof out->remark, "%s", coverage.p);
+	buf_free(&coverage);
+	sum_up(out, n, m);
+	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",
+	    model_host(m, n->host)->name,
+	    model_conf(m)->clusters[n->cluster].name, n->pool->name,
+	    units_text_kb(left, n->pool->free_kb), n->text.p);
+	for (char *tab = out->preview; (tab = strchr(tab, '\t')) != NULL;)
+		*tab = ' ';
+}
+
+static int
+add_clones(struct verb_result *out, const struct newvm *first, struct clone *c,
+    int count, const struct model *m, struct err *err)
+{
+	char name[OBS_NAME_MAX + 16];
+	int rc = 0;
+
+	for (int i = 0; rc == 0 && i < count; i++) {
+		struct newvm n = *first;
+
+		n.seed += (uint64_t)i;
+		n.series = first->name;
+		n.nth = i;
+		if (count > 1) {
+			snprintf(name, sizeof name, "%.200s%d", first->name,
+			    i + 1);
+			n.name = name;
+		}
+		if (netspec_nth(&n.net, &first->net, i, err) != 0)
+			return -1;
+		rc = clone_plan(&out->plan, &n, c, m, err);
+		if (rc == 0 && i == 0)
+			describe(out, &n, m);
+		if (rc == 0 && count == 1)
+			measure(out, &n, m);
+		verb_create_warn_name(out, &n, m);
+		newvm_free(&n);
+	}
+	return rc;
+}
+
+static int
+clone_of(const char *origin, struct arena *a, struct verb_result *out,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct clone c = { .origin = verb_call_find_vm(origin, m, err),
+		.keep_identity = verb_call_flag(call, "--keep-identity") };
+	struct newvm n;
+	int count = 1;
+
+	if (c.origin == NULL ||
+	    verb_create_read_vm(&n, a, c.origin->cluster, call, m, err) != 0 ||
+	    verb_call_number(&count, call, "--count", CLONES_MAX, err) != 0 ||
+	    verb_create_check(out, &n, m, err) != 0)
+		return -1;
+	if (count > 1 && verb_call_flag(call, "--mac"))
+		return err_set(err, ERR_USAGE,
+		    "--mac: several clones cannot share an address");
+	out->plan.title = x_asprintf("clone %s as %s", c.origin->name, n.name);
+	if (add_clones(out, &n, &c, count, m, err) != 0)
+		return -1;
+	out->harmless = c.seeded && count == 1 && c.origin->ncopies == 0;
+	return 0;
+}
+
+static int
+check_templates(const struct verb_call *call, const struct model *m,
+    struct err *err)
+{
+	if (inventory_of(m)->ntemplates > 0 || verb_call_flag(call, "--iso"))
+		return 0;
+	if (inventory_of(m)->template_error != NULL)
+		return err_set(err, ERR_FAILED, "%s",
+		    inventory_of(m)->template_error);
+	return err_set(err,
+	    verb_call_flag(call, "--template") ? ERR_FAILED : ERR_USAGE,
+	    "there is no template yet; add one with template add, or give "
+	    "--image or --iso. To boot an existing VM, use start");
+}
+
+static bool
+gets_address(const struct newvm *n, const struct model *m)
+{
+	struct newvm joined = *n;
+
+	/* The plan reports a failure. */
+	return newvm_join(&joined, m, NULL) != 0 || joined.net.addressed;
+}
+
+static int
+create_from(const char *image, struct arena *a, struct verb_result *out,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct create c;
+	struct newvm n;
+	int rc;
+
+	if ((image == NULL && check_templates(call, m, err) != 0) ||
+	    verb_create_read(&c, a, image, call, err) != 0 ||
+	    verb_create_read_vm(&n, a, CONF_NO_CLUSTER, call, m, err) != 0 ||
+	    create_defaults(&c, &n, m, err) != 0 ||
+	    verb_create_check(out, &n, m, err) != 0)
+		return -1;
+	if (image != NULL && strncmp(image, "ssh://", 6) == 0 && n.start &&
+	    !gets_address(&n, m))
+		return err_set(err, ERR_REFUSED,
+		    "the copy would start with the running machine's address; "
+		    "add --address or --no-start");
+	verb_create_warn_name(out, &n, m);
+	if (call->own_key != NULL && create_needs_key(&c)) {
+		n.key_file = call->own_key;
+		verb_warn(out, "You can log in as root with your key %s.",
+		    strrchr(n.key_file, '/') + 1);
+	}
+	out->plan.title = x_asprintf("create %s", n.name);
+	out->harmless = true;
+	if (c.iso != NULL && n.start)
+		snprintf(out->installs, sizeof out->installs, "%s", n.name);
+	rc = create_plan(&out->plan, &n, &c, m, err);
+	if (rc == 0) {
+		describe(out, &n, m);
+		measure(out, &n, m);
+	}
+	newvm_free(&n);
+	return rc;
+}
+
+/* import takes them from SOURCES on, and clone from CLONED on. */
+enum { SOURCES = 4, CLONED = 14 };
+
+static const struct verb_option options[] = {
+	{ "--template", "-t", "NAME", "source: a template" },
+	{ "--clone", NULL, "VM", "source: a VM" },
+	{ "--image", NULL, "FILE",
+	    "source: an image, tarball or export on this machine" },
+	{ "--iso", NULL, "ISO",
+	    "source: an installer from iso list, or a path on the host" },
+	[SOURCES] = { "--disk", "-f", "SIZE,...",
+	    "the root disk, by default as large as its source; then empty "
+	    "disks" },
+	{ "--swap", "-s", "SIZE", "a swap disk" },
+	{ "--type", NULL, "TYPE", CREATE_TYPES },
+	{ "--setup", NULL, "KIND", CREATE_SETUPS },
+	{ "--cluster", NULL, "NAME", "create it in this cluster" },
+	{ "--pool", NULL, "NAME", "the storage pool" },
+	{ "--kernel", NULL, "PATH", "a kernel on the host, instead of GRUB" },
+	{ "--ramdisk", NULL, "PATH", "its initrd" },
+	{ "--extra", NULL, "TEXT", "its arguments" },
+	{ "--vlan", NULL, "N,...", "for each NIC; the tag of its frames" },
+	[CLONED] = { "--memory", "-r", "SIZE",
+	    "RAM; a bare number is MiB; by default the source's, or 1G" },
+	{ "--max-memory", NULL, "SIZE", "how much it can get while it runs" },
+	{ "--vcpus", "-c", "N", "by default the source's, or 1" },
+	{ "--max-vcpus", NULL, "N", "how many it can get while it runs" },
+	{ "--description", "-d", "TEXT", "shown beside the VM" },
+	{ "--priority", NULL, "N", "1 is the most important, 9 the least" },
+	{ "--network", NULL, "NAME,...",
+	    "for each NIC; it supplies the address, gateway and DNS" },
+	{ "--bridge", NULL, "NAME,...",
+	    "one for each NIC; by default that of xl.conf" },
+	{ "--mac", NULL, "MAC,...", "for each NIC; new: not an export's" },
+	{ "--address", "-i", "IP,...",
+	    "such as 192.0.2.30/24, or dhcp; 2=IP for NIC 2" },
+	{ "--gateway", NULL, "IP,...", "the default routes of IPv4 and IPv6" },
+	{ "--dns", NULL, "IP,...", "name servers" },
+	{ "--ssh-key", NULL, "FILE",
+	    "public keys for root, or none; by default yours" },
+	{ "--user-data", NULL, "FILE", "your own data for cloud-init" },
+	{ "--on", NULL, "HOST", "by default the planner chooses" },
+	{ "--count", NULL, "N", "so many clones, numbered from 1" },
+	{ "--keep-identity", NULL, NULL, "change nothing inside a clone" },
+	{ "--no-start", NULL, NULL, "leave it stopped" },
+	{ .name = NULL },
+};
+
+/* Whether this is xl's "create FILE", which takes only --on. */
+static bool
+names_file(const struct verb_call *call)
+{
+	for (const struct verb_option *o = options; o->name != NULL; o++)
+		if (verb_call_option(call, o->name) != NULL &&
+		    strcmp(o->name, "--on") != 0)
+			return false;
+	return strchr(call->args.v[0], '/') != NULL ||
+	    fnmatch("*.cfg", call->args.v[0], 0) == 0;
+}
+
+/* The options must suit the source. */
+static int
+check_options(const struct verb_call *call, bool clones, struct err *err)
+{
+	static const char *const of_clones[] = { "--count", "--keep-identity" };
+
+	for (size_t i = 0; i < sizeof of_clones / sizeof of_clones[0]; i++)
+		if (!clones && verb_call_flag(call, of_clones[i]))
+			return err_set(err, ERR_USAGE, "%s is for clones",
+			    of_clones[i]);
+	for (const struct verb_option *o = options; o < options + CLONED; o++)
+		if (clones && verb_call_flag(call, o->name) &&
+		    strcmp(o->name, "--clone") != 0)
+			return err_set(err, ERR_USAGE, "a clone takes no %s",
+			    o->name);
+	return 0;
+}
+
+static int
+plan_new(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	bool imports = strcmp(call->verb->name, "import") == 0;
+	bool clones = strcmp(call->verb->name, "clone") == 0;
+	const char *origin = verb_call_option(call, "--clone");
+	struct arena a = { NULL };
+	int rc;
+
+	if (verb_call_count(call, imports || clones ? 2 : 1, err) != 0)
+		return -1;
+	if (!imports && !clones && names_file(call))
+		return verb_create_file(out, call, m, err);
+	if (clones)
+		origin = call->args.v[0];
+	if (check_options(call, origin != NULL, err) != 0)
+		return -1;
+	if (origin != NULL)
+		rc = clone_of(origin, &a, out, call, m, err);
+	else
+		rc = create_from(imports ? call->args.v[0] :
+					   verb_call_option(call, "--image"),
+		    &a, out, call, m, err);
+	arena_free(&a);
+	return rc;
+}
+
+const struct verb verb_create = {
+	.name = "create",
+	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
+	    { FILE_TEXT, .option = "--user-data" },
+	    { FILE_IMAGE, .option = "--image" }),
+	.group = GROUP_STORAGE,
+	.args = "NAME",
+	.options = options,
+	.help = "create a VM with its disks, and start it",
+	.details = "As with xl, create FILE.cfg starts the VM that this file "
+		   "on a host defines. An option with a list can also be "
+		   "repeated.",
+	.examples = "create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G web5\n"
+		    "create /etc/xen/web4.cfg --on adler",
+	.plan = plan_new,
+	.wants = WANT_POOLS | WANT_SOURCE | WANT_ISOS,
+	.subjects =
+	    FOR_CLUSTER | FOR_HOST | FOR_VM | FOR_POOL | FOR_TEMPLATE | FOR_ISO,
+	.fields = &verb_create_form,
+};
+
+const struct verb verb_import = {
+	.name = "import",
+	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
+	    { FILE_TEXT, .option = "--user-data" },
+	    { FILE_IMAGE, .operand = 0 }),
+	.group = GROUP_STORAGE,
+	.args = "SOURCE NAME",
+	.options = options + SOURCES,
+	.help = "create a VM from an image, an export or ssh://HOST",
+	.examples = "import disk.qcow2 web5",
+	.plan = plan_new,
+	.wants = WANT_POOLS | WANT_SOURCE,
+	.subjects = FOR_CLUSTER | FOR_HOST | FOR_POOL,
+	.fields = &verb_import_form,
+};
+
+const struct verb verb_clone = {
+	.name = "clone",
+	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
+	    { FILE_TEXT, .option = "--user-data" }),
+	.group = GROUP_STORAGE,
+	.args = "VM NAME",
+	.options = options + CLONED,
+	.help = "copy a VM under a new identity",
+	.examples = "clone web4 test --count 3",
+	.plan = plan_new,
+	.wants = WANT_POOLS | WANT_SOURCE,
+	.subjects = FOR_VM,
+	.fits = offer_fits_defined,
+	.fields = &verb_clone_form,
+};

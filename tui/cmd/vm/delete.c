@@ -1,0 +1,174 @@
+/* delete, undelete and purge. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/model/lost.h"
+#include "core/pools/copies.h"
+#include "core/storage/storenews.h"
+#include "core/storage/trash.h"
+#include "tui/call/choices.h"
+#include "tui/cmd/backup/lost_vm_options.h"
+
+/* Frees the list. One that is too long to show says so. */
+static void
+warn(struct verb_result *out, const char *lead, struct buf *listed)
+{
+	enum { SHOWN = 850 };
+
+	if (listed->len > 0)
+		snprintf(out->warning, sizeof out->warning, "%s%.*s%s", lead,
+		    SHOWN, listed->p,
+		    listed->len > SHOWN ? " ... (--dry-run shows all)" : "");
+	buf_free(listed);
+}
+
+static int
+plan_give_up(struct verb_result *out, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	verb_warn(out,
+	    "%s is lost. This ends its alarm, and keeps its backups.",
+	    vm->name);
+	if (!lost_is_stand_in(vm))
+		verb_revive_warn(out, vm, m);
+	snprintf(out->word, sizeof out->word, "%s", vm->name);
+	if (copies_plan_give_up(&out->plan, m, vm, err) != 0)
+		return -1;
+	storenews_delete(&out->plan, (uint32_t)out->plan.n - 1, vm, m);
+	return 0;
+}
+
+static bool
+can_delete(const struct vm *vm, const struct model *m)
+{
+	return offer_fits_defined(vm, m) || lost_is(m, vm);
+}
+
+static int
+plan_delete(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct vm *vm = verb_call_vm(call, m, err);
+	const struct vm *lost = verb_revive_vm(call, m);
+	struct buf listed = BUF_INIT(TASK_MAX);
+	int rc;
+
+	if (lost != NULL &&
+	    (vm == lost || (vm == NULL && lost_is_stand_in(lost))))
+		return plan_give_up(out, lost, m, err);
+	if (vm == NULL)
+		return -1;
+	rc = trash_delete(&out->plan, &listed, vm, m, err);
+	warn(out, "This sets aside, until you purge or undelete it:", &listed);
+	snprintf(out->word, sizeof out->word, "%s", vm->name);
+	return rc;
+}
+
+static int
+plan_undelete(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct buf listed = BUF_INIT(TASK_MAX);
+	int rc = verb_call_count(call, 1, err);
+
+	if (rc == 0)
+		rc = trash_recover(&out->plan, &listed,
+		    verb_call_option(call, "--cluster"), call->args.v[0], m,
+		    err);
+	warn(out, "This recovers:", &listed);
+	out->harmless = true;
+	return rc;
+}
+
+static int
+plan_purge(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	bool all = verb_call_option(call, "--all") != NULL;
+	struct buf listed = BUF_INIT(TASK_MAX);
+	int rc;
+
+	if (call->args.n != !all)
+		return err_set(err, ERR_USAGE, "expected one name, or --all");
+	rc = trash_purge(&out->plan, &listed,
+	    verb_call_option(call, "--cluster"), all ? NULL : call->args.v[0],
+	    m, err);
+	warn(out, "This destroys permanently:", &listed);
+	snprintf(out->word, sizeof out->word, "%s",
+	    all ? "purge" : call->args.v[0]);
+	return rc;
+}
+
+const struct verb verb_delete = {
+	.name = "delete",
+	.group = GROUP_STORAGE,
+	.args = "VM",
+	.help = "delete a stopped VM and its disks, recoverably",
+	.details = "VM can be several names or a pattern.",
+	.examples = "delete web4",
+	.plan = plan_delete,
+	.several = true,
+	.changes_vm = true,
+	.wants = WANT_POOLS,
+	.subjects = FOR_VM,
+	.fits = can_delete,
+};
+
+static void
+offer_deleted(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	bool purges = strcmp(call->verb->name, "purge") == 0;
+	char label[DISK_PATH_MAX];
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++)
+		if (trash_holds(v) &&
+		    (purges || strncmp(v->name, "deleted.", 8) == 0) &&
+		    conf_about(model_conf(m),
+			verb_call_option(call, "--cluster"),
+			model_host(m, v->host)->cluster))
+			field_choice(out, pool_aside_label(label, v), "%s",
+			    v->name);
+}
+
+static const struct verb_field deleted_fields[] = {
+	{ "Name", .help = "what was set aside", .offer = offer_deleted },
+	{ .label = NULL },
+};
+
+static const struct verb_option purge_options[] = {
+	{ "--all", NULL, NULL,
+	    "everything that delete or restore has set aside" },
+	{ "--cluster", NULL, "NAME", "only in this cluster" },
+	{ .name = NULL },
+};
+
+const struct verb verb_undelete = {
+	.name = "undelete",
+	.group = GROUP_STORAGE,
+	.args = "NAME",
+	.options = purge_options + 1,
+	.help = "recover a deleted VM or volume",
+	.examples = "undelete web0",
+	.plan = plan_undelete,
+	.wants = WANT_POOLS,
+	.subjects = FOR_CLUSTER | FOR_POOL | FOR_VOLUME,
+	.fields =
+	    &(const struct verb_form){ "Undelete", .fields = deleted_fields },
+};
+
+const struct verb verb_purge = {
+	.name = "purge",
+	.group = GROUP_STORAGE,
+	.args = "[NAME]",
+	.options = purge_options,
+	.help = "permanently destroy a deleted VM or volume",
+	.examples = "purge web0",
+	.plan = plan_purge,
+	.wants = WANT_POOLS,
+	.subjects = FOR_CLUSTER | FOR_POOL | FOR_VOLUME,
+	.fields =
+	    &(const struct verb_form){ "Purge", .fields = deleted_fields },
+};

@@ -1,0 +1,316 @@
+/* set: a VM's hardware and settings, for good. */
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/base/mem.h"
+#include "core/hardware/hardware.h"
+#include "tui/cmd/vm/set_form.h"
+#include "tui/cmd/vm/set_rules.h"
+
+enum { VCPUS_MAX = 4096, BOOT_DEVICES = 3 };
+
+static const struct verb_option options[] = {
+	{ "--memory", "-r", "SIZE", "memory, such as 4G; a number is in MiB" },
+	{ "--max-memory", NULL, "SIZE",
+	    "up to which it can grow while it runs" },
+	{ "--vcpus", "-c", "N", "the number of vCPUs" },
+	{ "--max-vcpus", NULL, "N", "how many it can get while it runs" },
+	{ "--add-disk", NULL, "SIZE", "create an empty disk, such as 20G" },
+	{ "--pool", NULL, "NAME",
+	    "the new disk's pool; default: the first disk's" },
+	{ "--grow-disk", NULL, "[DISK=][+]SIZE",
+	    "such as xvda=40G or xvdb=+10G" },
+	{ "--remove-disk", NULL, "DISK",
+	    "its volume is set aside, not destroyed" },
+	{ "--cd", NULL, "ISO|none", "the disc in an HVM guest's drive" },
+	{ "--add-nic", NULL, "BRIDGE",
+	    "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
+	{ "--remove-nic", NULL, "MAC|NUMBER", "NICs are numbered from 0" },
+	{ "--add-pci", NULL, "[HOST/]ADDRESS",
+	    "a device from pci list; it ties the VM to that host" },
+	{ "--remove-pci", NULL, "ADDRESS", "the device goes back to its host" },
+	{ "--description", "-d", "TEXT", "an empty text removes it" },
+	{ "--priority", NULL, "N", "from 1 to 9, as in the rules" },
+	{ "--boot", NULL, "ORDER",
+	    "of an HVM guest, such as cdrom,disk,network" },
+	{ "--type", NULL, "pvh|pv",
+	    "make a PV guest PVH, so that it can migrate live" },
+	OPTIONS_OF_RULES,
+	{ .name = NULL },
+};
+
+static const char *const listed_options[] = { "--add-disk", "--grow-disk",
+	"--remove-disk", "--cd", "--add-pci", "--remove-pci", NULL };
+
+static const struct {
+	char letter; /* xl.cfg(5) */
+	const char *words[3];
+} boot_devices[BOOT_DEVICES] = {
+	{ 'c', { "disk", "hd", "hdd" } },
+	{ 'd', { "cdrom", "dvd", "iso" } },
+	{ 'n', { "network", "net", "pxe" } },
+};
+
+/* --- Options -------------------------------------------------------------- */
+
+static char
+boot_letter(const char *word, size_t n)
+{
+	for (size_t i = 0; i < BOOT_DEVICES; i++)
+		for (size_t k = 0; k < 3; k++)
+			if (strlen(boot_devices[i].words[k]) == n &&
+			    strncasecmp(boot_devices[i].words[k], word, n) == 0)
+				return boot_devices[i].letter;
+	return '\0';
+}
+
+/* Words, or xl's own letters. */
+static int
+read_boot(char out[BOOT_DEVICES + 1], const char *text, struct err *err)
+{
+	bool letters = text[strspn(text, "cdn")] == '\0';
+	const char *s = text;
+	size_t n = 0;
+
+	memset(out, 0, BOOT_DEVICES + 1);
+	while (*s != '\0') {
+		size_t length = letters ? 1 : strcspn(s, ", ");
+		char letter = *s;
+
+		if (!letters)
+			letter = boot_letter(s, length);
+		if (letter == '\0' || strchr(out, letter) != NULL)
+			break;
+		out[n++] = letter;
+		s += length + strspn(s + length, ", ");
+	}
+	return n > 0 && *s == '\0' ?
+	    0 :
+	    err_set(err, ERR_USAGE,
+		"--boot: expected an order of disk, cdrom and network, not "
+		"'%.100s'",
+		text);
+}
+
+static int
+read_type(enum vm_type *out, const char *text, struct err *err)
+{
+	if (strcasecmp(text, "pvh") == 0)
+		*out = VM_TYPE_PVH;
+	else if (strcasecmp(text, "pv") == 0)
+		*out = VM_TYPE_PV;
+	else
+		return err_set(err, ERR_USAGE,
+		    "--type: expected pvh or pv, not '%.100s'", text);
+	return 0;
+}
+
+/* "xvda=40G", "xvda +10G", "51712=40G", "+10G". */
+static int
+read_growth(struct hardware_change *c, char disk[OBS_TEXT_MAX + 1],
+    const char *text, struct err *err)
+{
+	bool only_size =
+	    strchr("+0123456789", *text) != NULL && strchr(text, '=') == NULL;
+	size_t n = only_size ? 0 : strcspn(text, "=+ ");
+	const char *size = text + n + strspn(text + n, "= ");
+
+	snprintf(disk, OBS_TEXT_MAX + 1, "%.*s", (int)n, text);
+	c->grow = disk;
+	c->grow_by = *size == '+';
+	if (*size == '\0')
+		return err_set(err, ERR_USAGE,
+		    "--grow-disk: missing size, as in %.60s=+10G",
+		    n > 0 ? disk : "xvda");
+	return verb_read_size(&c->grow_kb, "--grow-disk", size + c->grow_by,
+	    false, err);
+}
+
+/* The last one would win, and the other disk or NIC be forgotten silently. */
+static int
+check_once(const struct verb_call *call, struct err *err)
+{
+	const struct words *w = &call->options;
+
+	for (size_t i = 0; i < w->n; i += 2)
+		if (w->v[i + 1][0] != '\0' &&
+		    verb_call_option(call, w->v[i]) != w->v[i + 1])
+			return err_set(err, ERR_USAGE,
+			    "%s is given twice; run set once for each",
+			    w->v[i]);
+	return 0;
+}
+
+static int
+read_numbers(struct hardware_change *c, const struct verb_call *call,
+    struct err *err)
+{
+	if (verb_read_size(&c->mem_kb, "--memory",
+		verb_call_option(call, "--memory"), true, err) != 0 ||
+	    verb_read_size(&c->maxmem_kb, "--max-memory",
+		verb_call_option(call, "--max-memory"), true, err) != 0 ||
+	    verb_read_size(&c->add_kb, "--add-disk",
+		verb_call_option(call, "--add-disk"), false, err) != 0 ||
+	    verb_call_number(&c->vcpus, call, "--vcpus", VCPUS_MAX, err) != 0 ||
+	    verb_call_number(&c->vcpus_max, call, "--max-vcpus", VCPUS_MAX,
+		err) != 0)
+		return -1;
+	return verb_call_number(&c->priority, call, "--priority", 9, err);
+}
+
+/* --- The plan ------------------------------------------------------------- */
+
+static void
+describe(struct verb_result *out, const struct hardware_result *r,
+    const struct vm *vm, const struct model *m)
+{
+	bool production = model_conf(m)->clusters[vm->cluster].production;
+	struct buf shown;
+
+	if (r->told.len > 0)
+		snprintf(out->warning, sizeof out->warning, "%.*s",
+		    (int)r->told.len - 1, r->told.p);
+	buf_init(&shown, (size_t)2 * DEFS_FILE_MAX);
+	if (def_redact(&shown, r->text.p, r->text.len) == 0)
+		snprintf(out->preview, sizeof out->preview, "%s", shown.p);
+	buf_free(&shown);
+	for (char *s = out->preview; *(s += strcspn(s, "\t")) != '\0';)
+		*s = ' ';
+	out->harmless = !r->takes_away && !r->removes_disk && !r->doubtful;
+	if (r->removes_disk || (r->takes_away && production))
+		snprintf(out->word, sizeof out->word, "%s", vm->name);
+}
+
+/* "change web1 (memory 8G)". */
+static void
+entitle(struct plan *p, const struct verb_call *call, const struct vm *vm,
+    bool pending)
+{
+	const char *gap = " (";
+	struct buf title = BUF_INIT(OBS_TEXT_MAX);
+
+	buf_printf(&title, "change %s", vm->name);
+	for (const struct verb_option *o = call->verb->options; o->name != NULL;
+	     o++) {
+		const char *value = verb_call_option(call, o->name);
+
+		if (value == NULL)
+			continue;
+		buf_printf(&title, "%s%s%s%s", gap, o->name + 2,
+		    value[0] != '\0' ? " " : "", value);
+		gap = ", ";
+	}
+	if (gap[0] == ',')
+		buf_puts(&title, pending ? "; needs reboot --cold)" : ")");
+	x_replace(&p->title, title.p);
+	buf_free(&title);
+}
+
+static int
+plan_hardware(struct verb_result *out, const struct verb_call *call,
+    const struct vm *vm, const struct model *m, struct err *err)
+{
+	const char *growth = verb_call_option(call, "--grow-disk");
+	const char *order = verb_call_option(call, "--boot");
+	const char *type = verb_call_option(call, "--type");
+	char disk[OBS_TEXT_MAX + 1], boot[BOOT_DEVICES + 1];
+	struct hardware_change c = { .boot = order != NULL ? boot : NULL,
+		.description = verb_call_option(call, "--description"),
+		.pool = verb_call_option(call, "--pool"),
+		.remove_disk = verb_call_option(call, "--remove-disk"),
+		.cd = verb_call_option(call, "--cd"),
+		.add_pci = verb_call_option(call, "--add-pci"),
+		.remove_pci = verb_call_option(call, "--remove-pci"),
+		.add_nic = verb_call_option(call, "--add-nic"),
+		.remove_nic = verb_call_option(call, "--remove-nic") };
+	struct hardware_result r = { .doubtful = false };
+	int rc;
+
+	if (read_numbers(&c, call, err) != 0 ||
+	    (order != NULL && read_boot(boot, order, err) != 0) ||
+	    (type != NULL && read_type(&c.type, type, err) != 0) ||
+	    (growth != NULL && read_growth(&c, disk, growth, err) != 0))
+		return -1;
+	if (c.pool != NULL && c.add_kb == 0)
+		return err_set(err, ERR_USAGE, "--pool needs --add-disk");
+	if (c.remove_disk != NULL && c.remove_disk[0] == '\0')
+		return err_set(err, ERR_USAGE, "--remove-disk: missing disk");
+	buf_init(&r.told, TASK_MAX);
+	buf_init(&r.text, DEFS_FILE_MAX);
+	rc = hardware_plan(&out->plan, &r, &c, vm, m, err);
+	if (rc == 0) {
+		describe(out, &r, vm, m);
+		entitle(&out->plan, call, vm, r.needs_start);
+	}
+	buf_free(&r.told);
+	buf_free(&r.text);
+	return rc;
+}
+
+/* Rules alone need no definition, and no host that answers. */
+static bool
+has_only_rules(const struct verb_call *call)
+{
+	bool any = false;
+
+	for (const struct verb_option *o = options; o->name != NULL; o++) {
+		if (!verb_call_flag(call, o->name))
+			continue;
+		if (!verb_set_is_rule(o->name))
+			return false;
+		any = true;
+	}
+	return any;
+}
+
+static int
+plan_set(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const struct vm *vm = verb_call_vm(call, m, err);
+
+	if (vm == NULL || check_once(call, err) != 0)
+		return -1;
+	if (has_only_rules(call)) {
+		out->harmless = true;
+		entitle(&out->plan, call, vm, false);
+	} else if (plan_hardware(out, call, vm, m, err) != 0) {
+		return -1;
+	}
+	return verb_set_rules(out, call, vm, m, err);
+}
+
+static bool
+fits(const struct vm *vm, const struct model *m)
+{
+	(void)m;
+	return vm->defined && vm->state != VM_MIGRATING;
+}
+
+const struct verb verb_set = {
+	.name = "set",
+	.group = GROUP_DEVICES,
+	.args = "VM",
+	.options = options,
+	.help = "change a VM's memory, disks, NICs, autostart and more",
+	.details =
+	    "It changes the definition on every host that has one, and the "
+	    "running VM where Xen can. It shows what waits for the next start. "
+	    "An unreachable host gets the change before xendeck starts the VM "
+	    "there. Without options, it writes changes that hosts have missed.",
+	.examples = "set web1 --memory 8G\n"
+		    "set web1 --add-disk 20G\n"
+		    "set web1 --grow-disk xvda=+10G\n"
+		    "set web1 --autostart yes --apart-from web2",
+	.plan = plan_set,
+	.changes_vm = true,
+	.several = true,
+	.fits = fits,
+	.search =
+	    "hardware memory ram vcpus add resize grow disks nics pci iso pvh",
+	.wants = WANT_POOLS | WANT_ISOS | WANT_PCI,
+	.wants_with = listed_options,
+	.subjects = FOR_VM,
+	.fields = &verb_set_form,
+};

@@ -1,0 +1,8 @@
+#ifndef TUI_VERB_SET_FORM_H
+#define TUI_VERB_SET_FORM_H
+
+#include "tui/call/form_fields.h"
+
+extern const struct verb_form verb_set_form;
+
+#endif

@@ -1,0 +1,19 @@
+#ifndef TUI_VERB_SET_RULES_H
+#define TUI_VERB_SET_RULES_H
+
+#include "tui/call/form_fields.h"
+
+/* The options of `set` that change a VM's rules, not its definition. */
+/* clang-format off */
+#define OPTIONS_OF_RULES \
+	{ "--autostart", NULL, "yes|auto|no", "yes: start it at boot; auto: only after a host failure" }, \
+	{ "--apart-from", NULL, "VM,...", "keep it on another host than these; or none" }, \
+	{ "--home", NULL, "HOST", "where it normally runs; or none" }
+/* clang-format on */
+
+bool verb_set_is_rule(const char *option);
+/* Adds the step that saves them, after those that the plan has. */
+int verb_set_rules(struct verb_result *out, const struct verb_call *call,
+    const struct vm *vm, const struct model *m, struct err *err);
+
+#endif

@@ -1,0 +1,319 @@
+/* A job on its way, for people and pipes: each step once, and its result if it has
+ * one, on standard output; how far it is, on a terminal only, in a line
+ * that is written over. */
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/mem.h"
+#include "core/base/quote.h"
+#include "core/commands/preview.h"
+#include "core/commands/taskstep.h"
+#include "core/jobs/aftermath.h"
+#include "core/jobs/job_tell.h"
+#include "tui/cmd/vm/verb_act.h"
+
+enum { PLAN_BYTES = 1 << 26, PLAN_COLUMNS = 80 };
+
+void
+verb_act_print_scripts(const struct plan *p, const struct session *s)
+{
+	struct buf out = BUF_INIT(PLAN_BYTES);
+
+	if (!s->verbose)
+		return;
+	plan_scripts(&out, p, &s->conf);
+	if (out.len > 0) /* each has a blank line in front */
+		printf("%s\n", out.p + 1);
+	buf_free(&out);
+}
+
+void
+verb_act_print_steps(FILE *to, const struct plan *p, const struct session *s)
+{
+	struct buf out = BUF_INIT(PLAN_BYTES);
+
+	if (s->verbose)
+		plan_text(&out, p, &s->conf);
+	else
+		preview_plan(&out, p, &s->conf, PLAN_COLUMNS);
+	if (out.len > 0)
+		fputs(out.p, to);
+	buf_free(&out);
+}
+
+void
+verb_act_print(const struct plan *p, const struct session *s)
+{
+	verb_act_print_scripts(p, s);
+	verb_act_print_steps(stdout, p, s);
+}
+
+void
+verb_act_tell_start(struct verb_act_tell *t, const struct conf *conf, size_t steps)
+{
+	*t = (struct verb_act_tell){ .conf = conf, .n = steps, .progress_s = -1 };
+	t->told = x_calloc(steps + 1, sizeof *t->told);
+}
+
+static void
+wipe(struct verb_act_tell *t)
+{
+	if (t->shown)
+		fputs("\r\033[K", stderr);
+	t->shown = false;
+}
+
+void
+verb_act_tell_end(struct verb_act_tell *t)
+{
+	wipe(t);
+	x_free(t->told);
+	t->told = NULL;
+}
+
+static const char *
+host_name(const struct verb_act_tell *t, uint32_t host)
+{
+	return host < t->conf->nhosts ? t->conf->hosts[host].name : "?";
+}
+
+/* A long step was announced, and needs a second line only for a result. A step
+ * that only checks or tidies up is not mentioned if all is well. */
+static bool
+is_told_when_done(const struct job *job, size_t i)
+{
+	const struct job_step *s = &job->steps[i];
+
+	if (job_step_is_long(s) || step_recovers(s) || s->plan.req.op == REQ_PROBE)
+		return job_step_has_result(job, i);
+	return s->outcome != NULL;
+}
+
+/* Its lines, without those that `told` has. */
+static void
+tell_report(FILE *to, const struct job_step *s, const char *told)
+{
+	char *lines = x_strdup(s->words), *rest;
+
+	for (const char *line = strtok_r(lines, "\n", &rest); line != NULL;
+	    line = strtok_r(NULL, "\n", &rest))
+		if (strstr(told, line + strspn(line, " ")) == NULL)
+			fprintf(to, "%s\n", line);
+	x_free(lines);
+}
+
+static void
+tell_done(const struct job *job, size_t i)
+{
+	const struct job_step *s = &job->steps[i];
+
+	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL))
+		tell_report(stdout, s, "");
+	else if (is_told_when_done(job, i))
+		printf("%s\n", s->outcome);
+}
+
+static void
+tell_failed(const struct job_step *s)
+{
+	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL))
+		tell_report(stderr, s, s->outcome);
+	fprintf(stderr, "xendeck: %s\n", s->outcome);
+}
+
+static void
+tell_step(const struct verb_act_tell *t, const struct job *job, size_t i)
+{
+	const struct job_step *s = &job->steps[i];
+	const struct request *r = &s->plan.req;
+	const char *host = host_name(t, r->host);
+	char what[PREVIEW_WORDS];
+
+	if (aftermath_is_consequence(job, i) && job->nsteps > 1 &&
+	    (!t->verbose || step_recovers(s)))
+		return;
+	preview_words(what, &s->plan, t->conf);
+	if (s->state == STEP_RUNNING && job_step_is_long(s))
+		printf("%s: %s ...%s\n", preview_place(r, t->conf), what,
+		    r->op == REQ_READY && isatty(STDIN_FILENO) ?
+		    " (^\\ skips the wait)" : "");
+	else if (s->state == STEP_UNHEARD)
+		printf("%s: %s: the link is lost; checking again when it is "
+		    "back\n", host, what);
+	else if (s->state == STEP_DONE)
+		tell_done(job, i);
+	else if (s->state == STEP_SKIPPED && s->outcome != NULL && t->verbose)
+		fprintf(stderr, "xendeck: %s: %s\n", what, s->outcome);
+	else if (step_over(s) && s->outcome != NULL)
+		tell_failed(s);
+	else if (step_over(s))
+		fprintf(stderr, "xendeck: %s: %s on %s\n",
+		    step_state_name(s->state), what, host);
+}
+
+/* Whether a step's line has said the job's outcome already. */
+static bool
+is_outcome_told(const struct job *job)
+{
+	for (size_t i = 0; job->outcome != NULL && i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (step_over(s) && s->outcome != NULL &&
+		    strcmp(s->outcome, job->outcome) == 0 &&
+		    (s->state != STEP_DONE || is_told_when_done(job, i)))
+			return true;
+	}
+	return job->outcome == NULL;
+}
+
+static void
+show_progress(struct verb_act_tell *t, const struct job *job, int64_t now_s)
+{
+	if (now_s == t->progress_s || !isatty(STDERR_FILENO))
+		return;
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (s->state != STEP_RUNNING || s->progress_pm < 0)
+			continue;
+		wipe(t);
+		fprintf(stderr, "%.40s: %d %%", s->plan.req.name != NULL ?
+		    s->plan.req.name : s->plan.why != NULL ? s->plan.why : "",
+		    s->progress_pm / 10);
+		if (s->round > 0)
+			fprintf(stderr, " (round %d)", s->round);
+		if (s->kb_s > 0)
+			fprintf(stderr, ", %lld MiB/s",
+			    (long long)s->kb_s / 1024);
+		if (s->left_s > 0)
+			fprintf(stderr, ", %lld s left", (long long)s->left_s);
+		t->shown = true;
+		t->progress_s = now_s;
+		return;
+	}
+}
+
+static void
+tell_wait(struct verb_act_tell *t, const struct job *job)
+{
+	const char *why = NULL;
+
+	for (size_t i = 0; why == NULL && i < job->nsteps; i++)
+		if (job->steps[i].state == STEP_RUNNING)
+			why = job->steps[i].awaits;
+	if (why != NULL && !t->wait_told) {
+		wipe(t);
+		fprintf(stderr, "xendeck: waiting, because %s\n", why);
+	}
+	t->wait_told = why != NULL;
+}
+
+void
+verb_act_tell_turn(struct verb_act_tell *t, const struct job *job, struct mono now)
+{
+	/* Of one that was refused there is nothing to tell but why. */
+	for (size_t i = 0; i < job->nsteps && i < t->n &&
+	    job->state != JOB_REFUSED; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (s->state == t->told[i])
+			continue;
+		t->told[i] = s->state;
+		wipe(t);
+		tell_step(t, job, i);
+	}
+	fflush(stdout);
+	tell_wait(t, job);
+	show_progress(t, job, now.ns / 1000000000);
+}
+
+static void
+tell_state(const struct job *job, const struct model *m)
+{
+	struct aftermath a;
+
+	aftermath_of(&a, job, m);
+	fprintf(stderr, "xendeck: %s\n", a.state);
+}
+
+/* For a VM that cannot start where its disks have gone. */
+static void
+tell_way_back(const struct job *job, const char *vm)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct request *r = &job->steps[i].plan.req;
+		struct buf line = BUF_INIT(BUF_UNLIMITED);
+		char source[TASK_VALUE];
+
+		if (taskstep_of(r)->id != TASKSTEP_SWITCH)
+			continue;
+		quote_argv(&line, (const char *const[]){ "xendeck", "move", vm,
+		    "--to", STEP_NAME(source, r->body, source), "--with-disks",
+		    NULL });
+		fprintf(stderr, "To start it where it was, first run: %s\n", line.p);
+		buf_free(&line);
+	}
+}
+
+void
+verb_act_tell_next(const struct job *job, const struct model *m, bool kept)
+{
+	struct buf name = BUF_INIT(BUF_UNLIMITED);
+	struct aftermath a;
+
+	if (!job_over(job) || job->nsteps < 2 || job->state == JOB_DONE ||
+	    job->state == JOB_REFUSED)
+		return;
+	aftermath_of(&a, job, m);
+	if (a.next == AFTERMATH_REPAIR) {
+		fputs("Next: fix the cause, then run: xendeck volume repair\n",
+		    stderr);
+	} else if (a.next == AFTERMATH_REPEAT) {
+		fputs("Next: fix the cause, then run the command again\n", stderr);
+	} else if (a.next == AFTERMATH_START) {
+		quote_argv(&name, (const char *const[]){ "xendeck", "start", a.vm,
+		    NULL });
+		fprintf(stderr, "Next: fix the cause, then run: %s\n", name.p);
+		tell_way_back(job, a.vm);
+	} else if (kept) {
+		fprintf(stderr, "Next: see which steps are done: xendeck history "
+		    "--job %s\n", job->key);
+	}
+	buf_free(&name);
+}
+
+int
+verb_act_outcome(const struct job *job, const struct model *told)
+{
+	static const int codes[JOB_STATES] = {
+		[JOB_NOTING] = ERR_UNKNOWN,
+		[JOB_RUNNING] = ERR_UNKNOWN,
+		[JOB_PAUSED] = ERR_UNKNOWN,
+		[JOB_DONE] = ERR_NONE,
+		[JOB_FAILED] = ERR_FAILED,
+		[JOB_UNKNOWN] = ERR_UNKNOWN,
+		[JOB_CANCELLED] = ERR_FAILED,
+		[JOB_REFUSED] = ERR_REFUSED,
+	};
+	int code = codes[job->state];
+
+	for (size_t i = 0; i < job->nsteps; i++)
+		if (job->steps[i].state == STEP_UNKNOWN &&
+		    step_counts(&job->steps[i]))
+			code = ERR_UNKNOWN;
+	/* Of a single step all has been said. */
+	if (job->state == JOB_REFUSED)
+		fprintf(stderr, "xendeck: could not %s: %s\n",
+		    job->title != NULL ? job->title : "begin", job->outcome !=
+		    NULL ? job->outcome : job_state_name(job->state));
+	else if (code == ERR_NONE && !is_outcome_told(job))
+		printf("%s\n", job->outcome);
+	else if (code != ERR_NONE && job->nsteps > 1 && told != NULL)
+		tell_state(job, told);
+	else if (code != ERR_NONE && (job->nsteps > 1 ||
+	    job->steps[0].state == STEP_DONE || !step_over(&job->steps[0])))
+		fprintf(stderr, "xendeck: %s\n", job->outcome != NULL ?
+		    job->outcome : job_state_name(job->state));
+	return code;
+}

@@ -1,9 +1,0 @@
-#ifndef TUI_VERB_CREATE_FORM_H
-#define TUI_VERB_CREATE_FORM_H
-
-#include "tui/commands/verb_form.h"
-
-extern const struct verb_form verb_create_form, verb_import_form,
-    verb_clone_form;
-
-#endif
