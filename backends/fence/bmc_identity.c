@@ -7,8 +7,8 @@
 #include <stdio.h>
 
 #include "backends/fence/peer_probe.h"
-#include "backends/journal/local_state.h"
 #include "backends/hosts/servercall.h"
+#include "backends/journal/local_state.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
 #include "core/base/hash.h"
@@ -27,9 +27,9 @@ enum { RECORD = 32 };
 static bool
 find_record(char path[PATH_MAX], const struct conf_host *h)
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (hastate_init(&s, NULL) != 0)
+	if (local_state_init(&s, NULL) != 0)
 		return false;
 	snprintf(path, PATH_MAX, "%s-ha-device-%s", s.journal, h->name);
 	return true;
@@ -64,7 +64,7 @@ format_record(char out[RECORD], const struct conf_host *h,
 }
 
 enum deviceowner
-habmc_recall(const struct conf_host *h)
+bmc_identity_recall(const struct conf_host *h)
 {
 	enum deviceowner owner = DEVICE_FOREIGN;
 	struct buf stored = BUF_INIT(RECORD);
@@ -79,7 +79,7 @@ habmc_recall(const struct conf_host *h)
 	return owner;
 }
 
-/* If that fails, habmc_learn asks again. */
+/* If that fails, bmc_identity_learn asks again. */
 static void
 record(const struct conf_host *h, enum deviceowner owner)
 {
@@ -218,7 +218,7 @@ static enum deviceowner
 ask_devices(struct machines *m, uint32_t host, struct err *err)
 {
 	const struct conf_host *h = &m->conf->hosts[host];
-	enum deviceowner known = habmc_recall(h);
+	enum deviceowner known = bmc_identity_recall(h);
 	bool all = true;
 
 	for (size_t i = 0; i < h->nfences; i++) {
@@ -255,9 +255,9 @@ is_fenceable_peer(const struct conf *conf, uint32_t host)
 }
 
 void
-habmc_note_off(const struct conf_host *h)
+bmc_identity_note_off(const struct conf_host *h)
 {
-	if (habmc_recall(h) <= DEVICE_UNVERIFIED)
+	if (bmc_identity_recall(h) <= DEVICE_UNVERIFIED)
 		record(h, DEVICE_WAS_OFF);
 }
 
@@ -265,15 +265,15 @@ habmc_note_off(const struct conf_host *h)
 static bool
 has_booted_host(const struct conf *conf, uint32_t host)
 {
-	struct hastate s;
+	struct local_state s;
 
-	return habmc_recall(&conf->hosts[host]) == DEVICE_WAS_OFF &&
-	    hastate_init(&s, NULL) == 0 &&
-	    haprobe_notes(conf, s.journal, host).powered;
+	return bmc_identity_recall(&conf->hosts[host]) == DEVICE_WAS_OFF &&
+	    local_state_init(&s, NULL) == 0 &&
+	    peer_probe_notes(conf, s.journal, host).powered;
 }
 
 void
-habmc_learn(const struct conf *conf)
+bmc_identity_learn(const struct conf *conf)
 {
 	struct machines m = { .conf = conf };
 
@@ -281,7 +281,7 @@ habmc_learn(const struct conf *conf)
 		const struct conf_host *h = &conf->hosts[i];
 
 		if (is_fenceable_peer(conf, i) &&
-		    habmc_recall(h) != DEVICE_VERIFIED)
+		    bmc_identity_recall(h) != DEVICE_VERIFIED)
 			record(h,
 			    has_booted_host(conf, i) ?
 				DEVICE_VERIFIED :
@@ -291,7 +291,7 @@ habmc_learn(const struct conf *conf)
 }
 
 int
-habmc_verify(const struct conf *conf, struct err *err)
+bmc_identity_verify(const struct conf *conf, struct err *err)
 {
 	struct machines m = { .conf = conf };
 	struct buf unverified = BUF_INIT(BUF_UNLIMITED);

@@ -8,9 +8,9 @@
 #include <syslog.h>
 #include <unistd.h>
 
+#include "backends/fence/drbd_sides.h"
 #include "backends/fence/peer_probe.h"
 #include "backends/fence/peer_routes.h"
-#include "backends/fence/drbd_sides.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
@@ -28,7 +28,7 @@ enum {
 struct handler {
 	const struct conf *conf;
 	const char *journal, *resource;
-	struct haroutes peer;
+	struct peer_routes peer;
 	const char *peer_name;
 	int64_t began_ms;
 };
@@ -54,7 +54,7 @@ write_note(const char *name, const char *kind, int64_t asked_ms, int result)
 	struct err err;
 
 	snprintf(text, sizeof text, "%lld %d\n", (long long)asked_ms, result);
-	if (files_write(hasides_path(path, name, kind), text, strlen(text),
+	if (files_write(drbd_sides_path(path, name, kind), text, strlen(text),
 		&err) != 0)
 		syslog(LOG_ERR, "%s", err.msg);
 }
@@ -67,7 +67,7 @@ read_note(const struct handler *h, const char *name, const char *kind)
 	char path[PATH_MAX], *rest;
 	int result = 0;
 
-	if (files_read(&text, hasides_path(path, name, kind), NULL) == 0 &&
+	if (files_read(&text, drbd_sides_path(path, name, kind), NULL) == 0 &&
 	    text.len > 0 && strtoll(text.p, &rest, 10) >= h->began_ms)
 		result = (int)strtol(rest, NULL, 10);
 	buf_free(&text);
@@ -84,7 +84,8 @@ awaits_outdate(const struct handler *h, const struct fencepeer_side *s)
 }
 
 static void
-outdate_peer(const struct handler *h, const struct hasides *l, int64_t asked_ms)
+outdate_peer(const struct handler *h, const struct drbd_sides *l,
+    int64_t asked_ms)
 {
 	char **words =
 	    argvcopy_new(TOOL_ARGV("sh", "-c", outdate_sh, "xendeck-outdate"));
@@ -95,7 +96,8 @@ outdate_peer(const struct handler *h, const struct hasides *l, int64_t asked_ms)
 		if (awaits_outdate(h, &l->v[i]))
 			words = argvcopy_add(words, l->v[i].name);
 	buf_puts(&out, "");
-	if (haroutes_run(&h->peer, (const char *const *)words, &out, &err) != 0)
+	if (peer_routes_run(&h->peer, (const char *const *)words, &out, &err) !=
+	    0)
 		syslog(LOG_WARNING, "%s", err.msg);
 	for (size_t i = 0; i < l->n; i++)
 		if (awaits_outdate(h, &l->v[i]))
@@ -106,40 +108,42 @@ outdate_peer(const struct handler *h, const struct hasides *l, int64_t asked_ms)
 }
 
 static void
-ask_power(const struct handler *h, const struct hasides *l, int64_t asked_ms)
+ask_power(const struct handler *h, const struct drbd_sides *l, int64_t asked_ms)
 {
 	struct err report = { 0 };
-	enum fence_power power = haprobe_power(h->conf, h->peer.host, &report);
+	enum fence_power power =
+	    peer_probe_power(h->conf, h->peer.host, &report);
 
 	if (power != POWER_OFF)
 		syslog(LOG_INFO, "%s", report.msg);
-	else if (haprobe_notes(h->conf, h->journal, h->peer.host).distrusted ||
-	    haroutes_ping(&h->peer))
+	else if (peer_probe_notes(h->conf, h->journal, h->peer.host)
+		     .distrusted ||
+	    peer_routes_ping(&h->peer))
 		syslog(LOG_WARNING,
 		    "the fence device of %s may be that of another host",
 		    h->peer_name);
 	else
-		hasides_note_off(l);
+		drbd_sides_note_off(l);
 	write_note(h->peer_name, "power", asked_ms, (int)power);
 }
 
 /* Unless it runs already. The child keeps the lock. */
 static void
 start_probe(const struct handler *h, const char *lock_kind,
-    void (*probe)(const struct handler *, const struct hasides *, int64_t))
+    void (*probe)(const struct handler *, const struct drbd_sides *, int64_t))
 {
 	char path[PATH_MAX];
 	int lock;
 
-	files_make_directories(hasides_path(path, h->peer_name, lock_kind),
+	files_make_directories(drbd_sides_path(path, h->peer_name, lock_kind),
 	    NULL);
 	if ((lock = files_try_lock(path, FILES_EXCLUSIVE, NULL)) < 0)
 		return;
 	if (fork() == 0) {
 		int64_t asked_ms = tool_now_ms();
-		struct hasides sides;
+		struct drbd_sides sides;
 
-		hasides_list(&sides, h->conf, h->peer.host);
+		drbd_sides_list(&sides, h->conf, h->peer.host);
 		probe(h, &sides, asked_ms);
 		tool_sleep(PAUSES_PER_PROBE * pause_ms(h), NULL);
 		_exit(0);
@@ -154,10 +158,10 @@ static void
 read_peer(struct fencepeer_poll *p, const struct handler *h)
 {
 	p->power_asked = read_note(h, h->peer_name, "power") != POWER_UNASKED;
-	p->was_off = hasides_was_off(h->resource);
+	p->was_off = drbd_sides_was_off(h->resource);
 	p->peer = (enum fencepeer_peer)read_note(h, h->resource, "peer");
-	p->answers =
-	    p->was_off && p->peer == PEER_UNASKED && haprobe_ping(h->peer.v[0]);
+	p->answers = p->was_off && p->peer == PEER_UNASKED &&
+	    peer_probe_ping(h->peer.v[0]);
 	p->waited_ms = tool_now_ms() - h->began_ms;
 }
 
@@ -168,7 +172,7 @@ await_verdict(const struct handler *h, struct fencepeer_poll *p)
 		enum fencepeer_verdict verdict = FENCEPEER_WAIT;
 
 		read_peer(p, h);
-		if (hasides_read(&p->own, h->resource, NULL) == 0)
+		if (drbd_sides_read(&p->own, h->resource, NULL) == 0)
 			verdict = fencepeer_decide(p);
 		else if (p->promoting)
 			verdict = FENCEPEER_NO_CHANGE;
@@ -200,12 +204,12 @@ reason_of(enum fencepeer_verdict verdict, const struct fencepeer_poll *p)
 }
 
 enum fencepeer_verdict
-hahandler_run(const struct conf *conf, const char *journal,
+drbd_handler_run(const struct conf *conf, const char *journal,
     const char *resource)
 {
 	struct handler h = { conf, journal, resource,
 		.began_ms = tool_now_ms() };
-	uint32_t peer = hasides_peer(conf, resource);
+	uint32_t peer = drbd_sides_peer(conf, resource);
 	struct fencepeer_poll p = { .peer = PEER_UNASKED };
 	enum fencepeer_verdict verdict;
 	struct err err;
@@ -216,14 +220,14 @@ hahandler_run(const struct conf *conf, const char *journal,
 		    resource);
 		return FENCEPEER_NO_CHANGE;
 	}
-	if (hasides_read(&p.own, resource, &err) != 0) {
+	if (drbd_sides_read(&p.own, resource, &err) != 0) {
 		syslog(LOG_ERR, "%s: %s", resource, err.msg);
 		return FENCEPEER_WAIT;
 	}
 	p.promoting = !p.own.primary;
-	p.was_diskless = hasides_was_diskless(resource);
+	p.was_diskless = drbd_sides_was_diskless(resource);
 	h.peer_name = conf->hosts[peer].name;
-	haroutes_find(&h.peer, conf, peer);
+	peer_routes_find(&h.peer, conf, peer);
 	verdict = await_verdict(&h, &p);
 	syslog(LOG_NOTICE, "%s: %s", resource, reason_of(verdict, &p));
 	return verdict;

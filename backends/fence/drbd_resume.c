@@ -5,10 +5,10 @@
 
 #include <stdio.h>
 
-#include "backends/hasync/peer_link.h"
+#include "backends/fence/drbd_sides.h"
 #include "backends/fence/peer_probe.h"
 #include "backends/fence/peer_routes.h"
-#include "backends/fence/drbd_sides.h"
+#include "backends/hasync/peer_link.h"
 
 enum {
 	NOTICE_MS = 20000, /* above DRBD's ping-int and ping-timeout */
@@ -30,7 +30,7 @@ is_frozen(const struct fencepeer_side *s)
 }
 
 static bool
-has_side(const struct hasides *l, bool (*is)(const struct fencepeer_side *))
+has_side(const struct drbd_sides *l, bool (*is)(const struct fencepeer_side *))
 {
 	for (size_t i = 0; i < l->n; i++)
 		if (is(&l->v[i]))
@@ -40,15 +40,15 @@ has_side(const struct hasides *l, bool (*is)(const struct fencepeer_side *))
 
 /* Renews the list until it has no such side, or the time is over. */
 static void
-wait_while(struct hasides *l, const struct conf *conf, uint32_t down,
+wait_while(struct drbd_sides *l, const struct conf *conf, uint32_t down,
     bool (*is)(const struct fencepeer_side *), int64_t ms)
 {
 	int64_t end = tool_now_ms() + ms;
 
 	while (has_side(l, is) && tool_now_ms() < end) {
 		tool_sleep(PAUSE_MS, NULL);
-		hasides_free(l);
-		hasides_list(l, conf, down);
+		drbd_sides_free(l);
+		drbd_sides_list(l, conf, down);
 	}
 }
 
@@ -61,7 +61,7 @@ resume(const struct fencepeer_side *s, struct err *err)
 	snprintf(minor, sizeof minor, "%d", s->minor);
 	if (tool_run(TOOL_ARGV("drbdsetup", "resume-io", minor), NULL, NULL,
 		RESUME_MS, err) != 0 ||
-	    hasides_read(&after, s->name, err) != 0)
+	    drbd_sides_read(&after, s->name, err) != 0)
 		return -1;
 	if (is_frozen(&after))
 		return err_set(err, ERR_FAILED, "DRBD %s is still frozen",
@@ -70,46 +70,46 @@ resume(const struct fencepeer_side *s, struct err *err)
 }
 
 int
-hathaw_here(const struct conf *conf, uint32_t down, struct err *err)
+drbd_resume_here(const struct conf *conf, uint32_t down, struct err *err)
 {
-	struct hasides l;
+	struct drbd_sides l;
 	int rc = 0;
 
 	if (!tool_exists("drbdsetup"))
 		return 0;
-	hasides_list(&l, conf, down);
+	drbd_sides_list(&l, conf, down);
 	wait_while(&l, conf, down, is_connected, NOTICE_MS);
 	if (has_side(&l, is_connected)) {
-		hasides_free(&l);
+		drbd_sides_free(&l);
 		return err_set(err, ERR_REFUSED,
 		    "DRBD still reaches %s, so it is not down",
 		    conf->hosts[down].name);
 	}
-	hasides_note_off(&l);
+	drbd_sides_note_off(&l);
 	wait_while(&l, conf, down, is_frozen, HANDLER_MS);
 	for (size_t i = 0; i < l.n; i++)
 		if (is_frozen(&l.v[i]) && resume(&l.v[i], err) != 0)
 			rc = -1;
-	hasides_free(&l);
+	drbd_sides_free(&l);
 	return rc;
 }
 
 int
-hathaw_everywhere(const struct conf *conf, uint32_t down, struct err *err)
+drbd_resume_everywhere(const struct conf *conf, uint32_t down, struct err *err)
 {
-	int rc = hathaw_here(conf, down, err);
+	int rc = drbd_resume_here(conf, down, err);
 
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
-		struct haroutes routes;
+		struct peer_routes routes;
 		struct err ignored;
 
 		if (i == down || conf->hosts[i].is_self ||
 		    conf_is_server(conf, i) ||
-		    haprobe_member(conf, i, &ignored) <= 0)
+		    peer_probe_member(conf, i, &ignored) <= 0)
 			continue;
-		haroutes_find(&routes, conf, i);
-		if (haroutes_run(&routes,
-			HAPEER_ARGV("thaw", conf->hosts[down].name), NULL,
+		peer_routes_find(&routes, conf, i);
+		if (peer_routes_run(&routes,
+			PEER_LINK_ARGV("thaw", conf->hosts[down].name), NULL,
 			err) != 0)
 			rc = -1;
 	}

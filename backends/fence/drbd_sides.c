@@ -44,7 +44,7 @@ read_events(struct err *err)
 }
 
 int
-hasides_read(struct fencepeer_side *s, const char *name, struct err *err)
+drbd_sides_read(struct fencepeer_side *s, const char *name, struct err *err)
 {
 	char *events = read_events(err);
 	const char *rest = events;
@@ -62,10 +62,10 @@ hasides_read(struct fencepeer_side *s, const char *name, struct err *err)
 static bool
 names_host(const char *resource, const struct conf *conf, uint32_t host)
 {
-	char words[2 * HAROUTES_ADDRESS];
-	struct haroutes routes;
+	char words[2 * PEER_ROUTES_ADDRESS];
+	struct peer_routes routes;
 
-	haroutes_find(&routes, conf, host);
+	peer_routes_find(&routes, conf, host);
 	for (size_t i = 0; i < routes.n; i++) {
 		snprintf(words, sizeof words, " %s:", routes.v[i]);
 		if (strstr(resource, words) != NULL)
@@ -78,7 +78,7 @@ names_host(const char *resource, const struct conf *conf, uint32_t host)
 /* Our own files are read directly, as drbdadm fails on a typo in any other. A
  * hand-made resource may have a peer outside the cluster. */
 uint32_t
-hasides_peer(const struct conf *conf, const char *name)
+drbd_sides_peer(const struct conf *conf, const char *name)
 {
 	char *path = x_asprintf("%s/etc/drbd.d/xendeck-%s.res", root(), name);
 	struct buf text = BUF_INIT(TOOL_OUTPUT_MAX);
@@ -124,31 +124,31 @@ last_log_line(void)
 }
 
 void
-hasides_list(struct hasides *l, const struct conf *conf, uint32_t peer)
+drbd_sides_list(struct drbd_sides *l, const struct conf *conf, uint32_t peer)
 {
 	struct fencepeer_side side;
 	size_t cap = 0;
 	char *events;
 
-	*l = (struct hasides){ .log_line = last_log_line() };
+	*l = (struct drbd_sides){ .log_line = last_log_line() };
 	if ((events = read_events(NULL)) == NULL)
 		return;
 	for (const char *rest = events; fencepeer_next_side(&side, &rest);) {
-		if (hasides_peer(conf, side.name) == peer)
+		if (drbd_sides_peer(conf, side.name) == peer)
 			*X_APPEND(l->v, l->n, cap) = side;
 	}
 	x_free(events);
 }
 
 void
-hasides_free(struct hasides *l)
+drbd_sides_free(struct drbd_sides *l)
 {
 	x_free(l->v);
 	x_free(l->log_line);
 }
 
 const char *
-hasides_path(char out[PATH_MAX], const char *name, const char *kind)
+drbd_sides_path(char out[PATH_MAX], const char *name, const char *kind)
 {
 	snprintf(out, PATH_MAX, "%s/run/xendeck-mirror/%s.%s", root(), name,
 	    kind);
@@ -156,7 +156,7 @@ hasides_path(char out[PATH_MAX], const char *name, const char *kind)
 }
 
 void
-hasides_note_off(const struct hasides *l)
+drbd_sides_note_off(const struct drbd_sides *l)
 {
 	char path[PATH_MAX];
 
@@ -166,19 +166,19 @@ hasides_note_off(const struct hasides *l)
 	files_make_directories(path, NULL);
 	for (size_t i = 0; i < l->n; i++)
 		if (!l->v[i].connected)
-			files_write(hasides_path(path, l->v[i].name, "off"),
+			files_write(drbd_sides_path(path, l->v[i].name, "off"),
 			    l->log_line, strlen(l->log_line), NULL);
 }
 
 bool
-hasides_was_off(const char *name)
+drbd_sides_was_off(const char *name)
 {
 	struct buf line = BUF_INIT(TOOL_OUTPUT_MAX);
 	char path[PATH_MAX], *log = NULL;
 	bool holds;
 
 	buf_puts(&line, "");
-	if (files_read(&line, hasides_path(path, name, "off"), NULL) == 0)
+	if (files_read(&line, drbd_sides_path(path, name, "off"), NULL) == 0)
 		log = output_of(TOOL_ARGV("dmesg"), NULL);
 	holds = log != NULL && fencepeer_is_apart_since(log, line.p, name);
 	x_free(log);
@@ -187,7 +187,7 @@ hasides_was_off(const char *name)
 }
 
 bool
-hasides_was_diskless(const char *name)
+drbd_sides_was_diskless(const char *name)
 {
 	char *log = output_of(TOOL_ARGV("dmesg"), NULL);
 	bool was = log != NULL && fencepeer_was_diskless(log, name);

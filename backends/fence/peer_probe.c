@@ -26,7 +26,7 @@ enum { MEMBERS_MS = 60000, NEIGHBOURS_MS = 30000, PING_MS = 5000 };
 enum { EXIT_POWER_ON = 10, EXIT_SWAPPED = 11 }; /* of fence.sh */
 
 int
-haprobe_member(const struct conf *conf, uint32_t host, struct err *err)
+peer_probe_member(const struct conf *conf, uint32_t host, struct err *err)
 {
 	struct buf out;
 	int rc;
@@ -46,7 +46,7 @@ haprobe_member(const struct conf *conf, uint32_t host, struct err *err)
 }
 
 bool
-haprobe_lacks_quorum(void)
+peer_probe_lacks_quorum(void)
 {
 	enum { NOT_QUORATE = 2 }; /* corosync-quorumtool(8) */
 
@@ -56,7 +56,7 @@ haprobe_lacks_quorum(void)
 
 /* The answer is "KEY (u32) = VALUE". */
 int64_t
-haprobe_token_ms(void)
+peer_probe_token_ms(void)
 {
 	const char *value;
 	struct buf out;
@@ -91,7 +91,7 @@ wall_ms(void)
 /* Corosync stores the ID of each new ring: see memb_state_commit_enter() in its
  * totemsrp.c. Files of earlier node IDs may remain. */
 int64_t
-haprobe_membership_changed_ms(void)
+peer_probe_membership_changed_ms(void)
 {
 	int64_t changed_ms = 0;
 	glob_t files = { 0 };
@@ -107,14 +107,14 @@ haprobe_membership_changed_ms(void)
 }
 
 int64_t
-haprobe_membership_age_ms(void)
+peer_probe_membership_age_ms(void)
 {
-	return wall_ms() - haprobe_membership_changed_ms();
+	return wall_ms() - peer_probe_membership_changed_ms();
 }
 
 /* With a deadline, ping repeats until the first reply. */
 bool
-haprobe_ping(const char *address)
+peer_probe_ping(const char *address)
 {
 	return tool_run(TOOL_ARGV("ping", "-n", "-c", "1", "-i", "0.2", "-w",
 			    "1", "--", address),
@@ -130,25 +130,25 @@ probe_neighbours(const struct conf_host *h, const char *which)
 }
 
 bool
-haprobe_network_works(const struct conf *conf, uint32_t host)
+peer_probe_network_works(const struct conf *conf, uint32_t host)
 {
 	return probe_neighbours(&conf->hosts[host], "");
 }
 
 bool
-haprobe_has_lasting_neighbour(const struct conf *conf, uint32_t host)
+peer_probe_has_lasting_neighbour(const struct conf *conf, uint32_t host)
 {
 	return probe_neighbours(&conf->hosts[host], "lasting");
 }
 
 bool
-haprobe_answers(const struct conf *conf, uint32_t host)
+peer_probe_answers(const struct conf *conf, uint32_t host)
 {
 	const char *addresses[WITNESS_OWN_ADDRESSES];
 	size_t n = witness_unique_addresses(addresses, conf, host);
 
 	for (size_t i = 0; i < n; i++)
-		if (haprobe_ping(addresses[i]))
+		if (peer_probe_ping(addresses[i]))
 			return true;
 	return false;
 }
@@ -192,18 +192,18 @@ power_of(int status)
 }
 
 enum fence_power
-haprobe_power(const struct conf *conf, uint32_t host, struct err *err)
+peer_probe_power(const struct conf *conf, uint32_t host, struct err *err)
 {
 	return power_of(run_devices(conf, host, "quick", NULL, err));
 }
 
 enum fence_power
-haprobe_cut(const struct conf *conf, uint32_t host, int64_t within_ms,
+peer_probe_cut(const struct conf *conf, uint32_t host, int64_t within_ms,
     struct err *err)
 {
 	char cut_by[24];
 
-	if (within_ms == HAPROBE_ANY_TIME)
+	if (within_ms == PEER_PROBE_ANY_TIME)
 		return power_of(run_devices(conf, host, "off", NULL, err));
 	snprintf(cut_by, sizeof cut_by, "%lld",
 	    (long long)(wall_ms() + within_ms) / 1000);
@@ -211,7 +211,7 @@ haprobe_cut(const struct conf *conf, uint32_t host, int64_t within_ms,
 }
 
 bool
-haprobe_seems_off_itself(const struct conf *conf, uint32_t peer)
+peer_probe_seems_off_itself(const struct conf *conf, uint32_t peer)
 {
 	return run_devices(conf, peer, "own", NULL, &(struct err){ 0 }) ==
 	    EXIT_SWAPPED;
@@ -220,7 +220,7 @@ haprobe_seems_off_itself(const struct conf *conf, uint32_t peer)
 struct reader {
 	const struct conf *conf;
 	const char *host;
-	struct haprobe_notes notes;
+	struct peer_probe_notes notes;
 };
 
 static void
@@ -241,15 +241,15 @@ read_notice(void *arg, const char *key, int64_t until_ms, const char *text)
 	r->notes.powered |= n.kind == NOTICE_POWERED;
 }
 
-struct haprobe_notes
-haprobe_notes(const struct conf *conf, const char *journal, uint32_t host)
+struct peer_probe_notes
+peer_probe_notes(const struct conf *conf, const char *journal, uint32_t host)
 {
 	struct reader r = { conf, .host = conf->hosts[host].name };
 
 	r.notes.held = safety_writable(conf, conf_ha_cluster(conf), NULL) != 0;
 	r.notes.distrusted =
 	    conf_fence_twin(conf, &conf->hosts[host]) != NULL ||
-	    habmc_recall(&conf->hosts[host]) == DEVICE_FOREIGN;
+	    bmc_identity_recall(&conf->hosts[host]) == DEVICE_FOREIGN;
 	journal_read_ready(journal, read_notice, &r, NULL);
 	return r.notes;
 }

@@ -15,18 +15,18 @@
 enum { SILENCE_MS = 60000 };
 
 static void
-add_address(struct haroutes *r, const char *address)
+add_address(struct peer_routes *r, const char *address)
 {
 	if (address == NULL || address[0] == '\0')
 		return;
 	for (size_t i = 0; i < r->n; i++)
 		if (str_same(r->v[i], address))
 			return;
-	snprintf(r->v[r->n++], HAROUTES_ADDRESS, "%s", address);
+	snprintf(r->v[r->n++], PEER_ROUTES_ADDRESS, "%s", address);
 }
 
 int
-haroutes_read_nodes(struct nodelist *nodes)
+peer_routes_read_nodes(struct nodelist *nodes)
 {
 	const char *root = getenv("UPDATE_ROOT");
 	char *path = x_asprintf("%s/etc/corosync/corosync.conf",
@@ -42,16 +42,16 @@ haroutes_read_nodes(struct nodelist *nodes)
 }
 
 void
-haroutes_find(struct haroutes *r, const struct conf *conf, uint32_t host)
+peer_routes_find(struct peer_routes *r, const struct conf *conf, uint32_t host)
 {
 	const struct conf_host *h = &conf->hosts[host];
 	const struct nodelist_node *node;
 	struct nodelist nodes;
 
-	*r = (struct haroutes){ conf, host, .n = 0 };
+	*r = (struct peer_routes){ conf, host, .n = 0 };
 	add_address(r, h->address);
 	add_address(r, h->migration_address);
-	if (haroutes_read_nodes(&nodes) == 0 &&
+	if (peer_routes_read_nodes(&nodes) == 0 &&
 	    (node = nodelist_find(&nodes, h->name)) != NULL) {
 		add_address(r, node->first);
 		add_address(r, node->second);
@@ -59,16 +59,16 @@ haroutes_find(struct haroutes *r, const struct conf *conf, uint32_t host)
 }
 
 bool
-haroutes_ping(const struct haroutes *r)
+peer_routes_ping(const struct peer_routes *r)
 {
 	for (size_t i = 0; i < r->n; i++)
-		if (haprobe_ping(r->v[i]))
+		if (peer_probe_ping(r->v[i]))
 			return true;
 	return false;
 }
 
 static void
-put_other_address(struct buf *options, const struct haroutes *r, size_t i)
+put_other_address(struct buf *options, const struct peer_routes *r, size_t i)
 {
 	const struct conf_host *h = &r->conf->hosts[r->host];
 	struct arena mem = { NULL };
@@ -87,7 +87,7 @@ put_other_address(struct buf *options, const struct haroutes *r, size_t i)
 }
 
 static int
-run_at(const struct haroutes *r, size_t i, const char *const *words,
+run_at(const struct peer_routes *r, size_t i, const char *const *words,
     struct buf *out, struct err *err)
 {
 	const struct hostexec to = { r->conf, r->conf->hosts[r->host].name,
@@ -110,13 +110,13 @@ run_at(const struct haroutes *r, size_t i, const char *const *words,
 
 /* A ping fails sooner than a login, but a firewall may drop it. */
 int
-haroutes_run(const struct haroutes *r, const char *const *words,
+peer_routes_run(const struct peer_routes *r, const char *const *words,
     struct buf *out, struct err *err)
 {
-	bool tried[HAROUTES_MAX] = { false };
+	bool tried[PEER_ROUTES_MAX] = { false };
 
 	for (size_t i = 0; i < r->n; i++) {
-		tried[i] = haprobe_ping(r->v[i]);
+		tried[i] = peer_probe_ping(r->v[i]);
 		if (tried[i] && run_at(r, i, words, out, err) == 0)
 			return 0;
 	}

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "backends/fence/bmc_identity.h"
-#include "backends/fence/peer_probe.h"
 #include "backends/fence/drbd_resume.h"
+#include "backends/fence/peer_probe.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "core/base/units.h"
@@ -16,7 +16,7 @@
 struct agent {
 	const struct conf *conf;
 	const char *journal;
-	const struct hafence_call *call;
+	const struct stonith_agent_call *call;
 	uint32_t host;
 	struct err report; /* the last one of its devices */
 };
@@ -30,8 +30,8 @@ now(void)
 static int
 read_notes(struct fence_poll *p, const struct agent *a, struct err *err)
 {
-	struct haprobe_notes notes =
-	    haprobe_notes(a->conf, a->journal, a->host);
+	struct peer_probe_notes notes =
+	    peer_probe_notes(a->conf, a->journal, a->host);
 
 	p->held = notes.held;
 	if (notes.distrusted)
@@ -52,20 +52,20 @@ take_poll(struct fence_poll *p, struct agent *a, bool with_device,
 
 	*p = (struct fence_poll){ .power = POWER_UNASKED };
 	if (with_device) {
-		p->power = haprobe_power(a->conf, a->host, &a->report);
+		p->power = peer_probe_power(a->conf, a->host, &a->report);
 		p->power_ms = tool_now_ms() - began_ms;
 		if (read_notes(p, a, err) != 0)
 			return -1;
 	}
-	p->answers = haprobe_answers(a->conf, a->host);
-	p->isolated = gateway[0] != '\0' && !haprobe_ping(gateway);
+	p->answers = peer_probe_answers(a->conf, a->host);
+	p->isolated = gateway[0] != '\0' && !peer_probe_ping(gateway);
 	/* Of more hosts, quorum proves that the network works. Pacemaker
 	 * does not end this agent when that is lost. */
-	p->alone = !p->answers && (is_pair || haprobe_lacks_quorum()) &&
-	    !haprobe_network_works(a->conf, a->host);
-	member = haprobe_member(a->conf, a->host, err);
+	p->alone = !p->answers && (is_pair || peer_probe_lacks_quorum()) &&
+	    !peer_probe_network_works(a->conf, a->host);
+	member = peer_probe_member(a->conf, a->host, err);
 	p->member = member > 0;
-	p->lost = mono_add_ms(now(), -haprobe_membership_age_ms());
+	p->lost = mono_add_ms(now(), -peer_probe_membership_age_ms());
 	return member < 0 ? -1 : 0;
 }
 
@@ -98,12 +98,12 @@ check_own_device(const struct agent *a, struct err *err)
 
 	snprintf(path, sizeof path, "%s-ha-swapped", a->journal);
 	snprintf(ring, sizeof ring, "%lld",
-	    (long long)haprobe_membership_changed_ms());
+	    (long long)peer_probe_membership_changed_ms());
 	swapped = files_read(&noted, path, NULL) == 0 && noted.len > 0 &&
 	    strcmp(noted.p, ring) == 0;
 	buf_free(&noted);
 	if (!swapped) {
-		if (!haprobe_seems_off_itself(a->conf, a->host))
+		if (!peer_probe_seems_off_itself(a->conf, a->host))
 			return 0;
 		files_write(path, ring, strlen(ring), NULL);
 	}
@@ -123,9 +123,9 @@ cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
 		return -1;
 	if (p->held)
 		return explain_block(a, p, err);
-	p->power = haprobe_cut(a->conf, a->host,
+	p->power = peer_probe_cut(a->conf, a->host,
 	    mono_before(by, MONO_NEVER) ? mono_diff_ms(by, now()) :
-					  HAPROBE_ANY_TIME,
+					  PEER_PROBE_ANY_TIME,
 	    err);
 	return p->power == POWER_OFF ? 0 : -1;
 }
@@ -168,7 +168,7 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 static enum fence_order
 order_of(const struct agent *a)
 {
-	const struct hafence_call *call = a->call;
+	const struct stonith_agent_call *call = a->call;
 
 	if (call->token[0] == '\0')
 		return a->host < conf_self(a->conf) ? FENCE_SECOND :
@@ -180,8 +180,8 @@ order_of(const struct agent *a)
 }
 
 int
-hafence_off(const struct conf *conf, const char *journal,
-    const struct hafence_call *call, struct err *err)
+stonith_agent_off(const struct conf *conf, const char *journal,
+    const struct stonith_agent_call *call, struct err *err)
 {
 	struct agent a = { conf, journal, call,
 		.host = conf_find_host(conf, call->host) };
@@ -198,12 +198,12 @@ hafence_off(const struct conf *conf, const char *journal,
 		    "the fence agent has an invalid token; run xendeck ha "
 		    "enable");
 	/* corosync.conf keeps its token when fence_delay is lowered. */
-	if (w.token_ms > 0 && (running_ms = haprobe_token_ms()) > w.token_ms)
+	if (w.token_ms > 0 && (running_ms = peer_probe_token_ms()) > w.token_ms)
 		w.token_ms = running_ms;
 	if (fence(&a, &w, err) == 0) {
-		if (hathaw_here(conf, a.host, err) != 0)
+		if (drbd_resume_here(conf, a.host, err) != 0)
 			fprintf(stderr, "%s\n", err->msg);
-		habmc_note_off(&conf->hosts[a.host]);
+		bmc_identity_note_off(&conf->hosts[a.host]);
 		return 0;
 	}
 	/* Pacemaker retries at once, and for ever. */
@@ -212,7 +212,7 @@ hafence_off(const struct conf *conf, const char *journal,
 }
 
 int
-hafence_test(const struct conf *conf, uint32_t host, struct err *err)
+stonith_agent_test(const struct conf *conf, uint32_t host, struct err *err)
 {
-	return haprobe_power(conf, host, err) == POWER_ON ? 0 : -1;
+	return peer_probe_power(conf, host, err) == POWER_ON ? 0 : -1;
 }

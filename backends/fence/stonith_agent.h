@@ -1,5 +1,5 @@
-#ifndef BACKENDS_HAFENCE_H
-#define BACKENDS_HAFENCE_H
+#ifndef BACKENDS_FENCE_STONITH_AGENT_H
+#define BACKENDS_FENCE_STONITH_AGENT_H
 
 #include "core/base/err.h"
 #include "core/config/conf.h"
@@ -7,7 +7,7 @@
 /* Runs a host's fence devices from this one, as Pacemaker's agent does. */
 
 /* The agent's parameters: see core/hosts/hacib.c. */
-struct hafence_call {
+struct stonith_agent_call {
 	const char *host;
 	const char *token;   /* "": an older agent or CIB has done the delays */
 	const char *first;   /* the host with the head start, or "" */
@@ -16,9 +16,9 @@ struct hafence_call {
 
 /* Waits as core/ha/fencewait.h says, cuts its power and verifies that. During a
  * hold, or with read_only, it only verifies. */
-int hafence_off(const struct conf *conf, const char *journal,
-    const struct hafence_call *call, struct err *err);
+int stonith_agent_off(const struct conf *conf, const char *journal,
+    const struct stonith_agent_call *call, struct err *err);
 /* -1 unless they report it on. */
-int hafence_test(const struct conf *conf, uint32_t host, struct err *err);
+int stonith_agent_test(const struct conf *conf, uint32_t host, struct err *err);
 
 #endif

@@ -133,13 +133,13 @@ turn(void)
 		if (state == RESERVE_SPENT)
 			buf_printf(&facts, "disk-full\t%s\tyes\n", d->folder);
 	}
-	files_read(&facts, path_of(path, HAREADY_REPORT), NULL);
+	files_read(&facts, path_of(path, READINESS_REPORT), NULL);
 	publish(&facts);
 	buf_free(&facts);
 }
 
 void
-hareserve_keep(void)
+disk_reserve_keep(void)
 {
 	for (;;) {
 		turn();

@@ -8,9 +8,9 @@
 
 #include <string.h>
 
-#include "backends/journal/local_state.h"
 #include "backends/hosts/servercall.h"
 #include "backends/journal/journal.h"
+#include "backends/journal/local_state.h"
 #include "backends/step/tool.h"
 #include "core/base/str.h"
 
@@ -45,11 +45,12 @@ runs_jobs(void)
 	const struct ledger_filter recent = { .limit = 200, .rounds = true };
 	struct ledger_job *v;
 	struct err ignored = { 0 };
-	struct hastate s;
+	struct local_state s;
 	bool runs = false;
 	size_t n;
 
-	if (hastate_init(&s, NULL) != 0 || hastate_rank(&s) != HASTATE_GUARD)
+	if (local_state_init(&s, NULL) != 0 ||
+	    local_state_rank(&s) != LOCAL_STATE_GUARD)
 		return false;
 	if (journal_read(s.journal, &recent, &v, &n, &ignored) != 0)
 		return true;
@@ -96,7 +97,7 @@ step_aside(struct yielding *y)
 }
 
 int
-hayield_to_older(const struct conf *conf, uint32_t peer, struct err *err)
+mixed_versions_yield(const struct conf *conf, uint32_t peer, struct err *err)
 {
 	struct yielding y = { HOSTEXEC_AT(conf, conf_self(conf)),
 		HOSTEXEC_AT(conf, peer), .err = err };

@@ -11,7 +11,7 @@ enum { LOOK_MS = 3000, JOBS_HOURS = 12, MOVE_MS = 10 * 60 * 1000 };
 
 /* The new guard could not see which VMs they work on. */
 static int
-await_jobs(const struct hastate *s, struct err *err)
+await_jobs(const struct local_state *s, struct err *err)
 {
 	struct journal_copy *journal = journal_copy_open(s->journal, err);
 	int64_t end = tool_now_ms() + JOBS_HOURS * INT64_C(3600000);
@@ -31,27 +31,28 @@ await_jobs(const struct hastate *s, struct err *err)
 
 /* The constraint expires if this process dies. */
 int
-hamove_here(const struct hastate *s, const struct conf *conf, struct err *err)
+move_guard_here(const struct local_state *s, const struct conf *conf,
+    struct err *err)
 {
 	const char *name = conf->hosts[conf_self(conf)].name;
 	int64_t end;
 
 	if (await_jobs(s, err) != 0)
 		return -1;
-	if (hastate_rank(s) == HASTATE_GUARD)
+	if (local_state_rank(s) == LOCAL_STATE_GUARD)
 		return 0;
 	if (tool_run(TOOL_ARGV("crm_resource", "-r", PACEMAKER_GUARD, "--move",
 			 "--node", name, "--lifetime=PT15M"),
 		NULL, NULL, 0, err) != 0)
 		return -1;
 	for (end = tool_now_ms() + MOVE_MS;
-	     hastate_rank(s) != HASTATE_GUARD && tool_now_ms() < end;)
+	     local_state_rank(s) != LOCAL_STATE_GUARD && tool_now_ms() < end;)
 		tool_sleep(LOOK_MS, NULL);
 	if (tool_run(TOOL_ARGV("crm_resource", "-r", PACEMAKER_GUARD, "--clear",
 			 "--node", name),
 		NULL, NULL, 0, err) != 0)
 		return -1;
-	if (hastate_rank(s) != HASTATE_GUARD)
+	if (local_state_rank(s) != LOCAL_STATE_GUARD)
 		return err_set(err, ERR_FAILED,
 		    "Pacemaker did not move guard here; see xendeck ha status");
 	return 0;
@@ -62,7 +63,7 @@ static void
 ask(void *routes, int fd)
 {
 	(void)fd;
-	haroutes_run(routes,
+	peer_routes_run(routes,
 	    TOOL_ARGV("systemd-run", "--quiet", "--collect",
 		"--unit=xendeck-take-guard", "-p", "User=root", "env",
 		"xendeck", "ha-node", "take-guard"),
@@ -70,12 +71,12 @@ ask(void *routes, int fd)
 }
 
 void
-hamove_to(const struct conf *conf, uint32_t host)
+move_guard_to(const struct conf *conf, uint32_t host)
 {
-	struct haroutes routes;
+	struct peer_routes routes;
 	struct spawn child;
 
-	haroutes_find(&routes, conf, host);
+	peer_routes_find(&routes, conf, host);
 	spawn_reap_ended();
 	if (spawn_fork(&child, ask, &routes, NULL) == 0)
 		spawn_leave(&child);

@@ -12,9 +12,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backends/hasetup/corosync_nodes.h"
-#include "backends/ha/second_link.h"
 #include "backends/fence/peer_probe.h"
+#include "backends/ha/second_link.h"
+#include "backends/hasetup/corosync_nodes.h"
 #include "backends/journal/local_state.h"
 #include "backends/step/tool.h"
 #include "core/base/mem.h"
@@ -36,11 +36,11 @@ check_off(const struct conf *conf, const char *journal, uint32_t host,
     struct err *err)
 {
 	int grace_ms = conf->clusters[conf_ha_cluster(conf)].boot_grace_ms;
-	struct haprobe_notes notes = haprobe_notes(conf, journal, host);
+	struct peer_probe_notes notes = peer_probe_notes(conf, journal, host);
 
-	if (haprobe_power(conf, host, err) != POWER_OFF)
+	if (peer_probe_power(conf, host, err) != POWER_OFF)
 		return -1;
-	if (notes.distrusted || haprobe_answers(conf, host))
+	if (notes.distrusted || peer_probe_answers(conf, host))
 		return err_set(err, ERR_REFUSED,
 		    "the fence device of %s may be that of another host",
 		    conf->hosts[host].name);
@@ -57,7 +57,7 @@ poll_absent(int64_t *off_since, const struct conf *conf, const char *journal,
 {
 	int waiting = 0;
 
-	if (!haprobe_lacks_quorum())
+	if (!peer_probe_lacks_quorum())
 		return err_set(err, ERR_REFUSED, "Corosync waits for no host");
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
 		int64_t wait_ms;
@@ -65,7 +65,7 @@ poll_absent(int64_t *off_since, const struct conf *conf, const char *journal,
 
 		if (conf->hosts[i].is_self || conf_is_server(conf, i))
 			continue;
-		if ((member = haprobe_member(conf, i, err)) < 0)
+		if ((member = peer_probe_member(conf, i, err)) < 0)
 			return -1;
 		if (member) {
 			off_since[i] = 0;
@@ -101,7 +101,7 @@ confirm(const struct conf *conf, uint32_t host, struct err *err)
 }
 
 int
-haquorum_restore(const struct conf *conf, const char *journal, struct err *err)
+quorum_restore(const struct conf *conf, const char *journal, struct err *err)
 {
 	int64_t *off_since = x_calloc(conf->nhosts, sizeof *off_since);
 	int rc;
@@ -112,7 +112,7 @@ haquorum_restore(const struct conf *conf, const char *journal, struct err *err)
 		if (off_since[i] != 0)
 			rc = confirm(conf, i, err);
 	x_free(off_since);
-	if (rc == 0 && haprobe_lacks_quorum())
+	if (rc == 0 && peer_probe_lacks_quorum())
 		return err_set(err, ERR_FAILED,
 		    "Corosync still has no quorum; see corosync-quorumtool -s");
 	return rc;
@@ -128,8 +128,8 @@ watch(int parent)
 	while (poll(&end, 1, WATCH_MS) <= 0) {
 		struct err err = { 0 };
 
-		hacorosync_prune();
-		if (haprobe_lacks_quorum()) {
+		corosync_nodes_prune();
+		if (peer_probe_lacks_quorum()) {
 			if (tool_run(TOOL_ARGV("xendeck", "ha-node", "quorum"),
 				NULL, NULL, 0, &err) == 0)
 				fputs("Corosync has quorum again\n", stderr);
@@ -144,10 +144,10 @@ watch(int parent)
 static time_t
 settings_changed_at(void)
 {
-	struct hastate s;
+	struct local_state s;
 	struct stat st;
 
-	return hastate_init(&s, NULL) == 0 && stat(s.file, &st) == 0 ?
+	return local_state_init(&s, NULL) == 0 && stat(s.file, &st) == 0 ?
 	    st.st_mtime :
 	    0;
 }
@@ -162,7 +162,7 @@ keep_ready(int parent)
 
 	do {
 		int64_t changed =
-		    settings_changed_at() + haprobe_membership_changed_ms();
+		    settings_changed_at() + peer_probe_membership_changed_ms();
 
 		if (changed == checked && tool_now_ms() < due_ms)
 			continue;
@@ -193,9 +193,9 @@ start_child(void (*body)(int parent), struct err *err)
 }
 
 int
-haquorum_watch(struct err *err)
+quorum_watch(struct err *err)
 {
-	if (start_child(hadetour_keep, err) != 0)
+	if (start_child(second_link_keep, err) != 0)
 		return -1;
 	return start_child(keep_ready, err) == 0 ? start_child(watch, err) : -1;
 }

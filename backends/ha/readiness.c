@@ -60,7 +60,7 @@ pin_names(const struct conf *conf, const char *mode, struct err *err)
 }
 
 int
-haready_pin_names(const struct conf *conf, struct err *err)
+readiness_pin_names(const struct conf *conf, struct err *err)
 {
 	return pin_names(conf, "renew", err);
 }
@@ -94,7 +94,7 @@ admit_older(struct buf *rows, const struct conf *conf, uint32_t host)
 {
 	struct err err = { 0 };
 
-	if (hayield_to_older(conf, host, &err) != 0)
+	if (mixed_versions_yield(conf, host, &err) != 0)
 		buf_printf(rows,
 		    "health\tPacemaker of %s\twarning it is older, and cannot "
 		    "rejoin yet: %.*s\n",
@@ -148,12 +148,13 @@ report_path(char out[PATH_MAX])
 {
 	const char *root = getenv("UPDATE_ROOT");
 
-	snprintf(out, PATH_MAX, "%s" HAREADY_REPORT, root != NULL ? root : "");
+	snprintf(out, PATH_MAX, "%s" READINESS_REPORT,
+	    root != NULL ? root : "");
 	return out;
 }
 
 int
-haready_check(const struct conf *conf, struct err *err)
+readiness_check(const struct conf *conf, struct err *err)
 {
 	struct buf rows = BUF_INIT(REPORT_MAX);
 	char path[PATH_MAX];
@@ -170,17 +171,17 @@ haready_check(const struct conf *conf, struct err *err)
 		if (!conf->hosts[i].is_self && !conf_is_server(conf, i))
 			all &= check_peer(&rows, conf, i);
 	if (all)
-		habmc_learn(conf);
+		bmc_identity_learn(conf);
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		deviceowner_put_row(&rows, conf->hosts[i].name,
-		    habmc_recall(&conf->hosts[i]));
+		    bmc_identity_recall(&conf->hosts[i]));
 	rc = files_write(report_path(path), rows.p, rows.len, err);
 	buf_free(&rows);
 	return rc;
 }
 
 bool
-haready_other_version(char out[VERSION_TEXT], const char *peer)
+readiness_other_version(char out[VERSION_TEXT], const char *peer)
 {
 	struct buf rows = BUF_INIT(REPORT_MAX);
 	struct hostsetup facts = { 0 };

@@ -71,14 +71,14 @@ look(enum way *ways, const struct nodelist *nodes)
 }
 
 void
-hadetour_keep(int parent)
+second_link_keep(int parent)
 {
 	struct pollfd end = { parent, POLLIN, 0 };
 	enum way ways[HASTACK_NODES_MAX] = { WAY_UNKNOWN };
 	struct nodelist nodes;
 
 	while (poll(&end, 1, LOOK_MS) <= 0)
-		if (haroutes_read_nodes(&nodes) == 0 &&
+		if (peer_routes_read_nodes(&nodes) == 0 &&
 		    nodes.v[0].second[0] != '\0')
 			look(ways, &nodes);
 }

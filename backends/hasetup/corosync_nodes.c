@@ -172,7 +172,7 @@ start_pacemaker(const struct change *c, bool on_debian_12)
 
 /* A Pacemaker that began alone could impose its empty CIB on the cluster. */
 int
-hacorosync_step_join(struct taskrun *t, struct err *err)
+corosync_nodes_step_join(struct taskrun *t, struct err *err)
 {
 	struct change c = { t, .err = err };
 
@@ -220,7 +220,7 @@ part(const struct change *c, const char *host)
 }
 
 int
-hacorosync_step_part(struct taskrun *t, struct err *err)
+corosync_nodes_step_part(struct taskrun *t, struct err *err)
 {
 	const char *host = t->args.host;
 	struct change c = { t, .err = err };
@@ -238,7 +238,7 @@ hacorosync_step_part(struct taskrun *t, struct err *err)
 }
 
 void
-hacorosync_prune(void)
+corosync_nodes_prune(void)
 {
 	enum { QUERY_MS = 30000 };
 

@@ -1,16 +1,16 @@
-#ifndef BACKENDS_HACOROSYNC_H
-#define BACKENDS_HACOROSYNC_H
+#ifndef BACKENDS_HASETUP_COROSYNC_NODES_H
+#define BACKENDS_HASETUP_COROSYNC_NODES_H
 
 #include "backends/step/taskrun.h"
 
 /* The steps that change Corosync's nodes. Each can be repeated. */
 
 /* Makes every host a node, and starts Pacemaker there. */
-taskrun_step hacorosync_step_join;
+taskrun_step corosync_nodes_step_join;
 /* Takes the step's host out. It skips each host that is "down". */
-taskrun_step hacorosync_step_part;
+taskrun_step corosync_nodes_step_part;
 
 /* On a host, every few seconds: keeps removed nodes out of the CIB. */
-void hacorosync_prune(void);
+void corosync_nodes_prune(void);
 
 #endif

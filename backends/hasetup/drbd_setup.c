@@ -17,7 +17,7 @@ call(struct taskrun *t, const char *operation, struct err *err)
 }
 
 int
-hamirror_step_set_up(struct taskrun *t, struct err *err)
+drbd_setup_step_set_up(struct taskrun *t, struct err *err)
 {
 	const char *packages = call(t, "mirror_check", err), *remark;
 
@@ -26,16 +26,16 @@ hamirror_step_set_up(struct taskrun *t, struct err *err)
 		return -1;
 	if (call(t, "mirror_configure", err) == NULL ||
 	    (remark = call(t, "mirror_filter", err)) == NULL ||
-	    haunits_install_drbd(t, err) != 0 ||
+	    systemd_units_install_drbd(t, err) != 0 ||
 	    call(t, "mirror_enable", err) == NULL)
 		return -1;
 	if (remark[0] != '\0')
 		puts(remark);
-	return haunits_install_handler(t, err);
+	return systemd_units_install_handler(t, err);
 }
 
 int
-hamirror_step_fence(struct taskrun *t, struct err *err)
+drbd_setup_step_fence(struct taskrun *t, struct err *err)
 {
 	const char *const hosts[] = { t->args.host, t->args.peer };
 	bool ours = true;
@@ -60,7 +60,7 @@ hamirror_step_fence(struct taskrun *t, struct err *err)
 }
 
 int
-hamirror_step_unfence(struct taskrun *t, struct err *err)
+drbd_setup_step_unfence(struct taskrun *t, struct err *err)
 {
 	return call(t, "mirror_unfence", err) != NULL ? 0 : -1;
 }

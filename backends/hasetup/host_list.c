@@ -8,8 +8,8 @@
 #include "backends/config/confread.h"
 #include "backends/config/conftext.h"
 #include "backends/config/confwrite.h"
-#include "backends/hasync/peer_link.h"
 #include "backends/hasetup/host_settings.h"
+#include "backends/hasync/peer_link.h"
 #include "core/base/mem.h"
 #include "core/hosts/hostentry.h"
 #include "core/validate/conf_fence.h"
@@ -20,7 +20,8 @@ enum { FENCES_MS = 30 * 60 * 1000 };
 
 /* The main file, and those that it includes. */
 static void
-open_doc(struct confdoc *doc, const struct hafiles *f, struct conf_errors *errs)
+open_doc(struct confdoc *doc, const struct config_files *f,
+    struct conf_errors *errs)
 {
 	struct confdoc all = { .nfiles = 0 };
 	struct conftext text;
@@ -41,7 +42,8 @@ open_doc(struct confdoc *doc, const struct hafiles *f, struct conf_errors *errs)
 
 /* Applies the changes to the files. *conf is then what they say. */
 static int
-edit(struct conf *conf, struct hafiles *f, const char *changes, struct err *err)
+edit(struct conf *conf, struct config_files *f, const char *changes,
+    struct err *err)
 {
 	struct confdoc doc = { .nfiles = 0 };
 	struct conf_errors errs;
@@ -54,7 +56,7 @@ edit(struct conf *conf, struct hafiles *f, const char *changes, struct err *err)
 	if (errs.n == 0 && confedit_apply(&doc, changes, err) == 0)
 		rc = confread_doc(&doc, conf, &errs);
 	if (rc == 0)
-		hasettings_take_edits(f, &doc);
+		host_settings_take_edits(f, &doc);
 	else if (errs.n > 0)
 		err_set(err, ERR_CONF, "the hosts' settings: %s", errs.v->text);
 	conf_errors_free(&errs);
@@ -65,18 +67,18 @@ edit(struct conf *conf, struct hafiles *f, const char *changes, struct err *err)
 /* --- One host --- */
 
 static int
-get_files(struct hafiles *f, int64_t *rank, struct hostexec from,
+get_files(struct config_files *f, int64_t *rank, struct hostexec from,
     struct err *err)
 {
-	struct hapeer p;
-	int rc = hapeer_open(&p, from, err);
+	struct peer_link p;
+	int rc = peer_link_open(&p, from, err);
 
-	hafiles_free(f);
+	config_files_free(f);
 	if (rc == 0 && rank != NULL)
-		rc = hapeer_rank(&p, rank, err);
+		rc = peer_link_rank(&p, rank, err);
 	if (rc == 0)
-		rc = hapeer_get_files(&p, f, err);
-	hapeer_close(&p);
+		rc = peer_link_get_files(&p, f, err);
+	peer_link_close(&p);
 	return rc;
 }
 
@@ -86,7 +88,7 @@ prepare(struct taskrun *t, const char *host, struct err *err)
 	struct tool tool;
 	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc = hostexec_start(&tool, HOSTEXEC_OF(t, host),
-	    HAPEER_ARGV("prepare"), SPAWN_PIPES, err);
+	    PEER_LINK_ARGV("prepare"), SPAWN_PIPES, err);
 
 	tool.stall_ms = FENCES_MS;
 	if (rc == 0 && (rc = tool_finish(&tool, &out, err)) == 0 && out.len > 0)
@@ -102,7 +104,7 @@ reach_peers(struct taskrun *t, const char *host, struct err *err)
 	struct tool tool;
 	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc = hostexec_start(&tool, HOSTEXEC_OF(t, host),
-	    HAPEER_ARGV("check"), SPAWN_PIPES, err);
+	    PEER_LINK_ARGV("check"), SPAWN_PIPES, err);
 
 	tool.stall_ms = FENCES_MS;
 	if (rc == 0 && (rc = tool_finish(&tool, &out, err)) == 0 &&
@@ -121,19 +123,19 @@ check_peers(struct taskrun *t, const char *host, struct err *err)
 }
 
 int
-haroster_step_check(struct taskrun *t, struct err *err)
+host_list_step_check(struct taskrun *t, struct err *err)
 {
 	return check_peers(t, t->args.host, err);
 }
 
 int
-haroster_fetch(struct conf *theirs, const struct conf *conf, struct err *err)
+host_list_fetch(struct conf *theirs, const struct conf *conf, struct err *err)
 {
-	struct hafiles f = { .n = 0 };
+	struct config_files f = { .n = 0 };
 	int64_t highest = -1, rank = 0;
 	int rc = -1;
 
-	for (uint32_t i = 0; i < conf->nhosts && highest != HASTATE_GUARD;
+	for (uint32_t i = 0; i < conf->nhosts && highest != LOCAL_STATE_GUARD;
 	     i++) {
 		if (conf_is_server(conf, i) ||
 		    get_files(&f, &rank, HOSTEXEC_AT(conf, i), err) != 0 ||
@@ -142,7 +144,7 @@ haroster_fetch(struct conf *theirs, const struct conf *conf, struct err *err)
 		highest = rank;
 		rc = edit(theirs, &f, "", err);
 	}
-	hafiles_free(&f);
+	config_files_free(&f);
 	return rc;
 }
 
@@ -151,7 +153,7 @@ haroster_fetch(struct conf *theirs, const struct conf *conf, struct err *err)
 struct admission {
 	struct taskrun *t;
 	struct err *err;
-	struct hafiles files;
+	struct config_files files;
 	struct conf conf; /* that they hold */
 	struct buf undo;  /* changes */
 };
@@ -181,14 +183,14 @@ for_each(struct admission *a, enum group group,
 static int
 check_no_edits(struct admission *a, const char *host)
 {
-	struct hafiles theirs = { .n = 0 };
+	struct config_files theirs = { .n = 0 };
 	int rc = get_files(&theirs, NULL, HOSTEXEC_OF(a->t, host), a->err);
-	enum hafiles_order order = rc == 0 ?
-	    hafiles_compare(a->files.history, theirs.history) :
-	    HAFILES_SAME;
+	enum config_files_order order = rc == 0 ?
+	    config_files_compare(a->files.history, theirs.history) :
+	    CONFIG_FILES_SAME;
 
-	hafiles_free(&theirs);
-	if (order == HAFILES_OLDER || order == HAFILES_FORKED)
+	config_files_free(&theirs);
+	if (order == CONFIG_FILES_OLDER || order == CONFIG_FILES_FORKED)
 		return err_set(a->err, ERR_FAILED,
 		    "the settings were changed on %s. If that persists, choose "
 		    "with xendeck ha sync HOST",
@@ -199,12 +201,12 @@ check_no_edits(struct admission *a, const char *host)
 static int
 put_files(struct admission *a, const char *host)
 {
-	struct hapeer p;
-	int rc = hapeer_open(&p, HOSTEXEC_OF(a->t, host), a->err);
+	struct peer_link p;
+	int rc = peer_link_open(&p, HOSTEXEC_OF(a->t, host), a->err);
 
 	if (rc == 0)
-		rc = hapeer_put_files(&p, &a->files, NULL, a->err);
-	hapeer_close(&p);
+		rc = peer_link_put_files(&p, &a->files, NULL, a->err);
+	peer_link_close(&p);
 	return rc;
 }
 
@@ -245,7 +247,7 @@ add_entry(struct admission *a, const char *host)
 	if (rc == 0 && i == CONF_NO_HOST)
 		rc = err_set(a->err, ERR_FAILED, "there is no host %s", host);
 	if (rc == 0)
-		rc = hasettings_translate_host(&a->files, &d.conf.hosts[i],
+		rc = host_settings_translate_host(&a->files, &d.conf.hosts[i],
 		    cluster, a->t, a->err);
 	if (rc == 0) {
 		hostentry_add(&changes, cluster->name, &d.conf.hosts[i]);
@@ -293,7 +295,7 @@ admit(struct admission *a)
 }
 
 int
-haroster_step_admit(struct taskrun *t, struct err *err)
+host_list_step_admit(struct taskrun *t, struct err *err)
 {
 	struct admission a = { t, .err = err };
 	int rc;
@@ -303,6 +305,6 @@ haroster_step_admit(struct taskrun *t, struct err *err)
 	rc = admit(&a);
 	buf_free(&a.undo);
 	conf_free(&a.conf);
-	hafiles_free(&a.files);
+	config_files_free(&a.files);
 	return rc;
 }

@@ -14,20 +14,20 @@
 
 /* The setting then names the copy. */
 static int
-move_secret(struct hafiles *f, char **setting, const char *name,
+move_secret(struct config_files *f, char **setting, const char *name,
     struct err *err)
 {
-	struct buf text = BUF_INIT(HAFILES_BYTES);
+	struct buf text = BUF_INIT(CONFIG_FILES_BYTES);
 	int rc;
 
 	if (*setting == NULL)
 		return 0;
 	buf_puts(&text, "");
 	rc = files_read(&text, *setting, err);
-	hafiles_drop(f, name); /* of an earlier host by that name */
+	config_files_drop(f, name); /* of an earlier host by that name */
 	if (rc == 0)
-		rc =
-		    hafiles_add(f, (struct hafile){ name, text.p, false }, err);
+		rc = config_files_add(f,
+		    (struct config_file){ name, text.p, false }, err);
 	x_replace(setting, name);
 	buf_free(&text);
 	return rc;
@@ -35,7 +35,7 @@ move_secret(struct hafiles *f, char **setting, const char *name,
 
 /* Those of an agent that runs on a peer are there already. */
 static int
-move_passwords(struct hafiles *f, struct conf_host *h, struct taskrun *t,
+move_passwords(struct config_files *f, struct conf_host *h, struct taskrun *t,
     struct err *err)
 {
 	for (size_t i = 0; i < h->nfences && h->fences[i].run_on != RUN_ON_PEER;
@@ -73,7 +73,7 @@ route_between_hosts(struct conf_host *h, const struct conf_cluster *cluster)
 }
 
 int
-hasettings_translate_host(struct hafiles *f, struct conf_host *h,
+host_settings_translate_host(struct config_files *f, struct conf_host *h,
     const struct conf_cluster *cluster, struct taskrun *t, struct err *err)
 {
 	route_between_hosts(h, cluster);
@@ -81,16 +81,16 @@ hasettings_translate_host(struct hafiles *f, struct conf_host *h,
 }
 
 static int
-translate(struct hafiles *f, struct conf *conf, struct taskrun *t,
+translate(struct config_files *f, struct conf *conf, struct taskrun *t,
     struct err *err)
 {
 	int rc = move_secret(f, &conf->backup_passphrase_file,
 	    "backup.passphrase", err);
-	struct buf text = BUF_INIT(HAFILES_BYTES);
+	struct buf text = BUF_INIT(CONFIG_FILES_BYTES);
 
 	for (struct conf_host *h = conf->hosts;
 	     rc == 0 && h < conf->hosts + conf->nhosts; h++)
-		rc = hasettings_translate_host(f, h,
+		rc = host_settings_translate_host(f, h,
 		    &conf->clusters[h->cluster], t, err);
 	for (size_t i = 0; rc == 0 && i < conf->nreactions; i++)
 		rc = move_secret(f, &conf->reactions[i].password_file,
@@ -101,17 +101,17 @@ translate(struct hafiles *f, struct conf *conf, struct taskrun *t,
 	if (rc == 0 && conf_print(conf, &text) != 0)
 		rc = err_set(err, ERR_FAILED, "the configuration is too large");
 	if (rc == 0)
-		rc = hafiles_add(f,
-		    (struct hafile){ CONF_HA_FILE, text.p, false }, err);
+		rc = config_files_add(f,
+		    (struct config_file){ CONF_HA_FILE, text.p, false }, err);
 	buf_free(&text);
 	return rc;
 }
 
 void
-hasettings_take_edits(struct hafiles *f, const struct confdoc *doc)
+host_settings_take_edits(struct config_files *f, const struct confdoc *doc)
 {
 	for (size_t i = 0; i < doc->nfiles; i++)
-		for (struct hafile *x = f->v; x < f->v + f->n; x++) {
+		for (struct config_file *x = f->v; x < f->v + f->n; x++) {
 			const char *slash = strrchr(doc->files[i].path, '/');
 
 			if (strcmp(slash != NULL ? slash + 1 :
@@ -124,7 +124,7 @@ hasettings_take_edits(struct hafiles *f, const struct confdoc *doc)
 
 /* With the token in it, no history on the hosts can continue theirs. */
 static int
-gather(struct hafiles *f, const struct hastate *s, struct taskrun *t,
+gather(struct config_files *f, const struct local_state *s, struct taskrun *t,
     struct err *err)
 {
 	struct confdraft d;
@@ -133,8 +133,8 @@ gather(struct hafiles *f, const struct hastate *s, struct taskrun *t,
 
 	if (rc == 0 && conf_self(t->conf) != CONF_NO_HOST) {
 		/* On a host, they need only the changes. */
-		rc = hafiles_load(f, &s->folder, err);
-		hasettings_take_edits(f, &d.doc);
+		rc = config_files_load(f, &s->folder, err);
+		host_settings_take_edits(f, &d.doc);
 		f->history = taskrun_text(t, "%s%s\n",
 		    rc == 0 ? f->history : "", t->args.token);
 	} else if (rc == 0) {
@@ -148,9 +148,9 @@ gather(struct hafiles *f, const struct hastate *s, struct taskrun *t,
 /* --- To the hosts --- */
 
 struct peers {
-	struct hapeer *v;
+	struct peer_link *v;
 	size_t n;
-	struct hafiles files;
+	struct config_files files;
 };
 
 static int
@@ -163,13 +163,13 @@ with_peers(struct taskrun *t,
 
 	for (uint32_t i = 0; rc == 0 && i < t->conf->nhosts; i++)
 		if (!conf_is_server(t->conf, i))
-			rc = hapeer_open(&p.v[p.n++],
+			rc = peer_link_open(&p.v[p.n++],
 			    HOSTEXEC_OF(t, t->conf->hosts[i].name), err);
 	if (rc == 0)
 		rc = body(&p, t, err);
 	for (size_t i = 0; i < p.n; i++)
-		hapeer_close(&p.v[i]);
-	hafiles_free(&p.files);
+		peer_link_close(&p.v[i]);
+	config_files_free(&p.files);
 	x_free(p.v);
 	return rc;
 }
@@ -178,7 +178,7 @@ static int
 put_everywhere(struct peers *p, struct err *err)
 {
 	for (size_t i = 0; i < p->n; i++)
-		if (hapeer_put_files(&p->v[i], &p->files, NULL, err) != 0)
+		if (peer_link_put_files(&p->v[i], &p->files, NULL, err) != 0)
 			return -1;
 	return 0;
 }
@@ -191,19 +191,19 @@ send_decisions(struct peers *p, const char *path, struct err *err)
 	int rc = 0;
 
 	for (size_t i = 0; i < p->n; i++) {
-		if (hapeer_rank(&p->v[i], &rank, err) != 0)
+		if (peer_link_rank(&p->v[i], &rank, err) != 0)
 			return -1;
 		highest = rank > highest ? rank : highest;
 	}
-	for (size_t i = 0; rc == 0 && highest < HASTATE_GUARD / 2 && i < p->n;
-	     i++) {
+	for (size_t i = 0;
+	     rc == 0 && highest < LOCAL_STATE_GUARD / 2 && i < p->n; i++) {
 		struct journal_copy *journal = journal_copy_open(path, err);
 
 		if (journal == NULL)
 			return -1;
 		journal_copy_omit_jobs(journal);
-		rc = hapeer_put_journal(&p->v[i], journal,
-		    highest / HASTATE_TERM + 1, err);
+		rc = peer_link_put_journal(&p->v[i], journal,
+		    highest / LOCAL_STATE_TERM + 1, err);
 		journal_copy_close(journal);
 	}
 	return rc;
@@ -212,10 +212,10 @@ send_decisions(struct peers *p, const char *path, struct err *err)
 static int
 send_all(struct peers *p, struct taskrun *t, struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (hastate_init(&s, err) != 0 || gather(&p->files, &s, t, err) != 0 ||
-	    put_everywhere(p, err) != 0)
+	if (local_state_init(&s, err) != 0 ||
+	    gather(&p->files, &s, t, err) != 0 || put_everywhere(p, err) != 0)
 		return -1;
 	/* Among the hosts' own journals, guard finds the newest. */
 	if (conf_self(t->conf) != CONF_NO_HOST)
@@ -230,19 +230,19 @@ complete(struct peers *p, struct taskrun *t, struct err *err)
 	bool *lacks = arena_array(&t->mem, p->n, sizeof *lacks);
 
 	for (size_t i = 0; i < p->n; i++) {
-		char *history = hapeer_history(&p->v[i], err);
+		char *history = peer_link_history(&p->v[i], err);
 
 		if (history == NULL)
 			return -1;
 		lacks[i] = history[0] == '\0';
 		x_free(history);
 		if (!lacks[i] && p->files.n == 0 &&
-		    hapeer_get_files(&p->v[i], &p->files, err) != 0)
+		    peer_link_get_files(&p->v[i], &p->files, err) != 0)
 			return -1;
 	}
 	for (size_t i = 0; i < p->n; i++)
 		if (lacks[i] &&
-		    hapeer_put_files(&p->v[i], &p->files, NULL, err) != 0)
+		    peer_link_put_files(&p->v[i], &p->files, NULL, err) != 0)
 			return -1;
 	return 0;
 }
@@ -252,25 +252,25 @@ choose(struct peers *p, struct taskrun *t, struct err *err)
 {
 	for (size_t i = 0; i < p->n; i++)
 		if (strcmp(p->v[i].tool.name, t->args.host) == 0 &&
-		    hapeer_get_files(&p->v[i], &p->files, err) != 0)
+		    peer_link_get_files(&p->v[i], &p->files, err) != 0)
 			return -1;
 	return put_everywhere(p, err);
 }
 
 int
-hasettings_step_send(struct taskrun *t, struct err *err)
+host_settings_step_send(struct taskrun *t, struct err *err)
 {
 	return with_peers(t, send_all, err);
 }
 
 int
-hasettings_step_complete(struct taskrun *t, struct err *err)
+host_settings_step_complete(struct taskrun *t, struct err *err)
 {
 	return with_peers(t, complete, err);
 }
 
 int
-hasettings_step_choose(struct taskrun *t, struct err *err)
+host_settings_step_choose(struct taskrun *t, struct err *err)
 {
 	return with_peers(t, choose, err);
 }

@@ -74,7 +74,7 @@ hasetup_step_install(struct taskrun *t, struct err *err)
 static int
 install_services(struct taskrun *t, struct err *err)
 {
-	if (haunits_install(t, err) != 0)
+	if (systemd_units_install(t, err) != 0)
 		return -1;
 	return call(t, TOOL_ARGV("ha_name", t->args.host), "", err);
 }
@@ -151,7 +151,7 @@ join(struct taskrun *t, struct err *err)
 {
 	size_t n;
 
-	if (hacorosync_step_join(t, err) != 0)
+	if (corosync_nodes_step_join(t, err) != 0)
 		return -1;
 	nodes_of(t, &n);
 	if (await(t, "ha_joined", taskrun_text(t, "%zu", n),
@@ -253,21 +253,21 @@ hasetup_step(struct taskrun *t, struct err *err)
 		{ "packages", hasetup_step_install },
 		{ "program", install_program },
 		{ "services", use_package },
-		{ "settings", hasettings_step_send },
-		{ "complete", hasettings_step_complete },
-		{ "choose", hasettings_step_choose },
-		{ "check", haroster_step_check },
-		{ "admit", haroster_step_admit },
+		{ "settings", host_settings_step_send },
+		{ "complete", host_settings_step_complete },
+		{ "choose", host_settings_step_choose },
+		{ "check", host_list_step_check },
+		{ "admit", host_list_step_admit },
 		{ "corosync", join },
 		{ "guard", start_guard },
 		{ "stop", configure },
 		{ "leave", leave },
 		{ "hand-over", hand_removal_over },
-		{ "part", hacorosync_step_part },
+		{ "part", corosync_nodes_step_part },
 		{ "purge", purge },
-		{ "mirror", hamirror_step_set_up },
-		{ "fencing", hamirror_step_fence },
-		{ "no-fencing", hamirror_step_unfence },
+		{ "mirror", drbd_setup_step_set_up },
+		{ "fencing", drbd_setup_step_fence },
+		{ "no-fencing", drbd_setup_step_unfence },
 	};
 
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)

@@ -124,7 +124,7 @@ put_drbd_unit(struct taskrun *t, struct err *err)
 }
 
 int
-haunits_install_drbd(struct taskrun *t, struct err *err)
+systemd_units_install_drbd(struct taskrun *t, struct err *err)
 {
 	if (put_drbd_unit(t, err) != 0 ||
 	    put_agent(t, "/usr/local/sbin/xendeck-no-data", no_data_sh, err) !=
@@ -136,19 +136,19 @@ haunits_install_drbd(struct taskrun *t, struct err *err)
 }
 
 int
-haunits_install_handler(struct taskrun *t, struct err *err)
+systemd_units_install_handler(struct taskrun *t, struct err *err)
 {
 	return put_agent(t, "/usr/local/sbin/xendeck-fence-peer", fence_peer_sh,
 	    err);
 }
 
 int
-haunits_install(struct taskrun *t, struct err *err)
+systemd_units_install(struct taskrun *t, struct err *err)
 {
 	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
 		if (put(t, units[i].path, "644", units[i].text, err) != 0)
 			return -1;
-	if (haunits_install_drbd(t, err) != 0 ||
+	if (systemd_units_install_drbd(t, err) != 0 ||
 	    put_agent(t, "/usr/sbin/fence_xendeck", fence_xendeck_sh, err) != 0)
 		return -1;
 	return put_agent(t, "/usr/lib/ocf/resource.d/xendeck/guard",

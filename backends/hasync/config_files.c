@@ -22,7 +22,7 @@
 enum { LINE = 17 }; /* of the history */
 
 void
-hafiles_free(struct hafiles *f)
+config_files_free(struct config_files *f)
 {
 	arena_free(&f->mem);
 	f->n = 0;
@@ -38,8 +38,8 @@ is_shared(const char *name)
 	    !globs_match(".* #* *~ *.old *.new", name);
 }
 
-static const struct hafile *
-find(const struct hafiles *f, const char *name)
+static const struct config_file *
+find(const struct config_files *f, const char *name)
 {
 	for (size_t i = 0; i < f->n; i++)
 		if (strcmp(f->v[i].name, name) == 0)
@@ -48,24 +48,25 @@ find(const struct hafiles *f, const char *name)
 }
 
 int
-hafiles_add(struct hafiles *f, struct hafile file, struct err *err)
+config_files_add(struct config_files *f, struct config_file file,
+    struct err *err)
 {
 	if (file.name == NULL || file.text == NULL || !is_shared(file.name) ||
 	    find(f, file.name) != NULL)
 		return err_set(err, ERR_FAILED,
 		    "the settings have an invalid file name");
-	if (f->n == HAFILES_MAX)
+	if (f->n == CONFIG_FILES_MAX)
 		return err_set(err, ERR_FAILED,
-		    CONF_HA_FOLDER " has more than %d files", HAFILES_MAX);
-	f->v[f->n++] = (struct hafile){ arena_strdup(&f->mem, file.name),
+		    CONF_HA_FOLDER " has more than %d files", CONFIG_FILES_MAX);
+	f->v[f->n++] = (struct config_file){ arena_strdup(&f->mem, file.name),
 		arena_strdup(&f->mem, file.text), file.executable };
 	return 0;
 }
 
 void
-hafiles_drop(struct hafiles *f, const char *name)
+config_files_drop(struct config_files *f, const char *name)
 {
-	const struct hafile *found = find(f, name);
+	const struct config_file *found = find(f, name);
 
 	if (found != NULL)
 		f->v[found - f->v] = f->v[--f->n];
@@ -74,7 +75,7 @@ hafiles_drop(struct hafiles *f, const char *name)
 /* --- As bytes --- */
 
 int
-hafiles_pack(struct buf *out, const struct hafiles *f)
+config_files_pack(struct buf *out, const struct config_files *f)
 {
 	int rc = bytes_put_text(out, f->history);
 
@@ -87,7 +88,8 @@ hafiles_pack(struct buf *out, const struct hafiles *f)
 }
 
 int
-hafiles_unpack(struct hafiles *f, struct bytes_in *in, struct err *err)
+config_files_unpack(struct config_files *f, struct bytes_in *in,
+    struct err *err)
 {
 	char *history = bytes_text(in);
 	int rc = 0;
@@ -97,8 +99,9 @@ hafiles_unpack(struct hafiles *f, struct bytes_in *in, struct err *err)
 	while (rc == 0 && in->n > 0) {
 		char *name = bytes_text(in), *text = bytes_text(in);
 
-		rc = hafiles_add(f,
-		    (struct hafile){ name, text, bytes_u32(in) != 0 }, err);
+		rc = config_files_add(f,
+		    (struct config_file){ name, text, bytes_u32(in) != 0 },
+		    err);
 		x_free(name);
 		x_free(text);
 	}
@@ -118,26 +121,26 @@ last_line(const char *history)
 	return history + (n > LINE ? n - LINE : 0);
 }
 
-enum hafiles_order
-hafiles_compare(const char *a, const char *b)
+enum config_files_order
+config_files_compare(const char *a, const char *b)
 {
 	if (strcmp(a, b) == 0)
-		return HAFILES_SAME;
+		return CONFIG_FILES_SAME;
 	if (strncmp(a, b, strlen(b)) == 0)
-		return HAFILES_NEWER;
+		return CONFIG_FILES_NEWER;
 	if (strncmp(a, b, strlen(a)) == 0)
-		return HAFILES_OLDER;
-	return strcmp(last_line(a), last_line(b)) == 0 ? HAFILES_EQUAL :
-							 HAFILES_FORKED;
+		return CONFIG_FILES_OLDER;
+	return strcmp(last_line(a), last_line(b)) == 0 ? CONFIG_FILES_EQUAL :
+							 CONFIG_FILES_FORKED;
 }
 
 /* The order of the files does not matter. */
 static void
-sum_up(char out[LINE + 1], const struct hafiles *f)
+sum_up(char out[LINE + 1], const struct config_files *f)
 {
 	uint64_t sum = 0;
 
-	for (const struct hafile *x = f->v; x < f->v + f->n; x++) {
+	for (const struct config_file *x = f->v; x < f->v + f->n; x++) {
 		uint64_t hash = hash_more(HASH_START + x->executable, x->name,
 		    strlen(x->name) + 1);
 
@@ -149,18 +152,19 @@ sum_up(char out[LINE + 1], const struct hafiles *f)
 /* --- On disk --- */
 
 static const char *
-path_of(char out[PATH_MAX], const struct hafolder *folder, const char *name)
+path_of(char out[PATH_MAX], const struct config_folder *folder,
+    const char *name)
 {
 	snprintf(out, PATH_MAX, "%s/%s", folder->path, name);
 	return out;
 }
 
 static int
-load_file(struct hafiles *f, const char *path, struct err *err)
+load_file(struct config_files *f, const char *path, struct err *err)
 {
 	const char *name = strrchr(path, '/') + 1;
 	struct stat st;
-	struct buf text = BUF_INIT(HAFILES_BYTES);
+	struct buf text = BUF_INIT(CONFIG_FILES_BYTES);
 	int rc;
 
 	if (lstat(path, &st) != 0)
@@ -175,8 +179,8 @@ load_file(struct hafiles *f, const char *path, struct err *err)
 	if (rc == 0 && strcmp(name, HISTORY) == 0)
 		f->history = arena_strdup(&f->mem, text.p);
 	else if (rc == 0)
-		rc = hafiles_add(f,
-		    (struct hafile){
+		rc = config_files_add(f,
+		    (struct config_file){
 			name, text.p, (st.st_mode & S_IXUSR) != 0 },
 		    err);
 	buf_free(&text);
@@ -184,7 +188,8 @@ load_file(struct hafiles *f, const char *path, struct err *err)
 }
 
 static int
-load_folder(struct hafiles *f, const struct hafolder *folder, struct err *err)
+load_folder(struct config_files *f, const struct config_folder *folder,
+    struct err *err)
 {
 	DIR *dir = opendir(folder->path);
 	const struct dirent *e;
@@ -203,7 +208,7 @@ load_folder(struct hafiles *f, const struct hafolder *folder, struct err *err)
 }
 
 static int
-check_conf(const struct hafolder *folder, struct err *err)
+check_conf(const struct config_folder *folder, struct err *err)
 {
 	struct conf_errors errs;
 	char path[PATH_MAX];
@@ -224,10 +229,10 @@ check_conf(const struct hafolder *folder, struct err *err)
 }
 
 static int
-store_history(const struct hafiles *f, const struct hafolder *folder,
+store_history(const struct config_files *f, const struct config_folder *folder,
     struct err *err)
 {
-	const struct hafile *conf = find(f, CONF_HA_FILE);
+	const struct config_file *conf = find(f, CONF_HA_FILE);
 	char path[PATH_MAX];
 
 	if (conf != NULL &&
@@ -239,7 +244,8 @@ store_history(const struct hafiles *f, const struct hafolder *folder,
 }
 
 static int
-note_change(struct hafiles *f, const struct hafolder *folder, struct err *err)
+note_change(struct config_files *f, const struct config_folder *folder,
+    struct err *err)
 {
 	char line[LINE + 1], *longer;
 
@@ -257,7 +263,8 @@ note_change(struct hafiles *f, const struct hafolder *folder, struct err *err)
 }
 
 int
-hafiles_load(struct hafiles *f, const struct hafolder *folder, struct err *err)
+config_files_load(struct config_files *f, const struct config_folder *folder,
+    struct err *err)
 {
 	int lock = files_lock(folder->path, true, err), rc;
 
@@ -272,8 +279,9 @@ hafiles_load(struct hafiles *f, const struct hafolder *folder, struct err *err)
 
 /* Either may be NULL. */
 static int
-replace_file(const char *name, const struct hafile *was,
-    const struct hafile *now, const struct hafolder *folder, struct err *err)
+replace_file(const char *name, const struct config_file *was,
+    const struct config_file *now, const struct config_folder *folder,
+    struct err *err)
 {
 	char path[PATH_MAX], old[PATH_MAX + sizeof ".old"];
 
@@ -295,12 +303,12 @@ replace_file(const char *name, const struct hafile *was,
 
 /* At each moment, the files that the configuration names are there. */
 static int
-replace_all(const struct hafiles *was, const struct hafiles *f,
-    const struct hafolder *folder, struct err *err)
+replace_all(const struct config_files *was, const struct config_files *f,
+    const struct config_folder *folder, struct err *err)
 {
-	const struct hafile *conf = find(f, CONF_HA_FILE);
+	const struct config_file *conf = find(f, CONF_HA_FILE);
 
-	for (const struct hafile *x = f->v; x < f->v + f->n; x++)
+	for (const struct config_file *x = f->v; x < f->v + f->n; x++)
 		if (x != conf &&
 		    replace_file(x->name, find(was, x->name), x, folder, err) !=
 			0)
@@ -308,7 +316,7 @@ replace_all(const struct hafiles *was, const struct hafiles *f,
 	if (replace_file(CONF_HA_FILE, find(was, CONF_HA_FILE), conf, folder,
 		err) != 0)
 		return -1;
-	for (const struct hafile *x = was->v; x < was->v + was->n; x++)
+	for (const struct config_file *x = was->v; x < was->v + was->n; x++)
 		if (find(f, x->name) == NULL &&
 		    replace_file(x->name, x, NULL, folder, err) != 0)
 			return -1;
@@ -316,10 +324,10 @@ replace_all(const struct hafiles *was, const struct hafiles *f,
 }
 
 int
-hafiles_store(const struct hafiles *f, const struct hafolder *folder,
-    const char *expected, struct err *err)
+config_files_store(const struct config_files *f,
+    const struct config_folder *folder, const char *expected, struct err *err)
 {
-	struct hafiles was = { .n = 0 };
+	struct config_files was = { .n = 0 };
 	int lock = files_lock(folder->path, true, err), rc;
 
 	if (lock < 0)
@@ -331,21 +339,21 @@ hafiles_store(const struct hafiles *f, const struct hafolder *folder,
 		rc = err_set(err, ERR_FAILED, "the settings are being changed");
 	if (rc == 0)
 		rc = replace_all(&was, f, folder, err);
-	hafiles_free(&was);
+	config_files_free(&was);
 	close(lock);
 	/* The history must end with this state before anyone edits it. */
 	if (rc == 0)
-		rc = hafiles_load(&was, folder, err);
-	hafiles_free(&was);
+		rc = config_files_load(&was, folder, err);
+	config_files_free(&was);
 	return rc;
 }
 
 void
-hafiles_rescue(const struct hafolder *folder)
+config_files_rescue(const struct config_folder *folder)
 {
 	int lock = files_lock(folder->path, true, NULL);
 	char path[PATH_MAX], other[PATH_MAX];
-	struct buf text = BUF_INIT(HAFILES_BYTES);
+	struct buf text = BUF_INIT(CONFIG_FILES_BYTES);
 	struct err why;
 
 	if (lock < 0)

@@ -25,7 +25,7 @@ invalid(struct err *err)
 }
 
 static int
-put(struct hastream *s, enum hastream_kind kind, int64_t number,
+put(struct file_stream *s, enum file_stream_kind kind, int64_t number,
     const void *data, size_t n, struct err *err)
 {
 	struct buf message;
@@ -45,15 +45,15 @@ put(struct hastream *s, enum hastream_kind kind, int64_t number,
 }
 
 int
-hastream_say(struct hastream *s, enum hastream_kind kind, int64_t number,
-    const char *text, struct err *err)
+file_stream_say(struct file_stream *s, enum file_stream_kind kind,
+    int64_t number, const char *text, struct err *err)
 {
 	return put(s, kind, number, text, strlen(text), err);
 }
 
 /* Fills s->data. */
 static int
-take(struct hastream *s, size_t n, struct err *err)
+take(struct file_stream *s, size_t n, struct err *err)
 {
 	for (s->n = 0; s->n < n;) {
 		char *to = s->data + s->n;
@@ -74,7 +74,7 @@ take(struct hastream *s, size_t n, struct err *err)
 }
 
 int
-hastream_next(struct hastream *s, struct err *err)
+file_stream_next(struct file_stream *s, struct err *err)
 {
 	struct bytes_in head = { (unsigned char *)s->data, HEAD, false };
 	uint32_t n;
@@ -84,13 +84,14 @@ hastream_next(struct hastream *s, struct err *err)
 	s->kind = bytes_u32(&head);
 	s->number = bytes_i64(&head);
 	n = bytes_u32(&head);
-	return n <= HASTREAM_PART ? take(s, n, err) : invalid(err);
+	return n <= FILE_STREAM_PART ? take(s, n, err) : invalid(err);
 }
 
 int
-hastream_expect(struct hastream *s, enum hastream_kind kind, struct err *err)
+file_stream_expect(struct file_stream *s, enum file_stream_kind kind,
+    struct err *err)
 {
-	if (hastream_next(s, err) != 0)
+	if (file_stream_next(s, err) != 0)
 		return -1;
 	return s->kind == kind ? 0 : invalid(err);
 }
@@ -105,10 +106,10 @@ is_plain_name(const char *name)
 /* --- Sending --- */
 
 static int
-send_end(struct hastream *s, const struct stat *st, int64_t size,
+send_end(struct file_stream *s, const struct stat *st, int64_t size,
     struct err *err)
 {
-	struct buf details = BUF_INIT(HASTREAM_PART);
+	struct buf details = BUF_INIT(FILE_STREAM_PART);
 	int rc;
 
 	bytes_put_u32(&details, st->st_mode);
@@ -116,7 +117,7 @@ send_end(struct hastream *s, const struct stat *st, int64_t size,
 	bytes_put_u32(&details, st->st_gid);
 	bytes_put_i64(&details, st->st_mtim.tv_sec);
 	bytes_put_i64(&details, st->st_mtim.tv_nsec);
-	rc = put(s, HASTREAM_END, size, details.p, details.len, err);
+	rc = put(s, FILE_STREAM_END, size, details.p, details.len, err);
 	buf_free(&details);
 	return rc;
 }
@@ -132,7 +133,7 @@ skip_hole(int fd, int64_t offset)
 }
 
 int
-hastream_send_file(struct hastream *s, int fd, const char *name,
+file_stream_send_file(struct file_stream *s, int fd, const char *name,
     struct err *err)
 {
 	struct stat before, after;
@@ -141,15 +142,16 @@ hastream_send_file(struct hastream *s, int fd, const char *name,
 
 	if (fstat(fd, &before) != 0)
 		return files_fail("read", name, err);
-	if (hastream_say(s, HASTREAM_FILE, 0, name, err) != 0)
+	if (file_stream_say(s, FILE_STREAM_FILE, 0, name, err) != 0)
 		return -1;
 	for (;; offset += n) {
 		if (S_ISREG(before.st_mode))
 			offset = skip_hole(fd, offset);
-		if ((n = read(fd, s->data, HASTREAM_PART)) <= 0)
+		if ((n = read(fd, s->data, FILE_STREAM_PART)) <= 0)
 			break;
 		if (!mem_is_zero(s->data, (size_t)n) &&
-		    put(s, HASTREAM_DATA, offset, s->data, (size_t)n, err) != 0)
+		    put(s, FILE_STREAM_DATA, offset, s->data, (size_t)n, err) !=
+			0)
 			return -1;
 		if (s->moved != NULL)
 			s->moved(s->arg, (size_t)n);
@@ -165,17 +167,18 @@ hastream_send_file(struct hastream *s, int fd, const char *name,
 }
 
 static int
-send_directory(struct hastream *s, int fd, const char *name, struct err *err)
+send_directory(struct file_stream *s, int fd, const char *name, struct err *err)
 {
 	struct dirent **entries;
 	int n = scandirat(fd, ".", &entries, NULL, NULL), rc;
 
 	if (n < 0)
 		return files_fail("read", name, err);
-	rc = hastream_say(s, HASTREAM_DIRECTORY, 0, name, err);
+	rc = file_stream_say(s, FILE_STREAM_DIRECTORY, 0, name, err);
 	for (int i = 0; i < n; i++) {
 		if (rc == 0 && is_plain_name(entries[i]->d_name))
-			rc = hastream_send_tree(s, fd, entries[i]->d_name, err);
+			rc = file_stream_send_tree(s, fd, entries[i]->d_name,
+			    err);
 		free(entries[i]);
 	}
 	free(entries);
@@ -183,19 +186,20 @@ send_directory(struct hastream *s, int fd, const char *name, struct err *err)
 }
 
 static int
-send_link(struct hastream *s, int directory, const char *name, struct err *err)
+send_link(struct file_stream *s, int directory, const char *name,
+    struct err *err)
 {
-	ssize_t n = readlinkat(directory, name, s->data, HASTREAM_PART);
+	ssize_t n = readlinkat(directory, name, s->data, FILE_STREAM_PART);
 
 	if (n < 0)
 		return files_fail("read", name, err);
-	if (hastream_say(s, HASTREAM_LINK, 0, name, err) != 0)
+	if (file_stream_say(s, FILE_STREAM_LINK, 0, name, err) != 0)
 		return -1;
-	return put(s, HASTREAM_DATA, 0, s->data, (size_t)n, err);
+	return put(s, FILE_STREAM_DATA, 0, s->data, (size_t)n, err);
 }
 
 int
-hastream_send_tree(struct hastream *s, int directory, const char *name,
+file_stream_send_tree(struct file_stream *s, int directory, const char *name,
     struct err *err)
 {
 	struct stat st;
@@ -208,7 +212,7 @@ hastream_send_tree(struct hastream *s, int directory, const char *name,
 	else if ((fd = openat(directory, name, O_RDONLY | O_CLOEXEC)) < 0)
 		rc = files_fail("read", name, err);
 	else if (S_ISREG(st.st_mode))
-		rc = hastream_send_file(s, fd, name, err);
+		rc = file_stream_send_file(s, fd, name, err);
 	else
 		rc = send_directory(s, fd, name, err);
 	spawn_close_fd(&fd);
@@ -218,7 +222,7 @@ hastream_send_tree(struct hastream *s, int directory, const char *name,
 /* --- Receiving: each function ends on the entry's END --- */
 
 struct receiver {
-	struct hastream *from;
+	struct file_stream *from;
 	struct spool spool; /* one for all files, so that small ones count */
 	bool is_tree;
 	int depth;
@@ -230,12 +234,12 @@ static int receive_entry(struct receiver *r, int directory, const char *name,
 static int
 receive_data(struct receiver *r, struct err *err)
 {
-	struct hastream *s = r->from;
+	struct file_stream *s = r->from;
 
-	while (hastream_next(s, err) == 0) {
-		if (s->kind == HASTREAM_END)
+	while (file_stream_next(s, err) == 0) {
+		if (s->kind == FILE_STREAM_END)
 			return spool_set_size(&r->spool, s->number, err);
-		if (s->kind != HASTREAM_DATA)
+		if (s->kind != FILE_STREAM_DATA)
 			return invalid(err);
 		if (spool_write(&r->spool, s->number, s->data, s->n, err) != 0)
 			break;
@@ -266,7 +270,7 @@ static int
 receive_directory(struct receiver *r, int parent, const char *name,
     struct err *err)
 {
-	struct hastream *s = r->from;
+	struct file_stream *s = r->from;
 	char entry[NAME_MAX + 1];
 	int fd, rc = 0;
 
@@ -275,8 +279,8 @@ receive_directory(struct receiver *r, int parent, const char *name,
 		 O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)) < 0)
 		return files_fail("create", name, err);
 	r->depth++;
-	while (rc == 0 && (rc = hastream_next(s, err)) == 0 &&
-	    s->kind != HASTREAM_END) {
+	while (rc == 0 && (rc = file_stream_next(s, err)) == 0 &&
+	    s->kind != FILE_STREAM_END) {
 		if (s->n > NAME_MAX || r->depth > DEPTH_MAX)
 			rc = invalid(err);
 		else
@@ -292,11 +296,11 @@ static int
 receive_link(struct receiver *r, int directory, const char *name,
     struct err *err)
 {
-	if (hastream_expect(r->from, HASTREAM_DATA, err) != 0)
+	if (file_stream_expect(r->from, FILE_STREAM_DATA, err) != 0)
 		return -1;
 	if (symlinkat(r->from->data, directory, name) != 0)
 		return files_fail("create", name, err);
-	return hastream_expect(r->from, HASTREAM_END, err);
+	return file_stream_expect(r->from, FILE_STREAM_END, err);
 }
 
 /* Never a set-id bit. A file system that cannot hold these details, such as
@@ -317,10 +321,11 @@ set_details(const struct receiver *r, uint32_t kind, int directory,
 	if (r->is_tree && geteuid() == 0 &&
 	    fchownat(directory, name, owner, group, AT_SYMLINK_NOFOLLOW) != 0)
 		mode &= 0700;
-	if (kind == HASTREAM_DIRECTORY)
+	if (kind == FILE_STREAM_DIRECTORY)
 		mode |= 0700;
-	if (kind != HASTREAM_LINK && fchmodat(directory, name, mode, 0) != 0 &&
-	    errno != EPERM && errno != ENOTSUP)
+	if (kind != FILE_STREAM_LINK &&
+	    fchmodat(directory, name, mode, 0) != 0 && errno != EPERM &&
+	    errno != ENOTSUP)
 		return files_fail("write", name, err);
 	utimensat(directory, name, times, AT_SYMLINK_NOFOLLOW);
 	return 0;
@@ -335,11 +340,11 @@ receive_entry(struct receiver *r, int directory, const char *name,
 
 	if (!is_plain_name(name))
 		return invalid(err);
-	if (kind == HASTREAM_FILE)
+	if (kind == FILE_STREAM_FILE)
 		rc = receive_file(r, directory, name, err);
-	else if (kind == HASTREAM_DIRECTORY && r->is_tree)
+	else if (kind == FILE_STREAM_DIRECTORY && r->is_tree)
 		rc = receive_directory(r, directory, name, err);
-	else if (kind == HASTREAM_LINK && r->is_tree)
+	else if (kind == FILE_STREAM_LINK && r->is_tree)
 		rc = receive_link(r, directory, name, err);
 	else
 		rc = invalid(err);
@@ -349,15 +354,15 @@ receive_entry(struct receiver *r, int directory, const char *name,
 }
 
 int
-hastream_receive(struct hastream *s, const char *directory, const char *name,
-    bool is_tree, struct err *err)
+file_stream_receive(struct file_stream *s, const char *directory,
+    const char *name, bool is_tree, struct err *err)
 {
 	struct receiver r = { s, { directory, .fd = -1 }, is_tree, 0 };
 	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC), rc;
 
 	if (fd < 0)
 		return files_fail("open", directory, err);
-	rc = hastream_next(s, err);
+	rc = file_stream_next(s, err);
 	if (rc == 0)
 		rc = receive_entry(&r, fd, name, err);
 	close(fd);

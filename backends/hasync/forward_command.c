@@ -80,7 +80,7 @@ await_ranks(struct tool *tools, size_t n, int least_ms, int most_ms,
 		fds[i] = (struct pollfd){ tools[i].child.out, POLLIN, 0 };
 		waiting += fds[i].fd >= 0;
 	}
-	while (waiting > 0 && highest != HASTATE_GUARD &&
+	while (waiting > 0 && highest != LOCAL_STATE_GUARD &&
 	    await_aloud(fds, tools, n,
 		began + (best != CONF_NO_HOST ? least_ms : most_ms)))
 		for (uint32_t i = 0; i < n; i++) {
@@ -97,20 +97,20 @@ await_ranks(struct tool *tools, size_t n, int least_ms, int most_ms,
 			}
 		}
 	x_free(fds);
-	*has_guard = highest == HASTATE_GUARD;
+	*has_guard = highest == LOCAL_STATE_GUARD;
 	return best;
 }
 
 /* A shared connection has its own time limits, and may be dead. */
 static struct hostexec
-way_to(const struct conf *conf, uint32_t host, enum haforward_pace pace)
+way_to(const struct conf *conf, uint32_t host, enum forward_command_pace pace)
 {
 	return (struct hostexec){ conf, conf->hosts[host].name,
-		pace != HAFORWARD_PATIENT ? SSHBATCH_UNSHARED : NULL };
+		pace != FORWARD_COMMAND_PATIENT ? SSHBATCH_UNSHARED : NULL };
 }
 
 uint32_t
-haforward_find(const struct conf *conf, enum haforward_pace pace,
+forward_command_find(const struct conf *conf, enum forward_command_pace pace,
     bool *has_guard, struct err *err)
 {
 	struct tool *tools = x_calloc(conf->nhosts, sizeof *tools);
@@ -121,11 +121,12 @@ haforward_find(const struct conf *conf, enum haforward_pace pace,
 		tools[i] = TOOL_NONE;
 		if (!conf_is_server(conf, i))
 			hostexec_start(&tools[i], way_to(conf, i, pace),
-			    HAPEER_ARGV("rank"), SPAWN_PIPES, &why);
+			    PEER_LINK_ARGV("rank"), SPAWN_PIPES, &why);
 	}
 	host = await_ranks(tools, conf->nhosts,
-	    pace == HAFORWARD_PATIENT ? PATIENT_MS : BRISK_MS,
-	    pace == HAFORWARD_URGENT ? BRISK_MS : PATIENT_MS, has_guard, &why);
+	    pace == FORWARD_COMMAND_PATIENT ? PATIENT_MS : BRISK_MS,
+	    pace == FORWARD_COMMAND_URGENT ? BRISK_MS : PATIENT_MS, has_guard,
+	    &why);
 	if (host == CONF_NO_HOST)
 		err_set(err, ERR_UNREACHABLE,
 		    "commands run on the hosts, and none of them answers: %s",
@@ -137,7 +138,7 @@ haforward_find(const struct conf *conf, enum haforward_pace pace,
 }
 
 static void
-read_node(struct haforward_node *node, struct tool *tool, int64_t until)
+read_node(struct forward_command_node *node, struct tool *tool, int64_t until)
 {
 	struct buf text = BUF_INIT(TOOL_CAUSE);
 	int64_t left_ms = until - tool_now_ms();
@@ -154,16 +155,17 @@ read_node(struct haforward_node *node, struct tool *tool, int64_t until)
 	buf_free(&text);
 }
 
-struct haforward_node *
-haforward_identify(const struct conf *conf)
+struct forward_command_node *
+forward_command_identify(const struct conf *conf)
 {
-	struct haforward_node *nodes = x_calloc(conf->nhosts, sizeof *nodes);
+	struct forward_command_node *nodes =
+	    x_calloc(conf->nhosts, sizeof *nodes);
 	struct tool *tools = x_calloc(conf->nhosts, sizeof *tools);
 	int64_t until = tool_now_ms() + IDENTIFY_MS;
 
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		hostexec_start_with(&tools[i],
-		    way_to(conf, i, HAFORWARD_URGENT), SSHOPTS_URGENT,
+		    way_to(conf, i, FORWARD_COMMAND_URGENT), SSHOPTS_URGENT,
 		    TOOL_ARGV("sh", "-c", whoami_sh), SPAWN_PIPES,
 		    &(struct err){ 0 });
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
@@ -184,12 +186,13 @@ input_option(bool reads)
 }
 
 int
-haforward_run(const struct conf *conf, uint32_t host, const char *const *words,
-    bool reads, enum haforward_pace pace, struct err *err)
+forward_command_run(const struct conf *conf, uint32_t host,
+    const char *const *words, bool reads, enum forward_command_pace pace,
+    struct err *err)
 {
-	static const char *const limits[] = { [HAFORWARD_PATIENT] = "",
-		[HAFORWARD_BRISK] = SSHOPTS_BRISK,
-		[HAFORWARD_URGENT] = SSHOPTS_URGENT };
+	static const char *const limits[] = { [FORWARD_COMMAND_PATIENT] = "",
+		[FORWARD_COMMAND_BRISK] = SSHOPTS_BRISK,
+		[FORWARD_COMMAND_URGENT] = SSHOPTS_URGENT };
 	char *options = x_asprintf("%s%s", input_option(reads), limits[pace]);
 	int status =
 	    hostexec_attached(way_to(conf, host, pace), options, words, err);

@@ -56,12 +56,12 @@ sample_of(const char *path, int64_t offset)
 /* --- The caller --- */
 
 int
-hatransfer_open(struct hatransfer *t, struct hostexec to,
+forward_transfer_open(struct forward_transfer *t, struct hostexec to,
     const char *const *argv, struct err *err)
 {
 	t->stream.tool = &t->tool;
 	if (hostexec_start(&t->tool, to, argv, SPAWN_PIPES, err) == 0 &&
-	    hastream_expect(&t->stream, HASTREAM_ANSWER, err) == 0) {
+	    file_stream_expect(&t->stream, FILE_STREAM_ANSWER, err) == 0) {
 		snprintf(t->folder, sizeof t->folder, "%.*s", PATH_MAX - 1,
 		    t->stream.data);
 		return 0;
@@ -74,7 +74,7 @@ hatransfer_open(struct hatransfer *t, struct hostexec to,
 }
 
 void
-hatransfer_close(struct hatransfer *t, bool waits)
+forward_transfer_close(struct forward_transfer *t, bool waits)
 {
 	struct err ignored;
 
@@ -86,18 +86,19 @@ hatransfer_close(struct hatransfer *t, bool waits)
 
 /* With equal sizes and times, as on a share, only the beginning is read. */
 int
-hatransfer_compare(struct hatransfer *t, const char *path, const char *there,
-    struct err *err)
+forward_transfer_compare(struct forward_transfer *t, const char *path,
+    const char *there, struct err *err)
 {
-	struct hastream *s = &t->stream;
+	struct file_stream *s = &t->stream;
 
 	for (int64_t offset = 0;; offset += SAMPLE_BYTES) {
 		struct sample own = sample_of(path, offset);
 
 		if (own.text[0] == '\0')
 			return 0;
-		if (hastream_say(s, HASTREAM_SAMPLE, offset, there, err) != 0 ||
-		    hastream_expect(s, HASTREAM_ANSWER, err) != 0)
+		if (file_stream_say(s, FILE_STREAM_SAMPLE, offset, there,
+			err) != 0 ||
+		    file_stream_expect(s, FILE_STREAM_ANSWER, err) != 0)
 			return -1;
 		if (strcmp(s->data, own.text) != 0)
 			return 0;
@@ -110,46 +111,49 @@ hatransfer_compare(struct hatransfer *t, const char *path, const char *there,
 }
 
 int
-hatransfer_prepare(struct hatransfer *t, const char *slot, int64_t bytes,
-    struct err *err)
+forward_transfer_prepare(struct forward_transfer *t, const char *slot,
+    int64_t bytes, struct err *err)
 {
 	t->bytes = bytes;
-	if (hastream_say(&t->stream, HASTREAM_PREPARE, bytes, slot, err) != 0)
+	if (file_stream_say(&t->stream, FILE_STREAM_PREPARE, bytes, slot,
+		err) != 0)
 		return -1;
-	return hastream_expect(&t->stream, HASTREAM_ANSWER, err);
+	return file_stream_expect(&t->stream, FILE_STREAM_ANSWER, err);
 }
 
 int
-hatransfer_put(struct hatransfer *t, const char *name, const char *path,
-    struct err *err)
+forward_transfer_put(struct forward_transfer *t, const char *name,
+    const char *path, struct err *err)
 {
 	int fd = open(path, O_RDONLY | O_CLOEXEC), rc;
 
 	if (fd < 0)
 		return files_fail("read", path, err);
-	rc = hastream_say(&t->stream, HASTREAM_PUT, 0, name, err);
+	rc = file_stream_say(&t->stream, FILE_STREAM_PUT, 0, name, err);
 	if (rc == 0)
-		rc = hastream_send_file(&t->stream, fd, name, err);
+		rc = file_stream_send_file(&t->stream, fd, name, err);
 	close(fd);
-	return rc == 0 ? hastream_expect(&t->stream, HASTREAM_ANSWER, err) : -1;
+	return rc == 0 ?
+	    file_stream_expect(&t->stream, FILE_STREAM_ANSWER, err) :
+	    -1;
 }
 
 int
-hatransfer_get(struct hatransfer *t, const char *directory, const char *name,
-    bool is_tree, struct err *err)
+forward_transfer_get(struct forward_transfer *t, const char *directory,
+    const char *name, bool is_tree, struct err *err)
 {
-	if (hastream_say(&t->stream, HASTREAM_GET, 0, name, err) != 0 ||
-	    hastream_expect(&t->stream, HASTREAM_ANSWER, err) != 0)
+	if (file_stream_say(&t->stream, FILE_STREAM_GET, 0, name, err) != 0 ||
+	    file_stream_expect(&t->stream, FILE_STREAM_ANSWER, err) != 0)
 		return -1;
 	if ((t->bytes = t->stream.number) < 0)
 		return 1;
-	return hastream_receive(&t->stream, directory, name, is_tree, err);
+	return file_stream_receive(&t->stream, directory, name, is_tree, err);
 }
 
 /* --- The host --- */
 
 struct server {
-	struct hastream stream;
+	struct file_stream stream;
 	char folder[PATH_MAX];
 	char *slot; /* its path; or NULL */
 };
@@ -187,19 +191,19 @@ send_result(struct server *s, const char *name, struct err *err)
 
 	if (lstat(path, &st) == 0)
 		bytes = S_ISREG(st.st_mode) ? st.st_blocks * 512 : 0;
-	rc = hastream_say(&s->stream, HASTREAM_ANSWER, bytes, "", err);
+	rc = file_stream_say(&s->stream, FILE_STREAM_ANSWER, bytes, "", err);
 	if (rc == 0 && bytes != ABSENT)
-		rc = hastream_send_tree(&s->stream, AT_FDCWD, path, err);
+		rc = file_stream_send_tree(&s->stream, AT_FDCWD, path, err);
 	x_free(path);
 	return rc;
 }
 
 static int
-send_sample(struct hastream *s, const char *path, struct err *err)
+send_sample(struct file_stream *s, const char *path, struct err *err)
 {
 	struct sample own = sample_of(path, s->number);
 
-	return hastream_say(s, HASTREAM_ANSWER, own.stamp, own.text, err);
+	return file_stream_say(s, FILE_STREAM_ANSWER, own.stamp, own.text, err);
 }
 
 static int
@@ -217,28 +221,29 @@ answer(struct server *s, const char *name, struct err *err)
 {
 	int rc;
 
-	if (s->stream.kind == HASTREAM_SAMPLE)
+	if (s->stream.kind == FILE_STREAM_SAMPLE)
 		return send_sample(&s->stream, name, err);
-	if (s->stream.kind == HASTREAM_GET && s->slot != NULL)
+	if (s->stream.kind == FILE_STREAM_GET && s->slot != NULL)
 		return send_result(s, name, err);
-	if (s->stream.kind == HASTREAM_PREPARE)
+	if (s->stream.kind == FILE_STREAM_PREPARE)
 		rc = create_slot(s, name, err);
-	else if (s->stream.kind == HASTREAM_PUT && s->slot != NULL)
-		rc = hastream_receive(&s->stream, s->slot, name, false, err);
+	else if (s->stream.kind == FILE_STREAM_PUT && s->slot != NULL)
+		rc = file_stream_receive(&s->stream, s->slot, name, false, err);
 	else
 		rc = err_set(err, ERR_FAILED, "unknown request");
-	return rc == 0 ? hastream_say(&s->stream, HASTREAM_ANSWER, 0, "", err) :
-			 -1;
+	return rc == 0 ?
+	    file_stream_say(&s->stream, FILE_STREAM_ANSWER, 0, "", err) :
+	    -1;
 }
 
 /* Returns its lock. */
 static int
 create_folder(char folder[PATH_MAX], struct err *err)
 {
-	struct hastate state;
+	struct local_state state;
 	const char *top;
 
-	if (hastate_init(&state, err) != 0)
+	if (local_state_init(&state, err) != 0)
 		return -1;
 	top = dirname(state.journal);
 	snprintf(folder, PATH_MAX, "%s/sources", top);
@@ -270,7 +275,7 @@ remove_folder(const char *folder)
 }
 
 int
-hatransfer_serve(struct err *err)
+forward_transfer_serve(struct err *err)
 {
 	struct server s = { .stream = {
 				.in = STDIN_FILENO, .out = STDOUT_FILENO } };
@@ -279,8 +284,8 @@ hatransfer_serve(struct err *err)
 	tool_catch_signals();
 	if ((lock = create_folder(s.folder, err)) < 0)
 		return -1;
-	rc = hastream_say(&s.stream, HASTREAM_ANSWER, 0, s.folder, err);
-	while (rc == 0 && hastream_next(&s.stream, NULL) == 0) {
+	rc = file_stream_say(&s.stream, FILE_STREAM_ANSWER, 0, s.folder, err);
+	while (rc == 0 && file_stream_next(&s.stream, NULL) == 0) {
 		char *name = x_strdup(s.stream.data);
 
 		rc = answer(&s, name, err);
@@ -293,7 +298,7 @@ hatransfer_serve(struct err *err)
 }
 
 int
-hatransfer_hold(const char *folder, struct err *err)
+forward_transfer_hold(const char *folder, struct err *err)
 {
 	int lock = files_try_lock(folder, FILES_SHARED, NULL);
 

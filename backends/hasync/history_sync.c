@@ -13,7 +13,7 @@
 enum { ROUND_MS = 30000, BATCH_MS = 100 };
 
 struct copier {
-	struct hapeer peer;
+	struct peer_link peer;
 	bool open;
 	int64_t retry_ms; /* so that a dead host holds up no other */
 };
@@ -22,7 +22,7 @@ static void
 disconnect(struct copier *m)
 {
 	if (m->open)
-		hapeer_close(&m->peer);
+		peer_link_close(&m->peer);
 	*m = (struct copier){ .retry_ms = tool_now_ms() + ROUND_MS };
 }
 
@@ -35,15 +35,15 @@ copy_batch(struct copier *m, struct historydb *d, const struct conf *conf,
 
 	if (!m->open) {
 		m->open = true;
-		if (hapeer_open(&m->peer, (struct hostexec){ conf, host, NULL },
-			err) != 0)
+		if (peer_link_open(&m->peer,
+			(struct hostexec){ conf, host, NULL }, err) != 0)
 			return -1;
 	}
-	sent = hapeer_put_past(&m->peer, d, conf->hosts[conf_self(conf)].name,
-	    err);
+	sent = peer_link_put_past(&m->peer, d,
+	    conf->hosts[conf_self(conf)].name, err);
 	if (sent < 0)
 		return -1;
-	fetched = hapeer_get_past(&m->peer, d, host, err);
+	fetched = peer_link_get_past(&m->peer, d, host, err);
 	return fetched != 0 ? fetched : sent;
 }
 
@@ -78,10 +78,10 @@ run(const struct historypipe_job *job, int fd)
 {
 	struct historydb d = { .lite = NULL };
 	struct copier *all;
-	struct hastate s;
+	struct local_state s;
 	bool more;
 
-	if (hastate_init(&s, NULL) != 0)
+	if (local_state_init(&s, NULL) != 0)
 		return;
 	signal(SIGPIPE, SIG_IGN);
 	all = x_calloc(job->conf->nhosts, sizeof *all);
@@ -96,7 +96,7 @@ run(const struct historypipe_job *job, int fd)
 }
 
 struct backend *
-hahistory_new(const struct conf *conf, const struct span_sink *sink)
+history_sync_new(const struct conf *conf, const struct span_sink *sink)
 {
 	enum { LINGER_MS = 1000 };
 

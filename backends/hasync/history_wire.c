@@ -23,8 +23,8 @@ incomplete(struct err *err)
 }
 
 int
-hahistory_pack_cursor(struct buf *out, struct historydb *to, const char *source,
-    struct err *err)
+history_wire_pack_cursor(struct buf *out, struct historydb *to,
+    const char *source, struct err *err)
 {
 	struct historycopy_cursor c;
 
@@ -39,7 +39,7 @@ hahistory_pack_cursor(struct buf *out, struct historydb *to, const char *source,
 }
 
 int
-hahistory_pack_batch(struct buf *out, struct historydb *from,
+history_wire_pack_batch(struct buf *out, struct historydb *from,
     struct bytes_in *cursor, struct err *err)
 {
 	struct historycopy_cursor c = { .seq = bytes_i64(cursor) };
@@ -61,7 +61,7 @@ hahistory_pack_batch(struct buf *out, struct historydb *from,
 }
 
 int
-hahistory_store_batch(struct historydb *to, struct bytes_in *batch,
+history_wire_store_batch(struct historydb *to, struct bytes_in *batch,
     struct err *err)
 {
 	bool more = bytes_u32(batch) != 0;

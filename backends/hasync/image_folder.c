@@ -37,19 +37,20 @@ join(char out[PATH_MAX], const char *directory, const char *name)
 }
 
 const char *
-hashelf_label(char out[HASHELF_LABEL], const struct hashelf_item *x)
+image_folder_label(char out[IMAGE_FOLDER_LABEL],
+    const struct image_folder_item *x)
 {
-	snprintf(out, HASHELF_LABEL, "%s %" PRId64 " %" PRId64, x->name, x->id,
-	    x->time_s);
+	snprintf(out, IMAGE_FOLDER_LABEL, "%s %" PRId64 " %" PRId64, x->name,
+	    x->id, x->time_s);
 	return out;
 }
 
 bool
-hashelf_read_label(struct hashelf_item *x, const char *label)
+image_folder_read_label(struct image_folder_item *x, const char *label)
 {
 	char id[19], seconds[19], more;
 
-	*x = (struct hashelf_item){ .id = 0 };
+	*x = (struct image_folder_item){ .id = 0 };
 	if (sscanf(label, "%127[A-Za-z0-9_.+-] %18[0-9] %18[0-9]%c", x->name,
 		id, seconds, &more) != 3)
 		return false;
@@ -80,7 +81,7 @@ bytes_in(const char *directory)
 
 /* The `info` of an earlier release has no token, so its time counts too. */
 static bool
-read_template(struct hashelf_item *x, const char *directory)
+read_template(struct image_folder_item *x, const char *directory)
 {
 	struct buf info = BUF_INIT(INFO_MAX);
 	char path[PATH_MAX];
@@ -101,7 +102,7 @@ read_template(struct hashelf_item *x, const char *directory)
 
 /* Someone may be downloading it there, and wget then sets an old mtime. */
 static bool
-read_iso(struct hashelf_item *x, const char *path)
+read_iso(struct image_folder_item *x, const char *path)
 {
 	struct stat st;
 
@@ -114,33 +115,34 @@ read_iso(struct hashelf_item *x, const char *path)
 }
 
 bool
-hashelf_find(struct hashelf_item *out, const struct hashelf *s,
+image_folder_find(struct image_folder_item *out, const struct image_folder *s,
     const char *name)
 {
 	char path[PATH_MAX];
 
-	*out = (struct hashelf_item){ .id = 0 };
-	snprintf(out->name, sizeof out->name, "%.*s", HASHELF_NAME - 1, name);
+	*out = (struct image_folder_item){ .id = 0 };
+	snprintf(out->name, sizeof out->name, "%.*s", IMAGE_FOLDER_NAME - 1,
+	    name);
 	join(path, s->path, name);
-	if (s->kind == HASHELF_ISOS)
+	if (s->kind == IMAGE_FOLDER_ISOS)
 		return iso_check_name(name, NULL) == 0 && read_iso(out, path);
 	return pool_check_name(name, NULL) == 0 && read_template(out, path);
 }
 
 static int
-list_some(struct hashelf_list *out, const struct hashelf *s, bool deleted,
-    struct err *err)
+list_some(struct image_folder_list *out, const struct image_folder *s,
+    bool deleted, struct err *err)
 {
 	char path[PATH_MAX];
 	DIR *d = opendir(join(path, s->path, deleted ? TOMBSTONES : ""));
 	const struct dirent *e;
-	struct hashelf_item x;
+	struct image_folder_item x;
 
 	if (d == NULL)
 		return errno == ENOENT ? 0 : files_fail("read", path, err);
 	while ((e = readdir(d)) != NULL)
-		if (deleted ? hashelf_read_label(&x, e->d_name) :
-			      hashelf_find(&x, s, e->d_name)) {
+		if (deleted ? image_folder_read_label(&x, e->d_name) :
+			      image_folder_find(&x, s, e->d_name)) {
 			x.deleted = deleted;
 			*X_APPEND(out->v, out->n, out->cap) = x;
 		}
@@ -150,7 +152,8 @@ list_some(struct hashelf_list *out, const struct hashelf *s, bool deleted,
 
 /* In this order, an image that is being deleted shows as one or the other. */
 int
-hashelf_list(struct hashelf_list *out, const struct hashelf *s, struct err *err)
+image_folder_list(struct image_folder_list *out, const struct image_folder *s,
+    struct err *err)
 {
 	if (list_some(out, s, false, err) != 0)
 		return -1;
@@ -161,7 +164,7 @@ hashelf_list(struct hashelf_list *out, const struct hashelf *s, struct err *err)
 
 /* A shelf is usually on dom0's root, of which a tenth stays free. */
 static int
-check_space(const struct hashelf *s, int64_t bytes, struct err *err)
+check_space(const struct image_folder *s, int64_t bytes, struct err *err)
 {
 	char needed[UNITS_TEXT], spare[UNITS_TEXT];
 	int64_t kept_kb, kb;
@@ -182,7 +185,7 @@ check_space(const struct hashelf *s, int64_t bytes, struct err *err)
 
 /* As after a power cut. */
 static void
-remove_stale_drafts(const struct hashelf *s)
+remove_stale_drafts(const struct image_folder *s)
 {
 	DIR *d = opendir(s->path);
 	const struct dirent *e;
@@ -206,20 +209,20 @@ remove_stale_drafts(const struct hashelf *s)
 
 /* A device model that is not root must be able to read ISOs. */
 static int
-create_shelf(const struct hashelf *s, struct err *err)
+create_shelf(const struct image_folder *s, struct err *err)
 {
-	if (s->kind == HASHELF_ISOS && mkdir(s->path, 0755) == 0)
+	if (s->kind == IMAGE_FOLDER_ISOS && mkdir(s->path, 0755) == 0)
 		chmod(s->path, 0755);
 	return files_make_directories(s->path, err);
 }
 
 int
-hashelf_open_draft(struct hashelf_draft *d, const struct hashelf *s,
-    int64_t bytes, struct err *err)
+image_folder_open_draft(struct image_folder_draft *d,
+    const struct image_folder *s, int64_t bytes, struct err *err)
 {
 	char path[PATH_MAX];
 
-	*d = (struct hashelf_draft){ NULL, -1 };
+	*d = (struct image_folder_draft){ NULL, -1 };
 	remove_stale_drafts(s);
 	if (create_shelf(s, err) != 0 || check_space(s, bytes, err) != 0)
 		return -1;
@@ -232,29 +235,30 @@ hashelf_open_draft(struct hashelf_draft *d, const struct hashelf *s,
 }
 
 int
-hashelf_publish(const struct hashelf_draft *d, const struct hashelf *s,
-    const struct hashelf_item *image, struct err *err)
+image_folder_publish(const struct image_folder_draft *d,
+    const struct image_folder *s, const struct image_folder_item *image,
+    struct err *err)
 {
 	char from[PATH_MAX], to[PATH_MAX];
-	struct hashelf_item found;
+	struct image_folder_item found;
 	int r;
 
 	if (files_sync(d->path, err) != 0)
 		return -1;
 	join(to, s->path, image->name);
-	r = s->kind == HASHELF_ISOS ?
+	r = s->kind == IMAGE_FOLDER_ISOS ?
 	    link(join(from, d->path, image->name), to) :
 	    rename(d->path, to);
 	if (r != 0 && errno != EEXIST && errno != ENOTEMPTY)
 		return files_fail("create", to, err);
 	groupdir_share(s->path, image->name, 1);
-	if (!hashelf_find(&found, s, image->name) || found.id != image->id)
+	if (!image_folder_find(&found, s, image->name) || found.id != image->id)
 		return err_set(err, ERR_FAILED, "%.300s is another image", to);
 	return files_sync(s->path, err);
 }
 
 void
-hashelf_close_draft(struct hashelf_draft *d)
+image_folder_close_draft(struct image_folder_draft *d)
 {
 	if (d->path != NULL)
 		files_remove_tree(d->path, NULL);
@@ -267,52 +271,55 @@ hashelf_close_draft(struct hashelf_draft *d)
 
 /* Only its time tells an ISO from the same one that was added again. */
 bool
-hashelf_buries(const struct hashelf *s, const struct hashelf_item *stone,
-    const struct hashelf_item *image)
+image_folder_buries(const struct image_folder *s,
+    const struct image_folder_item *stone,
+    const struct image_folder_item *image)
 {
 	return str_same(stone->name, image->name) && stone->id == image->id &&
-	    (s->kind == HASHELF_TEMPLATES || image->time_s <= stone->time_s);
+	    (s->kind == IMAGE_FOLDER_TEMPLATES ||
+		image->time_s <= stone->time_s);
 }
 
 int
-hashelf_note_deletion(const struct hashelf *s, const struct hashelf_item *stone,
-    struct err *err)
+image_folder_note_deletion(const struct image_folder *s,
+    const struct image_folder_item *stone, struct err *err)
 {
-	char directory[PATH_MAX], path[PATH_MAX], label[HASHELF_LABEL];
+	char directory[PATH_MAX], path[PATH_MAX], label[IMAGE_FOLDER_LABEL];
 
 	join(directory, s->path, TOMBSTONES);
 	if (create_shelf(s, err) != 0 ||
 	    files_make_directories(directory, err) != 0)
 		return -1;
-	return files_write(join(path, directory, hashelf_label(label, stone)),
+	return files_write(join(path, directory,
+			       image_folder_label(label, stone)),
 	    "", 0, err);
 }
 
 static int
-remove_image(const struct hashelf *s, const char *name, struct err *err)
+remove_image(const struct image_folder *s, const char *name, struct err *err)
 {
 	char from[PATH_MAX], to[PATH_MAX];
-	struct hashelf_draft d;
-	int rc = hashelf_open_draft(&d, s, 0, err);
+	struct image_folder_draft d;
+	int rc = image_folder_open_draft(&d, s, 0, err);
 
 	if (rc == 0 &&
 	    rename(join(from, s->path, name), join(to, d.path, name)) != 0 &&
 	    errno != ENOENT)
 		rc = files_fail("remove", from, err);
-	hashelf_close_draft(&d);
+	image_folder_close_draft(&d);
 	return rc == 0 ? files_sync(s->path, err) : -1;
 }
 
 /* The tombstone comes last, so that an interrupted removal is repeated. */
 int
-hashelf_bury(const struct hashelf *s, const struct hashelf_item *stone,
-    struct err *err)
+image_folder_bury(const struct image_folder *s,
+    const struct image_folder_item *stone, struct err *err)
 {
-	struct hashelf_item image;
+	struct image_folder_item image;
 
-	if (hashelf_find(&image, s, stone->name) &&
-	    hashelf_buries(s, stone, &image) &&
+	if (image_folder_find(&image, s, stone->name) &&
+	    image_folder_buries(s, stone, &image) &&
 	    remove_image(s, stone->name, err) != 0)
 		return -1;
-	return hashelf_note_deletion(s, stone, err);
+	return image_folder_note_deletion(s, stone, err);
 }

@@ -27,21 +27,24 @@ invalid(struct err *err)
 }
 
 static int
-say_item(struct hastream *s, const struct hashelf_item *x, struct err *err)
+say_item(struct file_stream *s, const struct image_folder_item *x,
+    struct err *err)
 {
-	char label[HASHELF_LABEL];
+	char label[IMAGE_FOLDER_LABEL];
 
-	return hastream_say(s, x->deleted ? HASTREAM_TOMBSTONE : HASTREAM_IMAGE,
-	    x->bytes, hashelf_label(label, x), err);
+	return file_stream_say(s,
+	    x->deleted ? FILE_STREAM_TOMBSTONE : FILE_STREAM_IMAGE, x->bytes,
+	    image_folder_label(label, x), err);
 }
 
 static int
-read_item(struct hashelf_item *x, const struct hastream *s, struct err *err)
+read_item(struct image_folder_item *x, const struct file_stream *s,
+    struct err *err)
 {
-	if (!hashelf_read_label(x, s->data) || s->number < 0)
+	if (!image_folder_read_label(x, s->data) || s->number < 0)
 		return invalid(err);
 	x->bytes = s->number;
-	x->deleted = s->kind == HASTREAM_TOMBSTONE;
+	x->deleted = s->kind == FILE_STREAM_TOMBSTONE;
 	return 0;
 }
 
@@ -55,24 +58,24 @@ refusal(int rc, struct err *err)
 
 /* Sends the result of a call that has set err, and returns it. */
 static int
-answer(struct hastream *s, int rc, struct err *err)
+answer(struct file_stream *s, int rc, struct err *err)
 {
-	if (hastream_say(s, HASTREAM_ANSWER, 0, rc != 0 ? err->msg : "", err) !=
-	    0)
+	if (file_stream_say(s, FILE_STREAM_ANSWER, 0, rc != 0 ? err->msg : "",
+		err) != 0)
 		return -1;
 	return refusal(rc, err);
 }
 
 static int
-read_answer(const struct hastream *s, struct err *err)
+read_answer(const struct file_stream *s, struct err *err)
 {
 	return s->n == 0 ? 0 : err_set(err, ERR_REFUSED, "%.400s", s->data);
 }
 
 static int
-await_answer(struct hastream *s, struct err *err)
+await_answer(struct file_stream *s, struct err *err)
 {
-	if (hastream_expect(s, HASTREAM_ANSWER, err) != 0)
+	if (file_stream_expect(s, FILE_STREAM_ANSWER, err) != 0)
 		return -1;
 	return read_answer(s, err);
 }
@@ -81,23 +84,23 @@ await_answer(struct hastream *s, struct err *err)
 
 /* By its path, so that the deletion of its template is an error. */
 static int
-send_file(struct hastream *s, const char *directory, const char *name,
+send_file(struct file_stream *s, const char *directory, const char *name,
     struct err *err)
 {
 	char *path = x_asprintf("%s/%s", directory, name);
 	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	int rc = fd < 0 ? files_fail("read", path, err) :
-			  hastream_say(s, HASTREAM_PUT, 0, name, err);
+			  file_stream_say(s, FILE_STREAM_PUT, 0, name, err);
 
 	if (rc == 0)
-		rc = hastream_send_file(s, fd, name, err);
+		rc = file_stream_send_file(s, fd, name, err);
 	spawn_close_fd(&fd);
 	x_free(path);
 	return rc;
 }
 
 static int
-send_files(struct hastream *s, const char *directory, struct err *err)
+send_files(struct file_stream *s, const char *directory, struct err *err)
 {
 	DIR *d = opendir(directory);
 	const struct dirent *e;
@@ -113,10 +116,10 @@ send_files(struct hastream *s, const char *directory, struct err *err)
 }
 
 int
-hashelf_link_put(struct hastream *s, const struct hashelf *own,
-    const struct hashelf_item *x, struct err *err)
+image_link_put(struct file_stream *s, const struct image_folder *own,
+    const struct image_folder_item *x, struct err *err)
 {
-	struct hashelf_item after;
+	struct image_folder_item after;
 	char *path;
 	int rc;
 
@@ -125,79 +128,81 @@ hashelf_link_put(struct hastream *s, const struct hashelf *own,
 	if (x->deleted)
 		return 0;
 	path = x_asprintf("%s/%s", own->path, x->name);
-	rc = own->kind == HASHELF_ISOS ? send_file(s, own->path, x->name, err) :
-					 send_files(s, path, err);
+	rc = own->kind == IMAGE_FOLDER_ISOS ?
+	    send_file(s, own->path, x->name, err) :
+	    send_files(s, path, err);
 	x_free(path);
 	if (rc != 0)
 		return -1;
-	if (!hashelf_find(&after, own, x->name) || after.id != x->id)
+	if (!image_folder_find(&after, own, x->name) || after.id != x->id)
 		return err_set(err, ERR_FAILED,
 		    "it changed while it was copied");
-	if (hastream_say(s, HASTREAM_END, 0, "", err) != 0)
+	if (file_stream_say(s, FILE_STREAM_END, 0, "", err) != 0)
 		return -1;
 	return await_answer(s, err);
 }
 
 static int
-receive_files(struct hastream *s, const char *directory, struct err *err)
+receive_files(struct file_stream *s, const char *directory, struct err *err)
 {
 	char name[NAME_MAX + 1];
 
-	while (hastream_next(s, err) == 0) {
-		if (s->kind == HASTREAM_END)
+	while (file_stream_next(s, err) == 0) {
+		if (s->kind == FILE_STREAM_END)
 			return 0;
-		if (s->kind != HASTREAM_PUT || s->n > NAME_MAX)
+		if (s->kind != FILE_STREAM_PUT || s->n > NAME_MAX)
 			return invalid(err);
 		snprintf(name, sizeof name, "%.*s", NAME_MAX, s->data);
-		if (hastream_receive(s, directory, name, false, err) != 0)
+		if (file_stream_receive(s, directory, name, false, err) != 0)
 			break;
 	}
 	return -1;
 }
 
 static int
-receive_image(struct hastream *s, const struct hashelf *own,
-    const struct hashelf_item *x, struct err *err)
+receive_image(struct file_stream *s, const struct image_folder *own,
+    const struct image_folder_item *x, struct err *err)
 {
-	struct hashelf_draft d;
-	int rc = answer(s, hashelf_open_draft(&d, own, x->bytes, err), err);
+	struct image_folder_draft d;
+	int rc =
+	    answer(s, image_folder_open_draft(&d, own, x->bytes, err), err);
 
 	if (rc == 0)
 		rc = receive_files(s, d.path, err);
 	if (rc == 0)
-		rc = answer(s, hashelf_publish(&d, own, x, err), err);
-	hashelf_close_draft(&d);
+		rc = answer(s, image_folder_publish(&d, own, x, err), err);
+	image_folder_close_draft(&d);
 	return rc;
 }
 
 /* --- The caller --- */
 
 int
-hashelf_link_get(struct hastream *s, const struct hashelf *own,
-    const struct hashelf_item *x, struct err *err)
+image_link_get(struct file_stream *s, const struct image_folder *own,
+    const struct image_folder_item *x, struct err *err)
 {
-	char label[HASHELF_LABEL];
+	char label[IMAGE_FOLDER_LABEL];
 
 	if (x->deleted)
-		return refusal(hashelf_bury(own, x, err), err);
-	if (hastream_say(s, HASTREAM_GET, x->bytes, hashelf_label(label, x),
-		err) != 0 ||
-	    hastream_expect(s, HASTREAM_IMAGE, err) != 0)
+		return refusal(image_folder_bury(own, x, err), err);
+	if (file_stream_say(s, FILE_STREAM_GET, x->bytes,
+		image_folder_label(label, x), err) != 0 ||
+	    file_stream_expect(s, FILE_STREAM_IMAGE, err) != 0)
 		return -1;
 	return receive_image(s, own, x, err);
 }
 
 int
-hashelf_link_list(struct hashelf_list *out, struct hastream *s,
-    const struct hashelf *theirs, struct err *err)
+image_link_list(struct image_folder_list *out, struct file_stream *s,
+    const struct image_folder *theirs, struct err *err)
 {
-	if (hastream_say(s, HASTREAM_SHELF, theirs->kind, theirs->path, err) !=
-	    0)
+	if (file_stream_say(s, FILE_STREAM_SHELF, theirs->kind, theirs->path,
+		err) != 0)
 		return -1;
-	while (hastream_next(s, err) == 0) {
-		if (s->kind == HASTREAM_ANSWER)
+	while (file_stream_next(s, err) == 0) {
+		if (s->kind == FILE_STREAM_ANSWER)
 			return read_answer(s, err);
-		if (out->n == HASHELF_ITEMS_MAX)
+		if (out->n == IMAGE_FOLDER_ITEMS_MAX)
 			return invalid(err);
 		if (read_item(X_APPEND(out->v, out->n, out->cap), s, err) != 0)
 			break;
@@ -208,25 +213,27 @@ hashelf_link_list(struct hashelf_list *out, struct hastream *s,
 /* --- The host --- */
 
 struct server {
-	struct hastream stream;
+	struct file_stream stream;
 	const char *templates;
-	struct hashelf shelf; /* its path is NULL until one is chosen */
+	struct image_folder shelf; /* its path is NULL until one is chosen */
 	char path[PATH_MAX];
 };
 
 static int
 send_list(struct server *v, struct err *err)
 {
-	struct hastream *s = &v->stream;
-	struct hashelf_list all = { NULL };
+	struct file_stream *s = &v->stream;
+	struct image_folder_list all = { NULL };
 	int rc;
 
-	if (s->number < 0 || s->number >= HASHELF_KINDS || s->n >= PATH_MAX)
+	if (s->number < 0 || s->number >= IMAGE_FOLDER_KINDS ||
+	    s->n >= PATH_MAX)
 		return invalid(err);
 	snprintf(v->path, sizeof v->path, "%.*s", PATH_MAX - 1,
 	    s->n > 0 ? s->data : v->templates);
-	v->shelf = (struct hashelf){ (enum hashelf_kind)s->number, v->path };
-	rc = hashelf_list(&all, &v->shelf, err);
+	v->shelf =
+	    (struct image_folder){ (enum image_folder_kind)s->number, v->path };
+	rc = image_folder_list(&all, &v->shelf, err);
 	for (size_t i = 0; rc == 0 && i < all.n; i++)
 		rc = say_item(s, &all.v[i], err);
 	x_free(all.v);
@@ -236,18 +243,18 @@ send_list(struct server *v, struct err *err)
 static int
 serve_one(struct server *v, struct err *err)
 {
-	struct hastream *s = &v->stream;
-	struct hashelf_item x;
+	struct file_stream *s = &v->stream;
+	struct image_folder_item x;
 
-	if (s->kind == HASTREAM_SHELF)
+	if (s->kind == FILE_STREAM_SHELF)
 		return send_list(v, err);
 	if (v->shelf.path == NULL || read_item(&x, s, err) != 0)
 		return invalid(err);
 	switch (s->kind) {
-	case HASTREAM_TOMBSTONE:
-		return answer(s, hashelf_bury(&v->shelf, &x, err), err);
-	case HASTREAM_IMAGE: return receive_image(s, &v->shelf, &x, err);
-	case HASTREAM_GET: return hashelf_link_put(s, &v->shelf, &x, err);
+	case FILE_STREAM_TOMBSTONE:
+		return answer(s, image_folder_bury(&v->shelf, &x, err), err);
+	case FILE_STREAM_IMAGE: return receive_image(s, &v->shelf, &x, err);
+	case FILE_STREAM_GET: return image_link_put(s, &v->shelf, &x, err);
 	default: return invalid(err);
 	}
 }
@@ -261,14 +268,15 @@ stay_alive(void *arg, size_t bytes)
 }
 
 int
-hashelf_link_serve(const char *templates, struct err *err)
+image_link_serve(const char *templates, struct err *err)
 {
 	struct server v = { .templates = templates,
 		.stream = { .in = STDIN_FILENO,
 		    .out = STDOUT_FILENO,
 		    .moved = stay_alive } };
 
-	for (alarm(IDLE_S); hastream_next(&v.stream, NULL) == 0; alarm(IDLE_S))
+	for (alarm(IDLE_S); file_stream_next(&v.stream, NULL) == 0;
+	     alarm(IDLE_S))
 		if (serve_one(&v, err) != 0 && err->kind != ERR_REFUSED)
 			return -1;
 	return 0;

@@ -7,8 +7,8 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include "backends/hasync/peer_link.h"
 #include "backends/hasync/image_link.h"
+#include "backends/hasync/peer_link.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -20,21 +20,21 @@ enum { ROUND_MS = 15000, BROKEN_MS = 5 * 60 * 1000, LINGER_MS = 1000 };
 struct peer {
 	struct hostexec to;
 	struct tool tool;
-	struct hastream stream; /* its tool is NULL while it is closed */
-	struct err trouble;     /* the last one of this round */
-	bool broke;             /* in the middle of a copy */
+	struct file_stream stream; /* its tool is NULL while it is closed */
+	struct err trouble;        /* the last one of this round */
+	bool broke;                /* in the middle of a copy */
 	int64_t retry_ms;
 };
 
 struct comparison {
 	struct peer *peer;
-	struct hashelf own, remote;
-	struct hashelf_list ours, theirs;
+	struct image_folder own, remote;
+	struct image_folder_list ours, theirs;
 };
 
-static const char *const nouns[HASHELF_KINDS] = {
-	[HASHELF_TEMPLATES] = "template",
-	[HASHELF_ISOS] = "ISO",
+static const char *const nouns[IMAGE_FOLDER_KINDS] = {
+	[IMAGE_FOLDER_TEMPLATES] = "template",
+	[IMAGE_FOLDER_ISOS] = "ISO",
 };
 
 static void
@@ -48,11 +48,12 @@ disconnect(struct peer *p)
 /* --- One shelf and one host --- */
 
 /* The same tombstone, or an image of that name. */
-static const struct hashelf_item *
-counterpart(const struct hashelf_list *in, const struct hashelf_item *x)
+static const struct image_folder_item *
+counterpart(const struct image_folder_list *in,
+    const struct image_folder_item *x)
 {
 	for (size_t i = 0; i < in->n; i++) {
-		const struct hashelf_item *y = &in->v[i];
+		const struct image_folder_item *y = &in->v[i];
 
 		if (y->deleted == x->deleted && str_same(y->name, x->name) &&
 		    (!x->deleted || (y->id == x->id && y->time_s == x->time_s)))
@@ -62,22 +63,22 @@ counterpart(const struct hashelf_list *in, const struct hashelf_item *x)
 }
 
 static bool
-is_buried(const struct comparison *c, const struct hashelf_list *in,
-    const struct hashelf_item *image)
+is_buried(const struct comparison *c, const struct image_folder_list *in,
+    const struct image_folder_item *image)
 {
 	for (size_t i = 0; i < in->n; i++)
 		if (in->v[i].deleted &&
-		    hashelf_buries(&c->own, &in->v[i], image))
+		    image_folder_buries(&c->own, &in->v[i], image))
 			return true;
 	return false;
 }
 
 /* A refusal holds up no other item. */
 static int
-copy_item(struct comparison *c, const struct hashelf_item *x, bool outward)
+copy_item(struct comparison *c, const struct image_folder_item *x, bool outward)
 {
-	const struct hashelf_list *other = outward ? &c->theirs : &c->ours;
-	const struct hashelf_item *twin = counterpart(other, x);
+	const struct image_folder_list *other = outward ? &c->theirs : &c->ours;
+	const struct image_folder_item *twin = counterpart(other, x);
 	const char *noun = nouns[c->own.kind];
 	struct peer *p = c->peer;
 	struct err err = { 0 };
@@ -85,7 +86,7 @@ copy_item(struct comparison *c, const struct hashelf_item *x, bool outward)
 
 	if (!x->deleted &&
 	    (is_buried(c, other, x) ||
-		(c->own.kind == HASHELF_ISOS && x->bytes == 0)))
+		(c->own.kind == IMAGE_FOLDER_ISOS && x->bytes == 0)))
 		return 0;
 	if (twin != NULL && twin->id != x->id)
 		err_set(&p->trouble, ERR_REFUSED,
@@ -93,8 +94,8 @@ copy_item(struct comparison *c, const struct hashelf_item *x, bool outward)
 		    noun, x->name);
 	if (twin != NULL)
 		return 0;
-	rc = outward ? hashelf_link_put(&p->stream, &c->own, x, &err) :
-		       hashelf_link_get(&p->stream, &c->own, x, &err);
+	rc = outward ? image_link_put(&p->stream, &c->own, x, &err) :
+		       image_link_get(&p->stream, &c->own, x, &err);
 	if (rc == 0)
 		return 0;
 	err_set(&p->trouble, ERR_FAILED, "cannot copy %sthe %s %s %s %s: %s",
@@ -112,9 +113,9 @@ copy_items(struct comparison *c, bool deleted)
 	bool takes = conf_self(p->to.conf) != CONF_NO_HOST;
 
 	c->ours.n = c->theirs.n = 0;
-	if (hashelf_link_list(&c->theirs, &p->stream, &c->remote,
-		&p->trouble) != 0 ||
-	    hashelf_list(&c->ours, &c->own, &p->trouble) != 0) {
+	if (image_link_list(&c->theirs, &p->stream, &c->remote, &p->trouble) !=
+		0 ||
+	    image_folder_list(&c->ours, &c->own, &p->trouble) != 0) {
 		if (p->tool.status == TOOL_SSH_FAILED)
 			p->trouble.kind = ERR_UNREACHABLE;
 		return err_prefix(&p->trouble, "cannot copy the %ss to %s",
@@ -134,16 +135,17 @@ copy_items(struct comparison *c, bool deleted)
 /* Any error is in p->trouble. The lock keeps guard and a job from sending the
  * same image; a shelf that does not exist yet has none to send. */
 static void
-synchronise(struct peer *p, const struct hashelf *own)
+synchronise(struct peer *p, const struct image_folder *own)
 {
 	struct comparison c = { p, *own, .remote = *own };
 	int lock = files_lock(own->path, true, NULL), rc = 0;
 
-	if (own->kind == HASHELF_TEMPLATES && p->to.conf->templates == NULL)
+	if (own->kind == IMAGE_FOLDER_TEMPLATES &&
+	    p->to.conf->templates == NULL)
 		c.remote.path = "";
 	if (p->stream.tool == NULL) {
 		p->stream.tool = &p->tool;
-		rc = hostexec_start(&p->tool, p->to, HAPEER_ARGV("images"),
+		rc = hostexec_start(&p->tool, p->to, PEER_LINK_ARGV("images"),
 		    SPAWN_PIPES, &p->trouble);
 	}
 	if (rc != 0 || copy_items(&c, true) != 0 || copy_items(&c, false) != 0)
@@ -168,9 +170,10 @@ way_on(const struct peer *p)
 /* Gives each `peer` this machine's templates and their deletions. A host that
  * does not get them is a warning, as the job's own work stands. */
 int
-haimages_step_share(struct taskrun *t, struct err *err)
+image_sync_step_share(struct taskrun *t, struct err *err)
 {
-	const struct hashelf own = { HASHELF_TEMPLATES, taskrun_templates(t) };
+	const struct image_folder own = { IMAGE_FOLDER_TEMPLATES,
+		taskrun_templates(t) };
 
 	if (access(own.path, F_OK) != 0)
 		return 0;
@@ -192,9 +195,9 @@ haimages_step_share(struct taskrun *t, struct err *err)
 static int
 default_templates(char out[PATH_MAX], struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
 	snprintf(out, PATH_MAX, "%s/templates", dirname(s.journal));
 	return 0;
@@ -210,11 +213,12 @@ visit(struct peer *p, const char *templates)
 	p->trouble = (struct err){ 0 };
 	p->broke = false;
 	synchronise(p,
-	    &(struct hashelf){ HASHELF_TEMPLATES,
+	    &(struct image_folder){ IMAGE_FOLDER_TEMPLATES,
 		conf->templates != NULL ? conf->templates : templates });
 	if (p->trouble.kind != ERR_UNREACHABLE)
 		synchronise(p,
-		    &(struct hashelf){ HASHELF_ISOS, iso_directory(conf) });
+		    &(struct image_folder){
+			IMAGE_FOLDER_ISOS, iso_directory(conf) });
 	if (p->broke)
 		p->retry_ms = tool_now_ms() + BROKEN_MS;
 }
@@ -252,7 +256,7 @@ run(const struct historypipe_job *job, int fd)
 }
 
 struct backend *
-haimages_new(const struct conf *conf, const struct span_sink *sink)
+image_sync_new(const struct conf *conf, const struct span_sink *sink)
 {
 	const struct historypipe_job job = { run, conf, NULL, LINGER_MS };
 
@@ -260,11 +264,11 @@ haimages_new(const struct conf *conf, const struct span_sink *sink)
 }
 
 int
-haimages_serve(struct err *err)
+image_sync_serve(struct err *err)
 {
 	char templates[PATH_MAX];
 
 	if (default_templates(templates, err) != 0)
 		return -1;
-	return hashelf_link_serve(templates, err);
+	return image_link_serve(templates, err);
 }

@@ -1,5 +1,5 @@
-#ifndef BACKENDS_HAIMAGES_H
-#define BACKENDS_HAIMAGES_H
+#ifndef BACKENDS_HASYNC_IMAGE_SYNC_H
+#define BACKENDS_HASYNC_IMAGE_SYNC_H
 
 #include "backends/monitor/historypipe.h"
 #include "core/base/err.h"
@@ -9,9 +9,9 @@
 
 /* Guard's child for that. Its errors go to the sink. */
 struct backend *
-haimages_new(const struct conf *conf, const struct span_sink *sink);
+image_sync_new(const struct conf *conf, const struct span_sink *sink);
 
 /* `xendeck ha-node images` */
-int haimages_serve(struct err *err);
+int image_sync_serve(struct err *err);
 
 #endif

@@ -74,10 +74,10 @@ body_of(const struct buf *message)
 /* --- The caller --- */
 
 int
-hapeer_open(struct hapeer *p, struct hostexec to, struct err *err)
+peer_link_open(struct peer_link *p, struct hostexec to, struct err *err)
 {
 	int rc = hostexec_start(&p->tool, to,
-	    HAPEER_ARGV("serve", HAPEER_PROTOCOL), SPAWN_PIPES, err);
+	    PEER_LINK_ARGV("serve", PEER_LINK_PROTOCOL), SPAWN_PIPES, err);
 
 	p->tool.stall_ms = ANSWER_MS;
 	buf_init(&p->request, MESSAGE_MAX);
@@ -86,7 +86,7 @@ hapeer_open(struct hapeer *p, struct hostexec to, struct err *err)
 }
 
 void
-hapeer_close(struct hapeer *p)
+peer_link_close(struct peer_link *p)
 {
 	tool_free(&p->tool);
 	buf_free(&p->request);
@@ -94,7 +94,7 @@ hapeer_close(struct hapeer *p)
 }
 
 static int
-receive(struct hapeer *p, struct err *err)
+receive(struct peer_link *p, struct err *err)
 {
 	char part[PART];
 
@@ -114,7 +114,7 @@ receive(struct hapeer *p, struct err *err)
 
 /* Sends p->request. ERR_UNREACHABLE: the connection is of no more use. */
 static int
-call(struct hapeer *p, struct bytes_in *answer, struct err *err)
+call(struct peer_link *p, struct bytes_in *answer, struct err *err)
 {
 	char *error;
 
@@ -133,7 +133,7 @@ call(struct hapeer *p, struct bytes_in *answer, struct err *err)
 }
 
 static int
-ask(struct hapeer *p, enum operation op, struct bytes_in *answer,
+ask(struct peer_link *p, enum operation op, struct bytes_in *answer,
     struct err *err)
 {
 	bytes_put_u32(begin(&p->request), op);
@@ -141,7 +141,7 @@ ask(struct hapeer *p, enum operation op, struct bytes_in *answer,
 }
 
 int
-hapeer_rank(struct hapeer *p, int64_t *rank, struct err *err)
+peer_link_rank(struct peer_link *p, int64_t *rank, struct err *err)
 {
 	struct bytes_in in;
 
@@ -152,7 +152,7 @@ hapeer_rank(struct hapeer *p, int64_t *rank, struct err *err)
 }
 
 char *
-hapeer_history(struct hapeer *p, struct err *err)
+peer_link_history(struct peer_link *p, struct err *err)
 {
 	struct bytes_in in;
 	char *history = NULL;
@@ -165,24 +165,26 @@ hapeer_history(struct hapeer *p, struct err *err)
 }
 
 int
-hapeer_get_files(struct hapeer *p, struct hafiles *f, struct err *err)
+peer_link_get_files(struct peer_link *p, struct config_files *f,
+    struct err *err)
 {
 	struct bytes_in in;
 
-	return ask(p, GET_FILES, &in, err) == 0 ? hafiles_unpack(f, &in, err) :
-						  -1;
+	return ask(p, GET_FILES, &in, err) == 0 ?
+	    config_files_unpack(f, &in, err) :
+	    -1;
 }
 
 static int
-pack_files(struct buf *out, const struct hafiles *f, struct err *err)
+pack_files(struct buf *out, const struct config_files *f, struct err *err)
 {
-	if (hafiles_pack(out, f) != 0)
+	if (config_files_pack(out, f) != 0)
 		return err_set(err, ERR_FAILED, CONF_HA_FOLDER " is too large");
 	return 0;
 }
 
 int
-hapeer_put_files(struct hapeer *p, const struct hafiles *f,
+peer_link_put_files(struct peer_link *p, const struct config_files *f,
     const char *expected, struct err *err)
 {
 	struct bytes_in in;
@@ -193,7 +195,7 @@ hapeer_put_files(struct hapeer *p, const struct hafiles *f,
 }
 
 int
-hapeer_get_journal(struct hapeer *p, struct journal_copy *to,
+peer_link_get_journal(struct peer_link *p, struct journal_copy *to,
     journal_copy_take *take, struct err *err)
 {
 	struct bytes_in in;
@@ -202,7 +204,8 @@ hapeer_get_journal(struct hapeer *p, struct journal_copy *to,
 }
 
 int
-hapeer_get_old_jobs(struct hapeer *p, struct journal_copy *to, struct err *err)
+peer_link_get_old_jobs(struct peer_link *p, struct journal_copy *to,
+    struct err *err)
 {
 	struct bytes_in in;
 
@@ -212,8 +215,8 @@ hapeer_get_old_jobs(struct hapeer *p, struct journal_copy *to, struct err *err)
 }
 
 int
-hapeer_put_journal(struct hapeer *p, struct journal_copy *from, int64_t term,
-    struct err *err)
+peer_link_put_journal(struct peer_link *p, struct journal_copy *from,
+    int64_t term, struct err *err)
 {
 	struct bytes_in in;
 	struct buf tables;
@@ -225,7 +228,7 @@ hapeer_put_journal(struct hapeer *p, struct journal_copy *from, int64_t term,
 	if (rc == 0 && tables.len > 0) {
 		bytes_put_u32(begin(&p->request), PUT_JOURNAL);
 		bytes_put_i64(&p->request,
-		    term * HASTATE_TERM + serial % (HASTATE_TERM - 1));
+		    term * LOCAL_STATE_TERM + serial % (LOCAL_STATE_TERM - 1));
 		buf_add(&p->request, tables.p, tables.len);
 		rc = call(p, &in, err);
 	}
@@ -234,21 +237,21 @@ hapeer_put_journal(struct hapeer *p, struct journal_copy *from, int64_t term,
 }
 
 int
-hapeer_get_past(struct hapeer *p, struct historydb *to, const char *source,
-    struct err *err)
+peer_link_get_past(struct peer_link *p, struct historydb *to,
+    const char *source, struct err *err)
 {
 	struct bytes_in in;
 
 	bytes_put_u32(begin(&p->request), GET_PAST);
-	if (hahistory_pack_cursor(&p->request, to, source, err) != 0 ||
+	if (history_wire_pack_cursor(&p->request, to, source, err) != 0 ||
 	    call(p, &in, err) != 0)
 		return -1;
-	return hahistory_store_batch(to, &in, err);
+	return history_wire_store_batch(to, &in, err);
 }
 
 int
-hapeer_put_past(struct hapeer *p, struct historydb *from, const char *source,
-    struct err *err)
+peer_link_put_past(struct peer_link *p, struct historydb *from,
+    const char *source, struct err *err)
 {
 	struct bytes_in in;
 	int more;
@@ -258,29 +261,30 @@ hapeer_put_past(struct hapeer *p, struct historydb *from, const char *source,
 	if (call(p, &in, err) != 0)
 		return -1;
 	bytes_put_u32(begin(&p->request), PUT_PAST);
-	more = hahistory_pack_batch(&p->request, from, &in, err);
+	more = history_wire_pack_batch(&p->request, from, &in, err);
 	return more < 0 || call(p, &in, err) != 0 ? -1 : more;
 }
 
 /* --- The host --- */
 
 struct server {
-	const struct hastate *state;
+	const struct local_state *state;
 	struct journal_copy *journal;
 	int64_t rank; /* when the caller last had all of it; or 0 */
 	struct historydb history;
 	struct buf request, answer;
-	struct hafiles files; /* of this request */
+	struct config_files files; /* of this request */
 };
 
 static int
 take_files(struct server *s, struct bytes_in *in, struct err *err)
 {
 	char *expected = bytes_text(in);
-	int rc = hafiles_unpack(&s->files, in, err);
+	int rc = config_files_unpack(&s->files, in, err);
 
 	if (rc == 0)
-		rc = hafiles_store(&s->files, &s->state->folder, expected, err);
+		rc = config_files_store(&s->files, &s->state->folder, expected,
+		    err);
 	x_free(expected);
 	return rc;
 }
@@ -290,15 +294,15 @@ take_journal(struct server *s, struct bytes_in *in, struct err *err)
 {
 	int64_t rank = bytes_i64(in);
 
-	if (hastate_rank(s->state) == HASTATE_GUARD)
+	if (local_state_rank(s->state) == LOCAL_STATE_GUARD)
 		return err_set(err, ERR_REFUSED, "another guard runs there");
 	/* The caller then connects again, and begins by fetching them. */
-	if (s->rank != 0 && s->rank != hastate_stored_rank(s->state))
+	if (s->rank != 0 && s->rank != local_state_stored_rank(s->state))
 		return err_set(err, ERR_REFUSED, "it has new decisions");
 	if (journal_copy_write(s->journal, in, err) != 0)
 		return -1;
 	s->rank = rank;
-	return hastate_set_rank(s->state, rank, err);
+	return local_state_set_rank(s->state, rank, err);
 }
 
 static int
@@ -310,12 +314,12 @@ answer_past(struct server *s, enum operation op, struct bytes_in *in,
 
 	historywrite_open(&s->history, s->state->history);
 	if (op == GET_CURSOR)
-		rc =
-		    hahistory_pack_cursor(&s->answer, &s->history, source, err);
+		rc = history_wire_pack_cursor(&s->answer, &s->history, source,
+		    err);
 	else if (op == GET_PAST)
-		rc = hahistory_pack_batch(&s->answer, &s->history, in, err);
+		rc = history_wire_pack_batch(&s->answer, &s->history, in, err);
 	else
-		rc = hahistory_store_batch(&s->history, in, err);
+		rc = history_wire_store_batch(&s->history, in, err);
 	x_free(source);
 	return rc < 0 ? -1 : 0;
 }
@@ -327,17 +331,18 @@ answer(struct server *s, struct err *err)
 	enum operation op = bytes_u32(&in);
 
 	if ((op == GET_HISTORY || op == GET_FILES) &&
-	    hafiles_load(&s->files, &s->state->folder, err) != 0)
+	    config_files_load(&s->files, &s->state->folder, err) != 0)
 		return -1;
 	switch (op) {
-	case GET_RANK: return bytes_put_i64(&s->answer, hastate_rank(s->state));
+	case GET_RANK:
+		return bytes_put_i64(&s->answer, local_state_rank(s->state));
 	case GET_HISTORY: return bytes_put_text(&s->answer, s->files.history);
 	case GET_FILES: return pack_files(&s->answer, &s->files, err);
 	case PUT_FILES: return take_files(s, &in, err);
 	case GET_OLD_JOBS:
 		return journal_copy_read_old_jobs(s->journal, &s->answer, err);
 	case GET_JOURNAL:
-		s->rank = hastate_stored_rank(s->state);
+		s->rank = local_state_stored_rank(s->state);
 		return journal_copy_read(s->journal, &s->answer,
 		    &(int64_t){ 0 }, err);
 	case PUT_JOURNAL: return take_journal(s, &in, err);
@@ -366,7 +371,7 @@ await_request(struct buf *request)
 }
 
 int
-hapeer_serve(const struct hastate *state, struct err *err)
+peer_link_serve(const struct local_state *state, struct err *err)
 {
 	struct server s = { state,
 		.journal = journal_copy_open(state->journal, err) };
@@ -379,7 +384,7 @@ hapeer_serve(const struct hastate *state, struct err *err)
 		bytes_put_text(begin(&s.answer), NULL);
 		if (answer(&s, err) != 0)
 			bytes_put_text(begin(&s.answer), err->msg);
-		hafiles_free(&s.files);
+		config_files_free(&s.files);
 		seal(&s.answer);
 		spawn_tell(STDOUT_FILENO, s.answer.p, s.answer.len);
 	}

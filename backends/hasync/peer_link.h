@@ -1,5 +1,5 @@
-#ifndef BACKENDS_HAPEER_H
-#define BACKENDS_HAPEER_H
+#ifndef BACKENDS_HASYNC_PEER_LINK_H
+#define BACKENDS_HASYNC_PEER_LINK_H
 
 #include "backends/journal/local_state.h"
 #include "backends/monitor/historycopy.h"
@@ -8,41 +8,42 @@
 /* A connection to `xendeck ha-node serve` on a host. All calls block, and their
  * errors name the host. */
 
-#define HAPEER_PROTOCOL  "1"
-#define HAPEER_ARGV(...) TOOL_ARGV("xendeck", "ha-node", __VA_ARGS__)
+#define PEER_LINK_PROTOCOL  "1"
+#define PEER_LINK_ARGV(...) TOOL_ARGV("xendeck", "ha-node", __VA_ARGS__)
 
-struct hapeer {
+struct peer_link {
 	struct tool tool;
 	struct buf request, answer;
 };
 
 /* Close it in any case. */
-int hapeer_open(struct hapeer *p, struct hostexec to, struct err *err);
-void hapeer_close(struct hapeer *p);
+int peer_link_open(struct peer_link *p, struct hostexec to, struct err *err);
+void peer_link_close(struct peer_link *p);
 
-int hapeer_rank(struct hapeer *p, int64_t *rank, struct err *err);
+int peer_link_rank(struct peer_link *p, int64_t *rank, struct err *err);
 /* That of its settings, to be freed; or NULL and why. */
-char *hapeer_history(struct hapeer *p, struct err *err);
-int hapeer_get_files(struct hapeer *p, struct hafiles *f, struct err *err);
-/* As hafiles_store. */
-int hapeer_put_files(struct hapeer *p, const struct hafiles *f,
+char *peer_link_history(struct peer_link *p, struct err *err);
+int peer_link_get_files(struct peer_link *p, struct config_files *f,
+    struct err *err);
+/* As config_files_store. */
+int peer_link_put_files(struct peer_link *p, const struct config_files *f,
     const char *expected, struct err *err);
-int hapeer_get_journal(struct hapeer *p, struct journal_copy *to,
+int peer_link_get_journal(struct peer_link *p, struct journal_copy *to,
     journal_copy_take *take, struct err *err);
-int
-hapeer_get_old_jobs(struct hapeer *p, struct journal_copy *to, struct err *err);
+int peer_link_get_old_jobs(struct peer_link *p, struct journal_copy *to,
+    struct err *err);
 /* Sends what has changed, with a rank in that term. */
-int hapeer_put_journal(struct hapeer *p, struct journal_copy *from,
+int peer_link_put_journal(struct peer_link *p, struct journal_copy *from,
     int64_t term, struct err *err);
 
 /* One batch of the history each: backends/monitor/historycopy.h. `source` is
  * the sender's name. They return 1 if there may be more, 0, or -1. */
-int hapeer_get_past(struct hapeer *p, struct historydb *to, const char *source,
-    struct err *err);
-int hapeer_put_past(struct hapeer *p, struct historydb *from,
+int peer_link_get_past(struct peer_link *p, struct historydb *to,
+    const char *source, struct err *err);
+int peer_link_put_past(struct peer_link *p, struct historydb *from,
     const char *source, struct err *err);
 
 /* The other end, on standard input and output. */
-int hapeer_serve(const struct hastate *s, struct err *err);
+int peer_link_serve(const struct local_state *s, struct err *err);
 
 #endif

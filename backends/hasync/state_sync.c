@@ -5,8 +5,8 @@
 #include <signal.h>
 #include <stdio.h>
 
-#include "backends/hasync/peer_link.h"
 #include "backends/fence/peer_probe.h"
+#include "backends/hasync/peer_link.h"
 #include "backends/monitor/historypipe.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"
@@ -19,28 +19,30 @@ enum {
 };
 
 static int
-fetch_settings(struct hapeer *p, const struct hastate *s, const char *expected,
-    struct err *err)
+fetch_settings(struct peer_link *p, const struct local_state *s,
+    const char *expected, struct err *err)
 {
-	struct hafiles theirs = { .n = 0 };
-	int rc = hapeer_get_files(p, &theirs, err);
+	struct config_files theirs = { .n = 0 };
+	int rc = peer_link_get_files(p, &theirs, err);
 
 	if (rc == 0)
-		rc = hafiles_store(&theirs, &s->folder, expected, err);
-	hafiles_free(&theirs);
+		rc = config_files_store(&theirs, &s->folder, expected, err);
+	config_files_free(&theirs);
 	return rc;
 }
 
 static int
-reconcile(struct hapeer *p, const struct hastate *s, const struct hafiles *ours,
-    const char *theirs, struct err *err)
+reconcile(struct peer_link *p, const struct local_state *s,
+    const struct config_files *ours, const char *theirs, struct err *err)
 {
-	switch (hafiles_compare(ours->history, theirs)) {
-	case HAFILES_SAME: return 0;
-	case HAFILES_EQUAL:
-	case HAFILES_NEWER: return hapeer_put_files(p, ours, theirs, err);
-	case HAFILES_OLDER: return fetch_settings(p, s, ours->history, err);
-	case HAFILES_FORKED: break;
+	switch (config_files_compare(ours->history, theirs)) {
+	case CONFIG_FILES_SAME: return 0;
+	case CONFIG_FILES_EQUAL:
+	case CONFIG_FILES_NEWER:
+		return peer_link_put_files(p, ours, theirs, err);
+	case CONFIG_FILES_OLDER:
+		return fetch_settings(p, s, ours->history, err);
+	case CONFIG_FILES_FORKED: break;
 	}
 	return err_set(err, ERR_FAILED,
 	    "the settings were changed both on %s and on guard's host; choose "
@@ -49,15 +51,15 @@ reconcile(struct hapeer *p, const struct hastate *s, const struct hafiles *ours,
 }
 
 static int
-sync_settings(struct hapeer *p, const struct hastate *s, struct err *err)
+sync_settings(struct peer_link *p, const struct local_state *s, struct err *err)
 {
-	struct hafiles ours = { .n = 0 };
-	char *theirs = hapeer_history(p, err);
+	struct config_files ours = { .n = 0 };
+	char *theirs = peer_link_history(p, err);
 	int rc = -1;
 
-	if (theirs != NULL && hafiles_load(&ours, &s->folder, err) == 0)
+	if (theirs != NULL && config_files_load(&ours, &s->folder, err) == 0)
 		rc = reconcile(p, s, &ours, theirs, err);
-	hafiles_free(&ours);
+	config_files_free(&ours);
 	x_free(theirs);
 	return rc;
 }
@@ -66,18 +68,18 @@ sync_settings(struct hapeer *p, const struct hastate *s, struct err *err)
 
 /* *rank: of this host's journal, before and after. */
 static int
-catch_up(struct hapeer *p, const struct hastate *s,
+catch_up(struct peer_link *p, const struct local_state *s,
     struct journal_copy *journal, int64_t *rank, struct err *err)
 {
 	int64_t theirs;
 
 	p->tool.stall_ms = TAKE_OVER_MS;
-	if (hapeer_rank(p, &theirs, err) != 0)
+	if (peer_link_rank(p, &theirs, err) != 0)
 		return -1;
-	if (theirs >= HASTATE_GUARD / 2)
+	if (theirs >= LOCAL_STATE_GUARD / 2)
 		return err_set(err, ERR_REFUSED, "guard runs on %s already",
 		    p->tool.name);
-	if (hapeer_get_journal(p, journal,
+	if (peer_link_get_journal(p, journal,
 		theirs > *rank ? journal_copy_catch_up : journal_copy_absorb,
 		err) != 0)
 		return -1;
@@ -89,36 +91,37 @@ catch_up(struct hapeer *p, const struct hastate *s,
 /* A failover must not wait for the dead host, so only Corosync's members are
  * asked. One that does not answer must not leave the cluster without guard. */
 static int
-ask_members(const struct hastate *s, const struct conf *conf,
+ask_members(const struct local_state *s, const struct conf *conf,
     struct journal_copy *journal, int64_t *rank, struct err *err)
 {
 	int rc = 0;
 
 	for (uint32_t i = 0; rc == 0 && i < conf->nhosts; i++) {
-		int member =
-		    conf->hosts[i].is_self ? 0 : haprobe_member(conf, i, err);
-		struct hapeer p;
+		int member = conf->hosts[i].is_self ?
+		    0 :
+		    peer_probe_member(conf, i, err);
+		struct peer_link p;
 
 		if (member < 0)
 			return -1;
 		if (member == 0)
 			continue;
-		if (hapeer_open(&p, HOSTEXEC_AT(conf, i), err) != 0 ||
+		if (peer_link_open(&p, HOSTEXEC_AT(conf, i), err) != 0 ||
 		    catch_up(&p, s, journal, rank, err) != 0) {
 			fprintf(stderr, "xendeck: warning: %s\n", err->msg);
 			rc = err->kind == ERR_REFUSED ? -1 : 0;
 		}
-		hapeer_close(&p);
+		peer_link_close(&p);
 	}
 	return rc;
 }
 
 int
-hasync_take_over(const struct hastate *s, const struct conf *conf,
+state_sync_take_over(const struct local_state *s, const struct conf *conf,
     struct err *err)
 {
 	struct journal_copy *journal = journal_copy_open(s->journal, err);
-	int64_t rank = hastate_stored_rank(s);
+	int64_t rank = local_state_stored_rank(s);
 	char key[NOTICE_KEY];
 	int rc = -1;
 
@@ -126,10 +129,10 @@ hasync_take_over(const struct hastate *s, const struct conf *conf,
 	    &(struct notice){
 		NOTICE_LOST_JOBS, conf_ha_cluster(conf), .name = "" });
 	if (journal != NULL && ask_members(s, conf, journal, &rank, err) == 0 &&
-	    hastate_claim(s, err) == 0 &&
+	    local_state_claim(s, err) == 0 &&
 	    journal_copy_abandon(journal, key, err) == 0)
-		rc = hastate_set_rank(s,
-		    (rank / HASTATE_TERM + 2) * HASTATE_TERM - 1, err);
+		rc = local_state_set_rank(s,
+		    (rank / LOCAL_STATE_TERM + 2) * LOCAL_STATE_TERM - 1, err);
 	journal_copy_close(journal);
 	return rc;
 }
@@ -139,11 +142,11 @@ hasync_take_over(const struct hastate *s, const struct conf *conf,
 /* Before this journal replaces the host's. That deletes no job, so the older
  * ones can wait for the next time. */
 static int
-meet(struct hapeer *p, struct journal_copy *journal, struct err *err)
+meet(struct peer_link *p, struct journal_copy *journal, struct err *err)
 {
-	if (hapeer_get_journal(p, journal, journal_copy_absorb, err) != 0)
+	if (peer_link_get_journal(p, journal, journal_copy_absorb, err) != 0)
 		return -1;
-	if (hapeer_get_old_jobs(p, journal, err) == 0)
+	if (peer_link_get_old_jobs(p, journal, err) == 0)
 		return 0;
 	fprintf(stderr, "xendeck: warning: older jobs stay on %s\n", err->msg);
 	return err->kind == ERR_UNREACHABLE ? -1 : 0;
@@ -151,14 +154,14 @@ meet(struct hapeer *p, struct journal_copy *journal, struct err *err)
 
 /* It makes one more round when guard ends. */
 static int
-make_rounds(struct hapeer *p, const struct hastate *s,
+make_rounds(struct peer_link *p, const struct local_state *s,
     struct journal_copy *journal, int fd, struct err *err)
 {
-	int64_t term = hastate_stored_rank(s) / HASTATE_TERM;
+	int64_t term = local_state_stored_rank(s) / LOCAL_STATE_TERM;
 
 	for (bool more = true; more;) {
 		more = historypipe_rest(fd, ROUND_MS);
-		if (hapeer_put_journal(p, journal, term, err) != 0)
+		if (peer_link_put_journal(p, journal, term, err) != 0)
 			return -1;
 		if (sync_settings(p, s, err) == 0)
 			historypipe_report(fd, "");
@@ -174,21 +177,21 @@ static int
 follow(const struct historypipe_job *job, int fd, struct err *err)
 {
 	struct journal_copy *journal;
-	struct hastate s;
-	struct hapeer p;
+	struct local_state s;
+	struct peer_link p;
 	int rc;
 
-	if (hastate_init(&s, err) != 0 ||
+	if (local_state_init(&s, err) != 0 ||
 	    (journal = journal_copy_open(s.journal, err)) == NULL)
 		return -1;
 	s.folder.check = job->conf->check;
-	rc = hapeer_open(&p, (struct hostexec){ job->conf, job->place, NULL },
-	    err);
+	rc = peer_link_open(&p,
+	    (struct hostexec){ job->conf, job->place, NULL }, err);
 	if (rc == 0)
 		rc = meet(&p, journal, err);
 	if (rc == 0)
 		rc = make_rounds(&p, &s, journal, fd, err);
-	hapeer_close(&p);
+	peer_link_close(&p);
 	journal_copy_close(journal);
 	return rc;
 }
@@ -217,7 +220,7 @@ ignore(void *arg, const struct span *s)
 }
 
 struct backend *
-hasync_new(const struct conf *conf, uint32_t host)
+state_sync_new(const struct conf *conf, uint32_t host)
 {
 	return historypipe_new(&(struct historypipe_job){ run, conf,
 				   conf->hosts[host].name, LAST_ROUND_MS },

@@ -16,14 +16,14 @@
 #include "core/base/mem.h"
 
 int
-hastate_init(struct hastate *s, struct err *err)
+local_state_init(struct local_state *s, struct err *err)
 {
 	const char *root = getenv("UPDATE_ROOT");
 	char *journal = journal_default_path(err);
 
 	if (journal == NULL)
 		return -1;
-	s->folder = (struct hafolder){ .path = s->path };
+	s->folder = (struct config_folder){ .path = s->path };
 	snprintf(s->path, sizeof s->path, "%s" CONF_HA_FOLDER,
 	    root != NULL ? root : "");
 	snprintf(s->file, sizeof s->file, "%s/" CONF_HA_FILE, s->path);
@@ -34,14 +34,14 @@ hastate_init(struct hastate *s, struct err *err)
 }
 
 static const char *
-path_of(char out[PATH_MAX], const struct hastate *s, const char *name)
+path_of(char out[PATH_MAX], const struct local_state *s, const char *name)
 {
 	snprintf(out, PATH_MAX, "%s-ha-%s", s->journal, name);
 	return out;
 }
 
 int64_t
-hastate_stored_rank(const struct hastate *s)
+local_state_stored_rank(const struct local_state *s)
 {
 	char path[PATH_MAX];
 	int64_t rank = 0;
@@ -51,11 +51,11 @@ hastate_stored_rank(const struct hastate *s)
 	    text.len > 0)
 		rank = strtoll(text.p, NULL, 10);
 	buf_free(&text);
-	return rank > 0 && rank < HASTATE_GUARD / 2 ? rank : 0;
+	return rank > 0 && rank < LOCAL_STATE_GUARD / 2 ? rank : 0;
 }
 
 int64_t
-hastate_rank(const struct hastate *s)
+local_state_rank(const struct local_state *s)
 {
 	struct flock lock = { .l_type = F_WRLCK };
 	char path[PATH_MAX];
@@ -65,11 +65,11 @@ hastate_rank(const struct hastate *s)
 
 	if (fd >= 0)
 		close(fd);
-	return runs ? HASTATE_GUARD : hastate_stored_rank(s);
+	return runs ? LOCAL_STATE_GUARD : local_state_stored_rank(s);
 }
 
 int
-hastate_set_rank(const struct hastate *s, int64_t rank, struct err *err)
+local_state_set_rank(const struct local_state *s, int64_t rank, struct err *err)
 {
 	char path[PATH_MAX], text[32];
 
@@ -78,7 +78,7 @@ hastate_set_rank(const struct hastate *s, int64_t rank, struct err *err)
 }
 
 int
-hastate_claim(const struct hastate *s, struct err *err)
+local_state_claim(const struct local_state *s, struct err *err)
 {
 	char path[PATH_MAX];
 	int fd = open(path_of(path, s, "guard"),
@@ -94,13 +94,13 @@ hastate_claim(const struct hastate *s, struct err *err)
 
 /* Guard's notices make a new copy every 10 seconds. */
 static bool
-is_being_copied(const struct hastate *s, int64_t rank)
+is_being_copied(const struct local_state *s, int64_t rank)
 {
 	enum { SILENCE_S = 25 };
 	char path[PATH_MAX];
 	struct stat st;
 
-	return rank % HASTATE_TERM != HASTATE_TERM - 1 &&
+	return rank % LOCAL_STATE_TERM != LOCAL_STATE_TERM - 1 &&
 	    stat(path_of(path, s, "rank"), &st) == 0 &&
 	    llabs(time(NULL) - st.st_mtime) < SILENCE_S;
 }
@@ -108,18 +108,18 @@ is_being_copied(const struct hastate *s, int64_t rank)
 static bool
 leads_term(int64_t rank)
 {
-	return rank == HASTATE_GUARD || rank % HASTATE_TERM == 0;
+	return rank == LOCAL_STATE_GUARD || rank % LOCAL_STATE_TERM == 0;
 }
 
 int
-hastate_admit(struct err *err)
+local_state_admit(struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 	int64_t rank;
 
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
-	rank = hastate_rank(&s);
+	rank = local_state_rank(&s);
 	if (!leads_term(rank) && is_being_copied(&s, rank))
 		return err_set(err, ERR_REFUSED,
 		    "guard runs on another host, or did until a moment ago; "
@@ -128,16 +128,16 @@ hastate_admit(struct err *err)
 }
 
 int
-hastate_begin_term(struct err *err)
+local_state_begin_term(struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 	int64_t rank;
 
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
-	rank = hastate_rank(&s);
+	rank = local_state_rank(&s);
 	if (leads_term(rank))
 		return 0;
-	return hastate_set_rank(&s, (rank / HASTATE_TERM + 1) * HASTATE_TERM,
-	    err);
+	return local_state_set_rank(&s,
+	    (rank / LOCAL_STATE_TERM + 1) * LOCAL_STATE_TERM, err);
 }

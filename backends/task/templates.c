@@ -224,14 +224,14 @@ templates_step_publish(struct taskrun *t, struct err *err)
 static int
 note_deletion(struct taskrun *t, struct err *err)
 {
-	const struct hashelf shelf = { HASHELF_TEMPLATES,
+	const struct image_folder shelf = { IMAGE_FOLDER_TEMPLATES,
 		taskrun_templates(t) };
-	struct hashelf_item x;
+	struct image_folder_item x;
 
 	if (conf_self(t->conf) == CONF_NO_HOST ||
-	    !hashelf_find(&x, &shelf, t->args.name))
+	    !image_folder_find(&x, &shelf, t->args.name))
 		return 0;
-	return hashelf_note_deletion(&shelf, &x, err);
+	return image_folder_note_deletion(&shelf, &x, err);
 }
 
 /* It becomes this task's draft, so templates_discard removes what is left. */

@@ -35,7 +35,7 @@ STEP(TEMPLATE_PUBLISH, templates_step_publish, "template_publish", "token name",
     .here = true)
 STEP(TEMPLATE_DELETE, templates_step_delete, "template_delete", "name",
     .here = true, .edits_templates = true)
-STEP(TEMPLATE_SHARE, haimages_step_share, "template_share", "peer",
+STEP(TEMPLATE_SHARE, image_sync_step_share, "template_share", "peer",
     .slow = true, .here = true, .reports = true, .minor = true)
 STEP(ISO_FETCH, isos_step_fetch, "iso_fetch", "token source", .slow = true,
     .here = true)

@@ -1,5 +1,5 @@
-#ifndef CORE_CLONE_H
-#define CORE_CLONE_H
+#ifndef CORE_CREATE_CLONE_H
+#define CORE_CREATE_CLONE_H
 
 #include "core/create/newvm.h"
 

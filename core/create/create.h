@@ -1,5 +1,5 @@
-#ifndef CORE_CREATE_H
-#define CORE_CREATE_H
+#ifndef CORE_CREATE_CREATE_H
+#define CORE_CREATE_CREATE_H
 
 #include "core/create/newvm.h"
 

@@ -1,5 +1,5 @@
-#ifndef CORE_NEWVM_H
-#define CORE_NEWVM_H
+#ifndef CORE_CREATE_NEWVM_H
+#define CORE_CREATE_NEWVM_H
 
 #include "core/base/prng.h"
 #include "core/network/netspec.h"

@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/create/newvm.h"
 #include "core/model/bridge.h"
 #include "core/model/defedit.h"
 #include "core/network/vlan.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
-#include "core/create/newvm.h"
 #include "core/xen/defread.h"
 #include "core/xen/vifspec.h"
 #include "core/xen/xledit.h"

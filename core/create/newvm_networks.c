@@ -6,8 +6,8 @@
 #include "core/base/hash.h"
 #include "core/base/str.h"
 #include "core/config/confnet.h"
-#include "core/model/bridge.h"
 #include "core/create/newvm.h"
+#include "core/model/bridge.h"
 
 static bool
 suits(const struct conf_network *net, uint32_t address)

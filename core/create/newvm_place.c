@@ -6,11 +6,11 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/config/confnet.h"
+#include "core/create/newvm.h"
 #include "core/model/bridge.h"
 #include "core/model/mirror.h"
 #include "core/model/room.h"
 #include "core/planner/plannedvm.h"
-#include "core/create/newvm.h"
 
 static int64_t
 room_on(const struct plan *p, const struct model *m, const struct host *h)

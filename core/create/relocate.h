@@ -1,5 +1,5 @@
-#ifndef CORE_RELOCATE_H
-#define CORE_RELOCATE_H
+#ifndef CORE_CREATE_RELOCATE_H
+#define CORE_CREATE_RELOCATE_H
 
 #include "core/create/newvm.h"
 

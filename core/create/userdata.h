@@ -1,5 +1,5 @@
-#ifndef CORE_USERDATA_H
-#define CORE_USERDATA_H
+#ifndef CORE_CREATE_USERDATA_H
+#define CORE_CREATE_USERDATA_H
 
 #include <stdbool.h>
 #include <stddef.h>

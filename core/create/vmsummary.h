@@ -1,5 +1,5 @@
-#ifndef CORE_VMSUMMARY_H
-#define CORE_VMSUMMARY_H
+#ifndef CORE_CREATE_VMSUMMARY_H
+#define CORE_CREATE_VMSUMMARY_H
 
 #include "core/base/buf.h"
 #include "core/model/model.h"

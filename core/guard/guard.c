@@ -5,8 +5,8 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
-#include "core/guard/lone_boot.h"
 #include "core/guard/guard_priv.h"
+#include "core/guard/lone_boot.h"
 #include "core/model/alone.h"
 #include "core/model/bootentry.h"
 #include "core/model/wanted.h"

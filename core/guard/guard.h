@@ -1,5 +1,5 @@
-#ifndef CORE_GUARD_H
-#define CORE_GUARD_H
+#ifndef CORE_GUARD_GUARD_H
+#define CORE_GUARD_GUARD_H
 
 #include "core/alarms/alarm.h"
 #include "core/commands/probe.h"

@@ -1,8 +1,8 @@
-#ifndef CORE_GUARD_PRIV_H
-#define CORE_GUARD_PRIV_H
+#ifndef CORE_GUARD_GUARD_PRIV_H
+#define CORE_GUARD_GUARD_PRIV_H
 
-#include "core/ha/failover.h"
 #include "core/guard/guard.h"
+#include "core/ha/failover.h"
 
 /* For how long a move has been worth making, and when to try it next. */
 struct guard_wait {
@@ -144,7 +144,8 @@ void guard_follow_halt(struct guard *g);
 /* Whether HA is on hold for `cluster stop`. */
 bool guard_is_halted(const struct guard *g);
 
-/* migration_repair.c. The VM's incoming domain, if that is all that is left of it.
+/* migration_repair.c. The VM's incoming domain, if that is all that is left of
+ * it.
  */
 const struct vm_copy *
 guard_orphan_of(const struct guard *g, const struct vm *vm);

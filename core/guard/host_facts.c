@@ -2,8 +2,8 @@
  * their answers in the journal. host_failure.c decides from these facts. */
 #include <string.h>
 
-#include "core/ha/fencing.h"
 #include "core/guard/guard_priv.h"
+#include "core/ha/fencing.h"
 #include "core/validate/conf_fence.h"
 
 enum {

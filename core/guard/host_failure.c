@@ -7,8 +7,8 @@
 #include <time.h>
 
 #include "core/config/confmanual.h"
-#include "core/ha/fencing.h"
 #include "core/guard/guard_priv.h"
+#include "core/ha/fencing.h"
 #include "core/model/bootentry.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/health.h"

@@ -1,5 +1,5 @@
-#ifndef CORE_GUARD_ALONE_H
-#define CORE_GUARD_ALONE_H
+#ifndef CORE_GUARD_LONE_BOOT_H
+#define CORE_GUARD_LONE_BOOT_H
 
 #include "core/guard/guard.h"
 

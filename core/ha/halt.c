@@ -1,4 +1,5 @@
-/* jobs_wanted.c records what these steps mean, and core/guard/cluster_stop.c ends a stop. */
+/* jobs_wanted.c records what these steps mean, and core/guard/cluster_stop.c
+ * ends a stop. */
 #include "core/ha/halt.h"
 
 #include <stdio.h>

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/config/confrename.h"
+#include "core/create/newvm.h"
 #include "core/hardware/hardware_priv.h"
 #include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
@@ -13,7 +14,6 @@
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
-#include "core/create/newvm.h"
 #include "core/xen/vdev.h"
 #include "core/xen/xlpatch.h"
 

@@ -8,8 +8,8 @@
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
-#include "core/model/current.h"
 #include "core/mirror/heal.h"
+#include "core/model/current.h"
 
 enum {
 	SETTLE_MS = 20000,

@@ -1,5 +1,5 @@
-#ifndef CORE_MIRRORCARE_H
-#define CORE_MIRRORCARE_H
+#ifndef CORE_MIRROR_AUTO_REPAIR_H
+#define CORE_MIRROR_AUTO_REPAIR_H
 
 #include "core/guard/guard.h"
 

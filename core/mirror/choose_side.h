@@ -1,5 +1,5 @@
-#ifndef CORE_MIRRORCHOICE_H
-#define CORE_MIRRORCHOICE_H
+#ifndef CORE_MIRROR_CHOOSE_SIDE_H
+#define CORE_MIRROR_CHOOSE_SIDE_H
 
 #include "core/storage/revive.h"
 

@@ -1,5 +1,5 @@
-#ifndef CORE_MIRRORPLAN_H
-#define CORE_MIRRORPLAN_H
+#ifndef CORE_MIRROR_CONVERT_H
+#define CORE_MIRROR_CONVERT_H
 
 #include "core/pools/replicate.h"
 #include "core/storage/revive.h"

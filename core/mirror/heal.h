@@ -1,5 +1,5 @@
-#ifndef CORE_MIRRORHEAL_H
-#define CORE_MIRRORHEAL_H
+#ifndef CORE_MIRROR_HEAL_H
+#define CORE_MIRROR_HEAL_H
 
 #include "core/commands/plan.h"
 #include "core/model/mirror.h"

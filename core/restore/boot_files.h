@@ -1,5 +1,5 @@
-#ifndef CORE_RESTORE_BOOT_H
-#define CORE_RESTORE_BOOT_H
+#ifndef CORE_RESTORE_BOOT_FILES_H
+#define CORE_RESTORE_BOOT_FILES_H
 
 #include "core/create/newvm.h"
 

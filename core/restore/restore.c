@@ -10,9 +10,9 @@
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/backup.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
+#include "core/storage/backup.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defread.h"
 

@@ -1,8 +1,8 @@
-#ifndef CORE_RESTORE_H
-#define CORE_RESTORE_H
+#ifndef CORE_RESTORE_RESTORE_H
+#define CORE_RESTORE_RESTORE_H
 
-#include "core/storage/backup.h"
 #include "core/create/newvm.h"
+#include "core/storage/backup.h"
 #include "core/storage/revive.h"
 
 /* Plans that bring back the backup of the inventory's manifest. */

@@ -1,6 +1,6 @@
 /* What restore.c shares with in_place.c. */
-#ifndef CORE_RESTORE_PRIV_H
-#define CORE_RESTORE_PRIV_H
+#ifndef CORE_RESTORE_RESTORE_PRIV_H
+#define CORE_RESTORE_RESTORE_PRIV_H
 
 #include "core/restore/restore.h"
 

@@ -16,8 +16,8 @@
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/backup.h"
 #include "core/restore/restore.h"
+#include "core/storage/backup.h"
 #include "core/xen/defread.h"
 
 /* --- Memory --- */

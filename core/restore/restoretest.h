@@ -1,5 +1,5 @@
-#ifndef CORE_RESTORETEST_H
-#define CORE_RESTORETEST_H
+#ifndef CORE_RESTORE_RESTORETEST_H
+#define CORE_RESTORE_RESTORETEST_H
 
 #include "core/create/newvm.h"
 

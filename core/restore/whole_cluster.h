@@ -1,5 +1,5 @@
-#ifndef CORE_REBUILD_H
-#define CORE_REBUILD_H
+#ifndef CORE_RESTORE_WHOLE_CLUSTER_H
+#define CORE_RESTORE_WHOLE_CLUSTER_H
 
 #include "core/create/newvm.h"
 #include "core/storage/revive.h"

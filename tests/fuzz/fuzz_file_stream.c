@@ -12,7 +12,7 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
 	enum { PIPE_HOLDS = 4096 };
-	static struct hastream s;
+	static struct file_stream s;
 	char folder[] = "/tmp/xendeck-fuzz-XXXXXX", *result;
 	int ends[2];
 
@@ -23,7 +23,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 		abort();
 	close(ends[1]);
 	s.in = ends[0];
-	hastream_receive(&s, folder, "result", true, NULL);
+	file_stream_receive(&s, folder, "result", true, NULL);
 	close(ends[0]);
 	result = x_asprintf("%s/result", folder);
 	if (files_remove_tree(result, NULL) != 0 || rmdir(folder) != 0)

@@ -11,13 +11,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 static void
 take_settings(struct bytes_in in)
 {
-	struct hafiles f = { .n = 0 };
+	struct config_files f = { .n = 0 };
 
-	hafiles_unpack(&f, &in, NULL);
+	config_files_unpack(&f, &in, NULL);
 	for (size_t i = 0; i < f.n; i++)
 		if (f.v[i].name[0] == '.' || strchr(f.v[i].name, '/') != NULL)
 			abort();
-	hafiles_free(&f);
+	config_files_free(&f);
 }
 
 static void

@@ -10,12 +10,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
-	char *text = x_strndup((const char *)data, n), label[HASHELF_LABEL];
-	struct hashelf_item x, again;
+	char *text = x_strndup((const char *)data, n),
+	     label[IMAGE_FOLDER_LABEL];
+	struct image_folder_item x, again;
 
-	if (hashelf_read_label(&x, text) &&
+	if (image_folder_read_label(&x, text) &&
 	    (x.name[0] == '.' || strchr(x.name, '/') != NULL ||
-		!hashelf_read_label(&again, hashelf_label(label, &x)) ||
+		!image_folder_read_label(&again,
+		    image_folder_label(label, &x)) ||
 		strcmp(x.name, again.name) != 0 || x.id != again.id ||
 		x.time_s != again.time_s))
 		abort();

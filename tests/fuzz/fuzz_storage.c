@@ -7,9 +7,9 @@
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
 #include "core/model/notice.h"
-#include "core/storage/leftovers.h"
 #include "core/restore/restore.h"
 #include "core/restore/restoretest.h"
+#include "core/storage/leftovers.h"
 #include "core/storage/trash.h"
 #include "core/xen/xmconvert.h"
 

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_CALL_H
-#define TUI_VERB_CALL_H
+#ifndef TUI_CALL_CALL_H
+#define TUI_CALL_CALL_H
 
 #include "core/pools/pool.h"
 #include "core/query/query.h"

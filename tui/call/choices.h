@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_OFFERS_H
-#define TUI_VERB_OFFERS_H
+#ifndef TUI_CALL_CHOICES_H
+#define TUI_CALL_CHOICES_H
 
 #include "tui/call/form_fields.h"
 

@@ -1,5 +1,5 @@
-#ifndef TUI_COMMAS_H
-#define TUI_COMMAS_H
+#ifndef TUI_CALL_COMMAS_H
+#define TUI_CALL_COMMAS_H
 
 #include "tui/term/words.h"
 

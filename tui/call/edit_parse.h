@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_EDIT_PARSE_H
-#define TUI_VERB_EDIT_PARSE_H
+#ifndef TUI_CALL_EDIT_PARSE_H
+#define TUI_CALL_EDIT_PARSE_H
 
 #include "tui/call/call.h"
 #include "tui/session/editing.h"

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_ENTRY_H
-#define TUI_VERB_ENTRY_H
+#ifndef TUI_CALL_ENTRY_H
+#define TUI_CALL_ENTRY_H
 
 #include <stdbool.h>
 #include <stddef.h>

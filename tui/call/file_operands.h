@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_FILES_H
-#define TUI_VERB_FILES_H
+#ifndef TUI_CALL_FILE_OPERANDS_H
+#define TUI_CALL_FILE_OPERANDS_H
 
 #include "tui/call/call.h"
 

@@ -1,5 +1,5 @@
-#ifndef TUI_FORM_H
-#define TUI_FORM_H
+#ifndef TUI_CALL_FORM_H
+#define TUI_CALL_FORM_H
 
 #include "tui/call/form_fields.h"
 

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_FORM_H
-#define TUI_VERB_FORM_H
+#ifndef TUI_CALL_FORM_FIELDS_H
+#define TUI_CALL_FORM_FIELDS_H
 
 #include "core/actions/downtime.h"
 #include "tui/call/call.h"

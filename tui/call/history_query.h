@@ -1,5 +1,5 @@
-#ifndef TUI_HISTORY_QUERY_H
-#define TUI_HISTORY_QUERY_H
+#ifndef TUI_CALL_HISTORY_QUERY_H
+#define TUI_CALL_HISTORY_QUERY_H
 
 #include "core/jobs/ledger.h"
 #include "tui/call/call.h"

@@ -1,5 +1,5 @@
-#ifndef TUI_LISTING_H
-#define TUI_LISTING_H
+#ifndef TUI_CALL_LISTING_H
+#define TUI_CALL_LISTING_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_NAMES_H
-#define TUI_VERB_NAMES_H
+#ifndef TUI_CALL_NAME_OPERANDS_H
+#define TUI_CALL_NAME_OPERANDS_H
 
 #include "tui/call/call.h"
 

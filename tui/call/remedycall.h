@@ -1,5 +1,5 @@
-#ifndef TUI_REMEDYCALL_H
-#define TUI_REMEDYCALL_H
+#ifndef TUI_CALL_REMEDYCALL_H
+#define TUI_CALL_REMEDYCALL_H
 
 #include "tui/call/call.h"
 

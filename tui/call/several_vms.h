@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_SEVERAL_H
-#define TUI_VERB_SEVERAL_H
+#ifndef TUI_CALL_SEVERAL_VMS_H
+#define TUI_CALL_SEVERAL_VMS_H
 
 #include "tui/call/call.h"
 

@@ -1,5 +1,5 @@
-#ifndef TUI_STATS_QUERY_H
-#define TUI_STATS_QUERY_H
+#ifndef TUI_CALL_STATS_QUERY_H
+#define TUI_CALL_STATS_QUERY_H
 
 #include "core/monitor/timeline.h"
 #include "tui/call/call.h"

@@ -1,5 +1,5 @@
-#ifndef TUI_SUBJECT_H
-#define TUI_SUBJECT_H
+#ifndef TUI_CALL_SUBJECT_H
+#define TUI_CALL_SUBJECT_H
 
 #include <stdbool.h>
 

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_SYNONYM_H
-#define TUI_VERB_SYNONYM_H
+#ifndef TUI_CALL_SYNONYMS_H
+#define TUI_CALL_SYNONYMS_H
 
 #include <stdbool.h>
 

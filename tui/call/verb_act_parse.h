@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_ACT_PARSE_H
-#define TUI_VERB_ACT_PARSE_H
+#ifndef TUI_CALL_VERB_ACT_PARSE_H
+#define TUI_CALL_VERB_ACT_PARSE_H
 
 #include "core/actions/action.h"
 #include "tui/call/call.h"

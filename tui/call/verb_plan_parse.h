@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_PLAN_PARSE_H
-#define TUI_VERB_PLAN_PARSE_H
+#ifndef TUI_CALL_VERB_PLAN_PARSE_H
+#define TUI_CALL_VERB_PLAN_PARSE_H
 
 #include "tui/call/call.h"
 #include "tui/session/planning.h"

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "tui/call/verb_act_parse.h"
 #include "tui/call/file_operands.h"
+#include "tui/call/verb_act_parse.h"
 #include "tui/call/verb_plan_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_ask.h"

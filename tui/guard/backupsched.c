@@ -14,10 +14,10 @@
 #include "core/ha/failover.h"
 #include "core/jobs/purpose.h"
 #include "core/model/restoretest_vm.h"
-#include "core/storage/backup.h"
-#include "core/storage/leftovers.h"
 #include "core/restore/restore.h"
 #include "core/restore/restoretest.h"
+#include "core/storage/backup.h"
+#include "core/storage/leftovers.h"
 
 enum { FOR_TESTS = REQUEST_FOR_TEST | REQUEST_FOR_TEST_CLEANUP };
 enum { BACKUPS_MS = 60000, TEST_MS = 20000, DOUBLINGS = 8 };

@@ -1,5 +1,5 @@
-#ifndef XENDECK_MONITORING_H
-#define XENDECK_MONITORING_H
+#ifndef TUI_GUARD_MONITORING_H
+#define TUI_GUARD_MONITORING_H
 
 #include "core/monitor/checker.h"
 #include "core/monitor/escalation.h"

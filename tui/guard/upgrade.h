@@ -1,5 +1,5 @@
-#ifndef TUI_UPGRADE_H
-#define TUI_UPGRADE_H
+#ifndef TUI_GUARD_UPGRADE_H
+#define TUI_GUARD_UPGRADE_H
 
 #include <stdbool.h>
 

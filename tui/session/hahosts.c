@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/hasync/forward_command.h"
 #include "backends/hasetup/host_list.h"
+#include "backends/hasync/forward_command.h"
 #include "core/base/mem.h"
 #include "core/hosts/hostentry.h"
 #include "tui/session/settings.h"
@@ -19,7 +19,7 @@ hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
 
 	if (conf_ha_cluster(conf) == CONF_NO_CLUSTER ||
 	    conf_self(conf) != CONF_NO_HOST ||
-	    haroster_fetch(theirs, conf, &ignored) != 0)
+	    host_list_fetch(theirs, conf, &ignored) != 0)
 		return 0;
 	hostentry_align(changes, conf, theirs, keep);
 	if (changes->len == 0 ||
@@ -32,7 +32,7 @@ hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
 }
 
 static bool
-is_one_cluster(const struct haforward_node *nodes, size_t member,
+is_one_cluster(const struct forward_command_node *nodes, size_t member,
     const struct conf *conf)
 {
 	for (size_t i = 0; i < conf->nhosts; i++) {
@@ -52,7 +52,7 @@ is_one_cluster(const struct haforward_node *nodes, size_t member,
 size_t
 hahosts_discover(struct starter *hosts, const struct conf *conf)
 {
-	struct haforward_node *nodes = haforward_identify(conf);
+	struct forward_command_node *nodes = forward_command_identify(conf);
 	size_t member = 0, n = 0;
 
 	while (member < conf->nhosts && nodes[member].nhosts == 0)

@@ -6,18 +6,18 @@
 
 #include "backends/config/confwrite.h"
 #include "backends/fence/bmc_identity.h"
-#include "backends/fence/stonith_agent.h"
 #include "backends/fence/drbd_handler.h"
-#include "backends/hasync/history_sync.h"
-#include "backends/hasync/image_sync.h"
-#include "backends/ha/move_guard.h"
-#include "backends/hasync/peer_link.h"
+#include "backends/fence/drbd_resume.h"
 #include "backends/fence/peer_probe.h"
+#include "backends/fence/stonith_agent.h"
+#include "backends/ha/disk_reserve.h"
+#include "backends/ha/move_guard.h"
 #include "backends/ha/quorum.h"
 #include "backends/ha/readiness.h"
-#include "backends/ha/disk_reserve.h"
+#include "backends/hasync/history_sync.h"
+#include "backends/hasync/image_sync.h"
+#include "backends/hasync/peer_link.h"
 #include "backends/hasync/state_sync.h"
-#include "backends/fence/drbd_resume.h"
 #include "backends/hosts/servercall.h"
 #include "backends/monitor/historypipe.h"
 #include "core/base/mem.h"
@@ -37,49 +37,49 @@ hanode_survey(struct hastack *h, size_t node, struct arena *mem,
 char *
 hanode_file(void)
 {
-	struct hastate s;
+	struct local_state s;
 
-	return x_strdup(hastate_init(&s, NULL) == 0 ? s.file :
-						      CONF_HA_FOLDER
+	return x_strdup(local_state_init(&s, NULL) == 0 ? s.file :
+							  CONF_HA_FOLDER
 		"/" CONF_HA_FILE);
 }
 
 int64_t
 hanode_rank(void)
 {
-	struct hastate s;
+	struct local_state s;
 
-	return hastate_init(&s, NULL) == 0 ? hastate_rank(&s) : 0;
+	return local_state_init(&s, NULL) == 0 ? local_state_rank(&s) : 0;
 }
 
 bool
 hanode_runs_guard(void)
 {
-	return hanode_rank() == HASTATE_GUARD;
+	return hanode_rank() == LOCAL_STATE_GUARD;
 }
 
 int
 hanode_serve(const char *protocol,
     void (*check)(const struct conf *c, struct conf_errors *e), struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (strcmp(protocol, HAPEER_PROTOCOL) != 0)
+	if (strcmp(protocol, PEER_LINK_PROTOCOL) != 0)
 		return err_set(err, ERR_FAILED,
 		    "it has another version of xendeck");
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
 	s.folder.check = check;
-	return hapeer_serve(&s, err);
+	return peer_link_serve(&s, err);
 }
 
 void
 hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e))
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (hastate_init(&s, NULL) == 0)
-		hafiles_rescue(&(struct hafolder){ s.path, check });
+	if (local_state_init(&s, NULL) == 0)
+		config_files_rescue(&(struct config_folder){ s.path, check });
 }
 
 int
@@ -89,7 +89,7 @@ hanode_check(const struct conf *conf, struct err *err)
 	int rc = 0;
 
 	for (uint32_t i = 0; rc == 0 && i < conf->nhosts; i++) {
-		struct hapeer p;
+		struct peer_link p;
 
 		if (conf_is_server(conf, i) &&
 		    servercall_with(&mem, HOSTEXEC_AT(conf, i),
@@ -98,12 +98,12 @@ hanode_check(const struct conf *conf, struct err *err)
 			    "root needs a login on each storage server");
 		if (conf->hosts[i].is_self || conf_is_server(conf, i))
 			continue;
-		if (hapeer_open(&p, HOSTEXEC_AT(conf, i), err) != 0 ||
-		    hapeer_rank(&p, &(int64_t){ 0 }, err) != 0 ||
+		if (peer_link_open(&p, HOSTEXEC_AT(conf, i), err) != 0 ||
+		    peer_link_rank(&p, &(int64_t){ 0 }, err) != 0 ||
 		    (!confmanual_host(conf, i) &&
-			hafence_test(conf, i, err) != 0))
+			stonith_agent_test(conf, i, err) != 0))
 			rc = -1;
-		hapeer_close(&p);
+		peer_link_close(&p);
 	}
 	arena_free(&mem);
 	return rc;
@@ -112,13 +112,15 @@ hanode_check(const struct conf *conf, struct err *err)
 int
 hanode_prepare(const struct conf *conf, struct err *err)
 {
-	return haready_pin_names(conf, err) == 0 ? habmc_verify(conf, err) : -1;
+	return readiness_pin_names(conf, err) == 0 ?
+	    bmc_identity_verify(conf, err) :
+	    -1;
 }
 
 int
 hanode_check_ready(const struct conf *conf, struct err *err)
 {
-	return haready_check(conf, err);
+	return readiness_check(conf, err);
 }
 
 bool
@@ -132,52 +134,52 @@ hanode_is_lone_pair(const struct conf *conf)
 			npeers++;
 		}
 	return npeers == 1 && !confmanual_host(conf, peer) &&
-	    !haprobe_has_lasting_neighbour(conf, peer);
+	    !peer_probe_has_lasting_neighbour(conf, peer);
 }
 
 int
 hanode_fence(const struct conf *conf, const char *host, const char *token,
     const char *first, const char *gateway, struct err *err)
 {
-	const struct hafence_call call = { host, token, first, gateway };
-	struct hastate s;
+	const struct stonith_agent_call call = { host, token, first, gateway };
+	struct local_state s;
 
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
-	return hafence_off(conf, s.journal, &call, err);
+	return stonith_agent_off(conf, s.journal, &call, err);
 }
 
 int
 hanode_watch_quorum(struct err *err)
 {
-	return haquorum_watch(err);
+	return quorum_watch(err);
 }
 
 int
 hanode_restore_quorum(const struct conf *conf, struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
-	return haquorum_restore(conf, s.journal, err);
+	return quorum_restore(conf, s.journal, err);
 }
 
 void
 hanode_keep_reserve(void)
 {
-	hareserve_keep();
+	disk_reserve_keep();
 }
 
 int
 hanode_fence_peer(const struct conf *conf, const char *resource,
     struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
-	return (int)hahandler_run(conf, s.journal, resource);
+	return (int)drbd_handler_run(conf, s.journal, resource);
 }
 
 int
@@ -189,8 +191,8 @@ hanode_thaw(const struct conf *conf, const char *down, bool everywhere,
 	if (host == CONF_NO_HOST || conf->hosts[host].is_self)
 		return err_set(err, ERR_REFUSED,
 		    "%.100s is no peer of this host", down);
-	return everywhere ? hathaw_everywhere(conf, host, err) :
-			    hathaw_here(conf, host, err);
+	return everywhere ? drbd_resume_everywhere(conf, host, err) :
+			    drbd_resume_here(conf, host, err);
 }
 
 int
@@ -207,21 +209,22 @@ hanode_save(struct conf *conf, const char *changes, struct err *err)
 int
 hanode_fetch_guard(const struct conf *conf, struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 
-	return hastate_init(&s, err) == 0 ? hamove_here(&s, conf, err) : -1;
+	return local_state_init(&s, err) == 0 ? move_guard_here(&s, conf, err) :
+						-1;
 }
 
 void
 hanode_send_guard(const struct conf *conf, uint32_t host)
 {
-	hamove_to(conf, host);
+	move_guard_to(conf, host);
 }
 
 int
 hanode_serve_images(struct err *err)
 {
-	return haimages_serve(err);
+	return image_sync_serve(err);
 }
 
 bool
@@ -240,12 +243,12 @@ hanode_has_file(const char *pattern)
 int
 hanode_take_over(const struct conf *conf, struct err *err)
 {
-	struct hastate s;
+	struct local_state s;
 
-	if (hastate_init(&s, err) != 0)
+	if (local_state_init(&s, err) != 0)
 		return -1;
 	s.folder.check = conf->check;
-	return hasync_take_over(&s, conf, err);
+	return state_sync_take_over(&s, conf, err);
 }
 
 static void
@@ -264,11 +267,11 @@ hanode_begin_copies(struct session *s)
 	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
 		if (s->conf.hosts[i].is_self || conf_is_server(&s->conf, i))
 			continue;
-		copies[i] = hasync_new(&s->conf, i);
+		copies[i] = state_sync_new(&s->conf, i);
 		wiring_add(&s->wiring, copies[i]);
 	}
 	copies[s->conf.nhosts] =
-	    haimages_new(&s->conf, &(struct span_sink){ log_trouble, s });
+	    image_sync_new(&s->conf, &(struct span_sink){ log_trouble, s });
 	wiring_add(&s->wiring, copies[s->conf.nhosts]);
 	return copies;
 }
@@ -303,7 +306,7 @@ hanode_copy_history(struct session *s, const struct span_sink *sink)
 
 	if (s->conf.history != NULL)
 		return NULL;
-	b = hahistory_new(&s->conf, sink);
+	b = history_sync_new(&s->conf, sink);
 	wiring_add(&s->wiring, b);
 	return b;
 }

@@ -16,7 +16,8 @@ int hanode_survey(struct hastack *h, size_t node, struct arena *mem,
 
 /* Its copy of the cluster's configuration; to be freed. */
 char *hanode_file(void);
-/* As hastate_rank. It changes every few seconds while another host runs guard.
+/* As local_state_rank. It changes every few seconds while another host runs
+ * guard.
  */
 int64_t hanode_rank(void);
 bool hanode_runs_guard(void);
@@ -24,22 +25,25 @@ bool hanode_runs_guard(void);
 int hanode_serve(const char *protocol,
     void (*check)(const struct conf *c, struct conf_errors *e),
     struct err *err);
-/* As hafiles_rescue. */
+/* As config_files_rescue. */
 void hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e));
 /* -1 unless it reaches xendeck on each peer, and each peer's fence devices. */
 int hanode_check(const struct conf *conf, struct err *err);
-/* Pins names and verifies BMCs: see backends/ha/readiness.h and backends/fence/bmc_identity.h of backends/ha. */
+/* Pins names and verifies BMCs: see backends/ha/readiness.h and
+ * backends/fence/bmc_identity.h of backends/ha. */
 int hanode_prepare(const struct conf *conf, struct err *err);
 int hanode_check_ready(const struct conf *conf, struct err *err);
 /* Whether it has one peer, and no third machine answers on their network. */
 bool hanode_is_lone_pair(const struct conf *conf);
-/* As in backends/fence/stonith_agent.h, backends/ha/quorum.h and backends/ha/disk_reserve.h of backends/ha. */
+/* As in backends/fence/stonith_agent.h, backends/ha/quorum.h and
+ * backends/ha/disk_reserve.h of backends/ha. */
 int hanode_fence(const struct conf *conf, const char *host, const char *token,
     const char *first, const char *gateway, struct err *err);
 int hanode_watch_quorum(struct err *err);
 int hanode_restore_quorum(const struct conf *conf, struct err *err);
 void hanode_keep_reserve(void);
-/* As in backends/fence/drbd_handler.h and backends/fence/drbd_resume.h. The first returns the verdict, or -1. */
+/* As in backends/fence/drbd_handler.h and backends/fence/drbd_resume.h. The
+ * first returns the verdict, or -1. */
 int hanode_fence_peer(const struct conf *conf, const char *resource,
     struct err *err);
 int hanode_thaw(const struct conf *conf, const char *down, bool everywhere,

@@ -16,11 +16,11 @@ is_older(const struct conf *conf, int than)
 {
 	long revision;
 	char path[PATH_MAX];
-	struct hastate s;
+	struct local_state s;
 	struct buf text = BUF_INIT(32);
 
 	if (conf_ha_cluster(conf) == CONF_NO_CLUSTER ||
-	    conf_self(conf) == CONF_NO_HOST || hastate_init(&s, NULL) != 0)
+	    conf_self(conf) == CONF_NO_HOST || local_state_init(&s, NULL) != 0)
 		return false;
 	snprintf(path, sizeof path, "%s/.revision", s.path);
 	files_read(&text, path, NULL);
@@ -41,7 +41,7 @@ harevision_peer_differs(char version[VERSION_TEXT], const struct conf *conf,
 {
 	return peer->cluster == conf_ha_cluster(conf) &&
 	    conf_self(conf) != CONF_NO_HOST &&
-	    haready_other_version(version, peer->name);
+	    readiness_other_version(version, peer->name);
 }
 
 bool

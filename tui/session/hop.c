@@ -9,12 +9,12 @@
 #include "tui/session/hanode.h"
 #include "tui/term/words.h"
 
-static enum haforward_pace
+static enum forward_command_pace
 pace_of(const struct hop *h)
 {
 	if (h->is_urgent)
-		return HAFORWARD_URGENT;
-	return h->is_brisk ? HAFORWARD_BRISK : HAFORWARD_PATIENT;
+		return FORWARD_COMMAND_URGENT;
+	return h->is_brisk ? FORWARD_COMMAND_BRISK : FORWARD_COMMAND_PATIENT;
 }
 
 int
@@ -23,8 +23,8 @@ hop_find(struct hop *h, struct err *err)
 	h->host = conf_self(h->conf);
 	h->has_guard = h->host != CONF_NO_HOST && hanode_runs_guard();
 	if (!h->has_guard)
-		h->host =
-		    haforward_find(h->conf, pace_of(h), &h->has_guard, err);
+		h->host = forward_command_find(h->conf, pace_of(h),
+		    &h->has_guard, err);
 	return h->host != CONF_NO_HOST ? 0 : -1;
 }
 
@@ -32,7 +32,8 @@ int
 hop_run(const struct hop *h, const char *const *words, bool reads,
     struct err *err)
 {
-	return haforward_run(h->conf, h->host, words, reads, pace_of(h), err);
+	return forward_command_run(h->conf, h->host, words, reads, pace_of(h),
+	    err);
 }
 
 void

@@ -4,7 +4,8 @@
 #include "core/base/err.h"
 #include "core/config/conf.h"
 
-/* The way of a command to guard's host: see backends/hasync/forward_command.h. */
+/* The way of a command to guard's host: see
+ * backends/state_sync/forward_command.h. */
 
 struct hop {
 	const struct conf *conf;

@@ -23,7 +23,7 @@
 enum { SLOT = 9, TEXT_MAX = 64 << 20, TERMINAL_MS = 500, LOG_MS = 30000 };
 
 struct hopfiles {
-	struct hatransfer transfer;
+	struct forward_transfer transfer;
 	struct taskrun run;
 	int64_t moved, shown_ms;
 	const char *done; /* what happens to those bytes */
@@ -91,7 +91,7 @@ hopfiles_open(const struct hop *h, const char *const *words, struct err *err)
 	f->is_terminal = isatty(STDERR_FILENO);
 	f->transfer.stream.moved = show_progress;
 	f->transfer.stream.arg = f;
-	if (hatransfer_open(&f->transfer, to, words, err) == 0)
+	if (forward_transfer_open(&f->transfer, to, words, err) == 0)
 		return f;
 	hopfiles_close(f, false);
 	return NULL;
@@ -102,7 +102,7 @@ hopfiles_close(struct hopfiles *f, bool is_connected)
 {
 	if (f == NULL)
 		return;
-	hatransfer_close(&f->transfer, is_connected && !f->has_failed);
+	forward_transfer_close(&f->transfer, is_connected && !f->has_failed);
 	arena_free(&f->run.mem);
 	x_free(f);
 }
@@ -146,7 +146,7 @@ hopfiles_compare(struct hopfiles *f, const char *path, struct err *err)
 	const struct bundle *all;
 
 	begin_progress(f, "compared");
-	if ((rc = hatransfer_compare(&f->transfer, path, path, err)) != 1)
+	if ((rc = forward_transfer_compare(&f->transfer, path, path, err)) != 1)
 		return end_progress(f, rc);
 	all = companions_list(&f->run, path);
 	for (size_t i = 1; rc == 1 && i < all->n; i++) {
@@ -154,7 +154,7 @@ hopfiles_compare(struct hopfiles *f, const char *path, struct err *err)
 		const char *there = taskrun_text(&f->run, "%.*s%s", parent,
 		    path, basename(own));
 
-		rc = hatransfer_compare(&f->transfer, own, there, err);
+		rc = forward_transfer_compare(&f->transfer, own, there, err);
 	}
 	return end_progress(f, rc);
 }
@@ -178,11 +178,11 @@ hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
 	for (size_t i = 1; rc == 0 && i < n; i++)
 		rc = measure(&bytes, files[i].path, false, err);
 	if (rc == 0)
-		rc = hatransfer_prepare(&f->transfer, slot_of(slot, typed),
-		    bytes, err);
+		rc = forward_transfer_prepare(&f->transfer,
+		    slot_of(slot, typed), bytes, err);
 	begin_progress(f, "copied");
 	for (size_t i = 0; rc == 0 && i < n; i++)
-		rc = hatransfer_put(&f->transfer, basename(files[i].path),
+		rc = forward_transfer_put(&f->transfer, basename(files[i].path),
 		    content == HOPFILES_NAME ? "/dev/null" : files[i].path,
 		    err);
 	return end_progress(f, rc);
@@ -193,7 +193,8 @@ hopfiles_expect(struct hopfiles *f, const char *typed, struct err *err)
 {
 	char slot[SLOT];
 
-	return hatransfer_prepare(&f->transfer, slot_of(slot, typed), 0, err);
+	return forward_transfer_prepare(&f->transfer, slot_of(slot, typed), 0,
+	    err);
 }
 
 static int
@@ -238,8 +239,8 @@ hopfiles_fetch(struct hopfiles *f, const char *path, enum hopfiles_result kind,
 	if (mkdtemp(stage) == NULL)
 		return files_fail("create", path, err);
 	begin_progress(f, "copied");
-	rc = hatransfer_get(&f->transfer, stage, name, kind == HOPFILES_TREE,
-	    err);
+	rc = forward_transfer_get(&f->transfer, stage, name,
+	    kind == HOPFILES_TREE, err);
 	if (rc == 0 && kind == HOPFILES_TREE)
 		rc = sync_tree(stage, err);
 	if (rc == 0)
@@ -262,14 +263,15 @@ own_folder(void)
 int
 hopfiles_serve(struct err *err)
 {
-	return hatransfer_serve(err);
+	return forward_transfer_serve(err);
 }
 
 int
 hopfiles_arrive(const char *host, struct err *err)
 {
 	setenv(FORWARDED_TO, host, 1);
-	return own_folder() != NULL ? hatransfer_hold(own_folder(), err) : 0;
+	return own_folder() != NULL ? forward_transfer_hold(own_folder(), err) :
+				      0;
 }
 
 const char *

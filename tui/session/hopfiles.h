@@ -3,8 +3,9 @@
 
 #include "tui/session/hop.h"
 
-/* The files of a forwarded command: see backends/hasync/forward_transfer.h. `typed` is a
- * name as the command has it, and `path` is that file on this machine. */
+/* The files of a forwarded command: see backends/state_sync/forward_transfer.h.
+ * `typed` is a name as the command has it, and `path` is that file on this
+ * machine. */
 
 /* --- Where it was typed --- */
 

@@ -508,7 +508,7 @@ wiring_is_with_guard(const struct conf *conf, struct err *err)
 {
 	if (conf_ha_cluster(conf) == CONF_NO_CLUSTER || conf_self(conf) == CONF_NO_HOST)
 		return 0;
-	return hastate_admit(err);
+	return local_state_admit(err);
 }
 
 /* That may be done from any host. */
@@ -532,7 +532,7 @@ wiring_note_decision(const struct conf *conf, const struct plan *p, struct err *
 {
 	if (conf_self(conf) == CONF_NO_HOST || (p != NULL && sets_up_hosts(p)))
 		return 0;
-	return hastate_begin_term(err);
+	return local_state_begin_term(err);
 }
 
 int

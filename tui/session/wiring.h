@@ -237,9 +237,9 @@ int wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,
 int wiring_try_login(enum peer_login *out, const struct conf *conf, uint32_t from,
     uint32_t to, struct err *err);
 
-/* As hastate_admit on a host with ha = "hosts"; else 0. */
+/* As local_state_admit on a host with ha = "hosts"; else 0. */
 int wiring_is_with_guard(const struct conf *conf, struct err *err);
-/* As hastate_begin_term on a host that has had it. p is the job, or NULL. */
+/* As local_state_begin_term on a host that has had it. p is the job, or NULL. */
 int wiring_note_decision(const struct conf *conf, const struct plan *p, struct err *err);
 
 #endif

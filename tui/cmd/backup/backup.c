@@ -8,12 +8,12 @@
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/backup.h"
-#include "core/restore/restore.h"
 #include "core/restore/boot_files.h"
+#include "core/restore/restore.h"
+#include "core/storage/backup.h"
 #include "tui/cmd/backup/list.h"
-#include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/backup/lost_vm_options.h"
+#include "tui/cmd/vm/create_check.h"
 #include "tui/session/target.h"
 
 /* One VM that cannot be backed up does not stop the others. */

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
-#include "core/storage/backup.h"
 #include "core/restore/restore.h"
+#include "core/storage/backup.h"
 #include "tui/cmd/backup/list.h"
 
 enum { NOTE_MAX = 200 };

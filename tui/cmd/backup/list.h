@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_BACKUP_LIST_H
-#define TUI_VERB_BACKUP_LIST_H
+#ifndef TUI_CMD_BACKUP_LIST_H
+#define TUI_CMD_BACKUP_LIST_H
 
 #include "tui/call/form_fields.h"
 

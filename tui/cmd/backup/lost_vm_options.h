@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_REVIVE_H
-#define TUI_VERB_REVIVE_H
+#ifndef TUI_CMD_BACKUP_LOST_VM_OPTIONS_H
+#define TUI_CMD_BACKUP_LOST_VM_OPTIONS_H
 
 #include "core/storage/revive.h"
 #include "tui/call/form_fields.h"

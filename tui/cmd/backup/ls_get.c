@@ -8,8 +8,8 @@
 #include "core/base/guestpath.h"
 #include "core/base/mem.h"
 #include "core/model/backupname.h"
-#include "core/storage/backup.h"
 #include "core/restore/restore.h"
+#include "core/storage/backup.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/term/text.h"
 

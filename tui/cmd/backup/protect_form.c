@@ -11,8 +11,8 @@
 #include "core/protect/protection.h"
 #include "core/protect/replicaduty.h"
 #include "core/storage/protect.h"
-#include "tui/cmd/backup/list.h"
 #include "tui/call/choices.h"
+#include "tui/cmd/backup/list.h"
 
 static const struct vm *
 first_vm(const struct verb_call *call, const struct model *m)

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_PROTECT_MIRROR_H
-#define TUI_VERB_PROTECT_MIRROR_H
+#ifndef TUI_CMD_BACKUP_PROTECT_MIRROR_H
+#define TUI_CMD_BACKUP_PROTECT_MIRROR_H
 
 #include "core/mirror/convert.h"
 #include "tui/call/entry.h"

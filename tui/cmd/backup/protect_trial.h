@@ -1,6 +1,6 @@
 /* What protect learns by planning a VM's backup before it saves a rule. */
-#ifndef TUI_VERB_PROTECT_TRIAL_H
-#define TUI_VERB_PROTECT_TRIAL_H
+#ifndef TUI_CMD_BACKUP_PROTECT_TRIAL_H
+#define TUI_CMD_BACKUP_PROTECT_TRIAL_H
 
 #include "tui/call/form_fields.h"
 

@@ -12,10 +12,10 @@
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
 #include "core/storage/protect.h"
-#include "tui/call/form_fields.h"
 #include "tui/call/choices.h"
-#include "tui/cmd/backup/protect_mirror.h"
+#include "tui/call/form_fields.h"
 #include "tui/cmd/backup/lost_vm_options.h"
+#include "tui/cmd/backup/protect_mirror.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
 

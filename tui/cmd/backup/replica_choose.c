@@ -5,6 +5,7 @@
 #include "core/actions/action.h"
 #include "core/actions/autostart.h"
 #include "core/base/mem.h"
+#include "core/mirror/choose_side.h"
 #include "core/model/alone.h"
 #include "core/model/defdiff.h"
 #include "core/model/lost.h"
@@ -13,7 +14,6 @@
 #include "core/pools/keep.h"
 #include "core/protect/poolfault.h"
 #include "core/safety/safety.h"
-#include "core/mirror/choose_side.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/lost_vm_options.h"
 

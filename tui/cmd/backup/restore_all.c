@@ -1,9 +1,9 @@
 /* The commands for a total loss: backup restore --all, and backup settings. */
 #include "core/base/mem.h"
-#include "core/storage/backup.h"
 #include "core/restore/whole_cluster.h"
-#include "tui/cmd/backup/list.h"
+#include "core/storage/backup.h"
 #include "tui/call/choices.h"
+#include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
 
 static void

@@ -2,8 +2,8 @@
 #include "core/model/restoretest_vm.h"
 #include "core/restore/restore.h"
 #include "core/restore/restoretest.h"
-#include "tui/cmd/backup/list.h"
 #include "tui/call/choices.h"
+#include "tui/cmd/backup/list.h"
 
 enum { DAY_S = 86400 };
 

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_SETTINGS_OPTIONS_H
-#define TUI_VERB_SETTINGS_OPTIONS_H
+#ifndef TUI_CMD_CONFIG_SETTINGS_OPTIONS_H
+#define TUI_CMD_CONFIG_SETTINGS_OPTIONS_H
 
 #include "tui/call/form_fields.h"
 

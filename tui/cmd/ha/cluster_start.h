@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_CLUSTER_H
-#define TUI_VERB_CLUSTER_H
+#ifndef TUI_CMD_HA_CLUSTER_START_H
+#define TUI_CMD_HA_CLUSTER_START_H
 
 #include "tui/call/call.h"
 

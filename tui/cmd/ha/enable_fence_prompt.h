@@ -1,5 +1,5 @@
-#ifndef TUI_ASKFENCES_H
-#define TUI_ASKFENCES_H
+#ifndef TUI_CMD_HA_ENABLE_FENCE_PROMPT_H
+#define TUI_CMD_HA_ENABLE_FENCE_PROMPT_H
 
 #include "core/hosts/hastack.h"
 #include "tui/term/words.h"

@@ -12,17 +12,17 @@
 #include "tui/cli/verb.h"
 #include "tui/guard/guarding.h"
 #include "tui/guard/guardlock.h"
+#include "tui/guard/monitoring.h"
 #include "tui/guard/poolwatch.h"
+#include "tui/guard/upgrade.h"
 #include "tui/session/foresight.h"
 #include "tui/session/hanode.h"
-#include "tui/guard/monitoring.h"
 #include "tui/session/settings.h"
-#include "tui/guard/upgrade.h"
+#include "tui/session/wall_journal.h"
 #include "tui/session/work.h"
 #include "tui/term/service.h"
 #include "tui/term/signals.h"
 #include "tui/term/text.h"
-#include "tui/session/wall_journal.h"
 
 struct guarded {
 	uint32_t cluster;

@@ -9,8 +9,8 @@
 #include "core/base/mem.h"
 #include "core/config/confedit.h"
 #include "tui/cli/verb.h"
-#include "tui/session/hanode.h"
 #include "tui/guard/upgrade.h"
+#include "tui/session/hanode.h"
 
 struct node {
 	struct verb_ctx ctx;

@@ -6,11 +6,11 @@
 #include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 #include "core/hosts/provision.h"
+#include "tui/call/form_fields.h"
 #include "tui/cli/forward.h"
+#include "tui/cli/verb_order.h"
 #include "tui/cmd/host/add_to_ha.h"
 #include "tui/cmd/vm/verb_act.h"
-#include "tui/cli/verb_order.h"
-#include "tui/call/form_fields.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/settings.h"
 

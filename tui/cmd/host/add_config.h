@@ -1,5 +1,5 @@
-#ifndef TUI_NEWHOSTS_H
-#define TUI_NEWHOSTS_H
+#ifndef TUI_CMD_HOST_ADD_CONFIG_H
+#define TUI_CMD_HOST_ADD_CONFIG_H
 
 #include "core/config/starter.h"
 #include "core/hosts/joining.h"

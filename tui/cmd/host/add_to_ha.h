@@ -1,5 +1,5 @@
-#ifndef TUI_NEWNODES_H
-#define TUI_NEWNODES_H
+#ifndef TUI_CMD_HOST_ADD_TO_HA_H
+#define TUI_CMD_HOST_ADD_TO_HA_H
 
 #include "core/hosts/haplan.h"
 #include "tui/cmd/ha/enable_fence_prompt.h"

@@ -4,9 +4,9 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "tui/call/call.h"
 #include "tui/cli/forward.h"
 #include "tui/cli/verb.h"
-#include "tui/call/call.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/hahosts.h"
 #include "tui/session/session.h"

@@ -5,8 +5,8 @@
 #include "core/base/mem.h"
 #include "core/hosts/update.h"
 #include "core/planner/fleet_model.h"
-#include "tui/cmd/host/update_moves.h"
 #include "tui/call/form_fields.h"
+#include "tui/cmd/host/update_moves.h"
 
 enum { COMMAND_MAX = 900 };
 

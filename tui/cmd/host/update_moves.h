@@ -1,5 +1,5 @@
-#ifndef TUI_UPDATE_MOVES_H
-#define TUI_UPDATE_MOVES_H
+#ifndef TUI_CMD_HOST_UPDATE_MOVES_H
+#define TUI_CMD_HOST_UPDATE_MOVES_H
 
 #include "core/commands/stepargs.h"
 #include "core/planner/replan.h"

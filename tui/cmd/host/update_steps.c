@@ -12,9 +12,9 @@
 #include "core/base/mem.h"
 #include "core/hosts/update.h"
 #include "core/model/pacemaker.h"
-#include "tui/cmd/vm/verb_act.h"
-#include "tui/cmd/host/verb_plan.h"
 #include "tui/cmd/host/update_moves.h"
+#include "tui/cmd/host/verb_plan.h"
+#include "tui/cmd/vm/verb_act.h"
 #include "tui/session/preflight.h"
 #include "tui/term/loop.h"
 

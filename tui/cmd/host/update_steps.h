@@ -1,5 +1,5 @@
-#ifndef TUI_UPDATE_STEPS_H
-#define TUI_UPDATE_STEPS_H
+#ifndef TUI_CMD_HOST_UPDATE_STEPS_H
+#define TUI_CMD_HOST_UPDATE_STEPS_H
 
 #include "tui/cli/verb.h"
 

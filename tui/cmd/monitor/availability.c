@@ -2,10 +2,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "tui/cli/verb.h"
-#include "tui/call/history_query.h"
 #include "tui/call/call.h"
+#include "tui/call/history_query.h"
 #include "tui/call/name_operands.h"
+#include "tui/cli/verb.h"
 #include "tui/console/app_cmd.h"
 #include "tui/guard/monitoring.h"
 #include "tui/term/jsonout.h"

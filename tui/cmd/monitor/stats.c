@@ -9,9 +9,9 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
-#include "tui/cli/verb.h"
-#include "tui/call/stats_query.h"
 #include "tui/call/name_operands.h"
+#include "tui/call/stats_query.h"
+#include "tui/cli/verb.h"
 #include "tui/console/app_stats.h"
 #include "tui/session/historyout.h"
 #include "tui/session/timelines.h"

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_DOWNLOAD_H
-#define TUI_VERB_DOWNLOAD_H
+#ifndef TUI_CMD_STORAGE_DOWNLOAD_H
+#define TUI_CMD_STORAGE_DOWNLOAD_H
 
 #include "core/base/checksum.h"
 #include "tui/cmd/vm/create_check.h"

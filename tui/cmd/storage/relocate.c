@@ -3,8 +3,8 @@
 
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
-#include "core/pools/diskmove.h"
 #include "core/create/relocate.h"
+#include "core/pools/diskmove.h"
 #include "tui/call/call.h"
 
 static int

@@ -1,6 +1,6 @@
 /* The size of named snapshots, for a VM and for one volume. */
-#ifndef TUI_VERB_SNAPSHOT_SIZE_H
-#define TUI_VERB_SNAPSHOT_SIZE_H
+#ifndef TUI_CMD_STORAGE_SNAPSHOT_SIZE_H
+#define TUI_CMD_STORAGE_SNAPSHOT_SIZE_H
 
 #include "core/pools/snapsize.h"
 #include "tui/call/form_fields.h"

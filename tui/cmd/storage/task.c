@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "core/safety/safety.h"
-#include "tui/cmd/host/update_steps.h"
 #include "tui/cli/verb.h"
+#include "tui/cmd/host/update_steps.h"
 #include "tui/session/settings.h"
 #include "tui/session/wiring.h"
 

@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/create/create.h"
 #include "core/pools/dependants.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
-#include "core/create/create.h"
-#include "tui/cmd/vm/create_check.h"
-#include "tui/cmd/storage/download.h"
 #include "tui/call/choices.h"
+#include "tui/cmd/storage/download.h"
+#include "tui/cmd/vm/create_check.h"
 
 static int
 put_disk(struct task *t, const struct obs_disk *d, const struct model *m,

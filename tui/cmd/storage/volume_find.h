@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_VOLUME_FIND_H
-#define TUI_VERB_VOLUME_FIND_H
+#ifndef TUI_CMD_STORAGE_VOLUME_FIND_H
+#define TUI_CMD_STORAGE_VOLUME_FIND_H
 
 #include "tui/call/form_fields.h"
 

@@ -9,11 +9,11 @@
 #include "core/create/clone.h"
 #include "core/storage/protect.h"
 #include "core/xen/defread.h"
+#include "tui/call/choices.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/create_file.h"
 #include "tui/cmd/vm/create_form.h"
 #include "tui/cmd/vm/create_read.h"
-#include "tui/call/choices.h"
 
 static bool
 has_volume(const struct newvm *n, const char *role)

@@ -12,8 +12,8 @@
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/pools/vmdisk.h"
-#include "tui/call/file_operands.h"
 #include "tui/call/choices.h"
+#include "tui/call/file_operands.h"
 #include "tui/session/hopfiles.h"
 
 int

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_CREATE_CHECK_H
-#define TUI_VERB_CREATE_CHECK_H
+#ifndef TUI_CMD_VM_CREATE_CHECK_H
+#define TUI_CMD_VM_CREATE_CHECK_H
 
 #include "core/create/create.h"
 #include "tui/call/form_fields.h"

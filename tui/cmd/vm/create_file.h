@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_CREATE_FILE_H
-#define TUI_VERB_CREATE_FILE_H
+#ifndef TUI_CMD_VM_CREATE_FILE_H
+#define TUI_CMD_VM_CREATE_FILE_H
 
 #include "tui/call/call.h"
 

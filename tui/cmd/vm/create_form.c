@@ -9,10 +9,10 @@
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/xen/xlcfg.h"
+#include "tui/call/choices.h"
+#include "tui/call/file_operands.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/create_read.h"
-#include "tui/call/file_operands.h"
-#include "tui/call/choices.h"
 
 static const char *
 source_option(const char *value)

@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_CREATE_FORM_H
-#define TUI_VERB_CREATE_FORM_H
+#ifndef TUI_CMD_VM_CREATE_FORM_H
+#define TUI_CMD_VM_CREATE_FORM_H
 
 #include "tui/call/form_fields.h"
 

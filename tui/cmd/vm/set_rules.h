@@ -1,5 +1,5 @@
-#ifndef TUI_VERB_SET_RULES_H
-#define TUI_VERB_SET_RULES_H
+#ifndef TUI_CMD_VM_SET_RULES_H
+#define TUI_CMD_VM_SET_RULES_H
 
 #include "tui/call/form_fields.h"
 

@@ -12,7 +12,7 @@
 #include "backends/hasync/file_stream.h"
 #include "backends/step/files.h"
 
-static struct hastream stream;
+static struct file_stream stream;
 static char top[64];
 
 static int
@@ -37,23 +37,23 @@ tear_down(void **state)
 }
 
 static void
-say(enum hastream_kind kind, const char *text)
+say(enum file_stream_kind kind, const char *text)
 {
-	assert_int_equal(hastream_say(&stream, kind, 0, text, NULL), 0);
+	assert_int_equal(file_stream_say(&stream, kind, 0, text, NULL), 0);
 }
 
 static void
-say_entry(enum hastream_kind kind, const char *name, const char *data)
+say_entry(enum file_stream_kind kind, const char *name, const char *data)
 {
 	say(kind, name);
-	say(HASTREAM_DATA, data);
-	say(HASTREAM_END, "");
+	say(FILE_STREAM_DATA, data);
+	say(FILE_STREAM_END, "");
 }
 
 static void
 receive(bool is_tree, int expected)
 {
-	assert_int_equal(hastream_receive(&stream, "to", "result", is_tree,
+	assert_int_equal(file_stream_receive(&stream, "to", "result", is_tree,
 			     NULL),
 	    expected);
 	assert_int_not_equal(access("outside", F_OK), 0);
@@ -70,7 +70,7 @@ a_tree_arrives_without_set_id_bits(void **state)
 	assert_int_equal(truncate("from/a\n\xff", 1 << 24), 0);
 	assert_int_equal(chmod("from/a\n\xff", 04750), 0);
 	assert_int_equal(symlink("a\n\xff", "from/link"), 0);
-	assert_int_equal(hastream_send_tree(&stream, AT_FDCWD, "from", NULL),
+	assert_int_equal(file_stream_send_tree(&stream, AT_FDCWD, "from", NULL),
 	    0);
 	receive(true, 0);
 	assert_int_equal(stat("to/result/link", &st), 0);
@@ -82,7 +82,7 @@ static void
 the_receiver_names_the_result(void **state)
 {
 	(void)state;
-	say_entry(HASTREAM_FILE, "../outside", "text");
+	say_entry(FILE_STREAM_FILE, "../outside", "text");
 	receive(false, 0);
 	assert_int_equal(access("to/result", F_OK), 0);
 }
@@ -91,9 +91,9 @@ static void
 a_name_cannot_lead_outside(void **state)
 {
 	(void)state;
-	say(HASTREAM_DIRECTORY, "");
-	say_entry(HASTREAM_FILE, "../../outside", "text");
-	say(HASTREAM_END, "");
+	say(FILE_STREAM_DIRECTORY, "");
+	say_entry(FILE_STREAM_FILE, "../../outside", "text");
+	say(FILE_STREAM_END, "");
 	receive(true, -1);
 }
 
@@ -101,10 +101,10 @@ static void
 a_link_is_not_followed(void **state)
 {
 	(void)state;
-	say(HASTREAM_DIRECTORY, "");
-	say_entry(HASTREAM_LINK, "a", "../../outside");
-	say_entry(HASTREAM_FILE, "a", "text");
-	say(HASTREAM_END, "");
+	say(FILE_STREAM_DIRECTORY, "");
+	say_entry(FILE_STREAM_LINK, "a", "../../outside");
+	say_entry(FILE_STREAM_FILE, "a", "text");
+	say(FILE_STREAM_END, "");
 	receive(true, -1);
 }
 
@@ -113,7 +113,7 @@ static void
 a_plan_cannot_be_a_link(void **state)
 {
 	(void)state;
-	say_entry(HASTREAM_LINK, "", "../wire");
+	say_entry(FILE_STREAM_LINK, "", "../wire");
 	receive(false, -1);
 }
 
@@ -121,8 +121,8 @@ static void
 half_a_file_is_an_error(void **state)
 {
 	(void)state;
-	say(HASTREAM_FILE, "");
-	say(HASTREAM_DATA, "text");
+	say(FILE_STREAM_FILE, "");
+	say(FILE_STREAM_DATA, "text");
 	receive(false, -1);
 }
 

@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/guard/guard_priv.h"
 #include "core/ha/deviceowner.h"
 #include "core/ha/fencing.h"
-#include "core/guard/guard_priv.h"
 #include "core/ha/mains.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"

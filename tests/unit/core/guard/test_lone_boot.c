@@ -3,15 +3,15 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/guard/lone_boot.h"
 #include "core/guard/guard_priv.h"
+#include "core/guard/lone_boot.h"
 #include "core/model/alone.h"
 #include "core/storage/replicator.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
-#include "tui/cli/verb.h"
 #include "tui/call/remedycall.h"
+#include "tui/cli/verb.h"
 
 #define RECORD(vm, role, peer)                                                 \
 	"copy\tformat\t1\ncopy\tvm\t" vm "\ncopy\trole\t" role                 \

@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "core/commands/taskstep.h"
-#include "core/model/inventory.h"
 #include "core/mirror/auto_repair.h"
+#include "core/model/inventory.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
