@@ -1,6 +1,7 @@
-/* It polls, and core/ha/fencepeer.c decides. The kernel starts a handler for
- * each resource at once. So a probe runs in one child at a time, and leaves
- * notes for all of them. A fence device that hangs then delays nothing else. */
+/* DRBD's fence-peer handler: it polls the peer, and core/ha/fencepeer.c
+ * decides. The kernel starts a handler for each resource at once. So a probe
+ * runs in one child at a time, and leaves notes for all of them. A fence device
+ * that hangs then delays nothing else. */
 #include "backends/fence/drbd_handler.h"
 
 #include <stdlib.h>

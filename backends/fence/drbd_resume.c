@@ -1,6 +1,7 @@
-/* Hands a proof to the handlers. The kernel runs each only once, so a disk
- * whose handler has died is resumed here. That comes last, as DRBD then does
- * not record that the peer is outdated. */
+/* Resumes the frozen mirrors of a fenced host, by handing the proof to DRBD's
+ * handlers. The kernel runs each only once, so a disk whose handler has died is
+ * resumed here. That comes last, as DRBD then does not record that the peer is
+ * outdated. */
 #include "backends/fence/drbd_resume.h"
 
 #include <stdio.h>

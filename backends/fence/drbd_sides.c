@@ -1,7 +1,9 @@
-/* Nothing here opens a DRBD device, or takes the lock that `drbdsetup primary`
- * holds while the handler runs. The notes are in /run, as the root disk may be
- * full. DRBD does not report when a link was lost, so a proof is dated by a
- * line of the kernel's log, where each later connection shows. */
+/* Reads the state of this host's DRBD resources, and keeps the fence handlers'
+ * notes about their peers. Nothing here opens a DRBD device, or takes the lock
+ * that `drbdsetup primary` holds while the handler runs. The notes are in /run,
+ * as the root disk may be full. DRBD does not report when a link was lost, so a
+ * proof is dated by a line of the kernel's log, where each later connection
+ * shows. */
 #include "backends/fence/drbd_sides.h"
 
 #include <stdlib.h>

@@ -1,5 +1,6 @@
-/* The devices run with the same script and settings as guard tests, so a new
- * one needs no change to the CIB. */
+/* Asks Corosync, the network and the fence devices about a peer, and cuts its
+ * power. The devices run with the same script and settings as guard tests, so a
+ * new one needs no change to the CIB. */
 #include "backends/fence/peer_probe.h"
 
 #include <glob.h>

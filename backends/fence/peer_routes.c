@@ -1,5 +1,7 @@
-/* A mirror uses the network of the hosts' logins, so both fail together. On
- * any other address, the host must show the key of its usual one. */
+/* Finds all addresses at which this host can reach a peer, and runs commands
+ * over them. A mirror uses the network of the hosts' logins, so both fail
+ * together. On any other address, the host must show the key of its usual one.
+ */
 #include "backends/fence/peer_routes.h"
 
 #include <stdlib.h>

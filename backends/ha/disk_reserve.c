@@ -1,6 +1,7 @@
-/* Corosync, LVM and xl write during a failover as well as xendeck, and none of
- * them can ask for space. So a process of its own keeps some free. It needs
- * neither the settings nor the journal. */
+/* Keeps a reserve of space on each disk that a failover writes to. Corosync,
+ * LVM and xl write during a failover as well as xendeck, and none of them can
+ * ask for space. So a process of its own keeps some free. It needs neither the
+ * settings nor the journal. */
 #include "backends/ha/disk_reserve.h"
 
 #include <limits.h>

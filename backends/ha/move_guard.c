@@ -1,4 +1,4 @@
-/* A planned move of guard. */
+/* Moves guard to another host through Pacemaker, once no job runs. */
 #include "backends/ha/move_guard.h"
 
 #include <stdio.h>

@@ -1,6 +1,7 @@
-/* After each loss of quorum, Corosync's wait_for_all waits for every host. That
- * protects one which boots slowly, but not one which is off. This only lets
- * guard start: it needs its own proofs for each VM. */
+/* Restores quorum when all absent hosts are proven off. After each loss of
+ * quorum, Corosync's wait_for_all waits for every host. That protects one which
+ * boots slowly, but not one which is off. This only lets guard start: it needs
+ * its own proofs for each VM. */
 #define _GNU_SOURCE
 #include "backends/ha/quorum.h"
 

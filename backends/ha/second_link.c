@@ -1,6 +1,7 @@
-/* The detour over the second link. Logins, migrations and mirrors all use the
- * first link's addresses, so one route serves them all, and open connections
- * survive. Both ends see the same links, so they need not agree on anything. */
+/* Routes the traffic to a peer over Corosync's second link while the first is
+ * down. Logins, migrations and mirrors all use the first link's addresses, so
+ * one route serves them all, and open connections survive. Both ends see the
+ * same links, so they need not agree on anything. */
 #include "backends/ha/second_link.h"
 
 #include <poll.h>

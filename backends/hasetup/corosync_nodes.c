@@ -1,5 +1,6 @@
-/* A listed node that is absent costs a vote. So a new one runs before the
- * others learn of it, and one that leaves stops just before they forget it. */
+/* The steps that add a node to Corosync, or remove one. A listed node that is
+ * absent costs a vote. So a new one runs before the others learn of it, and one
+ * that leaves stops just before they forget it. */
 #include "backends/hasetup/corosync_nodes.h"
 
 #include <string.h>

@@ -1,5 +1,6 @@
-/* The hosts' configuration is edited in memory, as an admin machine has only an
- * older one of its own. */
+/* The steps that add a host to the settings that the hosts keep, and test its
+ * fence devices. The hosts' configuration is edited in memory, as an admin
+ * machine has only an older one of its own. */
 #include "backends/hasetup/host_list.h"
 
 #include <stdio.h>

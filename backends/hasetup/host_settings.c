@@ -1,5 +1,6 @@
-/* The hosts' configuration is written from this machine's once. It differs in
- * how hosts are reached, and has its secrets beside it. */
+/* The steps that give the hosts their configuration, which is written from this
+ * machine's once. It differs in how hosts are reached, and has its secrets
+ * beside it. */
 #include "backends/hasetup/host_settings.h"
 
 #include <string.h>

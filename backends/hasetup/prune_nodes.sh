@@ -1,4 +1,5 @@
 # shellcheck shell=sh
+# Removes from the CIB the nodes that have left the cluster.
 # Pacemaker's controller may keep a removed node until it restarts, and write it
 # into the CIB again when the membership changes. Guard could then wait for a
 # fence that no device can do. ha_forget_node in ha.sh lists those nodes.

@@ -1,5 +1,6 @@
-/* One copy replaces another only if its history continues the other's, as in a
- * fast-forward of git. So no clock decides, and no edit is lost. */
+/* Reads, compares and stores a host's copy of the cluster's configuration
+ * files. One copy replaces another only if its history continues the other's,
+ * as in a fast-forward of git. So no clock decides, and no edit is lost. */
 #include "backends/hasync/config_files.h"
 
 #include <dirent.h>

@@ -1,6 +1,7 @@
-/* A message is its kind, a number, and a length with that many bytes. The
- * receiver trusts none of it: it creates each entry by one name in a directory
- * that it has just made, replaces nothing, and follows no link. */
+/* Sends and receives files and directories as a stream of messages. A message
+ * is its kind, a number, and a length with that many bytes. The receiver trusts
+ * none of it: it creates each entry by one name in a directory that it has just
+ * made, replaces nothing, and follows no link. */
 #define _GNU_SOURCE /* SEEK_DATA, scandirat */
 #include "backends/hasync/file_stream.h"
 

@@ -1,4 +1,5 @@
-/* All hosts are asked at once, so a dead one delays nothing while guard runs.
+/* Finds the host that runs guard, and runs a command there. All hosts are asked
+ * at once, so a dead one delays nothing while guard runs.
  */
 #include "backends/hasync/forward_command.h"
 

@@ -1,6 +1,7 @@
-/* Whoever uses the folder shares its lock, and the host's end removes it after
- * the last of them. It lies among the unpacked sources, whose upkeep removes
- * what a power cut has left: see backends/source/sources.c. */
+/* Carries the files of a forwarded command to a folder on guard's host, and its
+ * results back. Whoever uses the folder shares its lock, and the host's end
+ * removes it after the last of them. It lies among the unpacked sources, whose
+ * upkeep removes what a power cut has left: see backends/source/sources.c. */
 #include "backends/hasync/forward_transfer.h"
 
 #include <fcntl.h>

@@ -1,5 +1,7 @@
-/* The files of a shelf. backends/task/templates.c has a template's layout, and
- * backends/pool/host_iso.sh writes the first tombstone of an ISO. */
+/* Lists, adds and deletes the images in one machine's folder of templates or
+ * ISOs, which the code calls a shelf. backends/task/templates.c has a
+ * template's layout, and backends/pool/host_iso.sh writes the first tombstone
+ * of an ISO. */
 #include "backends/hasync/image_folder.h"
 
 #include <dirent.h>

@@ -1,5 +1,5 @@
-/* Both ends of the connection between two shelves. An image travels alike in
- * either direction:
+/* The protocol that copies templates and ISOs between two hosts, with both of
+ * its ends. An image travels alike in either direction:
  *
  *   sender                        receiver
  *   IMAGE, with label and bytes   ANSWER

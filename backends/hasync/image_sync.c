@@ -1,6 +1,7 @@
-/* Compares this machine's shelves with a host's, and copies what either lacks.
- * A job does so at once, and guard later for a host that was down or is new.
- * Only a tombstone removes an image; of two with one name, both stay. */
+/* Keeps the templates and ISOs of all hosts the same. It compares this
+ * machine's image folders with a host's, and copies what either lacks. A job
+ * does so at once, and guard later for a host that was down or is new. Only a
+ * tombstone removes an image; of two with one name, both stay. */
 #include "backends/hasync/image_sync.h"
 
 #include <libgen.h>

@@ -1,5 +1,6 @@
-/* Both ends of the connection between hosts. Each message follows its length. A
- * request begins with its operation, and an answer with an error or NULL. */
+/* The protocol that copies the settings, journal and history between two hosts,
+ * with both of its ends. Each message follows its length. A request begins with
+ * its operation, and an answer with an error or NULL. */
 #include "backends/hasync/peer_link.h"
 
 #include <unistd.h>

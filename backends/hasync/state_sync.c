@@ -1,5 +1,6 @@
-/* The journal goes from guard's host to the others. The settings go both ways,
- * as an operator may edit them on any host. */
+/* Keeps the journal and the settings of all hosts up to date, so that guard can
+ * move. The journal goes from guard's host to the others. The settings go both
+ * ways, as an operator may edit them on any host. */
 #include "backends/hasync/state_sync.h"
 
 #include <signal.h>

@@ -1,5 +1,6 @@
-/* The files beside the journal that show its rank, and that guard runs here.
- * They decide nothing about where guard runs: Pacemaker does. */
+/* Where a host under `ha enable` keeps its settings and journal, and the files
+ * that show the journal's rank and that guard runs here. They decide nothing
+ * about where guard runs: Pacemaker does. */
 #define _GNU_SOURCE
 #include "backends/journal/local_state.h"
 

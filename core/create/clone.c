@@ -1,6 +1,6 @@
-/* A clone's disks are made beside the original's, in their pools. A running
- * VM's are copied from snapshots, and the task then claims only the new name,
- * so that it can never hold a failover up. */
+/* Plans the clone of a VM. A clone's disks are made beside the original's, in
+ * their pools. A running VM's are copied from snapshots, and the task then
+ * claims only the new name, so that it can never hold a failover up. */
 #include "core/create/clone.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* The disks and the definition of a new VM. A source's disks keep their
+/* Plans the disks and the definition of a new VM. A source's disks keep their
  * letters, or else their order, because the guest's fstab may count on that. */
 #include "core/create/create.h"
 

@@ -1,4 +1,5 @@
-/* A VM that does not exist yet. */
+/* Builds the plan for a VM that does not exist yet: its name, disks and
+ * definition. create, clone and restore share it. */
 #include "core/create/newvm.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
-/* The definition of a new VM as a copy of another one's. Comments, order and
- * every setting that the two can share stay as they are. */
+/* Writes the definition of a new VM as a copy of another one's. Comments, order
+ * and every setting that the two can share stay as they are. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>

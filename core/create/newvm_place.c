@@ -1,5 +1,5 @@
-/* The host and pool of a new VM. The planner chooses among the hosts that have
- * the pool, its space and the bridges. */
+/* Chooses the host and pool of a new VM. The planner chooses among the hosts
+ * that have the pool, its space and the bridges. */
 #include <stdio.h>
 
 #include "core/actions/placement.h"

@@ -1,6 +1,7 @@
-/* A move to a named pool. Where `move --with-disks` has the same result, its
- * planner does the work. Any other, such as one within a host, to another
- * cluster or with a conversion, is a clone that keeps the VM's identity. */
+/* Plans the move of a VM to a named pool. Where `move --with-disks` has the
+ * same result, its planner does the work. Any other, such as one within a host,
+ * to another cluster or with a conversion, is a clone that keeps the VM's
+ * identity. */
 #include "core/create/relocate.h"
 
 #include <stdio.h>

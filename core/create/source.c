@@ -1,5 +1,5 @@
-/* What a new VM takes from its source, and what that source rules out. No
- * option is dropped without a word. */
+/* Decides what a new VM takes from its template or image, and which options
+ * that source rules out. No option is dropped without a word. */
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,5 +1,6 @@
-/* cloud-init goes by the first line of user data, and boots without data whose
- * first line it does not know. */
+/* Checks the user data that a new VM gives to cloud-init. cloud-init goes by
+ * the first line of user data, and boots without data whose first line it does
+ * not know. */
 #include "core/create/userdata.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
-/* What would happen to a VM, in five lines. */
+/* The summary with which a VM's details begin: its backup, failover, disks and
+ * pending changes. */
 #include "core/create/vmsummary.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
-/* When guard moves VMs, and itself, off a host that is up but has lost its
- * uplink or a disk. Each wait runs only while another host would do better, so
- * a fault that all share starts none. A new guard begins its waits again. */
+/* Decides when guard moves VMs, and itself, off a host that is up but has lost
+ * its uplink or a disk. Each wait runs only while another host would do better,
+ * so a fault that all share starts none. A new guard begins its waits again. */
 #include <string.h>
 
 #include "core/alarms/incident.h"

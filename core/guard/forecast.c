@@ -1,5 +1,5 @@
-/* What guard would do if a host failed now, for `guard status`. It solves the
- * plan that it would apply, for one host at a time. */
+/* Forecasts what guard would do if a host failed now, for `guard status`. It
+ * solves the plan that it would apply, for one host at a time. */
 #include <stdio.h>
 #include <string.h>
 

@@ -1,5 +1,6 @@
-/* What guard knows of each host: it asks fence devices and witnesses, and keeps
- * their answers in the journal. host_failure.c decides from these facts. */
+/* Collects what guard knows of each host: it asks fence devices and witnesses,
+ * and keeps their answers in the journal. host_failure.c decides from these
+ * facts. */
 #include <string.h>
 
 #include "core/guard/guard_priv.h"

@@ -1,6 +1,7 @@
-/* Whether guard may fail a host over. One function, obstacle(), answers that
- * for a host that has failed and for one that still runs, so the status cannot
- * promise more than guard does. The facts behind it are in the journal. */
+/* Decides whether guard may fail a host over. One function, obstacle(), answers
+ * that for a host that has failed and for one that still runs, so the status
+ * cannot promise more than guard does. The facts behind it are in the journal.
+ */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>

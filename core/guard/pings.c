@@ -1,6 +1,7 @@
-/* What the other hosts' pings show of a host. A reply is a sign of life, unless
- * it comes from a floating address that has moved on. Silence counts only where
- * the same ping is known to have worked, which the journal remembers. */
+/* Judges whether the other hosts' pings show that a host is alive. A reply is a
+ * sign of life, unless it comes from a floating address that has moved on.
+ * Silence counts only where the same ping is known to have worked, which the
+ * journal remembers. */
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>

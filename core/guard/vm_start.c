@@ -1,5 +1,5 @@
-/* Which VMs guard starts, and its alarms about those that stay down.
- * wanted_state.c keeps the records that this decides from. */
+/* Decides which VMs guard starts, and raises its alarms about those that stay
+ * down. wanted_state.c keeps the records that this decides from. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

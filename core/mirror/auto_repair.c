@@ -1,6 +1,7 @@
-/* A fault must outlast the hosts' next reports before guard acts. Each job
- * doubles the wait for the next, also a successful one, as a bad disk detaches
- * again. A refused plan leaves only a notice. */
+/* Decides when guard repairs or compares a mirror. A fault must outlast the
+ * hosts' next reports before guard acts. Each job doubles the wait for the
+ * next, also a successful one, as a bad disk detaches again. A refused plan
+ * leaves only a notice. */
 #include "core/mirror/auto_repair.h"
 
 #include <string.h>
@@ -20,7 +21,7 @@ enum {
 	VERIFY_MS = 7 * DAY_MS,
 };
 
-struct mirrorcare_vm {
+struct auto_repair_vm {
 	uint64_t id;
 	struct mono settled; /* its present fault counts from then on */
 	struct mono retry;
@@ -31,27 +32,27 @@ struct mirrorcare_vm {
 };
 
 struct turn {
-	struct mirrorcare *care;
+	struct auto_repair *care;
 	const struct guard_io *io;
 	struct mono now;
 	const struct vm *vm;
-	struct mirrorcare_vm *own;
+	struct auto_repair_vm *own;
 };
 
 void
-mirrorcare_free(struct mirrorcare *c)
+auto_repair_free(struct auto_repair *c)
 {
 	x_free(c->v);
 }
 
-static struct mirrorcare_vm *
-entry_of(struct mirrorcare *c, const struct vm *vm, struct mono now)
+static struct auto_repair_vm *
+entry_of(struct auto_repair *c, const struct vm *vm, struct mono now)
 {
 	for (size_t i = 0; i < c->n; i++)
 		if (c->v[i].id == vm->id)
 			return &c->v[i];
 	c->v = x_grow(c->v, c->n, &c->cap, sizeof *c->v);
-	c->v[c->n] = (struct mirrorcare_vm){ .id = vm->id,
+	c->v[c->n] = (struct auto_repair_vm){ .id = vm->id,
 		.resync_percent = -1,
 		.settled = mono_add_ms(now, SETTLE_MS) };
 	return &c->v[c->n++];
@@ -133,7 +134,7 @@ repair_is_due(const struct turn *t)
 static void
 repair(const struct turn *t)
 {
-	struct mirrorcare_vm *own = t->own;
+	struct auto_repair_vm *own = t->own;
 	struct err why;
 	struct plan p;
 
@@ -157,7 +158,7 @@ repair(const struct turn *t)
 static void
 watch_resync(const struct turn *t, int percent)
 {
-	struct mirrorcare_vm *own = t->own;
+	struct auto_repair_vm *own = t->own;
 	struct plan p;
 
 	if (percent != own->resync_percent)
@@ -214,7 +215,7 @@ compare(const struct turn *t)
 }
 
 bool
-mirrorcare_turn(struct mirrorcare *c, const struct guard_io *io,
+auto_repair_turn(struct auto_repair *c, const struct guard_io *io,
     uint32_t cluster, struct mono now, bool listed)
 {
 	bool wants_listing = false;

@@ -5,16 +5,16 @@
 
 /* Guard's schedule of repairs and comparisons of mirrors, in the cluster of
  * ha enable. Begin with a zeroed one. */
-struct mirrorcare {
-	struct mirrorcare_vm *v;
+struct auto_repair {
+	struct auto_repair_vm *v;
 	size_t n, cap;
 	uint64_t comparison; /* the last such job; or 0 */
 };
 
-void mirrorcare_free(struct mirrorcare *c);
+void auto_repair_free(struct auto_repair *c);
 /* Begins the jobs that are due. Returns whether one needs a fresh inventory,
  * which it has if `listed`. */
-bool mirrorcare_turn(struct mirrorcare *c, const struct guard_io *io,
+bool auto_repair_turn(struct auto_repair *c, const struct guard_io *io,
     uint32_t cluster, struct mono now, bool listed);
 
 #endif

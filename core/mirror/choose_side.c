@@ -1,5 +1,6 @@
-/* A reachable peer keeps a snapshot and gives way at once. An absent one must
- * be off; what it has written alone makes a split brain when it returns. */
+/* Plans `replica choose` for a mirror: one side's data wins. A reachable peer
+ * keeps a snapshot and gives way at once. An absent one must be off; what it
+ * has written alone makes a split brain when it returns. */
 #include "core/mirror/choose_side.h"
 
 #include <stdio.h>

@@ -1,5 +1,6 @@
-/* A conversion and its undo each take one restart. All that can fail or take
- * long comes before the shutdown. */
+/* Plans the conversion of a VM's disks to DRBD mirrors, and back. A conversion
+ * and its undo each take one restart. All that can fail or take long comes
+ * before the shutdown. */
 #include "core/mirror/convert.h"
 
 #include <stdio.h>

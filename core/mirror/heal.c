@@ -1,6 +1,7 @@
-/* Only a host without the resource, or without its LV, gets an empty side. For
- * all other sides, DRBD decides which is newer, and a split brain is left to
- * the operator. */
+/* Plans the repair of a mirror that has lost a side or its connection. Only a
+ * host without the resource, or without its LV, gets an empty side. For all
+ * other sides, DRBD decides which is newer, and a split brain is left to the
+ * operator. */
 #include "core/mirror/heal.h"
 
 #include <stdio.h>

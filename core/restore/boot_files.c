@@ -1,4 +1,5 @@
-/* The boot files of a backup become copies: see core/pools/bootcopy.h. */
+/* Restores the kernel and ramdisk of a backup, as the copies that
+ * core/pools/bootcopy.h describes. */
 #include "core/restore/boot_files.h"
 
 #include <string.h>

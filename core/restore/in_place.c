@@ -1,5 +1,5 @@
-/* The restore of a backup into the VM that it was made of. New volumes are
- * filled while the VM still runs, so a failure loses nothing.
+/* Plans the restore of a backup into the VM that it was made of. New volumes
+ * are filled while the VM still runs, so a failure loses nothing.
  *
  * Overwriting removes the old volumes first, once the backup has been read in
  * full. The new ones still get their names last, so not even plain xl can start

@@ -1,4 +1,4 @@
-/* The restore of a backup as a new VM, or in place of a lost one. */
+/* Plans the restore of a backup as a new VM, or in place of a lost one. */
 #include "core/restore/restore.h"
 
 #include <string.h>

@@ -1,5 +1,6 @@
-/* The definition of a test's domain. Only listed settings stay, so no device,
- * socket or file that a later Xen adds can connect the copy to production. */
+/* Writes the definition of the domain that a restore test boots. Only listed
+ * settings stay, so no device, socket or file that a later Xen adds can connect
+ * the copy to production. */
 #include <stdio.h>
 #include <string.h>
 

@@ -1,6 +1,6 @@
-/* A whole cluster from its backups. A VM that exists is skipped, so the same
- * command continues after an interruption. Each host restores one VM at a time,
- * the most important first. */
+/* Plans the restore of a whole cluster from its backups. A VM that exists is
+ * skipped, so the same command continues after an interruption. Each host
+ * restores one VM at a time, the most important first. */
 #include "core/restore/whole_cluster.h"
 
 #include <fnmatch.h>

@@ -1,4 +1,5 @@
-/* Lists what there is to pick from, each with what a choice depends on. */
+/* Lists the hosts, pools and other choices that a form offers, each with the
+ * facts that help to choose. */
 #include "tui/call/choices.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* Lists as people type them. */
+/* Splits a comma-separated list that a user has typed. */
 #include "tui/call/commas.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* The words of `edit`, for the shell and the console. */
+/* Parses the arguments of `edit`, for the shell and the console. */
 #include "tui/call/edit_parse.h"
 
 #include <stdio.h>

@@ -1,4 +1,6 @@
-/* A name never means a file on another machine unless the output says so. */
+/* Finds the files that a command names, on this machine or on the one where it
+ * was typed. A name never means a file on another machine unless the output
+ * says so. */
 #include "tui/call/file_operands.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* What commands use to fill their forms. */
+/* Helpers with which a command fills the fields of its form. */
 #include "tui/call/form_fields.h"
 
 #include "core/actions/comeback.h"

@@ -1,4 +1,4 @@
-/* The options of `history`, for the shell and the console. */
+/* Parses the options of `history`, for the shell and the console. */
 #include "tui/call/history_query.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-/* Tables of commands such as `volume list`. */
+/* Builds the table of a command such as `volume list`. */
 #include "tui/call/listing.h"
 
 #include <ctype.h>

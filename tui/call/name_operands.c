@@ -1,4 +1,5 @@
-/* The names among a command's operands: their lists, and the mistyped ones. */
+/* Expands the lists of names among a command's operands, and refuses a name
+ * that matches nothing. */
 #include "tui/call/name_operands.h"
 
 #include <string.h>

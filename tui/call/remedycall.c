@@ -1,4 +1,4 @@
-/* A remedy as a call of its command. */
+/* Turns a remedy into a call of its command. */
 #include "tui/call/remedycall.h"
 
 #include <string.h>

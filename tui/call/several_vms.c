@@ -1,5 +1,6 @@
-/* Each VM gets the plan that it would get alone. Those plans do not know of
- * each other, so whatever only one of them can have is refused. */
+/* Applies a command for one VM to several. Each VM gets the plan that it would
+ * get alone. Those plans do not know of each other, so whatever only one of
+ * them can have is refused. */
 #include "tui/call/several_vms.h"
 
 #include <stdio.h>

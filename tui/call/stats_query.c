@@ -1,5 +1,5 @@
-/* The arguments of `stats`, for the shell and the console. They need no host,
- * as the past matters most when one is down. */
+/* Parses the arguments of `stats`, for the shell and the console. They need no
+ * host, as the past matters most when one is down. */
 #include "tui/call/stats_query.h"
 
 #include <stdio.h>

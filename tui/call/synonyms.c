@@ -1,5 +1,5 @@
-/* What other tools call our commands. A synonym finds a command but never runs
- * it, because the other tool may mean something else by it. */
+/* The names that other tools have for our commands. A synonym finds a command
+ * but never runs it, because the other tool may mean something else by it. */
 #include "tui/call/synonyms.h"
 
 #include <string.h>

@@ -150,7 +150,7 @@ schedule_replicas(struct guarding *d)
 		else
 			d->listing_replicas |= replicator_is_due(&io, i);
 		d->listing_replicas |=
-		    mirrorcare_turn(&d->mirrors, &io, i, loop_now(), listed);
+		    auto_repair_turn(&d->mirrors, &io, i, loop_now(), listed);
 	}
 	if (d->listing_replicas)
 		work_inventory(d->work,
@@ -184,7 +184,7 @@ guarding_close(struct guarding *d)
 			guard_free(d->guards[i]);
 		}
 	x_free(d->guards);
-	mirrorcare_free(&d->mirrors);
+	auto_repair_free(&d->mirrors);
 }
 
 static void

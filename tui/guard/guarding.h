@@ -18,7 +18,7 @@ struct guarding {
 	int64_t ending_ms;     /* a reload has waited since then; or 0 */
 	struct guard **guards; /* by cluster; NULL: it is not guarded */
 	struct backupsched backups;
-	struct mirrorcare mirrors;
+	struct auto_repair mirrors;
 	struct mono replicas_due;
 	bool listing_replicas; /* the storage, for them */
 	bool quiet;            /* for tests of the demo: it starts no job */

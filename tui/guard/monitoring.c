@@ -1,5 +1,6 @@
-/* Connects core/monitor with its runner and the history. Actions have their
- * own queue, so that checks which hang cannot delay them. */
+/* Runs guard's service checks and notifications, and records them in the
+ * history. Actions have their own queue, so that checks which hang cannot delay
+ * them. */
 #include "tui/guard/monitoring.h"
 
 #include <stdio.h>

@@ -1,6 +1,7 @@
-/* The installed program is the file that this process's command line would
- * start now. A package may so take the place of a copy in /usr/local. With
- * exec, systemd and Pacemaker see no restart. */
+/* Notices a newly installed xendeck, tests it, and changes to it. The installed
+ * program is the file that this process's command line would start now. A
+ * package may so take the place of a copy in /usr/local. With exec, systemd and
+ * Pacemaker see no restart. */
 #include "tui/guard/upgrade.h"
 
 #include <limits.h>

@@ -1,4 +1,4 @@
-/* From options to the settings that they are named after. */
+/* Turns a command's options into the settings that they are named after. */
 #include "tui/cmd/config/settings_options.h"
 
 #include <stdio.h>

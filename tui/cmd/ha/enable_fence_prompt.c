@@ -1,4 +1,5 @@
-/* The short form of `fence add`, for ha enable. The hosts test the answers. */
+/* Asks at the terminal for the hosts' fence devices, for ha enable and host
+ * add. The hosts test the answers. */
 #include "tui/cmd/ha/enable_fence_prompt.h"
 
 #include <stdio.h>

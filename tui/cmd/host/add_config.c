@@ -1,5 +1,6 @@
-/* Drafts the configuration to reach the new hosts, and again with the names and
- * addresses that they report. The order of the hosts stays the same. */
+/* Drafts the configuration for host add: first to reach the new hosts, and
+ * again with the names and addresses that they report. The order of the hosts
+ * stays the same. */
 #include "tui/cmd/host/add_config.h"
 
 #include <errno.h>

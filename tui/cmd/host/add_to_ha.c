@@ -1,4 +1,5 @@
-/* Every refusal comes before the first change to a server. */
+/* The part of host add for a cluster under ha enable, whose nodes the new hosts
+ * become. Every refusal comes before the first change to a server. */
 #include "tui/cmd/host/add_to_ha.h"
 
 #include <unistd.h>

@@ -1,4 +1,5 @@
-/* A download is trusted only by its checksum. */
+/* Parses the file or URL of an image or ISO, with its --checksum. A download is
+ * trusted only by its checksum. */
 #include "tui/cmd/storage/download.h"
 
 #include <stdio.h>

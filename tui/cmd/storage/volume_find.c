@@ -1,4 +1,5 @@
-/* Which volume or pool a command means, and the forms that offer them. */
+/* Finds the volume or pool that a command names, and offers them in its form.
+ */
 #include "tui/cmd/storage/volume_find.h"
 
 #include <string.h>

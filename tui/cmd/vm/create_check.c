@@ -1,4 +1,5 @@
-/* What no guest can run with is refused. What is only unusual gets a warning.
+/* Checks the options of a new VM. What no guest can run with is refused. What
+ * is only unusual gets a warning.
  */
 #include "tui/cmd/vm/create_check.h"
 

@@ -1,4 +1,5 @@
-/* An option that takes a list may be repeated, or have commas. The items of
+/* Parses the options of create, import and clone. An option that takes a list
+ * may be repeated, or have commas. The items of
  * --bridge, --vlan and --mac belong to the NICs in their order. */
 #include "tui/cmd/vm/create_read.h"
 

@@ -1,5 +1,5 @@
-/* When and where a VM runs. `set` takes these options too; `config vm` gives
- * them a form of their own. */
+/* config vm: the rules for when and where a VM runs. `set` takes these options
+ * too; `config vm` gives them a form of their own. */
 #include "tui/cmd/vm/set_rules.h"
 
 #include <stdio.h>

@@ -19,7 +19,7 @@
 enum { MINUTE_S = 60, HOUR_S = 3600, DAY_S = 86400 };
 
 static struct world w;
-static struct mirrorcare care;
+static struct auto_repair care;
 static struct jobs *jobs;
 static unsigned begun[TASKSTEPS];
 static bool jobs_stay_open;
@@ -75,8 +75,8 @@ pass(int seconds, const char *on_h0, const char *on_h1)
 		report(0, on_h0);
 		report(1, on_h1);
 		model_tick(w.model, w.now, w.now.ns / 1000000, &next);
-		if (mirrorcare_turn(&care, &io, 0, w.now, false))
-			mirrorcare_turn(&care, &io, 0, w.now, true);
+		if (auto_repair_turn(&care, &io, 0, w.now, false))
+			auto_repair_turn(&care, &io, 0, w.now, true);
 	}
 }
 
@@ -93,7 +93,7 @@ begin(void **state)
 	world_link(&w, 0, LINK_LIVE, NULL);
 	world_link(&w, 1, LINK_LIVE, NULL);
 	jobs = jobs_new(&w.conf, "key");
-	care = (struct mirrorcare){ NULL };
+	care = (struct auto_repair){ NULL };
 	memset(begun, 0, sizeof begun);
 	jobs_stay_open = false;
 	pass(MINUTE_S, SYNCED("Primary"), SYNCED("Secondary"));
@@ -105,7 +105,7 @@ static int
 end(void **state)
 {
 	(void)state;
-	mirrorcare_free(&care);
+	auto_repair_free(&care);
 	jobs_free(jobs);
 	world_free(&w);
 	return 0;
