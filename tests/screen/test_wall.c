@@ -225,7 +225,7 @@ fail_over(struct scene *s, bool early)
 	struct wall w;
 
 	wall_init(&w, s->model, s->alarms, s->now);
-	wall_journal_init(&h, s->model, s->alarms, &w);
+	wall_journal_init(&h, s->model, s->alarms, &w.journal);
 	if (early)
 		wall_journal_ears(&h).oath(&h, &o);
 	scene_link(s, BETA, LINK_DOWN, "beta.example.net: no route to host",

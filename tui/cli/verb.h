@@ -9,6 +9,7 @@
 #include "core/config/conf_errors.h"
 #include "core/query/query.h"
 #include "tui/call/call.h"
+#include "tui/guard/daemon.h"
 
 /* One verb, one file, one entry in verbs.c. A verb returns its exit code, which
  * is an enum err_kind; the last is for hosts that could not be reached. */
@@ -181,12 +182,6 @@ int info_session(struct session *s, const struct verb_call *call);
 
 /* What verb_conf checks beyond the file's own rules. */
 void verb_check_conf(const struct conf *conf, struct conf_errors *errs);
-
-enum guard_role {
-	GUARD_PLAIN,
-	GUARD_RESOURCE, /* of Pacemaker: it copies its state to the other hosts */
-	GUARD_STAND_IN, /* it only raises alarms, until that one runs again */
-};
 
 int verb_guard_run(const struct verb_ctx *ctx, enum guard_role role);
 

@@ -70,8 +70,8 @@ take_state(void *arg, enum onlook_state state, const char *why)
 	struct wall_journal *h = arg;
 	char text[600];
 
-	if (h->wall != NULL)
-		h->wall->journal = state;
+	if (h->state != NULL)
+		*h->state = state;
 	notice_follow(h->model);
 	h->news++;
 	if (why == NULL)
@@ -98,9 +98,9 @@ wall_journal_ears(struct wall_journal *h)
 
 void
 wall_journal_init(struct wall_journal *h, struct model *m,
-    struct alarms *a, struct wall *w)
+    struct alarms *a, enum onlook_state *state)
 {
-	*h = (struct wall_journal){ .model = m, .alarms = a, .wall = w };
+	*h = (struct wall_journal){ .model = m, .alarms = a, .state = state };
 }
 
 void

@@ -6,7 +6,6 @@
 #include "core/base/mono.h"
 #include "core/jobs/oath.h"
 #include "core/jobs/onlooker.h"
-#include "tui/wall/wall.h"
 
 /* What the wall hears of operators through their journal, and makes of it:
  * alarms that are known, hosts that are kept empty, VMs that somebody swore to
@@ -15,14 +14,14 @@
 struct wall_journal {
 	struct model *model;
 	struct alarms *alarms;
-	struct wall *wall;
+	enum onlook_state *state; /* gets that of the journal; or NULL */
 	struct oaths oaths;
 	unsigned news; /* counts what wants a new frame */
 };
 
 /* All three must outlive it. */
 void wall_journal_init(struct wall_journal *h, struct model *m,
-    struct alarms *a, struct wall *w);
+    struct alarms *a, enum onlook_state *state);
 void wall_journal_free(struct wall_journal *h);
 
 /* For wiring_onlook. */

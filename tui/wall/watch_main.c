@@ -298,7 +298,7 @@ open_hosts(struct watch *w, bool demo)
 	w->alarms = alarms_new(&w->conf);
 	wiring_open(&w->wiring, &w->conf, &sink);
 	foresight_open(&w->foresight, &w->wiring, w->model);
-	wall_journal_init(&w->journal, w->model, w->alarms, &w->wall);
+	wall_journal_init(&w->journal, w->model, w->alarms, &w->wall.journal);
 	ears = wall_journal_ears(&w->journal);
 	if (!demo) /* its operators have no journal but in memory */
 		wiring_onlook(&w->wiring, &ears);
