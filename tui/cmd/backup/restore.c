@@ -1,0 +1,268 @@
+/* backup restore, and the commands that export from a backup: extract and key.
+ */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/model/hostbound.h"
+#include "core/model/lost.h"
+#include "core/pools/copies.h"
+#include "core/pools/vmdisk.h"
+#include "core/restore/boot_files.h"
+#include "core/restore/restore.h"
+#include "core/storage/backup.h"
+#include "tui/cmd/backup/backup_entry.h"
+#include "tui/cmd/backup/list.h"
+#include "tui/cmd/backup/lost_vm_options.h"
+#include "tui/cmd/vm/create_check.h"
+
+static const struct manifest *
+read_restore(struct verb_result *out, struct newvm *n,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	const struct manifest *x = verb_call_count(call, 1, err) == 0 ?
+	    restore_manifest(m, verb_call_stored_vm(call, 0),
+		verb_call_option(call, "--backup"), err) :
+	    NULL;
+
+	if (x == NULL)
+		return NULL;
+	verb_backup_warn(out, m);
+	*n = (struct newvm){ .name = x->vm,
+		.cluster = x->cluster,
+		.pool_name = verb_call_option(call, "--pool"),
+		.seed = call->seed };
+	return verb_call_place(&n->cluster, &n->host, call, m, err) == 0 ? x :
+									   NULL;
+}
+
+static int
+add_restore(struct verb_result *out, const struct vm *vm,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct buf destroyed = BUF_INIT(TASK_MAX);
+	char label[16];
+	const struct restore_over how = { vm, verb_call_option(call, "--disk"),
+		label,
+		verb_call_flag(call, "--overwrite") ? &destroyed : NULL };
+	int rc;
+
+	snprintf(label, sizeof label, "%06x",
+	    (unsigned)(call->seed & 0xffffff));
+	rc = restore_over(&out->plan, &how, m, err);
+	if (destroyed.len > 0)
+		verb_warn(out,
+		    "Once the backup is verified, this destroys "
+		    "permanently:%s\n"
+		    "If the restore fails after that, %s cannot start until "
+		    "you repeat it.",
+		    destroyed.p, vm->name);
+	buf_free(&destroyed);
+	return rc;
+}
+
+static int
+plan_over(struct verb_result *out, const struct vm *vm,
+    const struct revive *how, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	bool mends = verb_call_option(call, "--disk") == NULL &&
+	    restore_boot_mends(vm, &inventory_of(m)->manifest, m);
+	const struct def *d;
+	struct downtime down;
+	uint32_t host;
+
+	if (!verb_call_flag(call, "--overwrite"))
+		verb_warn(out,
+		    "The present disks of %s are set aside until you purge "
+		    "them.",
+		    vm->name);
+	if (copies_keep_content(m, vm) != NULL)
+		verb_warn(out, "%s", copies_keep_content(m, vm));
+	snprintf(out->word, sizeof out->word, "%s", vm->name);
+	if ((mends ? verb_stop : verb_stop_checked)(&down, out, call, vm, m,
+		err) != 0 ||
+	    add_restore(out, vm, call, m, err) != 0)
+		return -1;
+	if (!how->start || vm->ncopies > 0)
+		return verb_restart(&down, out, m, err);
+	if ((d = vmdisk_definition(&host, vm, m, err)) == NULL)
+		return -1;
+	if (hostbound_check(m, d, host, err) != 0)
+		return err_prefix(err, "--start");
+	return revive_start(&out->plan, how, d, host, m, err);
+}
+
+static int
+check_over(const struct vm *vm, const struct newvm *n, const struct revive *how,
+    const struct model *m, struct err *err)
+{
+	const struct host *h = model_host(m, vm->host);
+
+	if (vm->ncopies > 0 && h->health != HOST_LIVE)
+		return err_set(err, ERR_REFUSED,
+		    "%s is on %s, which is unreachable; if it is down, run: "
+		    "xendeck failover %s",
+		    vm->name, h->name, h->name);
+	if (n->host != MODEL_NONE || n->pool_name != NULL)
+		return err_set(err, ERR_USAGE,
+		    "%s exists; to restore it elsewhere, delete it first or "
+		    "use --as",
+		    vm->name);
+	if (how->without_missing)
+		return err_set(err, ERR_USAGE,
+		    "%s exists; remove its devices with xendeck set", vm->name);
+	return 0;
+}
+
+static int
+plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
+    const struct revive *how, const struct model *m, struct err *err)
+{
+	char source[BACKUP_LABEL];
+
+	out->plan.title = x_asprintf("restore %s from backup %s", n->name,
+	    restore_label(source, x, m));
+	if (x->rules[0] != '\0' &&
+	    conf_find_vm(model_conf(m), n->cluster, n->name) == NULL)
+		verb_warn(out, "No rule matches %s. Its rule was: %s", n->name,
+		    x->rules);
+	verb_create_warn_name(out, n, m);
+	if (restore_new(&out->plan, n, x, how, m, err) != 0)
+		return -1;
+	if (n->told.len > 0)
+		verb_warn(out, "%s", n->told.p);
+	out->harmless = !how->start;
+	if (n->lost != NULL) {
+		verb_revive_warn(out, n->lost, m);
+		out->harmless &= !model_vm_stale(m, n->lost);
+		if (lost_replica(m, n->lost) != NULL) {
+			verb_warn(out,
+			    "The next round may overwrite its replica.");
+			out->harmless = false;
+		}
+	}
+	verb_preview(out,
+	    "Restore backup %s as %s on %s, in pool %s. It is %s started.",
+	    source, n->name, model_host(m, n->host)->name, n->pool->name,
+	    how->start ? "then" : "not");
+	return 0;
+}
+
+static int
+plan_restore(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const char *as = verb_call_option(call, "--as");
+	struct newvm n;
+	const struct manifest *x = read_restore(out, &n, call, m, err);
+	const struct vm *vm;
+	struct revive how;
+	int rc;
+
+	if (x == NULL || verb_revive_read(&how, call, m, err) != 0)
+		return -1;
+	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
+	if (vm != NULL && !lost_is(m, vm)) {
+		if (check_over(vm, &n, &how, m, err) != 0)
+			return -1;
+		return plan_over(out, vm, &how, call, m, err);
+	}
+	if (verb_call_option(call, "--disk") != NULL)
+		return err_set(err, ERR_USAGE,
+		    "--disk restores into the existing VM");
+	if (as != NULL && verb_call_flag(call, "--overwrite"))
+		return err_set(err, ERR_USAGE,
+		    "--overwrite restores into the existing VM; leave out "
+		    "--as");
+	if (as == NULL && strstr(x->vm, "..") != NULL)
+		return err_set(err, ERR_USAGE,
+		    "another VM has its name; add --as NAME");
+	if (as == NULL && verb_call_option(call, "--backup") == NULL &&
+	    restore_check_newest(x, m, err) != 0)
+		return -1;
+	n.name = as != NULL ? as : x->vm;
+	rc = plan_new(out, &n, x, &how, m, err);
+	newvm_free(&n);
+	return rc;
+}
+
+/* extract and key. */
+static int
+plan_export(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	enum taskstep_id step =
+	    taskstep_named(call->verb->name + strlen("backup "))->id;
+	const char *file = verb_call_option(call, "--to"),
+		   *vdev = verb_call_option(call, "--disk");
+	struct newvm n;
+	const struct manifest *x = read_restore(out, &n, call, m, err);
+	const struct manifest_disk *disk;
+	struct task t;
+
+	if (x == NULL)
+		return -1;
+	if (file == NULL)
+		return err_set(err, ERR_USAGE, "expected --to FILE");
+	for (disk = x->disks; vdev != NULL && strcmp(disk->vdev, vdev) != 0;)
+		if (++disk == x->disks + x->ndisks)
+			return err_set(err, ERR_FAILED,
+			    "the backup has no disk %s", vdev);
+	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
+	STEP_PUT(&t.args, .backup.id = x->id, .backup.vdev = disk->vdev,
+	    .backup.bytes = disk->bytes, .backup.sum = disk->sum, .file = file);
+	task_step(&t, TASK_FINISH, step, "write %s", file);
+	if (step == TASKSTEP_EXTRACT) {
+		char *part = x_asprintf("%s.%08" PRIx32, file, t.token);
+
+		STEP_PUT(task_recovery(&t, TASK_THEN_CLEAN), .part = part);
+		x_free(part);
+	}
+	task_add(&out->plan, &t, "write %s", file);
+	out->harmless = true;
+	return 0;
+}
+
+#define WHICH                                                                  \
+	{ "--backup", NULL, "ID",                                              \
+		"or a day or time; by default the newest undamaged one" },     \
+	    OPTION_BACKUP_CLUSTER, OPTION_STORE
+#define WHERE                                                                  \
+	{ "--on", NULL, "HOST", "restore on this host" },                      \
+	{                                                                      \
+		"--pool", NULL, "NAME", "restore into this pool"               \
+	}
+
+static const struct verb_option restoring[] = {
+	{ "--as", NULL, "NAME", "as another VM, with a new UUID and MAC" },
+	{ "--disk", NULL, "VDEV", "only this disk, such as xvda" },
+	OPTION_STOP,
+	{ "--overwrite", NULL, NULL,
+	    "verify the backup, then destroy the present disks for space" },
+	WHICH,
+	WHERE,
+	OPTION_START,
+	OPTION_WITHOUT_MISSING,
+	OPTION_HOST_DOWN,
+	{ .name = NULL },
+};
+static const struct verb_option exporting[] = {
+	{ "--disk", NULL, "VDEV", "by default the first disk" },
+	{ "--to", NULL, "FILE", "required: a new file on this machine" },
+	WHICH,
+	{ .name = NULL },
+};
+
+BACKUP_VERB(restore, "VM", restoring, plan_restore, WANT_POOLS | WANT_MANIFEST,
+    FOR_VM | FOR_BACKUP, &verb_backup_restore_form,
+    "restore a VM from its backup", "backup restore web1 --as web1-copy");
+BACKUP_VERB(extract, "VM", exporting, plan_export, WANT_MANIFEST, FOR_BACKUP,
+    &verb_backup_extract_form, "write a backed-up disk to a read-only image",
+    "backup extract web1 --to web1.img",
+    .files = FILES({ FILE_NEW, .option = "--to" }));
+BACKUP_VERB(key, "VM", exporting + 1, plan_export, WANT_MANIFEST, FOR_BACKUP,
+    &verb_backup_key_form, "export a repository's encryption key",
+    "backup key web1 --to web1.key",
+    .files = FILES({ FILE_NEW, .option = "--to" }));
