@@ -9,7 +9,7 @@
 #include "core/model/crash.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
-#include "core/protect/poolfault.h"
+#include "core/protect/verdict.h"
 
 enum {
 	RENEW_MS = 30000, /* of NOTICE_BOOT and NOTICE_ABSENT */
@@ -298,16 +298,6 @@ open_for(struct incident_review *r, enum incident_kind kind,
 	return incidents_add(&r->all, r->model, kind, r->cluster, h->name);
 }
 
-/* Without guard, only its entry for xendomains may tell. */
-static bool
-should_run(const struct model *m, const struct vm *vm)
-{
-	return vm_runs(vm) || wanted_is_missing(m, vm) ||
-	    (vm->defined &&
-		hostsetup_get(model_setup(m, vm->def_host), "boot", vm->name) !=
-		    NULL);
-}
-
 static void
 find_lost_pool(struct incident_review *r, const struct vm *vm)
 {
@@ -315,9 +305,8 @@ find_lost_pool(struct incident_review *r, const struct vm *vm)
 	const struct host *h;
 	uint32_t host;
 
-	if (!should_run(m, vm) ||
-	    (vm->conf != NULL && vm->conf->watch == TRI_NO) ||
-	    (host = poolfault_host(m, vm)) == MODEL_NONE ||
+	if ((vm->conf != NULL && vm->conf->watch == TRI_NO) ||
+	    (host = verdict_failed_pool(m, vm)) == MODEL_NONE ||
 	    is_down_in_incident(r, vm->name))
 		return;
 	h = model_host(m, host);

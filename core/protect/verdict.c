@@ -21,10 +21,27 @@ verdict_should_run(const struct model *m, const struct vm *vm)
 		(vm->conf != NULL && vm->conf->autostart == TRI_YES));
 }
 
+/* Without guard, only a VM's entry for xendomains may show that it was meant to
+ * start with its host. */
+static bool
+starts_at_boot(const struct model *m, const struct vm *vm)
+{
+	return vm->defined &&
+	    hostsetup_get(model_setup(m, vm->def_host), "boot", vm->name) !=
+	    NULL;
+}
+
+uint32_t
+verdict_failed_pool(const struct model *m, const struct vm *vm)
+{
+	return verdict_should_run(m, vm) || starts_at_boot(m, vm) ?
+	    poolfault_host(m, vm) :
+	    MODEL_NONE;
+}
+
 void
 verdict_run(struct gap *g, const struct model *m, const struct vm *vm)
 {
-	bool should_run = verdict_should_run(m, vm);
 	uint32_t host;
 
 	gap_init(g, vm);
@@ -32,11 +49,11 @@ verdict_run(struct gap *g, const struct model *m, const struct vm *vm)
 		gap_open(g, GAP_STRANDED, vm->host, NULL, m);
 	else if (lost_is(m, vm))
 		gap_open(g, GAP_LOST, vm->host, NULL, m);
-	else if (should_run && (host = poolfault_host(m, vm)) != MODEL_NONE)
+	else if ((host = verdict_failed_pool(m, vm)) != MODEL_NONE)
 		gap_open(g, GAP_POOL_FAILED, host, NULL, m);
 	else if (vm_has_crashed(vm))
 		gap_open(g, GAP_CRASHED, vm->host, NULL, m);
-	else if (should_run && !vm_runs(vm))
+	else if (!vm_runs(vm) && verdict_should_run(m, vm))
 		gap_open(g, GAP_DOWN, vm->host, NULL, m);
 	else if (hostfault_hits(m, vm, HOSTFAULT_UPLINK))
 		gap_open(g, GAP_NO_UPLINK, vm->host, NULL, m);

@@ -6,6 +6,7 @@
 #include "core/alarms/alarm_advice.h"
 #include "core/alarms/incident_review.h"
 #include "core/guard/guard_priv.h"
+#include "core/protect/verdict.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -356,6 +357,8 @@ a_failed_pool_moves_nothing(void **state)
 static void
 miss_pool(const char *its_disk, const char *facts)
 {
+	struct gap gap;
+
 	disk = its_disk;
 	world_undom(&w, 0, 1);
 	w.obs[0].host.uptime_s = OBS_BOOT_S;
@@ -364,6 +367,9 @@ miss_pool(const char *its_disk, const char *facts)
 	w.obs[0].host.uptime_s++;
 	pass(5, facts, UP);
 	expect(INCIDENT_POOL, "web is down", REMEDY_REPAIR_POOL);
+	verdict_run(&gap, w.model,
+	    model_find_vm(w.model, 0, &(struct uuid){ { 0 } }, "web"));
+	assert_int_equal(gap.kind, GAP_POOL_FAILED);
 }
 
 static void
