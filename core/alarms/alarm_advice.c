@@ -6,6 +6,7 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
+#include "core/commands/unfinished.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/verdict.h"
 
@@ -87,7 +88,7 @@ for_unfinished(const struct notice *job, const struct host *h,
 {
 	FOR_EACH_HOST (other, m)
 		if (other->health != HOST_LIVE &&
-		    strstr(job->text, other->name) != NULL)
+		    unfinished_needs_host(job, other->name))
 			return remedy_for_host(m, other);
 	return (struct remedy){ REMEDY_REPAIR_VOLUMES, .host = h };
 }

@@ -1,6 +1,8 @@
 /* Which alarms only follow from an incident or from an absent host. Each cause
  * has an alarm of its own or a time limit, so no fault stays silent for ever.
  */
+#include <ctype.h>
+
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
 #include "core/base/mem.h"
@@ -105,6 +107,33 @@ is_mirror_with(const struct alarm *x, const struct host *h,
 	return peer == MODEL_NONE || peer == h->id;
 }
 
+/* Whether the item has that name as a word: "fence-xen1" has xen1, and "node
+ * xen10" has not. */
+static bool
+has_word(const char *item, const char *name)
+{
+	size_t n = strlen(name);
+
+	for (const char *at = item; (at = strstr(at, name)) != NULL; at++)
+		if ((at == item || !isalnum((unsigned char)at[-1])) &&
+		    !isalnum((unsigned char)at[n]))
+			return true;
+	return false;
+}
+
+/* Whether the item is about that host. Of xen and xen-b, the longer name wins.
+ */
+static bool
+names_host(const char *item, const struct host *h, const struct model *m)
+{
+	FOR_EACH_HOST (other, m)
+		if (strlen(other->name) > strlen(h->name) &&
+		    has_word(other->name, h->name) &&
+		    has_word(item, other->name))
+			return false;
+	return has_word(item, h->name);
+}
+
 /* A Corosync link has one row for all peers, and any may be the other end of a
  * cable. */
 static bool
@@ -118,8 +147,7 @@ needs_host(const struct alarms *a, const struct alarm *x, const struct host *h,
 	if (str_begins(x->item, "drbd "))
 		return is_mirror_with(x, h, m);
 	return str_begins(x->item, "corosync") ||
-	    str_begins(x->item, HOSTFAULT_ITEM) ||
-	    strstr(x->item, h->name) != NULL;
+	    str_begins(x->item, HOSTFAULT_ITEM) || names_host(x->item, h, m);
 }
 
 /* Whether this host, which is away or just back, explains the alarm. */

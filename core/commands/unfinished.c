@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 static const char *
 lines_of(const struct notice *n)
@@ -42,6 +43,41 @@ unfinished_is_of(const struct notice *n, uint32_t cluster, const char *vm)
 
 	return n->cluster == cluster &&
 	    strcmp(STEP_NAME(name, lines_of(n), vm), vm) == 0;
+}
+
+static bool
+calls_host(const struct stepargs *a, const char *host)
+{
+	const char *const named[] = { a->host, a->peer, a->source, a->target,
+		a->replica.host, a->recovery.defined_on };
+	bool found = false;
+
+	for (size_t i = 0; i < sizeof named / sizeof *named; i++)
+		found |= str_same(named[i], host);
+	for (size_t i = 0; i < a->peers.n; i++)
+		found |= str_same(a->peers.v[i], host);
+	for (size_t i = 0; i < a->recovery.renames.n; i++)
+		found |= str_same(a->recovery.renames.v[i].host, host);
+	return found;
+}
+
+bool
+unfinished_needs_host(const struct notice *n, const char *host)
+{
+	struct arena mem = { NULL };
+	const struct recovery_args a =
+	    stepcodec_read(&mem, lines_of(n)).recovery;
+	bool found = false;
+
+	for (size_t i = 0; !found && i < a.pending.n; i++) {
+		const struct stepargs step =
+		    stepcodec_read(&mem, a.pending.v[i].body);
+
+		found = str_same(a.pending.v[i].host, host) ||
+		    calls_host(&step, host);
+	}
+	arena_free(&mem);
+	return found;
 }
 
 static int

@@ -17,6 +17,8 @@ void unfinished_put(struct buf *out, const struct request *r,
 
 /* Whether the task was about that VM. */
 bool unfinished_is_of(const struct notice *n, uint32_t cluster, const char *vm);
+/* Whether one of the remaining steps runs on that host, or calls it. */
+bool unfinished_needs_host(const struct notice *n, const char *host);
 /* -1 while a task may have switched only some disks of that VM. */
 int unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
     struct err *err);
