@@ -15,7 +15,7 @@ says err 'extend its metadata'
 mv "$tmp"/{beta,alpha}/used
 deck 1 c replicate db
 says err 'lvextend --poolmetadatasize .* /dev/alpha/pool'
-lacks err 'could not remove'
+one_sentence # a removal that failed would add another
 has_volumes alpha 'data root'
 
 round='without a rule'
