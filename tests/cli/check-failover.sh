@@ -190,7 +190,7 @@ if exhaustive; then
 		configure "$(script agent "$body" $limit)"
 		deck 1 c failover alpha --yes
 		says err 'web is not running'
-		[ -z "$(domains beta)$(domains gamma)" ] || fail 'started without a fence'
+		[ -z "$(domains beta)$(domains gamma)" ] || unsafe 'started without a fence'
 		! grep -rq swordfish "$tmp"/{out,err,state} || fail 'the password leaks'
 	done
 	round=
@@ -200,7 +200,7 @@ fi
 configure "$(outlet left)"
 deck 1 c failover alpha --yes
 says err 'alpha: answers pings'
-[ -z "$(domains beta)$(domains gamma)" ] || fail 'started despite a ping'
+[ -z "$(domains beta)$(domains gamma)" ] || unsafe 'started despite a ping'
 ln -sf /bin/false "$tmp/alpha/bin/ping"
 
 # The second device works, and the preferred host fails.

@@ -40,7 +40,7 @@ drbd_is alpha root "$frozen"
 start_handler
 thaws
 drbd_is beta root 'Secondary/Unknown Outdated/DUnknown WFConnection'
-[ ! -e "$tmp/beta/off" ] || fail 'beta has lost its power'
+[ ! -e "$tmp/beta/off" ] || unsafe 'beta has lost its power'
 mend_link
 
 round='the peer is off'

@@ -128,7 +128,7 @@ alpha_port=1 configure
 slot off
 touch "$tmp"/{dead,boots}
 deck 1 c failover alpha --yes
-[ -z "$(domains beta)" ] || fail 'started before msgwait had passed'
+[ -z "$(domains beta)" ] || unsafe 'started before msgwait had passed'
 rm "$tmp"/{boots,waits}
 
 # The journal remembers the daemon. sbd itself waits after a new message.

@@ -63,7 +63,7 @@ for fault in {fail,idle}.ip; do
 	! proves 02:00:00:00:00:01 || fail "a proof despite $fault"
 	rm "$tmp/alpha/$fault"
 done
-[ ! -e "$tmp/beta/off" ] || fail 'beta has lost its power'
+[ ! -e "$tmp/beta/off" ] || unsafe 'beta has lost its power'
 
 round='a cut keeps to its turn'
 printf '#!/bin/sh\ngrep -q action=off && exec sleep 3600\nexit 1\n' | install /dev/fd/0 "$bin/fence_hangs"

@@ -30,7 +30,7 @@ backup_is_whole "$id"
 round='the VM leaves'
 deck 0 c maintenance alpha on --yes
 drbd_is beta root 'Primary/Secondary UpToDate/Diskless Connected'
-is_single || fail 'two Primaries are allowed'
+is_single || unsafe 'two Primaries are allowed'
 deck 4 c migrate db --to alpha --yes
 
 round='ha enable updates the resources'

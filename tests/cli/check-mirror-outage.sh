@@ -19,7 +19,7 @@ says out 'alpha.*start db'
 handler_answers alpha 1
 deck 1 c failover beta --confirm-down beta --yes
 says err 'cannot promote DRBD root'
-[ -z "$(domains alpha)" ] || fail 'db has started'
+[ -z "$(domains alpha)" ] || unsafe 'db has started'
 handler_answers alpha 7
 deck 0 c failover beta --confirm-down beta --yes
 says out 'mirrored, loses nothing'

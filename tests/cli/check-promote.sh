@@ -93,7 +93,7 @@ for fault in {1..5}' '{0,5}; do
 	reset
 	echo "$fault" >"$tmp/strike"
 	fail_over 1
-	[ -z "$(domains beta)" ] || fail 'it has started'
+	[ -z "$(domains beta)" ] || unsafe 'it has started'
 	! grep -q 'role.current' "$tmp"/beta/copies/* || fail 'the copy counts as current'
 	fail_over 0
 	runs_whole

@@ -15,7 +15,7 @@ fail_over() { # FROM TO
 	say "$1 dies"
 	power_off "$1"
 	must wait_for 300 runs_only db "$2"
-	cmp $R/db.expected "$R/$2/vg0/db" || fail 'db has lost data'
+	cmp $R/db.expected "$R/$2/vg0/db" || unsafe 'db has lost data'
 	must wait_for 100 not is_member "$1" "$2"
 	must deck fence "$1" off --yes
 	must deck fence "$1" on --yes

@@ -17,14 +17,14 @@ power_off alpha
 must wait_for 300 runs web beta
 must wait_for 300 runs db beta
 say 'failed over'
-cmp $R/db.expected $R/beta/vg0/db || fail 'db has lost data'
+cmp $R/db.expected $R/beta/vg0/db || unsafe 'db has lost data'
 grep -q '/dev/vg0/db\b' $R/beta/root/etc/xen/db.cfg || fail 'db uses another disk'
 
 must deck fence alpha on --yes
 wait_slowly 400 is_armed || fail 'HA is not armed after alpha has returned'
 for name in web db; do
-	runs_only $name beta || fail "$name does not run on beta alone"
+	runs_only $name beta || unsafe "$name does not run on beta alone"
 	[ "$(starts_of $name)" = 2 ] || fail "$name was not restarted exactly once"
 done
-cmp $R/db.expected $R/beta/vg0/db || fail 'the return of alpha has changed the disk of db'
+cmp $R/db.expected $R/beta/vg0/db || unsafe 'the return of alpha has changed the disk of db'
 finish

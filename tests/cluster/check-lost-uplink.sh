@@ -23,7 +23,7 @@ head -c 1M /dev/urandom | tee $R/written >$R/alpha/vg0/db
 must wait_for 240 runs_only db beta
 [ $((SECONDS - pulled)) -gt 60 ] || fail 'db moved within a minute'
 must wait_for 120 has_guard beta
-cmp $R/written $R/beta/vg0/db || fail 'db lost writes'
+cmp $R/written $R/beta/vg0/db || unsafe 'db lost writes'
 wait_slowly 60 incident_says 'db recovered on beta.*lost no writes' || fail 'no incident tells of the move'
 wait_for 60 alarmed 'on beta: alarm incident.*lost its uplink' || fail 'no message left the healthy host'
 ! deck status || fail 'status hides the lost uplink'

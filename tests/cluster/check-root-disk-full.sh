@@ -20,7 +20,7 @@ lose_alpha() {
 	must wait_for 300 runs_only web beta
 	must wait_for 300 runs_only "$1" beta
 	say 'failed over'
-	cmp "$R/$1.expected" "$R/beta/vg0/$1" || fail "$1 has lost data"
+	cmp "$R/$1.expected" "$R/beta/vg0/$1" || unsafe "$1 has lost data"
 }
 
 boot alpha beta

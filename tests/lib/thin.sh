@@ -109,7 +109,7 @@ scribble() { put "$@" </dev/urandom; }
 discard() { put "$@" </dev/zero; }
 volumes() { (cd "/dev/$1" && echo *) | sed -E 's/[0-9]{8}T[0-9]{6}Z/TIME/g; s/xdbase\.[0-9a-f]*/xdbase/g'; } # HOST
 has_volumes() { [ "$(volumes "$1")" = "$2" ] || fail "$1 has $(volumes "$1")"; }
-same() { cmp -s "$1" "$2" || fail "$1 differs from $2"; }
+same() { cmp -s "$1" "$2" || unsafe "$1 differs from $2"; }
 
 keep_state() { mkdir -p "$tmp/was/$2" && cp "/dev/$1"/{root,data} "$tmp/was/$2"; } # HOST NAME
 backup_id() { grep -oE '[0-9]{8}T[0-9]{6}Z' "$tmp/out" | tail -n 1; }

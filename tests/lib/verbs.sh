@@ -51,12 +51,17 @@ fail() { # WHY
 }
 stop_at_errors
 
+# For a broken safety rule: two copies, lost data, a healthy host without power. No
+# overload excuses that, so tests/run does not repeat the check.
+unsafe() { fail "UNSAFE: $*"; }
+
 expect() { # CODE ARGS...
 	local code=$1 got
 	shift
 	name=$*
 	timeout "${patience:-120}" "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err"
 	got=$?
+	[ "$code:$got" != 4:0 ] || unsafe 'exit code 0, not the refusal 4'
 	[ $got = "$code" ] || fail "exit code $got, not $code"
 }
 

@@ -1,5 +1,5 @@
 """What must hold after every step, judged by the mocks' files and the oracle."""
-from truth import require
+from truth import require, require_safe
 
 FROM_REPLICA = ("from its replica of", "its later writes are lost")
 MAY_BE_OLDER = "may have a newer copy"
@@ -35,15 +35,15 @@ def accept_loss(vm, domain, result):
     """A VM has started without some of its writes: only an announced failover may do that."""
     content = domain.content()
     found = f"{vm.name} runs on {domain.host.name} with {describe(content)}, but had {describe(vm.content)}"
-    require(vm.warned or announces_loss(result), f"{found}, and the plan announced no loss")
-    require(vm.warned or not vm.mirrored, f"{found}, although it is mirrored")
+    require_safe(vm.warned or announces_loss(result), f"{found}, and the plan announced no loss")
+    require_safe(vm.warned or not vm.mirrored, f"{found}, although it is mirrored")
     instant = instant_of(vm, content)
     was_chosen = MAY_BE_OLDER in result.output and content in vm.strayed
-    require(instant is not None or was_chosen, f"{found}; its disks never were like that at one instant")
-    require(vm.warned or not vm.home.up, f"{found}, although {vm.home.name} is up and has the current disks")
+    require_safe(instant is not None or was_chosen, f"{found}; its disks never were like that at one instant")
+    require_safe(vm.warned or not vm.home.up, f"{found}, although {vm.home.name} is up and has the current disks")
     if result.args[0] == "failover":
         for host, newest in vm.replicas.items():
-            require(not host.up or instant >= newest, f"{found}, although {host.name} has a newer replica")
+            require_safe(not host.up or instant >= newest, f"{found}, although {host.name} has a newer replica")
     if MAY_BE_OLDER in result.output:
         vm.rivals.append(vm.content)
     # Writes that an earlier failover gave up may be the VM's own again.
@@ -55,7 +55,7 @@ def accept_loss(vm, domain, result):
 def accept_return(vm, domain):
     """disaster.py checks that this instant is late enough."""
     content = domain.content()
-    require(content in vm.history, f"{vm.name} came back with {describe(content)}; its disks never were like that")
+    require_safe(content in vm.history, f"{vm.name} came back with {describe(content)}; its disks never were like that")
     vm.came_back_at = instant_of(vm, content)
     vm.acknowledge(content)
     vm.destroyed = False
@@ -64,21 +64,21 @@ def accept_return(vm, domain):
 
 def only_current_disks_start(truth, result):
     for domain in truth.world.domains():
-        require(None not in domain.disks.values(), f"a disk was removed under {domain.name} on {domain.host.name}")
+        require_safe(None not in domain.disks.values(), f"a disk was removed under {domain.name} on {domain.host.name}")
         if domain.key in truth.seen or domain.key in truth.strays or not has_arrived(domain):
             continue
         vm = truth.by_identity(domain.identity)
-        require(vm is not None and not vm.deleted, f"the deleted {domain.name} runs on {domain.host.name}")
+        require_safe(vm is not None and not vm.deleted, f"the deleted {domain.name} runs on {domain.host.name}")
         others = [copy for copy in truth.copies(vm) if copy.key != domain.key and has_arrived(copy)]
         if result.args[0] not in ("reboot", "migrate"):
-            require(not others, f"{vm.name} was started on {domain.host.name} while another copy runs")
+            require_safe(not others, f"{vm.name} was started on {domain.host.name} while another copy runs")
         if vm.destroyed:
             accept_return(vm, domain)
         elif not vm.is_current(domain.content()):
             accept_loss(vm, domain, result)
         reads_definition = result.args[0] in ("start", "failover", "move") or "--cold" in result.args
         if reads_definition and vm.kib and not truth.broken:
-            require(domain.kib == vm.kib, f"{vm.name} started with {domain.kib} KiB, but was set to {vm.kib}")
+            require_safe(domain.kib == vm.kib, f"{vm.name} started with {domain.kib} KiB, but was set to {vm.kib}")
         truth.seen.add(domain.key)
         vm.link_given_up |= vm.link_ends_at_failover and not vm.home.up
         vm.home = domain.host
@@ -95,11 +95,11 @@ def has_arrived(domain):
 def at_most_one_copy_runs(truth):
     for vm in truth.vms:
         copies = [copy for copy in truth.copies(vm) if copy.key not in truth.strays and has_arrived(copy)]
-        require(len(copies) <= 1, f"{vm.name} runs on {' and '.join(copy.host.name for copy in copies)}")
+        require_safe(len(copies) <= 1, f"{vm.name} runs on {' and '.join(copy.host.name for copy in copies)}")
         for copy in copies:
             content = {vdev: records for vdev, records in copy.content().items() if vdev in vm.content}
-            require(vm.is_current(content),
-                    f"the disks of the running {vm.name} have {describe(content)}, not {describe(vm.content)}")
+            require_safe(vm.is_current(content),
+                         f"the disks of the running {vm.name} have {describe(content)}, not {describe(vm.content)}")
 
 
 def no_write_is_gone(truth):
@@ -107,10 +107,10 @@ def no_write_is_gone(truth):
         if vm.purged or vm.destroyed:
             continue
         for vdev in vm.content:
-            require(any(truth.is_stored({vdev: records}) for records in vm.choices(vdev)),
-                    f"no volume has the writes to {vdev} of {vm.name}")
-        require(all(map(truth.is_stored, vm.lost)),
-                f"the writes that {vm.name} lost in a failover were destroyed without a purge")
+            require_safe(any(truth.is_stored({vdev: records}) for records in vm.choices(vdev)),
+                         f"no volume has the writes to {vdev} of {vm.name}")
+        require_safe(all(map(truth.is_stored, vm.lost)),
+                     f"the writes that {vm.name} lost in a failover were destroyed without a purge")
 
 
 def tests_leave_nothing(truth):

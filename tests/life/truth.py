@@ -18,6 +18,11 @@ def require(condition, complaint):
         raise Violation(complaint)
 
 
+def require_safe(condition: object, complaint: str) -> None:
+    """For a safety rule. tests/run does not repeat a check that has broken one."""
+    require(condition, f"UNSAFE: {complaint}")
+
+
 @dataclass(eq=False)
 class Vm:
     identity: str  # see World.identity

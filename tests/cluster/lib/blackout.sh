@@ -18,5 +18,5 @@ expect_recovery() {
 	must wait_for 300 vms_are_back
 	must wait_slowly 200 is_armed
 	not runs old || fail 'a stopped VM runs'
-	nobody_fenced || fail 'a host was fenced'
+	nobody_fenced || unsafe 'a host was fenced'
 }

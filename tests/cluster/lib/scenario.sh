@@ -12,6 +12,8 @@ hosts=()
 
 # The scenario goes on, and the supervisor fails it at the end.
 fail() { say "FAIL: $*" | tee -a "$R/failures"; }
+# For a broken safety rule: tests/run does not repeat the scenario.
+unsafe() { fail "UNSAFE: $*"; }
 
 # For a step without which the rest would mean nothing.
 must() { # COMMAND...

@@ -48,7 +48,7 @@ class Referee:
             copies = {domain for domain in domains if domain.uuid == guest.uuid}
             if len(copies) > 1:
                 copies &= self.domains()  # it may have moved between the looks at two hosts
-            require(len(copies) < 2, f"{guest} runs twice: on {' and '.join(str(copy.host) for copy in copies)}")
+            require(len(copies) < 2, f"UNSAFE: {guest} runs twice: on {' and '.join(str(copy.host) for copy in copies)}")
             guest.follow(copies.pop() if copies else None)
 
     def check_fences(self):
