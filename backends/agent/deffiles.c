@@ -5,7 +5,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -29,6 +28,7 @@ struct seen {
 struct deffiles {
 	char *dirs;
 	bool blank;
+	const struct caller *caller; /* borrowed; or NULL */
 	bool looked;
 	struct seen *v; /* as of the last look, in order */
 	size_t n, cap;
@@ -74,6 +74,12 @@ void
 deffiles_blank(struct deffiles *d)
 {
 	d->blank = true;
+}
+
+void
+deffiles_for_caller(struct deffiles *d, const struct caller *caller)
+{
+	d->caller = caller;
 }
 
 void
@@ -199,12 +205,32 @@ look(struct deffiles *d)
 
 /* --- Reading -------------------------------------------------------------- */
 
+/* Whether the text may go to the caller. Other programs have *.cfg files too, and
+ * the caller chooses the name of a link, so only the content counts. In Xen's
+ * folder, a guest's file may have errors. */
+static bool
+may_show(const char *text, size_t len, enum caller_right right)
+{
+	struct arena a = { NULL };
+	struct def def;
+	bool is_guest;
+
+	if (right == CALLER_MAY_READ)
+		return true;
+	is_guest = def_read(&def, &a, text, len) && (right == CALLER_IN_XEN ||
+	    (def.error == NULL && (def.mem_kb > 0 || def.ndisks > 0)));
+	arena_free(&a);
+	return is_guest;
+}
+
 /* 0, or an errno; EFBIG: it is too large for a definition. */
 static int
-read_file(struct arena *a, const char *path, struct def_file *f)
+read_file(const struct deffiles *d, struct arena *a, const char *path,
+    struct def_file *f)
 {
 	char text[DEFS_FILE_MAX + 1];
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	enum caller_right right;
+	int fd = caller_open(d->caller, path, &right);
 	struct stat st;
 	size_t n = 0;
 	ssize_t got = 0;
@@ -223,6 +249,8 @@ read_file(struct arena *a, const char *path, struct def_file *f)
 		return errno;
 	if (n > DEFS_FILE_MAX)
 		return EFBIG;
+	if (!may_show(text, n, right))
+		return EACCES;
 	f->path = path;
 	f->text = arena_strndup(a, text, n);
 	f->len = n;
@@ -302,7 +330,11 @@ put_all(struct deffiles *d, struct buf *out)
 
 		if (error == 0)
 			error = bytes + (size_t)s->st.st_size > DEFS_BYTES_MAX ?
-			    EFBIG : read_file(&a, s->path, &files[n]);
+			    EFBIG : read_file(d, &a, s->path, &files[n]);
+		/* Without the limit, it would be skipped as no guest's. */
+		if (error == EACCES && s->error == 0 && d->caller != NULL &&
+		    !defname_is_cfg(s->path))
+			continue;
 		if (error != 0) {
 			note(&why, s->path, error);
 			continue;

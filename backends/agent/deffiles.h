@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 
+#include "backends/agent/caller.h"
 #include "core/base/buf.h"
 #include "core/base/mono.h"
 #include "core/xen/obs.h"
@@ -20,6 +21,9 @@ struct deffiles *deffiles_new(const char *dirs);
 void deffiles_free(struct deffiles *d);
 /* From now on passwords in them are blanked out. */
 void deffiles_blank(struct deffiles *d);
+/* From now on a file that this user may not read is sent only if it is a guest's
+ * that root has put in place. caller is borrowed; NULL sets no limit. */
+void deffiles_for_caller(struct deffiles *d, const struct caller *caller);
 
 /* When it is worth looking again. */
 struct mono deffiles_due(const struct deffiles *d);

@@ -20,6 +20,7 @@
 #include <unistd.h>
 
 #include "backends/agent/ask.h"
+#include "backends/agent/caller.h"
 #include "backends/agent/clock.h"
 #include "backends/agent/collect.h"
 #include "backends/agent/deffiles.h"
@@ -48,6 +49,8 @@ enum {
 	DIRS_MAX = 4096,
 };
 
+#define XEN_FOLDER "/etc/xen"
+
 static const char help[] =
     "usage: xendeck-agent [--once] [--interval MS] [--definitions DIR]...\n"
     "                     [--no-passwords] [--stats xenstat|xenctrl]\n"
@@ -75,6 +78,7 @@ struct agent {
 	bool xenctrl;            /* instead of libxenstat */
 	struct healthpoll health;
 	struct deffiles *defs;
+	struct caller *caller;   /* who ran sudo; or NULL */
 	bool stdin_counts;       /* its end is ours */
 	struct ask ask;
 	unsigned news;           /* enum watch_news, since the last frame */
@@ -198,6 +202,19 @@ close_inherited(void)
 		max = 4096;
 	for (int fd = STDERR_FILENO + 1; fd < max; fd++)
 		close(fd);
+}
+
+/* Without secure_path, sudo passes on the caller's PATH, and the health script
+ * would run that user's programs as root. */
+static int
+reset_environment(void)
+{
+	extern char **environ;
+	static char *empty[1];
+
+	environ = empty;
+	return setenv("PATH",
+	    "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", 1);
 }
 
 /* Standard input says when the SSH channel or the console is gone. What comes
@@ -420,14 +437,16 @@ start(struct agent *a)
 	int status;
 
 	close_inherited();
-	if (chdir("/") != 0)
+	a->caller = caller_new(getenv("SUDO_UID"), XEN_FOLDER);
+	if (chdir("/") != 0 || (a->caller != NULL && reset_environment() != 0))
 		return STATUS_FAILED;
 	out_init(&a->out, STDOUT_FILENO, WIRE_LINE_MAX + 4096);
 	set_signals();
 	a->stdin_counts = !a->once && is_channel(STDIN_FILENO);
 	a->encoder = wire_encoder_new();
 	healthpoll_init(&a->health);
-	a->defs = deffiles_new(a->dirs.len != 0 ? a->dirs.p : "/etc/xen");
+	a->defs = deffiles_new(a->dirs.len != 0 ? a->dirs.p : XEN_FOLDER);
+	deffiles_for_caller(a->defs, a->caller);
 	if (a->no_passwords)
 		deffiles_blank(a->defs);
 	dom0_xen_release("", found, sizeof found);
@@ -439,6 +458,7 @@ start(struct agent *a)
 	 * which may be the one that hangs. */
 	wire_encoder_free(a->encoder);
 	deffiles_free(a->defs);
+	caller_free(a->caller);
 	healthpoll_free(&a->health);
 	buf_free(&a->dirs);
 	out_free(&a->out);
