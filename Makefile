@@ -29,6 +29,9 @@ ifneq ($(findstring clang,$(shell $(CC) --version 2>/dev/null | head -n 1)),clan
 WARN += -Wduplicated-cond -Wduplicated-branches -Wlogical-op \
         -Wjump-misses-init
 GCC = yes
+else
+# Unlike gcc, clang reports { a, .c = c }, which leaves the rest zero on purpose.
+WARN += -Wno-missing-field-initializers
 endif
 ifeq ($(WERROR),yes)
 WARN += -Werror
@@ -63,6 +66,24 @@ PKGS_LOADED   = libpq libxml-2.0 libnbd libarchive
 PKGS_TUI      = ncursesw vterm
 PKGS_AGENT    = xenlight xenstat xencontrol xenstore xentoollog
 PKGS_TESTS    = cmocka
+
+# One missing module would empty the flags of all, and the compiler would then
+# blame another library.
+GOALS = $(or $(MAKECMDGOALS),all)
+ifneq ($(filter-out clean uninstall dist deb lab-down lab-ssh,$(GOALS)),)
+ifeq ($(shell $(PKG_CONFIG) --version 2>/dev/null),)
+$(error $(PKG_CONFIG) is missing. Run: sudo sh share/deps.sh build)
+endif
+pkg_missing = $(shell $(PKG_CONFIG) --exists $(1) || for module in $(1); do \
+    $(PKG_CONFIG) --exists $$module || echo $$module; done)
+MISSING := $(call pkg_missing,$(PKGS_BACKENDS) $(PKGS_LOADED) $(PKGS_TUI) \
+    $(if $(filter yes,$(XEN)),$(PKGS_AGENT)) \
+    $(if $(filter quick check check-all check-build,$(GOALS)),$(PKGS_TESTS)))
+ifneq ($(MISSING),)
+$(error missing libraries: $(MISSING). Run: sudo sh share/deps.sh$(if \
+    $(filter $(PKGS_TESTS),$(MISSING)),, build))
+endif
+endif
 
 # ncurses asks for feature macros of its own; ours are above and wide enough.
 pkg_cflags = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell $(PKG_CONFIG) --cflags $(1) 2>/dev/null))
@@ -158,13 +179,14 @@ $(B)/backends/agent/ctrl.o: EXTRA += -std=gnu11
 $(B)/backends/%.o: EXTRA = $(CFLAGS_BACKENDS)
 $(B)/tui/%.o: EXTRA = $(CFLAGS_TUI)
 # cmocka does not tell the compiler that its assertions do not return. Most tests
-# take longer to compile than to run.
+# take longer to compile than to run. cmocka 2 deprecates assert_in_range, and
+# cmocka 1 lacks its successor.
 $(B)/tests/%.o: EXTRA = $(CFLAGS_BACKENDS) $(CFLAGS_TUI) -Wno-null-dereference \
-    $(QUICK)
+    -Wno-deprecated-declarations $(QUICK)
 $(B)/tests/lib/%.o $(B)/tests/prop/%.o: QUICK =
 
 # VERSION is no header, so the compiler's dependencies miss it.
-VERSIONED := $(shell grep -rl --include='*.c' XENDECK_VERSION core backends tui)
+VERSIONED := $(filter %.c,$(shell grep -rl XENDECK_VERSION core backends tui))
 $(VERSIONED:%.c=$(B)/%.o): Makefile
 
 # Neither a process for each directory nor one for each message: they add up.
@@ -264,8 +286,8 @@ TEST_SRC   = $(sort $(wildcard tests/unit/*/*/test_*.c tests/prop/test_*.c \
              tests/screen/test_*.c tests/ssh/test_*.c))
 TEST_PROGS = $(patsubst %.c,$(B)/%,$(TEST_SRC))
 # Those of the agent's files that need no Xen library are tested as well.
-TEST_AGENT = $(addprefix backends/agent/,ask.c bootlinks.c deffiles.c dom0.c \
-                  out.c roster.c setupfacts.c sysfs.c)
+TEST_AGENT = $(addprefix backends/agent/,ask.c bootlinks.c caller.c deffiles.c \
+                  dom0.c out.c roster.c setupfacts.c sysfs.c)
 TEST_LIB   = $(B)/tests/lib.a
 FUZZ_SRC   = $(sort $(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_PROGS = $(patsubst %.c,$(B)/%,$(FUZZ_SRC))

@@ -2,7 +2,7 @@
  * is its kind, a number, and a length with that many bytes. The receiver trusts
  * none of it: it creates each entry by one name in a directory that it has just
  * made, replaces nothing, and follows no link. */
-#define _GNU_SOURCE /* SEEK_DATA, scandirat */
+#define _GNU_SOURCE /* SEEK_DATA */
 #include "backends/hasync/file_stream.h"
 
 #include <dirent.h>
@@ -167,22 +167,40 @@ file_stream_send_file(struct file_stream *s, int fd, const char *name,
 	return send_end(s, &after, offset, err);
 }
 
+/* Appends the names, each with its NUL. */
+static int
+list_directory(struct buf *names, int fd, const char *name, struct err *err)
+{
+	int own = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC), rc;
+	DIR *dir = own >= 0 ? fdopendir(own) : NULL;
+	const struct dirent *e;
+
+	if (dir == NULL) {
+		rc = files_fail("read", name, err);
+		if (own >= 0)
+			close(own);
+		return rc;
+	}
+	for (errno = 0; (e = readdir(dir)) != NULL; errno = 0)
+		if (is_plain_name(e->d_name))
+			buf_add(names, e->d_name, strlen(e->d_name) + 1);
+	rc = errno == 0 ? 0 : files_fail("read", name, err);
+	closedir(dir);
+	return rc;
+}
+
 static int
 send_directory(struct file_stream *s, int fd, const char *name, struct err *err)
 {
-	struct dirent **entries;
-	int n = scandirat(fd, ".", &entries, NULL, NULL), rc;
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
+	int rc = list_directory(&names, fd, name, err);
 
-	if (n < 0)
-		return files_fail("read", name, err);
-	rc = file_stream_say(s, FILE_STREAM_DIRECTORY, 0, name, err);
-	for (int i = 0; i < n; i++) {
-		if (rc == 0 && is_plain_name(entries[i]->d_name))
-			rc = file_stream_send_tree(s, fd, entries[i]->d_name,
-			    err);
-		free(entries[i]);
-	}
-	free(entries);
+	if (rc == 0)
+		rc = file_stream_say(s, FILE_STREAM_DIRECTORY, 0, name, err);
+	for (size_t i = 0; rc == 0 && i < names.len;
+	     i += strlen(names.p + i) + 1)
+		rc = file_stream_send_tree(s, fd, names.p + i, err);
+	buf_free(&names);
 	return rc;
 }
 

@@ -1,5 +1,5 @@
 /* Loads libraries by their sonames. Nothing finds these dependencies by itself,
- * so share/debian/control and core/hosts/hastack.c name their packages too. */
+ * so share/debian/rules and core/hosts/hastack.c name them too. */
 #include "backends/os/library.h"
 
 #include <dlfcn.h>

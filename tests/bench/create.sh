@@ -7,6 +7,7 @@
 # shellcheck source=tests/bench/storage.sh
 . "$(dirname "$0")/storage.sh"
 
+command -v xen-create-image >/dev/null || { echo 'create: needs xen-create-image: tests/bench/deps.sh' && exit 0; }
 mmdebstrap --quiet --variant=apt --include=openssh-server bookworm "$tmp/root.tar" || exit 1
 timed "$build/xendeck" -c "$tmp/c.conf" template add base "$tmp/root.tar" --setup debian
 echo "template add, once: $seconds s"

@@ -53,7 +53,7 @@ advises libxml2
 
 round='the package and ha enable install them'
 for package in libarchive13 libnbd0 libpq5 libxml2; do
-	for file in share/debian/control core/hosts/hastack.c; do
-		grep -qE "$package([ ,]|\$)" $file || fail "$file lacks $package"
-	done
+	grep -qE "$package([ ,]|\$)" core/hosts/hastack.c || fail "hastack.c lacks $package"
 done
+[ "$(sed -n 's/^LOADED = //p' share/debian/rules)" = "$(sed -n 's/^PKGS_LOADED *= //p' Makefile)" ] ||
+    fail 'share/debian/rules and the Makefile name different loaded libraries'

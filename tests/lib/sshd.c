@@ -129,8 +129,9 @@ write_config(const struct sshd *s, const struct sshd_options *o)
 
 	if (f == NULL)
 		die(path);
-	/* The first value of a keyword counts, but of this one the last. */
-	fprintf(f, "MaxStartups 100\n");
+	/* Whether its first or last value counts depends on the version. */
+	if (o->config == NULL || strstr(o->config, "MaxStartups") == NULL)
+		fprintf(f, "MaxStartups 100\n");
 	/* OpenSSH 9.8, which added that program, bans clients whose logins fail. */
 	if (access("/usr/lib/openssh/sshd-session", F_OK) == 0)
 		fprintf(f, "PerSourcePenalties no\n");

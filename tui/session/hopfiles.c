@@ -1,7 +1,6 @@
 /* Both ends derive a slot from the typed name, so the command line travels
  * unchanged, and a name in a form finds its file too. */
-#define _GNU_SOURCE  /* renameat2, syncfs, and a basename that changes nothing \
-		      */
+#define _GNU_SOURCE /* renameat2, syncfs */
 #include "tui/session/hopfiles.h"
 
 #include <errno.h>
@@ -16,6 +15,7 @@
 #include "backends/step/files.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 
 #define FORWARDED_TO "XENDECK_FORWARDED_TO"
@@ -142,7 +142,7 @@ measure(int64_t *bytes, const char *path, bool is_text, struct err *err)
 int
 hopfiles_compare(struct hopfiles *f, const char *path, struct err *err)
 {
-	int parent = (int)(basename(path) - path), rc;
+	int parent = (int)(str_base_name(path) - path), rc;
 	const struct bundle *all;
 
 	begin_progress(f, "compared");
@@ -152,7 +152,7 @@ hopfiles_compare(struct hopfiles *f, const char *path, struct err *err)
 	for (size_t i = 1; rc == 1 && i < all->n; i++) {
 		const char *own = all->members[i].path;
 		const char *there = taskrun_text(&f->run, "%.*s%s", parent,
-		    path, basename(own));
+		    path, str_base_name(own));
 
 		rc = forward_transfer_compare(&f->transfer, own, there, err);
 	}
@@ -182,7 +182,8 @@ hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
 		    slot_of(slot, typed), bytes, err);
 	begin_progress(f, "copied");
 	for (size_t i = 0; rc == 0 && i < n; i++)
-		rc = forward_transfer_put(&f->transfer, basename(files[i].path),
+		rc = forward_transfer_put(&f->transfer,
+		    str_base_name(files[i].path),
 		    content == HOPFILES_NAME ? "/dev/null" : files[i].path,
 		    err);
 	return end_progress(f, rc);
@@ -226,7 +227,7 @@ int
 hopfiles_fetch(struct hopfiles *f, const char *path, enum hopfiles_result kind,
     struct err *err)
 {
-	const char *name = basename(path);
+	const char *name = str_base_name(path);
 	const char *parent =
 	    taskrun_text(&f->run, "%.*s.", (int)(name - path), path);
 	char stage[PATH_MAX];
@@ -299,5 +300,5 @@ hopfiles_path(const char *typed, bool is_directory)
 	if (access(path, F_OK) != 0)
 		return NULL;
 	return is_directory ? x_strdup(path) :
-			      x_asprintf("%s/%s", path, basename(typed));
+			      x_asprintf("%s/%s", path, str_base_name(typed));
 }

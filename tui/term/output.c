@@ -44,6 +44,8 @@ output_reader_left(void)
 	return left;
 }
 
+#ifdef __GLIBC__
+
 /* Bytes that the character at s wants, by its first. */
 static size_t
 wanted(char first)
@@ -110,3 +112,15 @@ output_start(struct output streams[2], bool exact)
 	if (f != NULL)
 		stdout = f;
 }
+
+#else
+
+/* musl's standard streams cannot be replaced. Its locale is UTF-8 unless the
+ * user asks for "C", and the text then passes unchanged. */
+void
+output_start(struct output streams[2], bool exact)
+{
+	(void)streams, (void)exact;
+}
+
+#endif
