@@ -115,7 +115,10 @@ is_guest_disk() { # DEVICE MAJOR:MINOR
 }
 
 survey_vlans() {
-	[ ! -x "$root/etc/xen/scripts/vif-xendeck-vlan" ] || fact vlan script yes
+	script=$root/etc/xen/scripts/vif-xendeck-vlan
+	if [ -x "$script" ]; then
+		if grep -q setup_bridge_port "$script"; then fact vlan script yes; else fact vlan outdated yes; fi
+	fi
 	! grep -qsRF --include='*.cfg' --include='*.public' vif-xendeck-vlan \
 	    "$root/etc/xen" "${COPIES_DIR:-$root/var/lib/xendeck-copies}" || fact vlan wanted yes
 }

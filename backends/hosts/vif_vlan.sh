@@ -96,7 +96,13 @@ add | online)
 	claim_lock xendeck-vlan
 	connect_vlan "${wanted%.*}" "${wanted##*.}" "$suffix"
 	release_lock xendeck-vlan
-	setup_virtual_bridge_port "$dev"
+	# Xen 4.22 renamed the function. health.sh and survey.sh know an outdated copy
+	# of this script by the lack of the new name.
+	if declare -F setup_virtual_bridge_port >/dev/null; then
+		setup_virtual_bridge_port "$dev"
+	else
+		setup_bridge_port "$dev"
+	fi
 	set_mtu "$bridge" "$dev" "$type_if"
 	add_to_bridge "$bridge" "$dev"
 	;;

@@ -596,7 +596,19 @@ health_libvirt_closed() { # ROOT
 
 health_vlans() { # ROOT
 	item=$1/etc/xen/scripts/vif-xendeck-vlan
-	[ ! -x "$item" ] || "$item" conflicts
+	[ -x "$item" ] || return 0
+	"$item" conflicts
+	grep -q setup_bridge_port "$item"
+	[ $? = 1 ] || return 0
+	# xendeck 0.2.0 wrote it, and it calls a function that Xen 4.22 lacks.
+	printf 'script\tvlan-outdated\tyes\n'
+	grep -qs setup_virtual_bridge_port "${item%/*}/xen-network-common.sh"
+	[ $? = 1 ] || return 0
+	for item in "$1"/sys/class/net/*/bridge; do
+		[ -d "$item" ] || continue
+		item=${item%/*}
+		printf 'no-vlan\t%s.all\t%s\n' "${item##*/}" 'the hotplug script for VLANs is too old for its Xen; xendeck host add replaces it'
+	done
 }
 
 health() {

@@ -14,6 +14,7 @@
 #include "core/model/libvirt.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
+#include "core/network/vlan.h"
 #include "core/xen/vifspec.h"
 
 enum { HASH_TEXT = 17 };
@@ -376,6 +377,9 @@ add_host(struct plan *p, const struct update *u, const struct host *h,
 	    .update.with_disks = u->with_disks, .update.cold = u->cold,
 	    .update.own_vm = own_id("guest", m));
 	buf_puts(&t.args, names);
+	if (vlan_script_is_outdated(m,
+		h->id)) /* the update may bring a new Xen */
+		vlan_prepare_host(&t, h->id);
 	if (!only_returns(h, u, m))
 		add_upgrade(&t, u, m);
 	put_expectations(&task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_CHECK,

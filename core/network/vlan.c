@@ -127,6 +127,21 @@ vlan_prepare_host(struct task *t, uint32_t host)
 	s->host = host;
 }
 
+bool
+vlan_script_is_outdated(const struct model *m, uint32_t host)
+{
+	return hostsetup_get(model_setup(m, host), "script", "vlan-outdated") !=
+	    NULL;
+}
+
+static bool
+has_current_script(const struct model *m, uint32_t host)
+{
+	return str_same(hostsetup_get(model_setup(m, host), "script", "vlan"),
+		   "yes") &&
+	    !vlan_script_is_outdated(m, host);
+}
+
 void
 vlan_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
     const struct model *m, uint32_t host)
@@ -141,9 +156,7 @@ vlan_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
 		if (model_host(m, i)->cluster == t.cluster &&
 		    model_host(m, i)->health == HOST_LIVE &&
 		    !conf_is_server(model_conf(m), i) &&
-		    !str_same(hostsetup_get(model_setup(m, i), "script",
-				  "vlan"),
-			"yes"))
+		    !has_current_script(m, i))
 			vlan_prepare_host(&t, i);
 	if (t.n > 0)
 		task_add(p, &t, "prepare the hosts for VLANs");

@@ -22,4 +22,7 @@ void vlan_prepare_host(struct task *t, uint32_t host);
 void vlan_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
     const struct model *m, uint32_t host);
 
+/* Whether the host has a hotplug script that fails with Xen 4.22 and later. */
+bool vlan_script_is_outdated(const struct model *m, uint32_t host);
+
 #endif

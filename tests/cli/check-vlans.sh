@@ -83,6 +83,23 @@ deck 0 c plan down alpha
 add 0 beta --dry-run
 lacks out VLAN
 
+round='the script of 0.2.0 fails on Xen 4.22'
+outdate() { sed -i /setup_bridge_port/s/setup_/setup_virtual_/ "$tmp/beta/$script"; }
+is_current() { grep -q setup_bridge_port "$tmp/beta/$script" || fail 'beta keeps its old script'; }
+outdate
+echo 'setup_virtual_bridge_port() { :; }' >"$tmp/beta/${script%/*}/xen-network-common.sh"
+deck 0 c plan down alpha
+deck 0 c update beta --dry-run
+in_order 'install the hotplug script for VLANs' 'reboot it'
+echo 'setup_bridge_port() { :; }' >"$tmp/beta/${script%/*}/xen-network-common.sh"
+deck 1 c plan down alpha
+says out 'shop.*on beta, the hotplug script for VLANs is too old'
+add 0 beta
+is_current
+deck 0 c plan down alpha
+deck 0 c update beta --dry-run
+lacks out VLAN
+
 round='a failover does not count on a host that cannot apply the tag'
 echo 'eth0.11        | 11  | eth0' >"$tmp/beta/root/proc/net/vlan/config"
 deck 0 c plan down alpha

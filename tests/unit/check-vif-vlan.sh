@@ -45,3 +45,8 @@ start_network 9000
 plug vif4.0
 [[ $(ls -m xenbr0/brif) = 'eth0, xdup'??????.10 ]]
 [ "$(sort -u xenbr0/mtu xd{up,in,vl}*/mtu)" = 9000 ]
+
+# Xen 4.22 has another name for that function.
+sed -i s/setup_virtual_bridge_port/setup_bridge_port/ /run/vif-common.sh
+plug vif5.0
+[ -e vif5.0/master ]
