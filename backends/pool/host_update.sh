@@ -80,11 +80,25 @@ require_unneeded() {
 	[ -z "$needed" ] || die "it has the only current data of DRBD $needed, which is in use; see xendeck protection"
 }
 
+# Mirrors need DRBD 8.4, also in the newest kernel, which GRUB boots by default.
+require_known_drbd() {
+	grep -qs xendeck-fence-peer /etc/drbd.d/xendeck-*.res || return 0
+	kernel=$(printf '%s\n' "${UPDATE_ROOT:-}"/boot/vmlinuz-* | sed -n 's,.*/vmlinuz-\([0-9]\),\1,p' | sort -V | tail -n 1)
+	kernel=${kernel:-$(uname -r)}
+	version=$(modinfo -k "$kernel" -F version drbd) ||
+	    die "not rebooted: its mirrors need DRBD 8.4, but modinfo finds no DRBD for Linux $kernel. Remove that kernel, then repeat this command"
+	case $version in
+	8.4.*) ;;
+	*) die "not rebooted: its mirrors need DRBD 8.4, but Linux $kernel has DRBD ${version:-of an unknown version}. Remove that kernel or drbd-dkms, then repeat this command" ;;
+	esac
+}
+
 # A new release of Xen may have removed the tools of the running one, so a failure
 # of xl is no obstacle here.
 restart() {
 	! xl list >/dev/null 2>&1 || require_empty
 	require_unneeded
+	require_known_drbd
 	sync
 	reboot
 }

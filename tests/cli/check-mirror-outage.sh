@@ -55,6 +55,19 @@ power_on beta
 deck 0 c start db --on beta --yes
 is_primary_on beta
 
+round='an update does not reboot into another DRBD'
+printf '#!/bin/sh\necho "this mock does not reboot" >&2; exit 1\n' | install /dev/fd/0 "$bin/reboot"
+boot=$tmp/beta/root/boot
+mkdir -p "$boot"
+echo 8.4.11 >"$boot/vmlinuz-6.9.0-amd64"
+for kernel in '9.3.1:has DRBD 9.3.1' ':finds no DRBD for Linux 6.12.0'; do
+	echo "${kernel%%:*}" >"$boot/vmlinuz-6.12.0-amd64"
+	deck 1 c update beta --run true --yes
+	says err "not rebooted: its mirrors need DRBD 8.4, but .*${kernel#*:}"
+	has_db alpha || fail 'db does not run on alpha'
+done
+rm "$boot/vmlinuz-6.12.0-amd64"
+
 round='an update waits for the resync'
 install /dev/fd/0 "$bin/reboot" <<'END'
 #!/bin/sh
