@@ -35,11 +35,15 @@ data_tee() {
 # PATH: only their checksum. If the reader fails, it has the wrong length.
 data_sum() { data_bytes "$1" | cksum; }
 
+# Ubuntu's dd is that of uutils, whose direct reads fail on most disks up to 0.8 at
+# least (uutils/coreutils issue 12085). GNU's is gnudd there.
+direct_dd() { if command -v gnudd >/dev/null; then gnudd "$@"; else dd "$@"; fi; }
+
 data_bytes() { # PATH [OFFSET LENGTH]
 	if is_drbd "$1"; then
 		drbd_read "$1"
 	elif [ -b "$1" ]; then # dom0's cache does not see what guests write
-		dd if="$1" bs=1M iflag=direct,skip_bytes,count_bytes ${2:+skip="$2" count="$3"} status=none
+		direct_dd if="$1" bs=1M iflag=direct,skip_bytes,count_bytes ${2:+skip="$2" count="$3"} status=none
 	elif [ $# = 3 ]; then
 		dd if="$1" bs=1M iflag=skip_bytes,count_bytes skip="$2" count="$3" status=none
 	else

@@ -68,7 +68,7 @@ classic_changes() {
 	chunk=1
 	while :; do
 		status=0
-		dd if="$1" bs="$2" skip=$chunk count=1 iflag=direct status=none | od -An -v -tu8 -w16 --endian=little |
+		direct_dd if="$1" bs="$2" skip=$chunk count=1 iflag=direct status=none | od -An -v -tu8 -w16 --endian=little |
 		    awk -v bytes="$2" '$2 == 0 { last = 1 } !last { printf "%.0f %d\n", $1 * bytes, bytes }
 			END { exit NR != bytes / 16 ? 1 : last ? 0 : 3 }' || status=$?
 		[ $status = 3 ] || break
