@@ -485,9 +485,13 @@ confread_default(char **path, struct conf *conf, struct conf_errors *errs)
 	*path = confread_default_path();
 	if (strcmp(*path, CLUSTER_FILE) == 0 && access(*path, R_OK) != 0 &&
 	    errno == EACCES) {
+		char *self = realpath("/proc/self/exe", NULL);
+
+		/* sudo's PATH may lack /usr/local. */
 		conf_errors_add(errs, *path, 0, "cannot read: %s. On a host, "
-		    "only root can use the cluster: run sudo xendeck",
-		    strerror(EACCES));
+		    "only root can use the cluster: run sudo %s",
+		    strerror(EACCES), self != NULL ? self : "xendeck");
+		free(self);
 		return -1;
 	}
 	if (is_there(*path))

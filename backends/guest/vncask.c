@@ -17,7 +17,7 @@ static const char script[] =
 	"sudo=$1 p=/local/domain/$2 uuid=$3\n"
 	"end() { printf '\\n" VNCPLACE_MARK "%s\\n' \"$*\"; exit 0; }\n"
 	SUDO_SCRIPT
-	"get() { $S xenstore-read \"$p/$1\" 2>/dev/null; }\n"
+	"get() { $S \"$XS\" \"$p/$1\" 2>/dev/null; }\n"
 	"v=$(get vm) || end gone\n"
 	"[ \"$v\" = \"/vm/$uuid\" ] || end other\n"
 	"port=$(get console/vnc-port) || end none\n"

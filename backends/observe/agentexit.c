@@ -40,7 +40,9 @@ is_denied(int status, const char *text)
 		"is not in the sudoers", "may not run sudo",
 		"not allowed to execute", "sudo: command not found",
 		"sudo: not found", "must be root", "ermission denied",
-		"not permitted", NULL
+		"not permitted",
+		/* sudo-rs */
+		"authentication is required", "afraid I can't do that", NULL
 	};
 
 	/* If PATH has a closed folder, dash says "Permission denied" of a

@@ -9,6 +9,7 @@
 
 #include "backends/observe/agentexit.h"
 #include "backends/observe/observer.h"
+#include "backends/os/sudo.h"
 #include "backends/wire/wire.h"
 #include "core/base/buf.h"
 #include "core/base/err.h"
@@ -328,7 +329,11 @@ on_closed(void *arg, int status, const char *why)
 
 /* --- The observer --------------------------------------------------------- */
 
-enum { DIRS_MAX = 16, ARGS = 8 + 2 * DIRS_MAX };
+enum { DIRS_MAX = 16, ARGS = 10 + 2 * DIRS_MAX };
+
+/* sudoers may allow only the agent, so sudo gets its path and no shell. */
+static const char through_sudo[] = SUDO_FULL_PATH
+    "; p=$(command -v \"$1\") || p=$1; shift; exec sudo -n \"$p\" \"$@\"";
 
 static struct observer *
 agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,
@@ -357,8 +362,10 @@ agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,
 	buf_init(&a->errors, ERRORS_KEPT);
 	snprintf(interval, sizeof interval, "%d", a->interval_ms);
 	if (a->sudo) {
-		argv[n++] = "sudo";
-		argv[n++] = "-n";
+		argv[n++] = "sh";
+		argv[n++] = "-c";
+		argv[n++] = through_sudo;
+		argv[n++] = "xendeck";
 	}
 	argv[n++] = host->agent;
 	argv[n++] = "--interval";

@@ -76,6 +76,8 @@ static const char main_text[] = ENVIRONMENT
 	"done\n"
 
 	"over() { say $1; exit 0; }\n"
+	/* sudo searches only its secure_path, which may lack /usr/local. */
+	"path() { command -v \"$1\" || echo \"$1\"; }\n"
 
 	/* A record's own directory; nobody else can have made it. */
 	"base() {\n"
@@ -175,7 +177,9 @@ static const char main_text[] = ENVIRONMENT
 	"	printf '%s\\n' \"$2\" >\"$f\" || undo \"$B is full\"\n"
 	"}\n"
 	"guard() {\n"
-	"	v=$(timeout -k 2 10 $S xenstore-read"
+	"	t=xenstore-read\n"
+	"	[ -z \"$S\" ] || t=$(path $t)\n"
+	"	v=$(timeout -k 2 10 $S \"$t\""
 	" \"/local/domain/$1/vm\" 2>&1 </dev/null)\n"
 	"	case $? in\n"
 	"	0) ;;\n"
@@ -219,6 +223,13 @@ static const char verbs[] =
 	 * counts as begun must have its keeper all the same. */
 	"	trap : TERM\n"
 	"	shift 6\n"
+	/* Root needs no sudo, and so keeps its PATH for a script's tools. */
+	"	if [ \"$1 $2\" = 'sudo -n' ]; then\n"
+	"		t=$3\n"
+	"		shift 3\n"
+	"		if [ \"$U\" = 0 ]; then set -- \"$t\" \"$@\"\n"
+	"		else set -- sudo -n \"$(path \"$t\")\" \"$@\"; fi\n"
+	"	fi\n"
 	/* These print a few lines and no progress, so they need no pipe. */
 	"	case \"$1 $2\" in\n"
 	"	'xl create' | 'xl unpause') every=8 ;;\n"

@@ -212,7 +212,7 @@ simsh_begin(struct simworld *w, struct simproc *p)
 	}
 	if (has(p, "exec \"$@\""))
 		return become(w, p);
-	if (has(p, "\"$@\" xl -N create -q \"$f\"")) {
+	if (has(p, " -N create -q \"$f\"")) {
 		p->step = check;
 		simproc_wait(w, p, 0, CHECK_MS);
 	} else if (has(p, "xl destroy \"$d\"") && p->args[5] != NULL) {

@@ -13,6 +13,7 @@
 
 #include "backends/observe/link.h"
 #include "backends/os/argvcopy.h"
+#include "backends/os/sudo.h"
 #include "backends/ssh/sshbatch.h"
 #include "core/base/quote.h"
 
@@ -41,13 +42,15 @@ static char **
 command(struct hostexec to, const char *options, const char *lead,
     const char *const *words, struct err *err)
 {
+	static const char run[] = SUDO_FULL_PATH "; exec \"$@\"";
+	static const char *const sudo[] = { "sudo", "-n", "sh", "-c", run,
+		"xendeck", NULL };
 	const struct conf_host *h = find_host(to, err);
 	char **argv, **ssh;
 
 	if (h == NULL)
 		return NULL;
-	argv = conf_wants_sudo(h) ? join(TOOL_ARGV("sudo", "-n"), words) :
-				    argvcopy_new(words);
+	argv = conf_wants_sudo(h) ? join(sudo, words) : argvcopy_new(words);
 	if (link_is_local(h))
 		return argv;
 	ssh = sshbatch_argv(h, (struct sshbatch){ to.sockets, options, lead },

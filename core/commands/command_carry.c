@@ -9,10 +9,12 @@
 
 /* $1 is -p or nothing, for both. Who is never joined is let go after a minute:
  * a pipe that was open for a moment has an end. xl must not find itself with a
- * child that it never had. */
+ * child that it never had. sudo gets xl's path, as its own PATH may lack
+ * /usr/local. */
 #define MEET \
 	"d=${XENDECK_RUN:?} p=$1\n" \
 	"shift\n" \
+	"xl=$(command -v xl) || xl=xl\n" \
 	"mkfifo \"$d/into\" \"$d/from\" || exit 1\n" \
 	"({\n" \
 	"	n=0\n" \
@@ -29,13 +31,13 @@
 static const char send_script[] = MEET
 	"i=$1\n"
 	"shift\n"
-	"exec \"$@\" xl migrate -s '' $p \"$i\" \"exec 3<&0 <'$d/into'\n"
+	"exec \"$@\" \"$xl\" migrate -s '' $p \"$i\" \"exec 3<&0 <'$d/into'\n"
 	"cat <&3 3<&- >'$d/from' 2>/dev/null &\n"
 	"exec cat 3<&-\"\n";
 
 /* $2... what is put in front of xl. */
 static const char receive_script[] = MEET
-	"exec \"$@\" xl migrate-receive $p <\"$d/into\" >\"$d/from\"\n";
+	"exec \"$@\" \"$xl\" migrate-receive $p <\"$d/into\" >\"$d/from\"\n";
 
 static void
 add_script(struct argv *w, const char *script, const char *name)

@@ -16,7 +16,8 @@ static const char check_script[] =
 	"f=$d/$1\n"
 	"shift\n"
 	"cat >\"$f\" || exit 1\n"
-	"\"$@\" xl -N create -q \"$f\" >/dev/null\n";
+	"x=$(command -v xl) || x=xl\n" /* sudo's PATH may lack /usr/local */
+	"\"$@\" \"$x\" -N create -q \"$f\" >/dev/null\n";
 
 /* $1 the path, $2 what cksum(1) must say of the file that is there: what was
  * read before it was edited; "-": there must be none; "": whatever it is. Of a

@@ -23,9 +23,12 @@ static const char keep_script[] =
  * put in front of xl. The number is nobody else's for months. */
 static const char hard_script[] =
 	"d=$1 n=$2; shift 2\n"
-	"\"$@\" xl shutdown -F \"$d\"\n"
-	"while \"$@\" xl list \"$d\" >/dev/null 2>&1; do\n"
-	"	[ \"$n\" -gt 0 ] || { \"$@\" xl destroy \"$d\"; exit; }\n"
+	"S=$*\n"
+	"x=$(command -v xl) || x=xl\n" /* sudo's PATH may lack /usr/local */
+	"xl() { command $S \"$x\" \"$@\"; }\n"
+	"xl shutdown -F \"$d\"\n"
+	"while xl list \"$d\" >/dev/null 2>&1; do\n"
+	"	[ \"$n\" -gt 0 ] || { xl destroy \"$d\"; exit; }\n"
 	"	n=$((n - 1))\n"
 	"	sleep 1\n"
 	"done\n"

@@ -21,6 +21,9 @@ static const char ready_script[] =
 	"say() { printf '%s\\n' \"$*\"; }\n"
 	"now() { read -r t x </proc/uptime; t=${t%.*}; }\n"
 	"quiet() { \"$@\" </dev/null 2>/dev/null; }\n"
+	/* sudo's own PATH may lack /usr/local. */
+	"path() { command -v $1 || echo $1; }\n"
+	"xl=$(path xl) xsls=$(path xenstore-ls) xsread=$(path xenstore-read)\n"
 	"now\n"
 	"b=$t\n"
 	"while read -r u l c v; do\n"
@@ -30,7 +33,7 @@ static const char ready_script[] =
 	"done\n"
 
 	"domains() {\n"
-	"	all=$(quiet timeout 20 $S xl vm-list)\n"
+	"	all=$(quiet timeout 20 $S \"$xl\" vm-list)\n"
 	"	for i in $p; do eval \"d$i=\"; done\n"
 	"	for i in $(printf '%s-\\n%s\\n' \"$vms\" \"$all\" | awk '\n"
 	"		$0 == \"-\" { list = 1; next }\n"
@@ -58,8 +61,8 @@ static const char ready_script[] =
 	 * whom dom0 has heard behind its MAC address. */
 	"address() {\n"
 	"	{\n"
-	"		quiet $S xenstore-ls -f \"/local/domain/$1/attr\"\n"
-	"		quiet $S xenstore-ls -f \"/libxl/$1/device/vif\"\n"
+	"		quiet $S \"$xsls\" -f \"/local/domain/$1/attr\"\n"
+	"		quiet $S \"$xsls\" -f \"/libxl/$1/device/vif\"\n"
 	"	} | {\n"
 	"		a= i= s= m=\n"
 	"		while read -r k x v; do\n"
@@ -96,7 +99,7 @@ static const char ready_script[] =
 	"		[ $e -ge \"$r\" ]\n"
 	"		return ;;\n"
 	"	xenstore:*)\n"
-	"		a=$(quiet $S xenstore-read \"/local/domain/$d/${r%%=*}\")\n"
+	"		a=$(quiet $S \"$xsread\" \"/local/domain/$d/${r%%=*}\")\n"
 	"		w=\"${r%%=*} is '$a' in xenstore\"\n"
 	"		[ \"$a\" = \"${r#*=}\" ] || return 4\n"
 	"		return 0 ;;\n"

@@ -20,7 +20,7 @@ for host in "${hosts[@]}"; do
 done
 vm web alpha thin
 enable_ha
-on "$peer" su - admin -c 'xendeck list || :' 2>&1 | grep 'run sudo xendeck' || fail 'no hint at sudo'
+on "$peer" su - admin -c 'xendeck list || :' 2>&1 | grep 'run sudo /.*/xendeck' || fail 'no hint at sudo'
 must on laptop sh -e <<-END
 	mkdir -p t/etc t/sbin
 	cp -L /etc/os-release /etc/fstab /etc/passwd t/etc

@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "backends/observe/observer.h"
+#include "backends/os/sudo.h"
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
 #include "tests/lib/faketransport.h"
@@ -184,12 +185,16 @@ expect_argv(struct fixture *f, const char *user, enum tristate sudo,
 	assert_string_equal(f->t.argv, argv);
 }
 
+#define SUDO \
+	"sh -c " SUDO_FULL_PATH "; p=$(command -v \"$1\") || p=$1; shift; " \
+	"exec sudo -n \"$p\" \"$@\" xendeck "
+
 static void
 test_command(void **state)
 {
 	struct fixture *f = *state;
 	const char *plain = "xendeck-agent --interval 750";
-	const char *sudo = "sudo -n xendeck-agent --interval 750";
+	const char *sudo = SUDO "xendeck-agent --interval 750";
 
 	expect_argv(f, NULL, TRI_AUTO, plain);
 	expect_argv(f, "root", TRI_AUTO, plain);
@@ -199,7 +204,7 @@ test_command(void **state)
 	expect_argv(f, "root", TRI_YES, sudo);
 	stop(f);
 	start(f, 50); /* faster than the agent would take */
-	assert_string_equal(f->t.argv, "sudo -n xendeck-agent --interval 200");
+	assert_string_equal(f->t.argv, SUDO "xendeck-agent --interval 200");
 }
 
 static void
@@ -304,6 +309,10 @@ test_exits_before_hello(void **state)
 		    OBSERVER_DENIED, "sudo: command not found" },
 		{ "admin", "admin is not in the sudoers file.\n\n", 1,
 		    OBSERVER_DENIED, "sudoers" },
+		{ "admin", "sudo-rs: interactive authentication is required\n",
+		    1, OBSERVER_DENIED, "without a password" },
+		{ "admin", "sudo: I'm sorry admin. I'm afraid I can't do that\n",
+		    1, OBSERVER_DENIED, "without a password" },
 		{ NULL, "xendeck-agent: must be root\n", 1, OBSERVER_DENIED,
 		    "connect as root" },
 		{ NULL, "one\n\x1b[31mthis machine runs no Xen\r\n", 9,
