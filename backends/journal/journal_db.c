@@ -62,8 +62,8 @@ static const char *const schema[] = {
 	" obs TEXT NOT NULL, heard_ms INTEGER NOT NULL,"
 	" PRIMARY KEY (cluster, host)) WITHOUT ROWID;",
 	/* Consoles of before may still be writing rows without these. */
-	"ALTER TABLE job ADD COLUMN goal TEXT;"
-	"ALTER TABLE job ADD COLUMN partly INTEGER NOT NULL DEFAULT 0;",
+	("ALTER TABLE job ADD COLUMN goal TEXT;"
+	"ALTER TABLE job ADD COLUMN partly INTEGER NOT NULL DEFAULT 0;"),
 };
 
 _Static_assert(sizeof schema / sizeof schema[0] == JOURNAL_DB_SCHEMA,

@@ -315,7 +315,7 @@ incident_summary(struct buf *out, const struct incident *i,
 	put_losses(out, i);
 }
 
-enum { RANKS = FATES * LOSSES };
+enum { RANKS = (int)FATES * (int)LOSSES };
 
 static unsigned
 rank_of(const struct incident_vm *v)
@@ -324,7 +324,7 @@ rank_of(const struct incident_vm *v)
 		[LOSS_UNKNOWN] = 1, [LOSS_NONE] = 2
 	};
 
-	return v->fate * LOSSES + ranks[v->loss];
+	return (unsigned)v->fate * LOSSES + ranks[v->loss];
 }
 
 static void

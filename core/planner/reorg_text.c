@@ -454,8 +454,9 @@ put_refused(struct buf *out, const struct reorg *r, const struct fleet *f,
 		const struct fleet_refusal *no = &vm->refused[i];
 		long n = count_refused(r, f, move, no);
 
-		snprintf(more, sizeof more, n > 1 ? " and %ld more" : "",
-		    n - 1);
+		more[0] = '\0';
+		if (n > 1)
+			snprintf(more, sizeof more, " and %ld more", n - 1);
 		if (n > 0)
 			buf_printf(out, "  - %s does not take %s%s%s: %s\n",
 			    f->hosts[no->host].name, vm->name, more,

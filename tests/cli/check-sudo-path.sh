@@ -31,7 +31,8 @@ echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha) ); } );
     pools = ( { name = \"raw\"; type = \"dir\"; location = \"$tmp/alpha/etc\"; } );" |
     sed 's/sudo = "no"/sudo = "yes"/' >"$tmp/c.conf"
 
-for round in '.*'; do
+rules=('.*')
+for round in "${rules[@]}"; do
 	echo "$round" >"$tmp/alpha/rule"
 	deck 0 c start web --yes
 	[ "$(domains alpha)" = 'web -b----,' ] || fail 'web does not run'
