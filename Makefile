@@ -108,7 +108,8 @@ AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
 # how to tell that no VM is missing because it reboots.
 AGENT_SHARED = backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
-               backends/wire/wire_enc.c backends/wire/wire_fields.c backends/os/spawn.c backends/observe/health.sh
+               backends/wire/wire_enc.c backends/wire/wire_fields.c backends/os/spawn.c backends/observe/health.sh \
+               backends/observe/sharemounts.sh
 
 objs = $(patsubst %,$(B)/%.o,$(subst .,_,$(1:.c=)))
 

@@ -9,7 +9,7 @@
 
 enum { EVERY_MS = 10000, LIMIT_MS = 45000 };
 
-extern const char health_sh[], xllog_sh[];
+extern const char health_sh[], sharemounts_sh[], xllog_sh[];
 
 void
 healthpoll_init(struct healthpoll *p)
@@ -30,8 +30,9 @@ static void
 start(struct healthpoll *p, struct mono now)
 {
 	char *script = x_asprintf(
-	    "PATH=$PATH:/usr/sbin:/sbin\nexport LC_ALL=C\n%s%sxl_logs\nhealth",
-	    xllog_sh, health_sh);
+	    "PATH=$PATH:/usr/sbin:/sbin\nexport LC_ALL=C\n%s%s%s"
+	    "xl_logs\nhealth\nshares_report",
+	    xllog_sh, health_sh, sharemounts_sh);
 	struct err err;
 
 	spawn_reap_ended();

@@ -7,12 +7,14 @@
 row() { printf 'health\t%s\t%s %s\n' "$@"; } # SUBJECT LEVEL TEXT
 briefly() { timeout -s KILL 10 "$@"; }
 
-# TOOL ARG...: sets state to its output. Fails only if it timed out, which is no
+# TOOL ARG...: sets state to its output, and query_status. Fails only if it timed out, which is no
 # fault: see core/xen/lastknown.h.
 health_query() {
 	state=$(briefly "$@")
-	[ $? = 137 ] || return 0
+	query_status=$?
+	[ $query_status = 137 ] || return 0
 	printf 'late\t%s\tyes\n' "$1"
+	row "$1" unknown 'no answer within 10 s'
 	return 1
 }
 
@@ -177,6 +179,10 @@ health_drbd() {
 
 health_mapper() {
 	health_query dmsetup status --noflush || return
+	if [ "$query_status" != 0 ] && [ "$(id -u)" = 0 ]; then
+		printf 'late\tdmsetup\tyes\n'
+		row dmsetup unknown 'it fails, so thin pools, snapshots and multipath are not checked'
+	fi
 	printf '%s\n' "$state" | awk '
 	{ sub(/:$/, "", $1) }
 	$4 == "multipath" {

@@ -163,6 +163,12 @@ look_for_needs() ( # RECORDS
 	done
 )
 
+# PATH: whether it leads into a share that is hung or stale.
+is_out_of_reach() {
+	case $share_states in *"hung$share_tab"* | *"stale$share_tab"*) ;; *) return 1 ;; esac
+	share_blocks "$1" && [ "$share_state" != unmounted ]
+}
+
 # PATH: no fact if it is in a closed folder, or once a file server has hung.
 look_for() {
 	case $sought in *"$N$1$N"*) return 0 ;; esac
@@ -170,7 +176,7 @@ look_for() {
 	case $1 in
 	/boot/* | /dev/* | /usr/* | /vmlinuz | /initrd.img) [ -e "$1" ] ;;
 	*)
-		[ -z "$hung" ] || return 0
+		[ -z "$hung" ] && ! is_out_of_reach "$1" || return 0
 		if [ -n "$T" ]; then timeout -s KILL 2 test -e "$1"; else [ -e "$1" ]; fi
 		;;
 	esac
@@ -199,9 +205,13 @@ snapshots() {
 setup() {
 	echo setup
 	hung='' sought=$N
+	shares_report
 	for path; do
 		shift
-		case $path in \?*) look_for "${path#?}" ;; *) set -- "$@" "$path" ;; esac
+		case $path in
+		\?*) look_for "${path#?}" ;;
+		*) if is_out_of_reach "$path"; then fact real "$path" "$share_path"; else set -- "$@" "$path"; fi ;;
+		esac
 	done
 	host_facts "$@"
 	copies
@@ -229,12 +239,6 @@ host_facts() {
 	links
 	vlan_script
 	snapshots
-	while read -r source folder type _; do
-		case $type in
-		nfs | nfs4) fact nfs "$folder" "$source" ;;
-		ceph | fuse.glusterfs | gfs2 | ocfs2) fact clusterfs "$folder" "$type" ;;
-		esac
-	done </proc/mounts
 	while read -r address _ flags mac _; do
 		case $flags/$mac in
 		0x[26]/00:16:3e:* | 0x[26]/?[26ae]:*) fact neighbour "$mac" "$address" ;;

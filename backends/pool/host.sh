@@ -43,8 +43,12 @@ choose_driver() {
 	esac
 }
 
+# PATH: a sick share would hang, and an empty mount point would take the writes.
+need_share() { ! share_blocks "$1" || die "$share_fault"; }
+
 drive() { # OPERATION PATH [ARGUMENT...]
 	choose_driver "$2"
+	[ "$driver" != file ] || need_share "$2"
 	call=${driver}_$1
 	shift
 	"$call" "$@"
@@ -70,15 +74,25 @@ is_drbd() { [ "${1%/*}" = /dev/drbd/by-res ]; }
 # PATH: whether it is a snapshot that stays from one round or backup to the next.
 is_mark() { case ${1##*/} in xdrep.* | xdbase.*) ;; *) return 1 ;; esac }
 
-# LINE of xenstore-ls, which escapes bytes in the notation of coreutils' printf.
+# PATH of a VM's disk: whether it is on a share that cannot have the sought one. A
+# local disk needs no look at any share, and a file on one share none at a sick one.
+is_elsewhere() {
+	case $1 in /dev/*) return 1 ;; esac
+	shares_read || die 'cannot read /proc/mounts'
+	[ -n "$shares" ] || return 1
+	if share_walk "$sought" share_is_mounted; then share_walk "$1" share_is_sick; else share_walk "$1" share_is_mounted; fi
+}
+
+# LINE of xenstore-ls, which escapes bytes in the notation of coreutils' printf. The
+# block script notes the device, also behind a link on a share.
 # shellcheck disable=SC3013 # dash and busybox have -ef
 take_backend() {
-	case ${1%% *} in */params) ;; *) return 0 ;; esac
+	case ${1%% *} in */params | */physical-device-path) ;; *) return 0 ;; esac
 	params=${1#* = \"}
 	params=${params%\"*}
 	backing=/${params#*/}
 	case $backing in *\\*) backing=$(env printf %b "$backing") || die 'cannot resolve the attached disks' ;; esac
-	if [ "$backing" = "$sought" ] || [ "$backing" -ef "$sought" ]; then
+	if [ "$backing" = "$sought" ] || { ! is_elsewhere "$backing" && [ "$backing" -ef "$sought" ]; }; then
 		attached_as="$attached_as ${params%%/*}"
 	fi
 }
@@ -91,6 +105,7 @@ is_attached() {
 	if is_drbd "$1"; then
 		case $backends in *"/params = \"${1##*/}\""* | *"/params = \"drbd:${1##*/}\""*) return 0 ;; esac
 	fi
+	case $1 in /dev/*) ;; *) need_share "$1" ;; esac
 	each_row take_backend "$newline" "$backends"
 	[ -n "$attached_as" ]
 }
@@ -301,6 +316,22 @@ folders_of_deleted() {
 	[ ! -e "$1" ] || sed 's/#.*//' -- "$@" | grep -o "/[^,'\"]*/" | sed '\,^/dev/,d; s,/*$,,'
 }
 
+unlisted() { printf 'unlisted\t%s\t%s\n' "$1" "$2"; } # FOLDER WHY
+
+# FOLDER: whether it can be listed. Only one that does not exist is left out in silence.
+can_list() {
+	if share_blocks "$1"; then
+		unlisted "$1" "$share_fault"
+	elif [ -d "$1" ] && [ -r "$1" ] && [ -x "$1" ]; then
+		return 0
+	elif why=$(ls -d -- "$1/." 2>&1); then
+		unlisted "$1" 'Permission denied'
+	else
+		case $why in *': No such file or directory' | *': Not a directory') ;; *) unlisted "$1" "${why##*: }" ;; esac
+	fi
+	return 1
+}
+
 # Input: lines of TYPE:LOCATION, after those of image:FORMAT:PATH for the files
 # whose names do not tell their format.
 list() {
@@ -310,25 +341,31 @@ list() {
 	while IFS= read -r pool; do
 		case $pool in
 		dir:* | qcow2:*)
+			can_list "${pool#*:}" || continue
 			is_new_folder disks "${pool#*:}" || :
-			file_list "${pool%%:*}" "${pool#*:}"
+			if lines=$(file_list "${pool%%:*}" "${pool#*:}" 2>&1); then
+				printf '%s\n' "$lines"
+			else
+				unlisted "${pool#*:}" "${lines##*"$newline"}"
+			fi
 			;;
 		zfs:* | drbd:* | iscsi:*) "${pool%%:*}_list" "${pool#*:}" ;;
 		definitions:*)
+			can_list "${pool#*:}" || continue
 			is_new_folder definitions "${pool#*:}" || continue
 			orphaned=$orphaned$(folders_of_deleted "${pool#*:}")$newline
 			file_volumes_if_any "${pool#*:}" 'deleted.*.disabled'
 			file_volumes_if_any "${pool#*:}" '*.~[0-9]*~'
 			;;
-		isos:*) iso_list "${pool#*:}" ;;
+		isos:*) ! can_list "${pool#*:}" || iso_list "${pool#*:}" ;;
 		pci:) pci_list ;;
 		resolvers:) resolver_list ;;
 		image:raw:*) raw_files=$raw_files${pool#*:*:}$newline ;;
-		image:*) pool=${pool#*:} && file_describe "${pool#*:}" "${pool%%:*}" ;;
+		image:*) pool=${pool#*:} && { share_blocks "${pool#*:}" || file_describe "${pool#*:}" "${pool%%:*}"; } ;;
 		esac </dev/null
 	done
 	printf %s "$orphaned" | while IFS= read -r folder; do
-		if [ -n "$folder" ] && is_new_folder disks "$folder" && is_new_folder definitions "$folder"; then
+		if [ -n "$folder" ] && ! share_blocks "$folder" && is_new_folder disks "$folder" && is_new_folder definitions "$folder"; then
 			file_volumes_if_any "$folder" '[!.]*..*'
 		fi
 	done || exit 1
@@ -379,7 +416,7 @@ operate() {
 	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | track | size_of | sector_size | snapshot_all | read_into_borg | list) "$op" "$@" ;;
 	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
-	iso_begin | iso_publish | iso_remove) "$op" "$@" ;;
+	iso_begin | iso_publish | iso_remove) need_share "$1" && "$op" "$@" ;;
 	pci_list | pci_reserve | pci_release | pci_attach | pci_detach | pci_keep | pci_forget) "$op" "$@" ;;
 	forget_runs | record_get | record_put | record_remove | unchanged | survey_replica | promote) "$op" "$@" ;;
 	boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;

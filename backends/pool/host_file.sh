@@ -103,8 +103,14 @@ judge_reflinks() {
 	esac
 }
 
+# DIRECTORY. As for a store, an empty /mnt/nas on the root file system is a mount point.
+looks_unmounted() {
+	case ${1%/} in /*/*/*) return 1 ;; /mnt | /mnt/* | /media | /media/*) ;; *) return 1 ;; esac
+	[ "$(stat -Lc %d -- "$1")" = "$(stat -c %d /)" ] && [ -z "$(ls -A -- "$1")" ]
+}
+
 file_list() { # TYPE DIRECTORY
-	[ -d "$2" ] || return 0
+	! looks_unmounted "$2" || die 'nothing is mounted there; mount it, or choose a folder outside /mnt and /media'
 	id=$(findmnt -nro FSTYPE,SOURCE -T "$2" | tail -n 1)
 	judge_reflinks "${id%% *}" "$2"
 	case $id in nfs* | ceph* | *gluster* | gfs2* | ocfs2*) ;; *) id= ;; esac
@@ -112,7 +118,7 @@ file_list() { # TYPE DIRECTORY
 	printf '%s\n' "$space" | tail -n 1 | while read -r _ size _ free _; do
 		printf 'pool\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$1" "$2" "$size" "$free" "$id" "$reflinks" "$(realpath -- "$2")"
 	done
-	file_volumes "$2" '[!.]*'
+	file_volumes "$2" '[!.]*' || exit 1
 	for image in "$2"/*.qcow2; do
 		case $raw_files in *"$newline$image$newline"*) ;; *) file_describe "$image" qcow2 ;; esac
 	done

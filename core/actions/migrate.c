@@ -211,6 +211,9 @@ want_disk(struct buf *out, const struct passage *g, const char *path,
 
 	snprintf(arg, sizeof arg, "- %s", path);
 	here = probes_find(g->a->probes, g->from->id, PROBE_DISK, arg);
+	/* Each host has its own name for a share. */
+	if (here != NULL && strncmp(here->text, "file ", 5) == 0)
+		here = probes_find(g->a->probes, g->to->id, PROBE_DISK, arg);
 	if (here != NULL && here->said == PROBE_YES && !readonly)
 		id = probe_disk_id(here);
 	if (id[0] == '\0' || strchr(id, ' ') != NULL ||

@@ -10,7 +10,9 @@
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
+#include "core/model/diskid.h"
 #include "core/model/hostbound.h"
+#include "core/model/hostshare.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/diskmove.h"
 #include "core/protect/snapshottie.h"
@@ -45,7 +47,9 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 	int rc = 0;
 
 	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
-		if (diskspec_path(name, &d->disks[i])) {
+		if (diskspec_path(name, &d->disks[i]) &&
+		    !hostshare_hangs(p->m, (there ? p->to : p->from)->id,
+			&d->disks[i])) {
 			snprintf(arg, sizeof arg, "- %s", name);
 			rc |= probe_line(out, PROBE_DISK, arg, err);
 			if (p->live && diskspec_is_drbd(name))
@@ -82,29 +86,50 @@ advice(const struct passage *p, bool readonly)
 }
 
 static void
+judge_file(struct migrate_target *t, const struct passage *p,
+    const struct obs_disk *d, const char *path, bool on_share)
+{
+	struct diskid here, there;
+
+	diskid_of(&here, p->m, p->from->id, d);
+	diskid_of(&there, p->m, p->to->id, d);
+	if (diskid_match(model_conf(p->m), &here, &there) == DISK_SAME)
+		return;
+	if (d->readonly)
+		SAY(WARNS, "not-shared",
+		    "Each host has its own copy of the read-only %s; they must "
+		    "be identical.",
+		    path);
+	else if (on_share)
+		SAY(BLOCKS, "not-shared",
+		    "Cannot verify that %s is the same file on %s and %s. If "
+		    "it "
+		    "is, list it in shared_paths.",
+		    path, p->from->name, p->to->name);
+	else
+		SAY(BLOCKS, "not-shared",
+		    "%s is a file on a disk that the hosts do not share.%s",
+		    path, advice(p, false));
+}
+
+static void
 judge_volume(struct migrate_target *t, const struct passage *p,
-    const char *path, bool readonly, const struct probe_answer *here,
+    const struct obs_disk *d, const char *path, const struct probe_answer *here,
     const struct probe_answer *there)
 {
 	const char *a = probe_disk_id(here), *b = probe_disk_id(there);
 	bool local =
 	    strncmp(a, "local:", 6) == 0 || strncmp(b, "local:", 6) == 0;
+	bool on_share = str_begins(a, "net:") || str_begins(b, "net:");
 	char lv[256];
 
-	if (local && readonly)
-		SAY(WARNS, "not-shared",
-		    "Each host has its own copy of the read-only %s; they must "
-		    "be identical.",
-		    path);
-	else if (local)
-		SAY(BLOCKS, "not-shared",
-		    "%s is a file on a disk that the hosts do not share.%s",
-		    path, advice(p, readonly));
+	if (local || (on_share && strcmp(a, b) != 0))
+		judge_file(t, p, d, path, on_share);
 	else if (a[0] != '\0' && b[0] != '\0' && strcmp(a, b) != 0)
 		SAY(BLOCKS, "not-shared",
 		    "%s on %s is not the same volume as on %s: the storage is "
 		    "not shared.%s",
-		    path, p->to->name, p->from->name, advice(p, readonly));
+		    path, p->to->name, p->from->name, advice(p, d->readonly));
 	else if (there->said == PROBE_NO &&
 	    migrate_volume(lv, sizeof lv, path) && a[0] != '\0')
 		SAY(MENDED, "inactive",
@@ -172,13 +197,28 @@ stays_behind(const struct passage *p, const struct obs_disk *d)
 	    diskmove_is_local(p->m, d, p->from->id, MODEL_NONE);
 }
 
+/* A VM may leave a share that is stale, but one that hangs keeps its writes. */
+static int
+check_shares(const struct passage *p, const struct obs_disk *d, struct err *err)
+{
+	return hostshare_check_disk(p->m,
+	    hostshare_hangs(p->m, p->from->id, d) ? p->from->id : p->to->id, d,
+	    err);
+}
+
 static void
 judge_disk(struct migrate_target *t, const struct passage *p,
     const struct obs_disk *d)
 {
 	const struct probe_answer *here, *there;
 	char path[DISK_PATH_MAX], arg[PROBE_ARG_MAX];
+	struct err why;
 
+	if (check_shares(p, d, &why) != 0) {
+		SAY(BLOCKS, "disk", "%s cannot move: %s; see xendeck health.",
+		    p->vm->name, why.msg);
+		return;
+	}
 	if (p->audit && stays_behind(p, d)) {
 		SAY(BLOCKS, "local", "%s is local to %s.", d->target,
 		    p->from->name);
@@ -231,7 +271,7 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 		    "or use xendeck move.",
 		    path);
 	else
-		judge_volume(t, p, path, d->readonly, here, there);
+		judge_volume(t, p, d, path, here, there);
 }
 
 static void

@@ -96,7 +96,7 @@ disk() {
 		return
 	fi
 	device=$p
-	[ ! -f "$p" ] || device=$(findmnt -nro SOURCE -T "$p" 2>/dev/null | head -n 1)
+	[ ! -f "$p" ] || device=$(findmnt -nro SOURCE -T "$p" 2>/dev/null | tail -n 1)
 	[ ! -b "$device" ] || in_sync "$(sysfs "$device")" || return
 	if [ -b "$p" ]; then
 		id=$(volume "$p")
@@ -109,7 +109,7 @@ disk() {
 		size=$(blockdev --getsize64 "$p" 2>/dev/null)
 		kind=block
 	elif [ -f "$p" ]; then
-		id=$(findmnt -nro FSTYPE,SOURCE -T "$p" 2>/dev/null | head -n 1)
+		id=$(findmnt -nro FSTYPE,SOURCE -T "$p" 2>/dev/null | tail -n 1)
 		size=$(stat -Lc %s "$p" 2>/dev/null)
 		kind='file'
 		case $id in

@@ -282,11 +282,28 @@ judge_faults(struct status *s)
 	    "a pool is missing or has failed on", &hosts);
 }
 
+/* One line for each host, as a sick share may hold many folders. */
+static void
+judge_folders(struct status *s, const struct inventory *inv)
+{
+	for (const struct unlisted *u = inv->unlisted;
+	     u < inv->unlisted + inv->nunlisted; u++) {
+		const char *host = model_host(s->m, u->host)->name;
+
+		if (u == inv->unlisted || u[-1].host != u->host)
+			status_add(s, GRADE_UNKNOWN, "no-listing", host,
+			    STATUS_REMEDY(SHOW_HEALTH),
+			    "no listing of %s on %s: %s", u->folder, host,
+			    u->why);
+	}
+}
+
 void
 status_judge_pools(struct status *s)
 {
 	const struct inventory *inv = inventory_of(s->m);
 	struct status_group unlisted = { .n = 0 }, hidden = unlisted;
+	struct status_group late = unlisted;
 
 	FOR_EACH_HOST (h, s->m) {
 		if (!notice_host_is_down(s->m, h) &&
@@ -294,12 +311,19 @@ status_judge_pools(struct status *s)
 			inv->host_error[h->id] != NULL))
 			status_join(&unlisted, h->name,
 			    STATUS_REMEDY(SHOW_VOLUMES));
+		if (h->health == HOST_LIVE &&
+		    hostsetup_get(model_setup(s->m, h->id), "late", NULL) !=
+			NULL)
+			status_join(&late, h->name, STATUS_REMEDY(SHOW_HEALTH));
 		if (health_hides_disks(s->m, h->id))
 			status_join(&hidden, h->name,
 			    STATUS_REMEDY(SHOW_HEALTH));
 	}
 	status_add_group(s, GRADE_UNKNOWN, "no-listing", "no listing from",
 	    &unlisted);
+	status_add_group(s, GRADE_UNKNOWN, "no-health",
+	    "no answer to a health query on", &late);
+	judge_folders(s, inv);
 	judge_faults(s);
 	judge_space(s, inv);
 	status_add_group(s, GRADE_HINT, "hidden-disks",

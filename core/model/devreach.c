@@ -15,6 +15,7 @@
 #include "core/model/diskid.h"
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
+#include "core/model/hostshare.h"
 #include "core/model/mirror.h"
 #include "core/model/replication.h"
 #include "core/model/thinhealth.h"
@@ -32,21 +33,6 @@ is_declared(const struct conf *conf, const struct diskid *id)
 	    id->name);
 }
 
-static const char *
-cluster_fs(const struct model *m, const struct diskid *id)
-{
-	const struct hostsetup *setup = model_setup(m, id->host->id);
-	const struct setup_fact *f = NULL;
-
-	while ((f = hostsetup_next(setup, "clusterfs", NULL, f)) != NULL) {
-		size_t n = strlen(f->key);
-
-		if (strncmp(id->real, f->key, n) == 0 && id->real[n] == '/')
-			return f->value;
-	}
-	return NULL;
-}
-
 static bool
 has_group(const struct model *m, uint32_t host, const struct diskid *id)
 {
@@ -62,14 +48,11 @@ has_group(const struct model *m, uint32_t host, const struct diskid *id)
 
 /* Of one path on two hosts: whether it names network storage. */
 static bool
-is_remote(const struct model *m, const struct obs_disk *d,
-    const struct diskid *own, const struct diskid *there)
+is_remote(const struct obs_disk *d)
 {
-	const char *a = cluster_fs(m, own), *b = cluster_fs(m, there);
 	char path[DISK_PATH_MAX];
 
-	return !diskspec_path(path, d) || diskspec_is_iscsi(path) ||
-	    (a != NULL && b != NULL && strcmp(a, b) == 0);
+	return !diskspec_path(path, d) || diskspec_is_iscsi(path);
 }
 
 static bool
@@ -209,7 +192,7 @@ compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
 	/* A host identifies only the disks that its own definitions name. */
 	if ((is_declared(model_conf(m), &own) &&
 		strcmp(own.name, there.name) == 0) ||
-	    (match == DISK_SAME_PATH && is_remote(m, d, &own, &there)) ||
+	    (match == DISK_SAME_PATH && is_remote(d)) ||
 	    (other == NULL && has_group(m, to, &own)))
 		return DEVREACH_SAME;
 	if (is_local(m, vm, &own))
@@ -555,6 +538,30 @@ lacks_need(const struct model *m, const struct vm *vm, uint32_t from,
 	return false;
 }
 
+/* xl would hang or fail. Where the data is, the files in an unmounted folder
+ * may be the ones that the VM has always used. */
+static bool
+lacks_share(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t host, struct err *why)
+{
+	struct def d;
+
+	if (hostsetup_get(model_setup(m, host), "share", NULL) == NULL ||
+	    vm_copy_on(vm, host) != NULL)
+		return false;
+	d = devices_on(m, vm, host);
+	for (size_t i = 0; i < d.ndisks; i++) {
+		struct obs_disk disk = d.disks[i];
+
+		disk.readonly |= from == host || from >= model_nhosts(m);
+		if (hostshare_check_disk(m, host, &disk, why) != 0) {
+			err_because(why, BECAUSE_POOL_UNUSABLE);
+			return true;
+		}
+	}
+	return false;
+}
+
 /* The path of a volume does not tell which pool of its group it is in. */
 static bool
 is_pool_full(const struct model *m, const struct vm *vm, uint32_t host,
@@ -730,6 +737,8 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 	if (runs_outdated(m, vm, why) && vm_copy_on(vm, host) == NULL)
 		return DEVREACH_UNKNOWN;
 	from = devreach_origin(m, vm);
+	if (lacks_share(m, vm, from, host, why))
+		return DEVREACH_INCOMPLETE;
 	if (from < model_nhosts(m)) {
 		enum devreach reach = reach_from(m, vm, from, host, why);
 

@@ -5,6 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
+#include "core/model/hostshare.h"
+
 static bool
 skip(const char **s, const char *prefix)
 {
@@ -38,21 +41,30 @@ set_device_id(struct diskid *out, const char *id)
 	    n > 0 ? "-" : "", n, part);
 }
 
-/* Mount points are sorted, so the innermost one comes last. */
+/* The file's path, with the value of that fact in place of its mount point. */
 static void
-set_nfs_id(struct diskid *out, const struct hostsetup *setup)
+replace_mount(char out[DISK_PATH_MAX], const struct diskid *id,
+    const struct setup_fact *f, const char *value)
 {
-	const struct setup_fact *f = NULL;
-	char id[sizeof out->id];
+	char joined[2 * DISK_PATH_MAX];
 
-	while ((f = hostsetup_next(setup, "nfs", NULL, f)) != NULL) {
-		const char *rest = out->real;
+	snprintf(joined, sizeof joined, "%s%s", value,
+	    id->real + strlen(f->key));
+	diskspec_canonical(out, joined);
+}
 
-		if (!skip(&rest, f->key) || *rest != '/')
-			continue;
-		snprintf(id, sizeof id, "%s%s", f->value, rest);
-		diskspec_canonical(out->id, id);
-	}
+void
+diskid_resolve(struct diskid *id, const struct model *m, const char *real)
+{
+	const struct hostsetup *setup = model_setup(m, id->host->id);
+
+	diskspec_canonical(id->real, real);
+	id->nfs = hostshare_find(setup, "nfs", id->real);
+	id->cluster_fs = hostshare_find(setup, "clusterfs", id->real);
+	id->share_id = hostshare_find(setup, "share-id", id->real);
+	id->id[0] = '\0';
+	if (id->nfs != NULL)
+		replace_mount(id->id, id, id->nfs, id->nfs->value);
 }
 
 void
@@ -67,16 +79,13 @@ diskid_of(struct diskid *out, const struct model *m, uint32_t host,
 	const char *iqn = target[0] != '/' ? strstr(target, "iqn=") : NULL;
 
 	out->host = model_host(m, host);
-	out->id[0] = '\0';
 	diskspec_canonical(out->name, target);
-	diskspec_canonical(out->real, real != NULL ? real : target);
+	diskid_resolve(out, m, real != NULL ? real : target);
 	if (id != NULL)
 		set_device_id(out, id);
 	else if (iqn != NULL) /* block-iscsi: the portal does not matter */
 		snprintf(out->id, sizeof out->id, "%.*s",
 		    (int)strcspn(iqn, ","), iqn);
-	else
-		set_nfs_id(out, setup);
 }
 
 bool
@@ -103,6 +112,78 @@ starts(const char *s, const char *prefix)
 	return skip(&s, prefix);
 }
 
+/* --- Files on two hosts --- */
+
+static bool
+has_same_share_id(const struct diskid *a, const struct diskid *b)
+{
+	char x[DISK_PATH_MAX], y[DISK_PATH_MAX];
+
+	if (a->share_id == NULL || b->share_id == NULL)
+		return false;
+	replace_mount(x, a, a->share_id, a->share_id->value);
+	replace_mount(y, b, b->share_id, b->share_id->value);
+	return strcmp(x, y) == 0;
+}
+
+/* Whether that NFS source, "SERVER:/PATH", is a folder of the host. */
+static bool
+is_export_of(const struct conf *conf, const char *source, const struct host *h)
+{
+	const struct conf_host *c = &conf->hosts[h->id];
+	const char *const names[] = { c->name, c->address, c->migration_address,
+		h->facts.hostname };
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		const char *rest = source + (source[0] == '[');
+
+		if (names[i] != NULL && skip(&rest, names[i]) &&
+		    (starts(rest, ":/") || starts(rest, "]:/")))
+			return true;
+	}
+	return false;
+}
+
+/* Whether the client has mounted the server's own file. */
+static bool
+is_served_by(const struct conf *conf, const struct diskid *client,
+    const struct diskid *server)
+{
+	const char *path = strstr(client->id, ":/");
+
+	if (client->nfs == NULL || server->nfs != NULL || path == NULL ||
+	    (strcmp(path + 1, server->real) != 0 &&
+		strcmp(path + 1, server->name) != 0))
+		return false;
+	return is_export_of(conf, client->nfs->value, server->host) ||
+	    (client->share_id != NULL &&
+		is_export_of(conf, client->share_id->value, server->host));
+}
+
+/* An NFS server may have several names, but the kernel reports its address. */
+static bool
+is_same_export(const struct conf *conf, const struct diskid *a,
+    const struct diskid *b)
+{
+	return (a->nfs != NULL && b->nfs != NULL && has_same_share_id(a, b)) ||
+	    is_served_by(conf, a, b) || is_served_by(conf, b, a);
+}
+
+/* Of one path on two hosts. The device of a cluster file system may have
+ * another name on each. */
+static bool
+is_shared_path(const struct conf *conf, const struct diskid *a,
+    const struct diskid *b)
+{
+	if (strcmp(a->name, b->name) == 0 &&
+	    globs_match(conf->clusters[a->host->cluster].shared_paths, a->name))
+		return true;
+	return a->cluster_fs != NULL && b->cluster_fs != NULL &&
+	    strcmp(a->cluster_fs->value, b->cluster_fs->value) == 0 &&
+	    (a->share_id == NULL || b->share_id == NULL ||
+		has_same_share_id(a, b));
+}
+
 enum disk_match
 diskid_match(const struct conf *conf, const struct diskid *a,
     const struct diskid *b)
@@ -112,7 +193,8 @@ diskid_match(const struct conf *conf, const struct diskid *a,
 	bool real_counts =
 	    a->host == b->host || drbd || !starts(a->real, "/dev/");
 
-	if (contains(a->id, b->id) || contains(b->id, a->id))
+	if (contains(a->id, b->id) || contains(b->id, a->id) ||
+	    is_same_export(conf, a, b))
 		return DISK_SAME;
 	if (!diskid_shares_paths(conf, a->host->cluster, b->host->cluster))
 		return DISK_DIFFERENT;
@@ -121,6 +203,9 @@ diskid_match(const struct conf *conf, const struct diskid *a,
 		return DISK_DIFFERENT;
 	if (a->host == b->host || drbd)
 		return DISK_SAME;
-	return starts(a->id, "LVM-") && starts(b->id, "LVM-") ? DISK_DIFFERENT :
-								DISK_SAME_PATH;
+	if (starts(a->id, "LVM-") && starts(b->id, "LVM-"))
+		return DISK_DIFFERENT;
+	return !starts(a->real, "/dev/") && is_shared_path(conf, a, b) ?
+	    DISK_SAME :
+	    DISK_SAME_PATH;
 }

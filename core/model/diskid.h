@@ -10,6 +10,8 @@ struct diskid {
 	char name[DISK_PATH_MAX];   /* the canonical target */
 	char real[DISK_PATH_MAX];   /* the same after symbolic links */
 	char id[2 * DISK_PATH_MAX]; /* equal on every host; "": unknown */
+	/* Of a file on a share, else NULL. The model owns them. */
+	const struct setup_fact *nfs, *cluster_fs, *share_id;
 };
 
 enum disk_match {
@@ -21,7 +23,10 @@ enum disk_match {
 /* d must have a target. */
 void diskid_of(struct diskid *out, const struct model *m, uint32_t host,
     const struct obs_disk *d);
-/* A disk and one of its partitions count as the same. */
+/* For a caller that knows the path after symbolic links better. */
+void diskid_resolve(struct diskid *id, const struct model *m, const char *real);
+/* The one judge of "the same disk". A disk and one of its partitions count as
+ * the same. */
 enum disk_match diskid_match(const struct conf *conf, const struct diskid *a,
     const struct diskid *b);
 

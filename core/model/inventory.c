@@ -5,9 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/base/utf8.h"
 #include "core/config/confstore.h"
 #include "core/model/backupname.h"
+#include "core/model/diskid.h"
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
 
@@ -187,6 +189,9 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 	else if (strcmp(kind, "update") == 0)
 		inv->update_facts[inv->nupdate_facts++] =
 		    (struct update_fact){ host, f[0], f[1], f[2] };
+	else if (strcmp(kind, "unlisted") == 0)
+		inv->unlisted[inv->nunlisted++] =
+		    (struct unlisted){ host, f[0], f[1] };
 	else if (strcmp(kind, "listed") == 0)
 		inv->host_error[host] = NULL;
 	else if (strcmp(kind, "error") == 0)
@@ -415,6 +420,81 @@ share_pool(struct inventory *inv, const struct conf *conf, size_t index)
 	inv->nvolumes = own;
 }
 
+static void
+identify_folder(struct diskid *id, const struct model *m, const struct pool *p)
+{
+	char any[DISK_PATH_MAX];
+
+	snprintf(any, sizeof any, "%s/-", p->directory);
+	diskid_of(id, m, p->host, &(struct obs_disk){ .target = any });
+	if (p->real[0] != '\0') {
+		snprintf(any, sizeof any, "%s/-", p->real);
+		diskid_resolve(id, m, any);
+	}
+}
+
+static bool
+is_same_folder(const struct model *m, const struct pool *a,
+    const struct pool *b)
+{
+	struct diskid x, y;
+
+	if (a->host == b->host || strcmp(a->directory, b->directory) != 0 ||
+	    !b->kind->driver->files)
+		return false;
+	identify_folder(&x, m, a);
+	identify_folder(&y, m, b);
+	return diskid_match(m->conf, &x, &y) == DISK_SAME;
+}
+
+/* Folders get one ID if their files are the same disks. */
+static void
+join_folders(struct inventory *inv, const struct model *m)
+{
+	struct pool *end = inv->pools + inv->npools;
+
+	for (struct pool *a = inv->pools; a < end; a++)
+		for (struct pool *b = a + 1; a->kind->driver->files && b < end;
+		     b++) {
+			if (!is_same_folder(m, a, b))
+				continue;
+			if (a->id[0] == '\0')
+				a->id = b->id[0] != '\0' ?
+				    b->id :
+				    model_host(m, a->host)->name;
+			b->id = a->id;
+		}
+}
+
+const struct unlisted *
+inventory_unlisted(const struct inventory *inv, uint32_t host, const char *path)
+{
+	for (size_t i = 0; i < inv->nunlisted; i++) {
+		const char *rest = str_after(path, inv->unlisted[i].folder);
+
+		if (inv->unlisted[i].host == host && rest != NULL &&
+		    (rest[0] == '\0' || strrchr(rest, '/') == rest))
+			return &inv->unlisted[i];
+	}
+	return NULL;
+}
+
+int
+inventory_check_whole(const struct model *m, struct err *err)
+{
+	const struct inventory *inv = &m->inventory;
+
+	for (uint32_t i = 0; inv->host_error != NULL && i < m->nhosts; i++)
+		if (inv->host_error[i] != NULL)
+			return err_set(err, ERR_UNKNOWN, "%s is not listed: %s",
+			    model_host(m, i)->name, inv->host_error[i]);
+	if (inv->nunlisted == 0)
+		return 0;
+	return err_set(err, ERR_UNKNOWN, "%s on %s is not listed: %s",
+	    inv->unlisted->folder, model_host(m, inv->unlisted->host)->name,
+	    inv->unlisted->why);
+}
+
 bool
 inventory_is_in(const struct volume *v, const struct pool *p)
 {
@@ -512,6 +592,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "resolver", sizeof *inv->resolvers);
 	inv->devices = room_for(&inv->mem, copy, "pci", sizeof *inv->devices);
 	inv->files = room_for(&inv->mem, copy, "file", sizeof *inv->files);
+	inv->unlisted =
+	    room_for(&inv->mem, copy, "unlisted", sizeof *inv->unlisted);
 	images = room_for(&inv->mem, copy, "image", sizeof *images);
 	inv->host_error =
 	    arena_array(&inv->mem, m->nhosts + 1, sizeof *inv->host_error);
@@ -541,6 +623,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	}
 	end_manifest(inv, &definition);
 	take_image_sizes(inv, images, nimages);
+	join_folders(inv, m);
 	inventory_add_mirrors(inv, m->conf);
 	recall_volumes(inv, m);
 	backupname_label(inv, m);

@@ -2,6 +2,7 @@
 #define CORE_INVENTORY_H
 
 #include "core/base/buf.h"
+#include "core/base/err.h"
 #include "core/config/poolkind.h"
 #include "core/model/model.h"
 #include "core/model/sourceinfo.h"
@@ -146,12 +147,20 @@ struct update_fact {
 	const char *kind, *key, *value;
 };
 
+/* A folder that its host could not list. Its contents are unknown. */
+struct unlisted {
+	uint32_t host;
+	const char *folder, *why;
+};
+
 struct inventory {
 	struct arena mem;
 	bool known;
 	const char *error;          /* of this machine or the store; or NULL */
 	const char *template_error; /* why some are not listed; or NULL */
 	const char **host_error;    /* by host; NULL: it is listed in full */
+	struct unlisted *unlisted;  /* except for these folders */
+	size_t nunlisted;
 	struct pool *pools;
 	struct volume *volumes;
 	struct template *templates;
@@ -194,6 +203,12 @@ void inventory_read(struct model *m, const char *text, size_t len);
 /* Appends the lines of that host's volumes, for NOTICE_DISKS. */
 void
 inventory_put_volumes(struct buf *out, const struct model *m, uint32_t host);
+
+/* The folder of that host that is, or directly holds, the path; or NULL. */
+const struct unlisted *inventory_unlisted(const struct inventory *inv,
+    uint32_t host, const char *path);
+/* -1 if it lacks a host or a folder, and names the first. */
+int inventory_check_whole(const struct model *m, struct err *err);
 
 /* Whether that host is asked for the pool. */
 bool inventory_lists(const struct conf *conf, const struct conf_pool *p,

@@ -13,6 +13,7 @@
 #include "core/commands/unfinished.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
+#include "core/model/hostshare.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
@@ -45,6 +46,10 @@ local_volume(const struct model *m, const struct obs_disk *d, uint32_t from,
 	if (p == NULL || pool_access(p) != POOL_DIRECT || d->script != NULL ||
 	    globs_match(conf->clusters[conf->hosts[from].cluster].shared_paths,
 		v->path))
+		return NULL;
+	/* A share that is sick on the target does not make the disk local. */
+	if (to != MODEL_NONE && p->id[0] != '\0' &&
+	    hostshare_check_disk(m, to, d, NULL) != 0)
 		return NULL;
 	if (to == MODEL_NONE)
 		return pool_count_hosts(m, p) == 1 ? v : NULL;
@@ -306,6 +311,32 @@ needs_same_sectors(const struct diskmove *h)
 	return h->live;
 }
 
+/* A file that a definition names may be the running VM's only disk. */
+static int
+check_vacant(const struct diskmove *h, const struct diskmove_disk *d,
+    struct err *err)
+{
+	const struct volume *v = pool_volume(h->m, h->to, d->path);
+	const char *host = model_host(h->m, h->to)->name;
+	const struct vm *other;
+
+	if (v == NULL)
+		return 0;
+	if ((other = vmdisk_user(h->m, v, h->vm)) != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s exists already on %s, as a disk of %s; choose another "
+		    "pool with --pool",
+		    d->path, host, other->name);
+	if (pool_has_files(d->to) && strcmp(d->path, d->volume->path) == 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s exists already on %s, and may be the very disk of %s. If "
+		    "both hosts see one file, list it in shared_paths; otherwise "
+		    "choose another pool with --pool",
+		    d->path, host, h->vm->name);
+	return err_set(err, ERR_REFUSED,
+	    "%s exists already on %s; rename or delete it first", d->path, host);
+}
+
 static int
 place_disk(const struct diskmove *h, struct diskmove_disk *d, struct err *err)
 {
@@ -338,10 +369,8 @@ place_disk(const struct diskmove *h, struct diskmove_disk *d, struct err *err)
 	    sectorsize_check(h->m, d->from, d->to, err) != 0)
 		return -1;
 	name_disk(h, d);
-	if (pool_volume(h->m, h->to, d->path) != NULL)
-		return err_set(err, ERR_REFUSED,
-		    "%s exists already on %s; rename or delete it first",
-		    d->path, host);
+	if (check_vacant(h, d, err) != 0)
+		return -1;
 	for (const struct diskmove_disk *o = h->v; o < d; o++)
 		if (strcmp(o->path, d->path) == 0)
 			return err_set(err, ERR_REFUSED,
@@ -362,8 +391,7 @@ check_dependants(const struct diskmove *h, const struct volume *v,
 	const struct vm *other = vmdisk_user(h->m, v, h->vm);
 
 	if (other != NULL && def_of_vm(h->m, other, h->from) != NULL)
-		return err_set(err, ERR_REFUSED, "%s uses %s too", other->name,
-		    v->path);
+		return vmdisk_refuse_twin(other, v->path, err);
 	if (snapshot != NULL &&
 	    !marks_suit(h->m, pool_of_volume(h->m, snapshot)))
 		return err_set(err, ERR_REFUSED,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/base/units.h"
 #include "core/commands/argv.h"
@@ -224,6 +225,30 @@ explain_no_pool(const struct model *m, uint32_t cluster, uint32_t host,
 				"; see xendeck volume list");
 }
 
+/* -1 if the pool may be in a folder that a host could not list. */
+static int
+check_listed(const struct model *m, uint32_t cluster, uint32_t host,
+    const char *name, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct conf *conf = model_conf(m);
+
+	for (const struct unlisted *u = inv->unlisted;
+	     u < inv->unlisted + inv->nunlisted; u++) {
+		const struct host *h = model_host(m, u->host);
+		bool is_meant = str_same(name, u->folder);
+
+		for (size_t i = 0; i < conf->npools; i++)
+			is_meant |= str_same(conf->pools[i].location, u->folder) &&
+			    (name == NULL || str_same(name, conf->pools[i].name));
+		if (is_meant && h->cluster == cluster &&
+		    (host == MODEL_NONE || host == h->id))
+			return err_set(err, ERR_FAILED, "cannot use %s on %s: %s",
+			    u->folder, h->name, u->why);
+	}
+	return 0;
+}
+
 const struct pool *
 pool_find(const struct model *m, uint32_t cluster, uint32_t host,
     const char *name, struct err *err)
@@ -233,7 +258,8 @@ pool_find(const struct model *m, uint32_t cluster, uint32_t host,
 		    (host == MODEL_NONE || host == i) &&
 		    pool_choose(m, i, name) != NULL)
 			return pool_choose(m, i, name);
-	if (pool_check_hosts(m, cluster, err) == 0)
+	if (check_listed(m, cluster, host, name, err) == 0 &&
+	    pool_check_hosts(m, cluster, err) == 0)
 		explain_no_pool(m, cluster, host, name, err);
 	return NULL;
 }

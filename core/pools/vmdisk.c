@@ -317,6 +317,7 @@ vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
     struct err *err)
 {
 	char path[DISK_PATH_MAX];
+	const struct unlisted *u;
 	const struct volume *v;
 
 	if (vmdisk_path(path, d, err) != 0)
@@ -324,8 +325,12 @@ vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
 	v = pool_volume(m, host, path);
 	if (v != NULL && pool_of_volume(m, v) != NULL)
 		return v;
-	err_set(err, ERR_FAILED, "%s is in no storage pool of %s", path,
-	    model_host(m, host)->name);
+	if ((u = inventory_unlisted(inventory_of(m), host, path)) != NULL)
+		err_set(err, ERR_FAILED, "cannot use %s on %s: %s", path,
+		    model_host(m, host)->name, u->why);
+	else
+		err_set(err, ERR_FAILED, "%s is in no storage pool of %s", path,
+		    model_host(m, host)->name);
 	return NULL;
 }
 
@@ -435,4 +440,16 @@ vmdisk_user(const struct model *m, const struct volume *v, const struct vm *but)
 	vm = vmdisk_lookup(&x, m, v, but);
 	vmdisk_index_free(&x);
 	return vm;
+}
+
+int
+vmdisk_refuse_twin(const struct vm *other, const char *path, struct err *err)
+{
+	if (other->ncopies > 0)
+		return err_set(err, ERR_REFUSED,
+		    "%s uses %s too, and is running", other->name, path);
+	return err_set(err, ERR_REFUSED,
+	    "%s uses %s too. If it is only a spare definition, this removes it "
+	    "and keeps that disk: xendeck delete %s",
+	    other->name, path, other->name);
 }

@@ -5,10 +5,22 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
+#include "core/model/hostshare.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/mirrorfault.h"
 #include "core/protect/poolforecast.h"
 #include "core/xen/lastknown.h"
+
+static bool
+is_foreign_share(const struct model *m, uint32_t host,
+    const struct setup_fact *f)
+{
+	const char *mount = str_after(f->key, HOSTSHARE_ITEM);
+
+	return str_same(f->kind, HEALTH_OF_SHARES) &&
+	    (mount == NULL || !hostshare_is_used(m, host, mount));
+}
 
 bool
 health_next(struct health_row *row, const struct model *m, uint32_t host,
@@ -19,9 +31,11 @@ health_next(struct health_row *row, const struct model *m, uint32_t host,
 		enum note_level level;
 	} states[] = { { "ok", NOTE_INFO }, { "unknown", NOTE_INFO },
 		{ "warning", NOTE_WARNING }, { "critical", NOTE_ALARM } };
-	const struct setup_fact *f =
-	    hostsetup_next(model_setup(m, host), kind, NULL, row->fact);
+	const struct setup_fact *f = row->fact;
 
+	do
+		f = hostsetup_next(model_setup(m, host), kind, NULL, f);
+	while (f != NULL && is_foreign_share(m, host, f));
 	if (f == NULL)
 		return false;
 	*row = (struct health_row){ f, NOTE_WARNING, "warning", f->value };
@@ -96,6 +110,7 @@ health_faults(const struct model *m, uint32_t host, health_found *found,
 	bool runs = pacemaker_runs(m, host);
 
 	find_faults(m, host, HEALTH_OF_HOST, "", found, arg);
+	find_faults(m, host, HEALTH_OF_SHARES, "", found, arg);
 	find_overdue(m, host, found, arg);
 	poolforecast_faults(m, host, found, arg);
 	if (runs && pacemaker_reporter(m, cluster) == host)

@@ -8,6 +8,7 @@
 /* Storage, network and Pacemaker state, as rows of a host's set-up. */
 
 #define HEALTH_OF_HOST      "health"
+#define HEALTH_OF_SHARES    "share-health"
 #define HEALTH_OF_PACEMAKER "crm-status"
 
 struct health_row {
@@ -17,7 +18,8 @@ struct health_row {
 	const char *text;
 };
 
-/* Steps through the rows of that kind; begin with a zeroed row. */
+/* Steps through the rows of that kind; begin with a zeroed row. Of the shares,
+ * it leaves out those that hold nothing of ours. */
 bool health_next(struct health_row *row, const struct model *m, uint32_t host,
     const char *kind);
 

@@ -9,6 +9,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
+#include "core/model/hostshare.h"
 #include "core/model/inventory.h"
 #include "core/model/lost.h"
 #include "core/model/thinhealth.h"
@@ -281,6 +282,9 @@ poolfault_find_full(const struct model *m, uint32_t host, health_found *found,
 		    p->size_kb <= 0 || p->free_kb < 0 ||
 		    p->free_kb > p->size_kb / RESERVE_PARTS)
 			continue;
+		if (hostshare_find(model_setup(m, host), "nfs", p->directory) !=
+		    NULL)
+			continue; /* its share has a row */
 		snprintf(item, sizeof item, "space %s", p->name);
 		snprintf(text, sizeof text, "pool %s is %.0f %% full", p->name,
 		    100 - 100 * (double)p->free_kb / (double)p->size_kb);

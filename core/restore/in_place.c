@@ -114,12 +114,12 @@ clear_place(struct task *t, const struct replacement *r,
     const struct restore_over *how, const struct model *m, struct err *err)
 {
 	char aside[DISK_PATH_MAX];
+	const struct vm *other;
 
 	if (r->old == NULL)
 		return 0;
-	if (vmdisk_user(m, r->old, how->vm) != NULL)
-		return err_set(err, ERR_REFUSED, "another VM uses %s too",
-		    r->path);
+	if ((other = vmdisk_user(m, r->old, how->vm)) != NULL)
+		return vmdisk_refuse_twin(other, r->path, err);
 	if (how->destroyed == NULL) {
 		pool_aside_path(aside, r->path, "replaced", how->label);
 		return volplan_rename(t, NULL, r->old, aside, m, err);

@@ -226,6 +226,24 @@ has_vdev(const struct obs_dom *dom, const char *vdev)
 	return false;
 }
 
+/* A disk that is read without a snapshot must have no other writer. */
+static int
+check_unwritten(const struct vm *vm, uint32_t host, const struct obs_disk *d,
+    const struct model *m, struct err *err)
+{
+	const struct volume *v = vmdisk_volume(m, host, d, NULL);
+	const struct vm *other = v != NULL ? vmdisk_user(m, v, vm) : NULL;
+
+	if (d->readonly || other == NULL || other->ncopies == 0 ||
+	    pool_on(m, pool_of_volume(m, v), other->host) == NULL ||
+	    globs_match(model_conf(m)->clusters[vm->cluster].shared_disks,
+		v->path))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s is running on the disk %s of %s; back up %s instead", other->name,
+	    v->path, vm->name, other->name);
+}
+
 /* Those that are attached, and those that only the definition has, which need
  * no snapshot. */
 static int
@@ -249,6 +267,8 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 			omitted++;
 			continue;
 		}
+		if (!live && check_unwritten(vm, t->host, d, m, err) != 0)
+			return -1;
 		if (put_disk(t, d, def, live && (attached == 0 || i < attached),
 			m, err) != 0)
 			return -1;

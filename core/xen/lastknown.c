@@ -16,6 +16,8 @@ static const struct source {
 	{ "dmsetup", "health", "snapshot " },
 	{ "corosync-cfgtool", "health", "corosync " },
 	{ "poll", "health", "" },
+	{ "poll", "share", "" },
+	{ "poll", "share-health", "" },
 	{ LASTKNOWN_PACEMAKER, "crm-status", "" },
 };
 

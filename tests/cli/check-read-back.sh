@@ -6,7 +6,7 @@ name=data_write mib=1048576
 
 write() { # CODE [FUNCTION]: that takes the place of a tool
 	: >"$tmp/disk"
-	sh -c "$(cat backends/pool/host_{data,drbd,file}.sh)
+	sh -c "$(cat backends/observe/sharemounts.sh backends/pool/host_{data,drbd,file}.sh)
 	    ${2:-}
 	    $(<backends/pool/host.sh)" host write "$tmp/disk" <"$tmp/input" >"$tmp/out" 2>"$tmp/err"
 	[ $? = "$1" ] || fail "the exit code is not $1"
@@ -51,7 +51,7 @@ says err 'cut short'
 round='a cancelled copy still flushes its volume'
 host_says_idle() { # PATH: it is open for the first two looks
 	: >"$tmp/looks"
-	sh -c "$(cat backends/pool/host_{data,drbd,file}.sh)
+	sh -c "$(cat backends/observe/sharemounts.sh backends/pool/host_{data,drbd,file}.sh)
 	    dmsetup() { echo >>$tmp/looks; [ \$(wc -l <$tmp/looks) -gt 2 ] || echo 1; }
 	    $(<backends/pool/host.sh)" host idle "$1" >"$tmp/out" 2>"$tmp/err"
 }

@@ -380,6 +380,7 @@ detail_host_put(struct doc *d, const struct frame *f, const struct layer *l)
 	}
 	cards_begin(&cards, d, f->ui->reader || server);
 	host_health(cards_next(&cards), f, id, "Storage and network", HEALTH_OF_HOST);
+	host_health(cards_next(&cards), f, id, "Shares", HEALTH_OF_SHARES);
 	host_health(cards_next(&cards), f, id, "Pacemaker", HEALTH_OF_PACEMAKER);
 	if (server)
 		return;

@@ -49,6 +49,7 @@ list_health(struct listing *out, const struct verb_call *call,
 	out->columns = columns;
 	FOR_EACH_HOST (h, m) {
 		add_rows(out, m, h, h->name, HEALTH_OF_HOST);
+		add_rows(out, m, h, h->name, HEALTH_OF_SHARES);
 		poolforecast_faults(m, h->id, add_forecast,
 		    &(struct host_rows){ out, h });
 		if (h->health != HOST_LIVE || model_defs(m, h->id) == NULL)
@@ -89,7 +90,7 @@ const struct verb verb_health = {
 	.name = "health",
 	.args = "",
 	.help = "show disk, RAID, ZFS, DRBD, SAN and bond state",
-	.search = "smart iscsi multipath",
+	.search = "smart iscsi multipath nfs share mount",
 	.examples = "health --json",
 	.list = list_health,
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_POOL,

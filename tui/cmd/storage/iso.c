@@ -169,6 +169,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ .key = 0 },
 	};
 	const struct inventory *inv = inventory_of(m);
+	struct err err;
 
 	(void)call;
 	out->columns = columns;
@@ -177,11 +178,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		if (iso_find(m, MODEL_NONE, inv->isos[i].name, NULL) ==
 		    &inv->isos[i])
 			add_row(out, &inv->isos[i], m);
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (inv->host_error[i] != NULL)
-			snprintf(out->note, sizeof out->note,
-			    "%s is not listed: %s", model_host(m, i)->name,
-			    inv->host_error[i]);
+	if (inventory_check_whole(m, &err) != 0)
+		snprintf(out->note, sizeof out->note, "%.399s", err.msg);
 }
 
 static const struct verb_field fields[] = {

@@ -149,6 +149,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	const char *pattern = call->args.n > 0 ? call->args.v[0] : "*";
 	struct entry *all = x_calloc(inv->nvolumes + 1, sizeof *all);
 	const struct entry *end = all + collect(all, m);
+	struct err err;
 
 	out->columns = columns;
 	for (const struct entry *e = all; e < end; e++)
@@ -166,11 +167,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 			put_row(out, e, end, m);
 		}
 	x_free(all);
-	FOR_EACH_HOST (h, m)
-		if (inv->host_error[h->id] != NULL)
-			snprintf(out->note, sizeof out->note,
-			    "%s is not listed: %s", h->name,
-			    inv->host_error[h->id]);
+	if (inventory_check_whole(m, &err) != 0)
+		snprintf(out->note, sizeof out->note, "%.399s", err.msg);
 }
 
 const struct verb verb_snapshot_list = {

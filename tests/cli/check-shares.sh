@@ -1,0 +1,116 @@
+#!/bin/bash
+# A share is recognised however it is mounted, and a sick one hurts only its own VMs.
+# shellcheck source=tests/lib/nas.sh
+. "$(dirname "$0")/../lib/nas.sh"
+
+pool="pools = ( { name = \"nas\"; type = \"dir\"; location = \"$nas\"; } );"
+configure "$pool"
+for h in alpha beta; do
+	printf '%s\n' "nas:/export/xen $nas/ nfs4 nofail 0 0" 'nas:/home /run/own/home nfs4 nofail 0 0' >"$tmp/$h/root/etc/fstab"
+done
+mount_share alpha
+truncate -s 4M "$tmp/export/web.img"
+pvh_guest alpha web "file:$nas/web.img"
+cp "$tmp"/{alpha,beta}/etc/web.cfg
+
+round='not mounted on beta'
+deck 0 c health
+says out "alpha +share $nas +(ok|warning) +[0-9]+ % full"
+says out "beta +share $nas +critical +.*not mounted.*run: mount $nas"
+lacks out home # it holds nothing of ours
+deck 1 c volume create second 4M --pool nas --on beta --yes
+says err "cannot use $nas on beta: .*not mounted"
+[ -z "$(ls -A "$tmp/beta/root$nas")" ] || fail 'the mount point has a file'
+deck 4 c migrate web --to beta --with-disks --dry-run
+says err "the share $nas is not mounted on beta"
+exhaustive || exit 0
+
+deck 6 c status
+says out "no listing of $nas on beta"
+name='a share that goes after the plan was made'
+cat backends/observe/sharemounts.sh backends/pool/host{_lock,_file,}.sh >"$tmp/driver"
+! at beta "sh $tmp/driver create $nas/late.img 1024 - raw" 2>"$tmp/err" || fail 'it has made a file'
+says err 'not mounted'
+mount_share beta
+
+is_shared() { # ALPHA'S-LINE BETA'S-LINE...
+	mounts alpha "$1"
+	mounts beta "${@:2}"
+	deck 0 c migrate web --to beta --with-disks --dry-run
+	lacks out 'copy .*web.img'
+	deck 0 c plan down alpha
+	says out 'web.*beta'
+}
+: >"$tmp/alpha/root/etc/fstab"
+round=automount
+is_shared "$nfs_line" "systemd-1 $nas autofs rw 0 0" "$nfs_line"
+round='alpha is the server'
+is_shared '' "alpha:$nas $nas nfs4 rw 0 0"
+round='OCFS2 under two device names'
+is_shared "/dev/sdb1 $nas ocfs2 rw 0 0" "/dev/sdc1 $nas ocfs2 rw 0 0"
+round='two names of one server'
+is_shared "$nfs_line" "${nfs_line/nas:/files.example:}"
+deck 0 c migrate web --to beta --yes
+has_guests beta web
+deck 0 c migrate web --to alpha --yes
+
+round='two addresses'
+other="backup:/export/xen $nas nfs4 rw,addr=192.0.2.6 0 0"
+mounts beta "$other"
+deck 4 c migrate web --to beta --dry-run
+says err 'shared_paths'
+deck 4 c migrate web --to beta --with-disks --dry-run
+lacks err 'delete'
+sed -i "s|name = \"c\";|& shared_paths = [ \"$nas/*\" ];|" "$tmp/c.conf"
+is_shared "$nfs_line" "$other"
+configure "$pool"
+
+round='two guest files for one disk'
+sed "s/'web'/'rescue'/" "$tmp/alpha/etc/web.cfg" >"$tmp/alpha/etc/rescue.cfg"
+deck 4 c backup create rescue --dry-run
+says err 'back up web instead'
+rm "$tmp/alpha/etc/rescue.cfg"
+tools_guest alpha mail lvm
+sed 's/^name.*/name = "spare"/' "$tmp/alpha/etc/mail.cfg" >"$tmp/alpha/etc/spare.cfg"
+deck 4 c move mail --to beta --with-disks --dry-run
+says err 'xendeck delete spare'
+deck 0 c delete spare --yes
+deck 0 c move mail --to beta --with-disks --dry-run
+
+avoids_beta() { # STATE
+	deck 6 c alarms
+	says out "health-critical +beta: share $nas"
+	deck 4 c migrate web --to beta --dry-run
+	says err "the share $nas $1 on beta"
+	"$build/xendeck" -c "$tmp/c.conf" plan down alpha >"$tmp/out" 2>&1 || :
+	says out "$1"
+}
+round=read-only
+mounts beta "${nfs_line/rw/ro}"
+avoids_beta 'is read-only'
+mounts beta "$nfs_line"
+
+need fuse
+round=stale
+break_share beta stale
+avoids_beta 'is stale'
+deck 1 c snapshot list
+says err "$nas on beta is not listed: .*Stale file handle"
+mend_share beta
+
+round='hung, with a VM that reaches it through a link'
+ln -s nas "$tmp/beta/root/run/own/images"
+truncate -s 4M "$tmp/export/files.img"
+pvh_guest beta files file:/run/own/images/files.img
+tools_guest beta dns lvm
+break_share beta hang
+avoids_beta 'does not answer'
+deck 6 c status
+says out "share $nas: does not answer"
+deck 0 c backup create dns --yes
+deck 0 c volume create spare 4M --pool beta --on beta --yes
+deck 0 c volume delete /dev/beta/spare --yes
+deck 1 c backup create files --yes
+mend_share beta
+is_well() { "$build/xendeck" -c "$tmp/c.conf" health | grep -qE "beta +share $nas +(ok|warning)"; }
+pause=1 until_true 60 is_well || fail 'the share stays sick'
