@@ -306,13 +306,19 @@ why_stuck(const struct maker *k, const struct vm *vm)
 	    "definition" : NULL;
 }
 
-static void
-set_rules(struct fleet_vm *x, const struct vm *vm)
+static const struct conf_vm *
+entry_of(const struct maker *k, const struct vm *vm)
 {
-	const struct conf_vm *c = vm->conf;
+	return k->conf == model_conf(k->m) ? vm->conf :
+	    conf_find_vm(k->conf, k->cluster, vm->name);
+}
 
-	if (c != NULL || vm->def_priority > 0)
-		x->priority = (uint8_t)vm_priority(vm);
+static void
+set_rules(struct fleet_vm *x, const struct conf_vm *c, int def_priority)
+{
+	if (c != NULL || def_priority > 0)
+		x->priority = (uint8_t)vm_priority(&(struct vm){ .conf = c,
+		    .def_priority = def_priority });
 	x->by_priority = c == NULL || c->expendable == TRI_AUTO;
 	x->expendable = x->by_priority ? x->priority >= FLEET_EXPENDABLE :
 	    c->expendable == TRI_YES;
@@ -327,7 +333,7 @@ set_rules(struct fleet_vm *x, const struct vm *vm)
 static void
 set_moves(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 {
-	const struct reach_rule *r = reach_of(&k->reach, vm->conf);
+	const struct reach_rule *r = reach_of(&k->reach, entry_of(k, vm));
 	const struct vm_copy *c = vm_main(vm);
 	enum vm_type type = c != NULL ? c->type : vm->def_type;
 	int move = vm->conf != NULL ? vm->conf->move : MOVES_AUTO;
@@ -416,7 +422,7 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 		x->at = k->place[vm->host];
 	x->wanted = is_wanted(k->m, vm);
 	measure(x, vm);
-	set_rules(x, vm);
+	set_rules(x, entry_of(k, vm), vm->def_priority);
 	set_moves(k, x, vm);
 	x->claimed = find_claim(k, vm);
 	if (k->libvirt && libvirt_manages(k->m, vm))
@@ -477,9 +483,8 @@ add_vms(struct maker *k)
 static void
 add_plannedvm(struct maker *k, const struct fleet_plannedvm *new)
 {
-	const struct vm vm = { .def_priority = new->priority,
-		.conf = conf_find_vm(k->conf, k->cluster, new->name) };
-	const struct reach_rule *r = reach_of(&k->reach, vm.conf);
+	const struct conf_vm *entry = conf_find_vm(k->conf, k->cluster, new->name);
+	const struct reach_rule *r = reach_of(&k->reach, entry);
 	char name[OBS_NAME_MAX + sizeof " (new)"];
 	struct fleet_vm *x;
 
@@ -493,7 +498,7 @@ add_plannedvm(struct maker *k, const struct fleet_plannedvm *new)
 	x->rank = r->rank;
 	x->nprefer = r->nprefer;
 	x->allowed = allow(k, r, new->type);
-	set_rules(x, &vm);
+	set_rules(x, entry, new->priority);
 }
 
 /* What VMs cannot have of a host's memory. */
@@ -605,18 +610,11 @@ set_limits(struct fleet *f, const struct conf_cluster *c)
 	    (uint32_t)c->tolerate_failures : f->nhosts > 1;
 }
 
-void
-fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster)
+static void
+make(struct fleet *f, const struct model *m, const struct conf *rules,
+    uint32_t cluster, const struct fleet_plannedvm *v, size_t n)
 {
-	fleet_with_plannedvms(f, m, cluster, NULL, 0);
-	fleet_devices_require(f, m, DEVREACH_UNKNOWN);
-}
-
-void
-fleet_with_plannedvms(struct fleet *f, const struct model *m, uint32_t cluster,
-    const struct fleet_plannedvm *v, size_t n)
-{
-	struct maker k = { .f = f, .m = m, .conf = model_conf(m),
+	struct maker k = { .f = f, .m = m, .conf = rules,
 		.cluster = cluster, .all_hvm = true, .shadow = true,
 		.plannedvms = v, .nplannedvms = n };
 	size_t nhosts = model_nhosts(m);
@@ -641,6 +639,27 @@ fleet_with_plannedvms(struct fleet *f, const struct model *m, uint32_t cluster,
 	fleet_seal(f);
 	reach_free(&k.reach);
 	arena_free(&k.mem);
+}
+
+void
+fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster)
+{
+	fleet_with_plannedvms(f, m, cluster, NULL, 0);
+	fleet_devices_require(f, m, DEVREACH_UNKNOWN);
+}
+
+void
+fleet_with_plannedvms(struct fleet *f, const struct model *m, uint32_t cluster,
+    const struct fleet_plannedvm *v, size_t n)
+{
+	make(f, m, model_conf(m), cluster, v, n);
+}
+
+void
+fleet_with_rules(struct fleet *f, const struct model *m, uint32_t cluster,
+    const struct conf *rules)
+{
+	make(f, m, rules, cluster, NULL, 0);
 }
 
 void

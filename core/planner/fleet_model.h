@@ -35,6 +35,11 @@ struct fleet_plannedvm {
 void fleet_with_plannedvms(struct fleet *f, const struct model *m,
     uint32_t cluster, const struct fleet_plannedvm *v, size_t n);
 
+/* The same without new VMs, but with the placement rules of a configuration that
+ * has the model's hosts and is not saved yet. */
+void fleet_with_rules(struct fleet *f, const struct model *m, uint32_t cluster,
+    const struct conf *rules);
+
 /* As it will be when that mark is set, or taken away. */
 void fleet_mark(struct fleet *f, const struct plan_mark *mark,
     const struct model *m);

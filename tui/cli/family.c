@@ -40,7 +40,7 @@ const struct family families[] = {
 	    .members = "undelete,purge" },
 	{ "set",
 	    "change a VM's memory, vCPUs, disks, NICs, autostart or placement",
-	    .members = "rename,edit" },
+	    .members = "rules,config vm,rename,edit" },
 	{ "migrate", "move VMs to another host or pool",
 	    .members = "move,move --pool,preflight" },
 
@@ -70,7 +70,7 @@ const struct family families[] = {
 	    .members = "ha,fence add,rehearse" },
 	{ "plan",
 	    "preview moves and failures, check capacity, and balance hosts",
-	    .members = "outlook,fit,balance,apply" },
+	    .members = "outlook,fit,balance,rules,apply" },
 	{ "config", "show and change settings, networks and backup stores",
 	    .members = "config,settings,check-config,completion" },
 	{ "doctor", "check the set-up of every host, and print the fixes",

@@ -39,6 +39,7 @@ extern const struct verb verb_alarms;
 extern const struct verb verb_alarms_history, verb_availability, verb_checks,
     verb_checks_history, verb_metrics, verb_notify;
 extern const struct verb verb_checks_add, verb_config_vm, verb_notify_add;
+extern const struct verb verb_rules;
 extern const struct verb verb_notify_list, verb_notify_remove, verb_notify_test;
 extern const struct verb verb_acknowledge;
 extern const struct verb verb_apply;

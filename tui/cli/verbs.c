@@ -38,7 +38,7 @@ const struct verb *const verbs[] = {
 	&verb_alarms_history, &verb_checks, &verb_checks_history,
 	&verb_availability, &verb_metrics, &verb_notify,
 	&verb_notify_add, &verb_notify_list, &verb_notify_test, &verb_notify_remove,
-	&verb_checks_add, &verb_config_vm,
+	&verb_checks_add, &verb_config_vm, &verb_rules,
 	&verb_info,
 	&verb_dmesg,
 	&verb_acts[ACTION_START],

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/hardware/hardware.h"
 #include "tui/cmd/vm/set_form.h"
 #include "tui/cmd/vm/set_rules.h"
@@ -21,6 +22,8 @@ static const struct verb_option options[] = {
 	    "the new disk's pool; default: the first disk's" },
 	{ "--grow-disk", NULL, "[DISK=][+]SIZE",
 	    "such as xvda=40G or xvdb=+10G" },
+	{ "--grow-disk-by", NULL, "[DISK=]SIZE",
+	    "such as 10G, or xvdb=10G if it has several disks" },
 	{ "--remove-disk", NULL, "DISK",
 	    "its volume is set aside, not destroyed" },
 	{ "--cd", NULL, "ISO|none", "the disc in an HVM guest's drive" },
@@ -41,7 +44,8 @@ static const struct verb_option options[] = {
 };
 
 static const char *const listed_options[] = { "--add-disk", "--grow-disk",
-	"--remove-disk", "--cd", "--add-pci", "--remove-pci", NULL };
+	"--grow-disk-by", "--remove-disk", "--cd", "--add-pci", "--remove-pci",
+	NULL };
 
 static const struct {
 	char letter; /* xl.cfg(5) */
@@ -106,25 +110,35 @@ read_type(enum vm_type *out, const char *text, struct err *err)
 	return 0;
 }
 
-/* "xvda=40G", "xvda +10G", "51712=40G", "+10G". */
+/* "xvda=40G", "xvda +10G", "51712=40G", "+10G", "xvda by 10G". */
 static int
 read_growth(struct hardware_change *c, char disk[OBS_TEXT_MAX + 1],
-    const char *text, struct err *err)
+    const struct verb_call *call, struct err *err)
 {
-	bool only_size =
-	    strchr("+0123456789", *text) != NULL && strchr(text, '=') == NULL;
-	size_t n = only_size ? 0 : strcspn(text, "=+ ");
-	const char *size = text + n + strspn(text + n, "= ");
+	bool adds = verb_call_flag(call, "--grow-disk-by");
+	const char *option = adds ? "--grow-disk-by" : "--grow-disk";
+	const char *text = verb_call_option(call, option), *size;
+	bool only_size;
+	size_t n;
 
+	if (text == NULL)
+		return 0;
+	if (adds && verb_call_flag(call, "--grow-disk"))
+		return err_set(err, ERR_USAGE,
+		    "--grow-disk-by: not together with --grow-disk");
+	only_size = str_begins(text, "by ") ||
+	    (strchr("+0123456789", *text) != NULL && strchr(text, '=') == NULL);
+	n = only_size ? 0 : strcspn(text, "=+ ");
+	size = text + n + strspn(text + n, "= ");
 	snprintf(disk, OBS_TEXT_MAX + 1, "%.*s", (int)n, text);
 	c->grow = disk;
-	c->grow_by = *size == '+';
+	c->grow_by = adds || *size == '+' || str_begins(size, "by ");
+	size += str_begins(size, "by ") ? strlen("by ") : *size == '+';
 	if (*size == '\0')
 		return err_set(err, ERR_USAGE,
-		    "--grow-disk: missing size, as in %.60s=+10G",
+		    "%s: missing size, as in %.60s=+10G", option,
 		    n > 0 ? disk : "xvda");
-	return verb_read_size(&c->grow_kb, "--grow-disk", size + c->grow_by,
-	    false, err);
+	return verb_read_size(&c->grow_kb, option, size, false, err);
 }
 
 /* The last one would win, and the other disk or NIC be forgotten silently. */
@@ -177,6 +191,12 @@ describe(struct verb_result *out, const struct hardware_result *r,
 	buf_free(&shown);
 	for (char *s = out->preview; *(s += strcspn(s, "\t")) != '\0';)
 		*s = ' ';
+	/* With a summary, the form has the file behind F2. */
+	if (out->plan.n > 0)
+		snprintf(out->summary, sizeof out->summary,
+		    vm->ncopies > 0 ? "%s is not restarted." :
+				      "%s stays stopped.",
+		    vm->name);
 	out->harmless = !r->takes_away && !r->removes_disk && !r->doubtful;
 	if (r->removes_disk || (r->takes_away && production))
 		snprintf(out->word, sizeof out->word, "%s", vm->name);
@@ -211,7 +231,6 @@ static int
 plan_hardware(struct verb_result *out, const struct verb_call *call,
     const struct vm *vm, const struct model *m, struct err *err)
 {
-	const char *growth = verb_call_option(call, "--grow-disk");
 	const char *order = verb_call_option(call, "--boot");
 	const char *type = verb_call_option(call, "--type");
 	char disk[OBS_TEXT_MAX + 1], boot[BOOT_DEVICES + 1];
@@ -230,7 +249,7 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 	if (read_numbers(&c, call, err) != 0 ||
 	    (order != NULL && read_boot(boot, order, err) != 0) ||
 	    (type != NULL && read_type(&c.type, type, err) != 0) ||
-	    (growth != NULL && read_growth(&c, disk, growth, err) != 0))
+	    read_growth(&c, disk, call, err) != 0)
 		return -1;
 	if (c.pool != NULL && c.add_kb == 0)
 		return err_set(err, ERR_USAGE, "--pool needs --add-disk");
@@ -301,7 +320,8 @@ const struct verb verb_set = {
 	    "there. Without options, it writes changes that hosts have missed.",
 	.examples = "set web1 --memory 8G\n"
 		    "set web1 --add-disk 20G\n"
-		    "set web1 --grow-disk xvda=+10G\n"
+		    "set web1 --grow-disk-by 10G\n"
+		    "set db1 --start-order 1\n"
 		    "set web1 --autostart yes --apart-from web2",
 	.plan = plan_set,
 	.changes_vm = true,

@@ -129,7 +129,7 @@ static void
 offer_growth(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
-	put_disks(out, call, m, "=+10G");
+	put_disks(out, call, m, "=10G");
 }
 
 static void
@@ -253,7 +253,7 @@ static const struct verb_field fields[] = {
 	{ "vCPUs", "--vcpus", .offer = offer_vcpus },
 	{ "Add disk", "--add-disk",
 	    "the size of a new, empty disk, such as 20G", .flags = 0 },
-	{ "Grow disk", "--grow-disk", .offer = offer_growth },
+	{ "Grow disk by", "--grow-disk-by", .offer = offer_growth },
 	{ "Remove disk", "--remove-disk", .offer = offer_disks },
 	{ "Add NIC", "--add-nic", "the network or bridge of a new interface",
 	    .offer = offer_new_nic },
@@ -264,6 +264,7 @@ static const struct verb_field fields[] = {
 	    .offer = offer_max_memory },
 	{ "Max. vCPUs", "--max-vcpus", .flags = FIELD_MORE,
 	    .offer = offer_max_vcpus },
+	{ "Grow disk to", "--grow-disk", .flags = FIELD_MORE },
 	{ "Disk pool", "--pool", "the pool of the new disk", FIELD_MORE,
 	    .offer = offer_pool },
 	{ "Priority", "--priority", .flags = FIELD_MORE,

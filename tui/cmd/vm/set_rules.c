@@ -1,7 +1,8 @@
-/* config vm: the rules for when and where a VM runs. `set` takes these options
+/* config vm: the rules for when and where VMs run. `set` takes these options
  * too; `config vm` gives them a form of their own. */
 #include "tui/cmd/vm/set_rules.h"
 
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -10,241 +11,405 @@
 #include "core/base/str.h"
 #include "core/commands/task.h"
 #include "core/config/confedit.h"
+#include "core/planner/rulediff.h"
 #include "core/storage/protect.h"
-#include "tui/call/choices.h"
+#include "tui/cmd/vm/rules_change.h"
 #include "tui/session/settings.h"
 
-static const struct verb_option options[] = { OPTIONS_OF_RULES,
-	{ .name = NULL } };
+enum { USUAL_PRIORITY = 5, LAST_RANK = 9 };
 
-struct rules {
-	struct verb_result *out;
-	const struct vm *vm;
-	const struct model *m;
-	const struct conf *conf;
-	char key[CONFKEY_TEXT];  /* of the VM's own rule */
-	char word[CONFKEY_NAME]; /* that names it in a list */
-	unsigned last_group;     /* the number in a new group's name */
-	struct buf changes;
+/* `set` has a --priority of its own, which goes into the definition. */
+static const struct verb_option options[] = {
+	{ "--priority", NULL, "N",
+	    "from 1 (the most important) to 9; the default is 5" },
+	OPTIONS_OF_RULES,
+	{ .name = NULL },
 };
 
-static bool
-is_none(const char *value)
+static const struct vm *
+vm_at(const struct rules_change *r, size_t i)
 {
-	return value[0] == '\0' || str_same(value, "none");
+	return model_vm(r->m, r->vms.v[i]);
 }
 
-/* --- Start at boot --- */
+/* --- The entries that get a setting --- */
+
+/* Whether the entry of that pattern is, or will be, the VM's first one. A new
+ * entry goes before the first wider one, and inherits its settings. */
+static bool
+is_reached_by(const char *pattern, const struct vm *vm)
+{
+	return fnmatch(pattern, vm->name, 0) == 0 &&
+	    (vm->conf == NULL || globs_covers(vm->conf->match, pattern));
+}
+
+static bool
+is_reached(const struct rules_change *r, const struct vm *vm)
+{
+	for (size_t i = 0; i < r->patterns.n; i++)
+		if (is_reached_by(r->patterns.v[i], vm))
+			return true;
+	return false;
+}
+
+/* An entry for all clusters serves only if no other cluster has such a VM. */
+static void
+pattern_key(char out[CONFKEY_TEXT], const char *pattern,
+    const struct rules_change *r)
+{
+	struct confkey k = { .kind = confkey_kind(CONF_VM) };
+	bool shared = r->conf->nclusters == 1, limited = false;
+
+	snprintf(k.name, sizeof k.name, "%s", pattern);
+	shared |= confkey_entry(&k, r->conf) != NULL;
+	FOR_EACH_VM (vm, r->m) {
+		if (fnmatch(pattern, vm->name, 0) != 0)
+			continue;
+		limited |= vm->cluster != r->cluster ||
+		    (is_reached_by(pattern, vm) && vm->conf != NULL &&
+			vm->conf->cluster != NULL);
+	}
+	if (limited || !shared)
+		snprintf(k.cluster, sizeof k.cluster, "%s",
+		    r->conf->clusters[r->cluster].name);
+	confkey_text(out, &k);
+}
+
+/* An inherited setting can only be dropped from an entry of its own, which
+ * setting it creates. */
+static void
+put_in_entry(struct rules_change *r, const char *key, const char *setting,
+    const char *value)
+{
+	if (value == NULL)
+		confedit_add(&r->changes, key, setting, "none");
+	confedit_add(&r->changes, key, setting, value);
+}
+
+/* value NULL removes it. A VM whose entry comes before a pattern's gets the
+ * value in an entry of its own, so that it keeps its other settings. */
+static void
+put_setting(struct rules_change *r, const char *setting, const char *value)
+{
+	char key[CONFKEY_TEXT];
+
+	for (size_t i = 0; i < r->vms.n; i++)
+		if (!is_reached(r, vm_at(r, i))) {
+			protect_key(key, CONF_VM, vm_at(r, i), r->m);
+			put_in_entry(r, key, setting, value);
+		}
+	for (size_t i = 0; i < r->patterns.n; i++) {
+		pattern_key(key, r->patterns.v[i], r);
+		put_in_entry(r, key, setting, value);
+	}
+}
+
+/* offset: of its text in struct conf_vm. Returns whether a VM had one. */
+static bool
+drop_setting(struct rules_change *r, const char *setting, size_t offset)
+{
+	for (size_t i = 0; i < r->vms.n; i++) {
+		const char *entry = (const char *)vm_at(r, i)->conf, *text;
+
+		if (entry == NULL)
+			continue;
+		memcpy(&text, entry + offset, sizeof text);
+		if (text != NULL) {
+			put_setting(r, setting, NULL);
+			return true;
+		}
+	}
+	return false;
+}
+
+/* --- When it starts --- */
+
+static bool
+has_stopped_vm(const struct rules_change *r)
+{
+	for (size_t i = 0; i < r->vms.n; i++)
+		if (vm_at(r, i)->ncopies == 0)
+			return true;
+	return false;
+}
 
 static int
-set_autostart(struct rules *r, const char *value, struct err *err)
+set_autostart(struct rules_change *r, struct err *err)
 {
-	const char *name = r->vm->name;
+	const char *value = NULL;
 
-	if (r->conf->clusters[r->vm->cluster].ha == HA_BY_PACEMAKER)
+	if (verb_call_choice(&value, r->call, "--autostart", "yes|auto|no",
+		err) != 0)
+		return -1;
+	if (value == NULL)
+		return 0;
+	if (r->conf->clusters[r->cluster].ha == HA_BY_PACEMAKER)
 		return err_set(err, ERR_REFUSED,
 		    "--autostart: Pacemaker keeps %s running once it is "
 		    "started",
-		    name);
-	confedit_add(&r->changes, r->key, "autostart", value);
+		    r->subject);
+	put_setting(r, "autostart", value);
 	if (str_same(value, "yes")) {
 		verb_preview(r->out,
-		    "Guard starts %s at boot, and after a crash.", name);
-		if (r->vm->ncopies == 0) {
+		    "Guard starts %s at boot, and after a crash.", r->subject);
+		if (has_stopped_vm(r)) {
 			verb_warn(r->out,
 			    "Guard also starts %s now, unless it was stopped "
 			    "on purpose.",
-			    name);
+			    r->vms.n == 1 ? r->subject : "each stopped VM");
 			r->out->harmless = false;
 		}
-		verb_warn_unguarded(r->out, r->vm->cluster, r->m);
+		verb_warn_unguarded(r->out, r->cluster, r->m);
 	} else if (str_same(value, "no")) {
 		verb_warn(r->out,
 		    "%s stays off when its host reboots. The default is auto.",
-		    name);
+		    r->vms.n == 1 ? r->subject : "Each VM");
 		r->out->harmless = false;
 	} else {
 		verb_preview(r->out,
 		    "With HA, guard starts %s if it ran until its host went "
 		    "down.",
-		    name);
+		    r->vms.n == 1 ? r->subject : "each VM");
 	}
 	return 0;
 }
 
-/* --- The home --- */
-
-/* A home that comes from a pattern can only be dropped from a rule of the VM's
- * own, which setting it creates. */
-static void
-drop_home(struct rules *r)
+static int
+set_start_order(struct rules_change *r, struct err *err)
 {
-	if (r->vm->conf == NULL || r->vm->conf->home == NULL)
-		return;
-	confedit_add(&r->changes, r->key, "home", r->vm->conf->home);
-	confedit_add(&r->changes, r->key, "home", NULL);
-	verb_preview(r->out, "%s no longer has a home host.", r->vm->name);
+	int order = 0;
+
+	if (verb_call_number(&order, r->call, "--start-order", LAST_RANK,
+		err) != 0)
+		return -1;
+	if (order == 0)
+		return 0;
+	put_setting(r, "start_order", (char[]){ (char)('0' + order), '\0' });
+	verb_preview(r->out,
+	    "Start order %d for %s: failovers and guard start lower numbers "
+	    "first.",
+	    order, r->subject);
+	return 0;
 }
 
 static int
-set_home(struct rules *r, const char *name, struct err *err)
+set_priority(struct rules_change *r, struct err *err)
 {
-	const struct vm *vm = r->vm;
+	int priority = 0;
+
+	if (verb_call_number(&priority, r->call, "--priority", LAST_RANK,
+		err) != 0)
+		return -1;
+	if (priority == 0)
+		return 0;
+	for (size_t i = 0; priority == USUAL_PRIORITY && i < r->vms.n; i++) {
+		const struct vm *vm = vm_at(r, i);
+
+		if (vm->def_priority != 0 && vm->def_priority != priority)
+			return err_set(err, ERR_REFUSED,
+			    "--priority: with the default, %s would have the "
+			    "%d of its definition; first run: xendeck set %s "
+			    "--priority %d",
+			    vm->name, vm->def_priority, vm->name, priority);
+	}
+	put_setting(r, "priority", (char[]){ (char)('0' + priority), '\0' });
+	verb_preview(r->out,
+	    "Priority %d for %s: if memory is short, lower numbers get it "
+	    "first.",
+	    priority, r->subject);
+	return 0;
+}
+
+/* --- Where it runs --- */
+
+/* Whether the value is that word, or empty, and no host's name. */
+static bool
+is_word(const struct rules_change *r, const char *value, const char *word)
+{
+	return (value[0] == '\0' || str_same(value, word)) &&
+	    conf_find_host(r->conf, value) == CONF_NO_HOST;
+}
+
+static int
+find_host(uint32_t *host, const struct rules_change *r, const char *name,
+    struct err *err)
+{
+	if (verb_call_host(host, name, r->m, err) != 0)
+		return -1;
+	if (r->conf->hosts[*host].cluster != r->cluster)
+		return err_set(err, ERR_USAGE, "%s is in another cluster",
+		    name);
+	return 0;
+}
+
+static int
+set_home(struct rules_change *r, struct err *err)
+{
+	const char *name = verb_call_option(r->call, "--home");
+	const struct vm *vm = vm_at(r, 0);
 	uint32_t host;
 
-	if (is_none(name) && conf_find_host(r->conf, name) == CONF_NO_HOST) {
-		drop_home(r);
+	if (name == NULL)
+		return 0;
+	if (is_word(r, name, "none")) {
+		if (drop_setting(r, "home", offsetof(struct conf_vm, home)))
+			verb_preview(r->out, "Remove the home host of %s.",
+			    r->subject);
 		return 0;
 	}
-	if (verb_call_host(&host, name, r->m, err) != 0)
+	if (find_host(&host, r, name, err) != 0)
 		return err_prefix(err, "--home");
-	name = r->conf->hosts[host].name;
-	if (r->conf->hosts[host].cluster != vm->cluster)
-		return err_set(err, ERR_USAGE,
-		    "--home: %s is in another cluster", name);
-	confedit_add(&r->changes, r->key, "home", name);
-	verb_preview(r->out, "A failback returns %s to %s.", vm->name, name);
-	if (vm->ncopies > 0 && vm->host != host)
+	put_setting(r, "home", name);
+	verb_preview(r->out, "A failback returns %s to %s.", r->subject, name);
+	if (r->vms.n == 1 && vm->ncopies > 0 && vm->host != host)
 		verb_preview(r->out,
 		    "It runs on %s now. To move it, run: xendeck failback %s",
 		    model_host(r->m, vm->host)->name, name);
 	return 0;
 }
 
-/* --- Keeping apart --- */
+static const struct host_list {
+	const char *option, *setting;
+	size_t offset;
+	const char *no_list; /* the value that removes it */
+	bool allows;
+} host_lists[] = {
+	{ "--allowed-hosts", "allowed_hosts",
+	    offsetof(struct conf_vm, allowed_hosts), "all", true },
+	{ "--forbidden-hosts", "forbidden_hosts",
+	    offsetof(struct conf_vm, forbidden_hosts), "none", false },
+};
 
-static bool
-separates(const struct conf_group *g, const struct vm *vm,
-    const struct conf *conf)
+static int
+check_host(const struct rules_change *r, const char *word, struct err *err)
 {
-	return g->keep == KEEP_APART &&
-	    conf_about(conf, g->cluster, vm->cluster) &&
-	    globs_match(g->vms, vm->name);
+	uint32_t host;
+
+	if (!globs_is_pattern(word))
+		return find_host(&host, r, word, err);
+	FOR_EACH_HOST (h, r->m)
+		if (h->cluster == r->cluster && fnmatch(word, h->name, 0) == 0)
+			return 0;
+	return err_set(err, ERR_USAGE, "no host matches '%.100s'", word);
 }
 
-static bool
-are_kept_apart(const struct vm *a, const struct vm *b, const struct conf *conf)
-{
-	for (size_t i = 0; i < conf->ngroups; i++)
-		if (separates(&conf->groups[i], a, conf) &&
-		    separates(&conf->groups[i], b, conf))
-			return true;
-	return false;
-}
-
-/* One group for each pair: the others may share a host among themselves. */
 static void
-add_pair(struct rules *r, const struct vm *other)
+warn_of_hosts(struct rules_change *r, const struct host_list *l,
+    const char *hosts)
 {
-	struct confkey k = { .kind = confkey_kind(CONF_GROUP) };
-	char key[CONFKEY_TEXT], word[CONFKEY_NAME], both[2 * CONFKEY_NAME];
+	for (size_t i = 0; i < r->vms.n; i++) {
+		const struct vm *vm = vm_at(r, i);
+		const char *host =
+		    vm->ncopies > 0 ? model_host(r->m, vm->host)->name : NULL;
 
-	do
-		snprintf(k.name, sizeof k.name, "apart-%u", ++r->last_group);
-	while (confkey_entry(&k, r->conf) != NULL);
-	confkey_list_word(word, other->name);
-	snprintf(both, sizeof both, "%s %s", r->word, word);
-	confedit_add(&r->changes, confkey_text(key, &k), "vms", both);
-	confedit_add(&r->changes, key, "keep", "apart");
-	if (r->conf->nclusters > 1)
-		confedit_add(&r->changes, key, "cluster",
-		    r->conf->clusters[other->cluster].name);
-}
-
-static int
-keep_from(struct rules *r, const struct vm *other, struct err *err)
-{
-	const struct vm *vm = r->vm;
-	bool names_cluster = r->conf->nclusters > 1;
-
-	if (other->cluster != vm->cluster)
-		return err_set(err, ERR_USAGE, "%s is in another cluster",
-		    other->name);
-	if (!are_kept_apart(vm, other, r->conf))
-		add_pair(r, other);
-	verb_preview(r->out,
-	    "Keep %s and %s on different hosts, unless one would then stay "
-	    "off.",
-	    vm->name, other->name);
-	if (vm->ncopies > 0 && other->ncopies > 0 && vm->host == other->host)
-		verb_warn(r->out,
-		    "%s and %s both run on %s. To separate them, run: xendeck "
-		    "balance%s%s",
-		    vm->name, other->name, model_host(r->m, vm->host)->name,
-		    names_cluster ? " --cluster " : "",
-		    names_cluster ? r->conf->clusters[vm->cluster].name : "");
-	return 0;
-}
-
-static int
-keep_apart(struct rules *r, const char *list, struct err *err)
-{
-	char *names = x_strdup(list), *rest = names, *name;
-	struct targets t = { 0 };
-	bool many, any = false;
-	int rc = 0;
-
-	while (rc == 0 && (name = strtok_r(rest, ", ", &rest)) != NULL)
-		rc = targets_add(&t, r->m, name, &many, err);
-	for (size_t i = 0; rc == 0 && i < t.n; i++)
-		if (t.v[i] != r->vm->id) {
-			rc = keep_from(r, model_vm(r->m, t.v[i]), err);
-			any = true;
+		if (host != NULL && globs_match(hosts, host) != l->allows) {
+			verb_warn(r->out,
+			    "%s runs on %s now. For the move that mends that, "
+			    "run: xendeck rules --broken",
+			    vm->name, host);
+			return;
 		}
-	if (rc == 0 && !any)
-		rc = err_set(err, ERR_USAGE, "expected another VM");
-	targets_free(&t);
-	x_free(names);
-	return rc == 0 ? 0 : err_prefix(err, "--apart-from");
+	}
 }
 
 static int
-leave_group(struct rules *r, const struct conf_group *g, struct err *err)
+set_hosts(struct rules_change *r, const struct host_list *l, struct err *err)
 {
-	struct buf rest = BUF_INIT(BUF_UNLIMITED);
-	char key[CONFKEY_TEXT], word[GLOBS_WORD];
-	size_t n = 0;
+	const char *value = verb_call_option(r->call, l->option);
+	struct buf hosts = BUF_INIT(BUF_UNLIMITED);
+	char *words, *rest, *word;
 	int rc = 0;
 
-	buf_puts(&rest, "");
-	for (const char *list = g->vms; globs_word(&list, word);)
-		if (!str_same(word, r->word))
-			buf_printf(&rest, "%s%s", n++ > 0 ? " " : "", word);
-	snprintf(key, sizeof key, "group.%s", g->name);
-	if (globs_match(rest.p, r->vm->name) ||
-	    (g->cluster == NULL && protect_has_namesake(r->vm, r->m)))
-		rc = err_set(err, ERR_REFUSED,
-		    "--apart-from: the group %s names other VMs by the same "
-		    "word; change it with: xendeck config set %s.vms LIST",
-		    g->name, key);
-	else if (n > 1 || globs_is_pattern(rest.p))
-		confedit_add(&r->changes, key, "vms", rest.p);
-	else
-		confedit_add(&r->changes, key, NULL, NULL);
-	verb_preview(r->out, "%s may share a host with %s again.", r->vm->name,
-	    rest.p);
-	r->out->harmless &= !g->hard;
-	buf_free(&rest);
-	return rc;
-}
-
-static int
-leave_groups(struct rules *r, struct err *err)
-{
-	for (size_t i = 0; i < r->conf->ngroups; i++)
-		if (separates(&r->conf->groups[i], r->vm, r->conf) &&
-		    leave_group(r, &r->conf->groups[i], err) != 0)
-			return -1;
-	return 0;
+	if (value == NULL)
+		return 0;
+	if (is_word(r, value, l->no_list)) {
+		if (drop_setting(r, l->setting, l->offset))
+			verb_preview(r->out, "Remove the %s hosts of %s.",
+			    l->allows ? "allowed" : "forbidden", r->subject);
+		return 0;
+	}
+	rest = words = x_strdup(value);
+	while (rc == 0 && (word = strtok_r(rest, ", ", &rest)) != NULL) {
+		rc = check_host(r, word, err);
+		buf_printf(&hosts, "%s%s", hosts.len > 0 ? " " : "", word);
+	}
+	if (rc == 0 && hosts.len == 0)
+		rc = err_set(err, ERR_USAGE, "expected hosts");
+	if (rc == 0) {
+		put_setting(r, l->setting, hosts.p);
+		verb_preview(r->out, "%s may %s on %s.", r->subject,
+		    l->allows ? "run only" : "not run", value);
+		warn_of_hosts(r, l, hosts.p);
+	}
+	x_free(words);
+	buf_free(&hosts);
+	return rc == 0 ? 0 : err_prefix(err, "%s", l->option);
 }
 
 /* --- The plan --- */
 
+static void
+tell_forecast(struct rules_change *r, const struct conf *rules)
+{
+	struct rulediff d;
+
+	rulediff_make(&d, r->m, r->cluster, rules, r->vms.v, r->vms.n);
+	if (d.harmful.len > 0) {
+		verb_warn(r->out, "%.*s", (int)d.harmful.len - 1, d.harmful.p);
+		r->out->harmless = false;
+	}
+	if (d.other.len > 0)
+		verb_preview(r->out, "%.*s", (int)d.other.len - 1, d.other.p);
+	if (d.skipped > 0)
+		verb_preview(r->out,
+		    "The failures of %zu hosts were not compared. Afterwards, "
+		    "run: xendeck outlook",
+		    d.skipped);
+	else if (d.harmful.len + d.other.len == 0)
+		verb_preview(r->out,
+		    "If a host fails, the same VMs restart on the same hosts "
+		    "as today.");
+	rulediff_free(&d);
+}
+
+/* The forecast comes before the lines of the file. */
+static int
+save(struct rules_change *r, struct err *err)
+{
+	struct conf rules;
+	int rc;
+
+	conf_init(&rules);
+	rc = settings_draft(&rules, r->conf, r->changes.p, err);
+	if (rc == 0 && r->conf->clusters[r->cluster].ha != HA_BY_PACEMAKER)
+		tell_forecast(r, &rules);
+	conf_free(&rules);
+	if (rc == 0)
+		rc = settings_plan(r->out, r->changes.p, vm_at(r, 0)->host,
+		    r->m, err);
+	if (r->vms.n == 1)
+		task_name_subject(&r->out->plan, vm_at(r, 0)->name);
+	return rc;
+}
+
+static int
+plan_rules(struct rules_change *r, struct err *err)
+{
+	if (set_autostart(r, err) != 0 || set_start_order(r, err) != 0 ||
+	    set_home(r, err) != 0 || set_hosts(r, &host_lists[0], err) != 0 ||
+	    set_hosts(r, &host_lists[1], err) != 0 ||
+	    rules_groups_change(r, err) != 0)
+		return -1;
+	return r->changes.len > 0 ? save(r, err) : 0;
+}
+
 bool
 verb_set_is_rule(const char *option)
 {
-	for (const struct verb_option *o = options; o->name != NULL; o++)
-		if (str_same(o->name, option))
+	static const struct verb_option shared[] = { OPTIONS_OF_RULES };
+
+	for (size_t i = 0; i < sizeof shared / sizeof *shared; i++)
+		if (str_same(shared[i].name, option))
 			return true;
 	return false;
 }
@@ -253,112 +418,101 @@ int
 verb_set_rules(struct verb_result *out, const struct verb_call *call,
     const struct vm *vm, const struct model *m, struct err *err)
 {
-	const char *home = verb_call_option(call, "--home"), *start = NULL;
-	const char *others = verb_call_option(call, "--apart-from");
-	struct rules r = { out, vm, m, model_conf(m),
-		.changes = BUF_INIT(BUF_UNLIMITED) };
-	int rc =
-	    verb_call_choice(&start, call, "--autostart", "yes|auto|no", err);
+	struct rules_change r = { out, call, m, model_conf(m),
+		.vms = { .v = &(uint32_t){ vm->id }, .n = 1 },
+		.cluster = vm->cluster, .changes = BUF_INIT(BUF_UNLIMITED) };
+	int rc;
 
-	protect_key(r.key, CONF_VM, vm, m);
-	confkey_list_word(r.word, vm->name);
+	snprintf(r.subject, sizeof r.subject, "%s", vm->name);
 	/* The shell would print a whole definition with the rules. */
-	if (start != NULL || home != NULL || others != NULL)
-		out->preview[0] = '\0';
-	if (rc == 0 && start != NULL)
-		rc = set_autostart(&r, start, err);
-	if (rc == 0 && home != NULL)
-		rc = set_home(&r, home, err);
-	if (rc == 0 && others != NULL)
-		rc = is_none(others) ? leave_groups(&r, err) :
-				       keep_apart(&r, others, err);
-	if (rc == 0 && r.changes.len > 0) {
-		rc = settings_plan(out, r.changes.p, vm->host, m, err);
-		task_name_subject(&out->plan, vm->name);
-	}
+	for (size_t i = 0; i < call->options.n; i += 2)
+		if (verb_set_is_rule(call->options.v[i]))
+			out->preview[0] = out->summary[0] = '\0';
+	rc = plan_rules(&r, err);
 	buf_free(&r.changes);
 	return rc;
+}
+
+/* A filter such as state:stopped stands only for the VMs that it has now. */
+static int
+add_operand(struct rules_change *r, const char *word, struct err *err)
+{
+	const char *slash = strchr(word, '/');
+	bool many;
+
+	if (targets_add(&r->vms, r->m, word, &many, err) != 0)
+		return -1;
+	if (many && globs_is_pattern(word) &&
+	    strpbrk(word, ":=<>~!|( ,") == NULL)
+		words_append(&r->patterns, slash != NULL ? slash + 1 : word);
+	return 0;
+}
+
+static int
+find_vms(struct rules_change *r, struct err *err)
+{
+	const struct words *operands = &r->call->args;
+
+	for (size_t i = 0; i < operands->n; i++)
+		if (add_operand(r, operands->v[i], err) != 0)
+			return -1;
+	if (r->vms.n == 0)
+		return err_set(err, ERR_USAGE, "expected VMs or a pattern");
+	r->cluster = vm_at(r, 0)->cluster;
+	for (size_t i = 1; i < r->vms.n; i++)
+		if (vm_at(r, i)->cluster != r->cluster)
+			return err_set(err, ERR_USAGE,
+			    "%s and %s are in different clusters; name those "
+			    "of one, as in %s/PATTERN",
+			    vm_at(r, 0)->name, vm_at(r, i)->name,
+			    r->conf->clusters[r->cluster].name);
+	if (operands->n == 1 && r->patterns.n == 1)
+		snprintf(r->subject, sizeof r->subject, "%s", r->patterns.v[0]);
+	else if (r->vms.n == 1)
+		snprintf(r->subject, sizeof r->subject, "%s",
+		    vm_at(r, 0)->name);
+	else
+		snprintf(r->subject, sizeof r->subject, "%zu VMs", r->vms.n);
+	return 0;
 }
 
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	const struct vm *vm = verb_call_vm(call, m, err);
+	struct rules_change r = { out, call, m, model_conf(m),
+		.changes = BUF_INIT(BUF_UNLIMITED) };
+	int rc = find_vms(&r, err);
 
-	if (vm == NULL)
-		return -1;
-	out->plan.title = x_asprintf("change the rules of %s", vm->name);
+	out->plan.title = x_asprintf("change the rules of %s", r.subject);
 	out->harmless = true;
-	return verb_set_rules(out, call, vm, m, err);
+	if (rc == 0)
+		rc = set_priority(&r, err);
+	if (rc == 0)
+		rc = plan_rules(&r, err);
+	targets_free(&r.vms);
+	words_free(&r.patterns);
+	buf_free(&r.changes);
+	return rc;
 }
-
-/* --- The form --- */
-
-static void
-offer_autostart(struct field_offer *out, const struct verb_call *call,
-    const struct model *m)
-{
-	const struct vm *vm = verb_call_vm(call, m, NULL);
-
-	field_choice(out, "auto", "if it ran until its host went down");
-	field_choice(out, "yes", "at boot, and after a crash");
-	field_choice(out, "no", "not when its host reboots");
-	if (vm != NULL && vm->conf != NULL && vm->conf->autostart != TRI_AUTO)
-		field_initial(out, "%s",
-		    vm->conf->autostart == TRI_YES ? "yes" : "no");
-}
-
-static void
-offer_others(struct field_offer *out, const struct verb_call *call,
-    const struct model *m)
-{
-	const struct vm *vm = verb_call_vm(call, m, NULL);
-
-	field_choice(out, "none", "it may share a host with any VM");
-	FOR_EACH_VM (other, m) {
-		if (vm != NULL && other != vm && other->cluster == vm->cluster)
-			field_choice(out, other->name, "%s",
-			    are_kept_apart(vm, other, model_conf(m)) ?
-				"kept apart already" :
-				"");
-	}
-}
-
-static void
-offer_home(struct field_offer *out, const struct verb_call *call,
-    const struct model *m)
-{
-	const struct vm *vm = verb_call_vm(call, m, NULL);
-
-	field_choice(out, "none", "%s", "");
-	offer_hosts(out, call, m);
-	if (vm != NULL && vm->conf != NULL && vm->conf->home != NULL)
-		field_initial(out, "%s", vm->conf->home);
-}
-
-static const struct verb_field fields[] = {
-	{ "VM", .offer = offer_vms },
-	{ "Autostart", "--autostart", .initial = "auto",
-	    .offer = offer_autostart },
-	{ "Apart from", "--apart-from", .flags = FIELD_LIST,
-	    .offer = offer_others },
-	{ "Home host", "--home", .initial = "none", .offer = offer_home },
-	{ .label = NULL },
-};
 
 const struct verb verb_config_vm = {
 	.name = "config vm",
 	.group = GROUP_SETUP,
-	.args = "VM",
+	.args = "VM...",
 	.options = options,
-	.help = "start a VM at boot, keep it apart, or give it a home",
-	.details = "`set` takes the same options. No VM is moved.",
-	.search = "boot autostart apart affinity home placement rule rules",
-	.examples = "config vm web1 --autostart yes --apart-from web2",
+	.help = "set priority, start order, autostart and placement",
+	.details =
+	    "A pattern also gives the rules to future VMs. Each VM keeps its "
+	    "other settings. The preview shows how the failover forecast "
+	    "changes, and no VM is moved. For several VMs, --apart-from and "
+	    "--together-with also take " RULES_EACH_OTHER ".",
+	.search = "priority order boot apart together affinity home allowed "
+		  "rule rules",
+	.examples = "config vm web1 --autostart yes --apart-from web2\n"
+		    "config vm 'db*' --priority 1 --apart-from each-other",
 	.plan = plan,
 	.changes_vm = true,
 	.subjects = FOR_VM,
-	.fields =
-	    &(const struct verb_form){ "Start and placement", fields, true },
+	.fields = &rules_form,
 };

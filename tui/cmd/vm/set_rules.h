@@ -7,8 +7,12 @@
 /* clang-format off */
 #define OPTIONS_OF_RULES \
 	{ "--autostart", NULL, "yes|auto|no", "yes: start it at boot; auto: only after a host failure" }, \
+	{ "--start-order", NULL, "N", "from 1 (first) to 9 (last); the default is 5" }, \
 	{ "--apart-from", NULL, "VM,...", "keep it on another host than these; or none" }, \
-	{ "--home", NULL, "HOST", "where it normally runs; or none" }
+	{ "--together-with", NULL, "VM,...", "keep it on one host with these; or none" }, \
+	{ "--home", NULL, "HOST", "where it normally runs; or none" }, \
+	{ "--allowed-hosts", NULL, "HOST,...", "the only hosts that it may run on; or all" }, \
+	{ "--forbidden-hosts", NULL, "HOST,...", "the hosts that it may not run on; or none" }
 /* clang-format on */
 
 bool verb_set_is_rule(const char *option);
