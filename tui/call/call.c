@@ -23,6 +23,7 @@
 #include "tui/call/form_fields.h"
 #include "tui/call/name_operands.h"
 #include "tui/call/several_vms.h"
+#include "tui/call/synonyms.h"
 #include "tui/session/target.h"
 #include "tui/term/text.h"
 
@@ -153,6 +154,9 @@ read_option(struct verb_call *call, const char *word, const char *next,
 
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
 	o = find_option(call->verb, name);
+	if (o == NULL && verb_misuse(call->verb, name)[0] != '\0')
+		return err_set(err, ERR_USAGE, "unknown option '%s'%s", name,
+		    verb_misuse(call->verb, name));
 	if (o == NULL)
 		return err_set(err, ERR_USAGE, "unknown option '%s'%s", name,
 		    suggest_text(&(struct suggest){ .best = verb_nearest_option(
@@ -252,8 +256,9 @@ verb_call_operands(const struct verb_call *call, struct err *err)
 	const char *missing = call->verb->args;
 
 	if (call->args.n > o.n && !o.many)
-		return err_set(err, ERR_USAGE, "unexpected argument '%.100s'",
-		    call->args.v[o.n]);
+		return err_set(err, ERR_USAGE, "unexpected argument '%.100s'%s",
+		    call->args.v[o.n],
+		    verb_misuse(call->verb, call->args.v[o.n]));
 	if (call->args.n >= o.least)
 		return 0;
 	for (size_t i = 0; i < call->args.n; i++)

@@ -5,14 +5,19 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/globs.h"
+
 static const struct synonym {
 	const char *word, *meant;
 } synonyms[] = {
 	{ "backups", "backup list" },
+	{ "dominfo", "info" },
 	{ "drain", "evacuate" },
 	{ "halt", "stop" },
 	{ "host list", "list hosts" },
 	{ "hosts", "list hosts" },
+	{ "log", "history" },
+	{ "logs", "history" },
 	{ "ls", "list" },
 	{ "new", "create" },
 	{ "pools", "volume list" },
@@ -25,6 +30,7 @@ static const struct synonym {
 	{ "show", "info" },
 	{ "snapshots", "snapshot list" },
 	{ "upgrade", "update" },
+	{ "uptime", "list" },
 	{ "version", "xendeck --version" },
 	{ "vm list", "list vms" },
 	{ "vms", "list vms" },
@@ -42,6 +48,25 @@ verb_synonym(const char *line)
 			return s->meant;
 	}
 	return NULL;
+}
+
+const char *
+verb_misuse(const struct verb *v, const char *word)
+{
+	static const struct {
+		const char *command, *words, *advice;
+	} misuses[] = {
+		{ "status", "[!-]*",
+		    "; for one host or VM, run: xendeck info NAME" },
+		{ "list", "--all -a",
+		    "; for all VMs, also stopped ones, run: xendeck list vms" },
+	};
+
+	for (size_t i = 0; i < sizeof misuses / sizeof *misuses; i++)
+		if (strcmp(misuses[i].command, v->name) == 0 &&
+		    globs_match(misuses[i].words, word))
+			return misuses[i].advice;
+	return "";
 }
 
 static bool

@@ -8,6 +8,10 @@
 /* What to type instead of the first words of the line; or NULL. */
 const char *verb_synonym(const char *line);
 
+/* For a word that v does not take, but a like command of another tool does: the
+ * end of the error, with the command to run instead. Else "". */
+const char *verb_misuse(const struct verb *v, const char *word);
+
 /* Whether that begins an alias, the former name or a synonym of v. */
 bool verb_answers_to(const struct verb *v, const char *typed);
 

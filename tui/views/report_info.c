@@ -117,7 +117,7 @@ text_line(struct buf *out, const char *key, const char *s)
 		line(out, key, "%s", s);
 }
 
-/* Scripts read memory in KiB, and people on a terminal rounded. */
+/* Scripts read exact KiB and bytes, and people on a terminal rounded sizes. */
 static void
 number_line(struct buf *out, const char *key, int64_t v, const char *unit)
 {
@@ -128,6 +128,8 @@ number_line(struct buf *out, const char *key, int64_t v, const char *unit)
 		return;
 	if (memory && isatty(STDOUT_FILENO))
 		line(out, key, "%s", v > 0 ? units_text_kb(size, v) : "0");
+	else if (strcmp(unit, " B/s") == 0 && v >= 1024 && isatty(STDOUT_FILENO))
+		line(out, key, "%sB/s", units_text_kb(size, v / 1024));
 	else
 		line(out, key, "%" PRId64 "%s", v, unit);
 }
