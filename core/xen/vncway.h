@@ -25,6 +25,8 @@ struct vncway {
 	/* SSH_CONNECTION (ssh(1)) and the name of who logged in with it; NULL:
 	 * he sits here. */
 	const char *ssh, *user;
+	/* This machine's name, or NULL. sudo and tmux hide SSH_CONNECTION. */
+	const char *machine;
 };
 
 /* Sentences, a line each. */

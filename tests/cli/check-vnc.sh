@@ -64,6 +64,7 @@ offer 'win one'
 [ "$(greeting)" = 'RFB 003.008' ] || fail "no greeting at $port"
 [ "$(greeting)" = 'RFB 003.008' ] || fail "no second greeting"
 says err 'There is no display here: point a VNC viewer at it\.$'
+says err "^    ssh -L $port:127.0.0.1:$port [^ ]*$(uname -n)$"
 says err 'until \^C'
 refuses 1 "port $port of this machine cannot be used" vnc 'win one' \
     --on-port "$port"

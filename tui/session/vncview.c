@@ -119,7 +119,10 @@ vncview_show(struct vncview *v, const struct model *m, bool with_viewer,
 		.ssh = getenv("SSH_CONNECTION"),
 		.user = login_name() };
 	struct err err = { 0 };
+	char machine[256] = "";
 
+	if (gethostname(machine, sizeof machine - 1) == 0)
+		way.machine = machine;
 	if (way.display && with_viewer) {
 		v->viewed = v->vnc->ops->view(v->vnc, conf->vnc_viewer, &about,
 		    &err) == 0;
