@@ -580,7 +580,7 @@ static void
 nothing_migrates_unasked(void **state)
 {
 	static const char *const ways[] = { ":migrate web1 beta<Enter>",
-		":web1<Enter>m<Enter>", ":web1<Enter>  m",
+		":web1<Enter>m<Enter>", ":web1<Enter>  m<Enter>",
 		":move web1 beta<Enter>" };
 
 	(void)state;

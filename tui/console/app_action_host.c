@@ -41,20 +41,35 @@ cannot_leave(struct app *a, const struct vm *vm)
 	return true;
 }
 
-/* Each VM has its own hosts to go to: several go where their plans find best. */
+/* The first VM, if all are of one cluster and so have the same hosts; or NULL. */
+static const struct vm *
+first_of_one_cluster(const struct order *o, const struct model *m)
+{
+	const struct vm *first = o->n > 0 ? model_vm(m, o->v[0].vm) : NULL;
+
+	for (size_t i = 1; first != NULL && i < o->n; i++) {
+		const struct vm *vm = model_vm(m, o->v[i].vm);
+
+		if (vm == NULL || vm->cluster != first->cluster)
+			return NULL;
+	}
+	return first;
+}
+
 void
 app_action_host(struct app *a)
 {
 	struct act *x = &a->ui.act;
-	const struct vm *vm = x->order.n == 1 ? model_vm(a->model, x->order.v[0].vm) : NULL;
+	const struct vm *vm = first_of_one_cluster(&x->order, a->model);
 
 	if (vm != NULL && x->order.action.to == MODEL_NONE && !x->yes && !x->dry) {
-		if (cannot_leave(a, vm)) {
+		if (x->order.n == 1 && cannot_leave(a, vm)) {
 			act_close(x);
 			return;
 		}
 		x->stage = ACT_HOST;
-		x->order.action.with_disks = true; /* the box says what would be copied */
+		/* For one VM, the box says what would be copied. */
+		x->order.action.with_disks |= x->order.n == 1;
 		select_best(a);
 		return;
 	}

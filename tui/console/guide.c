@@ -134,8 +134,7 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 			    h->name);
 		else
 			snprintf(out, size,
-			    "Tour 4/4 Fail back to %s: press O, Enter, and "
-			    "confirm.",
+			    "Tour 4/4 Fail back to %s: press O, then Enter.",
 			    h->name);
 		break;
 	case GUIDE_FAREWELL:
@@ -146,6 +145,18 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 		break;
 	case GUIDE_NONE: out[0] = '\0'; break;
 	}
+}
+
+/* A question takes y, a count or a name. False if none is open. */
+static bool
+put_answer(char *out, size_t size, const struct act *x)
+{
+	if (x->stage == ACT_ASK)
+		snprintf(out, size, "Tour: press y to confirm.");
+	else if (x->stage == ACT_CONFIRM)
+		snprintf(out, size,
+		    "Tour: type %.60s and press Enter to confirm.", x->word);
+	return x->stage == ACT_ASK || x->stage == ACT_CONFIRM;
 }
 
 void
@@ -163,5 +174,7 @@ guide_follow(struct guide *g, struct app *a)
 		    h->health == HOST_DOWN)
 			g->host = h->id;
 	enter(g, next_stage(g, a), a);
-	put_line(a->ui.guide, sizeof a->ui.guide, g, a);
+	if ((g->stage != GUIDE_REPAIR && g->stage != GUIDE_FAILBACK) ||
+	    !put_answer(a->ui.guide, sizeof a->ui.guide, &a->ui.act))
+		put_line(a->ui.guide, sizeof a->ui.guide, g, a);
 }

@@ -6,6 +6,7 @@
 
 #include "tui/table/columns.h"
 #include "core/model/libvirt.h"
+#include "core/model/nextstart.h"
 #include "tui/table/table.h"
 #include "tui/term/text.h"
 #include "tui/widgets/meter.h"
@@ -94,6 +95,19 @@ draw_match(struct canvas *c, struct rect r, const struct item *it,
 	canvas_text(c, x, r.y, r.x + r.w - x, STYLE_MATCH, head);
 }
 
+/* Whether its definition has changes that wait for its next start. */
+static bool
+has_pending_changes(const struct item *it)
+{
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	bool any;
+
+	nextstart_put(&changes, it->vm, it->f->model);
+	any = changes.len > 0;
+	buf_free(&changes);
+	return any;
+}
+
 static void
 draw_name(struct canvas *c, struct rect r, const struct item *it)
 {
@@ -124,6 +138,10 @@ draw_name(struct canvas *c, struct rect r, const struct item *it)
 	    libvirt_manages(it->f->model, it->vm))
 		canvas_text(c, x + used + 1, r.y, w - used - 1, STYLE_FAINT,
 		    "(libvirt)");
+	else if (row->id.kind == ROW_VM && it->vm != NULL && used + 1 < w &&
+	    !it->stale && has_pending_changes(it))
+		canvas_text(c, x + used + 1, r.y, w - used - 1, STYLE_WARN,
+		    w - used > (int)strlen("(pending)") ? "(pending)" : "+");
 	if (row->id.kind == ROW_DORMANT)
 		canvas_printf(c, x + used + 1, r.y, w - used - 1, STYLE_FAINT,
 		    "(%u)", row->count);

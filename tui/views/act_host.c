@@ -5,10 +5,62 @@
 #include <stdio.h>
 
 #include "core/actions/migrate.h"
+#include "core/base/mem.h"
+#include "core/base/units.h"
 #include "core/base/utf8.h"
+#include "core/model/room.h"
 #include "tui/views/act.h"
 #include "tui/widgets/doc.h"
 #include "tui/views/ui.h"
+
+/* Of a host for several VMs. Only their plan, which comes next, judges whether
+ * they can go there together. */
+static struct migrate_target
+common_target(const struct order *o, const struct host *h, const struct model *m)
+{
+	struct migrate_target t = { .host = h->id, .can = true };
+	char needed[UNITS_TEXT], left[UNITS_TEXT];
+	int64_t kb = 0, left_kb;
+	size_t coming = 0;
+
+	for (size_t i = 0; i < o->n; i++) {
+		const struct vm *vm = model_vm(m, o->v[i].vm);
+		const struct vm_copy *c = vm != NULL ? vm_main(vm) : NULL;
+
+		if (c != NULL && c->host != h->id) {
+			kb += c->mem_kb > 0 ? c->mem_kb : 0;
+			coming++;
+		}
+	}
+	if (coming == 0 || h->health != HOST_LIVE || !room_left_kb(&left_kb, m, h)) {
+		t.can = false;
+		t.merit = x_asprintf(h->health == HOST_LIVE && coming == 0 ?
+		    "None of them has to move to %s." : "%s is not reporting.",
+		    h->name);
+		return t;
+	}
+	t.merit = x_asprintf("%s%s free; they need %s",
+	    host_kept_empty(h) ? "in maintenance; " : "",
+	    units_text_kb(left, left_kb > 0 ? left_kb : 0),
+	    units_text_kb(needed, kb));
+	return t;
+}
+
+/* The first, MODEL_NONE, leaves the choice to each VM's plan. */
+static void
+find_common_targets(struct migrate_targets *t, const struct order *o,
+    const struct model *m)
+{
+	const struct vm *first = model_vm(m, o->v[0].vm);
+
+	*t = (struct migrate_targets){ .here = { .can = true },
+		.v = x_calloc(model_nhosts(m) + 1, sizeof *t->v) };
+	t->v[t->n++] = (struct migrate_target){ .host = MODEL_NONE, .can = true,
+		.merit = x_strdup("each goes where it fits best") };
+	FOR_EACH_HOST (h, m)
+		if (first != NULL && h->cluster == first->cluster)
+			t->v[t->n++] = common_target(o, h, m);
+}
 
 static void
 find_targets(struct migrate_targets *t, const struct act *x,
@@ -17,7 +69,10 @@ find_targets(struct migrate_targets *t, const struct act *x,
 	struct action a = order_action(&x->order, 0, probes);
 
 	a.choosing = true;
-	migrate_targets(t, &a, m);
+	if (x->order.n > 1)
+		find_common_targets(t, &x->order, m);
+	else
+		migrate_targets(t, &a, m);
 }
 
 static size_t
@@ -58,7 +113,8 @@ act_host_can(const struct act *x, const struct model *m,
 	snprintf(why, size, "There is no other host in its cluster.");
 	if (i < t.n) {
 		can = t.v[i].can;
-		snprintf(why, size, "%s", t.v[i].n > 0 ? t.v[i].v[0].text : "");
+		snprintf(why, size, "%s", t.v[i].n > 0 ? t.v[i].v[0].text :
+		    t.v[i].merit != NULL ? t.v[i].merit : "");
 	}
 	for (size_t k = 0; k < t.here.n; k++)
 		if (t.here.v[k].weight == MIGRATE_BLOCKS) {
@@ -78,6 +134,8 @@ act_host_can_cold(const struct act *x, const struct model *m,
 	struct migrate_targets t;
 	bool can;
 
+	if (x->order.n > 1)
+		return false;
 	a.kind = ACTION_MOVE;
 	migrate_targets(&t, &a, m);
 	can = t.here.can && t.n > 0 && t.v[0].can;
@@ -119,7 +177,13 @@ enum { NAME_W = 16, VERDICT_W = 6 };
 static const char *
 merit_of(const struct migrate_target *t)
 {
-	return t->can && t->merit != NULL ? t->merit : "";
+	return t->merit != NULL ? t->merit : "";
+}
+
+static const char *
+name_of(const struct migrate_target *t, const struct model *m)
+{
+	return t->host != MODEL_NONE ? model_host(m, t->host)->name : "any";
 }
 
 static int
@@ -128,7 +192,7 @@ name_width(const struct migrate_targets *t, const struct model *m)
 	int w = 0;
 
 	for (size_t i = 0; i < t->n; i++) {
-		int n = utf8_columns(model_host(m, t->v[i].host)->name);
+		int n = utf8_columns(name_of(&t->v[i], m));
 
 		w = n > w ? n : w;
 	}
@@ -139,9 +203,9 @@ static void
 put_target(struct doc *d, const struct frame *f,
     const struct migrate_target *t, int name_w, bool selected)
 {
-	const char *name = model_host(f->model, t->host)->name;
+	const char *name = name_of(t, f->model);
 	const char *verdict = !t->can ? "cannot" : t->sure ? "ok" :
-	    "asking";
+	    f->ui->act.order.n > 1 ? "" : "asking";
 	enum style style = !t->can ? STYLE_FAINT : t->sure ? STYLE_GOOD :
 	    STYLE_NORMAL;
 	struct rect line = { 0, d->y, d->c.w, 1 };
