@@ -101,20 +101,26 @@ shown_columns(void)
 	return shown;
 }
 
+/* Only the side pane takes columns, once, and none that 80 columns have. */
 static void
 wider_never_shows_less(void **state)
 {
 	(void)state;
 	for (int h = 15; h <= 60; h++) {
-		uint64_t columns = 0;
-		bool had_graphs = false;
+		uint64_t columns = 0, at_80 = 0;
+		bool had_graphs = false, had_side = false;
 
 		for (int w = SCREEN_MIN_W; w <= 300; w++) {
 			app_resize(&s.app, w, h);
+			if (!had_side && app_layout(&s.app).graphs.x > 0) {
+				columns = at_80;
+				had_side = true;
+			}
 			assert_int_equal(columns & ~shown_columns(), 0);
 			assert_true(app_layout(&s.app).graphs.h > 0 ||
 			    !had_graphs);
 			columns = shown_columns();
+			at_80 = w == 80 ? columns : at_80;
 			had_graphs = app_layout(&s.app).graphs.h > 0;
 		}
 	}

@@ -7,9 +7,9 @@
 #include "tui/term/text.h"
 #include "tui/widgets/meter.h"
 
-void
-tile_meter(struct canvas *c, struct rect r, const struct model *m,
-    const struct host *h, enum tile_meter which)
+static struct meter
+measure(char figure[TEXT_MAX], const struct model *m, const struct host *h,
+    enum tile_meter which)
 {
 	static const struct meter unknown[TILE_METERS] = {
 		[TILE_CPU] = { .label = "CPU", .style = STYLE_CPU },
@@ -18,13 +18,13 @@ tile_meter(struct canvas *c, struct rect r, const struct model *m,
 	};
 	const struct obs_host *o = &h->facts;
 	struct meter meter = unknown[which];
-	char figure[TEXT_MAX] = "-";
 	struct poolfill pool;
 
+	snprintf(figure, TEXT_MAX, "-");
 	if (which == TILE_CPU && h->cpu_pm >= 0 && o->cpus > 0) {
 		meter.part = h->cpu_pm / o->cpus;
 		meter.whole = 1000;
-		snprintf(figure, sizeof figure, "%d%%",
+		snprintf(figure, TEXT_MAX, "%d%%",
 		    (int)((meter.part + 5) / 10));
 	} else if (which == TILE_MEM && o->mem_kb > 0 && o->free_kb >= 0) {
 		meter.part = o->mem_kb - o->free_kb;
@@ -38,7 +38,34 @@ tile_meter(struct canvas *c, struct rect r, const struct model *m,
 	if (h->health != HOST_LIVE)
 		meter.style = STYLE_STALE;
 	meter.figure = figure;
+	return meter;
+}
+
+void
+tile_meter(struct canvas *c, struct rect r, const struct model *m,
+    const struct host *h, enum tile_meter which)
+{
+	char figure[TEXT_MAX];
+	const struct meter meter = measure(figure, m, h, which);
+
 	meter_line(c, r, &meter);
+}
+
+void
+tile_brief(struct canvas *c, struct rect r, const struct model *m,
+    const struct host *h, enum tile_meter which)
+{
+	enum { PERCENT_W = 4 };
+	char figure[TEXT_MAX];
+	const struct meter meter = measure(figure, m, h, which);
+
+	if (meter.whole > 0)
+		snprintf(figure, sizeof figure, "%d%%",
+		    (int)((meter.part * 100 + meter.whole / 2) / meter.whole));
+	meter_bar(c, (struct rect){ r.x, r.y, r.w - PERCENT_W, 1 }, meter.style,
+	    meter.part, meter.whole);
+	canvas_right(c, r.x, r.y, r.w,
+	    meter_figure_style(meter.style, meter.part, meter.whole), figure);
 }
 
 void

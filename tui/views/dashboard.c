@@ -1,5 +1,5 @@
-/* What home draws in the lines that the tree leaves: a tile for each host, and
- * the graphs of the selected row. */
+/* What home draws in the room that the tree leaves: a tile or a line for each
+ * host, and the graphs of the selected row. */
 #include "tui/views/dashboard.h"
 
 #include <stdio.h>
@@ -172,6 +172,61 @@ draw_tile(struct canvas *c, struct rect r, const struct frame *f,
 	    f->model, h);
 }
 
+/* --- A line for each host --- */
+
+static void
+draw_host_line(struct canvas *c, struct rect r, int name_w,
+    const struct frame *f, const struct host *h)
+{
+	const struct row row = { .id = { ROW_HOST, h->id, h->id } };
+	struct item it = row_item(f, &row);
+	struct rect rest = { r.x + name_w + 1, r.y, r.w - name_w - 1, 1 };
+	struct cell_text state = { .s = "" };
+	int w = rest.w / 2;
+
+	canvas_text(c, r.x, r.y, name_w,
+	    h->id == f->ui->sel.host ? STYLE_HOST : STYLE_NORMAL, h->name);
+	if (h->health != HOST_LIVE) {
+		column_state(&it, &state);
+		canvas_text(c, rest.x, r.y, rest.w, state.style, state.s);
+		return;
+	}
+	tile_brief(c, (struct rect){ rest.x, r.y, w - 1, 1 }, f->model, h,
+	    TILE_CPU);
+	tile_brief(c, (struct rect){ rest.x + w + 1, r.y, rest.w - w - 1, 1 },
+	    f->model, h, TILE_MEM);
+}
+
+/* It shows the page that has the selected row's host. */
+static void
+draw_host_lines(struct canvas *c, struct rect r, const struct frame *f)
+{
+	int n = (int)model_nhosts(f->model), lines = r.h - 2, name_w = 5;
+	int at = f->ui->sel.host < (uint32_t)n ? (int)f->ui->sel.host : 0;
+	int first = at / lines * lines, x;
+	char count[48];
+
+	first = first + lines > n ? n - lines : first;
+	FOR_EACH_HOST (h, f->model)
+		if (name_w < utf8_columns(h->name))
+			name_w = utf8_columns(h->name);
+	name_w = name_w < r.w / 3 ? name_w : r.w / 3;
+	x = r.x + 2 + name_w;
+	canvas_box(c, r, STYLE_RULE, NULL);
+	canvas_text(c, x, r.y, 5, STYLE_CPU, " CPU ");
+	canvas_text(c, x + (r.w - 5 - name_w) / 2 + 1, r.y, 5, STYLE_MEM,
+	    " Mem ");
+	snprintf(count, sizeof count, " %d-%d of %d hosts ", first + 1,
+	    first + lines, n);
+	if (n > lines)
+		canvas_right(c, r.x, r.y + r.h - 1, r.w - 1, STYLE_FAINT,
+		    count);
+	for (int i = 0; i < lines; i++)
+		draw_host_line(c,
+		    (struct rect){ r.x + 2, r.y + 1 + i, r.w - 4, 1 }, name_w,
+		    f, model_host(f->model, (uint32_t)(first + i)));
+}
+
 /* --- Graphs --- */
 
 /* A cluster's hosts, added up at the moments of one of them. A host that has
@@ -286,6 +341,24 @@ failure_age_ms(const struct frame *f, uint32_t cluster)
 	return last_ms > 0 ? f->wall_ms - last_ms : 0;
 }
 
+/* One below the other, as many as get a fair height. */
+static void
+stack_graphs(struct canvas *c, struct rect r, const struct graph *g, size_t n,
+    const struct moments *when, struct mono now)
+{
+	enum { LEAST_H = 6 };
+	int left = r.h / LEAST_H < (int)n ? r.h / LEAST_H : (int)n;
+
+	for (; left > 0; left--) {
+		int h = (r.h + left - 1) / left;
+
+		graph_draw(c, (struct rect){ r.x, r.y, r.w, h }, g++, when,
+		    now);
+		r.y += h;
+		r.h -= h;
+	}
+}
+
 static void
 draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 {
@@ -317,7 +390,10 @@ draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 	snprintf(label, sizeof label, "CPU of %s",
 	    name != NULL ? name : "the VM");
 	g[GRAPH_CPU].label = label;
-	graph_grid(c, r, g, n, &h->when, f->now);
+	if (r.x > 0)
+		stack_graphs(c, r, g, n, &h->when, f->now);
+	else
+		graph_grid(c, r, g, n, &h->when, f->now);
 }
 
 void
@@ -334,6 +410,8 @@ dashboard_draw(struct canvas *c, const struct layout *l, const struct frame *f)
 			    &told);
 		story_incident_free(&told);
 	}
+	if (l->meters.h > 0)
+		draw_host_lines(c, l->meters, f);
 	if (l->graphs.h > 0 && f->rows->n > 0)
 		draw_graphs(c, l->graphs, f);
 }

@@ -1,7 +1,8 @@
 /* Divides the screen. The tree is what home is for: only an incident and the
  * panes that the operator asked for take lines that it needs. The spare ones go
- * to the hosts' tiles, then to graphs, events and details. Views other than
- * home have none of these. */
+ * to the hosts' tiles, then to graphs, events and details. If a large screen has
+ * too few, hosts and graphs go beside the tree. Views other than home have none
+ * of these. */
 #include "tui/widgets/layout.h"
 
 enum {
@@ -12,6 +13,10 @@ enum {
 	TILE_H = 5,
 	TILE_PLOT_H = 6,  /* at most, and at least half of that */
 	GRAPHS_H = 3,
+	GOOD_GRAPHS_H = 6,
+	SIDE_FROM_W = 120, /* which leaves the tree more than 80 columns */
+	SIDE_FROM_H = 22,
+	SIDE_MAX_W = 64,
 	EVENTS_SPARE_H = 14,
 	BESIDE_AUTO_W = 160,
 	DETAILS_MIN_W = 52,
@@ -75,15 +80,56 @@ cut_details(struct layout *l, struct rect *list, int screen_w)
 	l->details = (struct rect){ list->x + list->w, list->y, w, list->h };
 }
 
-/* For all hosts or none. Folding and filtering do not bring them in, as that
- * would move the tree. */
+static int
+lines_of_tiles(const struct rect *list, const struct home_facts *home)
+{
+	int fit = list->w > 2 * TILE_W ? list->w / TILE_W : 2;
+
+	return (home->hosts + fit - 1) / fit;
+}
+
+/* What the tree and the tiles leave. Folding and filtering do not count, as
+ * that would move the tree. */
+static int
+spare_lines(const struct rect *list, const struct home_facts *home)
+{
+	int rows = home->rows > home->open_rows ? home->rows : home->open_rows;
+
+	return list->h - 1 - rows - lines_of_tiles(list, home) * TILE_H;
+}
+
+/* Columns that the operator has chosen keep their room. */
+static bool
+needs_side(const struct rect *list, const struct ui *ui)
+{
+	return list->w >= (ui->columns.n > 0 ? BESIDE_AUTO_W : SIDE_FROM_W) &&
+	    list->h >= SIDE_FROM_H && ui->home.hosts > 0 &&
+	    spare_lines(list, &ui->home) < GOOD_GRAPHS_H;
+}
+
+/* The hosts get at most half of it, and the graphs the rest. */
+static void
+cut_side(struct layout *l, struct rect *list, int hosts)
+{
+	int w = between(list->w * 3 / 10, 0, SIDE_MAX_W);
+
+	list->w -= w;
+	l->graphs = (struct rect){ list->x + list->w, list->y, w, list->h };
+	if (hosts * TILE_H <= list->h / 2) {
+		l->across = 1;
+		l->tile_h = TILE_H;
+		l->tiles = cut_above(&l->graphs, hosts * TILE_H);
+	} else {
+		l->meters = cut_above(&l->graphs, between(hosts + 2, 0, list->h / 2));
+	}
+}
+
+/* For all hosts or none. */
 static void
 cut_tiles(struct layout *l, struct rect *list, const struct home_facts *home)
 {
-	int rows = home->rows > home->open_rows ? home->rows : home->open_rows;
-	int fit = list->w > 2 * TILE_W ? list->w / TILE_W : 2;
-	int down = (home->hosts + fit - 1) / fit;
-	int spare = list->h - 1 - rows - down * TILE_H, plot;
+	int down = lines_of_tiles(list, home);
+	int spare = spare_lines(list, home), plot;
 
 	/* They never take the graphs that a narrower screen has. */
 	if (down == 0 || spare < (home->hosts > 2 ? GRAPHS_H : 0))
@@ -130,6 +176,14 @@ divide_home(struct layout *l, struct rect *list, const struct ui *ui, int h)
 		l->events = cut_below(list, events_h);
 	if (ui->details_pane == PANE_ON && layout_details_fit(w, h))
 		cut_details(l, list, w);
+	if (needs_side(list, ui)) {
+		cut_side(l, list, ui->home.hosts);
+		spare = list->h - 1 - ui->home.rows;
+		if (ui->details_pane == PANE_AUTO && ui->home.rows > 0 &&
+		    spare >= DETAILS_MIN_H)
+			l->details = cut_below(list, spare);
+		return;
+	}
 	if (ui->menu != MENU_COLUMNS) /* its box would hide the titles */
 		cut_tiles(l, list, &ui->home);
 	spare = list->h - 1 - ui->home.rows;

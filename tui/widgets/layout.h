@@ -21,6 +21,7 @@ struct layout {
 	struct rect story;    /* home: an incident or a running plan */
 	struct rect tiles;    /* home: the hosts, */
 	int across, tile_h;   /* so many in a line, and so high each */
+	struct rect meters;   /* or a line for each, beside the tree */
 	struct rect titles;   /* of the columns, or of a view that is text */
 	struct rect body;     /* its rows; below the titles, as wide */
 	struct rect graphs;   /* home: of the selected row */

@@ -28,19 +28,23 @@ check(const struct ui *ui, int w, int h)
 {
 	static unsigned char cells[MAX_W * MAX_H];
 	struct layout l;
-	struct rect parts[12];
+	struct rect parts[13];
 
 	layout_make(&l, ui, w, h);
 	memcpy(parts, (struct rect[]){ l.header, l.titles, l.body, l.tabs,
-	    l.story, l.tiles, l.graphs, l.guide,
+	    l.story, l.tiles, l.graphs, l.guide, l.meters,
 	    l.details, l.events, l.status, l.keys }, sizeof parts);
 	memset(cells, 0, sizeof cells);
-	for (size_t i = 0; i < 12; i++)
+	for (size_t i = 0; i < 13; i++)
 		cover(cells, parts[i], w, h);
 	for (int i = 0; i < w * h; i++)
 		assert_int_equal(cells[i], 1);
-	if (l.tiles.h + l.graphs.h > 0) /* the tree wins */
+	if (l.graphs.x > 0) /* beside the tree, which keeps a terminal's width */
+		assert_true(l.body.w >= 80 && l.graphs.h >= 6);
+	else if (l.tiles.h + l.graphs.h > 0) /* the tree wins */
 		assert_true(l.body.h >= ui->home.rows);
+	if (w >= 120 && h >= 40 && ui->details_pane != PANE_ON)
+		assert_true(l.tiles.h + l.meters.h > 0 && l.graphs.h > 0);
 	assert_true(l.body.h >= (ui->home.story > 0 ? 1 : 4) && l.body.w >= SCREEN_MIN_W);
 	assert_int_equal(l.body.x, l.titles.x);
 	assert_int_equal(l.body.w, l.titles.w);
@@ -59,7 +63,7 @@ test_no_overlap(void **state)
 			for (int i = 0; i < 9; i++) {
 				ui.details_pane = wishes[i / 3];
 				ui.events_pane = wishes[i % 3];
-				ui.home.hosts = 1 + w % 9;
+				ui.home.hosts = 1 + w % 9 * (h % 2 ? 1 : 12);
 				ui.home.rows = 4 + w * h % 50;
 				ui.home.story = w % 2 * layout_story_lines(h);
 				ui.guide[0] = w % 3 == 0 ? 'x' : '\0';
@@ -82,7 +86,7 @@ test_wishes(void **state)
 	assert_true(l.events.h > 8 && l.events.x == l.details.x && l.body.w == 200);
 	ui.home.rows = 1000;
 	layout_make(&l, &ui, 200, 60);
-	assert_true(l.body.h == 55 && l.body.w == 200);
+	assert_true(l.body.h == 55 && l.body.w == 140 && l.tiles.x == 140);
 	ui.details_pane = ui.events_pane = PANE_ON;
 	layout_make(&l, &ui, 90, 60);
 	assert_true(l.details.w == 90 && l.details.y > l.body.y);
