@@ -47,7 +47,8 @@ char **
 sshbatch_argv(const struct conf_host *h, struct sshbatch how,
     const char *const *argv, struct err *err)
 {
-	enum { LINE_BYTES = 100 * 1024 };
+	/* It is one argument, which Linux limits to 128 KiB. */
+	enum { LINE_BYTES = 124 * 1024 };
 	char **ssh = NULL;
 	struct buf line = BUF_INIT(LINE_BYTES);
 
