@@ -94,7 +94,7 @@ need fuse
 round=stale
 break_share beta stale
 avoids_beta 'is stale'
-deck 1 c snapshot list
+deck 1 c volume list
 says err "$nas on beta is not listed: .*Stale file handle"
 mend_share beta
 

@@ -409,6 +409,8 @@ void
 verb_call_list(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
+	struct err err;
+
 	*out = (struct listing){ .rows = NULL };
 	if (call->verb->wants == 0 || call->verb->live) {
 		list_named(out, call, m);
@@ -416,6 +418,9 @@ verb_call_list(struct listing *out, const struct verb_call *call,
 	}
 	if (!inventory_of(m)->known || inventory_of(m)->error != NULL)
 		snprintf(out->note, sizeof out->note, "%s", why_unlisted(m));
+	else if (inventory_of(m)->nunlisted > 0 &&
+	    inventory_check_whole(m, &err) != 0)
+		snprintf(out->note, sizeof out->note, "%.399s", err.msg);
 	if (inventory_of(m)->known)
 		list_named(out, call, m);
 }
