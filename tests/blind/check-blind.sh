@@ -1,0 +1,39 @@
+#!/bin/bash
+# No "ok" without evidence: see blind.py. The cluster has one of everything that the
+# reports show, so that a failure which passes for "none" changes their answer.
+# shellcheck source=tests/lib/nas.sh
+. "$(dirname "$0")/../lib/nas.sh"
+need setpriv
+
+exhaustive || export BLIND_CASES='(health|volume list): (fail beta (vgs|df|awk|flock)|close .*/(etc|export))$'
+configure "pools = ( { name = \"nas\"; type = \"dir\"; location = \"$nas\"; } );"
+sed -i "s|backup_store =|isos = \"/run/own/isos\"; &|" "$tmp/c.conf"
+for h in alpha beta; do
+	mount_share $h
+	install -D /dev/null "$tmp/$h/root/run/own/isos/debian.iso"
+done
+truncate -s 4M "$tmp/export/web.img"
+pvh_guest beta web "file:$nas/web.img"
+cp "$tmp"/{beta,alpha}/etc/web.cfg
+echo 1048576 >"$tmp/alpha/pool-kb"
+mkdir -p "$tmp/state" "$tmp/store" "$tmp/beta/root/sys/module/dm_thin_pool"
+if exhaustive; then
+	tools_guest beta dns lvm
+	at beta 'lvcreate -qq -y -V 4M -n db-disk -T beta/pool'
+	pvh_guest beta db phy:/dev/beta/db-disk
+	deck 0 c replicate db --to alpha
+	deck 0 c snapshot db before --yes
+	deck 0 c snapshot dns before --yes
+	deck 0 c backup create dns --yes
+fi
+
+mkdir "$tmp/shims"
+install tests/blind/shim "$tmp/shim"
+python3 -c 'import os, sys
+names = {name for folder in sys.argv[2].split(":") if os.path.isdir(folder) for name in os.listdir(folder)}
+for name in names: os.link(sys.argv[1] + "/shim", sys.argv[1] + "/shims/" + name)' "$tmp" "$bin:$PATH"
+sed -i "s|PATH=\"|BLIND=\"\$BLIND\" &$tmp/shims:|" "$tmp/login"
+name=blind.py
+: >"$tmp/out"
+python3 tests/blind/blind.py "$build/xendeck" "$tmp" "$tmp"/{beta/{etc,auto,copies,root},export,store} ||
+    fail 'see above'
