@@ -125,7 +125,23 @@ endif
 
 MAN = $(patsubst share/man/%.in,$(B)/man/%,$(wildcard share/man/*.in))
 
-all: $(PROGS) $(MAN)
+# What a host of another release builds its packages from: see
+# backends/hosts/programs.sh. With GNU tar, equal sources give equal archives, and
+# so need no second build. The folders tell when a file has gone.
+SOURCE       = $(B)/source-$(VERSION).tar.gz
+SOURCE_TOP   = LICENSE Makefile config.mk core backends tui share
+SOURCE_FIND  = find $(SOURCE_TOP) ! -path '*/.*' ! -path '*[!-+./0-9A-Z_a-z]*'
+SOURCE_FLAGS = $(if $(findstring GNU,$(shell tar --version)),--mtime=@1000000000 \
+    --owner=0 --group=0 --numeric-owner --mode=go=rX$(COMMA)u+w$(COMMA)a-s)
+COMMA = ,
+
+all: $(PROGS) $(MAN) $(SOURCE)
+
+$(SOURCE): $(shell LC_ALL=C $(SOURCE_FIND)) | $(B)/
+	@$(info $()  TAR   $@)
+	@LC_ALL=C $(SOURCE_FIND) -type f | LC_ALL=C sort | \
+	    tar $(SOURCE_FLAGS) -cf $(B)/source.tar -T -
+	@gzip -nf $(B)/source.tar && mv $(B)/source.tar.gz $@
 
 $(B)/core.a: $(call objs,$(CORE))
 $(B)/backends.a: $(call objs,$(BACKENDS))
@@ -249,6 +265,8 @@ endif
 	sed 's|@BINDIR@|$(BINDIR)|' share/systemd/xendeck-guard.service.in \
 	    > $(DESTDIR)$(PREFIX)/lib/systemd/system/xendeck-guard.service
 	install -d $(DESTDIR)$(DATADIR)/xendeck/examples
+	rm -f $(DESTDIR)$(DATADIR)/xendeck/source-*.tar.gz
+	install -m 644 $(SOURCE) $(DESTDIR)$(DATADIR)/xendeck/
 	install -m 644 share/examples/* $(DESTDIR)$(DATADIR)/xendeck/examples/
 	install -D -m 644 share/completion/xendeck.zsh $(DESTDIR)$(ZSHDIR)/_xendeck
 	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual share/doc/*.md
@@ -271,12 +289,13 @@ dist: | $(B)/
 	git archive --prefix=xendeck-$(VERSION)/ -o $(B)/xendeck-$(VERSION).tar.gz HEAD
 
 # debhelper wants debian/ at the top of the source, so it builds in a copy.
+DEB_VERSION = $(VERSION)
 deb:
 	rm -rf $(B)/deb
 	mkdir -p $(B)/deb
-	cp -R Makefile config.mk core backends tui share share/debian $(B)/deb/
+	cp -R $(SOURCE_TOP) share/debian $(B)/deb/
 	cp LICENSE $(B)/deb/debian/copyright
-	sed 's/@VERSION@/$(VERSION)/' share/debian/changelog.in > $(B)/deb/debian/changelog
+	sed 's/@VERSION@/$(DEB_VERSION)/' share/debian/changelog.in > $(B)/deb/debian/changelog
 	cd $(B)/deb && MAKEFLAGS= dpkg-buildpackage -b --no-sign
 
 # --- Tests -----------------------------------------------------------------
@@ -366,7 +385,7 @@ quick:
 
 # Here ONLY names scenarios, such as failover. They mostly wait.
 check-cluster:
-	+@$(SUBMAKE) $(B)/xendeck $(B)/xendeck-watch
+	+@$(SUBMAKE) $(B)/xendeck $(B)/xendeck-watch $(SOURCE)
 	@tests/cluster/image
 	@JOBS=$(or $(JOBS),8) SKIPS= tests/run $(B) $(or $(addprefix cluster/check-,$(ONLY)),cluster/)
 
