@@ -1,8 +1,6 @@
 /* The steps that put xendeck, Corosync and Pacemaker on the hosts. */
-#include <limits.h>
-#include <stdlib.h>
+#include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "backends/hasetup/corosync_nodes.h"
 #include "backends/hasetup/drbd_setup.h"
@@ -10,16 +8,15 @@
 #include "backends/hasetup/host_settings.h"
 #include "backends/hasetup/systemd_units.h"
 #include "backends/hosts/hostupdate.h"
+#include "backends/hosts/programsetup.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
-#include "backends/step/files.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 #include "core/hosts/hastack.h"
 
 enum {
-	PROGRAM_MAX = 256 << 20,
 	RETRY_MS = 3000,
 	UPGRADE_MS = 60000,
 	SETTLE_MS = 6 * 60 * 1000,
@@ -88,35 +85,9 @@ use_package(struct taskrun *t, struct err *err)
 }
 
 static int
-send_program(struct taskrun *t, const char *path, const char *name,
-    struct err *err)
-{
-	const char *answer = NULL;
-	char sum[CKSUM_TEXT];
-	struct buf code = BUF_INIT(PROGRAM_MAX);
-
-	if (files_read(&code, path, err) == 0) {
-		cksum_text(sum, code.p, code.len);
-		answer = servercall_with(&t->mem, HOSTEXEC_OF(t, t->args.host),
-		    TOOL_ARGV("ha_put_program", name, sum), code.p, code.len,
-		    err);
-	}
-	buf_free(&code);
-	return answer != NULL ? 0 : -1;
-}
-
-static int
 install_program(struct taskrun *t, struct err *err)
 {
-	char self[PATH_MAX];
-	const char *wall;
-
-	if (realpath("/proc/self/exe", self) == NULL)
-		return files_fail("read", "/proc/self/exe", err);
-	wall = taskrun_text(t, "%s-watch", self);
-	if (send_program(t, self, "xendeck", err) != 0 ||
-	    (access(wall, R_OK) == 0 &&
-		send_program(t, wall, "xendeck-watch", err) != 0))
+	if (programsetup_copy_xendeck(t, err) != 0)
 		return -1;
 	return install_services(t, err);
 }

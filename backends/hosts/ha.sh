@@ -45,8 +45,6 @@ ha_survey() { # PEER-ADDRESS
 	fact stack owner "$(stack_owner)"
 	[ "$(stack_owner)" != ours ] || survey_node
 	survey_mirrors
-	# Not the copy in /usr/local, which a package replaces.
-	fact stack packaged "$(PATH=$root/usr/bin ha_program_revision)"
 	! systemctl -q is-enabled xendeck-guard 2>/dev/null || fact stack guard yes
 	[ ! -e "$root/etc/xendeck/ha/.history" ] || fact stack versions "$(wc -l <"$root/etc/xendeck/ha/.history")"
 	echo surveyed
@@ -57,17 +55,6 @@ ha_put() { # PATH MODE, with input
 	mkdir -p "$root${1%/*}"
 	(umask 077 && replace "$root$1" cat)
 	chmod "$2" "$root$1"
-}
-
-# NAME CKSUM, with input. One that does not run here replaces nothing.
-ha_put_program() {
-	program=/usr/local/bin/$1
-	ha_put "$program.new" 755
-	trap 'rm -f "$root$program.new"' EXIT
-	[ "$(cksum <"$root$program.new")" = "$2" ] || die "$1 did not arrive whole"
-	"$root$program.new" --version >/dev/null 2>&1 ||
-	    die "this machine's $1 does not run there; install a package that was built on that release of Debian"
-	[ -x "$root$program" ] && cmp -s "$root$program.new" "$root$program" || mv -f "$root$program.new" "$root$program"
 }
 
 ha_remove_programs() { rm -f "$root/usr/local/bin/xendeck" "$root/usr/local/bin/xendeck-watch"; }

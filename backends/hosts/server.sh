@@ -175,8 +175,8 @@ mark_lines() {
 }
 
 case $1 in
-survey | addresses | login | known_name | host_keys) "$@" ;;
-assign | disable_discs | grub_* | guest_logs_enable | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_*)
+survey | programs_survey | programs_get_package | addresses | login | known_name | host_keys) "$@" ;;
+assign | disable_discs | grub_* | guest_logs_enable | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_* | programs_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

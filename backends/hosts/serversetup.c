@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "backends/hosts/hostupdate.h"
+#include "backends/hosts/programsetup.h"
 #include "backends/hosts/servercall.h"
 #include "backends/hosts/storesetup.h"
 #include "backends/ssh/sshbatch.h"
@@ -290,7 +291,10 @@ int
 serversetup_step(struct taskrun *t, struct err *err)
 {
 	struct setup u = { .t = t, .host = t->args.host, .err = err };
+	taskrun_step *supply = programsetup_find(t->args.part);
 
+	if (supply != NULL)
+		return supply(t, err);
 	if (strcmp(t->args.part, HOSTSTORE_FORMAT) == 0)
 		return storesetup_format(t, err);
 	if (strcmp(t->args.part, HOSTSTORE_MOUNT) == 0)

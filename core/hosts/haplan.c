@@ -2,6 +2,7 @@
  * and their fence devices. Each step can be repeated. */
 #include "core/hosts/haplan.h"
 
+#include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
@@ -270,12 +271,12 @@ add_packages(struct plan *p, const struct haplan *h, size_t node)
 static void
 add_software(struct task *t, const struct haplan *h, size_t node)
 {
-	if (server_has(&h->stack.nodes[node], "package", "xendeck"))
-		add_step(t, h, node, "services",
-		    "run guard from the package, not /usr/local");
-	else
+	if (programs_copy_xendeck(h->programs, h->stack.first + (uint32_t)node))
 		add_step(t, h, node, "program",
 		    "install this xendeck and guard's services");
+	else
+		add_step(t, h, node, "services",
+		    "run guard from the package, not /usr/local");
 }
 
 static void
@@ -331,7 +332,7 @@ int
 haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
     struct err *err)
 {
-	size_t installed;
+	size_t supplied, installed;
 	struct task t;
 
 	if (check_nodes(&h->stack, err) != 0 || check_enable(h, m, err) != 0)
@@ -339,8 +340,12 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 	warn_of_fencing(h);
 	warn_of_vms(&h->warnings, m);
 	warn_of_network(&h->warnings, &h->stack, count_fenceable(h) > 0);
+	p->title = x_strdup("set up HA on the hosts");
+	programs_plan(p, h->programs, h->stack.conf, h->draft);
+	supplied = p->n;
 	for (size_t i = 0; i < h->stack.n; i++)
 		add_packages(p, h, i);
+	plan_require(p, supplied);
 	installed = p->n;
 	task_init(&t, p, h->stack.conf, h->stack.first);
 	STEP_PUT(&t.args, .new_hosts = h->draft);
@@ -495,6 +500,12 @@ haplan_check_join(const struct hastack *s, struct err *err)
 	return check_nodes(s, err);
 }
 
+bool
+haplan_join_installs(const struct hastack *s, size_t node)
+{
+	return joins(s, node) || !has_revision(s, node, HASTACK_REVISION);
+}
+
 void
 haplan_join(struct plan *p, struct haplan *h)
 {
@@ -511,7 +522,7 @@ haplan_join(struct plan *p, struct haplan *h)
 	task_init(&t, p, s->conf, s->first);
 	STEP_PUT(&t.args, .new_hosts = h->draft);
 	for (size_t i = 0; i < s->n; i++) {
-		if (joins(s, i) || !has_revision(s, i, HASTACK_REVISION))
+		if (haplan_join_installs(s, i))
 			add_software(&t, h, i);
 		/* Otherwise host add has done that, for migrations. */
 		if (s->conf->clusters[s->cluster].migration ==

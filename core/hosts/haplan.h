@@ -3,6 +3,7 @@
 
 #include "core/commands/plan.h"
 #include "core/hosts/hastack.h"
+#include "core/hosts/programs.h"
 #include "core/model/model.h"
 
 /* The plans of ha enable and ha disable. The model has the configuration as it
@@ -14,6 +15,7 @@ struct haplan {
 	bool was_enabled;  /* by this machine's configuration */
 	bool replace;      /* the hosts' settings, even if they have changed */
 	bool manual;       /* a host may lack a fence device */
+	const struct programs *programs; /* with their ways chosen */
 	const struct conf *theirs; /* the hosts' settings; it may be empty */
 	struct buf warnings;       /* lines */
 };
@@ -28,6 +30,8 @@ int haplan_disable(struct plan *p, struct haplan *h, struct err *err);
  * can take them; and the steps for that, after all that the plan has. */
 bool haplan_has_joiners(const struct hastack *s);
 int haplan_check_join(const struct hastack *s, struct err *err);
+/* Whether haplan_join sets xendeck up on that node. */
+bool haplan_join_installs(const struct hastack *s, size_t node);
 void haplan_join(struct plan *p, struct haplan *h);
 
 #endif

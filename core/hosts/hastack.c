@@ -91,11 +91,6 @@ hastack_check(const struct hastack *h, size_t node, struct err *err)
 		    "%s has a guard of its own. Run there: systemctl disable "
 		    "--now xendeck-guard",
 		    name);
-	if (server_has(s, "package", "xendeck") &&
-	    server_number(s, "stack", "packaged") < HASTACK_REVISION)
-		return err_set(err, ERR_REFUSED,
-		    "%s has an older xendeck package. Upgrade that first",
-		    name);
 	if (server_number(s, "stack", "revision") > HASTACK_REVISION)
 		return err_set(err, ERR_REFUSED,
 		    "a newer xendeck has set %s up. Run this on that host",
@@ -156,7 +151,7 @@ hastack_packages(struct buf *out, const struct hastack *h, size_t node)
 	    "corosync pacemaker pacemaker-cli-utils ipmitool iputils-ping "
 	    "borgbackup curl monitoring-plugins-basic qemu-utils e2fsprogs "
 	    "genisoimage");
-	/* What xendeck links or loads. */
+	/* What xendeck links or loads; programs.c has their sonames. */
 	add_packages(out, s,
 	    "libjson-c5 libnbd0 libncursesw6 libpq5 libsqlite3-0 libvterm0 "
 	    "libxml2 libxxhash0");

@@ -503,10 +503,13 @@ joining_plan(struct plan *p, struct joining *j, const struct model *m,
 	for (struct member *x = j->members; x < j->members + j->n; x++)
 		if (x->named)
 			add_server(&b, x);
-	if (b.nobstacles > 0)
+	if (b.nobstacles > 0) {
 		rc = report_obstacles(&b, err);
-	else
+	} else {
+		if (j->programs != NULL)
+			programs_plan(p, j->programs, model_conf(m), j->draft);
 		add_logins(&b);
+	}
 	buf_free(&b.obstacles);
 	return rc;
 }

@@ -2,6 +2,7 @@
 #define CORE_JOINING_H
 
 #include "core/commands/plan.h"
+#include "core/hosts/programs.h"
 #include "core/hosts/server.h"
 #include "core/model/model.h"
 
@@ -28,6 +29,7 @@ struct joining {
 	/* The changes of confedit.h by which a step finds new hosts; or NULL.
 	 */
 	const char *draft;
+	const struct programs *programs; /* with their ways chosen; or NULL */
 
 	/* --- Results --- */
 	struct buf

@@ -18,6 +18,7 @@
 #include "backends/hasync/image_sync.h"
 #include "backends/hasync/peer_link.h"
 #include "backends/hasync/state_sync.h"
+#include "backends/hosts/programsetup.h"
 #include "backends/hosts/servercall.h"
 #include "backends/monitor/historypipe.h"
 #include "core/base/mem.h"
@@ -30,6 +31,13 @@ hanode_survey(struct hastack *h, size_t node, struct arena *mem,
 	return servercall_survey(&h->nodes[node], mem,
 	    (struct hostexec){ h->conf, hastack_host(h, node)->name, NULL },
 	    conf_migration_address(hastack_host(h, (node + 1) % h->n)), err);
+}
+
+int
+hanode_survey_programs(struct programs *g, const struct conf *conf,
+    struct arena *mem, struct err *err)
+{
+	return programsetup_survey(g, conf, mem, err);
 }
 
 /* --- On a host --- */

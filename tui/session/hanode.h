@@ -2,6 +2,7 @@
 #define TUI_HANODE_H
 
 #include "core/hosts/hastack.h"
+#include "core/hosts/programs.h"
 #include "tui/guard/guarding.h"
 
 /* The wiring of ha = "hosts": see share/doc/internals/ha.md. */
@@ -11,6 +12,9 @@
 /* The facts live in the arena. */
 int hanode_survey(struct hastack *h, size_t node, struct arena *mem,
     struct err *err);
+/* As in backends/hosts/programsetup.h. */
+int hanode_survey_programs(struct programs *g, const struct conf *conf,
+    struct arena *mem, struct err *err);
 
 /* --- On a host --- */
 

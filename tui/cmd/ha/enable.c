@@ -14,6 +14,7 @@
 #include "tui/cli/forward.h"
 #include "tui/cli/verb_order.h"
 #include "tui/cmd/ha/enable_fence_prompt.h"
+#include "tui/cmd/host/program_options.h"
 #include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 #include "tui/session/settings.h"
@@ -25,6 +26,7 @@ struct switching {
 	struct conf theirs; /* the hosts' settings */
 	bool unsaved;       /* the user must paste the settings */
 	struct askfences fences;
+	struct program_options supply;
 	struct buf changes;
 	struct arena mem;
 	struct err err;
@@ -69,6 +71,20 @@ survey(struct switching *w)
 }
 
 static int
+choose_programs(struct switching *w)
+{
+	const struct hastack *stack = &w->ha.stack;
+
+	program_options_read(&w->supply, w->call, stack->conf);
+	for (uint32_t i = 0; i < stack->n; i++)
+		programs_want(&w->supply.programs, stack->conf,
+		    stack->first + i, true,
+		    !verb_call_flag(w->call, "--no-agent"));
+	w->ha.programs = &w->supply.programs;
+	return program_options_choose(&w->supply, stack->conf, &w->err);
+}
+
+static int
 align(struct switching *w, struct conf *conf)
 {
 	int rc = hahosts_align(conf, &w->theirs, &w->changes, NULL, &w->err);
@@ -103,6 +119,8 @@ draft(struct switching *w, struct conf *conf)
 			    stderr);
 		return -1;
 	}
+	if (w->on && choose_programs(w) != 0)
+		return -1;
 	w->ha.was_enabled = c->ha == HA_ON_HOSTS;
 	if (w->on && (!w->ha.was_enabled || w->ha.replace) && !w->ha.manual &&
 	    isatty(STDIN_FILENO) &&
@@ -150,9 +168,11 @@ plan(struct order *o, struct switching *w, struct session *s)
 	    conf_self(&s->conf) == CONF_NO_HOST)
 		rc = settings_plan(out, w->ha.draft, w->ha.stack.first,
 		    s->model, &w->err);
-	if (rc == 0)
+	if (rc == 0) {
 		verb_warn(out, "%.*s", (int)w->ha.warnings.len - 1,
 		    w->ha.warnings.p);
+		program_options_warn(out, &w->supply);
+	}
 	o->plan = out->plan;
 	o->nplanned = o->plan.n;
 	plan_init(&out->plan);
@@ -204,12 +224,14 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	rc = verb_conf(ctx, &conf);
 	on_host = conf_self(&conf) != CONF_NO_HOST;
 	if (rc == 0)
-		rc = draft(&w, &conf) == 0 ? apply(&w, ctx, &conf) :
-					     verb_fail(&w.err);
+		rc = draft(&w, &conf) == 0 ?
+		    apply(&w, ctx, &conf) :
+		    program_options_fail(&w.supply, &w.err);
 	done = rc == 0 && !verb_call_flag(call, "--dry-run");
 	if (done && (w.ha.replace || w.ha.draft != NULL))
 		forward_note_settings(ctx);
 	askfences_free(&w.fences, done || w.unsaved || (on_host && rc != 0));
+	program_options_free(&w.supply);
 	buf_free(&w.ha.warnings);
 	buf_free(&w.changes);
 	arena_free(&w.mem);
@@ -251,7 +273,8 @@ const struct verb verb_ha_enable = {
 			       "accept hosts without a fence device" },
 	    { "--replace-settings", NULL, NULL,
 		"overwrite the hosts' settings with this machine's" },
-	    OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
+	    OPTION_PACKAGE, OPTION_NO_AGENT, OPTION_YES, OPTION_DRY_RUN,
+	    OPTION_JSON),
 	.help = "let the hosts fail over without another machine",
 	.details =
 	    "Sets up Corosync and Pacemaker, which fence a lost host and run "
@@ -260,7 +283,9 @@ const struct verb verb_ha_enable = {
 	    "only "
 	    "when you confirm that it is off. Run ha enable again after a "
 	    "failure, for a reinstalled host, "
-	    "or to install a new xendeck.",
+	    "or to install a new xendeck and agent. Where this machine's "
+	    "programs "
+	    "do not run, a host builds them.",
 	.search = "high availability corosync cluster",
 	.examples = "ha enable\nha enable --manual",
 	.run = run,

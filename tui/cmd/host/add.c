@@ -10,6 +10,7 @@
 #include "tui/cli/forward.h"
 #include "tui/cli/verb_order.h"
 #include "tui/cmd/host/add_to_ha.h"
+#include "tui/cmd/host/program_options.h"
 #include "tui/cmd/vm/verb_act.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/settings.h"
@@ -84,6 +85,22 @@ read_call(struct newhosts *h, const struct verb_call *call, struct err *err)
 
 /* --- The job --- */
 
+/* The agent goes to the named hosts, and xendeck to those that join HA. */
+static int
+choose_programs(struct program_options *supply, struct newhosts *h,
+    struct newnodes *n, const struct verb_call *call, struct err *err)
+{
+	const struct joining *j = &h->joining;
+
+	program_options_read(supply, call, &h->conf);
+	for (const struct member *x = j->members; x < j->members + j->n; x++)
+		programs_want(&supply->programs, &h->conf, x->host,
+		    newnodes_install_on(n, x->host),
+		    x->named && !verb_call_flag(call, "--no-agent"));
+	h->joining.programs = n->ha.programs = &supply->programs;
+	return program_options_choose(supply, &h->conf, err);
+}
+
 static void
 explain(struct verb_result *out, const struct newhosts *h,
     const struct conf *conf)
@@ -135,7 +152,7 @@ plan_rest(struct verb_result *out, const struct joining *j, struct newnodes *n,
 
 static int
 plan(struct order *o, struct newhosts *h, struct newnodes *n,
-    const struct model *m)
+    const struct program_options *supply, const struct model *m)
 {
 	struct verb_result *out = &o->built;
 	struct joining *j = &h->joining;
@@ -153,6 +170,7 @@ plan(struct order *o, struct newhosts *h, struct newnodes *n,
 		fputs(j->warnings.len > 0 ? j->warnings.p : "", stderr);
 	} else {
 		explain(out, h, model_conf(m));
+		program_options_warn(out, supply);
 	}
 	buf_free(&j->warnings);
 	o->plan = out->plan;
@@ -196,19 +214,24 @@ apply(struct newhosts *h, const struct verb_call *call)
 	struct err err = { 0 };
 	struct session s;
 	struct newnodes nodes = { .any = false };
+	struct program_options supply = { .is_refused = false };
 	bool saved;
 	int rc;
 
-	if (newnodes_gather(&nodes, h, call->seed, &err) != 0) {
+	if (newnodes_gather(&nodes, h, &err) != 0 ||
+	    choose_programs(&supply, h, &nodes, call, &err) != 0 ||
+	    newnodes_find_devices(&nodes, h, call->seed, &err) != 0) {
+		rc = program_options_fail(&supply, &err);
 		askfences_free(&nodes.fences, false);
-		return verb_fail(&err);
+		program_options_free(&supply);
+		return rc;
 	}
 	verb_open(&h->ctx, &s, &h->conf);
 	s.verbose = h->ctx.verbose;
 	wiring_stay_local(&s.wiring);
 	if (wiring_maintenance(&s.conf, s.model, &err) != 0)
 		rc = verb_fail(&err);
-	else if ((rc = plan(&o, h, &nodes, s.model)) == 0)
+	else if ((rc = plan(&o, h, &nodes, &supply, s.model)) == 0)
 		rc = run_job(&o, h, &s);
 	saved = rc == 0 && h->joining.draft != NULL &&
 	    !verb_call_flag(call, "--dry-run");
@@ -219,6 +242,7 @@ apply(struct newhosts *h, const struct verb_call *call)
 	if (rc == 0 && o.built.incomplete)
 		rc = ERR_FAILED;
 	order_free(&o);
+	program_options_free(&supply);
 	session_close(&s);
 	return rc;
 }
@@ -257,12 +281,14 @@ const struct verb verb_host_add = {
 	    { "--forwarding", NULL, NULL,
 		"for routed and NAT guests; no bridge without --bridge" },
 	    { "--cluster", NULL, "NAME", "the cluster that they join" },
-	    OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
+	    OPTION_PACKAGE, OPTION_NO_AGENT, OPTION_YES, OPTION_DRY_RUN,
+	    OPTION_JSON),
 	.help = "set up Debian servers as Xen hosts, and add them",
 	.details =
 	    "Each server is [USER@]HOST[:PORT]. It gets what it lacks of "
-	    "Xen, a bridge, a thin pool and its peers' SSH keys, and "
-	    "reboots into Xen. The configuration is created if there is "
+	    "Xen, a bridge, a thin pool, its peers' SSH keys and a current "
+	    "xendeck-agent, and reboots into Xen. The configuration is created "
+	    "if there is "
 	    "none. With HA on, it asks for the fence device, and joins "
 	    "Corosync. After a failure, run the same command again.",
 	.search = "install join new node provision",

@@ -23,10 +23,12 @@ has_no_devices(const struct conf *conf)
 	return true;
 }
 
-static int
-find_devices(struct newnodes *n, struct newhosts *h, uint64_t seed,
+int
+newnodes_find_devices(struct newnodes *n, struct newhosts *h, uint64_t seed,
     struct err *err)
 {
+	if (!n->any)
+		return 0;
 	n->fences.known = n->ha.theirs = roster_of(h);
 	n->ha.was_enabled = true;
 	if (isatty(STDIN_FILENO) &&
@@ -54,8 +56,7 @@ find_devices(struct newnodes *n, struct newhosts *h, uint64_t seed,
 }
 
 int
-newnodes_gather(struct newnodes *n, struct newhosts *h, uint64_t seed,
-    struct err *err)
+newnodes_gather(struct newnodes *n, struct newhosts *h, struct err *err)
 {
 	struct hastack *stack = &n->ha.stack;
 
@@ -75,9 +76,15 @@ newnodes_gather(struct newnodes *n, struct newhosts *h, uint64_t seed,
 		if (hanode_survey(stack, i, &h->mem, err) != 0)
 			return -1;
 	n->any |= haplan_has_joiners(stack);
-	if (!n->any)
-		return 0;
-	return haplan_check_join(stack, err) == 0 ?
-	    find_devices(n, h, seed, err) :
-	    -1;
+	return n->any ? haplan_check_join(stack, err) : 0;
+}
+
+bool
+newnodes_install_on(const struct newnodes *n, uint32_t host)
+{
+	const struct hastack *stack = &n->ha.stack;
+
+	return n->any && host >= stack->first &&
+	    host - stack->first < stack->n &&
+	    haplan_join_installs(stack, host - stack->first);
 }

@@ -12,9 +12,13 @@ struct newnodes {
 	struct askfences fences;
 };
 
-/* Surveys the stack, and asks for the new hosts' fence devices, which enter h's
- * draft. The seed names their password files. */
-int newnodes_gather(struct newnodes *n, struct newhosts *h, uint64_t seed,
+/* Surveys the stack. */
+int newnodes_gather(struct newnodes *n, struct newhosts *h, struct err *err);
+/* Whether that host of the configuration needs xendeck. */
+bool newnodes_install_on(const struct newnodes *n, uint32_t host);
+/* Asks for the new hosts' fence devices, which enter h's draft. The seed names
+ * their password files. */
+int newnodes_find_devices(struct newnodes *n, struct newhosts *h, uint64_t seed,
     struct err *err);
 
 #endif
