@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "core/actions/migrate_audit.h"
+#include "core/base/mem.h"
+#include "core/base/quote.h"
+#include "core/base/str.h"
 #include "core/config/confmanual.h"
 #include "core/config/confnet.h"
 #include "core/doctor/doctor.h"
@@ -14,7 +17,7 @@
 #include "core/protect/health.h"
 #include "core/validate/conf_fence.h"
 
-enum { SKEW_MAX_MS = 10000, AGENT_PATHS = 2 };
+enum { SKEW_MAX_MS = 10000, AGENT_PATHS = 2, HINT_MAX = 16 * 1024 };
 
 static const char *const agent_paths[AGENT_PATHS] = { "/usr/sbin/xendeck-agent",
 	"/usr/local/sbin/xendeck-agent" };
@@ -115,15 +118,90 @@ check_sudo(struct doctor *d, const struct host *h)
 	    "%s did not run a test script as root.", h->name);
 }
 
+/* Whether the host falls back to the shell although its settings prefer the
+ * agent. */
+static bool
+misses_agent(const struct doctor *d, const struct host *h)
+{
+	return str_same(h->observer, "shell") &&
+	    model_conf(d->m)->hosts[h->id].observer != OBSERVER_SHELL;
+}
+
+static bool
+has_agent_file(const struct doctor *d, const struct host *h)
+{
+	for (size_t i = 0; i < AGENT_PATHS; i++)
+		if (is_yes(probes_find(d->probes, h->id, PROBE_FILE,
+			agent_paths[i])))
+			return true;
+	return false;
+}
+
+/* Without a configuration file, host add needs the login too. */
+static void
+put_server(struct buf *out, const struct conf *conf, uint32_t host)
+{
+	const struct conf_host *c = &conf->hosts[host];
+	struct buf word = BUF_INIT(HINT_MAX);
+
+	if (conf->fixed == NULL) {
+		buf_puts(&word, c->name);
+	} else {
+		buf_printf(&word, "%s%s%s", c->user != NULL ? c->user : "",
+		    c->user != NULL ? "@" : "",
+		    c->address != NULL ? c->address : c->name);
+		if (c->port != 0)
+			buf_printf(&word, ":%d", c->port);
+	}
+	buf_puts(out, " ");
+	quote_argv(out, (const char *const[]){ word.p, NULL });
+	buf_free(&word);
+}
+
+static bool
+lacks_agent_beside(const struct doctor *d, uint32_t host, const struct host *h)
+{
+	const struct host *peer = model_host(d->m, host);
+
+	return peer->cluster == h->cluster && peer->health == HOST_LIVE &&
+	    misses_agent(d, peer) && !has_agent_file(d, peer);
+}
+
+/* The first host of a cluster that has no agent gets the hint for all. */
+static void
+hint_at_agent(struct doctor *d, const struct host *h)
+{
+	struct buf servers = BUF_INIT(HINT_MAX);
+	char *fix;
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < h->id; i++)
+		if (lacks_agent_beside(d, i, h))
+			return;
+	for (uint32_t i = h->id; i < model_nhosts(d->m); i++)
+		if (i == h->id || lacks_agent_beside(d, i, h)) {
+			put_server(&servers, model_conf(d->m), i);
+			n++;
+		}
+	fix = x_asprintf("On Debian 12 and 13, `xendeck host add%s` installs "
+			 "it. For other systems, see hosts.md.",
+	    servers.p);
+	findings_check(&d->found, true,
+	    &(struct fault){ TOPIC_AGENT, GRADE_HINT, fix }, h->name,
+	    "Without xendeck-agent, %s%s the slower shell observer.", h->name,
+	    n == 1     ? " uses" :
+		n == 2 ? " and one more host use" :
+			 " and other hosts use");
+	x_free(fix);
+	buf_free(&servers);
+}
+
 static void
 check_agent(struct doctor *d, const struct host *h)
 {
-	static const char fix[] =
-	    "On %s, install xendeck-agent " XENDECK_VERSION
-	    ", built for its Xen release.";
-	static const struct fault broken = { TOPIC_AGENT, GRADE_PROBLEM, fix };
-	static const struct fault absent = { TOPIC_AGENT, GRADE_HINT, fix };
-	bool installed = false;
+	static const struct fault broken = { TOPIC_AGENT, GRADE_PROBLEM,
+		"On Debian 12 and 13, `xendeck host add %s` renews it. For "
+		"other systems, see hosts.md." };
 
 	if (h->observer == NULL ||
 	    model_conf(d->m)->hosts[h->id].observer == OBSERVER_SHELL)
@@ -139,14 +217,14 @@ check_agent(struct doctor *d, const struct host *h)
 		    "The agent on %s is too old to report health and "
 		    "Pacemaker.",
 		    h->name);
-	if (strcmp(h->observer, "shell") != 0)
+	if (!misses_agent(d, h))
 		return;
-	for (size_t i = 0; i < AGENT_PATHS; i++)
-		installed |= is_yes(probes_find(d->probes, h->id, PROBE_FILE,
-		    agent_paths[i]));
-	findings_check(&d->found, true, installed ? &broken : &absent, h->name,
-	    "%s uses the slower shell observer: %s", h->name,
-	    h->note != NULL ? h->note : "no agent");
+	if (has_agent_file(d, h))
+		findings_check(&d->found, true, &broken, h->name,
+		    "%s uses the slower shell observer: %s", h->name,
+		    h->note != NULL ? h->note : "no agent");
+	else
+		hint_at_agent(d, h);
 }
 
 static void
