@@ -7,7 +7,7 @@ cleanup() {
 	rm -rf "$tmp"
 }
 
-add() { xd host add root@alpha beta --pool vg0 --disk /dev/vdb --yes; }
+add() { xd host add root@alpha beta --pool vg0 --disk /dev/vdb --no-agent --yes; }
 has_panicked() { grep -aq 'Manual reset required' "$state/hosts/$1/console.log"; }
 is_stuck() { has_panicked "$1" || [ -e "$tmp/ended" ]; }
 

@@ -10,7 +10,8 @@ tmp=$(mktemp -d)
 conf=$tmp/xendeck.conf
 plain_ready
 
-add() { xd host add root@alpha beta --pool vg0 --disk /dev/vdb --yes; }
+# For another release, a host would build the agent, which takes hours in emulation.
+add() { xd host add root@alpha beta --pool vg0 --disk /dev/vdb --yes ${XENDECK_LAB_SUITE:+--no-agent}; }
 peer_login() { on "$1" ssh -o BatchMode=yes "${@:3}" "$(host_address "$2")" true; }
 
 for h in alpha beta; do check "$h has no Xen" eventually 120 on $h '! command -v xl'; done
@@ -36,6 +37,9 @@ for h in alpha beta; do
 	check "$h runs Xen with a fixed dom0" says 'dom0_mem=512M,max:512M' on $h xl info
 	check "its bridge has the NIC's MAC address" says 52:54:00:77 on $h cat /sys/class/net/xenbr0/address
 	check "its pool is active" says twi-a on $h lvs vg0/pool
+	[ -z "${XENDECK_LAB_SUITE:-}" ] || continue
+	check "after host add alone, its metrics come from libxenstat" ends 0 '^stats +libxenstat$' xd info $h
+	check "and list shows its CPU and memory" ends 0 "^$h .*agent .* [0-9.]+ +[0-9.]+[MG]/" xd list hosts
 done
 check "beta still renews its lease" on beta 'pgrep -f "dh(client|cpcd).*xenbr[0]"'
 check "a third run changes nothing" ends 0 'Nothing to do' add
