@@ -106,7 +106,7 @@ start(struct env *e, uint32_t host, unsigned vm)
 }
 
 static void
-stop(struct env *e, uint32_t host, unsigned vm)
+stop_it(struct env *e, uint32_t host, unsigned vm)
 {
 	struct obs_dom *d = find_on(e, host, vm);
 
@@ -233,7 +233,7 @@ step(struct env *e)
 	case 2:
 	case 3:
 		if (where(e, vm) != HOSTS)
-			stop(e, where(e, vm), vm);
+			stop_it(e, where(e, vm), vm);
 		break;
 	case 4:
 	case 5:

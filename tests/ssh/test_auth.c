@@ -412,7 +412,8 @@ test_too_many_keys(void **state)
 
 	(void)state;
 	agent_start(&a);
-	for (int i = 0; i < 7; i++) {
+	/* MaxAuthTries is 6, and newer servers first allow 6 free queries. */
+	for (int i = 0; i < 13; i++) {
 		char name[32];
 
 		snprintf(name, sizeof name, "spare%d", i);

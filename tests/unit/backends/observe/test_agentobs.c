@@ -107,7 +107,7 @@ start(struct fixture *f, int refresh_ms)
 }
 
 static void
-stop(struct fixture *f)
+stop_it(struct fixture *f)
 {
 	observer_agent.free(f->o);
 	assert_false(f->t.open);
@@ -134,7 +134,7 @@ teardown(void **state)
 
 	x_free(f->defs);
 	if (f->o != NULL)
-		stop(f);
+		stop_it(f);
 	x_free(f->host.name);
 	x_free(f->host.agent);
 	x_free(f->host.user);
@@ -178,7 +178,7 @@ static void
 expect_argv(struct fixture *f, const char *user, enum tristate sudo,
     const char *argv)
 {
-	stop(f);
+	stop_it(f);
 	x_replace(&f->host.user, user);
 	f->host.sudo = sudo;
 	start(f, 750);
@@ -202,7 +202,7 @@ test_command(void **state)
 	expect_argv(f, "admin", TRI_NO, plain);
 	expect_argv(f, NULL, TRI_YES, sudo);
 	expect_argv(f, "root", TRI_YES, sudo);
-	stop(f);
+	stop_it(f);
 	start(f, 50); /* faster than the agent would take */
 	assert_string_equal(f->t.argv, SUDO "xendeck-agent --interval 200");
 }
@@ -250,7 +250,7 @@ test_too_much_noise(void **state)
 	for (int i = 0; i < 101; i++)
 		faketransport_puts(&f->t, "*\n");
 	failed(f, OBSERVER_ABSENT, "is not an agent");
-	stop(f);
+	stop_it(f);
 	start(f, 1000);
 	for (int i = 0; i < 65 * 1024 && f->fault == NO_FAULT; i++)
 		faketransport_puts(&f->t, "*");
@@ -322,7 +322,7 @@ test_exits_before_hello(void **state)
 	struct fixture *f = *state;
 
 	for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
-		stop(f);
+		stop_it(f);
 		x_replace(&f->host.user, ends[i].user);
 		start(f, 1000);
 		faketransport_puts(&f->t, "some banner\n");
@@ -384,7 +384,7 @@ test_says_why(void **state)
 	struct fixture *f = *state;
 
 	for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
-		stop(f);
+		stop_it(f);
 		start(f, 1000);
 		faketransport_puts(&f->t, ends[i].out);
 		assert_int_equal(f->fault, NO_FAULT);
@@ -392,7 +392,7 @@ test_says_why(void **state)
 		failed(f, ends[i].fault, ends[i].why);
 	}
 	/* It may hang even after its last words. */
-	stop(f);
+	stop_it(f);
 	start(f, 1000);
 	faketransport_puts(&f->t, HELLO "{\"type\":\"bye\",\"why\":\"so\"}"
 	    "\n");
@@ -416,7 +416,7 @@ test_breaks(void **state)
 	struct fixture *f = *state;
 
 	for (size_t i = 0; i < sizeof breaks / sizeof breaks[0]; i++) {
-		stop(f);
+		stop_it(f);
 		start(f, 1000);
 		faketransport_puts(&f->t, HELLO FULL);
 		faketransport_puts(&f->t, breaks[i].line);
@@ -481,7 +481,7 @@ test_silence_of_slow_agents(void **state)
 {
 	struct fixture *f = *state;
 
-	stop(f);
+	stop_it(f);
 	start(f, 5000);
 	faketransport_puts(&f->t, HELLO FULL);
 	pass(f, 19999);
@@ -490,7 +490,7 @@ test_silence_of_slow_agents(void **state)
 	failed(f, OBSERVER_SILENT, "sent nothing for 20 s");
 
 	/* An agent may ask for more time, but not for ever. */
-	stop(f);
+	stop_it(f);
 	start(f, 1000);
 	faketransport_puts(&f->t, "{\"type\":\"hello\",\"v\":1,"
 	    "\"interval_ms\":2147483647}\n" FULL);

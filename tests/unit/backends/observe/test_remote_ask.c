@@ -134,7 +134,7 @@ start(struct fixture *f, const char *script)
 }
 
 static void
-stop(struct fixture *f)
+stop_it(struct fixture *f)
 {
 	f->b->ops->free(f->b);
 	conf_free(&f->conf);
@@ -162,7 +162,7 @@ an_answer(void **state)
 	assert_string_equal(f.answer, "(XEN) one\ntwo\n");
 	assert_int_equal(ask(&f, 0), 0);
 	until(&f, &f.nanswers, 2);
-	stop(&f);
+	stop_it(&f);
 }
 
 static void
@@ -178,7 +178,7 @@ an_agent_that_dies(void **state)
 	assert_true(f.error);
 	assert_non_null(strstr(f.answer, "gone mad"));
 	assert_int_equal(ask(&f, 0), -1);
-	stop(&f);
+	stop_it(&f);
 }
 
 /* One of an older version sends frames, and knows no questions. */
@@ -205,7 +205,7 @@ an_agent_that_does_not_know(void **state)
 	until(&f, &f.nanswers, 1);
 	assert_true(f.error);
 	assert_non_null(strstr(f.answer, "alpha did not answer within 25 s"));
-	stop(&f);
+	stop_it(&f);
 }
 
 static void
@@ -221,7 +221,7 @@ a_restart(void **state)
 	    now_of(&f)), 0);
 	assert_int_equal(f.nanswers, 1);
 	assert_true(f.error);
-	stop(&f);
+	stop_it(&f);
 }
 
 /* One that is insisted upon and does not even greet may be on a host that is
@@ -249,7 +249,7 @@ an_agent_that_does_not_greet(void **state)
 		assert_in_range(f.pause_ms, 750 << (i - 1), 1250 << (i - 1));
 	}
 	assert_int_equal(f.nobs, 0);
-	stop(&f);
+	stop_it(&f);
 }
 
 int

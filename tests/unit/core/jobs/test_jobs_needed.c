@@ -273,7 +273,7 @@ move_cold(struct jobrig *g)
 }
 
 static void
-stop(struct jobrig *g)
+stop_it(struct jobrig *g)
 {
 	struct obs_dom *d = &g->w.obs[0].doms[1];
 
@@ -293,7 +293,7 @@ test_slow_shutdown(void **state)
 	jobrig_pass(g, 12 * MIN);
 	assert_int_equal(step(g, id, 0)->state, STEP_UNKNOWN);
 	assert_false(job_over(jobrig_job(g, id)));
-	stop(g);
+	stop_it(g);
 	jobrig_pass(g, 17000); /* there it might start again by itself */
 	assert_string_equal(g->argv, "xl create -p /etc/xen/web1.cfg");
 }
@@ -326,7 +326,7 @@ test_too_slow_shutdown(void **state)
 	jobrig_pass(g, 40 * MIN);
 	assert_true(job_over(jobrig_job(g, id)));
 	jobrig_said(g);
-	stop(g);
+	stop_it(g);
 	jobrig_pass(g, 3000);
 	assert_non_null(strstr(jobrig_said(g), ", but the next step was "
 	    "abandoned: start web1 on h1\n"));
@@ -339,7 +339,7 @@ move_and_lose_host(struct jobrig *g)
 {
 	uint64_t id = move_cold(g);
 
-	stop(g);
+	stop_it(g);
 	jobrig_pass(g, 2000);
 	world_link(&g->w, 0, LINK_DOWN, "cut");
 	return id;
@@ -482,7 +482,7 @@ test_silent_before_release(void **state)
 	struct jobrig *g = *state;
 
 	move_cold(g);
-	stop(g);
+	stop_it(g);
 	jobrig_pass(g, 17000);
 	assert_string_equal(g->argv, "xl create -p /etc/xen/web1.cfg");
 	world_link(&g->w, 0, LINK_DOWN, "cut");
