@@ -309,12 +309,15 @@ needs_catalog(struct store *s, const char *cluster, const char *wanted)
 	    (restores || !repository_has_name(&s->seen.vms, wanted));
 }
 
-/* A login that allows only certain repositories has no catalog. */
+/* A login that allows only certain repositories has no catalog. So an
+ * unreadable catalog is an error only if no repository is known, which would
+ * report its own. */
 static void
 find_repositories(struct store *s, const char *cluster, const char *wanted)
 {
 	struct taskrun *t = &s->t;
 	struct err err;
+	bool is_unread;
 
 	s->seen = (struct browsed){ 0 };
 	s->all = (struct repository_names){ 0 };
@@ -325,10 +328,12 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 	}
 	if (s->down)
 		return;
-	if (needs_catalog(s, cluster, wanted) &&
-	    catalog_fetch(&s->catalog, t, cluster, &err) != 0 &&
-	    (give_up(s, &err) || wants_all(t)))
+	is_unread = needs_catalog(s, cluster, wanted) &&
+	    catalog_fetch(&s->catalog, t, cluster, &err) != 0;
+	if (is_unread && (give_up(s, &err) || wants_all(t))) {
 		print_error(t, &err);
+		is_unread = false;
+	}
 	s->lists_all = strcmp(t->args.list.backups, "index") == 0 &&
 	    !repository_has_name(&s->seen.vms, wanted);
 	add_names(&s->all, t, &s->seen.vms);
@@ -339,6 +344,8 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 	    taskrun_text(t, "%s/%s", taskrun_store_cache(t), cluster));
 	if (wanted[0] != '\0')
 		repository_add_name(&s->all, t, wanted);
+	if (is_unread && s->all.n == 0)
+		print_error(t, &err);
 }
 
 /* A name means the VM that had it last, else the repository of that name. */

@@ -21,6 +21,7 @@
 struct causes {
 	char error[TOOL_CAUSE], warning[TOOL_CAUSE], ssh[TOOL_CAUSE];
 	enum borg_fault fault;
+	bool wrong_passphrase;
 };
 
 const char *
@@ -222,6 +223,8 @@ take_message(struct causes *c, json_object *o)
 			keep_first(c->ssh, message + 8);
 		return;
 	}
+	if (strcmp(text_of(o, "msgid", ""), "PassphraseWrong") == 0)
+		c->wrong_passphrase = true;
 	if (c->fault == BORG_OTHER)
 		c->fault = fault_of(text_of(o, "msgid", ""), message);
 	if (strcmp(level, "WARNING") == 0)
@@ -230,6 +233,26 @@ take_message(struct causes *c, json_object *o)
 		     strcmp(level, "CRITICAL") == 0) &&
 	    strcmp(message, "Local Exception") != 0)
 		keep_first(c->error, message);
+}
+
+static void
+explain_passphrase(struct err *err)
+{
+	const char *used = getenv("BORG_PASSPHRASE");
+
+	if (used == NULL || used[0] == '\0')
+		err_set(err, ERR_FAILED,
+		    "the backups are encrypted; name the file with their "
+		    "passphrase: "
+		    "xendeck config set storage.backup_passphrase_file FILE");
+	else
+		err_set(err, ERR_FAILED,
+		    "the passphrase in storage.backup_passphrase_file does not "
+		    "open the backups%s",
+		    strchr(used, '\r') != NULL ?
+			"; its line ends with a carriage return, as on "
+			"Windows" :
+			"");
 }
 
 bool
@@ -258,6 +281,8 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 		err_set(err, ERR_FAILED,
 		    "the repository is locked by another user; if no backup is "
 		    "running, run the command as root");
+	else if (c.wrong_passphrase)
+		explain_passphrase(err);
 	else if (c.fault == BORG_LOCKED)
 		err_set(err, ERR_FAILED,
 		    "the repository is locked; if no machine is using it, run "
