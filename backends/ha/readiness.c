@@ -9,6 +9,7 @@
 
 #include "backends/fence/bmc_identity.h"
 #include "backends/ha/mixed_versions.h"
+#include "backends/ha/named_files.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
 #include "backends/ssh/sshbatch.h"
@@ -175,6 +176,7 @@ readiness_check(const struct conf *conf, struct err *err)
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		deviceowner_put_row(&rows, conf->hosts[i].name,
 		    bmc_identity_recall(&conf->hosts[i]));
+	named_files_check(&rows, conf, all);
 	rc = files_write(report_path(path), rows.p, rows.len, err);
 	buf_free(&rows);
 	return rc;

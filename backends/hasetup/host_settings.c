@@ -10,6 +10,7 @@
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/config/conf_print.h"
+#include "core/config/conffiles.h"
 
 /* --- From this machine --- */
 
@@ -81,6 +82,32 @@ host_settings_translate_host(struct config_files *f, struct conf_host *h,
 	return move_passwords(f, h, t, err);
 }
 
+struct move {
+	struct config_files *to;
+	struct taskrun *t;
+	struct err *err;
+	size_t n;
+};
+
+/* A file that has moved has a relative name, and so does not come here. */
+static int
+move_other(void *arg, const struct conffile *f)
+{
+	struct move *m = arg;
+	/* The configuration is this step's own draft. */
+	union {
+		const void *found;
+		void *own;
+	} entry = { f->entry };
+
+	if (!f->is_whole || f->on_peers)
+		return 0;
+	return move_secret(m->to, conf_text(f->key.setting, entry.own),
+	    taskrun_text(m->t, "%s-%zu.%s", f->key.kind->word, ++m->n,
+		f->key.setting->name),
+	    m->err);
+}
+
 static int
 translate(struct config_files *f, struct conf *conf, struct taskrun *t,
     struct err *err)
@@ -96,6 +123,9 @@ translate(struct config_files *f, struct conf *conf, struct taskrun *t,
 	for (size_t i = 0; rc == 0 && i < conf->nreactions; i++)
 		rc = move_secret(f, &conf->reactions[i].password_file,
 		    taskrun_text(t, "mail-%zu.password", i + 1), err);
+	if (rc == 0)
+		rc = conffiles_each(conf, move_other,
+		    &(struct move){ f, t, err, 0 });
 	x_replace(&conf->journal, NULL);
 	buf_puts(&text,
 	    "# Guard copies each change in this folder to the other hosts.\n");

@@ -16,6 +16,7 @@
 #include "core/base/globs.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 #define HISTORY    ".history"
 #define LAST_VALID ".valid"
@@ -37,6 +38,27 @@ is_shared(const char *name)
 	return name[0] != '\0' && strlen(name) < NAME_MAX / 2 &&
 	    strchr(name, '/') == NULL &&
 	    !globs_match(".* #* *~ *.old *.new", name);
+}
+
+static bool
+stat_folder_of(struct stat *st, const char *path)
+{
+	char *folder =
+	    x_asprintf("%.*s.", (int)(str_base_name(path) - path), path);
+	bool found = stat(folder, st) == 0;
+
+	x_free(folder);
+	return found;
+}
+
+bool
+config_files_has_path(const struct conf *conf, const char *path)
+{
+	struct stat ours, its;
+
+	return conf->file != NULL && is_shared(str_base_name(path)) &&
+	    stat_folder_of(&ours, conf->file) && stat_folder_of(&its, path) &&
+	    ours.st_dev == its.st_dev && ours.st_ino == its.st_ino;
 }
 
 static const struct config_file *

@@ -29,6 +29,9 @@ int config_files_add(struct config_files *f, struct config_file file,
     struct err *err);
 void config_files_drop(struct config_files *f, const char *name);
 
+/* On a host: whether the file at that path is among them, or would be. */
+bool config_files_has_path(const struct conf *conf, const char *path);
+
 int config_files_pack(struct buf *out, const struct config_files *f);
 int config_files_unpack(struct config_files *f, struct bytes_in *in,
     struct err *err);

@@ -205,12 +205,14 @@ static const struct conf_setting top[] = {
 	{ "read_only", CONF_BOOL, AT(conf, read_only),
 	    .doc = "Refuse every action, on all clusters." },
 	{ "history", CONF_TEXT, AT(conf, history), TEXT(1023), .secret = true,
+	    .file_options = "sslcert sslkey sslrootcert sslcrl passfile",
 	    .doc = "A "
 	    "postgresql:// URL, to share alarms and history between machines." },
 	{ "history_keep", CONF_MS, AT(conf, history_keep_ms), .min = SECOND,
 	    .max = INT64_C(36600) * DAY, .def = INT64_C(400) * DAY,
 	    .doc = "How long alarms and check results are kept." },
 	{ "metrics_file", CONF_PATH, AT(conf, metrics_file), TEXT(1023),
+	    .file = CONF_FILE_LOCAL,
 	    .doc = "A node_exporter textfile that guard keeps current." },
 	{ "heartbeat", CONF_TEXT, AT(conf, heartbeat), TEXT(1023),
 	    .secret = true, .doc = "A URL that guard calls while all is well, "
@@ -219,6 +221,7 @@ static const struct conf_setting top[] = {
 	    .max = HOUR, .def = MINUTE,
 	    .doc = "Time between calls of the heartbeat URL." },
 	{ "journal", CONF_PATH, AT(conf, journal), TEXT(1023),
+	    .file = CONF_FILE_LOCAL,
 	    .doc = "The journal file. All operators of the same hosts on this "
 	    "machine should share it, and wall screens read it; default: "
 	    "journal.db below the state directory, or in "
@@ -231,6 +234,7 @@ static const struct conf_setting top[] = {
 	    "own selection needs no Shift." },
 	{ "vnc_viewer", CONF_TEXT, AT(conf, vnc_viewer), TEXT(1000),
 	    .secret = true,
+	    .file = CONF_FILE_LOCAL,
 	    .doc = "The program that shows a VM's screen, and its arguments, "
 	    "as in commands; {port} is the screen's port on 127.0.0.1. "
 	    "Default: the first installed of vncviewer, remote-viewer, krdc "
@@ -342,6 +346,8 @@ static const struct conf_setting cluster[] = {
 	    "slower and needs no trust between them." },
 	{ "migration_ssh", CONF_TEXT, AT(conf_cluster, migration_ssh),
 	    TEXT(255), .secret = true,
+	    .file_options = "-i -F *IdentityFile *CertificateFile "
+	    "*KnownHostsFile",
 	    .doc = "More options for ssh between the hosts: \"-p 2222 -i "
 	    "/root/.ssh/migrate -c aes128-gcm@openssh.com\"." },
 	{ "move_disks", CONF_BOOL, AT(conf_cluster, move_disks),
@@ -429,12 +435,14 @@ static const struct conf_word fence_places[] = {
 
 static const struct conf_setting fence[] = {
 	{ "agent", CONF_NAME, true, AT(conf_fence, agent), TEXT(1023),
+	    .file = CONF_FILE_COMMAND,
 	    .doc = "A fence agent, such as fence_ipmilan." },
 	{ "run_on", CONF_WORD, AT(conf_fence, run_on), .words = fence_places,
 	    .doc = "Where the agent runs and its files are read. admin: on this "
 	    "machine; peer: as root on another reachable host of the cluster, "
 	    "as fence_sbd needs. All devices of a host must agree." },
 	{ "options", CONF_LIST, AT(conf_fence, options), TEXT(4000),
+	    .file_options = "identity_file *_script",
 	    .doc = "The agent's options, each as \"KEY=VALUE\"." },
 	{ "password_file", CONF_PATH, AT(conf_fence, password_file), TEXT(1023),
 	    .doc = "File whose first line is the device's password." },
@@ -451,7 +459,9 @@ static const struct conf_setting fence[] = {
 };
 
 static const struct conf_setting storage[] = {
-	{ "templates", CONF_PATH, AT(conf, templates), TEXT(1023), .doc =
+	{ "templates", CONF_PATH, AT(conf, templates), TEXT(1023),
+	    .file = CONF_FILE_LOCAL,
+	    .doc =
 	    "Directory of templates on this machine; default: beside the "
 	    "journal." },
 	{ "isos", CONF_NAME, AT(conf, isos), TEXT(200), .doc =
@@ -526,11 +536,13 @@ static const struct conf_setting backup[] = {
 	    "never." },
 	RETENTION(conf_backup),
 	{ "freeze", CONF_TEXT, AT(conf_backup, freeze), TEXT(1000), .secret = true,
+	    .file = CONF_FILE_COMMAND,
 	    .doc = "Shell "
 	    "command on this machine before the snapshot; it gets $XENDECK_VM and "
 	    "$XENDECK_HOST." },
 	{ "thaw", CONF_TEXT, AT(conf_backup, thaw), TEXT(1000),
 	    .secret = true,
+	    .file = CONF_FILE_COMMAND,
 	    .doc = "Shell command on this machine after the snapshot, even "
 	    "if that failed; it gets $XENDECK_VM and $XENDECK_HOST." },
 	{ "stop", CONF_BOOL, AT(conf_backup, stop),
@@ -801,6 +813,7 @@ static const struct conf_setting command[] = {
 	    .doc = "Unique name of the command." },
 	{ "command", CONF_TEXT, true, AT(conf_command, command), TEXT(1000),
 	    .secret = true,
+	    .file = CONF_FILE_COMMAND,
 	    .doc = "A program and its arguments; quotes preserve spaces, and "
 	    "no shell is used. {ip}, {name} and {host} stand for the VM's "
 	    "address, its name, and the address of the host where it runs." },

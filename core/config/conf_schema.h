@@ -23,6 +23,13 @@ enum conf_type {
 	CONF_LIST, /* [ "a", "b" ]; kept as one text, "a b" */
 };
 
+/* Whether a setting names a file that guard needs on every host: conffiles.h. */
+enum conf_file {
+	CONF_FILE_BY_TYPE, /* a CONF_PATH does */
+	CONF_FILE_LOCAL,   /* no: each machine has its own, or needs none */
+	CONF_FILE_COMMAND, /* its program may be one */
+};
+
 struct conf_word {
 	const char *word; /* NULL ends the table */
 	int value;
@@ -40,6 +47,8 @@ struct conf_setting {
 	const char *doc;     /* one line for the manual */
 	bool per_second;     /* CONF_KB: it is a rate */
 	bool secret;         /* a text that may hold a password */
+	enum conf_file file;
+	const char *file_options; /* patterns: its options that take a file */
 };
 
 enum conf_section_id {

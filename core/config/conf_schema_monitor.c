@@ -67,6 +67,7 @@ const struct conf_setting conf_check_settings[] = {
 	    .doc = "The systemd unit or init script, for service and "
 		   "restart-service." },
 	{ "command", CONF_TEXT, CHECK(command), TEXT(1000), .secret = true,
+	    .file = CONF_FILE_COMMAND,
 	    .doc = "For plugin; it may use {address}, {name} and {host}." },
 	{ "run_on", CONF_WORD, CHECK(run_on), .words = places,
 	    .doc =
@@ -130,6 +131,7 @@ const struct conf_setting conf_reaction_settings[] = {
 	{ "url", CONF_TEXT, ACTION(url), TEXT(1023), .secret = true,
 	    .doc = "For webhook: receives a POST with JSON." },
 	{ "command", CONF_TEXT, ACTION(command), TEXT(1000), .secret = true,
+	    .file = CONF_FILE_COMMAND,
 	    .doc = "For script: a shell command, which gets XENDECK_* "
 		   "variables." },
 	{ .name = NULL },

@@ -20,6 +20,106 @@ confstore_is_location(const char *text)
 	return text[0] == '/' || strncmp(text, "ssh://", 6) == 0;
 }
 
+/* s follows "ssh://". Returns what follows [USER@]HOST[:PORT]; NULL without
+ * one. */
+static const char *
+skip_server(const char *s)
+{
+	size_t n = strcspn(s, "@:/");
+
+	if (n > 0 && s[n] == '@')
+		s += n + 1;
+	if (*s == '[') {
+		n = strspn(s + 1, "0123456789abcdefABCDEF:.");
+		if (n == 0 || s[n + 1] != ']')
+			return NULL;
+		s += n + 2;
+	} else {
+		n = strcspn(s, ":/");
+		if (n == 0 || s[0] == '@' || s[n - 1] == ']')
+			return NULL;
+		s += n;
+	}
+	n = *s == ':' ? strspn(s + 1, "0123456789") : 0;
+	return n > 0 ? s + 1 + n : s;
+}
+
+/* borg fills these in, and refuses any other: see borg help placeholders. */
+static bool
+has_unknown_placeholder(const char *s)
+{
+	char name[GLOBS_WORD];
+
+	while ((s = strpbrk(s, "{}")) != NULL) {
+		const char *end = strchr(s, '}');
+
+		if (s[0] == s[1]) {
+			s += 2;
+			continue;
+		}
+		if (end == NULL || end == s)
+			return true;
+		snprintf(name, sizeof name, "%.*s", (int)strcspn(s + 1, ":}"),
+		    s + 1);
+		if (!globs_match(
+			"hostname fqdn reverse-fqdn user pid now utcnow uuid4 "
+			"borgversion borgmajor borgminor borgpatch",
+			name))
+			return true;
+		s = end + 1;
+	}
+	return false;
+}
+
+/* Why borg would refuse a repository below it; or NULL. The rules are those of
+ * Location in borg's helpers/parseformat.py. */
+static const char *
+fault_of_location(const char *text)
+{
+	const char *server = str_after(text, "ssh://");
+	const char *path = server != NULL ? skip_server(server) : text;
+
+	if (path == NULL || (*path != '/' && *path != '\0'))
+		return "expected ssh://USER@HOST/PATH or "
+		       "ssh://USER@HOST:PORT/PATH";
+	if (server == NULL && str_begins(path, "//") &&
+	    path[strspn(path, "/")] != '\0')
+		return "mount a network share, and give its directory";
+	if (strstr(path, "::") != NULL)
+		return "a path must not contain \"::\"";
+	if (has_unknown_placeholder(text))
+		return "braces must hold one of borg's placeholders";
+	return NULL;
+}
+
+static int
+check_location(const char *text, struct err *err)
+{
+	const char *fault = fault_of_location(text);
+
+	if (fault == NULL)
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "borg does not accept the location %.200s: %s", text, fault);
+}
+
+int
+confstore_check_new(const struct conf *before, const struct conf *after,
+    struct err *err)
+{
+	const struct confstore_list all = confstore_all(after);
+
+	for (size_t i = 0; i < all.n; i++) {
+		const char *location = confstore_location(after, all.v[i]);
+
+		if (location != NULL &&
+		    !str_same(location, confstore_location(before, all.v[i])) &&
+		    check_location(location, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
 const struct conf_store *
 confstore_find(const struct conf *c, const char *name)
 {
@@ -67,7 +167,7 @@ confstore_resolve(const struct conf *c, const char *text, struct err *err)
 	}
 	if (confstore_is_location(text) && strlen(text) <= LOCATION_MAX &&
 	    strpbrk(text, "\t\n") == NULL)
-		return text;
+		return check_location(text, err) == 0 ? text : NULL;
 	err_set(err, ERR_USAGE,
 	    "--store: '%.64s' is neither a store, an absolute directory nor an "
 	    "ssh:// URL; see xendeck settings",

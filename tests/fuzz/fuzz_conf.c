@@ -5,6 +5,17 @@
 
 #include "backends/config/confread.h"
 #include "core/config/conf_print.h"
+#include "core/config/conffiles.h"
+#include "core/config/confstore.h"
+
+static int
+check_file(void *arg, const struct conffile *f)
+{
+	(void)arg;
+	if (f->path[0] != '/')
+		abort();
+	return 0;
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
@@ -27,6 +38,9 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	    confread_text("p", out.p, out.len, &again, &errs) != 0 ||
 	    !conf_equal(&c, &again)) {
 		abort();
+	} else {
+		conffiles_each(&c, check_file, NULL);
+		confstore_check_new(&(struct conf){ 0 }, &c, NULL);
 	}
 	conf_errors_free(&errs);
 	conf_free(&c);

@@ -89,8 +89,7 @@ report_place(const struct verb_named *f, const char *host)
 {
 	if (f->kind == FILE_SETTING)
 		fprintf(stderr,
-		    "xendeck: %s must exist on %s and on the other hosts; it "
-		    "is not copied\n",
+		    "xendeck: %s must exist on %s, not on your machine\n",
 		    *f->word, host);
 	else if (verb_files_is_result(f->kind))
 		fprintf(stderr,

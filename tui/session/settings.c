@@ -21,11 +21,13 @@
 #include "core/config/conf_print.h"
 #include "core/config/confmanual.h"
 #include "core/config/confrenew.h"
+#include "core/config/confstore.h"
 #include "core/ha/fencing.h"
 #include "core/hosts/hastack.h"
 #include "core/hosts/leaving.h"
 #include "core/model/backupstate.h"
 #include "tui/session/harevision.h"
+#include "tui/session/settings_files.h"
 
 enum { FOLLOW_MS = 1000 };
 
@@ -233,15 +235,39 @@ preview_lines(struct verb_result *out, const char *lines)
 	x_free(masked);
 }
 
+/* As confwrite_draft. A file that the hosts need adds a change. */
 static int
-plan_changes(struct verb_result *out, const char *changes, uint32_t host,
+draft_with_files(struct confdraft *d, struct verb_result *out,
+    struct buf *changes, const struct conf *conf, struct err *err)
+{
+	size_t typed = changes->len;
+
+	if (confwrite_draft(d, conf, conf->stamp, changes->p, err) != 0)
+		return -1;
+	if (settings_files_adopt(out, changes, conf, &d->conf, err) != 0)
+		return -1;
+	if (changes->len == typed)
+		return 0;
+	confwrite_free(d);
+	return confwrite_draft(d, conf, conf->stamp, changes->p, err);
+}
+
+static int
+plan_changes(struct verb_result *out, const char *typed, uint32_t host,
     bool keeps_nodes, const struct model *m, struct err *err)
 {
 	const struct conf *conf = model_conf(m);
 	struct confdraft d;
-	struct buf lines = BUF_INIT(BUF_UNLIMITED);
-	int rc = confwrite_draft(&d, conf, conf->stamp, changes, err);
+	struct buf lines = BUF_INIT(BUF_UNLIMITED),
+		   all = BUF_INIT(BUF_UNLIMITED);
+	const char *changes;
+	int rc;
 
+	buf_puts(&all, typed != NULL ? typed : "");
+	rc = draft_with_files(&d, out, &all, conf, err);
+	changes = all.p;
+	if (rc == 0)
+		rc = confstore_check_new(conf, &d.conf, err);
 	if (rc == 0)
 		rc = harevision_check(conf, changes, err);
 	if (rc == 0 && keeps_nodes)
@@ -264,6 +290,7 @@ plan_changes(struct verb_result *out, const char *changes, uint32_t host,
 		add_step(&out->plan, changes, host, conf);
 	}
 	buf_free(&lines);
+	buf_free(&all);
 	confwrite_free(&d);
 	return rc;
 }
