@@ -38,9 +38,10 @@ static const char boot[] = ENVIRONMENT
 	"exec sh -c \"$2\" xendeck 'sudo -n' \"$3\"\n";
 
 /* A tool for as long as somebody holds the channel open. */
-#define FOLLOW(command) ENVIRONMENT \
+#define FOLLOW(tool, arguments) ENVIRONMENT \
+	"t=$(command -v " tool ") || t=" tool "\n" \
 	"exec 3<&0\n" \
-	"$1 " command " </dev/null 3<&- &\n" \
+	"$1 \"$t\" " arguments " </dev/null 3<&- &\n" \
 	"p=$!\n" \
 	"{ cat; kill $p; } <&3 >/dev/null 2>&1 &\n" \
 	"w=$!\n" \
@@ -55,8 +56,8 @@ static const char boot[] = ENVIRONMENT
 static const char *const scripts[] = {
 	[SCRIPT_SHELL] = "exec sh -s -- \"$1\"",
 	[SCRIPT_WATCH] = "[ -z \"$1\" ] || exit 77\n" /* SCRIPT_NEVER */
-	    FOLLOW("xenstore-watch @introduceDomain @releaseDomain"),
-	[SCRIPT_TOP] = FOLLOW("xentop -b -f -d \"$2\""),
+	    FOLLOW("xenstore-watch", "@introduceDomain @releaseDomain"),
+	[SCRIPT_TOP] = FOLLOW("xentop", "-b -f -d \"$2\""),
 };
 
 static bool
@@ -101,7 +102,12 @@ static const char functions[] =
 	"	printf '\\n%s>%d\\n%.2000s\\n%s.\\n' \"$K\" $r \"$e\" \"$K\"\n"
 	"}\n"
 	"x() {\n"
-	"	[ -z \"$S\" ] || { ${T:+$T $L} $S \"$@\" 4<&-; return; }\n"
+	"	if [ -n \"$S\" ]; then\n" /* sudo's PATH may lack /usr/local */
+	"		tool=$(command -v \"$1\") || tool=$1\n"
+	"		shift\n"
+	"		${T:+$T $L} $S \"$tool\" \"$@\" 4<&-\n"
+	"		return\n"
+	"	fi\n"
 	"	\"$@\" 4<&- &\n"
 	"	tool=$!\n"
 	"	{ read -r _; kill -s KILL $tool; } <&4 >/dev/null 2>&1 &\n"

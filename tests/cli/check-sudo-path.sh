@@ -31,8 +31,7 @@ echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha) ); } );
     pools = ( { name = \"raw\"; type = \"dir\"; location = \"$tmp/alpha/etc\"; } );" |
     sed 's/sudo = "no"/sudo = "yes"/' >"$tmp/c.conf"
 
-rules=('.*')
-for round in "${rules[@]}"; do
+for round in '.*' '/usr/local/sbin/x.*'; do
 	echo "$round" >"$tmp/alpha/rule"
 	deck 0 c start web --yes
 	[ "$(domains alpha)" = 'web -b----,' ] || fail 'web does not run'

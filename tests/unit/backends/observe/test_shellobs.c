@@ -898,8 +898,8 @@ sudo_for_single_tools(void **state)
 	first_obs(&d, 1000);
 	assert_true(fakedom0_until(&d, has_note));
 	assert_non_null(strstr(d.note, "could not stop xenstore-watch"));
-	assert_in_range(fakedom0_calls(&d, "sudo_-n_xl_list_-v"), 1, 100);
-	assert_in_range(fakedom0_calls(&d, "sudo_-n_xentop"), 1, 100);
+	assert_in_range(fakedom0_calls(&d, "_xl_list_-v"), 1, 100);
+	assert_in_range(fakedom0_calls(&d, "_xentop"), 1, 100);
 	assert_int_equal(fakedom0_calls(&d, "xenstore-watch"), 0);
 	fakedom0_stop(&d);
 }
@@ -914,7 +914,7 @@ sudo_for_everything(void **state)
 	make_user(&d, "shift\n[ \"$1\" != -l ] || exit 0\nexec \"$@\"\n");
 	first_obs(&d, 1000);
 	assert_in_range(fakedom0_calls(&d, "sudo_-n_sh"), 1, 100);
-	assert_int_equal(fakedom0_calls(&d, "sudo_-n_xl"), 0);
+	assert_int_equal(fakedom0_calls(&d, "_xl_"), 0);
 	assert_null(strstr(d.note, "xenstore-watch"));
 	fakedom0_stop(&d);
 }
