@@ -1,5 +1,6 @@
-/* Where a VM is started, and from which file. It starts at its home, else where
- * it was last, else where it is defined; when that host cannot take it, the
+/* Where a VM is started, and from which file. It starts where its autostart
+ * entry is, else at its home, else where it was last, else where it is defined;
+ * when that host cannot take it, the
  * operator is told why and who could, and decides. Only when none of them is
  * there at all, any other host that has its definition will do. */
 #include <stdio.h>
@@ -222,16 +223,33 @@ no_definition(uint32_t host, const struct vm *vm, const struct model *m,
 
 /* --- The place ------------------------------------------------------------ */
 
+/* The host that starts it at boot, with its own disks; or MODEL_NONE. A start
+ * anywhere else would have to disable that entry. */
+static uint32_t
+linked_host(const struct vm *vm, const struct model *m)
+{
+	uint32_t found = MODEL_NONE;
+
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    hostsetup_get(model_setup(m, h->id), "boot", vm->name) != NULL &&
+		    devreach_of(m, vm, h->id, NULL) == DEVREACH_SAME &&
+		    (found == MODEL_NONE || h->id == vm->home))
+			found = h->id;
+	return found;
+}
+
 /* The one it should be on, of those that can be asked; kept: and are kept empty. */
 static uint32_t
 where_it_belongs(const struct vm *vm, const struct model *m, bool kept)
 {
-	const uint32_t order[] = { vm->home, vm->host, vm->def_host };
+	const uint32_t order[] = { linked_host(vm, m), vm->home, vm->host,
+		vm->def_host };
 
 	for (size_t i = 0; i < sizeof order / sizeof order[0]; i++) {
 		uint32_t h = order[i];
 
-		if ((i == 2 && !vm->defined) || h == MODEL_NONE ||
+		if ((i == 3 && !vm->defined) || h == MODEL_NONE ||
 		    h >= model_nhosts(m) ||
 		    model_host(m, h)->cluster != vm->cluster)
 			continue;

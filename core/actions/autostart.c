@@ -11,6 +11,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
 #include "core/model/inventory.h"
+#include "core/model/notice.h"
 #include "core/model/replication.h"
 #include "core/pools/pool.h"
 
@@ -28,6 +29,25 @@ enabled_path(const char *disabled)
 	return path;
 }
 
+/* A VM that does not start on a host returns to its old one, and must leave no
+ * entry behind. So the plan's last step waits for that start. */
+static void
+await_start(struct plan *p)
+{
+	uint32_t last = (uint32_t)p->n - 1;
+	const struct request *link = &p->steps[last].req;
+
+	for (uint32_t i = last; i-- > 0;) {
+		const struct request *r = &p->steps[i].req;
+
+		if ((r->op == REQ_START || r->op == REQ_RELEASE) &&
+		    r->host == link->host && str_same(r->name, link->name)) {
+			plan_after(p, last, i);
+			return;
+		}
+	}
+}
+
 static void
 add_steps(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, const char *kind, enum request_op op)
@@ -42,9 +62,14 @@ add_steps(struct plan *p, const struct model *m, const struct vm *vm,
 		char *path = str_same(kind, "boot-off") ?
 		    enabled_path(f->value) :
 		    x_strdup(f->value);
+		bool is_backup = bootentry_is_backup(path);
 
-		if (op == REQ_AUTOSTART_OFF || !bootentry_is_backup(path))
+		if (op == REQ_AUTOSTART_OFF || !is_backup)
 			migrate_step(p, m, vm, op, host, NULL, path, why);
+		if (op == REQ_AUTOSTART_ON && !is_backup)
+			await_start(p);
+		else if (str_same(kind, "boot") && !is_backup)
+			p->steps[p->n - 1].req.flags |= REQUEST_OBSERVED;
 		x_free(path);
 	}
 }
@@ -146,6 +171,34 @@ add_link(struct plan *p, const struct model *m, const struct vm *vm,
 	return step;
 }
 
+bool
+autostart_is_beside_replica(const struct model *m, const struct vm *vm)
+{
+	return vm->host != MODEL_NONE &&
+	    hostsetup_get(model_setup(m, vm->host), "boot", vm->name) != NULL &&
+	    is_replicated(m, vm, vm->cluster);
+}
+
+bool
+autostart_can_link(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	return host != MODEL_NONE && def_of_vm(m, vm, host) != NULL &&
+	    allows_links(m, host) && !is_replicated(m, vm, vm->cluster);
+}
+
+bool
+autostart_relink(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const struct notice *lost =
+	    notice_find(m, NOTICE_UNLINKED, vm->cluster, vm->name);
+
+	if (lost == NULL || !autostart_can_link(m, vm, host))
+		return false;
+	add_link(p, m, vm, host, lost->text, def_of_vm(m, vm, host)->path);
+	return true;
+}
+
 /* As on shared disks, a VM that returns gets back the entry that it had. */
 static bool
 link_again(struct plan *p, const struct model *m, const struct vm *vm,
@@ -161,6 +214,7 @@ link_again(struct plan *p, const struct model *m, const struct vm *vm,
 		return false;
 	entry = enabled_path(old);
 	add_link(p, m, vm, host, entry, definition);
+	await_start(p);
 	x_free(entry);
 	return true;
 }
@@ -181,9 +235,11 @@ autostart_carry(struct plan *p, const struct model *m, const struct vm *vm,
 		    is_replicated(m, vm, model_host(m, to)->cluster))
 			return link_again(p, m, vm, to, definition);
 	}
-	if (entry != NULL)
-		add_link(p, m, vm, to, entry, definition);
-	return entry != NULL;
+	if (entry == NULL)
+		return false;
+	add_link(p, m, vm, to, entry, definition);
+	await_start(p);
+	return true;
 }
 
 void

@@ -20,13 +20,19 @@ autostart_is_left_to_guard(const struct model *m, uint32_t cluster,
 	return model_conf(m)->clusters[cluster].on_host_down == ON_AUTO;
 }
 
+bool
+autostart_has_guard(const struct model *m, uint32_t cluster)
+{
+	return notice_find(m, NOTICE_GUARD, cluster, "") != NULL ||
+	    pacemaker_has_guard(m, cluster);
+}
+
 const char *
 autostart_instead(char out[AUTOSTART_TEXT], const struct model *m,
     uint32_t cluster, const char *name)
 {
 	static const char run_guard[] = "systemctl enable --now xendeck-guard";
-	bool guarded = notice_find(m, NOTICE_GUARD, cluster, "") != NULL ||
-	    pacemaker_has_guard(m, cluster);
+	bool guarded = autostart_has_guard(m, cluster);
 
 	if (pacemaker_is_declared(m, cluster))
 		snprintf(out, AUTOSTART_TEXT,

@@ -122,9 +122,11 @@ enum request_flag {
 	                            * whose token is in value. A migration then
 	                            * has arg2 and body as in REQ_TASK */
 	REQUEST_CHOSEN = 1 << 15,  /* start: on this host's disks, even if they
-	                            * were outdated */
+	                            * were outdated; autostart-off: the
+	                            * operator wants no start at boot */
 	REQUEST_OBSERVED = 1 << 16, /* def-write, autostart-on: the host has
-	                            * reported arg as a file of this VM */
+	                            * reported arg as a file of this VM;
+	                            * autostart-off: as its enabled entry */
 	REQUEST_HIDDEN = 1 << 17,  /* def-write: the old file gets a hidden name,
 	                            * or xendomains would start it too */
 	/* The purpose of its job, on each step: see core/jobs/purpose.h. */

@@ -2,10 +2,12 @@
 #include <stdio.h>
 
 #include "core/base/window.h"
+#include "core/commands/unfinished.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/crash.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
+#include "core/model/wanted.h"
 #include "core/protect/verdict.h"
 
 static void
@@ -24,7 +26,7 @@ join_gap(struct status *s, struct status_group *group, const struct gap *g)
 /* --- Whether they run --- */
 
 struct census {
-	struct status_group gaps[GAP_KINDS], twice, frozen, paused;
+	struct status_group gaps[GAP_KINDS], twice, frozen, paused, unreleased;
 	size_t running, stopped;
 };
 
@@ -53,13 +55,18 @@ count_vm(struct status *s, struct census *c, const struct vm *vm)
 	verdict_run(&g, s->m, vm);
 	if (g.kind == GAP_CRASHED && c->gaps[g.kind].n == 0)
 		c->gaps[g.kind].detail = crash_detail(s, vm);
+	if (g.remedy.id == REMEDY_START &&
+	    unfinished_check_vm(s->m, vm->cluster, vm->name, NULL) != 0)
+		g.remedy = STATUS_REMEDY(REPAIR_VOLUMES);
 	if (vm->conflict == CONFLICT_UUID)
 		status_join(&c->twice, vm->name, STATUS_REMEDY(SHOW_ALARMS));
 	else if (g.kind != GAP_NONE)
 		status_join(&c->gaps[g.kind], vm->name, g.remedy);
 	else if (vm->state == VM_PAUSED)
-		status_join(&c->paused, vm->name,
-		    (struct remedy){ REMEDY_UNPAUSE, .vm = vm });
+		status_join(wanted_is_stopped_as(s->m, vm, NOTICE_INTERRUPTED) ?
+			&c->unreleased :
+			&c->paused,
+		    vm->name, (struct remedy){ REMEDY_UNPAUSE, .vm = vm });
 	else if (mirror_of(&mirror, s->m, vm) == MIRROR_FROZEN)
 		status_join(&c->frozen, vm->name, STATUS_REMEDY(SHOW_ALARMS));
 	else if (vm_runs(vm))
@@ -95,6 +102,9 @@ status_judge_vms(struct status *s)
 		    &c.gaps[states[i].kind]);
 	status_add_group(s, GRADE_PROBLEM, "frozen", "stalled on a frozen disk",
 	    &c.frozen);
+	status_add_group(s, GRADE_PROBLEM, "left-paused",
+	    "paused, but should run", &c.unreleased);
+	status_judge_autostart(s);
 	status_add_group(s, GRADE_HINT, "paused", "paused", &c.paused);
 	if (c.gaps[GAP_STRANDED].n == 0)
 		status_add_doubts(s);

@@ -178,6 +178,7 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	const struct request *r;
 
 	jobs_incident_notices(e, m, to);
+	jobs_autostart_notices(e, m, to);
 	if (e->record == RECORD_END)
 		jobs_wanted_notices(e, m, to);
 	if (e->record != RECORD_INTENT && e->record != RECORD_OUTCOME)

@@ -237,6 +237,8 @@ void jobs_incident_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to);
 void jobs_wanted_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to);
+void jobs_autostart_notices(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to);
 void jobs_name_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to);
 void jobs_task_notices(const struct job_effect *e, const struct model *m,

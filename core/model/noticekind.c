@@ -41,6 +41,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_STARTING] = { "starting", ABOUT_VM, NOTICE_STARTING_MS,
 	    ENDS_WITH_VM, .shared = true },
 	[NOTICE_PROMOTED] = { "promoted", ABOUT_VM, LASTING, ENDS_WITH_VM },
+	[NOTICE_UNLINKED] = { "unlinked", ABOUT_VM, LASTING, ENDS_WITH_VM },
 	[NOTICE_RAN] = { "ran", ABOUT_VM, LASTING, FOLLOWS_VM },
 	[NOTICE_STARTED] = { "started", ABOUT_VM, LASTING, ENDS_WITH_VM,
 	    .verbatim = true },

@@ -1,11 +1,15 @@
 /* autostart disable, autostart enable: the entries of xendomains. */
 #include "core/actions/autostart.h"
 #include "core/base/mem.h"
+#include "core/config/confedit.h"
 #include "core/model/bootentry.h"
+#include "core/model/pacemaker.h"
 #include "core/pools/copies.h"
+#include "core/storage/protect.h"
 #include "core/xen/defs.h"
 #include "tui/call/call.h"
 #include "tui/call/form_fields.h"
+#include "tui/session/settings.h"
 
 /* *host: the one given with --on, or MODEL_NONE. */
 static const struct vm *
@@ -23,6 +27,29 @@ read_call(uint32_t *host, const struct verb_call *call, const struct model *m,
 	return NULL;
 }
 
+/* Guard knows where the VM runs, so it starts no second copy. */
+static int
+hand_to_guard(struct verb_result *out, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	char key[CONFKEY_TEXT];
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	if (pacemaker_is_declared(m, vm->cluster) ||
+	    autostart_is_left_to_guard(m, vm->cluster, vm->name) ||
+	    (vm->conf != NULL && vm->conf->autostart == TRI_NO))
+		return 0;
+	protect_key(key, CONF_VM, vm, m);
+	confedit_add(&changes, key, "autostart", "yes");
+	rc = settings_plan(out, changes.p, vm->host, m, err);
+	buf_free(&changes);
+	verb_preview(out, "Guard starts %s at boot instead, and after a crash.",
+	    vm->name);
+	verb_warn_unguarded(out, vm->cluster, m);
+	return rc;
+}
+
 static int
 plan_disable(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -36,7 +63,13 @@ plan_disable(struct verb_result *out, const struct verb_call *call,
 	out->plan.title = x_asprintf("disable the autostart of %s", vm->name);
 	if (host != MODEL_NONE) {
 		autostart_disable(&out->plan, m, vm, host);
+		for (size_t i = 0; i < out->plan.n; i++)
+			out->plan.steps[i].req.flags |= REQUEST_CHOSEN;
 		return 0;
+	}
+	if (autostart_is_beside_replica(m, vm)) {
+		autostart_disable_others(&out->plan, m, vm, MODEL_NONE);
+		return hand_to_guard(out, vm, m, err);
 	}
 	autostart_disable_others(&out->plan, m, vm,
 	    vm->ncopies > 0 ? vm->host : MODEL_NONE);
@@ -116,7 +149,8 @@ plan_enable(struct verb_result *out, const struct verb_call *call,
 		    model_host(m, host)->name, vm->name, entry);
 	else
 		autostart_enable(&out->plan, m, vm, host);
-	if (entry == NULL && out->plan.n == first)
+	if (entry == NULL && out->plan.n == first &&
+	    !autostart_relink(&out->plan, m, vm, host))
 		return err_set(err, ERR_FAILED,
 		    "%s has no disabled entry for %s. %s",
 		    model_host(m, host)->name, vm->name,
@@ -128,7 +162,8 @@ plan_enable(struct verb_result *out, const struct verb_call *call,
 static bool
 is_threatened(const struct vm *vm, const struct model *m)
 {
-	return bootentry_threat(m, vm) != NULL;
+	return bootentry_threat(m, vm) != NULL ||
+	    autostart_is_beside_replica(m, vm);
 }
 
 static const struct verb_option options[] = {
@@ -142,6 +177,8 @@ const struct verb verb_autostart_disable = {
 	.args = "VM",
 	.options = options,
 	.help = "keep other hosts from starting a VM at boot",
+	.details = "A VM with a replica loses the entry on its own host too, "
+		   "and guard starts it at boot instead.",
 	.examples = "autostart disable web1",
 	.plan = plan_disable,
 	.fits = is_threatened,
@@ -155,7 +192,8 @@ const struct verb verb_autostart_enable = {
 	.options = options,
 	.help = "restore a VM's disabled autostart entry",
 	.details =
-	    "An entry that is a file becomes a link to the VM's definition.",
+	    "An entry that is a file becomes a link to the VM's definition. "
+	    "A VM that has lost its entry in a move gets a new one.",
 	.examples = "autostart enable web1 --on adler",
 	.plan = plan_enable,
 	.subjects = FOR_VM,
