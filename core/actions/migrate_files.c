@@ -51,6 +51,18 @@ nics_there(size_t *n, const struct passage *p)
 	return d->nics;
 }
 
+/* A live migration that lacks one of them leaves the guest running. */
+static size_t
+settings_there(struct moveneeds_setting v[MOVENEEDS_SETTINGS],
+    const struct passage *p)
+{
+	const struct def *d = definition_there(p);
+
+	return p->live || p->audit || p->copy == NULL || d == NULL ?
+	    0 :
+	    moveneeds_settings(v, d);
+}
+
 int
 migrate_want_start(struct buf *out, const struct passage *p, struct err *err)
 {
@@ -69,9 +81,10 @@ migrate_want_start(struct buf *out, const struct passage *p, struct err *err)
 int
 migrate_ask_files(struct buf *out, const struct passage *p, struct err *err)
 {
+	struct moveneeds_setting settings[MOVENEEDS_SETTINGS];
 	char name[DISK_PATH_MAX];
 	const struct need *file;
-	size_t nnics;
+	size_t nnics, n = settings_there(settings, p);
 	const struct obs_nic *nics = nics_there(&nnics, p);
 	int rc = 0;
 
@@ -81,6 +94,8 @@ migrate_ask_files(struct buf *out, const struct passage *p, struct err *err)
 	for (size_t i = 0; i < nnics; i++)
 		if (moveneeds_vif_script(name, p->m, p->to->id, &nics[i]))
 			rc |= probe_line(out, PROBE_FILE, name, err);
+	for (size_t i = 0; i < n; i++)
+		rc |= probe_line(out, settings[i].ask, settings[i].value, err);
 	return rc;
 }
 
@@ -125,6 +140,27 @@ judge_scripts(struct migrate_target *t, const struct passage *p)
 		    "script", "%s.", why.msg);
 }
 
+static void
+judge_setting(struct migrate_target *t, const struct passage *p,
+    const struct moveneeds_setting *s)
+{
+	const struct probe_answer *a =
+	    probes_find(p->a->probes, p->to->id, s->ask, s->value);
+
+	if (a == NULL)
+		migrate_say_unasked(t, p, p->to, "setting",
+		    "whether it has the %s %s", s->noun, s->value);
+	else if (a->said == PROBE_NO)
+		migrate_say(t, MIGRATE_BLOCKS, "setting",
+		    "%s has no %s %s. Change the setting %s with xendeck edit "
+		    "%s.",
+		    p->to->name, s->noun, s->value, s->key, p->vm->name);
+	else if (a->said != PROBE_YES)
+		migrate_say(t, MIGRATE_BLOCKS, "setting",
+		    "Cannot verify that %s has the %s %s: %s.", p->to->name,
+		    s->noun, s->value, a->text);
+}
+
 /* QEMU opens an HVM guest's kernel even when it receives the guest. */
 static void
 judge_boot_file(struct migrate_target *t, const struct passage *p,
@@ -152,9 +188,13 @@ judge_boot_file(struct migrate_target *t, const struct passage *p,
 void
 migrate_judge_files(struct migrate_target *t, const struct passage *p)
 {
+	struct moveneeds_setting settings[MOVENEEDS_SETTINGS];
+	size_t n = settings_there(settings, p);
 	const struct need *file;
 
 	judge_scripts(t, p);
+	for (size_t i = 0; i < n; i++)
+		judge_setting(t, p, &settings[i]);
 	for (size_t i = 0; (file = boot_file(p, i)) != NULL; i++)
 		judge_boot_file(t, p, file);
 }

@@ -34,6 +34,8 @@ static const struct {
 	[PROBE_FORWARDS] = { "forwards", true },
 	[PROBE_VLAN] = { "vlan", true },
 	[PROBE_POLICY] = { "policy", true },
+	[PROBE_ADDRESS] = { "address", true },
+	[PROBE_CPUPOOL] = { "cpupool", false },
 	[PROBE_POWER] = { "power", true },
 };
 
@@ -95,6 +97,8 @@ is_question(enum probe_ask ask, const char *arg, size_t n)
 		return is_plain(arg, n) && (arg[0] != '-' || n == 1);
 	if (ask == PROBE_SSH)
 		return is_login(arg, n);
+	if (ask == PROBE_CPUPOOL)
+		return true;
 	if (ask == PROBE_FILE || ask == PROBE_DUAL)
 		return arg[0] == '/';
 	arg = memchr(arg, ' ', n);

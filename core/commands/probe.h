@@ -36,6 +36,8 @@ enum probe_ask {
 	PROBE_VLAN,     /* BRIDGE.TAG: a guest can join that VLAN */
 	PROBE_POLICY,   /* DOMID: its CPU policy; pv or hvm: the most that such a
 	                 * guest can have. See core/xen/cpupolicy.h */
+	PROBE_ADDRESS,  /* ADDRESS: a server can listen on this IPv4 address */
+	PROBE_CPUPOOL,  /* NAME: there is such a CPU pool */
 	PROBE_ASKS,
 };
 

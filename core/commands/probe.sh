@@ -159,6 +159,23 @@ bridge() {
 		say no 'there is no such bridge'
 	fi
 }
+address() {
+	if grep -qsx 1 "${UPDATE_ROOT:-}/proc/sys/net/ipv4/ip_nonlocal_bind"; then
+		say yes ''
+	elif ! e=$(ip -4 -o address show 2>&1); then
+		say cannot "ip has failed: $e"
+	else
+		case $e in *" inet $1"[/\ ]*) say yes '' ;; *) say no 'this host has no such address' ;; esac
+	fi
+}
+cpupool() {
+	e=$(xl cpupool-list "$1" 2>&1)
+	case $?:$e in
+	0:*"$1"*) say yes '' ;;
+	*'does not exist'*) say no 'there is no such CPU pool' ;;
+	*) say cannot "xl cpupool-list reports: ${e:-nothing}" ;;
+	esac
+}
 vlan() {
 	s=${UPDATE_ROOT:-}/etc/xen/scripts/vif-xendeck-vlan
 	if [ ! -x "$s" ]; then
@@ -321,6 +338,8 @@ for q; do
 	case $ask in
 	disk) disk "${arg%% *}" "${arg#* }" ;;
 	bridge) bridge "$arg" ;;
+	address) address "$arg" ;;
+	cpupool) cpupool "$arg" ;;
 	vlan) vlan "$arg" ;;
 	dual) dual "$arg" ;;
 	tool) tool "$arg" ;;

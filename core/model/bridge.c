@@ -62,7 +62,7 @@ has_bridge(const struct model *m, uint32_t host, const char *name, bool ovs)
 {
 	const char *kind = hostsetup_get(model_setup(m, host), "link", name);
 
-	return kind != NULL && (ovs || strcmp(kind, "bridge") == 0);
+	return kind != NULL && ovs != (strcmp(kind, "bridge") == 0);
 }
 
 bool
