@@ -6,10 +6,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/os/spawn.h"
+#include "backends/pool/disk.h"
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/arrival.h"
 #include "backends/replica/moveboot.h"
+#include "backends/replica/record.h"
+#include "backends/replica/replica.h"
 #include "core/xen/defs.h"
 
 /* The note of that key is made before the source's volumes are renamed, changed
@@ -50,10 +54,9 @@ ensure_name(struct taskrun *t, const char *host, const char *from,
 	return 0;
 }
 
-/* The guest may be suspended, so this is one call. The target
- * must still be there afterwards. */
-int
-handover_depart(struct movecopy *m, struct err *err)
+/* The guest may be suspended, so this is one call. */
+static int
+set_aside(struct movecopy *m, struct err *err)
 {
 	const char **words =
 	    arena_array(&m->t->mem, 2 * m->n + 2, sizeof *words);
@@ -72,7 +75,14 @@ handover_depart(struct movecopy *m, struct err *err)
 	if (strcmp(answer, "renamed") != 0)
 		return err_set(err, ERR_FAILED,
 		    "%s did not set the old volumes aside", m->source);
-	if (rangecopy_sync(&m->copy, err) != 0)
+	return 0;
+}
+
+/* The target must still be there afterwards. */
+int
+handover_depart(struct movecopy *m, struct err *err)
+{
+	if (set_aside(m, err) != 0 || rangecopy_sync(&m->copy, err) != 0)
 		return -1;
 	return taskrun_note(m->t, stage_key, departed, err);
 }
@@ -219,6 +229,111 @@ handover_step_switch(struct taskrun *t, struct err *err)
 		printf("the disks are on %s now; %s\n", m.target,
 		    handover_fate(&m));
 	movecopy_close(&m);
+	return rc;
+}
+
+/* The positive proof for a return: the source has no such domain, nothing there
+ * uses the disks, and the target still has all the old ones. */
+static int
+check_unused(const struct movecopy *m, struct err *err)
+{
+	struct taskrun *t = m->t;
+	struct guest g;
+	struct look v;
+
+	if (guests_look(&g, t, m->source, t->args.about, err) != 0)
+		return -1;
+	if (g.present)
+		return err_set(err, ERR_FAILED, "%s has a domain of %s",
+		    m->source, t->args.about);
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
+		const struct disk unused = { m->source, d->path, "raw" };
+
+		if (disk_check_idle(t, &unused, err) != 0 ||
+		    volume_look(&v, t, m->target, d->scratch, "raw", err) != 0)
+			return -1;
+		if (!v.present)
+			return err_set(err, ERR_FAILED,
+			    "the old disk %s is missing on %s", d->scratch,
+			    m->target);
+	}
+	return 0;
+}
+
+/* The old disks have become the replica, and a round that broke off leaves them
+ * in an unknown state. */
+static int
+lock_replica(struct movecopy *m, struct err *err)
+{
+	struct record target;
+
+	if ((m->lock = replica_lock(m->t, err)) < 0 ||
+	    record_read(&target, m->t, m->target, err) != 0)
+		return -1;
+	if (target.r.writer[0] == '\0')
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "another job has written to the old disks on %s", m->target);
+}
+
+/* The file itself comes back, with its owner and mode. The hosts may share
+ * their folder, so the newer one goes first. */
+static int
+recover_definition(struct taskrun *t, struct err *err)
+{
+	const struct move_args *a = &t->args.move;
+
+	if (t->args.path[0] == '\0')
+		return 0;
+	if (hostcall_with(t, t->args.source,
+		TOOL_ARGV("retire", a->def_old, a->def_aside), HOSTCALL_INSIST,
+		err) == NULL ||
+	    hostcall_with(t, t->args.target,
+		TOOL_ARGV("retire", t->args.path, a->def_path), HOSTCALL_INSIST,
+		err) == NULL)
+		return -1;
+	return 0;
+}
+
+static int
+switch_back(struct movecopy *m, struct err *err)
+{
+	struct taskrun *t = m->t;
+	struct look old;
+
+	if (volume_look(&old, t, m->target, m->v->name, "raw", err) != 0)
+		return -1;
+	if (old.present) {
+		printf("the disks have stayed on %s\n", m->target);
+		return 0;
+	}
+	if ((m->to_replica && lock_replica(m, err) != 0) ||
+	    check_unused(m, err) != 0 || arrival_open(m, err) != 0 ||
+	    set_aside(m, err) != 0 ||
+	    taskrun_note(t, stage_key, departed, err) != 0 ||
+	    recover_definition(t, err) != 0 || handover_land(m, err) != 0)
+		return -1;
+	printf("the disks are on %s again; ", m->target);
+	if (m->to_replica)
+		printf("those on %s are its replica\n", m->source);
+	else
+		printf("their copies on %s are kept until: xendeck purge %s\n",
+		    m->source, t->args.move.label);
+	return 0;
+}
+
+/* A handover in the other direction, for a guest that has never run on its new
+ * disks. The old disks still equal those, so they stand in for the copies, and
+ * nothing is sent. `path` is the old definition, where it was set aside. */
+int
+handover_step_switch_back(struct taskrun *t, struct err *err)
+{
+	struct movecopy m;
+	int rc;
+
+	movecopy_read(&m, t);
+	rc = switch_back(&m, err);
+	spawn_close_fd(&m.lock);
 	return rc;
 }
 

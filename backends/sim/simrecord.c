@@ -297,6 +297,7 @@ static void (*const steps[])(struct change *) = {
 	[TASKSTEP_REPLICATE] = replicate,
 	[TASKSTEP_MIGRATE] = arrive,
 	[TASKSTEP_SWITCH] = arrive,
+	[TASKSTEP_SWITCH_BACK] = arrive,
 	[TASKSTEP_PROMOTE] = promote,
 	[TASKSTEP_DEMOTE] = demote,
 	[TASKSTEP_REPLICA_DROP] = drop,

@@ -462,6 +462,20 @@ hand_over(const struct simtask *t)
 }
 
 static int
+hand_back(const struct simtask *t)
+{
+	uint32_t to = simworld_host(t->w, t->args.target);
+
+	if (simstore_volume(t->w, to, t->args.move.disks.v->name) != NULL)
+		return 0;
+	if (hand_over(t) != 0)
+		return 1;
+	if (*t->args.move.def_text == '\0')
+		move_file(t->w, to, t->args.path, t->args.move.def_path);
+	return 0;
+}
+
+static int
 migrate(const struct simtask *t)
 {
 	const struct simdom *d =
@@ -664,6 +678,7 @@ static int (*const steps[TASKSTEPS])(const struct simtask *) = {
 	[TASKSTEP_GET_SETTINGS] = read_backup,
 	[TASKSTEP_KEY] = read_backup,
 	[TASKSTEP_SWITCH] = hand_over,
+	[TASKSTEP_SWITCH_BACK] = hand_back,
 	[TASKSTEP_MIGRATE] = migrate,
 	[TASKSTEP_REPLICATE] = replicate,
 	[TASKSTEP_PROMOTE] = change_role,

@@ -92,6 +92,9 @@ STEP(CATCH_UP, movecopy_step_catch_up, "catch_up", "token source target mirror",
     .slow = true)
 STEP(SWITCH, handover_step_switch, "switch", "token source target mirror",
     .slow = true, .places_disk = true, .replaces_disk = true, .raises = true)
+STEP(SWITCH_BACK, handover_step_switch_back, "switch_back",
+    "token source target mirror", .urgent = true, .places_disk = true,
+    .raises = true)
 STEP(MIGRATE, livemove_step, "migrate", "token source target mirror",
     .slow = true, .raises = true)
 STEP(REPLICATE, replica_step_round, "replicate",

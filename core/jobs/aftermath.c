@@ -66,7 +66,8 @@ count_step(struct tally *t, const struct job_step *s)
 {
 	enum request_op op = s->plan.req.op;
 	bool done = s->state == STEP_DONE;
-	bool starts = op == REQ_START || op == REQ_RELEASE || op == REQ_READY;
+	bool starts = op == REQ_START || op == REQ_RELEASE || op == REQ_READY ||
+	    op == REQ_AUTOSTART_ON;
 
 	t->unknown |= s->state == STEP_UNKNOWN;
 	if (step_recovers(s)) {

@@ -7,6 +7,7 @@
 #include "core/commands/taskstep.h"
 #include "core/jobs/arrivals.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/outage.h"
 #include "core/base/mem.h"
 #include "core/model/defpending.h"
 #include "core/model/move_window.h"
@@ -408,6 +409,30 @@ is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 	return true;
 }
 
+/* What keeps one VM from starting again would probably keep the next one off
+ * too. */
+static bool
+awaits_trial(struct jobs_at *a, const struct jobs_turn *t)
+{
+	char why[JOBS_TEXT];
+	const char *vm;
+
+	switch (outage_trial(&vm, a->n->job, a->i)) {
+	case OUTAGE_OPEN:
+		snprintf(why, sizeof why, "%.100s must run again first", vm);
+		show(a, why);
+		return true;
+	case OUTAGE_FAILED:
+		jobs_skip(a, t, "no further VM is shut down, because %.100s did "
+		    "not start as planned", vm);
+		return true;
+	case OUTAGE_AVOIDED:
+	case OUTAGE_ENDED:
+		break;
+	}
+	return false;
+}
+
 void
 jobs_turn_waiting(struct jobs_at *a, const struct jobs_turn *t)
 {
@@ -429,6 +454,8 @@ jobs_turn_waiting(struct jobs_at *a, const struct jobs_turn *t)
 		skip_after(a, culprit, t);
 		return;
 	}
+	if (awaits_trial(a, t))
+		return;
 	if (!mono_reached(a->r->again, t->now)) {
 		mono_lower(t->deadline, a->r->again);
 		return;

@@ -150,7 +150,8 @@ put_success(struct news *x, const struct model *m)
 	} else if (x->id == TASKSTEP_MIRROR_SWITCH ||
 	    x->id == TASKSTEP_MIRROR_DROP) {
 		withdraw_replica(x);
-	} else if (x->id == TASKSTEP_MIGRATE || x->id == TASKSTEP_SWITCH) {
+	} else if (x->id == TASKSTEP_MIGRATE || x->id == TASKSTEP_SWITCH ||
+	    x->id == TASKSTEP_SWITCH_BACK) {
 		put_replica(x, x->args.source, x->args.replica.ms);
 		withdraw_replica(x);
 	}

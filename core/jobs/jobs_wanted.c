@@ -5,6 +5,7 @@
 #include "core/base/globs.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/outage.h"
 #include "core/model/current.h"
 #include "core/model/libvirt.h"
 #include "core/model/model_twin.h"
@@ -83,23 +84,71 @@ stop_text(const struct recording *x, size_t step)
 	return NOTICE_BY_OPERATOR;
 }
 
+/* Whether the job has left the VM in the state that its shutdown announced. */
+static bool
+is_stopped_for_job(const struct recording *x, const struct vm *vm,
+    const struct request *r)
+{
+	const struct host *h = model_host(x->m, r->host);
+
+	return r->boot_id != NULL &&
+	    wanted_is_stopped_as(x->m, vm, r->boot_id) &&
+	    h->health == HOST_LIVE &&
+	    strcmp(wanted_boot_id(h), r->boot_id) == 0;
+}
+
+/* Where guard has a record of the VM, it starts or reports the VM, unless the
+ * stop looks like the operator's. A guest that still runs may be about to obey
+ * its shutdown. */
+static bool
+is_left_to_nobody(const struct recording *x, const struct vm *vm, size_t step)
+{
+	const struct notice *stop =
+	    notice_find(x->m, NOTICE_STOPPED, vm->cluster, vm->name);
+
+	if (x->job->steps[step].plan.req.op != REQ_SHUTDOWN ||
+	    outage_state(x->job, step) != OUTAGE_FAILED ||
+	    (stop != NULL && notice_at_ms(stop) > x->job->ended_ms))
+		return false;
+	if (vm_is_up(vm) && x->job->steps[step].state == STEP_DONE)
+		return false;
+	return !wanted_find(&(struct wanted){ 0 }, x->m, vm) ||
+	    (!vm_is_up(vm) &&
+		wanted_is_stopped_as(x->m, vm, NOTICE_BY_OPERATOR));
+}
+
 static void
 note_interrupted(const struct recording *x)
 {
 	for (size_t i = 0; i < x->job->nsteps; i++) {
 		const struct request *r = &x->job->steps[i].plan.req;
+		/* The job may have set its definition aside. */
+		const struct vm undefined = { .cluster = r->cluster,
+			.uuid = r->uuid,
+			.name = r->name,
+			.state = VM_DORMANT };
 		const struct vm *vm;
 
-		if (!stops(r) || r->boot_id == NULL)
+		if (!stops(r) || r->host >= model_nhosts(x->m))
 			continue;
-		vm = model_find_vm(x->m, r->cluster, &r->uuid, r->name);
-		if (vm != NULL && wanted_is_stopped_as(x->m, vm, r->boot_id) &&
-		    model_host(x->m, r->host)->health == HOST_LIVE &&
-		    strcmp(wanted_boot_id(model_host(x->m, r->host)),
-			r->boot_id) == 0)
+		vm = model_vm_alike(x->m, r->cluster, &r->uuid, r->name);
+		if (is_left_to_nobody(x, vm != NULL ? vm : &undefined, i))
+			decide(x, NOTICE_STOPPED, r, NOTICE_INTERRUPTED);
+		else if (vm != NULL && is_stopped_for_job(x, vm, r))
 			decide(x, NOTICE_STOPPED, r,
 			    vm_is_up(vm) ? NULL : NOTICE_INTERRUPTED);
 	}
+}
+
+/* Without guard, nothing else notices a start with plain xl. */
+static void
+forget_interruptions(const struct recording *x)
+{
+	FOR_EACH_VM (vm, x->m)
+		if (vm_is_up(vm) && !model_vm_stale(x->m, vm) &&
+		    wanted_is_stopped_as(x->m, vm, NOTICE_INTERRUPTED) &&
+		    notice_age_ms(x->m, NOTICE_STOPPED, vm) > JOBS_OLD_MS)
+			withdraw(x, NOTICE_STOPPED, vm->cluster, vm->name);
 }
 
 /* Only guard keeps the records true. Where it never ran, they last only from
@@ -240,10 +289,12 @@ jobs_wanted_notices(const struct job_effect *e, const struct model *m,
 {
 	const struct recording x = { e->job, m, to };
 
-	if (e->record == RECORD_END)
+	if (e->record == RECORD_END) {
+		forget_interruptions(&x);
 		note_interrupted(&x);
-	else if (e->record == RECORD_INTENT)
+	} else if (e->record == RECORD_INTENT) {
 		note_intent(&x, e->step);
-	else
+	} else {
 		note_outcome(&x, &e->job->steps[e->step]);
+	}
 }

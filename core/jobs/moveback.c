@@ -1,76 +1,37 @@
-/* Lets VMs run and boot where they did before a failed move, restore or
- * rollback. That is a job of its own, which checks the safety rules and
- * inherits no confirmation of the operator's. Disks that were handed over have
- * lost their names. */
+/* Lets VMs run and boot where they did before a failed job shut them down. That
+ * is a job of its own, which checks the safety rules and inherits no
+ * confirmation of the operator's. */
 #include "core/jobs/moveback.h"
 
-#include "core/actions/autostart.h"
+#include <string.h>
+
 #include "core/actions/connect.h"
 #include "core/actions/crm.h"
+#include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
-#include "core/commands/taskstep.h"
+#include "core/jobs/diskreturn.h"
+#include "core/jobs/outage.h"
 #include "core/model/defdiff.h"
 
-/* A restore or rollback also copies between a shutdown and a start, but not
- * from the VM's present disks. */
+/* Whether the start has certainly not let the guest run. It fails only if it
+ * never began, or if its host has shown no domain afterwards. That leaves a
+ * guest that ran until its host rebooted. */
 static bool
-copies_to_pool(const struct request *r)
+has_never_run(const struct job_step *start)
 {
-	enum taskstep_id id = taskstep_of(r)->id;
-
-	return id == TASKSTEP_CATCH_UP ||
-	    (id == TASKSTEP_COPY && STEP_HAS(r->body, volume.from_path) &&
-		!STEP_HAS(r->body, volume.on_host));
-}
-
-static bool
-may_have_handed_over(const struct job_step *s)
-{
-	const struct request *r = &s->plan.req;
-
-	return s->state == STEP_UNKNOWN ||
-	    (step_recovers(s) && s->state == STEP_FAILED) ||
-	    (s->state == STEP_DONE &&
-		(r->op == REQ_DEF_WRITE ||
-		    taskstep_of(r)->id == TASKSTEP_SWITCH));
-}
-
-/* Whether that shutdown began a move or a change of disks which has certainly
- * not taken place. */
-static bool
-is_stranded(const struct job *job, size_t shutdown)
-{
-	const struct request *down = &job->steps[shutdown].plan.req;
-	bool copies = false, replaces = false, touched = false;
-
-	for (size_t i = shutdown + 1; i < job->nsteps; i++) {
-		const struct job_step *s = &job->steps[i];
-		const struct request *r = &s->plan.req;
-
-		if (!str_same(r->name, down->name))
-			continue;
-		if (may_have_handed_over(s))
-			return false;
-		if (r->op == REQ_START)
-			return s->state != STEP_DONE &&
-			    (copies || r->host != down->host ||
-				(replaces && !touched));
-		copies |= copies_to_pool(r);
-		if (taskstep_of(r)->replaces_disk ||
-		    taskstep_of(r)->id == TASKSTEP_REMOVE) {
-			replaces = true;
-			touched |= s->state != STEP_SKIPPED;
-		}
-	}
-	return false;
+	return start->state == STEP_SKIPPED ||
+	    (start->state == STEP_FAILED &&
+		((start->plan.req.flags & REQUEST_PAUSED) != 0 ||
+		    start->run_id[0] == '\0' || start->status > 0));
 }
 
 /* The hosts may not have reported the recovery yet, so action_plan could
- * refuse. A start that follows another step waits for their reports. */
+ * refuse. A start that follows another step waits for their reports. d is NULL
+ * if its file is only about to come back. */
 static void
-start_again(struct plan *p, const struct request *down, const struct def *d,
-    const struct model *m)
+start_again(struct plan *p, size_t first, const struct request *down,
+    const char *path, const struct def *d, const struct model *m)
 {
 	struct request check, start;
 
@@ -79,42 +40,70 @@ start_again(struct plan *p, const struct request *down, const struct def *d,
 	start.cluster = down->cluster;
 	start.uuid = down->uuid;
 	start.name = x_strdup(down->name);
-	start.arg = x_strdup(d->path);
-	request_copy(&check, &start);
-	check.op = REQ_DEF_CHECK;
-	check.body = x_strdup(d->text);
-	plan_add(p, &check, NULL);
+	start.arg = x_strdup(path);
+	if (d != NULL && p->n == first) {
+		request_copy(&check, &start);
+		check.op = REQ_DEF_CHECK;
+		check.body = x_strdup(d->text);
+		plan_add(p, &check, NULL);
+	}
 	crm_route(&start, m);
 	connect_for_start(p, &start, d, m);
 	plan_release(p, plan_add(p, &start, NULL), model_conf(m));
 }
 
-/* The host may not have reported yet that the job has disabled the entry. */
-static void
-enable_autostart(struct plan *p, const struct job *job, const struct vm *vm,
-    uint32_t host, const struct model *m)
+/* Returns whether the plan starts the VM on its old host. */
+static bool
+bring_back(struct plan *p, const struct job *job, size_t shutdown,
+    const struct vm *vm, const struct model *m)
 {
-	const char *entry =
-	    hostsetup_get(model_setup(m, host), "boot", vm->name);
-	bool disabled = false;
+	const struct request *down = &job->steps[shutdown].plan.req;
+	const struct def *d = vm != NULL ? def_of_vm(m, vm, down->host) : NULL;
+	size_t first = p->n, step = outage_start(job, shutdown);
+	char path[DISK_PATH_MAX];
 
+	if (step == SIZE_MAX || !has_never_run(&job->steps[step]) ||
+	    !diskreturn_plan(p, path, job, shutdown, m))
+		return false;
+	/* The same start has just failed twice. */
+	if (p->n == first && job->steps[step].state == STEP_FAILED &&
+	    job->steps[step].plan.req.host == down->host)
+		return false;
+	if (path[0] != '\0')
+		start_again(p, first, down, path, NULL, m);
+	else if (d != NULL)
+		start_again(p, first, down, d->path, d, m);
+	return path[0] != '\0' || d != NULL;
+}
+
+static bool
+has_stayed(const struct job_step *s, const struct vm *vm, const struct model *m)
+{
+	return (s->state == STEP_FAILED || s->state == STEP_SKIPPED) &&
+	    vm != NULL && vm->ncopies == 1 && vm->host == s->plan.req.host &&
+	    !model_vm_stale(m, vm);
+}
+
+/* The entries that the job has disabled on the host that the VM was to leave.
+ */
+static void
+enable_autostart(struct plan *p, const struct job *job,
+    const struct request *left)
+{
 	for (size_t i = 0; i < job->nsteps; i++) {
 		const struct request *off = &job->steps[i].plan.req;
 		struct request on;
 
-		if (off->op != REQ_AUTOSTART_OFF || off->host != host ||
+		if (off->op != REQ_AUTOSTART_OFF || off->host != left->host ||
+		    (off->flags & REQUEST_OBSERVED) == 0 ||
 		    job->steps[i].state != STEP_DONE ||
-		    !str_same(off->name, vm->name))
+		    !str_same(off->name, left->name))
 			continue;
-		disabled = true;
-		if (str_same(off->arg, entry)) {
-			request_copy(&on, off);
-			on.op = REQ_AUTOSTART_ON;
-			plan_add(p, &on, NULL);
-		}
+		request_copy(&on, off);
+		on.op = REQ_AUTOSTART_ON;
+		on.flags = 0;
+		plan_add(p, &on, "it starts there at boot again");
 	}
-	if (disabled)
-		autostart_enable(p, m, vm, host);
 }
 
 static void
@@ -122,20 +111,15 @@ undo(struct plan *p, const struct job *job, size_t step, const struct model *m)
 {
 	const struct job_step *s = &job->steps[step];
 	const struct request *r = &s->plan.req;
-	const struct vm *vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
+	const struct vm *vm = model_vm_alike(m, r->cluster, &r->uuid, r->name);
 	size_t first = p->n;
-	const struct def *d;
 
-	if (vm == NULL || r->host >= model_nhosts(m) ||
-	    (r->op == REQ_SHUTDOWN && !is_stranded(job, step)))
+	if (r->host >= model_nhosts(m))
 		return;
-	d = def_of_vm(m, vm, r->host);
-	if (s->state == STEP_DONE && r->op == REQ_SHUTDOWN && d != NULL)
-		start_again(p, r, d, m);
-	else if (s->state != STEP_FAILED || vm->ncopies != 1 ||
-	    vm->host != r->host || model_vm_stale(m, vm))
-		return;
-	enable_autostart(p, job, vm, r->host, m);
+	if (r->op == REQ_SHUTDOWN && s->state == STEP_DONE ?
+		bring_back(p, job, step, vm, m) :
+		has_stayed(s, vm, m))
+		enable_autostart(p, job, r);
 	plan_chain(p, first);
 }
 
@@ -144,6 +128,7 @@ moveback_plan(struct plan *p, const struct job *job, const struct model *m)
 {
 	if (job->state != JOB_FAILED || job->cancelling)
 		return false;
+	p->seed = hash_more(HASH_START, job->key, strlen(job->key));
 	for (size_t i = 0; i < job->nsteps; i++)
 		if (job->steps[i].plan.req.op == REQ_SHUTDOWN ||
 		    job->steps[i].plan.req.op == REQ_MIGRATE)

@@ -128,6 +128,7 @@ wanted_is_missing(const struct model *m, const struct vm *vm)
 	return vm->state == VM_DORMANT &&
 	    !wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR) &&
 	    (wanted_find(&(struct wanted){ 0 }, m, vm) ||
+		wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED) ||
 		notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) !=
 		    NULL);
 }

@@ -681,8 +681,7 @@ static void
 put_turnaround(struct task *t, const struct diskmove *h, const struct def *old)
 {
 	replicate_put_subject(&t->args, h->m, h->to, h->vm);
-	STEP_PUT(&t->args, .replica.ms = h->replica_ms,
-	    .move.def_old_text = old != NULL ? old->text : NULL);
+	STEP_PUT(&t->args, .replica.ms = h->replica_ms);
 	if (old != NULL && has_marks(h))
 		diskmove_put_record(&t->args, h, h->to, old->text, old->path);
 	task_recovery(t, TASK_THEN_CLEAN);
@@ -756,6 +755,7 @@ diskmove_plan(struct plan *p, const struct diskmove *h, struct request *move,
 	STEP_PUT(&t.args, .move.label = label, .move.login = h->login,
 	    .move.kb_s = limit_kb_s(h));
 	diskmove_put_definition(&t.args, old, label, text, path);
+	STEP_PUT(&t.args, .move.def_old_text = old != NULL ? old->text : NULL);
 	if (h->replica_ms > 0)
 		put_turnaround(&t, h, old);
 	if (h->live)

@@ -32,6 +32,29 @@ says err 'scripts/vif-own'
 [ "$(count alpha 'begin shutdown web')" = 0 ] || fail 'web was shut down in vain'
 truncate -s 0 "$tmp"/{alpha,beta}/root/etc/xen/xl.conf
 
+round='so are the settings that name something of the host'
+refused_with() { # LINE REGEX
+	cp "$tmp/alpha/etc/web.cfg" "$tmp/plain.cfg"
+	echo "$1" >>"$tmp/alpha/etc/web.cfg"
+	deck 4 c move web --to beta --with-disks --yes
+	says err "$2"
+	cp "$tmp/plain.cfg" "$tmp/alpha/etc/web.cfg"
+}
+install /dev/fd/0 "$tmp/beta/xl.cpupool-list" <<'END'
+#!/bin/sh
+[ "$1" = Pool-node10 ] || { echo "Pool '$1' does not exist" >&2 && exit 1; }
+echo 'Name               CPUs   Sched     Active   Domain count'
+printf '%-19s%3d %9s       %s       %4d\n' Pool-node10 4 credit2 y 1
+END
+refused_with "vfb = [ 'vnclisten=192.0.2.8:1' ]" 'beta has no address 192.0.2.8. Change the setting vnclisten'
+refused_with "vnc = 1; vnclisten = '192.0.2.8'" 'beta has no address 192.0.2.8'
+refused_with 'pool = "Pool-node1"' 'beta has no CPU pool Pool-node1'
+mkdir -p "$tmp"/{alpha/root/sys/class/net/br0,beta/root/sys/class/net/br0/bridge}
+refused_with "vif = [ 'script=vif-openvswitch,bridge=br0' ]" 'br0 on beta is a Linux bridge'
+printf '%s\n' 'pool = "Pool-node10"' 'vnc = 1' 'vnclisten = "0.0.0.0"' >>"$tmp/alpha/etc/web.cfg"
+deck 0 c move web --to beta --with-disks --dry-run
+cp "$tmp/plain.cfg" "$tmp/alpha/etc/web.cfg"
+
 round='a failure after the shutdown'
 rm "$tmp/alpha/pool-kb"
 mv "$tmp/alpha/bin/lvrename" "$tmp"
@@ -98,9 +121,29 @@ python3 -c 'import json, sys; sys.exit([j["state"] for j in json.load(sys.stdin)
 has_guests alpha dns
 [ -e "$tmp/alpha/auto/dns.cfg" ] || fail 'dns no longer starts at boot'
 
-round='with disks, it names the way back'
+round='one VM goes first, and returns with its disks'
+stop_all alpha
 tools_guest alpha mail lvm
+tools_guest alpha news lvm
+was=$(stat -c %i /dev/alpha/{mail,news}-disk)
+: >"$tmp/alpha/acts"
+deck 1 c evacuate alpha --with-disks --cold --yes
+says err 'no further VM is shut down'
+[ "$(count alpha 'begin shutdown')" = 1 ] || fail 'expected one shutdown'
+has_guests alpha 'mail news'
+[ "$was" = "$(stat -c %i /dev/alpha/{mail,news}-disk)" ] || fail 'these are not the old disks'
+[[ -e $tmp/alpha/auto/mail.cfg && -e $tmp/alpha/auto/news.cfg ]] || fail 'they no longer start at boot'
+
+round='no way back'
+stop_all alpha
+at alpha xl create etc/mail.cfg
+ln -sf "$tmp/beta/xl.create" "$tmp/alpha"
 deck 1 c move mail --to beta --with-disks --yes
-says err 'first run: xendeck move mail --to alpha --with-disks$'
-deck 0 c move mail --to alpha --with-disks --dry-run
+deck 6 c status
+says out 'down, but should run: mail$'
+says out 'Next: xendeck start mail$'
+deck 0 c stop mail --yes
+deck 6 c status
+lacks out 'should run'
+says out 'no longer started at boot: mail$'
 exit $bad

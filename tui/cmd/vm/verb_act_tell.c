@@ -237,25 +237,6 @@ tell_state(const struct job *job, const struct model *m)
 	fprintf(stderr, "xendeck: %s\n", a.state);
 }
 
-/* For a VM that cannot start where its disks have gone. */
-static void
-tell_way_back(const struct job *job, const char *vm)
-{
-	for (size_t i = 0; i < job->nsteps; i++) {
-		const struct request *r = &job->steps[i].plan.req;
-		struct buf line = BUF_INIT(BUF_UNLIMITED);
-		char source[TASK_VALUE];
-
-		if (taskstep_of(r)->id != TASKSTEP_SWITCH)
-			continue;
-		quote_argv(&line, (const char *const[]){ "xendeck", "move", vm,
-		    "--to", STEP_NAME(source, r->body, source), "--with-disks",
-		    NULL });
-		fprintf(stderr, "To start it where it was, first run: %s\n", line.p);
-		buf_free(&line);
-	}
-}
-
 void
 verb_act_tell_next(const struct job *job, const struct model *m, bool kept)
 {
@@ -275,7 +256,6 @@ verb_act_tell_next(const struct job *job, const struct model *m, bool kept)
 		quote_argv(&name, (const char *const[]){ "xendeck", "start", a.vm,
 		    NULL });
 		fprintf(stderr, "Next: fix the cause, then run: %s\n", name.p);
-		tell_way_back(job, a.vm);
 	} else if (kept) {
 		fprintf(stderr, "Next: see which steps are done: xendeck history "
 		    "--job %s\n", job->key);

@@ -1,0 +1,25 @@
+/* An outage is a job's shutdown of a VM that the same job is to start again. */
+#ifndef CORE_OUTAGE_H
+#define CORE_OUTAGE_H
+
+#include "core/jobs/jobs.h"
+
+enum outage_state {
+	OUTAGE_AVOIDED, /* the VM was not shut down, or is meant to stay off */
+	OUTAGE_OPEN,    /* its steps are not over */
+	OUTAGE_ENDED,   /* it runs again, as planned */
+	OUTAGE_FAILED,  /* it was shut down, or may have been, and did not start
+			 */
+};
+
+/* The start that follows the shutdown at that step; or SIZE_MAX. */
+size_t outage_start(const struct job *job, size_t shutdown);
+enum outage_state outage_state(const struct job *job, size_t shutdown);
+
+/* A job takes one VM through its outage before it begins the others. For a step
+ * that would begin an outage, this returns the state of the first earlier one
+ * that was not avoided, and its VM. For any other step, OUTAGE_AVOIDED. */
+enum outage_state
+outage_trial(const char **vm, const struct job *job, size_t step);
+
+#endif
