@@ -174,8 +174,6 @@ console_do(struct console *c, struct mono now, int64_t wall_ms)
 {
 	const struct effects *fx = &c->app.fx;
 
-	if (c->app.fx.esc_used)
-		term_forget_esc(c->term);
 	if (c->o->work != NULL)
 		console_work_do(c);
 	if (fx->quit)

@@ -42,11 +42,6 @@ static const struct input_seq known[] = {
 	{ "\033[21~", KEYC_F(10) }, { "\033[23~", KEYC_F(11) },
 	{ "\033[24~", KEYC_F(12) },
 	{ "\033[0n", KEYC_REPORT }, { "\033[3n", KEYC_REPORT },
-	{ "\0331", KEYC_F(1) }, { "\0332", KEYC_F(2) }, /* Alt or quick Esc */
-	{ "\0333", KEYC_F(3) }, { "\0334", KEYC_F(4) },
-	{ "\0335", KEYC_F(5) }, { "\0336", KEYC_F(6) },
-	{ "\0337", KEYC_F(7) }, { "\0338", KEYC_F(8) },
-	{ "\0339", KEYC_F(9) }, { "\0330", KEYC_F(10) },
 };
 
 void
@@ -63,12 +58,6 @@ void
 input_set_esc(struct input *in, int64_t ms)
 {
 	in->esc_ms = ms;
-}
-
-void
-input_forget_esc(struct input *in)
-{
-	in->esc_used = true;
 }
 
 void
@@ -111,7 +100,7 @@ match(const struct input *in, const struct input_seq *v, size_t count,
 		size_t len = strlen(v[i].bytes);
 
 		if (in->literal && len == 2)
-			continue; /* Esc and a digit */
+			continue; /* Esc and a key */
 		if (len > best && len <= in->n &&
 		    memcmp(in->buf, v[i].bytes, len) == 0) {
 			best = len;
@@ -375,7 +364,6 @@ lone_escape(struct input *in, struct mono now)
 	if (told)
 		return KEYC_NONE;
 	in->esc = now;
-	in->esc_used = false;
 	return KEYC_ESC;
 }
 
@@ -436,9 +424,6 @@ take_text(struct input *in, struct mono now, bool *wait)
 		return KEYC_BACKSPACE;
 	if (cp == 0x0a)
 		return KEYC_ENTER;
-	if (cp >= '0' && cp <= '9' && !in->esc_used &&
-	    mono_diff_ms(now, in->esc) < INPUT_DIGIT_MS)
-		return cp == '0' ? KEYC_F(10) : KEYC_F(cp - '0');
 	in->esc = (struct mono){ INT64_MIN / 2 };
 	return cp;
 }

@@ -67,7 +67,6 @@ enum {
 	INPUT_REST_MS = 300,
 	INPUT_PASTE_MS = 5000,
 	INPUT_PASTE_MAX = 1024, /* bytes; longer than any line that is typed */
-	INPUT_DIGIT_MS = 1000, /* Esc, then a digit typed by hand: F-key */
 };
 
 /* What was pasted, as it came, up to a NUL. */
@@ -91,7 +90,6 @@ struct input {
 	size_t n;
 	struct mono got;      /* when the newest byte came */
 	struct mono esc;      /* when a lone Esc was delivered */
-	bool esc_used;        /* see input_forget_esc */
 	bool cut;             /* nothing has come since */
 	bool joined;          /* the buffer's first Esc was delivered before */
 	struct mouse mouse;   /* of the last KEYC_MOUSE */
@@ -107,11 +105,8 @@ void input_init(struct input *in, const struct input_seq *extra,
 void input_set_esc(struct input *in, int64_t ms);
 
 /* For another terminal's sake: ^H, ^J and ^Space are themselves, modifiers are
- * told, Esc and a digit are two keys, and a paste comes whole, in pieces. */
+ * told, and a paste comes whole, in pieces. */
 void input_set_literal(struct input *in, bool on);
-
-/* A digit that is typed after the last Esc stays a digit. */
-void input_forget_esc(struct input *in);
 
 /* How many bytes may be added now, and adding them. */
 size_t input_room(const struct input *in);

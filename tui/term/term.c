@@ -453,12 +453,6 @@ term_pasted(const struct terminal *t)
 }
 
 void
-term_forget_esc(struct terminal *t)
-{
-	input_forget_esc(&t->input);
-}
-
-void
 term_set_literal(struct terminal *t, bool on)
 {
 	input_set_literal(&t->input, on);

@@ -132,16 +132,16 @@ escape_and_a_digit(void **state)
 {
 	(void)state;
 	add("\0335");
-	EXPECT(KEYC_F(5));
+	EXPECT(KEYC_ESC);
+	EXPECT('5');
 	add("\033");
 	pass(INPUT_ESC_MS);
 	EXPECT(KEYC_ESC);
 	pass(500);
 	add("0");
-	EXPECT(KEYC_F(10));
-	pass(INPUT_DIGIT_MS);
-	add("5");
-	EXPECT('5');
+	EXPECT('0');
+	add("\033[15~");
+	EXPECT(KEYC_F(5));
 }
 
 /* No part of what a terminal says by itself may be taken for a key. */
