@@ -52,11 +52,35 @@ full_disk(void **state)
 	scene_free(&s);
 }
 
+static void
+a_refused_time_leaves_the_console_in_the_present(void **state)
+{
+	struct travel t;
+	struct scene s;
+	struct err err;
+
+	(void)state;
+	scene_init(&s);
+	travel_init(&t, &s.app, s.model, NULL);
+	t.tape = tape_open(&s.conf, s.now, s.wall_ms, &err);
+	assert_non_null(t.tape);
+	s.tee = (struct event_sink){ keep, t.tape };
+	scene_pass(&s, 2, 0xf);
+	scene_press(&s, "b1<Enter>");
+	travel_do(&t, s.now, s.wall_ms);
+	assert_int_equal(s.app.ui.time.mode, TIME_NOW);
+	assert_true(scene_shows(&s, "is not a time"));
+	tape_free(t.tape);
+	travel_free(&t);
+	scene_free(&s);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(full_disk),
+		cmocka_unit_test(a_refused_time_leaves_the_console_in_the_present),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -101,10 +101,13 @@ seek(struct travel *t, const char *text)
 		span.at = span.last;
 	if (is_replay(t) && s.searched < 100)
 		span.last += INT64_C(366) * 86400000;
-	if (when_parse(&span, text, &to, why, sizeof why) != 0)
-		app_say(t->app, STYLE_WARN, "%s", why);
-	else
+	if (when_parse(&span, text, &to, why, sizeof why) == 0) {
 		player_seek(t->player, mono_add_ms(MONO_ZERO, to - zero));
+		return;
+	}
+	if (t->leaving_now) /* only for this time, which is none */
+		back_to_now(t);
+	app_say(t->app, STYLE_WARN, "%s", why);
 }
 
 static void
