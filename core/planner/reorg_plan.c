@@ -7,6 +7,7 @@
 
 #include "core/actions/comeback.h"
 #include "core/base/mem.h"
+#include "core/commands/taskstep.h"
 #include "core/model/defdiff.h"
 #include "core/model/move_window.h"
 #include "core/config/ready.h"
@@ -228,6 +229,26 @@ link_tier(struct tiers *t, size_t move)
 			    t->f->vms[t->r->v[i].vm].ready_must]);
 }
 
+/* The move's estimate has the copy of its disks, which is a step of its own. That
+ * step has next to nothing to do if the target has a replica. */
+static void
+share_time(struct plan *p, const struct part *part, const struct move *m,
+    const struct fleet *f)
+{
+	int64_t all_ms = m->end_ms - m->begin_ms;
+	int64_t copy_ms = f->vms[m->vm].copy_kb * 1000 /
+	    (f->rate_kb_s > 0 ? f->rate_kb_s : 1);
+
+	for (uint32_t i = part->from; i < part->to; i++) {
+		struct step *s = &p->steps[i];
+
+		if (s->req.op == REQ_MIGRATE)
+			s->ms = all_ms > copy_ms ? all_ms - copy_ms : all_ms;
+		else if (taskstep_of(&s->req)->id == TASKSTEP_PRECOPY)
+			s->ms = copy_ms + 1;
+	}
+}
+
 static void
 say_why(struct plan *p, const struct part *part, const struct move *m,
     const struct fleet *f)
@@ -235,12 +256,9 @@ say_why(struct plan *p, const struct part *part, const struct move *m,
 	char why[400];
 
 	reorg_move_why(why, sizeof why, m, f);
-	for (uint32_t i = part->from; i < part->to; i++) {
+	for (uint32_t i = part->from; i < part->to; i++)
 		if (p->steps[i].why == NULL)
 			p->steps[i].why = x_strdup(why);
-		if (p->steps[i].req.op == REQ_MIGRATE)
-			p->steps[i].ms = m->end_ms - m->begin_ms;
-	}
 }
 
 /* What takes a VM from where it runs is only done while its window is open: now, and
@@ -370,6 +388,7 @@ reorg_plan(struct plan *p, const struct reorg *r, const struct fleet *f,
 		if (rc != 0)
 			break;
 		say_why(p, &parts[i], &r->v[i], f);
+		share_time(p, &parts[i], &r->v[i], f);
 		for (size_t k = 0; k < r->v[i].nafter; k++)
 			link_parts(p, &parts[i], &parts[r->v[i].after[k]],
 			    plan_after);

@@ -48,6 +48,21 @@ weight(const struct job_step *s)
 	return 0;
 }
 
+/* A task without an estimate or a meter that is over sooner than guessed was not
+ * that much work. */
+static int64_t
+share(const struct job_step *s)
+{
+	int64_t w = weight(s), took = s->ended_ms - s->began_ms;
+
+	if (s->state == STEP_SKIPPED)
+		return 0;
+	if (s->plan.req.op != REQ_TASK || s->plan.ms > 0 || s->reached_pm > 0 ||
+	    !step_over(s) || s->began_ms == 0 || took < 0)
+		return w;
+	return took < w ? took : w;
+}
+
 /* How far all of it is, per mille; -1: nobody knows. It never goes back: what was
  * skipped counts for nothing. */
 int
@@ -57,7 +72,7 @@ job_progress_pm(const struct job *job)
 
 	for (size_t i = 0; i < job->nsteps; i++) {
 		const struct job_step *s = &job->steps[i];
-		int64_t w = s->state == STEP_SKIPPED ? 0 : weight(s);
+		int64_t w = share(s);
 
 		all += w;
 		if (step_over(s) || s->state == STEP_ENDING)

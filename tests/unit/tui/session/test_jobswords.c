@@ -84,6 +84,16 @@ what_takes_long_counts_for_more(void **state)
 }
 
 static void
+a_quick_task_is_little_work(void **state)
+{
+	(void)state;
+	steps[BIG].plan.ms = steps[SMALL].plan.ms = 5000;
+	steps[PROBE] = (struct job_step){ .plan.req.op = REQ_TASK,
+		.state = STEP_DONE, .began_ms = 1000, .ended_ms = 1200 };
+	says("running 1 %");
+}
+
+static void
 what_is_skipped_takes_nothing_back(void **state)
 {
 	(void)state;
@@ -125,6 +135,7 @@ main(void)
 		TEST(outcome_without_title),
 		TEST(checks_count_for_nothing),
 		TEST(what_takes_long_counts_for_more),
+		TEST(a_quick_task_is_little_work),
 		TEST(what_is_skipped_takes_nothing_back),
 		TEST(a_step_tells_its_rate),
 		TEST(part_of_a_goal_is_not_done),
