@@ -74,6 +74,22 @@ scene_go_to(struct scene *s, const char *name)
 	assert_string_equal(scene_selected(s), name);
 }
 
+bool
+scene_shows_at_cursor(const struct scene *s, const char *text)
+{
+	struct canvas c, line;
+	bool shows;
+
+	canvas_init(&c, s->app.w, s->app.h);
+	canvas_init(&line, c.w, 1);
+	app_draw(&s->app, &c);
+	canvas_blit(&line, canvas_all(&line), &c, c.cursor_y);
+	shows = canvas_shows(&line, text);
+	canvas_free(&line);
+	canvas_free(&c);
+	return shows;
+}
+
 void
 scene_command(struct scene *s, const char *line, const char *want)
 {

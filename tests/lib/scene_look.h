@@ -12,6 +12,8 @@ bool canvas_shows(const struct canvas *c, const char *text);
 
 /* Whether the text is on the scene's screen, drawn as it is now: no tick. */
 bool scene_shows(const struct scene *s, const char *text);
+/* The same of the line that the cursor is on. */
+bool scene_shows_at_cursor(const struct scene *s, const char *text);
 /* Gives that command, as typed behind ":"; the test fails unless the screen then has
  * that text. */
 void scene_command(struct scene *s, const char *line, const char *want);

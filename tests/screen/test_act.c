@@ -130,7 +130,7 @@ jobs_tell_why_they_failed(void **state)
 				jobs_written(s.jobs, e.seq, NULL, s.now);
 	}
 	scene_press(&s, "J");
-	assert_true(scene_shows(&s, "reboot web1 on alpha  cancelled before"));
+	assert_true(scene_shows(&s, "reboot web1 on alpha: cancelled before"));
 }
 
 /* What took too long does so again: nobody waits for it twice. */

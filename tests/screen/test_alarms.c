@@ -51,7 +51,7 @@ ack_goes_on_to_the_next(void **state)
 	crash(BETA, "mail");
 	assert_true(scene_shows(&s, "!! 3 CRASHED"));
 	KEYS('a', 'a');
-	assert_true(scene_shows(&s, "\n web2 crashed on alpha\n"));
+	assert_true(scene_shows_at_cursor(&s, "web2 crashed on alpha"));
 	KEYS('a', 'a');
 	assert_true(scene_shows(&s, "\n   acked "));
 	assert_false(scene_shows(&s, "!! 3 CRASHED"));
@@ -145,15 +145,15 @@ selection_follows_its_alarm(void **state)
 	crash(ALPHA, "web1");
 	crash(ALPHA, "web2");
 	KEYS('a', 'j');
-	assert_true(scene_shows(&s, "\n web1 crashed on alpha\n"));
+	assert_true(scene_shows_at_cursor(&s, "web1 crashed on alpha"));
 	crash(BETA, "mail"); /* comes in above */
-	assert_true(scene_shows(&s, "\n web1 crashed on alpha\n"));
+	assert_true(scene_shows_at_cursor(&s, "web1 crashed on alpha"));
 	KEYS('k');
-	assert_true(scene_shows(&s, "\n web2 crashed on alpha\n"));
+	assert_true(scene_shows_at_cursor(&s, "web2 crashed on alpha"));
 	KEYS(KEYC_HOME);
-	assert_true(scene_shows(&s, "\n mail crashed on beta\n"));
+	assert_true(scene_shows_at_cursor(&s, "mail crashed on beta"));
 	KEYS('G');
-	assert_true(scene_shows(&s, "\n web1 crashed on alpha\n"));
+	assert_true(scene_shows_at_cursor(&s, "web1 crashed on alpha"));
 }
 
 static void
@@ -166,7 +166,8 @@ silence_for_a_time(void **state)
 	KEYS(KEYC_ESC);
 	assert_int_equal(alarms_count(s.alarms).silenced, 0);
 	KEYS('s', KEYC_ENTER);
-	assert_true(scene_shows(&s, "silenced until 14:24:21: web1 crashed"));
+	assert_true(scene_shows(&s, "web1 crashed on alpha (silenced until"));
+	assert_true(scene_shows(&s, "14:24:21)"));
 	scene_pass(&s, 601, 0xf);
 	assert_int_equal(alarms_count(s.alarms).silenced, 0);
 	KEYS('s', 'G', KEYC_ENTER);
@@ -265,11 +266,12 @@ other_moment(void **state)
 	crash_in(&then, BETA, "mail");
 	crash_in(&then, ALPHA, "web1");
 	KEYS('a', 'j');
-	assert_true(scene_shows(&s, "\n web1 crashed on alpha\n"));
+	assert_true(scene_shows_at_cursor(&s, "web1 crashed on alpha"));
 	KEYS('s');
 	app_rebind(&s.app, then.model, then.alarms);
 	KEYS(KEYC_ENTER);
-	assert_true(scene_shows(&s, "silenced until 14:24:22: web1 crashed"));
+	assert_true(scene_shows(&s, "web1 crashed on alpha (silenced until"));
+	assert_true(scene_shows(&s, "14:24:22)"));
 	assert_int_equal(alarms_count(then.alarms).silenced, 1);
 	assert_int_equal(alarms_count(s.alarms).silenced, 0);
 	/* One that is not there cannot be silenced. */

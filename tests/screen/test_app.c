@@ -466,7 +466,7 @@ old_events_have_a_date(void **state)
 	assert_false(scene_shows(&s, "\nuuuuuuuuuuuuuA"));
 	app_resize(&s.app, 50, 24);
 	KEYS('L');
-	assert_true(scene_shows(&s, "!! 09-21 14:14 something burns"));
+	assert_true(scene_shows(&s, "09-21 14:14  something burns"));
 	app_resize(&s.app, 80, 24);
 	KEYS(KEYC_ESC);
 	scene_go_to(&s, "alpha");
@@ -583,19 +583,31 @@ asks_the_backend(void **state)
 	assert_int_equal(s.app.ui.menu, MENU_NONE);
 }
 
+/* Its place on the screen, and its text. */
+static void
+selected_line(struct buf *out)
+{
+	struct canvas c;
+
+	canvas_init(&c, s.app.w, s.app.h);
+	app_draw(&s.app, &c);
+	buf_printf(out, "%d", c.cursor_y);
+	for (int x = 0; x < c.w; x++)
+		buf_printf(out, "%c", (char)canvas_at(&c, x, c.cursor_y)->cp[0]);
+	canvas_free(&c);
+}
+
 /* A scrolled log stays where it is while new lines come in above. */
 static void
 log_holds_still(void **state)
 {
-	const char *text = "delta: connected";
-	int was;
+	struct buf before = BUF_INIT(1 << 16), after = BUF_INIT(1 << 16);
 
 	(void)state;
 	app_resize(&s.app, 80, 9);
 	KEYS('L', 'j', 'j', 'j');
 	app_tick(&s.app, s.now, s.wall_ms);
-	assert_true(scene_shows(&s, text));
-	was = s.app.ui.layer[1].top;
+	selected_line(&before);
 	for (int i = 0; i < 5; i++) {
 		model_apply(s.model, &(struct event){ .type = EVENT_NOTE,
 			.host = EVENT_NO_HOST, .at = s.now,
@@ -603,8 +615,10 @@ log_holds_still(void **state)
 			.u.note = { NOTE_INFO, "something" } });
 		app_tick(&s.app, s.now, s.wall_ms);
 	}
-	assert_int_equal(s.app.ui.layer[1].top, was + 5);
-	assert_true(scene_shows(&s, text));
+	selected_line(&after);
+	assert_string_equal(after.p, before.p);
+	buf_free(&before);
+	buf_free(&after);
 }
 
 /* Also when the log is full, and its lines with it; and behind help. */
@@ -631,12 +645,12 @@ full_log_holds_still(void **state)
 		assert_true((i >= 100 && i < 150) ||
 		    scene_shows(&s, "the one"));
 	}
-	/* Forgotten in the end: then the oldest ones are shown. */
+	/* Forgotten in the end: then the cursor keeps its place in the list. */
 	for (int i = 0; i < MODEL_LOG_LEN; i++)
 		note(NOTE_INFO, "last");
 	app_tick(&s.app, s.now, s.wall_ms);
-	assert_int_equal(s.app.ui.layer[1].top, MODEL_LOG_LEN -
-	    app_layout(&s.app).body.h);
+	assert_false(scene_shows(&s, "the one"));
+	assert_true(scene_shows(&s, "▲"));
 }
 
 /* --- The keymap --------------------------------------------------------------------- */

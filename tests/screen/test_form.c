@@ -222,7 +222,8 @@ new_volume_goes_to_the_selected_pool(void **state)
 {
 	(void)state;
 	open_with("S");
-	SHOWS("prod/san  lvm  25% of 100G used, 75G free  on alpha,beta,gamma");
+	assert_true(scene_shows_at_cursor(&s, "25%  100G   75G"));
+	SHOWS("prod/san is a pool of type lvm on alpha,beta,gamma");
 	open_with("+");
 	scene_press(&s, "logs<Down>1G<Enter>y");
 	assert_non_null(s.app.fx.plan);
@@ -240,15 +241,15 @@ list_is_read_again_and_keeps_its_cursor(void **state)
 {
 	(void)state;
 	open_with("S");
-	scene_press(&s, "j");
-	SHOWS(">  data");
+	scene_press(&s, "<Right>j");
+	assert_true(scene_shows_at_cursor(&s, " data "));
 	assert_false(app_sheet_follow(&s.app));
 	scene_pass(&s, 11, (1U << SCENE_HOSTS) - 1);
 	assert_true(app_sheet_follow(&s.app));
 	assert_int_equal(s.app.fx.inventory.parts, WANT_POOLS);
 	answer("alpha\tvolume\t/dev/san/added\t1024\n" STORAGE);
 	SHOWS("added");
-	SHOWS(">  data");
+	assert_true(scene_shows_at_cursor(&s, " data "));
 }
 
 static void
@@ -297,12 +298,12 @@ backups_keep_their_row(void **state)
 	(void)state;
 	scene_press(&s, ":web1<Enter>H");
 	answer(backups);
-	SHOWS(">prod     web1  2024-02-29");
-	scene_press(&s, "<Down>f<Esc>");
+	assert_true(scene_shows_at_cursor(&s, "web1  2024-02-29"));
+	scene_press(&s, "<Right><Down>f<Esc>");
 	answer(backups);
-	SHOWS(">prod     web1  2024-02-28");
+	assert_true(scene_shows_at_cursor(&s, "web1  2024-02-28"));
 	scene_press(&s, "<Home>/web1<Enter>");
-	SHOWS(">prod     web1  2024-02-29");
+	assert_true(scene_shows_at_cursor(&s, "web1  2024-02-29"));
 }
 
 static void

@@ -21,12 +21,14 @@
 #include "tests/lib/fakecons.h"
 #include "tests/lib/guestvnc.h"
 #include "tests/lib/scene.h"
+#include "tests/lib/scene_failure.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_stats.h"
 #include "tui/term/input.h"
 #include "tui/views/alarms.h"
+#include "tui/views/listview.h"
 #include "tui/views/menu.h"
 #include "tui/table/table.h"
 #include "tui/views/tabs.h"
@@ -133,12 +135,10 @@ pos(void)
 		return (long)s.app.ui.menu_at;
 	if (s.app.ui.act.stage != ACT_NONE)
 		return s.app.ui.act.top;
-	if (view() == VIEW_ALARMS)
-		return (long)s.app.ui.alarm_row;
+	if (listview_is(view()))
+		return (long)app_layer(&s.app)->list.at;
 	if (view() == VIEW_STATS)
 		return (long)s.app.ui.stats.selected;
-	if (view() == VIEW_JOBS)
-		return (long)s.app.ui.job_row;
 	if (view() == VIEW_PLAN)
 		return (long)planning_row(&s.app.ui.planning);
 	return app_home_top(&s.app) ? (long)s.app.ui.sel_row :
@@ -163,6 +163,8 @@ last(void)
 		return (long)alarms_shown(&f, v) - 1;
 	if (view() == VIEW_STATS)
 		return STATS_DISK;
+	if (view() == VIEW_LOG)
+		return (long)model_log(s.model, 0)->seq - 1;
 	if (view() == VIEW_JOBS)
 		return (long)jobs_count(jobs) - 1;
 	if (view() == VIEW_PLAN)
@@ -450,6 +452,16 @@ EXPECT(console_sized, s.app.vmcon.fitted)
 EXPECT(console_again, s.app.vmcon.state == VMCON_OPENING &&
     !s.app.vmcon.log)
 EXPECT(console_log, s.app.vmcon.state == VMCON_OPENING && s.app.vmcon.log)
+#define LIST (app_layer(&s.app)->list)
+#define WAS_LIST (was.ui.layer[was.nlayers - 1].list)
+EXPECT(types_search, s.app.ui.searching && ui_context(&s.app.ui) == CTX_INPUT)
+EXPECT(found_later, LIST.at > WAS_LIST.at)
+EXPECT(found_earlier, LIST.at < WAS_LIST.at)
+EXPECT(rows_sorted, LIST.sort > 0 && WAS_LIST.sort == 0)
+EXPECT(rows_unsorted, LIST.sort == 0 && WAS_LIST.sort > 0)
+EXPECT(rows_inverted, LIST.invert && !WAS_LIST.invert)
+EXPECT(row_folded, scene_shows(&s, "▸"))
+EXPECT(row_unfolded, scene_shows(&s, "▾"))
 EXPECT(repaints, s.app.fx.repaint)
 EXPECT(suspends, s.app.fx.suspend)
 
@@ -635,6 +647,16 @@ static const struct expectation {
 	{ CMD_VMCONSOLE_SIZE, CTX_VMCONSOLE, "", console_sized },
 	{ CMD_VMCONSOLE_RETRY, CTX_VMCONSOLE_IDLE, "", console_again },
 	{ CMD_VMCONSOLE_LOG, CTX_VMCONSOLE_IDLE, "", console_log },
+	{ CMD_SEARCH, CTX_ANY, "", types_search },
+	{ CMD_FOUND_NEXT, CTX_ANY, "/e<Enter>", found_later },
+	{ CMD_FOUND_PREV, CTX_ANY, "/e<Enter>n", found_earlier },
+	{ CMD_ROWS_SORT_NEXT, CTX_ANY, "", rows_sorted },
+	{ CMD_ROWS_SORT_PREV, CTX_ANY, ".", rows_unsorted },
+	{ CMD_ROWS_INVERT, CTX_ANY, "", rows_inverted },
+	{ CMD_ROWS_FOLD, CTX_ANY, "/beta failed<Enter><Esc>", row_folded },
+	{ CMD_ROWS_UNFOLD, CTX_ANY, "/beta failed<Enter><Esc>[", row_unfolded },
+	{ CMD_ROWS_FOLD_ALL, CTX_ANY, "/beta failed<Enter><Esc>", row_folded },
+	{ CMD_ROWS_UNFOLD_ALL, CTX_ANY, "/beta failed<Enter><Esc>[", row_unfolded },
 	{ CMD_REDRAW, CTX_ANY, "", repaints },
 	{ CMD_SUSPEND, CTX_ANY, "", suspends },
 };
@@ -756,6 +778,8 @@ try(const struct binding *b, uint32_t key, enum context ctx)
 	}
 	teardown(NULL);
 	setup(NULL);
+	if (b->cmd >= CMD_ROWS_FOLD && b->cmd <= CMD_ROWS_UNFOLD_ALL)
+		scene_fail(&s); /* alarms fold into an incident */
 	go_to(ctx, e->first);
 	remember();
 	scene_keys(&s, (const uint32_t[]){ key, 0 });
@@ -825,6 +849,18 @@ has_inner_list(void)
 	return false;
 }
 
+/* One that is being typed goes with its line. */
+static int
+searches(void)
+{
+	const struct ui *ui = &s.app.ui;
+	int n = has_inner_list() && ui->list.outer_state.search[0] != '\0';
+
+	for (size_t i = 0; i + ui->searching < ui->nlayers; i++)
+		n += ui->layer[i].list.search[0] != '\0';
+	return n;
+}
+
 /* How much there is to peel. */
 static int
 layers(void)
@@ -835,7 +871,7 @@ layers(void)
 	    (ui->act.stage != ACT_NONE) +
 	    (ui->filter_typing || ui->command_typing) +
 	    (ui->filter.n > 0 && !ui->filter_typing) + (ui->marks.n > 0) +
-	    (ui->column_page != 0) + has_inner_list();
+	    (ui->column_page != 0) + has_inner_list() + searches();
 }
 
 static void

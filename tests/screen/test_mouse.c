@@ -96,10 +96,11 @@ rows_are_selected_and_opened(void **state)
 	/* The same after keys is a first click again. */
 	click("web1 ");
 	assert_int_equal(view(), VIEW_HOME);
-	/* Below the last row is nothing. */
+	/* Below the last row is no row. */
 	scene_type(&s, "/web1\r");
 	mouse(MOUSE_PRESS, 3, 18);
 	assert_string_equal(scene_selected(&s), "web1");
+	scene_press(&s, "1");
 	/* While a filter is typed, what it found can be clicked on. */
 	scene_type(&s, "/");
 	click("web1 ");
@@ -282,12 +283,12 @@ alarms_are_selected(void **state)
 	scene_find(&s, BETA, "mail")->reason = REASON_CRASH;
 	scene_pass(&s, 1, 0xf);
 	scene_press(&s, "a");
-	assert_int_equal(s.app.ui.alarm_row, 0);
+	assert_int_equal(app_layer(&s.app)->list.at, 0);
 	mouse(MOUSE_PRESS, 20, 4); /* the second line */
-	assert_int_equal(s.app.ui.alarm_row, 1);
+	assert_int_equal(app_layer(&s.app)->list.at, 1);
 	assert_int_equal(view(), VIEW_ALARMS);
 	mouse(MOUSE_PRESS, 20, 12); /* none */
-	assert_int_equal(s.app.ui.alarm_row, 1);
+	assert_int_equal(app_layer(&s.app)->list.at, 1);
 	assert_int_equal(view(), VIEW_ALARMS);
 	mouse(MOUSE_PRESS, 20, 3);
 	mouse(MOUSE_PRESS, 20, 3); /* again: to its row */

@@ -25,12 +25,12 @@ keys Down Enter
 wait_for '^ Host '
 keys q
 wait_for 'NAME.*STATE'
-keys Escape 6
+keys F6
 wait_for 'Sort by'
 keys Escape
 wait_gone 'Sort by'
-keys 6 # that Esc has closed the menu, so this is a tab
-wait_for 'Events, newest'
+keys Escape 6 # a digit is a tab, even after a spare Esc
+wait_for 'TIME +EVENT'
 keys 1
 keys / d n s
 wait_for '^/dns'
@@ -41,7 +41,7 @@ wait_for 'filter: dns'
 keys Escape
 wait_for 'web1 '
 keys L
-wait_for 'Events, newest'
+wait_for 'TIME +EVENT'
 keys q
 
 # --- Every size.

@@ -43,7 +43,7 @@ wait_for 'sandbox2 +no +[0-9]+ s ago +never +to spatz, manual'
 
 keys s
 wait_for 'KIND +NAME'
-keys / 'host zeisig' Enter f
+keys / zeisig Enter f
 wait_for 'Add a fence device'
 keys fence_apc Tab 10.0.9.1 Tab admin Tab s3cret Tab 3
 wait_for 'Password +\*{6}( |$)'
@@ -56,7 +56,7 @@ wait_for 'Cluster settings'
 keys auto
 confirm 'on_host_down = "auto"'
 wait_for 'lab +automatic failover, HA armed'
-keys Escape
+keys q
 wait_for 'p Protect '
 keys / sandbox2 Enter
 wait_for 'sandbox2 +yes .* to spatz, automatic'

@@ -21,13 +21,18 @@ listing_free(struct listing *l)
 void
 listing_row(struct listing *l)
 {
-	*X_APPEND(l->rows, l->n, l->cap) = (struct listing_row){ .n = 0 };
+	const struct listing_row *last = l->n > 0 ? &l->rows[l->n - 1] : NULL;
+	bool inner = last != NULL && (last->heading != NULL || last->inner);
+
+	*X_APPEND(l->rows, l->n, l->cap) =
+	    (struct listing_row){ .inner = inner };
 }
 
 void
 listing_heading(struct listing *l, const char *text)
 {
 	l->rows[l->n - 1].heading = arena_strdup(&l->mem, text);
+	l->rows[l->n - 1].inner = false;
 }
 
 void
@@ -67,6 +72,14 @@ listing_remedy(struct listing *l, const char *command)
 {
 	if (command[0] != '\0')
 		l->rows[l->n - 1].remedy = arena_strdup(&l->mem, command);
+}
+
+void
+listing_style(struct listing *l, enum style style)
+{
+	struct listing_row *r = &l->rows[l->n - 1];
+
+	r->styles[r->n - 1] = (uint8_t)style;
 }
 
 void

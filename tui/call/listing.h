@@ -7,6 +7,7 @@
 #include "core/base/arena.h"
 #include "core/base/buf.h"
 #include "tui/call/subject.h"
+#include "tui/term/style.h"
 
 /* A table that a command shows: as text, as JSON Lines, or as a screen. */
 
@@ -27,6 +28,12 @@ struct listing_row {
 	const char
 	    *remedy; /* the command line that Enter runs instead; or NULL */
 	struct subject about;
+	/* Only for the console. */
+	bool inner; /* it folds into the last row above it that is not */
+	uint8_t styles[LISTING_COLUMNS]; /* enum style */
+	const char *mark; /* two columns before the cells, such as "!!" */
+	enum style mark_style;
+	uint64_t id; /* the cursor follows it, in a view's own table */
 };
 
 /* In the console, the key runs this command on the selected row. */
@@ -39,7 +46,13 @@ struct listing {
 	const char *const *columns; /* in lower case; ends with NULL */
 	size_t shown; /* further columns are only in JSON; 0: none are */
 	const char *const
-	    *on_screen; /* the console's columns; NULL: the same */
+	    *on_screen;             /* the console's columns; NULL: the same */
+	const char *const *on_wide; /* those of a wide screen; or NULL */
+	const char *const *of_groups; /* of rows that are not inner; or NULL */
+	const char *meter; /* the column of per cents that gets a bar */
+	bool folded;       /* the console opens without the inner rows */
+	bool wraps;        /* the console's last column has sentences */
+	char summary[48];  /* beside the console's titles */
 	const struct listing_key *keys; /* or NULL */
 	const char *opens; /* the command that Enter runs; or NULL */
 	bool one_value;    /* as text, the shell prints only the last cell */
@@ -57,6 +70,7 @@ struct listing {
 void listing_free(struct listing *l);
 /* Begins a row, to which the next cells go. */
 void listing_row(struct listing *l);
+/* The rows that follow it are inner ones. */
 void listing_heading(struct listing *l, const char *text);
 void listing_detail(struct listing *l, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
@@ -77,6 +91,8 @@ void listing_number(struct listing *l, const char *text, const char *suffix,
 void listing_json_bool(struct listing *l, const char *name, bool value);
 void listing_json_word(struct listing *l, const char *name, const char *word);
 void listing_json_number(struct listing *l, const char *name, int64_t value);
+/* Of the last cell, in the console. */
+void listing_style(struct listing *l, enum style style);
 /* Whether the row stands out on the screen. */
 void listing_alert(struct listing *l, bool alert);
 

@@ -116,6 +116,7 @@ app_frame(const struct app *a)
 		.vncs = is_now ? &a->vncs : NULL,
 		.jobs = a->jobs,
 		.others = a->others,
+		.earlier = a->earlier,
 		.probes = a->probes,
 		.now = is_now ? a->now : a->ui.time.at,
 		.wall_ms = is_now ? a->wall_ms : a->ui.time.wall_ms,
@@ -322,28 +323,6 @@ refresh(struct app *a)
 
 /* --- Time ------------------------------------------------------------------------ */
 
-/* New entries come in above: what is being read stays where it is, also when
- * as many old ones are forgotten below. */
-static void
-hold_log(struct app *a)
-{
-	struct layer *l = &a->ui.layer[a->ui.nlayers - 1];
-	const struct log_entry *e = model_log(a->model, 0);
-	struct frame f = app_frame(a);
-	int most;
-
-	if (l->view != VIEW_LOG || e == NULL || e->seq == a->log_seq)
-		return;
-	if (l->top > 0) {
-		most = view_height(&f, l, a->w, a->ascii) -
-		    app_layout(a).body.h;
-		l->top += log_lines_since(&f, a->log_seq, a->w, a->ascii);
-		if (l->top > most)
-			l->top = most > 0 ? most : 0;
-	}
-	a->log_seq = e->seq;
-}
-
 void
 app_ready(struct app *a, struct mono now, int64_t wall_ms)
 {
@@ -366,7 +345,6 @@ app_tick(struct app *a, struct mono now, int64_t wall_ms)
 	clamp_top(a);
 	app_filters_follow(a);
 	app_vmconsole_follow(a);
-	hold_log(a);
 	app_plan_watch(a);
 	app_sheet_tick(a);
 	reader_tick(a);

@@ -39,7 +39,6 @@ enum time_wish {
 struct effects {
 	bool quit;
 	bool suspend;
-	bool esc_used; /* it closed something, so a digit after it is no F-key */
 	bool repaint;  /* paint the whole terminal anew */
 	bool control;  /* ask a backend: */
 	uint32_t host;
@@ -101,6 +100,7 @@ struct app {
 	const struct jobs *jobs; /* or NULL */
 	struct vmpast past;      /* before them */
 	const struct otherjobs *others; /* guard's and other consoles'; or NULL */
+	const struct earlier *earlier; /* jobs and alarms; or NULL */
 	const struct probes *probes; /* or NULL */
 	const struct prospects *prospects; /* of hosts' deaths; or NULL */
 	size_t probing;        /* so many questions are on their way */
@@ -135,7 +135,6 @@ struct app {
 	uint64_t counted_generation;
 	struct mono now;
 	int64_t wall_ms;
-	uint64_t log_seq;        /* the newest entry that its view was held at */
 	struct vmcon vmcon;
 	struct vncviews vncs;    /* VMs' screens that are open */
 	bool vmcon_alone;        /* leaving it is leaving the program */

@@ -5,6 +5,7 @@
 #include "core/alarms/alarm_advice.h"
 #include "core/base/buf.h"
 #include "tui/console/app_alarms.h"
+#include "tui/console/app_rows.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/command_remedy.h"
 #include "tui/views/alarms.h"
@@ -21,52 +22,13 @@ by(const struct app *a)
 
 /* --- The selection --------------------------------------------------------------- */
 
-static void
-select_row(struct app *a, const struct alarm *const v[], size_t n, size_t at)
-{
-	struct layout l = app_layout(a);
-
-	a->ui.alarm_row = at;
-	a->ui.alarm_sel = at < n ? v[at]->id : 0;
-	a->ui.alarm_top = (int)alarms_top(&a->ui, at, n, l.body.h);
-}
-
 /* The selected one, or NULL. */
 static const struct alarm *
 selected(struct app *a)
 {
-	const struct alarm *v[ALARMS_SHOWN_MAX];
 	struct frame f = app_frame(a);
-	size_t n = alarms_shown(&f, v), at = alarms_row(&a->ui, v, n);
 
-	select_row(a, v, n, at);
-	return n > 0 ? v[at] : NULL;
-}
-
-void
-app_alarms_move(struct app *a, long by_rows)
-{
-	const struct alarm *v[ALARMS_SHOWN_MAX];
-	struct frame f = app_frame(a);
-	size_t n = alarms_shown(&f, v);
-	long at = (long)alarms_row(&a->ui, v, n) + by_rows;
-
-	at = at >= (long)n ? (long)n - 1 : at;
-	select_row(a, v, n, at > 0 ? (size_t)at : 0);
-}
-
-bool
-app_alarms_click(struct app *a, int line)
-{
-	const struct alarm *v[ALARMS_SHOWN_MAX];
-	struct frame f = app_frame(a);
-	size_t n = alarms_shown(&f, v), at = alarms_row(&a->ui, v, n);
-
-	at = alarms_top(&a->ui, at, n, app_layout(a).body.h) + (size_t)line;
-	if (at >= n)
-		return false;
-	select_row(a, v, n, at);
-	return true;
+	return alarms_listed(&f, app_rows_settle(a));
 }
 
 /* Where the selected one was, whatever is there now: the next one to care
@@ -74,7 +36,7 @@ app_alarms_click(struct app *a, int line)
 static void
 stay(struct app *a)
 {
-	a->ui.alarm_sel = 0;
+	app_layer(a)->list.sel = 0;
 	selected(a);
 }
 
@@ -132,7 +94,9 @@ app_alarm_details_key(struct app *a, uint32_t key)
 	    b->cmd != CMD_ALARM_GO && b->cmd != CMD_ALARM_OPEN))
 		return false;
 	cmd_close(a);
-	a->ui.alarm_sel = a->ui.output_alarm;
+	if (app_layer(a)->view != VIEW_ALARMS)
+		app_push(a, VIEW_ALARMS, a->ui.sel);
+	app_layer(a)->list.sel = a->ui.output_alarm;
 	x = selected(a);
 	if (x == NULL || x->id != a->ui.output_alarm)
 		app_say(a, STYLE_STATUS, "It has ended.");
@@ -152,7 +116,7 @@ take_back(struct app *a, const struct alarm *x)
 
 	alarms_unack(a->alarms, id, a->now, a->wall_ms);
 	app_say(a, STYLE_WARN, "%.100s is no longer acknowledged.", x->name);
-	a->ui.alarm_sel = id;
+	app_layer(a)->list.sel = id;
 	selected(a);
 }
 

@@ -2,6 +2,17 @@
  * is the only place that knows their order. It never ends the program. */
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_search.h"
+
+static bool
+peel_search_line(struct app *a)
+{
+	if (!a->ui.searching)
+		return false;
+	app_line_close(a);
+	app_search_end(a);
+	return true;
+}
 
 static bool
 peel_filter_line(struct app *a)
@@ -67,11 +78,13 @@ peel_columns(struct app *a)
 }
 
 static bool (*const layers[])(struct app *a) = {
+	peel_search_line,
 	peel_filter_line,
 	peel_command_line,
 	app_seek_cancel,
 	app_action_leave,
 	peel_menu,
+	app_search_end,
 	peel_view,
 	peel_columns,
 	peel_filter,
@@ -82,10 +95,8 @@ void
 cmd_back(struct app *a)
 {
 	for (size_t i = 0; i < sizeof layers / sizeof layers[0]; i++)
-		if (layers[i](a)) {
-			a->fx.esc_used = true;
+		if (layers[i](a))
 			return;
-		}
 }
 
 void

@@ -41,10 +41,6 @@ void app_xenlog(struct app *a, uint32_t host); /* MODEL_NONE: says so */
 /* To the clipboard, from the selected row. */
 void app_copy(struct app *a, enum copy_what what);
 
-/* The alarms view's selection, and the choice from its menu. */
-void app_alarms_move(struct app *a, long rows);
-/* Selects what is on that line of the view; false: nothing is. */
-bool app_alarms_click(struct app *a, int line);
 /* What the menu before leaving offers. */
 void app_leave_choose(struct app *a, size_t i);
 /* Takes a reorganisation over, and shows its plan. False: why not is said. */
@@ -70,8 +66,6 @@ void app_plan_click(struct app *a, int line);
 bool app_plan_holds_key(struct app *a, uint32_t key);
 void app_goal_choose(struct app *a, size_t i); /* of its menus */
 void app_place_choose(struct app *a, size_t i);
-void app_jobs_move(struct app *a, long rows);
-bool app_jobs_click(struct app *a, int line);
 void app_silence(struct app *a, size_t choice);
 /* Selects the row, whatever is folded or filtered; false: there is none. */
 bool app_show_row(struct app *a, struct row_id id);

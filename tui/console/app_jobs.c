@@ -5,6 +5,7 @@
 #include "core/jobs/otherjobs.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_rows.h"
 #include "tui/views/menu.h"
 #include "tui/views/jobsview.h"
 
@@ -12,52 +13,15 @@ static const struct job *
 selected(struct app *a)
 {
 	struct frame f = app_frame(a);
-	const struct job *job;
 
 	if (app_layer(a)->view == VIEW_JOB)
 		return jobs_shown(&f, app_layer(a)->about.id);
-	a->ui.job_row = jobs_row(&f);
-	job = jobs_line(&f, a->ui.job_row);
-	a->ui.job_sel = job != NULL ? job->id : 0;
-	return job;
-}
-
-void
-app_jobs_move(struct app *a, long by)
-{
-	struct frame f = app_frame(a);
-	long n = (long)jobs_lines(&f);
-	long at = (long)jobs_row(&f) + by;
-	const struct job *job;
-
-	at = at >= n ? n - 1 : at;
-	a->ui.job_row = at > 0 ? (size_t)at : 0;
-	job = jobs_line(&f, a->ui.job_row);
-	a->ui.job_sel = job != NULL ? job->id : 0;
-	f = app_frame(a);
-	a->ui.job_top = (int)jobs_top(&f, app_layout(a).body.h);
-}
-
-bool
-app_jobs_click(struct app *a, int line)
-{
-	struct frame f = app_frame(a);
-	size_t at = jobs_top(&f, app_layout(a).body.h) + (size_t)line;
-	const struct job *job = jobs_line(&f, at);
-
-	if (job == NULL)
-		return false;
-	a->ui.job_row = at;
-	a->ui.job_sel = job->id;
-	return true;
+	return jobs_shown(&f, app_rows_settle(a));
 }
 
 void
 cmd_jobs(struct app *a)
 {
-	a->ui.job_sel = 0;
-	a->ui.job_row = 0;
-	a->ui.job_top = 0;
 	app_push(a, VIEW_JOBS, a->ui.sel);
 }
 

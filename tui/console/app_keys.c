@@ -5,6 +5,8 @@
 #include "tui/console/app_action_keys.h"
 #include "tui/console/app_action_menu.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_rows.h"
+#include "tui/console/app_search.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/app_stats.h"
 #include "tui/console/command_verb.h"
@@ -154,9 +156,6 @@ cmd_create(struct app *a)
 static void
 cmd_alarms(struct app *a)
 {
-	a->ui.alarm_sel = 0;
-	a->ui.alarm_row = 0;
-	a->ui.alarm_top = 0;
 	app_push(a, VIEW_ALARMS, a->ui.sel);
 }
 
@@ -322,6 +321,16 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_HELP] = cmd_help,
 	[CMD_HELP_SEARCH] = cmd_help_search,
 	[CMD_MORE] = cmd_more,
+	[CMD_SEARCH] = cmd_search,
+	[CMD_FOUND_NEXT] = cmd_found_next,
+	[CMD_FOUND_PREV] = cmd_found_prev,
+	[CMD_ROWS_SORT_NEXT] = cmd_rows_sort_next,
+	[CMD_ROWS_SORT_PREV] = cmd_rows_sort_prev,
+	[CMD_ROWS_INVERT] = cmd_rows_invert,
+	[CMD_ROWS_FOLD] = cmd_rows_fold,
+	[CMD_ROWS_UNFOLD] = cmd_rows_unfold,
+	[CMD_ROWS_FOLD_ALL] = cmd_rows_fold_all,
+	[CMD_ROWS_UNFOLD_ALL] = cmd_rows_unfold_all,
 	[CMD_LOG] = cmd_log,
 	[CMD_RECONNECT] = cmd_reconnect,
 	[CMD_XENLOG] = cmd_xenlog,
@@ -388,7 +397,9 @@ app_act(struct app *a, const struct binding *b)
 
 	if ((b->contexts & (unsigned)ctx) == 0 && (b->contexts & CTX_HOME))
 		app_home(a);
-	if ((b->contexts & (unsigned)ui_context(&a->ui)) == 0)
+	if (keymap_is_of_rows(b) && app_layer(a)->view == VIEW_LIST)
+		app_run(a, b->cmd);
+	else if ((b->contexts & (unsigned)ui_context(&a->ui)) == 0)
 		app_say(a, STYLE_WARN, "There is nothing here to %s.", b->name);
 	else
 		app_run(a, b->cmd);
@@ -410,7 +421,6 @@ app_key(struct app *a, uint32_t key)
 	const struct binding *b = keymap_find(&a->keys, ctx, key, a->demo);
 
 	memset(&a->fx, 0, sizeof a->fx);
-	a->fx.esc_used = key == KEYC_ESC && ctx != CTX_HOME; /* see cmd_back too */
 	a->clicked = a->awaiting = false;
 	a->ui.leaving = false;
 	/* The answer to the last key has been read. */

@@ -9,10 +9,11 @@
 #include <string.h>
 
 #include "core/query/query.h"
+#include "tui/console/app_search.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
 #include "tui/console/command_complete.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 #include "tui/widgets/histfile.h"
 
 /* --- What Tab offers in the filter ---------------------------------------------- */
@@ -112,14 +113,14 @@ cmd_command(struct app *a)
 void
 app_line_close(struct app *a)
 {
-	a->ui.filter_typing = a->ui.command_typing = false;
+	a->ui.filter_typing = a->ui.searching = a->ui.command_typing = false;
 	lineedit_free(&a->ui.line);
 }
 
 void
 cmd_accept(struct app *a)
 {
-	bool command = a->ui.command_typing;
+	bool command = a->ui.command_typing, search = a->ui.searching;
 	char text[LINEEDIT_MAX];
 
 	if (a->ui.act.stage != ACT_NONE) {
@@ -128,6 +129,11 @@ cmd_accept(struct app *a)
 	}
 	snprintf(text, sizeof text, "%s", a->ui.line.text);
 	app_line_close(a);
+	if (search) {
+		if (!listview_is(app_layer(a)->view)) /* for its answer */
+			app_search(a, text);
+		return;
+	}
 	if (!command) {
 		app_filter_set(a, text);
 		return;
@@ -142,7 +148,9 @@ cmd_accept(struct app *a)
 static void
 typed(struct app *a, bool changed)
 {
-	if (changed && a->ui.filter_typing)
+	if (changed && a->ui.searching)
+		app_search(a, a->ui.line.text);
+	else if (changed && a->ui.filter_typing)
 		app_filter_set(a, a->ui.line.text);
 	else if (changed && app_layer(a)->view == VIEW_HELP &&
 	    a->ui.command_typing && strncmp(a->ui.line.text, "help ", 5) == 0)

@@ -6,12 +6,13 @@
 
 #include <string.h>
 
+#include "tui/console/app_rows.h"
 #include "tui/console/app_sheet.h"
 #include "tui/views/menu.h"
 #include "tui/views/setup.h"
 #include "tui/table/table.h"
 #include "tui/views/tabs.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 
 enum { WHEEL_ROWS = 3, DOUBLE_CLICK_MS = 600 };
 
@@ -140,35 +141,6 @@ click_menu(struct app *a, const struct layout *l, struct mouse m)
 	act(a, columns ? "column-toggle" : "choose");
 }
 
-/* The second click on an alarm leads to where it is. */
-static void
-click_alarm(struct app *a, const struct layout *l, struct mouse m, bool again)
-{
-	uint64_t was = a->ui.alarm_sel;
-
-	if (!rect_has(l->body, m.x, m.y) ||
-	    !app_alarms_click(a, m.y - l->body.y))
-		return;
-	if (again && a->ui.alarm_sel == was)
-		act(a, "go-to-row");
-	else
-		a->clicked = true;
-}
-
-static void
-click_job(struct app *a, const struct layout *l, struct mouse m, bool again)
-{
-	uint64_t was = a->ui.job_sel;
-
-	if (!rect_has(l->body, m.x, m.y) ||
-	    !app_jobs_click(a, m.y - l->body.y))
-		return;
-	if (again && a->ui.job_sel == was)
-		act(a, "job-details");
-	else
-		a->clicked = true;
-}
-
 static void
 click_step(struct app *a, const struct layout *l, struct mouse m)
 {
@@ -176,19 +148,20 @@ click_step(struct app *a, const struct layout *l, struct mouse m)
 		app_plan_click(a, m.y - l->body.y);
 }
 
+/* The second click on an alarm leads to where it is. */
 static void
-click_list(struct app *a, const struct layout *l, struct mouse m, bool again)
+click_list(struct app *a, struct mouse m, bool again)
 {
-	size_t row = list_row_at(l, &a->ui, m.y);
+	enum view_id view = app_layer(a)->view;
 
-	if (row == SIZE_MAX)
+	if (!app_rows_click(a, m, again))
 		return;
-	if (again && row == a->ui.list.row) {
+	if (view == VIEW_ALARMS)
+		act(a, "go-to-row");
+	else if (view == VIEW_JOBS)
+		act(a, "job-details");
+	else if (view == VIEW_LIST)
 		app_key(a, KEYC_ENTER);
-		return;
-	}
-	a->ui.list.row = row;
-	a->clicked = true;
 }
 
 static void
@@ -272,12 +245,8 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 		click_tab(a, l, m.x);
 	else if (app_layer(a)->view == VIEW_FORM)
 		app_form_click(a, m.x, m.y);
-	else if (app_layer(a)->view == VIEW_LIST)
-		click_list(a, l, m, again);
-	else if (ctx == CTX_ALARMS)
-		click_alarm(a, l, m, again);
-	else if (ctx == CTX_JOBS)
-		click_job(a, l, m, again);
+	else if (listview_is(app_layer(a)->view))
+		click_list(a, m, again);
 	else if (ctx == CTX_PLAN)
 		click_step(a, l, m);
 	else if (app_home_top(a))

@@ -3,10 +3,10 @@
 #include "tui/console/app_action_keys.h"
 #include "tui/console/app_action_menu.h"
 #include "tui/console/app_cmd.h"
-#include "tui/console/app_sheet.h"
+#include "tui/console/app_rows.h"
 #include "tui/console/app_stats.h"
 #include "tui/views/menu.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 
 /* --- Moving ---------------------------------------------------------------------- */
 
@@ -37,16 +37,8 @@ app_move(struct app *a, long by)
 		app_action_move(a, by);
 		return;
 	}
-	if (a->ui.menu == MENU_NONE && app_layer(a)->view == VIEW_ALARMS) {
-		app_alarms_move(a, by);
-		return;
-	}
-	if (a->ui.menu == MENU_NONE && app_layer(a)->view == VIEW_JOBS) {
-		app_jobs_move(a, by);
-		return;
-	}
-	if (a->ui.menu == MENU_NONE && app_layer(a)->view >= VIEW_LIST) {
-		app_list_move(a, by);
+	if (a->ui.menu == MENU_NONE && listview_is(app_layer(a)->view)) {
+		app_rows_move(a, by);
 		return;
 	}
 	if (a->ui.menu == MENU_NONE && app_layer(a)->view == VIEW_PLAN) {
@@ -108,6 +100,9 @@ page(const struct app *a)
 {
 	int lines = app_layout(a).body.h;
 
+	if (a->ui.menu == MENU_NONE && a->ui.act.stage == ACT_NONE &&
+	    listview_is(a->ui.layer[a->ui.nlayers - 1].view))
+		return app_rows_page(a);
 	return lines > 2 ? lines - 1 : 1;
 }
 

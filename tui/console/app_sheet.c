@@ -7,6 +7,7 @@
 #include "core/model/services.h"
 #include "tui/console/app_browser.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_rows.h"
 #include "tui/console/command_remedy.h"
 #include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
@@ -89,12 +90,16 @@ reverse_runs(struct listing *t,
 	}
 }
 
-/* The shell prints the newest last. The stores keep their order. */
+/* The shell prints the newest last. The stores keep their order. A VM's other
+ * backups fold into the row of its newest. */
 static void
 put_newest_backups_first(struct listing *t)
 {
 	reverse_runs(t, are_backups_of_one_vm);
 	reverse_runs(t, are_copies_of_one_backup);
+	for (size_t i = 1; i < t->n; i++)
+		t->rows[i].inner |= are_backups_of_one_vm(&t->rows[i - 1].about,
+		    &t->rows[i].about);
 }
 
 /* Its newest backup; else its last row. */
@@ -133,7 +138,7 @@ fill_list(struct app *a)
 	listing_free(&old);
 	select_vm(s);
 	app_browser_settle(s);
-	app_list_move(a, 0);
+	app_rows_settle(a);
 }
 
 /* Never over a dialog or a guest's console, whose keys it would take. */
@@ -200,7 +205,11 @@ app_list_show(struct app *a, struct verb_call *call)
 	*s = (struct sheet_list){ .call = *call,
 		.outer = s->outer,
 		.outer_table = s->outer_table,
-		.outer_row = s->outer_row };
+		.outer_row = s->outer_row,
+		.outer_state = s->outer_state };
+	for (size_t i = 0; i < a->ui.nlayers; i++)
+		if (a->ui.layer[i].view == VIEW_LIST)
+			a->ui.layer[i].list = (struct liststate){ .sel = 0 };
 	*call = (struct verb_call){ .verb = NULL };
 	read_list(a);
 }
@@ -225,6 +234,7 @@ app_list_open(struct app *a, struct verb_call *call)
 		s->outer = s->call;
 		s->outer_table = s->table;
 		s->outer_row = s->row;
+		s->outer_state = app_layer(a)->list;
 		s->table = (struct listing){ .rows = NULL };
 		s->call = (struct verb_call){ .verb = NULL };
 	}
@@ -233,53 +243,6 @@ app_list_open(struct app *a, struct verb_call *call)
 		snprintf(s->vm, sizeof s->vm, "%s", row.vm->name);
 	if (!inner)
 		app_push(a, VIEW_LIST, a->ui.sel);
-}
-
-void
-app_list_move(struct app *a, long by)
-{
-	struct sheet_list *s = &a->ui.list;
-	long at = (long)s->row + by, last = (long)s->table.n - 1;
-
-	at = at < last ? at : last;
-	s->row = at > 0 ? (size_t)at : 0;
-}
-
-static bool
-has_words(const struct listing *t, const struct listing_row *row,
-    const char *words)
-{
-	struct buf line = BUF_INIT(APP_OUTPUT_MAX);
-	bool has;
-
-	listing_line(&line, t, row);
-	buf_printf(&line, " %s", row->heading != NULL ? row->heading : "");
-	has = words_occur(words, line.p);
-	buf_free(&line);
-	return has;
-}
-
-void
-app_list_find(struct app *a, const char *words)
-{
-	struct sheet_list *s = &a->ui.list;
-
-	if (app_layer(a)->view != VIEW_LIST) {
-		app_say(a, STYLE_WARN,
-		    "This searches a list, such as that of the backups.");
-		return;
-	}
-	if (words[0] != '\0')
-		snprintf(s->sought, sizeof s->sought, "%s", words);
-	for (size_t i = 1; i <= s->table.n; i++) {
-		size_t row = (s->row + i) % s->table.n;
-
-		if (has_words(&s->table, &s->table.rows[row], s->sought)) {
-			s->row = row;
-			return;
-		}
-	}
-	app_say(a, STYLE_WARN, "No row has \"%s\".", s->sought);
 }
 
 static bool
@@ -302,9 +265,19 @@ list_key(struct app *a, uint32_t key)
 			command = k->command;
 	if (command != NULL)
 		command_choose(a, verb_match(a->verbs, command, NULL));
-	else if (key == '/')
-		app_command_line(a, "find ");
-	return command != NULL || key == '/';
+	return command != NULL;
+}
+
+/* The keys that every list has, as far as the table has left them free. */
+static bool
+rows_key(struct app *a, uint32_t key)
+{
+	const struct binding *b = keymap_find(&a->keys, CTX_ALARMS, key, false);
+
+	if (!keymap_is_of_rows(b))
+		return key == KEYC_ENTER && app_rows_toggle(a);
+	app_run(a, b->cmd);
+	return true;
 }
 
 static bool
@@ -314,12 +287,14 @@ close_inner(struct app *a, const struct binding *b)
 	struct verb_call outer = s->outer;
 
 	if (b == NULL || (b->cmd != CMD_CLOSE && b->cmd != CMD_BACK) ||
-	    outer.verb == NULL)
+	    outer.verb == NULL ||
+	    (b->cmd == CMD_BACK && app_layer(a)->list.search[0] != '\0'))
 		return false;
 	s->outer = (struct verb_call){ .verb = NULL };
 	app_list_show(a, &outer);
 	s->table = s->outer_table;
 	s->row = s->outer_row;
+	app_layer(a)->list = s->outer_state;
 	s->outer_table = (struct listing){ .rows = NULL };
 	return true;
 }
@@ -329,10 +304,16 @@ app_sheet_key(struct app *a, const struct binding *b, uint32_t key)
 {
 	if (app_layer(a)->view == VIEW_FORM && a->ui.act.stage == ACT_NONE)
 		return app_form_key(a, b, key);
-	return app_layer(a)->view == VIEW_LIST &&
-	    ui_context(&a->ui) == CTX_OUTPUT &&
-	    (app_browser_key(a, b, key) || close_inner(a, b) ||
-		list_key(a, key));
+	if (app_layer(a)->view != VIEW_LIST || ui_context(&a->ui) != CTX_OUTPUT)
+		return false;
+	if (app_browser_key(a, b, key) || close_inner(a, b) || list_key(a, key))
+		return true;
+	if (b != NULL && b->cmd != CMD_SIDE_LEFT && b->cmd != CMD_SIDE_RIGHT)
+		return false;
+	if (!rows_key(a, key))
+		return false;
+	reader_touch(a, true);
+	return true;
 }
 
 static bool

@@ -7,7 +7,6 @@
 void app_list_open(struct app *a, struct verb_call *call);
 /* The same, in place of the list that is shown. */
 void app_list_show(struct app *a, struct verb_call *call);
-void app_list_move(struct app *a, long by);
 /* Whether one of the two screens has used the key. b may be NULL. */
 bool app_sheet_key(struct app *a, const struct binding *b, uint32_t key);
 /* Each turn; whether anything has changed. It may set fx.inventory. */
@@ -21,8 +20,5 @@ void cmd_services(struct app *a);
 /* Before each frame: renews a table that comes from the model alone, and opens
  * guard's pop-ups. */
 void app_sheet_tick(struct app *a);
-
-/* Selects the next row that has the words; without any, those of last time. */
-void app_list_find(struct app *a, const char *words);
 
 #endif

@@ -215,7 +215,9 @@ carry_alarms(struct app *a, const struct alarms *to)
 {
 	struct ui *ui = &a->ui;
 
-	ui->alarm_sel = carry_alarm(ui->alarm_sel, a->alarms, to);
+	for (struct layer *l = ui->layer; l < ui->layer + ui->nlayers; l++)
+		if (l->view == VIEW_ALARMS)
+			l->list.sel = carry_alarm(l->list.sel, a->alarms, to);
 	ui->menu_alarm = carry_alarm(ui->menu_alarm, a->alarms, to);
 	if (ui->menu == MENU_SILENCE && ui->menu_alarm == 0)
 		ui->menu = MENU_NONE;
@@ -224,7 +226,6 @@ carry_alarms(struct app *a, const struct alarms *to)
 void
 app_rebind(struct app *a, const struct model *to, struct alarms *alarms)
 {
-	const struct log_entry *newest = model_log(to, 0);
 	struct ui *ui = &a->ui;
 
 	if (to == a->model)
@@ -239,7 +240,6 @@ app_rebind(struct app *a, const struct model *to, struct alarms *alarms)
 	ui->anchor = ui->sel;
 	a->model = to;
 	a->alarms = alarms;
-	a->log_seq = newest != NULL ? newest->seq : 0;
 	a->lost = ui->sel.kind == ROW_VM && ui->sel.id == MODEL_NONE;
 	app_filter_facts(a);
 	app_remake(a);

@@ -9,14 +9,16 @@
 void
 app_push(struct app *a, enum view_id view, struct row_id about)
 {
-	const struct log_entry *newest = model_log(a->model, 0);
 	struct layer *l;
 
+	if (a->ui.searching) /* an answer came while its words were typed */
+		app_line_close(a);
 	if (view == VIEW_DETAIL && about.kind == ROW_VM && a->ui.time.mode == TIME_NOW)
 		a->fx.inventory.parts = WANT_POOLS; /* for its disks */
 	if (app_layer(a)->view == view) {
 		app_layer(a)->about = about;
 		app_layer(a)->top = 0;
+		app_layer(a)->list = (struct liststate){ .sel = 0 };
 		return;
 	}
 	if (a->ui.nlayers == UI_LAYERS)
@@ -25,8 +27,6 @@ app_push(struct app *a, enum view_id view, struct row_id about)
 	*l = (struct layer){ .view = view, .about = about,
 		.about_view = app_layer(a)->view };
 	a->ui.nlayers++;
-	if (view == VIEW_LOG && newest != NULL)
-		a->log_seq = newest->seq;
 }
 
 void

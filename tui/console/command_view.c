@@ -5,7 +5,7 @@
 
 #include "core/base/suggest.h"
 #include "tui/console/app_cmd.h"
-#include "tui/console/app_sheet.h"
+#include "tui/console/app_search.h"
 #include "tui/console/command.h"
 #include "tui/console/command_complete.h"
 #include "tui/console/command_verb.h"
@@ -206,8 +206,8 @@ const struct verb screen_filter = {
 const struct verb screen_find = {
 	.name = "find",
 	.args = "[WORD...]",
-	.help = "go to the next row of a list that has these words",
-	.open = app_list_find,
+	.help = "search the list or the text for these words",
+	.open = app_search,
 };
 
 const struct verb screen_save_filter = {

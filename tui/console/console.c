@@ -376,6 +376,7 @@ leave(struct console *c)
 	if (c->app.prospects != NULL)
 		foresight_close(&c->foresight);
 	timelines_stop(&c->timelines);
+	earlier_free(&c->earlier);
 	historyin_close(&c->history_in);
 	travel_free(&c->travel);
 	app_free(&c->app);

@@ -12,6 +12,7 @@
 #include "tui/session/timelines.h"
 #include "tui/term/canvas.h"
 #include "tui/console/console.h"
+#include "tui/session/earlier.h"
 #include "tui/session/editing.h"
 #include "tui/session/foresight.h"
 #include "tui/console/guide.h"
@@ -36,6 +37,9 @@ struct console {
 	struct foresight foresight;
 	struct historyin history_in;
 	struct timelines timelines;
+	struct earlier earlier;
+	bool shows_jobs, shows_log; /* so it has been asked for */
+	uint64_t shown_earlier;
 	struct poolread poolread;
 	struct admitting admitting;
 	struct guarding guarding; /* of the demo */

@@ -23,6 +23,8 @@ take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
 
 	if (query == c->past)
 		vmpast_add(&c->app.past, v, n, model_conf(c->app.model));
+	if (query == c->earlier.query)
+		earlier_take_jobs(&c->earlier, v, n, work_jobs(c->o->work), error);
 	if (query != c->query)
 		return;
 	app_history_came(&c->app, v, n, error);
@@ -60,6 +62,8 @@ console_work_listen(struct console *c)
 	    .rows = take_rows, .alarm = take_alarm, .arg = c });
 	c->past = work_query(c->o->work, &(struct ledger_filter){ .limit =
 	    APP_HISTORY_JOBS });
+	earlier_init(&c->earlier, model_conf(c->app.model), loop_wall_ms());
+	c->app.earlier = &c->earlier;
 }
 
 /* --- What keys want of them ------------------------------------------------------ */
@@ -202,6 +206,27 @@ shows_jobs(const struct app *a)
 	    jobs_open_plan(&f) != NULL;
 }
 
+/* Each time that the jobs or the log are opened, and only then. */
+static void
+read_earlier(struct console *c)
+{
+	enum view_id view = app_layer(&c->app)->view;
+	bool log = view == VIEW_LOG;
+	bool jobs = log || view == VIEW_JOBS || (view == VIEW_JOB && c->shows_jobs);
+
+	if (jobs && !c->shows_jobs)
+		earlier_ask_jobs(&c->earlier, c->o->work);
+	if (log && !c->shows_log)
+		earlier_ask_alarms(&c->earlier, c->o->wiring);
+	c->shows_jobs = jobs;
+	c->shows_log = log;
+	if (c->shown_earlier == c->earlier.changes)
+		return;
+	c->shown_earlier = c->earlier.changes;
+	reader_touch(&c->app, false);
+	c->dirty = true;
+}
+
 /* Jobs go on whatever is shown. */
 void
 console_work_turn(struct console *c, struct mono *deadline)
@@ -212,6 +237,7 @@ console_work_turn(struct console *c, struct mono *deadline)
 	if (c->o->work == NULL)
 		return;
 	work_follow_others(c->o->work, shows_jobs(&c->app));
+	read_earlier(c);
 	work_turn(c->o->work, deadline);
 	c->app.others = work_others(c->o->work);
 	c->app.no_work = work_failure(c->o->work);

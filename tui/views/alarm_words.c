@@ -154,6 +154,29 @@ put_remedy(struct buf *out, const struct alarm *x, const struct frame *f)
 }
 
 void
+alarm_advise(struct buf *out, const struct alarm *x, const struct frame *f)
+{
+	const struct remedy r = alarm_remedy(f->alarms, x, f->model);
+	const struct incident *i = alarms_incident_of(f->alarms, x);
+	char text[REMEDY_TEXT], event[INCIDENT_TEXT];
+
+	if (x->state != ALARM_ENDED && r.id != REMEDY_NONE)
+		buf_printf(out, "Next: %s\n", remedy_text(text, &r, ":", f->model));
+	if (i != NULL && x->kind == ALARM_INCIDENT) {
+		incident_report(out, i, f->alarms, f->model);
+		return;
+	}
+	if (i != NULL)
+		buf_printf(out, "It follows from an incident: %s.\n",
+		    incident_event(event, i, f->model));
+	else if (x->cause == CAUSE_ABSENCE)
+		buf_puts(out, "It follows from a host's outage or maintenance.\n");
+	put_times(out, x, f);
+	if (x->state != ALARM_ENDED)
+		put_advice(out, x, f->model);
+}
+
+void
 alarm_explain(struct buf *out, const struct alarm *x, const struct frame *f)
 {
 	const struct incident *i = alarms_incident_of(f->alarms, x);

@@ -15,11 +15,8 @@ enum { ALARMS_SHOWN_MAX = ALARMS_LIVE_MAX + ALARMS_ENDED_MAX };
 /* What the view lists, in its order. */
 size_t alarms_shown(const struct frame *f,
     const struct alarm *v[ALARMS_SHOWN_MAX]);
-/* Index of the selected one of the n; where it would be when it is gone. */
-size_t alarms_row(const struct ui *ui, const struct alarm *const v[],
-    size_t n);
-/* The first line shown so that the one at is seen. */
-size_t alarms_top(const struct ui *ui, size_t at, size_t n, int lines);
+/* The one of them with that id; or NULL. */
+const struct alarm *alarms_listed(const struct frame *f, uint64_t id);
 
 enum style alarm_style(const struct alarm *x);
 const char *alarm_mark(const struct alarm *x); /* "!!", "! ", "  " */
@@ -28,8 +25,8 @@ const char *alarm_mark(const struct alarm *x); /* "!!", "! ", "  " */
 struct buf;
 void alarm_explain(struct buf *out, const struct alarm *x, const struct frame *f);
 
-/* The selected one in full, for the status line; false: there is none. */
-bool alarms_status(const struct frame *f, char *out, size_t size);
+/* The same for the list, which has its sentence and other keys. */
+void alarm_advise(struct buf *out, const struct alarm *x, const struct frame *f);
 
 /* How long an alarm may be silenced, as a menu. */
 struct silence {

@@ -10,7 +10,7 @@
 #include "core/model/vmaddress.h"
 #include "tui/table/rows.h"
 #include "tui/table/table.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 
 const char *
 copy_name(enum copy_what what)
@@ -161,6 +161,25 @@ put_output(struct buf *out, const char *p)
 	}
 }
 
+/* The rows that the search and the folds leave. */
+static bool
+put_list(struct buf *out, const struct frame *f)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct listview v;
+
+	listview_open(&v, f);
+	for (size_t i = 0; i < v.n; i++) {
+		listing_line(&text, v.table, v.v[i].row);
+		buf_puts(&text, "\n");
+	}
+	listview_close(&v);
+	if (v.n > 0)
+		put_output(out, text.p);
+	buf_free(&text);
+	return v.n > 0;
+}
+
 bool
 copy_view(struct buf *out, const struct frame *f, const struct layer *l,
     int width)
@@ -168,6 +187,8 @@ copy_view(struct buf *out, const struct frame *f, const struct layer *l,
 	const struct view *v = views[l->view];
 	struct doc d;
 
+	if (listview_is(l->view))
+		return put_list(out, f);
 	if (v->build == NULL)
 		return false;
 	if (l->view == VIEW_OUTPUT) {

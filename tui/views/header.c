@@ -14,7 +14,6 @@
 #include "tui/table/rows.h"
 #include "tui/term/input.h"
 #include "tui/term/text.h"
-#include "tui/views/alarms.h"
 #include "tui/views/timebar.h"
 #include "tui/views/view.h"
 #include "tui/widgets/doc.h"
@@ -286,7 +285,7 @@ more_totals(struct canvas *c, struct rect *r, const struct sum *s)
 struct head {
 	const char *title;
 	char marks[48], hosts[48], right[96], jobs[48], ifs[48], vncs[32];
-	char room[96], ha[NOTICE_TEXT];
+	char room[96], ha[NOTICE_TEXT], maintenance[48];
 };
 
 /* How many are marked, and how many of them one does not see. */
@@ -342,6 +341,19 @@ vncs_text(char *out, size_t size, const struct frame *f)
 		snprintf(out, size, "%zu VNC", f->vncs->n);
 }
 
+/* A host that is kept empty answers, but takes no VM, even in a failover. */
+static void
+maintenance_text(char *out, size_t size, const struct model *m, bool brief)
+{
+	size_t n = 0;
+
+	FOR_EACH_HOST (h, m)
+		n += host_kept_empty(h);
+	out[0] = '\0';
+	if (n > 0)
+		snprintf(out, size, brief ? "%zu maint" : "%zu in maintenance", n);
+}
+
 /* With each step less is left of what is no trouble. */
 static void
 make_head(struct head *h, const struct frame *f, int step)
@@ -354,6 +366,7 @@ make_head(struct head *h, const struct frame *f, int step)
 	marks_text(h->marks, sizeof h->marks, f, step > 1);
 	jobs_text(h->jobs, sizeof h->jobs, f);
 	vncs_text(h->vncs, sizeof h->vncs, f);
+	maintenance_text(h->maintenance, sizeof h->maintenance, f->model, step > 0);
 	ifs_text(h->ifs, sizeof h->ifs, &f->ui->supposed, step > 0);
 	snprintf(h->hosts, sizeof h->hosts, step < 2 ? "hosts %u/%u" :
 	    "%u/%u", s->live, s->hosts);
@@ -377,6 +390,7 @@ head_width(const struct head *h, const struct header_trouble *t, size_t n)
 	w += h->jobs[0] != '\0' ? (int)strlen(h->jobs) + 2 : 0;
 	w += h->vncs[0] != '\0' ? (int)strlen(h->vncs) + 2 : 0;
 	w += h->ifs[0] != '\0' ? utf8_columns(h->ifs) + 2 : 0;
+	w += h->maintenance[0] != '\0' ? (int)strlen(h->maintenance) + 2 : 0;
 	w += h->room[0] != '\0' ? (int)strlen(h->room) + 2 : 0;
 	w += h->ha[0] != '\0' ? (int)strlen(h->ha) + 2 : 0;
 	w += h->right[0] != '\0' ? 2 : 0;
@@ -417,6 +431,7 @@ header_draw(struct canvas *c, struct rect r, const struct frame *f)
 	part(c, &r, STYLE_HEADER, h.marks);
 	part(c, &r, n > 0 && t[0].style == STYLE_ALARM ? STYLE_HEADER :
 	    hosts_style(f), h.hosts);
+	part(c, &r, STYLE_HEADER_BUSY, h.maintenance);
 	ha_part(c, &r, f);
 	all = totals(c, &r, f);
 	modes(text, sizeof text, f);
@@ -429,12 +444,18 @@ header_draw(struct canvas *c, struct rect r, const struct frame *f)
 enum { ROOM_FOUND = 10 }; /* for how many were found, at the least */
 
 static bool
+is_searched(const struct ui *ui)
+{
+	return ui->layer[ui->nlayers - 1].list.search[0] != '\0';
+}
+
+static bool
 filter_line(struct canvas *c, struct rect r, const struct frame *f)
 {
 	const struct ui *ui = f->ui;
 	int used;
 
-	if (!ui->filter_typing && ui->filter.n == 0)
+	if (!ui->filter_typing && (ui->filter.n == 0 || is_searched(ui)))
 		return false;
 	canvas_fill(c, r, STYLE_INPUT, ' ');
 	used = canvas_text(c, r.x, r.y, r.w, STYLE_INPUT,
@@ -445,6 +466,11 @@ filter_line(struct canvas *c, struct rect r, const struct frame *f)
 	else
 		used += canvas_text(c, r.x + used, r.y,
 		    r.w - used - ROOM_FOUND, STYLE_INPUT, ui->filter_text);
+	if (ui->searching) {
+		canvas_text(c, r.x + used + 2, r.y, r.w - used - 3,
+		    ui->msg_style, ui->msg);
+		return true;
+	}
 	used += canvas_printf(c, r.x + used + 2, r.y, r.w - used - 3,
 	    STYLE_INPUT, "%zu VM%s", f->rows->matches,
 	    f->rows->matches == 1 ? "" : "s");
@@ -560,10 +586,7 @@ status_line(struct canvas *c, struct rect r, const struct frame *f)
 	bool home = f->ui->nlayers == 1;
 	char text[1600];
 
-	if (f->ui->layer[f->ui->nlayers - 1].view == VIEW_ALARMS &&
-	    alarms_status(f, text, sizeof text))
-		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_STATUS, text);
-	else if (fresh != NULL && f->ui->filter.n > 0)
+	if (fresh != NULL && f->ui->filter.n > 0)
 		draw_event(c, r, f, fresh);
 	else if (filter_line(c, r, f) || (home && is_failing_over(f)))
 		return;

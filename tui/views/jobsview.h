@@ -10,18 +10,10 @@
 
 /* What those files share that show jobs. */
 
-/* Index of the selected one as the view lists them, the newest first; where it
- * would be when it is gone. */
-size_t jobs_row(const struct frame *f);
-size_t jobs_lines(const struct frame *f);
 /* By its id, whoever runs it; or NULL. */
 const struct job *jobs_shown(const struct frame *f, uint64_t id);
 /* The newest one of a plan that is not over; or NULL. */
 const struct job *jobs_open_plan(const struct frame *f);
-/* The job of a line; NULL: there is none. */
-const struct job *jobs_line(const struct frame *f, size_t line);
-/* The first line shown so that the selected one is seen. */
-size_t jobs_top(const struct frame *f, int lines);
 
 /* How long a job waits already, at most how long, and until which VMs are ready:
  * "45 of 120 s for db1 (tcp:5432)"; or why its next step cannot begin: "because

@@ -1,5 +1,5 @@
 /* The keymap. F-keys have letters as twins, since terminals and screens eat
- * some of them; Esc and a digit is an F-key too (input.c). */
+ * some of them. */
 #include "tui/views/keymap.h"
 
 #include <stdio.h>
@@ -333,6 +333,26 @@ const struct binding keymap_defaults[] = {
 	    "only show what would run where", "Dry run", false },
 	{ { KEYC_ESC }, CMD_BACK, CTX_ACT_LINE, "word-back",
 	    "cancel the action", "Cancel", false },
+	{ { '/' }, CMD_SEARCH, CTX_ROWS | CTX_PAGES, "search",
+	    "search for words; Esc ends the search", "Find", false },
+	{ { 'n' }, CMD_FOUND_NEXT, CTX_PAGES, "search-next",
+	    "to the next line that has them", NULL, false },
+	{ { 'N' }, CMD_FOUND_PREV, CTX_PAGES, "search-previous",
+	    "to the previous one", NULL, false },
+	{ { '>', '.' }, CMD_ROWS_SORT_NEXT, CTX_ROWS, "list-sort-next",
+	    "sort by the next column", "Sort", false },
+	{ { '<', ',' }, CMD_ROWS_SORT_PREV, CTX_ROWS, "list-sort-previous",
+	    "sort by the previous column", NULL, false },
+	{ { 'I' }, CMD_ROWS_INVERT, CTX_ROWS, "list-invert",
+	    "reverse the order", NULL, false },
+	{ { KEYC_LEFT, '-' }, CMD_ROWS_FOLD, CTX_ALARMS, "list-fold",
+	    "hide the rows inside this one", NULL, false },
+	{ { KEYC_RIGHT, '=' }, CMD_ROWS_UNFOLD, CTX_ALARMS, "list-unfold",
+	    "show them", NULL, false },
+	{ { '[' }, CMD_ROWS_FOLD_ALL, CTX_ALARMS, "list-fold-all",
+	    "fold all rows", NULL, false },
+	{ { ']' }, CMD_ROWS_UNFOLD_ALL, CTX_ALARMS, "list-unfold-all",
+	    "unfold all rows", NULL, false },
 	{ { 'M' }, CMD_XENLOG, CTX_HOME | CTX_DETAIL, "xen-log",
 	    "Xen's own log on that host, as xl dmesg shows it", NULL, false },
 	{ { KEYC_F(8), 'r' }, CMD_XENLOG, CTX_XENLOG, "ask-again",

@@ -52,6 +52,9 @@ enum command {
 	CMD_PLAN_RUN, CMD_FAILOVER, CMD_STORAGE, CMD_BACKUPS, CMD_SERVICES,
 	CMD_PROTECTION, CMD_SETTINGS,
 	CMD_CREATE, CMD_HELP_SEARCH, CMD_MORE,
+	CMD_SEARCH, CMD_FOUND_NEXT, CMD_FOUND_PREV,
+	CMD_ROWS_SORT_NEXT, CMD_ROWS_SORT_PREV, CMD_ROWS_INVERT,
+	CMD_ROWS_FOLD, CMD_ROWS_UNFOLD, CMD_ROWS_FOLD_ALL, CMD_ROWS_UNFOLD_ALL,
 	CMD_TAB, CMD_TAB_LAST = CMD_TAB + 7, /* in the order of tabs.c */
 	CMD_STATS, CMD_STATS_LONGER, CMD_STATS_SHORTER, CMD_STATS_LEFT,
 	CMD_STATS_RIGHT, CMD_STATS_PEAK, CMD_STATS_MARK,
@@ -88,6 +91,8 @@ enum context {
 	CTX_TEXT = CTX_DETAIL | CTX_LOG | CTX_HELP | CTX_OUTPUT | CTX_XENLOG |
 	    CTX_JOB,
 	CTX_LIST = CTX_ALARMS | CTX_JOBS | CTX_PLAN | CTX_STATS,
+	CTX_ROWS = CTX_ALARMS | CTX_JOBS | CTX_LOG, /* see listview.h */
+	CTX_PAGES = CTX_DETAIL | CTX_OUTPUT | CTX_XENLOG | CTX_JOB,
 	CTX_VIEW = CTX_HOME | CTX_TEXT | CTX_LIST,
 	CTX_LINE = CTX_INPUT | CTX_COMMAND | CTX_ACT_LINE,
 	CTX_BOX = CTX_MENU | CTX_COLUMNS | CTX_ACT,
@@ -132,6 +137,15 @@ void keymap_free(struct keymap *m);
 /* The binding of a key there, or NULL. */
 const struct binding *keymap_find(const struct keymap *m, enum context ctx,
     uint32_t key, bool demo);
+
+/* Whether it sorts or folds a list. A command's table has these keys too,
+ * unless it uses them itself. */
+static inline bool
+keymap_is_of_rows(const struct binding *b)
+{
+	return b != NULL && b->cmd >= CMD_ROWS_SORT_NEXT &&
+	    b->cmd <= CMD_ROWS_UNFOLD_ALL;
+}
 
 /* The binding of that name, or NULL. */
 const struct binding *keymap_named(const struct keymap *m, const char *name);

@@ -6,7 +6,7 @@
 #include "tui/table/rows.h"
 #include "tui/term/input.h"
 #include "tui/views/jobsview.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 
 static const struct layer *
 top_layer(const struct frame *f)
@@ -147,6 +147,19 @@ add_row(struct offers *o, const struct frame *f, struct row_id id)
 }
 
 static void
+add_fold(struct offers *o, const struct frame *f)
+{
+	struct listview v;
+
+	listview_open(&v, f);
+	if (v.n > 0 && v.v[v.at].members > 0)
+		add(o,
+		    (struct offer){ .key = KEYC_ENTER,
+			.label = v.v[v.at].is_open ? "Fold" : "Unfold" });
+	listview_close(&v);
+}
+
+static void
 add_list(struct offers *o, const struct frame *f)
 {
 	const struct sheet_list *s = &f->ui->list;
@@ -155,6 +168,7 @@ add_list(struct offers *o, const struct frame *f)
 		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Fix" });
 	if (sheet_is_browser(&s->call) || s->table.opens != NULL)
 		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Open" });
+	add_fold(o, f);
 	if (sheet_is_browser(&s->call))
 		add(o, (struct offer){ .key = KEYC_LEFT, .label = "Up" });
 	for (const struct listing_key *k = s->table.keys;
@@ -163,7 +177,13 @@ add_list(struct offers *o, const struct frame *f)
 		    (struct offer){
 			.key = (uint32_t)k->key, .label = k->label });
 	add_named(o, f, "actions", "Actions");
-	add(o, (struct offer){ .key = '/', .label = "Find" });
+	add(o,
+	    (struct offer){ keymap_shown(keymap_named(f->keys, "search")),
+		"Find", OFFER_NEEDED });
+	add(o,
+	    (struct offer){
+		.key = keymap_shown(keymap_named(f->keys, "list-sort-next")),
+		.label = "Sort" });
 }
 
 /* --- The view's own keys --- */
@@ -181,9 +201,9 @@ can_go_there(const struct frame *f)
 static bool
 can_steer_job(const struct frame *f)
 {
-	const struct job *job = top_layer(f)->view == VIEW_JOB ?
-	    jobs_shown(f, top_layer(f)->about.id) :
-	    jobs_line(f, jobs_row(f));
+	const struct job *job = jobs_shown(f,
+	    top_layer(f)->view == VIEW_JOB ? top_layer(f)->about.id :
+					     listview_selected_id(f));
 
 	return job != NULL && !job_over(job) && job->id < OTHERJOBS_ID;
 }

@@ -8,6 +8,7 @@
 #include "tui/table/rows.h"
 #include "tui/views/timebar.h"
 #include "tui/views/view.h"
+#include "tui/widgets/found.h"
 
 const struct view *const views[VIEW_COUNT] = {
 	[VIEW_HOME] = &view_home,
@@ -106,14 +107,18 @@ draw_text(struct canvas *c, const struct layout *lay, const struct frame *f,
     const struct layer *l)
 {
 	struct rect r = lay->titles, body = lay->body;
-	char title[400] = "";
+	char title[400] = "", key[KEYMAP_NAME];
 	struct doc d;
-	int top;
+	int top, x;
 
 	top = build_from(&d, f, l, body, c->ascii);
 	canvas_fill(c, r, STYLE_COLUMNS, ' ');
 	views[l->view]->title(title, sizeof title, f, l);
-	canvas_text(c, r.x + 1, r.y, r.w - 14, STYLE_SORTED, title);
+	x = 3 + canvas_text(c, r.x + 1, r.y, r.w - 14, STYLE_SORTED, title);
+	if (l->list.search[0] != '\0')
+		canvas_printf(c, r.x + x, r.y, r.w - 14 - x, STYLE_COLUMNS,
+		    "/%s, %s finds the next", l->list.search,
+		    keymap_first(key, f->keys, "search-next"));
 	if (d.y > body.h) {
 		char where[32];
 
@@ -124,6 +129,7 @@ draw_text(struct canvas *c, const struct layout *lay, const struct frame *f,
 	if (d.y - d.first < d.c.h)
 		d.c.h = d.y - d.first;
 	canvas_blit(c, body, &d.c, top - d.first);
+	found_mark(c, body, l->list.search);
 	c->cursor_x = r.x;
 	c->cursor_y = body.y;
 	doc_free(&d);

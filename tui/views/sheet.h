@@ -4,6 +4,7 @@
 #include "core/base/guestpath.h"
 #include "core/base/mono.h"
 #include "tui/call/form.h"
+#include "tui/views/liststate.h"
 #include "tui/widgets/doc.h"
 
 /* The two screens that are made from a command's table entry. */
@@ -15,12 +16,12 @@ struct sheet_list {
 	bool stale;  /* it must be read again at once */
 	size_t jobs; /* that ran when it was last read */
 	struct mono asked, due;
-	size_t row;
+	size_t row; /* of the table; table.n or more if none is selected */
 	char vm[OBS_NAME_MAX + 1]; /* its row is selected first; or "" */
-	char sought[80];           /* the words of the last search */
 	struct verb_call outer; /* the list that it was opened from, if any */
 	struct listing outer_table;
 	size_t outer_row;
+	struct liststate outer_state;
 	/* Of the file browser. */
 	char left[GUESTPATH_MAX +
 	    2]; /* the directory that it has gone up from */

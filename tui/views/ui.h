@@ -15,6 +15,7 @@
 #include "tui/term/style.h"
 #include "tui/views/act.h"
 #include "tui/views/action_menu.h"
+#include "tui/views/liststate.h"
 #include "tui/views/sheet.h"
 #include "tui/views/statsview.h"
 #include "tui/widgets/lineedit.h"
@@ -54,6 +55,7 @@ struct layer {
 	int left;            /* columns to the left of it, of tables */
 	bool more;           /* what is behind a key is shown too */
 	bool no_graphs;      /* of details: home has them beside it */
+	struct liststate list; /* a text has only its search there */
 };
 
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
@@ -133,6 +135,7 @@ struct ui {
 	struct marks marks;
 	uint32_t kept;   /* VM that is shown whatever the filter; MODEL_NONE */
 	bool filter_typing;
+	bool searching;  /* that line is the search of the topmost view */
 	bool command_typing;
 	struct lineedit line;      /* of what is being typed */
 
@@ -158,10 +161,6 @@ struct ui {
 	char whom[OBS_NAME_MAX + 40]; /* what they are for */
 	char help_search[80]; /* words that the help's lines must have */
 
-	uint64_t alarm_sel; /* selected in their view; 0: the first */
-	size_t alarm_row;   /* where it was */
-	int alarm_top;
-
 	struct supposed supposed; /* for plans and prospects */
 	struct planning planning; /* a reorganisation that is looked at */
 
@@ -169,9 +168,6 @@ struct ui {
 	struct sheet_list list;
 	struct sheet_form form;
 
-	uint64_t job_sel;   /* likewise of jobs */
-	size_t job_row;
-	int job_top;
 	bool leaving;       /* as soon as no job is under way; */
 	int64_t leaving_ms; /* wished for then, by the wall clock */
 
@@ -193,6 +189,7 @@ struct ui {
 };
 
 struct alarms;
+struct earlier;
 struct jobs;
 struct otherjobs;
 struct probes;
@@ -215,6 +212,7 @@ struct frame {
 	const struct vncviews *vncs; /* that are open now; or NULL */
 	const struct jobs *jobs;     /* or NULL */
 	const struct otherjobs *others; /* guard's and other consoles'; or NULL */
+	const struct earlier *earlier; /* jobs and alarms; or NULL */
 	const struct probes *probes; /* what hosts were asked; or NULL */
 	const struct prospects *prospects; /* or NULL */
 	struct mono now;

@@ -8,8 +8,9 @@
 #include "tui/widgets/layout.h"
 #include "tui/views/ui.h"
 
-/* One entry per view. Home draws itself; the others hand out text that the
- * generic code shows and scrolls. All are pure functions of the frame. */
+/* One entry per view. Home draws itself; the others hand out rows or text that
+ * the generic code shows, searches and scrolls. All are pure functions of the
+ * frame. */
 struct view {
 	const char *name;
 	enum context ctx;
@@ -20,6 +21,10 @@ struct view {
 	void (*title)(char *out, size_t size, const struct frame *f,
 	    const struct layer *l);
 	bool long_text; /* build goes by doc_init_part's rule */
+	/* Of a list: see listview.h. Each row has an id. */
+	void (*rows)(struct listing *out, const struct frame *f);
+	void (*explain)(struct doc *d, const struct frame *f, uint64_t id);
+	bool follows_newest; /* the cursor stays on the first row, if it is there */
 };
 
 extern const struct view *const views[VIEW_COUNT];
@@ -43,10 +48,6 @@ enum context ui_context(const struct ui *ui);
 
 /* Lines of a view that is text, in so many columns. */
 int view_height(const struct frame *f, const struct layer *l, int width,
-    bool ascii);
-
-/* Lines of the log's entries that are newer than that one. */
-int log_lines_since(const struct frame *f, uint64_t seq, int width,
     bool ascii);
 
 /* The topmost view. */
@@ -73,9 +74,6 @@ void status_draw(struct canvas *c, struct rect r, const struct frame *f);
 void keybar_draw(struct canvas *c, struct rect r, const struct frame *f);
 /* The key that is shown in that cell, or KEYC_NONE. */
 uint32_t keybar_at(struct rect r, const struct frame *f, int x, int y);
-
-/* The row of a command's table on that line of the screen, or SIZE_MAX. */
-size_t list_row_at(const struct layout *l, const struct ui *ui, int y);
 
 /* The lines that home needs for an incident or a running plan; or 0. */
 int home_story_height(const struct frame *f, int w, int h);

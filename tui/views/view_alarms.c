@@ -1,13 +1,12 @@
-/* All alarms, a line each: those that go on, the worst first, then those that
+/* All alarms, a row each: those that go on, the worst first, then those that
  * ended. The selection is an alarm, never a line: it stays on it while others
  * come and go. */
 #include <stdio.h>
 
 #include "core/alarms/alarm.h"
-#include "core/base/utf8.h"
 #include "tui/views/alarms.h"
 #include "tui/term/text.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 
 size_t
 alarms_shown(const struct frame *f, const struct alarm *v[ALARMS_SHOWN_MAX])
@@ -16,39 +15,19 @@ alarms_shown(const struct frame *f, const struct alarm *v[ALARMS_SHOWN_MAX])
 	    alarms_list(f->alarms, v, ALARMS_SHOWN_MAX);
 }
 
-size_t
-alarms_row(const struct ui *ui, const struct alarm *const v[], size_t n)
+const struct alarm *
+alarms_listed(const struct frame *f, uint64_t id)
 {
+	const struct alarm *v[ALARMS_SHOWN_MAX];
+	size_t n = alarms_shown(f, v);
+
 	for (size_t i = 0; i < n; i++)
-		if (v[i]->id == ui->alarm_sel)
-			return i;
-	return ui->alarm_row < n ? ui->alarm_row : n > 0 ? n - 1 : 0;
+		if (v[i]->id == id)
+			return v[i];
+	return NULL;
 }
 
-/* --- One line ------------------------------------------------------------------ */
-
-/* Columns, from the left; 0: there is no room for it. */
-struct columns {
-	int state, since, lasted, worst, kind, what;
-};
-
-static struct columns
-make_columns(int width)
-{
-	struct columns c = { .state = 3, .since = 12 };
-
-	c.lasted = c.since + (width >= 70 ? 12 : 9);
-	c.what = c.lasted + 7;
-	if (width >= 70) {
-		c.worst = c.what;
-		c.what += 6;
-	}
-	if (width >= 110) {
-		c.kind = c.what;
-		c.what += 16;
-	}
-	return c;
-}
+/* --- One row ------------------------------------------------------------------- */
 
 enum style
 alarm_style(const struct alarm *x)
@@ -69,84 +48,108 @@ alarm_mark(const struct alarm *x)
 }
 
 static void
-draw_times(struct canvas *c, int y, struct rect r, const struct columns *col,
-    const struct frame *f, const struct alarm *x)
+add_times(struct listing *out, const struct frame *f, const struct alarm *x)
 {
 	struct mono until = x->state == ALARM_ENDED ? x->ended : f->now;
 	enum style style = x->state == ALARM_ENDED ? STYLE_FAINT :
 	    STYLE_NORMAL;
 	char text[TEXT_MAX];
 
-	if (col->lasted - col->since > 10)
-		text_when(text, x->since_wall_ms, f->wall_ms);
-	else
-		text_clock(text, x->since_wall_ms);
-	canvas_text(c, r.x + col->since, y, 11, style, text);
-	text_uptime(text, (x->kind == ALARM_INCIDENT ? f->wall_ms - x->since_wall_ms -
-	    mono_diff_ms(f->now, until) : mono_diff_ms(until, x->since)) / 1000);
-	canvas_right(c, r.x + col->lasted - 1, y, 7, style, text);
-	if (col->worst != 0 && x->worst >= 0) {
-		snprintf(text, sizeof text, "%d%%", (int)(x->worst / 10));
-		canvas_right(c, r.x + col->worst - 1, y, 6, style, text);
-	}
+	text_when(text, x->since_wall_ms, f->wall_ms);
+	listing_number(out, text, "_ms", (double)x->since_wall_ms);
+	listing_style(out, style);
+	listing_duration(out, x->kind == ALARM_INCIDENT ? f->wall_ms -
+	    x->since_wall_ms - mono_diff_ms(f->now, until) :
+	    mono_diff_ms(until, x->since));
+	listing_style(out, style);
+	snprintf(text, sizeof text, "%d%%", (int)(x->worst / 10));
+	listing_number(out, x->worst >= 0 ? text : "", "_pm", (double)x->worst);
+	listing_style(out, style);
 }
 
 static void
-draw_alarm(struct canvas *c, int y, struct rect r, const struct columns *col,
-    const struct frame *f, const struct alarm *x)
+add_sentence(struct listing *out, const struct frame *f, const struct alarm *x)
 {
-	enum style style = alarm_style(x);
-	char text[700], when[TEXT_MAX];
-	int at;
+	struct buf all = BUF_INIT(BUF_UNLIMITED);
+	char text[1600], when[TEXT_MAX];
 
-	canvas_text(c, r.x, y, 2, style, alarm_mark(x));
-	canvas_text(c, r.x + col->state, y, 8, style, alarm_state_name(x));
-	draw_times(c, y, r, col, f, x);
-	if (col->kind != 0)
-		canvas_text(c, r.x + col->kind, y, 15, style,
-		    alarm_kind_name(x->kind));
 	alarm_sentence(x, text, sizeof text);
-	at = r.x + col->what;
-	if (x->cause == CAUSE_INCIDENT && x->state != ALARM_ENDED)
-		at += 2; /* below its incident */
-	at += canvas_text(c, at, y, r.x + r.w - at, style, text);
-	if (!x->acked)
-		return;
-	text_when(when, x->acked_wall_ms, f->wall_ms);
-	snprintf(text, sizeof text, "acknowledged %s by %s", when,
-	    x->acked_by);
-	/* Else the status line has it, of the selected one. */
-	if (utf8_columns(text) <= r.x + r.w - at - 2)
-		canvas_text(c, at + 2, y, r.w, STYLE_FAINT, text);
+	buf_puts(&all, text);
+	if (x->acked) {
+		text_when(when, x->acked_wall_ms, f->wall_ms);
+		buf_printf(&all, " (acknowledged %s by %s)", when, x->acked_by);
+	} else if (x->silenced && x->silenced_until.ns != MONO_NEVER.ns) {
+		text_clock(when, f->wall_ms +
+		    mono_diff_ms(x->silenced_until, f->now));
+		buf_printf(&all, " (silenced until %s)", when);
+	}
+	listing_text(out, all.p);
+	listing_style(out, alarm_style(x) == STYLE_ALARM ? STYLE_HIGH :
+	    alarm_style(x));
+	buf_free(&all);
+}
+
+/* That an alarm follows from another one is no state: its details say so. */
+static void
+add_alarm(struct listing *out, const struct frame *f, const struct alarm *x,
+    bool inner)
+{
+	bool is_active = x->state != ALARM_ENDED && !x->acked && !x->silenced;
+	struct listing_row *row;
+
+	listing_row(out);
+	row = &out->rows[out->n - 1];
+	row->id = x->id;
+	row->inner = inner;
+	row->mark = alarm_mark(x);
+	row->mark_style = alarm_style(x);
+	listing_text(out, is_active ? "active" : alarm_state_name(x));
+	listing_style(out, alarm_style(x));
+	add_times(out, f, x);
+	listing_text(out, alarm_kind_name(x->kind));
+	listing_style(out, STYLE_FAINT);
+	add_sentence(out, f, x);
 }
 
 static void
-draw_titles(struct canvas *c, struct rect r, const struct columns *col,
-    const struct frame *f)
+rows(struct listing *out, const struct frame *f)
 {
-	struct alarm_counts n = { 0 };
-	char text[80];
+	static const char *const columns[] = { "state", "since", "lasted",
+		"worst", "kind", "what", NULL };
+	static const char *const on_screen[] = { "state", "since", "lasted",
+		"what", NULL };
+	const struct alarm *v[ALARMS_SHOWN_MAX];
+	size_t n = alarms_shown(f, v);
+	const struct incident *above = NULL;
+	struct alarm_counts counts = { 0 };
 
+	*out = (struct listing){ columns, .on_screen = on_screen,
+		.on_wide = columns, .wraps = true };
+	for (size_t i = 0; i < n; i++) {
+		const struct incident *of = v[i]->state == ALARM_ENDED ? NULL :
+		    alarms_incident_of(f->alarms, v[i]);
+		bool inner = of != NULL && of == above;
+
+		add_alarm(out, f, v[i], inner);
+		if (!inner)
+			above = v[i]->kind == ALARM_INCIDENT ? of : NULL;
+	}
 	if (f->alarms != NULL)
-		n = alarms_count(f->alarms);
-	canvas_fill(c, r, STYLE_COLUMNS, ' ');
-	canvas_text(c, r.x + col->state, r.y, 9, STYLE_COLUMNS, "ALARM");
-	canvas_text(c, r.x + col->since, r.y, 9, STYLE_COLUMNS, "SINCE");
-	canvas_right(c, r.x + col->lasted - 1, r.y, 7, STYLE_COLUMNS,
-	    "LASTED");
-	if (col->worst != 0)
-		canvas_right(c, r.x + col->worst - 1, r.y, 6, STYLE_COLUMNS,
-		    "WORST");
-	if (col->kind != 0)
-		canvas_text(c, r.x + col->kind, r.y, 15, STYLE_COLUMNS,
-		    "KIND");
-	snprintf(text, sizeof text, n.untold > 0 ? "%zu active, %zu more" :
-	    "%zu active", n.active, n.untold);
-	canvas_text(c, r.x + col->what, r.y, r.w - col->what, STYLE_COLUMNS,
-	    "WHAT");
-	if (r.w - col->what > 30)
-		canvas_right(c, r.x + col->what + 5, r.y,
-		    r.w - col->what - 6, STYLE_COLUMNS, text);
+		counts = alarms_count(f->alarms);
+	snprintf(out->summary, sizeof out->summary, counts.untold > 0 ?
+	    "%zu active, %zu more" : "%zu active", counts.active, counts.untold);
+}
+
+static void
+explain(struct doc *d, const struct frame *f, uint64_t id)
+{
+	const struct alarm *x = alarms_listed(f, id);
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	if (x != NULL)
+		alarm_advise(&text, x, f);
+	doc_lines(d, 0, STYLE_NORMAL, text.p);
+	buf_free(&text);
 }
 
 /* --- The view ------------------------------------------------------------------- */
@@ -176,65 +179,15 @@ draw_none(struct canvas *c, struct rect r, const struct frame *f)
 static void
 draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
-	const struct alarm *v[ALARMS_SHOWN_MAX];
-	size_t n = alarms_shown(f, v), at = alarms_row(f->ui, v, n);
-	struct columns col = make_columns(l->body.w);
-	size_t top = alarms_top(f->ui, at, n, l->body.h);
-
-	draw_titles(c, l->titles, &col, f);
-	if (n == 0)
+	if (!listview_draw(c, l, f))
 		draw_none(c, (struct rect){ l->body.x + 2, l->body.y + 1,
 			l->body.w - 4, 2 }, f);
-	for (size_t i = top; i < n && i - top < (size_t)l->body.h; i++) {
-		int y = l->body.y + (int)(i - top);
-
-		draw_alarm(c, y, l->body, &col, f, v[i]);
-		if (i == at)
-			canvas_select(c, (struct rect){ l->body.x, y,
-			    l->body.w, 1 });
-	}
-}
-
-size_t
-alarms_top(const struct ui *ui, size_t at, size_t n, int lines)
-{
-	long top = ui->alarm_top, h = lines > 0 ? lines : 1;
-
-	if (top > (long)at)
-		top = (long)at;
-	if (top < (long)at - h + 1)
-		top = (long)at - h + 1;
-	if (top > (long)n - h)
-		top = (long)n - h;
-	return top > 0 ? (size_t)top : 0;
-}
-
-bool
-alarms_status(const struct frame *f, char *out, size_t size)
-{
-	const struct alarm *v[ALARMS_SHOWN_MAX], *x;
-	size_t n = alarms_shown(f, v), len = 0;
-	char when[TEXT_MAX];
-
-	if (n == 0)
-		return false;
-	x = v[alarms_row(f->ui, v, n)];
-	if (x->acked) {
-		text_when(when, x->acked_wall_ms, f->wall_ms);
-		len = (size_t)snprintf(out, size, "acknowledged %s by %s: ",
-		    when, x->acked_by);
-	} else if (x->silenced && x->silenced_until.ns != MONO_NEVER.ns) {
-		text_clock(when, f->wall_ms +
-		    mono_diff_ms(x->silenced_until, f->now));
-		len = (size_t)snprintf(out, size, "silenced until %s: ", when);
-	}
-	if (len < size)
-		alarm_sentence(x, out + len, size - len);
-	return true;
 }
 
 const struct view view_alarms = {
 	.name = "alarms",
 	.ctx = CTX_ALARMS,
 	.draw = draw,
+	.rows = rows,
+	.explain = explain,
 };

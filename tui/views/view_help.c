@@ -14,6 +14,7 @@ struct help {
 	const struct frame *f;
 	char title[80]; /* of the section, until it has an entry */
 	bool *shown;    /* by binding: a search finds each key once */
+	bool all;       /* else it has to fit one screen */
 };
 
 static void
@@ -72,14 +73,39 @@ common_keys(struct help *h)
 			key(h, &h->f->keys->v[i]);
 }
 
+/* Two keys that undo each other, on one line. */
+static void
+key_pair(struct help *h, const char *one, const char *other, const char *text)
+{
+	char a[KEYMAP_NAME], b[KEYMAP_NAME], keys[2 * KEYMAP_NAME];
+
+	snprintf(keys, sizeof keys, "%s %s", keymap_first(a, h->f->keys, one),
+	    keymap_first(b, h->f->keys, other));
+	entry(h, keys, text);
+}
+
+static void
+keys_of_rows(struct help *h, bool folds)
+{
+	key_pair(h, "list-sort-next", "list-invert",
+	    "sort by the next column; reverse the order");
+	if (!folds)
+		return;
+	key_pair(h, "list-unfold", "list-fold", "unfold or fold the row");
+	key_pair(h, "list-unfold-all", "list-fold-all", "unfold or fold all rows");
+}
+
 static void
 keys_of(struct help *h, const struct keymap_context *c)
 {
 	snprintf(h->title, sizeof h->title, "Keys: %s", c->title);
 	for (size_t i = 0; i < h->f->keys->n; i++)
 		if ((h->f->keys->v[i].contexts & (unsigned)c->ctx) != 0 &&
-		    ((c->ctx & CTX_VIEW) == 0 || !is_common(&h->f->keys->v[i])))
+		    ((c->ctx & CTX_VIEW) == 0 || !is_common(&h->f->keys->v[i])) &&
+		    (h->all || !keymap_is_of_rows(&h->f->keys->v[i])))
 			key(h, &h->f->keys->v[i]);
+	if (!h->all && (c->ctx & CTX_ROWS) != 0)
+		keys_of_rows(h, c->ctx == CTX_ALARMS);
 }
 
 static void
@@ -106,7 +132,9 @@ keys_of_list(struct help *h)
 
 		entry(h, (char[]){ k->key, '\0' }, v != NULL ? v->help : k->label);
 	}
-	keys_named(h, (const char *const[]){ "actions", "command", "close", NULL });
+	keys_named(h, (const char *const[]){ "actions", "search", NULL });
+	keys_of_rows(h, true);
+	keys_named(h, (const char *const[]){ "command", "close", NULL });
 }
 
 static void
@@ -138,6 +166,7 @@ states(struct help *h)
 		{ "stale 12s", "no metrics for that long; its VMs are shown as "
 		    "they were, marked with the age: run? 12s" },
 		{ "DOWN 3m", "no link; its VMs may still be running" },
+		{ "down", "the VM's host is proven to be off" },
 		{ "REFUSED", "the link needs attention: changed host key or "
 		    "access denied; the reason is shown beside it" },
 		{ "->host", "the VM is migrating to that host" },
@@ -215,8 +244,7 @@ the_rest(struct help *h, size_t first, bool home)
 		figures(h);
 	}
 	section(h, "Terminals");
-	entry(h, "F-keys", "also as Esc and a digit, unless that Esc closes "
-	    "something");
+	entry(h, "F-keys", "if the terminal takes them, use the letter beside them");
 	entry(h, "Shift", "with it, the terminal itself selects and copies by "
 	    "mouse; :set mouse off does that without Shift");
 }
@@ -224,10 +252,10 @@ the_rest(struct help *h, size_t first, bool home)
 static void
 help_build(struct doc *d, const struct frame *f, const struct layer *l)
 {
-	struct help h = { d, f, "", x_calloc(f->keys->n, sizeof *h.shown) };
+	bool all = l->more || f->ui->help_search[0] != '\0';
+	struct help h = { d, f, "", x_calloc(f->keys->n, sizeof *h.shown), all };
 	size_t n = keymap_ncontexts, first = n;
 	enum context ctx = views[l->about_view]->ctx;
-	bool all = l->more || f->ui->help_search[0] != '\0';
 
 	for (size_t i = 0; i < n && l->about_view != VIEW_LIST; i++)
 		if (keymap_contexts[i].ctx == ctx)

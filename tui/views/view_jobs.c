@@ -1,16 +1,18 @@
-/* The jobs of consoles and of guard, a line each, the newest first. The selection is a
+/* The jobs of consoles and of guard, a row each, the newest first. The selection is a
  * job, never a line: it stays on it while new ones come in above. */
 #include <stdio.h>
 #include <string.h>
 
+#include "core/commands/preview.h"
 #include "core/jobs/job_tell.h"
 #include "core/jobs/otherjobs.h"
 #include "core/planner/admission.h"
-#include "core/base/utf8.h"
+#include "core/base/str.h"
+#include "tui/session/earlier.h"
 #include "tui/widgets/doc.h"
 #include "tui/views/jobsview.h"
 #include "tui/term/text.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 
 /* Walks this console's jobs and the others together, the newest first. */
 struct walk {
@@ -30,16 +32,14 @@ next_job(struct walk *w, const struct frame *f)
 	return own;
 }
 
-size_t
-jobs_lines(const struct frame *f)
-{
-	return (f->jobs != NULL ? jobs_count(f->jobs) : 0) +
-	    (f->others != NULL ? f->others->n : 0);
-}
-
 const struct job *
 jobs_shown(const struct frame *f, uint64_t id)
 {
+	const struct job *job = f->earlier != NULL && id >= OTHERJOBS_ID ?
+	    otherjobs_find(&f->earlier->jobs, id) : NULL;
+
+	if (job != NULL)
+		return job;
 	if (id >= OTHERJOBS_ID)
 		return f->others != NULL ? otherjobs_find(f->others, id) : NULL;
 	return f->jobs != NULL ? jobs_find(f->jobs, id) : NULL;
@@ -67,133 +67,148 @@ count_running(const struct frame *f)
 	return n;
 }
 
-size_t
-jobs_row(const struct frame *f)
-{
-	struct walk w = { 0, 0 };
-	const struct job *job;
-	size_t n = 0;
-
-	for (; (job = next_job(&w, f)) != NULL; n++)
-		if (job->id == f->ui->job_sel)
-			return n;
-	return f->ui->job_row < n ? f->ui->job_row : n > 0 ? n - 1 : 0;
-}
-
-const struct job *
-jobs_line(const struct frame *f, size_t line)
-{
-	struct walk w = { 0, 0 };
-	const struct job *job = next_job(&w, f);
-
-	for (; line > 0 && job != NULL; line--)
-		job = next_job(&w, f);
-	return job;
-}
-
-size_t
-jobs_top(const struct frame *f, int lines)
-{
-	long n = (long)jobs_lines(f);
-	long top = f->ui->job_top, at = (long)jobs_row(f);
-	long h = lines > 0 ? lines : 1;
-
-	if (top > at)
-		top = at;
-	if (top < at - h + 1)
-		top = at - h + 1;
-	if (top > n - h)
-		top = n - h;
-	return top > 0 ? (size_t)top : 0;
-}
-
-/* --- One line ------------------------------------------------------------------ */
-
-enum { AT_BEGAN = 1, AT_TOOK = 13, AT_STATE = 22, AT_TITLE = 38 };
+/* --- One row ------------------------------------------------------------------- */
 
 /* Why it is not done is wanted more than what was remarked when it began. */
-static int
-draw_title(struct canvas *c, struct rect r, const struct job *job,
-    const char *awaits)
+static void
+add_what(struct listing *out, const struct frame *f, const struct job *job)
 {
-	const char *why = awaits[0] != '\0' ? awaits :
-	    job->state != JOB_DONE && job->outcome != NULL ?
-	    job_why(job->title, job->outcome) : "";
-	size_t n = strlen(job->title);
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	int brief = (int)(admission_remark(job->title) - job->title);
+	char awaits[300];
 
-	if (why[0] != '\0' && utf8_columns(job->title) + 2 +
-	    utf8_columns(why) > r.w)
-		n = (size_t)(admission_remark(job->title) - job->title);
-	return canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL, "%.*s", (int)n,
-	    job->title);
+	job_awaits(awaits, sizeof awaits, job, f->wall_ms);
+	if (awaits[0] != '\0')
+		buf_printf(&text, "%.*s: waits %s", brief, job->title, awaits);
+	else if (job->outcome != NULL && (job->state != JOB_DONE || job->partly))
+		buf_printf(&text, "%.*s: %s", brief, job->title,
+		    job_why(job->title, job->outcome));
+	else
+		buf_printf(&text, "%s", job->title);
+	listing_text(out, text.len > 0 ? text.p : "");
+	buf_free(&text);
 }
 
 static void
-draw_job(struct canvas *c, struct rect r, const struct frame *f,
-    const struct job *job)
+add_job(struct listing *out, const struct frame *f, const struct job *job)
 {
 	int64_t end = job->ended_ms > 0 ? job->ended_ms : f->wall_ms;
-	char text[TEXT_MAX], words[64], awaits[300];
-	int x = r.x + AT_TITLE;
+	char text[64];
 
+	listing_row(out);
+	out->rows[out->n - 1].id = job->id;
 	text_when(text, job->made_ms, f->wall_ms);
-	canvas_text(c, r.x + AT_BEGAN, r.y, 11, STYLE_NORMAL, text);
-	text_uptime(text, (end - job->made_ms) / 1000);
-	canvas_right(c, r.x + AT_TOOK, r.y, 7, STYLE_NORMAL, text);
-	job_words(words, sizeof words, job);
-	canvas_text(c, r.x + AT_STATE, r.y, AT_TITLE - AT_STATE - 1,
-	    job_style(job), words);
-	job_awaits(awaits, sizeof awaits, job, f->wall_ms);
-	x += draw_title(c, (struct rect){ x, r.y, r.w - AT_TITLE, 1 }, job,
-	    awaits);
-	if (awaits[0] != '\0' && x + 3 < r.x + r.w)
-		canvas_printf(c, x + 2, r.y, r.x + r.w - x - 2, STYLE_BUSY,
-		    "waits %s", awaits);
-	if (job->outcome != NULL && x + 3 < r.x + r.w)
-		canvas_text(c, x + 2, r.y, r.x + r.w - x - 2,
-		    job->state == JOB_DONE ? STYLE_FAINT : job_style(job),
-		    job_why(job->title, job->outcome));
+	listing_number(out, text, "_ms", (double)job->made_ms);
+	/* Rounded up, as in its outcome. */
+	listing_duration(out, end - job->made_ms + (job_over(job) ? 999 : 0));
+	listing_text(out, job->operator != NULL ? job->operator : "");
+	job_words(text, sizeof text, job);
+	listing_text(out, text);
+	listing_style(out, job_style(job));
+	add_what(out, f, job);
+}
+
+/* --- All of them ----------------------------------------------------------------- */
+
+static bool
+is_followed(const struct frame *f, const struct job *job)
+{
+	for (size_t i = 0; f->others != NULL && i < f->others->n; i++)
+		if (str_same(f->others->v[i]->key, job->key))
+			return true;
+	return false;
+}
+
+/* Adds the earlier jobs from *next on that were made after that time. They are
+ * not read again, so one that was not over would be shown wrongly. */
+static void
+add_earlier(struct listing *out, const struct frame *f, size_t *next,
+    int64_t after_ms)
+{
+	for (; f->earlier != NULL && *next < f->earlier->jobs.n; ++*next) {
+		const struct job *job = f->earlier->jobs.v[*next];
+
+		if (job->made_ms <= after_ms)
+			return;
+		if (job_over(job) && !is_followed(f, job))
+			add_job(out, f, job);
+	}
 }
 
 static void
-draw_titles(struct canvas *c, struct rect r, const struct frame *f)
+rows(struct listing *out, const struct frame *f)
 {
-	char text[80];
+	static const char *const columns[] = { "began", "took", "by", "state",
+		"what", NULL };
+	static const char *const on_screen[] = { "began", "took", "state",
+		"what", NULL };
+	struct walk w = { 0, 0 };
+	const struct job *job;
+	size_t earlier = 0;
 
-	canvas_fill(c, r, STYLE_COLUMNS, ' ');
-	canvas_text(c, r.x + AT_BEGAN, r.y, 11, STYLE_COLUMNS, "BEGAN");
-	canvas_right(c, r.x + AT_TOOK, r.y, 7, STYLE_COLUMNS, "TOOK");
-	canvas_text(c, r.x + AT_STATE, r.y, 9, STYLE_COLUMNS, "JOB");
-	canvas_text(c, r.x + AT_TITLE, r.y, 9, STYLE_COLUMNS, "WHAT");
-	snprintf(text, sizeof text, "%zu in progress", count_running(f));
-	canvas_right(c, r.x + AT_TITLE + 5, r.y, r.w - AT_TITLE - 6,
-	    STYLE_COLUMNS, text);
+	*out = (struct listing){ columns, .on_screen = on_screen,
+		.on_wide = columns, .wraps = true };
+	while ((job = next_job(&w, f)) != NULL) {
+		add_earlier(out, f, &earlier, job->made_ms);
+		add_job(out, f, job);
+	}
+	add_earlier(out, f, &earlier, INT64_MIN);
+	snprintf(out->summary, sizeof out->summary, "%zu in progress",
+	    count_running(f));
+	if (f->earlier != NULL)
+		snprintf(out->note, sizeof out->note, "%s",
+		    f->earlier->jobs_error);
+}
+
+static void
+put_step(struct doc *d, const struct conf *conf, const struct job_step *s)
+{
+	char what[PREVIEW_WORDS], state[64], line[PREVIEW_WORDS + 200];
+
+	preview_words(what, &s->plan, conf);
+	step_words(state, sizeof state, s);
+	snprintf(line, sizeof line, "%.64s: %s: %s",
+	    preview_place(&s->plan.req, conf), what, state);
+	doc_text(d, 2, s->state == STEP_DONE ? STYLE_FAINT : step_style(s->state),
+	    line);
+}
+
+/* Enter shows the checks too, and the steps that were not needed. */
+static void
+explain(struct doc *d, const struct frame *f, uint64_t id)
+{
+	const struct job *job = jobs_shown(f, id);
+	char text[400], when[TEXT_MAX];
+
+	if (job == NULL)
+		return;
+	if (job->state == JOB_DONE && job->outcome != NULL)
+		doc_text(d, 0, job_style(job), job->outcome);
+	text_date(when, job->made_ms);
+	snprintf(text, sizeof text, "Started by %s at %s.",
+	    job->operator != NULL ? job->operator : "an unknown user", when);
+	doc_text(d, 0, STYLE_NORMAL, text);
+	for (const struct job_step *s = job->steps; s < job->steps + job->nsteps; s++)
+		if (s->state != STEP_SKIPPED &&
+		    (s->plan.req.op != REQ_PROBE || s->state != STEP_DONE))
+			put_step(d, model_conf(f->model), s);
 }
 
 static void
 draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
-	size_t at = jobs_row(f), top = jobs_top(f, l->body.h);
+	bool has_error = f->earlier != NULL && f->earlier->jobs_error[0] != '\0';
 
-	draw_titles(c, l->titles, f);
-	if (jobs_line(f, 0) == NULL)
+	if (!listview_draw(c, l, f))
 		canvas_text(c, l->body.x + 2, l->body.y + 1, l->body.w - 4,
-		    STYLE_FAINT, "There is no recent job. "
-		    "T shows what was done before.");
-	for (size_t i = 0; i < (size_t)l->body.h; i++) {
-		struct rect r = { l->body.x, l->body.y + (int)i, l->body.w, 1 };
-		const struct job *job = jobs_line(f, top + i);
-
-		if (job == NULL)
-			break;
-		draw_job(c, r, f, job);
-		if (top + i == at)
-			canvas_select(c, r);
-	}
+		    has_error ? STYLE_WARN : STYLE_FAINT,
+		    has_error ? f->earlier->jobs_error : "There is no job yet.");
 }
 
 const struct view view_jobs = {
 	.name = "jobs",
 	.ctx = CTX_JOBS,
 	.draw = draw,
+	.rows = rows,
+	.explain = explain,
 };

@@ -1,8 +1,12 @@
-/* What happened, the newest first. */
+/* What happened, the newest first: what this console has seen, and below that
+ * the jobs and alarms from before it was opened. */
 #include <stdio.h>
 
+#include "core/jobs/job_tell.h"
+#include "tui/session/earlier.h"
 #include "tui/term/text.h"
-#include "tui/views/view.h"
+#include "tui/views/jobsview.h"
+#include "tui/views/listview.h"
 
 static enum style
 level_style(enum note_level level)
@@ -24,23 +28,6 @@ level_mark(enum note_level level)
 	return level == NOTE_ALARM ? "!!" : level == NOTE_WARNING ? "! " : "  ";
 }
 
-static void
-draw_entry(struct doc *d, const struct frame *f, const struct log_entry *e)
-{
-	char date[TEXT_MAX];
-	int x = d->c.w < 60 ? 15 : 23;
-
-	if (x == 23)
-		text_date(date, e->wall_ms);
-	else
-		text_when(date, e->wall_ms, f->wall_ms);
-	doc_need(d, 2);
-	canvas_printf(&d->c, 0, d->y, x, level_style(e->level), "%s",
-	    level_mark(e->level));
-	canvas_text(&d->c, 3, d->y, x - 4, STYLE_FAINT, date);
-	doc_text(d, x, level_style(e->level), e->text);
-}
-
 void
 log_draw_line(struct canvas *c, struct rect r, const struct frame *f,
     const struct log_entry *e)
@@ -55,50 +42,98 @@ log_draw_line(struct canvas *c, struct rect r, const struct frame *f,
 	    e->level == NOTE_ALARM ? STYLE_HIGH : level_style(e->level), e->text);
 }
 
+/* Entries have their numbers as ids; these keep the others apart. */
+#define ALARM_IDS (UINT64_C(1) << 62)
+#define JOB_IDS   (UINT64_C(1) << 63)
+
 static void
-draw_since(struct doc *d, const struct frame *f, uint64_t seq)
+add_entry(struct listing *out, const struct frame *f, const struct log_entry *e,
+    uint64_t id)
 {
+	struct listing_row *row;
+	char when[TEXT_MAX];
+
+	listing_row(out);
+	row = &out->rows[out->n - 1];
+	row->id = id;
+	row->mark = level_mark(e->level);
+	row->mark_style = level_style(e->level);
+	text_date(when, e->wall_ms);
+	listing_number(out, when, "_ms", (double)e->wall_ms);
+	listing_style(out, STYLE_FAINT);
+	listing_text(out, e->text);
+	listing_style(out, e->level == NOTE_ALARM ? STYLE_HIGH :
+	    level_style(e->level));
+	text_when(when, e->wall_ms, f->wall_ms);
+	listing_number(out, when, "_ms", (double)e->wall_ms);
+	listing_style(out, STYLE_FAINT);
+}
+
+static void
+add_job(struct listing *out, const struct frame *f, const struct job *job)
+{
+	struct log_entry e = { .wall_ms = job->made_ms, .level =
+	    job->state == JOB_DONE && !job->partly ? NOTE_INFO : NOTE_WARNING };
+	bool has_why = job->state != JOB_DONE && job->outcome != NULL;
+	char state[64];
+
+	job_words(state, sizeof state, job);
+	snprintf(e.text, sizeof e.text, "%s, by %s: %s%s%s", job->title,
+	    job->operator, state, has_why ? ": " : "",
+	    has_why ? job_why(job->title, job->outcome) : "");
+	add_entry(out, f, &e, JOB_IDS | job->id);
+}
+
+/* Both kinds come the newest first, and are merged. */
+static void
+add_earlier(struct listing *out, const struct frame *f, const struct earlier *e)
+{
+	size_t jobs = 0, alarms = 0;
+
+	while (jobs < e->jobs.n || alarms < e->nalarms) {
+		const struct job *job = jobs < e->jobs.n ? e->jobs.v[jobs] : NULL;
+
+		if (job == NULL || (alarms < e->nalarms &&
+		    e->alarms[alarms].wall_ms > job->made_ms)) {
+			add_entry(out, f, &e->alarms[alarms], ALARM_IDS | alarms);
+			alarms++;
+			continue;
+		}
+		if (job->made_ms < e->opened_ms && job_over(job))
+			add_job(out, f, job);
+		jobs++;
+	}
+	snprintf(out->note, sizeof out->note, "%s",
+	    e->jobs_error[0] != '\0' ? e->jobs_error : e->alarms_error);
+}
+
+static void
+log_rows(struct listing *out, const struct frame *f)
+{
+	static const char *const columns[] = { "date", "event", "time", NULL };
+	static const char *const on_screen[] = { "time", "event", NULL };
 	const struct log_entry *e;
 
-	for (size_t i = 0; (e = model_log(f->model, i)) != NULL &&
-	     e->seq > seq; i++)
-		draw_entry(d, f, e);
-}
-
-int
-log_lines_since(const struct frame *f, uint64_t seq, int width, bool ascii)
-{
-	struct doc d;
-	int h;
-
-	doc_init(&d, width, ascii);
-	draw_since(&d, f, seq);
-	h = d.y;
-	doc_free(&d);
-	return h;
+	*out = (struct listing){ columns, .shown = 2, .on_screen = on_screen,
+		.on_wide = columns, .wraps = true };
+	for (size_t i = 0; (e = model_log(f->model, i)) != NULL; i++)
+		add_entry(out, f, e, e->seq);
+	if (f->earlier != NULL)
+		add_earlier(out, f, f->earlier);
 }
 
 static void
-log_build(struct doc *d, const struct frame *f, const struct layer *l)
+log_draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
-	(void)l;
-	draw_since(d, f, 0);
-	if (d->y == 0)
-		doc_text(d, 1, STYLE_FAINT, "No events yet.");
-}
-
-static void
-log_title(char *out, size_t size, const struct frame *f,
-    const struct layer *l)
-{
-	(void)f;
-	(void)l;
-	snprintf(out, size, "Events, newest first");
+	if (!listview_draw(c, l, f))
+		canvas_text(c, l->body.x + 1, l->body.y, l->body.w - 2,
+		    STYLE_FAINT, "No events yet.");
 }
 
 const struct view view_log = {
 	.name = "log",
 	.ctx = CTX_LOG,
-	.build = log_build,
-	.title = log_title,
+	.draw = log_draw,
+	.rows = log_rows,
+	.follows_newest = true,
 };

@@ -102,13 +102,22 @@ add_later_columns(struct listing *out, const struct backup *b)
 	listing_json_bool(out, "failed", has_failed(b));
 	listing_json_bool(out, "is_partial", b->partial);
 	listing_json_bool(out, "is_kept", b->note != NULL);
-	listing_detail(out, "Taken %s%s%s%s.\nVerified: %s\nTest: %s", taken,
-	    b->partial ? ", without some disks" : "",
-	    note[0] != '\0' ? ". Kept: " : "", note,
+	listing_detail(out, "Taken %s%s%s%s. ID: %s\nVerified: %s\nTest: %s",
+	    taken, b->partial ? ", without some disks" : "",
+	    note[0] != '\0' ? ". Kept: " : "", note, b->id,
 	    b->verified[0] != '\0' ? b->verified : "never",
 	    b->verdict[0] != '\0'    ? b->verdict :
 		b->tested[0] != '\0' ? b->tested :
 				       "none");
+}
+
+static bool
+is_one_cluster(const struct inventory *inv)
+{
+	for (size_t i = 1; i < inv->nbackups; i++)
+		if (inv->backups[i].cluster != inv->backups[0].cluster)
+			return false;
+	return true;
 }
 
 void
@@ -135,7 +144,8 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 	char date[TEXT_MAX];
 
 	out->columns = columns;
-	out->on_screen = on_screen;
+	out->on_screen = on_screen + is_one_cluster(inv);
+	out->folded = call->args.n == 0;
 	out->shown = 8;
 	out->keys = keys;
 	for (const struct backup *b = inv->backups;

@@ -16,8 +16,10 @@
 #include "core/storage/trash.h"
 #include "tui/call/call.h"
 
+enum { HOSTS_TEXT = 512 };
+
 /* The worst state on that host, or that of one DRBD resource. */
-static const char *
+static void
 put_health(struct listing *out, const struct model *m, uint32_t host,
     const char *resource)
 {
@@ -32,7 +34,6 @@ put_health(struct listing *out, const struct model *m, uint32_t host,
 			worst = r;
 	listing_text(out, worst.word);
 	listing_alert(out, worst.level != NOTE_INFO);
-	return worst.word;
 }
 
 /* The host is left open if the whole cluster shares the pool. */
@@ -58,40 +59,39 @@ put_pool(struct listing *out, const struct pool *p, const struct model *m)
 	const char *type = poolkind_word(p->kind);
 	int64_t used = p->size_kb > p->free_kb ? p->size_kb - p->free_kb : 0;
 	int64_t percent = p->size_kb > 0 ? used * 100 / p->size_kb : 0;
-	char use[24], size[UNITS_TEXT], left[UNITS_TEXT], heading[1024];
+	char use[24], size[UNITS_TEXT], left[UNITS_TEXT];
 	int64_t days = poolforecast_days(m, p->host, p->name);
 	char full[POOLFORECAST_TEXT] = "";
-	const char *health;
 	struct buf hosts;
 
-	buf_init(&hosts, sizeof heading / 2);
+	buf_init(&hosts, HOSTS_TEXT);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (pool_on(m, p, i) != NULL)
 			buf_printf(&hosts, "%s%s", hosts.len > 0 ? "," : "",
 			    model_host(m, i)->name);
 	snprintf(use, sizeof use, "%d%%", (int)percent);
 	listing_row(out);
+	out->rows[out->n - 1].inner = false;
 	listing_about(out, &about);
 	listing_text(out, model_host(m, p->host)->name);
 	listing_text(out, p->name);
+	listing_style(out, STYLE_HOST);
 	listing_text(out, "");
 	listing_size(out, p->size_kb);
 	listing_size(out, p->free_kb);
 	listing_text(out, "");
-	health = put_health(out, m, p->server, NULL);
+	put_health(out, m, p->server, NULL);
 	listing_text(out, type);
 	listing_number(out, use, "_percent", (double)percent);
 	listing_text(out, hosts.len > 0 ? hosts.p : "");
 	if (days >= 0)
 		poolforecast_text(full, days);
 	listing_number(out, full, "_days", (double)days);
-	snprintf(heading, sizeof heading,
-	    "%s/%s  %s  %s of %s used, %s free%s%s  %s%son %s", about.cluster,
-	    p->name, type, use, units_text_kb(size, p->size_kb),
-	    units_text_kb(left, p->free_kb), days >= 0 ? ", " : "", full,
-	    health, health[0] != '\0' ? "  " : "",
-	    hosts.len > 0 ? hosts.p : "");
-	listing_heading(out, heading);
+	listing_detail(out,
+	    "%s/%s is a pool of type %s on %s.\n%s of %s used, %s free%s%s.",
+	    about.cluster, p->name, type, hosts.len > 0 ? hosts.p : "", use,
+	    units_text_kb(size, p->size_kb), units_text_kb(left, p->free_kb),
+	    days >= 0 ? ", " : "", full);
 	buf_free(&hosts);
 }
 
@@ -133,6 +133,8 @@ list_pool(struct listing *out, const struct pool *p,
 			continue;
 		about.volume = v->path;
 		listing_row(out);
+		out->rows[out->n - 1].inner = true;
+		listing_detail(out, "%s", v->path);
 		listing_about(out, &about);
 		listing_text(out, model_host(m, p->host)->name);
 		listing_text(out, p->name);
@@ -200,7 +202,7 @@ keep_vms(struct listing *out, const char *pattern)
 	for (size_t i = 0; i < out->n; i++) {
 		const struct listing_row *row = &out->rows[i];
 
-		if (row->heading != NULL) {
+		if (!row->inner) {
 			pool = row;
 		} else if (fnmatch(pattern, row->cells[VM_COLUMN], 0) == 0) {
 			if (pool != NULL)
@@ -222,6 +224,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		NULL };
 	static const char *const on_screen[] = { "volume", "size", "vm",
 		"health", NULL };
+	static const char *const of_pools[] = { "pool", "use", "size", "free",
+		"health", "hosts", "type", "forecast", NULL };
 	static const struct listing_key keys[] = {
 		{ 'n', "New VM", "create" },
 		{ '+', "Volume", "volume create" },
@@ -241,6 +245,9 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	out->columns = columns;
 	out->keys = keys;
 	out->on_screen = on_screen;
+	out->of_groups = of_pools;
+	out->meter = "use";
+	out->folded = call->args.n == 0;
 	vmdisk_index(&index, m);
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))

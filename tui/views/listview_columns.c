@@ -1,0 +1,157 @@
+/* Fits a list's columns to the width of the screen. In a table that is too
+ * wide, empty columns go first, then wide ones shrink, and then the end is cut.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "tui/views/listview.h"
+
+enum {
+	GAP = 2,
+	INDENT = 2,
+	METER_W = 11, /* the bar and a blank, */
+	WIDE_METER_W = 25,
+	WIDE_FROM = 110, /* on screens of so many columns */
+	SHRINK_TO = 20,
+	READABLE_W = 30, /* of a sentence */
+	STUMP_W = 6,     /* less of a cell says nothing */
+};
+
+static size_t
+column_named(const struct listing *t, const char *name)
+{
+	size_t i = 0;
+
+	while (strcmp(t->columns[i], name) != 0)
+		i++;
+	return i;
+}
+
+static const char *const *
+names_of(const struct listing *t, bool inner, int width)
+{
+	if (!inner && t->of_groups != NULL)
+		return t->of_groups;
+	if (width >= WIDE_FROM && t->on_wide != NULL)
+		return t->on_wide;
+	return t->on_screen != NULL ? t->on_screen : t->columns;
+}
+
+static int
+natural_width(const struct listing *t, size_t i, int width)
+{
+	int title = (int)strlen(t->columns[i]);
+	int w = t->widths[i] > title ? t->widths[i] : title;
+
+	if (t->meter != NULL && strcmp(t->columns[i], t->meter) == 0)
+		w += width >= WIDE_FROM ? WIDE_METER_W : METER_W;
+	return w;
+}
+
+static int
+total_width(const struct listview_columns *c)
+{
+	int w = -GAP;
+
+	for (size_t k = 0; k < c->n; k++)
+		w += c->v[k].w + GAP;
+	return w;
+}
+
+static void
+drop_empty(struct listview_columns *c, const struct listing *t)
+{
+	size_t kept = 0;
+
+	for (size_t k = 0; k < c->n; k++)
+		if (t->widths[c->v[k].index] > 0)
+			c->v[kept++] = c->v[k];
+	c->n = kept;
+}
+
+/* Until the start of the last column can be read. */
+static void
+shrink(struct listview_columns *c, int room)
+{
+	int last = c->v[c->n - 1].w, over = total_width(c) - room;
+
+	for (over -= last > READABLE_W ? last - READABLE_W : 0; over > 0;
+	     over--) {
+		struct listview_column *widest = c->v;
+
+		for (size_t k = 1; k + 1 < c->n; k++)
+			if (c->v[k].w > widest->w)
+				widest = &c->v[k];
+		if (widest->w <= SHRINK_TO)
+			return;
+		widest->w--;
+	}
+}
+
+/* Sets each x, and leaves out what begins too near the end: the last column
+ * needs last_w to be worth showing. */
+static void
+place(struct listview_columns *c, int x, int end, int last_w)
+{
+	size_t k = 0;
+
+	for (; k < c->n; k++) {
+		struct listview_column *column = &c->v[k];
+
+		if (column->w > end - x &&
+		    end - x < (k + 1 == c->n ? last_w : STUMP_W))
+			break;
+		column->x = x;
+		if (column->w > end - x)
+			column->w = end - x;
+		x += column->w + GAP;
+	}
+	c->n = k;
+	c->count_x = x - GAP < end ? x - GAP : end;
+}
+
+void
+listview_columns(struct listview_columns *out, const struct listview *v,
+    bool inner, int width)
+{
+	const struct listing *t = v->table;
+	const char *const *names = names_of(t, inner, width);
+	int x = v->has_marks ? 3 : 1, end = width;
+
+	*out = (struct listview_columns){ .fold_x = x };
+	if (v->most_members > 0)
+		x += 2;
+	if (inner && t->n > 0 &&
+	    (t->of_groups != NULL || t->rows[0].heading != NULL))
+		x += INDENT;
+	else if (v->most_members > 0)
+		end -= snprintf(NULL, 0, " +%zu!", v->most_members);
+	for (; names != NULL && names[out->n] != NULL &&
+	     (t->shown == 0 || out->n < t->shown);
+	     out->n++) {
+		size_t i = column_named(t, names[out->n]);
+
+		out->is_meant[i] = true;
+		out->v[out->n] = (struct listview_column){ i,
+			.w = natural_width(t, i, width) };
+	}
+	if (t->n > 0 && total_width(out) > end - x)
+		drop_empty(out, t);
+	out->is_cut = total_width(out) > end - x;
+	if (out->is_cut && out->n > 1)
+		shrink(out, end - x);
+	place(out, x, end,
+	    t->on_screen != NULL && t->n > 0 && t->rows[0].detail != NULL ?
+		SHRINK_TO :
+		STUMP_W);
+}
+
+void
+listview_titles(struct listview_columns *out, const struct listview *v,
+    int width)
+{
+	const struct listing_row *row = listview_selected(v);
+
+	listview_columns(out, v,
+	    row != NULL && (row->inner || row->heading != NULL), width);
+}

@@ -1,0 +1,381 @@
+/* Lays out and draws a list: titles, rows, a rule that counts the rows which
+ * are out of sight, and the selected row in full. */
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/str.h"
+#include "core/base/utf8.h"
+#include "tui/views/listview.h"
+#include "tui/widgets/found.h"
+#include "tui/widgets/meter.h"
+
+enum {
+	RULE = 0x2500,
+	MEMBER = 0x2502,
+	FOLDED = 0x25b8,
+	OPEN = 0x25be,
+	ASCENDING = 0x25b2,
+	DESCENDING = 0x25bc,
+	SMALL_PANE_H = 3, /* with its rule */
+	PANE_H = 5,
+	WRAP_FROM_W = 20,
+	PERCENT_W = 4,
+};
+
+/* --- Layout --- */
+
+static const struct listview_columns *
+columns_of(const struct listview_layout *l, const struct listing_row *row)
+{
+	return row->inner ? &l->inner : &l->outer;
+}
+
+static const struct listview_column *
+last_column(const struct listview_columns *c)
+{
+	return &c->v[c->n > 0 ? c->n - 1 : 0];
+}
+
+static int
+row_height(const struct listview_layout *l, const struct listing_row *row)
+{
+	const struct listview_column *last = last_column(columns_of(l, row));
+	struct doc d;
+	int h;
+
+	if (!l->wraps)
+		return 1;
+	doc_init_part(&d, last->w, false, 0, 1);
+	doc_text(&d, 0, STYLE_NORMAL, row->cells[last->index]);
+	h = d.y;
+	doc_free(&d);
+	return h;
+}
+
+/* It stops counting beyond `most`. */
+static int
+rows_height(const struct listview *v, const struct listview_layout *l, int most)
+{
+	int h = 0;
+
+	for (size_t i = 0; i < v->n && h <= most; i++)
+		h += row_height(l, v->v[i].row);
+	return h;
+}
+
+/* The lines that a long list gives to the selected row. They do not depend on
+ * that row, so the list stands still while the cursor moves. */
+static int
+pane_height(const struct listview *v, const struct listview_layout *l, int h)
+{
+	const struct listing *t = v->table;
+	int want = 0;
+
+	if (v->view->explain != NULL || t->rows[0].detail != NULL)
+		want = h / 5 > PANE_H ? h / 5 : PANE_H;
+	else if (l->outer.is_cut || l->inner.is_cut)
+		want = SMALL_PANE_H;
+	if (want > h / 2 - 1)
+		want = h / 2 - 1;
+	return want > 1 ? want : 0;
+}
+
+static struct rect
+cut_line(struct rect *r, bool wanted)
+{
+	int h = wanted && r->h > 2;
+
+	r->h -= h;
+	return (struct rect){ r->x, r->y + r->h, r->w, h };
+}
+
+/* The selected row keeps its line of the screen while others come and go. */
+static size_t
+first_line(const struct listview *v, size_t lines)
+{
+	const struct liststate *s = v->state;
+	size_t above = s->at > s->top ? s->at - s->top : 0, top;
+
+	if (v->n <= lines)
+		return 0;
+	if (above >= lines)
+		above = lines - 1;
+	top = v->at > above ? v->at - above : 0;
+	return top < v->n - lines ? top : v->n - lines;
+}
+
+static void
+divide(struct listview_layout *l, const struct listview *v, struct rect r)
+{
+	int pane = pane_height(v, l, r.h);
+	int least = pane < SMALL_PANE_H ? pane : SMALL_PANE_H, h;
+
+	if (least == 0 && v->state->search[0] != '\0')
+		least = 1;
+	l->wraps = v->table->wraps && last_column(&l->outer)->w >= WRAP_FROM_W;
+	if (l->wraps && rows_height(v, l, r.h) > r.h - least)
+		l->wraps = false;
+	h = rows_height(v, l, r.h);
+	l->end = v->n;
+	if (h > r.h - least) {
+		h = r.h - (pane > 0 ? pane : 1);
+		h = h > 0 ? h : 1;
+		l->top = first_line(v, (size_t)h);
+		if (l->top + (size_t)h < v->n)
+			l->end = l->top + (size_t)h;
+	}
+	l->rows = (struct rect){ r.x, r.y, r.w, h };
+	l->rule = (struct rect){ r.x, r.y + h, r.w, h < r.h };
+	l->detail = (struct rect){ r.x + 1, r.y + h + 1, r.w - 2,
+		h < r.h ? r.h - h - 1 : 0 };
+}
+
+/* A screen reader has no key bar, so a command's keys take the last line. */
+void
+listview_lay_out(struct listview_layout *out, const struct listview *v,
+    struct rect body)
+{
+	const struct listing *t = v->table;
+
+	*out = (struct listview_layout){ .wraps = false };
+	cut_line(&body, v->f->ui->reader && v->view->rows == NULL);
+	out->place = cut_line(&body, t->place[0] != '\0');
+	if (t->n == 0)
+		return;
+	out->note = cut_line(&body, t->note[0] != '\0');
+	listview_columns(&out->outer, v, false, body.w);
+	listview_columns(&out->inner, v, true, body.w);
+	divide(out, v, body);
+}
+
+size_t
+listview_line_at(const struct listview *v, const struct listview_layout *l,
+    int y)
+{
+	int below = l->rows.y;
+
+	for (size_t i = l->top; y >= l->rows.y && i < l->end; i++) {
+		below += row_height(l, v->v[i].row);
+		if (y < below)
+			return i;
+	}
+	return v->n;
+}
+
+/* --- Titles --- */
+
+static bool
+is_meter(const struct listing *t, size_t i)
+{
+	return str_same(t->columns[i], t->meter);
+}
+
+static bool
+is_size(const struct listing *t, size_t i)
+{
+	return str_same(t->units[i], "_kb");
+}
+
+/* Returns the x behind it. */
+static int
+draw_title(struct canvas *c, int y, const struct listview *v,
+    const struct listview_column *column)
+{
+	const char *name = v->table->columns[column->index];
+	bool is_sorted = v->state->sort == column->index + 1;
+	unsigned style = is_sorted ? STYLE_SORTED : STYLE_COLUMNS;
+	int x = column->x, end = x + column->w;
+
+	if (is_size(v->table, column->index) && (int)strlen(name) < column->w)
+		x = end - (int)strlen(name);
+	for (; *name != '\0' && x < end; name++)
+		canvas_put(c, x++, y, style,
+		    (uint32_t)toupper((unsigned char)*name));
+	if (is_sorted)
+		canvas_put(c, x++, y, style,
+		    listview_descends(v) ? DESCENDING : ASCENDING);
+	return x;
+}
+
+static void
+draw_titles(struct canvas *c, struct rect r, const struct listview *v)
+{
+	const char *summary = v->table->summary;
+	struct listview_columns columns;
+	int x = 0;
+
+	canvas_fill(c, r, STYLE_COLUMNS, ' ');
+	listview_titles(&columns, v, r.w);
+	for (size_t k = 0; k < columns.n; k++)
+		x = draw_title(c, r.y, v, &columns.v[k]);
+	if (x + 2 + utf8_columns(summary) < r.w)
+		canvas_right(c, x, r.y, r.w - x - 1, STYLE_COLUMNS, summary);
+}
+
+/* --- Rows --- */
+
+static void
+draw_wrapped(struct canvas *c, struct rect r, unsigned style, const char *text)
+{
+	struct doc d;
+
+	doc_init_part(&d, r.w, c->ascii, 0, r.h);
+	doc_text(&d, 0, style, text);
+	canvas_blit(c, r, &d.c, 0);
+	doc_free(&d);
+}
+
+static void
+draw_cell(struct canvas *c, struct rect r, const struct listing *t,
+    const struct listing_row *row, size_t i)
+{
+	unsigned style = row->styles[i];
+
+	if (row->alert && style == STYLE_NORMAL)
+		style = STYLE_WARN;
+	if (is_meter(t, i) && row->suffixes[i] != NULL && r.w > PERCENT_W + 1)
+		meter_bar(c, (struct rect){ r.x, r.y, r.w - PERCENT_W - 1, 1 },
+		    STYLE_DISK, (int64_t)row->numbers[i], 100);
+	if (is_meter(t, i) || is_size(t, i))
+		canvas_right(c, r.x, r.y, r.w, style, row->cells[i]);
+	else if (r.h > 1)
+		draw_wrapped(c, r, style, row->cells[i]);
+	else
+		canvas_text(c, r.x, r.y, r.w, style, row->cells[i]);
+}
+
+static void
+draw_fold(struct canvas *c, int y, const struct listview_line *line,
+    const struct listview_columns *columns)
+{
+	if (line->row->inner)
+		canvas_put(c, columns->fold_x, y, STYLE_RULE, MEMBER);
+	if (line->members == 0)
+		return;
+	canvas_put(c, columns->fold_x, y, STYLE_LABEL,
+	    line->is_open ? OPEN : FOLDED);
+	if (!line->is_open)
+		canvas_printf(c, columns->count_x + 1, y,
+		    c->w - columns->count_x - 1,
+		    line->hides_alert ? STYLE_WARN : STYLE_FAINT, "+%zu%s",
+		    line->members, line->hides_alert ? "!" : "");
+}
+
+static void
+draw_line(struct canvas *c, struct rect r, const struct listview *v,
+    const struct listview_layout *l, const struct listview_line *line)
+{
+	const struct listing_row *row = line->row;
+	struct listview_columns columns = *columns_of(l, row);
+
+	if (row->mark != NULL)
+		canvas_text(c, r.x, r.y, 2, row->mark_style, row->mark);
+	if (row->heading != NULL) {
+		int x = columns.v[0].x, count_w = line->members > 0 ? 6 : 0;
+
+		columns.count_x = x +
+		    canvas_text(c, x, r.y, r.w - x - count_w,
+			row->alert ? STYLE_WARN : STYLE_HOST, row->heading);
+	}
+	for (size_t k = 0; row->heading == NULL && k < columns.n; k++) {
+		const struct listview_column *column = &columns.v[k];
+
+		if (column->index < row->n)
+			draw_cell(c,
+			    (struct rect){ column->x, r.y, column->w,
+				k + 1 == columns.n ? r.h : 1 },
+			    v->table, row, column->index);
+	}
+	draw_fold(c, r.y, line, &columns);
+}
+
+static void
+draw_rows(struct canvas *c, const struct listview *v,
+    const struct listview_layout *l)
+{
+	struct rect r = l->rows;
+
+	for (size_t i = l->top; i < l->end; i++, r.y += r.h) {
+		r.h = row_height(l, v->v[i].row);
+		draw_line(c, r, v, l, &v->v[i]);
+		found_mark(c, r, v->state->search);
+		if (i != v->at)
+			continue;
+		canvas_select(c, (struct rect){ r.x, r.y, r.w, 1 });
+		canvas_restyle(c, r, 0xff, STYLE_SELECTED);
+	}
+}
+
+/* --- Below the rows --- */
+
+/* The counts come first: the search gets the room that they leave. */
+static void
+draw_rule(struct canvas *c, const struct listview *v,
+    const struct listview_layout *l)
+{
+	const struct rect r = l->rule;
+	char above[40] = "", below[40] = "", counts[90];
+	int room = r.w - 2;
+
+	canvas_fill(c, r, STYLE_RULE, RULE);
+	if (l->top > 0)
+		snprintf(above, sizeof above, " ▲ %zu more ", l->top);
+	if (l->end < v->n)
+		snprintf(below, sizeof below, " ▼ %zu more ", v->n - l->end);
+	snprintf(counts, sizeof counts, "%s%s", above, below);
+	canvas_right(c, r.x, r.y, r.w - 1, STYLE_LABEL, counts);
+	room -= utf8_columns(counts);
+	if (v->state->search[0] != '\0')
+		canvas_printf(c, r.x + 1, r.y, room, STYLE_TITLE,
+		    " %zu of %zu rows have \"%s\"; Esc shows all ", v->matches,
+		    v->table->n, v->state->search);
+}
+
+static void
+draw_below(struct canvas *c, const struct listview *v,
+    const struct listview_layout *l)
+{
+	struct rect r = l->detail;
+	struct doc d;
+
+	if (l->rule.h == 0)
+		return;
+	doc_init(&d, r.w, c->ascii);
+	if (r.h > 0)
+		listview_put_detail(&d, v, l);
+	if (d.y > 0 || l->end - l->top < v->n || v->state->search[0] != '\0')
+		draw_rule(c, v, l);
+	canvas_blit(c, r, &d.c, 0);
+	if (d.y > r.h) {
+		char more[40];
+
+		snprintf(more, sizeof more, " … +%d line%s", d.y - r.h,
+		    d.y - r.h == 1 ? "" : "s");
+		canvas_right(c, r.x, r.y + r.h - 1, r.w, STYLE_FAINT, more);
+	}
+	doc_free(&d);
+}
+
+bool
+listview_draw(struct canvas *c, const struct layout *lay, const struct frame *f)
+{
+	struct listview_layout l;
+	struct listview v;
+	bool has_rows;
+
+	listview_open(&v, f);
+	listview_lay_out(&l, &v, lay->body);
+	draw_titles(c, lay->titles, &v);
+	draw_rows(c, &v, &l);
+	draw_below(c, &v, &l);
+	if (l.note.h > 0)
+		canvas_text(c, 1, l.note.y, l.note.w - 2, STYLE_WARN,
+		    v.table->note);
+	if (l.place.h > 0)
+		canvas_text(c, 1, l.place.y, l.place.w - 2, STYLE_HOST,
+		    v.table->place);
+	has_rows = v.table->n > 0;
+	listview_close(&v);
+	return has_rows;
+}
