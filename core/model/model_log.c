@@ -5,6 +5,7 @@
 
 #include "core/base/format.h"
 #include "core/model/model_priv.h"
+#include "core/model/wanted.h"
 
 struct log_entry *
 model_logf(struct model *m, enum note_level level, uint32_t host, uint32_t vm,
@@ -138,7 +139,8 @@ model_log_state(struct model *m, const struct vm *vm, enum vm_state was,
 		/* Where to, if anywhere, is told when it is seen there. */
 		model_logf(m, NOTE_INFO, vm->host, vm->id, "%s: %s %s",
 		    vm->name, vm->end.shut_down ? "has shut down on" :
-		    "is gone from", host);
+		    wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR) ?
+		    "stopped on" : "is gone from", host);
 		break;
 	case VM_DYING:
 	case VM_DORMANT:

@@ -86,11 +86,11 @@ rows_are_sentences(void **state)
 		"CPU 24 per cent, memor",
 		"alpha, host, live, 4 VMs, CPU 55 per cent, memory 32.2 GiB of "
 		"64 GiB",
-		"dom0 of alpha, CPU 5 per cent, memory 4 GiB",
+		"dom0 of alpha, CPU 1 per cent, memory 4 GiB",
 		"build-agent-with-a-rather-long-name, running on alpha, "
 		"CPU ",
-		"db-primary, running on alpha, CPU 310 per cent, memory 16 GiB",
-		"web1, running on alpha, CPU 56 per cent, memory 2 GiB",
+		"db-primary, running on alpha, CPU 39 per cent, memory 16 GiB",
+		"web1, running on alpha, CPU 28 per cent, memory 2 GiB",
 	};
 	char line[400];
 

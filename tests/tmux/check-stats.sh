@@ -17,11 +17,11 @@ press '^> +db1' Down Down Down Down
 press 't Graphs' Enter
 press 'VM db1, last day .* to ' t
 press 'VM db1, last week .* to ' t
-wait_for '^>CPU .*peak 800 % after ..-.. 02:30'
+wait_for '^>CPU% .*peak 800 % after ..-.. 02:30'
 press 'last week .* to (.* )?0[3-5]:.0$' p
 wait_for '02:35  db1: postgresql is critical'
-wait_for '^>CPU .*peak 800 %'
-press '^>CPU .*peak [0-5][0-9.]* %' Left
+wait_for '^>CPU% .*peak 800 %'
+press '^>CPU% .*peak [0-5][0-9.]* %' Left
 wait_gone postgresql
 press '^>Disk .*peak 180M/s' End p
 for size in '60 15' '200 60' '80 24'; do
@@ -39,7 +39,7 @@ press 'wiki failed over from habicht to falke' e e
 press 'wiki moved from falke to habicht' e
 resize 80 24
 press 'VM web4 .* to ' ':stats web4 --since 7d' Enter
-press '^>CPU +no data' Left
+press '^>CPU% +no data' Left
 press 'guard' ':stats win-old' Enter
 press 'berlin/vgs .*full in 28[89] days' q q S
 press 'Pool adler/vgs, last month .* to ' t

@@ -136,20 +136,23 @@ put_caption(struct doc *d, const struct chart *c, enum stats_metric k)
 	const struct chart_metric *m = &chart_metrics(t->want.kind)[k];
 	const struct timeline_range r = chart_range(c);
 	const struct stats_sum sum = timeline_sum(t, k, r);
+	/* The history lacks the number of vCPUs, so it has no share of them. */
+	const bool per_vcpu = t->want.kind == STATS_OF_VM && k == STATS_CPU;
 	char average[TEXT_MAX], peak[TEXT_MAX], when[TEXT_MAX];
 
 	canvas_printf(&d->c, 0, d->y, LABEL, STYLE_TITLE, "%c%s",
-	    k == c->selected ? '>' : ' ', m->label);
+	    k == c->selected ? '>' : ' ', per_vcpu ? "CPU%" : m->label);
 	date_of(when, timeline_time(t, timeline_peak(t, k, r)));
 	if (sum.samples == 0)
 		canvas_text(&d->c, LABEL, d->y, c->width - LABEL, STYLE_FAINT,
 		    "no data");
 	else
 		canvas_printf(&d->c, LABEL, d->y, c->width - LABEL,
-		    STYLE_NORMAL, "average %s%s, peak %s%s %s %s",
+		    STYLE_NORMAL, "average %s%s, peak %s%s %s %s%s",
 		    words_of(average, m, stats_average(&sum)), m->unit,
 		    words_of(peak, m, sum.peak), m->unit,
-		    t->step == STATS_MINUTE ? "at" : "after", when + MONTH_AT);
+		    t->step == STATS_MINUTE ? "at" : "after", when + MONTH_AT,
+		    per_vcpu && c->width >= 80 ? "; a vCPU is 100" : "");
 	doc_blank(d);
 }
 

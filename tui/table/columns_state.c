@@ -4,7 +4,9 @@
 
 #include "core/model/lost.h"
 #include "core/model/notice.h"
+#include "core/model/wanted.h"
 #include "tui/table/columns.h"
+#include "tui/table/fates.h"
 #include "tui/views/jobsview.h"
 #include "tui/term/text.h"
 
@@ -133,6 +135,8 @@ vm_state(const struct item *it, struct cell_text *out)
 		column_say(out, "starting", STYLE_BUSY);
 	else if (lost_is(it->f->model, it->vm))
 		column_say(out, "LOST", STYLE_ALARM);
+	else if (it->stale && fates_is_cut_off(it->f->model, it->vm))
+		column_say(out, "down", STYLE_HIGH);
 	else if (it->stale)
 		old_state(it, out);
 	else if (it->vm->conflict == CONFLICT_NAME)
@@ -142,7 +146,8 @@ vm_state(const struct item *it, struct cell_text *out)
 	else if (vm_has_crashed(it->vm))
 		column_say(out, "CRASHED", STYLE_ALARM);
 	else if (it->vm->state == VM_DORMANT ||
-	    (it->vm->state == VM_GONE && it->vm->end.shut_down))
+	    (it->vm->state == VM_GONE && (it->vm->end.shut_down ||
+	    wanted_is_stopped_as(it->f->model, it->vm, NOTICE_BY_OPERATOR))))
 		column_say(out, "stopped", STYLE_FAINT);
 	else
 		column_say(out, vm_state_name(it->vm->state),

@@ -4,6 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
+#include "core/model/notice.h"
+
 const struct incident *
 fates_first(const struct alarms *a)
 {
@@ -76,6 +79,26 @@ fates_loss(char out[INCIDENT_TEXT], const struct incident *i)
 	return out;
 }
 
+bool
+fates_is_cut_off(const struct model *m, const struct vm *vm)
+{
+	return vm->ncopies > 0 && vm->host < model_nhosts(m) &&
+	    notice_host_is_down(m, model_host(m, vm->host));
+}
+
+/* The row has said that the VM is down; a reason that begins so says it again.
+ */
+static const char *
+news_of(const struct incident_vm *v)
+{
+	const char *rest = str_after(v->why, v->name);
+
+	rest = rest != NULL ? str_after(rest, " is down") : NULL;
+	if (rest == NULL)
+		return v->why;
+	return rest + strspn(rest, ",.: ");
+}
+
 void
 fates_list(struct checklist *l, const struct incident *i, const struct model *m)
 {
@@ -110,7 +133,7 @@ fates_list(struct checklist *l, const struct incident *i, const struct model *m)
 		    v->kept[0] != '\0' ? ", kept as " : "", v->kept);
 		checklist_add(l,
 		    (struct tick){ looks[v->fate].state, v->name, text,
-			is_down ? v->why : note,
+			is_down ? news_of(v) : note,
 			.warns = is_down || v->loss != LOSS_NONE });
 	}
 }

@@ -20,4 +20,8 @@ const char *fates_loss(char out[INCIDENT_TEXT], const struct incident *i);
 void fates_list(struct checklist *l, const struct incident *i,
     const struct model *m);
 
+/* Whether the VM was on a host that is proven off. It is down then, although
+ * its last report says that it runs. */
+bool fates_is_cut_off(const struct model *m, const struct vm *vm);
+
 #endif

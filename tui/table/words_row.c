@@ -14,6 +14,7 @@
 #include "tui/table/columns.h"
 #include "tui/views/jobsview.h"
 #include "tui/table/marks.h"
+#include "tui/table/fates.h"
 #include "tui/term/text.h"
 
 struct words_out {
@@ -171,6 +172,13 @@ host_words(struct words_out *o, const struct item *it, bool figures)
 	}
 }
 
+/* Of its own vCPUs, as in the column CPU. */
+static void
+say_share(struct words_out *o, int32_t pm, int32_t vcpus)
+{
+	say_cpu(o, pm > 0 && vcpus > 0 ? pm / vcpus : pm);
+}
+
 static void
 dom0_words(struct words_out *o, const struct item *it, bool figures)
 {
@@ -178,7 +186,7 @@ dom0_words(struct words_out *o, const struct item *it, bool figures)
 	if (it->stale)
 		say(o, ", its host is not live");
 	else if (figures) {
-		say_cpu(o, it->host->dom0_cpu_pm);
+		say_share(o, it->host->dom0_cpu_pm, it->host->dom0.vcpus);
 		say_memory(o, ", memory ", it->host->dom0.mem_kb);
 	}
 }
@@ -207,6 +215,8 @@ state_words(struct words_out *o, const struct item *it)
 		say(o, "DUPLICATE NAME, ");
 	else if (lost_is(it->f->model, vm))
 		say(o, "LOST, ");
+	else if (fates_is_cut_off(it->f->model, vm))
+		say(o, "down, ");
 	if (it->stale)
 		say(o, "was ");
 	if (vm->state == VM_MIGRATING && !it->stale) {
@@ -241,7 +251,7 @@ vm_words(struct words_out *o, const struct item *it, bool figures)
 	if (it->stale)
 		say_age(o, ", no metrics for ", it->age_ms);
 	else if (it->copy != NULL)
-		say_cpu(o, it->copy->cpu_pm);
+		say_share(o, it->copy->cpu_pm, it->copy->vcpus);
 	say_memory(o, ", memory ", it->copy != NULL ? it->copy->mem_kb :
 	    vm->def_mem_kb);
 	column_protected(it, &protection);

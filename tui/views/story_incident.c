@@ -132,6 +132,10 @@ next_step(char out[SENTENCE], const struct frame *f, const struct incident *i,
 	    notice_is_booting(f->model, model_host(f->model, i->host)))
 		snprintf(out, SENTENCE, "Next: wait for %s to boot.",
 		    i->subject);
+	else if (remedy.id == REMEDY_FAILOVER && has_offer &&
+	    a.goal == REORG_DOWN && a.host == i->host)
+		snprintf(out, SENTENCE, "Next: press %s to fail %s over.", key,
+		    i->subject);
 	else if (!i->repaired)
 		snprintf(out, SENTENCE, "Next: %s",
 		    remedy_text(text, &remedy, ":", f->model));

@@ -15,6 +15,7 @@
 #include "core/create/vmsummary.h"
 #include "tui/table/graph.h"
 #include "tui/table/rows.h"
+#include "tui/table/fates.h"
 #include "tui/term/text.h"
 #include "tui/views/detail_list.h"
 #include "tui/views/view.h"
@@ -123,6 +124,12 @@ where(struct doc *d, const struct frame *f, const struct vm *vm)
 	if (lost_is(f->model, vm)) {
 		doc_fact(d, "State", STYLE_ALARM, "lost");
 		doc_fact(d, "Ways back", STYLE_NORMAL, lost_ways(ways, f->model, vm));
+		return;
+	}
+	if (fates_is_cut_off(f->model, vm)) {
+		doc_fact(d, "State", STYLE_ALARM, "down");
+		doc_factf(d, "", "Its host %s is off, so the data below is old.",
+		    host_name(f, vm->host));
 		return;
 	}
 	state(d, f, vm);

@@ -24,12 +24,14 @@ draw_bar(struct canvas *c, int x, int y, int w, int64_t kb, int64_t all_kb)
 
 enum { NAME_W = 12 };
 
+/* It counts as the host's tile does: with what dom0 and Xen have. */
 static void
 draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
     struct reorg_level l, const struct plan_mark *mark)
 {
 	int bar = (r.w - NAME_W - 28) / 2;
 	char a[TEXT_MAX], b[TEXT_MAX], all[TEXT_MAX], stay[REORG_STAY];
+	int64_t all_kb = h->mem_kb + h->own_kb;
 	int x = r.x + 2 + NAME_W;
 
 	if (bar > 24)
@@ -44,15 +46,17 @@ draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
 		    "kept empty for maintenance");
 		return;
 	}
+	l.before_kb += h->own_kb;
+	l.after_kb += h->own_kb;
 	if (bar > 3) {
-		draw_bar(c, x, r.y, bar, l.before_kb, h->mem_kb);
+		draw_bar(c, x, r.y, bar, l.before_kb, all_kb);
 		canvas_text(c, x + bar + 1, r.y, 2, STYLE_FAINT, "->");
-		draw_bar(c, x + bar + 4, r.y, bar, l.after_kb, h->mem_kb);
+		draw_bar(c, x + bar + 4, r.y, bar, l.after_kb, all_kb);
 		x += 2 * bar + 5;
 	}
 	text_kib(a, l.before_kb);
 	text_kib(b, l.after_kb);
-	text_kib(all, h->mem_kb);
+	text_kib(all, all_kb);
 	canvas_printf(c, x, r.y, r.x + r.w - x, STYLE_NORMAL,
 	    "%s -> %s of %s", a + strspn(a, " "),
 	    b + strspn(b, " "), all + strspn(all, " "));

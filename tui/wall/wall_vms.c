@@ -10,6 +10,7 @@
 
 #include "core/base/mem.h"
 #include "core/protect/verdict.h"
+#include "tui/table/fates.h"
 #include "tui/term/text.h"
 #include "tui/widgets/meter.h"
 
@@ -24,6 +25,7 @@ struct wall_vm {
 	const struct alarm *alarm; /* its worst, if its state is fine; or NULL */
 	bool known; /* somebody takes care of it */
 	bool mirrored;
+	bool down; /* its host is proven off */
 	int64_t replica_ms; /* its age; INT64_MAX: it has none */
 };
 
@@ -93,13 +95,13 @@ draw_titles(struct canvas *c, int x, int y, int w, size_t n)
 		canvas_printf(c, x, y, w, STYLE_LABEL, "%zu VM%s", n,
 		    n == 1 ? "" : "s");
 	if (w < FULL_W) {
-		canvas_right(c, x, y, w, STYLE_LABEL, "CPU%");
+		canvas_right(c, x, y, w, STYLE_LABEL, "CPU");
 		return;
 	}
 	w -= MEM_W;
 	canvas_right(c, x + w, y, MEM_W, STYLE_LABEL, "MEM");
 	w -= CPU_W;
-	canvas_right(c, x + w, y, CPU_W, STYLE_LABEL, "CPU%");
+	canvas_right(c, x + w, y, CPU_W, STYLE_LABEL, "CPU");
 	w -= STATE_W + 1;
 	canvas_text(c, x + w, y, STATE_W, STYLE_LABEL, "STATE");
 }
@@ -125,14 +127,17 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 {
 	enum style plain = old ? STYLE_STALE : STYLE_NORMAL;
 	enum style style = v->bad && !v->known ? STYLE_ALARM : plain;
-	char cpu[TEXT_MAX], mem[TEXT_MAX], state[16];
+	char cpu[TEXT_MAX] = "-", mem[TEXT_MAX], state[16];
 
 	state_word(state, sizeof state, v->vm, old);
-	if (v->alarm != NULL)
+	if (v->down)
+		snprintf(state, sizeof state, "down");
+	else if (v->alarm != NULL)
 		snprintf(state, sizeof state, "%s", alarm_word(v->alarm->kind));
 	if (v->alarm != NULL && v->alarm->level != NOTE_ALARM && !v->known)
 		style = STYLE_WARN;
-	text_percent(cpu, load_pm(v->copy));
+	if (load_pm(v->copy) >= 0)
+		snprintf(cpu, sizeof cpu, "%d%%", (load_pm(v->copy) + 5) / 10);
 	text_kib(mem, v->copy->mem_kb);
 	if (w >= FULL_W) {
 		w -= MEM_W;
@@ -189,7 +194,8 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 			v[i].alarm = alarms_about(w->alarms, vm->host, vm->id);
 		if (v[i].alarm != NULL && alarm_is_folded(v[i].alarm))
 			v[i].alarm = NULL;
-		v[i].bad |= v[i].alarm != NULL;
+		v[i].down = fates_is_cut_off(w->model, vm);
+		v[i].bad |= v[i].alarm != NULL || v[i].down;
 		v[i].known = v[i].bad && wall_is_known(w, vm->host, vm->id);
 	}
 	if (n > 1)
