@@ -223,7 +223,8 @@ new_volume_goes_to_the_selected_pool(void **state)
 	(void)state;
 	open_with("S");
 	assert_true(scene_shows_at_cursor(&s, "25%  100G   75G"));
-	SHOWS("prod/san is a pool of type lvm on alpha,beta,gamma");
+	SHOWS("prod/san has 25% of 100G used, 75G free");
+	SHOWS("Type lvm, on alpha,beta,gamma");
 	open_with("+");
 	scene_press(&s, "logs<Down>1G<Enter>y");
 	assert_non_null(s.app.fx.plan);

@@ -5,10 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backends/os/spawn.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "tui/session/historyout.h"
+#include "tui/term/output.h"
 
 enum { MOST_JOBS = 500 };
 
@@ -63,7 +63,7 @@ send_entry(int fd, int64_t wall_ms, enum note_level level, const char *text)
 	entry.level = level;
 	entry.host = entry.vm = MODEL_NONE;
 	utf8_clean(entry.text, sizeof entry.text, text, strlen(text));
-	spawn_tell(fd, &entry, sizeof entry);
+	output_write_all(fd, &entry, sizeof entry);
 }
 
 static void

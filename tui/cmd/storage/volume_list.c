@@ -88,10 +88,10 @@ put_pool(struct listing *out, const struct pool *p, const struct model *m)
 		poolforecast_text(full, days);
 	listing_number(out, full, "_days", (double)days);
 	listing_detail(out,
-	    "%s/%s is a pool of type %s on %s.\n%s of %s used, %s free%s%s.",
-	    about.cluster, p->name, type, hosts.len > 0 ? hosts.p : "", use,
-	    units_text_kb(size, p->size_kb), units_text_kb(left, p->free_kb),
-	    days >= 0 ? ", " : "", full);
+	    "%s/%s has %s of %s used, %s free%s%s.\nType %s, on %s.",
+	    about.cluster, p->name, use, units_text_kb(size, p->size_kb),
+	    units_text_kb(left, p->free_kb), days >= 0 ? ", " : "", full, type,
+	    hosts.len > 0 ? hosts.p : "");
 	buf_free(&hosts);
 }
 
