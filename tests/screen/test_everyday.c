@@ -4,6 +4,8 @@
 
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
+#include "tui/console/app_sheet.h"
+#include "tui/table/table.h"
 
 static struct scene s;
 
@@ -60,6 +62,29 @@ tree_marks_pending_changes(void **state)
 	assert_true(scene_shows(&s, "web1 (pending)"));
 }
 
+static void
+typing_selects_in_the_sort_menu(void **state)
+{
+	(void)state;
+	scene_press(&s, "smem<Enter>");
+	assert_int_equal(s.app.ui.sort, table_find("memory"));
+	scene_press(&s, "sdisk wr<Enter>");
+	assert_int_equal(s.app.ui.sort, table_find("wr"));
+	scene_press(&s, "sx<BkSp>cpu<Enter>");
+	assert_int_equal(s.app.ui.sort, table_find("cpu"));
+}
+
+static void
+rules_lead_to_the_form(void **state)
+{
+	(void)state;
+	scene_press(&s, ":prod<Enter>xrules<Enter>");
+	app_sheet_follow(&s.app);
+	assert_true(scene_shows(&s, "PRIORITY"));
+	scene_press(&s, "e");
+	assert_true(scene_shows(&s, "Start and placement"));
+}
+
 int
 main(void)
 {
@@ -67,6 +92,8 @@ main(void)
 		SCENE_TEST(marked_vms_get_a_choice_of_host, &s),
 		SCENE_TEST(priority_finds_the_rules_of_marked_vms, &s),
 		SCENE_TEST(tree_marks_pending_changes, &s),
+		SCENE_TEST(typing_selects_in_the_sort_menu, &s),
+		SCENE_TEST(rules_lead_to_the_form, &s),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

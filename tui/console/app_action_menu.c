@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/model/lost.h"
 #include "tui/call/verb_act_parse.h"
@@ -12,6 +13,7 @@
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
+#include "tui/table/table.h"
 #include "tui/term/input.h"
 #include "tui/views/view.h"
 #include "core/model/wanted.h"
@@ -51,6 +53,7 @@ static const struct {
 	{ "failback", FOR_HOST },
 	{ "update", FOR_CLUSTER | FOR_HOST },
 	{ "protection", FOR_CLUSTER | FOR_HOST },
+	{ "rules", FOR_CLUSTER | FOR_HOST },
 	{ "notify add", FOR_CLUSTER },
 	{ "host add", FOR_CLUSTER },
 	{ "ha enable", FOR_CLUSTER },
@@ -296,12 +299,56 @@ cmd_vm_actions(struct app *a)
 	open_level(a, LEVEL_FIRST);
 }
 
+/* The first one whose name begins so, else the first that has these words; or
+ * table_ncolumns. */
+static size_t
+find_sort_column(const char *typed)
+{
+	size_t found = table_ncolumns;
+
+	for (size_t i = 0; i < table_ncolumns; i++) {
+		const struct column *c = &table_columns[i];
+
+		if (c->key == NULL)
+			continue;
+		if (strncasecmp(c->name, typed, strlen(typed)) == 0)
+			return i;
+		if (found == table_ncolumns &&
+		    (words_occur(typed, c->name) || words_occur(typed, c->title)))
+			found = i;
+	}
+	return found;
+}
+
+/* Typing selects a column. As first letters, j, k and the like stay keys. */
+static bool
+sort_menu_key(struct app *a, uint32_t key)
+{
+	char *text = a->ui.actions.filter;
+	size_t n = strlen(text);
+
+	if (key == KEYC_BACKSPACE)
+		n -= n > 0;
+	else if (key >= 0x7f || (!isalpha((int)key) && key != ' ') ||
+	    (n == 0 && keymap_find(&a->keys, CTX_MENU, key, a->demo) != NULL))
+		return false;
+	else if (n + 1 < sizeof a->ui.actions.filter)
+		text[n++] = (char)key;
+	text[n] = '\0';
+	if (n > 0 && find_sort_column(text) < table_ncolumns)
+		a->ui.menu_at = find_sort_column(text);
+	reader_touch(a, true);
+	return true;
+}
+
 bool
 app_action_menu_key(struct app *a, uint32_t key)
 {
 	char *text = a->ui.actions.filter;
 	size_t n = strlen(text);
 
+	if (ui_context(&a->ui) == CTX_MENU && a->ui.menu == MENU_SORT)
+		return sort_menu_key(a, key);
 	if (ui_context(&a->ui) != CTX_MENU || a->ui.menu != MENU_ACTIONS)
 		return false;
 	if (key == KEYC_ESC && n == 0 && a->ui.actions.level == LEVEL_MORE)

@@ -180,7 +180,9 @@ static void
 menu_title(char *out, size_t size, const struct frame *f)
 {
 	if (f->ui->menu == MENU_SORT)
-		snprintf(out, size, "Sort by");
+		snprintf(out, size, "Sort by%s%s",
+		    f->ui->actions.filter[0] != '\0' ? ": " : "",
+		    f->ui->actions.filter);
 	else if (f->ui->menu == MENU_FILTERS)
 		snprintf(out, size, "Filters and VM counts");
 	else if (f->ui->menu == MENU_COPY)
