@@ -52,6 +52,7 @@ struct model {
 	uint64_t lost_generation;
 	struct inventory inventory;
 	struct services services;
+	const struct recorded *recorded;
 	bool has_crashes; /* false: no VM has .crashed */
 	bool sworn; /* some VM has a copy that is sworn to be no more */
 	uint64_t generation, shape;

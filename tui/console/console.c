@@ -87,6 +87,10 @@ set_up_app(struct console *c)
 	c->app.now = loop_now();
 	histfile_load(o->history_path, &c->app.history);
 	keep_open(&c->keep, o->state_path, o->state_writes, &c->app);
+	folding_open(&c->folding, &c->app);
+	if (!o->vm_alone)
+		c->lasthour = (struct lasthour){ o->model, &c->app.ui,
+			.wiring = o->wiring };
 }
 
 /* It begins with the console of a VM, and ends with it. */
@@ -301,6 +305,8 @@ turn(struct console *c)
 	console_work_alarms(c, now, wall_ms, &deadline);
 	foresee(c, now, &deadline);
 	read_stats(c, now, wall_ms);
+	c->dirty |= lasthour_turn(&c->lasthour, now, wall_ms, &deadline);
+	folding_follow(&c->folding, &c->app);
 	serve_guest(c, now, &deadline);
 	c->dirty |= app_vnc_turn(&c->app, c->o->model);
 	if (!admitting_holds(&c->admitting, now) &&
@@ -376,6 +382,8 @@ leave(struct console *c)
 	if (c->app.prospects != NULL)
 		foresight_close(&c->foresight);
 	timelines_stop(&c->timelines);
+	lasthour_close(&c->lasthour);
+	folding_close(&c->folding);
 	earlier_free(&c->earlier);
 	historyin_close(&c->history_in);
 	travel_free(&c->travel);

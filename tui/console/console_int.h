@@ -15,7 +15,9 @@
 #include "tui/session/earlier.h"
 #include "tui/session/editing.h"
 #include "tui/session/foresight.h"
+#include "tui/console/folding.h"
 #include "tui/console/guide.h"
+#include "tui/console/lasthour.h"
 #include "tui/console/keep.h"
 #include "tui/console/poolread.h"
 #include "tui/term/signals.h"
@@ -37,6 +39,8 @@ struct console {
 	struct foresight foresight;
 	struct historyin history_in;
 	struct timelines timelines;
+	struct lasthour lasthour;
+	struct folding folding;
 	struct earlier earlier;
 	bool shows_jobs, shows_log; /* so it has been asked for */
 	uint64_t shown_earlier;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/model/recorded.h"
 #include "tui/widgets/meter.h"
 
 enum {
@@ -138,13 +139,15 @@ draw_title(struct canvas *c, struct rect r, const struct graph *g, int64_t max)
 		canvas_right(c, x, r.y, end - x, STYLE_FAINT, value);
 }
 
-/* The ages of the oldest and the newest value, each below its place. */
+/* The ages of the oldest and the newest value, each below its place; and that of
+ * the first poll, where the scale changes. */
 static void
 draw_ages(struct canvas *c, struct rect r, const struct graph *g,
     const struct moments *when, struct mono now)
 {
 	enum { AGE_W = 10, NOW_W = 5, ROUND_MS = 10000 };
-	int used = r.w * g->h->n / HISTORY_LEN, right = NOW_W;
+	int polls = g->h->n - g->recorded;
+	int used = r.w * polls / HISTORY_LEN, right = NOW_W;
 	char age[TEXT_MAX], text[TEXT_MAX + 8] = " now ";
 	struct mono at;
 
@@ -153,11 +156,31 @@ draw_ages(struct canvas *c, struct rect r, const struct graph *g,
 		right = snprintf(text, sizeof text, " %s ago ", age);
 	}
 	canvas_right(c, r.x, r.y, r.w, STYLE_FAINT, text);
-	if (used < AGE_W + right || !moments_get(when, g->h->n - 1u, &at))
+	if (polls == 0 || !moments_get(when, (size_t)polls - 1, &at))
+		return;
+	if (g->recorded > 0) {
+		int all = r.w * g->h->n / HISTORY_LEN;
+
+		text_age(age, mono_diff_ms(now, at) +
+		    (int64_t)g->recorded * RECORDED_STEP_MS);
+		if (all >= AGE_W + right)
+			canvas_printf(c, r.x + r.w - all - 1, r.y, AGE_W,
+			    STYLE_FAINT, " %s ago ", age);
+		if (all - used < AGE_W)
+			return;
+	}
+	if (used < AGE_W + right)
 		return;
 	text_age(age, (mono_diff_ms(now, at) + ROUND_MS / 2) / ROUND_MS * ROUND_MS);
 	canvas_printf(c, r.x + r.w - used - 1, r.y, AGE_W, STYLE_FAINT,
 	    " %s ago ", age);
+}
+
+static void
+draw_line_down(struct canvas *c, struct rect r, int x)
+{
+	for (int y = r.y; y < r.y + r.h && canvas_at(c, x, y)->cp[0] == ' '; y++)
+		canvas_put(c, x, y, STYLE_RULE, 0x2502);
 }
 
 /* A cross with a line down to the plot, if that reaches so far back. */
@@ -173,8 +196,7 @@ mark_failure(struct canvas *c, struct rect r, const struct moments *when,
 
 		if (mono_before(failed, at))
 			continue;
-		for (int y = r.y; y < r.y + r.h && canvas_at(c, x, y)->cp[0] == ' '; y++)
-			canvas_put(c, x, y, STYLE_RULE, 0x2502);
+		draw_line_down(c, r, x);
 		canvas_put(c, x, r.y, STYLE_WARN, 0x2717);
 		return;
 	}
@@ -201,6 +223,9 @@ graph_draw(struct canvas *c, struct rect r, const struct graph *g,
 		canvas_right(c, r.x + 1, plot.y + plot.h - 1, SCALE_W - 1,
 		    STYLE_FAINT, "0");
 	meter_plot(c, plot, g->style, g->h, top, g->capacity);
+	if (g->recorded > 0) /* where the polls begin */
+		draw_line_down(c, plot, plot.x + plot.w - 1 -
+		    plot.w * (g->h->n - g->recorded) / HISTORY_LEN);
 	if (g->failure_age_ms > 0)
 		mark_failure(c, plot, when, mono_add_ms(now, -g->failure_age_ms));
 	draw_ages(c, (struct rect){ plot.x, plot.y + plot.h, plot.w, 1 }, g, when,

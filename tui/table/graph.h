@@ -24,6 +24,7 @@ struct graph {
 	enum style style; /* STYLE_STALE: it has no value for now */
 	int64_t capacity; /* near this it warns; 0: never */
 	int64_t failure_age_ms; /* of a host's failure, which is marked; or 0 */
+	int recorded;   /* how many of its oldest values are guard's */
 };
 
 /* The figures that hosts and VMs have a history of. */

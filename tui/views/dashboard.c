@@ -7,7 +7,7 @@
 #include "core/base/utf8.h"
 #include "tui/table/columns.h"
 #include "tui/table/fates.h"
-#include "tui/table/graph.h"
+#include "tui/table/graph_recorded.h"
 #include "tui/table/tile.h"
 #include "tui/views/story_incident.h"
 #include "tui/widgets/meter.h"
@@ -126,15 +126,29 @@ draw_absence(struct canvas *c, struct rect r, const struct item *it)
 	doc_free(&d);
 }
 
+static const struct history *
+cpu_history(struct recorded_loads *room, const struct model *m,
+    const struct host *h)
+{
+	struct graph cpu = { .h = &h->cpu };
+
+	graph_recorded_host(&cpu, 1, room, m, h->id);
+	return cpu.h;
+}
+
 /* All tiles have one scale, in per mille. */
 static uint32_t
 cpu_top(const struct model *m)
 {
 	uint32_t top = 250;
 
-	FOR_EACH_HOST (h, m)
-		while (top < 1000 && graph_highest(&h->cpu) > top)
+	FOR_EACH_HOST (h, m) {
+		struct recorded_loads room;
+		int64_t highest = graph_highest(cpu_history(&room, m, h));
+
+		while (top < 1000 && highest > top)
 			top *= 2;
+	}
 	return top;
 }
 
@@ -146,6 +160,7 @@ draw_tile(struct canvas *c, struct rect r, const struct frame *f,
 	struct item it = row_item(f, &row);
 	struct rect in = { r.x + 2, r.y + 1, r.w - 4, r.h - 2 };
 	int plot_h = in.h - TILE_METERS;
+	struct recorded_loads room;
 	enum style style;
 
 	if (told->host == h->id) {
@@ -159,7 +174,8 @@ draw_tile(struct canvas *c, struct rect r, const struct frame *f,
 	}
 	meter_plot(c,
 	    (struct rect){ in.x + SCALE_W, in.y, in.w - SCALE_W, plot_h },
-	    it.stale ? STYLE_STALE : STYLE_CPU, &h->cpu, top, 1000);
+	    it.stale ? STYLE_STALE : STYLE_CPU, cpu_history(&room, f->model, h),
+	    top, 1000);
 	if (plot_h > 0) {
 		canvas_text(c, in.x, in.y + plot_h - 1, SCALE_W, STYLE_FAINT,
 		    "   0");
@@ -366,6 +382,7 @@ draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 	struct item it = row_item(f, &row);
 	const struct host *h = it.host;
 	struct total total = { .mem_kb = 0 };
+	struct recorded_loads room;
 	struct graph g[GRAPHS];
 	const char *name = NULL;
 	char label[OBS_NAME_MAX + 8];
@@ -373,12 +390,17 @@ draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 
 	if (row.id.kind == ROW_CLUSTER) {
 		h = sum_cluster(g, &total, f->model, row.id.id);
+		if (h != NULL)
+			graph_recorded_cluster(g, n, &room, f->model,
+			    row.id.id);
 		name = model_conf(f->model)->clusters[row.id.id].name;
 	} else if (it.copy != NULL) {
 		n = graph_of_vm(g, it.vm);
+		graph_recorded_vm(g, n, &room, f->model, it.vm->id);
 		name = it.vm->name;
 	} else if (h != NULL) {
 		graph_of_host(g, h);
+		graph_recorded_host(g, n, &room, f->model, h->id);
 		name = h->name;
 	}
 	if (h == NULL || n == 0)

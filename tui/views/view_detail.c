@@ -12,7 +12,7 @@
 #include "core/model/crash.h"
 #include "core/model/room.h"
 #include "core/planner/prospect.h"
-#include "tui/table/graph.h"
+#include "tui/table/graph_recorded.h"
 #include "tui/table/rows.h"
 #include "tui/term/text.h"
 #include "tui/views/detail_list.h"
@@ -275,9 +275,12 @@ host_use(struct doc *d, const struct frame *f, const struct host *h)
 static void
 host_graphs(struct doc *d, const struct frame *f, const struct host *h)
 {
+	struct recorded_loads room;
 	struct graph g[GRAPHS];
+	size_t n = graph_of_host(g, h);
 
-	graph_put(d, g, graph_of_host(g, h), &h->when, f->now);
+	graph_recorded_host(g, n, &room, f->model, h->id);
+	graph_put(d, g, n, &h->when, f->now);
 }
 
 static void

@@ -13,7 +13,7 @@
 #include "core/protect/protection.h"
 #include "core/model/vmaddress.h"
 #include "core/create/vmsummary.h"
-#include "tui/table/graph.h"
+#include "tui/table/graph_recorded.h"
 #include "tui/table/rows.h"
 #include "tui/table/fates.h"
 #include "tui/term/text.h"
@@ -312,8 +312,10 @@ graphs(struct doc *d, const struct frame *f, const struct vm *vm, int spare)
 	enum { USUAL_H = 10 };
 	const struct vm_copy *c = vm_main(vm);
 	struct graph g[GRAPHS];
+	struct recorded_loads room;
 	size_t n = graph_of_vm(g, vm);
 
+	graph_recorded_vm(g, n, &room, f->model, vm->id);
 	for (size_t i = 0; i < n && model_vm_stale(f->model, vm); i++)
 		g[i].style = STYLE_STALE;
 	if (c == NULL)
