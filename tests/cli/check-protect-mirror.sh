@@ -94,7 +94,7 @@ round='a switch that fails is taken back'
 touch "$tmp/beta/fail.drbd-up"
 deck 1 c protect db --mirror --yes
 rm "$tmp/beta/fail.drbd-up"
-deck 0 c start db --yes
+[ "$(domains alpha)" = 'db -b----,' ] || fail 'db has not come back'
 same /dev/alpha/root "$tmp/newest"
 
 round='the same command again, with that replica'

@@ -68,8 +68,8 @@ for fault in '2 lie' '4 fail' '6 fail'; do
 	echo "$fault" >"$tmp/fault"
 	deck 1 c snapshot rollback db one --stop --yes
 	is_at two
+	[ "$(domains alpha)" = 'db -b----,' ] || fail 'db has not come back'
 done
-deck 0 c start db --yes
 
 round='away without a replica'
 deck 0 c replica delete db --yes
