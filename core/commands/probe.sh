@@ -306,7 +306,14 @@ crashed() {
 # A busybox shell names its own applets without a path. Our programs tell their versions.
 # shellcheck disable=SC3013 # dash and busybox have -ef
 tool() {
-	if ! p=$(command -v "$1"); then
+	if [ "$1" = gnudd ] && ! command -v gnudd >/dev/null; then
+		p=$(dd --version 2>/dev/null)
+		case $p in
+		*uutils*\ 0.[0-9].* | *uutils*\ 0.1[01].*)
+			say no "is missing, and the dd of uutils ${p##* } may fail to read SATA, SAS and DRBD disks" ;;
+		*) say yes '' ;;
+		esac
+	elif ! p=$(command -v "$1"); then
 		say no 'is missing'
 	elif [ "$p" = "$1" ] || [ "$p" -ef "$(command -v busybox)" ]; then
 		say no "is only busybox's"

@@ -11,6 +11,7 @@ static const struct {
 	const char *name, *package;
 } tools[] = {
 	{ "dd", "coreutils" },
+	{ "gnudd", "gnu-coreutils" }, /* needed only beside a faulty dd */
 	{ "find", "findutils" },
 	{ "flock", "util-linux" },
 	{ "awk", "gawk" },

@@ -36,6 +36,17 @@ doctor 0
 says out '"tools", "result": "hint", "subject": "h2".*dd is only busybox.*packages: coreutils util-linux"'
 lacks out 'other tools on h1'
 
+rm "$c/h2/bin/dd"
+uutils() { printf '#!/bin/sh\n[ "$1" != --version ] || exec echo "dd (uutils coreutils) %s"\nexec /bin/dd "$@"\n' "$1" | install /dev/fd/0 "$c/h2/bin/dd"; }
+if ! command -v gnudd >/dev/null; then
+	uutils 0.8.0
+	doctor 0
+	says out '"h2".*gnudd is missing, and the dd of uutils 0.8.0 .*packages: gnu-coreutils'
+fi
+uutils 0.12.0
+doctor 0
+lacks out gnudd
+
 printf '#!/bin/sh\necho "xendeck-agent 0.1.0, built for Xen 4.17"\n' | install /dev/fd/0 "$c/h2/bin/xendeck-agent"
 ln -s "$build/xendeck" "$c/h2/bin"
 doctor 0
