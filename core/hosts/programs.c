@@ -204,11 +204,14 @@ has_same_copy(const struct programs *g, const struct programs_host *x,
 		g->own[program].sum);
 }
 
-/* A copy of xendeck would hide each later upgrade of the host's package. */
+/* A copy would hide each later upgrade of the host's package. A sudo rule or an
+ * SSH key that names the package's agent would keep running the old one. */
 static bool
 can_take_copy(const struct programs_host *x, enum program program)
 {
-	return program == PROGRAM_AGENT || !has_package(x, program);
+	return !has_package(x, program) ||
+	    (program == PROGRAM_AGENT &&
+		!server_has(&x->server, packaged_kind[program], "sum"));
 }
 
 bool
@@ -328,7 +331,7 @@ explain_need(struct err *why, const struct programs *g,
 	struct err trial;
 
 	if (!can_take_copy(x, program)) {
-		err_set(why, ERR_REFUSED, "has an older xendeck package");
+		err_set(why, ERR_REFUSED, "has an older %s package", name);
 	} else if (g->own[program].path == NULL) {
 		err_set(why, ERR_REFUSED, "needs %s, which this machine lacks",
 		    name);

@@ -16,6 +16,11 @@
 	"package\txendeck\tyes\npackaged xendeck\tversion\t" version           \
 	"\npackaged xendeck\trevision\t" revision "\n"
 #define FROM(id) "packaged xendeck\tsource\t" id "\n"
+#define OLD_AGENT                                                              \
+	"package\txendeck-agent\tyes\npackaged "                               \
+	"xendeck-agent\tversion\t0.1.9\n"                                      \
+	"packaged xendeck-agent\txen\t4.20\npackaged xendeck-agent\tsum\t3 "   \
+	"3\n"
 
 enum { REFUSED = -1 };
 
@@ -121,6 +126,24 @@ test_a_package_is_renewed_but_never_downgraded(void **state)
 		    cases[i].way);
 }
 
+/* A sudo rule or an SSH key that names the package's agent would go on running
+ * the old one, and would not admit a copy. */
+static void
+test_no_copy_hides_an_older_package_of_the_agent(void **state)
+{
+	static const char runs[] =
+	    "offer\txen\t4.20\noffer\tversion\t" XENDECK_VERSION "\n";
+
+	(void)state;
+	assert_int_equal(way_of(PROGRAM_AGENT, DEBIAN("13") CAN_BUILD, runs),
+	    PROGRAM_COPY);
+	assert_int_equal(way_of(PROGRAM_AGENT, DEBIAN("13") CAN_BUILD OLD_AGENT,
+			     runs),
+	    PROGRAM_BUILT);
+	assert_int_equal(way_of(PROGRAM_AGENT, DEBIAN("13") OLD_AGENT, runs),
+	    PROGRAM_LEAVE);
+}
+
 int
 main(void)
 {
@@ -131,6 +154,8 @@ main(void)
 		    test_the_agent_must_match_the_xen_that_runs_or_comes),
 		cmocka_unit_test(
 		    test_a_package_is_renewed_but_never_downgraded),
+		cmocka_unit_test(
+		    test_no_copy_hides_an_older_package_of_the_agent),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
