@@ -91,7 +91,7 @@ adopt(void *arg, const struct conffile *f)
 	int rc;
 
 	a->wanted = f;
-	if (!f->is_whole || f->on_peers ||
+	if (!f->is_whole || f->on_peers || f->may_differ ||
 	    conffiles_each(a->before, is_wanted, a) != 0)
 		return 0;
 	/* The plan is yet to write a file of settings_password_file. */
