@@ -129,36 +129,6 @@ autostart_enable(struct plan *p, const struct model *m, const struct vm *vm,
 
 /* --- New links --- */
 
-static bool
-fails_over_by_itself(const struct model *m, uint32_t cluster)
-{
-	const struct conf_cluster *c = &model_conf(m)->clusters[cluster];
-
-	return c->ha != HA_BY_XENDECK || c->on_host_down == ON_AUTO;
-}
-
-static bool
-allows_links(const struct model *m, uint32_t host)
-{
-	return !fails_over_by_itself(m, model_host(m, host)->cluster) &&
-	    !str_same(hostsetup_get(model_setup(m, host), "xendomains",
-			  "starts"),
-		"no");
-}
-
-/* After a failover, a link on the dead host would start a second copy. */
-static bool
-is_replicated(const struct model *m, const struct vm *vm, uint32_t cluster)
-{
-	struct replica known;
-
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == vm->cluster &&
-		    replication_find(&known, m, vm, h->id))
-			return true;
-	return conf_find_replica(model_conf(m), cluster, vm->name) != NULL;
-}
-
 static uint32_t
 add_link(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, const char *entry, const char *definition)
@@ -169,21 +139,6 @@ add_link(struct plan *p, const struct model *m, const struct vm *vm,
 	p->steps[step].req.cluster = model_host(m, host)->cluster;
 	p->steps[step].req.arg2 = x_strdup(definition);
 	return step;
-}
-
-bool
-autostart_is_beside_replica(const struct model *m, const struct vm *vm)
-{
-	return vm->host != MODEL_NONE &&
-	    hostsetup_get(model_setup(m, vm->host), "boot", vm->name) != NULL &&
-	    is_replicated(m, vm, vm->cluster);
-}
-
-bool
-autostart_can_link(const struct model *m, const struct vm *vm, uint32_t host)
-{
-	return host != MODEL_NONE && def_of_vm(m, vm, host) != NULL &&
-	    allows_links(m, host) && !is_replicated(m, vm, vm->cluster);
 }
 
 bool
@@ -226,13 +181,13 @@ autostart_carry(struct plan *p, const struct model *m, const struct vm *vm,
 	const char *entry =
 	    hostsetup_get(model_setup(m, from), "boot", vm->name);
 
-	if (definition == NULL || !allows_links(m, to))
+	if (definition == NULL || !autostart_allows_links(m, to))
 		return false;
 	if (to != from) {
 		if (hostsetup_get(model_setup(m, to), "boot", vm->name) != NULL)
 			return false;
-		if ((entry == NULL && !allows_links(m, from)) ||
-		    is_replicated(m, vm, model_host(m, to)->cluster))
+		if ((entry == NULL && !autostart_allows_links(m, from)) ||
+		    autostart_is_replicated(m, vm, model_host(m, to)->cluster))
 			return link_again(p, m, vm, to, definition);
 	}
 	if (entry == NULL)
@@ -255,7 +210,7 @@ autostart_restore(struct plan *p, struct buf *told, const struct model *m,
 
 	if (!str_begins(entry, "/"))
 		return;
-	if (!is_local || !allows_links(m, r.host) ||
+	if (!is_local || !autostart_allows_links(m, r.host) ||
 	    conf_find_replica(model_conf(m), r.cluster, r.name) != NULL) {
 		buf_printf(told, "%s%s", told->len > 0 ? "\n" : "",
 		    autostart_instead(instead, m, r.cluster, r.name));
@@ -282,7 +237,7 @@ autostart_undelete(struct plan *p, uint32_t after, const struct model *m,
 
 		if (file == NULL || !globs_match("*" DISABLED, file) ||
 		    model_host(m, v->host)->cluster != cluster ||
-		    !allows_links(m, v->host))
+		    !autostart_allows_links(m, v->host))
 			continue;
 		snprintf(path, sizeof path, "%.*s%.*s",
 		    (int)(v->name - v->path), v->path,

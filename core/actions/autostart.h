@@ -3,6 +3,7 @@
 
 #include "core/commands/plan.h"
 #include "core/model/model.h"
+#include "core/protect/autostart_fault.h"
 
 /* Steps that let xendomains start a VM on one host only. They are appended and
  * wait for nothing; the caller orders them. */
@@ -34,12 +35,6 @@ void autostart_replace_copies(struct plan *p, const struct model *m,
 int autostart_check_copies(const struct model *m, const struct vm *vm,
     struct err *err);
 
-/* Whether the VM has an entry on its host, which would start a second copy
- * after a failover to its replica. */
-bool autostart_is_beside_replica(const struct model *m, const struct vm *vm);
-/* Whether a new entry on that host would work, and be safe. */
-bool
-autostart_can_link(const struct model *m, const struct vm *vm, uint32_t host);
 /* Replaces the entry that a job took away by one on that host. Returns whether
  * it has added that step. */
 bool autostart_relink(struct plan *p, const struct model *m,
@@ -55,10 +50,6 @@ void autostart_restore(struct plan *p, struct buf *told, const struct model *m,
 void autostart_undelete(struct plan *p, uint32_t after, const struct model *m,
     uint32_t cluster, const char *name);
 
-/* Whether the settings have guard start it, if a guard runs. */
-bool autostart_is_left_to_guard(const struct model *m, uint32_t cluster,
-    const char *name);
-bool autostart_has_guard(const struct model *m, uint32_t cluster);
 /* What starts a VM that has no entry, as a sentence without its full stop. */
 enum { AUTOSTART_TEXT = 4 * OBS_NAME_MAX + 160 };
 const char *autostart_instead(char out[AUTOSTART_TEXT], const struct model *m,

@@ -9,24 +9,6 @@
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 
-bool
-autostart_is_left_to_guard(const struct model *m, uint32_t cluster,
-    const char *name)
-{
-	const struct conf_vm *rule = conf_find_vm(model_conf(m), cluster, name);
-
-	if (rule != NULL && rule->autostart != TRI_AUTO)
-		return rule->autostart == TRI_YES;
-	return model_conf(m)->clusters[cluster].on_host_down == ON_AUTO;
-}
-
-bool
-autostart_has_guard(const struct model *m, uint32_t cluster)
-{
-	return notice_find(m, NOTICE_GUARD, cluster, "") != NULL ||
-	    pacemaker_has_guard(m, cluster);
-}
-
 const char *
 autostart_instead(char out[AUTOSTART_TEXT], const struct model *m,
     uint32_t cluster, const char *name)

@@ -7,6 +7,7 @@
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
 #include "core/commands/unfinished.h"
+#include "core/protect/autostart_fault.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/verdict.h"
 
@@ -126,6 +127,10 @@ alarm_remedy(const struct alarms *a, const struct alarm *x,
 	for (enum gap_alarm k = 0; vm != NULL && k < GAP_ALARM_OTHER; k++)
 		if (alarm_of_gap[k] == x->kind && verdict_alarm(&g, k, m, vm))
 			return g.remedy;
+	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL && vm != NULL) {
+		autostart_fault_of(&g.remedy, m, vm);
+		return g.remedy;
+	}
 	if (alarm_down_vm(x) != NULL)
 		return for_down(m, x->cluster, alarm_down_vm(x));
 	if (i != NULL)

@@ -7,6 +7,7 @@
 #include "core/alarms/alarm_priv.h"
 #include "core/model/crash.h"
 #include "core/model/devreach.h"
+#include "core/protect/autostart_fault.h"
 #include "core/protect/health.h"
 #include "core/model/lost.h"
 #include "core/model/model_twin.h"
@@ -201,6 +202,32 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	judge_vm_cpu(a, h, vm);
 }
 
+static void
+judge_autostart(struct alarms *a, const struct model *m, const struct vm *vm)
+{
+	struct remedy r;
+	enum autostart_fault f;
+
+	if (vm == NULL || (vm->host == MODEL_NONE && !vm->defined) ||
+	    (f = autostart_fault_of(&r, m, vm)) == AUTOSTART_FINE)
+		return;
+	alarms_note(a, &(struct finding){ .kind = ALARM_VM_AUTOSTART,
+	    .level = NOTE_WARNING, .vm = vm,
+	    .host = model_host(m, vm->host != MODEL_NONE ? vm->host : vm->def_host),
+	    .item = autostart_fault_infos[f].name,
+	    .why = autostart_fault_infos[f].text, .since = a->now, .value = -1,
+	    .limit = -1, .truth = TRUTH_YES });
+}
+
+static void
+judge_unlinked(struct alarms *a, const struct model *m)
+{
+	for (const struct notice *n = NULL;
+	    (n = notice_next(m, NOTICE_UNLINKED, n)) != NULL;)
+		judge_autostart(a, m, model_vm_alike(m, n->cluster,
+		    &(struct uuid){ { 0 } }, n->name));
+}
+
 /* By the hosts' entries, which are few, and not by all VMs. */
 static void
 judge_boot(struct alarms *a, const struct model *m, const struct host *h,
@@ -212,6 +239,7 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 	while ((f = hostsetup_next(model_setup(m, h->id), kind, NULL, f)) != NULL) {
 		const struct vm *vm = model_vm_alike(m, h->cluster, &any, f->key);
 
+		judge_autostart(a, m, vm);
 		if (vm != NULL && vm->ncopies > 0 && vm_copy_on(vm, h->id) == NULL &&
 		    model_outdated_twin(m, vm) == MODEL_NONE)
 			alarms_note(a, &(struct finding){ .kind = ALARM_VM_AUTOSTART,
@@ -385,6 +413,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 		judge_boot(a, m, model_host(m, i), "boot");
 		judge_boot(a, m, model_host(m, i), "saved");
 	}
+	judge_unlinked(a, m);
 	for (size_t i = 0; i < model_nvms(m); i++)
 		judge_vm(a, m, model_vm_at(m, i));
 	for (size_t at = 0; (lost = lost_next(m, &at)) != NULL;)

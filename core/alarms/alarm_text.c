@@ -114,8 +114,11 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 		    "this name", x->name);
 		return;
 	case ALARM_VM_AUTOSTART:
-		snprintf(out, size, "%s runs on %s, and %s starts a second copy "
-		    "at boot", x->name, place, why);
+		if (x->item != NULL)
+			snprintf(out, size, "%s: %s", x->name, why);
+		else
+			snprintf(out, size, "%s runs on %s, and %s starts a "
+			    "second copy at boot", x->name, place, why);
 		return;
 	case ALARM_MAINTENANCE:
 		snprintf(out, size, "%s has been in maintenance for more than a "

@@ -9,6 +9,8 @@ has_problem() { # REGEX COMMAND
 	deck 6 c status
 	says out "^problem +vms +$1"
 	says out "Next: xendeck $2\$"
+	deck 6 c alarms
+	says out "vm-autostart +${2##* }: ${1%%:*}"
 }
 has_no_problem() {
 	"$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || true

@@ -17,7 +17,7 @@ NEED_NO_ALARM = ("no-autostart", "old-ha", "undelivered")
 OWN_ALARMS = {
     "incidents": "incident",
     "hosts": "host-down|host-refused",
-    "vms": "vm-(twice|crashed|lost|missing|down)|ha-blocked",
+    "vms": "vm-(twice|crashed|lost|missing|down|autostart)|ha-blocked",
     "protection": "backup|replica|snapshot|protection|vm-(crashed|lost|down)|ha-blocked",
     "pools": "health-.*",
 }

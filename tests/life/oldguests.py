@@ -111,7 +111,7 @@ def restore_without_room(walk, vm):
 def follow_alarms_about_links(walk):
     """A failover cannot take the link from a dead host."""
     if walk.truth.strays:
-        for name in sorted({*re.findall(r"vm-autostart +(\w+)", walk.xendeck("alarms").output)}):
+        for name in sorted({*re.findall(r"vm-autostart +(\w+) runs on", walk.xendeck("alarms").output)}):
             walk.insist("autostart", "disable", name, "--yes")
 
 

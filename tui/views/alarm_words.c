@@ -95,6 +95,8 @@ advice_for(const struct alarm *x, const struct model *m)
 	if (x->kind == ALARM_REPLICA && vm != NULL && mirror_has(m, vm))
 		return ":health shows the sides of its mirror. :replicate %N repairs "
 		    "it now, and with --verify compares them.";
+	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL)
+		return "Exactly one host, or guard, should start a VM at boot.";
 	if (h == NULL)
 		return advice[x->kind];
 	if (notice_is_down_as(m, h, NOTICE_OFF))
