@@ -29,10 +29,10 @@ healthpoll_free(struct healthpoll *p)
 static void
 start(struct healthpoll *p, struct mono now)
 {
-	char *script = x_asprintf(
-	    "PATH=$PATH:/usr/sbin:/sbin\nexport LC_ALL=C\n%s%s%s"
-	    "xl_logs\nhealth\nshares_report",
-	    xllog_sh, health_sh, sharemounts_sh);
+	char *script =
+	    x_asprintf("PATH=$PATH:/usr/sbin:/sbin\nexport LC_ALL=C\n%s%s%s"
+		       "xl_logs\nhealth\nshares_report",
+		xllog_sh, health_sh, sharemounts_sh);
 	struct err err;
 
 	spawn_reap_ended();

@@ -142,7 +142,8 @@ folder_of(const char *location, const struct conf_host *h)
 	user = memchr(rest, '@', strcspn(rest, "/"));
 	name = str_after(user != NULL ? user + 1 : rest,
 	    h->address != NULL ? h->address : h->name);
-	return name != NULL && strspn(name, ":/") > 0 ? strchr(name, '/') : NULL;
+	return name != NULL && strspn(name, ":/") > 0 ? strchr(name, '/') :
+							NULL;
 }
 
 /* A store on a host's own volume has its own alarm. */

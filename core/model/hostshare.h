@@ -20,8 +20,8 @@ const struct setup_fact *hostshare_find(const struct hostsetup *setup,
 int hostshare_check_disk(const struct model *m, uint32_t host,
     const struct obs_disk *d, struct err *err);
 /* Whether any access to the disk would hang there. */
-bool hostshare_hangs(const struct model *m, uint32_t host,
-    const struct obs_disk *d);
+bool
+hostshare_hangs(const struct model *m, uint32_t host, const struct obs_disk *d);
 
 /* Whether that mount point holds a disk of the host's cluster, a declared pool
  * or a backup store. Any other share is none of our business. */

@@ -67,7 +67,7 @@ enum notice_kind {
 	NOTICE_SENT,      /* of an alarm: core/monitor/episode.h */
 	NOTICE_SENDER,    /* of the cluster: the host that guard runs on */
 	NOTICE_OUTLIVED,  /* of "HOST/BOOT_ID": HOST, off in that peer's boot */
-	NOTICE_UNLINKED,  /* of a VM: the autostart entry that a job took away */
+	NOTICE_UNLINKED, /* of a VM: the autostart entry that a job took away */
 	NOTICE_KINDS,
 };
 

@@ -329,12 +329,15 @@ check_vacant(const struct diskmove *h, const struct diskmove_disk *d,
 		    d->path, host, other->name);
 	if (pool_has_files(d->to) && strcmp(d->path, d->volume->path) == 0)
 		return err_set(err, ERR_REFUSED,
-		    "%s exists already on %s, and may be the very disk of %s. If "
-		    "both hosts see one file, list it in shared_paths; otherwise "
+		    "%s exists already on %s, and may be the very disk of %s. "
+		    "If "
+		    "both hosts see one file, list it in shared_paths; "
+		    "otherwise "
 		    "choose another pool with --pool",
 		    d->path, host, h->vm->name);
 	return err_set(err, ERR_REFUSED,
-	    "%s exists already on %s; rename or delete it first", d->path, host);
+	    "%s exists already on %s; rename or delete it first", d->path,
+	    host);
 }
 
 static int

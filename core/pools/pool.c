@@ -239,12 +239,15 @@ check_listed(const struct model *m, uint32_t cluster, uint32_t host,
 		bool is_meant = str_same(name, u->folder);
 
 		for (size_t i = 0; i < conf->npools; i++)
-			is_meant |= str_same(conf->pools[i].location, u->folder) &&
-			    (name == NULL || str_same(name, conf->pools[i].name));
+			is_meant |=
+			    str_same(conf->pools[i].location, u->folder) &&
+			    (name == NULL ||
+				str_same(name, conf->pools[i].name));
 		if (is_meant && h->cluster == cluster &&
 		    (host == MODEL_NONE || host == h->id))
-			return err_set(err, ERR_FAILED, "cannot use %s on %s: %s",
-			    u->folder, h->name, u->why);
+			return err_set(err, ERR_FAILED,
+			    "cannot use %s on %s: %s", u->folder, h->name,
+			    u->why);
 	}
 	return 0;
 }

@@ -66,6 +66,7 @@ const struct vm *vmdisk_lookup(const struct vmdisk_index *x,
 const struct vm *vmdisk_user(const struct model *m, const struct volume *v,
     const struct vm *but);
 /* Always -1, because that other VM has the disk too. It names the way on. */
-int vmdisk_refuse_twin(const struct vm *other, const char *path, struct err *err);
+int
+vmdisk_refuse_twin(const struct vm *other, const char *path, struct err *err);
 
 #endif

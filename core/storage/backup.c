@@ -240,8 +240,8 @@ check_unwritten(const struct vm *vm, uint32_t host, const struct obs_disk *d,
 		v->path))
 		return 0;
 	return err_set(err, ERR_REFUSED,
-	    "%s is running on the disk %s of %s; back up %s instead", other->name,
-	    v->path, vm->name, other->name);
+	    "%s is running on the disk %s of %s; back up %s instead",
+	    other->name, v->path, vm->name, other->name);
 }
 
 /* Those that are attached, and those that only the definition has, which need
