@@ -3,7 +3,9 @@
  * beside it. */
 #include "backends/hasetup/host_settings.h"
 
+#include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "backends/config/confwrite.h"
 #include "backends/hasync/peer_link.h"
@@ -99,10 +101,15 @@ move_other(void *arg, const struct conffile *f)
 		const void *found;
 		void *own;
 	} entry = { f->entry };
+	char **path;
 
 	if (!f->is_whole || f->on_peers)
 		return 0;
-	return move_secret(m->to, conf_text(f->key.setting, entry.own),
+	/* It may be on the hosts only. Each of them warns if it is not. */
+	path = conf_text(f->key.setting, entry.own);
+	if (access(*path, F_OK) != 0 && errno == ENOENT)
+		return 0;
+	return move_secret(m->to, path,
 	    taskrun_text(m->t, "%s-%zu.%s", f->key.kind->word, ++m->n,
 		f->key.setting->name),
 	    m->err);

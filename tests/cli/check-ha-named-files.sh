@@ -15,7 +15,9 @@ mkdir -p "$tmp"/{alpha,beta}/root/run
 
 round='ha enable'
 echo 'User probe' >"$tmp/probe.ssh"
-echo "checks = ( { name = \"x\"; type = \"service\"; service = \"x\"; machines = [ \"x.invalid\" ]; ssh_config = \"$tmp/probe.ssh\"; } );" >>"$tmp/c.conf"
+hosts_only='{ name = "y"; type = "service"; service = "y"; machines = [ "y.invalid" ]; ssh_config = "/proc/self/cwd/own.ssh"; }'
+touch "$tmp"/{alpha,beta}/own.ssh
+echo "checks = ( $hosts_only, { name = \"x\"; type = \"service\"; service = \"x\"; machines = [ \"x.invalid\" ]; ssh_config = \"$tmp/probe.ssh\"; } );" >>"$tmp/c.conf"
 enable_ha 0
 [ "$(copies beta 'User probe')" = 1 ] || fail "beta lacks the check's ssh_config"
 report beta
