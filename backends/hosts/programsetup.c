@@ -259,6 +259,10 @@ build(struct taskrun *t, struct err *err)
 		    &source, BUILD_STALL_MS, err);
 	}
 	buf_free(&source);
+	if (rc != 0)
+		err_prefix(err,
+		    "the build failed (to do without it, add --package FILE, "
+		    "or --no-agent if only the agent needs it)");
 	return rc;
 }
 
