@@ -4,7 +4,7 @@
 # shellcheck source=tests/lib/old.sh
 . "$(dirname "$0")/../lib/old.sh"
 
-has_links() { [ "$(cd "$tmp" && find {alpha,beta}/auto -xtype f | xargs)" = "$1" ] || fail "the links are not: $1"; }
+has_links() { [ "$(cd "$tmp" && find {alpha,beta}/auto -xtype f | paste -sd ' ')" = "$1" ] || fail "the links are not: $1"; }
 has_problem() { # REGEX COMMAND
 	deck 6 c status
 	says out "^problem +vms +$1"
