@@ -15,6 +15,8 @@
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 
+enum { UNATTENDED_MS = 10 * 60 * 1000 };
+
 struct way_back {
 	const struct job *job;
 	const struct model *m;
@@ -93,6 +95,15 @@ has_predecessor(struct way_back *w, size_t step)
 	return false;
 }
 
+/* While a job lay unattended after that step, somebody may have run the guest
+ * with plain xl. */
+static bool
+was_unattended(const struct way_back *w, size_t step)
+{
+	return w->job->adopted &&
+	    w->job->ended_ms - w->job->steps[step].began_ms > UNATTENDED_MS;
+}
+
 static bool
 is_for_good(struct way_back *w, size_t step)
 {
@@ -110,6 +121,9 @@ is_for_good(struct way_back *w, size_t step)
 		return !marks_is_kept(str_base_name(args_at(w, step).path));
 	if (state != STEP_DONE)
 		return false;
+	if ((id == TASKSTEP_SWITCH || has_renamed(w, step)) &&
+	    was_unattended(w, step))
+		return true;
 	if (r->op == REQ_DEF_WRITE)
 		return r->host == w->down->host && !str_same(r->arg2, "-");
 	if (has_renamed(w, step) && STEP_HAS(r->body, volume.is_new))
@@ -303,7 +317,7 @@ diskreturn_plan(struct plan *p, char definition[DISK_PATH_MAX],
 	diskmove_label(w.label, m, w.down->name, "undone");
 	for (size_t i = shutdown + 1; possible && i < w.start; i++)
 		if (taskstep_of(request_at(&w, i))->id == TASKSTEP_SWITCH &&
-		    has_touched(&w, i))
+		    has_touched(&w, i) && !was_unattended(&w, i))
 			hand_back(p, &w, i);
 	if (possible)
 		rename_back(p, &w);

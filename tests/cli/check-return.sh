@@ -18,7 +18,7 @@ clear_hosts() {
 	local h
 	for h in alpha beta; do
 		stop_all $h
-		rm -rf "/dev/$h"/* "$tmp/$h"/{etc/*,auto/*,auto.disabled,copies/*} "$tmp/$h"/{thick,origin,cow,open}.*
+		rm -rf "/dev/${h:?}"/* "${tmp:?}/$h"/{etc/*,auto/*,auto.disabled,copies/*} "$tmp/$h"/{thick,origin,cow,open}.*
 	done
 	truncate -s 0 "$tmp"/*/acts
 	rm -rf "$trip"/{calls,failing} "$XDG_STATE_HOME" "$tmp/store"
@@ -150,6 +150,36 @@ if [ -z "${STORIES:-}" ]; then
 fi
 
 exhaustive || exit 0
+
+is_over() { xd history --json && ! grep -qE '"state": "(left|running)"' "$tmp/out"; }
+
+if [ -z "${STORIES:-}" ]; then
+	round='it has run on its new disks while nobody attended the job'
+	clear_hosts
+	echo '* xl create *' >"$trip/at"
+	story_disks
+	begin -c "$tmp/c.conf" move web --to beta --with-disks --yes
+	until_true 120 test -e "$trip/failing" || fail 'the start has not failed'
+	kill -STOP "$pid"
+	at beta 'TRIPPED=yes xl create etc/web.cfg' || fail 'cannot start web'
+	scribble /dev/beta/web-disk 0 4
+	was=$(cksum </dev/beta/web-disk)
+	stop_all beta
+	echo '* xl create *' >"$trip/at"
+	python3 -IS -c 'import sqlite3, sys
+with sqlite3.connect(sys.argv[1], timeout=60) as db:
+    db.execute("UPDATE step SET began_ms = began_ms - 1800000 WHERE began_ms > 0")' "$XDG_STATE_HOME/xendeck/journal.db" ||
+	    fail 'cannot date the job back'
+	kill -KILL "$pid"
+	ends 137
+	xd carry-on
+	pause=1 until_true 120 is_over || fail 'the job does not end'
+	[ "$(cksum </dev/beta/web-disk)" = "$was" ] || unsafe 'web has lost its writes'
+	rm "$trip/calls"
+	returns='' linked=yes
+	echo "$was" >"$tmp/contents"
+	judge
+fi
 
 for story in ${STORIES:-$(compgen -A function story_ | cut -d _ -f 2-)}; do
 	play "$story" 0
