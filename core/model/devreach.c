@@ -562,6 +562,36 @@ lacks_share(const struct model *m, const struct vm *vm, uint32_t from,
 	return false;
 }
 
+/* The VM can migrate to that host, but its disk would be lost with its own. */
+static bool
+is_served_by_origin(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t host, struct err *why)
+{
+	struct diskid own, there;
+	struct def d;
+
+	if (hostsetup_get(model_setup(m, host), "nfs", NULL) == NULL ||
+	    vm_copy_on(vm, host) != NULL)
+		return false;
+	d = devices_on(m, vm, from);
+	for (const struct obs_disk *o = d.disks; o < d.disks + d.ndisks; o++) {
+		const struct obs_disk *other =
+		    counterpart(def_of_vm(m, vm, host), o);
+
+		if (!is_written(o))
+			continue;
+		diskid_of(&own, m, from, o);
+		diskid_of(&there, m, host, other != NULL ? other : o);
+		if (diskid_is_served_by(model_conf(m), &there, &own)) {
+			err_set(why, ERR_REFUSED,
+			    "%.64s is the file server of its disk %.200s",
+			    own.host->name, own.name);
+			return true;
+		}
+	}
+	return false;
+}
+
 /* The path of a volume does not tell which pool of its group it is in. */
 static bool
 is_pool_full(const struct model *m, const struct vm *vm, uint32_t host,
@@ -742,6 +772,9 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 	if (from < model_nhosts(m)) {
 		enum devreach reach = reach_from(m, vm, from, host, why);
 
+		if (reach == DEVREACH_SAME && runs &&
+		    is_served_by_origin(m, vm, from, host, why))
+			reach = DEVREACH_UNKNOWN;
 		if ((reach != DEVREACH_SAME ||
 			is_only_replica(m, vm, from, host)) &&
 		    (runs || model_host(m, from)->health != HOST_LIVE) &&

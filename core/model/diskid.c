@@ -144,9 +144,8 @@ is_export_of(const struct conf *conf, const char *source, const struct host *h)
 	return false;
 }
 
-/* Whether the client has mounted the server's own file. */
-static bool
-is_served_by(const struct conf *conf, const struct diskid *client,
+bool
+diskid_is_served_by(const struct conf *conf, const struct diskid *client,
     const struct diskid *server)
 {
 	const char *path = strstr(client->id, ":/");
@@ -166,7 +165,7 @@ is_same_export(const struct conf *conf, const struct diskid *a,
     const struct diskid *b)
 {
 	return (a->nfs != NULL && b->nfs != NULL && has_same_share_id(a, b)) ||
-	    is_served_by(conf, a, b) || is_served_by(conf, b, a);
+	    diskid_is_served_by(conf, a, b) || diskid_is_served_by(conf, b, a);
 }
 
 /* Of one path on two hosts. The device of a cluster file system may have

@@ -29,6 +29,9 @@ void diskid_resolve(struct diskid *id, const struct model *m, const char *real);
  * the same. */
 enum disk_match diskid_match(const struct conf *conf, const struct diskid *a,
     const struct diskid *b);
+/* Whether the client has mounted the server's own file. */
+bool diskid_is_served_by(const struct conf *conf, const struct diskid *client,
+    const struct diskid *server);
 
 /* Whether equal paths in these two clusters mean one disk. */
 bool diskid_shares_paths(const struct conf *conf, uint32_t a, uint32_t b);

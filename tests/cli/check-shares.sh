@@ -33,19 +33,28 @@ cat backends/observe/sharemounts.sh backends/pool/host{_lock,_file,}.sh >"$tmp/d
 says err 'not mounted'
 mount_share beta
 
-is_shared() { # ALPHA'S-LINE BETA'S-LINE...
+can_migrate() { # ALPHA'S-LINE BETA'S-LINE...
 	mounts alpha "$1"
 	mounts beta "${@:2}"
 	deck 0 c migrate web --to beta --with-disks --dry-run
 	lacks out 'copy .*web.img'
+}
+is_shared() { # the same
+	can_migrate "$@"
 	deck 0 c plan down alpha
 	says out 'web.*beta'
 }
-: >"$tmp/alpha/root/etc/fstab"
+truncate -s 0 "$tmp"/{alpha,beta}/root/etc/fstab
 round=automount
 is_shared "$nfs_line" "systemd-1 $nas autofs rw 0 0" "$nfs_line"
 round='alpha is the server'
-is_shared '' "alpha:$nas $nas nfs4 rw 0 0"
+can_migrate '' "alpha:$nas $nas nfs4 rw 0 0"
+deck 0 c evacuate alpha --dry-run
+says out 'web.*beta'
+"$build/xendeck" -c "$tmp/c.conf" plan down alpha >"$tmp/out" 2>&1 || :
+says out 'alpha is the file server'
+round='beta is the server'
+is_shared "beta:$nas $nas nfs4 rw 0 0" ''
 round='OCFS2 under two device names'
 is_shared "/dev/sdb1 $nas ocfs2 rw 0 0" "/dev/sdc1 $nas ocfs2 rw 0 0"
 round='two names of one server'
