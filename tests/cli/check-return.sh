@@ -26,7 +26,7 @@ clear_hosts() {
 
 define() { # DISK: web runs on alpha, and starts there at boot
 	guest alpha web
-	printf '%s\n' "type = 'pvh'" "${1:+disk = [ \"$1,raw,xvda,rw\" ]}" >>"$tmp/alpha/etc/web.cfg"
+	printf '%s\n' "type = '${type:-pvh}'" "${1:+disk = [ \"$1,raw,xvda,rw\" ]}" >>"$tmp/alpha/etc/web.cfg"
 	ln -s "$tmp/alpha/etc/web.cfg" "$tmp/alpha/auto"
 	at alpha xl create etc/web.cfg
 }
@@ -47,7 +47,7 @@ write() { # every content that the disk has had is in $tmp/contents
 # Each story sets the hosts up, and names its command. With `returns`, no single fault may leave web off.
 story_shared() { define '' && returns=yes command='move web --to beta'; }
 story_disks() { thick && returns=yes command='move web --to beta --with-disks'; }
-story_evacuation() { thin && returns=yes command='evacuate alpha --with-disks --cold'; }
+story_evacuation() { type=pv thin && returns=yes command='evacuate alpha --with-disks --cold'; }
 story_pool() { thick && returns=yes command='move web --pool alpha/pool'; }
 story_reboot() { thick && command='reboot web --cold'; }
 story_backup() { thin && command='backup create web --mode stop'; }
