@@ -203,8 +203,11 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 }
 
 static void
-judge_autostart(struct alarms *a, const struct model *m, const struct vm *vm)
+judge_autostart(struct alarms *a, const struct model *m, uint32_t cluster,
+    const char *name)
 {
+	const struct vm *vm = model_find_vm(m, cluster, &(struct uuid){ { 0 } },
+	    name);
 	struct remedy r;
 	enum autostart_fault f;
 
@@ -224,8 +227,7 @@ judge_unlinked(struct alarms *a, const struct model *m)
 {
 	for (const struct notice *n = NULL;
 	    (n = notice_next(m, NOTICE_UNLINKED, n)) != NULL;)
-		judge_autostart(a, m, model_vm_alike(m, n->cluster,
-		    &(struct uuid){ { 0 } }, n->name));
+		judge_autostart(a, m, n->cluster, n->name);
 }
 
 /* By the hosts' entries, which are few, and not by all VMs. */
@@ -239,7 +241,7 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 	while ((f = hostsetup_next(model_setup(m, h->id), kind, NULL, f)) != NULL) {
 		const struct vm *vm = model_vm_alike(m, h->cluster, &any, f->key);
 
-		judge_autostart(a, m, vm);
+		judge_autostart(a, m, h->cluster, f->key);
 		if (vm != NULL && vm->ncopies > 0 && vm_copy_on(vm, h->id) == NULL &&
 		    model_outdated_twin(m, vm) == MODEL_NONE)
 			alarms_note(a, &(struct finding){ .kind = ALARM_VM_AUTOSTART,
