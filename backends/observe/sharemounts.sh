@@ -165,12 +165,17 @@ share_blocks() {
 	share_fault="the share $share_mount $share_detail"
 }
 
-share_facts() { # STATE MOUNT DETAIL
+share_facts() { # STATE MOUNT DETAIL ORIGIN
 	case $1 in
 	ok) if [ "${3%% *}" -lt 90 ]; then row="ok $3"; else row="warning $3; free some space"; fi ;;
 	unknown) row="unknown $3" ;;
 	hung) row="critical $3; check its server and the network" ;;
-	unmounted) row="critical $3; on that host, run: mount $2" ;;
+	unmounted)
+		case $4 in
+		*' /dev/drbd'*) row='unknown is not mounted, as only a DRBD Primary can mount it' ;;
+		*) row="critical $3; on that host, run: mount $2" ;;
+		esac
+		;;
 	*) row="critical $3; check its server, and mount it again" ;;
 	esac
 	printf 'share-health\tshare %s\t%s\n' "$2" "$row"
@@ -191,7 +196,7 @@ shares_report() {
 	printf '%s\n' "$shares" | while IFS=$share_tab read -r share_kind mount origin identity; do
 		share_mount=$mount
 		share_is_sick
-		share_facts "$share_state" "$mount" "$share_detail"
+		share_facts "$share_state" "$mount" "$share_detail" "$origin"
 		share_is_mounted || continue
 		type=${origin%% *} source=${origin#* }
 		case $type in

@@ -18,6 +18,11 @@ deck 0 c health
 says out "alpha +share $nas +(ok|warning) +[0-9]+ % full"
 says out "beta +share $nas +critical +.*not mounted.*run: mount $nas"
 lacks out home # it holds nothing of ours
+cp "$tmp/beta/root/etc/fstab" "$tmp/fstab"
+echo "/dev/drbd0 $nas ext4 noauto 0 0" >"$tmp/beta/root/etc/fstab"
+deck 0 c health
+says out "beta +share $nas +unknown +.*only a DRBD Primary"
+cp "$tmp/fstab" "$tmp/beta/root/etc/fstab"
 deck 1 c volume create second 4M --pool nas --on beta --yes
 says err "cannot use $nas on beta: .*not mounted"
 [ -z "$(ls -A "$tmp/beta/root$nas")" ] || fail 'the mount point has a file'
