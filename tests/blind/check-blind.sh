@@ -5,7 +5,10 @@
 . "$(dirname "$0")/../lib/nas.sh"
 need setpriv
 
-exhaustive || export BLIND_CASES='(health|volume list): (fail beta (vgs|df|awk|flock)|close .*/(etc|export))$'
+# With BLIND_CASES='' it runs all cases.
+cases='(health|volume list): (fail beta (vgs|df|awk|flock)|close .*/(etc|export))$'
+! exhaustive || cases='(status|volume list): (fail beta|close)'
+export BLIND_CASES=${BLIND_CASES-$cases}
 configure "pools = ( { name = \"nas\"; type = \"dir\"; location = \"$nas\"; } );"
 sed -i "s|backup_store =|isos = \"/run/own/isos\"; &|" "$tmp/c.conf"
 for h in alpha beta; do
