@@ -53,7 +53,7 @@ unserve
 wait_wall '!! NO ANSWER +h1'
 wait_for '1 ALARM'
 keys a
-wait_for 'ALARM +SINCE'
+wait_for 'STATE +SINCE'
 keys a
 wait_for 'acked'
 wait_wall 'No new alarm; 1 is acknowledged'
