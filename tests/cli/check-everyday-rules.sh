@@ -24,7 +24,7 @@ in_order 'web +tcp-443' 'web +http'
 
 deck 0 c set web --autostart yes --apart-from ns1,ns2
 tells 'No guard runs'
-tells 'web and ns2 both run on a.*xendeck balance'
+tells 'web and ns2 both run on a.*xendeck rules --broken'
 is vm.web.autostart yes
 deck 0 c balance --dry-run
 says out 'web .* b'
@@ -37,7 +37,7 @@ exhaustive || exit 0
 
 expect 0 --demo config set vm.created-there.autostart yes --yes
 expect 0 --demo set dns1 --apart-from ldap1
-tells 'xendeck balance --cluster berlin'
+tells 'xendeck rules --broken'
 expect 0 --demo balance --cluster berlin --dry-run
 
 cp "$tmp/c.conf" "$tmp/before"

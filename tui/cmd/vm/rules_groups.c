@@ -96,17 +96,13 @@ static void
 warn_if_broken(struct rules_change *r, enum conf_keep keep, const struct vm *a,
     const struct vm *b)
 {
-	bool names_cluster = r->conf->nclusters > 1;
-
 	if (a->ncopies == 0 || b->ncopies == 0)
 		return;
 	if (keep == KEEP_APART && a->host == b->host)
 		verb_warn(r->out,
-		    "%s and %s both run on %s. To separate them, run: xendeck "
-		    "balance%s%s",
-		    a->name, b->name, model_host(r->m, a->host)->name,
-		    names_cluster ? " --cluster " : "",
-		    names_cluster ? r->conf->clusters[r->cluster].name : "");
+		    "%s and %s both run on %s. For the move that separates "
+		    "them, run: xendeck rules --broken",
+		    a->name, b->name, model_host(r->m, a->host)->name);
 	else if (keep == KEEP_TOGETHER && a->host != b->host)
 		verb_warn(r->out,
 		    "%s runs on %s, and %s on %s. For the move that joins "

@@ -224,7 +224,7 @@ find_mend(char command[COMMAND], struct buf *detail, struct lister *l,
 	}
 	snprintf(command, COMMAND, "migrate %s --to %s", name,
 	    model_host(l->m, to)->name);
-	buf_printf(detail, "Enter migrates it to %s.\n",
+	buf_printf(detail, "Enter migrates %s to %s.\n", name,
 	    model_host(l->m, to)->name);
 }
 
