@@ -80,6 +80,7 @@ reach_on_beta(const char *disk, const char *alpha, const char *beta)
 {
 	const struct vm vm = { .name = (char[]){ "shop" },
 		.host = ALPHA,
+		.copies = &(struct vm_copy){ .host = ALPHA },
 		.ncopies = 1,
 		.detail = { .disks = &(struct obs_disk){ .target = disk },
 		    .ndisks = 1 } };
