@@ -288,9 +288,12 @@ parse_error(struct reader *r, const config_t *cfg)
 {
 	struct conftext_place p = conftext_place(r->text,
 	    config_error_line(cfg));
-	char near[64];
+	char near[64], *url;
 
 	conftext_excerpt(r->text, config_error_line(cfg), near, sizeof near);
+	/* A broken line does not show where a URL's password ends. */
+	if ((url = strstr(near, "://")) != NULL)
+		snprintf(url, sizeof near - (size_t)(url - near), "://...");
 	if (strcmp(config_error_text(cfg), "syntax error") == 0)
 		conf_errors_add(r->errs, p.file, p.line, "syntax error near "
 		    "`%s`: is a \",\" between two groups missing, a name, or "

@@ -347,6 +347,8 @@ scan_word(struct scan *s)
 		put(s, truth, strlen(truth));
 		return;
 	}
+	if (strstr(word, "://") != NULL) /* a password may follow */
+		word[strcspn(word, ":")] = '\0';
 	conf_errors_add(s->l->errs, s->file, s->line, "%s: a string needs "
 	    "quotes, and a boolean is true or false", word);
 	bad_value(s);

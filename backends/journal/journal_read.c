@@ -60,15 +60,6 @@ read_after(struct ledger_step *s, const char *text)
 }
 
 static void
-mask_urls(char **text)
-{
-	char *masked = weburl_mask(*text);
-
-	x_free(*text);
-	*text = masked;
-}
-
-static void
 read_step(struct ledger_step *s, sqlite3_stmt *st)
 {
 	const char *uuid = (const char *)sqlite3_column_text(st, 5);
@@ -99,11 +90,11 @@ read_step(struct ledger_step *s, sqlite3_stmt *st)
 		.began_ms = sqlite3_column_int64(st, 23),
 		.ended_ms = sqlite3_column_int64(st, 24),
 	};
-	/* These are only shown, and a webhook's URL is its password. */
+	/* Version 0.2.0 stored the URLs whole. */
 	if (str_same(s->op, request_op_name(REQ_CONFIGURE)) ||
 	    (s->body != NULL && STEP_HAS(s->body, notify.url))) {
-		mask_urls(&s->command);
-		mask_urls(&s->words);
+		weburl_hide(&s->command);
+		weburl_hide(&s->words);
 	}
 	if (uuid != NULL)
 		uuid_parse(&s->uuid, uuid);

@@ -1,8 +1,10 @@
-/* Masks the URLs of webhooks and heartbeats. */
+/* Masks the secrets in URLs. */
 #include "core/base/weburl.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/base/buf.h"
 #include "core/base/mem.h"
@@ -23,35 +25,97 @@ weburl_site(char out[WEBURL_SITE], const char *url)
 	return out;
 }
 
-/* Returns the URL's length, without the quoting that follows it. */
-static size_t
-put_masked(struct buf *out, const char *text)
+/* Whether the text before that "://" ends with the scheme. */
+static bool
+has_scheme(const char *text, const char *colon, const char *scheme)
 {
-	size_t n = strcspn(text, " \t\r\n\"");
-	char site[WEBURL_SITE], *url;
+	size_t n = strlen(scheme);
 
-	while (text[n - 1] == '\'' || text[n - 1] == '\\')
+	return (size_t)(colon - text) >= n &&
+	    strncasecmp(colon - n, scheme, n) == 0;
+}
+
+/* libpq also takes blanks and quotes in a password. So its URL ends only with
+ * the line, or with a setting's closing quote. */
+static size_t
+length_of(const char *s, bool is_libpq)
+{
+	size_t n = 0;
+
+	for (; s[n] != '\0' && s[n] != '\n'; n++)
+		if (is_libpq ?
+			s[n] == '"' && strchr(";, \n", s[n + 1]) != NULL :
+			s[n] == '"' || isspace((unsigned char)s[n]))
+			break;
+	while (n > 0 && (s[n - 1] == '\'' || s[n - 1] == '\\'))
 		n--;
-	url = x_strndup(text, n);
-	buf_printf(out, "%.*s://%s/...", (int)strcspn(url, ":"), url,
-	    weburl_site(site, url));
-	x_free(url);
 	return n;
+}
+
+/* Returns the URL from its host on, if it has a password; else NULL. It cuts a
+ * password off the query. The login ends before any of `ends`. */
+static const char *
+skip_password(char *url, const char *ends)
+{
+	char *parameter = strstr(url + strcspn(url, "?"), "password=");
+	size_t login;
+
+	if (parameter != NULL)
+		*parameter = '\0';
+	for (login = strcspn(url, ends); login > 0 && url[login - 1] != '@';)
+		login--;
+	return parameter != NULL || memchr(url, ':', login) != NULL ?
+	    url + login :
+	    NULL;
+}
+
+/* Appends the text up to the end of the URL with that "://". Returns the rest.
+ */
+static const char *
+put_masked(struct buf *out, const char *text, const char *colon)
+{
+	bool is_web =
+	    has_scheme(text, colon, "http") || has_scheme(text, colon, "https");
+	bool is_libpq = has_scheme(text, colon, "postgres") ||
+	    has_scheme(text, colon, "postgresql");
+	const char *start = colon + strlen("://"), *host;
+	size_t n = length_of(start, is_libpq);
+	char site[WEBURL_SITE], *url = x_strndup(start, n);
+
+	host = is_web ? url : skip_password(url, is_libpq ? "" : "/");
+	buf_add(out, text, (size_t)(start - text));
+	if (host != NULL && n > 0) {
+		url[(size_t)(host - url) + strcspn(host, "/")] = '\0';
+		buf_printf(out, "%s/...", weburl_site(site, host));
+	} else {
+		n = strcspn(url, " "); /* another URL may follow */
+		buf_add(out, url, n);
+	}
+	x_free(url);
+	return start + n;
 }
 
 char *
 weburl_mask(const char *text)
 {
 	struct buf out = BUF_INIT(BUF_UNLIMITED);
+	const char *colon;
 
 	if (text == NULL)
 		return NULL;
-	buf_puts(&out, "");
-	while (*text != '\0') {
-		if (str_begins(text, "http://") || str_begins(text, "https://"))
-			text += put_masked(&out, text);
-		else
-			buf_add(&out, text++, 1);
-	}
+	while ((colon = strstr(text, "://")) != NULL)
+		text = put_masked(&out, text, colon);
+	buf_puts(&out, text);
 	return out.p;
+}
+
+bool
+weburl_hide(char **text)
+{
+	char *masked = weburl_mask(*text);
+	bool differs = !str_same(masked, *text);
+
+	x_free(*text);
+	*text = masked;
+	return differs;
 }

@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "core/base/str.h"
+#include "core/base/weburl.h"
 #include "core/commands/command_priv.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
@@ -141,15 +143,27 @@ command_free(struct command *c)
 	*c = (struct command){ 0 };
 }
 
+/* A receiver's URL is secret. That of an image is, if it has a login or a query. */
+static int
+put_argument(struct buf *out, const char *line)
+{
+	char *shown = str_begins(line, "url=") || strpbrk(line, "@?") != NULL ?
+	    weburl_mask(line) : x_strdup(line);
+	int rc = quote_argv(out, (const char *const[]){ shown, NULL });
+
+	x_free(shown);
+	return rc;
+}
+
 int
 command_put_arguments(struct buf *out, const struct command *c)
 {
 	char *lines = x_strdup(c->has_arguments ? c->input : ""), *rest = lines;
-	const char *word[2] = { NULL };
+	const char *line;
 	int rc = 0;
 
-	while (rc == 0 && (word[0] = strtok_r(rest, "\n", &rest)) != NULL)
-		rc = buf_puts(out, " ") == 0 ? quote_argv(out, word) : -1;
+	while (rc == 0 && (line = strtok_r(rest, "\n", &rest)) != NULL)
+		rc = buf_puts(out, " ") == 0 ? put_argument(out, line) : -1;
 	x_free(lines);
 	return rc;
 }

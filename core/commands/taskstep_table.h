@@ -158,9 +158,10 @@ STEP(INSTALL, hasetup_step_install, "install", "host packages", .slow = true,
 STEP(UPDATE_HAND_OVER, hasetup_step_hand_over, "update_hand_over", "host peer",
     .reboots = true)
 
-STEP(NOTIFY_HOST, notifytest_step_host, "notify_host", "host", .urgent = true)
+STEP(NOTIFY_HOST, notifytest_step_host, "notify_host", "host", .urgent = true,
+    .attended = true)
 STEP(NOTIFY_HERE, notifytest_step_here, "notify_here", "", .urgent = true,
-    .here = true)
+    .here = true, .attended = true)
 
 STEP(RESUME, snapshots_step_resume, "resume", "", .routine = true,
     .read_only = true)

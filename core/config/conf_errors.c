@@ -6,6 +6,7 @@
 
 #include "core/base/format.h"
 #include "core/base/mem.h"
+#include "core/base/weburl.h"
 
 enum { TEXT_MAX = 1024 };
 
@@ -40,7 +41,7 @@ conf_errors_add(struct conf_errors *e, const char *file, int line,
 	*X_APPEND(e->v, e->n, e->cap) = (struct conf_error){
 		.file = x_strdup(file),
 		.line = line,
-		.text = x_strdup(text),
+		.text = weburl_mask(text),
 	};
 }
 

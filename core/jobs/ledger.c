@@ -7,6 +7,8 @@
 
 #include "core/planner/goal.h"
 #include "core/base/mem.h"
+#include "core/base/weburl.h"
+#include "core/commands/task.h"
 
 void
 ledger_step_free(struct ledger_step *s)
@@ -42,6 +44,17 @@ static char *
 host_name(const struct conf *conf, uint32_t host)
 {
 	return host < conf->nhosts ? x_strdup(conf->hosts[host].name) : NULL;
+}
+
+/* A change of settings that loses a secret also loses its stamp, so that a
+ * process which takes the job over cannot save the masked URL. */
+static void
+hide_secrets(struct ledger_step *l)
+{
+	if (weburl_hide(&l->body))
+		x_replace(&l->arg2, NULL);
+	weburl_hide(&l->words);
+	weburl_hide(&l->outcome);
 }
 
 void
@@ -82,6 +95,11 @@ ledger_from_step(struct ledger_step *l, const struct job_step *s,
 	};
 	if (r->name != NULL && r->cluster < conf->nclusters)
 		l->cluster = x_strdup(conf->clusters[r->cluster].name);
+	if (r->op == REQ_CONFIGURE)
+		hide_secrets(l);
+	else if (r->op == REQ_TASK && r->body != NULL &&
+	    STEP_HAS(r->body, notify.url))
+		weburl_hide(&l->body);
 }
 
 void

@@ -202,6 +202,16 @@ warn_of_manual(struct verb_result *out, const struct conf *was,
 	}
 }
 
+static bool
+has_secret_url(const char *changes)
+{
+	char *copy = x_strdup(changes);
+	bool has = weburl_hide(&copy);
+
+	x_free(copy);
+	return has;
+}
+
 /* The mode is the owner's choice: other operators may need to read the file. */
 static void
 warn_of_open_files(struct verb_result *out, const struct confdoc *d)
@@ -280,9 +290,7 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 	} else if (lines.len > 0 &&
 	    (rc = fencing_plan_tests(&out->plan, &d.conf, m, err)) == 0) {
 		preview_lines(out, lines.p);
-		if (confedit_touches(changes, "url") ||
-		    (confedit_touches(changes, "heartbeat") &&
-			d.conf.heartbeat != NULL))
+		if (has_secret_url(changes))
 			warn_of_open_files(out, &d.doc);
 		if (out->harmless)
 			warn_of_risks(out, changes);
@@ -389,23 +397,28 @@ settings_save(struct buf *words, const struct job_effect *e, struct jobs *jobs,
     struct session *s, const struct notice_sink *to)
 {
 	const struct request *r = &e->job->steps[e->step].plan.req;
-	char *file = settings_file(&s->conf);
+	char *file = settings_file(&s->conf), *masked;
 	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 	struct err err;
 	int rc;
 
-	if (r->arg2 == NULL || r->body == NULL ||
+	if (r->arg2 == NULL)
+		rc = err_set(&err, ERR_REFUSED,
+		    "the command was interrupted, and the journal keeps no "
+		    "secret URL; run the command again");
+	else if (r->body == NULL ||
 	    strcmp(file, r->arg != NULL ? r->arg : "") != 0)
 		rc = err_set(&err, ERR_REFUSED,
 		    "they were meant for another file");
 	else
 		rc = save(&lines, e, jobs, s, to, &err);
+	masked = weburl_mask(lines.len > 0 ? lines.p : "");
 	if (rc != 0)
-		buf_printf(words, "%s%s\n", lines.len > 0 ? lines.p : "",
-		    err.msg);
+		buf_printf(words, "%s%s\n", masked, err.msg);
 	s->conf_due = loop_now();
 	confread_stamp(s->conf_polled, &s->conf);
 	buf_free(&lines);
+	x_free(masked);
 	x_free(file);
 	return rc;
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/weburl.h"
 #include "core/config/conf_print.h"
 #include "core/config/confedit.h"
 #include "core/model/unmatched.h"
@@ -15,10 +16,12 @@ static void
 add_row(struct listing *out, const struct confkey *k, const void *entry)
 {
 	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
+	char *masked = weburl_mask(conf_print_value(value, k->setting, entry));
 
 	listing_row(out);
 	listing_text(out, confkey_text(key, k));
-	listing_text(out, conf_print_value(value, k->setting, entry));
+	listing_text(out, out->one_value ? value : masked);
+	x_free(masked);
 	listing_detail(out, "%s", k->setting->doc);
 	listing_about(out,
 	    &(struct subject){ .kind = FOR_SETTING, .setting = key });
@@ -59,11 +62,11 @@ add_named(struct listing *out, const char *key, const struct conf *conf,
 	if ((entry = confkey_entry(&k, conf)) == NULL)
 		return err_set(err, ERR_FAILED,
 		    "the configuration has no %.300s", key);
+	out->one_value = k.setting != NULL;
 	if (k.setting == NULL)
 		add_entry(out, k, entry, true);
 	else
 		add_row(out, &k, entry);
-	out->one_value = k.setting != NULL;
 	return 0;
 }
 
@@ -192,7 +195,8 @@ const struct verb verb_config_get = {
 		   "KIND.NAME.SETTING. The kinds are cluster, host, fence, vm, "
 		   "backup, replica, group, filter and command; pool, check "
 		   "and action have a number for their name. See "
-		   "xendeck.conf(5) for the settings.",
+		   "xendeck.conf(5) for the settings. A secret URL is shown "
+		   "only if KEY names that one setting.",
 	.examples = "config get\n"
 		    "config get cluster.berlin\n"
 		    "config get host.adler.reserve",

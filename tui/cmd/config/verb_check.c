@@ -2,7 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/buf.h"
+#include "core/base/mem.h"
+#include "core/base/weburl.h"
 #include "core/config/conf_print.h"
 #include "tui/cli/verb.h"
 #include "tui/term/jsonout.h"
@@ -36,10 +37,13 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	conf_init(&conf);
 	rc = verb_conf(&with, &conf);
 	if (rc == 0 && verbose) {
-		struct buf out = BUF_INIT(64u << 20);
+		char *text = conf_print_text(&conf);
 
-		conf_print(&conf, &out);
-		verb_print(&out);
+		if (weburl_hide(&text))
+			puts("# URLs that end in /... are masked; "
+			    "xendeck config get KEY shows one.");
+		fputs(text, stdout);
+		x_free(text);
 	} else if (rc == 0 && json) {
 		jsonout_open("result", "ok");
 		jsonout_member("file", conf.file);
