@@ -51,7 +51,10 @@ struct incident_vm {
 	int64_t since_ms;
 	enum incident_loss loss;
 	int64_t replica_ms; /* LOSS_WRITES: those after this time */
-	const char *kept;   /* their label on `from`: "db-lost"; or "" */
+	/* LOSS_WRITES: the "restore" or "rollback" among them, until the next.
+	 */
+	char undone[16];
+	const char *kept; /* their label on `from`: "db-lost"; or "" */
 };
 
 struct incident {

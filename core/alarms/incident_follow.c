@@ -105,6 +105,10 @@ follow_loss(struct incident_vm *v, const struct incident *i, struct arena *mem,
 		    strcmp(v->from, v->to) != 0 ? span_number(n->text) : 0;
 		v->loss = v->replica_ms != 0 ? LOSS_WRITES : LOSS_UNKNOWN;
 	}
+	n = notice_find(m, NOTICE_REWOUND, i->cluster, v->name);
+	if (n != NULL && v->loss == LOSS_WRITES &&
+	    v->replica_ms < notice_at_ms(n) && notice_at_ms(n) < i->found_ms)
+		snprintf(v->undone, sizeof v->undone, "%s", n->text);
 	replication_name(name, v->from, v->name);
 	n = notice_find(m, NOTICE_KEPT, i->cluster, name);
 	if (n != NULL && v->loss != LOSS_NONE && v->kept[0] == '\0' &&

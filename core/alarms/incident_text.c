@@ -131,6 +131,7 @@ const char *
 incident_result(char out[INCIDENT_TEXT], const struct incident *i)
 {
 	struct group fates[FATES] = { { 0 } }, losses[LOSSES] = { { 0 } };
+	struct group undone = { 0 };
 	const struct group *running = &fates[FATE_RUNNING];
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 
@@ -141,6 +142,8 @@ incident_result(char out[INCIDENT_TEXT], const struct incident *i)
 		join(&fates[is_hit ? FATE_DOWN : i->vms[k].fate], &i->vms[k]);
 		if (i->vms[k].fate == FATE_RUNNING)
 			join(&losses[i->vms[k].loss], &i->vms[k]);
+		if (i->vms[k].undone[0] != '\0')
+			join(&undone, &i->vms[k]);
 	}
 	put_clause(&text, &fates[FATE_DOWN], "is ", "are ");
 	if (fates[FATE_DOWN].n > 0)
@@ -158,6 +161,8 @@ incident_result(char out[INCIDENT_TEXT], const struct incident *i)
 	else
 		put_clause(&text, &losses[LOSS_WRITES], "lost writes",
 		    "lost writes");
+	put_clause(&text, &undone, "lost a restore or rollback",
+	    "lost a restore or rollback");
 	put_clause(&text, &losses[LOSS_UNKNOWN], "may have lost writes",
 	    "may have lost writes");
 	put_clause(&text, &fates[FATE_STOPPED], "was left stopped",
@@ -233,6 +238,11 @@ incident_vm_line(char out[INCIDENT_TEXT], const struct incident *i,
 	if (v->kept[0] != '\0')
 		buf_printf(&text, " (kept on %s as %s until purged)", v->from,
 		    v->kept);
+	if (v->undone[0] != '\0')
+		buf_printf(&text,
+		    ". The failover has undone its last %s: %s runs on the "
+		    "data from before, so repeat the %s",
+		    v->undone, v->name, v->undone);
 	return take(out, &text);
 }
 

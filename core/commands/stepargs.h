@@ -248,6 +248,7 @@ struct stepargs {
 	const char *token, *host, *title;
 	const char *about, *subject; /* the VMs whose history has the task */
 	bool deletes;                /* that VM */
+	const char *rewinds;   /* its disks, by a "restore" or "rollback" */
 	const char *new_hosts; /* changes of settings that are not saved yet */
 	const char *new_file;  /* a password's; it goes unless they are saved */
 

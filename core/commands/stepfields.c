@@ -31,6 +31,7 @@ const struct stepfield stepfields[] = {
 	FIELD("about", about),
 	FIELD("subject", subject),
 	FIELD("deletes", deletes),
+	FIELD("rewinds", rewinds),
 	FIELD("new_hosts", new_hosts),
 	FIELD("new_file", new_file),
 	FIELD("cluster", cluster),

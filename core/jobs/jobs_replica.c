@@ -167,6 +167,16 @@ put_start(struct news *x, const struct model *m)
 	withdraw(x, NOTICE_OUTDATED, model_host(m, r->host)->name);
 }
 
+static void
+put_rewind(const struct news *x)
+{
+	const struct notice n = notice_now(x->m, NOTICE_REWOUND,
+	    x->step->plan.req.cluster, x->args.about, x->args.rewinds);
+
+	if (n.name[0] != '\0' && n.text[0] != '\0')
+		x->to->put(x->to->arg, &n);
+}
+
 /* A new VM of the same name must not inherit this one's notices. */
 static void
 put_deletion(struct news *x, const struct model *m)
@@ -221,6 +231,9 @@ jobs_replica_notices(const struct job_effect *e, const struct model *m,
 		put_deletion(&x, m);
 	if (done && e->record == RECORD_OUTCOME && tasksteps[x.id].raises)
 		cache_generation(&x, r->op == REQ_MIGRATE ? r->to : r->host);
+	if (done && e->record == RECORD_OUTCOME &&
+	    tasksteps[x.id].replaces_disk)
+		put_rewind(&x);
 	if (!step_recovers(s) && x.args.replica.host[0] != '\0')
 		follow_replica(&x, e);
 	arena_free(&x.mem);

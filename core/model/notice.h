@@ -15,6 +15,7 @@ enum notice_kind {
 	NOTICE_STOPPED, /* of a VM: a text below, or its host's boot id */
 	NOTICE_DOWN,    /* of a host: why it runs no VM; see notice_is_down */
 	NOTICE_DISTRUSTED, /* of a host: its device said off while it ran */
+	NOTICE_UNFENCEABLE, /* of a lost host: no device can prove it off */
 	NOTICE_PINGED,     /* of "WITNESS\tADDRESS": that ping has worked */
 	NOTICE_FORECAST,   /* of a host: what guard would do if it failed now */
 	NOTICE_UNEXPLAINED, /* of a VM: why it is unknown whether it crashed */
@@ -68,6 +69,8 @@ enum notice_kind {
 	NOTICE_SENDER,    /* of the cluster: the host that guard runs on */
 	NOTICE_OUTLIVED,  /* of "HOST/BOOT_ID": HOST, off in that peer's boot */
 	NOTICE_UNLINKED, /* of a VM: the autostart entry that a job took away */
+	NOTICE_REWOUND,  /* of a VM: "restore" or "rollback", its last one */
+	NOTICE_VERIFIED, /* of a host: its fence devices are its own */
 	NOTICE_KINDS,
 };
 

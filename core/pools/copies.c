@@ -13,6 +13,7 @@
 #include "core/model/lost.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/replicaduty.h"
 #include "core/xen/defread.h"
 
 static const char *
@@ -547,7 +548,12 @@ copies_keep_content(const struct model *m, const struct vm *vm)
 
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_beside(m, vm, i) && replication_find(&r, m, vm, i))
-			return "Its replica keeps its content until the next "
-			       "round, so a failover before that undoes this.";
+			return replicaduty_wants(m, vm, i) &&
+				notice_find(m, NOTICE_GUARD, vm->cluster, "") !=
+				    NULL ?
+			    "Guard updates its replica next. A failover before "
+			    "that undoes this." :
+			    "Update its replica next, with xendeck replicate. "
+			    "A failover before that undoes this.";
 	return NULL;
 }

@@ -1,6 +1,7 @@
 /* The schedule of replication, and its alarm. */
 #include "core/protect/replicaduty.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -103,6 +104,16 @@ replicaduty_wants(const struct model *m, const struct vm *vm, uint32_t host)
 		replicaduty_has_had(m, vm, host));
 }
 
+/* The VM's last restore or rollback, if it came after that time; else NULL. */
+static const struct notice *
+rewind_after(const struct model *m, const struct vm *vm, int64_t ms)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_REWOUND, vm->cluster, vm->name);
+
+	return age_of(m, n) != INT64_MAX && notice_at_ms(n) > ms ? n : NULL;
+}
+
 bool
 replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
 {
@@ -115,6 +126,8 @@ replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
 		return false;
 	if (tried != NULL && tried->text[0] == '\0' &&
 	    replicaduty_age_ms(m, vm, host) == INT64_MAX)
+		return true;
+	if (tried != NULL && rewind_after(m, vm, notice_at_ms(tried)) != NULL)
 		return true;
 	if (tried != NULL && tried->text[0] != '\0' && wait_ms > RETRY_MS)
 		wait_ms = RETRY_MS;
@@ -250,6 +263,26 @@ replicaduty_judge_test(struct gap *g, const struct model *m, uint32_t host)
 	    gap_open(g, GAP_REPLICA_TEST, host, n->text, m);
 }
 
+bool
+replicaduty_judge_rewind(struct gap *g, const struct model *m, uint32_t host)
+{
+	const struct vm *vm = g->vm;
+	const struct notice *tried =
+	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
+	int64_t ms = replicaduty_time_ms(m, vm, host);
+	const struct notice *n = ms > 0 ? rewind_after(m, vm, ms) : NULL;
+	bool is_routine;
+
+	if (n == NULL)
+		return false;
+	is_routine = has_guard(m, vm) && replicaduty_wants(m, vm, host) &&
+	    (tried == NULL || tried->text[0] == '\0' || was_missed(tried));
+	if (!gap_expect(g, GAP_REWOUND, host, is_routine, m))
+		return false;
+	snprintf(g->why, sizeof g->why, "%s", n->text);
+	return true;
+}
+
 static void
 judge_age(struct gap *g, const struct model *m, uint32_t host)
 {
@@ -303,6 +336,7 @@ judge_copy(struct gap *g, const struct model *m, uint32_t host)
 	else
 		gap_open(g, GAP_ROUND_FAILED, host, tried->text, m);
 	replicaduty_judge_test(g, m, host);
+	replicaduty_judge_rewind(g, m, host);
 }
 
 /* A host that has not been tried yet raises no alarm. */

@@ -41,6 +41,9 @@ void replicaduty_judge(struct gap *g, const struct model *m, uint32_t host);
 /* Its part for a failed `replica test`; as gap_open. */
 bool
 replicaduty_judge_test(struct gap *g, const struct model *m, uint32_t host);
+/* Its part for a replica from before a restore or rollback; as gap_open. */
+bool
+replicaduty_judge_rewind(struct gap *g, const struct model *m, uint32_t host);
 /* That gap's sentence in out, if it is a problem; else NULL. */
 const char *replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
     const struct vm *vm, uint32_t host);

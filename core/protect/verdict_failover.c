@@ -247,6 +247,8 @@ judge_refuge(struct gap *g, struct verdict_refuge *r, const struct model *m)
 		r->way = FAILOVER_MANUAL;
 	else
 		r->way = FAILOVER_AUTOMATIC;
+	if (r->from_replica)
+		replicaduty_judge_rewind(g, m, r->host);
 	gap_init(&test, g->vm);
 	if (r->from_replica && replicaduty_judge_test(&test, m, r->host))
 		*g = test;

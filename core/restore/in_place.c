@@ -286,6 +286,7 @@ restore_over(struct plan *p, const struct restore_over *how,
 	task_init(&t, p, model_conf(m), host);
 	t.vm = vm->name;
 	restore_put_source(&t, x);
+	STEP_PUT(&t.args, .rewinds = "restore");
 	if (stops)
 		join_shutdown(&t, p);
 	if (stops && how->destroyed != NULL)

@@ -229,6 +229,7 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 	    dependants_check_unused(m, snapshot, err) != 0 ||
 	    pool_permit(t, m, pool_of_snapshots(m, v), POOL_ALTERS, err) != 0)
 		return -1;
+	task_share(t, &(struct stepargs){ .rewinds = "rollback" });
 	if (v->backing != NULL)
 		return write_through_mirror(t, v, snapshot, m, err);
 	if (goes_by_clone(m, v, snapshot))
