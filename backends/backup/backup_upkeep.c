@@ -135,7 +135,14 @@ delete_backups(struct repository *r, const struct repository_names *ids,
 	return rc;
 }
 
-enum rule { KEEP_LAST, KEEP_DAILY, KEEP_WEEKLY, KEEP_MONTHLY, KEEP_RULES };
+enum rule {
+	KEEP_LAST,
+	KEEP_HOURLY,
+	KEEP_DAILY,
+	KEEP_WEEKLY,
+	KEEP_MONTHLY,
+	KEEP_RULES
+};
 enum { PERIOD = 32 };
 
 static void
@@ -143,6 +150,8 @@ name_period(char out[PERIOD], enum rule rule, const struct tm *tm)
 {
 	if (rule == KEEP_LAST)
 		strftime(out, PERIOD, "%F %T %z", tm);
+	else if (rule == KEEP_HOURLY)
+		strftime(out, PERIOD, "%F %H %z", tm);
 	else if (rule == KEEP_DAILY)
 		strftime(out, PERIOD, "%F", tm);
 	else if (rule == KEEP_WEEKLY)
@@ -178,7 +187,8 @@ choose_pruned(struct repository_names *ids, struct repository *r,
     struct err *err)
 {
 	static const char *const options[KEEP_RULES] = { "--keep-last=",
-		"--keep-daily=", "--keep-weekly=", "--keep-monthly=" };
+		"--keep-hourly=", "--keep-daily=", "--keep-weekly=",
+		"--keep-monthly=" };
 	const char *good = repository_last_good(r);
 	bool *kept = arena_array(&r->t->mem, r->nbackups + 1, sizeof *kept);
 
@@ -186,6 +196,8 @@ choose_pruned(struct repository_names *ids, struct repository *r,
 	for (enum rule i = 0; i < KEEP_RULES; i++) {
 		const char *at = strstr(r->t->args.backup.keep, options[i]);
 
+		if (at == NULL && i == KEEP_HOURLY) /* a job of 0.2.0 */
+			continue;
 		if (at == NULL)
 			return err_set(err, ERR_USAGE, "missing %s",
 			    options[i]);

@@ -119,7 +119,14 @@ simbackup_passed(struct simworld *w, int64_t wall_ms)
 	return simworld_text(w, text);
 }
 
-enum rule { KEEP_LAST, KEEP_DAILY, KEEP_WEEKLY, KEEP_MONTHLY, KEEP_RULES };
+enum rule {
+	KEEP_LAST,
+	KEEP_HOURLY,
+	KEEP_DAILY,
+	KEEP_WEEKLY,
+	KEEP_MONTHLY,
+	KEEP_RULES
+};
 
 /* The period of that rule into which the backup falls. */
 static int64_t
@@ -133,6 +140,8 @@ period(const struct simstored *s, enum rule rule)
 		return tm.tm_year * 12 + tm.tm_mon;
 	if (rule == KEEP_WEEKLY)
 		return (day - MONDAY) / 7;
+	if (rule == KEEP_HOURLY)
+		return day * 24 + tm.tm_hour;
 	return rule == KEEP_DAILY ? day : s->made_ms;
 }
 

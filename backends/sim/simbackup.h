@@ -29,8 +29,8 @@ const char *simbackup_passed(struct simworld *w, int64_t wall_ms);
 
 bool simbackup_is(const struct simstored *s, struct simbackup_key k);
 
-/* keep: borg's --keep-last, -daily, -weekly and -monthly. Returns how many
- * were removed. */
+/* keep: borg's --keep-last, -hourly, -daily, -weekly and -monthly. Returns how
+ * many were removed. */
 size_t
 simbackup_prune(struct simworld *w, struct simbackup_key k, const char *keep);
 

@@ -195,7 +195,7 @@ struct conf_backup {
 	char *match, *cluster;
 	int64_t every_ms, verify_ms; /* 0: never */
 	char *at; /* "02:30", or NULL; with it, every_ms is whole days */
-	int keep_last, keep_daily, keep_weekly, keep_monthly;
+	int keep_last, keep_hourly, keep_daily, keep_weekly, keep_monthly;
 	char *freeze, *thaw; /* commands, or NULL */
 	bool stop, incremental;
 	int64_t compare_ms, test_ms; /* 0: never */
@@ -223,7 +223,7 @@ struct conf_store {
 	char *name, *location;
 	int64_t every_ms; /* 0: the schedule is the rule's */
 	char *at;
-	int keep_last, keep_daily, keep_weekly, keep_monthly;
+	int keep_last, keep_hourly, keep_daily, keep_weekly, keep_monthly;
 	char *file;
 	int line;
 };

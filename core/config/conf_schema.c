@@ -511,6 +511,8 @@ static const struct conf_setting pool[] = {
 
 #define RETENTION(type) \
 	KEEP(type, keep_last, 1, 3, "Pruning keeps this many of the newest backups."), \
+	KEEP(type, keep_hourly, 0, -1, "Pruning keeps one backup for each of this many hours. " \
+	    "Default: those of a day, if backups run more often than daily."), \
 	KEEP(type, keep_daily, 0, 7, "Pruning keeps one backup for each of this many days."), \
 	KEEP(type, keep_weekly, 0, 4, "Pruning keeps one backup for each of this many weeks."), \
 	KEEP(type, keep_monthly, 0, 6, "Pruning keeps one backup for each of this many months.")

@@ -6,6 +6,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "core/base/window.h"
 #include "core/config/conf_schema.h"
 
 bool
@@ -218,6 +219,33 @@ confstore_of(const struct conf *c, const struct conf_backup *rule)
 	return l;
 }
 
+int
+confstore_keep_hourly(const struct conf_backup *b)
+{
+	enum { HOUR_MS = 3600000 };
+	int64_t step_ms = b->every_ms > HOUR_MS ? b->every_ms : HOUR_MS;
+
+	if (b->keep_hourly >= 0)
+		return b->keep_hourly;
+	if (b->every_ms == 0 || b->every_ms >= WINDOW_DAY_MS)
+		return 0;
+	return (int)((WINDOW_DAY_MS + step_ms - 1) / step_ms);
+}
+
+const char *
+confstore_retention(char out[CONFSTORE_RETENTION], const struct conf_backup *b)
+{
+	char hourly[32] = "";
+
+	if (confstore_keep_hourly(b) > 0)
+		snprintf(hourly, sizeof hourly, "%d hourly, ",
+		    confstore_keep_hourly(b));
+	snprintf(out, CONFSTORE_RETENTION,
+	    "the last %d, %s%d daily, %d weekly and %d monthly", b->keep_last,
+	    hourly, b->keep_daily, b->keep_weekly, b->keep_monthly);
+	return out;
+}
+
 struct conf_backup
 confstore_rule(const struct conf *c, const struct conf_backup *rule,
     const char *store)
@@ -236,6 +264,7 @@ confstore_rule(const struct conf *c, const struct conf_backup *rule,
 		b.at = s->at;
 	}
 	b.keep_last = s->keep_last;
+	b.keep_hourly = s->keep_hourly;
 	b.keep_daily = s->keep_daily;
 	b.keep_weekly = s->keep_weekly;
 	b.keep_monthly = s->keep_monthly;

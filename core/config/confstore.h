@@ -12,7 +12,11 @@
 #define CONFSTORE_MOUNT  "/srv/xendeck-backups"
 #define CONFSTORE_FOLDER CONFSTORE_MOUNT "/store"
 
-enum { CONFSTORE_MAX = 8, CONFSTORE_LOCATION = 1024 };
+enum {
+	CONFSTORE_MAX = 8,
+	CONFSTORE_LOCATION = 1024,
+	CONFSTORE_RETENTION = 128
+};
 
 struct confstore_list {
 	const char *v[CONFSTORE_MAX]; /* the configuration owns them */
@@ -43,6 +47,12 @@ struct conf_backup confstore_rule(const struct conf *c,
 /* The same for a VM's rule. */
 struct conf_backup confstore_vm_rule(const struct conf *c, uint32_t cluster,
     const char *vm, const char *store);
+
+/* The rule's keep_hourly, or its default, which depends on the schedule. */
+int confstore_keep_hourly(const struct conf_backup *b);
+/* "the last 3, 7 daily, 4 weekly and 6 monthly". Returns out. */
+const char *
+confstore_retention(char out[CONFSTORE_RETENTION], const struct conf_backup *b);
 
 /* The location of the store on that host. Returns out. */
 const char *confstore_host_location(char out[CONFSTORE_LOCATION],

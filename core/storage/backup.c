@@ -306,6 +306,36 @@ add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
 	buf_free(&rules);
 }
 
+/* The repository may also hold backups of a deleted VM of the same name. */
+static void
+put_owner(struct buf *args, struct backup_set s, const struct model *m)
+{
+	const struct vm *vm = backupname_owner(m, s.cluster, s.repository);
+	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
+	char uuid[UUID_STR];
+
+	if (d == NULL)
+		return;
+	uuid_format(uuid, &d->uuid);
+	STEP_PUT(args, .backup.owner = uuid);
+}
+
+static void
+put_retention(struct buf *args, struct backup_set s, const struct model *m)
+{
+	const struct conf_backup c =
+	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
+	char keep[160];
+
+	snprintf(keep, sizeof keep,
+	    "--keep-last=%d --keep-hourly=%d --keep-daily=%d --keep-weekly=%d "
+	    "--keep-monthly=%d",
+	    c.keep_last, confstore_keep_hourly(&c), c.keep_daily, c.keep_weekly,
+	    c.keep_monthly);
+	put_owner(args, s, m);
+	STEP_PUT(args, .backup.keep = keep);
+}
+
 static int
 add_task(struct plan *p, const struct vm *vm, struct backup_set s,
     const struct backup_how *how, const struct model *m, struct err *err)
@@ -540,41 +570,22 @@ backup_verify(struct plan *p, struct backup_set s, const struct model *m)
 	return task_add(p, &t, "%s", t.steps[0].text);
 }
 
-/* The repository may also hold backups of a deleted VM of the same name. */
-static void
-put_owner(struct task *t, struct backup_set s, const struct model *m)
-{
-	const struct vm *vm = backupname_owner(m, s.cluster, s.repository);
-	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
-	char uuid[UUID_STR];
-
-	if (d == NULL)
-		return;
-	uuid_format(uuid, &d->uuid);
-	STEP_PUT(&t->args, .backup.owner = uuid);
-}
-
 static uint32_t
 add_prune(struct plan *p, struct backup_set s, const char *records,
     const struct model *m)
 {
 	const struct conf_backup c =
 	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
-	char label[BACKUP_LABEL], keep[128];
+	char label[BACKUP_LABEL], kept[CONFSTORE_RETENTION];
 	struct task t;
 
 	backup_task(&t, p, s, model_conf(m));
-	put_owner(&t, s, m);
+	put_retention(&t.args, s, m);
 	backup_put_hosts_off(&t.args, m);
-	snprintf(keep, sizeof keep,
-	    "--keep-last=%d --keep-daily=%d --keep-weekly=%d --keep-monthly=%d",
-	    c.keep_last, c.keep_daily, c.keep_weekly, c.keep_monthly);
-	STEP_PUT(&t.args, .backup.keep = keep, .backup.records = records);
+	STEP_PUT(&t.args, .backup.records = records);
 	task_step(&t, TASK_FINISH, TASKSTEP_PRUNE,
-	    "prune the backups of %s to the last %d, %d daily, %d weekly and "
-	    "%d monthly",
-	    backup_label(label, s, t.conf), c.keep_last, c.keep_daily,
-	    c.keep_weekly, c.keep_monthly);
+	    "prune the backups of %s to %s", backup_label(label, s, t.conf),
+	    confstore_retention(kept, &c));
 	return task_add(p, &t, "%s", t.steps[0].text);
 }
 

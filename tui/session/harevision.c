@@ -50,6 +50,17 @@ harevision_is_compatible(const struct conf *conf)
 	return !is_older(conf, HASTACK_COMPATIBLE);
 }
 
+static bool
+has_other_version(const struct conf *conf)
+{
+	char version[VERSION_TEXT];
+
+	for (size_t i = 0; i < conf->nhosts; i++)
+		if (harevision_peer_differs(version, conf, &conf->hosts[i]))
+			return true;
+	return false;
+}
+
 /* A host stores the settings that it is sent, even if its own guard could not
  * start with them. */
 int
@@ -68,8 +79,10 @@ harevision_check(const struct conf *conf, const char *changes, struct err *err)
 		if (value == NULL)
 			continue;
 		*value = '\0';
-		if (globs_match(since_revision_1, key) &&
-		    !harevision_is_compatible(conf))
+		if ((globs_match(since_revision_1, key) &&
+			!harevision_is_compatible(conf)) ||
+		    (globs_match("*.keep_hourly", key) &&
+			has_other_version(conf)))
 			rc = err_set(err, ERR_REFUSED,
 			    "another host may not know the setting "
 			    "%s. " HAREVISION_ADVICE,

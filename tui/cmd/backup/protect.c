@@ -1,5 +1,6 @@
 /* protect: gives each VM a rule of its own, and starts its first copies. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -54,7 +55,8 @@ struct protect {
 static const struct {
 	const char *option, *setting;
 } retention[] = { { "--keep-last", "keep_last" },
-	{ "--keep-daily", "keep_daily" }, { "--keep-weekly", "keep_weekly" },
+	{ "--keep-hourly", "keep_hourly" }, { "--keep-daily", "keep_daily" },
+	{ "--keep-weekly", "keep_weekly" },
 	{ "--keep-monthly", "keep_monthly" } };
 
 enum { RETENTION = sizeof retention / sizeof *retention };
@@ -178,22 +180,21 @@ static void
 explain_backup(const struct protect *p, const struct vm *vm,
     const struct conf_backup *rule, const char *store)
 {
-	const int kept[RETENTION] = { rule->keep_last, rule->keep_daily,
-		rule->keep_weekly, rule->keep_monthly };
-	char schedule[PROTECTION_SCHEDULE], n[RETENTION][16];
+	char schedule[PROTECTION_SCHEDULE], kept[CONFSTORE_RETENTION];
 	bool own = confstore_is_main(store);
+	struct conf_backup after = *rule;
 
-	for (size_t i = 0; i < RETENTION; i++)
-		if (own && option(p, retention[i].option) != NULL)
-			snprintf(n[i], sizeof n[i], "%s",
-			    option(p, retention[i].option));
-		else
-			snprintf(n[i], sizeof n[i], "%d", kept[i]);
+	for (size_t i = 0; own && i < RETENTION; i++)
+		if (option(p, retention[i].option) != NULL)
+			conf_set(conf_find_setting(CONF_BACKUP,
+				     retention[i].setting),
+			    &after,
+			    strtol(option(p, retention[i].option), NULL, 10));
 	verb_preview(p->out,
-	    "Back up %s %s%s%s. Keep the last %s, %s daily, %s weekly and %s "
-	    "monthly ones; delete the others.",
-	    vm->name, protection_schedule(schedule, rule->every_ms, rule->at),
-	    own ? "" : " in ", own ? "" : store, n[0], n[1], n[2], n[3]);
+	    "Back up %s %s%s%s. Keep %s ones; delete the others.", vm->name,
+	    protection_schedule(schedule, rule->every_ms, rule->at),
+	    own ? "" : " in ", own ? "" : store,
+	    confstore_retention(kept, &after));
 }
 
 /* By the rule as it will be. */
@@ -574,6 +575,7 @@ const struct verb verb_protect = {
 	    { "--mode", NULL, "MODE",
 		"snapshot, or stop to shut the VM down for each backup" },
 	    { "--keep-last", NULL, "N", "keep the newest N backups" },
+	    { "--keep-hourly", NULL, "N", "and one for each of N hours" },
 	    { "--keep-daily", NULL, "N", "and one for each of N days" },
 	    { "--keep-weekly", NULL, "N", "and one for each of N weeks" },
 	    { "--keep-monthly", NULL, "N", "and one for each of N months" },

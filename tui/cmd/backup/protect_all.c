@@ -240,18 +240,16 @@ explain_backup(const struct cover *c, const struct conf *after)
 	const struct conf_backup *rule =
 	    conf_find_backup(after, c->cluster, ALL);
 	const struct confstore_list l = confstore_of(after, rule);
-	char schedule[PROTECTION_SCHEDULE];
+	char schedule[PROTECTION_SCHEDULE], kept[CONFSTORE_RETENTION];
 
 	for (size_t i = 0; rule != NULL && rule->every_ms > 0 && i < l.n; i++) {
 		const struct conf_backup b =
 		    confstore_rule(after, rule, l.v[i]);
 
 		verb_preview(c->out,
-		    "Back up %s to %s. Keep the last %d, %d daily, %d weekly "
-		    "and %d "
-		    "monthly ones; delete the others.",
+		    "Back up %s to %s. Keep %s ones; delete the others.",
 		    protection_schedule(schedule, b.every_ms, b.at), l.v[i],
-		    b.keep_last, b.keep_daily, b.keep_weekly, b.keep_monthly);
+		    confstore_retention(kept, &b));
 	}
 }
 

@@ -148,7 +148,7 @@ backups_are_dated_and_pruned(void **state)
 	assert_true(lists(f, "\tdef\tname = \"web1\"\n"));
 	assert_true(lists(f, "web1\t20260131T023000Z"));
 	STEP(f, "adler", "prune", "vm=web1",
-	    "keep=--keep-last=1 --keep-daily=1 --keep-weekly=1 "
+	    "keep=--keep-last=1 --keep-hourly=0 --keep-daily=1 --keep-weekly=1 "
 	    "--keep-monthly=0");
 	assert_true(lists(f, "web1\t20260131T120000Z"));
 	assert_false(lists(f, "web1\t20260131T023000Z"));
