@@ -1,17 +1,19 @@
-/* bench_stats FILE: gives 1,000 VMs a year of statistics there. Each slot is
- * written in the order of time, once. The last hour is then recorded as guard
- * does it. */
+/* bench_stats FILE [VMS]: gives 10 hosts and 1,000 VMs, or so many, a year of
+ * statistics there. Each slot is written in the order of time, once. The last
+ * hour is then recorded as guard does it. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <time.h>
 
 #include "backends/monitor/historywrite.h"
 #include "core/base/prng.h"
 #include "core/monitor/stats.h"
 
-enum { VMS = 1000, SAMPLES_PER_S = 2 };
+enum { HOSTS = 10, SAMPLES_PER_S = 2 };
 
 static struct historydb db;
 static struct buf lines;
+static long vms = 1000;
 
 static void
 write_slot(const char *kind, int64_t step, int64_t at)
@@ -20,10 +22,15 @@ write_slot(const char *kind, int64_t step, int64_t at)
 		200 << 20 };
 	char name[16];
 
-	for (int vm = 0; vm < VMS; vm++) {
-		snprintf(name, sizeof name, "vm%d", vm);
+	for (int i = 0; i < HOSTS + vms; i++) {
+		bool is_host = i < HOSTS;
+
+		snprintf(name, sizeof name, is_host ? "h%d" : "vm%d",
+		    is_host ? i : i - HOSTS);
 		for (int k = 0; k < STATS_METRICS; k++) {
-			int64_t series = stats_series(STATS_OF_VM, "c", name);
+			int64_t series =
+			    stats_series(is_host ? STATS_OF_HOST : STATS_OF_VM,
+				"c", name);
 			int64_t peak = (int64_t)(prng_hash((uint64_t)series,
 						     (uint64_t)at) %
 			    most[k]);
@@ -45,7 +52,9 @@ main(int argc, char **argv)
 	int64_t at = now - INT64_C(400) * STATS_DAY;
 	clock_t began;
 
-	if (argc != 2)
+	if (argc == 3)
+		vms = strtol(argv[2], NULL, 10);
+	else if (argc != 2)
 		return 2;
 	buf_init(&lines, 16 << 20);
 	historywrite_open(&db, argv[1]);

@@ -288,7 +288,7 @@ print_waits(struct wait *w, size_t n, const char *name)
 {
 	qsort(w, n, sizeof *w, compare);
 	if (n > 0)
-		printf("%s_p50_ms %.1f\n%s_p99_ms %.1f\n%s_max_ms %.1f\n",
+		printf("%s_p50_ms %.2f\n%s_p99_ms %.2f\n%s_max_ms %.1f\n",
 		    name, w[n / 2].ms, name, w[n * 99 / 100].ms, name,
 		    w[n - 1].ms);
 }
