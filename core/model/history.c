@@ -26,8 +26,8 @@ pack(uint64_t v)
 void
 history_push(struct history *h, int64_t value)
 {
-	/* Any value that rounds to a gap's 32 bits would be one. */
-	const int64_t max = (int64_t)DIGITS_MASK << (32 - DIGITS);
+	/* The highest exponent is the gap's. */
+	const int64_t max = (int64_t)DIGITS_MASK << ((PACKED_GAP >> DIGITS) - 1);
 
 	h->v[h->next] = value < 0 ? (uint16_t)PACKED_GAP :
 	    pack((uint64_t)(value < max ? value : max));
@@ -36,7 +36,7 @@ history_push(struct history *h, int64_t value)
 		h->n++;
 }
 
-uint32_t
+int64_t
 history_get(const struct history *h, size_t back)
 {
 	uint16_t packed;
@@ -46,5 +46,5 @@ history_get(const struct history *h, size_t back)
 	packed = h->v[(h->next + (size_t)HISTORY_LEN - 1 - back) % HISTORY_LEN];
 	if (packed == PACKED_GAP)
 		return HISTORY_GAP;
-	return (uint32_t)(packed & DIGITS_MASK) << (packed >> DIGITS);
+	return (int64_t)(packed & DIGITS_MASK) << (packed >> DIGITS);
 }

@@ -9,7 +9,7 @@
  * since there are four of these for each of ten thousand VMs. */
 enum { HISTORY_LEN = 120 };
 
-#define HISTORY_GAP UINT32_MAX
+#define HISTORY_GAP INT64_MAX
 
 struct history {
 	uint16_t v[HISTORY_LEN]; /* packed: history_get */
@@ -20,6 +20,6 @@ struct history {
 void history_push(struct history *h, int64_t value); /* < 0: a gap */
 
 /* back 0 is the newest; HISTORY_GAP when there is none. */
-uint32_t history_get(const struct history *h, size_t back);
+int64_t history_get(const struct history *h, size_t back);
 
 #endif

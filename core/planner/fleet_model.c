@@ -257,7 +257,7 @@ measure(struct fleet_vm *x, const struct vm *vm)
 	measure_memory(x, vm);
 	/* One moment says little. */
 	for (size_t i = 0; c != NULL && i < 30 && i < vm->cpu.n; i++) {
-		uint32_t v = history_get(&vm->cpu, i);
+		int64_t v = history_get(&vm->cpu, i);
 
 		if (v != HISTORY_GAP) {
 			sum += v;

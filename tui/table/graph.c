@@ -36,7 +36,7 @@ graph_highest(const struct history *h)
 	int64_t max = -1;
 
 	for (size_t i = 0; i < h->n; i++) {
-		uint32_t v = history_get(h, i);
+		int64_t v = history_get(h, i);
 
 		if (v != HISTORY_GAP && v > max)
 			max = v;

@@ -10,9 +10,9 @@ static void
 push_newest(struct history *to, const struct history *from, size_t n)
 {
 	while (n-- > 0) {
-		uint32_t v = history_get(from, n);
+		int64_t v = history_get(from, n);
 
-		history_push(to, v == HISTORY_GAP ? -1 : (int64_t)v);
+		history_push(to, v == HISTORY_GAP ? -1 : v);
 	}
 }
 

@@ -122,7 +122,7 @@ value_at(const struct history *h, int w, int x, int part, int parts)
 	int64_t most = -1;
 
 	do {
-		uint32_t v =
+		int64_t v =
 		    history_get(h, (size_t)(at < newest ? newest - at : 0));
 
 		if (v != HISTORY_GAP && v > most)

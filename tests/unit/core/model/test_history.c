@@ -30,7 +30,7 @@ static void
 values_are_kept_to_a_thousandth(void **state)
 {
 	(void)state;
-	for (int64_t v = 0; v < UINT32_MAX; v += 1 + v / 997) {
+	for (int64_t v = 0; v < INT64_C(1) << 40; v += 1 + v / 997) {
 		struct history h = { 0 };
 		int64_t got;
 
