@@ -125,3 +125,22 @@ simload_ns(const struct simload *l, int64_t from, int64_t to)
 	return l->mean * (to - from) + deviation_at(l, to) -
 	    deviation_at(l, from);
 }
+
+uint64_t
+simload_seed(uint64_t seed, const char *name)
+{
+	uint64_t h = prng_hash(seed, 0x78656e);
+
+	while (*name != '\0')
+		h = prng_hash(h, (unsigned char)*name++);
+	return h;
+}
+
+uint64_t
+simload_traffic(uint64_t seed, enum simload_traffic which)
+{
+	enum { MOST = 20 * 1024 };
+	uint64_t r = prng_hash(seed, which), bytes = 1 + r % MOST;
+
+	return r >> 32 & 1 ? bytes / 16 + 1 : bytes;
+}

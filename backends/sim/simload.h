@@ -19,4 +19,12 @@ struct simload {
  * with `to`, and the same however a time is divided. */
 int64_t simload_ns(const struct simload *l, int64_t from, int64_t to);
 
+/* The seed of the host or VM with that name, from the simulator's. */
+uint64_t simload_seed(uint64_t seed, const char *name);
+
+enum simload_traffic { SIMLOAD_RX = 1, SIMLOAD_TX, SIMLOAD_READ, SIMLOAD_WRITE };
+
+/* Bytes for each ms of CPU time. */
+uint64_t simload_traffic(uint64_t seed, enum simload_traffic which);
+
 #endif

@@ -17,16 +17,6 @@ enum {
 	DAY_MS = 86400 * 1000,
 };
 
-static uint64_t
-hash_name(uint64_t seed, const char *name)
-{
-	uint64_t h = prng_hash(seed, 0x78656e);
-
-	while (*name != '\0')
-		h = prng_hash(h, (unsigned char)*name++);
-	return h;
-}
-
 struct name_at {
 	const char *name;
 	uint32_t index;
@@ -62,7 +52,7 @@ make_hosts(struct simworld *w)
 		h->conf = &c->sim.hosts[i];
 		h->conf_host = at->index;
 		h->cluster = c->hosts[at->index].cluster;
-		h->seed = hash_name(c->sim.seed, h->conf->name);
+		h->seed = simload_seed(c->sim.seed, h->conf->name);
 		w->now = SIM_EPOCH - 2 * DAY_MS -
 		    (int64_t)(h->seed % (40 * (uint64_t)DAY_MS));
 		simpool_attach(h, c);
@@ -134,7 +124,7 @@ make_vms(struct simworld *w)
 			continue;
 		v->conf = &sim->vms[i];
 		v->name = v->conf->name;
-		v->seed = hash_name(sim->seed, v->name);
+		v->seed = simload_seed(sim->seed, v->name);
 		v->home = at->index;
 		if (!v->conf->new_uuid)
 			simworld_new_uuid(&v->uuid, v->seed);

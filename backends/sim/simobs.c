@@ -6,7 +6,7 @@
 #include "backends/sim/simworld.h"
 #include "core/base/prng.h"
 
-enum { KB_PER_CPU_MS_MAX = 20, CHATTER_B_PER_S = 400 };
+enum { CHATTER_B_PER_S = 400 };
 
 /* The counters up to now, without touching the domain. */
 static void
@@ -24,13 +24,11 @@ count(const struct simworld *w, const struct simdom *d, int64_t *cpu_ns,
 /* Traffic goes with the work that is done, each VM in its own proportions, and
  * a little of it is always there. */
 static int64_t
-traffic(const struct simdom *d, unsigned which, int64_t cpu_ns, int64_t run_ms)
+traffic(const struct simdom *d, enum simload_traffic which, int64_t cpu_ns,
+    int64_t run_ms)
 {
-	uint64_t r = prng_hash(d->load.seed, which);
-	int64_t per_ms = 1 + (int64_t)(r % (KB_PER_CPU_MS_MAX * 1024));
+	int64_t per_ms = (int64_t)simload_traffic(d->load.seed, which);
 
-	if (r >> 32 & 1)
-		per_ms = per_ms / 16 + 1;
 	return cpu_ns / 1000000 * per_ms + run_ms * CHATTER_B_PER_S / 1000;
 }
 
@@ -113,10 +111,10 @@ put_dom(const struct simworld *w, const struct simdom *d, struct obs_dom *o,
 	o->type = (enum vm_type)w->vms[d->vm].conf->type;
 	o->uuid = d->uuid;
 	o->vnc_port = d->vnc_port;
-	o->net_rx = traffic(d, 1, o->cpu_ns, run_ms);
-	o->net_tx = traffic(d, 2, o->cpu_ns, run_ms);
-	o->disk_rd = traffic(d, 3, o->cpu_ns, run_ms);
-	o->disk_wr = traffic(d, 4, o->cpu_ns, run_ms);
+	o->net_rx = traffic(d, SIMLOAD_RX, o->cpu_ns, run_ms);
+	o->net_tx = traffic(d, SIMLOAD_TX, o->cpu_ns, run_ms);
+	o->disk_rd = traffic(d, SIMLOAD_READ, o->cpu_ns, run_ms);
+	o->disk_wr = traffic(d, SIMLOAD_WRITE, o->cpu_ns, run_ms);
 	put_devices(w, d, o, a);
 }
 

@@ -52,6 +52,7 @@ fill_vm(struct stats_sum out[STATS_METRICS], const struct simstory *s,
 		all * vm->load_pc * 10, all * 700,
 		s->conf->sim.pair &&
 		    slot.from >= s->now - INT64_C(2) * STATS_HOUR };
+	const uint64_t seed = simload_seed(s->conf->sim.seed, vm->name);
 	int64_t ran = length - overlap(slot, simstory_downtime(s, vm));
 	int64_t rushed =
 	    strcmp(vm->name, SIMSTORY_RUSHED) == 0 ? overlap(slot, s->rush) : 0;
@@ -65,9 +66,13 @@ fill_vm(struct stats_sum out[STATS_METRICS], const struct simstory *s,
 	    (int64_t)(prng_hash(load.seed, (uint64_t)slot.from) % 25) / 100;
 	out[STATS_CPU] = cpu;
 	out[STATS_MEMORY] = steady(ran, vm->mem_kb);
-	out[STATS_NETWORK] = scaled(cpu, 300 + prng_hash(load.seed, 1) % 6000);
+	out[STATS_NETWORK] = scaled(cpu,
+	    simload_traffic(seed, SIMLOAD_RX) +
+		simload_traffic(seed, SIMLOAD_TX));
 	out[STATS_NETWORK].samples = ran;
-	out[STATS_DISK] = scaled(cpu, 300 + prng_hash(load.seed, 2) % 6000);
+	out[STATS_DISK] = scaled(cpu,
+	    simload_traffic(seed, SIMLOAD_READ) +
+		simload_traffic(seed, SIMLOAD_WRITE));
 	stats_add(&out[STATS_CPU], &cpu_rush);
 	stats_add(&out[STATS_DISK], &disk_rush);
 }
