@@ -29,6 +29,7 @@ struct migrate_target {
 	uint32_t host;
 	bool can;         /* nothing blocks */
 	bool unruly;      /* a placement rule is against it */
+	bool discouraged; /* or a soft group; known only with its merit */
 	bool sure;        /* and nothing is unasked */
 	bool slow;        /* something is unasked because its check timed out */
 	struct migrate_reason *v; /* the weightiest first */

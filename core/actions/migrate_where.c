@@ -11,9 +11,11 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/actions/migrate_priv.h"
+#include "core/actions/placement.h"
 
 #define HOME_SCORE (INT64_C(1) << 52)
 #define LIKE_SCORE (INT64_C(1) << 40)
+#define GROUP_SCORE (INT64_C(1) << 54)
 #define KEPT_SCORE (INT64_C(1) << 56) /* comes last, whatever else speaks for it */
 
 /* --- What belongs to a passage ---------------------------------------------- */
@@ -230,12 +232,15 @@ praise(struct migrate_target *t, const struct passage *p)
 {
 	bool home = p->vm->home == p->to->id, kept = host_kept_empty(p->to);
 	unsigned alike = count_alike(p);
-	char size[UNITS_TEXT], text[256];
-	int n = 0;
+	char size[UNITS_TEXT], text[400];
+	int n;
 
-	text[0] = '\0';
-	if (kept)
-		n = snprintf(text, sizeof text, "in maintenance; ");
+	t->discouraged = placement_discourages(text, sizeof text, p->m, p->vm,
+	    p->to->id, p->a->before);
+	if (t->discouraged)
+		migrate_say(t, MIGRATE_WARNS, "rule", "%s", text);
+	n = snprintf(text, sizeof text, "%s%s", kept ? "in maintenance; " : "",
+	    t->unruly || t->discouraged ? "breaks a rule; " : "");
 	if (home)
 		n += snprintf(text + n, sizeof text - (size_t)n, "its home; ");
 	n += snprintf(text + n, sizeof text - (size_t)n, "%s free afterwards",
@@ -246,6 +251,7 @@ praise(struct migrate_target *t, const struct passage *p)
 		    alike == 1 ? "" : "s");
 	t->merit = x_strdup(text);
 	t->score += (home ? HOME_SCORE : 0) - alike * LIKE_SCORE -
+	    (t->discouraged ? GROUP_SCORE : 0) -
 	    (kept || t->unruly ? KEPT_SCORE : 0);
 }
 

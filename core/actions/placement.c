@@ -1,4 +1,4 @@
-/* The hard placement rules, for actions that choose a host without the planner.
+/* The placement rules, for actions that choose a host without the planner.
  */
 #include "core/actions/placement.h"
 
@@ -31,6 +31,9 @@ find_member(const struct conf_group *g, const struct model *m,
 	FOR_EACH_VM (other, m) {
 		uint32_t at;
 
+		if (before == NULL && other->host != host &&
+		    (g->keep == KEEP_APART || elsewhere != NULL))
+			continue; /* it decides nothing, and matching is slow */
 		if (other == vm || other->cluster != vm->cluster ||
 		    !globs_match(g->vms, other->name))
 			continue;
@@ -43,6 +46,34 @@ find_member(const struct conf_group *g, const struct model *m,
 	if (g->keep == KEEP_APART)
 		return here;
 	return here == NULL ? elsewhere : NULL;
+}
+
+static bool
+group_objects(char *why, size_t size, const struct model *m,
+    const struct vm *vm, uint32_t host, const struct plan *before, bool hard)
+{
+	const struct conf *conf = model_conf(m);
+	const char *name = conf->hosts[host].name;
+
+	for (size_t i = 0; i < conf->ngroups; i++) {
+		const struct conf_group *g = &conf->groups[i];
+		bool apart = g->keep == KEEP_APART;
+		const struct vm *other;
+
+		if (g->hard != hard ||
+		    !conf_about(conf, g->cluster, vm->cluster) ||
+		    !globs_match(g->vms, vm->name))
+			continue;
+		other = find_member(g, m, vm, host, before);
+		if (other == NULL)
+			continue;
+		snprintf(why, size,
+		    "Group \"%s\" keeps %s %s %s, which %s on %s.", g->name,
+		    vm->name, apart ? "apart from" : "with", other->name,
+		    apart ? "runs" : "does not run", name);
+		return true;
+	}
+	return false;
 }
 
 bool
@@ -64,22 +95,12 @@ placement_objects(char *why, size_t size, const struct model *m,
 		    name, vm->name);
 		return true;
 	}
-	for (size_t i = 0; i < conf->ngroups; i++) {
-		const struct conf_group *g = &conf->groups[i];
-		bool apart = g->keep == KEEP_APART;
-		const struct vm *other;
+	return group_objects(why, size, m, vm, host, before, true);
+}
 
-		if (!g->hard || !conf_about(conf, g->cluster, vm->cluster) ||
-		    !globs_match(g->vms, vm->name))
-			continue;
-		other = find_member(g, m, vm, host, before);
-		if (other == NULL)
-			continue;
-		snprintf(why, size,
-		    "Group \"%s\" keeps %s %s %s, which %s on %s.", g->name,
-		    vm->name, apart ? "apart from" : "with", other->name,
-		    apart ? "runs" : "does not run", name);
-		return true;
-	}
-	return false;
+bool
+placement_discourages(char *why, size_t size, const struct model *m,
+    const struct vm *vm, uint32_t host, const struct plan *before)
+{
+	return group_objects(why, size, m, vm, host, before, false);
 }

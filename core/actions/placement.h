@@ -9,5 +9,8 @@
  * goes to why; size may be 0. */
 bool placement_objects(char *why, size_t size, const struct model *m,
     const struct vm *vm, uint32_t host, const struct plan *before);
+/* The same for the soft groups, which a move may break if it must. */
+bool placement_discourages(char *why, size_t size, const struct model *m,
+    const struct vm *vm, uint32_t host, const struct plan *before);
 
 #endif

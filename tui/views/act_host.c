@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "core/actions/migrate.h"
+#include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/base/utf8.h"
@@ -12,6 +13,32 @@
 #include "tui/views/act.h"
 #include "tui/widgets/doc.h"
 #include "tui/views/ui.h"
+
+/* Whether a rule of one of the VMs is broken once all are on that host. */
+static bool
+breaks_rule(const struct order *o, uint32_t host, const struct model *m)
+{
+	struct plan moves = { .steps = x_calloc(o->n, sizeof *moves.steps) };
+	bool breaks = false;
+
+	for (size_t i = 0; i < o->n; i++) {
+		const struct vm *vm = model_vm(m, o->v[i].vm);
+
+		if (vm != NULL)
+			moves.steps[moves.n++].req = (struct request){
+				.op = REQ_MIGRATE, .cluster = vm->cluster,
+				.name = vm->name, .to = host };
+	}
+	for (size_t i = 0; !breaks && i < o->n; i++) {
+		const struct vm *vm = model_vm(m, o->v[i].vm);
+
+		breaks = vm != NULL &&
+		    (placement_objects(NULL, 0, m, vm, host, &moves) ||
+		    placement_discourages(NULL, 0, m, vm, host, &moves));
+	}
+	x_free(moves.steps); /* the names are borrowed */
+	return breaks;
+}
 
 /* Of a host for several VMs. Only their plan, which comes next, judges whether
  * they can go there together. */
@@ -39,8 +66,10 @@ common_target(const struct order *o, const struct host *h, const struct model *m
 		    h->name);
 		return t;
 	}
-	t.merit = x_asprintf("%s%s free; they need %s",
+	t.unruly = breaks_rule(o, h->id, m);
+	t.merit = x_asprintf("%s%s%s free; they need %s",
 	    host_kept_empty(h) ? "in maintenance; " : "",
+	    t.unruly ? "breaks a rule; " : "",
 	    units_text_kb(left, left_kb > 0 ? left_kb : 0),
 	    units_text_kb(needed, kb));
 	return t;
@@ -204,10 +233,12 @@ put_target(struct doc *d, const struct frame *f,
     const struct migrate_target *t, int name_w, bool selected)
 {
 	const char *name = name_of(t, f->model);
-	const char *verdict = !t->can ? "cannot" : t->sure ? "ok" :
-	    f->ui->act.order.n > 1 ? "" : "asking";
-	enum style style = !t->can ? STYLE_FAINT : t->sure ? STYLE_GOOD :
-	    STYLE_NORMAL;
+	bool avoid = t->unruly || t->discouraged || (t->host != MODEL_NONE &&
+	    host_kept_empty(model_host(f->model, t->host)));
+	const char *verdict = !t->can ? "cannot" : avoid ? "avoid" :
+	    t->sure ? "ok" : f->ui->act.order.n > 1 ? "" : "asking";
+	enum style style = !t->can ? STYLE_FAINT : avoid ? STYLE_WARN :
+	    t->sure ? STYLE_GOOD : STYLE_NORMAL;
 	struct rect line = { 0, d->y, d->c.w, 1 };
 
 	/* The reason wraps in its own column. */
