@@ -531,10 +531,10 @@ scene_serve(struct scene *s)
 
 	do {
 		if (s->app.fx.solve) {
+			s->app.fx.solve = false;
 			reorg_solve(&r, &p->fleet, &p->want);
 			app_plan_came(&s->app, &r);
 		}
-		s->app.fx.solve = false;
 		if (!s->mute)
 			answer(s);
 		app_plan_follow(&s->app);

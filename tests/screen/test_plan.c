@@ -569,6 +569,23 @@ word_typed_ahead(void **state)
 }
 
 static void
+keys_wait_for_the_plan(void **state)
+{
+	(void)state;
+	scene_press(&s, ":plan evacuate alpha<Enter>");
+	app_key(&s.app, 'r');
+	app_key(&s.app, ' ');
+	app_key(&s.app, KEYC_ENTER);
+	app_key(&s.app, 'y');
+	assert_true(scene_shows(&s, "came before the question"));
+	s.app.fx.solve = true;
+	scene_serve(&s);
+	assert_int_equal(s.app.ui.planning.r.nedits, 1);
+	assert_int_equal(s.app.ui.act.stage, ACT_CONFIRM);
+	assert_int_equal(s.app.ui.line.len, 0);
+}
+
+static void
 answer_now(void)
 {
 	s.app.probing = 0;
@@ -1022,6 +1039,7 @@ main(void)
 		TEST(one_in_maintenance_may_have_vms_left),
 		TEST(one_that_waits_for_its_key_is_no_riddle),
 		TEST(word_typed_ahead),
+		TEST(keys_wait_for_the_plan),
 		TEST(nothing_migrates_unasked),
 		TEST(maintenance_begins_when_agreed_to),
 		TEST(spare_host_is_missed),

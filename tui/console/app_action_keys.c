@@ -14,13 +14,23 @@
 #include "tui/console/app_cmd.h"
 #include "tui/views/view.h"
 
+void
+app_action_say_early(struct app *a)
+{
+	app_say(a, STYLE_WARN, "That key came before the question, and was ignored.");
+}
+
 /* What is typed ahead is about a plan that nobody has seen. */
 bool
 app_action_holds_key(struct app *a, uint32_t key)
 {
-	return (a->ui.act.stage == ACT_ASKING ||
+	bool holds = (a->ui.act.stage == ACT_ASKING ||
 	    a->ui.act.stage == ACT_LOOK) && key != KEYC_ESC &&
 	    ui_context(&a->ui) == CTX_ACT;
+
+	if (holds)
+		app_action_say_early(a);
+	return holds;
 }
 
 void

@@ -14,5 +14,7 @@ bool app_action_holds_key(struct app *a, uint32_t key);
 void app_action_accept(struct app *a);
 /* Up and down. */
 void app_action_move(struct app *a, long by);
+/* Reports a key that was ignored, since its question was not shown yet. */
+void app_action_say_early(struct app *a);
 
 #endif

@@ -8,6 +8,7 @@
 #include "core/ha/failover.h"
 #include "core/model/notice.h"
 #include "tui/console/app_action.h"
+#include "tui/console/app_action_keys.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command.h"
@@ -37,6 +38,25 @@ make(struct app *a)
 	a->fx.solve = true;
 }
 
+/* Until one of them makes it compute again. */
+static void
+press_waiting_keys(struct app *a)
+{
+	struct planning *p = &a->ui.planning;
+
+	while (p->nahead > 0 && p->state == PLANNING_READY &&
+	    ui_context(&a->ui) == CTX_PLAN) {
+		const struct binding *b =
+		    keymap_find(&a->keys, CTX_PLAN, p->ahead[0], a->demo);
+
+		memmove(p->ahead, p->ahead + 1, --p->nahead * sizeof *p->ahead);
+		if (b != NULL)
+			app_run(a, b->cmd);
+	}
+	if (p->state != PLANNING_WAITS)
+		p->nahead = 0;
+}
+
 void
 app_plan_came(struct app *a, const struct reorg *r)
 {
@@ -57,6 +77,7 @@ app_plan_came(struct app *a, const struct reorg *r)
 	if (p->yes)
 		cmd_plan_run(a);
 	p->yes = p->wants_run;
+	press_waiting_keys(a);
 }
 
 /* The job that takes VMs off the host that g brings to it, or the other way round. One
@@ -449,6 +470,33 @@ cmd_plan_run(struct app *a)
 	}
 }
 
+static enum command
+command_of(const struct app *a, uint32_t key)
+{
+	const struct binding *b = keymap_find(&a->keys, CTX_PLAN, key, a->demo);
+
+	return b != NULL ? b->cmd : CMD_NONE;
+}
+
+/* A key for the steps waits while they are computed. */
+static bool
+defer_key(struct app *a, uint32_t key)
+{
+	struct planning *p = &a->ui.planning;
+	enum command cmd = command_of(a, key);
+	bool needs_steps = cmd == CMD_UP || cmd == CMD_DOWN ||
+	    cmd == CMD_PLAN_LEAVE_OUT || cmd == CMD_PLAN_ELSEWHERE ||
+	    cmd == CMD_PLAN_EARLIER || cmd == CMD_PLAN_LATER || cmd == CMD_PLAN_RUN;
+
+	if (p->state != PLANNING_WAITS || !needs_steps)
+		return false;
+	if (p->nahead < sizeof p->ahead / sizeof *p->ahead)
+		p->ahead[p->nahead++] = key;
+	else
+		app_say(a, STYLE_WARN, "The plan is still being computed.");
+	return true;
+}
+
 /* The hosts may take long to answer. Who types the word at once, or ahead on a slow
  * line, does not mean the commands that its letters are. */
 bool
@@ -456,11 +504,17 @@ app_plan_holds_key(struct app *a, uint32_t key)
 {
 	struct planning *p = &a->ui.planning;
 
-	if (!p->wants_run || ui_context(&a->ui) != CTX_PLAN)
+	if (ui_context(&a->ui) != CTX_PLAN)
 		return false;
+	if (!p->wants_run && (p->nahead == 0 ||
+	    command_of(a, p->ahead[p->nahead - 1]) != CMD_PLAN_RUN))
+		return defer_key(a, key);
 	if (key == KEYC_ESC) {
 		p->wants_run = false;
+		p->nahead = 0;
 		app_say(a, STYLE_STATUS, "Nothing was done.");
+	} else {
+		app_action_say_early(a);
 	}
 	return true;
 }
@@ -485,6 +539,9 @@ make_without(struct app *a)
 
 	if (no->n > 0)
 		say_refusal(a, &no->v[no->n - 1]);
+	else if (p->wants_run)
+		app_say(a, STYLE_WARN, "The hosts' answers have changed the plan. "
+		    "Review it.");
 	p->asked = p->heard = p->wants_run = p->yes = false;
 	p->state = PLANNING_WAITS;
 	a->fx.solve = true;

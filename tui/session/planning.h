@@ -35,6 +35,8 @@ struct planning {
 	char *reason;     /* for a maintenance; or NULL */
 	bool dry;         /* it is only to be shown */
 	bool wants_run;   /* as soon as they have answered */
+	uint32_t ahead[16]; /* keys that wait until it is computed */
+	size_t nahead;
 	bool yes;         /* it was said beforehand that it is wanted; */
 	bool cold;        /* even when VMs are shut down for it */
 	/* What has changed since, so that it cannot be carried out; "":
