@@ -117,6 +117,14 @@ option_for(const struct verb_field *field, const struct form_value *v)
 	return v->option[0] != '\0' ? v->option : field->option_for(v->text);
 }
 
+/* A value from the `:` line keeps the meaning that it had there. */
+static bool
+replaces_list(const struct verb_field *field, const struct form_value *v)
+{
+	return (field->flags & FIELD_REPLACES) != 0 && v->initial[0] != '\0' &&
+	    v->option[0] == '\0';
+}
+
 /* Arguments count by position, so they end at the first that is missing. */
 void
 form_call(struct verb_call *out, const struct form *f)
@@ -137,6 +145,11 @@ form_call(struct verb_call *out, const struct form *f)
 		} else if (form_is_secret(f, i)) {
 			snprintf(out->password, sizeof out->password, "%s",
 			    v->text);
+		} else if (v->given && replaces_list(&f->fields[i], v)) {
+			char list[FORM_VALUE + sizeof "none,"];
+
+			snprintf(list, sizeof list, "none,%s", v->text);
+			add_option(out, f->fields[i].option, list);
 		} else if (v->given) {
 			add_option(out, option_for(&f->fields[i], v),
 			    is_flag(f, i) ? "" : v->text);

@@ -36,6 +36,9 @@ enum field_flag {
 	FIELD_OPTIONAL = 1 << 6, /* the last argument may stay empty */
 	FIELD_SECRET =
 	    1 << 7, /* it is hidden, and becomes the call's password */
+	/* Its option adds to a list, and "none" empties that. A field that
+	 * shows the present list passes both, so what is erased is removed. */
+	FIELD_REPLACES = 1 << 8,
 };
 
 struct verb_field {

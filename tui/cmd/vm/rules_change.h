@@ -27,6 +27,10 @@ int rules_groups_change(struct rules_change *r, struct err *err);
 /* The group that keeps both VMs in that way; or NULL. */
 const struct conf_group *rules_groups_find(enum conf_keep keep,
     const struct vm *a, const struct vm *b, const struct conf *conf);
+/* Appends the value of such an option that says what the VMs have now. Appends
+ * nothing unless all are in the same groups. */
+void rules_groups_present(struct buf *out, const struct rules_change *r,
+    enum conf_keep keep);
 
 extern const struct verb_form rules_form;
 

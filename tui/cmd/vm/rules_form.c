@@ -2,6 +2,7 @@
  * have, and is empty if they differ. */
 #include "core/base/str.h"
 #include "tui/call/choices.h"
+#include "tui/call/form.h"
 #include "tui/call/name_operands.h"
 #include "tui/cmd/vm/rules_change.h"
 
@@ -91,24 +92,46 @@ offer_places(struct field_offer *out, const struct verb_call *call,
 }
 
 static void
+offer_partners(struct field_offer *out, enum conf_keep keep,
+    const struct targets *vms, const struct verb_call *call,
+    const struct model *m)
+{
+	struct rules_change r = { .call = call,
+		.m = m,
+		.conf = model_conf(m),
+		.vms = *vms,
+		.patterns = verb_names_operands(call, m) };
+	struct buf list = BUF_INIT(BUF_UNLIMITED);
+
+	rules_groups_present(&list, &r, keep);
+	if (list.len > 0 && list.len < sizeof out->initial &&
+	    list.len < FORM_VALUE)
+		field_initial(out, "%s", list.p);
+	buf_free(&list);
+	words_free(&r.patterns);
+}
+
+static void
 offer_others(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
-	bool apart = str_same(out->field->option, "--apart-from");
+	enum conf_keep keep = str_same(out->field->option, "--apart-from") ?
+	    KEEP_APART :
+	    KEEP_TOGETHER;
 	struct targets t = vms_of(call, m);
 	const struct vm *vm = t.n > 0 ? model_vm(m, t.v[0]) : NULL;
 
+	offer_partners(out, keep, &t, call, m);
+	field_choice(out, "none", "no such rule");
 	if (t.n > 1)
 		field_choice(out, RULES_EACH_OTHER, "these %zu VMs", t.n);
-	field_choice(out, "none", "remove its rules of this kind");
 	FOR_EACH_VM (other, m) {
 		if (vm == NULL || out->n == FORM_CHOICES)
 			break;
 		if (other != vm && other->cluster == vm->cluster)
 			field_choice(out, other->name, "%s",
-			    rules_groups_find(apart ? KEEP_APART :
-						      KEEP_TOGETHER,
-				vm, other, model_conf(m)) != NULL ?
+			    rules_groups_find(keep, vm, other, model_conf(m)) !=
+				    NULL ?
 				"has that rule already" :
 				"");
 	}
@@ -120,9 +143,13 @@ static const struct verb_field fields[] = {
 	    .offer = offer_vms },
 	{ "Autostart", "--autostart", .initial = "auto",
 	    .offer = offer_autostart },
-	{ "Apart from", "--apart-from", .flags = FIELD_LIST,
+	{ "Apart from", "--apart-from",
+	    "the VMs that should run on other hosts, with commas; or none",
+	    .flags = FIELD_LIST | FIELD_REPLACES | FIELD_ERASABLE,
 	    .offer = offer_others },
-	{ "Together", "--together-with", .flags = FIELD_LIST,
+	{ "Together", "--together-with",
+	    "the VMs that should run on its host, with commas; or none",
+	    .flags = FIELD_LIST | FIELD_REPLACES | FIELD_ERASABLE,
 	    .offer = offer_others },
 	{ "Priority", "--priority", .initial = "5", .offer = offer_present },
 	{ "Start order", "--start-order", .initial = "5",

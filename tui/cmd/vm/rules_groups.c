@@ -38,11 +38,117 @@ rules_groups_find(enum conf_keep keep, const struct vm *a, const struct vm *b,
 }
 
 static bool
-leaves_groups(const struct rules_change *r, enum conf_keep keep)
+is_operand(const struct rules_change *r, const char *word)
 {
-	const char *value = verb_call_option(r->call, ways[keep].option);
+	char own[CONFKEY_NAME];
 
-	return str_same(value, "") || str_same(value, "none");
+	for (size_t i = 0; i < r->patterns.n; i++)
+		if (str_same(word, r->patterns.v[i]))
+			return true;
+	for (size_t i = 0; i < r->vms.n; i++) {
+		confkey_list_word(own, model_vm(r->m, r->vms.v[i])->name);
+		if (str_same(word, own))
+			return true;
+	}
+	return false;
+}
+
+static size_t
+count_members(const struct rules_change *r, const struct conf_group *g,
+    enum conf_keep keep)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < r->vms.n; i++)
+		n += keeps(g, keep, model_vm(r->m, r->vms.v[i]), r->conf);
+	return n;
+}
+
+/* The words by which an option names the group; to be freed. */
+static struct words
+partners_in(const struct rules_change *r, const struct conf_group *g)
+{
+	struct words partners = { 0 };
+	char word[GLOBS_WORD];
+
+	for (const char *list = g->vms; globs_word(&list, word);)
+		if (!is_operand(r, word))
+			words_append(&partners, word);
+	if (partners.n == 0)
+		words_append(&partners, RULES_EACH_OTHER);
+	return partners;
+}
+
+/* Whether an option's value, which may be NULL, has that word. */
+static bool
+lists(const char *value, const char *word)
+{
+	while (value != NULL && *value != '\0') {
+		size_t n = strcspn(value, ", ");
+
+		if (n == strlen(word) && strncmp(value, word, n) == 0)
+			return true;
+		value += n + strspn(value + n, ", ");
+	}
+	return false;
+}
+
+void
+rules_groups_present(struct buf *out, const struct rules_change *r,
+    enum conf_keep keep)
+{
+	for (size_t i = 0; i < r->conf->ngroups; i++) {
+		size_t members = count_members(r, &r->conf->groups[i], keep);
+		struct words partners;
+
+		if (members == 0)
+			continue;
+		if (members < r->vms.n) {
+			buf_clear(out);
+			return;
+		}
+		partners = partners_in(r, &r->conf->groups[i]);
+		for (size_t k = 0; k < partners.n; k++)
+			if (!lists(out->p, partners.v[k]))
+				buf_printf(out, "%s%s", out->len > 0 ? "," : "",
+				    partners.v[k]);
+		words_free(&partners);
+	}
+	if (out->len == 0)
+		buf_puts(out, "none");
+}
+
+/* With "none", the VMs leave each group that the option does not name again. */
+static bool
+is_left(const struct rules_change *r, const struct conf_group *g)
+{
+	const char *value = verb_call_option(r->call, ways[g->keep].option);
+	struct words partners;
+	bool is_named = true;
+
+	if ((!str_same(value, "") && !lists(value, "none")) ||
+	    count_members(r, g, (enum conf_keep)g->keep) == 0)
+		return false;
+	partners = partners_in(r, g);
+	for (size_t i = 0; i < partners.n; i++)
+		is_named &= lists(value, partners.v[i]);
+	words_free(&partners);
+	return !is_named;
+}
+
+/* As rules_groups_find, of the groups that stay. */
+static const struct conf_group *
+find_kept(const struct rules_change *r, enum conf_keep keep, const struct vm *a,
+    const struct vm *b)
+{
+	for (size_t i = 0; i < r->conf->ngroups; i++) {
+		const struct conf_group *g = &r->conf->groups[i];
+
+		if (keeps(g, keep, a, r->conf) && keeps(g, keep, b, r->conf) &&
+		    !is_left(r, g))
+			return g;
+	}
+	return NULL;
 }
 
 static void
@@ -79,12 +185,12 @@ check_pair(const struct rules_change *r, enum conf_keep keep,
 {
 	enum conf_keep opposite =
 	    keep == KEEP_APART ? KEEP_TOGETHER : KEEP_APART;
-	const struct conf_group *g = rules_groups_find(opposite, a, b, r->conf);
+	const struct conf_group *g = find_kept(r, opposite, a, b);
 
 	if (b->cluster != a->cluster)
 		return err_set(err, ERR_USAGE, "%s is in another cluster",
 		    b->name);
-	if (g != NULL && !leaves_groups(r, opposite))
+	if (g != NULL)
 		return err_set(err, ERR_USAGE,
 		    "the group %s keeps %s and %s %s; set %s to none", g->name,
 		    a->name, b->name, ways[opposite].word,
@@ -122,7 +228,7 @@ join_pair(struct rules_change *r, enum conf_keep keep, const struct vm *a,
 		return -1;
 	put_name(&both, a);
 	put_name(&both, b);
-	if (rules_groups_find(keep, a, b, r->conf) == NULL)
+	if (find_kept(r, keep, a, b) == NULL)
 		add_group(r, keep, both.p);
 	buf_free(&both);
 	verb_preview(r->out,
@@ -162,7 +268,10 @@ join_others(struct rules_change *r, enum conf_keep keep, const char *list,
 	int rc = 0;
 
 	while (rc == 0 && (name = strtok_r(rest, ", ", &rest)) != NULL)
-		rc = targets_add(&t, r->m, name, &many, err);
+		if (str_same(name, "none") || str_same(name, RULES_EACH_OTHER))
+			any = true;
+		else
+			rc = targets_add(&t, r->m, name, &many, err);
 	if (rc == 0 && r->vms.n > 1 && r->vms.n * t.n > PAIRS_MAX)
 		rc = err_set(err, ERR_USAGE,
 		    "too many pairs; for one group of all these VMs, "
@@ -189,7 +298,8 @@ has_group(const struct rules_change *r, enum conf_keep keep, const char *vms)
 		const struct conf_group *g = &r->conf->groups[i];
 
 		if (g->keep == (int)keep && str_same(g->vms, vms) &&
-		    conf_about(r->conf, g->cluster, r->cluster))
+		    conf_about(r->conf, g->cluster, r->cluster) &&
+		    !is_left(r, g))
 			return true;
 	}
 	return false;
@@ -225,22 +335,6 @@ join_each_other(struct rules_change *r, enum conf_keep keep, struct err *err)
 }
 
 /* --- Leaving --- */
-
-static bool
-is_operand(const struct rules_change *r, const char *word)
-{
-	char own[CONFKEY_NAME];
-
-	for (size_t i = 0; i < r->patterns.n; i++)
-		if (str_same(word, r->patterns.v[i]))
-			return true;
-	for (size_t i = 0; i < r->vms.n; i++) {
-		confkey_list_word(own, model_vm(r->m, r->vms.v[i])->name);
-		if (str_same(word, own))
-			return true;
-	}
-	return false;
-}
 
 /* Whether the group's remaining words would keep one of the VMs in it, or a
  * namesake in another cluster would leave too. */
@@ -288,21 +382,12 @@ leave_group(struct rules_change *r, const struct conf_group *g, struct err *err)
 	return rc;
 }
 
-static bool
-has_member(const struct rules_change *r, const struct conf_group *g,
-    enum conf_keep keep)
-{
-	for (size_t i = 0; i < r->vms.n; i++)
-		if (keeps(g, keep, model_vm(r->m, r->vms.v[i]), r->conf))
-			return true;
-	return false;
-}
-
 static int
 leave_groups(struct rules_change *r, enum conf_keep keep, struct err *err)
 {
 	for (size_t i = 0; i < r->conf->ngroups; i++)
-		if (has_member(r, &r->conf->groups[i], keep) &&
+		if (r->conf->groups[i].keep == (int)keep &&
+		    is_left(r, &r->conf->groups[i]) &&
 		    leave_group(r, &r->conf->groups[i], err) != 0)
 			return -1;
 	return 0;
@@ -317,11 +402,10 @@ change(struct rules_change *r, enum conf_keep keep, struct err *err)
 	if (value == NULL)
 		return 0;
 	r->last_group = 0;
-	if (leaves_groups(r, keep))
-		rc = leave_groups(r, keep, err);
-	else if (str_same(value, RULES_EACH_OTHER))
+	rc = leave_groups(r, keep, err);
+	if (rc == 0 && lists(value, RULES_EACH_OTHER))
 		rc = join_each_other(r, keep, err);
-	else
+	if (rc == 0 && value[0] != '\0')
 		rc = join_others(r, keep, value, err);
 	return rc == 0 ? 0 : err_prefix(err, "%s", ways[keep].option);
 }
