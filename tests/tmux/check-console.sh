@@ -48,7 +48,7 @@ keys q
 resize 60 15
 wait_for 'NAME.*STATE.*CPU.*MEMORY.*PROTECTED'
 shows 'vCPU' && fail "60 columns show too much"
-resize 260 60 # the side pane takes 60 columns
+resize 200 60
 wait_for 'NAME.*STATE.*vCPU.*IF DOWN.*MEM.*UPTIME'
 keys e i
 wait_for ' VM dns1'

@@ -5,7 +5,7 @@
 
 enter() { keys -l "$1" && keys Enter; }
 
-start 160 40 # the side pane leaves room for the column REPLICA
+start 120 40
 run "XENDECK_SIM_SPEED=3 $xendeck --demo"
 wait_for 'hosts 6/6'
 enter ':replicate sandbox2 --to spatz'

@@ -214,7 +214,8 @@ measure_home(struct app *a)
 	layout_home(&l, &a->ui, a->w, a->h);
 	home->events = l.events.h > 0;
 	if (a->ui.menu != MENU_COLUMNS)
-		home->tiles = l.tiles.h > 0;
+		home->tiles = l.tiles.h + l.meters.h > 0;
+	home->side_due = l.side_due;
 }
 
 void

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tui/table/table.h"
+#include "tui/widgets/layout.h"
 
 struct want {
 	uint8_t column;
@@ -225,15 +226,30 @@ touches(const struct table_layout *t, size_t i)
 	    !table_columns[t->v[i - 1].column].left;
 }
 
+/* The width that decides on the first page. No column appears that the side
+ * pane of a wider screen would take away again, but for the bars it replaces. */
+static int
+lasting_width(int width, const struct ui *ui)
+{
+	int most = LAYOUT_TREE_W;
+
+	if (!ui->home.side_due)
+		return width;
+	if (!ui->home.tiles && !ui->flat)
+		most += table_columns[table_find("membar")].width + 1 +
+		    table_columns[table_find("pool")].width + 1;
+	return width < most ? width : most;
+}
+
 void
 table_layout(struct table_layout *t, int width, const struct ui *ui)
 {
 	struct wants ws;
-	int name_w, x = 0, used, gaps = 0;
+	int lasting = lasting_width(width, ui), name_w, x = 0, used, gaps = 0;
 
-	gather(&ws, ui, width);
-	name_w = least_name(&ws, width);
-	first_page(&ws, width - name_w);
+	gather(&ws, ui, lasting);
+	name_w = least_name(&ws, lasting);
+	first_page(&ws, lasting - name_w);
 	t->width = width;
 	t->pages = further_pages(&ws, width - name_w);
 	t->page = ui->column_page % t->pages;

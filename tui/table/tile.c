@@ -62,8 +62,9 @@ tile_brief(struct canvas *c, struct rect r, const struct model *m,
 	if (meter.whole > 0)
 		snprintf(figure, sizeof figure, "%d%%",
 		    (int)((meter.part * 100 + meter.whole / 2) / meter.whole));
-	meter_bar(c, (struct rect){ r.x, r.y, r.w - PERCENT_W, 1 }, meter.style,
-	    meter.part, meter.whole);
+	if (r.w > PERCENT_W)
+		meter_bar(c, (struct rect){ r.x, r.y, r.w - PERCENT_W, 1 },
+		    meter.style, meter.part, meter.whole);
 	canvas_right(c, r.x, r.y, r.w,
 	    meter_figure_style(meter.style, meter.part, meter.whole), figure);
 }

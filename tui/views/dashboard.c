@@ -190,6 +190,21 @@ draw_tile(struct canvas *c, struct rect r, const struct frame *f,
 
 /* --- A line for each host --- */
 
+/* The part of a line for one meter. In a narrow one, the pool has no bar. */
+static struct rect
+meter_place(struct rect line, enum tile_meter which)
+{
+	enum { FIGURE_W = 5, THREE_BARS_W = 36 };
+	int w = line.w >= THREE_BARS_W ? (line.w + 1) / TILE_METERS :
+					 (line.w + 1 - FIGURE_W) / 2;
+	int x = (int)which * w;
+
+	if (which == TILE_POOL && line.w < THREE_BARS_W)
+		return (struct rect){ line.x + line.w - FIGURE_W + 1, line.y,
+			FIGURE_W - 1, 1 };
+	return (struct rect){ line.x + x, line.y, w - 1, 1 };
+}
+
 static void
 draw_host_line(struct canvas *c, struct rect r, int name_w,
     const struct frame *f, const struct host *h)
@@ -198,7 +213,6 @@ draw_host_line(struct canvas *c, struct rect r, int name_w,
 	struct item it = row_item(f, &row);
 	struct rect rest = { r.x + name_w + 1, r.y, r.w - name_w - 1, 1 };
 	struct cell_text state = { .s = "" };
-	int w = rest.w / 2;
 
 	canvas_text(c, r.x, r.y, name_w,
 	    h->id == f->ui->sel.host ? STYLE_HOST : STYLE_NORMAL, h->name);
@@ -207,10 +221,8 @@ draw_host_line(struct canvas *c, struct rect r, int name_w,
 		canvas_text(c, rest.x, r.y, rest.w, state.style, state.s);
 		return;
 	}
-	tile_brief(c, (struct rect){ rest.x, r.y, w - 1, 1 }, f->model, h,
-	    TILE_CPU);
-	tile_brief(c, (struct rect){ rest.x + w + 1, r.y, rest.w - w - 1, 1 },
-	    f->model, h, TILE_MEM);
+	for (enum tile_meter i = TILE_CPU; i < TILE_METERS; i++)
+		tile_brief(c, meter_place(rest, i), f->model, h, i);
 }
 
 /* It shows the page that has the selected row's host. */
@@ -219,7 +231,8 @@ draw_host_lines(struct canvas *c, struct rect r, const struct frame *f)
 {
 	int n = (int)model_nhosts(f->model), lines = r.h - 2, name_w = 5;
 	int at = f->ui->sel.host < (uint32_t)n ? (int)f->ui->sel.host : 0;
-	int first = at / lines * lines, x;
+	int first = at / lines * lines;
+	struct rect titles;
 	char count[48];
 
 	first = first + lines > n ? n - lines : first;
@@ -227,11 +240,13 @@ draw_host_lines(struct canvas *c, struct rect r, const struct frame *f)
 		if (name_w < utf8_columns(h->name))
 			name_w = utf8_columns(h->name);
 	name_w = name_w < r.w / 3 ? name_w : r.w / 3;
-	x = r.x + 2 + name_w;
+	titles = (struct rect){ r.x + 2 + name_w, r.y, r.w - 5 - name_w, 1 };
 	canvas_box(c, r, STYLE_RULE, NULL);
-	canvas_text(c, x, r.y, 5, STYLE_CPU, " CPU ");
-	canvas_text(c, x + (r.w - 5 - name_w) / 2 + 1, r.y, 5, STYLE_MEM,
+	canvas_text(c, titles.x, r.y, 5, STYLE_CPU, " CPU ");
+	canvas_text(c, meter_place(titles, TILE_MEM).x, r.y, 5, STYLE_MEM,
 	    " Mem ");
+	canvas_text(c, meter_place(titles, TILE_POOL).x, r.y, 6, STYLE_DISK,
+	    " Pool ");
 	snprintf(count, sizeof count, " %d-%d of %d hosts ", first + 1,
 	    first + lines, n);
 	if (n > lines)

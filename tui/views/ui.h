@@ -91,7 +91,8 @@ struct home_facts {
 	int story;     /* lines about an incident or a running plan */
 	int incident_h; /* or the least height of the tile that tells it */
 	int name_w;    /* the longest name of a host or VM */
-	bool tiles;    /* the hosts' meters are above the tree */
+	bool tiles;    /* the hosts' meters are above or beside the tree */
+	bool side_due; /* see struct layout */
 	bool events;   /* their pane is shown */
 	bool journal;  /* the model knows what is protected */
 	bool roomy;    /* stopped VMs need no group to fold into */

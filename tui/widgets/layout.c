@@ -14,7 +14,7 @@ enum {
 	TILE_PLOT_H = 6,  /* at most, and at least half of that */
 	GRAPHS_H = 3,
 	GOOD_GRAPHS_H = 6,
-	SIDE_FROM_W = 120, /* which leaves the tree more than 80 columns */
+	SIDE_FROM_W = LAYOUT_TREE_W + 28,
 	SIDE_FROM_H = 22,
 	SIDE_MAX_W = 64,
 	EVENTS_SPARE_H = 14,
@@ -113,6 +113,7 @@ cut_side(struct layout *l, struct rect *list, int hosts)
 {
 	int w = between(list->w * 3 / 10, 0, SIDE_MAX_W);
 
+	w = between(w, 0, list->w - LAYOUT_TREE_W);
 	list->w -= w;
 	l->graphs = (struct rect){ list->x + list->w, list->y, w, list->h };
 	if (hosts * TILE_H <= list->h / 2) {
@@ -184,6 +185,8 @@ divide_home(struct layout *l, struct rect *list, const struct ui *ui, int h)
 			l->details = cut_below(list, spare);
 		return;
 	}
+	l->side_due = w < SIDE_FROM_W &&
+	    needs_side(&(struct rect){ 0, 0, SIDE_FROM_W, list->h }, ui);
 	if (ui->menu != MENU_COLUMNS) /* its box would hide the titles */
 		cut_tiles(l, list, &ui->home);
 	spare = list->h - 1 - ui->home.rows;

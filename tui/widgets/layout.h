@@ -22,6 +22,7 @@ struct layout {
 	struct rect tiles;    /* home: the hosts, */
 	int across, tile_h;   /* so many in a line, and so high each */
 	struct rect meters;   /* or a line for each, beside the tree */
+	bool side_due;        /* a wider screen would have them there */
 	struct rect titles;   /* of the columns, or of a view that is text */
 	struct rect body;     /* its rows; below the titles, as wide */
 	struct rect graphs;   /* home: of the selected row */
@@ -46,6 +47,9 @@ enum {
 	LAYOUT_BESIDE_W = 140, /* columns, for details beside the list */
 	LAYOUT_BELOW_H = 30,   /* lines, for details below it */
 };
+
+/* The columns that the side pane leaves the tree at least. */
+enum { LAYOUT_TREE_W = 84 };
 
 /* Whether a screen of that size has room for the pane at all. */
 bool layout_details_fit(int w, int h);

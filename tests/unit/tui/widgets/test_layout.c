@@ -23,6 +23,12 @@ cover(unsigned char *cells, struct rect r, int w, int h)
 			cells[y * w + x]++;
 }
 
+static bool
+is_beside(struct rect r, struct rect tree)
+{
+	return r.h == 0 || r.x >= tree.x + tree.w;
+}
+
 static void
 check(const struct ui *ui, int w, int h)
 {
@@ -39,10 +45,16 @@ check(const struct ui *ui, int w, int h)
 		cover(cells, parts[i], w, h);
 	for (int i = 0; i < w * h; i++)
 		assert_int_equal(cells[i], 1);
-	if (l.graphs.x > 0) /* beside the tree, which keeps a terminal's width */
-		assert_true(l.body.w >= 80 && l.graphs.h >= 6);
-	else if (l.tiles.h + l.graphs.h > 0) /* the tree wins */
-		assert_true(l.body.h >= ui->home.rows);
+	/* The tree wins: what it lacks in lines, no meter or graph has taken. */
+	if (l.body.h < ui->home.rows) {
+		assert_true(is_beside(l.tiles, l.body));
+		assert_true(is_beside(l.meters, l.body));
+		assert_true(is_beside(l.graphs, l.body));
+		assert_true(l.details.h == 0 || ui->details_pane == PANE_ON);
+		assert_true(l.events.h == 0 || ui->events_pane == PANE_ON);
+	}
+	if (l.graphs.x > 0)
+		assert_true(l.body.w >= LAYOUT_TREE_W && l.graphs.h >= 6);
 	if (w >= 120 && h >= 40 && ui->details_pane != PANE_ON)
 		assert_true(l.tiles.h + l.meters.h > 0 && l.graphs.h > 0);
 	assert_true(l.body.h >= (ui->home.story > 0 ? 1 : 4) && l.body.w >= SCREEN_MIN_W);
