@@ -161,14 +161,14 @@ objects(char why[BREACH_TEXT], const struct migrate_target *t,
 }
 
 uint32_t
-breach_mend(char why[BREACH_TEXT], const struct breach *b,
+breach_mend(char why[BREACH_TEXT], const struct breach *b, bool cold,
     const struct fleet *f, const struct model *m)
 {
 	struct migrate_targets all;
 	struct action a;
 	uint32_t to = MODEL_NONE;
 
-	action_init(&a, ACTION_MIGRATE, f->vms[b->vm].id);
+	action_init(&a, cold ? ACTION_MOVE : ACTION_MIGRATE, f->vms[b->vm].id);
 	migrate_targets(&all, &a, m);
 	snprintf(why, BREACH_TEXT, "Every other host breaks a rule too.");
 	if (!all.here.can)

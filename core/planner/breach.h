@@ -35,8 +35,8 @@ const char *breach_text(char out[BREACH_TEXT], const struct breach *b,
 
 /* The model's host to which `migrate` would take the VM, and where it breaks no
  * rule but perhaps that of its home. MODEL_NONE, and a sentence in why, if
- * there is none. */
-uint32_t breach_mend(char why[BREACH_TEXT], const struct breach *b,
+ * there is none. A cold move shuts the VM down. */
+uint32_t breach_mend(char why[BREACH_TEXT], const struct breach *b, bool cold,
     const struct fleet *f, const struct model *m);
 
 #endif

@@ -61,6 +61,23 @@ deck 0 c config vm ns1 ns2 --apart-from none --together-with each-other
 deck 0 c rules --broken
 lacks out '^ns'
 
+round='a PV guest gets a cold move'
+sed 's/name = "ns1";/& type = "pv";/' "$tmp/first" >"$tmp/c.conf"
+deck 0 c config vm ns1 --home a --yes
+deck 0 c rules --broken
+says out 'migrate --cold ns1 --to a'
+deck 0 c migrate --cold ns1 --to a --dry-run
+
+round='none with names replaces the list, and keeps the groups that it names'
+cp "$tmp/first" "$tmp/c.conf"
+deck 0 c config vm ns1 --apart-from ns2,db1 --yes
+deck 0 c config set group.apart-2.hard true --yes
+deck 0 c config vm ns1 --apart-from none,db1,db2 --yes
+deck 0 c rules ns1
+says out ' db1,db2 '
+lacks out ns2
+says c.conf 'hard = true'
+
 round='bad input changes nothing'
 cp "$tmp/first" "$tmp/c.conf"
 for words in '--start-order 0' '--priority 10' '--allowed-hosts z' '--allowed-hosts z*' \

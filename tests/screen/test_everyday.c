@@ -2,6 +2,7 @@
  */
 #include "tests/lib/unit.h"
 
+#include "core/base/mem.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tui/console/app_sheet.h"
@@ -85,6 +86,74 @@ rules_lead_to_the_form(void **state)
 	assert_true(scene_shows(&s, "Start and placement"));
 }
 
+static void
+simulate_rules(void)
+{
+	scene_free(&s);
+	scene_init_simulated(&s,
+	    "vms = ({ match = \"ns1\"; forbidden_hosts = [\"h3\"]; });"
+	    "groups = ({ name = \"dns\"; keep = \"apart\";"
+	    "  vms = [\"ns1\", \"ns2\"]; });"
+	    "simulator = { hosts = ({ name = \"h1\"; }, { name = \"h2\"; },"
+	    "  { name = \"h3\"; }, { name = \"h4\"; });"
+	    "  vms = ({ name = \"ns1\"; host = \"h1\"; },"
+	    "  { name = \"ns2\"; host = \"h2\"; },"
+	    "  { name = \"web\"; host = \"h4\"; }); };",
+	    5);
+}
+
+static void
+hosts_that_break_a_rule_are_not_ok(void **state)
+{
+	(void)state;
+	simulate_rules();
+	scene_press(&s, ":ns1<Enter>m");
+	assert_true(scene_shows(&s, ">h4  ok"));
+	assert_true(scene_shows(&s, "h2  avoid  breaks a rule"));
+	assert_true(scene_shows(&s, "h3  avoid  breaks a rule"));
+	scene_press(&s, "<Down>");
+	assert_true(scene_shows(&s, "keeps ns1 apart from ns2"));
+	scene_press(&s, "<Esc> :ns2<Enter> m");
+	assert_true(scene_shows(&s, "h4   avoid  breaks a rule"));
+}
+
+static void
+form_edits_the_saved_partners(void **state)
+{
+	(void)state;
+	simulate_rules();
+	scene_press(&s, ":config vm ns1<Enter>");
+	assert_true(scene_shows(&s, "Apart from   ns2"));
+	assert_true(scene_shows(&s, "Nothing to do"));
+	scene_press(&s, "<Down>web");
+	assert_string_equal(verb_call_option(&s.app.ui.form.form.call,
+				"--apart-from"),
+	    "none,web");
+	scene_press(&s, "<Esc>:config vm ns1 ns2<Enter>");
+	assert_true(scene_shows(&s, "Apart from   each-other"));
+	scene_press(&s, "<Esc>:config vm ns1 web<Enter><Down>ns2");
+	assert_string_equal(verb_call_option(&s.app.ui.form.form.call,
+				"--apart-from"),
+	    "ns2");
+}
+
+static void
+settings_have_rules_and_globals(void **state)
+{
+	(void)state;
+	simulate_rules();
+	x_replace(&s.conf.heartbeat, "https://example.org/token");
+	scene_press(&s, "8");
+	app_sheet_follow(&s.app);
+	assert_true(scene_shows(&s, "forbidden_hosts = h3"));
+	assert_true(scene_shows(&s, "vms = ns1 ns2"));
+	scene_press(&s, "/heartbeat<Enter>");
+	assert_true(scene_shows(&s, "(hidden)"));
+	assert_false(scene_shows(&s, "token"));
+	scene_press(&s, "<Esc>/refresh<Enter><Enter>");
+	assert_true(scene_shows(&s, "Key          refresh"));
+}
+
 int
 main(void)
 {
@@ -94,6 +163,9 @@ main(void)
 		SCENE_TEST(tree_marks_pending_changes, &s),
 		SCENE_TEST(typing_selects_in_the_sort_menu, &s),
 		SCENE_TEST(rules_lead_to_the_form, &s),
+		SCENE_TEST(hosts_that_break_a_rule_are_not_ok, &s),
+		SCENE_TEST(form_edits_the_saved_partners, &s),
+		SCENE_TEST(settings_have_rules_and_globals, &s),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,5 @@
 /* The frame of all screens, and how home uses its room. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -10,6 +11,7 @@
 #include "tests/lib/scene_look.h"
 #include "tui/console/app_cmd.h"
 #include "tui/table/table.h"
+#include "tui/views/tabs.h"
 #include "tui/views/view.h"
 
 static struct scene s;
@@ -22,12 +24,13 @@ tabs_work_from_every_tab(void **state)
 	} ways[] = { { "1", "[1 VMs]" }, { "S", "[2 Storage]" },
 		{ "H", "[3 Backups]" }, { "J", "[4 Jobs]" },
 		{ "5", "[5 Alarms]" }, { "L", "[6 Log]" },
-		{ "7", "[7 Protection]" }, { "$", "[8 Settings]" } };
+		{ "7", "[7 Protection]" }, { "$", "[8 Settings]" },
+		{ "9", "[9 Rules]" } };
 
 	(void)state;
 	scene_jobs(&s);
 	app_resize(&s.app, SCREEN_MIN_W, 15);
-	for (char from[] = "1"; from[0] <= '8'; from[0]++)
+	for (char from[] = "1"; from[0] <= '9'; from[0]++)
 		for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
 			scene_press(&s, from);
 			scene_press(&s, ways[i].key);
@@ -38,6 +41,24 @@ tabs_work_from_every_tab(void **state)
 	scene_press(&s, "JLJLJLJLJLa");
 	assert_true(scene_shows(&s, "[5 Alarms]"));
 	scene_command(&s, "iso list", "› iso list");
+}
+
+static void
+all_tabs_fit_into_80_columns(void **state)
+{
+	(void)state;
+	scene_jobs(&s);
+	for (char key[] = "1"; key[0] < '1' + TABS; key[0]++) {
+		scene_press(&s, key);
+		for (int i = 0; i < TABS; i++) {
+			char name[32];
+
+			snprintf(name, sizeof name, "%s%d %s%s",
+			    key[0] == '1' + i ? "[" : "", i + 1, tabs[i].title,
+			    key[0] == '1' + i ? "]" : "");
+			assert_true(scene_shows(&s, name));
+		}
+	}
 }
 
 static void
@@ -71,7 +92,7 @@ static void
 help_is_one_screen(void **state)
 {
 	static const char *const ways[] = { "1?", "1<Enter>?", "4?", "5?", "6?",
-		"7?", "8?" };
+		"7?", "8?", "9?" };
 	struct frame f = app_frame(&s.app);
 
 	(void)state;
@@ -84,7 +105,8 @@ help_is_one_screen(void **state)
 	assert_true(scene_shows(&s, "F-keys"));
 }
 
-/* A bit for each column. Tiles stand for the bars of memory and pool. */
+/* A bit for each column. Hosts' meters stand for the bars of memory and pool.
+ */
 static uint64_t
 shown_columns(void)
 {
@@ -95,32 +117,26 @@ shown_columns(void)
 	table_layout(&t, l.body.w, &s.app.ui);
 	for (size_t i = 0; i < t.n; i++)
 		shown |= UINT64_C(1) << t.v[i].column;
-	if (l.tiles.h > 0)
+	if (l.tiles.h + l.meters.h > 0)
 		shown |= UINT64_C(1) << table_find("membar") |
 		    UINT64_C(1) << table_find("pool");
 	return shown;
 }
 
-/* Only the side pane takes columns, once, and none that 80 columns have. */
 static void
 wider_never_shows_less(void **state)
 {
 	(void)state;
 	for (int h = 15; h <= 60; h++) {
-		uint64_t columns = 0, at_80 = 0;
-		bool had_graphs = false, had_side = false;
+		uint64_t columns = 0;
+		bool had_graphs = false;
 
 		for (int w = SCREEN_MIN_W; w <= 300; w++) {
 			app_resize(&s.app, w, h);
-			if (!had_side && app_layout(&s.app).graphs.x > 0) {
-				columns = at_80;
-				had_side = true;
-			}
 			assert_int_equal(columns & ~shown_columns(), 0);
 			assert_true(app_layout(&s.app).graphs.h > 0 ||
 			    !had_graphs);
 			columns = shown_columns();
-			at_80 = w == 80 ? columns : at_80;
 			had_graphs = app_layout(&s.app).graphs.h > 0;
 		}
 	}
@@ -178,6 +194,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(tabs_work_from_every_tab, &s),
+		SCENE_TEST(all_tabs_fit_into_80_columns, &s),
 		SCENE_TEST(configured_keys_win_over_tabs, &s),
 		SCENE_TEST(key_bar_follows_the_row, &s),
 		SCENE_TEST(help_is_one_screen, &s),

@@ -421,6 +421,8 @@ EXPECT(protection_listed, view() == VIEW_LIST &&
     strcmp(s.app.ui.list.call.verb->name, "protection") == 0)
 EXPECT(settings_listed, view() == VIEW_LIST &&
     strcmp(s.app.ui.list.call.verb->name, "settings") == 0)
+EXPECT(rules_listed, view() == VIEW_LIST &&
+    strcmp(s.app.ui.list.call.verb->name, "rules") == 0)
 EXPECT(plan_menu, s.app.ui.menu == MENU_GOALS &&
     s.app.ui.menu_host == ALPHA)
 EXPECT(left_out, s.app.ui.planning.r.nedits == 1 &&
@@ -518,6 +520,7 @@ static const struct expectation {
 	{ CMD_BACKUPS, CTX_ANY, "", backups_asked },
 	{ CMD_PROTECTION, CTX_ANY, "", protection_listed },
 	{ CMD_SETTINGS, CTX_ANY, "", settings_listed },
+	{ CMD_TAB_LAST, CTX_ANY, "", rules_listed },
 	{ CMD_SERVICES, CTX_ANY, "", checks_listed },
 	{ CMD_PLAN_LEAVE_OUT, CTX_PLAN, "", left_out },
 	{ CMD_PLAN_ELSEWHERE, CTX_PLAN, "", places_menu },

@@ -14,6 +14,7 @@ struct verb_call {
 	struct words options; /* pairs: long name, value ("" for a flag) */
 	enum listing_format format; /* of --format */
 	bool by_alias;              /* it was called by another name */
+	bool on_screen;             /* its list is for the console */
 	bool one_of_many;        /* several_vms.h made it for one of the VMs */
 	char password[512];      /* that --password asks for; or "" */
 	struct words overridden; /* the options that lost a value */

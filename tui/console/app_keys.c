@@ -360,7 +360,9 @@ static void
 open_tab(struct app *a, const struct tab *t)
 {
 	app_home(a);
-	if (t->opens != CMD_NONE)
+	if (t->verb != NULL)
+		command_verb(a, t->verb);
+	else if (t->opens != CMD_NONE)
 		commands[t->opens](a);
 }
 

@@ -127,6 +127,7 @@ fill_list(struct app *a)
 	if (s->call.verb->list == NULL) /* the history fills its own */
 		return;
 	s->call.alarms = a->alarms;
+	s->call.on_screen = true;
 	verb_call_list(&s->table, &s->call, a->model);
 	put_newest_backups_first(&s->table);
 	for (size_t i = 0; s->row < old.n && i < s->table.n; i++)

@@ -35,7 +35,7 @@ static const struct group {
 		{ "previous-event", "last event" },
 		{ "go-to-time", "go to a time" }, { "now", "back to now" } } },
 	{ "Everywhere",
-	    { { "tab-vms", "first tab ..." }, { "tab-settings", "last tab" },
+	    { { "tab-vms", "first tab ..." }, { "tab-rules", "last tab" },
 		{ "command", "a command" }, { "back", "back" },
 		{ "quit", "quit" } } },
 };

@@ -87,6 +87,8 @@ const struct binding keymap_defaults[] = {
 	    "the tab Protection", NULL, false },
 	{ { '8' }, CMD_TAB + 7, CTX_VIEW, "tab-settings",
 	    "the tab Settings", NULL, false },
+	{ { '9' }, CMD_TAB + 8, CTX_VIEW, "tab-rules",
+	    "the tab Rules", NULL, false },
 
 	{ { KEYC_F(1), '?' }, CMD_HELP,
 	    CTX_HOME | CTX_DETAIL | CTX_LOG | CTX_OUTPUT | CTX_LIST |

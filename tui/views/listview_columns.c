@@ -135,7 +135,7 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 		out->v[out->n] = (struct listview_column){ i,
 			.w = natural_width(t, i, width) };
 	}
-	if (t->n > 0 && total_width(out) > end - x)
+	if (t->n > 0 && (t->wraps || total_width(out) > end - x))
 		drop_empty(out, t);
 	out->is_cut = total_width(out) > end - x;
 	if (out->is_cut && out->n > 1)

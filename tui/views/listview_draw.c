@@ -179,22 +179,17 @@ is_size(const struct listing *t, size_t i)
 
 /* Returns the x behind it. */
 static int
-draw_title(struct canvas *c, int y, const struct listview *v,
-    const struct listview_column *column)
+draw_title(struct canvas *c, int y, const struct listing *t,
+    const struct listview_column *column, enum style style)
 {
-	const char *name = v->table->columns[column->index];
-	bool is_sorted = v->state->sort == column->index + 1;
-	unsigned style = is_sorted ? STYLE_SORTED : STYLE_COLUMNS;
+	const char *name = t->columns[column->index];
 	int x = column->x, end = x + column->w;
 
-	if (is_size(v->table, column->index) && (int)strlen(name) < column->w)
+	if (is_size(t, column->index) && (int)strlen(name) < column->w)
 		x = end - (int)strlen(name);
 	for (; *name != '\0' && x < end; name++)
 		canvas_put(c, x++, y, style,
 		    (uint32_t)toupper((unsigned char)*name));
-	if (is_sorted)
-		canvas_put(c, x++, y, style,
-		    listview_descends(v) ? DESCENDING : ASCENDING);
 	return x;
 }
 
@@ -207,8 +202,15 @@ draw_titles(struct canvas *c, struct rect r, const struct listview *v)
 
 	canvas_fill(c, r, STYLE_COLUMNS, ' ');
 	listview_titles(&columns, v, r.w);
-	for (size_t k = 0; k < columns.n; k++)
-		x = draw_title(c, r.y, v, &columns.v[k]);
+	for (size_t k = 0; k < columns.n; k++) {
+		bool is_sorted = v->state->sort == columns.v[k].index + 1;
+
+		x = draw_title(c, r.y, v->table, &columns.v[k],
+		    is_sorted ? STYLE_SORTED : STYLE_COLUMNS);
+		if (is_sorted)
+			canvas_put(c, x++, r.y, STYLE_SORTED,
+			    listview_descends(v) ? DESCENDING : ASCENDING);
+	}
 	if (x + 2 + utf8_columns(summary) < r.w)
 		canvas_right(c, x, r.y, r.w - x - 1, STYLE_COLUMNS, summary);
 }
@@ -332,6 +334,32 @@ draw_rule(struct canvas *c, const struct listview *v,
 		    v->table->n, v->state->search);
 }
 
+/* The rows that are folded into the selected one, under their titles. */
+static void
+draw_members(struct canvas *c, struct rect r, const struct listview *v,
+    const struct listview_layout *l)
+{
+	const struct listview_line *leader = &v->v[v->at];
+	size_t n = leader->members;
+
+	if (n == 0 || leader->is_open || l->wraps || r.h < PANE_H)
+		return;
+	if (n >= (size_t)r.h) {
+		n = (size_t)r.h - 2;
+		canvas_printf(c, l->inner.v[0].x, r.y + r.h - 1, r.w,
+		    STYLE_FAINT, "and %zu more; Right unfolds all",
+		    leader->members - n);
+	}
+	r.h = 1;
+	for (size_t k = 0; k < l->inner.n; k++)
+		draw_title(c, r.y, v->table, &l->inner.v[k], STYLE_FAINT);
+	for (size_t i = 1; i <= n; i++) {
+		r.y++;
+		draw_line(c, r, v, l,
+		    &(struct listview_line){ .row = leader->row + i });
+	}
+}
+
 static void
 draw_below(struct canvas *c, const struct listview *v,
     const struct listview_layout *l)
@@ -353,6 +381,11 @@ draw_below(struct canvas *c, const struct listview *v,
 		snprintf(more, sizeof more, " … +%d line%s", d.y - r.h,
 		    d.y - r.h == 1 ? "" : "s");
 		canvas_right(c, r.x, r.y + r.h - 1, r.w, STYLE_FAINT, more);
+	} else if (d.y > 0) {
+		draw_members(c,
+		    (struct rect){
+			l->rows.x, r.y + d.y + 1, l->rows.w, r.h - d.y - 1 },
+		    v, l);
 	}
 	doc_free(&d);
 }

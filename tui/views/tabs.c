@@ -15,13 +15,15 @@ const struct tab tabs[TABS] = {
 	{ "Alarms", "tab-alarms", CMD_ALARMS, VIEW_ALARMS, NULL, 1 },
 	{ "Log", "tab-log", CMD_LOG, VIEW_LOG, NULL, 5 },
 	{ "Protection", "tab-protection", CMD_PROTECTION, VIEW_LIST,
-	    "protection", 6 },
-	{ "Settings", "tab-settings", CMD_SETTINGS, VIEW_LIST, "settings", 7 },
+	    "protection", 7 },
+	{ "Settings", "tab-settings", CMD_SETTINGS, VIEW_LIST, "settings", 8 },
+	{ "Rules", "tab-rules", CMD_TAB_LAST, VIEW_LIST, "rules", 6 },
 };
 
 struct strip {
 	char key[TABS][16];
 	int w[TABS]; /* 0: it has no room */
+	int x;       /* of the first one */
 	char tail[64];
 };
 
@@ -56,6 +58,29 @@ tabs_current(const struct ui *ui)
 	return tabs;
 }
 
+/* Neighbours share a blank, and the line loses one at an end. Then tabs are
+ * left out, until no columns are lacking. */
+static void
+squeeze(struct strip *s, const struct tab *current, int lacking)
+{
+	bool is_last = current == &tabs[TABS - 1];
+
+	for (int i = 0; i < TABS; i++)
+		s->w[i]--;
+	s->x = is_last ? -1 : 0;
+	lacking -= TABS;
+	if (lacking > 0 && s->tail[0] == '\0') {
+		strcpy(s->tail, " …");
+		lacking += utf8_columns(s->tail);
+	}
+	for (int rank = TABS - 1; rank > 0 && lacking > 0; rank--)
+		for (int i = 0; i < TABS; i++)
+			if (tabs[i].rank == rank && &tabs[i] != current) {
+				lacking -= s->w[i];
+				s->w[i] = 0;
+			}
+}
+
 static void
 measure(struct strip *s, const struct frame *f, int room)
 {
@@ -77,36 +102,35 @@ measure(struct strip *s, const struct frame *f, int room)
 		    utf8_columns(s->key[i]) + (int)strlen(tabs[i].title) + 3;
 		room -= s->w[i];
 	}
-	for (int rank = TABS - 1; rank > 0 && room < 0; rank--)
-		for (int i = 0; i < TABS; i++)
-			if (tabs[i].rank == rank && &tabs[i] != current) {
-				room += s->w[i];
-				s->w[i] = 0;
-			}
-	if (s->tail[0] == '\0' && s->w[TABS - 1] == 0)
-		strcpy(s->tail, "…");
+	if (room < 0)
+		squeeze(s, current, -room);
 }
 
+/* The current one is drawn last, as its brackets may take shared blanks. */
 void
 tabs_draw(struct canvas *c, struct rect r, const struct frame *f)
 {
 	const struct tab *current = tabs_current(f->ui);
 	struct strip s;
-	int x = r.x;
+	int x, current_x = 0;
 
 	measure(&s, f, r.w);
+	x = r.x + s.x;
 	for (int i = 0; i < TABS; x += s.w[i++]) {
+		int key_w;
+
+		if (&tabs[i] == current)
+			current_x = x;
 		if (s.w[i] == 0)
 			continue;
-		if (&tabs[i] == current) {
-			canvas_printf(c, x, r.y, s.w[i], STYLE_TAB, "[%s %s]",
-			    s.key[i], tabs[i].title);
-			continue;
-		}
-		canvas_right(c, x, r.y, s.w[i] - 1, STYLE_FAINT, tabs[i].title);
-		canvas_text(c, x + 1, r.y, s.w[i], STYLE_LABEL, s.key[i]);
+		key_w =
+		    canvas_text(c, x + 1, r.y, s.w[i], STYLE_LABEL, s.key[i]);
+		canvas_text(c, x + key_w + 2, r.y, s.w[i], STYLE_FAINT,
+		    tabs[i].title);
 	}
 	canvas_text(c, x, r.y, r.x + r.w - x, STYLE_TITLE, s.tail);
+	canvas_printf(c, current_x, r.y, r.w, STYLE_TAB, "[%s %s]",
+	    s.key[current - tabs], current->title);
 }
 
 const struct tab *
@@ -116,7 +140,7 @@ tabs_at(struct rect r, const struct frame *f, int x)
 
 	measure(&s, f, r.w);
 	for (int i = 0; i < TABS; x -= s.w[i++])
-		if (x - r.x < s.w[i])
+		if (x - r.x - s.x < s.w[i])
 			return &tabs[i];
 	return NULL;
 }

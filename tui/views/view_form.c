@@ -229,10 +229,24 @@ draw_frame(struct canvas *c, struct rect inner, const char *title)
 	canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_TITLE, " %s ", title);
 }
 
+/* In the lower edge of the frame around `inner`. */
 static void
+draw_hidden(struct canvas *c, struct rect inner, int hidden)
+{
+	char text[32];
+
+	snprintf(text, sizeof text, " %d more ", hidden);
+	if (hidden > 0)
+		canvas_right(c, inner.x, inner.y + inner.h, inner.w + 1,
+		    STYLE_LABEL, text);
+}
+
+/* Returns how many lines do not fit. */
+static int
 draw_preview(struct canvas *c, struct rect r, const struct ui *ui, bool details)
 {
 	struct doc d;
+	int hidden;
 
 	doc_init(&d, r.w, c->ascii);
 	d.spoken = ui->reader;
@@ -240,7 +254,9 @@ draw_preview(struct canvas *c, struct rect r, const struct ui *ui, bool details)
 	r.h = least(r.h, d.y);
 	if (r.h > 0)
 		canvas_blit(c, r, &d.c, 0);
+	hidden = d.y - r.h;
 	doc_free(&d);
+	return hidden;
 }
 
 static void
@@ -262,6 +278,7 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	const struct sheet_form_layout at =
 	    sheet_form_lay_out(s, l->body, details);
 	size_t field = sheet_form_field(s, s->row);
+	int hidden;
 
 	draw_title(c, l->titles, s);
 	if (at.is_framed)
@@ -272,7 +289,11 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	if (at.choices.h > 0)
 		draw_choices(c, at.choices, s);
 	draw_fields(c, at.fields, f->ui);
-	draw_preview(c, at.preview, f->ui, details);
+	hidden = draw_preview(c, at.preview, f->ui, details);
+	if (at.is_framed || at.choices.h > 0)
+		draw_hidden(c, at.preview, hidden);
+	if (at.is_framed && at.choices.h > 0)
+		draw_hidden(c, at.choices, (int)s->offer.n - at.choices.h);
 	canvas_text(c, at.help.x, at.help.y, at.help.w, STYLE_FAINT,
 	    field < s->form.n ? form_help(&s->form, field) :
 				"Enter shows or hides the other fields");

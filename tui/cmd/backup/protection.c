@@ -62,8 +62,7 @@ add_gaps(struct listing *out, const struct gap *backup,
 	listing_json_word(out, "failover_remedy",
 	    remedy_kind_name(&failover->remedy));
 	listing_json_bool(out, "is_problem", worst->level == GAP_IS_PROBLEM);
-	listing_alert(out,
-	    worst->kind != GAP_NONE && worst->level != GAP_IS_PASSING);
+	listing_alert(out, worst->level == GAP_IS_PROBLEM);
 	if (worst->level == GAP_IS_PROBLEM)
 		listing_remedy(out, remedy_form(line, &worst->remedy, m));
 }
@@ -96,6 +95,7 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	listing_row(out);
 	listing_text(out, vm->name);
 	listing_text(out, gap ? "no" : "yes");
+	listing_style(out, gap ? STYLE_WARN : STYLE_GOOD);
 	listing_text(out, backup.brief);
 	listing_text(out, failover.brief);
 	listing_text(out, join(a, "", backup.gap, failover.gap));

@@ -1,193 +1,15 @@
-/* The settings screen, and its forms for a cluster, a host and a fence device.
+/* The settings screen's forms for a cluster, a host and a fence device.
  * Their options are named after the settings that they change. */
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/base/weburl.h"
 #include "core/config/confedit.h"
-#include "core/config/confmanual.h"
-#include "core/config/confnet.h"
 #include "core/config/confstore.h"
-#include "core/model/notice.h"
 #include "core/validate/conf_fence.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/config/settings_options.h"
 #include "tui/session/settings.h"
-
-/* --- The screen --- */
-
-static void
-add_row(struct listing *out, const char *name, const char *summary,
-    const struct subject *about, const char *form)
-{
-	char what[16];
-
-	snprintf(what, sizeof what, "%.*s", (int)strcspn(about->setting, "."),
-	    about->setting);
-	listing_row(out);
-	listing_text(out, what);
-	listing_text(out, name);
-	listing_text(out, summary);
-	listing_about(out, about);
-	out->rows[out->n - 1].opens = form;
-}
-
-static void
-add_cluster(struct listing *out, uint32_t cluster, const struct model *m)
-{
-	const struct conf_cluster *c = &model_conf(m)->clusters[cluster];
-	char key[CONFKEY_TEXT], ha[NOTICE_TEXT], text[2 * NOTICE_TEXT];
-	enum ha_state state = notice_ha(ha, m, cluster);
-	bool is_manual = c->on_host_down != ON_AUTO ||
-	    confmanual_cluster(model_conf(m), cluster);
-	const char *failover = is_manual ? "manual" : "automatic";
-
-	snprintf(key, sizeof key, "cluster.%s", c->name);
-	snprintf(text, sizeof text, "%s%s failover%s%s",
-	    c->production ? "production, " : "",
-	    c->ha == HA_BY_PACEMAKER ? "Pacemaker's" : failover,
-	    state != HA_UNUSED ? ", " : "", state != HA_UNUSED ? ha : "");
-	add_row(out, c->name, text,
-	    &(struct subject){
-		FOR_CLUSTER | FOR_SETTING, c->name, .setting = key },
-	    "config cluster");
-	listing_alert(out, state > HA_ARMED);
-}
-
-static void
-add_host(struct listing *out, const struct conf_host *h,
-    const struct conf *conf)
-{
-	char key[CONFKEY_TEXT], text[OBS_TEXT_MAX];
-	const struct subject about = { FOR_HOST | FOR_SETTING,
-		conf->clusters[h->cluster].name, h->name, .setting = key };
-
-	snprintf(key, sizeof key, "host.%s", h->name);
-	snprintf(text, sizeof text, "%s%s%s%s", h->user != NULL ? h->user : "",
-	    h->user != NULL ? "@" : "",
-	    h->address != NULL ? h->address : h->name,
-	    h->nfences == 0 ? ", no fence device" : "");
-	add_row(out, h->name, text, &about, "config host");
-	for (size_t i = 0; i < h->nfences; i++) {
-		const struct conf_fence *f = &h->fences[i];
-
-		snprintf(key, sizeof key, "fence.%s/%zu", h->name, i + 1);
-		snprintf(text, sizeof text, "%s %s", f->agent,
-		    f->options != NULL ? f->options : "");
-		add_row(out, key + strlen("fence."), text, &about,
-		    "config get");
-	}
-}
-
-static void
-add_store(struct listing *out, const struct conf_store *s)
-{
-	char key[CONFKEY_TEXT];
-
-	snprintf(key, sizeof key, "store.%s", s->name);
-	add_row(out, s->name, s->location,
-	    &(struct subject){ FOR_SETTING, .store = s->name, .setting = key },
-	    "config store");
-}
-
-static void
-add_network(struct listing *out, const struct conf_network *n)
-{
-	char key[CONFKEY_TEXT], text[CONFNET_SUMMARY];
-
-	snprintf(key, sizeof key, "network.%s", n->name);
-	add_row(out, n->name, confnet_summary(text, n),
-	    &(struct subject){
-		FOR_SETTING, .network = n->name, .setting = key },
-	    "config network");
-}
-
-static void
-add_numbered(struct listing *out, const char *kind, size_t i, const char *text)
-{
-	char key[CONFKEY_TEXT];
-
-	snprintf(key, sizeof key, "%s.%zu", kind, i + 1);
-	add_row(out, key + strlen(kind) + 1, text,
-	    &(struct subject){ FOR_SETTING, .setting = key }, NULL);
-}
-
-static void
-add_action(struct listing *out, const struct conf_reaction *r, size_t i)
-{
-	char text[2 * OBS_TEXT_MAX], site[WEBURL_SITE];
-
-	if (r->type == REACT_MAIL)
-		snprintf(text, sizeof text, "mail to %s, through %s", r->to,
-		    r->smtp != NULL ? weburl_site(site, r->smtp) : "sendmail");
-	else if (r->type == REACT_WEBHOOK)
-		snprintf(text, sizeof text, "webhook at %s",
-		    weburl_site(site, r->url));
-	else
-		snprintf(text, sizeof text, "%s",
-		    conf_word_of(conf_reaction_types, r->type));
-	add_numbered(out, "action", i, text);
-	if (r->type > REACT_BALANCE)
-		out->rows[out->n - 1].opens = "notify list";
-}
-
-static void
-add_monitoring(struct listing *out, const struct conf *conf)
-{
-	char text[OBS_TEXT_MAX], site[WEBURL_SITE];
-
-	for (size_t i = 0; i < conf->nreactions; i++)
-		add_action(out, &conf->reactions[i], i);
-	if (conf->heartbeat != NULL)
-		add_row(out, "", weburl_site(site, conf->heartbeat),
-		    &(struct subject){ FOR_SETTING, .setting = "heartbeat" },
-		    "notify list");
-	for (size_t i = 0; i < conf->nchecks; i++) {
-		const struct conf_check *c = &conf->checks[i];
-		const char *other = c->hosts != NULL ? c->hosts : c->machines;
-
-		snprintf(text, sizeof text, "%s on %s", c->name,
-		    c->vms != NULL ? c->vms : other);
-		add_numbered(out, "check", i, text);
-	}
-}
-
-static void
-list(struct listing *out, const struct verb_call *call, const struct model *m)
-{
-	static const char *const columns[] = { "kind", "name", "settings",
-		NULL };
-	static const struct listing_key keys[] = { { 'f', "Add fence",
-						       "fence add" },
-		{ 'h', "Add host", "host add" }, { 'm', "Mail", "notify add" },
-
-		{ 'b', "Store", "config store" },
-		{ 'n', "Network", "config network" },
-		{ 'a', "List all", "config get" },
-		{ 'd', "Remove", "config unset" }, { .key = 0 } };
-	const struct conf *conf = model_conf(m);
-
-	(void)call;
-	out->columns = columns;
-	out->keys = keys;
-	out->opens = "config get";
-	for (size_t i = 0; i < conf->nhosts; i++) {
-		if (i == 0 ||
-		    conf->hosts[i - 1].cluster != conf->hosts[i].cluster)
-			add_cluster(out, conf->hosts[i].cluster, m);
-		add_host(out, &conf->hosts[i], conf);
-	}
-	add_row(out, "backups",
-	    conf->backup_store != NULL ? conf->backup_store :
-					 "beside the journal",
-	    &(struct subject){ FOR_SETTING, .setting = "storage" }, NULL);
-	for (size_t i = 0; i < conf->nstores; i++)
-		add_store(out, &conf->stores[i]);
-	for (size_t i = 0; i < conf->nnetworks; i++)
-		add_network(out, &conf->networks[i]);
-	add_monitoring(out, conf);
-}
 
 /* --- config cluster --- */
 
@@ -483,18 +305,6 @@ static const struct verb_field fence_fields[] = {
 	{ "Level", "--level", .flags = FIELD_MORE },
 	{ "Timeout", "--timeout", .flags = FIELD_MORE },
 	{ .label = NULL },
-};
-
-const struct verb verb_settings = {
-	.name = "settings",
-	.group = GROUP_SETUP,
-	.args = "",
-	.help = "list the hosts, fence devices, receivers and checks",
-	.examples = "settings",
-	.list = list,
-	.offline = true,
-	.subjects = FOR_CLUSTER | FOR_HOST,
-	.key = "settings",
 };
 
 const struct verb verb_config_cluster = {

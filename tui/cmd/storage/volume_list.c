@@ -16,8 +16,6 @@
 #include "core/storage/trash.h"
 #include "tui/call/call.h"
 
-enum { HOSTS_TEXT = 512 };
-
 /* The worst state on that host, or that of one DRBD resource. */
 static void
 put_health(struct listing *out, const struct model *m, uint32_t host,
@@ -62,9 +60,8 @@ put_pool(struct listing *out, const struct pool *p, const struct model *m)
 	char use[24], size[UNITS_TEXT], left[UNITS_TEXT];
 	int64_t days = poolforecast_days(m, p->host, p->name);
 	char full[POOLFORECAST_TEXT] = "";
-	struct buf hosts;
+	struct buf hosts = BUF_INIT(BUF_UNLIMITED);
 
-	buf_init(&hosts, HOSTS_TEXT);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (pool_on(m, p, i) != NULL)
 			buf_printf(&hosts, "%s%s", hosts.len > 0 ? "," : "",

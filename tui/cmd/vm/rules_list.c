@@ -18,6 +18,7 @@ enum {
 	/* Each asks the planner of `migrate`, and the console asks again for
 	 * every frame. */
 	MENDS_MAX = 20,
+	USUAL_RANK = 5,
 	CELL = 400,
 	COMMAND = 3 * OBS_NAME_MAX,
 };
@@ -208,6 +209,7 @@ find_mend(char command[COMMAND], struct buf *detail, struct lister *l,
 {
 	char text[BREACH_TEXT];
 	uint32_t to;
+	bool cold;
 
 	command[0] = '\0';
 	if (b->kind == BREACH_NONE)
@@ -218,14 +220,29 @@ find_mend(char command[COMMAND], struct buf *detail, struct lister *l,
 		buf_printf(detail, "For its move, run :rules %s\n", name);
 		return;
 	}
-	if ((to = breach_mend(text, b, &l->fleet, l->m)) == MODEL_NONE) {
+	to = breach_mend(text, b, false, &l->fleet, l->m);
+	cold = to == MODEL_NONE;
+	if (cold)
+		to = breach_mend(text, b, true, &l->fleet, l->m);
+	if (to == MODEL_NONE) {
 		buf_printf(detail, "No migration mends it: %s\n", text);
 		return;
 	}
-	snprintf(command, COMMAND, "migrate %s --to %s", name,
-	    model_host(l->m, to)->name);
-	buf_printf(detail, "Enter migrates %s to %s.\n", name,
-	    model_host(l->m, to)->name);
+	snprintf(command, COMMAND, "migrate %s%s --to %s",
+	    cold ? "--cold " : "", name, model_host(l->m, to)->name);
+	buf_printf(detail,
+	    cold ? "Enter shuts %s down, and starts it on %s.\n" :
+		   "Enter migrates %s to %s.\n",
+	    name, model_host(l->m, to)->name);
+}
+
+/* A default is faint, so that the rules stand out. */
+static void
+add_rank(struct listing *out, int rank)
+{
+	listing_integer(out, rank);
+	if (rank == USUAL_RANK)
+		listing_style(out, STYLE_FAINT);
 }
 
 static void
@@ -249,8 +266,8 @@ add_row(struct lister *l, const struct breach *b)
 	listing_row(out);
 	listing_text(out, name);
 	listing_text(out, breach_word(b->kind));
-	listing_integer(out, x->priority);
-	listing_integer(out, x->order);
+	add_rank(out, x->priority);
+	add_rank(out, x->order);
 	listing_text(out, c != NULL && c->home != NULL ? c->home : "");
 	add_hosts(out, c);
 	add_partners(l, x, vm, true);
@@ -261,6 +278,8 @@ add_row(struct lister *l, const struct breach *b)
 	listing_text(out, command[0] != '\0' ? text : "");
 	listing_text(out, breach_text(text, b, &l->fleet, l->m));
 	listing_text(out, cluster);
+	listing_text(out,
+	    b->host != FLEET_NONE ? l->fleet.hosts[b->host].name : "");
 	listing_json_bool(out, "is_broken", b->kind != BREACH_NONE);
 	listing_alert(out, b->kind != BREACH_NONE);
 	listing_remedy(out, command);
@@ -319,12 +338,15 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "vm", "broken", "priority",
 		"order", "home", "allowed", "apart", "together", "entry",
-		"backup", "replica", "fix", "reason", "cluster", NULL };
+		"backup", "replica", "fix", "reason", "cluster", "host", NULL };
 	static const char *const on_screen[] = { "vm", "broken", "priority",
 		"order", "home", "allowed", "apart", "together", "entry",
 		"backup", "replica", NULL };
+	static const char *const on_wide[] = { "vm", "host", "broken",
+		"priority", "order", "home", "allowed", "apart", "together",
+		"entry", "backup", "replica", NULL };
 	static const struct listing_key keys[] = {
-		{ 'e', "Edit", "config vm" },
+		{ 'e', "Edit rules", "config vm" },
 		{ 'p', "Backup and replica", "protect" },
 		{ .key = 0 },
 	};
@@ -332,7 +354,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	struct lister l = { out, m, .conf = model_conf(m) };
 
 	*out = (struct listing){ columns, .shown = 13, .on_screen = on_screen,
-		.keys = keys, .opens = "config vm" };
+		.on_wide = on_wide, .keys = keys, .opens = "config vm" };
 	if (only != NULL && conf_find_cluster(l.conf, only) == CONF_NO_CLUSTER)
 		snprintf(out->note, sizeof out->note,
 		    "no cluster is called '%.100s'", only);
@@ -341,6 +363,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 			add_cluster(&l, i, call);
 	if (out->n > 0)
 		qsort(out->rows, out->n, sizeof *out->rows, compare_rows);
+	snprintf(out->summary, sizeof out->summary, "%zu broken", l.mends);
 	FOR_EACH_HOST (h, m)
 		if (h->health != HOST_LIVE && !host_rests(h) &&
 		    !conf_is_server(l.conf, h->id) &&
@@ -366,4 +389,5 @@ const struct verb verb_rules = {
 		    "rules --broken",
 	.list = list,
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_VM,
+	.key = "tab-rules",
 };
