@@ -13,6 +13,7 @@
 
 #include "backends/backup/backup_tree.h"
 #include "backends/backup/backups.h"
+#include "backends/backup/preempt.h"
 #include "backends/source/spool.h"
 #include "backends/step/files.h"
 #include "core/base/guestpath.h"
@@ -325,7 +326,7 @@ backups_step_get(struct taskrun *t, struct err *err)
 	shown = backup_tree_text(&t->mem, result);
 	if (lstat(result, &st) == 0)
 		return err_set(err, ERR_FAILED, "%s exists already", shown);
-	rc = repository_open(&r, t, false, err);
+	rc = preempt_open(&r, t, err);
 	if (rc == 0) {
 		rc =
 		    backup_tree_open(&g.tree, &r, t->args.backup.id, path, err);

@@ -10,6 +10,8 @@
 #include "backends/backup/catalog.h"
 #include "backends/backup/fileaccess.h"
 #include "backends/backup/manifest.h"
+#include "backends/backup/missing.h"
+#include "backends/backup/preempt.h"
 #include "backends/os/groupdir.h"
 #include "core/base/str.h"
 #include "core/storage/backup.h"
@@ -146,6 +148,13 @@ print_newest(const struct repository *r, const char *cluster, const char *name)
 	    (long long)backup_id_ms(repository_last_good(r)));
 }
 
+static void
+print_ruined(const struct repository *r, const char *cluster, const char *name)
+{
+	printf("\truined\t%s\t%s\t%s\n", cluster, field_of(r->t, name),
+	    taskrun_store_name(r->t));
+}
+
 static bool
 cache_will_do(const struct repository *r, const struct store *s,
     const char *name)
@@ -178,10 +187,13 @@ find_index(struct repository *r, struct store *s, const char *cluster,
 		print_error(r->t, &err);
 		return false;
 	}
-	if (!afresh && cache_will_do(r, s, name) && repository_load(r))
+	if (!afresh && cache_will_do(r, s, name) && repository_load(r) &&
+	    (r->nbackups > 0 || repository_read_cache(r, "state") != NULL))
 		return true;
 	if (repository_refresh(r, &err) == 0) {
-		if (s->lists_all && state != NULL)
+		if (missing_find(r).n > 0 && r->nbackups == 0)
+			print_ruined(r, cluster, name);
+		else if (s->lists_all && state != NULL)
 			repository_write_cache(r, "state", state, NULL);
 		print_newest(r, cluster, name);
 		return true;
@@ -190,6 +202,8 @@ find_index(struct repository *r, struct store *s, const char *cluster,
 		return true;
 	if (r->fault == BORG_ABSENT && repository_is_known(r))
 		print_newest(r, cluster, name);
+	if (r->fault == BORG_DAMAGED)
+		print_ruined(r, cluster, name);
 	if (give_up(s, &err) || r->fault != BORG_ABSENT ||
 	    repository_is_known(r))
 		print_error(r->t, &err);
@@ -201,6 +215,7 @@ print_chosen(struct choice *c, const char *cluster)
 {
 	struct taskrun *t = c->r.t;
 	const char *wanted, *heading;
+	int claim;
 
 	if (c->id == NULL)
 		return;
@@ -209,10 +224,14 @@ print_chosen(struct choice *c, const char *cluster)
 	heading = taskrun_text(t, "\tchosen\t%s\t%s\t%s\t%s\t%s", cluster,
 	    c->repository, c->id, taskrun_store_name(t),
 	    c->deleted ? "deleted" : "");
+	if (strcmp(wanted, "index") == 0)
+		return;
+	claim = preempt_claim(&c->r);
 	if (strcmp(wanted, "files") == 0)
 		print_files(&c->r, heading, c->id);
-	else if (strcmp(wanted, "index") != 0)
+	else
 		print_manifest(&c->r, heading, c->id);
+	spawn_close_fd(&claim);
 }
 
 static void

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "backends/backup/backups.h"
+#include "backends/backup/preempt.h"
 #include "backends/pool/disk.h"
 #include "backends/source/spool.h"
 #include "backends/step/files.h"
@@ -26,14 +27,40 @@ struct archive_source {
 	struct tool borg;
 	const char *sum;
 	int64_t got;
-	bool whole; /* borg has succeeded, and the length is right */
+	bool whole;    /* borg has succeeded, and the length is right */
+	bool salvages; /* the zeros that a repair has left are no failure */
+	int mark;      /* of preempt.h, in a restore test; else -1 */
 };
 
 static int
 read_failed(struct archive_source *a, struct err *err)
 {
 	borg_explain(&a->borg, &a->repository.fault, err);
-	return err_prefix(err, "cannot read the backup");
+	if (a->repository.fault != BORG_DAMAGED)
+		return err_prefix(err, "cannot read the backup");
+	if (a->borg.status == 1 && !a->salvages)
+		return err_set(err, ERR_FAILED,
+		    "cannot read the backup: %s has gaps; to get the rest, use "
+		    "backup extract or backup restore --as with --salvage",
+		    a->source.name);
+	return err_prefix(err,
+	    "cannot read the backup until you run xendeck backup repair %s",
+	    a->repository.t->args.vm);
+}
+
+/* After a repair, borg gives out all data and then warns of the gaps. */
+static int
+finish_borg(struct archive_source *a, struct err *err)
+{
+	enum borg_fault fault;
+
+	if (tool_finish(&a->borg, NULL, err) == 0)
+		return 0;
+	borg_explain(&a->borg, &fault, err);
+	if (!a->salvages || a->borg.status != 1 || fault != BORG_DAMAGED)
+		return -1;
+	a->sum = "";
+	return 0;
 }
 
 static int
@@ -56,62 +83,12 @@ reach_end(struct archive_source *a, struct err *err)
 	if (a->whole)
 		return 0;
 	n = tool_read(&a->borg, &extra, 1, err);
-	if (n < 0 || (n == 0 && tool_finish(&a->borg, NULL, err) != 0))
+	if (n < 0 || (n == 0 && finish_borg(a, err) != 0))
 		return read_failed(a, err);
 	if (n > 0 || a->got != a->source.bytes)
 		return wrong_length(a, err);
 	a->whole = true;
 	return 0;
-}
-
-static ssize_t
-source_read(struct source *s, int64_t *offset, void *data, size_t n,
-    struct err *err)
-{
-	struct archive_source *a = (struct archive_source *)s;
-	uint64_t left = (uint64_t)(s->bytes - a->got);
-	ssize_t got =
-	    tool_read(&a->borg, data, n < left ? n : (size_t)left, err);
-
-	*offset = a->got;
-	if (got < 0)
-		return read_failed(a, err);
-	a->got += got;
-	return got > 0 ? got : reach_end(a, err);
-}
-
-static int
-source_finish(struct source *s, char sum[CKSUM_TEXT], struct err *err)
-{
-	struct archive_source *a = (struct archive_source *)s;
-
-	snprintf(sum, CKSUM_TEXT, "%s", a->sum);
-	return reach_end(a, err);
-}
-
-static void
-source_free(struct source *s)
-{
-	struct archive_source *a = (struct archive_source *)s;
-
-	tool_free(&a->borg);
-	repository_close(&a->repository);
-	x_free(a);
-}
-
-static struct archive_source *
-source_new(int64_t bytes, const char *sum)
-{
-	struct archive_source *a = x_calloc(1, sizeof *a);
-
-	a->source = (struct source){ .bytes = bytes,
-		.read = source_read,
-		.finish = source_finish,
-		.free = source_free };
-	a->repository.lock = -1;
-	a->borg = TOOL_NONE;
-	a->sum = sum;
-	return a;
 }
 
 static int
@@ -132,6 +109,90 @@ source_start(struct archive_source *a, const char *id, const char *vdev,
 	return 0;
 }
 
+/* Lets a restore go first. borg cannot seek, so what was read before is then
+ * read again, into the scratch space. */
+static int
+yield_if_due(struct archive_source *a, void *scratch, size_t n, struct err *err)
+{
+	const struct backup_args *args = &a->repository.t->args.backup;
+	uint64_t behind = 0;
+
+	for (;;) {
+		ssize_t got;
+
+		if (preempt_is_due(a->mark)) {
+			tool_free(&a->borg);
+			if (preempt_yield(a->mark, &a->repository, err) != 0 ||
+			    source_start(a, args->id, args->vdev, err) != 0)
+				return -1;
+			behind = (uint64_t)a->got;
+		}
+		if (behind == 0)
+			return 0;
+		got = tool_read(&a->borg, scratch,
+		    n < behind ? n : (size_t)behind, err);
+		if (got <= 0)
+			return (int)got;
+		behind -= (uint64_t)got;
+	}
+}
+
+static ssize_t
+source_read(struct source *s, int64_t *offset, void *data, size_t n,
+    struct err *err)
+{
+	struct archive_source *a = (struct archive_source *)s;
+	uint64_t left = (uint64_t)(s->bytes - a->got);
+	ssize_t got;
+
+	if (left > 0 && yield_if_due(a, data, n, err) != 0)
+		return -1;
+	got = tool_read(&a->borg, data, n < left ? n : (size_t)left, err);
+	*offset = a->got;
+	if (got < 0)
+		return read_failed(a, err);
+	a->got += got;
+	return got > 0 ? got : reach_end(a, err);
+}
+
+static int
+source_finish(struct source *s, char sum[CKSUM_TEXT], struct err *err)
+{
+	struct archive_source *a = (struct archive_source *)s;
+
+	if (reach_end(a, err) != 0)
+		return -1;
+	snprintf(sum, CKSUM_TEXT, "%s", a->sum);
+	return 0;
+}
+
+static void
+source_free(struct source *s)
+{
+	struct archive_source *a = (struct archive_source *)s;
+
+	tool_free(&a->borg);
+	repository_close(&a->repository);
+	spawn_close_fd(&a->mark);
+	x_free(a);
+}
+
+static struct archive_source *
+source_new(int64_t bytes, const char *sum)
+{
+	struct archive_source *a = x_calloc(1, sizeof *a);
+
+	a->source = (struct source){ .bytes = bytes,
+		.read = source_read,
+		.finish = source_finish,
+		.free = source_free };
+	a->repository.lock = -1;
+	a->mark = -1;
+	a->borg = TOOL_NONE;
+	a->sum = sum;
+	return a;
+}
+
 static void
 source_judge_and_free(struct source *s)
 {
@@ -149,9 +210,13 @@ backups_source(struct taskrun *t, struct err *err)
 {
 	struct archive_source *a =
 	    source_new(t->args.backup.bytes, t->args.backup.sum);
+	int rc = t->args.test.vm[0] != '\0' ?
+	    preempt_open_background(&a->mark, &a->repository, t, err) :
+	    preempt_open(&a->repository, t, err);
 
 	a->source.free = source_judge_and_free;
-	if (repository_open(&a->repository, t, false, err) == 0 &&
+	a->salvages = t->args.backup.salvage;
+	if (rc == 0 &&
 	    source_start(a, t->args.backup.id, t->args.backup.vdev, err) == 0)
 		return &a->source;
 	source_free(&a->source);
@@ -166,9 +231,10 @@ backup_read_check(struct repository *r, const char *id,
 	struct mover m = { 0 };
 	int rc;
 
-	a->repository = (struct repository){
-		.t = r->t, .location = r->location, .lock = -1
-	};
+	a->repository = (struct repository){ .t = r->t,
+		.location = r->location,
+		.host_borg = r->host_borg,
+		.lock = -1 };
 	rc = source_start(a, id, d->vdev, err);
 	if (rc == 0)
 		rc = mover_copy(&m, &a->source, NULL, err);
@@ -202,7 +268,7 @@ reach_manifest(struct taskrun *t, struct err *err)
 {
 	struct buf text = BUF_INIT(MANIFEST_MAX);
 	struct repository r;
-	int rc = repository_open(&r, t, false, err);
+	int rc = preempt_open(&r, t, err);
 
 	if (rc == 0)
 		rc =

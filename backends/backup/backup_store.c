@@ -11,6 +11,7 @@
 #include "backends/backup/backup_host.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
+#include "backends/backup/missing.h"
 #include "backends/pool/bootfile.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/str.h"
@@ -280,12 +281,12 @@ check_reused_chunks(struct repository *r, const char *archive, struct err *err)
 	    repository_run(r, TOOL_ARGV("extract", "--dry-run", archive), NULL,
 		NULL, BORG_LONG_MS, err) == 0)
 		return 0;
-	if (r->fault == BORG_DAMAGED)
-		err_set(err, ERR_FAILED,
-		    "%s is damaged; run borg check --repair on it, and back "
-		    "up again",
-		    r->location);
-	return -1;
+	if (r->fault != BORG_DAMAGED)
+		return -1;
+	puts(PROGRESS_VERDICT " " BACKUPSTATE_DAMAGED);
+	return err_set(err, ERR_FAILED,
+	    "%s is damaged; run: xendeck backup repair %s", r->location,
+	    r->t->args.vm);
 }
 
 /* Returns the manifest's line about the need; NULL and why. A file that the
@@ -519,14 +520,27 @@ write_manifest(struct repository *r, const char *id, const char *text,
 	return 0;
 }
 
+/* The journal may know of backups that this machine has never seen. */
+static void
+expect_past(const struct repository *r, const char *id)
+{
+	if (unlink(repository_cache_file(r, "new")) != 0 &&
+	    r->t->args.backup.has_past && r->nbackups == 0)
+		missing_expect_earlier(r, id);
+}
+
 /* The backup counts, whatever becomes of the rest. The next one tries again. */
 static void
 finish(struct repository *r, const char *id, const char *manifest)
 {
 	struct taskrun *t = r->t;
 	const char *remark = backup_changes_keep(r);
+	const struct missing missing = missing_find(r);
 	struct err why;
 
+	if (missing.n > 0)
+		remark = taskrun_text(t, "; %s%s", missing_report(&missing, r),
+		    remark);
 	for (const char *s = manifest; *s != '\0'; s = str_next_line(s)) {
 		const char *what = str_after(s, "lacks\t");
 
@@ -568,6 +582,7 @@ backups_step_commit(struct taskrun *t, struct err *err)
 	    repository_refresh(&r, err) != 0 ||
 	    compose_manifest(&text, &r, id, err) != 0)
 		goto out;
+	expect_past(&r, id);
 	/* An interrupted run of this step may have written it. */
 	if (!repository_has(&r, id, "manifest") &&
 	    write_manifest(&r, id, text.p, err) != 0)

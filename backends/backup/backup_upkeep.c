@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "backends/backup/manifest.h"
+#include "backends/backup/missing.h"
 #include "backends/backup/repository.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
@@ -77,13 +78,24 @@ delete_and_compact(struct repository *r, const struct repository_names *ids,
     struct err *err)
 {
 	struct repository_names names = doomed_archives(r, ids);
+	const struct missing missing = missing_find(r);
 
+	/* Compacting would make their loss final. */
+	if (missing.n > 0)
+		return err_set(err, ERR_REFUSED,
+		    "nothing is deleted, because %s",
+		    missing_report(&missing, r));
 	for (size_t i = 0; i < ids->n; i++)
 		if (is_kept(r, ids->v[i]))
 			return err_set(err, ERR_REFUSED,
 			    "backup %s is kept; see xendeck backup keep "
 			    "--release",
 			    ids->v[i]);
+	if (ids->n > 0) {
+		if (missing_record(r, ids, err) != 0)
+			return -1;
+		missing_add_old_records(&names, r);
+	}
 	if (names.n > 0 && delete_archives(r, &names, err) != 0)
 		return -1;
 	names = doomed_archives(r, ids);
@@ -343,7 +355,9 @@ change_pin(struct repository *r, const char *id, bool keep, struct err *err)
 		return -1;
 	if (set_mark(r, id, "keep", keep, err) != 0)
 		return -1;
-	return set_mark(r, id, "hold", false, err);
+	if (set_mark(r, id, "hold", false, err) != 0)
+		return -1;
+	return missing_record(r, &(struct repository_names){ 0 }, err);
 }
 
 int

@@ -107,7 +107,8 @@ reads_without_lock(const char *const *words)
 	bool unwritable;
 
 	if (strcmp(*words, "list") != 0 && strcmp(*words, "extract") != 0 &&
-	    strcmp(*words, "mount") != 0 && strcmp(*words, "check") != 0)
+	    strcmp(*words, "mount") != 0 && strcmp(*words, "check") != 0 &&
+	    strcmp(*words, "debug") != 0)
 		return false;
 	while (*words != NULL && **words != '/')
 		words++;
@@ -200,6 +201,8 @@ fault_of(const char *id, const char *message)
 		return BORG_LOCKED;
 	if (strcmp(id, "IntegrityError") == 0 ||
 	    strcmp(id, "DecompressionError") == 0 ||
+	    strcmp(id, "NoManifestError") == 0 ||
+	    strstr(id, "CheckNeeded") != NULL ||
 	    strstr(id, "ObjectNotFound") != NULL ||
 	    strstr(message, "has damaged (all-zero) chunks") != NULL ||
 	    strstr(message, "Size inconsistency detected") != NULL)
@@ -300,6 +303,11 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 		    "changed with borg 1.2.4. "
 		    "If nobody else can write to the repository, see \"A newer "
 		    "borg\" in upgrade.md");
+	else if (strstr(c.error, "is newer than repository") != NULL)
+		err_set(err, ERR_FAILED,
+		    "the repository was rolled back, or replaced by an older "
+		    "copy; "
+		    "see \"Backups that vanish\" in backup.md");
 	else if (strstr(c.error, "unexpected RPC data format") != NULL)
 		err_set(err, ERR_FAILED,
 		    "the login to the backup store prints text, which breaks "
@@ -330,12 +338,16 @@ borg_parse_listing(struct borg_listing *l, struct arena *mem, const char *json,
 	/* The modes "none" and "authenticated" store data in the clear. */
 	l->encrypted = strncmp(mode, "repokey", 7) == 0 ||
 	    strncmp(mode, "keyfile", 7) == 0;
+	l->id = arena_strdup(mem,
+	    text_of(json_object_object_get(top, "repository"), "id",
+		"unknown"));
 	l->n = json_object_array_length(archives);
 	l->v = arena_array(mem, l->n + 1, sizeof *l->v);
 	for (size_t i = 0; i < l->n; i++) {
 		json_object *a = json_object_array_get_idx(archives, i);
 
 		l->v[i].name = arena_strdup(mem, text_of(a, "name", ""));
+		l->v[i].id = arena_strdup(mem, text_of(a, "id", ""));
 		l->v[i].comment =
 		    arena_strdup(mem, text_of(a, "comment", NULL));
 	}

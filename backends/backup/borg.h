@@ -26,12 +26,14 @@ enum borg_directory { BORG_CACHE, BORG_CONFIG, BORG_DIRECTORIES };
 struct borg_archive {
 	const char *name;
 	const char *comment; /* NULL if it was not asked for */
+	const char *id;      /* a hash of all that it holds */
 };
 
 struct borg_listing {
 	struct borg_archive *v; /* the oldest first */
 	size_t n;
 	bool encrypted;
+	const char *id; /* of the repository; NULL if it was not listed */
 };
 
 /* Sets this process's environment for borg. "": no passphrase. */

@@ -572,6 +572,10 @@ create(struct repository *r, struct err *err)
 		return -1;
 	if (r->location[0] == '/' && reserve_space(r, err) != 0)
 		return -1;
+	/* It may be on a further disk that takes turns, and lacks no backup. */
+	if (r->host_borg == NULL &&
+	    repository_write_cache(r, "new", "", err) != 0)
+		return -1;
 	r->archives = (struct borg_listing){ .encrypted = encrypt };
 	index_archives(r);
 	return save_index(r, err);

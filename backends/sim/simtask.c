@@ -350,6 +350,12 @@ maintain(const struct simtask *t)
 }
 
 static int
+miss_nothing(const struct simtask *t)
+{
+	return buf_printf(t->out, "no backup of %s is missing\n", subject(t));
+}
+
+static int
 prune(const struct simtask *t)
 {
 	size_t n = simbackup_prune(t->w, key_of(t), t->args.backup.keep);
@@ -669,6 +675,7 @@ static int (*const steps[TASKSTEPS])(const struct simtask *) = {
 	[TASKSTEP_STORE] = store,
 	[TASKSTEP_COMMIT] = commit,
 	[TASKSTEP_VERIFY] = maintain,
+	[TASKSTEP_MISSING] = miss_nothing,
 	[TASKSTEP_FORGET] = maintain,
 	[TASKSTEP_PIN] = maintain,
 	[TASKSTEP_BOOT] = maintain,

@@ -20,6 +20,8 @@ enum { TICK_MS = 200, ERRORS_MAX = 1 << 20, BLOCK = 16384, GRACE_MS = 3000 };
 
 static const char mark[] = TOOL_MARK "\n";
 static volatile sig_atomic_t cancelled;
+static bool (*is_interrupted)(void *arg);
+static void *interrupt_arg;
 
 static void
 on_signal(int number)
@@ -40,10 +42,20 @@ tool_catch_signals(void)
 	signal(SIGPIPE, SIG_IGN);
 }
 
+void
+tool_interrupt_when(bool (*is_due)(void *arg), void *arg)
+{
+	is_interrupted = is_due;
+	interrupt_arg = arg;
+}
+
 int
 tool_check_cancel(struct err *err)
 {
-	return cancelled ? err_set(err, ERR_FAILED, "cancelled") : 0;
+	if (cancelled ||
+	    (is_interrupted != NULL && is_interrupted(interrupt_arg)))
+		return err_set(err, ERR_FAILED, "cancelled");
+	return 0;
 }
 
 int64_t

@@ -54,7 +54,14 @@ STEP(STORE, backups_step_store, "store", "token host vm vdev path origin",
 STEP(COMMIT, backups_step_commit, "commit", "token vm", .here = true,
     .minor = true, .tool = "borg create ...")
 STEP(VERIFY, backups_step_verify, "verify", "vm", .slow = true, .here = true,
-    .opens_store = true, .tool = "borg check ...")
+    .reports = true, .opens_store = true, .tool = "borg check ...")
+STEP(REPAIR_BACKUPS, backups_step_repair, "repair_backups", "vm", .slow = true,
+    .here = true, .minor = true, .opens_store = true,
+    .tool = "borg check --repair ...")
+STEP(MISSING, backups_step_missing, "missing", "vm", .here = true,
+    .reports = true, .opens_store = true, .tool = "borg list ...")
+STEP(GAPS, backups_step_gaps, "gaps", "vm backup vdev", .here = true,
+    .reports = true, .opens_store = true, .tool = "borg debug dump-archive ...")
 STEP(VERIFY_DISK, backups_step_verify_disk, "verify_disk",
     "token vm backup vdev", .slow = true, .here = true, .minor = true,
     .opens_store = true, .tool = "borg extract --stdout ...")

@@ -38,6 +38,7 @@ struct newvm {
 	int vcpus, vcpus_max, priority;
 	bool start;
 	bool for_test;          /* its disks go when its task ends */
+	bool salvages;          /* the disks of its backup may have gaps */
 	const struct vm *moved; /* the VM whose place it takes; or NULL */
 	bool warm;              /* its disks are copied while that one runs */
 	const struct vm *lost;  /* the VM that it brings back; or NULL */

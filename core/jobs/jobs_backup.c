@@ -120,6 +120,39 @@ put_replica_test(struct notice n, const struct job_step *s,
 		s->verdict, n.until_ms });
 }
 
+/* Notes the damaged and missing backups that the step has found or ruled out.
+ * A backup does not end the alarm of missing ones: its disk may be another.
+ * Returns whether the step has failed only because backups are missing. */
+static bool
+put_findings(struct notice n, const struct job_step *s, const struct model *m,
+    const struct notice_sink *to)
+{
+	enum taskstep_id id = taskstep_of(&s->plan.req)->id;
+	bool done = s->result == STEP_DONE, verifies = id == TASKSTEP_VERIFY;
+	bool reads_back = STEP_HAS(s->plan.req.body, backup.read_back);
+	bool misses = str_begins(s->verdict, BACKUPSTATE_MISSING);
+
+	if (str_same(s->verdict, BACKUPSTATE_DAMAGED))
+		backupstate_put_damage(n,
+		    verifies || id == TASKSTEP_STORE || id == TASKSTEP_OPEN ?
+			s->outcome :
+			"a restore found its backup damaged",
+		    m, to);
+	else if (verifies ? done || misses : done && reads_back)
+		backupstate_put_damage(n, "", m, to);
+	if (misses)
+		backupstate_put_finding(n, NOTICE_BACKUP_MISSING,
+		    str_after(s->verdict, BACKUPSTATE_MISSING), m, to);
+	else if (done && (verifies || id == TASKSTEP_MISSING))
+		backupstate_put_finding(n, NOTICE_BACKUP_MISSING, "", m, to);
+	if (misses && verifies)
+		to->put(to->arg,
+		    &(struct notice){ NOTICE_BACKUP_VERIFIED, n.cluster, n.name,
+			"", n.until_ms });
+	return misses && !done && id != TASKSTEP_OPEN &&
+	    id != TASKSTEP_CHECK_STORES;
+}
+
 void
 jobs_backup_result(const struct job *job, size_t step, const struct model *m,
     const struct notice_sink *to)
@@ -132,11 +165,8 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 
 	if (n.cluster >= model_conf(m)->nclusters)
 		return;
-	if (str_same(s->verdict, BACKUPSTATE_DAMAGED))
-		backupstate_put_damage(n, "a restore found its backup damaged",
-		    m, to);
-	else if (done && STEP_HAS(args, backup.read_back))
-		backupstate_put_damage(n, "", m, to);
+	if (put_findings(n, s, m, to))
+		return;
 	STEP_NAME(value, args, backup.records);
 	if (strcmp(value, "backup") == 0 ||
 	    (strcmp(value, "failure") == 0 && !done)) {

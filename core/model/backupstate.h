@@ -10,6 +10,7 @@
 #define BACKUPSTATE_DAMAGED "failed: the backup is damaged"
 #define BACKUPSTATE_BUSY    "busy"
 #define BACKUPSTATE_LOCKED  "its backup waits for a lock"
+#define BACKUPSTATE_MISSING "missing: " /* the alarm's text follows */
 
 /* NOTICE_BACKUP, _BEGUN, _TRIED and _VERIFIED are named "STORE/VM", or "VM" for
  * the main store. Returns out. */
@@ -38,7 +39,11 @@ bool backupstate_is_suspect(const struct model *m, const struct vm *vm,
  */
 const struct host *
 backupstate_lacking_host(const struct model *m, const char *store);
-/* Notes damage under the cluster and name of n. An empty text clears it. */
+/* Puts that notice under the cluster and name of n. An empty text withdraws it.
+ */
+void backupstate_put_finding(struct notice n, enum notice_kind kind,
+    const char *text, const struct model *m, const struct notice_sink *to);
+/* The same for damage, which also counts as a failed verification. */
 void backupstate_put_damage(struct notice n, const char *text,
     const struct model *m, const struct notice_sink *to);
 /* The same if the inventory shows damage. It needs no host's answer. */

@@ -317,6 +317,9 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 	else if (strcmp(kind, "newest") == 0 && cluster != CONF_NO_CLUSTER)
 		inv->newest[inv->nnewest++] = (struct newest_backup){ cluster,
 			f[1], store_of(f[2]), number(f[3]) };
+	else if (strcmp(kind, "ruined") == 0 && cluster != CONF_NO_CLUSTER)
+		inv->ruined[inv->nruined++] =
+		    (struct ruined_repository){ cluster, f[1], store_of(f[2]) };
 	else if (strcmp(kind, "chosen") == 0 && cluster != CONF_NO_CLUSTER)
 		*x = (struct manifest){ .found = x->found + 1,
 			.cluster = cluster,
@@ -587,6 +590,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	inv->manifests =
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
 	inv->newest = room_for(&inv->mem, copy, "newest", sizeof *inv->newest);
+	inv->ruined = room_for(&inv->mem, copy, "ruined", sizeof *inv->ruined);
 	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);
 	inv->resolvers =
 	    room_for(&inv->mem, copy, "resolver", sizeof *inv->resolvers);

@@ -114,6 +114,12 @@ struct newest_backup {
 	int64_t ms; /* the date of its newest good backup; 0: it has none */
 };
 
+/* It lists no backup, because all have vanished or its list is damaged. */
+struct ruined_repository {
+	uint32_t cluster;
+	const char *repository, *store;
+};
+
 /* The contents of a backup that was asked for. */
 struct manifest {
 	unsigned found; /* in so many clusters */
@@ -168,6 +174,8 @@ struct inventory {
 	size_t npools, nvolumes, ntemplates, nbackups;
 	struct newest_backup *newest;
 	size_t nnewest;
+	struct ruined_repository *ruined;
+	size_t nruined;
 	struct iso *isos;
 	size_t nisos;
 	struct resolver *resolvers;

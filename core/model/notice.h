@@ -54,6 +54,8 @@ enum notice_kind {
 	NOTICE_MIRROR_VERIFIED,
 	NOTICE_REPLICA_TESTED, /* of "HOST/VM": why its last test failed */
 	NOTICE_BACKUP_LOCKED,  /* the attempt of that time met a lock */
+	NOTICE_BACKUP_DAMAGED, /* the evidence that calls for a repair */
+	NOTICE_BACKUP_MISSING, /* the backups that have vanished */
 	NOTICE_POOL,           /* of a host: core/model/poolfill.h */
 	/* See core/alarms/incident.h. */
 	NOTICE_INCIDENT,     /* of its ID */

@@ -84,6 +84,10 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    ENDS_WITH_VM, .shared = true },
 	[NOTICE_BACKUP_LOCKED] = { "backup-locked", ABOUT_BACKUPS, LASTING,
 	    ENDS_WITH_VM },
+	[NOTICE_BACKUP_DAMAGED] = { "backup-damaged", ABOUT_BACKUPS, LASTING,
+	    ENDS_WITH_VM, .shared = true },
+	[NOTICE_BACKUP_MISSING] = { "backup-missing", ABOUT_BACKUPS, LASTING,
+	    ENDS_WITH_VM, .shared = true },
 	[NOTICE_BACKUP_VERIFIED] = { "backup-verified", ABOUT_BACKUPS, LASTING,
 	    ENDS_WITH_VM, .shared = true },
 

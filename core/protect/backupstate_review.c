@@ -27,6 +27,16 @@ review_repository(const struct model *m, const struct newest_backup *b,
 		b->ms > 0 ? b->ms + NOTICE_LASTING_MS : 0 });
 }
 
+void
+backupstate_put_finding(struct notice n, enum notice_kind kind,
+    const char *text, const struct model *m, const struct notice_sink *to)
+{
+	if (text[0] != '\0' || notice_find(m, kind, n.cluster, n.name) != NULL)
+		to->put(to->arg,
+		    &(struct notice){ kind, n.cluster, n.name, text,
+			text[0] != '\0' ? n.until_ms : 0 });
+}
+
 /* The date of the last verification stays, as the next one counts from it. */
 void
 backupstate_put_damage(struct notice n, const char *text, const struct model *m,
@@ -38,6 +48,7 @@ backupstate_put_damage(struct notice n, const char *text, const struct model *m,
 	to->put(to->arg,
 	    &(struct notice){ NOTICE_BACKUP_VERIFIED, n.cluster, n.name, text,
 		was != NULL ? was->until_ms : n.until_ms });
+	backupstate_put_finding(n, NOTICE_BACKUP_DAMAGED, text, m, to);
 }
 
 void

@@ -42,6 +42,8 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	    .is_fault = true },
 	[GAP_BACKUP_DAMAGED] = { "backup-damaged", "bad backup", "%W",
 	    REMEDY_BACK_UP, .alarm = GAP_ALARM_BACKUP },
+	[GAP_BACKUP_MISSING] = { "backup-missing", "lost backup", "%W",
+	    REMEDY_FIND_BACKUPS, .alarm = GAP_ALARM_BACKUP },
 	[GAP_BACKUP_OVERDUE] = { "backup-overdue", "old backup",
 	    "its backup is overdue", REMEDY_BACK_UP, .alarm = GAP_ALARM_BACKUP,
 	    .needs_host = true, .is_fault = true },

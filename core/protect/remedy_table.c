@@ -79,6 +79,13 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_BACK_UP] = { REMEDY_IS_COMMAND, .words = "backup create %Q" },
 	[REMEDY_TEST_BACKUP] = { REMEDY_IS_COMMAND, .words = "backup test %V",
 	    .names_cluster = true },
+	[REMEDY_REPAIR_BACKUPS] = { REMEDY_IS_COMMAND,
+	    .words = "backup repair %V", .names_cluster = true },
+	[REMEDY_FIND_BACKUPS] = { REMEDY_IS_MANUAL,
+	    .words = "backup missing %V",
+	    .note = "Stop any borg compact on the store's server, so that the "
+		    "deletion can be rolled back",
+	    .names_cluster = true },
 	[REMEDY_RESTORE] = { REMEDY_IS_COMMAND,
 	    .words = "backup restore %V --start",
 	    .note = "That gives up the writes since its last backup",

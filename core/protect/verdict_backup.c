@@ -85,6 +85,14 @@ absent_host(const struct model *m, const struct vm *vm, const char *store)
 	return h != NULL ? h->id : MODEL_NONE;
 }
 
+/* A verification that only could not reach the store calls for no repair. */
+static void
+open_damage(struct gap *g, const struct notice *evidence, const struct model *m)
+{
+	if (gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, evidence->text, m))
+		g->remedy.id = REMEDY_REPAIR_BACKUPS;
+}
+
 static void
 judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
     const struct model *m)
@@ -94,10 +102,18 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 	    backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store);
 	const struct notice *verified =
 	    backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm, store);
+	const struct notice *missing =
+	    backupstate_notice(m, NOTICE_BACKUP_MISSING, vm, store);
+	const struct notice *damaged =
+	    backupstate_notice(m, NOTICE_BACKUP_DAMAGED, vm, store);
 
 	if (has_lost_store(m, vm, store))
 		gap_open(g, GAP_STORE_LOST,
 		    backupstate_lacking_host(m, store)->id, NULL, m);
+	else if (missing != NULL)
+		gap_open(g, GAP_BACKUP_MISSING, MODEL_NONE, missing->text, m);
+	else if (damaged != NULL)
+		open_damage(g, damaged, m);
 	else if (is_failure(tried))
 		gap_open(g, GAP_BACKUP_FAILED, absent_host(m, vm, store),
 		    tried->text, m);

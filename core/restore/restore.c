@@ -12,7 +12,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
-#include "core/storage/backup.h"
+#include "core/storage/backup_repair.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defread.h"
 
@@ -211,6 +211,8 @@ add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
 	newvm_disk_name(name, n, def->name, saved->path, saved->vdev);
 	if (newvm_disk(path, n, name, format, v, m, err) != 0)
 		return -1;
+	if (n->salvages && !omitted)
+		backup_repair_list_gaps(&n->task, saved->vdev);
 	return d != NULL ? newvm_retarget(n, d, path, format, err) : 0;
 }
 

@@ -282,6 +282,17 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 	    err_set(err, ERR_FAILED, "%s has %zu writable disks", vm->name, n);
 }
 
+/* Whether the journal knows of a backup in that store's present place. */
+static bool
+has_past(const struct vm *vm, const char *store, const struct model *m)
+{
+	const struct notice *n =
+	    backupstate_notice(m, NOTICE_BACKUP, vm, store);
+
+	return n != NULL &&
+	    strcmp(n->text, backupstate_place(model_conf(m), store)) == 0;
+}
+
 static void
 add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
     const struct model *m)
@@ -301,6 +312,7 @@ add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
 					  "crash",
 	    .backup.autostart =
 		hostsetup_get(model_setup(m, t->host), "boot", vm->name),
+	    .backup.has_past = has_past(vm, store, m),
 	    .backup.off = vm->ncopies == 0);
 	storenews_put_all(args, vm->cluster, store, m);
 	buf_free(&rules);

@@ -29,6 +29,9 @@ struct backup_set {
 	((struct backup_set){                                                  \
 	    (b)->cluster, (b)->vm, (b)->repository, (b)->store })
 
+struct backup_set
+backup_set_of_ruined(const struct ruined_repository *r, const struct model *m);
+
 /* "db1", or "db1 in vault" where there is more than the main store. Returns
  * out. */
 enum { BACKUP_LABEL = 400 };

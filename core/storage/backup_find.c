@@ -80,6 +80,16 @@ backup_wanted(const struct stepargs *a, const char *cluster)
 	return a->vm;
 }
 
+struct backup_set
+backup_set_of_ruined(const struct ruined_repository *r, const struct model *m)
+{
+	const struct vm *vm = backupname_owner(m, r->cluster, r->repository);
+
+	return (struct backup_set){ r->cluster,
+		vm != NULL ? vm->name : r->repository, r->repository,
+		r->store };
+}
+
 int
 backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
     struct err *err)
@@ -107,6 +117,13 @@ backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
 	for (size_t i = 0; i < model_nvms(m); i++)
 		if (strcmp(model_vm_at(m, i)->name, vm) == 0)
 			near_vm.best = NULL; /* it was no typo */
+	for (size_t i = 0; newest == NULL && i < inv->nruined; i++)
+		if (strcmp(backup_set_of_ruined(&inv->ruined[i], m).vm, vm) ==
+		    0)
+			return err_set(err, ERR_FAILED,
+			    "the backups of %.100s have vanished; run: xendeck "
+			    "backup missing %.100s",
+			    vm, vm);
 	if (newest == NULL && heir != NULL)
 		return err_set(err, ERR_FAILED,
 		    "%.100s has no backup; those made under that name are now "
@@ -117,9 +134,11 @@ backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
 		    suggest_text(&near_vm, hint, sizeof hint));
 	if (id == NULL)
 		return err_set(err, ERR_FAILED,
-		    "%.100s has no intact backup; to try a damaged one, add "
-		    "--backup %s",
-		    vm, newest);
+		    "%.100s has no intact backup; run xendeck backup repair "
+		    "%.100s. "
+		    "If gaps remain, extract it or restore a copy with "
+		    "--backup %s --salvage",
+		    vm, vm, newest);
 	if (near_id.best != NULL)
 		return err_set(err, ERR_FAILED,
 		    "--backup: %.100s has no backup '%.60s'%s", vm, id,

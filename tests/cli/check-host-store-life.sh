@@ -45,6 +45,8 @@ deck 0 c backup create db
 borg extract --stdout "$store/c/db::$(backup_id).xvda" >"$tmp/image"
 same "$tmp/image" /dev/alpha/root
 [ -e $store/c/.xendeck/config ] || fail 'the catalog is missing'
+says out 'vanished from on-beta: all before' # only protect --all tells the journal
+deck 0 c backup missing db --store on-beta --accept --yes
 
 round='it is removed'
 deck 0 c protect --all --store main,on-beta --yes

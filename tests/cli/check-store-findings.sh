@@ -27,7 +27,7 @@ deck 1 c backup restore db --as copy --yes
 protection 'found its backup damaged'
 rm "$cache/damaged" # as on the host that guard moves to
 deck 1 c backup create db
-says err 'borg check --repair'
+says err 'xendeck backup repair db'
 BORG_CHECK_I_KNOW_WHAT_I_AM_DOING=YES borg check --repair "$repository" 2>/dev/null
 deck 0 c backup create db
 borg extract --stdout "$repository::$(backup_id).xvda" >"$tmp/image"

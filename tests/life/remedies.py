@@ -37,14 +37,14 @@ def mend_store(walk, result):
     """Follows the advice that is no command of xendeck. Returns whether there was any."""
     path = re.escape(str(walk.world.top)) + r"/[\w./-]+"
     locked = set(re.findall(rf"borg break-lock.*?({path})/lock\.", result.output))
-    damaged = set(re.findall(rf"({path}) is damaged; run borg check --repair", result.output))
+    damaged = set(re.findall(r"is damaged; run: xendeck backup repair ([\w.-]+)", result.output))
     caches = set(re.findall(rf"remove ({path}) to start a new", result.output))
     for repository in sorted(locked):
         walk.note(f"as recommended: borg break-lock {repository}")
         walk.world.borg("break-lock", repository)
-    for repository in sorted(damaged):
-        walk.note(f"as recommended: borg check --repair {repository}")
-        walk.world.borg("check", "--repair", repository)
+    for name in sorted(damaged):
+        walk.note("as recommended:")
+        walk.xendeck("backup", "repair", name, "--yes")
     for folder in sorted(caches, reverse=True):
         walk.note(f"as recommended: rm -r {folder}")
         shutil.rmtree(folder)

@@ -107,6 +107,7 @@ const struct verb *const verbs[] = {
 	&verb_backup_create, &verb_backup_list, &verb_backup_restore,
 	&verb_backup_ls, &verb_backup_get,
 	&verb_backup_verify, &verb_backup_test, &verb_backup_prune,
+	&verb_backup_repair, &verb_backup_missing,
 	&verb_backup_delete, &verb_backup_extract, &verb_backup_key,
 	&verb_backup_keep, &verb_backup_restore_all, &verb_backup_settings,
 	&verb_backup_run,

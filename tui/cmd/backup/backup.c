@@ -118,6 +118,25 @@ is_first(const struct backup *b, const char *store, const struct inventory *inv)
 	return true;
 }
 
+/* Returns how many it has added. Their verification fails, and raises the
+ * alarm. */
+static size_t
+verify_ruined(struct plan *p, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	size_t before = p->n;
+
+	for (size_t i = 0; i < inv->nruined; i++) {
+		const struct backup_set s =
+		    backup_set_of_ruined(&inv->ruined[i], m);
+
+		if (verb_backup_is_meant(&(struct backup){ .vm = s.vm }, call))
+			backup_verify(p, s, m);
+	}
+	return p->n - before;
+}
+
 static int
 plan_each(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -138,6 +157,8 @@ plan_each(struct verb_result *out, const struct verb_call *call,
 		    BACKUP_SET(b), m);
 		vms += is_first(b, NULL, inv);
 	}
+	if (out->harmless)
+		vms += verify_ruined(&out->plan, call, m);
 	if (out->plan.n > 1) {
 		x_free(out->plan.title);
 		out->plan.title = x_asprintf("%s the backups of %zu VM%s",

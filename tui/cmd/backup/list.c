@@ -320,6 +320,7 @@ static const struct verb_field restore_fields[] = {
 	{ "Overwrite", "--overwrite", .flags = FIELD_MORE },
 	{ "Only disk", "--disk", .flags = FIELD_MORE, .offer = offer_disks },
 	{ "Store", "--store", STORE },
+	{ "Salvage", "--salvage", .flags = FIELD_MORE },
 	FIELDS_REVIVE(FIELD_MORE),
 	{ .label = NULL },
 };
@@ -340,6 +341,7 @@ static const struct verb_field extract_fields[] = {
 	{ "Backup", "--backup", .offer = offer_backups },
 	{ "Disk", "--disk", .offer = offer_disks },
 	{ "File", "--to", .flags = FIELD_REQUIRED },
+	{ "Salvage", "--salvage", .flags = FIELD_MORE },
 	{ "Store", "--store", STORE },
 	{ .label = NULL },
 };
@@ -376,6 +378,15 @@ static const struct verb_field keep_fields[] = {
 	{ .label = NULL },
 };
 
+static const struct verb_field missing_fields[] = {
+	{ "VM", .offer = offer_saved_vms },
+	{ "Give up", .option = "--accept" },
+	{ "Store", "--store", STORE },
+	{ .label = NULL },
+};
+
+const struct verb_form verb_backup_missing_form = { "Missing backups",
+	.fields = missing_fields };
 const struct verb_form verb_backup_keep_form = { "Keep a backup",
 	.fields = keep_fields };
 const struct verb_form verb_backup_create_form = { "Back up",

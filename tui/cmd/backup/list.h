@@ -13,7 +13,8 @@ void verb_backup_table(struct listing *out, const struct verb_call *call,
 
 extern const struct verb_form verb_backup_create_form, verb_backup_restore_form,
     verb_backup_test_form, verb_backup_extract_form, verb_backup_key_form,
-    verb_backup_delete_form, verb_backup_get_form, verb_backup_keep_form;
+    verb_backup_delete_form, verb_backup_get_form, verb_backup_keep_form,
+    verb_backup_missing_form;
 void verb_backup_offer_mode(struct field_offer *out,
     const struct verb_call *call, const struct model *m);
 void verb_backup_offer_stores(struct field_offer *out,

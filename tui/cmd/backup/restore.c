@@ -5,13 +5,14 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/model/hostbound.h"
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
-#include "core/storage/backup.h"
+#include "core/storage/backup_repair.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
@@ -32,7 +33,13 @@ read_restore(struct verb_result *out, struct newvm *n,
 	*n = (struct newvm){ .name = x->vm,
 		.cluster = x->cluster,
 		.pool_name = verb_call_option(call, "--pool"),
+		.salvages = verb_call_flag(call, "--salvage"),
 		.seed = call->seed };
+	if (n->salvages)
+		verb_warn(out,
+		    "What backup %s has lost reads as zeros. The job lists "
+		    "those gaps.",
+		    x->id);
 	return verb_call_place(&n->cluster, &n->host, call, m, err) == 0 ? x :
 									   NULL;
 }
@@ -163,6 +170,10 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 
 	if (x == NULL || verb_revive_read(&how, call, m, err) != 0)
 		return -1;
+	if (n.salvages && (as == NULL || str_same(as, x->vm)))
+		return err_set(err, ERR_USAGE,
+		    "--salvage restores only a copy; add --as with another "
+		    "name");
 	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
 	if (vm != NULL && !lost_is(m, vm)) {
 		if (check_over(vm, &n, &how, m, err) != 0)
@@ -214,6 +225,8 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	STEP_PUT(&t.args, .backup.id = x->id, .backup.vdev = disk->vdev,
 	    .backup.bytes = disk->bytes, .backup.sum = disk->sum, .file = file);
 	task_step(&t, TASK_FINISH, step, "write %s", file);
+	if (n.salvages)
+		backup_repair_list_gaps(&t, disk->vdev);
 	if (step == TASKSTEP_EXTRACT) {
 		char *part = x_asprintf("%s.%08" PRIx32, file, t.token);
 
@@ -234,6 +247,11 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	{                                                                      \
 		"--pool", NULL, "NAME", "restore into this pool"               \
 	}
+#define SALVAGE                                                                \
+	{                                                                      \
+		"--salvage", NULL, NULL,                                       \
+		    "accept a damaged backup, and list its gaps"               \
+	}
 
 static const struct verb_option restoring[] = {
 	{ "--as", NULL, "NAME", "as another VM, with a new UUID and MAC" },
@@ -241,6 +259,7 @@ static const struct verb_option restoring[] = {
 	OPTION_STOP,
 	{ "--overwrite", NULL, NULL,
 	    "verify the backup, then destroy the present disks for space" },
+	SALVAGE,
 	WHICH,
 	WHERE,
 	OPTION_START,
@@ -250,6 +269,7 @@ static const struct verb_option restoring[] = {
 };
 static const struct verb_option exporting[] = {
 	{ "--disk", NULL, "VDEV", "by default the first disk" },
+	SALVAGE,
 	{ "--to", NULL, "FILE", "required: a new file on this machine" },
 	WHICH,
 	{ .name = NULL },
@@ -262,7 +282,7 @@ BACKUP_VERB(extract, "VM", exporting, plan_export, WANT_MANIFEST, FOR_BACKUP,
     &verb_backup_extract_form, "write a backed-up disk to a read-only image",
     "backup extract web1 --to web1.img",
     .files = FILES({ FILE_NEW, .option = "--to" }));
-BACKUP_VERB(key, "VM", exporting + 1, plan_export, WANT_MANIFEST, FOR_BACKUP,
+BACKUP_VERB(key, "VM", exporting + 2, plan_export, WANT_MANIFEST, FOR_BACKUP,
     &verb_backup_key_form, "export a repository's encryption key",
     "backup key web1 --to web1.key",
     .files = FILES({ FILE_NEW, .option = "--to" }));

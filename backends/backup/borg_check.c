@@ -1,0 +1,139 @@
+/* borg check, and the step that repairs a repository with it. Its exit status
+ * does not show all that it finds, so its log is read too. */
+#include "backends/backup/borg_check.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define CHECK(r, ...)                                                          \
+	TOOL_ARGV("check", "--info", "--lock-wait=30", (r)->location,          \
+	    __VA_ARGS__)
+
+struct findings {
+	bool has_ended; /* it has checked all that it was asked to */
+	bool has_paused;
+	bool has_damage;
+	bool is_append_only;
+};
+
+static bool
+take_finding(void *arg, const char *line)
+{
+	struct findings *f = arg;
+
+	if (strstr(line, "Archive consistency check complete") != NULL ||
+	    strstr(line, "Finished partial repository check") != NULL)
+		f->has_ended = true;
+	if (strstr(line, "finished partial segment check") != NULL)
+		f->has_paused = true;
+	if (strstr(line, "object count mismatch") != NULL ||
+	    strstr(line, "check, errors found") != NULL ||
+	    strstr(line, "complete, problems found") != NULL)
+		f->has_damage = true;
+	if (strstr(line, "is in append-only mode") != NULL)
+		f->is_append_only = true;
+	return false;
+}
+
+/* borg check exits with 1 when it has run to its end and found errors. */
+static int
+run(struct findings *f, struct repository *r, const char *const *words,
+    struct err *err)
+{
+	struct tool borg;
+	int rc = borg_start(&borg, r->host_borg, words, err);
+
+	*f = (struct findings){ 0 };
+	borg.stall_ms = BORG_LONG_MS;
+	borg.notice = take_finding;
+	borg.arg = f;
+	if (rc == 0)
+		rc = tool_finish(&borg, NULL, err);
+	if (borg_explain(&borg, &r->fault, err) && borg.status == 1)
+		f->has_damage = true;
+	tool_free(&borg);
+	if (rc == 0 && !f->has_ended)
+		return err_set(err, ERR_FAILED,
+		    "borg check has reported no result");
+	return rc;
+}
+
+static int
+check(struct findings *f, struct repository *r, const char *const *words,
+    struct err *err)
+{
+	int rc = run(f, r, words, err);
+
+	if (!f->has_damage)
+		return rc;
+	r->fault = BORG_DAMAGED;
+	return err_set(err, ERR_FAILED, "%s is damaged", r->location);
+}
+
+/* A server does not notice that its client has gone, and keeps its lock. So it
+ * checks in short turns, each of which goes on where the last one stopped. */
+static int
+check_files_on_server(struct repository *r, struct err *err)
+{
+	struct findings f;
+
+	do {
+		if (check(&f, r,
+			CHECK(r, "--repository-only", "--max-duration=20"),
+			err) != 0)
+			return -1;
+	} while (f.has_paused);
+	return 0;
+}
+
+/* To check the files, borg must be able to write. */
+int
+borg_check(struct repository *r, bool with_data, struct err *err)
+{
+	const char *data = with_data ? "--verify-data" : NULL;
+	bool is_local = r->location[0] == '/';
+	struct findings f;
+
+	if (is_local && !borg_is_unwritable(r->location))
+		return check(&f, r, CHECK(r, data), err);
+	if (!is_local && check_files_on_server(r, err) != 0)
+		return -1;
+	return check(&f, r, CHECK(r, "--archives-only", data), err);
+}
+
+/* An append-only server refuses to rewrite its files, but the archives can be
+ * repaired all the same. */
+static int
+repair(struct repository *r, struct err *err)
+{
+	struct findings f;
+
+	setenv("BORG_CHECK_I_KNOW_WHAT_I_AM_DOING", "YES", 1);
+	if (r->t->args.backup.refilled)
+		return run(&f, r, CHECK(r, "--repair", "--archives-only"), err);
+	if (run(&f, r, CHECK(r, "--repair", "--verify-data"), err) == 0)
+		return 0;
+	if (!f.is_append_only)
+		return -1;
+	return run(&f, r,
+	    CHECK(r, "--repair", "--archives-only", "--verify-data"), err);
+}
+
+/* The listing comes first, since it fails on an archive with an invalid
+ * signature, which a repair would delete. */
+int
+backups_step_repair(struct taskrun *t, struct err *err)
+{
+	struct repository r;
+	int rc = -1;
+
+	if (repository_open(&r, t, false, err) == 0 &&
+	    (repository_refresh(&r, err) == 0 || r.fault == BORG_DAMAGED))
+		rc = repair(&r, err);
+	if (rc == 0)
+		printf("borg has finished its %s repair of %s\n",
+		    t->args.backup.refilled ? "second" : "first", r.location);
+	repository_close(&r);
+	return rc;
+}

@@ -1,0 +1,356 @@
+/* Compares a repository with the record of its backups. Whoever deletes backups
+ * can delete the record there too, so each machine has its own, for each of
+ * borg's repository IDs: disks may take turns at one location. The record in
+ * the repository is the comment of its archive expected.VERSION. */
+#include "backends/backup/missing.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "backends/backup/preempt.h"
+#include "core/base/str.h"
+#include "core/model/backupstate.h"
+#include "core/xen/progress.h"
+
+#define RECORD "expected."
+
+enum { NAMED_IN_ALARM = 2, NAMED_IN_REPORT = 24 };
+
+/* --- The records --- */
+
+static const char *
+own_file(const struct repository *r)
+{
+	return taskrun_text(r->t, RECORD "%.16s",
+	    repository_encode(r->t, r->archives.id));
+}
+
+static long
+version_of(const struct borg_archive *a)
+{
+	const char *digits = str_after(a->name, RECORD);
+
+	if (digits == NULL || strlen(digits) > 8)
+		return 0;
+	return strtol(digits, NULL, 10);
+}
+
+/* Returns the newest record in the repository, or an empty one. */
+static struct borg_archive
+stored_record(const struct repository *r)
+{
+	struct borg_archive newest = { .name = "", .comment = "" };
+
+	for (size_t i = 0; i < r->archives.n; i++)
+		if (version_of(&r->archives.v[i]) > version_of(&newest))
+			newest = r->archives.v[i];
+	return newest;
+}
+
+/* Counts the backup's archives of disks and boot files. */
+static long
+count_parts(const struct repository *r, const char *id)
+{
+	long n = 0;
+
+	for (size_t i = 0; i < r->archives.n; i++) {
+		const char *part = str_after(r->archives.v[i].name, id);
+
+		n += part != NULL && !str_same(part, ".manifest") &&
+		    !str_same(part, ".keep") && !str_same(part, ".hold");
+	}
+	return n;
+}
+
+/* A backup may outlive its recorded deletion, and then be marked as kept. */
+static void
+add_present(struct expected *e, const struct repository *r)
+{
+	for (size_t i = 0; i < r->nbackups; i++) {
+		struct expected_backup *b = expected_entry(e, r->backups[i].id);
+		long parts = count_parts(r, b->id);
+
+		b->is_kept = r->backups[i].note != NULL;
+		if (parts > b->parts)
+			b->parts = parts;
+		if (b->is_kept)
+			b->deleted = 0;
+	}
+}
+
+static void
+load(struct expected *e, const struct repository *r)
+{
+	const char *own = repository_read_cache(r, own_file(r));
+	const char *comment = stored_record(r).comment;
+	struct expected stored;
+
+	expected_parse(e, own != NULL ? own : "");
+	expected_parse(&stored, comment != NULL ? comment : "");
+	expected_merge(e, &stored);
+	expected_free(&stored);
+	add_present(e, r);
+}
+
+static const char *
+text_of(const struct expected *e, struct taskrun *t, size_t most)
+{
+	struct buf b = BUF_INIT(BUF_UNLIMITED);
+	const char *text;
+
+	expected_print(&b, e, most);
+	text = arena_strdup(&t->mem, b.p);
+	buf_free(&b);
+	return text;
+}
+
+static int
+save(const struct expected *e, const struct repository *r, struct err *err)
+{
+	return repository_write_cache(r, own_file(r),
+	    text_of(e, r->t, SIZE_MAX), err);
+}
+
+int
+missing_record(struct repository *r, const struct repository_names *deleted,
+    struct err *err)
+{
+	const struct borg_archive last = stored_record(r);
+	struct expected e;
+	int rc;
+
+	load(&e, r);
+	if (e.version < version_of(&last))
+		e.version = version_of(&last);
+	e.version++;
+	for (size_t i = 0; i < deleted->n; i++)
+		expected_entry(&e, deleted->v[i])->deleted = e.version;
+	expected_trim(&e, EXPECTED_STORED);
+	rc = repository_run(r,
+	    TOOL_ARGV("create", "--comment", text_of(&e, r->t, EXPECTED_STORED),
+		taskrun_text(r->t, "%s::" RECORD "%ld", r->location, e.version),
+		"-"),
+	    NULL, NULL, BORG_CREATE_MS, err);
+	if (rc == 0)
+		rc = save(&e, r, err);
+	expected_free(&e);
+	return rc;
+}
+
+void
+missing_add_old_records(struct repository_names *archives,
+    const struct repository *r)
+{
+	for (size_t i = 0; i < r->archives.n; i++)
+		if (version_of(&r->archives.v[i]) > 0)
+			repository_add_name(archives, r->t,
+			    r->archives.v[i].name);
+}
+
+void
+missing_expect_earlier(const struct repository *r, const char *id)
+{
+	struct expected e;
+
+	load(&e, r);
+	if (e.n == 0 && e.version == 0) {
+		expected_entry(&e,
+		    taskrun_text(r->t, EXPECTED_BEFORE "%s", id));
+		save(&e, r, NULL);
+	}
+	expected_free(&e);
+}
+
+/* --- The comparison --- */
+
+static bool
+is_present(const struct expected_backup *b, const struct repository *r)
+{
+	const char *limit = str_after(b->id, EXPECTED_BEFORE);
+
+	if (limit != NULL)
+		return r->nbackups > 0 && strcmp(r->backups[0].id, limit) < 0;
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (str_same(r->backups[i].id, b->id))
+			return count_parts(r, b->id) >= b->parts;
+	return false;
+}
+
+static int
+by_importance(const void *x, const void *y)
+{
+	const struct expected_backup *a = x, *b = y;
+
+	if (a->is_kept != b->is_kept)
+		return a->is_kept ? -1 : 1;
+	return strcmp(a->id, b->id);
+}
+
+/* While damage hides a newer record, another machine's deletions are unknown.
+ */
+struct missing
+missing_find(const struct repository *r)
+{
+	const struct borg_archive last = stored_record(r);
+	struct missing m = { 0 };
+	struct expected e;
+	bool is_known;
+
+	load(&e, r);
+	is_known = last.comment != NULL || version_of(&last) <= e.version;
+	m.v = arena_array(&r->t->mem, e.n + 1, sizeof *m.v);
+	for (size_t i = 0; is_known && i < e.n; i++) {
+		struct expected_backup *b = &e.v[i];
+
+		if (b->deleted != 0)
+			continue;
+		if (!is_present(b, r))
+			m.v[m.n++] = *b;
+		else if (str_begins(b->id, EXPECTED_BEFORE))
+			b->deleted =
+			    e.version + 1; /* their IDs are known now */
+	}
+	qsort(m.v, m.n, sizeof *m.v, by_importance);
+	save(&e, r, NULL);
+	expected_free(&e);
+	return m;
+}
+
+bool
+missing_has(const struct missing *m, const char *id)
+{
+	for (size_t i = 0; i < m->n; i++)
+		if (str_same(m->v[i].id, id))
+			return true;
+	return false;
+}
+
+/* --- Reports --- */
+
+static const char *
+names_of(const struct missing *m, struct taskrun *t, size_t most,
+    const char *between)
+{
+	const char *text = "";
+
+	for (size_t i = 0; i < m->n && i < most; i++) {
+		const char *limit = str_after(m->v[i].id, EXPECTED_BEFORE);
+
+		text = taskrun_text(t, "%s%s%s%s%s", text, i > 0 ? between : "",
+		    limit != NULL ? "all before " : "",
+		    limit != NULL ? limit : m->v[i].id,
+		    m->v[i].is_kept ? " (kept)" : "");
+	}
+	if (m->n <= most)
+		return text;
+	return taskrun_text(t, "%s%sand %zu more", text, between, m->n - most);
+}
+
+/* Another host may take guard over, and must find the same backups missing. If
+ * this fails, the next report tries again. */
+static void
+tell_other_machines(const struct missing *m, struct repository *r)
+{
+	const char *stored = stored_record(r).comment;
+	struct err ignored;
+
+	for (size_t i = 0; stored != NULL && i < m->n; i++)
+		if (strstr(stored, m->v[i].id) == NULL) {
+			missing_record(r, &(struct repository_names){ 0 },
+			    &ignored);
+			return;
+		}
+}
+
+const char *
+missing_report(const struct missing *m, struct repository *r)
+{
+	struct taskrun *t = r->t;
+	const char *text = taskrun_text(t, "backups have vanished from %s: %s",
+	    t->conf->nstores > 0 ? taskrun_store_name(t) : "the store",
+	    names_of(m, t, NAMED_IN_ALARM, ", "));
+
+	tell_other_machines(m, r);
+	printf(PROGRESS_VERDICT " " BACKUPSTATE_MISSING "%s\n", text);
+	return taskrun_text(t, "%s; run: xendeck backup missing %s", text,
+	    t->args.vm);
+}
+
+/* By "Rolling back a transaction" in borg's usage notes. */
+static void
+print_way_back(const struct repository *r)
+{
+	const char *id = repository_encode(r->t, r->archives.id);
+	const char *cache = borg_directory(r->t, BORG_CACHE);
+	const char *config = borg_directory(r->t, BORG_CONFIG);
+
+	printf(
+	    "Do not run borg compact: it makes the deletion final.\n"
+	    "If the store is append-only, roll the deletion back:\n"
+	    "1. On its server, lock the intruder out, and copy the "
+	    "repository.\n"
+	    "2. In its file \"transactions\", find the last number before the "
+	    "deletion.\n"
+	    "3. Remove hints.*, index.*, integrity.*, and each data/*/N above "
+	    "that number.\n"
+	    "4. On each machine that uses it, let borg forget the newer "
+	    "state:\n"
+	    "   rm -rf %s/%s\n"
+	    "   rm -f %s/security/%s/manifest-timestamp\n"
+	    "5. Run this command again. The backups made since then are gone.\n"
+	    "To give them up instead: xendeck backup missing %s --accept\n",
+	    cache != NULL ? cache : "~/.cache/borg", id,
+	    config != NULL ? config : "~/.config/borg", id, r->t->args.vm);
+}
+
+static int
+accept_loss(const struct missing *m, struct repository *r, struct err *err)
+{
+	struct repository_names ids = { 0 };
+
+	for (size_t i = 0; i < m->n; i++)
+		repository_add_name(&ids, r->t, m->v[i].id);
+	if (missing_record(r, &ids, err) != 0)
+		return -1;
+	printf("gave up the missing backups of %s: %s\n",
+	    repository_subject(r->t), names_of(m, r->t, NAMED_IN_ALARM, ", "));
+	return 0;
+}
+
+static int
+review(struct repository *r, struct err *err)
+{
+	const struct missing m = missing_find(r);
+
+	if (m.n == 0 && stored_record(r).comment == NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s is damaged; run: xendeck backup repair %s", r->location,
+		    r->t->args.vm);
+	if (m.n == 0) {
+		printf("no backup of %s is missing\n",
+		    repository_subject(r->t));
+		return 0;
+	}
+	if (r->t->args.backup.release)
+		return accept_loss(&m, r, err);
+	missing_report(&m, r);
+	printf("Missing from %s:\n  %s\n", r->location,
+	    names_of(&m, r->t, NAMED_IN_REPORT, "\n  "));
+	print_way_back(r);
+	return err_set(err, ERR_FAILED,
+	    "backups of %s are missing that xendeck did not delete",
+	    repository_subject(r->t));
+}
+
+int
+backups_step_missing(struct taskrun *t, struct err *err)
+{
+	struct repository r;
+	int rc = -1;
+
+	if (preempt_open(&r, t, err) == 0 && repository_refresh(&r, err) == 0)
+		rc = review(&r, err);
+	repository_close(&r);
+	return rc;
+}

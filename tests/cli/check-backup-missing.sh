@@ -1,0 +1,96 @@
+#!/bin/bash
+# Backups that vanish raise an alarm, unless xendeck has deleted them.
+thin_hosts=alpha
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+# shellcheck source=tests/lib/vault.sh
+. tests/lib/vault.sh
+
+configure 'backups = ( { match = "db"; every = "daily"; exclude = [ "xvdb" ];
+    keep_last = 1; keep_daily = 0; keep_weekly = 0; keep_monthly = 0; } );'
+back_up() {
+	deck 0 c backup create db
+	lacks out vanished
+	id=$(backup_id)
+}
+intrude() { BORG_BASE_DIR=$tmp/intruder borg delete --glob-archives "$1" "${2:-$repository}"; }
+
+round='the next backup notices'
+back_up
+intrude '*'
+deck 0 c backup create db
+says out "vanished from the store: $id"
+deck 6 c alarms
+deck 0 c protection
+says out 'xendeck backup missing db'
+deck 0 c backup missing db --accept --yes
+deck 0 c alarms
+
+exhaustive || exit 0
+
+round='each machine prunes what the other has seen'
+elsewhere back_up
+elsewhere deck 0 c backup prune --yes
+says out 'pruned 1 '
+back_up
+deck 0 c backup prune --yes
+elsewhere deck 0 c backup missing db
+[ "$(borg list --short -a 'expected.*' "$repository" | wc -l)" = 1 ] || fail 'old records stay'
+
+round="another machine's pruning hides no deletion"
+back_up
+intrude "$id.*"
+victim=$id
+elsewhere back_up
+elsewhere deck 0 c backup prune --yes
+deck 1 c backup prune --yes
+says err "nothing is deleted.*: $victim;"
+elsewhere deck 0 c backup missing db --accept --yes
+says out "gave up.*$victim"
+deck 0 c backup missing db
+deck 0 c alarms
+
+round='disks take turns'
+swap() { mv "$tmp/store" "$tmp/$1" && mv "$tmp/$2" "$tmp/store"; }
+mkdir "$tmp/b"
+swap a b
+rm -r "$XDG_STATE_HOME/xendeck/backup-cache" # as the error advises for a new store
+back_up
+victim=$id
+swap b a
+back_up
+intrude '*.xvda' "$tmp/b/c/db"
+swap a b
+deck 1 c backup verify db
+says err "vanished from the store: $victim;"
+swap b a
+back_up
+deck 6 c alarms
+
+round='the rollback of an append-only store'
+use_vault --append-only
+deck 0 c backup keep db
+good=$(awk 'END { print $2 + 0 }' "$repository/transactions")
+intrude '*' "ssh://vault$repository"
+deck 1 c backup verify
+deck 6 c alarms
+says out "vanished from the store: $id \(kept\), "
+deck 1 c backup missing db
+forget=$(grep '^ *rm ' "$tmp/err")
+rm "$repository"/{hints,index,integrity}.*
+for segment in "$repository"/data/*/*; do
+	[ "${segment##*/}" -le "$good" ] || rm "$segment"
+done
+deck 1 c backup missing db
+says err 'was rolled back'
+sh -ec "$forget"
+deck 0 c backup missing db
+back_up
+deck 0 c alarms
+
+round='guard has moved to a host that has only the journal'
+intrude '*'
+rm -r "$XDG_STATE_HOME/xendeck/backup-cache"
+deck 0 c backup create db
+says out 'vanished from the store: all before 2'
+exit $bad
