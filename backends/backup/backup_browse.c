@@ -10,6 +10,8 @@
 #include "backends/backup/fileaccess.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
+#include "core/base/str.h"
+#include "core/config/confstore.h"
 
 #define BEGIN "xendeck-begin"
 #define END   "xendeck-end"
@@ -82,21 +84,44 @@ split_command(struct taskrun *t, const char *s)
 	return argv;
 }
 
-/* For "[USER@]HOST[:PORT]", as borg passes it to ssh. */
-static char **
-add_login(char **argv, char *login)
+const char *
+backup_browse_folder(struct taskrun *t)
 {
-	char *colon = strrchr(login, ':'), *end = login;
+	struct confstore_url u;
 
-	if (colon != NULL && strchr(colon, ']') == NULL) {
-		*colon = '\0';
-		argv = argvcopy_add(argvcopy_add(argv, "-p"), colon + 1);
-	}
-	for (const char *s = login; *s != '\0'; s++)
-		if (*s != '[' && *s != ']')
-			*end++ = *s;
-	*end = '\0';
-	return argvcopy_add(argv, login);
+	/* Braces are borg's placeholders, and a quote would end ours. */
+	if (!confstore_read_url(&u, taskrun_store(t)) ||
+	    strpbrk(taskrun_store(t), "{'") != NULL || u.user[0] == '-' ||
+	    u.server[0] == '-')
+		return NULL;
+	u.path = taskrun_text(t, "%s/", u.path);
+	/* Both of these begin at the home directory. */
+	if (str_begins(u.path, "/./") || str_begins(u.path, "/~/"))
+		return taskrun_text(t, "./%s", u.path + 3);
+	return u.path;
+}
+
+int
+backup_browse_log_in(struct tool *ssh, struct taskrun *t, const char *command,
+    struct err *err)
+{
+	char **argv = split_command(t, borg_rsh());
+	struct confstore_url u;
+	int rc;
+
+	confstore_read_url(&u, taskrun_store(t));
+	if (u.port != 0)
+		argv = argvcopy_add(argvcopy_add(argv, "-p"),
+		    taskrun_decimal(t, u.port));
+	argv = argvcopy_add(argv,
+	    taskrun_text(t, "%s%s%s", u.user, u.user[0] != '\0' ? "@" : "",
+		u.server));
+	argv = argvcopy_add(argv, command);
+	rc = tool_start(ssh, "the backup store is unreachable",
+	    (const char *const *)argv, SPAWN_PIPES, err);
+	ssh->stall_ms = BROWSE_MS;
+	argvcopy_free(argv);
+	return rc;
 }
 
 static void
@@ -134,23 +159,20 @@ is_denial(const char *errors)
 }
 
 static int
-browse_remote(struct browsed *found, struct taskrun *t, char *login,
-    const char *path, struct err *err)
+browse_remote(struct browsed *found, struct taskrun *t, const char *path,
+    struct err *err)
 {
-	char **argv = add_login(split_command(t, borg_rsh()), login);
 	struct tool ssh;
 	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc;
 
-	argv = argvcopy_add(argv,
+	rc = backup_browse_log_in(&ssh, t,
 	    taskrun_text(t,
 		"env LC_ALL=C ls -- '%s' >/dev/null; echo " BEGIN
 		"; cd '%s' && ls -d -- */config && ls -d -- */index.*; "
 		"echo " END,
-		path, path));
-	rc = tool_start(&ssh, "the backup store is unreachable",
-	    (const char *const *)argv, SPAWN_PIPES, err);
-	ssh.stall_ms = BROWSE_MS;
+		path, path),
+	    err);
 	if (rc == 0 && tool_finish(&ssh, &out, err) != 0 &&
 	    (ssh.status < 0 || ssh.status == SSH_FAILED))
 		rc = -1;
@@ -162,7 +184,6 @@ browse_remote(struct browsed *found, struct taskrun *t, char *login,
 		take_answer(found, t, out.p);
 	buf_free(&out);
 	tool_free(&ssh);
-	argvcopy_free(argv);
 	return rc;
 }
 
@@ -171,24 +192,14 @@ backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
     struct err *err)
 {
 	const char *top = taskrun_text(t, "%s/%s", taskrun_store(t), cluster);
-	const char *login, *path;
+	const char *folder = backup_browse_folder(t);
 
 	if (top[0] == '/')
 		return browse_local(found, t, top, err);
-	/* Braces are borg's placeholders, and a quote would end ours. */
-	if (strncmp(top, "ssh://", 6) != 0 || strpbrk(top, "{'") != NULL)
+	if (folder == NULL)
 		return 0;
-	login = top + 6;
-	path = login + strcspn(login, "/");
-	if (login[0] == '-' || path == login)
-		return 0;
-	/* Both of these begin at the home directory. */
-	if (strncmp(path, "/./", 3) == 0 || strncmp(path, "/~/", 3) == 0)
-		top = taskrun_text(t, "./%s", path + 3);
-	else
-		top = path;
-	return browse_remote(found, t,
-	    arena_strndup(&t->mem, login, (size_t)(path - login)), top, err);
+	return browse_remote(found, t, taskrun_text(t, "%s%s", folder, cluster),
+	    err);
 }
 
 const char *

@@ -17,4 +17,13 @@ int backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
  */
 const char *backup_browse_state(const struct browsed *found, const char *vm);
 
+/* A remote store's folder for its server's shell, with a slash at the end and
+ * no quote in it. NULL: the store is local, or only borg can read its location.
+ */
+const char *backup_browse_folder(struct taskrun *t);
+/* Starts a shell command on that server, with borg's login. A restricted login
+ * ignores the command. Call tool_free in any case. */
+int backup_browse_log_in(struct tool *ssh, struct taskrun *t,
+    const char *command, struct err *err);
+
 #endif

@@ -12,6 +12,7 @@
 #include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
+#include "backends/backup/storeprobe.h"
 #include "backends/pool/bootfile.h"
 #include "backends/pool/hostcall.h"
 #include "core/base/str.h"
@@ -109,7 +110,9 @@ prepare(struct repository *r, struct err *err)
 		return 0;
 	if (r->fault == BORG_LOCKED)
 		puts(PROGRESS_VERDICT " " BACKUPSTATE_LOCKED);
-	return -1;
+	if (r->location[0] == '/' && storeprobe_is_short(r->t))
+		storeprobe_report(r->t);
+	return storeprobe_report_failure(r->t, err);
 }
 
 /* The file "empty" spares a first backup a second listing. */
@@ -155,12 +158,25 @@ backups_step_check(struct taskrun *t, struct err *err)
 	return -1;
 }
 
+/* A scheduled backup prunes at its end, which it would never reach in a full
+ * store. That later step reports any error. */
+static void
+prune_first(struct taskrun *t)
+{
+	struct err ignored;
+
+	if (t->args.backup.keep[0] != '\0' &&
+	    (t->args.backup.was_short || storeprobe_is_short(t)))
+		backups_step_prune(t, &ignored);
+}
+
 int
 backups_step_open(struct taskrun *t, struct err *err)
 {
 	struct repository r;
 	int rc = -1;
 
+	prune_first(t);
 	if (open_for_backup(&r, t, err) == 0 &&
 	    (unlink(repository_cache_file(&r, "empty")) == 0 ||
 		prepare(&r, err) == 0) &&
@@ -168,7 +184,7 @@ backups_step_open(struct taskrun *t, struct err *err)
 	    note_id(&r, err) == 0)
 		rc = store_boot_files(&r, err);
 	repository_close(&r);
-	return rc;
+	return rc == 0 ? 0 : storeprobe_report_failure(t, err);
 }
 
 /* The note "backup KEY"; NULL and why. */
@@ -395,7 +411,7 @@ backups_step_store(struct taskrun *t, struct err *err)
 	if (rc != 0 && tool_check_cancel(NULL) == 0 &&
 	    snapshots_check(t, &cause) != 0)
 		*err = cause;
-	return rc;
+	return rc == 0 ? 0 : storeprobe_report_failure(t, err);
 }
 
 static int
@@ -562,6 +578,9 @@ finish(struct repository *r, const char *id, const char *manifest)
 	if (catalog_update(t, r->nbackups == 1, &why) != 0)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",
 		    remark, why.msg);
+	/* A first backup has many logins already; its pruning measures. */
+	if (r->location[0] == '/' || r->nbackups > 1)
+		storeprobe_report(t);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
 	    is_partial(manifest) ? "partial " : "", id, repository_subject(t),
 	    t->args.backup.consistency, remark);

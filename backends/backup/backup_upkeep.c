@@ -11,6 +11,7 @@
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/repository.h"
+#include "backends/backup/storeprobe.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
 #include "core/storage/backup.h"
@@ -285,6 +286,7 @@ backups_step_prune(struct taskrun *t, struct err *err)
 	if (spare_foreign(&ids, &r, err) != 0 ||
 	    delete_backups(&r, &ids, err) != 0)
 		goto out;
+	storeprobe_report(t);
 	printf("pruned %zu of the backups of %s", ids.n, repository_subject(t));
 	if (expired > ids.n)
 		printf("; kept %zu, because another VM had that name: use "
@@ -309,6 +311,8 @@ backups_step_forget(struct taskrun *t, struct err *err)
 	if (repository_open(&r, t, false, err) == 0 &&
 	    repository_refresh(&r, err) == 0)
 		rc = delete_backups(&r, &ids, err);
+	if (rc == 0)
+		storeprobe_report(t);
 	if (rc == 0)
 		printf("backup %s of %s is deleted\n", id,
 		    repository_subject(t));

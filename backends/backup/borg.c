@@ -207,7 +207,8 @@ fault_of(const char *id, const char *message)
 	    strstr(message, "has damaged (all-zero) chunks") != NULL ||
 	    strstr(message, "Size inconsistency detected") != NULL)
 		return BORG_DAMAGED;
-	if (strstr(id, "InsufficientFreeSpaceError") != NULL)
+	if (strstr(id, "InsufficientFreeSpaceError") != NULL ||
+	    strstr(id, "StorageQuotaExceeded") != NULL)
 		return BORG_FULL;
 	return BORG_OTHER;
 }
@@ -318,6 +319,10 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 	else
 		err_set(err, ERR_FAILED, "borg: %s",
 		    c.error[0] != '\0' ? c.error : c.warning);
+	if (c.fault == BORG_FULL ||
+	    strstr(tool->errors.p, "No space left on device") != NULL ||
+	    strstr(tool->errors.p, "Disk quota exceeded") != NULL)
+		err_because(err, BECAUSE_STORE_FULL);
 	return true;
 }
 

@@ -70,6 +70,32 @@ find_mount(char out[PATH_MAX], const char *table, const char *store,
 	endmntent(f);
 }
 
+/* A later line of the table covers the earlier ones. */
+void
+storemount_find(struct storemount *out, const char *store)
+{
+	FILE *f = setmntent("/proc/self/mounts", "re");
+	char real[PATH_MAX];
+
+	*out = (struct storemount){ .is_local = true };
+	resolve(real, store);
+	for (struct mntent *e; f != NULL && (e = getmntent(f)) != NULL;) {
+		if (!is_within(real, e->mnt_dir))
+			continue;
+		*out = (struct storemount){
+			.is_local = globs_match(
+			    "ext? xfs btrfs zfs f2fs jfs *fat ntfs* fuseblk",
+			    e->mnt_type)
+		};
+		if (globs_match("nfs nfs4", e->mnt_type))
+			snprintf(out->export, sizeof out->export,
+			    "%.255s%.255s", e->mnt_fsname,
+			    real + strlen(e->mnt_dir));
+	}
+	if (f != NULL)
+		endmntent(f);
+}
+
 static bool
 is_empty(const char *directory)
 {

@@ -34,6 +34,7 @@ enum alarm_kind {
 	ALARM_HA_TROUBLE,   /* guard cannot resolve something on the host */
 	ALARM_HA_HOLD,      /* raised on the cluster's first host */
 	ALARM_BACKUP,       /* failed or overdue */
+	ALARM_STORE,        /* short of space; on the cluster's first host */
 	ALARM_REPLICA,      /* failed or late */
 	ALARM_UNFINISHED,   /* a storage job; on its cluster's first host */
 	ALARM_MONITORING,   /* stale results, or database trouble */

@@ -13,6 +13,7 @@
 #include "core/model/model_twin.h"
 #include "core/model/notice.h"
 #include "core/model/room.h"
+#include "core/model/storestate.h"
 #include "core/base/utf8.h"
 #include "core/model/wanted.h"
 
@@ -303,6 +304,20 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 }
 
 static void
+judge_stores(struct alarms *a, const struct model *m, const struct host *h)
+{
+	const struct confstore_list all = confstore_all(a->conf);
+	char why[NOTICE_TEXT];
+
+	for (size_t i = 0; i < all.n; i++)
+		if (storestate_warning(why, m, h->cluster, all.v[i]) != NULL)
+			alarms_note(a, &(struct finding){ .kind = ALARM_STORE,
+			    .level = NOTE_WARNING, .host = h, .why = why,
+			    .item = all.v[i], .since = a->now, .value = -1,
+			    .limit = -1, .truth = TRUTH_YES });
+}
+
+static void
 judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
     enum notice_kind kind)
 {
@@ -353,6 +368,7 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 		judge_left_down(a, m, h);
 		judge_unfinished(a, m, h, NOTICE_UNFINISHED);
 		judge_unfinished(a, m, h, NOTICE_LOST_JOBS);
+		judge_stores(a, m, h);
 	}
 	if (n != NULL)
 		note_text(a, ALARM_HA_TROUBLE, NOTE_ALARM, h, n->text);
@@ -471,6 +487,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 	case ALARM_HEALTH:
 	case ALARM_DEGRADED:
 	case ALARM_BACKUP:
+	case ALARM_STORE:
 	case ALARM_REPLICA:
 	case ALARM_SNAPSHOT:
 	case ALARM_HA_UNARMED:

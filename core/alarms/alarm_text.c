@@ -31,6 +31,7 @@ static const struct {
 	[ALARM_HEALTH] = { "health-critical", "HEALTH" },
 	[ALARM_DEGRADED] = { "health-warning", "DEGRADED" },
 	[ALARM_BACKUP] = { "backup", "BACKUP" },
+	[ALARM_STORE] = { "backup-space", "BACKUP SPACE" },
 	[ALARM_REPLICA] = { "replica", "REPLICA" },
 	[ALARM_SNAPSHOT] = { "snapshot", "SNAPSHOT" },
 	[ALARM_MONITORING] = { "monitoring", "MONITORING" },
@@ -129,6 +130,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_HA_TROUBLE:
 	case ALARM_HA_HOLD:
 	case ALARM_UNFINISHED:
+	case ALARM_STORE:
 	case ALARM_MONITORING:
 		snprintf(out, size, "%s", why);
 		return;

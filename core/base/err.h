@@ -24,6 +24,7 @@ enum err_reason {
 	BECAUSE_DRBD_UNSYNCED,
 	BECAUSE_POOL_UNUSABLE,     /* it is full, or has failed */
 	BECAUSE_SOURCE_UNREADABLE, /* the disk that is being copied */
+	BECAUSE_STORE_FULL,
 };
 
 struct err {

@@ -2,6 +2,7 @@
 #include "core/config/confstore.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -21,28 +22,38 @@ confstore_is_location(const char *text)
 	return text[0] == '/' || strncmp(text, "ssh://", 6) == 0;
 }
 
-/* s follows "ssh://". Returns what follows [USER@]HOST[:PORT]; NULL without
- * one. */
-static const char *
-skip_server(const char *s)
+bool
+confstore_read_url(struct confstore_url *u, const char *location)
 {
-	size_t n = strcspn(s, "@:/");
+	const char *s = location != NULL ? str_after(location, "ssh://") : NULL;
+	size_t n;
 
-	if (n > 0 && s[n] == '@')
+	*u = (struct confstore_url){ .path = "" };
+	if (s == NULL)
+		return false;
+	if ((n = strcspn(s, "@:/")) > 0 && s[n] == '@') {
+		snprintf(u->user, sizeof u->user, "%.*s", (int)n, s);
 		s += n + 1;
+	}
 	if (*s == '[') {
 		n = strspn(s + 1, "0123456789abcdefABCDEF:.");
 		if (n == 0 || s[n + 1] != ']')
-			return NULL;
+			return false;
+		snprintf(u->server, sizeof u->server, "%.*s", (int)n, s + 1);
 		s += n + 2;
 	} else {
 		n = strcspn(s, ":/");
 		if (n == 0 || s[0] == '@' || s[n - 1] == ']')
-			return NULL;
+			return false;
+		snprintf(u->server, sizeof u->server, "%.*s", (int)n, s);
 		s += n;
 	}
-	n = *s == ':' ? strspn(s + 1, "0123456789") : 0;
-	return n > 0 ? s + 1 + n : s;
+	if (*s == ':' && (n = strspn(s + 1, "0123456789")) > 0) {
+		u->port = strtol(s + 1, NULL, 10);
+		s += 1 + n;
+	}
+	u->path = s;
+	return *s == '/' || *s == '\0';
 }
 
 /* borg fills these in, and refuses any other: see borg help placeholders. */
@@ -77,13 +88,14 @@ has_unknown_placeholder(const char *s)
 static const char *
 fault_of_location(const char *text)
 {
-	const char *server = str_after(text, "ssh://");
-	const char *path = server != NULL ? skip_server(server) : text;
+	struct confstore_url u;
+	bool is_url = confstore_read_url(&u, text);
+	const char *path = is_url ? u.path : text;
 
-	if (path == NULL || (*path != '/' && *path != '\0'))
+	if (!is_url && text[0] != '/')
 		return "expected ssh://USER@HOST/PATH or "
 		       "ssh://USER@HOST:PORT/PATH";
-	if (server == NULL && str_begins(path, "//") &&
+	if (!is_url && str_begins(path, "//") &&
 	    path[strspn(path, "/")] != '\0')
 		return "mount a network share, and give its directory";
 	if (strstr(path, "::") != NULL)

@@ -23,6 +23,16 @@ struct confstore_list {
 	size_t n;
 };
 
+/* The parts of ssh://USER@SERVER:PORT/PATH. */
+struct confstore_url {
+	char user[256], server[256]; /* "": none */
+	long port;                   /* 0: none */
+	const char *path;            /* in the location */
+};
+
+/* False for a folder, NULL, or a URL that borg would refuse. */
+bool confstore_read_url(struct confstore_url *u, const char *location);
+
 bool confstore_is_main(const char *store);
 bool confstore_is_location(const char *text);
 /* NULL for the main store too. */

@@ -272,6 +272,9 @@ check_backup(struct doctor *d, const struct vm *vm)
 	static const struct fault none = { TOPIC_BACKUPS, GRADE_HINT,
 		"`xendeck protection` names them, and `xendeck protect VM "
 		"--backup daily` adds one." };
+	static const struct fault near = { TOPIC_BACKUPS, GRADE_HINT,
+		"`xendeck protection` names them. Add a store on another "
+		"machine with `xendeck config store`." };
 	const struct conf *conf = model_conf(d->m);
 	const char *cluster = conf->clusters[vm->cluster].name;
 	char why[NOTICE_TEXT];
@@ -283,6 +286,13 @@ check_backup(struct doctor *d, const struct vm *vm)
 	findings_check(&d->found,
 	    conf_find_backup(conf, vm->cluster, vm->name) == NULL, &none,
 	    cluster, "Cluster %s has VMs without a backup rule.", cluster);
+	verdict_backup(&g, d->m, vm);
+	findings_check(&d->found,
+	    g.kind == GAP_STORE_AT_HOME || g.kind == GAP_STORE_BESIDE, &near,
+	    cluster,
+	    "Cluster %s has VMs whose only backups are on their own host or "
+	    "share.",
+	    cluster);
 }
 
 void

@@ -40,6 +40,7 @@ struct status_line {
 struct status {
 	const struct model *m;
 	const struct alarms *alarms; /* NULL: they are unknown */
+	const char *passphrase;      /* as in struct sheet */
 	bool has_journal;
 	bool has_old_ha;   /* it needs another ha enable */
 	bool is_monitored; /* a guard runs, if only with --monitor-only */

@@ -9,6 +9,7 @@
 #include "core/model/mirror.h"
 #include "core/model/wanted.h"
 #include "core/protect/verdict.h"
+#include "core/restore/sheet.h"
 
 static void
 join_gap(struct status *s, struct status_group *group, const struct gap *g)
@@ -115,6 +116,29 @@ status_judge_vms(struct status *s)
 
 /* --- Whether they are protected --- */
 
+/* One command makes the sheets of all clusters. The demo could not keep one. */
+static void
+judge_sheet(struct status *s)
+{
+	const struct conf *conf = model_conf(s->m);
+
+	for (uint32_t i = 0; !conf->simulated && i < conf->nclusters; i++) {
+		enum sheet_state state = sheet_state(&(struct sheet){
+		    s->m, i, .passphrase = s->passphrase });
+
+		if (state == SHEET_NEEDLESS || state == SHEET_CURRENT)
+			continue;
+		status_add(s, GRADE_HINT, "no-sheet", "",
+		    STATUS_REMEDY(MAKE_SHEET), "%s",
+		    state == SHEET_MISSING ?
+			"no emergency sheet says how to restore after a fire" :
+			"a store or the passphrase has changed since the last "
+			"emergency sheet")
+		    ->count = 0;
+		return;
+	}
+}
+
 void
 status_judge_protection(struct status *s)
 {
@@ -152,4 +176,5 @@ status_judge_protection(struct status *s)
 		status_add_doubts(s);
 	if (!status_has_line(s))
 		status_add_ok(s, good, "%zu of %zu VMs protected", good, good);
+	judge_sheet(s);
 }

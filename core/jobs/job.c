@@ -46,6 +46,7 @@ free_step(struct job_step *s)
 	x_free(s->outcome);
 	x_free(s->verdict);
 	x_free(s->warning);
+	x_free(s->store);
 	x_free(s->awaits);
 }
 

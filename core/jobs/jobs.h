@@ -54,6 +54,7 @@ struct job_step {
 	int status;            /* of the command; -1: none */
 	char *words;           /* the end of what it printed, clean; or NULL */
 	char *outcome;         /* one sentence when it is over; or NULL */
+	char *store;           /* its report of a backup store; or NULL */
 	char *verdict, *warning; /* fields of its result, as in progress.h; or
 	                        * NULL. They are stored as notices. */
 	char *awaits;          /* WAITING: why it has not begun for a while;

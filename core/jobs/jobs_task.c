@@ -9,6 +9,7 @@
 #include "core/commands/unfinished.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/notice.h"
+#include "core/model/storestate.h"
 
 /* Its steps: from first to before end, the recovery from `recovery` on. */
 struct extent {
@@ -179,6 +180,20 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 			takes ? model_wall_ms(m) + NOTICE_LASTING_MS : 0 });
 }
 
+static void
+put_store_notice(const struct job_step *s, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct request *r = &s->plan.req;
+	char store[TASK_VALUE];
+
+	if (s->store == NULL || r->cluster >= model_conf(m)->nclusters)
+		return;
+	STEP_NAME(store, r->body, backup.store);
+	storestate_put(m, r->cluster, store[0] != '\0' ? store : CONFSTORE_MAIN,
+	    s->store, to);
+}
+
 void
 jobs_task_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to)
@@ -192,6 +207,7 @@ jobs_task_notices(const struct job_effect *e, const struct model *m,
 		jobs_backup_result(e->job, e->step, m, to);
 	jobs_backup_progress(e, m, to);
 	put_snapshot_notice(&e->job->steps[e->step], m, to);
+	put_store_notice(&e->job->steps[e->step], m, to);
 }
 
 void

@@ -14,10 +14,10 @@ enum notice_kind {
 	NOTICE_FENCED,  /* of a host: the fence action that proved it off */
 	NOTICE_STOPPED, /* of a VM: a text below, or its host's boot id */
 	NOTICE_DOWN,    /* of a host: why it runs no VM; see notice_is_down */
-	NOTICE_DISTRUSTED, /* of a host: its device said off while it ran */
+	NOTICE_DISTRUSTED,  /* of a host: its device said off while it ran */
 	NOTICE_UNFENCEABLE, /* of a lost host: no device can prove it off */
-	NOTICE_PINGED,     /* of "WITNESS\tADDRESS": that ping has worked */
-	NOTICE_FORECAST,   /* of a host: what guard would do if it failed now */
+	NOTICE_PINGED,      /* of "WITNESS\tADDRESS": that ping has worked */
+	NOTICE_FORECAST, /* of a host: what guard would do if it failed now */
 	NOTICE_UNEXPLAINED, /* of a VM: why it is unknown whether it crashed */
 	NOTICE_LEFT_DOWN,   /* of a VM: why guard does not start it */
 	NOTICE_LOST_JOBS,   /* what a move of guard has left undone */
@@ -56,6 +56,8 @@ enum notice_kind {
 	NOTICE_BACKUP_LOCKED,  /* the attempt of that time met a lock */
 	NOTICE_BACKUP_DAMAGED, /* the evidence that calls for a repair */
 	NOTICE_BACKUP_MISSING, /* the backups that have vanished */
+	NOTICE_STORE,          /* core/model/storestate.h */
+	NOTICE_SHEET,          /* of the cluster: core/restore/sheet.h */
 	NOTICE_POOL,           /* of a host: core/model/poolfill.h */
 	/* See core/alarms/incident.h. */
 	NOTICE_INCIDENT,     /* of its ID */

@@ -8,6 +8,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_GUARD] = { "guard", ABOUT_CLUSTER, RENEWED, .shared = true },
 	[NOTICE_GUARD_FILE] = { "guard-file", ABOUT_CLUSTER, LASTING,
 	    .shared = true },
+	[NOTICE_SHEET] = { "sheet", ABOUT_CLUSTER, LASTING, .shared = true },
 	[NOTICE_SENDER] = { "sender", ABOUT_CLUSTER, LASTING },
 	[NOTICE_HOLD] = { "hold", ABOUT_CLUSTER, .decision = true },
 
@@ -105,6 +106,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_INCIDENT_ACK] = { "incident-ack", ABOUT_OTHER, LASTING,
 	    .shared = true },
 	[NOTICE_SENT] = { "sent", ABOUT_OTHER, LASTING, .verbatim = true },
+	[NOTICE_STORE] = { "store", ABOUT_OTHER, LASTING, .shared = true },
 	[NOTICE_FULL] = { "full", ABOUT_OTHER, .shared = true },
 	[NOTICE_DECIDED] = { "decided", ABOUT_OTHER, NOTICE_DECIDED_MS },
 };

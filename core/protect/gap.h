@@ -36,6 +36,7 @@ enum gap_kind {
 	GAP_ATTACHED_DISK,
 	GAP_BOOT_FILE,
 	GAP_STORE_AT_HOME,
+	GAP_STORE_BESIDE,
 
 	/* Failover */
 	GAP_LEFT_DOWN,

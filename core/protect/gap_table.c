@@ -69,6 +69,10 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	    "its only backup store is on its own host; add another with "
 	    "protect --store",
 	    REMEDY_ADD_STORE, .alarm = GAP_ALARM_PROTECTION },
+	[GAP_STORE_BESIDE] = { "store-beside-disks", "local store",
+	    "its only backup store is on the share that has its disks; add "
+	    "another with protect --store",
+	    REMEDY_ADD_STORE, .alarm = GAP_ALARM_PROTECTION },
 
 	[GAP_LEFT_DOWN] = { "left-down", "down", "it is down after a failure",
 	    REMEDY_START, .alarm = GAP_ALARM_OTHER },

@@ -98,6 +98,11 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_ADD_STORE] = { REMEDY_IS_MANUAL, .words = "",
 	    .note = "Add a store on another machine with: xendeck protect %Q "
 		    "--store STORES" },
+	[REMEDY_FREE_STORE] = { REMEDY_IS_MANUAL, .words = "backup prune",
+	    .note = "Enlarge the store, or keep fewer backups. An append-only "
+		    "store also needs borg compact on its server" },
+	[REMEDY_MAKE_SHEET] = { REMEDY_IS_MANUAL, .words = "backup sheet",
+	    .note = "Print the sheet, and keep it in another building" },
 	[REMEDY_PROTECT_ALL] = { REMEDY_IS_COMMAND, .words = "protect --all" },
 	[REMEDY_SHOW_GAPS] = { REMEDY_IS_REPORT, .words = "protection --gaps" },
 

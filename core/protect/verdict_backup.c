@@ -5,6 +5,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/hostneeds.h"
 #include "core/model/lost.h"
+#include "core/model/storestate.h"
 #include "core/protect/verdict_priv.h"
 
 static const struct conf_backup *
@@ -94,6 +95,18 @@ open_damage(struct gap *g, const struct notice *evidence, const struct model *m)
 }
 
 static void
+open_failure(struct gap *g, const struct notice *tried, const char *store,
+    const struct model *m)
+{
+	const struct storestate s = storestate_of(m, g->vm->cluster, store);
+
+	if (gap_open(g, GAP_BACKUP_FAILED, absent_host(m, g->vm, store),
+		tried->text, m) &&
+	    g->away == NULL && s.is_short && s.free_kb == 0)
+		g->remedy.id = REMEDY_FREE_STORE;
+}
+
+static void
 judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
     const struct model *m)
 {
@@ -115,8 +128,7 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 	else if (damaged != NULL)
 		open_damage(g, damaged, m);
 	else if (is_failure(tried))
-		gap_open(g, GAP_BACKUP_FAILED, absent_host(m, vm, store),
-		    tried->text, m);
+		open_failure(g, tried, store, m);
 	else if (is_failure(verified))
 		gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, verified->text, m);
 	else if (rule != NULL &&
@@ -209,6 +221,25 @@ judge_places(struct gap *g, const struct confstore_list *stores,
 			backupstate_place(model_conf(m), stores->v[i])))
 			gap_open(g, GAP_STORE_CHANGED, MODEL_NONE, NULL, m);
 	}
+}
+
+/* One store must outlive the VM's host and its disks. A single host may have
+ * no other machine, so there it raises no alarm. */
+static void
+judge_distance(struct gap *g, const struct confstore_list *stores,
+    uint32_t host, const struct model *m)
+{
+	enum gap_kind kind = GAP_STORE_AT_HOME;
+
+	for (size_t i = 0; i < stores->n; i++) {
+		if (storestate_host(m, g->vm->cluster, stores->v[i]) == host)
+			continue;
+		if (!storestate_is_beside(m, g->vm, host, stores->v[i]))
+			return;
+		kind = GAP_STORE_BESIDE;
+	}
+	if (gap_open(g, kind, host, NULL, m) && model_conf(m)->nhosts == 1)
+		g->level = GAP_IS_UNASKED;
 }
 
 static void
@@ -307,11 +338,8 @@ verdict_backup(struct gap *g, const struct model *m, const struct vm *vm)
 		judge_needs(g, rule, host, m);
 		if (vm->ncopies > 0)
 			judge_attached(g, rule->exclude, m, vm);
-		if (stores.n == 1 && host < conf->nhosts &&
-		    confstore_host(conf, stores.v[0]) == host &&
-		    gap_open(g, GAP_STORE_AT_HOME, host, NULL, m) &&
-		    conf->nhosts == 1)
-			g->level = GAP_IS_UNASKED;
+		if (host < conf->nhosts)
+			judge_distance(g, &stores, host, m);
 	}
 	if (g->kind != GAP_NONE && lost_is(m, vm))
 		g->remedy.id = REMEDY_NONE;

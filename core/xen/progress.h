@@ -15,6 +15,7 @@ enum {
 /* A step prints the fields of its result ahead of its sentence, a line each. */
 #define PROGRESS_VERDICT "xendeck-verdict:"
 #define PROGRESS_WARNING "xendeck-warning:"
+#define PROGRESS_STORE "xendeck-store:"
 
 struct progress {
 	int pm;         /* per mille of this round; -1: unknown */
@@ -27,6 +28,7 @@ struct progress {
 	char waits[PROGRESS_LINE]; /* why a task stands still; or "" */
 	char verdict[PROGRESS_LINE]; /* as NOTICE_VERDICT stores it; or "" */
 	char warning[PROGRESS_LINE]; /* why a whole backup needs an alarm; or "" */
+	char store[PROGRESS_LINE]; /* core/model/storestate.h; or "" */
 	char line[PROGRESS_LINE];
 	size_t nline;
 	char words[PROGRESS_WORDS + 1]; /* whole lines of clean text */

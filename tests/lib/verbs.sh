@@ -33,6 +33,7 @@ enter_scratch "$tmp/.top"
 . tests/lib/demo.sh
 export HOME=$tmp XDG_CONFIG_HOME=$tmp/none XDG_STATE_HOME=$tmp/state TZ=UTC
 export SSH_AUTH_SOCK=''
+export XENDECK_STORE_PERCENT=101 # however full this machine's disk is
 # Applies only if all hosts are simulated.
 export XENDECK_SIM_SPEED=${XENDECK_SIM_SPEED:-50}
 # libssh2 1.10 forgets memory when a connection fails half way.

@@ -27,6 +27,7 @@
 #include "core/hosts/leaving.h"
 #include "core/model/backupstate.h"
 #include "tui/session/harevision.h"
+#include "tui/session/passphrase.h"
 #include "tui/session/settings_files.h"
 
 enum { FOLLOW_MS = 1000 };
@@ -155,14 +156,15 @@ warn_of_risks(struct verb_result *out, const char *changes)
 		{ "match",
 		    "The VMs that it no longer matches lose this rule.\n" },
 		{ "backup_store",
-		    "The existing backups stay in the old store.\n" },
+		    "Any existing backups stay in the old store.\n" },
 		{ "stores",
 		    "The backups in a store that is no longer named stay "
 		    "there.\n" },
 		{ "exclude",
 		    "The data of an excluded disk is in no new backup.\n" },
 		{ "*passphrase*",
-		    "The existing backups need the old passphrase.\n"
+		    "Encrypted backups open only with the passphrase that they "
+		    "were made with.\n"
 		    "Unencrypted repositories stay so, also for new "
 		    "backups.\n" },
 		{ "read_only",
@@ -278,6 +280,8 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 	changes = all.p;
 	if (rc == 0)
 		rc = confstore_check_new(conf, &d.conf, err);
+	if (rc == 0)
+		rc = passphrase_review(out, conf, &d.conf, err);
 	if (rc == 0)
 		rc = harevision_check(conf, changes, err);
 	if (rc == 0 && keeps_nodes)

@@ -662,6 +662,23 @@ work_add(struct work *w, const struct plan *p)
 	return jobs_add(w->jobs, p, w->operator, loop_now(), loop_wall_ms());
 }
 
+int
+work_await_noted(struct work *w, struct err *err)
+{
+	enum { WAIT_MS = 15000 };
+	const struct mono end = mono_add_ms(loop_now(), WAIT_MS);
+
+	while (!work_noted(w) && work_failure(w) == NULL &&
+	    mono_before(loop_now(), end))
+		session_turn(w->s, end);
+	if (work_failure(w) != NULL)
+		return err_set(err, ERR_FAILED, "%s", work_failure(w));
+	if (!work_noted(w))
+		return err_set(err, ERR_FAILED,
+		    "the journal did not record it in time; try again");
+	return 0;
+}
+
 void
 work_cancel(struct work *w, uint64_t job)
 {

@@ -109,6 +109,8 @@ void work_keep_alarm(struct work *w, const struct alarm_record *r);
  * then, it could not be written. */
 void work_maintain(struct work *w, uint32_t host, bool empty, const char *why);
 bool work_noted(const struct work *w);
+/* Turns the session until then. */
+int work_await_noted(struct work *w, struct err *err);
 
 /* For who leaves when a job is over: turns the session until the hosts have been
  * told to forget what they kept of it, for two seconds at most. */

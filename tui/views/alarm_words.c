@@ -52,6 +52,8 @@ static const char *const advice[ALARM_NKINDS] = {
 	    "End it with :ha resume.",
 	[ALARM_UNFINISHED] = "A storage job could not clean up. When its hosts "
 	    "answer, run :volume repair.",
+	[ALARM_STORE] = "Backups fail once the store is full. Each backup and "
+	    "each pruning measures its space again.",
 	[ALARM_MONITORING] = "Check the xendeck-guard service and the history "
 	    "database. Guard buffers its records while the database is down.",
 	[ALARM_SERVICE] = ":checks %N shows its checks. Acknowledge the alarm to stop "

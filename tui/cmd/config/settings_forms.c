@@ -9,6 +9,7 @@
 #include "core/validate/conf_fence.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/config/settings_options.h"
+#include "tui/session/passphrase.h"
 #include "tui/session/settings.h"
 
 /* --- config cluster --- */
@@ -108,6 +109,24 @@ plan_host(struct verb_result *out, const struct verb_call *call,
 
 /* --- config store --- */
 
+/* A second passphrase would lock the existing backups away. */
+static int
+add_encryption(struct verb_result *out, struct buf *changes,
+    const struct conf *conf, struct err *err)
+{
+	if (conf->backup_passphrase_file != NULL) {
+		verb_preview(out, "The passphrase in %s stays.",
+		    conf->backup_passphrase_file);
+		return 0;
+	}
+	verb_preview(out,
+	    "Create a passphrase for the new repositories of all stores.");
+	verb_warn(out,
+	    "Without the passphrase, nobody can restore. Next, print it with: "
+	    "xendeck backup sheet");
+	return passphrase_plan_new(&out->plan, changes, conf, err);
+}
+
 static int
 plan_store(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -119,7 +138,9 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 
 	if (verb_call_count(call, 1, err) != 0)
 		return -1;
-	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL;
+	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL ||
+	    (confstore_is_main(call->args.v[0]) &&
+		verb_call_flag(call, "--encrypt"));
 	if (!exists && !verb_call_flag(call, "--location"))
 		return err_set(err, ERR_USAGE,
 		    "--location: needed for the new store '%.64s'",
@@ -136,7 +157,11 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		    "To use it, run: xendeck protect VM --store main,%s",
 		    call->args.v[0]);
 	verb_settings_changes(&changes, entry, call);
-	rc = settings_plan(out, changes.p, 0, m, err);
+	rc = verb_call_flag(call, "--encrypt") ?
+	    add_encryption(out, &changes, model_conf(m), err) :
+	    0;
+	if (rc == 0)
+		rc = settings_plan(out, changes.p, 0, m, err);
 	buf_free(&changes);
 	return rc;
 }
@@ -280,9 +305,11 @@ static const struct verb_field host_fields[] = {
 static const struct verb_field store_fields[] = {
 	{ "Store", .help = "a new name adds a store" },
 	{ "Location", "--location", SETTING },
+	{ "Encrypt", .option = "--encrypt" },
 	{ "Every", "--every", SETTING },
 	{ "At", "--at", SETTING },
 	{ "Keep last", "--keep-last", SETTING },
+	{ "Keep hourly", "--keep-hourly", SETTING },
 	{ "Keep daily", "--keep-daily", SETTING },
 	{ "Keep weekly", "--keep-weekly", SETTING },
 	{ "Keep monthly", "--keep-monthly", SETTING },
@@ -401,10 +428,13 @@ const struct verb verb_config_store = {
 	.options =
 	    OPTIONS({ "--location", NULL, "DIR|URL",
 			"an absolute directory, or ssh://USER@HOST/PATH" },
+		{ "--encrypt", NULL, NULL,
+		    "create a passphrase for all stores, unless there is one" },
 		{ "--every", NULL, "INTERVAL",
 		    "such as daily; 0 s: as each VM's rule says" },
 		{ "--at", NULL, "TIME", "the time of day, such as 03:30" },
 		{ "--keep-last", NULL, "N", "keep the newest N backups" },
+		{ "--keep-hourly", NULL, "N", "and one for each of N hours" },
 		{ "--keep-daily", NULL, "N", "and one for each of N days" },
 		{ "--keep-weekly", NULL, "N", "and one for each of N weeks" },
 		{ "--keep-monthly", NULL, "N",

@@ -7,23 +7,6 @@
 #include "tui/session/work.h"
 
 static int
-await_journal(struct work *w, struct session *s, struct err *err)
-{
-	enum { WAIT_MS = 15000 };
-	const struct mono end = mono_add_ms(loop_now(), WAIT_MS);
-
-	while (!work_noted(w) && work_failure(w) == NULL &&
-	    mono_before(loop_now(), end))
-		session_turn(s, end);
-	if (work_failure(w) != NULL)
-		return err_set(err, ERR_FAILED, "%s", work_failure(w));
-	if (!work_noted(w))
-		return err_set(err, ERR_FAILED,
-		    "the journal did not record it in time; try again");
-	return 0;
-}
-
-static int
 run_in(struct session *s, const struct verb_call *call)
 {
 	const char *name = call->args.n > 0 ? call->args.v[0] : "";
@@ -40,7 +23,7 @@ run_in(struct session *s, const struct verb_call *call)
 		goto out;
 	while (alarms_take_record(a, &r))
 		work_keep_alarm(w, &r);
-	if (await_journal(w, s, &err) == 0)
+	if (work_await_noted(w, &err) == 0)
 		fputs(out.p, stdout);
 out:
 	work_close(w);

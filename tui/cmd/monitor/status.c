@@ -11,6 +11,7 @@
 #include "tui/guard/guardlock.h"
 #include "tui/session/harevision.h"
 #include "tui/session/known.h"
+#include "tui/session/passphrase.h"
 #include "tui/session/session.h"
 
 static void
@@ -58,11 +59,15 @@ static void
 judge(struct status *s)
 {
 	const struct conf *conf = model_conf(s->m);
+	char *passphrase;
 
 	s->check = check;
 	s->has_old_ha = harevision_advice(conf) != NULL;
 	s->is_monitored = !conf->simulated && guardlock_all_held(conf);
+	s->passphrase = passphrase = passphrase_read(conf, NULL);
 	status_judge(s);
+	s->passphrase = NULL;
+	x_free(passphrase);
 }
 
 static void

@@ -1,0 +1,42 @@
+#ifndef CORE_STORESTATE_H
+#define CORE_STORESTATE_H
+
+#include "core/model/backupstate.h"
+
+/* Where a backup store lies and whether it is short of space, as the last job
+ * there found it. Steps report that, because only they can look at a store.
+ *
+ * The report is "ORIGIN", or "ORIGIN PERCENT FREE-KIB" if space is short. Of a
+ * folder, ORIGIN is "SERVER:EXPORT" on NFS, and "MACHINE:" on a disk of a host,
+ * or of the VM with that UUID. Otherwise it is "-". */
+
+enum { STORESTATE_TEXT = 256 };
+
+struct storestate {
+	char origin[STORESTATE_TEXT];
+	bool is_short;
+	int64_t percent, free_kb; /* only if it is short */
+};
+
+const char *
+storestate_format(char out[STORESTATE_TEXT], const struct storestate *s);
+void storestate_parse(struct storestate *s, const char *report);
+
+/* Keeps a step's report. It holds until the store gets another location. */
+void storestate_put(const struct model *m, uint32_t cluster, const char *store,
+    const char *report, const struct notice_sink *to);
+struct storestate
+storestate_of(const struct model *m, uint32_t cluster, const char *store);
+/* The alarm's sentence; NULL unless the store is short of space. */
+const char *storestate_warning(char out[NOTICE_TEXT], const struct model *m,
+    uint32_t cluster, const char *store);
+
+/* The host that takes the store with it when it fails; or MODEL_NONE. */
+uint32_t
+storestate_host(const struct model *m, uint32_t cluster, const char *store);
+/* Whether the store is on the NFS export of a disk that the VM has on that
+ * host. */
+bool storestate_is_beside(const struct model *m, const struct vm *vm,
+    uint32_t host, const char *store);
+
+#endif

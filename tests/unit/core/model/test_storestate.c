@@ -1,0 +1,91 @@
+/* Which backup stores would be lost together with a VM. */
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/model/storestate.h"
+#include "tests/lib/unit.h"
+#include "tests/lib/world.h"
+
+static void
+apply(void *model, const struct notice *n)
+{
+	notice_apply(model, n);
+}
+
+static void
+define_db_on_nfs(struct world *w)
+{
+	static const char setup[] =
+	    "nfs\t/vm\tnas:/xen\nnfs\t/far\tattic:/xen\n";
+	static const char db[] =
+	    "name = 'db'\nmemory = 128\ndisk = [ '/vm/db.img,raw,xvda,rw' ]\n";
+	const struct def_file files[] = { { HOSTSETUP_PATH, setup,
+					      strlen(setup), -1 },
+		{ "/etc/xen/db.cfg", db, strlen(db), -1 } };
+	const struct defs *d = defs_read(NULL, files, 2, NULL);
+
+	model_apply(w->model,
+	    &(struct event){ .type = EVENT_DEFS, .at = w->now, .u.defs = d });
+	defs_unref(d);
+}
+
+static void
+a_store_is_traced_to_its_host_or_share(void **state)
+{
+	char uuid[UUID_STR], in_guest[UUID_STR + 1];
+	const struct uuid admin = world_uuid(7);
+	const struct {
+		const char *location, *report;
+		uint32_t host;
+		bool is_beside;
+	} cases[] = {
+		{ NULL, "h0:", 0, false },
+		{ "/b", "-", MODEL_NONE, false },
+		{ "/b", "h1:/export 95 1", 1, false },
+		{ "/b", in_guest, 1, false },
+		{ "/b", "nas:/xen/backups", MODEL_NONE, true },
+		{ "/b", "nas:/xen2", MODEL_NONE, false },
+		{ "ssh://me@h0/b", "-", 0, false },
+		{ "ssh://h0:2222/b", "-", MODEL_NONE, false },
+		{ "ssh://h0/far/b", "-", MODEL_NONE, false },
+		{ "ssh://h0/vm/b", "-", MODEL_NONE, true },
+		{ "ssh://nas/xen/b", "-", MODEL_NONE, true },
+		{ "ssh://admin/b", "-", 1, false },
+	};
+	const struct vm *db;
+	struct world w;
+
+	(void)state;
+	uuid_format(uuid, &admin);
+	snprintf(in_guest, sizeof in_guest, "%s:", uuid);
+	world_init(&w, 1, 2);
+	world_dom(&w, 1, 1, 7, "admin");
+	world_send(&w, 0);
+	world_send(&w, 1);
+	define_db_on_nfs(&w);
+	world_pass(&w, 1);
+	db = model_find_vm(w.model, 0, &(struct uuid){ { 0 } }, "db");
+	assert_non_null(db);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		x_replace(&w.conf.backup_store, cases[i].location);
+		storestate_put(w.model, 0, CONFSTORE_MAIN, cases[i].report,
+		    &(struct notice_sink){ apply, w.model });
+		if (storestate_host(w.model, 0, CONFSTORE_MAIN) !=
+			cases[i].host ||
+		    storestate_is_beside(w.model, db, 0, CONFSTORE_MAIN) !=
+			cases[i].is_beside)
+			fail_msg("case %zu", i);
+	}
+	world_free(&w);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_store_is_traced_to_its_host_or_share),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
