@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/config/conf_print.h"
 
 #define DIGITS     "0123456789"
 #define LETTERS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -170,20 +171,17 @@ put_host(struct buf *out, const struct starter_host *h, bool last)
 
 static const char head[] =
     "# See xendeck.conf(5). After a change, run: xendeck doctor\n\n"
-    "# A cluster must list every host that can run its VMs.\n"
-    "clusters = ( {\n"
-    "\tname = \"default\";\n"
+    "# A cluster must list every host that can run its VMs.\n";
+static const char settings[] =
     "\t# production = true;      # stricter confirmations\n"
     "\t# on_host_down = \"auto\";  # needs fencing and xendeck guard\n"
     "\thosts = (\n";
 
 static const char ha_head[] =
-    "# This file only says how to reach the hosts, which have the settings.\n"
-    "clusters = ( {\n"
-    "\tname = \"default\";\n"
-    "\tha = \"hosts\";\n"
-    "\ton_host_down = \"auto\";\n"
-    "\thosts = (\n";
+    "# This file only says how to reach the hosts, which have the settings.\n";
+static const char ha_settings[] = "\tha = \"hosts\";\n"
+				  "\ton_host_down = \"auto\";\n"
+				  "\thosts = (\n";
 
 static const char hints[] =
     "\n# For failover, add a fence device to each host:\n"
@@ -200,6 +198,9 @@ starter_text(struct buf *out, const struct starter *s)
 {
 	buf_init(out, 1 << 20);
 	buf_puts(out, s->has_ha ? ha_head : head);
+	buf_puts(out, "clusters = ( {\n\tname = ");
+	conf_print_string(out, s->cluster != NULL ? s->cluster : "default");
+	buf_printf(out, ";\n%s", s->has_ha ? ha_settings : settings);
 	for (size_t i = 0; i < s->n; i++)
 		put_host(out, &s->hosts[i], i + 1 == s->n);
 	buf_puts(out, "\t);\n} );\n");

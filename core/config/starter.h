@@ -24,7 +24,8 @@ struct starter_host {
 struct starter {
 	struct starter_host *hosts;
 	size_t n, cap;
-	bool has_ha; /* ha enable has set them up */
+	const char *cluster; /* borrowed; NULL: "default" */
+	bool has_ha;         /* ha enable has set them up */
 };
 
 void starter_free(struct starter *s);

@@ -26,9 +26,10 @@ remove() { deck "$1" c host remove "$2" --yes; }
 
 round='bad input'
 for option in --pool={-f,a/b/c,'a;b',} --bridge={'a b',br.5,sixteen-letters-x} --disk=/dev/sdb \
-    --dom0-memory={64M,1T,x} --cluster=x 'a;b' alpha; do
+    --dom0-memory={64M,1T,x} 'a;b' alpha; do
 	add 2 alpha "$option"
 done
+add 3 alpha --cluster=
 add 4 alpha --read-only
 deck 4 c host add alpha
 says err 'no terminal'
@@ -61,7 +62,9 @@ fi
 
 round='a new cluster'
 touch "$tmp/beta/fail.ssh"
-add 1 alpha beta --pool vg0/thin --bridge lan
+add 1 alpha beta --pool vg0/thin --bridge lan --cluster berlin
+holds c.conf 'name = "berlin"'
+add 2 alpha --cluster=x
 says err 'cannot log in to alpha .*migration_ssh'
 holds c.conf 'name = "beta".*migration_address = "192.0.2.2"'
 rm "$tmp/beta/fail.ssh"
@@ -112,9 +115,9 @@ add 5 beta
 add 0 gamma --dry-run
 says err 'When it is back, run: xendeck host add beta'
 rm "$tmp/beta/unreachable"
-deck 0 c config cluster default --production true --yes
+deck 0 c config cluster berlin --production true --yes
 ask 4 yes -c "$tmp/c.conf" host add gamma
-says out 'Type default to confirm'
+says out 'Type berlin to confirm'
 touch "$tmp/gamma/fail.reboot"
 add 1 gamma
 ! grep -q gamma "$tmp/c.conf" "$tmp"/alpha/root/root/.ssh/* || fail 'it has joined too early'

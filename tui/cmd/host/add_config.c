@@ -91,9 +91,7 @@ read_saved(struct newhosts *h, const char *cluster)
 	h->path = h->ctx.conf_path != NULL ? x_strdup(h->ctx.conf_path) :
 					     wiring_conf_path();
 	h->is_first = access(h->path, F_OK) != 0 && errno == ENOENT;
-	if (h->is_first && cluster != NULL)
-		return verb_usage(&verb_host_add,
-		    "--cluster: there is no configuration yet");
+	h->named.cluster = cluster;
 	if (h->is_first)
 		return 0;
 	if ((rc = verb_conf(&h->ctx, &h->saved)) != 0)
