@@ -109,7 +109,8 @@ check_own_device(const struct agent *a, struct err *err)
 	}
 	return err_set(err, ERR_REFUSED,
 	    "this host's own fence device has reported off, so the devices may "
-	    "be swapped. Switch %s off by hand, then run xendeck failover %s "
+	    "be swapped. Make sure that %s is off, then run xendeck failover "
+	    "%s "
 	    "--confirm-down %s",
 	    a->call->host, a->call->host, a->call->host);
 }

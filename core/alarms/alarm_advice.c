@@ -62,6 +62,16 @@ for_sick(const struct incident *i, const struct host *h, const struct model *m)
 	return hostfault_remedy(m, h, NULL, fault);
 }
 
+static struct remedy
+for_all_down(const struct incident *i, const char *first, const struct model *m)
+{
+	struct remedy r = for_down(m, i->cluster, first);
+
+	if (r.id == REMEDY_START && i->fates[FATE_DOWN] > 1)
+		r.id = REMEDY_START_ALL;
+	return r;
+}
+
 struct remedy
 incident_remedy(const struct incident *i, const struct model *m)
 {
@@ -77,7 +87,7 @@ incident_remedy(const struct incident *i, const struct model *m)
 		return for_sick(i, sick, m);
 	for (size_t k = 0; k < i->nvms; k++)
 		if (i->vms[k].fate == FATE_DOWN)
-			return for_down(m, i->cluster, i->vms[k].name);
+			return for_all_down(i, i->vms[k].name, m);
 	if (absent == NULL || incident_is_under_way(i))
 		return (struct remedy){ .id = REMEDY_SHOW_HISTORY };
 	return remedy_for_host(m, absent);
@@ -95,19 +105,43 @@ for_unfinished(const struct notice *job, const struct host *h,
 	return (struct remedy){ REMEDY_REPAIR_VOLUMES, .host = h };
 }
 
+const struct host *
+alarm_lost_host(const struct alarm *x, const struct model *m)
+{
+	const struct host *h = NULL;
+
+	if (x->kind == ALARM_HA_UNARMED)
+		h = remedy_for_unarmed(m, x->cluster).host;
+	else if (x->kind == ALARM_HOST_DOWN ||
+	    (x->kind == ALARM_HA_TROUBLE && x->item == NULL))
+		h = model_host(m, x->host);
+	return h != NULL && h->health != HOST_LIVE ? h : NULL;
+}
+
+/* Even an empty host holds up the next guard, until it is proven off. */
+static struct remedy
+for_lost_host(const struct host *h, const struct model *m)
+{
+	if (!notice_host_is_down(m, h) &&
+	    (h->ncopies > 0 || remedy_lacks_guard(m, h->cluster)))
+		return remedy_for_stranded(m, h);
+	return remedy_for_host(m, h);
+}
+
 static struct remedy
 for_host(const struct alarm *x, const struct host *h, const struct model *m)
 {
 	const struct notice *job;
 
-	if (x->kind == ALARM_HOST_DOWN && h->health != HOST_LIVE &&
-	    h->ncopies > 0 && !notice_host_is_down(m, h))
-		return remedy_for_stranded(m, h);
+	if (x->kind == ALARM_HA_UNARMED)
+		return remedy_for_unarmed(m, x->cluster);
+	if (alarm_lost_host(x, m) != NULL)
+		return for_lost_host(h, m);
 	if (x->kind == ALARM_HOST_DOWN || x->kind == ALARM_HOST_REFUSED ||
 	    x->kind == ALARM_MAINTENANCE)
 		return remedy_for_host(m, h);
-	if (x->kind == ALARM_HA_UNARMED)
-		return remedy_for_unarmed(m, x->cluster);
+	if (alarm_is_about_lost_jobs(x))
+		return (struct remedy){ .id = REMEDY_REPEAT_JOBS };
 	if (x->kind == ALARM_UNFINISHED &&
 	    (job = notice_find(m, NOTICE_UNFINISHED, x->cluster, x->item)) !=
 		NULL)
@@ -134,7 +168,7 @@ alarm_remedy(const struct alarms *a, const struct alarm *x,
 	}
 	if (alarm_down_vm(x) != NULL)
 		return for_down(m, x->cluster, alarm_down_vm(x));
-	if (i != NULL)
+	if (i != NULL && !alarm_is_about_lost_jobs(x))
 		return incident_remedy(i, m);
 	if (x->service != NULL)
 		return (struct remedy){ .id = defaults[x->kind] };
@@ -151,9 +185,16 @@ put_followers(struct buf *out, const struct incident *i, const struct alarms *a)
 {
 	size_t n[ALARM_NKINDS] = { 0 };
 
-	for (size_t k = 0; k < a->nlive; k++)
-		n[a->live[k]->kind] +=
-		    a->live[k]->on && alarm_follows(a->live[k], i);
+	for (size_t k = 0; k < a->nlive; k++) {
+		const struct alarm *x = a->live[k];
+
+		if (!x->on || !alarm_follows(x, i))
+			continue;
+		n[x->kind]++;
+		if (alarm_is_about_lost_jobs(x))
+			buf_printf(out, "Some work has broken off, as %s.\n",
+			    x->why);
+	}
 	if (n[ALARM_HA_UNARMED] > 0)
 		buf_puts(out, "For now, HA cannot handle a further failure.\n");
 	if (n[ALARM_REPLICA] > 0)
@@ -190,7 +231,7 @@ put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
 
 		others += x->cluster == i->cluster &&
 		    x->state == ALARM_ACTIVE && x->on &&
-		    x->kind != ALARM_INCIDENT;
+		    x->kind != ALARM_INCIDENT && !alarm_is_about_lost_jobs(x);
 	}
 	if (others == 0)
 		buf_puts(out,
@@ -200,7 +241,11 @@ put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
 		    "The incident is over, but %zu other alarm%s active: see "
 		    "xendeck alarms.\n",
 		    others, others == 1 ? " is" : "s are");
-	if (has_vms_elsewhere(i, m))
+	if (i->host != MODEL_NONE && i->count > 1)
+		buf_printf(out,
+		    "%s keeps failing: find the cause before you rely on it.\n",
+		    i->subject);
+	else if (has_vms_elsewhere(i, m))
 		buf_printf(out,
 		    "To move its VMs back, run xendeck failback %s.\n",
 		    i->subject);

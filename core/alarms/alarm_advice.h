@@ -10,6 +10,11 @@ struct remedy alarm_remedy(const struct alarms *a, const struct alarm *x,
     const struct model *m);
 struct remedy incident_remedy(const struct incident *i, const struct model *m);
 
+/* The unreachable host that the alarm is about, or that holds up guard; or
+ * NULL. */
+const struct host *
+alarm_lost_host(const struct alarm *x, const struct model *m);
+
 /* Appends the incident's story, what else follows from it, and its VMs. */
 void incident_report(struct buf *out, const struct incident *i,
     const struct alarms *a, const struct model *m);

@@ -47,6 +47,36 @@ alarms_judge_incidents(struct alarms *a, const struct model *m)
 	}
 }
 
+/* --- Jobs that went with guard's host --- */
+
+bool
+alarm_is_about_lost_jobs(const struct alarm *x)
+{
+	return x->kind == ALARM_UNFINISHED && str_same(x->item, "");
+}
+
+static bool
+took_host_down(const struct incident *i)
+{
+	return i->host != MODEL_NONE || i->kind == INCIDENT_POWER_CUT;
+}
+
+bool
+alarms_have_settled(const struct alarms *a, const struct notice *lost_jobs)
+{
+	int64_t at_ms = notice_at_ms(lost_jobs);
+
+	for (size_t k = 0; lost_jobs->name[0] == '\0' && k < a->incidents.n;
+	     k++) {
+		const struct incident *i = &a->incidents.v[k];
+
+		if (i->cluster == lost_jobs->cluster && took_host_down(i) &&
+		    i->failed_ms <= at_ms + TAKEOVER_MS && at_ms <= i->over_ms)
+			return true;
+	}
+	return false;
+}
+
 /* --- Symptoms --- */
 
 /* The names of health items are released, as alarm scripts match them. */
@@ -203,6 +233,8 @@ follows_incident(const struct alarms *a, const struct alarm *x,
 		return false;
 	if (incident_spares_vms(i))
 		return i->kind == INCIDENT_UPLINK && follows_uplink(x, i, m);
+	if (alarm_is_about_lost_jobs(x))
+		return took_host_down(i);
 	if (name != NULL) {
 		const struct incident_vm *v = incident_vm(i, name);
 
@@ -226,16 +258,20 @@ static bool
 follows_absence(const struct alarms *a, const struct alarm *x,
     const struct model *m)
 {
+	/* An unreachable host's own message is repeated, and names the backups.
+	 */
+	bool outlasts_maintenance = x->kind == ALARM_BACKUP &&
+	    mono_diff_ms(a->now, x->since) / HOUR_MS >= 24;
+
 	if (!alarm_may_follow(x) && x->kind != ALARM_HA_TROUBLE)
-		return false;
-	if (x->kind == ALARM_BACKUP &&
-	    mono_diff_ms(a->now, x->since) / HOUR_MS >= 24)
 		return false;
 	FOR_EACH_HOST (h, m) {
 		bool absent = is_away(h) ?
 		    host_kept_empty(h) || a->conf->alarms.host_down_ms > 0 :
 		    notice_find(m, NOTICE_ABSENT, h->cluster, h->name) != NULL;
 
+		if (outlasts_maintenance && host_kept_empty(h))
+			continue;
 		if (h->cluster == x->cluster && absent &&
 		    is_symptom(a, x, h, m))
 			return true;
@@ -319,7 +355,8 @@ bool
 alarms_follow_from(const struct alarms *a, const struct incident *i)
 {
 	for (size_t k = 0; k < a->nlive; k++)
-		if (alarm_follows(a->live[k], i) && !a->live[k]->wait)
+		if (alarm_follows(a->live[k], i) && !a->live[k]->wait &&
+		    !alarm_is_about_lost_jobs(a->live[k]))
 			return true;
 	return false;
 }

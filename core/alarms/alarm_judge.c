@@ -12,6 +12,7 @@
 #include "core/model/lost.h"
 #include "core/model/model_twin.h"
 #include "core/model/notice.h"
+#include "core/model/pacemaker.h"
 #include "core/model/room.h"
 #include "core/model/storestate.h"
 #include "core/base/utf8.h"
@@ -287,7 +288,14 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 	const char *unarmed = notice_unarmed(m, h->cluster);
 	char why[2 * NOTICE_TEXT];
 
-	if (unarmed != NULL) {
+	if (unarmed != NULL && remedy_lacks_guard(m, h->cluster) &&
+	    pacemaker_guard_elsewhere(m, h->cluster) != NULL) {
+		snprintf(why, sizeof why, "HA not armed: guard runs on %s, but its "
+		    "state does not reach %s",
+		    pacemaker_guard_elsewhere(m, h->cluster)->name,
+		    a->conf->hosts[conf_self(a->conf)].name);
+		note_text(a, ALARM_HA_UNARMED, NOTE_WARNING, h, why);
+	} else if (unarmed != NULL) {
 		/* Pacemaker would have started one: VMs may be waiting. */
 		bool stuck = c->ha == HA_ON_HOSTS &&
 		    notice_find(m, NOTICE_GUARD, h->cluster, "") == NULL;
@@ -325,7 +333,8 @@ judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
 
 	for (const struct notice *n = NULL;
 	    (n = notice_next(m, kind, n)) != NULL;) {
-		if (n->cluster != h->cluster)
+		if (n->cluster != h->cluster ||
+		    (kind == NOTICE_LOST_JOBS && alarms_have_settled(a, n)))
 			continue;
 		utf8_clean(why, sizeof why, n->text, strcspn(n->text, "\n"));
 		alarms_note(a, &(struct finding){ .kind = ALARM_UNFINISHED,

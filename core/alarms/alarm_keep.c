@@ -133,6 +133,12 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 		put_incident_ack(a, x, x->acked_wall_ms + NOTICE_LASTING_MS);
 	else
 		put(a, what, x->acked_wall_ms + kept_ms(x->kind));
+	/* That is only news, so nothing else would end it. */
+	if (alarm_is_about_lost_jobs(x)) {
+		notice_key(what, a->conf, &(struct notice){ NOTICE_LOST_JOBS,
+		    x->cluster, .name = "" });
+		put(a, what, 0);
+	}
 }
 
 void

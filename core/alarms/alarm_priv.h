@@ -91,4 +91,9 @@ void alarms_find_cause(const struct alarms *a, struct alarm *x,
 /* alarm_services.c */
 void alarms_judge_services(struct alarms *a, const struct model *m);
 
+/* alarm_cause.c: whether it names the jobs that a move of guard has broken off. */
+bool alarm_is_about_lost_jobs(const struct alarm *x);
+/* Whether that notice belongs to an incident which is over. */
+bool alarms_have_settled(const struct alarms *a, const struct notice *lost_jobs);
+
 #endif

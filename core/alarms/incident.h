@@ -65,8 +65,9 @@ struct incident {
 	uint32_t
 	    host; /* that failed or rebooted; else, or if removed, MODEL_NONE */
 	unsigned serial; /* among those of its kind and subject */
-	unsigned count;  /* of a VM's crashes */
-	bool confirmed;  /* an operator's word proved the host off, no device */
+	unsigned
+	    count; /* of a VM's crashes, or of a host's repeated failures */
+	bool confirmed; /* an operator's word proved the host off, no device */
 	int64_t failed_ms; /* the last sign of life, or the last crash */
 	int64_t found_ms;
 	int64_t

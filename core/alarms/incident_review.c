@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/alarms/incident_priv.h"
+#include "core/base/mem.h"
 #include "core/model/crash.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
@@ -17,7 +18,7 @@ enum {
 	    45000,          /* hosts that were last seen so close fell as one */
 	REPORTS_MS = 20000, /* until a host that is back has shown its faults */
 	STEADY_MS = 60000,  /* a link that flaps is one incident */
-	AGAIN_MS = 3600000, /* from a first crash, later ones join it */
+	AGAIN_MS = 3600000, /* later crashes and failures join an incident */
 	KEEP_MS = 86400000, /* after its end and its acknowledgement */
 	REPAIRED_MAX = 100,
 };
@@ -138,15 +139,41 @@ has_failed(const struct model *m, const struct host *h)
 		h->last_wall_ms < notice_at_ms(n));
 }
 
+/* Moves the newest incident into the host's last one, if that is recent and
+ * nobody has acknowledged it. A VM that is hit again starts afresh. */
+static void
+merge_relapse(struct incident_review *r, const struct host *h)
+{
+	const struct incidents earlier = { r->all.v, .n = r->all.n - 1 };
+	const struct incident fresh = r->all.v[earlier.n];
+	struct incident *i =
+	    incidents_last(&earlier, fresh.kind, r->cluster, h->name);
+
+	if (i == NULL || i->acked_by != NULL || host_kept_empty(h) ||
+	    notice_since_ms(r->model, i->back_ms) > AGAIN_MS)
+		return;
+	i->count = i->count > 1 ? i->count + 1 : 2;
+	i->confirmed = fresh.confirmed;
+	i->failed_ms = fresh.failed_ms;
+	i->found_ms = fresh.found_ms;
+	i->back_ms = i->over_ms = 0;
+	for (size_t k = 0; k < fresh.nvms; k++)
+		*incident_add_vm(i, &r->all.mem, fresh.vms[k].name, "") =
+		    fresh.vms[k];
+	x_free(fresh.vms);
+	r->all.n--;
+}
+
 static void
 find_failure(struct incident_review *r, const struct host *h)
 {
 	const struct model *m = r->model;
 	struct incident *i = awaiting(r, h);
+	bool is_new = i == NULL;
 
 	if (!has_failed(m, h) || host_notice(m, NOTICE_HALT, h) != NULL)
 		return;
-	if (i == NULL) {
+	if (is_new) {
 		int64_t ms = h->last_wall_ms;
 
 		if (!h->seen || h->recalled)
@@ -160,6 +187,8 @@ find_failure(struct incident_review *r, const struct host *h)
 	add_last_reported(r, i, h);
 	if (r->alarms != NULL)
 		add_wanted(r, i, h);
+	if (is_new && r->alarms != NULL)
+		merge_relapse(r, h);
 }
 
 static bool
@@ -206,6 +235,8 @@ find_reboot(struct incident_review *r, const struct host *h)
 	FOR_EACH_HOST (other, m)
 		if (incident_has_host(i, other))
 			add_wanted(r, i, other);
+	if (i->kind == INCIDENT_REBOOT && i->nvms > 0)
+		merge_relapse(r, h);
 }
 
 static void
@@ -363,6 +394,8 @@ is_all_clear(const struct incident_review *r, const struct incident *i)
 		return false;
 	if (i->kind == INCIDENT_CRASH || back_ms >= INCIDENT_AFTERMATH_MS)
 		return true;
+	if (i->count > 1)
+		return false; /* its host may fail yet again */
 	for (size_t k = 0; k < i->nvms; k++)
 		if (i->vms[k].loss == LOSS_WRITES && i->vms[k].kept[0] == '\0')
 			return false;

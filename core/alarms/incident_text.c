@@ -4,6 +4,7 @@
 #include <time.h>
 
 #include "core/alarms/incident_priv.h"
+#include "core/base/units.h"
 #include "core/base/utf8.h"
 
 enum { MOMENT = 48, DAY_S = 86400 };
@@ -74,7 +75,10 @@ incident_event(char out[INCIDENT_TEXT], const struct incident *i,
 	char at[MOMENT];
 
 	moment(at, m, i->failed_ms, false);
-	if (i->kind == INCIDENT_FAILURE)
+	if (i->count > 1 && i->kind != INCIDENT_CRASH)
+		snprintf(out, INCIDENT_TEXT, "%s failed %u times, last at %s",
+		    i->subject, i->count, at);
+	else if (i->kind == INCIDENT_FAILURE)
 		snprintf(out, INCIDENT_TEXT, "%s failed %s %s", i->subject,
 		    preposition(i), at);
 	else if (i->kind == INCIDENT_REBOOT)
@@ -212,6 +216,17 @@ incident_vm_loss(char out[INCIDENT_TEXT], const struct incident_vm *v,
 	return out;
 }
 
+/* Returns the span of the lost writes; 0 if there are none, or if they went
+ * with an earlier failure of its host. */
+static int64_t
+lost_ms(const struct incident *i, const struct incident_vm *v)
+{
+	if (v->fate != FATE_RUNNING || v->loss != LOSS_WRITES ||
+	    v->since_ms < i->failed_ms)
+		return 0;
+	return i->failed_ms - v->replica_ms;
+}
+
 const char *
 incident_vm_line(char out[INCIDENT_TEXT], const struct incident *i,
     const struct incident_vm *v, const struct model *m)
@@ -235,6 +250,9 @@ incident_vm_line(char out[INCIDENT_TEXT], const struct incident *i,
 		    incident_cure_word(i), v->to,
 		    moment(at, m, v->since_ms, false),
 		    incident_vm_loss(out, v, m));
+	if (lost_ms(i, v) > 0)
+		buf_printf(&text, ", those of about %s",
+		    units_text_age(at, lost_ms(i, v)));
 	if (v->kept[0] != '\0')
 		buf_printf(&text, " (kept on %s as %s until purged)", v->from,
 		    v->kept);

@@ -174,7 +174,7 @@ else
 fi
 
 if [ -n "$swapped" ] && [ $state != off ]; then
-	echo "nothing was cut: $peer runs, but its own fence device reports off, so the devices may be swapped. Switch the lost host off by hand, and use --confirm-down"
+	echo "nothing was cut: $peer runs, but its own fence device reports off, so the devices may be swapped. Make sure that the lost host is off, and use --confirm-down"
 	exit 11
 fi
 
@@ -196,7 +196,7 @@ quick:on | cut:on)
 	;;
 status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
 verify:maybe)
-	printf 'it is not proven off; fence it too, or use --confirm-down%s\n' "${errors:+ ($errors)}"
+	printf 'it is not proven off; fence it too, or make sure that it is off and use --confirm-down%s\n' "${errors:+ ($errors)}"
 	exit 1
 	;;
 *)

@@ -37,7 +37,8 @@ confirm*)
 	;;
 off*)
 	# The agent cannot tell a hung host from a dead switch, but an operator can.
-	fence || { cut_directly "$@" && fence; } || die "Pacemaker could not fence $node; see xendeck fence $node"
+	fence || { cut_directly "$@" && fence; } ||
+		die "Pacemaker could not fence $node; see xendeck fence $node. Or make sure that it is off, then run xendeck failover $node --confirm-down $node"
 	;;
 *) fence || die "Pacemaker could not fence $node; see xendeck fence $node. If it hangs, run xendeck failover $node" ;;
 esac

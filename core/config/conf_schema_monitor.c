@@ -103,7 +103,9 @@ const struct conf_setting conf_reaction_settings[] = {
 	{ "after", CONF_MS, ACTION(after_ms), .max = DAY,
 	    .doc = "Delay from the start of the alarm." },
 	{ "repeat", CONF_MS, ACTION(repeat_ms), .max = DAY,
-	    .doc = "Time between runs while the alarm lasts; 0 s: once." },
+	    .doc = "Time between runs while the alarm lasts. 0 s: once, but a "
+		   "mail or webhook that needs a person is repeated, less and "
+		   "less often." },
 	{ "limit", CONF_INT, ACTION(limit), .max = 10000,
 	    .doc = "Most runs for one alarm within \"per\"; 0: 3 for restarts "
 		   "and balance, else no limit." },

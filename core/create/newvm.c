@@ -470,7 +470,8 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	} else if (n->moved == NULL && safety_check_absent(m, &r, &why) != 0) {
 		request_free(&r);
 		return err_set(err, ERR_REFUSED,
-		    "%s. Add --no-start, and then start it with --confirm-down",
+		    "%s. Add --no-start, make sure that it runs nowhere, and "
+		    "then start it with --confirm-down",
 		    why.msg);
 	}
 	connect_for_start(p, &r, d, m);

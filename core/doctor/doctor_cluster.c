@@ -1,14 +1,17 @@
 /* Doctor's checks across hosts: guard, spare capacity, pools and alarms. */
 #include <string.h>
 
+#include "core/alarms/alarm_advice.h"
 #include "core/config/confstore.h"
 #include "core/doctor/doctor.h"
+#include "core/doctor/doctor_fix.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/survive.h"
+#include "core/protect/own_relay.h"
 
 static void
 check_guard(struct doctor *d, uint32_t cluster, const char *name)
@@ -150,8 +153,6 @@ is_ignored(enum alarm_kind k)
 void
 doctor_alarms(struct doctor *d, const struct alarms *alarms)
 {
-	static const struct fault active = { TOPIC_ALARMS, GRADE_PROBLEM,
-		"In the console, press a, then Enter for advice." };
 	static const struct fault mute = { TOPIC_ALARMS, GRADE_HINT,
 		"Run `xendeck notify add --mail ADDRESS`." };
 	const struct alarm *v[ALARMS_LIVE_MAX];
@@ -162,7 +163,12 @@ doctor_alarms(struct doctor *d, const struct alarms *alarms)
 	    "actions", "No alarm reaches a person.");
 	for (size_t i = 0; i < n; i++) {
 		alarm_sentence(v[i], text, sizeof text);
-		findings_check(&d->found, !is_ignored(v[i]->kind), &active,
-		    v[i]->name, "%s", text);
+		if (!is_ignored(v[i]->kind))
+			doctor_fix_add(d, TOPIC_ALARMS, GRADE_PROBLEM,
+			    alarm_remedy(alarms, v[i], d->m), v[i]->name, text);
 	}
+	if (own_relay_warning(text, model_conf(d->m), d->m))
+		doctor_fix_add(d, TOPIC_ALARMS, GRADE_HINT,
+		    (struct remedy){ .id = REMEDY_ADD_OUTSIDE_RECEIVER },
+		    "actions", text);
 }

@@ -348,6 +348,7 @@ check_fencing(struct doctor *d, const struct host *h)
 		if (has_peers(d->m, h) && !confmanual_host(conf, h->id))
 			findings_check(&d->found, true, &none, h->name,
 			    "%s has no fence device; failover needs "
+			    "you to make sure that it is off, and "
 			    "--confirm-down.",
 			    h->name);
 	} else if (twin != NULL &&

@@ -106,7 +106,8 @@ check_base(struct doctor *d, const struct volume *mark)
 
 	if (vm != NULL && backupstate_rule(d->m, vm).every_ms == 0)
 		report_on_host(d, mark, "volume delete", mark->path,
-		    "which grows until the next backup, and none is scheduled");
+		    "a snapshot that grows until the next backup, and none is "
+		    "scheduled");
 }
 
 /* The disk may be there as a replica, or set aside. */

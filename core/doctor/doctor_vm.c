@@ -1,5 +1,6 @@
 /* Doctor's checks of one VM. A running VM must be able to restart on every host
  * that its rules allow, and a dormant one on the host that defines it. */
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -8,6 +9,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/doctor/doctor.h"
+#include "core/doctor/doctor_fix.h"
 #include "core/doctor/doctor_mirror.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
@@ -266,9 +268,6 @@ check_autostart(struct doctor *d, const struct vm *vm)
 static void
 check_backup(struct doctor *d, const struct vm *vm)
 {
-	static const struct fault failed = { TOPIC_BACKUPS, GRADE_PROBLEM,
-		"Run `xendeck backup create %s`. Schedules need xendeck guard, "
-		"or `xendeck backup run` from cron." };
 	static const struct fault none = { TOPIC_BACKUPS, GRADE_HINT,
 		"`xendeck protection` names them, and `xendeck protect VM "
 		"--backup daily` adds one." };
@@ -277,12 +276,21 @@ check_backup(struct doctor *d, const struct vm *vm)
 		"machine with `xendeck config store`." };
 	const struct conf *conf = model_conf(d->m);
 	const char *cluster = conf->clusters[vm->cluster].name;
-	char why[NOTICE_TEXT];
+	char why[NOTICE_TEXT], text[2 * NOTICE_TEXT];
 	struct gap g;
 
-	if (verdict_alarm(&g, GAP_ALARM_BACKUP, d->m, vm))
-		findings_check(&d->found, true, &failed, vm->name, "%s: %s",
-		    vm->name, gap_text(why, &g, d->m));
+	if (verdict_alarm(&g, GAP_ALARM_BACKUP, d->m, vm)) {
+		bool has_guard =
+		    notice_find(d->m, NOTICE_GUARD, vm->cluster, "") != NULL;
+
+		snprintf(text, sizeof text, "%s: %s%s", vm->name,
+		    gap_text(why, &g, d->m),
+		    has_guard ? "" :
+				". Schedules need guard, or `xendeck backup "
+				"run` from cron.");
+		doctor_fix_add(d, TOPIC_BACKUPS, GRADE_PROBLEM, g.remedy,
+		    vm->name, text);
+	}
 	findings_check(&d->found,
 	    conf_find_backup(conf, vm->cluster, vm->name) == NULL, &none,
 	    cluster, "Cluster %s has VMs without a backup rule.", cluster);

@@ -26,20 +26,17 @@ static void
 advise(struct status *s, struct status_line *l, const struct remedy *r)
 {
 	char text[REMEDY_TEXT];
-	struct err why;
 
 	l->remedy = remedy_infos[r->id].kind;
 	l->next = arena_strdup(&s->mem, remedy_command(text, r, s->m));
 	l->form = arena_strdup(&s->mem, remedy_form(text, r, s->m));
 	l->note = arena_strdup(&s->mem, remedy_note(text, r, s->m));
-	if (l->remedy != REMEDY_IS_COMMAND || s->check == NULL ||
-	    s->check(l->next, s->m, &why) == 0)
+	l->caution = arena_strdup(&s->mem, remedy_caution(text, r, s->m));
+	if (remedy_obstacle(text, r, s->m)[0] == '\0')
 		return;
-	snprintf(text, sizeof text, "Remove what blocks \"%.600s\": %s",
-	    l->next, why.msg);
 	l->remedy = REMEDY_IS_MANUAL;
 	l->note = arena_strdup(&s->mem, text);
-	l->next = "";
+	l->next = l->caution = "";
 }
 
 struct status_line *

@@ -33,7 +33,7 @@ struct status_line {
 	const char *text;
 	/* Its remedy, in the words of remedy.h. Each may be "". */
 	enum remedy_kind remedy;
-	const char *next, *form, *note;
+	const char *next, *form, *note, *caution;
 };
 
 /* Set the first group of members, and zero the rest. */
@@ -44,9 +44,6 @@ struct status {
 	bool has_journal;
 	bool has_old_ha;   /* it needs another ha enable */
 	bool is_monitored; /* a guard runs, if only with --monitor-only */
-	/* -1 and why, if that command would be refused. It may be NULL. */
-	int (*check)(const char *command, const struct model *m,
-	    struct err *err);
 
 	enum status_topic topic; /* under way */
 	struct status_line *v;

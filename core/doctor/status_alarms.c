@@ -4,6 +4,7 @@
 #include "core/doctor/status_priv.h"
 #include "core/model/notice.h"
 #include "core/monitor/conf_monitor.h"
+#include "core/protect/own_relay.h"
 
 void
 status_judge_incidents(struct status *s)
@@ -146,6 +147,7 @@ status_judge_notify(struct status *s)
 {
 	const struct conf *conf = model_conf(s->m);
 	const char *trouble = services_of(s->m)->guard_trouble;
+	char relay[OWN_RELAY_TEXT];
 	bool any = false;
 
 	for (size_t i = 0; i < conf->nreactions; i++)
@@ -162,4 +164,7 @@ status_judge_notify(struct status *s)
 		add_unguarded(s, conf);
 	if (!status_has_line(s))
 		add_receivers(s, conf);
+	if (own_relay_warning(relay, conf, s->m))
+		status_add(s, GRADE_HINT, "own-relay", "",
+		    STATUS_REMEDY(ADD_OUTSIDE_RECEIVER), "%s", relay);
 }

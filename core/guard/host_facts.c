@@ -202,6 +202,18 @@ was_shutting_down(const struct guard *g, const struct host *h)
 	return false;
 }
 
+/* Tells those who give advice whether a failover needs a confirmation. */
+static void
+note_unfenceable(const struct guard *g, const struct host *h)
+{
+	bool is_unfenceable = h->health != HOST_LIVE &&
+	    guard_has_device(g, h) &&
+	    (guard_is_distrusted(g, h) || fencing_obstacle(g->m, h) != NULL ||
+		guard_device_says(g, h, PROBE_CANNOT));
+
+	guard_keep(g, NOTICE_UNFENCEABLE, h->name, is_unfenceable ? "" : NULL);
+}
+
 void
 guard_follow_host(struct guard *g, const struct host *h)
 {
@@ -232,6 +244,7 @@ guard_follow_host(struct guard *g, const struct host *h)
 		learn_from_live(g, h);
 	else
 		learn_from_unreachable(g, h);
+	note_unfenceable(g, h);
 	ask_power(g, h);
 	ask_pings(g, h);
 }

@@ -257,7 +257,8 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 	else if (t->reply && confmanual_host(model_conf(g->m), h->id))
 		guard_say(why,
 		    "other hosts still reach it or its guests; if it hangs, "
-		    "switch it off and run xendeck failover %s --confirm-down "
+		    "make sure that it is off and run xendeck failover %s "
+		    "--confirm-down "
 		    "%s",
 		    h->name, h->name);
 	else if (t->reply)
@@ -273,13 +274,15 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		    "SSH");
 	else if (confmanual_host(model_conf(g->m), h->id))
 		guard_say(why,
-		    "it has no fence device; if it is off, run xendeck "
+		    "it has no fence device; make sure that it is off, then "
+		    "run xendeck "
 		    "failover %s --confirm-down %s",
 		    h->name, h->name);
 	else if (g->conf->ha == HA_ON_HOSTS &&
 	    guard_device_says(g, h, PROBE_CANNOT))
 		guard_say(why,
-		    "its fence device fails; if it is off, run xendeck "
+		    "its fence device fails; make sure that it is off, then "
+		    "run xendeck "
 		    "failover %s --confirm-down %s",
 		    h->name, h->name);
 	else if (!mono_reached(g->hosts[h->id].grace, g->now))
@@ -378,8 +381,9 @@ check_devices(struct guard *g)
 		if (g->proofs[i] == PROOF_FENCE &&
 		    guard_device_says(g, h, PROBE_CANNOT))
 			guard_say(why,
-			    "cannot fence %s, which is unreachable; if it is "
-			    "off, run xendeck failover %s --confirm-down %s",
+			    "cannot fence %s, which is unreachable; make sure "
+			    "that it is off, then run xendeck failover %s "
+			    "--confirm-down %s",
 			    h->name, h->name, h->name);
 	}
 	guard_say(g->blocked, "%s", why);

@@ -194,7 +194,8 @@ guard_alone_explain(char why[NOTICE_TEXT], const struct guard *g,
 	if (alone_find(&a, g->m, vm))
 		guard_say(why,
 		    "%s has rebooted without %s, which may have a newer copy; "
-		    "if that host has stayed off, run xendeck failover %s "
+		    "make sure that it has stayed off, then run xendeck "
+		    "failover %s "
 		    "--confirm-down %s",
 		    model_host(g->m, a.host)->name,
 		    model_host(g->m, a.peer)->name,
@@ -215,7 +216,8 @@ guard_alone_explain(char why[NOTICE_TEXT], const struct guard *g,
 	else
 		guard_say(why,
 		    "%s %s and may have a newer copy; to start it anyway, "
-		    "run xendeck start %s --confirm-down %s",
+		    "make sure that this host is off and run xendeck start %s "
+		    "--confirm-down %s",
 		    model_host(g->m, doubt)->name,
 		    current_why_absent(g->m, doubt), vm->name, vm->name);
 }

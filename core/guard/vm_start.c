@@ -192,33 +192,20 @@ is_half_moved(const struct guard *g, const struct vm *vm)
 	    repair_needed(text, sizeof text, vm, g->m);
 }
 
-/* `start` refuses while a host is unreachable, and fails without a pool. */
+/* The remedy as a clause. One that is too long would lose its end. */
 static void
 advise(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm)
 {
-	for (uint32_t i = g->first; i < g->end; i++) {
-		const struct host *h = model_host(g->m, i);
+	struct remedy r = remedy_for_down(g->m, vm);
+	char text[REMEDY_TEXT];
 
-		if (h->health == HOST_LIVE || guard_rests_empty(g, h))
-			continue;
-		if (guard_is_off(g, h))
-			guard_say(out, "run xendeck fence %s on", h->name);
-		guard_say(out, "%s is unreachable; run xendeck ha status",
-		    h->name);
-	}
-	if (poolfault_host(g->m, vm) != MODEL_NONE) {
-		const struct remedy r = remedy_for_down(g->m, vm);
-		char command[REMEDY_TEXT];
-
-		remedy_command(command, &r, g->m);
-		guard_say(out, "run xendeck %s",
-		    command[0] != '\0' ? command : "status");
-	}
-	guard_say(out, "run xendeck %s %s",
-	    is_half_moved(g, vm) || current_arrival(g->m, vm) != NULL ?
-		"repair" :
-		"start",
-	    vm->name);
+	if (is_half_moved(g, vm) && !model_vm_stale(g->m, vm))
+		r = (struct remedy){ REMEDY_REPAIR, .vm = vm };
+	remedy_clause(text, &r, g->m);
+	guard_say(out, "%s",
+	    text[0] != '\0' && strlen(text) < NOTICE_TEXT * 2 / 5 ?
+		text :
+		"see xendeck status");
 }
 
 static void

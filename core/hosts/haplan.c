@@ -7,6 +7,7 @@
 #include "core/commands/task.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
+#include "core/protect/own_relay.h"
 #include "core/protect/verdict.h"
 #include "core/validate/conf_fence.h"
 
@@ -85,9 +86,10 @@ check_settings(const struct haplan *h, size_t node, struct err *err)
 		UNCHANGED_VERSIONS)
 		return err_set(err, ERR_REFUSED,
 		    "%s has settings in " CONF_HA_FOLDER
-		    " that were changed there. To keep them, run this on %s; "
-		    "otherwise add --replace-settings",
-		    c->name, c->name);
+		    " that were changed there. To keep them, run this on %s, "
+		    "and then here: xendeck config set cluster.%s.ha hosts. "
+		    "Otherwise add --replace-settings",
+		    c->name, c->name, h->stack.conf->clusters[c->cluster].name);
 	return 0;
 }
 
@@ -200,6 +202,15 @@ warn_of_vms(struct buf *out, const struct model *m)
 	if (n > 0)
 		buf_printf(out, "%s. See xendeck protection.\n",
 		    n > NAMED_VMS ? " and more" : "");
+}
+
+static void
+warn_of_own_relay(struct buf *out, const struct model *m)
+{
+	char text[OWN_RELAY_TEXT];
+
+	if (own_relay_warning(text, model_conf(m), m))
+		buf_printf(out, "%s.\n", text);
 }
 
 static void
@@ -339,6 +350,7 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 		return -1;
 	warn_of_fencing(h);
 	warn_of_vms(&h->warnings, m);
+	warn_of_own_relay(&h->warnings, m);
 	warn_of_network(&h->warnings, &h->stack, count_fenceable(h) > 0);
 	p->title = x_strdup("set up HA on the hosts");
 	programs_plan(p, h->programs, h->stack.conf, h->draft);

@@ -146,6 +146,17 @@ put_start(struct buf *out, const struct model *m, const struct vm *vm)
 			buf_printf(out, " --confirm-down %s", h->name);
 }
 
+/* Ends the heading of a way back. */
+static void
+put_caution(struct buf *out, const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    notice_is_down_as(m, h, NOTICE_CONFIRMED))
+			buf_printf(out, "; make sure that %s is off", h->name);
+	buf_puts(out, ": ");
+}
+
 static void
 put_choice(struct buf *out, const struct model *m, const struct vm *vm,
     const struct hostcopy *c)
@@ -163,9 +174,10 @@ put_replica(struct buf *out, const struct model *m, const struct vm *vm,
 
 	buf_puts(out, out->len > 0 ? ". " : "");
 	if (ms == INT64_MAX)
-		buf_puts(out, "Replica, of unknown age: ");
+		buf_puts(out, "Replica, of unknown age");
 	else
-		buf_printf(out, "Replica, %s old: ", units_text_age(age, ms));
+		buf_printf(out, "Replica, %s old", units_text_age(age, ms));
+	put_caution(out, m, vm);
 	put_choice(out, m, vm, c);
 	put_start(out, m, vm);
 }
@@ -177,9 +189,10 @@ put_backup(struct buf *out, const struct model *m, const struct vm *vm,
 {
 	char age[UNITS_TEXT];
 
-	buf_printf(out, "%sBackup, %s old%s: ", out->len > 0 ? ". " : "",
+	buf_printf(out, "%sBackup, %s old%s", out->len > 0 ? ". " : "",
 	    units_text_age(age, backupstate_newest_ms(m, vm)),
 	    backup_fault(m, vm));
+	put_caution(out, m, vm);
 	if (replica != NULL) {
 		put_choice(out, m, vm, replica);
 		buf_puts(out, ", then ");

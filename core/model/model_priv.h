@@ -3,6 +3,7 @@
 
 /* What the model's own files share; nobody else includes this. */
 
+#include "core/model/dryrun.h"
 #include "core/model/inventory.h"
 #include "core/model/model.h"
 #include "core/model/services.h"
@@ -42,6 +43,7 @@ struct model {
 	struct notice_node *notices;
 	size_t nnotices, notices_cap;
 	bool follows_notices;
+	dryrun_fn *dryrun;
 	struct hostcopy *copies; /* core/model/copyindex.c */
 	size_t ncopies, copies_cap;
 	uint64_t copies_reports;

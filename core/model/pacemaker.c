@@ -239,6 +239,26 @@ is_started(const char *status)
 	    strstr(status, ", unmanaged") == NULL;
 }
 
+const struct host *
+pacemaker_guard_elsewhere(const struct model *m, uint32_t cluster)
+{
+	const char *status = fact(m, pacemaker_host(m, cluster), "crm-status",
+	    "resource " PACEMAKER_GUARD);
+	uint32_t self = conf_self(model_conf(m));
+	char started[300];
+
+	if (status == NULL || self == CONF_NO_HOST)
+		return NULL;
+	FOR_EACH_HOST (h, m) {
+		snprintf(started, sizeof started, "ok Started on %s ", h->name);
+		if (h->id != self &&
+		    strncmp(status, started, strlen(started)) == 0 &&
+		    pacemaker_view_of(m, h->id) == PACEMAKER_MEMBER)
+			return h;
+	}
+	return NULL;
+}
+
 static const char *
 node_state(const struct model *m, uint32_t via, uint32_t host)
 {

@@ -1,6 +1,7 @@
 /* Keeps episodes beyond one guard. The history carries them over a restart. It
  * is each host's own, so the journal carries them over a move: a NOTICE_SENT
- * holds the same span. Its data is "ended", or "DONE [DONE STAGE DOWN]". */
+ * holds the same span. Its data is "ended", or "DONE [DONE STAGE DOWN [COUNT
+ * TOLD URGENT]]". */
 #include "core/monitor/episode.h"
 
 #include <inttypes.h>
@@ -59,7 +60,8 @@ episode_obtain(struct escalation *e, enum alarm_kind kind, uint32_t cluster,
 	p = x_calloc(1,
 	    sizeof *p + model_conf(e->model)->nreactions * sizeof(bool));
 	*p = (struct episode){ kind, cluster, x_strdup(subject),
-		.host = x_strdup(""), .detail = x_strdup(detail) };
+		.host = x_strdup(""), .detail = x_strdup(detail),
+		.unchanged = model_now(e->model) };
 	e->v = x_grow(e->v, e->n, &e->cap, size);
 	memmove(&e->v[low + 1], &e->v[low], (e->n++ - low) * size);
 	return e->v[low] = p;
@@ -98,16 +100,18 @@ put_span(const struct escalation *e, const struct episode *p,
 {
 	int64_t all = p->done_ms[AUDIENCE_ALARMS],
 		some = p->done_ms[AUDIENCE_INCIDENTS];
-	char name[SPAN_TEXT_MAX], data[96];
+	char name[SPAN_TEXT_MAX], data[160];
 
 	episode_name(name, p);
 	if (!p->open)
 		snprintf(data, sizeof data, "ended");
-	else if (all == some && p->sent_stage == STAGE_NONE)
+	else if (all == some && p->sent_stage == STAGE_NONE && p->told_ms == 0)
 		snprintf(data, sizeof data, "%" PRId64, all);
 	else
-		snprintf(data, sizeof data, "%" PRId64 " %" PRId64 " %d %zu",
-		    all, some, (int)p->sent_stage, p->sent_down);
+		snprintf(data, sizeof data,
+		    "%" PRId64 " %" PRId64 " %d %zu %u %" PRId64 " %" PRId64,
+		    all, some, (int)p->sent_stage, p->sent_down, p->sent_count,
+		    p->told_ms, p->urgent_ms);
 	to->put(to->arg,
 	    &(struct span){ "alarm",
 		model_conf(e->model)->clusters[p->cluster].name, p->subject,
@@ -169,7 +173,10 @@ read_data(struct episode *p, const char *data)
 	p->done_ms[AUDIENCE_INCIDENTS] =
 	    *rest != '\0' ? span_number(str_cut_word(&rest)) : all;
 	p->sent_stage = (enum stage)(span_number(str_cut_word(&rest)) % STAGES);
-	p->sent_down = (size_t)span_number(rest);
+	p->sent_down = (size_t)span_number(str_cut_word(&rest));
+	p->sent_count = (unsigned)span_number(str_cut_word(&rest));
+	p->told_ms = span_number(str_cut_word(&rest));
+	p->urgent_ms = span_number(rest);
 	x_free(words);
 }
 
@@ -198,6 +205,9 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 	p->severe = strcmp(s->state, "alarm") == 0;
 	p->since_ms = s->since_ms;
 	p->seen_ms = s->seen_ms;
+	/* Version 0.2.0 did not record that. */
+	if (p->told_ms == 0 && p->done_ms[AUDIENCE_INCIDENTS] > 0)
+		p->told_ms = p->urgent_ms = s->seen_ms;
 	p->grace_ms = model_wall_ms(e->model) +
 	    alarms_hold_ms(e->alarms, kind) +
 	    (inherited && kind == ALARM_SERVICE ? RECHECK_MS : RECALL_MS);

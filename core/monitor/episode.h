@@ -2,6 +2,7 @@
 #define XENDECK_EPISODE_H
 
 #include "core/monitor/escalation.h"
+#include "core/protect/remedy.h"
 
 /* What guard has done about one alarm; private to the escalation. */
 
@@ -29,9 +30,10 @@ struct episode {
 	const struct service *service;
 	uint64_t alarm; /* its ID; 0: this guard has only recalled it */
 	bool open, met, severe;
-	bool in_incident; /* when it was last seen */
-	bool inherited;   /* from the guard of another host */
-	bool unshared;    /* the journal lacks its last message */
+	bool in_incident;       /* when it was last seen */
+	bool inherited;         /* from the guard of another host */
+	bool ended_for_scripts; /* their last run was its all-clear */
+	bool unshared;          /* the journal lacks its last message */
 	int64_t since_ms, seen_ms, written_ms;
 	int64_t done_ms[AUDIENCES]; /* runs at a lower age are done */
 	int64_t grace_ms;           /* a recalled alarm may return until then */
@@ -43,6 +45,12 @@ struct episode {
 	    reasons[EPISODE_REASONS]; /* hashes of the texts that were sent */
 	size_t nreasons;
 	struct mono next_reason;
+	unsigned sent_count; /* of its host's failures */
+	/* Of the messages to those who get reminders; each may be 0. */
+	int64_t told_ms;   /* the last one */
+	int64_t urgent_ms; /* since then, all have said "Act now" */
+	bool advised[REMEDY_IDS];
+	struct mono unchanged; /* when their urgency and step last held */
 	bool withheld[]; /* by action: by its limit, so no recovery is due */
 };
 
@@ -63,6 +71,31 @@ bool episode_add_reason(struct episode *p, const char *text);
  * as sent. */
 bool episode_take_news(const struct escalation *e, struct episode *p,
     const struct incident *i);
+
+/* Whether its host has failed again, but had no VM this time. */
+bool episode_is_empty_relapse(const struct incident *i);
+
+/* episode_reminder.c */
+bool episode_is_mail_or_webhook(const struct conf_reaction *r);
+bool episode_gets_reminders(const struct conf_reaction *r);
+/* Whether the alarm's message will be repeated. */
+bool episode_repeats(const struct escalation *e, const struct alarm *x);
+enum reminder {
+	REMINDER_NONE,
+	REMINDER_DUE,
+	REMINDER_CHANGED, /* it has become urgent, or has a new next step */
+};
+enum reminder episode_needs_reminder(const struct escalation *e,
+    struct episode *p, const struct alarm *x);
+/* Notes that the alarm was sent to those who get reminders. */
+void episode_note_told(const struct escalation *e, struct episode *p,
+    const struct alarm *x);
+
+/* episode_host.c: appends the words for an unreachable host. */
+void episode_host_title(struct buf *out, const struct host *h,
+    const struct remedy *r, const struct model *m);
+void episode_host_body(struct buf *out, const struct host *h,
+    const struct remedy *r, const struct escalation *e);
 
 /* episode_message.c */
 enum audience episode_audience(const struct conf_reaction *r);

@@ -1,5 +1,5 @@
-/* The words of a notification, and whether one that an earlier guard left
- * unsent is still true. */
+/* The words of a notification, and whether one that has waited is still true.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,53 +41,82 @@ episode_facts(const struct escalation *e, const struct episode *p,
 		.wall_ms = model_wall_ms(e->model) };
 }
 
-static void
-put_unreachable(struct buf *out, const struct host *h, const struct model *m)
+/* Returns the text's first clause, if a later one names a command. */
+static const char *
+without_advice(struct arena *mem, const char *text)
 {
-	char ha[NOTICE_TEXT];
+	const char *command = strstr(text, "xendeck ");
 
-	if (h->seen && h->ncopies == 0)
-		buf_puts(out, "It had no running VM.\n");
-	else if (h->ncopies > 0 && !notice_host_is_down(m, h))
-		buf_printf(out,
-		    "It had %u VM%s, which may still run. No VM starts "
-		    "elsewhere before %s is proven off.\n",
-		    h->ncopies, h->ncopies == 1 ? "" : "s", h->name);
-	if (notice_ha(ha, m, h->cluster) == HA_UNARMED && h->ncopies == 0)
-		buf_printf(out, "%s.\n", ha);
+	for (const char *s = text; command != NULL && s < command; s++)
+		if ((*s == ';' || *s == '.') && s[1] == ' ')
+			return arena_strndup(mem, text, (size_t)(s - text));
+	return text;
 }
 
-/* Sets its title, body and next step. */
+/* Only guard's host records an acknowledgement. */
+static void
+put_outlook(struct buf *body, enum urgency urgency, const struct escalation *e,
+    const struct alarm *x)
+{
+	const struct remedy stop = { REMEDY_ACKNOWLEDGE,
+		.item = x->kind == ALARM_INCIDENT ? x->name :
+						    alarm_kind_name(x->kind) };
+	char command[REMEDY_TEXT];
+
+	if (urgency == URGENCY_STAND_BY)
+		buf_puts(body,
+		    "\nGuard is working on it. Another message follows if it "
+		    "needs you.\n");
+	else if (episode_repeats(e, x) &&
+	    !remedy_lacks_guard(e->model, x->cluster))
+		buf_printf(body, "\nTo stop reminders%s: xendeck %s\n",
+		    x->kind == ALARM_INCIDENT ?
+			"" :
+			", and all actions for alarms of this kind, for a day",
+		    remedy_command(command, &stop, e->model));
+}
+
+/* Sets its urgency, title, body and next step. */
 static void
 add_words(struct notification *n, struct arena *mem, const struct escalation *e,
-    const struct episode *p, const struct alarm *x)
+    const struct conf_reaction *r, const struct episode *p,
+    const struct alarm *x)
 {
+	const struct model *m = e->model;
 	const struct incident *i = episode_incident(e, p);
-	struct buf body = BUF_INIT(BUF_UNLIMITED);
+	const struct host *lost = x != NULL ? alarm_lost_host(x, m) : NULL;
+	struct buf title = BUF_INIT(BUF_UNLIMITED),
+		   body = BUF_INIT(BUF_UNLIMITED);
 	struct remedy remedy = { .id = REMEDY_NONE };
 	char text[REMEDY_TEXT];
 
+	n->urgency = x != NULL ? urgency_of(e->alarms, x, m) : URGENCY_NONE;
 	if (i != NULL) {
-		n->title = arena_strdup(mem, incident_title(text, i, e->model));
-		incident_report(&body, i, e->alarms, e->model);
-		remedy = incident_remedy(i, e->model);
+		buf_puts(&title, incident_title(text, i, m));
+		incident_report(&body, i, e->alarms, m);
+		remedy = incident_remedy(i, m);
 	} else if (x != NULL) {
-		remedy = alarm_remedy(e->alarms, x, e->model);
-	}
-	if (i == NULL && x == NULL && p->sent != NULL &&
-	    strcmp(n->event, "recovery") == 0)
-		buf_printf(&body,
-		    "This alarm is over, and needs no action:\n%s\n", p->sent);
-	if (x != NULL && x->kind == ALARM_HOST_DOWN) {
-		snprintf(text, sizeof text, "%s is unreachable", x->name);
-		n->title = arena_strdup(mem, text);
 		buf_printf(&body, "%s\n", p->text);
-		put_unreachable(&body, model_host(e->model, x->host), e->model);
+		remedy = alarm_remedy(e->alarms, x, m);
+	} else if (p->sent != NULL && strcmp(n->event, "recovery") == 0) {
+		buf_printf(&body,
+		    "This alarm is over, and needs no action:\n%s\n",
+		    without_advice(mem, p->sent));
 	}
+	if (lost != NULL) {
+		episode_host_title(&title, lost, &remedy, m);
+		episode_host_body(&body, lost, &remedy, e);
+	}
+	if (x != NULL && episode_gets_reminders(r)) {
+		put_outlook(&body, n->urgency, e, x);
+		if (n->urgency == URGENCY_STAND_BY)
+			remedy.id = REMEDY_NONE;
+	}
+	n->title = arena_strdup(mem, title.p);
 	n->body =
 	    body.len > 0 ? arena_strndup(mem, body.p, body.len - 1) : NULL;
-	n->next =
-	    arena_strdup(mem, remedy_text(text, &remedy, "xendeck ", e->model));
+	n->next = arena_strdup(mem, remedy_text(text, &remedy, "xendeck ", m));
+	buf_free(&title);
 	buf_free(&body);
 }
 
@@ -135,43 +164,86 @@ put_names(struct buf *out, const struct incident *i)
 		buf_printf(out, " and %zu more", i->nvms - NAMES);
 }
 
+/* Sets all its texts, as things are now. */
+static void
+compose(struct notification *n, struct arena *mem, const struct escalation *e,
+    const struct conf_reaction *r, const struct episode *p,
+    const struct alarm *x)
+{
+	const struct incident *i = episode_incident(e, p);
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	add_words(n, mem, e, r, p, x);
+	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS)
+		add_siblings(n, mem, e, p);
+	buf_printf(&text, "[%s] ",
+	    strcmp(n->event, "alarm") == 0 ? n->level : n->event);
+	if (i != NULL) {
+		buf_puts(&text, n->title);
+		put_names(&text, i);
+	} else if (x != NULL) {
+		buf_puts(&text, p->text);
+	} else {
+		buf_printf(&text, "was: %s",
+		    r->type == REACT_MAIL ? without_advice(mem, p->sent) :
+					    p->sent);
+	}
+	n->text = arena_strdup(mem, text.p);
+	buf_free(&text);
+}
+
 void
 episode_react(const struct escalation *e, const struct conf_reaction *r,
     struct episode *p, const char *event, const struct alarm *x)
 {
-	const struct incident *i = episode_incident(e, p);
 	struct notification n = episode_facts(e, p, event);
-	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	struct arena mem = { NULL };
 
 	if (x != NULL || p->sent == NULL)
 		x_replace(&p->sent, p->text);
-	add_words(&n, &mem, e, p, x);
-	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS)
-		add_siblings(&n, &mem, e, p);
-	buf_printf(&text, "[%s] ", x != NULL ? n.level : event);
-	if (i != NULL) {
-		buf_puts(&text, n.title);
-		put_names(&text, i);
-	} else {
-		buf_printf(&text, "%s%s", x != NULL ? "" : "was: ", p->sent);
-	}
-	n.text = text.p;
+	compose(&n, &mem, e, r, p, x);
+	if (x != NULL &&
+	    (episode_gets_reminders(r) ||
+		(p->told_ms == 0 && episode_is_mail_or_webhook(r))))
+		episode_note_told(e, p, x);
+	if (r->type == REACT_SCRIPT && x != NULL)
+		p->ended_for_scripts = false;
 	p->unshared = true;
 	e->react(e->history.arg, r, &n, x);
-	buf_free(&text);
 	arena_free(&mem);
 }
 
-static void
-put_in_past(struct notification *n, struct arena *mem)
-{
-	const char *tag_end = strstr(n->text, "] ");
-	char *title = x_asprintf("Late, and no longer active: %s",
-	    tag_end != NULL ? tag_end + 2 : n->text);
+/* --- A message that has waited --- */
 
+static void
+put_in_past(struct notification *n, struct arena *mem,
+    const struct conf_reaction *r)
+{
+	const char *text = without_advice(mem, n->text);
+	const char *tag_end = strstr(text, "] ");
+	char *title = x_asprintf("Late, and no longer active: %s",
+	    tag_end != NULL ? tag_end + 2 : text);
+
+	if (r->type == REACT_MAIL)
+		n->text = text;
 	n->title = n->body = arena_strdup(mem, title);
+	n->next = "";
+	n->urgency = URGENCY_NO_HURRY;
 	x_free(title);
+}
+
+/* Whether a newer mail tells the story: that of an incident, or of a relapse. A
+ * program gets every event, as it may pair them. */
+static bool
+is_superseded(const struct notification *n, const struct conf_reaction *r,
+    const struct incident *i, const struct alarm *x)
+{
+	if (r->type != REACT_MAIL || x == NULL)
+		return false;
+	if (strcmp(n->event, "alarm") != 0)
+		return i == NULL || i->over_ms == 0;
+	return x->cause == CAUSE_INCIDENT &&
+	    episode_audience(r) == AUDIENCE_INCIDENTS;
 }
 
 enum outbox_truth
@@ -180,23 +252,33 @@ escalation_review(struct escalation *e, const struct conf_reaction *r,
 {
 	enum alarm_kind kind = alarm_kind_named(n->kind, strlen(n->kind));
 	bool raises = strcmp(n->event, "alarm") == 0;
+	bool is_recalled = n->next == NULL; /* the history has only its facts */
+	const char *event_text = n->text;
 	const struct episode *p;
+	const struct incident *i;
+	const struct alarm *x;
 
-	if (n->wall_ms < e->handover_ms)
+	if (is_recalled && n->wall_ms < e->handover_ms)
 		return OUTBOX_OUTDATED;
 	if (kind == ALARM_NKINDS)
 		return OUTBOX_TRUE;
 	p = episode_obtain(e, kind,
 	    conf_find_cluster(model_conf(e->model), n->cluster), n->subject,
 	    kind == ALARM_SERVICE ? n->check : n->item);
-	if (raises && p->open && p->alarm == 0 &&
+	i = episode_incident(e, p);
+	x = p->alarm != 0 ? alarms_find(e->alarms, p->alarm) : NULL;
+	if (is_superseded(n, r, i, x))
+		return OUTBOX_OUTDATED;
+	if (raises && p->open && (x == NULL || !x->on) &&
 	    episode_audience(r) == AUDIENCE_INCIDENTS)
 		return OUTBOX_UNSURE;
-	add_words(n, mem, e, p,
-	    raises && p->alarm != 0 ? alarms_find(e->alarms, p->alarm) : NULL);
-	if (raises && p->open && episode_audience(r) == AUDIENCE_INCIDENTS)
-		add_siblings(n, mem, e, p);
-	if (raises && !p->open && episode_incident(e, p) == NULL)
-		put_in_past(n, mem);
+	if (raises && x != NULL && !x->on && r->type == REACT_MAIL)
+		return OUTBOX_UNSURE;
+	if (i != NULL || (raises && x != NULL))
+		compose(n, mem, e, r, p, raises ? x : NULL);
+	else if (raises && !p->open)
+		put_in_past(n, mem, r);
+	if (r->type != REACT_MAIL)
+		n->text = event_text;
 	return OUTBOX_TRUE;
 }

@@ -43,6 +43,27 @@ add_reasons(const struct escalation *e, struct episode *p,
 	return is_new;
 }
 
+bool
+episode_is_empty_relapse(const struct incident *i)
+{
+	if (i->host == MODEL_NONE || i->count < 2 || incident_is_under_way(i))
+		return false;
+	for (size_t k = 0; k < i->nvms; k++)
+		if (i->vms[k].fate == FATE_DOWN ||
+		    i->vms[k].since_ms >= i->failed_ms)
+			return false;
+	return true;
+}
+
+/* Of the failures that hit no VM, only the 2nd, 4th, 8th and so on count. */
+static bool
+has_relapsed(const struct episode *p, const struct incident *i)
+{
+	return i->host != MODEL_NONE && i->count > p->sent_count &&
+	    (p->sent_stage == STAGE_OVER || i->count >= 2 * p->sent_count ||
+		!episode_is_empty_relapse(i));
+}
+
 static bool
 is_news(const struct escalation *e, struct episode *p, const struct incident *i)
 {
@@ -53,8 +74,11 @@ is_news(const struct escalation *e, struct episode *p, const struct incident *i)
 	    notice_since_ms(e->model, p->since_ms) >
 		(incident_spares_vms(i) ? FAULT_RESULT_MS : RESULT_MS))
 		return true;
-	if (p->stage == STAGE_UNDER_WAY || steady_ms < STEADY_MS ||
-	    (p->stage == STAGE_ALL_RUN && i->repaired))
+	if (p->stage == STAGE_UNDER_WAY || steady_ms < STEADY_MS)
+		return false;
+	if (has_relapsed(p, i))
+		return true;
+	if (p->stage == STAGE_ALL_RUN && i->repaired)
 		return false;
 	/* A VM may crash again, and then stay down. */
 	if (p->stage != p->sent_stage)
@@ -77,6 +101,7 @@ episode_take_news(const struct escalation *e, struct episode *p,
 		return false;
 	p->sent_stage = p->stage;
 	p->sent_down = p->down;
+	p->sent_count = i->count;
 	p->next_reason = mono_add_ms(model_now(e->model), UPDATE_MS);
 	add_reasons(e, p, i);
 	return true;

@@ -90,6 +90,8 @@ patience_ms(const struct conf *conf, const struct alarm *x)
 		return conf->clusters[x->cluster].on_host_down == ON_AUTO ?
 		    PROOF_MS :
 		    0;
+	if (x->kind == ALARM_UNFINISHED)
+		return SYMPTOM_MS;
 	return alarm_may_follow(x) ? SYMPTOM_MS : 0;
 }
 
@@ -115,18 +117,28 @@ is_for(const struct escalation *e, const struct conf_reaction *r,
 		    patience_ms(model_conf(e->model), x));
 }
 
+enum update { UPDATE_NEWS, UPDATE_FOR_PEOPLE, UPDATE_REMINDER };
+
+static bool
+wants(const struct conf_reaction *r, enum update update)
+{
+	if (update == UPDATE_REMINDER)
+		return episode_gets_reminders(r);
+	return update == UPDATE_NEWS || episode_is_mail_or_webhook(r);
+}
+
 /* To those that have had the alarm. */
 static void
 send_update(const struct escalation *e, struct episode *p,
-    const struct alarm *x)
+    const struct alarm *x, enum update update)
 {
 	const struct conf *conf = model_conf(e->model);
 
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
 
-		if (has_notified(conf, i, p) && is_for(e, r, p, x) &&
-		    within_limit(e, r, p))
+		if (wants(r, update) && has_notified(conf, i, p) &&
+		    is_for(e, r, p, x) && within_limit(e, r, p))
 			episode_react(e, r, p, "alarm", x);
 	}
 }
@@ -144,6 +156,8 @@ send_end(const struct escalation *e, struct episode *p, const char *event,
 		bool is_covered = has_all_clear && r->type == REACT_MAIL &&
 		    episode_audience(r) == AUDIENCE_INCIDENTS;
 
+		if (r->type == REACT_SCRIPT && p->ended_for_scripts)
+			continue;
 		if (r->recovery && has_notified(conf, i, p) && !is_covered)
 			episode_react(e, r, p, event, NULL);
 	}
@@ -162,7 +176,20 @@ send_new_reason(const struct escalation *e, struct episode *p,
 		return;
 	p->next_reason = mono_add_ms(now, UPDATE_MS);
 	episode_record(e, p);
-	send_update(e, p, x);
+	send_update(e, p, x, UPDATE_NEWS);
+}
+
+static void
+remind(const struct escalation *e, struct episode *p, const struct alarm *x)
+{
+	enum reminder reminder = episode_needs_reminder(e, p, x);
+
+	if (reminder == REMINDER_NONE)
+		return;
+	episode_note_told(e, p, x);
+	send_update(e, p, x,
+	    reminder == REMINDER_DUE ? UPDATE_REMINDER : UPDATE_FOR_PEOPLE);
+	episode_record(e, p);
 }
 
 static int64_t
@@ -218,10 +245,14 @@ escalate_incident(const struct escalation *e, struct episode *p,
 	if (episode_take_news(e, p, i)) {
 		if (is_first)
 			escalate(e, p, x, 1);
-		if (p->sent_stage == STAGE_OVER)
+		if (p->sent_stage == STAGE_OVER) {
 			send_end(e, p, "recovery", is_first);
-		else if (!is_first)
-			send_update(e, p, x);
+			p->ended_for_scripts = true;
+		} else if (!is_first) {
+			send_update(e, p, x,
+			    episode_is_empty_relapse(i) ? UPDATE_FOR_PEOPLE :
+							  UPDATE_NEWS);
+		}
 		episode_record(e, p);
 	}
 	if (p->sent_stage != STAGE_NONE && p->sent_stage != STAGE_OVER &&
@@ -278,6 +309,7 @@ follow(struct escalation *e, const struct alarm *x)
 		p->sent_stage = STAGE_NONE;
 		p->written_ms = 0;
 		p->nreasons = 0;
+		p->told_ms = p->urgent_ms = 0;
 	}
 	p->open = p->met = true;
 	p->grace_ms = 0;
@@ -294,6 +326,8 @@ follow(struct escalation *e, const struct alarm *x)
 			send_new_reason(e, p, x);
 		escalate(e, p, x, age_of(e, p));
 	}
+	if (is_current(e->model, x))
+		remind(e, p, x);
 	if (p->unshared)
 		episode_share(e, p);
 	if (now - p->written_ms >= RENEW_MS)

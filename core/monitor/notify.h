@@ -1,6 +1,7 @@
 #ifndef XENDECK_NOTIFY_H
 #define XENDECK_NOTIFY_H
 
+#include "core/alarms/urgency.h"
 #include "core/base/weburl.h"
 #include "core/monitor/checkrun.h"
 
@@ -14,6 +15,7 @@ struct notification {
 	const char *title; /* the event in few words, without the cluster */
 	const char *body;  /* lines of sentences, the most important first */
 	const char *next;  /* what to do */
+	enum urgency urgency;
 };
 
 enum { NOTIFY_MS = 120000 }; /* for one try */

@@ -61,9 +61,9 @@ notify_text_subject(struct arena *mem, const struct notification *n)
 	char *out = arena_alloc(mem, SUBJECT_MAX + sizeof ellipsis);
 	size_t length;
 
-	snprintf(whole, sizeof whole, "[%s] xendeck %s: %s",
+	snprintf(whole, sizeof whole, "[%s] xendeck %s: %s%s",
 	    str_same(n->event, "alarm") ? n->level : n->event, n->cluster,
-	    part_or_text(n->title, n));
+	    urgency_lead(n->urgency), part_or_text(n->title, n));
 	length = utf8_clean(out, SUBJECT_MAX, whole, strlen(whole));
 	if (length < strlen(whole))
 		memcpy(out + length, ellipsis, sizeof ellipsis);

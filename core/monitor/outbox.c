@@ -22,7 +22,7 @@ struct message {
 	char reaction[REACTION_ID];
 	const struct conf_reaction *receiver; /* NULL: no longer configured */
 	bool behind;                          /* an older one about its alarm */
-	bool unsure;   /* recalled, and not yet known to be true */
+	bool unsure;   /* it has waited, and may no longer be true */
 	bool orphaned; /* that receiver only resembles its own */
 	bool sending;
 	unsigned failures;
@@ -48,18 +48,29 @@ outbox_free(struct outbox *o)
 	x_free(o->first_ms);
 }
 
+/* Copies its texts into a new arena, and frees the old one. */
+static void
+keep_texts(struct message *p)
+{
+	const char **const texts[] = { &p->n.event, &p->n.level, &p->n.kind,
+		&p->n.cluster, &p->n.subject, &p->n.host, &p->n.check,
+		&p->n.item, &p->n.text, &p->n.title, &p->n.body, &p->n.next };
+	struct arena mem = { NULL };
+
+	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+		*texts[i] = arena_strdup(&mem, *texts[i]);
+	arena_free(&p->mem);
+	p->mem = mem;
+}
+
 static struct message *
 message_new(const struct notification *n, const char *reaction,
     const struct conf_reaction *receiver)
 {
 	struct message *p = x_calloc(1, sizeof *p);
-	const char **const texts[] = { &p->n.event, &p->n.level, &p->n.kind,
-		&p->n.cluster, &p->n.subject, &p->n.host, &p->n.check,
-		&p->n.item, &p->n.text, &p->n.title, &p->n.body, &p->n.next };
 
 	p->n = *n;
-	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
-		*texts[i] = arena_strdup(&p->mem, *texts[i]);
+	keep_texts(p);
 	memcpy(p->reaction, reaction, REACTION_ID - 1);
 	p->receiver = receiver;
 	return p;
@@ -127,6 +138,7 @@ finish(struct outbox *o, size_t at, const char *state)
 	for (size_t i = at; i < o->n; i++)
 		if (is_same_alarm(o->v[i], p)) {
 			o->v[i]->behind = p->behind;
+			o->v[i]->unsure = o->review != NULL;
 			break;
 		}
 	message_free(p);
@@ -222,16 +234,21 @@ outbox_recall(struct outbox *o, const struct span *s)
 }
 
 /* The "repeat" of an alarm adds nothing to its message that is still failing.
- */
+ * Nor does its news, for a mail that is reworded before its next try. */
 static bool
 is_redundant(const struct outbox *o, const struct message *p)
 {
 	const struct message *last = before(o, o->n, p);
 
-	return last != NULL && (last->failures > 0 || last->behind) &&
-	    strcmp(last->n.event, p->n.event) == 0 &&
-	    strcmp(last->n.level, p->n.level) == 0 &&
-	    str_same(last->n.title, p->n.title);
+	if (last == NULL || (last->failures == 0 && !last->behind) ||
+	    strcmp(last->n.event, p->n.event) != 0 ||
+	    strcmp(last->n.level, p->n.level) != 0)
+		return false;
+	if (last->unsure && p->receiver != NULL &&
+	    p->receiver->type == REACT_MAIL)
+		return true;
+	return str_same(last->n.title, p->n.title) &&
+	    last->n.urgency == p->n.urgency;
 }
 
 void
@@ -272,9 +289,17 @@ review(struct outbox *o, size_t at)
 	enum outbox_truth truth =
 	    o->review(o->history.arg, p->receiver, &p->n, &p->mem);
 
+	keep_texts(p);
 	p->unsure = truth == OUTBOX_UNSURE;
 	if (truth == OUTBOX_OUTDATED)
 		drop(o, at, "it is out of date");
+}
+
+static bool
+is_due(const struct outbox *o, const struct message *p)
+{
+	return !p->behind && !p->sending &&
+	    mono_reached(p->due, model_now(o->model));
 }
 
 void
@@ -284,11 +309,10 @@ outbox_turn(struct outbox *o)
 	for (size_t i = o->n; i-- > 0;)
 		if (o->v[i]->receiver == NULL || o->v[i]->orphaned)
 			drop(o, i, "its action is no longer configured");
-		else if (o->v[i]->unsure)
+		else if (o->v[i]->unsure && is_due(o, o->v[i]))
 			review(o, i);
 	for (size_t i = 0; i < o->n; i++)
-		if (!o->v[i]->behind && !o->v[i]->unsure && !o->v[i]->sending &&
-		    mono_reached(o->v[i]->due, model_now(o->model)))
+		if (!o->v[i]->unsure && is_due(o, o->v[i]))
 			send_message(o, o->v[i]);
 }
 
@@ -319,6 +343,7 @@ outbox_result(struct outbox *o, int64_t message, const char *error)
 	}
 	p = o->v[at];
 	p->sending = false;
+	p->unsure = o->review != NULL;
 	p->due = mono_add_ms(model_now(o->model), retry_ms(++p->failures));
 	x_free(p->error);
 	p->error = x_asprintf("a notification by %s keeps failing: %s",

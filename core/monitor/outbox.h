@@ -16,8 +16,8 @@ struct outbox {
 	void (*send)(void *arg, struct checkrun *e);
 	void (*dropped)(void *arg, const struct notification *n,
 	    const char *why);
-	/* Judges a recalled message, and gives it back the words for people,
-	 * which the history lacks. NULL: each is sent as it is. */
+	/* Judges a message that has waited or was recalled, before each try,
+	 * and brings its words up to date. NULL: each is sent as it is. */
 	enum outbox_truth (*review)(void *arg, const struct conf_reaction *r,
 	    struct notification *n, struct arena *mem);
 

@@ -13,6 +13,7 @@
 #include "core/model/lost.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/remedy.h"
 #include "core/protect/replicaduty.h"
 #include "core/xen/defread.h"
 
@@ -429,13 +430,19 @@ copies_check_rename(const struct model *m, const struct vm *vm, struct err *err)
 		    vm->name, name_of(m, absent),
 		    current_why_absent(m, absent));
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		if (current_successor(m, vm, i) != MODEL_NONE ||
-		    (copyindex_is_reported(m, i) &&
+		const struct host *h = model_host(m, i);
+		struct remedy way = { REMEDY_REPLICATE, .vm = vm };
+		char text[REMEDY_TEXT];
+
+		if (current_successor(m, vm, i) == MODEL_NONE &&
+		    !(copyindex_is_reported(m, i) &&
 			replication_find(&r, m, vm, i) && r.record == NULL))
-			return err_set(err, ERR_REFUSED,
-			    "the copy of %s on %s would not follow a new name; "
-			    "first run: xendeck replicate %s",
-			    vm->name, name_of(m, i), vm->name);
+			continue;
+		if (h->health != HOST_LIVE)
+			way = remedy_for_host(m, h);
+		return err_set(err, ERR_REFUSED,
+		    "the copy of %s on %s would not follow a new name; %s",
+		    vm->name, h->name, remedy_clause(text, &way, m));
 	}
 	return current_check_split(m, vm, err);
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "core/model/current.h"
+#include "core/model/lost.h"
 #include "core/protect/phrase.h"
 
 void
@@ -29,6 +30,18 @@ blame_host(struct gap *g, const struct model *m)
 		g->level = GAP_IS_PASSING;
 }
 
+/* Whether a host that was away has brought back a VM which was deleted. */
+static bool
+is_deleted(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *top =
+	    vm->ncopies == 0 && vm->defined ? current_newest(m, vm) : NULL;
+
+	return top != NULL && top->r.role == COPYRECORD_GONE &&
+	    lost_was_deleted(m, vm->cluster, vm->name, 0) &&
+	    current_successor(m, vm, vm->def_host) != MODEL_NONE;
+}
+
 static struct gap
 gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
     const struct model *m)
@@ -39,6 +52,8 @@ gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
 		.remedy = { gap_infos[kind].remedy, vm, .host = h } };
 	uint32_t doubt;
 
+	if (is_deleted(m, vm))
+		g.remedy.id = REMEDY_DELETE;
 	/* Until a broken move is settled, its disks take no other command. */
 	if (remedy_infos[g.remedy.id].kind == REMEDY_IS_COMMAND &&
 	    vm->ncopies == 0 && current_arrival(m, vm) != NULL)

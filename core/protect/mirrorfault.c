@@ -126,8 +126,9 @@ explain_side(struct buf *out, const struct subject *s, const char *text)
 		    s->peer, s->vm, s->vm);
 	else if (s->is_survivor)
 		buf_printf(out,
-		    "%s cannot start, as %s has rebooted without %s. If that "
-		    "host has stayed off, run: xendeck failover %s "
+		    "%s cannot start, as %s has rebooted without %s. Make sure "
+		    "that this host has stayed off, then run: xendeck failover "
+		    "%s "
 		    "--confirm-down %s",
 		    s->vm, s->host, s->peer, s->peer, s->peer);
 	else if (needs_choice(s))

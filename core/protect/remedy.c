@@ -1,11 +1,15 @@
 /* A remedy in words. */
 #include "core/protect/remedy.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/quote.h"
+#include "core/base/words.h"
+#include "core/model/dryrun.h"
 #include "core/model/notice.h"
+#include "core/model/wanted.h"
 #include "core/protect/phrase.h"
 
 /* Each word of the pattern stays one word, whatever its value holds. */
@@ -25,15 +29,30 @@ put_words(struct buf *out, const char *pattern, const struct phrase *p)
 	}
 }
 
-/* A start takes a new proof, which only the operator has for these hosts. */
-static void
-put_confirmed(struct buf *out, const struct model *m, uint32_t cluster)
+/* Whether the command confirms that this host is off. A start takes a new
+ * proof, which only the operator has for a host that was confirmed before. */
+static bool
+confirms(const struct remedy *r, const struct host *h, const struct model *m)
 {
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster &&
-		    notice_is_down_as(m, h, NOTICE_CONFIRMED))
-			put_words(out, "--confirm-down %H",
-			    &(struct phrase){ m, .host = h });
+	if (remedy_infos[r->id].confirms_host)
+		return h == r->host ||
+		    (h->cluster == r->host->cluster &&
+			remedy_needs_confirmation(m, h));
+	return remedy_infos[r->id].confirms_down &&
+	    h->cluster == r->vm->cluster &&
+	    notice_is_down_as(m, h, NOTICE_CONFIRMED);
+}
+
+/* Appends the other VMs that only need a start, as far as they fit. */
+static void
+put_other_stopped(struct buf *line, const struct vm *first,
+    const struct model *m)
+{
+	FOR_EACH_VM (vm, m)
+		if (line->len < REMEDY_TEXT / 3 && vm != first &&
+		    vm->cluster == first->cluster && wanted_is_missing(m, vm) &&
+		    remedy_for_down(m, vm).id == REMEDY_START)
+			put_words(line, "%Q", &(struct phrase){ m, .vm = vm });
 }
 
 /* Half a command could do something else, so one that is too long is none. */
@@ -48,8 +67,12 @@ line_of(char out[REMEDY_TEXT], const char *words, const struct remedy *r,
 	put_words(&line, words, &p);
 	if (info->names_cluster && model_conf(m)->nclusters > 1)
 		put_words(&line, "--cluster %C", &p);
-	if (info->confirms_down)
-		put_confirmed(&line, m, r->vm->cluster);
+	if (r->id == REMEDY_START_ALL)
+		put_other_stopped(&line, r->vm, m);
+	FOR_EACH_HOST (h, m)
+		if (confirms(r, h, m))
+			put_words(&line, "--confirm-down %H",
+			    &(struct phrase){ m, .host = h });
 	snprintf(out, REMEDY_TEXT, "%s",
 	    line.len > 0 && !line.overflowed ? line.p : "");
 	buf_free(&line);
@@ -84,38 +107,107 @@ remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
 }
 
 const char *
+remedy_caution(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m)
+{
+	struct buf names = BUF_INIT(REMEDY_TEXT / 2);
+	size_t n = 0, named = 0;
+
+	FOR_EACH_HOST (h, m)
+		n += confirms(r, h, m);
+	FOR_EACH_HOST (h, m)
+		if (confirms(r, h, m))
+			buf_printf(&names, "%s%s", words_between(named++, n),
+			    h->name);
+	out[0] = '\0';
+	if (names.len > 0)
+		snprintf(out, REMEDY_TEXT, "Make sure that %s %s off", names.p,
+		    n == 1 ? "is" : "are");
+	buf_free(&names);
+	return out;
+}
+
+const char *
+remedy_obstacle_of(char out[REMEDY_TEXT], const char *line,
+    const struct model *m)
+{
+	const char *confirmation = strstr(line, " --confirm-down");
+	size_t len =
+	    confirmation != NULL ? (size_t)(confirmation - line) : strlen(line);
+	struct err why;
+
+	out[0] = '\0';
+	if (len > 0 && dryrun_check(m, line, &why) != 0)
+		snprintf(out, REMEDY_TEXT, "Remove what blocks \"%.*s\": %.*s",
+		    (int)len, line, (int)strcspn(why.msg, "\n"), why.msg);
+	return out;
+}
+
+/* A command that follows a person's task may be refused until that is done. */
+const char *
+remedy_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m)
+{
+	const struct remedy_info *info = &remedy_infos[r->id];
+	char line[REMEDY_TEXT] = "";
+
+	if (info->kind == REMEDY_IS_COMMAND || info->confirms_host)
+		remedy_command(line, r, m);
+	return remedy_obstacle_of(out, line, m);
+}
+
+/* lead: what precedes a command that has no task before it. */
+static const char *
+compose(char out[REMEDY_TEXT], const struct remedy *r, const char *lead,
+    const char *prompt, const struct model *m)
+{
+	bool is_manual = remedy_infos[r->id].kind == REMEDY_IS_MANUAL;
+	char command[REMEDY_TEXT], note[REMEDY_TEXT], caution[REMEDY_TEXT];
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	if (remedy_command(command, r, m)[0] == '\0')
+		return remedy_note(out, r, m);
+	if (remedy_note(note, r, m)[0] != '\0' && is_manual)
+		buf_printf(&text, "%.300s. ", note);
+	if (remedy_caution(caution, r, m)[0] != '\0')
+		buf_printf(&text, "%.250s. ", caution);
+	buf_printf(&text, "%s%s%s", text.len > 0 ? "Run " : lead, prompt,
+	    command);
+	if (note[0] != '\0' && !is_manual)
+		buf_printf(&text, " (%s)", note);
+	snprintf(out, REMEDY_TEXT, "%s", text.p);
+	buf_free(&text);
+	return out;
+}
+
+const char *
 remedy_text(char out[REMEDY_TEXT], const struct remedy *r, const char *prompt,
     const struct model *m)
 {
-	char command[REMEDY_TEXT], note[REMEDY_TEXT];
-
-	remedy_command(command, r, m);
-	remedy_note(note, r, m);
-	if (command[0] == '\0')
-		snprintf(out, REMEDY_TEXT, "%s", note);
-	else if (note[0] == '\0')
-		snprintf(out, REMEDY_TEXT, "%.20s%.600s", prompt, command);
-	else if (remedy_infos[r->id].kind == REMEDY_IS_MANUAL)
-		snprintf(out, REMEDY_TEXT, "%.500s. Run %.20s%.600s", note,
-		    prompt, command);
-	else
-		snprintf(out, REMEDY_TEXT, "%.20s%.600s (%.500s)", prompt,
-		    command, note);
-	return out;
+	if (remedy_obstacle(out, r, m)[0] != '\0')
+		return out;
+	return compose(out, r, "", prompt, m);
 }
 
 const char *
 remedy_sentence(char out[REMEDY_TEXT], const struct remedy *r,
     const char *prompt, const struct model *m)
 {
-	const struct remedy_info *info = &remedy_infos[r->id];
-	bool begins_with_task =
-	    info->kind == REMEDY_IS_MANUAL && info->note != NULL;
-	char lead[32];
+	return compose(out, r, "Run ", prompt, m);
+}
 
-	snprintf(lead, sizeof lead, "%s%s", begins_with_task ? "" : "Run ",
-	    prompt);
-	return remedy_text(out, r, lead, m);
+const char *
+remedy_clause(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m)
+{
+	const struct remedy_info *info = &remedy_infos[r->id];
+	bool begins_with_name = info->kind == REMEDY_IS_MANUAL &&
+	    info->note != NULL && info->note[0] == '%';
+
+	remedy_sentence(out, r, "xendeck ", m);
+	if (!begins_with_name)
+		out[0] = (char)tolower((unsigned char)out[0]);
+	return out;
 }
 
 const char *

@@ -23,6 +23,7 @@ enum remedy_id {
 
 	/* VMs */
 	REMEDY_START,
+	REMEDY_START_ALL,
 	REMEDY_START_CRASHED,
 	REMEDY_KILL,
 	REMEDY_KILL_COPY,
@@ -56,6 +57,7 @@ enum remedy_id {
 	/* Backups */
 	REMEDY_SCHEDULE,
 	REMEDY_BACK_UP,
+	REMEDY_BACK_UP_TO,
 	REMEDY_TEST_BACKUP,
 	REMEDY_REPAIR_BACKUPS,
 	REMEDY_FIND_BACKUPS,
@@ -80,6 +82,7 @@ enum remedy_id {
 	REMEDY_POWER_ON,
 	REMEDY_REPAIR_HOST,
 	REMEDY_END_MAINTENANCE,
+	REMEDY_OPEN_SURVIVOR,
 	REMEDY_FREE_MEMORY,
 	REMEDY_BALANCE,
 	REMEDY_ADD_BRIDGE,
@@ -104,10 +107,12 @@ enum remedy_id {
 	REMEDY_SHOW_GUARD,
 	REMEDY_SHOW_PACEMAKER,
 	REMEDY_ACKNOWLEDGE,
+	REMEDY_REPEAT_JOBS,
 	REMEDY_SHOW_ALARMS,
 	REMEDY_SHOW_CHECKS,
 	REMEDY_SHOW_HISTORY,
 	REMEDY_ADD_RECEIVER,
+	REMEDY_ADD_OUTSIDE_RECEIVER,
 	REMEDY_TEST_RECEIVERS,
 	REMEDY_EXEMPT,
 	REMEDY_IDS,
@@ -120,6 +125,8 @@ struct remedy_info {
 	const char *note; /* the person's task, or a command's price; or NULL */
 	const char *form; /* the console's words, if they differ; or NULL */
 	bool confirms_down; /* it repeats what the operator has confirmed */
+	bool confirms_host; /* and also its host, and any that no device proves
+			     */
 	bool names_cluster; /* it needs --cluster if there are several */
 };
 
@@ -146,14 +153,33 @@ const char *remedy_form(char out[REMEDY_TEXT], const struct remedy *r,
 /* Without a full stop. */
 const char *remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
     const struct model *m);
-/* Both, to follow "Next: ". The prompt is "xendeck " or ":". */
+/* "Make sure that beta is off", which must precede a command that confirms it.
+ */
+const char *remedy_caution(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m);
+/* The task that replaces the command, if its planner refuses it now. */
+const char *remedy_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m);
+/* The same for any command line. */
+const char *remedy_obstacle_of(char out[REMEDY_TEXT], const char *line,
+    const struct model *m);
+/* All of these, to follow "Next: ". The prompt is "xendeck " or ":". */
 const char *remedy_text(char out[REMEDY_TEXT], const struct remedy *r,
     const char *prompt, const struct model *m);
-/* The same as a sentence of its own, without a full stop. */
+/* The same as a sentence of its own, without a full stop. It asks no planner,
+ * so that errors can use it. */
 const char *remedy_sentence(char out[REMEDY_TEXT], const struct remedy *r,
     const char *prompt, const struct model *m);
+/* The same for the shell, to follow a semicolon. */
+const char *remedy_clause(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m);
 
 const char *remedy_kind_name(const struct remedy *r);
+
+/* Whether a failover needs the operator's word that this host is off. */
+bool remedy_needs_confirmation(const struct model *m, const struct host *h);
+/* Whether Pacemaker should run the cluster's guard, and does not. */
+bool remedy_lacks_guard(const struct model *m, uint32_t cluster);
 
 /* For a host that is not live, or is in maintenance: how it comes back. */
 struct remedy remedy_for_host(const struct model *m, const struct host *h);

@@ -63,23 +63,79 @@ has_survivor(const struct model *m, uint32_t cluster)
 	return false;
 }
 
+bool
+remedy_lacks_guard(const struct model *m, uint32_t cluster)
+{
+	return pacemaker_has_guard(m, cluster) && notice_is_followed(m) &&
+	    notice_find(m, NOTICE_GUARD, cluster, "") == NULL;
+}
+
+/* Whether this host is probably the one that is cut off. */
+static bool
+is_in_minority(const struct model *m, uint32_t cluster)
+{
+	unsigned live = 0, unproven = 0;
+
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != cluster || notice_host_is_down(m, h))
+			continue;
+		live += h->health == HOST_LIVE;
+		unproven += h->health != HOST_LIVE;
+	}
+	return remedy_lacks_guard(m, cluster) && live < unproven;
+}
+
+/* Pacemaker starts no guard for as long as it cannot fence a lost host. */
+bool
+remedy_needs_confirmation(const struct model *m, const struct host *h)
+{
+	if (h->health == HOST_LIVE || host_rests_empty(h) || is_up(m, h))
+		return false;
+	return !has_fence(m, h) || notice_is_down_as(m, h, NOTICE_CONFIRMED) ||
+	    notice_find(m, NOTICE_DISTRUSTED, h->cluster, h->name) != NULL ||
+	    notice_find(m, NOTICE_UNFENCEABLE, h->cluster, h->name) != NULL ||
+	    (remedy_lacks_guard(m, h->cluster) && !lost_host_is_off(m, h));
+}
+
+/* Returns a live host if all of those are in maintenance; else NULL. */
+static const struct host *
+closed_survivor(const struct model *m, uint32_t cluster)
+{
+	const struct host *closed = NULL;
+
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != cluster || h->health != HOST_LIVE)
+			continue;
+		if (!host_kept_empty(h))
+			return NULL;
+		closed = h;
+	}
+	return closed;
+}
+
 struct remedy
 remedy_for_stranded(const struct model *m, const struct host *h)
 {
+	const struct host *closed = closed_survivor(m, h->cluster);
+
 	if (is_up(m, h) || !has_survivor(m, h->cluster))
 		return remedy_for_host(m, h);
+	if (is_in_minority(m, h->cluster))
+		return (struct remedy){ REMEDY_SHOW_HA, .host = h };
 	if (pacemaker_is_declared(m, h->cluster))
 		return (struct remedy){ REMEDY_SHOW_PACEMAKER, .host = h };
-	return (struct remedy){ has_fence(m, h) ? REMEDY_FAILOVER :
-						  REMEDY_FAILOVER_BY_HAND,
+	if (closed != NULL && !remedy_lacks_guard(m, h->cluster))
+		return (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = closed };
+	return (struct remedy){ remedy_needs_confirmation(m, h) ?
+		    REMEDY_FAILOVER_BY_HAND :
+		    REMEDY_FAILOVER,
 		.host = h };
 }
 
 static bool
-can_take(const struct model *m, const struct vm *vm, const struct host *h)
+has_disks(const struct model *m, const struct vm *vm, const struct host *h)
 {
 	return h->cluster == vm->cluster && h->health == HOST_LIVE &&
-	    !host_kept_empty(h) &&
 	    devreach_of(m, vm, h->id, NULL) <= DEVREACH_REPLICA &&
 	    drbdside_check(m, h->id, mirror_def(m, vm), NULL, NULL) == 0;
 }
@@ -101,11 +157,16 @@ for_failover(const struct model *m, const struct vm *vm)
 	struct remedy r = { .id = REMEDY_NONE };
 
 	FOR_EACH_HOST (h, m) {
-		if (!can_take(m, vm, h))
+		if (!has_disks(m, vm, h))
 			continue;
-		if (failover.id != REMEDY_FAILOVER || !lacks_memory(m, vm, h))
+		if (host_kept_empty(h) &&
+		    lost_host_is_off(m, model_host(m, vm->host)))
+			r = (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = h };
+		else if (failover.id != REMEDY_FAILOVER ||
+		    !lacks_memory(m, vm, h))
 			return failover;
-		r = (struct remedy){ REMEDY_MAKE_ROOM, vm, .host = h };
+		else if (r.id == REMEDY_NONE)
+			r = (struct remedy){ REMEDY_MAKE_ROOM, vm, .host = h };
 	}
 	return r;
 }
@@ -116,6 +177,9 @@ for_lost(const struct model *m, const struct vm *vm)
 	const struct hostcopy *c = lost_replica(m, vm);
 	const struct host *own = model_host(m, vm->host);
 
+	if (c != NULL && host_kept_empty(model_host(m, c->host)))
+		return (struct remedy){ REMEDY_OPEN_SURVIVOR,
+			.host = model_host(m, c->host) };
 	if (c != NULL)
 		return (struct remedy){ REMEDY_CHOOSE_REPLICA, vm,
 			.host = model_host(m, c->host) };
@@ -174,6 +238,7 @@ for_stopped(const struct model *m, const struct vm *vm)
 {
 	const struct host *unproven = unproven_host(m, vm);
 	uint32_t doubt = current_doubt(m, vm), origin = devreach_origin(m, vm);
+	const struct host *closed = closed_survivor(m, vm->cluster);
 	struct alone alone;
 
 	if (unproven != NULL)
@@ -195,6 +260,8 @@ for_stopped(const struct model *m, const struct vm *vm)
 	    !mirror_has(m, vm))
 		return (struct remedy){ REMEDY_CHOOSE, vm,
 			.host = model_host(m, origin) };
+	if (closed != NULL)
+		return (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = closed };
 	return (struct remedy){ vm_has_crashed(vm) ? REMEDY_START_CRASHED :
 						     REMEDY_START,
 		.vm = vm };
@@ -229,6 +296,15 @@ remedy_for_unarmed(const struct model *m, uint32_t cluster)
 	    model_conf(m)->clusters[cluster].ha != HA_ON_HOSTS &&
 	    notice_find(m, NOTICE_GUARD, cluster, "") == NULL;
 
+	if (remedy_lacks_guard(m, cluster) &&
+	    pacemaker_guard_elsewhere(m, cluster) != NULL)
+		return (struct remedy){ REMEDY_CHECK_LOGIN,
+			.host = model_host(m, conf_self(model_conf(m))) };
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && remedy_lacks_guard(m, cluster) &&
+		    h->health != HOST_WAITING &&
+		    remedy_needs_confirmation(m, h))
+			return remedy_for_stranded(m, h);
 	return (struct remedy){ .id = lacks_service ? REMEDY_RUN_GUARD :
 						      REMEDY_SHOW_HA };
 }

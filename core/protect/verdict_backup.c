@@ -182,14 +182,29 @@ judge_test(struct gap *g, const struct conf_backup *rule, const struct model *m)
 		gap_open(g, GAP_TEST_OVERDUE, MODEL_NONE, NULL, m);
 }
 
+/* A backup to all its stores would fail for the absent one. */
+static void
+spare_absent_store(struct gap *g, const struct confstore_list *stores,
+    const char *store, const struct model *m)
+{
+	for (size_t i = 0; g->remedy.id == REMEDY_BACK_UP && i < stores->n; i++)
+		if (absent_host(m, g->vm, stores->v[i]) != MODEL_NONE &&
+		    absent_host(m, g->vm, store) == MODEL_NONE) {
+			g->remedy.id = REMEDY_BACK_UP_TO;
+			g->remedy.item = store;
+		}
+}
+
 void
 verdict_backup_jobs(struct gap *g, const struct model *m)
 {
 	const struct conf_backup *rule = rule_of(m, g->vm);
 	const struct confstore_list stores = confstore_of(model_conf(m), rule);
 
-	for (size_t i = 0; i < stores.n; i++)
+	for (size_t i = 0; i < stores.n; i++) {
 		judge_store(g, rule, stores.v[i], m);
+		spare_absent_store(g, &stores, stores.v[i], m);
+	}
 	judge_test(g, rule, m);
 }
 

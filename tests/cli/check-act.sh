@@ -177,7 +177,7 @@ simulator = {
 X
 deck 4 silent move mail --to b --yes
 says err 'c cannot be reached: after shutdown mail would stay off'
-says err 'runs nowhere else, add --confirm-down mail'
+says err 'runs nowhere else, then add --confirm-down mail'
 
 # --- What is shown changes nothing
 deck 0 two kill web1 db1 --dry-run --verbose

@@ -107,7 +107,7 @@ says out 'on hold'
 deck 0 c guard resume
 deck 6 c guard status
 says out 'if beta fails: no failover: beta has no fence device'
-lacks out 'Start it with'
+lacks out 'Start guard'
 deck 6 c ha status
 says out '^Guard runs on an admin machine'
 deck 6 c guard status --json
@@ -132,7 +132,7 @@ ends 0
 deck 6 c guard status
 says out 'guard is not running'
 # With another journal, a guard started by hand would run beside the service.
-says out '^  Start it with: systemctl enable --now xendeck-guard$'
+says out 'Next: Start guard: systemctl enable --now xendeck-guard\.'
 says out 'If it runs already'
 deck 6 c ha status
 says out '^To run guard on the hosts instead'

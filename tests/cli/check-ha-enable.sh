@@ -103,11 +103,12 @@ deck 0 c ha disable --yes
 exhaustive || exit 0
 
 deck 4 c ha enable --yes
-says err 'changed there.*--replace-settings'
+says err 'changed there.*config set cluster.c.ha hosts.*--replace-settings'
 on alpha 0 maintenance beta on --yes
 on beta 0 ha enable --yes
 journal_has alpha maintenance || fail 'an older journal has replaced that of alpha'
 grep -q '"hosts"' "$(settings alpha)" && grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has other settings'
+deck 0 c config set cluster.c.ha hosts --yes
 
 round='a configuration that cannot be saved'
 deck 0 c ha disable --yes

@@ -39,7 +39,7 @@ round='a dead host, and a backup'
 deck 4 no-alpha backup restore db --on beta --yes
 says err 'xendeck failover alpha'
 kill_alpha
-says err 'db is lost. Backup, .* old: xendeck backup restore db --start --confirm-down alpha$'
+says err 'db is lost. Backup, .* old; make sure that alpha is off: xendeck backup restore db --start --confirm-down alpha$'
 deck 4 no-alpha backup restore db --start --confirm-down alpha --yes
 says err 'PCI device of alpha.*--without-missing'
 deck 4 no-alpha backup restore db --start --without-missing --yes
@@ -109,7 +109,7 @@ again 'a dead host, and a replica'
 deck 0 c replicate db --to beta
 deck 4 no-alpha replica choose db --on beta --yes
 kill_alpha
-says err 'db is lost. Replica, .* old: xendeck replica choose db --on beta --start --confirm-down alpha. Backup'
+says err 'db is lost. Replica, .* old; make sure that alpha is off: xendeck replica choose db --on beta --start --confirm-down alpha. Backup'
 deck 4 no-alpha delete db --yes
 deck 0 no-alpha replica choose db --on beta --start --confirm-down alpha --without-missing --yes
 is_back root

@@ -57,6 +57,12 @@ if exhaustive; then
 	is_refused 'remote domains not supported; .* --smtp'
 fi
 
+round='a relay that is a VM'
+expect 0 --demo notify add --mail ops@example.net --smtp web1.example.net --dry-run
+grep -q 'while web1 is down' "$tmp"/{out,err} || fail 'no warning'
+expect 0 --demo notify add --mail ops@example.net --smtp web1.example.net --heartbeat https://example.org/ --dry-run
+! grep -q 'your own VMs' "$tmp"/{out,err} || fail 'a heartbeat does not count'
+
 round='a login with STARTTLS'
 tool hostname 'echo h.example.net'
 add_mail 0 ops@example.net "$starttls" --mail boss@example.net

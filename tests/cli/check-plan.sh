@@ -208,14 +208,14 @@ conf cs1 "$die \"cs1\"; }, $die \"cs3\"; }" > "$tmp/off.conf"
 deck 0 now maintenance cs3 on --yes
 deck 0 now plan down cs1 -o "$tmp/rest.plan"
 deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
-says err 'if you know that cs3 is off, add --confirm-down cs3'
+says err 'make sure that cs3 is off, then add --confirm-down cs3'
 deck 2 off apply "$tmp/rest.plan" --yes --sworn cs3
 deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
 says out '^db runs on cs2'
 deck 0 now maintenance cs3 off --yes
 deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
 says err 'cs3 is also unreachable'
-says err 'if you know that cs3 is down, add --confirm-down cs3'
+says err 'make sure that cs3 is off, then add --confirm-down cs3'
 deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
 says out '^db runs on cs2'
 deck 5 dead plan down cs1

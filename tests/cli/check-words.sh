@@ -26,6 +26,15 @@ grep -q 'to confirm that it is powered off' "$tmp/strings" || fail 'none found'
 plain "$tmp/strings"
 ! grep -E -e '--sworn|sworn to' "$tmp/strings" || fail 'expected --confirm-down'
 
+name='--confirm-down follows its caution'
+# The life test checks the output of those that are put together.
+grep -rh --include='*.sh' -e --confirm-down core backends | cat - "$tmp/strings" |
+    grep -E '(add|use|with|xendeck) .*--confirm-down' > "$tmp/advice"
+! grep -viE 'make sure that .*--confirm-down' "$tmp/advice" || fail 'expected "make sure that" before it'
+
+name='the explanations of alarms name no command'
+! grep -E '[" ](:[a-z]|xendeck)' tui/views/alarm_words.c || fail 'expected a remedy instead'
+
 name='screens and documentation'
 plain README share/doc/*.md share/doc/internals/{fencing,guests}.md \
     share/{man,examples,completion} tests/screen/{golden,wall}

@@ -15,7 +15,7 @@ model_host model_log model_rate model_state model_twin model_vm moments obs poll
 query_field query_parse query_regex query_term ready suggest textfind themes units utf8 uuid
 vmindex xlcfg crash xllog_sh
 remedy remedy_table remedy_choose verdict verdict_backup verdict_failover gap gap_table phrase poolfault hostfault
-autostart_fault snapshottie inventory inventory_mirror sourceinfo backupname
+dryrun autostart_fault snapshottie inventory inventory_mirror sourceinfo backupname
 alarm_cause checklist doc fates graph incident incident_follow incident_text meter poolfill simpair_past tile wall_headline wall_graphs scales
 fleet fleet_model gather model_oath move_window prospect room suppose survive window
 outlook detour packing reorg reorg_check reorg_check_end reorg_check_group reorg_check_room

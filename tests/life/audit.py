@@ -4,6 +4,7 @@ import sys
 from functools import partial
 from pathlib import Path
 
+import dryruns
 import invariants
 from truth import require
 
@@ -27,6 +28,8 @@ def require_none(complaints, views):
 def compare_views(walk):
     views = verdicts.Views(partial(read, walk))
     require_none([*verdicts.disagreements(views), *verdicts.silent_problems(views, views.alarms)], views)
+    for report in dryruns.REPORTS:
+        dryruns.check(walk, read(walk, report, "--json"))
     walk.audited["looks"] += 1
     walk.audited["problems"] += sum(row["result"] == "problem" and row["topic"] != "alarms" for row in views.status)
     return views

@@ -30,7 +30,7 @@ def is_protected(row):
 
 
 def has_way_back(row):
-    return is_protected(row) or row["gap"] == NO_REPLICA
+    return is_protected(row) or row["gap"].split(". ")[0] == NO_REPLICA
 
 
 def mend_store(walk, result):

@@ -18,6 +18,7 @@ sys.dont_write_bytecode = True
 import advice
 import audit
 import disaster
+import dryruns
 import effects
 import invariants
 import mirrors
@@ -77,6 +78,7 @@ class Walk:
         invariants.ends_properly(result)
         effects.apply(self.truth, result)
         invariants.after_step(self.truth, result)
+        dryruns.check(self, result)
         return result
 
     def follow_advice(self, result, depth=ADVICE_DEPTH):

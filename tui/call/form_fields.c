@@ -167,7 +167,8 @@ begin_downtime(struct downtime *d, struct plan *p, const struct vm *vm,
 	}
 	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, &why) != 0)
 		return err_set(err, why.kind,
-		    "%s. If that host is off, shut the VM down, repeat this, "
+		    "%s. Make sure that this host is off, shut the VM down, "
+		    "repeat this, "
 		    "and run: xendeck start %s --confirm-down %s",
 		    why.msg, vm->name, vm->name);
 	return downtime_begin(d, p, vm, m, err);

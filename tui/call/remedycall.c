@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "core/base/mem.h"
+#include "core/ha/failover.h"
 #include "tui/call/verb_act_parse.h"
 
 /* The reverse of quote_argv. */
@@ -69,6 +71,35 @@ can_plan(const struct verb_call *call, const struct model *m)
 	    (parts == 0 || (parts == WANT_POOLS && inventory_of(m)->known));
 }
 
+static int
+check_proofs(const struct planning *p, const struct model *m, struct err *err)
+{
+	enum proof *proofs = failover_proofs(p->r.cluster, &p->r.goal, m);
+	struct plan plan;
+	int rc;
+
+	for (size_t i = 0; i < p->ndown; i++)
+		proofs[p->down[i]] = PROOF_CONFIRMED;
+	plan_init(&plan);
+	rc = failover_add_proofs(&plan, proofs, m, err);
+	plan_free(&plan);
+	x_free(proofs);
+	return rc;
+}
+
+/* It places no VM, as that may take seconds. */
+static int
+check_goal(const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct planning p = { .state = PLANNING_NONE };
+	int rc = call->verb->goal(&p, call, m, err);
+
+	if (rc == 0 && p.r.failover)
+		rc = check_proofs(&p, m, err);
+	planning_close(&p);
+	return rc;
+}
+
 int
 remedycall_check(const struct verb *const *table, const char *line,
     const struct model *m, struct err *err)
@@ -79,6 +110,8 @@ remedycall_check(const struct verb *const *table, const char *line,
 
 	if (rc == 0 && call.verb->action != NULL)
 		rc = fill_action(&o, &call, m, err);
+	else if (rc == 0 && call.verb->goal != NULL)
+		rc = check_goal(&call, m, err);
 	else if (rc == 0 && can_plan(&call, m))
 		verb_call_order(&o, &call);
 	if (rc == 0 && (o.n > 0 || o.call != NULL) &&

@@ -147,6 +147,9 @@ struct console_opts;
 int verb_looks(const struct verb_ctx *ctx, const struct conf *conf,
     struct console_opts *o);
 
+/* The dryrun_fn of this program's commands. */
+int verb_dryrun(const char *line, const struct model *m, struct err *err);
+
 /* session_open, with the command line's patience for slow hosts. */
 struct session;
 void verb_open(const struct verb_ctx *ctx, struct session *s, struct conf *conf);

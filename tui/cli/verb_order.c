@@ -81,7 +81,8 @@ advise_on_targets(const struct order *o, const struct verb *v,
 			continue;
 		if (helps)
 			fprintf(stderr,
-			    "xendeck: if you know that it runs nowhere%s, add "
+			    "xendeck: make sure that it runs nowhere%s, then "
+			    "add "
 			    "--confirm-down %s\n",
 			    o->action.kind == ACTION_MOVE ? " else" : "",
 			    vm->name);
@@ -101,14 +102,12 @@ advise_on_hosts(const struct planning *p, const struct model *m)
 {
 	for (uint32_t i = 0; i < p->r.fleet.nhosts; i++) {
 		const struct host *h = model_host(m, p->r.fleet.hosts[i].id);
-		bool off =
-		    host_kept_empty(h) && !reorg_names_host(&p->r.want, i);
 
 		if (h->health != HOST_LIVE && !planning_is_confirmed(p, h->id))
 			fprintf(stderr,
-			    "xendeck: if you know that %s is %s, add "
+			    "xendeck: make sure that %s is off, then add "
 			    "--confirm-down %s\n",
-			    h->name, off ? "off" : "down", h->name);
+			    h->name, h->name);
 	}
 }
 

@@ -7,11 +7,13 @@
 #include "core/monitor/conf_monitor.h"
 #include "core/safety/safety.h"
 #include "core/base/suggest.h"
+#include "core/model/dryrun.h"
 #include "core/model/vmcommand.h"
 #include "tui/console/command_view.h"
 #include "tui/table/colset.h"
 #include "tui/views/keymap.h"
 #include "tui/console/console.h"
+#include "tui/call/remedycall.h"
 #include "tui/session/session.h"
 #include "tui/term/style.h"
 #include "tui/cli/family.h"
@@ -312,10 +314,17 @@ verb_query(const struct verb *v, const char *text, const struct conf *conf,
 	return verb_fail(&err);
 }
 
+int
+verb_dryrun(const char *line, const struct model *m, struct err *err)
+{
+	return remedycall_check(verbs, line, m, err);
+}
+
 void
 verb_open(const struct verb_ctx *ctx, struct session *s, struct conf *conf)
 {
 	session_open(s, conf);
+	dryrun_install(s->model, verb_dryrun);
 	s->timeout_ms = ctx->timeout_ms;
 }
 

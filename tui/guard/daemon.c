@@ -18,6 +18,7 @@
 #include "tui/guard/upgrade.h"
 #include "tui/session/foresight.h"
 #include "tui/session/hanode.h"
+#include "tui/session/known.h"
 #include "tui/session/settings.h"
 #include "tui/session/wall_journal.h"
 #include "tui/session/work.h"
@@ -43,6 +44,7 @@ struct daemon {
 	struct backend **copies; /* for GUARD_RESOURCE; else NULL */
 	struct backend *mirror;  /* likewise */
 	struct poolwatch pools;
+	bool has_recalled; /* a stand-in has: what ran on the lost hosts */
 	bool outdated; /* only a reload takes all of the configuration over */
 	bool has_other_hosts;              /* that configuration has */
 	char upgrade_trouble[NOTICE_TEXT]; /* as last logged */
@@ -155,6 +157,9 @@ open_guards(struct daemon *d, const struct daemon_options *o, struct err *err)
 static int
 open_daemon(struct daemon *d, const struct daemon_options *o, struct err *err)
 {
+	/* The reader of a message may have a configuration that can write. */
+	if (!d->s.conf.read_only)
+		dryrun_install(d->s.model, o->dryrun);
 	d->alarms = alarms_new(&d->s.conf);
 	d->monitoring = (struct monitoring){ &d->s, d->alarms, o->only,
 		log_line, o->monitor_only ? NULL : guarding_act,
@@ -284,6 +289,11 @@ turn(struct daemon *d)
 	struct mono next = MONO_NEVER;
 	struct alarm_record r;
 
+	if (d->monitoring.stands_in && !d->has_recalled &&
+	    session_knows(&d->s, NEED_WORD)) {
+		known_recall_hosts(&d->s);
+		d->has_recalled = true;
+	}
 	alarms_update(d->alarms, d->s.model, loop_now(), loop_wall_ms(), &next);
 	while (alarms_take_record(d->alarms, &r))
 		if (d->work != NULL)

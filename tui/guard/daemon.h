@@ -6,6 +6,7 @@
 
 #include "core/base/err.h"
 #include "core/config/conf.h"
+#include "core/model/dryrun.h"
 
 enum guard_role {
 	GUARD_PLAIN,
@@ -26,6 +27,7 @@ struct daemon_options {
 	int (*read_conf)(const struct daemon_options *o, struct conf *conf);
 	int (*fail)(const struct err *err);
 	const void *arg; /* for read_conf */
+	dryrun_fn *dryrun;
 
 	/* daemon_run sets these. */
 	int64_t rank; /* for GUARD_STAND_IN: of this host, when it began */

@@ -156,8 +156,9 @@ tell_idle(const struct session *s, uint32_t host)
 	for (size_t i = 0; i < x.n; i++)
 		fprintf(stderr, "%s%s", words_between(i, x.n), x.names[i]);
 	if (x.n > 0)
-		fprintf(stderr, ", which run%s nowhere now: start each that "
-		    "ran there, xendeck start %s --confirm-down %s\n",
+		fprintf(stderr, ", which run%s nowhere now: make sure that the "
+		    "host is off, and start each that ran there, "
+		    "xendeck start %s --confirm-down %s\n",
 		    x.n > 1 ? "" : "s",
 		    x.names[0], x.names[0]);
 	while (x.n > 0)
@@ -175,7 +176,8 @@ tell_replicated(const struct model *m, uint32_t host)
 		if (vm->ncopies == 0 && current_holder(m, vm) == host &&
 		    replication_newest(&r, m, vm))
 			fprintf(stderr, "xendeck: %s was stopped when last seen; to "
-			    "start its replica: xendeck start %s --confirm-down %s\n",
+			    "start its replica, make sure that its host is off, and run: "
+			    "xendeck start %s --confirm-down %s\n",
 			    vm->name, vm->name, vm->name);
 }
 
@@ -185,7 +187,8 @@ tell_backed_up(const struct model *m, const struct host *h)
 	struct notice n = { NOTICE_BACKUP, h->cluster, .name = "" };
 
 	if (notice_step(m, &n))
-		fprintf(stderr, "xendeck: if the disks of %s are lost, run: xendeck "
+		fprintf(stderr, "xendeck: if the disks of %s are lost, make sure "
+		    "that it is off, and run: xendeck "
 		    "backup restore --all --start --confirm-down %s\n", h->name,
 		    h->name);
 }

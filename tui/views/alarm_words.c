@@ -10,117 +10,88 @@
 #include "tui/views/keymap.h"
 #include "tui/term/text.h"
 
-/* %N: the name of the host or VM. */
-static const char *const advice[ALARM_NKINDS] = {
+/* What an alarm means. Commands come only from its remedy. */
+static const char *const meanings[ALARM_NKINDS] = {
 	[ALARM_VM_TWICE] = "Two domains write to the same disks, and each "
-	    "second makes it worse. Stop one at once with :pause %N --on HOST. "
-	    "Then check which of them has the right data, and destroy the "
-	    "other with :kill %N --on HOST. Check its file systems before it "
-	    "is used again.",
+	    "second makes it worse. Pause one at once. Then check which of them "
+	    "has the right data, and kill the other. Check its file systems "
+	    "before it is used again.",
 	[ALARM_VM_MAYBE] = "Check by other means, such as its management "
 	    "board, whether the unreachable host is still up. If it is, cut "
-	    "its power, or destroy the reachable domain with :kill %N --on "
-	    "HOST.",
-	[ALARM_VM_CRASHED] = "Its console may show why it crashed. If its domain "
-	    "still holds memory, :kill %N removes it. Then :start %N starts it.",
-	[ALARM_VM_DOWN] = "If it should stay down, run :stop %N.",
+	    "its power, or kill the reachable domain.",
+	[ALARM_VM_CRASHED] = "Its console may show why it crashed. It cannot "
+	    "start while its old domain still holds memory.",
+	[ALARM_VM_DOWN] = "If it should stay down, stop it.",
 	[ALARM_VM_MISSING] = "If it was shut down on purpose, acknowledge "
-	    "this. Otherwise :start %N starts it; that is refused for as long "
-	    "as it may run on an unreachable host.",
+	    "this. It cannot start for as long as it may run on an unreachable "
+	    "host.",
 	[ALARM_VM_LOST] = "Its disks went with a host that is off, removed or "
 	    "reinstalled. Its actions menu begins with the ways back. If you no "
-	    "longer need it, run :delete %N.",
+	    "longer need it, delete it.",
 	[ALARM_HOST_DOWN] = "Its VMs may still run. Check by other means, such "
-	    "as its management board, whether it is up. :reconnect %N retries "
-	    "now. If it is down, :failover %N starts its VMs elsewhere.",
+	    "as its management board, whether it is up.",
 	[ALARM_HOST_REFUSED] = "There is no automatic retry. Fix the cause, "
-	    "then run :reconnect %N.",
-	[ALARM_HOST_MEMORY] = "It may have no memory for more VMs. :plan "
-	    "balance shows which ones could go to other hosts.",
-	[ALARM_HOST_CPU] = "Its VMs compete for CPU time. :plan balance shows "
-	    "which ones could go to other hosts.",
-	[ALARM_VM_CPU] = "It may be busy, or have a runaway process: check its "
-	    "console. :vcpu-set %N gives it more vCPUs.",
-	[ALARM_VM_AUTOSTART] = "Two copies destroy its disks. Run :autostart "
-	    "disable %N before that host reboots. If the host is off, boot it "
-	    "without Xen and remove the entry from /etc/xen/auto.",
-	[ALARM_HA_UNARMED] = "A host that fails now may not be failed over. Check "
-	    "the xendeck-guard service, and the fence devices with :fence HOST.",
-	[ALARM_HA_TROUBLE] = "Guard keeps trying. Remove the cause, or act yourself: "
-	    ":fence %N shows the power state, and :failover %N the plan.",
-	[ALARM_HA_HOLD] = "Guard fences, restarts and backs up nothing during a hold. "
-	    "End it with :ha resume.",
-	[ALARM_UNFINISHED] = "A storage job could not clean up. When its hosts "
-	    "answer, run :volume repair.",
+	    "then reconnect from the host's actions menu.",
+	[ALARM_HOST_MEMORY] = "It may have no memory for more VMs.",
+	[ALARM_HOST_CPU] = "Its VMs compete for CPU time.",
+	[ALARM_VM_CPU] = "It may need more vCPUs, or have a runaway process: "
+	    "check its console.",
+	[ALARM_VM_AUTOSTART] = "Two copies destroy its disks, so act before that "
+	    "host reboots. If the host is off, boot it without Xen and remove "
+	    "the entry from /etc/xen/auto.",
+	[ALARM_HA_UNARMED] = "A host that fails now may not be failed over.",
+	[ALARM_HA_TROUBLE] = "Guard keeps trying until the cause is removed.",
+	[ALARM_HA_HOLD] = "Guard fences, restarts and backs up nothing during a hold.",
+	[ALARM_UNFINISHED] = "A job has broken off, and could not clean up.",
 	[ALARM_STORE] = "Backups fail once the store is full. Each backup and "
 	    "each pruning measures its space again.",
-	[ALARM_MONITORING] = "Check the xendeck-guard service and the history "
+	[ALARM_MONITORING] = "Check guard, its receivers and the history "
 	    "database. Guard buffers its records while the database is down.",
-	[ALARM_SERVICE] = ":checks %N shows its checks. Acknowledge the alarm to stop "
-	    "its escalation.",
-	[ALARM_HEALTH] = "xendeck repairs nothing by itself. :health and :pacemaker "
-	    "status show every item, and so do the host's details.",
-	[ALARM_DEGRADED] = "Wait for a rebuild to end, or replace the failed part: one "
-	    "more fault may stop VMs. Extend a pool that fills up. :health shows "
+	[ALARM_SERVICE] = "Acknowledge the alarm to stop its escalation.",
+	[ALARM_HEALTH] = "Nothing repairs this by itself. The host's details show "
 	    "every item.",
-	[ALARM_BACKUP] = ":backup list %N shows its backups. The alarm ends when the "
-	    "job that failed or is overdue succeeds.",
+	[ALARM_DEGRADED] = "Wait for a rebuild to end, or replace the failed part: one "
+	    "more fault may stop VMs. Extend a pool that fills up.",
+	[ALARM_BACKUP] = "The alarm ends when the job that failed or is overdue "
+	    "succeeds.",
 	[ALARM_INCIDENT] = "It stays listed until you acknowledge it.",
-	[ALARM_PROTECTION] = ":protection %N shows what it would survive.",
-	[ALARM_MAINTENANCE] = "No VM can fail over to it. If the work is done, run "
-	    ":maintenance %N off.",
-	[ALARM_SNAPSHOT] = "If you no longer need it, :snapshot delete removes it.",
-	[ALARM_REPLICA] = "A failover would lose more than planned. :replica list "
-	    "shows all replicas, and :replicate %N runs a round now.",
+	[ALARM_PROTECTION] = "It would not survive all that it was set up for.",
+	[ALARM_MAINTENANCE] = "No VM can fail over to it.",
+	[ALARM_SNAPSHOT] = "The snapshot ties the VM to its host.",
+	[ALARM_REPLICA] = "A failover would lose more than planned.",
 	[ALARM_VM_NAME] = "Commands that use the name may hit the wrong VM. "
-	    ":rename gives the selected one another name.",
+	    "Rename one of them.",
 };
 
 static const char failed_over[] = "Its VMs run elsewhere because it was "
     "confirmed down. If it is still up, they run twice: if in doubt, cut its "
-    "power. :reconnect %N retries now.";
+    "power.";
 
 static const char off_with_vms[] = "Its fence device reports that its power is "
-    "off, so its VMs are down. :failover %N starts them elsewhere.";
-static const char off[] = "Its fence device has verified that its power is off. "
-    ":fence %N on powers it on.";
-static const char fenced[] = "It was fenced, and has not answered since. "
-    ":fence %N shows its power state.";
+    "off, so its VMs are down.";
+static const char off[] = "Its fence device has verified that its power is off.";
+static const char fenced[] = "It was fenced, and has not answered since.";
 
 static const char *
-advice_for(const struct alarm *x, const struct model *m)
+meaning_of(const struct alarm *x, const struct model *m)
 {
 	const struct host *h = x->kind == ALARM_HOST_DOWN ?
 	    model_host(m, x->host) : NULL;
 	const struct vm *vm = model_vm(m, x->vm);
 
 	if (x->kind == ALARM_REPLICA && vm != NULL && mirror_has(m, vm))
-		return ":health shows the sides of its mirror. :replicate %N repairs "
-		    "it now, and with --verify compares them.";
+		return "The two sides of its mirror may differ.";
 	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL)
 		return "Exactly one host, or guard, should start a VM at boot.";
 	if (h == NULL)
-		return advice[x->kind];
+		return meanings[x->kind];
 	if (notice_is_down_as(m, h, NOTICE_OFF))
 		return h->ncopies > 0 ? off_with_vms : off;
 	if (h->ncopies == 0 && notice_is_booting(m, h))
 		return "It was powered on, and is booting.";
 	if (h->ncopies == 0 && notice_fenced_ms(m, h) != 0)
 		return fenced;
-	return h->nsworn > 0 && h->ncopies == 0 ? failed_over : advice[x->kind];
-}
-
-static void
-put_advice(struct buf *out, const struct alarm *x, const struct model *m)
-{
-	for (const char *s = advice_for(x, m); *s != '\0'; s++)
-		if (s[0] == '%' && s[1] == 'N') {
-			buf_puts(out, x->name);
-			s++;
-		} else {
-			buf_printf(out, "%c", *s);
-		}
-	buf_puts(out, "\n");
+	return h->nsworn > 0 && h->ncopies == 0 ? failed_over : meanings[x->kind];
 }
 
 static void
@@ -177,7 +148,7 @@ alarm_advise(struct buf *out, const struct alarm *x, const struct frame *f)
 		buf_puts(out, "It follows from a host's outage or maintenance.\n");
 	put_times(out, x, f);
 	if (x->state != ALARM_ENDED)
-		put_advice(out, x, f->model);
+		buf_printf(out, "%s\n", meaning_of(x, f->model));
 }
 
 void
@@ -212,5 +183,5 @@ alarm_explain(struct buf *out, const struct alarm *x, const struct frame *f)
 	if (x->state == ALARM_ENDED)
 		return;
 	buf_puts(out, "\n");
-	put_advice(out, x, f->model);
+	buf_printf(out, "%s\n", meaning_of(x, f->model));
 }

@@ -6,6 +6,7 @@
 
 #include "core/config/confedit.h"
 #include "core/model/backupstate.h"
+#include "core/model/dryrun.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/protect/protection.h"
@@ -34,11 +35,44 @@ join(char out[BOTH], const char *lead, const char *a, const char *b)
 	return out;
 }
 
-static const char *
-detail_of(char out[BOTH], const struct protection *p, const struct model *m)
+/* One half of a row, with its remedy checked. */
+struct half {
+	struct protection p;
+	char
+	    gap[NOTICE_TEXT + REMEDY_TEXT + 2]; /* with what precedes its fix */
+	bool is_blocked;
+};
+
+static void
+check_half(struct half *h, bool asks_planner, const struct model *m)
 {
+	const struct remedy *r = &h->p.cause.remedy;
+	char first[REMEDY_TEXT];
+
+	h->is_blocked = asks_planner && remedy_obstacle(first, r, m)[0] != '\0';
+	if (h->is_blocked)
+		h->p.fix[0] = '\0';
+	else
+		remedy_caution(first, r, m);
+	snprintf(h->gap, sizeof h->gap, "%s%s%s", h->p.gap,
+	    first[0] != '\0' ? ". " : "", first);
+}
+
+static const char *
+kind_of(const struct half *h)
+{
+	return h->is_blocked ? remedy_kinds[REMEDY_IS_MANUAL] :
+			       remedy_kind_name(&h->p.cause.remedy);
+}
+
+static const char *
+detail_of(char out[BOTH], const struct half *h, const struct model *m)
+{
+	const struct protection *p = &h->p;
 	char advice[REMEDY_TEXT];
 
+	if (h->is_blocked)
+		return h->gap;
 	remedy_sentence(advice, &p->cause.remedy, ":", m);
 	snprintf(out, BOTH, "%s%s%s", p->gap[0] != '\0' ? p->gap : p->text,
 	    advice[0] != '\0' ? ". " : "", advice);
@@ -47,20 +81,18 @@ detail_of(char out[BOTH], const struct protection *p, const struct model *m)
 
 /* Enter opens the protect form for what is not set up yet. */
 static void
-add_gaps(struct listing *out, const struct gap *backup,
-    const struct gap *failover, const struct model *m)
+add_gaps(struct listing *out, const struct half *backup,
+    const struct half *failover, const struct model *m)
 {
-	const struct vm_verdict v = { .backup = *backup,
-		.failover = *failover };
+	const struct vm_verdict v = { .backup = backup->p.cause,
+		.failover = failover->p.cause };
 	const struct gap *worst = verdict_worst(&v);
 	char line[REMEDY_TEXT];
 
-	listing_json_word(out, "backup_gap", gap_infos[backup->kind].name);
-	listing_json_word(out, "failover_gap", gap_infos[failover->kind].name);
-	listing_json_word(out, "backup_remedy",
-	    remedy_kind_name(&backup->remedy));
-	listing_json_word(out, "failover_remedy",
-	    remedy_kind_name(&failover->remedy));
+	listing_json_word(out, "backup_gap", gap_infos[v.backup.kind].name);
+	listing_json_word(out, "failover_gap", gap_infos[v.failover.kind].name);
+	listing_json_word(out, "backup_remedy", kind_of(backup));
+	listing_json_word(out, "failover_remedy", kind_of(failover));
 	listing_json_bool(out, "is_problem", worst->level == GAP_IS_PROBLEM);
 	listing_alert(out, worst->level == GAP_IS_PROBLEM);
 	if (worst->level == GAP_IS_PROBLEM)
@@ -81,37 +113,41 @@ static void
 add_row(struct listing *out, const struct vm *vm, const struct model *m)
 {
 	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
-	struct protection backup, failover, test;
+	struct half backup, failover;
+	struct protection test;
 	struct mirror mirror;
 	char a[BOTH], b[BOTH];
 	bool gap;
 
-	protection_backup(&backup, m, vm);
-	protection_failover(&failover, m, vm);
+	protection_backup(&backup.p, m, vm);
+	protection_failover(&failover.p, m, vm);
 	protection_test(&test, m, vm);
-	if (strcmp(backup.fix, failover.fix) == 0)
-		backup.fix[0] = '\0';
-	gap = backup.cause.kind != GAP_NONE || failover.cause.kind != GAP_NONE;
+	check_half(&backup, out->n < DRYRUN_ROWS, m);
+	check_half(&failover, out->n < DRYRUN_ROWS, m);
+	if (strcmp(backup.p.fix, failover.p.fix) == 0)
+		backup.p.fix[0] = '\0';
+	gap = backup.p.cause.kind != GAP_NONE ||
+	    failover.p.cause.kind != GAP_NONE;
 	listing_row(out);
 	listing_text(out, vm->name);
 	listing_text(out, gap ? "no" : "yes");
 	listing_style(out, gap ? STYLE_WARN : STYLE_GOOD);
-	listing_text(out, backup.brief);
-	listing_text(out, failover.brief);
+	listing_text(out, backup.p.brief);
+	listing_text(out, failover.p.brief);
 	listing_text(out, join(a, "", backup.gap, failover.gap));
-	listing_text(out, join(a, "xendeck ", backup.fix, failover.fix));
+	listing_text(out, join(a, "xendeck ", backup.p.fix, failover.p.fix));
 	listing_text(out, cluster);
 	listing_text(out, test.brief);
 	listing_text(out, test.text);
 	listing_json_bool(out, "is_protected", !gap);
 	listing_json_bool(out, "backup_ok", backup.gap[0] == '\0');
 	listing_json_bool(out, "failover_ok", failover.gap[0] == '\0');
-	listing_json_bool(out, "is_lossless", failover.lossless);
+	listing_json_bool(out, "is_lossless", failover.p.lossless);
 	listing_json_bool(out, "is_mirrored",
 	    mirror_of(&mirror, m, vm) != MIRROR_NONE);
 	listing_json_number(out, "resync_percent", mirror.resync_percent);
 	add_ages(out, vm, m);
-	add_gaps(out, &backup.cause, &failover.cause, m);
+	add_gaps(out, &backup, &failover, m);
 	listing_detail(out, "Backup: %s\nFailover: %s\nTested: %s",
 	    detail_of(a, &backup, m), detail_of(b, &failover, m), test.text);
 	snprintf(a, sizeof a, "%s", vm->name);
@@ -314,6 +350,8 @@ const struct verb verb_protection = {
 	.examples = "protection\n"
 		    "protection --gaps --json",
 	.list = list,
+	.live = true,
+	.wants = WANT_POOLS,
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_VM,
 	.key = "protection",
 };

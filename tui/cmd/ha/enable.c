@@ -62,7 +62,8 @@ survey(struct switching *w)
 			return -1;
 		} else if (down == NULL || strcmp(down, name) != 0) {
 			return err_set(&w->err, ERR_UNREACHABLE,
-			    "%s is unreachable. If it is off, add "
+			    "%s is unreachable. Make sure that it is off, then "
+			    "add "
 			    "--confirm-down %s",
 			    name, name);
 		}

@@ -27,6 +27,7 @@ run(const struct verb_ctx *ctx, struct daemon_options o)
 	o.demo = ctx->demo;
 	o.read_conf = read_conf;
 	o.fail = verb_fail;
+	o.dryrun = verb_dryrun;
 	o.arg = ctx;
 	return daemon_run(o);
 }

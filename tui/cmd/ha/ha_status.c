@@ -6,9 +6,11 @@
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/health.h"
+#include "core/protect/remedy.h"
 #include "tui/cli/verb.h"
 #include "tui/session/hanode.h"
 #include "tui/session/harevision.h"
+#include "tui/session/known.h"
 #include "tui/term/jsonout.h"
 
 static bool
@@ -128,6 +130,14 @@ print_json(const struct session *s, uint32_t cluster, enum ha_state state,
 }
 
 static void
+print_remedy(const struct session *s, struct remedy r)
+{
+	char text[REMEDY_TEXT];
+
+	printf("    Next: %s\n", remedy_text(text, &r, "xendeck ", s->model));
+}
+
+static void
 print_text(const struct session *s, uint32_t cluster, enum ha_state state,
     const char *text)
 {
@@ -136,10 +146,11 @@ print_text(const struct session *s, uint32_t cluster, enum ha_state state,
 	print_forecasts(s, cluster, false);
 	print_versions(&s->conf, cluster, false);
 	if (state == HA_UNARMED && !has_guard(s, cluster) &&
-	    conf_ha_cluster(&s->conf) != cluster)
-		puts("  Start it with: systemctl enable --now xendeck-guard\n"
-		     "  If it runs already, join the group xendeck, or "
-		     "use guard's \"journal\".");
+	    conf_ha_cluster(&s->conf) != cluster) {
+		print_remedy(s, remedy_for_unarmed(s->model, cluster));
+		puts("    If it runs already, join the group xendeck, or use "
+		     "guard's \"journal\".");
+	}
 }
 
 static bool
@@ -182,14 +193,21 @@ print_way_out(const struct session *s, const struct host *h)
 	struct err err;
 
 	if (h->health != HOST_LIVE) {
-		printf("  %s is unreachable. Power it on, or make sure that it "
-		       "is off and run:\n"
-		       "    xendeck failover %s --confirm-down %s\n",
-		    h->name, h->name, h->name);
-		if (!confmanual_host(&s->conf, h->id))
-			printf("  If it hangs, this cuts its power: xendeck "
-			       "failover %s\n",
-			    h->name);
+		const struct remedy r = remedy_needs_confirmation(s->model, h) ?
+		    (struct remedy){ REMEDY_FAILOVER_BY_HAND, .host = h } :
+		    remedy_for_stranded(s->model, h);
+		const struct remedy cut = { REMEDY_FAILOVER, .host = h };
+		char text[REMEDY_TEXT];
+
+		printf("  %s is unreachable. Bring it back if you can.\n",
+		    h->name);
+		print_remedy(s, r);
+		if (r.id == REMEDY_FAILOVER_BY_HAND &&
+		    !confmanual_host(&s->conf, h->id) &&
+		    remedy_obstacle(text, &cut, s->model)[0] == '\0')
+			printf("    If it hangs, this cuts its power: xendeck "
+			       "%s\n",
+			    remedy_command(text, &cut, s->model));
 	} else if (health_check_space(s->model, h->id, &err) != 0 ||
 	    pacemaker_check_guard(s->model, h->id, &err) != 0) {
 		printf("  %s\n", err.msg);
@@ -249,6 +267,7 @@ print_ha_status(struct session *s, const struct verb_call *call)
 			       "ends a hung one after 2 minutes\n",
 			    s->conf.hosts[self].name);
 		session_await(s, NEED_DEFS);
+		known_recall_hosts(s);
 		for (uint32_t i = 0; i < s->conf.nhosts; i++)
 			if (s->conf.hosts[i].cluster == cluster)
 				print_way_out(s, model_host(s->model, i));

@@ -261,13 +261,16 @@ tell_tied(const struct fleet *f)
 }
 
 static void
-tell_replicas(const struct fleet *f)
+tell_replicas(const struct fleet *f, const struct outlook *v)
 {
 	for (const struct fleet_vm *vm = f->vms; vm < f->vms + f->nvms; vm++)
 		for (size_t i = 0; vm->replicas != NULL && i < f->nhosts; i++)
-			if (vm->replicas[i] != NULL)
-				printf("%s would start on %s from %s.\n", vm->name,
-				    f->hosts[i].name, vm->replicas[i]);
+			if (vm->replicas[i] != NULL && (vm->at == FLEET_NONE ||
+			    v[vm->at].first != (uint32_t)(vm - f->vms)))
+				printf("%s would start on %s from %s%s.\n", vm->name,
+				    f->hosts[i].name, vm->replicas[i],
+				    vm->at != FLEET_NONE && v[vm->at].lost > 1 ?
+				    ", unless it is among the lost" : "");
 }
 
 static void
@@ -314,7 +317,7 @@ outlook(struct fleet *f, const struct args *a, const struct model *m)
 	}
 	if (!a->json) {
 		tell_tied(f);
-		tell_replicas(f);
+		tell_replicas(f, v);
 		tell_mirrors(f, m);
 	}
 	if (!a->json && failures > 0)

@@ -5,6 +5,7 @@
 #include "core/base/mem.h"
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_boot.h"
+#include "core/doctor/doctor_fix.h"
 #include "core/pools/pool.h"
 #include "tui/cli/verb.h"
 #include "tui/session/preflight.h"
@@ -165,6 +166,7 @@ diagnose(struct session *s, const struct verb_call *call)
 	    wiring_check_libguestfs(&err) != 0 ? err.msg : NULL);
 	if (!s->conf.sim.demo) /* it runs none of them */
 		doctor_tools(&d, wiring_has_tool);
+	doctor_fix_check(&d);
 	rc = report(&d.found, call);
 	findings_free(&d.found);
 	alarms_free(alarms);

@@ -9,6 +9,8 @@
 #include "core/config/confedit.h"
 #include "core/monitor/conf_monitor.h"
 #include "core/monitor/webhook.h"
+#include "core/protect/own_relay.h"
+#include "core/protect/remedy.h"
 #include "tui/call/form_fields.h"
 #include "tui/session/settings.h"
 
@@ -244,6 +246,21 @@ add_heartbeat(struct adding *a, const char *url)
 		verb_warn(a->out, "The old heartbeat URL is no longer called.");
 }
 
+static void
+warn_of_own_relay(struct adding *a)
+{
+	char text[OWN_RELAY_TEXT];
+	struct conf after;
+	struct err err;
+
+	conf_init(&after);
+	if (settings_draft(&after, model_conf(a->m), a->changes.p, &err) == 0 &&
+	    own_relay_warning(text, &after, a->m))
+		verb_warn(a->out, "%s. %s.", text,
+		    remedy_infos[REMEDY_ADD_OUTSIDE_RECEIVER].note);
+	conf_free(&after);
+}
+
 static int
 build(struct adding *a, struct err *err)
 {
@@ -265,6 +282,7 @@ build(struct adding *a, struct err *err)
 	    a->cluster != CONF_NO_CLUSTER ? "each host" : "this machine",
 	    conf->simulated ? " The demo only pretends to send it." : "");
 	verb_warn_unguarded(a->out, conf->hosts[host].cluster, a->m);
+	warn_of_own_relay(a);
 	a->out->harmless = true;
 	return settings_plan(a->out, a->changes.p, host, a->m, err);
 }

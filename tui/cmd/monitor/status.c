@@ -6,7 +6,6 @@
 #include "core/base/mem.h"
 #include "core/doctor/status.h"
 #include "core/planner/prospect.h"
-#include "tui/call/remedycall.h"
 #include "tui/cli/verb.h"
 #include "tui/guard/guardlock.h"
 #include "tui/session/harevision.h"
@@ -19,6 +18,9 @@ add_row(struct listing *out, const struct status_line *l)
 {
 	bool has_next = l->next[0] != '\0';
 	char *next = x_asprintf("%s%s", has_next ? "xendeck " : "", l->next);
+	bool has_caution = l->caution[0] != '\0';
+	char *note = x_asprintf("%s%s%s", l->caution,
+	    has_caution && l->note[0] != '\0' ? ". " : "", l->note);
 
 	listing_row(out);
 	listing_text(out, findings_grades[l->grade]);
@@ -29,12 +31,14 @@ add_row(struct listing *out, const struct status_line *l)
 	listing_text(out, l->kind);
 	listing_text(out, l->subjects);
 	listing_text(out, remedy_kinds[l->remedy]);
-	listing_text(out, l->note);
+	listing_text(out, note);
 	listing_alert(out, l->grade >= GRADE_UNKNOWN);
 	listing_remedy(out, l->form);
-	listing_detail(out, "%s%s%s%s%s%s", has_next ? "Next, run :" : "",
-	    l->next, has_next ? "\n" : "", l->note,
-	    l->note[0] != '\0' ? ".\n" : "", l->text);
+	listing_detail(out, "%s%s%s%s%s%s%s%s", l->caution,
+	    has_caution ? ".\n" : "", has_next ? "Next, run :" : "", l->next,
+	    has_next ? "\n" : "", l->note, l->note[0] != '\0' ? ".\n" : "",
+	    l->text);
+	x_free(note);
 	x_free(next);
 }
 
@@ -49,19 +53,12 @@ fill(struct listing *out, const struct status *s)
 		add_row(out, &s->v[i]);
 }
 
-static int
-check(const char *command, const struct model *m, struct err *err)
-{
-	return remedycall_check(verbs, command, m, err);
-}
-
 static void
 judge(struct status *s)
 {
 	const struct conf *conf = model_conf(s->m);
 	char *passphrase;
 
-	s->check = check;
 	s->has_old_ha = harevision_advice(conf) != NULL;
 	s->is_monitored = !conf->simulated && guardlock_all_held(conf);
 	s->passphrase = passphrase = passphrase_read(conf, NULL);
@@ -88,13 +85,14 @@ static void
 print_remedy(const struct status_line *l)
 {
 	bool has_task = l->remedy == REMEDY_IS_MANUAL && l->note[0] != '\0';
+	const char *first = has_task ? l->note : l->caution;
 
-	if (has_task)
-		verb_print_wrapped(l->note, printf("%*sNext:", INDENT, ""),
+	if (first[0] != '\0')
+		verb_print_wrapped(first, printf("%*sNext:", INDENT, ""),
 		    INDENT);
 	if (l->next[0] != '\0')
 		printf("%*s%s: xendeck %s\n", INDENT, "",
-		    has_task ? "Run" : "Next", l->next);
+		    first[0] != '\0' ? "Run" : "Next", l->next);
 	if (!has_task && l->note[0] != '\0')
 		verb_print_wrapped(l->note, printf("%*sNote:", INDENT, ""),
 		    INDENT);

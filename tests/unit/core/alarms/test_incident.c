@@ -231,7 +231,7 @@ a_blocked_fence_is_sent(void **state)
 	NOTICE(TROUBLE, "h0", "h0 is not fenced: its device fails");
 	PASS(100);
 	mailed(2, "its device fails");
-	has(&r.mails, "It had 2 VMs, which may still run");
+	has(&r.mails, "h0 had db and web, which may still run");
 }
 
 static void

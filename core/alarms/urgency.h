@@ -1,0 +1,23 @@
+#ifndef CORE_URGENCY_H
+#define CORE_URGENCY_H
+
+/* Whether an alarm is worth getting up for. */
+
+struct alarm;
+struct alarms;
+struct model;
+
+enum urgency {
+	URGENCY_NONE, /* a recovery or a test */
+	URGENCY_NO_HURRY,
+	URGENCY_STAND_BY, /* guard is still dealing with it */
+	URGENCY_ACT_NOW,
+	URGENCIES,
+};
+
+enum urgency urgency_of(const struct alarms *a, const struct alarm *x,
+    const struct model *m);
+/* "Act now: ", to begin a subject; or "". */
+const char *urgency_lead(enum urgency u);
+
+#endif

@@ -1,0 +1,104 @@
+/* The words of a message about a host that is unreachable. */
+#include "core/base/words.h"
+#include "core/monitor/episode.h"
+
+enum { NAMED_IN_TITLE = 3, NAMED_IN_BODY = 30 };
+
+static size_t
+count_vms(const struct host *h, const struct model *m)
+{
+	size_t n = 0;
+
+	FOR_EACH_VM (vm, m)
+		n += vm_copy_on(vm, h->id) != NULL;
+	return n;
+}
+
+/* Appends "db, web and 2 more". */
+static void
+put_vms(struct buf *out, const struct host *h, size_t most,
+    const struct model *m)
+{
+	size_t n = count_vms(h, m), named = n > most ? most - 1 : n, k = 0;
+
+	FOR_EACH_VM (vm, m)
+		if (k < named && vm_copy_on(vm, h->id) != NULL)
+			buf_printf(out, "%s%s", words_between(k++, n),
+			    vm->name);
+	if (named < n)
+		buf_printf(out, " and %zu more", n - named);
+}
+
+void
+episode_host_title(struct buf *out, const struct host *h,
+    const struct remedy *r, const struct model *m)
+{
+	bool has_vms = count_vms(h, m) > 0;
+
+	if (r->id == REMEDY_FAILOVER_BY_HAND) {
+		put_vms(out, h, NAMED_IN_TITLE, m);
+		buf_printf(out, "%s restart until you confirm that %s is off",
+		    has_vms ? " cannot" : "no VM can", h->name);
+	} else {
+		buf_printf(out, "%s is unreachable%s", h->name,
+		    has_vms ? ", with " : "");
+		put_vms(out, h, NAMED_IN_TITLE, m);
+	}
+}
+
+static void
+put_why_unproven(struct buf *out, const struct host *h, const struct model *m)
+{
+	const struct remedy cut = { REMEDY_FAILOVER, .host = h };
+	char text[REMEDY_TEXT];
+
+	if (model_conf(m)->hosts[h->id].nfences == 0)
+		buf_puts(out,
+		    "It has no fence device, so only you can tell.\n");
+	else if (notice_find(m, NOTICE_UNFENCEABLE, h->cluster, h->name) !=
+		NULL ||
+	    remedy_obstacle(text, &cut, m)[0] != '\0')
+		buf_puts(out,
+		    "Its fence device fails or cannot be used, so only you can "
+		    "tell.\n");
+	else
+		buf_printf(out,
+		    "Pacemaker has not fenced it: its fence device may be "
+		    "without "
+		    "power, or the network split. If that device answers, the "
+		    "safer way is to cut the power with xendeck %s.\n",
+		    remedy_command(text, &cut, m));
+	buf_puts(out,
+	    "Switch it off, or bring it back. If you confirm while it runs, "
+	    "its VMs run twice.\n");
+}
+
+void
+episode_host_body(struct buf *out, const struct host *h, const struct remedy *r,
+    const struct escalation *e)
+{
+	const struct model *m = e->model;
+	size_t backups =
+	    alarms_count_kind(e->alarms, ALARM_BACKUP).folded[NOTE_WARNING];
+	char ha[NOTICE_TEXT];
+
+	if (h->seen && h->ncopies == 0) {
+		buf_printf(out, "%s had no running VM.\n", h->name);
+	} else if (h->ncopies > 0 && !notice_host_is_down(m, h)) {
+		buf_printf(out, "%s had ", h->name);
+		put_vms(out, h, NAMED_IN_BODY, m);
+		buf_printf(out,
+		    ", which may still run. No VM starts elsewhere before %s "
+		    "is "
+		    "proven off.\n",
+		    h->name);
+	}
+	if (r->id == REMEDY_FAILOVER_BY_HAND)
+		put_why_unproven(out, h, m);
+	else if (notice_ha(ha, m, h->cluster) == HA_UNARMED && h->ncopies == 0)
+		buf_printf(out, "%s.\n", ha);
+	if (backups > 0)
+		buf_printf(out,
+		    "Backups of %zu VM%s wait for an absent host.\n", backups,
+		    backups == 1 ? "" : "s");
+}

@@ -1,0 +1,349 @@
+/* A mail says whether to get up, is repeated, and is true when it arrives. */
+#include <string.h>
+
+#include "core/model/dryrun.h"
+#include "tests/lib/incidentrig.h"
+#include "tests/lib/unit.h"
+
+static struct incidentrig r;
+
+#define PASS(seconds) incidentrig_pass(&r, seconds)
+#define NOTICE(kind, name, text)                                               \
+	incidentrig_notice(&r, NOTICE_##kind, name, text)
+
+#define CONFIRM                                                                \
+	"Next: Make sure that h0 is off. Run xendeck failover h0 "             \
+	"--confirm-down h0\n"
+
+enum { HOUR = 60, DAY = 24 * HOUR }; /* in minutes */
+
+static int
+set_up(void **state)
+{
+	(void)state;
+	incidentrig_open(&r);
+	return 0;
+}
+
+static int
+tear_down(void **state)
+{
+	(void)state;
+	r.w.conf.hosts[0].fences = NULL;
+	r.w.conf.hosts[0].nfences = 0;
+	incidentrig_close(&r);
+	return 0;
+}
+
+static void
+give_h0_a_bmc(void)
+{
+	static char agent[] = "fence_ipmilan";
+	static struct conf_fence bmc = { .agent = agent };
+
+	r.w.conf.hosts[0].fences = &bmc;
+	r.w.conf.hosts[0].nfences = 1;
+}
+
+static void
+expect(const char *text, unsigned times)
+{
+	unsigned n = 0;
+
+	for (const char *at = r.mails.p; (at = strstr(at, text)) != NULL; at++)
+		n++;
+	if (n != times)
+		fail_msg("\"%s\" %u times, not %u, in:\n%s", text, n, times,
+		    r.mails.p);
+}
+
+static void
+pass_minutes(int minutes, int step)
+{
+	for (; minutes > 0; minutes -= step) {
+		r.w.wall_ms += step * 60000 - 1000;
+		PASS(1);
+	}
+}
+
+static void
+acknowledge(const char *name)
+{
+	struct buf done = BUF_INIT(BUF_UNLIMITED);
+
+	assert_int_equal(alarms_ack_named(r.alarms, name, "ops", &done, NULL),
+	    0);
+	buf_free(&done);
+}
+
+static void
+lose_h0(void)
+{
+	incidentrig_cut(&r, 0);
+	PASS(10);
+	NOTICE(DOWN, "h0", NOTICE_OFF);
+	PASS(2);
+}
+
+static void
+restart_vms(void)
+{
+	incidentrig_start(&r, DB, 1);
+	incidentrig_start(&r, WEB, 1);
+	PASS(10);
+}
+
+static void
+a_dead_bmc_needs_a_confirmation(void **state)
+{
+	(void)state;
+	give_h0_a_bmc();
+	incidentrig_cut(&r, 0);
+	PASS(60);
+	expect(
+	    "[alarm] xendeck c0: Stand by: h0 is unreachable, with db and web",
+	    1);
+	expect("Next:", 0);
+	NOTICE(UNFENCEABLE, "h0", "");
+	PASS(30);
+	expect("[alarm] xendeck c0: Act now: db and web cannot restart until "
+	       "you confirm that h0 is off",
+	    1);
+	expect(CONFIRM, 1);
+}
+
+static void
+so_does_a_host_that_took_guard_along(void **state)
+{
+	(void)state;
+	give_h0_a_bmc();
+	r.w.conf.clusters[0].ha = HA_ON_HOSTS;
+	incidentrig_cut(&r, 0);
+	NOTICE(GUARD, "", NULL);
+	PASS(200);
+	assert_int_not_equal(r.nmails, 0);
+	expect(CONFIRM, r.nmails);
+}
+
+static void
+standing_by_has_a_limit(void **state)
+{
+	(void)state;
+	give_h0_a_bmc();
+	incidentrig_cut(&r, 0);
+	PASS(340);
+	expect("Act now", 1);
+	expect("Next: xendeck failover h0\n", 1);
+}
+
+static void
+a_slow_repeat_still_gets_the_call(void **state)
+{
+	(void)state;
+	r.w.conf.reactions[0].repeat_ms = 12 * HOUR * 60000;
+	give_h0_a_bmc();
+	incidentrig_cut(&r, 0);
+	PASS(340);
+	pass_minutes(HOUR, 1);
+	expect("Act now", 1);
+}
+
+static void
+reminders_thin_out_and_spare_scripts(void **state)
+{
+	size_t scripts;
+
+	(void)state;
+	incidentrig_cut(&r, 0);
+	PASS(300);
+	scripts = r.scripts.len;
+	expect(CONFIRM, 1);
+	pass_minutes(12, 1);
+	expect(CONFIRM, 2);
+	incidentrig_restart(&r, 1);
+	PASS(60);
+	pass_minutes(25, 1);
+	expect(CONFIRM, 2);
+	pass_minutes(4 * HOUR, 1);
+	expect(CONFIRM, 5);
+	assert_int_equal(r.scripts.len, scripts);
+	expect("xendeck acknowledge host-down", 5);
+	acknowledge("host-down");
+	pass_minutes(12 * HOUR, HOUR);
+	expect(CONFIRM, 5);
+}
+
+static void
+weeks_without_a_peer_are_one_story(void **state)
+{
+	(void)state;
+	lose_h0();
+	NOTICE(PROMOTED, "db", "1799999890000");
+	restart_vms();
+	expect("No hurry: h0 failed", 1);
+	expect("those of about 3 min", 1);
+	pass_minutes(20 * DAY, HOUR);
+	expect("No hurry: h0 failed", 5);
+	acknowledge("h0");
+	pass_minutes(20 * DAY, HOUR);
+	expect("Subject:", 5);
+}
+
+static void
+a_survivor_must_leave_maintenance(void **state)
+{
+	(void)state;
+	give_h0_a_bmc();
+	model_maintain(r.w.model,
+	    &(struct maintenance_record){
+		"c0", "h1", .who = "ops", .since_ms = r.w.wall_ms });
+	lose_h0();
+	PASS(120);
+	expect("Act now: h0 failed", 1);
+	expect("Next: xendeck maintenance h1 off", 1);
+}
+
+static void
+a_waiting_mail_follows_the_result(void **state)
+{
+	(void)state;
+	r.mail_fails = true;
+	incidentrig_cut(&r, 0);
+	NOTICE(TROUBLE, "h0", "h0 is not fenced; run xendeck failover h0");
+	PASS(200);
+	NOTICE(TROUBLE, "h0", NULL);
+	NOTICE(DOWN, "h0", NOTICE_CONFIRMED);
+	PASS(120);
+	restart_vms();
+	r.mail_fails = false;
+	PASS(400);
+	expect("No hurry: h0 failed", 1);
+	expect("Act now", 0);
+	expect("are down", 0);
+	expect("xendeck failover", 0);
+}
+
+static int
+refuse(const char *line, const struct model *m, struct err *err)
+{
+	(void)line;
+	(void)m;
+	return err_set(err, ERR_REFUSED, "no way");
+}
+
+static void
+each_try_asks_the_planner(void **state)
+{
+	(void)state;
+	r.mail_fails = true;
+	incidentrig_cut(&r, 0);
+	PASS(60);
+	dryrun_install(r.w.model, refuse);
+	r.mail_fails = false;
+	PASS(60);
+	expect("Next: Remove what blocks \"failover h0\": no way", 1);
+	expect("--confirm-down", 0);
+}
+
+static void
+a_flapping_host_is_one_story(void **state)
+{
+	static const char *const boots[] = { "b", "c", "d", "e", "f" };
+	const char *run;
+
+	(void)state;
+	lose_h0();
+	restart_vms();
+	for (size_t i = 0; i < sizeof boots / sizeof *boots; i++) {
+		incidentrig_boot(&r, 0, boots[i]);
+		PASS(120);
+		lose_h0();
+		PASS(120);
+	}
+	incidentrig_boot(&r, 0, "last");
+	PASS(700);
+	assert_int_equal(alarms_incidents(r.alarms)->n, 1);
+	expect("Subject:", 5);
+	expect("[recovery] xendeck c0: h0 failed 6 times", 1);
+	expect("h0 keeps failing", 1);
+	run = strstr(r.scripts.p, "recovery incident");
+	assert_non_null(run);
+	assert_null(strstr(strchr(run, '\n'), " incident "));
+}
+
+static void
+a_relapse_that_hits_a_vm_is_news(void **state)
+{
+	(void)state;
+	lose_h0();
+	restart_vms();
+	incidentrig_boot(&r, 0, "second");
+	PASS(100);
+	world_undom(&r.w, 1, DB);
+	world_dom(&r.w, 0, DB, DB, "db");
+	PASS(100);
+	lose_h0();
+	PASS(150);
+	expect("Act now: h0 failed 2 times", 1);
+	expect("\ndb is down.\n", 1);
+}
+
+static void
+note_lost_jobs(void)
+{
+	const struct notice n = notice_now(r.w.model, NOTICE_LOST_JOBS, 0, "",
+	    "guard moved during: migrate db");
+
+	notice_apply(r.w.model, &n);
+}
+
+static void
+broken_jobs_belong_to_the_incident(void **state)
+{
+	(void)state;
+	note_lost_jobs();
+	lose_h0();
+	restart_vms();
+	PASS(100);
+	incidentrig_boot(&r, 0, "second");
+	PASS(200);
+	expect("guard moved during: migrate db", 1);
+	expect("kind: job-unfinished", 0);
+	assert_int_equal(alarms_count(r.alarms).active, 1);
+}
+
+static void
+or_end_with_an_acknowledgement(void **state)
+{
+	(void)state;
+	note_lost_jobs();
+	PASS(100);
+	expect("Run xendeck acknowledge job-unfinished", 1);
+	acknowledge("job-unfinished");
+	PASS(100);
+	assert_int_equal(alarms_count(r.alarms).active, 0);
+}
+
+#define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_dead_bmc_needs_a_confirmation),
+		TEST(so_does_a_host_that_took_guard_along),
+		TEST(standing_by_has_a_limit),
+		TEST(a_slow_repeat_still_gets_the_call),
+		TEST(reminders_thin_out_and_spare_scripts),
+		TEST(weeks_without_a_peer_are_one_story),
+		TEST(a_survivor_must_leave_maintenance),
+		TEST(a_waiting_mail_follows_the_result),
+		TEST(each_try_asks_the_planner),
+		TEST(a_flapping_host_is_one_story),
+		TEST(a_relapse_that_hits_a_vm_is_news),
+		TEST(broken_jobs_belong_to_the_incident),
+		TEST(or_end_with_an_acknowledgement),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
