@@ -307,7 +307,7 @@ TEST_SRC   = $(sort $(wildcard tests/unit/*/*/test_*.c tests/prop/test_*.c \
 TEST_PROGS = $(patsubst %.c,$(B)/%,$(TEST_SRC))
 # Those of the agent's files that need no Xen library are tested as well.
 TEST_AGENT = $(addprefix backends/agent/,ask.c bootlinks.c caller.c deffiles.c \
-                  dom0.c out.c roster.c setupfacts.c sysfs.c)
+                  dom0.c out.c roster.c setupfacts.c sharegate.c sysfs.c)
 TEST_LIB   = $(B)/tests/lib.a
 FUZZ_SRC   = $(sort $(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_PROGS = $(patsubst %.c,$(B)/%,$(FUZZ_SRC))

@@ -70,7 +70,8 @@ sum_copy(char sum[CKSUM_TEXT], const char *path)
 }
 
 void
-bootlinks_put(struct buf *out, const char *root, const char *folder)
+bootlinks_put(struct buf *out, struct sharegate *gate, const char *root,
+    const char *folder)
 {
 	glob_t all = { 0 };
 	size_t enabled = list_entries(&all, root, folder);
@@ -78,7 +79,8 @@ bootlinks_put(struct buf *out, const char *root, const char *folder)
 	struct target t;
 
 	for (size_t i = 0; i < all.gl_pathc; i++)
-		if (follow(&t, all.gl_pathv[i]))
+		if (!sharegate_blocks(gate, all.gl_pathv[i], NULL) &&
+		    follow(&t, all.gl_pathv[i]))
 			buf_printf(out, "boot-link\t%s\t%s/%s\n",
 			    all.gl_pathv[i] + strlen(root), t.dir, t.name);
 	for (size_t i = 0; i < enabled; i++)
@@ -103,7 +105,8 @@ is_among(const char *real, const char *lines)
 }
 
 void
-bootlinks_add_dirs(struct buf *dirs, const char *folder)
+bootlinks_add_dirs(struct buf *dirs, struct buf *unread, struct sharegate *gate,
+    const char *folder)
 {
 	char *never = x_asprintf("/\n%s\n%s.disabled", folder, folder);
 	glob_t all = { 0 };
@@ -111,7 +114,8 @@ bootlinks_add_dirs(struct buf *dirs, const char *folder)
 
 	list_entries(&all, "", folder);
 	for (size_t i = 0; i < all.gl_pathc; i++)
-		if (follow(&t, all.gl_pathv[i]) && !is_among(t.dir, dirs->p) &&
+		if (!sharegate_blocks(gate, all.gl_pathv[i], unread) &&
+		    follow(&t, all.gl_pathv[i]) && !is_among(t.dir, dirs->p) &&
 		    !is_among(t.dir, never))
 			buf_printf(dirs, "%s\n", t.dir);
 	globfree(&all);

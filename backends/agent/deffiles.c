@@ -15,6 +15,7 @@
 #include "backends/wire/wire.h"
 #include "core/base/arena.h"
 #include "core/base/mem.h"
+#include "core/model/unread.h"
 #include "core/xen/defname.h"
 #include "core/xen/defread.h"
 #include "core/xen/defs.h"
@@ -37,6 +38,8 @@ struct deffiles {
 	struct buf paths;      /* of the disks in the files */
 	const char *health;    /* borrowed; or NULL */
 	char *setup;           /* as last sent */
+	struct sharegate gate;
+	struct buf unread;     /* facts, as of the last look */
 };
 
 struct deffiles *
@@ -47,6 +50,7 @@ deffiles_new(const char *dirs)
 	d->dirs = x_strdup(dirs);
 	d->due = MONO_ZERO;
 	buf_init(&d->paths, HOSTSETUP_MAX / 4);
+	buf_init(&d->unread, HOSTSETUP_MAX / 16);
 	return d;
 }
 
@@ -67,6 +71,8 @@ deffiles_free(struct deffiles *d)
 	x_free(d->dirs);
 	x_free(d->setup);
 	buf_free(&d->paths);
+	buf_free(&d->unread);
+	sharegate_free(&d->gate);
 	x_free(d);
 }
 
@@ -92,6 +98,7 @@ void
 deffiles_with_health(struct deffiles *d, const char *facts)
 {
 	d->health = facts;
+	sharegate_update(&d->gate, facts);
 	d->due = MONO_ZERO;
 }
 
@@ -117,7 +124,9 @@ look_at(struct deffiles *d, const char *dir, const char *name)
 	char *path = x_asprintf("%s/%s", dir, name);
 	struct stat st;
 
-	if (stat(path, &st) != 0) {
+	if (sharegate_blocks(&d->gate, path, &d->unread)) {
+		x_free(path);
+	} else if (stat(path, &st) != 0) {
 		if (errno == ENOENT) /* a link to nowhere */
 			x_free(path);
 		else
@@ -134,16 +143,26 @@ static void
 look_in(struct deffiles *d, const char *dir)
 {
 	DIR *dp = opendir(dir);
+	size_t before = d->n;
 	struct dirent *e;
 
 	if (dp == NULL) {
-		add(d, x_strdup(dir), errno);
+		int error = errno;
+
+		add(d, x_strdup(dir), error);
+		if (error == ENOENT)
+			sharegate_explain_empty(&d->gate, dir, &d->unread);
+		else if (error != ENOTDIR)
+			buf_printf(&d->unread, UNREAD_FACT "\t%s\t%s\n", dir,
+			    strerror(error));
 		return;
 	}
 	while (d->n < DEFS_FILES_MAX && (e = readdir(dp)) != NULL)
 		if (defname_is_candidate(e->d_name))
 			look_at(d, dir, e->d_name);
 	closedir(dp);
+	if (d->n == before)
+		sharegate_explain_empty(&d->gate, dir, &d->unread);
 }
 
 static int
@@ -166,17 +185,19 @@ same(const struct seen *a, const struct seen *b)
 
 /* One in each line, with those that autostart entries lead to; to be freed. */
 static char *
-list_dirs(const struct deffiles *d)
+list_dirs(struct deffiles *d)
 {
 	struct buf dirs = BUF_INIT(BUF_UNLIMITED);
-	char folder[PATH_MAX];
+	char folder[PATH_MAX], *words = x_strdup(d->dirs), *rest = words, *dir;
 
-	buf_printf(&dirs, "%s\n", d->dirs);
-	for (char *s = dirs.p; (s = strchr(s, ' ')) != NULL;)
-		*s = '\n';
+	buf_puts(&dirs, "\n");
+	while ((dir = strtok_r(rest, " ", &rest)) != NULL)
+		if (!sharegate_blocks(&d->gate, dir, &d->unread))
+			buf_printf(&dirs, "%s\n", dir);
+	x_free(words);
 	setupfacts_folder(folder, "", "XENDOMAINS_AUTO", "/etc/xen/auto");
-	if (folder[0] != '\0')
-		bootlinks_add_dirs(&dirs, folder);
+	if (folder[0] != '\0' && !sharegate_blocks(&d->gate, folder, &d->unread))
+		bootlinks_add_dirs(&dirs, &d->unread, &d->gate, folder);
 	return dirs.p;
 }
 
@@ -296,7 +317,8 @@ read_setup(struct deffiles *d)
 		hostsetup_add_paths(&paths, d->obs->doms[i].disks,
 		    d->obs->doms[i].ndisks);
 	buf_puts(&text, d->health != NULL ? d->health : "");
-	setupfacts_put(&text, "", paths.len > 0 ? paths.p : "");
+	buf_puts(&text, d->unread.len > 0 ? d->unread.p : "");
+	setupfacts_put(&text, &d->gate, "", paths.len > 0 ? paths.p : "");
 	changed = x_replace(&d->setup, text.len > 0 ? text.p : "") != 0;
 	buf_free(&paths);
 	buf_free(&text);
@@ -359,9 +381,14 @@ put_all(struct deffiles *d, struct buf *out)
 bool
 deffiles_look(struct deffiles *d, struct buf *out, struct mono now)
 {
-	d->due = mono_add_ms(now, DEFFILES_EVERY_MS);
-	if (!look(d) && !read_setup(d))
-		return false;
-	put_all(d, out);
-	return true;
+	bool changed;
+
+	buf_clear(&d->unread);
+	changed = look(d) || read_setup(d);
+	if (changed)
+		put_all(d, out);
+	/* A share is safe only just after a health poll has had its answer. */
+	d->due = d->gate.was_used ? MONO_NEVER :
+	    mono_add_ms(now, DEFFILES_EVERY_MS);
+	return changed;
 }

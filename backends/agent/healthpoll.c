@@ -58,7 +58,6 @@ healthpoll_turn(struct healthpoll *p, struct mono now)
 {
 	char piece[4096], *text;
 	int64_t took_ms;
-	bool changed;
 	ssize_t n;
 
 	if (p->child.pid == 0 && mono_reached(p->due, now))
@@ -77,7 +76,7 @@ healthpoll_turn(struct healthpoll *p, struct mono now)
 	p->due = mono_add_ms(now, EVERY_MS);
 	text = x_asprintf("%s%s", p->coming.len > 0 ? p->coming.p : "",
 	    ending_of(n));
-	changed = x_replace(&p->text, text) != 0;
-	x_free(text);
-	return changed;
+	x_free(p->text);
+	p->text = text;
+	return true;
 }

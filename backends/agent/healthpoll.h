@@ -17,7 +17,7 @@ struct healthpoll {
 
 void healthpoll_init(struct healthpoll *p);
 void healthpoll_free(struct healthpoll *p);
-/* Call it again at p->due. Returns whether p->text has changed. */
+/* Call it again at p->due. Returns whether a poll has renewed p->text. */
 bool healthpoll_turn(struct healthpoll *p, struct mono now);
 
 #endif

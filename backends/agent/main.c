@@ -321,9 +321,19 @@ tick(struct agent *a)
 		deffiles_with_health(a->defs, a->health.text);
 	/* A set-up without the health facts would deny that Pacemaker runs. */
 	if (a->collect != NULL && a->health.text != NULL &&
-	    mono_reached(deffiles_due(a->defs), now) &&
-	    deffiles_look(a->defs, &a->out.buf, now))
-		return STATUS_OK;
+	    mono_reached(deffiles_due(a->defs), now)) {
+		bool changed;
+
+		/* Only a fatal signal ends the wait for a share that has
+		 * begun to hang just now. The next agent then avoids it. */
+		catch(SIGALRM, SIG_DFL);
+		alarm(3 * HUNG_S);
+		changed = deffiles_look(a->defs, &a->out.buf, now);
+		alarm(0);
+		catch(SIGALRM, on_hung);
+		if (changed)
+			return STATUS_OK;
+	}
 	if (!mono_reached(a->due, now) && !mono_reached(a->event_due, now))
 		return STATUS_OK;
 	alarm(HUNG_S);

@@ -87,22 +87,23 @@ setupfacts_folder(char out[PATH_MAX], const char *root, const char *key,
 }
 
 static void
-put_entries(struct buf *out, const char *kind, const char *root,
-    const char *folder, const char *suffix)
+put_entries(struct buf *out, struct sharegate *gate, const char *kind,
+    const char *root, const char *folder, const char *suffix)
 {
 	char *pattern = x_asprintf("%s%s%s/*", root, folder, suffix);
 	glob_t files = { 0 };
 
-	if (folder[0] != '\0')
+	if (folder[0] != '\0' && !sharegate_blocks(gate, pattern, NULL))
 		glob(pattern, 0, NULL, &files);
 	for (size_t i = 0; i < files.gl_pathc; i++) {
 		const char *path = files.gl_pathv[i];
 		char name[PATH_MAX] = "";
+		bool in_reach = !sharegate_blocks(gate, path, NULL);
 		struct stat st;
 
-		if (stat(path, &st) != 0 || !S_ISREG(st.st_mode))
+		if (in_reach && (stat(path, &st) != 0 || !S_ISREG(st.st_mode)))
 			continue;
-		if (strcmp(kind, "saved") != 0)
+		if (in_reach && strcmp(kind, "saved") != 0)
 			setting(name, "", path, "name");
 		if (name[0] == '\0') {
 			snprintf(name, sizeof name, "%s",
@@ -254,11 +255,15 @@ put_id(struct buf *out, const char *path, dev_t device)
 }
 
 static void
-put_disk(struct buf *out, const char *path)
+put_disk(struct buf *out, struct sharegate *gate, const char *path)
 {
 	char real[PATH_MAX], *device;
 	struct stat st;
 
+	if (sharegate_blocks(gate, path, NULL)) {
+		fact(out, "real", path, gate->blocked);
+		return;
+	}
 	if (stat(path, &st) != 0)
 		return;
 	/* A DRBD resource is a folder of its volumes. */
@@ -329,8 +334,8 @@ list_remote(struct buf *folders, const char *root)
 
 /* Looks for the path in each line that has this prefix. */
 static void
-put_needs(struct buf *out, const struct buf *remote, const char *lines,
-    const char *prefix)
+put_needs(struct buf *out, struct sharegate *gate, const struct buf *remote,
+    const char *lines, const char *prefix)
 {
 	char path[PATH_MAX];
 	struct stat st;
@@ -342,6 +347,8 @@ put_needs(struct buf *out, const struct buf *remote, const char *lines,
 			continue;
 		snprintf(path, sizeof path, "%.*s", (int)strcspn(rest, "\n"),
 		    rest);
+		if (sharegate_blocks(gate, path, NULL))
+			continue;
 		if (stat(path, &st) == 0)
 			fact(out, "file", path, "yes");
 		else if (errno == ENOENT)
@@ -361,7 +368,8 @@ restores_guests(const char *root)
 }
 
 void
-setupfacts_put(struct buf *out, const char *root, const char *paths)
+setupfacts_put(struct buf *out, struct sharegate *gate, const char *root,
+    const char *paths)
 {
 	static const char *const keys[] = { "autoballoon", "vif.default.script",
 		"vif.default.bridge" };
@@ -370,14 +378,14 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 	char *facts;
 
 	setupfacts_folder(value, root, "XENDOMAINS_AUTO", "/etc/xen/auto");
-	put_entries(out, "boot", root, value, "");
-	put_entries(out, "boot-off", root, value, ".disabled");
-	if (value[0] != '\0')
-		bootlinks_put(out, root, value);
-	else
+	put_entries(out, gate, "boot", root, value, "");
+	put_entries(out, gate, "boot-off", root, value, ".disabled");
+	if (value[0] == '\0')
 		fact(out, "xendomains", "starts", "no");
+	else if (!sharegate_blocks(gate, value, NULL))
+		bootlinks_put(out, gate, root, value);
 	setupfacts_folder(value, root, "XENDOMAINS_SAVE", MONITORS_SAVED);
-	put_entries(out, "saved", root, value, "");
+	put_entries(out, gate, "saved", root, value, "");
 	fact(out, "xendomains", "restores",
 	    restores_guests(root) ? "yes" : "no");
 	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
@@ -392,17 +400,17 @@ setupfacts_put(struct buf *out, const char *root, const char *paths)
 	put_neighbours(out, root);
 	buf_init(&remote, out->max);
 	list_remote(&remote, root);
-	put_needs(out, &remote, paths, "?");
+	put_needs(out, gate, &remote, paths, "?");
 	for (size_t n; *paths != '\0'; paths += n + 1) {
 		n = strcspn(paths, "\n");
 		snprintf(value, sizeof value, "%.*s", (int)n, paths);
 		/* A file server that hangs must not hang the agent. */
 		if (value[0] != '?' && !is_below(&nfs, value))
-			put_disk(out, value);
+			put_disk(out, gate, value);
 	}
 	put_copies(out, root);
 	facts = x_strdup(out->len > 0 ? out->p : "");
-	put_needs(out, &remote, facts, "copy\tneed\t");
+	put_needs(out, gate, &remote, facts, "copy\tneed\t");
 	x_free(facts);
 	buf_free(&remote);
 	buf_free(&nfs);

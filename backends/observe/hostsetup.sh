@@ -8,6 +8,7 @@ load() {
 	text=
 	[ -f "$1" ] && [ -r "$1" ] || return
 	text=$(grep -a '^[[:space:]]*[^#[:space:]]' "$1")
+	[ $? -le 1 ] || while IFS= read -r l || [ -n "$l" ]; do text=$text$l$N; done <"$1"
 	return 0
 }
 
@@ -51,12 +52,14 @@ boot_folders() {
 
 fact() { [ -z "$3" ] || printf '%s\t%s\t%s\n' "$@"; }
 
-# boot_entries KIND FOLDER
+# KIND FOLDER. An entry that leads into a sick share goes by its file's name.
 boot_entries() {
 	for f in "$2"/*; do
-		[ -f "$f" ] || continue
 		v='' b=${f##*/}
-		[ "$1" = saved ] || read_setting name <"$f"
+		if ! is_out_of_reach "$f"; then
+			[ -f "$f" ] || continue
+			[ "$1" = saved ] || read_setting name <"$f"
+		fi
 		fact "$1" "${v:-${b%.cfg}}" "$f"
 	done
 }
@@ -70,9 +73,13 @@ boot_links() {
 		[ ! -L "$f" ] || set -- "$@" "$f"
 	done
 	[ $# -eq 0 ] || readlink -- "$@" | for f; do
-		IFS= read -r v || break
+		IFS= read -r v || { [ ! -L "$f" ] || fact unread "$f" 'readlink fails'; break; }
 		case $v in /*) ;; *) v=${f%/*}/$v ;; esac
-		! cd -P -- "${v%/*}/" 2>/dev/null || fact boot-link "$f" "${PWD%/}/${v##*/}"
+		if is_out_of_reach "${v%/*}"; then
+			fact boot-link "$f" "$share_path/${v##*/}"
+		elif cd -P -- "${v%/*}/" 2>/dev/null; then
+			fact boot-link "$f" "${PWD%/}/${v##*/}"
+		fi
 	done
 }
 
@@ -86,13 +93,45 @@ boot_copies() {
 	done
 }
 
+# PATH WHY: adds a fact of core/model/unread.h to $unread.
+note_unread() {
+	set -- "unread	$1	$2$N"
+	case $unread in *"$1"*) ;; *) unread=$unread$1 ;; esac
+}
+
+# PATH: whether no hung or stale share is in the way.
+may_touch() {
+	is_out_of_reach "$1" || return 0
+	note_unread "$share_path" "$share_fault"
+	return 1
+}
+
+# FOLDER: the same. It also notes a folder that is closed, unless the login has only
+# named rights, and one that is empty for lack of its mount.
+may_enter() {
+	may_touch "$1" || return
+	if [ -z "$S" ] && [ -d "$1" ] && ! { [ -r "$1" ] && [ -x "$1" ]; }; then
+		note_unread "$1" 'Permission denied'
+	elif share_blocks "$1" && [ -z "$(ls -A -- "$1" 2>/dev/null)" ]; then
+		# Only a DRBD Primary can mount it.
+		case ${shares#*"	$share_mount	"* } in /dev/drbd*) ;; *) note_unread "$share_path" "$share_fault" ;; esac
+	fi
+}
+
 # SUM FOLDER...: calls read_defs with the folders that the links lead to as well.
 defs() {
-	sum=$1
+	sum=$1 unread=
 	shift
+	for f; do
+		shift
+		! may_enter "$f" || set -- "$@" "$f"
+	done
 	boot_folders
-	while IFS='	' read -r _ _ f; do
+	may_enter "$auto" || auto=
+	while IFS='	' read -r kind _ f; do
+		[ "$kind" = boot-link ] || continue
 		f=${f%/*}
+		may_touch "$f" || continue
 		for known in "$@" "$auto" "$auto.disabled"; do
 			# shellcheck disable=SC3013 # dash and busybox have it
 			[ ! "$f" -ef "$known" ] || f=
@@ -221,15 +260,15 @@ host_facts() {
 	health
 	xl_logs
 	boot_folders
-	if [ -n "$auto" ]; then
+	if [ -z "$auto" ]; then
+		fact xendomains starts no
+	elif ! is_out_of_reach "$auto"; then
 		boot_entries boot "$auto"
 		boot_entries boot-off "$auto.disabled"
 		boot_links
 		boot_copies
-	else
-		fact xendomains starts no
 	fi
-	[ -z "$saved" ] || boot_entries saved "$saved"
+	[ -z "$saved" ] || is_out_of_reach "$saved" || boot_entries saved "$saved"
 	fact xendomains restores $restores
 	load /etc/xen/xl.conf
 	for key in autoballoon vif.default.script vif.default.bridge; do
@@ -276,14 +315,15 @@ is_definition() {
 
 # Sets $others to the small files in folder $1 that set a name, except *.cfg.
 find_others() {
-	others=
-	for f in "$1"/*; do
+	others='' folder=$1
+	set --
+	for f in "$folder"/*; do
 		case $f in *.cfg | *~ | */x[lm]example* | */xl.conf | */oxenstored.conf) continue ;; esac
-		[ -f "$f" ] || continue
-		others=$(find -L "$1"/* -prune -type f -size -129 ! -name '*.cfg' \
-		    -exec grep -lE '(^|;)[[:space:]]*name[[:space:]]*=' {} + 2>/dev/null)
-		return
+		if may_touch "$f" && [ -f "$f" ] && [ -r "$f" ]; then set -- "$@" "$f"; fi
 	done
+	[ $# -eq 0 ] || others=$(find -L "$@" -prune -size -129 \
+	    -exec grep -lE '(^|;)[[:space:]]*name[[:space:]]*=' {} + 2>&1)
+	case $N$others in *"$N"[!/]*) note_unread "$folder" 'find or grep fails' ;; esac
 }
 
 # What serverobs.c shows of a host without Xen.

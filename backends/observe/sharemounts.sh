@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2030,SC2031,SC2034
-# A host's shares: its network and cluster file systems, and whatever /etc/fstab
-# expects that is not mounted. Both observers and the pool drivers use it.
+# A host's shares: its network and cluster file systems, and whatever /etc/fstab or
+# a mount unit expects that is not mounted. Both observers and the pool drivers use it.
 # Only share_statfs touches a share. Tests set HEALTH_ROOT.
 #
 # Two tables have a line for each share, with tabs between the fields:
@@ -28,6 +28,13 @@ shares_table() {
 		gsub(/\\040/, " ", source)
 		line[point] = kind "\t" point "\t" $3 " " source "\t" identity()
 	}
+	function read_unit(file,    unit) {
+		while ((getline <file) > 0) if (match($0, /=/)) unit[substr($0, 1, RSTART - 1)] = substr($0, RSTART + 1)
+		close(file)
+		point = plain(unit["Where"])
+		$0 = unit["What"] " - unit"
+		if (point ~ /^\// && !(point in mounted) && !(point in holds_mount)) describe("optional")
+	}
 	BEGIN {
 		while ((got = (getline <"/proc/mounts")) > 0) {
 			point = plain($2)
@@ -37,6 +44,7 @@ shares_table() {
 			else delete line[point]
 		}
 		if (got < 0) exit 1
+		for (i = 1; i < ARGC; i++) read_unit(ARGV[i])
 		while ((getline <"/etc/fstab") > 0) {
 			point = plain($2)
 			if ($1 ~ /^#/ || $2 !~ /^\// || $3 ~ /swap|iso9660|udf/) continue
@@ -47,7 +55,7 @@ shares_table() {
 			}
 		}
 		for (point in line) if (point != "") print line[point]
-	}'
+	}' "${HEALTH_ROOT:-}"/etc/systemd/system/*.mount
 }
 
 # PATH TEST: follows the path's links step by step, and stops before the first share
@@ -119,7 +127,7 @@ share_ask() (
 	set +e
 	state() { printf '%s\t%s\t%s\n' "$1" "$mount" "$2" && exit; }
 	kind=$1 mount=$2 notes=${HEALTH_ROOT:-}/run/xendeck-shares patience=8
-	[ "$kind" != unmounted ] || state unmounted 'is in /etc/fstab, but not mounted'
+	[ "$kind" != unmounted ] || state unmounted 'is not mounted'
 	[ -w "${notes%/*}" ] || notes=${TMPDIR:-/tmp}/xendeck-shares.$(id -u)
 	[ -d "$notes" ] || mkdir -m 700 "$notes" 2>/dev/null
 	# shellcheck disable=SC3067 # dash and busybox have -O
@@ -173,6 +181,7 @@ share_facts() { # STATE MOUNT DETAIL ORIGIN
 	unmounted)
 		case $4 in
 		*' /dev/drbd'*) row='unknown is not mounted, as only a DRBD Primary can mount it' ;;
+		'unit '*) row="critical $3; on that host, run: systemctl start $2" ;;
 		*) row="critical $3; on that host, run: mount $2" ;;
 		esac
 		;;
@@ -182,17 +191,22 @@ share_facts() { # STATE MOUNT DETAIL ORIGIN
 	case $1 in ok | unknown) ;; *) printf 'share\t%s\t%s\n' "$2" "$1" ;; esac
 }
 
-# Asks all shares side by side, and prints their facts of core/model/hostshare.h.
-shares_report() {
+# Renews both tables. It asks all shares side by side.
+shares_survey() {
 	shares_known='' share_states=''
-	if ! shares_read; then
-		shares_known=yes
-		printf 'health\tshares\twarning cannot read /proc/mounts with awk, so no share is checked\n'
-	fi
+	shares_read || shares_known=failed
 	[ -n "$shares" ] || return 0
 	share_states=$(printf '%s\n' "$shares" | while IFS=$share_tab read -r kind mount _; do
 		share_ask "$kind" "$mount" &
 	done)
+} </dev/null 2>/dev/null
+
+# Prints the last survey as the facts of core/model/hostshare.h.
+shares_report() {
+	[ -n "$shares_known" ] || shares_survey
+	[ "$shares_known" != failed ] ||
+	    printf 'health\tshares\twarning cannot read /proc/mounts with awk, so no share is checked\n'
+	[ -n "$shares" ] || return 0
 	printf '%s\n' "$shares" | while IFS=$share_tab read -r share_kind mount origin identity; do
 		share_mount=$mount
 		share_is_sick

@@ -11,6 +11,7 @@
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
+#include "core/model/unread.h"
 #include "core/xen/defread.h"
 
 enum {
@@ -97,7 +98,7 @@ take_file(struct arena *a, const char *p, size_t n, struct def_file *f)
 /* What stands before the empty line. False: it makes no sense. */
 static bool
 take_heads(struct arena *a, const char **p, size_t *n, struct def_file *files,
-    size_t *nfiles, struct buf *why)
+    size_t *nfiles, struct buf *why, struct buf *unread)
 {
 	const char *line;
 	size_t len;
@@ -109,6 +110,8 @@ take_heads(struct arena *a, const char **p, size_t *n, struct def_file *files,
 			note(why, line + 7, len - 7, "Permission denied");
 		else if (starts(line, len, "missing "))
 			note(why, line + 8, len - 8, "No such file or directory");
+		else if (starts(line, len, UNREAD_FACT "\t"))
+			buf_printf(unread, "%.*s\n", (int)len, line);
 		else if (starts(line, len, "large "))
 			note(why, line + 6, len - 6,
 			    "too large for a definition");
@@ -158,12 +161,12 @@ take(struct shellobs *o, const char *p, size_t n)
 	struct shell_defs *d = &o->defs;
 	struct arena a = { NULL };
 	size_t nfiles = 0;
-	struct buf why;
+	struct buf why, unread = BUF_INIT(HOSTSETUP_MAX / 16);
 	bool good;
 
 	p = memcpy(arena_alloc(&a, n + 1), p, n);
 	buf_init(&why, 64 * 1024);
-	good = take_heads(&a, &p, &n, files, &nfiles, &why) &&
+	good = take_heads(&a, &p, &n, files, &nfiles, &why, &unread) &&
 	    take_texts(p, n, files, nfiles);
 	if (good) {
 		arena_free(&d->mem);
@@ -172,12 +175,14 @@ take(struct shellobs *o, const char *p, size_t n)
 		memcpy(d->files, files, nfiles * sizeof *files);
 		d->nfiles = nfiles;
 		d->note = arena_strdup(&d->mem, why.len != 0 ? why.p : NULL);
+		d->unread = arena_strdup(&d->mem, unread.p);
 		x_free(d->paths);
 		d->paths = disk_paths(files, nfiles);
 		d->changed = true;
 	} else {
 		arena_free(&a);
 	}
+	buf_free(&unread);
 	buf_free(&why);
 	x_free(files);
 	return good;
@@ -273,7 +278,8 @@ shelldefs_setup_answer(struct shellobs *o, const struct shell_answer *a)
 	struct shell_defs *d = &o->defs;
 
 	if (a->status == 0 && !a->cut && starts(a->out, a->n, "setup\n")) {
-		char *text = x_strndup(a->out + 6, a->n - 6);
+		char *text = x_asprintf("%s%.*s", d->unread != NULL ? d->unread : "",
+		    (int)(a->n - 6), a->out + 6);
 
 		d->changed |= x_replace(&d->setup, text) != 0;
 		x_free(text);

@@ -82,6 +82,7 @@ struct shell_defs {
 	struct def_file *files; /* with room for one more */
 	size_t nfiles;
 	const char *note;
+	const char *unread;     /* facts of core/model/unread.h; or NULL */
 	char *paths;            /* of their disks; or NULL */
 	char *setup;            /* as last reported; or NULL */
 	bool wants_setup, changed;

@@ -8,6 +8,7 @@
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/replication.h"
+#include "core/model/unread.h"
 #include "core/model/wanted.h"
 #include "core/protect/poolfault.h"
 
@@ -123,8 +124,7 @@ knows_definitions(const struct model *m, const struct incident *i,
     const char *from)
 {
 	FOR_EACH_HOST (h, m)
-		if (h->cluster == i->cluster &&
-		    !model_has_fresh_defs(m, h->id) &&
+		if (h->cluster == i->cluster && !unread_is_none(m, h->id) &&
 		    (!notice_is_down(m, h) || strcmp(h->name, from) == 0))
 			return false;
 	return true;

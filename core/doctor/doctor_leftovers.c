@@ -7,6 +7,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
+#include "core/model/unread.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/trash.h"
@@ -74,7 +75,8 @@ has_absent_host(const struct model *m, uint32_t cluster)
 {
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == cluster &&
-		    model_host(m, i)->health != HOST_LIVE)
+		    (model_host(m, i)->health != HOST_LIVE ||
+			unread_check(m, i, NULL) != 0))
 			return true;
 	return false;
 }

@@ -8,6 +8,7 @@
 #include "core/base/words.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/notice.h"
+#include "core/model/unread.h"
 
 const char *const status_topics[STATUS_TOPICS] = {
 	[STATUS_INCIDENTS] = "incidents",
@@ -117,7 +118,8 @@ status_add_group(struct status *s, enum grade grade, const char *kind,
 void
 status_add_doubts(struct status *s)
 {
-	struct status_group silent = { .n = 0 };
+	struct status_group silent = { .n = 0 }, partial = silent;
+	struct err why;
 
 	FOR_EACH_HOST (h, s->m)
 		if (!conf_is_server(model_conf(s->m), h->id) &&
@@ -126,6 +128,14 @@ status_add_doubts(struct status *s)
 			status_join(&silent, h->name, STATUS_REMEDY(DOCTOR));
 	status_add_group(s, GRADE_UNKNOWN, "no-report",
 	    "no current report from", &silent);
+	FOR_EACH_HOST (h, s->m)
+		if (model_has_fresh_defs(s->m, h->id) &&
+		    unread_check(s->m, h->id, partial.n == 0 ? &why : NULL) !=
+			0)
+			status_join(&partial, h->name, STATUS_REMEDY(DOCTOR));
+	partial.detail = why.msg;
+	status_add_group(s, GRADE_UNKNOWN, "partial-report",
+	    "incomplete report from", &partial);
 }
 
 void

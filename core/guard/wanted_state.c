@@ -8,6 +8,7 @@
 #include "core/guard/guard_priv.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
+#include "core/model/unread.h"
 #include "core/model/wanted.h"
 
 enum {
@@ -216,7 +217,7 @@ static bool
 knows_all_definitions(const struct guard *g)
 {
 	for (uint32_t i = g->first; i < g->end; i++)
-		if (!model_has_fresh_defs(g->m, i) ||
+		if (!unread_is_none(g->m, i) ||
 		    model_defs(g->m, i)->note != NULL)
 			return false;
 	return true;

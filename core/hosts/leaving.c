@@ -9,6 +9,7 @@
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
+#include "core/model/unread.h"
 #include "core/protect/replicaduty.h"
 
 static bool
@@ -124,6 +125,8 @@ check_host(const struct host *h, const struct model *m, struct err *err)
 	    !conf_is_server(model_conf(m), h->id))
 		return err_set(err, ERR_UNREACHABLE,
 		    "%s has not sent its guest files yet", h->name);
+	if (h->health == HOST_LIVE && unread_check(m, h->id, err) != 0)
+		return -1;
 	for (size_t i = 0; i < model_nvms(m); i++)
 		if (model_vm_at(m, i)->cluster == h->cluster &&
 		    check_vm(model_vm_at(m, i), h, m, err) != 0)

@@ -7,6 +7,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/replication.h"
+#include "core/model/unread.h"
 
 static const char *
 name_of(const struct model *m, uint32_t host)
@@ -68,8 +69,8 @@ current_holder_by(const struct model *m, const struct hostcopy *c)
 static bool
 has_lost(const struct model *m, const struct vm *vm, uint32_t host)
 {
-	return model_has_fresh_defs(m, host) &&
-	    def_of_vm(m, vm, host) == NULL && vm_copy_on(vm, host) == NULL;
+	return unread_is_none(m, host) && def_of_vm(m, vm, host) == NULL &&
+	    vm_copy_on(vm, host) == NULL;
 }
 
 uint32_t

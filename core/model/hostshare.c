@@ -8,6 +8,7 @@
 #include "core/config/confstore.h"
 #include "core/model/diskid.h"
 #include "core/model/inventory.h"
+#include "core/model/unread.h"
 
 static bool
 is_within(const char *path, const char *mount)
@@ -165,6 +166,18 @@ holds_store(const struct share *s)
 	return false;
 }
 
+static bool
+hides_guest_files(const struct share *s)
+{
+	const struct hostsetup *setup = model_setup(s->m, s->host->id);
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(setup, UNREAD_FACT, NULL, f)) != NULL)
+		if (is_within(f->key, s->mount))
+			return true;
+	return false;
+}
+
 bool
 hostshare_is_used(const struct model *m, uint32_t host, const char *mount)
 {
@@ -172,5 +185,6 @@ hostshare_is_used(const struct model *m, uint32_t host, const char *mount)
 		str_same(hostsetup_get(model_setup(m, host), "share", mount),
 		    "read-only") };
 
-	return holds_pool(&s) || holds_store(&s) || holds_disk(&s);
+	return holds_pool(&s) || holds_store(&s) || hides_guest_files(&s) ||
+	    holds_disk(&s);
 }

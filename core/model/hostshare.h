@@ -24,7 +24,8 @@ bool
 hostshare_hangs(const struct model *m, uint32_t host, const struct obs_disk *d);
 
 /* Whether that mount point holds a disk of the host's cluster, a declared pool
- * or a backup store. Any other share is none of our business. */
+ * or a backup store, or hides guest files. Any other share is none of our
+ * business. */
 bool hostshare_is_used(const struct model *m, uint32_t host, const char *mount);
 
 #endif

@@ -8,6 +8,7 @@
 #include "core/model/current.h"
 #include "core/model/lost.h"
 #include "core/model/model_priv.h"
+#include "core/model/unread.h"
 
 #define FIRST_ID UINT32_C(0x80000000)
 
@@ -53,7 +54,10 @@ place(const struct model *m, uint32_t cluster, const char *last)
 	uint32_t host = MODEL_NONE;
 
 	FOR_EACH_HOST (h, m) {
-		bool fresh = model_has_fresh_defs(m, h->id);
+		bool may_have_it =
+		    last[0] == '\0' || strcmp(h->name, last) == 0;
+		bool fresh = may_have_it ? unread_is_none(m, h->id) :
+					   model_has_fresh_defs(m, h->id);
 
 		if (h->cluster != cluster || conf_is_server(m->conf, h->id))
 			continue;

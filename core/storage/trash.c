@@ -11,6 +11,7 @@
 #include "core/model/crash.h"
 #include "core/model/defdiff.h"
 #include "core/model/pacemaker.h"
+#include "core/model/unread.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
@@ -527,9 +528,10 @@ trash_is_orphan(const struct hostcopy *c, const struct model *m)
 	uint32_t holder = top != NULL ? current_holder_by(m, top) : MODEL_NONE;
 
 	return !c->cached && copyindex_is_known(m, c->host) &&
-	    copyindex_owner(m, c) == NULL && current_arrival(m, &vm) == NULL &&
+	    unread_is_none(m, c->host) && copyindex_owner(m, c) == NULL &&
+	    current_arrival(m, &vm) == NULL &&
 	    (holder == MODEL_NONE || top->r.role == COPYRECORD_GONE ||
-		copyindex_is_known(m, holder));
+		(copyindex_is_known(m, holder) && unread_is_none(m, holder)));
 }
 
 const struct hostcopy *

@@ -24,7 +24,7 @@ seats_rules settle settle_room spread
 alarm_services conf_schema_monitor services span historydb historypipe historyin simchecks
 bytes oath conf_storage notice conf_fence defname diskspec needs hostneeds hostsetup hostsetup_sh
 crmxml defdiff health health_sh library libvirt pacemaker drbdside replicaduty replication serverobs
-diskid hostshare sharemounts_sh bridge devreach fleet_devices defpending xlpatch xledit
+diskid hostshare unread sharemounts_sh bridge devreach fleet_devices defpending xlpatch xledit
 poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum cksum_fold confdoc confmanual protection
 backupstate storestate weburl confstore confnet conf_networks hostbound pcispec vifspec restoretest_vm
 alone mirror mirror_side mirrorfault thinhealth

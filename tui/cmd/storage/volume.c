@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/units.h"
+#include "core/model/unread.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
@@ -56,6 +57,9 @@ find_target(struct target *t, size_t nargs, const struct verb_call *call,
 	    (v = verb_volume_find(call, m, err)) == NULL)
 		return -1;
 	take_volume(t, v);
+	if (t->vm == NULL && !dependants_is_snapshot(v) && !trash_holds(v) &&
+	    unread_check(m, v->host, err) != 0)
+		return err_prefix(err, "a stopped VM may use %s", v->path);
 	return 0;
 }
 

@@ -266,7 +266,7 @@ test_links(void **state)
 	}
 	fakedom0_file(&f->d, "sys/class/net/bonding_masters", "");
 	buf_init(&text, HOSTSETUP_MAX);
-	setupfacts_put(&text, f->d.dir, "");
+	setupfacts_put(&text, &(struct sharegate){ 0 }, f->d.dir, "");
 	assert_string_equal(strstr(text.p, "link"),
 	    "link\tbr1\tbridge\nlink\teth0\tother\ncopies\tlisted\tyes\n");
 	buf_free(&text);
@@ -288,7 +288,7 @@ test_snapshots(void **state)
 	fakedom0_file(&f->d, "dev/san/snap.a\tb..shop", "");
 	fakedom0_file(&f->d, "dev/san/xdtmp.1..shop", "");
 	buf_init(&text, HOSTSETUP_MAX);
-	setupfacts_put(&text, f->d.dir, "");
+	setupfacts_put(&text, &(struct sharegate){ 0 }, f->d.dir, "");
 	assert_string_equal(strstr(text.p, "snapshot"),
 	    "snapshot\t/dev/san/shop\tsnap.v1.2..shop\ncopies\tlisted\tyes\n");
 	buf_free(&text);
@@ -312,7 +312,7 @@ test_needs(void **state)
 	fakedom0_file(&f->d, "var/lib/xendeck-copies/db.public",
 	    "copy\tneed\t/nonexistent/kernel\n");
 	buf_init(&text, HOSTSETUP_MAX);
-	setupfacts_put(&text, f->d.dir, "?/dev/null\n?/cds/a.iso\n");
+	setupfacts_put(&text, &(struct sharegate){ 0 }, f->d.dir, "?/dev/null\n?/cds/a.iso\n");
 	assert_non_null(strstr(text.p, "file\t/dev/null\tyes\n"));
 	assert_non_null(strstr(text.p, "file\t/nonexistent/kernel\tno\n"));
 	assert_null(strstr(text.p, "a.iso"));
@@ -334,15 +334,59 @@ test_vlan_script(void **state)
 		mkdir(path, 0700);
 		x_free(path);
 	}
-	setupfacts_put(&text, f->d.dir, "");
+	setupfacts_put(&text, &(struct sharegate){ 0 }, f->d.dir, "");
 	assert_non_null(strstr(text.p, "script\tvlan\tno\n"));
 	fakedom0_file(&f->d, script, "");
 	path = x_asprintf("%s/%s", f->d.dir, script);
 	assert_int_equal(chmod(path, 0700), 0);
-	setupfacts_put(&text, f->d.dir, "");
+	setupfacts_put(&text, &(struct sharegate){ 0 }, f->d.dir, "");
 	assert_non_null(strstr(text.p, "script\tvlan\tyes\n"));
 	x_free(path);
 	buf_free(&text);
+}
+
+static char *
+report_with_share(struct fixture *f, const char *state)
+{
+	const char *nas = in_host(f, "nas");
+	char *health = x_asprintf("share-health\tshare %s\tcritical\n"
+	    "share\t%s\t%s\n", nas, nas, state);
+	struct buf line = BUF_INIT(WIRE_LINE_MAX);
+
+	deffiles_with_setup(f->files, &(struct obs){ .ndoms = 0 });
+	deffiles_with_health(f->files, health);
+	assert_true(deffiles_look(f->files, &line, f->now));
+	x_free(health);
+	return line.p;
+}
+
+static void
+test_agent_avoids_a_hung_share(void **state)
+{
+	struct fixture *f = *state;
+	char *text = x_asprintf("XENDOMAINS_AUTO=%s\n", in_host(f, "auto"));
+
+	fakedom0_file(&f->d, "xendomains", text);
+	x_free(text);
+	setenv("XENDOM_CONFIG", in_host(f, "xendomains"), 1);
+	assert_int_equal(mkdir(in_host(f, "auto"), 0700), 0);
+	assert_int_equal(mkdir(in_host(f, "nas"), 0700), 0);
+	fakedom0_file(&f->d, "etc/a.cfg", "name = 'nearby'\n");
+	fakedom0_file(&f->d, "nas/b.cfg", "name = 'faraway'\n");
+	assert_int_equal(symlink("./nas", in_host(f, "way")), 0);
+	assert_int_equal(symlink("../way/b.cfg", in_host(f, "etc/b.cfg")), 0);
+	assert_int_equal(symlink("../nas/b.cfg", in_host(f, "auto/b.cfg")), 0);
+
+	text = report_with_share(f, "hung");
+	assert_non_null(strstr(text, "nearby"));
+	assert_null(strstr(text, "faraway"));
+	assert_non_null(strstr(text, "nas does not answer"));
+	x_free(text);
+	text = report_with_share(f, "read-only");
+	assert_non_null(strstr(text, "faraway"));
+	assert_null(strstr(text, "unread"));
+	assert_true(deffiles_due(f->files).ns == MONO_NEVER.ns);
+	x_free(text);
 }
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
@@ -353,6 +397,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_both_say_the_same),
 		TEST(test_both_follow_autostart_links),
+		TEST(test_agent_avoids_a_hung_share),
 		TEST(test_too_large),
 		TEST(test_nothing_there),
 		TEST(test_no_stat),

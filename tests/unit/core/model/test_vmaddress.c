@@ -32,7 +32,8 @@ expect(const char *reported, const char *defined, bool runs, const char *ip,
 	defset_add(&w.defs[0],
 	    &(struct def){ .name = "web", .nics = &vif, .nnics = 1 }, NULL);
 	buf_init(&facts, HOSTSETUP_MAX);
-	setupfacts_put(&facts, "tests/fixtures/neighbours", "");
+	setupfacts_put(&facts, &(struct sharegate){ 0 },
+	    "tests/fixtures/neighbours", "");
 	assert_null(strstr(facts.p, "192.0.2.1\n"));
 	w.defs[1].v[w.defs[1].n++] =
 	    (struct def_file){ x_strdup(HOSTSETUP_PATH), facts.p, facts.len,
