@@ -124,9 +124,12 @@ ha_join() {
 	systemctl start corosync
 }
 
+# A plain sync would wait for a hung share.
+ha_sync() { sync -f /etc /usr /var; }
+
 ha_start() {
 	systemctl enable --now xendeck-ha-reserve corosync pacemaker
-	sync
+	ha_sync
 }
 
 has_loaded_nodes() {
@@ -217,7 +220,7 @@ ha_finish() {
 	systemctl restart xendeck-ha-watch xendeck-ha-reserve
 	ha_put /etc/xendeck/ha/.preferred 600 </dev/null
 	echo "$1" | ha_put /etc/xendeck/ha/.revision 600
-	sync
+	ha_sync
 }
 
 # It leaves the settings alone, as guard would copy a change to all hosts.
@@ -247,7 +250,7 @@ ha_retire() {
 ha_leave() {
 	ha_retire
 	[ ! -e "$root/etc/xendeck/ha/xendeck.conf" ] || xendeck ha-node release
-	sync
+	ha_sync
 }
 
 # After ha_retire. The folder goes at once, so that guard copies no part of it.

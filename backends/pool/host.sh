@@ -393,7 +393,7 @@ operate() {
 	case $op in
 	look | grow | headroom | grain) drive "$op" "$@" ;;
 	create) vacant "$1" && drive create "$@" ;;
-	cow | snapshot) vacant "$2" && drive "$op" "$@" ;;
+	cow | snapshot | reflinks) vacant "$2" && drive "$op" "$@" ;;
 	remove) ! exists "$1" || { idle "$1" && drive remove "$1"; } ;;
 	rename) # the other host of a pair may be ahead
 		exists "$1" || ! exists "$2" || exit 0
@@ -415,8 +415,8 @@ operate() {
 	drbd_* | mirror_*) "$op" "$@" ;;
 	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | track | size_of | sector_size | snapshot_all | read_into_borg | list) "$op" "$@" ;;
-	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link | retire | define) "$op" "$@" ;;
-	iso_begin | iso_publish | iso_remove) need_share "$1" && "$op" "$@" ;;
+	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link) "$op" "$@" ;;
+	iso_begin | iso_publish | iso_remove | retire | define) need_share "$1" && "$op" "$@" ;;
 	pci_list | pci_reserve | pci_release | pci_attach | pci_detach | pci_keep | pci_forget) "$op" "$@" ;;
 	forget_runs | record_get | record_put | record_remove | unchanged | survey_replica | promote) "$op" "$@" ;;
 	boot_id | update | update_mark | update_note | apt_holder | restart) "$op" "$@" ;;

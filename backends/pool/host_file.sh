@@ -33,6 +33,13 @@ file_snapshot() {
 	fi
 }
 
+# PATH SNAPSHOT: prints "no" if its file system refuses reflinks as such.
+file_reflinks() {
+	why=$(cp --reflink=always -- "$1" "$2" 2>&1) || :
+	rm -f -- "$2"
+	case $why in *'not supported' | *'cross-device link' | *'ioctl for device') echo no ;; esac
+}
+
 file_create() { # PATH KIB THIN-POOL FORMAT
 	case $4 in
 	raw) truncate -s "$2K" "$1" ;;
@@ -103,14 +110,7 @@ judge_reflinks() {
 	esac
 }
 
-# DIRECTORY. As for a store, an empty /mnt/nas on the root file system is a mount point.
-looks_unmounted() {
-	case ${1%/} in /*/*/*) return 1 ;; /mnt | /mnt/* | /media | /media/*) ;; *) return 1 ;; esac
-	[ "$(stat -Lc %d -- "$1")" = "$(stat -c %d /)" ] && [ -z "$(ls -A -- "$1")" ]
-}
-
 file_list() { # TYPE DIRECTORY
-	! looks_unmounted "$2" || die 'nothing is mounted there; mount it, or choose a folder outside /mnt and /media'
 	id=$(findmnt -nro FSTYPE,SOURCE -T "$2" | tail -n 1)
 	judge_reflinks "${id%% *}" "$2"
 	case $id in nfs* | ceph* | *gluster* | gfs2* | ocfs2*) ;; *) id= ;; esac

@@ -72,6 +72,11 @@ update() {
 	echo updated
 }
 
+# A plain sync would wait for a hung share.
+sync_system() {
+	for folder in /etc /usr /var /boot /boot/efi; do [ ! -d $folder ] || sync -f $folder; done
+}
+
 # A Primary whose own disk has failed, or is behind, reads from this host.
 require_unneeded() {
 	needed=$(timeout 20 drbdsetup events2 --now all 2>/dev/null | awk '
@@ -99,6 +104,6 @@ restart() {
 	! xl list >/dev/null 2>&1 || require_empty
 	require_unneeded
 	require_known_drbd
-	sync
+	sync_system
 	reboot
 }

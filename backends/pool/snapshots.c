@@ -19,6 +19,9 @@
 #include "backends/step/files.h"
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
+#include "core/base/str.h"
+#include "core/model/notice.h"
+#include "core/xen/progress.h"
 
 /* A mirrored VM with a failed disk runs on the peer of the host that is read.
  */
@@ -233,6 +236,23 @@ take_all(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
 	return read_outcome(paused_ms, t, guest_host(t), answer, err);
 }
 
+/* After a failure: gives the verdict that no further attempt would succeed. */
+static void
+report_no_reflinks(struct taskrun *t, const char *const *pairs)
+{
+	struct err ignored;
+
+	for (; *pairs != NULL; pairs += 2)
+		if (!str_begins(pairs[0], "/dev/") &&
+		    str_same(hostcall(t, t->args.host,
+				 TOOL_ARGV("reflinks", pairs[0], pairs[1]),
+				 &ignored),
+			"no")) {
+			puts(PROGRESS_VERDICT " " NOTICE_NO_SNAPSHOT);
+			return;
+		}
+}
+
 static const char *
 job_of(struct taskrun *t)
 {
@@ -307,6 +327,8 @@ take_locked(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
 		rc = take_all(paused_ms, t, pairs, g.present && !g.paused, err);
 	if (snapshots_step_resume(t, rc == 0 ? err : NULL) != 0)
 		rc = -1;
+	if (rc != 0 && t->args.domid != 0)
+		report_no_reflinks(t, pairs);
 	spawn_close_fd(&lock);
 	return rc;
 }

@@ -65,6 +65,10 @@ put_tried(struct notice n, const struct job_step *s, const struct model *m,
 			to->put(to->arg,
 			    &(struct notice){ NOTICE_BACKUP_LOCKED, n.cluster,
 				n.name, "", n.until_ms });
+		if (str_same(s->verdict, NOTICE_NO_SNAPSHOT))
+			to->put(to->arg,
+			    &(struct notice){ NOTICE_BACKUP_NO_SNAPSHOT,
+				n.cluster, n.name, "", n.until_ms });
 		return;
 	}
 	n.kind = NOTICE_BACKUP_TRIED;

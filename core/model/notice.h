@@ -52,13 +52,14 @@ enum notice_kind {
 	/* Of a VM: the last repair or comparison, with its error or "". */
 	NOTICE_MIRROR_TRIED,
 	NOTICE_MIRROR_VERIFIED,
-	NOTICE_REPLICA_TESTED, /* of "HOST/VM": why its last test failed */
-	NOTICE_BACKUP_LOCKED,  /* the attempt of that time met a lock */
-	NOTICE_BACKUP_DAMAGED, /* the evidence that calls for a repair */
-	NOTICE_BACKUP_MISSING, /* the backups that have vanished */
-	NOTICE_STORE,          /* core/model/storestate.h */
-	NOTICE_SHEET,          /* of the cluster: core/restore/sheet.h */
-	NOTICE_POOL,           /* of a host: core/model/poolfill.h */
+	NOTICE_REPLICA_TESTED,     /* of "HOST/VM": why its last test failed */
+	NOTICE_BACKUP_LOCKED,      /* the attempt of that time met a lock */
+	NOTICE_BACKUP_NO_SNAPSHOT, /* or disks that can have no snapshot */
+	NOTICE_BACKUP_DAMAGED,     /* the evidence that calls for a repair */
+	NOTICE_BACKUP_MISSING,     /* the backups that have vanished */
+	NOTICE_STORE,              /* core/model/storestate.h */
+	NOTICE_SHEET,              /* of the cluster: core/restore/sheet.h */
+	NOTICE_POOL,               /* of a host: core/model/poolfill.h */
 	/* See core/alarms/incident.h. */
 	NOTICE_INCIDENT,     /* of its ID */
 	NOTICE_INCIDENT_VM,  /* of "ID/VM" */
@@ -83,6 +84,9 @@ enum notice_kind {
 #define NOTICE_BY_OPERATOR "operator"
 #define NOTICE_PREEMPTED   "preempted"
 #define NOTICE_INTERRUPTED "interrupted" /* a job did not start it again */
+
+/* The verdict of a step that leads to NOTICE_BACKUP_NO_SNAPSHOT. */
+#define NOTICE_NO_SNAPSHOT "no-snapshot"
 
 /* The text of a NOTICE_HOLD that ends when the hosts are back. */
 #define NOTICE_BY_HALT "cluster stop"

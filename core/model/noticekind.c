@@ -89,6 +89,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    ENDS_WITH_VM, .shared = true },
 	[NOTICE_BACKUP_MISSING] = { "backup-missing", ABOUT_BACKUPS, LASTING,
 	    ENDS_WITH_VM, .shared = true },
+	[NOTICE_BACKUP_NO_SNAPSHOT] = { "backup-no-snapshot", ABOUT_BACKUPS,
+	    LASTING, ENDS_WITH_VM },
 	[NOTICE_BACKUP_VERIFIED] = { "backup-verified", ABOUT_BACKUPS, LASTING,
 	    ENDS_WITH_VM, .shared = true },
 

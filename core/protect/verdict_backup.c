@@ -94,16 +94,27 @@ open_damage(struct gap *g, const struct notice *evidence, const struct model *m)
 		g->remedy.id = REMEDY_REPAIR_BACKUPS;
 }
 
+/* Where the disks can have no snapshot, the same backup would fail again. */
 static void
-open_failure(struct gap *g, const struct notice *tried, const char *store,
-    const struct model *m)
+open_failure(struct gap *g, const struct conf_backup *rule, const char *store,
+    const struct notice *tried, const struct model *m)
 {
+	const struct notice *cause =
+	    backupstate_notice(m, NOTICE_BACKUP_NO_SNAPSHOT, g->vm, store);
 	const struct storestate s = storestate_of(m, g->vm->cluster, store);
 
-	if (gap_open(g, GAP_BACKUP_FAILED, absent_host(m, g->vm, store),
-		tried->text, m) &&
-	    g->away == NULL && s.is_short && s.free_kb == 0)
+	if (!gap_open(g, GAP_BACKUP_FAILED, absent_host(m, g->vm, store),
+		tried->text, m) ||
+	    g->away != NULL)
+		return;
+	if (s.is_short && s.free_kb == 0)
 		g->remedy.id = REMEDY_FREE_STORE;
+	if (cause == NULL || cause->until_ms != tried->until_ms)
+		return;
+	if (rule == NULL)
+		g->remedy.id = REMEDY_BACK_UP_STOPPED;
+	else if (!rule->stop)
+		g->remedy.id = REMEDY_STOP_MODE;
 }
 
 static void
@@ -128,7 +139,7 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 	else if (damaged != NULL)
 		open_damage(g, damaged, m);
 	else if (is_failure(tried))
-		open_failure(g, tried, store, m);
+		open_failure(g, rule, store, tried, m);
 	else if (is_failure(verified))
 		gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, verified->text, m);
 	else if (rule != NULL &&
