@@ -14,6 +14,7 @@
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
 #include "core/model/hostneeds.h"
+#include "core/model/hostshare.h"
 #include "core/xen/defname.h"
 
 /* A start may activate a disk in /dev, or connect to it. */
@@ -31,6 +32,22 @@ check_needs(const struct model *m, const struct def *d, uint32_t host,
 			    "that back, or run: xendeck edit %s",
 			    d->name, model_host(m, host)->name, needs_noun(n),
 			    n->path, d->name);
+	}
+	return 0;
+}
+
+/* The files in an unmounted folder may be those that the VM has always used, so
+ * each disk counts as one that is only read. */
+static int
+check_shares(const struct model *m, const struct def *d, uint32_t host,
+    struct err *err)
+{
+	for (size_t i = 0; i < d->ndisks; i++) {
+		struct obs_disk disk = d->disks[i];
+
+		disk.readonly = true;
+		if (hostshare_check_disk(m, host, &disk, err) != 0)
+			return -1;
 	}
 	return 0;
 }
@@ -53,7 +70,12 @@ comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
 		    "%s would not start again: %s and %s both define it; "
 		    "remove one or add .disabled to its name",
 		    vm->name, d->path, rival->path);
-	rc = check_needs(m, defpending_def(&a, m, vm, host), host, err);
+	d = defpending_def(&a, m, vm, host);
+	if (check_shares(m, d, host, err) != 0 ||
+	    moveneeds_check_defaults(m, d, host, host, err) != 0)
+		rc = err_prefix(err, "%s would not start again", vm->name);
+	else
+		rc = check_needs(m, d, host, err);
 	arena_free(&a);
 	return rc;
 }
@@ -101,6 +123,16 @@ ask_nic(struct buf *lines, const struct model *m, uint32_t host,
 		probe_line(lines, PROBE_FILE, name, NULL);
 }
 
+static void
+ask_settings(struct buf *lines, const struct def *d)
+{
+	struct moveneeds_setting v[MOVENEEDS_SETTINGS];
+	size_t n = moveneeds_settings(v, d);
+
+	for (size_t i = 0; i < n; i++)
+		probe_line(lines, v[i].ask, v[i].value, NULL);
+}
+
 int
 comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, struct err *err)
@@ -122,6 +154,7 @@ comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
 			ask_disk(&lines, &d->disks[i]);
 	for (size_t i = 0; i < d->nnics; i++)
 		ask_nic(&lines, m, host, &d->nics[i]);
+	ask_settings(&lines, d);
 	/* dom0 does not see the devices of a driver domain. */
 	if (lines.len > 0 && strstr(d->text, "backend=") == NULL)
 		migrate_step(p, m, vm, REQ_PROBE, host, NULL, lines.p,

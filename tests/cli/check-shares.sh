@@ -30,12 +30,29 @@ deck 4 c migrate web --to beta --with-disks --dry-run
 says err "the share $nas is not mounted on beta"
 exhaustive || exit 0
 
+round='an empty pool on the root disk, below /mnt'
+mkdir -p "$tmp/mnt/vms"
+at alpha "mount -n --bind $tmp/mnt /mnt"
+configure 'pools = ( { name = "vms"; type = "dir"; location = "/mnt/vms"; } );'
+deck 0 c volume create first 4M --pool vms --on alpha --yes
+configure "$pool"
+
+round='not mounted on beta'
 deck 6 c status
 says out "no listing of $nas on beta"
 name='a share that goes after the plan was made'
 cat backends/observe/sharemounts.sh backends/pool/host{_lock,_file,}.sh >"$tmp/driver"
 ! at beta "sh $tmp/driver create $nas/late.img 1024 - raw" 2>"$tmp/err" || fail 'it has made a file'
 says err 'not mounted'
+round='a mount unit in place of fstab'
+: >"$tmp/beta/root/etc/fstab"
+printf '%s\n' '[Mount]' What=nas:/export/xen "Where=$nas" Type=nfs4 |
+    install -D /dev/fd/0 "$tmp/beta/root/etc/systemd/system/run-own-nas.mount"
+deck 1 c volume create second 4M --pool nas --on beta --yes
+says err 'not mounted'
+deck 0 c health
+says out "run: systemctl start $nas"
+rm "$tmp"/beta/root/etc/systemd/system/*.mount
 mount_share beta
 
 can_migrate() { # ALPHA'S-LINE BETA'S-LINE...
@@ -78,6 +95,20 @@ lacks err 'delete'
 sed -i "s|name = \"c\";|& shared_paths = [ \"$nas/*\" ];|" "$tmp/c.conf"
 is_shared "$nfs_line" "$other"
 configure "$pool"
+
+round='a share without reflinks'
+if ! cp --reflink=always "$tmp/export/web.img" "$tmp/reflink" 2>/dev/null; then
+	configure "$pool backups = ( { match = \"web\"; every = \"daily\"; } );"
+	deck 1 c backup create web --yes
+	deck 6 c status
+	says out 'Next: xendeck protect web --mode stop'
+	lacks out 'backup create web'
+	deck 0 c protection
+	says out 'xendeck protect web --mode stop'
+	deck 0 c protect web --mode stop --yes
+	deck 0 c backup create web --yes
+	configure "$pool"
+fi
 
 round='two guest files for one disk'
 sed "s/'web'/'rescue'/" "$tmp/alpha/etc/web.cfg" >"$tmp/alpha/etc/rescue.cfg"
@@ -125,6 +156,27 @@ deck 0 c backup create dns --yes
 deck 0 c volume create spare 4M --pool beta --on beta --yes
 deck 0 c volume delete /dev/beta/spare --yes
 deck 1 c backup create files --yes
+deck 4 c reboot files --cold --yes
+says err "would not start again: the share $nas does not answer"
 mend_share beta
 is_well() { "$build/xendeck" -c "$tmp/c.conf" health | grep -qE "beta +share $nas +(ok|warning)"; }
 pause=1 until_true 60 is_well || fail 'the share stays sick'
+
+round='hung, with guest files on it'
+deck 0 c volume create old-disk 4M --pool beta --on beta --yes
+printf '%s\n' "name = 'old'" "disk = [ 'phy:/dev/beta/old-disk,xvda,w' ]" >"$tmp/export/old.cfg"
+ln -s "$nas/old.cfg" "$tmp/beta/etc"
+ln -s "$nas/old.cfg" "$tmp/beta/auto"
+ln -s "$nas" "$tmp/beta/etc/shared"
+sed -i "s|\"$tmp/beta/etc\"|&, \"$nas\"|" "$tmp/c.conf"
+deck 0 c backup create old --yes
+break_share beta hang
+deck 6 c status
+says out "share $nas: does not answer"
+says out 'unknown +vms +incomplete report from: beta'
+lacks out lost
+deck 0 c backup create dns --yes
+deck 0 c reboot dns --cold --yes
+deck 1 c volume delete /dev/beta/old-disk --yes
+says err "a stopped VM may use .*the share $nas does not answer"
+mend_share beta
