@@ -518,7 +518,7 @@ static int
 end_disk(struct change *c, const struct obs_disk *d)
 {
 	char path[DISK_PATH_MAX];
-	const struct volume *v;
+	const struct volume *v, *taken;
 
 	if (!diskspec_path(path, d) || !diskspec_is_drbd(path))
 		return 0;
@@ -529,10 +529,9 @@ end_disk(struct change *c, const struct obs_disk *d)
 		    "%s is in a declared DRBD pool; leave that with: xendeck "
 		    "move %s --pool POOL",
 		    v->path, c->vm->name);
-	if (pool_volume(c->m, c->host, mirrordrop_plain_path(path, v)) != NULL)
-		return err_set(c->err, ERR_REFUSED,
-		    "%s exists already on %s; rename or delete it first", path,
-		    name_of(c, c->host));
+	taken = pool_volume(c->m, c->host, mirrordrop_plain_path(path, v));
+	if (taken != NULL)
+		return vmdisk_refuse_taken(c->m, taken, c->err);
 	STEP_PUT(&c->args,
 	    .mirror.disks = ONE_ITEM(switched_disk, path, .kb = v->kb));
 	return retarget(c, d, "", path);

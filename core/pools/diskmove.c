@@ -327,7 +327,9 @@ check_vacant(const struct diskmove *h, const struct diskmove_disk *d,
 		    "%s exists already on %s, as a disk of %s; choose another "
 		    "pool with --pool",
 		    d->path, host, other->name);
-	if (pool_has_files(d->to) && strcmp(d->path, d->volume->path) == 0)
+	if (pool_has_files(d->to) &&
+	    (strcmp(d->path, d->volume->path) == 0 ||
+		vmdisk_user(h->m, v, NULL) != NULL))
 		return err_set(err, ERR_REFUSED,
 		    "%s exists already on %s, and may be the very disk of %s. "
 		    "If "

@@ -427,9 +427,7 @@ refuse_volume(const struct round *r, const struct volume *v, struct err *err)
 			    "newer. Choose one copy with: xendeck replica "
 			    "choose %s --on HOST",
 			    host, vm, vm);
-	return err_set(err, ERR_REFUSED,
-	    "%s exists already on %s; rename or delete it first", v->path,
-	    host);
+	return vmdisk_refuse_taken(r->m, v, err);
 }
 
 /* Marks are known by the disk's name, and so is the disk after a failover. */

@@ -12,6 +12,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
+#include "core/model/unread.h"
 #include "core/pools/lun.h"
 #include "core/protect/drbdside.h"
 #include "core/xen/xlcfg.h"
@@ -440,6 +441,26 @@ vmdisk_user(const struct model *m, const struct volume *v, const struct vm *but)
 	vm = vmdisk_lookup(&x, m, v, but);
 	vmdisk_index_free(&x);
 	return vm;
+}
+
+int
+vmdisk_refuse_taken(const struct model *m, const struct volume *v,
+    struct err *err)
+{
+	const struct vm *user = vmdisk_user(m, v, NULL);
+	const char *host = model_host(m, v->host)->name;
+
+	if (user != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s exists already on %s, as a disk of %s; first move that "
+		    "VM to another pool or host",
+		    v->path, host, user->name);
+	if (unread_check(m, v->host, err) != 0)
+		return err_prefix(err,
+		    "%s exists already, and a stopped VM may use it", v->path);
+	return err_set(err, ERR_REFUSED,
+	    "%s exists already on %s; rename or delete it first", v->path,
+	    host);
 }
 
 int

@@ -68,5 +68,9 @@ const struct vm *vmdisk_user(const struct model *m, const struct volume *v,
 /* Always -1, because that other VM has the disk too. It names the way on. */
 int
 vmdisk_refuse_twin(const struct vm *other, const char *path, struct err *err);
+/* Returns -1, as that volume has a name that is needed. It advises to remove
+ * only one that no definition names. */
+int vmdisk_refuse_taken(const struct model *m, const struct volume *v,
+    struct err *err);
 
 #endif
