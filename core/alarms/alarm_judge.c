@@ -224,12 +224,25 @@ judge_autostart(struct alarms *a, const struct model *m, uint32_t cluster,
 	    .limit = -1, .truth = TRUTH_YES });
 }
 
+/* It stands for all autostart entries of that VM; NULL: it has none. */
+static const struct setup_fact *
+first_boot_entry(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct setup_fact *f = NULL;
+
+	for (uint32_t i = 0; f == NULL && i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster == cluster)
+			f = hostsetup_next(model_setup(m, i), "boot", name, NULL);
+	return f;
+}
+
 static void
 judge_unlinked(struct alarms *a, const struct model *m)
 {
 	for (const struct notice *n = NULL;
 	    (n = notice_next(m, NOTICE_UNLINKED, n)) != NULL;)
-		judge_autostart(a, m, n->cluster, n->name);
+		if (first_boot_entry(m, n->cluster, n->name) == NULL)
+			judge_autostart(a, m, n->cluster, n->name);
 }
 
 /* By the hosts' entries, which are few, and not by all VMs. */
@@ -243,7 +256,8 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 	while ((f = hostsetup_next(model_setup(m, h->id), kind, NULL, f)) != NULL) {
 		const struct vm *vm = model_vm_alike(m, h->cluster, &any, f->key);
 
-		judge_autostart(a, m, h->cluster, f->key);
+		if (f == first_boot_entry(m, h->cluster, f->key))
+			judge_autostart(a, m, h->cluster, f->key);
 		if (vm != NULL && vm->ncopies > 0 && vm_copy_on(vm, h->id) == NULL &&
 		    model_outdated_twin(m, vm) == MODEL_NONE)
 			alarms_note(a, &(struct finding){ .kind = ALARM_VM_AUTOSTART,
