@@ -40,30 +40,12 @@ check_file(struct doctor *d, const struct host *h, const char *vm,
 		    h->name, vm, entry, def->path);
 }
 
-/* Without its files, the other hosts' answers must not pass for all. */
-static void
-check_reported(struct doctor *d, const struct host *h)
-{
-	static const enum topic topics[] = { TOPIC_XENDOMAINS, TOPIC_BALLOON,
-		TOPIC_DEFINITIONS };
-
-	if (h->health != HOST_LIVE || model_defs(d->m, h->id) != NULL ||
-	    conf_is_server(model_conf(d->m), h->id))
-		return;
-	for (size_t i = 0; i < sizeof topics / sizeof *topics; i++)
-		findings_check(&d->found, true,
-		    &(struct fault){ topics[i], GRADE_UNKNOWN,
-			"Run `xendeck doctor --timeout 5m`." },
-		    h->name, "%s has not sent its guest files.", h->name);
-}
-
 void
 doctor_boot(struct doctor *d)
 {
 	FOR_EACH_HOST (h, d->m) {
 		const struct setup_fact *f = NULL;
 
-		check_reported(d, h);
 		while (h->health == HOST_LIVE &&
 		    (f = bootentry_next_file(d->m, h->id, NULL, f)) != NULL)
 			check_file(d, h, f->key, f->value);

@@ -5,7 +5,7 @@ folders below FOLDER... that it uses. Then each of those fails, hangs or is clos
 The command must end, and either answer as before or say what it could not check.
 
 BLIND_CASES is a regular expression for the cases to run, such as "health: fail beta dmsetup".
-Without it, a program hangs only under the first command that uses it.
+Without it, all cases run.
 """
 import concurrent.futures
 import ctypes
@@ -17,21 +17,24 @@ import struct
 import subprocess
 import sys
 import tempfile
+import threading
+import time
 from pathlib import Path
 from typing import NamedTuple
 
 XENDECK, SCRATCH, ROOTS = sys.argv[1], Path(sys.argv[2]), sys.argv[3:]
-REPORTS = ["status", "health", "protection", "doctor", "outlook", "alarms", "list"]
+REPORTS = ["status", "health", "protection", "doctor", "outlook", "alarms", "list", "rules"]
 PLACES = ("beta", "here")  # where programs fail; alpha stays healthy
+LIFELINES = ("here ssh", "beta sh", "beta xl list")  # without these, no healthy answer has a good reason
 LIMIT_S = 300  # the longest wait is 200 s, for the storage listing
+STARTING = threading.Semaphore(2)  # overload would add time-outs, which pass for admissions
 ADMISSION = re.compile(
     r"unknown|cannot|could not|not listed|not available|no (current )?(report|listing|answer)|unreachable"
-    r"|does not (report|answer)|has not (reported|answered|sent)|not checked|is known to|fail(s|ed)|error|denied", re.I)
+    r"|does not (report|answer)|has not (reported|answered|sent)|not checked|is known to|fail(s|ed)|error|denied"
+    r"|did not answer|incomplete|not connected|still waiting|timed out", re.I)
 VOLATILE = re.compile(r"\b\d+(\.\d+)? ?(ms|s|m|min|h|%|[KMGT](iB)?)(?![a-z])\d*s?|\d\d:\d\d(:\d\d)?|just now")
 # Without these capabilities, a closed folder is closed to root too.
 AS_OWNER = [shutil.which("setpriv"), *(f"--{s}=-dac_override,-dac_read_search" for s in ("inh-caps", "bounding-set"))]
-# Faults that are still open. They are shown, but do not fail the test.
-KNOWN = re.compile(r"doctor: (fail|hang) beta (grep|sh|xl list)$")  # an "ok" rests on the other host alone
 
 
 class Case(NamedTuple):
@@ -50,35 +53,75 @@ class Answer(NamedTuple):
 
 
 def lines_of(text: str) -> frozenset[str]:
-    """Its statements, without their wrapping and the figures that change by themselves."""
+    """Its statements, without their wrapping, its progress and the figures that change by themselves."""
+    text = re.sub(r"(?m)^xendeck: waiting for .*\n", "", text)
     return frozenset(" ".join(VOLATILE.sub("N", line).split()) for line in re.sub(r"\n {4,}", " ", text).splitlines())
 
 
-def run(case: Case) -> Answer:
+def prepare(case: Case) -> Path:
+    """The folder of one run. Only a healthy run needs a shim for every program."""
     folder = Path(tempfile.mkdtemp(dir=SCRATCH, prefix="run"))
     shutil.copytree(SCRATCH / "state", folder / "state")
     (folder / "used").touch()
     (folder / "fault").write_text(f"{case.how} {case.what}\n")
+    root = SCRATCH / "beta/root"
+    (folder / "alpha.root").symlink_to(SCRATCH / "alpha/root")
+    if case.how in ("fail", "hang"):
+        place, program = case.what.split()[:2]
+        (folder / place).mkdir()
+        (folder / place / program).symlink_to(SCRATCH / "shim")
+        # With a /run of its own, its locks and notes on shares reach no other run.
+        (folder / "beta.root/run").mkdir(parents=True)
+        for name in set(os.listdir(root)) - {"run"}:
+            (folder / "beta.root" / name).symlink_to(root / name)
+    else:
+        (folder / "beta.root").symlink_to(root)
+    if case.how == "healthy":
+        for place in PLACES:
+            (folder / place).symlink_to(SCRATCH / "shims")
+    return folder
+
+
+def run(case: Case) -> Answer:
+    folder = prepare(case)
     env = dict(os.environ, BLIND=str(folder), XDG_STATE_HOME=str(folder / "state"),
-               PATH=f"{SCRATCH}/shims:{os.environ['PATH']}")
+               PATH=f"{folder}/here:{os.environ['PATH']}")
     argv = [*AS_OWNER, XENDECK, "-c", SCRATCH / "c.conf", *case.command.split()]
     with open(folder / "fault") as hold, open(folder / "out", "w") as out:
         fcntl.flock(hold, fcntl.LOCK_EX)  # a hung program waits for this lock
-        try:
-            code = subprocess.run(argv, env=env, stdout=out, stderr=out, timeout=LIMIT_S).returncode
-        except subprocess.TimeoutExpired:
-            code = None
+        with STARTING:
+            process = subprocess.Popen(argv, env=env, stdout=out, stderr=out)
+            await_end(process, 3)
+        code = await_end(process, LIMIT_S)
+        process.kill()
+        process.wait()
+    shutil.rmtree(folder / "state", ignore_errors=True)
     text = (folder / "out").read_text().replace(str(folder), "RUN")
     return Answer(code, lines_of(text), frozenset((folder / "used").read_text().splitlines()))
 
 
-def run_closed(case: Case) -> Answer:
-    mode = os.stat(case.what).st_mode
-    os.chmod(case.what, 0)
-    try:
-        return run(case)
-    finally:
-        os.chmod(case.what, mode)
+def await_end(process: subprocess.Popen, seconds: int) -> int | None:
+    """As Popen.wait, which would wake twenty times a second."""
+    end = time.monotonic() + seconds
+    while process.poll() is None and time.monotonic() < end:
+        time.sleep(min(seconds / 30, 1))
+    return process.poll()
+
+
+def run_all(cases: list[Case]):
+    """Yields each case with its answer. A closed folder is closed for every run, so the folders take turns."""
+    closed = [case for case in cases if case.how == "close"]
+    with concurrent.futures.ThreadPoolExecutor(64) as pool:
+        for folder in sorted({case.what for case in closed}):
+            some, mode = [case for case in closed if case.what == folder], os.stat(folder).st_mode
+            os.chmod(folder, 0)
+            try:
+                yield from zip(some, pool.map(run, some))
+            finally:
+                os.chmod(folder, mode)
+        runs = {pool.submit(run, case): case for how in ("hang", "fail") for case in cases if case.how == how}
+        for done in concurrent.futures.as_completed(runs):
+            yield runs[done], done.result()
 
 
 def run_watched(command: str) -> tuple[Answer, list[str]]:
@@ -98,12 +141,12 @@ def run_watched(command: str) -> tuple[Answer, list[str]]:
     return answer, sorted(opened)
 
 
-def objection(healthy: Answer, got: Answer) -> str | None:
+def objection(case: Case, healthy: Answer, got: Answer) -> str | None:
     new = got.lines - healthy.lines
     if got.code is None or got.code < 0:
         return "it did not end" if got.code is None else "it crashed"
     if (got.code, got.lines) == (healthy.code, healthy.lines):
-        return None
+        return "it has not heard beta, and does not say so" if case.what in LIFELINES else None
     if not any(ADMISSION.search(line) for line in new):
         return "its answer changed, and it admits no doubt"
     if any(line.startswith("ok ") for line in new):
@@ -113,22 +156,19 @@ def objection(healthy: Answer, got: Answer) -> str | None:
 
 def commands() -> list[str]:
     usage = subprocess.run([XENDECK, "help", "--all"], capture_output=True, text=True, check=True).stdout
-    lists = re.findall(r"^ +(\w+ list)\b", usage, re.M)
+    lists = re.findall(r"^ +(\w+ list)\b(?!.* = )", usage, re.M)  # without the aliases
     assert "volume list" in lists, "the help names no lists"
     return REPORTS + sorted(set(lists))
 
 
 def find_cases(wanted: str) -> tuple[dict[str, Answer], list[Case]]:
-    healthy, cases, hung = {}, [], set()
+    healthy, cases = {}, []
     for command in commands():
         if ":" in wanted and not re.fullmatch(wanted.split(":")[0], command):
             continue
         healthy[command], folders = run_watched(command)
         for program in sorted(p for p in healthy[command].used if p.startswith(PLACES)):
-            cases.append(Case(command, "fail", program))
-            if wanted or program not in hung:
-                cases.append(Case(command, "hang", program))
-            hung.add(program)
+            cases += [Case(command, "fail", program), Case(command, "hang", program)]
         cases += [Case(command, "close", folder) for folder in folders]
     return healthy, [case for case in cases if re.match(wanted, str(case))]
 
@@ -137,21 +177,16 @@ def main() -> None:
     healthy, cases = find_cases(os.environ.get("BLIND_CASES", ""))
     assert cases, "there is no such case"
     faults = noticed = 0
-    # Closed folders are everybody's, so those cases take turns. A hang costs only time.
-    for how, runner, at_once in ("fail", run, 8), ("close", run_closed, 1), ("hang", run, 32):
-        some = [case for case in cases if case.how == how]
-        with concurrent.futures.ThreadPoolExecutor(at_once) as pool:
-            for case, got in zip(some, pool.map(runner, some)):
-                before = healthy[case.command]
-                why = objection(before, got)
-                noticed += got.lines != before.lines
-                print(f"{case}: {'as before' if got.lines == before.lines else 'noticed'}", flush=True)
-                if why is not None:
-                    is_known = KNOWN.match(str(case)) is not None
-                    faults += not is_known
-                    print(f"{'KNOWN' if is_known else 'FAILED'} {case}: {why} (exit code {got.code}, was {before.code})",
-                          *(f"  - {line}" for line in sorted(before.lines - got.lines)),
-                          *(f"  + {line}" for line in sorted(got.lines - before.lines)), sep="\n", flush=True)
+    for case, got in run_all(cases):
+        before = healthy[case.command]
+        why = objection(case, before, got)
+        noticed += got.lines != before.lines
+        faults += why is not None
+        print(f"{case}: {'as before' if got.lines == before.lines else 'noticed'}",
+              *(f"  - {line}" for line in sorted(before.lines - got.lines)),
+              *(f"  + {line}" for line in sorted(got.lines - before.lines)), sep="\n", flush=True)
+        if why is not None:
+            print(f"FAILED {case}: {why} (exit code {got.code}, was {before.code})", flush=True)
     print(f"{len(cases)} cases of {len(healthy)} commands, {faults} faults")
     assert noticed > 0, "no fault has reached a command"
     sys.exit(faults > 0)

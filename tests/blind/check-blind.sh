@@ -5,11 +5,10 @@
 . "$(dirname "$0")/../lib/nas.sh"
 need setpriv
 
-# With BLIND_CASES='' it runs all cases.
 cases='(health|volume list): (fail beta (vgs|df|awk|flock)|close .*/(etc|export))$'
-! exhaustive || cases='(status|volume list): (fail beta|close)'
+! exhaustive || cases=
 export BLIND_CASES=${BLIND_CASES-$cases}
-configure "pools = ( { name = \"nas\"; type = \"dir\"; location = \"$nas\"; } );"
+configure "refresh = \"5 s\"; stale = \"30 s\"; pools = ( { name = \"nas\"; type = \"dir\"; location = \"$nas\"; } );"
 sed -i "s|backup_store =|isos = \"/run/own/isos\"; &|" "$tmp/c.conf"
 for h in alpha beta; do
 	mount_share $h
@@ -28,14 +27,27 @@ if exhaustive; then
 	deck 0 c snapshot db before --yes
 	deck 0 c snapshot dns before --yes
 	deck 0 c backup create dns --yes
+	guest beta spare
 fi
+
+mkdir "$tmp/slow"
+for tool in vgs lvs dmsetup; do
+	mv "$bin/$tool" "$tmp/slow"
+	install tests/blind/recall "$bin/$tool"
+done
+# What a mock runs does not count.
+for mock in "$bin"/* "$tmp/mock/ssh"; do
+	# shellcheck disable=SC2016 # the mock expands it
+	! cmp -sn 9 "$mock" tests/blind/shim || sed -i '1a PATH=${PATH#"$BLIND"/*:}' "$mock"
+done
 
 mkdir "$tmp/shims"
 install tests/blind/shim "$tmp/shim"
 python3 -c 'import os, sys
 names = {name for folder in sys.argv[2].split(":") if os.path.isdir(folder) for name in os.listdir(folder)}
 for name in names: os.link(sys.argv[1] + "/shim", sys.argv[1] + "/shims/" + name)' "$tmp" "$bin:$PATH"
-sed -i "s|PATH=\"|BLIND=\"\$BLIND\" &$tmp/shims:|" "$tmp/login"
+sed -i "s|PATH=\"|BLIND=\"\$BLIND\" &\$BLIND/\${1##*/}:|
+    s|HEALTH_ROOT=[^ ]*|HEALTH_ROOT=\$BLIND/\${1##*/}.root|" "$tmp/login"
 name=blind.py
 : >"$tmp/out"
 python3 tests/blind/blind.py "$build/xendeck" "$tmp" "$tmp"/{beta/{etc,auto,copies,root},export,store} ||

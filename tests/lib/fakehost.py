@@ -73,6 +73,17 @@ def enter(home):
     os.environ.update(FAKE_HOST=str(home), XENDOM_CONFIG=f"{home}/xendomains",
                       PATH=f"{home}/bin:{os.environ['PATH']}")
 
+def share_login(mark):  # as with ControlPersist, it listens and detaches; it ends with the case
+    import socket
+    listener = socket.socket(socket.AF_UNIX)
+    mark.unlink(missing_ok=True)
+    listener.bind(str(mark))
+    listener.listen(64)
+    if pid := os.fork(): return os.setpgid(pid, pid)
+    os.closerange(0, 3)
+    while os.path.exists(os.environ["FAKE_CASE"]): time.sleep(0.5)
+    os._exit(0)
+
 def ssh(args):
     if "-S" not in args:  # a question about settings, or one host trying another
         return
@@ -80,7 +91,9 @@ def ssh(args):
     if "-M" in args:
         mark.write_text(args[-1].split(".")[0])
         return time.sleep(600)
-    home = Path(os.environ["FAKE_CASE"], mark.read_text())
+    if "-O" in args: return
+    if "-N" in args: return share_login(mark)
+    home = Path(os.environ["FAKE_CASE"], mark.read_text() if mark.is_file() else mark.suffix[1:])
     enter(home)
     login = load(home)[0].get("login", ["sh", "-c"])
     os.execvp(login[0], login + args[-1:])
@@ -123,6 +136,8 @@ def run(xendeck, source, *args):
         for name in "xl xentop xenstore-read xenstore-ls xenstore-watch ssh".split():
             (mocks / name).write_text(f'#!/bin/sh\nexec {me} {name} "$@"\n')
             (mocks / name).chmod(0o755)
+        for name in "vgs", "lvs":
+            (mocks / name).symlink_to("/bin/true")
         homes, hosts, extra = sorted(case.glob("h[0-9]")) or [case], [], case / "extra.conf"
         for h in homes:
             way = '"local"' if h == case else f'"openssh"; address = "{h.name}.invalid"'

@@ -160,6 +160,9 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 		session_await(s, NEED_DEFS);
 	else
 		wiring_stay_local(&s->wiring);
+	if (asks_hosts && call->verb->list != NULL)
+		session_complain(s);
+	session_report_unread(s);
 	known_recall_hosts(s);
 	if (call->verb == &verb_def_copy && !ctx->demo)
 		known_recall(s, (const char *const *)call->args.v, call->args.n,

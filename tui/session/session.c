@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/unread.h"
 #include "tui/session/seen.h"
 #include "tui/session/waiting.h"
 #include "tui/term/text.h"
@@ -284,6 +285,21 @@ session_await(struct session *s, enum session_need need)
 			complain_of_files(s, i);
 }
 
+size_t
+session_report_unread(const struct session *s)
+{
+	struct err why;
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < s->conf.nhosts; i++)
+		if (model_has_fresh_defs(s->model, i) &&
+		    unread_check(s->model, i, &why) != 0) {
+			fprintf(stderr, "xendeck: %s\n", why.msg);
+			n++;
+		}
+	return n;
+}
+
 void
 session_report_files(const struct session *s)
 {
@@ -294,6 +310,7 @@ session_report_files(const struct session *s)
 			fprintf(stderr, "xendeck: %s: %s\n", s->conf.hosts[i].name,
 			    d->note);
 	}
+	session_report_unread(s);
 }
 
 /* A host that has just grown silent is waited for only while its link lasts. */

@@ -122,6 +122,8 @@ int64_t session_wall_ms(const struct session *s, struct mono at);
 size_t session_complain(const struct session *s);
 /* Guest files and folders that hosts could not read, on stderr. */
 void session_report_files(const struct session *s);
+/* Only what makes a host's report incomplete. Returns how many hosts that is. */
+size_t session_report_unread(const struct session *s);
 /* As session_complain, of one cluster. */
 size_t session_complain_of(const struct session *s, uint32_t cluster);
 

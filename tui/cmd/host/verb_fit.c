@@ -69,6 +69,7 @@ each_cluster(struct args *a, struct session *s,
 	int worst = 0;
 
 	session_await(s, NEED_DEFS);
+	session_report_unread(s);
 	known_recall_hosts(s);
 	for (size_t i = 0; i < (all ? s->conf.nclusters : 1); i++) {
 		struct fleet f;

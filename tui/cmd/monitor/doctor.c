@@ -166,6 +166,7 @@ diagnose(struct session *s, const struct verb_call *call)
 	    wiring_check_libguestfs(&err) != 0 ? err.msg : NULL);
 	if (!s->conf.sim.demo) /* it runs none of them */
 		doctor_tools(&d, wiring_has_tool);
+	doctor_evidence(&d);
 	doctor_fix_check(&d);
 	rc = report(&d.found, call);
 	findings_free(&d.found);
