@@ -178,6 +178,7 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	" adopted, made_ms, ended_ms, " goal ", " partly " FROM job" \
 	" WHERE (?1 IS NULL OR key = ?1) AND made_ms >= ?2" \
 	" AND (?6 = 0 OR made_ms < ?6)" \
+	" AND (NOT ?8 OR ended_ms = 0)" \
 	" AND (?7 IS NULL OR operator = ?7 OR instr(operator, ?7 || ' (') = 1)" \
 	" AND (?3 IS NULL OR EXISTS (SELECT 1 FROM step" \
 	"  WHERE step.job = job.key AND (vm = ?3 OR host = ?3" \
@@ -199,10 +200,10 @@ journal_db_read(struct journal_db *d, const struct ledger_filter *f,
 {
 	sqlite3_stmt *st = journal_db_prepare(d, err,
 	    d->version >= JOURNAL_DB_GOAL ? SELECT_JOBS("goal", "partly") :
-	    SELECT_JOBS("NULL", "0"), "sisiiis", f->key, f->since_ms, f->word,
+	    SELECT_JOBS("NULL", "0"), "sisiiisi", f->key, f->since_ms, f->word,
 	    (int64_t)(f->limit > 0 && f->limit < READ_MAX ? f->limit :
 		READ_MAX), (int64_t)(f->rounds || f->key != NULL), f->until_ms,
-	    f->by);
+	    f->by, (int64_t)f->only_open);
 	int rc = -1;
 
 	while (st != NULL && (rc = journal_db_step(d, st, err)) == 1) {

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "backends/os/spawn.h"
+#include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
@@ -260,6 +261,32 @@ check_unused(const struct movecopy *m, struct err *err)
 	return 0;
 }
 
+/* The proof that nothing has written to the new disks. It reads both sets
+ * whole, and the guest could run meanwhile. So it is repeated once they are
+ * aside. */
+static int
+check_equal(const struct movecopy *m, bool are_aside, struct err *err)
+{
+	if (!m->t->args.move.compare)
+		return 0;
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
+		struct ranges changed;
+		int rc = changes_compare(&changed, m->t, m->target, d->scratch,
+		    m->source, are_aside ? d->aside : d->path, err);
+		bool differs = changed.n > 0;
+
+		ranges_free(&changed);
+		if (rc != 0)
+			return -1;
+		if (differs)
+			return err_set(err, ERR_FAILED,
+			    "%s has changed since the move, so %s keeps its "
+			    "disks on %s",
+			    d->path, m->t->args.about, m->source);
+	}
+	return 0;
+}
+
 /* The old disks have become the replica, and a round that broke off leaves them
  * in an unknown state. */
 static int
@@ -308,8 +335,9 @@ switch_back(struct movecopy *m, struct err *err)
 		return 0;
 	}
 	if ((m->to_replica && lock_replica(m, err) != 0) ||
-	    check_unused(m, err) != 0 || arrival_open(m, err) != 0 ||
-	    set_aside(m, err) != 0 ||
+	    check_equal(m, false, err) != 0 || check_unused(m, err) != 0 ||
+	    arrival_open(m, err) != 0 || set_aside(m, err) != 0 ||
+	    check_equal(m, true, err) != 0 ||
 	    taskrun_note(t, stage_key, departed, err) != 0 ||
 	    recover_definition(t, err) != 0 || handover_land(m, err) != 0)
 		return -1;

@@ -146,6 +146,7 @@ struct move_args {
 	const char *label, *login;
 	int64_t kb_s, attached, max_downtime_ms;
 	bool paused;
+	bool compare; /* a return needs equal disks on both hosts */
 	const char *def_text, *def_path, *def_old, *def_old_text, *def_aside;
 };
 
@@ -252,7 +253,8 @@ struct stepargs {
 	const char *token, *host, *title;
 	const char *about, *subject; /* the VMs whose history has the task */
 	bool deletes;                /* that VM */
-	const char *rewinds;   /* its disks, by a "restore" or "rollback" */
+	const char *rewinds; /* its disks, by a "restore" or "rollback" */
+	bool attended; /* the step is skipped if the job has lain unattended */
 	const char *new_hosts; /* changes of settings that are not saved yet */
 	const char *new_file;  /* a password's; it goes unless they are saved */
 

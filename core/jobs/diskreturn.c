@@ -15,8 +15,6 @@
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 
-enum { UNATTENDED_MS = 10 * 60 * 1000 };
-
 struct way_back {
 	const struct job *job;
 	const struct model *m;
@@ -95,13 +93,14 @@ has_predecessor(struct way_back *w, size_t step)
 	return false;
 }
 
-/* While a job lay unattended after that step, somebody may have run the guest
- * with plain xl. */
+/* Whether the new host has shown the guest as off ever since that step began.
+ * Without that, only a comparison proves the new disks unused. */
 static bool
-was_unattended(const struct way_back *w, size_t step)
+was_watched(const struct way_back *w, size_t step)
 {
-	return w->job->adopted &&
-	    w->job->ended_ms - w->job->steps[step].began_ms > UNATTENDED_MS;
+	return !w->job->adopted &&
+	    !mono_before(w->job->steps[step].unbegun,
+		w->job->steps[w->start].doubted);
 }
 
 static bool
@@ -121,8 +120,7 @@ is_for_good(struct way_back *w, size_t step)
 		return !marks_is_kept(str_base_name(args_at(w, step).path));
 	if (state != STEP_DONE)
 		return false;
-	if ((id == TASKSTEP_SWITCH || has_renamed(w, step)) &&
-	    was_unattended(w, step))
+	if (has_renamed(w, step) && !was_watched(w, step))
 		return true;
 	if (r->op == REQ_DEF_WRITE)
 		return r->host == w->down->host && !str_same(r->arg2, "-");
@@ -216,7 +214,8 @@ hand_back(struct plan *p, struct way_back *w, size_t step)
 		vm.uuid = w->down->uuid;
 	begin_task(&t, p, w);
 	STEP_PUT(&t.args, .source = was.target, .target = was.source,
-	    .copy.uuid = was.copy.uuid, .move.label = w->label);
+	    .copy.uuid = was.copy.uuid, .move.label = w->label,
+	    .move.compare = !was_watched(w, step));
 	if (has_left)
 		copies_put_raise(&t.args, w->m, &vm, t.host);
 	else
@@ -229,7 +228,11 @@ hand_back(struct plan *p, struct way_back *w, size_t step)
 	if (has_left && was.replica.record[0] != '\0')
 		put_replica_record(&t.args, &was);
 	task_step(&t, TASK_SWITCH, TASKSTEP_SWITCH_BACK,
-	    "give %s its old disks back", vm.name);
+	    was_watched(w, step) ?
+		"give %s its old disks back" :
+		"compare the disks of %s, and give it the old ones back",
+	    vm.name);
+	STEP_PUT(&t.steps[t.n - 1].args, .attended = was_watched(w, step));
 	task_add(p, &t, "return %s to %s", vm.name, was.source);
 }
 
@@ -284,6 +287,7 @@ rename_back(struct plan *p, struct way_back *w)
 {
 	bool any = false;
 	struct task t;
+	size_t first;
 
 	for (size_t i = w->shutdown + 1; i < w->start; i++) {
 		if (!has_renamed(w, i))
@@ -297,11 +301,13 @@ rename_back(struct plan *p, struct way_back *w)
 	if (!any)
 		return;
 	begin_task(&t, p, w);
+	first = t.n;
 	if (w->definition[0] != '\0')
 		set_new_definitions_aside(&t, w);
 	for (size_t i = w->start; --i > w->shutdown;)
 		if (has_renamed(w, i))
 			reverse_rename(&t, w, i);
+	STEP_PUT(&t.steps[first].args, .attended = true);
 	task_add(p, &t, "give %s its old disks back", w->down->name);
 }
 
@@ -317,7 +323,7 @@ diskreturn_plan(struct plan *p, char definition[DISK_PATH_MAX],
 	diskmove_label(w.label, m, w.down->name, "undone");
 	for (size_t i = shutdown + 1; possible && i < w.start; i++)
 		if (taskstep_of(request_at(&w, i))->id == TASKSTEP_SWITCH &&
-		    has_touched(&w, i) && !was_unattended(&w, i))
+		    has_touched(&w, i))
 			hand_back(p, &w, i);
 	if (possible)
 		rename_back(p, &w);

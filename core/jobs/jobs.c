@@ -323,6 +323,28 @@ check_age(struct jobs_node *n, int64_t wall_ms)
 	n->check_age = false;
 }
 
+/* Somebody may run a guest with plain xl while its job is not looking. */
+static void
+watch_starts(struct jobs_node *n, const struct jobs_turn *t, bool slept)
+{
+	n->slept |= slept && n->job->state != JOB_NOTING;
+	for (size_t i = 0; !job_over(n->job) && i < n->job->nsteps; i++) {
+		struct job_step *s = &n->job->steps[i];
+		const struct request *r = &s->plan.req;
+		const struct vm *vm;
+
+		if (s->began_ms == 0)
+			s->unbegun = t->now;
+		if (r->op != REQ_START || s->state == STEP_DONE)
+			continue;
+		vm = model_vm_alike(t->m, r->cluster, &r->uuid, r->name);
+		if (slept || !jobs_host_live(t->m, r->host) ||
+		    (vm != NULL && vm->ncopies > 0 &&
+		    (s->began_ms == 0 || vm_main(vm)->ran)))
+			s->doubted = t->now;
+	}
+}
+
 /* Jobs that are over and owe nobody a word any more, the oldest first. */
 static void
 prune(struct jobs *j)
@@ -350,12 +372,14 @@ jobs_turn(struct jobs *j, const struct model *m, struct mono now,
 {
 	const struct jobs_turn t = { m, now, wall_ms, deadline };
 	/* This process was stopped, or its machine slept. */
-	bool slept = mono_diff_ms(now, j->turned) > JOBS_OLD_MS;
+	int64_t slept_ms = mono_diff_ms(now, j->turned);
 
 	j->turned = now;
-	for (size_t k = 0; k < j->n; k++)
-		if (j->v[k]->check_age || slept)
+	for (size_t k = 0; k < j->n; k++) {
+		if (j->v[k]->check_age || slept_ms > JOBS_OLD_MS)
 			check_age(j->v[k], wall_ms);
+		watch_starts(j->v[k], &t, slept_ms > model_conf(m)->stale_ms);
+	}
 	/* What is under way first: it may make room for what waits. */
 	for (int waiting = 0; waiting <= 1; waiting++)
 		for (size_t k = 0; k < j->n; k++) {

@@ -68,6 +68,9 @@ struct job_step {
 	int64_t began_ms, ended_ms; /* wall clock; 0: not yet */
 	struct mono since;     /* it has been in that state */
 	struct mono deadline;  /* of that state */
+	struct mono unbegun;   /* the last turn before it began */
+	struct mono doubted;   /* of a start: when its VM was last not known
+	                        * to be off on that host */
 };
 
 struct job {
@@ -184,6 +187,9 @@ void jobs_notice(struct jobs *j, const struct notice *n, struct mono now,
 /* The notices that follow from a JOB_WRITE effect. */
 struct notice_sink;
 void jobs_notices_of(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to);
+/* Of those, the ones for the VMs that a job which is over has left off. */
+void jobs_note_interrupted(const struct job *job, const struct model *m,
     const struct notice_sink *to);
 /* Time passes and the model may have changed; lowers *deadline. */
 void jobs_turn(struct jobs *j, const struct model *m, struct mono now,

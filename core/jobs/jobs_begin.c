@@ -402,6 +402,10 @@ is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 	else if (a->n->job->adopted && taskstep_of(&a->s->plan.req)->attended)
 		jobs_skip(a, t, "not started because its command was interrupted; "
 		    "run that again");
+	else if ((a->n->job->adopted || a->n->slept) &&
+	    a->s->plan.req.op == REQ_TASK && STEP_HAS(a->s->plan.req.body, attended))
+		jobs_skip(a, t, "not started because the job was unattended, so "
+		    "the guest may have run meanwhile");
 	else if (move_window_check(t->m, &a->s->plan.req, &err) != 0)
 		jobs_skip(a, t, "not started: %s", err.msg);
 	else

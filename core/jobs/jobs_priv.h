@@ -89,6 +89,7 @@ struct jobs_node {
 	char *settings;          /* for its tasks, until it is over; or NULL */
 	bool check_age;          /* adopted: is it still wanted? */
 	bool old;                /* it is not: nobody has gone on with it for long */
+	bool slept;              /* this process has stood still since it began */
 	unsigned writes;         /* of its end that failed */
 	struct mono write_at;
 };

@@ -140,6 +140,55 @@ note_interrupted(const struct recording *x)
 	}
 }
 
+/* For a VM that an earlier job has stopped, and that this one was to start. */
+static void
+note_unreturned(const struct recording *x, const struct vm *vm)
+{
+	struct notice n;
+
+	if (vm == NULL || vm_is_up(vm) ||
+	    wanted_is_stopped_as(x->m, vm, NOTICE_BY_OPERATOR) ||
+	    wanted_find(&(struct wanted){ 0 }, x->m, vm))
+		return;
+	n = notice_now(x->m, NOTICE_STOPPED, vm->cluster, vm->name,
+	    NOTICE_INTERRUPTED);
+	x->to->put(x->to->arg, &n);
+}
+
+/* Whether the job has set out to update the host that the VM is away from, or
+ * to end its absence. */
+static bool
+owes_return(const struct job *job, const struct away *a)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct request *r = &job->steps[i].plan.req;
+
+		if (starts(r) && r->cluster == a->cluster &&
+		    strcmp(r->name, a->name) == 0)
+			return true;
+		if (r->host == a->host && job->steps[i].state != STEP_SKIPPED &&
+		    taskstep_of(r)->id == TASKSTEP_UPDATE_EMPTY)
+			return true;
+	}
+	return false;
+}
+
+void
+jobs_note_interrupted(const struct job *job, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct recording x = { job, m, to };
+
+	note_interrupted(&x);
+	for (size_t i = 0; job->state != JOB_DONE && i < model_naway(m); i++) {
+		const struct away *a = model_away(m, i);
+
+		if (a->now == MODEL_NONE && owes_return(job, a))
+			note_unreturned(&x,
+			    model_vm_alike(m, a->cluster, &a->uuid, a->name));
+	}
+}
+
 /* Without guard, nothing else notices a start with plain xl. */
 static void
 forget_interruptions(const struct recording *x)
@@ -291,7 +340,7 @@ jobs_wanted_notices(const struct job_effect *e, const struct model *m,
 
 	if (e->record == RECORD_END) {
 		forget_interruptions(&x);
-		note_interrupted(&x);
+		jobs_note_interrupted(e->job, m, to);
 	} else if (e->record == RECORD_INTENT) {
 		note_intent(&x, e->step);
 	} else {

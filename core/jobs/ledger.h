@@ -65,6 +65,7 @@ struct ledger_filter {
 	uint32_t limit;     /* the newest so many; 0: all that there are, up to
 	                     * a thousand */
 	bool rounds;        /* also guard's rounds of replication that succeeded */
+	bool only_open;     /* only the jobs that have not ended */
 };
 
 /* Initialised by zeroes. */

@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/monitor/metrics.h"
 #include "core/planner/prospect.h"
+#include "tui/session/abandoned.h"
 #include "tui/session/historyin.h"
 #include "tui/session/known.h"
 #include "tui/term/jsonout.h"
@@ -87,6 +88,7 @@ verb_alarms_now(struct session *s)
 	if (s->reel == NULL && session_knows(s, NEED_WORD))
 		session_await(s, NEED_DEFS); /* health comes with them */
 	known_recall_hosts(s);
+	abandoned_note(s);
 	historyin_read(s->model);
 	hurry(&s->conf.alarms);
 	prospects_note_now(s->model);
@@ -157,7 +159,10 @@ body(struct session *s, const struct verb_call *call)
 	size_t n, missing;
 
 	n = put_all(s, call);
-	missing = session_complain(s);
+	missing = session_complain(s) + session_report_unread(s);
+	FOR_EACH_HOST (h, s->model)
+		missing += s->reel == NULL && h->health == HOST_LIVE &&
+		    !session_has_heard(s, h->id, NEED_DEFS);
 	return n > 0 ? ERR_ALARM : missing > 0 ? ERR_UNREACHABLE : ERR_NONE;
 }
 
