@@ -49,3 +49,11 @@ eventually() {
 		[ $tenths -ge 10 ] || tenths=$((tenths + 1))
 	done
 }
+
+# Prints the kernel arguments that a guest needs in emulation: see README.md.
+emulated_arguments() { # TYPE
+	local words='xen_timer_slop=50000000 tsc=reliable norandmaps init_on_alloc=0'
+	words+=' mitigations=off rodata=off lsm=capability cryptomgr.notests'
+	[ "$1" != pvh ] || words+=' clearcpuid=4 lpj=1000000'
+	echo "$words"
+}

@@ -60,9 +60,6 @@ guest_volume() {
 # guest_config: the file, from guest's variables
 guest_config() {
 	local hash kernel=vmlinux console=hvc0 list='' letter=a d
-	local emulated='xen_timer_slop=50000000 tsc=reliable norandmaps init_on_alloc=0'
-	emulated+=' mitigations=off rodata=off lsm=capability cryptomgr.notests'
-	[ "$type" != pvh ] || emulated+=' clearcpuid=4 lpj=1000000'
 	hash=$(printf '%s' "$name" | md5sum | cut -c1-32)
 	if [ "$type" = hvm ]; then
 		kernel=vmlinuz console=ttyS0
@@ -73,7 +70,7 @@ guest_config() {
 	type = "$type"
 	kernel = "/boot/guest/$kernel"
 	ramdisk = "/boot/guest/initrd"
-	extra = "console=$console quiet loglevel=4 $emulated name=$name tick=$tick${ip:+ addr=$ip/24}${disks:+ disk=yes}"
+	extra = "console=$console quiet loglevel=4 $(emulated_arguments "$type") name=$name tick=$tick${ip:+ addr=$ip/24}${disks:+ disk=yes}"
 	memory = ${memory:-$([ "$type" = hvm ] && echo 160 || echo 96)}
 	vcpus = $vcpus
 	on_poweroff = "destroy"

@@ -18,7 +18,11 @@ plain_ready() {
 	lab down
 	export XENDECK_LAB_PROFILE=plain XENDECK_LAB_BOOT_TIMEOUT=400
 	lab up --fresh alpha beta
-	# In place of the user's ~/.ssh/config.
+	use_lab_ssh
+}
+
+# In place of the user's ~/.ssh/config, for hosts that no configuration names yet.
+use_lab_ssh() {
 	printf '#!/bin/sh\nexec %q -F %q "$@"\n' "$(command -v ssh)" "$state/ssh_config" | install -D /dev/stdin "$tmp/bin/ssh"
 	PATH=$tmp/bin:$PATH
 }
