@@ -5,6 +5,8 @@
 #
 #   KEEP_BUILD=FOLDER   is alpha's /var/cache, so that a later run with the same
 #                       source skips the build
+#   PACKAGE=FILE        the Debian 12 machine has installed this package of xendeck,
+#                       in place of the build's program and source
 export SUITE=bookworm
 # The sandbox has no network to download anything with.
 if [ "$EUID" = 0 ]; then
@@ -41,7 +43,13 @@ answer() { # COMMAND, with input
 grep -qx VERSION_CODENAME=bookworm /etc/os-release || skip 'needs a xendeck that was built on Debian 12'
 set -e
 prepare_site
-install -D -t $R/laptop/root/usr/local/share/xendeck "${RIG_PROGRAM%/*}"/source-*.tar.gz
+if [ -n "${PACKAGE:-}" ]; then
+	rm $R/laptop/root/usr/local/bin/xendeck
+	cp "$PACKAGE" $R/laptop/root/root/xendeck.deb
+	on laptop dpkg --install /root/xendeck.deb
+else
+	install -D -t $R/laptop/root/usr/local/share/xendeck "${RIG_PROGRAM%/*}"/source-*.tar.gz
+fi
 install_server alpha
 install_server beta
 set +e
