@@ -31,6 +31,9 @@ says out '^1 passed, 0 failed'
 grep -q 'too slow' "$top"/build/logs/*.first || fail 'the first log is lost'
 try 2 0 prop 'exit 124'
 
+TIER=all SAMPLED='other check-one' try 1 0 prop '[ "$TIER" = main ]'
+TIER=all SAMPLED=other try 1 0 prop '[ "$TIER" = all ]'
+
 try 1 1 cli 'kill -SEGV $$'
 try 1 1 cli 'echo FAILED: exit code 139, not 0; exit 1'
 try 1 1 cli 'echo ERROR: LeakSanitizer: detected memory leaks; exit 1'
