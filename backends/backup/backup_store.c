@@ -110,7 +110,7 @@ prepare(struct repository *r, struct err *err)
 		return 0;
 	if (r->fault == BORG_LOCKED)
 		puts(PROGRESS_VERDICT " " BACKUPSTATE_LOCKED);
-	if (r->location[0] == '/' && storeprobe_is_short(r->t))
+	if (r->location[0] == '/' && storeprobe_is_full(r->t))
 		storeprobe_report(r->t);
 	return storeprobe_report_failure(r->t, err);
 }
@@ -166,7 +166,7 @@ prune_first(struct taskrun *t)
 	struct err ignored;
 
 	if (t->args.backup.keep[0] != '\0' &&
-	    (t->args.backup.was_short || storeprobe_is_short(t)))
+	    (t->args.backup.was_full || storeprobe_is_full(t)))
 		backups_step_prune(t, &ignored);
 }
 
@@ -579,8 +579,8 @@ finish(struct repository *r, const char *id, const char *manifest)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",
 		    remark, why.msg);
 	/* A first backup has many logins already; its pruning measures. */
-	if (r->location[0] == '/' || r->nbackups > 1)
-		storeprobe_report(t);
+	if (r->location[0] == '/' || r->nbackups > 1 || t->args.backup.was_full)
+		storeprobe_report_backup(t);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
 	    is_partial(manifest) ? "partial " : "", id, repository_subject(t),
 	    t->args.backup.consistency, remark);

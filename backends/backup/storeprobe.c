@@ -19,8 +19,9 @@
 
 #define MARK "xendeck-space"
 
-/* borg needs about 550 MB free for any change. */
-enum { SHORT_PERCENT = 90, SHORT_KB = 1 << 20, DF_MS = 20000 };
+enum { SHORT_PERCENT = 90, DF_MS = 20000 };
+
+enum space { SPACE_KNOWN, SPACE_HIDDEN /* by the login */, SPACE_FAILED };
 
 /* --- Its space --- */
 
@@ -35,53 +36,65 @@ judge_space(struct storestate *s, int64_t used_kb, int64_t free_kb)
 		return;
 	s->percent = (int64_t)(100 * (double)used_kb / all_kb);
 	s->free_kb = free_kb;
-	s->is_short = free_kb < SHORT_KB ||
+	s->is_short = free_kb < STORESTATE_FULL_KB ||
 	    s->percent >=
 		(limit != NULL ? strtol(limit, NULL, 10) : SHORT_PERCENT);
 }
 
-static void
+static enum space
 measure_remote(struct storestate *s, struct taskrun *t, const char *folder)
 {
 	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	char used_kb[20], free_kb[20];
-	const char *header;
+	enum space space = SPACE_FAILED;
+	const char *mark;
 	struct err ignored;
 	struct tool ssh;
 	int rc = backup_browse_log_in(&ssh, t,
 	    taskrun_text(t, "echo " MARK "; df -Pk '%s'", folder), &ignored);
 
 	ssh.stall_ms = DF_MS;
-	if (rc == 0 && tool_finish(&ssh, &out, &ignored) == 0 && out.len > 0 &&
-	    (header = strstr(out.p, MARK "\n")) != NULL &&
-	    sscanf(str_next_line(str_next_line(header)),
-		"%*s %*[0-9] %18[0-9] %18[0-9]", used_kb, free_kb) == 2)
+	if (rc == 0)
+		rc = tool_finish(&ssh, &out, &ignored);
+	mark = out.len > 0 ? strstr(out.p, MARK "\n") : NULL;
+	if (rc == 0 && mark == NULL) {
+		space = SPACE_HIDDEN;
+	} else if (rc == 0 &&
+	    sscanf(str_next_line(str_next_line(mark)),
+		"%*s %*[0-9] %18[0-9] %18[0-9]", used_kb, free_kb) == 2) {
 		judge_space(s, strtoll(used_kb, NULL, 10),
 		    strtoll(free_kb, NULL, 10));
+		space = SPACE_KNOWN;
+	}
 	tool_free(&ssh);
 	buf_free(&out);
+	return space;
 }
 
-static struct storestate
-measure(struct taskrun *t)
+static enum space
+measure(struct storestate *s, struct taskrun *t)
 {
 	const char *store = taskrun_store(t), *folder = backup_browse_folder(t);
-	struct storestate s = { .is_short = false };
 	struct statvfs fs;
 
-	if (folder != NULL)
-		measure_remote(&s, t, folder);
-	else if (store[0] == '/' && statvfs(store, &fs) == 0)
-		judge_space(&s,
-		    (int64_t)((fs.f_blocks - fs.f_bfree) * fs.f_frsize / 1024),
-		    (int64_t)(fs.f_bavail * fs.f_frsize / 1024));
-	return s;
+	*s = (struct storestate){ .is_short = false };
+	if (store[0] != '/')
+		return folder != NULL ? measure_remote(s, t, folder) :
+					SPACE_HIDDEN;
+	if (statvfs(store, &fs) != 0)
+		return SPACE_FAILED;
+	judge_space(s,
+	    (int64_t)((fs.f_blocks - fs.f_bfree) * fs.f_frsize / 1024),
+	    (int64_t)(fs.f_bavail * fs.f_frsize / 1024));
+	return SPACE_KNOWN;
 }
 
 bool
-storeprobe_is_short(struct taskrun *t)
+storeprobe_is_full(struct taskrun *t)
 {
-	return measure(t).is_short;
+	struct storestate s;
+
+	return measure(&s, t) == SPACE_KNOWN && storestate_is_full(s);
 }
 
 /* --- Its origin --- */
@@ -167,7 +180,19 @@ print_report(struct storestate s, struct taskrun *t)
 void
 storeprobe_report(struct taskrun *t)
 {
-	print_report(measure(t), t);
+	struct storestate s;
+
+	if (measure(&s, t) == SPACE_KNOWN)
+		print_report(s, t);
+}
+
+void
+storeprobe_report_backup(struct taskrun *t)
+{
+	struct storestate s;
+
+	if (measure(&s, t) != SPACE_FAILED || t->args.backup.was_full)
+		print_report(s, t);
 }
 
 /* "No space left" may also mean borg's cache on this machine. */

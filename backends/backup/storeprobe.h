@@ -6,10 +6,11 @@
 /* Looks at a step's backup store, for core/model/storestate.h. */
 
 /* False if its free space is unknown. */
-bool storeprobe_is_short(struct taskrun *t);
-/* Prints the report after a step has written to the store. Where the free space
- * is unknown, that write shows that the store is no longer full. */
+bool storeprobe_is_full(struct taskrun *t);
+/* Prints the report, if the free space is known. */
 void storeprobe_report(struct taskrun *t);
+/* The same after a backup, which itself shows that the store is not full. */
+void storeprobe_report_backup(struct taskrun *t);
 /* Prints the report if that error says that the store is full. Returns -1. */
 int storeprobe_report_failure(struct taskrun *t, const struct err *err);
 

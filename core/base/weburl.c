@@ -1,7 +1,6 @@
 /* Masks the secrets in URLs. */
 #include "core/base/weburl.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -35,21 +34,30 @@ has_scheme(const char *text, const char *colon, const char *scheme)
 	    strncasecmp(colon - n, scheme, n) == 0;
 }
 
-/* libpq also takes blanks and quotes in a password. So its URL ends only with
- * the line, or with a setting's closing quote. */
+/* The URL's length up to one of `ends` that has no backslash before it. */
 static size_t
-length_of(const char *s, bool is_libpq)
+length_of(const char *s, const char *ends)
 {
 	size_t n = 0;
 
-	for (; s[n] != '\0' && s[n] != '\n'; n++)
-		if (is_libpq ?
-			s[n] == '"' && strchr(";, \n", s[n + 1]) != NULL :
-			s[n] == '"' || isspace((unsigned char)s[n]))
-			break;
-	while (n > 0 && (s[n - 1] == '\'' || s[n - 1] == '\\'))
+	while (strchr(ends, s[n]) == NULL)
+		n += s[n] == '\\' && (s[n + 1] == '"' || s[n + 1] == '\\') ? 2 :
+									     1;
+	while (n > 0 && strchr("'\"\\", s[n - 1]) != NULL)
 		n--;
 	return n;
+}
+
+/* Whether the site ends within a password, which then has a slash or the like.
+ */
+static bool
+has_odd_port(const char *url)
+{
+	char site[WEBURL_SITE];
+	const char *port = strrchr(weburl_site(site, url), ':');
+
+	return port != NULL && site[0] != '[' &&
+	    port[strspn(port, ":0123456789")] != '\0';
 }
 
 /* Returns the URL from its host on, if it has a password; else NULL. It cuts a
@@ -79,10 +87,18 @@ put_masked(struct buf *out, const char *text, const char *colon)
 	bool is_libpq = has_scheme(text, colon, "postgres") ||
 	    has_scheme(text, colon, "postgresql");
 	const char *start = colon + strlen("://"), *host;
-	size_t n = length_of(start, is_libpq);
+	bool is_quoted = has_scheme(text, colon, "\"postgres") ||
+	    has_scheme(text, colon, "\"postgresql");
+	/* libpq also takes blanks and quotes in a password. */
+	size_t n = length_of(start,
+	    !is_libpq     ? " \t\r\n\"" :
+		is_quoted ? "\n\"" :
+			    "\n");
 	char site[WEBURL_SITE], *url = x_strndup(start, n);
 
-	host = is_web ? url : skip_password(url, is_libpq ? "" : "/");
+	host = skip_password(url, is_libpq || has_odd_port(url) ? "" : "/?#");
+	if (host == NULL && is_web)
+		host = url;
 	buf_add(out, text, (size_t)(start - text));
 	if (host != NULL && n > 0) {
 		url[(size_t)(host - url) + strcspn(host, "/")] = '\0';
@@ -107,6 +123,12 @@ weburl_mask(const char *text)
 		text = put_masked(&out, text, colon);
 	buf_puts(&out, text);
 	return out.p;
+}
+
+bool
+weburl_is_masked(const char *url)
+{
+	return url != NULL && str_same(strrchr(url, '/'), "/...");
 }
 
 bool

@@ -13,6 +13,8 @@ const char *weburl_site(char out[WEBURL_SITE], const char *url);
  * http or https URL is secret, and any other that has a password. NULL gives
  * NULL. */
 char *weburl_mask(const char *text);
+/* False for NULL. */
+bool weburl_is_masked(const char *url);
 /* Replaces an allocated text with that. Returns whether it had a secret. */
 bool weburl_hide(char **text);
 

@@ -100,7 +100,7 @@ struct backup_args {
 	struct path_pairs renamed; /* from a repository to its VM's name */
 	int64_t planned_ms;        /* when those names were true */
 	int64_t latest_ms; /* for the shutdown, by the wall clock; 0: none */
-	bool was_short;    /* the store, of space, at its last job */
+	bool was_full;     /* the store, at its last job */
 	struct step_texts checked_stores;
 	struct step_texts hosts_off; /* proven so when the step was planned */
 	const char *keep, *owner; /* for pruning: borg's options, and a UUID */

@@ -103,7 +103,7 @@ const struct stepfield stepfields[] = {
 	FIELD("repository", backup.repository),
 	FIELD("backup", backup.id),
 	FIELD("records", backup.records),
-	FIELD("was_short", backup.was_short),
+	FIELD("was_full", backup.was_full),
 	FIELD("def_host", backup.def_host),
 	FIELD("def", backup.def),
 	FIELD("rules", backup.rules),

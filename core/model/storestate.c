@@ -35,6 +35,12 @@ storestate_parse(struct storestate *s, const char *report)
 	s->free_kb = strtoll(end, NULL, 10);
 }
 
+bool
+storestate_is_full(struct storestate s)
+{
+	return s.is_short && s.free_kb < STORESTATE_FULL_KB;
+}
+
 /* A location is too long for the name of a notice. */
 static const char *
 name_of(char out[NOTICE_KEY], const struct conf *conf, const char *store)

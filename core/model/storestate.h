@@ -11,6 +11,8 @@
  * or of the VM with that UUID. Otherwise it is "-". */
 
 enum { STORESTATE_TEXT = 256 };
+/* borg needs about 550 MB free for any change. */
+enum { STORESTATE_FULL_KB = 1 << 20 };
 
 struct storestate {
 	char origin[STORESTATE_TEXT];
@@ -20,6 +22,7 @@ struct storestate {
 
 const char *
 storestate_format(char out[STORESTATE_TEXT], const struct storestate *s);
+bool storestate_is_full(struct storestate s);
 void storestate_parse(struct storestate *s, const char *report);
 
 /* Keeps a step's report. It holds until the store gets another location. */

@@ -6,6 +6,7 @@
 #include "core/alarms/alarm.h"
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "core/base/weburl.h"
 #include "core/model/vmcommand.h"
 
 static bool
@@ -132,6 +133,8 @@ reaction_problem(const struct conf *c, const struct conf_reaction *x)
 		return mail_problem(x);
 	if (x->type == REACT_WEBHOOK && !conf_monitor_is_web_url(x->url))
 		return "\"url\" must begin with http:// or https://";
+	if (weburl_is_masked(x->url))
+		return "\"url\" is masked; write it in full";
 	if (x->type == REACT_SCRIPT && x->command == NULL)
 		return "missing \"command\"";
 	return lacks_cluster(c, x->cluster) ? "unknown \"cluster\"" : NULL;
@@ -147,6 +150,10 @@ conf_monitor_check(const struct conf *c, struct conf_errors *errs)
 	    !str_begins(c->history, "postgres://"))
 		conf_errors_add(errs, NULL, 0,
 		    "\"history\" must begin with postgresql://");
+	if (weburl_is_masked(c->history) || weburl_is_masked(c->heartbeat))
+		conf_errors_add(errs, NULL, 0,
+		    "the URL of \"%s\" is masked; write it in full",
+		    weburl_is_masked(c->history) ? "history" : "heartbeat");
 	if (c->heartbeat != NULL && !conf_monitor_is_web_url(c->heartbeat))
 		conf_errors_add(errs, NULL, 0,
 		    "\"heartbeat\" must begin with http:// or https://");

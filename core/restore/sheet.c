@@ -253,8 +253,10 @@ put_login(struct buf *out, const struct confstore_url *u)
 	    "there, with\n"
 	    "   the options of the old key. Then remove the old key. This "
 	    "command asks\n"
-	    "   about the server's host key, and must end without an "
-	    "error:\n" PROMPT "ssh -n -o PasswordAuthentication=no",
+	    "   about the server's host key. It works if it ends in silence, "
+	    "or with\n"
+	    "   borg's \"Got connection close before repository was "
+	    "opened\".\n" PROMPT "ssh -n -o PasswordAuthentication=no",
 	    u->server, u->user);
 	if (u->port != 0)
 		buf_printf(out, " -p %ld", u->port);
@@ -343,6 +345,11 @@ sheet_print(struct buf *out, const struct sheet *s)
 	const struct confstore_list l = stores_of(s);
 
 	put_head(out, s, &l);
+	if (s->fault != NULL)
+		buf_printf(out,
+		    "\nWARNING: KEEP ANY EARLIER SHEET. Not all backups could "
+		    "be read with this one:\n%s\n",
+		    s->fault);
 	put_hosts(out, s);
 	put_passphrase(out, s);
 	buf_puts(out,

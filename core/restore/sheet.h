@@ -12,6 +12,7 @@ struct sheet {
 	const char *passphrase; /* "": none; NULL: its file cannot be read */
 	/* Only for sheet_print: */
 	const char *kept_at; /* it stands in for the passphrase; or NULL */
+	const char *fault;   /* why a backup cannot be read with it; or NULL */
 	const char *machine; /* the name of the admin machine */
 	const char *default_store; /* the folder beside the journal */
 };

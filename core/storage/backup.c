@@ -390,12 +390,11 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 		    ->args;
 	STEP_PUT(args, .backup.def_host = model_host(m, def_host)->name,
 	    .backup.def = def->path);
-	if (how->upkeep && !backupstate_is_suspect(m, vm, s.store)) {
+	if (how->upkeep && !backupstate_is_suspect(m, vm, s.store))
 		put_retention(args, s, m);
-		STEP_PUT(args,
-		    .backup.was_short =
-			storestate_of(m, s.cluster, s.store).is_short);
-	}
+	STEP_PUT(&t.args,
+	    .backup.was_full =
+		storestate_is_full(storestate_of(m, s.cluster, s.store)));
 	rc = put_disks(&t, vm, def, live, how->exclude, m, err);
 	if (rc == 0 && live)
 		rc = add_snapshots(&t, vm, how->exclude, m, err);

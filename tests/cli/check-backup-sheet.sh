@@ -68,6 +68,12 @@ keep_state alpha last
 deck 0 c backup create db
 deck 0 c backup sheet --to "$tmp/last"
 says last 'db: .*backed up in main$'
+echo wrong >"$file"
+deck 1 c backup sheet
+says out 'KEEP ANY EARLIER SHEET'
+says err 'passphrase.* does not open'
+look
+says out 'passphrase has changed'
 rm -r /dev/alpha/* "$tmp"/alpha/{etc,doms}/* "$tmp"/{state,.cache,none} "$file"
 configure ''
 follow last

@@ -23,6 +23,9 @@ hides 0 config get
 hides 0 config get backup.db --json
 hides 0 check-config -v
 says out '^history = "postgresql://127.0.0.1:1/\.\.\.";'
+cp "$tmp/out" "$tmp/copy.conf"
+deck 3 copy check-config
+says err 'is masked; write it in full'
 hides 0 config unset history
 hides 0 notify add --webhook http://127.0.0.1:1/hunter2 --dry-run --verbose
 hides 1 notify add --webhook http://127.0.0.1:1/hunter2 --json

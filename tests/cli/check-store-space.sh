@@ -52,6 +52,9 @@ printf '#!/bin/sh\necho Filesystem\necho /dev/sda 104857600 99614720 5242880 95%
 for _ in 1 2; do back_up 0 --store vault; done
 deck 6 c alarms
 says out 'vault has only 5G free \(95 % used\)'
+ln -sf /bin/false "$tmp/vault-bin/df"
+back_up 0 --store vault
+deck 6 c alarms
 rm "$tmp/vault-bin/df"
 deck 0 c backup prune --store vault --yes
 deck 0 c alarms
@@ -61,7 +64,11 @@ touch "$tmp/quota"
 back_up 1 --store vault
 deck 6 c alarms
 says out 'store vault is full'
-deck 0 c config store vault --location ssh://vault.invalid/run/store/new --yes
+sed -i 's/--storage-quota 10M/--append-only/' "$tmp/ssh-to-vault"
+deck 0 c backup prune db --store vault --yes
+deck 6 c alarms
+says out 'store vault is full'
+back_up 0 --store vault
 deck 0 c alarms
 
 round='xendeck on its only host'

@@ -100,6 +100,15 @@ default_store(const struct conf *conf)
 	return store;
 }
 
+/* Reads what backup restore --all would read. Returns the error, or NULL. */
+static const char *
+try_backups(struct session *s)
+{
+	verb_read_inventory(s,
+	    (struct inventory_want){ .parts = WANT_MANIFEST | WANT_ALL });
+	return inventory_of(s->model)->error;
+}
+
 static int
 make(struct session *s, const struct verb_call *call)
 {
@@ -117,7 +126,13 @@ make(struct session *s, const struct verb_call *call)
 	gethostname(machine, sizeof machine - 1);
 	session_await(s, NEED_DEFS);
 	known_recall_hosts(s);
+	sheet.fault = try_backups(s);
 	rc = give_out(sheet, verb_call_option(call, "--to"), &err);
+	if (rc == 0 && sheet.fault != NULL)
+		rc = err_set(&err, ERR_FAILED,
+		    "keep any earlier sheet, because not all backups could be "
+		    "read with this one: %s",
+		    sheet.fault);
 	if (rc == 0)
 		rc = record(sheet, s, &err);
 	x_free(passphrase);
