@@ -240,7 +240,8 @@ praise(struct migrate_target *t, const struct passage *p)
 	if (t->discouraged)
 		migrate_say(t, MIGRATE_WARNS, "rule", "%s", text);
 	n = snprintf(text, sizeof text, "%s%s", kept ? "in maintenance; " : "",
-	    t->unruly || t->discouraged ? "breaks a rule; " : "");
+	    t->unruly ? "a rule forbids it; " :
+	    t->discouraged ? "breaks a rule; " : "");
 	if (home)
 		n += snprintf(text + n, sizeof text - (size_t)n, "its home; ");
 	n += snprintf(text + n, sizeof text - (size_t)n, "%s free afterwards",

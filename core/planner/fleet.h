@@ -32,6 +32,7 @@ struct fleet_host {
 	bool silent;       /* it may be dead */
 	int64_t mem_kb;    /* for VMs: without its own */
 	int64_t own_kb;    /* dom0's, Xen's and the reserve */
+	int64_t idle_kb;   /* of that, what is free; negative if dom0 can shrink */
 	int32_t cpus;      /* physical */
 	int32_t vcpus_max; /* of all its VMs together; INT32_MAX: no limit */
 	uint32_t kind;     /* of processor: live migration stays within one */

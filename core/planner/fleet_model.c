@@ -510,6 +510,10 @@ measure_own(struct maker *k)
 		int64_t all = model_host(k->m, h->id)->facts.mem_kb;
 
 		h->own_kb = all > h->mem_kb ? all - h->mem_kb : 0;
+		h->idle_kb = model_conf(k->m)->hosts[h->id].reserve_kb -
+		    room_reclaimable_kb(k->m, model_host(k->m, h->id));
+		if (h->idle_kb > h->own_kb)
+			h->idle_kb = h->own_kb;
 	}
 }
 

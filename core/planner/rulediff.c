@@ -35,7 +35,7 @@ static const char *const phrases[CHANGES] = {
 	[KEEPS_RUNNING] = "would now keep running",
 	[NOW_LOST] = "would stay down",
 	[NOW_STOPPED] = "would be stopped",
-	[OTHER_HOST] = "would go to",
+	[OTHER_HOST] = "would now go to",
 	[NOW_MOVED] = "would move to free memory",
 	[STAYS] = "would no longer move",
 };
@@ -97,7 +97,7 @@ static void
 put_clause(struct buf *out, const struct failure *x, enum change change)
 {
 	size_t n = x->count[change], named = words_named(n), k = 0;
-	const char *to = "other hosts";
+	const char *to = "other hosts than before";
 
 	for (size_t i = 0; k < named; i++) {
 		if (compare(x->was[i], x->is[i]) != change)

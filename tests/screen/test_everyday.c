@@ -72,7 +72,7 @@ typing_selects_in_the_sort_menu(void **state)
 	scene_press(&s, "sdisk wr<Enter>");
 	assert_int_equal(s.app.ui.sort, table_find("wr"));
 	scene_press(&s, "sx<BkSp>cpu<Enter>");
-	assert_int_equal(s.app.ui.sort, table_find("cpu"));
+	assert_int_equal(s.app.ui.sort, table_find("cpubar"));
 }
 
 static void
@@ -110,7 +110,7 @@ hosts_that_break_a_rule_are_not_ok(void **state)
 	scene_press(&s, ":ns1<Enter>m");
 	assert_true(scene_shows(&s, ">h4  ok"));
 	assert_true(scene_shows(&s, "h2  avoid  breaks a rule"));
-	assert_true(scene_shows(&s, "h3  avoid  breaks a rule"));
+	assert_true(scene_shows(&s, "h3  avoid  a rule forbids it"));
 	scene_press(&s, "<Down>");
 	assert_true(scene_shows(&s, "keeps ns1 apart from ns2"));
 	scene_press(&s, "<Esc> :ns2<Enter> m");
@@ -146,12 +146,47 @@ settings_have_rules_and_globals(void **state)
 	scene_press(&s, "8");
 	app_sheet_follow(&s.app);
 	assert_true(scene_shows(&s, "forbidden_hosts = h3"));
-	assert_true(scene_shows(&s, "vms = ns1 ns2"));
+	assert_true(scene_shows(&s, "vms = ns1 ns2, keep = apart"));
 	scene_press(&s, "/heartbeat<Enter>");
 	assert_true(scene_shows(&s, "(hidden)"));
 	assert_false(scene_shows(&s, "token"));
 	scene_press(&s, "<Esc>/refresh<Enter><Enter>");
 	assert_true(scene_shows(&s, "Key          refresh"));
+}
+
+static void
+open_list_at(const char *tab, const char *search)
+{
+	scene_press(&s, tab);
+	app_sheet_follow(&s.app);
+	scene_press(&s, search);
+}
+
+static void
+actions_in_a_list_mean_its_row(void **state)
+{
+	(void)state;
+	simulate_rules();
+	open_list_at(":ns1<Enter>9", "/web<Enter>x");
+	assert_false(scene_shows(&s, "unpause"));
+	scene_press(&s, "stop<Enter>");
+	assert_int_equal(s.app.ui.act.order.n, 1);
+	assert_string_equal(model_vm(s.model, s.app.ui.act.order.v[0].vm)->name,
+	    "web");
+	open_list_at("<Esc>8", "/h4<Enter>xmaintenance<Enter>");
+	assert_true(scene_shows(&s, "evacuate h4"));
+	open_list_at("9", "/web<Enter>xconsole<Enter>");
+	assert_string_equal(scene_selected(&s), "web");
+}
+
+static void
+plan_counts_no_reserve_as_used(void **state)
+{
+	(void)state;
+	simulate_rules();
+	scene_command(&s, "plan evacuate h4", "5.0G -> 4.0G of");
+	s.conf.hosts[3].reserve_kb = 2 << 20;
+	scene_command(&s, "plan evacuate h4", "5.0G -> 4.0G of");
 }
 
 int
@@ -166,6 +201,8 @@ main(void)
 		SCENE_TEST(hosts_that_break_a_rule_are_not_ok, &s),
 		SCENE_TEST(form_edits_the_saved_partners, &s),
 		SCENE_TEST(settings_have_rules_and_globals, &s),
+		SCENE_TEST(actions_in_a_list_mean_its_row, &s),
+		SCENE_TEST(plan_counts_no_reserve_as_used, &s),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -145,6 +145,23 @@ spare_room_shows_the_row_in_full(void **state)
 }
 
 static void
+spare_room_shows_the_folded_rows(void **state)
+{
+	(void)state;
+	open_table(30, 30, "");
+	s.app.ui.list.table.rows[0].detail = "a pool";
+	for (int h = 15; h < 45; h++) {
+		size_t shown = 0;
+
+		app_resize(&s.app, 80, h);
+		for (const char *p = look(); (p = strstr(p, " <")) != NULL; p++)
+			shown++;
+		SHOWS("<1>");
+		assert_int_equal(shown + sum_after("and "), 30);
+	}
+}
+
+static void
 sorting_keeps_groups_together(void **state)
 {
 	const char *text;
@@ -286,6 +303,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(no_row_is_hidden_without_a_count, &s),
 		SCENE_TEST(spare_room_shows_the_row_in_full, &s),
+		SCENE_TEST(spare_room_shows_the_folded_rows, &s),
 		SCENE_TEST(sorting_keeps_groups_together, &s),
 		SCENE_TEST(search_reaches_folded_rows, &s),
 		SCENE_TEST(hidden_rows_are_not_acted_on, &s),

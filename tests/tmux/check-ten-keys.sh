@@ -47,7 +47,6 @@ done
 wait_for 'Password +\*{6}'
 confirm 'Mail every alarm to ops@example.net'
 wait_for 'KIND +NAME'
-keys End
 leave 'mail to ops@example.net, through 127.0.0.1:587'
 
 press B

@@ -285,6 +285,19 @@ form_match(const struct field_offer *o, const char *text, size_t *count)
 	return first;
 }
 
+bool
+form_lists(const char *value, const char *word)
+{
+	while (value != NULL && *value != '\0') {
+		size_t n = strcspn(value, ", ");
+
+		if (n == strlen(word) && strncmp(value, word, n) == 0)
+			return true;
+		value += n + strspn(value + n, ", ");
+	}
+	return false;
+}
+
 const char *
 form_help(const struct form *f, size_t field)
 {

@@ -42,6 +42,8 @@ void form_call(struct verb_call *out, const struct form *f);
 /* The choice that equals the text, else the first that begins with it, else
  * o->n. *count, if asked for: how many it can mean. */
 size_t form_match(const struct field_offer *o, const char *text, size_t *count);
+/* Whether a list with commas, which may be NULL, has that word. */
+bool form_lists(const char *value, const char *word);
 const char *form_help(const struct form *f, size_t field);
 /* The field whose option is the text's first word; f->n if there is none. */
 size_t form_field_of(const struct form *f, const char *text);

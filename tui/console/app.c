@@ -215,6 +215,7 @@ measure_home(struct app *a)
 	home->events = l.events.h > 0;
 	if (a->ui.menu != MENU_COLUMNS)
 		home->tiles = l.tiles.h + l.meters.h > 0;
+	home->side = l.graphs.x > 0;
 	home->side_due = l.side_due;
 }
 

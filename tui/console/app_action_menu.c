@@ -53,6 +53,7 @@ static const struct {
 	{ "failback", FOR_HOST },
 	{ "update", FOR_CLUSTER | FOR_HOST },
 	{ "protection", FOR_CLUSTER | FOR_HOST },
+	{ "outlook", FOR_CLUSTER | FOR_HOST },
 	{ "rules", FOR_CLUSTER | FOR_HOST },
 	{ "notify add", FOR_CLUSTER },
 	{ "host add", FOR_CLUSTER },

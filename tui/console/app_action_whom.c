@@ -9,17 +9,21 @@
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/command_row.h"
 
 /* A row says where the VM is. Where it starts is another matter when that host does not
- * answer. */
+ * answer, or the VM has a home. */
 static void
 add_row(struct app *a, struct act *x, uint32_t vm, uint32_t host)
 {
 	bool gone = x->order.action.kind == ACTION_START &&
 	    host < model_nhosts(a->model) &&
 	    model_host(a->model, host)->health != HOST_LIVE;
+	bool has_home = x->order.action.kind == ACTION_START &&
+	    model_vm(a->model, vm) != NULL &&
+	    model_vm(a->model, vm)->home != MODEL_NONE;
 
-	order_add(&x->order, vm, gone ? MODEL_NONE : host);
+	order_add(&x->order, vm, gone || has_home ? MODEL_NONE : host);
 }
 
 /* --- The cursor ------------------------------------------------------------------- */
@@ -30,7 +34,14 @@ at_hand(struct app *a)
 {
 	const struct layer *l = app_layer(a);
 	const struct row *row = app_selected(a);
+	struct command_row listed;
 
+	if (l->view == VIEW_LIST) {
+		command_row(a, &listed);
+		if (listed.vm != NULL)
+			return (struct row_id){ ROW_VM, listed.vm->id, MODEL_NONE };
+		row = NULL; /* the tree's selection is not on the screen */
+	}
 	if (l->view == VIEW_DETAIL)
 		return l->about;
 	return row != NULL ? row->id :

@@ -193,9 +193,14 @@ uint32_t
 app_host_meant(struct app *a)
 {
 	const struct layer *l = app_layer(a);
+	const struct sheet_list *list = &a->ui.list;
 	uint32_t host = a->rows.n == 0 && l->view != VIEW_DETAIL ? MODEL_NONE :
 	    app_host_of(a, l->view == VIEW_DETAIL ? l->about : a->ui.sel);
 
+	if (l->view == VIEW_LIST && list->row < list->table.n &&
+	    list->table.rows[list->row].about.host != NULL)
+		host = conf_find_host(model_conf(a->model),
+		    list->table.rows[list->row].about.host);
 	return host < model_nhosts(a->model) ? host : MODEL_NONE;
 }
 

@@ -116,6 +116,22 @@ select_vm(struct sheet_list *s)
 	s->vm[0] = '\0';
 }
 
+/* An entry that was just added may lie far from the cursor. */
+static void
+select_new_setting(struct sheet_list *s, const struct listing *old)
+{
+	size_t i = 0;
+
+	if (s->table.n != old->n + 1)
+		return;
+	while (i < old->n &&
+	    str_same(old->rows[i].about.setting,
+		s->table.rows[i].about.setting))
+		i++;
+	if (s->table.rows[i].about.setting != NULL)
+		s->row = i;
+}
+
 /* The cursor stays on its subject, wherever that row is now. */
 static void
 fill_list(struct app *a)
@@ -136,6 +152,7 @@ fill_list(struct app *a)
 			s->row = i;
 			break;
 		}
+	select_new_setting(s, &old);
 	listing_free(&old);
 	select_vm(s);
 	app_browser_settle(s);

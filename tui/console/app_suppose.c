@@ -67,8 +67,10 @@ app_suppose(struct app *a, const char *what)
 	    supposed_add(s, cluster, what, &err) != 0) {
 		app_say(a, STYLE_WARN, "%s.", err.msg);
 	} else {
-		app_say(a, STYLE_STATUS, "Only for plans and IF DOWN; :if alone "
-		    "ends it.");
+		app_say(a, STYLE_STATUS, app_layer(a)->view != VIEW_PLAN &&
+		    strncmp(what, "down ", 5) == 0 ?
+		    ":plan %s shows the failover; :if alone ends the scenario." :
+		    "Plans and forecasts assume \"%s\"; :if alone ends it.", what);
 		changed(a);
 	}
 }

@@ -71,6 +71,20 @@ tree_row(const struct model *m, struct row_id id, uint32_t host,
 		out->about.cluster = conf->clusters[cluster].name;
 }
 
+/* NULL unless the word names exactly one. */
+static const struct vm *
+find_vm(const char *word, const struct model *m)
+{
+	struct targets t = { 0 };
+	const struct vm *vm = NULL;
+	bool many;
+
+	if (targets_add(&t, m, word, &many, NULL) == 0 && t.n == 1)
+		vm = model_vm(m, t.v[0]);
+	targets_free(&t);
+	return vm;
+}
+
 void
 command_row(struct app *a, struct command_row *out)
 {
@@ -83,6 +97,8 @@ command_row(struct app *a, struct command_row *out)
 	if (l->view == VIEW_LIST) {
 		if (list->row < list->table.n)
 			out->about = list->table.rows[list->row].about;
+		if (out->about.kind == FOR_VM && out->about.vm != NULL)
+			out->vm = find_vm(out->about.vm, a->model);
 	} else if (app_home_top(a) && marks->n > 0 &&
 	    !(marks->n == 1 && id.kind == ROW_VM && marks_has(marks, id.id))) {
 		out->about.kind = FOR_VM;

@@ -124,6 +124,41 @@ choose_as_line(struct app *a, const struct verb_call *call)
 	buf_free(&line);
 }
 
+/* The VM or host of a list's selected row; "" in other views. */
+static const char *
+listed_name(struct app *a, const struct verb *v)
+{
+	struct command_row row;
+
+	command_row(a, &row);
+	if (app_layer(a)->view != VIEW_LIST)
+		return "";
+	if ((v->subjects & row.about.kind & FOR_VM) != 0 &&
+	    row.about.vm != NULL)
+		return row.about.vm;
+	if ((v->subjects & row.about.kind & FOR_HOST) != 0 &&
+	    row.about.host != NULL)
+		return row.about.host;
+	return "";
+}
+
+static void
+press_key(struct app *a, const struct verb *v, const char *name)
+{
+	struct row_id id;
+
+	if (name[0] == '\0') /* a key acts on the tree's selection */
+		name = listed_name(a, v);
+	if (name[0] != '\0') {
+		if (!command_named(a, name, &id))
+			return;
+		app_reveal(a, id);
+		if (a->ui.sel.kind != id.kind || a->ui.sel.id != id.id)
+			return;
+	}
+	app_act(a, keymap_named(&a->keys, v->key));
+}
+
 void
 command_choose(struct app *a, const struct verb *v)
 {
@@ -141,7 +176,7 @@ command_choose(struct app *a, const struct verb *v)
 	} else if (v->key != NULL && v->list != NULL) {
 		command_verb(a, v->name);
 	} else if (v->key != NULL) {
-		app_act(a, keymap_named(&a->keys, v->key));
+		press_key(a, v, "");
 	} else if (verb_call_read(&call, v, 0, NULL, &err) != 0) {
 		command_say(a, &err);
 	} else {
@@ -173,21 +208,6 @@ call_typed(struct app *a, const struct verb *v, const char *args)
 	typed = call.args.n;
 	command_row_supply(a, &call, false);
 	begin(a, &call, call.args.n > typed, false);
-}
-
-static void
-press_key(struct app *a, const struct verb *v, const char *name)
-{
-	struct row_id id;
-
-	if (name[0] != '\0') {
-		if (!command_named(a, name, &id))
-			return;
-		app_reveal(a, id);
-		if (a->ui.sel.kind != id.kind || a->ui.sel.id != id.id)
-			return;
-	}
-	app_act(a, keymap_named(&a->keys, v->key));
 }
 
 bool

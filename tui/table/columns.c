@@ -381,7 +381,7 @@ const struct column table_columns[] = {
 	{ .id = "cluster", .title = "CLUSTER", .name = "cluster", .width = 8,
 	    .most = 12, .rank = 3, .left = true, .mode = COLUMN_CLUSTERS,
 	    .text = column_cluster, .key = column_key_cluster },
-	{ .id = "cpu", .title = "CPU%", .name = "CPU as in xentop", .width = 5,
+	{ .id = "cpu", .title = "CPU%", .name = "xentop's CPU%", .width = 5,
 	    .rank = 2, .descending = true, .mode = COLUMN_ALWAYS,
 	    .text = text_cpu, .key = key_cpu },
 	{ .id = "cpubar", .title = "CPU", .name = "CPU share", .width = 12,

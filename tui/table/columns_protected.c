@@ -1,4 +1,5 @@
 /* The column PROTECTED, which presents a VM's verdict. */
+#include "core/model/backupstate.h"
 #include "core/protect/verdict.h"
 #include "tui/table/columns.h"
 
@@ -21,6 +22,9 @@ column_protected(const struct item *it, struct cell_text *out)
 	column_say(out, gap_infos[worst->kind].word, styles[worst->level]);
 	if (worst->kind == GAP_NONE)
 		out->s = "yes";
+	else if (worst->kind == GAP_NO_SCHEDULE &&
+	    backupstate_newest_ms(it->f->model, it->vm) != INT64_MAX)
+		out->s = "no schedule";
 	else if (worst->away != NULL && worst->level == GAP_IS_PROBLEM)
 		out->s = "peer down";
 }

@@ -145,9 +145,7 @@ vm_state(const struct item *it, struct cell_text *out)
 		migration(it, out);
 	else if (vm_has_crashed(it->vm))
 		column_say(out, "CRASHED", STYLE_ALARM);
-	else if (it->vm->state == VM_DORMANT ||
-	    (it->vm->state == VM_GONE && (it->vm->end.shut_down ||
-	    wanted_is_stopped_as(it->f->model, it->vm, NOTICE_BY_OPERATOR))))
+	else if (fates_is_stopped(it->f->model, it->vm))
 		column_say(out, "stopped", STYLE_FAINT);
 	else
 		column_say(out, vm_state_name(it->vm->state),

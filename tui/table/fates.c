@@ -6,6 +6,7 @@
 
 #include "core/base/str.h"
 #include "core/model/notice.h"
+#include "core/model/wanted.h"
 
 const struct incident *
 fates_first(const struct alarms *a)
@@ -77,6 +78,15 @@ fates_loss(char out[INCIDENT_TEXT], const struct incident *i)
 		snprintf(out, INCIDENT_TEXT, "Up to %lld min of writes lost",
 		    (long long)ms / MINUTE_MS + 1);
 	return out;
+}
+
+bool
+fates_is_stopped(const struct model *m, const struct vm *vm)
+{
+	return vm->state == VM_DORMANT ||
+	    (vm->state == VM_GONE &&
+		(vm->end.shut_down ||
+		    wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR)));
 }
 
 bool

@@ -23,5 +23,7 @@ void fates_list(struct checklist *l, const struct incident *i,
 /* Whether the VM was on a host that is proven off. It is down then, although
  * its last report says that it runs. */
 bool fates_is_cut_off(const struct model *m, const struct vm *vm);
+/* Whether it is stopped, and has not merely left its host a moment ago. */
+bool fates_is_stopped(const struct model *m, const struct vm *vm);
 
 #endif

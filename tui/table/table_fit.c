@@ -76,6 +76,11 @@ adapt(struct wants *ws, const struct ui *ui, int width)
 		set_rank(ws, "cpu", LAST);
 	if (ui->addresses)
 		set_rank(ws, "ip", AT_80_COLUMNS);
+	/* Beside the side pane, only one of the two fits. */
+	if (ui->addresses && (ui->home.side || ui->home.side_due)) {
+		set_rank(ws, "replica", AT_80_COLUMNS);
+		set_rank(ws, "ip", AT_80_COLUMNS + 1);
+	}
 	if (ui->home.tiles || ui->flat) {
 		set_rank(ws, "membar", LAST);
 		set_rank(ws, "pool", LAST);

@@ -58,10 +58,12 @@ tile_brief(struct canvas *c, struct rect r, const struct model *m,
 	enum { PERCENT_W = 4 };
 	char figure[TEXT_MAX];
 	const struct meter meter = measure(figure, m, h, which);
+	/* A pool's is rounded down, as in `volume list`. */
+	int64_t half = which == TILE_POOL ? 0 : meter.whole / 2;
 
 	if (meter.whole > 0)
 		snprintf(figure, sizeof figure, "%d%%",
-		    (int)((meter.part * 100 + meter.whole / 2) / meter.whole));
+		    (int)((meter.part * 100 + half) / meter.whole));
 	if (r.w > PERCENT_W)
 		meter_bar(c, (struct rect){ r.x, r.y, r.w - PERCENT_W, 1 },
 		    meter.style, meter.part, meter.whole);

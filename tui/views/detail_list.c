@@ -119,7 +119,7 @@ draw_list(struct doc *d, const struct frame *f, const struct entry *v,
 void
 detail_list_hosts(struct doc *d, const struct frame *f, uint32_t cluster)
 {
-	static const char *const ids[] = { "name", "state", "cpu", "memory",
+	static const char *const ids[] = { "name", "state", "cpubar", "memory",
 		"vms", "uptime", NULL };
 	uint32_t hosts = (uint32_t)model_nhosts(f->model);
 	struct entry *v = x_calloc(hosts + 1, sizeof *v);
@@ -166,7 +166,7 @@ list_sworn(struct doc *d, const struct model *m, const struct host *h)
 void
 detail_list_vms(struct doc *d, const struct frame *f, uint32_t host)
 {
-	static const char *const ids[] = { "name", "state", "cpu", "memory",
+	static const char *const ids[] = { "name", "state", "cpubar", "memory",
 		"vcpus", "uptime", NULL };
 	struct entry *v = x_calloc(model_nvms(f->model) + 1, sizeof *v);
 	const struct host *h = model_host(f->model, host);
@@ -183,7 +183,7 @@ detail_list_vms(struct doc *d, const struct frame *f, uint32_t host)
 		e->row.id = (struct row_id){ ROW_VM, vm->id, host };
 		it = row_item(f, &e->row);
 		e->troubled = row_troubled(&it);
-		e->cpu_pm = c->cpu_pm;
+		e->cpu_pm = c->vcpus > 0 ? c->cpu_pm / c->vcpus : c->cpu_pm;
 		e->name = vm->name != NULL ? vm->name : "";
 		n++;
 	}

@@ -58,15 +58,14 @@ total_width(const struct listview_columns *c)
 	return w;
 }
 
+/* From the end, until the others fit. */
 static void
-drop_empty(struct listview_columns *c, const struct listing *t)
+drop_empty(struct listview_columns *c, const struct listing *t, int room)
 {
-	size_t kept = 0;
-
-	for (size_t k = 0; k < c->n; k++)
-		if (t->widths[c->v[k].index] > 0)
-			c->v[kept++] = c->v[k];
-	c->n = kept;
+	for (size_t k = c->n; k-- > 0 && total_width(c) > room;)
+		if (t->widths[c->v[k].index] == 0)
+			memmove(&c->v[k], &c->v[k + 1],
+			    (--c->n - k) * sizeof *c->v);
 }
 
 /* Until the start of the last column can be read. */
@@ -135,8 +134,8 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 		out->v[out->n] = (struct listview_column){ i,
 			.w = natural_width(t, i, width) };
 	}
-	if (t->n > 0 && (t->wraps || total_width(out) > end - x))
-		drop_empty(out, t);
+	if (t->n > 0) /* sentences get all the room */
+		drop_empty(out, t, t->wraps ? 0 : end - x);
 	out->is_cut = total_width(out) > end - x;
 	if (out->is_cut && out->n > 1)
 		shrink(out, end - x);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "tui/views/listview.h"
 
@@ -16,11 +17,18 @@ find_column(const struct listview_columns *c, size_t index)
 	return NULL;
 }
 
+/* A cell may join with semicolons what the detail has on several lines. */
 static bool
 is_in_detail(const struct listing_row *row, size_t i)
 {
-	return row->cells[i][0] == '\0' ||
-	    (row->detail != NULL && strstr(row->detail, row->cells[i]) != NULL);
+	char *parts = x_strdup(row->cells[i]), *rest = parts, *part;
+	bool found = true;
+
+	while (found && (part = strtok_r(rest, ";", &rest)) != NULL)
+		found =
+		    row->detail != NULL && strstr(row->detail, part) != NULL;
+	x_free(parts);
+	return found;
 }
 
 static void

@@ -92,6 +92,7 @@ struct home_facts {
 	int incident_h; /* or the least height of the tile that tells it */
 	int name_w;    /* the longest name of a host or VM */
 	bool tiles;    /* the hosts' meters are above or beside the tree */
+	bool side;     /* they are beside it */
 	bool side_due; /* see struct layout */
 	bool events;   /* their pane is shown */
 	bool journal;  /* the model knows what is protected */

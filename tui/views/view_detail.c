@@ -267,7 +267,8 @@ host_use(struct doc *d, const struct frame *f, const struct host *h)
 		doc_factf(d, "VMs", "%u domains with %s and %u vCPUs; %u in "
 		    "the tree", h->ncopies, all, s->vcpus, s->vms);
 	text_mib(all, h->dom0.mem_kb);
-	text_percent(left, h->dom0_cpu_pm);
+	text_percent(left, h->dom0_cpu_pm > 0 && h->dom0.vcpus > 0 ?
+	    h->dom0_cpu_pm / h->dom0.vcpus : h->dom0_cpu_pm);
 	doc_factf(d, "dom0", "%s, %d vCPUs, CPU %s%%", all, h->dom0.vcpus,
 	    left);
 }

@@ -56,6 +56,11 @@ addresses(struct doc *d, const struct frame *f, const struct vm *vm)
 static void
 placement_rules(struct doc *d, const struct vm *vm, const struct conf *conf)
 {
+	if (vm->conf != NULL) {
+		doc_factf(d, "Start order", "%d", vm->conf->start_order);
+		doc_fact(d, "Allowed on", STYLE_NORMAL, vm->conf->allowed_hosts);
+		doc_fact(d, "Never on", STYLE_NORMAL, vm->conf->forbidden_hosts);
+	}
 	if (vm->conf != NULL && vm->conf->autostart != TRI_AUTO)
 		doc_fact(d, "Autostart", STYLE_NORMAL,
 		    vm->conf->autostart == TRI_YES ?
@@ -110,6 +115,7 @@ state(struct doc *d, const struct frame *f, const struct vm *vm)
 		snprintf(size, sizeof size, ", with %d vCPU%s and %s", vcpus,
 		    vcpus == 1 ? "" : "s", mem + strspn(mem, " "));
 	snprintf(text, sizeof text, "%s on %s%s", vm_has_crashed(vm) ? "crashed" :
+	    fates_is_stopped(f->model, vm) ? "stopped" :
 	    vm_state_word(vm->state), host_name(f, vm->host), size);
 	doc_fact(d, "State", vm_troubled(vm) ? STYLE_HIGH : vm_is_up(vm) &&
 	    !model_vm_stale(f->model, vm) ? STYLE_GOOD : STYLE_NORMAL, text);
@@ -138,7 +144,8 @@ where(struct doc *d, const struct frame *f, const struct vm *vm)
 		doc_factf(d, "Migrates", "from %s to %s", host_name(f, from),
 		    host_name(f, to));
 	}
-	if (vm->state == VM_GONE && !vm_has_crashed(vm)) {
+	if (vm->state == VM_GONE && !vm_has_crashed(vm) &&
+	    !fates_is_stopped(f->model, vm)) {
 		text_age(age, mono_diff_ms(f->now, vm->gone_since));
 		doc_factf(d, "Gone", "%s ago: it reboots, moves, or was "
 		    "stopped", age);

@@ -94,9 +94,12 @@ shown_value(const struct field_choice *choice)
 size_t
 sheet_form_first_choice(const struct sheet_form *s, int h)
 {
-	size_t at = form_match(&s->offer,
-	    s->form.values[sheet_form_field(s, s->row)].text, NULL);
+	const char *text = s->form.values[sheet_form_field(s, s->row)].text;
+	const char *comma = strrchr(text, ',');
+	size_t at = form_match(&s->offer, text, NULL);
 
+	if (at == s->offer.n && comma != NULL)
+		at = form_match(&s->offer, comma + strspn(comma, ", "), NULL);
 	return sheet_first_row(at < s->offer.n ? at : 0, s->offer.n, h);
 }
 
@@ -113,7 +116,9 @@ draw_choices(struct canvas *c, struct rect r, const struct sheet_form *s)
 			width = utf8_columns(shown_value(&o->choices[i]));
 	for (i = sheet_form_first_choice(s, r.h); i < o->n && y < r.y + r.h;
 	     i++, y++) {
-		bool chosen = strcmp(o->choices[i].value, text) == 0;
+		bool chosen = strcmp(o->choices[i].value, text) == 0 ||
+		    ((s->form.fields[field].flags & FIELD_LIST) != 0 &&
+			form_lists(text, o->choices[i].value));
 
 		canvas_printf(c, r.x, y, r.w,
 		    chosen ? STYLE_HOST : STYLE_NORMAL, "(%c) %s",
@@ -285,7 +290,10 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 		draw_frame(c, at.preview,
 		    details && s->summary[0] != '\0' ? "Details" : "Summary");
 	if (at.is_framed && at.choices.h > 0)
-		draw_frame(c, at.choices, "Choose with Left and Right");
+		draw_frame(c, at.choices,
+		    (s->form.fields[field].flags & FIELD_LIST) != 0 ?
+			"Left and Right, or type several: a,b" :
+			"Choose with Left and Right");
 	if (at.choices.h > 0)
 		draw_choices(c, at.choices, s);
 	draw_fields(c, at.fields, f->ui);

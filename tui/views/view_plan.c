@@ -46,8 +46,8 @@ draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
 		    "kept empty for maintenance");
 		return;
 	}
-	l.before_kb += h->own_kb;
-	l.after_kb += h->own_kb;
+	l.before_kb += h->own_kb - h->idle_kb;
+	l.after_kb += h->own_kb - h->idle_kb;
 	if (bar > 3) {
 		draw_bar(c, x, r.y, bar, l.before_kb, all_kb);
 		canvas_text(c, x + bar + 1, r.y, 2, STYLE_FAINT, "->");

@@ -175,7 +175,7 @@ put_settings(struct buf *out, const struct confkind *kind, const void *entry,
 	for (const struct conf_setting *s =
 		 conf_sections[kind->section].settings;
 	     s->name != NULL; s++)
-		if (!conf_print_is_default(s, entry) &&
+		if ((s->required || !conf_print_is_default(s, entry)) &&
 		    !str_same(s->name, kind->named_by))
 			buf_printf(out, "%s%s = %s",
 			    out->len > 0 ? between : "", s->name,

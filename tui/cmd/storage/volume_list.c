@@ -51,8 +51,10 @@ subject_of(const struct pool *p, const struct model *m)
 }
 
 static void
-put_pool(struct listing *out, const struct pool *p, const struct model *m)
+put_pool(struct listing *out, const struct pool *p, bool on_screen,
+    const struct model *m)
 {
+	enum { READABLE_HOSTS = 20 };
 	const struct subject about = subject_of(p, m);
 	const char *type = poolkind_word(p->kind);
 	int64_t used = p->size_kb > p->free_kb ? p->size_kb - p->free_kb : 0;
@@ -66,6 +68,10 @@ put_pool(struct listing *out, const struct pool *p, const struct model *m)
 		if (pool_on(m, p, i) != NULL)
 			buf_printf(&hosts, "%s%s", hosts.len > 0 ? "," : "",
 			    model_host(m, i)->name);
+	if (on_screen && about.host == NULL && hosts.len > READABLE_HOSTS) {
+		buf_clear(&hosts);
+		buf_printf(&hosts, "all of %s", about.cluster);
+	}
 	snprintf(use, sizeof use, "%d%%", (int)percent);
 	listing_row(out);
 	out->rows[out->n - 1].inner = false;
@@ -116,13 +122,13 @@ user_of(const struct volume *v, const struct vmdisk_index *index,
 }
 
 static void
-list_pool(struct listing *out, const struct pool *p,
+list_pool(struct listing *out, const struct pool *p, bool on_screen,
     const struct vmdisk_index *index, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 	struct subject about = subject_of(p, m);
 
-	put_pool(out, p, m);
+	put_pool(out, p, on_screen, m);
 	about.kind = FOR_VOLUME;
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++) {
@@ -248,7 +254,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	vmdisk_index(&index, m);
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))
-			list_pool(out, &inv->pools[i], &index, m);
+			list_pool(out, &inv->pools[i], call->on_screen, &index,
+			    m);
 	list_remembered(out, &index, m);
 	vmdisk_index_free(&index);
 	if (call->args.n > 0)

@@ -155,10 +155,12 @@ static const struct verb_field fields[] = {
 	{ "Start order", "--start-order", .initial = "5",
 	    .offer = offer_present },
 	{ "Home host", "--home", .initial = "none", .offer = offer_places },
-	{ "Allowed on", "--allowed-hosts", .flags = FIELD_LIST,
-	    .initial = "all", .offer = offer_places },
-	{ "Never on", "--forbidden-hosts", .flags = FIELD_LIST,
-	    .initial = "none", .offer = offer_places },
+	{ "Allowed on", "--allowed-hosts",
+	    "the only hosts that it may run on, with commas; or all",
+	    .flags = FIELD_LIST, .initial = "all", .offer = offer_places },
+	{ "Never on", "--forbidden-hosts",
+	    "the hosts that it may not run on, with commas; or none",
+	    .flags = FIELD_LIST, .initial = "none", .offer = offer_places },
 	{ .label = NULL },
 };
 

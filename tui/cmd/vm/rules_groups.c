@@ -8,6 +8,7 @@
 #include "core/base/str.h"
 #include "core/config/confedit.h"
 #include "core/storage/protect.h"
+#include "tui/call/form.h"
 #include "tui/cmd/vm/rules_change.h"
 
 static const struct {
@@ -79,20 +80,6 @@ partners_in(const struct rules_change *r, const struct conf_group *g)
 	return partners;
 }
 
-/* Whether an option's value, which may be NULL, has that word. */
-static bool
-lists(const char *value, const char *word)
-{
-	while (value != NULL && *value != '\0') {
-		size_t n = strcspn(value, ", ");
-
-		if (n == strlen(word) && strncmp(value, word, n) == 0)
-			return true;
-		value += n + strspn(value + n, ", ");
-	}
-	return false;
-}
-
 void
 rules_groups_present(struct buf *out, const struct rules_change *r,
     enum conf_keep keep)
@@ -109,7 +96,7 @@ rules_groups_present(struct buf *out, const struct rules_change *r,
 		}
 		partners = partners_in(r, &r->conf->groups[i]);
 		for (size_t k = 0; k < partners.n; k++)
-			if (!lists(out->p, partners.v[k]))
+			if (!form_lists(out->p, partners.v[k]))
 				buf_printf(out, "%s%s", out->len > 0 ? "," : "",
 				    partners.v[k]);
 		words_free(&partners);
@@ -126,12 +113,12 @@ is_left(const struct rules_change *r, const struct conf_group *g)
 	struct words partners;
 	bool is_named = true;
 
-	if ((!str_same(value, "") && !lists(value, "none")) ||
+	if ((!str_same(value, "") && !form_lists(value, "none")) ||
 	    count_members(r, g, (enum conf_keep)g->keep) == 0)
 		return false;
 	partners = partners_in(r, g);
 	for (size_t i = 0; i < partners.n; i++)
-		is_named &= lists(value, partners.v[i]);
+		is_named &= form_lists(value, partners.v[i]);
 	words_free(&partners);
 	return !is_named;
 }
@@ -207,12 +194,12 @@ warn_if_broken(struct rules_change *r, enum conf_keep keep, const struct vm *a,
 	if (keep == KEEP_APART && a->host == b->host)
 		verb_warn(r->out,
 		    "%s and %s both run on %s. For the move that separates "
-		    "them, run: xendeck rules --broken",
+		    "them, see the tab Rules or run: xendeck rules --broken",
 		    a->name, b->name, model_host(r->m, a->host)->name);
 	else if (keep == KEEP_TOGETHER && a->host != b->host)
 		verb_warn(r->out,
 		    "%s runs on %s, and %s on %s. For the move that joins "
-		    "them, run: xendeck rules --broken",
+		    "them, see the tab Rules or run: xendeck rules --broken",
 		    a->name, model_host(r->m, a->host)->name, b->name,
 		    model_host(r->m, b->host)->name);
 }
@@ -403,7 +390,7 @@ change(struct rules_change *r, enum conf_keep keep, struct err *err)
 		return 0;
 	r->last_group = 0;
 	rc = leave_groups(r, keep, err);
-	if (rc == 0 && lists(value, RULES_EACH_OTHER))
+	if (rc == 0 && form_lists(value, RULES_EACH_OTHER))
 		rc = join_each_other(r, keep, err);
 	if (rc == 0 && value[0] != '\0')
 		rc = join_others(r, keep, value, err);

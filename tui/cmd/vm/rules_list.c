@@ -113,14 +113,17 @@ static const char *
 replica_text(char out[CELL], const struct conf_replica *rule,
     const struct vm *vm, const struct model *m)
 {
+	struct buf hosts = BUF_INIT(BUF_UNLIMITED);
 	char every[UNITS_TEXT];
 
 	if (mirror_has(m, vm))
 		return "mirror";
 	if (rule == NULL)
 		return "";
+	put_list(&hosts, "", rule->to, NULL);
 	snprintf(out, CELL, "%s to %s", units_text_age(every, rule->every_ms),
-	    rule->to);
+	    hosts.len > 0 ? hosts.p : "");
+	buf_free(&hosts);
 	return out;
 }
 
@@ -348,6 +351,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const struct listing_key keys[] = {
 		{ 'e', "Edit rules", "config vm" },
 		{ 'p', "Backup and replica", "protect" },
+		{ 'o', "If a host fails", "outlook" },
 		{ .key = 0 },
 	};
 	const char *only = verb_call_option(call, "--cluster");

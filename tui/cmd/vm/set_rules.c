@@ -263,7 +263,8 @@ set_home(struct rules_change *r, struct err *err)
 	verb_preview(r->out, "A failback returns %s to %s.", r->subject, name);
 	if (r->vms.n == 1 && vm->ncopies > 0 && vm->host != host)
 		verb_preview(r->out,
-		    "It runs on %s now. To move it, run: xendeck failback %s",
+		    "It runs on %s now. To move it, see the tab Rules or run: "
+		    "xendeck failback %s",
 		    model_host(r->m, vm->host)->name, name);
 	return 0;
 }
@@ -305,7 +306,7 @@ warn_of_hosts(struct rules_change *r, const struct host_list *l,
 		if (host != NULL && globs_match(hosts, host) != l->allows) {
 			verb_warn(r->out,
 			    "%s runs on %s now. For the move that mends that, "
-			    "run: xendeck rules --broken",
+			    "see the tab Rules or run: xendeck rules --broken",
 			    vm->name, host);
 			return;
 		}
@@ -501,7 +502,7 @@ const struct verb verb_config_vm = {
 	.group = GROUP_SETUP,
 	.args = "VM...",
 	.options = options,
-	.help = "set priority, start order, autostart and placement",
+	.help = "set rules: priority, start order, autostart and placement",
 	.details =
 	    "A pattern also gives the rules to future VMs. Each VM keeps its "
 	    "other settings. The preview shows how the failover forecast "
