@@ -189,6 +189,23 @@ plan_counts_no_reserve_as_used(void **state)
 	scene_command(&s, "plan evacuate h4", "5.0G -> 4.0G of");
 }
 
+static void
+rules_of_several_vms(void **state)
+{
+	(void)state;
+	simulate_rules();
+	open_list_at("9", "e<Up>web");
+	assert_true(scene_shows(&s, "VM           web "));
+	scene_press(&s, "<Down><Up>,ns2");
+	assert_true(scene_shows(&s, "VM           web,ns2"));
+	scene_press(&s, "<Esc>  ");
+	assert_true(scene_shows(&s, "*  ns2"));
+	scene_press(&s, "e");
+	assert_true(scene_shows(&s, "Apart from   each-other"));
+	scene_press(&s, "<Esc>xstop<Enter>");
+	assert_int_equal(s.app.ui.act.order.n, 2);
+}
+
 int
 main(void)
 {
@@ -201,6 +218,7 @@ main(void)
 		SCENE_TEST(hosts_that_break_a_rule_are_not_ok, &s),
 		SCENE_TEST(form_edits_the_saved_partners, &s),
 		SCENE_TEST(settings_have_rules_and_globals, &s),
+		SCENE_TEST(rules_of_several_vms, &s),
 		SCENE_TEST(actions_in_a_list_mean_its_row, &s),
 		SCENE_TEST(plan_counts_no_reserve_as_used, &s),
 	};

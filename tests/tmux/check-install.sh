@@ -27,7 +27,8 @@ wait_for '^> +shop +running'
 [ $count -le 15 ] || fail "it took $count keys"
 
 press 'the settings are saved' ':config network dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1 --yes' Enter
-press 'dmz +192.0.2.0/24' ':settings' Enter PageDown PageDown
+press 'KIND +NAME' ':settings' Enter
+press 'dmz +192.0.2.0/24' PageDown PageDown
 press 'STATE +CPU' Escape
 press 'SSH key +~/.ssh/id_ed25519.pub' A
 press 'Network +dmz' mart Tab Tab Tab Tab Tab Right

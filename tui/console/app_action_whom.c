@@ -122,16 +122,10 @@ tell_apart(struct app *a, struct act *x)
 
 /* --- Either ----------------------------------------------------------------------- */
 
-static bool
-are_marks_meant(struct app *a)
-{
-	return app_home_top(a) && a->ui.marks.n > 0;
-}
-
 bool
 app_action_whom_any(struct app *a)
 {
-	return are_marks_meant(a) || at_hand(a).kind == ROW_VM;
+	return command_row_has_marks(a) || at_hand(a).kind == ROW_VM;
 }
 
 bool
@@ -139,14 +133,14 @@ app_action_whom(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
-	if (are_marks_meant(a))
+	if (command_row_has_marks(a))
 		add_marked(a, x);
 	else
 		add_selected(a, x);
 	if (x->order.n == 0)
 		app_say(a, STYLE_WARN, "Select a VM, or mark several with "
 		    "Space.");
-	else if (are_marks_meant(a))
+	else if (command_row_has_marks(a))
 		tell_apart(a, x);
 	return x->order.n > 0;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/str.h"
+#include "tui/call/choices.h"
 #include "tui/console/app_action_ask.h"
 #include "tui/console/app_cmd.h"
 #include "tui/term/input.h"
@@ -183,7 +184,14 @@ update(struct sheet_form *s, const struct model *m)
 	}
 }
 
-/* An initial value is shown behind an empty line, so typing replaces it. */
+static bool
+names_vms(const struct sheet_form *s)
+{
+	return s->form.fields[selected(s)].offer == offer_vms;
+}
+
+/* An initial value, or the VM, is shown behind an empty line, so typing
+ * replaces it. */
 static void
 go_to(struct app *a, size_t row)
 {
@@ -193,7 +201,8 @@ go_to(struct app *a, size_t row)
 	s->row = row % sheet_form_rows(s);
 	s->editing = true;
 	v = selected(s) < s->form.n ? &s->form.values[selected(s)] : NULL;
-	lineedit_start(&a->ui.line, v != NULL && v->entered ? v->text : "",
+	lineedit_start(&a->ui.line,
+	    v != NULL && v->entered && !names_vms(s) ? v->text : "",
 	    FORM_VALUE);
 	update(s, a->model);
 }
@@ -345,6 +354,18 @@ edit(struct app *a, enum command cmd)
 		app_edit(a, cmd);
 }
 
+/* A comma adds to the list that is shown, which other keys replace. */
+static void
+continue_list(struct app *a)
+{
+	const struct sheet_form *s = &a->ui.form;
+
+	if (a->ui.line.len == 0 &&
+	    (names_vms(s) ||
+		(s->form.fields[selected(s)].flags & FIELD_LIST) != 0))
+		lineedit_set(&a->ui.line, s->form.values[selected(s)].text);
+}
+
 /* Returns whether the key moved to another row. */
 static bool
 move(struct app *a, uint32_t key)
@@ -384,6 +405,8 @@ app_form_key(struct app *a, const struct binding *b, uint32_t key)
 	} else if (key == KEYC_ESC) {
 		app_form_close(a);
 	} else if (b == NULL) {
+		if (key == ',' && !on_more)
+			continue_list(a);
 		return on_more;
 	} else if (b->cmd == CMD_QUIT || b->cmd == CMD_MORE ||
 	    b->cmd >= CMD_REDRAW) {

@@ -12,7 +12,7 @@
 #include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
 #include "tui/term/text.h"
-#include "tui/views/view.h"
+#include "tui/views/listview.h"
 
 /* A slow listing is repeated less often, so that it does not run all the time.
  */
@@ -116,6 +116,19 @@ select_vm(struct sheet_list *s)
 	s->vm[0] = '\0';
 }
 
+static void
+show_marks(struct listing *t, const struct marks *marks)
+{
+	for (size_t i = 0; i < t->n; i++) {
+		uint32_t vm = listview_markable(t, i);
+
+		if (vm == MODEL_NONE)
+			continue;
+		t->rows[i].mark = marks_has(marks, vm) ? "*" : NULL;
+		t->rows[i].mark_style = STYLE_MATCH;
+	}
+}
+
 /* An entry that was just added may lie far from the cursor. */
 static void
 select_new_setting(struct sheet_list *s, const struct listing *old)
@@ -155,6 +168,7 @@ fill_list(struct app *a)
 	select_new_setting(s, &old);
 	listing_free(&old);
 	select_vm(s);
+	show_marks(&s->table, &a->ui.marks);
 	app_browser_settle(s);
 	app_rows_settle(a);
 }
@@ -286,6 +300,21 @@ list_key(struct app *a, uint32_t key)
 	return command != NULL;
 }
 
+/* The marks are the same as the tree's. */
+static bool
+mark_key(struct app *a, uint32_t key)
+{
+	struct sheet_list *s = &a->ui.list;
+	uint32_t vm = listview_markable(&s->table, s->row);
+
+	if (key != ' ' || vm == MODEL_NONE)
+		return false;
+	marks_set(&a->ui.marks, vm, !marks_has(&a->ui.marks, vm));
+	show_marks(&s->table, &a->ui.marks);
+	app_run(a, CMD_DOWN);
+	return true;
+}
+
 /* The keys that every list has, as far as the table has left them free. */
 static bool
 rows_key(struct app *a, uint32_t key)
@@ -324,7 +353,8 @@ app_sheet_key(struct app *a, const struct binding *b, uint32_t key)
 		return app_form_key(a, b, key);
 	if (app_layer(a)->view != VIEW_LIST || ui_context(&a->ui) != CTX_OUTPUT)
 		return false;
-	if (app_browser_key(a, b, key) || close_inner(a, b) || list_key(a, key))
+	if (app_browser_key(a, b, key) || close_inner(a, b) ||
+	    list_key(a, key) || mark_key(a, key))
 		return true;
 	if (b != NULL && b->cmd != CMD_SIDE_LEFT && b->cmd != CMD_SIDE_RIGHT)
 		return false;

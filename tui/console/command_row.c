@@ -9,6 +9,7 @@
 #include "core/pools/dependants.h"
 #include "tui/console/app_cmd.h"
 #include "tui/session/target.h"
+#include "tui/views/listview.h"
 
 static bool
 means_only(const char *word, const struct vm *vm, const struct model *m)
@@ -85,6 +86,18 @@ find_vm(const char *word, const struct model *m)
 	return vm;
 }
 
+bool
+command_row_has_marks(struct app *a)
+{
+	const struct sheet_list *list = &a->ui.list;
+
+	if (a->ui.marks.n == 0)
+		return false;
+	return app_home_top(a) ||
+	    (app_layer(a)->view == VIEW_LIST &&
+		listview_markable(&list->table, list->row) != MODEL_NONE);
+}
+
 void
 command_row(struct app *a, struct command_row *out)
 {
@@ -94,7 +107,10 @@ command_row(struct app *a, struct command_row *out)
 	struct row_id id = l->view == VIEW_DETAIL ? l->about : a->ui.sel;
 
 	*out = (struct command_row){ .vm = NULL };
-	if (l->view == VIEW_LIST) {
+	if (l->view == VIEW_LIST && command_row_has_marks(a)) {
+		out->about.kind = FOR_VM;
+		out->marks = true;
+	} else if (l->view == VIEW_LIST) {
 		if (list->row < list->table.n)
 			out->about = list->table.rows[list->row].about;
 		if (out->about.kind == FOR_VM && out->about.vm != NULL)

@@ -19,5 +19,7 @@ bool command_row_names(struct app *a, const struct verb *v);
 /* Fills in the call from the row. A call that was typed, not chosen, gets only
  * a missing required operand, and the place for that or for something new. */
 void command_row_supply(struct app *a, struct verb_call *call, bool chosen);
+/* Whether VMs are marked, and the open view shows marks. */
+bool command_row_has_marks(struct app *a);
 
 #endif

@@ -254,6 +254,15 @@ listview_selected(const struct listview *v)
 	return v->n > 0 ? v->v[v->at].row : NULL;
 }
 
+uint32_t
+listview_markable(const struct listing *t, size_t row)
+{
+	if (row >= t->n || t->rows[row].about.kind != FOR_VM ||
+	    t->rows[row].id == 0)
+		return MODEL_NONE;
+	return (uint32_t)(t->rows[row].id - 1);
+}
+
 uint64_t
 listview_selected_id(const struct frame *f)
 {

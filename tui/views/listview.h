@@ -41,6 +41,9 @@ void listview_close(struct listview *v);
 const struct listing_row *listview_selected(const struct listview *v);
 /* Its id, or 0; it opens and closes the list. */
 uint64_t listview_selected_id(const struct frame *f);
+/* The VM of a row that Space marks, whose id is the VM's plus 1; or MODEL_NONE.
+ */
+uint32_t listview_markable(const struct listing *t, size_t row);
 /* Whether the column is sorted with its highest value first. */
 bool listview_descends(const struct listview *v);
 

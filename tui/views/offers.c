@@ -169,6 +169,8 @@ add_list(struct offers *o, const struct frame *f)
 	if (sheet_is_browser(&s->call) || s->table.opens != NULL)
 		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Open" });
 	add_fold(o, f);
+	if (listview_markable(&s->table, s->row) != MODEL_NONE)
+		add(o, (struct offer){ .key = ' ', .label = "Mark" });
 	if (sheet_is_browser(&s->call))
 		add(o, (struct offer){ .key = KEYC_LEFT, .label = "Up" });
 	for (const struct listing_key *k = s->table.keys;

@@ -72,7 +72,7 @@ offer_autostart(struct field_offer *out, const struct verb_call *call,
 {
 	field_choice(out, "auto", "if it ran until its host went down");
 	field_choice(out, "yes", "at boot, and after a crash");
-	field_choice(out, "no", "not when its host reboots");
+	field_choice(out, "no", "only in a failover");
 	offer_present(out, call, m);
 }
 
@@ -141,8 +141,9 @@ offer_others(struct field_offer *out, const struct verb_call *call,
 static const struct verb_field fields[] = {
 	{ "VM", .help = "one VM, several with commas, or a pattern such as db*",
 	    .offer = offer_vms },
-	{ "Autostart", "--autostart", .initial = "auto",
-	    .offer = offer_autostart },
+	{ "Autostart", "--autostart",
+	    "when guard starts it; a failover restarts it in any case",
+	    .initial = "auto", .offer = offer_autostart },
 	{ "Apart from", "--apart-from",
 	    "the VMs that should run on other hosts, with commas; or none",
 	    .flags = FIELD_LIST | FIELD_REPLACES | FIELD_ERASABLE,

@@ -120,7 +120,10 @@ replica_text(char out[CELL], const struct conf_replica *rule,
 		return "mirror";
 	if (rule == NULL)
 		return "";
-	put_list(&hosts, "", rule->to, NULL);
+	put_list(&hosts, "", rule->to,
+	    vm->ncopies > 0 && strchr(rule->to, ' ') != NULL ?
+		model_host(m, vm->host)->name :
+		NULL);
 	snprintf(out, CELL, "%s to %s", units_text_age(every, rule->every_ms),
 	    hosts.len > 0 ? hosts.p : "");
 	buf_free(&hosts);
@@ -267,6 +270,8 @@ add_row(struct lister *l, const struct breach *b)
 	put_start(&detail, x, vm);
 	put_groups(&detail, l, x);
 	listing_row(out);
+	out->rows[out->n - 1].id =
+	    (uint64_t)vm->id + 1; /* so it can be marked */
 	listing_text(out, name);
 	listing_text(out, breach_word(b->kind));
 	add_rank(out, x->priority);
