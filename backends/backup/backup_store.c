@@ -540,8 +540,7 @@ write_manifest(struct repository *r, const char *id, const char *text,
 static void
 expect_past(const struct repository *r, const char *id)
 {
-	if (unlink(repository_cache_file(r, "new")) != 0 &&
-	    r->t->args.backup.has_past && r->nbackups == 0)
+	if (r->t->args.backup.has_past && r->nbackups == 0)
 		missing_expect_earlier(r, id);
 }
 

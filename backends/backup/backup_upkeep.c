@@ -14,6 +14,7 @@
 #include "backends/backup/storeprobe.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
+#include "core/base/str.h"
 #include "core/storage/backup.h"
 
 /* The ID of an archive that is named like ours; otherwise NULL. */
@@ -194,15 +195,14 @@ apply_rule(bool *kept, const struct repository *r, enum rule rule, long count)
 	}
 }
 
-/* The last good backup always stays. */
+/* Adds the backups that the retention keeps. */
 static int
-choose_pruned(struct repository_names *ids, struct repository *r,
+apply_rules(struct repository_names *ids, const struct repository *r,
     struct err *err)
 {
 	static const char *const options[KEEP_RULES] = { "--keep-last=",
 		"--keep-hourly=", "--keep-daily=", "--keep-weekly=",
 		"--keep-monthly=" };
-	const char *good = repository_last_good(r);
 	bool *kept = arena_array(&r->t->mem, r->nbackups + 1, sizeof *kept);
 
 	tzset();
@@ -218,8 +218,35 @@ choose_pruned(struct repository_names *ids, struct repository *r,
 		    strtol(at + strlen(options[i]), NULL, 10));
 	}
 	for (size_t i = 0; i < r->nbackups; i++)
-		if (!kept[i] && r->backups[i].note == NULL &&
-		    strcmp(r->backups[i].id, good) != 0)
+		if (kept[i])
+			repository_add_name(ids, r->t, r->backups[i].id);
+	return 0;
+}
+
+/* The last good backup always stays. A damaged one may yet be healed, so it
+ * keeps its place, but it takes none from a good one. */
+static int
+choose_pruned(struct repository_names *ids, struct repository *r,
+    struct err *err)
+{
+	struct repository_names kept = { 0 };
+	struct repository good = *r;
+
+	good.backups =
+	    arena_array(&r->t->mem, r->nbackups + 1, sizeof *good.backups);
+	good.nbackups = 0;
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (!str_begins(repository_result(r, r->backups[i].id,
+				    "verified"),
+			"FAILED"))
+			good.backups[good.nbackups++] = r->backups[i];
+	if (apply_rules(&kept, r, err) != 0 ||
+	    apply_rules(&kept, &good, err) != 0)
+		return -1;
+	repository_add_name(&kept, r->t, repository_last_good(r));
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (r->backups[i].note == NULL &&
+		    !repository_has_name(&kept, r->backups[i].id))
 			repository_add_name(ids, r->t, r->backups[i].id);
 	return 0;
 }

@@ -225,6 +225,13 @@ report_damage(const struct verifier *v, struct err *err)
 {
 	struct taskrun *t = v->r->t;
 
+	if (v->missing.n > 0) {
+		err_set(err, ERR_FAILED,
+		    "%s first, because the rest is damaged too",
+		    missing_report(&v->missing, v->r));
+		note_damage(v->r);
+		return -1;
+	}
 	note_damage(v->r);
 	if (t->args.backup.refilled)
 		return err_set(err, ERR_FAILED,
@@ -250,6 +257,11 @@ report(const struct verifier *v, struct err *err)
 {
 	struct taskrun *t = v->r->t;
 
+	if (v->is_sound && v->damaged.n + v->incurable.n > 0)
+		puts("If borg 1.2.4 or older has left gaps, a newer borg "
+		     "refuses the whole repository. "
+		     "Salvage and delete those backups, or see \"A newer "
+		     "borg\" in upgrade.md.");
 	if (v->damaged.n > 0 || !v->is_sound)
 		return report_damage(v, err);
 	unlink(repository_cache_file(v->r, "damaged"));
@@ -259,6 +271,7 @@ report(const struct verifier *v, struct err *err)
 	if (v->intact == 0)
 		return err_set(err, ERR_FAILED, "%s has no intact backup",
 		    repository_subject(t));
+	missing_report_other_disks(v->r);
 	if (v->incurable.n == 0)
 		printf("all backups of %s are intact\n", repository_subject(t));
 	else

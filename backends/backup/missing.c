@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "backends/backup/preempt.h"
 #include "core/base/str.h"
@@ -14,16 +15,31 @@
 #include "core/xen/progress.h"
 
 #define RECORD "expected."
+#define ALARM  "missing." /* in the cache: its text, while that lasts */
 
 enum { NAMED_IN_ALARM = 2, NAMED_IN_REPORT = 24 };
 
 /* --- The records --- */
 
 static const char *
-own_file(const struct repository *r)
+own_file(const struct repository *r, const char *kind)
 {
-	return taskrun_text(r->t, RECORD "%.16s",
+	return taskrun_text(r->t, "%s%.16s", kind,
 	    repository_encode(r->t, r->archives.id));
+}
+
+/* Returns the files of that kind about the location's other repositories. */
+static struct repository_names
+other_files(const struct repository *r, const char *kind)
+{
+	struct repository_names all = { 0 }, others = { 0 };
+
+	repository_add_entries(&all, r->t, r->cache);
+	for (size_t i = 0; i < all.n; i++)
+		if (str_begins(all.v[i], kind) &&
+		    !str_begins(all.v[i], own_file(r, kind)))
+			repository_add_name(&others, r->t, all.v[i]);
+	return others;
 }
 
 static long
@@ -63,7 +79,7 @@ count_parts(const struct repository *r, const char *id)
 	return n;
 }
 
-/* A backup may outlive its recorded deletion, and then be marked as kept. */
+/* A backup may outlive its recorded deletion, or be rolled back. */
 static void
 add_present(struct expected *e, const struct repository *r)
 {
@@ -74,19 +90,53 @@ add_present(struct expected *e, const struct repository *r)
 		b->is_kept = r->backups[i].note != NULL;
 		if (parts > b->parts)
 			b->parts = parts;
-		if (b->is_kept)
-			b->deleted = 0;
+		b->deleted = 0;
 	}
+}
+
+/* Whether the repository began after all that this machine has seen in its
+ * place. The backups of disks that take turns overlap in time. */
+static bool
+is_replacement(const struct repository *r)
+{
+	const struct repository_names files = other_files(r, RECORD);
+	size_t earlier = 0, later = 0;
+
+	for (size_t i = 0; i < files.n; i++) {
+		const char *text = repository_read_cache(r, files.v[i]);
+		struct expected e;
+
+		expected_parse(&e, text != NULL ? text : "");
+		for (size_t j = 0; j < e.n; j++) {
+			if (e.v[j].deleted != 0)
+				continue;
+			if (strcmp(e.v[j].id, r->backups[0].id) < 0)
+				earlier++;
+			else
+				later++;
+		}
+		expected_free(&e);
+	}
+	return earlier > 0 && later == 0;
+}
+
+static void
+add_earlier(struct expected *e, const struct repository *r, const char *id)
+{
+	if (repository_read_cache(r, "new") == NULL)
+		expected_entry(e, taskrun_text(r->t, EXPECTED_BEFORE "%s", id));
 }
 
 static void
 load(struct expected *e, const struct repository *r)
 {
-	const char *own = repository_read_cache(r, own_file(r));
+	const char *own = repository_read_cache(r, own_file(r, RECORD));
 	const char *comment = stored_record(r).comment;
 	struct expected stored;
 
 	expected_parse(e, own != NULL ? own : "");
+	if (e->n == 0 && r->nbackups > 0 && is_replacement(r))
+		add_earlier(e, r, r->backups[0].id);
 	expected_parse(&stored, comment != NULL ? comment : "");
 	expected_merge(e, &stored);
 	expected_free(&stored);
@@ -108,7 +158,7 @@ text_of(const struct expected *e, struct taskrun *t, size_t most)
 static int
 save(const struct expected *e, const struct repository *r, struct err *err)
 {
-	return repository_write_cache(r, own_file(r),
+	return repository_write_cache(r, own_file(r, RECORD),
 	    text_of(e, r->t, SIZE_MAX), err);
 }
 
@@ -155,8 +205,7 @@ missing_expect_earlier(const struct repository *r, const char *id)
 
 	load(&e, r);
 	if (e.n == 0 && e.version == 0) {
-		expected_entry(&e,
-		    taskrun_text(r->t, EXPECTED_BEFORE "%s", id));
+		add_earlier(&e, r, id);
 		save(&e, r, NULL);
 	}
 	expected_free(&e);
@@ -213,6 +262,10 @@ missing_find(const struct repository *r)
 	}
 	qsort(m.v, m.n, sizeof *m.v, by_importance);
 	save(&e, r, NULL);
+	if (r->nbackups > 0)
+		unlink(repository_cache_file(r, "new"));
+	if (is_known && m.n == 0)
+		unlink(repository_cache_file(r, own_file(r, ALARM)));
 	expected_free(&e);
 	return m;
 }
@@ -272,9 +325,36 @@ missing_report(const struct missing *m, struct repository *r)
 	    names_of(m, t, NAMED_IN_ALARM, ", "));
 
 	tell_other_machines(m, r);
+	repository_write_cache(r, own_file(r, ALARM), text, NULL);
 	printf(PROGRESS_VERDICT " " BACKUPSTATE_MISSING "%s\n", text);
 	return taskrun_text(t, "%s; run: xendeck backup missing %s", text,
 	    t->args.vm);
+}
+
+void
+missing_report_other_disks(const struct repository *r)
+{
+	const struct repository_names files = other_files(r, ALARM);
+	const char *text =
+	    files.n > 0 ? repository_read_cache(r, files.v[0]) : NULL;
+
+	if (text == NULL)
+		return;
+	printf(PROGRESS_VERDICT " " BACKUPSTATE_MISSING "on another disk, %s\n",
+	    text);
+	printf("on another disk, %s; mount that disk, and run: xendeck backup "
+	       "missing %s\n",
+	    text, r->t->args.vm);
+}
+
+/* Such a disk may never come back. */
+static void
+give_up_other_disks(const struct repository *r)
+{
+	const struct repository_names files = other_files(r, ALARM);
+
+	for (size_t i = 0; i < files.n; i++)
+		unlink(repository_cache_file(r, files.v[i]));
 }
 
 /* By "Rolling back a transaction" in borg's usage notes. */
@@ -299,9 +379,11 @@ print_way_back(const struct repository *r)
 	    "   rm -rf %s/%s\n"
 	    "   rm -f %s/security/%s/manifest-timestamp\n"
 	    "5. Run this command again. The backups made since then are gone.\n"
-	    "To give them up instead: xendeck backup missing %s --accept\n",
+	    "To give them up instead: xendeck backup missing %s --store %s "
+	    "--accept\n",
 	    cache != NULL ? cache : "~/.cache/borg", id,
-	    config != NULL ? config : "~/.config/borg", id, r->t->args.vm);
+	    config != NULL ? config : "~/.config/borg", id, r->t->args.vm,
+	    taskrun_store_name(r->t));
 }
 
 static int
@@ -313,6 +395,8 @@ accept_loss(const struct missing *m, struct repository *r, struct err *err)
 		repository_add_name(&ids, r->t, m->v[i].id);
 	if (missing_record(r, &ids, err) != 0)
 		return -1;
+	unlink(repository_cache_file(r, own_file(r, ALARM)));
+	missing_report_other_disks(r);
 	printf("gave up the missing backups of %s: %s\n",
 	    repository_subject(r->t), names_of(m, r->t, NAMED_IN_ALARM, ", "));
 	return 0;
@@ -328,8 +412,11 @@ review(struct repository *r, struct err *err)
 		    "%s is damaged; run: xendeck backup repair %s", r->location,
 		    r->t->args.vm);
 	if (m.n == 0) {
-		printf("no backup of %s is missing\n",
-		    repository_subject(r->t));
+		printf("no backup of %s is missing from %s\n", r->t->args.vm,
+		    r->location);
+		if (r->t->args.backup.release)
+			give_up_other_disks(r);
+		missing_report_other_disks(r);
 		return 0;
 	}
 	if (r->t->args.backup.release)

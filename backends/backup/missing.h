@@ -19,8 +19,11 @@ bool missing_has(const struct missing *m, const char *id);
 /* Prints the verdict that raises the alarm, and returns a sentence for the
  * operator. There must be some. */
 const char *missing_report(const struct missing *m, struct repository *r);
+/* Keeps the alarm up if backups are missing on a disk that takes turns with
+ * this one, and says so. Call it if this one lacks none. */
+void missing_report_other_disks(const struct repository *r);
 /* Notes that the repository should have had backups before that one, unless it
- * has a record. */
+ * has a record, or this machine has just created it. */
 void missing_expect_earlier(const struct repository *r, const char *id);
 
 /* Stores a new record in the repository, in which those backups are deleted.

@@ -65,7 +65,9 @@ deck 1 c backup verify db
 says err "vanished from the store: $victim;"
 swap b a
 back_up
+deck 0 c backup verify db
 deck 6 c alarms
+says out "on another disk, .*$victim"
 
 round='the rollback of an append-only store'
 use_vault --append-only
@@ -93,4 +95,12 @@ intrude '*'
 rm -r "$XDG_STATE_HOME/xendeck/backup-cache"
 deck 0 c backup create db
 says out 'vanished from the store: all before 2'
+
+round='another machine has begun a new repository'
+configure 'backups = ( { match = "db"; exclude = [ "xvdb" ]; } );'
+deck 0 c backup missing db --accept --yes
+rm -r "$repository" "$tmp/other"
+elsewhere back_up
+deck 1 c backup verify db
+says err "vanished from the store: all before $id"
 exit $bad

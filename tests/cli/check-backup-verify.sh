@@ -76,4 +76,14 @@ scribble /dev/alpha/root 5 1
 borg create "$repository::$id.xvda" - </dev/alpha/root
 deck 1 c backup verify db
 says err "damaged backups of db: $id$"
+
+round='a damaged backup displaces no good one'
+configure 'backups = ( { match = "db"; keep_last = 2; keep_daily = 0; keep_weekly = 0; keep_monthly = 0; } );'
+deck 0 c backup prune --yes
+says out 'pruned 1 '
+
+round='damage hides no deletion'
+borg delete --first 2 "$repository"
+deck 1 c backup verify db
+says err 'vanished.*damaged too'
 exit $bad

@@ -118,6 +118,22 @@ plan_repair(struct verb_result *out, const struct verb_call *call,
 	return 0;
 }
 
+static void
+preview_acceptance(struct verb_result *out, struct backup_set s,
+    const struct model *m)
+{
+	char name[NOTICE_KEY], label[BACKUP_LABEL];
+	const struct notice *n = notice_find(m, NOTICE_BACKUP_MISSING,
+	    s.cluster, backupstate_name(name, s.store, s.vm));
+
+	verb_preview(out,
+	    "Give up the missing backups of %s, and end their alarm. Pruning "
+	    "resumes, which can make the loss final.",
+	    backup_label(label, s, model_conf(m)));
+	if (n != NULL)
+		verb_warn(out, "The alarm: %s.", n->text);
+}
+
 static int
 plan_missing(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -127,6 +143,9 @@ plan_missing(struct verb_result *out, const struct verb_call *call,
 
 	if (find(&f, out, call, m, err) != 0)
 		return -1;
+	if (accepts && f.stores.n > 1)
+		return err_set(err, ERR_USAGE,
+		    "several stores have backups of %s; add --store", f.set.vm);
 	for (size_t i = 0; i < f.stores.n; i++) {
 		f.set.store = f.stores.v[i];
 		backup_repair_missing(&out->plan, f.set, accepts, m);
@@ -134,10 +153,7 @@ plan_missing(struct verb_result *out, const struct verb_call *call,
 	out->harmless = !accepts;
 	out->incomplete = inventory_of(m)->error != NULL;
 	if (accepts)
-		verb_preview(out,
-		    "Give up the missing backups of %s, and end their alarm. "
-		    "Pruning resumes, which can make the loss final.",
-		    f.set.vm);
+		preview_acceptance(out, f.set, m);
 	else
 		verb_preview(out,
 		    "List the backups of %s that have vanished, and the steps "
