@@ -104,8 +104,8 @@ const struct conf_setting conf_reaction_settings[] = {
 	    .doc = "Delay from the start of the alarm." },
 	{ "repeat", CONF_MS, ACTION(repeat_ms), .max = DAY,
 	    .doc = "Time between runs while the alarm lasts. 0 s: once, but a "
-		   "mail or webhook that needs a person is repeated, less and "
-		   "less often." },
+		   "mail or chat post that needs a person is repeated, less "
+		   "and less often." },
 	{ "limit", CONF_INT, ACTION(limit), .max = 10000,
 	    .doc = "Most runs for one alarm within \"per\"; 0: 3 for restarts "
 		   "and balance, else no limit." },

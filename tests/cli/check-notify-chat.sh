@@ -48,6 +48,6 @@ printf '%s\n' "$text" >"$tmp/text"
 : >"$tmp/chat"
 flag_is 2
 guard_start
-soon counts 6 chat '^[a-z]+ \[alarm\] xendeck c: web'
+soon counts 6 chat '^[a-z]+ \[alarm\] xendeck c: Act now: web'
 [ "$(grep -cF -- "$text" "$tmp/chat")" = 6 ] || fail "the text was changed: $(<"$tmp/chat")"
 exit $bad
