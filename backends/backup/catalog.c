@@ -497,8 +497,9 @@ catalog_step_get_settings(struct taskrun *t, struct err *err)
 		    taskrun_store(t), cluster);
 	if (files_write(file, c.text, strlen(c.text), err) != 0)
 		return -1;
-	printf("the settings are in %s; add the password files, and fill in "
-	       "each \"REMOVED\"\n",
-	    file);
+	printf("the settings are in %s; add the password files%s\n", file,
+	    strstr(c.text, "\"REMOVED\"") != NULL ?
+		", and fill in each \"REMOVED\"" :
+		"");
 	return 0;
 }

@@ -334,9 +334,17 @@ put_restore(struct buf *out, const struct sheet *s,
 	    "xendeck backup settings --to old.conf --store");
 	put_word(out, farthest(s, l));
 	buf_puts(out,
-	    "\n   No backups run yet. Schedule them with xendeck protect, and "
-	    "keep as many as\n"
-	    "   old.conf did, because a schedule deletes the others.\n");
+	    "\n\n7. Resume the backups. A schedule deletes old ones. If "
+	    "old.conf has settings\n"
+	    "   that begin with keep_, first copy its \"backups\" and "
+	    "\"stores\" into the new\n"
+	    "   configuration. If it has none, the defaults are those of the "
+	    "old site.\n" PROMPT
+	    "xendeck protect --all --replica none --store");
+	put_word(out, farthest(s, l));
+	buf_puts(out,
+	    "\n   Schedules need xendeck guard. The protect command says how "
+	    "to start it.\n");
 }
 
 void

@@ -11,7 +11,7 @@ look() { "$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || [ $? = 6 ]; }
 follow() { # SHEET
 	{
 		echo "xendeck() { \"$build/xendeck\" -c \"$tmp/c.conf\" \"\$@\"; }"
-		sed -n 's/^ *\$ //p' "$tmp/$1" | sed -E '/^(ssh|xendeck host add)/d; /config|restore/s/$/ --yes/'
+		sed -n 's/^ *\$ //p' "$tmp/$1" | sed -E '/^(ssh|xendeck host add)/d; /config|restore|protect/s/$/ --yes/'
 	} >"$tmp/steps"
 	sh -e "$tmp/steps" >"$tmp/out" 2>"$tmp/err" || fail "a command of $1 fails"
 }

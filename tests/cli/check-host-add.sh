@@ -64,9 +64,9 @@ round='a new cluster'
 touch "$tmp/beta/fail.ssh"
 add 1 alpha beta --pool vg0/thin --bridge lan --cluster berlin
 holds c.conf 'name = "berlin"'
-add 2 alpha --cluster=x
 says err 'cannot log in to alpha .*migration_ssh'
 holds c.conf 'name = "beta".*migration_address = "192.0.2.2"'
+add 2 alpha --cluster=x
 rm "$tmp/beta/fail.ssh"
 holds alpha/commandline '^dom0_mem=4096M,max:4096M$'
 holds alpha/root/etc/xen/xl.conf '^autoballoon="off"$'
