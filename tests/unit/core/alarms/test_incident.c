@@ -89,6 +89,18 @@ repair_h0(void)
 }
 
 static void
+a_failover_reports_the_restore_that_it_undoes(void **state)
+{
+	(void)state;
+	NOTICE(REWOUND, "db", "restore");
+	lose_h0();
+	incidentrig_start(&r, WEB, 1);
+	PASS(60);
+	mailed(1, "db lost a restore or rollback");
+	has(&r.mails, "The failover has undone its last restore");
+}
+
+static void
 a_failover_is_two_mails(void **state)
 {
 	(void)state;
@@ -539,6 +551,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_failover_is_two_mails),
+		TEST(a_failover_reports_the_restore_that_it_undoes),
 		TEST(a_vm_that_stays_down_is_not_hidden),
 		TEST(a_failover_that_hangs_is_reported),
 		TEST(a_confirmed_start_is_a_failover),
