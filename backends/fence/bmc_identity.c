@@ -6,12 +6,13 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "backends/fence/cut_record.h"
+#include "backends/fence/peer_files.h"
 #include "backends/fence/peer_probe.h"
 #include "backends/hosts/servercall.h"
 #include "backends/journal/local_state.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
-#include "core/base/hash.h"
 #include "core/base/str.h"
 #include "core/ha/bmcguid.h"
 #include "core/validate/conf_fence.h"
@@ -24,53 +25,23 @@
 
 enum { RECORD = 32 };
 
-static bool
-find_record(char path[PATH_MAX], const struct conf_host *h)
-{
-	struct local_state s;
-
-	if (local_state_init(&s, NULL) != 0)
-		return false;
-	snprintf(path, PATH_MAX, "%s-ha-device-%s", s.journal, h->name);
-	return true;
-}
-
-/* A sum, as `fence add` reorders the options for a new password. */
-static uint64_t
-hash_words(const char *words)
-{
-	char word[GLOBS_WORD];
-	uint64_t sum = 0;
-
-	while (globs_word(&words, word))
-		sum += hash_more(HASH_START, word, strlen(word));
-	return sum;
-}
-
 static const char *
 format_record(char out[RECORD], const struct conf_host *h,
     enum deviceowner owner)
 {
-	uint64_t hash = HASH_START;
-
-	for (size_t i = 0; i < h->nfences; i++) {
-		const struct conf_fence *f = &h->fences[i];
-		uint64_t device = hash_words(f->agent) + hash_words(f->options);
-
-		hash = hash_more(hash, &device, sizeof device);
-	}
-	snprintf(out, RECORD, "%016" PRIx64 " %d\n", hash, (int)owner);
+	snprintf(out, RECORD, "%016" PRIx64 " %d\n", deviceowner_hash(h),
+	    (int)owner);
 	return out;
 }
 
-enum deviceowner
-bmc_identity_recall(const struct conf_host *h)
+static enum deviceowner
+read_record(const struct conf_host *h)
 {
 	enum deviceowner owner = DEVICE_FOREIGN;
 	struct buf stored = BUF_INIT(RECORD);
 	char path[PATH_MAX], text[RECORD];
 
-	if (find_record(path, h))
+	if (peer_files_path(path, PEER_DEVICE, h, NULL) == 0)
 		files_read(&stored, path, NULL);
 	while (owner > DEVICE_UNASKED &&
 	    !str_same(stored.p, format_record(text, h, owner)))
@@ -79,15 +50,36 @@ bmc_identity_recall(const struct conf_host *h)
 	return owner;
 }
 
-/* If that fails, bmc_identity_learn asks again. */
-static void
-record(const struct conf_host *h, enum deviceowner owner)
+enum deviceowner
+bmc_identity_recall(const struct conf_host *h)
+{
+	enum deviceowner owner = read_record(h);
+
+	return owner < DEVICE_VERIFIED && cut_record_is_fatal(h) ?
+	    DEVICE_SUSPECT :
+	    owner;
+}
+
+int
+bmc_identity_record(const struct conf_host *h, enum deviceowner owner,
+    struct err *err)
 {
 	char path[PATH_MAX], text[RECORD];
 
 	format_record(text, h, owner);
-	if (find_record(path, h))
-		files_write(path, text, strlen(text), NULL);
+	if (peer_files_path(path, PEER_DEVICE, h, err) != 0 ||
+	    files_write(path, text, strlen(text), err) != 0)
+		return -1;
+	if (owner == DEVICE_VERIFIED)
+		cut_record_end(h, NULL);
+	return 0;
+}
+
+/* If that fails, bmc_identity_learn asks again. */
+static void
+record(const struct conf_host *h, enum deviceowner owner)
+{
+	bmc_identity_record(h, owner, NULL);
 }
 
 /* --- Asking --- */
@@ -218,7 +210,7 @@ static enum deviceowner
 ask_devices(struct machines *m, uint32_t host, struct err *err)
 {
 	const struct conf_host *h = &m->conf->hosts[host];
-	enum deviceowner known = bmc_identity_recall(h);
+	enum deviceowner known;
 	bool all = true;
 
 	for (size_t i = 0; i < h->nfences; i++) {
@@ -238,6 +230,7 @@ ask_devices(struct machines *m, uint32_t host, struct err *err)
 	if (all)
 		return DEVICE_VERIFIED;
 	/* Without an answer, what is known stands. */
+	known = read_record(h);
 	if (known == DEVICE_FOREIGN)
 		err_set(err, ERR_REFUSED,
 		    "the fence device of %s was the BMC of another host when "
@@ -280,6 +273,7 @@ bmc_identity_learn(const struct conf *conf)
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
 		const struct conf_host *h = &conf->hosts[i];
 
+		cut_record_review(conf, i);
 		if (is_fenceable_peer(conf, i) &&
 		    bmc_identity_recall(h) != DEVICE_VERIFIED)
 			record(h,
@@ -310,7 +304,8 @@ bmc_identity_verify(const struct conf *conf, struct err *err)
 	}
 	if (owner != DEVICE_FOREIGN && unverified.len > 0)
 		printf("the fence device of %s is unverified, and could switch "
-		       "another machine. To verify it, see xendeck doctor\n",
+		       "another machine. To verify it, see xendeck help fence "
+		       "verify\n",
 		    unverified.p);
 	else if (owner == DEVICE_VERIFIED)
 		puts("each fence device belongs to its host");

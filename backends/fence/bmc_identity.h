@@ -9,6 +9,9 @@
  * agents or options change. */
 
 enum deviceowner bmc_identity_recall(const struct conf_host *h);
+/* Stores the result of a test. */
+int bmc_identity_record(const struct conf_host *h, enum deviceowner owner,
+    struct err *err);
 /* After a fence of that peer. */
 void bmc_identity_note_off(const struct conf_host *h);
 

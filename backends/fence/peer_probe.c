@@ -211,6 +211,12 @@ peer_probe_cut(const struct conf *conf, uint32_t host, int64_t within_ms,
 	return power_of(run_devices(conf, host, "cut", cut_by, err));
 }
 
+int
+peer_probe_switch_on(const struct conf *conf, uint32_t host, struct err *err)
+{
+	return run_devices(conf, host, "on", NULL, err) == 0 ? 0 : -1;
+}
+
 bool
 peer_probe_seems_off_itself(const struct conf *conf, uint32_t peer)
 {
@@ -250,7 +256,7 @@ peer_probe_notes(const struct conf *conf, const char *journal, uint32_t host)
 	r.notes.held = safety_writable(conf, conf_ha_cluster(conf), NULL) != 0;
 	r.notes.distrusted =
 	    conf_fence_twin(conf, &conf->hosts[host]) != NULL ||
-	    bmc_identity_recall(&conf->hosts[host]) == DEVICE_FOREIGN;
+	    bmc_identity_recall(&conf->hosts[host]) >= DEVICE_FOREIGN;
 	journal_read_ready(journal, read_notice, &r, NULL);
 	return r.notes;
 }

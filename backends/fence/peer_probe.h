@@ -34,6 +34,8 @@ peer_probe_power(const struct conf *conf, uint32_t host, struct err *err);
 /* The same after an order to cut it, which no device gets after that time. */
 enum fence_power peer_probe_cut(const struct conf *conf, uint32_t host,
     int64_t within_ms, struct err *err);
+int
+peer_probe_switch_on(const struct conf *conf, uint32_t host, struct err *err);
 /* Before such a cut: whether this host's own device reports off. */
 bool peer_probe_seems_off_itself(const struct conf *conf, uint32_t peer);
 

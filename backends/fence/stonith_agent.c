@@ -27,13 +27,23 @@ now(void)
 	return mono_add_ms(MONO_ZERO, tool_now_ms());
 }
 
+/* Its devices are then only asked, as during a hold. */
+static bool
+awaits_verification(const struct agent *a)
+{
+	const struct conf_host *h = &a->conf->hosts[a->host];
+
+	return a->conf->clusters[h->cluster].fence_verified_only &&
+	    bmc_identity_recall(h) != DEVICE_VERIFIED;
+}
+
 static int
 read_notes(struct fence_poll *p, const struct agent *a, struct err *err)
 {
 	struct peer_probe_notes notes =
 	    peer_probe_notes(a->conf, a->journal, a->host);
 
-	p->held = notes.held;
+	p->held = notes.held || awaits_verification(a);
 	if (notes.distrusted)
 		return err_set(err, ERR_REFUSED,
 		    "the fence device of %s may be that of another host",
@@ -76,6 +86,10 @@ explain_block(const struct agent *a, const struct fence_poll *p,
 	err_set(err, ERR_FAILED, "%s", a->report.msg);
 	if (p->power == POWER_OFF)
 		return err_prefix(err, "%s still answers pings", a->call->host);
+	if (awaits_verification(a))
+		return err_prefix(err,
+		    "an unverified device may not cut the power "
+		    "(fence_verified_only)");
 	if (p->held)
 		return err_prefix(err, "HA is on hold, or read_only is set");
 	if (p->alone && p->power == POWER_ON)

@@ -264,12 +264,13 @@ add_literally(char **words, struct taskrun *t, const char *word)
 }
 
 /* Lets "peer" take guard and update the step's host, with each "word" as an
- * option. */
+ * option. With a "part", it verifies that host's fence devices instead. */
 int
 hasetup_step_hand_over(struct taskrun *t, struct err *err)
 {
-	char **words = argvcopy_new(TOOL_ARGV("ha_take_over", "update",
-	    t->args.host, "--yes"));
+	bool verifies = t->args.part[0] != '\0';
+	char **words = argvcopy_new(TOOL_ARGV("ha_take_over",
+	    verifies ? "verify" : "update", t->args.host, "--yes"));
 	const char *peer = t->args.peer, *answer;
 
 	for (size_t i = 0; i < t->args.update.words.n; i++)
@@ -278,8 +279,8 @@ hasetup_step_hand_over(struct taskrun *t, struct err *err)
 	argvcopy_free(words);
 	if (answer == NULL)
 		return -1;
-	printf("%s updates it next; follow that there with journalctl -fu "
+	printf("%s %s next; follow that there with journalctl -fu "
 	       "xendeck-update\n",
-	    peer);
+	    peer, verifies ? "tests its fence device" : "updates it");
 	return 0;
 }

@@ -69,6 +69,10 @@ ha_uuid() { cat "$root/sys/class/dmi/id/product_uuid"; }
 # The kernel's IPMI driver reaches only this machine's BMC.
 ha_bmc_address() { [ ! -e "$root/dev/ipmi0" ] || timeout 30 ipmitool lan print | sed -n 's/^IP Address  *: //p'; }
 
+ha_boot_id() { cat "$root/proc/sys/kernel/random/boot_id"; }
+ha_tested() { xendeck ha-node tested "$1" "$2"; } # PEER open|right|wrong
+ha_unverified() { xendeck ha-node unverified; }
+
 pin_mark='# xendeck ha enable'
 unpinned() { marked_text "$root/etc/hosts" "$pin_mark"; }
 
@@ -263,7 +267,7 @@ ha_purge() {
 	done
 }
 
-# update|remove WORD...: what this host runs once it has guard. A guest's
+# update|remove|verify WORD...: what this host runs once it has guard. A guest's
 # processes must outlive the unit.
 ha_take_over() {
 	systemd-run --quiet --collect --unit=xendeck-update -p User=root -p KillMode=process env xendeck ha-node "$@"

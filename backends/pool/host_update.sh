@@ -98,6 +98,13 @@ require_known_drbd() {
 	esac
 }
 
+shut_down() {
+	require_empty
+	require_unneeded
+	require_known_drbd
+	systemctl poweroff
+}
+
 # A new release of Xen may have removed the tools of the running one, so a failure
 # of xl is no obstacle here.
 restart() {

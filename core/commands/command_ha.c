@@ -51,6 +51,15 @@ add_fence_script(struct argv *w)
 		if (by_guard)
 			action = "verify";
 	}
+	if (has_moving_guard(w) && action != NULL &&
+	    globs_match("off cut", action)) {
+		char *target = x_asprintf("XENDECK_FENCE_TARGET=%s",
+		    w->conf->hosts[r->host].name);
+
+		argv_add(w, "env");
+		argv_add(w, target);
+		x_free(target);
+	}
 	argv_add_script_as(w, script, "xendeck-fence");
 	argv_add(w, action);
 	argv_add(w, peer != NULL ? peer->name : "");

@@ -138,6 +138,27 @@ if [ "$action" = own ] || [ "$action" = off ]; then
 	esac
 fi
 
+# After ha enable, the host records the cut, or refuses it: see cut_record.h.
+# A device that has failed may still act on its order.
+record_cut() { timeout 20 xendeck ha-node "$1" "$XENDECK_FENCE_TARGET" $$ "${2:-}" </dev/null; }
+# shellcheck disable=SC2317 # the trap calls it
+end_cut() {
+	if [ "$state" = off ]; then
+		record_cut cut-end off
+	else
+		(sleep 10 && record_cut cut-end) &
+	fi
+}
+if [ -n "${XENDECK_FENCE_TARGET:-}" ] && [ "$action" != verify ]; then
+	record_cut cut-begin 2>/dev/null
+	case $? in
+	0) ;;
+	11) exit 11 ;;
+	*) logger -t xendeck "cannot record the cut of $XENDECK_FENCE_TARGET" 2>/dev/null ;;
+	esac
+	trap 'end_cut >/dev/null 2>&1' EXIT
+fi
+
 # All levels at once, so that a dead one uses up no other's time.
 if [ "$action" = cut ]; then
 	errors=$(for n in 1 2 3 4 5 6 7 8 9; do

@@ -152,6 +152,8 @@ STEP(UPDATE_REBOOT, hostupdate_step_reboot, "update_reboot", "host",
 SESSION_STEP(UPDATE_CHECK, "update_check", "host", .slow = true)
 SESSION_STEP(UPDATE_RETURN, "update_return", "host", .slow = true)
 SESSION_STEP(UPDATE_REPORT, "update_report", "host")
+STEP(FENCE_VERIFY, verification_step, "fence_verify", "host", .slow = true,
+    .attended = true, .reboots = true)
 STEP(HOST_SETUP, serversetup_step, "host_setup", "host part", .slow = true,
     .attended = true)
 STEP(VLAN_SETUP, vlansetup_step, "vlan_setup", "host")

@@ -127,6 +127,7 @@ struct conf_cluster {
 	int fence_delay_ms, boot_grace_ms, fence_check_ms, fence_interval_ms;
 	int max_fences, restart_limit;
 	bool power_on_after_fence;
+	bool fence_verified_only;
 	bool move_disks;   /* plans copy local disks */
 	int max_downtime_ms;
 	int64_t migration_kb_s;

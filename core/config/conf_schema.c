@@ -336,6 +336,9 @@ static const struct conf_setting cluster[] = {
 	{ "power_on_after_fence", CONF_BOOL, AT(conf_cluster,
 	    power_on_after_fence), .doc = "Guard powers a fenced host on again "
 	    "after the failover." },
+	{ "fence_verified_only", CONF_BOOL, AT(conf_cluster,
+	    fence_verified_only), .doc = "After ha enable, a fence device cuts "
+	    "no power by itself until it is verified." },
 	{ "restart_limit", CONF_INT, AT(conf_cluster, restart_limit), .min = 1,
 	    .max = 100, .def = 3,
 	    .doc = "How often guard starts one VM within an hour." },

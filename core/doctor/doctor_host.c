@@ -369,15 +369,11 @@ check_fencing(struct doctor *d, const struct host *h)
 	}
 }
 
-/* A test that begins with the cut would hit the host that has all the VMs. */
 static void
 check_device_owner(struct doctor *d, const struct host *h)
 {
 	static const struct fault unverified = { TOPIC_FENCING, GRADE_HINT,
-		"Put the host into maintenance, and shut it down. Once its BMC "
-		"reports off, or "
-		"you have traced its PDU cables, run `xendeck fence %s off`, "
-		"and then the same with `on`." };
+		"Plan a shutdown of %s, and see `xendeck help fence verify`." };
 
 	if (deviceowner_of(d->m, h) == DEVICE_UNVERIFIED)
 		findings_check(&d->found, true, &unverified, h->name,

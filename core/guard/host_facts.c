@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/guard/guard_priv.h"
+#include "core/ha/deviceowner.h"
 #include "core/ha/fencing.h"
 #include "core/validate/conf_fence.h"
 
@@ -53,7 +54,8 @@ guard_device_says(const struct guard *g, const struct host *h,
 {
 	const struct probe_answer *p = guard_power_of(g, h);
 
-	return p != NULL && p->said == said && !guard_is_distrusted(g, h);
+	return p != NULL && p->said == said && !guard_is_distrusted(g, h) &&
+	    deviceowner_of(g->m, h) < DEVICE_FOREIGN;
 }
 
 /* PROBE_MAYBE contradicts only a proof that came from the device: since then,
@@ -134,8 +136,12 @@ learn_from_live(const struct guard *g, const struct host *h)
 {
 	const struct conf_host *c = &model_conf(g->m)->hosts[h->id];
 	const struct probe_answer *p = guard_power_of(g, h);
+	enum deviceowner owner = deviceowner_of(g->m, h);
 
 	guard_learn_pings(g, h);
+	if (owner != DEVICE_UNASKED)
+		guard_keep(g, NOTICE_VERIFIED, h->name,
+		    owner == DEVICE_VERIFIED ? "" : NULL);
 	/* A host may boot before its sbd daemon clears the old message. */
 	if (p != NULL && p->said != PROBE_CANNOT && guard_ran_during(h, p, 0) &&
 	    (p->said != PROBE_NO || conf_fence_count_sbd(c) < c->nfences))
@@ -156,6 +162,15 @@ proven_at(const struct guard *g, const struct host *h)
 	return mono_add_ms(g->now, notice_at_ms(n) - model_wall_ms(g->m));
 }
 
+/* Only the report of guard's own host says that a device is another host's. */
+static bool
+knows_devices(const struct guard *g)
+{
+	uint32_t self = conf_self(model_conf(g->m));
+
+	return self == CONF_NO_HOST || model_has_fresh_defs(g->m, self);
+}
+
 /* Returns whether a ping or the device has shown life since the proof. */
 static bool
 outlives_proof(const struct guard *g, const struct host *h)
@@ -163,7 +178,7 @@ outlives_proof(const struct guard *g, const struct host *h)
 	struct mono proven = proven_at(g, h);
 
 	return guard_hear_witnesses(g, h, proven).own_reply ||
-	    (guard_device_shows_life(g, h) &&
+	    (knows_devices(g) && guard_device_shows_life(g, h) &&
 		mono_before(proven, guard_power_of(g, h)->at));
 }
 

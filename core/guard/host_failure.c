@@ -9,6 +9,7 @@
 
 #include "core/config/confmanual.h"
 #include "core/guard/guard_priv.h"
+#include "core/ha/deviceowner.h"
 #include "core/ha/fencing.h"
 #include "core/model/bootentry.h"
 #include "core/model/pacemaker.h"
@@ -120,6 +121,11 @@ obstacle(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		    h->name);
 	else if (fault != NULL)
 		guard_say(why, "%s %s", h->name, fault);
+	else if (guard_has_device(g, h) && !deviceowner_may_cut(g->m, h))
+		guard_say(why,
+		    "the fence device of %s is unverified, so it may not cut "
+		    "the power (fence_verified_only)",
+		    h->name);
 	else if (hazard != NULL)
 		guard_say(why, "%s %s; see xendeck doctor", h->name, hazard);
 	else if (!t->works)

@@ -4,11 +4,14 @@
 
 #include <stdio.h>
 
+#include "core/base/globs.h"
+#include "core/base/hash.h"
 #include "core/base/str.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/health.h"
 
-#define KEY "fence device of %s"
+#define KEY       "fence device of %s"
+#define FATAL_KEY "fence of %s"
 
 static const struct {
 	const char *level, *text;
@@ -19,7 +22,34 @@ static const struct {
 	[DEVICE_FOREIGN] = { "critical",
 	    "it is the BMC of another host. Remove each wrong device with "
 	    "xendeck config unset fence.HOST/1, then run xendeck fence add" },
+	[DEVICE_SUSPECT] = { "unknown", "unverified" },
 };
+
+/* A sum, as `fence add` reorders the options for a new password. */
+static uint64_t
+hash_words(const char *words)
+{
+	char word[GLOBS_WORD];
+	uint64_t sum = 0;
+
+	while (globs_word(&words, word))
+		sum += hash_more(HASH_START, word, strlen(word));
+	return sum;
+}
+
+uint64_t
+deviceowner_hash(const struct conf_host *h)
+{
+	uint64_t hash = HASH_START;
+
+	for (size_t i = 0; i < h->nfences; i++) {
+		const struct conf_fence *f = &h->fences[i];
+		uint64_t device = hash_words(f->agent) + hash_words(f->options);
+
+		hash = hash_more(hash, &device, sizeof device);
+	}
+	return hash;
+}
 
 void
 deviceowner_put_row(struct buf *rows, const char *host, enum deviceowner owner)
@@ -27,17 +57,27 @@ deviceowner_put_row(struct buf *rows, const char *host, enum deviceowner owner)
 	if (owner != DEVICE_UNASKED)
 		buf_printf(rows, HEALTH_OF_HOST "\t" KEY "\t%s %s\n", host,
 		    values[owner].level, values[owner].text);
+	if (owner == DEVICE_SUSPECT)
+		buf_printf(rows,
+		    HEALTH_OF_HOST "\t" FATAL_KEY
+				   "\tcritical this host lost its own power "
+				   "during that cut, so the "
+				   "fence devices may be swapped. That of %s "
+				   "is not used until "
+				   "you correct or verify it\n",
+		    host, host);
 }
 
 enum deviceowner
 deviceowner_of(const struct model *m, const struct host *h)
 {
 	enum deviceowner owner = DEVICE_UNASKED;
-	char key[100];
+	char key[100], fatal[100];
 
 	if (!pacemaker_has_guard(m, h->cluster))
 		return owner;
 	snprintf(key, sizeof key, KEY, h->name);
+	snprintf(fatal, sizeof fatal, FATAL_KEY, h->name);
 	FOR_EACH_HOST (peer, m) {
 		const char *value = peer->health != HOST_LIVE ?
 		    NULL :
@@ -47,6 +87,18 @@ deviceowner_of(const struct model *m, const struct host *h)
 		for (enum deviceowner o = DEVICE_FOREIGN; o > owner; o--)
 			if (str_begins(value, values[o].level))
 				owner = o;
+		if (value != NULL &&
+		    hostsetup_get(model_setup(m, peer->id), HEALTH_OF_HOST,
+			fatal) != NULL)
+			owner = DEVICE_SUSPECT;
 	}
 	return owner;
+}
+
+bool
+deviceowner_may_cut(const struct model *m, const struct host *h)
+{
+	return !model_conf(m)->clusters[h->cluster].fence_verified_only ||
+	    !pacemaker_has_guard(m, h->cluster) ||
+	    deviceowner_of(m, h) == DEVICE_VERIFIED;
 }

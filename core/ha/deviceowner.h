@@ -12,12 +12,19 @@ enum deviceowner {
 	DEVICE_UNVERIFIED,
 	DEVICE_VERIFIED,
 	DEVICE_FOREIGN, /* one is the BMC of another host */
+	DEVICE_SUSPECT, /* a peer lost its own power while it cut with them */
 };
+
+/* Changes with the agents or options of the host's devices. */
+uint64_t deviceowner_hash(const struct conf_host *h);
 
 /* Appends the health row with which a peer of that host reports this. */
 void
 deviceowner_put_row(struct buf *rows, const char *host, enum deviceowner owner);
 /* By the rows of its reachable peers. */
 enum deviceowner deviceowner_of(const struct model *m, const struct host *h);
+/* False if they are unverified, and the cluster lets no such device cut by
+ * itself. */
+bool deviceowner_may_cut(const struct model *m, const struct host *h);
 
 #endif

@@ -114,6 +114,9 @@ fencing_obstacle(const struct model *m, const struct host *h)
 		return "has no reachable peer to run its fence agent";
 	if (deviceowner_of(m, h) == DEVICE_FOREIGN)
 		return "has the BMC of another host as its fence device";
+	if (deviceowner_of(m, h) == DEVICE_SUSPECT)
+		return "has a fence device that seems to have cut the wrong "
+		       "host";
 	if (c->nfences > 0 && conf_fence_count_sbd(c) == c->nfences &&
 	    !pacemaker_is_declared(m, h->cluster))
 		return sbd_fault(m, h->id);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/validate/conf_fence.h"
 
 /* The PDUs in the package fence-agents, and SBD. */
 static const char independent[] =
@@ -12,15 +13,37 @@ static const char independent[] =
     "fence_ipdu fence_netio fence_powerman fence_raritan* fence_tripplite* "
     "fence_wti fence_sbd";
 
+static bool
+is_independent(const struct conf_fence *f)
+{
+	const char *slash = strrchr(f->agent, '/');
+
+	return globs_match(independent, slash != NULL ? slash + 1 : f->agent);
+}
+
 bool
 mains_loss_needs_operator(const struct conf_host *h)
 {
-	for (size_t i = 0; i < h->nfences; i++) {
-		const char *agent = h->fences[i].agent;
-		const char *slash = strrchr(agent, '/');
-
-		if (globs_match(independent, slash != NULL ? slash + 1 : agent))
+	for (size_t i = 0; i < h->nfences; i++)
+		if (is_independent(&h->fences[i]))
 			return false;
-	}
 	return h->nfences > 0;
+}
+
+bool
+mains_is_outlet(const struct conf_fence *f)
+{
+	char word[GLOBS_WORD];
+
+	return is_independent(f) ||
+	    conf_fence_option(word, f, "plug=* port=*") != NULL;
+}
+
+bool
+mains_has_outlet(const struct conf_host *h)
+{
+	for (size_t i = 0; i < h->nfences; i++)
+		if (mains_is_outlet(&h->fences[i]))
+			return true;
+	return false;
 }

@@ -6,5 +6,9 @@
 /* Whether the host has fence devices, but none that is known to work after the
  * host has lost its mains. */
 bool mains_loss_needs_operator(const struct conf_host *h);
+/* Whether the device may be an outlet, which stays on when its host shuts down.
+ */
+bool mains_is_outlet(const struct conf_fence *f);
+bool mains_has_outlet(const struct conf_host *h);
 
 #endif

@@ -11,6 +11,7 @@
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/ha/mains.h"
 #include "core/model/libvirt.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
@@ -402,7 +403,7 @@ add_host(struct plan *p, const struct update *u, const struct host *h,
 
 static void
 add_hand_over(struct plan *p, const struct update *u, const struct host *h,
-    const struct model *m)
+    const char *part, const struct model *m)
 {
 	const struct host *successor = find_successor(h, m);
 	const char *peer = successor != NULL ? successor->name : "";
@@ -416,14 +417,17 @@ add_hand_over(struct plan *p, const struct update *u, const struct host *h,
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
-	STEP_PUT(&t.args, .peer = peer,
+	STEP_PUT(&t.args, .peer = peer, .part = part,
 	    .update.words = { words, sizeof words / sizeof *words });
 	x_free(stuck);
 	x_free(run);
 	task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_HAND_OVER,
-	    "let %s take guard over, then update and reboot it", peer);
+	    "let %s take guard over, then %s", peer,
+	    part != NULL ? "shut it down and test its fence device" :
+			   "update and reboot it");
 	task_add(p, &t, "hand %s over", h->name);
-	plan_after(p, first, first - 1);
+	if (first > 0)
+		plan_after(p, first, first - 1);
 }
 
 static void
@@ -444,7 +448,7 @@ add_hosts(struct plan *p, const struct update *u, const uint32_t *hosts,
 		if (turn_of(model_host(m, hosts[i]), u, m) != TURN_LAST)
 			add_host(p, u, model_host(m, hosts[i]), names.p, m);
 	if (turn_of(last, u, m) == TURN_LAST) {
-		add_hand_over(p, u, last, m);
+		add_hand_over(p, u, last, NULL, m);
 		x_replace(&p->title, "start the rolling update");
 	}
 	buf_free(&names);
@@ -464,4 +468,39 @@ update_plan(struct plan *p, const struct update *u, const struct model *m,
 		add_hosts(p, u, hosts, n, m);
 	x_free(hosts);
 	return rc;
+}
+
+int
+update_plan_verify(struct plan *p, const struct update *u, const struct host *h,
+    const struct model *m, struct err *err)
+{
+	struct task t;
+
+	if (check_host(h, u, m, err) != 0)
+		return -1;
+	if (is_handed_over(h, m)) {
+		p->title = x_asprintf("begin to verify the fence device of %s",
+		    h->name);
+		add_hand_over(p, u, h, UPDATE_VERIFY_REASON, m);
+		return 0;
+	}
+	task_init(&t, p, model_conf(m), h->id);
+	STEP_PUT(&t.args, .part = UPDATE_VERIFY_REASON,
+	    .update.stuck = u->stuck, .update.with_disks = u->with_disks,
+	    .update.cold = u->cold);
+	task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_EMPTY,
+	    "move its VMs away (%s)", fate_of_stuck(u));
+	task_step(&t, TASK_PREPARE, TASKSTEP_FENCE_VERIFY,
+	    "shut it down, %s, and boot it",
+	    mains_has_outlet(&model_conf(m)->hosts[h->id]) ?
+		"cut its outlets" :
+		"see that its BMC reports off");
+	put_expectations(&task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_CHECK,
+			     "wait for Xen, its storage and its bridges")
+			      ->args,
+	    h, m);
+	task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_RETURN,
+	    "move its VMs back");
+	task_add(p, &t, "verify the fence device of %s", h->name);
+	return 0;
 }

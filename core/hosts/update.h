@@ -9,6 +9,8 @@
 /* The stored reason by which an update knows its own maintenance. Never reword
  * it. */
 #define UPDATE_REASON "update"
+/* The same for `fence verify`, whose steps have it as their `part`. */
+#define UPDATE_VERIFY_REASON "fence verify"
 
 struct update {
 	const bool *chosen; /* by host */
@@ -41,5 +43,9 @@ update_mirrors_of(const struct host *h, const struct model *m, struct err *why);
  * must come back with. */
 int update_plan(struct plan *p, const struct update *u, const struct model *m,
     struct err *err);
+/* Empties and refills the host in the same way, around a test of its fence
+ * devices. */
+int update_plan_verify(struct plan *p, const struct update *u,
+    const struct host *h, const struct model *m, struct err *err);
 
 #endif

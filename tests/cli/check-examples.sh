@@ -14,7 +14,7 @@ mkdir ~/.ssh && echo 'ssh-ed25519 AAAA reader' > ~/.ssh/id_ed25519.pub
 interactive='^(console|edit|guard|record|rehearse|vnc|watch)'
 needs=(
 	# real hosts
-	'init|host add|ha (enable|disable|sync)|cluster stop|trust|autostart|pacemaker|run'
+	'init|host add|ha (enable|disable|sync)|fence verify|cluster stop|trust|autostart|pacemaker|run'
 	# a file of the user's
 	'check-config|convert|import|template add|iso add|apply|replay'
 	# a VM, host or job in a state that the demo does not begin with

@@ -82,7 +82,8 @@ extern const struct verb verb_dmesg;
 extern const struct verb verb_doctor, verb_init, verb_status;
 extern const struct verb verb_edit;
 extern const struct verb verb_evacuate;
-extern const struct verb verb_failover, verb_fence, verb_rehearse;
+extern const struct verb verb_failover, verb_fence, verb_fence_verify,
+    verb_rehearse;
 extern const struct verb verb_cluster_stop;
 extern const struct verb verb_fit;
 extern const struct verb verb_guard, verb_guard_hold, verb_guard_resume,

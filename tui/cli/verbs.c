@@ -82,7 +82,7 @@ const struct verb *const verbs[] = {
 	&verb_plan,
 	&verb_apply,
 	&verb_failover,
-	&verb_fence, &verb_fence_add,
+	&verb_fence, &verb_fence_add, &verb_fence_verify,
 	&verb_ha_enable, &verb_ha_status, &verb_ha_sync, &verb_ha_disable,
 	&verb_ha_node,
 	&verb_guard,

@@ -6,10 +6,13 @@
 
 #include "backends/config/confwrite.h"
 #include "backends/fence/bmc_identity.h"
+#include "backends/fence/cut_record.h"
 #include "backends/fence/drbd_handler.h"
 #include "backends/fence/drbd_resume.h"
+#include "backends/fence/peer_files.h"
 #include "backends/fence/peer_probe.h"
 #include "backends/fence/stonith_agent.h"
+#include "backends/fence/verification.h"
 #include "backends/ha/disk_reserve.h"
 #include "backends/ha/move_guard.h"
 #include "backends/ha/quorum.h"
@@ -21,7 +24,9 @@
 #include "backends/hosts/programsetup.h"
 #include "backends/hosts/servercall.h"
 #include "backends/monitor/historypipe.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/config/confmanual.h"
 
 int
@@ -244,6 +249,94 @@ hanode_has_file(const char *pattern)
 
 	x_free(path);
 	return found;
+}
+
+/* --- Unverified fence devices --- */
+
+bool
+hanode_suspects_device(const struct conf_host *h)
+{
+	return bmc_identity_recall(h) == DEVICE_SUSPECT;
+}
+
+int
+hanode_begin_cut(const struct conf_host *h, const char *id, struct err *err)
+{
+	if (hanode_suspects_device(h) && getenv(VERIFICATION_RUNS) == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "nothing was cut: the fence device of %s seems to have cut "
+		    "the wrong host before. Make sure that %s is off, and use "
+		    "--confirm-down",
+		    h->name, h->name);
+	return h->is_self || hanode_is_verified(h) ?
+	    0 :
+	    cut_record_begin(h, id, err);
+}
+
+void
+hanode_end_cut(const struct conf_host *h, const char *id, bool is_off)
+{
+	cut_record_end(h, id);
+	if (is_off)
+		peer_files_touch(PEER_CUT, h);
+}
+
+int64_t
+hanode_cut_age_s(const struct conf_host *h)
+{
+	return peer_files_age_s(PEER_CUT, h);
+}
+
+bool
+hanode_is_verified(const struct conf_host *h)
+{
+	return bmc_identity_recall(h) == DEVICE_VERIFIED;
+}
+
+int
+hanode_note_test(const struct conf_host *h, const char *result, struct err *err)
+{
+	if (strcmp(result, "right") == 0)
+		return bmc_identity_record(h, DEVICE_VERIFIED, err);
+	if (strcmp(result, "wrong") == 0)
+		return bmc_identity_record(h, DEVICE_FOREIGN, err);
+	return hanode_is_verified(h) ?
+	    bmc_identity_record(h, DEVICE_UNVERIFIED, err) :
+	    0;
+}
+
+int
+hanode_list_unverified(struct words *names, const struct conf *conf,
+    struct err *err)
+{
+	struct arena mem = { NULL };
+	const char *last = NULL;
+	struct hastack s;
+	int rc = hastack_init(&s, conf, err);
+
+	for (size_t i = 0; rc == 0 && i < s.n; i++) {
+		const struct hostexec peer = { conf,
+			hastack_host(&s, (i + 1) % s.n)->name, NULL };
+		const char *name = hastack_host(&s, i)->name;
+		const char *list = servercall_with(&mem, peer,
+		    TOOL_ARGV("ha_unverified"), NULL, 0, err);
+
+		if (list == NULL)
+			rc = -1;
+		else if (!globs_match(list, name))
+			continue;
+		else if (last == NULL &&
+		    str_same(servercall_with(&mem, peer, TOOL_ARGV("ha_locate"),
+				 NULL, 0, err),
+			name))
+			last = name;
+		else
+			words_append(names, name);
+	}
+	if (last != NULL)
+		words_append(names, last);
+	arena_free(&mem);
+	return rc;
 }
 
 /* --- In guard --- */

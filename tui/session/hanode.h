@@ -4,6 +4,7 @@
 #include "core/hosts/hastack.h"
 #include "core/hosts/programs.h"
 #include "tui/guard/guarding.h"
+#include "tui/term/words.h"
 
 /* The wiring of ha = "hosts": see share/doc/internals/ha.md. */
 
@@ -78,5 +79,23 @@ void hanode_end_copies(struct backend **copies, struct session *s);
  * Errors go to the sink. End it with wiring_end. */
 struct backend *
 hanode_copy_history(struct session *s, const struct span_sink *sink);
+
+/* --- Unverified fence devices: see backends/fence/cut_record.h --- */
+
+/* Whether this host lost its power while it cut with that peer's devices. */
+bool hanode_suspects_device(const struct conf_host *h);
+/* -1 with ERR_REFUSED: the devices must not cut. */
+int
+hanode_begin_cut(const struct conf_host *h, const char *id, struct err *err);
+void hanode_end_cut(const struct conf_host *h, const char *id, bool is_off);
+/* The seconds since this host last cut that peer's power; or INT64_MAX. */
+int64_t hanode_cut_age_s(const struct conf_host *h);
+bool hanode_is_verified(const struct conf_host *h);
+/* result: "right", "wrong", or "open" as the test begins. */
+int hanode_note_test(const struct conf_host *h, const char *result,
+    struct err *err);
+/* From any machine: appends the hosts with such devices, guard's host last. */
+int hanode_list_unverified(struct words *names, const struct conf *conf,
+    struct err *err);
 
 #endif

@@ -14,6 +14,7 @@
 #include "tui/cli/forward.h"
 #include "tui/cli/verb_order.h"
 #include "tui/cmd/ha/enable_fence_prompt.h"
+#include "tui/cmd/ha/enable_verify_prompt.h"
 #include "tui/cmd/host/program_options.h"
 #include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
@@ -232,6 +233,9 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (done && (w.ha.replace || w.ha.draft != NULL))
 		forward_note_settings(ctx);
 	askfences_free(&w.fences, done || w.unsaved || (on_host && rc != 0));
+	if (done && w.on && !w.ha.was_enabled && isatty(STDIN_FILENO) &&
+	    !verb_call_flag(call, "--yes") && !verb_call_flag(call, "--json"))
+		rc = enable_verify_prompt(ctx);
 	program_options_free(&w.supply);
 	buf_free(&w.ha.warnings);
 	buf_free(&w.changes);

@@ -231,6 +231,30 @@ print_mains(const struct session *s)
 		     "confirmation that it is off");
 }
 
+static void
+print_unverified(const struct session *s, uint32_t cluster)
+{
+	for (size_t i = 0; i < s->conf.nhosts; i++) {
+		const struct conf_host *h = &s->conf.hosts[i];
+
+		if (h->cluster != cluster || h->nfences == 0)
+			continue;
+		if (hanode_suspects_device(h))
+			printf(
+			    "  %s lost its own power while it cut that of %s:\n"
+			    "    the fence devices may be swapped, so that of "
+			    "%s is not used\n",
+			    s->conf.hosts[conf_self(&s->conf)].name, h->name,
+			    h->name);
+		else if (!hanode_is_verified(h) &&
+		    notice_find(s->model, NOTICE_VERIFIED, cluster, h->name) ==
+			NULL)
+			printf("  the fence device of %s is unverified; see "
+			       "xendeck help fence verify\n",
+			    h->name);
+	}
+}
+
 static int
 print_ha_status(struct session *s, const struct verb_call *call)
 {
@@ -272,6 +296,8 @@ print_ha_status(struct session *s, const struct verb_call *call)
 			if (s->conf.hosts[i].cluster == cluster)
 				print_way_out(s, model_host(s->model, i));
 	}
+	if (self != CONF_NO_HOST)
+		print_unverified(s, cluster);
 	print_mains(s);
 	if (!conf_notifies(&s->conf))
 		puts("Alarms reach nobody. Run: xendeck notify add --mail "

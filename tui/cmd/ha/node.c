@@ -15,7 +15,8 @@
 struct node {
 	struct verb_ctx ctx;
 	struct conf conf;
-	char **words; /* the first is the operation */
+	char **words;                 /* the first is the operation */
+	const struct conf_host *host; /* the second, with NEEDS_HOST */
 	struct err err;
 };
 
@@ -82,6 +83,54 @@ agent(struct node *n)
 {
 	return hanode_fence(&n->conf, n->words[1], n->words[2], n->words[3],
 	    n->words[4], &n->err);
+}
+
+static int
+begin_cut(struct node *n)
+{
+	enum { MUST_NOT_CUT = 11 }; /* see fence.sh */
+
+	if (hanode_begin_cut(n->host, n->words[2], &n->err) == 0)
+		return 0;
+	if (n->err.kind != ERR_REFUSED)
+		return -1;
+	puts(n->err.msg);
+	return MUST_NOT_CUT;
+}
+
+static int
+end_cut(struct node *n)
+{
+	hanode_end_cut(n->host, n->words[2], strcmp(n->words[3], "off") == 0);
+	return 0;
+}
+
+static int
+print_cut_age(struct node *n)
+{
+	printf("%" PRId64 "\n", hanode_cut_age_s(n->host));
+	return 0;
+}
+
+static int
+note_test(struct node *n)
+{
+	return hanode_note_test(n->host, n->words[2], &n->err) == 0 ?
+	    check_ready(n) :
+	    -1;
+}
+
+static int
+print_unverified(struct node *n)
+{
+	for (size_t i = 0; i < n->conf.nhosts; i++) {
+		const struct conf_host *h = &n->conf.hosts[i];
+
+		if (!h->is_self && h->nfences > 0 && !hanode_is_verified(h))
+			printf("%s ", h->name);
+	}
+	putchar('\n');
+	return 0;
 }
 
 static int
@@ -233,10 +282,17 @@ remove_host(struct node *n)
 	return run_with_guard(n, &verb_host_remove, "removal");
 }
 
+static int
+verify(struct node *n)
+{
+	return run_with_guard(n, &verb_fence_verify,
+	    "test of the fence device");
+}
+
 static const struct operation {
 	const char *name;
 	size_t operands; /* at least */
-	enum { NEEDS_NOTHING, NEEDS_SETTINGS, NEEDS_HA } needs;
+	enum { NEEDS_NOTHING, NEEDS_SETTINGS, NEEDS_HA, NEEDS_HOST } needs;
 	int (*run)(struct node *n);
 } operations[] = {
 	{ "rank", 0, NEEDS_NOTHING, print_rank },
@@ -250,6 +306,11 @@ static const struct operation {
 	{ "ready", 0, NEEDS_HA, check_ready },
 	{ "fence", 1, NEEDS_HA, fence },
 	{ "agent", 4, NEEDS_HA, agent },
+	{ "cut-begin", 2, NEEDS_HOST, begin_cut },
+	{ "cut-end", 3, NEEDS_HOST, end_cut },
+	{ "cut-age", 1, NEEDS_HOST, print_cut_age },
+	{ "tested", 2, NEEDS_HOST, note_test },
+	{ "unverified", 0, NEEDS_HA, print_unverified },
 	{ "fence-peer", 0, NEEDS_HA, fence_peer },
 	{ "has-fence-peer", 0, NEEDS_HA, print_revision },
 	{ "thaw", 1, NEEDS_HA, thaw_here },
@@ -259,6 +320,7 @@ static const struct operation {
 	{ "watch", 0, NEEDS_HA, watch },
 	{ "take-guard", 0, NEEDS_HA, take_guard },
 	{ "update", 1, NEEDS_HA, update },
+	{ "verify", 1, NEEDS_HA, verify },
 	{ "remove", 1, NEEDS_HA, remove_host },
 };
 
@@ -278,12 +340,20 @@ run_operation(const struct operation *op, struct node *n)
 
 	if (rc != 0)
 		return rc;
-	if (op->needs == NEEDS_HA &&
+	if (op->needs >= NEEDS_HA &&
 	    (conf_self(&n->conf) == CONF_NO_HOST ||
 		conf_ha_cluster(&n->conf) == CONF_NO_CLUSTER))
 		return err_set(&n->err, ERR_REFUSED,
 		    "HA is switched off in " CONF_HA_FOLDER
 		    "; run xendeck ha enable on this host");
+	if (op->needs == NEEDS_HOST) {
+		uint32_t host = conf_find_host(&n->conf, n->words[1]);
+
+		if (host == CONF_NO_HOST)
+			return err_set(&n->err, ERR_USAGE,
+			    "there is no host '%.100s'", n->words[1]);
+		n->host = &n->conf.hosts[host];
+	}
 	return op->run(n);
 }
 
@@ -301,7 +371,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		return verb_usage(&verb_ha_node, "is for xendeck's own use");
 	n.ctx.conf_path = file = hanode_file();
 	/* A routine check must not undo an edit that is under way. */
-	if (op->needs == NEEDS_HA && op->run != check_ready)
+	if ((op->needs == NEEDS_HA && op->run != check_ready) ||
+	    op->run == begin_cut)
 		hanode_rescue(verb_check_conf);
 	conf_init(&n.conf);
 	if ((rc = run_operation(op, &n)) < 0) {

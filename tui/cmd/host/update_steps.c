@@ -10,6 +10,7 @@
 #include "core/actions/comeback.h"
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/hosts/update.h"
 #include "core/model/pacemaker.h"
 #include "tui/cmd/host/update_moves.h"
@@ -24,6 +25,7 @@ struct update_step {
 	struct session s;
 	const struct update_args *args;
 	const struct host *host;
+	const char *reason; /* of its maintenance */
 };
 
 /* The job puts its own words before the reason. */
@@ -199,8 +201,8 @@ step_empty(struct update_step *u)
 	if (update_moves_empty(&r, &u->s, u->host, u->args, &err) != 0)
 		rc = fail(&err);
 	if (rc == 0)
-		rc = verb_maintenance_mark(&u->s, u->host->id, true,
-		    UPDATE_REASON, false);
+		rc = verb_maintenance_mark(&u->s, u->host->id, true, u->reason,
+		    false);
 	if (rc == 0)
 		rc = move_all(&r, u, REORG_EVACUATE);
 	session_refresh(&u->s);
@@ -264,7 +266,8 @@ step_return(struct update_step *u)
 	struct err err = { 0 };
 	int rc = 0;
 
-	if (host_kept_empty(u->host) && !update_holds(u->host)) {
+	if (host_kept_empty(u->host) &&
+	    !str_same(u->host->kept_why, u->reason)) {
 		puts("it stays in the maintenance that it was in before");
 		return 0;
 	}
@@ -282,7 +285,10 @@ step_return(struct update_step *u)
 		rc = fail(&err);
 	}
 	if (rc == 0)
-		puts("it is updated, and its VMs are back");
+		printf("%s, and its VMs are back\n",
+		    str_same(u->reason, UPDATE_REASON) ?
+			"it is updated" :
+			"its fence device is verified");
 	replan_free(&r);
 	return rc;
 }
@@ -419,7 +425,8 @@ static int
 run(const struct taskstep *step, const struct verb_ctx *ctx,
     const struct stepargs *args)
 {
-	struct update_step u = { .args = &args->update };
+	struct update_step u = { .args = &args->update,
+		.reason = args->part[0] != '\0' ? args->part : UPDATE_REASON };
 	const char *name = args->host;
 	uint32_t host;
 	struct verb_ctx with = *ctx;

@@ -1,0 +1,131 @@
+/* The record of a power cut that is under way: one line with the boot ID, a
+ * hash of the devices, the time and the cut's ID. */
+#include "backends/fence/cut_record.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/fence/peer_files.h"
+#include "backends/fence/peer_routes.h"
+#include "backends/step/files.h"
+#include "backends/step/tool.h"
+#include "core/ha/deviceowner.h"
+
+enum { WORD = 40, LINE = 4 * WORD };
+enum { LONGEST_CUT_S = 900, SKEW_S = 30 };
+
+struct cut {
+	char boot[WORD], devices[WORD], began_s[WORD], id[WORD];
+};
+
+/* A cut that would begin now. Tests set UPDATE_ROOT. */
+static struct cut
+describe(const struct conf_host *h)
+{
+	const char *root = getenv("UPDATE_ROOT");
+	struct buf text = BUF_INIT(LINE);
+	struct cut c = { .boot = "unknown" };
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof path, "%s/proc/sys/kernel/random/boot_id",
+	    root != NULL ? root : "");
+	if (files_read(&text, path, NULL) == 0 && text.len > 0)
+		sscanf(text.p, "%39s", c.boot);
+	buf_free(&text);
+	snprintf(c.devices, sizeof c.devices, "%" PRIx64, deviceowner_hash(h));
+	snprintf(c.began_s, sizeof c.began_s, "%lld", (long long)time(NULL));
+	return c;
+}
+
+static bool
+read_record(struct cut *c, const struct conf_host *h)
+{
+	struct buf text = BUF_INIT(LINE);
+	char path[PATH_MAX];
+	bool found = peer_files_path(path, PEER_CUTTING, h, NULL) == 0 &&
+	    files_read(&text, path, NULL) == 0 && text.len > 0 &&
+	    sscanf(text.p, "%39s %39s %39s %39s", c->boot, c->devices,
+		c->began_s, c->id) == 4;
+
+	buf_free(&text);
+	return found;
+}
+
+bool
+cut_record_is_fatal(const struct conf_host *h)
+{
+	struct cut was, now = describe(h);
+
+	return read_record(&was, h) && strcmp(was.boot, now.boot) != 0 &&
+	    strcmp(was.devices, now.devices) == 0;
+}
+
+int
+cut_record_begin(const struct conf_host *h, const char *id, struct err *err)
+{
+	const struct cut c = describe(h);
+	char path[PATH_MAX], line[LINE + 1];
+
+	if (cut_record_is_fatal(h))
+		return 0;
+	snprintf(line, sizeof line, "%s %s %s %.39s\n", c.boot, c.devices,
+	    c.began_s, id);
+	if (peer_files_path(path, PEER_CUTTING, h, err) != 0)
+		return -1;
+	return files_write(path, line, strlen(line), err);
+}
+
+/* An empty file is durable, unlike a removal, but may not fit on the disk. */
+void
+cut_record_end(const struct conf_host *h, const char *id)
+{
+	char path[PATH_MAX];
+	struct cut c;
+
+	if (!read_record(&c, h) ||
+	    (id != NULL && (strcmp(c.id, id) != 0 || cut_record_is_fatal(h))))
+		return;
+	if (peer_files_path(path, PEER_CUTTING, h, NULL) == 0 &&
+	    files_write(path, "", 0, NULL) != 0)
+		unlink(path);
+}
+
+/* Whether the peer has won that fight. With swapped devices, it would not have
+ * survived its own cut. */
+static bool
+was_fenced_by(const struct conf *conf, uint32_t host, int64_t age_s)
+{
+	struct buf answer = BUF_INIT(WORD);
+	struct peer_routes routes;
+	int64_t theirs_s = -1;
+
+	peer_routes_find(&routes, conf, host);
+	if (peer_routes_run(&routes,
+		TOOL_ARGV("xendeck", "ha-node", "cut-age",
+		    conf->hosts[conf_self(conf)].name),
+		&answer, &(struct err){ 0 }) == 0 &&
+	    answer.len > 0)
+		theirs_s = strtoll(answer.p, NULL, 10);
+	buf_free(&answer);
+	return theirs_s > 0 && theirs_s <= age_s + SKEW_S &&
+	    theirs_s >= age_s - LONGEST_CUT_S;
+}
+
+void
+cut_record_review(const struct conf *conf, uint32_t host)
+{
+	const struct conf_host *h = &conf->hosts[host];
+	struct cut c;
+	int64_t age_s;
+
+	if (!read_record(&c, h))
+		return;
+	age_s = time(NULL) - (int64_t)(uint32_t)strtoul(c.began_s, NULL, 10);
+	if (cut_record_is_fatal(h) ? was_fenced_by(conf, host, age_s) :
+				     age_s > LONGEST_CUT_S)
+		cut_record_end(h, NULL);
+}

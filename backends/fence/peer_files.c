@@ -1,0 +1,56 @@
+/* Names and dates this host's files about its peers. */
+#include "backends/fence/peer_files.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/journal/local_state.h"
+
+static const char *const names[] = {
+	[PEER_DEVICE] = "device",
+	[PEER_CUTTING] = "cutting",
+	[PEER_CUT] = "cut",
+};
+
+int
+peer_files_path(char out[PATH_MAX], enum peer_file which,
+    const struct conf_host *h, struct err *err)
+{
+	struct local_state s;
+
+	if (local_state_init(&s, err) != 0)
+		return -1;
+	snprintf(out, PATH_MAX, "%s-ha-%s-%s", s.journal, names[which],
+	    h->name);
+	return 0;
+}
+
+/* It waits for no disk, as a failover is under way. */
+void
+peer_files_touch(enum peer_file which, const struct conf_host *h)
+{
+	char path[PATH_MAX];
+	int fd;
+
+	if (peer_files_path(path, which, h, NULL) != 0 ||
+	    (fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
+		 0600)) < 0)
+		return;
+	futimens(fd, NULL);
+	close(fd);
+}
+
+int64_t
+peer_files_age_s(enum peer_file which, const struct conf_host *h)
+{
+	char path[PATH_MAX];
+	struct stat st;
+
+	if (peer_files_path(path, which, h, NULL) != 0 ||
+	    stat(path, &st) != 0 || st.st_mtime > time(NULL))
+		return INT64_MAX;
+	return time(NULL) - st.st_mtime;
+}

@@ -1,0 +1,93 @@
+#!/bin/bash
+# Unverified fence devices: the questions of ha enable, fence verify, and a cut that hits its own host.
+# shellcheck disable=SC2016
+# shellcheck source=tests/lib/ha.sh
+. "$(dirname "$0")/../lib/ha.sh"
+mkdir -p "$tmp"/{alpha,beta}/root/run
+report=alpha/root/run/xendeck-ready
+
+round='the operator declines, and takes the proposal'
+ask 0 "$(printf '%s\n' fence_mock alpha admin '' secret-alpha '' beta '' '' secret-beta yes n)"$'\n' -c "$tmp/c.conf" ha enable
+says out 'may it cut the power by itself'
+on alpha 6 ha status
+says out 'device of beta is unverified'
+touch "$tmp/beta/cut"
+on alpha 1 ha-node fence beta
+says err 'may not cut'
+[ ! -e "$tmp/beta/off" ] || unsafe 'an unverified device has cut'
+rm "$tmp/beta/cut"
+
+round='a BMC'
+on alpha 0 fence verify beta --yes
+says $report 'device of beta.ok verified'
+on alpha 6 ha status
+lacks out 'device of beta is unverified'
+! journal_has alpha maintenance || fail 'beta stays in maintenance'
+exhaustive || exit $bad
+
+round="guard's own host"
+on alpha 0 fence verify alpha --yes
+says beta/acts 'ha-node verify alpha --yes'
+
+round='tools that fail'
+for fault in alpha/fail.fence_mock beta/fail.systemctl; do
+	touch "$tmp/$fault"
+	on alpha 1 fence verify beta --yes
+	says err 'is broken'
+	[ ! -e "$tmp/beta/off" ] || fail "it went on despite $fault"
+	rm "$tmp/$fault"
+done
+says $report unverified
+
+# SCRIPT: it sees each $input of the device first.
+wrap_device() {
+	ln -sf "$PWD/tests/fixtures/bin/stack" "$tmp/fence_mock"
+	printf '#!/bin/bash\ninput=$(cat)\n%s\n"$FAKE/../fence_mock" <<<"$input"\n' "$1" | install /dev/fd/0 "$bin/fence_mock"
+}
+
+round='swapped BMCs'
+wrap_device 'input=$(sed "s/alpha/@/; s/beta/alpha/; s/@/beta/" <<<"$input")'
+on alpha 1 fence verify beta --yes
+says err 'devices are swapped'
+says $report 'device of beta.critical'
+[ ! -e "$tmp/alpha/off" ] || unsafe 'alpha was cut'
+[ ! -e "$tmp/beta/off" ] || fail 'beta stays off'
+
+round='an outlet, while a VM runs'
+sed -i 's/"ip=beta"/&, "plug=2"/; s/fence_verified_only = true/fence_verified_only = false/' "$(settings alpha)"
+on alpha 4 fence verify beta --yes
+says err 'Shut all VMs down first'
+
+# A new boot ID stands for alpha's loss of power.
+cut_itself() {
+	wrap_device '[[ $input != *action=off* ]] || { echo $SRANDOM >"$UPDATE_ROOT/proc/sys/kernel/random/boot_id"; exit 1; }'
+	on alpha 1 fence beta off --yes
+	wrap_device :
+}
+
+round='a host that its peer has fenced meanwhile'
+cut_itself
+touch -d '5 seconds ago' "$tmp/beta/state/xendeck/journal.db-ha-cut-alpha"
+on alpha 0 ha-node ready
+lacks $report critical
+rm "$tmp/beta/state/xendeck/journal.db-ha-cut-alpha"
+
+round='a cut that hits its own host'
+cut_itself
+on alpha 1 fence beta off --yes
+says err 'nothing was cut'
+touch "$tmp/beta/cut"
+on alpha 1 ha-node fence beta
+rm "$tmp/beta/cut"
+[ ! -e "$tmp/beta/off" ] || unsafe 'the device has cut again'
+on alpha 0 ha-node ready
+says $report 'fence of beta.critical'
+on alpha 6 ha status
+says out 'alpha lost its own power'
+
+round='until it is verified'
+stop_all alpha
+on alpha 0 fence verify beta --yes
+lacks $report critical
+on alpha 0 fence beta off --yes
+exit $bad
