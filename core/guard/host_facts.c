@@ -224,6 +224,8 @@ note_unfenceable(const struct guard *g, const struct host *h)
 	bool is_unfenceable = h->health != HOST_LIVE &&
 	    guard_has_device(g, h) &&
 	    (guard_is_distrusted(g, h) || fencing_obstacle(g->m, h) != NULL ||
+		(guard_device_says(g, h, PROBE_YES) &&
+		    !deviceowner_may_cut(g->m, h)) ||
 		guard_device_says(g, h, PROBE_CANNOT));
 
 	guard_keep(g, NOTICE_UNFENCEABLE, h->name, is_unfenceable ? "" : NULL);

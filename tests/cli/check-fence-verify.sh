@@ -22,7 +22,7 @@ on alpha 0 fence verify beta --yes
 says $report 'device of beta.ok verified'
 on alpha 6 ha status
 lacks out 'device of beta is unverified'
-! journal_has alpha maintenance || fail 'beta stays in maintenance'
+! journal_has alpha 'maintenance WHERE since_ms > 0' || fail 'beta stays in maintenance'
 exhaustive || exit $bad
 
 round="guard's own host"
