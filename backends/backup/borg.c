@@ -204,6 +204,8 @@ fault_of(const char *id, const char *message)
 	    strcmp(id, "NoManifestError") == 0 ||
 	    strstr(id, "CheckNeeded") != NULL ||
 	    strstr(id, "ObjectNotFound") != NULL ||
+	    /* borg 1.4.0 prints only this for the next two. */
+	    strstr(message, ": backup error") != NULL ||
 	    strstr(message, "has damaged (all-zero) chunks") != NULL ||
 	    strstr(message, "Size inconsistency detected") != NULL)
 		return BORG_DAMAGED;
