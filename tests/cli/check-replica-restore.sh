@@ -19,7 +19,7 @@ for round in 'snapshot rollback db one' 'backup restore db'; do
 	says out 'xendeck replicate db'
 
 	"$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/guard.log" 2>&1 &
-	until_true 120 grep -q 'replicate db.*done' "$tmp/guard.log" || fail "no round follows: $(cat "$tmp/guard.log")"
+	until_true 120 grep -qE 'Replicated db|to the replica of db' "$tmp/guard.log" || fail "no round follows: $(cat "$tmp/guard.log")"
 	kill $!
 	wait $!
 	same "$tmp/was/good/root" /dev/beta/replica.db..root
