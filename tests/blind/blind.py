@@ -27,11 +27,14 @@ REPORTS = ["status", "health", "protection", "doctor", "outlook", "alarms", "lis
 PLACES = ("beta", "here")  # where programs fail; alpha stays healthy
 LIFELINES = ("here ssh", "beta sh", "beta xl list")  # without these, no healthy answer has a good reason
 LIMIT_S = 300  # the longest wait is 200 s, for the storage listing
-STARTING = threading.Semaphore(2)  # overload would add time-outs, which pass for admissions
+HOST_LIMIT_S = 11  # the hosts' own limits pass in real time
+# Overload would add time-outs, which pass for admissions. So only runs that are stuck may be many.
+WORKING = threading.Semaphore(2)
+OVERLOAD = re.compile(r"(unreachable|from|yet): alpha|on alpha gave no answer|alpha (has not sent|is not connected)")
 ADMISSION = re.compile(
     r"unknown|cannot|could not|not listed|not available|no (current )?(report|listing|answer)|unreachable"
     r"|does not (report|answer)|has not (reported|answered|sent)|not checked|is known to|fail(s|ed)|error|denied"
-    r"|did not answer|incomplete|not connected|still waiting|timed out", re.I)
+    r"|did not answer|incomplete|not connected|did not finish|still waiting|timed out", re.I)
 VOLATILE = re.compile(r"\b\d+(\.\d+)? ?(ms|s|m|min|h|%|[KMGT](iB)?)(?![a-z])\d*s?|\d\d:\d\d(:\d\d)?|just now")
 # Without these capabilities, a closed folder is closed to root too.
 AS_OWNER = [shutil.which("setpriv"), *(f"--{s}=-dac_override,-dac_read_search" for s in ("inh-caps", "bounding-set"))]
@@ -63,6 +66,7 @@ def prepare(case: Case) -> Path:
     folder = Path(tempfile.mkdtemp(dir=SCRATCH, prefix="run"))
     shutil.copytree(SCRATCH / "state", folder / "state")
     (folder / "used").touch()
+    (folder / "skip").touch()
     (folder / "fault").write_text(f"{case.how} {case.what}\n")
     root = SCRATCH / "beta/root"
     (folder / "alpha.root").symlink_to(SCRATCH / "alpha/root")
@@ -82,17 +86,24 @@ def prepare(case: Case) -> Path:
     return folder
 
 
-def run(case: Case) -> Answer:
+def run_once(case: Case) -> Answer:
     folder = prepare(case)
     env = dict(os.environ, BLIND=str(folder), XDG_STATE_HOME=str(folder / "state"),
                PATH=f"{folder}/here:{os.environ['PATH']}")
+    if case.how in ("fail", "hang") and (SCRATCH / "skip.so").exists():
+        env.update(LD_PRELOAD=str(SCRATCH / "skip.so"), BLIND_SKIP=str(folder / "skip"),
+                   ASAN_OPTIONS=env.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0")
     argv = [*AS_OWNER, XENDECK, "-c", SCRATCH / "c.conf", *case.command.split()]
     with open(folder / "fault") as hold, open(folder / "out", "w") as out:
         fcntl.flock(hold, fcntl.LOCK_EX)  # a hung program waits for this lock
-        with STARTING:
+        with WORKING:
             process = subprocess.Popen(argv, env=env, stdout=out, stderr=out)
-            await_end(process, 3)
-        code = await_end(process, LIMIT_S)
+            await_end(process, LIMIT_S, lambda: (folder / "struck").exists())
+            await_end(process, 1)
+        code = await_end(process, HOST_LIMIT_S)
+        for skipped in range(0, LIMIT_S * 5 // 6, 5):
+            os.truncate(folder / "skip", skipped)
+            code = await_end(process, 1)
         process.kill()
         process.wait()
     shutil.rmtree(folder / "state", ignore_errors=True)
@@ -100,18 +111,26 @@ def run(case: Case) -> Answer:
     return Answer(code, lines_of(text), frozenset((folder / "used").read_text().splitlines()))
 
 
-def await_end(process: subprocess.Popen, seconds: int) -> int | None:
-    """As Popen.wait, which would wake twenty times a second."""
+def run(case: Case) -> Answer:
+    """A run in which the healthy host was too slow proves little, and is repeated once."""
+    answer = run_once(case)
+    if case.what.startswith("beta") and any(map(OVERLOAD.search, answer.lines)):
+        return run_once(case)
+    return answer
+
+
+def await_end(process: subprocess.Popen, seconds: int, is_stuck=lambda: False) -> int | None:
+    """Its exit code; None if it is stuck, or runs for longer."""
     end = time.monotonic() + seconds
-    while process.poll() is None and time.monotonic() < end:
-        time.sleep(min(seconds / 30, 1))
+    while process.poll() is None and time.monotonic() < end and not is_stuck():
+        time.sleep(0.2)
     return process.poll()
 
 
 def run_all(cases: list[Case]):
     """Yields each case with its answer. A closed folder is closed for every run, so the folders take turns."""
     closed = [case for case in cases if case.how == "close"]
-    with concurrent.futures.ThreadPoolExecutor(64) as pool:
+    with concurrent.futures.ThreadPoolExecutor(12) as pool:
         for folder in sorted({case.what for case in closed}):
             some, mode = [case for case in closed if case.what == folder], os.stat(folder).st_mode
             os.chmod(folder, 0)

@@ -5,6 +5,7 @@
 #
 # A function story_NAME sets the VM web up on alpha, and sets `command`. With `returns`, no single
 # fault may leave web off. STORIES names some of the stories, and CALLS some numbers of calls.
+# STORIES_AT_ONCE is how many run side by side.
 
 trip=$tmp/trip returns='' linked=yes patience=400
 mkdir -p "$trip/tools"
@@ -113,6 +114,6 @@ tell_all() {
 		return
 	fi
 	# shellcheck disable=SC2086 # a list
-	printf '%s\n' $stories | xargs -P 3 -I STORY env CHECK_ISOLATED= PATH="$outer_path" STORIES=STORY "$check" ||
+	printf '%s\n' $stories | xargs -P "${STORIES_AT_ONCE:-3}" -I STORY env CHECK_ISOLATED= PATH="$outer_path" STORIES=STORY "$check" ||
 	    fail 'see above'
 }
