@@ -15,6 +15,10 @@
 
 enum { AT_ONCE = 32, UNDO_MAX = 4096 };
 
+/* A host that hangs must be given up before the whole listing is, or the other
+ * hosts' answers would be lost too. */
+enum { SILENCE_MS = 90000 };
+
 struct question {
 	const char *host, *places;
 	struct tool tool;
@@ -48,6 +52,7 @@ ask(struct question *q, struct taskrun *t)
 
 	q->rc = hostcall_begin(&q->tool, t, q->host, TOOL_ARGV("list"),
 	    SPAWN_PIPES, &q->err);
+	q->tool.stall_ms = SILENCE_MS;
 	if (q->rc == 0)
 		q->rc = tool_write(&q->tool, input, strlen(input), &q->err);
 	spawn_close_fd(&q->tool.child.in);

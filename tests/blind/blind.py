@@ -26,7 +26,7 @@ XENDECK, SCRATCH, ROOTS = sys.argv[1], Path(sys.argv[2]), sys.argv[3:]
 REPORTS = ["status", "health", "protection", "doctor", "outlook", "alarms", "list", "rules"]
 PLACES = ("beta", "here")  # where programs fail; alpha stays healthy
 LIFELINES = ("here ssh", "beta sh", "beta xl list")  # without these, no healthy answer has a good reason
-LIMIT_S = 300  # the longest wait is 200 s, for the storage listing
+LIMIT_S = 420  # doctor waits 40 s for a report, and up to 320 s for the storage listing
 HOST_LIMIT_S = 11  # the hosts' own limits pass in real time
 # Overload would add time-outs, which pass for admissions. So only runs that are stuck may be many.
 WORKING = threading.Semaphore(2)
@@ -101,7 +101,7 @@ def run_once(case: Case) -> Answer:
             await_end(process, LIMIT_S, lambda: (folder / "struck").exists())
             await_end(process, 1)
         code = await_end(process, HOST_LIMIT_S)
-        for skipped in range(0, LIMIT_S * 5 // 6, 5):
+        for skipped in range(8, LIMIT_S * 8 // 9, 8):
             os.truncate(folder / "skip", skipped)
             code = await_end(process, 1)
         process.kill()
