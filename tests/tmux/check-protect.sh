@@ -2,7 +2,7 @@
 # A VM becomes protected by keys alone, and a console follows its file.
 # shellcheck source=tests/tmux/lib.sh
 . "$(dirname "$0")/lib.sh"
-DEADLINE=90
+DEADLINE=150 # guard plans backups once a minute, and skips a VM that is in a job
 export HOME=$work EDITOR=/bin/false XENDECK_SIM_QUIET=1
 unset XENDECK_DEMO_GUARD # it makes the first copies
 
