@@ -97,10 +97,10 @@ put_masked(struct buf *out, const char *text, const char *colon)
 	char site[WEBURL_SITE], *url = x_strndup(start, n);
 
 	host = skip_password(url, is_libpq || has_odd_port(url) ? "" : "/?#");
-	if (host == NULL && is_web)
-		host = url;
 	buf_add(out, text, (size_t)(start - text));
-	if (host != NULL && n > 0) {
+	if ((host != NULL || is_web) && n > 0) {
+		if (host == NULL)
+			host = url;
 		url[(size_t)(host - url) + strcspn(host, "/")] = '\0';
 		buf_printf(out, "%s/...", weburl_site(site, host));
 	} else {
