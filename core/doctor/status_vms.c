@@ -5,9 +5,11 @@
 #include "core/commands/unfinished.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/crash.h"
+#include "core/model/defdiff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/wanted.h"
+#include "core/pools/vmdisk.h"
 #include "core/protect/verdict.h"
 #include "core/restore/sheet.h"
 
@@ -47,6 +49,42 @@ crash_detail(struct status *s, const struct vm *vm)
 	return arena_strdup(&s->mem, text);
 }
 
+/* Guard records a domain that has never run as lost. */
+static bool
+is_left_paused(const struct model *m, const struct vm *vm)
+{
+	struct wanted w;
+
+	return wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED) ||
+	    (wanted_find(&w, m, vm) && w.state == WANTED_LOST);
+}
+
+/* Whether a job that has left it off has also removed one of its disks, as a
+ * restore with --overwrite does. */
+static bool
+has_lost_disk(const struct model *m, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, vm->def_host);
+	char path[DISK_PATH_MAX];
+
+	if (d == NULL || !wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED) ||
+	    !inventory_of(m)->known || inventory_check_whole(m, NULL) != 0)
+		return false;
+	for (size_t i = 0; i < d->ndisks; i++) {
+		bool is_missing = vmdisk_is_own(&d->disks[i]) &&
+		    vmdisk_path(path, &d->disks[i], NULL) == 0 &&
+		    pool_has_directory(m, vm->def_host, path);
+
+		FOR_EACH_HOST (h, m)
+			if (is_missing && h->cluster == vm->cluster)
+				is_missing = vmdisk_volume(m, h->id,
+						 &d->disks[i], NULL) == NULL;
+		if (is_missing)
+			return true;
+	}
+	return false;
+}
+
 static void
 count_vm(struct status *s, struct census *c, const struct vm *vm)
 {
@@ -59,14 +97,15 @@ count_vm(struct status *s, struct census *c, const struct vm *vm)
 	if (g.remedy.id == REMEDY_START &&
 	    unfinished_check_vm(s->m, vm->cluster, vm->name, NULL) != 0)
 		g.remedy = STATUS_REMEDY(REPAIR_VOLUMES);
+	if (g.remedy.id == REMEDY_START && has_lost_disk(s->m, vm))
+		g.remedy.id = REMEDY_RESTORE;
 	if (vm->conflict == CONFLICT_UUID)
 		status_join(&c->twice, vm->name, STATUS_REMEDY(SHOW_ALARMS));
 	else if (g.kind != GAP_NONE)
 		status_join(&c->gaps[g.kind], vm->name, g.remedy);
 	else if (vm->state == VM_PAUSED)
-		status_join(wanted_is_stopped_as(s->m, vm, NOTICE_INTERRUPTED) ?
-			&c->unreleased :
-			&c->paused,
+		status_join(is_left_paused(s->m, vm) ? &c->unreleased :
+						       &c->paused,
 		    vm->name, (struct remedy){ REMEDY_UNPAUSE, .vm = vm });
 	else if (mirror_of(&mirror, s->m, vm) == MIRROR_FROZEN)
 		status_join(&c->frozen, vm->name, STATUS_REMEDY(SHOW_ALARMS));
