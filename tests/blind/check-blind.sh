@@ -1,6 +1,7 @@
 #!/bin/bash
 # No "ok" without evidence: see blind.py. The cluster has one of everything that the
 # reports show, so that a failure which passes for "none" changes their answer.
+# long
 # shellcheck source=tests/lib/nas.sh
 . "$(dirname "$0")/../lib/nas.sh"
 need setpriv

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The stories of the return test, tests/lib/return.sh, on a pair with HA.
 # tier: all
+# long
 check=$(realpath "$0") outer_path=$PATH
 # shellcheck source=tests/lib/mirror.sh
 . "$(dirname "$0")/../lib/mirror.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The stories of the return test, tests/lib/return.sh, on hosts without HA.
+# long
 check=$(realpath "$0") outer_path=$PATH
 # shellcheck source=tests/lib/old.sh
 . "$(dirname "$0")/../lib/old.sh"

@@ -74,7 +74,7 @@ ask() { # CODE ANSWER ARGS..., without blanks in them
 	local code=$1 answer=$2 got
 	shift 2
 	name="$* ($answer)"
-	printf '%s\n' "$answer" | timeout 120 script -qec \
+	printf '%s\n' "$answer" | timeout "${patience:-120}" script -qec \
 	    "$build/xendeck $*" /dev/null > "$tmp/out" 2> "$tmp/err"
 	got=$?
 	[ $got = "$code" ] || fail "exit code $got, not $code"
