@@ -261,8 +261,11 @@ list_session(struct session *s, const struct verb_call *call)
 	}
 	/* Metrics, or the VMs that are not running, may be missing. */
 	for (uint32_t i = 0; s->reel == NULL && i < s->conf.nhosts; i++)
-		if (model_host(s->model, i)->health == HOST_LIVE)
-			waiting_complain(s, i);
+		if (model_host(s->model, i)->health == HOST_LIVE &&
+		    !waiting_complain(s, i) && !a.hosts &&
+		    !session_has_heard(s, i, NEED_DEFS))
+			fprintf(stderr, "xendeck: %s has not sent its guest files, so "
+			    "its stopped VMs are not listed\n", s->conf.hosts[i].name);
 	missing = session_complain(s);
 	if ((rc == ERR_NONE || !a.json) && missing != 0)
 		rc = ERR_UNREACHABLE;
