@@ -266,6 +266,11 @@ dev_read(struct dev *d, struct obs_dom *o, struct arena *a, bool again)
 		    "/console/vnc-port", o->domid);
 		o->vnc_port = (int32_t)number(v, UINT16_MAX);
 	}
+	if (o->type == VM_TYPE_HVM) {
+		get(d, v, sizeof v, "/local/domain/%" PRIu32
+		    "/control/feature-reboot", o->domid);
+		o->pv_reboot = strcmp(v, "1") == 0;
+	}
 	read_nics(d, o, a);
 	read_disks(d, o, a);
 }

@@ -259,6 +259,8 @@ facts_next(struct facts *f, struct mono now)
 				continue;
 			w.kind = order[k];
 			w.uuids[w.n] = e->uuid;
+			w.hvm[w.n] = e->type == VM_TYPE_HVM ||
+			    e->d.type == VM_TYPE_HVM;
 			w.may_serve = e->may_serve;
 			w.doms[w.n++] = e->domid;
 		}
@@ -347,6 +349,7 @@ configure(struct entry *e, const struct obs_dom *d)
 	e->d = obs_dom_dup(&e->mem, d);
 	e->d.start_s = old.start_s;
 	e->d.vnc_port = old.vnc_port;
+	e->d.pv_reboot = old.pv_reboot;
 	e->d.stubdom_of = old.stubdom_of;
 	e->configured = e->has_disks = true;
 	e->disks_due = MONO_NEVER;
@@ -424,6 +427,9 @@ take(struct facts *f, const struct facts_want *w, const struct xs_fact *x)
 		break;
 	case XS_TARGET:
 		e->d.stubdom_of = (int32_t)x->number;
+		break;
+	case XS_PV_REBOOT:
+		e->d.pv_reboot = (int32_t)x->number;
 		break;
 	case XS_IP:
 		add_ip(e, x);
@@ -525,6 +531,7 @@ facts_fill(const struct facts *f, struct obs_dom *d, struct arena *a)
 	d->maxmem_kb = e->d.maxmem_kb;
 	d->start_s = e->d.start_s;
 	d->vnc_port = e->d.vnc_port;
+	d->pv_reboot = e->d.pv_reboot;
 	d->stubdom_of = e->d.stubdom_of;
 	d->disks = e->d.disks;
 	d->ndisks = e->d.ndisks;

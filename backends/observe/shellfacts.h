@@ -33,6 +33,7 @@ struct facts_want {
 	uint32_t doms[FACTS_AT_ONCE];
 	size_t n;
 	struct uuid uuids[FACTS_AT_ONCE];
+	bool hvm[FACTS_AT_ONCE];
 	/* They may be stub or xenstore domains. Those lack some of a guest's paths,
 	 * so they are asked about separately. */
 	bool may_serve;

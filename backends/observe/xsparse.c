@@ -187,6 +187,8 @@ classify(struct text path, struct xs_fact *f)
 		return XS_VNC_PORT;
 	if (is(&path, "target"))
 		return XS_TARGET;
+	if (is(&path, "control/feature-reboot"))
+		return XS_PV_REBOOT;
 	return take(&path, "attr/") && ip_path(path, f) ? XS_IP : XS_OTHER;
 }
 
@@ -213,6 +215,9 @@ value(struct xs_fact *f, const char *s, size_t n)
 	case XS_TARGET:
 		return scan_number(s, n, &f->number) &&
 		    f->number <= INT32_MAX;
+	case XS_PV_REBOOT:
+		f->number = n == 1 && *s == '1';
+		return true;
 	case XS_OTHER:
 		break;
 	}

@@ -17,6 +17,7 @@ enum xs_kind {
 	XS_START_TIME, /* /vm/UUID/start_time: number, s since 1970 */
 	XS_VNC_PORT,   /* /local/domain/N/console/vnc-port: number */
 	XS_TARGET,     /* /local/domain/N/target: number, domid served */
+	XS_PV_REBOOT,  /* /local/domain/N/control/feature-reboot: 0 or 1 */
 	XS_IP,         /* .../attr/vif/DEV/ipv4/0 and its kin: text */
 };
 

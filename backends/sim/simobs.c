@@ -111,6 +111,8 @@ put_dom(const struct simworld *w, const struct simdom *d, struct obs_dom *o,
 	o->type = (enum vm_type)w->vms[d->vm].conf->type;
 	o->uuid = d->uuid;
 	o->vnc_port = d->vnc_port;
+	if (o->type == VM_TYPE_HVM)
+		o->pv_reboot = simdom_has_drivers(w, d);
 	o->net_rx = traffic(d, SIMLOAD_RX, o->cpu_ns, run_ms);
 	o->net_tx = traffic(d, SIMLOAD_TX, o->cpu_ns, run_ms);
 	o->disk_rd = traffic(d, SIMLOAD_READ, o->cpu_ns, run_ms);

@@ -12,6 +12,7 @@
 #include "core/actions/defplan.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
+#include "core/commands/command.h"
 #include "core/xen/xlcfg.h"
 
 enum { CHECK_MS = 400, WRITE_MS = 80 };
@@ -160,6 +161,7 @@ hard(struct simworld *w, struct simproc *p)
 	}
 	if (p->phase > atoi(p->args[5])) {
 		simdom_remove(w, p->host, d);
+		simproc_print(p, COMMAND_KILLED "\n");
 		simproc_end(p, 0);
 		return;
 	}
@@ -168,6 +170,22 @@ hard(struct simworld *w, struct simproc *p)
 		simdom_stop(w, p->host, d, false);
 	simproc_wait(w, p, p->phase + 1, deaf ? HARD_DEAF_MS :
 	    HARD_SECOND_MS);
+}
+
+/* Without a time limit, it becomes plain xl, which ignores further words. */
+static bool
+begin_shutdown(struct simworld *w, struct simproc *p)
+{
+	if (strcmp(p->args[5], "0") != 0) {
+		p->step = hard;
+		simproc_wait(w, p, 0, WRITE_MS);
+		return false;
+	}
+	p->args++;
+	x_replace(&p->args[0], "xl");
+	x_replace(&p->args[1], "shutdown");
+	x_replace(&p->args[2], "-F");
+	return true;
 }
 
 /* --- DRBD before a start -------------------------------------------------------- */
@@ -210,14 +228,13 @@ simsh_begin(struct simworld *w, struct simproc *p)
 		x_replace(&p->args[1], "sched-credit2");
 		return true;
 	}
+	if (strcmp(p->args[3], "xendeck-shutdown") == 0 && p->args[5] != NULL)
+		return begin_shutdown(w, p);
 	if (has(p, "exec \"$@\""))
 		return become(w, p);
 	if (has(p, " -N create -q \"$f\"")) {
 		p->step = check;
 		simproc_wait(w, p, 0, CHECK_MS);
-	} else if (has(p, "xl destroy \"$d\"") && p->args[5] != NULL) {
-		p->step = hard;
-		simproc_wait(w, p, 0, WRITE_MS);
 	} else if (has(p, "mv -f -- \"$t\" \"$f\"")) {
 		p->step = write_def;
 		simproc_wait(w, p, 0, WRITE_MS);

@@ -169,7 +169,7 @@ stop_ask(struct simworld *w, struct simproc *p, bool reboot)
 	if (!simdom_has_drivers(w, d) && (p->told & STOP_FALLBACK) == 0) {
 		simproc_fail(p, 1, "PV control interface not available: "
 		    "external graceful %s not possible.\n"
-		    "Use \"xl trigger <dom> %s\" or \"xl destroy <dom>\".\n"
+		    "Use \"-F\" to fallback to ACPI %s event.\n"
 		    "%s failed (rc=-10)\n", reboot ? "reboot" : "shutdown",
 		    reboot ? "reset" : "power",
 		    reboot ? "reboot" : "shutdown");
@@ -179,6 +179,12 @@ stop_ask(struct simworld *w, struct simproc *p, bool reboot)
 		simproc_print(p, "PV control interface not available: sending "
 		    "ACPI %s button event.\n", reboot ? "reset" : "power");
 		p->told |= STOP_ACPI;
+	}
+	if ((p->told & STOP_ACPI) != 0 && reboot) {
+		simproc_fail(p, 1, "libxl: error: libxl_domain.c: "
+		    "libxl_send_trigger: Domain %u:Send trigger 'reset' failed: "
+		    "Function not implemented\nreboot failed (rc=-3)\n", p->domid);
+		return;
 	}
 	if ((p->told & STOP_ACPI) == 0 &&
 	    !simdom_listens(w, d))

@@ -269,7 +269,8 @@ sched_credit2(struct simworld *w, struct simproc *p)
 
 /* --- trigger, sysrq ---------------------------------------------------------- */
 
-/* Only a machine with firmware has buttons. xl tells, and ends well. */
+/* Only a machine with firmware has buttons, and on x86 none of them resets it. xl
+ * tells, and ends well. */
 static void
 trigger(struct simworld *w, struct simproc *p)
 {
@@ -287,13 +288,11 @@ trigger(struct simworld *w, struct simproc *p)
 		simproc_fail(p, 1, "Invalid trigger \"%s\"\n", p->args[0]);
 		return;
 	}
-	if (w->vms[d->vm].conf->type != VM_TYPE_HVM)
+	if (w->vms[d->vm].conf->type != VM_TYPE_HVM ||
+	    strcmp(p->args[0], "reset") == 0 || strcmp(p->args[0], "init") == 0)
 		simproc_print(p, "libxl: error: libxl_domain.c: "
 		    "libxl_send_trigger: Domain %u:Send trigger '%s' failed: "
 		    "Function not implemented\n", p->domid, p->args[0]);
-	else if (simdom_runs(d) && simop_of_dom(w, p->host, p->domid) ==
-	    SIM_NONE && strcmp(p->args[0], "reset") == 0)
-		simdom_reset(w, p->host, d);
 	else if (simdom_listens(w, d) && !w->vms[d->vm].stubborn &&
 	    simop_of_dom(w, p->host, p->domid) == SIM_NONE &&
 	    strcmp(p->args[0], "power") == 0)

@@ -124,6 +124,7 @@ const struct wire_field wire_dom_fields[] = {
 	I64(struct obs_dom, start_s),
 	I32(struct obs_dom, vnc_port),
 	I32(struct obs_dom, stubdom_of),
+	I32(struct obs_dom, pv_reboot),
 	STR(struct obs_dom, vcpu_s, OBS_TEXT_MAX),
 	END
 };

@@ -366,7 +366,7 @@ fill(struct request *r, const struct action *a, const struct vm *vm,
 	r->arg = x_strdup(a->arg);
 	r->arg2 = x_strdup(a->arg2);
 	r->flags |= action_oath(a);
-	if ((r->op == REQ_SHUTDOWN || r->op == REQ_REBOOT) &&
+	if (r->op == REQ_SHUTDOWN &&
 	    c->type != VM_TYPE_PV && c->type != VM_TYPE_PVH)
 		r->flags |= REQUEST_FALLBACK;
 	if (r->op == REQ_SHUTDOWN && a->hard) {
@@ -507,7 +507,7 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 		return migrate_plan(p, a, m, err);
 	if (a->kind == ACTION_RENAME)
 		return plan_rename(p, a, vm, m, err);
-	if (a->kind == ACTION_REBOOT && a->cold) {
+	if (action_reboots_cold(a, m, NULL)) {
 		const struct vm_copy *c = NULL;
 
 		if (find_copy(&c, a, vm, m, err) != 0)

@@ -1,5 +1,6 @@
 /* reboot --cold: a stop and a start, which reads the definition. The VM must
- * not stop for a start that is known to fail. */
+ * not stop for a start that is known to fail. A guest without PV drivers has no
+ * other reboot, as Xen has no reset button on x86 (XEN_DOMCTL_sendtrigger). */
 #include "core/actions/action_priv.h"
 #include "core/actions/comeback.h"
 #include "core/actions/downtime.h"
@@ -41,4 +42,33 @@ action_plan_cold_reboot(struct plan *p, const struct vm *vm,
 	p->title = x_asprintf("stop and start %s on %s", vm->name,
 	    model_host(m, c->host)->name);
 	return 0;
+}
+
+bool
+action_reboot_lacks_drivers(const struct action *a, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+
+	return a->kind == ACTION_REBOOT && !a->cold && vm != NULL &&
+	    vm->ncopies == 1 && vm_main(vm)->type == VM_TYPE_HVM &&
+	    !vm_main(vm)->pv_reboot;
+}
+
+/* Old drivers do not announce themselves. So a guest that could not be started
+ * again is asked with `xl reboot`, which fails harmlessly if it has none. */
+bool
+action_reboots_cold(const struct action *a, const struct model *m,
+    struct err *err)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+	struct err ignored;
+	struct plan trial;
+	int rc;
+
+	if (!action_reboot_lacks_drivers(a, m))
+		return a->kind == ACTION_REBOOT && a->cold;
+	plan_init(&trial);
+	rc = action_plan_cold_reboot(&trial, vm, vm_main(vm), m, err != NULL ? err : &ignored);
+	plan_free(&trial);
+	return rc == 0;
 }

@@ -219,6 +219,21 @@ warn_of_fork(char *out, size_t size, const struct action *a, const struct vm *vm
 	return true;
 }
 
+static void
+warn_of_drivers(char *out, size_t size, const struct action *a,
+    const struct vm *vm, const struct model *m)
+{
+	struct err why = { 0 };
+
+	if (action_reboots_cold(a, m, &why))
+		snprintf(out, size, "%s reports no PV drivers, so it is shut down "
+		    "cleanly and started from its definition.", vm->name);
+	else
+		snprintf(out, size, "%.60s reports no PV drivers, so this will "
+		    "probably fail. A shutdown and start is not possible: %.230s.",
+		    vm->name, why.msg);
+}
+
 bool
 action_warning(char *out, size_t size, const struct action *a,
     const struct model *m)
@@ -235,6 +250,10 @@ action_warning(char *out, size_t size, const struct action *a,
 	    a->value < vm_main(vm)->mem_kb / 2) {
 		snprintf(out, size, "%s loses more than half of its memory, and may "
 		    "kill processes.", vm->name);
+		return true;
+	}
+	if (action_reboot_lacks_drivers(a, m)) {
+		warn_of_drivers(out, size, a, vm, m);
 		return true;
 	}
 	if (a->kind == ACTION_REBOOT && !a->cold && vm->ncopies > 0 &&
@@ -269,7 +288,8 @@ action_warnings(struct buf *out, const struct action *a, const struct model *m)
 
 	if (action_warning(text, sizeof text, a, m))
 		buf_printf(out, "%s\n", text);
-	if (a->kind == ACTION_REBOOT && !a->cold && vm != NULL)
+	if (a->kind == ACTION_REBOOT && vm != NULL &&
+	    !action_reboots_cold(a, m, NULL))
 		warn_of_pending(out, vm, m);
 	if (a->kind != ACTION_RENAME || vm == NULL || a->arg == NULL)
 		return;

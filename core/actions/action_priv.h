@@ -44,6 +44,12 @@ void action_rename_warn(struct buf *out, const struct vm *vm, const char *name,
 void action_rules_changed(struct buf *out, const struct conf *conf,
     uint32_t cluster, const char *from, const char *to);
 
+/* Whether it is the plain reboot of a guest that reports no PV drivers. */
+bool action_reboot_lacks_drivers(const struct action *a, const struct model *m);
+/* Whether it is a reboot by a shutdown and a start. If a guest without drivers
+ * cannot have that, err says why. */
+bool action_reboots_cold(const struct action *a, const struct model *m,
+    struct err *err);
 int action_plan_cold_reboot(struct plan *p, const struct vm *vm,
     const struct vm_copy *c, const struct model *m, struct err *err);
 int action_plan_start(struct plan *p, const struct action *a,

@@ -28,6 +28,9 @@ int command_build(struct command *c, const struct conf *conf,
     const struct request *r, struct err *err);
 void command_free(struct command *c);
 
+/* What a shutdown's command prints last, if the guest had to be destroyed. */
+#define COMMAND_KILLED "xendeck-killed"
+
 /* As a shell would take it: "xl shutdown -F 12". For people, and to be pasted
  * on that host; what runs elsewhere follows behind a comment. */
 int command_text(struct buf *out, const struct command *c);

@@ -19,21 +19,6 @@ static const char keep_script[] =
 	"[ ! -e \"$1\" ] || { echo \"$1 is there already\" >&2; exit 1; }; "
 	"p=$1; shift; exec \"$@\" \"$p\"";
 
-/* $1 the domain, $2 how many seconds it has after it was told; the rest what is
- * put in front of xl. The number is nobody else's for months. */
-static const char hard_script[] =
-	"d=$1 n=$2; shift 2\n"
-	"S=$*\n"
-	"x=$(command -v xl) || x=xl\n" /* sudo's PATH may lack /usr/local */
-	"xl() { command $S \"$x\" \"$@\"; }\n"
-	"xl shutdown -F \"$d\"\n"
-	"while xl list \"$d\" >/dev/null 2>&1; do\n"
-	"	[ \"$n\" -gt 0 ] || { xl destroy \"$d\"; exit; }\n"
-	"	n=$((n - 1))\n"
-	"	sleep 1\n"
-	"done\n"
-	"exit 0\n";
-
 /* Without a domain there. */
 int
 command_start(struct argv *w)
@@ -72,9 +57,6 @@ command_plain(struct argv *w)
 	};
 
 	argv_add_xl(w, names[w->r->op]);
-	if ((w->r->op == REQ_SHUTDOWN || w->r->op == REQ_REBOOT) &&
-	    (w->r->flags & REQUEST_FALLBACK) != 0)
-		argv_add(w, "-F");
 	argv_add_domid(w);
 	return 0;
 }
@@ -90,17 +72,24 @@ command_release(struct argv *w)
 
 enum { HARD_MAX_S = 3600 };
 
+extern const char shutdown_sh[];
+
 int
 command_shutdown(struct argv *w)
 {
-	if ((w->r->flags & REQUEST_HARD) == 0)
+	int64_t seconds = 0;
+
+	if ((w->r->flags & (REQUEST_HARD | REQUEST_FALLBACK)) == 0)
 		return command_plain(w);
-	if (argv_check_range(w, "seconds", w->r->value, 1, HARD_MAX_S) != 0)
-		return -1;
-	w->c->limit_ms += w->r->value * COMMAND_S + COMMAND_MIN;
-	argv_add_script(w, hard_script);
+	if ((w->r->flags & REQUEST_HARD) != 0) {
+		seconds = w->r->value;
+		if (argv_check_range(w, "seconds", seconds, 1, HARD_MAX_S) != 0)
+			return -1;
+		w->c->limit_ms += seconds * COMMAND_S + COMMAND_MIN;
+	}
+	argv_add_script_as(w, shutdown_sh, "xendeck-shutdown");
 	argv_add_domid(w);
-	argv_add_number(w, w->r->value, "");
+	argv_add_number(w, seconds, "");
 	argv_add_sudo(w);
 	return 0;
 }

@@ -29,6 +29,14 @@ limit_pacemaker() {
 	systemctl daemon-reload
 }
 
+# A guest without PV drivers can miss the power button. "cancel" stops the timer.
+shut_down() { # DOMID
+	while timeout 70 xl shutdown -F "$1" 2>&1 | grep 'ACPI power button'; do
+		sleep 20
+		systemctl -q is-active 'xendeck-deadline-*.timer' || return 0
+	done
+}
+
 case $op in
 timer)
 	limit_pacemaker || echo "cannot limit Pacemaker's shutdown" >&2
@@ -37,7 +45,7 @@ timer)
 guests)
 	# xl waits a minute for a guest that does not answer. The caller sees which ones stop.
 	for domid in ${2:-}; do timeout 10 xl unpause "$domid" || :; done
-	for domid in ${1:-}; do timeout 70 xl shutdown -F "$domid" </dev/null >/dev/null 2>&1 & done
+	for domid in ${1:-}; do shut_down "$domid" </dev/null >/dev/null 2>&1 & done
 	sleep 1
 	;;
 off)

@@ -191,6 +191,9 @@ case $op in diff) show_diff ;; apply) ;; *) preview ;; esac
 check_harmless
 [ "$op" != diff ] || exit 0
 [ -z "$node" ] || check_arrives
+killed=${HEALTH_ROOT:-}/run/xendeck-killed.$subject # see xenvm.sh
+[ "$op" != stop ] || rm -f "$killed"
 push
 echo "Pacemaker: $(summary)"
+[ "$op" != stop ] || [ ! -e "$killed" ] || echo xendeck-killed
 [ -z "$node" ] || unpin

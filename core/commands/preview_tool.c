@@ -85,8 +85,10 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 	} else if (r->op == REQ_SHUTDOWN) {
 		buf_puts(out, "xl shutdown -F");
 		put_domid(out, r);
-		buf_puts(out, "; xl destroy");
-		put_domid(out, r);
+		if ((r->flags & REQUEST_HARD) != 0) {
+			buf_puts(out, "; xl destroy");
+			put_domid(out, r);
+		}
 	} else if (r->op == REQ_SCHED) {
 		buf_puts(out, "xl sched-...");
 		put_words(out, args);

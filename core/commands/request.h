@@ -20,7 +20,7 @@ enum request_op {
 	REQ_RESTORE,     /* arg: the saved state's path there; value, PAUSED */
 	/* Of the VM's domain there. */
 	REQ_SHUTDOWN,    /* FALLBACK, HARD; value: seconds until then */
-	REQ_REBOOT,      /* FALLBACK */
+	REQ_REBOOT,
 	REQ_DESTROY,     /* arg: NAME--incoming or NAME--migratedaway, and it
 	                  * must be that still; NULL: whatever it is */
 	REQ_PAUSE,

@@ -59,15 +59,29 @@ monitor() {
 	case $state in ???---) ;; *) fail "$name has crashed, or is half migrated" ;; esac
 }
 
+# Sets $next to when to ask again: a guest without PV drivers can miss the power button.
+shut_down() {
+	said=$(for id in $ids; do timeout $((end - now)) xl shutdown -F "$id" 2>&1; done)
+	printf '%s\n' "$said" >&2
+	case $said in *'ACPI power button'*) next=$(($(date +%s) + 20)) ;; *) next=$end ;; esac
+}
+
+# The file tells pacemaker.sh, which waits for this stop.
+report_kill() {
+	echo "$name did not shut down in time, and was killed" >&2
+	touch "${HEALTH_ROOT:-}/run/xendeck-killed.${OCF_RESOURCE_INSTANCE:-}"
+}
+
 stop() {
-	end=$(($(date +%s) + seconds * 2 / 3))
+	end=$(($(date +%s) + seconds * 2 / 3)) next=0
 	settle
-	case $state in ??----) for id in $ids; do timeout $((seconds / 3)) xl shutdown -F "$id"; done ;; esac
-	while look && [ "$(date +%s)" -lt $end ]; do
-		case $state in ??----) sleep 1 ;; *) break ;; esac
+	while look && now=$(date +%s) && [ "$now" -lt $end ]; do
+		case $state in ??----) ;; *) break ;; esac
+		if [ "$now" -ge $next ]; then shut_down; else sleep 1; fi
 	done
 	settle
 	for id in $ids; do xl destroy "$id"; done
+	case $state in ???---) report_kill ;; esac
 	settle
 	[ -z "$ids" ] || fail "cannot destroy $name"
 }

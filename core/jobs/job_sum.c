@@ -2,7 +2,9 @@
  * worst that happened to it, else by what was done with it. And, by name, those that
  * are off because of it. */
 #include <stdio.h>
+#include <string.h>
 
+#include "core/commands/command.h"
 #include "core/planner/goal.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/planner/reorg.h"
@@ -165,6 +167,25 @@ job_left_off(char *names, size_t size, const struct job *job,
 			name(&off, job->steps[i].plan.req.name);
 	put_names(names, size, &off);
 	return off.n;
+}
+
+bool
+step_killed(const struct job_step *s)
+{
+	return s->plan.req.op == REQ_SHUTDOWN && s->words != NULL &&
+	    strstr(s->words, COMMAND_KILLED) != NULL;
+}
+
+size_t
+job_killed(char *names, size_t size, const struct job *job)
+{
+	struct named killed = { .n = 0 };
+
+	for (size_t i = 0; i < job->nsteps; i++)
+		if (step_killed(&job->steps[i]))
+			name(&killed, job->steps[i].plan.req.name);
+	put_names(names, size, &killed);
+	return killed.n;
 }
 
 /* A plan is about one. */

@@ -234,6 +234,10 @@ void job_emptied(char *out, size_t size, const struct job *job,
  * over: of which that would be so if it were cancelled now. */
 size_t job_left_off(char *names, size_t size, const struct job *job,
     const struct model *m);
+/* Whether it is a shutdown whose guest had to be destroyed. */
+bool step_killed(const struct job_step *s);
+/* The names of those guests; returns their number. */
+size_t job_killed(char *names, size_t size, const struct job *job);
 /* The first step that waits until VMs are ready, while it does; or NULL. */
 const struct job_step *job_awaited(const struct job *job);
 const char *job_state_name(enum job_state s);

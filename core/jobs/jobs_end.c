@@ -369,6 +369,18 @@ put_outcome(char *out, const struct job *job, const char *arrivals,
 		job_success(out, JOBS_TEXT, job);
 }
 
+/* The outcome of a job of one step says so already. */
+static void
+add_killed(char *out, const struct job *job)
+{
+	size_t used = strlen(out);
+	char names[256];
+
+	if (job->nsteps > 1 && job_killed(names, sizeof names, job) > 0)
+		snprintf(out + used, JOBS_TEXT - used, "; %s had to be killed",
+		    names);
+}
+
 static enum note_level
 job_level(const struct job *job)
 {
@@ -410,6 +422,7 @@ jobs_turn_end(struct jobs *j, struct jobs_node *n, const struct jobs_turn *t)
 	if (n->job->ended_ms == 0)
 		n->job->ended_ms = t->wall_ms;
 	put_outcome(text, n->job, n->arrivals, t->m);
+	add_killed(text, n->job);
 	if (n->arrivals != NULL && strstr(text, n->arrivals) == NULL) {
 		size_t used = strlen(text);
 

@@ -175,6 +175,10 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 	}
 	if (jobs_text_ready(out, a))
 		return;
+	if (step_killed(a->s)) {
+		add_done(out, a, "did not shut down in time, and was killed on %");
+		return;
+	}
 	if (r->op == REQ_PROBE) {
 		add(out, "the preflight checks passed on %s",
 		    jobs_host_name(a->j, r->host));

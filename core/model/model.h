@@ -116,6 +116,7 @@ struct vm_copy {
 	int64_t mem_kb, maxmem_kb;
 	int64_t start_s;
 	int32_t vnc_port;
+	bool pv_reboot;          /* see struct obs_dom */
 	/* Rates over the last interval; -1 unknown. */
 	int32_t cpu_pm;          /* per mille of one pCPU */
 	int64_t net_rx, net_tx, disk_rd, disk_wr; /* bytes/s, guest's view */

@@ -227,6 +227,7 @@ update_copy(struct vm_copy *c, const struct obs_dom *d, const struct obs *o,
 	c->maxmem_kb = d->maxmem_kb;
 	c->start_s = d->start_s;
 	c->vnc_port = d->vnc_port;
+	c->pv_reboot = d->pv_reboot == 1;
 	c->round = round;
 	c->sworn = false;
 }

@@ -23,6 +23,7 @@ obs_dom_init(struct obs_dom *d)
 		.disk_wr = OBS_UNKNOWN,
 		.start_s = OBS_UNKNOWN,
 		.vnc_port = OBS_UNKNOWN,
+		.pv_reboot = OBS_UNKNOWN,
 		.stubdom_of = OBS_UNKNOWN,
 	};
 }

@@ -88,6 +88,7 @@ struct obs_dom {
 	int64_t net_rx, net_tx, disk_rd, disk_wr;
 	int64_t start_s;    /* wall clock of the host, s since 1970 */
 	int32_t vnc_port;
+	int32_t pv_reboot;  /* 1: an HVM guest's PV drivers offer to reboot it */
 	int32_t stubdom_of; /* domid that this one serves; 0: the host */
 	const char *vcpu_s; /* seconds that each vCPU has run: "120 87" */
 	struct obs_nic *nics;

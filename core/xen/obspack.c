@@ -153,7 +153,7 @@ put_dom(struct obspack *k, const struct obs_dom *d)
 {
 	const int64_t steady[] = { d->domid, d->type, d->flags & LASTING,
 		d->reason, d->vcpus, d->vcpus_max, d->maxmem_kb, d->vnc_port,
-		d->stubdom_of };
+		d->stubdom_of, d->pv_reboot };
 	const int64_t figures[] = { d->flags & ~(unsigned)LASTING, d->mem_kb,
 		d->cpu_ns, d->cpu_pm, d->net_rx, d->net_tx, d->disk_rd,
 		d->disk_wr, d->start_s };
@@ -314,6 +314,7 @@ get_dom(struct obs_dom *d, struct arena *a, struct place *s, struct place *f)
 	d->maxmem_kb = get(s);
 	d->vnc_port = get32(s);
 	d->stubdom_of = get32(s);
+	d->pv_reboot = get32(s);
 	d->flags |= (unsigned)get(f);
 	d->mem_kb = get(f);
 	d->cpu_ns = get(f);

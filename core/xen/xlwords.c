@@ -60,8 +60,14 @@ static const struct row {
 	{ "guest didn't acknowledge control request: ", "",
 	    "the guest did not answer within a minute: it is paused, hung or "
 	    "still booting; unpause it, or kill it" },
-	{ "PV control interface not available", "",
-	    "the guest has no PV drivers: use the ACPI fallback, or kill it" },
+	{ "external graceful reboot not possible", "",
+	    "the guest has no PV drivers: use reboot --cold" },
+	{ "external graceful shutdown not possible", "",
+	    "the guest has no PV drivers: send it the trigger power, or kill "
+	    "it" },
+	{ "Send trigger 'reset' failed", "",
+	    "Xen has no reset button on x86: use reboot, or kill and start "
+	    "it" },
 	{ "is an invalid domain identifier", "",
 	    "that domain no longer exists" },
 	{ "memory_dynamic_max must be less than", "",

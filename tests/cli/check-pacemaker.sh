@@ -232,6 +232,31 @@ agent 1 monitor 0 '(null) 0 512 1 r----- 9.0' '(null) 3 88 1 -b---- 1.0'
 agent 1 monitor 0 "$dom0" 'my vm 3 88 1 ---sc- 1.0'
 agent 1 monitor 0 "$dom0" 'my vm--incoming 3 88 1 --p--- 0.0'
 
+round='the resource agent presses the power button again'
+mkdir -p "$tmp/slow" "$tmp/root/run"
+printf '#!/bin/sh\nwc -l <%s/clock\n' "$tmp" >"$tmp/slow/date"
+printf '#!/bin/sh\nseq 5 >>%s/clock\n' "$tmp" >"$tmp/slow/sleep"
+cat >"$tmp/slow/xl" <<END
+#!/bin/sh
+[ \$1 != list ] || exec cat $tmp/list
+printf '%s ' "\$1@\$(date)" >>$tmp/asked
+echo 'PV control interface not available: sending ACPI power button event.' >&2
+[ "\$(date)" != "\$GONE_AT" ] || sed -i /^win/d $tmp/list
+END
+chmod +x "$tmp"/slow/*
+stops_by() { # SECOND COMMANDS
+	printf '%s\n' Name "$dom0" 'win 3 88 1 -b---- 1.0' >"$tmp/list"
+	truncate -s 0 "$tmp/clock" "$tmp/asked"
+	GONE_AT=$1 PATH=$tmp/slow:$PATH HEALTH_ROOT=$tmp/root OCF_RESKEY_name=win OCF_RESKEY_xmfile=$tmp/vm.cfg OCF_RESOURCE_INSTANCE=win \
+	    OCF_RESKEY_CRM_meta_timeout=90000 "$tmp/ocf/resource.d/xendeck/xenvm" stop 2>"$tmp/err" || fail 'the stop failed'
+	[ "$(<"$tmp/asked")" = "$2 " ] || fail "it ran $(<"$tmp/asked")"
+}
+stops_by 20 'shutdown@0 shutdown@20'
+lacks err killed
+stops_by 60 'shutdown@0 shutdown@20 shutdown@40 destroy@60'
+says err 'win .* was killed'
+[ -e "$tmp/root/run/xendeck-killed.win" ] || fail 'xendeck cannot learn of the kill'
+
 round='the resource agent and DRBD'
 echo 'disk = [ "drbd:new-drbd-root,xvda,w" ]' >"$tmp/vm.cfg"
 ln -s /bin/true "$tmp/bin/sleep"

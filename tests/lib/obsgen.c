@@ -108,7 +108,7 @@ change_dom(struct obsgen *g, struct arena *a, struct obs_dom *d, unsigned pc)
 		&d->net_rx, &d->net_tx, &d->disk_rd, &d->disk_wr,
 		&d->start_s };
 	int32_t *const narrow[] = { &d->vcpus, &d->vcpus_max, &d->cpu_pm,
-		&d->vnc_port, &d->stubdom_of };
+		&d->vnc_port, &d->stubdom_of, &d->pv_reboot };
 
 	for (size_t i = 0; i < sizeof wide / sizeof wide[0]; i++)
 		if (chance(g, pc))

@@ -141,10 +141,14 @@ offer_cold_reboot(struct doc *d, const struct order *o, const struct frame *f)
 	struct buf pending = BUF_INIT(ACTION_WARNINGS_MAX);
 	char key[KEYMAP_NAME], text[200];
 
-	for (size_t i = 0; i < o->n && pending.len == 0; i++)
-		if (o->v[i].planned && model_vm(f->model, o->v[i].vm) != NULL)
-			nextstart_put(&pending, model_vm(f->model, o->v[i].vm),
-			    f->model);
+	for (size_t i = 0; i < o->plan.n && pending.len == 0; i++) {
+		const struct request *r = &o->plan.steps[i].req;
+		const struct vm *vm = r->op != REQ_REBOOT ? NULL :
+		    model_find_vm(f->model, r->cluster, &r->uuid, r->name);
+
+		if (vm != NULL)
+			nextstart_put(&pending, vm, f->model);
+	}
 	if (pending.len > 0) {
 		snprintf(text, sizeof text, "%s applies the pending changes, "
 		    "with a stop and start.",

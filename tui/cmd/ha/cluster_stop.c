@@ -179,7 +179,7 @@ power_off(struct stopping *x)
 
 	if ((late = halt_running(&names, x->s.model, x->cluster, 1)) > 0)
 		fprintf(stderr,
-		    "xendeck: destroying what did not shut down in time: %s\n",
+		    "xendeck: killing what did not shut down in time: %s\n",
 		    names.p);
 	buf_free(&names);
 	plan_init(&p);
@@ -289,7 +289,7 @@ describe(struct order *o, const struct stopping *x)
 	verb_preview(&o->built,
 	    "Shuts down all VMs of %s, updates their replicas if there is "
 	    "time, and powers the hosts off within %lld s. A VM that still "
-	    "runs then is destroyed.",
+	    "runs then is killed.",
 	    name, (long long)x->deadline_ms / 1000);
 	if (!verb_cluster_has_guard(m, x->cluster))
 		verb_warn(&o->built,

@@ -176,6 +176,10 @@ firmware_has_buttons(void **state)
 	assert_true(simdom_has_drivers(g->w, simrig_dom(g, 0, "new")));
 	assert_has(simrig_do(g, 0, "win", "xl shutdown $VM", 3000),
 	    "shutdown failed (rc=-10)\n");
+	assert_has(simrig_do(g, 0, "win", "xl reboot -F $VM", 3000),
+	    "Function not implemented\nreboot failed (rc=-3)\n");
+	assert_has(simrig_do(g, 0, "win", "xl trigger $VM reset", 3000),
+	    "Send trigger 'reset' failed");
 	assert_has(simrig_do(g, 0, "new", "xl shutdown $VM", 3000), "0: ");
 	assert_has(simrig_do(g, 0, "win", "xl shutdown -F $VM", 3000),
 	    "PV control interface not available: sending ACPI power button "

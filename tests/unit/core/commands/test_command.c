@@ -169,9 +169,9 @@ test_flags(void **state)
 	r = make(REQ_START, "/etc/xen/w.cfg", 0);
 	r.flags = REQUEST_PAUSED;
 	check(r, "xl create -p /etc/xen/w.cfg");
-	r = make(REQ_SHUTDOWN, NULL, 0);
-	r.flags = REQUEST_FALLBACK;
-	check(r, "xl shutdown -F 7");
+	r = make(REQ_REBOOT, NULL, 0);
+	r.flags = REQUEST_FALLBACK; /* as in older journals */
+	check(r, "xl reboot 7");
 	r = make(REQ_DESTROY, NULL, 0);
 	r.host = 1;
 	check(r, "sudo -n xl destroy 7");
