@@ -200,7 +200,7 @@ apply(struct alarms *a, struct alarm *x, const struct alarm_record *r)
 		if (!x->silenced || mono_before(x->silenced_until, until))
 			x->silenced_until = until;
 		x->silenced = true;
-	} else if (!x->acked) {
+	} else if (!x->acked || x->acked_wall_ms < r->until_ms - kept_ms(x->kind)) {
 		x->acked = true;
 		x->acked_wall_ms = r->until_ms - kept_ms(x->kind);
 		snprintf(x->acked_by, sizeof x->acked_by, "%s", r->by);

@@ -314,7 +314,9 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 		const struct alarm *x = a->live[i];
 		const struct incident *of = alarms_incident_of(a, x);
 
-		if (x->state != ALARM_ACTIVE || x->acked ||
+		/* A repeat renews it, for an alarm that has become urgent since. */
+		if (x->state != ALARM_ACTIVE ||
+		    (x->acked && (name[0] == '\0' || alarm_is_past(x))) ||
 		    x->kind != (known ? ALARM_INCIDENT : kind) ||
 		    (known && (of == NULL || !is_incident_of(of, name))))
 			continue;

@@ -1,7 +1,7 @@
 /* Keeps episodes beyond one guard. The history carries them over a restart. It
  * is each host's own, so the journal carries them over a move: a NOTICE_SENT
  * holds the same span. Its data is "ended", or "DONE [DONE STAGE DOWN [COUNT
- * TOLD URGENT]]". */
+ * TOLD URGENT CALM_ACK]]". */
 #include "core/monitor/episode.h"
 
 #include <inttypes.h>
@@ -105,13 +105,15 @@ put_span(const struct escalation *e, const struct episode *p,
 	episode_name(name, p);
 	if (!p->open)
 		snprintf(data, sizeof data, "ended");
-	else if (all == some && p->sent_stage == STAGE_NONE && p->told_ms == 0)
+	else if (all == some && p->sent_stage == STAGE_NONE &&
+	    p->told_ms == 0 && p->calm_ack_ms == 0)
 		snprintf(data, sizeof data, "%" PRId64, all);
 	else
 		snprintf(data, sizeof data,
-		    "%" PRId64 " %" PRId64 " %d %zu %u %" PRId64 " %" PRId64,
+		    "%" PRId64 " %" PRId64 " %d %zu %u %" PRId64 " %" PRId64
+		    " %" PRId64,
 		    all, some, (int)p->sent_stage, p->sent_down, p->sent_count,
-		    p->told_ms, p->urgent_ms);
+		    p->told_ms, p->urgent_ms, p->calm_ack_ms);
 	to->put(to->arg,
 	    &(struct span){ "alarm",
 		model_conf(e->model)->clusters[p->cluster].name, p->subject,
@@ -176,7 +178,8 @@ read_data(struct episode *p, const char *data)
 	p->sent_down = (size_t)span_number(str_cut_word(&rest));
 	p->sent_count = (unsigned)span_number(str_cut_word(&rest));
 	p->told_ms = span_number(str_cut_word(&rest));
-	p->urgent_ms = span_number(rest);
+	p->urgent_ms = span_number(str_cut_word(&rest));
+	p->calm_ack_ms = span_number(rest);
 	x_free(words);
 }
 

@@ -19,6 +19,13 @@ enum stage {
 	STAGES
 };
 
+enum reminder {
+	REMINDER_NONE,
+	REMINDER_NEAR, /* it may go early, with one that is due */
+	REMINDER_DUE,
+	REMINDER_CHANGED, /* it has become urgent, or has a new next step */
+};
+
 enum { EPISODE_REASONS = 8, EPISODE_TOGETHER_MS = 15000 };
 
 struct episode {
@@ -51,6 +58,11 @@ struct episode {
 	int64_t urgent_ms; /* since then, all have said "Act now" */
 	bool advised[REMEDY_IDS];
 	struct mono unchanged; /* when their urgency and step last held */
+	int64_t
+	    calm_ack_ms; /* of an acknowledgement that covers no "Act now" */
+	enum reminder reminder; /* in this turn */
+	uint64_t
+	    bundle; /* equal for those whose last messages were one; or 0 */
 	bool withheld[]; /* by action: by its limit, so no recovery is due */
 };
 
@@ -79,17 +91,27 @@ bool episode_is_empty_relapse(const struct incident *i);
 bool episode_is_mail_or_webhook(const struct conf_reaction *r);
 bool episode_gets_reminders(const struct conf_reaction *r);
 /* Whether the alarm's message will be repeated. */
-bool episode_repeats(const struct escalation *e, const struct alarm *x);
-enum reminder {
-	REMINDER_NONE,
-	REMINDER_DUE,
-	REMINDER_CHANGED, /* it has become urgent, or has a new next step */
-};
+bool episode_repeats(const struct escalation *e, const struct episode *p,
+    const struct alarm *x);
+/* Returns whether the alarm has become urgent since it was acknowledged. */
+bool episode_outgrows_ack(const struct escalation *e, const struct episode *p,
+    const struct alarm *x);
+/* Notes an acknowledgement for as long as its alarm is not urgent. */
+void episode_note_ack(const struct escalation *e, struct episode *p,
+    const struct alarm *x);
 enum reminder episode_needs_reminder(const struct escalation *e,
     struct episode *p, const struct alarm *x);
 /* Notes that the alarm was sent to those who get reminders. */
 void episode_note_told(const struct escalation *e, struct episode *p,
     const struct alarm *x);
+/* Sends the reminders that are due. A receiver gets one message for each
+ * cluster and urgency. */
+void episode_send_reminders(struct escalation *e);
+
+/* escalation.c: returns the episode's alarm, if that action gets its reminders;
+ * else NULL. */
+const struct alarm *episode_reminds(const struct escalation *e,
+    const struct conf_reaction *r, const struct episode *p);
 
 /* episode_host.c: appends the words for an unreachable host. */
 void episode_host_title(struct buf *out, const struct host *h,

@@ -56,7 +56,7 @@ without_advice(struct arena *mem, const char *text)
 /* Only guard's host records an acknowledgement. */
 static void
 put_outlook(struct buf *body, enum urgency urgency, const struct escalation *e,
-    const struct alarm *x)
+    const struct episode *p, const struct alarm *x)
 {
 	const struct remedy stop = { REMEDY_ACKNOWLEDGE,
 		.item = x->kind == ALARM_INCIDENT ? x->name :
@@ -67,13 +67,39 @@ put_outlook(struct buf *body, enum urgency urgency, const struct escalation *e,
 		buf_puts(body,
 		    "\nGuard is working on it. Another message follows if it "
 		    "needs you.\n");
-	else if (episode_repeats(e, x) &&
+	else if (episode_repeats(e, p, x) &&
 	    !remedy_lacks_guard(e->model, x->cluster))
 		buf_printf(body, "\nTo stop reminders%s: xendeck %s\n",
 		    x->kind == ALARM_INCIDENT ?
 			"" :
-			", and all actions for alarms of this kind, for a day",
+			", and all actions for alarms of this kind",
 		    remedy_command(command, &stop, e->model));
+}
+
+/* Appends the other alarms of a reminder, and returns their number. */
+static size_t
+put_bundle(struct buf *body, struct arena *mem, const struct escalation *e,
+    const struct conf_reaction *r, const struct episode *p)
+{
+	enum { NAMED = 30 };
+	size_t n = 0;
+
+	for (size_t k = 0; p->bundle != 0 && k < e->n; k++) {
+		const struct episode *q = e->v[k];
+
+		if (q == p || q->bundle != p->bundle ||
+		    episode_reminds(e, r, q) == NULL)
+			continue;
+		if (n++ == 0)
+			buf_puts(body,
+			    "\nAlso still active, as xendeck alarms shows:\n");
+		if (n <= NAMED)
+			buf_printf(body, "- %s\n",
+			    without_advice(mem, q->text));
+	}
+	if (n > NAMED)
+		buf_printf(body, "- and %zu more\n", n - NAMED);
+	return n;
 }
 
 /* Sets its urgency, title, body and next step. */
@@ -108,7 +134,21 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 		episode_host_body(&body, lost, &remedy, e);
 	}
 	if (x != NULL && episode_gets_reminders(r)) {
-		put_outlook(&body, n->urgency, e, x);
+		size_t others = put_bundle(&body, mem, e, r, p);
+
+		if (others > 0) {
+			const char *first = title.len > 0 ?
+			    arena_strdup(mem, title.p) :
+			    without_advice(mem, p->text);
+
+			if (remedy.id == REMEDY_START)
+				remedy.id = REMEDY_START_ALL;
+			buf_clear(&title);
+			buf_printf(&title,
+			    "%zu alarms still need you, such as: %s",
+			    others + 1, first);
+		}
+		put_outlook(&body, n->urgency, e, p, x);
 		if (n->urgency == URGENCY_STAND_BY)
 			remedy.id = REMEDY_NONE;
 	}

@@ -29,22 +29,61 @@ episode_gets_reminders(const struct conf_reaction *r)
 	    r->limit == 0;
 }
 
-/* Of the alarms about one unreachable host, only host-down is repeated. */
-bool
-episode_repeats(const struct escalation *e, const struct alarm *x)
+static bool
+is_urgent(const struct escalation *e, const struct alarm *x)
+{
+	return urgency_of(e->alarms, x, e->model) == URGENCY_ACT_NOW;
+}
+
+/* Returns when the alarm or its incident was last acknowledged; or 0. */
+static int64_t
+ack_ms(const struct escalation *e, const struct alarm *x)
 {
 	const struct incident *i = alarms_incident_of(e->alarms, x);
+	int64_t own_ms = x->acked ? x->acked_wall_ms : 0;
+
+	return i != NULL && i->acked_by != NULL && i->acked_ms > own_ms ?
+	    i->acked_ms :
+	    own_ms;
+}
+
+bool
+episode_outgrows_ack(const struct escalation *e, const struct episode *p,
+    const struct alarm *x)
+{
+	return p->calm_ack_ms != 0 && p->calm_ack_ms == ack_ms(e, x) &&
+	    is_urgent(e, x);
+}
+
+void
+episode_note_ack(const struct escalation *e, struct episode *p,
+    const struct alarm *x)
+{
+	int64_t ms = ack_ms(e, x);
+
+	if (ms == 0 || ms == p->calm_ack_ms || !x->on || is_urgent(e, x))
+		return;
+	p->calm_ack_ms = ms;
+	p->urgent_ms = 0;
+	p->unshared |= p->told_ms != 0;
+	episode_record(e, p);
+}
+
+/* Of the alarms about one unreachable host, only host-down is repeated. */
+bool
+episode_repeats(const struct escalation *e, const struct episode *p,
+    const struct alarm *x)
+{
 	const struct host *lost = alarm_lost_host(x, e->model);
 
-	if (!x->on || x->acked || x->silenced ||
-	    (i != NULL && i->acked_by != NULL))
+	if (!x->on || x->silenced ||
+	    (ack_ms(e, x) != 0 && !episode_outgrows_ack(e, p, x)))
 		return false;
 	if (lost != NULL && x->kind != ALARM_HOST_DOWN &&
 	    !notice_host_is_down(e->model, lost) &&
 	    model_conf(e->model)->alarms.host_down_ms > 0)
 		return false;
-	return x->level == NOTE_ALARM ||
-	    urgency_of(e->alarms, x, e->model) == URGENCY_ACT_NOW;
+	return x->level == NOTE_ALARM || is_urgent(e, x);
 }
 
 void
@@ -53,7 +92,7 @@ episode_note_told(const struct escalation *e, struct episode *p,
 {
 	p->told_ms = model_wall_ms(e->model);
 	p->advised[alarm_remedy(e->alarms, x, e->model).id] = true;
-	if (urgency_of(e->alarms, x, e->model) != URGENCY_ACT_NOW)
+	if (!is_urgent(e, x))
 		p->urgent_ms = 0;
 	else if (p->urgent_ms == 0)
 		p->urgent_ms = p->told_ms;
@@ -89,8 +128,10 @@ episode_needs_reminder(const struct escalation *e, struct episode *p,
 	int64_t wait_ms = pause_ms(p->told_ms - p->since_ms, DAY_MS, WEEK_MS);
 	enum urgency urgency;
 
-	if (p->told_ms == 0 || !episode_repeats(e, x))
+	if (p->told_ms == 0 || !episode_repeats(e, p, x)) {
+		p->unchanged = now;
 		return REMINDER_NONE;
+	}
 	urgency = urgency_of(e->alarms, x, e->model);
 	if (urgency != URGENCY_ACT_NOW ||
 	    (p->urgent_ms != 0 && !has_new_step(e, p, x)))
@@ -100,5 +141,79 @@ episode_needs_reminder(const struct escalation *e, struct episode *p,
 	if (urgency == URGENCY_ACT_NOW && p->urgent_ms != 0)
 		wait_ms =
 		    pause_ms(p->told_ms - p->urgent_ms, URGENT_MS, DAY_MS);
-	return quiet_ms >= wait_ms ? REMINDER_DUE : REMINDER_NONE;
+	if (quiet_ms >= wait_ms)
+		return REMINDER_DUE;
+	return quiet_ms >= wait_ms / 2 ? REMINDER_NEAR : REMINDER_NONE;
+}
+
+/* --- Bundles --- */
+
+static bool
+has_receiver(const struct escalation *e, const struct episode *p)
+{
+	const struct conf *conf = model_conf(e->model);
+
+	for (size_t i = 0; i < conf->nreactions; i++)
+		if (episode_reminds(e, &conf->reactions[i], p) != NULL)
+			return true;
+	return false;
+}
+
+static void
+add_to_bundle(const struct escalation *e, struct episode *p)
+{
+	p->reminder = REMINDER_NONE;
+	p->bundle = e->bundles;
+	p->unshared = true;
+	episode_note_told(e, p, alarms_find(e->alarms, p->alarm));
+	episode_record(e, p);
+}
+
+/* Begins a bundle with a reminder that is due, and adds those that are near. */
+static void
+gather(struct escalation *e, struct episode *due)
+{
+	e->bundles++;
+	add_to_bundle(e, due);
+	if (!has_receiver(e, due))
+		return;
+	for (size_t k = 0; k < e->n; k++) {
+		struct episode *p = e->v[k];
+
+		if (p->reminder != REMINDER_NONE &&
+		    p->cluster == due->cluster &&
+		    is_urgent(e, alarms_find(e->alarms, p->alarm)) ==
+			(due->urgent_ms != 0))
+			add_to_bundle(e, p);
+	}
+}
+
+/* The first episode is of the kind that matters most, and names the others. */
+static void
+send_bundle(const struct escalation *e, const struct conf_reaction *r)
+{
+	for (size_t k = 0; k < e->n; k++) {
+		struct episode *p = e->v[k];
+		const struct alarm *x =
+		    p->bundle == e->bundles ? episode_reminds(e, r, p) : NULL;
+
+		if (x != NULL) {
+			episode_react(e, r, p, "alarm", x);
+			return;
+		}
+	}
+}
+
+void
+episode_send_reminders(struct escalation *e)
+{
+	const struct conf *conf = model_conf(e->model);
+
+	for (size_t k = 0; k < e->n; k++) {
+		if (e->v[k]->reminder != REMINDER_DUE)
+			continue;
+		gather(e, e->v[k]);
+		for (size_t i = 0; i < conf->nreactions; i++)
+			send_bundle(e, &conf->reactions[i]);
+	}
 }

@@ -117,13 +117,24 @@ is_for(const struct escalation *e, const struct conf_reaction *r,
 		    patience_ms(model_conf(e->model), x));
 }
 
-enum update { UPDATE_NEWS, UPDATE_FOR_PEOPLE, UPDATE_REMINDER };
+const struct alarm *
+episode_reminds(const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *p)
+{
+	const struct conf *conf = model_conf(e->model);
+	const struct alarm *x = alarms_find(e->alarms, p->alarm);
+
+	if (x == NULL || !episode_gets_reminders(r) ||
+	    !has_notified(conf, (size_t)(r - conf->reactions), p))
+		return NULL;
+	return is_for(e, r, p, x) && episode_repeats(e, p, x) ? x : NULL;
+}
+
+enum update { UPDATE_NEWS, UPDATE_FOR_PEOPLE };
 
 static bool
 wants(const struct conf_reaction *r, enum update update)
 {
-	if (update == UPDATE_REMINDER)
-		return episode_gets_reminders(r);
 	return update == UPDATE_NEWS || episode_is_mail_or_webhook(r);
 }
 
@@ -134,6 +145,7 @@ send_update(const struct escalation *e, struct episode *p,
 {
 	const struct conf *conf = model_conf(e->model);
 
+	p->bundle = 0;
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
 
@@ -184,11 +196,12 @@ remind(const struct escalation *e, struct episode *p, const struct alarm *x)
 {
 	enum reminder reminder = episode_needs_reminder(e, p, x);
 
-	if (reminder == REMINDER_NONE)
+	if (reminder != REMINDER_CHANGED) {
+		p->reminder = reminder;
 		return;
+	}
 	episode_note_told(e, p, x);
-	send_update(e, p, x,
-	    reminder == REMINDER_DUE ? UPDATE_REMINDER : UPDATE_FOR_PEOPLE);
+	send_update(e, p, x, UPDATE_FOR_PEOPLE);
 	episode_record(e, p);
 }
 
@@ -201,7 +214,7 @@ age_of(const struct escalation *e, const struct episode *p)
 /* Does the runs below that age. */
 static void
 escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
-    int64_t age)
+    int64_t age, enum update update)
 {
 	const struct conf *conf = model_conf(e->model);
 	int64_t was[AUDIENCES];
@@ -221,7 +234,7 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 			continue;
 		p->done_ms[episode_audience(r)] = age;
 		is_first |= done == 0;
-		allowed = within_limit(e, r, p);
+		allowed = wants(r, update) && within_limit(e, r, p);
 		if (allowed || runs_before(r, done) == 0)
 			p->withheld[i] = !allowed;
 		if (allowed)
@@ -235,6 +248,17 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 		episode_record(e, p);
 }
 
+/* For scripts and restarts, an acknowledgement holds whatever follows. */
+static void
+escalate_by_age(const struct escalation *e, struct episode *p,
+    const struct alarm *x)
+{
+	if (!x->acked)
+		escalate(e, p, x, age_of(e, p), UPDATE_NEWS);
+	else if (episode_outgrows_ack(e, p, x))
+		escalate(e, p, x, age_of(e, p), UPDATE_FOR_PEOPLE);
+}
+
 /* Its result is sent even if somebody has acknowledged its beginning. */
 static void
 escalate_incident(const struct escalation *e, struct episode *p,
@@ -244,7 +268,7 @@ escalate_incident(const struct escalation *e, struct episode *p,
 
 	if (episode_take_news(e, p, i)) {
 		if (is_first)
-			escalate(e, p, x, 1);
+			escalate(e, p, x, 1, UPDATE_NEWS);
 		if (p->sent_stage == STAGE_OVER) {
 			send_end(e, p, "recovery", is_first);
 			p->ended_for_scripts = true;
@@ -256,8 +280,8 @@ escalate_incident(const struct escalation *e, struct episode *p,
 		episode_record(e, p);
 	}
 	if (p->sent_stage != STAGE_NONE && p->sent_stage != STAGE_OVER &&
-	    !x->acked && !x->silenced && !i->repaired)
-		escalate(e, p, x, age_of(e, p));
+	    !x->silenced && !i->repaired)
+		escalate_by_age(e, p, x);
 }
 
 /* --- Each turn --- */
@@ -310,6 +334,7 @@ follow(struct escalation *e, const struct alarm *x)
 		p->written_ms = 0;
 		p->nreasons = 0;
 		p->told_ms = p->urgent_ms = 0;
+		p->bundle = 0;
 	}
 	p->open = p->met = true;
 	p->grace_ms = 0;
@@ -319,12 +344,13 @@ follow(struct escalation *e, const struct alarm *x)
 	x_replace(&p->text, text);
 	x_replace(&p->host,
 	    x->host != MODEL_NONE ? model_host(e->model, x->host)->name : "");
+	episode_note_ack(e, p, x);
 	if (episode_incident(e, p) != NULL) {
 		escalate_incident(e, p, x, episode_incident(e, p));
-	} else if (!x->acked && !x->silenced && is_current(e->model, x)) {
-		if (p->kind == ALARM_HA_TROUBLE)
+	} else if (!x->silenced && is_current(e->model, x)) {
+		if (p->kind == ALARM_HA_TROUBLE && !x->acked)
 			send_new_reason(e, p, x);
-		escalate(e, p, x, age_of(e, p));
+		escalate_by_age(e, p, x);
 	}
 	if (is_current(e->model, x))
 		remind(e, p, x);
@@ -394,12 +420,14 @@ escalation_turn(struct escalation *e)
 		if (v[i]->state == ALARM_ACTIVE && v[i]->name != NULL &&
 		    conf_about(model_conf(e->model), e->cluster, v[i]->cluster))
 			follow(e, v[i]);
+	episode_send_reminders(e);
 	for (size_t i = 0; i < e->n; i++) {
 		struct episode *p = e->v[i];
 
 		if (p->open && !p->met && now >= p->grace_ms)
 			finish(e, p);
 		p->met = false;
+		p->reminder = REMINDER_NONE;
 		if (p->open)
 			e->v[kept++] = p;
 		else

@@ -22,6 +22,7 @@ struct escalation {
 
 	struct episode **v; /* sorted */
 	size_t n, cap;
+	uint64_t bundles; /* of reminders, so far */
 	int64_t
 	    handover_ms; /* another host's guard has taken over what is older */
 };

@@ -174,6 +174,80 @@ reminders_thin_out_and_spare_scripts(void **state)
 }
 
 static void
+an_acknowledgement_does_not_cover_worse_news(void **state)
+{
+	size_t scripts;
+
+	(void)state;
+	r.w.conf.reactions[1].repeat_ms = 60000;
+	give_h0_a_bmc();
+	incidentrig_cut(&r, 0);
+	PASS(60);
+	acknowledge("host-down");
+	PASS(60);
+	scripts = r.scripts.len;
+	NOTICE(UNFENCEABLE, "h0", "");
+	PASS(30);
+	expect(CONFIRM, 1);
+	pass_minutes(16, 1);
+	expect(CONFIRM, 2);
+	acknowledge("host-down");
+	pass_minutes(4 * HOUR, 10);
+	expect(CONFIRM, 2);
+	assert_null(strstr(r.scripts.p + scripts, "host-down"));
+}
+
+static void
+nor_if_it_preceded_the_first_mail(void **state)
+{
+	(void)state;
+	give_h0_a_bmc();
+	incidentrig_cut(&r, 0);
+	while (alarms_count_kind(r.alarms, ALARM_HOST_DOWN).loud[NOTE_ALARM] ==
+	    0)
+		PASS(1);
+	acknowledge("host-down");
+	PASS(60);
+	expect("Subject:", 0);
+	NOTICE(UNFENCEABLE, "h0", "");
+	PASS(30);
+	expect(CONFIRM, 1);
+}
+
+static void
+nor_for_the_next_guard(void **state)
+{
+	(void)state;
+	lose_h0();
+	acknowledge("h0");
+	PASS(120);
+	expect("Act now: h0 failed", 1);
+	incidentrig_restart(&r, 1);
+	pass_minutes(20, 1);
+	expect("Act now: h0 failed", 2);
+	acknowledge("h0");
+	pass_minutes(4 * HOUR, 10);
+	expect("Act now: h0 failed", 2);
+}
+
+static void
+reminders_share_one_mail(void **state)
+{
+	(void)state;
+	world_undom(&r.w, 0, DB);
+	PASS(180);
+	world_undom(&r.w, 0, WEB);
+	PASS(300);
+	expect("Subject:", 2);
+	buf_clear(&r.mails);
+	pass_minutes(4 * HOUR, 1);
+	expect("Subject:", 4);
+	expect("Act now: 2 alarms still need you", 4);
+	expect("\n- web", 4);
+	expect("Next: xendeck start db web\n", 4);
+}
+
+static void
 weeks_without_a_peer_are_one_story(void **state)
 {
 	(void)state;
@@ -335,6 +409,10 @@ main(void)
 		TEST(standing_by_has_a_limit),
 		TEST(a_slow_repeat_still_gets_the_call),
 		TEST(reminders_thin_out_and_spare_scripts),
+		TEST(an_acknowledgement_does_not_cover_worse_news),
+		TEST(nor_if_it_preceded_the_first_mail),
+		TEST(nor_for_the_next_guard),
+		TEST(reminders_share_one_mail),
 		TEST(weeks_without_a_peer_are_one_story),
 		TEST(a_survivor_must_leave_maintenance),
 		TEST(a_waiting_mail_follows_the_result),
