@@ -8,6 +8,7 @@
 #include "core/alarms/incident_priv.h"
 #include "core/commands/unfinished.h"
 #include "core/protect/autostart_fault.h"
+#include "core/protect/mirrorfault.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/verdict.h"
 
@@ -41,6 +42,8 @@ for_down(const struct model *m, uint32_t cluster, const char *name)
 	if (vm->ncopies == 0 || vm->state == VM_CRASHED ||
 	    model_vm_stale(m, vm) || poolfault_host(m, vm) != MODEL_NONE)
 		return remedy_for_down(m, vm);
+	if (vm->state == VM_PAUSED)
+		return (struct remedy){ REMEDY_UNPAUSE, .vm = vm };
 	return (struct remedy){ vm->state == VM_MIGRATING ? REMEDY_REPAIR :
 							    REMEDY_SHOW_VM,
 		.vm = vm };
@@ -132,7 +135,12 @@ static struct remedy
 for_host(const struct alarm *x, const struct host *h, const struct model *m)
 {
 	const struct notice *job;
+	struct remedy r;
 
+	if ((x->kind == ALARM_HEALTH || x->kind == ALARM_DEGRADED) &&
+	    x->item != NULL &&
+	    (r = mirrorfault_remedy(m, h->id, x->item)).id != REMEDY_NONE)
+		return r;
 	if (x->kind == ALARM_HA_UNARMED)
 		return remedy_for_unarmed(m, x->cluster);
 	if (alarm_lost_host(x, m) != NULL)
@@ -221,6 +229,18 @@ has_vms_elsewhere(const struct incident *i, const struct model *m)
 }
 
 static void
+put_failback(struct buf *out, const struct host *h, const struct model *m)
+{
+	const struct remedy r = { REMEDY_FAIL_BACK, .host = h };
+	char text[REMEDY_TEXT];
+
+	if (h->health == HOST_LIVE && !host_kept_empty(h) &&
+	    remedy_obstacle(text, &r, m)[0] == '\0')
+		buf_printf(out, "To move its VMs back, %s.\n",
+		    remedy_clause(text, &r, m));
+}
+
+static void
 put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
     const struct model *m)
 {
@@ -246,9 +266,7 @@ put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
 		    "%s keeps failing: find the cause before you rely on it.\n",
 		    i->subject);
 	else if (has_vms_elsewhere(i, m))
-		buf_printf(out,
-		    "To move its VMs back, run xendeck failback %s.\n",
-		    i->subject);
+		put_failback(out, model_host(m, i->host), m);
 	if (i->kind == INCIDENT_CRASH &&
 	    incident_model_vm(m, i->cluster, i->subject) != NULL)
 		buf_printf(out,

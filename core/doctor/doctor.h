@@ -4,6 +4,7 @@
 #include "core/alarms/alarm.h"
 #include "core/commands/probe.h"
 #include "core/doctor/findings.h"
+#include "core/protect/remedy.h"
 
 /* Checks how hosts, VMs and clusters are set up. The caller collects the probes
  * with the ask functions, runs them, and passes the answers to the checks. */
@@ -12,6 +13,7 @@ struct doctor {
 	const struct model *m;
 	const struct probes *probes;
 	struct findings found;
+	struct remedy_checks checks;
 };
 
 /* lines has one buffer per host. */

@@ -16,23 +16,17 @@
 static void
 check_guard(struct doctor *d, uint32_t cluster, const char *name)
 {
-	static const struct fault unarmed = { TOPIC_GUARD, GRADE_PROBLEM,
-		"Run `systemctl enable --now xendeck-guard`. If it is running, "
-		"read `journalctl -u xendeck-guard`." };
-	static const struct fault stack = { TOPIC_GUARD, GRADE_PROBLEM,
-		"Run `xendeck ha status`, and read `journalctl -u "
-		"xendeck-ha-guard` on the hosts." };
-	static const struct fault held = { TOPIC_GUARD, GRADE_PROBLEM,
-		"Run `xendeck ha resume %s`." };
-	const struct fault *fault =
-	    pacemaker_has_guard(d->m, cluster) ? &stack : &unarmed;
+	const struct remedy resume = { REMEDY_RESUME_CLUSTER, .item = name };
 	char text[NOTICE_TEXT];
 	enum ha_state state = notice_ha(text, d->m, cluster);
 
 	if (state != HA_UNUSED)
-		findings_check(&d->found, state != HA_ARMED,
-		    state == HA_HOLD ? &held : fault, name, "%s: %s", name,
-		    text);
+		findings_pass(&d->found, TOPIC_GUARD);
+	if (state == HA_HOLD || state == HA_UNARMED)
+		doctor_fix_add(d, TOPIC_GUARD, GRADE_PROBLEM,
+		    state == HA_HOLD ? resume :
+				       remedy_for_unarmed(d->m, cluster),
+		    name, "%s: %s", name, text);
 }
 
 /* Of the stores that rules name: the location of one that is not remote, with
@@ -165,10 +159,11 @@ doctor_alarms(struct doctor *d, const struct alarms *alarms)
 		alarm_sentence(v[i], text, sizeof text);
 		if (!is_ignored(v[i]->kind))
 			doctor_fix_add(d, TOPIC_ALARMS, GRADE_PROBLEM,
-			    alarm_remedy(alarms, v[i], d->m), v[i]->name, text);
+			    alarm_remedy(alarms, v[i], d->m), v[i]->name, "%s",
+			    text);
 	}
 	if (own_relay_warning(text, model_conf(d->m), d->m))
 		doctor_fix_add(d, TOPIC_ALARMS, GRADE_HINT,
 		    (struct remedy){ .id = REMEDY_ADD_OUTSIDE_RECEIVER },
-		    "actions", text);
+		    "actions", "%s", text);
 }

@@ -4,10 +4,9 @@
 #include "core/doctor/doctor.h"
 #include "core/protect/remedy.h"
 
-/* Adds a finding whose fix depends on the cluster's state. */
+/* Adds a finding whose fix is a remedy, and asks that command's planner. */
 void doctor_fix_add(struct doctor *d, enum topic topic, enum grade grade,
-    struct remedy r, const char *subject, const char *text);
-/* After all checks: asks the planner of each fix that begins with a command. */
-void doctor_fix_check(struct doctor *d);
+    struct remedy r, const char *subject, const char *fmt, ...)
+    __attribute__((format(printf, 6, 7)));
 
 #endif

@@ -1,9 +1,9 @@
 /* Doctor's list of what takes space on the hosts but belongs to no VM. */
 #include <string.h>
 
-#include "core/base/quote.h"
 #include "core/commands/unfinished.h"
 #include "core/doctor/doctor.h"
+#include "core/doctor/doctor_fix.h"
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
@@ -12,8 +12,11 @@
 #include "core/pools/vmdisk.h"
 #include "core/storage/trash.h"
 
-static const struct fault purge = { TOPIC_LEFTOVERS, GRADE_HINT,
-	"Run `xendeck purge %s`." };
+static struct remedy
+purge(const char *label)
+{
+	return (struct remedy){ REMEDY_PURGE, .item = label };
+}
 
 static const char *
 host_name(const struct doctor *d, uint32_t host)
@@ -22,41 +25,26 @@ host_name(const struct doctor *d, uint32_t host)
 }
 
 static void
-begin_fix(struct buf *fix, const char *command, const char *host)
-{
-	buf_init(fix, BUF_UNLIMITED);
-	buf_printf(fix, "Run `xendeck %s %%s --on ", command);
-	quote_argv(fix, (const char *const[]){ host, NULL });
-	buf_puts(fix, "`");
-}
-
-static void
-report_on_host(struct doctor *d, const struct volume *v, const char *command,
+report_on_host(struct doctor *d, const struct volume *v, enum remedy_id id,
     const char *subject, const char *what)
 {
-	const char *host = host_name(d, v->host);
-	struct buf fix;
+	const struct remedy r = { id, .host = model_host(d->m, v->host),
+		.item = subject };
 
-	begin_fix(&fix, command, host);
-	buf_puts(&fix, ".");
-	findings_check(&d->found, true,
-	    &(struct fault){ TOPIC_LEFTOVERS, GRADE_HINT, fix.p }, subject,
-	    "%s on %s is %s.", v->path, host, what);
-	buf_free(&fix);
+	doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, r, subject,
+	    "%s on %s is %s.", v->path, r.host->name, what);
 }
 
 static void
 check_set_aside(struct doctor *d, const struct volume *v)
 {
 	char label[DISK_PATH_MAX];
+	const char *name = marks_is_kind(v->name, "deleted") ?
+	    pool_aside_label(label, v) :
+	    v->name;
 
-	if (marks_is_kind(v->name, "deleted"))
-		findings_check(&d->found, true, &purge,
-		    pool_aside_label(label, v), "%s is set aside.",
-		    pool_aside_label(label, v));
-	else
-		findings_check(&d->found, true, &purge, v->name,
-		    "%s is set aside.", v->name);
+	doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name), name,
+	    "%s is set aside.", name);
 }
 
 static bool
@@ -92,7 +80,7 @@ check_replica(struct doctor *d, const struct volume *v)
 
 	if (!has_absent_host(d->m, cluster) && !is_recorded(d->m, v, label) &&
 	    (vm == NULL || current_holder(d->m, vm) == v->host))
-		report_on_host(d, v, "replica delete", label,
+		report_on_host(d, v, REMEDY_DELETE_REPLICA, label,
 		    "the replica of a VM that no longer exists");
 }
 
@@ -107,7 +95,7 @@ check_base(struct doctor *d, const struct volume *mark)
 	    disk != NULL ? vmdisk_user(d->m, disk, NULL) : NULL;
 
 	if (vm != NULL && backupstate_rule(d->m, vm).every_ms == 0)
-		report_on_host(d, mark, "volume delete", mark->path,
+		report_on_host(d, mark, REMEDY_DELETE_VOLUME, mark->path,
 		    "a snapshot that grows until the next backup, and none is "
 		    "scheduled");
 }
@@ -129,7 +117,7 @@ check_mark(struct doctor *d, const struct volume *mark)
 		    strcmp(dots != NULL ? dots + 2 : v->name, disk) == 0)
 			return;
 	}
-	report_on_host(d, mark, "volume delete", mark->path,
+	report_on_host(d, mark, REMEDY_DELETE_VOLUME, mark->path,
 	    "a snapshot of a disk that no longer exists");
 }
 
@@ -145,44 +133,42 @@ check_scratch(struct doctor *d, const struct volume *v)
 			return;
 	if (pool != NULL && pool_is_first(d->m, pool) &&
 	    unfinished_check_path(d->m, v->path, NULL) == 0)
-		report_on_host(d, v, "volume delete", v->path,
+		report_on_host(d, v, REMEDY_DELETE_VOLUME, v->path,
 		    "left by a broken job, unless that job is still running");
 }
 
 static void
-report_last_copy(struct doctor *d, const struct hostcopy *c)
+report_last_copy(struct doctor *d, const struct vm *vm,
+    const struct hostcopy *c)
 {
-	const char *host = host_name(d, c->host);
-	struct buf fix;
+	const struct remedy r = { REMEDY_CHOOSE_LAST, vm,
+		.host = model_host(d->m, c->host) };
 
-	begin_fix(&fix, "replica choose", host);
-	buf_puts(&fix, " to use it, or `xendeck purge %s` to destroy it.");
-	findings_check(&d->found, true,
-	    &(struct fault){ TOPIC_LEFTOVERS, GRADE_PROBLEM, fix.p }, c->r.vm,
+	doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_PROBLEM, r, c->r.vm,
 	    "No host defines %s, and its replica on %s may be its last copy.",
-	    c->r.vm, host);
-	buf_free(&fix);
+	    c->r.vm, r.host->name);
 }
 
 static void
 check_record(struct doctor *d, const struct hostcopy *c)
 {
-	static const struct fault repair = { TOPIC_LEFTOVERS, GRADE_PROBLEM,
-		"Run `xendeck repair %s`." };
 	char name[OBS_NAME_MAX + 1];
 	const struct vm vm = copyindex_subject(name, d->m, c);
 
+	findings_pass(&d->found, TOPIC_LEFTOVERS);
 	if (trash_is_orphan(c, d->m) && trash_last_copy(&vm, d->m) != NULL)
-		report_last_copy(d, trash_last_copy(&vm, d->m));
-	else
-		findings_check(&d->found, trash_is_orphan(c, d->m), &purge,
+		report_last_copy(d, &vm, trash_last_copy(&vm, d->m));
+	else if (trash_is_orphan(c, d->m))
+		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name),
 		    name, "%s keeps %s of %s, which no longer exists.",
 		    host_name(d, c->host),
 		    c->r.role == COPYRECORD_REPLICA ? "a replica" : "a record",
 		    name);
-	findings_check(&d->found, current_arrival(d->m, &vm) == c, &repair,
-	    name, "The move of %s to %s did not finish.", name,
-	    host_name(d, c->host));
+	if (current_arrival(d->m, &vm) == c)
+		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_PROBLEM,
+		    (struct remedy){ REMEDY_REPAIR, .vm = &vm }, name,
+		    "The move of %s to %s did not finish.", name,
+		    host_name(d, c->host));
 }
 
 /* Whether it names disks, and all of them are missing from that host's pools.
@@ -209,9 +195,6 @@ lacks_disks(const struct model *m, const struct def *def, uint32_t host)
 static void
 check_definitions(struct doctor *d, const struct vm *vm)
 {
-	static const struct fault empty = { TOPIC_LEFTOVERS, GRADE_HINT,
-		"Run `xendeck delete %s`." };
-
 	if (vm->ncopies > 0 || !vm->defined ||
 	    has_absent_host(d->m, vm->cluster) ||
 	    current_newest(d->m, vm) != NULL)
@@ -222,7 +205,8 @@ check_definitions(struct doctor *d, const struct vm *vm)
 		if (def != NULL && !lacks_disks(d->m, def, i))
 			return;
 	}
-	findings_check(&d->found, true, &empty, vm->name,
+	doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT,
+	    (struct remedy){ REMEDY_DELETE, .vm = vm }, vm->name,
 	    "%s is defined, but none of its disks exists.", vm->name);
 }
 

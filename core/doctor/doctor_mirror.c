@@ -2,13 +2,11 @@
  * of the running mirror is an alarm. */
 #include "core/doctor/doctor_mirror.h"
 
+#include "core/doctor/doctor_fix.h"
 #include "core/model/defdiff.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/xen/hostsetup.h"
-
-static const struct fault not_set_up = { TOPIC_STORAGE, GRADE_PROBLEM,
-	"Run `xendeck protect %s --mirror`." };
 
 static void
 check_host(struct doctor *d, const struct vm *vm, uint32_t host)
@@ -24,15 +22,17 @@ check_host(struct doctor *d, const struct vm *vm, uint32_t host)
 	if (host == MODEL_NONE || !model_has_fresh_defs(d->m, host))
 		return;
 	for (size_t i = 0; i < sizeof needs / sizeof *needs; i++)
-		findings_check(&d->found,
-		    hostsetup_get(model_setup(d->m, host), "drbd-lacks",
-			needs[i].key) != NULL,
-		    &not_set_up, vm->name, "%s has a mirror of %s, but %s.",
-		    model_host(d->m, host)->name, vm->name, needs[i].text);
+		if (hostsetup_get(model_setup(d->m, host), "drbd-lacks",
+			needs[i].key) != NULL)
+			doctor_fix_add(d, TOPIC_STORAGE, GRADE_PROBLEM,
+			    (struct remedy){ REMEDY_MIRROR, .vm = vm },
+			    vm->name, "%s has a mirror of %s, but %s.",
+			    model_host(d->m, host)->name, vm->name,
+			    needs[i].text);
 }
 
-static const struct fault *
-cure_of_unfenced(const struct model *m, const struct vm *vm,
+static void
+report_unfenced(struct doctor *d, const struct vm *vm,
     const struct mirror *mirror)
 {
 	static const struct fault needs_ha = {
@@ -43,34 +43,37 @@ cure_of_unfenced(const struct model *m, const struct vm *vm,
 		"Give its resources `fencing resource-and-stonith` and a "
 		"fence-peer handler; see drbd.conf(5)." };
 
-	if (pacemaker_is_declared(m, vm->cluster))
-		return &by_hand;
-	if (model_conf(m)->clusters[vm->cluster].ha == HA_ON_HOSTS)
-		return &not_set_up;
-	return mirror->ours ? &needs_ha : &by_hand;
+	if (model_conf(d->m)->clusters[vm->cluster].ha == HA_ON_HOSTS)
+		doctor_fix_add(d, TOPIC_STORAGE, GRADE_PROBLEM,
+		    (struct remedy){ REMEDY_MIRROR, .vm = vm }, vm->name,
+		    "%s: %s.", vm->name, MIRROR_LACKS_FENCING);
+	else
+		findings_check(&d->found, true,
+		    mirror->ours && !pacemaker_is_declared(d->m, vm->cluster) ?
+			&needs_ha :
+			&by_hand,
+		    vm->name, "%s: %s.", vm->name, MIRROR_LACKS_FENCING);
 }
 
 void
 doctor_mirror(struct doctor *d, const struct vm *vm)
 {
-	static const struct fault undefined = { TOPIC_DEFINITIONS,
-		GRADE_PROBLEM, "Run `xendeck replicate %s`." };
 	struct mirror mirror;
 
 	if (mirror_of(&mirror, d->m, vm) == MIRROR_NONE)
 		return;
-	findings_check(&d->found, mirror.lacks_fencing,
-	    cure_of_unfenced(d->m, vm, &mirror), vm->name, "%s: %s.", vm->name,
-	    MIRROR_LACKS_FENCING);
+	findings_pass(&d->found, TOPIC_STORAGE);
+	if (mirror.lacks_fencing)
+		report_unfenced(d, vm, &mirror);
 	if (!mirror.fenced)
 		return;
 	check_host(d, vm, mirror.host);
 	check_host(d, vm, mirror.peer);
 	if (mirror.peer != MODEL_NONE &&
-	    model_has_fresh_defs(d->m, mirror.peer))
-		findings_check(&d->found,
-		    def_of_vm(d->m, vm, mirror.peer) == NULL, &undefined,
-		    vm->name,
+	    model_has_fresh_defs(d->m, mirror.peer) &&
+	    def_of_vm(d->m, vm, mirror.peer) == NULL)
+		doctor_fix_add(d, TOPIC_DEFINITIONS, GRADE_PROBLEM,
+		    (struct remedy){ REMEDY_REPLICATE, .vm = vm }, vm->name,
 		    "%s has the mirror of %s, but not its definition.",
 		    model_host(d->m, mirror.peer)->name, vm->name);
 }

@@ -94,25 +94,21 @@ report_thick(struct doctor *d, const struct host *h)
 static void
 check_replica(struct doctor *d, const struct vm *vm)
 {
-	static const struct fault none = { TOPIC_STORAGE, GRADE_PROBLEM,
-		"Run `xendeck protect %s --replica auto`, or limit the VM's "
-		"hosts with a rule." };
-	static const struct fault unusable = { TOPIC_STORAGE, GRADE_PROBLEM,
-		"Run `xendeck replicate %s`, which brings its volumes and its "
-		"own boot files. Install or copy anything else." };
 	struct replica r;
 	struct err why;
 
 	if (!suits_replica(d->m, vm))
 		report_thick(d, model_host(d->m, vm->host));
 	else if (!replication_newest(&r, d->m, vm))
-		findings_check(&d->found, true, &none, vm->name,
+		doctor_fix_add(d, TOPIC_STORAGE, GRADE_PROBLEM,
+		    (struct remedy){ REMEDY_ADD_REPLICA, .vm = vm }, vm->name,
 		    "%s has local disks and no replica, so it cannot fail "
-		    "over.",
+		    "over. If that is intended, limit its hosts with a rule.",
 		    vm->name);
 	else if (devreach_of(d->m, vm, r.host, &why) == DEVREACH_INCOMPLETE)
-		findings_check(&d->found, true, &unusable, vm->name,
-		    "%s cannot fail over: %s.", vm->name, why.msg);
+		doctor_fix_add(d, TOPIC_STORAGE, GRADE_PROBLEM,
+		    (struct remedy){ REMEDY_COMPLETE_REPLICA, .vm = vm },
+		    vm->name, "%s cannot fail over: %s.", vm->name, why.msg);
 }
 
 static const struct fault *
@@ -228,8 +224,6 @@ runs_untagged(const struct vm *vm, const struct obs_nic *defined)
 static void
 check_tags(struct doctor *d, const struct vm *vm)
 {
-	static const struct fault pending = { TOPIC_BRIDGES, GRADE_PROBLEM,
-		"Run `xendeck stop %s`, then `xendeck start %s`." };
 	const struct def *def =
 	    vm->defined ? def_of_vm(d->m, vm, vm->def_host) : NULL;
 	const struct xlcfg_setting *vifs;
@@ -244,9 +238,10 @@ check_tags(struct doctor *d, const struct vm *vm)
 		if (vlan_is_ignored(vifs->v[i], d->m, vm->def_host))
 			report_ignored_tag(d, vm, vifs->v[i]);
 	for (size_t i = 0; i < def->nnics; i++)
-		if (vifspec_is_tagged(&def->nics[i]))
-			findings_check(&d->found,
-			    runs_untagged(vm, &def->nics[i]), &pending,
+		if (vifspec_is_tagged(&def->nics[i]) &&
+		    runs_untagged(vm, &def->nics[i]))
+			doctor_fix_add(d, TOPIC_BRIDGES, GRADE_PROBLEM,
+			    (struct remedy){ REMEDY_STOP_AND_START, .vm = vm },
 			    vm->name, "%s still runs outside the VLAN %s.",
 			    vm->name, def->nics[i].bridge);
 	arena_free(&a);
@@ -255,14 +250,13 @@ check_tags(struct doctor *d, const struct vm *vm)
 static void
 check_autostart(struct doctor *d, const struct vm *vm)
 {
-	static const struct fault twice = { TOPIC_XENDOMAINS, GRADE_PROBLEM,
-		"Run `xendeck autostart disable %s`." };
 	const struct host *h = bootentry_threat(d->m, vm);
 
 	if (h != NULL)
-		findings_check(&d->found, true, &twice, vm->name,
-		    "%s would start a second copy of %s at boot.", h->name,
-		    vm->name);
+		doctor_fix_add(d, TOPIC_XENDOMAINS, GRADE_PROBLEM,
+		    (struct remedy){ REMEDY_DISABLE_AUTOSTART, .vm = vm },
+		    vm->name, "%s would start a second copy of %s at boot.",
+		    h->name, vm->name);
 }
 
 static void
@@ -289,7 +283,7 @@ check_backup(struct doctor *d, const struct vm *vm)
 				". Schedules need guard, or `xendeck backup "
 				"run` from cron.");
 		doctor_fix_add(d, TOPIC_BACKUPS, GRADE_PROBLEM, g.remedy,
-		    vm->name, text);
+		    vm->name, "%s", text);
 	}
 	findings_check(&d->found,
 	    conf_find_backup(conf, vm->cluster, vm->name) == NULL, &none,

@@ -12,6 +12,7 @@
 #include "core/model/wanted.h"
 #include "core/planner/advice.h"
 #include "core/pools/replicate.h"
+#include "core/protect/remedy.h"
 #include "core/validate/conf_fence.h"
 
 enum {
@@ -244,17 +245,21 @@ refuse_old_replicas(struct guard *g, struct replan *r, const struct fleet_vm *x)
 	const struct vm *vm = model_vm(g->m, x->id);
 
 	for (size_t i = 0; x->replicas != NULL && i < r->fleet.nhosts; i++) {
-		char why[NOTICE_TEXT] = "";
+		char why[NOTICE_TEXT] = "", way[REMEDY_TEXT];
 		const char *objection;
+		struct remedy by_hand;
 		struct replica found;
 
 		if (x->replicas[i] == NULL ||
 		    !replication_find(&found, g->m, vm, r->fleet.hosts[i].id) ||
 		    (objection = replica_objection(g, vm, &found)) == NULL)
 			continue;
-		guard_say(why, "%s, %s; to use it, run xendeck failover %s",
-		    x->replicas[i], objection,
-		    model_host(g->m, found.source)->name);
+		by_hand = (struct remedy){ REMEDY_FAILOVER,
+			.host = model_host(g->m, found.source) };
+		if (remedy_needs_confirmation(g->m, by_hand.host))
+			by_hand.id = REMEDY_FAILOVER_BY_HAND;
+		guard_say(why, "%s, %s; to use it, %s", x->replicas[i],
+		    objection, remedy_clause(way, &by_hand, g->m));
 		refusals_add(&r->refused, vm->id, found.host, why);
 		if (model_host(g->m, found.source)->health != HOST_LIVE)
 			x_replace(&guard_vm_of(g, vm->name)->refusal, why);

@@ -15,6 +15,18 @@
 #include "core/model/pacemaker.h"
 #include "core/protect/health.h"
 #include "core/protect/hostfault.h"
+#include "core/protect/remedy.h"
+
+/* Returns the clause that advises a failover of the host. */
+static const char *
+advise(char out[REMEDY_TEXT], const struct guard *g, const struct host *h)
+{
+	struct remedy r = remedy_for_unproven(g->m, h);
+
+	if (guard_device_says(g, h, PROBE_CANNOT))
+		r.id = REMEDY_FAILOVER_BY_HAND;
+	return remedy_clause(out, &r, g->m);
+}
 
 enum {
 	FRESH_MS = 30000, /* an older ping proves nothing */
@@ -82,6 +94,7 @@ say_rate_limit(char why[NOTICE_TEXT], const struct guard *g,
 {
 	int64_t end_ms = INT64_MAX;
 	char until[32] = "for now";
+	char way[REMEDY_TEXT];
 	struct tm tm;
 
 	for (uint32_t i = g->first; i < g->end; i++) {
@@ -95,8 +108,8 @@ say_rate_limit(char why[NOTICE_TEXT], const struct guard *g,
 		strftime(until, sizeof until, "until %H:%M:%S UTC", &tm);
 	guard_say(why,
 	    "%s, a recent fence keeps guard from fencing %s (max_fences); "
-	    "wait, or if it hangs, run xendeck failover %s",
-	    until, h->name, h->name);
+	    "wait, or if it hangs, %s",
+	    until, h->name, advise(way, g, h));
 }
 
 /* Returns whether something forbids a fence even if the host is dead. */
@@ -256,22 +269,16 @@ static bool
 objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
     const struct testimony *t)
 {
+	char way[REMEDY_TEXT];
+
 	if (h->health == HOST_REFUSED)
 		guard_say(why, "it runs, but the login fails");
 	else if (host_kept_empty(h) && h->ncopies == 0)
 		guard_say(why, "it is in maintenance");
-	else if (t->reply && confmanual_host(model_conf(g->m), h->id))
-		guard_say(why,
-		    "other hosts still reach it or its guests; if it hangs, "
-		    "make sure that it is off and run xendeck failover %s "
-		    "--confirm-down "
-		    "%s",
-		    h->name, h->name);
 	else if (t->reply)
 		guard_say(why,
-		    "other hosts still reach it or its guests; if it hangs, "
-		    "run xendeck failover %s",
-		    h->name);
+		    "other hosts still reach it or its guests; if it hangs, %s",
+		    advise(way, g, h));
 	else if (obstacle(why, g, h, t))
 		return true;
 	else if (pacemaker_says(g, h, PACEMAKER_MEMBER) && !guard_is_off(g, h))
@@ -279,18 +286,10 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		    "it is still a member of Corosync; check its network and "
 		    "SSH");
 	else if (confmanual_host(model_conf(g->m), h->id))
-		guard_say(why,
-		    "it has no fence device; make sure that it is off, then "
-		    "run xendeck "
-		    "failover %s --confirm-down %s",
-		    h->name, h->name);
+		guard_say(why, "it has no fence device; %s", advise(way, g, h));
 	else if (g->conf->ha == HA_ON_HOSTS &&
 	    guard_device_says(g, h, PROBE_CANNOT))
-		guard_say(why,
-		    "its fence device fails; make sure that it is off, then "
-		    "run xendeck "
-		    "failover %s --confirm-down %s",
-		    h->name, h->name);
+		guard_say(why, "its fence device fails; %s", advise(way, g, h));
 	else if (!mono_reached(g->hosts[h->id].grace, g->now))
 		guard_say(why, "%s", why_waiting(g, h));
 	else if (!t->unreachable)
@@ -315,16 +314,15 @@ judge_off(struct guard *g, const struct host *h)
 {
 	struct guard_host *s = &g->hosts[h->id];
 	const char *hazard = bootentry_hazard(g->m, h);
-	char why[NOTICE_TEXT];
+	char why[NOTICE_TEXT] = "", way[REMEDY_TEXT];
 
 	if (notice_is_down(g->m, h)) {
 		s->noted = guard_power_of(g, h)->at;
 		return PROOF_VERIFY;
 	}
 	if (hazard != NULL) {
-		snprintf(why, sizeof why,
-		    "it is off, but it %s; run xendeck failover %s", hazard,
-		    h->name);
+		guard_say(why, "it is off, but it %s; %s", hazard,
+		    advise(way, g, h));
 		return block(g, h, why);
 	}
 	/* Not twice from one answer: `fence on` may have come between. */
@@ -379,7 +377,7 @@ judge_suspect(struct guard *g, const struct host *h)
 static void
 check_devices(struct guard *g)
 {
-	char why[NOTICE_TEXT] = "";
+	char why[NOTICE_TEXT] = "", way[REMEDY_TEXT];
 
 	for (uint32_t i = g->first; i < g->end; i++) {
 		const struct host *h = model_host(g->m, i);
@@ -387,10 +385,8 @@ check_devices(struct guard *g)
 		if (g->proofs[i] == PROOF_FENCE &&
 		    guard_device_says(g, h, PROBE_CANNOT))
 			guard_say(why,
-			    "cannot fence %s, which is unreachable; make sure "
-			    "that it is off, then run xendeck failover %s "
-			    "--confirm-down %s",
-			    h->name, h->name, h->name);
+			    "cannot fence %s, which is unreachable; %s",
+			    h->name, advise(way, g, h));
 	}
 	guard_say(g->blocked, "%s", why);
 	for (uint32_t i = g->first; why[0] != '\0' && i < g->end; i++) {

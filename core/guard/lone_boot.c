@@ -12,6 +12,7 @@
 #include "core/model/mirror.h"
 #include "core/model/replication.h"
 #include "core/pools/keep.h"
+#include "core/protect/remedy.h"
 
 enum { AGAIN_MS = 60000 };
 
@@ -189,18 +190,19 @@ guard_alone_explain(char why[NOTICE_TEXT], const struct guard *g,
 {
 	uint32_t doubt = current_doubt(g->m, vm);
 	uint32_t holder = current_holder(g->m, vm);
+	char way[REMEDY_TEXT];
 	struct alone a;
 
 	if (alone_find(&a, g->m, vm))
 		guard_say(why,
 		    "%s has rebooted without %s, which may have a newer copy; "
-		    "make sure that it has stayed off, then run xendeck "
-		    "failover %s "
-		    "--confirm-down %s",
+		    "if it has stayed off, %s",
 		    model_host(g->m, a.host)->name,
 		    model_host(g->m, a.peer)->name,
-		    model_host(g->m, a.peer)->name,
-		    model_host(g->m, a.peer)->name);
+		    remedy_clause(way,
+			&(struct remedy){ REMEDY_FAILOVER_BY_HAND,
+			    .host = model_host(g->m, a.peer) },
+			g->m));
 	else if (doubt == MODEL_NONE)
 		return;
 	else if (doubt == current_awaited(g->m, vm))
@@ -208,11 +210,13 @@ guard_alone_explain(char why[NOTICE_TEXT], const struct guard *g,
 		    model_host(g->m, doubt)->name);
 	else if (holder != MODEL_NONE && alone_may_keep(g->m, vm, holder))
 		guard_say(why,
-		    "%s %s and may have a newer copy; to go on without it, "
-		    "run xendeck replica choose %s --on %s --all",
+		    "%s %s and may have a newer copy; to go on without it, %s",
 		    model_host(g->m, doubt)->name,
-		    current_why_absent(g->m, doubt), vm->name,
-		    model_host(g->m, holder)->name);
+		    current_why_absent(g->m, doubt),
+		    remedy_clause(way,
+			&(struct remedy){ REMEDY_CHOOSE_ALL, .vm = vm,
+			    .host = model_host(g->m, holder) },
+			g->m));
 	else
 		guard_say(why,
 		    "%s %s and may have a newer copy; to start it anyway, "

@@ -201,6 +201,8 @@ advise(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm)
 
 	if (is_half_moved(g, vm) && !model_vm_stale(g->m, vm))
 		r = (struct remedy){ REMEDY_REPAIR, .vm = vm };
+	else if (vm->state == VM_PAUSED && r.id == REMEDY_KILL)
+		r.id = REMEDY_UNPAUSE;
 	remedy_clause(text, &r, g->m);
 	guard_say(out, "%s",
 	    text[0] != '\0' && strlen(text) < NOTICE_TEXT * 2 / 5 ?
@@ -259,13 +261,17 @@ explain_unknown(char out[NOTICE_TEXT], const struct guard *g,
 	const struct notice *n =
 	    notice_find(g->m, NOTICE_UNEXPLAINED, g->cluster, vm->name);
 
-	if (n != NULL)
+	if (n != NULL) {
+		char way[NOTICE_TEXT] = "";
+
+		advise(way, g, vm);
 		guard_say(out,
 		    "%s is down, and it is unknown whether it crashed: %.150s; "
-		    "run xendeck start %s, or stop to keep it off",
-		    vm->name, n->text, vm->name);
-	else if (overdue)
+		    "%s, or stop it to keep it off",
+		    vm->name, n->text, way);
+	} else if (overdue) {
 		say_down(out, g, vm, "its host may be shutting down");
+	}
 }
 
 /* The next listing may show a missing pool, which changes the advice for a VM
@@ -286,6 +292,7 @@ explain(char out[NOTICE_TEXT], struct guard *g, const struct vm *vm,
 {
 	struct guard_vm *s = guard_vm_of(g, vm->name);
 	bool overdue = guard_is_overdue(g, s);
+	char way[NOTICE_TEXT] = "";
 
 	switch (verdict) {
 	case NOT_WANTED: break;
@@ -296,11 +303,11 @@ explain(char out[NOTICE_TEXT], struct guard *g, const struct vm *vm,
 	case UNEXPLAINED: explain_unknown(out, g, vm, overdue); break;
 	case LEFT_CRASHED: say_down(out, g, vm, "it crashed"); break;
 	case LEFT_PAUSED:
+		advise(way, g, vm);
 		if (overdue)
 			guard_say(out,
-			    "%s is paused, and guard has not seen it run; run "
-			    "xendeck unpause %s",
-			    vm->name, vm->name);
+			    "%s is paused, and guard has not seen it run; %s",
+			    vm->name, way);
 		break;
 	case LEFT_BY_JOB:
 		say_down(out, g, vm, "a job stopped it, and then ended early");
@@ -318,11 +325,11 @@ explain(char out[NOTICE_TEXT], struct guard *g, const struct vm *vm,
 			say_down(out, g, vm, "on_host_down is not \"auto\"");
 		break;
 	case LEFT_BY_LIMIT:
+		advise(way, g, vm);
 		guard_say(out,
 		    "%s stays down after %ld starts in an hour "
-		    "(restart_limit); run xendeck %s %s",
-		    vm->name, starts_of(g, vm->name),
-		    vm->ncopies > 0 ? "kill" : "start", vm->name);
+		    "(restart_limit); %s",
+		    vm->name, starts_of(g, vm->name), way);
 		break;
 	}
 }

@@ -5,6 +5,7 @@
 #include "core/commands/task.h"
 #include "core/hosts/hostentry.h"
 #include "core/hosts/leaving.h"
+#include "core/protect/remedy.h"
 
 static bool
 is_live_peer(const struct host *peer, const struct host *h)
@@ -27,9 +28,8 @@ haleave_check(const struct host *h, const struct model *m, struct err *err)
 		    "HA needs two hosts. First run on a host: xendeck ha "
 		    "disable");
 	if (h->health != HOST_LIVE && !leaving_is_dead(h, m))
-		return err_set(err, ERR_REFUSED,
-		    "%s may only be rebooting. First run: xendeck failover %s",
-		    h->name, h->name);
+		return remedy_refuse(err, remedy_for_unproven(m, h), m,
+		    "%s may only be rebooting; first", h->name);
 	/* A running host still counts between its stop and the reload. */
 	if (2 * live <= (h->health == HOST_LIVE ? nodes : nodes - 1))
 		return err_set(err, ERR_REFUSED,

@@ -10,6 +10,7 @@
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/model/unread.h"
+#include "core/protect/remedy.h"
 #include "core/protect/replicaduty.h"
 
 static bool
@@ -140,14 +141,12 @@ check_idle(const struct host *h, const struct model *m, struct err *err)
 	if (notice_host_is_down(m, h))
 		return 0;
 	if (h->health != HOST_LIVE)
-		return err_set(err, ERR_REFUSED,
-		    "%s is unreachable, and may run VMs. First run: xendeck "
-		    "failover %s",
-		    h->name, h->name);
+		return remedy_refuse(err, remedy_for_unproven(m, h), m,
+		    "%s is unreachable, and may run VMs; first", h->name);
 	if (h->ncopies > 0)
-		return err_set(err, ERR_REFUSED,
-		    "%s has VMs. First run: xendeck evacuate %s", h->name,
-		    h->name);
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_EVACUATE, .host = h }, m,
+		    "%s has VMs; first", h->name);
 	return 0;
 }
 

@@ -312,6 +312,24 @@ is_after_alarm(const struct recording *x, const struct request *r)
 	return n != NULL && x->job->made_ms > notice_at_ms(n) + TURN_MS;
 }
 
+/* Any other stop or start, or a new disk, may outdate the saved memory. */
+static void
+note_save(const struct recording *x, const struct job_step *s)
+{
+	const struct request *r = &s->plan.req;
+
+	if (r->name == NULL || s->result == STEP_SKIPPED)
+		return;
+	if (r->op == REQ_SAVE && stops(r) && s->result == STEP_DONE &&
+	    x->job->goal != NULL)
+		decide(x, NOTICE_SAVED, r, r->arg);
+	else if (stops(r) || taskstep_of(r)->replaces_disk ||
+	    (starts(r) &&
+		!(s->result == STEP_FAILED && s->status > 0 &&
+		    s->status < 128)))
+		withdraw(x, NOTICE_SAVED, r->cluster, r->name);
+}
+
 static void
 note_outcome(const struct recording *x, const struct job_step *s)
 {
@@ -344,6 +362,7 @@ jobs_wanted_notices(const struct job_effect *e, const struct model *m,
 	} else if (e->record == RECORD_INTENT) {
 		note_intent(&x, e->step);
 	} else {
+		note_save(&x, &e->job->steps[e->step]);
 		note_outcome(&x, &e->job->steps[e->step]);
 	}
 }

@@ -26,6 +26,7 @@
 #include "core/pools/sectorsize.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/drbdside.h"
+#include "core/protect/remedy.h"
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
 #include "core/xen/defread.h"
@@ -59,10 +60,11 @@ mirrorplan_check_settled(const struct vm *vm, const struct model *m,
     struct err *err)
 {
 	if (current_arrival(m, vm) != NULL)
-		return err_set(err, ERR_REFUSED,
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_REPAIR, .vm = vm }, m,
 		    "a change to the disks of %s is not finished; if no job is "
-		    "running, run: xendeck repair %s",
-		    vm->name, vm->name);
+		    "running,",
+		    vm->name);
 	return unfinished_check_vm(m, vm->cluster, vm->name, err);
 }
 
@@ -120,10 +122,10 @@ begin(struct change *c)
 	buf_init(&c->text, DEFS_FILE_MAX);
 	buf_init(&c->args, BUF_UNLIMITED);
 	if (vm->ncopies > 0 && model_vm_stale(c->m, vm))
-		return err_set(c->err, ERR_REFUSED,
-		    "%s last ran on %s, which is unreachable; first run: "
-		    "xendeck failover %s",
-		    vm->name, name_of(c, vm->host), name_of(c, vm->host));
+		return remedy_refuse(c->err,
+		    remedy_for_stranded(c->m, model_host(c->m, vm->host)), c->m,
+		    "%s last ran on %s, which is unreachable;", vm->name,
+		    name_of(c, vm->host));
 	if (pacemaker_check_unmanaged(c->m, vm->cluster, vm->name, c->err) !=
 		0 ||
 	    (c->def = vmdisk_definition(&c->host, vm, c->m, c->err)) == NULL)
@@ -229,10 +231,9 @@ check_copies(const struct change *c)
 		if (h->cluster != c->vm->cluster || h->id == c->host)
 			continue;
 		if (replicate_must_demote(c->m, c->vm, h->id))
-			return err_set(c->err, ERR_REFUSED,
-			    "%s has outdated disks of %s; first run: xendeck "
-			    "replicate %s",
-			    h->name, vm, vm);
+			return remedy_refuse(c->err,
+			    remedy_for_replica(c->m, c->vm, h), c->m,
+			    "%s has outdated disks of %s;", h->name, vm);
 		if (h->id != c->peer && replicaduty_has_had(c->m, c->vm, h->id))
 			return err_set(c->err, ERR_REFUSED,
 			    "a mirror has no third copy; first run: xendeck "

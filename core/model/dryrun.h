@@ -11,9 +11,6 @@
  * shell, without "xendeck ". */
 typedef int dryrun_fn(const char *line, const struct model *m, struct err *err);
 
-/* A planner may look at every VM, so a list checks only its first rows. */
-enum { DRYRUN_ROWS = 50 };
-
 void dryrun_install(struct model *m, dryrun_fn *plan);
 /* Without planners, as on the wall or in a replay, every command passes. A
  * planner must not call this. */

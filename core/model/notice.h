@@ -76,6 +76,7 @@ enum notice_kind {
 	NOTICE_UNLINKED, /* of a VM: the autostart entry that a job took away */
 	NOTICE_REWOUND,  /* of a VM: "restore" or "rollback", its last one */
 	NOTICE_VERIFIED, /* of a host: its fence devices are its own */
+	NOTICE_SAVED, /* of a VM: the file that its last stop has saved it to */
 	NOTICE_KINDS,
 };
 

@@ -34,6 +34,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    .decision = true },
 	[NOTICE_STOPPED] = { "stopped", ABOUT_VM, LASTING, FOLLOWS_VM,
 	    .decision = true },
+	[NOTICE_SAVED] = { "saved", ABOUT_VM, LASTING, ENDS_WITH_VM },
 	[NOTICE_STOP_DUE] = { "stop-due", ABOUT_VM, NOTICE_DECIDED_MS,
 	    ENDS_WITH_VM },
 	[NOTICE_RESTARTS] = { "restarts", ABOUT_VM, NOTICE_RESTARTS_MS,

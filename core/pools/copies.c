@@ -11,6 +11,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/lost.h"
+#include "core/model/pacemaker.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
@@ -308,12 +309,12 @@ copies_check_volumes(const struct model *m, const struct vm *vm, uint32_t host,
 		    NULL;
 
 		if (id != NULL && !has_volume(m, host, id))
-			return err_set(err, ERR_REFUSED,
+			return remedy_refuse(err,
+			    (struct remedy){ REMEDY_CHOOSE_BY_HAND, .vm = vm },
+			    m,
 			    "%s on %s is missing, or is not the volume that "
-			    "was "
-			    "replicated. Choose one copy with: xendeck replica "
-			    "choose %s --on HOST",
-			    path, name_of(m, host), vm->name);
+			    "was replicated;",
+			    path, name_of(m, host));
 	}
 	return 0;
 }
@@ -431,18 +432,14 @@ copies_check_rename(const struct model *m, const struct vm *vm, struct err *err)
 		    current_why_absent(m, absent));
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
-		struct remedy way = { REMEDY_REPLICATE, .vm = vm };
-		char text[REMEDY_TEXT];
 
 		if (current_successor(m, vm, i) == MODEL_NONE &&
 		    !(copyindex_is_reported(m, i) &&
 			replication_find(&r, m, vm, i) && r.record == NULL))
 			continue;
-		if (h->health != HOST_LIVE)
-			way = remedy_for_host(m, h);
-		return err_set(err, ERR_REFUSED,
-		    "the copy of %s on %s would not follow a new name; %s",
-		    vm->name, h->name, remedy_clause(text, &way, m));
+		return remedy_refuse(err, remedy_for_replica(m, vm, h), m,
+		    "the copy of %s on %s would not follow a new name;",
+		    vm->name, h->name);
 	}
 	return current_check_split(m, vm, err);
 }
@@ -508,10 +505,10 @@ copies_plan_give_up(struct plan *p, const struct model *m, const struct vm *vm,
 	struct task t;
 
 	if (c != NULL)
-		return err_set(err, ERR_REFUSED,
-		    "%s is lost, but has a replica; first run: xendeck replica "
-		    "choose %s --on %s",
-		    vm->name, vm->name, name_of(m, c->host));
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_CHOOSE_ONLY, .vm = vm,
+			.host = model_host(m, c->host) },
+		    m, "%s is lost, but has a replica; first", vm->name);
 	FOR_EACH_HOST (h, m)
 		if (h->cluster == vm->cluster && copyindex_is_known(m, h->id))
 			keeper = h->id;
@@ -556,8 +553,9 @@ copies_keep_content(const struct model *m, const struct vm *vm)
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_beside(m, vm, i) && replication_find(&r, m, vm, i))
 			return replicaduty_wants(m, vm, i) &&
-				notice_find(m, NOTICE_GUARD, vm->cluster, "") !=
-				    NULL ?
+				(pacemaker_has_guard(m, vm->cluster) ||
+				    notice_find(m, NOTICE_GUARD, vm->cluster,
+					"") != NULL) ?
 			    "Guard updates its replica next. A failover before "
 			    "that undoes this." :
 			    "Update its replica next, with xendeck replicate. "

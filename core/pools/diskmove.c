@@ -24,6 +24,7 @@
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
+#include "core/protect/remedy.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
 
@@ -449,9 +450,9 @@ check_vm(const struct diskmove *h, struct err *err)
 	for (const struct notice *n = NULL;
 	     (n = notice_next(h->m, NOTICE_UNFINISHED, n)) != NULL;)
 		if (unfinished_is_of(n, h->vm->cluster, name))
-			return err_set(err, ERR_REFUSED,
-			    "%.*s; run: xendeck repair %s",
-			    (int)strcspn(n->text, "\n"), n->text, name);
+			return remedy_refuse(err,
+			    (struct remedy){ REMEDY_REPAIR, .vm = h->vm }, h->m,
+			    "%.*s;", (int)strcspn(n->text, "\n"), n->text);
 	if (defpending_lacks(h->m, h->vm, h->from) ||
 	    defpending_lacks(h->m, h->vm, h->to))
 		return err_set(err, ERR_REFUSED,
@@ -461,23 +462,25 @@ check_vm(const struct diskmove *h, struct err *err)
 	if (current_check(h->m, h->vm, h->from, err) != 0)
 		return -1;
 	if (current_arrival(h->m, h->vm) != NULL)
-		return err_set(err, ERR_REFUSED,
-		    "an earlier move is not finished; run: xendeck repair %s",
-		    name);
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_REPAIR, .vm = h->vm }, h->m,
+		    "an earlier move is not finished;");
 	if (replicate_must_demote(h->m, h->vm, h->to))
-		return err_set(err, ERR_REFUSED,
-		    "%s has its outdated disks; first run: xendeck replicate "
-		    "%s",
-		    model_host(h->m, h->to)->name, name);
+		return remedy_refuse(err,
+		    remedy_for_replica(h->m, h->vm, model_host(h->m, h->to)),
+		    h->m, "%s has its outdated disks;",
+		    model_host(h->m, h->to)->name);
 	if (h->vm->host != h->from)
 		return err_set(err, ERR_REFUSED,
 		    "one plan cannot copy the disks of %s twice", name);
 	if (there != NULL && there->r.role == COPYRECORD_CURRENT)
-		return err_set(err, ERR_REFUSED,
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_CHOOSE_ONLY, .vm = h->vm,
+			.host = model_host(h->m, h->from) },
+		    h->m,
 		    "%s records disks of its own for %s. If those on %s are "
-		    "the right ones, run: xendeck replica choose %s --on %s",
+		    "the right ones,",
 		    model_host(h->m, h->to)->name, name,
-		    model_host(h->m, h->from)->name, name,
 		    model_host(h->m, h->from)->name);
 	return pacemaker_check_unmanaged(h->m, h->vm->cluster, name, err);
 }

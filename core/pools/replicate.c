@@ -21,6 +21,7 @@
 #include "core/pools/snapaway.h"
 #include "core/pools/thinadvice.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/remedy.h"
 
 struct round {
 	const struct model *m;
@@ -303,9 +304,9 @@ find_outdated(struct round *r, struct err *err)
 		return -1;
 	if (current_arrival(r->m, vm) != NULL &&
 	    current_arrival(r->m, vm)->host == r->h.to)
-		return err_set(err, ERR_REFUSED,
-		    "a job is unfinished on %s; run: xendeck repair %s",
-		    name_of(r, r->h.to), vm->name);
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_REPAIR, .vm = vm }, r->m,
+		    "a job is unfinished on %s;", name_of(r, r->h.to));
 	if (model_defs(r->m, r->h.to) == NULL)
 		return err_set(err, ERR_UNREACHABLE,
 		    "%s has not reported its definitions", name_of(r, r->h.to));
@@ -422,11 +423,13 @@ refuse_volume(const struct round *r, const struct volume *v, struct err *err)
 	for (size_t n = replicate_own_disks(own, r->m, r->h.vm, r->h.to);
 	     n-- > 0;)
 		if (own[n] == v)
-			return err_set(err, ERR_REFUSED,
+			return remedy_refuse(err,
+			    (struct remedy){
+				REMEDY_CHOOSE_BY_HAND, .vm = r->h.vm },
+			    r->m,
 			    "%s has disks of its own for %s, which may be "
-			    "newer. Choose one copy with: xendeck replica "
-			    "choose %s --on HOST",
-			    host, vm, vm);
+			    "newer;",
+			    host, vm);
 	return vmdisk_refuse_taken(r->m, v, err);
 }
 

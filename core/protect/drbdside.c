@@ -7,12 +7,13 @@
 #include <stdio.h>
 
 #include "core/model/mirror.h"
+#include "core/protect/remedy.h"
 #include "core/xen/hostsetup.h"
 
 struct question {
 	const struct model *m;
 	const struct host *h;
-	const char *vm;
+	const struct vm *vm;
 	struct mirror_side own;
 };
 
@@ -40,14 +41,13 @@ refuse(const struct question *q, const char *why, struct err *err)
 		    q->own.name, why,
 		    q->own.disk != MIRROR_UP_TO_DATE ? " --force" : "");
 	if (current_peer(q) != NULL)
-		return err_set(err, ERR_REFUSED,
-		    "DRBD %s %s. Use %s, or reconnect the mirror with: xendeck "
-		    "replicate %s",
-		    q->own.name, why, current_peer(q), q->vm);
-	return err_set(err, ERR_REFUSED,
-	    "DRBD %s %s. Reconnect its peer, or give up any newer data there "
-	    "with: xendeck replica choose %s --on %s",
-	    q->own.name, why, q->vm, q->h->name);
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_REPLICATE, .vm = q->vm }, q->m,
+		    "DRBD %s %s. Use %s, or to reconnect the mirror,",
+		    q->own.name, why, current_peer(q));
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_GIVE_UP_PEER, .vm = q->vm, .host = q->h },
+	    q->m, "DRBD %s %s;", q->own.name, why);
 }
 
 static int
@@ -63,13 +63,12 @@ refuse_stale(const struct question *q, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "DRBD %s %s; wait for the resync", q->own.name, why);
 	if (q->own.primary && q->own.peer_disk == MIRROR_UP_TO_DATE)
-		return err_set(err, ERR_REFUSED,
-		    "DRBD %s %s; first run: xendeck migrate %s", q->own.name,
-		    why, q->vm);
-	return err_set(err, ERR_REFUSED,
-	    "DRBD %s %s; it needs a resync from its peer. If that is lost, "
-	    "run: xendeck backup restore %s --as NAME",
-	    q->own.name, why, q->vm);
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_MIGRATE, .vm = q->vm }, q->m,
+		    "DRBD %s %s; first", q->own.name, why);
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_RESTORE_COPY, .vm = q->vm }, q->m,
+	    "DRBD %s %s; it needs a resync from its peer;", q->own.name, why);
 }
 
 static bool
@@ -91,20 +90,19 @@ may_be_newer(const struct question *q, const struct mirror_side *other)
 static int
 refuse_split(const struct question *q, struct err *err)
 {
-	return err_set(err, ERR_REFUSED,
-	    "DRBD %s has a split brain: both sides have been written. Choose "
-	    "one with: xendeck replica choose %s --on HOST",
-	    q->own.name, q->vm);
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_CHOOSE_BY_HAND, .vm = q->vm }, q->m,
+	    "DRBD %s has a split brain: both sides have been written;",
+	    q->own.name);
 }
 
 static int
 refuse_uncompared(const struct question *q, struct err *err)
 {
-	return err_set(err, ERR_REFUSED,
-	    "DRBD %s on %s may be older than its peer's detached disk. Repair "
-	    "that disk or its pool, or give its data up with: xendeck replica "
-	    "choose %s --on %s",
-	    q->own.name, q->h->name, q->vm, q->h->name);
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_GIVE_UP_DISK, .vm = q->vm, .host = q->h },
+	    q->m, "DRBD %s on %s may be older than its peer's detached disk;",
+	    q->own.name, q->h->name);
 }
 
 static int
@@ -159,9 +157,10 @@ drbdside_check(const struct model *m, uint32_t host, const struct def *d,
 	char path[DISK_PATH_MAX];
 
 	for (size_t at = 0; d != NULL && mirror_next_disk(path, d, &at);) {
-		struct question q = {
-			.m = m, .h = model_host(m, host), .vm = d->name
-		};
+		const struct host *h = model_host(m, host);
+		char name[OBS_NAME_MAX + 1];
+		const struct vm vm = remedy_named_vm(name, h->cluster, d->name);
+		struct question q = { .m = m, .h = h, .vm = &vm };
 
 		if (!mirror_side(&q.own, m, host, path)) {
 			if (check_unreported(&q, path, err) != 0)

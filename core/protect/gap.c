@@ -58,11 +58,9 @@ gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
 	if (remedy_infos[g.remedy.id].kind == REMEDY_IS_COMMAND &&
 	    vm->ncopies == 0 && current_arrival(m, vm) != NULL)
 		g.remedy.id = REMEDY_REPAIR;
-	/* A round to all its replicas would fail for the absent one. */
 	if (g.remedy.id == REMEDY_REPLICATE && h != NULL &&
-	    h->health == HOST_LIVE && host != vm->host &&
-	    current_absent_peer(m, vm) != MODEL_NONE)
-		g.remedy.id = REMEDY_REPLICATE_TO;
+	    h->health == HOST_LIVE)
+		g.remedy = remedy_for_replica(m, vm, h);
 	/* Setting protection up needs the host that has the VM. */
 	if ((g.remedy.id == REMEDY_SCHEDULE ||
 		g.remedy.id == REMEDY_ADD_REPLICA) &&

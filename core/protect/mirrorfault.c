@@ -9,10 +9,11 @@
 #include "core/model/thinhealth.h"
 
 struct subject {
-	struct mirror_side own, other; /* other is zeroed if unknown */
-	const char *vm, *host, *peer;
-	bool peer_is_live, peer_is_manual; /* it has no fence device */
-	bool is_survivor;                  /* see core/model/alone.h */
+	struct mirror_side own, other;  /* other is zeroed if unknown */
+	const struct vm *vm;            /* or NULL */
+	const struct host *host, *peer; /* the peer may be NULL */
+	const char *peer_name;
+	bool peer_is_live;
 };
 
 static bool
@@ -20,54 +21,48 @@ find_subject(struct subject *s, const struct model *m, uint32_t host,
     const char *name)
 {
 	char path[DISK_PATH_MAX];
-	const struct vm *vm;
 	uint32_t peer;
 
-	*s = (struct subject){ .host = model_host(m, host)->name,
-		.peer = "PEER" };
+	*s = (struct subject){ .host = model_host(m, host),
+		.peer_name = "its peer" };
 	snprintf(path, sizeof path, "/dev/drbd/by-res/%s", name);
 	if (!mirror_side(&s->own, m, host, path) || !s->own.ours)
 		return false;
 	mirror_peer_side(&s->other, m, host, path);
-	if ((vm = mirror_user(m, host, path)) != NULL)
-		s->vm = vm->name;
-	s->is_survivor = vm != NULL && alone_find(&(struct alone){ 0 }, m, vm);
+	s->vm = mirror_user(m, host, path);
 	if ((peer = mirror_peer(m, host, path)) != MODEL_NONE) {
-		s->peer = model_host(m, peer)->name;
-		s->peer_is_live = model_host(m, peer)->health == HOST_LIVE;
-		s->peer_is_manual = model_host(m, peer)->cluster ==
-			conf_ha_cluster(model_conf(m)) &&
-		    model_conf(m)->hosts[peer].nfences == 0;
+		s->peer = model_host(m, peer);
+		s->peer_name = s->peer->name;
+		s->peer_is_live = s->peer->health == HOST_LIVE;
 	}
 	return true;
 }
 
-static void
-explain_frozen(struct buf *out, const struct subject *s)
+/* A remedy for a peer that is unknown is left to doctor. */
+static struct remedy
+way_on(enum remedy_id id, const struct subject *s, const struct host *h)
+{
+	return (struct remedy){ h != NULL ? id : REMEDY_DOCTOR, s->vm,
+		.host = h };
+}
+
+static struct remedy
+explain_frozen(struct buf *out, const struct subject *s, const struct model *m)
 {
 	buf_puts(out, "its I/O is frozen");
 	if (s->vm != NULL)
-		buf_printf(out, ", so %s stalls", s->vm);
-	if (s->other.fresh && s->other.primary && s->vm != NULL)
-		buf_printf(out,
-		    ". Both sides are Primary. Repair the mirror's link, or "
-		    "run: xendeck repair %s",
-		    s->vm);
-	else if (s->peer_is_manual)
-		buf_printf(out,
-		    ". Reconnect %s, or make sure that it is off and run: "
-		    "xendeck failover %s --confirm-down %s",
-		    s->peer, s->peer, s->peer);
-	else if (s->peer_is_live)
-		buf_printf(out,
-		    ". Repair the network to %s, or power that host off with: "
-		    "xendeck fence %s off, then xendeck failover %s",
-		    s->peer, s->peer, s->peer);
-	else
-		buf_printf(out,
-		    ". Run: xendeck failover %s. If fencing fails, make sure "
-		    "that %s is off, and add --confirm-down %s",
-		    s->peer, s->peer, s->peer);
+		buf_printf(out, ", so %s stalls", s->vm->name);
+	if (s->other.fresh && s->other.primary && s->vm != NULL) {
+		buf_puts(out,
+		    ". Both sides are Primary. Repair the mirror's link if you "
+		    "can");
+		return way_on(REMEDY_REPAIR, s, s->host);
+	}
+	if (s->peer != NULL && !s->peer_is_live)
+		return remedy_for_unproven(m, s->peer);
+	if (s->peer != NULL && model_conf(m)->hosts[s->peer->id].nfences == 0)
+		return way_on(REMEDY_RECONNECT_OR_CONFIRM, s, s->peer);
+	return way_on(REMEDY_RECONNECT_OR_FENCE, s, s->peer);
 }
 
 static bool
@@ -81,70 +76,67 @@ needs_choice(const struct subject *s)
 		    s->own.disk == MIRROR_OUTDATED));
 }
 
-static void
-explain_uncompared(struct buf *out, const char *vm, const char *detached,
-    const char *attached)
+static struct remedy
+explain_uncompared(struct buf *out, const struct subject *s,
+    const char *detached, const struct host *attached)
 {
 	buf_printf(out,
-	    "%s cannot start, as the detached disk of %s may have newer data. "
-	    "Repair that disk or its pool, or give its data up with: xendeck "
-	    "replica choose %s --on %s",
-	    vm, detached, vm, attached);
+	    "%s cannot start, as the detached disk of %s may have newer data",
+	    s->vm->name, detached);
+	return way_on(REMEDY_GIVE_UP_DISK, s, attached);
 }
 
-static void
-explain_side(struct buf *out, const struct subject *s, const char *text)
+static struct remedy
+explain_side(struct buf *out, const struct subject *s, const char *text,
+    const struct model *m)
 {
-	if (mirror_sides_split(&s->own, &s->other))
-		buf_printf(out,
-		    "split brain: both sides have been written. Choose one "
-		    "with: xendeck replica choose %s --on HOST",
-		    s->vm);
-	else if (s->own.link == MIRROR_CONNECTED && s->own.in_doubt)
-		explain_uncompared(out, s->vm, s->peer, s->host);
-	else if (s->own.disk == MIRROR_DISKLESS && s->other.in_doubt)
-		explain_uncompared(out, s->vm, s->host, s->peer);
-	else if (s->own.frozen && s->own.disk != MIRROR_UP_TO_DATE &&
-	    s->own.link != MIRROR_CONNECTED)
+	const char *vm = s->vm->name, *host = s->host->name,
+		   *peer = s->peer_name;
+	bool is_connected = s->own.link == MIRROR_CONNECTED;
+
+	if (mirror_sides_split(&s->own, &s->other)) {
+		buf_puts(out, "split brain: both sides have been written");
+		return way_on(REMEDY_CHOOSE_BY_HAND, s, s->host);
+	}
+	if (is_connected && s->own.in_doubt)
+		return explain_uncompared(out, s, peer, s->host);
+	if (s->own.disk == MIRROR_DISKLESS && s->other.in_doubt)
+		return explain_uncompared(out, s, host, s->peer);
+	if (s->own.frozen && s->own.disk != MIRROR_UP_TO_DATE &&
+	    !is_connected) {
 		buf_printf(out,
 		    "its I/O is frozen, as only %s has the data of %s. "
 		    "Reconnect that host. If it is lost, run on %s: drbdadm "
 		    "resume-io %s, then kill %s and restore a backup",
-		    s->peer, s->vm, s->host, s->own.name, s->vm);
-	else if (s->own.disk == MIRROR_DISKLESS && !s->own.frozen)
+		    peer, vm, host, s->own.name, vm);
+		return way_on(REMEDY_NONE, s, s->host);
+	}
+	if (s->own.disk == MIRROR_DISKLESS && !s->own.frozen) {
+		buf_printf(out, "detached, so %s has no copy of %s", host, vm);
+		return way_on(REMEDY_REPLACE_DISK, s, s->host);
+	}
+	if (s->own.disk == MIRROR_INCONSISTENT && !is_connected &&
+	    !s->peer_is_live) {
 		buf_printf(out,
-		    "detached, so %s has no copy of %s. Extend its pool, or "
-		    "replace its disk after: xendeck maintenance %s on. Then "
-		    "run: xendeck replicate %s",
-		    s->host, s->vm, s->host, s->vm);
-	else if (s->own.disk == MIRROR_INCONSISTENT &&
-	    s->own.link != MIRROR_CONNECTED && !s->peer_is_live)
+		    "its resync broke off, so only %s has the data of %s", peer,
+		    vm);
+		return way_on(REMEDY_RESTORE_COPY, s, s->host);
+	}
+	if (alone_find(&(struct alone){ 0 }, m, s->vm)) {
 		buf_printf(out,
-		    "its resync broke off, so only %s has the data of %s. If "
-		    "that host is lost, run: xendeck backup restore %s --as "
-		    "NAME",
-		    s->peer, s->vm, s->vm);
-	else if (s->is_survivor)
-		buf_printf(out,
-		    "%s cannot start, as %s has rebooted without %s. Make sure "
-		    "that this host has stayed off, then run: xendeck failover "
-		    "%s "
-		    "--confirm-down %s",
-		    s->vm, s->host, s->peer, s->peer, s->peer);
-	else if (needs_choice(s))
-		buf_printf(out,
-		    "%s cannot start, as %s may have newer data. Reconnect "
-		    "that "
-		    "host, or give its data up with: xendeck replica "
-		    "choose %s --on %s",
-		    s->vm, s->peer, s->vm, s->host);
-	else if (s->own.link != MIRROR_CONNECTED && s->peer_is_live)
-		buf_printf(out,
-		    "%s. Check the network to %s, then run: xendeck replicate "
-		    "%s",
-		    text, s->peer, s->vm);
-	else
-		buf_puts(out, text);
+		    "%s cannot start, as %s has rebooted without %s", vm, host,
+		    peer);
+		return way_on(REMEDY_CONFIRM_PEER, s, s->peer);
+	}
+	if (needs_choice(s)) {
+		buf_printf(out, "%s cannot start, as %s may have newer data",
+		    vm, peer);
+		return way_on(REMEDY_GIVE_UP_PEER, s, s->host);
+	}
+	buf_puts(out, text);
+	if (!is_connected && s->peer_is_live)
+		return way_on(REMEDY_RECONNECT, s, s->peer);
+	return way_on(REMEDY_NONE, s, s->host);
 }
 
 static bool
@@ -156,25 +148,48 @@ holds_mirror(const struct model *m, uint32_t host, const char *item)
 	return false;
 }
 
-void
-mirrorfault_explain(struct buf *out, const struct model *m, uint32_t host,
-    const char *item, const char *text)
+static struct remedy
+explain(struct buf *out, const struct model *m, uint32_t host, const char *item,
+    const char *text)
 {
 	const char *name = str_after(item, "drbd ");
 	struct subject s;
 	bool ours = name != NULL && find_subject(&s, m, host, name);
 
 	if (ours && s.own.awaits_fence && !s.own.other_handler)
-		explain_frozen(out, &s);
-	else if (ours && s.vm != NULL)
-		explain_side(out, &s, text);
-	else if (name == NULL && holds_mirror(m, host, item))
+		return explain_frozen(out, &s, m);
+	if (ours && s.vm != NULL)
+		return explain_side(out, &s, text, m);
+	if (name == NULL && holds_mirror(m, host, item))
 		buf_printf(out,
 		    "%s. A full pool stalls its mirrored VMs, and then loses "
 		    "its copy of them; extend it with lvextend",
 		    text);
 	else
 		buf_puts(out, text);
+	return (struct remedy){ .id = REMEDY_NONE };
+}
+
+void
+mirrorfault_explain(struct buf *out, const struct model *m, uint32_t host,
+    const char *item, const char *text)
+{
+	const struct remedy r = explain(out, m, host, item, text);
+	char way[REMEDY_TEXT];
+
+	if (r.id != REMEDY_NONE)
+		buf_printf(out, ". %s",
+		    remedy_sentence(way, &r, "xendeck ", m));
+}
+
+struct remedy
+mirrorfault_remedy(const struct model *m, uint32_t host, const char *item)
+{
+	struct buf unused = BUF_INIT(BUF_UNLIMITED);
+	const struct remedy r = explain(&unused, m, host, item, "");
+
+	buf_free(&unused);
+	return r;
 }
 
 static const char *

@@ -5,12 +5,20 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/format.h"
 #include "core/base/quote.h"
 #include "core/base/words.h"
 #include "core/model/dryrun.h"
 #include "core/model/notice.h"
 #include "core/model/wanted.h"
 #include "core/protect/phrase.h"
+
+struct vm
+remedy_named_vm(char copy[OBS_NAME_MAX + 1], uint32_t cluster, const char *name)
+{
+	snprintf(copy, OBS_NAME_MAX + 1, "%s", name != NULL ? name : "VM");
+	return (struct vm){ .cluster = cluster, .name = copy };
+}
 
 /* Each word of the pattern stays one word, whatever its value holds. */
 static void
@@ -127,9 +135,8 @@ remedy_caution(char out[REMEDY_TEXT], const struct remedy *r,
 	return out;
 }
 
-const char *
-remedy_obstacle_of(char out[REMEDY_TEXT], const char *line,
-    const struct model *m)
+static const char *
+obstacle_of(char out[REMEDY_TEXT], const char *line, const struct model *m)
 {
 	const char *confirmation = strstr(line, " --confirm-down");
 	size_t len =
@@ -153,7 +160,21 @@ remedy_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
 
 	if (info->kind == REMEDY_IS_COMMAND || info->confirms_host)
 		remedy_command(line, r, m);
-	return remedy_obstacle_of(out, line, m);
+	return obstacle_of(out, line, m);
+}
+
+const char *
+remedy_row_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
+    struct remedy_checks *done, const struct model *m)
+{
+	enum { AT_LEAST = 3, CHECKS_TIMES_VMS = 10000 };
+	size_t n = done->count[r->id]++;
+
+	out[0] = '\0';
+	if (remedy_infos[r->id].plans_quickly || n < AT_LEAST ||
+	    n * model_nvms(m) < CHECKS_TIMES_VMS)
+		remedy_obstacle(out, r, m);
+	return out;
 }
 
 /* lead: what precedes a command that has no task before it. */
@@ -208,6 +229,25 @@ remedy_clause(char out[REMEDY_TEXT], const struct remedy *r,
 	if (!begins_with_name)
 		out[0] = (char)tolower((unsigned char)out[0]);
 	return out;
+}
+
+/* A long cause loses its end, so that the command keeps its own. */
+int
+remedy_refuse(struct err *err, struct remedy r, const struct model *m,
+    const char *fmt, ...)
+{
+	char cause[sizeof err->msg], way[REMEDY_TEXT];
+	size_t len;
+
+	if (err == NULL)
+		return -1;
+	FORMAT_ARGS(cause, fmt);
+	len = strlen(remedy_clause(way, &r, m));
+	if (len == 0 || len > sizeof cause * 3 / 4)
+		return err_set(err, ERR_REFUSED, "%s see xendeck status",
+		    cause);
+	return err_set(err, ERR_REFUSED, "%.*s %s",
+	    (int)(sizeof cause - len - 2), cause, way);
 }
 
 const char *

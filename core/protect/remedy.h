@@ -1,6 +1,7 @@
 #ifndef CORE_REMEDY_H
 #define CORE_REMEDY_H
 
+#include "core/base/err.h"
 #include "core/model/model.h"
 
 /* What to do about a problem. remedy_table.c has the words of each. */
@@ -25,11 +26,15 @@ enum remedy_id {
 	REMEDY_START,
 	REMEDY_START_ALL,
 	REMEDY_START_CRASHED,
+	REMEDY_RESTORE_SAVED,
+	REMEDY_STOP_AND_START,
 	REMEDY_KILL,
 	REMEDY_KILL_COPY,
 	REMEDY_PAUSE_COPY,
 	REMEDY_UNPAUSE,
 	REMEDY_DELETE,
+	REMEDY_PURGE,
+	REMEDY_MIGRATE,
 	REMEDY_EDIT,
 	REMEDY_REPAIR,
 	REMEDY_DISABLE_AUTOSTART,
@@ -42,16 +47,27 @@ enum remedy_id {
 	REMEDY_CHOOSE,
 	REMEDY_CHOOSE_REPLICA,
 	REMEDY_CHOOSE_SIDE,
+	REMEDY_CHOOSE_ONLY,
+	REMEDY_CHOOSE_ALL,
+	REMEDY_CHOOSE_LAST,
+	REMEDY_GIVE_UP_PEER,
+	REMEDY_GIVE_UP_DISK,
 	REMEDY_CHOOSE_BY_HAND,
 	REMEDY_LEAVE_POOL,
 	REMEDY_REPLICATE,
 	REMEDY_REPLICATE_TO,
+	REMEDY_COMPLETE_REPLICA,
+	REMEDY_DELETE_REPLICA,
 	REMEDY_VERIFY,
 	REMEDY_TEST_REPLICA,
 	REMEDY_SET_CLOCK,
 	REMEDY_ADD_REPLICA,
 	REMEDY_SET_MAX_LOSS,
 	REMEDY_MIRROR,
+	REMEDY_RECONNECT,
+	REMEDY_RECONNECT_OR_FENCE,
+	REMEDY_RECONNECT_OR_CONFIRM,
+	REMEDY_REPLACE_DISK,
 	REMEDY_DELETE_SNAPSHOT,
 
 	/* Backups */
@@ -64,6 +80,7 @@ enum remedy_id {
 	REMEDY_REPAIR_BACKUPS,
 	REMEDY_FIND_BACKUPS,
 	REMEDY_RESTORE,
+	REMEDY_RESTORE_COPY,
 	REMEDY_EXCLUDE,
 	REMEDY_EDIT_EXCLUDE,
 	REMEDY_ADD_STORE,
@@ -81,6 +98,8 @@ enum remedy_id {
 	REMEDY_FAILOVER_BY_HAND,
 	REMEDY_CONFIRM_PEER,
 	REMEDY_MAKE_ROOM,
+	REMEDY_EVACUATE,
+	REMEDY_FAIL_BACK,
 	REMEDY_POWER_ON,
 	REMEDY_REPAIR_HOST,
 	REMEDY_END_MAINTENANCE,
@@ -93,6 +112,7 @@ enum remedy_id {
 	REMEDY_REPAIR_POOL,
 	REMEDY_FREE_POOL,
 	REMEDY_REPAIR_VOLUMES,
+	REMEDY_DELETE_VOLUME,
 	REMEDY_SHOW_VOLUMES,
 	REMEDY_SHOW_HEALTH,
 	REMEDY_DOCTOR,
@@ -104,6 +124,7 @@ enum remedy_id {
 	REMEDY_ENABLE_HA,
 	REMEDY_UPGRADE_HA,
 	REMEDY_RESUME_HA,
+	REMEDY_RESUME_CLUSTER,
 	REMEDY_RUN_GUARD,
 	REMEDY_SHOW_HA,
 	REMEDY_SHOW_GUARD,
@@ -130,6 +151,7 @@ struct remedy_info {
 	bool confirms_host; /* and also its host, and any that no device proves
 			     */
 	bool names_cluster; /* it needs --cluster if there are several */
+	bool plans_quickly; /* in a time that does not grow with the cluster */
 };
 
 extern const struct remedy_info remedy_infos[REMEDY_IDS];
@@ -140,6 +162,15 @@ struct remedy {
 	const struct vm *vm;
 	const struct host *host;
 	const char *item;
+};
+
+/* A stand-in for a VM that the model may lack. It keeps its name in copy. */
+struct vm remedy_named_vm(char copy[OBS_NAME_MAX + 1], uint32_t cluster,
+    const char *name);
+
+/* How often a list has asked each planner. Starts zeroed. */
+struct remedy_checks {
+	size_t count[REMEDY_IDS];
 };
 
 enum { REMEDY_TEXT = 1200 };
@@ -162,9 +193,11 @@ const char *remedy_caution(char out[REMEDY_TEXT], const struct remedy *r,
 /* The task that replaces the command, if its planner refuses it now. */
 const char *remedy_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
     const struct model *m);
-/* The same for any command line. */
-const char *remedy_obstacle_of(char out[REMEDY_TEXT], const char *line,
-    const struct model *m);
+
+/* The same for a row of a list. Most planners read all VMs or all settings, so
+ * a large cluster gets only the first few checks of each such remedy. */
+const char *remedy_row_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
+    struct remedy_checks *done, const struct model *m);
 /* All of these, to follow "Next: ". The prompt is "xendeck " or ":". */
 const char *remedy_text(char out[REMEDY_TEXT], const struct remedy *r,
     const char *prompt, const struct model *m);
@@ -176,6 +209,11 @@ const char *remedy_sentence(char out[REMEDY_TEXT], const struct remedy *r,
 const char *remedy_clause(char out[REMEDY_TEXT], const struct remedy *r,
     const struct model *m);
 
+/* Sets ERR_REFUSED, with the remedy as the last clause of the text; returns -1.
+ */
+int remedy_refuse(struct err *err, struct remedy r, const struct model *m,
+    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+
 const char *remedy_kind_name(const struct remedy *r);
 
 /* Whether a failover needs the operator's word that this host is off. */
@@ -185,6 +223,11 @@ bool remedy_lacks_guard(const struct model *m, uint32_t cluster);
 
 /* For a host that is not live, or is in maintenance: how it comes back. */
 struct remedy remedy_for_host(const struct model *m, const struct host *h);
+/* For a host that is not live: how it is proven off. */
+struct remedy remedy_for_unproven(const struct model *m, const struct host *h);
+/* For a VM's copy on that host: how it gets a round. */
+struct remedy remedy_for_replica(const struct model *m, const struct vm *vm,
+    const struct host *h);
 /* For the VMs of a host that is not live: how they run again. */
 struct remedy remedy_for_stranded(const struct model *m, const struct host *h);
 /* For a VM that is stopped, crashed, stranded or lost: how it runs again. */

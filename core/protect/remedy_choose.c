@@ -1,5 +1,7 @@
 /* Chooses the remedy for a host or a VM that is down. It asks the checks that
  * would refuse the obvious command. */
+#include <string.h>
+
 #include "core/model/alone.h"
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
@@ -97,6 +99,28 @@ remedy_needs_confirmation(const struct model *m, const struct host *h)
 	    (remedy_lacks_guard(m, h->cluster) && !lost_host_is_off(m, h));
 }
 
+struct remedy
+remedy_for_unproven(const struct model *m, const struct host *h)
+{
+	return (struct remedy){ remedy_needs_confirmation(m, h) ||
+			!has_fence(m, h) ?
+		    REMEDY_FAILOVER_BY_HAND :
+		    REMEDY_FAILOVER,
+		.host = h };
+}
+
+/* A round to all its replicas would fail for an absent one. */
+struct remedy
+remedy_for_replica(const struct model *m, const struct vm *vm,
+    const struct host *h)
+{
+	if (h->health != HOST_LIVE)
+		return remedy_for_host(m, h);
+	if (h->id != vm->host && current_absent_peer(m, vm) != MODEL_NONE)
+		return (struct remedy){ REMEDY_REPLICATE_TO, vm, .host = h };
+	return (struct remedy){ REMEDY_REPLICATE, vm, .host = h };
+}
+
 /* Returns a live host if all of those are in maintenance; else NULL. */
 static const struct host *
 closed_survivor(const struct model *m, uint32_t cluster)
@@ -126,10 +150,7 @@ remedy_for_stranded(const struct model *m, const struct host *h)
 		return (struct remedy){ REMEDY_SHOW_PACEMAKER, .host = h };
 	if (closed != NULL && !remedy_lacks_guard(m, h->cluster))
 		return (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = closed };
-	return (struct remedy){ remedy_needs_confirmation(m, h) ?
-		    REMEDY_FAILOVER_BY_HAND :
-		    REMEDY_FAILOVER,
-		.host = h };
+	return remedy_for_unproven(m, h);
 }
 
 static bool
@@ -233,6 +254,23 @@ is_side_in_doubt(const struct model *m, const struct vm *vm, uint32_t host)
 	return false;
 }
 
+/* Whether an update has saved it, and it has not been seen to run since. Its
+ * file is on the host that it is away from. */
+static bool
+is_saved(const struct model *m, const struct vm *vm)
+{
+	if (notice_find(m, NOTICE_SAVED, vm->cluster, vm->name) == NULL ||
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL)
+		return false;
+	for (size_t i = 0; i < model_naway(m); i++) {
+		const struct away *a = model_away(m, i);
+
+		if (a->cluster == vm->cluster && strcmp(a->name, vm->name) == 0)
+			return model_host(m, a->host)->health == HOST_LIVE;
+	}
+	return false;
+}
+
 static struct remedy
 for_stopped(const struct model *m, const struct vm *vm)
 {
@@ -260,6 +298,8 @@ for_stopped(const struct model *m, const struct vm *vm)
 	    !mirror_has(m, vm))
 		return (struct remedy){ REMEDY_CHOOSE, vm,
 			.host = model_host(m, origin) };
+	if (is_saved(m, vm))
+		return (struct remedy){ REMEDY_RESTORE_SAVED, .vm = vm };
 	if (closed != NULL)
 		return (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = closed };
 	return (struct remedy){ vm_has_crashed(vm) ? REMEDY_START_CRASHED :

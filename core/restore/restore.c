@@ -10,6 +10,7 @@
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/remedy.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
 #include "core/storage/backup_repair.h"
@@ -273,10 +274,11 @@ check_beside_replica(const struct newvm *n, const struct model *m,
 
 	if (c == NULL || c->r.mark[0] == '\0')
 		return 0;
-	return err_set(err, ERR_REFUSED,
-	    "%s has a replica of %s; choose another host, or first run: "
-	    "xendeck replica choose %s --on %s",
-	    host, n->name, n->name, host);
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_CHOOSE_ONLY, .vm = n->lost,
+		.host = model_host(m, n->host) },
+	    m, "%s has a replica of %s; choose another host, or first", host,
+	    n->name);
 }
 
 int

@@ -12,6 +12,7 @@
 #include "core/model/backupname.h"
 #include "core/model/lost.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/remedy.h"
 #include "core/restore/restore.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defread.h"
@@ -155,11 +156,9 @@ check(const struct candidate *c, const struct model *m, struct err *err)
 	const struct vm *lost = lost_find(m, c->x->cluster, c->x->vm);
 
 	if (vm != NULL && !lost_is(m, vm))
-		return err_set(err, ERR_REFUSED,
-		    "%s has it, and is unreachable; if it is down, run: "
-		    "xendeck "
-		    "failover %s",
-		    model_host(m, vm->host)->name,
+		return remedy_refuse(err,
+		    remedy_for_unproven(m, model_host(m, vm->host)), m,
+		    "%s has it, and is unreachable; if it is down,",
 		    model_host(m, vm->host)->name);
 	if (strstr(c->x->vm, "..") != NULL)
 		return err_set(err, ERR_REFUSED,

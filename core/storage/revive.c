@@ -19,6 +19,7 @@
 #include "core/network/vlan.h"
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
+#include "core/protect/remedy.h"
 #include "core/xen/defread.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
@@ -217,10 +218,9 @@ check_source(const struct replica *r, const struct model *m, struct err *err)
 
 	if (h == NULL || h->health == HOST_LIVE || lost_host_is_off(m, h))
 		return 0;
-	return err_set(err, ERR_REFUSED,
-	    "%s has only a replica, and %s is unreachable; if it is down, "
-	    "run: xendeck failover %s",
-	    model_host(m, r->host)->name, h->name, h->name);
+	return remedy_refuse(err, remedy_for_unproven(m, h), m,
+	    "%s has only a replica, and %s is unreachable; if it is down,",
+	    model_host(m, r->host)->name, h->name);
 }
 
 /* The definition that a promotion writes, without its passwords. */

@@ -37,7 +37,7 @@ cp -a "$XDG_STATE_HOME" "$tmp/journal"
 
 round='a dead host, and a backup'
 deck 4 no-alpha backup restore db --on beta --yes
-says err 'xendeck failover alpha'
+says err 'make sure that alpha is off. Run xendeck failover alpha --confirm-down alpha$'
 kill_alpha
 says err 'db is lost. Backup, .* old; make sure that alpha is off: xendeck backup restore db --start --confirm-down alpha$'
 deck 4 no-alpha backup restore db --start --confirm-down alpha --yes

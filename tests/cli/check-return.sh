@@ -110,6 +110,15 @@ story_undone() { # the disks have arrived, but the move has failed
 	has_volumes beta '*'
 }
 
+story_left_saved() {
+	story_update_save && command=
+	deck 1 c update alpha --stuck save --run false --yes
+	deck 6 c status
+	says out 'Next: xendeck restore web$'
+	rm -f "$trip/calls"
+	judge
+}
+
 story_bad_setting() {
 	thick && echo 'pool = "Pool-node1"' >>"$tmp/alpha/etc/web.cfg"
 	deck 1 c reboot web --cold --yes

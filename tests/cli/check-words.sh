@@ -12,16 +12,16 @@ plain() { # FILE...; a term may span lines
 }
 
 # Prints each C string on one line, with adjacent literals joined.
-c_strings() {
+c_strings() { # FOLDER...
 	local skip="/\*.*?\*/|'\\\\?.'|#include[^\n]*"
 	grep -rhzoP --include='*.[ch]' \
-	    "(?s)($skip)(*SKIP)(*F)|"'("(\\.|[^"\\])*+"[\s\\]*)+' core backends tui |
+	    "(?s)($skip)(*SKIP)(*F)|"'("(\\.|[^"\\])*+"[\s\\]*)+' "$@" |
 	    sed -zE 's/"[[:space:]\\]+"//g; s/\\n/ /g; s/[^"]+$//' | tr '\0' '\n'
 }
 
 name='strings in the source'
 # The exceptions are three aliases and a record type of the recording format.
-c_strings | grep -vxE '"(swear|plan-anew|--sworn|oath)"' > "$tmp/strings"
+c_strings core backends tui | grep -vxE '"(swear|plan-anew|--sworn|oath)"' > "$tmp/strings"
 grep -q 'to confirm that it is powered off' "$tmp/strings" || fail 'none found'
 plain "$tmp/strings"
 ! grep -E -e '--sworn|sworn to' "$tmp/strings" || fail 'expected --confirm-down'
@@ -31,6 +31,12 @@ name='--confirm-down follows its caution'
 grep -rh --include='*.sh' -e --confirm-down core backends | cat - "$tmp/strings" |
     grep -E '(add|use|with|xendeck) .*--confirm-down' > "$tmp/advice"
 ! grep -viE 'make sure that .*--confirm-down' "$tmp/advice" || fail 'expected "make sure that" before it'
+
+name='a command that recovers a VM comes from the remedies'
+# core/model lies below their table, and a step in backends has no model.
+recovers='xendeck (failover|fence|repair|replicate|replica choose|unpause) %[.0-9]*s( |"|$)'
+c_strings core/model | grep -E "$recovers" > /dev/null || fail 'the pattern finds nothing'
+! c_strings --exclude-dir=model core tui | grep -E "$recovers" || fail 'expected remedy_refuse or remedy_clause'
 
 name='the explanations of alarms name no command'
 ! grep -E '[" ](:[a-z]|xendeck)' tui/views/alarm_words.c || fail 'expected a remedy instead'

@@ -1,4 +1,5 @@
 /* Remedies are valid commands, and the console asks before it applies one. */
+#include "core/model/dryrun.h"
 #include "tests/lib/unit.h"
 
 #include <string.h>
@@ -101,6 +102,45 @@ the_planner_vets_a_command(void **state)
 	assert_non_null(strstr(err.msg, "read"));
 }
 
+static int
+refuse(const char *line, const struct model *m, struct err *err)
+{
+	(void)line;
+	(void)m;
+	return err_set(err, ERR_REFUSED, "no way");
+}
+
+static void
+a_long_list_is_checked_to_its_end(void **state)
+{
+	const struct remedy slow = remedy_for(REMEDY_SCHEDULE, "web1");
+	const struct remedy quick = remedy_for(REMEDY_BACK_UP, "web1");
+	struct remedy_checks checks = { { 0 } };
+	char text[REMEDY_TEXT];
+
+	(void)state;
+	dryrun_install(s.model, refuse);
+	for (int row = 0; row < 10000; row++)
+		assert_string_not_equal(remedy_row_obstacle(text, &quick,
+					    &checks, s.model),
+		    "");
+	for (int row = 0; row < 100; row++)
+		assert_string_not_equal(remedy_row_obstacle(text, &slow,
+					    &checks, s.model),
+		    "");
+}
+
+static void
+a_long_error_keeps_its_command(void **state)
+{
+	struct err err;
+
+	(void)state;
+	remedy_refuse(&err, remedy_for(REMEDY_REPAIR, "web1"), s.model,
+	    "%900s;", "why");
+	assert_non_null(strstr(err.msg, " run xendeck repair web1"));
+}
+
 static void
 enter_in_the_status_asks_even_if_it_is_harmless(void **state)
 {
@@ -120,6 +160,8 @@ main(void)
 		SCENE_TEST(every_gap_has_its_words, &s),
 		SCENE_TEST(a_name_stays_one_operand, &s),
 		SCENE_TEST(the_planner_vets_a_command, &s),
+		SCENE_TEST(a_long_list_is_checked_to_its_end, &s),
+		SCENE_TEST(a_long_error_keeps_its_command, &s),
 		SCENE_TEST(enter_in_the_status_asks_even_if_it_is_harmless, &s),
 	};
 

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
+#include "core/model/notice.h"
 #include "tui/call/verb_act_parse.h"
 
 /* The reverse of quote_argv. */
@@ -48,6 +49,18 @@ remedycall_read(struct verb_call *call, const struct verb *const *table,
 	return rc;
 }
 
+/* The command itself finds that file in the journal's jobs. */
+static void
+add_save_file(struct order_target *t, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, t->vm);
+	const struct notice *n =
+	    notice_find(m, NOTICE_SAVED, vm->cluster, vm->name);
+
+	if (n != NULL)
+		t->path = x_strdup(n->text);
+}
+
 static int
 fill_action(struct order *o, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -58,6 +71,8 @@ fill_action(struct order *o, const struct verb_call *call,
 
 	if (rc == 0)
 		rc = verb_act_order(o, &args, m, &notes, err);
+	if (rc == 0 && args.kind == ACTION_RESTORE && o->n == 1)
+		add_save_file(o->v, m);
 	buf_free(&notes);
 	return rc;
 }

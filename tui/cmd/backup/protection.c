@@ -6,7 +6,6 @@
 
 #include "core/config/confedit.h"
 #include "core/model/backupstate.h"
-#include "core/model/dryrun.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/protect/protection.h"
@@ -44,12 +43,12 @@ struct half {
 };
 
 static void
-check_half(struct half *h, bool asks_planner, const struct model *m)
+check_half(struct half *h, struct remedy_checks *checks, const struct model *m)
 {
 	const struct remedy *r = &h->p.cause.remedy;
 	char first[REMEDY_TEXT];
 
-	h->is_blocked = asks_planner && remedy_obstacle(first, r, m)[0] != '\0';
+	h->is_blocked = remedy_row_obstacle(first, r, checks, m)[0] != '\0';
 	if (h->is_blocked)
 		h->p.fix[0] = '\0';
 	else
@@ -110,7 +109,8 @@ add_ages(struct listing *out, const struct vm *vm, const struct model *m)
 }
 
 static void
-add_row(struct listing *out, const struct vm *vm, const struct model *m)
+add_row(struct listing *out, struct remedy_checks *checks, const struct vm *vm,
+    const struct model *m)
 {
 	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
 	struct half backup, failover;
@@ -122,8 +122,8 @@ add_row(struct listing *out, const struct vm *vm, const struct model *m)
 	protection_backup(&backup.p, m, vm);
 	protection_failover(&failover.p, m, vm);
 	protection_test(&test, m, vm);
-	check_half(&backup, out->n < DRYRUN_ROWS, m);
-	check_half(&failover, out->n < DRYRUN_ROWS, m);
+	check_half(&backup, checks, m);
+	check_half(&failover, checks, m);
 	if (strcmp(backup.p.fix, failover.p.fix) == 0)
 		backup.p.fix[0] = '\0';
 	gap = backup.p.cause.kind != GAP_NONE ||
@@ -191,6 +191,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ 's', "Settings", "settings" }, { .key = 0 } };
 	static const char *const on_screen[] = { "vm", "protected", "backup",
 		"test", "failover", "gap", NULL };
+	struct remedy_checks checks = { { 0 } };
 	size_t meant = 0;
 
 	if (!notice_is_followed(m)) {
@@ -206,12 +207,12 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		meant++;
 		if (!verb_call_flag(call, "--gaps") ||
 		    protection_has_gap(m, vm))
-			add_row(out, vm, m);
+			add_row(out, &checks, vm, m);
 	}
 	for (size_t i = 0; lost_stand_in(m, i) != NULL; i++)
 		if (is_meant(lost_stand_in(m, i), call, m)) {
 			meant++;
-			add_row(out, lost_stand_in(m, i), m);
+			add_row(out, &checks, lost_stand_in(m, i), m);
 		}
 	if (out->n > 0)
 		qsort(out->rows, out->n, sizeof *out->rows, compare_rows);

@@ -13,6 +13,7 @@
 #include "core/pools/copies.h"
 #include "core/pools/keep.h"
 #include "core/protect/poolfault.h"
+#include "core/protect/remedy.h"
 #include "core/safety/safety.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/lost_vm_options.h"
@@ -34,15 +35,15 @@ check_host(const struct vm *vm, const struct host *h, bool kills,
 	     c++)
 		if (!kills && c->host != h->id &&
 		    model_host(m, c->host)->health == HOST_LIVE)
-			return err_set(err, ERR_REFUSED,
-			    "%s runs on %s; shut it down there first, or run: "
-			    "xendeck kill %s --on %s",
-			    vm->name, model_host(m, c->host)->name, vm->name,
-			    model_host(m, c->host)->name);
+			return remedy_refuse(err,
+			    (struct remedy){ REMEDY_KILL_COPY, .vm = vm,
+				.host = model_host(m, c->host) },
+			    m, "%s runs on %s; shut it down there first, or",
+			    vm->name, model_host(m, c->host)->name);
 	if (current_arrival(m, vm) != NULL)
-		return err_set(err, ERR_REFUSED,
-		    "a move of %s is not finished; run: xendeck repair %s",
-		    vm->name, vm->name);
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_REPAIR, .vm = vm }, m,
+		    "a move of %s is not finished;", vm->name);
 	return safety_writable(model_conf(m), vm->cluster, err);
 }
 

@@ -10,6 +10,7 @@
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/remedy.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
 #include "core/storage/backup_repair.h"
@@ -108,10 +109,9 @@ check_over(const struct vm *vm, const struct newvm *n, const struct revive *how,
 	const struct host *h = model_host(m, vm->host);
 
 	if (vm->ncopies > 0 && h->health != HOST_LIVE)
-		return err_set(err, ERR_REFUSED,
-		    "%s is on %s, which is unreachable; if it is down, run: "
-		    "xendeck failover %s",
-		    vm->name, h->name, h->name);
+		return remedy_refuse(err, remedy_for_unproven(m, h), m,
+		    "%s is on %s, which is unreachable; if it is down,",
+		    vm->name, h->name);
 	if (n->host != MODEL_NONE || n->pool_name != NULL)
 		return err_set(err, ERR_USAGE,
 		    "%s exists; to restore it elsewhere, delete it first or "

@@ -5,7 +5,6 @@
 #include "core/base/mem.h"
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_boot.h"
-#include "core/doctor/doctor_fix.h"
 #include "core/pools/pool.h"
 #include "tui/cli/verb.h"
 #include "tui/session/preflight.h"
@@ -167,7 +166,6 @@ diagnose(struct session *s, const struct verb_call *call)
 	if (!s->conf.sim.demo) /* it runs none of them */
 		doctor_tools(&d, wiring_has_tool);
 	doctor_evidence(&d);
-	doctor_fix_check(&d);
 	rc = report(&d.found, call);
 	findings_free(&d.found);
 	alarms_free(alarms);

@@ -258,7 +258,8 @@ alarms_name_the_way_on(void **state)
 		const char *facts, *advice;
 	} rows[] = {
 		{ ROW WRITER("DUnknown fenced frozen:fencing"),
-		    "db stalls. Run: xendeck failover h1" },
+		    "db stalls. Make sure that h1 is off. Run xendeck failover "
+		    "h1" },
 		{ ROW B("Primary Diskless Connecting",
 		      "DUnknown frozen:no-data"),
 		    "only h1 has the data of db" },

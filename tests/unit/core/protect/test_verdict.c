@@ -7,6 +7,7 @@
 #include "core/alarms/incident_review.h"
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
+#include "core/model/pacemaker.h"
 #include "core/planner/prospect.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/protection.h"
@@ -343,6 +344,55 @@ a_backup_waits_for_its_store_and_follows_its_return(void **state)
 }
 
 static void
+an_overdue_backup_blames_the_absent_store(void **state)
+{
+	struct gap g;
+
+	(void)state;
+	set_host(1, NULL);
+	note(NOTICE_DOWN, "h1", NOTICE_OFF);
+	wall_ms += 21 * INT64_C(86400000);
+	pass(1);
+	assert_true(verdict_alarm(&g, GAP_ALARM_BACKUP, w.model, db()));
+	assert_ptr_equal(g.away, model_host(w.model, 1));
+	assert_int_equal(g.remedy.id, REMEDY_POWER_ON);
+}
+
+static bool
+is_unarmed(const void *arg, const struct alarm *x)
+{
+	(void)arg;
+	return x->kind == ALARM_HA_UNARMED;
+}
+
+static void
+a_dead_sshd_is_no_dead_guard(void **state)
+{
+	struct alarms *a = alarms_new(&w.conf);
+	struct mono next = MONO_NEVER;
+	const struct alarm *x;
+
+	(void)state;
+	w.conf.clusters[0].ha = HA_ON_HOSTS;
+	w.conf.hosts[1].is_self = true;
+	has_guard = false;
+	set_host(1,
+	    REPLICA BRIDGE "crm\tquorum\tyes\ncrm-status\tnode h0\tok online\n"
+			   "crm-status\tresource " PACEMAKER_GUARD
+			   "\tok Started on h0 (guard)\n");
+	for (int seconds = 0; seconds < 400; seconds += 5) {
+		pass(5);
+		alarms_update(a, w.model, w.now, wall_ms, &next);
+	}
+	x = alarms_worst(a, is_unarmed, NULL);
+	assert_non_null(x);
+	assert_non_null(strstr(x->why,
+	    "guard runs on h0, but its state does not reach h1"));
+	assert_int_equal(alarm_remedy(a, x, w.model).id, REMEDY_CHECK_LOGIN);
+	alarms_free(a);
+}
+
+static void
 no_failover_is_advised_of_a_host_that_corosync_sees(void **state)
 {
 	(void)state;
@@ -526,6 +576,8 @@ main(void)
 		TEST(a_reboot_keeps_the_forecast),
 		TEST(maintenance_is_quiet_until_the_replica_stays_old),
 		TEST(a_backup_waits_for_its_store_and_follows_its_return),
+		TEST(an_overdue_backup_blames_the_absent_store),
+		TEST(a_dead_sshd_is_no_dead_guard),
 		TEST(no_failover_is_advised_of_a_host_that_corosync_sees),
 		TEST(a_survivor_chooses_its_copy_only_with_proof),
 		TEST(one_confirmation_serves_only_the_host_that_was_up_last),
