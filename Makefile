@@ -102,7 +102,7 @@ ALL_LDFLAGS = $(HARDEN_LD) $(SAN) $(LDFLAGS)
 
 MAINS    = tui/cli/main.c tui/cli/mkman.c tui/wall/watch_main.c
 CORE     = $(sort $(wildcard core/*/*.c core/*/*.sh))
-BACKENDS = $(sort $(filter-out $(AGENT),$(wildcard $(addprefix backends/*/*.,c sh pl sql))))
+BACKENDS = $(sort $(filter-out $(AGENT),$(wildcard $(addprefix backends/*/*.,c sh pl grub sql))))
 TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c tui/cmd/*/*.c share/completion/*sh)))
 AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
@@ -213,13 +213,16 @@ $(B)/%.o: %.c | $$(@D)/
 	@$(CC) $(ALL_CFLAGS) $(EXTRA) -MMD -MP -c -o $@ $<
 
 # Scripts that run on hosts: DIR/NAME.sh becomes `const char NAME_sh[]`, without
-# its comment lines and blank lines. So do NAME.pl and the completion scripts.
+# its comment lines and blank lines. So do NAME.pl, NAME.grub and the completion scripts.
 EMBED = $(info $()  EMBED $<){ echo 'const char $(basename $(@F))[] = ""'; \
     sed '/^[[:space:]]*\#/d; /^$$/d' $< | \
     od -An -v -tx1 | sed 's/ /\\x/g; s/.*/"&"/'; echo ';'; } | \
     $(CC) $(ALL_CFLAGS) -Wno-overlength-strings -xc -c -o $@ -
 
 $(B)/%_sh.o: %.sh | $$(@D)/
+	@$(EMBED)
+
+$(B)/%_grub.o: %.grub | $$(@D)/
 	@$(EMBED)
 
 $(B)/%_pl.o: %.pl | $$(@D)/

@@ -20,7 +20,7 @@ tests="libcmocka-dev openssh-server tmux procps iproute2 mount
 bsdutils groff-base python3 tcsh zsh strace"
 # What create and backup drive.
 tests="$tests borgbackup qemu-utils genisoimage e2fsprogs fakeroot fdisk"
-tests="$tests xz-utils zstd bzip2"
+tests="$tests xz-utils zstd bzip2 grub-pc-bin|"
 # What reads and changes a guest's files. libguestfs boots a kernel from /boot;
 # only a machine without one, such as a container, gets a new one.
 tests="$tests libguestfs0 libguestfs-xfs python3-pyfuse3 fuse3"
@@ -43,7 +43,7 @@ for extra; do
 	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
 	    lz4 zstd util-linux socat openipmi ipmitool libelf-dev guestfish ovmf mtools
-	    dnsmasq-base ccache" ;;
+	    dnsmasq-base ccache grub-efi-amd64-bin" ;;
 	deb) tests="$tests git build-essential debhelper lintian" ;;
 	bench) tests="$tests mmdebstrap time xen-tools| clustershell ganeti-htools|
 	    glpk-utils" ;;

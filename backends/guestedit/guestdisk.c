@@ -11,8 +11,7 @@
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 
-#define GPT_ESP       "c12a7328-f81f-11d2-ba4b-00a0c93ec93b"
-#define GPT_BIOS_BOOT "21686148-6449-6e6f-744e-656564454649"
+#define GPT_ESP "c12a7328-f81f-11d2-ba4b-00a0c93ec93b"
 
 enum {
 	BLKID_NOTHING = 2,
@@ -174,7 +173,7 @@ has_type(const struct guestdisk *d, const char *type)
 static void
 find_firmware(struct guestdisk *d, const unsigned char *sector)
 {
-	bool code = false, grub = has_type(d, GPT_BIOS_BOOT);
+	bool code = false, grub = has_type(d, GUESTDISK_BIOS_BOOT);
 
 	for (size_t i = 0; i < BOOT_CODE; i++) {
 		code |= sector[i] != 0;

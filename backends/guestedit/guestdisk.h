@@ -7,6 +7,8 @@
 
 /* A raw image from outside: its partitions and its boot sector. */
 
+#define GUESTDISK_BIOS_BOOT "21686148-6449-6e6f-744e-656564454649"
+
 enum { GUESTDISK_SECTOR = 512, GUESTDISK_PARTS = 32 };
 
 struct guestdisk_part {

@@ -9,7 +9,9 @@
 #include <string.h>
 
 #include "backends/guestedit/appliance.h"
+#include "backends/guestedit/guestmount.h"
 #include "backends/step/tool.h"
+#include "core/base/str.h"
 
 #define AUTORELABEL "/.autorelabel"
 
@@ -27,7 +29,8 @@ setting(struct guestfs *g, const char *config, const char *key)
 	return arena_strndup(&g->run->mem, at, strcspn(at, "\" \t\r\n"));
 }
 
-/* setfiles exits with 0 even if it has skipped a file system. */
+/* setfiles exits with 0 even if it has skipped a file system. FAT has no
+ * labels. */
 static bool
 are_labelled(struct guestfs *g)
 {
@@ -40,7 +43,8 @@ are_labelled(struct guestfs *g)
 		bool found = label != NULL;
 
 		free(label);
-		if (!found && guestfs_has(g, g->changed[i], NULL) != 0)
+		if (!found && !str_begins(g->changed[i], GUESTMOUNT_EFI "/") &&
+		    guestfs_has(g, g->changed[i], NULL) != 0)
 			return false;
 	}
 	return true;

@@ -1,17 +1,18 @@
 /* Chooses how a disk boots. PVH needs no emulator, so it comes first where the
  * host's GRUB and the guest's kernel are both known to allow it. HVM means a
- * BIOS: Debian ships no UEFI firmware that runs under Xen. */
+ * BIOS, so a UEFI-only Linux needs a boot loader from us. */
 #include "backends/guestedit/guestlook.h"
 
 #include "backends/guestedit/appliance.h"
+#include "backends/guestedit/biosboot.h"
+#include "backends/guestedit/biosgrub.h"
 #include "backends/guestedit/guestboot.h"
 #include "backends/guestedit/guestidentity.h"
 #include "backends/guestedit/guestinitrd.h"
 #include "backends/guestedit/guestnet.h"
 #include "backends/step/tool.h"
 
-#define ONLY_UEFI                                                              \
-	"the disk boots only by UEFI, which Debian's Xen does not provide"
+#define ONLY_UEFI "the disk boots only by UEFI"
 
 static void
 choose(struct guestlook *out, const char *type, const char *reason)
@@ -38,6 +39,8 @@ look_foreign(struct guestlook *out, struct guestfs *g, const char *why)
 	} else if (d->uefi && !d->bios) {
 		out->unbootable =
 		    taskrun_text(g->run, ONLY_UEFI ", and %s", why);
+		out->needs_grub =
+		    out->needs_guestfs && biosgrub_need(NULL) != 0;
 	} else if (!d->partitioned && !d->bios && other_storage) {
 		choose(out, "pvh", "it has no boot sector");
 	}
@@ -56,6 +59,23 @@ grub_obstacle(struct guestfs *g, const struct guestkernel *k, int menu)
 }
 
 static void
+look_loader(struct guestlook *out, struct guestfs *g)
+{
+	struct err why = { 0 };
+	struct biosboot b;
+
+	out->needs_grub = biosgrub_need(NULL) != 0;
+	out->needs_loader =
+	    biosboot_find(&b, g, &why) == 0 && biosboot_check(&b, g, &why) == 0;
+	if (out->needs_loader)
+		out->types = "hvm";
+	else
+		out->unbootable = taskrun_text(g->run,
+		    ONLY_UEFI ", and cannot get a BIOS boot loader: %s",
+		    why.msg);
+}
+
+static void
 choose_type(struct guestlook *out, struct guestfs *g,
     const struct guestkernel *k, int menu)
 {
@@ -70,10 +90,11 @@ choose_type(struct guestlook *out, struct guestfs *g,
 		out->types = types + 1;
 	if (!grub) {
 		choose(out, "hvm", obstacle);
-		if (!d->bios && (d->uefi || k->known))
-			out->unbootable = taskrun_text(g->run, "%s, and %s",
-			    d->uefi ? ONLY_UEFI : "the disk has no boot sector",
-			    obstacle);
+		if (!d->bios && d->uefi)
+			look_loader(out, g);
+		else if (!d->bios && k->known)
+			out->unbootable = taskrun_text(g->run,
+			    "the disk has no boot sector, and %s", obstacle);
 	} else if (!d->bios) {
 		choose(out, k->pvh ? "pvh" : "pv",
 		    d->uefi ? "the host's GRUB replaces its UEFI boot loader" :

@@ -14,6 +14,8 @@ struct guestlook {
 	const char *unbootable; /* why no type can work */
 	const char *uneditable; /* why no setting can be written into it */
 	bool needs_guestfs;     /* it is uneditable, as libguestfs is missing */
+	bool needs_loader;      /* it boots once it has that of biosboot.h */
+	bool needs_grub;        /* it may need that, and GRUB is missing */
 	bool cloud_init;        /* it is installed and enabled */
 	bool fresh;       /* it has that, and no identity or address yet */
 	bool own_network; /* it has another system that sets up its NICs */

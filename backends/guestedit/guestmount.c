@@ -220,3 +220,27 @@ guestmount_all(struct guestfs *g, struct err *err)
 			return -1;
 	return 0;
 }
+
+int
+guestmount_efi(struct guestfs *g, struct err *err)
+{
+	const char *fstab = guestfs_read(g, "/etc/fstab", err);
+	const unsigned bit = 1U << COUNT(directories);
+	struct appliance *a;
+	struct fstab_entry e;
+
+	if (fstab == NULL)
+		return -1;
+	if ((g->mounted & bit) != 0 ||
+	    !find_entry(&e, g, fstab, GUESTMOUNT_EFI) ||
+	    (g->appliance == NULL && appliance_check(NULL) != 0))
+		return 0;
+	if (guestfs_use_appliance(g, err) != 0)
+		return -1;
+	a = g->appliance;
+	/* With quiet, FAT accepts a chmod. */
+	if (a->call->mount_options(a->g, "quiet", device_of(g, fstab, e.device),
+		GUESTMOUNT_EFI) == 0)
+		g->mounted |= bit;
+	return 0;
+}

@@ -5,6 +5,8 @@
 
 /* Which file systems make up a guest. */
 
+#define GUESTMOUNT_EFI "/boot/efi"
+
 /* Whether the open file system has the marks of a root. /etc is none: a
  * /usr/local has that too. */
 bool guestmount_is_root(struct guestfs *g);
@@ -13,6 +15,8 @@ bool guestmount_is_root(struct guestfs *g);
 const char *guestmount_separate(struct guestfs *g, struct err *err);
 /* Mounts the root and those directories in libguestfs's VM. */
 int guestmount_all(struct guestfs *g, struct err *err);
+/* Also mounts the EFI partition, if fstab names it and libguestfs can. */
+int guestmount_efi(struct guestfs *g, struct err *err);
 /* A needed directory that could not be mounted, such as "/var"; or "". NULL and
  * why. */
 const char *guestmount_missed(struct guestfs *g, struct err *err);

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/guestedit/biosboot.h"
 #include "backends/guestedit/guestboot.h"
 #include "backends/guestedit/guestedit.h"
 #include "backends/guestedit/guestgrow.h"
@@ -102,6 +103,17 @@ prepare_cloud_init(struct guestfs *g, const struct work *w, struct err *err)
 }
 
 static int
+close_with_loader(struct guestfs *g, struct err *err)
+{
+	struct biosboot b;
+
+	if (biosboot_find(&b, g, err) != 0 || guestfs_close(g, err) != 0 ||
+	    biosboot_install(&b, g, err) != 0)
+		return err_prefix(err, "cannot add a BIOS boot loader");
+	return 0;
+}
+
+static int
 edit(struct guestfs *g, const struct work *w, struct err *err)
 {
 	if ((w->grow && !grows_itself(g) && guestgrow_root(g, err) != 0) ||
@@ -111,9 +123,11 @@ edit(struct guestfs *g, const struct work *w, struct err *err)
 	    (w->complete && guestidentity_complete(g, err) != 0) ||
 	    (w->settings && apply_settings(g, w->keys, err) != 0) ||
 	    (is_setup(g->run, "cloud-init") &&
-		prepare_cloud_init(g, w, err) != 0))
+		prepare_cloud_init(g, w, err) != 0) ||
+	    guestlabel_fix(g, err) != 0)
 		return -1;
-	return guestlabel_fix(g, err) == 0 ? guestfs_close(g, err) : -1;
+	return g->run->args.image.loader ? close_with_loader(g, err) :
+					   guestfs_close(g, err);
 }
 
 /* A template's /var was cleared when it was added. */
@@ -157,7 +171,7 @@ run(struct taskrun *t, const char *image, const struct work *w, struct err *err)
 
 	if (rc == 0) {
 		rc = edit(&g, w, err);
-	} else if (g.foreign && w->optional) {
+	} else if (g.foreign && w->optional && !t->args.image.loader) {
 		guestfs_free(&g);
 		rc = edit_root_alone(t, image, *w, why.msg, err);
 	} else {

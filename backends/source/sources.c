@@ -257,6 +257,8 @@ look_inside(struct sourceinfo *info, struct taskrun *t, const char *disk,
 	info->cloud_init = look.cloud_init;
 	info->fresh = look.fresh;
 	info->needs_guestfs = look.needs_guestfs;
+	info->needs_loader = look.needs_loader;
+	info->needs_grub = look.needs_grub;
 	return 0;
 }
 

@@ -122,7 +122,8 @@ check_boots(const char *why, const char *setup, const char *type,
 	return 0;
 }
 
-/* Fills in what the operator has not chosen. */
+/* Fills in what the operator has not chosen, and whether the disk gets a BIOS
+ * boot loader. */
 static int
 choose(struct taskrun *t, const char *image, const char **setup,
     const char **type, struct err *err)
@@ -131,7 +132,8 @@ choose(struct taskrun *t, const char *image, const char **setup,
 
 	*setup = t->args.image.setup;
 	*type = t->args.image.type;
-	if (**setup != '\0' && **type != '\0')
+	if (**setup != '\0' && **type != '\0' &&
+	    (strcmp(*type, "hvm") != 0 || strcmp(*setup, "none") == 0))
 		return 0;
 	if (guestlook_disk(&look, t, image, err) != 0 ||
 	    check_boots(look.unbootable, *setup, *type, err) != 0)
@@ -140,6 +142,10 @@ choose(struct taskrun *t, const char *image, const char **setup,
 		*setup = best_setup(&look);
 	if (**type == '\0')
 		*type = look.type;
+	t->args.image.type = *type;
+	t->args.image.loader = look.needs_loader;
+	if (look.needs_loader && strcmp(*setup, "none") == 0)
+		return check_boots(SOURCE_NO_LOADER, *setup, *type, err);
 	return 0;
 }
 

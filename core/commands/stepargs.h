@@ -50,6 +50,7 @@ struct image_args {
 	STEP_LIST(struct image_disk) disks; /* of the VM behind a template */
 	const char *setup, *type, *uuid, *key, *user_data, *swap, *vdevs;
 	bool optional; /* a set-up that fails is only a warning */
+	bool loader;   /* the disk gets a BIOS boot loader */
 	struct step_texts macs;
 	const char *address, *gateway, *dns;
 	const char *default_dns; /* for a guest that has none of its own */

@@ -84,6 +84,7 @@ const struct stepfield stepfields[] = {
 	FIELD("swap", image.swap),
 	FIELD("vdevs", image.vdevs),
 	FIELD("optional", image.optional),
+	FIELD("loader", image.loader),
 	TEXTS("mac", image.macs),
 	FIELD("address", image.address),
 	FIELD("gateway", image.gateway),

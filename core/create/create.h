@@ -43,6 +43,9 @@ int create_plan(struct plan *p, struct newvm *n, const struct create *c,
  * effect, and adds to n->told what the operator may not expect. */
 int create_check(struct newvm *n, const struct create *c, struct err *err);
 
+/* Whether its copy of the image gets a BIOS boot loader. */
+bool create_adds_loader(const struct create *c);
+
 /* Whether it takes an SSH key, and may have no login without one. */
 bool create_needs_key(const struct create *c);
 

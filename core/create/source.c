@@ -285,12 +285,32 @@ check_setup(struct newvm *n, const struct create *c, struct err *err)
 	return 0;
 }
 
+static bool
+needs_loader(const struct create *c)
+{
+	return c->facts->needs_loader && c->kernel == NULL &&
+	    str_same(c->type, "hvm");
+}
+
+bool
+create_adds_loader(const struct create *c)
+{
+	return needs_loader(c) && !str_same(c->setup, "none") && !c->windows;
+}
+
 static void
 tell_boot(struct newvm *n, const struct create *c)
 {
 	const struct sourceinfo *s = c->facts;
 
-	if (c->kernel == NULL && s->unbootable != NULL)
+	if (create_adds_loader(c))
+		newvm_tell(n,
+		    "The image boots only by UEFI, so the VM's copy gets a "
+		    "BIOS boot loader.");
+	else if (needs_loader(c))
+		newvm_tell(n,
+		    "Warning: it will not boot: " SOURCE_NO_LOADER ".");
+	else if (c->kernel == NULL && s->unbootable != NULL)
 		newvm_tell(n, "Warning: it will probably not boot: %s.",
 		    s->unbootable);
 	else if (c->kernel == NULL && s->types != NULL && s->type != NULL &&

@@ -10,6 +10,7 @@ enum purpose {
 	FOR_GROWING = 1 << 1, /* without it, the step only warns */
 	FOR_DEBOOTSTRAP = 1 << 2,
 	FOR_OPENING = 1 << 3,
+	FOR_LOADER = 1 << 4,
 };
 
 enum { GROWTH_MIN_KB = 16 << 10 };
@@ -25,6 +26,8 @@ static const struct {
 	{ "python3-pyfuse3", "/usr/lib/python3/dist-packages/*fuse*",
 	    FOR_FILES },
 	{ "mmdebstrap", "/usr/bin/mmdebstrap", FOR_DEBOOTSTRAP },
+	{ "grub-pc-bin", "/usr/lib/grub/i386-pc/boot.img", FOR_LOADER },
+	{ "fdisk", "sfdisk", FOR_LOADER },
 };
 
 /* cloud-init grows its own root, and a tree gets a file system of full size. */
@@ -116,8 +119,9 @@ packages_offer_for_source(struct plan *p, struct packages *k,
     const struct model *m, const struct err *refusal)
 {
 	const struct sourceinfo *s = &inventory_of(m)->source;
+	unsigned purposes = (s->needs_guestfs ? FOR_OPENING : 0U) |
+	    (s->needs_grub ? FOR_LOADER : 0U);
 
-	if (s->needs_guestfs && !k->only_required &&
-	    refusal->kind == ERR_REFUSED)
-		add_step(p, k, FOR_OPENING, model_conf(m));
+	if (!k->only_required && refusal->kind == ERR_REFUSED)
+		add_step(p, k, purposes, model_conf(m));
 }

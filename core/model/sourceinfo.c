@@ -55,6 +55,10 @@ sourceinfo_put(struct buf *out, const struct sourceinfo *s)
 			s->cloud_init ? "cloud-init" : "" });
 	if (s->needs_guestfs)
 		put_line(out, "source_needs_guestfs", 0, NULL);
+	if (s->needs_loader)
+		put_line(out, "source_needs_loader", 0, NULL);
+	if (s->needs_grub)
+		put_line(out, "source_needs_grub", 0, NULL);
 	if (s->fresh)
 		put_line(out, "source_fresh", 0, NULL);
 	for (size_t i = 0; i < s->nnotes; i++)
@@ -112,6 +116,10 @@ sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f)
 		s->fresh = true;
 	} else if (strcmp(kind, "source_needs_guestfs") == 0) {
 		s->needs_guestfs = true;
+	} else if (strcmp(kind, "source_needs_loader") == 0) {
+		s->needs_loader = true;
+	} else if (strcmp(kind, "source_needs_grub") == 0) {
+		s->needs_grub = true;
 	} else if (strcmp(kind, "source_note") == 0) {
 		sourceinfo_add_note(s, f[0]);
 	} else {

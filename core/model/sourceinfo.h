@@ -16,6 +16,11 @@ enum {
 	SOURCE_MAC = 18,
 };
 
+/* Why a source with needs_loader does not boot as a plain copy. */
+#define SOURCE_NO_LOADER                                                       \
+	"the disk boots only by UEFI, and with this --setup it gets no BIOS "  \
+	"boot loader"
+
 enum sourceinfo_kind {
 	SOURCE_UNKNOWN, /* it was not examined, or that failed */
 	SOURCE_DISK,    /* one disk image */
@@ -53,6 +58,8 @@ struct sourceinfo {
 	const char *unbootable; /* why no way works */
 	const char *uneditable; /* why no setting can be written into it */
 	bool needs_guestfs;     /* it is uneditable, as libguestfs is missing */
+	bool needs_loader;      /* it boots once it has a BIOS boot loader */
+	bool needs_grub;        /* it may need that, and GRUB is missing */
 	bool cloud_init;
 	bool fresh; /* it has cloud-init, and has never booted */
 

@@ -238,6 +238,73 @@ an_import_does_not_resume(void **state)
 	contains(text_of("/etc/kernel/cmdline"), " noresume\n");
 }
 
+/* Returns the last console that grub-mkconfig would give the next kernel. */
+static const char *
+next_console(void)
+{
+	struct buf out = BUF_INIT(4096);
+	const char *last;
+
+	assert_int_equal(tool_run(TOOL_ARGV("sh", "-e"),
+			     taskrun_text(&run,
+				 "%s%s"
+				 "printf '%%s\\n' $GRUB_CMDLINE_LINUX "
+				 "$GRUB_CMDLINE_LINUX_DEFAULT | "
+				 "grep console= | tail -n 1\n",
+				 text_of("/etc/default/grub"),
+				 text_of("/etc/default/grub.d/a.cfg")),
+			     &out, 0, &err),
+	    0);
+	last = arena_strdup(&run.mem, out.len > 0 ? out.p : "");
+	buf_free(&out);
+	return last;
+}
+
+static void
+the_console_outlasts_a_kernel_update(void **state)
+{
+	static const char *const defaults[] = {
+		"put $f $v'=\"\"' $d'=\"quiet\"'",
+		"put $f $v'=\"console=tty0 console=ttyS0,115200 a=\\\"b\\\"\"'",
+		"put $f $v'=\"a \\' 'b\"'",
+		"put $f $v\"=''\" $d\"='console=tty1' # why\"",
+		"put $f $v'=\"\"'; put $f.d/a.cfg $d'=\"console=ttyS0\"'",
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof defaults / sizeof *defaults; i++) {
+		make(taskrun_text(&run,
+		    "f=etc/default/grub v=GRUB_CMDLINE_LINUX; "
+		    "d=${v}_DEFAULT\n%s\nbios",
+		    defaults[i]));
+		apply("setup=import\nkind=image\ntype=pvh\n");
+		assert_string_equal(next_console(), "console=hvc0\n");
+	}
+	apply("setup=import\nkind=image\ntype=hvm\n");
+	assert_string_equal(next_console(), "console=ttyS0,115200\n");
+}
+
+static void
+an_hvm_guest_has_a_serial_console(void **state)
+{
+	(void)state;
+	make(RHEL
+	    "put etc/kernel/cmdline 'ro console=ttyS1'\n"
+	    "put etc/inittab '1:23:respawn:/sbin/getty 38400 tty1'; bios");
+	apply("setup=import\nkind=image\ntype=hvm\n");
+	assert_string_equal(text_of("/etc/kernel/cmdline"),
+	    "ro console=ttyS0 console=tty0 console=hvc0 console=ttyS0,115200 "
+	    "net.ifnames=0\n");
+	contains(text_of("/etc/inittab"), "38400 ttyS0\n");
+
+	make(DEBIAN MENU "bios");
+	run.args =
+	    stepcodec_read(&run.mem, "\ntoken=1\nsetup=debian\ntype=pvh\n");
+	assert_int_equal(guestsetup_template(&run, "disk", &err), 0);
+	open_guest();
+	contains(text_of("/boot/grub/grub.cfg"), "ttyS0,115200 console=hvc0");
+}
+
 static void
 an_import_has_host_keys(void **state)
 {
@@ -324,6 +391,8 @@ main(void)
 		cmocka_unit_test(a_foreign_disk_stays_as_it_is),
 		cmocka_unit_test(an_import_is_adapted),
 		cmocka_unit_test(an_import_does_not_resume),
+		cmocka_unit_test(the_console_outlasts_a_kernel_update),
+		cmocka_unit_test(an_hvm_guest_has_a_serial_console),
 		cmocka_unit_test(an_import_has_host_keys),
 		cmocka_unit_test(a_bare_root_keeps_its_other_disks),
 		cmocka_unit_test(usr_local_is_not_the_root),

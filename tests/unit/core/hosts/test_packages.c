@@ -97,6 +97,14 @@ offers_only_what_is_needed(void **state)
 		check_example(&examples[i], &w);
 	assert_int_equal(steps_after_refusal(ERR_REFUSED, w.model), 1);
 	assert_int_equal(steps_after_refusal(ERR_USAGE, w.model), 0);
+	for (int lacks = 0; lacks <= 1; lacks++) {
+		buf_clear(&lines);
+		sourceinfo_put(&lines,
+		    &(struct sourceinfo){ SOURCE_DISK, .needs_grub = lacks });
+		inventory_read(w.model, lines.p, lines.len);
+		assert_int_equal(steps_after_refusal(ERR_REFUSED, w.model),
+		    lacks);
+	}
 	buf_free(&lines);
 	world_free(&w);
 }
