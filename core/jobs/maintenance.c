@@ -303,7 +303,7 @@ away_stays(char *out, size_t size, const struct away *a, const struct model *m)
 		    "already off when first seen; start it if needed");
 	else if (s == AWAY_LOST)
 		snprintf(out, size, "was moved to %s, and no reachable host "
-		    "has it", a->now != MODEL_NONE ?
+		    "runs it", a->now != MODEL_NONE ?
 		    host_name(m, a->now) : "no other host");
 	return s == AWAY_MOVED || s == AWAY_OFF || s == AWAY_LOST;
 }

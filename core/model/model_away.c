@@ -143,9 +143,12 @@ away_state(const struct away *a, const struct model *m)
 
 	if (vm == NULL)
 		return AWAY_LOST;
+	if (!vm_runs(vm) && (vm->cut_off || a->now == MODEL_NONE ||
+	    stopped_on_the_way(a, vm)))
+		return AWAY_STOPPED;
 	if (!vm_runs(vm))
-		return vm->cut_off || a->now == MODEL_NONE ||
-		    stopped_on_the_way(a, vm) ? AWAY_STOPPED : AWAY_OFF;
+		return vm->end.host == MODEL_NONE && model_host(m,
+		    a->now)->health != HOST_LIVE ? AWAY_LOST : AWAY_OFF;
 	if (vm->host == a->host || a->now == MODEL_NONE)
 		return AWAY_BACK;
 	return vm->host == a->was || vm->host == a->now ? AWAY_WAITS :

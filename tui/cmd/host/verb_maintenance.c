@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "core/safety/safety.h"
 #include "tui/console/command_complete.h"
+#include "tui/session/known.h"
 #include "tui/session/preflight.h"
 #include "tui/term/text.h"
 #include "tui/cli/verb.h"
@@ -81,6 +82,20 @@ tell_who_stays(const struct session *s, uint32_t host)
 
 /* --- The plan ----------------------------------------------------------------------- */
 
+/* Whether all VMs that cannot come back are on unreachable hosts. Their way back is a
+ * failover, which may wait for just this end of the maintenance. */
+static bool
+leaves_only_stranded(const struct replan *r)
+{
+	for (size_t i = 0; i < r->reorg.nleft; i++) {
+		uint32_t at = r->fleet.vms[r->reorg.left[i].vm].at;
+
+		if (at == FLEET_NONE || !r->fleet.hosts[at].silent)
+			return false;
+	}
+	return r->only_away && r->reorg.nleft > 0;
+}
+
 /* Returns why not all VMs can be moved, as an exit code. */
 static int
 make_plan(struct verb_plan *v)
@@ -92,7 +107,8 @@ make_plan(struct verb_plan *v)
 	if (v->json)
 		printf(", \"plan\": ");
 	rc = verb_plan_present(v);
-	return rc == 0 && reorg_cost_misses(&r->reorg.cost) ? ERR_FAILED : rc;
+	return rc == 0 && reorg_cost_misses(&r->reorg.cost) &&
+	    !leaves_only_stranded(r) ? ERR_FAILED : rc;
 }
 
 /* A silent host cannot be emptied, and nothing can come back to it. */
@@ -211,6 +227,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	}
 	verb_plan_init(&v, ctx, call, &s);
 	session_await(&s, NEED_DEFS);
+	if (!changes || strcmp(call->args.v[1], "off") == 0)
+		known_recall_hosts(&s);
 	if (verb_plan_read_maintenance(&v.planning, call, s.model, &err) != 0)
 		rc = refuse(&v, &err);
 	else if (v.json)

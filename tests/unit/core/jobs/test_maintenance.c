@@ -448,6 +448,8 @@ nobody_is_blamed_unseen(void **state)
 	remembers(f, "dns1 off h0");
 	stays(f, 0, "dns1 stays off: it was already off when first seen; start "
 	    "it if needed\n");
+	world_link(&f->w, 1, LINK_DOWN, "no route"); /* it may run there */
+	stays(f, 0, "dns1 was moved to h1, and no reachable host runs it\n");
 }
 
 static void
