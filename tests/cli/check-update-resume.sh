@@ -27,6 +27,7 @@ runs alpha web
 cp "$tmp/alpha/etc/web.cfg" "$tmp/beta/etc"
 echo 'no route to host' >"$tmp/beta/fail.migrate"
 update 1 alpha
+says err 'could not .*no route to host'
 ran alpha reboot 2
 has beta 'web -b----,'
 rm "$tmp/beta/fail.migrate"

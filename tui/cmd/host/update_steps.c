@@ -75,6 +75,18 @@ solve(struct replan *r, struct update_step *u, enum reorg_goal kind)
 	return 0;
 }
 
+/* The job shows only a step's last line, which must have the cause. */
+static int
+apply(struct update_step *u, const struct plan *p)
+{
+	struct verb_act_end end = { .failed = REQ_NONE };
+	int rc = verb_act_carry_out(&u->s, p, true, 0, &end);
+
+	if (rc != 0 && end.words[0] != '\0')
+		fprintf(stderr, "%s\n", end.words);
+	return rc;
+}
+
 static int
 carry_out(const struct replan *r, struct update_step *u)
 {
@@ -84,7 +96,9 @@ carry_out(const struct replan *r, struct update_step *u)
 	int rc = verb_plan_steps(&v);
 
 	if (rc == 0)
-		rc = verb_plan_carry_out(&v);
+		rc = verb_plan_ask(&v);
+	if (rc == 0 && v.order.plan.n > 0)
+		rc = apply(u, &v.order.plan);
 	order_free(&v.order); /* the planning is only borrowed */
 	return rc;
 }
@@ -130,18 +144,6 @@ move_all(struct replan *r, struct update_step *u, enum reorg_goal kind)
 			return rc;
 	}
 	return carry_out(r, u);
-}
-
-/* The job shows only a step's last line, which must have the cause. */
-static int
-apply(struct update_step *u, const struct plan *p)
-{
-	struct verb_act_end end = { .failed = REQ_NONE };
-	int rc = verb_act_carry_out(&u->s, p, true, 0, &end);
-
-	if (rc != 0 && end.words[0] != '\0')
-		fprintf(stderr, "%s\n", end.words);
-	return rc;
 }
 
 /* Shuts down or saves what is still there. The maintenance remembers them. */
