@@ -192,6 +192,28 @@ put_deletion(struct news *x, const struct model *m)
 			withdraw(x, kinds[k], model_host(m, i)->name);
 }
 
+/* Keeps guard's rounds away from the replica that a move fills. Guard does not
+ * see other processes' jobs, and a round between the steps fails the move. */
+static void
+follow_move(const struct news *x)
+{
+	const struct conf *conf = model_conf(x->m);
+	uint32_t id = conf_find_host(conf, x->args.replica.host);
+	const struct host *target =
+	    id != CONF_NO_HOST ? model_host(x->m, id) : NULL;
+	char name[NOTICE_KEY];
+	struct notice n;
+
+	if (target == NULL || target->facts.boot_id == NULL)
+		return;
+	replication_name(name, target->name, x->args.vm);
+	n = notice_now(x->m, NOTICE_MOVING, target->cluster, name,
+	    target->facts.boot_id);
+	if (x->id == TASKSTEP_CLEAN)
+		n.until_ms = 0;
+	x->to->put(x->to->arg, &n);
+}
+
 /* A deletion counts from its intent: half a replica must not be promised. */
 static void
 follow_replica(struct news *x, const struct job_effect *e)
@@ -234,6 +256,10 @@ jobs_replica_notices(const struct job_effect *e, const struct model *m,
 	if (done && e->record == RECORD_OUTCOME &&
 	    tasksteps[x.id].replaces_disk)
 		put_rewind(&x);
+	if (x.id == TASKSTEP_PRECOPY ?
+		e->record == RECORD_INTENT || done :
+		x.id == TASKSTEP_CLEAN && x.args.move.disks.n > 0)
+		follow_move(&x);
 	if (!step_recovers(s) && x.args.replica.host[0] != '\0')
 		follow_replica(&x, e);
 	arena_free(&x.mem);

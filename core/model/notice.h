@@ -77,6 +77,7 @@ enum notice_kind {
 	NOTICE_REWOUND,  /* of a VM: "restore" or "rollback", its last one */
 	NOTICE_VERIFIED, /* of a host: its fence devices are its own */
 	NOTICE_SAVED, /* of a VM: the file that its last stop has saved it to */
+	NOTICE_MOVING, /* of "HOST/VM": a move fills it, in that boot */
 	NOTICE_KINDS,
 };
 
@@ -108,6 +109,7 @@ enum {
 	NOTICE_RENEWED_MS = 30000, /* then others take guard for dead */
 	NOTICE_POWERED_MS = 300000,
 	NOTICE_ABSENT_MS = 300000,
+	NOTICE_MOVING_MS = 300000,
 	NOTICE_STARTING_MS = 900000,
 	NOTICE_POOL_MS = 3600000,
 	NOTICE_RESTARTS_MS = 3600000,

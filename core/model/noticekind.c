@@ -68,6 +68,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_REPLICA] = { "replica", ABOUT_COPY, LASTING, .verbatim = true },
 	[NOTICE_REPLICATED] = { "replicated", ABOUT_COPY, LASTING, FOLLOWS_VM,
 	    .shared = true },
+	[NOTICE_MOVING] = { "moving", ABOUT_COPY, NOTICE_MOVING_MS },
 	[NOTICE_KEPT] = { "kept", ABOUT_COPY, NOTICE_LOST_MS },
 	[NOTICE_REPLICA_TESTED] = { "replica-tested", ABOUT_COPY, LASTING,
 	    FOLLOWS_VM, .shared = true },

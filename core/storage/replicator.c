@@ -38,6 +38,16 @@ is_busy(const struct guard_io *io, const struct vm *vm)
 	return false;
 }
 
+/* Whether a move is filling that replica. No move outlasts a reboot there. */
+static bool
+is_moving_to(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct notice *n = replication_notice(m, NOTICE_MOVING, vm, host);
+
+	return n != NULL &&
+	    str_same(n->text, model_host(m, host)->facts.boot_id);
+}
+
 static int64_t
 tried_ms(const struct model *m, const struct vm *vm, uint32_t host)
 {
@@ -103,7 +113,8 @@ next_target(const struct guard_io *io, const struct vm *vm)
 
 		if ((!back && current_successor(m, vm, i) != MODEL_NONE) ||
 		    !(replicaduty_is_due(m, vm, i) ||
-			is_due_after_boot(m, vm, own, i)))
+			is_due_after_boot(m, vm, own, i)) ||
+		    is_moving_to(m, vm, i))
 			continue;
 		if (next == MODEL_NONE ||
 		    tried_ms(m, vm, i) < tried_ms(m, vm, next))

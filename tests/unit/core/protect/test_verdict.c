@@ -506,6 +506,44 @@ a_first_round_waits_for_the_definition(void **state)
 }
 
 static void
+begin_step_of_move(char *name)
+{
+	char body[] = "vm=db\nreplica_on=h1\nmirror=/dev/v/a\n";
+	struct job_step step = { .plan.req = { .op = REQ_TASK, .body = body } };
+	const struct job job = { .steps = &step, .nsteps = 1 };
+
+	step.plan.req.arg2 = name;
+	jobs_notices_of(&(struct job_effect){ .record = RECORD_INTENT,
+			    .job = &job },
+	    w.model, &journal);
+}
+
+static void
+no_round_comes_between_the_steps_of_a_move(void **state)
+{
+	struct jobs *jobs = jobs_new(&w.conf, "test");
+	const struct guard_io io = { .model = w.model, .jobs = jobs };
+	char precopy[] = "precopy", clean[] = "clean";
+
+	(void)state;
+	w.obs[1].host.boot_id = "first";
+	pass(900);
+	begin_step_of_move(precopy);
+	assert_false(replicator_is_due(&io, 0));
+	begin_step_of_move(clean);
+	assert_true(replicator_is_due(&io, 0));
+
+	begin_step_of_move(precopy); /* and its process dies */
+	pass(301);
+	assert_true(replicator_is_due(&io, 0));
+	begin_step_of_move(precopy);
+	w.obs[1].host.boot_id = "second";
+	pass(1);
+	assert_true(replicator_is_due(&io, 0));
+	jobs_free(jobs);
+}
+
+static void
 a_missing_pool_leads_to_the_replica(void **state)
 {
 	(void)state;
@@ -585,6 +623,7 @@ main(void)
 		TEST(a_dead_disk_fails_a_thick_volume),
 		TEST(a_pool_of_replicas_can_fail_too),
 		TEST(a_first_round_waits_for_the_definition),
+		TEST(no_round_comes_between_the_steps_of_a_move),
 		TEST(a_missing_pool_leads_to_the_replica),
 		TEST(a_failed_pool_is_a_problem_of_its_running_vm),
 		TEST(a_full_pool_without_a_health_row_is_a_fault),
