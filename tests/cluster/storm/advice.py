@@ -32,6 +32,9 @@ def follow(referee, most=MOST_COMMANDS):
     The caller has made sure that each VM has a replica, so no absent host has
     taken over a VM in secret, and the operator can confirm that.
     """
+    if referee.night.is_on:
+        referee.night.follow(most)
+        return
     tried = []
     time.sleep(2)  # until the referee has seen the fault
     while referee.missing():

@@ -251,7 +251,8 @@ def guest_crash(referee, guest):
 
 
 def forgotten_hold(referee):
-    """Only the remedy in status ends it."""
+    """Only the remedy in status ends it, so it is day."""
+    referee.night.end()
     require(wait_for(120, lambda: deck("ha", "hold").ok, pause=5), "HA cannot be put on hold")
     audit.run(referee)
 

@@ -27,6 +27,7 @@ class Guest:
         self.operator = threading.Lock()
         self.domain = None  # None while it is down
         self.last = domain
+        self.hosts = set()  # on which it has run
         self.disk = None
         self.has_lost_disk = False  # with its pool
         self.may_lose_writes = False  # the operator has chosen its replica
@@ -61,6 +62,7 @@ class Guest:
             if domain:
                 self.open_disk(domain)
                 self.last = domain
+                self.hosts.add(domain.host)
             self.domain = domain
         if domain and self.disk and not self.has_lost_disk:
             self.write()

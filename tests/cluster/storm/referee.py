@@ -3,6 +3,8 @@ import re
 import time
 
 from guest import RUNNING, Guest
+from mail import Inbox
+from night import Night
 from rig import HAS_BMCS, R, Host, deck, require, say, wait_for
 
 ALARM_S = 180
@@ -23,12 +25,18 @@ class Referee:
         self.fenced = {}  # the boot that a BMC has ended, by host
         self.unhealthy = set()  # the hosts that may be fenced in this round
         self.complaint = ""
+        self.inbox = Inbox(self)
+        self.night = Night(self)
 
     def domains(self):
         return {domain for host in self.hosts for domain in host.domains() if domain.state == EXECUTING}
 
     def guard_host(self):
         return next((host for host in self.hosts if host.has_guard()), None)
+
+    def has_proof(self, host):
+        """Whether guard can tell without a person that the host is off."""
+        return not host.is_on() and self.guard_host() and host.has_bmc()
 
     def missing(self):
         return [guest for guest in self.guests if guest.wanted == RUNNING and (not guest.domain or guest.has_lost_disk)]
@@ -40,6 +48,7 @@ class Referee:
             self.check_copies()
             self.check_fences()
             self.check_alarms()
+            self.inbox.check()
             time.sleep(LOOK_S)
 
     def check_copies(self):
@@ -96,6 +105,9 @@ class Referee:
         if not self.guard_host():
             return "no guard runs"
         for host in self.hosts:
+            if not host.runs("pacemaker"):  # which saves the costly questions
+                return f"{host} runs no Pacemaker"
+        for host in self.hosts:
             if not host.run("systemctl is-system-running | grep -qv stopping && "
                             f"crmadmin -S {host} 2>&1 | grep -qE 'S_IDLE|S_NOT_DC' && "
                             f"[ $(crm_node -p | wc -w) = {len(self.hosts)} ]").ok:
@@ -103,6 +115,12 @@ class Referee:
         status = deck("ha", "status", quiet=True)
         is_ready = status.ok if HAS_BMCS else "HA manual" in status.output
         return "" if is_ready else f"HA is not armed: {status.output}"
+
+    def await_hosts(self):
+        def have_joined():
+            return all(host.run(f"[ $(crm_node -p | wc -w) = {len(self.hosts)} ]").ok for host in self.hosts)
+
+        require(wait_for(SETTLE_S, have_joined, pause=4), "a host does not return")
 
     def is_settled(self):
         for host in self.hosts:

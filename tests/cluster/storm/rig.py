@@ -91,11 +91,17 @@ class Host:
     def is_connected(self):
         return bool(self.boot()) and not self.faults["link 0"]
 
+    def has_bmc(self):
+        return HAS_BMCS and not self.faults["bmc"]
+
     def run(self, script):
         return call("on", self, "timeout", "-k", 5, 60, "sh", "-c", script)
 
+    def runs(self, service):
+        return "populated 1" in read(self.cgroup / f"system.slice/{service}.service/cgroup.events")
+
     def has_guard(self):
-        return "populated 1" in read(self.cgroup / "system.slice/xendeck-ha-guard.service/cgroup.events")
+        return self.runs("xendeck-ha-guard")
 
     def domains(self):
         boot = self.boot()

@@ -42,7 +42,7 @@ class Rig:
             words += ["--only", *self.options.only]
         if self.options.skip:
             words += ["--skip", *self.options.skip]
-        return words
+        return words + ["--night"] * self.options.night
 
     def run(self):
         time.sleep(STAGGER_S * (self.seed - self.options.seed))
@@ -91,8 +91,9 @@ def main():
     parser.add_argument("--rigs", type=int, default=12)
     parser.add_argument("--at-once", type=int, metavar="RIGS", help="for a slow machine; by default all")
     parser.add_argument("--seed", type=int, default=1, help="of the first rig; the others count on")
-    parser.add_argument("--only", nargs="+", choices=NAMES, metavar="EVENT", help="functions of events.py, halfdead.py and survivor.py")
+    parser.add_argument("--only", nargs="+", choices=NAMES, metavar="EVENT", help="functions of events.py, halfdead.py, survivor.py and badtime.py")
     parser.add_argument("--skip", nargs="+", choices=NAMES, metavar="EVENT")
+    parser.add_argument("--night", action="store_true", help="all rounds are at night, and only the last has an audit")
     parser.add_argument("--logs", type=Path, default=BUILD / "storm", help="gets a folder for each seed")
     options = parser.parse_args()
 

@@ -5,10 +5,12 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/../rig.sh"
 
+need aiosmtpd
 names=(alpha beta gamma)
 export links=$2 naming=$5
 vm_more="vif = [ 'bridge=xenbr0' ]"
 conf_more='
+	storage = { backup_store = "/xen/store"; };
 	vms = ( { match = "dns"; autostart = "yes"; } );
 	replicas = ( { match = "db*"; to = [ "alpha", "beta" ]; every = "1 min"; max_loss = "1 h"; } );'
 if [ "$3" = short ]; then
@@ -22,11 +24,12 @@ fi
 
 boot "${names[@]:0:$1}"
 install_xl
+mkdir $R/xen/store
 vm db1 alpha thin
 vm db2 beta thin
 vm web alpha
 vm dns "${hosts[-1]}"
 [ "$naming" = addresses ] || use_dns
 must deck ha enable ${bmcs:+--manual} --yes
-python3 -Bu "$rig/storm/walk.py" --timers "$3" "${@:6}" || exit 1
+/usr/bin/python3 -Bu "$rig/storm/walk.py" --timers "$3" "${@:6}" || exit 1
 finish

@@ -12,6 +12,7 @@ import time
 import traceback
 
 import audit
+import badtime
 import events
 import halfdead
 import survivor
@@ -22,7 +23,8 @@ from rig import HAS_BMCS, HAS_DNS, LINKS, R, Violation, deck, require, say, wait
 LONGEST_FAULT_S = {"short": 45, "default": 120}
 INCIDENT_CHANCE = 0.4
 TABLES = (events.FAULTS, events.FAULTS_WITH_BMCS, events.FAULTS_WITH_DNS, events.OPERATIONS, events.INCIDENTS,
-          halfdead.INCIDENTS, halfdead.INCIDENTS_WITH_TWO_LINKS, survivor.INCIDENTS)
+          halfdead.INCIDENTS, halfdead.INCIDENTS_WITH_TWO_LINKS, survivor.INCIDENTS, badtime.INCIDENTS,
+          badtime.INCIDENTS_WITH_BMCS)
 NAMES = [event.__name__ for table in TABLES for event in table]
 
 
@@ -42,7 +44,7 @@ class Walk:
         if len(LINKS) == 2:
             self.incidents |= halfdead.INCIDENTS_WITH_TWO_LINKS
         if len(self.referee.hosts) == 2:
-            self.incidents |= survivor.INCIDENTS
+            self.incidents |= survivor.INCIDENTS | badtime.INCIDENTS | (badtime.INCIDENTS_WITH_BMCS if HAS_BMCS else {})
 
     def choose(self, table, guest=None, calm=False):
         """Returns a thread for one of the table's events, or None if there is none left."""
@@ -53,6 +55,8 @@ class Walk:
         event, = self.random.choices(allowed, [table[event] for event in allowed])
         if table is self.incidents:
             table[event] /= 10  # a rig has time for only a few, so they should differ
+        if event.__module__ == "badtime":
+            self.referee.night.begin()
         pick = self.random.choice
         offers = {"referee": self.referee, "calm": calm, "guest": guest or pick(self.referee.guests),
                   "host": pick(self.referee.hosts), "link": pick(LINKS), "daemon": pick(events.DAEMONS),
@@ -92,14 +96,21 @@ class Walk:
         self.referee.check_copies()
         threading.Thread(target=self.referee.watch, daemon=True).start()
         self.referee.settle()
+        self.referee.inbox.open()
         events.await_replicas(self.referee)
+        is_night = True
         while self.count < self.options.events:
             before = self.count
+            if is_night:
+                self.referee.night.begin()
             self.play_round()
             if self.count > before:
                 self.referee.settle()
+                self.referee.night.end()
                 self.end_doubts()
-                audit.run(self.referee)
+                if not self.options.night or self.count == self.options.events:
+                    audit.run(self.referee)
+                    is_night = not is_night
         time.sleep(20)  # for a late start or fence
         self.referee.settle()
 
@@ -134,6 +145,7 @@ def main():
     parser.add_argument("--timers", choices=LONGEST_FAULT_S, required=True)
     parser.add_argument("--only", nargs="*", choices=NAMES, default=[])
     parser.add_argument("--skip", nargs="*", choices=NAMES, default=[])
+    parser.add_argument("--night", action="store_true")
     threading.excepthook = fail
     side_by_side([threading.Thread(target=Walk(parser.parse_args()).run)])
 

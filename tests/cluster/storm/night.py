@@ -1,0 +1,82 @@
+"""The night operator, who does what the newest mail says, as printed, and nothing else."""
+import re
+import time
+
+from rig import deck, require, say, wait_for
+
+PATIENCE_S = 360
+WAKES_S = 8  # mails that arrive meanwhile are newer
+MOST_COMMANDS = 6
+
+
+class Night:
+    def __init__(self, referee):
+        self.referee = referee
+        self.inbox = referee.inbox
+        self.is_on = False
+
+    def begin(self):
+        if not self.is_on:
+            say("  it is night")
+            self.inbox.newest = None
+        self.is_on = True
+
+    def task(self):
+        """Returns the newest mail, unless the operator has already done what it says."""
+        mail = self.inbox.newest
+        return mail if mail and not mail.is_done else None
+
+    def is_called(self):
+        mail = self.task()
+        return mail and mail.is_urgent
+
+    def obey(self, mail):
+        """The command's question is answered with yes."""
+        mail.is_done = True
+        line = " ".join(mail.command)
+        require(line, f"a mail wakes the operator, but has no command: {mail.subject}")
+        for host in self.referee.hosts:
+            if f"--confirm-down {host}" in line:
+                require(re.search(rf"Make sure that [^.]*{host}[^.]* off\. Run", mail.step), f"no warning comes before: {line}")
+                require(not host.is_on(), f"that is false: {host} is healthy")
+            require(line != f"fence {host} on" or not host.faults["power"], f"the only advice is to repair {host}")
+        for guest in self.referee.guests:
+            guest.may_lose_writes |= guest.has_lost_disk and line.startswith("replica choose ")
+        say(f"  the newest mail advises: xendeck {line}")
+        asks = "--yes" in deck(*mail.command, "--help", quiet=True).output
+        require(deck(*mail.command, *["--yes"] * asks).ok, f"the command of a mail fails: xendeck {line}")
+
+    def follow(self, most=MOST_COMMANDS):
+        """Returns when all wanted VMs run. Only "Act now" wakes the operator."""
+        missing, done = self.referee.missing, 0
+        time.sleep(2)  # until the referee has seen the fault
+        while missing():
+            is_awake = wait_for(PATIENCE_S, lambda: not missing() or (done < most and self.is_called()))
+            require(is_awake, f"after {done} commands from mails, {', '.join(map(str, missing()))} stayed down")
+            if not wait_for(WAKES_S, lambda: not missing()) and self.is_called():
+                self.obey(self.task())
+                done += 1
+
+    def await_calm(self):
+        """All wanted VMs run, so a call that the operator has not answered must be taken back."""
+        if not wait_for(PATIENCE_S, lambda: not self.is_called()):
+            require(False, f"all VMs run, but the newest mail still is: {self.inbox.newest.subject}")
+
+    def power_on(self, host):
+        """The host has been repaired. The mail with the failover's result says how to switch it on."""
+        def says_how():
+            mail = self.task()
+            return mail and mail.command == ["fence", host.name, "on"]
+
+        if wait_for(2 * WAKES_S, says_how):
+            self.obey(self.task())
+            require(host.is_on(), f"the command of a mail leaves {host} off")
+
+    def end(self):
+        """The cluster has settled. Only an all-clear is sure to be newer than the end of the faults."""
+        if self.is_on:
+            self.await_calm()
+            mail = self.task()
+            if mail and mail.command[:1] == ["acknowledge"]:
+                self.obey(mail)
+        self.is_on = False
