@@ -245,6 +245,24 @@ read_disks(struct dev *d, struct obs_dom *o, struct arena *a)
 	free(ids);
 }
 
+/* Linux announces the feature only at boot, so a migration loses it. A disk is no
+ * sign, as UEFI firmware connects that too. */
+static bool
+has_drivers(struct dev *d, const struct obs_dom *o)
+{
+	char v[8];
+
+	for (size_t i = 0; i < o->nnics; i++) {
+		get(d, v, sizeof v, "/local/domain/%" PRIu32 "/device/vif/%d/state",
+		    o->domid, (int)o->nics[i].devid);
+		if (strcmp(v, "4") == 0) /* XenbusStateConnected */
+			return true;
+	}
+	get(d, v, sizeof v, "/local/domain/%" PRIu32 "/control/feature-reboot",
+	    o->domid);
+	return strcmp(v, "1") == 0;
+}
+
 void
 dev_read(struct dev *d, struct obs_dom *o, struct arena *a, bool again)
 {
@@ -266,11 +284,8 @@ dev_read(struct dev *d, struct obs_dom *o, struct arena *a, bool again)
 		    "/console/vnc-port", o->domid);
 		o->vnc_port = (int32_t)number(v, UINT16_MAX);
 	}
-	if (o->type == VM_TYPE_HVM) {
-		get(d, v, sizeof v, "/local/domain/%" PRIu32
-		    "/control/feature-reboot", o->domid);
-		o->pv_reboot = strcmp(v, "1") == 0;
-	}
 	read_nics(d, o, a);
 	read_disks(d, o, a);
+	if (o->type == VM_TYPE_HVM)
+		o->pv_reboot = has_drivers(d, o);
 }

@@ -429,7 +429,8 @@ take(struct facts *f, const struct facts_want *w, const struct xs_fact *x)
 		e->d.stubdom_of = (int32_t)x->number;
 		break;
 	case XS_PV_REBOOT:
-		e->d.pv_reboot = (int32_t)x->number;
+	case XS_PV_NIC:
+		e->d.pv_reboot = e->d.pv_reboot == 1 || x->number == 1;
 		break;
 	case XS_IP:
 		add_ip(e, x);
@@ -459,8 +460,10 @@ facts_store(struct facts *f, const struct facts_want *w, const char *p,
 	for (size_t i = 0; i < w->n; i++) {
 		struct entry *e = find(f, w->doms[i]);
 
-		if (e != NULL)
-			e->nips = 0;
+		if (e == NULL)
+			continue;
+		e->nips = 0;
+		e->d.pv_reboot = OBS_UNKNOWN;
 	}
 	take_lines(f, w, p, n);
 }

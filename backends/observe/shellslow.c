@@ -221,7 +221,8 @@ put_paths(struct buf *b, const struct facts_want *w, size_t i)
 	}
 	buf_printf(b, " /local/domain/%" PRIu32 "/attr", w->doms[i]);
 	if (w->hvm[i])
-		buf_printf(b, " /local/domain/%" PRIu32 "/control", w->doms[i]);
+		buf_printf(b, " /local/domain/%" PRIu32 "/control /local/domain/%"
+		    PRIu32 "/device", w->doms[i], w->doms[i]);
 	if (w->kind == FACTS_ATTRS)
 		return;
 	uuid_format(uuid, &w->uuids[i]);

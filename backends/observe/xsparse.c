@@ -168,7 +168,7 @@ take_uuid(struct text *path, struct uuid *u)
 static enum xs_kind
 classify(struct text path, struct xs_fact *f)
 {
-	int64_t domid;
+	int64_t domid, dev;
 
 	if (take(&path, "/vm/"))
 		return take_uuid(&path, &f->uuid) && is(&path, "start_time") ?
@@ -189,6 +189,9 @@ classify(struct text path, struct xs_fact *f)
 		return XS_TARGET;
 	if (is(&path, "control/feature-reboot"))
 		return XS_PV_REBOOT;
+	if (take(&path, "device/vif/"))
+		return take_number(&path, INT32_MAX, &dev) && is(&path, "state") ?
+		    XS_PV_NIC : XS_OTHER;
 	return take(&path, "attr/") && ip_path(path, f) ? XS_IP : XS_OTHER;
 }
 
@@ -217,6 +220,9 @@ value(struct xs_fact *f, const char *s, size_t n)
 		    f->number <= INT32_MAX;
 	case XS_PV_REBOOT:
 		f->number = n == 1 && *s == '1';
+		return true;
+	case XS_PV_NIC:
+		f->number = n == 1 && *s == '4'; /* XenbusStateConnected */
 		return true;
 	case XS_OTHER:
 		break;

@@ -18,6 +18,7 @@ enum xs_kind {
 	XS_VNC_PORT,   /* /local/domain/N/console/vnc-port: number */
 	XS_TARGET,     /* /local/domain/N/target: number, domid served */
 	XS_PV_REBOOT,  /* /local/domain/N/control/feature-reboot: 0 or 1 */
+	XS_PV_NIC,     /* /local/domain/N/device/vif/DEV/state: 1 if connected */
 	XS_IP,         /* .../attr/vif/DEV/ipv4/0 and its kin: text */
 };
 

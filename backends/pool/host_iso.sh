@@ -2,7 +2,7 @@
 # A host's directory of ISOs: see backends/task/isos.c.
 
 iso_list() { # DIRECTORY
-	for file in "$1"/*.[Ii][Ss][Oo]; do
+	for file in "$1"/*.[Ii][Ss][Oo] "$1"/uefi-*xen-????????.fd; do
 		case ${file##*/} in *[!A-Za-z0-9_.+-]*) continue ;; esac
 		[ ! -f "$file" ] || printf 'iso\t%s\t%s\n' "$(stat -Lc %s "$file")" "${file##*/}"
 	done

@@ -11,6 +11,8 @@
 #include "backends/source/sources.h"
 #include "backends/step/files.h"
 #include "backends/step/taskrun.h"
+#include "backends/source/ovmf.h"
+#include "core/base/str.h"
 
 /* ECMA-119, 8.4. A pure UDF disc begins with BEA01 (ECMA-167). */
 enum { SECTOR = 2048, DESCRIPTOR_AT = 16 * SECTOR, SECTORS_AT = 80 };
@@ -57,6 +59,20 @@ isos_step_fetch(struct taskrun *t, struct err *err)
 	return taskrun_note(t, "iso", file, err);
 }
 
+/* The plan has named the copy after the file's content. */
+static struct source *
+open_firmware(struct taskrun *t, struct err *err)
+{
+	char name[FIRMWARE_NAME];
+
+	if (ovmf_identify_file(name, t->args.source, err) != 0)
+		return NULL;
+	if (strcmp(name, str_base_name(t->args.path)) == 0)
+		return disk_file_source(t->args.source, err);
+	err_set(err, ERR_FAILED, "%s has changed meanwhile; repeat the command", t->args.source);
+	return NULL;
+}
+
 static struct source *
 open_source(struct taskrun *t, struct err *err)
 {
@@ -66,6 +82,8 @@ open_source(struct taskrun *t, struct err *err)
 
 	if (other.host[0] != '\0')
 		return disk_source(t, &other, err);
+	if (firmware_is_name(str_base_name(other.path)))
+		return open_firmware(t, err);
 	if (taskrun_recall(t, "iso", &file, err) != 0)
 		return NULL;
 	return disk_file_source(file != NULL ? file : t->args.source, err);

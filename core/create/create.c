@@ -13,6 +13,7 @@
 #include "core/xen/needs.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
+#include "core/xen/windows.h"
 
 enum { SEED_KB = 4096, LETTERS = 26 };
 
@@ -260,6 +261,8 @@ put_disks(struct newvm *n, const struct create *c, const struct model *m,
 		put_installer(n, c->iso, role.letter, m);
 	else if (role.letter != 0 && add_disk(n, c, role, seed, m, err) != 0)
 		return -1;
+	if (c->windows && taken >> WINDOWS_DISKS != 0)
+		newvm_tell(n, WINDOWS_LACKS_DISKS);
 	return buf_puts(&n->text, " ]\n");
 }
 
@@ -281,6 +284,23 @@ put_machine(struct newvm *n, const struct create *c)
 	    c->kernel != NULL ? c->kernel : needs_grub(n->type));
 	put_setting(text, "ramdisk", c->ramdisk);
 	put_setting(text, "extra", c->extra);
+}
+
+static int
+put_firmware(struct newvm *n, const struct create *c, const struct model *m, struct err *err)
+{
+	struct buf told = BUF_INIT(BUF_UNLIMITED);
+	char path[DISK_PATH_MAX];
+	int rc;
+
+	if (!create_has_uefi(c))
+		return 0;
+	firmware_put(&n->text, iso_path(path, model_conf(m), c->firmware.name));
+	rc = iso_spread_firmware(&n->task, &told, &c->firmware, n->cluster, m, err);
+	if (rc == 0)
+		newvm_tell(n, "%.*s", (int)told.len - 1, told.p);
+	buf_free(&told);
+	return rc;
 }
 
 static void
@@ -321,7 +341,7 @@ create_plan(struct plan *p, struct newvm *n, const struct create *c,
 	STEP_PUT(&n->task.args, .image.setup = c->setup, .image.type = c->type,
 	    .image.loader = create_adds_loader(c));
 	put_machine(n, c);
-	if (put_disks(n, c, m, err) != 0 || put_nics(n, m, err) != 0)
+	if (put_firmware(n, c, m, err) != 0 || put_disks(n, c, m, err) != 0 || put_nics(n, m, err) != 0)
 		return -1;
 	put_rest(n, c);
 	return newvm_finish(p, n, m, err);

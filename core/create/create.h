@@ -2,6 +2,7 @@
 #define CORE_CREATE_CREATE_H
 
 #include "core/create/newvm.h"
+#include "core/xen/firmware.h"
 
 /* The plan that makes a VM from a template, an image or an installer. It needs
  * the inventory's pools, and its facts about the image. */
@@ -16,6 +17,7 @@ struct create {
 	const char *template, *image, *iso;
 	const char *setup, *type; /* NULL: the source's */
 	const char *kernel, *ramdisk, *extra;
+	struct firmware firmware;
 	int64_t root_kb, swap_kb;       /* 0: the source's size; no swap */
 	int64_t blank_kb[CREATE_DISKS]; /* empty disks, after the source's */
 	size_t nblank;
@@ -45,6 +47,12 @@ int create_check(struct newvm *n, const struct create *c, struct err *err);
 
 /* Whether its copy of the image gets a BIOS boot loader. */
 bool create_adds_loader(const struct create *c);
+
+static inline bool
+create_has_uefi(const struct create *c)
+{
+	return c->firmware.name[0] != '\0';
+}
 
 /* Whether it takes an SSH key, and may have no login without one. */
 bool create_needs_key(const struct create *c);

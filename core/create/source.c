@@ -6,8 +6,15 @@
 #include "core/base/str.h"
 #include "core/create/create.h"
 #include "core/storage/iso.h"
+#include "core/xen/windows.h"
 
 enum { INSTALL_KB = 20 << 20, NETBIOS_MAX = 15 };
+
+static bool
+is_only_uefi(const char *why)
+{
+	return str_begins(why, "the disk boots only by UEFI");
+}
 
 static int64_t
 whole_mib(int64_t kb)
@@ -69,10 +76,19 @@ take_hardware(const struct create *c, struct newvm *n, const struct model *m)
 	}
 }
 
+/* Why the image would not boot in this VM; or NULL. */
+static const char *
+boot_obstacle(const struct create *c)
+{
+	const char *why = c->facts->unbootable;
+
+	return create_has_uefi(c) && is_only_uefi(why) ? NULL : why;
+}
+
 static int
 check_boots(const struct create *c, struct err *err)
 {
-	const char *why = c->facts->unbootable;
+	const char *why = boot_obstacle(c);
 
 	if (why == NULL || c->kernel != NULL || str_same(c->setup, "none"))
 		return 0;
@@ -82,6 +98,9 @@ check_boots(const struct create *c, struct err *err)
 		    "add "
 		    "--setup none",
 		    why);
+	if (c->type == NULL && is_only_uefi(why))
+		return err_set(err, ERR_REFUSED,
+		    "Xen cannot boot this guest: %s. Add --firmware FILE, with Debian 11's OVMF.fd; the guide vmware.md says how to get it", why);
 	if (c->type == NULL)
 		return err_set(err, ERR_REFUSED,
 		    "Xen cannot boot this guest: %s. To import it anyway, add "
@@ -202,12 +221,16 @@ create_defaults(struct create *c, struct newvm *n, const struct model *m,
 	c->facts = &none;
 	c->guest_option = guest_option(n);
 	c->nsource = 1;
+	if (create_has_uefi(c) && c->type == NULL)
+		c->type = "hvm";
+	if (create_has_uefi(c) && (!str_same(c->type, "hvm") || c->kernel != NULL))
+		return err_set(err, ERR_USAGE, "--firmware: needs an HVM guest without --kernel");
 	if (c->template != NULL && take_template(c, m, err) != 0)
 		return -1;
 	if (c->image != NULL && take_image(c, n, m, err) != 0)
 		return -1;
 	if (c->iso != NULL && c->iso[0] != '/' &&
-	    iso_find(m, MODEL_NONE, c->iso, err) == NULL)
+	    iso_check_disc(m, c->iso, err) != 0)
 		return err_prefix(err, "--iso");
 	if (c->iso != NULL)
 		take_installer(c);
@@ -288,7 +311,7 @@ check_setup(struct newvm *n, const struct create *c, struct err *err)
 static bool
 needs_loader(const struct create *c)
 {
-	return c->facts->needs_loader && c->kernel == NULL &&
+	return c->facts->needs_loader && !create_has_uefi(c) && c->kernel == NULL &&
 	    str_same(c->type, "hvm");
 }
 
@@ -296,6 +319,24 @@ bool
 create_adds_loader(const struct create *c)
 {
 	return needs_loader(c) && !str_same(c->setup, "none") && !c->windows;
+}
+
+static void
+tell_uefi(struct newvm *n, const struct create *c)
+{
+	if (c->iso == NULL && !c->facts->uefi && !c->facts->needs_loader && !is_only_uefi(c->facts->unbootable))
+		newvm_tell(n, "It boots only if its disk has a UEFI boot loader.");
+	if (c->windows)
+		newvm_tell(n, "Warning: no real Windows has been tested with --firmware.");
+}
+
+static void
+tell_windows(struct newvm *n, const struct create *c)
+{
+	if (c->windows && n->maxmem_kb > n->mem_kb)
+		newvm_tell(n, "Warning: with --max-memory, Windows crashes unless it has Xen's PV drivers. Install them first, and then use xendeck set.");
+	if (!c->windows && c->iso != NULL && windows_is_installer(c->iso))
+		newvm_tell(n, "Warning: for Windows, add --setup windows. It sets viridian and localtime, without which Windows can crash under load and shows the wrong time.");
 }
 
 static void
@@ -310,9 +351,11 @@ tell_boot(struct newvm *n, const struct create *c)
 	else if (needs_loader(c))
 		newvm_tell(n,
 		    "Warning: it will not boot: " SOURCE_NO_LOADER ".");
-	else if (c->kernel == NULL && s->unbootable != NULL)
+	else if (c->kernel == NULL && boot_obstacle(c) != NULL)
 		newvm_tell(n, "Warning: it will probably not boot: %s.",
 		    s->unbootable);
+	else if (create_has_uefi(c))
+		tell_uefi(n, c);
 	else if (c->kernel == NULL && s->types != NULL && s->type != NULL &&
 	    !has_type(s->types, c->type) &&
 	    !(s->was_pv && str_same(c->type, "pv")))
@@ -323,7 +366,7 @@ tell_boot(struct newvm *n, const struct create *c)
 	else if (c->kernel == NULL && s->uefi && str_same(c->type, "hvm"))
 		newvm_tell(n,
 		    "Warning: the exported VM used UEFI, and this one has a "
-		    "BIOS, so it may not boot.");
+		    "BIOS, so it may not boot without --firmware.");
 	if (str_same(c->setup, "cloud-init") && s->system != NULL &&
 	    !s->cloud_init && s->uneditable == NULL)
 		newvm_tell(n,
@@ -426,6 +469,7 @@ create_check(struct newvm *n, const struct create *c, struct err *err)
 		return -1;
 	tell_identity(n, c);
 	tell_boot(n, c);
+	tell_windows(n, c);
 	tell_access(n, c);
 	tell_template(n, c);
 	for (size_t i = 0; i < c->facts->nnotes; i++)

@@ -5,6 +5,7 @@
 #include "core/commands/plan.h"
 #include "core/model/inventory.h"
 #include "core/xen/defs.h"
+#include "core/xen/firmware.h"
 
 /* Lasting changes to a VM: to its definition on every host, to its volumes, and
  * to its running domain where Xen allows that. */
@@ -25,6 +26,7 @@ struct hardware_change {
 	bool grow_by;            /* grow_kb is added to its size */
 	const char *remove_disk; /* as grow */
 	const char *cd; /* an ISO's name, a path on the host, or "none" */
+	const struct firmware *firmware;
 	const char *add_pci, *remove_pci; /* for pci_read */
 	const char *add_nic;    /* a network, a bridge, or a vif's settings */
 	const char *remove_nic; /* a MAC address or number */

@@ -57,7 +57,7 @@ supply(struct hardware *h, const char *name, struct err *err)
 	if (name[0] == '/')
 		return hardware_probe(h, PROBE_FILE, name, "the ISO must exist",
 		    err);
-	if (iso_find(h->m, MODEL_NONE, name, err) == NULL)
+	if (iso_check_disc(h->m, name, err) != 0)
 		return err_prefix(err, "--cd");
 	task_init(&t, h->p, model_conf(h->m), h->host);
 	if ((skipped = iso_spread(&t, name, h->vm->cluster, h->m)) != NULL)

@@ -16,6 +16,7 @@
 #include "core/storage/backup.h"
 #include "core/xen/vdev.h"
 #include "core/xen/xlpatch.h"
+#include "core/xen/windows.h"
 
 int
 hardware_probe(struct hardware *h, enum probe_ask ask, const char *arg,
@@ -269,6 +270,9 @@ add_disk(struct hardware *h, struct err *err)
 	warn_excluded(h, spec.p);
 	buf_free(&spec);
 	warn_unshared(h, pool);
+	if (vdev_disk(vdev) >= WINDOWS_DISKS && windows_is_guest(h->d->text) &&
+	    (h->vm->ncopies == 0 || !vm_main(h->vm)->pv_reboot))
+		buf_puts(&h->out->told, WINDOWS_LACKS_DISKS "\n");
 	return 0;
 }
 

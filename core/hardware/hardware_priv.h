@@ -53,6 +53,9 @@ int hardware_change_cd(struct hardware *h, struct err *err);
 int hardware_change_type(struct hardware *h, const struct xlcfg *cfg,
     struct err *err);
 
+int hardware_change_firmware(struct hardware *h, const struct xlcfg *cfg,
+    struct err *err);
+
 int hardware_change_pci(struct hardware *h, const struct xlcfg *cfg,
     struct err *err);
 

@@ -1,5 +1,6 @@
 /* A copy is named by its content, so none is ever overwritten. It never takes
- * the original's path: update-grub would offer a kernel in /boot to dom0. */
+ * the original's path: update-grub would offer a kernel in /boot to dom0. A
+ * stored firmware has such a name already, and keeps its place among the ISOs. */
 #include "core/pools/bootcopy.h"
 
 #include <stdio.h>
@@ -7,6 +8,7 @@
 
 #include "core/base/str.h"
 #include "core/xen/xlpatch.h"
+#include "core/xen/firmware.h"
 
 static const char *
 directory(const struct conf *conf)
@@ -21,6 +23,10 @@ bootcopy_path(char out[DISK_PATH_MAX], const struct conf *conf,
 	char *bytes;
 	unsigned long crc = strtoul(sum, &bytes, 10);
 
+	if (firmware_is_name(str_base_name(original))) {
+		snprintf(out, DISK_PATH_MAX, "%s/%s", directory(conf), str_base_name(original));
+		return out;
+	}
 	snprintf(out, DISK_PATH_MAX, "%s/boot/%lx-%lx/%s", directory(conf), crc,
 	    strtoul(bytes, NULL, 10), str_base_name(original));
 	return out;
@@ -29,7 +35,9 @@ bootcopy_path(char out[DISK_PATH_MAX], const struct conf *conf,
 bool
 bootcopy_is(const struct conf *conf, const char *path)
 {
-	return str_begins(str_after(path, directory(conf)), "/boot/");
+	const char *rest = str_after(path, directory(conf));
+
+	return str_begins(rest, "/boot/") || (str_begins(rest, "/") && firmware_is_name(rest + 1));
 }
 
 int

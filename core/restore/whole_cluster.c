@@ -16,6 +16,7 @@
 #include "core/restore/restore.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defread.h"
+#include "core/xen/windows.h"
 
 enum { USUAL_PRIORITY = 5 };
 
@@ -256,6 +257,8 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 		x->nomitted > 0 ? ", which is partial" : "",
 		runs && b->r->how.start ? ", and start it" : ""),
 	    false);
+	if (windows_is_guest(x->definition))
+		tell(b, x_asprintf(WINDOWS_GOES_BACK, x->vm), false);
 	if (restore_has_failed_test(x, b->m))
 		tell(b,
 		    x_asprintf("Warning: that backup of %s has failed its "

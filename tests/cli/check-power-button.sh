@@ -48,6 +48,15 @@ runs alpha win
 
 exhaustive || exit 0
 
+round='after a migration, only its NIC shows the drivers'
+domid=$(FAKE=$tmp/alpha "$tmp/alpha/bin/xl" domid linux)
+echo "/local/domain/$domid/device/vif/0/state = \"4\"" >"$tmp/alpha/xenstore"
+deck 0 c reboot linux --dry-run
+says out 'xl reboot'
+sed -i 's/"4"/"1"/' "$tmp/alpha/xenstore"
+deck 0 c reboot linux --dry-run
+lacks out 'xl reboot'
+
 round='a missed press is no reason to kill'
 misses 1
 deck 0 c stop win --hard --timeout 10m --yes

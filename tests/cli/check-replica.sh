@@ -17,6 +17,7 @@ no_step_runs() { ! pgrep -f -- "$tmp/c.conf task " >/dev/null; }
 # shellcheck disable=SC2317
 status_says() { "$build/xendeck" -c "$tmp/c.conf" guard status 2>&1 | tee "$tmp/err" | grep -qE "$1"; }
 
+echo 'viridian = 1' >>"$tmp/alpha/etc/db.cfg"
 rule='replicas = ( { match = "db*"; to = [ "beta" ]; every = "1 h"; max_loss = "3 h"; } );'
 configure 'replicas = ( { match = "*"; to = [ "btea" ]; every = "1 h"; max_loss = "1 min"; } );'
 expect 3 check-config "$tmp/c.conf"
@@ -97,6 +98,7 @@ rm "$tmp"/alpha/doms/*
 deck 4 down start db --on beta
 deck 0 down failover alpha --confirm-down alpha --yes
 says out 'start db on beta: starts from its replica of [0-9:]{8}, [0-9]+ s old'
+says out 'if db is one of several domain controllers'
 for disk in root data; do same "/dev/beta/$disk" "$tmp/was/replicated/$disk"; done
 says beta/etc/db.cfg '/dev/beta/root.*/dev/beta/data'
 [ "$(domains beta)" = 'db -b----,' ] || fail "beta has $(domains beta)"

@@ -44,8 +44,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "libpq outside historydb.c"
 	inc 'libxml' core backends tui | grep -vE '^backends/((observe/crmxml|source/xmltree)\.c:|os/library\.c:.*xmlversion)' |
 	    complain "libxml2 outside crmxml.c and xmltree.c"
-	inc 'archive|zlib' core backends tui | grep -vE '^backends/(source/unarchive|guestedit/guestinitrd)\.c:' |
-	    complain "libarchive or zlib outside unarchive.c and guestinitrd.c"
+	inc 'archive|zlib' core backends tui | grep -vE '^backends/(source/(unarchive|ovmf)|guestedit/guestinitrd)\.c:' |
+	    complain "libarchive or zlib outside unarchive.c, ovmf.c and guestinitrd.c"
 	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
 	    complain "libvterm outside tui/term/emulator.c"
 	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal|borg)[a-z_]*\.[ch]:' |

@@ -204,6 +204,18 @@ def insert_cd(walk, vm):
     require(all(copy.exists() and copy.read_bytes() == image.read_bytes() for copy in copies), "a host lacks the ISO")
 
 
+def give_firmware(walk, vm):
+    """Later starts, failovers and restores need the file."""
+    if walk.world.dead_hosts():
+        return
+    image = walk.world.top / "OVMF.fd"
+    image.write_bytes(b"_FVH".ljust(1 << 20, b"\0"))
+    if walk.xendeck("set", vm.name, "--firmware", str(image), "--yes").ok:
+        for host in walk.world.hosts:
+            copies = [copy.read_bytes() for copy in host.top.glob("lib/xendeck-isos/uefi-*.fd")]
+            require(copies == [image.read_bytes()], "a host lacks the firmware")
+
+
 def resize_and_reboot(walk, vm):
     command("set $vm --memory $memory --yes")(walk, vm)
     result = command("reboot $vm --cold --yes")(walk, vm)
@@ -459,7 +471,8 @@ OPERATIONS = [
     (1, living, command("set $vm --add-disk 4M --yes")),
     (1, several_disks, command("set $vm --remove-disk $disk --yes")),
     (1, living, command("set $vm --grow-disk $growth --yes")),
-    (4, living, insert_cd),
+    (3, living, insert_cd),
+    (1, living, give_firmware),
     (1, living, command("set $vm --cd none --yes")),
     (1, living, command("edit $vm")),
     (2, living, with_rules(command("rename $vm $name --yes"))),

@@ -17,7 +17,7 @@ GO = b"domain is yours, you are cleared to unpause\0"
 REPORT = b"my copy unpause results are as follows\0"
 MEMORY = b"m" * 4096
 RUNNING, PAUSED = "-b----", "--p---"
-BOOT_FILES = ("kernel", "ramdisk", "bootloader")
+BOOT_FILES = ("kernel", "ramdisk", "bootloader", "bios_path_override")
 
 
 def read(path):

@@ -53,6 +53,7 @@ enum verb_file_kind {
 	FILE_NONE,      /* ends the table */
 	FILE_TEXT,      /* is read */
 	FILE_KEY,       /* is read, and gives access to a VM */
+	FILE_BINARY,    /* is read, and is larger than a text */
 	FILE_IMAGE,     /* is read with the files that it names; or is a URL */
 	FILE_NEW,       /* is written, and must not exist */
 	FILE_REPLACED,  /* is written */

@@ -40,6 +40,8 @@ connect_for(struct forward_files *f, const char *typed, bool insists,
 static enum hopfiles_content
 content_of(enum verb_file_kind kind, const struct verb_call *call)
 {
+	if (kind == FILE_BINARY)
+		return HOPFILES_IMAGE;
 	if (kind != FILE_IMAGE)
 		return HOPFILES_TEXT;
 	if (verb_call_flag(call, "--dry-run") &&

@@ -15,6 +15,7 @@
 #include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
 #include "tui/session/preflight.h"
+#include "core/pools/replicate.h"
 
 void
 order_free(struct order *o)
@@ -138,6 +139,18 @@ confirmation_helps(struct action a, const struct model *m)
 	return helps;
 }
 
+static void
+warn_of_windows(struct order *o, const struct model *m)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	buf_puts(&text, o->built.warning);
+	replicate_warn_windows(&text, &o->plan, m);
+	if (text.len > 0)
+		snprintf(o->built.warning, sizeof o->built.warning, "%s", text.p);
+	buf_free(&text);
+}
+
 /* As many as can be done. */
 static void
 plan_actions(struct order *o, const struct model *m,
@@ -167,6 +180,10 @@ plan_actions(struct order *o, const struct model *m,
 	    o->n == 1 && o->refused == ERR_REFUSED && o->v->may_confirm_down;
 	if (o->action.kind == ACTION_RENAME && o->n == 1 && o->v->planned)
 		order_rename_rules(o, m);
+	if (o->action.kind == ACTION_START) {
+		o->built.warning[0] = '\0';
+		warn_of_windows(o, m);
+	}
 	x_free(errs);
 	x_free(v);
 }
@@ -247,6 +264,8 @@ plan_failover(struct order *o, const struct model *m,
 	rc = failover_plan(&o->plan, r, proofs, m, probes, err);
 	if (rc == 0)
 		rc = confirmed_add_choices(&o->plan, &told, r, proofs, m, err);
+	if (rc == 0)
+		replicate_warn_windows(&told, &o->plan, m);
 	snprintf(o->built.summary, sizeof o->built.summary, "%s",
 	    told.len > 0 ? told.p : "");
 	buf_free(&told);
@@ -291,6 +310,7 @@ plan_call(struct order *o, const struct model *m)
 
 	if (o->build(&o->built, o->call, m, &err) == 0) {
 		o->plan = o->built.plan;
+		warn_of_windows(o, m);
 		packages_offer(&o->plan, &k, m);
 	} else {
 		if (o->built.reads_source)

@@ -18,6 +18,7 @@
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
 #include "tui/cmd/vm/create_check.h"
+#include "core/xen/windows.h"
 
 static const struct manifest *
 read_restore(struct verb_result *out, struct newvm *n,
@@ -174,6 +175,8 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_USAGE,
 		    "--salvage restores only a copy; add --as with another "
 		    "name");
+	if (windows_is_guest(x->definition))
+		verb_warn(out, WINDOWS_GOES_BACK, x->vm);
 	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
 	if (vm != NULL && !lost_is(m, vm)) {
 		if (check_over(vm, &n, &how, m, err) != 0)

@@ -105,7 +105,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	if (verb_call_count(call, 1, err) != 0)
 		return -1;
 	name = call->args.v[0];
-	if ((user = iso_user(m, name)) != NULL)
+	user = iso_user(m, name);
+	if (user != NULL && firmware_is_name(name))
+		return err_set(err, ERR_REFUSED, "%s boots with it. First run: xendeck set %s --firmware FILE", user->name, user->name);
+	if (user != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s has it in its drive. First run: xendeck set %s --cd "
 		    "none",

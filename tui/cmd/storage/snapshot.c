@@ -11,6 +11,8 @@
 #include "core/storage/trash.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/storage/snapshot_size.h"
+#include "core/xen/windows.h"
+#include "core/model/defdiff.h"
 
 /* A VM's volumes, as its host sees them. */
 struct disks {
@@ -260,6 +262,8 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	rc = roll_back(out, &t, &d, call->args.v[1], m, err);
 	if (copies_keep_content(m, d.vm) != NULL)
 		verb_warn(out, "%s", copies_keep_content(m, d.vm));
+	if (windows_defines(def_of_vm(m, d.vm, d.host)))
+		verb_warn(out, WINDOWS_GOES_BACK, d.vm->name);
 	task_add(&out->plan, &t, "roll back %s to %s", d.vm->name,
 	    call->args.v[1]);
 	return rc != 0 ? rc : verb_restart(&down, out, m, err);

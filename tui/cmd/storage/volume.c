@@ -15,6 +15,8 @@
 #include "core/storage/trash.h"
 #include "tui/cmd/storage/snapshot_size.h"
 #include "tui/cmd/storage/volume_find.h"
+#include "core/xen/windows.h"
+#include "core/model/defdiff.h"
 
 /* The volume that a command names, on the host that must change it. */
 struct target {
@@ -325,6 +327,8 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	insist(out, &t, snapshot_rollback_cost(cost, m, t.volume, snapshot));
 	vm = vmdisk_user(m, t.volume, NULL);
+	if (vm != NULL && windows_defines(def_of_vm(m, vm, MODEL_NONE)))
+		verb_warn(out, WINDOWS_GOES_BACK, vm->name);
 	if (vm != NULL && copies_keep_content(m, vm) != NULL)
 		verb_warn(out, "%s", copies_keep_content(m, vm));
 	begin_task(&task, out, &t);

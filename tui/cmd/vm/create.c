@@ -209,7 +209,7 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 }
 
 /* import takes them from SOURCES on, and clone from CLONED on. */
-enum { SOURCES = 4, CLONED = 14 };
+enum { SOURCES = 4, CLONED = 15 };
 
 static const struct verb_option options[] = {
 	{ "--template", "-t", "NAME", "source: a template" },
@@ -226,6 +226,7 @@ static const struct verb_option options[] = {
 	{ "--setup", NULL, "KIND", CREATE_SETUPS },
 	{ "--cluster", NULL, "NAME", "create it in this cluster" },
 	{ "--pool", NULL, "NAME", "the storage pool" },
+	{ "--firmware", NULL, "FILE", "boot by UEFI, with this OVMF.fd" },
 	{ "--kernel", NULL, "PATH", "a kernel on the host, instead of GRUB" },
 	{ "--ramdisk", NULL, "PATH", "its initrd" },
 	{ "--extra", NULL, "TEXT", "its arguments" },
@@ -318,7 +319,8 @@ const struct verb verb_create = {
 	.name = "create",
 	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
 	    { FILE_TEXT, .option = "--user-data" },
-	    { FILE_IMAGE, .option = "--image" }),
+	    { FILE_BINARY, .option = "--firmware" },
+{ FILE_IMAGE, .option = "--image" }),
 	.group = GROUP_STORAGE,
 	.args = "NAME",
 	.options = options,
@@ -339,14 +341,15 @@ const struct verb verb_import = {
 	.name = "import",
 	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
 	    { FILE_TEXT, .option = "--user-data" },
-	    { FILE_IMAGE, .operand = 0 }),
+	    { FILE_BINARY, .option = "--firmware" },
+{ FILE_IMAGE, .operand = 0 }),
 	.group = GROUP_STORAGE,
 	.args = "SOURCE NAME",
 	.options = options + SOURCES,
 	.help = "create a VM from an image, an export or ssh://HOST",
 	.examples = "import disk.qcow2 web5",
 	.plan = plan_new,
-	.wants = WANT_POOLS | WANT_SOURCE,
+	.wants = WANT_POOLS | WANT_SOURCE | WANT_ISOS,
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_POOL,
 	.fields = &verb_import_form,
 };

@@ -13,6 +13,7 @@
 #include "tui/call/file_operands.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/create_read.h"
+#include "tui/cmd/vm/firmware_option.h"
 
 static const char *
 source_option(const char *value)
@@ -332,6 +333,8 @@ offer_clone_name(struct field_offer *out, const struct verb_call *call,
 	    .words = CREATE_TYPES, .offer = offer_type }, \
 	{ "Setup", "--setup", "how the guest learns its name and address", \
 	    FIELD_MORE, .words = CREATE_SETUPS, .offer = offer_setup }, \
+	{ "Firmware", "--firmware", .flags = FIELD_MORE, \
+	    .offer = firmware_option_offer }, \
 	{ "Kernel", "--kernel", .flags = FIELD_MORE }, \
 	{ "Ramdisk", "--ramdisk", "the kernel's initrd", .flags = FIELD_MORE }, \
 	{ "Arguments", "--extra", "the kernel's arguments", .flags = FIELD_MORE }

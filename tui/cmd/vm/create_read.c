@@ -12,6 +12,7 @@
 
 #include "core/create/userdata.h"
 #include "tui/cmd/vm/create_check.h"
+#include "tui/cmd/vm/firmware_option.h"
 
 enum { VCPUS_MAX = 512, VLAN_MAX = 4094, PRIORITY_MAX = 9 };
 
@@ -253,6 +254,7 @@ verb_create_read(struct create *c, struct arena *a, const char *image,
 		err) != 0 ||
 	    verb_read_size(&c->swap_kb, "--swap",
 		verb_call_option(call, "--swap"), false, err) != 0 ||
+	    firmware_option_read(&c->firmware, a, call, err) != 0 ||
 	    verb_call_choice(&c->type, call, "--type", CREATE_TYPES, err) !=
 		0 ||
 	    verb_call_choice(&c->setup, call, "--setup", CREATE_SETUPS, err) !=

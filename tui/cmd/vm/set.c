@@ -8,6 +8,7 @@
 #include "core/hardware/hardware.h"
 #include "tui/cmd/vm/set_form.h"
 #include "tui/cmd/vm/set_rules.h"
+#include "tui/cmd/vm/firmware_option.h"
 
 enum { VCPUS_MAX = 4096, BOOT_DEVICES = 3 };
 
@@ -39,13 +40,14 @@ static const struct verb_option options[] = {
 	    "of an HVM guest, such as cdrom,disk,network" },
 	{ "--type", NULL, "pvh|pv",
 	    "make a PV guest PVH, so that it can migrate live" },
+	{ "--firmware", NULL, "FILE|none", "boot an HVM guest by UEFI, with this OVMF.fd" },
 	OPTIONS_OF_RULES,
 	{ .name = NULL },
 };
 
 static const char *const listed_options[] = { "--add-disk", "--grow-disk",
 	"--grow-disk-by", "--remove-disk", "--cd", "--add-pci", "--remove-pci",
-	NULL };
+	"--firmware", NULL };
 
 static const struct {
 	char letter; /* xl.cfg(5) */
@@ -244,6 +246,8 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 		.add_nic = verb_call_option(call, "--add-nic"),
 		.remove_nic = verb_call_option(call, "--remove-nic") };
 	struct hardware_result r = { .doubtful = false };
+	struct arena mem = { NULL };
+	struct firmware firmware;
 	int rc;
 
 	if (read_numbers(&c, call, err) != 0 ||
@@ -257,13 +261,18 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_USAGE, "--remove-disk: missing disk");
 	buf_init(&r.told, TASK_MAX);
 	buf_init(&r.text, DEFS_FILE_MAX);
-	rc = hardware_plan(&out->plan, &r, &c, vm, m, err);
+	if (verb_call_flag(call, "--firmware"))
+		c.firmware = &firmware;
+	rc = firmware_option_read(&firmware, &mem, call, err);
+	if (rc == 0)
+		rc = hardware_plan(&out->plan, &r, &c, vm, m, err);
 	if (rc == 0) {
 		describe(out, &r, vm, m);
 		entitle(&out->plan, call, vm, r.needs_start);
 	}
 	buf_free(&r.told);
 	buf_free(&r.text);
+	arena_free(&mem);
 	return rc;
 }
 
@@ -309,6 +318,7 @@ fits(const struct vm *vm, const struct model *m)
 
 const struct verb verb_set = {
 	.name = "set",
+	.files = FILES({ FILE_BINARY, .option = "--firmware" }),
 	.group = GROUP_DEVICES,
 	.args = "VM",
 	.options = options,
@@ -328,7 +338,7 @@ const struct verb verb_set = {
 	.several = true,
 	.fits = fits,
 	.search =
-	    "hardware memory ram vcpus add resize grow disks nics pci iso pvh",
+	    "hardware memory ram vcpus add resize grow disks nics pci iso pvh uefi",
 	.wants = WANT_POOLS | WANT_ISOS | WANT_PCI,
 	.wants_with = listed_options,
 	.subjects = FOR_VM,

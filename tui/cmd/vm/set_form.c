@@ -11,6 +11,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/xen/xlcfg.h"
 #include "tui/call/choices.h"
+#include "tui/cmd/vm/firmware_option.h"
 
 /* The definition of the call's VM and its host; one without values if there is
  * none. */
@@ -275,6 +276,7 @@ static const struct verb_field fields[] = {
 	{ "Remove PCI", "--remove-pci", .flags = FIELD_MORE,
 	    .offer = offer_pci },
 	{ "Guest type", "--type", .flags = FIELD_MORE, .offer = offer_type },
+	{ "Firmware", "--firmware", .flags = FIELD_MORE, .offer = firmware_option_offer },
 	{ .label = NULL },
 };
 
