@@ -1,6 +1,7 @@
 /* The step of `fence verify`. It shuts an empty host down, which its BMC must
  * report, and cuts its outlets. The devices are the host's own if it boots when
- * they switch on. */
+ * they switch on. A finger on its power button does that too, so outlets with
+ * no other witness must boot it twice, after the same delay. */
 #include "backends/fence/verification.h"
 
 #include <stdio.h>
@@ -10,6 +11,7 @@
 #include "backends/fence/peer_probe.h"
 #include "backends/hosts/servercall.h"
 #include "backends/pool/hostcall.h"
+#include "core/base/units.h"
 #include "core/ha/mains.h"
 
 enum {
@@ -19,7 +21,15 @@ enum {
 	    60000,            /* from the last ping to the end of a shutdown */
 	DISCHARGE_MS = 15000, /* of the power supplies */
 	BOOT_MS = 10 * 60 * 1000,
+	BMC_BOOT_MS = 5 * 60 * 1000,
+	UPTIME_ERROR_MS = 2000,
+	BOOT_SPREAD_MS = 20000, /* between two self-tests of one machine */
+	/* So that a press at the same time after each shutdown does not fit. */
+	SECOND_CUT_MS = DISCHARGE_MS + 2 * BOOT_SPREAD_MS,
 };
+
+/* The task has this note while an outlet may be off. */
+static const char cut_note[] = "outlets";
 
 struct trial {
 	struct taskrun *t;
@@ -27,6 +37,8 @@ struct trial {
 	const char *name, *boot_id;
 	/* The settings with only these devices of the host; or NULL. */
 	const struct conf *bmcs, *outlets;
+	int64_t on_ms;     /* when they were last switched on */
+	bool saw_shutdown; /* a device has reported that by itself */
 	bool is_wrong;     /* the test has disproved a device */
 	struct err report; /* the last one of a device */
 };
@@ -111,6 +123,18 @@ has_booted(struct trial *x)
 	return id != NULL && id[0] != '\0' && strcmp(id, x->boot_id) != 0;
 }
 
+static bool
+switches_on(struct trial *x)
+{
+	return peer_probe_switch_on(x->t->conf, x->host, &x->report) == 0;
+}
+
+static bool
+has_rejoined(struct trial *x)
+{
+	return peer_probe_member(x->t->conf, x->host, &x->report) > 0;
+}
+
 /* A wrong outlet may feed any of the other hosts. */
 static int
 check_no_vm_runs(struct trial *x, struct err *err)
@@ -141,9 +165,7 @@ prepare(struct trial *x, struct err *err)
 	    (x->outlets != NULL && !reports(x, x->outlets, POWER_ON)))
 		return err_set(err, ERR_FAILED, "it runs, but %s",
 		    x->report.msg);
-	if (x->outlets != NULL && check_no_vm_runs(x, err) != 0)
-		return -1;
-	return (x->boot_id = read_boot_id(x, err)) != NULL ? 0 : -1;
+	return x->outlets != NULL ? check_no_vm_runs(x, err) : 0;
 }
 
 /* The shutdown may end the connection before the answer is out. */
@@ -183,14 +205,15 @@ report_swap(struct trial *x, struct err *err)
 
 /* With a BMC, the boot would prove nothing about the outlets. */
 static int
-cut_outlets(struct trial *x, struct err *err)
+cut_outlets(struct trial *x, int64_t ms, struct err *err)
 {
-	if (check_no_vm_runs(x, err) != 0)
+	if (check_no_vm_runs(x, err) != 0 ||
+	    taskrun_note(x->t, cut_note, "off", err) != 0)
 		return -1;
 	setenv(VERIFICATION_RUNS, "yes", 1);
 	if (peer_probe_cut(x->outlets, x->host, PEER_PROBE_ANY_TIME, err) !=
 		POWER_OFF ||
-	    tool_sleep(DISCHARGE_MS, err) != 0)
+	    tool_sleep(ms, err) != 0)
 		return -1;
 	x->is_wrong = x->bmcs != NULL && !reports(x, x->bmcs, POWER_UNKNOWN);
 	if (x->is_wrong)
@@ -200,14 +223,37 @@ cut_outlets(struct trial *x, struct err *err)
 	return 0;
 }
 
+/* A BMC that has lost its mains must boot first. */
 static int
-test_devices(struct trial *x, struct err *err)
+switch_on(struct trial *x, struct err *err)
+{
+	int rc;
+
+	x->on_ms = tool_now_ms();
+	rc = await(x, switches_on,
+	    x->bmcs != NULL && x->outlets != NULL ? BMC_BOOT_MS : 0, err);
+	if (rc > 0)
+		return 0;
+	if (tool_check_cancel(err) != 0)
+		return -1;
+	return err_set(err, ERR_FAILED,
+	    "%s. If %s stays off, switch it on by hand", x->report.msg,
+	    x->name);
+}
+
+/* Shuts the host down, cuts any outlets for that long, and boots it. */
+static int
+power_cycle(struct trial *x, int64_t cut_ms, struct err *err)
 {
 	const struct conf *conf = x->t->conf;
 	struct err cut = { 0 };
 	int rc = 0;
 
-	if (!is_reported_off(x)) {
+	if ((x->boot_id = read_boot_id(x, err)) == NULL ||
+	    shut_down(x, err) != 0)
+		return -1;
+	x->saw_shutdown = is_reported_off(x);
+	if (!x->saw_shutdown) {
 		if (peer_probe_seems_off_itself(conf, x->host))
 			return report_swap(x, err);
 		x->is_wrong = x->bmcs != NULL && reports(x, x->bmcs, POWER_ON);
@@ -218,13 +264,12 @@ test_devices(struct trial *x, struct err *err)
 			    x->report.msg, x->name);
 	}
 	if (x->outlets != NULL)
-		rc = cut_outlets(x, &cut);
+		rc = cut_outlets(x, cut_ms, &cut);
 	if (rc == 0 && (x->is_wrong = !is_unreachable(x)))
 		rc = err_set(&cut, ERR_FAILED,
 		    "it runs while its fence device reports off");
-	if (peer_probe_switch_on(conf, x->host, err) != 0)
-		return err_prefix(err, "%s is off; switch it on by hand",
-		    x->name);
+	if (switch_on(x, err) != 0)
+		return -1;
 	if (rc != 0)
 		return err_set(err, ERR_FAILED,
 		    "%s. If %s stays off, switch it on by hand", cut.msg,
@@ -236,6 +281,53 @@ test_devices(struct trial *x, struct err *err)
 		    "leave it off when the mains return",
 		    BOOT_MS / 60000);
 	return rc < 0 ? -1 : 0;
+}
+
+/* Sets the time from the switch-on to the start of the host's kernel. */
+static int
+read_boot_delay(int64_t *ms, struct trial *x, struct err *err)
+{
+	const char *uptime =
+	    servercall(x->t, x->name, TOOL_ARGV("ha_uptime"), err);
+	int64_t up_ms;
+
+	if (uptime == NULL)
+		return -1;
+	if (units_parse_ms(&up_ms, taskrun_text(x->t, "%ss", uptime)) != 0)
+		return err_set(err, ERR_FAILED,
+		    "it does not report its uptime");
+	*ms = tool_now_ms() - x->on_ms - up_ms;
+	x->is_wrong = *ms < -UPTIME_ERROR_MS;
+	if (x->is_wrong)
+		return err_set(err, ERR_FAILED,
+		    "it booted while its outlets were off, so an outlet is "
+		    "wrong or missing");
+	return 0;
+}
+
+static int
+test_devices(struct trial *x, struct err *err)
+{
+	int64_t first_ms = 0, second_ms = 0;
+
+	if (power_cycle(x, DISCHARGE_MS, err) != 0)
+		return -1;
+	if (x->saw_shutdown)
+		return 0;
+	if (read_boot_delay(&first_ms, x, err) != 0 ||
+	    await(x, has_rejoined, BOOT_MS, err) < 0)
+		return -1;
+	if (power_cycle(x, SECOND_CUT_MS, err) != 0 ||
+	    read_boot_delay(&second_ms, x, err) != 0)
+		return err_prefix(err, "in the second round");
+	if (llabs(first_ms - second_ms) > BOOT_SPREAD_MS)
+		return err_set(err, ERR_FAILED,
+		    "it booted %lld s after the first switch-on, but %lld s "
+		    "after the second, so its outlets stay unverified. Leave "
+		    "its power button alone, and disable any random power-on "
+		    "delay",
+		    (long long)first_ms / 1000, (long long)second_ms / 1000);
+	return 0;
 }
 
 /* Tells each peer of the host that its devices are open, right or wrong. */
@@ -261,16 +353,39 @@ verification_step(struct taskrun *t, struct err *err)
 	struct trial x = { t, conf_find_host(conf, t->args.host),
 		.name = t->args.host };
 
-	if (prepare(&x, err) != 0 || publish(&x, "open", err) != 0 ||
-	    shut_down(&x, err) != 0)
+	if (prepare(&x, err) != 0 || publish(&x, "open", err) != 0)
 		return -1;
 	if (test_devices(&x, err) != 0) {
 		if (x.is_wrong)
 			publish(&x, "wrong", &x.report);
 		return -1;
 	}
+	taskrun_remove_directory(t);
 	if (publish(&x, "right", err) != 0)
 		return -1;
 	printf("the fence device of %s is verified\n", x.name);
+	return 0;
+}
+
+/* The recovery after a cancel or a crash. A wrong outlet may feed anything. */
+int
+verification_step_restore(struct taskrun *t, struct err *err)
+{
+	struct trial x = { t, conf_find_host(t->conf, t->args.peer),
+		.name = t->args.peer };
+	const char *note;
+
+	if (taskrun_recall(t, cut_note, &note, err) != 0)
+		return -1;
+	if (note != NULL && x.host != CONF_NO_HOST &&
+	    (x.outlets = select_devices(&x, true)) != NULL) {
+		if (peer_probe_switch_on(x.outlets, x.host, err) != 0)
+			return err_prefix(err, "an outlet may still be off");
+		if (!reports(&x, x.outlets, POWER_ON))
+			return err_set(err, ERR_FAILED,
+			    "an outlet may still be off: %s", x.report.msg);
+		printf("the outlets of %s are on again\n", x.name);
+	}
+	taskrun_remove_directory(t);
 	return 0;
 }

@@ -70,6 +70,7 @@ ha_uuid() { cat "$root/sys/class/dmi/id/product_uuid"; }
 ha_bmc_address() { [ ! -e "$root/dev/ipmi0" ] || timeout 30 ipmitool lan print | sed -n 's/^IP Address  *: //p'; }
 
 ha_boot_id() { cat "$root/proc/sys/kernel/random/boot_id"; }
+ha_uptime() { cut -d . -f 1 "$root/proc/uptime"; }
 ha_tested() { xendeck ha-node tested "$1" "$2"; } # PEER open|right|wrong
 ha_unverified() { xendeck ha-node unverified; }
 

@@ -154,6 +154,8 @@ SESSION_STEP(UPDATE_RETURN, "update_return", "host", .slow = true)
 SESSION_STEP(UPDATE_REPORT, "update_report", "host")
 STEP(FENCE_VERIFY, verification_step, "fence_verify", "host", .slow = true,
     .attended = true, .reboots = true)
+STEP(FENCE_RESTORE, verification_step_restore, "fence_restore", "token peer",
+    .retried = true, .urgent = true)
 STEP(HOST_SETUP, serversetup_step, "host_setup", "host part", .slow = true,
     .attended = true)
 STEP(VLAN_SETUP, vlansetup_step, "vlan_setup", "host")

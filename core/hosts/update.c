@@ -470,6 +470,18 @@ update_plan(struct plan *p, const struct update *u, const struct model *m,
 	return rc;
 }
 
+/* The tested host may be off then, so the step belongs to this one. */
+static void
+add_outlet_recovery(struct task *t, const struct host *h)
+{
+	struct task_step *s = task_step(t, TASK_THEN_RESUME,
+	    TASKSTEP_FENCE_RESTORE, "switch the outlets of %s on", h->name);
+
+	if (conf_self(t->conf) != CONF_NO_HOST)
+		s->host = conf_self(t->conf);
+	STEP_PUT(&s->args, .peer = h->name);
+}
+
 int
 update_plan_verify(struct plan *p, const struct update *u, const struct host *h,
     const struct model *m, struct err *err)
@@ -501,6 +513,8 @@ update_plan_verify(struct plan *p, const struct update *u, const struct host *h,
 	    h, m);
 	task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_RETURN,
 	    "move its VMs back");
+	if (mains_has_outlet(&model_conf(m)->hosts[h->id]))
+		add_outlet_recovery(&t, h);
 	task_add(p, &t, "verify the fence device of %s", h->name);
 	return 0;
 }

@@ -70,6 +70,13 @@ on() { # HOST CODE ARGS...: as deck
 	[ $? = "$2" ] || fail "the exit code is not $2"
 }
 
+# SCRIPT: it sees each $input of the fence device first.
+# shellcheck disable=SC2016
+wrap_device() {
+	ln -sf "$PWD/tests/fixtures/bin/stack" "$tmp/fence_mock"
+	printf '#!/bin/bash\ninput=$(cat)\n%s\n"$FAKE/../fence_mock" <<<"$input"\n' "$1" | install /dev/fd/0 "$bin/fence_mock"
+}
+
 start_unit() { ssh -n "$1" "setsid xendeck ha-node $2 >$tmp/$1/$2.log 2>&1 & echo \$! >$tmp/$1/$2.pid"; } # HOST OPERATION
 start_guard() {
 	start_unit "$1" guard

@@ -20,7 +20,7 @@ check_devices(const struct host *h, const struct model *m, struct err *err)
 	if (!pacemaker_has_guard(m, h->cluster))
 		return err_set(err, ERR_REFUSED,
 		    "the hosts verify each other's fence devices, which needs "
-		    "HA; see xendeck help ha enable");
+		    "guard on the hosts; see xendeck help ha enable");
 	if (conf_fence_count_sbd(c) > 0)
 		return err_set(err, ERR_REFUSED,
 		    "%s has an SBD device, which cannot switch it on", h->name);
@@ -76,13 +76,12 @@ plan(struct verb_result *out, const struct verb_call *call,
 	    update_plan_verify(&out->plan, &u, h, m, err) != 0)
 		return -1;
 	verb_warn(out,
-	    "Do not switch %s on during the test: a wrong device could pass.",
+	    "This shuts %s down. Do not switch it on before the test ends.",
 	    h->name);
-	verb_warn(out,
-	    "If the test fails or is cancelled, you may have to do that by "
-	    "hand.");
 	if (cuts) {
-		verb_warn(out, "%s must be set to boot when its mains return.",
+		verb_warn(out,
+		    "%s must be set to boot when its mains return. Without a "
+		    "BMC, it boots twice, and must start no VM by itself.",
 		    h->name);
 		verb_warn(out,
 		    "A wrong outlet cuts another machine. Swapped ones leave "
