@@ -72,6 +72,8 @@ bmc_identity_record(const struct conf_host *h, enum deviceowner owner,
 		return -1;
 	if (owner == DEVICE_VERIFIED)
 		cut_record_end(h, NULL);
+	else
+		cut_record_reserve(h);
 	return 0;
 }
 

@@ -1,7 +1,9 @@
 /* The record of a power cut that is under way: one line with the boot ID, a
- * hash of the devices, the time and the cut's ID. */
+ * hash of the devices, the time and the cut's ID. Between cuts the line is
+ * blank. It is overwritten in place, which also works on a full disk. */
 #include "backends/fence/cut_record.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -44,7 +46,7 @@ describe(const struct conf_host *h)
 static bool
 read_record(struct cut *c, const struct conf_host *h)
 {
-	struct buf text = BUF_INIT(LINE);
+	struct buf text = BUF_INIT((size_t)2 * LINE);
 	char path[PATH_MAX];
 	bool found = peer_files_path(path, PEER_CUTTING, h, NULL) == 0 &&
 	    files_read(&text, path, NULL) == 0 && text.len > 0 &&
@@ -53,6 +55,34 @@ read_record(struct cut *c, const struct conf_host *h)
 
 	buf_free(&text);
 	return found;
+}
+
+static int
+write_record(const struct conf_host *h, const char *text, struct err *err)
+{
+	char path[PATH_MAX], line[LINE + 1];
+	bool is_written = false;
+	int fd;
+
+	snprintf(line, sizeof line, "%-*.*s\n", LINE - 1, LINE - 1, text);
+	if (peer_files_path(path, PEER_CUTTING, h, err) != 0)
+		return -1;
+	if ((fd = open(path, O_WRONLY | O_NOFOLLOW | O_CLOEXEC)) >= 0) {
+		is_written =
+		    write(fd, line, LINE) == LINE && fdatasync(fd) == 0;
+		close(fd);
+	}
+	return is_written ? 0 : files_write(path, line, LINE, err);
+}
+
+void
+cut_record_reserve(const struct conf_host *h)
+{
+	char path[PATH_MAX];
+
+	if (peer_files_path(path, PEER_CUTTING, h, NULL) == 0 &&
+	    access(path, F_OK) != 0)
+		write_record(h, "", NULL);
 }
 
 bool
@@ -68,18 +98,21 @@ int
 cut_record_begin(const struct conf_host *h, const char *id, struct err *err)
 {
 	const struct cut c = describe(h);
-	char path[PATH_MAX], line[LINE + 1];
+	char line[LINE + 1];
+	struct err why;
 
 	if (cut_record_is_fatal(h))
 		return 0;
-	snprintf(line, sizeof line, "%s %s %s %.39s\n", c.boot, c.devices,
+	snprintf(line, sizeof line, "%s %s %s %.39s", c.boot, c.devices,
 	    c.began_s, id);
-	if (peer_files_path(path, PEER_CUTTING, h, err) != 0)
-		return -1;
-	return files_write(path, line, strlen(line), err);
+	if (write_record(h, line, &why) == 0)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "nothing was cut: a cut with an unverified device must be recorded "
+	    "(%.200s). Make sure that %s is off, and use --confirm-down",
+	    why.msg, h->name);
 }
 
-/* An empty file is durable, unlike a removal, but may not fit on the disk. */
 void
 cut_record_end(const struct conf_host *h, const char *id)
 {
@@ -90,7 +123,7 @@ cut_record_end(const struct conf_host *h, const char *id)
 	    (id != NULL && (strcmp(c.id, id) != 0 || cut_record_is_fatal(h))))
 		return;
 	if (peer_files_path(path, PEER_CUTTING, h, NULL) == 0 &&
-	    files_write(path, "", 0, NULL) != 0)
+	    write_record(h, "", NULL) != 0)
 		unlink(path);
 }
 

@@ -7,7 +7,9 @@
 /* This host's record of a power cut that it is making with a peer's unverified
  * devices. A record from an earlier boot means that it died during the cut. */
 
-/* id: a word that tells this cut from the next. */
+/* Gives the record its space on the disk. */
+void cut_record_reserve(const struct conf_host *h);
+/* id: a word that tells this cut from the next. After -1, do not cut. */
 int
 cut_record_begin(const struct conf_host *h, const char *id, struct err *err);
 /* This host has survived that cut. NULL stands for any, in any boot. */

@@ -23,7 +23,7 @@ metadata)
 	<parameters>
 	<parameter name="plug"><content type="string"/><shortdesc lang="en">The host</shortdesc></parameter>
 	<parameter name="gateway"><content type="string"/><shortdesc lang="en">A host that cannot ping this address loses a split</shortdesc></parameter>
-	<parameter name="token"><content type="string"/><shortdesc lang="en">The token timeout of Corosync</shortdesc></parameter>
+	<parameter name="token"><content type="string"/><shortdesc lang="en">The least wait before a cut</shortdesc></parameter>
 	<parameter name="first"><content type="string"/><shortdesc lang="en">The host with the head start</shortdesc></parameter>
 	</parameters>
 	<actions><action name="off"/><action name="monitor"/><action name="metadata"/></actions>

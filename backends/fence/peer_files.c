@@ -13,6 +13,8 @@ static const char *const names[] = {
 	[PEER_DEVICE] = "device",
 	[PEER_CUTTING] = "cutting",
 	[PEER_CUT] = "cut",
+	[PEER_OFF] = "off",
+	[PEER_UNFENCED] = "unfenced",
 };
 
 int

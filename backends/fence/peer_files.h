@@ -12,7 +12,9 @@ enum peer_file {
 	PEER_DEVICE,  /* see bmc_identity.c */
 	PEER_CUTTING, /* see cut_record.c */
 	/* Only the time of these counts. */
-	PEER_CUT, /* this host has cut its power, and survived */
+	PEER_CUT,      /* this host has cut its power, and survived */
+	PEER_OFF,      /* it was proven or confirmed off */
+	PEER_UNFENCED, /* the network works, but its fence has failed */
 };
 
 int peer_files_path(char out[PATH_MAX], enum peer_file which,

@@ -7,7 +7,9 @@
 #include <string.h>
 
 #include "backends/fence/bmc_identity.h"
+#include "backends/fence/cut_record.h"
 #include "backends/fence/drbd_resume.h"
+#include "backends/fence/peer_files.h"
 #include "backends/fence/peer_probe.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
@@ -18,6 +20,7 @@ struct agent {
 	const char *journal;
 	const struct stonith_agent_call *call;
 	uint32_t host;
+	bool has_record;   /* of its cut: see cut_record.h */
 	struct err report; /* the last one of its devices */
 };
 
@@ -129,6 +132,25 @@ check_own_device(const struct agent *a, struct err *err)
 	    a->call->host, a->call->host, a->call->host);
 }
 
+/* Writes the record of a cut ahead of the turn, which is short; or clears it.
+ */
+static int
+set_record(struct agent *a, bool is_wanted, struct err *err)
+{
+	static const char id[] = "agent";
+	const struct conf_host *h = &a->conf->hosts[a->host];
+
+	if (is_wanted == a->has_record ||
+	    (is_wanted && bmc_identity_recall(h) == DEVICE_VERIFIED))
+		return 0;
+	if (!is_wanted)
+		cut_record_end(h, id);
+	else if (cut_record_begin(h, id, err) != 0)
+		return -1;
+	a->has_record = is_wanted;
+	return 0;
+}
+
 /* A hold may have begun during the wait for the turn. */
 static int
 cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
@@ -142,17 +164,27 @@ cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
 	    mono_before(by, MONO_NEVER) ? mono_diff_ms(by, now()) :
 					  PEER_PROBE_ANY_TIME,
 	    err);
-	return p->power == POWER_OFF ? 0 : -1;
+	if (p->power == POWER_OFF) {
+		peer_files_touch(PEER_CUT, &a->conf->hosts[a->host]);
+		return 0;
+	}
+	return -1;
 }
 
 static int
 fence(struct agent *a, struct fencewait *w, struct err *err)
 {
+	enum { LATE_CUT_MS = 10000 }; /* a failed device may still act */
 	enum fencewait_step step = FENCEWAIT_ASK;
 	struct fence_poll p;
+	struct mono ended;
 
 	while (take_poll(&p, a, step == FENCEWAIT_ASK, err) == 0) {
 		step = fencewait_next(w, &p, now());
+		if (set_record(a,
+			step == FENCEWAIT_CUT || fencewait_is_near(w, now()),
+			err) != 0)
+			return -1;
 		switch (step) {
 		case FENCEWAIT_POLL:
 			/* As the wait begins, so that it delays no cut. */
@@ -165,7 +197,10 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 		case FENCEWAIT_CUT:
 			if (cut_power(a, &p, w->cut_by, err) == 0)
 				return 0;
-			if (p.power != POWER_ON || !fencewait_resume(w, now()))
+			ended = now();
+			if (a->has_record)
+				tool_sleep(LATE_CUT_MS, NULL);
+			if (p.power != POWER_ON || !fencewait_resume(w, ended))
 				return -1;
 			step = FENCEWAIT_ASK;
 			break;
@@ -202,6 +237,7 @@ stonith_agent_off(const struct conf *conf, const char *journal,
 		.host = conf_find_host(conf, call->host) };
 	struct fencewait w = { .order = order_of(&a), .began = now() };
 	int64_t running_ms;
+	int rc;
 
 	if (a.host == CONF_NO_HOST || conf->hosts[a.host].is_self)
 		return err_set(err, ERR_REFUSED,
@@ -215,12 +251,18 @@ stonith_agent_off(const struct conf *conf, const char *journal,
 	/* corosync.conf keeps its token when fence_delay is lowered. */
 	if (w.token_ms > 0 && (running_ms = peer_probe_token_ms()) > w.token_ms)
 		w.token_ms = running_ms;
-	if (fence(&a, &w, err) == 0) {
+	rc = fence(&a, &w, err);
+	set_record(&a, false, err);
+	if (rc == 0) {
+		peer_files_touch(PEER_OFF, &conf->hosts[a.host]);
 		if (drbd_resume_here(conf, a.host, err) != 0)
 			fprintf(stderr, "%s\n", err->msg);
 		bmc_identity_note_off(&conf->hosts[a.host]);
 		return 0;
 	}
+	if (w.polled && !w.last.member && !w.last.answers && !w.last.alone &&
+	    !w.last.isolated)
+		peer_files_touch(PEER_UNFENCED, &conf->hosts[a.host]);
 	/* Pacemaker retries at once, and for ever. */
 	tool_sleep(FENCEWAIT_PAUSE_MS, NULL);
 	return -1;

@@ -8,6 +8,7 @@
 #include "backends/config/confwrite.h"
 #include "backends/hosts/servercall.h"
 #include "backends/step/tool.h"
+#include "core/base/mem.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
 #include "core/hosts/hostentry.h"
@@ -140,13 +141,28 @@ await_members(const struct change *c)
 	    "them, and see journalctl -u corosync");
 }
 
+/* A pair gives its short consensus up before it learns of a third node. */
+static int
+restore_consensus(const struct change *c)
+{
+	const char *old = c->stack.nodes[c->source].interfaces;
+	char *text = hamembers_fit_consensus(old, false);
+	int rc = 0;
+
+	if (c->stack.n > 2 && strcmp(text, old) != 0)
+		rc = publish(c, text);
+	x_free(text);
+	return rc;
+}
+
 /* After a failure, the old nodes get their old quorum back. */
 static int
 extend(const struct change *c)
 {
 	struct err why;
 
-	if (publish(c, c->text) == 0 && await_members(c) == 0)
+	if (restore_consensus(c) == 0 && publish(c, c->text) == 0 &&
+	    await_members(c) == 0)
 		return 0;
 	why = *c->err;
 	for (size_t i = 0; i < c->stack.n; i++)

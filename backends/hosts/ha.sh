@@ -141,8 +141,21 @@ has_loaded_nodes() {
 	[ "$(timeout 60 corosync-cmapctl nodelist.node. | sed -n 's/.*\.name (str) = //p' | sort)" = "$(listed_nodes | sort)" ]
 }
 
+running_ms() { timeout 60 corosync-cmapctl -g "runtime.config.totem.$1" | sed -n 's/.* = //p'; } # TIMEOUT
+
+# Its default is longer than the token.
+has_loaded_consensus() {
+	listed=$(sed -n 's/^[[:blank:]]*consensus:[[:blank:]]*\([1-9][0-9]*\).*/\1/p' "$root/etc/corosync/corosync.conf" | tail -n 1)
+	if [ -n "$listed" ]; then
+		[ "$(running_ms consensus)" = "$listed" ]
+	else
+		[ "$(running_ms consensus)" -gt "$(running_ms token)" ] 2>/dev/null
+	fi
+}
+
 ha_reload() {
-	has_loaded_nodes || timeout 60 corosync-cfgtool -R >&2
+	{ has_loaded_nodes && has_loaded_consensus; } || timeout 60 corosync-cfgtool -R >&2
+	has_loaded_consensus || die 'Corosync has not taken the new consensus timeout; see journalctl -u corosync'
 	has_loaded_nodes || die 'Corosync has not taken the new list of hosts; see journalctl -u corosync'
 }
 
@@ -159,6 +172,15 @@ ha_forget_node() {
 ha_joined() { timeout 60 cibadmin -Q -o status | grep -c '<node_state .* join="member"' || :; }
 ha_configure() { cibadmin --modify --allow-create -o configuration --xml-text "$1"; }
 ha_locate() { timeout 60 crm_resource --resource=xd-.guard --locate -Q; }
+
+# Prints the gateway that the fence agent pings, if the host has only others now.
+ha_old_gateway() {
+	old=$(timeout 20 cibadmin -Q -o resources | sed -n 's/.* name="gateway" value="\([0-9a-f.:]*\)".*/\1/p')
+	case $(ip -4 route show default && ip -6 route show default) in
+	*" via $old "*) ;;
+	*' via '*) echo "$old" ;;
+	esac
+}
 
 # The operations of backends/ha/mixed_versions.c, down to ha_unpause.
 cib_folder=/var/lib/pacemaker/cib

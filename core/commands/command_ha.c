@@ -52,7 +52,7 @@ add_fence_script(struct argv *w)
 			action = "verify";
 	}
 	if (has_moving_guard(w) && action != NULL &&
-	    globs_match("off cut", action)) {
+	    strcmp(action, "off") == 0) {
 		char *target = x_asprintf("XENDECK_FENCE_TARGET=%s",
 		    w->conf->hosts[r->host].name);
 

@@ -154,6 +154,11 @@ if [ -n "${XENDECK_FENCE_TARGET:-}" ] && [ "$action" != verify ]; then
 	case $? in
 	0) ;;
 	11) exit 11 ;;
+	124 | 129 | 1[3-9]?)
+		echo "nothing was cut: xendeck hung or crashed as it recorded the cut. Make sure that $XENDECK_FENCE_TARGET is off, and use --confirm-down"
+		exit 11
+		;;
+	# An admin machine or an older xendeck keeps no such record.
 	*) logger -t xendeck "cannot record the cut of $XENDECK_FENCE_TARGET" 2>/dev/null ;;
 	esac
 	trap 'end_cut >/dev/null 2>&1' EXIT

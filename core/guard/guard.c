@@ -180,11 +180,11 @@ apply_draft(struct guard *g)
 		failover_plan_pinged(&p, r, g->proofs, g->m, g->io.probes,
 		    &err) != 0))
 		plan_cut(&p, 0);
-	if (reorg_is_need(r->goal.kind))
+	if (reorg_is_need(r->goal.kind) && !g->expects_defs)
 		note_failures(g, &err);
 	if (!reorg_is_need(r->goal.kind)) {
 		apply(g, &p);
-	} else if ((g->job = apply(g, &p)) == 0) {
+	} else if ((g->job = apply(g, &p)) == 0 && !g->expects_defs) {
 		g->failure[0] = '\0';
 		if (err.kind == ERR_NONE && r->reorg.nleft > 0) {
 			reorg_left_why(err.msg, sizeof err.msg, r->reorg.left,

@@ -69,6 +69,7 @@ struct guard {
 	struct mono draft_until;
 	struct mono recover_again, tidy_again;
 	struct guard_wait retreat; /* of guard itself */
+	bool expects_defs;         /* of a host that has just connected */
 	bool fencing;              /* a fence step is under way */
 	bool halting;              /* before the deadline of a `cluster stop` */
 	bool refused;              /* the journal refused the last recovery */

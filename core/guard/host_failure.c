@@ -416,21 +416,24 @@ count_votes(struct guard *g)
 }
 
 /* A slow health query delays a host's first definitions. A failover that lacks
- * only them must not also wait for its next regular try. */
+ * only them is no alarm, and must not wait for its next regular try. */
 static void
 expect_defs(struct guard *g, const struct host *h)
 {
 	enum { EXPECTED_MS = 60000, SOON_MS = 1000 };
 
 	if (h->health == HOST_LIVE && model_defs(g->m, h->id) == NULL &&
-	    mono_diff_ms(g->now, h->since) < EXPECTED_MS)
+	    mono_diff_ms(g->now, h->since) < EXPECTED_MS) {
 		mono_lower(&g->recover_again, mono_add_ms(g->now, SOON_MS));
+		g->expects_defs = true;
+	}
 }
 
 void
 guard_judge_hosts(struct guard *g)
 {
 	g->blocked[0] = g->unarmed[0] = '\0';
+	g->expects_defs = false;
 	notice_review_down(g->m,
 	    &(struct notice_sink){ g->io.notice, g->io.arg });
 	for (uint32_t i = g->first; i < g->end; i++) {

@@ -8,6 +8,8 @@
 enum {
 	LEAST_TURN_MS = 20000,
 	RETRY_MS = 2000,
+	NEAR_MS = 6000,
+	MOST_BLOCKED_MS = 12000,
 	QUERIES_MS = 4000, /* what the two queries add to the shortest wait */
 	JITTER_MS = 5000,  /* between two answers of a device */
 };
@@ -21,6 +23,12 @@ struct turn {
 	struct mono from, begin_by, cut_by;
 	bool is_short;
 };
+
+int64_t
+fencewait_pair_token_ms(int64_t corosync_ms)
+{
+	return 2 * corosync_ms;
+}
 
 int64_t
 fencewait_turn_ms(int64_t token_ms)
@@ -114,9 +122,11 @@ follow_network(struct fencewait *w, const struct fence_poll *p, struct mono now)
 static enum fencewait_step
 block(struct fencewait *w, struct mono now)
 {
+	int64_t ms = mono_diff_ms(now, w->began);
+
 	w->counting = w->confirmed = false;
 	w->due = mono_add_ms(now, RETRY_MS);
-	if (mono_diff_ms(now, w->began) >= w->token_ms)
+	if (ms >= w->token_ms || ms >= MOST_BLOCKED_MS)
 		return FENCEWAIT_BLOCKED;
 	return FENCEWAIT_POLL;
 }
@@ -146,6 +156,15 @@ fencewait_next(struct fencewait *w, const struct fence_poll *p, struct mono now)
 	w->due = end_of_wait(w, now);
 	w->cut_by = w->retry_from = MONO_NEVER;
 	return mono_reached(w->due, now) ? FENCEWAIT_CUT : FENCEWAIT_POLL;
+}
+
+bool
+fencewait_is_near(const struct fencewait *w, struct mono now)
+{
+	struct mono soon = mono_add_ms(now, NEAR_MS);
+
+	return w->counting && mono_reached(w->due, soon) &&
+	    mono_reached(next_turn(w, w->order == FENCE_FIRST, now).from, soon);
 }
 
 /* A new wait could span the long turn, in every cycle. */

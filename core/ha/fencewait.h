@@ -40,7 +40,7 @@ enum fence_order { FENCE_MAJORITY, FENCE_FIRST, FENCE_SECOND };
 
 /* Set the first three members, and zero the rest. */
 struct fencewait {
-	int64_t token_ms; /* Corosync's; 0 if the caller has waited already */
+	int64_t token_ms; /* the least wait; 0 if the caller has waited */
 	enum fence_order order;
 	struct mono began;
 
@@ -57,10 +57,15 @@ struct fencewait {
 
 enum fencewait_step fencewait_next(struct fencewait *w,
     const struct fence_poll *p, struct mono now);
+/* Whether the cut is only seconds away. The peer's turn is over by then. */
+bool fencewait_is_near(const struct fencewait *w, struct mono now);
 /* After a cut that has left the power on: whether to go on with FENCEWAIT_ASK.
  */
 bool fencewait_resume(struct fencewait *w, struct mono now);
 
+/* The token_ms for a pair whose Corosync has that token. Its short consensus
+ * saves about one token, which only a host that is off may gain from. */
+int64_t fencewait_pair_token_ms(int64_t corosync_ms);
 /* The time that one host gets to cut the other's power. */
 int64_t fencewait_turn_ms(int64_t token_ms);
 

@@ -56,12 +56,22 @@ put_care(struct buf *out, const char *id, int monitor_s)
 	    id, id, id, monitor_s);
 }
 
+/* Agents of every version derive their waits and turns from this alone, so
+ * those of a half-upgraded pair agree. */
+static int
+agent_token_ms(const struct hastack *h)
+{
+	int ms = hastack_token_ms(h);
+
+	return h->n == 2 ? (int)fencewait_pair_token_ms(ms) : ms;
+}
+
 /* The agent does all the waiting. A merge removes no parameter, so each one is
  * written for any number of hosts. */
 static void
 put_power(struct buf *out, const struct hastack *h)
 {
-	int token_ms = hastack_token_ms(h);
+	int token_ms = agent_token_ms(h);
 	int wait_s =
 	    (int)(FENCEWAIT_TURNS * fencewait_turn_ms(token_ms) / 1000);
 	const char *id = PACEMAKER_POWER, *gateway = hastack_gateway(h);

@@ -133,6 +133,24 @@ put_new_nodes(struct buf *out, const struct hastack *h,
 	return 0;
 }
 
+char *
+hamembers_fit_consensus(const char *text, bool is_pair)
+{
+	static const char totem[] = "\ntotem {\n";
+	const char *ours = strstr(text, HASTACK_PAIR_LINES),
+		   *at = strstr(text, totem);
+
+	if (!is_pair && ours != NULL)
+		return x_asprintf("%.*s%s", (int)(ours - text), text,
+		    ours + strlen(HASTACK_PAIR_LINES));
+	if (!is_pair || at == NULL || strstr(text, "consensus:") != NULL ||
+	    strstr(text, "join:") != NULL)
+		return x_strdup(text);
+	at += strlen(totem);
+	return x_asprintf("%.*s" HASTACK_PAIR_LINES "%s", (int)(at - text),
+	    text, at);
+}
+
 int
 hamembers_corosync(struct buf *out, const struct hastack *h, struct err *err)
 {
@@ -146,12 +164,14 @@ hamembers_corosync(struct buf *out, const struct hastack *h, struct err *err)
 		buf_puts(out, "\n");
 		return 0;
 	}
-	if (nodelist_read(&l, h->nodes[source].interfaces) != 0)
+	text = hamembers_fit_consensus(h->nodes[source].interfaces, h->n == 2);
+	if (nodelist_read(&l, text) != 0) {
+		x_free(text);
 		return err_set(err, ERR_REFUSED,
 		    "/etc/corosync/corosync.conf on %s needs two_node, and a "
 		    "name and a nodeid for each node",
 		    hastack_host(h, source)->name);
-	text = x_strdup(h->nodes[source].interfaces);
+	}
 	if (l.n != h->n)
 		text[l.two_node] = h->n == 2 ? '1' : '0';
 	for (const struct nodelist_node *x = l.v; x < l.v + l.n; x++) {

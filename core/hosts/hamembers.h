@@ -15,5 +15,8 @@ int hamembers_check(const struct hastack *h, struct err *err);
 /* Appends a corosync.conf with exactly the stack's hosts. */
 int
 hamembers_corosync(struct buf *out, const struct hastack *h, struct err *err);
+/* Returns that corosync.conf with HASTACK_PAIR_LINES only for a pair, to be
+ * freed. It adds none if the administrator has set consensus or join. */
+char *hamembers_fit_consensus(const char *text, bool is_pair);
 
 #endif

@@ -225,7 +225,7 @@ hastack_corosync(struct buf *out, const struct hastack *h)
 
 	buf_printf(out,
 	    "# Written by xendeck ha enable.\n"
-	    "totem {\n"
+	    "totem {\n%s"
 	    "\tversion: 2\n"
 	    "\tcluster_name: xendeck\n"
 	    "\tcrypto_cipher: aes256\n"
@@ -241,7 +241,8 @@ hastack_corosync(struct buf *out, const struct hastack *h)
 	    "\twait_for_all: 1\n"
 	    "}\n"
 	    "nodelist {\n",
-	    hastack_token_ms(h), h->n == 2);
+	    h->n == 2 ? HASTACK_PAIR_LINES : "", hastack_token_ms(h),
+	    h->n == 2);
 	for (size_t i = 0; i < h->n; i++)
 		hastack_put_node(out, h, i, (long)i + 1, second);
 	buf_puts(out, "}");

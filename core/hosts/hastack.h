@@ -12,12 +12,16 @@ enum {
 	HASTACK_NAME_MAX = 63,
 	/* Of the units, the agents and the CIB. Raise it when a cluster needs
 	 * another ha enable. The first release did not record its 1. */
-	HASTACK_REVISION = 3,
+	HASTACK_REVISION = 4,
 	/* From this one on, hosts can be added and removed, and know all
 	   settings. ha enable needs every host, so a dead one must not wait for
 	   it. */
 	HASTACK_COMPATIBLE = 2,
 };
+
+/* The lines of a pair's corosync.conf that shorten its failover. That is safe
+ * only with two nodes: see corosync.conf(5). */
+#define HASTACK_PAIR_LINES "\t# Only for two nodes.\n\tconsensus: 2000\n"
 
 struct hastack {
 	const struct conf *conf;

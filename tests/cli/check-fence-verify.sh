@@ -39,12 +39,6 @@ for fault in alpha/fail.fence_mock beta/fail.systemctl; do
 done
 says $report unverified
 
-# SCRIPT: it sees each $input of the device first.
-wrap_device() {
-	ln -sf "$PWD/tests/fixtures/bin/stack" "$tmp/fence_mock"
-	printf '#!/bin/bash\ninput=$(cat)\n%s\n"$FAKE/../fence_mock" <<<"$input"\n' "$1" | install /dev/fd/0 "$bin/fence_mock"
-}
-
 round='swapped BMCs'
 wrap_device 'input=$(sed "s/alpha/@/; s/beta/alpha/; s/@/beta/" <<<"$input")'
 on alpha 1 fence verify beta --yes
@@ -64,6 +58,19 @@ cut_itself() {
 	on alpha 1 fence beta off --yes
 	wrap_device :
 }
+
+round='a cut that cannot be recorded'
+record=$tmp/alpha/state/xendeck/journal.db-ha-cutting-beta
+rm "$record" || fail 'the record has no space of its own'
+mkdir "$record"
+on alpha 1 fence beta off --yes
+says err 'must be recorded'
+touch "$tmp/beta/cut" "$tmp/alpha/fail.ping"
+echo '192.0.2.7 lladdr 02:00:00:00:00:01' >"$tmp/alpha/neighbours"
+on alpha 1 ha-node agent beta 1s alpha ''
+says err 'must be recorded'
+[ ! -e "$tmp/beta/off" ] || unsafe 'it has cut without a record'
+rm -r "$record" "$tmp/beta/cut" "$tmp/alpha/fail.ping"
 
 round='a host that its peer has fenced meanwhile'
 cut_itself

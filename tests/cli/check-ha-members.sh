@@ -10,6 +10,7 @@ has_nodes() { # 'TWO-NODE NAME ID...'
 	local h
 	for h in alpha gamma; do
 		[ "$(awk '/\t(two_node|name|nodeid):/ { print $2 }' "$tmp/$h/$corosync" | xargs)" = "$1" ] || fail "$h has other nodes"
+		[ "$(grep -c consensus: "$tmp/$h/$corosync")" = "${1%% *}" ] || fail "the consensus of $h does not follow two_node"
 	done
 }
 add_beta() { # CODE [PASSWORD ADDRESS]
@@ -37,6 +38,7 @@ done
 deck 0 c host remove beta --yes
 has_nodes '1 alpha 1 gamma 3'
 says cib.xml 'value="alpha gamma"'
+says cib.xml 'name="token" value="6000ms"'
 [ ! -e "$(settings beta .)" ] || fail 'beta has the passwords'
 
 round='an outdated list does not bring the host back'
@@ -53,7 +55,7 @@ says out 'same fence device'
 add_beta 1 wrong
 says out 'login failed'
 ! grep -q '"beta"' "$(settings alpha)" "$(settings gamma)" || fail 'beta stays in the settings'
-for fault in beta/fail.systemctl alpha/{fail,idle}.corosync-cfgtool; do
+for fault in beta/fail.systemctl alpha/{fail,idle}.corosync-cfgtool gamma/stuck.consensus; do
 	touch "$tmp/$fault"
 	add_beta 1
 	rm "$tmp/$fault"
@@ -65,6 +67,7 @@ has_nodes '0 alpha 1 gamma 3 beta 4'
 same "$tmp"/{alpha,beta}/$corosync
 same "$(settings alpha)" "$(settings beta)"
 says cib.xml 'value="alpha gamma beta"'
+says cib.xml 'name="token" value="3000ms"'
 deck 0 c host add root@beta --bridge none --yes
 says err 'Nothing to do'
 

@@ -7,10 +7,13 @@
 # shellcheck source=tests/cluster/lib/members.sh
 . "$rig/lib/members.sh"
 
+has_short_consensus() { on "$1" corosync-cmapctl -g runtime.config.totem.consensus | grep -w 2000; } # HOST
+
 boot alpha beta
 vm web beta
 enable_ha
 must has_guard alpha
+must has_short_consensus alpha
 first=$(guard_pid alpha)
 new_server gamma
 on beta cat /etc/xen/web.cfg | on gamma tee /etc/xen/web.cfg >/dev/null
@@ -20,6 +23,9 @@ add_host beta gamma fence_missing && fail 'a fence device that fails was accepte
 lists alpha gamma && fail 'the failure has left gamma in the settings'
 must add_host beta gamma
 must wait_slowly 200 is_armed
+for host in alpha beta gamma; do
+	has_short_consensus $host && fail "$host has the consensus of a pair"
+done
 status_says 'if gamma fails' || fail 'guard does not know gamma'
 deck ha disable --dry-run | grep gamma || fail 'the laptop cannot switch HA off'
 deck ha enable --yes || fail 'the laptop cannot upgrade'
@@ -32,6 +38,7 @@ must wait_slowly 200 is_armed
 deck ha enable --yes || fail 'the laptop is refused after the removal'
 for host in beta gamma; do
 	wait_for 60 has_nodes $host 2:beta 3:gamma || fail "$host has other nodes: $(on $host crm_node -l)"
+	has_short_consensus $host || fail "$host lacks the consensus of a pair"
 	is_pair $host || fail "$host lacks the quorum of a pair"
 	on $host grep -r xendeck-peer=alpha /root/.ssh && fail "$host has a key of alpha"
 done

@@ -22,7 +22,7 @@ for seconds in "${@:-80}"; do
 	cable down alpha beta
 	sleep "$seconds"
 	cable up alpha beta
-	sleep 30 # Corosync reports even a short outage only after 26 s
+	sleep 30 # Corosync reports even a short outage late
 	must nobody_fenced
 	must wait_for 200 has_rejoined
 	must wait_slowly 200 is_armed

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A release sets a pair up: the first, or the commit in $1. One ha enable must upgrade
-# it in place, and its VMs must then return after a power cut of both hosts.
+# it in place. It must then survive a power cut of both hosts, and fail over.
 # XENDECK_RELEASED names that program; otherwise it is built from git, once.
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
@@ -39,10 +39,15 @@ on "$guard" cmp $program "/proc/$(on "$guard" systemctl show -P MainPID xendeck-
 for host in alpha beta; do
 	[ "$(on $host systemctl show -P Restart corosync)" = on-failure ] || fail "$host has the old units"
 	[ "$(on $host cat /etc/xendeck/ha/.revision)" = "$(on laptop xendeck ha-node revision)" ] || fail "$host has the old revision"
+	on $host corosync-cmapctl -g runtime.config.totem.consensus | grep -w 2000 || fail "$host has the old consensus"
 	wait_for 120 on $host grep 'fence device' /run/xendeck-reserve/facts || fail "$host does not check its peer"
 done
 must wait_slowly 200 is_armed
 asks_for_upgrade && fail 'the status still asks for the upgrade'
+
+for name in web mail db; do
+	[ "$(starts_of $name)" = 1 ] || fail "the upgrade has restarted $name"
+done
 
 say 'power cut'
 power_off alpha
@@ -55,4 +60,11 @@ for name in web mail db; do
 	[ "$(starts_of $name)" = 2 ] || fail "$name was not restarted exactly once"
 done
 nobody_fenced || fail 'a host was fenced'
+
+say failover
+must wait_slowly 400 status_says 'alpha fails: .*\bdb\b.*would restart'
+must wait_slowly 200 is_armed
+power_off alpha
+wait_for 300 all_run || fail 'no failover'
+cmp $R/{alpha,beta}/vg0/db || fail 'db has other data'
 finish

@@ -69,6 +69,12 @@ stop_guard beta
 start_guard alpha
 status_says 'alpha fails: db .*would restart'
 
+round='the test of a fence device leaves the VM and its replica alone'
+deck 0 c fence verify beta --yes
+runs_on alpha || fail 'db has stopped'
+status_says 'alpha fails: db .*would restart'
+lacks out 'device of beta is unverified'
+
 round='update hands the host of guard over'
 # shellcheck disable=SC2016
 deck 0 c update alpha --run 'echo $HOME' --yes
@@ -83,8 +89,14 @@ ends 7
 echo typo >>"$(settings beta)"
 pacemaker_fences beta alpha || fail 'alpha is not fenced'
 grep -q typo "$(settings beta xendeck.conf.invalid.old)" || fail 'an edit is lost'
-start_guard beta
+mkfifo "$tmp/beta/copies/late.public" # it holds the definitions up
+exec 8<>"$tmp/beta/copies/late.public"
+start_guard beta 8>&-
+until_true 120 grep -q 'no other host can take over' "$tmp/beta/guard.log" || fail 'guard does not find alpha off'
+rm "$tmp/beta/copies/late.public"
+exec 8>&-
 until_true 240 runs_on beta || fail "no failover: $(tail -n 5 "$tmp/beta/guard.log")"
+lacks beta/guard.log 'cannot start db'
 same /dev/{alpha,beta}/root
 deck 0 c history
 says out 'unknown .*reboot db'

@@ -51,10 +51,13 @@ at(int t)
 	return mono_add_ms(MONO_ZERO, t * INT64_C(1000));
 }
 
+/* A pair that 0.2.0 has set up lacks it. */
+static bool has_short_consensus;
+
 static int
 noticed(const struct world *w)
 {
-	return w->token * 22 / 10;
+	return has_short_consensus ? w->token + 2 : w->token * 22 / 10;
 }
 
 static bool
@@ -112,6 +115,8 @@ run_agent(const struct world *w, int host, int *t)
 		host == 0 ? FENCE_FIRST : FENCE_SECOND, .began = at(*t) };
 	enum fencewait_step step = FENCEWAIT_ASK;
 
+	if (has_short_consensus)
+		wait.token_ms = fencewait_pair_token_ms(wait.token_ms);
 	while (step == FENCEWAIT_POLL || step == FENCEWAIT_ASK) {
 		struct fence_poll p =
 		    take_poll(w, host, step == FENCEWAIT_ASK, t);
@@ -289,8 +294,8 @@ test_a_dead_host_is_fenced_soon(void **state)
 	int t = 0;
 
 	(void)state;
-	assert_in_range(cuts_at(&w, 0) - noticed(&w), 16, 18);
-	assert_in_range(cuts_at(&w, 1) - noticed(&w), 36, 38);
+	assert_in_range(cuts_at(&w, 0), 42, 44);
+	assert_in_range(cuts_at(&w, 1) - (has_short_consensus ? 4 : 0), 62, 64);
 	w.is_off = true;
 	w.held_until = NEVER;
 	assert_int_equal(run_agent(&w, 1, &t), FENCEWAIT_IS_OFF);
@@ -342,7 +347,7 @@ test_an_older_agent_has_waited_already(void **state)
 	struct world w = { .token = 0, .splits = true };
 
 	(void)state;
-	assert_in_range(cuts_at(&w, 1), 0, 2);
+	assert_in_range(cuts_at(&w, 1) - noticed(&w), 0, 2);
 	w.pings = true;
 	assert_true(cuts_at(&w, 0) >= 30 && wins(&w, 0));
 }
@@ -363,5 +368,8 @@ main(void)
 		cmocka_unit_test(test_an_older_agent_has_waited_already),
 	};
 
+	if (exhaustive() && cmocka_run_group_tests(tests, NULL, NULL) != 0)
+		return 1;
+	has_short_consensus = true;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

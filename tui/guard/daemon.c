@@ -183,6 +183,7 @@ open_daemon(struct daemon *d, const struct daemon_options *o, struct err *err)
 	    (struct guarding){ &d->s, d->work, d->alarms, .log = log_line };
 	d->pools = (struct poolwatch){ &d->s, d->work, .cluster = o->only };
 	if (o->role == GUARD_RESOURCE) {
+		hanode_skip_fenced(&d->s);
 		d->copies = hanode_begin_copies(&d->s);
 		d->mirror = hanode_copy_history(&d->s,
 		    &(struct span_sink){ log_history, NULL });

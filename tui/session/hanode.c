@@ -28,6 +28,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/config/confmanual.h"
+#include "tui/term/loop.h"
 
 int
 hanode_survey(struct hastack *h, size_t node, struct arena *mem,
@@ -204,6 +205,7 @@ hanode_thaw(const struct conf *conf, const char *down, bool everywhere,
 	if (host == CONF_NO_HOST || conf->hosts[host].is_self)
 		return err_set(err, ERR_REFUSED,
 		    "%.100s is no peer of this host", down);
+	peer_files_touch(PEER_OFF, &conf->hosts[host]);
 	return everywhere ? drbd_resume_everywhere(conf, host, err) :
 			    drbd_resume_here(conf, host, err);
 }
@@ -350,6 +352,33 @@ hanode_take_over(const struct conf *conf, struct err *err)
 		return -1;
 	s.folder.check = conf->check;
 	return state_sync_take_over(&s, conf, err);
+}
+
+bool
+hanode_fence_fails(const struct conf *conf)
+{
+	enum { RECENT_S = 15 };
+
+	for (size_t i = 0; i < conf->nhosts; i++)
+		if (peer_files_age_s(PEER_UNFENCED, &conf->hosts[i]) < RECENT_S)
+			return true;
+	return false;
+}
+
+void
+hanode_skip_fenced(struct session *s)
+{
+	enum { RECENT_S = 20 }; /* no server boots faster */
+
+	for (uint32_t i = 0; i < s->conf.nhosts; i++)
+		if (peer_files_age_s(PEER_OFF, &s->conf.hosts[i]) < RECENT_S)
+			model_apply(s->model,
+			    &(struct event){ .type = EVENT_LINK,
+				.host = i,
+				.at = loop_now(),
+				.wall_ms = loop_wall_ms(),
+				.u.link = { LINK_DOWN, "it was just fenced",
+				    .retry = loop_now() } });
 }
 
 static void

@@ -80,6 +80,13 @@ void hanode_end_copies(struct backend **copies, struct session *s);
 struct backend *
 hanode_copy_history(struct session *s, const struct span_sink *sink);
 
+/* Whether Pacemaker has just failed to fence a peer, although the network
+ * works. */
+bool hanode_fence_fails(const struct conf *conf);
+/* A new guard need not wait for a login to the hosts that were just fenced.
+ * This proves nothing: guard still asks their devices, and pings them. */
+void hanode_skip_fenced(struct session *s);
+
 /* --- Unverified fence devices: see backends/fence/cut_record.h --- */
 
 /* Whether this host lost its power while it cut with that peer's devices. */

@@ -180,7 +180,8 @@ guard(struct node *n)
 	return verb_guard_run(&n->ctx, GUARD_RESOURCE);
 }
 
-/* Without quorum, or while a fence fails, Pacemaker starts no guard. */
+/* Without quorum, or while a fence fails, Pacemaker starts no guard. The wait
+ * lets a fence succeed, or a switch reboot. */
 static int
 watch(struct node *n)
 {
@@ -202,6 +203,8 @@ watch(struct node *n)
 		rank = hanode_rank();
 		silent_s =
 		    rank != was || hanode_runs_guard() ? 0 : silent_s + LOOK_S;
+		if (silent_s > delay_s && hanode_fence_fails(&n->conf))
+			break;
 	}
 	upgrade_free(upgrade);
 	hanode_rescue(verb_check_conf);
