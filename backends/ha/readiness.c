@@ -144,6 +144,23 @@ check_peer(struct buf *rows, const struct conf *conf, uint32_t host)
 	return works;
 }
 
+static void
+check_gateway(struct buf *rows, const struct conf *conf)
+{
+	struct arena mem = { NULL };
+	const char *old =
+	    servercall_with(&mem, HOSTEXEC_AT(conf, conf_self(conf)),
+		TOOL_ARGV("ha_old_gateway"), NULL, 0, &(struct err){ 0 });
+
+	if (old != NULL && old[0] != '\0')
+		buf_printf(rows,
+		    "health\tgateway\twarning HA still pings the old one, "
+		    "%.*s, which delays the fence of a hung host. Run: xendeck "
+		    "ha enable\n",
+		    (int)strcspn(old, "\n"), old);
+	arena_free(&mem);
+}
+
 static const char *
 report_path(char out[PATH_MAX])
 {
@@ -171,8 +188,10 @@ readiness_check(const struct conf *conf, struct err *err)
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		if (!conf->hosts[i].is_self && !conf_is_server(conf, i))
 			all &= check_peer(&rows, conf, i);
-	if (all)
+	if (all) {
 		bmc_identity_learn(conf);
+		check_gateway(&rows, conf);
+	}
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		deviceowner_put_row(&rows, conf->hosts[i].name,
 		    bmc_identity_recall(&conf->hosts[i]));

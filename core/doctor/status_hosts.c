@@ -182,7 +182,13 @@ status_judge_ha(struct status *s)
 		char text[NOTICE_TEXT];
 		enum ha_state state = notice_ha(text, s->m, i);
 
-		if (state == HA_UNARMED)
+		if (pacemaker_is_bypassed(s->m, i))
+			status_add(s, GRADE_PROBLEM, "ha-bypassed", name,
+			    STATUS_REMEDY(ENABLE_HA),
+			    "%s: the hosts run HA, but this machine's commands "
+			    "bypass their guard",
+			    name);
+		else if (state == HA_UNARMED)
 			add_unarmed(s, i, name, text);
 		else if (state == HA_HOLD)
 			status_add(s, GRADE_PROBLEM, "ha-hold", name,

@@ -33,9 +33,25 @@ add_step(struct task *t, const struct haplan *h, size_t node, const char *part,
 
 /* --- Checks --- */
 
+bool
+haplan_adopts(const struct haplan *h)
+{
+	for (size_t i = 0; !h->was_enabled && !h->replace && i < h->stack.n;
+	     i++) {
+		const struct server *s = &h->stack.nodes[i];
+
+		if (server_has(s, "stack", "revision") &&
+		    server_number(s, "stack", "versions") > UNCHANGED_VERSIONS)
+			return conf_self(h->stack.conf) == CONF_NO_HOST;
+	}
+	return false;
+}
+
 static bool
 keeps_settings(const struct haplan *h)
 {
+	if (haplan_adopts(h))
+		return true;
 	for (size_t i = 0; h->was_enabled && !h->replace && i < h->stack.n; i++)
 		if (server_has(&h->stack.nodes[i], "stack", "versions"))
 			return true;
@@ -87,9 +103,9 @@ check_settings(const struct haplan *h, size_t node, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "%s has settings in " CONF_HA_FOLDER
 		    " that were changed there. To keep them, run this on %s, "
-		    "and then here: xendeck config set cluster.%s.ha hosts. "
-		    "Otherwise add --replace-settings",
-		    c->name, c->name, h->stack.conf->clusters[c->cluster].name);
+		    "and then here again; "
+		    "otherwise add --replace-settings",
+		    c->name, c->name);
 	return 0;
 }
 

@@ -34,4 +34,8 @@ int haplan_check_join(const struct hastack *s, struct err *err);
 bool haplan_join_installs(const struct hastack *s, size_t node);
 void haplan_join(struct plan *p, struct haplan *h);
 
+/* Whether HA was enabled elsewhere, with settings that this machine lacks. They
+ * stay, and this machine only learns to forward its commands. */
+bool haplan_adopts(const struct haplan *h);
+
 #endif

@@ -211,6 +211,15 @@ pacemaker_has_guard(const struct model *m, uint32_t cluster)
 	return model_conf(m)->clusters[cluster].ha == HA_ON_HOSTS;
 }
 
+bool
+pacemaker_is_bypassed(const struct model *m, uint32_t cluster)
+{
+	uint32_t via = pacemaker_host(m, cluster);
+
+	return !pacemaker_has_guard(m, cluster) && via != MODEL_NONE &&
+	    fact(m, via, "crm-status", "resource " PACEMAKER_GUARD) != NULL;
+}
+
 static bool
 guard_has_outlived(const struct model *m, const struct host *h)
 {

@@ -41,6 +41,8 @@ bool pacemaker_has_guard(const struct model *m, uint32_t cluster);
 /* The other member on which Pacemaker runs guard; or NULL. */
 const struct host *
 pacemaker_guard_elsewhere(const struct model *m, uint32_t cluster);
+/* Whether it runs guard, although these settings do not say so. */
+bool pacemaker_is_bypassed(const struct model *m, uint32_t cluster);
 /* -1 unless Pacemaker, as that host reports it, would fence a lost host and
  * could run guard on this one. */
 int

@@ -103,12 +103,26 @@ deck 0 c ha disable --yes
 exhaustive || exit 0
 
 deck 4 c ha enable --yes
-says err 'changed there.*config set cluster.c.ha hosts.*--replace-settings'
+says err 'changed there.*here again.*--replace-settings'
 on alpha 0 maintenance beta on --yes
 on beta 0 ha enable --yes
 journal_has alpha maintenance || fail 'an older journal has replaced that of alpha'
 grep -q '"hosts"' "$(settings alpha)" && grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has other settings'
-deck 0 c config set cluster.c.ha hosts --yes
+
+round='this machine learns that the hosts run HA again'
+deck 6 c status
+says out bypass
+deck 0 c ha enable --yes
+says c.conf '"hosts"'
+grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has lost its settings'
+
+round='a new gateway'
+mkdir -p "$tmp/alpha/root/run"
+on alpha 0 ha-node ready
+lacks alpha/root/run/xendeck-ready gateway
+sed -i 's/192.0.2.254/192.0.2.25/' "$tmp/cib.xml"
+on alpha 0 ha-node ready
+says alpha/root/run/xendeck-ready 'gateway.warning.*192.0.2.25,.*ha enable'
 
 round='a configuration that cannot be saved'
 deck 0 c ha disable --yes

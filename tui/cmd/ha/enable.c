@@ -22,7 +22,7 @@
 
 struct switching {
 	const struct verb_call *call;
-	bool on;
+	bool on, adopts;
 	struct haplan ha;
 	struct conf theirs; /* the hosts' settings */
 	bool unsaved;       /* the user must paste the settings */
@@ -124,8 +124,9 @@ draft(struct switching *w, struct conf *conf)
 	if (w->on && choose_programs(w) != 0)
 		return -1;
 	w->ha.was_enabled = c->ha == HA_ON_HOSTS;
+	w->adopts = haplan_adopts(&w->ha);
 	if (w->on && (!w->ha.was_enabled || w->ha.replace) && !w->ha.manual &&
-	    isatty(STDIN_FILENO) &&
+	    !w->adopts && isatty(STDIN_FILENO) &&
 	    askfences_ask(&w->fences, &w->changes, stack, w->call->seed,
 		&w->err) != 0)
 		return -1;
@@ -233,8 +234,9 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (done && (w.ha.replace || w.ha.draft != NULL))
 		forward_note_settings(ctx);
 	askfences_free(&w.fences, done || w.unsaved || (on_host && rc != 0));
-	if (done && w.on && !w.ha.was_enabled && isatty(STDIN_FILENO) &&
-	    !verb_call_flag(call, "--yes") && !verb_call_flag(call, "--json"))
+	if (done && w.on && !w.ha.was_enabled && !w.adopts &&
+	    isatty(STDIN_FILENO) && !verb_call_flag(call, "--yes") &&
+	    !verb_call_flag(call, "--json"))
 		rc = enable_verify_prompt(ctx);
 	program_options_free(&w.supply);
 	buf_free(&w.ha.warnings);
