@@ -127,7 +127,9 @@ image_folder_find(struct image_folder_item *out, const struct image_folder *s,
 	    name);
 	join(path, s->path, name);
 	if (s->kind == IMAGE_FOLDER_ISOS)
-		return (iso_check_name(name, NULL) == 0 || firmware_is_name(name)) && read_iso(out, path);
+		return (iso_check_name(name, NULL) == 0 ||
+			   firmware_is_name(name)) &&
+		    read_iso(out, path);
 	return pool_check_name(name, NULL) == 0 && read_template(out, path);
 }
 

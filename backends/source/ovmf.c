@@ -13,13 +13,13 @@
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
 
-#define CALLS(X) \
-	X(archive_read_data) \
-	X(archive_read_free) \
-	X(archive_read_new) \
-	X(archive_read_next_header) \
-	X(archive_read_open_memory) \
-	X(archive_read_support_filter_lzma) \
+#define CALLS(X)                                                               \
+	X(archive_read_data)                                                   \
+	X(archive_read_free)                                                   \
+	X(archive_read_new)                                                    \
+	X(archive_read_next_header)                                            \
+	X(archive_read_open_memory)                                            \
+	X(archive_read_support_filter_lzma)                                    \
 	X(archive_read_support_format_raw)
 LIBRARY_IMPORT(CALLS);
 
@@ -68,7 +68,8 @@ has_driver(const char *image, size_t bytes)
 	const char *at = image, *end = image + bytes;
 
 	for (int i = 0; i < SECTIONS_MAX; i++) {
-		at = memmem(at, (size_t)(end - at), lzma_guid, sizeof lzma_guid);
+		at =
+		    memmem(at, (size_t)(end - at), lzma_guid, sizeof lzma_guid);
 		if (at == NULL || end - at <= GUID_TO_DATA)
 			break;
 		at += GUID_TO_DATA;

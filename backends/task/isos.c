@@ -8,10 +8,10 @@
 
 #include "backends/pool/disk.h"
 #include "backends/pool/hostcall.h"
+#include "backends/source/ovmf.h"
 #include "backends/source/sources.h"
 #include "backends/step/files.h"
 #include "backends/step/taskrun.h"
-#include "backends/source/ovmf.h"
 #include "core/base/str.h"
 
 /* ECMA-119, 8.4. A pure UDF disc begins with BEA01 (ECMA-167). */
@@ -69,7 +69,8 @@ open_firmware(struct taskrun *t, struct err *err)
 		return NULL;
 	if (strcmp(name, str_base_name(t->args.path)) == 0)
 		return disk_file_source(t->args.source, err);
-	err_set(err, ERR_FAILED, "%s has changed meanwhile; repeat the command", t->args.source);
+	err_set(err, ERR_FAILED, "%s has changed meanwhile; repeat the command",
+	    t->args.source);
 	return NULL;
 }
 

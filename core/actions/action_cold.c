@@ -68,7 +68,8 @@ action_reboots_cold(const struct action *a, const struct model *m,
 	if (!action_reboot_lacks_drivers(a, m))
 		return a->kind == ACTION_REBOOT && a->cold;
 	plan_init(&trial);
-	rc = action_plan_cold_reboot(&trial, vm, vm_main(vm), m, err != NULL ? err : &ignored);
+	rc = action_plan_cold_reboot(&trial, vm, vm_main(vm), m,
+	    err != NULL ? err : &ignored);
 	plan_free(&trial);
 	return rc == 0;
 }

@@ -11,9 +11,9 @@
 #include "core/pools/vmdisk.h"
 #include "core/storage/iso.h"
 #include "core/xen/needs.h"
+#include "core/xen/windows.h"
 #include "core/xen/xledit.h"
 #include "core/xen/xlpatch.h"
-#include "core/xen/windows.h"
 
 enum { SEED_KB = 4096, LETTERS = 26 };
 
@@ -287,7 +287,8 @@ put_machine(struct newvm *n, const struct create *c)
 }
 
 static int
-put_firmware(struct newvm *n, const struct create *c, const struct model *m, struct err *err)
+put_firmware(struct newvm *n, const struct create *c, const struct model *m,
+    struct err *err)
 {
 	struct buf told = BUF_INIT(BUF_UNLIMITED);
 	char path[DISK_PATH_MAX];
@@ -296,7 +297,8 @@ put_firmware(struct newvm *n, const struct create *c, const struct model *m, str
 	if (!create_has_uefi(c))
 		return 0;
 	firmware_put(&n->text, iso_path(path, model_conf(m), c->firmware.name));
-	rc = iso_spread_firmware(&n->task, &told, &c->firmware, n->cluster, m, err);
+	rc = iso_spread_firmware(&n->task, &told, &c->firmware, n->cluster, m,
+	    err);
 	if (rc == 0)
 		newvm_tell(n, "%.*s", (int)told.len - 1, told.p);
 	buf_free(&told);
@@ -341,7 +343,8 @@ create_plan(struct plan *p, struct newvm *n, const struct create *c,
 	STEP_PUT(&n->task.args, .image.setup = c->setup, .image.type = c->type,
 	    .image.loader = create_adds_loader(c));
 	put_machine(n, c);
-	if (put_firmware(n, c, m, err) != 0 || put_disks(n, c, m, err) != 0 || put_nics(n, m, err) != 0)
+	if (put_firmware(n, c, m, err) != 0 || put_disks(n, c, m, err) != 0 ||
+	    put_nics(n, m, err) != 0)
 		return -1;
 	put_rest(n, c);
 	return newvm_finish(p, n, m, err);

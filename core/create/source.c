@@ -100,7 +100,10 @@ check_boots(const struct create *c, struct err *err)
 		    why);
 	if (c->type == NULL && is_only_uefi(why))
 		return err_set(err, ERR_REFUSED,
-		    "Xen cannot boot this guest: %s. Add --firmware FILE, with Debian 11's OVMF.fd; the guide vmware.md says how to get it", why);
+		    "Xen cannot boot this guest: %s. Add --firmware FILE, with "
+		    "Debian 11's OVMF.fd; the guide vmware.md says how to get "
+		    "it",
+		    why);
 	if (c->type == NULL)
 		return err_set(err, ERR_REFUSED,
 		    "Xen cannot boot this guest: %s. To import it anyway, add "
@@ -223,8 +226,10 @@ create_defaults(struct create *c, struct newvm *n, const struct model *m,
 	c->nsource = 1;
 	if (create_has_uefi(c) && c->type == NULL)
 		c->type = "hvm";
-	if (create_has_uefi(c) && (!str_same(c->type, "hvm") || c->kernel != NULL))
-		return err_set(err, ERR_USAGE, "--firmware: needs an HVM guest without --kernel");
+	if (create_has_uefi(c) &&
+	    (!str_same(c->type, "hvm") || c->kernel != NULL))
+		return err_set(err, ERR_USAGE,
+		    "--firmware: needs an HVM guest without --kernel");
 	if (c->template != NULL && take_template(c, m, err) != 0)
 		return -1;
 	if (c->image != NULL && take_image(c, n, m, err) != 0)
@@ -311,8 +316,8 @@ check_setup(struct newvm *n, const struct create *c, struct err *err)
 static bool
 needs_loader(const struct create *c)
 {
-	return c->facts->needs_loader && !create_has_uefi(c) && c->kernel == NULL &&
-	    str_same(c->type, "hvm");
+	return c->facts->needs_loader && !create_has_uefi(c) &&
+	    c->kernel == NULL && str_same(c->type, "hvm");
 }
 
 bool
@@ -324,19 +329,29 @@ create_adds_loader(const struct create *c)
 static void
 tell_uefi(struct newvm *n, const struct create *c)
 {
-	if (c->iso == NULL && !c->facts->uefi && !c->facts->needs_loader && !is_only_uefi(c->facts->unbootable))
-		newvm_tell(n, "It boots only if its disk has a UEFI boot loader.");
+	if (c->iso == NULL && !c->facts->uefi && !c->facts->needs_loader &&
+	    !is_only_uefi(c->facts->unbootable))
+		newvm_tell(n,
+		    "It boots only if its disk has a UEFI boot loader.");
 	if (c->windows)
-		newvm_tell(n, "Warning: no real Windows has been tested with --firmware.");
+		newvm_tell(n,
+		    "Warning: no real Windows has been tested with "
+		    "--firmware.");
 }
 
 static void
 tell_windows(struct newvm *n, const struct create *c)
 {
 	if (c->windows && n->maxmem_kb > n->mem_kb)
-		newvm_tell(n, "Warning: with --max-memory, Windows crashes unless it has Xen's PV drivers. Install them first, and then use xendeck set.");
+		newvm_tell(n,
+		    "Warning: with --max-memory, Windows crashes unless it has "
+		    "Xen's PV drivers. Install them first, and then use "
+		    "xendeck set.");
 	if (!c->windows && c->iso != NULL && windows_is_installer(c->iso))
-		newvm_tell(n, "Warning: for Windows, add --setup windows. It sets viridian and localtime, without which Windows can crash under load and shows the wrong time.");
+		newvm_tell(n,
+		    "Warning: for Windows, add --setup windows. It sets "
+		    "viridian and localtime, without which Windows can crash "
+		    "under load and shows the wrong time.");
 }
 
 static void

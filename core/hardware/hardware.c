@@ -434,7 +434,8 @@ build(struct hardware *h, struct err *err)
 	if (change_amounts(h, &cfg, err) != 0 ||
 	    change_settings(h, &cfg, err) != 0 ||
 	    hardware_change_type(h, &cfg, err) != 0 ||
-	    (h->c->firmware != NULL && hardware_change_firmware(h, &cfg, err) != 0) ||
+	    (h->c->firmware != NULL &&
+		hardware_change_firmware(h, &cfg, err) != 0) ||
 	    hardware_devices(h, err) != 0 ||
 	    hardware_change_pci(h, &cfg, err) != 0)
 		return -1;

@@ -15,8 +15,8 @@
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/xen/vdev.h"
-#include "core/xen/xlpatch.h"
 #include "core/xen/windows.h"
+#include "core/xen/xlpatch.h"
 
 int
 hardware_probe(struct hardware *h, enum probe_ask ask, const char *arg,

@@ -1,14 +1,15 @@
 /* A copy is named by its content, so none is ever overwritten. It never takes
  * the original's path: update-grub would offer a kernel in /boot to dom0. A
- * stored firmware has such a name already, and keeps its place among the ISOs. */
+ * stored firmware has such a name already, and keeps its place among the ISOs.
+ */
 #include "core/pools/bootcopy.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "core/base/str.h"
-#include "core/xen/xlpatch.h"
 #include "core/xen/firmware.h"
+#include "core/xen/xlpatch.h"
 
 static const char *
 directory(const struct conf *conf)
@@ -24,7 +25,8 @@ bootcopy_path(char out[DISK_PATH_MAX], const struct conf *conf,
 	unsigned long crc = strtoul(sum, &bytes, 10);
 
 	if (firmware_is_name(str_base_name(original))) {
-		snprintf(out, DISK_PATH_MAX, "%s/%s", directory(conf), str_base_name(original));
+		snprintf(out, DISK_PATH_MAX, "%s/%s", directory(conf),
+		    str_base_name(original));
 		return out;
 	}
 	snprintf(out, DISK_PATH_MAX, "%s/boot/%lx-%lx/%s", directory(conf), crc,
@@ -37,7 +39,8 @@ bootcopy_is(const struct conf *conf, const char *path)
 {
 	const char *rest = str_after(path, directory(conf));
 
-	return str_begins(rest, "/boot/") || (str_begins(rest, "/") && firmware_is_name(rest + 1));
+	return str_begins(rest, "/boot/") ||
+	    (str_begins(rest, "/") && firmware_is_name(rest + 1));
 }
 
 int

@@ -51,6 +51,7 @@ void replicate_put_subject(struct buf *args, const struct model *m,
 bool replicate_vm_of(char vm[TASK_VALUE], const struct request *r);
 
 /* Appends a line if the plan promotes the replicas of Windows guests. */
-void replicate_warn_windows(struct buf *out, const struct plan *p, const struct model *m);
+void replicate_warn_windows(struct buf *out, const struct plan *p,
+    const struct model *m);
 
 #endif

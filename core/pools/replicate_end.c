@@ -5,14 +5,14 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/commands/taskstep.h"
+#include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
 #include "core/pools/copies.h"
 #include "core/pools/marks.h"
 #include "core/xen/windows.h"
-#include "core/model/defdiff.h"
-#include "core/commands/taskstep.h"
 
 static void
 put_pending(struct buf *args, const struct model *m, const struct vm *vm,
@@ -75,14 +75,16 @@ promoted_windows(const struct request *r, const struct model *m)
 		return NULL;
 	STEP_NAME(name, r->body, vm);
 	vm = model_find_vm(m, model_host(m, r->host)->cluster, &r->uuid, name);
-	if (vm != NULL && (windows_defines(hostneeds_def(m, vm, r->host)) ||
-	    windows_defines(def_of_vm(m, vm, MODEL_NONE))))
+	if (vm != NULL &&
+	    (windows_defines(hostneeds_def(m, vm, r->host)) ||
+		windows_defines(def_of_vm(m, vm, MODEL_NONE))))
 		return vm;
 	return NULL;
 }
 
 void
-replicate_warn_windows(struct buf *out, const struct plan *p, const struct model *m)
+replicate_warn_windows(struct buf *out, const struct plan *p,
+    const struct model *m)
 {
 	const char *who = NULL;
 
@@ -93,7 +95,8 @@ replicate_warn_windows(struct buf *out, const struct plan *p, const struct model
 			who = who == NULL ? vm->name : "a Windows guest";
 	}
 	if (who != NULL)
-		buf_printf(out, "%s" WINDOWS_GOES_BACK, out->len > 0 ? "\n" : "", who);
+		buf_printf(out, "%s" WINDOWS_GOES_BACK,
+		    out->len > 0 ? "\n" : "", who);
 }
 
 static void

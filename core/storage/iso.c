@@ -61,7 +61,8 @@ int
 iso_check_disc(const struct model *m, const char *name, struct err *err)
 {
 	if (firmware_is_name(name))
-		return err_set(err, ERR_USAGE, "%s is not a disc; give it as --firmware", name);
+		return err_set(err, ERR_USAGE,
+		    "%s is not a disc; give it as --firmware", name);
 	return iso_find(m, MODEL_NONE, name, err) != NULL ? 0 : -1;
 }
 
@@ -113,14 +114,18 @@ iso_spread_firmware(struct task *t, struct buf *told, const struct firmware *f,
 
 	if (f->file == NULL && iso_find(m, MODEL_NONE, f->name, NULL) == NULL)
 		return err_set(err, ERR_USAGE,
-		    "--firmware: no reachable host has %s; give the path of a file", f->name);
+		    "--firmware: no reachable host has %s; give the path of a "
+		    "file",
+		    f->name);
 	if ((skipped = iso_spread(t, f->name, cluster, m)) != NULL)
 		buf_printf(told, ISO_SKIPPED "\n", skipped, f->name);
 	for (size_t i = first; i < t->n; i++)
 		STEP_PUT(&t->steps[i].args, .source = f->file);
 	if (!firmware_has_drivers(f->name))
 		buf_puts(told,
-		    "Warning: this firmware lacks Xen's drivers, so the guest gets no ACPI and only one CPU. Use Debian 11's OVMF.fd; see the guide vmware.md.\n");
+		    "Warning: this firmware lacks Xen's drivers, so the guest "
+		    "gets no ACPI and only one CPU. Use Debian 11's OVMF.fd; "
+		    "see the guide vmware.md.\n");
 	buf_puts(told, "This UEFI has no Secure Boot, TPM or NVRAM.\n");
 	return 0;
 }
@@ -129,7 +134,8 @@ static bool
 boots_with(const struct def *d, const char *path)
 {
 	for (size_t i = 0; i < d->nneeds; i++)
-		if (d->needs[i].kind == NEED_FIRMWARE && strcmp(d->needs[i].path, path) == 0)
+		if (d->needs[i].kind == NEED_FIRMWARE &&
+		    strcmp(d->needs[i].path, path) == 0)
 			return true;
 	return false;
 }
@@ -153,7 +159,7 @@ iso_user(const struct model *m, const char *name)
 		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
 		if ((d != NULL && has_target(d->disks, d->ndisks, path)) ||
-(d != NULL && boots_with(d, path)) ||
+		    (d != NULL && boots_with(d, path)) ||
 		    (vm->ncopies > 0 &&
 			has_target(vm->detail.disks, vm->detail.ndisks, path)))
 			return vm;

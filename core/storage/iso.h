@@ -40,7 +40,8 @@ const char *iso_spread(struct task *t, const char *name, uint32_t cluster,
 	"%s"
 
 /* The same for a firmware. It adds lines for the operator to `told`. */
-int iso_spread_firmware(struct task *t, struct buf *told, const struct firmware *f,
+int
+iso_spread_firmware(struct task *t, struct buf *told, const struct firmware *f,
     uint32_t cluster, const struct model *m, struct err *err);
 
 /* A VM that boots with it, or has it in a drive, running or by a definition; or

@@ -8,7 +8,8 @@
 bool
 windows_is_installer(const char *iso)
 {
-	return globs_match("[Ww][Ii][Nn]* *[_.-][Ww][Ii][Nn]* [Ww]2[Kk]* [Ww][Ss]20* [Ss]erver20* *EVAL* *x64FRE*",
+	return globs_match("[Ww][Ii][Nn]* *[_.-][Ww][Ii][Nn]* [Ww]2[Kk]* "
+			   "[Ww][Ss]20* [Ss]erver20* *EVAL* *x64FRE*",
 	    str_base_name(iso));
 }
 
@@ -24,7 +25,8 @@ windows_is_guest(const char *definition)
 		return false;
 	xlcfg_read(&c, &a, definition, strlen(definition));
 	viridian = xlcfg_find(&c, "viridian");
-	is = viridian != NULL && viridian->n > 0 && xlcfg_number(&c, "viridian") != 0;
+	is = viridian != NULL && viridian->n > 0 &&
+	    xlcfg_number(&c, "viridian") != 0;
 	arena_free(&a);
 	return is;
 }

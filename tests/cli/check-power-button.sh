@@ -11,9 +11,8 @@ case $1 in 1) set -- 0.02 ;; 20) set -- 0.4 ;; esac
 exec /bin/sleep "$1"
 END
 chmod +x "$tmp/alpha/bin/sleep"
-uuids=yes
 for vm in win linux; do
-	guest alpha $vm
+	uuids=yes guest alpha $vm
 	echo 'type = "hvm"' >>"$tmp/alpha/etc/$vm.cfg"
 	printf 'hvm\n\n\n' >"$tmp/alpha/config.$(sed -n 's/^uuid = "\(.*\)"/\1/p' "$tmp/alpha/etc/$vm.cfg")"
 	runs alpha $vm

@@ -18,7 +18,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 
 	if (n > 0)
 		memcpy(image + bytes - n, data, n);
-	if (ovmf_identify(name, image, bytes, &err) == 0 && !firmware_is_name(name))
+	if (ovmf_identify(name, image, bytes, &err) == 0 &&
+	    !firmware_is_name(name))
 		abort();
 	x_free(image);
 	return 0;

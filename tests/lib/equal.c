@@ -15,9 +15,8 @@ obs_dom_equal(const struct obs_dom *a, const struct obs_dom *b)
 	    a->net_rx == b->net_rx && a->net_tx == b->net_tx &&
 	    a->disk_rd == b->disk_rd && a->disk_wr == b->disk_wr &&
 	    a->start_s == b->start_s && a->vnc_port == b->vnc_port &&
-	    a->pv_reboot == b->pv_reboot &&
-	    str_same(a->vcpu_s, b->vcpu_s) && a->stubdom_of == b->stubdom_of &&
-	    obs_devices_equal(a, b);
+	    a->pv_reboot == b->pv_reboot && str_same(a->vcpu_s, b->vcpu_s) &&
+	    a->stubdom_of == b->stubdom_of && obs_devices_equal(a, b);
 }
 
 static bool

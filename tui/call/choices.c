@@ -12,10 +12,10 @@
 #include "core/model/room.h"
 #include "core/protect/replicaduty.h"
 #include "core/storage/snapshot.h"
+#include "core/xen/firmware.h"
 #include "core/xen/hostsetup.h"
 #include "tui/session/target.h"
 #include "tui/term/text.h"
-#include "core/xen/firmware.h"
 
 uint32_t
 offer_place(uint32_t *host, const struct verb_call *call, const struct model *m)
@@ -170,8 +170,8 @@ offer_isos(struct field_offer *out, const struct verb_call *call,
 	(void)call;
 	for (size_t i = 0; i < inv->nisos; i++)
 		if (!firmware_is_name(inv->isos[i].name))
-		field_choice(out, inv->isos[i].name, "%s, ISO",
-		    units_text_kb(size, inv->isos[i].bytes / 1024));
+			field_choice(out, inv->isos[i].name, "%s, ISO",
+			    units_text_kb(size, inv->isos[i].bytes / 1024));
 }
 
 static int

@@ -12,9 +12,9 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/sumsfile.h"
+#include "core/xen/firmware.h"
 #include "tui/call/form_fields.h"
 #include "tui/session/hopfiles.h"
-#include "core/xen/firmware.h"
 
 static char **
 find_word(const struct verb_file *file, const struct verb_call *call)
@@ -36,7 +36,8 @@ names_file(const struct verb_file *file, const char *word)
 
 	if (str_same(file->option, "--checksum") && sumsfile_line(&sum, word))
 		return false;
-	if (str_same(file->option, "--firmware") && (strcmp(word, "none") == 0 || firmware_is_name(word)))
+	if (str_same(file->option, "--firmware") &&
+	    (strcmp(word, "none") == 0 || firmware_is_name(word)))
 		return false;
 	if (file->kind == FILE_KEY && strcmp(word, "none") == 0)
 		return false;

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tui/call/call.h"
 #include "core/xen/firmware.h"
+#include "tui/call/call.h"
 
 static const char *
 name_for(const struct subject *s, const char *placeholder)
@@ -85,7 +85,9 @@ subject_options(struct verb_call *call, const struct subject *s)
 		add(call, "--cluster", s->cluster);
 	add(call, "--pool", s->pool);
 	add(call, "--template", s->template);
-	add(call, s->iso != NULL && firmware_is_name(s->iso) ? "--firmware" : "--iso", s->iso);
+	add(call,
+	    s->iso != NULL && firmware_is_name(s->iso) ? "--firmware" : "--iso",
+	    s->iso);
 	add(call, "--backup", s->backup);
 	add(call, "--store", s->store);
 }

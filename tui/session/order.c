@@ -11,11 +11,11 @@
 #include "core/ha/survivor.h"
 #include "core/hosts/packages.h"
 #include "core/planner/reorg_plan.h"
+#include "core/pools/replicate.h"
 #include "core/storage/confirmed.h"
 #include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
 #include "tui/session/preflight.h"
-#include "core/pools/replicate.h"
 
 void
 order_free(struct order *o)
@@ -147,7 +147,8 @@ warn_of_windows(struct order *o, const struct model *m)
 	buf_puts(&text, o->built.warning);
 	replicate_warn_windows(&text, &o->plan, m);
 	if (text.len > 0)
-		snprintf(o->built.warning, sizeof o->built.warning, "%s", text.p);
+		snprintf(o->built.warning, sizeof o->built.warning, "%s",
+		    text.p);
 	buf_free(&text);
 }
 

@@ -12,6 +12,7 @@
 #include "core/base/window.h"
 #include "core/config/confedit.h"
 #include "core/create/relocate.h"
+#include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/libvirt.h"
 #include "core/model/mirror.h"
@@ -22,14 +23,13 @@
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
 #include "core/storage/protect.h"
+#include "core/xen/windows.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/protect_form.h"
 #include "tui/cmd/backup/protect_mirror.h"
 #include "tui/cmd/backup/protect_trial.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
-#include "core/xen/windows.h"
-#include "core/model/defdiff.h"
 
 enum { VMS_MAX = 500 };
 
@@ -484,8 +484,13 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 		if ((v[i].replica != MODEL_NONE || v[i].mirrored) &&
 		    autostart_replica_hazard(hazard, p->m, v[i].vm))
 			verb_warn(p->out, "%s", hazard);
-		if (v[i].replica != MODEL_NONE && windows_defines(def_of_vm(p->m, v[i].vm, MODEL_NONE)))
-			verb_warn(p->out, "If %s is a domain controller, use --mirror: a failover to a replica can break Active Directory's replication.", v[i].vm->name);
+		if (v[i].replica != MODEL_NONE &&
+		    windows_defines(def_of_vm(p->m, v[i].vm, MODEL_NONE)))
+			verb_warn(p->out,
+			    "If %s is a domain controller, use --mirror: a "
+			    "failover to a replica can break Active "
+			    "Directory's replication.",
+			    v[i].vm->name);
 		if (guarded &&
 		    (v[i].backup.stores.n > 0 || option(p, "--test") != NULL ||
 			v[i].replica != MODEL_NONE ||

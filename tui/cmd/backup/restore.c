@@ -14,11 +14,11 @@
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
 #include "core/storage/backup_repair.h"
+#include "core/xen/windows.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
 #include "tui/cmd/vm/create_check.h"
-#include "core/xen/windows.h"
 
 static const struct manifest *
 read_restore(struct verb_result *out, struct newvm *n,

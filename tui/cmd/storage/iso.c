@@ -107,7 +107,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 	name = call->args.v[0];
 	user = iso_user(m, name);
 	if (user != NULL && firmware_is_name(name))
-		return err_set(err, ERR_REFUSED, "%s boots with it. First run: xendeck set %s --firmware FILE", user->name, user->name);
+		return err_set(err, ERR_REFUSED,
+		    "%s boots with it. First run: xendeck set %s --firmware "
+		    "FILE",
+		    user->name, user->name);
 	if (user != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s has it in its drive. First run: xendeck set %s --cd "

@@ -3,16 +3,16 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/model/defdiff.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
+#include "core/xen/windows.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/storage/snapshot_size.h"
-#include "core/xen/windows.h"
-#include "core/model/defdiff.h"
 
 /* A VM's volumes, as its host sees them. */
 struct disks {

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/units.h"
+#include "core/model/defdiff.h"
 #include "core/model/unread.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
@@ -13,10 +14,9 @@
 #include "core/storage/leftovers.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
+#include "core/xen/windows.h"
 #include "tui/cmd/storage/snapshot_size.h"
 #include "tui/cmd/storage/volume_find.h"
-#include "core/xen/windows.h"
-#include "core/model/defdiff.h"
 
 /* The volume that a command names, on the host that must change it. */
 struct target {

@@ -6,9 +6,9 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/hardware/hardware.h"
+#include "tui/cmd/vm/firmware_option.h"
 #include "tui/cmd/vm/set_form.h"
 #include "tui/cmd/vm/set_rules.h"
-#include "tui/cmd/vm/firmware_option.h"
 
 enum { VCPUS_MAX = 4096, BOOT_DEVICES = 3 };
 
@@ -40,7 +40,8 @@ static const struct verb_option options[] = {
 	    "of an HVM guest, such as cdrom,disk,network" },
 	{ "--type", NULL, "pvh|pv",
 	    "make a PV guest PVH, so that it can migrate live" },
-	{ "--firmware", NULL, "FILE|none", "boot an HVM guest by UEFI, with this OVMF.fd" },
+	{ "--firmware", NULL, "FILE|none",
+	    "boot an HVM guest by UEFI, with this OVMF.fd" },
 	OPTIONS_OF_RULES,
 	{ .name = NULL },
 };
@@ -337,8 +338,8 @@ const struct verb verb_set = {
 	.changes_vm = true,
 	.several = true,
 	.fits = fits,
-	.search =
-	    "hardware memory ram vcpus add resize grow disks nics pci iso pvh uefi",
+	.search = "hardware memory ram vcpus add resize grow disks nics pci "
+		  "iso pvh uefi",
 	.wants = WANT_POOLS | WANT_ISOS | WANT_PCI,
 	.wants_with = listed_options,
 	.subjects = FOR_VM,

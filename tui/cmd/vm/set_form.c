@@ -276,7 +276,8 @@ static const struct verb_field fields[] = {
 	{ "Remove PCI", "--remove-pci", .flags = FIELD_MORE,
 	    .offer = offer_pci },
 	{ "Guest type", "--type", .flags = FIELD_MORE, .offer = offer_type },
-	{ "Firmware", "--firmware", .flags = FIELD_MORE, .offer = firmware_option_offer },
+	{ "Firmware", "--firmware", .flags = FIELD_MORE,
+	    .offer = firmware_option_offer },
 	{ .label = NULL },
 };
 
