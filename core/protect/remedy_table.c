@@ -16,7 +16,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_START_CRASHED] = { REMEDY_IS_COMMAND, .words = "start %Q",
 	    .note = "xendeck console %Q --log may show why it crashed" },
 	[REMEDY_RESTORE_SAVED] = { REMEDY_IS_COMMAND, .words = "restore %Q",
-	    .note = "A start would give up its saved memory" },
+	    .note = "If it has run since its save, as with plain xl, start it "
+		    "instead: the old memory would damage its disks" },
 	[REMEDY_STOP_AND_START] = { REMEDY_IS_COMMAND, .words = "stop %Q",
 	    .note = "Then start it again" },
 	[REMEDY_KILL] = { REMEDY_IS_COMMAND, .words = "kill %Q" },
