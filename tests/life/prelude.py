@@ -131,5 +131,6 @@ OPERATIONS = [
     (2, stored, storefaults.goes_down),
     (2, stored, storefaults.is_locked),
     (2, stored, storefaults.is_damaged),
-    (2, stored, storefaults.is_replaced),
+    (1, stored, storefaults.is_replaced),
+    (1, stored, storefaults.loses_a_backup),
 ]

@@ -58,6 +58,20 @@ def is_damaged(walk, vm):
     require(not result.ok, f"backup {reader} overlooks the damage")
 
 
+def loses_a_backup(walk, vm):
+    store = any_store(walk, vm)
+    repository, backup = vm.archives[store]
+    if (repository / "lock.exclusive").exists():
+        return
+    walk.note(f"an intruder deletes {backup} from {repository}")
+    walk.world.borg("delete", "--glob-archives", f"{backup}.*", str(repository))
+    del vm.stored[store]
+    result = walk.xendeck("backup", "missing", vm.name, "--store", store, "--yes")
+    require(not result.ok and backup in result.output, f"backup missing overlooks {backup}")
+    remedies.obey(walk, "backup", "missing", vm.name, "--store", store, "--accept")
+    remedies.obey(walk, "backup", "create", vm.name, "--store", store)
+
+
 def is_replaced(walk, vm):
     store = any_store(walk, vm)
     walk.note(f"the store {store} gets an empty disk")

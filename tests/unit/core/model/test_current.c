@@ -9,12 +9,14 @@
 
 #include "core/base/mem.h"
 #include "core/model/current.h"
+#include "core/pools/copies.h"
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
 #include "tests/lib/world.h"
 
-#define RECORD(role, generation, other)                                        \
-	"copy\tformat\t1\ncopy\tvm\tdb\ncopy\trole\t" role "\n"                \
+#define RECORD(role, generation, other) RECORD_WITH("", role, generation, other)
+#define RECORD_WITH(more, role, generation, other)                             \
+	"copy\tformat\t1\ncopy\tvm\tdb\ncopy\trole\t" role "\n" more           \
 	"copy\tgeneration\t" generation "\ncopy\tsource\t" other "\n"          \
 	"copy\tpeer\t" other "\tan-earlier-boot\ncopy\tend\t1\n"               \
 	"copies\tlisted\tyes\n"
@@ -123,6 +125,29 @@ a_holder_that_stayed_up_does_not_wait(void **state)
 	assert_int_equal(current_absent_peer(w.model, db()), MODEL_NONE);
 }
 
+#define UUID     "00000000-0000-0000-0000-000000000001"
+#define UUID_ROW "copy\tuuid\t" UUID "\n"
+
+static void
+a_rename_advises_no_round_to_an_absent_host(void **state)
+{
+	char name[] = "db";
+	struct vm vm = { .name = name, .host = 1 };
+	struct err err;
+
+	(void)state;
+	assert_int_equal(uuid_parse(&vm.uuid, UUID), 0);
+	report(0, RECORD_WITH(UUID_ROW, "current", "1 00000001", "h1"));
+	world_send(&w, 1);
+	report(1,
+	    RECORD_WITH(UUID_ROW, "current", "2 00000002 00000001", "h0"));
+	assert_int_equal(copies_check_rename(w.model, &vm, &err), -1);
+	assert_non_null(strstr(err.msg, "run xendeck replicate db"));
+	world_link(&w, 0, LINK_DOWN, "no route");
+	assert_int_equal(copies_check_rename(w.model, &vm, &err), -1);
+	assert_non_null(strstr(err.msg, "the power and the network of h0"));
+}
+
 static void
 reconnect(void)
 {
@@ -211,6 +236,7 @@ main(void)
 		TEST(doubt_lasts_until_the_records_arrive),
 		TEST(no_oath_covers_a_host_that_has_returned),
 		TEST(a_holder_that_stayed_up_does_not_wait),
+		TEST(a_rename_advises_no_round_to_an_absent_host),
 		TEST(records_of_the_last_connection_do_not_count),
 		TEST(records_from_the_journal_do_not_count),
 		TEST(unchanged_records_end_the_doubt),
