@@ -343,6 +343,7 @@ read_tree(struct conftext *text, const char *name, struct conf *conf,
 		simgen_add(conf, &r.generate, r.generate_at.file,
 		    r.generate_at.line);
 	conf_complete(conf);
+	conf_index(conf);
 	if (!text->in_use)
 		conf_check(conf, name, errs);
 	if (errs->n == 0)

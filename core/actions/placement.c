@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/mem.h"
+#include "core/model/mentions.h"
 
 /* MODEL_NONE: it runs on no reachable host. */
 static uint32_t
@@ -21,14 +23,30 @@ host_after(const struct plan *p, const struct model *m, const struct vm *vm)
 	return vm_runs(vm) && !model_vm_stale(m, vm) ? vm->host : MODEL_NONE;
 }
 
+/* The VMs that the group has by their names. */
+static struct mentions_vms
+members_of(const struct conf_group *g, const struct model *m, uint32_t cluster)
+{
+	struct mentions_vms vms = { .v = NULL };
+	char name[GLOBS_WORD];
+
+	for (const char *s = g->vms; globs_word(&s, name);)
+		mentions_add_named(&vms, m, cluster, name);
+	return vms;
+}
+
 /* The member because of which the group objects; or NULL. */
 static const struct vm *
 find_member(const struct conf_group *g, const struct model *m,
     const struct vm *vm, uint32_t host, const struct plan *before)
 {
 	const struct vm *here = NULL, *elsewhere = NULL;
+	const struct mentions_vms named = members_of(g, m, vm->cluster);
+	bool has_pattern = globs_is_pattern(g->vms);
 
-	FOR_EACH_VM (other, m) {
+	for (size_t i = 0; i < (has_pattern ? model_nvms(m) : named.n); i++) {
+		const struct vm *other =
+		    has_pattern ? model_vm_at(m, i) : named.v[i];
 		uint32_t at;
 
 		if (before == NULL && other->host != host &&
@@ -43,6 +61,7 @@ find_member(const struct conf_group *g, const struct model *m,
 		else if (at != MODEL_NONE)
 			elsewhere = other;
 	}
+	x_free(named.v);
 	if (g->keep == KEEP_APART)
 		return here;
 	return here == NULL ? elsewhere : NULL;
@@ -55,14 +74,12 @@ group_objects(char *why, size_t size, const struct model *m,
 	const struct conf *conf = model_conf(m);
 	const char *name = conf->hosts[host].name;
 
-	for (size_t i = 0; i < conf->ngroups; i++) {
-		const struct conf_group *g = &conf->groups[i];
+	for (const struct conf_group *g = NULL;
+	     (g = conf_next_group(conf, vm->cluster, vm->name, g)) != NULL;) {
 		bool apart = g->keep == KEEP_APART;
 		const struct vm *other;
 
-		if (g->hard != hard ||
-		    !conf_about(conf, g->cluster, vm->cluster) ||
-		    !globs_match(g->vms, vm->name))
+		if (g->hard != hard)
 			continue;
 		other = find_member(g, m, vm, host, before);
 		if (other == NULL)

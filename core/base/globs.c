@@ -80,9 +80,10 @@ bool
 globs_word(const char **list, char word[GLOBS_WORD])
 {
 	const char *s = *list != NULL ? *list + strspn(*list, " ") : "";
-	size_t n = strcspn(s, " ");
+	size_t n = strcspn(s, " "), kept = n < GLOBS_WORD ? n : GLOBS_WORD - 1;
 
-	snprintf(word, GLOBS_WORD, "%.*s", (int)n, s);
+	memcpy(word, s, kept);
+	word[kept] = '\0';
 	if (*list != NULL)
 		*list = s + n;
 	return n > 0;
@@ -101,12 +102,20 @@ globs_begin_next(struct globs_scan *s, const struct globs *g,
 }
 
 bool
+globs_fits(const char *word, const char *name)
+{
+	if (!globs_is_pattern(word))
+		return strcmp(word, name) == 0;
+	return strcmp(word, "*") == 0 || fnmatch(word, name, 0) == 0;
+}
+
+bool
 globs_match(const char *list, const char *name)
 {
 	char word[GLOBS_WORD];
 
 	while (globs_word(&list, word))
-		if (fnmatch(word, name, 0) == 0)
+		if (globs_fits(word, name))
 			return true;
 	return false;
 }
@@ -117,5 +126,5 @@ globs_covers(const char *a, const char *b)
 	if (strcmp(a, b) == 0)
 		return true;
 	return (strpbrk(a, "?[\\") == NULL || !globs_is_pattern(b)) &&
-	    fnmatch(a, b, 0) == 0;
+	    globs_fits(a, b);
 }

@@ -45,6 +45,8 @@ bool globs_is_pattern(const char *word);
 /* Takes the first word off a list, "a b*"; false: there is none left, or the
  * list is NULL. One that is too long is cut. */
 bool globs_word(const char **list, char word[GLOBS_WORD]);
+/* As fnmatch, but quick for a name and for "*". */
+bool globs_fits(const char *word, const char *name);
 /* Whether any pattern of the list matches. */
 bool globs_match(const char *list, const char *name);
 /* And begins with it. */

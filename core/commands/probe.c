@@ -219,6 +219,7 @@ probes_free(struct probes *p)
 	}
 	x_free(p->v);
 	x_free(p->slow);
+	nameindex_free(&p->by_arg);
 	probes_init(p);
 }
 
@@ -226,10 +227,11 @@ static struct probe_answer *
 find(const struct probes *p, uint32_t host, enum probe_ask ask,
     const char *arg)
 {
-	for (size_t i = 0; i < p->n; i++)
-		if (p->v[i].host == host && p->v[i].ask == ask &&
-		    strcmp(p->v[i].arg, arg) == 0)
-			return &p->v[i];
+	const struct nameindex_ids ids = nameindex_find(&p->by_arg, arg);
+
+	for (size_t i = 0; i < ids.n; i++)
+		if (p->v[ids.v[i]].host == host && p->v[ids.v[i]].ask == ask)
+			return &p->v[ids.v[i]];
 	return NULL;
 }
 
@@ -284,6 +286,7 @@ add_line(struct probes *p, uint32_t host, const char *s, size_t n,
 	utf8_clean(text, sizeof text, tab2 + 1, (size_t)(end - tab2 - 1));
 	a = find(p, host, (enum probe_ask)ask, arg);
 	if (a == NULL) {
+		nameindex_add(&p->by_arg, arg, p->n);
 		a = X_APPEND(p->v, p->n, p->cap);
 		*a = (struct probe_answer){ .host = host,
 			.ask = (enum probe_ask)ask, .arg = x_strdup(arg) };

@@ -8,6 +8,7 @@
 #include "core/base/buf.h"
 #include "core/base/err.h"
 #include "core/base/mono.h"
+#include "core/base/nameindex.h"
 
 /* What observations do not tell of a host and a migration has to know. One
  * constant script answers any number of questions in one run and changes
@@ -78,6 +79,7 @@ struct probe_answer {
 struct probes {
 	struct probe_answer *v;
 	size_t n, cap;
+	struct nameindex by_arg;
 	uint32_t *slow; /* hosts on which questions have timed out */
 	size_t nslow, slow_cap;
 };

@@ -3,7 +3,6 @@
  * doubling at powers of two without keeping a capacity. */
 #include "core/config/conf.h"
 
-#include <fnmatch.h>
 #include <string.h>
 
 #include "core/config/conf_schema.h"
@@ -103,6 +102,10 @@ conf_free(struct conf *c)
 	FREE_ALL(CONF_SIM_HOST, c->sim.hosts, c->sim.nhosts);
 	FREE_ALL(CONF_SIM_VM, c->sim.vms, c->sim.nvms);
 	FREE_ALL(CONF_SIM_FAULT, c->sim.faults, c->sim.nfaults);
+	nameindex_free(&c->vms_index.entries);
+	nameindex_free(&c->groups_index.entries);
+	nameindex_free(&c->backups_index.entries);
+	nameindex_free(&c->replicas_index.entries);
 	x_free(c->themes);
 	x_free(c->text);
 	conf_init(c);
@@ -119,6 +122,8 @@ take_observed(struct conf *to, const struct conf *from)
 	to->nvms = from->nvms;
 	to->groups = from->groups;
 	to->ngroups = from->ngroups;
+	to->vms_index = from->vms_index;
+	to->groups_index = from->groups_index;
 	to->sim = from->sim;
 	to->refresh_ms = from->refresh_ms;
 	to->stale_ms = from->stale_ms;
@@ -365,44 +370,6 @@ conf_about(const struct conf *c, const char *about, uint32_t cluster)
 {
 	return about == NULL || (cluster < c->nclusters &&
 	    strcmp(about, c->clusters[cluster].name) == 0);
-}
-
-const struct conf_vm *
-conf_find_vm(const struct conf *c, uint32_t cluster, const char *name)
-{
-	for (size_t i = 0; i < c->nvms; i++)
-		if (conf_about(c, c->vms[i].cluster, cluster) &&
-		    fnmatch(c->vms[i].match, name, 0) == 0)
-			return &c->vms[i];
-	return NULL;
-}
-
-const struct conf_backup *
-conf_find_backup(const struct conf *c, uint32_t cluster, const char *name)
-{
-	for (size_t i = 0; i < c->nbackups; i++)
-		if (conf_about(c, c->backups[i].cluster, cluster) &&
-		    fnmatch(c->backups[i].match, name, 0) == 0)
-			return &c->backups[i];
-	return NULL;
-}
-
-bool
-conf_is_exemption(const struct conf *c, const struct conf_replica *r)
-{
-	return r->to != NULL && strcmp(r->to, CONF_NO_REPLICA) == 0 &&
-	    conf_find_host(c, r->to) == CONF_NO_HOST;
-}
-
-const struct conf_replica *
-conf_find_replica(const struct conf *c, uint32_t cluster, const char *name)
-{
-	for (size_t i = 0; i < c->nreplicas; i++)
-		if (conf_about(c, c->replicas[i].cluster, cluster) &&
-		    fnmatch(c->replicas[i].match, name, 0) == 0)
-			return conf_is_exemption(c, &c->replicas[i]) ? NULL :
-			    &c->replicas[i];
-	return NULL;
 }
 
 uint32_t

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "core/base/cksum.h"
+#include "core/base/nameindex.h"
 
 /* The configuration as data. core/config/conf_schema.h lists every setting with its
  * limits and default; backends/config/confread.c fills this from a file. All strings
@@ -418,6 +419,12 @@ bool conf_theme_built_in(const char *theme);
 
 struct conf_errors;
 
+/* Of the first n entries of a list, by the names of their VMs. */
+struct conf_index {
+	struct nameindex entries;
+	size_t n;
+};
+
 struct conf {
 	struct conf_cluster *clusters;
 	size_t nclusters;
@@ -437,6 +444,7 @@ struct conf {
 	size_t nnetworks;
 	struct conf_replica *replicas;
 	size_t nreplicas;
+	struct conf_index vms_index, groups_index, backups_index, replicas_index;
 	struct conf_check *checks;
 	size_t nchecks;
 	struct conf_reaction *reactions;
@@ -548,6 +556,10 @@ char *conf_definition_path(const struct conf *c, uint32_t host, const char *path
 /* Whether what is about that cluster, or NULL, is about this one. */
 bool conf_about(const struct conf *c, const char *about, uint32_t cluster);
 
+/* Makes the following searches quick. Call it again after changing the
+ * match of an entry, or the vms of a group. */
+void conf_index(struct conf *c);
+
 /* The first entry whose match fits the name of a VM of that cluster; NULL when
  * none does. */
 const struct conf_vm *conf_find_vm(const struct conf *c, uint32_t cluster,
@@ -559,9 +571,16 @@ const struct conf_replica *conf_find_replica(const struct conf *c,
 const struct conf_backup *conf_find_backup(const struct conf *c,
     uint32_t cluster, const char *name);
 
+/* The VM's next group, or its first after NULL. */
+const struct conf_group *conf_next_group(const struct conf *c, uint32_t cluster,
+    const char *name, const struct conf_group *after);
+
 /* A rule whose `to` is this hides later ones: conf_find_replica finds none. */
 #define CONF_NO_REPLICA "none"
 bool conf_is_exemption(const struct conf *c, const struct conf_replica *r);
+/* As conf_find_replica, but it also returns an exemption. */
+const struct conf_replica *conf_match_replica(const struct conf *c,
+    uint32_t cluster, const char *name);
 
 /* Whether the host is a storage server, without Xen. */
 static inline bool

@@ -79,16 +79,20 @@ swap_rules(struct conf *a, struct conf *b, bool with_fences)
 		swap_monitoring(a, b);
 	SWAP(vms);
 	SWAP(nvms);
+	SWAP(vms_index);
 	SWAP(groups);
 	SWAP(ngroups);
+	SWAP(groups_index);
 	SWAP(backups);
 	SWAP(nbackups);
+	SWAP(backups_index);
 	SWAP(stores);
 	SWAP(nstores);
 	SWAP(networks);
 	SWAP(nnetworks);
 	SWAP(replicas);
 	SWAP(nreplicas);
+	SWAP(replicas_index);
 	SWAP(stamp);
 }
 

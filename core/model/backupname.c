@@ -14,6 +14,7 @@
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
+#include "core/model/mentions.h"
 
 static const struct vm *
 vm_called(const struct model *m, uint32_t cluster, const char *name)
@@ -33,21 +34,17 @@ backupname_setting(const struct model *m, const struct vm *vm)
 static const struct vm *
 claimant(const struct model *m, uint32_t cluster, const char *name)
 {
-	for (uint32_t host = 0; host < model_nhosts(m); host++) {
-		const struct defs *defs = model_defs(m, host);
+	const struct def *d;
+	uint32_t host;
 
-		if (defs == NULL || model_host(m, host)->cluster != cluster)
-			continue;
-		for (size_t i = 0; i < defs->n; i++) {
-			const struct def *d = defs->v[i];
-			const struct vm *vm = str_same(d->backups, name) ?
-			    model_find_vm(m, cluster, &d->uuid, d->name) :
-			    NULL;
+	for (size_t at = 0;
+	     (d = mentions_of_repository(&host, m, name, &at)) != NULL;) {
+		const struct vm *vm =
+		    model_find_vm(m, cluster, &d->uuid, d->name);
 
-			if (vm != NULL &&
-			    str_same(backupname_setting(m, vm), name))
-				return vm;
-		}
+		if (model_host(m, host)->cluster == cluster && vm != NULL &&
+		    str_same(backupname_setting(m, vm), name))
+			return vm;
 	}
 	return NULL;
 }
@@ -124,14 +121,17 @@ series_at(struct backup *first, const struct backup *end, const struct model *m)
 /* Whether a VM has that name, or another repository had it after that backup.
  */
 static bool
-is_taken(const struct series *v, size_t n, const struct series *own,
-    const char *name, const char *id, const struct model *m)
+is_taken(const struct series *v, const struct nameindex *names,
+    const struct series *own, const char *name, const char *id,
+    const struct model *m)
 {
-	for (const struct series *s = v; s < v + n; s++) {
+	const struct nameindex_ids same = nameindex_find(names, name);
+
+	for (size_t i = 0; i < same.n; i++) {
+		const struct series *s = &v[same.v[i]];
 		int later = strcmp(s->newest->id, id);
 
 		if (s != own && s->first->cluster == own->first->cluster &&
-		    str_same(s->name, name) &&
 		    (later > 0 || (later == 0 && s > own)))
 			return true;
 	}
@@ -139,15 +139,16 @@ is_taken(const struct series *v, size_t n, const struct series *own,
 }
 
 static const char *
-label_of(struct arena *mem, const struct series *v, size_t n,
-    const struct series *s, const struct model *m)
+label_of(struct arena *mem, const struct series *v,
+    const struct nameindex *names, const struct series *s,
+    const struct model *m)
 {
 	const char *repository = s->first->repository;
 	char former[BACKUPNAME_SIZE];
 
-	if (s->owned || !is_taken(v, n, s, s->name, s->newest->id, m))
+	if (s->owned || !is_taken(v, names, s, s->name, s->newest->id, m))
 		return arena_strdup(mem, s->name);
-	if (!is_taken(v, n, s, repository, "", m))
+	if (!is_taken(v, names, s, repository, "", m))
 		return repository;
 	snprintf(former, sizeof former, "%s..1", repository);
 	return arena_strdup(mem, former);
@@ -166,19 +167,29 @@ backupname_label(struct inventory *inv, const struct model *m)
 {
 	struct backup *end = inv->backups + inv->nbackups;
 	struct series *v = x_calloc(inv->nbackups + 1, sizeof *v);
+	struct nameindex names = { NULL }, manifests = { NULL };
 	size_t n = 0;
 
 	for (struct backup *b = inv->backups; b < end; b = v[n++].end)
 		v[n] = series_at(b, end, m);
+	for (size_t i = 0; i < n; i++)
+		nameindex_add(&names, v[i].name, i);
+	for (size_t i = 0; i < inv->nmanifests; i++)
+		nameindex_add(&manifests, inv->manifests[i].repository, i);
 	for (const struct series *s = v; s < v + n; s++) {
-		const char *label = label_of(&inv->mem, v, n, s, m);
+		const char *label = label_of(&inv->mem, v, &names, s, m);
+		const struct nameindex_ids own =
+		    nameindex_find(&manifests, s->first->repository);
 
 		label_manifest(&inv->manifest, s->first, label);
-		for (size_t i = 0; i < inv->nmanifests; i++)
-			label_manifest(&inv->manifests[i], s->first, label);
+		for (size_t i = 0; i < own.n; i++)
+			label_manifest(&inv->manifests[own.v[i]], s->first,
+			    label);
 		for (struct backup *b = s->first; b < s->end; b++)
 			b->vm = label;
 	}
+	nameindex_free(&names);
+	nameindex_free(&manifests);
 	x_free(v);
 }
 

@@ -3,9 +3,9 @@
 #include "core/model/copyindex.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
 #include "core/xen/defread.h"
@@ -23,9 +23,8 @@ compare(const struct copyrecord *r, const struct uuid *uuid, const char *name)
 }
 
 static int
-by_identity(const void *x, const void *y)
+by_identity(const struct hostcopy *a, const struct hostcopy *b)
 {
-	const struct hostcopy *a = x, *b = y;
 	int order = compare(&a->r, &b->r.uuid, b->r.vm);
 
 	if (order != 0)
@@ -46,24 +45,68 @@ name_notice(char out[NOTICE_KEY], const struct model *m, uint32_t host,
 	    uuid_is_nil(&r->uuid) ? r->vm : uuid);
 }
 
-/* The host's reported records, or with a name its cached one of that name. */
-static void
-drop(struct model *m, uint32_t host, const char *cached)
+/* The first record of that identity from `from` on; else ncopies. */
+static size_t
+search(const struct model *m, size_t from, const struct uuid *uuid,
+    const char *name)
 {
-	char name[NOTICE_KEY] = "";
+	int order =
+	    from < m->ncopies ? compare(&m->copies[from]->r, uuid, name) : 1;
+	size_t at;
+
+	if (order >= 0)
+		return order == 0 ? from : m->ncopies;
+	BISECT(at, m->ncopies, compare(&m->copies[at]->r, uuid, name) < 0);
+	return at < m->ncopies && compare(&m->copies[at]->r, uuid, name) == 0 ?
+	    at :
+	    m->ncopies;
+}
+
+static void
+free_copy(struct hostcopy *c)
+{
+	arena_free(&c->mem);
+	x_free(c);
+}
+
+static void
+drop_reported(struct model *m, uint32_t host)
+{
 	size_t n = 0;
 
-	for (struct hostcopy *c = m->copies; c < m->copies + m->ncopies; c++) {
-		bool meant = c->host == host && c->cached == (cached != NULL);
-
-		if (meant && cached != NULL)
-			name_notice(name, m, host, &c->r);
-		if (meant && (cached == NULL || strcmp(name, cached) == 0))
-			arena_free(&c->mem);
+	for (size_t i = 0; i < m->ncopies; i++)
+		if (m->copies[i]->host == host && !m->copies[i]->cached)
+			free_copy(m->copies[i]);
 		else
-			m->copies[n++] = *c;
-	}
+			m->copies[n++] = m->copies[i];
 	m->ncopies = n;
+}
+
+static void
+drop_cached(struct model *m, uint32_t host, const struct uuid *uuid,
+    const char *name)
+{
+	for (size_t at = 0; (at = search(m, at, uuid, name)) < m->ncopies;) {
+		if (m->copies[at]->host != host || !m->copies[at]->cached) {
+			at++;
+			continue;
+		}
+		free_copy(m->copies[at]);
+		memmove(m->copies + at, m->copies + at + 1,
+		    (--m->ncopies - at) * sizeof(struct hostcopy *));
+	}
+}
+
+static void
+insert(struct model *m, const struct hostcopy *c)
+{
+	const size_t size = sizeof(struct hostcopy *);
+	size_t at;
+
+	BISECT(at, m->ncopies, by_identity(m->copies[at], c) <= 0);
+	m->copies = x_grow(m->copies, m->ncopies, &m->copies_cap, size);
+	memmove(m->copies + at + 1, m->copies + at, (m->ncopies++ - at) * size);
+	m->copies[at] = x_copyarray(c, 1, sizeof *c);
 }
 
 static void
@@ -95,10 +138,8 @@ add(struct model *m, uint32_t host, bool cached, const char *text)
 		if (rc < 0)
 			continue;
 		read_definition(&c);
-		*X_APPEND(m->copies, m->ncopies, m->copies_cap) = c;
+		insert(m, &c);
 	}
-	if (m->ncopies > 1)
-		qsort(m->copies, m->ncopies, sizeof *m->copies, by_identity);
 	return whole;
 }
 
@@ -107,7 +148,7 @@ model_take_copies(struct model *m, struct host_node *h)
 {
 	const struct hostsetup *setup = &h->defs->setup;
 
-	drop(m, h->pub.id, NULL);
+	drop_reported(m, h->pub.id);
 	h->reports_copies = hostsetup_get(setup, "copies", "listed") != NULL;
 	if (hostsetup_get(setup, "copy", NULL) != NULL)
 		h->reports_copies &= add(m, h->pub.id, false, setup->text);
@@ -117,13 +158,17 @@ model_take_copies(struct model *m, struct host_node *h)
 void
 model_take_cached_copy(struct model *m, const struct notice *n)
 {
+	const char *tab = strchr(n->name, '\t');
+	struct uuid uuid = { { 0 } };
 	char name[COPYRECORD_HOST];
 	uint32_t host =
 	    conf_find_host(m->conf, copyrecord_peer_name(name, n->name));
 
-	if (host == CONF_NO_HOST)
+	if (host == CONF_NO_HOST || tab == NULL)
 		return;
-	drop(m, host, n->name);
+	drop_cached(m, host, &uuid, tab + 1);
+	if (uuid_parse(&uuid, tab + 1) == 0)
+		drop_cached(m, host, &uuid, tab + 1);
 	if (n->until_ms != 0)
 		add(m, host, true, n->text);
 }
@@ -132,7 +177,7 @@ void
 model_free_copies(struct model *m)
 {
 	for (size_t i = 0; i < m->ncopies; i++)
-		arena_free(&m->copies[i].mem);
+		free_copy(m->copies[i]);
 	x_free(m->copies);
 }
 
@@ -157,25 +202,6 @@ copyindex_is_fresh(const struct model *m, uint32_t host)
 	return copyindex_is_reported(m, host) && model_has_fresh_defs(m, host);
 }
 
-/* The first record of that identity from `from` on; else ncopies. */
-static size_t
-search(const struct model *m, size_t from, const struct uuid *uuid,
-    const char *name)
-{
-	for (size_t end = m->ncopies; from < end;) {
-		size_t middle = from + (end - from) / 2;
-
-		if (compare(&m->copies[middle].r, uuid, name) < 0)
-			from = middle + 1;
-		else
-			end = middle;
-	}
-	return from < m->ncopies &&
-		compare(&m->copies[from].r, uuid, name) == 0 ?
-	    from :
-	    m->ncopies;
-}
-
 static size_t
 search_vm(const struct model *m, size_t from, const struct vm *vm)
 {
@@ -193,7 +219,7 @@ copyindex_next(const struct model *m, const struct vm *vm, size_t *at)
 
 		if (vm != NULL && (*at = search_vm(m, *at, vm)) == m->ncopies)
 			break;
-		c = &m->copies[(*at)++];
+		c = m->copies[(*at)++];
 		if ((vm == NULL ||
 			m->hosts[c->host].pub.cluster == vm->cluster) &&
 		    !(c->cached && copyindex_is_fresh(m, c->host)))
@@ -297,11 +323,13 @@ copyindex_cache(const struct model *m, uint32_t host,
 }
 
 static bool
-has_reported(const struct model *m, const struct hostcopy *cached)
+has_reported(const struct model *m, size_t at)
 {
-	return cached > m->copies && !cached[-1].cached &&
-	    cached[-1].host == cached->host &&
-	    compare(&cached[-1].r, &cached->r.uuid, cached->r.vm) == 0;
+	const struct hostcopy *cached = m->copies[at];
+	const struct hostcopy *before = at > 0 ? m->copies[at - 1] : cached;
+
+	return !before->cached && before->host == cached->host &&
+	    compare(&before->r, &cached->r.uuid, cached->r.vm) == 0;
 }
 
 struct change {
@@ -321,11 +349,12 @@ copyindex_review(const struct model *m, uint64_t *seen,
 	if (*seen == m->copies_reports)
 		return;
 	v = arena_array(&a, m->ncopies + 1, sizeof *v);
-	for (const struct hostcopy *c = m->copies; c < m->copies + m->ncopies;
-	     c++) {
+	for (size_t i = 0; i < m->ncopies; i++) {
+		const struct hostcopy *c = m->copies[i];
+
 		if (m->hosts[c->host].copies_report <= *seen ||
 		    !copyindex_is_fresh(m, c->host) ||
-		    (c->cached && has_reported(m, c)))
+		    (c->cached && has_reported(m, i)))
 			continue;
 		v[n] = (struct change){ c->host, c->r };
 		if (c->cached) /* the host has it no more */

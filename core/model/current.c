@@ -6,6 +6,7 @@
 
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/mentions.h"
 #include "core/model/replication.h"
 #include "core/model/unread.h"
 
@@ -171,18 +172,18 @@ static int
 check_unrecorded(const struct model *m, const struct vm *vm,
     const struct hostcopy *top, struct err *err)
 {
-	for (uint32_t i = 0; top != NULL && i < model_nhosts(m); i++)
-		if (lacks_record(m, vm, i, top) &&
-		    successor_without_record(m, vm, i, top) == MODEL_NONE &&
-		    !devreach_is_shared(m, vm, top->host, i))
+	const struct hostfilter known = mentions_of_vm(m, vm);
+
+	FOR_EACH_HOST_IN (h, &known, m)
+		if (lacks_record(m, vm, h->id, top) &&
+		    successor_without_record(m, vm, h->id, top) == MODEL_NONE &&
+		    !devreach_is_shared(m, vm, top->host, h->id))
 			return err_set(err, ERR_REFUSED,
 			    "%.64s defines %.64s but has lost its record, so "
-			    "its "
-			    "disks may be newer than those on %.64s. Choose "
-			    "one "
-			    "copy with: xendeck replica choose %.64s --on HOST",
-			    name_of(m, i), vm->name, name_of(m, top->host),
-			    vm->name);
+			    "its disks may be newer than those on %.64s. "
+			    "Choose one copy with: xendeck replica choose "
+			    "%.64s --on HOST",
+			    h->name, vm->name, name_of(m, top->host), vm->name);
 	return 0;
 }
 
@@ -204,7 +205,7 @@ current_check_split(const struct model *m, const struct vm *vm, struct err *err)
 			    name_of(m, other != MODEL_NONE ? other : top->host),
 			    vm->name);
 	}
-	return check_unrecorded(m, vm, top, err);
+	return top != NULL ? check_unrecorded(m, vm, top, err) : 0;
 }
 
 int

@@ -2,6 +2,7 @@
  * observers report anyway, so it also holds once the VM's host is dead. */
 #include "core/model/devreach.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -22,10 +23,6 @@
 #include "core/model/wanted.h"
 #include "core/xen/vifspec.h"
 
-/* A device-mapper UUID is "LVM-", the group's 32 characters and the volume's.
- */
-enum { GROUP_ID = 4 + 32 };
-
 static bool
 is_declared(const struct conf *conf, const struct diskid *id)
 {
@@ -36,14 +33,7 @@ is_declared(const struct conf *conf, const struct diskid *id)
 static bool
 has_group(const struct model *m, uint32_t host, const struct diskid *id)
 {
-	const struct hostsetup *setup = model_setup(m, host);
-	const struct setup_fact *f = NULL;
-
-	while (strncmp(id->id, "LVM-", 4) == 0 &&
-	    (f = hostsetup_next(setup, "id", NULL, f)) != NULL)
-		if (strncmp(f->value, id->id, GROUP_ID) == 0)
-			return true;
-	return false;
+	return nameindex_has(mentions_of_group(m, id->id), host);
 }
 
 /* Of one path on two hosts: whether it names network storage. */
@@ -252,7 +242,8 @@ reach_from(const struct model *m, const struct vm *vm, uint32_t from,
 		struct err err = { 0 };
 		enum devreach reach = !is_written(d) ?
 		    DEVREACH_SAME :
-		    compare(m, vm, d, from, counterpart(def, d), host, &err);
+		    compare(m, vm, d, from, counterpart(def, d), host,
+			why != NULL ? &err : NULL);
 
 		if (reach > worst) {
 			worst = reach;
@@ -749,10 +740,11 @@ is_defined_elsewhere(const struct model *m, const struct vm *vm, uint32_t host)
 	    model_host(m, vm->def_host)->health == HOST_LIVE;
 }
 
-/* A stopped VM has no use for a replica while its own host answers. */
+/* A stopped VM has no use for a replica while its own host answers. `stranger`
+ * is the result of reach_from if the host is one, and else NULL. */
 static enum devreach
 judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
-    struct err *why)
+    const enum devreach *stranger, struct err *why)
 {
 	uint32_t from;
 
@@ -762,7 +754,7 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 		return DEVREACH_TIED;
 	if (lacks_bridge(m, vm, host, why))
 		return DEVREACH_NO_BRIDGE;
-	if (current_check_superseded(m, vm, host, why) != 0)
+	if (stranger == NULL && current_check_superseded(m, vm, host, why) != 0)
 		return DEVREACH_OTHER;
 	if (runs_outdated(m, vm, why) && vm_copy_on(vm, host) == NULL)
 		return DEVREACH_UNKNOWN;
@@ -770,12 +762,15 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 	if (lacks_share(m, vm, from, host, why))
 		return DEVREACH_INCOMPLETE;
 	if (from < model_nhosts(m)) {
-		enum devreach reach = reach_from(m, vm, from, host, why);
+		enum devreach reach = stranger != NULL ?
+		    *stranger :
+		    reach_from(m, vm, from, host, why);
 
 		if (reach == DEVREACH_SAME && runs &&
 		    is_served_by_origin(m, vm, from, host, why))
 			reach = DEVREACH_UNKNOWN;
-		if ((reach != DEVREACH_SAME ||
+		if (stranger == NULL &&
+		    (reach != DEVREACH_SAME ||
 			is_only_replica(m, vm, from, host)) &&
 		    (runs || model_host(m, from)->health != HOST_LIVE) &&
 		    has_replica(m, vm, from, host, why))
@@ -802,14 +797,7 @@ enum devreach
 devreach_of(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
 {
-	return judge(m, vm, vm->ncopies > 0, host, why);
-}
-
-enum devreach
-devreach_once_running(const struct model *m, const struct vm *vm, uint32_t host,
-    struct err *why)
-{
-	return judge(m, vm, true, host, why);
+	return judge(m, vm, vm->ncopies > 0, host, NULL, why);
 }
 
 bool
@@ -823,4 +811,81 @@ devreach_is_safe(const struct model *m, const struct vm *vm, uint32_t host,
 	    "cannot verify which host has its data; give it a home, or list "
 	    "its disks in shared_paths if all hosts share them");
 	return false;
+}
+
+/* --- One VM on many hosts --- */
+
+/* False for a file, which depends on each host's mounts. */
+static bool
+scan_disk(struct devreach_scan *s, uint32_t from, const struct obs_disk *d)
+{
+	char path[DISK_PATH_MAX];
+	struct diskid id;
+
+	diskid_of(&id, s->m, from, d);
+	if (s->ngroups == DEVREACH_SCAN_DISKS || !diskspec_path(path, d) ||
+	    !str_begins(id.name, "/dev/") || !str_begins(id.real, "/dev/") ||
+	    id.nfs != NULL)
+		return false;
+	mentions_of_path(&s->known, s->m, path);
+	s->groups[s->ngroups++] = mentions_of_group(s->m, id.id);
+	return true;
+}
+
+void
+devreach_scan_begin(struct devreach_scan *s, const struct model *m,
+    const struct vm *vm, bool forecast)
+{
+	enum { PAIR = 2 };
+	uint32_t from = devreach_origin(m, vm);
+	struct def own;
+
+	*s = (struct devreach_scan){ m, vm, forecast || vm->ncopies > 0,
+		.last_groups = UINT_MAX };
+	if (model_nhosts(m) <= PAIR || model_conf(m)->rehearsal ||
+	    from >= model_nhosts(m) || model_setup(m, from)->text == NULL ||
+	    current_check_split(m, vm, NULL) != 0)
+		return;
+	s->known = mentions_of_vm(m, vm);
+	hostfilter_add(&s->known, from);
+	own = devices_on(m, vm, from);
+	for (size_t i = 0; i < own.ndisks; i++)
+		if (is_written(&own.disks[i]) &&
+		    !scan_disk(s, from, &own.disks[i]))
+			return;
+	s->has_strangers = true;
+}
+
+/* What a stranger's disks offer; NULL for another host. */
+static const enum devreach *
+scan_stranger(struct devreach_scan *s, uint32_t host)
+{
+	unsigned groups = 0;
+
+	if (!s->has_strangers || hostfilter_passes(&s->known, host) ||
+	    model_host(s->m, host)->cluster != s->vm->cluster)
+		return NULL;
+	for (size_t i = 0; i < s->ngroups; i++)
+		groups |= (unsigned)nameindex_has(s->groups[i], host) << i;
+	if (groups != s->last_groups)
+		s->last_reach = reach_from(s->m, s->vm,
+		    devreach_origin(s->m, s->vm), host, NULL);
+	s->last_groups = groups;
+	return &s->last_reach;
+}
+
+enum devreach
+devreach_scan_of(struct devreach_scan *s, uint32_t host, struct err *why)
+{
+	return judge(s->m, s->vm, s->runs, host,
+	    why == NULL ? scan_stranger(s, host) : NULL, why);
+}
+
+bool
+devreach_scan_rules_out(struct devreach_scan *s, uint32_t host)
+{
+	const enum devreach *reach = scan_stranger(s, host);
+
+	return reach != NULL && *reach > DEVREACH_INCOMPLETE &&
+	    !lacks_share(s->m, s->vm, devreach_origin(s->m, s->vm), host, NULL);
 }

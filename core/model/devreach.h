@@ -2,6 +2,7 @@
 #define CORE_DEVREACH_H
 
 #include "core/base/err.h"
+#include "core/model/mentions.h"
 #include "core/model/model.h"
 #include "core/model/notice.h"
 
@@ -26,9 +27,35 @@ enum devreach {
  * any result but DEVREACH_SAME. */
 enum devreach devreach_of(const struct model *m, const struct vm *vm,
     uint32_t host, struct err *why);
-/* The same for a forecast, which also counts a stopped VM's replica. */
-enum devreach devreach_once_running(const struct model *m, const struct vm *vm,
-    uint32_t host, struct err *why);
+
+enum { DEVREACH_SCAN_DISKS = 8 };
+
+/* For asking about one VM on many hosts. The hosts that mention neither the VM
+ * nor its devices are strangers. Its disks are compared only once for strangers
+ * that have the same LVM groups. A scan holds until the model changes. */
+struct devreach_scan {
+	const struct model *m;
+	const struct vm *vm;
+	bool runs;
+	bool has_strangers; /* false: each host is judged in full */
+	struct hostfilter known;
+	struct nameindex_ids groups[DEVREACH_SCAN_DISKS]; /* each one's hosts */
+	size_t ngroups;
+	/* Of the last stranger: a bit for each group, and what its disks offer.
+	 */
+	unsigned last_groups;
+	enum devreach last_reach;
+};
+
+/* With `forecast`, a stopped VM's replica counts too. */
+void devreach_scan_begin(struct devreach_scan *s, const struct model *m,
+    const struct vm *vm, bool forecast);
+/* As devreach_of. It is quicker without a `why`. */
+enum devreach
+devreach_scan_of(struct devreach_scan *s, uint32_t host, struct err *why);
+/* Quicker still. If true, the result would be worse than DEVREACH_INCOMPLETE.
+ */
+bool devreach_scan_rules_out(struct devreach_scan *s, uint32_t host);
 
 /* Whether the VM would have the same disks on both hosts. */
 bool devreach_is_shared(const struct model *m, const struct vm *vm,

@@ -141,11 +141,20 @@ add_dependency(struct inventory *inv, uint32_t host, const char *const *f)
 static void
 take_image_sizes(struct inventory *inv, const struct volume *images, size_t n)
 {
-	for (const struct volume *image = images; image < images + n; image++)
-		for (size_t i = 0; i < inv->nvolumes; i++)
-			if (inv->volumes[i].host == image->host &&
-			    strcmp(inv->volumes[i].path, image->path) == 0)
-				inv->volumes[i].kb = image->kb;
+	struct nameindex paths = { .buckets = NULL };
+
+	for (size_t i = 0; i < n; i++)
+		nameindex_add(&paths, images[i].path, i);
+	for (struct volume *v = inv->volumes; v < inv->volumes + inv->nvolumes;
+	     v++) {
+		const struct nameindex_ids same =
+		    nameindex_find(&paths, v->path);
+
+		for (size_t i = 0; i < same.n; i++)
+			if (images[same.v[i]].host == v->host)
+				v->kb = images[same.v[i]].kb;
+	}
+	nameindex_free(&paths);
 }
 
 static void
@@ -368,9 +377,8 @@ count_lines(const char *text, const char *kind)
 {
 	size_t n = 0;
 
-	for (; *text != '\0'; text++)
-		n +=
-		    *text == '\t' && strncmp(text + 1, kind, strlen(kind)) == 0;
+	for (const char *s = text; (s = strstr(s, kind)) != NULL; s++)
+		n += s > text && s[-1] == '\t';
 	return n;
 }
 
@@ -570,7 +578,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	struct volume *images;
 	size_t nimages = 0, nsides;
 
-	arena_free(&inv->mem);
+	inventory_free(inv);
 	*inv = (struct inventory){ .serial = inv->serial + 1,
 		.read_ms = m->wall_ms };
 	copy = arena_strndup(&inv->mem, len > 0 ? text : "", len);
@@ -634,6 +642,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	for (size_t i = inv->npools; i-- > 0;)
 		if (inv->pools[i].kind->driver->access == POOL_SERVED)
 			share_pool(inv, m->conf, i);
+	inventory_index(inv);
 	if (!inv->known) /* the last line that is no record says why */
 		inv->error = why;
 	inv->undo_logs =

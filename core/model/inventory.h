@@ -3,6 +3,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/err.h"
+#include "core/base/nameindex.h"
 #include "core/config/poolkind.h"
 #include "core/model/model.h"
 #include "core/model/sourceinfo.h"
@@ -200,6 +201,7 @@ struct inventory {
 	const char *undo_logs;
 	struct update_fact *update_facts;
 	size_t nupdate_facts;
+	struct nameindex volumes_by_stem, dependencies_by_stem, backups_by_name;
 	uint64_t serial; /* counts the listings */
 	int64_t read_ms; /* when it came, by the wall clock */
 };
@@ -207,6 +209,27 @@ struct inventory {
 const struct inventory *inventory_of(const struct model *m);
 /* Replaces it. Lines that it does not understand are skipped. */
 void inventory_read(struct model *m, const char *text, size_t len);
+
+/* The last step of inventory_read. */
+void inventory_index(struct inventory *inv);
+void inventory_free(struct inventory *inv);
+
+/* These three return the next one in the listing's order, or the first after
+ * NULL. The kin of a name or path are the volumes, in any folder, whose names
+ * differ from it at most by a KIND.LABEL.. in front: a disk, its snapshots,
+ * marks and replicas. The host may be MODEL_NONE, for all. */
+const struct volume *inventory_next_kin(const struct inventory *inv,
+    uint32_t host, const char *name, const struct volume *after);
+/* One whose path or base is of that kin, or whose base is unknown. */
+const struct dependency *inventory_next_dependency(const struct inventory *inv,
+    const char *name, const struct dependency *after);
+/* One whose VM or repository has that name. */
+const struct backup *inventory_next_backup(const struct inventory *inv,
+    const char *name, const struct backup *after);
+
+#define FOR_EACH_KIN(v, inv, host, name)                                       \
+	for (const struct volume *(v) = NULL;                                  \
+	     ((v) = inventory_next_kin(inv, host, name, v)) != NULL;)
 
 /* Appends the lines of that host's volumes, for NOTICE_DISKS. */
 void

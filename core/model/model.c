@@ -71,7 +71,8 @@ model_free(struct model *m)
 	model_free_copies(m);
 	model_free_lost(m);
 	model_free_services(m);
-	arena_free(&m->inventory.mem);
+	model_free_mentions(m);
+	inventory_free(&m->inventory);
 	x_free(m);
 }
 

@@ -15,8 +15,10 @@ model_apply_defs(struct model *m, struct host_node *h, const struct defs *d)
 {
 	if (h->defs_are_fresh && defs_equal(h->defs, d))
 		return;
+	model_mention_defs(m, h, nameindex_remove);
 	defs_unref(h->defs);
 	h->defs = defs_ref(d);
+	model_mention_defs(m, h, nameindex_add);
 	h->defs_are_fresh = true;
 	model_take_copies(m, h);
 	m->stale_defs[h->pub.cluster] = true;

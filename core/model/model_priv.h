@@ -29,11 +29,20 @@ struct host_node {
 	uint64_t copies_report;  /* the model's count at the last of them */
 };
 
+/* mentions.c's */
+struct mentions {
+	struct nameindex hosts_by_vm; /* its name or UUID */
+	struct nameindex hosts_by_path, hosts_by_real, hosts_by_group;
+	struct nameindex defs_by_disk, defs_by_repository;
+	struct nameindex vms_by_disk; /* that is attached */
+};
+
 struct model {
 	const struct conf *conf;
 	struct host_node *hosts;
 	size_t nhosts;
 	struct vmindex vms;
+	struct mentions mentions;
 	size_t conflicts[CONFLICT_NAME + 1];
 	size_t ngone;
 	bool *stale_defs; /* per cluster: definitions, or the VMs that they
@@ -44,7 +53,7 @@ struct model {
 	size_t nnotices, notices_cap;
 	bool follows_notices;
 	dryrun_fn *dryrun;
-	struct hostcopy *copies; /* core/model/copyindex.c */
+	struct hostcopy **copies; /* core/model/copyindex.c */
 	size_t ncopies, copies_cap;
 	uint64_t copies_reports;
 	uint64_t stranded_generation; /* when model_stranded.c last ran */
@@ -156,6 +165,17 @@ struct notice;
 void model_take_copies(struct model *m, struct host_node *h);
 void model_take_cached_copy(struct model *m, const struct notice *n);
 void model_free_copies(struct model *m);
+
+/* mentions.c. Call the first two with nameindex_remove before their subject
+ * changes or goes, and with nameindex_add once it has changed. */
+typedef void mentions_change(struct nameindex *x, const char *name, size_t id);
+void model_mention_defs(struct model *m, const struct host_node *h,
+    mentions_change *change);
+void model_mention_detail(struct model *m, const struct vm *vm,
+    mentions_change *change);
+/* Of a new one. The model never drops a notice, even once it has expired. */
+void model_mention_notice(struct model *m, const char *name);
+void model_free_mentions(struct model *m);
 
 /* crash.c */
 bool model_settle_crashes(struct model *m);

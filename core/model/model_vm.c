@@ -106,6 +106,7 @@ model_remove_vm(struct model *m, struct vm_node *v)
 	m->stale_defs[v->vm.cluster] = true;
 	m->shape++;
 	m->generation++;
+	model_mention_detail(m, &v->vm, nameindex_remove);
 	vmindex_remove(&m->vms, v);
 }
 
@@ -251,7 +252,7 @@ model_unseat(struct model *m, struct host_node *h, struct vm_node *v)
 /* --- One observation ------------------------------------------------------ */
 
 static void
-take_detail(struct vm *vm, const struct obs_dom *d)
+take_detail(struct model *m, struct vm *vm, const struct obs_dom *d)
 {
 	const struct obs_dom *old = &vm->detail;
 
@@ -261,8 +262,10 @@ take_detail(struct vm *vm, const struct obs_dom *d)
 	    old->name != NULL && d->name != NULL &&
 	    strcmp(old->name, d->name) == 0)
 		return;
+	model_mention_detail(m, vm, nameindex_remove);
 	arena_reset(&vm->detail_mem);
 	vm->detail = obs_dom_dup(&vm->detail_mem, d);
+	model_mention_detail(m, vm, nameindex_add);
 }
 
 static void
@@ -388,7 +391,7 @@ model_apply_doms(struct model *m, struct host_node *h, const struct obs *o,
 		main = vm_main(&v->vm);
 		if (main->host == h->pub.id &&
 		    main->domid == h->seats[i].domid) {
-			take_detail(&v->vm, obs_find(o, main->domid));
+			take_detail(m, &v->vm, obs_find(o, main->domid));
 			if (after_silence)
 				push_gap(&v->vm);
 			push_history(&v->vm, main);

@@ -136,6 +136,7 @@ notice_apply(struct model *m, const struct notice *n)
 		    (m->nnotices++ - at) * sizeof *node);
 		m->notices[at] =
 		    (struct notice_node){ .name = x_strdup(n->name) };
+		model_mention_notice(m, n->name);
 	}
 	node = &m->notices[at];
 	if (node->notice.until_ms != n->until_ms)

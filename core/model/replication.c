@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/base/window.h"
 #include "core/model/current.h"
+#include "core/model/mentions.h"
 
 void
 replication_name(char out[NOTICE_KEY], const char *host, const char *vm)
@@ -94,13 +95,13 @@ bool
 replication_newest(struct replica *r, const struct model *m,
     const struct vm *vm)
 {
+	const struct hostfilter known = mentions_of_vm(m, vm);
 	struct replica other;
 	bool found = false;
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (model_host(m, i)->cluster == vm->cluster &&
-		    model_host(m, i)->health == HOST_LIVE &&
-		    replication_find(&other, m, vm, i) &&
+	FOR_EACH_HOST_IN (h, &known, m)
+		if (h->cluster == vm->cluster && h->health == HOST_LIVE &&
+		    replication_find(&other, m, vm, h->id) &&
 		    (!found || replication_is_newer(&other, r))) {
 			*r = other;
 			found = true;

@@ -82,26 +82,31 @@ prefer_newest(struct fleet *f, struct fleet_vm *x, const struct model *m)
 	x->rank = NULL;
 }
 
-typedef enum devreach reach_judge(const struct model *m, const struct vm *vm,
-    uint32_t host, struct err *why);
-
 static void
 narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
-    enum devreach tolerated, reach_judge *judge)
+    enum devreach tolerated, bool forecast)
 {
 	const struct vm *vm = model_vm(m, x->id);
 	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1, sizeof *bits);
 	struct err why = { 0 };
-	bool narrowed = false, elsewhere = false;
+	uint32_t refuser = MODEL_NONE; /* the first one */
+	struct devreach_scan scan;
+	bool elsewhere = false;
 
+	devreach_scan_begin(&scan, m, vm, forecast);
 	for (uint32_t i = 0; i < f->nhosts; i++) {
-		struct err err = { 0 };
+		uint32_t host = f->hosts[i].id;
 		enum devreach reach;
 
 		if (!reach_has(x->allowed, i))
 			continue;
-		reach = i == x->at ? DEVREACH_SAME :
-				     judge(m, vm, f->hosts[i].id, &err);
+		if (i == x->at)
+			reach = DEVREACH_SAME;
+		else if (tolerated < DEVREACH_UNKNOWN &&
+		    devreach_scan_rules_out(&scan, host))
+			reach = DEVREACH_UNKNOWN;
+		else
+			reach = devreach_scan_of(&scan, host, NULL);
 		if (reach == DEVREACH_REPLICA && tolerated == reach)
 			note_replica(f, x, m, i);
 		if (reach <= tolerated && tolerated == DEVREACH_REPLICA)
@@ -109,23 +114,24 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		if (reach <= tolerated) {
 			bits[i / 64] |= UINT64_C(1) << (i % 64);
 			elsewhere |= i != x->at;
-		} else if (!narrowed) {
-			narrowed = true;
-			why = err;
+		} else if (refuser == MODEL_NONE) {
+			refuser = host;
 		}
 	}
 	if (x->replicas != NULL)
 		prefer_newest(f, x, m);
-	if (!narrowed)
+	if (refuser == MODEL_NONE)
 		return;
 	x->allowed = bits;
-	if (!elsewhere)
-		x->claimed = arena_strdup(&f->mem, why.msg);
+	if (elsewhere)
+		return;
+	devreach_scan_of(&scan, refuser, &why);
+	x->claimed = arena_strdup(&f->mem, why.msg);
 }
 
 static void
 narrow_all(struct fleet *f, const struct model *m, enum devreach tolerated,
-    reach_judge *judge)
+    bool forecast)
 {
 	bool reported = false;
 
@@ -133,18 +139,18 @@ narrow_all(struct fleet *f, const struct model *m, enum devreach tolerated,
 		reported |= model_setup(m, f->hosts[i].id)->text != NULL;
 	for (size_t i = 0; reported && i < f->nvms; i++)
 		if (f->vms[i].id != MODEL_NONE)
-			narrow(f, &f->vms[i], m, tolerated, judge);
+			narrow(f, &f->vms[i], m, tolerated, forecast);
 }
 
 void
 fleet_devices_require(struct fleet *f, const struct model *m,
     enum devreach tolerated)
 {
-	narrow_all(f, m, tolerated, devreach_of);
+	narrow_all(f, m, tolerated, false);
 }
 
 void
 fleet_devices_foresee(struct fleet *f, const struct model *m)
 {
-	narrow_all(f, m, DEVREACH_REPLICA, devreach_once_running);
+	narrow_all(f, m, DEVREACH_REPLICA, true);
 }

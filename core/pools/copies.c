@@ -280,9 +280,14 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 /* --- Volumes that were replaced --- */
 
 static bool
-has_volume(const struct model *m, uint32_t host, const char *id)
+has_volume(const struct model *m, uint32_t host, const char *path,
+    const char *id)
 {
 	const struct inventory *inv = inventory_of(m);
+	const struct volume *usual = pool_volume(m, host, path);
+
+	if (usual != NULL && strcmp(usual->id, id) == 0)
+		return true;
 
 	for (const struct volume *v = inv->volumes;
 	     v < inv->volumes + inv->nvolumes; v++)
@@ -308,7 +313,7 @@ copies_check_volumes(const struct model *m, const struct vm *vm, uint32_t host,
 		    copyrecord_value(&c->r.volumes, path) :
 		    NULL;
 
-		if (id != NULL && !has_volume(m, host, id))
+		if (id != NULL && !has_volume(m, host, path, id))
 			return remedy_refuse(err,
 			    (struct remedy){ REMEDY_CHOOSE_BY_HAND, .vm = vm },
 			    m,

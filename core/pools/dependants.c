@@ -53,8 +53,8 @@ dependants_next_snapshot(const struct model *m, const struct volume *v,
 	const struct inventory *inv = inventory_of(m);
 	const struct volume *other = pool_other_side(m, v);
 
-	for (const struct volume *s = after != NULL ? after + 1 : inv->volumes;
-	     s < inv->volumes + inv->nvolumes; s++)
+	for (const struct volume *s = after;
+	     (s = inventory_next_kin(inv, MODEL_NONE, v->name, s)) != NULL;)
 		if (is_snapshot_on(m, s, v) || is_snapshot_on(m, s, other))
 			return s;
 	return NULL;
@@ -85,9 +85,8 @@ dependants_next(const struct model *m, const struct volume *v,
 	const struct inventory *inv = inventory_of(m);
 	const struct pool *p = pool_of_volume(m, v);
 
-	for (const struct dependency *d = after != NULL ? after + 1 :
-							  inv->dependencies;
-	     d < inv->dependencies + inv->ndependencies; d++)
+	for (const struct dependency *d = after;
+	     (d = inventory_next_dependency(inv, v->name, d)) != NULL;)
 		if (d->kind != DEPENDS_CLONE && is_base(d, v, p) &&
 		    (d->host == v->host ||
 			(p != NULL && pool_on(m, p, d->host) != NULL)))

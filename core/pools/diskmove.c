@@ -109,8 +109,7 @@ diskmove_replica(const struct diskmove *h, const struct diskmove_disk *d)
 
 	marks_replica_path(path, d->volume->path,
 	    replicate_label(h->m, h->vm, h->to));
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++)
+	FOR_EACH_KIN (v, inv, h->to, path)
 		if (v->host == h->to &&
 		    strcmp(v->name, strrchr(path, '/') + 1) == 0 &&
 		    marks_suit(h->m, pool_of_volume(h->m, v)))
@@ -259,10 +258,8 @@ has_namesake(const struct model *m, const struct volume *v)
 {
 	const struct inventory *inv = inventory_of(m);
 
-	for (const struct volume *o = inv->volumes;
-	     o < inv->volumes + inv->nvolumes; o++)
-		if (o != v && o->host == v->host &&
-		    strcmp(o->name, v->name) == 0)
+	FOR_EACH_KIN (o, inv, v->host, v->name)
+		if (o != v && strcmp(o->name, v->name) == 0)
 			return true;
 	return false;
 }
@@ -403,8 +400,8 @@ check_dependants(const struct diskmove *h, const struct volume *v,
 		return err_set(err, ERR_REFUSED,
 		    "the snapshot %s cannot go along; delete it first",
 		    snapshot->name);
-	for (const struct dependency *d = inv->dependencies;
-	     d < inv->dependencies + inv->ndependencies; d++)
+	for (const struct dependency *d = NULL;
+	     (d = inventory_next_dependency(inv, v->name, d)) != NULL;)
 		if (d->host == v->host && d->kind != DEPENDS_CLONE &&
 		    strcmp(d->path, v->path) == 0)
 			return err_set(err, ERR_REFUSED,
@@ -671,8 +668,7 @@ has_marks(const struct diskmove *h)
 	size_t marked = 0;
 
 	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
-		for (const struct volume *v = inv->volumes;
-		     v < inv->volumes + inv->nvolumes; v++) {
+		FOR_EACH_KIN (v, inv, h->from, d->volume->name) {
 			marks_round_path(path, d->volume->path,
 			    marks_time(time, v->name),
 			    model_host(h->m, h->to)->name);

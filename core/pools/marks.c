@@ -48,8 +48,7 @@ marks_check_path(const struct model *m, uint32_t host, const char *path,
 	const struct inventory *inv = inventory_of(m);
 	char disk[DISK_PATH_MAX], label[DISK_PATH_MAX];
 
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++)
+	FOR_EACH_KIN (v, inv, host, path)
 		if (v->host == host && marks_is_kind(v->name, MARKS_REPLICA) &&
 		    marks_disk_path(disk, v) && strcmp(disk, path) == 0 &&
 		    (own == NULL ||
@@ -105,8 +104,8 @@ drop_on_host(struct task *t, const struct volume *v, const struct model *m)
 	const char *base = v->backing != NULL ? v->backing : v->path;
 	const struct inventory *inv = inventory_of(m);
 
-	for (const struct dependency *d = inv->dependencies;
-	     d < inv->dependencies + inv->ndependencies; d++) {
+	for (const struct dependency *d = NULL;
+	     (d = inventory_next_dependency(inv, base, d)) != NULL;) {
 		const struct volume *mark =
 		    d->host == v->host && strcmp(d->base, base) == 0 ?
 		    pool_volume(m, d->host, d->path) :

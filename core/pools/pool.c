@@ -17,12 +17,9 @@
 const struct volume *
 pool_volume(const struct model *m, uint32_t host, const char *path)
 {
-	const struct inventory *inv = inventory_of(m);
-
-	for (size_t i = 0; i < inv->nvolumes; i++)
-		if (inv->volumes[i].host == host &&
-		    strcmp(inv->volumes[i].path, path) == 0)
-			return &inv->volumes[i];
+	FOR_EACH_KIN (v, inventory_of(m), host, path)
+		if (v->host == host && strcmp(v->path, path) == 0)
+			return v;
 	return NULL;
 }
 
@@ -101,8 +98,9 @@ pool_other_side(const struct model *m, const struct volume *v)
 {
 	const struct inventory *inv = inventory_of(m);
 
-	for (const struct volume *o = inv->volumes;
-	     v->below != NULL && o < inv->volumes + inv->nvolumes; o++)
+	if (v->below == NULL)
+		return NULL;
+	FOR_EACH_KIN (o, inv, MODEL_NONE, v->name)
 		if (o->below != NULL && o->host != v->host &&
 		    model_host(m, o->host)->cluster ==
 			model_host(m, v->host)->cluster &&
@@ -136,9 +134,8 @@ pool_disk_at(const struct model *m, uint32_t host, const char *base)
 	const struct volume *found = pool_volume(m, host, base);
 	char path[DISK_PATH_MAX];
 
-	for (const struct volume *v = inv->volumes;
-	     found == NULL && v < inv->volumes + inv->nvolumes; v++)
-		if (v->backing != NULL && v->host == host &&
+	FOR_EACH_KIN (v, inv, host, base)
+		if (found == NULL && v->backing != NULL && v->host == host &&
 		    strcmp(pool_snapshot_base(path, v), base) == 0)
 			found = v;
 	return found;

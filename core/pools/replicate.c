@@ -446,8 +446,7 @@ check_name(const struct round *r, const struct diskmove_disk *d,
 		if (strcmp(o->volume->name, name) == 0)
 			return err_set(err, ERR_REFUSED,
 			    "two of its disks are called %s; rename one", name);
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++)
+	FOR_EACH_KIN (v, inv, r->h.to, name)
 		if (v->host == r->h.to && v != d->replica &&
 		    v != outdated_as(r, name) &&
 		    strncmp(v->path, d->path, directory) == 0 &&

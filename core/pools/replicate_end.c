@@ -118,8 +118,7 @@ drop_marks(struct task *t, struct buf *listed, const char *disk,
 	const char *name = strrchr(disk, '/') + 1;
 	char time[MARKS_TIME], twin[DISK_PATH_MAX];
 
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++) {
+	FOR_EACH_KIN (v, inv, MODEL_NONE, name) {
 		if (!marks_is_kept(v->name) ||
 		    strcmp(marks_disk_name(v->name), name) != 0 ||
 		    model_host(m, v->host)->cluster != t->cluster)

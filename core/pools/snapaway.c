@@ -106,12 +106,12 @@ snapaway_disk(const struct model *m, const struct volume *snapshot)
 
 	if (!marks_suit(m, pool_of_volume(m, snapshot)))
 		return beside;
-	for (size_t i = 0; i < inv->nvolumes; i++) {
-		if (!has_left(m, &inv->volumes[i], snapshot))
+	FOR_EACH_KIN (v, inv, MODEL_NONE, snapshot->name) {
+		if (!has_left(m, v, snapshot))
 			continue;
 		if (away != NULL)
 			return beside;
-		away = &inv->volumes[i];
+		away = v;
 	}
 	if (away == NULL ||
 	    (beside != NULL &&
@@ -134,8 +134,8 @@ snapaway_next(const struct model *m, const struct volume *disk,
 {
 	const struct inventory *inv = inventory_of(m);
 
-	for (const struct volume *s = after != NULL ? after + 1 : inv->volumes;
-	     s < inv->volumes + inv->nvolumes; s++)
+	for (const struct volume *s = after;
+	     (s = inventory_next_kin(inv, MODEL_NONE, disk->name, s)) != NULL;)
 		if (s->host != disk->host &&
 		    strcmp(disk_name(s), disk->name) == 0 &&
 		    snapaway_disk(m, s) == disk)

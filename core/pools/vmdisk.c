@@ -12,6 +12,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
+#include "core/model/mentions.h"
 #include "core/model/unread.h"
 #include "core/pools/lun.h"
 #include "core/protect/drbdside.h"
@@ -23,15 +24,24 @@ struct vmdisk_use {
 	const char *name, *real, *format;
 };
 
+struct vmdisk_uses {
+	struct vmdisk_use *v;
+	size_t n, cap;
+	struct arena mem;
+};
+
 const struct vm *
 vmdisk_existing(const struct model *m, uint32_t cluster, const char *name)
 {
+	struct mentions_vms named = { .v = NULL };
 	const struct vm *found = NULL;
 
-	FOR_EACH_VM (vm, m)
-		if (vm->cluster == cluster && strcmp(vm->name, name) == 0 &&
-		    (vm->ncopies > 0 || (vm->defined && found == NULL)))
-			found = vm;
+	mentions_add_named(&named, m, cluster, name);
+	for (size_t i = 0; i < named.n; i++)
+		if (named.v[i]->ncopies > 0 ||
+		    (named.v[i]->defined && found == NULL))
+			found = named.v[i];
+	x_free(named.v);
 	return found;
 }
 
@@ -336,7 +346,7 @@ vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
 }
 
 static void
-add_uses(struct vmdisk_index *x, const struct model *m, const struct vm *vm,
+add_uses(struct vmdisk_uses *x, const struct model *m, const struct vm *vm,
     uint32_t host, const struct obs_disk *v, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
@@ -354,11 +364,19 @@ add_uses(struct vmdisk_index *x, const struct model *m, const struct vm *vm,
 	}
 }
 
-void
-vmdisk_index(struct vmdisk_index *x, const struct model *m)
+/* The attached and defined disks of the VMs that may use the volume. */
+static void
+find_uses(struct vmdisk_uses *x, const struct model *m, const struct volume *v)
 {
-	*x = (struct vmdisk_index){ .v = NULL };
-	FOR_EACH_VM (vm, m) {
+	struct mentions_vms vms = { .v = NULL };
+	char device[DISK_PATH_MAX];
+
+	*x = (struct vmdisk_uses){ .v = NULL };
+	mentions_add_users(&vms, m, v->path);
+	if (lun_device(device, v->path))
+		mentions_add_users(&vms, m, device);
+	for (size_t i = 0; i < vms.n; i++) {
+		const struct vm *vm = vms.v[i];
 		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
 		if (vm->ncopies > 0)
@@ -367,10 +385,11 @@ vmdisk_index(struct vmdisk_index *x, const struct model *m)
 		if (d != NULL)
 			add_uses(x, m, vm, vm->def_host, d->disks, d->ndisks);
 	}
+	x_free(vms.v);
 }
 
-void
-vmdisk_index_free(struct vmdisk_index *x)
+static void
+free_uses(struct vmdisk_uses *x)
 {
 	x_free(x->v);
 	arena_free(&x->mem);
@@ -400,20 +419,6 @@ is_use_of(const struct vmdisk_use *u, const struct model *m,
 		(p != NULL && pool_on(m, p, u->host) != NULL));
 }
 
-const struct vm *
-vmdisk_lookup(const struct vmdisk_index *x, const struct model *m,
-    const struct volume *v, const struct vm *but)
-{
-	const struct pool *p = pool_of_volume(m, v);
-	const struct vm *found = NULL;
-
-	for (size_t i = 0; i < x->n; i++)
-		if (x->v[i].vm != but && is_use_of(&x->v[i], m, v, p) &&
-		    (found == NULL || x->v[i].vm->ncopies > 0))
-			found = x->v[i].vm;
-	return found;
-}
-
 const char *
 vmdisk_format(const struct model *m, const struct volume *v)
 {
@@ -421,26 +426,30 @@ vmdisk_format(const struct model *m, const struct volume *v)
 	    "vpc" :
 	    vmdisk_format_by_name(v->path);
 	const struct pool *p = pool_of_volume(m, v);
-	struct vmdisk_index x;
+	struct vmdisk_uses x;
 
-	vmdisk_index(&x, m);
+	find_uses(&x, m, v);
 	for (size_t i = 0; i < x.n; i++)
 		if (x.v[i].format != NULL && is_use_of(&x.v[i], m, v, p))
 			format = x.v[i].format;
-	vmdisk_index_free(&x);
+	free_uses(&x);
 	return format;
 }
 
 const struct vm *
 vmdisk_user(const struct model *m, const struct volume *v, const struct vm *but)
 {
-	struct vmdisk_index x;
-	const struct vm *vm;
+	const struct pool *p = pool_of_volume(m, v);
+	const struct vm *found = NULL;
+	struct vmdisk_uses x;
 
-	vmdisk_index(&x, m);
-	vm = vmdisk_lookup(&x, m, v, but);
-	vmdisk_index_free(&x);
-	return vm;
+	find_uses(&x, m, v);
+	for (size_t i = 0; i < x.n; i++)
+		if (x.v[i].vm != but && is_use_of(&x.v[i], m, v, p) &&
+		    (found == NULL || x.v[i].vm->ncopies > 0))
+			found = x.v[i].vm;
+	free_uses(&x);
+	return found;
 }
 
 int

@@ -50,19 +50,7 @@ void vmdisk_put_target(struct buf *out, const struct pool *p, const char *path,
 const struct volume *vmdisk_volume(const struct model *m, uint32_t host,
     const struct obs_disk *d, struct err *err);
 
-/* Every disk that a VM has attached or defined. */
-struct vmdisk_index {
-	struct vmdisk_use *v;
-	size_t n, cap;
-	struct arena mem;
-};
-
-void vmdisk_index(struct vmdisk_index *x, const struct model *m);
-void vmdisk_index_free(struct vmdisk_index *x);
 /* A VM other than `but` that uses the volume, a running one first; or NULL. */
-const struct vm *vmdisk_lookup(const struct vmdisk_index *x,
-    const struct model *m, const struct volume *v, const struct vm *but);
-/* The same for a single question. */
 const struct vm *vmdisk_user(const struct model *m, const struct volume *v,
     const struct vm *but);
 /* Always -1, because that other VM has the disk too. It names the way on. */

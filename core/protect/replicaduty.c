@@ -83,6 +83,29 @@ replicaduty_has_had(const struct model *m, const struct vm *vm, uint32_t host)
 		copyrecord_peer(&top->r, model_host(m, host)->name) != NULL);
 }
 
+struct hostfilter
+replicaduty_hosts(const struct model *m, const struct vm *vm)
+{
+	const struct conf *conf = model_conf(m);
+	const struct conf_replica *rule =
+	    conf_find_replica(conf, vm->cluster, vm->name);
+	const struct hostcopy *top = current_newest(m, vm);
+	struct hostfilter f = mentions_of_vm(m, vm);
+	char word[GLOBS_WORD], peer[COPYRECORD_HOST];
+
+	for (size_t i = 0; top != NULL && i < top->r.peers.n; i++)
+		hostfilter_add(&f,
+		    conf_find_host(conf,
+			copyrecord_peer_name(peer, top->r.peers.v[i])));
+	for (const char *s = rule != NULL ? rule->to : NULL;
+	     globs_word(&s, word);)
+		if (globs_is_pattern(word))
+			memset(f.bits, 0xff, sizeof f.bits);
+		else
+			hostfilter_add(&f, conf_find_host(conf, word));
+	return f;
+}
+
 /* A VM that has come to one of its rule's hosts replicates back to where it
  * came from. */
 bool
@@ -168,14 +191,16 @@ int64_t
 replicaduty_age_ms(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	int64_t least = INT64_MAX;
+	struct hostfilter known;
 
 	if (host != MODEL_NONE)
 		return age_on(m, vm, host);
 	if (notice_next(m, NOTICE_REPLICATED, NULL) == NULL &&
 	    current_newest(m, vm) == NULL)
 		return INT64_MAX;
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		int64_t ms = age_on(m, vm, i);
+	known = mentions_of_vm(m, vm);
+	FOR_EACH_HOST_IN (h, &known, m) {
+		int64_t ms = age_on(m, vm, h->id);
 
 		least = ms < least ? ms : least;
 	}
@@ -223,7 +248,9 @@ replicaduty_is_moving(const struct model *m, const struct vm *vm)
 bool
 replicaduty_is_unreported(const struct model *m, const struct vm *vm)
 {
-	FOR_EACH_HOST (h, m)
+	const struct hostfilter known = mentions_of_vm(m, vm);
+
+	FOR_EACH_HOST_IN (h, &known, m)
 		if (notice_is_recent(m,
 			replication_notice(m, NOTICE_REPLICATED, vm, h->id)))
 			return true;
@@ -391,6 +418,7 @@ void
 replicaduty_judge(struct gap *g, const struct model *m, uint32_t host)
 {
 	const struct vm *vm = g->vm;
+	struct hostfilter hosts;
 	bool wanted = false;
 
 	if (host == MODEL_NONE && judge_mirror_care(g, m))
@@ -402,7 +430,8 @@ replicaduty_judge(struct gap *g, const struct model *m, uint32_t host)
 		judge_copy(g, m, host);
 		return;
 	}
-	FOR_EACH_HOST (h, m)
+	hosts = replicaduty_hosts(m, vm);
+	FOR_EACH_HOST_IN (h, &hosts, m)
 		if (h->cluster == vm->cluster) {
 			judge_copy(g, m, h->id);
 			wanted |= replicaduty_wants(m, vm, h->id);

@@ -1,6 +1,7 @@
 #ifndef CORE_REPLICADUTY_H
 #define CORE_REPLICADUTY_H
 
+#include "core/model/hostfilter.h"
 #include "core/model/replication.h"
 #include "core/protect/gap.h"
 
@@ -53,5 +54,8 @@ bool replicaduty_any(const struct model *m);
 
 /* Whether another host has all of its disks. */
 bool replicaduty_is_needless(const struct vm *vm, const struct model *m);
+
+/* Any other host neither has a copy of the VM, nor is to get one. */
+struct hostfilter replicaduty_hosts(const struct model *m, const struct vm *vm);
 
 #endif

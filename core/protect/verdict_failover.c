@@ -1,6 +1,4 @@
 /* The verdict on a VM's failover: where it would restart, or why nowhere. */
-#include <fnmatch.h>
-
 #include "core/config/confmanual.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -20,7 +18,8 @@ struct peers {
 	size_t count, live;
 	uint32_t able;       /* one with its disks or a replica */
 	uint32_t incomplete; /* one with DEVREACH_INCOMPLETE */
-	uint32_t last;       /* the one that `reach` and `why` are about */
+	uint32_t
+	    last; /* if none is able, `reach` and `why` are about this one */
 	enum devreach reach;
 	struct err why;
 };
@@ -34,9 +33,13 @@ is_available(const struct host *h)
 static void
 survey(struct peers *p, const struct model *m, const struct vm *vm)
 {
+	bool has_drbd = drbdside_any(m, vm->host);
+	struct devreach_scan scan;
+
 	*p = (struct peers){
 		.able = MODEL_NONE, .incomplete = MODEL_NONE, .last = MODEL_NONE
 	};
+	devreach_scan_begin(&scan, m, vm, false);
 	FOR_EACH_HOST (h, m) {
 		if (h->id == vm->host || h->cluster != vm->cluster)
 			continue;
@@ -44,12 +47,14 @@ survey(struct peers *p, const struct model *m, const struct vm *vm)
 		if (!is_available(h))
 			continue;
 		p->live++;
-		if (drbdside_any(m, vm->host) &&
+		if (has_drbd &&
 		    drbdside_check(m, h->id, mirror_def(m, vm), NULL, NULL) !=
 			0)
 			continue;
 		p->last = h->id;
-		p->reach = devreach_of(m, vm, h->id, &p->why);
+		if (devreach_scan_rules_out(&scan, h->id))
+			continue;
+		p->reach = devreach_scan_of(&scan, h->id, NULL);
 		if (p->reach == DEVREACH_INCOMPLETE)
 			p->incomplete = h->id;
 		if (p->reach <= DEVREACH_REPLICA) {
@@ -57,6 +62,8 @@ survey(struct peers *p, const struct model *m, const struct vm *vm)
 			return;
 		}
 	}
+	if (p->last != MODEL_NONE)
+		p->reach = devreach_of(m, vm, p->last, &p->why);
 }
 
 /* One that is not available, and offers at least that reach; or MODEL_NONE. */
@@ -379,14 +386,10 @@ verdict_expects_failover(const struct model *m, const struct vm *vm)
 static bool
 is_exempt(const struct conf *conf, const struct vm *vm)
 {
-	for (size_t i = 0; i < conf->nreplicas; i++) {
-		const struct conf_replica *rule = &conf->replicas[i];
+	const struct conf_replica *rule =
+	    conf_match_replica(conf, vm->cluster, vm->name);
 
-		if (conf_about(conf, rule->cluster, vm->cluster) &&
-		    fnmatch(rule->match, vm->name, 0) == 0)
-			return conf_is_exemption(conf, rule);
-	}
-	return false;
+	return rule != NULL && conf_is_exemption(conf, rule);
 }
 
 /* With HA, every VM is expected back, unless its own settings rule that out.

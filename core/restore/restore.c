@@ -65,8 +65,8 @@ restore_has_failed_test(const struct manifest *x, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 
-	for (const struct backup *b = inv->backups;
-	     b < inv->backups + inv->nbackups; b++)
+	for (const struct backup *b = NULL;
+	     (b = inventory_next_backup(inv, x->repository, b)) != NULL;)
 		if (b->cluster == x->cluster && strcmp(b->id, x->id) == 0 &&
 		    strcmp(b->repository, x->repository) == 0 &&
 		    strcmp(b->store, x->store) == 0)

@@ -101,11 +101,12 @@ protect_promised_kb(const struct model *m)
 	for (size_t i = 0; model_conf(m)->nreplicas > 0 && i < model_nvms(m);
 	     i++) {
 		const struct vm *vm = model_vm_at(m, i);
+		const struct hostfilter hosts = replicaduty_hosts(m, vm);
 
-		for (uint32_t host = 0; host < model_nhosts(m); host++)
-			if (is_peer(vm, host, m) &&
-			    replicaduty_wants(m, vm, host))
-				kb[host] += vm->def_mem_kb;
+		FOR_EACH_HOST_IN (h, &hosts, m)
+			if (is_peer(vm, h->id, m) &&
+			    replicaduty_wants(m, vm, h->id))
+				kb[h->id] += vm->def_mem_kb;
 	}
 	return kb;
 }

@@ -114,8 +114,8 @@ origin_of(const struct model *m, const struct volume *s)
 {
 	const struct inventory *inv = inventory_of(m);
 
-	for (const struct dependency *d = inv->dependencies;
-	     d < inv->dependencies + inv->ndependencies; d++)
+	for (const struct dependency *d = NULL;
+	     (d = inventory_next_dependency(inv, s->name, d)) != NULL;)
 		if (d->host == s->host && strcmp(d->path, s->path) == 0)
 			return pool_volume(m, d->host, d->base);
 	return NULL;

@@ -28,10 +28,8 @@ static size_t
 collect(struct entry *all, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
-	struct vmdisk_index index;
 	size_t n = 0;
 
-	vmdisk_index(&index, m);
 	for (size_t i = 0; i < inv->nvolumes; i++) {
 		struct entry e = { .snapshot = &inv->volumes[i] };
 		const struct pool *p = pool_of_volume(m, e.snapshot);
@@ -40,10 +38,9 @@ collect(struct entry *all, const struct model *m)
 		    !pool_is_first(m, p))
 			continue;
 		if ((e.disk = snapaway_disk(m, e.snapshot)) != NULL)
-			e.vm = vmdisk_lookup(&index, m, e.disk, NULL);
+			e.vm = vmdisk_user(m, e.disk, NULL);
 		all[n++] = e;
 	}
-	vmdisk_index_free(&index);
 	return n;
 }
 

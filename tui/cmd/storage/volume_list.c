@@ -99,10 +99,9 @@ put_pool(struct listing *out, const struct pool *p, bool on_screen,
 }
 
 static const char *
-user_of(const struct volume *v, const struct vmdisk_index *index,
-    const struct model *m)
+user_of(const struct volume *v, const struct model *m)
 {
-	const struct vm *vm = vmdisk_lookup(index, m, v, NULL);
+	const struct vm *vm = vmdisk_user(m, v, NULL);
 
 	if (vm != NULL)
 		return vm->name;
@@ -123,7 +122,7 @@ user_of(const struct volume *v, const struct vmdisk_index *index,
 
 static void
 list_pool(struct listing *out, const struct pool *p, bool on_screen,
-    const struct vmdisk_index *index, const struct model *m)
+    const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 	struct subject about = subject_of(p, m);
@@ -144,7 +143,7 @@ list_pool(struct listing *out, const struct pool *p, bool on_screen,
 		listing_text(out, v->name);
 		listing_size(out, v->kb);
 		listing_text(out, "");
-		listing_text(out, user_of(v, index, m));
+		listing_text(out, user_of(v, m));
 		if (pool_access(p) == POOL_MIRRORED)
 			put_health(out, m, p->host, v->name);
 	}
@@ -167,15 +166,14 @@ is_listed(const struct model *m, const struct volume *v)
 
 /* What the journal knows of hosts that do not answer. */
 static void
-list_remembered(struct listing *out, const struct vmdisk_index *index,
-    const struct model *m)
+list_remembered(struct listing *out, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 	char heading[1024], size[UNITS_TEXT];
 
 	for (const struct volume *v = inv->remembered;
 	     v < inv->remembered + inv->nremembered; v++) {
-		const struct vm *vm = vmdisk_lookup(index, m, v, NULL);
+		const struct vm *vm = vmdisk_user(m, v, NULL);
 
 		if (globs_match("*.disabled", v->name) || is_listed(m, v))
 			continue;
@@ -243,7 +241,6 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ .key = 0 },
 	};
 	const struct inventory *inv = inventory_of(m);
-	struct vmdisk_index index;
 
 	out->columns = columns;
 	out->keys = keys;
@@ -251,13 +248,10 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	out->of_groups = of_pools;
 	out->meter = "use";
 	out->folded = call->args.n == 0;
-	vmdisk_index(&index, m);
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))
-			list_pool(out, &inv->pools[i], call->on_screen, &index,
-			    m);
-	list_remembered(out, &index, m);
-	vmdisk_index_free(&index);
+			list_pool(out, &inv->pools[i], call->on_screen, m);
+	list_remembered(out, m);
 	if (call->args.n > 0)
 		keep_vms(out, call->args.v[0]);
 	if (notice_next(m, NOTICE_UNFINISHED, NULL) != NULL ||

@@ -498,6 +498,7 @@ a_first_round_waits_for_the_definition(void **state)
 	d->disks = &(struct obs_disk){ .vdev = "xvda", .target = "/dev/v/c" };
 	d->ndisks = 1;
 	x_replace(&w.conf.replicas[0].match, "big");
+	conf_index(&w.conf);
 	pass(30);
 	assert_false(replicator_is_due(&io, 0));
 	pass(120);
