@@ -370,7 +370,7 @@ void
 jobs_turn(struct jobs *j, const struct model *m, struct mono now,
     int64_t wall_ms, struct mono *deadline)
 {
-	const struct jobs_turn t = { m, now, wall_ms, deadline };
+	struct jobs_turn t = { m, now, wall_ms, deadline, NULL };
 	/* This process was stopped, or its machine slept. */
 	int64_t slept_ms = mono_diff_ms(now, j->turned);
 
@@ -381,7 +381,9 @@ jobs_turn(struct jobs *j, const struct model *m, struct mono now,
 		watch_starts(j->v[k], &t, slept_ms > model_conf(m)->stale_ms);
 	}
 	/* What is under way first: it may make room for what waits. */
-	for (int waiting = 0; waiting <= 1; waiting++)
+	for (int waiting = 0; waiting <= 1; waiting++) {
+		if (waiting == 1 && j->n > 0)
+			t.holders = jobs_holders_new(j);
 		for (size_t k = 0; k < j->n; k++) {
 			struct jobs_node *n = j->v[k];
 
@@ -396,6 +398,9 @@ jobs_turn(struct jobs *j, const struct model *m, struct mono now,
 					jobs_turn_waiting(&a, &t);
 			}
 		}
+	}
+	jobs_holders_free(t.holders, j);
+	t.holders = NULL;
 	for (size_t k = 0; k < j->n; k++)
 		jobs_turn_end(j, j->v[k], &t);
 	prune(j);

@@ -137,12 +137,19 @@ struct jobs_at {
 	struct jobs_run *r;
 };
 
+/* Steps that may use one of a host's places. */
+struct jobs_holders {
+	struct jobs_at *v;
+	size_t n, cap;
+};
+
 /* What every turn has. */
 struct jobs_turn {
 	const struct model *m;
 	struct mono now;
 	int64_t wall_ms;
 	struct mono *deadline;
+	struct jobs_holders *holders; /* by host; while steps begin, else NULL */
 };
 
 /* jobs.c */
@@ -246,6 +253,8 @@ void jobs_task_notices(const struct job_effect *e, const struct model *m,
     const struct notice_sink *to);
 
 /* jobs_room.c: whether it need not wait for what else is under way. */
+struct jobs_holders *jobs_holders_new(struct jobs *j);
+void jobs_holders_free(struct jobs_holders *v, const struct jobs *j);
 bool jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t);
 /* Whether it ends what b has only asked to end, so that b's job can go on. */
 bool jobs_helps(const struct jobs_at *a, const struct jobs_at *b);

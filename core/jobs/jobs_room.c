@@ -2,6 +2,7 @@
  * much of its kind, on its hosts and in their cluster. */
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
@@ -178,9 +179,16 @@ is_same_store(const struct request *a, const struct request *b)
 }
 
 static bool
+may_hold_place(const struct jobs_at *a)
+{
+	return is_under_way(a->s) || (a->s->plan.req.op == REQ_TASK &&
+	    jobs_task_uses_place(a->n->job, a->i));
+}
+
+static bool
 competes(const struct jobs_at *a, const struct jobs_at *b, enum kind kind)
 {
-	if (kind_of(b->s) != kind)
+	if (!may_hold_place(b) || kind_of(b->s) != kind)
 		return false;
 	if (kind != KIND_TASK && kind != KIND_VERIFY)
 		return is_under_way(b->s);
@@ -240,6 +248,63 @@ has_snapshot_space(const struct jobs_at *a)
 	return kb <= STEP_NUMBER(r->body, volume.room_kb);
 }
 
+static void
+add_holder(struct jobs_holders *v, const struct jobs_at *a)
+{
+	uint32_t host = a->s->plan.req.host;
+
+	if (host < a->j->conf->nhosts)
+		*X_APPEND(v[host].v, v[host].n, v[host].cap) = *a;
+}
+
+struct jobs_holders *
+jobs_holders_new(struct jobs *j)
+{
+	struct jobs_holders *v = x_calloc(j->conf->nhosts + 1, sizeof *v);
+
+	for (size_t k = 0; k < j->n; k++)
+		for (size_t i = 0; i < j->v[k]->job->nsteps; i++) {
+			const struct jobs_at a = jobs_step_at(j, j->v[k], i);
+
+			if (may_hold_place(&a))
+				add_holder(v, &a);
+		}
+	return v;
+}
+
+void
+jobs_holders_free(struct jobs_holders *v, const struct jobs *j)
+{
+	for (size_t i = 0; v != NULL && i < j->conf->nhosts; i++)
+		x_free(v[i].v);
+	x_free(v);
+}
+
+/* Whether the steps on its own host already leave it no place. That is why most
+ * steps wait, and it takes no walk through all jobs. */
+static bool
+is_host_full(const struct jobs_at *a, enum kind kind, const struct jobs_turn *t)
+{
+	uint32_t host = a->s->plan.req.host;
+	int most = most_of(a, kind).host, used = 0, slow = 0;
+
+	if (host >= a->j->conf->nhosts || most == 0 ||
+	    ((kind == KIND_TASK || kind == KIND_VERIFY) && has_place(a)))
+		return false;
+	for (size_t i = 0; i < t->holders[host].n; i++) {
+		const struct jobs_at *b = &t->holders[host].v[i];
+
+		if (b->s == a->s || !competes(a, b, kind))
+			continue;
+		if (is_slow(b->s, kind, t))
+			slow++;
+		else
+			used++;
+	}
+	return used >= most ||
+	    (kind == KIND_TASK && used + slow >= 2 * JOBS_PER_HOST);
+}
+
 bool
 jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t)
 {
@@ -248,6 +313,10 @@ jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t)
 	struct most most = most_of(a, kind);
 	struct used u = { 0 }, slow = { 0 };
 
+	if (is_host_full(a, kind, t))
+		return false;
+	if (!may_hold_place(a)) /* but it may in a moment */
+		add_holder(t->holders, a);
 	for (size_t k = 0; k < a->j->n; k++) {
 		struct jobs_node *n = a->j->v[k];
 

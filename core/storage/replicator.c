@@ -12,30 +12,37 @@
 #include "core/protect/replicaduty.h"
 #include "core/storage/leftovers.h"
 
-/* A VM's rounds run one after the other, and not beside a move or a failover.
- */
-static bool
-is_busy(const struct guard_io *io, const struct vm *vm)
+/* The VMs whose copies an open job works on, with their clusters. */
+static struct nameindex
+find_busy(const struct jobs *jobs)
 {
+	struct nameindex busy = { .buckets = NULL };
 	char name[TASK_VALUE];
-	size_t step;
 
-	if (jobs_of_vm(io->jobs, vm->cluster, &vm->uuid, vm->name, &step) !=
-	    NULL)
-		return true;
-	for (size_t k = 0; k < jobs_count(io->jobs); k++) {
-		const struct job *job = jobs_at(io->jobs, k);
+	for (size_t k = 0; k < jobs_count(jobs); k++) {
+		const struct job *job = jobs_at(jobs, k);
 
 		for (size_t i = 0; !job_over(job) && i < job->nsteps; i++) {
 			const struct request *r = &job->steps[i].plan.req;
 
-			if (r->cluster == vm->cluster &&
-			    replicate_vm_of(name, r) &&
-			    strcmp(name, vm->name) == 0)
-				return true;
+			if (replicate_vm_of(name, r))
+				nameindex_add(&busy, name, r->cluster);
 		}
 	}
-	return false;
+	return busy;
+}
+
+/* A VM's rounds run one after the other, and not beside a move or a failover.
+ */
+static bool
+is_busy(const struct guard_io *io, const struct nameindex *busy,
+    const struct vm *vm)
+{
+	size_t step;
+
+	return nameindex_has(nameindex_find(busy, vm->name), vm->cluster) ||
+	    jobs_of_vm(io->jobs, vm->cluster, &vm->uuid, vm->name, &step) !=
+	    NULL;
 }
 
 /* Whether a move is filling that replica. No move outlasts a reboot there. */
@@ -96,11 +103,13 @@ is_due_after_boot(const struct model *m, const struct vm *vm,
 /* The host that has waited longest for a round; or MODEL_NONE. An unreachable
  * one counts, as its marks may be filling the source's pool. */
 static uint32_t
-next_target(const struct guard_io *io, const struct vm *vm)
+next_target(const struct guard_io *io, const struct nameindex *busy,
+    const struct vm *vm)
 {
 	const struct model *m = io->model;
 	uint32_t origin = devreach_origin(m, vm), next = MODEL_NONE;
 	const struct hostcopy *own = copyindex_on(m, vm, origin);
+	const struct hostfilter hosts = replicaduty_hosts(m, vm);
 
 	/* After a move, the record on its host may not be reported yet. */
 	if (vm->ncopies > 1 || current_awaited(m, vm) != MODEL_NONE ||
@@ -111,7 +120,8 @@ next_target(const struct guard_io *io, const struct vm *vm)
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		bool back = model_host(m, i)->health == HOST_LIVE;
 
-		if ((!back && current_successor(m, vm, i) != MODEL_NONE) ||
+		if (!hostfilter_passes(&hosts, i) ||
+		    (!back && current_successor(m, vm, i) != MODEL_NONE) ||
 		    !(replicaduty_is_due(m, vm, i) ||
 			is_due_after_boot(m, vm, own, i)) ||
 		    is_moving_to(m, vm, i))
@@ -120,7 +130,8 @@ next_target(const struct guard_io *io, const struct vm *vm)
 		    tried_ms(m, vm, i) < tried_ms(m, vm, next))
 			next = i;
 	}
-	if (next == MODEL_NONE || is_busy(io, vm) || awaits_definition(m, vm))
+	if (next == MODEL_NONE || is_busy(io, busy, vm) ||
+	    awaits_definition(m, vm))
 		return MODEL_NONE;
 	return next;
 }
@@ -129,12 +140,14 @@ bool
 replicator_is_due(const struct guard_io *io, uint32_t cluster)
 {
 	const struct model *m = io->model;
+	struct nameindex busy = find_busy(io->jobs);
+	bool due = false;
 
-	for (size_t i = 0; replicaduty_any(m) && i < model_nvms(m); i++)
-		if (model_vm_at(m, i)->cluster == cluster &&
-		    next_target(io, model_vm_at(m, i)) != MODEL_NONE)
-			return true;
-	return false;
+	for (size_t i = 0; !due && replicaduty_any(m) && i < model_nvms(m); i++)
+		due = model_vm_at(m, i)->cluster == cluster &&
+		    next_target(io, &busy, model_vm_at(m, i)) != MODEL_NONE;
+	nameindex_free(&busy);
+	return due;
 }
 
 static void
@@ -158,6 +171,7 @@ void
 replicator_run(const struct guard_io *io, uint32_t cluster)
 {
 	const struct model *m = io->model;
+	struct nameindex busy = find_busy(io->jobs);
 	bool first = true;
 
 	for (size_t i = 0; i < model_nvms(m); i++) {
@@ -167,7 +181,7 @@ replicator_run(const struct guard_io *io, uint32_t cluster)
 		struct plan p;
 
 		if (r.vm->cluster != cluster ||
-		    (r.to = next_target(io, r.vm)) == MODEL_NONE)
+		    (r.to = next_target(io, &busy, r.vm)) == MODEL_NONE)
 			continue;
 		plan_init(&p);
 		p.seed = hash_more((uint64_t)model_wall_ms(m), &i, sizeof i);
@@ -175,9 +189,12 @@ replicator_run(const struct guard_io *io, uint32_t cluster)
 			note_refusal(io, &r, &err);
 		if (p.n > 0 && first)
 			leftovers_add(&p, m);
-		if (p.n > 0)
+		if (p.n > 0) {
 			io->apply(io->arg, &p);
+			nameindex_add(&busy, r.vm->name, cluster);
+		}
 		first &= p.n == 0;
 		plan_free(&p);
 	}
+	nameindex_free(&busy);
 }

@@ -11,6 +11,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/ha/failover.h"
 #include "core/jobs/purpose.h"
 #include "core/model/restoretest_vm.h"
@@ -46,37 +47,47 @@ backupsched_is_running(const struct jobs *jobs)
 	return find_job(jobs, REQUEST_FOR_BACKUPS | FOR_TESTS) != NULL;
 }
 
-/* Whether a step has yet to use that store for that VM. */
+/* Whether a step has yet to use that store. */
 static bool
-will_use(const struct job_step *s, const char *store, const struct vm *vm)
+will_use(const struct job_step *s, const char *store)
 {
 	const struct request *r = &s->plan.req;
 	char value[TASK_VALUE];
 
 	if (step_over(s) || r->op != REQ_TASK)
 		return false;
-	if (STEP_NAME(value, r->body, backup.store)[0] == '\0' ?
-		!confstore_is_main(store) :
-		strcmp(value, store) != 0)
-		return false;
-	STEP_NAME(value, r->body, vm);
-	return r->cluster == vm->cluster && strcmp(value, vm->name) == 0;
+	return STEP_NAME(value, r->body, backup.store)[0] == '\0' ?
+	    confstore_is_main(store) :
+	    strcmp(value, store) == 0;
 }
 
-/* The same for the jobs with these purposes. borg admits one at a time. */
-static bool
-is_in_use(const struct jobs *jobs, unsigned purposes, const char *store,
-    const struct vm *vm)
+/* The VMs, with their clusters, for which jobs with these purposes have yet to
+ * use the store. borg admits one at a time. */
+static struct nameindex
+users_of(const struct jobs *jobs, unsigned purposes, const char *store)
 {
+	struct nameindex users = { .buckets = NULL };
+	char name[TASK_VALUE];
+
 	for (size_t k = 0; k < jobs_count(jobs); k++) {
 		const struct job *job = jobs_at(jobs, k);
+		size_t n = is_open(job, purposes) ? job->nsteps : 0;
 
-		for (size_t i = 0; is_open(job, purposes) && i < job->nsteps;
-		     i++)
-			if (will_use(&job->steps[i], store, vm))
-				return true;
+		for (size_t i = 0; i < n; i++) {
+			const struct request *r = &job->steps[i].plan.req;
+
+			if (will_use(&job->steps[i], store))
+				nameindex_add(&users,
+				    STEP_NAME(name, r->body, vm), r->cluster);
+		}
 	}
-	return false;
+	return users;
+}
+
+static bool
+is_among(const struct nameindex *users, const struct vm *vm)
+{
+	return nameindex_has(nameindex_find(users, vm->name), vm->cluster);
 }
 
 static bool
@@ -144,9 +155,7 @@ wants_backup(const struct backupsched_io *io, const struct vm *vm,
 		return false;
 	return confstore_has(&due, store) && may_act(io, vm->cluster) &&
 	    jobs_of_vm(io->guard.jobs, vm->cluster, &vm->uuid, vm->name,
-		&step) == NULL &&
-	    !is_in_use(io->guard.jobs, REQUEST_FOR_BACKUPS | FOR_TESTS, store,
-		vm);
+		&step) == NULL;
 }
 
 /* A VM that stops for its backups does so once, for all stores. */
@@ -181,10 +190,12 @@ static size_t
 queue_up(struct turn *v, const struct backupsched_io *io, const char *store)
 {
 	const struct model *m = io->guard.model;
+	struct nameindex users =
+	    users_of(io->guard.jobs, REQUEST_FOR_BACKUPS | FOR_TESTS, store);
 	size_t n = 0;
 
 	FOR_EACH_VM (vm, m) {
-		if (!wants_backup(io, vm, store))
+		if (is_among(&users, vm) || !wants_backup(io, vm, store))
 			continue;
 		v[n] = (struct turn){ vm, -1, n };
 		if (backupstate_rule(m, vm).stop)
@@ -192,6 +203,7 @@ queue_up(struct turn *v, const struct backupsched_io *io, const char *store)
 			    backupstate_age_ms(m, NOTICE_BACKUP, vm, store);
 		n++;
 	}
+	nameindex_free(&users);
 	qsort(v, n, sizeof *v, by_urgency);
 	return n;
 }
@@ -265,11 +277,33 @@ count_lost(const struct model *m, uint32_t cluster)
 	return n;
 }
 
+/* The VMs whose first store has a backup of them under way. */
+static struct nameindex
+find_untestable(const struct backupsched_io *io)
+{
+	const struct model *m = io->guard.model;
+	const struct confstore_list all = confstore_all(model_conf(m));
+	struct nameindex found = { .buckets = NULL };
+
+	for (size_t i = 0; i < all.n; i++) {
+		struct nameindex users =
+		    users_of(io->guard.jobs, REQUEST_FOR_BACKUPS, all.v[i]);
+
+		FOR_EACH_VM (vm, m)
+			if (is_among(&users, vm) &&
+			    str_same(backupstate_stores(m, vm).v[0], all.v[i]))
+				nameindex_add(&found, vm->name, vm->cluster);
+		nameindex_free(&users);
+	}
+	return found;
+}
+
 /* The one that has gone untested longest; or NULL. */
 static const struct vm *
 next_to_test(const struct backupsched_io *io)
 {
 	const struct model *m = io->guard.model;
+	struct nameindex untestable = find_untestable(io);
 	const struct vm *next = NULL;
 
 	FOR_EACH_VM (vm, m)
@@ -280,9 +314,9 @@ next_to_test(const struct backupsched_io *io)
 		    (next == NULL ||
 			notice_age_ms(m, NOTICE_BACKUP_TESTED, vm) >
 			    notice_age_ms(m, NOTICE_BACKUP_TESTED, next)) &&
-		    !is_in_use(io->guard.jobs, REQUEST_FOR_BACKUPS,
-			backupstate_stores(m, vm).v[0], vm))
+		    !is_among(&untestable, vm))
 			next = vm;
+	nameindex_free(&untestable);
 	return next;
 }
 
