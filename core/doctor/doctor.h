@@ -14,13 +14,26 @@ struct doctor {
 	const struct probes *probes;
 	struct findings found;
 	struct remedy_checks checks;
+	struct nameindex sampled,
+	    fit; /* hosts, by the needs of doctor_sample.h */
 };
+
+/* Each round needs the answers to the one before. */
+enum doctor_round {
+	DOCTOR_ASK_KNOWN, /* the hosts that know the VM; list the pools
+			     meanwhile */
+	DOCTOR_ASK_SAMPLES,
+	DOCTOR_ASK_REST,
+	DOCTOR_ROUNDS,
+};
+
+void doctor_free(struct doctor *d);
 
 /* lines has one buffer per host. */
 void
 doctor_ask_host(struct buf *lines, const struct model *m, const struct host *h);
-void
-doctor_ask_vm(struct buf *lines, const struct model *m, const struct vm *vm);
+void doctor_ask_vm(struct buf *lines, struct doctor *d, enum doctor_round round,
+    const struct vm *vm);
 
 /* Also reads PROBE_POWER, for a host with fence devices. */
 void doctor_host(struct doctor *d, const struct host *h);

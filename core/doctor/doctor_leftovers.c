@@ -109,11 +109,10 @@ check_mark(struct doctor *d, const struct volume *mark)
 
 	if (marks_is_kind(mark->name, MARKS_BACKUP))
 		check_base(d, mark);
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++) {
+	FOR_EACH_KIN (v, inv, mark->host, disk) {
 		const char *dots = strstr(v->name, "..");
 
-		if (v->host == mark->host && !marks_is_kept(v->name) &&
+		if (!marks_is_kept(v->name) &&
 		    strcmp(dots != NULL ? dots + 2 : v->name, disk) == 0)
 			return;
 	}

@@ -11,6 +11,7 @@
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_fix.h"
 #include "core/doctor/doctor_mirror.h"
+#include "core/doctor/doctor_sample.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -22,22 +23,6 @@
 #include "core/storage/protect.h"
 #include "core/xen/vifspec.h"
 #include "core/xen/xlcfg.h"
-
-static bool
-is_candidate(const struct model *m, const struct vm *vm, const struct host *h)
-{
-	if (h->cluster != vm->cluster || h->health != HOST_LIVE)
-		return false;
-	return vm->ncopies > 0 ? !model_vm_stale(m, vm) : h->id == vm->def_host;
-}
-
-void
-doctor_ask_vm(struct buf *lines, const struct model *m, const struct vm *vm)
-{
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (is_candidate(m, vm, model_host(m, i)))
-			migrate_audit_ask(lines, m, vm, i);
-}
 
 static const struct fault no_bridge = {
 	TOPIC_BRIDGES, GRADE_PROBLEM,
@@ -144,10 +129,12 @@ report_device(struct doctor *d, const struct vm *vm, const struct host *h,
 	    h->name, "Some devices were not checked on %s.", h->name);
 }
 
-static void
+/* Returns whether it has judged the replica of local disks. */
+static bool
 check_devices(struct doctor *d, const struct vm *vm, const struct host *h)
 {
 	struct migrate_targets t;
+	bool is_local = false;
 	char why[400];
 
 	findings_pass(&d->found, TOPIC_BRIDGES);
@@ -166,10 +153,13 @@ check_devices(struct doctor *d, const struct vm *vm, const struct host *h)
 		if (t.here.host == h->id ? strcmp(r->code, "not-shared") != 0 &&
 			    r->because != BECAUSE_HAS_SNAPSHOT :
 					   !placement_objects(why, sizeof why,
-					       d->m, vm, h->id, NULL))
+					       d->m, vm, h->id, NULL)) {
 			report_device(d, vm, h, r);
+			is_local |= strcmp(r->code, "local") == 0;
+		}
 	}
 	migrate_targets_free(&t);
+	return is_local;
 }
 
 static void
@@ -300,9 +290,14 @@ check_backup(struct doctor *d, const struct vm *vm)
 void
 doctor_vm(struct doctor *d, const struct vm *vm)
 {
-	for (uint32_t i = 0; i < model_nhosts(d->m); i++)
-		if (is_candidate(d->m, vm, model_host(d->m, i)))
-			check_devices(d, vm, model_host(d->m, i));
+	const struct doctor_needs needs = doctor_needs_of(d, vm);
+	bool awaits_replica = needs.is_local;
+
+	FOR_EACH_HOST (h, d->m)
+		if (doctor_is_candidate(d->m, vm, h) &&
+		    (awaits_replica || !doctor_needs_are_met(&needs, h)))
+			awaits_replica &= !check_devices(d, vm, h);
+	x_free(needs.key);
 	check_definitions(d, vm);
 	doctor_mirror(d, vm);
 	check_tags(d, vm);

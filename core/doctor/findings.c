@@ -25,6 +25,7 @@ findings_free(struct findings *f)
 		x_free(f->v[i].fix);
 	}
 	x_free(f->v);
+	nameindex_free(&f->texts);
 }
 
 void
@@ -53,10 +54,9 @@ static void
 add(struct findings *f, const struct fault *fault, const char *subject,
     const char *text)
 {
-	for (size_t i = 0; i < f->n; i++)
-		if (f->v[i].topic == fault->topic &&
-		    strcmp(f->v[i].text, text) == 0)
-			return;
+	if (nameindex_has(nameindex_find(&f->texts, text), fault->topic))
+		return;
+	nameindex_add(&f->texts, text, fault->topic);
 	f->v = x_grow(f->v, f->n, &f->cap, sizeof *f->v);
 	f->v[f->n++] =
 	    (struct finding){ fault->topic, fault->grade, x_strdup(subject),

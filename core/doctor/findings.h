@@ -4,6 +4,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "core/base/nameindex.h"
+
 /* The results of doctor. */
 
 enum topic {
@@ -52,6 +54,7 @@ struct finding {
 struct findings {
 	struct finding *v;
 	size_t n, cap;
+	struct nameindex texts; /* with their topics */
 	enum grade worst[TOPIC_COUNT];
 	size_t count[GRADE_COUNT];
 };

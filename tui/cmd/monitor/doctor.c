@@ -12,27 +12,34 @@
 enum { PATIENCE_MS = 120000 };
 
 static void
-probe(struct work *w, struct session *s)
+probe(struct work *w, struct session *s, struct doctor *d,
+    enum doctor_round round)
 {
+	const bool is_first = round == DOCTOR_ASK_KNOWN;
 	const struct model *m = s->model;
 	struct buf *lines = x_calloc(s->conf.nhosts, sizeof *lines);
 
 	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
 		buf_init(&lines[i], 1 << 20);
-		doctor_ask_host(lines, m, model_host(m, i));
+		if (is_first)
+			doctor_ask_host(lines, m, model_host(m, i));
 	}
 	for (size_t i = 0; i < model_nvms(m); i++)
-		doctor_ask_vm(lines, m, model_vm_at(m, i));
+		doctor_ask_vm(lines, d, round, model_vm_at(m, i));
 	for (uint32_t i = 0; i < s->conf.nhosts; i++) {
-		if (model_host(m, i)->health == HOST_LIVE)
+		if (model_host(m, i)->health == HOST_LIVE && lines[i].len > 0 &&
+		    !probes_timed_out(d->probes, i))
 			work_probe(w, i, lines[i].p);
-		if (s->conf.hosts[i].nfences > 0)
+		if (is_first && s->conf.hosts[i].nfences > 0)
 			work_probe_power(w, i);
 		buf_free(&lines[i]);
 	}
 	x_free(lines);
-	work_inventory(w, &(struct inventory_want){ .parts = WANT_POOLS });
-	preflight_wait(w, s);
+	if (is_first)
+		work_inventory(w,
+		    &(struct inventory_want){ .parts = WANT_POOLS });
+	if (is_first || work_probing(w) > 0)
+		preflight_wait(w, s);
 }
 
 /* Fence devices do not count in work_probing. */
@@ -156,9 +163,10 @@ diagnose(struct session *s, const struct verb_call *call)
 		return verb_fail(&err);
 	alarms = verb_alarms_now(s);
 	preflight_wait(w, s);
-	probe(w, s);
-	await_power(w, s);
 	d.probes = work_probes(w);
+	for (enum doctor_round round = 0; round < DOCTOR_ROUNDS; round++)
+		probe(w, s, &d, round);
+	await_power(w, s);
 	examine(&d, &s->conf);
 	doctor_alarms(&d, alarms);
 	doctor_libguestfs(&d,
@@ -167,7 +175,7 @@ diagnose(struct session *s, const struct verb_call *call)
 		doctor_tools(&d, wiring_has_tool);
 	doctor_evidence(&d);
 	rc = report(&d.found, call);
-	findings_free(&d.found);
+	doctor_free(&d);
 	alarms_free(alarms);
 	work_close(w);
 	return rc;
