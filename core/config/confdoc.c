@@ -134,6 +134,8 @@ pair_brackets(struct confdoc *d)
 int
 confdoc_scan(struct confdoc *d, struct err *err)
 {
+	if (d->keeps_tokens)
+		return 0;
 	d->n = 0;
 	add_token(d, '{', 0, 0, 0);
 	scan_file(d, 0);
@@ -260,11 +262,13 @@ confdoc_put_member(struct buf *out, const struct confdoc *d, size_t item)
 static void
 splice(struct confdoc_file *f, size_t from, size_t to, const char *text)
 {
-	char *whole =
-	    x_asprintf("%.*s%s%s", (int)from, f->text, text, f->text + to);
+	size_t n = strlen(text), rest = strlen(f->text + to) + 1;
 
-	x_free(f->text);
-	f->text = whole;
+	if (from + n > to)
+		f->text = x_reallocarray(f->text, from + n + rest, 1);
+	memmove(f->text + from + n, f->text + to, rest);
+	memcpy(f->text + from, text,
+	    n); /* NOLINT(bugprone-not-null-terminated-result) */
 }
 
 static size_t

@@ -28,6 +28,9 @@ struct confdoc {
 	size_t nfiles;
 	struct confdoc_token *v;
 	size_t n, cap;
+	/* While set, edits keep the old tokens, so they must go from the last
+	 * entry to the first. Call confdoc_scan afterwards. */
+	bool keeps_tokens;
 };
 
 void confdoc_add_file(struct confdoc *d, const char *path, const char *text);

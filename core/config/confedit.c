@@ -8,6 +8,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/config/conf_print.h"
 
 /* In place of a token's index. */
@@ -394,16 +395,110 @@ apply_line(struct edit *e, char *line)
 	    confkey_text(text, &e->key));
 }
 
+/* --- Many rules at once, as each scan takes as long as the file --- */
+
+/* The entries of all lists by their match, and those with a pattern by "*". */
+static struct nameindex
+index_rules(const struct confdoc *d)
+{
+	struct nameindex rules = { .buckets = NULL };
+	char match[CONFKEY_NAME];
+
+	for (size_t i = confdoc_first(d, 0); i != 0; i = confdoc_next(d, 0, i))
+		for (size_t rule = 0; (rule = next_entry(d, confdoc_value(d, i),
+					   rule)) != ABSENT;) {
+			confdoc_string(match, sizeof match, d, rule, "match");
+			nameindex_add(&rules,
+			    globs_is_pattern(match) ? "*" : match, rule);
+		}
+	return rules;
+}
+
+/* The VM's own rule, if the line sets a value in it, and no other rule comes
+ * first; else ABSENT. */
+static size_t
+find_own_rule(const struct confdoc *d, const struct nameindex *rules,
+    const char *line, struct confkey *k)
+{
+	char *key = x_strndup(line, strcspn(line, "\t")), match[CONFKEY_NAME];
+	struct err ignored;
+	bool sets = strchr(line, '\t') != NULL &&
+	    confkey_parse(k, key, &ignored) == 0 &&
+	    confkey_check_setting(k, &ignored) == 0;
+	size_t list, rule;
+
+	x_free(key);
+	if (!sets || globs_is_pattern(k->name) ||
+	    !str_same(k->kind->named_by, "match") ||
+	    globs_match("match cluster", k->setting->name) ||
+	    (list = find_section(d, 0, k->kind->section)) == ABSENT)
+		return ABSENT;
+	rule = nameindex_next(rules, k->name, list);
+	if (rule > d->v[list].close ||
+	    !has_string(d, rule, "cluster", k->cluster))
+		return ABSENT;
+	for (size_t i = list; (i = nameindex_next(rules, "*", i + 1)) < rule;) {
+		confdoc_string(match, sizeof match, d, i, "match");
+		if (globs_covers(match, k->name))
+			return ABSENT;
+	}
+	return rule;
+}
+
+/* Of the lines at the front that find_own_rule accepts, applies the first one
+ * for each rule, and makes it NULL. */
+static int
+apply_many(struct edit *e, char **lines, size_t n)
+{
+	struct nameindex rules = index_rules(e->d);
+	char **of_rule = x_calloc(e->d->n, sizeof *of_rule);
+	size_t rule;
+	int rc = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		if (lines[i] == NULL)
+			continue;
+		if ((rule = find_own_rule(e->d, &rules, lines[i], &e->key)) ==
+		    ABSENT)
+			break;
+		if (of_rule[rule] == NULL) {
+			of_rule[rule] = lines[i];
+			lines[i] = NULL;
+		}
+	}
+	e->d->keeps_tokens = true;
+	for (rule = e->d->n; rc == 0 && rule-- > 0;)
+		if (of_rule[rule] != NULL) {
+			char *value = strchr(of_rule[rule], '\t');
+
+			*value++ = '\0';
+			confkey_parse(&e->key, of_rule[rule], &e->err);
+			rc = set(e, rule, value);
+		}
+	e->d->keeps_tokens = false;
+	nameindex_free(&rules);
+	x_free(of_rule);
+	return rc == 0 && lines[0] == NULL ? confdoc_scan(e->d, &e->err) : rc;
+}
+
 int
 confedit_apply(struct confdoc *d, const char *changes, struct err *err)
 {
 	struct edit e = { .d = d };
-	char *lines = x_strdup(changes), *rest = lines, *line;
+	char *text = x_strdup(changes), *rest = text, *line, **lines = NULL;
+	size_t n = 0, cap = 0;
 	int rc = confdoc_scan(d, &e.err);
 
-	while (rc == 0 && (line = strtok_r(rest, "\n", &rest)) != NULL)
-		rc = apply_line(&e, line);
+	while ((line = strtok_r(rest, "\n", &rest)) != NULL)
+		*X_APPEND(lines, n, cap) = line;
+	for (size_t i = 0; rc == 0 && i < n; i++) {
+		if (lines[i] != NULL && i + 1 < n)
+			rc = apply_many(&e, lines + i, n - i);
+		if (lines[i] != NULL && rc == 0)
+			rc = apply_line(&e, lines[i]);
+	}
 	x_free(lines);
+	x_free(text);
 	if (rc != 0)
 		*err = e.err;
 	return rc;

@@ -309,11 +309,54 @@ edits_keep_the_rest(void **state)
 	}
 }
 
+static void
+a_batch_equals_its_lines(void **state)
+{
+	static const char text[] =
+	    "vms = ( { match = \"a\"; }, { match = \"b\"; # kept\n"
+	    "  priority = 1;\n}, { match = \"c*\"; },\n{ match = \"d\"; },\n"
+	    "{ match = \"c\"; } );\n";
+	static const char *const names[] = { "a", "b", "d", "a", "b", "d", "c",
+		"c1", "e" };
+	static const char *const ends[] = { "priority\t2", "priority\t3",
+		"home\tlonger", "home\th", "home" };
+
+	(void)state;
+	for (uint64_t seed = 1; seed <= 300; seed++) {
+		struct confdoc each = { .files = NULL },
+			       all = { .files = NULL };
+		struct buf changes = BUF_INIT(BUF_UNLIMITED);
+		struct prng random;
+		struct err err;
+		int rc = 0;
+
+		prng_init(&random, seed);
+		confdoc_add_file(&each, "f", text);
+		confdoc_add_file(&all, "f", text);
+		for (int i = 0; rc == 0 && i < 6; i++) {
+			size_t at = changes.len;
+
+			buf_printf(&changes, "vm.%s.",
+			    names[below(&random,
+				sizeof names / sizeof *names)]);
+			buf_printf(&changes, "%s\n",
+			    ends[below(&random, sizeof ends / sizeof *ends)]);
+			rc = confedit_apply(&each, changes.p + at, &err);
+		}
+		assert_int_equal(confedit_apply(&all, changes.p, &err), rc);
+		assert_string_equal(all.files->text, each.files->text);
+		confdoc_free(&each);
+		confdoc_free(&all);
+		buf_free(&changes);
+	}
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(edits_keep_the_rest),
+		cmocka_unit_test(a_batch_equals_its_lines),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
