@@ -20,6 +20,9 @@ struct step {
 	uint32_t *behind; /* the same; all must be over, whatever came of them */
 	size_t nbehind;
 	int64_t ms;       /* about how long it takes; 0: nobody has said */
+	/* These spare the planner of a later step the parsing. 0: unknown. */
+	uint32_t pool_tag; /* of a task's volume.pool: task_pool_tag */
+	int32_t vcpus;     /* of a new VM that it starts */
 };
 
 /* What is done to a host's maintenance mark before the first step; {0}: nothing. */

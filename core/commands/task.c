@@ -155,6 +155,12 @@ has_joined(const struct task *t)
 	return false;
 }
 
+uint32_t
+task_pool_tag(const char *pool)
+{
+	return (uint32_t)hash_more(HASH_START, pool, strlen(pool)) | 1;
+}
+
 /* Of the recovery, only the way back from renames keeps the VM from starting.
  */
 static void
@@ -162,6 +168,7 @@ add_step(struct plan *p, const struct task *t, struct task_step *s,
     bool renames)
 {
 	bool recovers = s->phase >= TASK_THEN_RESUME;
+	char pool[TASK_VALUE];
 	struct request r;
 	char *why = x_asprintf("%s%s",
 	    recovers && s->phase != TASK_THEN_CLEAN ? "after a failure, " : "",
@@ -180,6 +187,8 @@ add_step(struct plan *p, const struct task *t, struct task_step *s,
 	r.arg2 = x_strdup(tasksteps[s->id].name);
 	r.body = x_strdup(s->args.p);
 	plan_add(p, &r, why);
+	p->steps[p->n - 1].pool_tag =
+	    task_pool_tag(STEP_NAME(pool, s->args.p, volume.pool));
 	x_free(why);
 }
 

@@ -75,4 +75,7 @@ void task_name_subject(struct plan *p, const char *vm);
 /* Whether two requests are steps of one task. */
 bool task_is_same(const struct request *a, const struct request *b);
 
+/* A hash of that argument of a step; never 0. */
+uint32_t task_pool_tag(const char *pool);
+
 #endif

@@ -476,6 +476,7 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	}
 	connect_for_start(p, &r, d, m);
 	plan_add(p, &r, NULL);
+	p->steps[p->n - 1].vcpus = d->vcpus;
 	plan_chain(p, written);
 	plan_release(p, (uint32_t)p->n - 1, model_conf(m));
 	return 0;

@@ -12,16 +12,17 @@
 #include "core/model/room.h"
 #include "core/planner/plannedvm.h"
 
-static int64_t
-room_on(const struct plan *p, const struct model *m, const struct host *h)
+/* Each host's free memory after the plan. The caller frees it. */
+static int64_t *
+rooms_after(const struct plan *p, const struct model *m)
 {
-	int64_t kb = 0;
+	int64_t *kb = x_calloc(model_nhosts(m), sizeof *kb);
 
-	room_left_kb(&kb, m, h);
+	FOR_EACH_HOST (h, m)
+		room_left_kb(&kb[h->id], m, h);
 	for (size_t i = 0; i < p->n; i++)
-		if (p->steps[i].req.op == REQ_START &&
-		    p->steps[i].req.host == h->id)
-			kb -= p->steps[i].req.value;
+		if (p->steps[i].req.op == REQ_START)
+			kb[p->steps[i].req.host] -= p->steps[i].req.value;
 	return kb;
 }
 
@@ -97,6 +98,7 @@ static uint32_t
 choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
 {
 	bool *usable = x_calloc(model_nhosts(m), sizeof *usable);
+	int64_t *rooms = rooms_after(p, m);
 	const struct host *roomy = NULL;
 	struct plannedvm planner;
 	uint32_t best;
@@ -110,13 +112,14 @@ choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
 		if (roomy == NULL ||
 		    (usable[i] != usable[roomy->id] ?
 			    usable[i] :
-			    room_on(p, m, h) > room_on(p, m, roomy)))
+			    rooms[i] > rooms[roomy->id]))
 			roomy = h;
 	}
 	begin_planner(&planner, n, p, m);
 	best = plannedvm_choose(&planner, usable);
 	plannedvm_free(&planner);
 	x_free(usable);
+	x_free(rooms);
 	return best == MODEL_NONE && roomy != NULL ? roomy->id : best;
 }
 
@@ -144,14 +147,16 @@ newvm_place(struct newvm *n, const struct plan *p, const struct model *m,
 {
 	char needed[UNITS_TEXT], left[UNITS_TEXT];
 	bool chosen = n->host != MODEL_NONE;
-	int64_t room;
+	int64_t *rooms, room;
 
 	if (!chosen)
 		n->host = choose_host(n, p, m);
 	if (pool_for(n, m, n->host) == NULL)
 		return refuse_place(n, chosen, m, err);
 	n->pool = pool_for(n, m, n->host);
-	room = room_on(p, m, model_host(m, n->host));
+	rooms = rooms_after(p, m);
+	room = rooms[n->host];
+	x_free(rooms);
 	if (!n->start || room >= n->mem_kb ||
 	    (n->moved != NULL && vm_copy_on(n->moved, n->host) != NULL))
 		return 0;

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "core/base/globs.h"
+#include "core/base/mem.h"
 #include "core/planner/settle.h"
 #include "core/xen/defread.h"
 
@@ -34,37 +36,84 @@ plannedvm_any(const struct plan *p, const struct model *m)
 	return false;
 }
 
-void
-plannedvm_fleet(struct fleet *f, const struct fleet_plannedvm *more,
-    const struct plan *p, const struct model *m, uint32_t cluster)
+/* What planned VMs take from a host. */
+struct load {
+	int64_t kb;
+	int32_t vcpus;
+};
+
+static bool
+share_group(const struct conf *conf, uint32_t cluster, const char *a,
+    const char *b)
+{
+	for (const struct conf_group *g = NULL;
+	     (g = conf_next_group(conf, cluster, a, g)) != NULL;)
+		if (globs_match(g->vms, b))
+			return true;
+	return false;
+}
+
+/* With `loads`, which is by host, a VM that shares no group with `more` is only
+ * added to that. */
+static void
+make_fleet(struct fleet *f, struct load *loads,
+    const struct fleet_plannedvm *more, const struct plan *p,
+    const struct model *m, uint32_t cluster)
 {
 	struct arena a = { NULL };
-	struct fleet_plannedvm *v = arena_array(&a, p->n + 1, sizeof *v);
-	size_t n = 0;
+	const struct conf *conf = model_conf(m);
+	bool has_group = more != NULL &&
+	    conf_next_group(conf, cluster, more->name, NULL) != NULL;
+	struct fleet_plannedvm *v = NULL;
+	size_t n = 0, cap = 0;
 
 	for (size_t i = 0; i < p->n; i++) {
 		const struct request *r = &p->steps[i].req;
 		const char *text = new_text(p, i, m);
 		struct def d;
 
-		if (text != NULL && r->cluster == cluster &&
-		    def_read(&d, &a, text, strlen(text)) &&
+		if (text == NULL || r->cluster != cluster)
+			continue;
+		if (loads != NULL && p->steps[i].vcpus > 0 &&
+		    !(has_group &&
+			share_group(conf, cluster, more->name, r->name))) {
+			loads[r->host].kb += r->value;
+			loads[r->host].vcpus += p->steps[i].vcpus;
+			continue;
+		}
+		if (def_read(&d, &a, text, strlen(text)) &&
 		    strcmp(d.name, r->name) == 0)
-			v[n++] = (struct fleet_plannedvm){ d.name, d.type,
-				r->value, d.vcpus, d.priority, r->host };
+			*X_APPEND(v, n, cap) =
+			    (struct fleet_plannedvm){ d.name, d.type, r->value,
+				    d.vcpus, d.priority, r->host };
 	}
 	if (more != NULL)
-		v[n++] = *more;
+		*X_APPEND(v, n, cap) = *more;
 	fleet_with_plannedvms(f, m, cluster, v, n);
+	x_free(v);
 	arena_free(&a);
+}
+
+void
+plannedvm_fleet(struct fleet *f, const struct fleet_plannedvm *more,
+    const struct plan *p, const struct model *m, uint32_t cluster)
+{
+	make_fleet(f, NULL, more, p, m, cluster);
 }
 
 void
 plannedvm_init(struct plannedvm *c, const struct fleet_plannedvm *vm,
     const struct plan *p, const struct model *m, uint32_t cluster)
 {
-	plannedvm_fleet(&c->fleet, vm, p, m, cluster);
+	struct load *loads = x_calloc(model_nhosts(m), sizeof *loads);
+
+	make_fleet(&c->fleet, loads, vm, p, m, cluster);
 	seats_init(&c->seats, &c->fleet);
+	for (uint32_t i = 0; i < c->fleet.nhosts; i++) {
+		c->seats.free_kb[i] -= loads[c->fleet.hosts[i].id].kb;
+		c->seats.free_vcpus[i] -= loads[c->fleet.hosts[i].id].vcpus;
+	}
+	x_free(loads);
 	for (c->vm = 0; c->fleet.vms[c->vm].id != MODEL_NONE ||
 	     c->fleet.vms[c->vm].at != FLEET_NONE;)
 		c->vm++;

@@ -62,10 +62,13 @@ key_of(char out[TASK_VALUE], const struct pool *p, const struct model *m)
 static int64_t
 planned_kb(const struct plan *p, const char *pool)
 {
+	uint32_t tag = task_pool_tag(pool);
 	int64_t kb = 0;
 
 	for (size_t i = 0; i < p->n; i++)
-		if (p->steps[i].req.op == REQ_TASK)
+		if ((p->steps[i].pool_tag == tag ||
+			p->steps[i].pool_tag == 0) &&
+		    p->steps[i].req.op == REQ_TASK)
 			kb += needs_of(p->steps[i].req.body, pool);
 	return kb;
 }
