@@ -86,8 +86,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 		verb_warn(out,
 		    "A wrong outlet cuts another machine. Swapped ones leave "
 		    "both hosts off, until you use the PDU's own panel.");
-		snprintf(out->word, sizeof out->word, "%s", h->name);
 	}
+	snprintf(out->word, sizeof out->word, "%s", h->name);
 	return 0;
 }
 
