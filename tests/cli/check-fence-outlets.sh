@@ -21,18 +21,18 @@ END
 feeds() { echo "$1" >"$tmp/beta/feeds" && : >"$tmp/beta/cuts"; } # SCRIPT
 bmc_needs_outlet() { wrap_device '[[ $input != *ip=beta* || ! -e $FAKE/../beta/unplugged ]] || exit 1'; }
 
-# Prints the ID of alpha's process with these words in its command line.
-process_of() { # PATTERN
+# For alpha's processes with these words in their command line.
+signal() { # SIGNAL PATTERN
 	local id
-	for id in $(pgrep -f "^[^ ]*xendeck .*$1"); do
-		! grep -qzsx "FAKE=$tmp/alpha" "/proc/$id/environ" || echo "$id"
-	done | head -n 1
+	for id in $(pgrep -f "^[^ ]*xendeck .*$2"); do
+		! grep -qzsx "FAKE=$tmp/alpha" "/proc/$id/environ" || kill "-$1" "$id" || :
+	done
 }
 
 interrupt() { # SIGNAL PATTERN
 	ssh -n alpha env --default-signal=INT xendeck -c "$(settings alpha)" fence verify beta --yes >"$tmp/out" 2>"$tmp/err" &
 	until_true 200 test -e "$tmp/beta/unplugged" || fail 'no outlet is cut'
-	kill "-$1" "$(process_of "$2")"
+	signal "$@"
 	! wait $! || fail 'it has passed'
 	[ ! -e "$tmp/beta/unplugged" ] || fail 'the outlet stays off'
 	says $report unverified
@@ -54,7 +54,7 @@ if exhaustive; then
 	for n in 1 2 3 4; do
 		pause=1 until_true 400 has_asked $n || break
 		questions | tail -n 1 | sed 's/Verify/& y/' | cut -d ' ' -f 2
-	done | script -qefc "$build/xendeck -c $tmp/c.conf ha enable" /dev/null >"$tmp/out" || fail 'it has failed'
+	done | timeout 900 script -qefc "$build/xendeck -c $tmp/c.conf ha enable" /dev/null >"$tmp/out" || fail 'it has failed'
 	says out 'Type beta to confirm'
 	says $report 'device of beta.ok verified'
 	says beta/acts 'ha-node verify alpha --yes'

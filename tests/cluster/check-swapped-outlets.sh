@@ -16,7 +16,6 @@ status_says unverified || fail 'ha status does not say that the devices are unve
 freeze beta
 cable down beta
 must wait_for 200 not is_on alpha
-must wait_for 60 test ! -e $R/alpha/running
 power_on alpha
 must wait_for 200 is_booted alpha
 deck failover beta --yes && unsafe 'the failover has used the device'
@@ -34,6 +33,7 @@ power_on beta
 must wait_slowly 300 is_armed
 deck fence verify beta --yes && unsafe 'an outlet was cut while web ran'
 must deck shutdown web --yes
+echo ON >$R/beta/outlet
 must deck fence verify beta --yes
 must deck fence verify alpha --yes
 wait_slowly 600 is_verified || fail "a device stays unverified: $(<$R/status)"

@@ -70,6 +70,7 @@ start_guard alpha
 status_says 'alpha fails: db .*would restart'
 
 round='the test of a fence device leaves the VM and its replica alone'
+mkdir -p "$tmp/alpha/root/run"
 deck 0 c fence verify beta --yes
 runs_on alpha || fail 'db has stopped'
 status_says 'alpha fails: db .*would restart'
@@ -107,6 +108,8 @@ round='beta dies too, and alpha boots alone'
 scribble /dev/beta/root 0 16
 reaches beta "job WHERE title GLOB 'fail over*' AND state = 'done'"
 power_off beta
+cp "$tmp/cib.xml" "$tmp/both.xml"
+sed -i '/<node_state .*uname="beta"/s/in_ccm="true" crmd="online" join="member"/in_ccm="false" crmd="offline" join="down"/' "$tmp/cib.xml"
 cat /proc/sys/kernel/random/uuid >"$tmp/boot_id"
 mount --bind "$tmp/boot_id" /proc/sys/kernel/random/boot_id
 power_on alpha
@@ -126,6 +129,7 @@ until_true 120 grep -q 'may have a newer copy' "$tmp/alpha/guard.log" || fail "g
 round='beta returns, and its records come late'
 mkfifo "$tmp/beta/copies/late.public"
 exec 8<>"$tmp/beta/copies/late.public"
+cp "$tmp/both.xml" "$tmp/cib.xml"
 power_on beta
 until_true 120 grep -qE 'has not reported its copies|db: started on alpha' "$tmp/alpha/guard.log" || fail "guard does not wait: $(tail "$tmp/alpha/guard.log")"
 rm "$tmp/beta/copies/late.public"

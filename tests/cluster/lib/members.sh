@@ -25,7 +25,7 @@ introduce() { # HOST SERVER
 # Answers the questions about the fence device on a terminal.
 add_host() { # MACHINE SERVER [AGENT]
 	say "on $1: xendeck host add $2"
-	printf '%s\n' "${3:-fence_rig}" "bmc-$2" admin "plug=$2" secret |
+	printf '%s\n' "${3:-fence_rig}" "$gateway" admin "plug=$2" secret |
 	    on "$1" timeout 900 script -qec "xendeck host add root@$net.$(<"$R/$2/number") --bridge none --yes" /dev/null
 }
 

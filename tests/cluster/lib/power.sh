@@ -41,7 +41,7 @@ run_machine() { # MACHINE
 # The subshell detaches the machine, so that a scenario can use "wait".
 power_on() { # MACHINE
 	! is_on "$1" || return 0
-	touch "$R/$1"/{on,running}
+	flock "$R/$1" touch "$R/$1"/{on,running} # after a cut that is under way
 	(run_machine "$1" </dev/null >>"$R/$1/log" 2>&1 &)
 }
 
@@ -56,9 +56,12 @@ kill_container() { # MACHINE
 # last, in run_machine, or a guard on that host could see them stop.
 power_off() { # MACHINE
 	is_on "$1" || return 0
-	set_nics down "$1"
-	rm -f "$R/$1/on"
-	pause=0.2 wait_for 60 kill_container "$1" || exit 2
+	{
+		flock --shared 9
+		set_nics down "$1"
+		rm -f "$R/$1/on"
+		pause=0.2 wait_for 60 kill_container "$1" || exit 2
+	} 9<"$R/$1"
 }
 
 is_frozen() { grep -qx 1 "$RIG_CGROUP/$1/cgroup.freeze"; }
