@@ -81,10 +81,17 @@ alarms_have_settled(const struct alarms *a, const struct notice *lost_jobs)
 
 /* The names of health items are released, as alarm scripts match them. */
 static bool
+is_about_quorum(const struct alarm *x)
+{
+	return str_same(x->item, "Pacemaker cluster");
+}
+
+static bool
 is_about_peer(const struct alarm *x)
 {
 	if (x->kind == ALARM_HEALTH)
-		return str_begins(x->item, "Pacemaker node ");
+		return str_begins(x->item, "Pacemaker node ") ||
+		    is_about_quorum(x);
 	return str_begins(x->item, "Pacemaker") ||
 	    str_begins(x->item, "corosync link ") ||
 	    str_begins(x->item, "drbd ");
@@ -174,6 +181,8 @@ needs_host(const struct alarms *a, const struct alarm *x, const struct host *h,
 		return !x->unrelated;
 	if (x->host == h->id || is_young(a, x))
 		return true;
+	if (is_about_quorum(x))
+		return h->health != HOST_LIVE;
 	if (str_begins(x->item, "drbd "))
 		return is_mirror_with(x, h, m);
 	return str_begins(x->item, "corosync") ||

@@ -79,6 +79,17 @@ only_its_own_node_follows_from_it(void **state)
 	assert_int_equal(loud_faults(), 1);
 }
 
+static void
+a_lost_quorum_follows_from_it(void **state)
+{
+	(void)state;
+	report("health\tPacemaker cluster\tcritical no quorum, DC h0\n");
+	assert_int_equal(alarms_count_kind(a, ALARM_HEALTH).loud[NOTE_ALARM],
+	    0);
+	assert_int_equal(alarms_count_kind(a, ALARM_HEALTH).folded[NOTE_ALARM],
+	    1);
+}
+
 /* The remedy for a job that has one step left on that host. */
 static enum remedy_id
 remedy_for(const char *host, const char *body)
@@ -124,6 +135,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(only_its_own_node_follows_from_it),
+		TEST(a_lost_quorum_follows_from_it),
 		TEST(a_repair_waits_only_for_its_own_hosts),
 	};
 
