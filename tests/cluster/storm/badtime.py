@@ -118,6 +118,7 @@ def changes_while_away(referee, host):
     require(running() == [new], f"after the return of {host}, {running()} run")
     command(True, "kill", new)
     command(True, "delete", new)
+    command(True, "delete", doomed)  # its old disks have returned
 
 
 def flapping_host(referee, host):

@@ -44,7 +44,7 @@ def blackout(referee, seconds):
 
 def reboot(referee, host):
     referee.unhealthy.add(host)
-    boot = host.boot()
+    boot = host.ending_boot = host.boot()
     if host.run("systemctl reboot").ok:
         require(wait_for(SETTLE_S, lambda: host.boot() != boot), f"{host} hangs in its shutdown")
 
@@ -274,6 +274,8 @@ def stop_cluster(referee, machines):
     def stop(machine):
         deck("cluster", "stop", "--yes", "--deadline", "60s", machine=machine)
 
+    for host in referee.hosts:
+        host.ending_boot = host.boot()
     with ThreadPoolExecutor() as pool:
         pool.map(stop, machines)
         all_off = wait_for(120, lambda: not any(host.is_on() for host in referee.hosts))

@@ -44,8 +44,10 @@ def statements(referee):
         yield rf"\b{guest}\b[\w, ]* cannot restart until", guest in are_down or is_dazed
         for host in hosts:
             yield rf"\b{guest} (restarted|recovered) on {host}\b", host in guest.hosts
+            yield (rf"\b{host} had [\w, ]*\b{guest}\b[\w, ]*, which may still run",
+                   guest in are_down or guest.last.host is host or is_dazed)
     for host in hosts:
-        is_lost = is_dazed or not host.is_connected()
+        is_lost = is_dazed or not host.takes_logins()
         yield rf"\b{host} is unreachable", is_lost
         yield rf"xendeck failover {host}\b", is_lost and (is_dazed or are_down or not referee.has_proof(host))
         yield rf"^{host} failed .* that it is off|xendeck fence {host} on", is_lost

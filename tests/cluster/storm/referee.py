@@ -93,6 +93,11 @@ class Referee:
         kinds = ("ha-blocked", "incident" if guest.has_lost_disk else "ha-not-armed")
         return [text for (kind, _), text in list(self.alarms.items()) if kind in kinds and (names_it(text) or has_fault)]
 
+    def forget_advice(self):
+        """A further fault has outdated it."""
+        self.alarms.clear()
+        self.inbox.newest = None
+
     def has_incident(self, host):
         return any(kind == "incident" and subject.startswith(f"{host}/") for kind, subject in list(self.alarms))
 

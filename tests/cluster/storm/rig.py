@@ -76,6 +76,7 @@ class Host:
         self.xen = R / "xen" / name
         self.cgroup = Path(os.environ["RIG_CGROUP"], name)
         self.faults = Counter()
+        self.ending_boot = None  # the last one that was told to shut down
         self.lock = threading.RLock()
 
     def __str__(self):
@@ -90,6 +91,9 @@ class Host:
 
     def is_connected(self):
         return bool(self.boot()) and not self.faults["link 0"]
+
+    def takes_logins(self):
+        return self.is_connected() and self.runs("ssh") and self.boot() != self.ending_boot
 
     def has_bmc(self):
         return HAS_BMCS and not self.faults["bmc"]

@@ -33,7 +33,7 @@ def restart(referee, host, how):
         reboot(referee, host)
     else:
         blackout(referee, 8)
-    referee.alarms.clear()  # their advice is out of date
+    referee.forget_advice()
 
 
 def leave_alone(host):
@@ -67,7 +67,7 @@ def hosts_in_turn(referee, host):
             absence.close()
             leave_alone(host)
             absence.enter_context(host.without_power())
-            referee.alarms.clear()
+            referee.forget_advice()
         fail_over(referee, f"the VMs do not return with {survivor}")
 
 
