@@ -9,7 +9,7 @@
 
 #include "backends/guestedit/biosgap.h"
 #include "backends/guestedit/biosgrub.h"
-#include "backends/guestedit/guestboot.h"
+#include "backends/guestedit/guestargs.h"
 #include "backends/guestedit/guestkernel.h"
 #include "backends/guestedit/guestmount.h"
 #include "backends/step/tool.h"
@@ -43,7 +43,7 @@ static int
 find_entries(struct biosboot *b, struct guestfs *g, const char *env,
     struct err *err)
 {
-	const char *const *name = guestfs_names(g, GUESTBOOT_ENTRIES, err);
+	const char *const *name = guestfs_names(g, GUESTARGS_ENTRIES, err);
 	struct taskrun *t = g->run;
 	bool found = false;
 
@@ -51,7 +51,7 @@ find_entries(struct biosboot *b, struct guestfs *g, const char *env,
 		return -1;
 	for (; *name != NULL; name++) {
 		const char *path =
-		    taskrun_text(t, GUESTBOOT_ENTRIES "/%s", *name);
+		    taskrun_text(t, GUESTARGS_ENTRIES "/%s", *name);
 		int stem = (int)strlen(*name) - (int)strlen(".conf");
 
 		if (fnmatch("*.conf", *name, 0) != 0)
@@ -82,7 +82,7 @@ biosboot_find(struct biosboot *b, struct guestfs *g, struct err *err)
 	const char *env = "";
 
 	if (biosgrub_need(err) != 0 || guestkernel_read(&k, g, err) != 0 ||
-	    (folder = guestboot_folders(g, err)) == NULL)
+	    (folder = guestargs_folders(g, err)) == NULL)
 		return -1;
 	if (*k.version == '\0')
 		return err_set(err, ERR_FAILED, "it has no kernel in /boot");
@@ -168,7 +168,7 @@ check_entries(const struct biosboot *b, struct guestfs *g, struct place boot,
     struct err *err)
 {
 	bool saved = *b->saved_entry != '\0';
-	const char *path = saved ? b->saved_entry : GUESTBOOT_ENTRIES "/*.conf";
+	const char *path = saved ? b->saved_entry : GUESTARGS_ENTRIES "/*.conf";
 	int can;
 
 	boot.path = taskrun_text(g->run, "%s%s", boot.path,
@@ -236,6 +236,6 @@ biosboot_install(const struct biosboot *b, struct guestfs *g, struct err *err)
 	    biosgrub_write(g->run, g->image, script, err) != 0)
 		return -1;
 	printf("added a BIOS boot loader, which reads %s at each boot\n",
-	    *b->menu != '\0' ? b->menu : GUESTBOOT_ENTRIES);
+	    *b->menu != '\0' ? b->menu : GUESTARGS_ENTRIES);
 	return 0;
 }

@@ -5,8 +5,6 @@
 
 /* A guest that was opened with GUESTFS_WHOLE. */
 
-#define GUESTBOOT_ENTRIES "/boot/loader/entries"
-
 /* What the host's GRUB finds in a guest after guestboot_fix. */
 enum guestboot_menu {
 	GUESTBOOT_NONE,   /* nothing that it understands */
@@ -16,10 +14,6 @@ enum guestboot_menu {
 
 /* One of those; -1 and why. */
 int guestboot_menu(struct guestfs *g, struct err *err);
-
-/* The folders that may hold its grub.cfg and grubenv, and then NULL. Those on
- * the EFI partition come first. NULL and why. */
-const char *const *guestboot_folders(struct guestfs *g, struct err *err);
 
 /* Makes the guest boot from xvda, with the console of the step's `type`, and
  * removes what ties it to its old hardware. Prints a line for each file that it

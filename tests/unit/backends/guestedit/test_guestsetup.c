@@ -214,7 +214,8 @@ an_import_is_adapted(void **state)
 	assert_string_equal(text_of("/etc/fstab"),
 	    "LABEL=here /a a b\nLABEL=gone /b a b,nofail\n");
 
-	make(DEBIAN MENU2 "ln -s grub2 tree/boot/grub; bios");
+	make(DEBIAN MENU2 "put etc/fstab '/dev/sda2 / a b'\n"
+			  "ln -s grub2 tree/boot/grub; bios");
 	apply("setup=import\nkind=image\n");
 	contains(text_of("/boot/grub/grub.cfg"), "root=/dev/xvda2");
 
