@@ -116,8 +116,11 @@ check_boots(const char *why, const char *setup, const char *type,
 		return err_set(err, ERR_FAILED,
 		    "%s; to add it unchanged, give --setup none", why);
 	if (strcmp(setup, "none") != 0 && *type == '\0')
-		return err_set(err, ERR_FAILED,
-		    "%s; to add it anyway, give --type", why);
+		return err_set(err, ERR_FAILED, "%s; %s", why,
+		    strstr(why, "only by UEFI") != NULL ?
+			"add it with --type hvm, and create its VMs with "
+			"--firmware" :
+			"to add it anyway, give --type");
 	printf("warning: its VMs will probably not boot: %s\n", why);
 	return 0;
 }
