@@ -80,7 +80,7 @@ round='a rollback'
 deck 0 c snapshot win before --yes
 deck 0 c rollback win before --dry-run
 says err 'domain controllers'
-deck 0 c volume rollback win-root.img before --dry-run
+deck 0 c volume rollback "$tmp/raw/win-root.img" before --on alpha --dry-run
 says err 'domain controllers'
 
 round='a fifth disk'

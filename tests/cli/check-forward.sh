@@ -98,6 +98,9 @@ mkdir -p "$tmp/alpha/.ssh"
 echo 'ssh-ed25519 AAAA host' >"$tmp/alpha/.ssh/id_ecdsa.pub"
 deck 0 c import small.img one --setup cloud-init --dry-run
 says err 'without an SSH key'
+"$source_top/tests/fixtures/bin/ovmf" OVMF.fd XenBusDxe
+deck 0 c import small.img one --setup none --firmware OVMF.fd --dry-run
+says out 'store a copy of uefi-xen-'
 sha256sum small.img >SUMS
 deck 0 c iso add small.img --name small.iso --checksum SUMS --dry-run --verbose
 says out "sha256:$(cut -c 1-64 SUMS)"

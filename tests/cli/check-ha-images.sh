@@ -30,11 +30,13 @@ add base two
 cat "$tmp"/{out,err} | grep -qE 'beta.*Guard (keeps trying|updates)' || fail 'no warning'
 on alpha 0 iso add "$tmp/old.iso" --name new.iso
 on alpha 0 iso delete old.iso --yes
+cp "$tmp/one" "$tmp/alpha/isos/uefi-xen-0a1b2c3d.fd"
 touch -d yesterday "$tmp"/alpha/isos/*
 power_on beta
 mkdir -p "$tmp/beta/$shelf/.incoming-killed"
 start_guard beta
 until_true 120 cmp -s "$tmp/old.iso" "$tmp/beta/isos/new.iso" || fail "beta lacks the ISO: $(cat "$tmp/beta/guard.log")"
+until_true 120 cmp -s "$tmp/one" "$tmp/beta/isos/uefi-xen-0a1b2c3d.fd" || fail 'beta lacks the firmware'
 for h in alpha beta; do
 	holds $h base two || fail "$h has the deleted template"
 	[ ! -e "$tmp/$h/isos/old.iso" ] || fail "$h has the deleted ISO"

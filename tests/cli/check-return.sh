@@ -168,12 +168,14 @@ story_sleeper() {
 	rm "$trip/calls"
 	judge
 }
+nobody_carries_on() { ! pgrep -f "$tmp/c.conf carry-on" >/dev/null; }
 story_abandoned() { # nobody takes the job over
 	story_reboot && freeze_at_start alpha
-	kill -KILL "$pid"
+	kill -KILL "$(pgrep -P "$pid" -f carry-on)" "$pid"
 	ends 137
 	rm "$trip/calls"
 	judge
+	pause=1 until_true 400 nobody_carries_on || fail 'the job that the remedy took over does not end'
 }
 
 exhaustive || STORIES=undone

@@ -32,7 +32,14 @@ says out 'console=ttyS0,115200 net.ifnames=0$'
 
 printf data | dd of="$tmp/disk" seek=2047 conv=notrunc status=none
 refused 'is not empty'
+says err 'Add --firmware FILE'
 exhaustive || exit 0
+
+tests/fixtures/bin/ovmf "$tmp/OVMF.fd" XenBusDxe
+for image in disk original; do
+	deck 0 c import "$tmp/$image" uefi --pool raw --firmware "$tmp/OVMF.fd" --dry-run
+	lacks err 'BIOS|not boot'
+done
 
 table='label: gpt\nfirst-lba: 34\nstart=64, size=4096, type=U' uefi_disk
 refused 'is too small'

@@ -107,7 +107,7 @@ round='killed, and another verb comes'
 echo 2 > "$tmp/h1/slow.stop"
 begin -c "$tmp/c.conf" move web3 --to h2 --yes
 done_on h1 'begin shutdown'
-kill -9 "$pid"
+kill -9 "$(pgrep -P "$pid" -f carry-on)" "$pid"
 ends 137
 deck 0 c pause web1 --yes
 says err '1 job, left by a xendeck that has exited, runs in the background'

@@ -20,6 +20,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "core/ha/failover.h"
+#include "core/jobs/outage.h"
 #include "core/jobs/maintenance.h"
 #include "core/jobs/moveback.h"
 #include "core/jobs/oath.h"
@@ -451,6 +452,16 @@ review_incidents(struct work *w, bool urgent)
 		    &(struct notice_sink){ put_notice, w }, urgent);
 }
 
+/* Whether a job that died at this step would leave a task open, or a VM off. */
+static bool
+must_be_finished(const struct job *job, size_t step)
+{
+	enum request_op op = job->steps[step].plan.req.op;
+
+	return op == REQ_TASK ||
+	    (op == REQ_SHUTDOWN && outage_start(job, step) != SIZE_MAX);
+}
+
 static void
 carry_out(struct work *w, const struct job_effect *e)
 {
@@ -476,7 +487,7 @@ carry_out(struct work *w, const struct job_effect *e)
 			review_incidents(w, true);
 		break;
 	case JOB_START:
-		if (w->keep && e->job->steps[e->step].plan.req.op == REQ_TASK &&
+		if (w->keep && must_be_finished(e->job, e->step) &&
 		    w->s->conf.hosts[e->run.host].transport != TRANSPORT_SIM)
 			background_watch(&w->watch, &w->s->conf);
 		if (e->job->steps[e->step].plan.req.op == REQ_CONFIGURE)
