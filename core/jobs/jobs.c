@@ -39,7 +39,7 @@ free_node(struct jobs_node *n)
 	x_free(n->runs);
 	x_free(n->journal);
 	x_free(n->arrivals);
-	x_free(n->settings);
+	jobs_drop_settings(&n->settings);
 	job_free(n->job);
 	x_free(n);
 }
@@ -55,6 +55,7 @@ jobs_free(struct jobs *j)
 	x_free(j->asked);
 	jobs_effects_free(j);
 	buf_free(&j->command);
+	jobs_drop_settings(&j->settings);
 	x_free(j->key);
 	x_free(j);
 }
@@ -113,6 +114,38 @@ jobs_host_name(const struct jobs *j, uint32_t host)
 
 /* --- Jobs come -------------------------------------------------------------- */
 
+static struct jobs_settings *
+print_settings(const struct conf *conf)
+{
+	struct jobs_settings *s = x_calloc(1, sizeof *s);
+
+	s->text = conf_print_text(conf);
+	memcpy(s->stamp, conf->stamp, sizeof s->stamp);
+	s->refs = 1;
+	return s;
+}
+
+void
+jobs_drop_settings(struct jobs_settings **s)
+{
+	if (*s != NULL && --(*s)->refs == 0) {
+		x_free((*s)->text);
+		x_free(*s);
+	}
+	*s = NULL;
+}
+
+static struct jobs_settings *
+share_settings(struct jobs *j)
+{
+	if (j->settings != NULL && strcmp(j->settings->stamp, j->conf->stamp) != 0)
+		jobs_drop_settings(&j->settings);
+	if (j->settings == NULL)
+		j->settings = print_settings(j->conf);
+	j->settings->refs++;
+	return j->settings;
+}
+
 void
 jobs_keep_settings(struct jobs *j, uint64_t id, const struct conf *conf)
 {
@@ -120,8 +153,8 @@ jobs_keep_settings(struct jobs *j, uint64_t id, const struct conf *conf)
 
 	if (n == NULL)
 		return;
-	x_free(n->settings);
-	n->settings = conf_print_text(conf);
+	jobs_drop_settings(&n->settings);
+	n->settings = print_settings(conf);
 }
 
 static struct jobs_node *
@@ -137,7 +170,7 @@ add(struct jobs *j, struct job *job, struct mono now)
 		struct jobs_run *r = &n->runs[i];
 
 		if (n->settings == NULL && request_runs_task(&job->steps[i].plan.req))
-			n->settings = conf_print_text(j->conf);
+			n->settings = share_settings(j);
 		r->vain = r->held_at = r->stopped_at = r->write_at = MONO_NEVER;
 		r->pause_ms = JOBS_PAUSE_MS;
 		progress_init(&r->said);
@@ -375,6 +408,7 @@ jobs_turn(struct jobs *j, const struct model *m, struct mono now,
 	int64_t slept_ms = mono_diff_ms(now, j->turned);
 
 	j->turned = now;
+	jobs_drop_settings(&j->settings);
 	for (size_t k = 0; k < j->n; k++) {
 		if (j->v[k]->check_age || slept_ms > JOBS_OLD_MS)
 			check_age(j->v[k], wall_ms);

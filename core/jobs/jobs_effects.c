@@ -103,7 +103,7 @@ fill_run(struct run *run, const struct jobs_item *item, struct jobs_at *a)
 	run->argv = (const char *const *)a->r->cmd.argv;
 	run->there = (const char *const *)a->r->cmd.there;
 	run->to = req->to;
-	run->settings = a->n->settings;
+	run->settings = a->n->settings != NULL ? a->n->settings->text : NULL;
 	run->input = a->r->cmd.input;
 	run->input_len = run->input != NULL ? strlen(run->input) : 0;
 }

@@ -429,7 +429,7 @@ jobs_turn_end(struct jobs *j, struct jobs_node *n, const struct jobs_turn *t)
 		snprintf(text + used, sizeof text - used, "; %s", n->arrivals);
 	}
 	x_replace(&n->job->outcome, text);
-	x_replace(&n->settings, NULL);
+	jobs_drop_settings(&n->settings);
 	n->writes = 0;
 	jobs_write(j, n, 0, RECORD_END);
 	if (was == JOB_RUNNING || was == JOB_PAUSED) /* else it has been told */

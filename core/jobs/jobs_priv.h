@@ -79,6 +79,13 @@ struct jobs_run {
 	struct mono write_at;    /* when it is written again; MONO_NEVER */
 };
 
+/* The printed configuration, which the jobs of one turn share. */
+struct jobs_settings {
+	char *text;
+	char stamp[CKSUM_TEXT];
+	size_t refs;
+};
+
 struct jobs_node {
 	struct job *job;
 	struct jobs_run *runs;   /* one per step */
@@ -86,7 +93,7 @@ struct jobs_node {
 	bool broken;             /* the journal takes no more: begin nothing */
 	char *journal;           /* its word */
 	char *arrivals;          /* what its evacuation found there in the end */
-	char *settings;          /* for its tasks, until it is over; or NULL */
+	struct jobs_settings *settings;          /* for its tasks, until it is over; or NULL */
 	bool check_age;          /* adopted: is it still wanted? */
 	bool old;                /* it is not: nobody has gone on with it for long */
 	bool slept;              /* this process has stood still since it began */
@@ -116,6 +123,7 @@ struct jobs {
 	const struct conf *conf;
 	struct mono *asked;      /* by host: to look, last */
 	struct mono turned;      /* last */
+	struct jobs_settings *settings; /* since that turn; or NULL */
 	char *key;
 	struct jobs_node **v; /* by id */
 	size_t n, cap;
@@ -153,6 +161,7 @@ struct jobs_turn {
 };
 
 /* jobs.c */
+void jobs_drop_settings(struct jobs_settings **s); /* *s may be NULL */
 struct jobs_node *jobs_node_find(const struct jobs *j, uint64_t id);
 struct jobs_at jobs_step_at(struct jobs *j, struct jobs_node *n, size_t i);
 void jobs_set_state(struct jobs_at *a, enum step_state s, struct mono now);
