@@ -260,8 +260,13 @@ journal_db_open(struct journal_db *d, struct err *err)
 		journal_db_fail(d, err);
 	else
 		journal_db_add_step_functions(d);
-	if (code == SQLITE_OK && set_up(d, err) == 0)
+	if (code == SQLITE_OK && set_up(d, err) == 0) {
+		/* Every notice asks for the last change. The schema's version stays,
+		 * as each xendeck works with and without this index. */
+		journal_db_exec(d, "CREATE INDEX IF NOT EXISTS ready_change"
+		    " ON ready (change)", NULL);
 		return 0;
+	}
 	sqlite3_close_v2(d->db);
 	d->db = NULL;
 	return -1;
