@@ -183,12 +183,15 @@ list_sides(struct buf *out, const struct simworld *w, const struct simhost *h,
     const struct simpool *below)
 {
 	const struct simpool *p = h->pools[h->npools - 1];
+	uint64_t id = simpool_id(h, p);
 	int64_t kb = 0;
 
-	for (size_t i = 0; is_mirror(p) && i < w->nstored; i++) {
+	if (!is_mirror(p))
+		return 0;
+	for (size_t i = 0; i < w->nstored; i++) {
 		const struct simstored *s = &w->stored[i];
 
-		if (s->kind != STORED_VOLUME || s->where != simpool_id(h, p))
+		if (s->kind != STORED_VOLUME || s->where != id)
 			continue;
 		buf_printf(out,
 		    "%s\tmirror\t%s\t%" PRId64 "\tpair\tsim%zu\t%" PRId64

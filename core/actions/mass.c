@@ -83,12 +83,19 @@ next_tier(struct tiers *t, int prio)
 static void
 link_vm(struct tiers *t, struct plan *p, uint32_t from, const struct vm *vm)
 {
+	struct step *s = &p->steps[from];
+
 	if (t->n == 0)
 		t->priority = priority(vm);
 	else if (priority(vm) != t->priority)
 		next_tier(t, priority(vm));
-	for (size_t i = 0; i < t->before; i++)
-		plan_behind(p, from, t->ends[i]);
+	if (t->before > 0 && s->behind == NULL) {
+		s->behind = x_copyarray(t->ends, t->before, sizeof *t->ends);
+		s->nbehind = t->before;
+	} else {
+		for (size_t i = 0; i < t->before; i++)
+			plan_behind(p, from, t->ends[i]);
+	}
 	t->ends[t->n++] = (uint32_t)p->n - 1;
 }
 

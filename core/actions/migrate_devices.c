@@ -38,6 +38,13 @@ forwarding_script(const struct passage *p, const struct obs_nic *nic)
 	return NULL;
 }
 
+static bool
+stays_behind(const struct passage *p, const struct obs_disk *d)
+{
+	return p->from != p->to && inventory_of(p->m) != NULL &&
+	    diskmove_is_local(p->m, d, p->from->id, MODEL_NONE);
+}
+
 int
 migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
     struct err *err)
@@ -47,6 +54,8 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 	int rc = 0;
 
 	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		if (p->audit && stays_behind(p, &d->disks[i]))
+			continue;
 		if (diskspec_path(name, &d->disks[i]) &&
 		    !hostshare_hangs(p->m, (there ? p->to : p->from)->id,
 			&d->disks[i])) {
@@ -188,13 +197,6 @@ migrate_switched_resources(const struct passage *p)
 		    str_base_name(path));
 	}
 	return names.p;
-}
-
-static bool
-stays_behind(const struct passage *p, const struct obs_disk *d)
-{
-	return p->from != p->to && inventory_of(p->m) != NULL &&
-	    diskmove_is_local(p->m, d, p->from->id, MODEL_NONE);
 }
 
 /* A VM may leave a share that is stale, but one that hangs keeps its writes. */

@@ -283,6 +283,24 @@ confkey_kind(enum conf_section_id section)
 	return kind;
 }
 
+/* No earlier entry of that section is the VM's. */
+static size_t
+first_rule(const struct conf *c, enum conf_section_id section, uint32_t cluster,
+    const char *vm)
+{
+	const struct conf_vm *v = conf_find_vm(c, cluster, vm);
+	const struct conf_backup *b = conf_find_backup(c, cluster, vm);
+	const struct conf_replica *r = conf_match_replica(c, cluster, vm);
+
+	if (section == CONF_VM)
+		return v != NULL ? (size_t)(v - c->vms) : c->nvms;
+	if (section == CONF_BACKUP)
+		return b != NULL ? (size_t)(b - c->backups) : c->nbackups;
+	if (section == CONF_REPLICA)
+		return r != NULL ? (size_t)(r - c->replicas) : c->nreplicas;
+	return 0;
+}
+
 const void *
 confkey_rule(struct confkey *k, const struct conf *c,
     enum conf_section_id section, uint32_t cluster, const char *vm)
@@ -290,8 +308,8 @@ confkey_rule(struct confkey *k, const struct conf *c,
 	const struct confkind *kind = confkey_kind(section);
 	const void *rule;
 
-	for (size_t i = 0; (rule = confkey_entry_at(k, c, kind, i)) != NULL;
-	     i++)
+	for (size_t i = first_rule(c, section, cluster, vm);
+	     (rule = confkey_entry_at(k, c, kind, i)) != NULL; i++)
 		if (fnmatch(k->name, vm, 0) == 0 &&
 		    (k->cluster[0] == '\0' ||
 			conf_about(c, k->cluster, cluster)))

@@ -50,7 +50,13 @@ check_set_aside(struct doctor *d, const struct volume *v)
 static bool
 is_recorded(const struct model *m, const struct volume *v, const char *label)
 {
-	const struct hostcopy *c;
+	const struct vm *vm = model_find_vm(m, model_host(m, v->host)->cluster,
+	    &(struct uuid){ { 0 } }, label);
+	const struct hostcopy *c =
+	    vm != NULL ? copyindex_on(m, vm, v->host) : NULL;
+
+	if (c != NULL && strcmp(c->r.label, label) == 0)
+		return true;
 
 	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
 		if (c->host == v->host && strcmp(c->r.label, label) == 0)

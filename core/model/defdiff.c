@@ -7,6 +7,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/mem.h"
+#include "core/model/mentions.h"
 #include "core/xen/xlcfg.h"
 
 enum { VALUE_MAX = 64 * 1024 };
@@ -161,6 +162,7 @@ def_spread(struct def_place *v, size_t max, const struct model *m,
     const struct vm *vm)
 {
 	const struct def *best = def_of_vm(m, vm, MODEL_NONE);
+	const struct hostfilter known = mentions_of_vm(m, vm);
 	size_t n = 0;
 
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
@@ -168,7 +170,8 @@ def_spread(struct def_place *v, size_t max, const struct model *m,
 
 		if (model_host(m, i)->cluster != vm->cluster)
 			continue;
-		p.def = def_of_vm(m, vm, i);
+		if (hostfilter_passes(&known, i))
+			p.def = def_of_vm(m, vm, i);
 		p.how = judge(m, best, &p);
 		if (n < max)
 			v[n] = p;

@@ -451,7 +451,7 @@ lacks_vlan(const struct model *m, uint32_t host, const struct obs_nic *nic,
 
 static bool
 lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
-    struct err *why)
+    const struct devreach_scan *stranger, struct err *why)
 {
 	char name[DISK_PATH_MAX];
 	struct def d;
@@ -459,7 +459,7 @@ lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
 	if (hostsetup_get(model_setup(m, host), "link", NULL) == NULL ||
 	    vm_copy_on(vm, host) != NULL)
 		return false;
-	d = devices_on(m, vm, host);
+	d = stranger != NULL ? stranger->devices : devices_on(m, vm, host);
 	for (size_t i = 0; i < d.nnics; i++)
 		if (bridge_is_missing(name, m, host, &d.nics[i])) {
 			err_set(why, ERR_REFUSED, "%.64s has no bridge %.64s",
@@ -741,10 +741,10 @@ is_defined_elsewhere(const struct model *m, const struct vm *vm, uint32_t host)
 }
 
 /* A stopped VM has no use for a replica while its own host answers. `stranger`
- * is the result of reach_from if the host is one, and else NULL. */
+ * is the scan if the host is one, and else NULL. */
 static enum devreach
 judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
-    const enum devreach *stranger, struct err *why)
+    const struct devreach_scan *stranger, struct err *why)
 {
 	uint32_t from;
 
@@ -752,7 +752,7 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 		return recorded(m, vm, host, why);
 	if (is_tied(m, vm, host, why))
 		return DEVREACH_TIED;
-	if (lacks_bridge(m, vm, host, why))
+	if (lacks_bridge(m, vm, host, stranger, why))
 		return DEVREACH_NO_BRIDGE;
 	if (stranger == NULL && current_check_superseded(m, vm, host, why) != 0)
 		return DEVREACH_OTHER;
@@ -763,7 +763,7 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 		return DEVREACH_INCOMPLETE;
 	if (from < model_nhosts(m)) {
 		enum devreach reach = stranger != NULL ?
-		    *stranger :
+		    stranger->last_reach :
 		    reach_from(m, vm, from, host, why);
 
 		if (reach == DEVREACH_SAME && runs &&
@@ -856,8 +856,8 @@ devreach_scan_begin(struct devreach_scan *s, const struct model *m,
 	s->has_strangers = true;
 }
 
-/* What a stranger's disks offer; NULL for another host. */
-static const enum devreach *
+/* Returns the scan, brought up to that host, if it is a stranger; else NULL. */
+static const struct devreach_scan *
 scan_stranger(struct devreach_scan *s, uint32_t host)
 {
 	unsigned groups = 0;
@@ -867,11 +867,13 @@ scan_stranger(struct devreach_scan *s, uint32_t host)
 		return NULL;
 	for (size_t i = 0; i < s->ngroups; i++)
 		groups |= (unsigned)nameindex_has(s->groups[i], host) << i;
+	if (s->last_groups == UINT_MAX)
+		s->devices = devices_on(s->m, s->vm, host);
 	if (groups != s->last_groups)
 		s->last_reach = reach_from(s->m, s->vm,
 		    devreach_origin(s->m, s->vm), host, NULL);
 	s->last_groups = groups;
-	return &s->last_reach;
+	return s;
 }
 
 enum devreach
@@ -884,8 +886,7 @@ devreach_scan_of(struct devreach_scan *s, uint32_t host, struct err *why)
 bool
 devreach_scan_rules_out(struct devreach_scan *s, uint32_t host)
 {
-	const enum devreach *reach = scan_stranger(s, host);
-
-	return reach != NULL && *reach > DEVREACH_INCOMPLETE &&
+	return scan_stranger(s, host) != NULL &&
+	    s->last_reach > DEVREACH_INCOMPLETE &&
 	    !lacks_share(s->m, s->vm, devreach_origin(s->m, s->vm), host, NULL);
 }

@@ -41,6 +41,7 @@ struct devreach_scan {
 	struct hostfilter known;
 	struct nameindex_ids groups[DEVREACH_SCAN_DISKS]; /* each one's hosts */
 	size_t ngroups;
+	struct def devices; /* that the VM would have on a stranger */
 	/* Of the last stranger: a bit for each group, and what its disks offer.
 	 */
 	unsigned last_groups;

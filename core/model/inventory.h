@@ -201,7 +201,8 @@ struct inventory {
 	const char *undo_logs;
 	struct update_fact *update_facts;
 	size_t nupdate_facts;
-	struct nameindex volumes_by_stem, dependencies_by_stem, backups_by_name;
+	struct nameindex volumes_by_stem, volumes_by_label;
+	struct nameindex dependencies_by_stem, backups_by_name;
 	uint64_t serial; /* counts the listings */
 	int64_t read_ms; /* when it came, by the wall clock */
 };
@@ -226,6 +227,9 @@ const struct dependency *inventory_next_dependency(const struct inventory *inv,
 /* One whose VM or repository has that name. */
 const struct backup *inventory_next_backup(const struct inventory *inv,
     const char *name, const struct backup *after);
+
+/* Whether a volume is called KIND.LABEL..NAME. */
+bool inventory_has_label(const struct inventory *inv, const char *label);
 
 #define FOR_EACH_KIN(v, inv, host, name)                                       \
 	for (const struct volume *(v) = NULL;                                  \

@@ -17,12 +17,24 @@ stem_of(const char *path)
 	return stem + (*stem == '.');
 }
 
+static void
+add_volume(struct inventory *inv, size_t i)
+{
+	const char *name = inv->volumes[i].name, *dot = strchr(name, '.');
+	const char *end = dot != NULL ? strstr(dot + 1, "..") : NULL;
+
+	nameindex_add(&inv->volumes_by_stem, stem_of(name), i);
+	if (end != NULL)
+		nameindex_add(&inv->volumes_by_label,
+		    arena_strndup(&inv->mem, dot + 1, (size_t)(end - dot) - 1),
+		    i);
+}
+
 void
 inventory_index(struct inventory *inv)
 {
 	for (size_t i = 0; i < inv->nvolumes; i++)
-		nameindex_add(&inv->volumes_by_stem,
-		    stem_of(inv->volumes[i].name), i);
+		add_volume(inv, i);
 	for (size_t i = 0; i < inv->ndependencies; i++) {
 		const struct dependency *d = &inv->dependencies[i];
 
@@ -41,6 +53,7 @@ void
 inventory_free(struct inventory *inv)
 {
 	nameindex_free(&inv->volumes_by_stem);
+	nameindex_free(&inv->volumes_by_label);
 	nameindex_free(&inv->dependencies_by_stem);
 	nameindex_free(&inv->backups_by_name);
 	arena_free(&inv->mem);
@@ -60,6 +73,12 @@ inventory_next_kin(const struct inventory *inv, uint32_t host, const char *name,
 		if (host == MODEL_NONE || inv->volumes[ids.v[at]].host == host)
 			return &inv->volumes[ids.v[at]];
 	return NULL;
+}
+
+bool
+inventory_has_label(const struct inventory *inv, const char *label)
+{
+	return nameindex_find(&inv->volumes_by_label, label).n > 0;
 }
 
 const struct dependency *

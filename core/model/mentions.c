@@ -12,6 +12,8 @@
 #include "core/model/model_priv.h"
 #include "core/xen/diskspec.h"
 
+#define ANY_REPOSITORY ""
+
 static const char *
 disk_key(char out[DISK_PATH_MAX], const struct obs_disk *d)
 {
@@ -93,8 +95,10 @@ model_mention_defs(struct model *m, const struct host_node *h,
 		uuid_format(uuid, &d->uuid);
 		if (!uuid_is_nil(&d->uuid))
 			change(&x->hosts_by_vm, uuid, h->pub.id);
-		if (d->backups != NULL)
+		if (d->backups != NULL) {
 			change(&x->defs_by_repository, d->backups, number);
+			change(&x->defs_by_repository, ANY_REPOSITORY, number);
+		}
 		change_disks(&x->defs_by_disk, d->disks, d->ndisks, number,
 		    change);
 	}
@@ -218,16 +222,9 @@ mentions_add_named(struct mentions_vms *out, const struct model *m,
 }
 
 static void
-add_by_disk_name(struct mentions_vms *out, const struct model *m,
-    const char *name)
+add_defined(struct mentions_vms *out, const struct model *m,
+    struct nameindex_ids defs)
 {
-	const struct nameindex_ids vms =
-	    nameindex_find(&m->mentions.vms_by_disk, name);
-	const struct nameindex_ids defs =
-	    nameindex_find(&m->mentions.defs_by_disk, name);
-
-	for (size_t i = 0; i < vms.n; i++)
-		add_vm(out, vmindex_by_id(&m->vms, vms.v[i]));
 	for (size_t i = 0; i < defs.n; i++) {
 		uint32_t host;
 		const struct def *d = def_at(&host, m, defs.v[i]);
@@ -236,6 +233,25 @@ add_by_disk_name(struct mentions_vms *out, const struct model *m,
 		add_vm(out, vmindex_by_uuid(&m->vms, cluster, &d->uuid));
 		mentions_add_named(out, m, cluster, d->name);
 	}
+}
+
+void
+mentions_add_renamed(struct mentions_vms *out, const struct model *m)
+{
+	add_defined(out, m,
+	    nameindex_find(&m->mentions.defs_by_repository, ANY_REPOSITORY));
+}
+
+static void
+add_by_disk_name(struct mentions_vms *out, const struct model *m,
+    const char *name)
+{
+	const struct nameindex_ids vms =
+	    nameindex_find(&m->mentions.vms_by_disk, name);
+
+	for (size_t i = 0; i < vms.n; i++)
+		add_vm(out, vmindex_by_id(&m->vms, vms.v[i]));
+	add_defined(out, m, nameindex_find(&m->mentions.defs_by_disk, name));
 }
 
 void

@@ -38,4 +38,7 @@ void mentions_add_named(struct mentions_vms *out, const struct model *m,
 void mentions_add_users(struct mentions_vms *out, const struct model *m,
     const char *path);
 
+/* Adds the VMs with a definition that names a backup repository. */
+void mentions_add_renamed(struct mentions_vms *out, const struct model *m);
+
 #endif

@@ -34,8 +34,11 @@ model_next_stranded(const struct model *m, uint32_t cluster, size_t *at,
     uint32_t *source)
 {
 	const struct hostcopy *c;
+	bool any_down = false;
 
-	while ((c = copyindex_next(m, NULL, at)) != NULL)
+	FOR_EACH_HOST (h, m)
+		any_down |= h->link == LINK_DOWN;
+	while (any_down && (c = copyindex_next(m, NULL, at)) != NULL)
 		if (model_host(m, c->host)->cluster == cluster &&
 		    (*source = lost_source(m, c)) != MODEL_NONE)
 			return c->def;

@@ -47,8 +47,14 @@ matches_other(const struct conf *conf, const char *word)
 static bool
 matches(const struct search *s, unsigned names, const char *word)
 {
+	for (uint32_t i = 0;
+	     (names & VMS) != 0 && i < model_conf(s->m)->nclusters; i++)
+		if (!globs_is_pattern(word) &&
+		    model_find_vm(s->m, i, &(struct uuid){ { 0 } }, word) !=
+			NULL)
+			return true;
 	for (size_t i = 0; (names & VMS) != 0 && i < model_nvms(s->m); i++)
-		if (fnmatch(word, model_vm_at(s->m, i)->name, 0) == 0)
+		if (globs_fits(word, model_vm_at(s->m, i)->name))
 			return true;
 	for (size_t i = 0; (names & HOSTS) != 0 && i < s->conf->nhosts; i++)
 		if (fnmatch(word, s->conf->hosts[i].name, 0) == 0)

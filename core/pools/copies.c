@@ -11,6 +11,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/lost.h"
+#include "core/model/mentions.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
@@ -103,11 +104,13 @@ copies_put_raise(struct buf *args, const struct model *m, const struct vm *vm,
 	const struct lineage known = known_lineage(m, vm);
 	const char *name = name_of(m, host);
 	uint64_t hash = hash_more(HASH_START, name, strlen(name));
+	const struct hostfilter hosts = mentions_of_vm(m, vm);
 	char token[9];
 
 	copies_put_known(args, m, vm, host);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (i != host && is_beside(m, vm, i) &&
+		if (i != host && hostfilter_passes(&hosts, i) &&
+		    is_beside(m, vm, i) &&
 		    current_successor(m, vm, i) != MODEL_NONE)
 			STEP_PUT(args,
 			    .copy.overrules = ONE_TEXT(name_of(m, i)));

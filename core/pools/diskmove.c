@@ -586,18 +586,9 @@ void
 diskmove_label(char out[DISKMOVE_LABEL], const struct model *m, const char *vm,
     const char *word)
 {
-	const struct inventory *inv = inventory_of(m);
-	char label[DISK_PATH_MAX];
-	unsigned number = 1;
-
 	snprintf(out, DISKMOVE_LABEL, "%.48s-%s", vm, word);
-	for (size_t i = 0; i < inv->nvolumes;)
-		if (strcmp(pool_aside_label(label, &inv->volumes[i++]), out) ==
-		    0) {
-			snprintf(out, DISKMOVE_LABEL, "%.48s-%s%u", vm, word,
-			    ++number);
-			i = 0;
-		}
+	for (unsigned n = 2; inventory_has_label(inventory_of(m), out); n++)
+		snprintf(out, DISKMOVE_LABEL, "%.48s-%s%u", vm, word, n);
 }
 
 static int

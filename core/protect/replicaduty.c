@@ -24,13 +24,16 @@ bool
 replicaduty_is_needless(const struct vm *vm, const struct model *m)
 {
 	uint32_t from = devreach_origin(m, vm);
+	struct devreach_scan scan;
 
 	if (mirror_has(m, vm))
 		return true;
 	if (from >= model_nhosts(m))
 		from = vm->def_host;
+	devreach_scan_begin(&scan, m, vm, false);
 	for (uint32_t i = 0; from < model_nhosts(m) && i < model_nhosts(m); i++)
 		if (i != from && model_host(m, i)->cluster == vm->cluster &&
+		    !devreach_scan_rules_out(&scan, i) &&
 		    devreach_is_shared(m, vm, from, i))
 			return true;
 	return false;

@@ -5,9 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
+#include "core/model/mentions.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 
@@ -254,6 +256,8 @@ void
 storenews_put_all(struct buf *args, uint32_t cluster, const char *store,
     const struct model *m)
 {
+	struct mentions_vms renamed = { .v = NULL };
+
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_DELETED, n)) != NULL;) {
 		if (n->cluster != cluster)
@@ -263,7 +267,9 @@ storenews_put_all(struct buf *args, uint32_t cluster, const char *store,
 		else
 			put_name(args, n, store, m);
 	}
-	FOR_EACH_VM (vm, m) {
+	mentions_add_renamed(&renamed, m);
+	for (size_t i = 0; i < renamed.n; i++) {
+		const struct vm *vm = renamed.v[i];
 		const char *repository = backupname_setting(m, vm);
 
 		if (vm->cluster == cluster && repository != NULL)
@@ -271,4 +277,5 @@ storenews_put_all(struct buf *args, uint32_t cluster, const char *store,
 			    .backup.renamed =
 				ONE_ITEM(path_pair, repository, vm->name));
 	}
+	x_free(renamed.v);
 }

@@ -34,6 +34,7 @@ struct defs_own {
 	size_t refs;
 	char *note;
 	struct arena setup_mem;
+	uint16_t *by_uuid; /* places in pub.v, by UUID and then by place */
 };
 
 /* --- One block ------------------------------------------------------------ */
@@ -281,6 +282,29 @@ by_name(const void *a, const void *b)
 	return c != 0 ? c : strcmp(x->path, y->path);
 }
 
+/* How many of the first n in by_uuid have a lower one. */
+static size_t
+count_below(const struct defs_own *o, size_t n, const struct uuid *uuid)
+{
+	size_t at;
+
+	BISECT(at, n, uuid_cmp(&o->pub.v[o->by_uuid[at]]->uuid, uuid) < 0);
+	return at;
+}
+
+static void
+index_uuids(struct defs_own *o)
+{
+	o->by_uuid = x_calloc(o->pub.n + 1, sizeof *o->by_uuid);
+	for (size_t i = o->pub.n, n = 0; i-- > 0; n++) {
+		size_t at = count_below(o, n, &o->pub.v[i]->uuid);
+
+		memmove(o->by_uuid + at + 1, o->by_uuid + at,
+		    (n - at) * sizeof *o->by_uuid);
+		o->by_uuid[at] = (uint16_t)i;
+	}
+}
+
 static struct defs_own *
 make(const struct taken *v, size_t n, const char *note)
 {
@@ -296,6 +320,7 @@ make(const struct taken *v, size_t n, const char *note)
 		o->pub.v[i] = v[i].def;
 		o->pub.mtime_s[i] = v[i].mtime_s;
 	}
+	index_uuids(o);
 	if (note != NULL) {
 		utf8_clean(clean, sizeof clean, note, strlen(note));
 		o->pub.note = o->note = x_strdup(clean);
@@ -380,6 +405,7 @@ defs_unref(const struct defs *d)
 		unref(o->pub.v[i]);
 	x_free(o->pub.v);
 	x_free(o->pub.mtime_s);
+	x_free(o->by_uuid);
 	x_free(o->note);
 	arena_free(&o->setup_mem);
 	x_free(o);
@@ -421,9 +447,9 @@ defs_find(const struct defs *d, const struct uuid *uuid, const char *name)
 
 	if (d == NULL)
 		return NULL;
-	for (size_t i = 0; !uuid_is_nil(uuid) && i < d->n; i++)
-		if (uuid_cmp(&d->v[i]->uuid, uuid) == 0)
-			return d->v[i];
+	at = uuid_is_nil(uuid) ? d->n : count_below(d->own, d->n, uuid);
+	if (at < d->n && uuid_cmp(&d->v[d->own->by_uuid[at]]->uuid, uuid) == 0)
+		return d->v[d->own->by_uuid[at]];
 	BISECT(at, name != NULL ? d->n : 0, strcmp(d->v[at]->name, name) < 0);
 	return name != NULL && at < d->n &&
 	    strcmp(d->v[at]->name, name) == 0 ? d->v[at] : NULL;

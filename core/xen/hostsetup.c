@@ -38,6 +38,43 @@ take_field(struct arena *a, const char **s)
 	return arena_strdup(a, clean);
 }
 
+static bool
+begins_kind(const struct hostsetup *s, size_t i)
+{
+	return i == 0 || strcmp(s->v[i - 1].kind, s->v[i].kind) != 0;
+}
+
+static void
+index_kinds(struct hostsetup *s, struct arena *a)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < s->n; i++)
+		n += begins_kind(s, i);
+	s->kinds = arena_array(a, n + 1, sizeof *s->kinds);
+	for (size_t i = 0; i < s->n; i++) {
+		if (begins_kind(s, i))
+			s->kinds[s->nkinds++] =
+			    (struct setup_kind){ arena_strdup(a, s->v[i].kind),
+				    i, 0 };
+		s->kinds[s->nkinds - 1].n++;
+	}
+}
+
+/* NULL if it has no such fact. The first letters mostly decide. */
+static const struct setup_kind *
+find_kind(const struct hostsetup *s, const char *name)
+{
+	size_t at;
+
+	BISECT(at, s->nkinds,
+	    (unsigned char)s->kinds[at].name[0] < (unsigned char)name[0]);
+	for (; at < s->nkinds && s->kinds[at].name[0] == name[0]; at++)
+		if (strcmp(s->kinds[at].name, name) == 0)
+			return &s->kinds[at];
+	return NULL;
+}
+
 void
 hostsetup_read(struct hostsetup *s, struct arena *a, const char *text,
     size_t len)
@@ -61,18 +98,27 @@ hostsetup_read(struct hostsetup *s, struct arena *a, const char *text,
 		p += strcspn(p, "\n");
 	}
 	qsort(s->v, s->n, sizeof *s->v, by_fields);
+	index_kinds(s, a);
 }
 
 const struct setup_fact *
 hostsetup_next(const struct hostsetup *s, const char *kind, const char *key,
     const struct setup_fact *prev)
 {
-	size_t at = prev != NULL ? (size_t)(prev - s->v) + 1 : 0;
+	const struct setup_kind *k = find_kind(s, kind);
+	const struct setup_fact *v;
+	size_t at = 0;
 
-	if (prev == NULL)
-		BISECT(at, s->n, compare(&s->v[at], kind, key) < 0);
-	return at < s->n && compare(&s->v[at], kind, key) == 0 ? &s->v[at] :
-								 NULL;
+	if (k == NULL)
+		return NULL;
+	v = s->v + k->first;
+	if (prev != NULL)
+		at = (size_t)(prev - v) + 1;
+	else if (key != NULL)
+		BISECT(at, k->n, strcmp(v[at].key, key) < 0);
+	return at < k->n && (key == NULL || strcmp(v[at].key, key) == 0) ?
+	    &v[at] :
+	    NULL;
 }
 
 const char *

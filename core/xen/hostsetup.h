@@ -17,10 +17,18 @@ struct setup_fact {
 	const char *kind, *key, *value;
 };
 
+/* Where the facts of one kind are. */
+struct setup_kind {
+	const char *name;
+	size_t first, n;
+};
+
 struct hostsetup {
 	const char *text;     /* NULL: the host reported none */
 	struct setup_fact *v; /* sorted by kind, key and value */
 	size_t n;
+	struct setup_kind *kinds; /* sorted */
+	size_t nkinds;
 };
 
 /* Everything goes into the arena. Malformed lines are skipped. */

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/model/mentions.h"
 #include "core/model/model_twin.h"
 #include "core/query/query.h"
 #include "core/base/suggest.h"
@@ -67,6 +68,16 @@ find_called(struct targets *t, const struct model *m, const char *word)
 {
 	const char *name;
 	uint32_t cluster = split_cluster(m, word, &name);
+	struct mentions_vms named = { .v = NULL };
+
+	if (cluster == MODEL_NONE && strlen(word) != UUID_STR - 1) {
+		for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
+			mentions_add_named(&named, m, i, word);
+		for (size_t i = 0; i < named.n; i++)
+			put(t, named.v[i]->id);
+		x_free(named.v);
+		return;
+	}
 
 	FOR_EACH_VM (vm, m) {
 		/* A VM may have a '/' in its name. */

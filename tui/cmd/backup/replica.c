@@ -61,13 +61,15 @@ static unsigned
 add_vm(struct verb_result *out, struct replicate r, const struct model *m,
     struct err *err)
 {
+	const struct hostfilter hosts = replicaduty_hosts(m, r.vm);
 	uint32_t chosen = r.to;
 	unsigned n = 0;
 
 	for (r.to = 0; r.to < model_nhosts(m); r.to++) {
 		if (model_host(m, r.to)->cluster != r.vm->cluster ||
 		    (chosen != MODEL_NONE ? r.to != chosen :
-					    !is_target(m, r.vm, r.to)))
+					    !hostfilter_passes(&hosts, r.to) ||
+				!is_target(m, r.vm, r.to)))
 			continue;
 		add_round(out, &r, m, err);
 		n++;
@@ -337,13 +339,14 @@ list_replicas(struct listing *out, const struct verb_call *call,
 	out->keys = keys;
 	for (size_t i = 0; replicaduty_any(m) && i < model_nvms(m); i++) {
 		const struct vm *vm = model_vm_at(m, i);
+		const struct hostfilter hosts = replicaduty_hosts(m, vm);
 
 		if (!is_meant(call, vm->name) ||
 		    (vm->ncopies == 0 && !vm->defined))
 			continue;
-		for (uint32_t k = 0; k < model_nhosts(m); k++)
-			if (is_target(m, vm, k))
-				put_replica(out, m, vm, k);
+		FOR_EACH_HOST_IN (h, &hosts, m)
+			if (is_target(m, vm, h->id))
+				put_replica(out, m, vm, h->id);
 	}
 	put_orphans(out, call, m);
 }
