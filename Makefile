@@ -344,10 +344,17 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STAT
 
 # Programs that the benchmarks need, and nobody else.
 BENCH_PROGS = $(patsubst %.c,$(B)/%,$(sort $(wildcard tests/bench/*.c)))
+BENCH_SCALE = $(B)/tests/bench/bench_scale
 
-$(BENCH_PROGS): $(B)/%: $(B)/%.o $(TEST_LIB) $(ARCHIVES)
+$(filter-out $(BENCH_SCALE),$(BENCH_PROGS)): $(B)/%: $(B)/%.o $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
+
+SCALE_WRAP = main clock_gettime poll guarding_close journal_close monitoring_turn simpool_attach \
+             simstore_has_snapshot simstore_volume simtask_run simworld_new wiring_maintenance
+$(BENCH_SCALE): $(BENCH_SCALE).o $(B)/tui/cli/main.o $(ARCHIVES)
+	@$(info $()  LD    $@)
+	@$(CC) $(ALL_LDFLAGS) $(SCALE_WRAP:%=-Wl,--wrap=%) -o $@ $^ $(LIBS)
 
 # BENCH=PART, as tests/bench/run lists them; all of them without it.
 bench: all $(BENCH_PROGS)
