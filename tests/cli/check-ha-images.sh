@@ -44,7 +44,7 @@ done
 [ ! -e "$tmp/beta/$shelf/.incoming-killed" ] || fail 'half a copy is left'
 
 round='a missing package'
-sed -i 's|^HOME=|PACKAGES_ROOT=/nonexistent &|' "$bin/xendeck"
+sed -i 's| HOME=| PACKAGES_ROOT=/nonexistent&|' "$bin/xendeck"
 printf '#!/bin/sh\necho there is no mirror >&2; exit 1\n' | install /dev/fd/0 "$bin/mmdebstrap"
 on beta 4 template add fresh --debootstrap trixie
 says err 'beta lacks packages .*: mmdebstrap'

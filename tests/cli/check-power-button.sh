@@ -99,7 +99,7 @@ until_true 60 job_has_ended || fail 'the job does not end'
 round='the outcome of several VMs'
 misses 99
 deck 0 c stop win linux --hard --timeout 30s --yes
-deck 0 c history
+deck 0 c history --json
 says out 'win had to be killed'
 
 round='cluster stop'
