@@ -27,6 +27,7 @@
 #include "backends/sim/simcons.h"
 #include "backends/sim/simpair.h"
 #include "backends/sim/simpast.h"
+#include "backends/source/ovmf.h"
 #include "backends/ssh/trust.h"
 #include "backends/step/tool.h"
 #include "backends/task/taskexec.h"
@@ -557,6 +558,12 @@ wiring_task(const struct conf *conf, char *const *argv, struct err *err)
 
 	x_free(journal);
 	return code;
+}
+
+int
+wiring_identify_firmware(char *name, const char *path, struct err *err)
+{
+	return ovmf_identify_file(name, path, err);
 }
 
 int

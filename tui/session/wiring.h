@@ -231,6 +231,9 @@ void wiring_demo_replicas(struct wiring *w);
 /* In place of both, for the wall of --demo=pair. */
 void wiring_onlook_pair(struct wiring *w, struct model *m);
 
+/* As ovmf_identify_file; name has room for FIRMWARE_NAME bytes. */
+int wiring_identify_firmware(char *name, const char *path, struct err *err);
+
 /* The questions of host add. They block. */
 int wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,
     struct err *err);

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "backends/source/ovmf.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/vm/create_check.h"
+#include "tui/session/wiring.h"
 
 static bool
 is_unchanged(const struct stat *a, const struct stat *b)
@@ -27,7 +27,7 @@ identify(char name[FIRMWARE_NAME], const char *path, struct err *err)
 	struct stat now = { 0 };
 
 	if (stat(path, &now) != 0 || !is_unchanged(&now, &last)) {
-		if (ovmf_identify_file(last_name, path, err) != 0)
+		if (wiring_identify_firmware(last_name, path, err) != 0)
 			return err_prefix(err, "--firmware");
 		last = now;
 	}
