@@ -32,7 +32,7 @@
 #include "tests/lib/vt.h"
 
 enum {
-	START_MS = 180000, ANSWER_MS = 10000, END_MS = 3000,
+	START_MS = 180000, ANSWER_MS = 10000, END_MS = 30000,
 	BURST_MS = 40000,
 	LINE_MAX_BYTES = 1 << 24,
 	NAME_COLUMNS = 16, /* of a row; figures are to the right of them */
@@ -319,6 +319,7 @@ press_keys(struct bench *b)
 	struct wait *w = x_calloc((size_t)b->keys + 1, sizeof *w);
 	size_t n = 0, lost = 0, others = 0;
 	uint64_t worst = 0;
+	bool is_open = false; /* the help or the prompt, which would take the q */
 
 	for (int i = 0; i < b->keys && !b->gone; i++) {
 		const char *key = walk[(size_t)i % (sizeof walk /
@@ -329,6 +330,7 @@ press_keys(struct bench *b)
 		pump_for(b, b->pause_ms + prng_below(&b->random, 200));
 		bytes = b->bytes;
 		t = press(b, key + (key[0] == '='), key[0] == '=');
+		is_open = strchr("?=7", key[0]) != NULL;
 		if (t < 0) {
 			fprintf(stderr, "bench-term: no answer to %s\n",
 			    key[0] == 033 ? key + 1 : key);
@@ -348,6 +350,8 @@ press_keys(struct bench *b)
 	print_waits(w, others, "key_but_esc");
 	printf("key_bytes_max %llu\n", (unsigned long long)worst);
 	printf("keys %zu\nkeys_unanswered %zu\n", n, lost);
+	if (is_open)
+		press(b, "\033", true);
 	x_free(w);
 }
 
@@ -422,6 +426,8 @@ finish(struct bench *b)
 	put(b, "q");
 	while (!b->gone && now_ms() < end)
 		pump(b, end - now_ms());
+	if (!b->gone)
+		fprintf(stderr, "bench-term: q did not end the program\n");
 	kill(b->pid, SIGKILL);
 	waitpid(b->pid, NULL, 0);
 }
