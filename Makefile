@@ -350,8 +350,8 @@ $(filter-out $(BENCH_SCALE),$(BENCH_PROGS)): $(B)/%: $(B)/%.o $(TEST_LIB) $(ARCH
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(LIBS)
 
-SCALE_WRAP = main clock_gettime poll guarding_close journal_close monitoring_turn simpool_attach \
-             simstore_has_snapshot simstore_volume simtask_run simworld_new wiring_maintenance
+SCALE_WRAP = main clock_gettime poll background_carry_on guarding_close journal_close monitoring_turn \
+             simpool_attach simstore_has_snapshot simstore_volume simtask_run simworld_new wiring_maintenance
 $(BENCH_SCALE): $(BENCH_SCALE).o $(B)/tui/cli/main.o $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(SCALE_WRAP:%=-Wl,--wrap=%) -o $@ $^ $(LIBS)

@@ -30,6 +30,7 @@
 #include "tui/cli/verb.h"
 #include "tui/guard/guarding.h"
 #include "tui/guard/monitoring.h"
+#include "tui/session/background.h"
 #include "tui/session/wiring.h"
 #include "tui/term/loop.h"
 
@@ -45,6 +46,7 @@ int main(int argc, char **argv);
 WRAP(main);
 WRAP(clock_gettime);
 WRAP(poll);
+WRAP(background_carry_on);
 WRAP(journal_close);
 WRAP(simstore_has_snapshot);
 WRAP(simstore_volume);
@@ -291,6 +293,15 @@ wrap_poll(struct pollfd *v, nfds_t n, int ms)
 
 	waited_ns += ready == 0 ? ms * INT64_C(1000000) : 0;
 	return ready;
+}
+
+/* No process is to outlive its run. */
+void
+wrap_background_carry_on(const struct conf *conf, size_t njobs, bool strays)
+{
+	(void)conf;
+	(void)njobs;
+	(void)strays;
 }
 
 /* All of guard's notices are to reach the journal. */
