@@ -35,6 +35,9 @@ enum {
  * is broken: the link went, and sshd does not know it yet. cat reads the
  * table: the shell reads byte by byte, and skips lines when other locks go.
  *
+ * An HVM domain gets its serial port only once QEMU runs, so the script waits
+ * for one that is paused and has never run, as just after a reboot.
+ *
  * xenconsoled names the log as the domain is called when it comes, which is
  * NAME--incoming for one that was migrated there: the newer of the two is
  * its. */
@@ -61,10 +64,15 @@ static const char script[] =
 	"v=$($S \"$XS\" \"/local/domain/$dom/vm\" 2>/dev/null) ||\n"
 	"    end gone\n"
 	"[ \"$v\" = \"/vm/$uuid\" ] || end other\n"
-	"t=pv\n"
-	"if [ \"$type\" = hvm ] && $S \"$XS\" \\\n"
-	"    \"/local/domain/$dom/serial/0/tty\" >/dev/null 2>&1; then\n"
-	"	t=serial\n"
+	"serial() { $S \"$XS\" \"/local/domain/$dom/serial/0/tty\" >/dev/null 2>&1; }\n"
+	"t=pv n=0\n"
+	"if [ \"$type\" = hvm ]; then\n"
+	"	until serial || [ $((n += 1)) -gt 20 ]; do\n"
+	"		$S \"$(command -v xl)\" list \"$dom\" 2>/dev/null |\n"
+	"		    grep -q 'p---  *0\\.0$' || break\n"
+	"		sleep 1\n"
+	"	done\n"
+	"	! serial || t=serial\n"
 	"fi\n"
 	"read -r a 2>/dev/null </sys/hypervisor/version/major\n"
 	"read -r b 2>/dev/null </sys/hypervisor/version/minor\n"

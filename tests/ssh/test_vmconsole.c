@@ -466,6 +466,32 @@ make_tools(void)
 	sshdom0_write(&dom0, "bin/xenconsole", "%s", xenconsole_pl);
 }
 
+/* Its serial port appears while xl still shows it as being built. */
+static void
+test_hvm_just_after_a_reboot(void **state)
+{
+	struct vmconsole_want w = a_want("ann@desk:1");
+	struct reader r;
+	struct rig g;
+
+	(void)state;
+	w.type = VM_TYPE_HVM;
+	w.domid = domid + 1;
+	rig_open(&g, TRANSPORT_LIBSSH2);
+	sshdom0_write(&dom0, "bin/xl", "#!/bin/sh\n"
+	    "[ \"$*\" = 'list %u' ] && : >\"${0%%/*}/built\" &&\n"
+	    "echo 'web   1   256     1     --p---       0.0'\n", w.domid);
+	sshdom0_write(&dom0, "bin/xenstore-read", "#!/bin/sh\n"
+	    "case $1 in */vm) echo /vm/%s ;; *) [ -e \"${0%%/*}/built\" ] ;; esac\n",
+	    SSHDOM0_UUID);
+	begin(&g, &r, &w);
+	UNTIL(&g, &r, has(&r, "up "));
+	assert_true(has(&r, "--type serial"));
+	end(&r);
+	rig_close(&g);
+	sshd_sh("rm -f /var/lock/xenconsole.%u", w.domid);
+}
+
 int
 main(void)
 {
@@ -478,6 +504,7 @@ main(void)
 		cmocka_unit_test(test_lost_link),
 		cmocka_unit_test(test_log_of_a_migrated_one),
 		cmocka_unit_test(test_holder_is_found_while_locks_change),
+		cmocka_unit_test(test_hvm_just_after_a_reboot),
 	};
 	int rc;
 
