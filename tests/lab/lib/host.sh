@@ -57,7 +57,7 @@ qemu_args() {
 	n=$(host_number "$h")
 	if is_plain; then grub_args "$dir"; else xen_args "$dir"; fi
 	printf '%s\0' \
-		-name "$h" -pidfile "$run/$h/pid" -daemonize -nodefaults \
+		-name "$h" -pidfile "$run/$h/pid" -daemonize -D "$dir/qemu.log" -nodefaults \
 		-display none -machine q35 -accel tcg,thread=multi,tb-size=256 \
 		-cpu max,-smap,-rdtscp,-erms -m "$host_memory" -smp "$host_cpus" \
 		-chardev "socket,id=console,path=$run/$h/console,server=on,wait=off,logfile=$dir/console.log" \
@@ -86,7 +86,7 @@ power_on() {
 	mkdir -p "$run/$h"
 	rm -f "$state/hosts/$h/console.log"
 	mapfile -d '' args < <(qemu_args "$h")
-	in_lan qemu-system-x86_64 "${args[@]}" "$@"
+	in_lan qemu-system-x86_64 "${args[@]}" "$@" || die "$h: QEMU does not start: $(cat "$state/hosts/$h/qemu.log")"
 }
 
 # power_off HOST: pull the plug
@@ -108,7 +108,7 @@ power_reset() {
 }
 
 host_is_ready() {
-	host_is_on "$1" || die "$1 lost power while booting, see $state/hosts/$1/console.log"
+	host_is_on "$1" || die "$1 lost power while booting, see console.log and qemu.log in $state/hosts/$1"
 	grep -aq 'lab: ready' "$state/hosts/$1/console.log"
 }
 
