@@ -266,15 +266,16 @@ action_warning(char *out, size_t size, const struct action *a,
 }
 
 static void
-warn_of_pending(struct buf *out, const struct vm *vm, const struct model *m)
+warn_of_pending(struct buf *out, const struct vm *vm, bool cold,
+    const struct model *m)
 {
 	struct buf pending = BUF_INIT(ACTION_WARNINGS_MAX);
 
 	nextstart_put(&pending, vm, m);
 	if (pending.len > 0)
-		buf_printf(out, "Pending for %s: %s. Only reboot --cold applies "
-		    "that.\n", vm->name, pending.p);
-	else if (nextstart_may_boot_otherwise(vm, m))
+		buf_printf(out, "Pending for %s: %s. %s applies that.\n", vm->name,
+		    pending.p, cold ? "This reboot" : "Only reboot --cold");
+	else if (!cold && nextstart_may_boot_otherwise(vm, m))
 		buf_printf(out, "The definition of %s has changed since it started. "
 		    "A new boot order needs reboot --cold.\n", vm->name);
 	buf_free(&pending);
@@ -288,9 +289,8 @@ action_warnings(struct buf *out, const struct action *a, const struct model *m)
 
 	if (action_warning(text, sizeof text, a, m))
 		buf_printf(out, "%s\n", text);
-	if (a->kind == ACTION_REBOOT && vm != NULL &&
-	    !action_reboots_cold(a, m, NULL))
-		warn_of_pending(out, vm, m);
+	if (a->kind == ACTION_REBOOT && !a->cold && vm != NULL)
+		warn_of_pending(out, vm, action_reboots_cold(a, m, NULL), m);
 	if (a->kind != ACTION_RENAME || vm == NULL || a->arg == NULL)
 		return;
 	action_rules_changed(out, model_conf(m), vm->cluster, vm->name, a->arg);

@@ -56,6 +56,12 @@ sed -i 's/"4"/"1"/' "$tmp/alpha/xenstore"
 deck 0 c reboot linux --dry-run
 lacks out 'xl reboot'
 
+round='it names the changes that it applies'
+sed -i 's/^vcpus = 1/vcpus = 2/' "$tmp/alpha/etc/win.cfg"
+deck 0 c reboot win --dry-run
+says err 'vCPUs 1 -> 2.*This reboot applies that'
+sed -i 's/^vcpus = 2/vcpus = 1/' "$tmp/alpha/etc/win.cfg"
+
 round='a missed press is no reason to kill'
 misses 1
 deck 0 c stop win --hard --timeout 10m --yes
