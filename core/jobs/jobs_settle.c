@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/outage.h"
 
 /* How far a migration may be that is broken off: all of its first round but the
  * end, for then the guest may be suspended already. */
@@ -296,11 +297,12 @@ look(struct jobs_at *a, const struct jobs_turn *t)
 
 /* xl clears a domain away soon after its guest has stopped, and only then are its
  * disks free for another host; one that nobody clears away is not waited for, and
- * what is known by the end of its time is told. */
+ * what is known by the end of its time is told. A start that follows would be
+ * refused and leave the VM off, so a busy host gets longer then. */
 static bool
 is_being_cleared(struct jobs_at *a, const struct jobs_turn *t)
 {
-	enum { CLEARED_MS = 5000 };
+	enum { CLEARED_MS = 5000, BEFORE_START_MS = 120000 };
 	struct mono end;
 
 	if (a->s->plan.req.op != REQ_SHUTDOWN || a->n->job->cancelling ||
@@ -309,7 +311,9 @@ is_being_cleared(struct jobs_at *a, const struct jobs_turn *t)
 		return false;
 	if (a->r->stopped_at.ns == MONO_NEVER.ns)
 		a->r->stopped_at = t->now;
-	end = mono_add_ms(a->r->stopped_at, CLEARED_MS);
+	end = mono_add_ms(a->r->stopped_at,
+	    outage_start(a->n->job, a->i) != SIZE_MAX ? BEFORE_START_MS :
+	    CLEARED_MS);
 	mono_lower(t->deadline, end);
 	return !mono_reached(end, t->now);
 }

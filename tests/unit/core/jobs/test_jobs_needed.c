@@ -298,6 +298,23 @@ test_slow_shutdown(void **state)
 	assert_string_equal(g->argv, "xl create -p /etc/xen/web1.cfg");
 }
 
+/* A busy host is slow to remove the domain, and the start must not give up. */
+static void
+test_slow_teardown(void **state)
+{
+	struct jobrig *g = *state;
+	uint64_t id = move_cold(g);
+	struct obs_dom *d = &g->w.obs[0].doms[1];
+
+	d->flags = DOM_SHUTDOWN;
+	d->reason = REASON_POWEROFF;
+	jobrig_pass(g, 100000);
+	assert_false(job_over(jobrig_job(g, id)));
+	world_undom(&g->w, 0, 7);
+	jobrig_pass(g, 17000);
+	assert_string_equal(g->argv, "xl create -p /etc/xen/web1.cfg");
+}
+
 /* Somebody loses patience with it. */
 static void
 test_killed_shutdown(void **state)
@@ -590,6 +607,7 @@ main(void)
 		TEST(test_journal_refuses),
 		TEST(test_large_vm),
 		TEST(test_slow_shutdown),
+		TEST(test_slow_teardown),
 		TEST(test_killed_shutdown),
 		TEST(test_too_slow_shutdown),
 		TEST(test_silent_after_shutdown),
