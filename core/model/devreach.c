@@ -378,11 +378,27 @@ devreach_check_complete(const struct model *m, const struct vm *vm,
 	return 0;
 }
 
+/* A VM without disks needs the notice from its first failover on, to overrule
+ * the dead host's last report. */
+static bool
+was_stranded_without_disks(const struct model *m, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+
+	if (d == NULL || d->ndisks > 0)
+		return false;
+	for (size_t i = 0; i < vm->ncopies; i++)
+		if (model_host(m, vm->copies[i].host)->health != HOST_LIVE)
+			return true;
+	return notice_find(m, NOTICE_RAN, vm->cluster, vm->name) != NULL;
+}
+
 void
 devreach_note(const struct model *m, const struct vm *vm, uint32_t host,
     const struct notice_sink *to)
 {
-	if (devices_on(m, vm, host).ndisks > 0)
+	if (devices_on(m, vm, host).ndisks > 0 ||
+	    was_stranded_without_disks(m, vm))
 		notice_keep(m,
 		    (struct notice){ .kind = NOTICE_RAN,
 			.cluster = vm->cluster,

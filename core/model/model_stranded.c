@@ -227,7 +227,23 @@ has_later_self(const struct model *m, const struct vm_node *v)
 	return w != NULL;
 }
 
-/* It has not just vanished if the host with its disks shows it as stopped.
+/* The host with its disks, else the one where the operator has stopped it; or
+ * MODEL_NONE. */
+static uint32_t
+resting_host(const struct model *m, const struct vm *vm)
+{
+	const struct notice *ran =
+	    notice_find(m, NOTICE_RAN, vm->cluster, vm->name);
+	uint32_t host = current_holder(m, vm);
+
+	if (host != MODEL_NONE || ran == NULL ||
+	    !wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR))
+		return host;
+	host = conf_find_host(m->conf, ran->text);
+	return host != CONF_NO_HOST ? host : MODEL_NONE;
+}
+
+/* It has not just vanished if that host shows it as stopped.
  * Without a UUID, it has gone on as a namesake. */
 static void
 take_off(struct model *m, struct host_node *h, struct vm_node *v)
@@ -236,9 +252,9 @@ take_off(struct model *m, struct host_node *h, struct vm_node *v)
 	if (v->vm.ncopies == 0 && has_later_self(m, v)) {
 		model_remove_vm(m, v);
 	} else if (v->vm.state == VM_GONE && model_keeps_dormant(m, v) &&
-	    model_has_fresh_defs(m, current_holder(m, &v->vm))) {
+	    model_has_fresh_defs(m, resting_host(m, &v->vm))) {
 		model_set_state(m, &v->vm, VM_DORMANT);
-		v->vm.host = current_holder(m, &v->vm);
+		v->vm.host = resting_host(m, &v->vm);
 	}
 }
 
