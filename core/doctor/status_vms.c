@@ -31,6 +31,7 @@ join_gap(struct status *s, struct status_group *group, const struct gap *g)
 struct census {
 	struct status_group gaps[GAP_KINDS], twice, frozen, paused, unreleased;
 	size_t running, stopped;
+	size_t startable; /* of those that are down */
 };
 
 /* NULL if its time is unknown. */
@@ -99,6 +100,7 @@ count_vm(struct status *s, struct census *c, const struct vm *vm)
 		g.remedy = STATUS_REMEDY(REPAIR_VOLUMES);
 	if (g.remedy.id == REMEDY_START && has_lost_disk(s->m, vm))
 		g.remedy.id = REMEDY_RESTORE;
+	c->startable += g.kind == GAP_DOWN && g.remedy.id == REMEDY_START;
 	if (vm->conflict == CONFLICT_UUID)
 		status_join(&c->twice, vm->name, STATUS_REMEDY(SHOW_ALARMS));
 	else if (g.kind != GAP_NONE)
@@ -113,6 +115,17 @@ count_vm(struct status *s, struct census *c, const struct vm *vm)
 		c->running++;
 	else
 		c->stopped++;
+}
+
+/* A VM that cannot start must not hold up the first one. */
+static void
+start_together(struct status_group *down, const struct model *m)
+{
+	const struct remedy all = { REMEDY_START_ALL, .vm = down->remedy.vm };
+	char obstacle[REMEDY_TEXT];
+
+	if (remedy_obstacle(obstacle, &all, m)[0] == '\0')
+		down->remedy = all;
 }
 
 void
@@ -135,6 +148,8 @@ status_judge_vms(struct status *s)
 		count_vm(s, &c, vm);
 	for (size_t i = 0; lost_stand_in(s->m, i) != NULL; i++)
 		count_vm(s, &c, lost_stand_in(s->m, i));
+	if (c.startable > 1 && c.startable == c.gaps[GAP_DOWN].n)
+		start_together(&c.gaps[GAP_DOWN], s->m);
 	status_add_group(s, GRADE_PROBLEM, "twice", "RUNNING TWICE", &c.twice);
 	for (size_t i = 0; i < sizeof states / sizeof *states; i++)
 		status_add_group(s, GRADE_PROBLEM,

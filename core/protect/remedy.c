@@ -10,8 +10,8 @@
 #include "core/base/words.h"
 #include "core/model/dryrun.h"
 #include "core/model/notice.h"
-#include "core/model/wanted.h"
 #include "core/protect/phrase.h"
+#include "core/protect/verdict_priv.h"
 
 struct vm
 remedy_named_vm(char copy[OBS_NAME_MAX + 1], uint32_t cluster, const char *name)
@@ -58,7 +58,8 @@ put_other_stopped(struct buf *line, const struct vm *first,
 {
 	FOR_EACH_VM (vm, m)
 		if (line->len < REMEDY_TEXT / 3 && vm != first &&
-		    vm->cluster == first->cluster && wanted_is_missing(m, vm) &&
+		    vm->cluster == first->cluster && vm->ncopies == 0 &&
+		    verdict_should_run(m, vm) &&
 		    remedy_for_down(m, vm).id == REMEDY_START)
 			put_words(line, "%Q", &(struct phrase){ m, .vm = vm });
 }

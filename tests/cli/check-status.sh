@@ -75,6 +75,13 @@ deck 6 s status
 in_order '^problem +vms +down, but should run: old' 'Next: xendeck start old' '^problem +ha .*guard is not running' \
     '^problem +protection .*web'
 
+round='one command starts all that are down'
+simulate '' 'vms = ( { match = "*"; autostart = "yes"; } );'
+sed -i 's/host = "h1";/& dormant = true;/' "$tmp/s.conf"
+deck 6 s status
+says out 'Next: xendeck start (web old|old web)$'
+deck 0 s start web old --dry-run
+
 round='a receiver without guard'
 simulate '' 'actions = ( { type = "webhook"; url = "http://127.0.0.1/secret"; } );'
 deck 7 s status

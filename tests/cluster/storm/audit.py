@@ -50,7 +50,7 @@ def try_remedy(referee, problem):
 
     say(f"  status has a remedy for {problem.kind} of {problem.subject}")
     for guest in referee.guests:
-        if problem.command == f"xendeck start {guest}":
+        if problem.command.startswith("xendeck start ") and str(guest) in problem.command.split()[2:]:
             guest.wanted, guest.unseen = RUNNING, False
     require_soon(AGREE_S, failures, verdicts.Views(partial(read, referee)))
 
