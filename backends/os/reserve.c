@@ -4,6 +4,7 @@
 #define _GNU_SOURCE
 #include "backends/os/reserve.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/magic.h>
@@ -117,6 +118,20 @@ free_slices(int dir, int n, int keep, const char *folder)
 	return n;
 }
 
+/* Since Linux 6.12, an ext4 that an error has made read-only still looks
+ * writable to statfs() and access(). */
+static bool
+refuses_writes(int dir)
+{
+	char name[NAME_SIZE];
+	int fd = openat(dir, name_of(name, 0), O_WRONLY | O_CLOEXEC);
+
+	if (fd < 0)
+		return errno == EROFS || errno == EIO;
+	close(fd);
+	return false;
+}
+
 /* The limits lie well above the headroom, or each slice would end the alarm. */
 static enum reserve_state
 judge(struct space s, int slices)
@@ -142,6 +157,10 @@ reserve_adjust(const char *folder, bool emergency)
 	dir = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 	if (dir < 0)
 		return judge(measure(folder), 0);
+	if (refuses_writes(dir)) {
+		close(dir);
+		return RESERVE_SPENT;
+	}
 	n = count_slices(dir);
 	while (n < SLICES && add_slice(dir, n, measure(folder)))
 		n++;

@@ -45,6 +45,9 @@ story() { # FILLER MOUNT-ARGUMENT...
 	awaits can_write
 	rm -r "$root/junk"
 	awaits reports 'disk /.ok'
+	# As ext4 after an error: only opening a file shows that it is read-only.
+	mount --bind -r "$root"/.xendeck-reserve/{0,0}
+	awaits reports '^disk-full'
 	at_end
 }
 
