@@ -6,6 +6,8 @@
 #include <stdio.h>
 
 #include "core/ha/fencewait.h"
+#include "core/hosts/hamembers.h"
+#include "core/hosts/nodelist.h"
 #include "core/model/pacemaker.h"
 
 enum { DEVICES_S = 900 }; /* for a host's fence devices to cut its power */
@@ -57,13 +59,22 @@ put_care(struct buf *out, const char *id, int monitor_s)
 }
 
 /* Agents of every version derive their waits and turns from this alone, so
- * those of a half-upgraded pair agree. */
+ * those of a half-upgraded pair agree. What a short consensus saves depends on
+ * the token in corosync.conf, which may be longer than fence_delay. */
 static int
 agent_token_ms(const struct hastack *h)
 {
+	size_t source = hamembers_source(h);
 	int ms = hastack_token_ms(h);
+	struct nodelist l;
 
-	return h->n == 2 ? (int)fencewait_pair_token_ms(ms) : ms;
+	if (h->n != 2)
+		return ms;
+	if (source < h->n &&
+	    nodelist_read(&l, h->nodes[source].interfaces) == 0 &&
+	    l.token_ms > ms && l.token_ms <= INT32_MAX / 2)
+		ms = (int)l.token_ms;
+	return (int)fencewait_pair_token_ms(ms);
 }
 
 /* The agent does all the waiting. A merge removes no parameter, so each one is

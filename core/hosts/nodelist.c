@@ -57,7 +57,10 @@ nodelist_read(struct nodelist *l, const char *text)
 	memset(l, 0, sizeof *l);
 	while (*line != '\0') {
 		const char *digit = after(line, "two_node", ':');
+		const char *token = after(line, "token", ':');
 
+		if (token != NULL)
+			l->token_ms = strtol(token, NULL, 10);
 		if (digit != NULL && (*digit == '0' || *digit == '1'))
 			l->two_node = (size_t)(digit - text);
 		if (after(line, "node", '{') == NULL) {

@@ -17,6 +17,7 @@ struct nodelist {
 	struct nodelist_node v[HASTACK_NODES_MAX];
 	size_t n;        /* at least 1 */
 	size_t two_node; /* where that option's digit is */
+	long token_ms;   /* 0 if it is not set */
 };
 
 /* The text is untrusted. -1 unless each node has a name and an ID, and two_node

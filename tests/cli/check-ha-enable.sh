@@ -78,8 +78,10 @@ deck 4 c --read-only guard resume
 
 round='a second run keeps the settings of the hosts, and refills an empty one'
 deck 0 c config set cluster.c.restart_limit 7 --yes
+deck 0 c config set cluster.c.fence_delay 30s --yes
 rm -r "$tmp/beta/root/etc/xendeck"
 deck 0 c ha enable --yes
+says cib.xml 'name="token" value="60000ms"'
 grep -q 'restart_limit = 7' "$(settings beta)" || fail 'beta lacks the change'
 echo 'mouse = false;' >>"$tmp/c.conf"
 deck 0 c list
@@ -112,7 +114,11 @@ grep -q '"hosts"' "$(settings alpha)" && grep -q 'restart_limit = 7' "$(settings
 round='this machine learns that the hosts run HA again'
 deck 6 c status
 says out bypass
+deck 4 first ha enable --manual --dry-run
+says err 'every host has a fence device'
+sed -i 's/token: .*/token: 50000/' "$tmp"/{alpha,beta}/$corosync/corosync.conf
 deck 0 c ha enable --yes
+says cib.xml 'name="token" value="100000ms"'
 says c.conf '"hosts"'
 grep -q 'restart_limit = 7' "$(settings alpha)" || fail 'alpha has lost its settings'
 

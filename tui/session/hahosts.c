@@ -31,6 +31,14 @@ hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
 	    conf->file);
 }
 
+int
+hahosts_fetch(struct conf *theirs, const struct conf *conf, struct err *err)
+{
+	if (host_list_fetch(theirs, conf, err) != 0)
+		return err_prefix(err, "cannot read the settings of the hosts");
+	return 0;
+}
+
 static bool
 is_one_cluster(const struct forward_command_node *nodes, size_t member,
     const struct conf *conf)

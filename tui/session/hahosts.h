@@ -13,6 +13,10 @@
 int hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
     const bool *keep, struct err *err);
 
+/* Gets the hosts' configuration, although conf does not know of their HA. */
+int
+hahosts_fetch(struct conf *theirs, const struct conf *conf, struct err *err);
+
 /* Asks the hosts, which conf has in the same order, whether they are one
  * cluster under ha enable. If so, they get its names and has_ha, and it returns
  * how many hosts that cluster has; otherwise 0. */

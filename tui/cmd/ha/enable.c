@@ -25,6 +25,7 @@ struct switching {
 	bool on, adopts;
 	struct haplan ha;
 	struct conf theirs; /* the hosts' settings */
+	bool saves;         /* the draft, on this machine */
 	bool unsaved;       /* the user must paste the settings */
 	struct askfences fences;
 	struct program_options supply;
@@ -98,6 +99,24 @@ align(struct switching *w, struct conf *conf)
 	return rc;
 }
 
+/* The fence agent's waits and turns follow fence_delay. An admin machine does
+ * not learn that it was raised on the hosts. */
+static void
+draft_fence_delay(struct switching *w, const struct conf_cluster *c)
+{
+	uint32_t i = conf_ha_cluster(&w->theirs);
+	char *entry, value[24];
+
+	if (i == CONF_NO_CLUSTER ||
+	    w->theirs.clusters[i].fence_delay_ms <= c->fence_delay_ms)
+		return;
+	entry = x_asprintf("cluster.%s", c->name);
+	snprintf(value, sizeof value, "%dms",
+	    w->theirs.clusters[i].fence_delay_ms);
+	confedit_add(&w->changes, entry, "fence_delay", value);
+	x_free(entry);
+}
+
 static int
 draft(struct switching *w, struct conf *conf)
 {
@@ -125,6 +144,8 @@ draft(struct switching *w, struct conf *conf)
 		return -1;
 	w->ha.was_enabled = c->ha == HA_ON_HOSTS;
 	w->adopts = haplan_adopts(&w->ha);
+	if (w->on && w->adopts && hahosts_fetch(&w->theirs, conf, &w->err) != 0)
+		return -1;
 	if (w->on && (!w->ha.was_enabled || w->ha.replace) && !w->ha.manual &&
 	    !w->adopts && isatty(STDIN_FILENO) &&
 	    askfences_ask(&w->fences, &w->changes, stack, w->call->seed,
@@ -133,6 +154,9 @@ draft(struct switching *w, struct conf *conf)
 	w->ha.manual |= w->fences.has_none;
 	if (w->on != w->ha.was_enabled)
 		verb_ha_switch(&w->changes, c, w->on);
+	w->saves = w->changes.len > 0;
+	if (w->on && !w->ha.replace)
+		draft_fence_delay(w, c);
 	if (w->changes.len == 0)
 		return 0;
 	w->ha.draft = w->changes.p;
@@ -167,8 +191,7 @@ plan(struct order *o, struct switching *w, struct session *s)
 	plan_init(&out->plan);
 	out->plan.seed = w->call->seed;
 	rc = add_steps(out, w, s);
-	if (rc == 0 && w->ha.draft != NULL &&
-	    conf_self(&s->conf) == CONF_NO_HOST)
+	if (rc == 0 && w->saves && conf_self(&s->conf) == CONF_NO_HOST)
 		rc = settings_plan(out, w->ha.draft, w->ha.stack.first,
 		    s->model, &w->err);
 	if (rc == 0) {
@@ -231,7 +254,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		    apply(&w, ctx, &conf) :
 		    program_options_fail(&w.supply, &w.err);
 	done = rc == 0 && !verb_call_flag(call, "--dry-run");
-	if (done && (w.ha.replace || w.ha.draft != NULL))
+	if (done && (w.ha.replace || w.saves))
 		forward_note_settings(ctx);
 	askfences_free(&w.fences, done || w.unsaved || (on_host && rc != 0));
 	if (done && w.on && !w.ha.was_enabled && !w.adopts &&
