@@ -35,7 +35,7 @@ ADMISSION = re.compile(
     r"unknown|cannot|could not|not listed|not available|no (current )?(report|listing|answer)|unreachable"
     r"|does not (report|answer)|has not (reported|answered|sent)|not checked|is known to|fail(s|ed)|error|denied"
     r"|did not answer|incomplete|not connected|did not finish|still waiting|timed out", re.I)
-VOLATILE = re.compile(r"\b\d+(\.\d+)? ?(ms|s|m|min|h|%|[KMGT](iB)?)(?![a-z])\d*s?|\d\d:\d\d(:\d\d)?|just now")
+VOLATILE = re.compile(r"\b\d+(\.\d+)? ?(ms|s|m|min|h|%|[KMGT](iB)?)(?![a-z])\d*[ms]?|\d\d:\d\d(:\d\d)?|just now")
 # Without these capabilities, a closed folder is closed to root too.
 AS_OWNER = [shutil.which("setpriv"), *(f"--{s}=-dac_override,-dac_read_search" for s in ("inh-caps", "bounding-set"))]
 

@@ -27,6 +27,7 @@ for part in xvda xvdb; do borg rename "$repository::$id.$part" "$future.$part"; 
 borg create --timestamp 2099-01-01T00:00:00 --comment '309760 crash' "$repository::$future.manifest" - <"$tmp/manifest"
 borg delete "$repository::$id.manifest"
 rm "$tmp/state/xendeck/backup-cache/c/db/index"
+deck 0 c backup missing db --accept --yes # its old name
 
 back_up 'read the changed 1M of xvda'
 second=$id
