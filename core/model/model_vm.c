@@ -228,7 +228,8 @@ update_copy(struct vm_copy *c, const struct obs_dom *d, const struct obs *o,
 	c->maxmem_kb = d->maxmem_kb;
 	c->start_s = d->start_s;
 	c->vnc_port = d->vnc_port;
-	c->pv_reboot = d->pv_reboot == 1;
+	/* If it is unknown, `xl reboot` finds out without harm. */
+	c->pv_reboot = d->pv_reboot != 0;
 	c->round = round;
 	c->sworn = false;
 }

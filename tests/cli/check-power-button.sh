@@ -47,6 +47,13 @@ runs alpha win
 
 exhaustive || exit 0
 
+round='an unreadable xenstore is no sign of missing drivers'
+mv "$tmp/alpha/bin/xenstore-ls" "$tmp"
+ln -s /bin/false "$tmp/alpha/bin/xenstore-ls"
+deck 0 c reboot linux --dry-run
+says out 'xl reboot'
+mv "$tmp/xenstore-ls" "$tmp/alpha/bin"
+
 round='after a migration, only its NIC shows the drivers'
 domid=$(FAKE=$tmp/alpha "$tmp/alpha/bin/xl" domid linux)
 echo "/local/domain/$domid/device/vif/0/state = \"4\"" >"$tmp/alpha/xenstore"
