@@ -117,6 +117,17 @@ is_left_to_nobody(const struct recording *x, const struct vm *vm, size_t step)
 		wanted_is_stopped_as(x->m, vm, NOTICE_BY_OPERATOR));
 }
 
+/* Whether a job that empties a host has saved the VM and then failed. The
+ * update around that job may end before it has seen the VM go. */
+static bool
+is_left_saved(const struct recording *x, const struct vm *vm, size_t step)
+{
+	return x->job->goal != NULL && x->job->state != JOB_DONE &&
+	    x->job->steps[step].plan.req.op == REQ_SAVE &&
+	    x->job->steps[step].state == STEP_DONE &&
+	    !wanted_find(&(struct wanted){ 0 }, x->m, vm);
+}
+
 static void
 note_interrupted(const struct recording *x)
 {
@@ -132,7 +143,8 @@ note_interrupted(const struct recording *x)
 		if (!stops(r) || r->host >= model_nhosts(x->m))
 			continue;
 		vm = model_vm_alike(x->m, r->cluster, &r->uuid, r->name);
-		if (is_left_to_nobody(x, vm != NULL ? vm : &undefined, i))
+		if (is_left_to_nobody(x, vm != NULL ? vm : &undefined, i) ||
+		    (vm != NULL && is_left_saved(x, vm, i)))
 			decide(x, NOTICE_STOPPED, r, NOTICE_INTERRUPTED);
 		else if (vm != NULL && is_stopped_for_job(x, vm, r))
 			decide(x, NOTICE_STOPPED, r,

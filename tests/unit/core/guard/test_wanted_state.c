@@ -4,6 +4,7 @@
 
 #include "core/guard/guard_priv.h"
 #include "core/model/wanted.h"
+#include "core/planner/goal.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 
@@ -165,6 +166,36 @@ a_restart_by_a_job_holds_until_the_reboot(void **state)
 }
 
 static void
+count_interruption(void *arg, const struct notice *n)
+{
+	*(int *)arg += strcmp(n->text, NOTICE_INTERRUPTED) == 0;
+}
+
+static void
+a_failed_update_misses_the_vm_that_it_saved(void **state)
+{
+	struct goal goal = { .kind = REORG_EVACUATE };
+	char name[] = "web";
+	struct job_step save = {
+		.plan.req = { .op = REQ_SAVE, .uuid = { { 1 } }, .name = name },
+		.state = STEP_DONE
+	};
+	struct job job = {
+		.steps = &save, .nsteps = 1, .goal = &goal, .state = JOB_DONE
+	};
+	int count = 0;
+	const struct notice_sink sink = { .put = count_interruption,
+		.arg = &count };
+
+	(void)state;
+	jobs_note_interrupted(&job, w.model, &sink);
+	assert_int_equal(count, 0);
+	job.state = JOB_FAILED;
+	jobs_note_interrupted(&job, w.model, &sink);
+	assert_int_equal(count, 1);
+}
+
+static void
 an_incoming_domain_goes_only_if_its_source_has_died(void **state)
 {
 	struct plan p;
@@ -222,6 +253,8 @@ main(void)
 		    begin, end),
 		cmocka_unit_test_setup_teardown(
 		    a_restart_by_a_job_holds_until_the_reboot, begin, end),
+		cmocka_unit_test_setup_teardown(
+		    a_failed_update_misses_the_vm_that_it_saved, begin, end),
 		cmocka_unit_test_setup_teardown(
 		    its_alarm_stands_beside_that_of_its_host, begin, end),
 	};
