@@ -102,13 +102,13 @@ memory_written(struct memory *m, const struct request *r)
 static bool
 is_dead_before(const struct model *m, const struct host *host)
 {
-	bool all = !host->seen && host->link == LINK_DOWN;
+	bool all = !host->seen && host->health == HOST_DOWN;
 
 	for (uint32_t i = 0; all && i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
 
 		all = h->cluster != host->cluster || h->seen ||
-		    h->link == LINK_DOWN || h->link == LINK_REFUSED;
+		    h->health == HOST_DOWN || h->health == HOST_REFUSED;
 	}
 	return all;
 }
