@@ -155,15 +155,34 @@ restore_consensus(const struct change *c)
 	return rc;
 }
 
+static bool
+only_shortens_consensus(const struct change *c)
+{
+	char *text =
+	    hamembers_fit_consensus(c->stack.nodes[c->source].interfaces, true);
+	bool is_all = c->stack.n == 2 && !hamembers_is_new(&c->stack, 0) &&
+	    !hamembers_is_new(&c->stack, 1) && strcmp(text, c->text) == 0;
+
+	x_free(text);
+	return is_all;
+}
+
 /* After a failure, the old nodes get their old quorum back. */
 static int
 extend(const struct change *c)
 {
 	struct err why;
 
-	if (restore_consensus(c) == 0 && publish(c, c->text) == 0 &&
-	    await_members(c) == 0)
-		return 0;
+	if (restore_consensus(c) == 0 &&
+	    call_old_nodes(c, TOOL_ARGV("ha_set_nodes", c->text)) == 0) {
+		if (call_old_nodes(c, TOOL_ARGV("ha_reload")) == 0 &&
+		    await_members(c) == 0)
+			return 0;
+		/* The way back might miss the host that has failed, and unequal
+		 * timeouts let a pair's turns overlap. */
+		if (only_shortens_consensus(c))
+			return -1;
+	}
 	why = *c->err;
 	for (size_t i = 0; i < c->stack.n; i++)
 		if (hamembers_is_new(&c->stack, i))

@@ -76,6 +76,14 @@ deck 4 c host remove beta --yes
 says err 'HA needs two hosts'
 deck 4 c --read-only guard resume
 
+round='a failed upgrade does not take the short consensus back'
+sed -i '/consensus:/d; /Only for two/d' "$tmp"/{alpha,beta}/$corosync/corosync.conf
+: >"$tmp/beta/consensus"
+touch "$tmp/beta/stuck.consensus"
+deck 1 c ha enable --yes
+rm "$tmp/beta/stuck.consensus"
+for h in alpha beta; do says "$h/$corosync/corosync.conf" 'consensus: 2000'; done
+
 round='a second run keeps the settings of the hosts, and refills an empty one'
 deck 0 c config set cluster.c.restart_limit 7 --yes
 deck 0 c config set cluster.c.fence_delay 30s --yes
