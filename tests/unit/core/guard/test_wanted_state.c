@@ -188,6 +188,7 @@ a_failed_update_misses_the_vm_that_it_saved(void **state)
 		.arg = &count };
 
 	(void)state;
+	world_pass(&w, 2000);
 	jobs_note_interrupted(&job, w.model, &sink);
 	assert_int_equal(count, 0);
 	job.state = JOB_FAILED;
