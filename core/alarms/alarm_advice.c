@@ -7,6 +7,7 @@
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
 #include "core/commands/unfinished.h"
+#include "core/model/wanted.h"
 #include "core/protect/autostart_fault.h"
 #include "core/protect/mirrorfault.h"
 #include "core/protect/poolfault.h"
@@ -244,7 +245,7 @@ static void
 put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
     const struct model *m)
 {
-	size_t others = 0;
+	size_t others = 0, down = 0;
 
 	for (size_t k = 0; k < a->nlive; k++) {
 		const struct alarm *x = a->live[k];
@@ -253,7 +254,14 @@ put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
 		    x->state == ALARM_ACTIVE && x->on &&
 		    x->kind != ALARM_INCIDENT && !alarm_is_about_lost_jobs(x);
 	}
-	if (others == 0)
+	/* A VM that waits for its start has no alarm yet. */
+	FOR_EACH_VM (vm, m)
+		down += vm->cluster == i->cluster && wanted_is_missing(m, vm);
+	if (others == 0 && down > 0)
+		buf_puts(out,
+		    "The incident is over, but not every VM has started yet: "
+		    "see xendeck status.\n");
+	else if (others == 0)
 		buf_puts(out,
 		    "The incident is over, and no other alarm is active.\n");
 	else

@@ -133,6 +133,19 @@ a_failover_is_two_mails(void **state)
 }
 
 static void
+an_all_clear_admits_a_vm_that_waits_for_its_start(void **state)
+{
+	(void)state;
+	lose_h0();
+	incidentrig_start(&r, WEB, 1);
+	PASS(600);
+	world_def(&r.w, 1, "late");
+	NOTICE(STOPPED, "late", NOTICE_INTERRUPTED);
+	repair_h0();
+	has(&r.mails, "not every VM has started yet");
+}
+
+static void
 a_vm_that_stays_down_is_not_hidden(void **state)
 {
 	(void)state;
@@ -551,6 +564,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_failover_is_two_mails),
+		TEST(an_all_clear_admits_a_vm_that_waits_for_its_start),
 		TEST(a_failover_reports_the_restore_that_it_undoes),
 		TEST(a_vm_that_stays_down_is_not_hidden),
 		TEST(a_failover_that_hangs_is_reported),
