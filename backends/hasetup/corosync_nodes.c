@@ -1,6 +1,10 @@
 /* The steps that add a node to Corosync, or remove one. A listed node that is
  * absent costs a vote. So a new one runs before the others learn of it, and one
- * that leaves stops just before they forget it. */
+ * that leaves stops just before they forget it.
+ *
+ * A pair has a short consensus timeout, and a change of it may reach only one
+ * host. So the fence agent's turns are wide from before such a change until
+ * both hosts are known to run with the same. */
 #include "backends/hasetup/corosync_nodes.h"
 
 #include <string.h>
@@ -98,7 +102,76 @@ configure(const struct change *c)
 	return rc;
 }
 
+static int
+check_turns(const struct change *c, enum hacib_turns turns)
+{
+	const char *token = servercall(c->t, name_of(c, c->source),
+	    TOOL_ARGV("ha_agent_token"), c->err);
+	const char *wanted =
+	    taskrun_text(c->t, "%d", hacib_token_ms(&c->stack, turns));
+
+	if (token == NULL)
+		return -1;
+	if (strcmp(token, wanted) != 0)
+		return err_set(c->err, ERR_FAILED,
+		    "Pacemaker on %s has not taken the fence agent's new "
+		    "timing; see journalctl -u pacemaker",
+		    name_of(c, c->source));
+	return 0;
+}
+
+/* With hacib_write_turns() or hacib_write_with(). */
+static int
+set_turns(const struct change *c, enum hacib_turns turns,
+    void (*put)(struct buf *, const struct hastack *, enum hacib_turns))
+{
+	struct buf cib = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	put(&cib, &c->stack, turns);
+	rc = call(c, name_of(c, c->source), TOOL_ARGV("ha_configure", cib.p));
+	buf_free(&cib);
+	return rc == 0 ? check_turns(c, turns) : -1;
+}
+
 /* --- Joining --- */
+
+static bool
+source_has(const struct change *c, const char *fact)
+{
+	return c->source < c->stack.n &&
+	    server_has(&c->stack.nodes[c->source], "stack", fact);
+}
+
+static bool
+can_configure(const struct change *c)
+{
+	return source_has(c, "running") && source_has(c, "revision");
+}
+
+static bool
+changes_consensus(const struct change *c)
+{
+	const char *old = c->stack.nodes[c->source].interfaces;
+
+	return (strstr(old, HASTACK_PAIR_LINES) == NULL) !=
+	    (strstr(c->text, HASTACK_PAIR_LINES) == NULL);
+}
+
+/* Where the turns cannot be widened, a later ha enable shortens the consensus.
+ */
+static void
+postpone_short_consensus(struct change *c)
+{
+	char *text;
+
+	if (c->source == c->stack.n || can_configure(c) ||
+	    !changes_consensus(c))
+		return;
+	text = hamembers_fit_consensus(c->text, false);
+	c->text = arena_strdup(&c->t->mem, text);
+	x_free(text);
+}
 
 static int
 start_corosync(const struct change *c)
@@ -155,39 +228,24 @@ restore_consensus(const struct change *c)
 	return rc;
 }
 
-static bool
-only_shortens_consensus(const struct change *c)
-{
-	char *text =
-	    hamembers_fit_consensus(c->stack.nodes[c->source].interfaces, true);
-	bool is_all = c->stack.n == 2 && !hamembers_is_new(&c->stack, 0) &&
-	    !hamembers_is_new(&c->stack, 1) && strcmp(text, c->text) == 0;
-
-	x_free(text);
-	return is_all;
-}
-
 /* After a failure, the old nodes get their old quorum back. */
 static int
 extend(const struct change *c)
 {
+	bool widens = changes_consensus(c) && source_has(c, "revision");
 	struct err why;
 
-	if (restore_consensus(c) == 0 &&
-	    call_old_nodes(c, TOOL_ARGV("ha_set_nodes", c->text)) == 0) {
-		if (call_old_nodes(c, TOOL_ARGV("ha_reload")) == 0 &&
-		    await_members(c) == 0)
-			return 0;
-		/* The way back might miss the host that has failed, and unequal
-		 * timeouts let a pair's turns overlap. */
-		if (only_shortens_consensus(c))
-			return -1;
-	}
+	if ((!widens ||
+		set_turns(c, HACIB_WIDE_TURNS, hacib_write_turns) == 0) &&
+	    restore_consensus(c) == 0 && publish(c, c->text) == 0 &&
+	    await_members(c) == 0)
+		return 0;
 	why = *c->err;
 	for (size_t i = 0; i < c->stack.n; i++)
 		if (hamembers_is_new(&c->stack, i))
 			call(c, name_of(c, i), TOOL_ARGV("ha_stop"));
-	publish(c, c->stack.nodes[c->source].interfaces);
+	if (publish(c, c->stack.nodes[c->source].interfaces) == 0 && widens)
+		set_turns(c, HACIB_TURNS, hacib_write_turns);
 	for (size_t i = 0; i < c->stack.n; i++)
 		if (hamembers_is_new(&c->stack, i))
 			call_old_nodes(c,
@@ -212,17 +270,16 @@ corosync_nodes_step_join(struct taskrun *t, struct err *err)
 {
 	struct change c = { t, .err = err };
 
-	if (prepare(&c, t->conf) != 0 || hamembers_check(&c.stack, err) != 0 ||
-	    start_corosync(&c) != 0 ||
+	if (prepare(&c, t->conf) != 0 || hamembers_check(&c.stack, err) != 0)
+		return -1;
+	postpone_short_consensus(&c);
+	if (start_corosync(&c) != 0 ||
 	    (c.source < c.stack.n && extend(&c) != 0))
 		return -1;
 	/* HA counts as armed once Pacemaker runs everywhere, so the fence agent
 	 * must have the new hosts by then. It spares them, as they are members.
 	 */
-	if (c.source < c.stack.n &&
-	    server_has(&c.stack.nodes[c.source], "stack", "running") &&
-	    server_has(&c.stack.nodes[c.source], "stack", "revision") &&
-	    configure(&c) != 0)
+	if (can_configure(&c) && configure(&c) != 0)
 		return -1;
 	/* The older Pacemaker must lead: see backends/ha/mixed_versions.c. */
 	return start_pacemaker(&c, true) == 0 ? start_pacemaker(&c, false) : -1;
@@ -248,9 +305,13 @@ check_rest(const struct change *c)
 static int
 part(const struct change *c, const char *host)
 {
+	enum hacib_turns turns =
+	    c->stack.n == 2 ? HACIB_WIDE_TURNS : HACIB_NO_TURNS;
+
 	if (check_rest(c) != 0 ||
 	    (!is_down(c, host) && call(c, host, TOOL_ARGV("ha_retire")) != 0) ||
-	    configure(c) != 0 || publish(c, c->text) != 0)
+	    set_turns(c, turns, hacib_write_with) != 0 ||
+	    publish(c, c->text) != 0 || configure(c) != 0)
 		return -1;
 	return call_old_nodes(c, TOOL_ARGV("ha_forget_node", host));
 }

@@ -171,6 +171,7 @@ ha_forget_node() {
 
 ha_joined() { timeout 60 cibadmin -Q -o status | grep -c '<node_state .* join="member"' || :; }
 ha_configure() { cibadmin --modify --allow-create -o configuration --xml-text "$1"; }
+ha_agent_token() { timeout 60 cibadmin -Q -o resources | sed -n 's/.* name="token" value="\([0-9]*\)ms".*/\1/p'; }
 ha_locate() { timeout 60 crm_resource --resource=xd-.guard --locate -Q; }
 
 # Prints the gateway that the fence agent pings, if the host has only others now.

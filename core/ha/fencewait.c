@@ -30,6 +30,14 @@ fencewait_pair_token_ms(int64_t corosync_ms)
 	return 2 * corosync_ms;
 }
 
+/* The hosts then differ in `lost` by up to 1.2 tokens more. The gap between two
+ * turns is 0.4 of a turn, so three tokens widen it by as much. */
+int64_t
+fencewait_skewed_token_ms(int64_t corosync_ms)
+{
+	return LEAST_TURN_MS + 3 * corosync_ms;
+}
+
 int64_t
 fencewait_turn_ms(int64_t token_ms)
 {

@@ -66,6 +66,8 @@ bool fencewait_resume(struct fencewait *w, struct mono now);
 /* The token_ms for a pair whose Corosync has that token. Its short consensus
  * saves about one token, which only a host that is off may gain from. */
 int64_t fencewait_pair_token_ms(int64_t corosync_ms);
+/* The same while only one of its hosts may have that short consensus. */
+int64_t fencewait_skewed_token_ms(int64_t corosync_ms);
 /* The time that one host gets to cut the other's power. */
 int64_t fencewait_turn_ms(int64_t token_ms);
 

@@ -61,30 +61,45 @@ put_care(struct buf *out, const char *id, int monitor_s)
 /* Agents of every version derive their waits and turns from this alone, so
  * those of a half-upgraded pair agree. What a short consensus saves depends on
  * the token in corosync.conf, which may be longer than fence_delay. */
-static int
-agent_token_ms(const struct hastack *h)
+int
+hacib_token_ms(const struct hastack *h, enum hacib_turns turns)
 {
 	size_t source = hamembers_source(h);
 	int ms = hastack_token_ms(h);
 	struct nodelist l;
 
-	if (h->n != 2)
+	if (turns == HACIB_NO_TURNS)
 		return ms;
 	if (source < h->n &&
 	    nodelist_read(&l, h->nodes[source].interfaces) == 0 &&
-	    l.token_ms > ms && l.token_ms <= INT32_MAX / 2)
+	    l.token_ms > ms && l.token_ms <= INT32_MAX / 4)
 		ms = (int)l.token_ms;
+	if (turns == HACIB_WIDE_TURNS)
+		return (int)fencewait_skewed_token_ms(ms);
 	return (int)fencewait_pair_token_ms(ms);
+}
+
+/* Leaves the primitive and its parameters open. */
+static void
+begin_power(struct buf *out, int token_ms)
+{
+	int wait_s =
+	    (int)(FENCEWAIT_TURNS * fencewait_turn_ms(token_ms) / 1000);
+	const char *id = PACEMAKER_POWER;
+
+	buf_printf(out,
+	    "<primitive id='%s' class='stonith' "
+	    "type='fence_xendeck'><instance_attributes id='%s.-params'>",
+	    id, id);
+	pair(out, id, "pcmk_off_timeout", "%ds", wait_s + DEVICES_S);
+	pair(out, id, "token", "%dms", token_ms);
 }
 
 /* The agent does all the waiting. A merge removes no parameter, so each one is
  * written for any number of hosts. */
 static void
-put_power(struct buf *out, const struct hastack *h)
+put_power(struct buf *out, const struct hastack *h, enum hacib_turns turns)
 {
-	int token_ms = agent_token_ms(h);
-	int wait_s =
-	    (int)(FENCEWAIT_TURNS * fencewait_turn_ms(token_ms) / 1000);
 	const char *id = PACEMAKER_POWER, *gateway = hastack_gateway(h);
 	struct buf names;
 
@@ -92,16 +107,11 @@ put_power(struct buf *out, const struct hastack *h)
 	for (size_t i = 0; i < h->n; i++)
 		buf_printf(&names, "%s%s", i > 0 ? " " : "",
 		    hastack_host(h, i)->name);
-	buf_printf(out,
-	    "<primitive id='%s' class='stonith' "
-	    "type='fence_xendeck'><instance_attributes id='%s.-params'>",
-	    id, id);
+	begin_power(out, hacib_token_ms(h, turns));
 	pair(out, id, "pcmk_host_list", "%s", names.p);
 	pair(out, id, "pcmk_host_argument", "plug");
-	pair(out, id, "pcmk_off_timeout", "%ds", wait_s + DEVICES_S);
 	/* No delay. Pacemaker 2.1.5 logs an error for one without a host. */
 	pair(out, id, "pcmk_delay_base", "%s:0s", hastack_host(h, 0)->name);
-	pair(out, id, "token", "%dms", token_ms);
 	pair(out, id, "first", "%s", h->n == 2 ? hastack_host(h, 0)->name : "");
 	pair(out, id, "gateway", "%s", gateway != NULL ? gateway : "");
 	buf_puts(out, "</instance_attributes>");
@@ -110,7 +120,8 @@ put_power(struct buf *out, const struct hastack *h)
 }
 
 void
-hacib_write(struct buf *out, const struct hastack *h)
+hacib_write_with(struct buf *out, const struct hastack *h,
+    enum hacib_turns turns)
 {
 	buf_puts(out, "<configuration>");
 	put_options(out, true);
@@ -118,8 +129,24 @@ hacib_write(struct buf *out, const struct hastack *h)
 	    "<resources><primitive id='" PACEMAKER_GUARD
 	    "' class='ocf' provider='xendeck' type='guard'>");
 	put_care(out, PACEMAKER_GUARD, 10);
-	put_power(out, h);
+	put_power(out, h, turns);
 	buf_puts(out, "</resources></configuration>");
+}
+
+void
+hacib_write(struct buf *out, const struct hastack *h)
+{
+	hacib_write_with(out, h, h->n == 2 ? HACIB_TURNS : HACIB_NO_TURNS);
+}
+
+void
+hacib_write_turns(struct buf *out, const struct hastack *h,
+    enum hacib_turns turns)
+{
+	buf_puts(out, "<configuration><resources>");
+	begin_power(out, hacib_token_ms(h, turns));
+	buf_puts(out,
+	    "</instance_attributes></primitive></resources></configuration>");
 }
 
 void

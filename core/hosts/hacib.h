@@ -7,4 +7,20 @@
 void hacib_write(struct buf *out, const struct hastack *h);
 void hacib_write_idle(struct buf *out);
 
+/* The turns in which the hosts of a split cluster may cut the power. */
+enum hacib_turns {
+	HACIB_NO_TURNS,   /* more than two hosts */
+	HACIB_TURNS,      /* a pair */
+	HACIB_WIDE_TURNS, /* a pair whose consensus timeouts may differ */
+};
+
+/* The fence agent's parameter that gives those turns. */
+int hacib_token_ms(const struct hastack *h, enum hacib_turns turns);
+/* As hacib_write(), with other turns than the number of hosts gives. */
+void hacib_write_with(struct buf *out, const struct hastack *h,
+    enum hacib_turns turns);
+/* A <configuration> to merge that changes nothing but the turns. */
+void hacib_write_turns(struct buf *out, const struct hastack *h,
+    enum hacib_turns turns);
+
 #endif

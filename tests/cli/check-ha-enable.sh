@@ -76,13 +76,18 @@ deck 4 c host remove beta --yes
 says err 'HA needs two hosts'
 deck 4 c --read-only guard resume
 
-round='a failed upgrade does not take the short consensus back'
-sed -i '/consensus:/d; /Only for two/d' "$tmp"/{alpha,beta}/$corosync/corosync.conf
-: >"$tmp/beta/consensus"
-touch "$tmp/beta/stuck.consensus"
-deck 1 c ha enable --yes
-rm "$tmp/beta/stuck.consensus"
-for h in alpha beta; do says "$h/$corosync/corosync.conf" 'consensus: 2000'; done
+round='an upgrade that fails on the way to the short consensus'
+faults=(beta/stuck.consensus)
+! exhaustive || faults+=(alpha/{fail,idle}.{cibadmin,corosync-cfgtool} beta/fail.corosync-cmapctl)
+for fault in "${faults[@]}"; do
+	sed -i '/consensus:/d; /Only for two/d' "$tmp"/{alpha,beta}/$corosync/corosync.conf
+	sed -i 's/name="token" value="[0-9]*/name="token" value="3000/' "$tmp/cib.xml"
+	truncate -s 0 "$tmp"/{alpha,beta}/consensus
+	touch "$tmp/$fault"
+	deck 1 c ha enable --yes
+	rm "$tmp/$fault"
+	keeps_turns_apart alpha beta
+done
 
 round='a second run keeps the settings of the hosts, and refills an empty one'
 deck 0 c config set cluster.c.restart_limit 7 --yes
@@ -90,6 +95,7 @@ deck 0 c config set cluster.c.fence_delay 30s --yes
 rm -r "$tmp/beta/root/etc/xendeck"
 deck 0 c ha enable --yes
 says cib.xml 'name="token" value="60000ms"'
+for h in alpha beta; do says "$h/consensus" '^2000$'; done
 grep -q 'restart_limit = 7' "$(settings beta)" || fail 'beta lacks the change'
 echo 'mouse = false;' >>"$tmp/c.conf"
 deck 0 c list

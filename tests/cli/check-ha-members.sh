@@ -28,12 +28,13 @@ start_guard alpha
 cp "$tmp/cib.xml" "$tmp/three.xml"
 
 round=remove
-for fault in beta/fail.systemctl beta/idle.systemctl gamma/fail.corosync-quorumtool alpha/fail.cibadmin \
-    alpha/{fail,idle}.corosync-cfgtool alpha/{fail,idle}.crm_node; do
+for fault in beta/fail.systemctl beta/idle.systemctl gamma/fail.corosync-quorumtool alpha/{fail,idle}.cibadmin \
+    alpha/{fail,idle}.corosync-cfgtool gamma/stuck.consensus alpha/{fail,idle}.crm_node; do
 	touch "$tmp/$fault"
 	deck 1 c host remove beta --yes
 	rm "$tmp/$fault"
 	grep -q '"beta"' "$(settings alpha)" || fail "beta is gone despite $fault"
+	keeps_turns_apart alpha gamma
 done
 deck 0 c host remove beta --yes
 has_nodes '1 alpha 1 gamma 3'
@@ -60,7 +61,9 @@ for fault in beta/fail.systemctl alpha/{fail,idle}.corosync-cfgtool gamma/stuck.
 	add_beta 1
 	rm "$tmp/$fault"
 	has_nodes '1 alpha 1 gamma 3'
+	keeps_turns_apart alpha gamma
 done
+says cib.xml 'name="token" value="6000ms"'
 cp "$tmp/three.xml" "$tmp/cib.xml" # as Pacemaker would, when beta joins
 add_beta 0
 has_nodes '0 alpha 1 gamma 3 beta 4'

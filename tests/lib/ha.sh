@@ -121,3 +121,14 @@ journal_has() { # HOST QUERY
 	    "$tmp/$1/state/xendeck/journal.db" "SELECT 1 FROM $2"
 }
 reaches() { pause=0.5 until_true 120 journal_has "$@" || fail "the journal of $1 lacks $2"; }
+
+# A pair whose Corosyncs could notice a split at different times needs long turns.
+keeps_turns_apart() { # HOST HOST
+	local h timeouts
+	timeouts=$(for h; do
+		echo "of $(cat "$tmp/$h/consensus")"
+		echo "of $(sed -n 's/^\t*consensus: //p' "$tmp/$h/root/etc/corosync/corosync.conf")"
+	done | sort -u | wc -l)
+	[ "$timeouts" = 1 ] || grep -q 'name="token" value="29000ms"' "$tmp/cib.xml" ||
+	    unsafe "$1 and $2 could cut each other's power"
+}

@@ -1,4 +1,6 @@
 /* Both agents of a pair, in virtual time, for each length of an outage. */
+#include <stdlib.h>
+
 #include "core/ha/fencewait.h"
 #include "tests/lib/need.h"
 #include "tests/lib/unit.h"
@@ -18,6 +20,7 @@ struct world {
 	bool splits;        /* Corosync never rejoins */
 	bool has_bmc_cable; /* which no outage affects */
 	bool is_off;
+	bool has_wide_turns;
 	int held_until;
 	int skew[2];    /* that host's Corosync notices so much later */
 	int query_s[2]; /* that host's query first waits for a dead device */
@@ -115,7 +118,9 @@ run_agent(const struct world *w, int host, int *t)
 		host == 0 ? FENCE_FIRST : FENCE_SECOND, .began = at(*t) };
 	enum fencewait_step step = FENCEWAIT_ASK;
 
-	if (has_short_consensus)
+	if (w->has_wide_turns)
+		wait.token_ms = fencewait_skewed_token_ms(wait.token_ms);
+	else if (has_short_consensus)
 		wait.token_ms = fencewait_pair_token_ms(wait.token_ms);
 	while (step == FENCEWAIT_POLL || step == FENCEWAIT_ASK) {
 		struct fence_poll p =
@@ -287,6 +292,33 @@ test_one_sided_delays_keep_the_turns_apart(void **state)
 	expect_one_winner(&w, &w.late[0], &w.late[1], 100);
 }
 
+/* Each host cuts at any moment that its turns allow. */
+static void
+test_wide_turns_allow_for_unequal_consensus(void **state)
+{
+	static const int tokens[] = { 3, 12, 20, 120 };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof tokens / sizeof *tokens; i++)
+		for (int slow = 0; slow < 2; slow++) {
+			struct world w = { tokens[i], .splits = true,
+				.has_wide_turns = true };
+			int cuts[2][400];
+
+			w.skew[slow] = w.token * 12 / 10 - 2 + 3;
+			for (int host = 0; host < 2; host++)
+				for (int s = 0; s < 400; s++) {
+					w.off_s[host] = s % (20 + 3 * w.token);
+					w.late[host] = s - w.off_s[host];
+					cuts[host][s] = cuts_at(&w, host);
+				}
+			for (int a = 0; a < 400; a++)
+				for (int b = 0; b < 400; b++)
+					assert_true(abs(cuts[0][a] -
+							cuts[1][b]) > CUT_S);
+		}
+}
+
 static void
 test_a_dead_host_is_fenced_soon(void **state)
 {
@@ -362,6 +394,7 @@ main(void)
 		cmocka_unit_test(test_a_split_has_one_winner),
 		cmocka_unit_test(test_slow_devices_keep_the_turns_apart),
 		cmocka_unit_test(test_one_sided_delays_keep_the_turns_apart),
+		cmocka_unit_test(test_wide_turns_allow_for_unequal_consensus),
 		cmocka_unit_test(test_a_dead_host_is_fenced_soon),
 		cmocka_unit_test(test_a_slow_device_gets_a_long_turn),
 		cmocka_unit_test(test_an_isolated_host_loses_with_slow_devices),
