@@ -254,10 +254,8 @@ refuse_old_replicas(struct guard *g, struct replan *r, const struct fleet_vm *x)
 		    !replication_find(&found, g->m, vm, r->fleet.hosts[i].id) ||
 		    (objection = replica_objection(g, vm, &found)) == NULL)
 			continue;
-		by_hand = (struct remedy){ REMEDY_FAILOVER,
-			.host = model_host(g->m, found.source) };
-		if (remedy_needs_confirmation(g->m, by_hand.host))
-			by_hand.id = REMEDY_FAILOVER_BY_HAND;
+		by_hand =
+		    remedy_for_unproven(g->m, model_host(g->m, found.source));
 		guard_say(why, "%s, %s; to use it, %s", x->replicas[i],
 		    objection, remedy_clause(way, &by_hand, g->m));
 		refusals_add(&r->refused, vm->id, found.host, why);
