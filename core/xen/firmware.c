@@ -30,6 +30,12 @@ firmware_is_name(const char *name)
 }
 
 bool
+firmware_is_file(const char *value)
+{
+	return strcmp(value, "none") != 0 && !firmware_is_name(value);
+}
+
+bool
 firmware_has_drivers(const char *name)
 {
 	return str_after(name, with_drivers) != NULL;

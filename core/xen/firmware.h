@@ -19,6 +19,8 @@ struct firmware {
 void firmware_name(char out[FIRMWARE_NAME], uint32_t crc, bool has_drivers);
 bool firmware_is_name(const char *name);
 bool firmware_has_drivers(const char *name);
+/* Whether that value of --firmware is a file, and not "none" or such a name. */
+bool firmware_is_file(const char *value);
 
 /* Appends the settings that boot with that file. With NULL, they are statements
  * of core/xen/xlpatch.h that return to the BIOS. */

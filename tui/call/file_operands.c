@@ -36,8 +36,7 @@ names_file(const struct verb_file *file, const char *word)
 
 	if (str_same(file->option, "--checksum") && sumsfile_line(&sum, word))
 		return false;
-	if (str_same(file->option, "--firmware") &&
-	    (strcmp(word, "none") == 0 || firmware_is_name(word)))
+	if (str_same(file->option, "--firmware") && !firmware_is_file(word))
 		return false;
 	if (file->kind == FILE_KEY && strcmp(word, "none") == 0)
 		return false;

@@ -43,12 +43,12 @@ firmware_option_read(struct firmware *out, struct arena *a,
 	char path[VERB_PATH_MAX];
 
 	*out = (struct firmware){ .file = NULL };
-	if (typed == NULL || strcmp(typed, "none") == 0)
+	if (typed == NULL)
 		return 0;
-	if (firmware_is_name(typed)) {
+	if (firmware_is_name(typed))
 		snprintf(out->name, sizeof out->name, "%s", typed);
+	if (!firmware_is_file(typed))
 		return 0;
-	}
 	if (verb_create_source(path, typed, "--firmware", err) != 0)
 		return -1;
 	out->file = arena_strdup(a, path);
