@@ -12,13 +12,19 @@
 #include "backends/guestedit/guestnet.h"
 #include "backends/step/tool.h"
 
-#define ONLY_UEFI "the disk boots only by UEFI"
-
 static void
 choose(struct guestlook *out, const char *type, const char *reason)
 {
 	out->type = type;
 	out->reason = reason;
+}
+
+static void
+require_uefi(struct guestlook *out, struct guestfs *g, const char *detail)
+{
+	out->only_uefi = true;
+	out->unbootable =
+	    taskrun_text(g->run, "the disk boots only by UEFI%s", detail);
 }
 
 static void
@@ -35,10 +41,9 @@ look_foreign(struct guestlook *out, struct guestfs *g, const char *why)
 		out->types = "hvm";
 		choose(out, "hvm", "it holds Windows");
 		if (d->gpt && d->uefi)
-			out->unbootable = ONLY_UEFI;
+			require_uefi(out, g, "");
 	} else if (d->uefi && !d->bios) {
-		out->unbootable =
-		    taskrun_text(g->run, ONLY_UEFI ", and %s", why);
+		require_uefi(out, g, taskrun_text(g->run, ", and %s", why));
 		out->needs_grub =
 		    out->needs_guestfs && biosgrub_need(NULL) != 0;
 	} else if (!d->partitioned && !d->bios && other_storage) {
@@ -70,9 +75,9 @@ look_loader(struct guestlook *out, struct guestfs *g)
 	if (out->needs_loader)
 		out->types = "hvm";
 	else
-		out->unbootable = taskrun_text(g->run,
-		    ONLY_UEFI ", and cannot get a BIOS boot loader: %s",
-		    why.msg);
+		require_uefi(out, g,
+		    taskrun_text(g->run,
+			", and cannot get a BIOS boot loader: %s", why.msg));
 }
 
 static void
@@ -142,10 +147,12 @@ look_linux(struct guestlook *out, struct guestfs *g, struct err *err)
 		return -1;
 	out->system = "linux";
 	choose_type(out, g, &k, menu);
-	if (*out->unbootable == '\0')
+	if (*out->unbootable == '\0') {
 		out->unbootable = guestinitrd_obstacle(g, &k, err);
-	if (out->unbootable == NULL)
-		return -1;
+		if (out->unbootable == NULL)
+			return -1;
+		out->lacks_driver = *out->unbootable != '\0';
+	}
 	out->own_network = has_network_system(g);
 	return look_cloud_init(out, g, err);
 }

@@ -13,6 +13,8 @@ struct guestlook {
 	const char *reason; /* for `type` */
 	const char *unbootable; /* why no type can work */
 	const char *uneditable; /* why no setting can be written into it */
+	bool only_uefi;         /* it is unbootable without UEFI firmware */
+	bool lacks_driver;      /* it is unbootable because of its initrd */
 	bool needs_guestfs;     /* it is uneditable, as libguestfs is missing */
 	bool needs_loader;      /* it boots once it has that of biosboot.h */
 	bool needs_grub;        /* it may need that, and GRUB is missing */

@@ -253,6 +253,8 @@ look_inside(struct sourceinfo *info, struct taskrun *t, const char *disk,
 	info->why = look.reason;
 	info->system = look.system;
 	info->unbootable = look.unbootable;
+	info->only_uefi = look.only_uefi;
+	info->lacks_driver = look.lacks_driver;
 	info->uneditable = look.uneditable;
 	info->cloud_init = look.cloud_init;
 	info->fresh = look.fresh;

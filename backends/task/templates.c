@@ -106,22 +106,30 @@ best_setup(const struct guestlook *look)
 	return "cloud-init";
 }
 
+static void
+warn_unbootable(const char *why)
+{
+	printf("warning: its VMs will probably not boot: %s\n", why);
+}
+
 static int
-check_boots(const char *why, const char *setup, const char *type,
+check_boots(const struct guestlook *look, const char *setup, const char *type,
     struct err *err)
 {
+	const char *why = look->unbootable;
+
 	if (*why == '\0')
 		return 0;
-	if (strcmp(setup, "none") != 0 && sourceinfo_lacks_driver(why))
+	if (strcmp(setup, "none") != 0 && look->lacks_driver)
 		return err_set(err, ERR_FAILED,
 		    "%s; to add it unchanged, give --setup none", why);
 	if (strcmp(setup, "none") != 0 && *type == '\0')
 		return err_set(err, ERR_FAILED, "%s; %s", why,
-		    strstr(why, "only by UEFI") != NULL ?
+		    look->only_uefi ?
 			"add it with --type hvm, and create its VMs with "
 			"--firmware" :
 			"to add it anyway, give --type");
-	printf("warning: its VMs will probably not boot: %s\n", why);
+	warn_unbootable(why);
 	return 0;
 }
 
@@ -139,7 +147,7 @@ choose(struct taskrun *t, const char *image, const char **setup,
 	    (strcmp(*type, "hvm") != 0 || strcmp(*setup, "none") == 0))
 		return 0;
 	if (guestlook_disk(&look, t, image, err) != 0 ||
-	    check_boots(look.unbootable, *setup, *type, err) != 0)
+	    check_boots(&look, *setup, *type, err) != 0)
 		return -1;
 	if (**setup == '\0')
 		*setup = best_setup(&look);
@@ -148,7 +156,7 @@ choose(struct taskrun *t, const char *image, const char **setup,
 	t->args.image.type = *type;
 	t->args.image.loader = look.needs_loader;
 	if (look.needs_loader && strcmp(*setup, "none") == 0)
-		return check_boots(SOURCE_NO_LOADER, *setup, *type, err);
+		warn_unbootable(SOURCE_NO_LOADER);
 	return 0;
 }
 

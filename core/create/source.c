@@ -10,12 +10,6 @@
 
 enum { INSTALL_KB = 20 << 20, NETBIOS_MAX = 15 };
 
-static bool
-is_only_uefi(const char *why)
-{
-	return str_begins(why, "the disk boots only by UEFI");
-}
-
 static int64_t
 whole_mib(int64_t kb)
 {
@@ -82,7 +76,7 @@ boot_obstacle(const struct create *c)
 {
 	const char *why = c->facts->unbootable;
 
-	return create_has_uefi(c) && is_only_uefi(why) ? NULL : why;
+	return create_has_uefi(c) && c->facts->only_uefi ? NULL : why;
 }
 
 static int
@@ -92,13 +86,13 @@ check_boots(const struct create *c, struct err *err)
 
 	if (why == NULL || c->kernel != NULL || str_same(c->setup, "none"))
 		return 0;
-	if (sourceinfo_lacks_driver(why))
+	if (c->facts->lacks_driver)
 		return err_set(err, ERR_REFUSED,
 		    "Xen cannot boot this guest: %s. To import it unchanged, "
 		    "add "
 		    "--setup none",
 		    why);
-	if (c->type == NULL && is_only_uefi(why))
+	if (c->type == NULL && c->facts->only_uefi)
 		return err_set(err, ERR_REFUSED,
 		    "Xen cannot boot this guest: %s. Add --firmware FILE, with "
 		    "Debian 11's OVMF.fd; the guide vmware.md says how to get "
@@ -330,7 +324,7 @@ static void
 tell_uefi(struct newvm *n, const struct create *c)
 {
 	if (c->iso == NULL && !c->facts->uefi && !c->facts->needs_loader &&
-	    !is_only_uefi(c->facts->unbootable))
+	    !c->facts->only_uefi)
 		newvm_tell(n,
 		    "It boots only if its disk has a UEFI boot loader.");
 	if (c->windows)

@@ -53,6 +53,10 @@ sourceinfo_put(struct buf *out, const struct sourceinfo *s)
 		    (const char *[]){ s->type, s->types, s->why, s->system,
 			s->unbootable, s->uneditable,
 			s->cloud_init ? "cloud-init" : "" });
+	if (s->only_uefi)
+		put_line(out, "source_only_uefi", 0, NULL);
+	if (s->lacks_driver)
+		put_line(out, "source_lacks_driver", 0, NULL);
 	if (s->needs_guestfs)
 		put_line(out, "source_needs_guestfs", 0, NULL);
 	if (s->needs_loader)
@@ -114,6 +118,10 @@ sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f)
 		s->cloud_init = *f[6] != '\0';
 	} else if (strcmp(kind, "source_fresh") == 0) {
 		s->fresh = true;
+	} else if (strcmp(kind, "source_only_uefi") == 0) {
+		s->only_uefi = true;
+	} else if (strcmp(kind, "source_lacks_driver") == 0) {
+		s->lacks_driver = true;
 	} else if (strcmp(kind, "source_needs_guestfs") == 0) {
 		s->needs_guestfs = true;
 	} else if (strcmp(kind, "source_needs_loader") == 0) {
@@ -126,12 +134,6 @@ sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f)
 		return false;
 	}
 	return true;
-}
-
-bool
-sourceinfo_lacks_driver(const char *unbootable)
-{
-	return strstr(unbootable, "xen-blkfront") != NULL;
 }
 
 /* VirtualBox writes a MAC address without colons, and Hyper-V with dashes. */

@@ -57,6 +57,8 @@ struct sourceinfo {
 	const char *system;     /* "linux" or "windows" */
 	const char *unbootable; /* why no way works */
 	const char *uneditable; /* why no setting can be written into it */
+	bool only_uefi;         /* it is unbootable without UEFI firmware */
+	bool lacks_driver;      /* it is unbootable because of its initrd */
 	bool needs_guestfs;     /* it is uneditable, as libguestfs is missing */
 	bool needs_loader;      /* it boots once it has a BIOS boot loader */
 	bool needs_grub;        /* it may need that, and GRUB is missing */
@@ -74,10 +76,6 @@ void sourceinfo_put(struct buf *out, const struct sourceinfo *s);
  * false if the line is about something else. */
 bool
 sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f);
-
-/* Whether that reason why a guest cannot boot is its initrd. No type helps
- * then, and every setup that edits the guest fails. */
-bool sourceinfo_lacks_driver(const char *unbootable);
 
 /* Adds a NIC. A MAC address that is not valid for one becomes "". False if
  * there are too many. */

@@ -35,6 +35,9 @@ refused 'is not empty'
 says err 'Add --firmware FILE'
 exhaustive || exit 0
 
+deck 1 c template add no "$tmp/disk"
+says err 'create its VMs with --firmware'
+
 tests/fixtures/bin/ovmf "$tmp/OVMF.fd" XenBusDxe
 for image in disk original; do
 	deck 0 c import "$tmp/$image" uefi --pool raw --firmware "$tmp/OVMF.fd" --dry-run

@@ -163,6 +163,10 @@ the_type_follows_from_the_content(void **state)
 		assert_string_equal(l.types, cases[i].types);
 		assert_int_equal(*l.unbootable == 0, *cases[i].unbootable == 0);
 		contains(l.unbootable, cases[i].unbootable);
+		assert_int_equal(l.only_uefi,
+		    strcmp(cases[i].unbootable, "only by UEFI") == 0);
+		assert_int_equal(l.lacks_driver,
+		    strcmp(cases[i].unbootable, "lacks") == 0);
 	}
 }
 

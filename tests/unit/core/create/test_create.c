@@ -246,7 +246,12 @@ import_follows_the_source(void **state)
 	s.unbootable = "it needs UEFI";
 	list_source(&s);
 	refuses(&verb_import, "README old", "it needs UEFI");
-	s.unbootable = "its initrd lacks the driver xen-blkfront";
+	s.only_uefi = true;
+	list_source(&s);
+	refuses(&verb_import, "README old", "Add --firmware");
+	s.unbootable = "its initrd lacks a driver";
+	s.only_uefi = false;
+	s.lacks_driver = true;
 	list_source(&s);
 	refuses(&verb_import, "README old --type hvm", "add --setup none");
 	plans(&verb_import, "README old --pool san --setup none");
