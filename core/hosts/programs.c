@@ -3,6 +3,7 @@
  * the same command installs. This machine's release plays no part. */
 #include "core/hosts/programs.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -48,13 +49,23 @@ release_of(const struct programs_host *x)
 	return NULL;
 }
 
+/* Of a host that gets a program. */
+static const struct release *
+known_release(const struct programs_host *x)
+{
+	const struct release *release = release_of(x);
+
+	assert(release != NULL);
+	return release;
+}
+
 /* The release of Xen that it runs, or will run. */
 static const char *
 xen_of(const struct programs_host *x)
 {
 	const char *running = hostsetup_get(&x->server.facts, "xen", "release");
 
-	return running != NULL ? running : release_of(x)->xen;
+	return running != NULL ? running : known_release(x)->xen;
 }
 
 static const char *
@@ -119,7 +130,7 @@ static bool
 awaits_libraries(const struct programs_host *x, const struct hostsetup *trial,
     enum program program)
 {
-	const char *coming = release_of(x)->libraries;
+	const char *coming = known_release(x)->libraries;
 	const struct setup_fact *f = NULL;
 
 	if (program == PROGRAM_AGENT) {
@@ -243,7 +254,7 @@ static const struct programs_host *
 find_builder(const struct programs *g, const struct programs_host *x,
     enum program program, struct err *why)
 {
-	const struct release *release = release_of(x);
+	const struct release *release = known_release(x);
 	const struct programs_host *first = NULL;
 
 	if (program == PROGRAM_AGENT && !str_same(xen_of(x), release->xen)) {
@@ -353,7 +364,7 @@ advise_packages(struct buf *out, const struct programs_host *x)
 	    "Copy them here from its build/, and repeat this command with:\n"
 	    "    --package xendeck_" XENDECK_VERSION "_amd64.deb "
 	    "--package xendeck-agent_" XENDECK_VERSION "_amd64.deb\n",
-	    release_of(x)->name);
+	    known_release(x)->name);
 }
 
 static int
@@ -475,7 +486,7 @@ add_build(struct task *t, const struct programs *g,
 {
 	struct task_step *s = task_step(t, TASK_PREPARE, TASKSTEP_HOST_SETUP,
 	    "build xendeck's packages for %s in a throwaway root",
-	    release_of(x)->name);
+	    known_release(x)->name);
 
 	s->host = x->host;
 	STEP_PUT(&s->args, .part = PROGRAMS_BUILD, .file = g->source.path,
