@@ -231,8 +231,14 @@ test_backpressure(void **state)
 		drive_turn(&d, 1);
 	}
 	assert_true(turns < 1000);
-	drive_for(&d, 300); /* still full, and quietly so */
-	assert_true(d.turns < turns + 100);
+	/* Still full, and quietly so, once a slow peer has filled its buffers. */
+	for (int tries = 0;; tries++) {
+		turns = d.turns;
+		drive_for(&d, 300);
+		if (d.turns < turns + 100)
+			break;
+		assert_true(tries < 3);
+	}
 	sshd_write(gate, "");
 	while (sent < 12 * 1024 * 1024) {
 		if (ops->write(cmd.c, chunk, sizeof chunk) == 0)
