@@ -10,6 +10,7 @@
 #include "core/model/libvirt.h"
 #include "core/model/model_twin.h"
 #include "core/model/wanted.h"
+#include "core/planner/goal.h"
 
 struct recording {
 	const struct job *job;
@@ -117,14 +118,21 @@ is_left_to_nobody(const struct recording *x, const struct vm *vm, size_t step)
 		wanted_is_stopped_as(x->m, vm, NOTICE_BY_OPERATOR));
 }
 
-/* Whether a job that empties a host has saved the VM and then failed. The
- * update around that job may end before it has seen the VM go. */
+/* Whether a job that empties a host has stopped or saved the VM and then
+ * failed. The update around that job may end before it has seen the VM go. */
 static bool
-is_left_saved(const struct recording *x, const struct vm *vm, size_t step)
+is_left_behind(const struct recording *x, const struct vm *vm, size_t step)
 {
-	return x->job->goal != NULL && x->job->state != JOB_DONE &&
-	    x->job->steps[step].plan.req.op == REQ_SAVE &&
-	    x->job->steps[step].state == STEP_DONE &&
+	const struct job *job = x->job;
+	enum request_op op = job->steps[step].plan.req.op;
+	bool stays_off;
+
+	if (job->goal == NULL || job->state == JOB_DONE ||
+	    job->steps[step].state != STEP_DONE)
+		return false;
+	stays_off = op == REQ_SHUTDOWN && job->goal->kind == REORG_EVACUATE &&
+	    outage_start(job, step) == SIZE_MAX;
+	return (op == REQ_SAVE || stays_off) &&
 	    !wanted_find(&(struct wanted){ 0 }, x->m, vm);
 }
 
@@ -144,7 +152,7 @@ note_interrupted(const struct recording *x)
 			continue;
 		vm = model_vm_alike(x->m, r->cluster, &r->uuid, r->name);
 		if (is_left_to_nobody(x, vm != NULL ? vm : &undefined, i) ||
-		    (vm != NULL && is_left_saved(x, vm, i)))
+		    (vm != NULL && is_left_behind(x, vm, i)))
 			decide(x, NOTICE_STOPPED, r, NOTICE_INTERRUPTED);
 		else if (vm != NULL && is_stopped_for_job(x, vm, r))
 			decide(x, NOTICE_STOPPED, r,

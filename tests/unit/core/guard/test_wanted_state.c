@@ -194,6 +194,9 @@ a_failed_update_misses_the_vm_that_it_saved(void **state)
 	job.state = JOB_FAILED;
 	jobs_note_interrupted(&job, w.model, &sink);
 	assert_int_equal(count, 1);
+	save.plan.req.op = REQ_SHUTDOWN;
+	jobs_note_interrupted(&job, w.model, &sink);
+	assert_int_equal(count, 2);
 }
 
 static void
