@@ -54,6 +54,7 @@ enum remedy_id {
 	REMEDY_GIVE_UP_DISK,
 	REMEDY_CHOOSE_BY_HAND,
 	REMEDY_LEAVE_POOL,
+	REMEDY_ALL_LEAVE_POOL,
 	REMEDY_REPLICATE,
 	REMEDY_REPLICATE_TO,
 	REMEDY_COMPLETE_REPLICA,
@@ -232,6 +233,11 @@ struct remedy remedy_for_replica(const struct model *m, const struct vm *vm,
 struct remedy remedy_for_stranded(const struct model *m, const struct host *h);
 /* For a VM that is stopped, crashed, stranded or lost: how it runs again. */
 struct remedy remedy_for_down(const struct model *m, const struct vm *vm);
+
+/* Whether the VM should run, but has lost its pool on one host, and has its
+ * newest replica on the other. */
+bool remedy_leaves_pool(const struct model *m, const struct vm *vm,
+    uint32_t from, uint32_t to);
 
 /* For a cluster whose HA is not armed. */
 struct remedy remedy_for_unarmed(const struct model *m, uint32_t cluster);

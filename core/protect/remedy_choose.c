@@ -13,6 +13,7 @@
 #include "core/protect/drbdside.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
+#include "core/protect/verdict.h"
 
 static bool
 has_fence(const struct model *m, const struct host *h)
@@ -211,6 +212,29 @@ for_lost(const struct model *m, const struct vm *vm)
 	return (struct remedy){ REMEDY_DOCTOR, .vm = vm };
 }
 
+bool
+remedy_leaves_pool(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t to)
+{
+	const struct hostcopy *c;
+
+	return from != MODEL_NONE && from != to &&
+	    verdict_failed_pool(m, vm) == from &&
+	    (c = lost_replica(m, vm)) != NULL && c->host == to;
+}
+
+static bool
+leaves_with_others(const struct model *m, const struct vm *vm, uint32_t from,
+    uint32_t to)
+{
+	if (!remedy_leaves_pool(m, vm, from, to))
+		return false;
+	FOR_EACH_VM (other, m)
+		if (other != vm && remedy_leaves_pool(m, other, from, to))
+			return true;
+	return false;
+}
+
 static struct remedy
 for_failed_pool(const struct model *m, const struct vm *vm, uint32_t host)
 {
@@ -219,6 +243,9 @@ for_failed_pool(const struct model *m, const struct vm *vm, uint32_t host)
 	if (c == NULL || c->host == host)
 		return (struct remedy){ REMEDY_REPAIR_POOL, vm,
 			.host = model_host(m, host) };
+	if (leaves_with_others(m, vm, host, c->host))
+		return (struct remedy){ REMEDY_ALL_LEAVE_POOL, vm,
+			.host = model_host(m, c->host) };
 	return (struct remedy){ vm->ncopies > 0 ? REMEDY_LEAVE_POOL :
 						  REMEDY_CHOOSE_REPLICA,
 		vm, .host = model_host(m, c->host) };

@@ -78,6 +78,11 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "That kills %V on %O, and gives up the writes since the "
 		    "last round of its replica",
 	    .confirms_down = true },
+	[REMEDY_ALL_LEAVE_POOL] = { REMEDY_IS_COMMAND,
+	    .words = "replica choose %Q --on %H --start --all",
+	    .note = "That kills the VMs of the failed pool that have a replica "
+		    "on %H, and gives up their writes since the last round",
+	    .confirms_down = true },
 	[REMEDY_REPLICATE] = { REMEDY_IS_COMMAND, .words = "replicate %Q",
 	    .plans_quickly = true },
 	[REMEDY_REPLICATE_TO] = { REMEDY_IS_COMMAND,

@@ -74,10 +74,8 @@ saves_settings(const struct plan *p)
 	return false;
 }
 
-/* Moves a VM's steps to the plan. They wait for the previous VM's, which begin
- * at that index, but do not need them to succeed. */
-static void
-take_steps(struct plan *p, uint32_t previous, struct plan *part)
+void
+verb_several_take(struct plan *p, uint32_t previous, struct plan *part)
 {
 	uint32_t first = (uint32_t)p->n;
 
@@ -155,7 +153,7 @@ verb_several_plan(struct verb_result *out, verb_several_one *plan_one,
 		else
 			rc = merge_result(out, &part, vm->name, err);
 		if (rc == 0 && part.plan.n > 0) {
-			take_steps(&out->plan, previous, &part.plan);
+			verb_several_take(&out->plan, previous, &part.plan);
 			previous = (uint32_t)(out->plan.n - part.plan.n);
 		}
 		plan_free(&part.plan);

@@ -15,4 +15,8 @@ typedef int verb_several_one(struct verb_result *out,
 int verb_several_plan(struct verb_result *out, verb_several_one *plan_one,
     const struct verb_call *call, const struct model *m, struct err *err);
 
+/* Moves a VM's steps to the plan. They wait for the previous VM's, which begin
+ * at that index, but do not need them to succeed. */
+void verb_several_take(struct plan *p, uint32_t previous, struct plan *part);
+
 #endif

@@ -51,7 +51,8 @@ def follow(referee, most=MOST_COMMANDS):
         for host in referee.hosts:
             require(f"--confirm-down {host}" not in command or not host.is_on(), f"that is false: {host} is healthy")
         for guest in referee.guests:
-            guest.may_lose_writes |= guest.has_lost_disk and command.startswith(f"replica choose {guest} ")
+            is_chosen = command.startswith(f"replica choose {guest} ") or "--start --all" in command
+            guest.may_lose_writes |= guest.has_lost_disk and is_chosen
         tried.append(command)
         words = command.split()
         if "--yes" in deck(*words, "--help", quiet=True).output:

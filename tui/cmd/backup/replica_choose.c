@@ -4,6 +4,7 @@
 
 #include "core/actions/action.h"
 #include "core/actions/autostart.h"
+#include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "core/mirror/choose_side.h"
 #include "core/model/alone.h"
@@ -16,6 +17,7 @@
 #include "core/protect/remedy.h"
 #include "core/safety/safety.h"
 #include "tui/call/choices.h"
+#include "tui/call/several_vms.h"
 #include "tui/cmd/backup/lost_vm_options.h"
 
 static int
@@ -272,19 +274,125 @@ plan_others(struct verb_result *out, const struct vm *first, uint32_t host,
 	return 0;
 }
 
+/* Adds one VM of a failed pool, unless that host has no memory left for it. */
+static int
+add_leaver(struct verb_result *out, const struct revive *how,
+    const struct vm *vm, uint32_t to, const struct model *m, struct err *err)
+{
+	const struct hostcopy *replica = replica_on(m, vm, to);
+	struct verb_result part = { .word = "" };
+	bool kills = can_leave_pool(vm, to, m);
+	uint32_t first = (uint32_t)out->plan.n;
+	int rc = -1;
+
+	if (replica == NULL || is_mirrored(vm, m))
+		return err_set(err, ERR_REFUSED, "%s has other disks of %s",
+		    model_host(m, to)->name, vm->name);
+	plan_init(&part.plan);
+	part.plan.seed = out->plan.seed + first;
+	if (check_host(vm, model_host(m, to), kills, m, err) != 0 ||
+	    (kills && plan_kill(&part, vm, m, err) != 0) ||
+	    plan_promotion(&part, how, vm, replica, m, err) != 0)
+		goto out;
+	/* It waits for no other VM. */
+	verb_several_take(&out->plan, first, &part.plan);
+	if (mass_check_room(&out->plan, m, err) != 0) {
+		plan_cut(&out->plan, first);
+		goto out;
+	}
+	verb_warn(out, "%s", part.warning);
+	rc = 0;
+out:
+	plan_free(&part.plan);
+	return rc;
+}
+
+/* Returns their IDs, the most important first, to be freed. */
+static uint32_t *
+find_leavers(size_t *n, uint32_t from, uint32_t to, const struct model *m)
+{
+	uint32_t *ids = x_calloc(model_nvms(m), sizeof *ids);
+
+	*n = 0;
+	FOR_EACH_VM (vm, m)
+		if (remedy_leaves_pool(m, vm, from, to))
+			ids[(*n)++] = vm->id;
+	mass_sort(ids, *n, ACTION_START, m);
+	return ids;
+}
+
+/* It takes only as many VMs as the warning can tell of. Returns how many; if
+ * none, err says why the first stays down. */
+static size_t
+add_leavers(struct verb_result *out, const struct revive *how, uint32_t from,
+    uint32_t to, const struct model *m, struct err *err)
+{
+	size_t n, added = 0;
+	uint32_t *ids = find_leavers(&n, from, to, m);
+
+	for (size_t i = 0; i < n; i++) {
+		const struct vm *vm = model_vm(m, ids[i]);
+		struct err why;
+
+		if (strlen(out->warning) > sizeof out->warning * 3 / 4) {
+			verb_warn(out,
+			    "This job is full. Afterwards, repeat the command "
+			    "with %s.",
+			    vm->name);
+			break;
+		}
+		if (add_leaver(out, how, vm, to, m, &why) == 0) {
+			added++;
+			continue;
+		}
+		verb_warn(out, "%s stays down: %s.", vm->name, why.msg);
+		if (i == 0)
+			err_set(err, why.kind, "%s", why.msg);
+	}
+	out->incomplete = added < n;
+	x_free(ids);
+	return added;
+}
+
+/* All VMs that have lost their pool on one host start from the other's
+ * replicas.
+ */
+static int
+plan_whole_pool(struct verb_result *out, const struct verb_call *call,
+    uint32_t from, uint32_t to, const struct model *m, struct err *err)
+{
+	const char *name = model_host(m, to)->name;
+	struct revive how;
+	size_t n;
+
+	if (verb_revive_read(&how, call, m, err) != 0 ||
+	    (n = add_leavers(out, &how, from, to, m, err)) == 0)
+		return -1;
+	verb_warn(out, "The next round sets the disks on %s aside.",
+	    model_host(m, from)->name);
+	snprintf(out->word, sizeof out->word, "%s", name);
+	out->plan.title = x_asprintf("start %zu %s on %s", n,
+	    n == 1 ? "replica" : "replicas", name);
+	return 0;
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct vm *vm;
-	uint32_t on;
+	uint32_t on, failed;
 
-	if (plan_one(out, call, m, err) != 0)
-		return -1;
 	if (!verb_call_flag(call, "--all"))
-		return 0;
+		return plan_one(out, call, m, err);
 	if (verb_call_host(&on, verb_call_option(call, "--on"), m, err) != 0 ||
 	    (vm = verb_call_vm(call, m, err)) == NULL)
+		return -1;
+	failed = poolfault_host(m, vm);
+	if (verb_call_flag(call, "--start") &&
+	    remedy_leaves_pool(m, vm, failed, on))
+		return plan_whole_pool(out, call, failed, on, m, err);
+	if (plan_one(out, call, m, err) != 0)
 		return -1;
 	return plan_others(out, vm, on, m, err);
 }
@@ -367,7 +475,7 @@ const struct verb verb_replica_choose = {
 			       "required: the host that has that copy" },
 	    OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN,
 	    { "--all", NULL, NULL,
-		"also its other VMs that wait for a peer which is off" }),
+		"also the other VMs that wait for that peer or pool" }),
 	.help = "choose which copy of a VM's disks is the current one",
 	.details =
 	    "For two copies that have both been written, if a host that may "
