@@ -10,6 +10,7 @@
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
+#include "core/model/wanted.h"
 #include "core/protect/drbdside.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
@@ -212,6 +213,14 @@ for_lost(const struct model *m, const struct vm *vm)
 	return (struct remedy){ REMEDY_DOCTOR, .vm = vm };
 }
 
+/* An entry for xendomains does not show that such a VM should run. */
+static bool
+is_shut_down(const struct model *m, const struct vm *vm)
+{
+	return vm->ncopies == 0 &&
+	    wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR);
+}
+
 bool
 remedy_leaves_pool(const struct model *m, const struct vm *vm, uint32_t from,
     uint32_t to)
@@ -219,7 +228,7 @@ remedy_leaves_pool(const struct model *m, const struct vm *vm, uint32_t from,
 	const struct hostcopy *c;
 
 	return from != MODEL_NONE && from != to &&
-	    verdict_failed_pool(m, vm) == from &&
+	    verdict_failed_pool(m, vm) == from && !is_shut_down(m, vm) &&
 	    (c = lost_replica(m, vm)) != NULL && c->host == to;
 }
 

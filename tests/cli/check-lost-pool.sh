@@ -44,9 +44,13 @@ says err 'big stays down: .*needs'
 [ "$(names_on beta)" = db ] || unsafe "beta runs $(names_on beta)"
 runs_only alpha 'big plain web'
 
-round='the rest'
+round='the rest, after an attempt that has only killed them'
 rm "$tmp/alpha/xl.destroy"
 deck 0 c config set host.beta.reserve 1G --yes
+touch "$tmp/beta/pool-failed"
+deck 1 c replica choose big --on beta --start --all --yes
+runs_only alpha plain
+rm "$tmp/beta/pool-failed"
 deck 0 c replica choose big --on beta --start --all --yes
 runs_only beta 'big db web'
 runs_only alpha plain

@@ -486,6 +486,8 @@ const struct verb verb_replica_choose = {
 	    "a split brain, or forces a side whose peer is off.",
 	.examples = "replica choose sandbox2 --on zeisig",
 	.plan = plan,
+	.wants = WANT_POOLS, /* only a listing shows that one is missing */
+	.wants_with = (const char *const[]){ "--all", NULL },
 	.subjects = FOR_VM,
 	.fits = needs_choice,
 	.fields = &(const struct verb_form){ "Choose the current copy",

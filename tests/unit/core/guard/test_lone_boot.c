@@ -6,6 +6,7 @@
 #include "core/guard/guard_priv.h"
 #include "core/guard/lone_boot.h"
 #include "core/model/alone.h"
+#include "core/model/inventory.h"
 #include "core/storage/replicator.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/unit.h"
@@ -316,6 +317,7 @@ a_boot_beside_the_peer_brings_one_early_round(void **state)
 static int
 choose_all(void)
 {
+	static const char listing[] = "h0\tlisted\n\tlisted\n";
 	const struct verb *const table[] = { &verb_replica_choose, NULL };
 	struct order o = { .v = NULL };
 	struct verb_call call;
@@ -325,6 +327,7 @@ choose_all(void)
 	assert_int_equal(remedycall_read(&call, table,
 			     "replica choose db --on h0 --all", &err),
 	    0);
+	inventory_read(w.model, listing, strlen(listing));
 	verb_call_order(&o, &call);
 	n = order_plan(&o, w.model, NULL) ? (int)o.plan.n : -1;
 	order_free(&o);
@@ -361,6 +364,40 @@ the_alarm_names_the_choice_for_all_vms(void **state)
 	assert_non_null(strstr(why, "xendeck replica choose db --on h0 --all"));
 }
 
+static bool
+forecast_says(const char *text)
+{
+	const char *const words[] = { goal_infos[REORG_DOWN].word, "h0" };
+	struct replan r = { .cluster = 0 };
+	struct goal goal = { .names = NULL };
+	bool says = false;
+	struct err err;
+
+	assert_int_equal(goal_parse(&goal, words, 2, &err), 0);
+	assert_int_equal(guard_prepare(g, &r, &goal, &err), 0);
+	for (size_t i = 0; i < r.refused.n; i++)
+		says |= strstr(r.refused.v[i].why, text) != NULL;
+	goal_free(&goal);
+	replan_free(&r);
+	return says;
+}
+
+static void
+an_old_replica_needs_a_confirmation_without_a_device(void **state)
+{
+	bool confirms;
+
+	(void)state;
+	world_dom(&w, 0, 1, 1, "db");
+	run("first", "other");
+	assert_true(forecast_says("to use it, run xendeck failover h0"));
+	assert_false(forecast_says("--confirm-down"));
+	w.conf.hosts[0].nfences = 0;
+	confirms = forecast_says("failover h0 --confirm-down h0");
+	w.conf.hosts[0].nfences = 1;
+	assert_true(confirms);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int
@@ -378,6 +415,7 @@ main(void)
 		TEST(a_boot_beside_the_peer_brings_one_early_round),
 		TEST(one_choice_covers_all_vms_but_an_outdated_side),
 		TEST(the_alarm_names_the_choice_for_all_vms),
+		TEST(an_old_replica_needs_a_confirmation_without_a_device),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
