@@ -46,6 +46,7 @@ prepare_site
 if [ -n "${PACKAGE:-}" ]; then
 	rm $R/laptop/root/usr/local/bin/xendeck
 	cp "$PACKAGE" $R/laptop/root/root/xendeck.deb
+	wait_for 60 on laptop true
 	on laptop dpkg --install /root/xendeck.deb
 else
 	install -D -t $R/laptop/root/usr/local/share/xendeck "${RIG_PROGRAM%/*}"/source-*.tar.gz
