@@ -15,11 +15,13 @@ if qemu-system-x86_64 --version | grep -q 'version 7\.2'; then
 fi
 
 hvm_ready
+# With 192M, GRUB has no room for the kernel.
 check "a disk is imported with the firmware" \
-    xd import "$disks/small.raw" new-uefi --firmware "$debian11/usr/share/ovmf/OVMF.fd" -r 192M --vcpus 2 --on alpha --no-start
-# In the lab, this firmware stalls while it polls a serial port, or catches up with its timer.
-check "it gets AHCI, and no serial port or NIC" \
-    suit_emulation new-uefi '/^vif/d; /^vnc/s/= 1/= 0/; s/^serial.*/timer_mode = "no_missed_ticks_pending"/'
+    xd import "$disks/small.raw" new-uefi --firmware "$debian11/usr/share/ovmf/OVMF.fd" -r 320M --vcpus 2 --on alpha --no-start
+# In the lab, this firmware stalls while it polls a serial port or a keyboard, or catches up with its timer.
+check "it gets AHCI, and no serial port, keyboard or NIC" \
+    suit_emulation new-uefi 's/^vif.*/device_model_args_hvm = [ "-machine", "i8042=off" ]/
+        /^vnc/s/= 1/= 0/; s/^serial.*/timer_mode = "no_missed_ticks_pending"/'
 check "it starts" ends 0 'runs on alpha' xd start new-uefi --on alpha --yes
 console_open new-uefi
 check "its console shows a login" shows_login
