@@ -65,12 +65,13 @@ for fault in beta/fail.systemctl alpha/{fail,idle}.corosync-cfgtool gamma/stuck.
 done
 says cib.xml 'name="token" value="6000ms"'
 cp "$tmp/three.xml" "$tmp/cib.xml" # as Pacemaker would, when beta joins
+deck 0 c config set cluster.c.fence_delay 4s --yes # only on the hosts
 add_beta 0
 has_nodes '0 alpha 1 gamma 3 beta 4'
 same "$tmp"/{alpha,beta}/$corosync
 same "$(settings alpha)" "$(settings beta)"
 says cib.xml 'value="alpha gamma beta"'
-says cib.xml 'name="token" value="3000ms"'
+says cib.xml 'name="token" value="4000ms"'
 deck 0 c host add root@beta --bridge none --yes
 says err 'Nothing to do'
 

@@ -8,6 +8,7 @@
 #include "backends/hasetup/host_list.h"
 #include "backends/hasync/forward_command.h"
 #include "core/base/mem.h"
+#include "core/config/confedit.h"
 #include "core/hosts/hostentry.h"
 #include "tui/session/settings.h"
 
@@ -29,6 +30,23 @@ hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
 	    "the cluster has other hosts now, so correct %s, or run this on a "
 	    "host",
 	    conf->file);
+}
+
+void
+hahosts_keep_fence_delay(struct buf *changes, const struct conf_cluster *c,
+    const struct conf *theirs)
+{
+	uint32_t i = conf_ha_cluster(theirs);
+	char *entry, value[24];
+
+	if (i == CONF_NO_CLUSTER ||
+	    theirs->clusters[i].fence_delay_ms <= c->fence_delay_ms)
+		return;
+	entry = x_asprintf("cluster.%s", c->name);
+	snprintf(value, sizeof value, "%dms",
+	    theirs->clusters[i].fence_delay_ms);
+	confedit_add(changes, entry, "fence_delay", value);
+	x_free(entry);
 }
 
 int

@@ -13,6 +13,12 @@
 int hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
     const bool *keep, struct err *err);
 
+/* Adds the change that gives that cluster the hosts' fence_delay, if theirs is
+ * longer. The fence agent's waits and turns follow it, and an admin machine
+ * does not learn that it was raised. */
+void hahosts_keep_fence_delay(struct buf *changes, const struct conf_cluster *c,
+    const struct conf *theirs);
+
 /* Gets the hosts' configuration, although conf does not know of their HA. */
 int
 hahosts_fetch(struct conf *theirs, const struct conf *conf, struct err *err);

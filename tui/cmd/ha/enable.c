@@ -99,24 +99,6 @@ align(struct switching *w, struct conf *conf)
 	return rc;
 }
 
-/* The fence agent's waits and turns follow fence_delay. An admin machine does
- * not learn that it was raised on the hosts. */
-static void
-draft_fence_delay(struct switching *w, const struct conf_cluster *c)
-{
-	uint32_t i = conf_ha_cluster(&w->theirs);
-	char *entry, value[24];
-
-	if (i == CONF_NO_CLUSTER ||
-	    w->theirs.clusters[i].fence_delay_ms <= c->fence_delay_ms)
-		return;
-	entry = x_asprintf("cluster.%s", c->name);
-	snprintf(value, sizeof value, "%dms",
-	    w->theirs.clusters[i].fence_delay_ms);
-	confedit_add(&w->changes, entry, "fence_delay", value);
-	x_free(entry);
-}
-
 static int
 draft(struct switching *w, struct conf *conf)
 {
@@ -156,7 +138,7 @@ draft(struct switching *w, struct conf *conf)
 		verb_ha_switch(&w->changes, c, w->on);
 	w->saves = w->changes.len > 0;
 	if (w->on && !w->ha.replace)
-		draft_fence_delay(w, c);
+		hahosts_keep_fence_delay(&w->changes, c, &w->theirs);
 	if (w->changes.len == 0)
 		return 0;
 	w->ha.draft = w->changes.p;

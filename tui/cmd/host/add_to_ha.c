@@ -4,6 +4,7 @@
 
 #include <unistd.h>
 
+#include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 #include "tui/session/settings.h"
 
@@ -35,6 +36,8 @@ newnodes_find_devices(struct newnodes *n, struct newhosts *h, uint64_t seed,
 	    askfences_ask(&n->fences, &h->changes, &n->ha.stack, seed, err) !=
 		0)
 		return -1;
+	hahosts_keep_fence_delay(&h->changes, &h->conf.clusters[h->cluster],
+	    &h->theirs);
 	if (h->changes.len > 0) {
 		n->ha.draft = h->joining.draft = h->changes.p;
 		if (settings_draft(&h->conf, &h->saved, h->changes.p, err) != 0)
