@@ -59,6 +59,7 @@ struct action {
 	bool with_disks;
 	char pool[256];     /* for them on the target; "": it is chosen */
 	int64_t kb_s, pause_ms; /* limits for the copy; 0: the cluster's */
+	const struct safety_starts *starts; /* an index of the plan; or NULL */
 };
 
 /* One row per kind: its verb, its words, how dangerous it is. */

@@ -25,6 +25,7 @@
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 #include "core/safety/safety.h"
+#include "core/safety/safety_starts.h"
 #include "core/xen/defname.h"
 #include "core/xen/defs.h"
 #include "core/xen/xlpatch.h"
@@ -442,8 +443,8 @@ restore_host(const struct action *a, const struct vm *vm,
 
 /* Its file must be the only candidate, and no earlier start may use its disks. */
 static int
-check_start(const struct plan *p, const struct request *r, const struct model *m,
-    struct err *err)
+check_start(const struct plan *p, const struct action *a, const struct request *r,
+    const struct model *m, struct err *err)
 {
 	const struct defs *defs = model_defs(m, r->host);
 	const struct def *d = r->op == REQ_START && r->arg != NULL ?
@@ -454,10 +455,7 @@ check_start(const struct plan *p, const struct request *r, const struct model *m
 		return err_set(err, ERR_REFUSED, "%.150s and %.150s on %.64s both "
 		    "define %.64s; remove one or add .disabled to its name",
 		    d->path, rival->path, model_host(m, r->host)->name, d->name);
-	for (size_t i = 0; i < p->n; i++)
-		if (safety_check_pair(m, r, &p->steps[i].req, err) != 0)
-			return -1;
-	return 0;
+	return safety_starts_check(a->starts, p, r, m, err);
 }
 
 /* The start may fork the VM's history, which the hosts must be able to see. */
@@ -585,7 +583,7 @@ action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
 	if (a->other_disk)
 		r.flags |= REQUEST_CHOSEN;
 	r.flags |= action_oath(a);
-	if (check_start(p, &r, m, err) != 0) {
+	if (check_start(p, a, &r, m, err) != 0) {
 		request_free(&r);
 		return -1;
 	}

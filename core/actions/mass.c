@@ -9,6 +9,7 @@
 
 #include "core/actions/action_priv.h"
 #include "core/base/mem.h"
+#include "core/safety/safety_starts.h"
 
 enum { PRIORITY = 5 };
 
@@ -104,6 +105,7 @@ mass_plan(struct plan *p, const struct action *v, size_t n,
     const struct model *m, struct err *errs)
 {
 	struct tiers t = { .ends = x_calloc(n + 1, sizeof *t.ends) };
+	struct safety_starts starts = { .plan = p };
 	size_t planned = 0;
 
 	for (size_t i = 0; i < n; i++) {
@@ -111,6 +113,8 @@ mass_plan(struct plan *p, const struct action *v, size_t n,
 		struct action a = v[i];
 
 		a.before = p;
+		a.starts = &starts;
+		safety_starts_extend(&starts, m);
 		if (action_plan(p, &a, m, &errs[i]) != 0)
 			continue;
 		errs[i].kind = ERR_NONE; /* whatever was said on the way */
@@ -123,6 +127,7 @@ mass_plan(struct plan *p, const struct action *v, size_t n,
 		p->title = x_asprintf("%s %zu VMs",
 		    action_infos[v[0].kind].doing, planned);
 	}
+	safety_starts_free(&starts);
 	x_free(t.ends);
 	return planned;
 }

@@ -208,3 +208,32 @@ diskid_match(const struct conf *conf, const struct diskid *a,
 	    DISK_SAME :
 	    DISK_SAME_PATH;
 }
+
+static void
+add_key(struct diskid_keys *keys, const char *text)
+{
+	snprintf(keys->v[keys->n++], DISK_PATH_MAX, "%.*s", DISK_PATH_MAX - 1,
+	    text);
+}
+
+/* Each way in which diskid_match finds a match needs its key here. */
+void
+diskid_keys(struct diskid_keys *out, const struct diskid *id)
+{
+	const char *exported = strstr(id->id, ":/");
+	char whole[sizeof id->id], *partition;
+
+	out->n = 0;
+	add_key(out, id->name);
+	add_key(out, id->real);
+	snprintf(whole, sizeof whole, "%s", id->id);
+	if ((partition = strstr(whole, "-part")) != NULL)
+		*partition = '\0';
+	if (id->id[0] != '\0')
+		add_key(out, whole);
+	if (exported != NULL)
+		add_key(out, exported + 1);
+	if (id->share_id != NULL)
+		replace_mount(out->v[out->n++], id, id->share_id,
+		    id->share_id->value);
+}

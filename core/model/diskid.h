@@ -33,6 +33,16 @@ enum disk_match diskid_match(const struct conf *conf, const struct diskid *a,
 bool diskid_is_served_by(const struct conf *conf, const struct diskid *client,
     const struct diskid *server);
 
+enum { DISKID_KEYS = 5 };
+
+struct diskid_keys {
+	char v[DISKID_KEYS][DISK_PATH_MAX];
+	size_t n;
+};
+
+/* For an index: two disks that share no key are DISK_DIFFERENT. */
+void diskid_keys(struct diskid_keys *out, const struct diskid *id);
+
 /* Whether equal paths in these two clusters mean one disk. */
 bool diskid_shares_paths(const struct conf *conf, uint32_t a, uint32_t b);
 

@@ -190,6 +190,14 @@ mentions_of_repository(uint32_t *host, const struct model *m, const char *name,
 
 /* --- Finding VMs --- */
 
+const struct vm *
+mentions_on_host(const struct model *m, uint32_t host, size_t *at)
+{
+	if (host >= m->nhosts || *at >= m->hosts[host].nseats)
+		return NULL;
+	return &m->hosts[host].seats[(*at)++].vm->vm;
+}
+
 static size_t
 place_of(const struct vm *vm)
 {
@@ -219,6 +227,19 @@ mentions_add_named(struct mentions_vms *out, const struct model *m,
 	for (const struct vm_node *v = vmindex_by_name(&m->vms, cluster, name);
 	     v != NULL; v = vmindex_next_by_name(v))
 		add_vm(out, v);
+}
+
+void
+mentions_add_alike(struct mentions_vms *out, const struct model *m,
+    uint32_t cluster, const struct uuid *uuid, const char *name)
+{
+	for (const struct vm_node *v = vmindex_by_uuid(&m->vms, cluster, uuid);
+	     v != NULL; v = v->by_uuid)
+		if (v->vm.cluster == cluster &&
+		    uuid_cmp(&v->vm.uuid, uuid) == 0)
+			add_vm(out, v);
+	if (name != NULL)
+		mentions_add_named(out, m, cluster, name);
 }
 
 static void

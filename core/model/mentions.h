@@ -25,6 +25,11 @@ struct nameindex_ids mentions_of_group(const struct model *m, const char *id);
 const struct def *mentions_of_repository(uint32_t *host, const struct model *m,
     const char *name, size_t *at);
 
+/* The VM of the host's next domain, or of its first for *at == 0; NULL at the
+ * end. */
+const struct vm *
+mentions_on_host(const struct model *m, uint32_t host, size_t *at);
+
 /* In the model's order, each once. The caller frees v. */
 struct mentions_vms {
 	const struct vm **v;
@@ -33,6 +38,9 @@ struct mentions_vms {
 
 void mentions_add_named(struct mentions_vms *out, const struct model *m,
     uint32_t cluster, const char *name);
+/* Adds those with that UUID, unless it is nil, or that name, unless NULL. */
+void mentions_add_alike(struct mentions_vms *out, const struct model *m,
+    uint32_t cluster, const struct uuid *uuid, const char *name);
 /* Adds the VMs with an attached or defined disk whose name or real path, as in
  * struct diskid, is this one. */
 void mentions_add_users(struct mentions_vms *out, const struct model *m,

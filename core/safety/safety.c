@@ -103,7 +103,9 @@ check_new(const struct model *m, const struct request *r, struct mono since,
 static struct sighting
 find_domain(const struct model *m, uint32_t host, uint32_t domid)
 {
-	FOR_EACH_VM (vm, m)
+	const struct vm *vm;
+
+	for (size_t at = 0; (vm = mentions_on_host(m, host, &at)) != NULL;)
 		for (size_t k = 0; k < vm->ncopies; k++)
 			if (vm->copies[k].host == host &&
 			    vm->copies[k].domid == domid)

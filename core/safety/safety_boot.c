@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/model/bootentry.h"
 #include "core/xen/defs.h"
 
@@ -68,17 +69,18 @@ may_be_saved(const struct question *q, const struct host *h)
 {
 	int64_t up_ms = h->facts.uptime_s > 0 ? h->facts.uptime_s * 1000 : 0;
 	struct mono booted = mono_add_ms(h->last, -up_ms);
-	bool saved = false;
+	const struct mentions_vms meant = safety_meant(q);
+	bool saved = false, has_run = false;
 
-	FOR_EACH_VM (vm, q->m) {
-		if (!safety_is_meant(q, vm))
-			continue;
-		if (has_run_since(vm))
-			return false;
+	for (size_t i = 0; i < meant.n; i++) {
+		const struct vm *vm = meant.v[i];
+
+		has_run |= has_run_since(vm);
 		saved |= ended_with_host(&vm->ran, h, booted) ||
 		    ended_with_host(&vm->end, h, booted);
 	}
-	return saved;
+	x_free(meant.v);
+	return saved && !has_run;
 }
 
 bool

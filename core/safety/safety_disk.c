@@ -154,6 +154,8 @@ check_disk(const struct question *q, const struct request *r,
 		const char *host;
 		struct def its;
 
+		if (vm->ncopies == 0 && vm->detail.ndisks == 0)
+			continue; /* it was never seen with a disk */
 		if (vm->host == MODEL_NONE || safety_is_meant(q, vm) ||
 		    (id.id[0] == '\0' &&
 			!diskid_shares_paths(model_conf(q->m), vm->cluster,
@@ -182,8 +184,8 @@ check_disk(const struct question *q, const struct request *r,
 	return 0;
 }
 
-static const struct def *
-definition(const struct model *m, const struct request *r)
+const struct def *
+safety_definition(const struct model *m, const struct request *r)
 {
 	const struct defs *defs = model_defs(m, r->host);
 
@@ -196,7 +198,7 @@ int
 safety_refuse_disks(const struct question *q, const struct request *r,
     struct err *err)
 {
-	const struct def *d = definition(q->m, r);
+	const struct def *d = safety_definition(q->m, r);
 	/* Without one it was renamed, or its definition is gone. */
 	const struct def mine = d != NULL ? *d : disks_seen(q);
 
@@ -232,8 +234,8 @@ safety_check_pair(const struct model *m, const struct request *r,
 	if ((other->op != REQ_START && other->op != REQ_RESTORE) ||
 	    safety_same_name(r->name, other->name))
 		return 0;
-	mine = definition(m, r);
-	its = definition(m, other);
+	mine = safety_definition(m, r);
+	its = safety_definition(m, other);
 	for (size_t i = 0; mine != NULL && its != NULL && i < mine->ndisks; i++)
 		if (identify(&id, m, r->host, &mine->disks[i]) &&
 		    writes_to(m, other->host, its, &id, DISK_SAME_PATH))

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "core/model/mentions.h"
 #include "core/safety/safety.h"
 
 /* Of which VM, and what counts as current. */
@@ -32,6 +33,8 @@ safety_same_name(const char *a, const char *b)
 
 /* By either UUID or name: xl makes a UUID up for a definition that names none. */
 bool safety_is_meant(const struct question *q, const struct vm *vm);
+/* All such VMs. The caller frees v. */
+struct mentions_vms safety_meant(const struct question *q);
 /* Another domain of it that a live host shows. */
 struct sighting safety_find(const struct question *q);
 /* No host has shown another one, be it silent by now. */
@@ -57,6 +60,10 @@ const char *safety_boot_reason(const struct host *h);
 
 /* 0, or -1 when it may come back by itself on another host than q->on. */
 int safety_refuse_return(const struct question *q, struct err *err);
+
+/* The definition that the request would start; or NULL. */
+const struct def *safety_definition(const struct model *m,
+    const struct request *r);
 
 /* 0, or -1 when another VM has one of its disks and writes to it. Who has
  * sworn that hosts are dead knows nothing of what live ones show. */

@@ -15,6 +15,7 @@
 
 #include <stdio.h>
 
+#include "core/base/mem.h"
 #include "core/model/bootentry.h"
 #include "core/model/notice.h"
 
@@ -37,6 +38,15 @@ safety_is_meant(const struct question *q, const struct vm *vm)
 {
 	return vm->cluster == q->cluster &&
 	    (same_uuid(q->uuid, &vm->uuid) || safety_same_name(q->name, vm->name));
+}
+
+struct mentions_vms
+safety_meant(const struct question *q)
+{
+	struct mentions_vms vms = { .v = NULL };
+
+	mentions_add_alike(&vms, q->m, q->cluster, q->uuid, q->name);
+	return vms;
 }
 
 static bool
@@ -98,12 +108,13 @@ bool
 safety_was_on(const struct question *q, uint32_t host)
 {
 	const struct host *h = model_host(q->m, host);
+	const struct vm *vm;
 
 	for (size_t i = 0; i < h->nsworn; i++)
 		if (h->cluster == q->cluster && (same_uuid(q->uuid,
 		    &h->sworn[i].uuid) || safety_same_name(q->name, h->sworn[i].name)))
 			return true;
-	FOR_EACH_VM (vm, q->m) {
+	for (size_t at = 0; (vm = mentions_on_host(q->m, host, &at)) != NULL;) {
 		for (size_t k = 0; k < vm->ncopies; k++) {
 			const struct vm_copy *c = &vm->copies[k];
 
@@ -118,19 +129,21 @@ safety_was_on(const struct question *q, uint32_t host)
 const struct vm_end *
 safety_find_end(const struct question *q)
 {
+	const struct mentions_vms meant = safety_meant(q);
 	const struct vm_end *end = NULL;
+	bool has_other = false;
 
-	FOR_EACH_VM (vm, q->m) {
-		if (!safety_is_meant(q, vm))
-			continue;
+	for (size_t i = 0; i < meant.n; i++) {
+		const struct vm *vm = meant.v[i];
+
 		for (size_t k = 0; k < vm->ncopies; k++)
-			if (&vm->copies[k] != q->but)
-				return NULL;
+			has_other |= &vm->copies[k] != q->but;
 		if (vm->end.host != MODEL_NONE &&
 		    (end == NULL || mono_before(end->seen, vm->end.seen)))
 			end = &vm->end;
 	}
-	return end;
+	x_free(meant.v);
+	return has_other ? NULL : end;
 }
 
 /* Under ha enable, a host that was off gets no VM and starts none until it has
