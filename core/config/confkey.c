@@ -288,16 +288,22 @@ static size_t
 first_rule(const struct conf *c, enum conf_section_id section, uint32_t cluster,
     const char *vm)
 {
-	const struct conf_vm *v = conf_find_vm(c, cluster, vm);
-	const struct conf_backup *b = conf_find_backup(c, cluster, vm);
-	const struct conf_replica *r = conf_match_replica(c, cluster, vm);
+	if (section == CONF_VM) {
+		const struct conf_vm *v = conf_find_vm(c, cluster, vm);
 
-	if (section == CONF_VM)
 		return v != NULL ? (size_t)(v - c->vms) : c->nvms;
-	if (section == CONF_BACKUP)
+	}
+	if (section == CONF_BACKUP) {
+		const struct conf_backup *b = conf_find_backup(c, cluster, vm);
+
 		return b != NULL ? (size_t)(b - c->backups) : c->nbackups;
-	if (section == CONF_REPLICA)
+	}
+	if (section == CONF_REPLICA) {
+		const struct conf_replica *r =
+		    conf_match_replica(c, cluster, vm);
+
 		return r != NULL ? (size_t)(r - c->replicas) : c->nreplicas;
+	}
 	return 0;
 }
 
