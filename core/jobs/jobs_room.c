@@ -280,40 +280,55 @@ jobs_holders_free(struct jobs_holders *v, const struct jobs *j)
 	x_free(v);
 }
 
+/* The places that the steps of one kind use. */
+struct places {
+	enum kind kind;
+	struct used used, slow;
+};
+
+static void
+count_place(struct places *p, const struct jobs_at *a, const struct jobs_at *b,
+    const struct jobs_turn *t)
+{
+	if (b->s != a->s && competes(a, b, p->kind))
+		count(is_slow(b->s, p->kind, t) ? &p->slow : &p->used,
+		    &a->s->plan.req, b->s);
+}
+
+static bool
+is_full(const struct places *p, const struct jobs_at *a)
+{
+	const struct most most = most_of(a, p->kind);
+	const struct used *u = &p->used;
+
+	/* Each backup has a borg, which needs memory. */
+	if (p->kind == KIND_TASK && u->from + p->slow.from >= 2 * JOBS_PER_HOST)
+		return true;
+	return (most.cluster != 0 && u->cluster >= most.cluster) ||
+	    (most.host != 0 && (u->from >= most.host || u->to >= most.host));
+}
+
 /* Whether the steps on its own host already leave it no place. That is why most
  * steps wait, and it takes no walk through all jobs. */
 static bool
 is_host_full(const struct jobs_at *a, enum kind kind, const struct jobs_turn *t)
 {
 	uint32_t host = a->s->plan.req.host;
-	int most = most_of(a, kind).host, used = 0, slow = 0;
+	struct places p = { .kind = kind };
 
-	if (host >= a->j->conf->nhosts || most == 0 ||
-	    ((kind == KIND_TASK || kind == KIND_VERIFY) && has_place(a)))
-		return false;
-	for (size_t i = 0; i < t->holders[host].n; i++) {
-		const struct jobs_at *b = &t->holders[host].v[i];
-
-		if (b->s == a->s || !competes(a, b, kind))
-			continue;
-		if (is_slow(b->s, kind, t))
-			slow++;
-		else
-			used++;
-	}
-	return used >= most ||
-	    (kind == KIND_TASK && used + slow >= 2 * JOBS_PER_HOST);
+	for (size_t i = 0; host < a->j->conf->nhosts && i < t->holders[host].n; i++)
+		count_place(&p, a, &t->holders[host].v[i], t);
+	return is_full(&p, a);
 }
 
 bool
 jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t)
 {
-	const struct request *r = &a->s->plan.req;
 	enum kind kind = kind_of(a->s);
-	struct most most = most_of(a, kind);
-	struct used u = { 0 }, slow = { 0 };
+	bool is_placed = (kind == KIND_TASK || kind == KIND_VERIFY) && has_place(a);
+	struct places p = { .kind = kind };
 
-	if (is_host_full(a, kind, t))
+	if (!is_placed && is_host_full(a, kind, t))
 		return false;
 	if (!may_hold_place(a)) /* but it may in a moment */
 		add_holder(t->holders, a);
@@ -323,20 +338,10 @@ jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t)
 		for (size_t i = 0; i < n->job->nsteps; i++) {
 			const struct jobs_at b = jobs_step_at(a->j, n, i);
 
-			if (b.s == a->s)
-				continue;
-			if (is_in_the_way(a, &b))
+			if (b.s != a->s && is_in_the_way(a, &b))
 				return false;
-			if (competes(a, &b, kind))
-				count(is_slow(b.s, kind, t) ? &slow : &u, r, b.s);
+			count_place(&p, a, &b, t);
 		}
 	}
-	if ((kind == KIND_TASK || kind == KIND_VERIFY) && has_place(a))
-		return true;
-	/* Each backup has a borg, which needs memory. */
-	if (kind == KIND_TASK && u.from + slow.from >= 2 * JOBS_PER_HOST)
-		return false;
-	return (most.cluster == 0 || u.cluster < most.cluster) &&
-	    (most.host == 0 || (u.from < most.host && u.to < most.host)) &&
-	    has_snapshot_space(a);
+	return is_placed || (!is_full(&p, a) && has_snapshot_space(a));
 }
