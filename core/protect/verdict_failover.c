@@ -78,6 +78,17 @@ absent_peer(const struct model *m, const struct vm *vm, enum devreach reach)
 	return MODEL_NONE;
 }
 
+/* The same by the journal, for a process that has no record from that host. */
+static uint32_t
+absent_replica(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->id != vm->host && h->cluster == vm->cluster &&
+		    !is_available(h) && replicaduty_time_ms(m, vm, h->id) != 0)
+			return h->id;
+	return MODEL_NONE;
+}
+
 /* The planner's host counts while it is still able. */
 static uint32_t
 refuge_of(const struct peers *peers, const struct model *m, const struct vm *vm)
@@ -138,6 +149,8 @@ explain_no_disks(struct gap *g, const struct peers *peers,
 		replicaduty_judge(g, m, MODEL_NONE);
 	if (g->kind != GAP_NONE)
 		return;
+	if (absent == MODEL_NONE)
+		absent = absent_replica(m, vm);
 	if (absent != MODEL_NONE)
 		gap_open(g, GAP_NO_PEER, absent, NULL, m);
 	else

@@ -118,8 +118,9 @@ set_host(uint32_t host, const char *its_facts)
 	pass(20);
 }
 
-static int
-set_up(void **state)
+/* Only h0 reports. */
+static void
+begin(bool has_third)
 {
 	static struct obs_disk disks[] = { { .vdev = "xvda",
 					       .target = "/dev/v/a" },
@@ -128,8 +129,7 @@ set_up(void **state)
 	struct conf_errors errs;
 	struct obs_dom *d;
 
-	(void)state;
-	world_init(&w, 1, 2);
+	world_init(&w, 1, has_third ? 3 : 2);
 	model_free(w.model);
 	conf_free(&w.conf);
 	conf_init(&w.conf);
@@ -138,6 +138,8 @@ set_up(void **state)
 			     &w.conf, &errs),
 	    0);
 	conf_errors_free(&errs);
+	if (has_third)
+		conf_add_host(&w.conf)->name = x_strdup("h2");
 	w.model = model_new(&w.conf);
 	notice_follow(w.model);
 	d = world_dom(&w, 0, 1, 1, "db");
@@ -149,6 +151,13 @@ set_up(void **state)
 	has_guard = true;
 	facts[1] = NULL;
 	set_host(0, CURRENT);
+}
+
+static int
+set_up(void **state)
+{
+	(void)state;
+	begin(false);
 	set_host(1, REPLICA BRIDGE);
 	note(NOTICE_BACKUP, "db", "");
 	return 0;
@@ -341,6 +350,27 @@ a_backup_waits_for_its_store_and_follows_its_return(void **state)
 	note(NOTICE_BACKUP_TRIED, "db", "no space");
 	pass(200);
 	assert_int_equal(backup_due_in_guard(db(), w.model).n, 0);
+}
+
+/* A new process has no record from h1, and the third host is of no use. */
+static void
+a_replica_on_an_absent_host_is_not_called_missing(void **state)
+{
+	struct verdict_refuge refuge;
+	struct gap g;
+
+	(void)state;
+	world_free(&w);
+	begin(true);
+	set_host(1, NULL);
+	note(NOTICE_REPLICATED, "h1/db", "h0");
+	pass(60);
+	apply(2,
+	    (struct event){ .type = EVENT_LINK, .u.link.state = LINK_LIVE });
+	apply(2, (struct event){ .type = EVENT_OBS, .u.obs = &w.obs[2] });
+	verdict_failover(&g, &refuge, w.model, db());
+	assert_string_equal(gap_infos[g.kind].name, "no-peer");
+	assert_ptr_equal(g.away, model_host(w.model, 1));
 }
 
 static void
@@ -615,6 +645,7 @@ main(void)
 		TEST(a_reboot_keeps_the_forecast),
 		TEST(maintenance_is_quiet_until_the_replica_stays_old),
 		TEST(a_backup_waits_for_its_store_and_follows_its_return),
+		TEST(a_replica_on_an_absent_host_is_not_called_missing),
 		TEST(an_overdue_backup_blames_the_absent_store),
 		TEST(a_dead_sshd_is_no_dead_guard),
 		TEST(no_failover_is_advised_of_a_host_that_corosync_sees),
