@@ -92,35 +92,43 @@ begin_planner(struct plannedvm *c, const struct newvm *n, const struct plan *p,
 	plannedvm_init(c, &vm, p, m, n->cluster);
 }
 
+/* The allowed host with most free memory, usable if any is; or MODEL_NONE. */
+static uint32_t
+roomiest(const struct newvm *n, const bool *usable, const struct plan *p,
+    const struct model *m)
+{
+	int64_t *rooms = rooms_after(p, m);
+	uint32_t best = MODEL_NONE;
+
+	for (uint32_t i = 0; i < model_nhosts(m); i++)
+		if (is_allowed(n, model_host(m, i), p, m) &&
+		    (best == MODEL_NONE ||
+			(usable[i] != usable[best] ? usable[i] :
+						     rooms[i] > rooms[best])))
+			best = i;
+	x_free(rooms);
+	return best;
+}
+
 /* If no host can take it, the one with most free memory is the one to refuse
  * it, or to keep it while it is stopped. */
 static uint32_t
 choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
 {
 	bool *usable = x_calloc(model_nhosts(m), sizeof *usable);
-	int64_t *rooms = rooms_after(p, m);
-	const struct host *roomy = NULL;
 	struct plannedvm planner;
 	uint32_t best;
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++) {
-		const struct host *h = model_host(m, i);
-
-		if (!is_allowed(n, h, p, m))
-			continue;
-		usable[i] = is_equipped(n, i, m);
-		if (roomy == NULL ||
-		    (usable[i] != usable[roomy->id] ?
-			    usable[i] :
-			    rooms[i] > rooms[roomy->id]))
-			roomy = h;
-	}
+	FOR_EACH_HOST (h, m)
+		usable[h->id] =
+		    is_allowed(n, h, p, m) && is_equipped(n, h->id, m);
 	begin_planner(&planner, n, p, m);
 	best = plannedvm_choose(&planner, usable);
 	plannedvm_free(&planner);
+	if (best == MODEL_NONE)
+		best = roomiest(n, usable, p, m);
 	x_free(usable);
-	x_free(rooms);
-	return best == MODEL_NONE && roomy != NULL ? roomy->id : best;
+	return best;
 }
 
 static int
@@ -154,10 +162,12 @@ newvm_place(struct newvm *n, const struct plan *p, const struct model *m,
 	if (pool_for(n, m, n->host) == NULL)
 		return refuse_place(n, chosen, m, err);
 	n->pool = pool_for(n, m, n->host);
+	if (!n->start)
+		return 0;
 	rooms = rooms_after(p, m);
 	room = rooms[n->host];
 	x_free(rooms);
-	if (!n->start || room >= n->mem_kb ||
+	if (room >= n->mem_kb ||
 	    (n->moved != NULL && vm_copy_on(n->moved, n->host) != NULL))
 		return 0;
 	return err_set(err, ERR_FAILED,

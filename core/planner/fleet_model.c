@@ -636,7 +636,7 @@ make(struct fleet *f, const struct model *m, const struct conf *rules,
 		add_plannedvm(&k, &v[i]);
 	measure_own(&k);
 	add_away(&k);
-	for (size_t i = 0; i < k.conf->ngroups; i++)
+	for (size_t i = 0; f->nvms > 1 && i < k.conf->ngroups; i++)
 		if (conf_about(k.conf, k.conf->groups[i].cluster, cluster))
 			add_group(&k, &k.conf->groups[i]);
 	set_limits(f, &k.conf->clusters[cluster]);

@@ -4,9 +4,11 @@
  * here. */
 #include "core/planner/refusal.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/model/defdiff.h"
+#include "core/base/bisect.h"
 #include "core/base/mem.h"
 #include "core/actions/migrate.h"
 #include "core/planner/reorg_plan.h"
@@ -218,29 +220,52 @@ refusals_find(struct refusals *to, const struct reorg *r,
 /* --- What the planner makes of it ----------------------------------------- */
 
 static void
-tell(struct fleet *f, struct fleet_vm *vm, uint32_t host,
-    const struct refusal *r)
+tell(struct fleet *f, struct fleet_vm *vm, const struct refusal *const *its,
+    size_t n)
 {
-	struct fleet_refusal *v = arena_array(&f->mem, vm->nrefused + 1,
-	    sizeof *v);
+	struct fleet_refusal *v = arena_array(&f->mem, n, sizeof *v);
 
-	if (vm->nrefused > 0)
-		memcpy(v, vm->refused, vm->nrefused * sizeof *v);
-	/* Where it is it may stay. */
-	v[vm->nrefused++] = (struct fleet_refusal){ host,
-		r->cold && vm->at != host, arena_strdup(&f->mem, r->why) };
 	vm->refused = v;
+	for (size_t i = 0; i < n; i++) {
+		uint32_t host = 0;
+
+		while (host < f->nhosts && f->hosts[host].id != its[i]->host)
+			host++;
+		if (host < f->nhosts) /* where it is it may stay */
+			v[vm->nrefused++] = (struct fleet_refusal){ host,
+				its[i]->cold && vm->at != host,
+				arena_strdup(&f->mem, its[i]->why) };
+	}
+}
+
+/* Each VM's keep their order. */
+static int
+by_vm(const void *x, const void *y)
+{
+	const struct refusal *const *a = x, *const *b = y;
+
+	if ((*a)->vm != (*b)->vm)
+		return (*a)->vm < (*b)->vm ? -1 : 1;
+	return (*a > *b) - (*a < *b);
 }
 
 void
 refusals_apply(const struct refusals *v, struct fleet *f)
 {
+	const struct refusal **sorted = x_calloc(v->n + 1, sizeof *sorted);
+
+	for (size_t i = 0; i < v->n; i++)
+		sorted[i] = &v->v[i];
+	qsort(sorted, v->n, sizeof *sorted, by_vm);
 	for (size_t i = 0; i < f->nvms; i++) {
-		f->vms[i].nrefused = 0;
-		for (size_t k = 0; k < v->n; k++)
-			for (uint32_t h = 0; f->vms[i].id == v->v[k].vm &&
-			     h < f->nhosts; h++)
-				if (f->hosts[h].id == v->v[k].host)
-					tell(f, &f->vms[i], h, &v->v[k]);
+		struct fleet_vm *vm = &f->vms[i];
+		size_t first, end;
+
+		BISECT(first, v->n, sorted[first]->vm < vm->id);
+		BISECT(end, v->n, sorted[end]->vm <= vm->id);
+		vm->nrefused = 0;
+		if (first < end)
+			tell(f, vm, sorted + first, end - first);
 	}
+	x_free(sorted);
 }
