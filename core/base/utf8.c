@@ -104,6 +104,9 @@ utf8_clean(char *dst, size_t size, const char *src, size_t n)
 
 	if (size == 0)
 		return 0;
+	/* Nearly all text is printable ASCII. */
+	for (; n > 0 && len + 1 < size && *src >= ' ' && *src <= '~'; n--)
+		dst[len++] = *src++;
 	while ((step = utf8_decode(&cp, src, n)) != 0) {
 		char enc[4];
 		size_t k = utf8_encode(enc, is_unfit(cp) ? BAD : cp);

@@ -12,6 +12,7 @@
 #include "core/model/mirror.h"
 #include "core/model/replication.h"
 #include "core/pools/keep.h"
+#include "core/protect/drbdside.h"
 #include "core/protect/remedy.h"
 
 enum { AGAIN_MS = 60000 };
@@ -71,6 +72,8 @@ note_survivor(const struct guard *g, const struct host *h,
 	char side[NOTICE_KEY];
 
 	remember(g, NOTICE_OUTLIVED, off, h->facts.boot_id, off->name);
+	if (!drbdside_any(g->m, h->id))
+		return;
 	FOR_EACH_VM (vm, g->m) {
 		if (vm->cluster != g->cluster || !has_current_sides(g, vm, h))
 			continue;

@@ -1,5 +1,6 @@
 /* One array for the whole model, sorted by the VM's identity. So a VM without
- * records costs two searches, however many hosts there are. */
+ * records costs two searches, however many hosts there are. Each host has
+ * a second array, with its own records in the same order. */
 #include "core/model/copyindex.h"
 
 #include <stdio.h>
@@ -7,6 +8,7 @@
 
 #include "core/base/bisect.h"
 #include "core/base/mem.h"
+#include "core/model/copyindex_host.h"
 #include "core/model/model_priv.h"
 #include "core/xen/defread.h"
 #include "core/xen/diskspec.h"
@@ -45,21 +47,19 @@ name_notice(char out[NOTICE_KEY], const struct model *m, uint32_t host,
 	    uuid_is_nil(&r->uuid) ? r->vm : uuid);
 }
 
-/* The first record of that identity from `from` on; else ncopies. */
+/* The first record of that identity from `from` on; else all->n. */
 static size_t
-search(const struct model *m, size_t from, const struct uuid *uuid,
+search(const struct hostcopies *all, size_t from, const struct uuid *uuid,
     const char *name)
 {
-	int order =
-	    from < m->ncopies ? compare(&m->copies[from]->r, uuid, name) : 1;
+	int order = from < all->n ? compare(&all->v[from]->r, uuid, name) : 1;
 	size_t at;
 
 	if (order >= 0)
-		return order == 0 ? from : m->ncopies;
-	BISECT(at, m->ncopies, compare(&m->copies[at]->r, uuid, name) < 0);
-	return at < m->ncopies && compare(&m->copies[at]->r, uuid, name) == 0 ?
-	    at :
-	    m->ncopies;
+		return order == 0 ? from : all->n;
+	BISECT(at, all->n, compare(&all->v[at]->r, uuid, name) < 0);
+	return at < all->n && compare(&all->v[at]->r, uuid, name) == 0 ? at :
+									 all->n;
 }
 
 static void
@@ -70,43 +70,66 @@ free_copy(struct hostcopy *c)
 }
 
 static void
+insert(struct hostcopies *all, struct hostcopy *c)
+{
+	const size_t size = sizeof(struct hostcopy *);
+	size_t at;
+
+	BISECT(at, all->n, by_identity(all->v[at], c) <= 0);
+	all->v = x_grow(all->v, all->n, &all->cap, size);
+	memmove(all->v + at + 1, all->v + at, (all->n++ - at) * size);
+	all->v[at] = c;
+	all->changes++;
+}
+
+static void
+take_out(struct hostcopies *all, const struct hostcopy *c)
+{
+	size_t at = search(all, 0, &c->r.uuid, c->r.vm);
+
+	while (all->v[at] != c)
+		at++;
+	memmove(all->v + at, all->v + at + 1,
+	    (--all->n - at) * sizeof(struct hostcopy *));
+	all->changes++;
+}
+
+static void
+keep(struct model *m, struct hostcopy *c)
+{
+	insert(&m->copies, c);
+	insert(&m->hosts[c->host].copies, c);
+}
+
+static void
+drop(struct model *m, struct hostcopy *c)
+{
+	take_out(&m->copies, c);
+	take_out(&m->hosts[c->host].copies, c);
+	free_copy(c);
+}
+
+static void
 drop_reported(struct model *m, uint32_t host)
 {
-	size_t n = 0;
+	const struct hostcopies *own = &m->hosts[host].copies;
 
-	for (size_t i = 0; i < m->ncopies; i++)
-		if (m->copies[i]->host == host && !m->copies[i]->cached)
-			free_copy(m->copies[i]);
-		else
-			m->copies[n++] = m->copies[i];
-	m->ncopies = n;
+	for (size_t i = own->n; i-- > 0;)
+		if (!own->v[i]->cached)
+			drop(m, own->v[i]);
 }
 
 static void
 drop_cached(struct model *m, uint32_t host, const struct uuid *uuid,
     const char *name)
 {
-	for (size_t at = 0; (at = search(m, at, uuid, name)) < m->ncopies;) {
-		if (m->copies[at]->host != host || !m->copies[at]->cached) {
+	const struct hostcopies *own = &m->hosts[host].copies;
+
+	for (size_t at = 0; (at = search(own, at, uuid, name)) < own->n;)
+		if (own->v[at]->cached)
+			drop(m, own->v[at]);
+		else
 			at++;
-			continue;
-		}
-		free_copy(m->copies[at]);
-		memmove(m->copies + at, m->copies + at + 1,
-		    (--m->ncopies - at) * sizeof(struct hostcopy *));
-	}
-}
-
-static void
-insert(struct model *m, const struct hostcopy *c)
-{
-	const size_t size = sizeof(struct hostcopy *);
-	size_t at;
-
-	BISECT(at, m->ncopies, by_identity(m->copies[at], c) <= 0);
-	m->copies = x_grow(m->copies, m->ncopies, &m->copies_cap, size);
-	memmove(m->copies + at + 1, m->copies + at, (m->ncopies++ - at) * size);
-	m->copies[at] = x_copyarray(c, 1, sizeof *c);
 }
 
 static void
@@ -138,7 +161,7 @@ add(struct model *m, uint32_t host, bool cached, const char *text)
 		if (rc < 0)
 			continue;
 		read_definition(&c);
-		insert(m, &c);
+		keep(m, x_copyarray(&c, 1, sizeof c));
 	}
 	return whole;
 }
@@ -176,9 +199,9 @@ model_take_cached_copy(struct model *m, const struct notice *n)
 void
 model_free_copies(struct model *m)
 {
-	for (size_t i = 0; i < m->ncopies; i++)
-		free_copy(m->copies[i]);
-	x_free(m->copies);
+	for (size_t i = 0; i < m->copies.n; i++)
+		free_copy(m->copies.v[i]);
+	x_free(m->copies.v);
 }
 
 /* --- Finding --- */
@@ -203,23 +226,24 @@ copyindex_is_fresh(const struct model *m, uint32_t host)
 }
 
 static size_t
-search_vm(const struct model *m, size_t from, const struct vm *vm)
+search_vm(const struct hostcopies *all, size_t from, const struct vm *vm)
 {
-	size_t at = search(m, from, &(struct uuid){ { 0 } }, vm->name);
+	size_t at = search(all, from, &(struct uuid){ { 0 } }, vm->name);
 
-	return at < m->ncopies ? at : search(m, from, &vm->uuid, vm->name);
+	return at < all->n ? at : search(all, from, &vm->uuid, vm->name);
 }
 
 /* The cache counts only for a host that cannot be asked. */
-const struct hostcopy *
-copyindex_next(const struct model *m, const struct vm *vm, size_t *at)
+static const struct hostcopy *
+next_of(const struct hostcopies *all, const struct model *m,
+    const struct vm *vm, size_t *at)
 {
-	while (*at < m->ncopies) {
+	while (*at < all->n) {
 		const struct hostcopy *c;
 
-		if (vm != NULL && (*at = search_vm(m, *at, vm)) == m->ncopies)
+		if (vm != NULL && (*at = search_vm(all, *at, vm)) == all->n)
 			break;
-		c = m->copies[(*at)++];
+		c = all->v[(*at)++];
 		if ((vm == NULL ||
 			m->hosts[c->host].pub.cluster == vm->cluster) &&
 		    !(c->cached && copyindex_is_fresh(m, c->host)))
@@ -229,14 +253,29 @@ copyindex_next(const struct model *m, const struct vm *vm, size_t *at)
 }
 
 const struct hostcopy *
+copyindex_next(const struct model *m, const struct vm *vm, size_t *at)
+{
+	return next_of(&m->copies, m, vm, at);
+}
+
+const struct hostcopy *
+copyindex_next_on(const struct model *m, uint32_t host, size_t *at)
+{
+	return host < m->nhosts ? next_of(&m->hosts[host].copies, m, NULL, at) :
+				  NULL;
+}
+
+const struct hostcopy *
 copyindex_on(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct hostcopy *best = NULL, *c;
 
-	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
-		if (c->host == host &&
-		    (best == NULL ||
-			c->r.lineage.generation > best->r.lineage.generation))
+	if (host >= m->nhosts)
+		return NULL;
+	for (size_t at = 0;
+	     (c = next_of(&m->hosts[host].copies, m, vm, &at)) != NULL;)
+		if (best == NULL ||
+		    c->r.lineage.generation > best->r.lineage.generation)
 			best = c;
 	return best;
 }
@@ -325,8 +364,8 @@ copyindex_cache(const struct model *m, uint32_t host,
 static bool
 has_reported(const struct model *m, size_t at)
 {
-	const struct hostcopy *cached = m->copies[at];
-	const struct hostcopy *before = at > 0 ? m->copies[at - 1] : cached;
+	const struct hostcopy *cached = m->copies.v[at];
+	const struct hostcopy *before = at > 0 ? m->copies.v[at - 1] : cached;
 
 	return !before->cached && before->host == cached->host &&
 	    compare(&before->r, &cached->r.uuid, cached->r.vm) == 0;
@@ -348,9 +387,9 @@ copyindex_review(const struct model *m, uint64_t *seen,
 
 	if (*seen == m->copies_reports)
 		return;
-	v = arena_array(&a, m->ncopies + 1, sizeof *v);
-	for (size_t i = 0; i < m->ncopies; i++) {
-		const struct hostcopy *c = m->copies[i];
+	v = arena_array(&a, m->copies.n + 1, sizeof *v);
+	for (size_t i = 0; i < m->copies.n; i++) {
+		const struct hostcopy *c = m->copies.v[i];
 
 		if (m->hosts[c->host].copies_report <= *seen ||
 		    !copyindex_is_fresh(m, c->host) ||

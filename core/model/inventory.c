@@ -366,8 +366,11 @@ split(const char *f[FIELDS], struct arena *a, const char *line)
 		size_t n = strcspn(line, "\t");
 		char clean[OBS_TEXT_MAX + 1];
 
-		utf8_clean(clean, sizeof clean, line, n);
-		f[i] = n > 0 ? arena_strdup(a, clean) : "";
+		f[i] = "";
+		if (n > 0) {
+			utf8_clean(clean, sizeof clean, line, n);
+			f[i] = arena_strdup(a, clean);
+		}
 		line += n + (line[n] == '\t');
 	}
 }

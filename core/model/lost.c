@@ -9,6 +9,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/model/model_priv.h"
 #include "core/model/replication.h"
 
 bool
@@ -65,13 +66,11 @@ lost_next(const struct model *m, size_t *at)
 const struct vm *
 lost_find(const struct model *m, uint32_t cluster, const char *name)
 {
-	const struct vm *vm;
-
-	for (size_t at = 0; (vm = lost_next(m, &at)) != NULL;)
+	FOR_EACH_VM (vm, m)
 		if ((cluster == CONF_NO_CLUSTER || vm->cluster == cluster) &&
-		    strcmp(vm->name, name) == 0)
+		    strcmp(vm->name, name) == 0 && lost_is(m, vm))
 			return vm;
-	return NULL;
+	return model_lost_named(m, cluster, name);
 }
 
 bool

@@ -61,6 +61,7 @@ model_free(struct model *m)
 		}
 		x_free(m->hosts[i].told);
 		x_free(m->hosts[i].seats);
+		x_free(m->hosts[i].copies.v);
 		defs_unref(m->hosts[i].defs);
 	}
 	x_free(m->hosts);

@@ -44,6 +44,9 @@ model_free_lost(struct model *m)
 	for (size_t i = 0; i < m->nlost; i++)
 		x_free(m->lost[i].vm.name);
 	x_free(m->lost);
+	nameindex_free(&m->lost_by_name);
+	x_free(m->ownerless_copies.v);
+	x_free(m->ownerless_backups.v);
 }
 
 /* The host of that name, else a reachable one. MODEL_NONE if a host that cannot
@@ -70,13 +73,24 @@ place(const struct model *m, uint32_t cluster, const char *last)
 }
 
 static struct stand_in *
-find(struct model *m, uint32_t cluster, const char *name)
+find(const struct model *m, uint32_t cluster, const char *name)
 {
-	for (size_t i = 0; i < m->nlost; i++)
-		if (m->lost[i].vm.cluster == cluster &&
-		    strcmp(m->lost[i].vm.name, name) == 0)
-			return &m->lost[i];
+	const struct nameindex_ids named =
+	    nameindex_find(&m->lost_by_name, name);
+
+	for (size_t i = 0; i < named.n; i++)
+		if (cluster == CONF_NO_CLUSTER ||
+		    m->lost[named.v[i]].vm.cluster == cluster)
+			return &m->lost[named.v[i]];
 	return NULL;
+}
+
+const struct vm *
+model_lost_named(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct stand_in *s = find(m, cluster, name);
+
+	return s != NULL ? &s->vm : NULL;
 }
 
 static struct stand_in *
@@ -99,8 +113,23 @@ add(struct model *m, uint32_t cluster, const char *name, uint32_t host)
 		.def_mem_kb = OBS_UNKNOWN,
 		.def_vcpus = OBS_UNKNOWN };
 	obs_dom_init(&s->vm.detail);
+	nameindex_add(&m->lost_by_name, name, m->nlost - 1);
 	m->shape++;
 	return s;
+}
+
+/* The last one takes its place. */
+static void
+drop(struct model *m, size_t i)
+{
+	const size_t last = --m->nlost;
+
+	nameindex_remove(&m->lost_by_name, m->lost[last].vm.name, last);
+	nameindex_add(&m->lost_by_name, m->lost[last].vm.name, i);
+	nameindex_remove(&m->lost_by_name, m->lost[i].vm.name, i);
+	x_free(m->lost[i].vm.name);
+	m->lost[i] = m->lost[last];
+	m->shape++;
 }
 
 /* One that is lost stays so while some host is away. */
@@ -109,9 +138,9 @@ keep(struct model *m, uint32_t cluster, const char *name,
     const struct uuid *uuid, const char *last)
 {
 	struct stand_in *s = find(m, cluster, name);
-	uint32_t host = place(m, cluster, last);
+	uint32_t host = s == NULL ? place(m, cluster, last) : MODEL_NONE;
 
-	if (s == NULL && host != MODEL_NONE)
+	if (host != MODEL_NONE)
 		s = add(m, cluster, name, host);
 	if (s != NULL && !s->seen) {
 		s->seen = true;
@@ -126,8 +155,7 @@ keep_replicated(struct model *m, const struct hostcopy *c)
 	const struct vm vm = copyindex_subject(name, m, c);
 	const struct hostcopy *top;
 
-	if (model_find_vm(m, vm.cluster, &vm.uuid, name) != NULL ||
-	    lost_replica(m, &vm) != c)
+	if (lost_replica(m, &vm) != c)
 		return;
 	top = current_newest(m, &vm);
 	if (top == NULL || top->r.role != COPYRECORD_GONE)
@@ -147,19 +175,23 @@ has_store(const struct model *m, const struct notice *n, const char *vm)
 	return false;
 }
 
-/* A move to another cluster leaves the notice behind, and the pruning of a
- * deleted VM's backups writes one. */
+static const char *
+vm_of_backup(const struct notice *n)
+{
+	const char *slash = strchr(n->name, '/');
+
+	return slash != NULL ? slash + 1 : n->name;
+}
+
+/* The pruning of a deleted VM's backups writes a notice too. */
 static void
 keep_backed_up(struct model *m, const struct notice *n)
 {
-	const char *slash = strchr(n->name, '/');
-	const char *name = slash != NULL ? slash + 1 : n->name;
+	const char *name = vm_of_backup(n);
 	const struct notice *ran;
 
-	for (uint32_t i = 0; i < m->conf->nclusters; i++)
-		if (vmindex_by_name(&m->vms, i, name) != NULL)
-			return;
-	if (strstr(name, "..") != NULL || !has_store(m, n, name) ||
+	if (n->until_ms <= m->wall_ms || strstr(name, "..") != NULL ||
+	    !has_store(m, n, name) ||
 	    lost_was_deleted(m, n->cluster, name, notice_at_ms(n)))
 		return;
 	ran = notice_find(m, NOTICE_RAN, n->cluster, name);
@@ -167,25 +199,87 @@ keep_backed_up(struct model *m, const struct notice *n)
 	    ran != NULL ? ran->text : "");
 }
 
+static bool
+copy_has_owner(const struct model *m, const struct hostcopy *c)
+{
+	char name[OBS_NAME_MAX + 1];
+	const struct vm vm = copyindex_subject(name, m, c);
+
+	return model_find_vm(m, vm.cluster, &vm.uuid, name) != NULL;
+}
+
+/* A move to another cluster leaves the notice behind. */
+static bool
+backup_has_owner(const struct model *m, const struct notice *n)
+{
+	for (uint32_t i = 0; i < m->conf->nclusters; i++)
+		if (vmindex_by_name(&m->vms, i, vm_of_backup(n)) != NULL)
+			return true;
+	return false;
+}
+
+/* The lists depend only on the keys of three containers, each of which counts
+ * its changes. Most observations change none. */
+static void
+list_ownerless(struct model *m)
+{
+	const struct notices *backups = &m->notices[NOTICE_BACKUP];
+	const uint64_t changes =
+	    m->vms.changes + m->copies.changes + backups->n;
+	struct ownerless *c = &m->ownerless_copies, *b = &m->ownerless_backups;
+
+	if (changes == m->ownerless_changes)
+		return;
+	m->ownerless_changes = changes;
+	c->n = b->n = 0;
+	for (size_t i = 0; i < m->copies.n; i++)
+		if (!copy_has_owner(m, m->copies.v[i]))
+			*X_APPEND(c->v, c->n, c->cap) = i;
+	for (size_t i = 0; i < backups->n; i++)
+		if (!backup_has_owner(m, model_notice_at(backups, i)))
+			*X_APPEND(b->v, b->n, b->cap) = i;
+}
+
+/* If so, place() finds no host for any VM of the cluster. */
+static bool
+awaits_host(const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && !conf_is_server(m->conf, h->id) &&
+		    !model_has_fresh_defs(m, h->id) && !lost_host_is_off(m, h))
+			return true;
+	return false;
+}
+
+static void
+keep_all(struct model *m)
+{
+	bool may_have_lost = m->nlost > 0;
+
+	for (uint32_t i = 0; !may_have_lost && i < m->conf->nclusters; i++)
+		may_have_lost = !awaits_host(m, i);
+	if (!may_have_lost)
+		return;
+	list_ownerless(m);
+	for (size_t i = 0; i < m->ownerless_copies.n; i++)
+		keep_replicated(m, m->copies.v[m->ownerless_copies.v[i]]);
+	for (size_t i = 0; i < m->ownerless_backups.n; i++)
+		keep_backed_up(m,
+		    model_notice_at(&m->notices[NOTICE_BACKUP],
+			m->ownerless_backups.v[i]));
+}
+
 bool
 model_settle_lost(struct model *m)
 {
 	const uint64_t shape = m->shape;
-	const struct hostcopy *c;
 
 	if (m->lost_generation == m->generation)
 		return false;
-	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
-		keep_replicated(m, c);
-	for (const struct notice *n = NULL;
-	     (n = notice_next(m, NOTICE_BACKUP, n)) != NULL;)
-		keep_backed_up(m, n);
+	keep_all(m);
 	for (size_t i = m->nlost; i-- > 0;) {
-		if (!m->lost[i].seen) {
-			x_free(m->lost[i].vm.name);
-			m->lost[i] = m->lost[--m->nlost];
-			m->shape++;
-		}
+		if (!m->lost[i].seen)
+			drop(m, i);
 		m->lost[i].seen = false;
 	}
 	m->generation += m->shape != shape;

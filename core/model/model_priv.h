@@ -6,6 +6,7 @@
 #include "core/model/dryrun.h"
 #include "core/model/inventory.h"
 #include "core/model/model.h"
+#include "core/model/notice.h"
 #include "core/model/services.h"
 #include "core/model/vmindex.h"
 
@@ -13,6 +14,25 @@
 struct seat {
 	uint32_t domid;
 	struct vm_node *vm;
+};
+
+/* copyindex.c's */
+struct hostcopies {
+	struct hostcopy **v;
+	size_t n, cap;
+	uint64_t changes;
+};
+
+/* notice.c's: those of one kind. None is ever dropped. */
+struct notices {
+	struct notice_node *v;
+	size_t n, cap;
+};
+
+/* model_lost.c's: places in one of those two. */
+struct ownerless {
+	size_t *v;
+	size_t n, cap;
 };
 
 struct host_node {
@@ -27,6 +47,7 @@ struct host_node {
 	bool defs_are_fresh;     /* they came over its present connection */
 	bool reports_copies;     /* they came with all its records */
 	uint64_t copies_report;  /* the model's count at the last of them */
+	struct hostcopies copies; /* its part of the model's */
 };
 
 /* mentions.c's */
@@ -49,16 +70,17 @@ struct model {
 	                   * speak of, changed since they were settled */
 	struct away *away;
 	size_t naway, away_cap;
-	struct notice_node *notices;
-	size_t nnotices, notices_cap;
+	struct notices notices[NOTICE_KINDS];
 	bool follows_notices;
 	dryrun_fn *dryrun;
-	struct hostcopy **copies; /* core/model/copyindex.c */
-	size_t ncopies, copies_cap;
+	struct hostcopies copies;
 	uint64_t copies_reports;
 	uint64_t stranded_generation; /* when model_stranded.c last ran */
 	struct stand_in *lost;        /* model_lost.c's */
 	size_t nlost, lost_cap;
+	struct nameindex lost_by_name;
+	struct ownerless ownerless_copies, ownerless_backups;
+	uint64_t ownerless_changes; /* of their sources, when they were listed */
 	uint32_t lost_ids;
 	uint64_t lost_generation;
 	struct inventory inventory;
@@ -161,7 +183,6 @@ bool model_settle_defs(struct model *m);
 bool model_keeps_dormant(const struct model *m, const struct vm_node *v);
 
 /* copyindex.c */
-struct notice;
 void model_take_copies(struct model *m, struct host_node *h);
 void model_take_cached_copy(struct model *m, const struct notice *n);
 void model_free_copies(struct model *m);
@@ -181,6 +202,9 @@ void model_free_mentions(struct model *m);
 bool model_settle_crashes(struct model *m);
 
 /* model_lost.c */
+/* The first stand-in of that name; or NULL. The cluster may be CONF_NO_CLUSTER. */
+const struct vm *model_lost_named(const struct model *m, uint32_t cluster,
+    const char *name);
 bool model_settle_lost(struct model *m);
 const struct vm *model_lost_vm(const struct model *m, uint32_t id);
 void model_free_lost(struct model *m);
@@ -193,6 +217,8 @@ const struct def *model_next_stranded(const struct model *m, uint32_t cluster,
     size_t *at, uint32_t *source);
 
 /* notice.c */
+/* It may have expired. */
+const struct notice *model_notice_at(const struct notices *all, size_t i);
 void model_free_notices(struct model *m);
 void model_free_services(struct model *m);
 

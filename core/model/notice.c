@@ -1,4 +1,4 @@
-/* The model's notices, kept sorted. The journal key is
+/* The model's notices, kept sorted for each kind. The journal key is
  * "notice\tKIND\tCLUSTER\tNAME". */
 #include "core/model/notice.h"
 
@@ -94,8 +94,6 @@ notice_from_span(struct notice *n, const struct conf *conf,
 static int
 compare(const struct notice *a, const struct notice *b)
 {
-	if (a->kind != b->kind)
-		return a->kind < b->kind ? -1 : 1;
 	if (a->cluster != b->cluster)
 		return a->cluster < b->cluster ? -1 : 1;
 	return strcmp(a->name, b->name);
@@ -103,10 +101,10 @@ compare(const struct notice *a, const struct notice *b)
 
 /* *at: where it is, or belongs. */
 static bool
-search(const struct model *m, const struct notice *n, size_t *at)
+search(const struct notices *all, const struct notice *n, size_t *at)
 {
-	BISECT(*at, m->nnotices, compare(&m->notices[*at].notice, n) < 0);
-	return *at < m->nnotices && compare(&m->notices[*at].notice, n) == 0;
+	BISECT(*at, all->n, compare(&all->v[*at].notice, n) < 0);
+	return *at < all->n && compare(&all->v[*at].notice, n) == 0;
 }
 
 void
@@ -124,21 +122,20 @@ notice_is_followed(const struct model *m)
 void
 notice_apply(struct model *m, const struct notice *n)
 {
+	struct notices *all = &m->notices[n->kind];
 	struct notice_node *node;
 	char text[NOTICE_TEXT];
 	size_t at;
 
 	utf8_clean(text, sizeof text, n->text, strlen(n->text));
-	if (!search(m, n, &at)) {
-		m->notices = x_grow(m->notices, m->nnotices, &m->notices_cap,
-		    sizeof *node);
-		memmove(&m->notices[at + 1], &m->notices[at],
-		    (m->nnotices++ - at) * sizeof *node);
-		m->notices[at] =
-		    (struct notice_node){ .name = x_strdup(n->name) };
+	if (!search(all, n, &at)) {
+		all->v = x_grow(all->v, all->n, &all->cap, sizeof *node);
+		memmove(&all->v[at + 1], &all->v[at],
+		    (all->n++ - at) * sizeof *node);
+		all->v[at] = (struct notice_node){ .name = x_strdup(n->name) };
 		model_mention_notice(m, n->name);
 	}
-	node = &m->notices[at];
+	node = &all->v[at];
 	if (node->notice.until_ms != n->until_ms)
 		node->changed = m->now;
 	x_replace(&node->text, noticekinds[n->kind].verbatim ? n->text : text);
@@ -154,51 +151,60 @@ notice_apply(struct model *m, const struct notice *n)
 void
 model_free_notices(struct model *m)
 {
-	for (size_t i = 0; i < m->nnotices; i++) {
-		x_free(m->notices[i].name);
-		x_free(m->notices[i].text);
+	for (struct notices *all = m->notices; all < m->notices + NOTICE_KINDS;
+	     all++) {
+		for (size_t i = 0; i < all->n; i++) {
+			x_free(all->v[i].name);
+			x_free(all->v[i].text);
+		}
+		x_free(all->v);
 	}
-	x_free(m->notices);
+}
+
+const struct notice *
+model_notice_at(const struct notices *all, size_t i)
+{
+	return &all->v[i].notice;
 }
 
 const struct notice *
 notice_find(const struct model *m, enum notice_kind kind, uint32_t cluster,
     const char *name)
 {
+	const struct notices *all = &m->notices[kind];
 	const struct notice key = {
 		.kind = kind, .cluster = cluster, .name = name
 	};
 	size_t at;
 
-	if (!search(m, &key, &at) ||
-	    m->notices[at].notice.until_ms <= m->wall_ms)
+	if (!search(all, &key, &at) || all->v[at].notice.until_ms <= m->wall_ms)
 		return NULL;
-	return &m->notices[at].notice;
+	return &all->v[at].notice;
 }
 
 bool
 notice_is_recent(const struct model *m, const struct notice *n)
 {
 	enum { REPORT_MS = 30000 };
+	const struct notices *all = n != NULL ? &m->notices[n->kind] : NULL;
 	size_t at;
 
-	return n != NULL && search(m, n, &at) &&
-	    m->notices[at].changed.ns != 0 &&
-	    mono_diff_ms(m->now, m->notices[at].changed) < REPORT_MS;
+	return n != NULL && search(all, n, &at) && all->v[at].changed.ns != 0 &&
+	    mono_diff_ms(m->now, all->v[at].changed) < REPORT_MS;
 }
 
 const struct notice *
 notice_next(const struct model *m, enum notice_kind kind,
     const struct notice *after)
 {
-	const struct notice first = { .kind = kind, .name = "" };
-	size_t at;
+	const struct notices *all = &m->notices[kind];
+	size_t at = 0;
 
-	if (search(m, after != NULL ? after : &first, &at) && after != NULL)
+	if (after != NULL && search(all, after, &at))
 		at++;
-	for (; at < m->nnotices && m->notices[at].notice.kind == kind; at++)
-		if (m->notices[at].notice.until_ms > m->wall_ms)
-			return &m->notices[at].notice;
+	for (; at < all->n; at++)
+		if (all->v[at].notice.until_ms > m->wall_ms)
+			return &all->v[at].notice;
 	return NULL;
 }
 

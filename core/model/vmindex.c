@@ -129,6 +129,7 @@ vmindex_add(struct vmindex *x, uint32_t cluster, const struct uuid *uuid,
 	x->all = x_grow(x->all, x->n, &x->cap, sizeof(struct vm_node *));
 	v->at = x->n;
 	x->all[x->n++] = v;
+	x->changes++;
 	link_id(x, v);
 	link_uuid(x, v);
 	link_name(x, v);
@@ -156,6 +157,7 @@ vmindex_remove(struct vmindex *x, struct vm_node *v)
 	unlink_name(x, v);
 	x->all[v->at] = x->all[--x->n];
 	x->all[v->at]->at = v->at;
+	x->changes++;
 	node_free(v);
 }
 
@@ -176,6 +178,7 @@ vmindex_set_uuid(struct vmindex *x, struct vm_node *v, const struct uuid *uuid)
 {
 	unlink_uuid(x, v);
 	v->vm.uuid = *uuid;
+	x->changes++;
 	link_uuid(x, v);
 }
 
@@ -184,6 +187,7 @@ vmindex_set_name(struct vmindex *x, struct vm_node *v, const char *name)
 {
 	unlink_name(x, v);
 	x_replace(&v->vm.name, name);
+	x->changes++;
 	link_name(x, v);
 }
 

@@ -25,6 +25,7 @@ struct vmindex {
 	struct vm_node **ids, **uuids, **names;
 	size_t nbuckets; /* a power of two, or 0 */
 	uint32_t next_id;
+	uint64_t changes; /* so often has a VM come, gone or got another key */
 };
 
 void vmindex_free(struct vmindex *x);

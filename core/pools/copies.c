@@ -84,12 +84,14 @@ copies_put_known(struct buf *args, const struct model *m, const struct vm *vm,
 {
 	const struct lineage known = known_lineage(m, vm);
 	char text[LINEAGE_TEXT];
+	const struct hostfilter hosts = replicaduty_hosts(m, vm);
 	struct replica newest;
 
 	STEP_PUT(args, .copy.generation = lineage_format(text, &known),
 	    .copy.boot_id = model_host(m, host)->facts.boot_id);
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (i != host && is_beside(m, vm, i) && is_peer(m, vm, i))
+		if (i != host && hostfilter_passes(&hosts, i) &&
+		    is_beside(m, vm, i) && is_peer(m, vm, i))
 			STEP_PUT(args, .peers = ONE_TEXT(name_of(m, i)));
 	if (replication_newest(&newest, m, vm) && newest.record != NULL)
 		STEP_PUT(args, .copy.newest_mark = newest.record->r.mark);

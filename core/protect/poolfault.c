@@ -6,6 +6,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "core/model/copyindex_host.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
@@ -164,9 +165,8 @@ lacks_pool_of_replica(const struct model *m, uint32_t host)
 {
 	const struct hostcopy *c;
 
-	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
-		if (c->host == host && c->r.role == COPYRECORD_REPLICA &&
-		    lacks_pool(m, c))
+	for (size_t at = 0; (c = copyindex_next_on(m, host, &at)) != NULL;)
+		if (c->r.role == COPYRECORD_REPLICA && lacks_pool(m, c))
 			return true;
 	return false;
 }
@@ -176,9 +176,8 @@ poolfault_put_missing(struct buf *lines, const struct model *m, uint32_t host)
 {
 	const struct hostcopy *c;
 
-	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
-		if (c->host == host && c->r.role != COPYRECORD_GONE &&
-		    lacks_pool(m, c))
+	for (size_t at = 0; (c = copyindex_next_on(m, host, &at)) != NULL;)
+		if (c->r.role != COPYRECORD_GONE && lacks_pool(m, c))
 			buf_printf(lines, POOLLESS "%s\n", c->r.disks.v[0]);
 }
 
@@ -212,9 +211,8 @@ poolfault_find_missing(const struct model *m, uint32_t host,
 		"disks, then see vgs or zpool import" };
 	const struct hostcopy *c;
 
-	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
-		if (c->host == host && c->r.role == COPYRECORD_REPLICA &&
-		    is_poolless(m, c)) {
+	for (size_t at = 0; (c = copyindex_next_on(m, host, &at)) != NULL;)
+		if (c->r.role == COPYRECORD_REPLICA && is_poolless(m, c)) {
 			found(arg, &missing);
 			return;
 		}

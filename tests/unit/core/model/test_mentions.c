@@ -5,10 +5,12 @@
 
 #include "core/base/mem.h"
 #include "core/base/prng.h"
+#include "core/model/copyindex_host.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
 #include "core/model/inventory.h"
+#include "core/model/lost.h"
 #include "core/model/replication.h"
 #include "core/protect/replicaduty.h"
 #include "tests/lib/unit.h"
@@ -156,6 +158,38 @@ check_vm(const struct model *m, const struct vm *vm)
 }
 
 static void
+cache_record(uint32_t host)
+{
+	const char *text = ANY(records);
+	char name[] = "h0\tdb";
+
+	name[1] = (char)('0' + host);
+	notice_apply(w.model,
+	    &(struct notice){ NOTICE_COPY, 0, name, text,
+		text[0] != '\0' ? NOTICE_LASTING_MS : 0 });
+}
+
+static void
+check_records(const struct model *m, uint32_t host)
+{
+	char name[] = "db";
+	const struct hostcopy *c, *best = NULL;
+	size_t own = 0;
+
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;) {
+		if (c->host != host)
+			continue;
+		assert_ptr_equal(copyindex_next_on(m, host, &own), c);
+		if (best == NULL ||
+		    c->r.lineage.generation > best->r.lineage.generation)
+			best = c;
+	}
+	assert_null(copyindex_next_on(m, host, &own));
+	assert_ptr_equal(copyindex_on(m, &(struct vm){ .name = name }, host),
+	    best);
+}
+
+static void
 hosts_and_users(void **state)
 {
 	(void)state;
@@ -167,12 +201,63 @@ hosts_and_users(void **state)
 		w.conf.replicas->to = x_strdup(seed % 4 ? "h0 h1" : "h[23]");
 		for (int i = 0; i < CHANGES; i++) {
 			change(below(HOSTS));
+			if (seed % 2 == 0)
+				cache_record(below(HOSTS));
+			FOR_EACH_HOST (h, w.model)
+				check_records(w.model, h->id);
 			FOR_EACH_VM (vm, w.model)
 				check_vm(w.model, vm);
 		}
 		world_free(&w);
 	}
 	assert_true(ruled_out > SEEDS);
+}
+
+static bool
+check_lost(const struct model *m, const char *name)
+{
+	const struct vm *found = lost_find(m, 0, name);
+	bool is_lost = notice_find(m, NOTICE_BACKUP, 0, name) != NULL;
+
+	FOR_EACH_VM (vm, m)
+		is_lost &= strcmp(vm->name, name) != 0;
+	assert_string_equal(found != NULL ? found->name : "",
+	    is_lost ? name : "");
+	return is_lost;
+}
+
+/* VMs come, go and are renamed, and their backups are noted and expire. */
+static void
+a_backup_without_a_vm_is_lost(void **state)
+{
+	size_t lost = 0;
+
+	(void)state;
+	for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+		prng_init(&dice, seed);
+		world_init(&w, 1, 1);
+		world_link(&w, 0, LINK_LIVE, NULL);
+		for (int i = 0; i < CHANGES; i++) {
+			const uint32_t domid = 1 + below(2);
+			const int64_t until_ms =
+			    below(4) > 0 ? NOTICE_LASTING_MS : 0;
+
+			if (obs_find(&w.obs[0], domid) != NULL)
+				world_undom(&w, 0, domid);
+			if (below(2) == 0)
+				world_dom(&w, 0, domid, domid, ANY(names));
+			notice_apply(w.model,
+			    &(struct notice){
+				NOTICE_BACKUP, 0, ANY(names), "", until_ms });
+			world_pass(&w, below(20000));
+			world_send(&w, 0);
+			world_pass(&w, 1);
+			for (size_t k = 0; k < COUNT(names); k++)
+				lost += check_lost(w.model, names[k]);
+		}
+		world_free(&w);
+	}
+	assert_true(lost > SEEDS);
 }
 
 static void
@@ -228,6 +313,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(hosts_and_users),
+		cmocka_unit_test(a_backup_without_a_vm_is_lost),
 		cmocka_unit_test(the_first_rule_counts),
 		cmocka_unit_test(kin_have_any_prefix),
 	};
