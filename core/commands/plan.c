@@ -75,6 +75,8 @@ plan_add(struct plan *p, struct request *r, const char *why)
 	p->steps = x_grow(p->steps, p->n, &p->cap, sizeof *p->steps);
 	s = &p->steps[p->n];
 	*s = (struct step){ .req = *r, .why = x_strdup(why) };
+	if (p->n > 0 && s[-1].req.op != REQ_START)
+		s->no_starts = s[-1].no_starts + 1;
 	request_init(r, REQ_NONE);
 	return (uint32_t)p->n++;
 }
@@ -159,5 +161,43 @@ plan_lead(struct plan *p)
 			s->behind[i]++;
 	}
 	p->steps[0] = last;
+	p->steps[0].no_starts = p->steps[0].other_pools = 0;
 	plan_require(p, 1);
+}
+
+const struct step *
+plan_previous_start(const struct plan *p, size_t *at)
+{
+	for (;;) {
+		if (*at < p->n)
+			*at -= p->steps[*at].no_starts;
+		if (*at == 0)
+			return NULL;
+		if (p->steps[--*at].req.op == REQ_START)
+			return &p->steps[*at];
+	}
+}
+
+const struct step *
+plan_previous_in_pool(const struct plan *p, uint32_t tag, size_t *at)
+{
+	if (*at < p->n && p->steps[*at].pool_tag == tag)
+		*at -= p->steps[*at].other_pools;
+	while (*at > 0) {
+		const struct step *s = &p->steps[--*at];
+
+		if ((s->pool_tag == tag || s->pool_tag == 0) && s->req.op == REQ_TASK)
+			return s;
+	}
+	return NULL;
+}
+
+void
+plan_set_pool_tag(struct plan *p, uint32_t tag)
+{
+	size_t last = p->n - 1, at = last;
+	size_t from = plan_previous_in_pool(p, tag, &at) != NULL ? at + 1 : 0;
+
+	p->steps[last].pool_tag = tag;
+	p->steps[last].other_pools = (uint32_t)(last - from);
 }

@@ -23,6 +23,10 @@ struct step {
 	/* These spare the planner of a later step the parsing. 0: unknown. */
 	uint32_t pool_tag; /* of a task's volume.pool: task_pool_tag */
 	int32_t vcpus;     /* of a new VM that it starts */
+	/* A search backwards may skip so many steps before this one. 0 is always
+	 * right. */
+	uint32_t no_starts;   /* they are no REQ_START */
+	uint32_t other_pools; /* they are no tasks, or have another pool_tag */
 };
 
 /* What is done to a host's maintenance mark before the first step; {0}: nothing. */
@@ -81,5 +85,13 @@ int plan_text(struct buf *out, const struct plan *p, const struct conf *conf);
 /* Those scripts, each once, by their names. */
 int plan_scripts(struct buf *out, const struct plan *p,
     const struct conf *conf);
+
+/* The last REQ_START before step *at, to which it lowers *at; or NULL. */
+const struct step *plan_previous_start(const struct plan *p, size_t *at);
+/* The same for a task whose pool_tag is this one, or unknown. */
+const struct step *plan_previous_in_pool(const struct plan *p, uint32_t tag,
+    size_t *at);
+/* Sets that of the last step. */
+void plan_set_pool_tag(struct plan *p, uint32_t tag);
 
 #endif

@@ -187,8 +187,8 @@ add_step(struct plan *p, const struct task *t, struct task_step *s,
 	r.arg2 = x_strdup(tasksteps[s->id].name);
 	r.body = x_strdup(s->args.p);
 	plan_add(p, &r, why);
-	p->steps[p->n - 1].pool_tag =
-	    task_pool_tag(STEP_NAME(pool, s->args.p, volume.pool));
+	plan_set_pool_tag(p,
+	    task_pool_tag(STEP_NAME(pool, s->args.p, volume.pool)));
 	x_free(why);
 }
 

@@ -17,12 +17,12 @@ static int64_t *
 rooms_after(const struct plan *p, const struct model *m)
 {
 	int64_t *kb = x_calloc(model_nhosts(m), sizeof *kb);
+	const struct step *s;
 
 	FOR_EACH_HOST (h, m)
 		room_left_kb(&kb[h->id], m, h);
-	for (size_t i = 0; i < p->n; i++)
-		if (p->steps[i].req.op == REQ_START)
-			kb[p->steps[i].req.host] -= p->steps[i].req.value;
+	for (size_t at = p->n; (s = plan_previous_start(p, &at)) != NULL;)
+		kb[s->req.host] -= s->req.value;
 	return kb;
 }
 

@@ -9,17 +9,21 @@
 #include "core/planner/settle.h"
 #include "core/xen/defread.h"
 
-/* The definition of the VM that step i starts, if the model lacks that VM. */
+/* Whether the model lacks the VM that it starts. */
+static bool
+is_new(const struct request *start, const struct model *m)
+{
+	const struct vm *vm =
+	    model_vm_alike(m, start->cluster, &start->uuid, start->name);
+
+	return vm == NULL || (!vm->defined && vm->ncopies == 0);
+}
+
+/* The definition of the VM that step i starts, if that is new. */
 static const char *
 new_text(const struct plan *p, size_t i, const struct model *m)
 {
-	const struct request *start = &p->steps[i].req;
-	const struct vm *vm;
-
-	if (start->op != REQ_START)
-		return NULL;
-	vm = model_vm_alike(m, start->cluster, &start->uuid, start->name);
-	if (vm != NULL && (vm->defined || vm->ncopies > 0))
+	if (p->steps[i].req.op != REQ_START || !is_new(&p->steps[i].req, m))
 		return NULL;
 	while (i-- > 0)
 		if (p->steps[i].req.op == REQ_DEF_CHECK)
@@ -67,12 +71,12 @@ make_fleet(struct fleet *f, struct load *loads,
 	struct fleet_plannedvm *v = NULL;
 	size_t n = 0, cap = 0;
 
-	for (size_t i = 0; i < p->n; i++) {
+	for (size_t i = p->n; plan_previous_start(p, &i) != NULL;) {
 		const struct request *r = &p->steps[i].req;
-		const char *text = new_text(p, i, m);
+		const char *text;
 		struct def d;
 
-		if (text == NULL || r->cluster != cluster)
+		if (r->cluster != cluster || !is_new(r, m))
 			continue;
 		if (loads != NULL && p->steps[i].vcpus > 0 &&
 		    !(has_group &&
@@ -81,7 +85,8 @@ make_fleet(struct fleet *f, struct load *loads,
 			loads[r->host].vcpus += p->steps[i].vcpus;
 			continue;
 		}
-		if (def_read(&d, &a, text, strlen(text)) &&
+		if ((text = new_text(p, i, m)) != NULL &&
+		    def_read(&d, &a, text, strlen(text)) &&
 		    strcmp(d.name, r->name) == 0)
 			*X_APPEND(v, n, cap) =
 			    (struct fleet_plannedvm){ d.name, d.type, r->value,

@@ -63,13 +63,12 @@ static int64_t
 planned_kb(const struct plan *p, const char *pool)
 {
 	uint32_t tag = task_pool_tag(pool);
+	const struct step *s;
 	int64_t kb = 0;
 
-	for (size_t i = 0; i < p->n; i++)
-		if ((p->steps[i].pool_tag == tag ||
-			p->steps[i].pool_tag == 0) &&
-		    p->steps[i].req.op == REQ_TASK)
-			kb += needs_of(p->steps[i].req.body, pool);
+	for (size_t at = p->n;
+	     (s = plan_previous_in_pool(p, tag, &at)) != NULL;)
+		kb += needs_of(s->req.body, pool);
 	return kb;
 }
 
