@@ -6,6 +6,7 @@ A run counts only if its output shows the work. The time is that of xendeck and 
 SIZES="200 2000"  VMs, in multiples of 50
 CASES=REGEX       only these cases
 LIMIT=60          CPU seconds for one run
+RUNS=3            the figures are medians of so many runs, if the first takes 1 to 10 seconds
 KEEP=FOLDER       work there, and keep the configurations and outputs
 """
 import os
@@ -17,11 +18,13 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from statistics import median
 from typing import NamedTuple
 
 PROGRAM = os.path.abspath(sys.argv[1])
 SIZES = [int(size) for size in os.environ.get("SIZES", "200 2000").split()]
 LIMIT_S = int(os.environ.get("LIMIT", "60"))
+RUNS = int(os.environ.get("RUNS", "3"))
 VMS_PER_HOST = 25
 DENSE_HOSTS = 8
 PAST = 4085301600  # in the future, as the journal prunes by the real clock
@@ -171,6 +174,14 @@ class Cluster:
         return {str(case): seconds - simulated} | ({f"{case}: its longest turn": turn} if turn else {})
 
 
+def measure_all(case: Case, clusters: list[Cluster]) -> list[dict[str, float]]:
+    """The sizes take turns, so that a change in the machine's load affects them alike."""
+    rounds = [[cluster.measure(case) for cluster in clusters]]
+    if 1 <= rounds[0][-1][str(case)] <= 10:
+        rounds += [[cluster.measure(case) for cluster in clusters] for _ in range(RUNS - 1)]
+    return [{name: median(run[name] for run in runs) for name in runs[0]} for runs in zip(*rounds)]
+
+
 def main(work: Path) -> bool:
     """Returns whether every case was measured."""
     cases, clusters = find_cases(), [Cluster(work, size) for size in SIZES]
@@ -179,7 +190,7 @@ def main(work: Path) -> bool:
     print(*(f"{size:7}" for size in SIZES), " times")
     for case in cases:
         try:
-            runs = [cluster.measure(case) for cluster in clusters]
+            runs = measure_all(case, clusters)
         except NoMeasurement as why:
             print(f"FAILED {case}: {why}", flush=True)
             failed += 1
