@@ -8,7 +8,6 @@
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
-#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/survive.h"
 #include "core/protect/own_relay.h"
@@ -96,8 +95,7 @@ check_capacity(struct doctor *d, uint32_t cluster, const char *name)
 	struct fleet f = { .hosts = NULL };
 	struct survival s;
 
-	fleet_of_model(&f, d->m, cluster);
-	fleet_devices_require(&f, d->m, DEVREACH_REPLICA);
+	fleet_for_failover(&f, d->m, cluster);
 	if (f.failures > 0) {
 		survive_any(&s, &f, f.failures);
 		findings_check(&d->found, s.verdict != SURVIVE_YES, &full, name,

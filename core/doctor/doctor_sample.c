@@ -147,7 +147,9 @@ void
 doctor_ask_vm(struct buf *lines, struct doctor *d, enum doctor_round round,
     const struct vm *vm)
 {
-	const struct doctor_needs n = doctor_needs_of(d, vm);
+	const struct doctor_needs n = round == DOCTOR_ASK_KNOWN ?
+	    (struct doctor_needs){ .known = mentions_of_vm(d->m, vm) } :
+	    doctor_needs_of(d, vm);
 
 	FOR_EACH_HOST (h, d->m)
 		if (doctor_is_candidate(d->m, vm, h) &&

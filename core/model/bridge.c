@@ -2,7 +2,6 @@
  * vif-openvswitch, and which hosts have it. */
 #include "core/model/bridge.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "core/config/confnet.h"
@@ -26,34 +25,39 @@ bridge_script(const struct model *m, uint32_t host, const struct obs_nic *nic)
 }
 
 static bool
-uses_ovs(const struct model *m, uint32_t host, const struct obs_nic *nic)
+is_ovs(const char *script)
 {
-	return strstr(bridge_script(m, host, nic), "vif-openvswitch") != NULL;
+	return strstr(script, "vif-openvswitch") != NULL;
+}
+
+/* Placement comes here for each VM on each host, so it avoids snprintf. */
+static bool
+name_for(char out[DISK_PATH_MAX], const char *script, const struct model *m,
+    uint32_t host, const struct obs_nic *nic)
+{
+	const bool tagged = vifspec_is_tagged(nic), ovs = is_ovs(script);
+	const char *name = nic->bridge != NULL ?
+	    nic->bridge :
+	    xl_default(m, host, "vif.default.bridge", "xenbr0");
+	const size_t n = strnlen(name, DISK_PATH_MAX - 1);
+	char *dot;
+
+	if (!tagged && !ovs && strstr(script, "vif-bridge") == NULL)
+		return false;
+	memcpy(out, name, n);
+	out[n] = '\0';
+	if (tagged && (dot = strrchr(out, '.')) != NULL)
+		*dot = '\0';
+	if (!tagged && ovs) /* BRIDGE.TAG or BRIDGE:TRUNK */
+		out[strcspn(out, ".:")] = '\0';
+	return true;
 }
 
 bool
 bridge_name(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
     const struct obs_nic *nic)
 {
-	bool ovs = uses_ovs(m, host, nic);
-
-	if (vifspec_is_tagged(nic)) {
-		char *dot;
-
-		snprintf(out, DISK_PATH_MAX, "%s", nic->bridge);
-		if ((dot = strrchr(out, '.')) != NULL)
-			*dot = '\0';
-		return true;
-	}
-	if (!ovs && strstr(bridge_script(m, host, nic), "vif-bridge") == NULL)
-		return false;
-	snprintf(out, DISK_PATH_MAX, "%s",
-	    nic->bridge != NULL ?
-		nic->bridge :
-		xl_default(m, host, "vif.default.bridge", "xenbr0"));
-	if (ovs) /* BRIDGE.TAG or BRIDGE:TRUNK */
-		out[strcspn(out, ".:")] = '\0';
-	return true;
+	return name_for(out, bridge_script(m, host, nic), m, host, nic);
 }
 
 /* In sysfs, a bridge of Open vSwitch looks like any other interface. */
@@ -69,11 +73,14 @@ bool
 bridge_is_missing(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
     const struct obs_nic *nic)
 {
-	bool ovs = uses_ovs(m, host, nic);
+	const char *script = bridge_script(m, host, nic);
+	bool ovs = is_ovs(script);
 
+	if (!name_for(out, script, m, host, nic) ||
+	    has_bridge(m, host, out, ovs))
+		return false;
 	/* An older agent reports no interface at all. */
-	if (hostsetup_get(model_setup(m, host), "link", NULL) == NULL ||
-	    !bridge_name(out, m, host, nic) || has_bridge(m, host, out, ovs))
+	if (hostsetup_get(model_setup(m, host), "link", NULL) == NULL)
 		return false;
 	/* A bridge that no dom0 has may be in a driver domain. */
 	for (uint32_t i = 0; i < model_nhosts(m); i++)

@@ -774,7 +774,7 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 		return DEVREACH_OTHER;
 	if (runs_outdated(m, vm, why) && vm_copy_on(vm, host) == NULL)
 		return DEVREACH_UNKNOWN;
-	from = devreach_origin(m, vm);
+	from = stranger != NULL ? stranger->origin : devreach_origin(m, vm);
 	if (lacks_share(m, vm, from, host, why))
 		return DEVREACH_INCOMPLETE;
 	if (from < model_nhosts(m)) {
@@ -795,6 +795,7 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 		    is_replica_unusable(m, vm, host, why))
 			return DEVREACH_INCOMPLETE;
 		if (reach <= DEVREACH_REPLICA && from != host &&
+		    (stranger == NULL || stranger->has_needs) &&
 		    lacks_need(m, vm, from, host, why))
 			return DEVREACH_INCOMPLETE;
 		return reach;
@@ -857,7 +858,7 @@ devreach_scan_begin(struct devreach_scan *s, const struct model *m,
 	struct def own;
 
 	*s = (struct devreach_scan){ m, vm, forecast || vm->ncopies > 0,
-		.last_groups = UINT_MAX };
+		.origin = from, .last_groups = UINT_MAX };
 	if (model_nhosts(m) <= PAIR || model_conf(m)->rehearsal ||
 	    from >= model_nhosts(m) || model_setup(m, from)->text == NULL ||
 	    current_check_split(m, vm, NULL) != 0)
@@ -865,6 +866,7 @@ devreach_scan_begin(struct devreach_scan *s, const struct model *m,
 	s->known = mentions_of_vm(m, vm);
 	hostfilter_add(&s->known, from);
 	own = devices_on(m, vm, from);
+	s->has_needs = own.nneeds > 0;
 	for (size_t i = 0; i < own.ndisks; i++)
 		if (is_written(&own.disks[i]) &&
 		    !scan_disk(s, from, &own.disks[i]))
@@ -886,8 +888,7 @@ scan_stranger(struct devreach_scan *s, uint32_t host)
 	if (s->last_groups == UINT_MAX)
 		s->devices = devices_on(s->m, s->vm, host);
 	if (groups != s->last_groups)
-		s->last_reach = reach_from(s->m, s->vm,
-		    devreach_origin(s->m, s->vm), host, NULL);
+		s->last_reach = reach_from(s->m, s->vm, s->origin, host, NULL);
 	s->last_groups = groups;
 	return s;
 }
@@ -904,5 +905,5 @@ devreach_scan_rules_out(struct devreach_scan *s, uint32_t host)
 {
 	return scan_stranger(s, host) != NULL &&
 	    s->last_reach > DEVREACH_INCOMPLETE &&
-	    !lacks_share(s->m, s->vm, devreach_origin(s->m, s->vm), host, NULL);
+	    !lacks_share(s->m, s->vm, s->origin, host, NULL);
 }

@@ -571,6 +571,15 @@ why_unlisted(struct arena *mem, const struct host *h)
 	return arena_strdup(mem, text);
 }
 
+/* A host's lines come together, so the last line's host is tried first. */
+static uint32_t
+find_host(const struct conf *conf, const char *name, uint32_t last)
+{
+	if (last != CONF_NO_HOST && strcmp(conf->hosts[last].name, name) == 0)
+		return last;
+	return conf_find_host(conf, name);
+}
+
 void
 inventory_read(struct model *m, const char *text, size_t len)
 {
@@ -580,6 +589,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	struct buf definition, undo_logs;
 	struct volume *images;
 	size_t nimages = 0, nsides;
+	uint32_t host = CONF_NO_HOST;
 
 	inventory_free(inv);
 	*inv = (struct inventory){ .serial = inv->serial + 1,
@@ -618,8 +628,6 @@ inventory_read(struct model *m, const char *text, size_t len)
 	buf_init(&undo_logs, INVENTORY_MAX);
 	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;
 	     line = strtok_r(NULL, "\n", &rest)) {
-		uint32_t host;
-
 		split(f, &inv->mem, line);
 		if (strncmp(line, "\tchosen\t", 8) == 0)
 			end_manifest(inv, &definition);
@@ -629,7 +637,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 			buf_printf(&undo_logs, "\n  %s: %s", f[2], f[3]);
 		else if (line[0] == '\t')
 			take_own_line(inv, m->conf, f[1], f + 2);
-		else if ((host = conf_find_host(m->conf, f[0])) == CONF_NO_HOST)
+		else if ((host = find_host(m->conf, f[0], host)) ==
+		    CONF_NO_HOST)
 			why = f[0];
 		else if (strcmp(f[1], "image") == 0 && f[2][0] == '/')
 			images[nimages++] = volume_of(host, f + 2);

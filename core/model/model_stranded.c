@@ -21,12 +21,14 @@ lost_source(const struct model *m, const struct hostcopy *c)
 {
 	char name[OBS_NAME_MAX + 1];
 	const struct vm subject = copyindex_subject(name, m, c);
+	uint32_t source =
+	    c->def != NULL ? current_holder(m, &subject) : MODEL_NONE;
 	struct replica r;
 
-	if (c->def == NULL || !replication_find(&r, m, &subject, c->host) ||
-	    r.record != c || model_host(m, r.source)->link != LINK_DOWN)
+	if (source == MODEL_NONE || model_host(m, source)->link != LINK_DOWN ||
+	    !replication_find(&r, m, &subject, c->host) || r.record != c)
 		return MODEL_NONE;
-	return r.source;
+	return source;
 }
 
 const struct def *

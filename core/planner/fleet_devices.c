@@ -109,7 +109,9 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 			reach = devreach_scan_of(&scan, host, NULL);
 		if (reach == DEVREACH_REPLICA && tolerated == reach)
 			note_replica(f, x, m, i);
-		if (reach <= tolerated && tolerated == DEVREACH_REPLICA)
+		if (reach <= tolerated && tolerated == DEVREACH_REPLICA &&
+		    (!scan.has_strangers ||
+			hostfilter_passes(&scan.known, host)))
 			note_cd(f, x, m, i);
 		if (reach <= tolerated) {
 			bits[i / 64] |= UINT64_C(1) << (i % 64);
@@ -129,14 +131,21 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 	x->claimed = arena_strdup(&f->mem, why.msg);
 }
 
+static bool
+has_reports(const struct fleet *f, const struct model *m)
+{
+	for (size_t i = 0; i < f->nhosts; i++)
+		if (model_setup(m, f->hosts[i].id)->text != NULL)
+			return true;
+	return false;
+}
+
 static void
 narrow_all(struct fleet *f, const struct model *m, enum devreach tolerated,
     bool forecast)
 {
-	bool reported = false;
+	bool reported = has_reports(f, m);
 
-	for (size_t i = 0; i < f->nhosts; i++)
-		reported |= model_setup(m, f->hosts[i].id)->text != NULL;
 	for (size_t i = 0; reported && i < f->nvms; i++)
 		if (f->vms[i].id != MODEL_NONE)
 			narrow(f, &f->vms[i], m, tolerated, forecast);
@@ -153,4 +162,24 @@ void
 fleet_devices_foresee(struct fleet *f, const struct model *m)
 {
 	narrow_all(f, m, DEVREACH_REPLICA, true);
+}
+
+/* If no host is left, the reason is that of a host that comes close. */
+void
+fleet_devices_for_failover(struct fleet *f, const struct model *m)
+{
+	bool reported = has_reports(f, m);
+
+	for (size_t i = 0; reported && i < f->nvms; i++) {
+		struct fleet_vm *x = &f->vms[i];
+		const struct fleet_vm before = *x;
+
+		if (x->id != MODEL_NONE)
+			narrow(f, x, m, DEVREACH_REPLICA, false);
+		if (x->claimed == before.claimed)
+			continue;
+		*x = before;
+		narrow(f, x, m, DEVREACH_UNKNOWN, false);
+		narrow(f, x, m, DEVREACH_REPLICA, false);
+	}
 }

@@ -9,6 +9,9 @@
  * hosts. A failover cannot, nor can anything that predicts one. */
 void fleet_devices_require(struct fleet *f, const struct model *m,
     enum devreach tolerated);
+/* As with DEVREACH_UNKNOWN and then DEVREACH_REPLICA, but mostly in one pass.
+ */
+void fleet_devices_for_failover(struct fleet *f, const struct model *m);
 /* For N+1, where a VM may be starting or rebooting. It takes a fleet that is
  * not narrowed yet, and no plan may come from it. */
 void fleet_devices_foresee(struct fleet *f, const struct model *m);

@@ -653,6 +653,13 @@ fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster)
 }
 
 void
+fleet_for_failover(struct fleet *f, const struct model *m, uint32_t cluster)
+{
+	fleet_with_plannedvms(f, m, cluster, NULL, 0);
+	fleet_devices_for_failover(f, m);
+}
+
+void
 fleet_with_plannedvms(struct fleet *f, const struct model *m, uint32_t cluster,
     const struct fleet_plannedvm *v, size_t n)
 {

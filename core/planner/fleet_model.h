@@ -18,6 +18,8 @@
  * has autostart. What is in conflict, on its way, paused or on a silent host is
  * not moved. */
 void fleet_of_model(struct fleet *f, const struct model *m, uint32_t cluster);
+/* The same, with only the hosts that a failover may use. */
+void fleet_for_failover(struct fleet *f, const struct model *m, uint32_t cluster);
 
 /* A VM that the model does not have yet. Its entry in the configuration and its
  * groups apply, by its name. */

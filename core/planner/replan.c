@@ -7,7 +7,6 @@
 
 #include "core/base/mem.h"
 #include "core/planner/fleet_arrivals.h"
-#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_disks.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/reorg_check.h"
@@ -193,12 +192,13 @@ replan_look(struct replan *r, const struct model *m, struct err *err)
 {
 	forget(r);
 	r->heeded = 0;
-	fleet_of_model(&r->fleet, m, r->cluster);
-	if (r->failover || r->goal.kind == REORG_DOWN)
-		fleet_devices_require(&r->fleet, m, DEVREACH_REPLICA);
-	else
+	if (r->failover || r->goal.kind == REORG_DOWN) {
+		fleet_for_failover(&r->fleet, m, r->cluster);
+	} else {
+		fleet_of_model(&r->fleet, m, r->cluster);
 		r->fleet.with_disks = r->with_disks ||
 		    model_conf(m)->clusters[r->cluster].move_disks;
+	}
 	fleet_disks_measure(&r->fleet, m);
 	fleet_mark(&r->fleet, &r->mark, m);
 	if (supposed_apply(&r->supposed, &r->fleet, r->cluster, err) != 0)

@@ -10,7 +10,6 @@
 #include "core/model/restoretest_vm.h"
 #include "core/model/room.h"
 #include "core/model/vmcommand.h"
-#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/outlook.h"
 #include "core/pools/marks.h"
@@ -30,8 +29,7 @@ hinders_failover(const struct host *h, int64_t kb, const struct model *m)
 	bool hinders = false;
 	struct fleet f;
 
-	fleet_of_model(&f, m, h->cluster);
-	fleet_devices_require(&f, m, DEVREACH_REPLICA);
+	fleet_for_failover(&f, m, h->cluster);
 	before = x_calloc(f.nhosts, sizeof *before);
 	after = x_calloc(f.nhosts, sizeof *after);
 	outlook_each(&f, before, true);

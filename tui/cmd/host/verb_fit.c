@@ -6,7 +6,6 @@
 
 #include "core/protect/protection.h"
 #include "core/planner/fit.h"
-#include "core/planner/fleet_devices.h"
 #include "core/planner/fleet_model.h"
 #include "core/planner/goal.h"
 #include "core/base/mem.h"
@@ -50,8 +49,7 @@ make_fleet(struct fleet *f, uint32_t *cluster, const struct args *a,
 	if (goal_cluster(cluster, &any, a->cluster, s->model, &err) != 0)
 		return verb_fail(&err);
 	session_complain_of(s, *cluster);
-	fleet_of_model(f, s->model, *cluster);
-	fleet_devices_require(f, s->model, DEVREACH_REPLICA);
+	fleet_for_failover(f, s->model, *cluster);
 	for (size_t i = 0; (what = verb_call_value(a->call, "--if", i)) != NULL;
 	    i++)
 		if (suppose(f, what, &err) != 0)

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/prng.h"
+#include "core/base/str.h"
 #include "core/model/copyindex_host.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -12,6 +13,8 @@
 #include "core/model/inventory.h"
 #include "core/model/lost.h"
 #include "core/model/replication.h"
+#include "core/planner/fleet_devices.h"
+#include "core/planner/fleet_model.h"
 #include "core/protect/replicaduty.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -45,6 +48,8 @@ static const char *const facts[] = {
 	"nfs\t/vm\tnas:/vm\n",
 	"link\txenbr0\tbridge\n",
 	"link\tother\tbridge\n",
+	"file\t/boot/k\tyes\n",
+	"file\t/boot/k\tno\n",
 };
 static const char *const records[] = { "", "", "", "", "",
 	RECORD("current", "1 00000001"), RECORD("replica", "1 00000001"),
@@ -63,8 +68,10 @@ below(size_t n)
 static void
 change_files(uint32_t host)
 {
-	char *def = x_asprintf("name='%s'\ndisk=['%s,raw,xvda,w']\nvif=['']\n",
-	    ANY(names), ANY(disks).target);
+	char *def =
+	    x_asprintf("name='%s'\ndisk=['%s,raw,xvda,w']\nvif=['']\n%s",
+		ANY(names), ANY(disks).target,
+		below(3) == 0 ? "kernel='/boot/k'\n" : "");
 	struct buf setup = BUF_INIT(HOSTSETUP_MAX);
 	const struct defs *d;
 
@@ -190,6 +197,27 @@ check_records(const struct model *m, uint32_t host)
 }
 
 static void
+check_fleet(const struct model *m)
+{
+	struct fleet quick, plain;
+
+	fleet_for_failover(&quick, m, 0);
+	fleet_of_model(&plain, m, 0);
+	fleet_devices_require(&plain, m, DEVREACH_REPLICA);
+	for (size_t i = 0; i < plain.nvms; i++) {
+		const struct fleet_vm *a = &quick.vms[i], *b = &plain.vms[i];
+
+		assert_true(a->claimed == b->claimed ||
+		    str_same(a->claimed, b->claimed));
+		for (uint32_t host = 0; host < HOSTS; host++)
+			assert_int_equal(fleet_allows(a, host),
+			    fleet_allows(b, host));
+	}
+	fleet_free(&quick);
+	fleet_free(&plain);
+}
+
+static void
 hosts_and_users(void **state)
 {
 	(void)state;
@@ -207,6 +235,7 @@ hosts_and_users(void **state)
 				check_records(w.model, h->id);
 			FOR_EACH_VM (vm, w.model)
 				check_vm(w.model, vm);
+			check_fleet(w.model);
 		}
 		world_free(&w);
 	}
