@@ -139,6 +139,9 @@ update_moves_empty(struct replan *r, struct session *s, const struct host *h,
 
 /* --- The dry run --- */
 
+/* A host's forecast may ask every other host about each of its VMs. */
+enum { MANY_VMS = 500, FORECASTS_AMONG_MANY = 8 };
+
 static void
 print_moves(const struct replan *r, const struct host *h,
     const struct update_args *args)
@@ -166,7 +169,10 @@ void
 update_moves_forecast(const struct plan *p, struct session *s)
 {
 	struct plan_mark back = { .set = false };
-	const char *failing = NULL;
+	const size_t most =
+	    model_nvms(s->model) > MANY_VMS ? FORECASTS_AMONG_MANY : SIZE_MAX;
+	const char *failing = NULL, *skipped = NULL;
+	size_t hosts = 0;
 	struct arena mem = { NULL };
 
 	for (size_t i = 0; i < p->n; i++) {
@@ -182,6 +188,10 @@ update_moves_forecast(const struct plan *p, struct session *s)
 			back = (struct plan_mark){ .set = true, .host = h->id };
 		if (taskstep_of(step)->id != TASKSTEP_UPDATE_EMPTY)
 			continue;
+		if (++hosts > most) {
+			skipped = skipped != NULL ? skipped : h->name;
+			continue;
+		}
 		if (update_mirrors_of(h, s->model, &err) ==
 		    UPDATE_MIRRORS_RESYNC) {
 			fprintf(stderr, "%s: begins by %s\n", h->name, err.msg);
@@ -194,6 +204,12 @@ update_moves_forecast(const struct plan *p, struct session *s)
 		replan_free(&r);
 	}
 	arena_free(&mem);
+	if (skipped != NULL)
+		fprintf(stderr,
+		    "With over %d VMs, only the first %zu of %zu hosts were "
+		    "checked. The job checks each in its turn. To check others "
+		    "now, name them, beginning with %s.\n",
+		    MANY_VMS, most, hosts, skipped);
 	if (failing != NULL)
 		fprintf(stderr, "The update would stop at %s.\n", failing);
 }
