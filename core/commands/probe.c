@@ -109,18 +109,15 @@ is_question(enum probe_ask ask, const char *arg, size_t n)
 static bool
 has_line(const struct buf *b, const char *name, const char *arg)
 {
-	size_t nname = strlen(name), narg = strlen(arg), at = 0;
+	size_t lead = strlen(name) + 1, narg = strlen(arg);
 
-	while (at < b->len) {
-		const char *line = b->p + at;
-		const char *nl = memchr(line, '\n', b->len - at);
-		size_t n = nl != NULL ? (size_t)(nl - line) : b->len - at;
+	for (const char *s = b->p; b->len > 0 && (s = strstr(s, arg)) != NULL; s++) {
+		size_t at = (size_t)(s - b->p);
 
-		if (n == nname + 1 + narg && line[nname] == ' ' &&
-		    memcmp(line, name, nname) == 0 &&
-		    memcmp(line + nname + 1, arg, narg) == 0)
+		if ((s[narg] == '\n' || s[narg] == '\0') && at >= lead &&
+		    s[-1] == ' ' && memcmp(s - lead, name, lead - 1) == 0 &&
+		    (at == lead || b->p[at - lead - 1] == '\n'))
 			return true;
-		at += n + 1;
 	}
 	return false;
 }

@@ -122,41 +122,68 @@ passes(const struct doctor *d, const struct vm *vm, const struct host *h)
 	return ok;
 }
 
-/* Of a host that does not know the VM. It notes samples and their results. */
+/* Of a host that does not know the VM, and that `settled` lacks for that key.
+ */
 static bool
-is_to_ask(struct doctor *d, enum doctor_round round, const struct vm *vm,
-    const char *key, const struct host *h)
+is_to_ask(struct nameindex *settled, const struct doctor *d,
+    const struct vm *vm, const char *key, const struct host *h)
 {
-	if (round == DOCTOR_ASK_KNOWN || key == NULL)
-		return round == DOCTOR_ASK_SAMPLES;
-	if (round == DOCTOR_ASK_SAMPLES) {
-		if (nameindex_has(nameindex_find(&d->sampled, key), h->id))
-			return false;
-		nameindex_add(&d->sampled, key, h->id);
+	const bool is_sample = settled == &d->sampled;
+
+	if (!is_sample && !passes(d, vm, h))
 		return true;
+	nameindex_add(settled, key, h->id);
+	return is_sample;
+}
+
+/* It notes samples and their results. */
+static void
+ask_strangers(struct buf *lines, struct doctor *d, enum doctor_round round,
+    const struct vm *vm, const struct doctor_needs *n)
+{
+	struct nameindex *settled =
+	    round == DOCTOR_ASK_SAMPLES ? &d->sampled : &d->fit;
+	struct nameindex_ids hosts = nameindex_find(settled, n->key);
+
+	FOR_EACH_HOST (h, d->m) {
+		if (nameindex_has(hosts, h->id) ||
+		    hostfilter_passes(&n->known, h->id) ||
+		    !doctor_is_candidate(d->m, vm, h))
+			continue;
+		if (is_to_ask(settled, d, vm, n->key, h))
+			migrate_audit_ask(lines, d->m, vm, h->id);
+		hosts = nameindex_find(settled, n->key);
 	}
-	if (nameindex_has(nameindex_find(&d->fit, key), h->id))
-		return false;
-	if (!passes(d, vm, h))
-		return true;
-	nameindex_add(&d->fit, key, h->id);
-	return false;
+}
+
+/* Asks each host that knows the VM, or each that does not. */
+static void
+ask_each(struct buf *lines, const struct model *m, const struct vm *vm,
+    bool knows)
+{
+	const struct hostfilter known = mentions_of_vm(m, vm);
+
+	FOR_EACH_HOST (h, m)
+		if (hostfilter_passes(&known, h->id) == knows &&
+		    doctor_is_candidate(m, vm, h))
+			migrate_audit_ask(lines, m, vm, h->id);
 }
 
 void
 doctor_ask_vm(struct buf *lines, struct doctor *d, enum doctor_round round,
     const struct vm *vm)
 {
-	const struct doctor_needs n = round == DOCTOR_ASK_KNOWN ?
-	    (struct doctor_needs){ .known = mentions_of_vm(d->m, vm) } :
-	    doctor_needs_of(d, vm);
+	struct doctor_needs n;
 
-	FOR_EACH_HOST (h, d->m)
-		if (doctor_is_candidate(d->m, vm, h) &&
-		    (hostfilter_passes(&n.known, h->id) ?
-			    round == DOCTOR_ASK_KNOWN :
-			    is_to_ask(d, round, vm, n.key, h)))
-			migrate_audit_ask(lines, d->m, vm, h->id);
+	if (round == DOCTOR_ASK_KNOWN) {
+		ask_each(lines, d->m, vm, true);
+		return;
+	}
+	n = doctor_needs_of(d, vm);
+	if (n.key != NULL)
+		ask_strangers(lines, d, round, vm, &n);
+	else if (round == DOCTOR_ASK_SAMPLES)
+		ask_each(lines, d->m, vm, false);
 	x_free(n.key);
 }
 

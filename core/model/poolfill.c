@@ -31,6 +31,16 @@ has_volumes(const struct inventory *inv, const struct pool *p)
 	return false;
 }
 
+/* Such a pool needs no ranking, and so no walk through all hosts' volumes. */
+static bool
+is_only_pool(const struct inventory *inv, const struct pool *p)
+{
+	for (size_t i = 0; i < inv->npools; i++)
+		if (inv->pools[i].host == p->host && &inv->pools[i] != p)
+			return false;
+	return p->free_kb <= p->size_kb;
+}
+
 static bool
 from_inventory(struct poolfill *out, const struct inventory *inv, uint32_t host)
 {
@@ -43,7 +53,7 @@ from_inventory(struct poolfill *out, const struct inventory *inv, uint32_t host)
 		if (p->host != host || p->below != NULL || p->size_kb <= 0 ||
 		    p->free_kb < 0 || holds_thin_pool(inv, p))
 			continue;
-		rank = (has_volumes(inv, p) ? 3 : 1) -
+		rank = (is_only_pool(inv, p) || has_volumes(inv, p) ? 3 : 1) -
 		    (double)p->free_kb / (double)p->size_kb;
 		if (rank <= best)
 			continue;

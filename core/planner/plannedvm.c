@@ -46,15 +46,14 @@ struct load {
 	int32_t vcpus;
 };
 
-static bool
-share_group(const struct conf *conf, uint32_t cluster, const char *a,
-    const char *b)
+/* The patterns of all groups that have the VM. */
+static void
+put_fellows(struct buf *out, const struct conf *conf, uint32_t cluster,
+    const char *vm)
 {
 	for (const struct conf_group *g = NULL;
-	     (g = conf_next_group(conf, cluster, a, g)) != NULL;)
-		if (globs_match(g->vms, b))
-			return true;
-	return false;
+	     (g = conf_next_group(conf, cluster, vm, g)) != NULL;)
+		buf_printf(out, "%s ", g->vms);
 }
 
 /* With `loads`, which is by host, a VM that shares no group with `more` is only
@@ -65,12 +64,12 @@ make_fleet(struct fleet *f, struct load *loads,
     const struct model *m, uint32_t cluster)
 {
 	struct arena a = { NULL };
-	const struct conf *conf = model_conf(m);
-	bool has_group = more != NULL &&
-	    conf_next_group(conf, cluster, more->name, NULL) != NULL;
+	struct buf fellows = BUF_INIT(BUF_UNLIMITED);
 	struct fleet_plannedvm *v = NULL;
 	size_t n = 0, cap = 0;
 
+	if (more != NULL)
+		put_fellows(&fellows, model_conf(m), cluster, more->name);
 	for (size_t i = p->n; plan_previous_start(p, &i) != NULL;) {
 		const struct request *r = &p->steps[i].req;
 		const char *text;
@@ -79,8 +78,7 @@ make_fleet(struct fleet *f, struct load *loads,
 		if (r->cluster != cluster || !is_new(r, m))
 			continue;
 		if (loads != NULL && p->steps[i].vcpus > 0 &&
-		    !(has_group &&
-			share_group(conf, cluster, more->name, r->name))) {
+		    (fellows.len == 0 || !globs_match(fellows.p, r->name))) {
 			loads[r->host].kb += r->value;
 			loads[r->host].vcpus += p->steps[i].vcpus;
 			continue;
@@ -96,6 +94,7 @@ make_fleet(struct fleet *f, struct load *loads,
 		*X_APPEND(v, n, cap) = *more;
 	fleet_with_plannedvms(f, m, cluster, v, n);
 	x_free(v);
+	buf_free(&fellows);
 	arena_free(&a);
 }
 

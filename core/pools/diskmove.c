@@ -52,8 +52,10 @@ local_volume(const struct model *m, const struct obs_disk *d, uint32_t from,
 	if (to != MODEL_NONE && p->id[0] != '\0' &&
 	    hostshare_check_disk(m, to, d, NULL) != 0)
 		return NULL;
-	if (to == MODEL_NONE)
-		return pool_count_hosts(m, p) == 1 ? v : NULL;
+	if (to == MODEL_NONE) /* the first test is the quick one */
+		return pool_is_first(m, p) && pool_count_hosts(m, p) == 1 ?
+		    v :
+		    NULL;
 	return pool_on(m, p, to) == NULL ? v : NULL;
 }
 

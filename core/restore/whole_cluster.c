@@ -33,6 +33,7 @@ struct builder {
 	struct plan
 	    draft;      /* starts the VMs in any case, to count their memory */
 	uint32_t *last; /* by host: the step that ends its last VM; or 0 */
+	struct nameindex by_uuid; /* the candidates */
 };
 
 /* A new machine has no rules, but each backup has its own. */
@@ -70,11 +71,16 @@ by_importance(const void *p, const void *q)
 
 /* A VM that was renamed by hand, or moved to another cluster, has two. */
 static bool
-has_newer_twin(const struct candidate *c, const struct candidate *v, size_t n)
+has_newer_twin(const struct builder *b, const struct candidate *c,
+    const struct candidate *v)
 {
-	for (size_t i = 0; !uuid_is_nil(&c->uuid) && i < n; i++)
-		if (uuid_cmp(&v[i].uuid, &c->uuid) == 0 &&
-		    strcmp(v[i].x->id, c->x->id) > 0)
+	struct nameindex_ids twins;
+	char uuid[UUID_STR];
+
+	uuid_format(uuid, &c->uuid);
+	twins = nameindex_find(&b->by_uuid, uuid);
+	for (size_t i = 0; !uuid_is_nil(&c->uuid) && i < twins.n; i++)
+		if (strcmp(v[twins.v[i]].x->id, c->x->id) > 0)
 			return true;
 	return false;
 }
@@ -132,7 +138,7 @@ was_deleted(const struct manifest *x, const struct model *m)
 /* Why it is not to be restored; or NULL. */
 static const char *
 excuse_of(const struct builder *b, const struct candidate *c,
-    const struct candidate *v, size_t n)
+    const struct candidate *v)
 {
 	const struct vm *vm = existing(c, b->m);
 
@@ -144,7 +150,7 @@ excuse_of(const struct builder *b, const struct candidate *c,
 		    "it exists";
 	if (was_deleted(c->x, b->m))
 		return "it was deleted";
-	if (has_newer_twin(c, v, n))
+	if (has_newer_twin(b, c, v))
 		return "a newer backup has its UUID";
 	return NULL;
 }
@@ -291,7 +297,7 @@ tell_others(const struct builder *b)
 	for (size_t at = 0; (vm = lost_next(b->m, &at)) != NULL;) {
 		bool is_meant = false, has_backup = false;
 
-		for (size_t i = 0; i < inv->nmanifests; i++)
+		for (size_t i = 0; !has_backup && i < inv->nmanifests; i++)
 			if (inv->manifests[i].cluster == vm->cluster) {
 				is_meant = !is_excluded(b->r, vm->name);
 				has_backup |=
@@ -319,8 +325,14 @@ rebuild_plan(struct plan *p, const struct rebuild *r, const struct model *m)
 	for (size_t i = 0; i < inv->nmanifests; i++)
 		v[i] = candidate_of(&inv->manifests[i], model_conf(m));
 	qsort(v, inv->nmanifests, sizeof *v, by_importance);
+	for (size_t i = 0; i < inv->nmanifests; i++) {
+		char uuid[UUID_STR];
+
+		uuid_format(uuid, &v[i].uuid);
+		nameindex_add(&b.by_uuid, uuid, i);
+	}
 	for (const struct candidate *c = v; c < v + inv->nmanifests; c++) {
-		const char *excuse = excuse_of(&b, c, v, inv->nmanifests);
+		const char *excuse = excuse_of(&b, c, v);
 		struct err why;
 
 		if (r->host != MODEL_NONE &&
@@ -339,6 +351,7 @@ rebuild_plan(struct plan *p, const struct rebuild *r, const struct model *m)
 	}
 	tell_others(&b);
 	plan_free(&b.draft);
+	nameindex_free(&b.by_uuid);
 	x_free(b.last);
 	x_free(v);
 	return restored;
