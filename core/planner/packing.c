@@ -236,6 +236,32 @@ common_divisor(int64_t a, int64_t b)
 	return a;
 }
 
+/* Whether the VMs that only one host may take, as with a replica, overfill it. The
+ * search would find that out anew for each placement of the larger VMs. */
+static bool
+is_overbooked(const struct seats *s, const uint32_t *vms, size_t n)
+{
+	int64_t *bound_kb = x_calloc(s->f->nhosts + 1, sizeof *bound_kb);
+	bool over = false;
+
+	for (size_t i = 0; !over && i < n; i++) {
+		const struct fleet_vm *vm = &s->f->vms[vms[i]];
+		uint32_t hosts = 0, only = 0;
+
+		for (uint32_t h = 0; hosts < 2 && h < s->f->nhosts; h++)
+			if (s->open[h] && fleet_allows(vm, h)) {
+				hosts++;
+				only = h;
+			}
+		if (hosts == 1) {
+			bound_kb[only] += seats_kb(s, vms[i], only);
+			over = bound_kb[only] > s->free_kb[only];
+		}
+	}
+	x_free(bound_kb);
+	return over;
+}
+
 static enum packing
 search(struct seats *s, const uint32_t *vms, size_t n, long *work)
 {
@@ -306,6 +332,7 @@ packing_seat(struct seats *s, const uint32_t *vms, size_t n, long *work)
 	uint32_t *sorted = largest_first(s, vms, n);
 	enum packing p = fits_simply(s, sorted, n, false) ||
 	    fits_simply(s, sorted, n, true) ? PACKING_FITS :
+	    is_overbooked(s, sorted, n) ? PACKING_FITS_NOT :
 	    search(s, sorted, n, work);
 
 	x_free(sorted);
