@@ -1,4 +1,4 @@
-/* Chooses doctor's probes for VMs. Most VMs of a host have equal needs: the
+/* Chooses doctor's probes for VMs. Most VMs have equal needs: the
  * same bridges and boot files, and disks that the storage listing accounts for.
  * So a host is asked about one of them, and about the rest only if that one
  * fails. */
@@ -57,8 +57,8 @@ put_disks(struct buf *key, bool *is_local, const struct model *m,
 			local++;
 		else if (d->readonly || !is_plainly_shared(m, v))
 			return false;
-		buf_printf(key, "disk %zu %s\n", local,
-		    pool_of_volume(m, v)->directory);
+		buf_printf(key, "disk %zu %s %s\n", local,
+		    pool_of_volume(m, v)->directory, pool_of_volume(m, v)->id);
 	}
 	*is_local = local > 0;
 	return vm->detail.ndisks > 0 &&
@@ -74,6 +74,16 @@ put_nics(struct buf *key, const char *kind, const struct obs_nic *v, size_t n)
 		    v[i].script != NULL ? v[i].script : "");
 }
 
+/* They fill in what the NICs of that host's VMs leave open. */
+static void
+put_defaults(struct buf *key, const struct hostsetup *setup)
+{
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(setup, "xl.conf", NULL, f)) != NULL)
+		buf_printf(key, "default %s\t%s\n", f->key, f->value);
+}
+
 struct doctor_needs
 doctor_needs_of(const struct doctor *d, const struct vm *vm)
 {
@@ -84,7 +94,7 @@ doctor_needs_of(const struct doctor *d, const struct vm *vm)
 	if (def == NULL || vm->ncopies != 1 ||
 	    vm->detail.domid != vm_main(vm)->domid)
 		return n;
-	buf_printf(&key, "from %u\n", vm->host);
+	put_defaults(&key, model_setup(d->m, vm->host));
 	put_nics(&key, "attached", vm->detail.nics, vm->detail.nnics);
 	put_nics(&key, "defined", def->nics, def->nnics);
 	for (size_t i = 0; i < def->nneeds; i++)

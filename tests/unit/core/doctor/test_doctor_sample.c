@@ -12,13 +12,14 @@
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 
-enum { HOSTS = 4, VMS = 16, SEEDS = 40, TEXT = 160 };
+enum { HOSTS = 4, VMS = 24, SEEDS = 40, TEXT = 160 };
 
-/* All run on h0. */
+/* They run on h0 and h1, whose default bridges may differ. */
 static struct guest {
 	char name[TEXT / 8], path[TEXT / 4], definition[TEXT];
 	struct obs_disk disk;
 	struct obs_nic nic;
+	uint32_t host;
 	bool has_disk[HOSTS];
 } guests[VMS];
 
@@ -46,17 +47,21 @@ add_guest(uint32_t i, struct buf *listing)
 			   "/dev/san",
 	    i);
 	g->disk = (struct obs_disk){ .vdev = "xvda", .target = g->path };
+	g->host = i % 2;
 	g->nic = (struct obs_nic){ .bridge = one_in(4) ? "br1" : "br0" };
 	snprintf(g->definition, sizeof g->definition,
 	    "name='vm%u'\nkernel='/boot/"
 	    "%d'\nvif=['bridge=%s']\ndisk=['%s,raw,xvda,w']\n",
 	    i, one_in(4), g->nic.bridge, g->disk.target);
-	d = world_dom(&w, 0, i + 1, i + 1, g->name);
+	if (one_in(3))
+		g->nic.bridge = NULL;
+	d = world_dom(&w, g->host, i + 1, i + 1, g->name);
 	d->disks = &g->disk;
 	d->nics = &g->nic;
 	d->ndisks = d->nnics = 1;
 	for (uint32_t host = 0; host < HOSTS; host++) {
-		g->has_disk[host] = host == 0 || (!is_local && !one_in(12));
+		g->has_disk[host] =
+		    host == g->host || (!is_local && !one_in(12));
 		if (g->has_disk[host] && !is_file)
 			buf_printf(listing, "h%u\tvolume\t%s\t1\t\t\tid%u\n",
 			    host, g->path, i);
@@ -66,12 +71,15 @@ add_guest(uint32_t i, struct buf *listing)
 static void
 report(uint32_t host)
 {
-	struct def_file files[VMS];
+	const char *setup =
+	    one_in(3) ? "xl.conf\tvif.default.bridge\tbr2\n" : "\n";
+	struct def_file files[VMS + 1] = { { HOSTSETUP_PATH, setup,
+	    strlen(setup), -1 } };
 	const struct defs *d;
-	size_t n = 0;
+	size_t n = 1;
 
 	for (const struct guest *g = guests; g < guests + VMS; g++)
-		if (host == 0 || one_in(8))
+		if (host == g->host || one_in(8))
 			files[n++] = (struct def_file){ g->name, g->definition,
 				strlen(g->definition), -1 };
 	world_link(&w, host, LINK_LIVE, NULL);
@@ -99,6 +107,7 @@ make_cluster(void)
 		    "h%u\tpool\tlvm\tsan\t99\t9\tsan\nh%u\tlisted\n", host,
 		    host);
 	}
+	buf_puts(&listing, "h1\tpool\tlvm\town\t99\t9\tother\n");
 	buf_puts(&listing, "h0\tpool\tlvm\town\t99\t9\town\n\tlisted\n");
 	inventory_read(w.model, listing.p, listing.len);
 	buf_free(&listing);
