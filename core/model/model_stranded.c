@@ -281,10 +281,11 @@ model_settle_stranded(struct model *m)
 	for (struct host_node *h = m->hosts; h < m->hosts + m->nhosts; h++)
 		if (is_unobserved(&h->pub)) {
 			drop_moved(m, h);
-			any = true;
+			any |= has_heard_all(m, h->pub.cluster);
 		}
 	for (size_t at = 0; any && (c = copyindex_next(m, NULL, &at)) != NULL;)
-		add_replicated(m, c);
+		if (c->def != NULL)
+			add_replicated(m, c);
 	for (struct host_node *h = m->hosts; h < m->hosts + m->nhosts; h++) {
 		if (!is_unobserved(&h->pub) ||
 		    !has_heard_all(m, h->pub.cluster))
