@@ -11,7 +11,7 @@ need dpkg-deb
 # Only a program that comes from this machine meets the broken library.
 mkdir "$tmp/lib"
 : >"$tmp/lib/$(ldd "$build/xendeck" | awk '$1 ~ /^libconfig\./ { print $1 }')"
-sed -i 's/^HOME=/LD_LIBRARY_PATH= &/' "$bin/xendeck"
+sed -i 's/ exec / LD_LIBRARY_PATH=&/' "$bin/xendeck"
 unserve
 serve_env="HEALTH_ROOT=$tmp/health XENDOM_CONFIG=/nonexistent LD_LIBRARY_PATH=$tmp/lib" serve alpha beta
 sed -i "s/^Port .*/Port $port/" "$tmp/ssh_config"
