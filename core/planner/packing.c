@@ -237,7 +237,7 @@ common_divisor(int64_t a, int64_t b)
 }
 
 /* Whether the VMs that only one host may take, as with a replica, overfill it. The
- * search would find that out anew for each placement of the larger VMs. */
+ * search would find that out again for each placement of the larger VMs. */
 static bool
 is_overbooked(const struct seats *s, const uint32_t *vms, size_t n)
 {
