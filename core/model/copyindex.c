@@ -8,7 +8,6 @@
 
 #include "core/base/bisect.h"
 #include "core/base/mem.h"
-#include "core/model/copyindex_host.h"
 #include "core/model/model_priv.h"
 #include "core/xen/defread.h"
 #include "core/xen/diskspec.h"

@@ -33,6 +33,9 @@ copyindex_on(const struct model *m, const struct vm *vm, uint32_t host);
 /* The VM's next one, or its first for *at == 0. For a NULL vm, those of all. */
 const struct hostcopy *
 copyindex_next(const struct model *m, const struct vm *vm, size_t *at);
+/* The same for all VMs, but only the records of that host. */
+const struct hostcopy *
+copyindex_next_on(const struct model *m, uint32_t host, size_t *at);
 
 /* Whether the definition names a disk of that copy. */
 bool copyindex_has_disk_of(const struct hostcopy *c, const struct def *d);

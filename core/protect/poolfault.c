@@ -6,7 +6,6 @@
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
-#include "core/model/copyindex_host.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
