@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/buf.h"
 #include "core/base/suggest.h"
 
 const struct confkind confkinds[] = {
@@ -35,13 +36,36 @@ is_list(const struct confkind *kind)
 	return conf_sections[kind->section].form == FORM_LIST;
 }
 
-/* Always -1. */
-static int
-refuse_setting(const struct confkind *kind, const char *name, struct err *err)
+/* What stands between the kind's word and the setting in a key. */
+static const char *
+placeholder(const struct confkind *kind)
+{
+	if (!is_list(kind))
+		return kind == confkinds ? "" : ".";
+	if (kind->section == CONF_FENCE)
+		return ".HOST.";
+	return kind->named_by != NULL ? ".NAME." : ".NUMBER.";
+}
+
+/* Offers the keys that end in that setting; nothing if no kind has it. */
+static void
+put_owners(struct buf *hint, const char *name)
+{
+	for (const struct confkind *k = confkinds; k->word != NULL; k++)
+		if (conf_find_setting(k->section, name) != NULL)
+			buf_printf(hint, "%s \"%s%s%s\"",
+			    hint->len == 0 ? "; did you mean" : " or", k->word,
+			    placeholder(k), name);
+	if (hint->len > 0)
+		buf_puts(hint, "?");
+}
+
+static void
+put_nearest(struct buf *hint, const struct confkind *kind, const char *name)
 {
 	const struct conf_section *section = &conf_sections[kind->section];
 	struct suggest guess;
-	char hint[128];
+	char text[128];
 
 	suggest_start(&guess, name);
 	for (const struct conf_setting *s = section->settings; s->name != NULL;
@@ -49,8 +73,22 @@ refuse_setting(const struct confkind *kind, const char *name, struct err *err)
 		suggest_offer(&guess, s->name);
 	for (size_t i = 1; kind == confkinds && confkinds[i].word != NULL; i++)
 		suggest_offer(&guess, confkinds[i].word);
-	return err_set(err, ERR_USAGE, "'%.64s' is not a setting of %s%s", name,
-	    section->what, suggest_text(&guess, hint, sizeof hint));
+	buf_puts(hint, suggest_text(&guess, text, sizeof text));
+}
+
+/* Always -1. */
+static int
+refuse_setting(const struct confkind *kind, const char *name, struct err *err)
+{
+	struct buf hint = BUF_INIT(BUF_UNLIMITED);
+
+	put_owners(&hint, name);
+	if (hint.len == 0)
+		put_nearest(&hint, kind, name);
+	err_set(err, ERR_USAGE, "'%.64s' is not a setting of %s%s", name,
+	    conf_sections[kind->section].what, hint.len > 0 ? hint.p : "");
+	buf_free(&hint);
+	return -1;
 }
 
 static int
