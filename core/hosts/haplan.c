@@ -89,10 +89,10 @@ check_settings(const struct haplan *h, size_t node, struct err *err)
 
 	if (c->nfences == 0 && !h->manual)
 		return err_set(err, ERR_REFUSED,
-		    "%s has no fence device. Run this on a terminal, or first: "
-		    "xendeck fence add %s. To confirm each failover yourself "
-		    "instead, add --manual",
-		    c->name, c->name);
+		    "%s has no fence device. Run this on a terminal, which "
+		    "asks for one, or see xendeck help fence add. To confirm "
+		    "each failover yourself instead, add --manual",
+		    c->name);
 	if (twin != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s and %s have the same fence device", c->name,

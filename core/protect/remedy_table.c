@@ -215,7 +215,10 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_SHOW_HEALTH] = { REMEDY_IS_REPORT, .words = "health" },
 	[REMEDY_DOCTOR] = { REMEDY_IS_REPORT, .words = "doctor" },
 
-	[REMEDY_ADD_FENCE] = { REMEDY_IS_MANUAL, .words = "fence add %H",
+	[REMEDY_ADD_FENCE] = { REMEDY_IS_MANUAL,
+	    .words = "fence add %H --agent fence_ipmilan --ip ADDRESS "
+		     "--username NAME --password --option lanplus=1",
+	    .form = "fence add %H",
 	    .note = "Find the address and the login of the BMC of %H" },
 	[REMEDY_ADD_PDU] = { REMEDY_IS_MANUAL, .words = "fence add --help",
 	    .form = "fence add %H", .note = "Connect %H to a switched PDU" },

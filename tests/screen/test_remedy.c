@@ -2,6 +2,7 @@
 #include "core/model/dryrun.h"
 #include "tests/lib/unit.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "core/protect/gap.h"
@@ -39,6 +40,38 @@ every_remedy_is_a_command(void **state)
 		    verb_call_operands(&call, &err) != 0)
 			fail_msg("%s: %s", line, err.msg);
 		verb_call_free(&call);
+	}
+}
+
+/* Such as ADDRESS, which the operator must replace. */
+static bool
+has_placeholder(const char *words)
+{
+	for (const char *at = words; (at = strchr(at, ' ')) != NULL; at++)
+		if (isupper((unsigned char)at[1]))
+			return true;
+	return false;
+}
+
+/* A planner may refuse a remedy in this cluster's state, but not its form. */
+static void
+no_remedy_lacks_an_option(void **state)
+{
+	(void)state;
+	for (enum remedy_id id = REMEDY_NONE + 1; id < REMEDY_IDS; id++) {
+		const struct remedy r = remedy_for(id, "web1");
+		const char *words = remedy_infos[id].words;
+		char line[REMEDY_TEXT];
+		struct err err;
+
+		if (words[0] == '\0' || has_placeholder(words) ||
+		    strstr(words, "--help") != NULL ||
+		    strstr(words, "%I") != NULL)
+			continue;
+		remedy_command(line, &r, s.model);
+		if (remedycall_check(s.app.verbs, line, s.model, &err) != 0 &&
+		    err.kind == ERR_USAGE)
+			fail_msg("%s: %s", line, err.msg);
 	}
 }
 
@@ -157,6 +190,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(every_remedy_is_a_command, &s),
+		SCENE_TEST(no_remedy_lacks_an_option, &s),
 		SCENE_TEST(every_gap_has_its_words, &s),
 		SCENE_TEST(a_name_stays_one_operand, &s),
 		SCENE_TEST(the_planner_vets_a_command, &s),

@@ -53,7 +53,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	by_pacemaker = off && pacemaker_is_declared(m, h->cluster);
 	if (!by_pacemaker && model_conf(m)->hosts[host].nfences == 0)
 		return err_set(err, ERR_FAILED,
-		    "%s has no fence device; run xendeck fence add %s", h->name,
+		    "%s has no fence device; see xendeck help fence add",
 		    h->name);
 	twin = conf_fence_twin(model_conf(m), &model_conf(m)->hosts[host]);
 	if (off && !by_pacemaker && twin != NULL)
