@@ -77,10 +77,10 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 	const char *entry = bootentry_find(m, h->id, vm->name);
 
 	if (!leaving_is_dead(h, m) && has_side(h, vm, m))
-		return err_set(err, ERR_REFUSED,
-		    "%s has a side of the mirror of %s. First run: xendeck "
-		    "unprotect %s --mirror",
-		    h->name, vm->name, vm->name);
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_END_MIRROR, .vm = vm }, m,
+		    "%s has a side of the mirror of %s. End the mirror first:",
+		    h->name, vm->name);
 	if (!can_do_without(vm, h, m))
 		return err_set(err, ERR_REFUSED,
 		    "%s still needs its disks or its definition on %s; move "

@@ -11,6 +11,7 @@
 #include "core/base/units.h"
 #include "core/commands/argv.h"
 #include "core/pools/lun.h"
+#include "core/protect/remedy.h"
 
 #define NAME_CHARS ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.-"
 
@@ -540,6 +541,20 @@ count_layers(const struct task *t, const char *directory)
 	return n;
 }
 
+static int
+refuse_one_side(const struct task *t, const struct model *m,
+    const struct host *h, struct err *err)
+{
+	char name[OBS_NAME_MAX + 1];
+	const struct vm vm = remedy_named_vm(name, h->cluster, t->vm);
+
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_END_MIRROR, .vm = &vm }, m,
+	    "this changes both sides of a mirror, and only the one on %s is "
+	    "available. Bring the other host back, or end the mirror first:",
+	    h->name);
+}
+
 /* DIRECTORY, VG, then each host's name and address. */
 static int
 put_drbd(struct task *t, const struct model *m, const struct pool *p,
@@ -558,11 +573,7 @@ put_drbd(struct task *t, const struct model *m, const struct pool *p,
 	task_share(t, &(struct stepargs){ .volume.layers = ONE_TEXT(line.p) });
 	buf_free(&line);
 	if (n != 2 && pool_is_mirror(p))
-		return err_set(err, ERR_REFUSED,
-		    "this changes both sides of a mirror, and only the one on "
-		    "%s is available. Bring the other host back, or first run: "
-		    "xendeck unprotect %s --mirror",
-		    model_host(m, p->host)->name, t->vm != NULL ? t->vm : "VM");
+		return refuse_one_side(t, m, model_host(m, p->host), err);
 	if (n != 2)
 		return err_set(err, ERR_REFUSED,
 		    "DRBD pool %s needs its volume group on two "

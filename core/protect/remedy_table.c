@@ -104,6 +104,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_SET_MAX_LOSS] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --max-loss auto" },
 	[REMEDY_MIRROR] = { REMEDY_IS_COMMAND, .words = "protect %Q --mirror" },
+	[REMEDY_END_MIRROR] = { REMEDY_IS_COMMAND,
+	    .words = "unprotect %Q --mirror", .confirms_down = true },
 	[REMEDY_RECONNECT] = { REMEDY_IS_MANUAL, .words = "replicate %Q",
 	    .note = "Check the network to %H" },
 	[REMEDY_RECONNECT_OR_FENCE] = { REMEDY_IS_MANUAL, .words = "",
