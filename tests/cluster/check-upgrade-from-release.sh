@@ -4,21 +4,11 @@
 # XENDECK_RELEASED names that program; otherwise it is built from git, once.
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
+# shellcheck source=tests/cluster/lib/release.sh
+. "$rig/lib/release.sh"
 
-release=${1:-f95c8ac8} program=/usr/local/bin/xendeck
-released=${XENDECK_RELEASED:-${RIG_IMAGE%/*}/xendeck-$release}
-
-if [ ! -x "$released" ]; then
-	if [ -n "${XENDECK_RELEASED:-}" ] || ! git -C "$project" cat-file -e "$release^{commit}"; then
-		skip "needs the commit $release, or its program in XENDECK_RELEASED"
-	fi
-	mkdir $R/release
-	git -C "$project" archive "$release" | tar -x -C $R/release
-	must env -u MAKEFLAGS make -s -j2 -C $R/release B=build CFLAGS=-O0 build/xendeck >/dev/null
-	must install $R/release/build/xendeck "$released.new"
-	must mv "$released.new" "$released"
-	rm -r $R/release
-fi
+program=/usr/local/bin/xendeck
+find_release "${1:-f95c8ac8}"
 
 # shellcheck disable=SC2317 # wait_for calls it
 all_run() { runs web && runs mail && runs db; }
@@ -31,7 +21,7 @@ vm db alpha thin
 enable_ha
 protect db
 
-must install --strip "$RIG_PROGRAM" $R/laptop/root$program
+install_new_xendeck
 asks_for_upgrade || fail 'the status does not ask for the upgrade'
 must deck ha enable --yes
 must find_guard
