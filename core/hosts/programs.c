@@ -286,6 +286,21 @@ find_builder(const struct programs *g, const struct programs_host *x,
 
 /* --- The choice --- */
 
+/* The age of the agent that the user has built on the host. That copy does not
+ * count beside an older package, which a sudo rule or an SSH key can still run.
+ */
+static int
+age_of_own_agent(const struct programs_host *x)
+{
+	const char *packaged = hostsetup_get(&x->server.facts,
+	    packaged_kind[PROGRAM_AGENT], "version");
+
+	if (has_package(x, PROGRAM_AGENT) && packaged != NULL &&
+	    compare_version(packaged) < 0)
+		return -1;
+	return age_of_copy(x, PROGRAM_AGENT);
+}
+
 /* The way that needs no build; false if there is none. */
 static bool
 choose_ready(const struct programs *g, struct programs_host *x,
@@ -299,7 +314,7 @@ choose_ready(const struct programs *g, struct programs_host *x,
 			s->way = PROGRAM_GIVEN;
 			return true;
 		}
-	if (is_agent && age_of_copy(x, program) > 0)
+	if (is_agent && age_of_own_agent(x) > 0)
 		return true;
 	if (has_current_package(g, x, program)) {
 		s->way = PROGRAM_PACKAGED;
@@ -312,8 +327,7 @@ choose_ready(const struct programs *g, struct programs_host *x,
 		    PROGRAM_COPY;
 		return true;
 	}
-	/* The user has built it there. */
-	return is_agent && age_of_copy(x, program) == 0;
+	return is_agent && age_of_own_agent(x) == 0;
 }
 
 /* Why the program of a trial does not fit that host. */

@@ -21,6 +21,9 @@
 	"xendeck-agent\tversion\t0.1.9\n"                                      \
 	"packaged xendeck-agent\txen\t4.20\npackaged xendeck-agent\tsum\t3 "   \
 	"3\n"
+#define OWN_AGENT(version)                                                     \
+	"copy xendeck-agent\tversion\t" version                                \
+	"\ncopy xendeck-agent\txen\t4.20\n"
 
 enum { REFUSED = -1 };
 
@@ -144,6 +147,27 @@ test_no_copy_hides_an_older_package_of_the_agent(void **state)
 	    PROGRAM_LEAVE);
 }
 
+static void
+test_the_hosts_own_copy_does_not_save_an_older_package(void **state)
+{
+	static const struct {
+		const char *survey;
+		int way;
+	} cases[] = {
+		{ DEBIAN("13") CAN_BUILD OWN_AGENT(XENDECK_VERSION),
+		    PROGRAM_LEAVE },
+		{ DEBIAN("13") CAN_BUILD OWN_AGENT(XENDECK_VERSION) OLD_AGENT,
+		    PROGRAM_BUILT },
+		{ DEBIAN("13") CAN_BUILD OWN_AGENT("99.0.0") OLD_AGENT,
+		    PROGRAM_BUILT },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		assert_int_equal(way_of(PROGRAM_AGENT, cases[i].survey, ""),
+		    cases[i].way);
+}
+
 int
 main(void)
 {
@@ -156,6 +180,8 @@ main(void)
 		    test_a_package_is_renewed_but_never_downgraded),
 		cmocka_unit_test(
 		    test_no_copy_hides_an_older_package_of_the_agent),
+		cmocka_unit_test(
+		    test_the_hosts_own_copy_does_not_save_an_older_package),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
