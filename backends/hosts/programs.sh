@@ -146,17 +146,20 @@ build_jobs() {
 }
 
 # FOLDER VERSION. The namespaces keep an interrupted build from leaving mounts or
-# processes. apt runs outside the root, so it has this host's keys.
+# processes. apt runs outside the root, so it has this host's keys. The update is
+# ours, as mmdebstrap's own fails if any source is down, even one that it does not need.
 # shellcheck disable=SC2016,SC2046 # mmdebstrap runs the hooks; a list
 build_in_root() {
 	apt-config dump | grep -E '^(Acquire::(https?::|Check-|Force)|APT::Default-Release )' >"$1/apt.conf" || :
 	WORK=$1 VERSION=$2 HOST_APT=$root/etc/apt DEB_CFLAGS_STRIP=-g \
 	    DEB_BUILD_OPTIONS="${DEB_BUILD_OPTIONS:-} noautodbgsym parallel=$(build_jobs)" \
 	    timeout "$build_s" nice unshare --pid --mount-proc --kill-child \
-	    mmdebstrap --mode=root --variant=apt --format=directory --skip=cleanup \
+	    mmdebstrap --mode=root --variant=apt --format=directory --skip=cleanup,update \
 	    --aptopt="$1/apt.conf" --dpkgopt=force-unsafe-io \
 	    --include="build-essential,$(build_dependencies "$1/source.tar.gz")" \
 	    --setup-hook='for f in "$HOST_APT"/preferences* "$HOST_APT"/auth.conf*; do [ ! -e "$f" ] || cp -RL "$f" "$1/etc/apt"; done' \
+	    --setup-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get update' \
+	    --hook-dir=/usr/share/mmdebstrap/hooks/file-mirror-automount \
 	    --customize-hook='mkdir "$1/xendeck" && tar -xzmof "$WORK/source.tar.gz" -C "$1/xendeck"' \
 	    --customize-hook='chroot "$1" make -C /xendeck deb DEB_VERSION="$VERSION"' \
 	    "$(codename)" "$1/root" $(apt_sources)

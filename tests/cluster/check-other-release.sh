@@ -27,7 +27,8 @@ install_server() { # HOST
 	fi
 	mount --bind -o ro "$mirror" "$root/srv"
 	rm -f "$root"/etc/apt/sources.list.d/*
-	echo 'deb [trusted=yes] copy:/srv ./' >"$root/etc/apt/sources.list"
+	echo 'deb [trusted=yes] file:/srv ./' >"$root/etc/apt/sources.list"
+	echo 'deb http://127.0.0.1:9/ trixie main' >"$root/etc/apt/sources.list.d/vendor.list" # it is down
 	echo 'DEB_BUILD_OPTIONS=noopt' >>"$root/etc/environment" # a third of the time
 	# Debian 13 has Xen 4.20. The real agent needs a hypervisor, so this one makes xendeck use xl.
 	sed -i 's/^\(\txen_minor *:\) 17/\1 20/; s/^\(\txen_version *:\) 4\.17/\1 4.20/' "$root/opt/mock/dom0"
