@@ -146,9 +146,11 @@ confkey_parse(struct confkey *k, const char *text, struct err *err)
 			k->kind = kind;
 	if (k->kind == confkinds) {
 		snprintf(rest, sizeof rest, "%.*s", (int)n, text);
-		k->setting = conf_find_setting(k->kind->section, text);
+		if (conf_find_setting(CONF_TOP, rest) == NULL)
+			return refuse_setting(k->kind, rest, err);
+		k->setting = conf_find_setting(CONF_TOP, text);
 		return k->setting != NULL ? 0 :
-					    refuse_setting(k->kind, rest, err);
+					    refuse_setting(k->kind, text, err);
 	}
 	snprintf(rest, sizeof rest, "%s", text + n + (text[n] == '.'));
 	if (!is_list(k->kind)) {

@@ -51,6 +51,8 @@ a_typo_still_gets_the_nearest_setting(void **state)
 	(void)state;
 	assert_int_equal(confkey_parse(&k, "refesh", &err), -1);
 	assert_non_null(strstr(err.msg, "did you mean \"refresh\"?"));
+	assert_int_equal(confkey_parse(&k, "refresh.x", &err), -1);
+	assert_non_null(strstr(err.msg, "'refresh.x' is not a setting"));
 }
 
 int
