@@ -7,12 +7,12 @@
 #include <unistd.h>
 
 #include "backends/task/taskexec.h"
-#include "tui/cmd/host/update_steps.h"
 #include "tui/cli/verb.h"
+#include "tui/cmd/host/update_steps.h"
 #include "tui/console/command_verb.h"
 
-#define WRAP(name) \
-	__typeof__(name) real_##name __asm__("__real_" #name); \
+#define WRAP(name)                                                             \
+	__typeof__(name) real_##name __asm__("__real_" #name);                 \
 	__typeof__(name) noting_##name __asm__("__wrap_" #name)
 
 WRAP(verb_dispatch);
