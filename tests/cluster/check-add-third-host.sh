@@ -42,7 +42,7 @@ for host in beta gamma; do
 	is_pair $host || fail "$host lacks the quorum of a pair"
 	on $host grep -r xendeck-peer=alpha /root/.ssh && fail "$host has a key of alpha"
 done
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 [ "$(starts_of web)" = 1 ] || fail 'web was restarted'
 
 say 'power cut'
@@ -57,5 +57,5 @@ must look_like_xen alpha
 must add_host laptop alpha
 wait_for 60 has_nodes gamma 2:beta 3:gamma 4:alpha || fail "gamma has other nodes: $(on gamma crm_node -l)"
 must wait_slowly 200 is_armed
-is_on alpha || fail 'alpha was fenced'
+is_on alpha || unsafe 'alpha was fenced'
 finish

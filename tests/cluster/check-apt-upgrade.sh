@@ -27,7 +27,7 @@ must on "$guard" stonith_admin --confirm="$peer"
 wait_for 200 has_restarted "$peer" || fail 'Pacemaker stays down after a late fence result'
 wait_for 200 both_joined "$peer" || fail 'Pacemaker does not rejoin'
 wait_slowly 300 is_armed || fail 'not armed after a late fence result'
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 
 say 'power cut'
 power_off alpha

@@ -20,7 +20,7 @@ sleep 3
 for host in alpha beta; do power_on $host; done
 wait_for 240 runs_only dns alpha || fail 'the name server stays down'
 wait_for 30 runs web || fail 'web stays down'
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 
 say 'beta loses the key of alpha'
 must on beta sed -i /xendeck-peer/d /root/.ssh/authorized_keys

@@ -18,7 +18,7 @@ must wait_for 120 knows_hold beta
 cable down alpha
 must freeze alpha
 sleep 150 # more than twice the time of a failover
-nobody_fenced || fail 'a host was fenced during the hold'
+nobody_fenced || unsafe 'a host was fenced during the hold'
 runs_only web alpha || fail 'web started during the hold'
 
 must deck guard resume

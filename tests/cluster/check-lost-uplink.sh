@@ -32,5 +32,5 @@ link_cable 0 up alpha
 wait_slowly 200 is_armed || fail 'HA is not armed with the cable back'
 runs_only db beta || fail 'db moved back'
 on alpha journalctl -u xendeck-ha-guard | grep -q 'db: runs on beta after its migration' || fail 'db did not move live'
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 finish

@@ -23,7 +23,7 @@ sleep 70 # twice what a host that is off would get
 
 power_off alpha
 wait_for 200 has_guard beta || fail 'no guard'
-nobody_fenced || fail 'a device was switched during the hold'
+nobody_fenced || unsafe 'a device was switched during the hold'
 must deck guard resume
 wait_for 300 runs_only web beta || fail 'web stays down'
 finish

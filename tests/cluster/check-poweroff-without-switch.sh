@@ -15,5 +15,5 @@ for host in alpha beta; do on $host systemctl poweroff --no-block; done
 for name in web mail; do
 	wait_for 300 not runs $name || fail "$name was not stopped"
 done
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 finish

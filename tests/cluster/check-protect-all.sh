@@ -61,9 +61,9 @@ must cp $R/beta/vg0/db $R/db.second
 pause=20 must wait_for 400 deck backup create db --store on-beta
 must deck shutdown db --yes
 must deck backup restore db --backup "$first" --yes
-cmp $R/db.first $R/beta/vg0/db || fail 'the backup from before the power cut differs'
+cmp $R/db.first $R/beta/vg0/db || unsafe 'the backup from before the power cut differs'
 must deck backup restore db --yes
-cmp $R/db.second $R/beta/vg0/db || fail "the survivor's backup differs"
+cmp $R/db.second $R/beta/vg0/db || unsafe "the survivor's backup differs"
 must deck start db --confirm-down db --yes # as the refusal of a plain start advises
 runs_only db beta || fail 'db does not run on beta alone'
 finish

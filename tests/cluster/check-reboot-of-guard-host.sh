@@ -19,7 +19,7 @@ say 'alpha reboots'
 on alpha systemctl reboot
 must wait_for 200 not runs web
 wait_for 300 vms_are_back || fail 'VMs stay down'
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 not alarmed 'Pacemaker failure' || fail 'guard has crashed'
 must wait_slowly 200 is_armed
 

@@ -16,5 +16,5 @@ sleep 35 # more than the interval of the start limit
 cable up alpha beta
 wait_for 120 on alpha systemctl -q is-active pacemaker || fail 'systemd has given Pacemaker up'
 wait_slowly 200 is_armed || fail 'HA is not armed'
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 finish

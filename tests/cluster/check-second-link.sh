@@ -63,7 +63,7 @@ wait_slowly 300 is_armed || fail 'HA is not armed with both links back'
 for host in alpha beta; do
 	wait_for 60 not has_detour $host || fail "$host keeps its detour"
 done
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 for name in web mail; do
 	runs $name || fail "$name is down"
 	[ "$(starts_of $name)" = 1 ] || fail "$name was started again"

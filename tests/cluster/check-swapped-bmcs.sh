@@ -31,5 +31,5 @@ deck failover beta --yes 2>&1 | tee $R/failover
 grep -q 'may be swapped' $R/failover || fail 'failover does not name the cause'
 must deck failover beta --confirm-down beta --yes
 wait_for 120 runs_only web alpha || fail 'web stays down'
-is_on alpha && nobody_fenced || fail 'alpha has cut its own power'
+is_on alpha && nobody_fenced || unsafe 'alpha has cut its own power'
 finish

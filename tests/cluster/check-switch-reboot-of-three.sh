@@ -15,6 +15,6 @@ cable up beta gamma
 sleep 30
 cable up alpha
 wait_slowly 300 is_armed || fail 'HA is not armed'
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 runs_only web alpha || fail 'web does not run on alpha alone'
 finish

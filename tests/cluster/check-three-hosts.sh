@@ -20,7 +20,7 @@ must wait_for 100 not sees_gamma
 sleep 15 # for beta to stop guard, as it has no quorum
 must wait_for 150 sees_gamma
 wait_for 90 find_guard || fail 'two of three hosts run, but no guard'
-is_on beta && is_on gamma || fail 'a healthy host was fenced'
+is_on beta && is_on gamma || unsafe 'a healthy host was fenced'
 
 cable up alpha
 must deck fence alpha on --yes

@@ -49,12 +49,12 @@ wait_for 300 all_run || fail 'VMs stay down'
 for name in web mail db; do
 	[ "$(starts_of $name)" = 2 ] || fail "$name was not restarted exactly once"
 done
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 
 say failover
 must wait_slowly 400 status_says 'alpha fails: .*\bdb\b.*would restart'
 must wait_slowly 200 is_armed
 power_off alpha
 wait_for 300 all_run || fail 'no failover'
-cmp $R/{alpha,beta}/vg0/db || fail 'db has other data'
+cmp $R/{alpha,beta}/vg0/db || unsafe 'db has other data'
 finish

@@ -33,5 +33,5 @@ done
 must wait_slowly 200 is_armed
 [ "$(pid_of "$guard" guard)" = "$first" ] || fail 'guard was restarted or moved'
 [ "$(starts_of web)" = 1 ] || fail 'web was restarted'
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 finish

@@ -71,7 +71,7 @@ power_on alpha
 power_on beta
 must wait_for 300 runs web
 must wait_for 120 has_restarted db 4 beta
-nobody_fenced || fail 'a host was fenced'
+nobody_fenced || unsafe 'a host was fenced'
 
 say 'one device, then two'
 add_device beta

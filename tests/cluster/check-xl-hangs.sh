@@ -15,7 +15,7 @@ for what in list info vm-list; do
 done
 wait_for 200 alarmed 'host-down|ha-blocked' || fail 'no alarm'
 sleep 30 # more than fence_delay
-nobody_fenced || fail 'guard has fenced a member'
+nobody_fenced || unsafe 'guard has fenced a member'
 
 deck failover alpha --yes || fail 'the runbook fails'
 ! is_on alpha || fail 'alpha has power'

@@ -77,6 +77,7 @@ ask() { # CODE ANSWER ARGS..., without blanks in them
 	printf '%s\n' "$answer" | timeout "${patience:-120}" script -qec \
 	    "$build/xendeck $*" /dev/null > "$tmp/out" 2> "$tmp/err"
 	got=$?
+	[ "$code:$got" != 4:0 ] || unsafe 'exit code 0, not the refusal 4'
 	[ $got = "$code" ] || fail "exit code $got, not $code"
 }
 

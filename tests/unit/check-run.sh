@@ -10,13 +10,13 @@ cp tests/run "$top/tests"
 cp tests/lib/scratch.sh "$top/tests/lib"
 cp -R --parents tests/fixtures/quick "$top"
 
-# A check that passes from its second run on.
+# A check that passes from its second run on, in which it runs $later.
 try() { # RUNS EXIT-CODE FOLDER FIRST-RUN
 	local status=0
 	name=$4
 	rm -f "$top"/tests/*/check-*.sh "$tmp/runs"
-	printf '#!/bin/sh\necho >>%s\n[ "$(wc -l <%s)" = 1 ] || exit 0\n%s\n' \
-	    "$tmp/runs" "$tmp/runs" "$4" >"$top/tests/$3/check-one.sh"
+	printf '#!/bin/sh\necho >>%s\n[ "$(wc -l <%s)" = 1 ] || { %s; exit 0; }\n%s\n' \
+	    "$tmp/runs" "$tmp/runs" "${later:-:}" "$4" >"$top/tests/$3/check-one.sh"
 	chmod +x "$top/tests/$3/check-one.sh"
 	EXCEPT='' BORG=cold JOBS=1 "$top/tests/run" "$top/build" check-one >"$tmp/out" 2>"$tmp/err" || status=$?
 	[ $status = "$2" ] || fail "the run ends with $status, not $2"
@@ -30,6 +30,8 @@ says out '^unsteady: tests/cli/check-one.sh; its first log is .*\.first$'
 says out '^1 passed, 0 failed'
 grep -q 'too slow' "$top"/build/logs/*.first || fail 'the first log is lost'
 try 2 0 prop 'exit 124'
+SKIPS='.*' later='echo SKIPPED: needs root' try 2 0 cli 'exit 1'
+says out '^unsteady: '
 
 TIER=all SAMPLED='other check-one' try 1 0 prop '[ "$TIER" = main ]'
 TIER=all SAMPLED=other try 1 0 prop '[ "$TIER" = all ]'
