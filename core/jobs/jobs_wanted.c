@@ -160,13 +160,16 @@ note_interrupted(const struct recording *x)
 	}
 }
 
-/* For a VM that an earlier job has stopped, and that this one was to start. */
+/* For a VM that an earlier job has stopped, and that this one was to start. The
+ * journal may have that stop before this process has seen the VM go. */
 static void
 note_unreturned(const struct recording *x, const struct vm *vm)
 {
 	struct notice n;
 
-	if (vm == NULL || vm_is_up(vm) ||
+	if (vm == NULL ||
+	    (vm_is_up(vm) &&
+		!wanted_is_stopped_as(x->m, vm, NOTICE_PREEMPTED)) ||
 	    wanted_is_stopped_as(x->m, vm, NOTICE_BY_OPERATOR) ||
 	    wanted_find(&(struct wanted){ 0 }, x->m, vm))
 		return;

@@ -110,8 +110,9 @@ story_undone() { # the disks have arrived, but the move has failed
 	has_volumes beta '*'
 }
 
-story_left_saved() {
+story_left_saved() { # the update fails before its next poll has seen web go
 	story_update_save && command=
+	configure 'refresh = "60 s"; stale = "300 s";'
 	deck 1 c update alpha --stuck save --run false --yes
 	deck 6 c status
 	says out 'Next: xendeck restore web$'
