@@ -10,9 +10,16 @@
 	TOOL_ARGV("check", "--info", "--lock-wait=30", (r)->location,          \
 	    __VA_ARGS__)
 
+enum {
+	TURN_S = 20,
+	UNHEARD_TURNS_MAX = 3, /* in a row */
+};
+
 struct findings {
 	bool has_ended; /* it has checked all that it was asked to */
+	bool has_seen_last_file;
 	bool has_paused;
+	bool has_warned; /* by its exit status */
 	bool has_damage;
 	bool is_append_only;
 };
@@ -22,10 +29,11 @@ take_finding(void *arg, const char *line)
 {
 	struct findings *f = arg;
 
-	if (strstr(line, "Archive consistency check complete") != NULL ||
-	    strstr(line, "Finished partial repository check") != NULL)
+	if (strstr(line, "Archive consistency check complete") != NULL)
 		f->has_ended = true;
-	if (strstr(line, "finished partial segment check") != NULL)
+	if (strstr(line, "segment check at segment") != NULL)
+		f->has_seen_last_file = true;
+	if (strstr(line, "partial segment check") != NULL)
 		f->has_paused = true;
 	if (strstr(line, "object count mismatch") != NULL ||
 	    strstr(line, "check, errors found") != NULL ||
@@ -38,7 +46,7 @@ take_finding(void *arg, const char *line)
 
 /* borg check exits with 1 when it has run to its end and found errors. */
 static int
-run(struct findings *f, struct repository *r, const char *const *words,
+run_borg(struct findings *f, struct repository *r, const char *const *words,
     struct err *err)
 {
 	struct tool borg;
@@ -50,41 +58,75 @@ run(struct findings *f, struct repository *r, const char *const *words,
 	borg.arg = f;
 	if (rc == 0)
 		rc = tool_finish(&borg, NULL, err);
-	if (borg_explain(&borg, &r->fault, err) && borg.status == 1)
+	f->has_warned = borg.status == 1;
+	if (borg_explain(&borg, &r->fault, err) && f->has_warned)
 		f->has_damage = true;
 	tool_free(&borg);
-	if (rc == 0 && !f->has_ended)
-		return err_set(err, ERR_FAILED,
-		    "borg check has reported no result");
 	return rc;
 }
 
 static int
-check(struct findings *f, struct repository *r, const char *const *words,
-    struct err *err)
+report_no_result(struct err *err)
 {
-	int rc = run(f, r, words, err);
+	return err_set(err, ERR_FAILED, "borg check has reported no result");
+}
 
-	if (!f->has_damage)
-		return rc;
+static int
+report_damage(struct repository *r, struct err *err)
+{
 	r->fault = BORG_DAMAGED;
 	return err_set(err, ERR_FAILED, "%s is damaged", r->location);
 }
 
+/* For a check that ends with the archives, which the client reads itself. */
+static int
+run(struct findings *f, struct repository *r, const char *const *words,
+    struct err *err)
+{
+	if (run_borg(f, r, words, err) != 0)
+		return -1;
+	return f->has_ended ? 0 : report_no_result(err);
+}
+
+static int
+check(struct repository *r, const char *const *words, struct err *err)
+{
+	struct findings f;
+	int rc = run(&f, r, words, err);
+
+	return f.has_damage ? report_damage(r, err) : rc;
+}
+
 /* A server does not notice that its client has gone, and keeps its lock. So it
- * checks in short turns, each of which goes on where the last one stopped. */
+ * checks in short turns, each of which goes on where the last one stopped.
+ *
+ * borg's client exits on the server's answer, and drops what it has not yet
+ * read of the server's log. So its exit status alone tells of damage, and a
+ * turn that returns before its time has reached the end. */
 static int
 check_files_on_server(struct repository *r, struct err *err)
 {
-	struct findings f;
+	const char *limit = taskrun_text(r->t, "--max-duration=%d", TURN_S);
+	int unheard = 0;
 
-	do {
-		if (check(&f, r,
-			CHECK(r, "--repository-only", "--max-duration=20"),
-			err) != 0)
+	while (unheard < UNHEARD_TURNS_MAX) {
+		const int64_t due_ms = tool_now_ms() + (int64_t)TURN_S * 1000;
+		struct findings f;
+		int rc =
+		    run_borg(&f, r, CHECK(r, "--repository-only", limit), err);
+
+		if (f.has_damage || f.has_warned)
+			return report_damage(r, err);
+		if (rc != 0)
 			return -1;
-	} while (f.has_paused);
-	return 0;
+		if (f.has_paused)
+			unheard = 0;
+		else if (f.has_seen_last_file || tool_now_ms() < due_ms)
+			return 0;
+		else
+			unheard++;
+	}
+	return report_no_result(err);
 }
 
 /* To check the files, borg must be able to write. */
@@ -93,13 +135,12 @@ borg_check(struct repository *r, bool with_data, struct err *err)
 {
 	const char *data = with_data ? "--verify-data" : NULL;
 	bool is_local = r->location[0] == '/';
-	struct findings f;
 
 	if (is_local && !borg_is_unwritable(r->location))
-		return check(&f, r, CHECK(r, data), err);
+		return check(r, CHECK(r, data), err);
 	if (!is_local && check_files_on_server(r, err) != 0)
 		return -1;
-	return check(&f, r, CHECK(r, "--archives-only", data), err);
+	return check(r, CHECK(r, "--archives-only", data), err);
 }
 
 /* An append-only server refuses to rewrite its files, but the archives can be
