@@ -17,6 +17,7 @@ enum {
 
 struct findings {
 	bool has_ended; /* it has checked all that it was asked to */
+	bool has_seen_first_file;
 	bool has_seen_last_file;
 	bool has_paused;
 	bool has_warned; /* by its exit status */
@@ -31,6 +32,8 @@ take_finding(void *arg, const char *line)
 
 	if (strstr(line, "Archive consistency check complete") != NULL)
 		f->has_ended = true;
+	if (strstr(line, "to segments >= 0") != NULL)
+		f->has_seen_first_file = true;
 	if (strstr(line, "segment check at segment") != NULL)
 		f->has_seen_last_file = true;
 	if (strstr(line, "partial segment check") != NULL)
@@ -104,7 +107,7 @@ check(struct repository *r, const char *const *words, struct err *err)
  * read of the server's log. So its exit status alone tells of damage, and a
  * turn that returns before its time has reached the end. */
 static int
-check_files_on_server(struct repository *r, struct err *err)
+take_turns(bool *is_whole, struct repository *r, struct err *err)
 {
 	const char *limit = taskrun_text(r->t, "--max-duration=%d", TURN_S);
 	int unheard = 0;
@@ -119,6 +122,7 @@ check_files_on_server(struct repository *r, struct err *err)
 			return report_damage(r, err);
 		if (rc != 0)
 			return -1;
+		*is_whole |= f.has_seen_first_file;
 		if (f.has_paused)
 			unheard = 0;
 		else if (f.has_seen_last_file || tool_now_ms() < due_ms)
@@ -127,6 +131,18 @@ check_files_on_server(struct repository *r, struct err *err)
 			unheard++;
 	}
 	return report_no_result(err);
+}
+
+/* An earlier check may have paused, even behind a bad file. Once the turns have
+ * reached the end, they begin at the first file again. */
+static int
+check_files_on_server(struct repository *r, struct err *err)
+{
+	bool is_whole = false;
+
+	if (take_turns(&is_whole, r, err) != 0)
+		return -1;
+	return is_whole ? 0 : take_turns(&is_whole, r, err);
 }
 
 /* To check the files, borg must be able to write. */

@@ -1,6 +1,6 @@
 #!/bin/bash
 # borg's client exits without reading the rest of its server's log. A verification
-# must come to the same result if that log is lost.
+# must come to the same result if that log is lost, and check all of the server's files.
 thin_hosts=alpha
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
@@ -35,7 +35,16 @@ if exhaustive; then
 	lose_log
 fi
 
-round='a damaged repository'
+round='an earlier check has paused behind a bad file, which no backup needs'
+unneeded=$repository/data/0/0
+cp "$unneeded" "$tmp/unneeded"
+printf rot | dd of="$unneeded" bs=1 seek=60 conv=notrunc status=none
+borg config "$repository" last_segment_checked 0
+deck 1 c backup verify db
+says err 'the repository needs a repair'
+cp "$tmp/unneeded" "$unneeded"
+
+round='a damaged backup'
 rot 10
 deck 1 c backup verify db
 says err 'damaged backups of db: 2'
