@@ -11,6 +11,7 @@
 
 #include "tests/lib/dump.h"
 #include "tui/term/canvas.h"
+#include "tui/widgets/layout.h"
 
 size_t
 shot_sizes(const struct shot *shot, int size[SHOT_SIZES][2])
@@ -167,14 +168,64 @@ shot_canvases(const struct canvas *c, const struct canvas *a, struct buf *out)
 	buf_free(&of_ascii);
 }
 
+/* Whether the screen has a header and a key bar; lay then says where. */
+static bool
+has_bars(const struct scene *s, int w, int h, struct layout *lay)
+{
+	const struct ui *ui = &s->app.ui;
+
+	layout_make(lay, ui, w, h);
+	return !lay->small && !ui->reader &&
+	    ui->layer[ui->nlayers - 1].view != VIEW_VMCONSOLE;
+}
+
+/* Some lines of a canvas, which still owns their cells. */
+static struct canvas
+lines_of(const struct canvas *c, int first, int end)
+{
+	struct canvas part = *c;
+
+	part.cell += (size_t)first * (size_t)c->w;
+	part.h = end - first;
+	part.cursor_y -= first;
+	return part;
+}
+
 void
-shot_dump(struct scene *s, int w, int h, struct buf *out)
+shot_dump(struct scene *s, int w, int h, bool bars, struct buf *out)
 {
 	struct canvas c, a;
+	struct layout lay;
 
 	draw(s, w, h, false, &c);
 	draw(s, w, h, true, &a);
 	shot_canvases(&c, &a, out);
+	if (!bars && has_bars(s, w, h, &lay)) {
+		int first = lay.header.h + lay.tabs.h;
+		struct canvas body = lines_of(&c, first, lay.keys.y);
+		struct canvas ascii = lines_of(&a, first, lay.keys.y);
+
+		/* The whole screen has passed the checks of its ASCII. */
+		buf_clear(out);
+		shot_canvases(&body, &ascii, out);
+	}
 	canvas_free(&c);
 	canvas_free(&a);
+}
+
+void
+shot_bars(struct scene *s, int w, int h, struct buf *out)
+{
+	struct layout lay;
+	struct canvas c;
+
+	draw(s, w, h, false, &c);
+	if (has_bars(s, w, h, &lay)) {
+		struct canvas header = lines_of(&c, 0, lay.header.h);
+		struct canvas keys = lines_of(&c, lay.keys.y, h);
+
+		canvas_dump(&header, out);
+		canvas_dump(&keys, out);
+	}
+	canvas_free(&c);
 }

@@ -13,6 +13,7 @@ struct shot {
 	const char *keys;              /* then pressed, as scene_press has it */
 	const char *sizes;             /* "40x8 120x30": besides the three; */
 	bool only;                     /* instead of them */
+	bool bars;                     /* with the header, tabs and key bar */
 };
 
 enum { SHOT_SIZES = 12 };
@@ -25,8 +26,12 @@ void shot_open(const struct shot *shot, struct scene *s);
 /* All that a golden file holds: glyphs, styles (style_mark), the cursor, the
  * lines that look otherwise in ASCII, and how the mono theme shows each cell:
  * b(old), d(im), u(nderlined), r(eversed), U, R and D in bold. Fails the test
- * when ASCII is not, or is not laid out as UTF-8 is. */
-void shot_dump(struct scene *s, int w, int h, struct buf *out);
+ * when ASCII is not, or is not laid out as UTF-8 is. Without bars, it leaves
+ * out the header, the tabs and the key bar, which all screens share. */
+void shot_dump(struct scene *s, int w, int h, bool bars, struct buf *out);
+
+/* The glyphs of the header and the key bar, if the screen has them. */
+void shot_bars(struct scene *s, int w, int h, struct buf *out);
 
 /* The same of a screen that was drawn in UTF-8 and in ASCII. */
 struct canvas;

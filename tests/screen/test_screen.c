@@ -524,7 +524,8 @@ hundred_hosts(struct scene *s)
 
 static const struct shot shots[] = {
 	{ .name = "one-host", .make = one_host, .sizes = "120x40" },
-	{ .name = "pair-of-4", .make = pair_of_4, .keys = "jjj", .sizes = "120x40" },
+	{ .name = "pair-of-4", .make = pair_of_4, .keys = "jjj", .sizes = "120x40",
+	    .bars = true },
 	{ .name = "pair-of-30", .make = pair_of_30, .sizes = "120x40" },
 	{ .name = "hundred-hosts", .make = hundred_hosts, .keys = "[" },
 	{ .name = "home", .sizes = "40x8 120x30" },
@@ -537,7 +538,7 @@ static const struct shot shots[] = {
 	{ .name = "past", .make = past },
 	{ .name = "replay", .make = replay },
 	{ .name = "seeking", .make = seeking },
-	{ .name = "down", .make = down },
+	{ .name = "down", .make = down, .bars = true },
 	{ .name = "down-detail", .make = down, .keys = "<Tab><Enter>" },
 	{ .name = "down-vm-detail", .make = down, .keys = "<Tab>jjj<Enter>" },
 	{ .name = "migrating", .make = migrating },
@@ -639,7 +640,8 @@ static const struct shot shots[] = {
 	{ .name = "command-unknown", .keys = ":pausee<Enter>" },
 	{ .name = "command-info", .keys = ":info web2<Enter>" },
 	{ .name = "command-list", .keys = ":list<Enter>" },
-	{ .name = "alarms", .make = alarms, .keys = "a", .sizes = "40x8" },
+	{ .name = "alarms", .make = alarms, .keys = "a", .sizes = "40x8",
+	    .bars = true },
 	{ .name = "alarms-none", .keys = "a" },
 	{ .name = "alarms-acked", .make = alarms, .keys = "aaaj" },
 	{ .name = "alarms-silenced", .make = alarms,
@@ -732,12 +734,31 @@ golden(void **state)
 		struct buf out;
 
 		buf_init(&out, 1 << 22);
-		shot_dump(&s, size[i][0], size[i][1], &out);
+		shot_dump(&s, size[i][0], size[i][1], shot->bars, &out);
 		path_of(path, sizeof path, shot->name, size[i]);
 		golden_compare(path, out.p);
 		buf_free(&out);
 	}
 	scene_free(&s);
+}
+
+/* Each screen's header and keys, in one file that can be read after a change. */
+static void
+bars(void **state)
+{
+	struct buf out = BUF_INIT(BUF_UNLIMITED);
+
+	(void)state;
+	for (size_t i = 0; i < NSHOTS; i++) {
+		struct scene s;
+
+		shot_open(&shots[i], &s);
+		buf_printf(&out, "---- %s\n", shots[i].name);
+		shot_bars(&s, 80, 24, &out);
+		scene_free(&s);
+	}
+	golden_compare("tests/screen/bars.txt", out.p);
+	buf_free(&out);
 }
 
 static bool
@@ -841,7 +862,7 @@ no_file_is_left_over(void **state)
 int
 main(void)
 {
-	struct CMUnitTest tests[NSHOTS + 2];
+	struct CMUnitTest tests[NSHOTS + 3];
 
 	setenv("TZ", "UTC", 1);
 	tzset();
@@ -855,5 +876,6 @@ main(void)
 	    no_file_is_left_over);
 	tests[NSHOTS + 1] = (struct CMUnitTest)cmocka_unit_test(
 	    never_style_alone);
+	tests[NSHOTS + 2] = (struct CMUnitTest)cmocka_unit_test(bars);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
