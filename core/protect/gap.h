@@ -110,12 +110,23 @@ enum gap_alarm {
 	GAP_ALARM_OTHER,      /* that of a host, of HA, or of the VM's state */
 };
 
+/* It follows the consequence for the VM. */
+enum gap_urgency {
+	GAP_TODAY, /* the VM lacks a backup or failover that it was promised */
+	GAP_NO_HURRY, /* it still has both, as far as is known */
+	GAP_ACT_NOW,  /* it is down, or its data goes unless somebody acts */
+};
+
 struct gap_info {
 	const char *name;     /* for scripts: "no-replica" */
 	const char *word;     /* at most 11 columns */
 	const char *sentence; /* a pattern of phrase.h */
 	enum remedy_id remedy;
 	enum gap_alarm alarm;
+	enum gap_urgency urgency;
+	/* It is one of the stages of a copy that is not made. These follow each
+	 * other, and so share an alarm. Any other gap has its own. */
+	bool is_stage;
 	bool is_evident; /* the description of its protection implies it */
 	bool needs_host; /* the absence of its host explains it */
 	bool is_fault;   /* but maintenance does not excuse it */
