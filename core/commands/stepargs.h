@@ -33,6 +33,7 @@ struct volume_args {
 	const char *pool;
 	int64_t needs_kb, grow_kb;
 	struct step_optional room_kb; /* of that pool */
+	int64_t fill_percent;         /* that it may reach; 0: the usual */
 	const char *from_host, *from_path, *from_format;
 	const char *template_name, *template_id;
 	bool on_host, is_new, shared, shrink;
@@ -172,7 +173,8 @@ struct replica_args {
 	    *record; /* the source's name, then a promotion's arguments */
 	STEP_LIST(struct replicated_disk) disks;
 	bool zeroed, scheduled;
-	bool first;                              /* a disk has no replica yet */
+	bool swollen; /* it takes more space than its disks */
+	bool first;   /* a disk has no replica yet */
 	const char *outdates, *patch, *def_file; /* of a promotion */
 	STEP_LIST(struct outdated_disk) outdated;
 	struct path_pairs snapshots; /* of those, to be set aside */

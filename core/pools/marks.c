@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/headroom.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/volplan.h"
 
@@ -95,7 +96,9 @@ marks_suit(const struct model *m, const struct pool *p)
 int64_t
 marks_room_kb(const struct pool *p)
 {
-	return pool_lacks_metadata(p) ? 0 : p->free_kb - p->size_kb / 10;
+	return pool_lacks_metadata(p) ?
+	    0 :
+	    p->free_kb - headroom_pool_kb(p->size_kb);
 }
 
 static void

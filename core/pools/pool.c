@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/headroom.h"
 #include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/base/units.h"
@@ -369,7 +370,7 @@ pool_is_sparse(const struct pool *p)
 bool
 pool_lacks_metadata(const struct pool *p)
 {
-	return p->metadata_percent >= 90;
+	return p->metadata_percent >= HEADROOM_COPIES;
 }
 
 const char *
@@ -393,13 +394,17 @@ pool_cure(char out[POOL_CURE], const struct pool *p)
 int64_t
 pool_room_kb(const struct pool *p)
 {
-	return p->free_kb - (p->kind->sparse ? p->size_kb / 50 : 0);
+	return p->free_kb -
+	    (p->kind->sparse ? p->size_kb * (100 - HEADROOM_DISKS) / 100 : 0);
 }
 
 int64_t
 pool_test_room_kb(const struct pool *p)
 {
-	return p->free_kb - p->size_kb * (p->kind->keeps_marks ? 15 : 5) / 100;
+	int64_t reserve_kb = p->kind->sparse ? headroom_pool_kb(p->size_kb) : 0;
+	bool has_snapshots = p->kind->keeps_marks || !p->kind->sparse;
+
+	return p->free_kb - reserve_kb - (has_snapshots ? p->size_kb / 20 : 0);
 }
 
 int64_t
@@ -415,7 +420,7 @@ pool_check_space(const struct pool *p, int64_t kb, struct err *err)
 {
 	char left[UNITS_TEXT], needed[UNITS_TEXT], cure[POOL_CURE];
 
-	if (p->metadata_percent >= 98)
+	if (p->metadata_percent >= HEADROOM_DISKS)
 		return err_set(err, ERR_FAILED, "pool %s is too full; %s",
 		    p->name, pool_cure(cure, p));
 	if (kb <= pool_room_kb(p))
