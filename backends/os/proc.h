@@ -9,8 +9,8 @@
 
 struct proc;
 
-/* Says how a command ended: fills why and returns -1, or returns its exit
- * status. wstatus is as waitpid gives it, tail the end of its stderr. */
+/* Says how a command ended: fills why and returns -1 or CHANNEL_REFUSED, or
+ * returns its exit status. wstatus is as waitpid gives it, tail the end of its stderr. */
 typedef int (*proc_verdict)(const struct transport *t, int wstatus,
     const char *tail, struct err *why);
 

@@ -35,12 +35,15 @@ struct transport_cb {
 	void (*down)(void *arg, enum link_fault fault, const char *reason);
 };
 
+/* The status of a command that the server gave no session: it has not run. */
+enum { CHANNEL_REFUSED = -2 };
+
 struct channel;
 struct channel_cb {
 	void (*data)(void *arg, const char *p, size_t n);
 	void (*err)(void *arg, const char *p, size_t n); /* stderr */
-	/* The command ended: exit status, or -1 with why (killed, refused by
-	 * the server: MaxSessions). The channel is gone after this. */
+	/* The command ended: exit status, or -1 or CHANNEL_REFUSED with why.
+	 * The channel is gone after this. */
 	void (*closed)(void *arg, int status, const char *why);
 	/* It will say no more on stdout, but may still listen. NULL: that is no
 	 * matter. */

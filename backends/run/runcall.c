@@ -188,7 +188,7 @@ on_refused(struct runcall *c, int status, const char *why)
 	if (status >= 0 && !c->reused)
 		nothing_done(c, said);
 	else
-		c->cb->refused(c->arg, said);
+		c->cb->refused(c->arg, status != CHANNEL_REFUSED, said);
 }
 
 static void

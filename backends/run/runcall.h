@@ -18,8 +18,9 @@ struct runcall_cb {
 	    const char *why);
 	void (*output)(void *arg, const char *p, size_t n);
 	/* The channel ended without a word or a status, as where the server
-	 * allows no more of them. The call is over, and may be tried again. */
-	void (*refused)(void *arg, const char *why);
+	 * allows no more of them. The call is over, and may be tried again.
+	 * may_have_run: false if the server gave it no session. */
+	void (*refused)(void *arg, bool may_have_run, const char *why);
 };
 
 struct runcall {

@@ -47,6 +47,7 @@ struct task {
 	struct runcall *call;  /* its channel points to it */
 	bool unwanted;         /* cancelled before it was its turn */
 	unsigned refusals;
+	bool may_have_run;     /* in spite of those */
 	struct mono due;       /* waiting: not before; over: until its shell ends */
 	struct mono added;
 };
@@ -114,12 +115,13 @@ on_output(void *arg, const char *p, size_t n)
 }
 
 static void
-on_refused(void *arg, const char *why)
+on_refused(void *arg, bool may_have_run, const char *why)
 {
 	struct task *t = arg;
 
+	t->may_have_run |= may_have_run || t->order->kind != RUNORDER_START;
 	if (++t->refusals > AGAIN_MAX) {
-		over(t, RUN_UNHEARD, -1, why);
+		over(t, t->may_have_run ? RUN_UNHEARD : RUN_GUARDED, -1, why);
 		return;
 	}
 	t->phase = TASK_WAITING;
@@ -165,7 +167,7 @@ static bool
 never_sent(const struct task *t)
 {
 	return t->order->kind == RUNORDER_START && t->phase == TASK_WAITING &&
-	    t->refusals == 0;
+	    !t->may_have_run;
 }
 
 static struct task *

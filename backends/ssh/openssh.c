@@ -119,10 +119,12 @@ verdict(const struct transport *t, int wstatus, const char *tail,
 		    "%s refuses to forward that port: see AllowTcpForwarding "
 		    "and PermitOpen in its sshd_config, and whether it answers "
 		    "there", o->name);
-	if (strstr(tail, "refused by peer") != NULL)
-		return err_set(why, ERR_FAILED,
-		    "%s refuses another session: raise MaxSessions in its "
+	if (openssh_is_refusal(tail, strlen(tail))) {
+		err_set(why, ERR_FAILED,
+		    "%s refuses an SSH session: raise MaxSessions in its "
 		    "sshd_config", o->name);
+		return CHANNEL_REFUSED;
+	}
 	return err_set(why, ERR_FAILED,
 	    "the exit status of the command on %s is unknown: it or ssh was "
 	    "killed", o->name);

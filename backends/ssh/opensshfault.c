@@ -128,6 +128,15 @@ explain_changed(const char *host, const char *text, const char *stored,
 	    host, offered, stored, where, host);
 }
 
+bool
+openssh_is_refusal(const char *text, size_t n)
+{
+	static const char words[] = "mux_client_request_session: session "
+	    "request failed: Session open refused by peer";
+
+	return n >= sizeof words - 1 && memcmp(text, words, sizeof words - 1) == 0;
+}
+
 enum link_fault
 openssh_fault(const char *host, const char *text, bool was_up,
     const char *stored, struct err *err)

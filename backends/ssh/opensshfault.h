@@ -23,4 +23,7 @@ bool openssh_stored_where(char out[OPENSSH_WHERE], const char *text);
  * which may lie on a server that is away: not for the loop. */
 void openssh_stored(char out[SSHKEY_FINGERPRINT], const char *where);
 
+/* Whether ssh's stderr begins by saying that the server gave it no session. */
+bool openssh_is_refusal(const char *text, size_t n);
+
 #endif

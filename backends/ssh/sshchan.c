@@ -170,7 +170,7 @@ refuse(struct sshchan *c, int rc, const char *what)
 	why = x_asprintf("%s %s (%s)", c->ssh->name, what,
 	    text != NULL ? text : "?");
 	c->state = c->ch != NULL ? CHAN_CLOSING : CHAN_GONE;
-	report(c, -1, why);
+	report(c, c->port ? -1 : CHANNEL_REFUSED, why);
 	x_free(why);
 	return 1;
 }
@@ -181,7 +181,7 @@ refuse_opening(struct sshchan *c, int rc)
 	char *text = NULL;
 
 	if (!c->port)
-		return refuse(c, rc, "refuses another session: raise "
+		return refuse(c, rc, "refuses an SSH session: raise "
 		    "MaxSessions in its sshd_config");
 	libssh2_session_last_error(c->ssh->session, &text, NULL, 0);
 	return refuse(c, rc, text != NULL && strstr(text, "prohibited") !=

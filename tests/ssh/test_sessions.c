@@ -90,7 +90,7 @@ test_max_sessions(void **state)
 		}
 		drive_sh(&d, &cmds[2], "echo never");
 		assert_true(drive_wait(&cmds[2], SSHCASE_WAIT));
-		assert_int_equal(cmds[2].status, -1);
+		assert_int_equal(cmds[2].status, CHANNEL_REFUSED);
 		assert_non_null(strstr(cmds[2].why, "MaxSessions"));
 		assert_int_equal(cmds[2].bytes, 0);
 		/* The others live, and when one ends there is room again. */
