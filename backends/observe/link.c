@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "backends/observe/crmxml.h"
+#include "backends/ssh/logins.h"
 #include "core/base/answer.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
@@ -103,6 +104,13 @@ link_init(struct link *l, uint32_t host, const struct conf *conf,
 	choose_preferred(l);
 }
 
+static bool
+is_ssh(const struct link *l)
+{
+	return l->transport_ops == &transport_libssh2 ||
+	    l->transport_ops == &transport_openssh;
+}
+
 /* --- Telling -------------------------------------------------------------- */
 
 static char *
@@ -142,6 +150,7 @@ tell(struct link *l, enum link_state state, const char *reason)
 			.note = note,
 			.retry = state == LINK_DOWN || state == LINK_REFUSED ?
 			    l->retry : MONO_NEVER,
+			.trouble = reason != NULL ? l->trouble : LINK_UNEXPLAINED,
 		},
 	};
 
@@ -315,6 +324,7 @@ on_down(struct link *l)
 	char why[sizeof l->why];
 
 	memcpy(why, l->why, sizeof why);
+	l->trouble = LINK_UNEXPLAINED;
 	/* The preferred way may do better, or explain it as usual. */
 	if (l->shared && l->down_fault != FAULT_UNREACHABLE &&
 	    l->down_fault != FAULT_LOST) {
@@ -509,6 +519,9 @@ on_failed(struct link *l)
 
 	memcpy(why, l->why, sizeof why);
 	l->has_failed = false;
+	/* Only a new login shows that the host is up: a dead one falls silent. */
+	l->trouble = l->phase == LINK_PHASE_STARTING && !l->server ?
+	    LINK_NO_REPORT : LINK_UNEXPLAINED;
 	switch (l->failed_fault) {
 	case OBSERVER_ABSENT:
 		if (has_other(l))
@@ -525,6 +538,10 @@ on_failed(struct link *l)
 		break;
 	case OBSERVER_DENIED:
 		refuse(l, why, REFUSED_PAUSE_MS);
+		break;
+	case OBSERVER_NO_XEN:
+		l->trouble = LINK_NO_XEN;
+		try_again(l, why);
 		break;
 	case OBSERVER_BROKEN:
 	case OBSERVER_SILENT:
@@ -560,8 +577,8 @@ link_connect(struct link *l, struct mono now, int64_t wall_ms)
 	tell(l, LINK_CONNECTING, NULL);
 	l->shared = may_share(l);
 	l->tries++;
-	l->transport = l->shared ?
-	    transport_open_shared(l->conf, l->terms.logins, &cb, l, now) :
+	l->transport = is_ssh(l) ? logins_open(l->transport_ops, l->conf,
+	    l->shared ? l->terms.logins : NULL, &cb, l, now) :
 	    l->transport_ops->open(l->conf, &cb, l, now);
 }
 

@@ -62,6 +62,7 @@ struct link {
 	enum link_fault down_fault;
 	enum observer_fault failed_fault;
 	char why[512];
+	enum link_trouble trouble; /* of this try */
 
 	/* The event being made. */
 	struct mono now;

@@ -18,6 +18,7 @@ enum observer_fault {
 	OBSERVER_DENIED,  /* not root, no sudo, no xl: asks for the operator */
 	OBSERVER_BROKEN,  /* ended, garbage, endless frame: reconnect */
 	OBSERVER_SILENT,  /* no sign of life for too long: reconnect */
+	OBSERVER_NO_XEN,  /* the host runs without the hypervisor: reconnect */
 };
 
 struct observer_cb {

@@ -81,6 +81,22 @@ is_refusal(const struct shell_answer *a)
 	return false;
 }
 
+/* Whether sysfs and xl agree that there is no hypervisor. Either may fail for
+ * another reason. The first words are libxencall's, the others those of Debian's
+ * wrapper. */
+static bool
+lacks_xen(const struct shellobs *o, const struct shell_answer *a)
+{
+	static const char *const words[] = {
+		"privileged command interface: No such file",
+		"hypervisor information in sysfs", "Hypervisor is not xen" };
+
+	for (size_t i = 0; !o->on_xen && i < sizeof words / sizeof words[0]; i++)
+		if (strstr(a->said, words[i]) != NULL)
+			return true;
+	return false;
+}
+
 static void
 fail_silent(struct shellobs *o, const char *command, int seconds)
 {
@@ -98,6 +114,9 @@ list_failed(struct shellobs *o, const struct shell_answer *a, const char *why)
 	o->list_good = false;
 	if (a->status == 124 || a->status == 137) {
 		fail_silent(o, "xl list -v", o->list_limit_s);
+	} else if (lacks_xen(o, a)) {
+		shellobs_fail(o, OBSERVER_NO_XEN, "%s has booted without Xen, "
+		    "and runs no VM", host);
 	} else if (is_refusal(a)) {
 		/* dash's words for it, if PATH has a closed folder. */
 		if (a->status == 127 &&
@@ -340,14 +359,16 @@ take_monitors(struct shellobs *o, const struct shell_answer *a)
 static void
 take_hello(struct shellobs *o, const struct shell_answer *a)
 {
-	static const char key[] = "boot_id ";
+	static const char key[] = "boot_id ", xen[] = "hypervisor xen";
 	const char *p = a->out, *line;
 	size_t n = a->n, len;
 
-	while (scan_line(&p, &n, &line, &len))
+	while (scan_line(&p, &n, &line, &len)) {
 		if (len > sizeof key && memcmp(line, key, sizeof key - 1) == 0)
 			utf8_clean(o->boot_id, sizeof o->boot_id,
 			    line + sizeof key - 1, len - sizeof key + 1);
+		o->on_xen |= len == sizeof xen - 1 && memcmp(line, xen, len) == 0;
+	}
 	o->ready = true;
 	o->list_due = o->now;
 }

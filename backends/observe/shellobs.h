@@ -115,6 +115,7 @@ struct shellobs {
 	int hurried;         /* lists in a row that did not wait for that */
 	struct mono first_by;  /* the first observation waits no longer */
 	char boot_id[64];
+	bool on_xen; /* as sysfs says */
 	int64_t boot_ms;     /* when dom0 booted, by its wall clock; -1 */
 
 	struct shell_list list;

@@ -122,6 +122,9 @@ static const char functions[] =
 	"hello() {\n"
 	"	read -r b </proc/sys/kernel/random/boot_id\n"
 	"	echo \"boot_id $b\"\n"
+	"	b=\n"
+	"	{ read -r b <\"${HEALTH_ROOT:-}/sys/hypervisor/type\"; } 2>&-\n"
+	"	echo \"hypervisor $b\"\n"
 	"}\n"
 	/* See monitors.h. Only root sees them all, and those of libvirt nobody.
 	 * The same grep reads the time of the boot, which saves a date(1). */

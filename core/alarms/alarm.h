@@ -93,6 +93,7 @@ struct alarm {
 	char *place;          /* of the VM's host; NULL: about a host */
 	char *why;            /* the host's reason; of a VM that runs twice where;
 	                       * or NULL */
+	enum link_trouble trouble; /* of the host */
 	struct mono since;    /* when the trouble began, before it was told */
 	int64_t since_wall_ms;
 	struct mono ended;    /* MONO_NEVER while it goes on */

@@ -96,8 +96,11 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 
 	switch (x->kind) {
 	case ALARM_HOST_DOWN:
-		snprintf(out, size, "%s is unreachable%s%s", x->name,
-		    x->why != NULL ? ": " : "", x->why != NULL ? x->why : "");
+		/* Without Xen, the reason says the same. */
+		why = x->trouble != LINK_NO_XEN ? x->why : NULL;
+		snprintf(out, size, "%s %s%s%s", x->name,
+		    link_trouble_words(x->trouble), why != NULL ? ": " : "",
+		    why != NULL ? why : "");
 		return;
 	case ALARM_HOST_REFUSED:
 		snprintf(out, size, "%s needs attention%s%s", x->name,

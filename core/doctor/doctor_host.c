@@ -97,9 +97,12 @@ check_link(struct doctor *d, const struct host *h)
 	static const struct fault down = { TOPIC_SSH, GRADE_PROBLEM,
 		"Check that ssh logs in to %s without a password, and that `xl "
 		"info` works there, as root or with `sudo -n`." };
+	static const struct fault no_xen = { TOPIC_SSH, GRADE_PROBLEM,
+		"Make Xen the default of GRUB on %s, and reboot it." };
 
-	return !findings_check(&d->found, h->health != HOST_LIVE, &down,
-	    h->name, "%s is not connected: %s", h->name,
+	return !findings_check(&d->found, h->health != HOST_LIVE,
+	    h->trouble == LINK_NO_XEN ? &no_xen : &down, h->name,
+	    "%s is not connected: %s", h->name,
 	    h->reason != NULL ? h->reason : host_health_name(h->health));
 }
 

@@ -13,7 +13,8 @@ void
 status_judge_hosts(struct status *s)
 {
 	struct status_group awaited = { .n = 0 }, refused = awaited,
-			    silent = awaited, off = awaited, resting = awaited;
+			    silent = awaited, off = awaited, resting = awaited,
+			    no_xen = awaited, no_report = awaited;
 	size_t n = model_nhosts(s->m);
 
 	FOR_EACH_HOST (h, s->m) {
@@ -26,12 +27,22 @@ status_judge_hosts(struct status *s)
 			status_join(&awaited, h->name, r);
 		else if (h->health == HOST_REFUSED)
 			status_join(&refused, h->name, r);
+		else if (h->trouble != LINK_UNEXPLAINED &&
+		    !lost_host_is_off(s->m, h))
+			status_join(h->trouble == LINK_NO_XEN ? &no_xen :
+								&no_report,
+			    h->name, r);
 		else if (h->health != HOST_LIVE)
 			status_join(lost_host_is_off(s->m, h) ? &off : &silent,
 			    h->name, r);
 	}
 	status_add_group(s, GRADE_PROBLEM, "unreachable", "unreachable",
 	    &silent);
+	/* Scripts know these two as unreachable. */
+	status_add_group(s, GRADE_PROBLEM, "unreachable", "booted without Xen",
+	    &no_xen);
+	status_add_group(s, GRADE_PROBLEM, "unreachable",
+	    "up, but without a list of VMs", &no_report);
 	status_add_group(s, GRADE_PROBLEM, "off", "powered off", &off);
 	status_add_group(s, GRADE_PROBLEM, "refused", "cannot log in",
 	    &refused);

@@ -271,7 +271,10 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 {
 	char way[REMEDY_TEXT];
 
-	if (h->health == HOST_REFUSED)
+	if (h->trouble == LINK_NO_XEN)
+		guard_say(why, "it has booted without Xen; %s",
+		    advise(way, g, h));
+	else if (h->health == HOST_REFUSED)
 		guard_say(why, "it runs, but the login fails");
 	else if (host_kept_empty(h) && h->ncopies == 0)
 		guard_say(why, "it is in maintenance");
@@ -282,9 +285,10 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 	else if (obstacle(why, g, h, t))
 		return true;
 	else if (pacemaker_says(g, h, PACEMAKER_MEMBER) && !guard_is_off(g, h))
-		guard_say(why,
-		    "it is still a member of Corosync; check its network and "
-		    "SSH");
+		guard_say(why, "it is still a member of Corosync%s",
+		    h->trouble == LINK_UNEXPLAINED ?
+			"; check its network and SSH" :
+			"");
 	else if (confmanual_host(model_conf(g->m), h->id))
 		guard_say(why, "it has no fence device; %s", advise(way, g, h));
 	else if (g->conf->ha == HA_ON_HOSTS &&

@@ -5,6 +5,18 @@
 #include <string.h>
 
 const char *
+link_trouble_words(enum link_trouble t)
+{
+	static const char *const words[] = {
+		[LINK_UNEXPLAINED] = "is unreachable",
+		[LINK_NO_REPORT] = "is up, but does not list its VMs",
+		[LINK_NO_XEN] = "has booted without Xen",
+	};
+
+	return words[t];
+}
+
+const char *
 link_state_name(enum link_state s)
 {
 	static const char *const names[] = {

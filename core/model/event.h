@@ -21,6 +21,13 @@ enum link_state {
 	LINK_REFUSED,    /* waits for the operator: changed host key, no right */
 };
 
+/* What is known of a host that gives no observations. */
+enum link_trouble {
+	LINK_UNEXPLAINED, /* it may be dead, or cut off */
+	LINK_NO_REPORT,   /* it accepts the login, but does not list its VMs */
+	LINK_NO_XEN,      /* it runs without the hypervisor, and so no VM */
+};
+
 struct event_link {
 	enum link_state state;
 	const char *reason;    /* one sentence, for DOWN and REFUSED; else NULL */
@@ -28,6 +35,7 @@ struct event_link {
 	const char *observer;  /* "agent", "shell", "sim", "replay", NULL */
 	const char *note;      /* why it is not the preferred way; NULL */
 	struct mono retry;     /* DOWN: when; else MONO_NEVER */
+	enum link_trouble trouble; /* of DOWN and REFUSED */
 };
 
 enum note_level { NOTE_INFO, NOTE_WARNING, NOTE_ALARM };
@@ -85,6 +93,8 @@ struct event_sink {
 };
 
 const char *link_state_name(enum link_state s);
+/* "is unreachable", to follow the host's name. */
+const char *link_trouble_words(enum link_trouble t);
 
 /* "dmesg": the word on the wire and on the command line. */
 const char *backend_ask_name(enum backend_ask what);

@@ -180,8 +180,10 @@ apply_link(struct model *m, struct host_node *node,
 
 	/* While it is tried again, the reason of the last failure stays: it
 	 * is what the operator wants to read. */
-	if (l->state != LINK_CONNECTING || l->reason != NULL)
+	if (l->state != LINK_CONNECTING || l->reason != NULL) {
 		x_replace(&h->reason, l->reason);
+		h->trouble = l->trouble;
+	}
 	if (l->state == LINK_LIVE || l->transport != NULL)
 		x_replace(&h->transport, l->transport);
 	if (l->state == LINK_LIVE || l->observer != NULL)

@@ -48,6 +48,7 @@ struct host {
 	const char *name;      /* conf's */
 	enum host_health health;
 	enum link_state link;
+	enum link_trouble trouble; /* it goes with the reason */
 	char *reason, *transport, *observer, *note;
 	struct mono since;     /* of the present link state */
 	/* When it was first not live, whatever was tried since; MONO_NEVER

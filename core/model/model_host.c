@@ -111,6 +111,7 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 		h->since = at;
 		h->retry = MONO_NEVER;
 		x_replace(&h->reason, NULL);
+		h->trouble = LINK_UNEXPLAINED;
 	}
 	if (first || h->recalled)
 		h->first = m->now;

@@ -35,7 +35,16 @@ episode_host_title(struct buf *out, const struct host *h,
 {
 	bool has_vms = count_vms(h, m) > 0;
 
-	if (r->id == REMEDY_FAILOVER_BY_HAND) {
+	if (h->trouble != LINK_UNEXPLAINED) {
+		buf_printf(out, "%s %s", h->name,
+		    link_trouble_words(h->trouble));
+		if (h->trouble == LINK_NO_XEN && has_vms) {
+			buf_puts(out, ", so ");
+			put_vms(out, h, NAMED_IN_TITLE, m);
+			buf_puts(out,
+			    count_vms(h, m) > 1 ? " are down" : " is down");
+		}
+	} else if (r->id == REMEDY_FAILOVER_BY_HAND) {
 		put_vms(out, h, NAMED_IN_TITLE, m);
 		buf_printf(out, "%s restart until you confirm that %s is off",
 		    has_vms ? " cannot" : "no VM can", h->name);
@@ -84,6 +93,11 @@ episode_host_body(struct buf *out, const struct host *h, const struct remedy *r,
 
 	if (h->seen && h->ncopies == 0) {
 		buf_printf(out, "%s had no running VM.\n", h->name);
+	} else if (h->trouble == LINK_NO_XEN) {
+		buf_printf(out,
+		    "%s can run no VM until Xen is the default of its GRUB, "
+		    "and it has rebooted. A failover first needs it off.\n",
+		    h->name);
 	} else if (h->ncopies > 0 && !notice_host_is_down(m, h)) {
 		buf_printf(out, "%s had ", h->name);
 		put_vms(out, h, NAMED_IN_BODY, m);

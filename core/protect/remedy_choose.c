@@ -26,7 +26,7 @@ has_fence(const struct model *m, const struct host *h)
 static bool
 is_up(const struct model *m, const struct host *h)
 {
-	return !lost_host_is_off(m, h) &&
+	return !lost_host_is_off(m, h) && h->trouble != LINK_NO_XEN &&
 	    (h->health == HOST_REFUSED ||
 		pacemaker_view_of(m, h->id) == PACEMAKER_MEMBER);
 }
@@ -39,8 +39,12 @@ way_back(const struct model *m, const struct host *h)
 	if (h->health == HOST_LIVE)
 		return host_kept_empty(h) ? REMEDY_END_MAINTENANCE :
 					    REMEDY_NONE;
+	if (h->trouble == LINK_NO_XEN && !lost_host_is_off(m, h))
+		return REMEDY_BOOT_XEN;
 	if (h->health == HOST_REFUSED)
-		return has_ha ? REMEDY_RENEW_LOGINS : REMEDY_DOCTOR;
+		return has_ha && h->trouble == LINK_UNEXPLAINED ?
+		    REMEDY_RENEW_LOGINS :
+		    REMEDY_DOCTOR;
 	if (h->health == HOST_WAITING)
 		return REMEDY_DOCTOR;
 	if (notice_is_booting(m, h))
@@ -49,6 +53,8 @@ way_back(const struct model *m, const struct host *h)
 		return REMEDY_POWER_ON;
 	if (lost_host_is_off(m, h))
 		return REMEDY_REPAIR_HOST;
+	if (h->trouble == LINK_NO_REPORT)
+		return REMEDY_REVIVE_HOST;
 	return is_up(m, h) ? REMEDY_CHECK_LOGIN : REMEDY_CHECK_HOST;
 }
 

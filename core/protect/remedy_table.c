@@ -170,6 +170,12 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_CHECK_LOGIN] = { REMEDY_IS_MANUAL, .words = "doctor",
 	    .note = "%H is up, but SSH does not reach it: check its name in "
 		    "DNS, its network and sshd" },
+	[REMEDY_REVIVE_HOST] = { REMEDY_IS_MANUAL, .words = "info %H",
+	    .note = "%H is up: repair what keeps it from listing its VMs. If "
+		    "they are down, xendeck failover %H restarts them "
+		    "elsewhere" },
+	[REMEDY_BOOT_XEN] = { REMEDY_IS_MANUAL, .words = "",
+	    .note = "Make Xen the default of GRUB on %H, and reboot it" },
 	[REMEDY_RENEW_LOGINS] = { REMEDY_IS_MANUAL, .words = "ha enable",
 	    .note = "Renew the logins between the hosts, from a machine that "
 		    "can log in to %H" },

@@ -199,8 +199,8 @@ print_way_out(const struct session *s, const struct host *h)
 		const struct remedy cut = { REMEDY_FAILOVER, .host = h };
 		char text[REMEDY_TEXT];
 
-		printf("  %s is unreachable. Bring it back if you can.\n",
-		    h->name);
+		printf("  %s %s. Bring it back if you can.\n", h->name,
+		    link_trouble_words(h->trouble));
 		print_remedy(s, r);
 		if (r.id == REMEDY_FAILOVER_BY_HAND &&
 		    !confmanual_host(&s->conf, h->id) &&

@@ -717,6 +717,25 @@ a_list_that_keeps_failing(void **state)
 }
 
 static void
+a_host_without_xen(void **state)
+{
+	static const char *const errors[] = {
+		"xencall: error: Could not obtain handle on privileged command "
+		"interface: No such file or directory\ncannot init xl context\n",
+		"ERROR:  Can't find hypervisor information in sysfs!\n" };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof errors / sizeof *errors; i++) {
+		struct fakedom0 d;
+
+		fakedom0_start(&d);
+		fakedom0_file(&d, "xl_list_-v.status", "1");
+		fakedom0_file(&d, "xl_list_-v.err", errors[i]);
+		fails_with(&d, OBSERVER_NO_XEN, "gamma has booted without Xen");
+	}
+}
+
+static void
 a_list_without_dom0(void **state)
 {
 	struct fakedom0 d;
@@ -1273,6 +1292,7 @@ main(void)
 		cmocka_unit_test(domids_are_used_again),
 		cmocka_unit_test(names_that_do_not_tell),
 		cmocka_unit_test(a_list_that_keeps_failing),
+		cmocka_unit_test(a_host_without_xen),
 		cmocka_unit_test(a_list_without_dom0),
 		cmocka_unit_test(an_endless_list),
 		cmocka_unit_test(one_bad_list_is_passed_over),
