@@ -3,6 +3,7 @@
 #include "backends/hosts/programsetup.h"
 
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -242,7 +243,7 @@ link_agent(struct taskrun *t, struct err *err)
 /* Builds the packages from the source archive `file`, and keeps them as `id`.
  */
 static int
-build(struct taskrun *t, struct err *err)
+run_build(struct taskrun *t, struct err *err)
 {
 	struct buf source = BUF_INIT(FILE_MAX);
 	char sum[CKSUM_TEXT];
@@ -259,11 +260,40 @@ build(struct taskrun *t, struct err *err)
 		    &source, BUILD_STALL_MS, err);
 	}
 	buf_free(&source);
-	if (rc != 0)
-		err_prefix(err,
-		    "the build failed (to do without it, add --package FILE, "
-		    "or --no-agent if only the agent needs it)");
 	return rc;
+}
+
+static int
+build(struct taskrun *t, struct err *err)
+{
+	if (run_build(t, err) == 0)
+		return 0;
+	return err_prefix(err,
+	    "the build failed (to do without it, add --package FILE)");
+}
+
+/* The key of the note that a host's build has failed. */
+static const char *
+failed_build(struct taskrun *t, const char *builder)
+{
+	return taskrun_text(t, "failed build of %s", builder);
+}
+
+/* As build(), but a failure is only a warning: a host works without the agent.
+ */
+static int
+build_agent(struct taskrun *t, struct err *err)
+{
+	const char *key = failed_build(t, t->args.host);
+	struct err why;
+
+	taskrun_forget(t, key);
+	if (run_build(t, &why) == 0)
+		return 0;
+	if (tool_check_cancel(err) != 0)
+		return -1;
+	printf("warning: cannot build xendeck-agent: %s\n", why.msg);
+	return taskrun_note(t, key, why.msg, err);
 }
 
 static int
@@ -283,7 +313,20 @@ static int
 install_package(struct taskrun *t, struct err *err)
 {
 	struct buf package = BUF_INIT(FILE_MAX);
-	bool sent = read_package(&package, t, err) == 0 &&
+	const char *failure;
+	bool sent;
+
+	if (taskrun_recall(t, failed_build(t, t->args.peer), &failure, err) !=
+	    0)
+		return -1;
+	if (failure != NULL) {
+		printf(
+		    "warning: %s gets no new agent, and works without one. To "
+		    "try again, run: xendeck host add %s\n",
+		    t->args.host, t->args.host);
+		return 0;
+	}
+	sent = read_package(&package, t, err) == 0 &&
 	    send_data(&t->mem, HOSTEXEC_OF(t, t->args.host),
 		"programs_put_package", INCOMING, &package, err) != NULL;
 
@@ -308,6 +351,7 @@ programsetup_find(const char *part)
 		taskrun_step *run;
 	} parts[] = {
 		{ PROGRAMS_BUILD, build },
+		{ PROGRAMS_BUILD_AGENT, build_agent },
 		{ PROGRAMS_INSTALL, install_package },
 		{ PROGRAMS_COPY_AGENT, copy_agent },
 		{ PROGRAMS_PLAIN_AGENT, link_agent },

@@ -503,8 +503,10 @@ add_build(struct task *t, const struct programs *g,
 	    known_release(x)->name);
 
 	s->host = x->host;
-	STEP_PUT(&s->args, .part = PROGRAMS_BUILD, .file = g->source.path,
-	    .id = g->source_id);
+	STEP_PUT(&s->args,
+	    .part =
+		builds_xendeck(g, x) ? PROGRAMS_BUILD : PROGRAMS_BUILD_AGENT,
+	    .file = g->source.path, .id = g->source_id);
 }
 
 static struct buf *

@@ -24,6 +24,7 @@ enum program_way {
 
 /* The parts of the step host_setup. */
 #define PROGRAMS_BUILD       "build"
+#define PROGRAMS_BUILD_AGENT "build-agent" /* it may fail */
 #define PROGRAMS_INSTALL     "install-package"
 #define PROGRAMS_COPY_AGENT  "copy-agent"
 #define PROGRAMS_PLAIN_AGENT "packaged-agent"

@@ -39,7 +39,7 @@ can_build stack alpha beta
 touch "$tmp/alpha/fail.mmdebstrap"
 enable_ha 1
 says out 'mmdebstrap is broken'
-says out 'no-agent'
+says out 'add --package FILE'
 has_no_stack
 rm "$tmp/alpha/fail.mmdebstrap"
 

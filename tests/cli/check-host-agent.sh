@@ -48,11 +48,12 @@ add_both 0 --no-agent
 says err 'Nothing to do'
 echo 1000 >"$tmp/alpha/free"
 touch "$tmp/beta/fail.mmdebstrap"
-add_both 1
-says err 'beta.*E: mmdebstrap is broken.*xendeck-build.log'
+add_both 0
+says out 'beta: warning: cannot build xendeck-agent: .*E: mmdebstrap is broken.*xendeck-build.log'
+for h in alpha beta; do says out "warning: $h gets no new agent.* xendeck host add $h"; done
 mv "$tmp"/beta/{fail,idle}.mmdebstrap
-add_both 1
-says err 'has made no package xendeck'
+add_both 0
+says out 'warning: .*has made no package xendeck'
 [ ! -e "$tmp/beta/root/var/cache/xendeck-build/work" ] || fail 'the root is left'
 rm "$tmp/beta/idle.mmdebstrap"
 touch "$tmp/alpha/idle.apt-get"
