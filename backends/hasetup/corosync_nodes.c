@@ -158,8 +158,7 @@ changes_consensus(const struct change *c)
 	    (strstr(c->text, HASTACK_PAIR_LINES) == NULL);
 }
 
-/* Where the turns cannot be widened, a later ha enable shortens the consensus.
- */
+/* Where the turns cannot be widened yet, the plan repeats this step later. */
 static void
 postpone_short_consensus(struct change *c)
 {

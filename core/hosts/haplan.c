@@ -2,6 +2,8 @@
  * and their fence devices. Each step can be repeated. */
 #include "core/hosts/haplan.h"
 
+#include <string.h>
+
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/commands/task.h"
@@ -335,6 +337,28 @@ add_templates(struct task *t, const struct haplan *h)
 		STEP_PUT(&s->args, .peers = ONE_TEXT(name_of(h, i)));
 }
 
+/* Whether a pair gets its short consensus only once Pacemaker runs with this
+ * release's fence agent: see backends/hasetup/corosync_nodes.c. */
+static bool
+postpones_consensus(const struct hastack *s)
+{
+	size_t source = hamembers_source(s);
+	const struct server *node;
+	char *fitted;
+	bool changes;
+
+	if (s->n != 2 || source == s->n)
+		return false;
+	node = &s->nodes[source];
+	if (server_has(node, "stack", "running") &&
+	    server_has(node, "stack", "revision"))
+		return false;
+	fitted = hamembers_fit_consensus(node->interfaces, true);
+	changes = strcmp(fitted, node->interfaces) != 0;
+	x_free(fitted);
+	return changes;
+}
+
 static void
 add_stack(struct task *t, const struct haplan *h)
 {
@@ -353,6 +377,9 @@ add_stack(struct task *t, const struct haplan *h)
 			 "let Pacemaker fence hosts and run guard"),
 	    .server.cib = text.p);
 	buf_free(&text);
+	if (postpones_consensus(&h->stack))
+		add_step(t, h, 0, "corosync",
+		    "shorten Corosync's consensus timeout");
 }
 
 int
