@@ -23,6 +23,9 @@ says out "vanished from the store: $id"
 deck 6 c alarms
 deck 0 c protection
 says out 'xendeck backup missing db'
+deck 0 c backup create db
+deck 1 c backup prune --yes
+says err "nothing is deleted.*: $id;"
 deck 0 c backup missing db --accept --yes
 deck 0 c alarms
 

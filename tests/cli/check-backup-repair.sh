@@ -30,12 +30,12 @@ says out '^gap in xvda: 262144 bytes at offset 1310720$'
 says out 'has 1 gap,'
 same "$tmp/image" "$tmp/salvaged"
 
-exhaustive || exit 0
-
 round='gaps only on request, and only in a copy'
 deck 1 c backup extract db --backup "$old" --to "$tmp/unasked"
 says err 'has gaps.*--salvage'
 [ ! -e "$tmp/unasked" ] || unsafe 'a damaged image was given out unasked'
+exhaustive || exit 0
+
 deck 1 c backup restore db --backup "$old" --as copy --yes
 deck 2 c backup restore db --backup "$old" --salvage --stop --yes
 deck 0 c backup restore db --backup "$old" --as copy --salvage --yes

@@ -23,6 +23,14 @@ says $report 'device of beta.ok verified'
 on alpha 6 ha status
 lacks out 'device of beta is unverified'
 ! journal_has alpha 'maintenance WHERE since_ms > 0' || fail 'beta stays in maintenance'
+
+round='a VM has started since the preview'
+cp "$(settings alpha)" "$tmp/bmc.conf"
+sed -i 's/"ip=beta"/&, "plug=2"/' "$(settings alpha)"
+on alpha 1 task fence_verify host=beta
+says err 'no outlet was cut.*db still runs'
+[ ! -e "$tmp/beta/off" ] || unsafe 'an outlet was cut while a VM runs'
+cp "$tmp/bmc.conf" "$(settings alpha)"
 exhaustive || exit $bad
 
 round="guard's own host"
