@@ -8,6 +8,7 @@
 #include "core/pools/marks.h"
 #include "core/protect/health.h"
 #include "core/protect/poolfault.h"
+#include "core/protect/space.h"
 
 void
 status_judge_hosts(struct status *s)
@@ -244,6 +245,7 @@ static void
 judge_space(struct status *s, const struct inventory *inv)
 {
 	const struct pool *fullest = NULL;
+	char advice[SPACE_ADVICE];
 	size_t n = 0;
 
 	for (size_t i = 0; i < inv->npools; i++) {
@@ -260,11 +262,12 @@ judge_space(struct status *s, const struct inventory *inv)
 		if (marks_room_kb(p) <= 0)
 			status_add(s, GRADE_PROBLEM, "pool-full", h->name,
 			    (struct remedy){ REMEDY_FREE_POOL, .host = h },
-			    "%s on %s is %d %% full%s", p->name, h->name,
+			    "%s on %s is %d %% full%s%s", p->name, h->name,
 			    used_percent(p),
 			    pool_lacks_metadata(p) ?
 				", and short of metadata space" :
-				"");
+				"",
+			    space_advice(advice, s->m, p));
 	}
 	if (status_has_line(s))
 		return;

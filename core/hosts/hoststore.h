@@ -3,10 +3,11 @@
 
 #include "core/config/confstore.h"
 #include "core/pools/pool.h"
+#include "core/protect/space.h"
 
 /* A backup store on a volume of a host. */
 
-#define HOSTSTORE_VOLUME "xendeck-backups"
+#define HOSTSTORE_VOLUME SPACE_STORE_VOLUME
 /* Parts of the step host_setup. */
 #define HOSTSTORE_FORMAT "store_format"
 #define HOSTSTORE_MOUNT  "store_mount"

@@ -10,6 +10,7 @@
 #include "core/model/pacemaker.h"
 #include "core/protect/mirrorfault.h"
 #include "core/protect/poolforecast.h"
+#include "core/protect/space.h"
 #include "core/xen/lastknown.h"
 
 static bool
@@ -100,6 +101,30 @@ find_overdue(const struct model *m, uint32_t host, health_found *found,
 	}
 }
 
+struct adviser {
+	const struct model *m;
+	uint32_t host;
+	health_found *found;
+	void *arg;
+};
+
+/* Passes a fault on. That of a filling pool gets what could be freed. */
+static void
+advise(void *arg, const struct health_fault *f)
+{
+	const struct adviser *a = arg;
+	const struct pool *p = space_pool_of_fault(a->m, a->host, f->item);
+	char advice[SPACE_ADVICE], text[2 * SPACE_ADVICE];
+	struct health_fault advised = *f;
+
+	if (p != NULL) {
+		snprintf(text, sizeof text, "%.300s%s", f->text,
+		    space_advice(advice, a->m, p));
+		advised.text = text;
+	}
+	a->found(a->arg, &advised);
+}
+
 void
 health_faults(const struct model *m, uint32_t host, health_found *found,
     void *arg)
@@ -108,11 +133,12 @@ health_faults(const struct model *m, uint32_t host, health_found *found,
 		"Pacemaker is not running" };
 	uint32_t cluster = model_host(m, host)->cluster;
 	bool runs = pacemaker_runs(m, host);
+	struct adviser adviser = { m, host, found, arg };
 
-	find_faults(m, host, HEALTH_OF_HOST, "", found, arg);
+	find_faults(m, host, HEALTH_OF_HOST, "", advise, &adviser);
 	find_faults(m, host, HEALTH_OF_SHARES, "", found, arg);
 	find_overdue(m, host, found, arg);
-	poolforecast_faults(m, host, found, arg);
+	poolforecast_faults(m, host, advise, &adviser);
 	if (runs && pacemaker_reporter(m, cluster) == host)
 		find_faults(m, host, HEALTH_OF_PACEMAKER, "Pacemaker ", found,
 		    arg);

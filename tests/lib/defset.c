@@ -26,6 +26,17 @@ defset_add(struct defset *s, const struct def *d, const char *path)
 	};
 }
 
+void
+defset_add_text(struct defset *s, const char *name, const char *text)
+{
+	struct def_file *f = &s->v[s->n];
+
+	defset_add(s, &(struct def){ .name = name }, NULL);
+	x_free((char *)(uintptr_t)f->text);
+	f->text = x_strdup(text);
+	f->len = strlen(text);
+}
+
 static void
 drop(struct defset *s, size_t i)
 {

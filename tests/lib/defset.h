@@ -18,6 +18,7 @@ struct defset {
 
 /* path NULL: /etc/xen/NAME.cfg. The file says what of d is known. */
 void defset_add(struct defset *s, const struct def *d, const char *path);
+void defset_add_text(struct defset *s, const char *name, const char *text);
 void defset_drop(struct defset *s, const char *name);
 void defset_free(struct defset *s);
 
