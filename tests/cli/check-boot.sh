@@ -61,9 +61,6 @@ mkdir -p "$tmp/root"/{var/log,proc/sys/kernel/random}
 echo first >"$tmp/root/proc/sys/kernel/random/boot_id"
 sed -i "s|XENDOM_CONFIG=|UPDATE_ROOT=$tmp/root &|" "$tmp/login"
 ln -s /bin/false "$bin/reboot"
-mv "$tmp/alpha/xl.save" "$tmp" # the mock has no /var/lib/xen
-install /dev/fd/0 "$tmp/alpha/xl.save" <<<"#!/bin/bash
-exec $tmp/xl.save \"\${@:1:\$#-1}\" $tmp/saved"
 deck 1 c update alpha --stuck save --run false --yes
 has_guests alpha ''
 deck 0 c maintenance alpha off --yes

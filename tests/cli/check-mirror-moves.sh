@@ -5,7 +5,7 @@
 
 leave_two() { at "$1" 'drbdadm net-options --allow-two-primaries=yes root && drbdadm primary root'; } # HOST
 replace_xl() { printf '#!/bin/sh\n%s\n' "$3" | install /dev/fd/0 "$tmp/$1/xl.$2"; } # HOST COMMAND SCRIPT
-mend_xl() { ln -sf "$tmp/xl.py" "$tmp/$1/xl.$2"; } # HOST COMMAND
+mend_xl() { rm "$tmp/$1/xl.$2"; } # HOST COMMAND
 
 mirror_db
 deck 0 c migrate db --to beta --dry-run

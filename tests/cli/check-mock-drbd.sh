@@ -17,7 +17,7 @@ drbd_is alpha root "$healthy"
 guest_writes alpha root 3
 sides_equal root
 refuses 11 'Multiple primaries' beta drbdadm primary root
-refuses 1 'block-drbd add' beta xl create etc/db.cfg
+refuses 3 'block-drbd add' beta xl create etc/db.cfg
 refuses 11 'held open' alpha drbdadm down root
 refuses 1 drbd100 beta cat /dev/drbd100
 refuses 5 'in use' beta lvremove -qq -y /dev/beta/xdrbd.100

@@ -40,12 +40,7 @@ refused_with() { # LINE REGEX
 	says err "$2"
 	cp "$tmp/plain.cfg" "$tmp/alpha/etc/web.cfg"
 }
-install /dev/fd/0 "$tmp/beta/xl.cpupool-list" <<'END'
-#!/bin/sh
-[ "$1" = Pool-node10 ] || { echo "Pool '$1' does not exist" >&2 && exit 1; }
-echo 'Name               CPUs   Sched     Active   Domain count'
-printf '%-19s%3d %9s       %s       %4d\n' Pool-node10 4 credit2 y 1
-END
+echo Pool-node10 >"$tmp/beta/cpupools"
 refused_with "vfb = [ 'vnclisten=192.0.2.8:1' ]" 'beta has no address 192.0.2.8. Change the setting vnclisten'
 refused_with "vnc = 1; vnclisten = '192.0.2.8'" 'beta has no address 192.0.2.8'
 refused_with 'pool = "Pool-node1"' 'beta has no CPU pool Pool-node1'

@@ -14,7 +14,7 @@ mkdir "$tmp/traces"
 sed -i "s|sh -c|$own $trace -o $tmp/traces/\$\$ &|" "$tmp/login"
 for tool in xl xentop xenstore-{ls,read,watch} id; do
 	rm "$tmp/alpha/bin/$tool"
-	printf '#!/bin/sh\nexport IN_MOCK=yes\n. %s\n' "$PWD/tests/fixtures/bin/dom0" |
+	printf '#!/bin/sh\nexport IN_MOCK=yes MOCK_DOM0=%s\n. "$MOCK_DOM0"\n' "$PWD/tests/fixtures/bin/dom0" |
 	    install /dev/fd/0 "$tmp/alpha/bin/$tool"
 done
 

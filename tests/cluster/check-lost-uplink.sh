@@ -7,7 +7,6 @@
 incident_says() { deck alarms --incidents | grep -E -- "$1"; } # REGEX
 
 boot alpha beta
-install_xl
 for host in alpha beta; do
 	must ip netns exec $host sh -c 'echo 1 >/proc/sys/net/ipv4/conf/all/rp_filter'
 done

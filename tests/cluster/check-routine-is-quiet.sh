@@ -16,7 +16,6 @@ crash() { # VM HOST
 
 conf_more='alarms = { host_cpu = 0; };'
 boot alpha beta
-install_xl
 vm web alpha
 enable_ha
 use_mail

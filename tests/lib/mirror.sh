@@ -1,7 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# The hosts of ha.sh with the mock of DRBD in tests/fixtures/drbd, and an xl that opens
-# disks. Each host has a mount namespace, in which /etc/drbd.d, /run and the like are
-# those in $tmp/HOST/root.
+# The hosts of ha.sh with the mock of DRBD in tests/fixtures/drbd. Each host has a
+# mount namespace, in which /etc/drbd.d, /run and the like are those in $tmp/HOST/root.
 # shellcheck source=tests/lib/ha.sh
 LOGINS=mock && . "$(dirname "${BASH_SOURCE[0]}")/ha.sh"
 
@@ -9,17 +8,12 @@ new_boot_id() { cat /proc/sys/kernel/random/uuid >"$tmp/$1/root/proc/sys/kernel/
 
 tests/fixtures/drbd/install "$tmp" "$bin"
 for tool in lvchange lvconvert blkdiscard; do ln -s "$PWD/tests/fixtures/storage/thin" "$bin/$tool"; done
-{ head -n 1 "$bin/drbd-mock" && cat tests/life/xl.py; } | install /dev/fd/0 "$tmp/xl.py"
 for h in $thin_hosts; do
 	ln -s /dev "$tmp/$h/dev"
 	ln -s "$tmp/health/proc/net" "$tmp/$h/root/proc"
 	echo 1048576 >"$tmp/$h/free-kb"
 	echo 0 >"$tmp/$h/uid" # whoever runs the check; any other ID would need sudo
-	[ -e "$tmp/$h/next" ] || echo 0 >"$tmp/$h/next"
 	new_boot_id "$h"
-	for tool in create save restore block-attach block-detach migrate migrate-receive release; do
-		ln -s "$tmp/xl.py" "$tmp/$h/xl.$tool"
-	done
 	# shellcheck disable=SC2016 # the host's shell expands it
 	own_mounts "$h" 'tests/fixtures/drbd/mounts "$1"
 	    mount -n --bind "$1/root/proc/sys/kernel/random/boot_id" /proc/sys/kernel/random/boot_id'

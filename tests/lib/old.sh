@@ -12,15 +12,11 @@ echo 0 >"$tmp/alpha/pool-kb"
 for tool in lvchange lvconvert lvextend blkdiscard dd; do ln -s "$PWD/tests/fixtures/storage/thin" "$bin/$tool"; done
 ln -s "$PWD"/tests/fixtures/old/{xendomains,xen-create-image} "$bin"
 ln -s /bin/true "$bin/pygrub"
-{ python3 -IS -c 'import sys; print(f"#!{sys.executable} -IS")' && cat tests/life/xl.py; } | install /dev/fd/0 "$tmp/xl.py"
 for h in $thin_hosts; do
 	tests/fixtures/old/install "$tmp/$h"
 	mkdir -p /run/own "$tmp/$h"/root/{run/own,sys/class/net/xenbr0/bridge}
 	echo 1048576 >"$tmp/$h/free-kb"
 	echo 0 | tee "$tmp/$h"/{next,uid} >"$tmp/$h/slow.stop"
-	for tool in create save restore block-attach block-detach migrate migrate-receive; do
-		ln -s "$tmp/xl.py" "$tmp/$h/xl.$tool"
-	done
 	# shellcheck disable=SC2016 # the host's shell expands it
 	own_mounts "$h" 'tests/fixtures/old/mounts "$1"
 	    for folder in /run/own /sys/class/net; do mount -n --bind "$1/root$folder" $folder; done'

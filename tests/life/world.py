@@ -18,7 +18,7 @@ from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 
-import xl
+from xlconfig import parse_definition
 
 HERE = Path(__file__).resolve().parent
 FIXTURES = HERE.parent / "fixtures"
@@ -114,8 +114,6 @@ class Host:
             (self.top / file).write_text(f"{text}\n")
         for stream, target in {"fd": "fd", "stdin": "fd/0", "stdout": "fd/1", "stderr": "fd/2"}.items():
             (self.top / "dev" / stream).symlink_to("/proc/self/" + target)
-        for command in xl.COMMANDS:
-            (self.top / f"xl.{command}").symlink_to(self.world.top / "xl.py")
 
     @property
     def up(self):
@@ -175,7 +173,7 @@ class Host:
         return self.top / Path(path).relative_to("/var")
 
     def definitions(self):
-        found = {path: xl.parse_definition(path.read_text()) for path in sorted(self.top.glob("etc/*.cfg"))}
+        found = {path: parse_definition(path.read_text()) for path in sorted(self.top.glob("etc/*.cfg"))}
         for definition in found.values():
             definition["identity"] = self.world.identity(definition["uuid"], definition["nics"])
         return found
@@ -229,6 +227,7 @@ class World:
             copy = shutil.copy(source, self.top / f"mock-{source.name}")
             for name in names.split():
                 (self.top / "host-bin" / name).symlink_to(copy)
+        shutil.copytree(FIXTURES / "bin/dom0.d", self.top / "mock-dom0.d")
         shutil.copy(FIXTURES / "bin/ssh", self.top / "admin-bin")
         shutil.copy(HERE / "bin/login", self.top)
         if "QUICK_BORG" not in os.environ and Path("/usr/lib/python3/dist-packages/borg").exists():
@@ -236,13 +235,8 @@ class World:
         (self.top / "masters").mkdir()
         (self.top / "admin-bin/ping").symlink_to("/bin/false")
         (self.top / "empty.img").write_bytes(bytes(4 << 20))
-        scripts = {
-            "xl.py": f"#!{sys.executable} -IS\n" + (HERE / "xl.py").read_text(),
-            "editor": '#!/bin/sh\necho "# edited" >>"$1"\n',
-        }
-        for name, text in scripts.items():
-            (self.top / name).write_text(text)
-            (self.top / name).chmod(0o755)
+        (self.top / "editor").write_text('#!/bin/sh\necho "# edited" >>"$1"\n')
+        (self.top / "editor").chmod(0o755)
 
     def start_borg_server(self):
         """As tests/run does. It ends with the walk's namespaces."""

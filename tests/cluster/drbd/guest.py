@@ -1,3 +1,4 @@
+#!/usr/bin/python3 -S
 """A guest: it keeps its disks open, and fills the first with numbered blocks.
 
 The VM db logs to a console that ends outside its host:
@@ -7,6 +8,7 @@ The VM db logs to a console that ends outside its host:
     failed HOST WRITER BLOCK TIME
 
 Other VMs write nothing. "guest.py DEVICE" only prints the line "found".
+The mock xl calls it with "start ID NAME DISK..." and "stop ID".
 """
 import fcntl
 import itertools
@@ -23,10 +25,6 @@ def lock(path):
     file = open(path, "w")
     fcntl.flock(file, fcntl.LOCK_EX)
     return file
-
-
-def suspended(domid):
-    return lock(f"/run/guest-{domid}.cpu")
 
 
 def is_running(domid):
@@ -80,9 +78,9 @@ def write_blocks(disk):
         yield
 
 
-def run(domid, steps):
+def run(domid, name, steps):
     while not os.path.exists(f"/run/guest-{domid}.stop"):
-        with suspended(domid):
+        with lock(f"suspended.{name}"):
             if is_running(domid):
                 next(steps, None)
         time.sleep(PAUSE_S)
@@ -98,13 +96,18 @@ def detach():
     os.closerange(3, 256)
 
 
-def start(domid, name, paths):
+def device_of(disk):
+    return disk if disk.startswith("/") else os.popen(f"drbdadm sh-dev {disk}").read().strip()
+
+
+def start(domid, name, *targets):
+    paths = list(map(device_of, targets))
     if os.fork():
         return
     detach()
     with lock(f"/run/guest-{domid}.alive"):
         disks = [os.open(path, os.O_RDWR | os.O_DIRECT | os.O_DSYNC) for path in paths]
-        run(domid, write_blocks(disks[0]) if name == "db" else iter(()))
+        run(domid, name, write_blocks(disks[0]) if name == "db" else iter(()))
         for disk in disks:
             os.close(disk)
     os._exit(0)
@@ -116,5 +119,10 @@ def stop(domid):
 
 
 if __name__ == "__main__":
-    side = os.open(sys.argv[1], os.O_RDONLY | os.O_DIRECT)
-    print("found", os.uname().nodename, "reader", summary(read_writers(side)))
+    if sys.argv[1] == "start":
+        start(*sys.argv[2:])
+    elif sys.argv[1] == "stop":
+        stop(sys.argv[2])
+    else:
+        side = os.open(sys.argv[1], os.O_RDONLY | os.O_DIRECT)
+        print("found", os.uname().nodename, "reader", summary(read_writers(side)))

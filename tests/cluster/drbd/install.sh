@@ -23,13 +23,9 @@ create_initrd() (
 )
 
 install_mock_xl() { # HOST
-	local command xen=$R/$1/root/xen
-	cp -a "$R/xen/$1" "$rig"/drbd/{xl,guest}.py "$xen"
-	cp "$project/tests/life/xl.py" "$xen/life_xl.py"
-	mkdir "$xen/$1/drbd"
-	for command in create migrate migrate-receive release block-attach block-detach; do
-		ln -s ../xl.py "$xen/$1/xl.$command"
-	done
+	local xen=$R/$1/root/xen
+	cp -a "$R/xen/$1" "$rig/drbd/guest.py" "$xen"
+	ln -s ../guest.py "$xen/$1/guest"
 	ln -s /dev/hvc1 "$xen/alarms"
 }
 

@@ -51,6 +51,7 @@ create_layer() {
 	touch "$layer"/etc/{machine-id,resolv.conf}
 	grep -v pam_motd "$RIG_IMAGE/etc/pam.d/sshd" >"$layer/etc/pam.d/sshd" # five processes for each login
 	add_mock bin/dom0 xl xentop xenstore-{read,ls,watch}
+	cp -r "$project/tests/fixtures/bin/dom0.d" "$layer/opt/mock"
 	add_mock storage/thin vgs lvs lv{create,remove,rename,resize,change} dmsetup thin_{delta,dump}
 	configure_systemd
 	add_libconfig
@@ -80,7 +81,6 @@ create_mock_state() { # HOST NUMBER
 	mkdir -p "$state"/{doms,dm}
 	cp "$R/$1/root/etc/hostname" "$state/host"
 	echo "$1-pool" >"$state/dm/name"
-	ln -s .. "$state/peers"
 	ln -s "$1" "$R/xen/$net.$2"
 	echo "/xen/$1" >"$R/$1/root/etc/fake"
 }
@@ -135,16 +135,4 @@ configure_xendeck() {
 		actions = ( { type = "script"; command = "/usr/local/bin/alarm"; }$for_people );
 		${conf_more:-}
 	END
-}
-
-# After boot: an xl that can migrate.
-install_xl() {
-	local host command
-	cp "$project/tests/life/xl.py" $R/xen/life_xl.py
-	cp "$rig/storm/xl.py" $R/xen
-	for host in "${hosts[@]}"; do
-		for command in create migrate migrate-receive; do
-			ln -s ../xl.py "$R/xen/$host/xl.$command"
-		done
-	done
 }

@@ -171,22 +171,13 @@ vm() { # NAME HOST [thin]
 			[ "$host" = "$2" ] || cp "$definition" "$R/$host/root/etc/xen/"
 		done
 	fi
-	# The mock xl writes no log, which guard reads to tell a stop from a crash.
-	for host in "${hosts[@]}"; do
-		touch "$R/$host/root/var/log/xen/xl-$1.log"
-	done
 	must on "$2" xl create "/etc/xen/$1.cfg"
 }
 
 add_disk() { # VM HOST
-	local host path=/dev/vg0/$1
+	local path=/dev/vg0/$1
 	head -c 1M /dev/urandom >"$R/$2/vg0/$1"
 	echo "disk = [ '$path,raw,xvda,rw' ]" >>"$R/$2/root/etc/xen/$1.cfg"
-	# The mock xl does not parse that line.
-	for host in "${hosts[@]}"; do
-		printf '{ "pdev_path": "%s", "vdev": "xvda", "readwrite": 1 }\n' "$path" \
-		    >"$R/xen/$host/disks.$1"
-	done
 }
 
 # The status can say "armed" before the journals know where the VMs run, so

@@ -23,7 +23,7 @@ fi
 [ "$naming" = addresses ] || . "$rig/lib/dns.sh"
 
 boot "${names[@]:0:$1}"
-install_xl
+for host in "${hosts[@]}"; do echo 2 >"$R/xen/$host/slow.incoming"; done # its memory arrives
 mkdir $R/xen/store
 vm db1 alpha thin
 vm db2 beta thin

@@ -1,0 +1,22 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Real xl gives the answers that `make check` demands of the mock.
+cleanup() {
+	local host
+	for host in alpha beta; do
+		on $host 'for name in dxa dxb dxc; do xl destroy $name; done; rm -rf /root/contract' >/dev/null 2>&1
+	done
+}
+
+keeps_contract() {
+	on alpha 'mkdir -p /root/contract && cat >/root/contract/run' <"$lab_dir/../xl/contract.sh" || return
+	# Linux writes that key when it begins to listen.
+	on alpha 'cat >/root/contract/is_booted' <<-'END' || return
+		[ "$(xenstore-read "/local/domain/$1/control/feature-reboot")" = 1 ]
+	END
+	on alpha "ON_PEER='ssh -n 10.77.0.2' IS_BOOTED='sh /root/contract/is_booted' \
+	    CMDLINE='console=hvc0 quiet $(emulated_arguments pvh) tick=0' \
+	    sh /root/contract/run /root/contract /dev/vgs/contract1 /dev/vgs/contract2 /boot/guest/vmlinux /boot/guest/initrd 10.77.0.2"
+}
+
+check "two volumes" on alpha 'lab-disk volume contract1 8 && lab-disk volume contract2 8'
+check "xl keeps the contract" keeps_contract
