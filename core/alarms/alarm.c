@@ -56,6 +56,7 @@ alarms_free(struct alarms *a)
 		alarm_free(a->ended[i]);
 	incidents_free(&a->incidents);
 	x_free(a->live);
+	x_free(a->without_failover);
 	x_free(a->kept);
 	x_free(a->new);
 	x_free(a);
@@ -219,6 +220,13 @@ describe(struct alarm *x, const struct finding *f)
 {
 	x->level = f->level;
 	x->unrelated = f->unrelated;
+	x->is_urgent = f->is_urgent;
+	if (f->gap != NULL) {
+		x->gap = f->gap->gap.kind;
+		x->loss = f->gap->loss;
+		x->good_ms = f->gap->good_ms;
+		x->of_failover = f->gap->of_failover;
+	}
 	x->vm = f->vm != NULL ? f->vm->id : MODEL_NONE;
 	if (f->host == NULL) {
 		x->host = MODEL_NONE;

@@ -9,6 +9,7 @@
 #include "core/base/err.h"
 #include "core/model/model.h"
 #include "core/model/services.h"
+#include "core/protect/vmgaps.h"
 
 /* What is wrong, as episodes: each has a beginning, perhaps an end, and what an
  * operator did about it. They are worked out from what the model shows; the
@@ -85,6 +86,12 @@ struct alarm {
 	/* ALARM_SERVICE: which. Of another machine, host is MODEL_NONE too. */
 	const struct service *service;
 	char *item;           /* of a health alarm: "drbd r0"; else NULL */
+	/* Of a gap, as in struct vmgap; else GAP_NONE and zeros. */
+	enum gap_kind gap;
+	enum vmgap_loss loss;
+	int64_t good_ms;
+	bool of_failover;
+	bool is_urgent;       /* data goes unless somebody acts, at any level */
 	enum alarm_cause cause;
 	char *incident;       /* the ID of CAUSE_INCIDENT; else NULL */
 	bool of_crash;        /* an incident that vm-crashed speaks for */
@@ -143,6 +150,9 @@ bool alarms_update(struct alarms *a, const struct model *m, struct mono now,
 int64_t alarms_hold_ms(const struct alarms *a, enum alarm_kind kind);
 
 struct alarm_counts alarms_count(const struct alarms *a);
+
+/* How many running VMs lack the failover that they were promised. */
+size_t alarms_without_failover(const struct alarms *a, uint32_t cluster);
 
 /* Of one kind: those that go on and are loud, and those that somebody knows
  * of. */

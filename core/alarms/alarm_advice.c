@@ -158,22 +158,38 @@ for_host(const struct alarm *x, const struct host *h, const struct model *m)
 	return (struct remedy){ defaults[x->kind], .host = h };
 }
 
+/* Returns false if the gap is no problem now. */
+static bool
+for_gap(struct remedy *r, const struct alarm *x, const struct vm *vm,
+    const struct model *m)
+{
+	struct vmgaps all;
+
+	vmgaps_of(&all, m, vm);
+	for (const struct vmgap *g = all.v; g < all.v + all.n; g++)
+		if (alarm_of_gap[g->alarm] == x->kind && !g->is_routine &&
+		    strcmp(g->item, x->item != NULL ? x->item : "") == 0) {
+			*r = g->gap.remedy;
+			return true;
+		}
+	return false;
+}
+
 struct remedy
 alarm_remedy(const struct alarms *a, const struct alarm *x,
     const struct model *m)
 {
 	const struct incident *i = alarms_incident_of(a, x);
 	const struct vm *vm = model_vm(m, x->vm);
-	struct gap g;
+	struct remedy r;
 
 	if (x->state == ALARM_ENDED || !x->on)
 		return (struct remedy){ .id = REMEDY_NONE };
-	for (enum gap_alarm k = 0; vm != NULL && k < GAP_ALARM_OTHER; k++)
-		if (alarm_of_gap[k] == x->kind && verdict_alarm(&g, k, m, vm))
-			return g.remedy;
+	if (x->gap != GAP_NONE && vm != NULL && for_gap(&r, x, vm, m))
+		return r;
 	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL && vm != NULL) {
-		autostart_fault_of(&g.remedy, m, vm);
-		return g.remedy;
+		autostart_fault_of(&r, m, vm);
+		return r;
 	}
 	if (alarm_down_vm(x) != NULL)
 		return for_down(m, x->cluster, alarm_down_vm(x));

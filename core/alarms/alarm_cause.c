@@ -177,7 +177,7 @@ static bool
 needs_host(const struct alarms *a, const struct alarm *x, const struct host *h,
     const struct model *m)
 {
-	if (x->item == NULL)
+	if (x->item == NULL || x->gap != GAP_NONE)
 		return !x->unrelated;
 	if (x->host == h->id || is_young(a, x))
 		return true;

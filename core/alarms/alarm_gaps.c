@@ -1,5 +1,6 @@
-/* The alarms for gaps in the verdict on a VM. */
+/* The alarms for gaps in the verdict on a VM. Each gap has its own. */
 #include "core/alarms/alarm_priv.h"
+#include "core/base/mem.h"
 #include "core/protect/verdict.h"
 
 const enum alarm_kind alarm_of_gap[GAP_ALARM_OTHER] = {
@@ -11,23 +12,50 @@ const enum alarm_kind alarm_of_gap[GAP_ALARM_OTHER] = {
 };
 
 static void
-judge(struct alarms *a, enum gap_alarm alarm, const struct vm *vm,
-    const struct model *m)
+note_gap(struct alarms *a, const struct vmgap *x, const struct model *m)
 {
+	const struct vm *vm = x->gap.vm;
 	char why[NOTICE_TEXT];
-	struct gap g;
-	bool is_problem = verdict_alarm(&g, alarm, m, vm);
 
-	if (!is_problem &&
-	    (alarm != GAP_ALARM_PROTECTION || !verdict_is_under_way(&g, m, vm)))
-		return;
 	alarms_note(a,
-	    &(struct finding){ alarm_of_gap[alarm], TRUTH_YES,
-		alarm == GAP_ALARM_DOWN ? NOTE_ALARM : NOTE_WARNING,
-		model_host(m, vm->host), vm, gap_text(why, &g, m),
-		.since = a->now, .value = -1, .limit = -1,
-		.patience_ms = is_problem ? 0 : VERDICT_STUCK_MS,
-		.unrelated = g.away == NULL && !model_vm_stale(m, vm) });
+	    &(struct finding){ alarm_of_gap[x->alarm], TRUTH_YES,
+		x->alarm == GAP_ALARM_DOWN ? NOTE_ALARM : NOTE_WARNING,
+		model_host(m, vm->host), vm, gap_text(why, &x->gap, m),
+		.item = x->item[0] != '\0' ? x->item : NULL, .since = a->now,
+		.value = -1, .limit = -1, .gap = x,
+		.is_urgent = gap_infos[x->gap.kind].urgency == GAP_ACT_NOW &&
+		    !x->is_routine,
+		.patience_ms = x->is_routine ? VERDICT_STUCK_MS : 0,
+		.unrelated = x->gap.away == NULL && !model_vm_stale(m, vm) });
+}
+
+/* A finding stays until its check has run again, and passed. */
+static void
+keep_unchecked(struct alarms *a, enum alarm_kind kind, const struct vm *vm)
+{
+	for (size_t k = alarms_position(a, kind, vm->id); k < a->nlive &&
+	     a->live[k]->kind == kind && a->live[k]->vm == vm->id;
+	     k++) {
+		struct alarm *x = a->live[k];
+
+		if (!x->seen && x->of_failover && x->state == ALARM_ACTIVE) {
+			x->seen = x->on;
+			x->unrelated = false;
+		}
+	}
+}
+
+static void
+judge(struct alarms *a, const struct vm *vm, const struct model *m)
+{
+	struct vmgaps all;
+
+	vmgaps_of(&all, m, vm);
+	a->without_failover[vm->cluster] += all.lacks_failover;
+	for (size_t i = 0; i < all.n; i++)
+		note_gap(a, &all.v[i], m);
+	for (enum gap_alarm k = 0; all.is_unchecked && k < GAP_ALARM_OTHER; k++)
+		keep_unchecked(a, alarm_of_gap[k], vm);
 }
 
 static void
@@ -49,8 +77,16 @@ alarms_judge_gaps(struct alarms *a, const struct model *m)
 		return;
 	}
 	a->gaps_due = mono_add_ms(a->now, (int64_t)model_nvms(m));
+	x_free(a->without_failover);
+	a->nclusters = model_conf(m)->nclusters;
+	a->without_failover = x_calloc(a->nclusters, sizeof(size_t));
 	FOR_EACH_VM (vm, m)
-		for (enum gap_alarm k = 0;
-		     k < GAP_ALARM_OTHER && vm->host < model_nhosts(m); k++)
-			judge(a, k, vm, m);
+		if (vm->host < model_nhosts(m))
+			judge(a, vm, m);
+}
+
+size_t
+alarms_without_failover(const struct alarms *a, uint32_t cluster)
+{
+	return cluster < a->nclusters ? a->without_failover[cluster] : 0;
 }

@@ -284,6 +284,18 @@ judge_fault(void *arg, const struct health_fault *f)
 	    .truth = j->host->health == HOST_LIVE ? TRUTH_YES : TRUTH_UNKNOWN });
 }
 
+/* A finding stays until its check has run again, and passed. */
+static void
+keep_unknown_rows(struct alarms *a, const struct model *m, const struct host *h,
+    const char *of)
+{
+	for (struct health_row r = { NULL }; health_next(&r, m, h->id, of);)
+		for (enum alarm_kind k = ALARM_HEALTH; k <= ALARM_DEGRADED &&
+		    strcmp(r.word, "unknown") == 0; k++)
+			alarms_note(a, &(struct finding){ .kind = k, .host = h,
+			    .item = r.fact->key, .truth = TRUTH_UNKNOWN });
+}
+
 static void
 note_text(struct alarms *a, enum alarm_kind kind, enum note_level level,
     const struct host *h, const char *why)
@@ -449,6 +461,8 @@ alarms_judge(struct alarms *a, const struct model *m)
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		judge_host(a, m, model_host(m, i));
 		judge_ha(a, m, model_host(m, i));
+		keep_unknown_rows(a, m, model_host(m, i), HEALTH_OF_HOST);
+		keep_unknown_rows(a, m, model_host(m, i), HEALTH_OF_SHARES);
 		health_faults(m, i, judge_fault,
 		    &(struct health_judge){ a, model_host(m, i) });
 		judge_boot(a, m, model_host(m, i), "boot");

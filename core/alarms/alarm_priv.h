@@ -30,6 +30,8 @@ struct alarms {
 	size_t nnew, new_cap;
 	struct incidents incidents;
 	struct mono gaps_due;      /* the costly ones */
+	size_t *without_failover;  /* VMs, by cluster */
+	size_t nclusters;
 	/* Of the update under way. */
 	struct mono now;
 	int64_t wall_ms;
@@ -56,6 +58,8 @@ struct finding {
 	const struct incident *incident; /* of ALARM_INCIDENT */
 	bool unrelated;
 	int64_t patience_ms; /* it is routine work for so long */
+	const struct vmgap *gap; /* or NULL */
+	bool is_urgent;
 };
 
 /* Where in live the first of that subject is, or would have to be put. */

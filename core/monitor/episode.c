@@ -58,7 +58,7 @@ episode_obtain(struct escalation *e, enum alarm_kind kind, uint32_t cluster,
 			high = middle;
 	}
 	p = x_calloc(1,
-	    sizeof *p + model_conf(e->model)->nreactions * sizeof(bool));
+	    sizeof *p + model_conf(e->model)->nreactions * sizeof *p->actions);
 	*p = (struct episode){ kind, cluster, x_strdup(subject),
 		.host = x_strdup(""), .detail = x_strdup(detail),
 		.unchanged = model_now(e->model) };
@@ -214,6 +214,25 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 	p->grace_ms = model_wall_ms(e->model) +
 	    alarms_hold_ms(e->alarms, kind) +
 	    (inherited && kind == ALARM_SERVICE ? RECHECK_MS : RECALL_MS);
+}
+
+void
+episode_adopt(struct escalation *e, struct episode *p, const char *text)
+{
+	struct episode *old =
+	    episode_obtain(e, p->kind, p->cluster, p->subject, "");
+
+	if (old == p || !old->open || old->alarm != 0 ||
+	    strcmp(old->text, text) != 0)
+		return;
+	x_replace(&p->text, text);
+	memcpy(p->done_ms, old->done_ms, sizeof p->done_ms);
+	p->open = p->unshared = true;
+	p->since_ms = old->since_ms;
+	p->told_ms = old->told_ms;
+	old->open = false;
+	episode_record(e, old);
+	episode_share(e, old);
 }
 
 void

@@ -1,6 +1,7 @@
 #ifndef XENDECK_EPISODE_H
 #define XENDECK_EPISODE_H
 
+#include "core/alarms/urgency.h"
 #include "core/monitor/escalation.h"
 #include "core/protect/remedy.h"
 
@@ -27,6 +28,18 @@ enum reminder {
 };
 
 enum { EPISODE_REASONS = 8, EPISODE_TOGETHER_MS = 15000 };
+
+/* What one action has had of an episode. */
+struct episode_action {
+	/* By its limit, or as another alarm's run stands for it. No recovery is
+	 * due then. */
+	bool is_withheld;
+	/* Of the messages about lost protection; a time may be 0. */
+	bool is_owed;          /* the next one is due for this alarm */
+	int64_t listed_ms;     /* when one last named it, */
+	uint64_t listed_cause; /* and with which cause */
+	int64_t led_ms;        /* when one last began with it */
+};
 
 struct episode {
 	enum alarm_kind kind;
@@ -63,7 +76,14 @@ struct episode {
 	enum reminder reminder; /* in this turn */
 	uint64_t
 	    bundle; /* equal for those whose last messages were one; or 0 */
-	bool withheld[]; /* by action: by its limit, so no recovery is due */
+	/* When its alarm was last true. */
+	bool is_gap;
+	enum urgency urgency;
+	enum vmgap_loss loss;
+	uint64_t cause;         /* a hash */
+	bool has_lost_failover; /* after a lesser loss */
+	bool ends_others;       /* its recovery also stands for theirs */
+	struct episode_action actions[];
 };
 
 /* episode.c */
@@ -76,6 +96,9 @@ void episode_name(char out[SPAN_TEXT_MAX], const struct episode *p);
 void episode_record(const struct escalation *e, struct episode *p);
 /* Writes it to the journal, or withdraws it there if it is not open. */
 void episode_share(const struct escalation *e, struct episode *p);
+/* For a new one: takes over what an earlier release has recorded of that alarm
+ * without its item. */
+void episode_adopt(struct escalation *e, struct episode *p, const char *text);
 /* False if it has had that text, or too many. */
 bool episode_add_reason(struct episode *p, const char *text);
 
@@ -89,6 +112,7 @@ bool episode_is_empty_relapse(const struct incident *i);
 
 /* episode_reminder.c */
 bool episode_is_mail_or_webhook(const struct conf_reaction *r);
+bool episode_is_for_people(const struct conf_reaction *r);
 bool episode_gets_reminders(const struct conf_reaction *r);
 /* Whether the alarm's message will be repeated. */
 bool episode_repeats(const struct escalation *e, const struct episode *p,
@@ -113,6 +137,31 @@ void episode_send_reminders(struct escalation *e);
 const struct alarm *episode_reminds(const struct escalation *e,
     const struct conf_reaction *r, const struct episode *p);
 
+/* episode_loss.c */
+void episode_note_loss(const struct escalation *e, struct episode *p,
+    const struct alarm *x);
+/* Whether it is an alarm about lost protection. */
+bool episode_is_loss(const struct episode *p);
+/* Whether that action gets it in the cluster's message about lost protection.
+ */
+bool episode_is_bundled(const struct conf_reaction *r, const struct episode *p);
+/* Sends that message to the action with this index. */
+void episode_send_bundled(const struct escalation *e, size_t action,
+    struct episode *p, bool is_reminder);
+void episode_send_owed(const struct escalation *e);
+/* Returns an open episode whose recovery can stand for this one's; or NULL. */
+struct episode *
+episode_heir(const struct escalation *e, const struct episode *p);
+/* These append the words of that message. The body marks the kinds of alarm
+ * that it names. */
+void episode_loss_title(struct buf *out, const struct escalation *e,
+    const struct episode *p);
+void episode_loss_body(struct buf *out, bool kinds[ALARM_NKINDS],
+    const struct escalation *e, const struct episode *p);
+/* Appends "7 VMs have had no failover since 16:15", for an absent host. */
+void episode_loss_lead(struct buf *out, const struct escalation *e,
+    const struct episode *p);
+
 /* episode_host.c: appends the words for an unreachable host. */
 void episode_host_title(struct buf *out, const struct host *h,
     const struct remedy *r, const struct model *m);
@@ -122,7 +171,7 @@ void episode_host_body(struct buf *out, const struct host *h,
 /* episode_message.c */
 enum audience episode_audience(const struct conf_reaction *r);
 /* Whether they are VMs that lost their protection together, and so share one
- * message. */
+ * message to a program. */
 bool episode_is_sibling(const struct episode *p, const struct episode *q);
 /* NULL unless it is the alarm of a known incident. */
 const struct incident *
@@ -130,6 +179,9 @@ episode_incident(const struct escalation *e, const struct episode *p);
 /* Which alarm it is about, without any text. */
 struct notification episode_facts(const struct escalation *e,
     const struct episode *p, const char *event);
+/* Notes that a message to that action has named it. */
+void episode_note_sent(const struct escalation *e,
+    const struct conf_reaction *r, struct episode *p, const struct alarm *x);
 /* Runs the action. x is NULL for the end. */
 void episode_react(const struct escalation *e, const struct conf_reaction *r,
     struct episode *p, const char *event, const struct alarm *x);

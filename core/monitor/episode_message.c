@@ -53,27 +53,38 @@ without_advice(struct arena *mem, const char *text)
 	return text;
 }
 
-/* Only guard's host records an acknowledgement. */
+/* Only guard's host records an acknowledgement. kinds: of the other alarms that
+ * the message stands for. */
 static void
 put_outlook(struct buf *body, enum urgency urgency, const struct escalation *e,
-    const struct episode *p, const struct alarm *x)
+    const struct episode *p, const struct alarm *x,
+    const bool kinds[ALARM_NKINDS])
 {
-	const struct remedy stop = { REMEDY_ACKNOWLEDGE,
+	struct remedy stop = { REMEDY_ACKNOWLEDGE,
 		.item = x->kind == ALARM_INCIDENT ? x->name :
 						    alarm_kind_name(x->kind) };
 	char command[REMEDY_TEXT];
 
-	if (urgency == URGENCY_STAND_BY)
+	if (urgency == URGENCY_STAND_BY) {
 		buf_puts(body,
 		    "\nGuard is working on it. Another message follows if it "
 		    "needs you.\n");
-	else if (episode_repeats(e, p, x) &&
-	    !remedy_lacks_guard(e->model, x->cluster))
-		buf_printf(body, "\nTo stop reminders%s: xendeck %s\n",
-		    x->kind == ALARM_INCIDENT ?
-			"" :
-			", and all actions for alarms of this kind",
-		    remedy_command(command, &stop, e->model));
+		return;
+	}
+	if (!episode_repeats(e, p, x) ||
+	    remedy_lacks_guard(e->model, x->cluster))
+		return;
+	buf_printf(body, "\nTo stop reminders%s: xendeck %s\n",
+	    x->kind == ALARM_INCIDENT ?
+		"" :
+		", and all actions for alarms of this kind",
+	    remedy_command(command, &stop, e->model));
+	for (enum alarm_kind k = 0; k < ALARM_NKINDS; k++) {
+		stop.item = alarm_kind_name(k);
+		if (kinds[k] && k != x->kind)
+			buf_printf(body, "And for the others: xendeck %s\n",
+			    remedy_command(command, &stop, e->model));
+	}
 }
 
 /* Appends the other alarms of a reminder, and returns their number. */
@@ -102,6 +113,18 @@ put_bundle(struct buf *body, struct arena *mem, const struct escalation *e,
 	return n;
 }
 
+/* Puts the consequence of a host's long absence before its title. */
+static void
+lead_with_loss(struct buf *title, struct arena *mem, const struct escalation *e,
+    const struct episode *p)
+{
+	const char *rest = arena_strdup(mem, title->p);
+
+	buf_clear(title);
+	episode_loss_lead(title, e, p);
+	buf_printf(title, ". %s", rest);
+}
+
 /* Sets its urgency, title, body and next step. */
 static void
 add_words(struct notification *n, struct arena *mem, const struct escalation *e,
@@ -114,6 +137,8 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 	struct buf title = BUF_INIT(BUF_UNLIMITED),
 		   body = BUF_INIT(BUF_UNLIMITED);
 	struct remedy remedy = { .id = REMEDY_NONE };
+	bool is_bundled = x != NULL && episode_is_bundled(r, p);
+	bool kinds[ALARM_NKINDS] = { false };
 	char text[REMEDY_TEXT];
 
 	n->urgency = x != NULL ? urgency_of(e->alarms, x, m) : URGENCY_NONE;
@@ -121,20 +146,28 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 		buf_puts(&title, incident_title(text, i, m));
 		incident_report(&body, i, e->alarms, m);
 		remedy = incident_remedy(i, m);
+	} else if (is_bundled) {
+		episode_loss_title(&title, e, p);
+		episode_loss_body(&body, kinds, e, p);
+		remedy = alarm_remedy(e->alarms, x, m);
 	} else if (x != NULL) {
 		buf_printf(&body, "%s\n", p->text);
 		remedy = alarm_remedy(e->alarms, x, m);
 	} else if (p->sent != NULL && strcmp(n->event, "recovery") == 0) {
 		buf_printf(&body,
-		    "This alarm is over, and needs no action:\n%s\n",
-		    without_advice(mem, p->sent));
+		    "This alarm is over, and needs no action:\n%s\n%s",
+		    without_advice(mem, p->sent),
+		    p->ends_others ? "So are the others like it.\n" : "");
 	}
 	if (lost != NULL) {
 		episode_host_title(&title, lost, &remedy, m);
 		episode_host_body(&body, lost, &remedy, e);
 	}
+	if (n->urgency == URGENCY_TODAY && title.len > 0 && !is_bundled)
+		lead_with_loss(&title, mem, e, p);
 	if (x != NULL && episode_gets_reminders(r)) {
-		size_t others = put_bundle(&body, mem, e, r, p);
+		size_t others =
+		    is_bundled ? 0 : put_bundle(&body, mem, e, r, p);
 
 		if (others > 0) {
 			const char *first = title.len > 0 ?
@@ -148,7 +181,7 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 			    "%zu alarms still need you, such as: %s",
 			    others + 1, first);
 		}
-		put_outlook(&body, n->urgency, e, p, x);
+		put_outlook(&body, n->urgency, e, p, x, kinds);
 		if (n->urgency == URGENCY_STAND_BY)
 			remedy.id = REMEDY_NONE;
 	}
@@ -214,7 +247,8 @@ compose(struct notification *n, struct arena *mem, const struct escalation *e,
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 
 	add_words(n, mem, e, r, p, x);
-	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS)
+	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS &&
+	    !episode_is_for_people(r))
 		add_siblings(n, mem, e, p);
 	buf_printf(&text, "[%s] ",
 	    strcmp(n->event, "alarm") == 0 ? n->level : n->event);
@@ -233,21 +267,33 @@ compose(struct notification *n, struct arena *mem, const struct escalation *e,
 }
 
 void
+episode_note_sent(const struct escalation *e, const struct conf_reaction *r,
+    struct episode *p, const struct alarm *x)
+{
+	x_replace(&p->sent, p->text);
+	if (episode_gets_reminders(r) ||
+	    (p->told_ms == 0 && episode_is_mail_or_webhook(r)))
+		episode_note_told(e, p, x);
+	if (r->type == REACT_SCRIPT)
+		p->ended_for_scripts = false;
+	p->unshared = true;
+}
+
+/* A script knows a VM's gaps of one kind as one alarm, which has no item. */
+void
 episode_react(const struct escalation *e, const struct conf_reaction *r,
     struct episode *p, const char *event, const struct alarm *x)
 {
 	struct notification n = episode_facts(e, p, event);
 	struct arena mem = { NULL };
 
-	if (x != NULL || p->sent == NULL)
+	if (p->sent == NULL)
 		x_replace(&p->sent, p->text);
 	compose(&n, &mem, e, r, p, x);
-	if (x != NULL &&
-	    (episode_gets_reminders(r) ||
-		(p->told_ms == 0 && episode_is_mail_or_webhook(r))))
-		episode_note_told(e, p, x);
-	if (r->type == REACT_SCRIPT && x != NULL)
-		p->ended_for_scripts = false;
+	if (x != NULL)
+		episode_note_sent(e, r, p, x);
+	if (r->type == REACT_SCRIPT && p->is_gap)
+		n.item = "";
 	p->unshared = true;
 	e->react(e->history.arg, r, &n, x);
 	arena_free(&mem);

@@ -19,14 +19,19 @@ episode_is_mail_or_webhook(const struct conf_reaction *r)
 	return r->type == REACT_MAIL || r->type == REACT_WEBHOOK;
 }
 
-/* A plain webhook is a program. A limit must be left for news. */
+/* A plain webhook is a program. */
+bool
+episode_is_for_people(const struct conf_reaction *r)
+{
+	return r->type == REACT_MAIL ||
+	    (r->type == REACT_WEBHOOK && webhook_service(r->url) != NULL);
+}
+
+/* A limit must be left for news. */
 bool
 episode_gets_reminders(const struct conf_reaction *r)
 {
-	if (r->type == REACT_WEBHOOK && webhook_service(r->url) == NULL)
-		return false;
-	return episode_is_mail_or_webhook(r) && r->repeat_ms == 0 &&
-	    r->limit == 0;
+	return episode_is_for_people(r) && r->repeat_ms == 0 && r->limit == 0;
 }
 
 static bool
@@ -83,7 +88,8 @@ episode_repeats(const struct escalation *e, const struct episode *p,
 	    !notice_host_is_down(e->model, lost) &&
 	    model_conf(e->model)->alarms.host_down_ms > 0)
 		return false;
-	return x->level == NOTE_ALARM || is_urgent(e, x);
+	return x->level == NOTE_ALARM ||
+	    urgency_of(e->alarms, x, e->model) >= URGENCY_TODAY;
 }
 
 void
@@ -182,6 +188,7 @@ gather(struct escalation *e, struct episode *due)
 
 		if (p->reminder != REMINDER_NONE &&
 		    p->cluster == due->cluster &&
+		    episode_is_loss(p) == episode_is_loss(due) &&
 		    is_urgent(e, alarms_find(e->alarms, p->alarm)) ==
 			(due->urgent_ms != 0))
 			add_to_bundle(e, p);
@@ -190,17 +197,23 @@ gather(struct escalation *e, struct episode *due)
 
 /* The first episode is of the kind that matters most, and names the others. */
 static void
-send_bundle(const struct escalation *e, const struct conf_reaction *r)
+send_bundle(const struct escalation *e, size_t action)
 {
+	const struct conf_reaction *r =
+	    &model_conf(e->model)->reactions[action];
+
 	for (size_t k = 0; k < e->n; k++) {
 		struct episode *p = e->v[k];
 		const struct alarm *x =
 		    p->bundle == e->bundles ? episode_reminds(e, r, p) : NULL;
 
-		if (x != NULL) {
+		if (x == NULL)
+			continue;
+		if (episode_is_bundled(r, p))
+			episode_send_bundled(e, action, p, true);
+		else
 			episode_react(e, r, p, "alarm", x);
-			return;
-		}
+		return;
 	}
 }
 
@@ -214,6 +227,6 @@ episode_send_reminders(struct escalation *e)
 			continue;
 		gather(e, e->v[k]);
 		for (size_t i = 0; i < conf->nreactions; i++)
-			send_bundle(e, &conf->reactions[i]);
+			send_bundle(e, i);
 	}
 }

@@ -71,7 +71,7 @@ has_notified(const struct conf *conf, size_t action, const struct episode *p)
 
 	return r->type > REACT_BALANCE && applies(conf, r, p) &&
 	    runs_before(r, p->done_ms[episode_audience(r)]) > 0 &&
-	    !p->withheld[action];
+	    !p->actions[action].is_withheld;
 }
 
 /* How long the cause of an alarm may take to show. */
@@ -95,16 +95,53 @@ patience_ms(const struct conf *conf, const struct alarm *x)
 	return alarm_may_follow(x) ? SYMPTOM_MS : 0;
 }
 
+/* Whether one run of that action stands for both alarms. A script or a restart
+ * cannot tell whether two gaps of a VM have one cause, so it runs for the first
+ * of a kind, and again only if data is at risk. */
 static bool
-is_sent_with_sibling(const struct escalation *e, const struct episode *p)
+share_a_run(const struct conf_reaction *r, const struct episode *p,
+    const struct episode *q)
 {
-	if (p->kind != ALARM_PROTECTION || p->done_ms[AUDIENCE_INCIDENTS] > 0)
+	if (p == q || !q->open || q->kind != p->kind ||
+	    q->cluster != p->cluster || episode_is_for_people(r))
 		return false;
-	for (size_t i = 0; i < e->n; i++)
-		if (e->v[i]->done_ms[AUDIENCE_INCIDENTS] > 0 &&
-		    episode_is_sibling(p, e->v[i]))
-			return true;
-	return false;
+	if (episode_audience(r) == AUDIENCE_INCIDENTS &&
+	    episode_is_sibling(p, q))
+		return true;
+	return (r->type == REACT_SCRIPT || r->type <= REACT_BALANCE) &&
+	    p->is_gap && strcmp(p->subject, q->subject) == 0 &&
+	    (p->urgency == URGENCY_ACT_NOW) == (q->urgency == URGENCY_ACT_NOW);
+}
+
+/* Returns the oldest episode that shares that action's runs, and has been due
+ * for one; or NULL. */
+static struct episode *
+partner_of(const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *p)
+{
+	struct episode *oldest = NULL;
+
+	for (size_t k = 0; k < e->n; k++) {
+		struct episode *q = e->v[k];
+
+		if (share_a_run(r, p, q) &&
+		    applies(model_conf(e->model), r, q) &&
+		    runs_before(r, q->done_ms[episode_audience(r)]) > 0 &&
+		    (oldest == NULL || q->since_ms < oldest->since_ms))
+			oldest = q;
+	}
+	return oldest;
+}
+
+static bool
+is_covered(const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *p, bool is_first_run)
+{
+	const struct episode *q = partner_of(e, r, p);
+
+	return q != NULL &&
+	    (is_first_run || q->since_ms < p->since_ms ||
+		(q->since_ms == p->since_ms && q->alarm < p->alarm));
 }
 
 static bool
@@ -112,7 +149,7 @@ is_for(const struct escalation *e, const struct conf_reaction *r,
     const struct episode *p, const struct alarm *x)
 {
 	return episode_audience(r) == AUDIENCE_ALARMS ||
-	    (x->cause == CAUSE_OWN && !is_sent_with_sibling(e, p) &&
+	    (x->cause == CAUSE_OWN &&
 		notice_since_ms(e->model, p->since_ms) >=
 		    patience_ms(model_conf(e->model), x));
 }
@@ -138,6 +175,37 @@ wants(const struct conf_reaction *r, enum update update)
 	return update == UPDATE_NEWS || episode_is_mail_or_webhook(r);
 }
 
+/* Lost protection waits for the cluster's message, unless that has named it. */
+static void
+deliver(const struct escalation *e, size_t action, struct episode *p,
+    const struct alarm *x, bool is_first_run)
+{
+	const struct conf_reaction *r =
+	    &model_conf(e->model)->reactions[action];
+
+	if (!episode_is_bundled(r, p))
+		episode_react(e, r, p, "alarm", x);
+	else if (!is_first_run || p->actions[action].listed_ms == 0)
+		p->actions[action].is_owed = true;
+}
+
+/* Returns whether the end of another alarm will stand for this one's. */
+static bool
+hand_over(const struct escalation *e, size_t action, const struct episode *p)
+{
+	const struct conf_reaction *r =
+	    &model_conf(e->model)->reactions[action];
+	struct episode *q =
+	    episode_is_bundled(r, p) ? episode_heir(e, p) : partner_of(e, r, p);
+
+	if (q == NULL ||
+	    (!episode_is_bundled(r, p) && strcmp(p->subject, q->subject) != 0))
+		return false;
+	q->actions[action].is_withheld = false;
+	q->ends_others |= episode_is_bundled(r, p);
+	return true;
+}
+
 /* To those that have had the alarm. */
 static void
 send_update(const struct escalation *e, struct episode *p,
@@ -151,7 +219,7 @@ send_update(const struct escalation *e, struct episode *p,
 
 		if (wants(r, update) && has_notified(conf, i, p) &&
 		    is_for(e, r, p, x) && within_limit(e, r, p))
-			episode_react(e, r, p, "alarm", x);
+			deliver(e, i, p, x, false);
 	}
 }
 
@@ -165,12 +233,13 @@ send_end(const struct escalation *e, struct episode *p, const char *event,
 
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
-		bool is_covered = has_all_clear && r->type == REACT_MAIL &&
+		bool is_needless = has_all_clear && r->type == REACT_MAIL &&
 		    episode_audience(r) == AUDIENCE_INCIDENTS;
 
 		if (r->type == REACT_SCRIPT && p->ended_for_scripts)
 			continue;
-		if (r->recovery && has_notified(conf, i, p) && !is_covered)
+		if (has_notified(conf, i, p) && !hand_over(e, i, p) &&
+		    r->recovery && !is_needless)
 			episode_react(e, r, p, event, NULL);
 	}
 }
@@ -224,7 +293,7 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
 		int64_t done = was[episode_audience(r)];
-		bool allowed;
+		bool is_first_run = runs_before(r, done) == 0, allowed;
 
 		/* A check that is broken or only warns restarts nothing. */
 		if (runs_before(r, age) <= runs_before(r, done) ||
@@ -234,11 +303,12 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 			continue;
 		p->done_ms[episode_audience(r)] = age;
 		is_first |= done == 0;
-		allowed = wants(r, update) && within_limit(e, r, p);
-		if (allowed || runs_before(r, done) == 0)
-			p->withheld[i] = !allowed;
+		allowed = wants(r, update) &&
+		    !is_covered(e, r, p, is_first_run) && within_limit(e, r, p);
+		if (allowed || is_first_run)
+			p->actions[i].is_withheld = !allowed;
 		if (allowed)
-			episode_react(e, r, p, "alarm", x);
+			deliver(e, i, p, x, is_first_run);
 	}
 	if (is_first) {
 		episode_add_reason(p, p->text);
@@ -319,6 +389,8 @@ follow(struct escalation *e, const struct alarm *x)
 
 	alarm_sentence(x, sentence, sizeof sentence);
 	utf8_clean(text, sizeof text, sentence, strlen(sentence));
+	if (!p->open && x->gap != GAP_NONE)
+		episode_adopt(e, p, text);
 	if (x->on || !p->open)
 		p->seen_ms = now;
 	/* A warning that becomes an alarm escalates from the start. */
@@ -344,6 +416,9 @@ follow(struct escalation *e, const struct alarm *x)
 	x_replace(&p->text, text);
 	x_replace(&p->host,
 	    x->host != MODEL_NONE ? model_host(e->model, x->host)->name : "");
+	p->is_gap = x->gap != GAP_NONE;
+	if (x->on)
+		episode_note_loss(e, p, x);
 	episode_note_ack(e, p, x);
 	if (episode_incident(e, p) != NULL) {
 		escalate_incident(e, p, x, episode_incident(e, p));
@@ -373,6 +448,15 @@ match_fault(void *arg, const struct health_fault *f)
 	s->found |= s->item[0] == '\0' || strcmp(s->item, f->item) == 0;
 }
 
+static bool
+lacks_failover(const struct model *m, const struct vm *vm)
+{
+	struct vmgaps all;
+
+	vmgaps_of(&all, m, vm);
+	return all.lacks_failover;
+}
+
 /* An alarm also ends when its subject is no longer watched, or when its health
  * item fails at another level. */
 static bool
@@ -388,6 +472,8 @@ has_recovered(const struct model *m, const struct episode *p)
 	if (p->kind == ALARM_VM_DOWN || p->kind == ALARM_VM_MISSING ||
 	    p->kind == ALARM_VM_CRASHED)
 		return vm != NULL && vm_runs(vm);
+	if (p->loss == VMGAP_FAILOVER && p->is_gap)
+		return vm != NULL && vm_runs(vm) && !lacks_failover(m, vm);
 	if (host == CONF_NO_HOST)
 		return true;
 	if (p->kind == ALARM_HEALTH || p->kind == ALARM_DEGRADED)
@@ -420,6 +506,7 @@ escalation_turn(struct escalation *e)
 		if (v[i]->state == ALARM_ACTIVE && v[i]->name != NULL &&
 		    conf_about(model_conf(e->model), e->cluster, v[i]->cluster))
 			follow(e, v[i]);
+	episode_send_owed(e);
 	episode_send_reminders(e);
 	for (size_t i = 0; i < e->n; i++) {
 		struct episode *p = e->v[i];

@@ -228,7 +228,8 @@ webhook_put_post(struct buf *out, const char *url, const struct notification *n)
 	p.subject = notify_text_subject(&mem, n);
 	p.message = notify_text_message(&mem, n, r->style);
 	p.is_urgent = str_same(n->event, "alarm") &&
-	    str_same(n->level, "alarm") && n->urgency != URGENCY_NO_HURRY;
+	    (n->urgency >= URGENCY_STAND_BY ||
+		(n->urgency == URGENCY_NONE && str_same(n->level, "alarm")));
 	put_url(out, url, r->query);
 	if (r->key != NULL)
 		put_json(out, r, &p, facts);

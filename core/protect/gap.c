@@ -86,12 +86,29 @@ weight_of(const struct gap *g)
 	return (int)g->level + (g->level == GAP_IS_PROBLEM && g->away == NULL);
 }
 
+bool
+gap_shares_alarm(enum gap_kind a, enum gap_kind b)
+{
+	return a == b ||
+	    (gap_infos[a].is_stage && gap_infos[b].is_stage &&
+		gap_infos[a].alarm == gap_infos[b].alarm);
+}
+
 static bool
 keep_worse(struct gap *g, const struct gap *other, const char *why)
 {
+	struct gap_search *search = g->search;
+
+	if (search != NULL) {
+		search->opened[other->kind] = true;
+		if (search->only != GAP_NONE &&
+		    !gap_shares_alarm(search->only, other->kind))
+			return false;
+	}
 	if (weight_of(other) <= weight_of(g))
 		return false;
 	*g = *other;
+	g->search = search;
 	if (why != NULL)
 		snprintf(g->why, sizeof g->why, "%s", why);
 	return true;
@@ -115,6 +132,31 @@ gap_expect(struct gap *g, enum gap_kind kind, uint32_t host, bool is_routine,
 	if (is_routine && other.away == NULL)
 		other.level = GAP_IS_PASSING;
 	return keep_worse(g, &other, NULL);
+}
+
+void
+gap_for_each(const struct vm *vm, void (*judge)(void *arg, struct gap *g),
+    void (*take)(void *arg, const struct gap *g), void *arg)
+{
+	struct gap_search search = { .only = GAP_NONE };
+	struct gap g = { .vm = vm, .search = &search };
+	enum gap_kind worst;
+
+	judge(arg, &g);
+	if ((worst = g.kind) == GAP_NONE)
+		return;
+	take(arg, &g);
+	for (enum gap_kind k = GAP_NONE + 1; k < GAP_KINDS; k++) {
+		struct gap_search one;
+
+		if (!search.opened[k] || gap_shares_alarm(k, worst))
+			continue;
+		one = (struct gap_search){ .only = k };
+		g = (struct gap){ .vm = vm, .search = &one };
+		judge(arg, &g);
+		if (g.kind != GAP_NONE)
+			take(arg, &g);
+	}
 }
 
 const char *

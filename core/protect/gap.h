@@ -134,6 +134,15 @@ struct gap_info {
 
 extern const struct gap_info gap_infos[GAP_KINDS];
 
+/* For a caller that needs more than the worst gap. */
+struct gap_search {
+	enum gap_kind only; /* opens no gap with another alarm; or GAP_NONE */
+	bool opened[GAP_KINDS]; /* all that the judge has tried to open */
+};
+
+/* Whether they are equal, or stages of one fault. */
+bool gap_shares_alarm(enum gap_kind a, enum gap_kind b);
+
 /* Its pointers hold until the model changes. */
 struct gap {
 	enum gap_kind kind;
@@ -143,7 +152,8 @@ struct gap {
 	/* That host, if the gap only follows from its outage or maintenance. */
 	const struct host *away;
 	struct remedy remedy;
-	char why[NOTICE_TEXT]; /* from a failed job or check; or "" */
+	char why[NOTICE_TEXT];     /* from a failed job or check; or "" */
+	struct gap_search *search; /* or NULL */
 };
 
 /* For the judges. The first of the worst gaps stays: gap_open returns whether
@@ -155,6 +165,11 @@ bool gap_open(struct gap *g, enum gap_kind kind, uint32_t host, const char *why,
 /* The same for one that is passing if routine work explains it. */
 bool gap_expect(struct gap *g, enum gap_kind kind, uint32_t host,
     bool is_routine, const struct model *m);
+
+/* Passes on the worst gap that the judge opens, and then each other one that
+ * has an alarm of its own. For these, it asks the judge again. */
+void gap_for_each(const struct vm *vm, void (*judge)(void *arg, struct gap *g),
+    void (*take)(void *arg, const struct gap *g), void *arg);
 
 /* A clause about the VM, or "". Returns out. */
 const char *

@@ -108,8 +108,15 @@ is_down_unreported(struct gap *g, const struct model *m, const struct vm *vm)
 	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) == NULL;
 }
 
-static bool
-has_own_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
+bool
+verdict_calls_for_alarm(const struct gap *g)
+{
+	return g->level == GAP_IS_PROBLEM ||
+	    (g->away != NULL && host_kept_empty(g->away));
+}
+
+bool
+verdict_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
     const struct vm *vm)
 {
 	gap_init(g, vm);
@@ -121,59 +128,5 @@ has_own_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
 	case GAP_ALARM_PROTECTION:
 	case GAP_ALARM_OTHER: break;
 	}
-	return g->level == GAP_IS_PROBLEM ||
-	    (g->away != NULL && host_kept_empty(g->away));
-}
-
-static bool
-is_unreported(const struct gap *g, const struct model *m)
-{
-	enum gap_alarm alarm = gap_infos[g->kind].alarm;
-	struct gap other;
-
-	return g->level == GAP_IS_PROBLEM && alarm != GAP_ALARM_OTHER &&
-	    !has_own_alarm(&other, alarm, m, g->vm);
-}
-
-/* The first gap in what its settings promise that passes the test. */
-static bool
-find_gap(struct gap *g,
-    bool (*test)(const struct gap *g, const struct model *m),
-    const struct model *m, const struct vm *vm)
-{
-	struct verdict_refuge refuge;
-
-	if (!notice_is_followed(m) || (!vm->defined && vm->ncopies == 0))
-		return false;
-	if (verdict_expects_failover(m, vm)) {
-		verdict_failover(g, &refuge, m, vm);
-		if (test(g, m))
-			return true;
-	}
-	if (!verdict_has_schedule(m, vm))
-		return false;
-	verdict_backup(g, m, vm);
-	return test(g, m);
-}
-
-bool
-verdict_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
-    const struct vm *vm)
-{
-	if (alarm == GAP_ALARM_PROTECTION)
-		return find_gap(g, is_unreported, m, vm);
-	return has_own_alarm(g, alarm, m, vm);
-}
-
-static bool
-is_under_way(const struct gap *g, const struct model *m)
-{
-	(void)m;
-	return g->level == GAP_IS_PASSING && g->away == NULL;
-}
-
-bool
-verdict_is_under_way(struct gap *g, const struct model *m, const struct vm *vm)
-{
-	return find_gap(g, is_under_way, m, vm);
+	return verdict_calls_for_alarm(g);
 }

@@ -54,17 +54,14 @@ uint32_t verdict_failed_pool(const struct model *m, const struct vm *vm);
  * explains this, or else GAP_NONE. */
 enum gap_kind verdict_excuse(const struct model *m, const struct vm *vm);
 
-/* Whether the VM has that alarm now, and for which gap. A failed job raises one
- * even while the VM is still protected, and so does a copy that waits for a
- * host in maintenance. Only GAP_ALARM_PROTECTION is costly, and only for a VM
- * whose settings promise some. */
+/* Whether a job of the VM has that alarm now, and for which worst gap. A failed
+ * job raises one even while the VM is still protected, and so does a copy that
+ * waits for a host in maintenance. GAP_ALARM_PROTECTION needs vmgaps.h. */
 bool verdict_alarm(struct gap *g, enum gap_alarm alarm, const struct model *m,
     const struct vm *vm);
 
-/* Whether it waits for a first copy, a move or a resync. That may be stuck, so
- * it is an alarm after this time. */
+/* A first copy, a move or a resync may be stuck, so it is an alarm after this
+ * time. */
 enum { VERDICT_STUCK_MS = 6 * 3600000 };
-bool
-verdict_is_under_way(struct gap *g, const struct model *m, const struct vm *vm);
 
 #endif

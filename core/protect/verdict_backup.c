@@ -134,15 +134,15 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 	if (has_lost_store(m, vm, store))
 		gap_open(g, GAP_STORE_LOST,
 		    backupstate_lacking_host(m, store)->id, NULL, m);
-	else if (missing != NULL)
+	if (missing != NULL)
 		gap_open(g, GAP_BACKUP_MISSING, MODEL_NONE, missing->text, m);
-	else if (damaged != NULL)
+	if (damaged != NULL)
 		open_damage(g, damaged, m);
-	else if (is_failure(tried))
+	if (is_failure(tried))
 		open_failure(g, rule, store, tried, m);
-	else if (is_failure(verified))
+	if (is_failure(verified))
 		gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, verified->text, m);
-	else if (rule != NULL &&
+	if (rule != NULL && !is_failure(tried) &&
 	    is_overdue(m, backupstate_age_ms(m, NOTICE_BACKUP, vm, store),
 		confstore_rule(model_conf(m), rule, store).every_ms) &&
 	    !is_first_under_way(m, vm, store))
@@ -207,16 +207,29 @@ spare_absent_store(struct gap *g, const struct confstore_list *stores,
 }
 
 void
-verdict_backup_jobs(struct gap *g, const struct model *m)
+verdict_backup_store(struct gap *g, const char *store, const struct model *m)
 {
 	const struct conf_backup *rule = rule_of(m, g->vm);
 	const struct confstore_list stores = confstore_of(model_conf(m), rule);
 
-	for (size_t i = 0; i < stores.n; i++) {
-		judge_store(g, rule, stores.v[i], m);
-		spare_absent_store(g, &stores, stores.v[i], m);
-	}
-	judge_test(g, rule, m);
+	judge_store(g, rule, store, m);
+	spare_absent_store(g, &stores, store, m);
+}
+
+void
+verdict_backup_test(struct gap *g, const struct model *m)
+{
+	judge_test(g, rule_of(m, g->vm), m);
+}
+
+void
+verdict_backup_jobs(struct gap *g, const struct model *m)
+{
+	const struct confstore_list stores = backupstate_stores(m, g->vm);
+
+	for (size_t i = 0; i < stores.n; i++)
+		verdict_backup_store(g, stores.v[i], m);
+	verdict_backup_test(g, m);
 }
 
 /* --- The stores --- */
@@ -347,14 +360,14 @@ judge_attached(struct gap *g, const char *exclude, const struct model *m,
 }
 
 void
-verdict_backup(struct gap *g, const struct model *m, const struct vm *vm)
+verdict_backup_gaps(struct gap *g, const struct model *m)
 {
+	const struct vm *vm = g->vm;
 	const struct conf *conf = model_conf(m);
 	const struct conf_backup *rule = rule_of(m, vm);
 	const struct confstore_list stores = confstore_of(conf, rule);
 	uint32_t host = vm->ncopies > 0 ? vm->host : vm->def_host;
 
-	gap_init(g, vm);
 	judge_mounts(g, &stores, m);
 	if (rule == NULL || rule->every_ms == 0) {
 		gap_open(g, GAP_NO_SCHEDULE, MODEL_NONE, NULL, m);
@@ -369,4 +382,11 @@ verdict_backup(struct gap *g, const struct model *m, const struct vm *vm)
 	}
 	if (g->kind != GAP_NONE && lost_is(m, vm))
 		g->remedy.id = REMEDY_NONE;
+}
+
+void
+verdict_backup(struct gap *g, const struct model *m, const struct vm *vm)
+{
+	gap_init(g, vm);
+	verdict_backup_gaps(g, m);
 }

@@ -270,6 +270,7 @@ judge_refuge(struct gap *g, struct verdict_refuge *r, const struct model *m)
 	if (r->from_replica)
 		replicaduty_judge_rewind(g, m, r->host);
 	gap_init(&test, g->vm);
+	test.search = g->search;
 	if (r->from_replica && replicaduty_judge_test(&test, m, r->host))
 		*g = test;
 }
@@ -426,10 +427,11 @@ is_promised(const struct gap *g, const struct verdict_refuge *r,
 }
 
 void
-verdict_failover(struct gap *g, struct verdict_refuge *r, const struct model *m,
-    const struct vm *vm)
+verdict_failover_gaps(struct gap *g, struct verdict_refuge *r,
+    const struct model *m)
 {
-	gap_init(g, vm);
+	const struct vm *vm = g->vm;
+
 	*r =
 	    (struct verdict_refuge){ .host = MODEL_NONE, .resync_percent = -1 };
 	if (lost_is(m, vm))
@@ -440,4 +442,12 @@ verdict_failover(struct gap *g, struct verdict_refuge *r, const struct model *m,
 		judge_running(g, r, m);
 	if (g->kind != GAP_NONE && !is_promised(g, r, m))
 		g->level = GAP_IS_UNASKED;
+}
+
+void
+verdict_failover(struct gap *g, struct verdict_refuge *r, const struct model *m,
+    const struct vm *vm)
+{
+	gap_init(g, vm);
+	verdict_failover_gaps(g, r, m);
 }

@@ -510,7 +510,7 @@ lost_protection_of_many_is_one_mail(void **state)
 	PASS(120);
 	incidentrig_restart(&r, 0);
 	PASS(600);
-	mailed(1, "2 VMs have lost protection");
+	mailed(1, "Today: 2 VMs have had no failover since 08:01");
 }
 
 static bool

@@ -257,7 +257,7 @@ weeks_without_a_peer_are_one_story(void **state)
 	expect("No hurry: h0 failed", 1);
 	expect("those of about 3 min", 1);
 	pass_minutes(20 * DAY, HOUR);
-	expect("No hurry: h0 failed", 5);
+	expect("Today: 2 VMs have had no failover since 15 January", 4);
 	acknowledge("h0");
 	pass_minutes(20 * DAY, HOUR);
 	expect("Subject:", 5);

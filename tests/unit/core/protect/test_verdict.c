@@ -184,7 +184,7 @@ expect(enum gap_kind kind, enum gap_level level, const char *command)
 	char text[REMEDY_TEXT];
 	struct vm_verdict v;
 	const struct gap *g;
-	struct gap raised;
+	struct vmgaps raised;
 	bool alarmed;
 
 	verdict_of(&v, w.model, db());
@@ -195,9 +195,9 @@ expect(enum gap_kind kind, enum gap_level level, const char *command)
 	assert_int_equal(protection_has_gap(w.model, db()),
 	    verdict_worst(&v)->kind != GAP_NONE);
 	alarmed = kind != GAP_NONE && gap_infos[kind].alarm == GAP_ALARM_OTHER;
-	for (enum gap_alarm a = 0; a < GAP_ALARM_OTHER; a++)
-		alarmed |= verdict_alarm(&raised, a, w.model, db()) &&
-		    raised.level == GAP_IS_PROBLEM;
+	vmgaps_of(&raised, w.model, db());
+	for (size_t i = 0; i < raised.n; i++)
+		alarmed |= raised.v[i].gap.level == GAP_IS_PROBLEM;
 	assert_int_equal(alarmed, level == GAP_IS_PROBLEM);
 }
 
