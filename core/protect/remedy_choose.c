@@ -95,7 +95,8 @@ is_in_minority(const struct model *m, uint32_t cluster)
 	return remedy_lacks_guard(m, cluster) && live < unproven;
 }
 
-/* Pacemaker starts no guard for as long as it cannot fence a lost host. */
+/* Pacemaker starts no guard for as long as it cannot fence a lost host. After a
+ * reboot it needs a new proof, whatever the journal remembers. */
 bool
 remedy_needs_confirmation(const struct model *m, const struct host *h)
 {
@@ -104,7 +105,9 @@ remedy_needs_confirmation(const struct model *m, const struct host *h)
 	return !has_fence(m, h) || notice_is_down_as(m, h, NOTICE_CONFIRMED) ||
 	    notice_find(m, NOTICE_DISTRUSTED, h->cluster, h->name) != NULL ||
 	    notice_find(m, NOTICE_UNFENCEABLE, h->cluster, h->name) != NULL ||
-	    (remedy_lacks_guard(m, h->cluster) && !lost_host_is_off(m, h));
+	    (remedy_lacks_guard(m, h->cluster) &&
+		(!lost_host_is_off(m, h) ||
+		    pacemaker_view_of(m, h->id) == PACEMAKER_FENCING));
 }
 
 struct remedy
