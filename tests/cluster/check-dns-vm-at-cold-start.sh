@@ -27,5 +27,6 @@ must on beta sed -i /xendeck-peer/d /root/.ssh/authorized_keys
 must on alpha systemctl restart xendeck-ha-watch # instead of five minutes
 wait_for 120 alarmed 'login to beta.*ha enable' || fail 'no alarm'
 must deck ha enable --yes
-wait_for 60 on alpha test ! -s /run/xendeck-ready || fail 'the advice does not help'
+wait_for 120 alarmed 'was: .*login to beta' || fail 'the advice does not help'
+not on alpha grep 'login to beta' /run/xendeck-ready || fail 'the finding stays'
 finish

@@ -35,12 +35,6 @@ install_server() { # HOST
 	printf '#!/bin/sh\nexit 4\n' | install /dev/stdin "$root/usr/local/bin/xendeck-agent"
 }
 
-answer() { # COMMAND, with input
-	say "xendeck $1"
-	on laptop timeout 3600 script -qec "xendeck $1" /dev/null | tee $R/said
-	return "${PIPESTATUS[0]}"
-}
-
 grep -qx VERSION_CODENAME=bookworm /etc/os-release || skip 'needs a xendeck that was built on Debian 12'
 set -e
 prepare_site

@@ -22,6 +22,13 @@ introduce() { # HOST SERVER
 	grep "^$net.$(<"$R/$2/number") " "$R/laptop/root/root/.ssh/known_hosts" | on "$1" tee -a /root/.ssh/known_hosts
 } >/dev/null
 
+# Runs xendeck on a terminal of the laptop, and keeps its output in $R/said.
+answer() { # COMMAND, with input
+	say "xendeck $1"
+	on laptop timeout 3600 script -qec "xendeck $1" /dev/null | tee "$R/said"
+	return "${PIPESTATUS[0]}"
+}
+
 # Answers the questions about the fence device on a terminal.
 add_host() { # MACHINE SERVER [AGENT]
 	say "on $1: xendeck host add $2"

@@ -45,7 +45,7 @@ show() {
 
 deck() { # ARG...
 	say "xendeck $*"
-	on laptop timeout 600 xendeck "$@" </dev/null
+	on laptop timeout "${patience:-600}" xendeck "$@" </dev/null
 }
 
 vms_of() { # HOST
@@ -182,15 +182,19 @@ add_disk() { # VM HOST
 
 # The status can say "armed" before the journals know where the VMs run, so
 # this waits for both.
-enable_ha() {
+await_armed() {
 	local host
-	must deck ha enable --yes
 	for host in "${hosts[@]}"; do
 		must wait_for 300 knows_all_hosts "$host"
 	done
 	must wait_slowly 400 is_armed
 	must find_guard
 	say "armed; guard runs on $guard"
+}
+
+enable_ha() {
+	must deck ha enable --yes
+	await_armed
 }
 
 # Returns when xendeck promises to restart the VM from its replica.
