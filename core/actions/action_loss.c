@@ -184,18 +184,6 @@ action_loss(char *out, size_t size, const struct action *a,
 	    (const char *const[]){ vm->name, where(a, vm, m), target(a, m) });
 }
 
-static bool
-is_unmonitored(const struct vm *vm, const struct model *m)
-{
-	const char *s = model_host(m, vm->host)->facts.unmonitored, *end;
-
-	for (; s != NULL && (end = strchr(s, '/')) != NULL; s = end + 1)
-		if ((size_t)(end - s) == strlen(vm->name) &&
-		    strncmp(s, vm->name, strlen(vm->name)) == 0)
-			return true;
-	return false;
-}
-
 /* A start that may fork the history of the VM's disks. */
 static bool
 warn_of_fork(char *out, size_t size, const struct action *a, const struct vm *vm,
@@ -257,7 +245,7 @@ action_warning(char *out, size_t size, const struct action *a,
 		return true;
 	}
 	if (a->kind == ACTION_REBOOT && !a->cold && vm->ncopies > 0 &&
-	    is_unmonitored(vm, m)) {
+	    host_lacks_monitor(model_host(m, vm->host), vm->name)) {
 		snprintf(out, size, "%s has no xl monitor process, so it will stay "
 		    "down; then kill it and start it.", vm->name);
 		return true;

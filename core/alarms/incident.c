@@ -225,6 +225,8 @@ read_incident(struct incidents *all, const struct notice *n,
 {
 	const struct notice *ack =
 	    notice_find(m, NOTICE_INCIDENT_ACK, n->cluster, n->name);
+	const struct notice *cause =
+	    notice_find(m, NOTICE_INCIDENT_CAUSE, n->cluster, n->name);
 	struct incident i = { arena_strdup(&all->mem, n->name),
 		.cluster = n->cluster };
 	char *text = arena_strdup(&all->mem, n->text);
@@ -241,6 +243,8 @@ read_incident(struct incidents *all, const struct notice *n,
 	if (i.kind == INCIDENT_KINDS || i.subject[0] == '\0')
 		return;
 	i.host = host_of(&i, m);
+	if (cause != NULL)
+		i.cause = arena_strdup(&all->mem, cause->text);
 	if (ack != NULL) {
 		i.acked_by = arena_strdup(&all->mem, ack->text);
 		i.acked_ms = notice_at_ms(ack);
@@ -312,6 +316,10 @@ incident_save(const struct incident *i, const struct model *m,
 		    dashed(v->kept));
 		notice_keep(m, vm_notice(name, i, k, text), to);
 	}
+	notice_keep(m,
+	    (struct notice){
+		NOTICE_INCIDENT_CAUSE, i->cluster, i->id, i->cause, 0 },
+	    to);
 	snprintf(text, sizeof text,
 	    "%s %u %u %d %" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 " %s",
 	    kinds[i->kind], i->serial, i->count, i->confirmed, i->failed_ms,
@@ -327,6 +335,8 @@ incident_forget(const struct incident *i, const struct model *m,
 	struct notice n = { NOTICE_INCIDENT, i->cluster, i->id, NULL, 0 };
 	char name[NOTICE_KEY];
 
+	notice_keep(m, n, to);
+	n.kind = NOTICE_INCIDENT_CAUSE;
 	notice_keep(m, n, to);
 	n.kind = NOTICE_INCIDENT_ACK;
 	notice_keep(m, n, to);

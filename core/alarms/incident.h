@@ -72,8 +72,9 @@ struct incident {
 	int64_t found_ms;
 	int64_t
 	    back_ms; /* its hosts answered again, or the first crash; or 0 */
-	int64_t over_ms; /* the all-clear; or 0 */
-	bool repaired;   /* its hosts are back, and none of its VMs is down */
+	int64_t over_ms;   /* the all-clear; or 0 */
+	bool repaired;     /* its hosts are back, and none of its VMs is down */
+	const char *cause; /* of a crash that was a failed reboot; else NULL */
 	const char *acked_by; /* or NULL */
 	int64_t acked_ms;
 	struct incident_vm *vms; /* by name */

@@ -276,6 +276,15 @@ has_crashed(struct crash *c, const struct incident_review *r,
 }
 
 static void
+note_cause(struct incident *i, struct arena *mem, const struct crash *c)
+{
+	char cause[CRASH_CAUSE];
+
+	if (c->in_reboot && i->cause == NULL)
+		i->cause = arena_strdup(mem, crash_cause(cause, c));
+}
+
+static void
 find_crash(struct incident_review *r, const struct vm *vm)
 {
 	const struct model *m = r->model;
@@ -288,6 +297,8 @@ find_crash(struct incident_review *r, const struct vm *vm)
 	    incident_model_vm(m, r->cluster, vm->name) != vm)
 		return;
 	i = incidents_last(&r->all, INCIDENT_CRASH, r->cluster, vm->name);
+	if (i != NULL && i->over_ms == 0)
+		note_cause(i, &r->all.mem, &c);
 	if (i != NULL && (i->over_ms == 0 || i->failed_ms == c.at_ms))
 		return;
 	if (i == NULL || i->acked_by != NULL ||
@@ -298,6 +309,8 @@ find_crash(struct incident_review *r, const struct vm *vm)
 	i->found_ms = model_wall_ms(m);
 	i->failed_ms = c.at_ms != 0 ? c.at_ms : i->found_ms;
 	i->over_ms = 0;
+	i->cause = NULL;
+	note_cause(i, &r->all.mem, &c);
 	i->nvms = 0;
 	incident_add_vm(i, &r->all.mem, vm->name, model_host(m, c.host)->name);
 }

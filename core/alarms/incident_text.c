@@ -98,6 +98,9 @@ incident_event(char out[INCIDENT_TEXT], const struct incident *i,
 		snprintf(out, INCIDENT_TEXT,
 		    "%s crashed %u times, last on %s at %s", i->subject,
 		    i->count, i->vms->from, at);
+	else if (i->cause != NULL)
+		snprintf(out, INCIDENT_TEXT, "%s failed to reboot on %s at %s",
+		    i->subject, i->vms->from, at);
 	else
 		snprintf(out, INCIDENT_TEXT, "%s crashed on %s at %s",
 		    i->subject, i->vms->from, at);
@@ -273,6 +276,8 @@ put_hosts(struct buf *out, const struct incident *i, const struct model *m)
 	    i->repaired ? NULL : incident_absentee(i, m);
 	char at[MOMENT];
 
+	if (i->cause != NULL)
+		buf_printf(out, " xl did not start it again: %s.", i->cause);
 	if (i->kind == INCIDENT_POWER_CUT)
 		buf_puts(out, " The likely cause is a power cut.");
 	if (i->kind == INCIDENT_REBOOT)

@@ -10,7 +10,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
-extern const char probe_sh[];
+extern const char probe_sh[], xllog_sh[];
 
 static const char mark[] = "xendeck-probe:";
 
@@ -176,12 +176,14 @@ int
 probe_argv(char **argv, size_t n, bool need, const char *arg,
     struct err *err)
 {
-	const char *const head[] = { "sh", "-c", probe_sh, "xendeck-probe",
+	char *script = x_asprintf("%s%s", xllog_sh, probe_sh);
+	const char *const head[] = { "sh", "-c", script, "xendeck-probe",
 		need ? "need" : "tell" };
 	size_t k = 0, lines = 0;
 
 	for (; k < sizeof head / sizeof head[0] && k + 1 < n; k++)
 		argv[k] = x_strdup(head[k]);
+	x_free(script);
 	while (arg != NULL && *arg != '\0') {
 		size_t len = strcspn(arg, "\n");
 

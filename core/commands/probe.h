@@ -27,8 +27,9 @@ enum probe_ask {
 	PROBE_RECEIVER, /* no xl receives a domain */
 	PROBE_PING,     /* ADDRESS: it answers; with its MAC address, if known */
 	PROBE_UNUSED,   /* ADDRESS: nothing answers there */
-	PROBE_CRASHED,  /* DOMID NAME: xl has logged that this domain crashed;
-	                 * PROBE_MAYBE: the host is shutting down */
+	PROBE_CRASHED,  /* DOMID NAME: xl has logged that this domain crashed,
+	                 * or did not return from a reboot; PROBE_MAYBE: the
+	                 * reboot goes on, or the host is shutting down */
 	PROBE_POWER,    /* -: it has power; its fence devices answer this */
 	PROBE_DUAL,     /* PATH: this DRBD device allows two primaries */
 	PROBE_SILENT,   /* ADDRESS: this fenced host does not answer */

@@ -291,16 +291,19 @@ is_stopping() {
 		case $(runlevel 2>/dev/null) in *' '[06]) ;; *) return 1 ;; esac
 	fi
 }
-# Reason 3 is a crash and 4 the watchdog (xen/include/public/sched.h).
+# DOMID NAME, with core/xen/xllog.sh. The domain is known to be gone.
 crashed() {
+	log=${HEALTH_ROOT:-}/var/log/xen/xl-$2
 	if is_stopping; then
 		say maybe 'the host is shutting down'
-	elif grep -qs "Domain $1 has shut down, reason code [34] " "/var/log/xen/xl-$2.log" "/var/log/xen/xl-$2--incoming.log"; then
-		say yes ''
-	elif [ -r "/var/log/xen/xl-$2.log" ] || [ -r "/var/log/xen/xl-$2--incoming.log" ]; then
-		say no 'did not crash'
-	else
+	elif [ ! -r "$log.log" ] && [ ! -r "$log--incoming.log" ]; then
 		say cannot "cannot read /var/log/xen/xl-$2.log"
+	else
+		case $(xl_read_logs "$1" "$log.log" "$log--incoming.log" | cut -f 1,3 | cut -d ' ' -f 1,2) in
+		*waits*) say maybe 'xl is still rebooting it' ;;
+		*crash* | *rebooting*) say yes '' ;;
+		*) say no 'did not crash' ;;
+		esac
 	fi
 }
 # A busybox shell names its own applets without a path. Our programs tell their versions.

@@ -38,15 +38,17 @@ struct census {
 static const char *
 crash_detail(struct status *s, const struct vm *vm)
 {
-	char text[NOTICE_TEXT], when[WINDOW_TEXT];
+	char text[2 * NOTICE_TEXT], when[WINDOW_TEXT], cause[CRASH_CAUSE];
 	struct crash c;
 
 	if (!crash_of(&c, s->m, vm) || c.at_ms == 0)
 		return NULL;
 	windows_moment(when, c.at_ms, model_wall_ms(s->m),
 	    model_conf(s->m)->ahead_s);
-	snprintf(text, sizeof text, "on %.64s, %s",
-	    model_host(s->m, c.host)->name, when);
+	snprintf(text, sizeof text, "on %.64s, %s%s%s",
+	    model_host(s->m, c.host)->name, when,
+	    c.in_reboot ? ", in a reboot: " : "",
+	    c.in_reboot ? crash_cause(cause, &c) : "");
 	return arena_strdup(&s->mem, text);
 }
 

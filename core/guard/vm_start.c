@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/guard/guard_priv.h"
 #include "core/guard/lone_boot.h"
+#include "core/model/crash.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
 #include "core/model/lost.h"
@@ -274,6 +275,16 @@ explain_unknown(char out[NOTICE_TEXT], const struct guard *g,
 	}
 }
 
+static void
+explain_crash(char out[NOTICE_TEXT], const struct guard *g, const struct vm *vm)
+{
+	struct crash c;
+
+	say_down(out, g, vm,
+	    crash_of(&c, g->m, vm) && c.in_reboot ? "its reboot failed" :
+						    "it crashed");
+}
+
 /* The next listing may show a missing pool, which changes the advice for a VM
  * with a replica. */
 static bool
@@ -301,7 +312,7 @@ explain(char out[NOTICE_TEXT], struct guard *g, const struct vm *vm,
 			explain_wait(out, g, vm, s);
 		break;
 	case UNEXPLAINED: explain_unknown(out, g, vm, overdue); break;
-	case LEFT_CRASHED: say_down(out, g, vm, "it crashed"); break;
+	case LEFT_CRASHED: explain_crash(out, g, vm); break;
 	case LEFT_PAUSED:
 		advise(way, g, vm);
 		if (overdue)

@@ -73,6 +73,16 @@ state_of(const struct vm *vm)
 	return WANTED_RUNNING;
 }
 
+/* Whether xl is building that domain for a reboot. If it fails, only the
+ * record of the old domain leads to xl's log. */
+static bool
+is_rebuilt(const struct guard *g, const struct vm *vm, const struct wanted *was)
+{
+	return was->state == WANTED_RUNNING && vm->state == VM_PAUSED &&
+	    !vm_main(vm)->ran && was->host == vm->host &&
+	    !wanted_host_is_new(was, g->m) && !guard_has_job(g, vm);
+}
+
 static void
 follow_domain(const struct guard *g, const struct vm *vm)
 {
@@ -93,6 +103,8 @@ follow_domain(const struct guard *g, const struct vm *vm)
 	/* A new guard cannot see that a paused domain has run. */
 	if (known && vm->state == VM_PAUSED &&
 	    wanted_is_same_domain(&was, &now))
+		return;
+	if (known && stop == NULL && is_rebuilt(g, vm, &was))
 		return;
 	if (known && stop == NULL)
 		now.since_ms = was.since_ms;
@@ -132,7 +144,9 @@ explain_end(struct guard *g, const char *name, const struct vm *vm,
 
 	if (a == NULL)
 		return;
-	if (a->said == PROBE_YES) {
+	/* A renamed VM has written to its former log. */
+	if (a->said == PROBE_YES ||
+	    (a->said != PROBE_MAYBE && vm != NULL && vm->crashed)) {
 		set_state(g, name, *w, WANTED_CRASHED);
 	} else if (a->said == PROBE_CANNOT && vm != NULL) {
 		guard_keep(g, NOTICE_UNEXPLAINED, name, a->text);

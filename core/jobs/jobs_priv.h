@@ -6,6 +6,7 @@
 #include "core/commands/command.h"
 #include "core/base/err.h"
 #include "core/jobs/jobs.h"
+#include "core/model/crash.h"
 #include "core/xen/progress.h"
 
 enum {
@@ -307,6 +308,9 @@ bool jobs_may_cancel(const struct jobs_at *a);
 enum jobs_sight { SIGHT_NOT_YET, SIGHT_YES, SIGHT_NO };
 enum jobs_sight jobs_see(const struct model *m, const struct request *r,
     struct mono began);
+/* Whether the guest is gone or stuck for good after that reboot, and why. */
+bool jobs_reboot_failed(char why[CRASH_CAUSE], const struct model *m,
+    const struct request *r);
 bool jobs_sees(enum request_op op); /* whether it has a look at all */
 bool jobs_host_live(const struct model *m, uint32_t host);
 /* Whether a live host has it, other than what a RELEASE is about. */
@@ -345,7 +349,8 @@ void jobs_end_written(struct jobs *j, struct jobs_node *n, const char *error,
 enum { JOBS_TEXT = 512 };
 void jobs_text_done(char *out, const struct jobs_at *a,
     const struct model *m);
-void jobs_text_failed(char *out, const struct jobs_at *a);
+void jobs_text_failed(char *out, const struct jobs_at *a,
+    const struct model *m);
 void jobs_text_unknown(char *out, const struct jobs_at *a,
     const struct model *m);
 

@@ -188,7 +188,11 @@ jobs_judge(const struct jobs_at *a, const struct model *m)
 	/* The domain went down with its host, so nothing makes it again. */
 	if (r->op == REQ_REBOOT && a->r->gone)
 		return VERDICT_FAILED;
-	/* What ended well is never called failed. */
+	/* xl reboot only asks the guest. */
+	if (r->op == REQ_REBOOT &&
+	    jobs_reboot_failed((char[CRASH_CAUSE]){ "" }, m, r))
+		return VERDICT_FAILED;
+	/* What else ended well is never called failed. */
 	return sight == SIGHT_NO && jobs_is_final(a) ? VERDICT_FAILED :
 	    VERDICT_NOT_YET;
 }
@@ -332,7 +336,7 @@ jobs_turn_settling(struct jobs_at *a, const struct jobs_turn *t)
 		jobs_text_done(text, a, t->m);
 		jobs_end_step(a, STEP_DONE, text, t->now, t->wall_ms);
 	} else if (v == VERDICT_FAILED) {
-		jobs_text_failed(text, a);
+		jobs_text_failed(text, a, t->m);
 		if (!is_tried_again(a, t, text))
 			jobs_end_step(a, STEP_FAILED, text, t->now,
 			    t->wall_ms);
@@ -360,7 +364,7 @@ jobs_turn_unknown(struct jobs_at *a, const struct jobs_turn *t)
 		jobs_text_done(text, a, t->m);
 		jobs_amend(a, STEP_DONE, text, t);
 	} else if (v == VERDICT_FAILED) {
-		jobs_text_failed(text, a);
+		jobs_text_failed(text, a, t->m);
 		jobs_amend(a, STEP_FAILED, text, t);
 	}
 }

@@ -183,12 +183,34 @@ see_reboot(const struct model *m, const struct request *r, struct mono began)
 
 	(void)began;
 	while ((c = next_copy(m, r, r->host, false, &i, &k)) != NULL) {
-		if (c->domid != r->domid && c->role == COPY_PLAIN && is_up(c))
+		if (c->domid != r->domid && c->role == COPY_PLAIN && is_up(c) &&
+		    c->ran) /* it is listed as paused while xl builds it */
 			return SIGHT_YES;
 		old = old || (c->domid == r->domid &&
 		    (is_up(c) || has_crashed(c)));
 	}
 	return old ? SIGHT_NO : SIGHT_NOT_YET;
+}
+
+bool
+jobs_reboot_failed(char why[CRASH_CAUSE], const struct model *m,
+    const struct request *r)
+{
+	const struct vm *vm = model_vm_alike(m, r->cluster, &r->uuid, r->name);
+	const struct host *h = model_host(m, r->host);
+	struct crash c;
+
+	if (vm != NULL && vm_has_crashed(vm) && crash_of(&c, m, vm) &&
+	    c.in_reboot) {
+		crash_cause(why, &c);
+		return true;
+	}
+	if ((vm != NULL && vm->state != VM_DORMANT) ||
+	    h->facts.rebooting == NULL || host_makes_again(h, r->name))
+		return false;
+	snprintf(why, CRASH_CAUSE, "its domain is gone, and xl builds no new "
+	    "one; see /var/log/xen there");
+	return true;
 }
 
 static enum jobs_sight

@@ -234,10 +234,11 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 }
 
 void
-jobs_text_failed(char *out, const struct jobs_at *a)
+jobs_text_failed(char *out, const struct jobs_at *a, const struct model *m)
 {
 	const struct request *r = &a->s->plan.req;
 	char *estimate; /* of the time, from the preview */
+	char why[CRASH_CAUSE];
 
 	out[0] = '\0';
 	if (jobs_text_ready(out, a))
@@ -256,8 +257,16 @@ jobs_text_failed(char *out, const struct jobs_at *a)
 	else if (a->r->gone)
 		add(out, ": the host has rebooted, and the change is not in "
 		    "effect");
+	else if (r->op == REQ_REBOOT && jobs_reboot_failed(why, m, r))
+		add(out, ": %s. It is down", why);
 	else if (!a->r->cancelled || a->s->status < 128) /* else: as was wanted */
 		add_words(out, a);
+	/* libxl keeps a device whose hotplug script has failed. */
+	if ((r->op == REQ_NIC_ATTACH || r->op == REQ_DISK_ATTACH) &&
+	    strstr(a->r->said.words, "/scripts/") != NULL)
+		add(out, ". If xendeck info lists that device, remove it with "
+		    "xendeck %s-detach, or the next reboot fails",
+		    r->op == REQ_NIC_ATTACH ? "nic" : "disk");
 	/* That nothing is left elsewhere has been seen. */
 	if (r->op == REQ_MIGRATE && a->r->ended)
 		add(out, "; it is on %s as before",

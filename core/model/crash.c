@@ -1,17 +1,25 @@
-/* Judges the hosts' "ran" and "crash" facts, whose values begin with a time in
- * seconds. A host keeps its log when the VM moves on, so only the latest run in
- * the cluster counts. */
+/* Judges the hosts' "ran", "crash" and "rebooting" facts, whose values begin
+ * with a time in seconds. A host keeps its log when the VM moves on, so only
+ * the latest run in the cluster counts. */
 #include "core/model/crash.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
+#include "core/xen/diskspec.h"
 #include "core/xen/hostsetup.h"
+#include "core/xen/xlwords.h"
 
 /* Files and some hosts report whole seconds, and a report takes time. */
 enum { SLACK_MS = 3000 };
+
+/* Limits of a reboot: for xl to remove the old domain, and for all of it, with
+ * a boot loader and hotplug scripts on a busy host. */
+enum { CLEARED_MS = 60000, STUCK_MS = 300000 };
 
 struct logged {
 	const struct setup_fact *fact; /* NULL: none */
@@ -141,20 +149,120 @@ was_stopped_since(const struct model *m, const struct vm *vm, int64_t ms)
 	    notice_at_ms(stop) >= ms;
 }
 
+/* --- Reboots: "TIME waits LINES", or "ended" without xl's monitor --- */
+
+static const char *
+after_word(const char *s)
+{
+	s += strcspn(s, " ");
+	return s + (*s == ' ');
+}
+
+static bool
+has_monitor(const struct logged *l)
+{
+	return str_begins(after_word(l->fact->value), "waits");
+}
+
+static const char *
+lines_of(const struct logged *l)
+{
+	return after_word(after_word(l->fact->value));
+}
+
+static int64_t
+age_ms(const struct model *m, const struct logged *l)
+{
+	return model_wall_ms(m) - l->our_ms;
+}
+
+/* The reboot that the VM's latest log ends with; no fact if there is none. */
+static struct logged
+find_reboot(const struct model *m, const struct vm *vm)
+{
+	struct logged l = find_latest(m, vm, "rebooting");
+
+	if (l.fact != NULL && find_latest(m, vm, "ran").our_ms > l.our_ms)
+		l.fact = NULL;
+	return l;
+}
+
+/* For a VM without a domain. A monitor that is killed logs no error. */
+static bool
+has_failed(const struct model *m, const struct vm *vm, const struct logged *l)
+{
+	if (age_ms(m, l) > STUCK_MS)
+		return true;
+	return !has_monitor(l) &&
+	    !host_makes_again(model_host(m, l->host), vm->name) &&
+	    (lines_of(l)[0] != '\0' || age_ms(m, l) > GONE_MS);
+}
+
+/* Whether nothing removes the old domain, or xl never finishes the new one. */
+static bool
+is_stuck(const struct model *m, const struct vm *vm)
+{
+	const struct vm_copy *c = vm_main(vm);
+	bool is_old = vm->state == VM_SHUTDOWN && c->reason == REASON_REBOOT;
+	struct logged l;
+
+	if ((!is_old && (vm->state != VM_PAUSED || c->ran)) ||
+	    model_vm_stale(m, vm))
+		return false;
+	if (is_old && mono_diff_ms(c->last, vm->since) > CLEARED_MS)
+		return true;
+	if (is_old && !mono_before(c->first, vm->since) &&
+	    host_lacks_monitor(model_host(m, c->host), vm->name))
+		return true;
+	l = find_reboot(m, vm);
+	if (l.fact == NULL || l.host != c->host)
+		return false;
+	return is_old ? !has_monitor(&l) && lines_of(&l)[0] != '\0' :
+			has_monitor(&l) && age_ms(m, &l) > STUCK_MS;
+}
+
+const char *
+crash_cause(char out[CRASH_CAUSE], const struct crash *c)
+{
+	char lines[DISK_PATH_MAX];
+
+	snprintf(lines, sizeof lines, "%s", c->logged != NULL ? c->logged : "");
+	for (char *end = lines; (end = strstr(end, "\\n")) != NULL;)
+		end[0] = end[1] = '\n';
+	if (!xlwords_explain(out, CRASH_CAUSE, lines))
+		snprintf(out, CRASH_CAUSE,
+		    "xl's monitor process hangs or has ended, and logged no "
+		    "error");
+	return out;
+}
+
+/* --- Crashes --- */
+
 /* Until the log is polled, the time is known only if this model saw it. */
 static struct crash
 of_kept_domain(const struct model *m, const struct vm *vm)
 {
 	const struct vm_copy *c = vm_main(vm);
-	struct logged l = find_latest(m, vm, "crash");
-	struct crash crash = { c->host, 0, c->reason == REASON_WATCHDOG };
+	struct logged l = find_latest(m, vm, c->stuck ? "rebooting" : "crash");
+	struct crash crash = { c->host, .in_reboot = c->stuck,
+		.watchdog = c->reason == REASON_WATCHDOG };
 
-	if (l.fact != NULL && l.host == c->host && !is_outdated(m, vm, &l))
+	if (l.fact != NULL && l.host == c->host && !is_outdated(m, vm, &l)) {
 		crash.at_ms = time_of(l.fact);
-	else if (mono_before(model_host(m, c->host)->first, vm->since) &&
-	    mono_before(c->first, vm->since))
+		crash.logged = c->stuck ? lines_of(&l) : NULL;
+	} else if (mono_before(model_host(m, c->host)->first, vm->since) &&
+	    mono_before(c->first, vm->since)) {
 		crash.at_ms = wall_ms_of(m, vm->since);
+	}
 	return crash;
+}
+
+/* Whether a VM without a domain is down for the reason in that log. */
+static bool
+is_current(const struct model *m, const struct vm *vm, const struct logged *l)
+{
+	return l->fact != NULL && !is_outdated(m, vm, l) &&
+	    !may_have_run_since(m, vm, l);
 }
 
 bool
@@ -169,18 +277,27 @@ crash_of(struct crash *out, const struct model *m, const struct vm *vm)
 		return vm->state == VM_CRASHED;
 	}
 	l = find_latest(m, vm, "crash");
-	if (l.fact == NULL || is_outdated(m, vm, &l) ||
-	    may_have_run_since(m, vm, &l) || was_stopped_since(m, vm, l.our_ms))
+	if (is_current(m, vm, &l) && !was_stopped_since(m, vm, l.our_ms)) {
+		*out = (struct crash){ l.host, time_of(l.fact),
+			.watchdog =
+			    strstr(l.fact->value, " watchdog") != NULL };
+		return true;
+	}
+	/* xl logs errors after an operator has killed its half-built domain. */
+	l = find_latest(m, vm, "rebooting");
+	if (!is_current(m, vm, &l) || !has_failed(m, vm, &l) ||
+	    was_stopped_since(m, vm, l.our_ms - CLEARED_MS))
 		return false;
-	*out = (struct crash){ l.host, time_of(l.fact),
-		strstr(l.fact->value, " watchdog") != NULL };
+	*out = (struct crash){ l.host, time_of(l.fact), .in_reboot = true,
+		.logged = lines_of(&l) };
 	return true;
 }
 
 bool
 crash_is_logged(const struct model *m, const struct vm *vm)
 {
-	return find_latest(m, vm, "crash").fact != NULL;
+	return find_latest(m, vm, "crash").fact != NULL ||
+	    find_latest(m, vm, "rebooting").fact != NULL;
 }
 
 struct crash_run
@@ -194,6 +311,23 @@ crash_last_run(const struct model *m, const struct vm *vm)
 		return (struct crash_run){ l.host, l.fact->key };
 	return (struct crash_run){ seen != MODEL_NONE ? seen : vm->host,
 		vm->name };
+}
+
+int64_t
+crash_last_logged_ms(const struct model *m, const struct vm *vm)
+{
+	return find_latest(m, vm, "ran").our_ms;
+}
+
+const char *
+crash_arrival_name(const struct model *m, const struct vm *vm)
+{
+	struct logged l = find_latest(m, vm, "ran");
+
+	return l.fact != NULL && vm_copy_on(vm, l.host) != NULL &&
+		str_same(after_word(l.fact->value), "incoming") ?
+	    l.fact->key :
+	    NULL;
 }
 
 /* --- vm.crashed --- */
@@ -223,20 +357,30 @@ review_named(struct model *m, uint32_t cluster, const char *name)
 
 /* Few VMs have such a fact, so this begins with the facts. */
 static bool
-review_reported(struct model *m, const struct host *h)
+review_reported(struct model *m, const struct host *h, const char *kind)
 {
 	const struct hostsetup *setup = model_setup(m, h->id);
 	const struct setup_fact *f = NULL;
 	const struct notice *n = NULL;
 	bool changed = false;
 
-	while ((f = hostsetup_next(setup, "crash", NULL, f)) != NULL) {
+	while ((f = hostsetup_next(setup, kind, NULL, f)) != NULL) {
 		changed |= review_named(m, h->cluster, f->key);
 		while ((n = notice_next(m, NOTICE_RENAMED, n)) != NULL)
 			if (strcmp(n->text, f->key) == 0)
 				changed |= review_named(m, n->cluster, n->name);
 	}
 	return changed;
+}
+
+static bool
+review_domain(struct model *m, struct vm_node *v)
+{
+	if (v->vm.ncopies != 1 || !is_stuck(m, &v->vm))
+		return false;
+	v->vm.copies[0].stuck = true;
+	model_resolve(m, v);
+	return true;
 }
 
 bool
@@ -248,7 +392,11 @@ model_settle_crashes(struct model *m)
 	for (size_t i = 0; had_crashes && i < m->vms.n; i++)
 		if (m->vms.all[i]->vm.crashed)
 			changed |= review(m, &m->vms.all[i]->vm);
-	FOR_EACH_HOST (h, m)
-		changed |= review_reported(m, h);
+	FOR_EACH_HOST (h, m) {
+		changed |= review_reported(m, h, "crash");
+		changed |= review_reported(m, h, "rebooting");
+	}
+	for (size_t i = 0; i < m->vms.n; i++)
+		changed |= review_domain(m, m->vms.all[i]);
 	return changed;
 }

@@ -456,10 +456,10 @@ model_nconflicts(const struct model *m, enum vm_conflict c)
 	return m->conflicts[c];
 }
 
-bool
-host_makes_again(const struct host *h, const char *name)
+/* s: names, each with a '/' after it; or NULL. */
+static bool
+is_listed(const char *s, const char *name)
 {
-	const char *s = h->facts.rebooting;
 	size_t n = name != NULL ? strlen(name) : 0;
 
 	while (s != NULL && n > 0 && *s != '\0') {
@@ -470,6 +470,18 @@ host_makes_again(const struct host *h, const char *name)
 		s += len + (s[len] != '\0');
 	}
 	return false;
+}
+
+bool
+host_makes_again(const struct host *h, const char *name)
+{
+	return is_listed(h->facts.rebooting, name);
+}
+
+bool
+host_lacks_monitor(const struct host *h, const char *name)
+{
+	return is_listed(h->facts.unmonitored, name);
 }
 
 int

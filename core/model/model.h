@@ -127,6 +127,7 @@ struct vm_copy {
 	struct mono first, last; /* when it was seen */
 	struct mono named;       /* when it was first seen in its role */
 	bool ran;                /* it was seen to be more than paused */
+	bool stuck;              /* in a reboot: see crash.h */
 	bool sworn;              /* since then somebody has: see model_swear */
 	uint64_t round;          /* of the host's observation that had it */
 };
@@ -407,6 +408,8 @@ bool vm_troubled(const struct vm *vm);
 
 /* Whether the host says that an xl is about to make that VM again. name may be NULL. */
 bool host_makes_again(const struct host *h, const char *name);
+/* Whether it is certain that no xl would make that VM again after a reboot. */
+bool host_lacks_monitor(const struct host *h, const char *name);
 
 /* Whether the host's virt_caps, as `xl info` says them, have that word. */
 bool host_has_cap(const struct host *h, const char *cap);

@@ -352,6 +352,8 @@ state_of(const struct vm_copy *c)
 {
 	if ((c->flags & DOM_DYING) != 0)
 		return VM_DYING;
+	if (c->stuck)
+		return VM_CRASHED;
 	if ((c->flags & DOM_SHUTDOWN) != 0)
 		return c->reason == REASON_CRASH ||
 		    c->reason == REASON_WATCHDOG ? VM_CRASHED : VM_SHUTDOWN;

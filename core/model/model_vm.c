@@ -220,6 +220,7 @@ update_copy(struct vm_copy *c, const struct obs_dom *d, const struct obs *o,
 	model_rate_copy(c, d, o->t_ns);
 	c->flags = d->flags;
 	c->ran |= (d->flags & (DOM_PAUSED | DOM_DYING)) == 0;
+	c->stuck &= (d->flags & (DOM_PAUSED | DOM_SHUTDOWN)) != 0;
 	c->reason = d->reason;
 	c->type = d->type;
 	c->vcpus = d->vcpus;

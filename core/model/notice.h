@@ -61,9 +61,10 @@ enum notice_kind {
 	NOTICE_SHEET,              /* of the cluster: core/restore/sheet.h */
 	NOTICE_POOL,               /* of a host: core/model/poolfill.h */
 	/* See core/alarms/incident.h. */
-	NOTICE_INCIDENT,     /* of its ID */
-	NOTICE_INCIDENT_VM,  /* of "ID/VM" */
-	NOTICE_INCIDENT_ACK, /* of its ID: who has acknowledged it */
+	NOTICE_INCIDENT,       /* of its ID */
+	NOTICE_INCIDENT_VM,    /* of "ID/VM" */
+	NOTICE_INCIDENT_ACK,   /* of its ID: who has acknowledged it */
+	NOTICE_INCIDENT_CAUSE, /* of its ID: why a reboot failed */
 	NOTICE_BOOT,      /* of a host: its boot ID, when guard last saw it */
 	NOTICE_STARTING,  /* of a VM: where a job is about to start it */
 	NOTICE_PROMOTED,  /* of a VM: the time of that replica, in ms */

@@ -109,6 +109,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    .shared = true },
 	[NOTICE_INCIDENT_ACK] = { "incident-ack", ABOUT_OTHER, LASTING,
 	    .shared = true },
+	[NOTICE_INCIDENT_CAUSE] = { "incident-cause", ABOUT_OTHER, LASTING,
+	    .shared = true },
 	[NOTICE_SENT] = { "sent", ABOUT_OTHER, LASTING, .verbatim = true },
 	[NOTICE_STORE] = { "store", ABOUT_OTHER, LASTING, .shared = true },
 	[NOTICE_FULL] = { "full", ABOUT_OTHER, .shared = true },

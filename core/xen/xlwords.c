@@ -34,6 +34,11 @@ static const struct row {
 	    "one of its disks is mounted in dom0: unmount it" },
 	{ "segment kernel too large", "",
 	    "the VM's memory is too small for its kernel: give it more" },
+	{ "no loader found: Invalid kernel", "",
+	    "xl cannot load its kernel (Invalid kernel): the file is damaged, "
+	    "or not one for this type of guest" },
+	{ "Action for shutdown reason code 1 is ", "",
+	    "its definition sets on_reboot to %" },
 	{ "failed to open file '", "'",
 	    "the file % that it boots from is missing" },
 	{ "can't allocate low memory for domain", "",
@@ -169,7 +174,7 @@ is_noise(const char *line, size_t n)
 		"Domain creation failed (code", "reading ready message",
 		"resuming at sender", "failed to suspend at sender",
 		"libxl_domain_suspend failed", " not suspended: ",
-		"xc_domain_resume failed", NULL };
+		"xc_domain_resume failed", "Getting domain info", NULL };
 
 	return has_any(line, n, noise);
 }
@@ -197,21 +202,38 @@ has_error(const char *line, size_t n)
 	return false;
 }
 
-/* Better a line that speaks of an error than one that does not, and any line
- * than none; of the same kind the last. */
-static bool
-put_last_line(char *out, size_t size, const char *words)
+enum rank { RANK_NONE, RANK_NOISE, RANK_PLAIN, RANK_ERROR, RANK_XEN_ERROR };
+
+static enum rank
+rank_of(const char *line, size_t n)
 {
+	static const char *const libraries[] = { "libxl: error: ", "xc: error: ",
+		NULL };
+
+	if (n == 0 || is_progress(line, n))
+		return RANK_NONE;
+	if (is_noise(line, n))
+		return RANK_NOISE;
+	if (has_any(line, n, libraries))
+		return RANK_XEN_ERROR;
+	return has_error(line, n) ? RANK_ERROR : RANK_PLAIN;
+}
+
+/* Puts the line of the highest rank. Xen's libraries report the cause first,
+ * and then what follows from it. Other programs end with their reason. */
+static bool
+put_best_line(char *out, size_t size, const char *words)
+{
+	enum rank rank = RANK_NONE;
 	const char *best = NULL;
 	size_t nbest = 0;
-	int rank = 0;
 
 	while (*words != '\0') {
 		size_t n = strcspn(words, "\n");
-		int r = n == 0 || is_progress(words, n) ? 0 :
-		    is_noise(words, n) ? 1 : has_error(words, n) ? 3 : 2;
+		enum rank r = rank_of(words, n);
 
-		if (r > 0 && r >= rank) {
+		if (r > rank ||
+		    (r == rank && r != RANK_NONE && r != RANK_XEN_ERROR)) {
 			rank = r;
 			best = words;
 			nbest = n;
@@ -236,5 +258,5 @@ xlwords_explain(char *out, size_t size, const char *words)
 		put_sentence(out, size, &rows[i], at + strlen(rows[i].mark));
 		return true;
 	}
-	return put_last_line(out, size, words);
+	return put_best_line(out, size, words);
 }

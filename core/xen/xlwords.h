@@ -6,7 +6,8 @@
 
 /* What a command said before it failed, as half a sentence for the operator:
  * why, and what to do. words: lines of clean text. When nothing in it is known,
- * its last line that tells something; false when there is none at all. */
+ * Xen's first error, or else the last line that tells something; false when
+ * there is none at all. */
 bool xlwords_explain(char *out, size_t size, const char *words);
 
 #endif

@@ -13,6 +13,13 @@ ended() { # HOST NAME SECONDS REASON...: xl's log of one domain for each reason
 	for reason in "${@:4}"; do
 		echo "Waiting for domain $2 (domid 7) to die [pid 99]"
 		case $reason in
+		failed | building)
+			printf '%s\n' 'Domain 7 has shut down, reason code 1 0x1' 'Action for shutdown reason code 1 is restart' \
+			    'Domain 7 needs to be cleaned up: destroying the domain' 'Done. Rebooting now'
+			[ "$reason" = building ] || printf 'libxl: error: %s\n' \
+			    'libxl_bootloader.c:649:bootloader_finished: Domain 8:bootloader failed - consult logfile /var/log/xen/bootloader.8.log' \
+			    'libxl_create.c:1695:domcreate_rebuild_done: Domain 8:cannot (re-)build domain: -3' \
+			    'libxl_domain.c:354:libxl_domain_info: Domain 8:Getting domain info: No such process' ;;
 		killed) echo 'Domain 7 has been destroyed.' ;;
 		*) printf 'Domain 7 has shut down, reason code %s 0x%s\nDone. Exiting now\n' "$reason" "$reason" ;;
 		esac
@@ -27,7 +34,7 @@ done
 # shellcheck disable=SC2016
 printf '#!/bin/sh\nHEALTH_ROOT=$FAKE/root exec /bin/sh "$@"\n' | install /dev/fd/0 "$tmp/alpha/bin/sh"
 for tool in vgs lvs; do ln -s /bin/true "$tmp/alpha/bin/$tool"; done
-for vm in web old hung moved revived halted up kept; do guest alpha $vm; done
+for vm in web old hung moved revived halted up kept unbootable abandoned rebooted; do guest alpha $vm; done
 sed -i /uuid/d "$tmp/alpha/etc/old.cfg"
 cp "$tmp"/alpha/etc/* "$tmp/beta/etc"
 runs alpha up
@@ -42,6 +49,9 @@ ended alpha revived 5 3 killed
 ended alpha halted 6 0
 ended alpha up 7 3
 ended alpha kept 8 3
+ended alpha unbootable 9 failed
+ended alpha abandoned 10 building
+ended alpha rebooted 11 building 0
 echo 'an earlier run' >"$tmp/alpha/root/var/log/xen/console/guest-web.log"
 printf '\e[2J\e]0;title\aKernel \e[31mpanic\r\n' >"$tmp/beta/root/var/log/xen/console/guest-web--incoming.log"
 : >"$tmp/alpha/root/var/log/xen/console/guest-hung.log"
@@ -53,11 +63,21 @@ says out '"web".*"state": "dormant".*"crashed_at": 1700000050'
 says out '"old".*"crashed_at": 1700000002'
 says out '"hung".*"crashed_at": 1700000003'
 says out '"kept".*"state": "crashed".*"crashed_at": 1700000008'
-lacks out '"(moved|revived|halted|up)".*crashed'
+says out '"unbootable".*"crashed_at": 1700000009'
+says out '"abandoned".*"crashed_at": 1700000010'
+lacks out '"(moved|revived|halted|up|rebooted)".*crashed'
+deck 0 c info unbootable
+says out '^reboot +failed: bootloader failed - consult logfile /var/log/xen/bootloader.8.log$'
 deck 0 c info web
 says out '^state +crashed on beta.*22:14'
 "$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" && fail 'all is ok'
 says out crashed
+
+round="guard's probe has the same reader"
+for row in '7 old:yes' '7 unbootable:yes' '6 unbootable:no' '7 rebooted:no' '7 halted:no' '7 unknown:cannot'; do
+	HEALTH_ROOT=$tmp/alpha/root UPDATE_ROOT=/nonexistent sh -c "$(cat core/xen/xllog.sh core/commands/probe.sh)" probe tell "crashed ${row%:*}" >"$tmp/out"
+	says out "^xendeck-probe:crashed:${row#*:}\b"
+done
 
 round='the last output'
 deck 0 c console web --log

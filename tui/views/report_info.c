@@ -255,7 +255,7 @@ incident_line(struct buf *out, const struct model *m, uint32_t cluster,
 static void
 state_line(struct buf *out, const struct model *m, const struct vm *vm)
 {
-	char date[TEXT_MAX];
+	char date[TEXT_MAX], cause[CRASH_CAUSE];
 	struct crash c;
 	bool crashed = crash_of(&c, m, vm) && c.at_ms != 0;
 
@@ -263,6 +263,8 @@ state_line(struct buf *out, const struct model *m, const struct vm *vm)
 		text_date(date, c.at_ms);
 		line(out, "state", "crashed on %s at %s",
 		    model_host(m, c.host)->name, date);
+		if (c.in_reboot)
+			line(out, "reboot", "failed: %s", crash_cause(cause, &c));
 		return;
 	}
 	line(out, "state", "%s%s", vm_state_name(vm->state),

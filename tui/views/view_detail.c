@@ -50,15 +50,20 @@ host_trouble(const struct frame *f, const struct host *h, char *out,
 	return false;
 }
 
-/* Of a VM whose domain is gone. */
+/* Of a VM whose domain is gone, or stuck in a reboot. */
 static bool
 crash_trouble(const struct frame *f, const struct vm *vm, char *out, size_t size)
 {
-	char when[TEXT_MAX] = "";
+	char when[TEXT_MAX] = "", cause[CRASH_CAUSE];
 	struct crash c;
 
 	if (!crash_of(&c, f->model, vm))
 		return false;
+	if (c.in_reboot) {
+		snprintf(out, size, "%s failed to reboot: %s.", vm->name,
+		    crash_cause(cause, &c));
+		return true;
+	}
 	if (c.at_ms != 0)
 		text_when(when, c.at_ms, f->wall_ms);
 	snprintf(out, size, "%s crashed%s%s. :console %s --log shows its last "
@@ -92,7 +97,7 @@ vm_trouble(const struct frame *f, const struct vm *vm, char *out, size_t size)
 	case CONFLICT_NONE:
 		break;
 	}
-	if (vm->state != VM_CRASHED)
+	if (vm->state != VM_CRASHED || vm_main(vm)->stuck)
 		return crash_trouble(f, vm, out, size);
 	snprintf(out, size, "%s crashed; its domain is still on %s.",
 	    vm->name, where);

@@ -199,6 +199,11 @@ test_unforeseen(void **state)
 	    "libxl: error: libxl_domain.c:1183:g: Domain 5:Non-existant "
 	    "domain\n"));
 	assert_string_equal(why, "the moon is full");
+	assert_true(xlwords_explain(why, sizeof why,
+	    "libxl: error: libxl_x.c:12:f: Domain 5:the moon is full\n"
+	    "libxl: error: libxl_y.c:34:g: Domain 5:so the tide is high\n"
+	    "libxl_device_nic_add failed.\n"));
+	assert_string_equal(why, "the moon is full");
 	assert_true(xlwords_explain(why, sizeof why, "something\nelse\n"));
 	assert_string_equal(why, "else");
 	assert_true(xlwords_explain(why, sizeof why, "migration receiver "
