@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "backends/sim/simworld.h"
+#include "backends/sim/simxl.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 
@@ -125,6 +126,10 @@ simop_remember(struct simop *o, const struct simdom *d)
 	o->uuid = d->uuid;
 	o->mem_kb = d->max_kb;
 	o->vcpus = d->vcpus_max;
+	o->disks = d->disks;
+	o->ndisks = d->ndisks;
+	o->nics = d->nics;
+	o->nnics = d->nnics;
 }
 
 /* The guest is through with it. The xl that made it takes it away, and makes it
@@ -154,16 +159,26 @@ static void
 come_back(struct simworld *w, uint32_t op)
 {
 	const struct simop *o = &w->ops[op];
-	struct simdom *d;
+	const char *bridge = simxl_missing_bridge(o->nics, o->nnics);
+	struct simdom *d = NULL;
 	struct err err;
 
 	simop_end(w, op);
-	d = simvm_make(w, o->host, o->vm, o->name, o->mem_kb, o->vcpus, &err);
-	if (d != NULL)
-		d->uuid = o->uuid;
+	if (bridge != NULL)
+		err_set(&err, ERR_FAILED, "there is no bridge %s", bridge);
 	else
+		d = simvm_make(w, o->host, o->vm, o->name, o->mem_kb, o->vcpus,
+		    &err);
+	if (d == NULL) {
 		simworld_note(w, o->host, "%s did not come back: %s",
 		    w->vms[o->vm].name, err.msg);
+		return;
+	}
+	d->uuid = o->uuid;
+	d->disks = o->disks;
+	d->ndisks = o->ndisks;
+	d->nics = o->nics;
+	d->nnics = o->nnics;
 }
 
 void

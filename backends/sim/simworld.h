@@ -153,6 +153,9 @@ struct simop {
 	struct uuid uuid;
 	int64_t mem_kb;
 	int vcpus;
+	struct obs_disk *disks; /* as in struct simdom */
+	struct obs_nic *nics;
+	size_t ndisks, nnics;
 	enum simmig end;       /* a migration's, planned or real */
 	int end_pm;            /* of what is to be copied, when it breaks */
 	bool stays_paused;     /* -p */

@@ -37,6 +37,11 @@ void simprobe_begin(struct simworld *w, struct simproc *p);
 void simlv_begin(struct simworld *w, struct simproc *p);
 /* Whether a disk of a domain can be used on that host. */
 bool simhost_can_attach(const struct simhost *h, const struct obs_disk *d);
+/* The first bridge of these NICs that simulated hosts lack, or NULL. */
+const char *simxl_missing_bridge(const struct obs_nic *nics, size_t n);
+#define SIMXL_NO_BRIDGE "libxl: error: libxl_device.c:1337:" \
+	"device_hotplug_child_death_cb: script: Could not find bridge " \
+	"device %s\n"
 /* By an address or name that another host would use; SIM_NONE. */
 uint32_t simxl_host_at(const struct simworld *w, const char *address);
 /* The same when another host's root may log in there; SIM_NONE: why, in ssh's

@@ -162,6 +162,19 @@ block_detach(struct simworld *w, struct simproc *p)
 
 /* --- network-attach, network-detach ------------------------------------------ */
 
+const char *
+simxl_missing_bridge(const struct obs_nic *nics, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		const char *known = vifspec_is_tagged(&nics[i]) ? "xenbr0.*" :
+		    "xenbr0";
+
+		if (nics[i].bridge != NULL && !globs_match(known, nics[i].bridge))
+			return nics[i].bridge;
+	}
+	return NULL;
+}
+
 static void
 network_attach(struct simworld *w, struct simproc *p)
 {
@@ -191,12 +204,8 @@ network_attach(struct simworld *w, struct simproc *p)
 			simproc_fail(p, 1, "unrecognized argument `%s'\n", *a);
 			return;
 		}
-	if (!globs_match(vifspec_is_tagged(&nic) ? "xenbr0.*" : "xenbr0",
-	    nic.bridge) || d->nnics == SIMDEVICES_MAX) {
-		simproc_fail(p, 1, "libxl: error: libxl_device.c:1337:"
-		    "device_hotplug_child_death_cb: script: Could not find "
-		    "bridge device %s\nlibxl_device_nic_add failed.\n",
-		    nic.bridge);
+	if (d->nnics == SIMDEVICES_MAX) {
+		simproc_fail(p, 1, "libxl_device_nic_add failed.\n");
 		return;
 	}
 	for (size_t i = 0; i < d->nnics; i++)
@@ -210,8 +219,13 @@ network_attach(struct simworld *w, struct simproc *p)
 		    (unsigned)(r >> 16 & 0xff));
 		nic.mac = simworld_text(w, mac);
 	}
+	/* It stays in the domain even if its script fails. */
 	d->nics[d->nnics++] = nic;
-	simproc_end(p, 0);
+	if (simxl_missing_bridge(&nic, 1) != NULL)
+		simproc_fail(p, 1, SIMXL_NO_BRIDGE
+		    "libxl_device_nic_add failed.\n", nic.bridge);
+	else
+		simproc_end(p, 0);
 }
 
 static void

@@ -59,6 +59,7 @@ create_make(struct simworld *w, struct simproc *p)
 	struct simhost *h = &w->hosts[p->host];
 	const struct def *def = defs_at_path(h->defs, p->args[0]);
 	const struct simdom *d;
+	const char *bridge;
 
 	if (def == NULL) {
 		simproc_fail(p, 3, "Failed to parse config: No such file or "
@@ -97,6 +98,12 @@ create_make(struct simworld *w, struct simproc *p)
 		    "xc_dom_boot_mem_init failed: Cannot allocate memory\n"
 		    "libxl: error: libxl_create.c:1640:domcreate_rebuild_done: "
 		    "Domain %u:cannot (re-)build domain: -3\n", h->next_domid);
+		fail_create(p, h->next_domid++);
+		return;
+	}
+	bridge = simxl_missing_bridge(def->nics, def->nnics);
+	if (bridge != NULL) {
+		simproc_print(p, SIMXL_NO_BRIDGE, bridge);
 		fail_create(p, h->next_domid++);
 		return;
 	}

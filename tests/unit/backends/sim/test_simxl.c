@@ -323,6 +323,18 @@ devices_come_and_go(void **state)
 	assert_string_equal(request(g, &r, 3000), "0: ");
 	r = about(g, REQ_CD_EJECT, "web", "hdc");
 	assert_has(request(g, &r, 3000), "1: ");
+
+	/* A reboot keeps the devices, and so fails on the NIC that failed. */
+	r = about(g, REQ_NIC_ATTACH, "db", "bridge=xenbr0");
+	assert_string_equal(request(g, &r, 3000), "0: ");
+	assert_int_equal(seen(g, 0, "web")->nnics, 2);
+	r = about(g, REQ_REBOOT, "web", NULL);
+	assert_has(request(g, &r, 3000), "0: ");
+	r = about(g, REQ_REBOOT, "db", NULL);
+	assert_has(request(g, &r, 3000), "0: ");
+	simrig_pass(g, 60000);
+	assert_null(seen(g, 0, "web"));
+	assert_int_equal(seen(g, 0, "db")->nnics, 2);
 }
 
 static void
