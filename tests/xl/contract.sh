@@ -54,7 +54,7 @@ define() { # NAME LINE...: later lines win
 	printf '%s\n' "$@" >>"$file"
 }
 rejects() { define dxb "$2" && answer 1 "$1" -N create -q "$file"; } # REGEX LINE
-cannot_start() { define dxb "$2" && answer 3 "$1" create -p "$file" && shows dxa; } # REGEX LINE
+cannot_start() { define dxb "$2" && answer "${3:-3}" "$1" create -p "$file" && shows dxa; } # REGEX LINE [CODE]
 starts_paused() { define dxb "$1" && answer 0 '' create -qp "$file" && shows 'dxa dxb:paused' && answer 0 '' destroy dxb; }
 uuid=11111111-2222-4333-8444-555555555555
 
@@ -99,8 +99,8 @@ cannot_start "failed to stat: $disk1-none" "disk = [ '$disk1-none,raw,xvda,rw' ]
 cannot_start 'Could not find bridge device nobr' "vif = [ 'bridge=nobr' ]"
 cannot_start "can't allocate low memory|failed to free memory" 'memory = 99000'
 cannot_start "failed to open file '/none'" 'kernel = "/none"'
-cannot_start 'Illegal pool specified: none' 'pool = "none"'
-cannot_start 'spawn failed' "vfb = [ 'vnc=1,vnclisten=192.0.2.8' ]"
+cannot_start 'Illegal pool specified: none' 'pool = "none"' 6
+cannot_start 'device model did not start' "vfb = [ 'vnc=1,vnclisten=192.0.2.8' ]"
 starts_paused "uuid = '$uuid'"
 
 # No such domain
