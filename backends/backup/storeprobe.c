@@ -39,6 +39,7 @@ judge_space(struct storestate *s, int64_t used_kb, int64_t free_kb)
 	s->is_short = free_kb < STORESTATE_FULL_KB ||
 	    s->percent >=
 		(limit != NULL ? strtol(limit, NULL, 10) : SHORT_PERCENT);
+	s->is_ample = !s->is_short;
 }
 
 static enum space

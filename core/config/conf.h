@@ -271,6 +271,7 @@ struct conf_reaction {
 	bool warnings, recovery;
 	int after_ms, repeat_ms, limit, per_ms;
 	enum reaction_messages messages;
+	enum tristate report;
 	char *file;
 	int line;
 };
@@ -454,6 +455,7 @@ struct conf {
 	char *metrics_file;
 	char *heartbeat;         /* a URL, or NULL */
 	int heartbeat_ms;
+	char *weekly_report;     /* core/monitor/weekly_time.h */
 	char *templates, *backup_store; /* NULL: beside the journal */
 	char *isos;                     /* on the hosts; NULL: CONF_ISOS */
 	char *backup_passphrase_file;   /* NULL: no encryption */

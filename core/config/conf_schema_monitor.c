@@ -25,6 +25,13 @@ static const struct conf_word places[] = {
 	{ NULL, 0 },
 };
 
+static const struct conf_word reports[] = {
+	{ "auto", TRI_AUTO },
+	{ "yes", TRI_YES },
+	{ "no", TRI_NO },
+	{ NULL, 0 },
+};
+
 const struct conf_word conf_reaction_types[] = {
 	{ "restart-service", REACT_RESTART_SERVICE },
 	{ "restart-vm", REACT_RESTART_VM },
@@ -118,6 +125,10 @@ const struct conf_setting conf_reaction_settings[] = {
 		   "incident, an unreachable host or maintenance. auto is "
 		   "per-alarm for a script. An action with alarms, match or "
 		   "checks always gets each alarm." },
+	{ "report", CONF_WORD, ACTION(report), .words = reports,
+	    .def = TRI_AUTO,
+	    .doc = "Whether it gets the weekly report. auto: if it is a mail "
+		   "that gets every alarm and warning at once." },
 	{ "to", CONF_TEXT, ACTION(to), TEXT(500),
 	    .doc = "For mail: addresses, separated by commas." },
 	{ "smtp", CONF_NAME, ACTION(smtp), TEXT(300),

@@ -77,6 +77,7 @@ swap_rules(struct conf *a, struct conf *b, bool with_fences)
 		    s->size);
 	if (a->sim.demo)
 		swap_monitoring(a, b);
+	SWAP(weekly_report);
 	SWAP(vms);
 	SWAP(nvms);
 	SWAP(vms_index);

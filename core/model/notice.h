@@ -58,6 +58,7 @@ enum notice_kind {
 	NOTICE_BACKUP_DAMAGED,     /* the evidence that calls for a repair */
 	NOTICE_BACKUP_MISSING,     /* the backups that have vanished */
 	NOTICE_STORE,              /* core/model/storestate.h */
+	NOTICE_STORE_ROOM,         /* likewise */
 	NOTICE_SHEET,              /* of the cluster: core/restore/sheet.h */
 	NOTICE_POOL,               /* of a host: core/model/poolfill.h */
 	/* See core/alarms/incident.h. */
@@ -73,6 +74,7 @@ enum notice_kind {
 	NOTICE_ABSENT,    /* of a host: it was away in the last minutes */
 	NOTICE_SENT,      /* of an alarm: core/monitor/episode.h */
 	NOTICE_SENDER,    /* of the cluster: the host that guard runs on */
+	NOTICE_REPORT,    /* of the cluster: the last weekly report, in ms */
 	NOTICE_OUTLIVED,  /* of "HOST/BOOT_ID": HOST, off in that peer's boot */
 	NOTICE_UNLINKED, /* of a VM: the autostart entry that a job took away */
 	NOTICE_REWOUND,  /* of a VM: "restore" or "rollback", its last one */

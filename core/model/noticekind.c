@@ -10,6 +10,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    .shared = true },
 	[NOTICE_SHEET] = { "sheet", ABOUT_CLUSTER, LASTING, .shared = true },
 	[NOTICE_SENDER] = { "sender", ABOUT_CLUSTER, LASTING },
+	[NOTICE_REPORT] = { "report", ABOUT_CLUSTER, LASTING },
 	[NOTICE_HOLD] = { "hold", ABOUT_CLUSTER, .decision = true },
 
 	[NOTICE_TROUBLE] = { "trouble", ABOUT_HOST, RENEWED, .shared = true },
@@ -113,6 +114,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    .shared = true },
 	[NOTICE_SENT] = { "sent", ABOUT_OTHER, LASTING, .verbatim = true },
 	[NOTICE_STORE] = { "store", ABOUT_OTHER, LASTING, .shared = true },
+	[NOTICE_STORE_ROOM] = { "store-room", ABOUT_OTHER, LASTING,
+	    .shared = true },
 	[NOTICE_FULL] = { "full", ABOUT_OTHER, .shared = true },
 	[NOTICE_DECIDED] = { "decided", ABOUT_OTHER, NOTICE_DECIDED_MS },
 };

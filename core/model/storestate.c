@@ -17,9 +17,10 @@ storestate_format(char out[STORESTATE_TEXT], const struct storestate *s)
 {
 	size_t n = (size_t)snprintf(out, STORESTATE_TEXT, "%.190s", s->origin);
 
-	if (s->is_short)
-		snprintf(out + n, STORESTATE_TEXT - n, " %" PRId64 " %" PRId64,
-		    s->percent, s->free_kb);
+	if (s->is_short || s->is_ample)
+		snprintf(out + n, STORESTATE_TEXT - n,
+		    " %" PRId64 " %" PRId64 "%s", s->percent, s->free_kb,
+		    s->is_short ? "" : " ample");
 	return out;
 }
 
@@ -30,9 +31,10 @@ storestate_parse(struct storestate *s, const char *report)
 	char *end;
 
 	snprintf(s->origin, sizeof s->origin, "%.*s", (int)n, report);
-	s->is_short = report[n] != '\0';
 	s->percent = strtoll(report + n, &end, 10);
-	s->free_kb = strtoll(end, NULL, 10);
+	s->free_kb = strtoll(end, &end, 10);
+	s->is_ample = str_same(end, " ample");
+	s->is_short = report[n] != '\0' && !s->is_ample;
 }
 
 bool
@@ -57,7 +59,18 @@ storestate_put(const struct model *m, uint32_t cluster, const char *store,
     const char *report, const struct notice_sink *to)
 {
 	char name[NOTICE_KEY];
+	struct storestate s;
 
+	storestate_parse(&s, report);
+	if (s.is_short || s.is_ample) {
+		const struct notice n = notice_now(m, NOTICE_STORE_ROOM,
+		    cluster, name_of(name, model_conf(m), store), report);
+
+		to->put(to->arg, &n);
+	}
+	/* Earlier releases take any figures there for a shortage. */
+	if (s.is_ample)
+		report = s.origin;
 	notice_keep(m,
 	    (struct notice){ NOTICE_STORE, cluster,
 		name_of(name, model_conf(m), store),
@@ -75,6 +88,25 @@ storestate_of(const struct model *m, uint32_t cluster, const char *store)
 
 	storestate_parse(&s, n != NULL ? n->text : "-");
 	return s;
+}
+
+int64_t
+storestate_room(struct storestate *s, const struct model *m, const char *store)
+{
+	int64_t least = INT64_MAX;
+	char name[NOTICE_KEY];
+
+	name_of(name, model_conf(m), store);
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++) {
+		const struct notice *n =
+		    notice_find(m, NOTICE_STORE_ROOM, i, name);
+
+		if (n == NULL || notice_since_ms(m, notice_at_ms(n)) >= least)
+			continue;
+		least = notice_since_ms(m, notice_at_ms(n));
+		storestate_parse(s, n->text);
+	}
+	return least;
 }
 
 const char *

@@ -6,7 +6,8 @@
 /* Where a backup store lies and whether it is short of space, as the last job
  * there found it. Steps report that, because only they can look at a store.
  *
- * The report is "ORIGIN", or "ORIGIN PERCENT FREE-KIB" if space is short. Of a
+ * The report is "ORIGIN", or "ORIGIN PERCENT FREE-KIB" if space is short. If
+ * it was measured and is not short, " ample" follows those figures. Of a
  * folder, ORIGIN is "SERVER:EXPORT" on NFS, and "MACHINE:" on a disk of a host,
  * or of the VM with that UUID. Otherwise it is "-". */
 
@@ -16,8 +17,8 @@ enum { STORESTATE_FULL_KB = 1 << 20 };
 
 struct storestate {
 	char origin[STORESTATE_TEXT];
-	bool is_short;
-	int64_t percent, free_kb; /* only if it is short */
+	bool is_short, is_ample;
+	int64_t percent, free_kb; /* only if it is one of these */
 };
 
 const char *
@@ -30,6 +31,10 @@ void storestate_put(const struct model *m, uint32_t cluster, const char *store,
     const char *report, const struct notice_sink *to);
 struct storestate
 storestate_of(const struct model *m, uint32_t cluster, const char *store);
+/* The last figures, whether short or ample. Returns their age; INT64_MAX if
+ * there are none. */
+int64_t
+storestate_room(struct storestate *s, const struct model *m, const char *store);
 /* The alarm's sentence; NULL unless the store is short of space. */
 const char *storestate_warning(char out[NOTICE_TEXT], const struct model *m,
     uint32_t cluster, const char *store);

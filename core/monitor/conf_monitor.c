@@ -8,6 +8,7 @@
 #include "core/base/str.h"
 #include "core/base/weburl.h"
 #include "core/model/vmcommand.h"
+#include "core/monitor/weekly_time.h"
 
 static bool
 lacks_cluster(const struct conf *c, const char *name)
@@ -135,6 +136,8 @@ reaction_problem(const struct conf *c, const struct conf_reaction *x)
 		return "\"url\" must begin with http:// or https://";
 	if (weburl_is_masked(x->url))
 		return "\"url\" is masked; write it in full";
+	if (x->report == TRI_YES && !weekly_time_is_for(c, x))
+		return "only a mail, webhook or script can get the \"report\"";
 	if (x->type == REACT_SCRIPT && x->command == NULL)
 		return "missing \"command\"";
 	return lacks_cluster(c, x->cluster) ? "unknown \"cluster\"" : NULL;
@@ -157,6 +160,8 @@ conf_monitor_check(const struct conf *c, struct conf_errors *errs)
 	if (c->heartbeat != NULL && !conf_monitor_is_web_url(c->heartbeat))
 		conf_errors_add(errs, NULL, 0,
 		    "\"heartbeat\" must begin with http:// or https://");
+	if (weekly_time_check(c, &err) != 0)
+		conf_errors_add(errs, NULL, 0, "%s", err.msg);
 	for (size_t i = 0; i < c->nchecks; i++)
 		if ((why = check_problem(c, &c->checks[i], &err)) != NULL)
 			conf_errors_add(errs, c->checks[i].file,

@@ -5,9 +5,12 @@
 #include "core/base/weburl.h"
 #include "core/monitor/checkrun.h"
 
+/* The event and the kind of the weekly report. */
+#define NOTIFY_REPORT "report"
+
 /* The facts of a notification, as clean text; "" where there is none. */
 struct notification {
-	const char *event; /* alarm, recovery, ended or test */
+	const char *event; /* alarm, recovery, ended, test or report */
 	const char *level, *kind, *cluster, *subject, *host, *check, *item,
 	    *text;
 	int64_t wall_ms; /* of the event; its delivery may be much later */

@@ -234,12 +234,15 @@ outbox_recall(struct outbox *o, const struct span *s)
 }
 
 /* The "repeat" of an alarm adds nothing to its message that is still failing.
- * Nor does its news, for a mail that is reworded before its next try. */
+ * Nor does its news, for a mail that is reworded before its next try. Nor does
+ * a second weekly report. */
 static bool
 is_redundant(const struct outbox *o, const struct message *p)
 {
 	const struct message *last = before(o, o->n, p);
 
+	if (last != NULL && strcmp(p->n.event, NOTIFY_REPORT) == 0)
+		return true;
 	if (last == NULL || (last->failures == 0 && !last->behind) ||
 	    strcmp(last->n.event, p->n.event) != 0 ||
 	    strcmp(last->n.level, p->n.level) != 0)

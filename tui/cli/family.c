@@ -10,7 +10,7 @@
 
 const struct family families[] = {
 	{ "status", "show whether everything is all right",
-	    .members = "health,ha status,protection,outlook,watch",
+	    .members = "health,ha status,protection,outlook,report,watch",
 	    .heading = "Monitor" },
 	{ "list", "list hosts or VMs with their current metrics",
 	    .members = "top" },
@@ -23,7 +23,8 @@ const struct family families[] = {
 	    .members = "acknowledge,notify add" },
 	{ "checks", "show and add checks of the services in VMs",
 	    .members = "availability" },
-	{ "notify", "send alarms by mail or to a webhook", .members = "" },
+	{ "notify", "send alarms by mail or to a webhook",
+	    .members = "report" },
 	{ "watch", "open the read-only wall screen", .members = "" },
 
 	{ "start", "start VMs", .members = "", .heading = "Run VMs" },

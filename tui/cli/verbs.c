@@ -33,7 +33,7 @@ const struct verb *const verbs[] = {
 	&verb_config_get, &verb_config_set, &verb_config_unset,
 	&verb_console,
 	&verb_watch,
-	&verb_status,
+	&verb_status, &verb_report,
 	&verb_list,
 	&verb_top, &verb_stats, &verb_busiest,
 	&verb_alarms, &verb_acknowledge,

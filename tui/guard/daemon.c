@@ -181,6 +181,7 @@ open_daemon(struct daemon *d, const struct daemon_options *o, struct err *err)
 	}
 	d->guarding =
 	    (struct guarding){ &d->s, d->work, d->alarms, .log = log_line };
+	d->monitoring.reporting.work = d->work;
 	d->pools = (struct poolwatch){ &d->s, d->work, .cluster = o->only };
 	if (o->role == GUARD_RESOURCE) {
 		hanode_skip_fenced(&d->s);

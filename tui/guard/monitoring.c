@@ -74,8 +74,12 @@ static enum outbox_truth
 review(void *arg, const struct conf_reaction *r, struct notification *n,
     struct arena *mem)
 {
-	return escalation_review(&((struct monitoring *)arg)->escalation, r, n,
-	    mem);
+	struct monitoring *o = arg;
+	enum outbox_truth truth = escalation_review(&o->escalation, r, n, mem);
+
+	if (truth == OUTBOX_TRUE && strcmp(n->event, NOTIFY_REPORT) == 0)
+		reporting_renew(&o->reporting, n, mem);
+	return truth;
 }
 
 static bool
@@ -212,6 +216,7 @@ recall(void *arg, const struct span *span)
 		return;
 	services_apply(o->s->model, span);
 	escalation_recall(&o->escalation, span);
+	reporting_recall(&o->reporting, span);
 	quotas_recall(&o->quotas, span, model_wall_ms(o->s->model));
 	if (conf_find_cluster(&o->s->conf, span->cluster) != CONF_NO_CLUSTER)
 		outbox_recall(&o->outbox, span);
@@ -235,6 +240,10 @@ monitoring_open(struct monitoring *o)
 	o->outbox =
 	    (struct outbox){ s->model, { put_span, o }, .send = run_action,
 		    .dropped = report_dropped, .review = review };
+	o->reporting = (struct reporting){ s, o->alarms, &o->outbox,
+		.cluster = o->cluster != NULL ?
+		    conf_find_cluster(&s->conf, o->cluster) :
+		    0 };
 	o->history_in = (struct historyin){ s->model, o->alarms, true,
 		.wiring = &s->wiring };
 	o->begin = mono_add_ms(loop_now(), session_patience_ms(s));
@@ -299,6 +308,8 @@ monitoring_turn(struct monitoring *o)
 		checker_turn(&o->checker);
 	sampler_turn(&o->sampler);
 	escalation_turn(&o->escalation);
+	if (!o->stands_in)
+		reporting_turn(&o->reporting);
 	outbox_turn(&o->outbox);
 	if (s->conf.heartbeat != NULL && !s->conf.simulated &&
 	    mono_reached(o->heartbeat_due, loop_now()))
@@ -384,6 +395,7 @@ monitoring_close(struct monitoring *o, int64_t wait_ms)
 		o->log("warning", "an action was cut off");
 	wiring_end(&o->s->wiring, o->actions);
 	historyin_close(&o->history_in);
+	reporting_close(&o->reporting);
 	sampler_close(&o->sampler);
 	checker_free(&o->checker);
 	escalation_free(&o->escalation);

@@ -6,6 +6,7 @@
 #include "core/monitor/outbox.h"
 #include "core/monitor/quota.h"
 #include "core/monitor/sampler.h"
+#include "tui/guard/reporting.h"
 #include "tui/session/historyin.h"
 #include "tui/session/session.h"
 
@@ -28,6 +29,7 @@ struct monitoring {
 	struct sampler sampler;
 	struct escalation escalation;
 	struct outbox outbox;
+	struct reporting reporting;
 	struct quotas quotas;
 	struct historyin history_in;
 	struct backend *checks, *actions, *heartbeats;

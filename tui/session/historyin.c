@@ -113,6 +113,34 @@ historyin_read_from(const char *place, const struct span_sink *to,
 	return finish(&d, err);
 }
 
+static void
+take_row(void *arg, const char *const *fields)
+{
+	const struct span_sink *to = arg;
+	const struct span s = span_of(fields);
+
+	to->put(to->arg, &s);
+}
+
+int
+historyin_read_alarms(const struct conf *conf, const struct span_sink *to,
+    struct err *err)
+{
+	char *file = conf->simulated ? NULL : historyin_file(conf);
+	struct historydb d = { .lite = NULL };
+	struct span_sink sink = *to;
+
+	if (file != NULL && historydb_open(&d, file, false) == 0 &&
+	    historydb_is_set_up(&d))
+		historydb_query(&d,
+		    "SELECT " HISTORYDB_COLUMNS " FROM xendeck_history"
+		    " WHERE kind = 'alarm'"
+		    " ORDER BY cluster, subject, name, since_ms",
+		    NULL, take_row, &sink);
+	x_free(file);
+	return finish(&d, err);
+}
+
 void
 historyin_read(struct model *m)
 {

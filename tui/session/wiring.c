@@ -420,13 +420,20 @@ take_guard_notice(void *arg, const char *key, int64_t until_ms, const char *text
 }
 
 void
-wiring_hear_guard(const struct conf *conf, struct model *m)
+wiring_read_ready(const struct conf *conf, void (*take)(void *arg,
+    const char *key, int64_t until_ms, const char *text), void *arg)
 {
 	char *path = wiring_journal_path(conf, NULL);
 
 	if (path != NULL)
-		journal_read_ready(path, take_guard_notice, m, NULL);
+		journal_read_ready(path, take, arg, NULL);
 	x_free(path);
+}
+
+void
+wiring_hear_guard(const struct conf *conf, struct model *m)
+{
+	wiring_read_ready(conf, take_guard_notice, m);
 }
 
 /* --- Host keys ------------------------------------------------------------- */

@@ -173,6 +173,9 @@ void wiring_defined(const struct conf *conf, uint32_t host,
 int wiring_maintenance(const struct conf *conf, struct model *m, struct err *err);
 /* Reads guard's sign of life and forecasts again, which expire within seconds. */
 void wiring_hear_guard(const struct conf *conf, struct model *m);
+/* Passes on the journal's notices and acknowledgements, as it stores them. */
+void wiring_read_ready(const struct conf *conf, void (*take)(void *arg,
+    const char *key, int64_t until_ms, const char *text), void *arg);
 
 /* --- Host keys ------------------------------------------------------------- */
 

@@ -9,6 +9,7 @@
 #include "core/config/confedit.h"
 #include "core/monitor/conf_monitor.h"
 #include "core/monitor/webhook.h"
+#include "core/monitor/weekly_time.h"
 #include "core/protect/own_relay.h"
 #include "core/protect/remedy.h"
 #include "tui/call/form_fields.h"
@@ -206,6 +207,10 @@ add_mail(struct adding *a, const char *addresses)
 		.to = to.p, .notify = mail, .new_file = mail.password_file });
 	verb_preview(a->out, "Mail every alarm to %s, through %s.", to.p,
 	    smtp != NULL ? smtp : "sendmail");
+	if (weekly_time_next_ms(&a->saved, 0) != WEEKLY_NEVER)
+		verb_preview(a->out,
+		    "Also mail a report every %s, even if all is well.",
+		    a->saved.weekly_report);
 	verb_preview(a->out,
 	    "A server may accept a mail and then drop it, so check your "
 	    "inbox.");

@@ -9,6 +9,7 @@
 #include "core/base/weburl.h"
 #include "core/config/confkey.h"
 #include "core/monitor/webhook.h"
+#include "core/monitor/weekly_time.h"
 #include "tui/call/form_fields.h"
 #include "tui/session/settings.h"
 
@@ -66,7 +67,7 @@ put_filter(struct buf *out, const struct conf_reaction *a)
 }
 
 static void
-add_row(struct listing *out, const struct receiver *r)
+add_row(struct listing *out, const struct receiver *r, const struct conf *conf)
 {
 	const struct conf_reaction *a = r->action;
 	struct buf gets = BUF_INIT(BUF_UNLIMITED);
@@ -81,8 +82,13 @@ add_row(struct listing *out, const struct receiver *r)
 	listing_text(out, r->to);
 	listing_text(out, gets.p);
 	if (a != NULL && a->type == REACT_MAIL)
-		listing_detail(out, "Sent through %s.",
-		    a->smtp != NULL ? a->smtp : "sendmail");
+		listing_detail(out, "Sent through %s.%s",
+		    a->smtp != NULL ? a->smtp : "sendmail",
+		    weekly_time_is_for(conf, a) &&
+			    weekly_time_next_ms(conf, 0) != WEEKLY_NEVER ?
+			" It also gets the weekly report, which :report "
+			"shows." :
+			"");
 	listing_about(out, &(struct subject){ FOR_SETTING, .setting = r->key });
 	buf_free(&gets);
 }
@@ -107,7 +113,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	if (settings_draft(&saved, conf, "", &ignored) == 0)
 		conf = &saved;
 	for (struct receiver r = { 0 }; next_receiver(&r, conf);)
-		add_row(out, &r);
+		add_row(out, &r, conf);
 	if (out->n == 0)
 		snprintf(out->hint, sizeof out->hint,
 		    "Alarms reach nobody. Run: xendeck notify add --mail "
