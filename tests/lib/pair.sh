@@ -8,6 +8,7 @@ for h in alpha beta; do
 	: >"$tmp/$h/groups"
 	: >"$tmp/$h/root/etc/xen/xl.conf"
 	echo xen >"$tmp/$h/root/sys/hypervisor/type"
+	echo xenbr0 >"$tmp/$h/has"
 	echo dom0_mem=1G >"$tmp/$h/commandline"
 	ln -s "$tmp/alpha" "$tmp/beta" "$tmp/$h/peers"
 done

@@ -178,7 +178,7 @@ shows ''
 answer 0 '' restore -p "$dir/saved"
 shows dxa:paused
 answer 0 '' unpause dxa
-boots dxa
+id=$(xl domid dxa)
 
 # After a migration, a reboot brings back the name of the arrival.
 answer 0 'Migration successful' migrate -s 'ssh -o BatchMode=yes' -p "$id" "$peer"
