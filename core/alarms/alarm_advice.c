@@ -6,6 +6,7 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
+#include "core/alarms/urgency.h"
 #include "core/commands/unfinished.h"
 #include "core/model/wanted.h"
 #include "core/protect/autostart_fault.h"
@@ -76,6 +77,12 @@ for_all_down(const struct incident *i, const char *first, const struct model *m)
 	return r;
 }
 
+static bool
+is_stuck(const struct incident *i, const struct model *m)
+{
+	return notice_since_ms(m, i->found_ms) >= URGENCY_PATIENCE_MS;
+}
+
 struct remedy
 incident_remedy(const struct incident *i, const struct model *m)
 {
@@ -92,6 +99,10 @@ incident_remedy(const struct incident *i, const struct model *m)
 	for (size_t k = 0; k < i->nvms; k++)
 		if (i->vms[k].fate == FATE_DOWN)
 			return for_all_down(i, i->vms[k].name, m);
+	for (size_t k = 0; is_stuck(i, m) && k < i->nvms; k++)
+		if (i->vms[k].fate == FATE_WAITING ||
+		    i->vms[k].fate == FATE_STARTING)
+			return for_down(m, i->cluster, i->vms[k].name);
 	if (absent == NULL || incident_is_under_way(i))
 		return (struct remedy){ .id = REMEDY_SHOW_HISTORY };
 	return remedy_for_host(m, absent);

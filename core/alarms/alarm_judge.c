@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "core/alarms/alarm_priv.h"
+#include "core/base/headroom.h"
 #include "core/model/crash.h"
 #include "core/model/devreach.h"
 #include "core/protect/autostart_fault.h"
 #include "core/protect/health.h"
+#include "core/protect/space.h"
 #include "core/model/lost.h"
 #include "core/model/model_twin.h"
 #include "core/model/notice.h"
@@ -270,7 +272,19 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 struct health_judge {
 	struct alarms *alarms;
 	const struct host *host;
+	const struct model *m;
 };
+
+/* Whether the fault is that of a pool in which guests' writes are about to fail. */
+static bool
+is_pool_at_its_end(const struct health_judge *j, const char *item)
+{
+	const struct pool *p = space_pool_of_fault(j->m, j->host->id, item);
+
+	return p != NULL && p->kind->sparse && j->host->ncopies > 0 &&
+	    p->size_kb > 0 && p->free_kb >= 0 &&
+	    p->free_kb <= p->size_kb / 100 * (100 - HEADROOM_RELIEF);
+}
 
 static void
 judge_fault(void *arg, const struct health_fault *f)
@@ -280,7 +294,7 @@ judge_fault(void *arg, const struct health_fault *f)
 	alarms_note(j->alarms, &(struct finding){ .kind = f->level == NOTE_ALARM ?
 	    ALARM_HEALTH : ALARM_DEGRADED, .level = f->level, .host = j->host,
 	    .item = f->item, .why = f->text, .since = j->alarms->now, .value = -1,
-	    .limit = -1,
+	    .limit = -1, .is_urgent = is_pool_at_its_end(j, f->item),
 	    .truth = j->host->health == HOST_LIVE ? TRUTH_YES : TRUTH_UNKNOWN });
 }
 
@@ -464,7 +478,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 		keep_unknown_rows(a, m, model_host(m, i), HEALTH_OF_HOST);
 		keep_unknown_rows(a, m, model_host(m, i), HEALTH_OF_SHARES);
 		health_faults(m, i, judge_fault,
-		    &(struct health_judge){ a, model_host(m, i) });
+		    &(struct health_judge){ a, model_host(m, i), m });
 		judge_boot(a, m, model_host(m, i), "boot");
 		judge_boot(a, m, model_host(m, i), "saved");
 	}

@@ -177,6 +177,20 @@ incident_result(char out[INCIDENT_TEXT], const struct incident *i)
 	return take(out, &text);
 }
 
+/* A fate is final, but the VM may have gone down again. */
+static bool
+all_run(const struct incident *i, const struct model *m)
+{
+	for (size_t k = 0; k < i->nvms; k++) {
+		const struct vm *vm =
+		    incident_model_vm(m, i->cluster, i->vms[k].name);
+
+		if (vm != NULL && (!vm_runs(vm) || model_vm_stale(m, vm)))
+			return false;
+	}
+	return i->fates[FATE_RUNNING] == i->nvms;
+}
+
 const char *
 incident_title(char out[INCIDENT_TEXT], const struct incident *i,
     const struct model *m)
@@ -193,7 +207,7 @@ incident_title(char out[INCIDENT_TEXT], const struct incident *i,
 		buf_puts(&text, " and has it back");
 	buf_printf(&text, "; %s", incident_result(out, i));
 	if (i->kind != INCIDENT_FAILURE && !incident_spares_vms(i) &&
-	    i->repaired && i->fates[FATE_RUNNING] == i->nvms)
+	    i->repaired && all_run(i, m))
 		buf_puts(&text,
 		    i->nvms == 1 ? ", and runs again" : ", and all run again");
 	return take(out, &text);

@@ -8,8 +8,6 @@
 #include "core/base/str.h"
 #include "core/model/wanted.h"
 
-/* Work that takes longer is stuck. */
-enum { PATIENCE_MS = 300000 };
 /* Whoever puts HA on hold or repairs a host gets that long. */
 enum { REPAIR_MS = 20 * 3600000 };
 
@@ -30,8 +28,9 @@ urgency_lead(enum urgency u)
 static enum urgency
 of_work_since(int64_t wall_ms, const struct model *m)
 {
-	return notice_since_ms(m, wall_ms) < PATIENCE_MS ? URGENCY_STAND_BY :
-							   URGENCY_ACT_NOW;
+	return notice_since_ms(m, wall_ms) < URGENCY_PATIENCE_MS ?
+	    URGENCY_STAND_BY :
+	    URGENCY_ACT_NOW;
 }
 
 static bool

@@ -18,6 +18,9 @@ enum urgency {
 	URGENCIES,
 };
 
+/* Guard's work on an outage is stuck if it takes longer. */
+enum { URGENCY_PATIENCE_MS = 300000 };
+
 enum urgency urgency_of(const struct alarms *a, const struct alarm *x,
     const struct model *m);
 /* The protection that VMs lack because of it. */

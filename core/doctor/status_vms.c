@@ -101,7 +101,7 @@ count_vm(struct status *s, struct census *c, const struct vm *vm)
 	    unfinished_check_vm(s->m, vm->cluster, vm->name, NULL) != 0)
 		g.remedy = STATUS_REMEDY(REPAIR_VOLUMES);
 	if (g.remedy.id == REMEDY_START && has_lost_disk(s->m, vm))
-		g.remedy.id = REMEDY_RESTORE;
+		g.remedy = remedy_for_lost_disk(s->m, vm);
 	c->startable += g.kind == GAP_DOWN && g.remedy.id == REMEDY_START;
 	if (vm->conflict == CONFLICT_UUID)
 		status_join(&c->twice, vm->name, STATUS_REMEDY(SHOW_ALARMS));

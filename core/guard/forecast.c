@@ -57,7 +57,8 @@ add_vm(struct names *up, struct names *down, const struct replan *r,
 	add_name(start != NULL ? up : down, text);
 }
 
-static void
+/* Returns how many VMs would stay down. */
+static size_t
 describe(char out[NOTICE_TEXT], const struct replan *r, bool is_manual)
 {
 	const char *when = is_manual ? "once you confirm, " : "";
@@ -84,24 +85,29 @@ describe(char out[NOTICE_TEXT], const struct replan *r, bool is_manual)
 		    first != NULL ? ". " : "",
 		    first != NULL ? r->fleet.vms[first->vm].name : "",
 		    first != NULL ? ": " : "", why);
+	return down.count;
 }
 
-static void
+/* Likewise. Without a plan, all would. */
+static size_t
 foresee(char out[NOTICE_TEXT], struct guard *g, const struct host *h)
 {
 	const char *const words[] = { goal_infos[REORG_DOWN].word, h->name };
 	struct replan r = { .cluster = 0 };
 	struct goal goal = { .names = NULL };
 	struct err err = { 0 };
+	size_t down = h->ncopies;
 
 	if (goal_parse(&goal, words, 2, &err) == 0 &&
 	    guard_prepare(g, &r, &goal, &err) == 0) {
 		replan_solve(&r);
-		describe(out, &r, confmanual_host(model_conf(g->m), h->id));
+		down =
+		    describe(out, &r, confmanual_host(model_conf(g->m), h->id));
 	}
 	guard_say(out, "unknown: %s", err.msg);
 	goal_free(&goal);
 	replan_free(&r);
+	return down;
 }
 
 /* A large cluster takes longer to plan, so it is planned less often. */
@@ -118,7 +124,8 @@ report(struct guard *g, const struct host *h, bool idle)
 {
 	struct guard_host *s = &g->hosts[h->id];
 	const char *why = g->blocked[0] != '\0' ? g->blocked : s->unfit;
-	char text[NOTICE_TEXT] = "", clean[NOTICE_TEXT];
+	char text[NOTICE_TEXT] = "", clean[NOTICE_TEXT], count[24];
+	size_t down = h->ncopies;
 
 	if (h->health != HOST_LIVE || why[0] != '\0') {
 		s->forecast_again = g->now;
@@ -128,7 +135,7 @@ report(struct guard *g, const struct host *h, bool idle)
 		s->forecast_again = mono_add_ms(g->now, FORECAST_MS);
 		g->forecast_again =
 		    mono_add_ms(g->now, (int64_t)model_nvms(g->m) / 10);
-		foresee(text, g, h);
+		down = foresee(text, g, h);
 	} else {
 		return;
 	}
@@ -136,6 +143,11 @@ report(struct guard *g, const struct host *h, bool idle)
 	utf8_clean(clean, sizeof clean, text, strlen(text));
 	guard_keep(g, NOTICE_FORECAST, h->name,
 	    h->health == HOST_LIVE ? clean : NULL);
+	if (notice_find(g->m, NOTICE_HOLD, g->cluster, "") != NULL)
+		down = h->ncopies;
+	snprintf(count, sizeof count, "%zu", down);
+	guard_keep(g, NOTICE_STAY_DOWN, h->name,
+	    h->health == HOST_LIVE && down > 0 ? count : NULL);
 }
 
 void

@@ -411,7 +411,10 @@ report(struct guard *g, const struct vm *vm)
 		return;
 	explain(why, g, vm, verdict);
 	if (why[0] != '\0' && lost_is(g->m, vm) &&
-	    lost_replica(g->m, vm) == NULL && lost_has_way_back(g->m, vm))
+	    lost_has_way_back(g->m, vm) &&
+	    (lost_replica(g->m, vm) == NULL ||
+		(guard_vm_of(g, vm->name)->refusal != NULL &&
+		    lost_has_newer_backup(g->m, vm))))
 		snprintf(why, sizeof why, "%.64s is down. %.320s", vm->name,
 		    lost_ways((char[LOST_TEXT]){ 0 }, g->m, vm));
 	guard_report_down(g, vm->name, why);

@@ -11,6 +11,7 @@
 #include "core/model/devreach.h"
 #include "core/model/model_priv.h"
 #include "core/model/replication.h"
+#include "core/model/storestate.h"
 
 bool
 lost_host_is_off(const struct model *m, const struct host *h)
@@ -119,6 +120,89 @@ is_failure(const struct notice *n)
 	return n != NULL && n->text[0] != '\0';
 }
 
+static bool
+is_usable(const struct model *m, const struct vm *vm, const char *store)
+{
+	const struct notice *backup =
+	    backupstate_notice(m, NOTICE_BACKUP, vm, store);
+	const struct notice *test =
+	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
+	uint32_t host = storestate_host(m, vm->cluster, store);
+
+	return backup != NULL && !backupstate_is_suspect(m, vm, store) &&
+	    backupstate_lacking_host(m, store) == NULL &&
+	    (host == MODEL_NONE || model_host(m, host)->health == HOST_LIVE) &&
+	    !(is_failure(test) && notice_at_ms(test) >= notice_at_ms(backup));
+}
+
+int64_t
+lost_backup_ms(const struct model *m, const struct vm *vm)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+	int64_t least = INT64_MAX;
+
+	for (size_t i = 0; i < all.n; i++) {
+		int64_t ms = backupstate_age_ms(m, NOTICE_BACKUP, vm, all.v[i]);
+
+		if (ms < least && is_usable(m, vm, all.v[i]))
+			least = ms;
+	}
+	return least;
+}
+
+/* A replica whose time is in the future is more likely new than old. */
+bool
+lost_prefers_backup(const struct model *m, const struct vm *vm,
+    const struct hostcopy *replica)
+{
+	int64_t ms = lost_backup_ms(m, vm);
+
+	return ms != INT64_MAX &&
+	    (replica == NULL || model_wall_ms(m) - ms > replica->r.ms);
+}
+
+bool
+lost_has_newer_backup(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *c = lost_replica(m, vm);
+
+	return c != NULL && lost_prefers_backup(m, vm, c);
+}
+
+static void
+put_age(struct buf *out, int64_t ms)
+{
+	char age[UNITS_TEXT];
+
+	if (ms == INT64_MAX)
+		buf_puts(out, "of unknown age");
+	else
+		buf_printf(out, "%s old", units_text_age(age, ms));
+}
+
+void
+lost_put_ages(struct buf *out, const struct model *m, const struct vm *vm,
+    const struct hostcopy *replica)
+{
+	static const char *const nouns[] = { "replica", "backup" };
+	const int64_t ages[] = {
+		replica != NULL ? notice_since_ms(m, replica->r.ms) : INT64_MAX,
+		lost_backup_ms(m, vm),
+	};
+	bool has_both = replica != NULL && ages[1] != INT64_MAX;
+	size_t first = lost_prefers_backup(m, vm, replica);
+
+	if (replica == NULL && ages[1] == INT64_MAX)
+		return;
+	buf_printf(out, "The %s of %s%s ", nouns[first], vm->name,
+	    has_both ? "," : " is");
+	put_age(out, ages[first]);
+	if (!has_both)
+		return;
+	buf_printf(out, ", is newer than its %s, ", nouns[1 - first]);
+	put_age(out, ages[1 - first]);
+}
+
 static const char *
 backup_fault(const struct model *m, const struct vm *vm)
 {
@@ -145,6 +229,16 @@ put_start(struct buf *out, const struct model *m, const struct vm *vm)
 			buf_printf(out, " --confirm-down %s", h->name);
 }
 
+void
+lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm)
+{
+	buf_printf(out, "xendeck backup restore %s", vm->name);
+	if (model_conf(m)->nclusters > 1)
+		buf_printf(out, " --cluster %s",
+		    model_conf(m)->clusters[vm->cluster].name);
+	put_start(out, m, vm);
+}
+
 /* Ends the heading of a way back. */
 static void
 put_caution(struct buf *out, const struct model *m, const struct vm *vm)
@@ -168,14 +262,8 @@ static void
 put_replica(struct buf *out, const struct model *m, const struct vm *vm,
     const struct hostcopy *c)
 {
-	int64_t ms = notice_since_ms(m, c->r.ms);
-	char age[UNITS_TEXT];
-
-	buf_puts(out, out->len > 0 ? ". " : "");
-	if (ms == INT64_MAX)
-		buf_puts(out, "Replica, of unknown age");
-	else
-		buf_printf(out, "Replica, %s old", units_text_age(age, ms));
+	buf_puts(out, out->len > 0 ? ". Replica, " : "Replica, ");
+	put_age(out, notice_since_ms(m, c->r.ms));
 	put_caution(out, m, vm);
 	put_choice(out, m, vm, c);
 	put_start(out, m, vm);
@@ -186,18 +274,17 @@ static void
 put_backup(struct buf *out, const struct model *m, const struct vm *vm,
     const struct hostcopy *replica)
 {
-	char age[UNITS_TEXT];
+	int64_t ms = lost_backup_ms(m, vm);
 
-	buf_printf(out, "%sBackup, %s old%s", out->len > 0 ? ". " : "",
-	    units_text_age(age, backupstate_newest_ms(m, vm)),
-	    backup_fault(m, vm));
+	buf_puts(out, out->len > 0 ? ". Backup, " : "Backup, ");
+	put_age(out, ms != INT64_MAX ? ms : backupstate_newest_ms(m, vm));
+	buf_puts(out, backup_fault(m, vm));
 	put_caution(out, m, vm);
 	if (replica != NULL) {
 		put_choice(out, m, vm, replica);
 		buf_puts(out, ", then ");
 	}
-	buf_printf(out, "xendeck backup restore %s", vm->name);
-	put_start(out, m, vm);
+	lost_put_restore(out, m, vm);
 }
 
 const char *
@@ -205,7 +292,7 @@ lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm)
 {
 	const struct hostcopy *c = lost_replica(m, vm);
 	int64_t backup_ms = backupstate_newest_ms(m, vm);
-	bool is_newer = c != NULL && notice_since_ms(m, c->r.ms) <= backup_ms;
+	bool is_newer = c != NULL && !lost_prefers_backup(m, vm, c);
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 
 	if (is_newer)

@@ -1,6 +1,7 @@
 #ifndef CORE_LOST_H
 #define CORE_LOST_H
 
+#include "core/base/buf.h"
 #include "core/model/copyindex.h"
 
 /* A VM is lost if its disks have gone with a host that is proven off, was
@@ -31,6 +32,22 @@ bool lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
 /* Its newest complete replica on a reachable host; or NULL. */
 const struct hostcopy *lost_replica(const struct model *m, const struct vm *vm);
 bool lost_has_way_back(const struct model *m, const struct vm *vm);
+/* The age of its newest backup that is within reach, and has failed no check;
+ * else INT64_MAX. */
+int64_t lost_backup_ms(const struct model *m, const struct vm *vm);
+/* Whether that backup is newer than the replica, which may be NULL. This
+ * decides from which copy a VM should come back. */
+bool lost_prefers_backup(const struct model *m, const struct vm *vm,
+    const struct hostcopy *replica);
+/* Whether it has a replica, and such a backup. */
+bool lost_has_newer_backup(const struct model *m, const struct vm *vm);
+/* Appends "The backup of db, 5 min old, is newer than its replica, 9 d old",
+ * the reverse, or the age of its only copy; nothing if it has none. */
+void lost_put_ages(struct buf *out, const struct model *m, const struct vm *vm,
+    const struct hostcopy *replica);
+/* Appends the command that restores and starts it. */
+void
+lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm);
 /* Its replica and its last backup, the newer first, each with its age and its
  * command. The last full stop is missing. Returns out. */
 const char *

@@ -17,7 +17,8 @@ enum notice_kind {
 	NOTICE_DISTRUSTED,  /* of a host: its device said off while it ran */
 	NOTICE_UNFENCEABLE, /* of a lost host: no device can prove it off */
 	NOTICE_PINGED,      /* of "WITNESS\tADDRESS": that ping has worked */
-	NOTICE_FORECAST, /* of a host: what guard would do if it failed now */
+	NOTICE_FORECAST,  /* of a host: what guard would do if it failed now */
+	NOTICE_STAY_DOWN, /* of a host: how many of its VMs that leaves down */
 	NOTICE_UNEXPLAINED, /* of a VM: why it is unknown whether it crashed */
 	NOTICE_LEFT_DOWN,   /* of a VM: why guard does not start it */
 	NOTICE_LOST_JOBS,   /* what a move of guard has left undone */

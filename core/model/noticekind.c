@@ -21,6 +21,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    .shared = true },
 	[NOTICE_VERIFIED] = { "verified", ABOUT_HOST, LASTING },
 	[NOTICE_FORECAST] = { "forecast", ABOUT_HOST, LASTING },
+	[NOTICE_STAY_DOWN] = { "stay-down", ABOUT_HOST, LASTING },
 	[NOTICE_DISKS] = { "disks", ABOUT_HOST, LASTING, .verbatim = true },
 	[NOTICE_POWERED] = { "powered", ABOUT_HOST, NOTICE_POWERED_MS,
 	    .shared = true },

@@ -2,11 +2,11 @@
  * bridges. */
 #include "core/planner/fleet_devices.h"
 
-#include <stdio.h>
-
+#include "core/base/units.h"
 #include "core/config/reach.h"
 #include "core/model/current.h"
 #include "core/model/hostneeds.h"
+#include "core/model/lost.h"
 #include "core/model/replication.h"
 
 /* A replica serves a start after a failure, but no move that makes room. */
@@ -15,7 +15,8 @@ note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
     uint32_t host)
 {
 	const struct vm *vm = model_vm(m, x->id);
-	char age[REPLICATION_TEXT], text[2 * REPLICATION_TEXT + 40];
+	char age[REPLICATION_TEXT], backup[UNITS_TEXT];
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	uint32_t absent = current_absent_peer(m, vm);
 	struct replica r;
 
@@ -27,11 +28,15 @@ note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		x->replicas =
 		    arena_array(&f->mem, f->nhosts, sizeof *x->replicas);
 	replication_put_age(age, m, &r);
+	buf_puts(&text, age);
+	if (r.record != NULL && lost_prefers_backup(m, vm, r.record))
+		buf_printf(&text, " (its backup is newer: %s old)",
+		    units_text_age(backup, lost_backup_ms(m, vm)));
 	if (absent != MODEL_NONE)
-		snprintf(text, sizeof text, "%s (%.64s may have a newer copy)",
-		    age, model_host(m, absent)->name);
-	x->replicas[host] =
-	    arena_strdup(&f->mem, absent != MODEL_NONE ? text : age);
+		buf_printf(&text, " (%.64s may have a newer copy)",
+		    model_host(m, absent)->name);
+	x->replicas[host] = arena_strdup(&f->mem, text.p);
+	buf_free(&text);
 }
 
 static void

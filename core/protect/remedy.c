@@ -7,8 +7,10 @@
 
 #include "core/base/format.h"
 #include "core/base/quote.h"
+#include "core/base/utf8.h"
 #include "core/base/words.h"
 #include "core/model/dryrun.h"
+#include "core/model/lost.h"
 #include "core/model/notice.h"
 #include "core/protect/phrase.h"
 #include "core/protect/verdict_priv.h"
@@ -105,14 +107,60 @@ remedy_form(char out[REMEDY_TEXT], const struct remedy *r,
 	    m);
 }
 
+/* Whether a remedy for many VMs starts this one from its replica. */
+static bool
+promotes(const struct remedy *r, const struct vm *vm, const struct model *m)
+{
+	if (r->id == REMEDY_ALL_LEAVE_POOL)
+		return remedy_leaves_pool(m, vm, verdict_failed_pool(m, r->vm),
+		    r->host->id);
+	return r->vm == NULL && vm_copy_on(vm, r->host->id) != NULL;
+}
+
+/* Appends the ages of the VM's copies, and the way to a backup that is newer.
+ * Of many VMs, it names the first with such a backup. */
+static void
+put_copies(struct buf *out, const struct remedy *r, const struct model *m)
+{
+	const struct vm *first = r->vm;
+	size_t n = 0;
+
+	FOR_EACH_VM (vm, m)
+		if (promotes(r, vm, m) && lost_has_newer_backup(m, vm) &&
+		    n++ == 0)
+			first = vm;
+	if (first == NULL ||
+	    (lost_replica(m, first) == NULL &&
+		lost_backup_ms(m, first) == INT64_MAX))
+		return;
+	buf_puts(out, out->len > 0 ? ". " : "");
+	lost_put_ages(out, m, first, lost_replica(m, first));
+	if (r->id != REMEDY_RESTORE && lost_has_newer_backup(m, first)) {
+		buf_puts(out,
+		    r->id == REMEDY_CHOOSE_TO_RESTORE ?
+			", so afterwards run: " :
+			"; to use it, afterwards run: ");
+		lost_put_restore(out, m, first);
+	}
+	if (n > 1)
+		buf_printf(out, ". The plan shows %zu such VMs", n);
+}
+
 const char *
 remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
     const struct model *m)
 {
 	const char *note = remedy_infos[r->id].note;
 	const struct phrase p = { m, r->vm, r->host, .item = r->item };
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 
-	return phrase_text(out, REMEDY_TEXT, note != NULL ? note : "", &p);
+	buf_puts(&text,
+	    phrase_text(out, REMEDY_TEXT, note != NULL ? note : "", &p));
+	if (remedy_infos[r->id].revives)
+		put_copies(&text, r, m);
+	utf8_clean(out, REMEDY_TEXT, text.p, text.len);
+	buf_free(&text);
+	return out;
 }
 
 const char *

@@ -46,6 +46,7 @@ enum remedy_id {
 	/* Copies of disks */
 	REMEDY_CHOOSE,
 	REMEDY_CHOOSE_REPLICA,
+	REMEDY_CHOOSE_TO_RESTORE,
 	REMEDY_CHOOSE_SIDE,
 	REMEDY_CHOOSE_ONLY,
 	REMEDY_CHOOSE_ALL,
@@ -154,6 +155,7 @@ struct remedy_info {
 	bool confirms_down; /* it repeats what the operator has confirmed */
 	bool confirms_host; /* and also its host, and any that no device proves
 			     */
+	bool revives;       /* it brings VMs back from a replica or a backup */
 	bool names_cluster; /* it needs --cluster if there are several */
 	bool plans_quickly; /* in a time that does not grow with the cluster */
 };
@@ -236,6 +238,8 @@ struct remedy remedy_for_replica(const struct model *m, const struct vm *vm,
 struct remedy remedy_for_stranded(const struct model *m, const struct host *h);
 /* For a VM that is stopped, crashed, stranded or lost: how it runs again. */
 struct remedy remedy_for_down(const struct model *m, const struct vm *vm);
+/* For a stopped VM whose volume is gone from a sound pool. */
+struct remedy remedy_for_lost_disk(const struct model *m, const struct vm *vm);
 
 /* Whether the VM should run, but has lost its pool on one host, and has its
  * newest replica on the other. */

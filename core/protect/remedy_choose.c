@@ -203,6 +203,42 @@ for_failover(const struct model *m, const struct vm *vm)
 	return r;
 }
 
+/* A replica that is on schedule starts at once, and loses what its rule has
+ * accepted. The remedy's note then names a backup that is newer still. */
+static bool
+needs_backup(const struct model *m, const struct vm *vm,
+    const struct hostcopy *c)
+{
+	const struct conf_replica *rule =
+	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
+
+	return c != NULL && lost_prefers_backup(m, vm, c) &&
+	    (rule == NULL ||
+		notice_since_ms(m, c->r.ms) - lost_backup_ms(m, vm) >
+		    rule->every_ms);
+}
+
+/* A restore needs the replica out of its way, and then sets it aside. */
+static struct remedy
+for_replica(const struct model *m, const struct vm *vm,
+    const struct hostcopy *c)
+{
+	return (struct remedy){ needs_backup(m, vm, c) ?
+		    REMEDY_CHOOSE_TO_RESTORE :
+		    REMEDY_CHOOSE_REPLICA,
+		vm, .host = model_host(m, c->host) };
+}
+
+struct remedy
+remedy_for_lost_disk(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *c = lost_replica(m, vm);
+
+	if (c == NULL || needs_backup(m, vm, c))
+		return (struct remedy){ REMEDY_RESTORE, .vm = vm };
+	return for_replica(m, vm, c);
+}
+
 static struct remedy
 for_lost(const struct model *m, const struct vm *vm)
 {
@@ -213,8 +249,7 @@ for_lost(const struct model *m, const struct vm *vm)
 		return (struct remedy){ REMEDY_OPEN_SURVIVOR,
 			.host = model_host(m, c->host) };
 	if (c != NULL)
-		return (struct remedy){ REMEDY_CHOOSE_REPLICA, vm,
-			.host = model_host(m, c->host) };
+		return for_replica(m, vm, c);
 	if (backupstate_newest_ms(m, vm) != INT64_MAX)
 		return (struct remedy){ REMEDY_RESTORE, .vm = vm };
 	if (own->health != HOST_LIVE)
@@ -264,9 +299,10 @@ for_failed_pool(const struct model *m, const struct vm *vm, uint32_t host)
 	if (leaves_with_others(m, vm, host, c->host))
 		return (struct remedy){ REMEDY_ALL_LEAVE_POOL, vm,
 			.host = model_host(m, c->host) };
-	return (struct remedy){ vm->ncopies > 0 ? REMEDY_LEAVE_POOL :
-						  REMEDY_CHOOSE_REPLICA,
-		vm, .host = model_host(m, c->host) };
+	if (vm->ncopies == 0)
+		return for_replica(m, vm, c);
+	return (struct remedy){ REMEDY_LEAVE_POOL, vm,
+		.host = model_host(m, c->host) };
 }
 
 /* One that may run the VM, as far as anybody can tell; or NULL. */
@@ -359,6 +395,8 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 	struct remedy r;
 	uint32_t failed;
 
+	if (lost_is(m, vm) && needs_backup(m, vm, lost_replica(m, vm)))
+		return for_lost(m, vm);
 	if (is_stranded && (r = for_failover(m, vm)).id != REMEDY_NONE)
 		return r;
 	if (lost_is(m, vm))

@@ -51,7 +51,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .words = "replica choose %Q --on %H --start",
 	    .note =
 		"That gives up the writes since the last round of its replica",
-	    .confirms_down = true },
+	    .confirms_down = true, .revives = true },
+	[REMEDY_CHOOSE_TO_RESTORE] = { REMEDY_IS_COMMAND,
+	    .words = "replica choose %Q --on %H", .revives = true },
 	[REMEDY_CHOOSE_SIDE] = { REMEDY_IS_COMMAND,
 	    .words = "replica choose %Q --on %H",
 	    .note = "That gives up any newer writes on the other side; then "
@@ -77,12 +79,12 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .words = "replica choose %Q --on %H --start",
 	    .note = "That kills %V on %O, and gives up the writes since the "
 		    "last round of its replica",
-	    .confirms_down = true },
+	    .confirms_down = true, .revives = true },
 	[REMEDY_ALL_LEAVE_POOL] = { REMEDY_IS_COMMAND,
 	    .words = "replica choose %Q --on %H --start --all",
 	    .note = "That kills the VMs of the failed pool that have a replica "
 		    "on %H, and gives up their writes since the last round",
-	    .confirms_down = true },
+	    .confirms_down = true, .revives = true },
 	[REMEDY_REPLICATE] = { REMEDY_IS_COMMAND, .words = "replicate %Q",
 	    .plans_quickly = true },
 	[REMEDY_REPLICATE_TO] = { REMEDY_IS_COMMAND,
@@ -144,7 +146,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_RESTORE] = { REMEDY_IS_COMMAND,
 	    .words = "backup restore %V --start",
 	    .note = "That gives up the writes since its last backup",
-	    .confirms_down = true, .names_cluster = true },
+	    .confirms_down = true, .names_cluster = true, .revives = true },
 	[REMEDY_RESTORE_COPY] = { REMEDY_IS_MANUAL, .words = "",
 	    .note = "If that host is lost, run: xendeck backup restore %V --as "
 		    "NAME" },
@@ -179,9 +181,10 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_RENEW_LOGINS] = { REMEDY_IS_MANUAL, .words = "ha enable",
 	    .note = "Renew the logins between the hosts, from a machine that "
 		    "can log in to %H" },
-	[REMEDY_FAILOVER] = { REMEDY_IS_COMMAND, .words = "failover %H" },
+	[REMEDY_FAILOVER] = { REMEDY_IS_COMMAND, .words = "failover %H",
+	    .revives = true },
 	[REMEDY_FAILOVER_BY_HAND] = { REMEDY_IS_MANUAL, .words = "failover %H",
-	    .confirms_host = true },
+	    .confirms_host = true, .revives = true },
 	[REMEDY_CONFIRM_PEER] = { REMEDY_IS_COMMAND, .words = "failover %H",
 	    .confirms_host = true,
 	    .note = "That confirms for all VMs that %H has stayed off" },

@@ -415,7 +415,7 @@ take_guard_notice(void *arg, const char *key, int64_t until_ms, const char *text
 
 	if (notice_read(&n, model_conf(arg), key, until_ms, text) &&
 	    (n.kind == NOTICE_GUARD || n.kind == NOTICE_FORECAST ||
-	    n.kind == NOTICE_TROUBLE))
+	    n.kind == NOTICE_STAY_DOWN || n.kind == NOTICE_TROUBLE))
 		notice_apply(arg, &n);
 }
 

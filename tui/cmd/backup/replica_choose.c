@@ -95,6 +95,15 @@ plan_promotion(struct verb_result *out, const struct revive *how,
 
 	if (rc == 0)
 		verb_warn(out, "%s", told.p);
+	if (rc == 0 && lost_backup_ms(m, vm) != INT64_MAX) {
+		buf_clear(&told);
+		lost_put_ages(&told, m, vm, c);
+		if (lost_prefers_backup(m, vm, c)) {
+			buf_puts(&told, "; to use it, afterwards run: ");
+			lost_put_restore(&told, m, vm);
+		}
+		verb_warn(out, "%s.", told.p);
+	}
 	buf_free(&told);
 	return rc;
 }

@@ -1,4 +1,5 @@
 /* guard status and ha status: what guard has published in the journal. */
+#include <inttypes.h>
 #include <stdio.h>
 
 #include "core/config/confmanual.h"
@@ -54,6 +55,26 @@ print_forecasts(const struct session *s, uint32_t cluster, bool json)
 			printf("  if %s fails: %s\n", n->name, n->text);
 		}
 	}
+}
+
+/* Returns how many VMs would stay down if their host failed; -1 without a guard
+ * that forecasts it. */
+static int64_t
+count_stay_down(const struct session *s, uint32_t cluster)
+{
+	const struct conf_cluster *c = &s->conf.clusters[cluster];
+	int64_t sum = 0;
+
+	if (c->on_host_down != ON_AUTO || c->ha == HA_BY_PACEMAKER ||
+	    !has_guard(s, cluster))
+		return -1;
+	for (size_t i = 0; i < s->conf.nhosts; i++) {
+		const struct notice *n = notice_find(s->model, NOTICE_STAY_DOWN,
+		    cluster, s->conf.hosts[i].name);
+
+		sum += n != NULL ? span_number(n->text) : 0;
+	}
+	return sum;
 }
 
 static void
@@ -115,12 +136,15 @@ print_json(const struct session *s, uint32_t cluster, enum ha_state state,
 		[HA_UNARMED] = "not-armed" };
 	const struct conf_cluster *c = &s->conf.clusters[cluster];
 	const char *upgrade = harevision_advice(&s->conf);
+	int64_t down = count_stay_down(s, cluster);
 
 	printf("{ \"state\": \"%s\"", states[state]);
 	jsonout_member("cluster", c->name);
 	jsonout_member("text", text);
 	jsonout_member("ha", c->ha == HA_BY_PACEMAKER ? "pacemaker" : "guard");
 	jsonout_bool("notifies", conf_notifies(&s->conf));
+	if (down >= 0)
+		printf(", \"stay_down\": %" PRId64, down);
 	if (upgrade != NULL)
 		jsonout_member("upgrade", upgrade);
 	print_versions(&s->conf, cluster, true);
@@ -141,8 +165,16 @@ static void
 print_text(const struct session *s, uint32_t cluster, enum ha_state state,
     const char *text)
 {
-	printf("%s: %s\n", s->conf.clusters[cluster].name,
+	int64_t down = count_stay_down(s, cluster);
+
+	printf("%s: %s", s->conf.clusters[cluster].name,
 	    text[0] == '\0' ? "failover is manual" : text);
+	if (down > 0)
+		printf("%s %" PRId64 " %s host failed",
+		    state == HA_ARMED ? ", but" : ";", down,
+		    down == 1 ? "VM would stay down if its" :
+				"VMs would stay down if their");
+	putchar('\n');
 	print_forecasts(s, cluster, false);
 	print_versions(&s->conf, cluster, false);
 	if (state == HA_UNARMED && !has_guard(s, cluster) &&

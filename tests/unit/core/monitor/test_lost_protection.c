@@ -315,6 +315,39 @@ nobody_stands_by_for_a_guard_that_has_given_up(void **state)
 }
 
 static void
+a_start_that_hangs_gets_a_command(void **state)
+{
+	(void)state;
+	incidentrig_cut(&r, 0);
+	PASS(10);
+	incidentrig_notice(&r, NOTICE_DOWN, "h0", NOTICE_OFF);
+	note(NOTICE_STARTING, "db", "h1");
+	note(NOTICE_STARTING, "web", "h1");
+	PASS(400);
+	expect(&r.mails, "Act now", 1);
+	expect(&r.mails, "Next: xendeck failover h0", 1);
+}
+
+static void
+a_late_mail_promises_no_running_vm(void **state)
+{
+	(void)state;
+	r.mail_fails = true;
+	incidentrig_cut(&r, 0);
+	incidentrig_boot(&r, 0, "second");
+	PASS(10);
+	incidentrig_start(&r, DB, 0);
+	incidentrig_start(&r, WEB, 0);
+	PASS(30);
+	world_undom(&r.w, 0, DB);
+	PASS(60);
+	r.mail_fails = false;
+	PASS(100);
+	assert_non_null(strstr(r.mails.p, "2 VMs restarted"));
+	expect(&r.mails, "all run again", 0);
+}
+
+static void
 a_refused_login_hides_running_vms(void **state)
 {
 	(void)state;
@@ -339,6 +372,8 @@ main(void)
 		TEST(a_forgotten_hold_is_lost_protection),
 		TEST(an_upgrade_ends_no_alarm),
 		TEST(nobody_stands_by_for_a_guard_that_has_given_up),
+		TEST(a_start_that_hangs_gets_a_command),
+		TEST(a_late_mail_promises_no_running_vm),
 		TEST(a_refused_login_hides_running_vms),
 	};
 

@@ -5,6 +5,7 @@
 #include "backends/config/confread.h"
 #include "core/alarms/alarm_advice.h"
 #include "core/alarms/incident_review.h"
+#include "core/alarms/urgency.h"
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/model/pacemaker.h"
@@ -630,6 +631,84 @@ a_full_pool_without_a_health_row_is_a_fault(void **state)
 	assert_int_equal(count, 1);
 }
 
+static enum urgency
+urgency_of_pool(const char *listing)
+{
+	struct alarms *a = alarms_new(&w.conf);
+	struct mono next = MONO_NEVER;
+	const struct alarm *x;
+	enum urgency u;
+
+	w.conf.alarms.min_duration_ms = 0;
+	list(listing);
+	alarms_update(a, w.model, w.now, wall_ms, &next);
+	assert_non_null(x = alarms_about(a, 0, MODEL_NONE));
+	u = urgency_of(a, x, w.model);
+	alarms_free(a);
+	return u;
+}
+
+static void
+a_pool_at_its_end_is_urgent(void **state)
+{
+#define ZFS(free) "h0\tlisted\nh0\tpool\tzfs\ttank\t1000\t" free "\n\tlisted\n"
+	(void)state;
+	assert_int_equal(urgency_of_pool(ZFS("90")), URGENCY_NO_HURRY);
+	assert_int_equal(urgency_of_pool(ZFS("0")), URGENCY_ACT_NOW);
+}
+
+/* --- The newest copy --- */
+
+static void
+expect_advice(const char *wanted)
+{
+	const struct remedy r = remedy_for_down(w.model, db());
+	char text[REMEDY_TEXT];
+
+	if (strstr(remedy_text(text, &r, "xendeck ", w.model), wanted) == NULL)
+		fail_msg("no \"%s\" in: %s", wanted, text);
+}
+
+static void
+a_vm_comes_back_from_its_newest_usable_copy(void **state)
+{
+	(void)state;
+	wall_ms += 9 * INT64_C(86400000);
+	pass(1);
+	note(NOTICE_BACKUP, "db", "");
+	pass(280);
+	set_host(0, NULL);
+	expect_advice(
+	    "xendeck failover h0 (The backup of db, 5 min old, is "
+	    "newer than its replica, 9 d old; to use it, afterwards run: "
+	    "xendeck backup restore db --start)");
+	note(NOTICE_DOWN, "h0", NOTICE_OFF);
+	expect_advice("xendeck replica choose db --on h1 (The backup of db");
+	note(NOTICE_BACKUP_TESTED, "db", "it did not boot");
+	assert_int_equal(remedy_for_down(w.model, db()).id, REMEDY_FAILOVER);
+	note(NOTICE_BACKUP_TESTED, "db", "");
+	note(NOTICE_BACKUP_VERIFIED, "db", "a chunk is bad");
+	assert_int_equal(remedy_for_down(w.model, db()).id, REMEDY_FAILOVER);
+}
+
+static void
+an_old_replica_is_a_gap_beside_its_failing_rounds(void **state)
+{
+	struct vmgaps all;
+
+	(void)state;
+	note(NOTICE_REPLICA_TRIED, "h1/db", "no space");
+	vmgaps_of(&all, w.model, db());
+	assert_int_equal(all.n, 1);
+	assert_int_equal(all.v[0].loss, VMGAP_NEW_REPLICA);
+	wall_ms += 3600000;
+	pass(1);
+	vmgaps_of(&all, w.model, db());
+	assert_int_equal(all.n, 2);
+	assert_int_equal(all.v[1].loss, VMGAP_FAILOVER);
+	assert_int_equal(all.v[1].alarm, GAP_ALARM_REPLICA);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int
@@ -637,6 +716,9 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(lost_memory_is_an_alarm),
+		TEST(a_pool_at_its_end_is_urgent),
+		TEST(a_vm_comes_back_from_its_newest_usable_copy),
+		TEST(an_old_replica_is_a_gap_beside_its_failing_rounds),
 		TEST(a_lost_bridge_is_an_alarm),
 		TEST(an_attached_disk_does_not_hide_behind_the_first_backup),
 		TEST(what_nobody_asked_for_is_no_alarm),
