@@ -72,7 +72,7 @@ agentexit_explain(const char *agent, bool sudo, int status,
 	if (is_denied(status, last_line)) {
 		err_set(e, ERR_FAILED, "may not run (%s): %s",
 		    said ? last_line : "no reason given",
-		    sudo ? "let sudo run it without a password" :
+		    sudo ? "connect as root, or let sudo run it without a password" :
 		    "connect as root, or set sudo = true");
 		return OBSERVER_DENIED;
 	}

@@ -329,11 +329,12 @@ on_closed(void *arg, int status, const char *why)
 
 /* --- The observer --------------------------------------------------------- */
 
-enum { DIRS_MAX = 16, ARGS = 10 + 2 * DIRS_MAX };
+enum { DIRS_MAX = 16, ARGS = 11 + 2 * DIRS_MAX };
 
 /* sudoers may allow only the agent, so sudo gets its path and no shell. */
 static const char through_sudo[] = SUDO_FULL_PATH
-    "; p=$(command -v \"$1\") || p=$1; shift; exec sudo -n \"$p\" \"$@\"";
+    "; p=$(command -v \"$2\") || p=$2; s=; if " SUDO_IS_NEEDED("\"$p\"")
+    "; then s='sudo -n'; fi; shift 2; exec $s \"$p\" \"$@\"";
 
 static struct observer *
 agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,
@@ -355,7 +356,7 @@ agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,
 	a->decoder = wire_decoder_new();
 	a->interval_ms = refresh_ms < INTERVAL_MIN_MS ? INTERVAL_MIN_MS :
 	    refresh_ms > INTERVAL_MAX_MS ? INTERVAL_MAX_MS : refresh_ms;
-	a->sudo = conf_wants_sudo(host);
+	a->sudo = conf_may_need_sudo(host);
 	a->heard = a->opened = now;
 	a->look_asked = a->first_frame = MONO_NEVER;
 	buf_init(&a->line, WIRE_LINE_MAX);
@@ -366,6 +367,7 @@ agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,
 		argv[n++] = "-c";
 		argv[n++] = through_sudo;
 		argv[n++] = "xendeck";
+		argv[n++] = sudo_mode(host);
 	}
 	argv[n++] = host->agent;
 	argv[n++] = "--interval";

@@ -60,22 +60,15 @@ static const char *const scripts[] = {
 	[SCRIPT_TOP] = FOLLOW("xentop", "-b -f -d \"$2\""),
 };
 
-static bool
-may_need_sudo(const struct conf_host *h)
-{
-	return h->sudo != TRI_NO && (h->user == NULL ||
-	    strcmp(h->user, "root") != 0 || h->transport == TRANSPORT_LOCAL);
-}
-
 void
 script_argv(const char *argv[SCRIPT_ARGS], enum script_kind kind,
     const struct conf_host *host, int seconds, char number[16])
 {
 	const char *const booted[SCRIPT_ARGS] = { "sh", "-c", boot, "xendeck",
-		may_need_sudo(host) ? "yes" : "no", scripts[kind], number };
+		conf_may_need_sudo(host) ? "yes" : "no", scripts[kind], number };
 	/* It saves five processes. */
 	const char *const direct[SCRIPT_ARGS] = { "sh", "-s" };
-	bool is_direct = kind == SCRIPT_SHELL && !may_need_sudo(host);
+	bool is_direct = kind == SCRIPT_SHELL && !conf_may_need_sudo(host);
 
 	snprintf(number, 16, "%d", seconds);
 	for (size_t i = 0; i < SCRIPT_ARGS; i++)

@@ -223,13 +223,15 @@ static const char verbs[] =
 	 * counts as begun must have its keeper all the same. */
 	"	trap : TERM\n"
 	"	shift 6\n"
-	/* Root needs no sudo, and so keeps its PATH for a script's tools. */
-	"	if [ \"$1 $2\" = 'sudo -n' ]; then\n"
-	"		t=$3\n"
-	"		shift 3\n"
-	"		if [ \"$U\" = 0 ]; then set -- \"$t\" \"$@\"\n"
-	"		else set -- sudo -n \"$(path \"$t\")\" \"$@\"; fi\n"
-	"	fi\n"
+	/* $S is set only where sudo allows single tools. A script then runs as the
+	 * login, and may put $XENDECK_SUDO in front of its tools. */
+	"	XENDECK_SUDO=$S\n"
+	"	export XENDECK_SUDO\n"
+	"	case ${S:+$1} in xl | lvchange)\n"
+	"		t=$1\n"
+	"		shift\n"
+	"		set -- $S \"$(path \"$t\")\" \"$@\"\n"
+	"	esac\n"
 	/* These print a few lines and no progress, so they need no pipe. */
 	"	case \"$1 $2\" in\n"
 	"	'xl create' | 'xl unpause') every=8 ;;\n"

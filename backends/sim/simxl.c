@@ -131,20 +131,9 @@ begin_xl(struct simworld *w, struct simproc *p)
 }
 
 static void
-skip_sudo(struct simproc *p)
-{
-	if (p->args[0] == NULL || strcmp(p->args[0], "sudo") != 0)
-		return;
-	p->args++;
-	if (p->args[0] != NULL && strcmp(p->args[0], "-n") == 0)
-		p->args++;
-}
-
-static void
 begin(struct simworld *w, struct simproc *p)
 {
 	p->args = p->argv;
-	skip_sudo(p);
 	if (!simsh_begin(w, p))
 		return;
 	if (p->args[0] != NULL && strcmp(p->args[0], "xl") == 0) {

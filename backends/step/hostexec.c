@@ -38,19 +38,35 @@ join(const char *const *first, const char *const *rest)
 	return argv;
 }
 
+/* On this machine, this process knows who it is. */
+static bool
+may_need_sudo(const struct conf_host *h)
+{
+	return conf_may_need_sudo(h) && !(link_is_local(h) && geteuid() == 0);
+}
+
+static char **
+as_root(const struct conf_host *h, const char *const *words)
+{
+	static const char decide[] =
+	    "if " SUDO_IS_NEEDED("sh") "; then shift; exec sudo -n sh -c '"
+	    SUDO_FULL_PATH "; exec \"$@\"' xendeck \"$@\"; fi; shift; exec \"$@\"";
+
+	if (!may_need_sudo(h))
+		return argvcopy_new(words);
+	return join(TOOL_ARGV("sh", "-c", decide, "xendeck", sudo_mode(h)), words);
+}
+
 static char **
 command(struct hostexec to, const char *options, const char *lead,
     const char *const *words, struct err *err)
 {
-	static const char run[] = SUDO_FULL_PATH "; exec \"$@\"";
-	static const char *const sudo[] = { "sudo", "-n", "sh", "-c", run,
-		"xendeck", NULL };
 	const struct conf_host *h = find_host(to, err);
 	char **argv, **ssh;
 
 	if (h == NULL)
 		return NULL;
-	argv = conf_wants_sudo(h) ? join(sudo, words) : argvcopy_new(words);
+	argv = as_root(h, words);
 	if (link_is_local(h))
 		return argv;
 	ssh = sshbatch_argv(h, (struct sshbatch){ to.sockets, options, lead },
@@ -112,7 +128,7 @@ hostexec_script(struct tool *tool, struct hostexec to, const char *const *parts,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
 	const struct conf_host *h = find_host(to, NULL);
-	bool as_input = h != NULL && conf_wants_sudo(h);
+	bool as_input = h != NULL && may_need_sudo(h);
 	struct buf script, loader;
 	char **argv;
 	int rc;

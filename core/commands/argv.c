@@ -35,18 +35,8 @@ argv_add_number(struct argv *w, int64_t v, const char *unit)
 }
 
 void
-argv_add_sudo(struct argv *w)
-{
-	if (conf_wants_sudo(&w->conf->hosts[w->r->host])) {
-		argv_add(w, "sudo");
-		argv_add(w, "-n");
-	}
-}
-
-void
 argv_add_xl(struct argv *w, const char *subcommand)
 {
-	argv_add_sudo(w);
 	argv_add(w, "xl");
 	argv_add(w, subcommand);
 }

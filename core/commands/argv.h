@@ -21,7 +21,6 @@ struct argv {
 /* Copies the word; beyond ARGV_MAX they are dropped. */
 void argv_add(struct argv *w, const char *word);
 void argv_add_number(struct argv *w, int64_t v, const char *unit);
-void argv_add_sudo(struct argv *w); /* where that host wants it */
 void argv_add_xl(struct argv *w, const char *subcommand);
 void argv_add_script(struct argv *w, const char *script);
 /* By that name the script goes in what people see of the command. */

@@ -25,19 +25,18 @@
 	"	[ -e \"$d/joined\" ] || : <>\"$d/into\" <>\"$d/from\"\n" \
 	"} </dev/null >/dev/null 2>&1 &)\n"
 
-/* $2 the domain, then what is put in front of xl. xl has a shell run its last
+/* $2 the domain, then a script that is put in front of xl. xl has a shell run its last
  * word, in which nothing varies but the directory: a run's id and what is in
  * front of it need no quoting. Its input and output are the receiver's. */
 static const char send_script[] = MEET
 	"i=$1\n"
 	"shift\n"
-	"exec \"$@\" \"$xl\" migrate -s '' $p \"$i\" \"exec 3<&0 <'$d/into'\n"
+	"exec \"$@\" $XENDECK_SUDO \"$xl\" migrate -s '' $p \"$i\" \"exec 3<&0 <'$d/into'\n"
 	"cat <&3 3<&- >'$d/from' 2>/dev/null &\n"
 	"exec cat 3<&-\"\n";
 
-/* $2... what is put in front of xl. */
 static const char receive_script[] = MEET
-	"exec \"$@\" \"$xl\" migrate-receive $p <\"$d/into\" >\"$d/from\"\n";
+	"exec $XENDECK_SUDO \"$xl\" migrate-receive $p <\"$d/into\" >\"$d/from\"\n";
 
 static void
 add_script(struct argv *w, const char *script, const char *name)
@@ -58,13 +57,11 @@ command_carry(struct argv *w)
 		return argv_bad(w, "host to migrate to", "is missing");
 	add_script(w, send_script, "xendeck-send");
 	argv_add_domid(w);
-	argv_add_sudo(w);
 	if (command_two_primaries(w) != 0)
 		return -1;
 	r.host = r.to;
 	c.argv = x_calloc(ARGV_MAX + 1, sizeof *c.argv);
 	add_script(&there, receive_script, "xendeck-receive");
-	argv_add_sudo(&there);
 	w->c->there = c.argv;
 	return 0;
 }

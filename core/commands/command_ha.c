@@ -38,10 +38,6 @@ add_fence_script(struct argv *w)
 	char *script = x_asprintf("%s%s", fence_sbd_sh, fence_sh);
 	const char *action = r->arg;
 
-	if (peer != NULL && conf_wants_sudo(peer)) {
-		argv_add(w, "sudo");
-		argv_add(w, "-n");
-	}
 	if (has_moving_guard(w) && r->arg != NULL && r->arg2 != NULL &&
 	    strcmp(r->arg, "off") == 0) {
 		bool by_guard =
@@ -192,7 +188,6 @@ command_connect(struct argv *w)
 	if (argv_check_path(w, "disk", w->r->arg) != 0 ||
 	    argv_check_chars(w, "mode", w->r->arg2, ARGV_LOWER, 16) != 0)
 		return -1;
-	argv_add_sudo(w);
 	add_disk_script(w, "prepare", "xendeck-connect");
 	argv_add(w, w->r->arg);
 	argv_add(w, w->r->arg2);
@@ -208,7 +203,6 @@ command_pacemaker(struct argv *w)
 	if (argv_check_chars(w, "resource or node", words,
 		ARGV_LOWER ARGV_UPPER ARGV_DIGITS "._:- ", GLOBS_WORD - 1) != 0)
 		return -1;
-	argv_add_sudo(w);
 	argv_add_script_as(w, pacemaker_sh, "xendeck-pacemaker");
 	while (globs_word(&words, word))
 		argv_add(w, word);

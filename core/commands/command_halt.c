@@ -20,7 +20,6 @@ command_halt(struct argv *w)
 {
 	const struct request *r = w->r;
 
-	argv_add_sudo(w);
 	argv_add_script_as(w, halt_sh, "xendeck-halt");
 	if (r->op == REQ_HALT_CANCEL) {
 		argv_add(w, "cancel");

@@ -6,18 +6,17 @@
 #include "core/commands/probe.h"
 #include "core/xen/defname.h"
 
-/* $1 the file's own name, so that xl's complaints name it; the rest what is put
- * in front of xl. The text comes on standard input. */
+/* $1 the file's own name, so that xl's complaints name it. The text comes on
+ * standard input. */
 static const char check_script[] =
 	"umask 077\n"
 	"d=$(mktemp -d \"${TMPDIR:-/tmp}/xendeck.XXXXXX\") || exit 1\n"
 	"trap 'rm -rf \"$d\"' EXIT\n"
 	"trap 'exit 1' HUP INT TERM\n"
 	"f=$d/$1\n"
-	"shift\n"
 	"cat >\"$f\" || exit 1\n"
 	"x=$(command -v xl) || x=xl\n" /* sudo's PATH may lack /usr/local */
-	"\"$@\" \"$x\" -N create -q \"$f\" >/dev/null\n";
+	"$XENDECK_SUDO \"$x\" -N create -q \"$f\" >/dev/null\n";
 
 /* $1 the path, $2 what cksum(1) must say of the file that is there: what was
  * read before it was edited; "-": there must be none; "": whatever it is. Of a
@@ -63,7 +62,6 @@ command_def_check(struct argv *w)
 		return -1;
 	argv_add_script(w, check_script);
 	argv_add(w, strrchr(w->r->arg, '/') + 1);
-	argv_add_sudo(w);
 	return 0;
 }
 
@@ -89,7 +87,6 @@ command_def_write(struct argv *w)
 {
 	if (check_def_path(w) != 0)
 		return -1;
-	argv_add_sudo(w);
 	argv_add_script(w, write_script);
 	argv_add(w, w->r->arg);
 	argv_add(w, w->r->arg2 != NULL ? w->r->arg2 : "");
@@ -103,7 +100,6 @@ command_probe(struct argv *w)
 {
 	int n;
 
-	argv_add_sudo(w);
 	n = probe_argv(w->c->argv + w->n, ARGV_MAX - w->n, true, w->r->arg,
 	    w->err);
 	if (n < 0)
@@ -127,7 +123,6 @@ command_volume(struct argv *w)
 	    slash[1] == '-' || strchr(slash + 1, '/') != NULL)
 		return err_set(w->err, ERR_USAGE, "volume: '%.200s' is not of "
 		    "the form GROUP/VOLUME", w->r->arg);
-	argv_add_sudo(w);
 	argv_add(w, "lvchange");
 	argv_add(w, w->r->op == REQ_LV_ACTIVATE ? "-ay" : "-an");
 	argv_add(w, w->r->arg);
@@ -141,7 +136,6 @@ link_autostart(struct argv *w)
 {
 	if (argv_check_path(w, "definition", w->r->arg2) != 0)
 		return -1;
-	argv_add_sudo(w);
 	argv_add_script_as(w, autostart_link_sh, "xendeck-autostart-link");
 	argv_add(w, w->r->arg);
 	argv_add(w, w->r->arg2);
@@ -157,7 +151,6 @@ command_autostart(struct argv *w)
 		return -1;
 	if (w->r->op == REQ_AUTOSTART_ON && w->r->arg2 != NULL)
 		return link_autostart(w);
-	argv_add_sudo(w);
 	argv_add_script_as(w, autostart_sh, "xendeck-autostart");
 	argv_add(w, w->r->op == REQ_AUTOSTART_ON ? "enable" : "disable");
 	argv_add(w, w->r->arg);

@@ -90,7 +90,6 @@ command_shutdown(struct argv *w)
 	argv_add_script_as(w, shutdown_sh, "xendeck-shutdown");
 	argv_add_domid(w);
 	argv_add_number(w, seconds, "");
-	argv_add_sudo(w);
 	return 0;
 }
 
@@ -101,7 +100,6 @@ command_destroy(struct argv *w)
 {
 	if ((w->r->flags & REQUEST_HARD) == 0 || w->r->arg == NULL)
 		return command_plain(w);
-	argv_add_sudo(w);
 	argv_add_script_as(w, orphan_sh, "xendeck-orphan");
 	argv_add_domid(w);
 	return 0;
@@ -111,7 +109,6 @@ command_destroy(struct argv *w)
 static void
 add_keep(struct argv *w)
 {
-	argv_add_sudo(w);
 	argv_add_script(w, keep_script);
 	argv_add(w, w->r->arg);
 	argv_add(w, "xl");
@@ -193,7 +190,6 @@ command_migrate(struct argv *w)
 	if (argv_check_chars(w, "address to migrate to", w->r->arg,
 	    ARGV_LOWER ARGV_UPPER ARGV_DIGITS ".:_-", 255) != 0)
 		return -1;
-	argv_add_sudo(w);
 	if (command_two_primaries(w) != 0)
 		return -1;
 	argv_add(w, "xl");

@@ -9,7 +9,7 @@
 
 #include "core/config/ready.h"
 
-/* $1... what is put in front of Xen's tools. VM number i has its limit, word, name
+/* $S is put in front of Xen's tools. VM number i has its limit, word, name
  * and domain in l$i, c$i, v$i and d$i; o$i is why it was not ready last, g$i how often
  * it had no domain. All domains are looked up at once, by UUID, or else by name: a
  * definition without a UUID gets a new one at each start. */
@@ -17,7 +17,7 @@ static const char ready_script[] =
 	"LC_ALL=C PATH=$PATH:/usr/sbin:/sbin\n"
 	"export LC_ALL PATH\n"
 	"set -f\n"
-	"S=$* n=0 p= b= bad= nbad=0 vms=\n"
+	"S=$XENDECK_SUDO n=0 p= b= bad= nbad=0 vms=\n"
 	"say() { printf '%s\\n' \"$*\"; }\n"
 	"now() { read -r t x </proc/uptime; t=${t%.*}; }\n"
 	"quiet() { \"$@\" </dev/null 2>/dev/null; }\n"
@@ -181,6 +181,5 @@ command_ready(struct argv *w)
 		return -1;
 	w->c->limit_ms += longest * COMMAND_S;
 	argv_add_script_as(w, ready_script, "xendeck-ready");
-	argv_add_sudo(w);
 	return 0;
 }

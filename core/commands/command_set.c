@@ -103,7 +103,6 @@ command_sched(struct argv *w)
 	    argv_check_range(w, "cap in per cent", w->r->cap, 0, 65535) != 0))
 		return -1;
 	if (pool) {
-		argv_add_sudo(w);
 		argv_add_script_as(w, sched_sh, "xendeck-sched");
 	} else {
 		argv_add_xl(w, old ? "sched-credit" : "sched-credit2");

@@ -1,6 +1,5 @@
-/* The command beside a step's words. It is the request's own command without
- * sudo, or, where that is a script of ours, the one that does the work in it.
- */
+/* The command beside a step's words. It is the request's own command or, where
+ * that is a script of ours, the one that does the work in it. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -129,10 +128,8 @@ static void
 put_command(struct buf *out, const struct request *r, const struct conf *conf,
     char *const *argv)
 {
-	enum { SUDO_WORDS = 2, SCRIPT_WORDS = 4 }; /* sh -c SCRIPT NAME */
+	enum { SCRIPT_WORDS = 4 }; /* sh -c SCRIPT NAME */
 
-	if (strcmp(argv[0], "sudo") == 0)
-		argv += SUDO_WORDS;
 	if (r->op == REQ_TASK)
 		preview_task_tool(out, r);
 	else if (r->op == REQ_FENCE && r->body == NULL &&

@@ -1,15 +1,13 @@
 # shellcheck shell=sh
 # Shuts down a guest that may lack PV drivers.
-#   DOMID SECONDS [SUDO...]
+#   DOMID SECONDS
 # It returns once the guest has been asked. With SECONDS above 0, it waits so long
 # and then destroys the domain, whose ID is nobody else's for months.
 domid=$1 left=$2
-shift 2
-sudo=$*
 program=$(command -v xl) || program=xl # sudo's PATH may lack /usr/local
 
 # shellcheck disable=SC2086 # sudo has an option
-run_xl() { command $sudo "$program" "$@"; }
+run_xl() { command ${XENDECK_SUDO:-} "$program" "$@"; }
 exists() { run_xl list "$domid" >/dev/null 2>&1; }
 ask() { said=$(run_xl shutdown -F "$domid" 2>&1); }
 used_button() { case $said in *'ACPI power button'*) ;; *) false ;; esac }

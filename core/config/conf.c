@@ -299,11 +299,10 @@ conf_suggest_host(const struct conf *c, const char *name, char *text,
 }
 
 bool
-conf_wants_sudo(const struct conf_host *h)
+conf_may_need_sudo(const struct conf_host *h)
 {
-	if (h->sudo != TRI_AUTO)
-		return h->sudo == TRI_YES;
-	return h->user != NULL && strcmp(h->user, "root") != 0;
+	return h->sudo != TRI_NO && (h->user == NULL ||
+	    strcmp(h->user, "root") != 0 || h->transport == TRANSPORT_LOCAL);
 }
 
 const char *

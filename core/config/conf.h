@@ -79,7 +79,7 @@ struct conf_host {
 	char *agent;       /* command, default "xendeck-agent" */
 	char *definitions; /* "DIR DIR", where its VMs' files are; NULL:
 	                    * CONF_DEFINITIONS */
-	enum tristate sudo; /* auto: when user is not root */
+	enum tristate sudo; /* auto: when the login is not root */
 	int64_t reserve_kb; /* memory never planned for VMs */
 	int64_t dom0_min_kb; /* that autoballooning must leave to dom0 */
 	enum conf_stats stats;
@@ -545,8 +545,9 @@ uint32_t conf_find_cluster(const struct conf *c, const char *name);
 /* For an end of the sentence that there is no such host: suggest_text. */
 const char *conf_suggest_host(const struct conf *c, const char *name,
     char *text, size_t size);
-/* Whether commands there go through sudo. */
-bool conf_wants_sudo(const struct conf_host *h);
+/* False if sudo is switched off, or the login is known to be root. Otherwise the
+ * host decides, as ~/.ssh/config may name any user: see backends/os/sudo.h. */
+bool conf_may_need_sudo(const struct conf_host *h);
 
 /* The directories where that host's definitions are, blanks between them. */
 const char *conf_definitions(const struct conf *c, uint32_t host);

@@ -408,7 +408,7 @@ static const struct conf_setting host[] = {
 	    "cluster's." },
 	{ "sudo", CONF_WORD, AT(conf_host, sudo), .words = tristates,
 	    .def = TRI_AUTO,
-	    .doc = "Whether to use sudo; auto: when the user is not root." },
+	    .doc = "Whether to use sudo; auto: when the login is not root." },
 	{ "reserve", CONF_KB, AT(conf_host, reserve_kb), .max = 1024 * TIB,
 	    .doc = "Memory that is never planned for VMs." },
 	{ "dom0_min_memory", CONF_KB, AT(conf_host, dom0_min_kb),

@@ -1,7 +1,6 @@
 #!/bin/bash
 # Xen is in /usr/local/sbin, as after a build from source, and sudo does not search
-# there, as in Debian after 13.
-# tier: all
+# there, as in Debian after 13. The entry names no user, as when ~/.ssh/config does.
 # shellcheck source=tests/lib/need.sh
 . "$(dirname "$0")/../lib/need.sh"
 isolate "$0" "$@"
@@ -21,7 +20,7 @@ program "$tmp/alpha/bin/id" 'echo "${AS_USER:-1000}"'
 # The file "rule" has the programs that sudo allows, as a pattern.
 program "$tmp/alpha/bin/sudo" 'shift
 PATH=$FAKE/bin:/usr/bin:/bin
-[ "$1" != -l ] || exec grep -qx ".\\*" "$FAKE/rule"
+[ "$1" != -l ] || { echo "$2" | grep -qxf "$FAKE/rule"; exit; }
 command -v "$1" >/dev/null || { echo "sudo: $1: command not found" >&2; exit 1; }
 echo "$1" | grep -qxf "$FAKE/rule" || { echo "sudo: a password is required" >&2; exit 1; }
 AS_USER=0 exec "$@"'
@@ -29,7 +28,7 @@ PATH=$tmp/alpha/bin:$(tr : '\n' <<<"$PATH" | grep -v /usr/local | paste -sd:) se
 export PATH=$tmp/mock:$PATH
 echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha) ); } );
     pools = ( { name = \"raw\"; type = \"dir\"; location = \"$tmp/alpha/etc\"; } );" |
-    sed 's/sudo = "no"/sudo = "yes"/' >"$tmp/c.conf"
+    sed 's/user = "[^"]*"; sudo = "no";//' >"$tmp/c.conf"
 
 for round in '.*' '/usr/local/sbin/x.*'; do
 	echo "$round" >"$tmp/alpha/rule"

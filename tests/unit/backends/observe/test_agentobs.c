@@ -185,9 +185,11 @@ expect_argv(struct fixture *f, const char *user, enum tristate sudo,
 	assert_string_equal(f->t.argv, argv);
 }
 
-#define SUDO \
-	"sh -c " SUDO_FULL_PATH "; p=$(command -v \"$1\") || p=$1; shift; " \
-	"exec sudo -n \"$p\" \"$@\" xendeck "
+#define ASKS \
+	"sh -c " SUDO_FULL_PATH "; p=$(command -v \"$2\") || p=$2; s=; if " \
+	SUDO_IS_NEEDED("\"$p\"") "; then s='sudo -n'; fi; shift 2; " \
+	"exec $s \"$p\" \"$@\" xendeck "
+#define SUDO ASKS "must "
 
 static void
 test_command(void **state)
@@ -196,12 +198,12 @@ test_command(void **state)
 	const char *plain = "xendeck-agent --interval 750";
 	const char *sudo = SUDO "xendeck-agent --interval 750";
 
-	expect_argv(f, NULL, TRI_AUTO, plain);
+	expect_argv(f, NULL, TRI_AUTO, ASKS "may xendeck-agent --interval 750");
 	expect_argv(f, "root", TRI_AUTO, plain);
 	expect_argv(f, "admin", TRI_AUTO, sudo);
 	expect_argv(f, "admin", TRI_NO, plain);
+	expect_argv(f, "root", TRI_YES, plain);
 	expect_argv(f, NULL, TRI_YES, sudo);
-	expect_argv(f, "root", TRI_YES, sudo);
 	stop_it(f);
 	start(f, 50); /* faster than the agent would take */
 	assert_string_equal(f->t.argv, SUDO "xendeck-agent --interval 200");

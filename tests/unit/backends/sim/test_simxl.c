@@ -126,7 +126,7 @@ it_is_created(void **state)
 	    "3: Parsing config from /etc/xen/spare.cfg\nlibxl: error: "
 	    "libxl_domain.c:81:libxl__domain_rename: Domain 2:Domain with name "
 	    "\"spare\" already exists.\n");
-	assert_string_equal(simrig_do(g, 1, "", "sudo -n xl create "
+	assert_string_equal(simrig_do(g, 1, "", "xl create "
 	    "/etc/xen/no.cfg", 9000), "3: Failed to read config file: "
 	    "/etc/xen/no.cfg: No such file or directory\n");
 	assert_has(simrig_do(g, 1, "", "xl create /etc/xen/db.cfg", 9000),

@@ -174,7 +174,7 @@ test_flags(void **state)
 	check(r, "xl reboot 7");
 	r = make(REQ_DESTROY, NULL, 0);
 	r.host = 1;
-	check(r, "sudo -n xl destroy 7");
+	check(r, "xl destroy 7"); /* the host decides on sudo */
 	r = make(REQ_DESTROY, NULL, 0);
 	r.host = 2;
 	check(r, "xl destroy 7");
@@ -242,7 +242,7 @@ test_refusals(void **state)
 	x_free(longer);
 }
 
-/* Without ssh there are two commands, each with the sudo of its own host. */
+/* Without ssh there are two commands. */
 static void
 test_carried(void **state)
 {
@@ -263,10 +263,9 @@ test_carried(void **state)
 	assert_null(c.argv[6]);
 	assert_string_equal(c.there[3], "xendeck-receive");
 	assert_string_equal(c.there[4], "-p");
-	assert_string_equal(c.there[5], "sudo");
 	while (c.there[n] != NULL)
 		n++;
-	assert_int_equal(n, 7);
+	assert_int_equal(n, 5);
 	command_free(&c);
 	r.to = REQUEST_NO_HOST;
 	assert_int_equal(command_build(&c, &conf, &r, &err), -1);
