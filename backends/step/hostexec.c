@@ -48,13 +48,14 @@ may_need_sudo(const struct conf_host *h)
 static char **
 as_root(const struct conf_host *h, const char *const *words)
 {
-	static const char decide[] =
-	    "if " SUDO_IS_NEEDED("sh") "; then shift; exec sudo -n sh -c '"
-	    SUDO_FULL_PATH "; exec \"$@\"' xendeck \"$@\"; fi; shift; exec \"$@\"";
+	static const char decide[] = "if " SUDO_IS_NEEDED(
+	    "sh") "; then shift; exec sudo -n sh -c '" SUDO_FULL_PATH
+		  "; exec \"$@\"' xendeck \"$@\"; fi; shift; exec \"$@\"";
 
 	if (!may_need_sudo(h))
 		return argvcopy_new(words);
-	return join(TOOL_ARGV("sh", "-c", decide, "xendeck", sudo_mode(h)), words);
+	return join(TOOL_ARGV("sh", "-c", decide, "xendeck", sudo_mode(h)),
+	    words);
 }
 
 static char **

@@ -28,6 +28,12 @@ jobs_new(const struct conf *conf, const char *key)
 	return j;
 }
 
+void
+jobs_set_trial(struct jobs *j, int64_t ms)
+{
+	j->trial_ms = ms;
+}
+
 static void
 free_node(struct jobs_node *n)
 {

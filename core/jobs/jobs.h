@@ -139,6 +139,10 @@ struct jobs;
 /* key: what this console's jobs are called, unique for ever. */
 struct jobs *jobs_new(const struct conf *conf, const char *key);
 void jobs_free(struct jobs *j);
+/* For how long the first VM that a job shuts down and starts again must keep its
+ * new domain, before the job shuts another down. At first it is 0. */
+enum { JOBS_TRIAL_MS = 60000 };
+void jobs_set_trial(struct jobs *j, int64_t ms);
 
 /* A new job; the plan is copied. Returns its id. */
 uint64_t jobs_add(struct jobs *j, const struct plan *p, const char *operator,

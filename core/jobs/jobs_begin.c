@@ -7,7 +7,6 @@
 #include "core/commands/taskstep.h"
 #include "core/jobs/arrivals.h"
 #include "core/jobs/jobs_priv.h"
-#include "core/jobs/outage.h"
 #include "core/base/mem.h"
 #include "core/model/defpending.h"
 #include "core/model/move_window.h"
@@ -139,8 +138,8 @@ needs_looks(const struct jobs_at *a, struct mono since)
 	    (r->op == REQ_DESTROY || r->op == REQ_UNPAUSE))));
 }
 
-static void
-show(struct jobs_at *a, const char *why)
+void
+jobs_show_wait(struct jobs_at *a, const char *why)
 {
 	if (a->s->awaits != NULL && strcmp(a->s->awaits, why) == 0)
 		return;
@@ -207,7 +206,7 @@ may_begin(struct jobs_at *a, const struct jobs_turn *t, struct mono since,
 	if (safety_outlives_oath(t->m, r, made, err) ||
 	    safety_starts_again(t->m, r, err)) {
 		a->r->vain = MONO_NEVER; /* it ends by itself */
-		show(a, err->msg);
+		jobs_show_wait(a, err->msg);
 		return -1;
 	}
 	if (heard != 0)
@@ -298,7 +297,7 @@ wait_or_fail(struct jobs_at *a, const struct jobs_turn *t, struct err *err)
 		return;
 	}
 	if (ms >= JOBS_SHOWN_MS)
-		show(a, err->msg);
+		jobs_show_wait(a, err->msg);
 	if (!jobs_undoes(a))
 		x_replace(&r->why, err->msg);
 	r->again = mono_add_ms(t->now, JOBS_WAIT_MS);
@@ -413,30 +412,6 @@ is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 	return true;
 }
 
-/* What keeps one VM from starting again would probably keep the next one off
- * too. */
-static bool
-awaits_trial(struct jobs_at *a, const struct jobs_turn *t)
-{
-	char why[JOBS_TEXT];
-	const char *vm;
-
-	switch (outage_trial(&vm, a->n->job, a->i)) {
-	case OUTAGE_OPEN:
-		snprintf(why, sizeof why, "%.100s must run again first", vm);
-		show(a, why);
-		return true;
-	case OUTAGE_FAILED:
-		jobs_skip(a, t, "no further VM is shut down, because %.100s did "
-		    "not start as planned", vm);
-		return true;
-	case OUTAGE_AVOIDED:
-	case OUTAGE_ENDED:
-		break;
-	}
-	return false;
-}
-
 void
 jobs_turn_waiting(struct jobs_at *a, const struct jobs_turn *t)
 {
@@ -458,7 +433,7 @@ jobs_turn_waiting(struct jobs_at *a, const struct jobs_turn *t)
 		skip_after(a, culprit, t);
 		return;
 	}
-	if (awaits_trial(a, t))
+	if (jobs_awaits_trial(a, t))
 		return;
 	if (!mono_reached(a->r->again, t->now)) {
 		mono_lower(t->deadline, a->r->again);

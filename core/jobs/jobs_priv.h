@@ -42,9 +42,18 @@ struct jobs_copying {
 	bool suspended;
 };
 
+/* How the VM of a job's first outage has fared since its start. */
+struct jobs_trial {
+	uint32_t domid;          /* 0: not seen yet */
+	struct mono end;         /* it must keep that domain until then */
+	struct mono waits_since; /* MONO_ZERO: no step waits for it */
+	bool passed, failed;
+};
+
 /* What is known of a step beside what everybody may see. */
 struct jobs_run {
 	struct jobs_copying copying;
+	struct jobs_trial trial; /* of that VM's start */
 	struct command cmd;      /* when has_cmd */
 	bool has_cmd;
 	bool acked;              /* NOTING: its intent is safe */
@@ -124,6 +133,7 @@ struct jobs {
 	const struct conf *conf;
 	struct mono *asked;      /* by host: to look, last */
 	struct mono turned;      /* last */
+	int64_t trial_ms;        /* see jobs_set_trial */
 	struct jobs_settings *settings; /* since that turn; or NULL */
 	char *key;
 	struct jobs_node **v; /* by id */
@@ -269,7 +279,12 @@ bool jobs_has_room(const struct jobs_at *a, const struct jobs_turn *t);
 /* Whether it ends what b has only asked to end, so that b's job can go on. */
 bool jobs_helps(const struct jobs_at *a, const struct jobs_at *b);
 
+/* jobs_trial.c: whether the step must not begin its outage now. It ends one
+ * that never may. */
+bool jobs_awaits_trial(struct jobs_at *a, const struct jobs_turn *t);
+
 /* jobs_begin.c: from WAITING to RUNNING. */
+void jobs_show_wait(struct jobs_at *a, const char *why);
 void jobs_turn_waiting(struct jobs_at *a, const struct jobs_turn *t);
 void jobs_turn_noting(struct jobs_at *a, const struct jobs_turn *t);
 int64_t jobs_limit_ms(struct jobs_at *a); /* of its command */

@@ -65,7 +65,7 @@ begins_outage(const struct job *job, size_t step)
 /* An outage that ends after the step may depend on it, and is no trial. A
  * failover waits for none. */
 enum outage_state
-outage_trial(const char **vm, const struct job *job, size_t step)
+outage_trial(size_t *shutdown, const struct job *job, size_t step)
 {
 	if ((job->goal != NULL && job->goal->kind == REORG_DOWN) ||
 	    !begins_outage(job, step))
@@ -75,7 +75,7 @@ outage_trial(const char **vm, const struct job *job, size_t step)
 		    outage_start(job, i) > step ||
 		    outage_state(job, i) == OUTAGE_AVOIDED)
 			continue;
-		*vm = request_at(job, i)->name;
+		*shutdown = i;
 		return outage_state(job, i);
 	}
 	return OUTAGE_AVOIDED;

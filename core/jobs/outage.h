@@ -18,8 +18,9 @@ enum outage_state outage_state(const struct job *job, size_t shutdown);
 
 /* A job takes one VM through its outage before it begins the others. For a step
  * that would begin an outage, this returns the state of the first earlier one
- * that was not avoided, and its VM. For any other step, OUTAGE_AVOIDED. */
+ * that was not avoided, and its shutdown. For any other step, OUTAGE_AVOIDED.
+ */
 enum outage_state
-outage_trial(const char **vm, const struct job *job, size_t step);
+outage_trial(size_t *shutdown, const struct job *job, size_t step);
 
 #endif

@@ -600,6 +600,8 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 		return NULL;
 	}
 	w->jobs = jobs_new(&s->conf, journal_key(w->journal));
+	jobs_set_trial(w->jobs, getenv("XENDECK_TEST_NO_TRIAL") != NULL ? 0 :
+	    JOBS_TRIAL_MS);
 	asking_init(&w->asking, &w->runners, journal_key(w->journal));
 	w->asking.extra_ms = s->timeout_ms;
 	make_runners(w);
