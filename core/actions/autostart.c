@@ -222,6 +222,59 @@ autostart_restore(struct plan *p, struct buf *told, const struct model *m,
 	plan_chain(p, first);
 }
 
+/* Any VM's entry, from that host if it has one; or NULL. */
+static const char *
+neighbours_entry(const struct model *m, uint32_t host)
+{
+	const char *entry = hostsetup_get(model_setup(m, host), "boot", NULL);
+
+	FOR_EACH_HOST (h, m)
+		if (entry == NULL && h->cluster == model_host(m, host)->cluster)
+			entry =
+			    hostsetup_get(model_setup(m, h->id), "boot", NULL);
+	return entry;
+}
+
+static bool
+is_left_to_others(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct conf_vm *rule = conf_find_vm(model_conf(m), cluster, name);
+
+	return (rule != NULL && rule->autostart == TRI_NO) ||
+	    (autostart_is_left_to_guard(m, cluster, name) &&
+		autostart_has_guard(m, cluster));
+}
+
+bool
+autostart_link_new(struct plan *p, const struct model *m, uint32_t host,
+    const char *name)
+{
+	const char *other = neighbours_entry(m, host);
+
+	if (other == NULL || !autostart_allows_links(m, host) ||
+	    is_left_to_others(m, model_host(m, host)->cluster, name))
+		return false;
+	for (size_t i = p->n; i-- > 0;) {
+		const struct request r = p->steps[i].req;
+		const struct vm vm = {
+			.cluster = r.cluster, .uuid = r.uuid, .name = r.name
+		};
+		char entry[DISK_PATH_MAX];
+
+		if (r.op != REQ_START || r.host != host ||
+		    !str_same(r.name, name))
+			continue;
+		snprintf(entry, sizeof entry, "%.*s%s",
+		    (int)(str_base_name(other) - other), other,
+		    str_base_name(r.arg));
+		add_link(p, m, &vm, host, entry, r.arg);
+		x_replace(&p->steps[p->n - 1].why, "as other VMs do");
+		await_start(p);
+		return true;
+	}
+	return false;
+}
+
 void
 autostart_undelete(struct plan *p, uint32_t after, const struct model *m,
     uint32_t cluster, const char *name)

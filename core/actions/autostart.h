@@ -40,12 +40,17 @@ int autostart_check_copies(const struct model *m, const struct vm *vm,
 bool autostart_relink(struct plan *p, const struct model *m,
     const struct vm *vm, uint32_t host);
 
-/* These two order their own steps. */
+/* These order their own steps. */
 
 /* After the step that writes a restored VM's definition. entry: the one that it
  * had, or NULL. If it can have none now, `told` gets a line. */
 void autostart_restore(struct plan *p, struct buf *told, const struct model *m,
     uint32_t written, const char *entry, bool is_local);
+/* After the start of a new VM whose disks only that host has. It gets an entry
+ * if other VMs of the cluster have one, and nothing else is to start it.
+ * Returns whether it has added that step. */
+bool autostart_link_new(struct plan *p, const struct model *m, uint32_t host,
+    const char *name);
 /* After the step that recovers a deleted VM's definitions. */
 void autostart_undelete(struct plan *p, uint32_t after, const struct model *m,
     uint32_t cluster, const char *name);

@@ -5,10 +5,8 @@
 
 #include <string.h>
 
-#include "core/actions/autostart.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
-#include "core/model/bootentry.h"
 #include "core/model/bridge.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
@@ -413,7 +411,6 @@ static int
 plan_all(struct plan *p, struct cloning *k, struct buf *patch, struct err *err)
 {
 	struct newvm *n = k->n;
-	char instead[AUTOSTART_TEXT];
 
 	put_changes(patch, n, k->def);
 	k->asked = guest_option(n);
@@ -428,12 +425,12 @@ plan_all(struct plan *p, struct cloning *k, struct buf *patch, struct err *err)
 	    add_disks(k, err) != 0)
 		return -1;
 	tell_shared(k);
-	if (bootentry_exists(k->m, k->c->origin))
-		newvm_tell(n, "The clone gets no autostart entry. %s",
-		    autostart_instead(instead, k->m, n->cluster, n->name));
 	newvm_tell_unmirrored(n, k->def);
 	newvm_tell_place(n, p, k->m);
-	return newvm_finish(p, n, k->m, err);
+	if (newvm_finish(p, n, k->m, err) != 0)
+		return -1;
+	newvm_autostart(p, n, k->m);
+	return 0;
 }
 
 int

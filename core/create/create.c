@@ -347,5 +347,8 @@ create_plan(struct plan *p, struct newvm *n, const struct create *c,
 	    put_nics(n, m, err) != 0)
 		return -1;
 	put_rest(n, c);
-	return newvm_finish(p, n, m, err);
+	if (newvm_finish(p, n, m, err) != 0)
+		return -1;
+	newvm_autostart(p, n, m);
+	return 0;
 }

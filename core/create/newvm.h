@@ -148,6 +148,9 @@ newvm_draw_mac(char out[NEWVM_MAC], struct prng *random, const struct model *m);
 /* Adds all steps: checks, the task, the definition on each host, the start. */
 int newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
     struct err *err);
+/* After that: adds its autostart entry, if that is usual here and safe. n->told
+ * gets what starts it at boot. */
+void newvm_autostart(struct plan *p, struct newvm *n, const struct model *m);
 /* After its disks: says so if they have left the original's mirror. */
 void newvm_tell_unmirrored(struct newvm *n, const struct def *original);
 

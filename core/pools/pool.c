@@ -631,3 +631,10 @@ pool_permit(struct task *t, const struct model *m, const struct pool *p,
 		    p->name, p->directory + strlen("/dev/"));
 	return 0;
 }
+
+bool
+pool_is_local(const struct pool *p, const struct model *m)
+{
+	return pool_count_hosts(m, p) == 1 &&
+	    (p->id[0] == '\0' || !p->writable_shared);
+}

@@ -66,6 +66,8 @@ const struct template *
 pool_find_template(const struct model *m, const char *name, struct err *err);
 /* How many hosts see it. */
 size_t pool_count_hosts(const struct model *m, const struct pool *p);
+/* Whether no other host has the pool, not even one that is away. */
+bool pool_is_local(const struct pool *p, const struct model *m);
 
 /* Whether it is the pool of DRBD resources on thin volumes. It may be NULL. */
 bool pool_is_mirror(const struct pool *p);

@@ -322,14 +322,6 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 	return rc;
 }
 
-/* The hosts that share a pool may be away. */
-static bool
-is_local(const struct pool *p, const struct model *m)
-{
-	return pool_count_hosts(m, p) == 1 &&
-	    (p->id[0] == '\0' || !p->writable_shared);
-}
-
 static bool
 has_absent_host(uint32_t cluster, const struct model *m)
 {
@@ -372,7 +364,7 @@ finish(struct plan *p, struct newvm *n, bool is_itself,
 	def_read(&d, &a, n->text.p, n->text.len);
 	d.path = p->steps[written].req.arg;
 	claim = (uint32_t)p->n;
-	if (is_itself && (is_listed || is_local(n->pool, m)))
+	if (is_itself && (is_listed || pool_is_local(n->pool, m)))
 		copies_plan_restored(p, m, &d, n->host);
 	if (starts_late) {
 		plan_chain(p, written);
@@ -396,10 +388,14 @@ restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
 	    revive_fit(&n->text, &n->told, how, n->host, m, err) != 0 ||
 	    finish(p, n, is_itself, how, m, err) != 0)
 		return -1;
-	if (!is_itself)
+	if (!is_itself) { /* its guest still has the original's addresses */
+		newvm_tell(n, "%s",
+		    autostart_instead((char[AUTOSTART_TEXT]){ "" }, m,
+			n->cluster, n->name));
 		return 0;
+	}
 	autostart_restore(p, &n->told, m, definition_step(p, n->host),
-	    x->autostart, is_local(n->pool, m));
+	    x->autostart, pool_is_local(n->pool, m));
 	storenews_restore(p, definition_step(p, n->host), x, m);
 	return 0;
 }

@@ -1,0 +1,31 @@
+/* Lets a new VM start at boot as its neighbours do, and says whether it will.
+ */
+#include "core/actions/autostart.h"
+#include "core/create/newvm.h"
+
+/* A link on one host would start a second copy of a VM that can run on another.
+ */
+static bool
+has_one_host(const struct newvm *n, const struct model *m)
+{
+	for (int i = 0; i < n->ndisks; i++)
+		if (!pool_is_local(n->used[i], m))
+			return false;
+	return pool_is_local(n->pool, m) &&
+	    conf_find_replica(model_conf(m), n->cluster, n->name) == NULL;
+}
+
+/* One that is left stopped may be the copy of a VM that still runs. */
+void
+newvm_autostart(struct plan *p, struct newvm *n, const struct model *m)
+{
+	char instead[AUTOSTART_TEXT];
+
+	if (n->start && has_one_host(n, m) &&
+	    autostart_link_new(p, m, n->host, n->name))
+		newvm_tell(n, "xendomains on %s will start %s at boot.",
+		    model_host(m, n->host)->name, n->name);
+	else
+		newvm_tell(n, "%s",
+		    autostart_instead(instead, m, n->cluster, n->name));
+}
