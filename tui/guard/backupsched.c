@@ -18,6 +18,7 @@
 #include "core/restore/restore.h"
 #include "core/restore/restoretest.h"
 #include "core/storage/backup.h"
+#include "core/storage/backup_live.h"
 #include "core/storage/leftovers.h"
 
 enum { FOR_TESTS = REQUEST_FOR_TEST | REQUEST_FOR_TEST_CLEANUP };
@@ -208,9 +209,40 @@ queue_up(struct turn *v, const struct backupsched_io *io, const char *store)
 	return n;
 }
 
+/* Whether a VM's first backup is known to fail for want of a snapshot. */
+static bool
+needs_stop_mode(const struct vm *vm, const char *store, const struct model *m)
+{
+	const struct conf_backup rule = backupstate_rule(m, vm);
+	struct backup_live l;
+	struct err why;
+
+	return vm->ncopies > 0 && vm->defined && !rule.stop &&
+	    backupstate_notice(m, NOTICE_BACKUP_TRIED, vm, store) == NULL &&
+	    inventory_of(m)->host_error[vm->host] == NULL &&
+	    (backup_live_judge(&l, vm, rule.exclude, m, &why) != 0 ||
+		(l.files != NULL && l.files->lacks_reflinks));
+}
+
+/* `protect` has named such VMs, and the command that allows a shutdown. The
+ * operator gets time to run it, before the failure raises an alarm. */
+static bool
+awaits_stop_mode(struct backupsched *d, const struct vm *vm, const char *store,
+    const struct model *m)
+{
+	enum { GRACE_MS = 30 * 60 * 1000 };
+
+	if (!needs_stop_mode(vm, store, m))
+		return false;
+	if (d->grace_end.ns == 0)
+		d->grace_end = mono_add_ms(loop_now(), GRACE_MS);
+	return !mono_reached(d->grace_end, loop_now());
+}
+
 /* Returns whether any is due. They are made only with the inventory. */
 static bool
-back_up(const struct backupsched_io *io, const char *store, bool listed)
+back_up(struct backupsched *d, const struct backupsched_io *io,
+    const char *store, bool listed)
 {
 	const struct model *m = io->guard.model;
 	struct turn *queue = x_calloc(model_nvms(m) + 1, sizeof *queue);
@@ -226,6 +258,8 @@ back_up(const struct backupsched_io *io, const char *store, bool listed)
 		const struct vm *vm = queue[i].vm;
 		const struct confstore_list stores = stores_with(store, vm, m);
 
+		if (awaits_stop_mode(d, vm, store, m))
+			continue;
 		if (backup_plan_scheduled(&p, vm, stores,
 			backup_latest_stop_ms(vm, &stores, m), m, &err) != 0)
 			note_failure(io, NOTICE_BACKUP_TRIED, vm, store,
@@ -249,7 +283,9 @@ schedule_backups(struct backupsched *d, const struct backupsched_io *io)
 
 	d->backups_due = mono_add_ms(loop_now(), BACKUPS_MS);
 	for (size_t i = 0; i < all.n; i++)
-		any |= back_up(io, all.v[i], listed);
+		any |= back_up(d, io, all.v[i], listed);
+	if (!any)
+		d->grace_end = MONO_ZERO;
 	d->listing_backups = any && !d->listing_backups;
 	if (d->listing_backups)
 		work_inventory(io->work,

@@ -8,7 +8,8 @@
 struct backupsched {
 	struct mono backups_due, test_due;
 	bool listing_backups,
-	    listing_test; /* the storage is being read for that */
+	    listing_test;      /* the storage is being read for that */
+	struct mono grace_end; /* for first backups that cannot work; or zero */
 	uint32_t test_vm;
 	int removals;        /* of leftovers in a row; each doubles the wait */
 	size_t urgent_hosts; /* that tests gave way to at the last turn */
