@@ -245,7 +245,9 @@ await_line() { echo paused >&3 && read -r _; }
 # process ends the pause, so that neither the command nor the connection can prolong it.
 while_paused() {
 	{
-		xl pause "$domid" >&2
+		# xl exits with 0 even if the domain is gone, as after a reboot.
+		complaint=$(xl pause "$domid" 2>&1) && [ "${complaint#*error}" = "$complaint" ] ||
+		    die "cannot pause the guest: $complaint"
 		echo paused 2>/dev/null || { xl unpause "$domid" >&2; exit 1; } # it came too late
 		"$@" >&2
 		echo taken 2>/dev/null

@@ -218,6 +218,11 @@ pauses() {
 	: >"$FAKE/calls"
 	broken lvcreate Input/output snapshot_all 3 600 20 "$disk" "$mark"
 	says host/calls unpause
+	# The guest has rebooted, so its domain is gone.
+	printf '#!/bin/sh\necho "libxl: error: libxl_domain.c:598:libxl_domain_pause: Domain 3:Pausing domain: No such process" >&2\n' |
+	    install /dev/fd/0 "$tmp/broken/xl"
+	PATH=$tmp/broken:$PATH refused 'cannot pause' snapshot_all 3 600 20 "$disk" "$mark"
+	rm "$tmp/broken/xl"
 	expires xl pause ok snapshot_all 3 0.2 20 "$disk" "$mark"
 	expires lvcreate --config unheard snapshot_all 3 0.5 20 "$disk" "$mark"
 	ok remove "${prefix}inactive.${mark##*/}"
