@@ -53,7 +53,9 @@ peering_try(enum peer_login *out, struct arena *mem, struct hostexec from,
 		*out = PEER_LOGIN_NO_ADDRESS;
 	err_set(err, ERR_FAILED,
 	    "root cannot log in to %s (%.200s). Check its PermitRootLogin, and "
-	    "the settings migration_address and migration_ssh",
+	    "the settings migration_address and migration_ssh. To do without "
+	    "such "
+	    "logins, set migration = \"console\" for the cluster",
 	    to, answer);
 	return 0;
 }

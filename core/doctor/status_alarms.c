@@ -43,6 +43,13 @@ keep_own(const struct alarm **v, size_t n, size_t *folded)
 	return kept;
 }
 
+/* One poll cannot tell a busy moment from an overload. */
+static bool
+is_momentary(const struct alarm *x)
+{
+	return x->kind == ALARM_HOST_CPU || x->kind == ALARM_VM_CPU;
+}
+
 void
 status_judge_alarms(struct status *s)
 {
@@ -61,7 +68,8 @@ status_judge_alarms(struct status *s)
 		const struct remedy r = alarm_remedy(s->alarms, v[i], s->m);
 
 		alarm_sentence(v[i], text, sizeof text);
-		status_add(s, GRADE_PROBLEM, alarm_kind_name(v[i]->kind),
+		status_add(s, is_momentary(v[i]) ? GRADE_HINT : GRADE_PROBLEM,
+		    alarm_kind_name(v[i]->kind),
 		    v[i]->name != NULL ? v[i]->name : "",
 		    r.id != REMEDY_NONE ? r : STATUS_REMEDY(SHOW_ALARMS), "%s",
 		    text);

@@ -135,6 +135,29 @@ check_host(const struct host *h, const struct model *m, struct err *err)
 	return 0;
 }
 
+static bool
+has_shared_disks(const struct vm *vm, const struct host *h,
+    const struct model *m)
+{
+	FOR_EACH_HOST (peer, m)
+		if (is_peer(peer, h) &&
+		    devreach_is_shared(m, vm, h->id, peer->id))
+			return true;
+	return false;
+}
+
+/* A plain evacuation leaves the VMs with local disks behind. */
+static struct remedy
+remedy_for_vms(const struct host *h, const struct model *m)
+{
+	FOR_EACH_VM (vm, m)
+		if (vm_copy_on(vm, h->id) != NULL &&
+		    !has_shared_disks(vm, h, m))
+			return (struct remedy){ REMEDY_EVACUATE_DISKS,
+				.host = h };
+	return (struct remedy){ REMEDY_EVACUATE, .host = h };
+}
+
 static int
 check_idle(const struct host *h, const struct model *m, struct err *err)
 {
@@ -144,8 +167,7 @@ check_idle(const struct host *h, const struct model *m, struct err *err)
 		return remedy_refuse(err, remedy_for_unproven(m, h), m,
 		    "%s is unreachable, and may run VMs; first", h->name);
 	if (h->ncopies > 0)
-		return remedy_refuse(err,
-		    (struct remedy){ REMEDY_EVACUATE, .host = h }, m,
+		return remedy_refuse(err, remedy_for_vms(h, m), m,
 		    "%s has VMs; first", h->name);
 	return 0;
 }

@@ -5,7 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/current.h"
 #include "core/model/move_window.h"
+#include "core/model/replication.h"
 
 enum { BACK_S = 3600 };
 
@@ -101,25 +103,58 @@ count_movable(struct advice *a, const struct model *m, const struct host *h,
 	return tally_end(&t, a);
 }
 
-/* Those whose home it is, and those that had to leave it. */
+/* Whether the host has only the disks that the VM left in a failover. */
+static bool
+lacks_replica(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	return current_successor(m, vm, h->id) != MODEL_NONE &&
+	    !replication_find(&(struct replica){ 0 }, m, vm, h->id);
+}
+
+/* Those whose home it is, and those that had to leave it; *early gets the number of
+ * those that cannot return yet, and do not count. */
 static uint32_t
-count_astray(struct advice *a, const struct model *m, const struct host *h)
+count_astray(struct advice *a, uint32_t *early, const struct model *m,
+    const struct host *h)
 {
 	struct tally t;
 
+	*early = 0;
 	tally_begin(&t, a, m);
-	if (h->nastray > 0)
-		count_meant(&t, a, m, h, is_astray);
+	for (size_t i = 0; h->nastray > 0 && i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+
+		if (vm->ncopies != 1 || vm->cluster != h->cluster ||
+		    !is_astray(vm, h))
+			continue;
+		if (lacks_replica(m, vm, h))
+			++*early;
+		else
+			count(&t, a, vm);
+	}
 	for (size_t i = 0; i < model_naway(m); i++) {
 		const struct away *x = model_away(m, i);
 		const struct vm *vm = x->host == h->id &&
 		    away_state(x, m) == AWAY_WAITS ? model_vm_alike(m,
 		    x->cluster, &x->uuid, x->name) : NULL;
 
-		if (vm != NULL && vm->ncopies == 1 && !is_astray(vm, h))
+		if (vm == NULL || vm->ncopies != 1 || is_astray(vm, h))
+			continue;
+		if (lacks_replica(m, vm, h))
+			++*early;
+		else
 			count(&t, a, vm);
 	}
 	return tally_end(&t, a);
+}
+
+bool
+advice_awaits_replicas(const struct model *m, uint32_t host)
+{
+	struct advice a;
+	uint32_t early;
+
+	return count_astray(&a, &early, m, model_host(m, host)) == 0 && early > 0;
 }
 
 /* Whether another host of its cluster has anything to give. */
@@ -161,7 +196,7 @@ advice_about(struct advice *a, const struct model *m, uint32_t host,
 {
 	const struct host *h = model_host(m, host);
 	const struct conf_cluster *c = &model_conf(m)->clusters[h->cluster];
-	uint32_t n;
+	uint32_t n, early;
 
 	a->host = host;
 	a->later[0] = '\0';
@@ -176,7 +211,9 @@ advice_about(struct advice *a, const struct model *m, uint32_t host,
 	if (h->health != HOST_LIVE || host_kept_empty(h))
 		return false;
 	if (h->facts.uptime_s >= 0 && h->facts.uptime_s < BACK_S) {
-		n = count_astray(a, m, h);
+		n = count_astray(a, &early, m, h);
+		if (n == 0 && early > 0)
+			return false;
 		if (n > 0)
 			return c->on_host_back != ON_NOTHING &&
 			    advise(a, c->on_host_back, REORG_RETURN, n, "is back");

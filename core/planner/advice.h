@@ -27,6 +27,8 @@ struct advice {
  * nothing is to be done. */
 bool advice_about(struct advice *a, const struct model *m, uint32_t host,
     bool alarmed);
+/* Whether VMs belong on that host, and each must first be replicated to it. */
+bool advice_awaits_replicas(const struct model *m, uint32_t host);
 
 /* "beta is down with 3 VMs" */
 void advice_text(char *out, size_t size, const struct advice *a,

@@ -192,6 +192,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "%H lacks the memory for %V: stop other VMs there, or "
 		    "bring %O back" },
 	[REMEDY_EVACUATE] = { REMEDY_IS_COMMAND, .words = "evacuate %H" },
+	[REMEDY_EVACUATE_DISKS] = { REMEDY_IS_COMMAND,
+	    .words = "evacuate %H --with-disks --cold" },
 	[REMEDY_FAIL_BACK] = { REMEDY_IS_COMMAND, .words = "failback %H" },
 	[REMEDY_POWER_ON] = { REMEDY_IS_COMMAND, .words = "fence %H on",
 	    .note = "Repair %H first, if it is broken" },

@@ -143,6 +143,12 @@ next_step(char out[SENTENCE], const struct frame *f, const struct incident *i,
 		snprintf(out, SENTENCE,
 		    "Next: press %s to move the VMs back to %s.", key,
 		    i->subject);
+	else if (i->host != MODEL_NONE &&
+	    advice_awaits_replicas(f->model, i->host))
+		snprintf(out, SENTENCE,
+		    "Next: the VMs can move back once they are replicated to "
+		    "%s.",
+		    i->subject);
 	else if (i->acked_by == NULL)
 		snprintf(out, SENTENCE,
 		    "Next: acknowledge it with %s, in the alarms (%s).",
