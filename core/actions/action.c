@@ -13,11 +13,16 @@
 #include "core/actions/sizing.h"
 #include "core/base/units.h"
 #include "core/commands/command.h"
+#include "core/commands/probe.h"
 #include "core/base/mem.h"
 #include "core/actions/migrate.h"
 #include "core/safety/safety.h"
 #include "core/commands/unfinished.h"
+#include "core/model/bootentry.h"
+#include "core/model/crash.h"
 #include "core/model/wanted.h"
+#include "core/xen/defread.h"
+#include "core/xen/vifspec.h"
 
 const struct action_info action_infos[ACTION_COUNT] = {
 	[ACTION_START] = { "start", "start", "", "start it on its usual host, "
@@ -380,7 +385,7 @@ fill(struct request *r, const struct action *a, const struct vm *vm,
 		r->arg = default_path("/var/lib/xen", "save", vm, c,
 		    a->asked_ms, m);
 	if (r->op == REQ_DUMP_CORE && r->arg == NULL)
-		r->arg = default_path("/var/lib/xen/dump", "core", vm, c,
+		r->arg = default_path("/var/lib/xen", "core", vm, c,
 		    a->asked_ms, m);
 	if (r->op == REQ_CD_INSERT && r->arg != NULL)
 		r->arg[strcspn(r->arg, " ")] = '\0'; /* the device alone */
@@ -402,11 +407,37 @@ action_add(struct plan *p, struct request *r, const char *why,
 	return 0;
 }
 
+/* xl keeps a NIC that it could not connect, and the next reboot fails on it.
+ * An Open vSwitch bridge has its VLAN after a dot, and is no interface. */
+static void
+probe_network(struct plan *p, const struct request *attach)
+{
+	struct buf line = BUF_INIT(PROBE_ARG_MAX);
+	struct obs_nic nic = { .mac = NULL };
+	struct arena mem = { NULL };
+	struct request r;
+
+	def_read_nic(&nic, &mem, attach->arg);
+	if (vifspec_is_tagged(&nic))
+		probe_line(&line, PROBE_VLAN, nic.bridge, NULL);
+	else if (nic.bridge != NULL && strchr(nic.bridge, '.') == NULL)
+		probe_line(&line, PROBE_BRIDGE, nic.bridge, NULL);
+	if (line.len > 0) {
+		request_init(&r, REQ_PROBE);
+		r.host = attach->host;
+		r.arg = x_strdup(line.p);
+		plan_add(p, &r, "the bridge must exist");
+	}
+	buf_free(&line);
+	arena_free(&mem);
+}
+
 static int
 plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
     const struct model *m, struct err *err)
 {
 	const struct vm_copy *c = NULL;
+	size_t first = p->n;
 	struct request r;
 
 	if (find_copy(&c, a, vm, m, err) != 0)
@@ -423,7 +454,14 @@ plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
 		request_free(&r);
 		return -1;
 	}
-	return action_add(p, &r, NULL, m, err);
+	if (r.op == REQ_NIC_ATTACH && r.arg != NULL && !a->probed)
+		probe_network(p, &r);
+	if (action_add(p, &r, NULL, m, err) != 0) {
+		plan_cut(p, first);
+		return -1;
+	}
+	plan_chain(p, first);
+	return 0;
 }
 
 /* "shut web1 down on alpha", of the first step; of several VMs the caller knows
@@ -443,12 +481,31 @@ give_title(struct plan *p, const struct model *m)
 	p->title = x_asprintf("%s on %s", text, model_host(m, r->host)->name);
 }
 
+/* The xl that has received a guest gives it the name of its arrival at each
+ * reboot (common_domname in tools/xl/xl_vmcontrol.c). */
+static int
+check_arrival(const struct vm *vm, const char *name, const struct model *m,
+    struct err *err)
+{
+	const char *kept = crash_arrival_name(m, vm);
+
+	if (kept == NULL || name == NULL || strcmp(kept, name) == 0)
+		return 0;
+	return err_set(err, ERR_REFUSED, "%.64s has arrived by live migration, so "
+	    "xl would name it %.64s again at its next reboot. Rename it while it is "
+	    "stopped, or first run: xendeck reboot %.64s --cold", vm->name, kept,
+	    vm->name);
+}
+
 static int
 plan_rename(struct plan *p, const struct action *a, const struct vm *vm,
     const struct model *m, struct err *err)
 {
 	size_t before = p->n;
 
+	if (vm->conflict == CONFLICT_NONE &&
+	    check_arrival(vm, a->arg, m, err) != 0)
+		return -1;
 	if ((vm->ncopies > 0 ? plan_domain(p, a, vm, m, err) :
 	    action_rename_check(vm, a->arg, m, err)) != 0)
 		return -1;
@@ -515,7 +572,8 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 		return action_plan_cold_reboot(p, vm, c, m, err);
 	}
 	if (a->kind == ACTION_SHUTDOWN && !a->later &&
-	    (wanted_is_missing(m, vm) || vm->crashed))
+	    (wanted_is_missing(m, vm) || vm->crashed ||
+	    bootentry_has_failed(m, vm)))
 		return plan_stop_note(p, vm);
 	rc = a->kind == ACTION_START || a->kind == ACTION_RESTORE ?
 	    action_plan_start(p, a, vm, m, err) :

@@ -50,6 +50,7 @@ struct action {
 	bool choosing;      /* the operator picks the host: rules only warn */
 	bool sworn;         /* typed: it runs nowhere else, */
 	bool dead;          /* or rather that hosts are dead which are silent */
+	bool probed;        /* nic-attach: the caller checks its network */
 	bool hard;          /* shutdown: destroys what does not end in time */
 	bool cold;          /* reboot: a stop and start, which reads the definition */
 	bool paused;        /* start, migrate: left paused */

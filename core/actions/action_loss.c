@@ -7,6 +7,7 @@
 #include "core/actions/action_priv.h"
 #include "core/actions/placement.h"
 #include "core/commands/unfinished.h"
+#include "core/model/bootentry.h"
 #include "core/model/current.h"
 #include "core/model/nextstart.h"
 #include "core/model/wanted.h"
@@ -171,6 +172,8 @@ action_loss(char *out, size_t size, const struct action *a,
 	if (a->kind == ACTION_REBOOT && a->cold)
 		s = "Shuts %s on %s down and starts it with its pending changes; "
 		    "its users are cut off meanwhile.";
+	if (a->kind == ACTION_SHUTDOWN && bootentry_has_failed(m, vm))
+		s = "%s is down. That will no longer count as a problem.";
 	if (a->kind == ACTION_SHUTDOWN && vm->crashed)
 		s = "%s is down. It will be shown as stopped, not as crashed.";
 	if (a->kind == ACTION_SHUTDOWN && wanted_is_missing(m, vm))

@@ -14,10 +14,10 @@
 static const char migrate_ssh[] = "ssh" SSHOPTS_MIGRATE;
 
 /* $1 the path, the rest the command without it: nobody means to overwrite a
- * saved state or a core. */
+ * saved state or a core. Both hold the guest's secrets. */
 static const char keep_script[] =
 	"[ ! -e \"$1\" ] || { echo \"$1 is there already\" >&2; exit 1; }; "
-	"p=$1; shift; exec \"$@\" \"$p\"";
+	"umask 077; p=$1; shift; exec \"$@\" \"$p\"";
 
 /* Without a domain there. */
 int

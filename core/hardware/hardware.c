@@ -102,6 +102,11 @@ change_value(struct hardware *h, const struct amount *a)
 	buf_printf(&h->out->told, "%s: %s -> %s%s\n", a->what,
 	    amount_text(was, a, a->now != a->was ? a->was : a->running),
 	    amount_text(now, a, a->now), when);
+	if (a->kind == ACTION_VCPUS && a->running > 0 && a->now > a->running &&
+	    strcmp(when, ", now") == 0)
+		buf_puts(&h->out->told,
+		    "A Linux guest may leave new vCPUs offline until you run "
+		    "chcpu -e there.\n");
 	if (action_warning(warning, sizeof warning, &live, h->m)) {
 		buf_printf(&h->out->told, "Warning: %s\n", warning);
 		h->out->doubtful = true;

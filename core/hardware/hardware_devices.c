@@ -340,6 +340,11 @@ remove_disk(struct hardware *h, struct err *err)
 	buf_printf(&h->out->told, "disk %s: remove%s\n", d->vdev,
 	    h->vm->ncopies > 0 && attached ? ", now" : hardware_later(h));
 	h->out->removes_disk = true;
+	if (h->vm->ncopies > 0 && attached)
+		buf_printf(&h->out->told,
+		    "Warning: unmount %s in the guest first. Xen removes it "
+		    "even while it is in use.\n",
+		    d->vdev);
 	if (d == h->d->disks)
 		buf_printf(&h->out->told,
 		    "Warning: that is the first disk; %s may not boot without "

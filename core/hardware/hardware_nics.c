@@ -184,6 +184,7 @@ hardware_add_nic(struct hardware *h, struct err *err)
 	xlpatch_put(&h->patch, "vif", spec);
 	action_init(&a, ACTION_NIC_ATTACH, h->vm->id);
 	a.arg = spec;
+	a.probed = true;
 	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
 	    hardware_live(h, &a));
 	if (vifspec_is_tagged(&nic))

@@ -7,6 +7,8 @@
 #include "core/base/cksum.h"
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "core/model/crash.h"
+#include "core/model/notice.h"
 #include "core/xen/defs.h"
 
 const char *
@@ -25,6 +27,34 @@ bootentry_exists(const struct model *m, const struct vm *vm)
 		if (h->cluster == vm->cluster &&
 		    hostsetup_get(model_setup(m, h->id), "boot", vm->name) !=
 			NULL)
+			return true;
+	return false;
+}
+
+/* Whether xendomains has had its turn there, after the VM's last run. */
+static bool
+has_booted_since(const struct model *m, const struct host *h,
+    const struct vm *vm)
+{
+	return h->health == HOST_LIVE && !h->facts.starting &&
+	    h->facts.uptime_s >= OBS_BOOT_S &&
+	    crash_last_logged_ms(m, vm) <
+	    h->last_wall_ms - h->facts.uptime_s * 1000;
+}
+
+bool
+bootentry_has_failed(const struct model *m, const struct vm *vm)
+{
+	if (vm->state != VM_DORMANT || !vm->defined ||
+	    (vm->ran.host != MODEL_NONE && !vm->cut_off) ||
+	    notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL ||
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) != NULL)
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    hostsetup_get(model_setup(m, h->id), "boot", vm->name) !=
+			NULL &&
+		    has_booted_since(m, h, vm))
 			return true;
 	return false;
 }

@@ -13,6 +13,10 @@ bootentry_find(const struct model *m, uint32_t host, const char *name);
 /* Whether any host of the VM's cluster has an enabled entry for it. */
 bool bootentry_exists(const struct model *m, const struct vm *vm);
 
+/* Whether the VM's host should have started it at boot, and it has not run
+ * since. Guard has better records, so with guard this is false. */
+bool bootentry_has_failed(const struct model *m, const struct vm *vm);
+
 /* A link whose file, of the name in `path`, is gone; or NULL. kind: "boot" for
  * an enabled one, or "boot-off". */
 const char *bootentry_dangling(const struct model *m, uint32_t host,

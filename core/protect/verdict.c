@@ -3,6 +3,7 @@
 #include "core/protect/verdict.h"
 
 #include "core/base/window.h"
+#include "core/model/bootentry.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
 #include "core/protect/hostfault.h"
@@ -14,7 +15,8 @@
 bool
 verdict_should_run(const struct model *m, const struct vm *vm)
 {
-	if (vm_runs(vm) || wanted_is_missing(m, vm))
+	if (vm_runs(vm) || wanted_is_missing(m, vm) ||
+	    bootentry_has_failed(m, vm))
 		return true;
 	return notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&
 	    (vm->cut_off ||

@@ -16,6 +16,7 @@
 #include "tui/table/table.h"
 #include "tui/term/input.h"
 #include "tui/views/view.h"
+#include "core/model/bootentry.h"
 #include "core/model/wanted.h"
 
 static const enum verb_group order[GROUP_COUNT] = { GROUP_VM, GROUP_BACKUP,
@@ -73,7 +74,8 @@ fits_vm(const struct verb *v, const struct vm *vm, const struct model *m)
 	if (v->action != NULL)
 		return action_fits(verb_act_kind(v), vm) ||
 		    (verb_act_kind(v) == ACTION_SHUTDOWN &&
-		    (wanted_is_missing(m, vm) || vm->crashed));
+		    (wanted_is_missing(m, vm) || vm->crashed ||
+		    bootentry_has_failed(m, vm)));
 	return v->fits == NULL || v->fits(vm, m);
 }
 

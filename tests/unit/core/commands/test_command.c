@@ -121,7 +121,7 @@ static void
 test_commands(void **state)
 {
 	static const char keep[] = "sh -c '[ ! -e \"$1\" ] || { echo \"$1 is "
-	    "there already\" >&2; exit 1; }; p=$1; shift; exec \"$@\" \"$p\"' "
+	    "there already\" >&2; exit 1; }; umask 077; p=$1; shift; exec \"$@\" \"$p\"' "
 	    "xendeck ";
 	char want[512];
 
