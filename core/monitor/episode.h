@@ -137,6 +137,17 @@ void episode_send_reminders(struct escalation *e);
 const struct alarm *episode_reminds(const struct escalation *e,
     const struct conf_reaction *r, const struct episode *p);
 
+/* Likewise: whether a run of that action has been due for it. */
+bool episode_was_due(const struct conf *conf, const struct conf_reaction *r,
+    const struct episode *p);
+
+/* episode_shared.c: whether the run for another alarm stands for this one's. */
+bool episode_is_covered(const struct escalation *e,
+    const struct conf_reaction *r, const struct episode *p, bool is_first_run);
+/* Leaves the end of this alarm to another one's. False: there is none. */
+bool episode_hand_over(const struct escalation *e, size_t action,
+    const struct episode *p);
+
 /* episode_loss.c */
 void episode_note_loss(const struct escalation *e, struct episode *p,
     const struct alarm *x);

@@ -64,13 +64,20 @@ within_limit(const struct escalation *e, const struct conf_reaction *r,
 	return true;
 }
 
+bool
+episode_was_due(const struct conf *conf, const struct conf_reaction *r,
+    const struct episode *p)
+{
+	return applies(conf, r, p) &&
+	    runs_before(r, p->done_ms[episode_audience(r)]) > 0;
+}
+
 static bool
 has_notified(const struct conf *conf, size_t action, const struct episode *p)
 {
 	const struct conf_reaction *r = &conf->reactions[action];
 
-	return r->type > REACT_BALANCE && applies(conf, r, p) &&
-	    runs_before(r, p->done_ms[episode_audience(r)]) > 0 &&
+	return r->type > REACT_BALANCE && episode_was_due(conf, r, p) &&
 	    !p->actions[action].is_withheld;
 }
 
@@ -93,55 +100,6 @@ patience_ms(const struct conf *conf, const struct alarm *x)
 	if (x->kind == ALARM_UNFINISHED)
 		return SYMPTOM_MS;
 	return alarm_may_follow(x) ? SYMPTOM_MS : 0;
-}
-
-/* Whether one run of that action stands for both alarms. A script or a restart
- * cannot tell whether two gaps of a VM have one cause, so it runs for the first
- * of a kind, and again only if data is at risk. */
-static bool
-share_a_run(const struct conf_reaction *r, const struct episode *p,
-    const struct episode *q)
-{
-	if (p == q || !q->open || q->kind != p->kind ||
-	    q->cluster != p->cluster || episode_is_for_people(r))
-		return false;
-	if (episode_audience(r) == AUDIENCE_INCIDENTS &&
-	    episode_is_sibling(p, q))
-		return true;
-	return (r->type == REACT_SCRIPT || r->type <= REACT_BALANCE) &&
-	    p->is_gap && strcmp(p->subject, q->subject) == 0 &&
-	    (p->urgency == URGENCY_ACT_NOW) == (q->urgency == URGENCY_ACT_NOW);
-}
-
-/* Returns the oldest episode that shares that action's runs, and has been due
- * for one; or NULL. */
-static struct episode *
-partner_of(const struct escalation *e, const struct conf_reaction *r,
-    const struct episode *p)
-{
-	struct episode *oldest = NULL;
-
-	for (size_t k = 0; k < e->n; k++) {
-		struct episode *q = e->v[k];
-
-		if (share_a_run(r, p, q) &&
-		    applies(model_conf(e->model), r, q) &&
-		    runs_before(r, q->done_ms[episode_audience(r)]) > 0 &&
-		    (oldest == NULL || q->since_ms < oldest->since_ms))
-			oldest = q;
-	}
-	return oldest;
-}
-
-static bool
-is_covered(const struct escalation *e, const struct conf_reaction *r,
-    const struct episode *p, bool is_first_run)
-{
-	const struct episode *q = partner_of(e, r, p);
-
-	return q != NULL &&
-	    (is_first_run || q->since_ms < p->since_ms ||
-		(q->since_ms == p->since_ms && q->alarm < p->alarm));
 }
 
 static bool
@@ -189,23 +147,6 @@ deliver(const struct escalation *e, size_t action, struct episode *p,
 		p->actions[action].is_owed = true;
 }
 
-/* Returns whether the end of another alarm will stand for this one's. */
-static bool
-hand_over(const struct escalation *e, size_t action, const struct episode *p)
-{
-	const struct conf_reaction *r =
-	    &model_conf(e->model)->reactions[action];
-	struct episode *q =
-	    episode_is_bundled(r, p) ? episode_heir(e, p) : partner_of(e, r, p);
-
-	if (q == NULL ||
-	    (!episode_is_bundled(r, p) && strcmp(p->subject, q->subject) != 0))
-		return false;
-	q->actions[action].is_withheld = false;
-	q->ends_others |= episode_is_bundled(r, p);
-	return true;
-}
-
 /* To those that have had the alarm. */
 static void
 send_update(const struct escalation *e, struct episode *p,
@@ -238,7 +179,7 @@ send_end(const struct escalation *e, struct episode *p, const char *event,
 
 		if (r->type == REACT_SCRIPT && p->ended_for_scripts)
 			continue;
-		if (has_notified(conf, i, p) && !hand_over(e, i, p) &&
+		if (has_notified(conf, i, p) && !episode_hand_over(e, i, p) &&
 		    r->recovery && !is_needless)
 			episode_react(e, r, p, event, NULL);
 	}
@@ -304,7 +245,8 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 		p->done_ms[episode_audience(r)] = age;
 		is_first |= done == 0;
 		allowed = wants(r, update) &&
-		    !is_covered(e, r, p, is_first_run) && within_limit(e, r, p);
+		    !episode_is_covered(e, r, p, is_first_run) &&
+		    within_limit(e, r, p);
 		if (allowed || is_first_run)
 			p->actions[i].is_withheld = !allowed;
 		if (allowed)
