@@ -1,6 +1,5 @@
 #!/bin/bash
 # Pacemaker's fence agent and the way back to quorum, when their tools fail or lie.
-# tier: all
 # shellcheck source=tests/lib/ha.sh
 . "$(dirname "$0")/../lib/ha.sh"
 
@@ -27,7 +26,9 @@ round='a member, and one that may be'
 agent 1
 says err 'Corosync reaches beta'
 touch "$tmp/beta/cut"
-for fault in {fail,idle}.crm_node fail.fence_mock; do
+faults=(fail.crm_node)
+! exhaustive || faults+=(idle.crm_node fail.fence_mock)
+for fault in "${faults[@]}"; do
 	touch "$tmp/alpha/$fault"
 	agent 1
 	says err 'members are unknown|fence_mock is broken'
@@ -107,6 +108,8 @@ on alpha 1 ha-node quorum
 says err 'that of another host'
 rm "$tmp/alpha/idle.ping"
 [ ! -e "$tmp/alpha/quorum" ] || fail 'quorum without proof'
+
+exhaustive || exit $bad
 
 round='a host that is off'
 agent 0

@@ -9,6 +9,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/current.h"
+#include "core/model/replication.h"
 #include "core/pools/copies.h"
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
@@ -20,6 +21,8 @@
 	"copy\tgeneration\t" generation "\ncopy\tsource\t" other "\n"          \
 	"copy\tpeer\t" other "\tan-earlier-boot\ncopy\tend\t1\n"               \
 	"copies\tlisted\tyes\n"
+
+#define MARK_ROW "copy\tmark\t20240101T000000Z\n"
 
 static const char original[] = RECORD("current", "1 00000001", "h1");
 static const char replica[] = RECORD("replica", "1 00000001", "h0");
@@ -123,6 +126,89 @@ a_holder_that_stayed_up_does_not_wait(void **state)
 	w.obs[0].host.boot_id = "an-earlier-boot";
 	expect(REQ_START, NULL);
 	assert_int_equal(current_absent_peer(w.model, db()), MODEL_NONE);
+}
+
+static void
+only_the_holder_starts_and_not_during_a_move(void **state)
+{
+	(void)state;
+	world_send(&w, 1);
+	report(1, replica);
+	assert_int_equal(current_check_confirmed(w.model, db(), 0, NULL), 0);
+	assert_int_equal(current_check_confirmed(w.model, db(), 1, NULL), -1);
+	report(1,
+	    RECORD_WITH("copy\tarrival\t1f\n", "replica", "1 00000001", "h0"));
+	assert_int_equal(current_check_confirmed(w.model, db(), 0, NULL), -1);
+}
+
+static void
+a_host_that_has_returned_is_not_fenced(void **state)
+{
+	struct request r;
+	struct err err;
+
+	(void)state;
+	request_init(&r, REQ_FENCE);
+	r.host = 1;
+	r.flags = REQUEST_DEAD;
+	world_link(&w, 1, LINK_DOWN, "no route");
+	assert_int_equal(safety_check(w.model, &r, MONO_ZERO, &err), 0);
+	world_link(&w, 1, LINK_LIVE, NULL);
+	world_send(&w, 1);
+	assert_int_equal(safety_check(w.model, &r, MONO_ZERO, &err), -1);
+	assert_non_null(strstr(err.msg, "reachable again"));
+}
+
+static void
+two_written_copies_need_a_choice(void **state)
+{
+	(void)state;
+	world_send(&w, 1);
+	report(1, RECORD("current", "1 00000002", "h0"));
+	expect(REQ_START, "have both been written");
+}
+
+static void
+a_host_that_has_lost_its_record_may_be_newer(void **state)
+{
+	static const char def[] = "name='db'\ndisk=['/dev/v/a,raw,xvda,w']\n";
+	static const char none[] = "copies\tlisted\tyes\n";
+	const struct def_file files[] = {
+		{ "/etc/xen/db.cfg", def, strlen(def), -1 },
+		{ HOSTSETUP_PATH, none, strlen(none), -1 },
+	};
+	const struct defs *d = defs_read(NULL, files, 2, NULL);
+
+	(void)state;
+	world_send(&w, 1);
+	model_apply(w.model,
+	    &(struct event){
+		.type = EVENT_DEFS, .host = 1, .at = w.now, .u.defs = d });
+	defs_unref(d);
+	expect(REQ_START, "has lost its record");
+}
+
+static void
+a_copy_that_was_marked_outdated_does_not_start(void **state)
+{
+	(void)state;
+	world_send(&w, 1);
+	report(0, RECORD("outdated", "1 00000001", "h1"));
+	report(1, promoted);
+	assert_int_equal(current_successor(w.model, db(), 0), 1);
+}
+
+static void
+a_replica_of_given_up_disks_is_none(void **state)
+{
+	struct replica r;
+
+	(void)state;
+	world_send(&w, 1);
+	report(1, RECORD_WITH(MARK_ROW, "replica", "1 00000001", "h0"));
+	assert_true(replication_find(&r, w.model, db(), 1));
+	report(1, RECORD_WITH(MARK_ROW, "replica", "1 00000002", "h0"));
+	assert_false(replication_find(&r, w.model, db(), 1));
 }
 
 #define UUID     "00000000-0000-0000-0000-000000000001"
@@ -236,6 +322,12 @@ main(void)
 		TEST(doubt_lasts_until_the_records_arrive),
 		TEST(no_oath_covers_a_host_that_has_returned),
 		TEST(a_holder_that_stayed_up_does_not_wait),
+		TEST(only_the_holder_starts_and_not_during_a_move),
+		TEST(a_host_that_has_returned_is_not_fenced),
+		TEST(two_written_copies_need_a_choice),
+		TEST(a_host_that_has_lost_its_record_may_be_newer),
+		TEST(a_copy_that_was_marked_outdated_does_not_start),
+		TEST(a_replica_of_given_up_disks_is_none),
 		TEST(a_rename_advises_no_round_to_an_absent_host),
 		TEST(records_of_the_last_connection_do_not_count),
 		TEST(records_from_the_journal_do_not_count),
