@@ -32,10 +32,10 @@ expect_mails 0 'new VMs'
 
 say 'power cut'
 power_off alpha
-await 300 'alpha failed at'
+await 300 'alpha DOWN .* fenced'
 must wait_for 600 all_run_on_beta
-await 100 'alpha failed at .* 30 VMs (run|restarted)'
-shows 'db01 .*restarted on beta .*lost its writes' || fail 'the screen lacks a loss'
+await 100 '30 restarted on beta'
+shows 'Up to [0-9]+ min of writes lost' || fail 'the screen lacks a loss'
 screen send-keys J
 await 60 'fail.*alpha'
 must wait_for 100 mailed '^30 VMs restarted on beta, 20 VMs lost writes'
