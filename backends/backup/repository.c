@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/backup/borgcache.h"
 #include "backends/backup/borglock.h"
 #include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
@@ -192,6 +193,8 @@ repository_open(struct repository *r, struct taskrun *t, bool wait,
 void
 repository_close(struct repository *r)
 {
+	if (r->lock >= 0 && r->archives.id != NULL)
+		borgcache_bound(r->t, r->archives.id);
 	spawn_close_fd(&r->lock);
 }
 

@@ -129,6 +129,18 @@ data_nbd() {
 	trap 'rm -rf "$directory"' EXIT
 }
 
+# LOCATION of a repository: as backends/backup/borgcache.c does.
+bound_borg_cache() {
+	cache=${BORG_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/borg}
+	security=${BORG_CONFIG_DIR:-${XDG_CONFIG_HOME:-$HOME/.config}/borg}/security
+	[ "$(du -cm --apparent-size "$cache"/*/chunks.archive.d | tail -n 1 | cut -f 1)" -gt 256 ] || return 0
+	for indexes in "$cache"/*/chunks.archive.d; do
+		id=${indexes%/*}
+		[ -d "$indexes" ] && [ "$(cat "$security/${id##*/}/location")" = "$1" ] || continue
+		rm -r "$indexes" && : >"$indexes"
+	done
+}
+
 # PATH REPOSITORY::ARCHIVE OPTION...: borg runs here. Its server is at the other
 # end of standard input and output, after one line with the passphrase.
 read_into_borg() {
@@ -145,5 +157,6 @@ read_into_borg() {
 	shift 2
 	data_read "$path" | borg create "$@" "ssh://xendeck$archive" - >&2 || status=$?
 	: 4<>"$pipes/out" 5<>"$pipes/in" # in case borg never opened them
+	bound_borg_cache "ssh://xendeck${archive%%::*}" 2>/dev/null || true
 	return $status
 }
