@@ -13,8 +13,10 @@
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/storeprobe.h"
+#include "backends/backup/storeroom.h"
 #include "backends/pool/bootfile.h"
 #include "backends/pool/hostcall.h"
+#include "backends/pool/spacewatch.h"
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
 #include "core/xen/defread.h"
@@ -123,6 +125,8 @@ check_store(struct taskrun *t, const char *store, struct err *err)
 	int rc;
 
 	t->args.backup.store = store;
+	if (storeroom_check(t, err) != 0)
+		return -1;
 	rc = open_for_backup(&r, t, err);
 	if (rc == 0)
 		rc = prepare(&r, err);
@@ -159,15 +163,19 @@ backups_step_check(struct taskrun *t, struct err *err)
 }
 
 /* A scheduled backup prunes at its end, which it would never reach in a full
- * store. That later step reports any error. */
-static void
-prune_first(struct taskrun *t)
+ * store. That later step reports any error of the pruning. */
+static int
+make_room(struct taskrun *t, struct err *err)
 {
+	int rc = storeroom_check(t, err);
+	bool is_in_reserve = rc != 0 && err->reason == BECAUSE_IN_RESERVE;
 	struct err ignored;
 
-	if (t->args.backup.keep[0] != '\0' &&
-	    (t->args.backup.was_full || storeprobe_is_full(t)))
+	if (t->args.backup.keep[0] == '\0' || (rc != 0 && !is_in_reserve))
+		return rc;
+	if (is_in_reserve || t->args.backup.was_full || storeprobe_is_full(t))
 		backups_step_prune(t, &ignored);
+	return is_in_reserve ? storeroom_check(t, err) : 0;
 }
 
 int
@@ -176,7 +184,8 @@ backups_step_open(struct taskrun *t, struct err *err)
 	struct repository r;
 	int rc = -1;
 
-	prune_first(t);
+	if (make_room(t, err) != 0)
+		return -1;
 	if (open_for_backup(&r, t, err) == 0 &&
 	    (unlink(repository_cache_file(&r, "empty")) == 0 ||
 		prepare(&r, err) == 0) &&
@@ -397,16 +406,41 @@ store_disk(struct repository *r, struct err *err)
 	return note_disk(t, bytes, &m, err);
 }
 
-int
-backups_step_store(struct taskrun *t, struct err *err)
+static int
+open_and_store(struct taskrun *t, struct err *err)
 {
 	struct repository r;
-	struct err cause;
 	int rc = repository_open(&r, t, true, err);
 
 	if (rc == 0)
 		rc = store_disk(&r, err);
 	repository_close(&r);
+	return rc;
+}
+
+/* borg drops the data of a broken archive only at its next change, which a
+ * store in the reserve would not get. */
+static void
+drop_broken_archive(struct taskrun *t)
+{
+	struct repository r;
+	struct err ignored;
+
+	if (repository_open(&r, t, true, &ignored) == 0)
+		repository_run(&r,
+		    TOOL_ARGV("compact", "--lock-wait=30", r.location), NULL,
+		    NULL, BORG_LONG_MS, &ignored);
+	repository_close(&r);
+}
+
+int
+backups_step_store(struct taskrun *t, struct err *err)
+{
+	int rc = spacewatch_run(t, open_and_store, storeroom_check, err);
+	struct err cause;
+
+	if (rc != 0 && err->reason == BECAUSE_IN_RESERVE)
+		drop_broken_archive(t);
 	/* A full snapshot shows only as a read error. */
 	if (rc != 0 && tool_check_cancel(NULL) == 0 &&
 	    snapshots_check(t, &cause) != 0)

@@ -25,6 +25,7 @@ enum err_reason {
 	BECAUSE_POOL_UNUSABLE,     /* it is full, or has failed */
 	BECAUSE_SOURCE_UNREADABLE, /* the disk that is being copied */
 	BECAUSE_STORE_FULL,
+	BECAUSE_IN_RESERVE, /* the pool or system disk below a store */
 };
 
 struct err {

@@ -142,8 +142,8 @@ split_origin(struct confstore_url *u, const char *origin)
 }
 
 /* Another port of a host may be forwarded to any machine. */
-static uint32_t
-host_at(const struct conf *conf, const struct confstore_url *u)
+uint32_t
+storestate_server(const struct conf *conf, const struct confstore_url *u)
 {
 	for (uint32_t i = 0; i < conf->nhosts; i++) {
 		const struct conf_host *h = &conf->hosts[i];
@@ -170,7 +170,7 @@ locate(const struct storestate *s, const struct model *m, const char *store)
 
 	if (!confstore_read_url(&u, confstore_location(model_conf(m), store)))
 		split_origin(&u, s->origin);
-	else if ((host = host_at(model_conf(m), &u)) != MODEL_NONE &&
+	else if ((host = storestate_server(model_conf(m), &u)) != MODEL_NONE &&
 	    (nfs = hostshare_find(model_setup(m, host), "nfs", u.path)) != NULL)
 		split_origin(&u, nfs->value);
 	return u;
@@ -189,7 +189,7 @@ storestate_host(const struct model *m, uint32_t cluster, const char *store)
 		return host;
 	if (u.server[0] == '\0')
 		return MODEL_NONE;
-	if ((host = host_at(model_conf(m), &u)) != MODEL_NONE)
+	if ((host = storestate_server(model_conf(m), &u)) != MODEL_NONE)
 		return host;
 	if (uuid_parse(&uuid, u.server) != 0)
 		uuid = (struct uuid){ { 0 } };

@@ -1,6 +1,7 @@
 #ifndef CORE_STORESTATE_H
 #define CORE_STORESTATE_H
 
+#include "core/config/confstore.h"
 #include "core/model/backupstate.h"
 
 /* Where a backup store lies and whether it is short of space, as the last job
@@ -39,6 +40,9 @@ storestate_room(struct storestate *s, const struct model *m, const char *store);
 const char *storestate_warning(char out[NOTICE_TEXT], const struct model *m,
     uint32_t cluster, const char *store);
 
+/* The host that is the server of that URL; or MODEL_NONE. */
+uint32_t
+storestate_server(const struct conf *conf, const struct confstore_url *u);
 /* The host that takes the store with it when it fails; or MODEL_NONE. */
 uint32_t
 storestate_host(const struct model *m, uint32_t cluster, const char *store);

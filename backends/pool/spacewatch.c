@@ -1,0 +1,65 @@
+/* Watches the free space during a copy. The check runs within the step's waits
+ * for its programs, so the copy needs no loop of its own for it. */
+#include "backends/pool/spacewatch.h"
+
+#include "backends/pool/hostcall.h"
+
+enum { CHECK_MS = 5000, AGAIN_MS = 1000, ANSWER_MS = 60000, FAILURES_MAX = 2 };
+
+struct watch {
+	struct taskrun *t;
+	taskrun_step *check;
+	int64_t due_ms;
+	bool is_checking; /* the check's own waits call is_stopped too */
+	int failures;     /* in a row */
+	struct err why;
+};
+
+static bool
+is_stopped(void *arg)
+{
+	struct watch *w = arg;
+
+	if (w->failures < FAILURES_MAX && !w->is_checking &&
+	    tool_now_ms() >= w->due_ms) {
+		w->is_checking = true;
+		w->failures =
+		    w->check(w->t, &w->why) == 0 ? 0 : w->failures + 1;
+		w->is_checking = false;
+		w->due_ms =
+		    tool_now_ms() + (w->failures > 0 ? AGAIN_MS : CHECK_MS);
+	}
+	return w->failures >= FAILURES_MAX;
+}
+
+int
+spacewatch_run(struct taskrun *t, taskrun_step *work, taskrun_step *check,
+    struct err *err)
+{
+	struct watch w = { t, check, .due_ms = tool_now_ms() + CHECK_MS };
+	int rc;
+
+	tool_interrupt_when(is_stopped, &w);
+	rc = work(t, err);
+	tool_interrupt_when(NULL, NULL);
+	if (rc != 0 && w.failures >= FAILURES_MAX)
+		*err = w.why;
+	return rc;
+}
+
+const char *
+spacewatch_ask(struct taskrun *t, const char *host, const char *const *words,
+    struct err *err)
+{
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
+	const char *answer = NULL;
+	struct tool shell;
+	int rc = hostcall_begin(&shell, t, host, words, SPAWN_PIPES, err);
+
+	shell.stall_ms = ANSWER_MS;
+	if (rc == 0 && tool_finish(&shell, &out, err) == 0)
+		answer = arena_strdup(&t->mem, out.len > 0 ? out.p : "");
+	tool_free(&shell);
+	buf_free(&out);
+	return answer;
+}

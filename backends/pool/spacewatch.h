@@ -1,0 +1,18 @@
+#ifndef BACKENDS_SPACEWATCH_H
+#define BACKENDS_SPACEWATCH_H
+
+#include "backends/step/taskrun.h"
+
+/* Stops a long copy when the place that it writes to reaches its reserve. */
+
+/* Runs `work`, and every few seconds `check`. If that fails twice in a row, the
+ * work is cancelled, and fails with the check's error. */
+int spacewatch_run(struct taskrun *t, taskrun_step *work, taskrun_step *check,
+    struct err *err);
+
+/* As hostcall, for such a check: the step's own shell may be in the middle of
+ * another answer. */
+const char *spacewatch_ask(struct taskrun *t, const char *host,
+    const char *const *words, struct err *err);
+
+#endif

@@ -1,0 +1,80 @@
+#!/bin/bash
+# A backup leaves the reserve of the pool or system disk below its store, and borg's
+# cache has a bound.
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+store=/srv/xendeck-backups/store
+mount -t tmpfs none /srv
+mkdir -p $store/c "$tmp/health"
+ln -s /srv "$tmp/health"
+printf '#!/bin/sh\nshift\nexec sh -c "$*"\n' | install /dev/fd/0 "$tmp/rsh"
+printf '#!/bin/sh\nHEALTH_ROOT=%s exec /bin/sh "$@"\n' "$tmp/health" | install /dev/fd/0 "$tmp/alpha/bin/sh"
+export BORG_RSH=$tmp/rsh BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
+truncate -s 341M /dev/beta/xendeck-backups
+use_store() { # LOCATION
+	configure 'stores = ( { name = "on-beta"; location = "'"$1"'"; } );
+	    backups = ( { match = "*"; every = "daily"; exclude = [ "xvdb" ]; stores = [ "on-beta" ]; } );'
+}
+limit_bandwidth() { sed -i 's/storage = {/& backup_bandwidth = "400K";/' "$tmp/c.conf"; }
+scribble /dev/alpha/root 0 16
+
+round='the system disk'
+mount -t tmpfs -o size=10M none /var/tmp
+mkdir /var/tmp/store
+fallocate -l 9500K /var/tmp/logs
+mount --bind /var/tmp /var
+use_store /var/store
+deck 1 c backup create db
+says err 'on the system disk of this machine, which has only 740K free'
+use_store ssh://root@beta/var/store
+deck 1 c backup create db
+says err 'on the system disk of beta'
+[ -z "$(ls /var/store)" ] || fail 'borg wrote there'
+umount /var
+
+round='the pool'
+use_store ssh://root@beta$store
+echo 91 >"$tmp/beta/used"
+deck 1 c backup create db
+says err 'on-beta is in pool beta/pool on beta, which is over 90 % full'
+[ -z "$(ls $store/c)" ] || fail 'borg wrote there'
+exhaustive || exit $bad
+echo '1 93.10' >"$tmp/beta/used"
+deck 1 c backup create db
+says err 'whose metadata is over 90 % full'
+rm "$tmp/beta/used"
+
+round="a full pool that the store is not in"
+echo 95 >"$tmp/alpha/used"
+deck 0 c backup create db
+rm "$tmp/alpha/used"
+
+round="borg's cache"
+own=$tmp/.cache/borg/$(sed -n 's/^id = //p' $store/c/db/config)/chunks.archive.d
+other=$tmp/.cache/borg/other/chunks.archive.d
+mkdir -p "$other"
+truncate -s 200M "$own/old.compact" "$other/old.compact"
+deck 0 c backup create db
+[ -f "$own" ] || fail "borg keeps the indexes of its archives"
+[ -e "$other/old.compact" ] || fail "another repository's cache is gone"
+
+round='the pool fills meanwhile'
+scribble /dev/alpha/root 0 3072
+limit_bandwidth
+# shellcheck disable=SC2317 # until_true calls it
+has_begun() { [ "$(du -sk $store | cut -f 1)" -gt 1024 ]; }
+begin -c "$tmp/c.conf" backup create db
+until_true 120 has_begun || fail 'the backup did not begin'
+echo 91 >"$tmp/beta/used"
+ends 1
+says err 'which is over 90 % full'
+! has_begun || fail 'the broken backup still takes space'
+
+round='there is space again'
+rm "$tmp/beta/used"
+use_store ssh://root@beta$store
+deck 0 c backup create db
+borg extract --stdout "$store/c/db::$(backup_id).xvda" >"$tmp/image"
+same "$tmp/image" /dev/alpha/root
+exit $bad
