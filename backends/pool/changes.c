@@ -58,30 +58,51 @@ changes_since(struct ranges *out, struct ranges *after,
 	return hostshell_finish(s, err) != 0 ? -1 : rc;
 }
 
-int64_t
-changes_grain(struct taskrun *t, const char *host, const char *path,
-    struct err *err)
+int
+changes_data(struct ranges *out, struct taskrun *t, const char *host,
+    const char *path, struct err *err)
 {
-	const char *answer;
-	int64_t bytes;
+	return changes_since(out, NULL, &(struct ranges){ .v = NULL }, t, host,
+	    path, NULL, err);
+}
 
-	if (!pooldriver_of(path)->chunks || t->args.replica.zeroed)
-		return RANGES_GRAIN;
+int
+changes_grain(struct grain *out, struct taskrun *t, const char *host,
+    const char *path, struct err *err)
+{
+	const struct pooldriver *driver = pooldriver_of(path);
+	const char *answer, *kind;
+
+	*out = (struct grain){ RANGES_GRAIN,
+		driver->chunks || driver->old_holes || driver->files ?
+		    GRAIN_ZERO_HOLES :
+		    GRAIN_NO_HOLES };
+	if (!driver->chunks || t->args.replica.zeroed)
+		return 0;
 	if ((answer = hostcall(t, host, TOOL_ARGV("grain", path), err)) == NULL)
 		return -1;
-	if (ranges_number(&bytes, answer, '\0') != NULL && bytes > 0 &&
-	    bytes <= CHUNK_MAX && bytes % RANGES_GRAIN == 0)
-		return bytes;
-	return err_set(err, ERR_FAILED,
-	    "%s did not report the size of the chunks of %s", host, path);
+	kind = ranges_number(&out->bytes, answer, ' ');
+	if (kind == NULL || out->bytes == 0 || out->bytes > CHUNK_MAX ||
+	    out->bytes % RANGES_GRAIN != 0)
+		return err_set(err, ERR_FAILED,
+		    "%s did not report the size of the chunks of %s", host,
+		    path);
+	if (strcmp(kind, "unzeroed") == 0)
+		out->holes = GRAIN_STALE_HOLES;
+	else if (strcmp(kind, "zeroed") != 0)
+		out->holes = GRAIN_NO_HOLES;
+	return 0;
 }
 
 int
 changes_check(struct taskrun *t, const char *host, const char *mark,
-    struct err *err)
+    int64_t percent, struct err *err)
 {
-	return hostcall(t, host, TOOL_ARGV("headroom", mark), err) != NULL ? 0 :
-									     -1;
+	const char *limit = taskrun_text(t, "%" PRId64, percent);
+
+	if (hostcall(t, host, TOOL_ARGV("headroom", mark, limit), err) == NULL)
+		return -1;
+	return 0;
 }
 
 /* After a failure, a host that is still reading its disk is not waited for. */

@@ -18,14 +18,29 @@ int changes_since(struct ranges *out, struct ranges *after,
     const struct ranges *before, struct taskrun *t, const char *host,
     const char *path, const char *base, struct err *err);
 
-/* The size of the blocks in which that volume must be written; -1 and why. */
-int64_t changes_grain(struct taskrun *t, const char *host, const char *path,
-    struct err *err);
+/* Where that volume may hold data. */
+int changes_data(struct ranges *out, struct taskrun *t, const char *host,
+    const char *path, struct err *err);
 
-/* Fails if the volume's pool is about to be full, or it is a mark that has
- * overflowed. */
+/* How a volume takes writes and discards. */
+struct grain {
+	int64_t bytes; /* of the blocks in which it must be written */
+	enum grain_holes {
+		GRAIN_NO_HOLES,   /* a discard frees nothing */
+		GRAIN_ZERO_HOLES, /* a hole is as good as zeros */
+		/* It reads as zeros, but a write to one part of it uncovers old
+		 * data in the rest. */
+		GRAIN_STALE_HOLES,
+	} holes;
+};
+
+int changes_grain(struct grain *out, struct taskrun *t, const char *host,
+    const char *path, struct err *err);
+
+/* Fails if the volume's pool is that full, or it is a mark that has overflowed.
+ * core/base/headroom.h has the percentages. */
 int changes_check(struct taskrun *t, const char *host, const char *mark,
-    struct err *err);
+    int64_t percent, struct err *err);
 
 /* Without a mark: reads both volumes, side by side, for the ranges in which the
  * copy differs. */

@@ -5,18 +5,23 @@
 # command, or else to standard output:
 #   d INDEX BYTES PATH    the disk that the next lines are about
 #   w OFFSET LENGTH       copy that range
-#   z OFFSET LENGTH       the same, unless it is all zeros
+#   z OFFSET LENGTH       the same, but skip its zeros: the copy has them already
+#   f OFFSET LENGTH       the same, but free its zeros in the copy
+#   t OFFSET LENGTH       only free its zeros: the copy has its data already
 #   s 0 0                 make all durable, and close the disks; ranges must not overlap before it
 # If it cannot read, the line "xendeck-unreadable" precedes its error.
-# receive TAG PATH... applies the frames, and answers each with its letter.
+# A range's frame has a bit for each block of zeros, and the other blocks follow it.
+# receive TAG PATH... applies the frames. It answers d and s with that letter, and a
+# range with the number of blocks that it wrote, as a letter: A is 0.
 # The tag, NAME=VALUE, is for those who look for the process or its command.
 use strict;
 use Fcntl qw(O_RDONLY O_RDWR O_DIRECT);
 use IO::Handle;
 
-use constant { PIECE => 1 << 20, BATCH => 16 << 20, PAGE => 4096, BLKSSZGET => 0x1268, F_SETPIPE_SZ => 1031, FRAME => "a Q> Q> L>" };
+use constant { PAGE => 4096, BLOCK => 64 << 10, PIECE => 1 << 20, BATCH => 16 << 20, HOLE => 64 << 20 };
+use constant { BLKSSZGET => 0x1268, BLKDISCARD => 0x1277, F_SETPIPE_SZ => 1031, FRAME => "a Q> Q> L>" };
 
-my ($data, $check) = ("", "");
+my ($data, $check, $blank) = ("", "", "");
 my $zeros = "\0" x PIECE;
 
 # The offset in that buffer at which a page begins.
@@ -24,7 +29,7 @@ sub aligned {
 	vec($_[0], PIECE + 2 * PAGE, 8) = 0;
 	return (PAGE - unpack("L!", pack("p", $_[0])) % PAGE) % PAGE;
 }
-my ($at, $check_at) = (aligned($data), aligned($check));
+my ($at, $check_at, $blank_at) = (aligned($data), aligned($check), aligned($blank));
 
 # HANDLE BUFFER LENGTH OFFSET
 sub fill {
@@ -52,6 +57,32 @@ sub open_disk {
 	return ($disk, unpack "i", $sector);
 }
 
+sub least { return $_[0] < $_[1] ? $_[0] : $_[1] }
+
+# LENGTH: a bit for each block of $data that is all zeros.
+sub find_zeros {
+	my ($length, $bits) = ($_[0], 0);
+
+	for (my $from = 0; $from < $length; $from += BLOCK) {
+		my $n = least(BLOCK, $length - $from);
+
+		next if vec $data, $at + $from, 8;
+		$bits |= 1 << $from / BLOCK if substr($data, $at + $from, $n) eq substr($zeros, 0, $n);
+	}
+	return $bits;
+}
+
+# LENGTH BITS: the piece as [FROM, LENGTH, IS-ZEROS]...
+sub runs {
+	my ($length, $bits, @runs) = @_;
+
+	for (my $from = 0; $from < $length; $from += BLOCK, $bits >>= 1) {
+		push @runs, [ $from, 0, $bits & 1 ] unless @runs && $runs[-1][2] == ($bits & 1);
+		$runs[-1][1] += least(BLOCK, $length - $from);
+	}
+	return @runs;
+}
+
 # If the other end fails, its words are the last ones.
 sub send_frames {
 	my ($out, $disk, $name) = (*STDOUT);
@@ -66,20 +97,22 @@ sub send_frames {
 	while (my $line = <STDIN>) {
 		chomp $line or last;
 		my ($letter, $offset, $length, $path) = split / /, $line, 4;
-		my $sector = 0;
+		my ($detail, @runs) = (0);
 
 		if ($letter eq "d") {
-			($disk, $sector) = open_disk($name = $path, O_RDONLY);
+			($disk, $detail) = open_disk($name = $path, O_RDONLY);
 		} elsif ($letter eq "s") {
 			undef $disk;
 		} else {
 			sysseek $disk, $offset, 0 and fill($disk, $data, $length, $at)
 			    or die "xendeck-unreadable\ncannot read $name at byte $offset: " . ($! || "it is shorter") . "\n";
-			$letter = "w" if $letter eq "z" && substr($data, $at, $length) ne substr($zeros, 0, $length);
+			$detail = find_zeros($length);
+			@runs = grep { !$_->[2] } runs($length, $detail) unless $letter eq "t";
 		}
-		my $frame = pack FRAME, $letter, $offset, $length, $sector;
+		my $frame = pack FRAME, $letter, $offset, $length, $detail;
 
-		drain($out, $frame, length $frame, 0) and ($letter ne "w" or drain($out, $data, $length, $at)) or last;
+		drain($out, $frame, length $frame, 0) or last;
+		last if grep { !drain($out, $data, $_->[1], $at + $_->[0]) } @runs;
 	}
 	$SIG{CHLD} = "DEFAULT";
 	close $out or exit 1;
@@ -103,12 +136,18 @@ sub drop_from_cache {
 	system("dd", "if=$name", qw(iflag=nocache count=0 status=none)) == 0 or die "cannot read $name back\n";
 }
 
-# Reads back [HANDLE, NAME, OFFSET, DATA]... A hard disk would need a seek and a
-# rotation to do that after each piece.
+# The receiver's present disk, and [HANDLE, NAME, OFFSET, DATA]... that it has not read back.
+my ($copy, $copy_name, @written);
+my $unchecked = 0;
+# The zeros that it has not freed yet. A pool frees only whole chunks, which may be
+# larger than a piece.
+my ($hole_start, $hole_end) = (0, 0);
+
+# A hard disk would need a seek and a rotation to do that after each piece.
 sub read_back {
 	my %seen;
 
-	for (@_) {
+	for (splice @written) {
 		my ($disk, $name, $offset, $length) = (@$_[0 .. 2], length $_->[3]);
 
 		drop_from_cache($disk, $name) unless -b $disk or $seen{$name}++;
@@ -116,30 +155,80 @@ sub read_back {
 		    and $_->[3] eq substr($check, $check_at, $length)
 		    or die "$name differs from what was written at byte $offset\n";
 	}
+	$unchecked = 0;
+}
+
+# OFFSET BUFFER LENGTH BUFFER-OFFSET
+sub put {
+	sysseek $copy, $_[0], 0 and drain($copy, @_[1 .. 3]) or die "cannot write $copy_name: $!\n";
+	push @written, [ $copy, $copy_name, $_[0], substr($_[1], $_[3], $_[2]) ];
+	read_back() if ($unchecked += $_[2]) >= BATCH;
+}
+
+# A discard may fail, or leave data. So the range is read, and such data is overwritten.
+sub free_hole {
+	my $bytes = $hole_end - $hole_start or return;
+
+	if (-b $copy) {
+		ioctl $copy, BLKDISCARD, my $range = pack "Q Q", $hole_start, $bytes;
+	} else {
+		system "sh", "-c", 'exec fallocate -p -o "$1" -l "$2" -- "$0" 2>/dev/null', $copy_name, $hole_start, $bytes;
+	}
+	while (my $length = least(PIECE, $hole_end - $hole_start)) {
+		sysseek $copy, $hole_start, 0 and fill($copy, $check, $length, $check_at)
+		    or die "cannot read $copy_name back at byte $hole_start\n";
+		put($hole_start, $blank, $length, $blank_at) if substr($check, $check_at, $length) ne substr($zeros, 0, $length);
+		$hole_start += $length;
+	}
+}
+
+sub add_to_hole {
+	my ($offset, $length) = @_;
+
+	if ($offset != $hole_end || int($offset / HOLE) != int($hole_start / HOLE)) {
+		free_hole();
+		$hole_start = $offset;
+	}
+	$hole_end = $offset + $length;
+}
+
+# Returns the answer; nothing if the stream ends.
+sub receive_piece {
+	my ($letter, $offset, $length, $bits) = @_;
+	my $bytes = 0;
+
+	for my $run (runs($length, $bits)) {
+		my ($from, $n, $is_zeros) = @$run;
+
+		if ($is_zeros && $letter ne "w") {
+			add_to_hole($offset + $from, $n) unless $letter eq "z";
+		} elsif ($letter ne "t") {
+			$is_zeros or fill(*STDIN, $data, $n, $at) or return;
+			put($offset + $from, $is_zeros ? $blank : $data, $n, $is_zeros ? $blank_at : $at);
+			$bytes += $n;
+		}
+	}
+	return chr(ord("A") + ($bytes + BLOCK - 1) / BLOCK);
 }
 
 sub receive_frames {
-	my ($frame, $unchecked, $disk, $name, @open, @written) = ("", 0);
+	my ($frame, @open) = ("");
 
 	fcntl STDIN, F_SETPIPE_SZ, PIECE;
 	while (fill(*STDIN, $frame, length pack(FRAME, "", 0, 0, 0), 0)) {
-		my ($letter, $offset, $length, $sector) = unpack FRAME, $frame;
+		my ($letter, $offset, $length, $detail) = unpack FRAME, $frame;
 
 		if ($letter eq "d" && $offset < @_) {
-			push @open, $disk = open_copy($name = $_[$offset], $length, $sector);
-		} elsif ($letter eq "w" && $disk && $length <= PIECE) {
-			fill(*STDIN, $data, $length, $at) or last;
-			sysseek $disk, $offset, 0 and drain($disk, $data, $length, $at) or die "cannot write $name: $!\n";
-			push @written, [ $disk, $name, $offset, substr($data, $at, $length) ];
-			if (($unchecked += $length) >= BATCH) {
-				read_back(splice @written);
-				$unchecked = 0;
-			}
+			free_hole();
+			push @open, $copy = open_copy($copy_name = $_[$offset], $length, $detail);
+		} elsif ($letter =~ /[wzft]/ && $copy && $length <= PIECE) {
+			$letter = receive_piece($letter, $offset, $length, $detail) or last;
 		} elsif ($letter eq "s") {
-			read_back(splice @written);
+			free_hole();
+			read_back();
 			$_->sync && close $_ or die "cannot flush the copy: $!\n" for splice @open;
-			undef $disk;
-		} elsif ($letter ne "z") {
+			undef $copy;
+		} else {
 			die "the stream is damaged\n";
 		}
 		syswrite STDOUT, $letter or last;

@@ -71,7 +71,8 @@ write_ranges(struct rollback *r, const char *device, struct err *err)
 	rc = rangecopy_open(&c, r->t, TOOL_ARGV(device), err);
 	rangecopy_begin(&c, ranges_bytes(&r->differ));
 	if (rc == 0)
-		rc = rangecopy_send(&c, 0, r->snapshot, &r->differ, false, err);
+		rc = rangecopy_send(&c, 0, r->snapshot, &r->differ,
+		    RANGECOPY_VERBATIM, err);
 	if (rc == 0)
 		rc = rangecopy_sync(&c, err);
 	rangecopy_close(&c);

@@ -55,8 +55,8 @@ file_shrink() { # PATH KIB FORMAT
 	esac
 }
 
-file_headroom() {
-	df -Pk -- "${1%/*}/" | awk 'NR > 1 && $4 > $2 * 0.02 { fine = 1 } END { exit !fine }' ||
+file_headroom() { # PATH PERCENT
+	df -Pk -- "${1%/*}/" | awk -v limit="$2" 'NR > 1 && $4 * 100 > $2 * (100 - limit) { fine = 1 } END { exit !fine }' ||
 	    die "the file system of $1 is nearly full; free some space"
 }
 

@@ -46,7 +46,7 @@ lvm_changes() {
 	snapshot)
 		begin_changes "$1"
 		(classic_changes "/dev/dm-${second#*:}" $((fourth * 512))) && listed=yes || listed=no
-		lvm_headroom "$2" && [ "$listed" = yes ] # an overflow explains a failure
+		lvm_headroom "$2" 100 && [ "$listed" = yes ] # an overflow explains a failure
 		;;
 	thin)
 		base=$second pool=$first
@@ -115,20 +115,19 @@ thin_ranges() (
 	    END { put(); exit !whole }'
 )
 
-# PATH: the bytes that must be written together. In a pool that does not zero, the
-# first write to a chunk uncovers old data in the rest of it.
+# PATH: the bytes that must be written together, and "thick", "zeroed" or "unzeroed". In
+# a pool that does not zero, the first write to a chunk uncovers old data in the rest of it.
 lvm_grain() {
-	sectors=128
 	dm_table "$1"
-	if [ "$target" = thin ]; then
-		name=$(dm_name "$first") || exit 1
-		dm_table "$name"
-		[ "$third" = $sectors ] || case $(lvm_attr "$1") in ???????z*) ;; *) sectors=$third ;; esac
-	fi
-	echo $((sectors * 512))
+	[ "$target" = thin ] || { echo 65536 thick && return; }
+	attr=$(lvm_attr "$1") || exit 1
+	case $attr in ???????z*) echo 65536 zeroed && return ;; esac
+	name=$(dm_name "$first") || exit 1
+	dm_table "$name"
+	echo $((third * 512)) unzeroed
 }
 
-lvm_headroom() { # PATH
+lvm_headroom() { # PATH PERCENT
 	dm_table "$1"
 	if [ "$target" = snapshot ]; then
 		case $(dmsetup status "$1") in
@@ -137,7 +136,7 @@ lvm_headroom() { # PATH
 		esac
 	fi
 	[ "$target" = thin ] || return 0
-	dmsetup status "$(dm_name "$first")" | awk -F '[ /]' '
-	    $3 == "thin-pool" && $5 < $6 * 0.98 && $7 < $8 * 0.98 { fine = 1 } END { exit !fine }' ||
+	dmsetup status "$(dm_name "$first")" | awk -F '[ /]' -v limit="$2" '
+	    $3 == "thin-pool" && $5 * 100 < $6 * limit && $7 * 100 < $8 * limit { fine = 1 } END { exit !fine }' ||
 	    die "the thin pool of $1 is nearly full; free some space"
 }

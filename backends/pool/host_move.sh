@@ -21,10 +21,23 @@ begin_changes() { # PATH [BYTES]
 }
 
 # PATH [OFFSET LENGTH]: its size or that length, the checksum of each 4 MiB, and
-# "end".
+# "end". Zeros are only counted, which is ten times as fast.
 sums() {
 	if [ $# = 1 ]; then size_of "$1" raw; else echo "$3"; fi
-	data_bytes "$@" | split -b 4M --filter=sha256sum
+	data_bytes "$@" | perl -C0 -e 'my ($size, $F_SETPIPE_SZ) = (4 << 20, 1031);
+	    my ($zeros, $block) = ("\0" x $size, "");
+	    $| = 1;
+	    fcntl STDIN, $F_SETPIPE_SZ, 1 << 20;
+	    while (sysread STDIN, $block, $size) {
+	        1 while sysread STDIN, $block, $size - length $block, length $block;
+	        $zeros = "\0" x length $block if length $block < $size;
+	        if ($block eq $zeros) {
+	            print length $block, " zeros\n";
+	            next;
+	        }
+	        open my $sum, "|-", "sha256sum" or die "cannot run sha256sum: $!\n";
+	        print $sum $block and close $sum or die "sha256sum failed\n";
+	    }' || exit 1
 	echo end
 }
 

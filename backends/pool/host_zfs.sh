@@ -158,7 +158,7 @@ zfs_changes() (
 	    END { put(); exit !whole }'
 )
 
-zfs_headroom() {
-	zfs list -Hp -o used,available "$(dataset "${1%/*}")" | awk '$2 > ($1 + $2) * 0.02 { fine = 1 } END { exit !fine }' ||
+zfs_headroom() { # PATH PERCENT
+	zfs list -Hp -o used,available "$(dataset "${1%/*}")" | awk -v limit="$2" '$1 * 100 < ($1 + $2) * limit { fine = 1 } END { exit !fine }' ||
 	    die "the ZFS pool of $1 is nearly full; free some space"
 }

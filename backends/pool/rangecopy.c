@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "backends/pool/changes.h"
 #include "backends/pool/hostcall.h"
 #include "backends/pool/hostpair.h"
 #include "backends/pool/mover.h"
@@ -39,8 +38,8 @@ ask_grains(struct rangecopy *c, struct taskrun *t, const char *const *copies,
 		n++;
 	c->grains = arena_array(&t->mem, n + 1, sizeof *c->grains);
 	for (size_t i = 0; i < n; i++)
-		if ((c->grains[i] = changes_grain(t, t->args.target, copies[i],
-			 err)) < 0)
+		if (changes_grain(&c->grains[i], t, t->args.target, copies[i],
+			err) != 0)
 			return -1;
 	return 0;
 }
@@ -66,7 +65,7 @@ rangecopy_open(struct rangecopy *c, struct taskrun *t,
 	const char *source = t->args.source, *from, *to;
 	bool carried = hostpair_is_carried(t);
 
-	*c = (struct rangecopy){ .tool = TOOL_NONE };
+	*c = (struct rangecopy){ .t = t, .tool = TOOL_NONE };
 	if (ask_grains(c, t, copies, err) != 0)
 		return -1;
 	from = hostpair_line(t, source,
@@ -112,6 +111,7 @@ take_answer(struct rangecopy *c, struct err *err)
 {
 	int32_t length = c->lengths[c->answered++ % RANGECOPY_WINDOW];
 	char letter = '\0';
+	int64_t written;
 	ssize_t n = tool_read(&c->tool, &letter, 1, err);
 
 	if (n < 0)
@@ -122,7 +122,8 @@ take_answer(struct rangecopy *c, struct err *err)
 		    tool_report(&c->tool, err) :
 		    err_set(err, ERR_FAILED, "the copy broke off");
 	}
-	if (letter == '\0' || strchr(length > 0 ? "wz" : "ds", letter) == NULL)
+	if (length > 0 ? letter < 'A' || letter > 'A' + PIECE / RANGES_GRAIN :
+			 letter != 'd' && letter != 's')
 		return err_set(err, ERR_FAILED,
 		    "the copy got an unknown answer; does a host's login print "
 		    "text?");
@@ -130,7 +131,8 @@ take_answer(struct rangecopy *c, struct err *err)
 		return 0;
 	c->flying -= length;
 	c->done += length;
-	c->written += letter == 'w' ? length : 0;
+	written = (int64_t)(letter - 'A') * RANGES_GRAIN;
+	c->written += written < length ? written : length;
 	mover_progress(&c->shown_ms, c->done, c->total);
 	if (mover_throttle(c->began_ms, c->written, c->kb_s, err) != 0)
 		return -1;
@@ -163,18 +165,14 @@ order(struct rangecopy *c, char *line, int32_t length, struct err *err)
 	return rc == 0 ? 0 : err_because(err, c->reason);
 }
 
-int
-rangecopy_send(struct rangecopy *c, size_t index, const char *path,
-    struct ranges *r, bool fresh, struct err *err)
+/* Orders the ranges in pieces, with that letter of copy.pl. */
+static int
+order_ranges(struct rangecopy *c, char letter, const struct ranges *r,
+    struct err *err)
 {
 	int64_t piece = is_slow(c) ? SLOW_PIECE : PIECE;
-	int rc = order(c,
-	    x_asprintf("d %zu %" PRId64 " %s\n", index, r->disk_bytes, path), 0,
-	    err);
+	int rc = 0;
 
-	c->total -= ranges_bytes(r);
-	ranges_widen(r, c->grains[index]);
-	c->total += ranges_bytes(r);
 	for (size_t i = 0; rc == 0 && i < r->n; i++) {
 		int64_t end = r->v[i].offset + r->v[i].bytes;
 
@@ -184,11 +182,89 @@ rangecopy_send(struct rangecopy *c, size_t index, const char *path,
 			    (int32_t)(end - at < piece ? end - at : piece);
 
 			rc = order(c,
-			    x_asprintf("%c %" PRId64 " %" PRId32 "\n",
-				fresh ? 'z' : 'w', at, n),
+			    x_asprintf("%c %" PRId64 " %" PRId32 "\n", letter,
+				at, n),
 			    n, err);
 		}
 	}
+	return rc;
+}
+
+/* Where a copy with stale holes must have no holes, in its own grain. Zeros
+ * that the guest relies on would turn into old data after a failover. Only a
+ * hole that is stale in the source too is known not to be such zeros. */
+static int
+list_solid(struct ranges *out, struct rangecopy *c, const char *path,
+    int64_t disk_bytes, int64_t grain, struct err *err)
+{
+	const char *host = c->t->args.source;
+	struct grain source;
+	struct err unknown; /* a disk outside LVM has no answer */
+
+	if (changes_grain(&source, c->t, host, path, &unknown) != 0 ||
+	    source.holes != GRAIN_STALE_HOLES)
+		return ranges_whole(out, disk_bytes);
+	if (changes_data(out, c->t, host, path, err) != 0)
+		return -1;
+	ranges_widen(out, grain);
+	return 0;
+}
+
+/* Parts the ranges into those whose zeros may be freed, and the others. */
+static int
+part_ranges(struct ranges *solid, struct ranges *freeable, struct rangecopy *c,
+    struct grain grain, const char *path, const struct ranges *r,
+    struct err *err)
+{
+	struct ranges all = { .v = NULL };
+	int rc = 0;
+
+	if (grain.holes == GRAIN_NO_HOLES)
+		ranges_whole(&all, r->disk_bytes);
+	else if (grain.holes == GRAIN_STALE_HOLES && r->n > 0)
+		rc = list_solid(&all, c, path, r->disk_bytes, grain.bytes, err);
+	ranges_split(solid, freeable, r, &all);
+	ranges_free(&all);
+	return rc;
+}
+
+int
+rangecopy_send(struct rangecopy *c, size_t index, const char *path,
+    struct ranges *r, enum rangecopy_mode mode, struct err *err)
+{
+	struct grain grain = c->grains[index];
+	/* A new copy with stale holes was filled with zeros. */
+	bool is_filled =
+	    mode == RANGECOPY_FRESH && grain.holes == GRAIN_STALE_HOLES;
+	struct ranges whole, solid, freeable;
+	const struct ranges *copied = mode == RANGECOPY_FRESH ? r : &solid;
+	int rc;
+
+	if (mode == RANGECOPY_VERBATIM ||
+	    (mode == RANGECOPY_FRESH && !is_filled))
+		grain.holes = GRAIN_NO_HOLES;
+	c->total -= ranges_bytes(r);
+	ranges_widen(r, grain.bytes);
+	ranges_whole(&whole, r->disk_bytes);
+	rc = part_ranges(&solid, &freeable, c, grain, path,
+	    is_filled ? &whole : r, err);
+	if (mode == RANGECOPY_TRIM)
+		solid.n = 0;
+	c->total += ranges_bytes(copied) + ranges_bytes(&freeable);
+	if (rc == 0)
+		rc = order(c,
+		    x_asprintf("d %zu %" PRId64 " %s\n", index, r->disk_bytes,
+			path),
+		    0, err);
+	if (rc == 0)
+		rc = order_ranges(c, mode == RANGECOPY_FRESH ? 'z' : 'w',
+		    copied, err);
+	if (rc == 0)
+		rc = order_ranges(c, mode == RANGECOPY_TRIM ? 't' : 'f',
+		    &freeable, err);
+	ranges_free(&whole);
+	ranges_free(&solid);
+	ranges_free(&freeable);
 	return rc;
 }
 

@@ -1,6 +1,7 @@
 #ifndef BACKENDS_RANGECOPY_H
 #define BACKENDS_RANGECOPY_H
 
+#include "backends/pool/changes.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 #include "core/base/ranges.h"
@@ -11,10 +12,19 @@
 /* What may be unanswered. */
 enum { RANGECOPY_WINDOW = 256, RANGECOPY_WINDOW_BYTES = 16 << 20 };
 
+/* What becomes of zeros. They never cross the network. */
+enum rangecopy_mode {
+	RANGECOPY_CHANGES,  /* they are freed, where the copy's pool can */
+	RANGECOPY_FRESH,    /* the copy is new, and reads as zeros */
+	RANGECOPY_TRIM,     /* the copy is equal: only free them */
+	RANGECOPY_VERBATIM, /* they are written */
+};
+
 struct rangecopy {
+	struct taskrun *t;
 	struct tool tool;
-	int64_t *grains; /* of each copy: see changes_grain */
-	int64_t kb_s;    /* the rate limit; 0: none */
+	struct grain *grains; /* of each copy */
+	int64_t kb_s;         /* the rate limit; 0: none */
 	/* It is called after each piece, and may end the copy. Or NULL. */
 	int (*watch)(void *arg, struct err *err);
 	void *arg;
@@ -36,9 +46,9 @@ void rangecopy_close(struct rangecopy *c);
 /* Starts the count for the progress and the rate limit. */
 void rangecopy_begin(struct rangecopy *c, int64_t total);
 /* Copies ranges of `path` to the copy of that index, after widening them to its
- * grain. fresh: the copy reads as zeros there, so zeros are not sent. */
+ * grain. */
 int rangecopy_send(struct rangecopy *c, size_t index, const char *path,
-    struct ranges *r, bool fresh, struct err *err);
+    struct ranges *r, enum rangecopy_mode mode, struct err *err);
 /* Returns once the target has made all durable. */
 int rangecopy_sync(struct rangecopy *c, struct err *err);
 

@@ -46,30 +46,47 @@ take(struct rangeread *r, void *data, size_t n, struct err *err)
 }
 
 static uint64_t
-big_endian(const unsigned char *p)
+big_endian(const unsigned char *p, size_t n)
 {
 	uint64_t value = 0;
 
-	for (size_t i = 0; i < 8; i++)
+	for (size_t i = 0; i < n; i++)
 		value = value << 8 | p[i];
 	return value;
 }
 
-/* The frame must repeat the order. Returns its letter; -1 and why. */
-static int
-take_frame(struct rangeread *r, const char *letters, struct range order,
+/* The frame must repeat the order. Returns its last field; -1 and why. */
+static int64_t
+take_frame(struct rangeread *r, char letter, struct range order,
     struct err *err)
 {
 	unsigned char frame[FRAME_BYTES];
 
 	if (take(r, frame, sizeof frame, err) != 0)
 		return -1;
-	if (frame[0] == '\0' || strchr(letters, frame[0]) == NULL ||
-	    big_endian(frame + 1) != (uint64_t)order.offset ||
-	    big_endian(frame + 9) != (uint64_t)order.bytes)
+	if (frame[0] != letter ||
+	    big_endian(frame + 1, 8) != (uint64_t)order.offset ||
+	    big_endian(frame + 9, 8) != (uint64_t)order.bytes)
 		return err_set(err, ERR_FAILED, "the stream from %s is damaged",
 		    r->tool.name);
-	return frame[0];
+	return (int64_t)big_endian(frame + 17, 4);
+}
+
+/* `bits` has one for each block of zeros, which the stream leaves out. */
+static int
+take_blocks(struct rangeread *r, char *data, int64_t bytes, int64_t bits,
+    struct err *err)
+{
+	for (int64_t at = 0; at < bytes; at += RANGES_GRAIN, bits >>= 1) {
+		size_t n = (size_t)(bytes - at < RANGES_GRAIN ? bytes - at :
+								RANGES_GRAIN);
+
+		if ((bits & 1) != 0)
+			memset(data + at, 0, n);
+		else if (take(r, data + at, n, err) != 0)
+			return -1;
+	}
+	return 0;
 }
 
 int
@@ -84,7 +101,7 @@ rangeread_open(struct rangeread *r, struct taskrun *t, const char *host,
 		TOOL_ARGV("env", "LC_ALL=C", "perl", "-e", copy_pl, "send"),
 		SPAWN_PIPES, err) != 0 ||
 	    tool_write(&r->tool, line, strlen(line), err) != 0 ||
-	    take_frame(r, "d", (struct range){ 0, ranges->disk_bytes }, err) <
+	    take_frame(r, 'd', (struct range){ 0, ranges->disk_bytes }, err) <
 		0)
 		return -1;
 	mover_widen(r->tool.child.out);
@@ -96,7 +113,7 @@ rangeread_next(struct rangeread *r, struct range *piece,
     char data[RANGEREAD_PIECE], bool *zeros, struct err *err)
 {
 	char line[64];
-	int letter;
+	int64_t bits, blocks;
 
 	for (; r->ahead < WINDOW && advance(piece, &r->ordered, r->ranges);
 	     r->ahead++) {
@@ -109,10 +126,11 @@ rangeread_next(struct rangeread *r, struct range *piece,
 		return err_set(err, ERR_FAILED,
 		    "no more of the disk was ordered");
 	r->ahead--;
-	if ((letter = take_frame(r, "wz", *piece, err)) < 0)
+	if ((bits = take_frame(r, 'z', *piece, err)) < 0)
 		return -1;
-	*zeros = letter == 'z';
-	return *zeros ? 0 : take(r, data, (size_t)piece->bytes, err);
+	blocks = (piece->bytes + RANGES_GRAIN - 1) / RANGES_GRAIN;
+	*zeros = bits == ((int64_t)1 << blocks) - 1;
+	return *zeros ? 0 : take_blocks(r, data, piece->bytes, bits, err);
 }
 
 int

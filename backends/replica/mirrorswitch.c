@@ -212,7 +212,7 @@ send_last_changes(const struct record *target, struct err *err)
 		rangecopy_begin(&copy, ranges_bytes(&changed));
 		if (rc == 0 && changed.n > 0)
 			rc = rangecopy_send(&copy, i, v[i].path, &changed,
-			    false, err);
+			    RANGECOPY_CHANGES, err);
 		ranges_free(&changed);
 	}
 	if (rc == 0)

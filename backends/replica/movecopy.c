@@ -14,6 +14,7 @@
 #include "backends/pool/volume.h"
 #include "backends/replica/moveboot.h"
 #include "backends/replica/replica.h"
+#include "core/base/headroom.h"
 #include "core/base/units.h"
 #include "core/config/poolkind.h"
 
@@ -129,8 +130,8 @@ check_marks(const struct movecopy *m, int64_t round, struct err *err)
 {
 	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
 		if (d->tracked &&
-		    changes_check(m->t, m->source, mark_of(m, d, round), err) !=
-			0)
+		    changes_check(m->t, m->source, mark_of(m, d, round),
+			HEADROOM_DISKS, err) != 0)
 			return -1;
 	return 0;
 }
@@ -140,7 +141,8 @@ check_copies(const struct movecopy *m, struct err *err)
 {
 	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
 		if (d->room > 0 &&
-		    changes_check(m->t, m->target, d->scratch, err) != 0)
+		    changes_check(m->t, m->target, d->scratch, HEADROOM_DISKS,
+			err) != 0)
 			return -1;
 	return 0;
 }
@@ -320,7 +322,9 @@ send_changes(struct movecopy *m, bool marked, struct err *err)
 	rangecopy_begin(&m->copy, total);
 	for (size_t i = 0; i < m->n; i++)
 		if (rangecopy_send(&m->copy, i, origin_of(m, &m->v[i], marked),
-			&m->v[i].ranges, m->rounds == 0 && !m->to_replica,
+			&m->v[i].ranges,
+			m->rounds == 0 && !m->to_replica ? RANGECOPY_FRESH :
+							   RANGECOPY_CHANGES,
 			err) != 0)
 			return -1;
 	if (rangecopy_sync(&m->copy, err) != 0)

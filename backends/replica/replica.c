@@ -390,18 +390,61 @@ replica_remember(struct taskrun *t, const struct replica_disk *d,
 		unlink(data_path(t, d->base_here->path));
 }
 
-/* Returns how many bytes the copy has written since that mark; -1 and why. */
+/* Returns how many bytes the copy has written since that mark, within the
+ * mark's size; -1 and why. */
 static int64_t
 add_changes(struct ranges *out, const struct ranges *before, struct taskrun *t,
-    const char *host, const char *copy, const char *base, struct err *err)
+    const char *host, const char *copy, const struct diskvol *base,
+    struct err *err)
 {
 	struct ranges own;
-	int rc = changes_since(&own, NULL, before, t, host, copy, base, err);
-	int64_t bytes = rc == 0 ? ranges_bytes(&own) : -1;
+	int rc =
+	    changes_since(&own, NULL, before, t, host, copy, base->path, err);
+	int64_t bytes = ranges_bytes(&own);
 
 	ranges_unite(out, &own);
+	ranges_keep_from(&own, base->bytes);
+	bytes -= ranges_bytes(&own);
 	ranges_free(&own);
-	return bytes;
+	return rc == 0 ? bytes : -1;
+}
+
+/* A thin volume keeps its data beyond its end when it shrinks, and shows it
+ * again when it grows. That is no change to its pool. ZFS frees such data. */
+static int
+add_uncovered(struct ranges *out, int64_t from, struct taskrun *t,
+    const char *host, const char *path, struct err *err)
+{
+	struct ranges data;
+	int rc;
+
+	if (!pooldriver_of(path)->chunks)
+		return 0;
+	rc = changes_data(&data, t, host, path, err);
+	ranges_keep_from(&data, from / RANGES_GRAIN * RANGES_GRAIN);
+	ranges_unite(out, &data);
+	ranges_free(&data);
+	return rc;
+}
+
+/* The marks are equal only within the disk's old size. A replica never gets
+ * smaller, so it may have old data behind that. */
+static int
+add_growth(struct ranges *out, struct taskrun *t, const struct replica_disk *d,
+    const char *mark, struct err *err)
+{
+	int64_t from = d->base_here->bytes;
+	struct ranges rest;
+
+	if (d->base_there->bytes > from) {
+		ranges_whole(&rest, d->base_there->bytes);
+		ranges_keep_from(&rest, from / RANGES_GRAIN * RANGES_GRAIN);
+		ranges_unite(out, &rest);
+		ranges_free(&rest);
+	}
+	if (add_uncovered(out, from, t, d->here.host, mark, err) != 0)
+		return -1;
+	return add_uncovered(out, from, t, d->there.host, d->copy, err);
 }
 
 /* Takes the answer to `unchanged`. */
@@ -437,11 +480,11 @@ list_by_marks(struct ranges *out, struct ranges *data, struct taskrun *t,
 	if (rc == 0)
 		rc = changes_since(out, needs_data(d) ? data : NULL, &before, t,
 		    d->here.host, mark, d->base_here->path, err);
-	if (rc == 0 && out->disk_bytes != d->base_here->bytes)
-		rc = err_set(err, ERR_FAILED, "its size has changed");
+	if (rc == 0 && out->disk_bytes < d->base_here->bytes)
+		rc = err_set(err, ERR_FAILED, "it has become smaller");
 	if (!is_unchanged(target, d->base_there->path) && rc == 0)
 		d->own_bytes = add_changes(out, &before, t, d->there.host,
-		    d->copy, d->base_there->path, err);
+		    d->copy, d->base_there, err);
 	ranges_free(&before);
 	if (rc != 0 || d->own_bytes < 0)
 		return -1;
@@ -449,6 +492,8 @@ list_by_marks(struct ranges *out, struct ranges *data, struct taskrun *t,
 	    d->own_bytes > out->disk_bytes / RESEND_SHARE)
 		return err_set(err, ERR_FAILED,
 		    "the replica has many changes of its own");
+	if (out->disk_bytes > d->base_here->bytes)
+		return add_growth(out, t, d, mark, err);
 	return 0;
 }
 
@@ -496,8 +541,7 @@ replica_strays(struct ranges *out, struct taskrun *t, const char *host,
 	    0;
 
 	*out = (struct ranges){ .disk_bytes = mark->bytes };
-	if (rc == 0 &&
-	    add_changes(out, &before, t, host, copy, mark->path, &why) < 0)
+	if (rc == 0 && add_changes(out, &before, t, host, copy, mark, &why) < 0)
 		rc = -1;
 	ranges_free(&before);
 	if (rc == 0)

@@ -191,7 +191,7 @@ rewind_copy(const struct promotion *p, const struct diskvols *s,
 		rangecopy_begin(&back, ranges_bytes(&strays));
 		if (rc == 0)
 			rc = rangecopy_send(&back, 0, mark->path, &strays,
-			    false, err);
+			    RANGECOPY_CHANGES, err);
 		if (rc == 0)
 			rc = rangecopy_sync(&back, err);
 	}

@@ -16,6 +16,7 @@
 #include "backends/replica/replica.h"
 #include "backends/replica/replica_boot.h"
 #include "backends/step/taskrun.h"
+#include "core/base/headroom.h"
 #include "core/base/units.h"
 #include "core/storage/backup.h"
 
@@ -27,6 +28,7 @@ struct round_disk {
 	int64_t room; /* bytes that its pool on the target may take */
 	const char *mark, *twin; /* the new marks: here and there */
 	struct ranges ranges, data;
+	enum rangecopy_mode mode; /* for those ranges */
 };
 
 struct round {
@@ -201,11 +203,20 @@ mark_disks(struct round *r, struct err *err)
 	    &(struct disk){ r->source, r->v->r.here.disk, "raw" }, err);
 }
 
+/* Whether the replica's pool is in its reserve, and this round is to free
+ * space. */
+static bool
+is_relief(const struct round *r)
+{
+	return r->t->args.volume.fill_percent > HEADROOM_COPIES;
+}
+
 /* A pool that fills up would stall its guests, on either host. */
 static int
 watch(void *arg, struct err *err)
 {
 	struct round *r = arg;
+	int64_t limit = is_relief(r) ? HEADROOM_RELIEF : HEADROOM_COPIES;
 	int64_t rewritten = 0;
 
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
@@ -219,8 +230,11 @@ watch(void *arg, struct err *err)
 	if (tool_now_ms() - r->checked_ms < CHECK_MS)
 		return 0;
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
-		if (changes_check(r->t, r->source, d->mark, err) != 0 ||
-		    changes_check(r->t, r->target, d->r.copy, err) != 0)
+		if (changes_check(r->t, r->source, d->mark, HEADROOM_COPIES,
+			err) != 0 ||
+		    (r->copy.written > 0 &&
+			changes_check(r->t, r->target, d->r.copy, limit, err) !=
+			    0))
 			return -1;
 	r->checked_ms = tool_now_ms();
 	return 0;
@@ -248,7 +262,7 @@ send_ranges(struct round *r, struct err *err)
 	for (size_t i = 0; rc == 0 && i < r->n; i++)
 		if (r->v[i].ranges.n > 0)
 			rc = rangecopy_send(&r->copy, i, r->v[i].mark,
-			    &r->v[i].ranges, r->v[i].r.fresh, err);
+			    &r->v[i].ranges, r->v[i].mode, err);
 	if (rc == 0)
 		rc = rangecopy_sync(&r->copy, err);
 	r->sent += r->copy.written;
@@ -265,13 +279,14 @@ hand_at(int64_t ms, int64_t blocks, int64_t verify_ms)
 	    (long double)blocks);
 }
 
-/* Compares the blocks that the hand has passed since the last round. */
+/* Compares the blocks that the hand has passed since the last round, and adds
+ * them to `compared`. */
 static int
-check_part(bool *agree, struct round *r, const struct round_disk *d,
-    struct err *err)
+check_part(bool *agree, struct ranges *compared, struct round *r,
+    const struct round_disk *d, struct err *err)
 {
 	int64_t verify_ms = r->t->args.replica.verify_ms;
-	int64_t bytes = d->ranges.disk_bytes, at = 0;
+	int64_t bytes = compared->disk_bytes, at = 0;
 	int64_t blocks = (bytes + RANGES_SUM_BYTES - 1) / RANGES_SUM_BYTES;
 	int64_t left = blocks, before_ms = r->before_ms;
 	char time[MARKS_TIME];
@@ -291,35 +306,53 @@ check_part(bool *agree, struct round *r, const struct round_disk *d,
 		int64_t n = left < blocks - at ? left : blocks - at;
 		int64_t end =
 		    at + n < blocks ? (at + n) * RANGES_SUM_BYTES : bytes;
+		struct range part = { at * RANGES_SUM_BYTES,
+			end - at * RANGES_SUM_BYTES };
 
 		if (changes_agree(agree, r->t, r->source, d->mark, r->target,
-			d->r.copy,
-			(struct range){ at * RANGES_SUM_BYTES,
-			    end - at * RANGES_SUM_BYTES },
-			err) != 0)
+			d->r.copy, part, err) != 0)
 			return -1;
+		ranges_unite(compared, &(struct ranges){ .v = &part, .n = 1 });
 		left -= n;
 	}
 	return 0;
 }
 
-/* After one difference, the whole disk is compared and repaired. */
+/* Sets the disk's ranges to what is left to do. After one difference, the whole
+ * disk is compared and repaired. Otherwise the zeros of the compared part are
+ * freed, if the replica is swollen or that part is the whole disk. */
 static int
-verify(struct round *r, struct err *err)
+verify_disk(struct round *r, struct round_disk *d, struct err *err)
 {
-	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		bool agree;
+	int64_t bytes = d->ranges.disk_bytes;
+	bool agree;
 
-		if (check_part(&agree, r, d, err) != 0)
-			return -1;
+	d->ranges.n = 0;
+	if (check_part(&agree, &d->ranges, r, d, err) != 0)
+		return -1;
+	d->mode = agree ? RANGECOPY_TRIM : RANGECOPY_CHANGES;
+	if (!agree) {
 		ranges_free(&d->ranges);
-		d->r.fresh = false;
-		if (!agree &&
-		    changes_compare(&d->ranges, r->t, r->source, d->mark,
+		if (changes_compare(&d->ranges, r->t, r->source, d->mark,
 			r->target, d->r.copy, err) != 0)
 			return -1;
 		r->repaired += ranges_bytes(&d->ranges);
+	} else if (is_relief(r)) {
+		ranges_free(&d->ranges);
+		ranges_whole(&d->ranges, bytes);
+	} else if (!r->t->args.replica.swollen &&
+	    ranges_bytes(&d->ranges) < bytes) {
+		d->ranges.n = 0;
 	}
+	return 0;
+}
+
+static int
+verify(struct round *r, struct err *err)
+{
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (verify_disk(r, d, err) != 0)
+			return -1;
 	return send_ranges(r, err);
 }
 
@@ -328,10 +361,12 @@ copy_changes(struct round *r, struct err *err)
 {
 	if (mark_disks(r, err) != 0)
 		return -1;
-	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		d->mode = d->r.fresh ? RANGECOPY_FRESH : RANGECOPY_CHANGES;
 		if (replica_lacks(&d->ranges, &d->data, r->t, &d->r, d->mark,
 			err) != 0)
 			return -1;
+	}
 	return send_ranges(r, err) != 0 ? -1 : verify(r, err);
 }
 

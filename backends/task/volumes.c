@@ -11,6 +11,7 @@
 #include "backends/pool/disk.h"
 #include "backends/pool/drbd_rollback.h"
 #include "backends/pool/snapshots.h"
+#include "backends/pool/spacewatch.h"
 #include "backends/pool/volume.h"
 #include "backends/task/templates.h"
 #include "core/config/poolkind.h"
@@ -123,8 +124,8 @@ out:
 	return rc;
 }
 
-int
-volumes_step_copy(struct taskrun *t, struct err *err)
+static int
+copy_volume(struct taskrun *t, struct err *err)
 {
 	const struct disk from = disk_of(t->args.volume.from_host,
 	    t->args.volume.from_path, t->args.volume.from_format);
@@ -142,6 +143,25 @@ volumes_step_copy(struct taskrun *t, struct err *err)
 	else
 		rc = pour(t, disk_source(t, &from, err), 0, err);
 	return rc != 0 ? -1 : disk_check_idle(t, &from, err);
+}
+
+static int
+check_fill(struct taskrun *t, struct err *err)
+{
+	const char *percent = taskrun_decimal(t, t->args.volume.fill_percent);
+
+	if (spacewatch_ask(t, t->args.host,
+		TOOL_ARGV("headroom", t->args.path, percent), err) == NULL)
+		return -1;
+	return 0;
+}
+
+int
+volumes_step_copy(struct taskrun *t, struct err *err)
+{
+	if (t->args.volume.fill_percent == 0)
+		return copy_volume(t, err);
+	return spacewatch_run(t, copy_volume, check_fill, err);
 }
 
 /* LVM rounds sizes up, so it may be large enough already. */

@@ -238,6 +238,25 @@ ranges_unite(struct ranges *r, const struct ranges *other)
 	merge(r);
 }
 
+void
+ranges_split(struct ranges *within, struct ranges *outside,
+    const struct ranges *r, const struct ranges *other)
+{
+	*within = *outside = (struct ranges){ .disk_bytes = r->disk_bytes };
+	split(within, outside, r, other);
+}
+
+void
+ranges_keep_from(struct ranges *r, int64_t offset)
+{
+	size_t n = r->n;
+
+	r->n = 0;
+	for (size_t i = 0; i < n; i++)
+		add(r, r->v[i].offset > offset ? r->v[i].offset : offset,
+		    end_of(&r->v[i]));
+}
+
 int64_t
 ranges_bytes(const struct ranges *r)
 {

@@ -58,6 +58,12 @@ void ranges_append(struct ranges *r, int64_t offset, int64_t bytes);
 /* Adds the parts of `other` that are within r's disk. */
 void ranges_unite(struct ranges *r, const struct ranges *other);
 
+/* Parts r into what lies within `other`, and the rest. Free both. */
+void ranges_split(struct ranges *within, struct ranges *outside,
+    const struct ranges *r, const struct ranges *other);
+/* Drops all before that offset. */
+void ranges_keep_from(struct ranges *r, int64_t offset);
+
 int64_t ranges_bytes(const struct ranges *r);
 void ranges_free(struct ranges *r);
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/headroom.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/commands/unfinished.h"
@@ -23,6 +24,10 @@
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
 
+/* How much larger than its disks a replica is, if its comparison frees its
+ * zeros, and if it gets a round in a full pool. */
+enum { SWOLLEN_PERCENT = 5, RELIEF_PERCENT = 10 };
+
 struct round {
 	const struct model *m;
 	struct conf_replica rule;
@@ -32,6 +37,7 @@ struct round {
 	/* The target's own disks of the VM, which become the replica. */
 	const struct volume *outdated[OBS_DEVICES_MAX];
 	size_t noutdated;
+	bool is_relief; /* it runs in a pool's reserve, to free space there */
 };
 
 void
@@ -472,10 +478,19 @@ needed_kb(const struct diskmove_disk *d, const struct volume *there)
 }
 
 static int
+refuse_full(const struct round *r, const struct pool *p, struct err *err)
+{
+	char cure[POOL_CURE];
+
+	return err_set(err, ERR_REFUSED,
+	    "pool %s on %s would be over 90 %% full; %s", p->name,
+	    name_of(r, r->h.to), pool_cure(cure, p));
+}
+
+static int
 place_disk(const struct round *r, struct diskmove_disk *d, struct err *err)
 {
 	const struct volume *there = outdated_as(r, d->volume->name);
-	char cure[POOL_CURE];
 
 	d->replica = diskmove_replica(&r->h, d);
 	there = there != NULL ? there : d->replica;
@@ -486,12 +501,53 @@ place_disk(const struct round *r, struct diskmove_disk *d, struct err *err)
 		return -1;
 	snprintf(d->path, sizeof d->path, "%s/%s", d->to->directory,
 	    d->volume->name);
-	if (marks_room_kb(d->to) <= 0 ||
-	    marks_room_kb(d->to) < needed_kb(d, there))
-		return err_set(err, ERR_REFUSED,
-		    "pool %s on %s would be over 90 %% full; %s", d->to->name,
-		    name_of(r, r->h.to), pool_cure(cure, d->to));
+	if (marks_room_kb(d->to) <= 0 ?
+		d->replica == NULL || needed_kb(d, there) > 0 :
+		marks_room_kb(d->to) < needed_kb(d, there))
+		return refuse_full(r, d->to, err);
 	return check_name(r, d, err);
+}
+
+/* Whether the replicas take that many percent more space than their disks, and
+ * could free it. A pool that does not zero frees only the holes of its like. */
+static bool
+is_swollen(const struct round *r, int percent)
+{
+	int64_t disks_kb = 0, replicas_kb = 0;
+
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
+		if (d->replica != NULL &&
+		    (!d->to->unzeroed || d->from->unzeroed)) {
+			disks_kb += d->volume->used_kb;
+			replicas_kb += d->replica->used_kb;
+		}
+	return replicas_kb - disks_kb > disks_kb / 100 * percent;
+}
+
+/* In a pool's reserve, only a round that frees space may run. */
+static int
+check_reserve(struct round *r, struct err *err)
+{
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+		if (marks_room_kb(d->to) > 0)
+			continue;
+		if (pool_lacks_metadata(d->to) ||
+		    !is_swollen(r, RELIEF_PERCENT))
+			return refuse_full(r, d->to, err);
+		r->is_relief = true;
+	}
+	return 0;
+}
+
+/* What the round may write to that pool. */
+static int64_t
+room_kb(const struct round *r, const struct pool *p)
+{
+	int64_t kb = p->free_kb - p->size_kb * (100 - HEADROOM_RELIEF) / 100;
+
+	if (!r->is_relief)
+		return marks_room_kb(p);
+	return kb > 0 ? kb : 0;
 }
 
 /* --- The round --- */
@@ -526,10 +582,12 @@ put_disks(struct buf *args, const struct round *r)
 		STEP_PUT(args,
 		    .replica.disks = ONE_ITEM(replicated_disk, d->volume->path,
 			d->path, pool_layout(d->to, d->volume),
-			marks_room_kb(d->to), volume));
+			room_kb(r, d->to), volume));
 		x_free(volume);
 	}
-	STEP_PUT(args, .replica.zeroed = zeroed);
+	STEP_PUT(args, .replica.zeroed = zeroed,
+	    .replica.swollen = is_swollen(r, SWOLLEN_PERCENT),
+	    .volume.fill_percent = r->is_relief ? HEADROOM_RELIEF : 0);
 }
 
 static bool
@@ -619,7 +677,7 @@ plan_round(struct plan *p, struct round *r, struct err *err)
 	for (struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
 		if (place_disk(r, d, err) != 0)
 			return -1;
-	return add_round(p, r, err);
+	return check_reserve(r, err) != 0 ? -1 : add_round(p, r, err);
 }
 
 int

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/headroom.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/commands/unfinished.h"
@@ -168,6 +169,9 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 		    .volume.room_kb = { true,
 			v->for_test ? pool_test_room_kb(v->pool) :
 				      pool_room_kb(v->pool) });
+	if (v->for_test &&
+	    (v->pool->kind->keeps_marks || pool_has_files(v->pool)))
+		STEP_PUT(args, .volume.fill_percent = HEADROOM_COPIES);
 	if (v->from != NULL) {
 		STEP_PUT(args,
 		    .volume.from_host = v->clone ?

@@ -23,6 +23,7 @@ exec /usr/bin/perl -e 'my $text = "";
     while (sysread STDIN, $text, 65536, length $text) {
         my $letters = "";
         $letters .= $1 while $text =~ s/\A(.).*\n//;
+        $letters =~ tr/wzft/Q/;
         syswrite STDOUT, $letters;
     }'
 X
