@@ -34,10 +34,10 @@ if [ "$(cut -d . -f 1 /proc/uptime)" -gt 180 ]; then # else xendomains may be ye
 fi
 
 round='a new VM starts at boot as its neighbours do'
-deck 0 c clone web spare --setup none --no-start --dry-run
+deck 0 c clone web spare --keep-identity --no-start --dry-run
 cat "$tmp/err" >>"$tmp/out"
 says out 'Nothing starts spare at boot'
-deck 0 c clone web shop --setup none --yes
+deck 0 c clone web shop --keep-identity --yes
 [ "$tmp/alpha/auto/shop.cfg" -ef "$tmp/alpha/etc/shop.cfg" ] || fail 'shop has no autostart entry'
 
 round='saved memory is private'
