@@ -82,9 +82,12 @@ done
 exec 8>&-
 
 # One run in ten removes the records that nobody asked for in a week, unless they
-# only look old because the clock was set after the boot.
+# only look old because the clock was set after the boot. It may be set at any
+# time, so a few records stay whatever their age.
 case $$ in *[!0]) exit 0 ;; esac
 read -r n _ </proc/uptime
 [ "${n%.*}" -gt 604800 ] || exit 0
+set -- "$B"/*
+[ $# -gt 100 ] || exit 0
 find "$B" -mindepth 1 -maxdepth 1 -type d -name '[0-9a-z]*' -mtime +7 -exec \
     sh -c 'for d; do flock -n "$d/alive" rm -rf "$d"; done' xendeck-run {} +
