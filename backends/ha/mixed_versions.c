@@ -42,7 +42,7 @@ is_kept_out(struct yielding *y)
 static bool
 runs_jobs(void)
 {
-	const struct ledger_filter recent = { .limit = 200, .rounds = true };
+	const struct ledger_filter recent = { .only_open = true };
 	struct ledger_job *v;
 	struct err ignored = { 0 };
 	struct local_state s;

@@ -26,10 +26,8 @@
 enum {
 	CHUNK = 256 * 1024,
 	CHORES_MS = 3000,
-	PRUNE_MS = 3600 * 1000,
+	QUIET_MS = 100, /* without a record, before each part of the pruning */
 };
-
-#define MAX_BYTES (INT64_C(500) * 1024 * 1024)
 
 struct child {
 	const struct journal_child *arg;
@@ -243,24 +241,32 @@ try_again(struct child *c)
 }
 
 static void
-chores(struct child *c, bool idle)
+chores(struct child *c)
 {
-	struct err err = { .kind = ERR_NONE };
-	int more;
-
 	if (mono_ms() < c->chores_ms)
 		return;
 	try_again(c);
 	look_around(c);
 	c->chores_ms = mono_ms() + CHORES_MS;
-	if (!idle || c->d.db == NULL || mono_ms() < c->prune_ms)
-		return;
-	more = journal_db_prune(&c->d, (int64_t)time(NULL) * 1000, MAX_BYTES,
-	    &err);
+}
+
+static bool
+prune_is_due(const struct child *c)
+{
+	return c->d.db != NULL && mono_ms() >= c->prune_ms;
+}
+
+static void
+prune(struct child *c)
+{
+	struct err err = { .kind = ERR_NONE };
+	int more = journal_db_prune(&c->d, (int64_t)time(NULL) * 1000,
+	    JOURNAL_DB_MAX_BYTES, &err);
+
 	if (more < 0)
 		give_up(c, &err);
 	if (more <= 0)
-		c->prune_ms = mono_ms() + PRUNE_MS;
+		c->prune_ms = mono_ms() + JOURNAL_DB_PRUNE_MS;
 }
 
 /* --- Records -------------------------------------------------------------- */
@@ -480,7 +486,8 @@ answer_query(struct child *c, const struct frame *f)
 		.key = f->owned[1],
 		.by = f->owned[2],
 		.until_ms = f->owned[3] != NULL ? strtoll(f->owned[3], NULL, 10) : 0,
-		.rounds = f->owned[4] != NULL,
+		.routine = (enum ledger_routine)strtol(or_empty(f->owned[4]),
+		    NULL, 10),
 		.since_ms = f->value,
 		.limit = f->step,
 	};
@@ -593,12 +600,14 @@ serve(struct child *c)
 
 	while (rc == 0) {
 		struct pollfd p = { .fd = c->fd, .events = POLLIN };
-		int ready = poll(&p, 1, CHORES_MS);
+		int ready = poll(&p, 1, prune_is_due(c) ? QUIET_MS : CHORES_MS);
 
 		if (ready > 0)
 			rc = read_some(c, chunk);
 		if (rc == 0)
-			chores(c, ready == 0);
+			chores(c);
+		if (ready == 0 && prune_is_due(c))
+			prune(c);
 	}
 	x_free(chunk);
 	return rc;

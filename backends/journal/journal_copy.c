@@ -3,10 +3,13 @@
 #include "backends/journal/journal_copy.h"
 
 #include <string.h>
+#include <time.h>
 
 #include "backends/journal/journal_db.h"
+#include "backends/journal/journal_routine.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/jobs/purpose.h"
 
 extern const char read_notices_sql[], merge_notices_sql[],
     read_maintenance_sql[], merge_maintenance_sql[], read_definitions_sql[],
@@ -19,12 +22,20 @@ extern const char absorb_begin_sql[], absorb_notices_sql[],
 #define RUNNING "'running elsewhere'"
 #define ENDED   "'ended elsewhere'"
 
-/* Most jobs are rounds of replication, which stay. */
+/* The jobs that began or ended lately: within the last `depth` jobs, or within
+ * ten minutes of the newest. Most jobs are rounds of replication, which stay
+ * unless they are a first failure. */
+#define LATE_JOBS                                                              \
+	"(SELECT id FROM job WHERE ended_ms = 0 UNION"                         \
+	" SELECT id FROM job WHERE id > (SELECT max(id) FROM job) -"           \
+	"  (SELECT jobs FROM depth) UNION ALL"                                 \
+	" SELECT id FROM job WHERE ended_ms >"                                 \
+	"  (SELECT made_ms - 600000 FROM job ORDER BY id DESC LIMIT 1))"
 #define RECENT_JOBS                                                            \
-	"(SELECT key FROM job WHERE (ended_ms = 0 OR id > (SELECT max(id) "    \
-	"FROM job) - (SELECT jobs FROM depth)) AND EXISTS (SELECT 1 FROM "     \
-	"step WHERE step.job = job.key AND NOT step_is_routine(arg2)) "        \
-	" ORDER BY +id DESC LIMIT 1000)"
+	"(SELECT key FROM job WHERE id IN " LATE_JOBS                          \
+	" AND CASE WHEN " ROUTINE_PURPOSE " IS NOT '" ROUTINE_ROUND "' THEN 1" \
+	" WHEN ended_ms = 0 OR state = 'done' THEN 0 ELSE "                    \
+	"NOT " ROUTINE_REPEATS " END ORDER BY +id DESC LIMIT 1000)"
 
 static const struct table {
 	const char *select, *merge;
@@ -60,6 +71,7 @@ struct journal_copy {
 	uint32_t ntables;      /* that are read */
 	int64_t version;       /* SQLite's, at the last read */
 	uint64_t sums[TABLES]; /* of what that gave */
+	time_t prune_s;        /* when the next sweep is due; monotonic */
 };
 
 struct journal_copy *
@@ -248,12 +260,28 @@ write_tables(struct journal_db *d, struct bytes_in *in, bool absorbs,
 	return rc;
 }
 
+/* No console may ever open a journal that only receives copies. A failure is
+ * tried again later, and must not hold up the copy. */
+static void
+prune(struct journal_copy *c)
+{
+	struct timespec now;
+
+	clock_gettime(CLOCK_MONOTONIC, &now);
+	if (now.tv_sec >= c->prune_s &&
+	    journal_db_prune(&c->d, (int64_t)time(NULL) * 1000,
+		JOURNAL_DB_MAX_BYTES, NULL) != 1)
+		c->prune_s = now.tv_sec + JOURNAL_DB_PRUNE_MS / 1000;
+}
+
 int
 journal_copy_write(struct journal_copy *c, struct bytes_in *in, struct err *err)
 {
-	if (journal_db_exec(&c->d, "BEGIN IMMEDIATE", err) != 0)
+	if (journal_db_exec(&c->d, "BEGIN IMMEDIATE", err) != 0 ||
+	    finish(&c->d, write_tables(&c->d, in, false, err), err) != 0)
 		return -1;
-	return finish(&c->d, write_tables(&c->d, in, false, err), err);
+	prune(c);
+	return 0;
 }
 
 int
@@ -307,8 +335,7 @@ journal_copy_abandon(struct journal_copy *c, const char *key, struct err *err)
 {
 	if (journal_db_run(&c->d,
 		journal_db_prepare(&c->d, err, note_abandoned_sql, "si", key,
-		    (int64_t)(REQUEST_FOR_BACKUPS | REQUEST_FOR_TEST |
-			REQUEST_FOR_TEST_CLEANUP)),
+		    (int64_t)PURPOSES),
 		err) != 0)
 		return -1;
 	return journal_db_exec(&c->d,

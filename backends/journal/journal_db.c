@@ -261,10 +261,12 @@ journal_db_open(struct journal_db *d, struct err *err)
 	else
 		journal_db_add_step_functions(d);
 	if (code == SQLITE_OK && set_up(d, err) == 0) {
-		/* Every notice asks for the last change. The schema's version stays,
-		 * as each xendeck works with and without this index. */
+		/* Every notice asks for the last change, and routine for the job
+		 * before it. The schema's version stays, as each xendeck works
+		 * with and without these indexes. */
 		journal_db_exec(d, "CREATE INDEX IF NOT EXISTS ready_change"
-		    " ON ready (change)", NULL);
+		    " ON ready (change);"
+		    "CREATE INDEX IF NOT EXISTS job_title ON job (title)", NULL);
 		return 0;
 	}
 	sqlite3_close_v2(d->db);

@@ -13,11 +13,12 @@
 /* The database, for the child that writes and for verbs that read. Whatever
  * fails is one sentence about the journal in err. */
 
-/* Of a row of `job`: it is a round of replication that has succeeded. */
-#define JOURNAL_DB_IS_ROUND \
-	"(job.state = 'done' AND (SELECT min(op = 'task' AND" \
-	" step_is_routine(arg2)) AND max(step_is_round(arg2))" \
-	" FROM step WHERE step.job = job.key))"
+/* How far journal_db_prune has come. It begins with zeroes. */
+struct journal_sweep {
+	int64_t below_id;   /* the next job to look at; 0: the newest */
+	int64_t round_steps, other_steps; /* of the routine that it has seen */
+	bool is_over;
+};
 
 struct journal_db {
 	sqlite3 *db;        /* NULL: not open */
@@ -32,6 +33,7 @@ struct journal_db {
 	int64_t began_ms;
 	int32_t pid;
 	int64_t max_pages;  /* 0: as many as there is room for */
+	struct journal_sweep sweep;
 };
 
 enum {
@@ -43,6 +45,8 @@ enum {
 	JOURNAL_DB_HEARD = 3,
 	JOURNAL_DB_GOAL = 4,
 	JOURNAL_DB_BUSY_MS = 5000, /* how long a lock is waited for */
+	JOURNAL_DB_MAX_BYTES = 500 << 20,
+	JOURNAL_DB_PRUNE_MS = 600000, /* between two sweeps */
 };
 
 /* Makes what is missing. */
@@ -180,8 +184,8 @@ int journal_db_get_maintenance(struct journal_db *d, int64_t *change,
     void (*fn)(void *arg, const struct maintenance_record *r), void *arg,
     struct err *err);
 
-/* Deletes a few of what is too old or too much: 1 when there is more to
- * delete, 0, -1. */
+/* Does a short part of a sweep, which deletes old routine and what is too much.
+ * 1: call it again; 0: the sweep is over; -1. */
 int journal_db_prune(struct journal_db *d, int64_t now_ms, int64_t max_bytes,
     struct err *err);
 

@@ -4,12 +4,24 @@
 #include <string.h>
 
 #include "backends/journal/journal_db.h"
+#include "backends/journal/journal_routine.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/weburl.h"
 #include "core/commands/stepcodec.h"
 
 enum { READ_MAX = 1000 };
+
+static const struct selection {
+	const char *kinds; /* a pattern for ROUTINE_KIND; NULL: every job */
+	bool is_wanted;
+} selections[] = {
+	[LEDGER_BUT_ROUNDS] = { ROUTINE_ROUND, false },
+	[LEDGER_BUT_ROUTINE] = { "*", false },
+	[LEDGER_ALL] = { NULL, false },
+	[LEDGER_ONLY_ROUNDS] = { ROUTINE_ROUND, true },
+	[LEDGER_ONLY_ROUTINE] = { "*", true },
+};
 
 static enum step_state
 step_state_of(const char *name)
@@ -190,20 +202,20 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"  ((step.vm = f.vm OR " TASK_IS_FOR("= f.vm") ") AND job.id > f.since" \
 	"  OR step.uuid = f.uuid AND f.uuid <> ''))" \
 	"  OR " goal " || ' ' GLOB '* ' || ?3 || ' *')" \
-	" AND (?5 OR NOT (" JOURNAL_DB_IS_ROUND " AND EXISTS (SELECT 1 FROM step" \
-	"  WHERE step.job = job.key AND step_is_scheduled(body))))" \
+	" AND (?5 IS NULL OR ?9 = coalesce(" ROUTINE_KIND " GLOB ?5, 0))" \
 	" ORDER BY id DESC LIMIT ?4"
 
 int
 journal_db_read(struct journal_db *d, const struct ledger_filter *f,
     int (*fn)(void *arg, struct ledger_job *l), void *arg, struct err *err)
 {
+	const struct selection *s =
+	    &selections[f->key != NULL ? LEDGER_ALL : f->routine];
 	sqlite3_stmt *st = journal_db_prepare(d, err,
 	    d->version >= JOURNAL_DB_GOAL ? SELECT_JOBS("goal", "partly") :
-	    SELECT_JOBS("NULL", "0"), "sisiiisi", f->key, f->since_ms, f->word,
-	    (int64_t)(f->limit > 0 && f->limit < READ_MAX ? f->limit :
-		READ_MAX), (int64_t)(f->rounds || f->key != NULL), f->until_ms,
-	    f->by, (int64_t)f->only_open);
+	    SELECT_JOBS("NULL", "0"), "sisisisii", f->key, f->since_ms, f->word,
+	    (int64_t)(f->limit > 0 ? f->limit : READ_MAX), s->kinds,
+	    f->until_ms, f->by, (int64_t)f->only_open, (int64_t)s->is_wanted);
 	int rc = -1;
 
 	while (st != NULL && (rc = journal_db_step(d, st, err)) == 1) {

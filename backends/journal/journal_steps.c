@@ -1,22 +1,43 @@
 /* SQL functions on the steps of tasks, so that no query has a step's name or
- * keys. step_is_round() and step_is_routine() take the column arg2, and the
- * others the body. */
+ * keys. step_is_round() takes the column arg2, step_purpose() the flags, and
+ * the others the body. same_answer() compares two outcomes. */
 #include "backends/journal/journal_db.h"
+#include "backends/journal/journal_routine.h"
+#include "core/base/outcome.h"
 #include "core/commands/taskstep.h"
+#include "core/jobs/purpose.h"
 
-enum question { ROUND, ROUTINE, DELETES, SCHEDULED, ABOUT, SUBJECT };
+enum question { ROUND, PURPOSE, DELETES, SCHEDULED, RELIEF, ABOUT, SUBJECT };
 
 static const struct function {
 	const char *name;
 	enum question question;
 } functions[] = {
 	{ "step_is_round", ROUND },
-	{ "step_is_routine", ROUTINE },
+	{ "step_purpose", PURPOSE },
 	{ "step_deletes", DELETES },
 	{ "step_is_scheduled", SCHEDULED },
+	{ "step_is_relief", RELIEF },
 	{ "step_about", ABOUT },
 	{ "step_subject", SUBJECT },
 };
+
+static void
+put_purpose(sqlite3_context *c, int flags)
+{
+	if ((flags & PURPOSES) != 0)
+		sqlite3_result_text(c,
+		    (flags & REQUEST_FOR_ROUND) != 0 ? ROUTINE_ROUND : "other",
+		    -1, SQLITE_STATIC);
+}
+
+static void
+compare_answers(sqlite3_context *c, int argc, sqlite3_value **argv)
+{
+	sqlite3_result_int(c,
+	    outcome_is_same(or_empty((const char *)sqlite3_value_text(argv[0])),
+		or_empty((const char *)sqlite3_value_text(argv[argc - 1]))));
+}
 
 static void
 answer(sqlite3_context *c, int argc, sqlite3_value **argv)
@@ -27,8 +48,9 @@ answer(sqlite3_context *c, int argc, sqlite3_value **argv)
 
 	switch (f->question) {
 	case ROUND: sqlite3_result_int(c, taskstep_named(text)->round); break;
-	case ROUTINE:
-		sqlite3_result_int(c, taskstep_named(text)->routine);
+	case PURPOSE: put_purpose(c, sqlite3_value_int(argv[0])); break;
+	case RELIEF:
+		sqlite3_result_int(c, STEP_HAS(text, replica.cause));
 		break;
 	case DELETES: sqlite3_result_int(c, STEP_HAS(text, deletes)); break;
 	case SCHEDULED:
@@ -49,4 +71,7 @@ journal_db_add_step_functions(struct journal_db *d)
 		sqlite3_create_function(d->db, functions[i].name, 1,
 		    SQLITE_UTF8 | SQLITE_DETERMINISTIC,
 		    (void *)(uintptr_t)&functions[i], answer, NULL, NULL);
+	sqlite3_create_function(d->db, "same_answer", 2,
+	    SQLITE_UTF8 | SQLITE_DETERMINISTIC, NULL, compare_answers, NULL,
+	    NULL);
 }

@@ -155,13 +155,14 @@ journal_maintain(struct journal *j, const struct maintenance_record *r)
 uint32_t
 journal_query(struct journal *j, const struct ledger_filter *filter)
 {
-	char until[24];
+	char until[24], routine[8];
 	struct frame f = { .type = FRAME_QUERY, .step = filter->limit,
 		.value = filter->since_ms,
 		.text = { filter->word, filter->key, filter->by, until,
-		    filter->rounds ? "rounds" : NULL } };
+		    routine } };
 
 	snprintf(until, sizeof until, "%lld", (long long)filter->until_ms);
+	snprintf(routine, sizeof routine, "%d", (int)filter->routine);
 	return (uint32_t)journal_link_put(j, &f, NULL, NULL);
 }
 

@@ -133,6 +133,8 @@ enum request_flag {
 	REQUEST_FOR_BACKUPS = 1 << 24,
 	REQUEST_FOR_TEST = 1 << 25,
 	REQUEST_FOR_TEST_CLEANUP = 1 << 26,
+	REQUEST_FOR_ROUND = 1 << 27,
+	REQUEST_FOR_COMPARISON = 1 << 28, /* of a mirror's sides */
 };
 
 #define REQUEST_NO_DOMID UINT32_MAX

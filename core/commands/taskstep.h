@@ -25,7 +25,6 @@ struct taskstep {
 	bool retried;       /* once, since a fault may be brief */
 	bool attended;      /* only the xendeck that planned it starts it */
 	bool round;         /* of replication, with a limit of its own */
-	bool routine;       /* a job with only such steps is no news */
 	bool urgent;        /* it never queues behind other tasks */
 	bool minor;         /* its result is not that of the whole job */
 	bool reports;       /* all of its output is shown */

@@ -106,7 +106,7 @@ STEP(MIGRATE, livemove_step, "migrate", "token source target mirror",
     .slow = true, .raises = true)
 STEP(REPLICATE, replica_step_round, "replicate",
     "token source target vm disk disk_name disk_room record", .slow = true,
-    .round = true, .routine = true)
+    .round = true)
 STEP(PROMOTE, replica_step_promote, "promote", "host vm", .slow = true,
     .urgent = true, .raises = true)
 STEP(DEMOTE, replica_step_demote, "demote", "host vm", .urgent = true)
@@ -174,11 +174,10 @@ STEP(NOTIFY_HOST, notifytest_step_host, "notify_host", "host", .urgent = true,
 STEP(NOTIFY_HERE, notifytest_step_here, "notify_here", "", .urgent = true,
     .here = true, .attended = true)
 
-STEP(RESUME, snapshots_step_resume, "resume", "", .routine = true,
-    .read_only = true)
+STEP(RESUME, snapshots_step_resume, "resume", "", .read_only = true)
 STEP(SETTLE, recovery_step_settle, "settle", "", .retried = true,
     .read_only = true)
-STEP(CLEAN, recovery_step_clean, "clean", "", .retried = true, .routine = true,
+STEP(CLEAN, recovery_step_clean, "clean", "", .retried = true,
     .read_only = true)
 
 #undef STEP

@@ -55,6 +55,16 @@ struct ledger_job {
 	size_t nsteps;
 };
 
+/* Guard's routine is each scheduled job that has succeeded, or has failed just
+ * as the one before it. */
+enum ledger_routine {
+	LEDGER_BUT_ROUNDS, /* all jobs but the routine rounds of replication */
+	LEDGER_BUT_ROUTINE,
+	LEDGER_ALL,
+	LEDGER_ONLY_ROUNDS,
+	LEDGER_ONLY_ROUTINE,
+};
+
 /* What to read of it. */
 struct ledger_filter {
 	const char *word;   /* a VM's or host's name; NULL: whatever */
@@ -64,7 +74,7 @@ struct ledger_filter {
 	int64_t until_ms;   /* made before then; 0 */
 	uint32_t limit;     /* the newest so many; 0: all that there are, up to
 	                     * a thousand */
-	bool rounds;        /* also guard's rounds of replication that succeeded */
+	enum ledger_routine routine;
 	bool only_open;     /* only the jobs that have not ended */
 };
 

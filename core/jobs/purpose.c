@@ -3,11 +3,6 @@
 
 #include "core/jobs/released.h"
 
-enum {
-	PURPOSES =
-	    REQUEST_FOR_BACKUPS | REQUEST_FOR_TEST | REQUEST_FOR_TEST_CLEANUP
-};
-
 void
 purpose_set(struct plan *p, unsigned purpose)
 {

@@ -9,6 +9,7 @@
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
+#include "core/jobs/purpose.h"
 #include "core/mirror/heal.h"
 #include "core/model/current.h"
 
@@ -209,8 +210,10 @@ compare(const struct turn *t)
 		return;
 	t->own->compare = mono_add_ms(t->now, PAUSE_MS);
 	begin_plan(&p, t);
-	if (mirrorheal_plan_verify(&p, t->vm, t->io->model, NULL) == 0)
+	if (mirrorheal_plan_verify(&p, t->vm, t->io->model, NULL) == 0) {
+		purpose_set(&p, REQUEST_FOR_COMPARISON);
 		t->care->comparison = t->io->apply(t->io->arg, &p);
+	}
 	plan_free(&p);
 }
 

@@ -6,6 +6,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/str.h"
+#include "core/jobs/purpose.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/pools/replicate.h"
@@ -151,20 +152,71 @@ replicator_is_due(const struct guard_io *io, uint32_t cluster)
 }
 
 static void
+note_tried(const struct guard_io *io, const struct replicate *r,
+    const char *answer)
+{
+	char name[NOTICE_KEY];
+
+	replication_name(name, model_host(io->model, r->to)->name, r->vm->name);
+	io->notice(io->arg,
+	    &(struct notice){ NOTICE_REPLICA_TRIED, r->vm->cluster, name,
+		answer, model_wall_ms(io->model) + NOTICE_LASTING_MS });
+}
+
+static void
 note_refusal(const struct guard_io *io, const struct replicate *r,
     const struct err *why)
 {
 	const char *host = model_host(io->model, r->to)->name;
-	char name[NOTICE_KEY], text[NOTICE_TEXT];
+	char text[NOTICE_TEXT];
 
-	replication_name(name, host, r->vm->name);
 	snprintf(text, sizeof text, "cannot replicate it to %.64s: %.300s",
 	    host, why->msg);
 	if (model_host(io->model, r->to)->health != HOST_LIVE)
 		snprintf(text, sizeof text, REPLICADUTY_MISSED);
-	io->notice(io->arg,
-	    &(struct notice){ NOTICE_REPLICA_TRIED, r->vm->cluster, name, text,
-		model_wall_ms(io->model) + NOTICE_LASTING_MS });
+	note_tried(io, r, text);
+}
+
+/* Whether the plan could only fail as the last attempt did: its pool is still
+ * full, and it has nothing to free. */
+static bool
+has_same_answer(const struct plan *p, const struct notice *tried)
+{
+	struct arena mem = { NULL };
+	const struct replica_args a =
+	    stepcodec_read(&mem, p->steps->req.body).replica;
+	bool is_same = tried != NULL && a.cause[0] != '\0' &&
+	    a.dropped.n == 0 && strstr(tried->text, a.cause) != NULL;
+
+	arena_free(&mem);
+	return is_same;
+}
+
+/* Plans one round. One that first sets outdated disks aside is no routine. */
+static void
+plan_attempt(struct plan *p, const struct guard_io *io,
+    const struct replicate *r)
+{
+	const struct model *m = io->model;
+	const struct notice *tried;
+	char answer[NOTICE_TEXT];
+	enum taskstep_id first;
+	struct err err;
+
+	if (replicate_plan(p, r, m, &err) != 0)
+		note_refusal(io, r, &err);
+	if (p->n == 0)
+		return;
+	first = taskstep_of(&p->steps->req)->id;
+	if (first != TASKSTEP_REPLICATE && first != TASKSTEP_REPLICA_DROP)
+		return;
+	purpose_set(p, REQUEST_FOR_ROUND);
+	tried = replication_notice(m, NOTICE_REPLICA_TRIED, r->vm, r->to);
+	if (has_same_answer(p, tried)) {
+		snprintf(answer, sizeof answer, "%s", tried->text);
+		note_tried(io, r, answer);
+		plan_cut(p, 0);
+	}
 }
 
 void
@@ -175,9 +227,7 @@ replicator_run(const struct guard_io *io, uint32_t cluster)
 	bool first = true;
 
 	for (size_t i = 0; i < model_nvms(m); i++) {
-		struct replicate r = { .vm = model_vm_at(m, i),
-			.scheduled = true };
-		struct err err;
+		struct replicate r = { .vm = model_vm_at(m, i) };
 		struct plan p;
 
 		if (r.vm->cluster != cluster ||
@@ -185,8 +235,7 @@ replicator_run(const struct guard_io *io, uint32_t cluster)
 			continue;
 		plan_init(&p);
 		p.seed = hash_more((uint64_t)model_wall_ms(m), &i, sizeof i);
-		if (replicate_plan(&p, &r, m, &err) != 0)
-			note_refusal(io, &r, &err);
+		plan_attempt(&p, io, &r);
 		if (p.n > 0 && first)
 			leftovers_add(&p, m);
 		if (p.n > 0) {

@@ -91,6 +91,17 @@ is_key(const char *s)
 	return hex >= 8 && n > 0 && s[hex + 1 + n] == '\0';
 }
 
+/* Scripts get the scheduled backups and tests without asking, as released. */
+static enum ledger_routine
+routine_of(const struct verb_call *call)
+{
+	if (verb_call_flag(call, "--routine"))
+		return LEDGER_ALL;
+	return verb_call_flag(call, "--json") || call->format != FORMAT_TEXT ?
+	    LEDGER_BUT_ROUNDS :
+	    LEDGER_BUT_ROUTINE;
+}
+
 int
 history_query(struct ledger_filter *f, const struct verb_call *call,
     int64_t wall_ms, struct err *err)
@@ -104,7 +115,7 @@ history_query(struct ledger_filter *f, const struct verb_call *call,
 		.word = call->args.n > 0 ? call->args.v[0] : NULL,
 		.key = verb_call_option(call, "--job"),
 		.by = verb_call_option(call, "--by"),
-		.rounds = verb_call_flag(call, "--rounds") };
+		.routine = routine_of(call) };
 	if (f->key == NULL && f->word != NULL && is_key(f->word)) {
 		f->key = f->word;
 		f->word = NULL;

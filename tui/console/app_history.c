@@ -141,12 +141,18 @@ static void
 show_jobs(struct app *a, const struct ledger_job *v, size_t n)
 {
 	struct verb_call call = { .verb = verb_match(a->verbs, "history", NULL) };
+	struct listing *t = &a->ui.list.table;
 
 	if (a->past_filter.word != NULL)
 		words_append(&call.args, a->past_filter.word);
 	app_list_open(a, &call);
-	report_jobs_table(&a->ui.list.table, v, n);
+	report_jobs_table(t, v, n);
 	a->ui.list.row = n - 1;
+	if (n == a->past_filter.limit)
+		snprintf(t->note, sizeof t->note, "Only the newest %zu jobs are "
+		    "shown. For older ones, use :history -n or --day.", n);
+	if (a->past_filter.routine != LEDGER_ALL)
+		snprintf(t->summary, sizeof t->summary, "no routine; see --routine");
 }
 
 void

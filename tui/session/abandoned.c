@@ -26,7 +26,8 @@ break_off(struct job *job, int64_t wall_ms)
 void
 abandoned_note(struct session *s)
 {
-	const struct ledger_filter open = { .only_open = true, .rounds = true };
+	const struct ledger_filter open = { .only_open = true,
+		.routine = LEDGER_ALL };
 	struct ledger_job *v = NULL;
 	size_t n = 0;
 

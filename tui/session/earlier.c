@@ -33,7 +33,9 @@ earlier_free(struct earlier *e)
 void
 earlier_ask_jobs(struct earlier *e, struct work *w)
 {
-	e->query = work_query(w, &(struct ledger_filter){ .limit = MOST_JOBS });
+	e->query = work_query(w,
+	    &(struct ledger_filter){
+		.limit = MOST_JOBS, .routine = LEDGER_BUT_ROUTINE });
 }
 
 void

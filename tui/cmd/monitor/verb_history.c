@@ -17,6 +17,7 @@
 struct args {
 	struct ledger_filter filter;
 	bool json;
+	bool hides_routine;
 };
 
 /* --- JSON Lines ------------------------------------------------------------- */
@@ -88,7 +89,7 @@ none(const struct args *a)
 		    a->filter.since_ms != 0 ? " that matches" : "");
 		return verb_fail(&err);
 	}
-	if (!a->json)
+	if (!a->json && !a->hides_routine)
 		fprintf(stderr, "xendeck: the journal has no job%s\n",
 		    a->filter.word != NULL || a->filter.since_ms != 0 ||
 		    a->filter.by != NULL ?
@@ -132,6 +133,51 @@ put_rows(const struct verb_call *call, const struct ledger_job *v, size_t n)
 	listing_free(&t);
 }
 
+/* Reads one job more than is shown. *is_cut: there was one. */
+static int
+read_jobs(struct ledger_job **v, size_t *n, bool *is_cut,
+    const struct conf *conf, struct ledger_filter f, struct err *err)
+{
+	f.limit++;
+	if (wiring_history(conf, &f, v, n, err) != 0)
+		return -1;
+	*is_cut = *n == f.limit;
+	if (*is_cut)
+		ledger_job_free(&(*v)[--*n]);
+	return 0;
+}
+
+/* Whether the filter has hidden a routine job since that time. */
+static bool
+hides_routine(const struct conf *conf, struct ledger_filter f, int64_t since_ms)
+{
+	struct ledger_job *v = NULL;
+	size_t n = 0;
+
+	if (f.routine == LEDGER_ALL || f.key != NULL)
+		return false;
+	f.routine = f.routine == LEDGER_BUT_ROUNDS ? LEDGER_ONLY_ROUNDS :
+	    LEDGER_ONLY_ROUTINE;
+	f.since_ms = since_ms;
+	f.limit = 1;
+	wiring_history(conf, &f, &v, &n, NULL);
+	wiring_history_free(v, n);
+	return n > 0;
+}
+
+/* On standard error, so that the rows stay as scripts expect them. */
+static void
+report_omissions(const struct args *a, bool is_cut, size_t n)
+{
+	fflush(stdout);
+	if (is_cut)
+		fprintf(stderr, "xendeck: only the newest %zu %s shown; for older "
+		    "ones, use -n or --day\n", n, n == 1 ? "job is" : "jobs are");
+	if (a->hides_routine)
+		fputs("xendeck: guard's routine jobs are not shown; add --routine\n",
+		    stderr);
+}
+
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
@@ -140,6 +186,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	struct args a = { .json = verb_call_flag(call, "--json") };
 	struct err err;
 	size_t n = 0;
+	bool is_cut = false;
 	int rc;
 
 	if (history_query(&a.filter, call, loop_wall_ms(), &err) != 0)
@@ -147,15 +194,18 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	conf_init(&conf);
 	/* Where the journal is, is all that matters of the configuration. */
 	rc = ctx->demo ? verb_conf(ctx, &conf) : verb_conf_console(ctx, &conf);
-	if (rc == 0 && wiring_history(&conf, &a.filter, &v, &n, &err) != 0)
+	if (rc == 0 && read_jobs(&v, &n, &is_cut, &conf, a.filter, &err) != 0)
 		rc = verb_fail(&err);
-	else if (rc == 0 && call->format != FORMAT_TEXT &&
+	a.hides_routine = rc == 0 && hides_routine(&conf, a.filter,
+	    is_cut ? v[n - 1].made_ms : a.filter.since_ms);
+	if (rc == 0 && call->format != FORMAT_TEXT &&
 	    (n > 0 || a.filter.key == NULL))
 		put_rows(call, v, n);
 	else if (rc == 0 && n == 0)
 		rc = none(&a);
 	else if (rc == 0)
 		put(&a, v, n);
+	report_omissions(&a, is_cut, n);
 	wiring_history_free(v, n);
 	conf_free(&conf);
 	return rc;
@@ -169,7 +219,8 @@ const struct verb verb_history = {
 	    { "--day", NULL, "DAY", "only today, yesterday or such as 2026-11-20" },
 	    { "--by", NULL, "OPERATOR", "only the jobs of this user" },
 	    { "--job", NULL, "KEY", "one job, with its steps" },
-	    { "--rounds", NULL, NULL, "also guard's successful replication" },
+	    { "--routine", "--rounds", NULL,
+		"also guard's recent backups, tests, rounds and retries" },
 	    OPTION_JSON, OPTION_FORMAT),
 	.help = "list past actions, their operators and results",
 	.examples = "history web1\n"

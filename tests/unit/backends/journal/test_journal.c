@@ -782,7 +782,7 @@ maintenance_is_known_to_all(void **state)
 }
 
 static void
-old_ones_go(void **state)
+only_a_full_journal_loses_jobs(void **state)
 {
 	struct journal_db d = { .path = path, .conf = &conf, .key = "aa",
 		.operator = "alice" };
@@ -806,61 +806,19 @@ old_ones_go(void **state)
 		job_free(job);
 		x_free(key);
 	}
-	for (int i = 0; i < 3; i++)
-		assert_int_equal(journal_db_prune(&d, now, 1 << 30, &err), 1);
 	assert_int_equal(journal_db_prune(&d, now, 1 << 30, &err), 0);
-	for (int i = 240; i < 250; i++) {
+	for (int i = 0; i < 250; i += 7) {
 		char *all = case_dump(path), key[16];
 
 		snprintf(key, sizeof key, "aa-%d ", i);
 		case_has(all, key);
 		case_has(all, "aa-7 open");
-		assert_null(strstr(all, "aa-8 "));
 		x_free(all);
 	}
 	/* Too large: all that is over. */
-	assert_int_equal(journal_db_prune(&d, now, 1, &err), 1);
+	while (journal_db_prune(&d, now, 1, &err) == 1)
+		continue;
 	is(case_dump(path), "aa-7 open -/-/-\n");
-	sqlite3_close_v2(d.db);
-}
-
-/* Guard's rounds would push a failover out of the history within weeks. */
-static void
-routine_rounds_go_first(void **state)
-{
-	static const char *const steps[] = { "promote", "replicate",
-		"replicate" };
-	struct journal_db d = { .path = path, .conf = &conf, .key = "aa",
-		.operator = "alice" };
-	struct ledger_job l;
-	struct err err;
-	char *all;
-
-	(void)state;
-	assert_int_equal(journal_db_open(&d, &err), 0);
-	for (int i = 0; i < 3; i++) {
-		char *key = x_asprintf("aa-%d", i);
-		struct job *job = case_job(key, "web1", 0);
-
-		for (size_t k = 0; k < job->nsteps; k++) {
-			job->steps[k].plan.req.op = REQ_TASK;
-			x_replace(&job->steps[k].plan.req.arg2, steps[i]);
-		}
-		job->state = i == 1 ? JOB_FAILED : JOB_DONE;
-		job->ended_ms = 1000 + i;
-		ledger_from_job(&l, job, &conf);
-		assert_int_equal(journal_db_put_job(&d, &l, &err), 0);
-		assert_int_equal(journal_db_put_end(&d, &l, &err), 0);
-		ledger_job_free(&l);
-		job_free(job);
-		x_free(key);
-	}
-	assert_int_equal(journal_db_prune(&d, 2000, 1, &err), 1);
-	all = case_dump(path);
-	case_has(all, "aa-0 ");
-	case_has(all, "aa-1 ");
-	assert_null(strstr(all, "aa-2 "));
-	x_free(all);
 	sqlite3_close_v2(d.db);
 }
 
@@ -887,8 +845,7 @@ main(void)
 		TEST(last_words_of_the_future),
 		TEST(acknowledged_alarms),
 		TEST(maintenance_is_known_to_all),
-		TEST(old_ones_go),
-		TEST(routine_rounds_go_first),
+		TEST(only_a_full_journal_loses_jobs),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,228 @@
+/* Guard's routine: what history hides, what pruning drops, and what the peer
+ * gets. */
+#include <string.h>
+
+#include "backends/journal/journal_copy.h"
+#include "backends/journal/journal_db.h"
+#include "core/base/mem.h"
+#include "tests/lib/journalcase.h"
+#include "tests/lib/unit.h"
+
+#define FAR_AHEAD_MS INT64_C(9000000000000)
+
+static char *dir;
+static struct journal_db d;
+
+static void
+run(struct journal_db *db, const char *sql)
+{
+	struct err err;
+
+	if (journal_db_exec(db, sql, &err) != 0)
+		fail_msg("%s", err.msg);
+}
+
+static int64_t
+number(struct journal_db *db, const char *sql)
+{
+	int64_t n;
+
+	assert_int_equal(journal_db_number(db, sql, &n, NULL), 0);
+	return n;
+}
+
+static void
+open_in_dir(struct journal_db *db, const char *name)
+{
+	*db = (struct journal_db){ .path = x_asprintf("%s/%s", dir, name) };
+	assert_int_equal(journal_db_open(db, NULL), 0);
+	run(db, "PRAGMA synchronous = OFF");
+}
+
+static int
+begin(void **state)
+{
+	(void)state;
+	dir = case_dir();
+	open_in_dir(&d, "j.db");
+	return 0;
+}
+
+static int
+end(void **state)
+{
+	(void)state;
+	journal_db_close(&d);
+	case_remove_dir(dir);
+	return 0;
+}
+
+struct kind {
+	const char *title, *step, *body;
+	unsigned flags;
+};
+
+static const struct kind person = { "replicate web", "replicate", "", 0 },
+			 rounds = { "replicate db", "replicate", "",
+				 REQUEST_FOR_ROUND },
+			 backups = { "scheduled backups", "open", "",
+				 REQUEST_FOR_BACKUPS },
+			 released_rounds = { "replicate old", "replicate",
+				 "scheduled=yes\n", 0 },
+			 released_relief = { "replicate full", "replica_drop",
+				 "cause=it is full\n", 0 };
+
+/* Adds so many jobs, a second apart, with the keys NAME-1 and so on. They fail
+ * with that error, unless it is NULL. */
+static void
+add(const char *name, int n, const struct kind *k, const char *error)
+{
+	const char *state = error != NULL ? "failed" : "done";
+	char *sql = x_asprintf(
+	    "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n "
+	    "LIMIT %d), t(ms) AS (SELECT coalesce(max(made_ms), 0) FROM job) "
+	    "INSERT INTO job SELECT NULL, '%s-' || i, 'aa', '%s', 'root', "
+	    "'%s', "
+	    "'', 0, ms + i * 1000, ms + i * 1000, NULL, 0 FROM n, t;"
+	    "INSERT INTO step (job, i, op, uuid, domid, value, cap, flags, "
+	    "arg2, body, after, state, tries, status, outcome, began_ms, "
+	    "ended_ms) SELECT key, 0, 'task', '', 0, 0, 0, %u, '%s', '%s', '', "
+	    "state, 1, 0, '%s', 1, 1 FROM job WHERE key GLOB '%s-*'",
+	    n, name, k->title, state, k->flags, k->step, k->body,
+	    error != NULL ? error : "", name);
+
+	run(&d, sql);
+	x_free(sql);
+}
+
+static int
+add_key(void *keys, struct ledger_job *l)
+{
+	return buf_printf(keys, "%s ", l->key);
+}
+
+static void
+lists(enum ledger_routine routine, const char *newest_first)
+{
+	struct buf keys = BUF_INIT(BUF_UNLIMITED);
+	struct err err;
+
+	if (journal_db_read(&d, &(struct ledger_filter){ .routine = routine },
+		add_key, &keys, &err) != 0)
+		fail_msg("%s", err.msg);
+	assert_string_equal(keys.len > 0 ? keys.p : "", newest_first);
+	buf_free(&keys);
+}
+
+static void
+sweep(int64_t max_bytes)
+{
+	struct err err;
+	int more;
+
+	while ((more = journal_db_prune(&d, FAR_AHEAD_MS, max_bytes, &err)) ==
+	    1)
+		continue;
+	if (more != 0)
+		fail_msg("%s", err.msg);
+}
+
+static void
+history_shows_only_news(void **state)
+{
+	(void)state;
+	add("own", 2, &person, "no");
+	add("ok", 2, &rounds, NULL);
+	add("first", 2, &rounds, "vm01 needs 1.5G");
+	add("same", 1, &rounds, "vm01 needs 20G");
+	add("other", 1, &rounds, "vm02 needs 20G");
+	add("night", 1, &backups, NULL);
+	add("old", 2, &released_rounds, NULL);
+	add("full", 3, &released_relief, "it is full");
+	lists(LEDGER_BUT_ROUTINE, "full-1 other-1 first-1 own-2 own-1 ");
+	lists(LEDGER_BUT_ROUNDS, "full-1 night-1 other-1 first-1 own-2 own-1 ");
+	lists(LEDGER_ONLY_ROUNDS,
+	    "full-3 full-2 old-2 old-1 same-1 first-2 ok-2 ok-1 ");
+}
+
+static void
+old_routine_goes_and_news_stays(void **state)
+{
+	const char *news = "again-1 first-1 own-1 ";
+	int64_t pages;
+
+	(void)state;
+	add("own", 1, &person, NULL);
+	add("first", 500, &rounds, "full");
+	add("cured", 2, &rounds, NULL);
+	add("again", 2, &rounds, "full");
+	add("old", 3000, &released_rounds, NULL);
+	add("night", 3000, &backups, NULL);
+	pages = number(&d, "PRAGMA page_count");
+	sweep(JOURNAL_DB_MAX_BYTES);
+	sweep(JOURNAL_DB_MAX_BYTES);
+	lists(LEDGER_BUT_ROUTINE, news);
+	/* Those, the first success of three titles, and the newest routine. */
+	assert_int_equal(number(&d, "SELECT count(*) FROM job"), 6 + 3500);
+	assert_int_equal(number(&d, "SELECT count(*) FROM step"), 6 + 3500);
+	assert_true(number(&d, "PRAGMA page_count") < pages);
+
+	sweep(number(&d, "PRAGMA page_size") * 40);
+	assert_int_equal(number(&d, "SELECT min(id) FROM job"), 1);
+}
+
+static void
+a_wrong_clock_deletes_no_notice(void **state)
+{
+	(void)state;
+	journal_db_put_ready(&d, "withdrawn", 0, "", NULL);
+	journal_db_put_ready(&d, "decided", FAR_AHEAD_MS / 2, "", NULL);
+	journal_db_put_ready(&d, "last", 0, "", NULL);
+	sweep(JOURNAL_DB_MAX_BYTES);
+	assert_int_equal(number(&d, "SELECT sum(change) FROM ready"), 2 + 3);
+}
+
+static void
+the_peer_gets_the_end_of_a_long_job(void **state)
+{
+	struct buf b = BUF_INIT(BUF_UNLIMITED);
+	struct journal_copy *from = journal_copy_open(d.path, NULL), *to;
+	struct journal_db peer;
+
+	(void)state;
+	open_in_dir(&peer, "peer.db");
+	to = journal_copy_open(peer.path, NULL);
+	add("long", 1, &person, NULL);
+	add("ok", 2000, &rounds, NULL);
+	run(&d, "UPDATE job SET ended_ms = 1900000 WHERE id = 1");
+	add("first", 3, &rounds, "full");
+	assert_int_equal(journal_copy_read(from, &b, &(int64_t){ 0 }, NULL), 0);
+	assert_int_equal(journal_copy_write(to,
+			     &(struct bytes_in){
+				 (unsigned char *)b.p, b.len, false },
+			     NULL),
+	    0);
+	assert_int_equal(
+	    number(&peer,
+		"SELECT group_concat(key) = "
+		"'long-1,first-1' FROM (SELECT key FROM job ORDER BY id)"),
+	    1);
+	journal_copy_close(from);
+	journal_copy_close(to);
+	journal_db_close(&peer);
+	buf_free(&b);
+}
+
+int
+main(void)
+{
+#define TEST(f) cmocka_unit_test_setup_teardown(f, begin, end)
+	const struct CMUnitTest tests[] = {
+		TEST(history_shows_only_news),
+		TEST(old_routine_goes_and_news_stays),
+		TEST(a_wrong_clock_deletes_no_notice),
+		TEST(the_peer_gets_the_end_of_a_long_job),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
