@@ -13,6 +13,8 @@
 
 enum { LISTING_COLUMNS = 16 };
 
+struct space;
+
 struct listing_row {
 	const char *cells[LISTING_COLUMNS];
 	/* For JSON: a cell with a suffix ("_kb") is that number. */
@@ -24,7 +26,8 @@ struct listing_row {
 	const char *heading; /* the console shows it instead; or NULL */
 	const char
 	    *detail; /* the console shows it for the selected row; or NULL */
-	const char *opens; /* in place of the table's; or NULL */
+	const struct space *space; /* it draws this account there; or NULL */
+	const char *opens;         /* in place of the table's; or NULL */
 	const char
 	    *remedy; /* the command line that Enter runs instead; or NULL */
 	struct subject about;

@@ -7,6 +7,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "tui/views/listview.h"
+#include "tui/widgets/spacebar.h"
 
 static const struct listview_column *
 find_column(const struct listview_columns *c, size_t index)
@@ -95,6 +96,8 @@ listview_put_detail(struct doc *d, const struct listview *v,
 		doc_text(d, 0, STYLE_NORMAL, row->heading);
 	if (row->heading == NULL && !l->wraps)
 		put_cut_cells(d, v->table, row, c);
+	if (row->space != NULL)
+		spacebar_put(d, row->space);
 	doc_lines(d, 0, STYLE_NORMAL, row->detail);
 	if (v->view->explain != NULL)
 		v->view->explain(d, v->f, row->id);

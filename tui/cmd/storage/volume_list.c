@@ -61,7 +61,8 @@ put_pool(struct listing *out, const struct pool *p, bool on_screen,
 	int64_t percent = p->size_kb > 0 ? used * 100 / p->size_kb : 0;
 	char use[24], size[UNITS_TEXT], left[UNITS_TEXT];
 	int64_t days = poolforecast_days(m, p->host, p->name);
-	char full[POOLFORECAST_TEXT] = "";
+	char full[POOLFORECAST_TEXT] = "", advice[SPACE_ADVICE];
+	struct space *account = arena_array(&out->mem, 1, sizeof *account);
 	struct buf hosts = BUF_INIT(BUF_UNLIMITED);
 
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
@@ -90,11 +91,14 @@ put_pool(struct listing *out, const struct pool *p, bool on_screen,
 	if (days >= 0)
 		poolforecast_text(full, days);
 	listing_number(out, full, "_days", (double)days);
+	*account = space_of(m, p);
+	out->rows[out->n - 1].space = account;
 	listing_detail(out,
-	    "%s/%s has %s of %s used, %s free%s%s.\nType %s, on %s.",
+	    "%s/%s has %s of %s used, %s free%s%s. Type %s, on %s%s.",
 	    about.cluster, p->name, use, units_text_kb(size, p->size_kb),
 	    units_text_kb(left, p->free_kb), days >= 0 ? ", " : "", full, type,
-	    hosts.len > 0 ? hosts.p : "");
+	    hosts.len > 0 ? hosts.p : "",
+	    percent >= SPACE_TIGHT_PERCENT ? space_advice(advice, m, p) : "");
 	buf_free(&hosts);
 }
 
@@ -217,6 +221,22 @@ keep_vms(struct listing *out, const char *pattern)
 		    "no volume belongs to a VM called '%.100s'", pattern);
 }
 
+/* Nothing deletes these by itself. */
+static void
+hint_at_set_aside(struct listing *out)
+{
+	char size[UNITS_TEXT];
+	int64_t kb = 0;
+
+	for (size_t i = 0; i < out->n; i++)
+		if (out->rows[i].space != NULL)
+			kb += out->rows[i].space->kb[SPACE_ASIDE];
+	if (kb > 0)
+		snprintf(out->hint, sizeof out->hint,
+		    "about %s is set aside; see xendeck purge --all --dry-run",
+		    units_text_kb(size, kb));
+}
+
 static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
@@ -251,6 +271,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))
 			list_pool(out, &inv->pools[i], call->on_screen, m);
+	hint_at_set_aside(out);
 	list_remembered(out, m);
 	if (call->args.n > 0)
 		keep_vms(out, call->args.v[0]);
