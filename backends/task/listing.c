@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "backends/backup/backups.h"
+#include "backends/backup/storesize.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/pool/hostcall.h"
 #include "backends/source/sources.h"
@@ -111,6 +112,8 @@ listing_step(struct taskrun *t, struct err *err)
 	hostupdate_list();
 	if (t->args.list.backups[0] != '\0')
 		backups_list(t);
+	if (t->args.list.store_sizes)
+		storesize_list(t);
 	if (tool_check_cancel(err) != 0)
 		return -1;
 	puts("\tlisted");

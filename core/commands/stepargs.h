@@ -123,6 +123,7 @@ struct listed_repository {
 struct list_args {
 	STEP_LIST(struct listed_host) hosts;
 	const char *backups, *only_store, *clusters;
+	bool store_sizes;
 	STEP_LIST(struct listed_repository) repositories; /* of a renamed VM */
 };
 

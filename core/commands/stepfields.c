@@ -148,6 +148,7 @@ const struct stepfield stepfields[] = {
 
 	LIST("list_host", list.hosts, MEMBER("places", listed_host, places)),
 	FIELD("backups", list.backups),
+	FIELD("store_sizes", list.store_sizes),
 	FIELD("only_store", list.only_store),
 	FIELD("clusters", list.clusters),
 	LIST("in", list.repositories,

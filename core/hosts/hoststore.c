@@ -1,5 +1,5 @@
 /* A volume is formatted only under its scratch name, so a second run cannot
- * destroy backups. Its size keeps borg from filling the VMs' pool. */
+ * destroy backups. */
 #include "core/hosts/hoststore.h"
 
 #include <ctype.h>
@@ -9,9 +9,10 @@
 #include "core/config/confedit.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
+#include "core/storage/spaceplan.h"
 
-/* A third each for the host's VMs, its peer's replicas and the backups. borg
- * writes nothing unless about 600 MB are free. */
+/* A store gets at least a third of its pool. borg writes nothing unless about
+ * 600 MB are free. */
 enum { SHARES = 3, MIB = 1024, LEAST_KB = 1024 * MIB };
 
 static void
@@ -52,12 +53,21 @@ find_volume(uint32_t host, const struct model *m)
 	return NULL;
 }
 
+/* It grows with the data. In a sparse pool a size is only a limit, and the
+ * pool's reserve protects the VMs. */
 static int64_t
-default_kb(const struct pool *pool)
+default_kb(const struct pool *pool, const struct model *m)
 {
-	int64_t share = pool->size_kb / SHARES, most = pool_room_kb(pool) / 2;
+	int64_t kb =
+	    spaceplan_cluster_kb(m, model_host(m, pool->host)->cluster) * 100 /
+		SPACE_TIGHT_PERCENT +
+	    2 * MIB;
+	int64_t most =
+	    pool_is_sparse(pool) ? pool->size_kb : pool_room_kb(pool) / 2;
 
-	return (share < most ? share : most) / MIB * MIB;
+	if (kb < pool->size_kb / SHARES)
+		kb = pool->size_kb / SHARES;
+	return (kb < most ? kb : most) / MIB * MIB;
 }
 
 static int
@@ -65,6 +75,8 @@ add_volume(struct plan *p, struct hoststore *s, const struct pool *pool,
     const struct model *m, struct err *err)
 {
 	const struct new_volume v = { pool, s->path, "raw", .kb = s->kb };
+	int64_t taken_kb =
+	    pool_is_sparse(pool) && s->kb <= pool->size_kb ? LEAST_KB : s->kb;
 	char scratch[DISK_PATH_MAX];
 	struct task_step *step;
 	struct task t;
@@ -74,7 +86,7 @@ add_volume(struct plan *p, struct hoststore *s, const struct pool *pool,
 		    "a store needs at least 1G; give --size, or another "
 		    "--store");
 	task_init(&t, p, model_conf(m), pool->host);
-	if (pool_check_space(pool, s->kb, err) != 0 ||
+	if (pool_check_space(pool, taken_kb, err) != 0 ||
 	    pool_new_path(s->path, m, pool, HOSTSTORE_VOLUME, v.format, err) !=
 		0 ||
 	    pool_permit(&t, m, pool, POOL_ADDS, err) != 0 ||
@@ -122,7 +134,7 @@ hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
 	const struct conf *conf = model_conf(m);
 	const struct volume *v = find_volume(pool->host, m);
 
-	*out = (struct hoststore){ .kb = kb > 0 ? kb : default_kb(pool),
+	*out = (struct hoststore){ .kb = kb > 0 ? kb : default_kb(pool, m),
 		.is_new = v == NULL };
 	confstore_host_location(out->location, conf, pool->host);
 	choose_name(out, conf, pool->host);

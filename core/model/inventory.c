@@ -338,6 +338,9 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 			.store = store_of(f[3]),
 			.deleted = strcmp(f[4], "deleted") == 0,
 			.rules = "" };
+	else if (strcmp(kind, "store") == 0)
+		inv->stores[inv->nstores++] =
+		    (struct store_size){ f[0], number(f[1]), number(f[2]) };
 	else if (strcmp(kind, "damaged") == 0)
 		x->damaged = true;
 	else if (strcmp(kind, "update") == 0)
@@ -610,6 +613,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	    room_for(&inv->mem, copy, "update", sizeof *inv->update_facts);
 	inv->manifests =
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
+	inv->stores = room_for(&inv->mem, copy, "store", sizeof *inv->stores);
 	inv->newest = room_for(&inv->mem, copy, "newest", sizeof *inv->newest);
 	inv->ruined = room_for(&inv->mem, copy, "ruined", sizeof *inv->ruined);
 	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);

@@ -108,6 +108,12 @@ struct backup {
 	bool partial;
 };
 
+/* The file system that holds a backup store. */
+struct store_size {
+	const char *name;
+	int64_t size_kb, free_kb;
+};
+
 /* Of a repository that was just read. */
 struct newest_backup {
 	uint32_t cluster;
@@ -173,6 +179,8 @@ struct inventory {
 	struct template *templates;
 	struct backup *backups; /* each VM's oldest first */
 	size_t npools, nvolumes, ntemplates, nbackups;
+	struct store_size *stores;
+	size_t nstores;
 	struct newest_backup *newest;
 	size_t nnewest;
 	struct ruined_repository *ruined;

@@ -19,6 +19,7 @@ enum inventory_part {
 	/* These need WANT_POOLS too. */
 	WANT_ISOS = 1 << 7,
 	WANT_PCI = 1 << 8,
+	WANT_STORES = 1 << 9, /* their sizes */
 };
 
 struct inventory_want {

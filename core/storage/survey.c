@@ -140,7 +140,8 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 		STEP_PUT(&t.args, .backup.id = want->backup);
 	}
 	buf_free(&clusters);
-	STEP_PUT(&t.args, .source = want->source);
+	STEP_PUT(&t.args, .source = want->source,
+	    .list.store_sizes = (want->parts & WANT_STORES) != 0);
 	task_step(&t, TASK_PREPARE, TASKSTEP_LIST, "list the storage");
 	task_add(p, &t, "list the storage");
 }

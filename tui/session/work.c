@@ -725,7 +725,7 @@ work_probe_power(struct work *w, uint32_t host)
 void
 work_inventory(struct work *w, const struct inventory_want *want)
 {
-	if (want->parts != WANT_POOLS)
+	if ((want->parts & ~(unsigned)WANT_STORES) != WANT_POOLS)
 		w->backed_up = false;
 	asking_inventory(&w->asking, w->s->model, want, loop_now());
 }

@@ -6,6 +6,7 @@
 #include "core/storage/backup.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
+#include "tui/cmd/backup/space_preview.h"
 #include "tui/session/target.h"
 
 /* One VM that cannot be backed up does not stop the others. */
@@ -57,6 +58,22 @@ read_store(struct confstore_list *l, const struct verb_call *call,
 	return 0;
 }
 
+/* A later backup adds only its changes. */
+static void
+count_first_backups(struct spaceplan *space, const struct vm *vm,
+    struct confstore_list stores)
+{
+	const struct model *m = space->m;
+
+	if (stores.n == 0)
+		stores = backupstate_stores(m, vm);
+	for (size_t i = 0; i < stores.n; i++)
+		if (backupstate_notice(m, NOTICE_BACKUP, vm, stores.v[i]) ==
+		    NULL)
+			spaceplan_add_backup(space, vm, stores.v[i],
+			    backupstate_rule(m, vm).exclude);
+}
+
 static int
 plan_create(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -65,6 +82,7 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 	const char *mode = NULL;
 	int rc = verb_call_choice(&mode, call, "--mode", "snapshot|stop", err);
 	struct backup_how how = { .full = verb_call_flag(call, "--full") };
+	struct spaceplan space;
 
 	if (rc == 0)
 		rc = read_store(&how.stores, call, m, err);
@@ -74,6 +92,7 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 	    x_asprintf("back up %s", model_vm(m, t.v[0])->name) :
 	    x_asprintf("back up %zu VMs", t.n);
 	out->harmless = true;
+	spaceplan_init(&space, m, model_conf(m));
 	for (size_t i = 0; rc == 0 && i < t.n; i++) {
 		const struct vm *vm = model_vm(m, t.v[i]);
 		const struct conf_backup *c =
@@ -81,11 +100,16 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 
 		how.stop = mode != NULL ? strcmp(mode, "stop") == 0 :
 					  c != NULL && c->stop;
-		if (backup_plan(&out->plan, vm, how, m, err) != 0)
+		if (backup_plan(&out->plan, vm, how, m, err) != 0) {
 			leave_out(out, vm, err);
-		else if (how.stop && vm->ncopies > 0)
+			continue;
+		}
+		if (how.stop && vm->ncopies > 0)
 			out->harmless = false;
+		count_first_backups(&space, vm, how.stores);
 	}
+	verb_preview_first_copies(out, &space, call);
+	spaceplan_free(&space);
 	targets_free(&t);
 	return out->plan.n > 0 ? rc : -1;
 }

@@ -28,6 +28,7 @@
 #include "tui/cmd/backup/protect_form.h"
 #include "tui/cmd/backup/protect_mirror.h"
 #include "tui/cmd/backup/protect_trial.h"
+#include "tui/cmd/backup/space_preview.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
 
@@ -51,6 +52,7 @@ struct protect {
 	const char *mode;       /* of --mode; or NULL */
 	struct plan trial;      /* shows that the copies can be made */
 	int64_t *promised_kb;
+	struct spaceplan *space;
 	struct err *err;
 };
 
@@ -213,6 +215,7 @@ find_stores(const struct protect *p, struct first *f,
 		    confstore_rule(model_conf(p->m), rule, all.v[i]);
 
 		explain_backup(p, f->vm, &there, all.v[i]);
+		spaceplan_add_backup(p->space, f->vm, all.v[i], rule->exclude);
 		if (there.stop && there.at != NULL && f->vm->ncopies > 0)
 			continue; /* it waits for its hour */
 		if (backupstate_age_ms(p->m, NOTICE_BACKUP, f->vm, all.v[i]) >
@@ -307,6 +310,11 @@ find_host(struct protect *p, struct first *f)
 		return err_set(p->err, ERR_USAGE,
 		    "--replica: expected another host of the cluster of %s",
 		    f->vm->name);
+	spaceplan_add_disks(p->space, f->vm, r.to, r.pool,
+	    f->mirrored ? SPACE_VMS : SPACE_REPLICAS);
+	if (f->move != NULL)
+		spaceplan_add_disks(p->space, f->vm, f->move->host,
+		    f->move->name, SPACE_VMS);
 	return f->move != NULL ? 0 :
 				 replicate_plan(&p->trial, &r, p->m, p->err);
 }
@@ -535,8 +543,10 @@ plan_targets(struct protect *p, const struct targets *t)
 		rc = err_set(p->err, ERR_USAGE,
 		    "nothing to change; try --backup daily or --replica auto, "
 		    "or end them with xendeck unprotect");
-	if (rc == 0)
+	if (rc == 0) {
+		verb_preview_space(p->out, p->space, CONF_NO_CLUSTER);
 		rc = add_steps(p, v, t->n);
+	}
 	x_free(v);
 	return rc;
 }
@@ -545,13 +555,16 @@ static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
+	struct spaceplan space;
 	struct protect p = { call, m, out,
-		.promised_kb = protect_promised_kb(m), .err = err };
+		.promised_kb = protect_promised_kb(m), .space = &space,
+		.err = err };
 	struct targets t = { .v = NULL };
 	int rc = verb_call_targets(&t, &out->plan, call, m, err);
 
 	buf_init(&p.changes, BUF_UNLIMITED);
 	plan_init(&p.trial);
+	spaceplan_init(&space, m, model_conf(m));
 	p.stores = read_list(&p, "--store");
 	p.exclude = read_list(&p, "--exclude");
 	if (rc == 0 && t.n > VMS_MAX)
@@ -563,6 +576,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	if (rc == 0)
 		rc = plan_targets(&p, &t);
 	plan_free(&p.trial);
+	spaceplan_free(&space);
 	buf_free(&p.changes);
 	x_free(p.stores);
 	x_free(p.exclude);
@@ -620,7 +634,7 @@ const struct verb verb_protect = {
 	    "protect 'db*' --backup daily --keep-daily 14 --priority 1\n"
 	    "protect sandbox2 --backup daily --replica auto --every 5m",
 	.plan = plan,
-	.wants = WANT_POOLS,
+	.wants = WANT_POOLS | WANT_STORES,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
 	.fields = &verb_protect_form,

@@ -18,6 +18,7 @@
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/protect_form.h"
 #include "tui/cmd/backup/protect_trial.h"
+#include "tui/cmd/backup/space_preview.h"
 #include "tui/session/settings.h"
 
 #define ALL "*"
@@ -33,6 +34,7 @@ struct cover {
 	struct buf changes;
 	/* Of the two hosts that keep the copies; NULL if there are fewer. */
 	const struct pool *pools[PAIR];
+	struct hoststore stores[PAIR]; /* on those; else zeroed */
 	struct err *err;
 };
 
@@ -104,7 +106,7 @@ static int
 add_host_stores(struct cover *c, struct buf *names)
 {
 	char key[CONFKEY_TEXT], size[UNITS_TEXT];
-	struct hoststore s[PAIR];
+	struct hoststore *s = c->stores;
 	int64_t kb = 0;
 
 	if (c->pools[1] == NULL)
@@ -273,6 +275,20 @@ explain_replica(const struct cover *c, const struct conf *after)
 	buf_free(&loss);
 }
 
+static void
+explain_space(const struct cover *c, const struct conf *after)
+{
+	struct spaceplan space;
+
+	spaceplan_init(&space, c->m, after);
+	for (size_t i = 0; i < PAIR; i++)
+		if (c->stores[i].is_new)
+			spaceplan_add_store(&space, c->stores[i].name,
+			    c->pools[i], c->stores[i].kb);
+	verb_preview_space(c->out, &space, c->cluster);
+	spaceplan_free(&space);
+}
+
 /* Why the new rules do not protect that VM; or NULL. */
 static const char *
 exception_of(const struct cover *c, const struct conf *after,
@@ -365,6 +381,7 @@ explain_and_save(struct cover *c)
 	}
 	explain_backup(c, &after);
 	explain_replica(c, &after);
+	explain_space(c, &after);
 	verb_protect_try_all(c->out, c->cluster, &after, c->m);
 	warn_of_exceptions(c, &after);
 	warn_of_autostart(c, &after);
@@ -445,7 +462,7 @@ const struct verb verb_protect_all = {
 		")" },
 	    { "--store", NULL, "STORE,...", "where the backups go" },
 	    { "--size", NULL, "SIZE",
-		"of a new store on each host (a third of its pool)" },
+		"of a new store on each host (enough for the VMs' data)" },
 	    { "--replica", NULL, "auto|none",
 		"copy local disks to another host; none changes nothing" },
 	    { "--every", NULL, "INTERVAL",
@@ -458,7 +475,7 @@ const struct verb verb_protect_all = {
 		   "on each of two hosts.",
 	.examples = "protect-all --cluster lab",
 	.plan = plan,
-	.wants = WANT_POOLS,
+	.wants = WANT_POOLS | WANT_STORES,
 	.subjects = FOR_CLUSTER,
 	.fields =
 	    &(const struct verb_form){ "Protect all VMs", .fields = fields },

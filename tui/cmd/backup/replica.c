@@ -13,6 +13,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/protect/replicaduty.h"
 #include "tui/call/choices.h"
+#include "tui/cmd/backup/space_preview.h"
 #include "tui/session/target.h"
 #include "tui/term/text.h"
 
@@ -28,9 +29,10 @@ is_target(const struct model *m, const struct vm *vm, uint32_t host)
 
 /* One round that cannot run does not stop the others. */
 static void
-add_round(struct verb_result *out, const struct replicate *r,
-    const struct model *m, struct err *err)
+add_round(struct verb_result *out, struct spaceplan *space,
+    const struct replicate *r, struct err *err)
 {
+	const struct model *m = space->m;
 	const char *host = model_host(m, r->to)->name;
 	int64_t ms = replicaduty_age_ms(m, r->vm, r->to);
 	char hazard[AUTOSTART_TEXT];
@@ -44,6 +46,8 @@ add_round(struct verb_result *out, const struct replicate *r,
 		    "Copy the disks of %s to %s, where they cannot start "
 		    "until a failover.",
 		    r->vm->name, host);
+		spaceplan_add_disks(space, r->vm, r->to, r->pool,
+		    SPACE_REPLICAS);
 		if (autostart_replica_hazard(hazard, m, r->vm))
 			verb_warn(out, "%s", hazard);
 	} else {
@@ -58,9 +62,10 @@ add_round(struct verb_result *out, const struct replicate *r,
 
 /* Returns how many hosts it is meant for. */
 static unsigned
-add_vm(struct verb_result *out, struct replicate r, const struct model *m,
+add_vm(struct verb_result *out, struct spaceplan *space, struct replicate r,
     struct err *err)
 {
+	const struct model *m = space->m;
 	const struct hostfilter hosts = replicaduty_hosts(m, r.vm);
 	uint32_t chosen = r.to;
 	unsigned n = 0;
@@ -71,7 +76,7 @@ add_vm(struct verb_result *out, struct replicate r, const struct model *m,
 					    !hostfilter_passes(&hosts, r.to) ||
 				!is_target(m, r.vm, r.to)))
 			continue;
-		add_round(out, &r, m, err);
+		add_round(out, space, &r, err);
 		n++;
 	}
 	return n;
@@ -135,21 +140,25 @@ plan_replicate(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	struct targets t = { .v = NULL };
+	struct spaceplan space;
 	struct replicate r;
 	int rc = read_options(&r, call, m, err);
 
 	if (rc == 0)
 		rc = verb_call_targets(&t, &out->plan, call, m, err);
 	out->harmless = true;
+	spaceplan_init(&space, m, model_conf(m));
 	for (size_t i = 0; rc == 0 && i < t.n; i++) {
 		r.vm = model_vm(m, t.v[i]);
 		if (mirror_has(m, r.vm))
 			add_mirror(out, &r, m, err);
-		else if (add_vm(out, r, m, err) == 0)
+		else if (add_vm(out, &space, r, err) == 0)
 			rc = err_set(err, ERR_USAGE,
 			    "choose a host of the cluster of %s with --to HOST",
 			    r.vm->name);
 	}
+	verb_preview_first_copies(out, &space, call);
+	spaceplan_free(&space);
 	targets_free(&t);
 	return out->plan.n > 0 ? rc : -1;
 }
