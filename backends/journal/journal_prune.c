@@ -7,7 +7,7 @@
 #include "core/base/str.h"
 
 /* The routine that stays. A step takes about 4 KB. */
-enum { ROUND_STEPS = 1000, OTHER_STEPS = 2500 };
+enum { ROUND_STEPS = 500, OTHER_STEPS = 2500 };
 /* The most work in one call. */
 enum { JOBS_READ = 2000, JOBS_DELETED = 400, STEPS_DELETED = 1000 };
 

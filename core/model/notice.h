@@ -36,20 +36,21 @@ enum notice_kind {
 	NOTICE_BACKUP_TRIED,
 	NOTICE_BACKUP_VERIFIED,
 	NOTICE_BACKUP_TESTED,
-	NOTICE_REPLICATED,    /* of "HOST/VM": the source of its replica */
-	NOTICE_REPLICA_TRIED, /* of the same: the last round's error, or "" */
-	NOTICE_SNAPSHOT,      /* of its volume's name: it was taken */
-	NOTICE_GUARD_FILE,    /* of the cluster: guard's configuration */
-	NOTICE_POWERED,       /* of a host: it was just switched on */
-	NOTICE_VERDICT,       /* of a VM: that of its last restore test */
-	NOTICE_DELETED,       /* of a VM that had backups */
-	NOTICE_RENAMED,       /* of a VM: its former name */
-	NOTICE_FULL,          /* of "HOST/POOL": core/protect/poolforecast.h */
-	NOTICE_WANTED,        /* of a VM: core/model/wanted.h */
-	NOTICE_RESTARTS,      /* of a VM: how often guard has started it */
-	NOTICE_STOP_DUE,      /* of a VM: another journal had it stopped */
-	NOTICE_HALT,    /* of a host: its boot ID; dated at the deadline */
-	NOTICE_DECIDED, /* core/model/decision.h */
+	NOTICE_REPLICATED,      /* of "HOST/VM": the source of its replica */
+	NOTICE_REPLICA_TRIED,   /* of the same: the last round's error, or "" */
+	NOTICE_REPLICA_FAILING, /* of the same: the first such error in a row */
+	NOTICE_SNAPSHOT,        /* of its volume's name: it was taken */
+	NOTICE_GUARD_FILE,      /* of the cluster: guard's configuration */
+	NOTICE_POWERED,         /* of a host: it was just switched on */
+	NOTICE_VERDICT,         /* of a VM: that of its last restore test */
+	NOTICE_DELETED,         /* of a VM that had backups */
+	NOTICE_RENAMED,         /* of a VM: its former name */
+	NOTICE_FULL,     /* of "HOST/POOL": core/protect/poolforecast.h */
+	NOTICE_WANTED,   /* of a VM: core/model/wanted.h */
+	NOTICE_RESTARTS, /* of a VM: how often guard has started it */
+	NOTICE_STOP_DUE, /* of a VM: another journal had it stopped */
+	NOTICE_HALT,     /* of a host: its boot ID; dated at the deadline */
+	NOTICE_DECIDED,  /* core/model/decision.h */
 	/* Of a VM: the last repair or comparison, with its error or "". */
 	NOTICE_MIRROR_TRIED,
 	NOTICE_MIRROR_VERIFIED,

@@ -74,6 +74,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_KEPT] = { "kept", ABOUT_COPY, NOTICE_LOST_MS },
 	[NOTICE_REPLICA_TESTED] = { "replica-tested", ABOUT_COPY, LASTING,
 	    FOLLOWS_VM, .shared = true },
+	[NOTICE_REPLICA_FAILING] = { "replica-failing", ABOUT_COPY,
+	    NOTICE_LOST_MS },
 	[NOTICE_REPLICA_TRIED] = { "replica-tried", ABOUT_COPY, LASTING,
 	    FOLLOWS_VM, .shared = true },
 

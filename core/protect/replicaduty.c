@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/outcome.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -15,6 +16,7 @@
 
 enum {
 	RETRY_MS = 60000,
+	SLOWEST_RETRY_MS = 15 * 60000,
 	GRACE_MS = 60000,
 	REPORT_MS = 30000,
 	CATCH_UP_MS = 3600000,
@@ -140,6 +142,64 @@ rewind_after(const struct model *m, const struct vm *vm, int64_t ms)
 	return age_of(m, n) != INT64_MAX && notice_at_ms(n) > ms ? n : NULL;
 }
 
+/* The first of the failures in a row that have the last one's answer; NULL if
+ * the last attempt was no retry, or did not fail. */
+static const struct notice *
+first_failure(const struct model *m, const struct vm *vm, uint32_t host,
+    const struct notice *tried)
+{
+	const struct notice *first =
+	    replication_notice(m, NOTICE_REPLICA_FAILING, vm, host);
+
+	return first != NULL && tried != NULL &&
+		outcome_is_same(first->text, tried->text) ?
+	    first :
+	    NULL;
+}
+
+void
+replicaduty_note_attempt(const struct model *m, const struct vm *vm,
+    uint32_t host, const struct notice_sink *to)
+{
+	const struct notice *tried =
+	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
+	bool is_retry =
+	    tried != NULL && tried->text[0] != '\0' && !was_missed(tried);
+	char name[NOTICE_KEY];
+	struct notice n;
+
+	if (first_failure(m, vm, host, tried) != NULL ||
+	    (!is_retry &&
+		replication_notice(m, NOTICE_REPLICA_FAILING, vm, host) ==
+		    NULL))
+		return;
+	replication_name(name, model_host(m, host)->name, vm->name);
+	n = notice_now(m, NOTICE_REPLICA_FAILING, vm->cluster, name,
+	    is_retry ? tried->text : "");
+	if (!is_retry)
+		n.until_ms = 0;
+	to->put(to->arg, &n);
+}
+
+/* A retry waits as long as the same answer has been coming, within limits. A
+ * target that has reconnected since may have been repaired. */
+static int64_t
+retry_ms(const struct model *m, const struct vm *vm, uint32_t host,
+    int64_t least_ms)
+{
+	const struct notice *tried =
+	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
+	const struct notice *first = first_failure(m, vm, host, tried);
+	int64_t ms =
+	    first != NULL ? notice_at_ms(tried) - notice_at_ms(first) : 0;
+
+	if (ms < least_ms ||
+	    mono_diff_ms(model_now(m), model_host(m, host)->since) <
+		age_of(m, tried))
+		return least_ms;
+	return ms < SLOWEST_RETRY_MS ? ms : SLOWEST_RETRY_MS;
+}
+
 bool
 replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
 {
@@ -155,8 +215,9 @@ replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
 		return true;
 	if (tried != NULL && rewind_after(m, vm, notice_at_ms(tried)) != NULL)
 		return true;
-	if (tried != NULL && tried->text[0] != '\0' && wait_ms > RETRY_MS)
-		wait_ms = RETRY_MS;
+	if (tried != NULL && tried->text[0] != '\0')
+		wait_ms = retry_ms(m, vm, host,
+		    wait_ms < RETRY_MS ? wait_ms : RETRY_MS);
 	return age_of(m, tried) >= wait_ms;
 }
 

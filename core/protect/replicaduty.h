@@ -17,6 +17,9 @@ bool
 replicaduty_wants(const struct model *m, const struct vm *vm, uint32_t host);
 bool
 replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host);
+/* Guard calls this before each attempt, so that retries can slow down. */
+void replicaduty_note_attempt(const struct model *m, const struct vm *vm,
+    uint32_t host, const struct notice_sink *to);
 
 /* The time of that host's replica, by the wall clock; 0 if it has none. */
 int64_t

@@ -203,6 +203,8 @@ plan_attempt(struct plan *p, const struct guard_io *io,
 	enum taskstep_id first;
 	struct err err;
 
+	replicaduty_note_attempt(m, r->vm, r->to,
+	    &(struct notice_sink){ io->notice, io->arg });
 	if (replicate_plan(p, r, m, &err) != 0)
 		note_refusal(io, r, &err);
 	if (p->n == 0)

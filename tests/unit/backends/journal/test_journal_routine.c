@@ -163,8 +163,8 @@ old_routine_goes_and_news_stays(void **state)
 	sweep(JOURNAL_DB_MAX_BYTES);
 	lists(LEDGER_BUT_ROUTINE, news);
 	/* Those, the first success of three titles, and the newest routine. */
-	assert_int_equal(number(&d, "SELECT count(*) FROM job"), 6 + 3500);
-	assert_int_equal(number(&d, "SELECT count(*) FROM step"), 6 + 3500);
+	assert_int_equal(number(&d, "SELECT count(*) FROM job"), 6 + 3000);
+	assert_int_equal(number(&d, "SELECT count(*) FROM step"), 6 + 3000);
 	assert_true(number(&d, "PRAGMA page_count") < pages);
 
 	sweep(number(&d, "PRAGMA page_size") * 40);
