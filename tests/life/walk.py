@@ -25,10 +25,12 @@ import mirrors
 import oldguests
 import operations
 import prelude
+import year
 from mirrorworld import MirrorWorld
 from oldworld import OldWorld
 from truth import Truth, Violation, require
 from world import World
+from yearworld import YearWorld
 
 ADVICE_DEPTH = 3
 FAILED, REFUSED, RESULT_UNKNOWN = 1, (2, 4, 5), 7
@@ -259,7 +261,8 @@ class MirrorWalk(Walk):
 
 
 def kind_options(options):
-    return ["--last-act"] * options.last_act + ["--mirror"] * options.mirror + ["--audit-every", str(options.audit_every)]
+    return ["--last-act"] * options.last_act + ["--mirror"] * options.mirror + ["--year"] * options.year \
+        + ["--audit-every", str(options.audit_every)]
 
 
 def indent(text):
@@ -287,6 +290,8 @@ def walk_here(options):
     walk_class, world_class = (MirrorWalk, MirrorWorld) if options.mirror else (Walk, World)
     if oldguests.places_of(seed) and not options.mirror and not options.last_act:
         walk_class, world_class = OldWalk, OldWorld
+    if options.year:
+        walk_class, world_class, hosts = year.YearWalk, YearWorld, year.hosts_of(seed)
     walk = walk_class(world_class(options.inside, options.program, same_group=seed % 2 == 1, hosts=hosts), seed, options)
     try:
         walk.run(options.steps)
@@ -338,10 +343,11 @@ def main():
     parser.add_argument("--seeds", type=seed_list, default=os.environ.get("LIFE_SEED", "1"),
                         help="such as 7 or 1-30,45; default: $LIFE_SEED")
     parser.add_argument("--steps", type=int, default=os.environ.get("LIFE_STEPS"),
-                        help="of each seed; default: $LIFE_STEPS, or 50, or 4 before a last act")
+                        help="of each seed; default: $LIFE_STEPS, or 50, or 4 before a last act, or 7 in a year")
     kind = parser.add_mutually_exclusive_group()
     kind.add_argument("--mirror", action="store_true", help="two hosts with mirrored VMs")
     kind.add_argument("--last-act", action="store_true", help="a short walk that ends in a disaster")
+    kind.add_argument("--year", action="store_true", help="guard and its mails through a year of decay")
     parser.add_argument("--audit-every", type=int, default=10, metavar="STEPS", help="compare the views and try a remedy")
     parser.add_argument("--jobs", type=int, default=2 * os.cpu_count(), help="seeds side by side")
     parser.add_argument("--program", type=os.path.abspath, default=f"{build}/xendeck")
@@ -350,7 +356,7 @@ def main():
     parser.add_argument("--inside", help=argparse.SUPPRESS)
     options = parser.parse_args()
     if options.steps is None:
-        options.steps = 4 if options.last_act else 50
+        options.steps = 4 if options.last_act else year.STEPS if options.year else 50
     if options.inside:
         return walk_here(options)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the directories are removed

@@ -1,0 +1,8 @@
+#!/bin/bash
+# Guard and its mails through a year of decay: share/doc/internals/life-test.md.
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+need mountns pidns
+seeds=3,4,26 steps=3
+exhaustive || seeds=26 steps=1
+exec python3 "$(dirname "$0")/walk.py" --year --seeds "${LIFE_SEED:-$seeds}" --steps "${LIFE_STEPS:-$steps}" --jobs 3

@@ -1,0 +1,186 @@
+"""The world of the year test: one host or a pair, guests that write and trim, guard, and its mail.
+
+Guard runs on the admin machine, and starts anew after each step of the clock.
+"""
+import os
+import random
+import re
+import sqlite3
+import subprocess
+import time
+import uuid
+from collections.abc import Callable
+from contextlib import closing
+from dataclasses import dataclass
+from pathlib import Path
+
+from truth import require, require_safe
+from world import CHUNK_BYTES, HERE, PATIENCE_S, Host, World, records, write_record
+
+DAY_S = 86400
+MIB = 1 << 20
+# Each step of the clock makes one backup and one round due, but neither late.
+STEP_DAYS = range(52, 60)
+BACKUP_DAYS, ROUND_DAYS, MAX_LOSS_DAYS = 50, 30, 80
+# The first MiB of a disk has its records. The rest takes files that come and go.
+DISK_MIB, FILE_BYTES, POOL_MIB = 4, MIB // 2, 16
+
+
+@dataclass
+class Mail:
+    subject: str
+    body: str
+
+    @property
+    def is_report(self) -> bool:
+        return self.subject.startswith("[report]")
+
+    @property
+    def warns(self) -> bool:
+        return self.subject.startswith(("[alarm]", "[warning]"))
+
+    @staticmethod
+    def read(path: Path) -> "Mail":
+        head, _, rest = path.read_text().partition("\n\n")
+        return Mail(re.findall(r"^Subject: (.*)", head, re.MULTILINE)[0], rest.partition("\n-- \n")[0])
+
+
+class Guest:
+    """A VM with one thin disk, made by hand. It writes one record after each step of the clock."""
+
+    def __init__(self, name: str, home: Host) -> None:
+        self.name = name
+        self.home = home
+        self.disk = home.pool / name
+        self.definition = home.top / f"etc/{name}.cfg"
+        self.written: dict[int, int] = {}  # the day of each record
+        self.file_at = 0
+        self.disk.touch()
+        os.truncate(self.disk, DISK_MIB * MIB)
+        self.definition.write_text(f'name = "{name}"\nuuid = "{uuid.uuid4()}"\ntype = "hvm"\nmemory = 128\nvcpus = 1\n'
+                                   f"disk = [ '/dev/{home.group}/{name},raw,xvda,rw' ]\n")
+        home.xl("create", str(self.definition))
+
+    def live(self, day: int, chance: random.Random) -> None:
+        """Writes a record and a new file, and deletes and trims the last file."""
+        self.written[len(self.written)] = day
+        write_record(self.disk, len(self.written) - 1)
+        if self.file_at:
+            subprocess.run(["fallocate", "--punch-hole", "-o", str(self.file_at), "-l", str(FILE_BYTES), self.disk],
+                           check=True)
+        self.file_at = chance.choice([at for at in range(MIB, DISK_MIB * MIB, FILE_BYTES) if at != self.file_at])
+        with open(self.disk, "r+b") as file:
+            file.seek(self.file_at)
+            file.write(chance.randbytes(FILE_BYTES))
+
+    def day_of(self, volume: Path) -> int:
+        """The day of the data in a copy of its disk, which must lack no earlier record."""
+        found = records(volume)
+        require_safe(found and found == set(range(len(found))), f"{volume.name} has only the records {sorted(found)}")
+        return self.written[max(found)]
+
+
+def chunks_of(volume: Path) -> set[tuple[int, int]]:
+    """Where it has allocated chunks, and their content. A thin snapshot shares those that are equal."""
+    chunks = set()
+    with open(volume, "rb", buffering=0) as file:
+        for at in range(0, volume.stat().st_size, CHUNK_BYTES):
+            try:
+                if os.lseek(file.fileno(), at, os.SEEK_DATA) < at + CHUNK_BYTES:
+                    chunks.add((at, hash(os.pread(file.fileno(), CHUNK_BYTES, at))))
+            except OSError:
+                break  # only a hole follows
+    return chunks
+
+
+class YearWorld(World):
+    def __init__(self, top: str, program: str, same_group: bool, hosts: int) -> None:
+        super().__init__(top, program, same_group, hosts)
+        self.store = self.stores["main"]
+        self.day = 0
+        self.wrong_clocks: dict[Host, int] = {}  # by so many days
+        self.foreign_percent = dict.fromkeys(self.hosts, 0)  # of each pool, which others have filled
+        self.guard: subprocess.Popen | None = None
+        for folder in (self.top / "mail", self.store):
+            folder.mkdir()
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4G", "none", self.store], check=True)
+        for name in ("admin-bin/sendmail", "admin-bin/fence_mock", "host-bin/ping"):
+            (self.top / name).symlink_to(HERE / "bin/year")
+        (self.top / "measured").touch()
+        for host in self.hosts:
+            (host.top / "pool-kb").write_text(f"{POOL_MIB * 1024}\n")
+
+    def configure(self, with_stores: bool = True) -> None:
+        is_pair = len(self.hosts) > 1
+        fence = 'fence = ( {{ agent = "fence_mock"; options = [ "ip={}" ]; }} );' if is_pair else ""
+        hosts = ", ".join(
+            f'{{ name = "{host.name}"; address = "{host.name}"; user = "root"; transport = "openssh";'
+            f' observer = "shell"; definitions = [ "{host.top}/etc" ]; {fence.format(host.name)} }}' for host in self.hosts)
+        failover = 'on_host_down = "auto"; fence_delay = "3 s"; boot_grace = "0 s";'
+        replicas = f'replicas = ( {{ match = "*"; to = [ "alpha", "beta" ]; every = "{ROUND_DAYS} d"; max_loss = "{MAX_LOSS_DAYS} d"; }} );'
+        (self.top / "xendeck.conf").write_text(f"""
+            refresh = "10 s"; stale = "5 min";
+            clusters = ( {{ name = "c"; migration = "console"; hosts = ( {hosts} ); {failover * is_pair} }} );
+            storage = {{ backup_store = "{self.stores['main']}"; }};
+            backups = ( {{ match = "*"; every = "{BACKUP_DAYS} d"; verify_every = "200 d"; compare_every = "200 d"; }} );
+            {replicas * is_pair}
+            actions = ( {{ type = "mail"; to = "ops@example.net"; }} );
+            alarms = {{ host_cpu = 0; host_down = "10 s"; }};
+        """)
+
+    def set_day(self, day: int) -> None:
+        self.day = day
+        self.set_clock(day * DAY_S)
+        for host in self.hosts:
+            (host.top / "clock").write_text(f"{(day + self.wrong_clocks.get(host, 0)) * DAY_S}\n")
+
+    # --- Space ---
+
+    def own_percent(self, host: Host) -> float:
+        """What the VMs and their copies take of its pool."""
+        chunks = set().union(*map(chunks_of, host.volumes()))
+        return 100 * len(chunks) * CHUNK_BYTES / (POOL_MIB * MIB)
+
+    def show_usage(self) -> None:
+        for host in self.hosts:
+            (host.top / "used").write_text(f"{max(self.own_percent(host), self.foreign_percent[host]):.2f}\n")
+
+    def replica_of(self, guest: Guest) -> Path | None:
+        found = [volume for host in self.hosts for volume in host.volumes() if volume.name.startswith(f"replica.{guest.name}..")]
+        return found[0] if found else None
+
+    # --- Guard ---
+
+    def start_guard(self) -> None:
+        with open(self.top / "guard.log", "w") as log:
+            self.guard = subprocess.Popen([self.program, "-c", self.top / "xendeck.conf", "guard"], env=self.environment(),
+                                          stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
+
+    def stop_guard(self) -> None:
+        self.guard.terminate()
+        require(self.guard.wait(PATIENCE_S) == 0, f"guard does not end well:\n{self.guard_log()}")
+
+    def guard_log(self) -> str:
+        return (self.top / "guard.log").read_text()
+
+    def wait_until(self, is_true: Callable[[], object], complaint: str) -> None:
+        deadline = time.monotonic() + PATIENCE_S
+        while not is_true():
+            require(self.guard.poll() is None and time.monotonic() < deadline, f"{complaint}. Guard's log:\n{self.guard_log()}")
+            time.sleep(0.5)
+        require_safe(not (self.top / "wrong-cut").exists(), "a healthy host has lost its power")
+
+    def ask_journal(self, query: str) -> list[tuple]:
+        path = self.top / "journals" / self.journal / "xendeck/journal.db"
+        with closing(sqlite3.connect(path, timeout=PATIENCE_S)) as journal:
+            return journal.execute(query).fetchall()
+
+    def has_open_job(self) -> bool:
+        return bool(self.ask_journal("SELECT 1 FROM job WHERE ended_ms = 0"))
+
+    def mails(self) -> list[Mail]:
+        return [Mail.read(path) for path in sorted((self.top / "mail").glob("[0-9]*"))]
+
+    def empty_mailbox(self) -> None:
+        for path in (self.top / "mail").iterdir():
+            path.unlink()
