@@ -17,6 +17,7 @@
 #include "core/base/mem.h"
 #include "core/model/unread.h"
 #include "core/xen/defname.h"
+#include "core/base/str.h"
 #include "core/xen/defread.h"
 #include "core/xen/defs.h"
 
@@ -40,6 +41,9 @@ struct deffiles {
 	char *setup;           /* as last sent */
 	struct sharegate gate;
 	struct buf unread;     /* facts, as of the last look */
+	struct buf for_xl;     /* questions about the files */
+	char *questions;       /* the others, as of the last set-up */
+	bool awaits_answers;
 };
 
 struct deffiles *
@@ -51,6 +55,7 @@ deffiles_new(const char *dirs)
 	d->due = MONO_ZERO;
 	buf_init(&d->paths, HOSTSETUP_MAX / 4);
 	buf_init(&d->unread, HOSTSETUP_MAX / 16);
+	buf_init(&d->for_xl, HOSTSETUP_MAX / 8);
 	return d;
 }
 
@@ -72,6 +77,8 @@ deffiles_free(struct deffiles *d)
 	x_free(d->setup);
 	buf_free(&d->paths);
 	buf_free(&d->unread);
+	buf_free(&d->for_xl);
+	x_free(d->questions);
 	sharegate_free(&d->gate);
 	x_free(d);
 }
@@ -98,8 +105,22 @@ void
 deffiles_with_health(struct deffiles *d, const char *facts)
 {
 	d->health = facts;
+	d->awaits_answers = false;
 	sharegate_update(&d->gate, facts);
 	d->due = MONO_ZERO;
+}
+
+bool
+deffiles_awaits_answers(const struct deffiles *d)
+{
+	return d->awaits_answers;
+}
+
+char *
+deffiles_questions(const struct deffiles *d)
+{
+	return x_asprintf("%s%s", d->questions != NULL ? d->questions : "",
+	    d->for_xl.len > 0 ? d->for_xl.p : "");
 }
 
 struct mono
@@ -301,6 +322,31 @@ note(struct buf *b, const char *path, int error)
 		    strerror(error));
 }
 
+static void
+put_questions(struct buf *out, const char *lines, const char *prefix)
+{
+	for (; lines != NULL && *lines != '\0'; lines = str_next_line(lines)) {
+		const char *rest = str_after(lines, prefix);
+
+		if (rest != NULL && rest[0] == '!')
+			buf_printf(out, "%.*s\n", (int)strcspn(rest, "\n"), rest);
+	}
+}
+
+/* Those of the files and of the replicas' records. */
+static void
+note_questions(struct deffiles *d)
+{
+	struct buf lines = BUF_INIT(HOSTSETUP_MAX / 16);
+
+	put_questions(&lines, d->paths.len > 0 ? d->paths.p : NULL, "");
+	put_questions(&lines, d->setup, "copy\tneed\t");
+	if (x_replace(&d->questions, lines.len > 0 ? lines.p : "") != 0 &&
+	    lines.len > 0 && d->health != NULL)
+		d->awaits_answers = true;
+	buf_free(&lines);
+}
+
 /* Returns whether it changed. */
 static bool
 read_setup(struct deffiles *d)
@@ -320,6 +366,7 @@ read_setup(struct deffiles *d)
 	buf_puts(&text, d->unread.len > 0 ? d->unread.p : "");
 	setupfacts_put(&text, &d->gate, "", paths.len > 0 ? paths.p : "");
 	changed = x_replace(&d->setup, text.len > 0 ? text.p : "") != 0;
+	note_questions(d);
 	buf_free(&paths);
 	buf_free(&text);
 	return changed;
@@ -334,6 +381,10 @@ take_guest(struct deffiles *d, struct arena *a, const struct def_file *f)
 	if (!def_read(&def, a, f->text, f->len))
 		return defname_is_cfg(f->path);
 	hostsetup_add_def(&d->paths, &def);
+	def.path = f->path;
+	/* xl would open the path again, as root, and quote from it. */
+	if (d->caller == NULL && !d->blank)
+		hostsetup_add_acceptance(&d->for_xl, &def);
 	return defname_is_guest(f->path, &def);
 }
 
@@ -346,6 +397,7 @@ put_all(struct deffiles *d, struct buf *out)
 	struct buf why = BUF_INIT(16 * 1024);
 
 	buf_clear(&d->paths);
+	buf_clear(&d->for_xl);
 	for (size_t i = 0; i < d->n; i++) {
 		const struct seen *s = &d->v[i];
 		int error = s->error;
@@ -371,8 +423,9 @@ put_all(struct deffiles *d, struct buf *out)
 	if (d->setup != NULL)
 		files[n++] = (struct def_file){ HOSTSETUP_PATH, d->setup,
 			strlen(d->setup), -1 };
-	if (wire_put_defs(out, files, n, why.len != 0 ? why.p : NULL) != 0)
-		d->looked = false; /* no room: another time */
+	if (d->awaits_answers ||
+	    wire_put_defs(out, files, n, why.len != 0 ? why.p : NULL) != 0)
+		d->looked = false; /* no answers or no room: another time */
 	buf_free(&why);
 	arena_free(&a);
 	x_free(files);
@@ -388,7 +441,7 @@ deffiles_look(struct deffiles *d, struct buf *out, struct mono now)
 	if (changed)
 		put_all(d, out);
 	/* A share is safe only just after a health poll has had its answer. */
-	d->due = d->gate.was_used ? MONO_NEVER :
+	d->due = d->gate.was_used || d->awaits_answers ? MONO_NEVER :
 	    mono_add_ms(now, DEFFILES_EVERY_MS);
 	return changed;
 }

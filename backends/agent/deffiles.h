@@ -38,4 +38,10 @@ void deffiles_with_setup(struct deffiles *d, const struct obs *o);
 /* Adds these facts to the set-up, at once. They are borrowed until the next call. */
 void deffiles_with_health(struct deffiles *d, const char *facts);
 
+/* The lines of hostsetup_add_def for needs.sh. The caller frees them. */
+char *deffiles_questions(const struct deffiles *d);
+/* Whether the last look has found new ones. It then sends nothing until the next
+ * facts, as a report without the answers would withdraw promises. */
+bool deffiles_awaits_answers(const struct deffiles *d);
+
 #endif

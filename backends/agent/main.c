@@ -331,8 +331,11 @@ tick(struct agent *a)
 		changed = deffiles_look(a->defs, &a->out.buf, now);
 		alarm(0);
 		catch(SIGALRM, on_hung);
-		if (changed)
+		if (changed) {
+			healthpoll_ask(&a->health, deffiles_questions(a->defs),
+			    deffiles_awaits_answers(a->defs));
 			return STATUS_OK;
+		}
 	}
 	if (!mono_reached(a->due, now) && !mono_reached(a->event_due, now))
 		return STATUS_OK;

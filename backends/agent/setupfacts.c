@@ -18,6 +18,7 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/xen/needs.h"
 #include "core/xen/vifspec.h"
 
 static void
@@ -343,7 +344,7 @@ put_needs(struct buf *out, struct sharegate *gate, const struct buf *remote,
 	for (; *lines != '\0'; lines = str_next_line(lines)) {
 		const char *rest = str_after(lines, prefix);
 
-		if (rest == NULL || is_below(remote, rest))
+		if (rest == NULL || rest[0] != '/' || is_below(remote, rest))
 			continue;
 		snprintf(path, sizeof path, "%.*s", (int)strcspn(rest, "\n"),
 		    rest);
@@ -373,7 +374,7 @@ setupfacts_put(struct buf *out, struct sharegate *gate, const char *root,
 {
 	static const char *const keys[] = { "autoballoon", "vif.default.script",
 		"vif.default.bridge" };
-	char value[PATH_MAX];
+	char value[PATH_MAX], script[DISK_PATH_MAX];
 	struct buf nfs, remote;
 	char *facts;
 
@@ -401,11 +402,15 @@ setupfacts_put(struct buf *out, struct sharegate *gate, const char *root,
 	buf_init(&remote, out->max);
 	list_remote(&remote, root);
 	put_needs(out, gate, &remote, paths, "?");
+	setting(value, root, "/etc/xen/xl.conf", "vif.default.script");
+	if (needs_script(script, value))
+		put_needs(out, gate, &remote, script, "");
 	for (size_t n; *paths != '\0'; paths += n + 1) {
 		n = strcspn(paths, "\n");
 		snprintf(value, sizeof value, "%.*s", (int)n, paths);
 		/* A file server that hangs must not hang the agent. */
-		if (value[0] != '?' && !is_below(&nfs, value))
+		if (value[0] != '?' && value[0] != '!' &&
+		    !is_below(&nfs, value))
 			put_disk(out, gate, value);
 	}
 	put_copies(out, root);

@@ -197,7 +197,7 @@ check_task(struct taskrun *t, const struct taskstep *step, bool stores,
 	if (t->args.replica.host[0] != '\0' || step->id == TASKSTEP_PRECOPY)
 		return check_of_vm(t,
 		    taskrun_text(t, "%s/replica-cache", t->state), 1, err);
-	if (step->opens_store ||
+	if (step->opens_store || step->id == TASKSTEP_OVERWRITE ||
 	    (step->id == TASKSTEP_COPY && t->args.backup.id[0] != '\0'))
 		return check_backup(t, stores, err);
 	if (stores && step->edits_templates)

@@ -183,23 +183,30 @@ vlan_script() {
 
 # The records of core/model/copyrecord.h. Tests set COPIES_DIR.
 copies() {
-	folder=${COPIES_DIR:-/var/lib/xendeck-copies}
-	[ ! -e "$folder" ] || { [ -r "$folder" ] && [ -x "$folder" ]; } || return 0
+	folder=${COPIES_DIR:-/var/lib/xendeck-copies} text='' listed=yes
+	[ ! -e "$folder" ] || { [ -r "$folder" ] && [ -x "$folder" ]; } || listed=''
 	set -- "$folder"/*.public
-	if [ -e "$1" ]; then
-		text=$(cat -- "$@") || return 0
-		look_for_needs "$text"
-		printf '%s\n' "$text"
-	fi
-	fact copies listed yes
+	[ ! -e "$1" ] || text=$(cat -- "$@") || text='' listed=''
+	if [ -n "$text$questions" ]; then look_for_needs "$text"; else needs_report; fi
+	[ -z "$text" ] || printf '%s\n' "$text"
+	fact copies listed "$listed"
 }
 
-look_for_needs() ( # RECORDS
+# RECORDS. It answers $questions too.
+look_for_needs() (
 	set -f
 	IFS=$N
 	for line in $1; do
-		case $line in 'copy	need	/'*) look_for "/${line#*/}" ;; esac
+		case $line in
+		'copy	need	/'*) look_for "/${line#*/}" ;;
+		'copy	need	!'*) questions=$questions${line#*!}$N ;;
+		esac
 	done
+	# shellcheck disable=SC2086 # lines
+	set -- $questions
+	set +f
+	unset IFS
+	needs_report "$@"
 )
 
 # PATH: whether it leads into a share that is hung or stale.
@@ -213,7 +220,7 @@ look_for() {
 	case $sought in *"$N$1$N"*) return 0 ;; esac
 	sought=$sought$1$N
 	case $1 in
-	/boot/* | /dev/* | /usr/* | /vmlinuz | /initrd.img) [ -e "$1" ] ;;
+	/boot/* | /dev/* | /etc/xen/scripts/* | /usr/* | /vmlinuz | /initrd.img) [ -e "$1" ] ;;
 	*)
 		[ -z "$hung" ] && ! is_out_of_reach "$1" || return 0
 		if [ -n "$T" ]; then timeout -s KILL 2 test -e "$1"; else [ -e "$1" ]; fi
@@ -243,12 +250,13 @@ snapshots() {
 # so that too many of them cost no other fact.
 setup() {
 	echo setup
-	hung='' sought=$N
+	hung='' sought=$N questions=
 	shares_report
 	for path; do
 		shift
 		case $path in
 		\?*) look_for "${path#?}" ;;
+		!*) questions=$questions${path#?}$N ;;
 		*) if is_out_of_reach "$path"; then fact real "$path" "$share_path"; else set -- "$@" "$path"; fi ;;
 		esac
 	done
@@ -274,6 +282,7 @@ host_facts() {
 	for key in autoballoon vif.default.script vif.default.bridge; do
 		setting $key
 		fact xl.conf $key "$v"
+		case $key:$v in *.script:/*) look_for "$v" ;; *.script:?*) look_for "/etc/xen/scripts/$v" ;; esac
 	done
 	links
 	vlan_script

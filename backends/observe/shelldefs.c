@@ -138,18 +138,25 @@ take_texts(const char *p, size_t n, struct def_file *files, size_t nfiles)
 }
 
 static char *
-disk_paths(const struct def_file *files, size_t n)
+disk_paths(const struct def_file *files, size_t n, bool stays)
 {
 	struct arena a = { NULL };
-	struct buf paths;
+	struct buf paths, xl = BUF_INIT(HOSTSETUP_MAX / 8);
 	struct def d;
 
 	buf_init(&paths, HOSTSETUP_MAX / 4);
 	for (size_t i = 0; i < n; i++) {
-		if (def_read(&d, &a, files[i].text, files[i].len))
-			hostsetup_add_def(&paths, &d);
 		arena_reset(&a);
+		if (!def_read(&d, &a, files[i].text, files[i].len))
+			continue;
+		d.path = files[i].path;
+		hostsetup_add_def(&paths, &d);
+		if (stays)
+			hostsetup_add_acceptance(&xl, &d);
 	}
+	if (xl.len > 0) /* last, so that they crowd out no disk */
+		buf_puts(&paths, xl.p);
+	buf_free(&xl);
 	arena_free(&a);
 	return paths.p;
 }
@@ -177,7 +184,7 @@ take(struct shellobs *o, const char *p, size_t n)
 		d->note = arena_strdup(&d->mem, why.len != 0 ? why.p : NULL);
 		d->unread = arena_strdup(&d->mem, unread.p);
 		x_free(d->paths);
-		d->paths = disk_paths(files, nfiles);
+		d->paths = disk_paths(files, nfiles, !o->base.terms.brief);
 		d->changed = true;
 	} else {
 		arena_free(&a);

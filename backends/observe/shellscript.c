@@ -250,11 +250,12 @@ static const char functions[] =
 	"	done\n"
 	"}\n";
 
-extern const char health_sh[], hostsetup_sh[], sharemounts_sh[], xllog_sh[];
+extern const char health_sh[], hostsetup_sh[], needs_sh[], sharemounts_sh[],
+    xllog_sh[];
 
 int
 script_prelude(struct buf *out, const char *token)
 {
-	return buf_printf(out, ENVIRONMENT "K=%s\n%s%s%s%s%s", token,
-	    health_sh, sharemounts_sh, hostsetup_sh, xllog_sh, functions);
+	return buf_printf(out, ENVIRONMENT "K=%s\n%s%s%s%s%s%s", token,
+	    health_sh, needs_sh, sharemounts_sh, hostsetup_sh, xllog_sh, functions);
 }

@@ -401,19 +401,20 @@ operate() {
 		exists "$1" || ! exists "$2" || exit 0
 		vacant "$2" && idle "$1" && drive rename "$@"
 		;;
-	clear) drive_if_needed clear "$@" ;;
+	clear | may_roll_back | is_unmerged) drive_if_needed "$op" "$@" ;;
 	shrink) idle "$1" && drive shrink "$@" ;;
 	release) idle "$1" && drive_if_needed release "$@" ;;
 	rollback) idle "$1" && idle "$2" && drive rollback "$@" ;;
 	adopt) for path; do drive_if_needed adopt "$path"; done ;;
 	borg_version) ! command -v borg >/dev/null || borg --version ;;
 	runs_borg) [ ! -e "/proc/$1" ] || [ "$(grep -ac borg "/proc/$1/cmdline")" = 0 ] && echo no || echo yes ;;
+	xl_accepts) need_text "$1" ;;
 	cat) cat -- "$1" ;;
 	pause | destroy) xl "$op" "$1" ;;
 	rename_open) with_pools rename_open "$@" ;;
 	domain | domain_alone | hold_paused | resume) "$op" "$@" ;;
 	test_boot | test_address | test_dhcp | test_state | test_run | test_console | test_close | test_remove) "$op" "$@" ;;
-	read | write | copy | nbd | sum) "data_$op" "$@" ;;
+	read | write | copy | nbd | unused | sum) "data_$op" "$@" ;;
 	drbd_* | mirror_*) "$op" "$@" ;;
 	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | track | size_of | sector_size | snapshot_all | read_into_borg | list) "$op" "$@" ;;

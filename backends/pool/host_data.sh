@@ -101,6 +101,27 @@ data_write() {
 	! is_drbd "$1" || drbd_close "$1"
 }
 
+# PATH of a device that is to be overwritten: fails if anything uses it, and prints
+# the path for data_write. An exclusive open fails for a mounted partition too. A
+# DRBD Primary goes by its own device, so that it stays Primary.
+data_unused() {
+	idle "$1"
+	device=$1
+	if is_drbd "$1"; then
+		drbd_current "$1"
+		case $(drbdadm role "${1##*/}") in
+		*/Primary) die "$1 is Primary on its peer" ;;
+		Primary*) device=$(drbd_device "$1") ;;
+		esac
+	fi
+	if [ -b "$device" ]; then
+		need perl perl-base
+		perl -MFcntl -e 'exit(!sysopen(my $f, shift, O_RDONLY | O_EXCL) && $!{EBUSY})' "$device" ||
+		    die "$1 is in use on its host"
+	fi
+	echo "$device"
+}
+
 # PATH NEW BYTES: within this host.
 data_copy() { { echo 0 "$3" && data_read "$1" && echo end; } | data_write "$2"; }
 

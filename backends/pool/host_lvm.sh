@@ -23,6 +23,12 @@ lvm_shrink() {
 
 # The merge of an inactive volume would wait for its next activation. So does
 # that of an open one: lvconvert then hides the snapshot, and exits with 0.
+# PATH, after a failed rollback: fails if a merge has begun, or is put off.
+lvm_is_unmerged() {
+	attr=$(lvm_attr "$1") || exit 1
+	case $attr in O* | '') die "a snapshot is merging into $1" ;; esac
+}
+
 lvm_rollback() {
 	lvchange -qq -y -ay "$1"
 	go_slowly "$1"

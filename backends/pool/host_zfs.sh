@@ -7,8 +7,25 @@ zfs_origin() { zfs get -Ho value origin "$(dataset "$1")"; }
 zfs_grow() { zfs set "volsize=$2K" "$(dataset "$1")"; }
 zfs_shrink() { zfs_grow "$@"; }
 zfs_rename() { zfs rename "$(dataset "$1")" "$(dataset "$2")" && await_device "$2"; }
-zfs_rollback() { zfs rollback "$(zfs_origin "$2")" && zfs_remove "$2"; }
 zfs_snapshot() { zfs_cow "$1" "$2"; }
+
+# It fails only if nothing has changed. Its caller notices a snapshot that stays.
+zfs_rollback() {
+	zfs rollback "$(zfs_origin "$2")" || exit 1
+	(zfs_remove "$2") || true
+}
+
+# PATH SNAPSHOT. ZFS rolls back only to the newest one. The rollback removes marks first.
+zfs_may_roll_back() {
+	wanted=$(zfs_origin "$2") || exit 1
+	rows=$(zfs list -H -t snapshot -S createtxg -o name,clones "$(dataset "$1")") || exit 1
+	newer=$(printf '%s\n' "$rows" | wanted=$wanted awk -F '\t' '
+	    $1 == ENVIRON["wanted"] { printf "%s", list; exit }
+	    $2 ~ /\/(xdrep|xdbase)\./ { next }
+	    ++n == 6 { list = list ", ..." }
+	    n < 6 { list = list (n > 1 ? ", " : "") ($2 ~ /\/snap\..*\.\./ ? $2 : $1) }')
+	[ -z "$newer" ] || die "ZFS rolls back only to its newest snapshot; first remove the newer ones, with xendeck snapshot delete or zfs destroy: $newer"
+}
 
 zfs_create() { # PATH KIB BLOCK-SIZE
 	block=${3#-}

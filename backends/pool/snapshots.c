@@ -20,6 +20,7 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/base/str.h"
+#include "core/config/poolkind.h"
 #include "core/model/notice.h"
 #include "core/xen/progress.h"
 
@@ -425,6 +426,13 @@ snapshots_check(struct taskrun *t, struct err *err)
 		if (!v.present)
 			return err_set(err, ERR_FAILED,
 			    "%s vanished during the %s", path, job_of(t));
+		if (t->args.volume.snapshot[0] != '\0' &&
+		    pooldriver_of(path)->needs_newest &&
+		    hostcall(t, host,
+			TOOL_ARGV("may_roll_back", t->args.snap.disks.v[i].from,
+			    path),
+			err) == NULL)
+			return -1;
 		if (!v.valid && t->args.volume.snapshot[0] != '\0')
 			return err_set(err, ERR_FAILED,
 			    "%s overflowed during the shutdown, so no disk was "

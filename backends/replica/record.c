@@ -121,6 +121,14 @@ record_change(struct record *x, const char *const *words, const char *expected,
 	return 0;
 }
 
+static void
+add_need(void *record, const char *line)
+{
+	struct record *x = record;
+
+	copyrecord_add(&x->r.needs, &x->t->mem, arena_strdup(&x->t->mem, line));
+}
+
 /* What a start from a complete replica needs on its host. */
 static void
 list_needs(struct record *x)
@@ -135,9 +143,7 @@ list_needs(struct record *x)
 	for (size_t i = 0; i < r->disks.n; i++)
 		copyrecord_add(&r->needs, mem, replica_path(x, r->disks.v[i]));
 	def_read(&d, mem, r->def_text, strlen(r->def_text));
-	for (size_t i = 0; i < d.nneeds; i++)
-		if (needs_is_observable(&d.needs[i]))
-			copyrecord_add(&r->needs, mem, d.needs[i].path);
+	needs_each_line(&d, add_need, x);
 }
 
 int

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backends/pool/bootfile.h"
+#include "backends/pool/hostcall.h"
 #include "core/base/str.h"
 #include "core/pools/bootcopy.h"
 #include "core/xen/defread.h"
@@ -69,4 +70,44 @@ replica_boot_carry(const struct record *replica, const char *source,
 		text = arena_strdup(mem, changed.p);
 	buf_free(&changed);
 	return text;
+}
+
+static bool
+has_disks(const struct copyrecord *r, const struct copyrecord_list *disks)
+{
+	for (size_t i = 0; i < disks->n; i++)
+		if (!copyrecord_has(&r->disks, disks->v[i]))
+			return false;
+	return r->disks.n == disks->n;
+}
+
+const char *
+replica_boot_last_good(const struct record *replica, const char *text,
+    const struct copyrecord_list *disks, struct err *err)
+{
+	struct taskrun *t = replica->t;
+	const char *fault;
+	struct def d;
+
+	if (str_same(text, replica->r.def_text))
+		return text;
+	def_read(&d, &t->mem, text, strlen(text));
+	fault = d.fault != NULL ?
+	    d.fault :
+	    hostcall(t, replica->host, TOOL_ARGV("xl_accepts", text), err);
+	if (fault == NULL)
+		return NULL;
+	if (fault[0] == '\0')
+		return text;
+	if (replica->r.mark[0] == '\0' || !has_disks(&replica->r, disks)) {
+		err_set(err, ERR_FAILED,
+		    "xl on %s rejects the definition of %s: %s; run: xendeck "
+		    "edit %s",
+		    replica->host, replica->r.vm, fault, replica->r.vm);
+		return NULL;
+	}
+	printf("warning: the replica keeps its last good definition, as xl on "
+	       "%s rejects the present one: %s\n",
+	    replica->host, fault);
+	return replica->r.def_text;
 }

@@ -9,4 +9,9 @@
 const char *replica_boot_carry(const struct record *replica, const char *source,
     const char *text);
 
+/* The definition that a round stores: the text, or the replica's own if xl on
+ * its host rejects the text. NULL and why if that one has other disks. */
+const char *replica_boot_last_good(const struct record *replica,
+    const char *text, const struct copyrecord_list *disks, struct err *err);
+
 #endif

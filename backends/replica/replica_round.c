@@ -397,6 +397,9 @@ commit(struct round *r, struct err *err)
 		return -1;
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
 		copyrecord_add(&disks, &r->t->mem, d->r.there.disk);
+	text = replica_boot_last_good(&r->there, text, &disks, err);
+	if (text == NULL)
+		return -1;
 	replica_set_disks(&r->there, &disks);
 	if (strcmp(there->def_text, r->def_text) == 0) {
 		record_identify(&r->there);

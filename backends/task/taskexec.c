@@ -89,5 +89,7 @@ taskexec_run(const struct conf *conf, const char *state, char *const *argv)
 		fprintf(stderr, "%s\n", err_without(&err, t.args.host));
 	arena_free(&t.mem);
 	buf_free(&args);
+	if (rc != 0 && err.reason == BECAUSE_UNTOUCHED)
+		return TASKSTEP_EXIT_UNTOUCHED;
 	return rc == 0 ? 0 : err.kind == ERR_UNKNOWN ? EXIT_UNKNOWN : 1;
 }

@@ -329,6 +329,20 @@ volumes_step_snapshot(struct taskrun *t, struct err *err)
 
 /* LVM and ZFS roll back the snapshot's own origin, whatever it is called now.
  */
+/* After the host has refused a rollback. */
+static bool
+is_untouched(struct taskrun *t, const struct disk *d, const char *snapshot)
+{
+	struct look s;
+	struct err ignored;
+
+	return pooldriver_of(d->path)->access == POOL_DIRECT &&
+	    volume_look(&s, t, d->host, snapshot, "raw", &ignored) == 0 &&
+	    s.present &&
+	    hostcall(t, d->host, TOOL_ARGV("is_unmerged", d->path), &ignored) !=
+	    NULL;
+}
+
 int
 volumes_step_rollback(struct taskrun *t, struct err *err)
 {
@@ -339,7 +353,7 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 
 	if (look_at(&v, t, &d, t->args.id, err) != 0 ||
 	    look_at(&s, t, &snapshot, "", err) != 0)
-		return -1;
+		return err_because(err, BECAUSE_UNTOUCHED);
 	if (pooldriver_of(d.path)->access == POOL_MIRRORED)
 		return drbd_rollback(t, err);
 	if (!pooldriver_of(d.path)->files &&
@@ -348,15 +362,21 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 			(pooldriver_of(d.path)->access == POOL_SERVED ?
 				strlen("/xdlun.") :
 				1),
-		    strrchr(d.path, '/') + 1) != 0))
-		return err_set(err, ERR_FAILED,
+		    strrchr(d.path, '/') + 1) != 0)) {
+		err_set(err, ERR_FAILED,
 		    "%s is a snapshot of an earlier volume, not of this one",
 		    snapshot.path);
+		return err_because(err, BECAUSE_UNTOUCHED);
+	}
 	if (volume_change(t, d.host,
 		TOOL_ARGV("rollback", d.path, snapshot.path),
 		(struct hostcall_how){ .insist = true, .bytes = v.bytes },
-		err) != 0 ||
-	    look_at(&v, t, &d, "", err) != 0 ||
+		err) != 0)
+		return err->kind == ERR_FAILED &&
+			is_untouched(t, &d, snapshot.path) ?
+		    err_because(err, BECAUSE_UNTOUCHED) :
+		    doubt(err);
+	if (look_at(&v, t, &d, "", err) != 0 ||
 	    volume_look(&s, t, d.host, snapshot.path, "raw", err) != 0)
 		return doubt(err);
 	if (s.present)

@@ -14,7 +14,7 @@ plan_check(struct plan *p, const struct def *d, const struct vm *vm,
 	if (d != NULL && c->mem_kb > 0 && d->mem_kb > c->mem_kb &&
 	    action_has_room(p, vm, c->host, d->mem_kb - c->mem_kb, m, err) != 0)
 		return -1;
-	return comeback_plan(p, m, vm, c->host, err);
+	return comeback_plan_start(p, m, vm, c->host, err);
 }
 
 int

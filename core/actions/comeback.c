@@ -5,36 +5,17 @@
 #include <stdio.h>
 
 #include "core/actions/migrate_priv.h"
-#include "core/actions/moveneeds.h"
+#include "core/actions/needprobe.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/commands/probe.h"
-#include "core/model/bridge.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
 #include "core/model/hostneeds.h"
 #include "core/model/hostshare.h"
 #include "core/xen/defname.h"
-
-/* A start may activate a disk in /dev, or connect to it. */
-static int
-check_needs(const struct model *m, const struct def *d, uint32_t host,
-    struct err *err)
-{
-	for (size_t i = 0; i < d->nneeds; i++) {
-		const struct need *n = &d->needs[i];
-
-		if (hostneeds_lacks(m, host, n->path) &&
-		    !str_begins(n->path, "/dev/"))
-			return err_set(err, ERR_REFUSED,
-			    "%s would not start again: %s lacks its %s %s. Put "
-			    "that back, or run: xendeck edit %s",
-			    d->name, model_host(m, host)->name, needs_noun(n),
-			    n->path, d->name);
-	}
-	return 0;
-}
 
 /* The files in an unmounted folder may be those that the VM has always used, so
  * each disk counts as one that is only read. */
@@ -52,18 +33,78 @@ check_shares(const struct model *m, const struct def *d, uint32_t host,
 	return 0;
 }
 
+/* Whether one of these disks is that one. A volume that was renamed keeps its
+ * virtual device, and has no identity under its old path. */
+static bool
+has_disk(const struct model *m, uint32_t host, const struct def *d,
+    const struct obs_disk *disk)
+{
+	struct diskid attached, defined;
+
+	diskid_of(&attached, m, host, disk);
+	for (const struct obs_disk *o = d->disks; o < d->disks + d->ndisks;
+	     o++) {
+		if (o->target == NULL)
+			continue;
+		diskid_of(&defined, m, host, o);
+		if (diskid_match(model_conf(m), &attached, &defined) !=
+		    DISK_DIFFERENT)
+			return true;
+		if (str_same(o->vdev, disk->vdev) &&
+		    (o->script != NULL ||
+			(attached.id[0] == '\0' && defined.id[0] != '\0')))
+			return true;
+	}
+	return false;
+}
+
+static bool
+is_medium(const struct obs_disk *d)
+{
+	return d->target == NULL || d->target[0] == '\0' ||
+	    diskspec_is_seed(d) ||
+	    (d->readonly && globs_match("*.[Ii][Ss][Oo]", d->target));
+}
+
 int
-comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
+comeback_check_devices(const struct model *m, const struct vm *vm,
+    const struct def *d, struct err *err)
+{
+	const struct obs_dom *dom = &vm->detail;
+
+	if (vm->ncopies == 0 || dom->domid != vm_main(vm)->domid)
+		return 0;
+	for (const struct obs_disk *o = dom->disks;
+	     o < dom->disks + dom->ndisks; o++)
+		if (!is_medium(o) && !has_disk(m, vm->host, d, o))
+			return err_set(err, ERR_REFUSED,
+			    "%s would come back without its disk %s, which its "
+			    "definition lacks. Detach that disk, or add it "
+			    "with "
+			    "xendeck edit %s",
+			    vm->name, o->target, vm->name);
+	if (dom->nnics > d->nnics)
+		return err_set(err, ERR_REFUSED,
+		    "%s would come back with only %zu of its %zu NICs. Detach "
+		    "the others, or add them to its definition with xendeck "
+		    "edit %s",
+		    vm->name, d->nnics, dom->nnics, vm->name);
+	return 0;
+}
+
+int
+comeback_check_start(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *err)
 {
 	const struct def *d = def_of_vm(m, vm, host), *rival;
 	struct arena a = { NULL };
-	int rc;
+	struct err why;
+	int rc = 0;
 
 	if (d == NULL || def_is_another(d, vm))
 		return err_set(err, ERR_FAILED,
-		    "%.100s has no definition of %.100s to start it from; see "
-		    "xendeck doctor",
+		    "%.100s has no definition of %.100s to start it from; "
+		    "copy its file into /etc/xen there",
 		    model_host(m, host)->name, vm->name);
 	if ((rival = defname_rival(model_defs(m, host), d)) != NULL)
 		return err_set(err, ERR_REFUSED,
@@ -72,10 +113,29 @@ comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
 		    vm->name, d->path, rival->path);
 	d = defpending_def(&a, m, vm, host);
 	if (check_shares(m, d, host, err) != 0 ||
-	    moveneeds_check_defaults(m, d, host, host, err) != 0)
+	    hostneeds_check_defaults(m, d, host, host, err) != 0)
 		rc = err_prefix(err, "%s would not start again", vm->name);
-	else
-		rc = check_needs(m, d, host, err);
+	else if (hostneeds_check(m, d, host, &why) != 0)
+		rc = err_set(err, ERR_REFUSED,
+		    "%s would not start again: %s. Correct that on the host, "
+		    "or "
+		    "run: xendeck edit %s",
+		    vm->name, why.msg, vm->name);
+	arena_free(&a);
+	return rc;
+}
+
+int
+comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *err)
+{
+	struct arena a = { NULL };
+	int rc;
+
+	if (comeback_check_start(m, vm, host, err) != 0)
+		return -1;
+	rc =
+	    comeback_check_devices(m, vm, defpending_def(&a, m, vm, host), err);
 	arena_free(&a);
 	return rc;
 }
@@ -111,30 +171,25 @@ ask_disk(struct buf *lines, const struct obs_disk *d)
 	probe_line(lines, PROBE_DISK, any, NULL);
 }
 
+/* The host's report is current enough for a file, and a guest starts without
+ * forwarding. */
 static void
-ask_nic(struct buf *lines, const struct model *m, uint32_t host,
-    const struct obs_nic *nic)
+ask_needs(struct buf *lines, const struct model *m, const struct def *d,
+    uint32_t host)
 {
-	char name[DISK_PATH_MAX];
+	struct hostneed n;
 
-	if (bridge_name(name, m, host, nic))
-		probe_line(lines, PROBE_BRIDGE, name, NULL);
-	if (moveneeds_vif_script(name, m, host, nic))
-		probe_line(lines, PROBE_FILE, name, NULL);
-}
-
-static void
-ask_settings(struct buf *lines, const struct def *d)
-{
-	struct moveneeds_setting v[MOVENEEDS_SETTINGS];
-	size_t n = moveneeds_settings(v, d);
-
-	for (size_t i = 0; i < n; i++)
-		probe_line(lines, v[i].ask, v[i].value, NULL);
+	FOR_EACH_NEED (&n, m, d, host)
+		if (n.need.kind != NEED_ACCEPTANCE &&
+		    n.need.kind != NEED_FORWARDING &&
+		    !(needs_is_file(&n.need) &&
+			(str_begins(n.need.path, "/dev/") ||
+			    hostneeds_has(m, host, n.need.path))))
+			needprobe_ask(lines, &n, host);
 }
 
 int
-comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
+comeback_plan_start(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, struct err *err)
 {
 	struct buf lines = BUF_INIT(BUF_UNLIMITED);
@@ -142,7 +197,7 @@ comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
 	const struct def *d;
 	uint32_t first;
 
-	if (comeback_check(m, vm, host, err) != 0)
+	if (comeback_check_start(m, vm, host, err) != 0)
 		return -1;
 	d = defpending_def(&a, m, vm, host);
 	first = migrate_step(p, m, vm, REQ_DEF_CHECK, host, NULL, d->path,
@@ -152,17 +207,26 @@ comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (is_new_disk(m, vm, host, &d->disks[i]))
 			ask_disk(&lines, &d->disks[i]);
-	for (size_t i = 0; i < d->nnics; i++)
-		ask_nic(&lines, m, host, &d->nics[i]);
-	ask_settings(&lines, d);
-	/* dom0 does not see the devices of a driver domain. */
-	if (lines.len > 0 && strstr(d->text, "backend=") == NULL)
+	/* dom0 does not see the disks of a driver domain. */
+	if (strstr(d->text, "backend=") != NULL)
+		buf_clear(&lines);
+	ask_needs(&lines, m, d, host);
+	if (lines.len > 0)
 		migrate_step(p, m, vm, REQ_PROBE, host, NULL, lines.p,
 		    "check the VM's disks and bridges");
 	plan_chain(p, first);
 	buf_free(&lines);
 	arena_free(&a);
 	return 0;
+}
+
+int
+comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *err)
+{
+	return comeback_check(m, vm, host, err) != 0 ?
+	    -1 :
+	    comeback_plan_start(p, m, vm, host, err);
 }
 
 bool

@@ -4,14 +4,22 @@
 #include "core/commands/plan.h"
 #include "core/model/model.h"
 
-/* Whether a running VM would start again on its host, asked before it stops. */
+/* Whether a running VM would come back on its host, asked before it stops. */
 
-/* By the host's last report: its definition and its boot files. */
+/* By the host's last report: whether its definition would start. */
+int comeback_check_start(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *err);
+/* -1 if the domain has a disk or a NIC that this definition lacks. */
+int comeback_check_devices(const struct model *m, const struct vm *vm,
+    const struct def *d, struct err *err);
+/* Both, for a restart that is only a means. */
 int comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *err);
 
-/* The same, and a chain of steps that ask the host about the rest. The shutdown
- * must wait for the last one. */
+/* As comeback_check_start and comeback_check, and a chain of steps that ask the
+ * host afresh. The shutdown must wait for the last one. */
+int comeback_plan_start(struct plan *p, const struct model *m,
+    const struct vm *vm, uint32_t host, struct err *err);
 int comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, struct err *err);
 

@@ -237,16 +237,7 @@ want_there(struct buf *out, const struct passage *g, struct err *err)
 		    !passage_takes(g, &d->disks[i]) &&
 		    want_disk(out, g, name, d->disks[i].readonly, err) != 0)
 			return -1;
-	for (size_t i = 0; d != NULL && i < d->nnics; i++)
-		if (bridge_name(name, g->m, g->from->id, &d->nics[i]) &&
-		    probe_line(out, PROBE_BRIDGE, name, err) != 0)
-			return -1;
-	for (size_t i = 0; d != NULL && i < d->nnics; i++)
-		if (vifspec_is_tagged(&d->nics[i]) &&
-		    probe_line(out, PROBE_VLAN, d->nics[i].bridge, err) != 0)
-			return -1;
-	if (migrate_want_start(out, g, err) != 0)
-		return -1;
+	migrate_want_needs(out, g);
 	return g->live && cpu != NULL && cpu->said == PROBE_YES ?
 	    probe_line(out, PROBE_CPU, cpu->text, err) : 0;
 }

@@ -1,42 +1,23 @@
-/* Preflight for a guest's disks and networks: what to ask the two
+/* Preflight for a guest's disks: what to ask the two
  * hosts, and what their answers mean. Whatever cannot be checked is listed. */
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/comeback.h"
 #include "core/actions/migrate_priv.h"
-#include "core/actions/moveneeds.h"
 #include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/commands/probe.h"
-#include "core/config/confnet.h"
-#include "core/model/bridge.h"
 #include "core/model/diskid.h"
 #include "core/model/hostbound.h"
 #include "core/model/hostshare.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/diskmove.h"
 #include "core/protect/snapshottie.h"
-#include "core/xen/vifspec.h"
+#include "core/xen/needs.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
-
-/* The script of a NIC in a named routed or NAT network; else NULL. Its address
- * is the definition's, as a guest can report any. */
-static const char *
-forwarding_script(const struct passage *p, const struct obs_nic *nic)
-{
-	const struct def *d = migrate_def_known(p);
-
-	for (size_t i = 0; d != NULL && i < d->nnics; i++) {
-		const struct conf_network *n =
-		    bridge_forwarded(p->m, p->from->id, &d->nics[i]);
-
-		if (n != NULL && n->type == bridge_type(p->m, p->from->id, nic))
-			return confnet_script(n->type);
-	}
-	return NULL;
-}
 
 static bool
 stays_behind(const struct passage *p, const struct obs_disk *d)
@@ -64,19 +45,12 @@ migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 			if (p->live && diskspec_is_drbd(name))
 				rc |= probe_line(out, PROBE_DUAL, name, err);
 		}
-		if (there && moveneeds_script(name, d->disks[i].script))
+		if (there && needs_script(name, d->disks[i].script))
 			rc |= probe_line(out, PROBE_FILE, name, err);
 	}
-	for (size_t i = 0; there && d != NULL && i < d->nnics; i++)
-		if (vifspec_is_tagged(&d->nics[i]))
-			rc |=
-			    probe_line(out, PROBE_VLAN, d->nics[i].bridge, err);
-		else if (bridge_name(name, p->m, p->from->id, &d->nics[i]))
-			rc |= probe_line(out, PROBE_BRIDGE, name, err);
-		else if (forwarding_script(p, &d->nics[i]) != NULL)
-			rc |= probe_line(out, PROBE_FORWARDS,
-			    forwarding_script(p, &d->nics[i]), err);
-	return there && rc == 0 ? migrate_ask_files(out, p, err) : rc;
+	if (there)
+		migrate_ask_needs(out, p);
+	return rc;
 }
 
 /* For a disk that the target lacks. */
@@ -226,7 +200,7 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 		    p->from->name);
 		return;
 	}
-	if (moveneeds_script(path, d->script))
+	if (needs_script(path, d->script))
 		migrate_judge_file(t, p, path, true);
 	if (!diskspec_path(path, d)) {
 		if (d->target != NULL)
@@ -276,70 +250,6 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 		judge_volume(t, p, d, path, here, there);
 }
 
-static void
-judge_forwarding(struct migrate_target *t, const struct passage *p,
-    const char *script)
-{
-	const struct probe_answer *a =
-	    probes_find(p->a->probes, p->to->id, PROBE_FORWARDS, script);
-
-	if (a == NULL)
-		migrate_say_unasked(t, p, p->to, "forwarding",
-		    "whether %s works there", script);
-	else if (a->said != PROBE_YES)
-		SAY(BLOCKS, "forwarding", "%s: %s.", p->to->name, a->text);
-}
-
-static void
-judge_vlan(struct migrate_target *t, const struct passage *p, const char *vlan)
-{
-	const struct probe_answer *a =
-	    probes_find(p->a->probes, p->to->id, PROBE_VLAN, vlan);
-
-	if (a == NULL)
-		migrate_say_unasked(t, p, p->to, "vlan",
-		    "whether the VLAN %s works there", vlan);
-	else if (a->said != PROBE_YES)
-		SAY(BLOCKS, "vlan", "%s cannot join %s on %s: %s.", p->vm->name,
-		    vlan, p->to->name, a->text);
-}
-
-static void
-judge_nic(struct migrate_target *t, const struct passage *p,
-    const struct obs_nic *nics, size_t i)
-{
-	char bridge[DISK_PATH_MAX], other[DISK_PATH_MAX];
-	const struct probe_answer *a;
-
-	if (vifspec_is_tagged(&nics[i])) {
-		judge_vlan(t, p, nics[i].bridge);
-		return;
-	}
-	if (forwarding_script(p, &nics[i]) != NULL) {
-		judge_forwarding(t, p, forwarding_script(p, &nics[i]));
-		return;
-	}
-	if (!bridge_name(bridge, p->m, p->from->id, &nics[i])) {
-		SAY(WARNS, "unchecked",
-		    "Not checked: whether the network reaches %s through %s on "
-		    "%s.",
-		    p->vm->name, bridge_script(p->m, p->from->id, &nics[i]),
-		    p->to->name);
-		return;
-	}
-	while (i-- > 0)
-		if (bridge_name(other, p->m, p->from->id, &nics[i]) &&
-		    strcmp(other, bridge) == 0)
-			return;
-	a = probes_find(p->a->probes, p->to->id, PROBE_BRIDGE, bridge);
-	if (a == NULL)
-		migrate_say_unasked(t, p, p->to, "bridge",
-		    "whether it has the bridge %s", bridge);
-	else if (a->said != PROBE_YES)
-		SAY(BLOCKS, "bridge", "%s has no bridge %s.", p->to->name,
-		    bridge);
-}
-
 void
 migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 {
@@ -364,7 +274,8 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 		for (size_t i = 0; i < d->ndisks; i++)
 			if (!passage_takes(p, &d->disks[i]))
 				judge_disk(t, p, &d->disks[i]);
-	for (size_t i = 0; i < d->nnics; i++)
-		judge_nic(t, p, d->nics, i);
-	migrate_judge_files(t, p);
+	if (!p->live && !p->audit && known != NULL && known->ndisks > 0 &&
+	    comeback_check_devices(p->m, p->vm, known, &why) != 0)
+		SAY(BLOCKS, "attached", "%s.", why.msg);
+	migrate_judge_needs(t, p);
 }

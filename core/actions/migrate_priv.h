@@ -83,14 +83,14 @@ int migrate_ask_devices(struct buf *out, const struct passage *p, bool there,
 char *migrate_switched_resources(const struct passage *p);
 void migrate_judge_devices(struct migrate_target *t, const struct passage *p);
 
-/* --- Boot files and scripts (migrate_files.c) --- */
+/* --- Its other needs (migrate_needs.c) --- */
 
-int migrate_ask_files(struct buf *out, const struct passage *p, struct err *err);
-/* What the job verifies on the target before a shutdown. */
-int migrate_want_start(struct buf *out, const struct passage *p, struct err *err);
+void migrate_ask_needs(struct buf *out, const struct passage *p);
+/* What the job verifies on the target before the VM leaves. */
+void migrate_want_needs(struct buf *out, const struct passage *p);
 void migrate_judge_file(struct migrate_target *t, const struct passage *p,
     const char *path, bool needed_now);
-void migrate_judge_files(struct migrate_target *t, const struct passage *p);
+void migrate_judge_needs(struct migrate_target *t, const struct passage *p);
 
 /* --- Local disks (migrate_diskmove.c) --- */
 

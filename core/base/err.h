@@ -26,6 +26,7 @@ enum err_reason {
 	BECAUSE_SOURCE_UNREADABLE, /* the disk that is being copied */
 	BECAUSE_STORE_FULL,
 	BECAUSE_IN_RESERVE, /* the pool or system disk below a store */
+	BECAUSE_UNTOUCHED, /* it failed before it had changed the disk */
 };
 
 struct err {

@@ -85,7 +85,8 @@ put_tool(struct buf *out, enum taskstep_id id, const struct stepargs *a)
 		put_prepare(out, a);
 	else if (id == TASKSTEP_CREATE)
 		put_create(out, a);
-	else if (id == TASKSTEP_COPY || id == TASKSTEP_IDENTITY)
+	else if (id == TASKSTEP_COPY || id == TASKSTEP_IDENTITY ||
+	    id == TASKSTEP_OVERWRITE)
 		put_copy(out, a);
 	else if (id == TASKSTEP_RESIZE)
 		put_resize(out, a);

@@ -10,7 +10,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
-extern const char probe_sh[], xllog_sh[];
+extern const char needs_sh[], probe_sh[], xllog_sh[];
 
 static const char mark[] = "xendeck-probe:";
 
@@ -36,6 +36,8 @@ static const struct {
 	[PROBE_POLICY] = { "policy", true },
 	[PROBE_ADDRESS] = { "address", true },
 	[PROBE_CPUPOOL] = { "cpupool", false },
+	[PROBE_ACCEPTS] = { "accepts", false },
+	[PROBE_PROMOTES] = { "promotes", false },
 	[PROBE_POWER] = { "power", true },
 };
 
@@ -99,7 +101,7 @@ is_question(enum probe_ask ask, const char *arg, size_t n)
 		return is_login(arg, n);
 	if (ask == PROBE_CPUPOOL)
 		return true;
-	if (ask == PROBE_FILE || ask == PROBE_DUAL)
+	if (ask == PROBE_FILE || ask == PROBE_DUAL || ask == PROBE_PROMOTES)
 		return arg[0] == '/';
 	arg = memchr(arg, ' ', n);
 	return arg != NULL && arg[1] != '\0' &&
@@ -152,6 +154,14 @@ find_word(const char *s, size_t n, bool said)
 	return -1;
 }
 
+enum probe_ask
+probe_named(const char *name)
+{
+	int ask = name != NULL ? find_word(name, strlen(name), false) : -1;
+
+	return ask >= 0 ? (enum probe_ask)ask : PROBE_ASKS;
+}
+
 static bool
 is_line(const char *s, size_t n)
 {
@@ -176,7 +186,7 @@ int
 probe_argv(char **argv, size_t n, bool need, const char *arg,
     struct err *err)
 {
-	char *script = x_asprintf("%s%s", xllog_sh, probe_sh);
+	char *script = x_asprintf("%s%s%s", needs_sh, xllog_sh, probe_sh);
 	const char *const head[] = { "sh", "-c", script, "xendeck-probe",
 		need ? "need" : "tell" };
 	size_t k = 0, lines = 0;

@@ -19,7 +19,7 @@
 enum probe_ask {
 	PROBE_DISK,     /* PATH [ID]: it can be used, and is that volume */
 	PROBE_BRIDGE,   /* NAME: there is such a bridge */
-	PROBE_FILE,     /* PATH: a file, readable */
+	PROBE_FILE,     /* PATH: a file, readable; PATH/: a folder */
 	PROBE_SSH,      /* [OPTIONS] ADDRESS: root logs in there by ssh, and
 	                 * nobody is asked */
 	PROBE_CPU,      /* [HW_CAPS]: the processors have all of these bits */
@@ -40,6 +40,8 @@ enum probe_ask {
 	                 * guest can have. See core/xen/cpupolicy.h */
 	PROBE_ADDRESS,  /* ADDRESS: a server can listen on this IPv4 address */
 	PROBE_CPUPOOL,  /* NAME: there is such a CPU pool */
+	PROBE_ACCEPTS,  /* CRC SIZE PATH: xl accepts that definition */
+	PROBE_PROMOTES, /* PATH: a guest can open this DRBD device */
 	PROBE_ASKS,
 };
 
@@ -51,6 +53,9 @@ enum probe_said {
 };
 
 enum { PROBE_ARG_MAX = 1100, PROBE_TEXT_MAX = 400, PROBE_QUESTIONS_MAX = 40 };
+
+/* PROBE_ASKS for NULL, or if no question has that name. */
+enum probe_ask probe_named(const char *name);
 
 /* Appends a line of a request's arg, "disk /dev/vg/web1", unless it is there
  * already; a newline is between lines. */

@@ -1,5 +1,6 @@
-# shellcheck shell=sh
-# Answers the questions of probe.h. It only reads. $1 is "tell" or "need"; each
+# shellcheck shell=sh disable=SC2154
+# Answers the questions of probe.h, after needs.sh.
+# It only reads. $1 is "tell" or "need"; each
 # further argument is one question. "tell" prints a line per question, with tabs
 # between xendeck-probe:ASK:SAID[/REASON], the argument and the text. "need"
 # reports each answer other than yes on stderr and exits with 1.
@@ -11,7 +12,7 @@
 # its input is then /dev/null (tools/xl/xl_utils.c, do_daemonize).
 LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/sbin:/sbin
-mode=$1; shift; bad=0
+mode=$1; shift; bad=0 S=
 say() {
 	t=$2
 	case $t in *[!\ -~]*) plain=no ;; *) plain=yes ;; esac
@@ -158,23 +159,6 @@ bridge() {
 	else
 		say no 'there is no such bridge'
 	fi
-}
-address() {
-	if grep -qsx 1 "${UPDATE_ROOT:-}/proc/sys/net/ipv4/ip_nonlocal_bind"; then
-		say yes ''
-	elif ! e=$(ip -4 -o address show 2>&1); then
-		say cannot "ip has failed: $e"
-	else
-		case $e in *" inet $1"[/\ ]*) say yes '' ;; *) say no 'this host has no such address' ;; esac
-	fi
-}
-cpupool() {
-	e=$(xl cpupool-list "$1" 2>&1)
-	case $?:$e in
-	0:*"$1"*) say yes '' ;;
-	*'does not exist'*) say no 'there is no such CPU pool' ;;
-	*) say cannot "xl cpupool-list reports: ${e:-nothing}" ;;
-	esac
 }
 vlan() {
 	s=${UPDATE_ROOT:-}/etc/xen/scripts/vif-xendeck-vlan
@@ -326,35 +310,16 @@ tool() {
 		say yes ''
 	fi
 }
-# vif-route takes the address of gatewaydev, and vif-nat translates nothing itself.
-forwards() {
-	r=${UPDATE_ROOT:-} fix='; see xendeck host add --forwarding'
-	nic=$(sed -n "s/^[[:space:]]*vif.default.gatewaydev[[:space:]]*=[ \"']*\([^\"']*\).*/\1/p" "$r/etc/xen/xl.conf" 2>/dev/null | tail -n 1)
-	if ! grep -qsx 1 "$r/proc/sys/net/ipv4/ip_forward"; then
-		say no "IP forwarding is off$fix"
-	elif [ "$1" = vif-route ] && ! command -v ifconfig >/dev/null; then
-		say no "ifconfig is missing$fix"
-	elif [ "$1" = vif-route ] && [ -z "$(ip -4 -o address show dev "${nic:-eth0}" 2>/dev/null)" ]; then
-		say no "the gatewaydev of xl.conf, ${nic:-eth0}, has no address$fix"
-	elif [ "$1" = vif-nat ] && [ ! -x "$r/etc/xen/scripts/vif-post.d/xendeck.hook" ] &&
-	    ! { nft list ruleset; iptables-save; } 2>/dev/null | grep -qiwE 'masquerade|snat'; then
-		say no "no rule translates addresses$fix"
-	else
-		say yes ''
-	fi
-}
 for q; do
 	ask=${q%% *} arg=${q#* }
 	case $ask in
 	disk) disk "${arg%% *}" "${arg#* }" ;;
 	bridge) bridge "$arg" ;;
-	address) address "$arg" ;;
-	cpupool) cpupool "$arg" ;;
+	address | cpupool | forwards | promotes | accepts) "need_$ask" "$arg"; say "$said" "$why" ;;
 	vlan) vlan "$arg" ;;
 	dual) dual "$arg" ;;
 	tool) tool "$arg" ;;
-	forwards) forwards "$arg" ;;
-	file) if [ -f "$arg" ] && [ -r "$arg" ]; then say yes ''
+	file) if [ -r "$arg" ] && { [ -f "$arg" ] || [ "${arg%/}" != "$arg" ]; }; then say yes ''
 	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
 	    else say no 'is not a readable file'; fi ;;
 	unused) if ping -c 1 -w 1 "$arg" >/dev/null 2>&1; then say no 'this address is in use'

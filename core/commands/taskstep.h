@@ -37,6 +37,9 @@ struct taskstep {
 	bool read_only; /* that setting does not stop it */
 };
 
+/* The exit code of a step that fails with BECAUSE_UNTOUCHED. */
+enum { TASKSTEP_EXIT_UNTOUCHED = 4 };
+
 extern const struct taskstep tasksteps[TASKSTEPS];
 
 /* These return the empty row of TASKSTEP_NONE if there is no such step. */

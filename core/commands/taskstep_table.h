@@ -26,6 +26,10 @@ STEP(RESIZE, volumes_step_resize, "resize", "host path kb")
 STEP(SNAPSHOT, volumes_step_snapshot, "snapshot", "host path to")
 STEP(ROLLBACK, volumes_step_rollback, "rollback", "host path snapshot",
     .replaces_disk = true)
+STEP(DEVICE_CHECK, overwrite_step_check, "device_check", "host path",
+    .minor = true)
+STEP(OVERWRITE, overwrite_step, "overwrite", "token host path vdev",
+    .slow = true, .replaces_disk = true)
 STEP(DISCARD_NEW, newdisk_step_discard, "discard_new",
     "host path scratch_path defined_on definition", .retried = true)
 

@@ -19,11 +19,12 @@ struct pooldriver {
 	const char *title;  /* in sentences */
 	const char *prefix; /* of its volumes' paths */
 	enum pool_access access;
-	bool files;     /* and not block devices */
-	bool groups;    /* its store is a volume group, maybe on a SAN */
-	bool exclusive; /* no two hosts can have one of its volumes */
-	bool chunks;    /* a write may change the rest of a larger block */
-	bool old_holes; /* its lists of changes repeat every hole */
+	bool files;        /* and not block devices */
+	bool groups;       /* its store is a volume group, maybe on a SAN */
+	bool exclusive;    /* no two hosts can have one of its volumes */
+	bool chunks;       /* a write may change the rest of a larger block */
+	bool old_holes;    /* its lists of changes repeat every hole */
+	bool needs_newest; /* it rolls back only to its newest snapshot */
 	/* For previews: a part of what runs on the host, word for word. A size
 	 * is given in KiB, between its option and its unit. */
 	struct pooldriver_command {

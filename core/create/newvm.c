@@ -9,9 +9,10 @@
 #include "core/actions/action.h"
 #include "core/actions/connect.h"
 #include "core/actions/defplan.h"
-#include "core/actions/moveneeds.h"
+#include "core/actions/needprobe.h"
 #include "core/base/format.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
@@ -316,12 +317,42 @@ newvm_disk_name(char out[DISK_PATH_MAX], const struct newvm *n,
 		    strstr(name, "-seed") != NULL ? "seed" : vdev);
 }
 
+/* Whether the host must have that before the plan runs, which itself brings
+ * copies of boot files, an ISO and volumes. A network without a name may
+ * forward in a way of its own. */
+static bool
+is_needed_first(const struct newvm *n, const struct hostneed *x)
+{
+	if (needs_is_disk(&x->need))
+		return !n->brings_iso && !str_begins(x->need.path, "/dev/");
+	if (x->need.kind == NEED_FORWARDING)
+		return bridge_forwarded(x->m, n->host, x->nic) != NULL ||
+		    (n->moved != NULL && n->moved->host != n->host);
+	return x->need.kind != NEED_ACCEPTANCE &&
+	    !bootcopy_is(model_conf(x->m), x->need.path);
+}
+
+/* The needs that no probe asks for. */
+static int
+check_unprobed(const struct newvm *n, const struct def *d,
+    const struct model *m, struct err *err)
+{
+	struct hostneed x;
+
+	FOR_EACH_NEED (&x, m, n->start ? d : NULL, n->host)
+		if (needs_probe(&x.need) == NULL &&
+		    hostneeds_judge(&x, n->host, err) == NEED_MISSING)
+			return err_prefix(err, "cannot start %s", n->name);
+	return 0;
+}
+
 /* Before the long copy: what the start will need. */
 static void
 add_checks(struct plan *p, const struct newvm *n, const struct def *d,
     const struct model *m)
 {
 	struct request r;
+	struct hostneed need;
 	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 	char file[DISK_PATH_MAX], ip[NETSPEC_ADDRESS];
 
@@ -333,32 +364,9 @@ add_checks(struct plan *p, const struct newvm *n, const struct def *d,
 	plan_add(p, &r, "before any disk is made");
 	for (int i = 0; address_at(ip, &n->net, i); i++)
 		probe_line(&lines, PROBE_UNUSED, ip, NULL);
-	/* A restore brings its copies of boot files later. */
-	for (size_t i = 0; n->start && i < d->nneeds; i++)
-		if (!needs_is_disk(&d->needs[i]) &&
-		    !bootcopy_is(model_conf(m), d->needs[i].path))
-			probe_line(&lines, PROBE_FILE, d->needs[i].path, NULL);
-	for (size_t i = 0; n->start && i < d->nnics; i++)
-		if (vifspec_is_tagged(&d->nics[i]))
-			probe_line(&lines, PROBE_VLAN, d->nics[i].bridge, NULL);
-		else if (d->nics[i].bridge != NULL &&
-		    strchr(d->nics[i].bridge, '.') == NULL)
-			probe_line(&lines, PROBE_BRIDGE, d->nics[i].bridge,
-			    NULL);
-	for (size_t i = 0; n->start && i < d->nnics; i++)
-		if (bridge_forwarded(m, n->host, &d->nics[i]) != NULL)
-			probe_line(&lines, PROBE_FORWARDS,
-			    confnet_script(bridge_type(m, n->host,
-				&d->nics[i])),
-			    NULL);
-	for (size_t i = 0; n->start && !n->brings_iso && i < d->ndisks; i++)
-		if (d->disks[i].target != NULL &&
-		    !vmdisk_is_own(&d->disks[i]) &&
-		    strncmp(d->disks[i].target, "/dev/", 5) != 0)
-			probe_line(&lines, PROBE_FILE, d->disks[i].target,
-			    NULL);
-	if (n->start && n->moved != NULL && n->moved->host != n->host)
-		moveneeds_ask_network(&lines, m, d, n->host, NULL);
+	FOR_EACH_NEED (&need, m, n->start ? d : NULL, n->host)
+		if (is_needed_first(n, &need))
+			needprobe_ask(&lines, &need, n->host);
 	request_init(&r, REQ_PROBE);
 	r.host = n->host;
 	r.arg = x_strdup(lines.p);
@@ -558,6 +566,10 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 	if (pin_repository(n, m, err) != 0)
 		return -1;
 	def_read(&d, &a, n->text.p, n->text.len);
+	if (check_unprobed(n, &d, m, err) != 0) {
+		arena_free(&a);
+		return -1;
+	}
 	vlan_prepare_cluster(p, d.nics, d.nnics, m, n->host);
 	add_checks(p, n, &d, m);
 	if (n->moved != NULL)

@@ -8,10 +8,11 @@
 #include <string.h>
 
 #include "core/actions/autostart.h"
+#include "core/actions/comeback.h"
 #include "core/actions/migrate.h"
-#include "core/actions/moveneeds.h"
 #include "core/model/copyindex.h"
 #include "core/model/defdiff.h"
+#include "core/model/hostneeds.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
@@ -114,13 +115,9 @@ check_movable(const struct newvm *n, const struct def *d, uint32_t from,
 		    "%s, move the VM, and add the new host's with set "
 		    "--add-pci",
 		    vm->name, vm->name);
-	if (n->start && moveneeds_check_defaults(m, d, from, n->host, err) != 0)
+	if (n->start && hostneeds_check_defaults(m, d, from, n->host, err) != 0)
 		return -1;
-	if (vm->ncopies > 0 && vm->detail.ndisks > d->ndisks)
-		return err_set(err, ERR_REFUSED,
-		    "%s has disks attached that its definition lacks",
-		    vm->name);
-	return 0;
+	return comeback_check_devices(m, vm, d, err);
 }
 
 /* Only raw volumes are copied in ranges. DRBD and iSCSI need other ways in. */

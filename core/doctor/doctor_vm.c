@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/actions/comeback.h"
 #include "core/actions/migrate_audit.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
@@ -14,11 +15,13 @@
 #include "core/doctor/doctor_sample.h"
 #include "core/model/bootentry.h"
 #include "core/model/defdiff.h"
+#include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/replication.h"
 #include "core/network/vlan.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
+#include "core/pools/vmdisk.h"
 #include "core/protect/verdict.h"
 #include "core/storage/protect.h"
 #include "core/xen/vifspec.h"
@@ -33,6 +36,8 @@ static const struct fault no_vlan = { TOPIC_BRIDGES, GRADE_PROBLEM,
 static const struct fault no_storage = { TOPIC_STORAGE, GRADE_PROBLEM,
 	"Make it available on that host, correct it with `xendeck edit %s`, or "
 	"limit the VM's hosts with a rule." };
+static const struct fault unstartable = { TOPIC_DEFINITIONS, GRADE_PROBLEM,
+	"Run `xendeck edit %s`." };
 static const struct fault unsynced = { TOPIC_STORAGE, GRADE_PROBLEM,
 	"Wait for its resync, or see `xendeck alarms`." };
 
@@ -101,6 +106,9 @@ fault_of(const struct migrate_reason *r)
 {
 	if (strcmp(r->code, "bridge") == 0)
 		return &no_bridge;
+	if (strcmp(r->code, "definition") == 0 ||
+	    strcmp(r->code, "setting") == 0)
+		return &unstartable;
 	return strcmp(r->code, "vlan") == 0 ? &no_vlan : &no_storage;
 }
 
@@ -176,6 +184,48 @@ check_definitions(struct doctor *d, const struct vm *vm)
 		    vm->name, "The hosts have different definitions of %s.",
 		    vm->name);
 	x_free(v);
+}
+
+static void
+check_attached(struct doctor *d, const struct vm *vm)
+{
+	const struct def *def = def_of_vm(d->m, vm, vm->host);
+	struct err why;
+
+	if (def != NULL && def->fault == NULL && !model_vm_stale(d->m, vm) &&
+	    !defpending_is(d->m, vm, vm->host) &&
+	    comeback_check_devices(d->m, vm, def, &why) != 0)
+		findings_check(&d->found, true, &unstartable, vm->name, "%s.",
+		    why.msg);
+}
+
+/* ZFS pools are not discovered. One finding for each. */
+static void
+check_pools(struct doctor *d, const struct vm *vm)
+{
+	static const struct fault undeclared = { TOPIC_STORAGE, GRADE_HINT,
+		"Declare it in xendeck.conf: pools = ( { type = \"zfs\"; "
+		"location = \"%s\"; } );" };
+	const struct def *def = def_of_vm(d->m, vm, vm->host);
+	char path[DISK_PATH_MAX];
+
+	if (def == NULL || inventory_of(d->m) == NULL ||
+	    inventory_of(d->m)->host_error[vm->host] != NULL)
+		return;
+	for (size_t i = 0; i < def->ndisks; i++) {
+		const char *dataset = path + strlen("/dev/zvol/");
+
+		if (vmdisk_path(path, &def->disks[i], NULL) != 0 ||
+		    !str_begins(path, "/dev/zvol/") ||
+		    strchr(dataset, '/') == NULL ||
+		    pool_of(d->m, vm->host, path) != NULL)
+			continue;
+		*strrchr(path, '/') = '\0';
+		findings_check(&d->found, true, &undeclared, dataset,
+		    "The ZFS pool %s is not declared, so its VMs can have no "
+		    "snapshots or replicas.",
+		    dataset);
+	}
 }
 
 static void
@@ -299,6 +349,8 @@ doctor_vm(struct doctor *d, const struct vm *vm)
 			awaits_replica &= !check_devices(d, vm, h);
 	x_free(needs.key);
 	check_definitions(d, vm);
+	check_attached(d, vm);
+	check_pools(d, vm);
 	doctor_mirror(d, vm);
 	check_tags(d, vm);
 	check_autostart(d, vm);

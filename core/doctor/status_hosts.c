@@ -274,7 +274,7 @@ judge_space(struct status *s, const struct inventory *inv)
 	if (n == 0)
 		status_skip(s, "no host has a pool");
 	else if (fullest == NULL)
-		status_add_ok(s, n, "the space of every volume is reserved");
+		status_add_ok(s, n, "each pool reserves its volumes' space");
 	else
 		status_add_ok(s, n, "at most %d %% full (%s on %s)",
 		    used_percent(fullest), fullest->name,

@@ -114,8 +114,8 @@ is_for_good(struct way_back *w, size_t step)
 		return true;
 	if (id == TASKSTEP_SETTLE)
 		return state != STEP_DONE;
-	if (id == TASKSTEP_ROLLBACK)
-		return true;
+	if (id == TASKSTEP_ROLLBACK || id == TASKSTEP_OVERWRITE)
+		return !step_left_untouched(&w->job->steps[step]);
 	if (id == TASKSTEP_REMOVE)
 		return !marks_is_kept(str_base_name(args_at(w, step).path));
 	if (state != STEP_DONE)

@@ -7,6 +7,7 @@
 #include "core/commands/command.h"
 #include "core/planner/goal.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/outage.h"
 #include "core/planner/reorg.h"
 #include "core/base/words.h"
 
@@ -144,6 +145,17 @@ is_off(const struct model *m, const struct request *r)
 	return vm == NULL || vm->ncopies == 0 || vm->state == VM_SHUTDOWN;
 }
 
+/* Whether a job of its own makes up for that start after a cancel. */
+static bool
+follows_cancel(const struct job *job, size_t start)
+{
+	for (size_t i = 0; i < start; i++)
+		if (job->steps[i].plan.req.op == REQ_SHUTDOWN &&
+		    outage_start(job, i) == start)
+			return outage_survives_cancel(job, i);
+	return false;
+}
+
 static bool
 is_left_off(const struct job *job, size_t step, const struct model *m)
 {
@@ -153,6 +165,7 @@ is_left_off(const struct job *job, size_t step, const struct model *m)
 	return s->plan.req.op == REQ_START &&
 	    s->state == (over ? STEP_SKIPPED : STEP_WAITING) &&
 	    jobs_has_shut_down(job, step, !over) &&
+	    !((!over || job->cancelling) && follows_cancel(job, step)) &&
 	    (!over || is_off(m, &s->plan.req));
 }
 

@@ -215,12 +215,15 @@ may_wait_on(struct jobs_at *a, const struct jobs_turn *t)
 }
 
 /* Whoever cancels does not wait for a guest that takes minutes to end, or never
- * does: nobody could kill it meanwhile. */
+ * does: nobody could kill it meanwhile. But only the end of a shutdown lets a
+ * cancelled backup start its VM again. */
 static bool
 is_left_alone(const struct jobs_at *a, const struct model *m)
 {
 	return a->n->job->cancelling &&
 	    (rows[a->s->plan.req.op].rules & TAKES_TIME) != 0 &&
+	    !(a->s->plan.req.op == REQ_SHUTDOWN &&
+	    outage_survives_cancel(a->n->job, a->i)) &&
 	    spoke_after(a, m);
 }
 

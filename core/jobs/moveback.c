@@ -123,16 +123,26 @@ undo(struct plan *p, const struct job *job, size_t step, const struct model *m)
 	plan_chain(p, first);
 }
 
+static bool
+is_undone(const struct job *job, size_t step)
+{
+	enum request_op op = job->steps[step].plan.req.op;
+
+	if (job->cancelling || job->state == JOB_CANCELLED)
+		return op == REQ_SHUTDOWN && outage_survives_cancel(job, step);
+	return op == REQ_SHUTDOWN || op == REQ_MIGRATE;
+}
+
 bool
 moveback_plan(struct plan *p, const struct job *job, const struct model *m)
 {
-	if (job->state != JOB_FAILED || job->cancelling)
+	if (job->state != JOB_FAILED && job->state != JOB_CANCELLED)
 		return false;
 	p->seed = hash_more(HASH_START, job->key, strlen(job->key));
 	for (size_t i = 0; i < job->nsteps; i++)
-		if (job->steps[i].plan.req.op == REQ_SHUTDOWN ||
-		    job->steps[i].plan.req.op == REQ_MIGRATE)
+		if (is_undone(job, i))
 			undo(p, job, i, m);
-	x_replace(&p->title, "undo the failed job");
+	x_replace(&p->title,
+	    job->cancelling ? "undo the cancelled job" : "undo the failed job");
 	return p->n > 0;
 }

@@ -26,6 +26,31 @@ outage_start(const struct job *job, size_t shutdown)
 	return SIZE_MAX;
 }
 
+bool
+step_left_untouched(const struct job_step *s)
+{
+	return s->state == STEP_SKIPPED ||
+	    (s->state == STEP_FAILED && s->status == TASKSTEP_EXIT_UNTOUCHED);
+}
+
+bool
+outage_survives_cancel(const struct job *job, size_t shutdown)
+{
+	size_t start = outage_start(job, shutdown);
+	bool any = false;
+
+	for (size_t i = shutdown + 1; start != SIZE_MAX && i < start; i++) {
+		enum taskstep_id id = taskstep_of(request_at(job, i))->id;
+
+		if (id == TASKSTEP_ROLLBACK &&
+		    job->steps[i].state != STEP_WAITING &&
+		    !step_left_untouched(&job->steps[i]))
+			return false;
+		any |= id == TASKSTEP_COMMIT || id == TASKSTEP_ROLLBACK;
+	}
+	return any;
+}
+
 enum outage_state
 outage_state(const struct job *job, size_t shutdown)
 {

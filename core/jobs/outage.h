@@ -16,6 +16,12 @@ enum outage_state {
 size_t outage_start(const struct job *job, size_t shutdown);
 enum outage_state outage_state(const struct job *job, size_t shutdown);
 
+/* Whether a rollback or an overwrite has certainly not changed its disk. */
+bool step_left_untouched(const struct job_step *s);
+/* Whether the VM starts again if the job is cancelled. That holds for a backup,
+ * and for a rollback that has changed nothing. */
+bool outage_survives_cancel(const struct job *job, size_t shutdown);
+
 /* A job takes one VM through its outage before it begins the others. For a step
  * that would begin an outage, this returns the state of the first earlier one
  * that was not avoided, and its shutdown. For any other step, OUTAGE_AVOIDED.

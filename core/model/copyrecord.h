@@ -51,7 +51,8 @@ struct copyrecord {
 	const char *arrival; /* the token of a move whose result is open */
 	const char *def_path;
 	const char *def_shown; /* the definition, without its passwords */
-	struct copyrecord_list needs; /* the paths that observers look for */
+	struct copyrecord_list
+	    needs; /* for observers, as needs_line has them */
 	/* Observers do not report these two. */
 	const char *def_text;
 	const char *recovery; /* the arguments of that move */

@@ -21,7 +21,6 @@
 #include "core/model/replication.h"
 #include "core/model/thinhealth.h"
 #include "core/model/wanted.h"
-#include "core/xen/vifspec.h"
 
 static bool
 is_declared(const struct conf *conf, const struct diskid *id)
@@ -432,62 +431,28 @@ is_tied(const struct model *m, const struct vm *vm, uint32_t host,
 	    vm_copy_on(vm, host) == NULL;
 }
 
-/* Why the host's network cannot carry a tagged NIC's VLAN; or NULL. */
-static const char *
-vlan_conflict(const struct model *m, uint32_t host, const struct obs_nic *nic)
-{
-	const struct hostsetup *setup = model_setup(m, host);
-	const char *why = hostsetup_get(setup, "no-vlan", nic->bridge);
-	char bridge[DISK_PATH_MAX], all[DISK_PATH_MAX + sizeof ".all"];
-
-	bridge_name(bridge, m, host, nic);
-	snprintf(all, sizeof all, "%s.all", bridge);
-	return why != NULL ? why : hostsetup_get(setup, "no-vlan", all);
-}
-
-static bool
-lacks_vlan(const struct model *m, uint32_t host, const struct obs_nic *nic,
-    struct err *why)
-{
-	const struct hostsetup *setup = model_setup(m, host);
-	const char *name = model_host(m, host)->name, *conflict;
-
-	if (!vifspec_is_tagged(nic))
-		return false;
-	if (str_same(hostsetup_get(setup, "script", "vlan"), "no")) {
-		err_set(why, ERR_REFUSED,
-		    "%.64s is not prepared for VLANs (xendeck host add %.64s)",
-		    name, name);
-		return true;
-	}
-	if ((conflict = vlan_conflict(m, host, nic)) != NULL)
-		err_set(why, ERR_REFUSED, "on %.64s, %.200s", name, conflict);
-	return conflict != NULL;
-}
-
 static bool
 lacks_bridge(const struct model *m, const struct vm *vm, uint32_t host,
     const struct devreach_scan *stranger, struct err *why)
 {
-	char name[DISK_PATH_MAX];
+	struct hostneed n;
 	struct def d;
 
 	if (hostsetup_get(model_setup(m, host), "link", NULL) == NULL ||
 	    vm_copy_on(vm, host) != NULL)
 		return false;
 	d = stranger != NULL ? stranger->devices : devices_on(m, vm, host);
-	for (size_t i = 0; i < d.nnics; i++)
-		if (bridge_is_missing(name, m, host, &d.nics[i])) {
-			err_set(why, ERR_REFUSED, "%.64s has no bridge %.64s",
-			    model_host(m, host)->name, name);
+	FOR_EACH_NEED (&n, m, &d, host)
+		if (n.nic == NULL)
+			break;
+		else if ((n.need.kind == NEED_BRIDGE ||
+			     n.need.kind == NEED_VLAN) &&
+		    hostneeds_judge(&n, host, why) == NEED_MISSING)
 			return true;
-		} else if (lacks_vlan(m, host, &d.nics[i], why)) {
-			return true;
-		}
 	return false;
 }
 
-/* --- Boot files, read-only disks, and the state of a replica --- */
+/* --- Its other needs, and the state of a replica --- */
 
 /* A doubt withdraws the promise of a failover, but prevents no attempt. */
 static bool
@@ -512,37 +477,97 @@ lacks_disk(const struct model *m, const struct vm *vm, uint32_t from,
 	return is_local(m, vm, &id) || doubts_count(m, vm);
 }
 
+/* Whether a missing need rules the host out. A failover leaves a CD out, and a
+ * guest without forwarding at least runs. */
+static bool
+is_vital(const struct hostneed *n, const struct vm *vm, uint32_t from)
+{
+	if (n->need.kind == NEED_DISK)
+		return lacks_disk(n->m, vm, from, n->host, n->need.path);
+	if (n->need.kind == NEED_FORWARDING)
+		return doubts_count(n->m, vm) &&
+		    hostneeds_judge(n, from, NULL) != NEED_MISSING;
+	return n->need.kind != NEED_CD;
+}
+
+static bool
+uses_bridge(const struct model *m, const struct vm *vm, const char *bridge)
+{
+	char name[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < vm->detail.nnics; i++)
+		if (!bridge_name(name, m, vm->host, &vm->detail.nics[i]) ||
+		    strcmp(name, bridge) == 0)
+			return true;
+	return false;
+}
+
+/* Whether an unknown need withdraws the promise. It does if the VM's own host
+ * can tell, as the other one could then tell too. The agent does not look for
+ * files on file servers, and an address is rarely on two hosts. */
+static bool
+is_doubtful(const struct hostneed *n, const struct vm *vm, uint32_t from,
+    bool has_def)
+{
+	if (n->need.kind == NEED_BRIDGE)
+		return vm->detail.nnics > 0 && hostneeds_is_unlisted(n) &&
+		    !uses_bridge(n->m, vm, n->need.path);
+	if (n->need.kind == NEED_VLAN || n->need.kind == NEED_ACCEPTANCE ||
+	    n->need.kind == NEED_HVM || (has_def && needs_is_file(&n->need)))
+		return false;
+	return n->need.kind == NEED_ADDRESS ||
+	    hostneeds_judge(n, from, NULL) == NEED_PRESENT;
+}
+
+static void
+explain_doubt(struct err *why, const struct hostneed *n, const struct vm *vm,
+    uint32_t from, bool has_def)
+{
+	const char *name = model_host(n->m, n->host)->name;
+
+	if (has_def)
+		err_set(why, ERR_REFUSED,
+		    "cannot verify that %.64s has its %s %.200s", name,
+		    needs_noun(&n->need), n->need.path);
+	else
+		err_set(why, ERR_REFUSED,
+		    "cannot verify that %.64s has its %s %.200s; run: xendeck "
+		    "def copy %.64s --from %.64s --to %.64s",
+		    name, needs_noun(&n->need), n->need.path, vm->name,
+		    model_host(n->m, from)->name, name);
+}
+
 static bool
 lacks_need(const struct model *m, const struct vm *vm, uint32_t from,
-    uint32_t host, struct err *why)
+    uint32_t host, const struct devreach_scan *stranger, struct err *why)
 {
-	const struct def *there = hostneeds_def(m, vm, host);
-	const struct def *d = there != NULL ? there : def_of_vm(m, vm, from);
-	const char *name = model_host(m, host)->name;
+	const struct def *there =
+	    stranger != NULL ? NULL : hostneeds_def(m, vm, host);
+	const struct def *d = stranger != NULL ? stranger->def : there;
+	const bool doubts = doubts_count(m, vm);
+	struct hostneed n;
+	struct err missing;
 
-	for (size_t i = 0; d != NULL && i < d->nneeds; i++) {
-		const struct need *n = &d->needs[i];
+	if (d == NULL && (d = def_of_vm(m, vm, from)) == NULL)
+		return false;
+	FOR_EACH_NEED (&n, m, d, host) {
+		enum need_state state =
+		    hostneeds_judge(&n, host, why != NULL ? &missing : NULL);
 
-		if (hostneeds_has(m, host, n->path))
-			continue;
-		if (n->kind != NEED_CD && hostneeds_lacks(m, host, n->path) &&
-		    (n->kind != NEED_DISK ||
-			lacks_disk(m, vm, from, host, n->path))) {
-			err_set(why, ERR_REFUSED, "%.64s lacks its %s %.300s",
-			    name, needs_noun(n), n->path);
+		if (state == NEED_MISSING && is_vital(&n, vm, from)) {
+			if (why != NULL)
+				*why = missing;
 			return true;
 		}
-		if (there == NULL && doubts_count(m, vm) &&
-		    hostneeds_has(m, from, n->path)) {
-			err_set(why, ERR_REFUSED,
-			    "cannot verify that %.64s has its %s %.200s; run: "
-			    "xendeck def copy %.64s --from %.64s --to %.64s",
-			    name, needs_noun(n), n->path, vm->name,
-			    model_host(m, from)->name, name);
+		if (state == NEED_UNKNOWN && doubts &&
+		    is_doubtful(&n, vm, from, there != NULL)) {
+			explain_doubt(why, &n, vm, from, there != NULL);
 			return true;
 		}
 	}
-	return false;
+	return doubts && model_setup(m, from)->text != NULL &&
+	    model_setup(m, host)->text != NULL &&
+	    hostneeds_check_defaults(m, d, from, host, why) != 0;
 }
 
 /* xl would hang or fail. Where the data is, the files in an unmounted folder
@@ -795,8 +820,7 @@ judge(const struct model *m, const struct vm *vm, bool runs, uint32_t host,
 		    is_replica_unusable(m, vm, host, why))
 			return DEVREACH_INCOMPLETE;
 		if (reach <= DEVREACH_REPLICA && from != host &&
-		    (stranger == NULL || stranger->has_needs) &&
-		    lacks_need(m, vm, from, host, why))
+		    lacks_need(m, vm, from, host, stranger, why))
 			return DEVREACH_INCOMPLETE;
 		return reach;
 	}
@@ -866,7 +890,7 @@ devreach_scan_begin(struct devreach_scan *s, const struct model *m,
 	s->known = mentions_of_vm(m, vm);
 	hostfilter_add(&s->known, from);
 	own = devices_on(m, vm, from);
-	s->has_needs = own.nneeds > 0;
+	s->def = def_of_vm(m, vm, from);
 	for (size_t i = 0; i < own.ndisks; i++)
 		if (is_written(&own.disks[i]) &&
 		    !scan_disk(s, from, &own.disks[i]))

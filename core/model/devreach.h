@@ -38,8 +38,8 @@ struct devreach_scan {
 	const struct vm *vm;
 	bool runs;
 	uint32_t origin;
-	bool has_needs;     /* by the definition there */
-	bool has_strangers; /* false: each host is judged in full */
+	const struct def *def; /* there; or NULL */
+	bool has_strangers;    /* false: each host is judged in full */
 	struct hostfilter known;
 	struct nameindex_ids groups[DEVREACH_SCAN_DISKS]; /* each one's hosts */
 	size_t ngroups;

@@ -7,6 +7,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
@@ -125,8 +126,8 @@ vmdisk_any_definition(uint32_t *host, const struct vm *vm,
 		err_set(err, why.kind, "%s", why.msg);
 	else
 		err_set(err, ERR_FAILED,
-		    "no reachable host has a definition of %s; see xendeck "
-		    "doctor",
+		    "no reachable host has a definition of %s; if it was "
+		    "started from another folder, copy its file into /etc/xen",
 		    vm->name);
 	return NULL;
 }
@@ -323,11 +324,26 @@ vmdisk_put_target(struct buf *out, const struct pool *p, const char *path,
 		    strcmp(format, "vpc") == 0 ? "vhd" : format);
 }
 
+const char *
+vmdisk_pool_advice(char out[VMDISK_ADVICE], const char *path)
+{
+	const char *dataset = str_after(path, "/dev/zvol/");
+	const char *last = dataset != NULL ? strrchr(dataset, '/') : NULL;
+
+	out[0] = '\0';
+	if (last != NULL)
+		snprintf(out, VMDISK_ADVICE,
+		    ". Declare its ZFS pool in xendeck.conf: pools = ( { type "
+		    "= \"zfs\"; location = \"%.*s\"; } );",
+		    (int)(last - dataset), dataset);
+	return out;
+}
+
 const struct volume *
 vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
     struct err *err)
 {
-	char path[DISK_PATH_MAX];
+	char path[DISK_PATH_MAX], advice[VMDISK_ADVICE];
 	const struct unlisted *u;
 	const struct volume *v;
 
@@ -340,8 +356,9 @@ vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
 		err_set(err, ERR_FAILED, "cannot use %s on %s: %s", path,
 		    model_host(m, host)->name, u->why);
 	else
-		err_set(err, ERR_FAILED, "%s is in no storage pool of %s", path,
-		    model_host(m, host)->name);
+		err_set(err, ERR_FAILED, "%s is in no storage pool of %s%s",
+		    path, model_host(m, host)->name,
+		    vmdisk_pool_advice(advice, path));
 	return NULL;
 }
 

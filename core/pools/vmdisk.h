@@ -50,6 +50,11 @@ void vmdisk_put_target(struct buf *out, const struct pool *p, const char *path,
 const struct volume *vmdisk_volume(const struct model *m, uint32_t host,
     const struct obs_disk *d, struct err *err);
 
+/* For a path in no pool: ". Declare ..." if that would help, else "". Returns
+ * out. */
+enum { VMDISK_ADVICE = 320 };
+const char *vmdisk_pool_advice(char out[VMDISK_ADVICE], const char *path);
+
 /* A VM other than `but` that uses the volume, a running one first; or NULL. */
 const struct vm *vmdisk_user(const struct model *m, const struct volume *v,
     const struct vm *but);

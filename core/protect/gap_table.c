@@ -69,6 +69,9 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	    REMEDY_EDIT_EXCLUDE, .alarm = GAP_ALARM_PROTECTION },
 	[GAP_BOOT_FILE] = { "boot-file", "lacks file", "%H lacks its %I %W",
 	    REMEDY_EDIT, .alarm = GAP_ALARM_PROTECTION },
+	[GAP_UNSTARTABLE] = { "unstartable", "no restart",
+	    "it would not start again: %W", REMEDY_EDIT,
+	    .alarm = GAP_ALARM_PROTECTION },
 	[GAP_STORE_AT_HOME] = { "store-at-home", "local store",
 	    "its only backup store is on its own host; add another with "
 	    "protect --store",

@@ -5,7 +5,9 @@
 #include "core/model/alone.h"
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
+#include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/hostneeds.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
@@ -383,6 +385,9 @@ for_stopped(const struct model *m, const struct vm *vm)
 		return (struct remedy){ REMEDY_RESTORE_SAVED, .vm = vm };
 	if (closed != NULL)
 		return (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = closed };
+	if (origin < model_nhosts(m) &&
+	    hostneeds_check(m, def_of_vm(m, vm, origin), origin, NULL) != 0)
+		return (struct remedy){ REMEDY_EDIT, .vm = vm };
 	return (struct remedy){ vm_has_crashed(vm) ? REMEDY_START_CRASHED :
 						     REMEDY_START,
 		.vm = vm };

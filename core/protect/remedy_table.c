@@ -30,7 +30,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_PURGE] = { REMEDY_IS_COMMAND, .words = "purge %I" },
 	[REMEDY_MIGRATE] = { REMEDY_IS_COMMAND, .words = "migrate %Q" },
 	[REMEDY_EDIT] = { REMEDY_IS_MANUAL, .words = "edit %Q",
-	    .note = "Bring the file back, or correct the definition of %V" },
+	    .note = "Give its host what it lacks, or correct the definition of "
+		    "%V" },
 	[REMEDY_REPAIR] = { REMEDY_IS_COMMAND, .words = "repair %Q" },
 	[REMEDY_DISABLE_AUTOSTART] = { REMEDY_IS_COMMAND,
 	    .words = "autostart disable %Q" },

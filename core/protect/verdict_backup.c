@@ -333,10 +333,27 @@ judge_needs(struct gap *g, const struct conf_backup *rule, uint32_t host,
 			if (rule->exclude != NULL)
 				g->remedy.id = REMEDY_EDIT_EXCLUDE;
 		}
-		if (!needs_is_disk(n) && hostneeds_lacks(m, host, n->path) &&
+		if (needs_is_boot_file(n) &&
+		    hostneeds_lacks(m, host, n->path) &&
 		    gap_open(g, GAP_BOOT_FILE, host, n->path, m))
 			g->remedy.item = needs_noun(n);
 	}
+}
+
+/* Of a running VM. Without a schedule, only a file that xl rejects counts.
+ * Returns whether it would not start again on its host. */
+static bool
+judge_restart(struct gap *g, bool has_schedule, const struct model *m)
+{
+	const struct vm *vm = g->vm;
+	const struct def *d =
+	    vm->ncopies > 0 ? def_of_vm(m, vm, vm->host) : NULL;
+	struct err why;
+
+	if (d == NULL || (!has_schedule && d->fault == NULL) ||
+	    hostneeds_check(m, d, vm->host, &why) == 0)
+		return false;
+	return gap_open(g, GAP_UNSTARTABLE, vm->host, why.msg, m);
 }
 
 /* An exclusion by device may be meant for a disk that had it before. */
@@ -370,11 +387,14 @@ verdict_backup_gaps(struct gap *g, const struct model *m)
 
 	judge_mounts(g, &stores, m);
 	if (rule == NULL || rule->every_ms == 0) {
-		gap_open(g, GAP_NO_SCHEDULE, MODEL_NONE, NULL, m);
-		g->level = GAP_IS_UNASKED;
+		if (!judge_restart(g, false, m)) {
+			gap_open(g, GAP_NO_SCHEDULE, MODEL_NONE, NULL, m);
+			g->level = GAP_IS_UNASKED;
+		}
 	} else {
 		judge_schedule(g, &stores, m);
 		judge_needs(g, rule, host, m);
+		judge_restart(g, true, m);
 		if (vm->ncopies > 0)
 			judge_attached(g, rule->exclude, m, vm);
 		if (host < conf->nhosts)

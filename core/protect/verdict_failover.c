@@ -113,18 +113,24 @@ explain_incomplete(struct gap *g, uint32_t host, const struct model *m)
 	const struct def *d = hostneeds_def(m, g->vm, host);
 	struct replica r;
 	bool round_helps = replication_find(&r, m, g->vm, host);
+	bool needs_edit = false;
+	struct hostneed n;
 	struct err why;
 
-	for (size_t i = 0; d != NULL && i < d->nneeds; i++)
-		if (d->needs[i].kind != NEED_CD &&
-		    hostneeds_lacks(m, host, d->needs[i].path))
-			round_helps &= needs_is_carried(&d->needs[i]);
+	FOR_EACH_NEED (&n, m, d, host)
+		if (n.need.kind != NEED_CD && !needs_is_carried(&n.need) &&
+		    hostneeds_judge(&n, host, NULL) == NEED_MISSING) {
+			round_helps = false;
+			needs_edit |= !needs_is_file(&n.need);
+		}
 	devreach_of(m, g->vm, host, &why);
 	gap_open(g, GAP_INCOMPLETE, host, why.msg, m);
 	if (why.reason == BECAUSE_POOL_UNUSABLE)
 		g->remedy.id = REMEDY_REPAIR_POOL;
 	else if (round_helps)
 		g->remedy.id = REMEDY_REPLICATE_TO;
+	else if (needs_edit)
+		g->remedy.id = REMEDY_EDIT;
 }
 
 static void

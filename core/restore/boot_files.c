@@ -47,6 +47,11 @@ restore_boot_add(struct newvm *n, const struct manifest *x,
 		const struct need *need = &saved->needs[i];
 		const struct manifest_disk *file = find_saved(x, need);
 
+		/* xl finds its own pygrub, whatever Xen's version is. */
+		if (needs_is_pygrub_path(need) &&
+		    !hostneeds_has(m, n->host, need->path) &&
+		    bootcopy_use(&n->text, need, "pygrub", err) != 0)
+			return -1;
 		if (file == NULL ||
 		    (n->for_test && hostneeds_has(m, n->host, need->path)))
 			continue;

@@ -3,11 +3,13 @@
  *
  * Overwriting removes the old volumes first, once the backup has been read in
  * full. The new ones still get their names last, so not even plain xl can start
- * the VM on half a disk. */
+ * the VM on half a disk. A device that no pool lists is written in place. */
 #include <string.h>
 
 #include "core/actions/defplan.h"
+#include "core/base/str.h"
 #include "core/commands/unfinished.h"
+#include "core/model/mirror.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
@@ -21,8 +23,20 @@
 struct replacement {
 	char path[DISK_PATH_MAX];
 	const struct volume *old; /* NULL: it is gone */
-	struct new_volume fresh;
+	struct new_volume fresh;  /* without a pool: the device is written */
 };
+
+/* A DRBD pool lists only the resources that xendeck has made. */
+static bool
+is_foreign_device(const struct model *m, uint32_t host, const char *path)
+{
+	struct mirror_side s;
+
+	if (!str_begins(path, "/dev/") || pool_volume(m, host, path) != NULL)
+		return false;
+	return pool_of(m, host, path) == NULL ||
+	    (mirror_side(&s, m, host, path) && !s.ours);
+}
 
 /* The definition stays as it is, so the new volume needs its format. */
 static int
@@ -50,11 +64,13 @@ find_replacement(struct replacement *r, struct task *t, const struct def *now,
 		    "disk %s of %s has another format than in the backup; use "
 		    "--as",
 		    saved->vdev, t->vm);
+	if (is_foreign_device(m, t->host, r->path)) {
+		r->fresh.pool = NULL;
+		return 0;
+	}
 	if (r->fresh.pool == NULL) {
 		err_set(err, ERR_FAILED,
-		    "%s is in no storage pool; declare one, or use --as. "
-		    "For a whole disk, use backup extract, and --disk for the "
-		    "others",
+		    "%s is in no storage pool; declare one, or use --as",
 		    r->path);
 		return -1;
 	}
@@ -160,6 +176,49 @@ replace_disks(struct task *t, const struct replacement *v, size_t n,
 	return 0;
 }
 
+static void
+add_device_step(struct task *t, enum task_phase phase, enum taskstep_id id,
+    const char *text, const struct replacement *r)
+{
+	const struct manifest_disk *saved = r->fresh.saved;
+	struct buf *args =
+	    &task_step(t, phase, id, "%s %s", text, r->path)->args;
+
+	STEP_PUT(args, .path = r->path, .backup.vdev = saved->vdev,
+	    .backup.bytes = saved->bytes, .backup.sum = saved->sum);
+}
+
+static int
+overwrite_device(struct task *t, const struct replacement *r,
+    const struct restore_over *how, const struct model *m, struct err *err)
+{
+	const struct volume device = { t->host, r->path, str_base_name(r->path),
+		.thin = "", .origin = "", .id = "", .block = "" };
+	const struct vm *other = vmdisk_user(m, &device, how->vm);
+	const char *error = inventory_of(m)->host_error[t->host];
+	char advice[VMDISK_ADVICE];
+
+	if (error != NULL)
+		return err_set(err, ERR_UNREACHABLE,
+		    "cannot list the storage of %s: %s",
+		    model_host(m, t->host)->name, error);
+	if (how->destroyed == NULL)
+		return err_set(err, ERR_FAILED,
+		    "--overwrite: %s is in no storage pool, so its content "
+		    "cannot be set aside. --overwrite writes the backup over "
+		    "it%s",
+		    r->path, vmdisk_pool_advice(advice, r->path));
+	if (other != NULL)
+		return vmdisk_refuse_twin(other, r->path, err);
+	add_device_step(t, TASK_PREPARE, TASKSTEP_DEVICE_CHECK,
+	    "check the size of", r);
+	add_device_step(t, TASK_MOVE, TASKSTEP_OVERWRITE,
+	    "write the backup over", r);
+	buf_printf(how->destroyed, "\n  the content of %s on %s", r->path,
+	    model_host(m, t->host)->name);
+	return 0;
+}
+
 /* No old volume remains to show that this is still the VM's current copy. */
 static void
 record_volume(struct task *t, const struct vm *vm, const char *path,
@@ -185,16 +244,23 @@ add_disks(struct task *t, const struct def *d, const struct restore_over *how,
 	struct arena a = { NULL };
 	struct replacement *v = arena_array(&a, x->ndisks, sizeof *v);
 	struct def was = { .ndisks = 0 };
+	bool any = false;
 	size_t n = 0;
 	int rc = 0;
 
 	def_read(&was, &a, x->definition, strlen(x->definition));
-	for (size_t i = 0; rc == 0 && i < x->ndisks; i++)
-		if (how->vdev == NULL ||
-		    strcmp(how->vdev, x->disks[i].vdev) == 0)
-			rc = find_replacement(&v[n++], t, d, &was, &x->disks[i],
-			    m, err);
-	if (n == 0)
+	for (size_t i = 0; rc == 0 && i < x->ndisks; i++) {
+		if (how->vdev != NULL &&
+		    strcmp(how->vdev, x->disks[i].vdev) != 0)
+			continue;
+		any = true;
+		rc = find_replacement(&v[n], t, d, &was, &x->disks[i], m, err);
+		if (rc == 0 && v[n].fresh.pool == NULL)
+			rc = overwrite_device(t, &v[n], how, m, err);
+		else
+			n++;
+	}
+	if (!any)
 		rc = err_set(err, ERR_FAILED, "the backup has no such disk");
 	if (rc == 0)
 		rc = replace_disks(t, v, n, how, m, err);
@@ -213,7 +279,8 @@ supply_omitted(struct task *t, const struct obs_disk *d,
 	struct new_volume v;
 
 	if (d == NULL || vmdisk_path(path, d, NULL) != 0 ||
-	    pool_volume(m, t->host, path) != NULL)
+	    pool_volume(m, t->host, path) != NULL ||
+	    is_foreign_device(m, t->host, path))
 		return 0;
 	v = restore_empty_volume(omitted, vmdisk_copy_format(path, d->format));
 	v.path = path;
@@ -235,9 +302,10 @@ verify_first(struct task *t)
 		struct task_step *s = &t->steps[i];
 		const char *args = s->args.p;
 
-		if (s->phase == TASK_PREPARE || s->id == TASKSTEP_REMOVE)
+		if (s->id != TASKSTEP_DEVICE_CHECK &&
+		    (s->phase == TASK_PREPARE || s->id == TASKSTEP_REMOVE))
 			s->phase = TASK_MOVE;
-		if (s->id != TASKSTEP_COPY ||
+		if ((s->id != TASKSTEP_COPY && s->id != TASKSTEP_OVERWRITE) ||
 		    STEP_NAME(vdev, args, backup.vdev)[0] == '\0')
 			continue;
 		s = task_step(t, TASK_PREPARE, TASKSTEP_VERIFY_DISK,

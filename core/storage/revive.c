@@ -9,7 +9,6 @@
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/ha/witness.h"
-#include "core/model/bridge.h"
 #include "core/model/defpending.h"
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
@@ -26,33 +25,44 @@
 
 /* --- Devices --- */
 
-/* The lost host may have been the only one with that bridge. Only a definition
- * that names a backend can use a driver domain's. */
-static bool
-lacks_bridge(char name[DISK_PATH_MAX], const struct def *d,
-    const struct obs_nic *nic, uint32_t host, const struct model *m)
-{
-	const struct hostsetup *setup = model_setup(m, host);
-
-	if (bridge_is_missing(name, m, host, nic))
-		return true;
-	return strstr(d->text, "backend=") == NULL &&
-	    hostsetup_get(setup, "link", NULL) != NULL &&
-	    bridge_name(name, m, host, nic) &&
-	    hostsetup_get(setup, "link", name) == NULL;
-}
-
+/* The lost host may have been the only one with that bridge. */
 static int
 check_nic(const struct def *d, struct obs_nic *nic, uint32_t host,
     const struct model *m, struct err *why)
 {
-	char bridge[DISK_PATH_MAX];
+	struct hostneed n;
 
-	if (lacks_bridge(bridge, d, nic, host, m))
-		return err_set(why, ERR_REFUSED, "%s has no bridge %s",
-		    model_host(m, host)->name, bridge);
+	FOR_EACH_NEED (&n, m, d, host)
+		if (n.nic == nic && n.need.kind == NEED_BRIDGE &&
+		    (hostneeds_judge(&n, host, NULL) == NEED_MISSING ||
+			hostneeds_is_unlisted(&n)))
+			return hostneeds_explain(why, &n, host, "");
 	return hostbound_check(m, &(struct def){ .nics = nic, .nnics = 1 },
 	    host, why);
+}
+
+/* What is no device, and no file that a backup or a replica brings. */
+static int
+check_settings(struct buf *told, const struct revive *how, const struct def *d,
+    uint32_t host, const struct model *m, struct err *err)
+{
+	struct hostneed n;
+	struct err why;
+
+	FOR_EACH_NEED (&n, m, d, host) {
+		if (n.nic != NULL || needs_is_disk(&n.need) ||
+		    needs_is_boot_file(&n.need) ||
+		    hostneeds_judge(&n, host, &why) != NEED_MISSING)
+			continue;
+		if (how->start)
+			return err_set(err, ERR_REFUSED,
+			    "cannot start %s: %s. Repeat this without --start, "
+			    "and run: xendeck edit %s",
+			    d->name, why.msg, d->name);
+		buf_printf(told, "%s%s cannot start as it is: %s.",
+		    told->len > 0 ? "\n" : "", d->name, why.msg);
+	}
+	return 0;
 }
 
 static int
@@ -122,7 +132,9 @@ revive_fit(struct buf *text, struct buf *told, const struct revive *how,
 	int rc;
 
 	def_read(&d, &a, arena_strdup(&a, text->p), text->len);
-	rc = fit_disks(text, told, how, &d, host, m, err);
+	rc = check_settings(told, how, &d, host, m, err);
+	if (rc == 0)
+		rc = fit_disks(text, told, how, &d, host, m, err);
 	for (size_t i = d.nnics; rc == 0 && i-- > 0;) {
 		if (check_nic(&d, &d.nics[i], host, m, &why) == 0)
 			continue;

@@ -213,6 +213,22 @@ write_through_mirror(struct task *t, const struct volume *v,
 	return pool_check_space(pool_of_volume(m, v), 0, err);
 }
 
+void
+snapshot_check_newest(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const struct model *m)
+{
+	struct task_step *check;
+
+	if (!pooldriver_of(v->path)->needs_newest ||
+	    goes_by_clone(m, v, snapshot))
+		return;
+	check = task_step(t, TASK_PREPARE, TASKSTEP_SNAPSHOT_CHECK,
+	    "check that %s is the newest snapshot", snapshot->name);
+	check->host = v->host;
+	STEP_PUT(&check->args, .volume.snapshot = snapshot->path,
+	    .snap.disks = ONE_ITEM(path_pair, v->path, snapshot->path));
+}
+
 int
 snapshot_roll_back(struct task *t, const struct volume *v,
     const struct volume *snapshot, const struct model *m, struct err *err)
@@ -234,6 +250,7 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 		return write_through_mirror(t, v, snapshot, m, err);
 	if (goes_by_clone(m, v, snapshot))
 		return replace_by_clone(t, v, snapshot, m, err);
+	snapshot_check_newest(t, v, snapshot, m);
 	marks_drop(t, v, m); /* ZFS rolls back only to its newest snapshot */
 	STEP_PUT(volplan_change(t, v, TASKSTEP_ROLLBACK, "roll back"),
 	    .volume.snapshot = snapshot->path);

@@ -39,4 +39,9 @@ snapshot_rollback_cost(char out[SNAPSHOT_COST], const struct model *m,
  * disk and its snapshot as `snap_of` and `snap`. */
 void snapshot_add_live(struct task *t, const struct vm *vm);
 
+/* Adds a step that fails if a newer snapshot would stop that rollback, also one
+ * of another tool. Only ZFS needs it. */
+void snapshot_check_newest(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const struct model *m);
+
 #endif

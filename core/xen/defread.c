@@ -10,6 +10,7 @@
 
 #include "core/xen/diskspec.h"
 #include "core/xen/needs.h"
+#include "core/xen/xlaccept.h"
 #include "core/xen/xlcfg.h"
 
 enum { SPEC_MAX = OBS_TEXT_MAX + 1 };
@@ -227,6 +228,7 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 	s = xlcfg_string(&c, "on_poweroff");
 	d->returns = s != NULL && strstr(s, "restart") != NULL;
 	needs_read(d, a, &c);
+	d->fault = xlaccept_fault(a, d, &c);
 	d->pooled = xlcfg_string(&c, "pool") != NULL;
 	return true;
 }

@@ -110,6 +110,7 @@ put_def(struct place *k, const struct def *d)
 	c.path = put_str(k, d->path);
 	c.name = put_str(k, d->name);
 	c.error = put_str(k, d->error);
+	c.fault = put_str(k, d->fault);
 	c.description = put_str(k, d->description);
 	c.backups = put_str(k, d->backups);
 	c.text = put(k, d->text, d->len);

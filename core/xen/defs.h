@@ -63,6 +63,7 @@ struct def {
 	struct need *needs;   /* core/xen/needs.h */
 	size_t nneeds;
 	const char *error;    /* what in it was not understood; NULL */
+	const char *fault;    /* core/xen/xlaccept.h */
 	struct def_own *own;  /* defs.c's */
 };
 

@@ -199,17 +199,32 @@ hostsetup_add_paths(struct buf *paths, const struct obs_disk *v, size_t n)
 			buf_printf(paths, "%s\n", path);
 }
 
+static void
+add_need(void *paths, const char *need)
+{
+	char line[NEEDS_LINE + 1];
+
+	snprintf(line, sizeof line, "%s%s", need[0] == '/' ? "?" : "", need);
+	if (!has_line(paths, line))
+		buf_printf(paths, "%s\n", line);
+}
+
 void
 hostsetup_add_def(struct buf *paths, const struct def *d)
 {
-	char line[DISK_PATH_MAX + 1];
-
 	hostsetup_add_paths(paths, d->disks, d->ndisks);
-	for (size_t i = 0; i < d->nneeds; i++) {
-		snprintf(line, sizeof line, "?%s", d->needs[i].path);
-		if (needs_is_observable(&d->needs[i]) && !has_line(paths, line))
-			buf_printf(paths, "%s\n", line);
-	}
+	needs_each_line(d, add_need, paths);
+}
+
+void
+hostsetup_add_acceptance(struct buf *paths, const struct def *d)
+{
+	char name[DISK_PATH_MAX], line[NEEDS_LINE];
+
+	needs_name_acceptance(name, d);
+	if (d->fault == NULL &&
+	    needs_line(line, &(struct need){ NEED_ACCEPTANCE, "", name }))
+		buf_printf(paths, "%s\n", line);
 }
 
 bool

@@ -51,8 +51,12 @@ void hostsetup_keep_sbd(struct buf *text, const struct hostsetup *was);
 
 /* For observers: adds the paths to resolve, each once and ended by '\n'. */
 void hostsetup_add_paths(struct buf *paths, const struct obs_disk *v, size_t n);
-/* The same for a definition. The paths to look for begin with '?'. */
+/* The same for a definition. The paths to look for begin with '?', and the
+ * questions for core/commands/needs.sh with '!'. */
 struct def;
 void hostsetup_add_def(struct buf *paths, const struct def *d);
+/* Adds the question whether xl accepts the file at d->path. That starts an xl,
+ * so only an observer that stays asks it. */
+void hostsetup_add_acceptance(struct buf *paths, const struct def *d);
 
 #endif

@@ -62,6 +62,15 @@ deck 0 c replicate db --to beta
 deck 0 c set db --description 'keeps the copy' --yes
 deck 0 c outlook
 
+# A round keeps the last good definition.
+echo 'vcpus 2' >>"$tmp/alpha/etc/db.cfg"
+deck 0 c replicate db
+! grep -q 'vcpus 2' "$tmp"/beta/copies/* || fail 'the typo has reached the replica'
+deck 0 c outlook
+deck 0 c protection
+says out 'would not start again: xl on alpha rejects its definition: line'
+sed -i '/^vcpus 2/d' "$tmp/alpha/etc/db.cfg"
+
 mv /dev/beta/replica.db..data "$tmp"
 deck 6 c outlook
 says out 'replica.db..data is missing'

@@ -6,6 +6,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/prng.h"
+#include "core/xen/defread.h"
 #include "core/xen/diskspec.h"
 #include "core/xen/xlcfg.h"
 #include "tests/lib/unit.h"
@@ -153,12 +154,51 @@ files(void **state)
 	buf_free(&b);
 }
 
+/* Each text has at most one fault, and ends with a line feed. */
+static void
+faults(void **state)
+{
+	static const char *const tokens[] = { "memory", "=", "=", "'a'", "1",
+		"[", "]", ",", "\n", ";", "+=", "# c\n", "\r", "'", "-1", "X",
+		"1.5", "\\\n", "\"a\\\"b\"", "(", "" };
+	static const char *const good[] = { "a", "=", "1", "\n", "b", "=", "[",
+		"'x'", ",", "\n", "[", "2", "]", ",", "]", ";", "c", "=",
+		"'y'" };
+	const size_t n = sizeof good / sizeof good[0];
+	struct buf b = BUF_INIT(1000);
+	struct arena a = { NULL };
+
+	(void)state;
+	for (size_t i = 0; i < 2 * n * (sizeof tokens / sizeof tokens[0]);
+	     i++) {
+		XLU_Config *theirs = xlu_cfg_init(quiet, "test");
+		const bool replaces = i % 2 == 0;
+		struct def d;
+
+		buf_clear(&b);
+		buf_puts(&b, "name = 'n'\n");
+		for (size_t k = 0; k < n; k++)
+			buf_printf(&b, "%s %s ",
+			    k == i / 2 % n ? tokens[i / 2 / n] : "",
+			    k == i / 2 % n && replaces ? "" : good[k]);
+		buf_puts(&b, "\n");
+		assert_true(def_read(&d, &a, b.p, b.len));
+		if ((d.fault != NULL) !=
+		    (xlu_cfg_readdata(theirs, b.p, (int)b.len) != 0))
+			fail_msg("xl disagrees about: %s", b.p);
+		xlu_cfg_destroy(theirs);
+		arena_free(&a);
+	}
+	buf_free(&b);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(disks),
 		cmocka_unit_test(files),
+		cmocka_unit_test(faults),
 	};
 
 	quiet = fopen("/dev/null", "w");

@@ -64,7 +64,7 @@ add_restore(struct verb_result *out, const struct vm *vm,
 		verb_warn(out,
 		    "Once the backup is verified, this destroys "
 		    "permanently:%s\n"
-		    "If the restore fails after that, %s cannot start until "
+		    "If the restore fails after that, %s is unusable until "
 		    "you repeat it.",
 		    destroyed.p, vm->name);
 	buf_free(&destroyed);

@@ -71,6 +71,7 @@ static int
 find_disks(struct disks *d, const char *name, const struct model *m,
     struct err *err)
 {
+	char advice[VMDISK_ADVICE];
 	const struct vm *vm = verb_call_find_vm(name, m, err);
 	const struct def *def;
 
@@ -86,8 +87,9 @@ find_disks(struct disks *d, const char *name, const struct model *m,
 		return -1;
 	if (d->n == 0 && d->plain[0] != '\0')
 		return err_set(err, ERR_FAILED,
-		    "%s is in no storage pool of %s", d->plain,
-		    model_host(m, d->host)->name);
+		    "%s is in no storage pool of %s%s", d->plain,
+		    model_host(m, d->host)->name,
+		    vmdisk_pool_advice(advice, d->plain));
 	if (d->n == 0)
 		return err_set(err, ERR_FAILED, "%s has no writable disk",
 		    vm->name);
@@ -241,19 +243,44 @@ roll_back(struct verb_result *out, struct task *t, const struct disks *d,
 	return 0;
 }
 
+static void
+check_before_shutdown(struct verb_result *out, const struct disks *d,
+    const char *label, const struct model *m)
+{
+	struct task t;
+
+	task_init(&t, &out->plan, model_conf(m), d->host);
+	for (size_t i = 0; i < d->n; i++) {
+		const struct volume *s = snapshot_find(m, d->v[i], label);
+
+		if (s != NULL)
+			snapshot_check_newest(&t, d->v[i], s, m);
+	}
+	if (t.n > 0)
+		task_add(&out->plan, &t, "check the snapshots of %s",
+		    d->vm->name);
+	else
+		task_free(&t);
+}
+
 static int
 plan_rollback(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
+	const uint32_t first = (uint32_t)out->plan.n;
 	struct disks d;
 	struct downtime down;
 	struct task t;
 	int rc;
 
 	if (read_call(&d, call, m, err) != 0 ||
-	    check_label(&d, call->args.v[1], m, err) != 0 ||
-	    verb_stop_checked(&down, out, call, d.vm, m, err) != 0)
+	    check_label(&d, call->args.v[1], m, err) != 0)
 		return -1;
+	if (d.vm->ncopies > 0)
+		check_before_shutdown(out, &d, call->args.v[1], m);
+	if (verb_stop_checked(&down, out, call, d.vm, m, err) != 0)
+		return -1;
+	down.first = first;
 	snprintf(out->word, sizeof out->word, "%s", d.vm->name);
 	begin(&t, out, &d, m);
 	t.vm = d.vm->name;

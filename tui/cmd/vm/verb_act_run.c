@@ -115,6 +115,7 @@ follow(struct running *r)
 		if (jobs_find(work_jobs(r->work), r->job)->goal == NULL)
 			undone = rc;
 		puts(r->json ? "," : undone == 0 ? "Retrying on other hosts." :
+		    job != NULL && job->cancelling ? "Undoing the cancelled job." :
 		    "Undoing the failed job.");
 	}
 }
