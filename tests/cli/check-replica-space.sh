@@ -67,6 +67,34 @@ replicate 0
 lacks out 'compared all'
 same $disk $replica
 
+round='pools that do not zero their chunks of 1 MiB'
+mkdir "$tmp/plain"
+sed 's/twi-aotz--/twi-aot---/; s/wi-a-tz--/wi-a-t---/; s/253:1 128/253:1 2048/; s/65536/1048576/' tests/fixtures/storage/thin |
+    install /dev/fd/0 "$tmp/plain/thin"
+unzero() { # PATTERN of the hosts
+	local tool
+	for tool in lvs dmsetup thin_dump thin_delta; do
+		ln -sf thin "$tmp/plain/$tool"
+		ln -sf "$PWD/tests/fixtures/storage/thin" "$tmp/$tool"
+		rm "$tmp/alpha/bin/$tool"
+		# shellcheck disable=SC2016 # for that shell
+		printf '#!/bin/sh\ncase ${FAKE##*/} in %s) exec %s "$@" ;; esac\nexec %s "$@"\n' "$1" "$tmp/plain/$tool" "$tmp/$tool" |
+		    install /dev/fd/0 "$tmp/alpha/bin/$tool"
+	done
+}
+trim 0 16M
+scribble $disk 300 1
+unzero beta
+swell
+replicate 0 --verify
+same $disk $replica
+[ "$(stat -c %b $replica)" = 32768 ] || unsafe 'the replica has holes where the guest may rely on zeros'
+unzero 'alpha|beta'
+replicate 0 --verify
+same $disk $replica
+[ "$(stat -c %b $replica)" = 2048 ] || fail "the replica takes $(du -k $replica), not one chunk"
+unzero none
+
 round='a swollen replica in the turn of its comparison'
 swell
 configure 'replicas = ( { match = "db"; to = [ "beta" ]; verify_every = "1 min"; } );'
