@@ -76,7 +76,7 @@ round='after a round'
 deck 0 c replicate db
 says out 'sent 64K to the replica of db on beta$'
 deck 0 c replicate web
-says out 'sent 128K to the replica of web on alpha$'
+says out 'sent 64K to the replica of web on alpha$' # and the block of its lost write is freed
 same /dev/alpha/deleted.web-lost..www /run/was/hosts/alpha/dev/www
 same /dev/{beta/,alpha/replica.web..}www
 lose_journal
