@@ -4,6 +4,7 @@
 
 #include "backends/sim/simdef.h"
 #include "backends/sim/simxl.h"
+#include "core/base/str.h"
 
 enum {
 	READ_MS = 150,
@@ -53,13 +54,47 @@ create_read(struct simworld *w, struct simproc *p)
 	simproc_wait(w, p, CREATE_MAKE, READ_MS);
 }
 
+static bool
+clashes(const struct simworld *w, const struct simdom *d,
+    const struct obs_disk *disk)
+{
+	const struct simvm *v = &w->vms[d->vm];
+	const struct obs_disk *open = d->disks != NULL ? d->disks : v->disks;
+	size_t n = d->disks != NULL ? d->ndisks : v->ndisks;
+
+	if (disk->script != NULL || disk->target == NULL ||
+	    disk->target[0] != '/')
+		return false;
+	for (size_t i = 0; i < n; i++)
+		if (str_same(open[i].target, disk->target) &&
+		    !(open[i].readonly && disk->readonly))
+			return true;
+	return false;
+}
+
+/* The first disk that Xen's script "block" would refuse, or NULL. That script
+ * overlooks a domain with the same UUID. */
+static const char *
+disk_in_use(const struct simworld *w, const struct simhost *h,
+    const struct def *def)
+{
+	for (const struct simdom *d = h->doms; d < h->doms + h->ndoms; d++) {
+		if (d->vm == SIM_NONE || uuid_cmp(&d->uuid, &def->uuid) == 0)
+			continue;
+		for (size_t i = 0; i < def->ndisks; i++)
+			if (clashes(w, d, &def->disks[i]))
+				return def->disks[i].target;
+	}
+	return NULL;
+}
+
 static void
 create_make(struct simworld *w, struct simproc *p)
 {
 	struct simhost *h = &w->hosts[p->host];
 	const struct def *def = defs_at_path(h->defs, p->args[0]);
 	const struct simdom *d;
-	const char *bridge;
+	const char *bridge, *taken;
 
 	if (def == NULL) {
 		simproc_fail(p, 3, "Failed to parse config: No such file or "
@@ -98,6 +133,15 @@ create_make(struct simworld *w, struct simproc *p)
 		    "xc_dom_boot_mem_init failed: Cannot allocate memory\n"
 		    "libxl: error: libxl_create.c:1640:domcreate_rebuild_done: "
 		    "Domain %u:cannot (re-)build domain: -3\n", h->next_domid);
+		fail_create(p, h->next_domid++);
+		return;
+	}
+	taken = disk_in_use(w, h, def);
+	if (taken != NULL) {
+		simproc_print(p, "libxl: error: libxl_device.c:1337:"
+		    "device_hotplug_child_death_cb: script: Device %s is "
+		    "mounted in a guest domain,\nand so cannot be mounted "
+		    "now.\n", taken);
 		fail_create(p, h->next_domid++);
 		return;
 	}

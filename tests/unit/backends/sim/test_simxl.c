@@ -542,6 +542,34 @@ definitions(void **state)
 	assert_int_equal(simrig_dom(g, 0, "x")->mem_kb, 128 << 10);
 }
 
+static const char *
+create_with_disk(struct simrig *g, const char *name, int uuid, const char *mode)
+{
+	char path[40], text[200], command[60];
+	struct request r;
+
+	snprintf(path, sizeof path, "/etc/xen/%s.cfg", name);
+	snprintf(text, sizeof text, "name = '%s'\nmemory = 64\n"
+	    "uuid = '11111111-2222-4333-8444-%012d'\n"
+	    "disk = [ '/dev/vgs/one,raw,xvda,%s' ]\n", name, uuid, mode);
+	r = definition(REQ_DEF_WRITE, path, text);
+	assert_string_equal(request(g, &r, 3000), "0: ");
+	snprintf(command, sizeof command, "xl create %s", path);
+	return simrig_do(g, 0, "", command, 9000);
+}
+
+static void
+a_disk_has_one_writing_uuid(void **state)
+{
+	struct simrig *g = *state;
+
+	assert_has(create_with_disk(g, "first", 1, "rw"), "0: Parsing");
+	assert_has(create_with_disk(g, "writer", 2, "rw"), "in a guest domain");
+	assert_has(create_with_disk(g, "reader", 3, "ro"), "in a guest domain");
+	assert_null(simrig_dom(g, 0, "writer"));
+	assert_has(create_with_disk(g, "twin", 1, "rw"), "0: Parsing");
+}
+
 /* The way in which core/commands/probe.h asks. */
 static const char *
 probe(struct simrig *g, const char *mode, const char *question)
@@ -621,6 +649,7 @@ main(void)
 		TEST(memory_balloons),
 		TEST(processors),
 		TEST(devices_come_and_go),
+		TEST(a_disk_has_one_writing_uuid),
 		TEST(renamed),
 		TEST(saved_and_restored),
 		TEST(a_saved_one_is_alone),
