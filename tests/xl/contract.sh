@@ -6,10 +6,11 @@
 #
 # xl's logs are in $LOGS. $ON_PEER runs a command on the host PEER, which has the same
 # boot files. $IS_BOOTED succeeds once the guest with a given domain ID listens.
-# $CMDLINE is the guests' kernel command line. It prints a line for each wrong answer.
+# $CMDLINE is the guests' kernel command line, and $POLL the seconds between two looks.
+# It prints the title of each part and each wrong answer, and always goes on to the end.
 dir=$1 disk1=$2 disk2=$3 kernel=$4 ramdisk=$5 peer=$6
 logs=${LOGS:-/var/log/xen}
-answers=0 wrong=0
+answers=0 wrong=0 on=
 
 judge() { # CLAIM COMMAND...
 	claim=$1 answers=$((answers + 1))
@@ -23,19 +24,19 @@ answer() { # CODE REGEX ARGUMENT...
 	code=$1 words=$2
 	shift 2
 	asked=$*
-	xl "$@" >"$dir/out" 2>&1 </dev/null
+	$on xl "$@" >"$dir/out" 2>&1 </dev/null
 	got=$?
 	judge "exit code $got, not $code" test $got = "$code"
 	[ -z "$words" ] || judge "it lacks: $words" grep -qE -- "$words" "$dir/out"
 }
 
-guests() { xl list | awk '/^dx/ { print $1 ($5 ~ /p/ ? ":paused" : "") }' | sort | xargs; }
+guests() { $on xl list | awk '/^dx/ { print $1 ($5 ~ /p/ ? ":paused" : "") }' | sort | xargs; }
 are() { [ "$(guests)" = "$1" ]; }
 soon() { # COMMAND...
 	deadline=$(($(date +%s) + 180))
 	until "$@"; do
 		[ "$(date +%s)" -lt $deadline ] || return 1
-		sleep 0.2
+		sleep "${POLL:-0.2}"
 	done
 }
 shows() { judge "the domains are not: $1" are "$1"; }
@@ -45,6 +46,9 @@ lacks() { judge "list -l has: $1" test -z "$(details | grep -E -- "$1")"; }
 logs() { judge "xl-$1.log lacks: $2" soon grep -qsE -- "$2" "$logs/xl-$1.log"; } # NAME REGEX
 # shellcheck disable=SC2086 # a command
 boots() { id=$(xl domid "$1") && judge "$1 does not boot" soon $IS_BOOTED "$id"; } # NAME
+
+# What a wrong answer has left must not spoil the next part.
+afresh() { for name in $(guests); do $on xl destroy "${name%:*}"; done; }
 
 define() { # NAME LINE...: later lines win
 	printf '%s\n' "name = '$1'" 'type = "pvh"' "kernel = '$kernel'" "ramdisk = '$ramdisk'" \
@@ -58,7 +62,7 @@ cannot_start() { define dxb "$2" && answer "${3:-3}" "$1" create -p "$file" && s
 starts_paused() { define dxb "$1" && answer 0 '' create -qp "$file" && shows 'dxa dxb:paused' && answer 0 '' destroy dxb; }
 uuid=11111111-2222-4333-8444-555555555555
 
-# The host
+echo 'The host'
 answer 0 '^free_memory +: [0-9]+$' info
 answer 0 '^nr_cpus +: [0-9]+$' info -n
 answer 0 '^Domain-0 +0 .* 00000000-0000-0000-0000-000000000000 ' list -v
@@ -67,8 +71,9 @@ answer 0 '^Pool-0 +0' cpupool-list -c
 answer 1 "Pool 'none' does not exist" cpupool-list none
 answer 0 '' dmesg
 answer 1 '' pci-assignable-add 0000:fe:1f.7
+answer 1 'failed to de-quarantine' pci-assignable-remove -r 0000:fe:1f.7
 
-# The parser
+echo 'The parser'
 rejects 'config parsing error near .*syntax error' 'memory 96'
 rejects 'config parsing error near .*lexical error' 'extra = "open'
 rejects 'config parsing error near' "disk = [ '$disk1,raw,xvda,rw'"
@@ -80,7 +85,7 @@ define dxb 'maxmem = 64' "vif = [ 'bridge=nobr', # it is not looked for" ']; unk
 answer 0 '' -N create -q "$file"
 shows ''
 
-# A start
+echo 'A start'
 answer 3 'Failed to read config file' create "$dir/none.cfg"
 define dxa "uuid = '$uuid'" "disk = [ 'phy:$disk1,xvda,w' ]" "vif = [ 'bridge=xenbr0,mac=00:16:3E:00:00:71' ]"
 answer 0 '^Parsing config from' create -p "$file"
@@ -90,20 +95,23 @@ logs dxa "^Waiting for domain dxa \\(domid $id\\) to die"
 answer 0 '' unpause "$id"
 answer 0 "^dxa +$id +96 .* $uuid " list -v
 answer 0 '^dxa$' domname "$id"
+answer 0 "^$uuid +$id +dxa *\$" vm-list
 has '"type": "pvh".*"max_vcpus": 2.*"max_memkb": 98304'
 has "\"pdev_path\": \"$disk1\", \"vdev\": \"xvda\", \"format\": \"raw\".* \"readwrite\": 1"
 has '"mac": "00:16:3e:00:00:71"'
 answer 3 'Domain with name "dxa" already exists' create "$file"
 cannot_start 'is mounted in a guest domain' "disk = [ '$disk1,raw,xvda,rw' ]"
+cannot_start 'is mounted .*in a guest domain' "disk = [ '$disk1,raw,xvda,ro' ]"
 cannot_start "failed to stat: $disk1-none" "disk = [ '$disk1-none,raw,xvda,rw' ]"
 cannot_start 'Could not find bridge device nobr' "vif = [ 'bridge=nobr' ]"
 cannot_start "can't allocate low memory|failed to free memory" 'memory = 99000'
 cannot_start "failed to open file '/none'" 'kernel = "/none"'
 cannot_start 'Illegal pool specified: none' 'pool = "none"' 6
 cannot_start 'device model did not start' "vfb = [ 'vnc=1,vnclisten=192.0.2.8' ]"
-starts_paused "uuid = '$uuid'"
+# Xen lets a domain with the same UUID be a second writer.
+starts_paused "uuid = '$uuid'; disk = [ '$disk1,raw,xvda,rw' ]"
 
-# No such domain
+echo 'No such domain'
 answer 1 "Can't get domid" domid dxnone
 for command in list 'list -l' destroy shutdown reboot domname; do
 	# shellcheck disable=SC2086 # several words
@@ -112,7 +120,7 @@ done
 answer 0 'No such process' pause 999
 answer 0 '' unpause 999
 
-# Pauses are counted.
+echo 'Pauses are counted'
 answer 0 '' unpause "$id"
 answer 0 '' pause "$id"
 answer 0 '' pause "$id"
@@ -121,7 +129,7 @@ shows dxa:paused
 answer 0 '' unpause "$id"
 shows dxa
 
-# Hardware
+echo 'Hardware'
 boots dxa
 answer 1 'memory_dynamic_max must be less than' mem-set "$id" 262144k
 answer 0 '' mem-set "$id" 94208k
@@ -134,6 +142,7 @@ answer 0 '' sched-credit2 -d "$id" -w 512 -c 0
 answer 1 '' sched-credit -d "$id"
 answer 1 '' sched-rtds -d "$id" -v all -p 10000 -b 4000 -e 0
 answer 0 "Send trigger 'reset' failed" trigger "$id" reset
+answer 0 '' sysrq "$id" s
 answer 0 '' block-attach "$id" "$disk2,raw,xvdb,rw"
 has '"vdev": "xvdb"'
 answer 1 'already exists' block-attach "$id" "$disk2,raw,xvdb,rw"
@@ -148,11 +157,14 @@ has '"mac": "00:16:3e:00:00:72"'
 answer 1 'Unknown device 7' network-detach "$id" 7
 answer 0 '' network-detach "$id" 00:16:3e:00:00:72
 lacks 00:00:72
+answer 1 'is not assignable' pci-attach "$id" 0000:fe:1f.7
+answer 1 '' pci-detach "$id" 0000:fe:1f.7
 answer 1 'already exists' rename "$id" Domain-0
 answer 0 '' rename "$id" dxc
 answer 1 'core dump failed' dump-core "$id" "$dir/none/core"
 
-# A reboot is a new start. The monitor keeps its log, and the domain its new name.
+echo 'A reboot is a new start'
+# The monitor keeps its log, and the domain its new name.
 answer 0 '' reboot "$id"
 logs dxa "^Domain $id has shut down, reason code 1 0x1"
 logs dxa '^Done. Rebooting now'
@@ -167,12 +179,24 @@ answer 0 '' reboot "$id"
 logs dxa 'unable to add vif devices'
 judge 'a domain is left' soon are ''
 
-# Saving
-define dxa
+echo 'A shutdown'
+afresh
+define dxa 'memory = 80'
 answer 0 '' create -q "$file"
 boots dxa
-answer 1 '' save "$id" "$dir/none/saved"
+answer 0 '' shutdown -F "$id"
+logs dxa "^Domain $id has shut down, reason code 0 0x0"
+logs dxa '^Done. Exiting now'
+shows ''
+
+echo 'Saving'
+afresh
+answer 0 '' create -q "$file"
+boots dxa
+answer 1 'Failed to open temp file' save "$id" "$dir/none/saved"
 answer 1 "Can't open restore file" restore "$dir/none.saved"
+answer 0 '' save -c "$id" /dev/null
+shows dxa
 answer 0 '' save "$id" "$dir/saved"
 shows ''
 answer 0 '' restore -p "$dir/saved"
@@ -180,35 +204,20 @@ shows dxa:paused
 answer 0 '' unpause dxa
 id=$(xl domid dxa)
 
-# After a migration, a reboot brings back the name of the arrival.
+echo 'A migration'
+answer 1 'truncated reading banner' migrate -s '' "$id" false
+shows dxa
 answer 0 'Migration successful' migrate -s 'ssh -o BatchMode=yes' -p "$id" "$peer"
 shows ''
-(
-	# shellcheck disable=SC2086 # a command
-	xl() { $ON_PEER xl "$@"; }
-	shows dxa:paused
-	answer 0 '' unpause dxa
-	answer 0 '' rename dxa dxc
-	answer 0 '' reboot dxc
-	judge 'it keeps its new name' soon are dxa
-	answer 0 '' destroy dxa
-	[ $wrong = 0 ]
-) || wrong=$((wrong + 1))
+on=$ON_PEER
+shows dxa:paused
+answer 0 '' unpause dxa
 
-# Ends
-answer 0 '' create -q "$file"
-boots dxa
-answer 1 '' migrate -s '' "$id" false
-shows dxa
-answer 0 '' shutdown -F "$id"
-logs dxa "^Domain $id has shut down, reason code 0 0x0"
-logs dxa '^Done. Exiting now'
-shows ''
-answer 0 '' create -q "$file"
-boots dxa
-answer 0 '' save -c "$id" /dev/null
-shows dxa
-answer 0 '' destroy "$id"
+echo 'A reboot then brings back the name of the arrival'
+answer 0 '' rename dxa dxc
+answer 0 '' reboot dxc
+judge 'it keeps its new name' soon are dxa
+answer 0 '' destroy dxa
 shows ''
 
 echo "$wrong of $answers answers are wrong"

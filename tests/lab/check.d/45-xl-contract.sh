@@ -13,10 +13,13 @@ keeps_contract() {
 	on alpha 'cat >/root/contract/is_booted' <<-'END' || return
 		[ "$(xenstore-read "/local/domain/$1/control/feature-reboot")" = 1 ]
 	END
-	on alpha "ON_PEER='ssh -n 10.77.0.2' IS_BOOTED='sh /root/contract/is_booted' \
+	on alpha "POLL=2 ON_PEER='ssh -n 10.77.0.2' IS_BOOTED='sh /root/contract/is_booted' \
 	    CMDLINE='console=hvc0 quiet $(emulated_arguments pvh) tick=0' \
-	    sh /root/contract/run /root/contract /dev/vgs/contract1 /dev/vgs/contract2 /boot/guest/vmlinux /boot/guest/initrd 10.77.0.2"
+	    sh /root/contract/run /root/contract /dev/vgs/contract1 /dev/vgs/contract2 /boot/guest/vmlinux /boot/guest/initrd 10.77.0.2" 2>&1 |
+	    sed -u 's/^/# /' >&3
 }
+
+exec 3>&1 # it takes long, and a failed check would show only its last lines
 
 check "two volumes" on alpha 'lab-disk volume contract1 8 && lab-disk volume contract2 8'
 check "xl keeps the contract" keeps_contract
