@@ -3,6 +3,7 @@
 #include "core/protect/poolfault.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
@@ -13,6 +14,7 @@
 #include "core/model/inventory.h"
 #include "core/model/lost.h"
 #include "core/model/thinhealth.h"
+#include "core/model/wanted.h"
 
 #define THIN_FAILED "*Fail *Error"
 #define ZFS_FAILED  "*SUSPENDED* *FAULTED* *UNAVAIL*"
@@ -143,6 +145,58 @@ poolfault_host(const struct model *m, const struct vm *vm)
 			return host;
 	}
 	return MODEL_NONE;
+}
+
+static bool
+is_in_any_listing(const struct inventory *inv, const struct diskid *id)
+{
+	for (size_t i = 0; i < inv->nvolumes; i++)
+		if (inv->volumes[i].host == id->host->id &&
+		    (str_same(inv->volumes[i].path, id->name) ||
+			str_same(inv->volumes[i].path, id->real)))
+			return true;
+	return inventory_unlisted(inv, id->host->id, id->name) != NULL;
+}
+
+/* A pool lists nothing below its own folder. */
+static bool
+is_volume_of_pool(const struct inventory *inv, const struct diskid *id)
+{
+	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
+	     p++) {
+		const char *rest = str_after(id->name, p->directory);
+
+		if (p->host == id->host->id && str_begins(rest, "/") &&
+		    strchr(rest + 1, '/') == NULL)
+			return true;
+	}
+	return false;
+}
+
+/* A listing from before the VM's last start may predate its disks. */
+bool
+poolfault_lacks_volume(const struct model *m, const struct vm *vm)
+{
+	const struct inventory *inv = inventory_of(m);
+	uint32_t host = host_of(m, vm);
+	const struct def *d;
+	struct wanted w;
+	struct diskid id;
+
+	if (vm->ncopies > 0 || host >= model_nhosts(m) || !inv->known ||
+	    inv->host_error[host] != NULL ||
+	    (wanted_find(&w, m, vm) && inv->read_ms < w.since_ms))
+		return false;
+	d = def_of_vm(m, vm, host);
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		if (d->disks[i].readonly || d->disks[i].target == NULL ||
+		    diskspec_is_drbd(d->disks[i].target))
+			continue;
+		diskid_of(&id, m, host, &d->disks[i]);
+		if (is_volume_of_pool(inv, &id) && !is_in_any_listing(inv, &id))
+			return true;
+	}
+	return false;
 }
 
 /* The disks of a replicated VM are always in pools. */

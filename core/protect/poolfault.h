@@ -6,7 +6,10 @@
 /* The reachable host on which the pool of a VM's current disks has failed or is
  * missing; else MODEL_NONE. */
 uint32_t poolfault_host(const struct model *m, const struct vm *vm);
-/* Whether that is so for the VM's replica or outdated disks on that host. */
+/* Whether a stopped VM's pool is listed, but without one of its volumes. */
+bool poolfault_lacks_volume(const struct model *m, const struct vm *vm);
+/* Whether the pool is failed or missing for the VM's replica or outdated disks
+ * on that host. */
 bool
 poolfault_hits_copy(const struct model *m, const struct vm *vm, uint32_t host);
 /* Adds to a host's NOTICE_DISKS which copies lack their pool, so that the views

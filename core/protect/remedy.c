@@ -118,9 +118,11 @@ promotes(const struct remedy *r, const struct vm *vm, const struct model *m)
 }
 
 /* Appends the ages of the VM's copies, and the way to a backup that is newer.
- * Of many VMs, it names the first with such a backup. */
+ * Of many VMs, it names the first with such a backup. A brief note has only
+ * what the remedy needs. */
 static void
-put_copies(struct buf *out, const struct remedy *r, const struct model *m)
+put_copies(struct buf *out, const struct remedy *r, bool is_brief,
+    const struct model *m)
 {
 	const struct vm *first = r->vm;
 	size_t n = 0;
@@ -133,6 +135,14 @@ put_copies(struct buf *out, const struct remedy *r, const struct model *m)
 	    (lost_replica(m, first) == NULL &&
 		lost_backup_ms(m, first) == INT64_MAX))
 		return;
+	if (is_brief) {
+		if (r->id == REMEDY_CHOOSE_TO_RESTORE) {
+			buf_puts(out,
+			    "Its backup is newer, so afterwards run: ");
+			lost_put_restore(out, m, first);
+		}
+		return;
+	}
 	buf_puts(out, out->len > 0 ? ". " : "");
 	lost_put_ages(out, m, first, lost_replica(m, first));
 	if (r->id != REMEDY_RESTORE && lost_has_newer_backup(m, first)) {
@@ -146,8 +156,8 @@ put_copies(struct buf *out, const struct remedy *r, const struct model *m)
 		buf_printf(out, ". The plan shows %zu such VMs", n);
 }
 
-const char *
-remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
+static const char *
+note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
     const struct model *m)
 {
 	const char *note = remedy_infos[r->id].note;
@@ -157,10 +167,17 @@ remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
 	buf_puts(&text,
 	    phrase_text(out, REMEDY_TEXT, note != NULL ? note : "", &p));
 	if (remedy_infos[r->id].revives)
-		put_copies(&text, r, m);
+		put_copies(&text, r, is_brief, m);
 	utf8_clean(out, REMEDY_TEXT, text.p, text.len);
 	buf_free(&text);
 	return out;
+}
+
+const char *
+remedy_note(char out[REMEDY_TEXT], const struct remedy *r,
+    const struct model *m)
+{
+	return note_of(out, r, false, m);
 }
 
 const char *
@@ -229,7 +246,7 @@ remedy_row_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
 /* lead: what precedes a command that has no task before it. */
 static const char *
 compose(char out[REMEDY_TEXT], const struct remedy *r, const char *lead,
-    const char *prompt, const struct model *m)
+    const char *prompt, bool is_brief, const struct model *m)
 {
 	bool is_manual = remedy_infos[r->id].kind == REMEDY_IS_MANUAL;
 	char command[REMEDY_TEXT], note[REMEDY_TEXT], caution[REMEDY_TEXT];
@@ -237,7 +254,7 @@ compose(char out[REMEDY_TEXT], const struct remedy *r, const char *lead,
 
 	if (remedy_command(command, r, m)[0] == '\0')
 		return remedy_note(out, r, m);
-	if (remedy_note(note, r, m)[0] != '\0' && is_manual)
+	if (note_of(note, r, is_brief, m)[0] != '\0' && is_manual)
 		buf_printf(&text, "%.300s. ", note);
 	if (remedy_caution(caution, r, m)[0] != '\0')
 		buf_printf(&text, "%.250s. ", caution);
@@ -256,14 +273,14 @@ remedy_text(char out[REMEDY_TEXT], const struct remedy *r, const char *prompt,
 {
 	if (remedy_obstacle(out, r, m)[0] != '\0')
 		return out;
-	return compose(out, r, "", prompt, m);
+	return compose(out, r, "", prompt, false, m);
 }
 
 const char *
 remedy_sentence(char out[REMEDY_TEXT], const struct remedy *r,
     const char *prompt, const struct model *m)
 {
-	return compose(out, r, "Run ", prompt, m);
+	return compose(out, r, "Run ", prompt, false, m);
 }
 
 const char *
@@ -274,7 +291,7 @@ remedy_clause(char out[REMEDY_TEXT], const struct remedy *r,
 	bool begins_with_name = info->kind == REMEDY_IS_MANUAL &&
 	    info->note != NULL && info->note[0] == '%';
 
-	remedy_sentence(out, r, "xendeck ", m);
+	compose(out, r, "Run ", "xendeck ", true, m);
 	if (!begins_with_name)
 		out[0] = (char)tolower((unsigned char)out[0]);
 	return out;

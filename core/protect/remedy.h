@@ -212,7 +212,8 @@ const char *remedy_text(char out[REMEDY_TEXT], const struct remedy *r,
  * so that errors can use it. */
 const char *remedy_sentence(char out[REMEDY_TEXT], const struct remedy *r,
     const char *prompt, const struct model *m);
-/* The same for the shell, to follow a semicolon. */
+/* The same for the shell, to follow a semicolon. It omits the ages of copies.
+ */
 const char *remedy_clause(char out[REMEDY_TEXT], const struct remedy *r,
     const struct model *m);
 

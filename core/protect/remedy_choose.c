@@ -412,7 +412,11 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 		return for_failed_pool(m, vm, failed);
 	if (vm->ncopies > 0)
 		return (struct remedy){ REMEDY_KILL, .vm = vm };
-	return for_stopped(m, vm);
+	r = for_stopped(m, vm);
+	if ((r.id == REMEDY_START || r.id == REMEDY_EDIT) &&
+	    poolfault_lacks_volume(m, vm) && lost_has_way_back(m, vm))
+		return remedy_for_lost_disk(m, vm);
+	return r;
 }
 
 /* Under `ha enable`, Pacemaker starts guard, and `ha status` shows why it does

@@ -196,6 +196,19 @@ hides_others(const struct gap *g)
 	    g->kind == GAP_MOVING;
 }
 
+/* Returns when that host's replica became too old; 0 if that is unknown. */
+static int64_t
+expiry_of(const struct lister *l, uint32_t host)
+{
+	const struct conf *conf = model_conf(l->m);
+	int64_t ms = replicaduty_time_ms(l->m, l->vm, host);
+	int64_t end_ms = ms +
+	    conf_find_replica(conf, l->vm->cluster, l->vm->name)->max_loss_ms -
+	    conf->clusters[l->vm->cluster].fence_delay_ms;
+
+	return ms > 0 && end_ms <= model_wall_ms(l->m) ? end_ms : 0;
+}
+
 static void
 take_failover(void *arg, const struct gap *g)
 {
@@ -220,6 +233,8 @@ take_failover(void *arg, const struct gap *g)
 	if ((x = add_promised(l, g, l->failover_loss)) == NULL)
 		return;
 	x->of_failover = true;
+	if (g->kind == GAP_REPLICA_TOO_OLD)
+		x->good_ms = expiry_of(l, g->host->id);
 	/* What stops the rounds is why the replica is too old. */
 	if (g->kind == GAP_REPLICA_TOO_OLD && round != NULL) {
 		x->gap.remedy = round->gap.remedy;

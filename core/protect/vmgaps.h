@@ -27,7 +27,7 @@ struct vmgap {
 	 * unless it is a stage, and the store unless that is the main one. */
 	char item[VMGAP_ITEM];
 	enum vmgap_loss loss;
-	int64_t good_ms;  /* when the last good copy was made; or 0 */
+	int64_t good_ms;  /* when the loss began, if a copy dates it; or 0 */
 	bool of_failover; /* only the check of its failover finds it */
 	bool is_routine;  /* it is an alarm only after VERDICT_STUCK_MS */
 };

@@ -582,6 +582,9 @@ a_missing_pool_leads_to_the_replica(void **state)
 	reboot_h0();
 	list("h0\tlisted\nh1\tlisted\n" POOL("h0", "500")
 		POOL("h1", "500") "\tlisted\n");
+	expect(GAP_DOWN, GAP_IS_PROBLEM, "replica choose db --on h1 --start");
+	list("h0\tlisted\nh1\tlisted\n" POOL("h0", "500")
+		POOL("h1", "500") "h0\tvolume\t/dev/v/a\t100\n\tlisted\n");
 	expect(GAP_DOWN, GAP_IS_PROBLEM, "start db");
 	list("h0\tlisted\nh1\tlisted\n\tlisted\n");
 	expect(GAP_DOWN, GAP_IS_PROBLEM, "start db");
@@ -707,6 +710,7 @@ an_old_replica_is_a_gap_beside_its_failing_rounds(void **state)
 	assert_int_equal(all.n, 2);
 	assert_int_equal(all.v[1].loss, VMGAP_FAILOVER);
 	assert_int_equal(all.v[1].alarm, GAP_ALARM_REPLICA);
+	assert_in_range(wall_ms - all.v[1].good_ms, 14 * 60000, 20 * 60000);
 }
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
