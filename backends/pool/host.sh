@@ -421,7 +421,7 @@ operate() {
 	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link) "$op" "$@" ;;
 	iso_begin | iso_publish | iso_remove | retire | define) need_share "$1" && "$op" "$@" ;;
 	pci_list | pci_reserve | pci_release | pci_attach | pci_detach | pci_keep | pci_forget) "$op" "$@" ;;
-	forget_runs | record_get | record_put | record_remove | unchanged | survey_replica | promote) "$op" "$@" ;;
+	forget_runs | record_get | record_clock | record_put | record_remove | unchanged | survey_replica | promote) "$op" "$@" ;;
 	volume_space | folder_space) "$op" "$@" ;;
 	boot_id | update | update_mark | update_note | apt_holder | restart | shut_down | require_empty) "$op" "$@" ;;
 	*) die "unknown operation $op" ;;

@@ -34,6 +34,8 @@ record_get() {
 	echo absent
 }
 
+record_clock() { date +%s; }
+
 # FILE TEXT: locks the records, and fails unless that one still has this text.
 record_lock() {
 	trap '' HUP PIPE TERM

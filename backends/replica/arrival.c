@@ -67,12 +67,28 @@ is_ours(const struct record *target)
 	return strcmp(target->r.arrival, target->t->args.token) == 0;
 }
 
+/* Without both clocks, the replica has only the time of the round's machine. */
+static void
+copy_date(struct record *to, const struct record *from)
+{
+	int64_t to_ahead_ms, from_ahead_ms;
+	struct err ignored = { 0 };
+
+	to->r.ms = from->r.ms;
+	to->r.clock = from->r.clock;
+	if (from->r.host_ms != 0 &&
+	    record_read_clock(&to_ahead_ms, to, &ignored) == 0 &&
+	    record_read_clock(&from_ahead_ms, from, &ignored) == 0)
+		to->r.host_ms = from->r.host_ms - from_ahead_ms + to_ahead_ms;
+}
+
 /* The source's disks have the content of the replica's last round as marks,
  * unless a full pool or a rollback has cost them those. */
 static int
 turn_round(struct record *source, const struct movecopy *m,
-    const struct copyrecord *replica, struct err *err)
+    const struct record *target, struct err *err)
 {
+	const struct copyrecord *replica = &target->r;
 	struct taskrun *t = m->t;
 	struct copyrecord *r = &source->r;
 	bool marked = replica->mark[0] != '\0';
@@ -94,7 +110,7 @@ turn_round(struct record *source, const struct movecopy *m,
 		r->spares.n = 0;
 		r->lineage = replica->lineage;
 		r->mark = replica->mark;
-		r->ms = replica->ms;
+		copy_date(source, target);
 		r->running = replica->running;
 		r->def_path = t->args.move.def_old;
 		copyrecord_define(r, &t->mem, t->args.move.def_old_text);
@@ -104,7 +120,7 @@ turn_round(struct record *source, const struct movecopy *m,
 }
 
 static int
-leave_source(const struct movecopy *m, const struct copyrecord *replica,
+leave_source(const struct movecopy *m, const struct record *target,
     struct err *err)
 {
 	struct record source;
@@ -115,7 +131,7 @@ leave_source(const struct movecopy *m, const struct copyrecord *replica,
 		return record_remove(&source, err);
 	if (source.found && source.r.role == COPYRECORD_REPLICA)
 		return 0;
-	return turn_round(&source, m, replica, err);
+	return turn_round(&source, m, target, err);
 }
 
 /* Those that the move has not used. */
@@ -144,7 +160,7 @@ arrival_land(const struct movecopy *m, struct err *err)
 		return -1;
 	if (!is_ours(&target))
 		return 0;
-	left = leave_source(m, &target.r, &why) == 0;
+	left = leave_source(m, &target, &why) == 0;
 	if (!left)
 		printf("the old record is still on %s\n", why.msg);
 	if (remove_old_copies(&target, m, err) != 0)

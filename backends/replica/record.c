@@ -5,8 +5,11 @@
 #include <inttypes.h>
 #include <string.h>
 #include <sys/random.h>
+#include <time.h>
+#include <unistd.h>
 
 #include "backends/backup/repository.h"
+#include "backends/os/scan.h"
 #include "backends/pool/hostcall.h"
 #include "backends/replica/replica.h"
 #include "core/base/hash.h"
@@ -127,6 +130,38 @@ add_need(void *record, const char *line)
 	struct record *x = record;
 
 	copyrecord_add(&x->r.needs, &x->t->mem, arena_strdup(&x->t->mem, line));
+}
+
+/* The host has read its clock at some time during the call. */
+int
+record_read_clock(int64_t *ahead_ms, const struct record *x, struct err *err)
+{
+	int64_t before_s = time(NULL), theirs_s, after_s;
+	const char *answer = hostcall_with(x->t, x->host,
+	    TOOL_ARGV("record_clock"), HOSTCALL_INSIST, err);
+
+	if (answer == NULL)
+		return -1;
+	if (!scan_number(answer, strlen(answer), &theirs_s) || theirs_s <= 0 ||
+	    theirs_s > OBS_TIME_MAX_S)
+		return err_set(err, ERR_FAILED, "%s did not report its time",
+		    x->host);
+	after_s = time(NULL);
+	*ahead_ms = theirs_s < before_s || theirs_s > after_s + 1 ?
+	    (theirs_s - after_s) * 1000 :
+	    0;
+	return 0;
+}
+
+void
+record_date(struct record *x, int64_t ms, int64_t ahead_ms)
+{
+	char machine[sizeof x->t->conf->machine] = "";
+
+	gethostname(machine, sizeof machine - 1);
+	x->r.clock = arena_strdup(&x->t->mem, machine);
+	x->r.ms = ms;
+	x->r.host_ms = ms + ahead_ms;
 }
 
 /* What a start from a complete replica needs on its host. */

@@ -30,6 +30,12 @@ int record_format(struct record *x, struct err *err);
 int record_change(struct record *x, const char *const *words,
     const char *expected, struct err *err);
 
+/* Sets how far the clock of its host is ahead of this machine's. */
+int
+record_read_clock(int64_t *ahead_ms, const struct record *x, struct err *err);
+/* Dates a replica with this machine's time, and by its host's clock too. */
+void record_date(struct record *x, int64_t ms, int64_t ahead_ms);
+
 /* Gives it the task's name and UUID of the VM. */
 void record_identify(struct record *x);
 /* See core/pools/generation.h for these two. */

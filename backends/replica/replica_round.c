@@ -37,6 +37,7 @@ struct round {
 	struct record here, there;
 	const char *def_text;  /* the replica's, when the round began */
 	int64_t ms, before_ms; /* of this round and the last, by the clock */
+	int64_t ahead_ms;      /* the target's clock, of this machine's */
 	struct round_disk *v;
 	size_t n;
 	char time[MARKS_TIME];
@@ -409,7 +410,7 @@ commit(struct round *r, struct err *err)
 	there->lineage = r->here.r.lineage;
 	there->source = r->source;
 	there->mark = r->time;
-	there->ms = r->ms;
+	record_date(&r->there, r->ms, r->ahead_ms);
 	there->running = r->t->args.domid != 0;
 	there->writer = "";
 	there->peers.n = 0;
@@ -490,7 +491,9 @@ run_round(struct round *r, struct err *err)
 {
 	char size[UNITS_TEXT];
 
-	if (survey(r, err) != 0 || announce(r, err) != 0)
+	if (survey(r, err) != 0 ||
+	    record_read_clock(&r->ahead_ms, &r->there, err) != 0 ||
+	    announce(r, err) != 0)
 		return -1;
 	choose_time(r);
 	if (prepare(r, err) != 0)

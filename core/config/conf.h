@@ -501,6 +501,8 @@ struct conf {
 	/* Local time, by which move_window goes: core/base/window.h. Set by whoever
 	 * knows it; NULL: UTC. */
 	int32_t (*ahead_s)(int64_t wall_ms);
+	/* The machine whose clock the model has. Set by whoever knows it. */
+	char machine[65];
 };
 
 #define CONF_NO_HOST UINT32_MAX

@@ -4,6 +4,7 @@
 #include "core/model/copyindex.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/bisect.h"
@@ -142,6 +143,37 @@ read_definition(struct hostcopy *c)
 	}
 }
 
+/* An age needs both its ends on one clock. That is our own if this machine has
+ * dated the round, and else that of the replica's host. */
+static void
+date_copy(struct hostcopy *c, const struct model *m)
+{
+	if (!c->cached && c->r.host_ms != 0 &&
+	    (c->r.role == COPYRECORD_REPLICA ||
+		c->r.role == COPYRECORD_PROMOTING) &&
+	    strcmp(c->r.clock, m->conf->machine) != 0)
+		c->r.ms = c->r.host_ms - m->hosts[c->host].clock_ahead_ms;
+}
+
+void
+model_date_copies(struct model *m, struct host_node *h)
+{
+	enum { NOISE_MS = 5000 }; /* an observation takes its time */
+	int64_t ahead_ms = h->pub.clock_ms - h->pub.last_wall_ms;
+
+	if (h->pub.clock_ms < 0 || m->conf->hosts[h->pub.id].is_self)
+		return;
+	if (llabs(ahead_ms) <= NOISE_MS)
+		ahead_ms = 0;
+	else if (llabs(ahead_ms - h->clock_ahead_ms) <= NOISE_MS)
+		return;
+	if (ahead_ms == h->clock_ahead_ms)
+		return;
+	h->clock_ahead_ms = ahead_ms;
+	for (size_t i = 0; i < h->copies.n; i++)
+		date_copy(h->copies.v[i], m);
+}
+
 /* False: a record is damaged. */
 static bool
 add(struct model *m, uint32_t host, bool cached, const char *text)
@@ -160,6 +192,7 @@ add(struct model *m, uint32_t host, bool cached, const char *text)
 		if (rc < 0)
 			continue;
 		read_definition(&c);
+		date_copy(&c, m);
 		keep(m, x_copyarray(&c, 1, sizeof c));
 	}
 	return whole;

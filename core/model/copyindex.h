@@ -12,7 +12,7 @@
 struct hostcopy {
 	uint32_t host;
 	bool cached;
-	struct copyrecord r;
+	struct copyrecord r;   /* a replica's ms is by the model's clock */
 	const struct def *def; /* of a replica, without passwords; or NULL */
 	struct arena mem;
 };

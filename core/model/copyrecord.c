@@ -54,6 +54,8 @@ static const struct field {
 	{ "copy\tspare\t", SHAPE_LIST, AT(spares) },
 	{ "copy\tmark\t", SHAPE_WORD, AT(mark) },
 	{ "copy\ttime\t", SHAPE_NUMBER, AT(ms) },
+	{ "copy\tclock\t", SHAPE_WORD, AT(clock) },
+	{ "copy\thost-time\t", SHAPE_NUMBER, AT(host_ms) },
 	{ "copy\trunning\t", SHAPE_FLAG, AT(running) },
 	{ "copy\twriter\t", SHAPE_WORD, AT(writer) },
 	{ "copy\tarrival\t", SHAPE_WORD, AT(arrival) },

@@ -44,9 +44,11 @@ struct copyrecord {
 	/* Of a replica. */
 	const char *label;             /* the VM's name in its volumes' names */
 	struct copyrecord_list spares; /* as disks, but not part of it */
-	const char *mark; /* the TIME of its marks; "": it is not complete */
-	int64_t ms;       /* it has all writes until then, by the wall clock */
-	bool running;     /* the VM ran at that time */
+	const char *mark;  /* the TIME of its marks; "": it is not complete */
+	int64_t ms;        /* it has all writes until then, by the wall clock */
+	bool running;      /* the VM ran at that time */
+	const char *clock; /* the machine whose clock gave ms; or "" */
+	int64_t host_ms;   /* the same moment by this host's clock; or 0 */
 	const char *writer;  /* "round TOKEN" or "move TOKEN"; or "" */
 	const char *arrival; /* the token of a move whose result is open */
 	const char *def_path;

@@ -127,6 +127,7 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 	h->last = at;
 	h->last_wall_ms = m->wall_ms;
 	h->clock_ms = o->wall_ms;
+	model_date_copies(m, node);
 	model_judge_host(m, h, silent); /* what waited on the way may be old */
 	if (h->facts.whole)
 		mono_lower(&h->sure_at, at);

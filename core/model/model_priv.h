@@ -48,6 +48,7 @@ struct host_node {
 	bool reports_copies;     /* they came with all its records */
 	uint64_t copies_report;  /* the model's count at the last of them */
 	struct hostcopies copies; /* its part of the model's */
+	int64_t clock_ahead_ms;   /* of the model's, as those are dated */
 };
 
 /* mentions.c's */
@@ -184,6 +185,8 @@ bool model_keeps_dormant(const struct model *m, const struct vm_node *v);
 
 /* copyindex.c */
 void model_take_copies(struct model *m, struct host_node *h);
+/* After an observation, whose clock may have been set. */
+void model_date_copies(struct model *m, struct host_node *h);
 void model_take_cached_copy(struct model *m, const struct notice *n);
 void model_free_copies(struct model *m);
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/base/mem.h"
 #include "core/model/unread.h"
@@ -54,6 +55,7 @@ session_open(struct session *s, struct conf *conf)
 	*s = (struct session){ .conf = *conf };
 	*conf = (struct conf){ 0 };
 	s->conf.ahead_s = text_ahead_s;
+	gethostname(s->conf.machine, sizeof s->conf.machine - 1);
 	memcpy(s->conf_seen, s->conf.stamp, sizeof s->conf_seen);
 	s->model = model_new(&s->conf);
 	s->nobs = x_calloc(s->conf.nhosts, sizeof *s->nobs);

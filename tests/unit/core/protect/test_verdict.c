@@ -9,6 +9,7 @@
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/model/pacemaker.h"
+#include "core/model/replication.h"
 #include "core/planner/prospect.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/protection.h"
@@ -423,6 +424,36 @@ a_dead_sshd_is_no_dead_guard(void **state)
 	alarms_free(a);
 }
 
+/* Another machine has dated the round, with a clock that is years ahead. */
+static void
+a_replica_is_as_old_as_its_host_says(void **state)
+{
+	static const int64_t aheads_ms[] = { 0, -3600000, 86400000 };
+	static char text[1024];
+	struct replica r;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof aheads_ms / sizeof *aheads_ms; i++) {
+		snprintf(text, sizeof text,
+		    RECORD("replica", "h0",
+			"copy\tmark\t20240101T000000Z\ncopy\tclock\th0\n"
+			"copy\ttime\t1804067200000\ncopy\thost-time\t%lld\n")
+			LISTED BRIDGE,
+		    (long long)(wall_ms + aheads_ms[i] - 60000));
+		facts[1] = text;
+		w.obs[1].wall_ms = wall_ms + 1000 + aheads_ms[i];
+		pass(1);
+		assert_true(replication_newest(&r, w.model, db()));
+		assert_int_equal(replication_loss_ms(w.model, &r), 61000);
+	}
+	/* That machine needs no other clock than its own. */
+	strcpy(w.conf.machine, "h0");
+	set_host(1, REPLICA BRIDGE);
+	set_host(1, text);
+	assert_true(replication_newest(&r, w.model, db()));
+	assert_int_equal(r.ms, 1804067200000);
+}
+
 static void
 no_failover_is_advised_of_a_host_that_corosync_sees(void **state)
 {
@@ -436,6 +467,17 @@ no_failover_is_advised_of_a_host_that_corosync_sees(void **state)
 	    REPLICA BRIDGE
 	    "crm\tquorum\tyes\ncrm-status\tnode h0\tok online\n");
 	expect(GAP_STRANDED, GAP_IS_PROBLEM, "doctor");
+	/* Unless it has no hypervisor. */
+	for (enum link_trouble t = LINK_NO_REPORT; t <= LINK_NO_XEN; t++) {
+		apply(0,
+		    (struct event){ .type = EVENT_LINK,
+			.u.link = { LINK_DOWN, "why", .retry = MONO_NEVER,
+			    .trouble = t } });
+		w.obs[1].host.free_kb = 8 << 20;
+		pass(1);
+		expect(GAP_STRANDED, GAP_IS_PROBLEM,
+		    t == LINK_NO_XEN ? "failover h0" : "info h0");
+	}
 }
 
 static void
@@ -734,6 +776,7 @@ main(void)
 		TEST(a_replica_on_an_absent_host_is_not_called_missing),
 		TEST(an_overdue_backup_blames_the_absent_store),
 		TEST(a_dead_sshd_is_no_dead_guard),
+		TEST(a_replica_is_as_old_as_its_host_says),
 		TEST(no_failover_is_advised_of_a_host_that_corosync_sees),
 		TEST(a_survivor_chooses_its_copy_only_with_proof),
 		TEST(one_confirmation_serves_only_the_host_that_was_up_last),
