@@ -1,6 +1,7 @@
 /* Guard's turn: judge hosts and VMs, publish the state, and apply at most one
  * plan. It plans from the present state alone, so it needs no recovery after a
  * crash beyond the journal's. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -77,7 +78,7 @@ guard_publish(const struct guard *g, enum notice_kind kind, const char *name,
 	}
 	if (was == NULL ? text != NULL :
 			  strcmp(was->text, n.text) != 0 ||
-		    n.until_ms - was->until_ms >= RENEW_MS)
+		    llabs(n.until_ms - was->until_ms) >= RENEW_MS)
 		g->io.notice(g->io.arg, &n);
 }
 
@@ -537,14 +538,34 @@ report_hosts(struct guard *g)
 	return lost;
 }
 
+static void
+announce(const struct guard *g)
+{
+	/* For readers with another configuration. */
+	const char *unarmed = g->conf->on_host_down == ON_AUTO ?
+	    g->unarmed :
+	    "guard runs without on_host_down = \"auto\"";
+
+	guard_publish(g, NOTICE_GUARD, "",
+	    g->conf->ha == HA_BY_PACEMAKER ? "" : unarmed);
+}
+
+void
+guard_renew(const struct guard *g)
+{
+	if (g->has_turned)
+		announce(g);
+}
+
 void
 guard_turn(struct guard *g, bool asking)
 {
 	struct activity busy = activity_of(g);
 	bool waiting, lost, urgent;
 
+	g->has_turned = true;
 	if (g->conf->ha == HA_BY_PACEMAKER) {
-		guard_publish(g, NOTICE_GUARD, "", "");
+		announce(g);
 		return;
 	}
 	g->now = model_now(g->m);
@@ -555,11 +576,7 @@ guard_turn(struct guard *g, bool asking)
 	guard_follow_halt(g);
 	waiting = guard_watch_vms(g) && !awaits_news(g);
 	lost = report_hosts(g) > 0;
-	/* For readers with another configuration. */
-	guard_publish(g, NOTICE_GUARD, "",
-	    g->conf->on_host_down == ON_AUTO ?
-		g->unarmed :
-		"guard runs without on_host_down = \"auto\"");
+	announce(g);
 	urgent = waiting || lost || busy.recovery;
 	if (!urgent)
 		g->failure[0] = '\0';

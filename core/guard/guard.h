@@ -31,6 +31,9 @@ struct guard *guard_new(uint32_t cluster, const struct guard_io *io);
 void guard_free(struct guard *g);
 /* Call it every GUARD_TURN_MS. asking: a host still owes an answer. */
 void guard_turn(struct guard *g, bool asking);
+/* Renews the notice that guard runs, which a step of the clock may have ended.
+ * Call it before the alarms are judged. */
+void guard_renew(const struct guard *g);
 /* Begins to balance the cluster. False: it is busy, or a host is in doubt. */
 bool guard_balance(struct guard *g);
 

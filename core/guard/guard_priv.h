@@ -65,6 +65,7 @@ struct guard {
 	struct guard_vm *vms; /* sorted by name */
 	size_t nvms, vms_cap;
 	struct replan draft; /* waits for the hosts' preflight answers */
+	bool has_turned;
 	bool drafting;
 	struct mono draft_until;
 	struct mono recover_again, tidy_again;

@@ -296,6 +296,7 @@ turn(struct daemon *d)
 		known_recall_hosts(&d->s);
 		d->has_recalled = true;
 	}
+	guarding_announce(&d->guarding);
 	alarms_update(d->alarms, d->s.model, loop_now(), loop_wall_ms(), &next);
 	while (alarms_take_record(d->alarms, &r))
 		if (d->work != NULL)

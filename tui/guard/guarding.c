@@ -200,6 +200,14 @@ hand_over(const struct guarding *d, struct guard *g)
 }
 
 void
+guarding_announce(const struct guarding *d)
+{
+	for (uint32_t i = 0; d->guards != NULL && i < d->s->conf.nclusters; i++)
+		if (d->guards[i] != NULL)
+			guard_renew(d->guards[i]);
+}
+
+void
 guarding_turn(struct guarding *d, bool copies)
 {
 	struct backupsched_io io;

@@ -26,6 +26,8 @@ struct guarding {
 
 void guarding_add(struct guarding *d, uint32_t cluster);
 void guarding_close(struct guarding *d);
+/* Calls guard_renew for each cluster. */
+void guarding_announce(const struct guarding *d);
 /* Every GUARD_TURN_MS. With `copies` false, it leaves the inventory alone. */
 void guarding_turn(struct guarding *d, bool copies);
 /* After new rules, which may make a backup due. */
