@@ -14,6 +14,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/files.h"
+#include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/validate/conf_fence.h"
 #include "core/xen/hostsetup.h"
@@ -75,9 +76,29 @@ judge_clock(struct buf *rows, const char *peer, const char *seconds)
 	if (theirs > ours + SKEW_MAX_S)
 		buf_printf(rows,
 		    "health\tclock of %s\twarning %lld s ahead of this host, "
-		    "which can block a failover. Run on both: timedatectl "
+		    "which falsifies logs and schedules. Run on both: "
+		    "timedatectl "
 		    "set-ntp true\n",
 		    peer, theirs - ours);
+}
+
+/* Schedules go by the local time of guard's host. One host of the two
+ * reports it. offset: as from date +%z. */
+static void
+judge_zone(struct buf *rows, const char *peer, const char *offset)
+{
+	const time_t now = time(NULL);
+	char ours[8] = "";
+	struct tm tm;
+
+	tzset();
+	strftime(ours, sizeof ours, "%z", localtime_r(&now, &tm));
+	if (strspn(offset, "+-0123456789") == 5 && strncmp(offset, ours, 5) > 0)
+		buf_printf(rows,
+		    "health\ttime zone of %s\twarning UTC%.5s, but UTC%s here, "
+		    "so schedules shift when guard moves. Run on both: "
+		    "timedatectl set-timezone ZONE\n",
+		    peer, offset, ours);
 }
 
 static void
@@ -111,9 +132,24 @@ was_rejected(const struct tool *ssh)
 		strstr(ssh->errors.p, "Host key verification failed") != NULL);
 }
 
+/* Copies the last report's row about that peer, whose check could not run. */
+static void
+keep_row(struct buf *rows, const char *last, const char *subject,
+    const char *peer)
+{
+	char *lead = x_asprintf("health\t%s %s\t", subject, peer);
+
+	for (const char *line = last; *line != '\0'; line = str_next_line(line))
+		if (str_begins(line, lead))
+			buf_printf(rows, "%.*s\n", (int)strcspn(line, "\n"),
+			    line);
+	x_free(lead);
+}
+
 /* Returns whether the login works. An unreachable peer has its own alarm. */
 static bool
-check_peer(struct buf *rows, const struct conf *conf, uint32_t host)
+check_peer(struct buf *rows, const char *last, const struct conf *conf,
+    uint32_t host)
 {
 	const char *peer = conf->hosts[host].name;
 	struct buf answer = BUF_INIT(TOOL_CAUSE);
@@ -122,14 +158,18 @@ check_peer(struct buf *rows, const struct conf *conf, uint32_t host)
 	bool works;
 	int rc = hostexec_start(&ssh,
 	    (struct hostexec){ conf, peer, SSHBATCH_UNSHARED },
-	    TOOL_ARGV("sh", "-c", "date +%s && { xendeck --version || :; }"),
+	    TOOL_ARGV("sh", "-c",
+		"date '+%s %z' && { xendeck --version || :; }"),
 	    SPAWN_PIPES, &ignored);
 
 	ssh.stall_ms = LOGIN_MS;
 	works = rc == 0 && tool_finish(&ssh, &answer, &ignored) == 0 &&
 	    answer.len > 0;
 	if (works) {
+		const char *zone = answer.p + strcspn(answer.p, " \n");
+
 		judge_clock(rows, peer, answer.p);
+		judge_zone(rows, peer, zone + strspn(zone, " "));
 		note_version(rows, peer, str_next_line(answer.p));
 		admit_older(rows, conf, host);
 	} else if (was_rejected(&ssh)) {
@@ -138,6 +178,12 @@ check_peer(struct buf *rows, const struct conf *conf, uint32_t host)
 		    "would stay down after a reboot. On a machine that can log "
 		    "in to all hosts, run: xendeck ha enable\n",
 		    peer);
+	} else {
+		keep_row(rows, last, "login to", peer);
+	}
+	if (!works) {
+		keep_row(rows, last, "clock of", peer);
+		keep_row(rows, last, "time zone of", peer);
 	}
 	tool_free(&ssh);
 	buf_free(&answer);
@@ -174,12 +220,14 @@ report_path(char out[PATH_MAX])
 int
 readiness_check(const struct conf *conf, struct err *err)
 {
-	struct buf rows = BUF_INIT(REPORT_MAX);
+	struct buf rows = BUF_INIT(REPORT_MAX), last = BUF_INIT(REPORT_MAX);
 	char path[PATH_MAX];
 	bool all = true;
 	int rc;
 
 	buf_puts(&rows, "");
+	buf_puts(&last, "");
+	files_read(&last, report_path(path), NULL);
 	/* While the name server is down, another may give wrong answers. */
 	if (pin_names(conf, "keep", err) != 0)
 		buf_puts(&rows,
@@ -187,7 +235,7 @@ readiness_check(const struct conf *conf, struct err *err)
 		    "may need DNS. For the cause, run: xendeck ha enable\n");
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		if (!conf->hosts[i].is_self && !conf_is_server(conf, i))
-			all &= check_peer(&rows, conf, i);
+			all &= check_peer(&rows, last.p, conf, i);
 	if (all) {
 		bmc_identity_learn(conf);
 		check_gateway(&rows, conf);
@@ -197,6 +245,7 @@ readiness_check(const struct conf *conf, struct err *err)
 		    bmc_identity_recall(&conf->hosts[i]));
 	named_files_check(&rows, conf, all);
 	rc = files_write(report_path(path), rows.p, rows.len, err);
+	buf_free(&last);
 	buf_free(&rows);
 	return rc;
 }

@@ -40,12 +40,28 @@ round='clocks and logins'
 mock date 'exec /bin/date -d "2 hours" "$@"'
 on alpha 0 ha-node ready
 says $report 'clock of beta.warning 7... s ahead'
+mock ssh "echo 'No route to host' >&2; exit 255"
+on alpha 0 ha-node ready
+says $report 'clock of beta'
+ln -sf "$tmp/bin/ssh" "$bin/ssh"
+mock date 'TZ=XXX-14 exec /bin/date "$@"'
+on alpha 0 ha-node ready
+says $report 'time zone of beta.warning UTC+1400'
+lacks $report 'clock of beta'
 rm "$bin/date"
+on alpha 0 ha-node ready
+lacks $report warning
 for complaint in 'Permission denied (publickey).' 'Host key verification failed.' 'No route to host'; do
 	mock ssh "echo '$complaint' >&2; exit 255"
 	on alpha 0 ha-node ready
-	case $complaint in No*) lacks $report warning ;; *) says $report 'login to beta.*ha enable' ;; esac
+	says $report 'login to beta.*ha enable' # it stays while beta is away
 done
+ln -sf "$tmp/bin/ssh" "$bin/ssh"
+on alpha 0 ha-node ready
+lacks $report warning
+mock ssh "echo 'No route to host' >&2; exit 255"
+on alpha 0 ha-node ready
+lacks $report warning
 ln -sf "$tmp/bin/ssh" "$bin/ssh"
 
 round='versions'
