@@ -42,7 +42,7 @@ static const char *const rows[] = {
 			    "failover is incomplete; free some space",
 	[RESERVE_IN_USE] = "critical full, and HA depends on its reserve; "
 			   "free some space",
-	[RESERVE_SPENT] = "critical full or read-only, so a failover to this "
+	[RESERVE_SPENT] = "critical full, so a failover to this "
 			  "host may fail; free some space",
 };
 
@@ -115,6 +115,17 @@ publish(const struct buf *facts)
 	fclose(out);
 }
 
+/* An older guard knows only the last fact. */
+static void
+put_read_only(struct buf *facts, const char *folder)
+{
+	buf_printf(facts,
+	    "health\tdisk %s\tcritical read-only, as after a disk error; see "
+	    "dmesg. Shut the host's VMs down with xl, and reboot it\n"
+	    "read-only\t%s\tyes\ndisk-full\t%s\tyes\n",
+	    folder, folder, folder);
+}
+
 static void
 turn(void)
 {
@@ -128,6 +139,11 @@ turn(void)
 		if (!is_own_disk(d))
 			continue;
 		state = adjust(d);
+		if (state == RESERVE_SPENT &&
+		    reserve_is_read_only(path_of(path, d->folder))) {
+			put_read_only(&facts, d->folder);
+			continue;
+		}
 		if (d->has_reserve || state != RESERVE_WHOLE)
 			buf_printf(&facts, "health\tdisk %s\t%s\n", d->folder,
 			    rows[state]);

@@ -515,11 +515,26 @@ health_corosync() {
 # Its unit starts before Pacemaker, and stops after it.
 health_reserve() { # ROOT
 	if [ -r "$1/run/xendeck-reserve/facts" ]; then
-		while IFS= read -r item; do printf '%s\n' "$item"; done <"$1/run/xendeck-reserve/facts"
+		while IFS= read -r item; do
+			case $item in read-only*) read_only=yes ;; esac
+			printf '%s\n' "$item"
+		done <"$1/run/xendeck-reserve/facts"
 	elif [ -n "$pacemaker" ] && [ ! -d "$1/run/xendeck-reserve" ] &&
 	    [ -L "$1/etc/systemd/system/multi-user.target.wants/xendeck-ha-reserve.service" ]; then
 		row 'disk reserve' warning 'not kept; run systemctl restart xendeck-ha-reserve'
 	fi
+}
+
+# ROOT. A folder's owner can write to it, unless its file system is read-only.
+health_read_only() {
+	for item in /var/lib /var/log /etc; do
+		# shellcheck disable=SC3067 # dash has -O
+		if [ -O "$1$item" ] && [ -r "$1$item" ] && [ ! -w "$1$item" ]; then
+			row "disk $item" critical "read-only, as after a disk error; see dmesg. Shut the host's VMs down with xl, and reboot it"
+			printf 'read-only\t%s\tyes\n' "$item"
+			return
+		fi
+	done
 }
 
 # pacemakerd wakes every second to check one of its daemons, and restarts one that
@@ -618,7 +633,7 @@ health_vlans() { # ROOT
 }
 
 health() {
-	sys=${HEALTH_ROOT:-}/sys pacemaker=
+	sys=${HEALTH_ROOT:-}/sys pacemaker='' read_only=''
 	# First, so that a poll that is cut short still reports it.
 	if [ -d "${HEALTH_ROOT:-}/var/lib/pacemaker" ] && grep -q cib_ro "${HEALTH_ROOT:-}/proc/net/unix"; then
 		pacemaker=yes
@@ -626,6 +641,7 @@ health() {
 		read -r item <"${HEALTH_ROOT:-}/proc/sys/kernel/random/boot_id" && printf 'crm\tboot\t%s\n' "$item"
 	fi
 	health_reserve "${HEALTH_ROOT:-}"
+	[ -n "$read_only" ] || health_read_only "${HEALTH_ROOT:-}"
 	health_uplinks "${HEALTH_ROOT:-}"
 	health_volumes
 	health_groups "${HEALTH_ROOT:-}"

@@ -132,6 +132,24 @@ refuses_writes(int dir)
 	return false;
 }
 
+bool
+reserve_is_read_only(const char *folder)
+{
+	char path[PATH_MAX];
+	bool refuses;
+	int dir;
+
+	if (access(folder, W_OK) != 0 && errno == EROFS)
+		return true;
+	snprintf(path, sizeof path, "%s/.xendeck-reserve", folder);
+	dir = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	if (dir < 0)
+		return false;
+	refuses = refuses_writes(dir);
+	close(dir);
+	return refuses;
+}
+
 /* The limits lie well above the headroom, or each slice would end the alarm. */
 static enum reserve_state
 judge(struct space s, int slices)

@@ -19,4 +19,7 @@ enum reserve_state reserve_adjust(const char *folder, bool emergency);
 /* Whether root can write next to nothing there. */
 bool reserve_is_needed(const char *folder);
 
+/* Whether its file system takes no writes, however much space it has. */
+bool reserve_is_read_only(const char *folder);
+
 #endif

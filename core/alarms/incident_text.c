@@ -293,7 +293,9 @@ put_hosts(struct buf *out, const struct incident *i, const struct model *m)
 	if (i->cause != NULL)
 		buf_printf(out, " xl did not start it again: %s.", i->cause);
 	if (i->kind == INCIDENT_POWER_CUT)
-		buf_puts(out, " The likely cause is a power cut.");
+		buf_puts(out,
+		    " xendeck did not plan that: they were rebooted, or lost "
+		    "power.");
 	if (i->kind == INCIDENT_REBOOT)
 		buf_puts(out,
 		    " xendeck did not plan that: it may have crashed or lost "

@@ -39,6 +39,13 @@ agent_failed() {
 	unset IFS
 	[ "$rc" != 137 ] || said='timed out'
 	said=${said#* ERROR: }
+	# The agents' words for a refused login. An IPMI device that is silent times out.
+	case ${1##*/}:$said in
+	fence_ipmilan*:*'correct plug status'* | fence_idrac:*'correct plug status'* | fence_ilo[345]:*'correct plug status'* | fence_imm:*'correct plug status'*)
+		said='the BMC refuses the login, or its address is wrong; store a new password with xendeck fence add'
+		;;
+	*:*'Unable to connect/login'*) said="$said; store a new password with xendeck fence add" ;;
+	esac
 	fail "$1: ${said:-exit status $rc}"
 }
 

@@ -305,6 +305,17 @@ check_rows(const struct model *m, uint32_t host, struct err *err)
 		    "Pacemaker has no quorum on %s; if the other hosts run, "
 		    "allow UDP ports 5405 and 5406 between them",
 		    name);
+	if (strcmp(state, "ok standby") == 0)
+		return err_set(err, ERR_FAILED,
+		    "%s is in Pacemaker's standby; to end that, run there: "
+		    "crm_standby --delete",
+		    name);
+	if (strcmp(state, "ok maintenance") == 0)
+		return err_set(err, ERR_FAILED,
+		    "%s is in Pacemaker's maintenance mode; to end that, run "
+		    "there: crm_attribute --node %s --name maintenance "
+		    "--delete",
+		    name, name);
 	if (strcmp(state, PACEMAKER_ONLINE) != 0)
 		return err_set(err, ERR_FAILED, "Pacemaker's state of %s is%s",
 		    name, state + strcspn(state, " "));

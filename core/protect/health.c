@@ -125,6 +125,22 @@ advise(void *arg, const struct health_fault *f)
 	a->found(a->arg, &advised);
 }
 
+int
+health_check_writable(const struct model *m, uint32_t host, struct err *err)
+{
+	const char *name = model_host(m, host)->name;
+	const struct setup_fact *f =
+	    hostsetup_next(model_setup(m, host), "read-only", NULL, NULL);
+
+	if (f == NULL)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "%.60s on %s is read-only, as after a disk error; see dmesg there. "
+	    "Shut its VMs down with xl, and reboot it: they keep their data. "
+	    "If %s does not come back, run xendeck failover %s",
+	    f->key, name, name, name);
+}
+
 void
 health_faults(const struct model *m, uint32_t host, health_found *found,
     void *arg)
@@ -171,6 +187,8 @@ health_check_space(const struct model *m, uint32_t host, struct err *err)
 	const struct setup_fact *f =
 	    hostsetup_next(model_setup(m, host), "disk-full", NULL, NULL);
 
+	if (health_check_writable(m, host, err) != 0)
+		return -1;
 	if (f == NULL)
 		return 0;
 	return err_set(err, ERR_FAILED,

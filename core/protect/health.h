@@ -41,7 +41,10 @@ void health_faults(const struct model *m, uint32_t host, health_found *found,
  * check with "raid" in its name. */
 bool health_hides_disks(const struct model *m, uint32_t host);
 
-/* -1 if a disk of the host is so full that it could not take VMs over. */
+/* -1, with the way out, if a file system of the host has become read-only. */
+int
+health_check_writable(const struct model *m, uint32_t host, struct err *err);
+/* -1 for that too, or if a disk is so full that it could not take VMs over. */
 int health_check_space(const struct model *m, uint32_t host, struct err *err);
 
 #endif

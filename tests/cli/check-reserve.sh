@@ -48,6 +48,7 @@ story() { # FILLER MOUNT-ARGUMENT...
 	# As ext4 after an error: only opening a file shows that it is read-only.
 	mount --bind -r "$root"/.xendeck-reserve/{0,0}
 	awaits reports '^disk-full'
+	awaits reports 'disk /.critical read-only'
 	at_end
 }
 
@@ -58,6 +59,13 @@ ln -s /bin/false "$tmp/bin/crm_mon"
 ! reports 'not kept' || fail 'it warns without Pacemaker'
 echo cib_ro >"$root/proc/net/unix"
 PATH=$tmp/bin:$PATH reports 'not kept' || fail 'it does not warn'
+
+round='a host without HA has become read-only'
+mkdir -p "$root/var/log"
+! reports read-only || fail 'it is called read-only'
+mount --bind -r "$root"/var/{log,log}
+reports 'disk /var/log.critical read-only' || fail 'it goes unnoticed'
+umount "$root/var/log"
 
 story fill_blocks -t tmpfs -o size=96M none
 exhaustive || exit 0

@@ -1027,6 +1027,33 @@ make_tools(void)
 	    " </dev/null >/dev/null 2>&1 8>&- 9>&- &\n", dom0.dir);
 }
 
+/* The agent has the only session, and no further login is accepted. */
+static void
+test_refused_session(void **state)
+{
+	struct rig g;
+	struct event_sink events = { on_event, &g };
+	struct run_sink news = { on_news, &g };
+	struct sshd one;
+	char id[32];
+
+	(void)state;
+	memset(&g, 0, sizeof g);
+	sshdom0_server(&dom0, &one, "one", "MaxSessions 1");
+	sshdom0_conf(&g.conf, &dom0, &one, TRANSPORT_LIBSSH2);
+	g.b = sshdom0_connect(&g.conf, &events);
+	g.at = (struct runscript_places){ root_dir, user_dir, boot_file };
+	g.r = runremote_new_at(g.b, &g.conf, &news, &g.at);
+	sshd_sh("cd '%s' && mv one.authorized one.kept", one.dir->path);
+	wants(RUN_SH(&g, id, "true"), RUN_GUARDED, -1, "MaxSessions");
+	assert_false(exists(id, ""));
+	sshd_sh("cd '%s' && mv one.kept one.authorized", one.dir->path);
+	wants(RUN_SH(&g, id, "exit 3"), RUN_ENDED, 3, NULL);
+	assert_int_equal(g.ndown, 0);
+	rig_close(&g);
+	sshd_stop(&one);
+}
+
 int
 main(void)
 {
@@ -1046,6 +1073,7 @@ main(void)
 		cmocka_unit_test(test_one_shell),
 		cmocka_unit_test(test_input_is_no_order),
 		cmocka_unit_test(test_forced_command),
+		cmocka_unit_test(test_refused_session),
 		cmocka_unit_test(test_cut_link),
 		cmocka_unit_test(test_cut_link_early),
 		cmocka_unit_test(test_killed_console),

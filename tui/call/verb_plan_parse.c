@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/pacemaker.h"
+#include "core/protect/health.h"
 #include "core/safety/safety.h"
 #include "tui/session/target.h"
 
@@ -80,11 +81,15 @@ begin(struct planning *p, struct goal *g, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct host *live;
+	struct err why;
 
 	if (replan_begin(&p->r, g, verb_call_option(call, "--cluster"), m, err) != 0)
 		return -1;
 	live = p->r.failover && p->r.supposed.n == 0 ? planning_live_host(p, m) :
 	    NULL;
+	if (live != NULL && health_check_writable(m, live->id, &why) != 0)
+		return err_set(err, ERR_REFUSED, "%s is up, but %s", live->name,
+		    why.msg);
 	if (live != NULL)
 		return err_set(err, ERR_REFUSED, "%s is up; to empty it, use "
 		    "xendeck evacuate %s", live->name, live->name);

@@ -154,6 +154,22 @@ a_full_disk_is_named(void **state)
 	report(GOOD "disk-full\t/var\tyes\n", 1);
 	assert_int_equal(health_check_space(w.model, 0, &err), -1);
 	assert_non_null(strstr(err.msg, "/var of h0"));
+	report(GOOD "read-only\t/\tyes\ndisk-full\t/\tyes\n", 1);
+	assert_int_equal(health_check_space(w.model, 0, &err), -1);
+	assert_non_null(strstr(err.msg, "/ on h0 is read-only"));
+}
+
+static void
+standby_has_its_cure(void **state)
+{
+	struct err err;
+
+	(void)state;
+	report(SILENT "crm\tquorum\tyes\ncrm-status\tcluster\tok has quorum\n"
+		      "crm-status\tnode h0\tok standby\n",
+	    1);
+	assert_int_equal(pacemaker_check_armed(w.model, 0, &err), -1);
+	assert_non_null(strstr(err.msg, "crm_standby --delete"));
 }
 
 static void
@@ -230,6 +246,35 @@ a_new_guard_says_to_wait(void **state)
 }
 
 static void
+put_notice(void *arg, const struct notice *n)
+{
+	(void)arg;
+	notice_apply(w.model, n);
+}
+
+static void
+guard_outlives_a_clock_step(void **state)
+{
+	static const int64_t days[] = { 100, 200, 150 };
+	struct guard *g = guard_new(0,
+	    &(struct guard_io){ .model = w.model, .notice = put_notice });
+
+	(void)state;
+	g->has_turned = true;
+	for (size_t i = 0; i < sizeof days / sizeof *days; i++) {
+		const int64_t ms = days[i] * 86400000;
+		const struct notice *n;
+
+		model_tick(w.model, w.now, ms, &(struct mono){ 0 });
+		guard_renew(g);
+		n = notice_find(w.model, NOTICE_GUARD, 0, "");
+		assert_non_null(n);
+		assert_int_equal(notice_at_ms(n), ms);
+	}
+	guard_free(g);
+}
+
+static void
 manual_is_no_fault_and_no_promise(void **state)
 {
 	char text[NOTICE_TEXT];
@@ -292,6 +337,10 @@ main(void)
 		    manual_is_no_fault_and_no_promise, begin, end),
 		cmocka_unit_test_setup_teardown(
 		    only_a_foreign_device_is_a_fault, begin, end),
+		cmocka_unit_test_setup_teardown(standby_has_its_cure, begin,
+		    end),
+		cmocka_unit_test_setup_teardown(guard_outlives_a_clock_step,
+		    begin, end),
 		cmocka_unit_test(a_pdu_outlives_the_mains),
 	};
 
