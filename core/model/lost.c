@@ -87,6 +87,16 @@ lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
 	    notice_find(m, NOTICE_STARTED, cluster, name) == NULL;
 }
 
+bool
+lost_was_removed(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *own =
+	    lost_is_stand_in(vm) ? copyindex_on(m, vm, vm->host) : NULL;
+
+	return own != NULL && own->r.role == COPYRECORD_CURRENT &&
+	    copyindex_is_known(m, vm->host);
+}
+
 /* --- The ways back --- */
 
 const struct hostcopy *
@@ -305,6 +315,10 @@ lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm)
 		buf_printf(&text,
 		    "No replica or backup is known. Bring its host back, or "
 		    "check with xendeck backup list %s",
+		    vm->name);
+	if (lost_was_removed(m, vm))
+		buf_printf(&text,
+		    ". If it was removed on purpose: xendeck delete %s",
 		    vm->name);
 	snprintf(out, LOST_TEXT, "%s", text.p);
 	buf_free(&text);

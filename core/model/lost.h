@@ -53,4 +53,8 @@ lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm);
 const char *
 lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm);
 
+/* Whether the lost VM's host is up and still has its record, but no longer its
+ * definition, as when somebody has removed it by hand. */
+bool lost_was_removed(const struct model *m, const struct vm *vm);
+
 #endif

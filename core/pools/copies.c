@@ -514,7 +514,7 @@ copies_plan_give_up(struct plan *p, const struct model *m, const struct vm *vm,
 	uint32_t keeper = MODEL_NONE;
 	struct task t;
 
-	if (c != NULL)
+	if (c != NULL && !lost_was_removed(m, vm))
 		return remedy_refuse(err,
 		    (struct remedy){ REMEDY_CHOOSE_ONLY, .vm = vm,
 			.host = model_host(m, c->host) },
@@ -522,6 +522,9 @@ copies_plan_give_up(struct plan *p, const struct model *m, const struct vm *vm,
 	FOR_EACH_HOST (h, m)
 		if (h->cluster == vm->cluster && copyindex_is_known(m, h->id))
 			keeper = h->id;
+	/* The replica keeps its record, so that it can still be used. */
+	if (c != NULL)
+		keeper = vm->host;
 	if (keeper == MODEL_NONE)
 		return err_set(err, ERR_UNREACHABLE,
 		    "no reachable host reports its copies; see xendeck doctor");
@@ -530,8 +533,10 @@ copies_plan_give_up(struct plan *p, const struct model *m, const struct vm *vm,
 	STEP_PUT(&t.args, .deletes = true);
 	copies_put_known(&t.args, m, vm, keeper);
 	FOR_EACH_HOST (h, m)
-		if (h->cluster == vm->cluster && lost_host_is_off(m, h) &&
-		    !lost_is_stand_in(vm))
+		if (h->cluster == vm->cluster &&
+		    (c != NULL ?
+			    h->id != keeper && is_peer(m, vm, h->id) :
+			    lost_host_is_off(m, h) && !lost_is_stand_in(vm)))
 			STEP_PUT(&t.args, .peers = ONE_TEXT(h->name));
 	task_step(&t, TASK_FINISH, TASKSTEP_COPY_RETIRE,
 	    "record that %s is deleted", vm->name);

@@ -13,6 +13,7 @@
 #include "core/model/devreach.h"
 #include "core/model/libvirt.h"
 #include "core/model/pacemaker.h"
+#include "core/model/unread.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
@@ -297,6 +298,58 @@ check_pools(const struct round *r, const struct def *def, struct err *err)
 	return 0;
 }
 
+/* Whether the VM has failed over from the target, which has since lost its
+ * record and its definition, as with a new system disk. */
+static bool
+has_forgotten(const struct round *r)
+{
+	const struct hostcopy *top = current_newest(r->m, r->h.vm);
+
+	return top != NULL && top->host == r->h.from &&
+	    copyrecord_has(&top->r.overruled, name_of(r, r->h.to)) &&
+	    copyindex_is_fresh(r->m, r->h.to) &&
+	    unread_is_none(r->m, r->h.to) &&
+	    copyindex_on(r->m, r->h.vm, r->h.to) == NULL &&
+	    def_of_vm(r->m, r->h.vm, r->h.to) == NULL;
+}
+
+/* Whether the volume was once replicated. */
+static bool
+has_mark(const struct model *m, const struct volume *v)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	FOR_EACH_KIN (mark, inv, v->host, v->name)
+		if (marks_is_kind(mark->name, MARKS_ROUND) &&
+		    pool_of_volume(m, mark) == pool_of_volume(m, v))
+			return true;
+	return false;
+}
+
+/* Its unused namesakes of the VM's disks hold the lost writes. */
+static void
+find_forgotten(struct round *r)
+{
+	const struct inventory *inv = inventory_of(r->m);
+
+	for (size_t i = 0; i < r->def->ndisks; i++) {
+		const struct obs_disk *d = &r->def->disks[i];
+		const struct volume *own = vmdisk_is_own(d) &&
+			diskmove_is_local(r->m, d, r->h.from, MODEL_NONE) ?
+		    vmdisk_volume(r->m, r->h.from, d, NULL) :
+		    NULL;
+
+		if (own == NULL)
+			continue;
+		FOR_EACH_KIN (v, inv, r->h.to, own->name)
+			if (strcmp(v->name, own->name) == 0 &&
+			    has_mark(r->m, v) &&
+			    vmdisk_user(r->m, v, r->h.vm) == NULL &&
+			    r->noutdated < OBS_DEVICES_MAX)
+				r->outdated[r->noutdated++] = v;
+	}
+}
+
 static int
 find_outdated(struct round *r, struct err *err)
 {
@@ -304,8 +357,11 @@ find_outdated(struct round *r, struct err *err)
 	const struct vm *vm = r->h.vm;
 	size_t n;
 
-	if (!replicate_must_demote(r->m, vm, r->h.to))
+	if (!replicate_must_demote(r->m, vm, r->h.to)) {
+		if (has_forgotten(r))
+			find_forgotten(r);
 		return 0;
+	}
 	if (check_listed(r, r->h.to, err) != 0)
 		return -1;
 	if (current_arrival(r->m, vm) != NULL &&
@@ -703,7 +759,7 @@ replicate_plan(struct plan *p, const struct replicate *want,
 	r.rule.verify_ms = want->verify ? 1 : r.rule.verify_ms;
 	if (find_source(&r, err) != 0 || find_outdated(&r, err) != 0)
 		return -1;
-	if (replicate_must_demote(m, vm, want->to))
+	if (r.noutdated > 0 || replicate_must_demote(m, vm, want->to))
 		add_demotion(p, &r);
 	rc = plan_round(p, &r, err);
 	plan_chain(p, first);

@@ -485,8 +485,9 @@ vmdisk_refuse_taken(const struct model *m, const struct volume *v,
 		return err_prefix(err,
 		    "%s exists already, and a stopped VM may use it", v->path);
 	return err_set(err, ERR_REFUSED,
-	    "%s exists already on %s; rename or delete it first", v->path,
-	    host);
+	    "%s exists already on %s, and no VM uses it. This sets it aside, "
+	    "and keeps its data: xendeck volume delete %s --on %s",
+	    v->path, host, v->path, host);
 }
 
 int

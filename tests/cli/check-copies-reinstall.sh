@@ -42,6 +42,27 @@ deck 0 c replica choose db --on beta --yes
 deck 0 c start db
 same /dev/beta/root "$tmp/was/good/root"
 
+again 'alpha returns with a new system disk, and its old pool'
+scribble /dev/alpha/root 50 16
+keep_state alpha lost
+deck 0 no-alpha start db --confirm-down db --yes
+stop_all beta
+rm -r "$tmp"/alpha/{copies,etc/*}
+deck 0 c replicate db --to alpha
+same /dev/alpha/deleted.db-lost..root "$tmp/was/lost/root"
+same /dev/{beta/,alpha/replica.db..}root
+
+again 'db was removed by hand'
+rm -r /dev/alpha/* "$tmp"/alpha/etc/*
+deck 6 c alarms
+says out 'removed on purpose: xendeck delete db'
+deck 0 c delete db --yes
+says err 'replica stays until: xendeck replica delete db --on beta'
+deck 0 c alarms
+same /dev/beta/replica.db..root "$tmp/was/good/root"
+deck 0 c replica delete db --on beta --yes
+has_volumes beta '*'
+
 again 'beta takes over, and then loses its record'
 deck 0 no-alpha start db --confirm-down db --yes
 stop_all beta

@@ -26,9 +26,16 @@ static int
 plan_give_up(struct verb_result *out, const struct vm *vm,
     const struct model *m, struct err *err)
 {
+	const struct hostcopy *c = lost_replica(m, vm);
+
 	verb_warn(out,
 	    "%s is lost. This ends its alarm, and keeps its backups.",
 	    vm->name);
+	if (c != NULL)
+		verb_warn(out,
+		    "Its replica stays until: xendeck replica delete %s --on "
+		    "%s",
+		    vm->name, model_host(m, c->host)->name);
 	if (!lost_is_stand_in(vm))
 		verb_revive_warn(out, vm, m);
 	snprintf(out->word, sizeof out->word, "%s", vm->name);
