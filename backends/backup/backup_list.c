@@ -12,6 +12,7 @@
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/preempt.h"
+#include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
 #include "core/base/str.h"
 #include "core/storage/backup.h"
@@ -417,6 +418,57 @@ list_cluster(struct taskrun *t, struct stores *stores, const char *cluster,
 	return 0;
 }
 
+/* Whether this machine has seen one of those repositories in the store. */
+static bool
+has_used(struct taskrun *t, const char *cluster,
+    const struct repository_names *names)
+{
+	struct repository r;
+
+	for (size_t i = 0; i < names->n; i++)
+		if (repository_select(&r, t, cluster, names->v[i], NULL) == 0 &&
+		    repository_is_known(&r))
+			return true;
+	return false;
+}
+
+/* Reports a store that fails, or lacks all the repositories that this machine
+ * has used there. It opens none of them. */
+static void
+check_store(struct store *s, const char *cluster)
+{
+	struct taskrun *t = &s->t;
+	const char *store = taskrun_store(t);
+	struct repository_names used = { 0 };
+	struct err err;
+
+	if (store[0] == '/' && storemount_check(store, &err) != 0) {
+		print_error(t, &err);
+		return;
+	}
+	s->seen = (struct browsed){ 0 };
+	if (backup_browse(&s->seen, t, cluster, &err) != 0) {
+		print_error(t, &err);
+		return;
+	}
+	if (s->seen.vms.n > 0)
+		return;
+	repository_add_entries(&used, t,
+	    taskrun_text(t, "%s/%s", taskrun_store_cache(t), cluster));
+	/* A login that allows only borg shows no folders. */
+	if (store[0] != '/' &&
+	    catalog_fetch(&s->catalog, t, cluster, &err) != 0) {
+		if (err.kind == ERR_UNREACHABLE || used.n == 0)
+			print_error(t, &err);
+	} else if (store[0] == '/' && has_used(t, cluster, &used)) {
+		err_set(&err, ERR_FAILED,
+		    "cannot find any backup in %s, which has had some; check "
+		    "that its disk is mounted",
+		    store);
+		print_error(t, &err);
+	}
+}
+
 static int
 open_stores(struct stores *stores, struct taskrun *t, struct err *err)
 {
@@ -448,10 +500,15 @@ backups_list(struct taskrun *t)
 	struct stores stores = { .n = 0 };
 	struct err err;
 	int rc = open_stores(&stores, t, &err);
+	bool checks = strcmp(t->args.list.backups, "stores") == 0;
 
 	for (const char *name = strtok_r(clusters, "\n", &rest);
-	     rc == 0 && name != NULL; name = strtok_r(NULL, "\n", &rest))
-		rc = list_cluster(t, &stores, name, &err);
+	     rc == 0 && name != NULL; name = strtok_r(NULL, "\n", &rest)) {
+		for (size_t i = 0; checks && i < stores.n; i++)
+			check_store(&stores.v[i], repository_encode(t, name));
+		if (!checks)
+			rc = list_cluster(t, &stores, name, &err);
+	}
 	if (rc != 0)
 		printf("\terror\t%.*s\n", (int)strcspn(err.msg, "\n"), err.msg);
 	for (size_t i = 0; i < stores.n; i++)

@@ -6,12 +6,15 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "backends/backup/fileaccess.h"
+#include "backends/backup/storemount.h"
 #include "backends/guestedit/guestlook.h"
 #include "backends/guestedit/guestsetup.h"
 #include "backends/hasync/image_folder.h"
@@ -332,6 +335,37 @@ check_readable(struct taskrun *t, const char *path)
 }
 
 static void
+print_unread(const char *path, int error)
+{
+	printf("\ttemplate_error\tcannot read %s: %s\n", path, strerror(error));
+}
+
+/* The first template creates the folder, but not a disk or share for it. */
+static bool
+is_unused(struct taskrun *t)
+{
+	const char *folder = t->conf->templates;
+
+	return folder == NULL ||
+	    (access(dirname(arena_strdup(&t->mem, folder)), F_OK) == 0 &&
+		storemount_check(folder, NULL) == 0);
+}
+
+/* Whether that entry has no part of a template, like lost+found. */
+static bool
+is_foreign(struct taskrun *t, const char *path)
+{
+	const char *parts[] = { taskrun_text(t, "%s/info", path),
+		disk_in(t, path, 0) };
+
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+		if (access(parts[i], F_OK) == 0 ||
+		    (errno != ENOENT && errno != ENOTDIR))
+			return false;
+	return true;
+}
+
+static void
 list_one(struct taskrun *t, const char *name)
 {
 	const char *path = taskrun_text(t, "%s/%s", taskrun_templates(t), name);
@@ -349,6 +383,10 @@ list_one(struct taskrun *t, const char *name)
 		for (size_t i = 1; stat(disk_in(t, path, i), &more) == 0; i++)
 			printf("%s%lld", i > 1 ? " " : "", kb_of(&more));
 		printf("\t%s\n", id_of(t, &st));
+	} else if (!is_foreign(t, path)) {
+		printf("\ttemplate_error\tcannot read the template in %s: it "
+		       "is damaged or incomplete\n",
+		    path);
 	}
 	buf_free(&info);
 }
@@ -357,13 +395,16 @@ void
 templates_list(struct taskrun *t)
 {
 	struct dirent **entries = NULL;
-	int n;
+	int n, error;
 
 	groupdir_share(t->state, "templates", 2);
 	groupdir_share(taskrun_templates(t), NULL, 1);
 	if (!check_readable(t, taskrun_templates(t)))
 		return;
 	n = scandir(taskrun_templates(t), &entries, NULL, alphasort);
+	error = errno;
+	if (n < 0 && (error != ENOENT || !is_unused(t)))
+		print_unread(taskrun_templates(t), error);
 	for (int i = 0; i < n; i++) {
 		if (entries[i]->d_name[0] != '.')
 			list_one(t, entries[i]->d_name);

@@ -49,6 +49,8 @@ void doctor_alarms(struct doctor *d, const struct alarms *alarms);
 void doctor_tools(struct doctor *d, bool (*exists)(const char *name));
 /* missing: why libguestfs cannot work on this machine; NULL if it can. */
 void doctor_libguestfs(struct doctor *d, const char *missing);
+/* The parts of the inventory that the checks need. */
+unsigned doctor_wants(const struct model *m);
 /* Call it last. A topic becomes unknown if a host has not given all that the
  * topic rests on. */
 void doctor_evidence(struct doctor *d);

@@ -3,7 +3,9 @@
  * all. */
 #include "core/doctor/doctor.h"
 #include "core/model/inventory.h"
+#include "core/model/notice.h"
 #include "core/model/unread.h"
+#include "core/pools/pool.h"
 
 enum evidence {
 	NEEDS_LINK = 1 << 0,
@@ -99,6 +101,42 @@ check_topic(struct doctor *d, enum topic topic, const struct host *h)
 		    h->name, lack);
 }
 
+unsigned
+doctor_wants(const struct model *m)
+{
+	bool has_backups = model_conf(m)->nbackups > 0 ||
+	    notice_next(m, NOTICE_BACKUP, NULL) != NULL;
+
+	return WANT_POOLS | (has_backups ? WANT_STORE_CHECK : 0);
+}
+
+/* The journal's word on backups counts only while their stores answer. */
+static void
+check_own_folders(struct doctor *d)
+{
+	static const struct fault store = { TOPIC_BACKUPS, GRADE_PROBLEM,
+		"Repair the store or its login, until `xendeck backup list` "
+		"shows the backups." };
+	static const struct fault unasked = { TOPIC_BACKUPS, GRADE_UNKNOWN,
+		"See `xendeck backup list`." };
+	static const struct fault templates = { TOPIC_STORAGE, GRADE_PROBLEM,
+		"Repair that, until `xendeck template list` shows the "
+		"templates." };
+	const struct inventory *inv = inventory_of(d->m);
+
+	if (inv->template_error != NULL)
+		findings_check(&d->found, true, &templates, "templates", "%s.",
+		    inv->template_error);
+	if ((doctor_wants(d->m) & WANT_STORE_CHECK) == 0)
+		return;
+	if (!inv->known)
+		findings_check(&d->found, true, &unasked, "stores",
+		    "The backup stores were not checked.");
+	else if (inv->error != NULL)
+		findings_check(&d->found, true, &store, "stores",
+		    "A backup store fails: %s.", inv->error);
+}
+
 void
 doctor_evidence(struct doctor *d)
 {
@@ -107,6 +145,7 @@ doctor_evidence(struct doctor *d)
 		"shares." };
 	struct err why;
 
+	check_own_folders(d);
 	FOR_EACH_HOST (h, d->m) {
 		if (h->health == HOST_LIVE &&
 		    unread_check(d->m, h->id, &why) != 0)

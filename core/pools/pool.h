@@ -19,7 +19,8 @@ enum inventory_part {
 	/* These need WANT_POOLS too. */
 	WANT_ISOS = 1 << 7,
 	WANT_PCI = 1 << 8,
-	WANT_STORES = 1 << 9, /* their sizes */
+	WANT_STORES = 1 << 9,       /* their sizes */
+	WANT_STORE_CHECK = 1 << 10, /* only whether each store answers */
 };
 
 struct inventory_want {

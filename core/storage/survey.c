@@ -110,7 +110,9 @@ backups_wanted(const struct inventory_want *want)
 		return "files";
 	if ((want->parts & WANT_MANIFEST) != 0)
 		return "manifest";
-	return (want->parts & WANT_BACKUPS) != 0 ? "index" : NULL;
+	if ((want->parts & WANT_BACKUPS) != 0)
+		return "index";
+	return (want->parts & WANT_STORE_CHECK) != 0 ? "stores" : NULL;
 }
 
 void

@@ -1,15 +1,20 @@
 """The blind test: blind.py XENDECK SCRATCH FOLDER...
 
 It runs each reporting command on a healthy cluster, and records the programs and the
-folders below FOLDER... that it uses. Then each of those fails, hangs or is closed in turn.
-The command must end, and either answer as before or say what it could not check.
+folders below FOLDER... that it uses. Then each of those fails, hangs or is closed in turn,
+and the admin machine's folders also go stale. The command must end, and either answer as
+before or say what it could not check.
+
+Each thing of PROMISED vanishes too. No command may then vouch for it as before, or drop it without a word.
 
 BLIND_CASES is a regular expression for the cases to run, such as "health: fail beta dmsetup".
 Without it, all cases run.
 """
 import concurrent.futures
+import contextlib
 import ctypes
 import fcntl
+import glob
 import os
 import re
 import shutil
@@ -34,15 +39,23 @@ OVERLOAD = re.compile(r"(unreachable|from|yet): alpha|on alpha gave no answer|al
 ADMISSION = re.compile(
     r"unknown|cannot|could not|not listed|not available|no (current )?(report|listing|answer)|unreachable"
     r"|does not (report|answer)|has not (reported|answered|sent)|not checked|is known to|fail(s|ed)|error|denied"
-    r"|did not answer|incomplete|not connected|did not finish|still waiting|timed out", re.I)
+    r"|did not answer|incomplete|not connected|did not finish|still waiting|timed out|missing|vanished", re.I)
 VOLATILE = re.compile(r"\b\d+(\.\d+)? ?(ms|s|m|min|h|%|[KMGT](iB)?)(?![a-z])\d*[ms]?|\d\d:\d\d(:\d\d)?|just now")
+# What must not vanish unnoticed: its paths, relative to SCRATCH, and the lines that vouch for it.
+PROMISED = {
+    "replica": ("/dev/alpha/replica.*", r"^c db .* ok$|^db yes"),
+    "store": ("admin/store", r"^ok backups|^c dns NZ "),
+    "templates": ("admin/images", r"^base "),
+    "template-disk": ("admin/images/templates/base/disk.raw", r"^base "),
+}
+MUST_NOTICE = {("doctor", "store"), ("doctor", "templates")}  # though no line of theirs vouches for it
 # Without these capabilities, a closed folder is closed to root too.
 AS_OWNER = [shutil.which("setpriv"), *(f"--{s}=-dac_override,-dac_read_search" for s in ("inh-caps", "bounding-set"))]
 
 
 class Case(NamedTuple):
     command: str
-    how: str = "healthy"  # or fail, hang, close
+    how: str = "healthy"  # or fail, hang, or one of DAMAGES
     what: str = ""
 
     def __str__(self) -> str:
@@ -127,17 +140,57 @@ def await_end(process: subprocess.Popen, seconds: int, is_stuck=lambda: False) -
     return process.poll()
 
 
+@contextlib.contextmanager
+def closed(folder: str):
+    mode = os.stat(folder).st_mode
+    os.chmod(folder, 0)
+    try:
+        yield
+    finally:
+        os.chmod(folder, mode)
+
+
+@contextlib.contextmanager
+def moved(path: Path):
+    aside = path.with_name(".gone-" + path.name)
+    path.rename(aside)
+    try:
+        yield
+    finally:
+        aside.rename(path)
+
+
+@contextlib.contextmanager
+def stale(folder: str):
+    """A link to itself fails with neither ENOENT nor EACCES, like a stale share."""
+    with moved(Path(folder)):
+        os.symlink(folder, folder)
+        try:
+            yield
+        finally:
+            os.unlink(folder)
+
+
+@contextlib.contextmanager
+def vanished(thing: str):
+    paths = [Path(path) for path in glob.glob(str(SCRATCH / PROMISED[thing][0]))]
+    assert paths, f"the cluster has no {thing}"
+    with contextlib.ExitStack() as stack:
+        for path in paths:
+            stack.enter_context(moved(path))
+        yield
+
+
+DAMAGES = {"close": closed, "stale": stale, "vanish": vanished}
+
+
 def run_all(cases: list[Case]):
-    """Yields each case with its answer. A closed folder is closed for every run, so the folders take turns."""
-    closed = [case for case in cases if case.how == "close"]
+    """Yields each case with its answer. A damage holds for every run, so the damages take turns."""
     with concurrent.futures.ThreadPoolExecutor(12) as pool:
-        for folder in sorted({case.what for case in closed}):
-            some, mode = [case for case in closed if case.what == folder], os.stat(folder).st_mode
-            os.chmod(folder, 0)
-            try:
+        for how, what in sorted({(case.how, case.what) for case in cases if case.how in DAMAGES}):
+            some = [case for case in cases if (case.how, case.what) == (how, what)]
+            with DAMAGES[how](what):
                 yield from zip(some, pool.map(run, some))
-            finally:
-                os.chmod(folder, mode)
         runs = {pool.submit(run, case): case for how in ("hang", "fail") for case in cases if case.how == how}
         for done in concurrent.futures.as_completed(runs):
             yield runs[done], done.result()
@@ -160,11 +213,19 @@ def run_watched(command: str) -> tuple[Answer, list[str]]:
     return answer, sorted(opened)
 
 
+def vouching(thing: str, answer: Answer) -> bool:
+    return any(re.search(PROMISED[thing][1], line) for line in answer.lines)
+
+
 def objection(case: Case, healthy: Answer, got: Answer) -> str | None:
     new = got.lines - healthy.lines
     if got.code is None or got.code < 0:
         return "it did not end" if got.code is None else "it crashed"
+    if case.how == "vanish" and vouching(case.what, got):
+        return "it vouches for what is gone"
     if (got.code, got.lines) == (healthy.code, healthy.lines):
+        if case.how == "vanish":
+            return "it has not noticed"
         return "it has not heard beta, and does not say so" if case.what in LIFELINES else None
     if not any(ADMISSION.search(line) for line in new):
         return "its answer changed, and it admits no doubt"
@@ -189,6 +250,11 @@ def find_cases(wanted: str) -> tuple[dict[str, Answer], list[Case]]:
         for program in sorted(p for p in healthy[command].used if p.startswith(PLACES)):
             cases += [Case(command, "fail", program), Case(command, "hang", program)]
         cases += [Case(command, "close", folder) for folder in folders]
+        cases += [Case(command, "stale", folder) for folder in folders if f"{SCRATCH}/admin/" in folder]
+        cases += [Case(command, "vanish", thing) for thing in PROMISED
+                  if vouching(thing, healthy[command]) or (command, thing) in MUST_NOTICE]
+    for thing in PROMISED:
+        assert wanted or any(case[1:] == ("vanish", thing) for case in cases), f"no command vouches for {thing}"
     return healthy, [case for case in cases if re.match(wanted, str(case))]
 
 

@@ -6,11 +6,15 @@
 . "$(dirname "$0")/../lib/nas.sh"
 need setpriv
 
-cases='(health|volume list): (fail beta (vgs|df|awk|flock)|close .*/(etc|export))$'
+templates=$tmp/admin/images/templates
+cases='(health|volume list|template list): (fail beta (vgs|df|awk|flock)$|close .*/(etc|export)$|stale|vanish)'
 ! exhaustive || cases=
 export BLIND_CASES=${BLIND_CASES-$cases}
 configure "refresh = \"5 s\"; stale = \"30 s\"; pools = ( { name = \"nas\"; type = \"dir\"; location = \"$nas\"; } );"
-sed -i "s|backup_store =|isos = \"/run/own/isos\"; &|" "$tmp/c.conf"
+sed -i "s|backup_store =|isos = \"/run/own/isos\"; templates = \"$templates\"; &|
+    s|$tmp/store|$tmp/admin/store|" "$tmp/c.conf"
+install -D /dev/null "$templates/base/disk.raw"
+printf '1\tnone\tpvh\ntoken\n' >"$templates/base/info"
 for h in alpha beta; do
 	mount_share $h
 	install -D /dev/null "$tmp/$h/root/run/own/isos/debian.iso"
@@ -19,7 +23,7 @@ truncate -s 4M "$tmp/export/web.img"
 pvh_guest beta web "file:$nas/web.img"
 cp "$tmp"/{beta,alpha}/etc/web.cfg
 echo 1048576 >"$tmp/alpha/pool-kb"
-mkdir -p "$tmp/state" "$tmp/store" "$tmp/beta/root/sys/module/dm_thin_pool"
+mkdir -p "$tmp/state" "$tmp/admin/store" "$tmp/beta/root/sys/module/dm_thin_pool"
 if exhaustive; then
 	tools_guest beta dns lvm
 	at beta 'lvcreate -qq -y -V 4M -n db-disk -T beta/pool'
@@ -52,5 +56,5 @@ sed -i "s|PATH=\"|BLIND=\"\$BLIND\" &\$BLIND/\${1##*/}:|
     s|HEALTH_ROOT=[^ ]*|HEALTH_ROOT=\$BLIND/\${1##*/}.root|" "$tmp/login"
 name=blind.py
 : >"$tmp/out"
-python3 tests/blind/blind.py "$build/xendeck" "$tmp" "$tmp"/{beta/{etc,auto,copies,root},export,store} ||
+python3 tests/blind/blind.py "$build/xendeck" "$tmp" "$tmp"/{beta/{etc,auto,copies,root},export,admin} ||
     fail 'see above'

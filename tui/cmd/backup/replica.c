@@ -275,8 +275,11 @@ put_replica(struct listing *out, const struct model *m, const struct vm *vm,
 		origin < model_nhosts(m) ? model_host(m, origin)->name : "",
 		model_host(m, host), replicaduty_time_ms(m, vm, host),
 		.trouble = NULL };
+	struct devreach_scan scan;
+	struct err lack;
 	struct gap g;
 
+	devreach_scan_begin(&scan, m, vm, true);
 	gap_init(&g, vm);
 	replicaduty_judge(&g, m, host);
 	r.is_passing = g.level == GAP_IS_PASSING;
@@ -284,6 +287,8 @@ put_replica(struct listing *out, const struct model *m, const struct vm *vm,
 		r.trouble = gap_text(why, &g, m);
 	else if (r.ms == 0)
 		r.trouble = "it needs a round";
+	else if (devreach_scan_of(&scan, host, &lack) == DEVREACH_INCOMPLETE)
+		r.trouble = lack.msg;
 	put_row(out, m, &r);
 }
 

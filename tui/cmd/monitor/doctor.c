@@ -37,7 +37,7 @@ probe(struct work *w, struct session *s, struct doctor *d,
 	x_free(lines);
 	if (is_first)
 		work_inventory(w,
-		    &(struct inventory_want){ .parts = WANT_POOLS });
+		    &(struct inventory_want){ .parts = doctor_wants(m) });
 	if (is_first || work_probing(w) > 0)
 		preflight_wait(w, s);
 }
