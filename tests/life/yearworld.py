@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from truth import require, require_safe
-from world import CHUNK_BYTES, HERE, PATIENCE_S, Host, World, records, write_record
+from world import CHUNK_BYTES, CHUNKS, HERE, PATIENCE_S, Host, World, records, write_record
 
 DAY_S = 86400
 MIB = 1 << 20
@@ -70,6 +70,8 @@ class Guest:
                            check=True)
         self.file_at = chance.choice([at for at in range(MIB, DISK_MIB * MIB, FILE_BYTES) if at != self.file_at])
         with open(self.disk, "r+b") as file:
+            # A thin pool allocates the record's whole chunk.
+            os.posix_fallocate(file.fileno(), (len(self.written) - 1) % CHUNKS * CHUNK_BYTES, CHUNK_BYTES)
             file.seek(self.file_at)
             file.write(chance.randbytes(FILE_BYTES))
 
