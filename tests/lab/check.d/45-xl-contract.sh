@@ -9,9 +9,10 @@ cleanup() {
 
 keeps_contract() {
 	on alpha 'mkdir -p /root/contract && cat >/root/contract/run' <"$lab_dir/../xl/contract.sh" || return
-	# Linux writes that key when it begins to listen.
-	on alpha 'cat >/root/contract/is_booted' <<-'END' || return
-		[ "$(xenstore-read "/local/domain/$1/control/feature-reboot")" = 1 ]
+	# Linux acknowledges a shutdown before its init is up, and then ignores it.
+	on alpha 'rm -f /var/log/xen/console/guest-dx?.log && cat >/root/contract/is_booted' <<-'END' || return
+		log=/var/log/xen/console/guest-$(xl domname "$1").log
+		grep -qs 'is up' "$log" && : >"$log"
 	END
 	on alpha "POLL=2 ON_PEER='ssh -n 10.77.0.2' IS_BOOTED='sh /root/contract/is_booted' \
 	    CMDLINE='console=hvc0 quiet $(emulated_arguments pvh) tick=0' \
