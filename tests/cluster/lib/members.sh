@@ -5,7 +5,7 @@
 look_like_xen() { # HOST
 	echo dom0_mem=1024M,max:1024M >"$R/xen/$1/commandline"
 	on "$1" sh -ec 'mkdir -p /run/sys/hypervisor; echo xen >/run/sys/hypervisor/type
-	    for part in class devices fs; do mkdir /run/sys/$part; mount --rbind /sys/$part /run/sys/$part; done
+	    for part in class dev devices fs; do mkdir /run/sys/$part; mount --rbind /sys/$part /run/sys/$part; done
 	    mount --rbind /run/sys /sys'
 }
 

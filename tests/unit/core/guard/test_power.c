@@ -234,10 +234,103 @@ a_host_that_shut_its_guests_down_gets_time(void **state)
 	assert_int_equal(g->proofs[1], PROOF_FENCE);
 }
 
+static void
+report_setup(uint32_t host, const char *rows)
+{
+	const struct def_file file = { HOSTSETUP_PATH, rows, strlen(rows), -1 };
+	const struct defs *d = defs_read(NULL, &file, 1, NULL);
+
+	model_apply(w.model,
+	    &(struct event){
+		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
+	defs_unref(d);
+}
+
+static void
+answer_pings(const char *said)
+{
+	for (uint32_t witness = 0; witness < 3; witness += 2)
+		answer(witness, "ping", said, w.conf.hosts[1].address);
+}
+
+enum objection {
+	TWIN_DEVICE,
+	DISTRUSTED_DEVICE,
+	UNVERIFIED_DEVICE,
+	GUESTS_AT_BOOT,
+	NEVER_PINGED,
+	LOGIN_FAILS,
+	ANSWERS_PINGS,
+	PINGS_FAIL,
+	MEMBER,
+	NO_QUORUM,
+	OBJECTIONS,
+};
+
+/* Returns the words of guard's refusal to fence h1. */
+static const char *
+object(enum objection o)
+{
+	switch (o) {
+	case TWIN_DEVICE:
+		g->hosts[1].twin = &w.conf.hosts[0];
+		return "the same fence device";
+	case DISTRUSTED_DEVICE:
+		guard_keep(g, NOTICE_DISTRUSTED, "h1", "");
+		return "reports off, but the host runs";
+	case UNVERIFIED_DEVICE:
+		w.conf.clusters[0].ha = HA_ON_HOSTS;
+		w.conf.clusters[0].fence_verified_only = true;
+		return "is unverified";
+	case GUESTS_AT_BOOT:
+		report_setup(1, "xendomains\trestores\tyes\n");
+		return "restores them at boot";
+	case NEVER_PINGED:
+		x_replace(&w.conf.hosts[1].address, "192.0.2.99");
+		answer_pings("no");
+		return "no other host can ping";
+	case LOGIN_FAILS:
+		world_link(&w, 1, LINK_REFUSED, "bad key");
+		return "the login fails";
+	case ANSWERS_PINGS: answer_pings("yes"); return "still reach it";
+	case PINGS_FAIL:
+		answer_pings("cannot");
+		return "no other host confirms";
+	case MEMBER:
+		w.conf.clusters[0].ha = HA_ON_HOSTS;
+		report_setup(0,
+		    "crm\tquorum\tyes\ncrm-status\tnode h1\tok online\n");
+		return "still a member";
+	case NO_QUORUM: world_link(&w, 2, LINK_DOWN, "timed out"); break;
+	case OBJECTIONS: break;
+	}
+	return "";
+}
+
+static void
+each_objection_keeps_the_power_on(void **state)
+{
+	for (enum objection o = 0; o < OBJECTIONS; o++) {
+		const char *words;
+
+		begin(3);
+		turn(2);
+		assert_int_equal(g->proofs[1], PROOF_FENCE);
+		words = object(o);
+		guard_judge_hosts(g);
+		if (g->proofs[1] != PROOF_MISSING ||
+		    strstr(g->blocked, words) == NULL)
+			fail_msg("UNSAFE: objection %d gives proof %d: %s", o,
+			    g->proofs[1], g->blocked);
+		end(state);
+	}
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_objection_keeps_the_power_on),
 		cmocka_unit_test_teardown(a_confirmation_lasts, end),
 		cmocka_unit_test_teardown(
 		    a_cleared_slot_ends_the_proof_of_a_fence, end),
