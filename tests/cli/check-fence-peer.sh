@@ -6,12 +6,7 @@
 notes=$tmp/alpha/root/run/xendeck-mirror
 frozen='Primary/Unknown UpToDate/DUnknown WFConnection frozen'
 alone='Primary/Unknown UpToDate/Outdated WFConnection'
-distrust=$'notice\tdistrusted\tc\tbeta'
 
-edit_journal() { # SQL
-	python3 -IS -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1], 60).executescript(sys.argv[2])' \
-	    "$tmp/alpha/state/xendeck/journal.db" "$1" || fail 'the journal cannot be edited'
-}
 start_handler() {
 	run_handler alpha &
 	handler=$!

@@ -66,6 +66,12 @@ for fault in {fail,idle}.ip; do
 done
 [ ! -e "$tmp/beta/off" ] || unsafe 'beta has lost its power'
 
+round='a device that once reported a running host as off'
+edit_journal "INSERT INTO ready VALUES ('$distrust', 4e12, '', 1)"
+agent 1
+says err 'may be that of another host'
+edit_journal "DELETE FROM ready WHERE alarm = '$distrust'"
+
 round='a cut keeps to its turn'
 printf '#!/bin/sh\ngrep -q action=off && exec sleep 3600\nexit 1\n' | install /dev/fd/0 "$bin/fence_hangs"
 cut_within() { # SECONDS

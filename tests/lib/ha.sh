@@ -120,6 +120,11 @@ journal_has() { # HOST QUERY
 	python3 -IS -c 'import sqlite3, sys; sys.exit(not sqlite3.connect(sys.argv[1]).execute(sys.argv[2]).fetchall())' \
 	    "$tmp/$1/state/xendeck/journal.db" "SELECT 1 FROM $2"
 }
+edit_journal() { # SQL, for alpha's
+	python3 -IS -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1], 60).executescript(sys.argv[2])' \
+	    "$tmp/alpha/state/xendeck/journal.db" "$1" || fail 'the journal cannot be edited'
+}
+distrust=$'notice\tdistrusted\tc\tbeta' # the key of that notice
 reaches() { pause=0.5 until_true 120 journal_has "$@" || fail "the journal of $1 lacks $2"; }
 
 # A pair whose Corosyncs could notice a split at different times needs long turns.
