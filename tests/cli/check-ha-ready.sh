@@ -46,7 +46,7 @@ says $report 'clock of beta'
 ln -sf "$tmp/bin/ssh" "$bin/ssh"
 mock date 'TZ=XXX-14 exec /bin/date "$@"'
 on alpha 0 ha-node ready
-says $report 'time zone of beta.warning UTC+1400'
+says $report 'time zone of beta.warning UTC.1400'
 lacks $report 'clock of beta'
 rm "$bin/date"
 on alpha 0 ha-node ready
