@@ -8,8 +8,15 @@ configure 'backups = ( { match = "db"; exclude = [ "xvdb" ]; } );'
 truncate -s 1M /dev/alpha/root
 deck 0 c backup create db
 first=$(backup_id)
+
+# Another VM takes the name.
+owner=00000000-0000-0000-0000-000000000001
+stop_all alpha
+echo "uuid = \"$owner\"" >>"$tmp/alpha/etc/db.cfg"
 deck 0 c backup create db
 second=$(backup_id)
+deck 0 c backup create db
+third=$(backup_id)
 
 step() { deck "$1" c task "${@:2}" token=1 cluster=c vm=db; } # CODE STEP ARGUMENT...
 prunes_none() {                                               # KEEP-LAST ARGUMENT...
@@ -18,18 +25,19 @@ prunes_none() {                                               # KEEP-LAST ARGUME
 }
 
 round='those of another VM with that name'
-prunes_none 1 owner=00000000-0000-0000-0000-000000000001
+prunes_none 2 owner=$owner
 says out 'another VM had that name'
+prunes_none 1 owner=${owner%1}2
 
-round='a good one, beside a damaged one'
-echo FAILED >"$XDG_STATE_HOME/xendeck/backup-cache/c/db/$second.verified"
-prunes_none 1
+round='a damaged one takes no place from a good one'
+echo FAILED >"$XDG_STATE_HOME/xendeck/backup-cache/c/db/$third.verified"
+prunes_none 2
 
-round='one that is kept, and the last good one'
-deck 0 c backup keep db "$second"
+round='those that are kept, and the last good one'
+for id in "$first" "$third"; do deck 0 c backup keep db "$id"; done
 prunes_none 0
-step 1 forget "backup=$second"
+step 1 forget "backup=$first"
 says err 'is kept'
 borg list --short "$tmp/store/c/db" >"$tmp/archives"
-for id in "$first" "$second"; do says archives "^$id.manifest"; done
+for id in "$first" "$second" "$third"; do says archives "^$id.manifest"; done
 exit $bad

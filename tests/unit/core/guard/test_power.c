@@ -326,10 +326,25 @@ each_objection_keeps_the_power_on(void **state)
 	}
 }
 
+static void
+a_ping_outweighs_a_confirmation(void **state)
+{
+	(void)state;
+	begin(3);
+	turn(2);
+	guard_keep(g, NOTICE_DOWN, "h1", NOTICE_CONFIRMED);
+	turn(2);
+	assert_int_equal(g->proofs[1], PROOF_NEEDLESS);
+	answer_pings("yes");
+	guard_judge_hosts(g);
+	assert_int_equal(g->proofs[1], PROOF_MISSING);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(a_ping_outweighs_a_confirmation, end),
 		cmocka_unit_test(each_objection_keeps_the_power_on),
 		cmocka_unit_test_teardown(a_confirmation_lasts, end),
 		cmocka_unit_test_teardown(

@@ -480,6 +480,25 @@ no_failover_is_advised_of_a_host_that_corosync_sees(void **state)
 	}
 }
 
+/* Pacemaker starts no guard before it has a proof of its own. */
+static void
+an_old_proof_does_not_spare_the_confirmation(void **state)
+{
+	const struct host *peer = model_host(w.model, 0);
+
+	(void)state;
+	w.conf.clusters[0].ha = HA_ON_HOSTS;
+	has_guard = false;
+	set_host(0, NULL);
+	note(NOTICE_DOWN, "h0", NOTICE_OFF);
+	pass(300);
+	assert_false(remedy_needs_confirmation(w.model, peer));
+	set_host(1,
+	    REPLICA BRIDGE
+	    "crm\tquorum\tno\ncrm-status\tnode h0\t" PACEMAKER_UNCLEAN "\n");
+	assert_true(remedy_needs_confirmation(w.model, peer));
+}
+
 static void
 a_survivor_chooses_its_copy_only_with_proof(void **state)
 {
@@ -778,6 +797,7 @@ main(void)
 		TEST(a_dead_sshd_is_no_dead_guard),
 		TEST(a_replica_is_as_old_as_its_host_says),
 		TEST(no_failover_is_advised_of_a_host_that_corosync_sees),
+		TEST(an_old_proof_does_not_spare_the_confirmation),
 		TEST(a_survivor_chooses_its_copy_only_with_proof),
 		TEST(one_confirmation_serves_only_the_host_that_was_up_last),
 		TEST(a_failed_pool_is_one_incident),
