@@ -41,7 +41,7 @@ const struct runscript_places runscript_places = {
 static const char boot[] = ENVIRONMENT
 	"w=$1 m=$2 u=0 s=\n"
 	"shift 2\n"
-	"[ -O /proc/1 ] || u=$(id -u)\n"
+	"[ -O / ] || u=$(id -u)\n"
 	"if [ \"$w\" = yes ] && [ \"$u\" != 0 ]; then\n"
 	"	s='sudo -n'\n"
 	"	if sudo -n -l sh >/dev/null 2>&1 </dev/null &&\n"
