@@ -3,6 +3,8 @@
  * backup or a failover that it was promised. */
 #include "core/alarms/urgency.h"
 
+#include <string.h>
+
 #include "core/alarms/alarm_advice.h"
 #include "core/alarms/incident_priv.h"
 #include "core/base/str.h"
@@ -64,16 +66,28 @@ guard_fails_over(const struct model *m, uint32_t cluster)
 	    notice_find(m, NOTICE_HOLD, cluster, "") == NULL;
 }
 
+/* Whether guard's reason not to fence a host is one that passes by itself. The
+ * words are those of why_waiting() in core/guard/host_failure.c. */
+static bool
+is_wait(const char *reason)
+{
+	return strstr(reason, "waiting for ") != NULL ||
+	    strstr(reason, "(boot_grace)") != NULL;
+}
+
 static bool
 has_guard_given_up(const struct host *h, const struct model *m)
 {
+	const struct notice *trouble =
+	    notice_find(m, NOTICE_TROUBLE, h->cluster, h->name);
+
 	FOR_EACH_VM (vm, m)
 		if (vm_copy_on(vm, h->id) != NULL &&
 		    notice_find(m, NOTICE_LEFT_DOWN, h->cluster, vm->name) !=
 			NULL)
 			return true;
 	return h->trouble != LINK_UNEXPLAINED ||
-	    notice_find(m, NOTICE_TROUBLE, h->cluster, h->name) != NULL;
+	    (trouble != NULL && !is_wait(trouble->text));
 }
 
 /* Whether a VM should run on that host, which nobody sees. */

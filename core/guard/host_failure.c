@@ -250,7 +250,8 @@ pacemaker_says(const struct guard *g, const struct host *h,
 	    pacemaker_view_of(g->m, h->id) == view;
 }
 
-/* During boot_grace, guard still acts as soon as the host is proven off. */
+/* During boot_grace, guard still acts as soon as the host is proven off.
+ * core/alarms/urgency.c knows these reasons by their words. */
 static const char *
 why_waiting(const struct guard *g, const struct host *h)
 {

@@ -126,6 +126,22 @@ so_does_a_host_that_took_guard_along(void **state)
 }
 
 static void
+a_guard_that_only_waits_wakes_nobody(void **state)
+{
+	(void)state;
+	give_h0_a_bmc();
+	incidentrig_cut(&r, 0);
+	NOTICE(TROUBLE, "h0",
+	    "h0 is not fenced: it may be booting (boot_grace)");
+	PASS(60);
+	NOTICE(TROUBLE, "h0",
+	    "h0 is not fenced: waiting for its fence device to answer");
+	PASS(60);
+	assert_int_not_equal(r.nmails, 0);
+	expect("Act now", 0);
+}
+
+static void
 standing_by_has_a_limit(void **state)
 {
 	(void)state;
@@ -406,6 +422,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_dead_bmc_needs_a_confirmation),
 		TEST(so_does_a_host_that_took_guard_along),
+		TEST(a_guard_that_only_waits_wakes_nobody),
 		TEST(standing_by_has_a_limit),
 		TEST(a_slow_repeat_still_gets_the_call),
 		TEST(reminders_thin_out_and_spare_scripts),
