@@ -10,6 +10,7 @@
 #include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupstate.h"
+#include "core/model/lost.h"
 #include "core/model/noticekind.h"
 #include "core/model/replication.h"
 
@@ -51,14 +52,23 @@ put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
 	to->put(to->arg, &n);
 }
 
+/* Guard's next attempt then waits as after one at the time of n. */
+static void
+put_off(struct notice n, const struct model *m, const struct notice_sink *to)
+{
+	const struct notice *was =
+	    notice_find(m, NOTICE_BACKUP_TRIED, n.cluster, n.name);
+
+	n.kind = NOTICE_BACKUP_TRIED;
+	n.text = was != NULL ? was->text : "";
+	to->put(to->arg, &n);
+}
+
 /* An attempt that met another job only puts the next one off. */
 static void
 put_tried(struct notice n, const struct job_step *s, const struct model *m,
     const struct notice_sink *to)
 {
-	const struct notice *was =
-	    notice_find(m, NOTICE_BACKUP_TRIED, n.cluster, n.name);
-
 	if (!str_same(s->verdict, BACKUPSTATE_BUSY)) {
 		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
 		if (str_same(s->verdict, BACKUPSTATE_LOCKED))
@@ -71,9 +81,30 @@ put_tried(struct notice n, const struct job_step *s, const struct model *m,
 				n.cluster, n.name, "", n.until_ms });
 		return;
 	}
-	n.kind = NOTICE_BACKUP_TRIED;
-	n.text = was != NULL ? was->text : "";
-	to->put(to->arg, &n);
+	put_off(n, m, to);
+}
+
+/* A backup of an old replica's data would become the newest one, and the
+ * advised restore would take that. */
+static void
+spare_newer_backup(const struct request *r, const struct model *m,
+    const struct notice_sink *to)
+{
+	char word[TASK_VALUE], name[NOTICE_KEY];
+	uint32_t cluster = model_host(m, r->host)->cluster;
+	const struct vm *vm =
+	    model_find_vm(m, cluster, &r->uuid, STEP_NAME(word, r->body, vm));
+	struct confstore_list stores;
+
+	if (vm == NULL)
+		vm = lost_find(m, cluster, word);
+	if (vm == NULL || !lost_has_newer_backup(m, vm))
+		return;
+	stores = backupstate_stores(m, vm);
+	for (size_t i = 0; i < stores.n; i++)
+		put_off(notice_now(m, NOTICE_BACKUP_TRIED, cluster,
+			    backupstate_name(name, stores.v[i], vm->name), ""),
+		    m, to);
 }
 
 static void
@@ -230,6 +261,9 @@ jobs_backup_progress(const struct job_effect *e, const struct model *m,
 	const struct job *job = e->job;
 	const struct job_step *s = &job->steps[e->step];
 
+	if (e->record == RECORD_INTENT && s->plan.req.host < model_nhosts(m) &&
+	    taskstep_of(&s->plan.req)->id == TASKSTEP_PROMOTE)
+		spare_newer_backup(&s->plan.req, m, to);
 	/* The VM would not have started again. Guard must not retry at once. */
 	if (e->record == RECORD_OUTCOME && s->result == STEP_SKIPPED &&
 	    !job->cancelling &&

@@ -246,6 +246,9 @@ lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm)
 	if (model_conf(m)->nclusters > 1)
 		buf_printf(out, " --cluster %s",
 		    model_conf(m)->clusters[vm->cluster].name);
+	/* A failover or guard may have started the replica by then. */
+	if (lost_replica(m, vm) != NULL)
+		buf_puts(out, " --stop");
 	put_start(out, m, vm);
 }
 

@@ -132,6 +132,19 @@ deck 0 no-alpha backup restore db --start --confirm-down alpha --yes
 is_back root
 same /dev/beta/replaced.*..root "$tmp/was/newer/root"
 
+again 'an old replica, and a newer backup'
+deck 0 c replicate db --to beta
+scribble /dev/alpha/root 0 16
+keep_state alpha newest
+deck 0 c backup create db
+kill_alpha
+says err 'replica choose db --on beta, then xendeck backup restore db --stop --start --confirm-down alpha'
+deck 0 no-alpha replica choose db --on beta --yes
+says err 'db stays stopped until you restore or start it'
+deck 0 no-alpha set db --remove-pci 03:00.0 --yes
+deck 0 no-alpha backup restore db --stop --start --confirm-down alpha --yes
+same /dev/beta/root "$tmp/was/newest/root"
+
 again 'a reinstalled host, and a newer replica'
 deck 0 c replicate db --to beta
 reinstall

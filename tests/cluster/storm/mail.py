@@ -21,6 +21,8 @@ class Mail:
         self.step = " ".join(self.body.partition("\nNext: ")[2].split("\n\n")[0].split())
         found = re.search(r"(?:^|Run )xendeck ([^(]+)", self.step)
         self.command = shlex.split(found[1]) if found else []
+        found = re.search(r"afterwards run: xendeck ([^).]+)", self.step)
+        self.next_command = shlex.split(found[1]) if found else []
         self.is_urgent = ": Act now: " in self.subject
         self.is_about_past = bool(re.search(r": was: |no longer active", self.subject))
         self.is_done = False

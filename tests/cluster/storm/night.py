@@ -45,6 +45,8 @@ class Night:
         say(f"  the newest mail advises: xendeck {line}")
         asks = "--yes" in deck(*mail.command, "--help", quiet=True).output
         require(deck(*mail.command, *["--yes"] * asks).ok, f"the command of a mail fails: xendeck {line}")
+        if mail.next_command and line.startswith("replica choose "):
+            require(deck(*mail.next_command, "--yes").ok, f"the restore of a mail fails after: xendeck {line}")
 
     def follow(self, most=MOST_COMMANDS):
         """Returns when all wanted VMs run. Only "Act now" wakes the operator."""

@@ -85,6 +85,23 @@ replica_on(const struct model *m, const struct vm *vm, uint32_t host)
 	return d == NULL || copyindex_has_disk_of(c, d) ? c : NULL;
 }
 
+/* Guard would start the replica's old data before the backup is restored. */
+static void
+keep_stopped(struct verb_result *out, const struct vm *vm, uint32_t host)
+{
+	struct request r;
+
+	request_init(&r, REQ_STOP_NOTE);
+	r.host = host;
+	r.cluster = vm->cluster;
+	r.uuid = vm->uuid;
+	r.name = x_strdup(vm->name);
+	plan_add(&out->plan, &r, NULL);
+	plan_lead(&out->plan);
+	verb_warn(out, "%s stays stopped until you restore or start it.",
+	    vm->name);
+}
+
 static int
 plan_promotion(struct verb_result *out, const struct revive *how,
     const struct vm *vm, const struct hostcopy *c, const struct model *m,
@@ -104,6 +121,9 @@ plan_promotion(struct verb_result *out, const struct revive *how,
 		}
 		verb_warn(out, "%s.", told.p);
 	}
+	if (rc == 0 && !how->start &&
+	    remedy_for_down(m, vm).id == REMEDY_CHOOSE_TO_RESTORE)
+		keep_stopped(out, vm, c->host);
 	buf_free(&told);
 	return rc;
 }

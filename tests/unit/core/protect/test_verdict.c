@@ -745,7 +745,7 @@ a_vm_comes_back_from_its_newest_usable_copy(void **state)
 	expect_advice(
 	    "xendeck failover h0 (The backup of db, 5 min old, is "
 	    "newer than its replica, 9 d old; to use it, afterwards run: "
-	    "xendeck backup restore db --start)");
+	    "xendeck backup restore db --stop --start)");
 	note(NOTICE_DOWN, "h0", NOTICE_OFF);
 	expect_advice("xendeck replica choose db --on h1 (The backup of db");
 	note(NOTICE_BACKUP_TESTED, "db", "it did not boot");
