@@ -103,7 +103,7 @@ def check_command(program, text):
 
 
 def listed_options(usage):
-    return set(re.findall(OPTION, " ".join(re.findall(r"(?m)^  (?:-., )?-\S+", usage))))
+    return set(re.findall(OPTION, " ".join(re.findall(r"(?m)^  (?:-\S+, )?-\S+", usage))))
 
 
 def check_settings(program, names):
