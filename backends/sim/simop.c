@@ -7,7 +7,9 @@
 #include "backends/sim/simworld.h"
 #include "backends/sim/simxl.h"
 #include "core/base/buf.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/xen/vifspec.h"
 
 static uint32_t
 free_slot(struct simworld *w)
@@ -153,6 +155,20 @@ stopped(struct simworld *w, uint32_t op)
 	simdom_remove(w, o->host, d);
 	if (o->reboot)
 		simop_phase(w, op, SIM_REBOOTING, SIM_REBOOT_MS);
+}
+
+/* Here, as xendeck-watch links no simulated command. */
+const char *
+simxl_missing_bridge(const struct obs_nic *nics, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		const char *known = vifspec_is_tagged(&nics[i]) ? "xenbr0.*" :
+		    "xenbr0";
+
+		if (nics[i].bridge != NULL && !globs_match(known, nics[i].bridge))
+			return nics[i].bridge;
+	}
+	return NULL;
 }
 
 static void

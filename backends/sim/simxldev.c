@@ -5,9 +5,7 @@
 #include <string.h>
 
 #include "backends/sim/simxl.h"
-#include "core/base/globs.h"
 #include "core/base/prng.h"
-#include "core/xen/vifspec.h"
 
 enum { ATTACH_MS = 300 };
 
@@ -161,19 +159,6 @@ block_detach(struct simworld *w, struct simproc *p)
 }
 
 /* --- network-attach, network-detach ------------------------------------------ */
-
-const char *
-simxl_missing_bridge(const struct obs_nic *nics, size_t n)
-{
-	for (size_t i = 0; i < n; i++) {
-		const char *known = vifspec_is_tagged(&nics[i]) ? "xenbr0.*" :
-		    "xenbr0";
-
-		if (nics[i].bridge != NULL && !globs_match(known, nics[i].bridge))
-			return nics[i].bridge;
-	}
-	return NULL;
-}
 
 static void
 network_attach(struct simworld *w, struct simproc *p)

@@ -29,13 +29,14 @@ poolkind copyindex copyrecord current lineage model_stranded lost model_lost cks
 backupstate storestate weburl confstore confnet conf_networks hostbound pcispec vifspec restoretest_vm
 alone mirror mirror_side mirrorfault thinhealth
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
+bootentry outcome space vmgaps xlwords
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts
 shellfollow shellobs shellpace shellrun shellscript shellslow shelltools spawn ssh
 sshagent sshargs sshask sshauth sshchan sshhost sshkey sshlink sshoptions
 sysparse tcp wire wire_apply wire_dec wire_defget wire_fields wire_json xentop xljson xlparse
-xltopo xsparse
+xltopo xsparse argvcopy logins
 
 sim simdemo simfault simgen simlink simload simmake simmig simobs simop simpair simtext simtimer
 simpool simsetup simvm simworld simxen
