@@ -5,6 +5,7 @@ Guard runs on the admin machine, and starts anew after each step of the clock.
 import os
 import random
 import re
+import shutil
 import sqlite3
 import subprocess
 import time
@@ -107,7 +108,7 @@ class YearWorld(World):
             folder.mkdir()
         subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4G", "none", self.store], check=True)
         for name in ("admin-bin/sendmail", "admin-bin/fence_mock", "host-bin/ping"):
-            (self.top / name).symlink_to(HERE / "bin/year")
+            shutil.copy(HERE / "bin/year", self.top / name)  # a host's own mounts may hide the sources
         (self.top / "measured").touch()
         for host in self.hosts:
             (host.top / "pool-kb").write_text(f"{POOL_MIB * 1024}\n")
