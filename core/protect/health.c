@@ -137,8 +137,8 @@ health_check_writable(const struct model *m, uint32_t host, struct err *err)
 	return err_set(err, ERR_FAILED,
 	    "%.60s on %s is read-only, as after a disk error; see dmesg there. "
 	    "Shut its VMs down with xl, and reboot it: they keep their data. "
-	    "If %s does not come back, run xendeck failover %s",
-	    f->key, name, name, name);
+	    "Fail over only if %s does not come back",
+	    f->key, name, name);
 }
 
 void
