@@ -59,15 +59,15 @@ sub open_disk {
 
 sub least { return $_[0] < $_[1] ? $_[0] : $_[1] }
 
-# LENGTH: a bit for each block of $data that is all zeros.
+# BUFFER LENGTH OFFSET: a bit for each block that is all zeros.
 sub find_zeros {
-	my ($length, $bits) = ($_[0], 0);
+	my ($length, $start, $bits) = (@_[1, 2], 0);
 
 	for (my $from = 0; $from < $length; $from += BLOCK) {
 		my $n = least(BLOCK, $length - $from);
 
-		next if vec $data, $at + $from, 8;
-		$bits |= 1 << $from / BLOCK if substr($data, $at + $from, $n) eq substr($zeros, 0, $n);
+		next if vec $_[0], $start + $from, 8;
+		$bits |= 1 << $from / BLOCK if substr($_[0], $start + $from, $n) eq substr($zeros, 0, $n);
 	}
 	return $bits;
 }
@@ -106,7 +106,7 @@ sub send_frames {
 		} else {
 			sysseek $disk, $offset, 0 and fill($disk, $data, $length, $at)
 			    or die "xendeck-unreadable\ncannot read $name at byte $offset: " . ($! || "it is shorter") . "\n";
-			$detail = find_zeros($length);
+			$detail = find_zeros($data, $length, $at);
 			@runs = grep { !$_->[2] } runs($length, $detail) unless $letter eq "t";
 		}
 		my $frame = pack FRAME, $letter, $offset, $length, $detail;
@@ -166,6 +166,7 @@ sub put {
 }
 
 # A discard may fail, or leave data. So the range is read, and such data is overwritten.
+# Only that: a write into a hole takes space, and may uncover old data beside it.
 sub free_hole {
 	my $bytes = $hole_end - $hole_start or return;
 
@@ -177,7 +178,9 @@ sub free_hole {
 	while (my $length = least(PIECE, $hole_end - $hole_start)) {
 		sysseek $copy, $hole_start, 0 and fill($copy, $check, $length, $check_at)
 		    or die "cannot read $copy_name back at byte $hole_start\n";
-		put($hole_start, $blank, $length, $blank_at) if substr($check, $check_at, $length) ne substr($zeros, 0, $length);
+		for my $run (runs($length, find_zeros($check, $length, $check_at))) {
+			put($hole_start + $run->[0], $blank, $run->[1], $blank_at) unless $run->[2];
+		}
 		$hole_start += $length;
 	}
 }

@@ -192,40 +192,39 @@ order_ranges(struct rangecopy *c, char letter, const struct ranges *r,
 
 /* Where a copy with stale holes must have no holes, in its own grain. Zeros
  * that the guest relies on would turn into old data after a failover. Only a
- * hole that is stale in the source too is known not to be such zeros. */
-static int
+ * hole that is stale in the source too is known not to be such zeros. If the
+ * source cannot list its holes, the copy only takes more space. */
+static void
 list_solid(struct ranges *out, struct rangecopy *c, const char *path,
-    int64_t disk_bytes, int64_t grain, struct err *err)
+    int64_t disk_bytes, int64_t grain)
 {
 	const char *host = c->t->args.source;
 	struct grain source;
 	struct err unknown; /* a disk outside LVM has no answer */
 
-	if (changes_grain(&source, c->t, host, path, &unknown) != 0 ||
-	    source.holes != GRAIN_STALE_HOLES)
-		return ranges_whole(out, disk_bytes);
-	if (changes_data(out, c->t, host, path, err) != 0)
-		return -1;
-	ranges_widen(out, grain);
-	return 0;
+	if (changes_grain(&source, c->t, host, path, &unknown) == 0 &&
+	    source.holes == GRAIN_STALE_HOLES &&
+	    changes_data(out, c->t, host, path, &unknown) == 0) {
+		ranges_widen(out, grain);
+		return;
+	}
+	ranges_free(out);
+	ranges_whole(out, disk_bytes);
 }
 
 /* Parts the ranges into those whose zeros may be freed, and the others. */
-static int
+static void
 part_ranges(struct ranges *solid, struct ranges *freeable, struct rangecopy *c,
-    struct grain grain, const char *path, const struct ranges *r,
-    struct err *err)
+    struct grain grain, const char *path, const struct ranges *r)
 {
 	struct ranges all = { .v = NULL };
-	int rc = 0;
 
 	if (grain.holes == GRAIN_NO_HOLES)
 		ranges_whole(&all, r->disk_bytes);
 	else if (grain.holes == GRAIN_STALE_HOLES && r->n > 0)
-		rc = list_solid(&all, c, path, r->disk_bytes, grain.bytes, err);
+		list_solid(&all, c, path, r->disk_bytes, grain.bytes);
 	ranges_split(solid, freeable, r, &all);
 	ranges_free(&all);
-	return rc;
 }
 
 int
@@ -246,16 +245,13 @@ rangecopy_send(struct rangecopy *c, size_t index, const char *path,
 	c->total -= ranges_bytes(r);
 	ranges_widen(r, grain.bytes);
 	ranges_whole(&whole, r->disk_bytes);
-	rc = part_ranges(&solid, &freeable, c, grain, path,
-	    is_filled ? &whole : r, err);
+	part_ranges(&solid, &freeable, c, grain, path, is_filled ? &whole : r);
 	if (mode == RANGECOPY_TRIM)
 		solid.n = 0;
 	c->total += ranges_bytes(copied) + ranges_bytes(&freeable);
-	if (rc == 0)
-		rc = order(c,
-		    x_asprintf("d %zu %" PRId64 " %s\n", index, r->disk_bytes,
-			path),
-		    0, err);
+	rc = order(c,
+	    x_asprintf("d %zu %" PRId64 " %s\n", index, r->disk_bytes, path), 0,
+	    err);
 	if (rc == 0)
 		rc = order_ranges(c, mode == RANGECOPY_FRESH ? 'z' : 'w',
 		    copied, err);

@@ -56,7 +56,14 @@ ln -s /bin/true "$tmp/alpha/bin/fallocate"
 trim 0 512K
 replicate 0
 same $disk $replica
-rm "$tmp/alpha/bin/fallocate"
+before=$(stat -c %b $replica)
+: >"$tmp/blind"
+scribble $replica 1024 1
+replicate 1 --verify
+says err 'differed'
+same $disk $replica
+[ "$(stat -c %b $replica)" -le $((before + 128)) ] || fail 'zeros were written into the holes beside that block'
+rm "$tmp/blind" "$tmp/alpha/bin/fallocate"
 
 round='the replica has old data beyond the end of its disk'
 truncate -s 12M $disk
@@ -93,6 +100,10 @@ unzero 'alpha|beta'
 replicate 0 --verify
 same $disk $replica
 [ "$(stat -c %b $replica)" = 2048 ] || fail "the replica takes $(du -k $replica), not one chunk"
+install /bin/false "$tmp/alpha/bin/thin_dump"
+scribble $disk 3000 1
+replicate 0
+same $disk $replica
 unzero none
 
 round='a swollen replica in the turn of its comparison'
