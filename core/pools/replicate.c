@@ -24,10 +24,13 @@
 #include "core/pools/thinadvice.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
+#include "core/protect/replicaduty.h"
 
 /* How much larger than its disks a replica is, if its comparison frees its
  * zeros, and if it gets a round in a full pool. */
 enum { SWOLLEN_PERCENT = 5, RELIEF_PERCENT = 10 };
+/* How old such a replica gets before guard tries again to shrink it. */
+enum { RELIEF_AGAIN_MS = 6 * 3600000 };
 
 struct round {
 	const struct model *m;
@@ -580,6 +583,40 @@ is_swollen(const struct round *r, int percent)
 	return replicas_kb - disks_kb > disks_kb / 100 * percent;
 }
 
+/* Whether the guest has freed much since its last round to the target. */
+static bool
+has_trimmed(const struct round *r)
+{
+	char path[DISK_PATH_MAX], time[MARKS_TIME];
+	int64_t disks_kb = 0, marks_kb = 0;
+
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+		const struct volume *v = d->volume;
+		int64_t kb = v->used_kb;
+
+		FOR_EACH_KIN (mark, inventory_of(r->m), v->host, v->name) {
+			marks_round_path(path, v->path,
+			    marks_time(time, mark->name), name_of(r, r->h.to));
+			if (mark->host == v->host &&
+			    strcmp(mark->path, path) == 0)
+				kb = mark->used_kb;
+		}
+		disks_kb += v->used_kb;
+		marks_kb += kb;
+	}
+	return marks_kb - disks_kb > disks_kb / 100 * RELIEF_PERCENT;
+}
+
+/* A pool with larger chunks keeps a replica larger than its disks for good.
+ * Each round would then read the whole disk, and free nothing. */
+static bool
+may_free_space(const struct round *r)
+{
+	return is_swollen(r, RELIEF_PERCENT) &&
+	    (!r->scheduled || has_trimmed(r) ||
+		replicaduty_age_ms(r->m, r->h.vm, r->h.to) >= RELIEF_AGAIN_MS);
+}
+
 /* In a pool's reserve, only a round that frees space may run. */
 static int
 check_reserve(struct round *r, struct err *err)
@@ -587,8 +624,7 @@ check_reserve(struct round *r, struct err *err)
 	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
 		if (marks_room_kb(d->to) > 0)
 			continue;
-		if (pool_lacks_metadata(d->to) ||
-		    !is_swollen(r, RELIEF_PERCENT))
+		if (pool_lacks_metadata(d->to) || !may_free_space(r))
 			return refuse_full(r, d->to, err);
 		r->is_relief = true;
 	}

@@ -13,7 +13,7 @@ struct replicate {
 	const char *pool; /* for a new replica; NULL: the rule's, or any */
 	int64_t kb_s;     /* 0: the rule's limit */
 	bool verify;      /* it compares the disks in full */
-	bool scheduled;   /* `history` leaves it out if it succeeds */
+	bool scheduled;   /* guard asks for it, and not a person */
 };
 
 /* Adds one round; it needs the inventory. Outdated disks on the target become

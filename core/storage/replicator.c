@@ -229,7 +229,8 @@ replicator_run(const struct guard_io *io, uint32_t cluster)
 	bool first = true;
 
 	for (size_t i = 0; i < model_nvms(m); i++) {
-		struct replicate r = { .vm = model_vm_at(m, i) };
+		struct replicate r = { .vm = model_vm_at(m, i),
+			.scheduled = true };
 		struct plan p;
 
 		if (r.vm->cluster != cluster ||
