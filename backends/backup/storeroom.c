@@ -13,6 +13,7 @@
 #include "core/base/ranges.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
+#include "core/config/poolkind.h"
 #include "core/hosts/hoststore.h"
 #include "core/model/storestate.h"
 
@@ -31,6 +32,36 @@ judge_system(struct taskrun *t, const char *machine, int64_t size_kb,
 	return err_because(err, BECAUSE_IN_RESERVE);
 }
 
+/* The name of the pool ends with the line. */
+static int
+refuse_pool(struct taskrun *t, const char *pool, const char *machine,
+    const char *what, struct err *err)
+{
+	err_set(err, ERR_FAILED,
+	    "the backup store %s is in pool %.*s on %s, %s over %d %% full; "
+	    "the rest is kept for the VMs. Extend that pool, or see what could "
+	    "be freed: xendeck status",
+	    taskrun_store_name(t), (int)strcspn(pool, "\n"), pool, machine,
+	    what, HEADROOM_COPIES);
+	return err_because(err, BECAUSE_IN_RESERVE);
+}
+
+/* The folders of the declared pools, and then NULL. `spare` empty places come
+ * first. */
+static const char **
+pool_folders(struct taskrun *t, size_t spare)
+{
+	const struct conf *c = t->conf;
+	const char **v = arena_array(&t->mem, spare + c->npools + 1, sizeof *v);
+	size_t n = spare;
+
+	for (size_t i = 0; i < c->npools; i++)
+		if (poolkind_of(&c->pools[i])->driver->files)
+			v[n++] = c->pools[i].location;
+	v[n] = NULL;
+	return v;
+}
+
 static bool
 is_on_disk_of(const struct stat *folder, const char *path)
 {
@@ -39,21 +70,29 @@ is_on_disk_of(const struct stat *folder, const char *path)
 	return stat(path, &other) == 0 && other.st_dev == folder->st_dev;
 }
 
-/* The backup itself reports a folder that is missing or cannot be read. */
+/* As host_store.sh does on a host. */
 static int
 check_local(struct taskrun *t, struct err *err)
 {
-	const char *store = taskrun_store(t);
+	const char *store = taskrun_store(t), *machine = "this machine";
+	int64_t size_kb, free_kb;
 	struct statvfs fs;
 	struct stat folder;
 
-	if (stat(store, &folder) != 0 ||
-	    (!is_on_disk_of(&folder, "/") && !is_on_disk_of(&folder, "/var")) ||
-	    statvfs(store, &fs) != 0 || fs.f_blocks == 0)
+	/* The backup itself reports a folder that it cannot read. */
+	if (stat(store, &folder) != 0 || statvfs(store, &fs) != 0 ||
+	    fs.f_blocks == 0)
 		return 0;
-	return judge_system(t, "this machine",
-	    (int64_t)(fs.f_blocks * fs.f_frsize / 1024),
-	    (int64_t)(fs.f_bavail * fs.f_frsize / 1024), err);
+	size_kb = (int64_t)(fs.f_blocks * fs.f_frsize / 1024);
+	free_kb = (int64_t)(fs.f_bavail * fs.f_frsize / 1024);
+	if (free_kb > headroom_pool_kb(size_kb))
+		return 0;
+	for (const char **pool = pool_folders(t, 0); *pool != NULL; pool++)
+		if (is_on_disk_of(&folder, *pool))
+			return refuse_pool(t, *pool, machine, "which is", err);
+	if (is_on_disk_of(&folder, "/") || is_on_disk_of(&folder, "/var"))
+		return judge_system(t, machine, size_kb, free_kb, err);
+	return 0;
 }
 
 /* An answer of host_store.sh:
@@ -81,14 +120,8 @@ judge_answer(struct taskrun *t, const char *host, const char *answer,
 		    host, taskrun_store_name(t));
 	if (free_kb > headroom_pool_kb(size_kb) && metadata < HEADROOM_COPIES)
 		return 0;
-	err_set(err, ERR_FAILED,
-	    "the backup store %s is in pool %.*s on %s, %s over %d %% full; "
-	    "the rest is kept for the VMs. Extend that pool, or free space in "
-	    "it; see: xendeck volume list",
-	    taskrun_store_name(t), (int)strcspn(s, "\n"), s, host,
-	    metadata < HEADROOM_COPIES ? "which is" : "whose metadata is",
-	    HEADROOM_COPIES);
-	return err_because(err, BECAUSE_IN_RESERVE);
+	return refuse_pool(t, s, host,
+	    metadata < HEADROOM_COPIES ? "which is" : "whose metadata is", err);
 }
 
 static int
@@ -110,6 +143,7 @@ storeroom_check(struct taskrun *t, struct err *err)
 {
 	uint32_t host = confstore_host(t->conf, taskrun_store_name(t));
 	struct confstore_url url;
+	const char **question;
 
 	if (host != CONF_NO_HOST)
 		return check_host(t, host,
@@ -119,5 +153,8 @@ storeroom_check(struct taskrun *t, struct err *err)
 	host = storestate_server(t->conf, &url);
 	if (host == MODEL_NONE)
 		return 0;
-	return check_host(t, host, TOOL_ARGV("folder_space", url.path), err);
+	question = pool_folders(t, 2);
+	question[0] = "folder_space";
+	question[1] = url.path;
+	return check_host(t, host, question, err);
 }

@@ -30,11 +30,21 @@ volume_space() {
 	echo none
 }
 
-# FOLDER: "system SIZE FREE" if it is on the file system of / or /var, else "none".
+# FOLDER POOL-FOLDER...: "pool SIZE FREE 0 POOL-FOLDER" if it shares a file system with that,
+# "system SIZE FREE" if with / or /var, else "none".
 folder_space() {
-	if share_blocks "$1" || [ ! -d "$1" ] || ! stat -Lc %d / /var | grep -qx "$(stat -Lc %d -- "$1")"; then
+	if share_blocks "$1" || [ ! -d "$1" ]; then
 		echo none
 		return
 	fi
-	df -Pk -- "$1" | awk 'NR == 2 { print "system", $2, $4 }'
+	device=$(stat -Lc %d -- "$1") || exit 1
+	sizes=$(df -Pk -- "$1" | awk 'NR == 2 { print $2, $4 }')
+	shift
+	for folder; do
+		if ! share_blocks "$folder" && [ "$(stat -Lc %d -- "$folder" 2>/dev/null)" = "$device" ]; then
+			printf 'pool %s 0 %s\n' "$sizes" "$folder"
+			return
+		fi
+	done
+	if stat -Lc %d / /var | grep -qx "$device"; then echo "system $sizes"; else echo none; fi
 }

@@ -23,7 +23,10 @@ round='the system disk'
 mount -t tmpfs -o size=10M none /var/tmp
 mkdir /var/tmp/store
 fallocate -l 9500K /var/tmp/logs
-mount --bind /var/tmp /var
+for folder in /var/*/; do # the build may be in one of them
+	[ "$folder" = /var/tmp/ ] || [ -L "${folder%/}" ] || { mkdir "/var/tmp${folder#/var}" && mount --rbind "$folder" "/var/tmp${folder#/var}"; }
+done
+mount --rbind /var/tmp /var
 use_store /var/store
 deck 1 c backup create db
 says err 'on the system disk of this machine, which has only 740K free'
@@ -31,7 +34,16 @@ use_store ssh://root@beta/var/store
 deck 1 c backup create db
 says err 'on the system disk of beta'
 [ -z "$(ls /var/store)" ] || fail 'borg wrote there'
-umount /var
+umount -l /var
+
+round='the file system of a directory pool'
+mkdir /var/tmp/images
+for location in /var/tmp/store ssh://root@beta/var/tmp/store; do
+	use_store $location
+	echo 'pools = ( { type = "dir"; location = "/var/tmp/images"; } );' >>"$tmp/c.conf"
+	deck 1 c backup create db
+	says err 'is in pool /var/tmp/images on .*, which is over 90 % full'
+done
 
 round='the pool'
 use_store ssh://root@beta$store
@@ -60,7 +72,7 @@ deck 0 c backup create db
 [ -e "$other/old.compact" ] || fail "another repository's cache is gone"
 
 round='the pool fills meanwhile'
-scribble /dev/alpha/root 0 3072
+scribble /dev/alpha/root 0 10240 # borg buffers a part of it
 limit_bandwidth
 # shellcheck disable=SC2317 # until_true calls it
 has_begun() { [ "$(du -sk $store | cut -f 1)" -gt 1024 ]; }
