@@ -20,6 +20,7 @@ enum {
 	STEADY_MS = 60000,  /* a link that flaps is one incident */
 	AGAIN_MS = 3600000, /* later crashes and failures join an incident */
 	KEEP_MS = 86400000, /* after its end and its acknowledgement */
+	REPAIRED_MIN = 20,  /* whatever their age, as the clock may be wrong */
 	REPAIRED_MAX = 100,
 };
 
@@ -421,10 +422,10 @@ is_all_clear(const struct incident_review *r, const struct incident *i)
 	return back_ms >= REPORTS_MS && !alarms_follow_from(r->alarms, i);
 }
 
-static bool
-is_history(const struct incident *i, const struct model *m)
+bool
+incident_is_history(const struct incident *i, const struct model *m)
 {
-	return i->acked_by != NULL &&
+	return i->over_ms != 0 && i->acked_by != NULL &&
 	    notice_since_ms(m, i->over_ms) > KEEP_MS &&
 	    notice_since_ms(m, i->acked_ms) > KEEP_MS;
 }
@@ -440,8 +441,8 @@ save_all(struct incident_review *r)
 
 		if (i->cluster != r->cluster || i->nvms == 0)
 			continue;
-		if (i->over_ms != 0 &&
-		    (++repaired > REPAIRED_MAX || is_history(i, m))) {
+		if (i->over_ms != 0 && ++repaired > REPAIRED_MIN &&
+		    (repaired > REPAIRED_MAX || incident_is_history(i, m))) {
 			incident_forget(i, m, &r->to);
 			continue;
 		}

@@ -18,5 +18,7 @@ struct incident_review {
 
 /* Opens, updates, ends and forgets incidents. */
 void incident_review(struct incident_review *r);
+/* Whether it has been over and acknowledged for a day. */
+bool incident_is_history(const struct incident *i, const struct model *m);
 
 #endif

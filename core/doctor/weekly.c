@@ -306,7 +306,7 @@ is_current(const struct weekly_alarm *x, const struct status *s)
 		   strchr(x->name, '/') + 1) != NULL;
 }
 
-/* The journal forgets an incident a day after its acknowledgement. */
+/* The journal may forget an incident a day after its acknowledgement. */
 static void
 put_incidents(struct buf *out, const struct weekly *w)
 {

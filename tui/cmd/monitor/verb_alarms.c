@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
+#include "core/alarms/incident_review.h"
 #include "core/base/mem.h"
 #include "core/monitor/metrics.h"
 #include "core/planner/prospect.h"
@@ -176,16 +177,18 @@ print_incidents(struct session *s, const struct verb_call *call)
 	char next[REMEDY_TEXT];
 
 	(void)call;
-	buf_puts(&out, all->n == 0 ? "No incident.\n" : "");
 	for (size_t i = 0; i < all->n; i++) {
 		const struct remedy r = incident_remedy(&all->v[i], s->model);
 
-		buf_puts(&out, i > 0 ? "\n" : "");
+		if (incident_is_history(&all->v[i], s->model))
+			continue;
+		buf_puts(&out, out.len > 0 ? "\n" : "");
 		incident_report(&out, &all->v[i], a, s->model);
 		if (r.id != REMEDY_NONE)
 			buf_printf(&out, "Next: %s\n",
 			    remedy_text(next, &r, "xendeck ", s->model));
 	}
+	buf_puts(&out, out.len == 0 ? "No incident.\n" : "");
 	verb_print(&out);
 	alarms_free(a);
 	return rc;

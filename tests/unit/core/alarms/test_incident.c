@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
+#include "core/alarms/incident_review.h"
 #include "core/base/mem.h"
 #include "tests/lib/incidentrig.h"
 #include "tests/lib/unit.h"
@@ -128,7 +129,11 @@ a_failover_is_two_mails(void **state)
 	r.w.wall_ms += 86400000;
 	PASS(10);
 	mailed(2, "no other alarm");
-	assert_null(notice_next(r.w.model, NOTICE_INCIDENT_VM, NULL));
+	/* The clock alone deletes no record. */
+	assert_non_null(notice_next(r.w.model, NOTICE_INCIDENT_VM, NULL));
+	assert_int_equal(alarms_count(r.alarms).active, 0);
+	assert_true(incident_is_history(alarms_incidents(r.alarms)->v,
+	    r.w.model));
 	assert_null(notice_next(r.w.model, NOTICE_SENT, NULL));
 }
 
