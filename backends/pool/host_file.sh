@@ -57,7 +57,7 @@ file_shrink() { # PATH KIB FORMAT
 
 file_headroom() { # PATH PERCENT
 	df -Pk -- "${1%/*}/" | awk -v limit="$2" 'NR > 1 && $4 * 100 > $2 * (100 - limit) { fine = 1 } END { exit !fine }' ||
-	    die "the file system of $1 is nearly full; free some space"
+	    die "the file system of $1 is nearly full; extend it, or see what could be freed: xendeck status"
 }
 
 file_size() { # PATH FORMAT

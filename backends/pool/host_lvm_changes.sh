@@ -138,5 +138,5 @@ lvm_headroom() { # PATH PERCENT
 	[ "$target" = thin ] || return 0
 	dmsetup status "$(dm_name "$first")" | awk -F '[ /]' -v limit="$2" '
 	    $3 == "thin-pool" && $5 * 100 < $6 * limit && $7 * 100 < $8 * limit { fine = 1 } END { exit !fine }' ||
-	    die "the thin pool of $1 is nearly full; free some space"
+	    die "the thin pool of $1 is nearly full; extend it, or see what could be freed: xendeck status"
 }

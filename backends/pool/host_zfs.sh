@@ -177,5 +177,5 @@ zfs_changes() (
 
 zfs_headroom() { # PATH PERCENT
 	zfs list -Hp -o used,available "$(dataset "${1%/*}")" | awk -v limit="$2" '$1 * 100 < ($1 + $2) * limit { fine = 1 } END { exit !fine }' ||
-	    die "the ZFS pool of $1 is nearly full; free some space"
+	    die "the ZFS pool of $1 is nearly full; extend it, or see what could be freed: xendeck status"
 }

@@ -225,8 +225,9 @@ watch(void *arg, struct err *err)
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
 		if (r->sent + r->copy.written - rewritten > d->room)
 			return err_set(err, ERR_FAILED,
-			    "the replica's pool on %s is 90 %% full; free some "
-			    "space",
+			    "the replica's pool on %s is 90 %% full; extend "
+			    "it, "
+			    "or see what could be freed: xendeck status",
 			    r->target);
 	if (tool_now_ms() - r->checked_ms < CHECK_MS)
 		return 0;

@@ -386,7 +386,8 @@ pool_cure(char out[POOL_CURE], const struct pool *p)
 		    "--poolmetadatasize +256M %s/%s",
 		    p->directory, p->thin);
 	else
-		snprintf(out, POOL_CURE, "free some space");
+		snprintf(out, POOL_CURE,
+		    "extend it, or see what could be freed: xendeck status");
 	return out;
 }
 
