@@ -109,7 +109,7 @@ print_listing(const struct session *s, const struct verb_call *call)
 		verb_call_print(call, &l);
 	if (!whole)
 		fprintf(stderr, "xendeck: %s\n", l.note);
-	if (l.hint[0] != '\0')
+	if (l.hint[0] != '\0' && fflush(stdout) == 0 && !ferror(stdout))
 		fprintf(stderr, "xendeck: %s\n", l.hint);
 	listing_free(&l);
 	return whole ? 0 : ERR_FAILED;

@@ -271,7 +271,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))
 			list_pool(out, &inv->pools[i], call->on_screen, m);
-	hint_at_set_aside(out);
+	if (call->format == FORMAT_TEXT && !verb_call_flag(call, "--json"))
+		hint_at_set_aside(out);
 	list_remembered(out, m);
 	if (call->args.n > 0)
 		keep_vms(out, call->args.v[0]);
