@@ -14,7 +14,7 @@ step() { deck "$1" c task "${@:2}" token=1 cluster=c vm=db about=db; } # CODE ST
 is_refused() {                                                         # REGEX STEP ARGUMENT...
 	local before
 	round=$2 before=$(state)
-	step 1 "${@:2}"
+	step "${code:-1}" "${@:2}"
 	says err "$1"
 	[ "$(state)" = "$before" ] || unsafe 'the volumes have changed'
 }
@@ -25,7 +25,7 @@ is_refused 'another job has chosen' copy_outdate host=alpha successor=beta
 is_refused 'no longer has the current disks' copy_claim host=beta
 is_refused 'no longer the volume' remove host=alpha path=/dev/alpha/data id=another
 at alpha lvcreate -qq -s -kn -n other /dev/alpha/root
-is_refused 'snapshot of an earlier volume' rollback host=alpha path=/dev/alpha/data snapshot=/dev/alpha/other
+code=4 is_refused 'snapshot of an earlier volume' rollback host=alpha path=/dev/alpha/data snapshot=/dev/alpha/other
 
 mkdir /dev/aside
 mv /dev/beta/*[0-9]T[0-9]*Z* /dev/aside
