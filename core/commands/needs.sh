@@ -49,12 +49,16 @@ need_forwards() {
 }
 
 # PATH. DRBD 9 promotes a device that is opened, unless that is switched off.
+# `drbdsetup role` takes a minor in DRBD 8.4 and a name in 9; events2 is alike in both.
 need_promotes() {
-	case $1 in */by-res/*) r=${1#*/by-res/} r=${r%%/*} ;; *) r=${1#/dev/drbd} ;; esac
-	case $r in *[!0-9]*) ;; *) r=$(timeout 10 drbdsetup events2 --now all | sed -n "s/^exists device name:\([^ ]*\) .* minor:$r .*/\1/p") ;; esac
-	case $(timeout 10 drbdsetup role "$r") in
-	Primary*) need_says yes ;;
-	Secondary*)
+	why=$(timeout 10 drbdsetup events2 --now all)
+	case $1 in
+	*/by-res/*) r=${1#*/by-res/} r=${r%%/*} ;;
+	*) r=$(printf '%s\n' "$why" | awk -v m="minor:${1#/dev/drbd}" '$2 == "device" && $5 == m { print substr($3, 6) }') ;;
+	esac
+	case $why in
+	*" resource name:$r role:Primary"*) need_says yes ;;
+	*" resource name:$r role:Secondary"*)
 		if timeout 10 drbdsetup show --show-defaults "$r" | grep -q 'auto-promote[[:space:]]*yes'; then
 			need_says yes
 		else
@@ -73,7 +77,7 @@ need_accepts() {
 	0:*) need_says yes ;;
 	1: | *'xl context'* | *sudo:* | *'Failed to read config'* | *physinfo* | *'ermission denied'* | *"ERROR:  Can't find"*)
 		need_says cannot "$why" ;;
-	1:*) need_says no "$(printf '%s\n' "$why" | grep -viE '^(warning|Parsing config)' | head -n 1)" ;;
+	1:*) need_says no "$(printf '%s\n' "$why" | grep -viE '^(warning|Parsing config)|deprecated' | head -n 1)" ;;
 	*) need_says cannot "xl has failed: $why" ;;
 	esac
 	[ "$(cksum <"$2")" = "$1" ] || need_says cannot 'the file has changed'

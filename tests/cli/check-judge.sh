@@ -39,7 +39,9 @@ case $FAKE:$* in */alpha:*addr*) echo '2: xenbr0    inet 192.0.2.8/24 scope glob
 END
 install /dev/fd/0 "$bin/drbdsetup" <<'END'
 #!/bin/sh
-case $FAKE:$1 in */alpha:role) echo Primary/Secondary ;; *:role) echo Secondary/Primary ;; esac
+[ "$1" = events2 ] || exit 20 # as in DRBD 8.4, where `role` takes no name
+case $FAKE in */alpha) role=Primary ;; *) role=Secondary ;; esac
+echo "exists resource name:r0 role:$role suspended:no"
 END
 add() { # VM LINE: both hosts define it, and alpha runs it
 	guest alpha "$1"
