@@ -9,12 +9,14 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/units.h"
 #include "core/commands/probe.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
 #include "core/model/hostneeds.h"
 #include "core/model/hostshare.h"
+#include "core/model/nextstart.h"
 #include "core/xen/defname.h"
 
 /* The files in an unmounted folder may be those that the VM has always used, so
@@ -92,6 +94,32 @@ comeback_check_devices(const struct model *m, const struct vm *vm,
 	return 0;
 }
 
+/* A definition that has changed since the start says what its owner wants. */
+int
+comeback_check_size(const struct model *m, const struct vm *vm, struct err *err)
+{
+	const struct vm_copy *c = vm_main(vm);
+	const struct def *d = c != NULL ? def_of_vm(m, vm, c->host) : NULL;
+	char now[UNITS_TEXT], then[UNITS_TEXT];
+
+	if (d == NULL || !nextstart_is_unedited(vm, m) ||
+	    defpending_is(m, vm, c->host))
+		return 0;
+	if (d->mem_kb > 0 && c->mem_kb - d->mem_kb > NEXTSTART_OVERHEAD_KB)
+		return err_set(err, ERR_REFUSED,
+		    "%s would come back with only %s of its %s of memory. Keep "
+		    "it with xendeck set --memory, or return it with mem-set",
+		    vm->name, units_text_kb(then, d->mem_kb),
+		    units_text_kb(now, c->mem_kb));
+	if (c->vcpus > d->vcpus)
+		return err_set(err, ERR_REFUSED,
+		    "%s would come back with only %d of its %d vCPUs. Keep "
+		    "them "
+		    "with xendeck set --vcpus, or return them with vcpu-set",
+		    vm->name, d->vcpus, c->vcpus);
+	return 0;
+}
+
 int
 comeback_check_start(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *err)
@@ -132,7 +160,8 @@ comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
 	struct arena a = { NULL };
 	int rc;
 
-	if (comeback_check_start(m, vm, host, err) != 0)
+	if (comeback_check_start(m, vm, host, err) != 0 ||
+	    comeback_check_size(m, vm, err) != 0)
 		return -1;
 	rc =
 	    comeback_check_devices(m, vm, defpending_def(&a, m, vm, host), err);

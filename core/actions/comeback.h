@@ -12,7 +12,10 @@ int comeback_check_start(const struct model *m, const struct vm *vm,
 /* -1 if the domain has a disk or a NIC that this definition lacks. */
 int comeback_check_devices(const struct model *m, const struct vm *vm,
     const struct def *d, struct err *err);
-/* Both, for a restart that is only a means. */
+/* -1 if the domain was given more memory or vCPUs than its definition has. */
+int comeback_check_size(const struct model *m, const struct vm *vm,
+    struct err *err);
+/* All three, for a restart that is only a means. */
 int comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *err);
 

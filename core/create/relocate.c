@@ -117,6 +117,8 @@ check_movable(const struct newvm *n, const struct def *d, uint32_t from,
 		    vm->name, vm->name);
 	if (n->start && hostneeds_check_defaults(m, d, from, n->host, err) != 0)
 		return -1;
+	if (n->start && comeback_check_size(m, vm, err) != 0)
+		return -1;
 	return comeback_check_devices(m, vm, d, err);
 }
 

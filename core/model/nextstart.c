@@ -6,9 +6,6 @@
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
 
-/* Video memory and firmware make a domain differ from its definition. */
-enum { OVERHEAD_KB = 32 << 10 };
-
 static const char *
 comma(const struct buf *out)
 {
@@ -25,7 +22,7 @@ put_maxima(struct buf *out, const struct def *d, const struct vm_copy *c,
 
 	if (vm->detail.type != VM_TYPE_UNKNOWN && c->maxmem_kb > 0 &&
 	    d->maxmem_kb > d->mem_kb &&
-	    d->maxmem_kb - OVERHEAD_KB > c->maxmem_kb)
+	    d->maxmem_kb - NEXTSTART_OVERHEAD_KB > c->maxmem_kb)
 		buf_printf(out, "%smemory up to %s", comma(out),
 		    units_text_kb(size, d->maxmem_kb));
 	if (c->vcpus_max > 0 && d->vcpus_max > d->vcpus &&
@@ -33,20 +30,36 @@ put_maxima(struct buf *out, const struct def *d, const struct vm_copy *c,
 		buf_printf(out, "%svCPUs up to %d", comma(out), d->vcpus_max);
 }
 
+/* When the definition was written; not above 0 if that is unknown. */
+static int64_t
+written_s(const struct model *m, const struct vm_copy *c, const struct def *d)
+{
+	const struct defs *all = model_defs(m, c->host);
+
+	for (size_t i = 0; i < all->n; i++)
+		if (all->v[i] == d)
+			return all->mtime_s[i];
+	return OBS_UNKNOWN;
+}
+
 bool
 nextstart_may_boot_otherwise(const struct vm *vm, const struct model *m)
 {
 	const struct vm_copy *c = vm_main(vm);
 	const struct def *d = c != NULL ? def_of_vm(m, vm, c->host) : NULL;
-	const struct defs *all;
 
-	if (d == NULL || d->type != VM_TYPE_HVM || c->start_s <= 0)
-		return false;
-	all = model_defs(m, c->host);
-	for (size_t i = 0; i < all->n; i++)
-		if (all->v[i] == d)
-			return all->mtime_s[i] > c->start_s;
-	return false;
+	return d != NULL && d->type == VM_TYPE_HVM && c->start_s > 0 &&
+	    written_s(m, c, d) > c->start_s;
+}
+
+bool
+nextstart_is_unedited(const struct vm *vm, const struct model *m)
+{
+	const struct vm_copy *c = vm_main(vm);
+	const struct def *d = c != NULL ? def_of_vm(m, vm, c->host) : NULL;
+
+	return d != NULL && written_s(m, c, d) > 0 &&
+	    written_s(m, c, d) <= c->start_s;
 }
 
 void
@@ -59,7 +72,7 @@ nextstart_put(struct buf *out, const struct vm *vm, const struct model *m)
 	if (d == NULL || !vm_runs(vm))
 		return;
 	if (d->mem_kb > 0 && c->mem_kb > 0 &&
-	    llabs(d->mem_kb - c->mem_kb) > OVERHEAD_KB)
+	    llabs(d->mem_kb - c->mem_kb) > NEXTSTART_OVERHEAD_KB)
 		buf_printf(out, "memory %s -> %s",
 		    units_text_kb(now, c->mem_kb),
 		    units_text_kb(then, d->mem_kb));

@@ -193,6 +193,32 @@ CASE(cold_only_another_has_a_definition)
 	    .uuid = world_uuid(99), .vcpus = 1 }, NULL);
 }
 CASE(cold) { s->a.kind = ACTION_MOVE; }
+CASE(cold_with_more_memory_than_defined)
+{
+	cold(s);
+	s->web1->start_s = 1790000100; /* after its definition was written */
+	s->web1->mem_kb = 2048 * 1024;
+}
+CASE(cold_with_more_vcpus_than_defined)
+{
+	cold(s);
+	s->web1->start_s = 1790000100;
+	s->web1->vcpus = s->web1->vcpus_max = 4;
+}
+CASE(cold_definition_was_reduced_since_the_start)
+{
+	cold_with_more_memory_than_defined(s);
+	s->web1->start_s = 1789999900;
+}
+CASE(cold_diskless_guest_was_given_a_disk)
+{
+	cold(s);
+	for (uint32_t i = 0; i < 3; i++) {
+		world_undef(&s->w, i, "web1");
+		defset_add(&s->w.defs[i], &(struct def){ .name = "web1",
+		    .nics = &s->nic, .nnics = 1 }, NULL);
+	}
+}
 CASE(devices_are_not_known_yet)
 {
 	s->web1->ndisks = 0;
@@ -339,7 +365,11 @@ static const struct {
 	C(cold_file_is_of_another_on_h1), C(another_of_its_name_on_h1),
 	C(cold_another_of_its_name_on_h1), C(cold_no_definition_anywhere),
 	C(cold_only_another_has_a_definition),
-	C(cold), C(devices_are_not_known_yet), C(disk_absent_on_h1),
+	C(cold), C(cold_with_more_memory_than_defined),
+	C(cold_with_more_vcpus_than_defined),
+	C(cold_definition_was_reduced_since_the_start),
+	C(cold_diskless_guest_was_given_a_disk),
+	C(devices_are_not_known_yet), C(disk_absent_on_h1),
 	C(source_has_a_snapshot), C(source_is_out_of_sync), C(disk_inactive_on_h1),
 	C(cold_disk_inactive_on_h1), C(disk_is_another_on_h1),
 	C(inactive_disk_is_another_on_h1), C(disk_is_a_local_file),
