@@ -31,13 +31,15 @@ bootentry_exists(const struct model *m, const struct vm *vm)
 	return false;
 }
 
-/* Whether xendomains has had its turn there, after the VM's last run. */
+/* Whether xendomains has had its turn there, after the VM's last run. A login
+ * that cannot read xl's logs does not know. */
 static bool
 has_booted_since(const struct model *m, const struct host *h,
     const struct vm *vm)
 {
 	return h->health == HOST_LIVE && !h->facts.starting &&
 	    h->facts.uptime_s >= OBS_BOOT_S &&
+	    hostsetup_get(model_setup(m, h->id), "ran", NULL) != NULL &&
 	    crash_last_logged_ms(m, vm) <
 	    h->last_wall_ms - h->facts.uptime_s * 1000;
 }

@@ -24,6 +24,10 @@ stop_all alpha
 printf '%s\n' 'Waiting for domain web (domid 1) to die [pid 99]' 'Domain 1 has shut down, reason code 0 0x0' >"$logs/xl-web.log"
 "$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || :
 lacks out '^problem.*web'
+mv "$logs" "$logs.unreadable"
+"$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || :
+lacks out '^problem.*web'
+mv "$logs.unreadable" "$logs"
 touch -d @1000000000 "$logs/xl-web.log"
 if [ "$(cut -d . -f 1 /proc/uptime)" -gt 180 ]; then # else xendomains may be yet to come
 	deck 6 c status
