@@ -20,9 +20,13 @@ END
 
 mend_kernel() { on alpha "ln -sf /boot/guest/vmlinux $kernel"; }
 damage_kernel() { on alpha "rm $kernel; head -c 65536 /dev/urandom >$kernel"; }
-inside() { console_says alpha "$1" "(sleep 1; $2) & "'echo done-$((40 + 2))' done-42; } # GUEST COMMAND
+# The shell prefers busybox's own poweroff and reboot, which need an init.
+inside() { console_says alpha "$1" "(sleep 1; /sbin/$2) & "'echo done-$((40 + 2))' done-42; } # GUEST COMMAND
 is_up() { console_says alpha "$1" 'echo up-$((40 + 2))' up-42; }
-has_no_incident() { xd incidents >"$tmp/incidents"; cat "$tmp/incidents"; not grep -q "$1" "$tmp/incidents"; }
+has_no_incident() {
+	xd alarms --incidents >"$tmp/incidents" || [ $? = 6 ] || return
+	not grep "$1" "$tmp/incidents"
+}
 
 for g in $guests; do lab guest alpha "$g" --memory 88 --tick 0 --no-start; done
 on alpha "sed -i 's|/boot/guest/vmlinux|$kernel|' /etc/xen/check-boots.cfg"
@@ -34,7 +38,7 @@ check "and is gone" eventually 100 not guest_runs alpha check-halts
 
 damage_kernel
 check "the other reboots itself" inside check-boots reboot
-check "an incident names xl's reason" eventually 200 says 'check-boots failed to reboot.*Invalid kernel' xd incidents
+check "an incident names xl's reason" eventually 200 says 'check-boots failed to reboot.*Invalid kernel' xd alarms --incidents
 check "guard reports that VM" eventually 100 grep -q 'check-boots is down: its reboot failed' "$tmp/guard.log"
 check "status has the reason" ends 6 'Invalid kernel' xd status
 check "the power-off has raised none" has_no_incident check-halts
@@ -43,7 +47,7 @@ sed 's/^/# /' "$tmp/incidents" "$tmp/guard.log"
 mend_kernel
 check "with its kernel, it starts again" ends 0 'check-boots runs' xd start check-boots --yes
 check "and boots" is_up check-boots
-check "the incident keeps the reason" says 'Invalid kernel' xd incidents
+check "the incident keeps the reason" says 'Invalid kernel' xd alarms --incidents
 damage_kernel
 check "the reboot command fails with that reason" ends 1 'could not reboot.*Invalid kernel' xd reboot check-boots --yes
 check "and so does a start" ends 1 'Invalid kernel' xd start check-boots --yes
