@@ -192,6 +192,16 @@ see_reboot(const struct model *m, const struct request *r, struct mono began)
 	return old ? SIGHT_NO : SIGHT_NOT_YET;
 }
 
+/* A host reports xl's logs, which have the reason, less often than its domains. */
+static bool
+awaits_log(const struct model *m, const struct vm *vm)
+{
+	enum { LOG_MS = 60000 };
+
+	return vm != NULL && crash_last_logged_ms(m, vm) != 0 &&
+	    mono_diff_ms(model_now(m), vm->since) < LOG_MS;
+}
+
 bool
 jobs_reboot_failed(char why[CRASH_CAUSE], const struct model *m,
     const struct request *r)
@@ -206,7 +216,8 @@ jobs_reboot_failed(char why[CRASH_CAUSE], const struct model *m,
 		return true;
 	}
 	if ((vm != NULL && vm->state != VM_DORMANT) ||
-	    h->facts.rebooting == NULL || host_makes_again(h, r->name))
+	    h->facts.rebooting == NULL || host_makes_again(h, r->name) ||
+	    awaits_log(m, vm))
 		return false;
 	snprintf(why, CRASH_CAUSE, "its domain is gone, and xl builds no new "
 	    "one; see /var/log/xen there");

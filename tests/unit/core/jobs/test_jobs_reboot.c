@@ -122,6 +122,20 @@ it_fails_without_a_log_once_the_monitor_is_gone(void **state)
 }
 
 static void
+it_waits_for_a_log_that_comes_after_the_list(void **state)
+{
+	(void)state;
+	build_paused();
+	report_log(0, "waits ");
+	world_undom(&g.w, 0, 8);
+	g.w.obs[0].host.rebooting = "";
+	jobrig_pass(&g, 20000);
+	assert_int_equal(jobrig_job(&g, id)->state, JOB_RUNNING);
+	report_log(18, "ended " BAD_KERNEL);
+	expect_failure("Invalid kernel", true);
+}
+
+static void
 a_new_domain_that_is_never_finished_has_crashed(void **state)
 {
 	(void)state;
@@ -157,6 +171,7 @@ main(void)
 		TEST(it_is_done_once_the_new_domain_runs),
 		TEST(it_fails_with_the_first_error_of_xl),
 		TEST(it_fails_without_a_log_once_the_monitor_is_gone),
+		TEST(it_waits_for_a_log_that_comes_after_the_list),
 		TEST(a_new_domain_that_is_never_finished_has_crashed),
 		TEST(an_old_domain_that_stays_has_crashed),
 	};
