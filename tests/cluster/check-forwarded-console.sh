@@ -31,11 +31,11 @@ screen send-keys ':import' Enter
 await 30 'SSH key'
 screen send-keys './disk.img' Tab 'new'
 await 30 "disk.img is not on $guard"
-for _ in {1..8}; do
+for field in Memory vCPUs Disk Network Address Gateway 'SSH key'; do
 	screen send-keys Tab
-	! wait_for 1 shows 'your key' || break
+	await 30 "^>$field"
 done
-await 5 'id_ecdsa.pub'
+await 30 'id_ecdsa.pub'
 ! shows 'id_ed25519|authorized_keys' || fail "it offers the keys of $guard"
 screen capture-pane -p
 screen send-keys Escape
