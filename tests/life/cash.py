@@ -63,6 +63,8 @@ def follow(walk: "YearWalk", guest: Guest, advice: str) -> None:
         require(commands_in(advice), f"{guest.name} stays down, and no command is advised:\n{advice}")
         for args in next(filter(None, map(commands_in, [*advice.split("Next:")[1:], advice]))):
             result = walk.xendeck(*args, "--yes")
+            if not result.ok and "With --overwrite" in result.output:  # the pool has no room for both copies
+                result = walk.xendeck(*args, "--overwrite", "--yes")
         if running_disk(walk, guest) is not None:
             return
         advice = "".join(line for line in result.output.splitlines(True) if line.startswith("xendeck: "))
