@@ -64,7 +64,7 @@ take_frame(struct rangeread *r, char letter, struct range order,
 
 	if (take(r, frame, sizeof frame, err) != 0)
 		return -1;
-	if (frame[0] != letter ||
+	if (frame[0] != (unsigned char)letter ||
 	    big_endian(frame + 1, 8) != (uint64_t)order.offset ||
 	    big_endian(frame + 9, 8) != (uint64_t)order.bytes)
 		return err_set(err, ERR_FAILED, "the stream from %s is damaged",
