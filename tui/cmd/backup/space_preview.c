@@ -1,4 +1,6 @@
 /* The part of a preview that says whether its copies fit. */
+#include <ctype.h>
+
 #include "tui/cmd/backup/space_preview.h"
 
 #include "core/base/headroom.h"
@@ -118,7 +120,14 @@ void
 verb_preview_first_copies(struct verb_result *out, struct spaceplan *p,
     const struct verb_call *call)
 {
-	out->explains |=
-	    p->counted.nnames > 0 && verb_call_flag(call, "--dry-run");
+	const char *title = out->plan.title;
+
+	if (p->counted.nnames == 0)
+		return;
+	out->explains |= verb_call_flag(call, "--dry-run");
+	/* A form shows the title only in place of a preview. */
+	if (out->preview[0] == '\0' && title != NULL)
+		verb_preview(out, "%c%s.", toupper((unsigned char)title[0]),
+		    title + 1);
 	verb_preview_space(out, p, CONF_NO_CLUSTER);
 }
