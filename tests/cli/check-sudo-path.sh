@@ -14,6 +14,7 @@ program() { printf '#!/bin/sh\n%s\n' "$2" | install /dev/stdin "$1"; } # FILE CO
 world alpha
 guest alpha web
 mount -t tmpfs none /usr/local/sbin
+mount -t tmpfs none /run # root keeps the records of its commands there
 mv "$tmp"/alpha/bin/x* /usr/local/sbin
 rm "$tmp"/alpha/bin/{sudo,id}
 program "$tmp/alpha/bin/id" 'echo "${AS_USER:-1000}"'
