@@ -1,6 +1,7 @@
 /* Judges the needs of core/xen/needs.h by what a host has last reported. */
 #include "core/model/hostneeds.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -234,10 +235,11 @@ judge(const char **detail, const struct hostneed *n, uint32_t host)
 
 	if (needs_is_file(need))
 		return state_of(hostsetup_get(setup, "file", need->path));
-	if (need->kind == NEED_BRIDGE)
-		return judge_bridge(n, host);
-	if (need->kind == NEED_VLAN)
-		return judge_vlan(detail, n, host);
+	if (need->kind == NEED_BRIDGE || need->kind == NEED_VLAN) {
+		assert(n->nic != NULL);
+		return need->kind == NEED_BRIDGE ? judge_bridge(n, host) :
+						   judge_vlan(detail, n, host);
+	}
 	if (need->kind == NEED_ACCEPTANCE)
 		return judge_acceptance(detail, setup, n->d);
 	if (need->kind == NEED_CPU)

@@ -1,7 +1,7 @@
 /* The part of a preview that says whether its copies fit. */
-#include <ctype.h>
-
 #include "tui/cmd/backup/space_preview.h"
+
+#include <ctype.h>
 
 #include "core/base/headroom.h"
 #include "core/base/units.h"
