@@ -221,8 +221,8 @@ static const struct conf_setting top[] = {
 	    .max = HOUR, .def = MINUTE,
 	    .doc = "Time between calls of the heartbeat URL." },
 	{ "weekly_report", CONF_TEXT, AT(conf, weekly_report), TEXT(64),
-	    .text = "Mon 08:00", .doc = "The day and local time at which guard "
-	    "sends its report, also when all is well; or never." },
+	    .doc = "The day and local time at which guard sends its report, "
+	    "also when all is well; or never. By default, Mon 08:00." },
 	{ "journal", CONF_PATH, AT(conf, journal), TEXT(1023),
 	    .file = CONF_FILE_LOCAL,
 	    .doc = "The journal file. All operators of the same hosts on this "

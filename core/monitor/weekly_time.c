@@ -12,11 +12,18 @@
  * summer time skips. */
 enum { OPEN_MINUTES = 61, MINUTE_MS = 60000 };
 
+/* The schema has no default for it, as an empty configuration owns no memory.
+ */
+const char *
+weekly_time_text(const struct conf *conf)
+{
+	return conf->weekly_report != NULL ? conf->weekly_report : "Mon 08:00";
+}
+
 static bool
 is_off(const struct conf *conf)
 {
-	return conf->weekly_report == NULL ||
-	    globs_match("never off no", conf->weekly_report);
+	return globs_match("never off no", weekly_time_text(conf));
 }
 
 static bool
@@ -41,7 +48,7 @@ weekly_time_check(const struct conf *conf, struct err *err)
 {
 	struct windows w;
 
-	if (is_off(conf) || parse(&w, conf->weekly_report))
+	if (is_off(conf) || parse(&w, weekly_time_text(conf)))
 		return 0;
 	return err_set(err, ERR_CONF,
 	    "\"weekly_report\" must be a day and a time such as \"Mon 08:00\", "
@@ -54,7 +61,7 @@ weekly_time_next_ms(const struct conf *conf, int64_t after_ms)
 	struct windows w;
 	int64_t ms;
 
-	if (is_off(conf) || !parse(&w, conf->weekly_report))
+	if (is_off(conf) || !parse(&w, weekly_time_text(conf)))
 		return WEEKLY_NEVER;
 	if ((ms = windows_open_at(&w, after_ms, conf->ahead_s)) > after_ms)
 		return ms;

@@ -8,6 +8,8 @@
 
 #define WEEKLY_NEVER INT64_MAX
 
+/* The setting weekly_report, or its default. */
+const char *weekly_time_text(const struct conf *conf);
 /* -1 unless the setting weekly_report is "never", or like "Mon 08:00". */
 int weekly_time_check(const struct conf *conf, struct err *err);
 /* When the report after that moment is due, by the wall clock; or WEEKLY_NEVER.

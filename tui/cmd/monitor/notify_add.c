@@ -210,7 +210,7 @@ add_mail(struct adding *a, const char *addresses)
 	if (weekly_time_next_ms(&a->saved, 0) != WEEKLY_NEVER)
 		verb_preview(a->out,
 		    "Also mail a report every %s, even if all is well.",
-		    a->saved.weekly_report);
+		    weekly_time_text(&a->saved));
 	verb_preview(a->out,
 	    "A server may accept a mail and then drop it, so check your "
 	    "inbox.");
