@@ -12,7 +12,9 @@
 # its input is then /dev/null (tools/xl/xl_utils.c, do_daemonize).
 LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/sbin:/sbin
-mode=$1; shift; bad=0 S=
+mode=$1; shift; bad=0
+# shellcheck disable=SC2034 # needs.sh reads it
+S=
 say() {
 	t=$2
 	case $t in *[!\ -~]*) plain=no ;; *) plain=yes ;; esac
