@@ -115,6 +115,8 @@ did_not_happen(struct jobworld *w, const struct request *r)
 		    count_on(w, r->to, r->name, false) == 0;
 	case REQ_PAUSE:
 		return d == NULL || !d->paused;
+	case REQ_REBOOT: /* it has failed too if the guest has not come up again */
+		return d != NULL || count_on(w, r->host, r->name, true) == 0;
 	default:
 		return !did_happen(w, r, &same_boot);
 	}
