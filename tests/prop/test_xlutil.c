@@ -192,6 +192,15 @@ faults(void **state)
 	buf_free(&b);
 }
 
+/* libxlutil does not free the values that it has read before a syntax error. */
+const char *__lsan_default_suppressions(void);
+
+const char *
+__lsan_default_suppressions(void)
+{
+	return "leak:libxlutil.so\n";
+}
+
 int
 main(void)
 {

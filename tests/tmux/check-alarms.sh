@@ -28,7 +28,8 @@ keys a
 wait_for '^!!.active .*db1 crashed on h2'
 keys a
 wait_for '^[ >]+acked .*db1 crashed on h2'
-wait_for "acknowledged .* by .*$(id -un)"
+wait_for 'acknowledged .* by'
+wait_for "$(id -un)" # a long name is on the next line
 shows '!! 1 CRASHED' && fail "it still shouts"
 shows '1 CRASHED' || fail "it is not counted any more"
 keys s
@@ -45,7 +46,8 @@ run "clear; $xendeck -c $work/x.conf"
 wait_for '1 CRASHED'
 wait_gone '!! 1 CRASHED'
 keys a
-wait_for "acknowledged .* by .*$(id -un)"
+wait_for 'acknowledged .* by'
+wait_for "$(id -un)" # a long name is on the next line
 keys q q
 wait_for 'ended:0'
 rm -r "$XDG_STATE_HOME"/xendeck/journal.db*
