@@ -450,11 +450,13 @@ escalation_turn(struct escalation *e)
 			follow(e, v[i]);
 	episode_send_owed(e);
 	episode_send_reminders(e);
+	/* An episode that ends looks at the others, so none is freed yet. */
+	for (size_t i = 0; i < e->n; i++)
+		if (e->v[i]->open && !e->v[i]->met && now >= e->v[i]->grace_ms)
+			finish(e, e->v[i]);
 	for (size_t i = 0; i < e->n; i++) {
 		struct episode *p = e->v[i];
 
-		if (p->open && !p->met && now >= p->grace_ms)
-			finish(e, p);
 		p->met = false;
 		p->reminder = REMINDER_NONE;
 		if (p->open)
