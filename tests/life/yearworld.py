@@ -1,6 +1,6 @@
 """The world of the year test: one host or a pair, guests that write and trim, guard, and its mail.
 
-Guard runs on the admin machine, and starts anew after each step of the clock.
+Guard runs on the admin machine, and restarts after each step of the clock.
 """
 import os
 import random
