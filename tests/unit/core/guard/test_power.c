@@ -340,10 +340,30 @@ a_ping_outweighs_a_confirmation(void **state)
 	assert_int_equal(g->proofs[1], PROOF_MISSING);
 }
 
+static void
+a_confirmation_waits_for_a_ping_to_fail(void **state)
+{
+	struct mono next = MONO_NEVER;
+
+	(void)state;
+	begin(3);
+	turn(2);
+	answer_pings("yes");
+	g->now = w.now = mono_add_ms(w.now, 2000);
+	model_tick(w.model, w.now, w.now.ns / 1000000, &next);
+	guard_keep(g, NOTICE_DOWN, "h1", NOTICE_CONFIRMED);
+	guard_judge_hosts(g);
+	assert_int_equal(g->proofs[1], PROOF_MISSING);
+	turn(2);
+	assert_int_equal(g->proofs[1], PROOF_NEEDLESS);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(
+		    a_confirmation_waits_for_a_ping_to_fail, end),
 		cmocka_unit_test_teardown(a_ping_outweighs_a_confirmation, end),
 		cmocka_unit_test(each_objection_keeps_the_power_on),
 		cmocka_unit_test_teardown(a_confirmation_lasts, end),
