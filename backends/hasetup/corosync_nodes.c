@@ -90,16 +90,25 @@ publish(const struct change *c, const char *text)
 	return call_old_nodes(c, TOOL_ARGV("ha_reload"));
 }
 
+/* Writes to the CIB what put() makes: hacib_write_turns() or
+ * hacib_write_with(). */
 static int
-configure(const struct change *c)
+write_cib(const struct change *c, enum hacib_turns turns,
+    void (*put)(struct buf *, const struct hastack *, enum hacib_turns))
 {
 	struct buf cib = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	hacib_write(&cib, &c->stack);
+	put(&cib, &c->stack, turns);
 	rc = call(c, name_of(c, c->source), TOOL_ARGV("ha_configure", cib.p));
 	buf_free(&cib);
 	return rc;
+}
+
+static int
+configure(const struct change *c)
+{
+	return write_cib(c, hacib_usual_turns(&c->stack), hacib_write_with);
 }
 
 static int
@@ -120,18 +129,11 @@ check_turns(const struct change *c, enum hacib_turns turns)
 	return 0;
 }
 
-/* With hacib_write_turns() or hacib_write_with(). */
 static int
 set_turns(const struct change *c, enum hacib_turns turns,
     void (*put)(struct buf *, const struct hastack *, enum hacib_turns))
 {
-	struct buf cib = BUF_INIT(BUF_UNLIMITED);
-	int rc;
-
-	put(&cib, &c->stack, turns);
-	rc = call(c, name_of(c, c->source), TOOL_ARGV("ha_configure", cib.p));
-	buf_free(&cib);
-	return rc == 0 ? check_turns(c, turns) : -1;
+	return write_cib(c, turns, put) == 0 ? check_turns(c, turns) : -1;
 }
 
 /* --- Joining --- */

@@ -133,10 +133,16 @@ hacib_write_with(struct buf *out, const struct hastack *h,
 	buf_puts(out, "</resources></configuration>");
 }
 
+enum hacib_turns
+hacib_usual_turns(const struct hastack *h)
+{
+	return h->n == 2 ? HACIB_TURNS : HACIB_NO_TURNS;
+}
+
 void
 hacib_write(struct buf *out, const struct hastack *h)
 {
-	hacib_write_with(out, h, h->n == 2 ? HACIB_TURNS : HACIB_NO_TURNS);
+	hacib_write_with(out, h, hacib_usual_turns(h));
 }
 
 void

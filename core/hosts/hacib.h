@@ -16,7 +16,10 @@ enum hacib_turns {
 
 /* The fence agent's parameter that gives those turns. */
 int hacib_token_ms(const struct hastack *h, enum hacib_turns turns);
-/* As hacib_write(), with other turns than the number of hosts gives. */
+/* The turns that the number of hosts gives. */
+enum hacib_turns hacib_usual_turns(const struct hastack *h);
+
+/* As hacib_write(), with other turns than the usual ones. */
 void hacib_write_with(struct buf *out, const struct hastack *h,
     enum hacib_turns turns);
 /* A <configuration> to merge that changes nothing but the turns. */
