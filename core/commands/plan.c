@@ -105,6 +105,22 @@ plan_behind(struct plan *p, uint32_t step, uint32_t before)
 	add_index(&p->steps[step].behind, &p->steps[step].nbehind, before);
 }
 
+void
+plan_append(struct plan *p, struct plan *part)
+{
+	uint32_t first = (uint32_t)p->n;
+
+	for (size_t k = 0; k < part->n; k++) {
+		struct step *s = &part->steps[k];
+		uint32_t step = plan_add(p, &s->req, s->why);
+
+		for (size_t i = 0; i < s->nafter; i++)
+			plan_after(p, step, first + s->after[i]);
+		for (size_t i = 0; i < s->nbehind; i++)
+			plan_behind(p, step, first + s->behind[i]);
+	}
+}
+
 uint32_t
 plan_release(struct plan *p, uint32_t start, const struct conf *conf)
 {

@@ -62,6 +62,9 @@ void plan_copy(struct plan *to, const struct plan *from);
 uint32_t plan_add(struct plan *p, struct request *r, const char *why);
 void plan_after(struct plan *p, uint32_t step, uint32_t before);
 void plan_behind(struct plan *p, uint32_t step, uint32_t before);
+/* Adds the steps of part, which keep their order among themselves. It takes
+ * their requests over; the caller still frees part. */
+void plan_append(struct plan *p, struct plan *part);
 /* No later step begins unless the first n are all done. */
 void plan_require(struct plan *p, size_t n);
 /* Makes the last step, which waits for none, the first one and required. */

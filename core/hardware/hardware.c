@@ -276,15 +276,11 @@ add_then(struct hardware *h, uint32_t recorded)
 {
 	uint32_t first = (uint32_t)h->p->n;
 
-	for (size_t i = 0; i < h->then.n; i++) {
-		struct step *s = &h->then.steps[i];
-		uint32_t step = plan_add(h->p, &s->req, s->why);
-
-		for (size_t k = 0; k < s->nafter; k++)
-			plan_after(h->p, step, first + s->after[k]);
+	plan_append(h->p, &h->then);
+	for (uint32_t step = first; step < h->p->n; step++) {
 		if (recorded != UINT32_MAX)
 			plan_after(h->p, step, recorded);
-		if (i > 0)
+		if (step > first)
 			plan_behind(h->p, step, step - 1);
 	}
 }
@@ -365,15 +361,7 @@ lead_with_checks(struct hardware *h)
 	for (size_t i = 0; i < n; i++)
 		move_step(p, &h->checks.steps[i]);
 	plan_chain(p, 0);
-	for (size_t i = 0; i < rest.n; i++) {
-		struct step *s = &rest.steps[i];
-		uint32_t step = move_step(p, s);
-
-		for (size_t k = 0; k < s->nafter; k++)
-			plan_after(p, step, n + s->after[k]);
-		for (size_t k = 0; k < s->nbehind; k++)
-			plan_behind(p, step, n + s->behind[k]);
-	}
+	plan_append(p, &rest);
 	plan_require(p, n);
 	plan_free(&rest);
 }

@@ -79,18 +79,11 @@ verb_several_take(struct plan *p, uint32_t previous, struct plan *part)
 {
 	uint32_t first = (uint32_t)p->n;
 
-	for (size_t k = 0; k < part->n; k++) {
-		struct step *s = &part->steps[k];
-		uint32_t step = plan_add(p, &s->req, s->why);
-
-		for (size_t i = 0; i < s->nafter; i++)
-			plan_after(p, step, first + s->after[i]);
-		for (size_t i = 0; i < s->nbehind; i++)
-			plan_behind(p, step, first + s->behind[i]);
-		if (s->nafter + s->nbehind == 0)
+	plan_append(p, part);
+	for (uint32_t step = first; step < p->n; step++)
+		if (p->steps[step].nafter + p->steps[step].nbehind == 0)
 			for (uint32_t i = previous; i < first; i++)
 				plan_behind(p, step, i);
-	}
 }
 
 static int
