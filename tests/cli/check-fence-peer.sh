@@ -29,6 +29,10 @@ thaws() {
 enable_ha 0
 mirror_db
 
+round='a peer that DRBD reaches is not down'
+on alpha 1 ha-node thaw beta
+says err 'DRBD still reaches beta'
+
 round='only the link is cut'
 cut_link
 drbd_is alpha root "$frozen"

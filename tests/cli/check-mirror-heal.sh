@@ -45,10 +45,13 @@ guest_writes alpha root 5
 cp /dev/alpha/xdrbd.100 "$tmp/unseen"
 power_off alpha
 mend_link
-if exhaustive; then
-	deck 4 c replica choose db --on beta --yes
-	says err 'confirm-down alpha'
-fi
+touch "$tmp/beta/idle.drbd-primary"
+deck 1 c task mirror_end token=1 cluster=c vm=db about=db source=beta side=/dev/beta/root \
+    def_path=etc/db.cfg def_text=plain def_old_text="$(sed -z 's/\n/\\n/g' "$tmp/beta/etc/db.cfg")"
+says err 'is not current on beta'
+rm "$tmp/beta/idle.drbd-primary"
+deck 4 c replica choose db --on beta --yes
+says err 'confirm-down alpha'
 deck 0 c replica choose db --on beta --confirm-down alpha --yes
 says err 'They are outdated: it loses all'
 drbd_is beta root 'Secondary/Unknown UpToDate/Outdated WFConnection'
@@ -58,15 +61,13 @@ cp /dev/beta/xdrbd.100 "$tmp/chosen"
 
 round='alpha returns'
 power_on alpha
-if exhaustive; then
-	deck 4 c replicate db --yes
-	says err 'split brain'
-	deck 4 c replica choose db --on alpha --yes
-	says err 'db runs on beta'
-	echo 1 lie >"$tmp/fault"
-	deck 1 c replica choose db --on beta --yes
-	says err 'nothing was discarded'
-fi
+deck 4 c replicate db --yes
+says err 'split brain'
+deck 4 c replica choose db --on alpha --yes
+says err 'db runs on beta'
+echo 1 lie >"$tmp/fault"
+deck 1 c replica choose db --on beta --yes
+says err 'nothing was discarded'
 same /dev/alpha/xdrbd.100 "$tmp/unseen"
 deck 0 c replica choose db --on beta --yes
 is_whole beta

@@ -23,6 +23,10 @@ is_refused 'no longer a replica' replica_drop host=alpha replica_on=alpha
 is_refused 'are not older' demote host=alpha target=beta
 is_refused 'another job has chosen' copy_outdate host=alpha successor=beta
 is_refused 'no longer has the current disks' copy_claim host=beta
+is_refused 'no longer has the current disks' mirror_drop source=beta target=alpha
+switch=(mirror_switch side=/dev/alpha/root def_text=mirrored def_path=etc/db.cfg twin_def=etc/db.cfg)
+is_refused 'definition of db has changed' "${switch[@]}" source=alpha target=beta def_old_text=another
+is_refused 'current' "${switch[@]}" source=beta target=alpha
 is_refused 'no longer the volume' remove host=alpha path=/dev/alpha/data id=another
 at alpha lvcreate -qq -s -kn -n other /dev/alpha/root
 code=4 is_refused 'snapshot of an earlier volume' rollback host=alpha path=/dev/alpha/data snapshot=/dev/alpha/other
