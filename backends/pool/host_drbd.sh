@@ -69,15 +69,16 @@ drbd_print_handlers() {
 	fi
 }
 
-# PATH LAYOUT. The kernel raises the discard granularity to a thin pool's chunk size.
+# PATH LAYOUT. The kernel raises the discard granularity to a thin pool's chunk size. Ten times
+# a second, a resync asks for at most half of max-buffers, which counts pages of 4 KiB.
 drbd_print() {
 	echo "resource \"${1##*/}\" {"
 	echo "  device /dev/drbd$2;"
 	echo "  startup { wfc-timeout 30; degr-wfc-timeout 30; outdated-wfc-timeout 30; }"
 	if [ "$3" = fenced ]; then
 		read -r drbd_secret || die "the secret of $1 did not arrive"
-		echo "  disk { fencing resource-and-stonith; rs-discard-granularity 65536; c-min-rate 20M; c-fill-target 1M; }"
-		echo "  net { protocol C; allow-two-primaries no; verify-alg sha256; ping-timeout 30; socket-check-timeout 5; cram-hmac-alg sha256; shared-secret \"$drbd_secret\"; }"
+		echo "  disk { fencing resource-and-stonith; rs-discard-granularity 65536; c-min-rate 20M; c-max-rate 600M; c-fill-target 1M; }"
+		echo "  net { protocol C; allow-two-primaries no; max-buffers 32000; verify-alg sha256; ping-timeout 30; socket-check-timeout 5; cram-hmac-alg sha256; shared-secret \"$drbd_secret\"; }"
 		drbd_print_handlers
 	else
 		echo "  net { protocol C; allow-two-primaries yes; }"
