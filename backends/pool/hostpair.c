@@ -1,10 +1,12 @@
 /* Commands that join two hosts. */
 #include "backends/pool/hostpair.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
+#include "core/base/hash.h"
 #include "core/base/quote.h"
 #include "core/base/sshopts.h"
 
@@ -67,6 +69,25 @@ hostpair_quote(struct taskrun *t, const char *const *argv)
 	return quoted(t, argv, quote_argv);
 }
 
+/* The options and the address. Guard's rounds share a login, for which they
+ * would otherwise pay more than for their data. A first copy has one of its
+ * own. Ours come after the user's options, as ssh takes the first value. */
+static const char *
+login_of(struct taskrun *t)
+{
+	const char *login = t->args.move.login;
+	const char *address = strrchr(login, ' ');
+
+	if (!t->args.replica.scheduled || t->args.replica.first ||
+	    address == NULL)
+		return login;
+	return taskrun_text(t,
+	    "%.*s" SSHOPTS_ROUNDS
+	    " -o ControlPath=/run/xendeck-peer.%016" PRIx64 "%s",
+	    (int)(address - login), login,
+	    hash_more(HASH_START, login, strlen(login)), address);
+}
+
 /* As for xl migrate: no prompt, and a dead link ends it within half a minute.
  */
 const char *const *
@@ -77,7 +98,7 @@ hostpair_reach(struct taskrun *t, const char *const *argv)
 	if (is_one_host(t))
 		return hostpair_join(t, argv, TOOL_ARGV(NULL));
 	ssh = hostcall_words(t,
-	    taskrun_text(t, "ssh -T" SSHOPTS_PEER " %s", t->args.move.login));
+	    taskrun_text(t, "ssh -T" SSHOPTS_PEER " %s", login_of(t)));
 	return hostpair_join(t, hostpair_join(t, SKIP_LOGIN, ssh),
 	    TOOL_ARGV(taskrun_text(t, TOOL_OPENING "%s",
 		quoted(t, argv, quote_for_login))));
