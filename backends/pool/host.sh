@@ -154,6 +154,21 @@ remove_alone() {
 	drive look "$1" raw
 }
 
+# MARK...: prints "absent" if it has removed them all. Most of an LVM command's cost is
+# its start, so one takes them all.
+remove_marks() {
+	if lvm_are_plain_marks "$@"; then
+		lvm_remove "$@" >&2
+		for mark; do [ ! -e "$mark" ] || return 0; done
+	else
+		for mark; do
+			left=$(remove_alone "$mark")
+			[ "$left" = absent ] || return 0
+		done
+	fi
+	echo absent
+}
+
 # PATH SNAPSHOT PERCENT: prints "marked" if the snapshot is there afterwards. A mark
 # has a new name.
 track() {
@@ -190,7 +205,7 @@ each_pair() {
 		set -- "$pair_command" "$@"
 	done
 }
-prepare_snapshot() { is_mark "$2" || drive_if_needed prepare_snapshot "$1"; }
+prepare_snapshot() { if is_mark "$2"; then drive_if_needed stamp "$@"; else drive_if_needed prepare_snapshot "$1"; fi; }
 take_snapshot() { drive snapshot "$1" "$2" "$percent"; }
 take_inactive() {
 	choose_driver "$1"
@@ -379,7 +394,7 @@ list() {
 operate() {
 	op=$1
 	shift
-	case $op in create | cow | snapshot | track | snapshot_all | hold_paused | rename | rename_open | remove | remove_alone | grow | shrink | rollback | look)
+	case $op in create | cow | snapshot | track | snapshot_all | hold_paused | rename | rename_open | remove | remove_alone | remove_marks | grow | shrink | rollback | look)
 		trap '' HUP PIPE TERM
 		;;
 	esac
@@ -417,7 +432,7 @@ operate() {
 	read | write | copy | nbd | unused | sum) "data_$op" "$@" ;;
 	drbd_* | mirror_*) "$op" "$@" ;;
 	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
-	idle | is_raw | remove_alone | track | size_of | sector_size | snapshot_all | read_into_borg | list) "$op" "$@" ;;
+	idle | is_raw | remove_alone | remove_marks | track | size_of | sector_size | snapshot_all | read_into_borg | list) "$op" "$@" ;;
 	changes | sums | names | migrate_send | migrate_outcome | end_copy | release_loops | remove_link) "$op" "$@" ;;
 	iso_begin | iso_publish | iso_remove | retire | define) need_share "$1" && "$op" "$@" ;;
 	pci_list | pci_reserve | pci_release | pci_attach | pci_detach | pci_keep | pci_forget) "$op" "$@" ;;

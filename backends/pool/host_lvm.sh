@@ -3,7 +3,7 @@
 
 lvm_field() { lvs --noheadings -o "$1" "$2" | tr -d ' '; }
 lvm_attr() { attr=$(lvs --noheadings -o lv_attr "$1") && echo "${attr#"${attr%%[! ]*}"}"; }
-lvm_remove() { lvm_unarchived "$1" lvremove -qq -y "$1"; }
+lvm_remove() { lvm_unarchived "$1" lvremove -qq -y "$@"; }
 lvm_rename() { lvm_unarchived "$1" lvrename -qq "$1" "$2"; }
 
 # PATH COMMAND...: LVM archives the group's metadata before each change, for 30 days.
@@ -78,14 +78,22 @@ lvm_look() {
 	present $((kib * 1024)) "$id" "${origin:+${1%/*}/$origin}" $state "$dependant"
 }
 
-# PATH: removes it without a look first, and answers as lvm_look does afterwards. LVM
-# itself refuses one that is open. There is no answer for one that is inactive, or that
-# may have a classic snapshot, whose origin has a device NAME-real.
-lvm_remove_mark() {
+# PATH...: whether these are marks that can be removed without a look first. LVM itself
+# refuses one that is open. Each must be active, and none may have a classic snapshot,
+# whose origin has a device NAME-real.
+lvm_are_plain_marks() {
 	for origin in /dev/mapper/*-xdrep.*-real /dev/mapper/*-xdbase.*-real; do
-		[ ! -e "$origin" ] || return 0
+		[ ! -e "$origin" ] || return 1
 	done
-	[ -e "$1" ] || return 0
+	for mark; do
+		choose_driver "$mark"
+		[ "$driver" = lvm ] && is_mark "$mark" && [ -e "$mark" ] || return 1
+	done
+}
+
+# PATH: answers as lvm_look does after its removal. There is no answer unless it is plain.
+lvm_remove_mark() {
+	lvm_are_plain_marks "$1" || return 0
 	lvm_remove "$1" >&2 || exit 1
 	if [ -e "$1" ]; then lvm_look "$1"; else echo absent; fi
 }
@@ -232,6 +240,7 @@ lvm_list() {
 	each_row list_group '|' "$groups"
 	each_lv list_lv "$volumes"
 	each_lv list_origin "$volumes"
+	list_walks
 }
 
 lvm_list_as() { # TYPE LOCATION VG: the group as another driver's pool

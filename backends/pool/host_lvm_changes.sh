@@ -1,7 +1,10 @@
 # shellcheck shell=sh disable=SC2154
 # The LVM driver's change tracking. host.sh describes the operations.
 
-lvm_track() { lvm_snapshot "$1" "$2" "$3" 64k; } # PATH SNAPSHOT PERCENT
+lvm_track() { # PATH SNAPSHOT PERCENT
+	lvm_stamp "$1" "$2"
+	lvm_snapshot "$1" "$2" "$3" 64k
+}
 
 name_lv() { printf '%s %s ' "$lv_name" $((lv_kib * 1024)); }
 
@@ -53,13 +56,17 @@ lvm_changes() {
 		dm_fields "${tables##*"$1: "}"
 		[ "$target $first" = "thin $pool" ] || die "$1 is no longer in the thin pool of its snapshot"
 		begin_changes "$1" $((length * 512))
+		! are_equal_marks "$1" "$2" || return 0
+		walked=$2
 		thin_ranges "$pool" thin_delta --snap1 "$base" --snap2 "$second"
 		;;
 	*) die "$2 is not a snapshot" ;;
 	esac
 }
 
-lvm_is_unchanged() { changes "$1" "$2" | { read -r _ && read -r line && [ "$line" = end ]; }; }
+lvm_is_unchanged() { # COPY MARK
+	is_unwritten "$1" "$2" || changes "$1" "$2" | { read -r _ && read -r line && [ "$line" = end ]; }
+}
 
 # STORE CHUNK-BYTES. Chunk 1 is a table of pairs: a chunk of the origin and its
 # place in the store. Their data follows, then the next table. The place 0 ends
@@ -92,7 +99,26 @@ reserve_metadata() {
 	done
 }
 
-# POOL TOOL OPTION...: the ranges in that tool's XML.
+# MARK MILLISECONDS: notes how long the changes since that mark took to list, for list_walks.
+note_walk() {
+	is_mark "$1" || return 0
+	make_lock_folder
+	group=${1%/*} disk=${1##*/} earlier=$2
+	file=$lock_folder/walk.${group##*/}.${disk#*..}
+	[ ! -e "$file" ] || read -r _ earlier _ <"$file"
+	echo "$group/${disk#*..} $2 $earlier" >"$file"
+}
+
+# The shorter of each disk's last two, as one may have met a busy moment.
+list_walks() {
+	for file in "$lock_folder"/walk.*; do
+		[ -e "$file" ] && read -r disk last earlier <"$file" && [ -e "$disk" ] || continue
+		[ "$last" -le "$earlier" ] || last=$earlier
+		printf 'update\twalk\t%s\t%s\n' "$disk" "$last"
+	done 2>/dev/null
+}
+
+# POOL TOOL OPTION...: the ranges in that tool's XML. walked: the mark that it compares with.
 thin_ranges() (
 	name=$(dm_name "$1") || exit 1
 	shift
@@ -104,6 +130,8 @@ thin_ranges() (
 	flock -w 600 8 || die "the metadata of $name is busy"
 	reserve_metadata "$name" "$first"
 	trap 'dmsetup message "$name" 0 release_metadata_snap' EXIT
+	read_clock
+	began=$clock_ms
 	"$@" -m "/dev/dm-${first#*:}" | awk -F '"' -v bytes=$((third * 512)) '
 	    function value(key, i) { for (i = 1; i < NF; i += 2) if (index($i, key)) return $(i + 1); exit 1 }
 	    function put() { if (to > from) printf "%.0f %.0f\n", from * bytes, (to - from) * bytes }
@@ -112,7 +140,9 @@ thin_ranges() (
 	    /<range_mapping / { range(value(" origin_begin="), value(" length=")) }
 	    /<single_mapping / { range(value(" origin_block="), 1) }
 	    /<\/superblock>/ { whole = 1 }
-	    END { put(); exit !whole }'
+	    END { put(); exit !whole }' || exit 1
+	read_clock
+	note_walk "${walked:-}" $((clock_ms - began)) 2>/dev/null || true
 )
 
 # PATH: the bytes that must be written together, and "thick", "zeroed" or "unzeroed". In

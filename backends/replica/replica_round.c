@@ -421,23 +421,32 @@ commit(struct round *r, struct err *err)
 
 /* Both hosts work at once. volume_remove explains a mark that stays. */
 static int
-remove_bases(struct round *r, const struct replica_disk *d, struct err *err)
+remove_bases(struct round *r, struct err *err)
 {
+	const char **there = arena_array(&r->t->mem, r->n + 2, sizeof *there);
+	const char **here = arena_array(&r->t->mem, r->n + 2, sizeof *here);
 	struct hostcall calls[] = {
-		{ .host = r->target,
-		    .words = TOOL_ARGV("remove_alone", d->base_there->path),
-		    .how = HOSTCALL_INSIST },
-		{ .host = r->source,
-		    .words = TOOL_ARGV("remove_alone", d->base_here->path),
-		    .how = HOSTCALL_INSIST },
+		{ .host = r->target, .words = there, .how = HOSTCALL_INSIST },
+		{ .host = r->source, .words = here, .how = HOSTCALL_INSIST },
 	};
+	size_t n = 1;
 
+	there[0] = here[0] = "remove_marks";
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (d->r.base_here != NULL) {
+			there[n] = d->r.base_there->path;
+			here[n++] = d->r.base_here->path;
+		}
+	if (n == 1)
+		return 0;
 	if (hostcall_all(r->t, calls, 2, err) != 0)
 		return -1;
 	for (const struct hostcall *c = calls; c < calls + 2; c++)
-		if (strcmp(c->answer, "absent") != 0 &&
-		    volume_remove(r->t, c->host, c->words[1], NULL, err) != 0)
-			return -1;
+		for (size_t i = 1; i < n && strcmp(c->answer, "absent") != 0;
+		     i++)
+			if (volume_remove(r->t, c->host, c->words[i], NULL,
+				err) != 0)
+				return -1;
 	return 0;
 }
 
@@ -453,11 +462,11 @@ sweep(struct round *r, struct err *err)
 		if (diskvols_sweep(&d->r.there, r->t, MARKS_ROUND, NULL, base,
 			err) != 0 ||
 		    diskvols_sweep(&d->r.there, r->t, MARKS_BACKUP, NULL, NULL,
-			err) != 0 ||
-		    (base != NULL && remove_bases(r, &d->r, err) != 0))
+			err) != 0)
 			return -1;
 	}
-	if (replica_remove_spares(&r->there, err) != 0)
+	if (remove_bases(r, err) != 0 ||
+	    replica_remove_spares(&r->there, err) != 0)
 		return -1;
 	return record_write(&r->there, err);
 }

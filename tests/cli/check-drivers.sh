@@ -33,7 +33,7 @@ mock tgt tgtadm tgt-admin
 mock host xenstore-ls xl ip
 PATH=$tmp/bin:$PATH
 # In the order of start_drivers in hostcall.c.
-script=$(cat core/commands/connect.sh backends/observe/sharemounts.sh backends/pool/host{_{drbd,iscsi,lvm,lvm_changes,file,zfs,data,move,record,update,lock},}.sh)
+script=$(cat core/commands/connect.sh backends/observe/sharemounts.sh backends/pool/host{_{drbd,iscsi,lvm,lvm_changes,lvm_stamp,file,zfs,data,move,record,update,lock},}.sh)
 set +e
 
 t=$'\t' small=4096 large=8192 # KiB
@@ -233,6 +233,81 @@ pauses() {
 	says host/calls unpause
 }
 
+# The volume is dm-7, with the files that Linux 6.12 has for it.
+sysfs=/sys/block/dm-7
+counted() { printf '%8s' 91 0 4160 12 "$1" 0 "$2" 40 0 64 52 "$3" 0 "$4" 0 0 0 $'\n' >$sysfs/stat; } # WRITES SECTORS DISCARDS SECTORS
+plug() { # PATH
+	rm -rf $sysfs "$tmp"/bin/{dmsetup,gnudd}
+	mock thin dmsetup
+	mkdir -p $sysfs/{queue,slaves}
+	ln -f "$1" /dev/dm-7
+	ln -s ../../dm-2 $sysfs/slaves
+	echo 31 >$sysfs/diskseq
+	echo 1 >$sysfs/queue/iostats
+	echo '       0        0' >$sysfs/inflight
+	counted 5 640 0 0
+}
+# shellcheck disable=SC2317 # the rows call these
+{
+	relink() { ln -s ../../dm-2 /sys/link && mv -T /sys/link $sysfs/slaves/dm-2; }
+	script_as() { rm -f "$tmp/bin/$1" && printf '#!/bin/sh\n%s\n' "$2" | install /dev/fd/0 "$tmp/bin/$1"; } # TOOL TEXT
+	retable() { mkdir -p "$tmp/plain" && mv "$tmp/bin/dmsetup" "$tmp/plain" && script_as dmsetup "$tmp/plain/dmsetup \"\$@\" | sed '/^0 .* thin /$1'"; }
+	no_iostats() { echo 0 >$sysfs/queue/iostats && script_as gnudd "${1:-}"; }
+}
+
+# Each row writes behind the kernel's back, which only a walk finds. So the answer shows
+# whether the stamp was believed. Columns: that, and what happens before and after the mark.
+stamps() {
+	local copy=${prefix}replica.db..two n=0 believed before after mark
+	create "$copy"
+	while IFS=% read -r believed before after; do
+		round="a stamp, with $before and then $after" mark=${prefix}xdrep.$((++n)).a..two
+		plug "$copy"
+		eval "$before"
+		ok track "$copy" "$mark" 20
+		scribble "$copy" 1
+		eval "$after"
+		ok unchanged "$copy" "$mark"
+		if [ "$believed" = yes ]; then answers "$mark"; else [ "$(<"$tmp/out")" = - ] || unsafe 'a write is missed'; fi
+		ok remove_marks "$mark" && answers absent
+	done <<-'END'
+		yes%%
+		no%%counted 6 648 0 0
+		no%%counted 5 640 1 128
+		no%%echo '       0        1' >$sysfs/inflight
+		no%echo '       0        1' >$sysfs/inflight%echo '       0        0' >$sysfs/inflight
+		no%%echo 32 >$sysfs/diskseq
+		no%rm $sysfs/diskseq%
+		no%: >$sysfs/stat%
+		no%%relink
+		no%%retable 's/$/0/'
+		no%retable 's/$/ 253:9/'%
+		no%%rm /run/locks/stamp.*
+		no%%ok track "$copy" "${prefix}xdrep.99.a..two" 20; ok remove_marks "${prefix}xdrep.99.a..two"
+		no%%no_iostats
+		no%no_iostats%
+		yes%no_iostats "sed -i s/91/92/ $sysfs/stat"%
+	END
+
+	round='the marks of an idle disk'
+	plug "$disk"
+	for n in 1 2 3 4; do
+		scribble "$disk" $n
+		ok snapshot_all 0 run 20 "$disk" "${prefix}xdrep.$n.b..db-root"
+	done
+	changes_are "$prefix"xdrep.{4,2}.b..db-root "$((3 << 16)) $((2 << 16))"
+	ok changes "$prefix"xdrep.{4,3}.b..db-root && answers "$((large * 1024))"$'\nend'
+	counted 6 648 0 0
+	changes_are "$prefix"xdrep.{4,3}.b..db-root "$((4 << 16)) 65536"
+	listing
+	says out "^update${t}walk$t$disk${t}[0-9]+\$"
+	ok remove_marks "$prefix"xdrep.{1,2,3,4}.b..db-root && answers absent
+	is_absent "${prefix}xdrep.1.b..db-root"
+	ok remove_marks "$prefix"xdrep.{1,2}.b..db-root && answers absent
+	ok remove "$copy"
+	rm -r /dev/dm-7 $sysfs
+}
+
 zfs_traits() {
 	ok create "$other" $small 16384 raw
 	listing
@@ -401,7 +476,7 @@ contract() {
 }
 
 contract thick /dev/vg/          raw   -    lvm:vg             lvs
-contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks pauses
+contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks pauses stamps
 contract dir   /run/images/      raw   -    dir:/run/images    stat
 contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
 contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_unchanged zfs_foreign zfs_beside_lvm
