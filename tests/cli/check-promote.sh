@@ -38,7 +38,7 @@ cp -a /dev/beta "$tmp/beta/copies" "$tmp/kept"
 stop_all alpha
 without alpha
 
-sed -i 's/sudo = "no"/sudo = "yes"/g' "$tmp/no-alpha.conf"
+sed -i 's/sudo = "no"/sudo = "yes"/g; s/user = "root";//g' "$tmp/no-alpha.conf"
 echo 1000 >"$tmp/beta/uid" # root needs no sudo
 wrap sudo "shift; case \$* in -l*) ;; *'xendeck-host serve'*) SHELL_ID=\$\$ \"\$@\" | tee $tmp/answers.\$\$ ;; *) \"\$@\" ;; esac; exit"
 for tool in lvs lvrename; do wrap $tool "echo $tool >>$tmp/tools.\$SHELL_ID"; done

@@ -29,7 +29,7 @@ same /dev/{alpha/,beta/replica.db..}root
 rm "$tmp/alpha/bin/sudo"
 printf '#!/bin/sh\necho "$*" >>%s/sudo.log\nshift\n[ "$1" = -l ] || exec "$@"\n' "$tmp" >"$tmp/alpha/bin/sudo"
 chmod +x "$tmp/alpha/bin/sudo"
-sed 's/sudo = "no"/sudo = "yes"/g' "$tmp/c.conf" >"$tmp/sudo.conf"
+sed 's/sudo = "no"/sudo = "yes"/g; s/user = "root";//g' "$tmp/c.conf" >"$tmp/sudo.conf"
 echo 1000 >"$tmp/alpha/uid"
 deck 0 sudo backup create db --full
 rm "$tmp/alpha/uid"
