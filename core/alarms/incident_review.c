@@ -19,9 +19,8 @@ enum {
 	REPORTS_MS = 20000, /* until a host that is back has shown its faults */
 	STEADY_MS = 60000,  /* a link that flaps is one incident */
 	AGAIN_MS = 3600000, /* later crashes and failures join an incident */
-	KEEP_MS = 86400000, /* after its end and its acknowledgement */
-	REPAIRED_MIN = 20,  /* whatever their age, as the clock may be wrong */
-	REPAIRED_MAX = 100,
+	LIST_MS = 86400000, /* after its end and its acknowledgement */
+	REPAIRED_MAX = 100, /* whatever their age, as the clock may be wrong */
 };
 
 static const struct notice *
@@ -426,8 +425,8 @@ bool
 incident_is_history(const struct incident *i, const struct model *m)
 {
 	return i->over_ms != 0 && i->acked_by != NULL &&
-	    notice_since_ms(m, i->over_ms) > KEEP_MS &&
-	    notice_since_ms(m, i->acked_ms) > KEEP_MS;
+	    notice_since_ms(m, i->over_ms) > LIST_MS &&
+	    notice_since_ms(m, i->acked_ms) > LIST_MS;
 }
 
 static void
@@ -441,8 +440,7 @@ save_all(struct incident_review *r)
 
 		if (i->cluster != r->cluster || i->nvms == 0)
 			continue;
-		if (i->over_ms != 0 && ++repaired > REPAIRED_MIN &&
-		    (repaired > REPAIRED_MAX || incident_is_history(i, m))) {
+		if (i->over_ms != 0 && ++repaired > REPAIRED_MAX) {
 			incident_forget(i, m, &r->to);
 			continue;
 		}

@@ -306,7 +306,7 @@ is_current(const struct weekly_alarm *x, const struct status *s)
 		   strchr(x->name, '/') + 1) != NULL;
 }
 
-/* The journal may forget an incident a day after its acknowledgement. */
+/* The history adds those that the journal lacks. */
 static void
 put_incidents(struct buf *out, const struct weekly *w)
 {

@@ -1,4 +1,5 @@
 /* Incidents, from the hosts' reports to the mails. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
@@ -99,6 +100,27 @@ a_failover_reports_the_restore_that_it_undoes(void **state)
 	PASS(60);
 	mailed(1, "db lost a restore or rollback");
 	has(&r.mails, "The failover has undone its last restore");
+}
+
+static void
+only_their_number_ends_old_incidents(void **state)
+{
+	char id[32], name[48], text[80];
+
+	(void)state;
+	for (int i = 1; i <= 101; i++) {
+		snprintf(id, sizeof id, "crash-0-%d", i);
+		snprintf(name, sizeof name, "%s/db", id);
+		snprintf(text, sizeof text, "crash %d 1 0 %d %d %d %d db", i, i,
+		    i, i, i);
+		NOTICE(INCIDENT_VM, name, "running none 0 0 h0 h0 -");
+		NOTICE(INCIDENT, id, text);
+		NOTICE(INCIDENT_ACK, id, "ops");
+	}
+	r.w.wall_ms += 400 * INT64_C(86400000);
+	PASS(10);
+	assert_int_equal(alarms_incidents(r.alarms)->n, 100);
+	assert_null(incidents_find(alarms_incidents(r.alarms), 0, "crash-0-1"));
 }
 
 static void
@@ -569,6 +591,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_failover_is_two_mails),
+		TEST(only_their_number_ends_old_incidents),
 		TEST(an_all_clear_admits_a_vm_that_waits_for_its_start),
 		TEST(a_failover_reports_the_restore_that_it_undoes),
 		TEST(a_vm_that_stays_down_is_not_hidden),
