@@ -130,16 +130,17 @@ historywrite_lines(struct historydb *d, const char *text, size_t n,
 static void
 prune(struct historydb *d, const struct conf *conf, time_t *due)
 {
-	char before[24], keep[24];
+	char before[24], days[24];
 
 	if (time(NULL) < *due || d->err.kind != ERR_NONE)
 		return;
 	*due = time(NULL) + PRUNE_S;
 	snprintf(before, sizeof before, "%" PRId64,
 	    (int64_t)time(NULL) * 1000 - conf->history_keep_ms);
-	snprintf(keep, sizeof keep, "%" PRId64, conf->history_keep_ms);
+	snprintf(days, sizeof days, "%" PRId64,
+	    conf->history_keep_ms / 86400000);
 	historydb_query(d, prune_spans_sql,
-	    (const char *const[]){ before, keep, NULL }, NULL, NULL);
+	    (const char *const[]){ before, days, NULL }, NULL, NULL);
 }
 
 void

@@ -33,11 +33,10 @@ INSERT INTO xendeck_history AS h VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9,
 
 -- name: prune_spans
 -- The newest row stays, so that seq never falls. So do renames, which lead to
--- a VM's older statistics. $2 is history_keep. A clock that has jumped ahead
--- counts only once records were written on seven days by it.
+-- a VM's older statistics. $2 is history_keep in days. That many days with
+-- records stay, as the clock may be wrong.
 DELETE FROM xendeck_history WHERE seen_ms < $1
-  AND seen_ms + $2 < (SELECT (min(d) + 8) * 86400000 FROM
-    (SELECT DISTINCT seen_ms / 86400000 AS d FROM xendeck_history
-      ORDER BY d DESC LIMIT 7) AS days)
+  AND seen_ms / 86400000 NOT IN (SELECT DISTINCT seen_ms / 86400000 AS d
+    FROM xendeck_history ORDER BY d DESC LIMIT $2)
   AND seq < (SELECT max(seq) FROM xendeck_history)
   AND (kind, name) <> ('mark', 'rename')

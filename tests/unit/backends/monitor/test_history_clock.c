@@ -30,7 +30,7 @@ live(int64_t day)
 	run("INSERT INTO xendeck_history (kind, name, since_ms, seen_ms, seq) "
 	    "VALUES ('alarm', 'x', ?1, ?1, ?2)",
 	    day * DAY_MS, day);
-	return run(prune_spans_sql, (day - 400) * DAY_MS, 400 * DAY_MS);
+	return run(prune_spans_sql, (day - 400) * DAY_MS, 400);
 }
 
 static void
@@ -44,7 +44,8 @@ only_time_that_has_passed_counts(void **state)
 	for (int day = 0; day <= 410; day++)
 		deleted += live(day);
 	assert_int_equal(deleted, 10);
-	assert_true(live(6000) <= 3);
+	for (int day = 6000; day < 6030; day++)
+		assert_in_range(live(day), 1, 2);
 	sqlite3_close(db);
 }
 
