@@ -212,23 +212,55 @@ is_relief(const struct round *r)
 	return r->t->args.volume.fill_percent > HEADROOM_COPIES;
 }
 
+/* Fails if the round may not write that much to the replica. */
+static int
+check_room(const struct round *r, int64_t bytes, struct err *err)
+{
+	int64_t rewritten = 0;
+
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		rewritten += d->r.own_bytes > 0 ? d->r.own_bytes : 0;
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (bytes - rewritten > d->room)
+			return err_set(err, ERR_FAILED,
+			    "the replica's pool on %s is 90 %% full; extend "
+			    "it, or see what could be freed: xendeck status",
+			    r->target);
+	return 0;
+}
+
+/* A round frees space only at its end, when the old mark goes. One that stopped
+ * half way would leave a full pool fuller, so it must not begin. */
+static int
+check_relief(const struct round *r, struct err *err)
+{
+	int64_t bytes = 0;
+
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		struct ranges data, written, freed;
+		struct err unknown; /* then only `watch` can tell */
+
+		if (changes_data(&data, r->t, r->source, d->mark, &unknown) ==
+		    0) {
+			ranges_split(&written, &freed, &d->ranges, &data);
+			bytes += ranges_bytes(&written);
+			ranges_free(&written);
+			ranges_free(&freed);
+		}
+		ranges_free(&data);
+	}
+	return check_room(r, bytes, err);
+}
+
 /* A pool that fills up would stall its guests, on either host. */
 static int
 watch(void *arg, struct err *err)
 {
 	struct round *r = arg;
 	int64_t limit = is_relief(r) ? HEADROOM_RELIEF : HEADROOM_COPIES;
-	int64_t rewritten = 0;
 
-	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
-		rewritten += d->r.own_bytes > 0 ? d->r.own_bytes : 0;
-	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
-		if (r->sent + r->copy.written - rewritten > d->room)
-			return err_set(err, ERR_FAILED,
-			    "the replica's pool on %s is 90 %% full; extend "
-			    "it, "
-			    "or see what could be freed: xendeck status",
-			    r->target);
+	if (check_room(r, r->sent + r->copy.written, err) != 0)
+		return -1;
 	if (tool_now_ms() - r->checked_ms < CHECK_MS)
 		return 0;
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
@@ -369,6 +401,8 @@ copy_changes(struct round *r, struct err *err)
 			err) != 0)
 			return -1;
 	}
+	if (is_relief(r) && check_relief(r, err) != 0)
+		return -1;
 	return send_ranges(r, err) != 0 ? -1 : verify(r, err);
 }
 

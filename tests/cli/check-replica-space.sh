@@ -34,6 +34,13 @@ scribble $disk 0 16
 replicate 4
 says err 'pool beta/pool on beta would be over 90 %'
 trim 7M 3M
+scribble $disk 0 256
+echo 20480 >"$tmp/beta/pool-kb" # the trim would free space, but the new data does not fit
+cp $replica "$tmp/before"
+replicate 1
+says err "the replica's pool on beta is 90 % full"
+same $replica "$tmp/before"
+rm "$tmp/beta/pool-kb"
 replicate 0
 is_as_small
 rm "$tmp/beta/used"
