@@ -10,12 +10,15 @@
 #include "backends/backup/backups.h"
 #include "backends/backup/repository.h"
 #include "backends/backup/restoretest_checks.h"
+#include "backends/pool/changes.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
 #include "core/base/units.h"
 #include "core/model/backupstate.h"
 #include "core/pools/marks.h"
+#include "core/pools/vmdisk.h"
+#include "core/xen/defread.h"
 #include "core/xen/progress.h"
 
 enum { POLL_MS = 3000 };
@@ -313,12 +316,29 @@ why_late(struct taskrun *t, const struct restoretest_checks *c)
 	    hint_of(c, open));
 }
 
+/* What the copy writes takes space in its pool. */
+static int
+check_pools(struct taskrun *t, const struct def *d, struct err *err)
+{
+	int64_t percent = t->args.volume.fill_percent;
+	char path[DISK_PATH_MAX];
+
+	for (size_t i = 0; percent > 0 && i < d->ndisks; i++)
+		if (vmdisk_is_own(&d->disks[i]) &&
+		    vmdisk_path(path, &d->disks[i], NULL) == 0 &&
+		    changes_check(t, t->args.host, path, percent, err) != 0)
+			return -1;
+	return 0;
+}
+
 static int
 judge(struct taskrun *t, struct restoretest_checks *c, const char *domid,
     struct err *err)
 {
 	int64_t end = tool_now_ms() + t->args.test.seconds * 1000;
+	struct def d;
 
+	def_read(&d, &t->mem, t->args.test.text, strlen(t->args.test.text));
 	do {
 		const char *state = restoretest_checks_run(c, err) == 0 ?
 		    call(t, "test_state", domid, err) :
@@ -341,7 +361,7 @@ judge(struct taskrun *t, struct restoretest_checks *c, const char *domid,
 			return conclude(t, c, err);
 		if (tool_now_ms() >= end)
 			return fail(t, why_late(t, c), err);
-	} while (tool_sleep(POLL_MS, err) == 0);
+	} while (check_pools(t, &d, err) == 0 && tool_sleep(POLL_MS, err) == 0);
 	return -1;
 }
 

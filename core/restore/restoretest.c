@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/headroom.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
@@ -111,6 +112,9 @@ add_boot(struct newvm *n, const struct restoretest *t, const char *original,
 	    .test.reported_ip = vm != NULL ? vmcommand_ip(vm) : NULL,
 	    .test.seconds =
 		t->seconds > 0 ? t->seconds : rule.test_wait_ms / 1000);
+	if (n->pool != NULL &&
+	    (n->pool->kind->keeps_marks || pool_has_files(n->pool)))
+		STEP_PUT(args, .volume.fill_percent = HEADROOM_COPIES);
 	STEP_PUT(&n->task.args, .subject = original);
 	task_recovery(&n->task, TASK_THEN_CLEAN);
 	buf_free(&text);

@@ -103,6 +103,22 @@ leaves_nothing
 
 exhaustive || exit 0
 
+round='the copy fills its pool'
+mark=$(echo /dev/beta/xdrep.*..root)
+cp "$mark" "$tmp/mark"
+echo broken | put "$mark" 0 1
+rm "$tmp/booted"
+begin -c "$tmp/c.conf" replica test db --wait 120
+until_true 60 test -e "$tmp/booted" || fail 'the copy did not boot'
+echo 91 >"$tmp/beta/used"
+ends 1
+says err 'the thin pool of .* is nearly full'
+rm "$tmp/beta/used"
+cp "$tmp/mark" "$mark"
+leaves_nothing
+deck 0 c replica list
+lacks out failed
+
 round='a replica that does not start is an alarm, until a test passes'
 echo 'cannot open the kernel' >"$tmp/beta/fail.create"
 deck 1 c replica test db
