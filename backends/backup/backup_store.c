@@ -433,10 +433,19 @@ drop_broken_archive(struct taskrun *t)
 	repository_close(&r);
 }
 
+/* The snapshot keeps what its VM overwrites, so that pool fills too. */
+static int
+check_space(struct taskrun *t, struct err *err)
+{
+	if (storeroom_check(t, err) != 0)
+		return -1;
+	return spacewatch_check_fill(t, err);
+}
+
 int
 backups_step_store(struct taskrun *t, struct err *err)
 {
-	int rc = spacewatch_run(t, open_and_store, storeroom_check, err);
+	int rc = spacewatch_run(t, open_and_store, check_space, err);
 	struct err cause;
 
 	if (rc != 0 && err->reason == BECAUSE_IN_RESERVE)

@@ -2,18 +2,26 @@
  * keeps an index of each archive in chunks.archive.d, so that part grows with
  * the number of backups. It only speeds up the next such change of writers. A
  * file in the place of that folder switches it off: see "The borg cache eats
- * way too much disk space" in borg's FAQ. host_data.sh does the same on a host.
- */
+ * way too much disk space" in borg's FAQ. The rest grows with the data, and
+ * borg would only build it again, so backups stop before it fills its disk.
+ * host_data.sh does the same on a host. */
 #include "backends/backup/borgcache.h"
 
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "backends/backup/repository.h"
 #include "backends/step/files.h"
+#include "core/base/headroom.h"
+#include "core/base/units.h"
 
-enum { INDEXES_MAX_BYTES = 256 << 20 /* of all repositories */ };
+/* Of all repositories. */
+enum {
+	INDEXES_MAX_BYTES = 256 << 20,
+	SMALL_BYTES = 256 << 20, /* whole caches, which may use the reserve */
+};
 
 static const char *
 indexes_of(struct taskrun *t, const char *cache, const char *id)
@@ -58,4 +66,35 @@ borgcache_bound(struct taskrun *t, const char *id)
 		unlink(taskrun_text(t, "%s/%s", own, files.v[i]));
 	if (rmdir(own) == 0)
 		files_write(own, "", 0, NULL);
+}
+
+int
+borgcache_check(struct taskrun *t, struct err *err)
+{
+	const char *cache = borg_directory(t, BORG_CACHE);
+	char size[UNITS_TEXT], left[UNITS_TEXT];
+	struct repository_names all = { 0 };
+	int64_t bytes = 0, free_kb;
+	struct statvfs fs;
+
+	/* borg itself reports a folder that it cannot use. */
+	if (cache == NULL || statvfs(cache, &fs) != 0 || fs.f_blocks == 0)
+		return 0;
+	free_kb = (int64_t)(fs.f_bavail * fs.f_frsize / 1024);
+	if (free_kb >
+	    headroom_system_kb((int64_t)(fs.f_blocks * fs.f_frsize / 1024)))
+		return 0;
+	repository_add_entries(&all, t, cache);
+	for (size_t i = 0; i < all.n; i++)
+		bytes +=
+		    count_bytes(t, taskrun_text(t, "%s/%s", cache, all.v[i])) +
+		    count_bytes(t, indexes_of(t, cache, all.v[i]));
+	if (bytes <= SMALL_BYTES)
+		return 0;
+	err_set(err, ERR_FAILED,
+	    "borg's caches in %s take %s, and that disk has only %s free; free "
+	    "some space, or move that folder to a larger disk and link to it",
+	    cache, units_text_kb(size, bytes / 1024),
+	    units_text_kb(left, free_kb));
+	return err_because(err, BECAUSE_IN_RESERVE);
 }

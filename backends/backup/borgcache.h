@@ -8,4 +8,8 @@
  * again. No other borg may be using that repository's cache. */
 void borgcache_bound(struct taskrun *t, const char *id);
 
+/* Fails with BECAUSE_IN_RESERVE if borg's caches on this machine are large, and
+ * their disk has reached its reserve. */
+int borgcache_check(struct taskrun *t, struct err *err);
+
 #endif

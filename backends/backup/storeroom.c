@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 
+#include "backends/backup/borgcache.h"
 #include "backends/pool/spacewatch.h"
 #include "backends/step/tool.h"
 #include "core/base/headroom.h"
@@ -46,15 +47,19 @@ refuse_pool(struct taskrun *t, const char *pool, const char *machine,
 	return err_because(err, BECAUSE_IN_RESERVE);
 }
 
-/* The folders of the declared pools, and then NULL. `spare` empty places come
+/* The folders of the directory pools, and then NULL. `spare` empty places come
  * first. */
 static const char **
 pool_folders(struct taskrun *t, size_t spare)
 {
 	const struct conf *c = t->conf;
-	const char **v = arena_array(&t->mem, spare + c->npools + 1, sizeof *v);
+	const struct step_texts *found = &t->args.backup.pool_folders;
+	const char **v =
+	    arena_array(&t->mem, spare + found->n + c->npools + 1, sizeof *v);
 	size_t n = spare;
 
+	for (size_t i = 0; i < found->n; i++)
+		v[n++] = found->v[i];
 	for (size_t i = 0; i < c->npools; i++)
 		if (poolkind_of(&c->pools[i])->driver->files)
 			v[n++] = c->pools[i].location;
@@ -145,6 +150,8 @@ storeroom_check(struct taskrun *t, struct err *err)
 	struct confstore_url url;
 	const char **question;
 
+	if (borgcache_check(t, err) != 0)
+		return -1;
 	if (host != CONF_NO_HOST)
 		return check_host(t, host,
 		    TOOL_ARGV("volume_space", HOSTSTORE_VOLUME), err);

@@ -421,7 +421,7 @@ operate() {
 	release) idle "$1" && drive_if_needed release "$@" ;;
 	rollback) idle "$1" && idle "$2" && drive rollback "$@" ;;
 	adopt) for path; do drive_if_needed adopt "$path"; done ;;
-	borg_version) ! command -v borg >/dev/null || borg --version ;;
+	borg_version) borg_version ;;
 	runs_borg) [ ! -e "/proc/$1" ] || [ "$(grep -ac borg "/proc/$1/cmdline")" = 0 ] && echo no || echo yes ;;
 	xl_accepts) need_text "$1" ;;
 	cat) cat -- "$1" ;;

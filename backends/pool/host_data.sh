@@ -150,9 +150,21 @@ data_nbd() {
 	trap 'rm -rf "$directory"' EXIT
 }
 
+find_borg_cache() { cache=${BORG_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/borg}; }
+
+# Prints nothing if there is no borg, or if borgcache_check would stop it.
+borg_version() {
+	command -v borg >/dev/null || return 0
+	find_borg_cache
+	if [ -d "$cache" ] && df -Pk -- "$cache" | awk 'NR == 2 { exit $4 * 10 > $2 || $4 > 2097152 }'; then
+		[ "$(du -sm --apparent-size -- "$cache/" | cut -f 1)" -le 256 ] || return 0
+	fi
+	borg --version
+}
+
 # LOCATION of a repository: as backends/backup/borgcache.c does.
 bound_borg_cache() {
-	cache=${BORG_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/borg}
+	find_borg_cache
 	security=${BORG_CONFIG_DIR:-${XDG_CONFIG_HOME:-$HOME/.config}/borg}/security
 	[ "$(du -cm --apparent-size "$cache"/*/chunks.archive.d | tail -n 1 | cut -f 1)" -gt 256 ] || return 0
 	for indexes in "$cache"/*/chunks.archive.d; do

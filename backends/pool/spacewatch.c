@@ -63,3 +63,15 @@ spacewatch_ask(struct taskrun *t, const char *host, const char *const *words,
 	buf_free(&out);
 	return answer;
 }
+
+int
+spacewatch_check_fill(struct taskrun *t, struct err *err)
+{
+	const char *percent = taskrun_decimal(t, t->args.volume.fill_percent);
+
+	if (t->args.volume.fill_percent > 0 &&
+	    spacewatch_ask(t, t->args.host,
+		TOOL_ARGV("headroom", t->args.path, percent), err) == NULL)
+		return -1;
+	return 0;
+}

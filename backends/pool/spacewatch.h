@@ -15,4 +15,8 @@ int spacewatch_run(struct taskrun *t, taskrun_step *work, taskrun_step *check,
 const char *spacewatch_ask(struct taskrun *t, const char *host,
     const char *const *words, struct err *err);
 
+/* A check that fails if the step has a `fill_percent`, and the pool of its
+ * `path` is that full. */
+int spacewatch_check_fill(struct taskrun *t, struct err *err);
+
 #endif

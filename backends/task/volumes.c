@@ -145,23 +145,12 @@ copy_volume(struct taskrun *t, struct err *err)
 	return rc != 0 ? -1 : disk_check_idle(t, &from, err);
 }
 
-static int
-check_fill(struct taskrun *t, struct err *err)
-{
-	const char *percent = taskrun_decimal(t, t->args.volume.fill_percent);
-
-	if (spacewatch_ask(t, t->args.host,
-		TOOL_ARGV("headroom", t->args.path, percent), err) == NULL)
-		return -1;
-	return 0;
-}
-
 int
 volumes_step_copy(struct taskrun *t, struct err *err)
 {
 	if (t->args.volume.fill_percent == 0)
 		return copy_volume(t, err);
-	return spacewatch_run(t, copy_volume, check_fill, err);
+	return spacewatch_run(t, copy_volume, spacewatch_check_fill, err);
 }
 
 /* LVM rounds sizes up, so it may be large enough already. */

@@ -104,6 +104,7 @@ struct backup_args {
 	int64_t latest_ms; /* for the shutdown, by the wall clock; 0: none */
 	bool was_full;     /* the store, at its last job */
 	struct step_texts checked_stores;
+	struct step_texts pool_folders; /* of the pools that nobody declared */
 	struct step_texts hosts_off; /* proven so when the step was planned */
 	const char *keep, *owner; /* for pruning: borg's options, and a UUID */
 	const char *note, *stage;

@@ -9,6 +9,8 @@
 #include "core/actions/comeback.h"
 #include "core/actions/downtime.h"
 #include "core/base/globs.h"
+#include "core/base/headroom.h"
+#include "core/base/nameindex.h"
 #include "core/base/units.h"
 #include "core/commands/argv.h"
 #include "core/config/conf_print.h"
@@ -89,6 +91,25 @@ add_store(struct task *t, const char *path, const struct model *m)
 		    ->args;
 	STEP_PUT(args, .backup.size_kb = v->kb);
 	return args;
+}
+
+/* A store may share its file system with these. Steps find the declared ones in
+ * the configuration. */
+static void
+put_pool_folders(struct buf *args, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	struct nameindex seen = { .buckets = NULL };
+
+	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
+	     p++)
+		if (pool_has_files(p) && p->declared == NULL &&
+		    !nameindex_has(nameindex_find(&seen, p->directory), 0)) {
+			nameindex_add(&seen, p->directory, 0);
+			STEP_PUT(args,
+			    .backup.pool_folders = ONE_TEXT(p->directory));
+		}
+	nameindex_free(&seen);
 }
 
 static struct conf_backup
@@ -179,6 +200,8 @@ put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
 	    .backup.unmarked = tracked && !snapped);
 	if (tracked)
 		put_base(t, args, v, d->vdev, snapshot, m);
+	if (snapped && v != NULL && marks_suit(m, pool_of_snapshots(m, v)))
+		STEP_PUT(args, .volume.fill_percent = HEADROOM_DISKS);
 	STEP_PUT(args, .format = format, .backup.origin = path,
 	    .backup.vdev = d->vdev);
 	return snapped ? permit_snapshot(t, path, m, err) : 0;
@@ -380,6 +403,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	STEP_PUT(&t.args, .backup.records = "backup");
 	backup_put_set(&t, s);
 	backup_put_hosts_off(&t.args, m);
+	put_pool_folders(&t.args, m);
 	STEP_PUT(&t.args, .backup.full = how->full,
 	    .backup.read_back = backupstate_is_suspect(m, vm, s.store),
 	    .backup.compare_ms =
@@ -422,6 +446,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	task_init(&t, p, model_conf(m), vm->host);
 	backup_put_set(&t, s);
 	backup_put_hosts_off(&t.args, m);
+	put_pool_folders(&t.args, m);
 	STEP_PUT(&t.args, .backup.records = "failure",
 	    .backup.latest_ms = how->latest_ms);
 	for (size_t i = 0; i < stores->n; i++)

@@ -45,6 +45,22 @@ for location in /var/tmp/store ssh://root@beta/var/tmp/store; do
 	says err 'is in pool /var/tmp/images on .*, which is over 90 % full'
 done
 
+round='a folder of images that nobody has declared'
+truncate -s 1M /var/tmp/images/old.img
+guest beta old
+echo "disk = [ '/var/tmp/images/old.img,raw,xvda,rw' ]" >>"$tmp/beta/etc/old.cfg"
+use_store ssh://root@beta/var/tmp/store
+deck 1 c backup create db
+says err 'is in pool /var/tmp/images on beta'
+rm "$tmp/beta/etc/old.cfg"
+
+round="large caches of borg on a full disk"
+use_store ssh://root@beta$store
+mkdir -p /var/tmp/borg/other
+truncate -s 300M /var/tmp/borg/other/chunks
+BORG_CACHE_DIR=/var/tmp/borg deck 1 c backup create db
+says err "borg's caches in /var/tmp/borg take 300M, and that disk has only 740K free"
+
 round='the pool'
 use_store ssh://root@beta$store
 echo 91 >"$tmp/beta/used"
@@ -83,8 +99,17 @@ ends 1
 says err 'which is over 90 % full'
 ! has_begun || fail 'the broken backup still takes space'
 
-round='there is space again'
+round="the snapshot's pool fills meanwhile"
 rm "$tmp/beta/used"
+begin -c "$tmp/c.conf" backup create db
+until_true 120 has_begun || fail 'the backup did not begin'
+echo 99 >"$tmp/alpha/used"
+ends 1
+says err 'the thin pool of .* is nearly full'
+[[ $(volumes alpha) != *xdtmp* ]] || fail 'its snapshot stays'
+
+round='there is space again'
+rm "$tmp/alpha/used"
 use_store ssh://root@beta$store
 deck 0 c backup create db
 borg extract --stdout "$store/c/db::$(backup_id).xvda" >"$tmp/image"
