@@ -13,7 +13,8 @@ static const struct look_of_part {
 	uint32_t glyph;
 	enum style style;
 } looks[SPACE_PARTS] = {
-	[SPACE_VMS] = { 0x2588, STYLE_DISK },
+	/* A full block would merge with its key in the next line. */
+	[SPACE_VMS] = { 0x25a0, STYLE_DISK },
 	[SPACE_REPLICAS] = { 0x2592, STYLE_CPU },
 	[SPACE_SNAPSHOTS] = { 0x2591, STYLE_MEM },
 	[SPACE_STORE] = { '=', STYLE_NET },
