@@ -10,6 +10,7 @@
 #include <sys/statvfs.h>
 
 #include "backends/os/argvcopy.h"
+#include "backends/ssh/sshcipher.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/base/sshopts.h"
@@ -31,6 +32,8 @@ borg_rsh(void)
 
 	if (set != NULL && set[0] != '\0')
 		return set;
+	if (sshcipher_options(NULL)[0] != '\0')
+		return "ssh" SSHOPTS_PATIENT SSHOPTS_AES;
 	return "ssh" SSHOPTS_PATIENT;
 }
 

@@ -1,4 +1,5 @@
 /* Commands that join two hosts. */
+#define _GNU_SOURCE /* strcasestr */
 #include "backends/pool/hostpair.h"
 
 #include <inttypes.h>
@@ -14,7 +15,7 @@
 /* Before an ssh whose output goes to another program. */
 #define SKIP_LOGIN TOOL_ARGV("sh", "-c", skip_login_sh, TOOL_MARK)
 
-extern const char skip_login_sh[];
+extern const char prefer_aes_sh[], skip_login_sh[];
 
 static bool
 is_one_host(struct taskrun *t)
@@ -88,6 +89,33 @@ login_of(struct taskrun *t)
 	    hash_more(HASH_START, login, strlen(login)), address);
 }
 
+/* Whether the options of migration_ssh may choose a cipher. */
+static bool
+may_choose_cipher(struct taskrun *t)
+{
+	const char *const *words = hostcall_words(t, t->args.move.login);
+
+	for (; *words != NULL; words++)
+		if (strcasestr(*words, "Ciphers") != NULL ||
+		    ((*words)[0] == '-' && strpbrk(*words, "cF") != NULL &&
+			(*words)[1] != 'o'))
+			return true;
+	return false;
+}
+
+/* The words of a login at the other host, up to ssh's further options. */
+static const char *const *
+begin_ssh(struct taskrun *t)
+{
+	if (may_choose_cipher(t))
+		return hostpair_join(t, SKIP_LOGIN, TOOL_ARGV("ssh"));
+	return hostpair_join(t,
+	    TOOL_ARGV("sh", "-c",
+		taskrun_text(t, "%s%s", prefer_aes_sh, skip_login_sh),
+		TOOL_MARK),
+	    hostcall_words(t, "ssh" SSHOPTS_AES));
+}
+
 /* As for xl migrate: no prompt, and a dead link ends it within half a minute.
  */
 const char *const *
@@ -98,8 +126,8 @@ hostpair_reach(struct taskrun *t, const char *const *argv)
 	if (is_one_host(t))
 		return hostpair_join(t, argv, TOOL_ARGV(NULL));
 	ssh = hostcall_words(t,
-	    taskrun_text(t, "ssh -T" SSHOPTS_PEER " %s", login_of(t)));
-	return hostpair_join(t, hostpair_join(t, SKIP_LOGIN, ssh),
+	    taskrun_text(t, "-T" SSHOPTS_PEER " %s", login_of(t)));
+	return hostpair_join(t, hostpair_join(t, begin_ssh(t), ssh),
 	    TOOL_ARGV(taskrun_text(t, TOOL_OPENING "%s",
 		quoted(t, argv, quote_for_login))));
 }

@@ -26,6 +26,7 @@
 #include "backends/os/proc.h"
 #include "core/base/quote.h"
 #include "backends/ssh/sshargs.h"
+#include "backends/ssh/sshcipher.h"
 #include "backends/os/transport.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
@@ -99,6 +100,7 @@ start_master(struct openssh *o, const struct conf_host *host)
 	sshargs_add(&a, "-N", "-T");
 	sshargs_add(&a, "-S", o->socket);
 	sshargs_add_words(&a, SSHOPTS_MASTER);
+	sshargs_add_words(&a, sshcipher_options(host->ssh_config));
 	sshargs_host(&a, host);
 	if (spawn_exec(&o->master, a.v, SPAWN_QUIET, &o->err) != 0)
 		o->cannot = true;

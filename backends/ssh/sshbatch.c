@@ -9,6 +9,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/os/spawn.h"
 #include "backends/ssh/sshargs.h"
+#include "backends/ssh/sshcipher.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
 
@@ -24,6 +25,7 @@ through_ssh(const struct conf_host *h, const char *directory,
 	sshargs_init(&a);
 	sshargs_add_words(&a, options);
 	sshargs_add_words(&a, SSHOPTS_PATIENT SSHOPTS_PLAIN);
+	sshargs_add_words(&a, sshcipher_options(h->ssh_config));
 	if (unshared)
 		sshargs_add_words(&a, SSHOPTS_UNSHARED);
 	if (socket != NULL) {

@@ -26,6 +26,11 @@
 	" -o RemoteCommand=none -o LogLevel=ERROR"
 #define SSHOPTS_KEEP_KEYS " -o UpdateHostKeys=no"
 
+/* OpenSSH's default ciphers, with AES-GCM first. "^" would need OpenSSH 8.1. */
+#define SSHOPTS_AES                                                            \
+	" -o Ciphers=aes128-gcm@openssh.com,aes256-gcm@openssh.com,"           \
+	"chacha20-poly1305@openssh.com,aes128-ctr,aes192-ctr,aes256-ctr"
+
 #define SSHOPTS_UNSHARED " -o ControlPath=none"
 /* It becomes the master of a login that outlives it, unless there is one. */
 #define SSHOPTS_SHARED                                                         \
