@@ -4,6 +4,7 @@
 #include "backends/backup/backup_changes.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -19,6 +20,11 @@
 #include "core/base/units.h"
 #include "core/config/confstore.h"
 #include "core/pools/marks.h"
+
+enum {
+	SUM_GRAIN = 16 << 20, /* each range costs the host a process */
+	SUM_RANGES = 1024,    /* in one request */
+};
 
 struct store {
 	struct repository *r;
@@ -54,11 +60,42 @@ load_record(struct store *s, struct err *why)
 	return rc;
 }
 
+/* Adds where the snapshot may have data, from that offset on. */
+static int
+add_data(struct ranges *r, struct store *s, int64_t from, struct err *err)
+{
+	struct ranges data;
+	int rc = changes_data(&data, s->t, s->host, s->path, err);
+
+	if (rc == 0 && data.disk_bytes != s->snapshot.bytes)
+		rc = err_set(err, ERR_FAILED, "%s reports two sizes for %s",
+		    s->host, s->path);
+	if (rc == 0) {
+		ranges_keep_from(&data, from);
+		ranges_unite(r, &data);
+	}
+	ranges_free(&data);
+	return rc;
+}
+
+/* The last segment may be longer now. A thin volume that was once larger still
+ * has its data beyond the old end, which is no change to its pool. */
+static int
+add_growth(struct ranges *changed, struct store *s, int64_t old_bytes,
+    struct err *err)
+{
+	struct range last = { old_bytes - 1, 1 };
+
+	ranges_unite(changed, &(struct ranges){ .v = &last, .n = 1 });
+	return add_data(changed, s, old_bytes, err);
+}
+
 static int
 list_changes(struct store *s, struct err *why)
 {
 	struct ranges before, changed;
 	struct look base;
+	int64_t old_bytes;
 	int rc;
 
 	if (s->t->args.backup.full)
@@ -71,11 +108,15 @@ list_changes(struct store *s, struct err *why)
 	    strcmp(base.id, s->segments.mark_id) != 0)
 		return err_set(why, ERR_FAILED,
 		    "%s lacks the snapshot of the last backup", s->host);
-	if (s->segments.disk_bytes != s->snapshot.bytes)
+	old_bytes = s->segments.disk_bytes;
+	if (old_bytes != s->snapshot.bytes &&
+	    !segments_grow(&s->segments, s->snapshot.bytes))
 		return err_set(why, ERR_FAILED, "its size has changed");
 	segments_data(&before, &s->segments);
 	rc = changes_since(&changed, NULL, &before, s->t, s->host, s->path,
 	    s->segments.mark, why);
+	if (rc == 0 && old_bytes != s->snapshot.bytes)
+		rc = add_growth(&changed, s, old_bytes, why);
 	if (rc == 0)
 		segments_cover(&s->read, &s->segments, &changed);
 	ranges_free(&before);
@@ -99,6 +140,20 @@ feed(struct store *s, struct err *err)
 	return backup_feed(&s->feed, err);
 }
 
+/* Adds where the snapshot may have data, by its pool. If that cannot tell, or
+ * with --full, it is everywhere. The result has whole segments. */
+static void
+cover_data(struct ranges *r, struct store *s)
+{
+	struct err ignored;
+
+	if (s->t->args.backup.full || add_data(r, s, 0, &ignored) != 0) {
+		ranges_free(r);
+		ranges_whole(r, s->snapshot.bytes);
+	}
+	ranges_widen(r, s->segments.bytes);
+}
+
 static int
 read_all(struct store *s, const struct err *why, struct err *err)
 {
@@ -112,7 +167,9 @@ read_all(struct store *s, const struct err *why, struct err *err)
 		    NULL, BORG_LONG_MS, err) != 0) ||
 	    segments_init(&s->segments, s->snapshot.bytes, err) != 0)
 		return -1;
-	ranges_whole(&s->read, s->snapshot.bytes);
+	s->read = (struct ranges){ .disk_bytes = s->snapshot.bytes };
+	ranges_append(&s->read, 0, 1); /* segment 0 always has a file */
+	cover_data(&s->read, s);
 	s->segments.whole_s = time(NULL);
 	if (feed(s, err) != 0)
 		return -1;
@@ -120,34 +177,67 @@ read_all(struct store *s, const struct err *why, struct err *err)
 	return 0;
 }
 
-/* Both are read in full, each on its own machine. */
 static int
-compare(struct store *s, struct err *err)
+report_difference(const struct store *s, struct err *err)
 {
-	struct manifest_entry entry = { .bytes = s->segments.disk_bytes };
-	const char *sum =
-	    hostcall_with(s->t, s->host, TOOL_ARGV("sum", s->path),
-		(struct hostcall_how){ .bytes = entry.bytes }, err);
 	time_t since = s->segments.whole_s;
 	char date[32];
 	struct tm tm;
 
-	snprintf(entry.vdev, sizeof entry.vdev, "%s", s->vdev);
-	segments_sum(entry.sum, &s->segments);
-	if (sum == NULL)
+	strftime(date, sizeof date, "%Y-%m-%d", gmtime_r(&since, &tm));
+	return err_set(err, ERR_FAILED,
+	    "the backup of %s differs from the disk, and so may those "
+	    "since %s; run the backup again, which reads all of it",
+	    s->vdev, date);
+}
+
+/* Has the host read up to SUM_RANGES ranges, for their checksum. */
+static int
+compare_ranges(struct store *s, const struct range *v, size_t n,
+    struct err *err)
+{
+	const char *words[2 + SUM_RANGES + 1] = { "sum", s->path };
+	struct cksum_state stored = { 0 };
+	char ours[CKSUM_TEXT];
+	const char *theirs;
+
+	for (size_t i = 0; i < n && i < SUM_RANGES; i++) {
+		words[2 + i] = taskrun_text(s->t, "%" PRId64 ":%" PRId64,
+		    v[i].offset, v[i].bytes);
+		segments_add_sum(&stored, &s->segments, v[i]);
+	}
+	cksum_format(ours, &stored);
+	theirs = hostcall_with(s->t, s->host, words,
+	    (struct hostcall_how){ .bytes = (int64_t)stored.bytes }, err);
+	if (theirs == NULL)
 		return -1;
-	if (strcmp(sum + strcspn(sum, " "), strchr(entry.sum, ' ')) != 0)
+	if (strcmp(theirs + strcspn(theirs, " "), strchr(ours, ' ')) != 0)
 		return err_set(err, ERR_FAILED, "%s could not read all of %s",
 		    s->host, s->vdev);
-	if (strcmp(sum, entry.sum) != 0) {
-		strftime(date, sizeof date, "%Y-%m-%d", gmtime_r(&since, &tm));
-		return err_set(err, ERR_FAILED,
-		    "the backup of %s differs from the disk, and so may those "
-		    "since %s; run the backup again, which reads all of it",
-		    s->vdev, date);
-	}
+	return strcmp(theirs, ours) == 0 ? 0 : report_difference(s, err);
+}
+
+/* Both are read, each on its own machine, wherever either has data. */
+static int
+compare(struct store *s, struct err *err)
+{
+	struct manifest_entry entry = { .bytes = s->segments.disk_bytes };
+	struct backup_read_progress progress = { 0 };
+	struct ranges data;
+	int rc = 0;
+
+	segments_data(&data, &s->segments);
+	cover_data(&data, s);
+	ranges_widen(&data, SUM_GRAIN);
+	for (size_t i = 0; rc == 0 && i < data.n; i += SUM_RANGES)
+		rc = compare_ranges(s, data.v + i, data.n - i, err);
+	ranges_free(&data);
+	if (rc != 0)
+		return -1;
 	s->segments.whole_s = time(NULL);
-	return backup_read_check(s->r, s->id, &entry, err);
+	snprintf(entry.vdev, sizeof entry.vdev, "%s", s->vdev);
+	segments_sum(entry.sum, &s->segments);
+	return backup_read_check(&progress, s->r, s->id, &entry, err);
 }
 
 static bool

@@ -1,7 +1,10 @@
 /* borg skips a file whose path, size and time are in its cache, and reuses its
  * chunks. So an unchanged segment is an empty sparse file with its old time.
  * Without that cache borg would store the zeros and succeed: it must report
- * each such file as unchanged, and no other. Only a few files exist at once. */
+ * each such file as unchanged, and no other. Only a few files exist at once.
+ *
+ * A file costs borg as much as 50 chunks do, so segments of zeros share one.
+ * That really has its content, and needs no cache. */
 #include "backends/backup/backup_feed.h"
 
 #include <errno.h>
@@ -25,6 +28,20 @@ enum {
 	WINDOW_BYTES = 12288,
 	TICK_MS = 200,
 	PATH_BYTES = 4200,
+	ZEROS_TIME_S = 1,
+};
+
+enum kind { FILE_NEW, FILE_OLD, FILE_ZEROS };
+
+/* The statuses that borg may report. */
+static const char *const statuses[] = {
+	[FILE_NEW] = "AM", [FILE_OLD] = "U", [FILE_ZEROS] = "AMU"
+};
+
+struct file {
+	enum kind kind;
+	size_t first; /* its segment; the one after the last is the end */
+	int64_t bytes, time_s;
 };
 
 struct feeder {
@@ -34,15 +51,24 @@ struct feeder {
 	struct tool borg;
 	struct rangeread reader;
 	char *data;
-	size_t offered,
-	    reported; /* files; the one after the segments is the end */
-	int64_t began_ms, shown_ms, done, sent;
+	struct file *ring;        /* the last window + 1 that were offered */
+	size_t window;            /* the most that wait for borg's report */
+	size_t offered, reported; /* files */
+	struct file zeros;        /* not yet offered, if it has bytes */
+	int64_t began_ms, shown_ms, total, done, sent;
 };
 
 static void
-path_of(char out[PATH_BYTES], const struct feeder *e, size_t index)
+path_of(char out[PATH_BYTES], const struct feeder *e, const struct file *file)
 {
-	snprintf(out, PATH_BYTES, "%s/%08zu", e->directory, index);
+	snprintf(out, PATH_BYTES, "%s/%0*zu%s", e->directory, SEGMENTS_DIGITS,
+	    file->first, file->kind == FILE_ZEROS ? "." SEGMENTS_ZEROS : "");
+}
+
+static struct file *
+offered_file(const struct feeder *e, size_t number)
+{
+	return &e->ring[number % (e->window + 1)];
 }
 
 static int
@@ -56,23 +82,24 @@ borg_failed(const struct feeder *e, struct err *err)
 static int
 take_reports(struct feeder *e, struct err *err)
 {
-	const struct segments *s = e->f->segments;
 	char path[PATH_BYTES], status;
 
 	while ((status = borg_take_status(&e->borg.errors)) != '\0') {
 		size_t i = e->reported++;
-		bool old = i < s->n && s->v[i].read_s != e->f->now_s;
+		const struct file *file = offered_file(e, i);
 
-		e->f->forgotten = old && (status == 'A' || status == 'M');
+		e->f->forgotten = i < e->offered && file->kind == FILE_OLD &&
+		    strchr(statuses[FILE_NEW], status) != NULL;
 		if (e->f->forgotten)
 			return err_set(err, ERR_FAILED,
 			    "borg has lost its cache, or the last backup");
-		if (i >= e->offered || strchr(old ? "U" : "AM", status) == NULL)
+		if (i >= e->offered ||
+		    strchr(statuses[file->kind], status) == NULL)
 			return err_set(err, ERR_FAILED,
 			    "borg reports the status %c for segment %zu",
-			    status, i);
+			    status, file->first);
 		if (i > 0) {
-			path_of(path, e, i - 1);
+			path_of(path, e, offered_file(e, i - 1));
 			unlink(path);
 		}
 	}
@@ -82,7 +109,6 @@ take_reports(struct feeder *e, struct err *err)
 static int
 await_room(struct feeder *e, struct err *err)
 {
-	size_t window = WINDOW_BYTES / (strlen(e->directory) + 10) + 2;
 	int64_t since = tool_now_ms();
 
 	for (;;) {
@@ -90,7 +116,7 @@ await_room(struct feeder *e, struct err *err)
 		if (take_reports(e, err) != 0 ||
 		    tool_check_stall(&e->borg, since, err) != 0)
 			return -1;
-		if (e->offered - e->reported < window)
+		if (e->offered - e->reported < e->window)
 			return 0;
 		if (e->borg.child.err < 0) {
 			if (tool_finish(&e->borg, NULL, err) == 0)
@@ -102,16 +128,33 @@ await_room(struct feeder *e, struct err *err)
 	}
 }
 
-/* Zeros stay holes in the file. */
 static int
-fill(struct feeder *e, int fd, size_t index, struct err *err)
+write_piece(const struct feeder *e, const struct file *file, struct range part,
+    struct err *err)
 {
-	struct segments *s = e->f->segments;
-	int64_t start = (int64_t)index * s->bytes;
+	char path[PATH_BYTES];
+	int fd, rc = 0;
+
+	path_of(path, e, file);
+	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return files_fail("create", path, err);
+	errno = ENOSPC;
+	if (pwrite(fd, e->data, (size_t)part.bytes, part.offset) != part.bytes)
+		rc = files_fail("write to", e->directory, err);
+	if (close(fd) != 0 && rc == 0)
+		rc = files_fail("write", path, err);
+	return rc;
+}
+
+/* Reads a segment. Zeros stay holes, and only data creates its file. */
+static int
+fill(struct feeder *e, const struct file *file, struct err *err)
+{
 	struct cksum_state sum = { 0 };
 	bool data = false;
 
-	while ((int64_t)sum.bytes < segments_length(s, index)) {
+	while ((int64_t)sum.bytes < file->bytes) {
 		struct range piece;
 		bool zeros;
 
@@ -119,7 +162,7 @@ fill(struct feeder *e, int fd, size_t index, struct err *err)
 		    0)
 			return -1;
 		e->done += piece.bytes;
-		mover_progress(&e->shown_ms, e->done, ranges_bytes(e->f->read));
+		mover_progress(&e->shown_ms, e->done, e->total);
 		if (zeros) {
 			cksum_append(&sum,
 			    &(struct cksum_state){ 0, (uint64_t)piece.bytes });
@@ -127,69 +170,99 @@ fill(struct feeder *e, int fd, size_t index, struct err *err)
 		}
 		data = true;
 		e->sent += piece.bytes;
-		cksum_add(&sum, e->data, (size_t)piece.bytes);
-		errno = ENOSPC;
-		if (pwrite(fd, e->data, (size_t)piece.bytes,
-			piece.offset - start) != piece.bytes)
-			return files_fail("write to", e->directory, err);
-		if (mover_throttle(e->began_ms, e->sent,
+		if (write_piece(e, file,
+			(struct range){ (int64_t)sum.bytes, piece.bytes },
+			err) != 0 ||
+		    mover_throttle(e->began_ms, e->sent,
 			e->t->conf->backup_kb_s, err) != 0)
 			return -1;
+		cksum_add(&sum, e->data, (size_t)piece.bytes);
 	}
-	s->v[index] = (struct segment){ e->f->now_s, sum.crc, data };
+	e->f->segments->v[file->first] =
+	    (struct segment){ e->f->now_s, sum.crc, data };
 	return 0;
 }
 
-/* borg does not cache its newest file, so that is an empty one at the end. */
+/* Gives the file its size and time, and borg its path. */
 static int
-offer(struct feeder *e, bool changed, struct err *err)
+offer(struct feeder *e, struct file file, struct err *err)
 {
-	const struct segments *s = e->f->segments;
-	size_t i = e->offered;
+	const struct timespec times[2] = { { 0, 0 }, { file.time_s, 0 } };
 	char path[PATH_BYTES];
-	struct timespec times[2] = { { 0, 0 }, { e->f->now_s + 1, 0 } };
 	int fd, rc = 0;
 
-	path_of(path, e, i);
-	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (await_room(e, err) != 0)
+		return -1;
+	path_of(path, e, &file);
+	fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return files_fail("create", path, err);
-	if (changed)
-		rc = fill(e, fd, i, err);
-	if (i < s->n)
-		times[1].tv_sec = s->v[i].read_s;
-	if (rc == 0 &&
-	    (ftruncate(fd, i < s->n ? segments_length(s, i) : 0) != 0 ||
-		futimens(fd, times) != 0))
+	if (ftruncate(fd, file.bytes) != 0 || futimens(fd, times) != 0)
 		rc = files_fail("write", path, err);
 	if (close(fd) != 0 && rc == 0)
 		rc = files_fail("write", path, err);
 	if (rc != 0)
 		return -1;
-	e->offered++;
+	*offered_file(e, e->offered++) = file;
 	if (tool_write(&e->borg, path, strlen(path) + 1, err) != 0)
 		return borg_failed(e, err);
 	return 0;
 }
 
 static int
+offer_zeros(struct feeder *e, struct err *err)
+{
+	const struct file zeros = e->zeros;
+
+	e->zeros.bytes = 0;
+	return zeros.bytes > 0 ? offer(e, zeros, err) : 0;
+}
+
+/* A run ends at each multiple of SEGMENTS_RUN, so that a write changes no other
+ * run. */
+static int
+add_segment(struct feeder *e, size_t i, bool is_read, struct err *err)
+{
+	const struct segments *s = e->f->segments;
+	struct file file = { is_read ? FILE_NEW : FILE_OLD, i,
+		segments_length(s, i), 0 };
+	bool is_zeros;
+
+	if (is_read && fill(e, &file, err) != 0)
+		return -1;
+	file.time_s = s->v[i].read_s;
+	is_zeros = i > 0 && !s->v[i].data;
+	if ((!is_zeros || i % SEGMENTS_RUN == 0) && offer_zeros(e, err) != 0)
+		return -1;
+	if (!is_zeros)
+		return offer(e, file, err);
+	if (e->zeros.bytes == 0)
+		e->zeros = (struct file){ FILE_ZEROS, i, 0, ZEROS_TIME_S };
+	e->zeros.bytes += file.bytes;
+	return 0;
+}
+
+/* borg does not cache its newest file, so that is an empty one at the end. */
+static int
 offer_all(struct feeder *e, struct err *err)
 {
 	const struct segments *s = e->f->segments;
 	const struct ranges *read = e->f->read;
+	const struct file end = { FILE_NEW, s->n, 0, e->f->now_s + 1 };
 	size_t next = 0;
 
-	while (e->offered <= s->n) {
-		int64_t at = (int64_t)e->offered * s->bytes;
+	for (size_t i = 0; i < s->n; i++) {
+		int64_t at = (int64_t)i * s->bytes;
 
 		while (next < read->n &&
 		    read->v[next].offset + read->v[next].bytes <= at)
 			next++;
-		if (await_room(e, err) != 0 ||
-		    offer(e, next < read->n && read->v[next].offset <= at,
-			err) != 0)
+		if (add_segment(e, i,
+			next < read->n && read->v[next].offset <= at, err) != 0)
 			return -1;
 	}
+	if (offer_zeros(e, err) != 0 || offer(e, end, err) != 0)
+		return -1;
 	return rangeread_finish(&e->reader, err);
 }
 
@@ -205,7 +278,7 @@ finish(struct feeder *e, struct err *err)
 		return -1;
 	if (e->reported != e->offered)
 		return err_set(err, ERR_FAILED,
-		    "borg has reported %zu of %zu segments", e->reported,
+		    "borg has reported %zu of %zu files", e->reported,
 		    e->offered);
 	return 0;
 }
@@ -245,15 +318,19 @@ backup_feed(struct backup_feed *f, struct err *err)
 		.borg = TOOL_NONE,
 		.reader.tool = TOOL_NONE,
 		.data = x_calloc(1, RANGEREAD_PIECE),
-		.began_ms = tool_now_ms() };
+		.began_ms = tool_now_ms(),
+		.total = ranges_bytes(f->read) };
 	int rc = -1;
 
 	f->forgotten = f->stored = false;
+	e.window = WINDOW_BYTES / (strlen(e.directory) + 10) + 2;
+	e.ring = x_calloc(e.window + 1, sizeof *e.ring);
 	if (start(&e, err) == 0 && offer_all(&e, err) == 0)
 		rc = finish(&e, err);
 	rangeread_close(&e.reader);
 	tool_free(&e.borg);
 	files_remove_tree(e.directory, NULL);
 	x_free(e.data);
+	x_free(e.ring);
 	return rc;
 }

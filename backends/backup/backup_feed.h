@@ -4,15 +4,16 @@
 #include "backends/backup/repository.h"
 #include "core/base/segments.h"
 
-/* Stores the step's disk as one archive with a file for each segment. */
+/* Stores the step's disk as one archive of files, as segments.h describes. */
 
 struct backup_feed {
 	struct repository *repository;
 	const char *archive;
 	const char *const *options; /* of borg create */
 	struct segments *segments;  /* those that are read get new values */
-	const struct ranges
-	    *read;     /* whole segments; borg must know all others */
+	/* Whole segments. borg must know segment 0 and those with data, unless
+	 * they are read. */
+	const struct ranges *read;
 	int64_t now_s; /* later than any read_s that borg has seen */
 	/* After a failure. */
 	bool forgotten; /* it was because borg did not know one */

@@ -3,33 +3,24 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "backends/backup/borg_chunks.h"
+#include "backends/backup/borg_check.h"
 #include "backends/backup/preempt.h"
+#include "core/base/segments.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
 
 enum { GAPS_SHOWN = 20 };
 
-/* Adds a line for each gap, and returns their number. */
-static size_t
-put_gaps(struct buf *out, const struct borg_chunks *c, const char *vdev)
+/* borg reports them in the order of the disk. */
+static void
+take_gap(void *arg, const struct borg_gap *gap)
 {
-	int64_t start = 0, end = 0;
-	size_t n = 0;
+	struct ranges *gaps = arg;
+	int64_t file = gap->segment > 0 ?
+	    gap->segment * segments_bytes_for(gaps->disk_bytes) :
+	    0;
 
-	for (size_t i = 0; i < c->n; i++) {
-		end += c->v[i].bytes;
-		if (!c->v[i].is_lost) {
-			start = end;
-		} else if (i + 1 == c->n || !c->v[i + 1].is_lost) {
-			buf_printf(out,
-			    "gap in %s: %" PRId64 " bytes at offset %" PRId64
-			    "\n",
-			    vdev, end - start, start);
-			n++;
-		}
-	}
-	return n;
+	ranges_append(gaps, file + gap->part.offset, gap->part.bytes);
 }
 
 /* A job keeps only the end of a step's output, so a long list goes to a file.
@@ -51,42 +42,70 @@ print_gaps(const struct repository *r, const char *lines, struct err *err)
 }
 
 static int
-report(const struct repository *r, const struct borg_chunks *c, struct err *err)
+report_gaps(const struct repository *r, const struct ranges *gaps,
+    struct err *err)
 {
 	const struct backup_args *a = &r->t->args.backup;
 	struct buf lines = BUF_INIT(BUF_UNLIMITED);
-	size_t n = put_gaps(&lines, c, a->vdev);
 	char size[UNITS_TEXT];
-	int rc = 0;
+	int rc;
 
-	if (c->n == 0)
-		rc = err_set(err, ERR_FAILED, "borg lists no chunk of %s",
-		    a->vdev);
-	else if (n == 0)
-		printf("%s of backup %s has no gap\n", a->vdev, a->id);
-	else if ((rc = print_gaps(r, lines.p, err)) == 0)
+	for (size_t i = 0; i < gaps->n; i++)
+		buf_printf(&lines,
+		    "gap in %s: %" PRId64 " bytes at offset %" PRId64 "\n",
+		    a->vdev, gaps->v[i].bytes, gaps->v[i].offset);
+	if ((rc = print_gaps(r, lines.p, err)) == 0)
 		printf("%s of backup %s has %zu gap%s, with %s of zeros; check "
 		       "its file systems before you use it\n",
-		    a->vdev, a->id, n, n == 1 ? "" : "s",
-		    units_text_kb(size,
-			(borg_chunks_lost_bytes(c) + 1023) / 1024));
+		    a->vdev, a->id, gaps->n, gaps->n == 1 ? "" : "s",
+		    units_text_kb(size, (ranges_bytes(gaps) + 1023) / 1024));
 	buf_free(&lines);
+	return rc;
+}
+
+/* borg promises no wording for its log, so its listing must agree. */
+static int
+report_no_gap(struct repository *r, const char *archive, struct err *err)
+{
+	const struct backup_args *a = &r->t->args.backup;
+	struct buf health = BUF_INIT(TOOL_OUTPUT_MAX);
+	int rc = repository_run(r,
+	    TOOL_ARGV("list", "--format={health}{NL}", archive), NULL, &health,
+	    BORG_CREATE_MS, err);
+
+	if (rc == 0 && (health.len == 0 || strstr(health.p, "broken") != NULL))
+		rc = err_set(err, ERR_FAILED,
+		    "%s may have gaps, but borg does not report where; check "
+		    "its file systems before you use it",
+		    a->vdev);
+	if (rc == 0)
+		printf("%s of backup %s has no gap\n", a->vdev, a->id);
+	buf_free(&health);
+	return rc;
+}
+
+static int
+list_gaps(struct repository *r, struct err *err)
+{
+	const struct backup_args *a = &r->t->args.backup;
+	const char *archive = repository_archive(r, a->id, a->vdev);
+	struct ranges gaps = { .disk_bytes = a->bytes };
+	int rc = borg_check_archive(r, archive,
+	    (struct borg_check_gaps){ take_gap, &gaps }, err);
+
+	if (rc == 0)
+		rc = gaps.n > 0 ? report_gaps(r, &gaps, err) :
+				  report_no_gap(r, archive, err);
+	ranges_free(&gaps);
 	return rc;
 }
 
 int
 backups_step_gaps(struct taskrun *t, struct err *err)
 {
-	struct borg_chunks chunks = { 0 };
 	struct repository r;
-	int rc = -1;
+	int rc = preempt_open(&r, t, err) == 0 ? list_gaps(&r, err) : -1;
 
-	if (preempt_open(&r, t, err) == 0 &&
-	    borg_chunks_of_archive(&chunks, &r,
-		repository_archive(&r, t->args.backup.id, t->args.backup.vdev),
-		err) == 0)
-		rc = report(&r, &chunks, err);
-	borg_chunks_free(&chunks);
 	repository_close(&r);
 	return rc;
 }

@@ -188,7 +188,7 @@ backup_mount_judge(struct backup_mount *m, const char *id)
 	if (m->failed_vdev == NULL || tool_check_cancel(&why) != 0)
 		return;
 	if (m->failed_segment >= 0)
-		only = taskrun_text(r->t, "re:(^|/)%08lld$",
+		only = taskrun_text(r->t, "re:(^|/)%08lld[^/]*$",
 		    (long long)m->failed_segment);
 	if (repository_run(r,
 		TOOL_ARGV("extract", "--dry-run",

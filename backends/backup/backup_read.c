@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "backends/backup/backups.h"
+#include "backends/backup/borg_disk.h"
 #include "backends/backup/preempt.h"
 #include "backends/pool/disk.h"
 #include "backends/source/spool.h"
@@ -24,9 +25,9 @@
 struct archive_source {
 	struct source source;
 	struct repository repository;
-	struct tool borg;
+	struct borg_disk disk;
 	const char *sum;
-	int64_t got;
+	int64_t got;   /* the offset up to which it has given out the disk */
 	bool whole;    /* borg has succeeded, and the length is right */
 	bool salvages; /* the zeros that a repair has left are no failure */
 	int mark;      /* of preempt.h, in a restore test; else -1 */
@@ -35,10 +36,10 @@ struct archive_source {
 static int
 read_failed(struct archive_source *a, struct err *err)
 {
-	borg_explain(&a->borg, &a->repository.fault, err);
+	borg_explain(&a->disk.borg, &a->repository.fault, err);
 	if (a->repository.fault != BORG_DAMAGED)
 		return err_prefix(err, "cannot read the backup");
-	if (a->borg.status == 1 && !a->salvages)
+	if (a->disk.borg.status == 1 && !a->salvages)
 		return err_set(err, ERR_FAILED,
 		    "cannot read the backup: %s has gaps; to get the rest, use "
 		    "backup extract or backup restore --as with --salvage",
@@ -54,10 +55,10 @@ finish_borg(struct archive_source *a, struct err *err)
 {
 	enum borg_fault fault;
 
-	if (tool_finish(&a->borg, NULL, err) == 0)
+	if (tool_finish(&a->disk.borg, NULL, err) == 0)
 		return 0;
-	borg_explain(&a->borg, &fault, err);
-	if (!a->salvages || a->borg.status != 1 || fault != BORG_DAMAGED)
+	borg_explain(&a->disk.borg, &fault, err);
+	if (!a->salvages || a->disk.borg.status != 1 || fault != BORG_DAMAGED)
 		return -1;
 	a->sum = "";
 	return 0;
@@ -82,10 +83,10 @@ reach_end(struct archive_source *a, struct err *err)
 
 	if (a->whole)
 		return 0;
-	n = tool_read(&a->borg, &extra, 1, err);
+	n = tool_read(&a->disk.borg, &extra, 1, err);
 	if (n < 0 || (n == 0 && finish_borg(a, err) != 0))
 		return read_failed(a, err);
-	if (n > 0 || a->got != a->source.bytes)
+	if (n > 0 || a->disk.at != a->source.bytes)
 		return wrong_length(a, err);
 	a->whole = true;
 	return 0;
@@ -100,59 +101,49 @@ source_start(struct archive_source *a, const char *id, const char *vdev,
 	if (a->source.bytes <= 0)
 		return err_set(err, ERR_FAILED, "the backup has no disk %s",
 		    vdev);
-	if (borg_start(&a->borg, a->repository.host_borg,
-		TOOL_ARGV("extract", "--stdout",
-		    repository_archive(&a->repository, id, vdev)),
-		err) != 0)
-		return -1;
-	mover_widen(a->borg.child.out);
-	return 0;
+	a->disk.bytes = a->source.bytes;
+	a->disk.skips = a->sum[0] != '\0' && !a->salvages;
+	return borg_disk_start(&a->disk, &a->repository,
+	    repository_archive(&a->repository, id, vdev), a->got, err);
 }
 
-/* Lets a restore go first. borg cannot seek, so what was read before is then
- * read again, into the scratch space. */
+/* Lets a restore or a backup go first. */
 static int
-yield_if_due(struct archive_source *a, void *scratch, size_t n, struct err *err)
+yield_if_due(struct archive_source *a, struct err *err)
 {
 	const struct backup_args *args = &a->repository.t->args.backup;
-	uint64_t behind = 0;
 
-	for (;;) {
-		ssize_t got;
-
-		if (preempt_is_due(a->mark)) {
-			tool_free(&a->borg);
-			if (preempt_yield(a->mark, &a->repository, err) != 0 ||
-			    source_start(a, args->id, args->vdev, err) != 0)
-				return -1;
-			behind = (uint64_t)a->got;
-		}
-		if (behind == 0)
-			return 0;
-		got = tool_read(&a->borg, scratch,
-		    n < behind ? n : (size_t)behind, err);
-		if (got <= 0)
-			return (int)got;
-		behind -= (uint64_t)got;
-	}
+	if (a->got == a->source.bytes || !preempt_is_due(a->mark))
+		return 0;
+	tool_free(&a->disk.borg);
+	if (preempt_yield(a->mark, &a->repository, err) != 0)
+		return -1;
+	return source_start(a, args->id, args->vdev, err);
 }
 
+/* borg cannot seek within a file, so after a new start some data comes twice.
+ */
 static ssize_t
 source_read(struct source *s, int64_t *offset, void *data, size_t n,
     struct err *err)
 {
 	struct archive_source *a = (struct archive_source *)s;
-	uint64_t left = (uint64_t)(s->bytes - a->got);
 	ssize_t got;
 
-	if (left > 0 && yield_if_due(a, data, n, err) != 0)
-		return -1;
-	got = tool_read(&a->borg, data, n < left ? n : (size_t)left, err);
-	*offset = a->got;
-	if (got < 0)
-		return read_failed(a, err);
-	a->got += got;
-	return got > 0 ? got : reach_end(a, err);
+	do {
+		if (yield_if_due(a, err) != 0)
+			return -1;
+		got = borg_disk_read(&a->disk, offset, data, n, err);
+	} while (got > 0 && *offset + got <= a->got);
+	if (got <= 0)
+		return got < 0 ? read_failed(a, err) : reach_end(a, err);
+	if (*offset < a->got) {
+		got -= a->got - *offset;
+		memmove(data, (char *)data + (a->got - *offset), (size_t)got);
+		*offset = a->got;
+	}
+	a->got = *offset + got;
+	return got;
 }
 
 static int
@@ -171,7 +162,7 @@ source_free(struct source *s)
 {
 	struct archive_source *a = (struct archive_source *)s;
 
-	tool_free(&a->borg);
+	tool_free(&a->disk.borg);
 	repository_close(&a->repository);
 	spawn_close_fd(&a->mark);
 	x_free(a);
@@ -188,7 +179,7 @@ source_new(int64_t bytes, const char *sum)
 		.free = source_free };
 	a->repository.lock = -1;
 	a->mark = -1;
-	a->borg = TOOL_NONE;
+	a->disk.borg = TOOL_NONE;
 	a->sum = sum;
 	return a;
 }
@@ -223,22 +214,52 @@ backups_source(struct taskrun *t, struct err *err)
 	return NULL;
 }
 
+/* Adds the rest of the disk to the checksum. */
+static int
+add_up(struct cksum_state *sum, struct archive_source *a, struct err *err)
+{
+	char *block = x_malloc(MOVER_BLOCK);
+	int64_t offset, shown_ms = 0;
+	ssize_t n;
+
+	do {
+		n = source_read(&a->source, &offset, block, MOVER_BLOCK, err);
+		if (n < 0)
+			break;
+		cksum_append(sum,
+		    &(struct cksum_state){ 0, (uint64_t)offset - sum->bytes });
+		cksum_add(sum, block, (size_t)n);
+		mover_progress(&shown_ms, offset + n, a->source.bytes);
+	} while (n > 0);
+	x_free(block);
+	return n < 0 ? -1 : 0;
+}
+
 int
-backup_read_check(struct repository *r, const char *id,
-    const struct manifest_entry *d, struct err *err)
+backup_read_check(struct backup_read_progress *p, struct repository *r,
+    const char *id, const struct manifest_entry *d, struct err *err)
 {
 	struct archive_source *a = source_new(d->bytes, d->sum);
-	struct mover m = { 0 };
+	char sum[CKSUM_TEXT];
 	int rc;
 
 	a->repository = (struct repository){ .t = r->t,
 		.location = r->location,
 		.host_borg = r->host_borg,
 		.lock = -1 };
+	a->got = (int64_t)p->sum.bytes;
 	rc = source_start(a, id, d->vdev, err);
 	if (rc == 0)
-		rc = mover_copy(&m, &a->source, NULL, err);
-	r->fault = m.mismatch && a->whole ? BORG_DAMAGED : a->repository.fault;
+		rc = add_up(&p->sum, a, err);
+	p->can_seek = a->disk.has_segments;
+	r->fault = a->repository.fault;
+	cksum_format(sum, &p->sum);
+	if (rc == 0 && d->sum[0] != '\0' && strcmp(sum, d->sum) != 0) {
+		r->fault = BORG_DAMAGED;
+		rc = err_set(err, ERR_FAILED,
+		    "the data of %s does not match its checksum",
+		    a->source.name);
+	}
 	source_free(&a->source);
 	return rc;
 }

@@ -4,9 +4,15 @@
 #include "backends/backup/manifest.h"
 #include "backends/backup/repository.h"
 
-/* Reads a disk of that backup in full, against its length and checksum. On
+/* How far backup_read_check has come. Zero it first. */
+struct backup_read_progress {
+	struct cksum_state sum;
+	bool can_seek; /* a further call need not fetch that part again */
+};
+
+/* Reads the rest of a disk of that backup, against its length and checksum. On
  * failure, r->fault shows whether that is evidence of damage. */
-int backup_read_check(struct repository *r, const char *id,
-    const struct manifest_entry *d, struct err *err);
+int backup_read_check(struct backup_read_progress *p, struct repository *r,
+    const char *id, const struct manifest_entry *d, struct err *err);
 
 #endif

@@ -12,6 +12,7 @@
 #include "backends/backup/catalog.h"
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
+#include "backends/backup/preempt.h"
 #include "backends/backup/storeprobe.h"
 #include "backends/backup/storeroom.h"
 #include "backends/pool/bootfile.h"
@@ -98,7 +99,7 @@ static int store_boot_files(struct repository *r, struct err *err);
 static int
 open_for_backup(struct repository *r, struct taskrun *t, struct err *err)
 {
-	if (repository_open(r, t, false, err) == 0)
+	if (preempt_begin_backup(r, t, err) == 0)
 		return 0;
 	if (r->fault == BORG_LOCKED)
 		puts(PROGRESS_VERDICT " " BACKUPSTATE_BUSY);
@@ -410,7 +411,7 @@ static int
 open_and_store(struct taskrun *t, struct err *err)
 {
 	struct repository r;
-	int rc = repository_open(&r, t, true, err);
+	int rc = preempt_continue_backup(&r, t, err);
 
 	if (rc == 0)
 		rc = store_disk(&r, err);
@@ -426,7 +427,7 @@ drop_broken_archive(struct taskrun *t)
 	struct repository r;
 	struct err ignored;
 
-	if (repository_open(&r, t, true, &ignored) == 0)
+	if (preempt_continue_backup(&r, t, &ignored) == 0)
 		repository_run(&r,
 		    TOOL_ARGV("compact", "--lock-wait=30", r.location), NULL,
 		    NULL, BORG_LONG_MS, &ignored);
@@ -466,7 +467,7 @@ missing_archive(const struct repository *r, const char *id, const char *part,
 	    part, r->location);
 }
 
-/* One line of that kind per disk. A source with holes has no checksum. */
+/* One line of that kind per disk. */
 static int
 put_disks(struct buf *b, const struct repository *r, const char *id,
     const char *kind, struct err *err)
@@ -481,8 +482,7 @@ put_disks(struct buf *b, const struct repository *r, const char *id,
 			return -1;
 		if (!repository_has(r, id, vdev))
 			return missing_archive(r, id, vdev, err);
-		if (fields[0] != '\t' &&
-		    buf_printf(b, "%s\t%s\t%s\n", kind, vdev, fields) != 0)
+		if (buf_printf(b, "%s\t%s\t%s\n", kind, vdev, fields) != 0)
 			return err_set(err, ERR_FAILED,
 			    "the manifest is too large");
 	}
@@ -639,7 +639,7 @@ backups_step_commit(struct taskrun *t, struct err *err)
 	if (id == NULL || snapshots_check(t, err) != 0)
 		return -1;
 	buf_init(&text, MANIFEST_MAX);
-	if (repository_open(&r, t, true, err) != 0 ||
+	if (preempt_continue_backup(&r, t, err) != 0 ||
 	    repository_refresh(&r, err) != 0 ||
 	    compose_manifest(&text, &r, id, err) != 0)
 		goto out;

@@ -10,6 +10,7 @@
 
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
+#include "backends/backup/preempt.h"
 #include "backends/backup/repository.h"
 #include "backends/backup/storeprobe.h"
 #include "backends/os/argvcopy.h"
@@ -305,6 +306,14 @@ backups_step_prune(struct taskrun *t, struct err *err)
 	size_t expired;
 	int rc = -1;
 
+	/* It may have yielded to this job's backup, and still needs the others.
+	 */
+	if (t->args.backup.can_wait && preempt_is_verifying(t)) {
+		printf("the backups of %s are being verified, so a later "
+		       "backup prunes them\n",
+		    repository_subject(t));
+		return 0;
+	}
 	if (repository_open(&r, t, false, err) != 0 ||
 	    repository_refresh(&r, err) != 0 ||
 	    choose_pruned(&ids, &r, err) != 0)

@@ -1,7 +1,6 @@
-/* The step that verifies a repository. It fetches each chunk once. If a backup
- * is new, the chunks give the checksums of all disks; otherwise borg's own
- * check proves that nothing has changed. A disk is read by itself only in
- * doubt.
+/* The step that verifies a repository. borg's check authenticates each chunk
+ * once, however many backups share it. Then the newest backup is read against
+ * its checksums, and any other only in doubt.
  *
  * Restores pass over a FAILED backup, so only evidence about its data marks it,
  * and never a failure to reach it. */
@@ -12,20 +11,33 @@
 #include "backends/backup/backup_read.h"
 #include "backends/backup/backups.h"
 #include "backends/backup/borg_check.h"
-#include "backends/backup/borg_chunks.h"
 #include "backends/backup/missing.h"
-#include "backends/backup/preempt.h"
+#include "backends/backup/verify_yield.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
 #include "core/xen/progress.h"
 
-/* The cache's file with a line for each backup that has matched its checksums,
- * or has gaps that backup repair could not fill. */
+/* The cache's file with a line for each backup that has passed, or has gaps
+ * that backup repair could not fill. */
 #define SETTLED "settled"
 
-enum verdict { INTACT, DAMAGED, UNKNOWN };
-enum { NAMED = 5 };
+enum verdict {
+	INTACT, /* it has matched its checksums */
+	SOUND,  /* it has passed borg's check, and was not read */
+	DAMAGED,
+	UNKNOWN,
+};
+
+/* As SETTLED has them. */
+static const char *const verdict_words[UNKNOWN] = {
+	[INTACT] = "intact", [SOUND] = "sound", [DAMAGED] = "incurable"
+};
+
+enum {
+	NAMED = 5,
+	TURN_HOLD_MS = (BORG_CHECK_TURN_S + 25) * 1000,
+};
 
 /* Backups for a message, which names the first few. */
 struct tally {
@@ -34,15 +46,38 @@ struct tally {
 };
 
 struct verifier {
-	struct repository *r;
+	struct repository *r; /* as listed at the start */
+	struct verify_yield yield;
 	struct missing missing;
-	struct borg_chunks chunks; /* empty unless all were read */
-	bool is_sound;             /* by borg check */
+	struct borg_check_files files;
+	struct repository_names with_gaps;
+	bool is_sound;         /* nothing has found damage in the repository */
+	bool has_skipped_data; /* borg's check of it was too long */
+	bool has_matched;      /* a backup is INTACT */
 	const char *was_settled;
 	struct buf settled;
 	struct tally damaged, incurable;
 	size_t intact;
 };
+
+static bool
+is_marked_damaged(const struct repository *r)
+{
+	return access(repository_cache_file(r, "damaged"), F_OK) == 0;
+}
+
+/* As verify_yield_resume. The other job may find damage. */
+static bool
+resume(struct verifier *v, struct err *err)
+{
+	bool was_marked = is_marked_damaged(v->r);
+
+	if (!verify_yield_resume(&v->yield, err))
+		return false;
+	if (!was_marked && is_marked_damaged(v->r))
+		v->is_sound = false;
+	return true;
+}
 
 /* --- One backup --- */
 
@@ -53,62 +88,42 @@ judge_failure(const struct repository *r)
 }
 
 static enum verdict
-read_manifest(struct manifest_disks *disks, struct repository *r,
-    const char *id, struct err *err)
+read_manifest(struct manifest_disks *disks, struct verifier *v, const char *id,
+    struct err *err)
 {
-	enum verdict v = INTACT;
+	enum verdict verdict = SOUND;
 	struct buf text = BUF_INIT(MANIFEST_MAX);
+	int rc;
 
 	disks->n = 0;
-	if (repository_read_manifest(r, id, &text, err) != 0)
-		v = judge_failure(r);
+	while ((rc = repository_read_manifest(v->r, id, &text, err)) != 0 &&
+	    resume(v, err))
+		buf_clear(&text);
+	verify_yield_progress(&v->yield);
+	if (rc != 0)
+		verdict = judge_failure(v->r);
 	else if (manifest_parse_all(disks, text.len > 0 ? text.p : "", err) !=
 	    0)
-		v = err->kind == ERR_REFUSED ? UNKNOWN : DAMAGED;
+		verdict = err->kind == ERR_REFUSED ? UNKNOWN : DAMAGED;
 	buf_free(&text);
-	return v;
-}
-
-/* Judges a disk by the chunks that were read. UNKNOWN: it must be read. */
-static enum verdict
-add_up_disk(const struct verifier *v, const char *id,
-    const struct manifest_entry *d)
-{
-	struct borg_chunks own = { 0 };
-	enum verdict verdict = UNKNOWN;
-	struct cksum_state state;
-	char sum[CKSUM_TEXT];
-	struct err ignored;
-
-	if (v->chunks.n > 0 &&
-	    borg_chunks_of_archive(&own, v->r,
-		repository_archive(v->r, id, d->vdev), &ignored) == 0 &&
-	    borg_chunks_sum(&state, &own, &v->chunks)) {
-		cksum_format(sum, &state);
-		if (borg_chunks_lost_bytes(&own) > 0)
-			verdict = DAMAGED;
-		else if (state.bytes == (uint64_t)d->bytes &&
-		    (d->sum[0] == '\0' || str_same(sum, d->sum)))
-			verdict = INTACT;
-	}
-	borg_chunks_free(&own);
 	return verdict;
 }
 
 static enum verdict
-judge_disk(const struct verifier *v, const char *id,
-    const struct manifest_entry *d, struct err *err)
+read_disk(struct verifier *v, const char *id, const struct manifest_entry *d,
+    struct err *err)
 {
-	enum verdict verdict;
+	struct backup_read_progress p = { 0 };
+	int rc;
 
-	if (!repository_has(v->r, id, d->vdev))
-		return DAMAGED;
-	verdict = add_up_disk(v, id, d);
-	if (verdict != UNKNOWN)
-		return verdict;
-	if (backup_read_check(v->r, id, d, err) != 0)
-		return judge_failure(v->r);
-	return INTACT;
+	do {
+		uint64_t before = p.sum.bytes;
+
+		rc = backup_read_check(&p, v->r, id, d, err);
+		if (rc == 0 || (p.can_seek && p.sum.bytes > before))
+			verify_yield_progress(&v->yield);
+	} while (rc != 0 && resume(v, err));
+	return rc == 0 ? INTACT : judge_failure(v->r);
 }
 
 /* Returns its line in SETTLED. A repair or a forgery changes an archive's ID,
@@ -125,32 +140,49 @@ line_of(const struct repository *r, const char *id, enum verdict verdict)
 			hash += hash_more(HASH_START, a->id, strlen(a->id));
 	}
 	return taskrun_text(r->t, "%s %016" PRIx64 " %s\n", id, hash,
-	    verdict == INTACT ? "intact" : "incurable");
+	    verdict_words[verdict]);
 }
 
 static enum verdict
 settled_verdict(const struct verifier *v, const char *id)
 {
-	if (strstr(v->was_settled, line_of(v->r, id, DAMAGED)) != NULL)
-		return DAMAGED;
-	if (strstr(v->was_settled, line_of(v->r, id, INTACT)) != NULL &&
-	    str_begins(repository_result(v->r, id, "verified"), "ok"))
-		return INTACT;
-	return UNKNOWN;
+	enum verdict verdict = INTACT;
+
+	while (verdict != UNKNOWN &&
+	    strstr(v->was_settled, line_of(v->r, id, verdict)) == NULL)
+		verdict++;
+	return verdict;
 }
 
+/* Whether borg's check is no proof for that backup. */
+static bool
+is_in_doubt(const struct verifier *v, const char *id)
+{
+	bool has_changed = settled_verdict(v, id) == UNKNOWN &&
+	    strstr(v->was_settled, id) != NULL;
+
+	return !v->is_sound || has_changed ||
+	    repository_has_name(&v->with_gaps, id) ||
+	    str_begins(repository_result(v->r, id, "verified"), "FAILED");
+}
+
+/* Call it for the newest backup first. */
 static enum verdict
-judge_backup(const struct verifier *v, const char *id, struct err *err)
+judge_backup(struct verifier *v, const char *id, struct err *err)
 {
 	enum verdict verdict = settled_verdict(v, id);
-	bool has_borg_read_it = v->is_sound && v->chunks.n == 0;
+	bool must_read =
+	    is_in_doubt(v, id) || (!v->has_matched && verdict != INTACT);
 	struct manifest_disks disks;
 
-	if (verdict != UNKNOWN && has_borg_read_it)
+	if (verdict == DAMAGED ? v->is_sound : verdict != UNKNOWN && !must_read)
 		return verdict;
-	verdict = read_manifest(&disks, v->r, id, err);
-	for (size_t i = 0; verdict == INTACT && i < disks.n; i++)
-		verdict = judge_disk(v, id, &disks.v[i], err);
+	verdict = read_manifest(&disks, v, id, err);
+	for (size_t i = 0; verdict < DAMAGED && i < disks.n; i++)
+		if (!repository_has(v->r, id, disks.v[i].vdev))
+			verdict = DAMAGED;
+		else if (must_read)
+			verdict = read_disk(v, id, &disks.v[i], err);
 	return verdict;
 }
 
@@ -170,7 +202,8 @@ verify_backup(struct verifier *v, const char *id, struct err *err)
 	if (verdict == UNKNOWN)
 		return err_prefix(err, "cannot verify backup %s of %s", id,
 		    repository_subject(t));
-	if (verdict == INTACT) {
+	v->has_matched |= verdict == INTACT;
+	if (verdict != DAMAGED) {
 		v->intact++;
 		buf_puts(&v->settled, line_of(v->r, id, verdict));
 	} else if (t->args.backup.refilled ||
@@ -181,28 +214,80 @@ verify_backup(struct verifier *v, const char *id, struct err *err)
 		count(&v->damaged, t, id);
 		return repository_mark_damaged(v->r, id, err);
 	}
-	return repository_record(v->r, id, "verified", verdict == INTACT, err);
+	return repository_record(v->r, id, "verified", verdict != DAMAGED, err);
 }
 
 /* --- The repository --- */
 
+/* An interrupted turn would lose its findings, so other jobs wait for its end,
+ * unless it hangs. */
 static int
-read_repository(struct verifier *v, struct err *err)
+take_turn(struct verifier *v, struct err *err)
 {
-	struct repository *r = v->r;
-	bool has_new = false;
+	int rc;
 
-	for (size_t i = 0; i < r->nbackups; i++)
-		has_new |= settled_verdict(v, r->backups[i].id) == UNKNOWN;
-	if (has_new && borg_chunks_read_all(&v->chunks, r, err) != 0)
-		borg_chunks_free(&v->chunks);
 	if (tool_check_cancel(err) != 0)
 		return -1;
-	v->is_sound = borg_check(r, v->chunks.n == 0, err) == 0;
-	if (v->is_sound || r->fault == BORG_DAMAGED)
+	v->yield.holds_until_ms = tool_now_ms() + TURN_HOLD_MS;
+	rc = borg_check_turn(&v->files, v->r, err);
+	v->yield.holds_until_ms = 0;
+	return rc;
+}
+
+static int
+check_files(struct verifier *v, struct err *err)
+{
+	while (!v->files.is_done)
+		if (take_turn(v, err) == 0)
+			verify_yield_progress(&v->yield);
+		else if (!resume(v, err))
+			return -1;
+	return 0;
+}
+
+static void
+take_gap(void *arg, const struct borg_gap *gap)
+{
+	struct verifier *v = arg;
+
+	repository_add_name(&v->with_gaps, v->r->t, gap->backup);
+}
+
+/* borg cannot resume its check of the data. If that is too long, the check of
+ * the files stands in for it, which also reads every chunk. */
+static int
+check_chunks(struct verifier *v, struct err *err)
+{
+	const struct borg_check_gaps gaps = { take_gap, v };
+
+	if (v->r->location[0] != '/' && check_files(v, err) != 0)
+		return -1;
+	while (!verify_yield_is_starved(&v->yield))
+		if (borg_check_data(v->r, gaps, err) == 0)
+			return 0;
+		else if (!resume(v, err))
+			return -1;
+	v->has_skipped_data = true;
+	verify_yield_progress(&v->yield);
+	if (check_files(v, err) != 0)
+		return -1;
+	while (borg_check_archives(v->r, gaps, err) != 0)
+		if (!resume(v, err))
+			return -1;
+	return 0;
+}
+
+static int
+check_repository(struct verifier *v, struct err *err)
+{
+	int rc = check_chunks(v, err);
+
+	verify_yield_progress(&v->yield);
+	v->is_sound &= rc == 0;
+	if (rc == 0 || v->r->fault == BORG_DAMAGED)
 		return 0;
 	return err_prefix(err, "cannot verify the repository of %s",
-	    repository_subject(r->t));
+	    repository_subject(v->r->t));
 }
 
 static const char *
@@ -272,6 +357,10 @@ report(const struct verifier *v, struct err *err)
 		return err_set(err, ERR_FAILED, "%s has no intact backup",
 		    repository_subject(t));
 	missing_report_other_disks(v->r);
+	if (v->has_skipped_data)
+		puts("borg check --verify-data did not fit between two "
+		     "backups, so the data of the older backups was checked "
+		     "only by the CRCs in the store");
 	if (v->incurable.n == 0)
 		printf("all backups of %s are intact\n", repository_subject(t));
 	else
@@ -284,68 +373,66 @@ report(const struct verifier *v, struct err *err)
 }
 
 static int
-verify(struct repository *r, struct err *err)
+list_backups(struct verifier *v, struct err *err)
 {
-	const char *settled = repository_read_cache(r, SETTLED);
-	struct verifier v = { .r = r,
-		.was_settled = settled != NULL ? settled : "",
-		.settled = BUF_INIT(BUF_UNLIMITED),
-		.damaged.ids = "",
-		.incurable.ids = "" };
-	int rc;
-
-	if (repository_refresh(r, err) != 0) {
-		if (r->fault == BORG_DAMAGED)
-			note_damage(r);
+	while (repository_refresh(v->r, err) != 0) {
+		if (resume(v, err))
+			continue;
+		if (v->r->fault == BORG_DAMAGED)
+			note_damage(v->r);
 		return err_prefix(err, "cannot verify the backups of %s",
-		    repository_subject(r->t));
+		    repository_subject(v->r->t));
 	}
-	v.missing = missing_find(r);
-	rc = read_repository(&v, err);
-	for (size_t i = 0; rc == 0 && i < r->nbackups; i++)
-		rc = verify_backup(&v, r->backups[i].id, err);
-	if (rc == 0)
-		rc = repository_write_cache(r, SETTLED,
-		    v.settled.len > 0 ? v.settled.p : "", err);
-	if (rc == 0)
-		rc = report(&v, err);
-	borg_chunks_free(&v.chunks);
-	buf_free(&v.settled);
-	return rc;
+	verify_yield_progress(&v->yield);
+	return 0;
 }
 
-struct preemption {
-	int mark;
-	bool has_come;
-};
-
-static bool
-is_preempted(void *arg)
+/* A backup that is waiting goes first, or it would meet the next step, which
+ * prunes. */
+static int
+let_backup_pass(struct verifier *v, struct err *err)
 {
-	struct preemption *p = arg;
+	return tool_check_cancel(err) == 0 || resume(v, err) ? 0 : -1;
+}
 
-	p->has_come |= preempt_is_due(p->mark);
-	return p->has_come;
+/* Backups that are made meanwhile are left to the next verification. */
+static int
+verify(struct verifier *v, struct err *err)
+{
+	struct repository *r = v->r;
+	const char *settled = repository_read_cache(r, SETTLED);
+
+	v->was_settled = settled != NULL ? settled : "";
+	if (list_backups(v, err) != 0)
+		return -1;
+	v->missing = missing_find(r);
+	if (check_repository(v, err) != 0)
+		return -1;
+	for (size_t i = r->nbackups; i-- > 0;)
+		if (verify_backup(v, r->backups[i].id, err) != 0)
+			return -1;
+	if (let_backup_pass(v, err) != 0 ||
+	    repository_write_cache(r, SETTLED,
+		v->settled.len > 0 ? v->settled.p : "", err) != 0)
+		return -1;
+	return report(v, err);
 }
 
 int
 backups_step_verify(struct taskrun *t, struct err *err)
 {
-	struct preemption p;
 	struct repository r;
-	int rc = preempt_open_background(&p.mark, &r, t, err);
+	struct verifier v = { .r = &r,
+		.is_sound = true,
+		.settled = BUF_INIT(BUF_UNLIMITED),
+		.damaged.ids = "",
+		.incurable.ids = "" };
+	int rc = verify_yield_open(&v.yield, &r, t, err);
 
-	while (rc == 0) {
-		p.has_come = false;
-		tool_interrupt_when(is_preempted, &p);
-		rc = verify(&r, err);
-		tool_interrupt_when(NULL, NULL);
-		if (rc == 0 || !p.has_come)
-			break;
-		rc = preempt_yield(p.mark, &r, err);
-	}
-	repository_close(&r);
-	spawn_close_fd(&p.mark);
+	if (rc == 0)
+		rc = verify(&v, err);
+	verify_yield_close(&v.yield);
+	buf_free(&v.settled);
 	return rc;
 }
 

@@ -13,6 +13,7 @@
 #include "backends/ssh/sshcipher.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
+#include "core/base/segments.h"
 #include "core/base/sshopts.h"
 
 /* borg ignores the umask that it inherits, and has no variable for --umask. */
@@ -110,8 +111,7 @@ reads_without_lock(const char *const *words)
 	bool unwritable;
 
 	if (strcmp(*words, "list") != 0 && strcmp(*words, "extract") != 0 &&
-	    strcmp(*words, "mount") != 0 && strcmp(*words, "check") != 0 &&
-	    strcmp(*words, "debug") != 0)
+	    strcmp(*words, "mount") != 0 && strcmp(*words, "check") != 0)
 		return false;
 	while (*words != NULL && **words != '/')
 		words++;
@@ -386,37 +386,103 @@ borg_progress(const struct buf *log)
 	return most;
 }
 
-static char
-status_in(const char *line)
-{
-	json_object *o = json_tokener_parse(line);
-	char status = '\0';
-
-	if (json_object_is_type(o, json_type_object) &&
-	    strcmp(text_of(o, "type", ""), "file_status") == 0)
-		status = text_of(o, "status", "?")[0];
-	json_object_put(o);
-	return status;
-}
-
-char
-borg_take_status(struct buf *log)
+/* Removes the first whole line that `take` accepts; false if there is none. */
+static bool
+take_line(struct buf *log, bool (*take)(void *out, json_object *o), void *out)
 {
 	char *line = log->p, *end;
 
 	for (; log->len > 0 && (end = strchr(line, '\n')) != NULL;
 	     line = end + 1) {
 		size_t rest = log->len - (size_t)(end + 1 - log->p);
-		char status;
+		json_object *o;
+		bool is_taken;
 
 		*end = '\0';
-		status = status_in(line);
+		o = json_tokener_parse(line);
 		*end = '\n';
-		if (status == '\0')
+		is_taken =
+		    json_object_is_type(o, json_type_object) && take(out, o);
+		json_object_put(o);
+		if (!is_taken)
 			continue;
 		memmove(line, end + 1, rest + 1);
 		log->len -= (size_t)(end + 1 - line);
-		return status;
+		return true;
 	}
-	return '\0';
+	return false;
+}
+
+static bool
+take_status(void *status, json_object *o)
+{
+	if (strcmp(text_of(o, "type", ""), "file_status") != 0)
+		return false;
+	*(char *)status = text_of(o, "status", "?")[0];
+	return true;
+}
+
+char
+borg_take_status(struct buf *log)
+{
+	char status = '\0';
+
+	take_line(log, take_status, &status);
+	return status;
+}
+
+static bool
+take_listed(void *segment, json_object *o)
+{
+	if (strcmp(text_of(o, "name", ""), "borg.output.list") != 0)
+		return false;
+	*(int64_t *)segment = segments_of_file(text_of(o, "message", ""));
+	return true;
+}
+
+bool
+borg_take_listed(int64_t *segment, struct buf *log)
+{
+	return take_line(log, take_listed, segment);
+}
+
+/* The words between the path and the bytes differ by case and by version:
+ *
+ * ID.xvda: var/xvda/00000001: Previously missing file chunk is still missing
+ * (Byte 262144-524288, Chunk 5d1e...). It has an all-zero replacement ... */
+static bool
+read_gap(struct borg_gap *gap, char *message)
+{
+	char *bytes = strstr(message, " (Byte "), *colon;
+	int64_t from, to;
+
+	if (bytes == NULL ||
+	    ranges_number(&to,
+		ranges_number(&from, bytes + strlen(" (Byte "), '-'),
+		',') == NULL ||
+	    to <= from)
+		return false;
+	*bytes = '\0';
+	if ((colon = strrchr(message, ':')) == NULL)
+		return false;
+	*colon = '\0';
+	snprintf(gap->backup, sizeof gap->backup, "%.*s",
+	    (int)strcspn(message, ".:"), message);
+	gap->segment = segments_of_file(message);
+	gap->part = (struct range){ from, to - from };
+	return true;
+}
+
+bool
+borg_parse_gap(struct borg_gap *gap, const char *line)
+{
+	json_object *o = json_tokener_parse(line);
+	char *message = x_strdup(json_object_is_type(o, json_type_object) ?
+		text_of(o, "message", "") :
+		"");
+	bool is_gap = read_gap(gap, message);
+
+	x_free(message);
+	json_object_put(o);
+	return is_gap;
 }

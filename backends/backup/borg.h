@@ -4,6 +4,7 @@
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
 #include "core/base/arena.h"
+#include "core/base/ranges.h"
 
 /* Runs borg 1.2 or a later 1.x, and reads what it prints. */
 
@@ -34,6 +35,13 @@ struct borg_listing {
 	size_t n;
 	bool encrypted;
 	const char *id; /* of the repository; NULL if it was not listed */
+};
+
+/* A chunk that is missing, or that a repair has replaced with zeros. */
+struct borg_gap {
+	char backup[32];   /* its archive's name, up to the dot */
+	int64_t segment;   /* its file; -1 if the disk is one file */
+	struct range part; /* of that file */
 };
 
 /* Sets this process's environment for borg. "": no passphrase. */
@@ -67,5 +75,10 @@ int64_t borg_progress(const struct buf *log);
  * leaves all other messages there. Returns its letter; NUL if there is none
  * yet. */
 char borg_take_status(struct buf *log);
+/* The same for the next file of `borg extract --list`. Returns whether there is
+ * one. *segment is as segments_of_file returns it. */
+bool borg_take_listed(int64_t *segment, struct buf *log);
+/* Whether that line of the log of `borg check --info` reports a gap. */
+bool borg_parse_gap(struct borg_gap *gap, const char *line);
 
 #endif

@@ -6,16 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CHECK(r, ...)                                                          \
-	TOOL_ARGV("check", "--info", "--lock-wait=30", (r)->location,          \
-	    __VA_ARGS__)
+#define CHECK_OF(location, ...)                                                \
+	TOOL_ARGV("check", "--info", "--lock-wait=30", location, __VA_ARGS__)
+#define CHECK(r, ...) CHECK_OF((r)->location, __VA_ARGS__)
 
-enum {
-	TURN_S = 20,
-	UNHEARD_TURNS_MAX = 3, /* in a row */
-};
+enum { UNHEARD_TURNS_MAX = 3 };
 
 struct findings {
+	struct borg_check_gaps gaps;
 	bool has_ended; /* it has checked all that it was asked to */
 	bool has_seen_first_file;
 	bool has_seen_last_file;
@@ -29,7 +27,10 @@ static bool
 take_finding(void *arg, const char *line)
 {
 	struct findings *f = arg;
+	struct borg_gap gap;
 
+	if (f->gaps.take != NULL && borg_parse_gap(&gap, line))
+		f->gaps.take(f->gaps.arg, &gap);
 	if (strstr(line, "Archive consistency check complete") != NULL)
 		f->has_ended = true;
 	if (strstr(line, "to segments >= 0") != NULL)
@@ -55,7 +56,7 @@ run_borg(struct findings *f, struct repository *r, const char *const *words,
 	struct tool borg;
 	int rc = borg_start(&borg, r->host_borg, words, err);
 
-	*f = (struct findings){ 0 };
+	*f = (struct findings){ .gaps = f->gaps };
 	borg.stall_ms = BORG_LONG_MS;
 	borg.notice = take_finding;
 	borg.arg = f;
@@ -92,9 +93,10 @@ run(struct findings *f, struct repository *r, const char *const *words,
 }
 
 static int
-check(struct repository *r, const char *const *words, struct err *err)
+check(struct repository *r, const char *const *words,
+    struct borg_check_gaps gaps, struct err *err)
 {
-	struct findings f;
+	struct findings f = { .gaps = gaps };
 	int rc = run(&f, r, words, err);
 
 	return f.has_damage ? report_damage(r, err) : rc;
@@ -105,58 +107,59 @@ check(struct repository *r, const char *const *words, struct err *err)
  *
  * borg's client exits on the server's answer, and drops what it has not yet
  * read of the server's log. So its exit status alone tells of damage, and a
- * turn that returns before its time has reached the end. */
-static int
-take_turns(bool *is_whole, struct repository *r, struct err *err)
+ * turn that returns before its time has reached the end.
+ *
+ * An earlier check, or a turn whose result was lost, may have paused behind a
+ * bad file. After the last file, the turns begin at the first one again. */
+int
+borg_check_turn(struct borg_check_files *files, struct repository *r,
+    struct err *err)
 {
-	const char *limit = taskrun_text(r->t, "--max-duration=%d", TURN_S);
-	int unheard = 0;
+	const char *limit =
+	    taskrun_text(r->t, "--max-duration=%d", BORG_CHECK_TURN_S);
+	const int64_t due_ms =
+	    tool_now_ms() + (int64_t)BORG_CHECK_TURN_S * 1000;
+	struct findings f = { 0 };
+	int rc = run_borg(&f, r, CHECK(r, "--repository-only", limit), err);
 
-	while (unheard < UNHEARD_TURNS_MAX) {
-		const int64_t due_ms = tool_now_ms() + (int64_t)TURN_S * 1000;
-		struct findings f;
-		int rc =
-		    run_borg(&f, r, CHECK(r, "--repository-only", limit), err);
-
-		if (f.has_damage || f.has_warned)
-			return report_damage(r, err);
-		if (rc != 0)
-			return -1;
-		*is_whole |= f.has_seen_first_file;
-		if (f.has_paused)
-			unheard = 0;
-		else if (f.has_seen_last_file || tool_now_ms() < due_ms)
-			return 0;
-		else
-			unheard++;
-	}
-	return report_no_result(err);
+	if (f.has_damage || f.has_warned)
+		rc = report_damage(r, err);
+	files->is_whole = rc == 0 && (files->is_whole || f.has_seen_first_file);
+	if (rc != 0)
+		return -1;
+	if (f.has_paused)
+		files->unheard = 0;
+	else if (f.has_seen_last_file || tool_now_ms() < due_ms)
+		*files = (struct borg_check_files){ .is_done = files->is_whole,
+			.is_whole = true };
+	else if (++files->unheard == UNHEARD_TURNS_MAX)
+		return report_no_result(err);
+	return 0;
 }
 
-/* An earlier check may have paused, even behind a bad file. Once the turns have
- * reached the end, they begin at the first file again. */
-static int
-check_files_on_server(struct repository *r, struct err *err)
+int
+borg_check_archives(struct repository *r, struct borg_check_gaps gaps,
+    struct err *err)
 {
-	bool is_whole = false;
+	return borg_check_archive(r, r->location, gaps, err);
+}
 
-	if (take_turns(&is_whole, r, err) != 0)
-		return -1;
-	return is_whole ? 0 : take_turns(&is_whole, r, err);
+int
+borg_check_archive(struct repository *r, const char *archive,
+    struct borg_check_gaps gaps, struct err *err)
+{
+	return check(r, CHECK_OF(archive, "--archives-only"), gaps, err);
 }
 
 /* To check the files, borg must be able to write. */
 int
-borg_check(struct repository *r, bool with_data, struct err *err)
+borg_check_data(struct repository *r, struct borg_check_gaps gaps,
+    struct err *err)
 {
-	const char *data = with_data ? "--verify-data" : NULL;
-	bool is_local = r->location[0] == '/';
-
-	if (is_local && !borg_is_unwritable(r->location))
-		return check(r, CHECK(r, data), err);
-	if (!is_local && check_files_on_server(r, err) != 0)
-		return -1;
-	return check(r, CHECK(r, "--archives-only", data), err);
+	if (r->location[0] == '/' && !borg_is_unwritable(r->location))
+		return check(r, CHECK(r, "--verify-data"), gaps, err);
+	return check(r, CHECK(r, "--archives-only", "--verify-data"), gaps,
+	    err);
 }
 
 /* An append-only server refuses to rewrite its files, but the archives can be
@@ -164,7 +167,7 @@ borg_check(struct repository *r, bool with_data, struct err *err)
 static int
 repair(struct repository *r, struct err *err)
 {
-	struct findings f;
+	struct findings f = { 0 };
 
 	setenv("BORG_CHECK_I_KNOW_WHAT_I_AM_DOING", "YES", 1);
 	if (r->t->args.backup.refilled)

@@ -9,6 +9,7 @@
 #include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
@@ -20,6 +21,7 @@
 
 #include "backends/step/files.h"
 #include "core/base/mem.h"
+#include "core/base/segments.h"
 
 #define NBD_OLD_MAGIC UINT64_C(0x420281861253)
 #define FIRST_SEGMENT "00000000"
@@ -105,20 +107,44 @@ find_data(struct served *d)
 	    -1;
 }
 
-static ssize_t
-read_some(const struct served *d, char *data, size_t n, int64_t offset)
+/* Opens the file that has the segment, and sets *first to the file's first one.
+ */
+static int
+open_segment(int64_t *first, const struct served *d, int64_t segment)
 {
 	char path[PATH_MAX + 32];
+	int fd;
+
+	*first = segment;
+	snprintf(path, sizeof path, "%s/%0*" PRId64, d->path, SEGMENTS_DIGITS,
+	    segment);
+	fd = open(path, O_RDONLY | O_NOFOLLOW);
+	for (int64_t i = segment;
+	     fd < 0 && errno == ENOENT && i >= segment - segment % SEGMENTS_RUN;
+	     i--) {
+		snprintf(path, sizeof path, "%s/%0*" PRId64 "." SEGMENTS_ZEROS,
+		    d->path, SEGMENTS_DIGITS, i);
+		if ((fd = open(path, O_RDONLY | O_NOFOLLOW)) >= 0)
+			*first = i;
+	}
+	return fd;
+}
+
+/* Sets *segment to that of the file which it has tried; -1: the only one. */
+static ssize_t
+read_some(int64_t *segment, const struct served *d, char *data, size_t n,
+    int64_t offset)
+{
 	ssize_t got;
 	int fd;
 
-	snprintf(path, sizeof path, "%s", d->path);
+	*segment = -1;
 	if (d->segment_bytes > 0) {
-		snprintf(path, sizeof path, "%s/%08lld", d->path,
-		    (long long)(offset / d->segment_bytes));
-		offset %= d->segment_bytes;
+		fd = open_segment(segment, d, offset / d->segment_bytes);
+		offset -= *segment * d->segment_bytes;
+	} else {
+		fd = open(d->path, O_RDONLY | O_NOFOLLOW);
 	}
-	fd = open(path, O_RDONLY | O_NOFOLLOW);
 	if (fd < 0)
 		return -1;
 	got = pread(fd, data, n, offset);
@@ -127,12 +153,10 @@ read_some(const struct served *d, char *data, size_t n, int64_t offset)
 }
 
 static void
-complain(struct served *d, int64_t offset, const char *cause)
+complain(struct served *d, int64_t segment, const char *cause)
 {
-	struct complaint c = { .segment = -1 };
+	struct complaint c = { .segment = segment };
 
-	if (d->segment_bytes > 0)
-		c.segment = offset / d->segment_bytes;
 	snprintf(c.cause, sizeof c.cause, "%s", cause);
 	if (!d->complained)
 		spawn_tell(d->parent, &c, sizeof c);
@@ -144,10 +168,11 @@ static bool
 read_all(struct served *d, char *data, size_t n, int64_t offset)
 {
 	while (n > 0 && offset < d->bytes) {
-		ssize_t got = read_some(d, data, n, offset);
+		int64_t segment;
+		ssize_t got = read_some(&segment, d, data, n, offset);
 
 		if (got <= 0) {
-			complain(d, offset,
+			complain(d, segment,
 			    got < 0 ? strerror(errno) : "a disk is too short");
 			return false;
 		}
@@ -200,7 +225,7 @@ serve(void *arg, int parent)
 	signal(SIGTERM, SIG_DFL);
 	d->parent = parent;
 	if (find_data(d) != 0) {
-		complain(d, 0, "a disk is missing, or has the wrong size");
+		complain(d, -1, "a disk is missing, or has the wrong size");
 		return;
 	}
 	while ((fd = accept(listener, NULL, NULL)) >= 0) {

@@ -1,6 +1,6 @@
-/* Lets restores preempt background work on a repository. Each side raises a
- * flag, and then looks at the other's. A flag is a read lock on one byte of the
- * repository's cache directory, so it ends with its process. */
+/* Lets restores and backups preempt background work on a repository. Each side
+ * raises a flag, and then looks at the other's. A flag is a read lock on one
+ * byte of the repository's cache directory, so it ends with its process. */
 #define _GNU_SOURCE
 #include "backends/backup/preempt.h"
 
@@ -8,12 +8,19 @@
 #include <stdio.h>
 
 #include "backends/step/files.h"
+#include "core/model/backupstate.h"
+#include "core/xen/progress.h"
 
-enum flag { FLAG_RESTORE, FLAG_BACKGROUND };
+enum flag {
+	FLAG_URGENT,     /* a job that cannot wait wants the repository */
+	FLAG_BACKGROUND, /* such work has it */
+	FLAG_BACKUP,     /* one wants to begin */
+	FLAG_VERIFYING,
+};
 
 enum {
 	TICK_MS = 50,
-	QUIET_MS = 5000, /* longer than the pause between a restore's steps */
+	QUIET_MS = 5000, /* longer than most pauses between a job's steps */
 	CLAIM_MS = 120000,
 };
 
@@ -36,41 +43,117 @@ sees_flag(int fd, enum flag flag)
 	    lock.l_type != F_UNLCK;
 }
 
+static void
+show_wait(const char *job, const struct repository *r)
+{
+	printf("xendeck-waiting: %s is using the backups of %.120s\n", job,
+	    r->t->args.vm);
+	fflush(stdout);
+}
+
+static void
+end_wait(void)
+{
+	puts("xendeck-waiting:");
+	fflush(stdout);
+}
+
+struct claim {
+	bool is_urgent, begins_backup;
+};
+
+/* Returns whether the background work has left, or the step is cancelled. */
+static bool
+await_background(int fd, int64_t ms)
+{
+	int64_t end_ms = tool_now_ms() + ms;
+
+	while (sees_flag(fd, FLAG_BACKGROUND) && tool_sleep(TICK_MS, NULL) == 0)
+		if (tool_now_ms() >= end_ms)
+			return false;
+	return true;
+}
+
 /* If this fails, the repository's lock refuses the caller, with its reason. */
-int
-preempt_claim(const struct repository *r)
+static int
+claim(const struct repository *r, struct claim c)
 {
 	int fd = open(r->cache, O_RDONLY | O_CLOEXEC);
-	int64_t end_ms = tool_now_ms() + CLAIM_MS;
 
 	if (fd < 0)
 		return -1;
-	set_flag(fd, FLAG_RESTORE, true);
-	while (sees_flag(fd, FLAG_BACKGROUND) && tool_now_ms() < end_ms &&
-	    tool_sleep(TICK_MS, NULL) == 0)
-		continue;
+	set_flag(fd, FLAG_BACKUP, c.begins_backup);
+	set_flag(fd, FLAG_URGENT, c.is_urgent);
+	if (!await_background(fd, c.is_urgent ? CLAIM_MS : QUIET_MS) &&
+	    !c.is_urgent) {
+		show_wait("a verification or a test", r);
+		await_background(fd, BORG_LONG_MS);
+		end_wait();
+	}
 	return fd;
+}
+
+int
+preempt_claim(const struct repository *r)
+{
+	return claim(r, (struct claim){ .is_urgent = true });
+}
+
+static int
+open_first(struct repository *r, struct taskrun *t, struct claim c, bool wait,
+    struct err *err)
+{
+	int fd, rc;
+
+	if (repository_select_own(r, t, err) != 0)
+		return -1;
+	fd = claim(r, c);
+	rc = repository_lock(r, wait, err);
+	if (rc == 0)
+		set_flag(r->lock, FLAG_URGENT, true);
+	spawn_close_fd(&fd);
+	return rc;
 }
 
 int
 preempt_open(struct repository *r, struct taskrun *t, struct err *err)
 {
-	int claim, rc;
+	return open_first(r, t, (struct claim){ .is_urgent = true }, false,
+	    err);
+}
 
-	if (repository_select_own(r, t, err) != 0)
-		return -1;
-	claim = preempt_claim(r);
-	rc = repository_lock(r, false, err);
-	if (rc == 0)
-		set_flag(r->lock, FLAG_RESTORE, true);
-	spawn_close_fd(&claim);
-	return rc;
+int
+preempt_begin_backup(struct repository *r, struct taskrun *t, struct err *err)
+{
+	const struct claim c = { .is_urgent = !t->args.backup.can_wait,
+		.begins_backup = true };
+
+	return open_first(r, t, c, false, err);
+}
+
+int
+preempt_continue_backup(struct repository *r, struct taskrun *t,
+    struct err *err)
+{
+	return open_first(r, t, (struct claim){ .is_urgent = true }, true, err);
 }
 
 bool
 preempt_is_due(int mark)
 {
-	return sees_flag(mark, FLAG_RESTORE);
+	return sees_flag(mark, FLAG_URGENT);
+}
+
+bool
+preempt_is_backup_due(int mark)
+{
+	return sees_flag(mark, FLAG_BACKUP);
+}
+
+static bool
+is_wanted(int mark)
+{
+	return preempt_is_due(mark) || preempt_is_backup_due(mark);
 }
 
 static int
@@ -79,50 +162,84 @@ await_quiet(int mark, struct err *err)
 	for (int64_t since = tool_now_ms(); tool_now_ms() - since < QUIET_MS;) {
 		if (tool_sleep(TICK_MS, err) != 0)
 			return -1;
-		if (preempt_is_due(mark))
+		if (is_wanted(mark))
 			since = tool_now_ms();
 	}
 	return 0;
 }
 
-/* A backup may take the repository meanwhile; this waits for that too. */
+/* Any job may take the repository meanwhile; this waits for that too. */
 static int
 await_turn(int mark, struct repository *r, struct err *err)
 {
-	printf("xendeck-waiting: a restore is reading the backups of %.120s\n",
-	    r->t->args.vm);
-	fflush(stdout);
+	show_wait("a restore or a backup", r);
 	while (r->lock < 0) {
 		set_flag(mark, FLAG_BACKGROUND, false);
 		if (await_quiet(mark, err) != 0)
 			return -1;
 		set_flag(mark, FLAG_BACKGROUND, true);
 		r->fault = BORG_OTHER;
-		if (!preempt_is_due(mark) &&
-		    repository_lock(r, false, err) != 0 &&
+		if (!is_wanted(mark) && repository_lock(r, false, err) != 0 &&
 		    r->fault != BORG_LOCKED)
 			return -1;
 	}
-	puts("xendeck-waiting:");
-	fflush(stdout);
+	end_wait();
 	return 0;
 }
 
-int
-preempt_open_background(int *mark, struct repository *r, struct taskrun *t,
-    struct err *err)
+static int
+open_mark(int *mark, struct repository *r, struct taskrun *t, struct err *err)
 {
 	*mark = -1;
 	if (repository_select_own(r, t, err) != 0 ||
 	    files_make_directories(r->cache, err) != 0)
 		return -1;
 	*mark = open(r->cache, O_RDONLY | O_CLOEXEC);
-	if (*mark < 0)
-		return files_fail("lock", r->cache, err);
-	set_flag(*mark, FLAG_BACKGROUND, true);
-	if (preempt_is_due(*mark))
-		return await_turn(*mark, r, err);
+	return *mark >= 0 ? 0 : files_fail("lock", r->cache, err);
+}
+
+static int
+lock_last(int mark, struct repository *r, struct err *err)
+{
+	set_flag(mark, FLAG_BACKGROUND, true);
+	if (is_wanted(mark))
+		return await_turn(mark, r, err);
 	return repository_lock(r, false, err);
+}
+
+int
+preempt_open_background(int *mark, struct repository *r, struct taskrun *t,
+    struct err *err)
+{
+	return open_mark(mark, r, t, err) == 0 ? lock_last(*mark, r, err) : -1;
+}
+
+int
+preempt_open_verification(int *mark, struct repository *r, struct taskrun *t,
+    struct err *err)
+{
+	if (open_mark(mark, r, t, err) != 0)
+		return -1;
+	set_flag(*mark, FLAG_VERIFYING, true);
+	if (!sees_flag(*mark, FLAG_VERIFYING))
+		return lock_last(*mark, r, err);
+	puts(PROGRESS_VERDICT " " BACKUPSTATE_BUSY);
+	return err_set(err, ERR_FAILED,
+	    "another job is verifying the backups of %s; see xendeck jobs",
+	    repository_subject(t));
+}
+
+bool
+preempt_is_verifying(struct taskrun *t)
+{
+	struct repository r;
+	struct err ignored;
+	int mark;
+	bool is_verifying = open_mark(&mark, &r, t, &ignored) == 0 &&
+	    sees_flag(mark, FLAG_VERIFYING);
+
+	spawn_close_fd(&mark);
+	return is_verifying;
 }
 
 /* borg's own lock may outlast the client, so a listing waits for its end. */

@@ -32,8 +32,14 @@ data_tee() {
 	    }' "$1"
 }
 
-# PATH: only their checksum. If the reader fails, it has the wrong length.
-data_sum() { data_bytes "$1" | cksum; }
+# PATH [OFFSET:LENGTH...]: only their checksum, or that of the joined ranges.
+# If a reader fails, it has the wrong length.
+data_sum() {
+	[ $# -gt 1 ] || { data_bytes "$1" | cksum; return; }
+	path=$1
+	shift
+	for range; do data_bytes "$path" "${range%:*}" "${range#*:}"; done | cksum
+}
 
 # Ubuntu's dd is that of uutils, whose direct reads fail on most disks up to 0.8 at
 # least (uutils/coreutils issue 12085). GNU's is gnudd there.

@@ -97,6 +97,14 @@ block_size(const struct mover *m, const struct sink *to)
 	return to != NULL && !to->sparse ? GRAIN : MOVER_BLOCK;
 }
 
+/* The source has skipped what lies before that offset, which reads as zeros. */
+static void
+add_hole(struct tally *tally, int64_t offset)
+{
+	cksum_append(&tally->read,
+	    &(struct cksum_state){ 0, (uint64_t)offset - tally->read.bytes });
+}
+
 /* *end: the offset that the source has reached. */
 static int
 pump(struct mover *m, struct tally *tally, struct source *from, struct sink *to,
@@ -104,7 +112,7 @@ pump(struct mover *m, struct tally *tally, struct source *from, struct sink *to,
 {
 	size_t size = block_size(m, to);
 	char *block = x_malloc(size);
-	int64_t began = tool_now_ms(), shown = 0;
+	int64_t began = tool_now_ms(), shown = 0, moved = 0;
 	ssize_t n;
 
 	while ((n = from->read(from, end, block, size, err)) > 0) {
@@ -116,9 +124,10 @@ pump(struct mover *m, struct tally *tally, struct source *from, struct sink *to,
 			break;
 		}
 		mover_progress(&shown, *end + n, from->bytes);
+		add_hole(tally, *end);
+		moved += n;
 		if (put_block(m, tally, to, *end, block, (size_t)n, err) != 0 ||
-		    mover_throttle(began, (int64_t)tally->read.bytes, m->kb_s,
-			err) != 0) {
+		    mover_throttle(began, moved, m->kb_s, err) != 0) {
 			n = -1;
 			break;
 		}
@@ -139,9 +148,8 @@ mover_copy(struct mover *m, struct source *from, struct sink *to,
 	if (pump(m, &tally, from, to, &end, err) != 0 ||
 	    from->finish(from, theirs, err) != 0)
 		return -1;
-	m->sum[0] = '\0';
-	if (tally.read.bytes == (uint64_t)from->bytes)
-		cksum_format(m->sum, &tally.read);
+	add_hole(&tally, end);
+	cksum_format(m->sum, &tally.read);
 	m->mismatch = end != from->bytes ||
 	    (theirs[0] != '\0' && strcmp(theirs, m->sum) != 0);
 	if (end != from->bytes)

@@ -42,10 +42,9 @@ struct mover {
 	int64_t kb_s;       /* the rate limit; 0: none */
 	int64_t room_bytes; /* it fails before it writes more; 0: no limit */
 	/* The results. */
-	char
-	    sum[CKSUM_TEXT]; /* of the whole disk; "" if the source had holes */
-	int64_t data_bytes;  /* in blocks that are not all zeros */
-	bool mismatch;       /* it failed because length or checksum differ */
+	char sum[CKSUM_TEXT]; /* of the whole disk */
+	int64_t data_bytes;   /* in blocks that are not all zeros */
+	bool mismatch;        /* it failed because length or checksum differ */
 };
 
 /* Prints its progress. `to` may be NULL, to read and check only. It frees

@@ -3,13 +3,15 @@
 #include "core/base/segments.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 /* Each costs borg some time, changed or not. */
-static int64_t
-bytes_for(int64_t disk_bytes)
+int64_t
+segments_bytes_for(int64_t disk_bytes)
 {
 	return disk_bytes > INT64_C(64) << 30 ? 4 << 20 : 1 << 20;
 }
@@ -17,14 +19,16 @@ bytes_for(int64_t disk_bytes)
 static int64_t
 count_for(int64_t disk_bytes)
 {
-	return (disk_bytes + bytes_for(disk_bytes) - 1) / bytes_for(disk_bytes);
+	int64_t bytes = segments_bytes_for(disk_bytes);
+
+	return (disk_bytes + bytes - 1) / bytes;
 }
 
 int
 segments_init(struct segments *s, int64_t disk_bytes, struct err *err)
 {
 	*s = (struct segments){ .disk_bytes = disk_bytes,
-		.bytes = bytes_for(disk_bytes) };
+		.bytes = segments_bytes_for(disk_bytes) };
 	if (disk_bytes <= 0 || count_for(disk_bytes) > SEGMENTS_MAX)
 		return err_set(err, ERR_FAILED,
 		    "a disk of that size needs incremental = false");
@@ -38,6 +42,35 @@ segments_free(struct segments *s)
 {
 	x_free(s->v);
 	*s = (struct segments){ .v = NULL };
+}
+
+bool
+segments_grow(struct segments *s, int64_t disk_bytes)
+{
+	struct segments grown;
+
+	if (disk_bytes < s->disk_bytes ||
+	    segments_bytes_for(disk_bytes) != s->bytes ||
+	    segments_init(&grown, disk_bytes, NULL) != 0)
+		return false;
+	memcpy(grown.v, s->v, s->n * sizeof *s->v);
+	x_free(s->v);
+	s->v = grown.v;
+	s->n = grown.n;
+	s->disk_bytes = disk_bytes;
+	return true;
+}
+
+int64_t
+segments_of_file(const char *path)
+{
+	const char *name = str_base_name(path);
+
+	if (strspn(name, "0123456789") != SEGMENTS_DIGITS ||
+	    (name[SEGMENTS_DIGITS] != '\0' &&
+		!str_same(name + SEGMENTS_DIGITS, "." SEGMENTS_ZEROS)))
+		return -1;
+	return strtoll(name, NULL, 10);
 }
 
 /* Returns what follows; NULL if `at` is NULL or something else. */
@@ -141,14 +174,31 @@ segments_cover(struct ranges *out, const struct segments *s,
 	}
 }
 
+/* Zeros are added by the run, as each addition takes a thousand steps. */
+void
+segments_add_sum(struct cksum_state *sum, const struct segments *s,
+    struct range r)
+{
+	struct cksum_state next = { 0 };
+
+	for (int64_t at = r.offset; at < r.offset + r.bytes; at += s->bytes) {
+		size_t i = (size_t)(at / s->bytes);
+
+		next.crc = s->v[i].crc;
+		next.bytes += (uint64_t)segments_length(s, i);
+		if (next.crc != 0) {
+			cksum_append(sum, &next);
+			next.bytes = 0;
+		}
+	}
+	cksum_append(sum, &(struct cksum_state){ 0, next.bytes });
+}
+
 void
 segments_sum(char out[CKSUM_TEXT], const struct segments *s)
 {
 	struct cksum_state all = { 0 };
 
-	for (size_t i = 0; i < s->n; i++)
-		cksum_append(&all,
-		    &(struct cksum_state){
-			s->v[i].crc, (uint64_t)segments_length(s, i) });
+	segments_add_sum(&all, s, (struct range){ 0, s->disk_bytes });
 	cksum_format(out, &all);
 }

@@ -103,6 +103,7 @@ struct backup_args {
 	int64_t planned_ms;        /* when those names were true */
 	int64_t latest_ms; /* for the shutdown, by the wall clock; 0: none */
 	bool was_full;     /* the store, at its last job */
+	bool can_wait;     /* it is scheduled, and its VM is not down for it */
 	struct step_texts checked_stores;
 	struct step_texts pool_folders; /* of the pools that nobody declared */
 	struct step_texts hosts_off; /* proven so when the step was planned */

@@ -106,6 +106,7 @@ const struct stepfield stepfields[] = {
 	FIELD("backup", backup.id),
 	FIELD("records", backup.records),
 	FIELD("was_full", backup.was_full),
+	FIELD("can_wait", backup.can_wait),
 	FIELD("def_host", backup.def_host),
 	FIELD("def", backup.def),
 	FIELD("rules", backup.rules),

@@ -65,7 +65,8 @@ STEP(REPAIR_BACKUPS, backups_step_repair, "repair_backups", "vm", .slow = true,
 STEP(MISSING, backups_step_missing, "missing", "vm", .here = true,
     .reports = true, .opens_store = true, .tool = "borg list ...")
 STEP(GAPS, backups_step_gaps, "gaps", "vm backup vdev", .here = true,
-    .reports = true, .opens_store = true, .tool = "borg debug dump-archive ...")
+    .reports = true, .opens_store = true,
+    .tool = "borg check --archives-only ...")
 STEP(VERIFY_DISK, backups_step_verify_disk, "verify_disk",
     "token vm backup vdev", .slow = true, .here = true, .minor = true,
     .opens_store = true, .tool = "borg extract --stdout ...")

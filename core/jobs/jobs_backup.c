@@ -209,7 +209,8 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 		if (done)
 			to->put(to->arg, &n);
 	} else if (strcmp(value, "verify") == 0) {
-		put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
+		if (!str_same(s->verdict, BACKUPSTATE_BUSY))
+			put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
 	} else if (strcmp(value, "test") == 0) {
 		n = (struct notice){ NOTICE_VERDICT, n.cluster,
 			STEP_NAME(vm, args, vm), s->verdict, n.until_ms };

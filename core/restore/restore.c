@@ -213,7 +213,7 @@ add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
 	if (newvm_disk(path, n, name, format, v, m, err) != 0)
 		return -1;
 	if (n->salvages && !omitted)
-		backup_repair_list_gaps(&n->task, saved->vdev);
+		backup_repair_list_gaps(&n->task, saved->vdev, saved->bytes);
 	return d != NULL ? newvm_retarget(n, d, path, format, err) : 0;
 }
 

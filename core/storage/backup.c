@@ -413,7 +413,8 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	    store != NULL ? store : "")
 		    ->args;
 	STEP_PUT(args, .backup.def_host = model_host(m, def_host)->name,
-	    .backup.def = def->path);
+	    .backup.def = def->path,
+	    .backup.can_wait = how->upkeep && (live || vm->ncopies == 0));
 	if (how->upkeep && !backupstate_is_suspect(m, vm, s.store))
 		put_retention(args, s, m);
 	STEP_PUT(&t.args,
@@ -448,7 +449,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	backup_put_hosts_off(&t.args, m);
 	put_pool_folders(&t.args, m);
 	STEP_PUT(&t.args, .backup.records = "failure",
-	    .backup.latest_ms = how->latest_ms);
+	    .backup.latest_ms = how->latest_ms, .backup.can_wait = how->upkeep);
 	for (size_t i = 0; i < stores->n; i++)
 		STEP_PUT(&t.args,
 		    .backup.checked_stores = ONE_TEXT(stores->v[i]));
@@ -548,7 +549,8 @@ backup_plan(struct plan *p, const struct vm *vm, struct backup_how how,
 	}
 	for (size_t i = 0; how.upkeep && i < how.stores.n; i++) {
 		s.store = how.stores.v[i];
-		add_upkeep(p, last[i], vm, s, m);
+		if (!confstore_has(&how.verifying, s.store))
+			add_upkeep(p, last[i], vm, s, m);
 	}
 	return 0;
 }
@@ -625,7 +627,8 @@ add_prune(struct plan *p, struct backup_set s, const char *records,
 	backup_task(&t, p, s, model_conf(m));
 	put_retention(&t.args, s, m);
 	backup_put_hosts_off(&t.args, m);
-	STEP_PUT(&t.args, .backup.records = records);
+	STEP_PUT(&t.args, .backup.records = records,
+	    .backup.can_wait = records != NULL);
 	task_step(&t, TASK_FINISH, TASKSTEP_PRUNE,
 	    "prune the backups of %s to %s", backup_label(label, s, t.conf),
 	    confstore_retention(kept, &c));
@@ -640,15 +643,9 @@ backup_prune(struct plan *p, struct backup_set s, const struct model *m)
 
 int
 backup_plan_scheduled(struct plan *p, const struct vm *vm,
-    struct confstore_list stores, int64_t latest_ms, const struct model *m,
-    struct err *err)
+    struct backup_how how, const struct model *m, struct err *err)
 {
-	const struct backup_how how = {
-		.stop = rule_of(model_conf(m), vm->cluster, vm->name).stop,
-		.upkeep = true,
-		.latest_ms = latest_ms,
-		.stores = stores
-	};
-
+	how.stop = rule_of(model_conf(m), vm->cluster, vm->name).stop;
+	how.upkeep = true;
 	return backup_plan(p, vm, how, m, err);
 }

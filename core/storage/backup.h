@@ -13,6 +13,7 @@ struct backup_how {
 	struct confstore_list stores; /* empty: those of its rule */
 	const char *exclude;          /* NULL: as its rule says */
 	int64_t latest_ms; /* no shutdown after that time; 0: any time */
+	struct confstore_list verifying; /* an earlier job has their upkeep */
 };
 
 /* A store that fails stops no other. After -1 the plan is as it was. */
@@ -74,9 +75,8 @@ backup_due_in_guard(const struct vm *vm, const struct model *m);
 int64_t backup_latest_stop_ms(const struct vm *vm,
     const struct confstore_list *stores, const struct model *m);
 bool backup_test_is_due(const struct vm *vm, const struct model *m);
-/* A backup with its upkeep, as its rule says. */
+/* As backup_plan, with upkeep, and with `stop` as the VM's rule says. */
 int backup_plan_scheduled(struct plan *p, const struct vm *vm,
-    struct confstore_list stores, int64_t latest_ms, const struct model *m,
-    struct err *err);
+    struct backup_how how, const struct model *m, struct err *err);
 
 #endif

@@ -78,12 +78,12 @@ backup_repair_alone(struct plan *p, struct backup_set s,
 }
 
 void
-backup_repair_list_gaps(struct task *t, const char *vdev)
+backup_repair_list_gaps(struct task *t, const char *vdev, int64_t bytes)
 {
 	struct task_step *s = task_step(t, TASK_FINISH, TASKSTEP_GAPS,
 	    "list the gaps of %s", vdev);
 
-	STEP_PUT(&s->args, .backup.vdev = vdev);
+	STEP_PUT(&s->args, .backup.vdev = vdev, .backup.bytes = bytes);
 	task_share(t, &(struct stepargs){ .backup.salvage = true });
 }
 

@@ -15,7 +15,7 @@ int backup_repair_heal(struct plan *p, const struct vm *vm, struct backup_set s,
 void backup_repair_alone(struct plan *p, struct backup_set s,
     struct confstore_list stores, const struct model *m);
 /* Adds the step that lists a disk's gaps to a task that reads that backup. */
-void backup_repair_list_gaps(struct task *t, const char *vdev);
+void backup_repair_list_gaps(struct task *t, const char *vdev, int64_t bytes);
 /* Lists the missing backups, or gives them up. */
 void backup_repair_missing(struct plan *p, struct backup_set s, bool accepts,
     const struct model *m);

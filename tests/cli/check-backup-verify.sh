@@ -1,6 +1,6 @@
 #!/bin/bash
 # tier: all
-# A verification fetches each chunk once, checks every sum, and yields to a restore.
+# A verification fetches each chunk once and the newest backup, checks its sum, and yields to a restore.
 thin_hosts=alpha
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
@@ -16,11 +16,11 @@ done
 id=$(backup_id)
 use_vault
 
-for round in 'new backups' 'known backups'; do
+for mib in 12 6; do # the second time, the newest backup has matched before
 	: >"$tmp/wire"
 	deck 0 c backup verify db
 	fetched=$(stat -c %s "$tmp/wire")
-	((fetched > 6 << 20 && fetched < 9 << 20)) || fail "it fetched $fetched bytes of 7 MiB"
+	((fetched > mib << 20 && fetched < (mib + 3) << 20)) || fail "it fetched $fetched bytes, not about $mib MiB"
 done
 
 # While $tmp/stall exists, the next borg with that word in it keeps the lock and hangs.
@@ -66,9 +66,8 @@ deck 1 c backup verify db
 deck 6 c alarms
 deck 0 c protection
 lacks out 'backup repair'
-echo ' debug ' >"$tmp/mute"
-deck 0 c backup verify db
 rm "$tmp/mute"
+deck 0 c backup verify db
 
 round='a sound archive with the wrong data'
 borg delete "$repository::$id.xvda"

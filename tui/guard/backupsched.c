@@ -62,10 +62,33 @@ will_use(const struct job_step *s, const char *store)
 	    strcmp(value, store) == 0;
 }
 
+static bool
+is_open_verification(const struct job_step *s)
+{
+	return !step_over(s) && s->plan.req.op == REQ_TASK &&
+	    taskstep_of(&s->plan.req)->id == TASKSTEP_VERIFY;
+}
+
+/* A verification yields to a backup, and the pruning after it has yet to begin.
+ */
+enum use { USE_BLOCKS = 1, USE_YIELDS = 2, USE_ANY = USE_BLOCKS | USE_YIELDS };
+
+static enum use
+use_of(const struct job *job, size_t i)
+{
+	const struct job_step *s = &job->steps[i];
+	bool is_pruning = taskstep_of(&s->plan.req)->id == TASKSTEP_PRUNE;
+
+	return is_open_verification(is_pruning && i > 0 ? s - 1 : s) ?
+	    USE_YIELDS :
+	    USE_BLOCKS;
+}
+
 /* The VMs, with their clusters, for which jobs with these purposes have yet to
- * use the store. borg admits one at a time. */
+ * use the store in that way. borg admits one at a time. */
 static struct nameindex
-users_of(const struct jobs *jobs, unsigned purposes, const char *store)
+users_of(const struct jobs *jobs, unsigned purposes, enum use use,
+    const char *store)
 {
 	struct nameindex users = { .buckets = NULL };
 	char name[TASK_VALUE];
@@ -77,7 +100,8 @@ users_of(const struct jobs *jobs, unsigned purposes, const char *store)
 		for (size_t i = 0; i < n; i++) {
 			const struct request *r = &job->steps[i].plan.req;
 
-			if (will_use(&job->steps[i], store))
+			if (will_use(&job->steps[i], store) &&
+			    (use_of(job, i) & use) != 0)
 				nameindex_add(&users,
 				    STEP_NAME(name, r->body, vm), r->cluster);
 		}
@@ -191,8 +215,8 @@ static size_t
 queue_up(struct turn *v, const struct backupsched_io *io, const char *store)
 {
 	const struct model *m = io->guard.model;
-	struct nameindex users =
-	    users_of(io->guard.jobs, REQUEST_FOR_BACKUPS | FOR_TESTS, store);
+	struct nameindex users = users_of(io->guard.jobs,
+	    REQUEST_FOR_BACKUPS | FOR_TESTS, USE_BLOCKS, store);
 	size_t n = 0;
 
 	FOR_EACH_VM (vm, m) {
@@ -239,10 +263,29 @@ awaits_stop_mode(struct backupsched *d, const struct vm *vm, const char *store,
 	return !mono_reached(d->grace_end, loop_now());
 }
 
+/* For each store, the VMs whose backups an earlier job has yet to verify. */
+struct verifying {
+	struct confstore_list stores;
+	struct nameindex users[CONFSTORE_MAX];
+};
+
+static int
+plan_backup(struct plan *p, const struct vm *vm, const char *store,
+    const struct verifying *v, const struct model *m, struct err *err)
+{
+	struct backup_how how = { .stores = stores_with(store, vm, m) };
+
+	how.latest_ms = backup_latest_stop_ms(vm, &how.stores, m);
+	for (size_t i = 0; i < v->stores.n; i++)
+		if (is_among(&v->users[i], vm))
+			how.verifying.v[how.verifying.n++] = v->stores.v[i];
+	return backup_plan_scheduled(p, vm, how, m, err);
+}
+
 /* Returns whether any is due. They are made only with the inventory. */
 static bool
 back_up(struct backupsched *d, const struct backupsched_io *io,
-    const char *store, bool listed)
+    const char *store, const struct verifying *verifying, bool listed)
 {
 	const struct model *m = io->guard.model;
 	struct turn *queue = x_calloc(model_nvms(m) + 1, sizeof *queue);
@@ -256,12 +299,10 @@ back_up(struct backupsched *d, const struct backupsched_io *io,
 		x_asprintf("scheduled backups in %s", store));
 	for (size_t i = 0; listed && i < n; i++) {
 		const struct vm *vm = queue[i].vm;
-		const struct confstore_list stores = stores_with(store, vm, m);
 
 		if (awaits_stop_mode(d, vm, store, m))
 			continue;
-		if (backup_plan_scheduled(&p, vm, stores,
-			backup_latest_stop_ms(vm, &stores, m), m, &err) != 0)
+		if (plan_backup(&p, vm, store, verifying, m, &err) != 0)
 			note_failure(io, NOTICE_BACKUP_TRIED, vm, store,
 			    err.msg);
 	}
@@ -280,10 +321,16 @@ schedule_backups(struct backupsched *d, const struct backupsched_io *io)
 	bool listed =
 		 d->listing_backups && inventory_of(io->guard.model)->known,
 	     any = false;
+	struct verifying verifying = { .stores = all };
 
 	d->backups_due = mono_add_ms(loop_now(), BACKUPS_MS);
 	for (size_t i = 0; i < all.n; i++)
-		any |= back_up(d, io, all.v[i], listed);
+		verifying.users[i] = users_of(io->guard.jobs,
+		    REQUEST_FOR_BACKUPS, USE_YIELDS, all.v[i]);
+	for (size_t i = 0; i < all.n; i++)
+		any |= back_up(d, io, all.v[i], &verifying, listed);
+	for (size_t i = 0; i < all.n; i++)
+		nameindex_free(&verifying.users[i]);
 	if (!any)
 		d->grace_end = MONO_ZERO;
 	d->listing_backups = any && !d->listing_backups;
@@ -322,8 +369,8 @@ find_untestable(const struct backupsched_io *io)
 	struct nameindex found = { .buckets = NULL };
 
 	for (size_t i = 0; i < all.n; i++) {
-		struct nameindex users =
-		    users_of(io->guard.jobs, REQUEST_FOR_BACKUPS, all.v[i]);
+		struct nameindex users = users_of(io->guard.jobs,
+		    REQUEST_FOR_BACKUPS, USE_ANY, all.v[i]);
 
 		FOR_EACH_VM (vm, m)
 			if (is_among(&users, vm) &&

@@ -124,7 +124,8 @@ plan_run(struct verb_result *out, const struct verb_call *call,
 		const struct confstore_list due = backup_due(vm, m);
 
 		if (due.n > 0 &&
-		    backup_plan_scheduled(&out->plan, vm, due, 0, m, err) != 0)
+		    backup_plan_scheduled(&out->plan, vm,
+			(struct backup_how){ .stores = due }, m, err) != 0)
 			leave_out(out, vm, err);
 	}
 	return verb_call_count(call, 0, err);

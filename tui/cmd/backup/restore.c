@@ -229,7 +229,7 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	    .backup.bytes = disk->bytes, .backup.sum = disk->sum, .file = file);
 	task_step(&t, TASK_FINISH, step, "write %s", file);
 	if (n.salvages)
-		backup_repair_list_gaps(&t, disk->vdev);
+		backup_repair_list_gaps(&t, disk->vdev, disk->bytes);
 	if (step == TASKSTEP_EXTRACT) {
 		char *part = x_asprintf("%s.%08" PRIx32, file, t.token);
 
