@@ -243,7 +243,7 @@ sink_finish(struct sink *s, char sum[CKSUM_TEXT], struct err *err)
 }
 
 #define CREATE_OPTIONS(bytes)                                                  \
-	"--lock-wait=30", "--checkpoint-interval=0", "--compression=zstd,3",   \
+	"--lock-wait=30", "--checkpoint-interval=0", "--compression=zstd,1",   \
 	    chunker_for(bytes)
 
 /* Larger chunks keep borg's index small for a large disk. */

@@ -18,7 +18,7 @@ first_backup() {
 	borg init -e none "$tmp/peer" 2>/dev/null
 	store false
 	warm "$disk"
-	timed sh -c "$(ssh_to alpha) dd if=$disk bs=1M | borg create -C zstd,3 --chunker-params fixed,262144 $tmp/peer::a -"
+	timed sh -c "$(ssh_to alpha) dd if=$disk bs=1M | borg create -C zstd,1 --chunker-params fixed,262144 $tmp/peer::a -"
 	backup_s=$seconds peer=$seconds
 	warm "$disk"
 	beside "first backup, $gib GiB, $fill" backup create db

@@ -2,7 +2,7 @@
 # Times whole commands on mock hosts. Sourced, once their sshd runs.
 
 # HOST: the peers' login.
-ssh_to() { echo "ssh -F none -p $port -i $tmp/$1/key -o UserKnownHostsFile=$tmp/known 127.0.0.1"; }
+ssh_to() { echo "ssh -F none -c aes128-gcm@openssh.com -p $port -i $tmp/$1/key -o UserKnownHostsFile=$tmp/known 127.0.0.1"; }
 
 # FILE GIB full|sparse: a quarter of a sparse disk is data. None of it compresses.
 fill_disk() {
