@@ -42,10 +42,12 @@ connect_bmcs beta 2
 start_bmcs $bmcs
 must sed -i "s|\"plug=|\"ip=$bmcs\", &|" $R/laptop/root/root/.config/xendeck/xendeck.conf
 must ip rule add from $gateway ipproto icmp blackhole
-must not on alpha ping -c 1 -w 1 $gateway
 vm web beta
 enable_ha
 add_guest
+# This also makes it a recent neighbour. All rigs share the kernel's table, which
+# drops idle entries once it has 128.
+must not on alpha ping -c 1 -w 1 $gateway
 
 is_warned() { deck ha status | grep 'no third machine'; }
 must not is_warned
