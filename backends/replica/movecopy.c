@@ -368,12 +368,15 @@ is_small(const struct movecopy *m, int64_t bytes)
 static int
 too_slow(const struct movecopy *m, int64_t limit_ms, struct err *err)
 {
+	const struct conf *conf = m->t->conf;
+	uint32_t host = conf_find_host(conf, m->source);
 	const char *vm = m->t->args.about;
 	char size[UNITS_TEXT];
 
 	return err_set(err, ERR_FAILED,
 	    "%s %s: the last round took %.1f s for %s, over half of "
-	    "max_downtime (%.1f s). Raise that, or use: xendeck move %s "
+	    "max_downtime (%.1f s). Raise that with: xendeck config set "
+	    "cluster.%s.max_downtime TIME; or use: xendeck move %s "
 	    "--with-disks",
 	    vm,
 	    m->copy.total > SMALL_BYTES ?
@@ -381,6 +384,9 @@ too_slow(const struct movecopy *m, int64_t limit_ms, struct err *err)
 		"would be paused for too long",
 	    (double)m->round_ms / 1000,
 	    units_text_kb(size, m->copy.total / 1024), (double)limit_ms / 1000,
+	    host != CONF_NO_HOST ?
+		conf->clusters[conf->hosts[host].cluster].name :
+		"NAME",
 	    vm);
 }
 

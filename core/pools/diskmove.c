@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -440,6 +441,61 @@ check_live(const struct diskmove *h, const struct diskmove_disk *d,
 	return 0;
 }
 
+/* How long the host took to list that disk's changes in its last rounds or
+ * backups; 0 if that is unknown. */
+static int64_t
+walk_ms(const struct model *m, const struct volume *v)
+{
+	const struct inventory *inv = inventory_of(m);
+	int64_t ms = 0;
+
+	for (const struct update_fact *f = inv->update_facts;
+	     f < inv->update_facts + inv->nupdate_facts; f++)
+		if (f->host == v->host && str_same(f->kind, "walk") &&
+		    str_same(f->key, v->path))
+			ms = strtoll(f->value, NULL, 10);
+	if (ms <= 0 || ms > INT32_MAX)
+		return 0;
+	/* Without a mark, the time may be that of an earlier volume. */
+	FOR_EACH_KIN (mark, inv, v->host, v->name)
+		if (marks_is_kept(mark->name))
+			return ms;
+	return 0;
+}
+
+/* The suspended guest waits for that listing, however little has changed. A
+ * move gives up if a round takes half of the limit, and it must copy too. */
+static int
+check_walks(const struct diskmove *h, struct err *err)
+{
+	enum { LIMIT_PERCENT = 45, ADVICE_TIMES = 4 };
+	int64_t ms = 0, advice_s;
+	char cure[256];
+
+	for (size_t i = 0; i < h->n; i++)
+		ms += walk_ms(h->m, h->v[i].volume);
+	if (ms <= pause_ms(h) * LIMIT_PERCENT / 100)
+		return 0;
+	advice_s = (ADVICE_TIMES * ms + 999) / 1000;
+	if (advice_s > DISKMOVE_PAUSE_MAX_S)
+		advice_s = DISKMOVE_PAUSE_MAX_S;
+	if (ms > advice_s * 1000 * LIMIT_PERCENT / 100)
+		snprintf(cure, sizeof cure, "use: xendeck move %s --with-disks",
+		    h->vm->name);
+	else if (h->pause_ms > 0)
+		snprintf(cure, sizeof cure, "use --max-downtime %" PRId64 "s",
+		    advice_s);
+	else
+		snprintf(cure, sizeof cure,
+		    "run: xendeck config set cluster.%s.max_downtime %" PRId64
+		    "s",
+		    settings_of(h)->name, advice_s);
+	return err_set(err, ERR_REFUSED,
+	    "listing their changes takes %.1f s, too long for a max_downtime "
+	    "of %g s; %s",
+	    (double)ms / 1000, (double)pause_ms(h) / 1000, cure);
+}
+
 static int
 check_vm(const struct diskmove *h, struct err *err)
 {
@@ -496,7 +552,7 @@ diskmove_find(struct diskmove *h, struct err *err)
 		    (h->live && check_live(h, d, err) != 0) ||
 		    place_disk(h, d, err) != 0)
 			return -1;
-	return 0;
+	return h->live ? check_walks(h, err) : 0;
 }
 
 static void

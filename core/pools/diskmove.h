@@ -32,6 +32,7 @@ struct diskmove {
 };
 
 enum { DISKMOVE_LABEL = OBS_NAME_MAX + 24 };
+enum { DISKMOVE_PAUSE_MAX_S = 120 }; /* of max_downtime */
 
 /* Whether the inventory shows that the disk is one of the VM's own, in a pool
  * that `to` lacks. For MODEL_NONE, one that no other host has. */

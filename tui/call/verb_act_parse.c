@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/units.h"
+#include "core/pools/diskmove.h"
 #include "tui/call/verb_act_parse.h"
 
 static int
@@ -59,7 +60,6 @@ static int
 read_copy_options(struct verb_act_args *a, const struct verb_call *call,
     struct err *err)
 {
-	enum { DOWNTIME_MAX_S = 120 };
 	const char *bandwidth = verb_call_option(call, "--bandwidth");
 
 	a->pool = verb_call_option(call, "--pool");
@@ -72,12 +72,12 @@ read_copy_options(struct verb_act_args *a, const struct verb_call *call,
 		    "such as 50MB/s or 100Mbit/s");
 	if (verb_call_time(&a->pause_ms, call, "--max-downtime", err) != 0)
 		return -1;
-	if (a->pause_ms > DOWNTIME_MAX_S * 1000)
+	if (a->pause_ms > DISKMOVE_PAUSE_MAX_S * 1000)
 		return err_set(err, ERR_USAGE, "--max-downtime: at most %d s",
-		    DOWNTIME_MAX_S);
-	if (!a->with_disks && (a->kb_s > 0 || a->pause_ms > 0))
-		return err_set(err, ERR_USAGE, "%s needs --with-disks",
-		    a->kb_s > 0 ? "--bandwidth" : "--max-downtime");
+		    DISKMOVE_PAUSE_MAX_S);
+	/* A migration into a replica takes its disks along unasked. */
+	if (!a->with_disks && a->kb_s > 0)
+		return err_set(err, ERR_USAGE, "--bandwidth needs --with-disks");
 	return 0;
 }
 
