@@ -251,37 +251,63 @@ take_base(struct replica_disk *d, const char *time)
 		d->base_here = diskvols_round(&d->here, time, d->there.host);
 }
 
-/* The record's marks come first, as later ones are from a round that broke. */
-int
-replica_survey(struct replica_disk *d, const struct record *record,
-    const char *path, const char *name, struct err *err)
+/* From both hosts' answers to `names`. The record's marks come first, as later
+ * ones are from a round that broke. */
+static int
+take_names(struct replica_disk *d, const struct record *record,
+    const struct replicated_disk *x, struct err *err)
 {
 	struct taskrun *t = record->t;
 	const char *source = t->args.source, *target = record->host;
-	struct hostcall calls[] = {
-		{ .host = source, .words = TOOL_ARGV("names", path) },
-		{ .host = target, .words = TOOL_ARGV("names", name) },
-	};
 	char time[MARKS_TIME];
 
-	*d = (struct replica_disk){ .copy = replica_path(record, name) };
-	if (hostcall_all(t, calls, 2, err) != 0 ||
-	    diskvols_parse(&d->here, t, source, path, calls[0].answer, err) !=
-		0 ||
-	    diskvols_parse(&d->there, t, target, name, calls[1].answer, err) !=
-		0 ||
+	*d = (struct replica_disk){ .copy = replica_path(record, x->name) };
+	if (diskvols_parse(&d->here, t, source, x->path, x->here, err) != 0 ||
+	    diskvols_parse(&d->there, t, target, x->name, x->there, err) != 0 ||
 	    check_alone(&d->there, d->copy, err) != 0)
 		return -1;
-	if (diskvols_find(&d->here, path) == NULL)
-		return err_set(err, ERR_FAILED, "%s does not exist on %s", path,
-		    source);
-	if (diskvols_find(&d->there, name) != NULL)
-		return err_set(err, ERR_FAILED, "%s exists already on %s", name,
-		    target);
+	if (diskvols_find(&d->here, x->path) == NULL)
+		return err_set(err, ERR_FAILED, "%s does not exist on %s",
+		    x->path, source);
+	if (diskvols_find(&d->there, x->name) != NULL)
+		return err_set(err, ERR_FAILED, "%s exists already on %s",
+		    x->name, target);
 	take_base(d, record->r.mark);
 	for (size_t i = d->here.n; d->base_here == NULL && i-- > 0;)
 		take_base(d, marks_time(time, d->here.v[i].name));
 	return 0;
+}
+
+int
+replica_survey(struct replica_disk *d, const struct record *record,
+    const char *path, const char *name, struct err *err)
+{
+	struct hostcall calls[] = {
+		{ .host = record->t->args.source,
+		    .words = TOOL_ARGV("names", path) },
+		{ .host = record->host, .words = TOOL_ARGV("names", name) },
+	};
+
+	if (hostcall_all(record->t, calls, 2, err) != 0)
+		return -1;
+	return take_names(d, record,
+	    &(struct replicated_disk){
+		path, name, .here = calls[0].answer, .there = calls[1].answer },
+	    err);
+}
+
+/* Any round or move since the plan has left a writer in the record, or a mark
+ * that the plan lacks. */
+bool
+replica_survey_as_planned(struct replica_disk *d, const struct record *record,
+    const struct replicated_disk *planned)
+{
+	char time[MARKS_TIME];
+
+	return record->r.writer[0] == '\0' &&
+	    take_names(d, record, planned, NULL) == 0 && d->base_here != NULL &&
+	    strcmp(marks_time(time, d->base_here->name), record->r.mark) == 0 &&
+	    diskvols_find(&d->there, d->copy) != NULL;
 }
 
 /* Another VM's first round may be doing the same. */

@@ -56,6 +56,10 @@ int replica_remove_all(struct record *x, struct err *err);
  * gets. */
 int replica_survey(struct replica_disk *d, const struct record *record,
     const char *path, const char *name, struct err *err);
+/* The same from the plan's listing. False if there is none, or the record shows
+ * that it is out of date. */
+bool replica_survey_as_planned(struct replica_disk *d,
+    const struct record *record, const struct replicated_disk *planned);
 /* Makes the replica large enough. A missing one is created if `thin`, the field
  * for its pool, is not NULL. */
 int replica_prepare(struct replica_disk *d, struct taskrun *t, const char *thin,

@@ -19,6 +19,7 @@
 #include "core/base/headroom.h"
 #include "core/base/units.h"
 #include "core/storage/backup.h"
+#include "core/xen/progress.h"
 
 enum { CHECK_MS = 15000 };
 
@@ -64,7 +65,8 @@ survey(struct round *r, struct err *err)
 
 		d->thin = given->thin;
 		d->room = given->room_kb * 1024;
-		if (replica_survey(&d->r, &r->there, given->path, given->name,
+		if (!replica_survey_as_planned(&d->r, &r->there, given) &&
+		    replica_survey(&d->r, &r->there, given->path, given->name,
 			err) != 0)
 			return -1;
 	}
@@ -390,17 +392,36 @@ verify(struct round *r, struct err *err)
 	return send_ranges(r, err);
 }
 
+/* Sets the disk's ranges. It may have grown between its listing and its mark.
+ */
+static int
+list_ranges(struct round *r, struct round_disk *d, struct err *err)
+{
+	const char *path = d->r.here.disk;
+	bool fresh = d->r.fresh;
+
+	d->mode = fresh ? RANGECOPY_FRESH : RANGECOPY_CHANGES;
+	if (replica_lacks(&d->ranges, &d->data, r->t, &d->r, d->mark, err) != 0)
+		return -1;
+	if (d->ranges.disk_bytes <= diskvols_find(&d->r.here, path)->bytes)
+		return 0;
+	ranges_free(&d->ranges);
+	ranges_free(&d->data);
+	if (replica_survey(&d->r, &r->there, path, d->r.there.disk, err) != 0 ||
+	    replica_prepare(&d->r, r->t, NULL, err) != 0)
+		return -1;
+	d->r.fresh = fresh;
+	return replica_lacks(&d->ranges, &d->data, r->t, &d->r, d->mark, err);
+}
+
 static int
 copy_changes(struct round *r, struct err *err)
 {
 	if (mark_disks(r, err) != 0)
 		return -1;
-	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		d->mode = d->r.fresh ? RANGECOPY_FRESH : RANGECOPY_CHANGES;
-		if (replica_lacks(&d->ranges, &d->data, r->t, &d->r, d->mark,
-			err) != 0)
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (list_ranges(r, d, err) != 0)
 			return -1;
-	}
 	if (is_relief(r) && check_relief(r, err) != 0)
 		return -1;
 	return send_ranges(r, err) != 0 ? -1 : verify(r, err);
@@ -518,6 +539,9 @@ report(const struct round *r)
 {
 	char size[UNITS_TEXT];
 
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		if (d->r.doubt != NULL)
+			puts(PROGRESS_VERDICT " compared");
 	if (r->paused_ms > 0)
 		printf("paused the VM for %.2f s, and ",
 		    (double)r->paused_ms / 1000);

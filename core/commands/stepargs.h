@@ -159,6 +159,8 @@ struct replicated_disk {
 	const char *path, *name, *thin; /* the last two on the target */
 	int64_t room_kb;
 	const char *volume; /* its path and ID, as in a copy record */
+	/* Both hosts' answers to `names`, as the plan has seen them; or "". */
+	const char *here, *there;
 };
 
 struct outdated_disk {
@@ -178,6 +180,8 @@ struct replica_args {
 	bool zeroed, scheduled;
 	bool swollen; /* it takes more space than its disks */
 	bool first;   /* a disk has no replica yet */
+	bool small;   /* and there is little to copy */
+	bool routine; /* guard's, and the round before it went well */
 	const char *outdates, *patch, *def_file; /* of a promotion */
 	STEP_LIST(struct outdated_disk) outdated;
 	struct path_pairs snapshots; /* of those, to be set aside */

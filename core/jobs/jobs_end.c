@@ -9,6 +9,7 @@
 #include "core/jobs/arrivals.h"
 #include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/purpose.h"
 #include "core/base/mem.h"
 #include "core/commands/task.h"
 
@@ -398,6 +399,16 @@ common_host(const struct job *job)
 	return 0;
 }
 
+/* A round has a verdict if it had to compare a whole disk. */
+static bool
+is_news(const struct job *job)
+{
+	return job->state != JOB_DONE || job->nsteps == 0 ||
+	    job->steps->verdict != NULL ||
+	    !purpose_is_quiet(&job->steps->plan.req,
+	    &job->steps[job->nsteps - 1].plan.req);
+}
+
 void
 jobs_turn_end(struct jobs *j, struct jobs_node *n, const struct jobs_turn *t)
 {
@@ -432,7 +443,8 @@ jobs_turn_end(struct jobs *j, struct jobs_node *n, const struct jobs_turn *t)
 	jobs_drop_settings(&n->settings);
 	n->writes = 0;
 	jobs_write(j, n, 0, RECORD_END);
-	if (was == JOB_RUNNING || was == JOB_PAUSED) /* else it has been told */
+	/* From any other state, it has been told. */
+	if ((was == JOB_RUNNING || was == JOB_PAUSED) && is_news(n->job))
 		jobs_tell(j, n, common_host(n->job), job_level(n->job), text);
 	j->generation++;
 }

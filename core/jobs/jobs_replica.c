@@ -1,5 +1,6 @@
 /* What the steps of replication leave in the journal:
  * share/doc/internals/replication.md. */
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -69,12 +70,28 @@ put_replica(const struct news *x, const char *host, int64_t ms)
 	x_free(source);
 }
 
+/* In whole seconds, so that few rounds change it. */
+static void
+put_duration(const struct news *x)
+{
+	int64_t ms = x->step->ended_ms - x->step->began_ms;
+	char name[NOTICE_KEY], seconds[24];
+
+	replication_name(name, x->host, x->vm);
+	snprintf(seconds, sizeof seconds, "%" PRId64, (ms + 999) / 1000);
+	notice_keep(x->m,
+	    (struct notice){ NOTICE_REPLICA_TOOK, x->step->plan.req.cluster,
+		name, .text = seconds },
+	    x->to);
+}
+
 static void
 withdraw_replica(const struct news *x)
 {
 	withdraw(x, NOTICE_REPLICA, x->host);
 	withdraw(x, NOTICE_REPLICATED, x->host);
 	withdraw(x, NOTICE_REPLICA_TRIED, x->host);
+	withdraw(x, NOTICE_REPLICA_TOOK, x->host);
 	withdraw(x, NOTICE_REPLICA_TESTED, x->host);
 }
 
@@ -136,6 +153,7 @@ put_success(struct news *x, const struct model *m)
 	withdraw_pending(x);
 	if (x->id == TASKSTEP_REPLICATE) {
 		put_replica(x, x->host, began_ms);
+		put_duration(x);
 		if (notice_find(m, NOTICE_RAN, r->cluster, x->vm) == NULL)
 			put_origin(x, model_host(m, r->host)->name);
 	} else if (x->id == TASKSTEP_DEMOTE) {
@@ -183,7 +201,7 @@ put_deletion(struct news *x, const struct model *m)
 {
 	static const enum notice_kind kinds[] = { NOTICE_OUTDATED,
 		NOTICE_REPLICA, NOTICE_REPLICATED, NOTICE_REPLICA_TRIED,
-		NOTICE_REPLICA_TESTED };
+		NOTICE_REPLICA_TOOK, NOTICE_REPLICA_TESTED };
 	const struct request *r = &x->step->plan.req;
 
 	snprintf(x->vm, sizeof x->vm, "%s", r->name);

@@ -86,7 +86,7 @@ is_in_the_way(const struct jobs_at *a, const struct jobs_at *b)
 /* --- How many at once -------------------------------------------------------- */
 
 enum kind { KIND_OTHER, KIND_START, KIND_MIGRATION, KIND_WAIT, KIND_FENCE,
-	KIND_TASK, KIND_VERIFY, KIND_ROUND, KIND_FIRST_COPY };
+	KIND_TASK, KIND_VERIFY, KIND_ROUND, KIND_FIRST_COPY, KIND_SMALL_COPY };
 
 /* A long backup must hold up neither replication nor a failover. */
 static enum kind
@@ -94,6 +94,8 @@ kind_of_task(const struct request *r)
 {
 	const struct taskstep *step = taskstep_of(r);
 
+	if (step->round && STEP_HAS(r->body, replica.small))
+		return KIND_SMALL_COPY;
 	if (step->round)
 		return STEP_HAS(r->body, replica.first) ? KIND_FIRST_COPY :
 		    KIND_ROUND;

@@ -1,6 +1,7 @@
 /* A job's purpose is in its steps' flags, which every journal keeps. */
 #include "core/jobs/purpose.h"
 
+#include "core/commands/stepcodec.h"
 #include "core/jobs/released.h"
 
 void
@@ -18,4 +19,11 @@ purpose_of(const struct job *job)
 
 	return purpose == 0 && job->adopted ? released_purpose(job->title) :
 					      purpose;
+}
+
+bool
+purpose_is_quiet(const struct request *first, const struct request *last)
+{
+	return (first->flags & last->flags & REQUEST_FOR_ROUND) != 0 &&
+	    STEP_HAS(first->body, replica.routine);
 }

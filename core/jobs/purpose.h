@@ -14,5 +14,8 @@ enum {
 /* Why guard has started a job: a REQUEST_FOR_ flag, or 0. */
 void purpose_set(struct plan *p, unsigned purpose);
 unsigned purpose_of(const struct job *job);
+/* Whether the job with this first and last step is a routine round and nothing
+ * else. Guard logs neither its beginning nor its success. */
+bool purpose_is_quiet(const struct request *first, const struct request *last);
 
 #endif

@@ -255,6 +255,7 @@ struct log_entry {
 	uint32_t host, vm;   /* MODEL_NONE: none */
 	char text[512]; /* as long as an err.msg; reasons are told in full */
 	bool of_link;   /* it holds only until the host is live again */
+	bool of_pause;  /* the VM was paused or unpaused */
 };
 
 enum { MODEL_LOG_LEN = 512 };

@@ -119,7 +119,8 @@ model_log_state(struct model *m, const struct vm *vm, enum vm_state was,
 	case VM_PAUSED:
 	case VM_SHUTDOWN:
 		model_logf(m, NOTE_INFO, vm->host, vm->id, "%s: %s on %s",
-		    vm->name, vm_state_name(vm->state), host);
+		    vm->name, vm_state_name(vm->state), host)
+		    ->of_pause = vm->state == VM_PAUSED;
 		break;
 	case VM_RUNNING:
 		if (was == VM_MIGRATING)
@@ -129,7 +130,7 @@ model_log_state(struct model *m, const struct vm *vm, enum vm_state was,
 		else if (was == VM_PAUSED)
 			model_logf(m, NOTE_INFO, vm->host, vm->id,
 			    "%s: runs on %s, unpaused after %s",
-			    vm->name, host, took);
+			    vm->name, host, took)->of_pause = true;
 		else if (was == VM_CRASHED)
 			model_logf(m, NOTE_INFO, vm->host, vm->id,
 			    "%s: runs again on %s, %s after its crash",

@@ -39,6 +39,7 @@ enum notice_kind {
 	NOTICE_REPLICATED,      /* of "HOST/VM": the source of its replica */
 	NOTICE_REPLICA_TRIED,   /* of the same: the last round's error, or "" */
 	NOTICE_REPLICA_FAILING, /* of the same: the first such error in a row */
+	NOTICE_REPLICA_TOOK,    /* of the same: the last good round's seconds */
 	NOTICE_SNAPSHOT,        /* of its volume's name: it was taken */
 	NOTICE_GUARD_FILE,      /* of the cluster: guard's configuration */
 	NOTICE_POWERED,         /* of a host: it was just switched on */

@@ -76,6 +76,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	    FOLLOWS_VM, .shared = true },
 	[NOTICE_REPLICA_FAILING] = { "replica-failing", ABOUT_COPY,
 	    NOTICE_LOST_MS },
+	[NOTICE_REPLICA_TOOK] = { "replica-took", ABOUT_COPY, LASTING,
+	    FOLLOWS_VM },
 	[NOTICE_REPLICA_TRIED] = { "replica-tried", ABOUT_COPY, LASTING,
 	    FOLLOWS_VM, .shared = true },
 

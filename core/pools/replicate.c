@@ -1,11 +1,13 @@
 /* A round of replication, and the return of a host after a failover. */
 #include "core/pools/replicate.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/headroom.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/commands/unfinished.h"
 #include "core/config/conf_schema.h"
@@ -31,6 +33,9 @@
 enum { SWOLLEN_PERCENT = 5, RELIEF_PERCENT = 10 };
 /* How old such a replica gets before guard tries again to shrink it. */
 enum { RELIEF_AGAIN_MS = 6 * 3600000 };
+/* A first copy of this much takes a few minutes, and need not wait for hours.
+ */
+enum { SMALL_COPY_KB = 16 << 20 };
 
 struct round {
 	const struct model *m;
@@ -661,27 +666,6 @@ put_record(struct buf *args, const struct round *r, struct err *err)
 	return rc;
 }
 
-static void
-put_disks(struct buf *args, const struct round *r)
-{
-	bool zeroed = true;
-
-	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
-		char *volume =
-		    x_asprintf("%s\t%s", d->volume->path, d->volume->id);
-
-		zeroed &= !d->to->unzeroed;
-		STEP_PUT(args,
-		    .replica.disks = ONE_ITEM(replicated_disk, d->volume->path,
-			d->path, pool_layout(d->to, d->volume),
-			room_kb(r, d->to), volume));
-		x_free(volume);
-	}
-	STEP_PUT(args, .replica.zeroed = zeroed,
-	    .replica.swollen = is_swollen(r, SWOLLEN_PERCENT),
-	    .volume.fill_percent = r->is_relief ? HEADROOM_RELIEF : 0);
-}
-
 static bool
 is_first_copy(const struct round *r)
 {
@@ -689,6 +673,69 @@ is_first_copy(const struct round *r)
 		if (r->h.v[i].replica == NULL)
 			return true;
 	return false;
+}
+
+static bool
+is_routine(const struct round *r)
+{
+	return r->scheduled && !r->is_relief && !is_first_copy(r) &&
+	    !replicate_must_demote(r->m, r->h.vm, r->h.to) &&
+	    replicaduty_is_routine(r->m, r->h.vm, r->h.to);
+}
+
+/* Returns what the operation `names` would report of that disk's kin in the
+ * pool, to be freed. The rounds that are planned together so share one lvs. */
+static char *
+list_kin(const struct model *m, const struct pool *p, const char *name)
+{
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
+	char *text;
+
+	FOR_EACH_KIN (v, inventory_of(m), p->host, name) {
+		const char *rest = str_after(v->path, p->directory);
+
+		if (str_begins(rest, "/") && str_same(rest + 1, v->name))
+			buf_printf(&names, "%s %" PRId64 " ", v->name,
+			    v->kb * 1024);
+	}
+	buf_puts(&names, "end");
+	text = x_strdup(names.p);
+	buf_free(&names);
+	return text;
+}
+
+/* The inventory has the exact size only of an LV. */
+static void
+put_disk(struct buf *args, const struct round *r, const struct diskmove_disk *d)
+{
+	const char *name = d->volume->name;
+	bool is_listed = is_routine(r) && d->from->kind->driver->chunks &&
+	    d->to->kind->driver->chunks;
+	char *volume = x_asprintf("%s\t%s", d->volume->path, d->volume->id);
+	char *here = is_listed ? list_kin(r->m, d->from, name) : NULL;
+	char *there = is_listed ? list_kin(r->m, d->to, name) : NULL;
+
+	STEP_PUT(args,
+	    .replica.disks = ONE_ITEM(replicated_disk, d->volume->path, d->path,
+		pool_layout(d->to, d->volume), room_kb(r, d->to), volume, here,
+		there));
+	x_free(volume);
+	x_free(here);
+	x_free(there);
+}
+
+static void
+put_disks(struct buf *args, const struct round *r)
+{
+	bool zeroed = true;
+
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+		zeroed &= !d->to->unzeroed;
+		put_disk(args, r, d);
+	}
+	STEP_PUT(args, .replica.zeroed = zeroed,
+	    .replica.swollen = is_swollen(r, SWOLLEN_PERCENT),
+	    .volume.fill_percent = r->is_relief ? HEADROOM_RELIEF : 0);
 }
 
 /* Those of a new replica; a lost encryption matters most. */
@@ -739,6 +786,9 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 	STEP_PUT(args, .move.kb_s = r->rule.kb_s,
 	    .replica.scheduled = r->scheduled,
 	    .replica.first = is_first_copy(r),
+	    .replica.small = is_first_copy(r) &&
+		diskmove_kb(r->m, vm, r->h.from, MODEL_NONE) <= SMALL_COPY_KB,
+	    .replica.routine = is_routine(r),
 	    .replica.verify_ms = r->rule.verify_ms);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);

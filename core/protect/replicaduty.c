@@ -2,6 +2,7 @@
 #include "core/protect/replicaduty.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -20,6 +21,9 @@ enum {
 	GRACE_MS = 60000,
 	REPORT_MS = 30000,
 	CATCH_UP_MS = 3600000,
+	START_MS = 5000, /* for guard's next turn, and its listing */
+	MARGIN_S = 60,
+	EARLY_MS = 30000,
 };
 
 bool
@@ -200,8 +204,36 @@ retry_ms(const struct model *m, const struct vm *vm, uint32_t host,
 	return ms < SLOWEST_RETRY_MS ? ms : SLOWEST_RETRY_MS;
 }
 
+/* How long before its replica is `every` old a round must be due. It may have
+ * to wait for a place, or take twice as long as the last one. */
+static int64_t
+lead_ms(const struct model *m, const struct vm *vm, uint32_t host,
+    int64_t every_ms)
+{
+	const struct notice *took =
+	    replication_notice(m, NOTICE_REPLICA_TOOK, vm, host);
+	int64_t s = took != NULL ? strtoll(took->text, NULL, 10) : 0, ms;
+
+	if (s < 0 || s > every_ms / 1000)
+		return every_ms / 2;
+	ms = START_MS + (s + (s < MARGIN_S ? s : MARGIN_S)) * 1000;
+	return ms < every_ms / 2 ? ms : every_ms / 2;
+}
+
 bool
-replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
+replicaduty_is_routine(const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const struct notice *tried =
+	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
+
+	return tried != NULL && tried->text[0] == '\0' &&
+	    rewind_after(m, vm, notice_at_ms(tried)) == NULL &&
+	    replicaduty_age_ms(m, vm, host) != INT64_MAX;
+}
+
+int64_t
+replicaduty_due_ms(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct conf_replica *rule = rule_of(m, vm);
 	const struct notice *tried =
@@ -209,16 +241,34 @@ replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
 	int64_t wait_ms = rule != NULL ? rule->every_ms : RETRY_MS;
 
 	if (!replicaduty_wants(m, vm, host))
-		return false;
-	if (tried != NULL && tried->text[0] == '\0' &&
-	    replicaduty_age_ms(m, vm, host) == INT64_MAX)
-		return true;
-	if (tried != NULL && rewind_after(m, vm, notice_at_ms(tried)) != NULL)
-		return true;
-	if (tried != NULL && tried->text[0] != '\0')
+		return INT64_MAX;
+	if (replicaduty_is_routine(m, vm, host))
+		wait_ms -= lead_ms(m, vm, host, wait_ms);
+	else if (tried == NULL || tried->text[0] == '\0' ||
+	    rewind_after(m, vm, notice_at_ms(tried)) != NULL)
+		return 0;
+	else
 		wait_ms = retry_ms(m, vm, host,
 		    wait_ms < RETRY_MS ? wait_ms : RETRY_MS);
-	return age_of(m, tried) >= wait_ms;
+	return age_of(m, tried) == INT64_MAX ? 0 : wait_ms - age_of(m, tried);
+}
+
+bool
+replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	return replicaduty_due_ms(m, vm, host) <= 0;
+}
+
+bool
+replicaduty_is_nearly_due(const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const struct conf_replica *rule = rule_of(m, vm);
+	int64_t ms = replicaduty_due_ms(m, vm, host);
+
+	return ms <= 0 ||
+	    (rule != NULL && ms <= EARLY_MS && ms <= rule->every_ms / 4 &&
+		replicaduty_is_routine(m, vm, host));
 }
 
 /* The journal is first to know of a round, as a host reports only every few

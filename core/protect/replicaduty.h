@@ -15,8 +15,19 @@ replicaduty_has_had(const struct model *m, const struct vm *vm, uint32_t host);
 /* Whether guard keeps a replica on that host. */
 bool
 replicaduty_wants(const struct model *m, const struct vm *vm, uint32_t host);
+/* The time until the next round is due, so that it ends before the replica is
+ * `every` old. 0 or less if it is; INT64_MAX if guard keeps no replica there.
+ */
+int64_t
+replicaduty_due_ms(const struct model *m, const struct vm *vm, uint32_t host);
 bool
 replicaduty_is_due(const struct model *m, const struct vm *vm, uint32_t host);
+/* Whether it may as well begin beside another, and share that one's listing. */
+bool replicaduty_is_nearly_due(const struct model *m, const struct vm *vm,
+    uint32_t host);
+/* Whether the last round went well, and the next only has to follow it. */
+bool replicaduty_is_routine(const struct model *m, const struct vm *vm,
+    uint32_t host);
 /* Guard calls this before each attempt, so that retries can slow down. */
 void replicaduty_note_attempt(const struct model *m, const struct vm *vm,
     uint32_t host, const struct notice_sink *to);

@@ -2,13 +2,16 @@
 #include "core/storage/replicator.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/hash.h"
+#include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/jobs/purpose.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/pools/diskmove.h"
 #include "core/pools/replicate.h"
 #include "core/protect/replicaduty.h"
 #include "core/storage/leftovers.h"
@@ -101,11 +104,14 @@ is_due_after_boot(const struct model *m, const struct vm *vm,
 	    replicaduty_wants(m, vm, host);
 }
 
+typedef bool
+is_due_fn(const struct model *m, const struct vm *vm, uint32_t host);
+
 /* The host that has waited longest for a round; or MODEL_NONE. An unreachable
  * one counts, as its marks may be filling the source's pool. */
 static uint32_t
 next_target(const struct guard_io *io, const struct nameindex *busy,
-    const struct vm *vm)
+    const struct vm *vm, is_due_fn *is_due)
 {
 	const struct model *m = io->model;
 	uint32_t origin = devreach_origin(m, vm), next = MODEL_NONE;
@@ -123,8 +129,7 @@ next_target(const struct guard_io *io, const struct nameindex *busy,
 
 		if (!hostfilter_passes(&hosts, i) ||
 		    (!back && current_successor(m, vm, i) != MODEL_NONE) ||
-		    !(replicaduty_is_due(m, vm, i) ||
-			is_due_after_boot(m, vm, own, i)) ||
+		    !(is_due(m, vm, i) || is_due_after_boot(m, vm, own, i)) ||
 		    is_moving_to(m, vm, i))
 			continue;
 		if (next == MODEL_NONE ||
@@ -146,7 +151,8 @@ replicator_is_due(const struct guard_io *io, uint32_t cluster)
 
 	for (size_t i = 0; !due && replicaduty_any(m) && i < model_nvms(m); i++)
 		due = model_vm_at(m, i)->cluster == cluster &&
-		    next_target(io, &busy, model_vm_at(m, i)) != MODEL_NONE;
+		    next_target(io, &busy, model_vm_at(m, i),
+			replicaduty_is_due) != MODEL_NONE;
 	nameindex_free(&busy);
 	return due;
 }
@@ -221,32 +227,114 @@ plan_attempt(struct plan *p, const struct guard_io *io,
 	}
 }
 
+struct turn {
+	struct replicate r;
+	int64_t kb; /* of a first copy; else 0 */
+	int64_t due_ms;
+	size_t place; /* in the model */
+};
+
+/* Jobs get their places in this order: the most urgent round first, and the
+ * smallest first copy. */
+static int
+by_urgency(const void *x, const void *y)
+{
+	const struct turn *a = x, *b = y;
+
+	if (a->kb != b->kb)
+		return a->kb < b->kb ? -1 : 1;
+	if (a->due_ms != b->due_ms)
+		return a->due_ms < b->due_ms ? -1 : 1;
+	return (a->place > b->place) - (a->place < b->place);
+}
+
+static int64_t
+first_copy_kb(const struct model *m, const struct vm *vm, uint32_t to)
+{
+	uint32_t from = devreach_origin(m, vm);
+
+	if (from >= model_nhosts(m))
+		from = vm->def_host;
+	if (from >= model_nhosts(m) || replicaduty_time_ms(m, vm, to) != 0)
+		return 0;
+	return diskmove_kb(m, vm, from, MODEL_NONE);
+}
+
+/* v has room for every VM. Returns how many get a round. */
+static size_t
+queue_up(struct turn *v, const struct guard_io *io, uint32_t cluster)
+{
+	const struct model *m = io->model;
+	struct nameindex busy = find_busy(io->jobs);
+	size_t n = 0;
+
+	for (size_t i = 0; i < model_nvms(m); i++) {
+		const struct vm *vm = model_vm_at(m, i);
+		uint32_t to = vm->cluster == cluster ?
+		    next_target(io, &busy, vm, replicaduty_is_nearly_due) :
+		    MODEL_NONE;
+
+		if (to == MODEL_NONE)
+			continue;
+		v[n++] = (struct turn){ { vm, to, .scheduled = true },
+			first_copy_kb(m, vm, to), replicaduty_due_ms(m, vm, to),
+			i };
+	}
+	nameindex_free(&busy);
+	qsort(v, n, sizeof *v, by_urgency);
+	return n;
+}
+
 void
 replicator_run(const struct guard_io *io, uint32_t cluster)
 {
 	const struct model *m = io->model;
-	struct nameindex busy = find_busy(io->jobs);
+	struct turn *queue = x_calloc(model_nvms(m) + 1, sizeof *queue);
+	size_t n = queue_up(queue, io, cluster);
+	struct nameindex begun = { .buckets = NULL }; /* for namesakes */
 	bool first = true;
 
-	for (size_t i = 0; i < model_nvms(m); i++) {
-		struct replicate r = { .vm = model_vm_at(m, i),
-			.scheduled = true };
+	for (const struct turn *t = queue; t < queue + n; t++) {
 		struct plan p;
 
-		if (r.vm->cluster != cluster ||
-		    (r.to = next_target(io, &busy, r.vm)) == MODEL_NONE)
+		if (nameindex_has(nameindex_find(&begun, t->r.vm->name),
+			cluster))
 			continue;
 		plan_init(&p);
-		p.seed = hash_more((uint64_t)model_wall_ms(m), &i, sizeof i);
-		plan_attempt(&p, io, &r);
+		p.seed = hash_more((uint64_t)model_wall_ms(m), &t->place,
+		    sizeof t->place);
+		plan_attempt(&p, io, &t->r);
 		if (p.n > 0 && first)
 			leftovers_add(&p, m);
 		if (p.n > 0) {
 			io->apply(io->arg, &p);
-			nameindex_add(&busy, r.vm->name, cluster);
+			nameindex_add(&begun, t->r.vm->name, cluster);
 		}
 		first &= p.n == 0;
 		plan_free(&p);
 	}
-	nameindex_free(&busy);
+	nameindex_free(&begun);
+	x_free(queue);
+}
+
+bool
+replicator_is_pausing(const struct jobs *jobs, const struct vm *vm,
+    int64_t wall_ms)
+{
+	enum { REPORT_MS = 5000 };
+	char name[TASK_VALUE];
+
+	for (size_t i = 0; i < jobs_count(jobs); i++) {
+		const struct job *job = jobs_at(jobs, i);
+
+		if (purpose_of(job) == REQUEST_FOR_ROUND &&
+		    job->steps->began_ms != 0 &&
+		    (!job_over(job) || wall_ms - job->ended_ms < REPORT_MS) &&
+		    job->steps->plan.req.cluster == vm->cluster &&
+		    STEP_HAS(job->steps->plan.req.body, snap.pause) &&
+		    replicate_vm_of(name, &job->steps->plan.req) &&
+		    strcmp(name, vm->name) == 0)
+			return true;
+	}
+	return false;
 }

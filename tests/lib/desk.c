@@ -213,7 +213,7 @@ desk_effects(struct desk *d)
 	while (jobs_take(d->jobs, &f)) {
 		if (f.type == JOB_WRITE) {
 			deskjournal_take(d->journal, &f, mono_add_ms(d->now,
-			    prng_below(d->rng, 4) == 0 ?
+			    !d->is_prompt && prng_below(d->rng, 4) == 0 ?
 			    prng_below(d->rng, 3000) : 0));
 			if (d->on_write != NULL)
 				d->on_write(d->arg, &f);

@@ -35,6 +35,7 @@ struct desk {
 	struct prng *rng;    /* borrowed */
 	struct mono now, full_until;
 	bool was_full;       /* the journal: it may lack outcomes */
+	bool is_prompt;      /* the journal: no write is delayed */
 	bool verbose;
 	int consoles;        /* so far */
 };

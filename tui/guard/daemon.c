@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 #include "core/guard/guard.h"
+#include "core/storage/replicator.h"
 #include "tui/guard/guarding.h"
 #include "tui/guard/guardlock.h"
 #include "tui/guard/monitoring.h"
@@ -71,6 +72,15 @@ log_history(void *arg, const struct span *trouble)
 		log_line("warning: cannot copy the history", trouble->text);
 }
 
+static bool
+is_pause_of_round(const struct daemon *d, const struct log_entry *e)
+{
+	const struct vm *vm = e->of_pause ? model_vm(d->s.model, e->vm) : NULL;
+
+	return vm != NULL && d->work != NULL &&
+	    replicator_is_pausing(work_jobs(d->work), vm, e->wall_ms);
+}
+
 static void
 log_news(struct daemon *d)
 {
@@ -81,7 +91,8 @@ log_news(struct daemon *d)
 	char text[NOTICE_TEXT];
 
 	for (uint64_t last = e != NULL ? e->seq : 0; d->logged < last;)
-		if ((e = model_log(d->s.model, last - ++d->logged)) != NULL)
+		if ((e = model_log(d->s.model, last - ++d->logged)) != NULL &&
+		    !is_pause_of_round(d, e))
 			log_line(levels[e->level], e->text);
 	while (d->alarmed < alarms_last(d->alarms)) {
 		const struct alarm *x = alarms_find(d->alarms, ++d->alarmed);

@@ -6,6 +6,7 @@
 #include "core/actions/restart.h"
 #include "core/alarms/incident_review.h"
 #include "core/base/mem.h"
+#include "core/jobs/purpose.h"
 #include "core/storage/replicator.h"
 #include "tui/session/hanode.h"
 #include "tui/session/preflight.h"
@@ -23,7 +24,9 @@ apply(void *arg, const struct plan *p)
 {
 	const struct guarding *d = arg;
 
-	log_line(d, "begin", p->title);
+	if (p->n == 0 ||
+	    !purpose_is_quiet(&p->steps->req, &p->steps[p->n - 1].req))
+		log_line(d, "begin", p->title);
 	for (size_t i = 0; i < p->n; i++) {
 		const struct request *r = &p->steps[i].req;
 

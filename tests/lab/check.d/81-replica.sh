@@ -11,6 +11,8 @@ cleanup() {
 }
 
 sent_changes() { xd history --rounds --json | grep -qE "sent [0-9.]+[KM] to the replica of check-local on $1\""; }
+rounds() { xd history --rounds --json | grep -cE 'sent [0-9.]+[KM] to the replica of check-local on beta"'; }
+has_more_rounds() { [ "$(rounds)" -gt "$1" ]; }
 is_backed_up() { # HOST DIRECTORY: the newest backup equals its snapshot
 	rm -f "$tmp/image"
 	xd backup extract check-local --to "$tmp/image" &&
@@ -40,7 +42,7 @@ check "which gives the whole disk" is_backed_up alpha "$here"
 
 replicated=$(seen)
 guard_start
-check "guard sends the changes" guard_says 'sent [0-9.]+[KM] to the replica of check-local on beta$'
+check "guard sends the changes" eventually 400 has_more_rounds "$(rounds)"
 check "and counts on the replica" eventually 200 ends 0 'check-local \(from its replica of .* old\) would restart' xd guard status
 lost=$(seen)
 lab power alpha off
