@@ -82,9 +82,7 @@ login_of(struct taskrun *t)
 	if (!t->args.replica.scheduled || t->args.replica.first ||
 	    address == NULL)
 		return login;
-	return taskrun_text(t,
-	    "%.*s" SSHOPTS_ROUNDS
-	    " -o ControlPath=/run/xendeck-peer.%016" PRIx64 "%s",
+	return taskrun_text(t, "%.*s" SSHOPTS_ROUNDS "%016" PRIx64 "%s",
 	    (int)(address - login), login,
 	    hash_more(HASH_START, login, strlen(login)), address);
 }

@@ -35,8 +35,11 @@
 /* It becomes the master of a login that outlives it, unless there is one. */
 #define SSHOPTS_SHARED                                                         \
 	" -o ControlMaster=auto -o ControlPersist=150" SSHOPTS_ALIVE(10, 6)
-/* Likewise between two hosts, from one round to the next at 5 minutes. */
-#define SSHOPTS_ROUNDS " -o ControlMaster=auto -o ControlPersist=400"
+/* Likewise between two hosts, from one round to the next at 5 minutes. The
+ * rest of the socket's name follows. */
+#define SSHOPTS_ROUNDS                                                         \
+	" -o ControlMaster=auto -o ControlPersist=400"                         \
+	" -o ControlPath=/run/xendeck-peer."
 /* The transport's master, and its clients, which have no other way. */
 #define SSHOPTS_MASTER                                                         \
 	SSHOPTS_WATCH SSHOPTS_PLAIN SSHOPTS_KEEP_KEYS                          \
