@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2016,SC2034,SC2154
-# Optional profile: replicas free what their disks free, on real pools. Each case
-# replicates a stopped VM from alpha to beta. CASES names some of them:
+# Optional profile: replicas free what their disks free, and they and backups follow a
+# growth, on real pools. Each case replicates a stopped VM from alpha to beta. CASES
+# names some of them:
 #   thin      the default chunks of 64 KiB
 #   unzeroed  chunks of 2 MiB that are not zeroed, on both hosts
 #   mixed     from the first of these pools to the second
@@ -20,6 +21,13 @@ sum_of() { on "$1" "dd if=$2 iflag=direct bs=1M status=none | cksum"; }
 agree() { [ "$(sum_of alpha "$disk")" = "$(sum_of beta "$replica")" ]; }
 round() { ends "$1" "$2" xd replicate "trim-$kind" --to beta --pool "$pool" "${@:3}" && agree; } # STATUS REGEX [OPTION...]
 by_changes() { round 0 'sent .* on beta$' "$@"; }
+
+back_up() { # REGEX: the backup has the disk's content
+	rm -f "$tmp/image"
+	ends 0 "$1" xd backup create "trim-$kind" && xd backup extract "trim-$kind" --to "$tmp/image" &&
+	    [ "$(cksum <"$tmp/image")" = "$(sum_of alpha "$disk")" ]
+}
+check_backup() { [ "$kind" = mixed ] || check "$kind: $1" back_up "$2"; } # mixed has the disk of thin
 
 used_kb() { # HOST DEVICE
 	if [ "$kind" = zfs ]; then
@@ -43,6 +51,11 @@ check_size() {
 	fi
 }
 
+has_spared_walk() {
+	on beta 'cat /run/xendeck-locks/stamp.*'
+	on alpha "test -e /run/xendeck-locks/walk.vgl.$kind" && on beta "test ! -e /run/xendeck-locks/walk.vgl.$kind"
+}
+
 prepare_zfs() {
 	local preparing
 	pool_ready beta zfs &
@@ -57,7 +70,7 @@ prepare_zfs() {
 prepare_lvm() { # HOST
 	local_group "$1" vgl
 	on "$1" 'lvcreate -qq -T -L 200M vgl/for-thin; lvcreate -qq -T -L 200M -c 2M -Zn vgl/for-unzeroed
-	    lvcreate -qq -V 120M -T vgl/for-unzeroed -n old; yes | dd of=/dev/vgl/old bs=1M count=120 iflag=fullblock oflag=direct status=none
+	    lvcreate -qq -V 196M -T vgl/for-unzeroed -n old; yes | dd of=/dev/vgl/old bs=1M count=196 iflag=fullblock oflag=direct status=none
 	    lvremove -qq -y vgl/old'
 }
 
@@ -71,10 +84,14 @@ run_case() {
 	scribble alpha "$disk" 161 1
 	check "$kind: it is trimmed, and its replica is equal" by_changes
 	check_size 'and within 10 % of its size'
+	[ "$kind" = zfs ] || check "$kind: only the disk's map was walked" has_spared_walk
+	check_backup 'it is backed up' 'read all of xvda'
 
 	if [ "$kind" = zfs ]; then on alpha 'zfs set volsize=40M tank/zfs'; else on alpha "lvresize -qq -L 40M $disk"; fi
+	scribble alpha "$disk" 511 2
 	scribble alpha "$disk" 577 1
 	check "$kind: it grows, and is not compared whole" by_changes
+	check_backup 'its next backup reads only the changes' 'read the changed'
 
 	scribble beta "$replica" 200 3
 	scribble beta "$replica" 2 1
@@ -86,9 +103,14 @@ run_case() {
 	[ "$kind" = zfs ] || on beta "mark=\$(echo /dev/vgl/xdrep.*..$kind); lvremove -qq -y \$mark; lvcreate -qq -s -kn -n \${mark##*/} $replica"
 	check "$kind: a swollen replica is compared" by_changes --verify
 	check_size 'and shrinks'
+
+	on beta "blkdiscard -f -l 2M $replica 2>/dev/null"
+	scribble alpha "$disk" 400 1
+	check "$kind: a discard in the replica is noticed, and so is a write to the idle disk" by_changes
 }
 
 xendeck_ready
+echo 'backups = ( { match = "*"; compare_every = "1 s"; } );' >>"$conf"
 prepare_lvm beta &
 preparing=$!
 prepare_lvm alpha
