@@ -639,7 +639,8 @@ static const struct conf_setting replica[] = {
 	    "else the thin or ZFS pool with most space." },
 	{ "every", CONF_MS, AT(conf_replica, every_ms), .min = 10000,
 	    .max = INT64_C(30) * DAY, .def = 15 * 60000, .words = conf_intervals,
-	    .doc = "How often guard sends the changes." },
+	    .doc = "The greatest age of the replica: guard begins each round "
+	    "early enough for that. xendeck protect writes 5 min." },
 	{ "max_loss", CONF_MS, AT(conf_replica, max_loss_ms),
 	    .max = INT64_C(3660) * DAY, .doc = "Guard fails over to a replica "
 	    "that is at most so old; 0 s: only an operator does." },

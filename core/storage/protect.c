@@ -6,6 +6,7 @@
 
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/base/units.h"
 #include "core/config/confstore.h"
 #include "core/model/devreach.h"
 #include "core/pools/marks.h"
@@ -183,10 +184,24 @@ protect_read_interval(int64_t *ms, const char *option, const char *text,
 int64_t
 protect_default_loss_ms(int64_t every_ms, const struct conf_cluster *c)
 {
-	enum { ROUNDS = 3, FENCING_MS = 60000 };
+	enum { ROUNDS = 3, LEAST_MS = 45 * 60000, FENCING_MS = 60000 };
 
-	return ROUNDS * every_ms +
+	return (ROUNDS * every_ms > LEAST_MS ? ROUNDS * every_ms : LEAST_MS) +
 	    (c->fence_delay_ms > FENCING_MS ? c->fence_delay_ms : FENCING_MS);
+}
+
+void
+protect_put_loss(struct buf *out, const struct conf_replica *rule)
+{
+	buf_puts(out, "A failover usually loses at most the last ");
+	units_put_ms(out, rule->every_ms);
+	if (rule->max_loss_ms == 0) {
+		buf_puts(out, ". Only an operator fails over to a replica.");
+		return;
+	}
+	buf_puts(out, ". Guard asks you if the replica is older than ");
+	units_put_ms(out, rule->max_loss_ms);
+	buf_puts(out, ".");
 }
 
 void

@@ -36,8 +36,16 @@ int64_t *protect_promised_kb(const struct model *m);
 /* It leaves *ms alone if the text is NULL. */
 int protect_read_interval(int64_t *ms, const char *option, const char *text,
     struct err *err);
-/* Three intervals, and the time for fencing. */
+/* The interval that a new replica rule gets. It is written into the rule, as a
+ * saved rule without one means 15 minutes. */
+#define PROTECT_EVERY "5 min"
+enum { PROTECT_EVERY_MS = 5 * 60000 };
+/* Three intervals but at least 45 minutes, and the time for fencing. A burst of
+ * writes delays a round whatever its interval, and must not block a failover.
+ */
 int64_t protect_default_loss_ms(int64_t every_ms, const struct conf_cluster *c);
+/* Appends what a failover under that rule loses, and when guard asks first. */
+void protect_put_loss(struct buf *out, const struct conf_replica *rule);
 /* Appends a sentence: what the rules will do for a new VM in that pool. */
 void protect_put_coverage(struct buf *out, const char *name,
     const struct pool *pool, const struct model *m);

@@ -10,10 +10,21 @@ create
 says err 'No backup rule covers web'
 deck 0 c protect --all --yes
 says err 'Back up daily at 02:30 to main'
+says err 'usually loses at most the last 5 min. .* older than 46 min'
 create
-says err 'web will be backed up daily at 02:30, and replicated every 15 min'
+says err 'web will be backed up daily at 02:30, and replicated every 5 min'
+
+deck 0 c protect --all --every 1m --dry-run
+says err 'the last 1 min. .* older than 46 min'
+configure 'replicas = ( { match = "*"; to = [ "beta" ]; } );'
+deck 0 c protect db --replica beta --max-loss auto --dry-run
+says err 'the last 15 min. .* older than 46 min'
+configure
+deck 0 c protect db --replica beta --dry-run
+says err 'the last 5 min. .* older than 46 min'
 
 exhaustive || exit 0
+deck 0 c protect --all --yes
 
 round='the rules work'
 deck 0 c protect --all --yes

@@ -326,7 +326,7 @@ set_loss(struct protect *p, const char *key, struct conf_replica *rule,
 	const char *given = option(p, "--max-loss");
 	int64_t delay_ms =
 	    model_conf(p->m)->clusters[vm->cluster].fence_delay_ms;
-	struct buf text = BUF_INIT(UNITS_TEXT);
+	struct buf text = BUF_INIT(NOTICE_TEXT);
 
 	if (given != NULL && strcasecmp(given, "manual") == 0)
 		rule->max_loss_ms = 0;
@@ -343,12 +343,9 @@ set_loss(struct protect *p, const char *key, struct conf_replica *rule,
 	units_put_ms(&text, rule->max_loss_ms);
 	if (given != NULL || is_new)
 		confedit_add(&p->changes, key, "max_loss", text.p);
-	if (rule->max_loss_ms > 0)
-		verb_preview(p->out,
-		    "An automatic failover may lose its last %s.", text.p);
-	else
-		verb_preview(p->out,
-		    "Only an operator fails over to that replica.");
+	buf_clear(&text);
+	protect_put_loss(&text, rule);
+	verb_preview(p->out, "%s", text.p);
 	buf_free(&text);
 	return 0;
 }
@@ -373,20 +370,22 @@ set_replica(struct protect *p, struct first *f)
 	if (host == NULL && found == NULL)
 		return err_set(p->err, ERR_USAGE,
 		    "--replica: %s has no replica yet", f->vm->name);
-	if (found != NULL)
+	if (found != NULL) {
 		rule = *found;
-	else
+	} else {
 		conf_section_defaults(CONF_REPLICA, &rule);
+		rule.every_ms = PROTECT_EVERY_MS;
+	}
 	if (read_interval(&rule.every_ms, p, "--every") != 0 ||
 	    (host != NULL && find_host(p, f) != 0))
 		return -1;
-	if (protect_key(key, CONF_REPLICA, f->vm, p->m) && found == NULL)
-		confedit_add(&p->changes, key, "every", NULL);
+	protect_key(key, CONF_REPLICA, f->vm, p->m);
 	if (host != NULL &&
 	    (found == NULL || !replicaduty_wants(p->m, f->vm, f->replica)))
 		confedit_add(&p->changes, key, "to",
 		    model_host(p->m, f->replica)->name);
-	pass_on(p, key, "--every", "every");
+	if (!pass_on(p, key, "--every", "every") && found == NULL)
+		confedit_add(&p->changes, key, "every", PROTECT_EVERY);
 	pass_on(p, key, "--pool", "pool");
 	if (f->move != NULL)
 		verb_warn(p->out,
@@ -611,7 +610,7 @@ const struct verb verb_protect = {
 	    { "--replica", NULL, "HOST|auto",
 		"keep a copy of its local disks there; none changes nothing" },
 	    { "--every", NULL, "INTERVAL",
-		"how often the replica gets the changes (15m)" },
+		"the greatest age of the replica (5m)" },
 	    { "--max-loss", NULL, "TIME|auto|manual",
 		"the writes that an automatic failover may lose" },
 	    { "--mirror", NULL, NULL,
@@ -626,8 +625,8 @@ const struct verb verb_protect = {
 	.help = "schedule backups and a replica for VMs",
 	.details =
 	    "It saves a rule for each VM, and starts the first copies. "
-	    "Guard keeps them up. The accepted loss is three intervals "
-	    "and a minute by default, or more with a longer fence_delay. "
+	    "Guard keeps them up. By default, it fails over to a replica "
+	    "of up to 46 minutes, or three long intervals. "
 	    "--mirror needs ha enable and thin LVM, and restarts the VM once.",
 	.search = "nightly replication ha priority retention mirror drbd",
 	.examples =

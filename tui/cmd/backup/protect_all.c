@@ -193,6 +193,15 @@ set_backup(struct cover *c)
 
 /* --- The replicas --- */
 
+/* Whether a saved max_loss must grow with the interval. It never shrinks. */
+static bool
+needs_more_loss(const struct conf_replica *saved,
+    const struct conf_replica *wanted)
+{
+	return saved->max_loss_ms > 0 && wanted->every_ms > saved->every_ms &&
+	    wanted->max_loss_ms > saved->max_loss_ms;
+}
+
 static int
 set_replica(struct cover *c)
 {
@@ -204,6 +213,7 @@ set_replica(struct cover *c)
 	struct buf loss;
 
 	conf_section_defaults(CONF_REPLICA, &rule);
+	rule.every_ms = PROTECT_EVERY_MS;
 	if (verb_call_choice(&wanted, c->call, "--replica", "auto|none",
 		c->err) != 0 ||
 	    protect_read_interval(&rule.every_ms, "--every", every, c->err) !=
@@ -223,12 +233,13 @@ set_replica(struct cover *c)
 	    c->conf->hosts[c->pools[1]->host].name);
 	if (found == NULL)
 		confedit_add(&c->changes, key, "to", hosts);
-	pass_on(c, key, "--every", "every");
+	confedit_add(&c->changes, key, "every",
+	    every != NULL ? every : PROTECT_EVERY);
+	rule.max_loss_ms = protect_default_loss_ms(rule.every_ms,
+	    &c->conf->clusters[c->cluster]);
 	buf_init(&loss, UNITS_TEXT);
-	units_put_ms(&loss,
-	    protect_default_loss_ms(rule.every_ms,
-		&c->conf->clusters[c->cluster]));
-	if (found == NULL || found->max_loss_ms > 0)
+	units_put_ms(&loss, rule.max_loss_ms);
+	if (found == NULL || needs_more_loss(found, &rule))
 		confedit_add(&c->changes, key, "max_loss", loss.p);
 	buf_free(&loss);
 	return 0;
@@ -267,11 +278,9 @@ explain_replica(const struct cover *c, const struct conf *after)
 		return;
 	verb_preview(c->out, "Replicate local disks %s (hosts: %s).",
 	    protection_schedule(schedule, rule->every_ms, NULL), rule->to);
-	buf_init(&loss, UNITS_TEXT);
-	units_put_ms(&loss, rule->max_loss_ms);
-	if (rule->max_loss_ms > 0)
-		verb_preview(c->out,
-		    "An automatic failover may lose the last %s.", loss.p);
+	buf_init(&loss, NOTICE_TEXT);
+	protect_put_loss(&loss, rule);
+	verb_preview(c->out, "%s", loss.p);
 	buf_free(&loss);
 }
 
@@ -466,7 +475,7 @@ const struct verb verb_protect_all = {
 	    { "--replica", NULL, "auto|none",
 		"copy local disks to another host; none changes nothing" },
 	    { "--every", NULL, "INTERVAL",
-		"how often the replicas get the changes (15m)" },
+		"the greatest age of a replica (5m)" },
 	    { "--all", NULL, NULL, "protect --all is this command" }),
 	.help = "protect all present and future VMs of a cluster",
 	.details = "It saves one rule for backups and one for replicas. A VM's "
