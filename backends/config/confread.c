@@ -18,6 +18,7 @@
 #include "backends/config/simgen.h"
 #include "core/validate/conf_check.h"
 #include "core/config/conf_schema.h"
+#include "core/config/confinherit.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/base/window.h"
@@ -194,6 +195,33 @@ check_required(struct reader *r, const config_setting_t *group,
 		*conf_text(s, at) = x_strdup("");
 }
 
+static bool
+is_empty(const config_setting_t *x)
+{
+	if (config_setting_type(x) == CONFIG_TYPE_STRING)
+		return config_setting_get_string(x)[0] == '\0';
+	return (config_setting_is_array(x) || config_setting_is_list(x)) &&
+	    config_setting_length(x) == 0;
+}
+
+/* What a missing or an empty setting means, once `inherit` has been read. */
+static void
+finish_setting(struct reader *r, enum conf_section_id id,
+    const config_setting_t *group, const struct conf_setting *s, void *at)
+{
+	const config_setting_t *x = config_setting_get_member(group, s->name);
+	bool applies = confinherit_applies(id, s);
+
+	if (applies && confinherit_is_heir(id, at)) {
+		if (x == NULL)
+			confinherit_note(id, at, s);
+		return;
+	}
+	if (applies && x != NULL && is_empty(x))
+		read_value(r, x, s, at);
+	check_required(r, group, s, at);
+}
+
 static void read_list(struct reader *r, enum conf_section_id id,
     const config_setting_t *x);
 
@@ -209,15 +237,15 @@ read_group(struct reader *r, enum conf_section_id id,
 		    config_setting_get_elem(group, (unsigned)i);
 
 		s = conf_find_setting(id, config_setting_name(x));
-		if (s != NULL)
+		if (s != NULL && !(confinherit_applies(id, s) && is_empty(x)))
 			read_value(r, x, s, at);
-		else if (!find_section(id, config_setting_name(x)))
+		else if (s == NULL && !find_section(id, config_setting_name(x)))
 			unknown(r, x, id);
 	}
 	for (s = conf_sections[id].settings; s->name != NULL; s++)
-		check_required(r, group, s, at);
+		finish_setting(r, id, group, s, at);
 	if ((id == CONF_BACKUP || id == CONF_STORE) &&
-	    config_setting_get_member(group, "at") != NULL &&
+	    conf_get_text(conf_find_setting(id, "at"), at) != NULL &&
 	    config_setting_get_member(group, "every") == NULL)
 		conf_set(conf_find_setting(id, "every"), at, WINDOW_DAY_MS);
 	for (unsigned i = 0; i < CONF_NSECTIONS; i++) {
@@ -344,6 +372,7 @@ read_tree(struct conftext *text, const char *name, struct conf *conf,
 		    r.generate_at.line);
 	conf_complete(conf);
 	conf_index(conf);
+	confinherit_resolve(conf);
 	if (!text->in_use)
 		conf_check(conf, name, errs);
 	if (errs->n == 0)
@@ -428,6 +457,7 @@ confread_again(const struct conf *c, struct conf *conf, struct conf_errors *errs
 
 	conftext_init(&text);
 	conf->sim.demo = c->sim.demo;
+	conf->sim.sandbox = c->sim.sandbox;
 	rc = conftext_reread(&text, c, errs);
 	return finish(&text, c->file != NULL ? c->file : "demo", rc, conf, errs);
 }

@@ -118,6 +118,7 @@ confwrite_draft(struct confdraft *d, const struct conf *c, const char *stamp,
 	conf_errors_init(&errs);
 	errs.check = c->check;
 	d->conf.sim.demo = c->sim.demo;
+	d->conf.sim.sandbox = c->sim.sandbox;
 	if (confread_doc(&d->doc, &d->conf, &errs) != 0)
 		return first_error(&errs, "", err);
 	if (c->text == NULL)

@@ -5,6 +5,7 @@
 #include "core/actions/action_priv.h"
 #include "core/base/globs.h"
 #include "core/config/conf_print.h"
+#include "core/config/confinherit.h"
 #include "core/config/confrename.h"
 
 struct rule {
@@ -49,39 +50,52 @@ put_vm(const struct change *c, const struct conf_vm *v, bool gained)
 	buf_free(&text);
 }
 
-static bool
-follows(const struct change *c, enum conf_section_id section)
+/* The rule that decides for that name what the VM's own rule leaves open. */
+static const void *
+general_rule(const struct change *c, enum conf_section_id section,
+    const char *name)
 {
 	struct confkey k;
+	const void *own =
+	    confkey_rule(&k, c->conf, section, c->cluster, c->from);
 
-	return confkey_rule(&k, c->conf, section, c->cluster, c->from) !=
-	    NULL &&
-	    confrename_is_named(k.name, c->from);
+	if (own != NULL && confrename_is_named(k.name, c->from)) {
+		if (!confinherit_is_heir(section, own))
+			return NULL;
+		if (name == c->from)
+			return confinherit_parent(c->conf, section, own);
+	}
+	return confkey_rule(&k, c->conf, section, c->cluster, name);
 }
 
-/* Of these sections, only the first rule that matches applies. */
+/* That of `name`, unless `other` has it too; or NULL. */
+static const void *
+changed_rule(const struct change *c, enum conf_section_id section,
+    const char *name, const char *other)
+{
+	const void *rule = general_rule(c, section, name);
+
+	return rule != general_rule(c, section, other) ? rule : NULL;
+}
+
 static void
 put_first(const struct change *c, const char *name, const char *other,
     bool gained)
 {
-	const struct conf_vm *v = conf_find_vm(c->conf, c->cluster, name);
-	const struct conf_backup *b =
-	    conf_find_backup(c->conf, c->cluster, name);
+	const struct conf_vm *v = changed_rule(c, CONF_VM, name, other);
+	const struct conf_backup *b = changed_rule(c, CONF_BACKUP, name, other);
 	const struct conf_replica *r =
-	    conf_find_replica(c->conf, c->cluster, name);
+	    changed_rule(c, CONF_REPLICA, name, other);
 
-	if (v != NULL && !follows(c, CONF_VM) &&
-	    v != conf_find_vm(c->conf, c->cluster, other))
+	if (v != NULL)
 		put_vm(c, v, gained);
-	if (b != NULL && !follows(c, CONF_BACKUP) &&
-	    b != conf_find_backup(c->conf, c->cluster, other))
+	if (b != NULL)
 		put(c,
 		    (struct rule){ "backups", b->match, b->file, b->line,
 			b->every_ms > 0 ? "scheduled backups and retention" :
 					  "backup settings and retention" },
 		    gained);
-	if (r != NULL && !follows(c, CONF_REPLICA) &&
-	    r != conf_find_replica(c->conf, c->cluster, other))
+	if (r != NULL && !conf_is_exemption(c->conf, r))
 		put(c,
 		    (struct rule){
 			"replicas", r->match, r->file, r->line, "replication" },

@@ -8,15 +8,25 @@
 #include <string.h>
 
 #include "core/actions/action_priv.h"
+#include "core/actions/readygate.h"
 #include "core/base/mem.h"
+#include "core/config/ready.h"
 #include "core/safety/safety_starts.h"
 
-enum { PRIORITY = 5 };
+enum { PRIORITY = 5, START_ORDER = 5 };
 
 static int
 priority(const struct vm *vm)
 {
 	return vm_priority(vm) > 0 ? vm_priority(vm) : PRIORITY;
+}
+
+int
+mass_start_order(const struct vm *vm)
+{
+	int order = vm->conf != NULL ? vm->conf->start_order : 0;
+
+	return order > 0 ? order : START_ORDER;
 }
 
 /* --- Order ---------------------------------------------------------------- */
@@ -30,8 +40,10 @@ static int
 compare(const void *p, const void *q)
 {
 	const struct place *a = p, *b = q;
-	int c = priority(a->vm) - priority(b->vm);
+	int c = mass_start_order(a->vm) - mass_start_order(b->vm);
 
+	if (c == 0)
+		c = priority(a->vm) - priority(b->vm);
 	if (c != 0)
 		return a->last_first ? -c : c;
 	c = strcmp(a->vm->name, b->vm->name);
@@ -56,62 +68,164 @@ mass_sort(uint32_t *vms, size_t n, enum action_kind kind,
 
 /* --- The plan ------------------------------------------------------------- */
 
-/* The last steps of VMs: first those of the priority before, then those of the
- * one at hand. */
+/* Steps that later ones wait for. */
+struct ends {
+	uint32_t *v;
+	size_t n, cap;
+};
+
+/* A VM of the stage at hand. A stage is the VMs of one start order. */
+struct member {
+	const struct vm *vm;
+	uint32_t end; /* its last step */
+	bool is_awaited;
+};
+
+/* A tier is the VMs of one stage and priority. */
 struct tiers {
-	uint32_t *ends;
-	size_t n, before;
-	int priority;
+	struct plan *p;
+	struct ends tier;  /* at hand */
+	struct ends over;  /* it begins when these are over, */
+	struct ends done;  /* and only if these have succeeded */
+	struct member *stage;
+	size_t nstage;
 };
 
 static bool
-is_waited_for(enum action_kind kind)
+comes_up(enum action_kind kind)
+{
+	return kind == ACTION_START || kind == ACTION_RESTORE ||
+	    kind == ACTION_REBOOT || kind == ACTION_UNPAUSE;
+}
+
+static bool
+waits_by_priority(enum action_kind kind)
 {
 	return kind == ACTION_SHUTDOWN || kind == ACTION_SAVE ||
 	    kind == ACTION_START;
 }
 
 static void
-next_tier(struct tiers *t, int prio)
+add_end(struct ends *e, uint32_t step)
 {
-	t->n -= t->before;
-	memmove(t->ends, t->ends + t->before, t->n * sizeof *t->ends);
-	t->before = t->n;
-	t->priority = prio;
+	*X_APPEND(e->v, e->n, e->cap) = step;
+}
+
+static void
+next_tier(struct tiers *t)
+{
+	if (t->tier.n == 0)
+		return;
+	x_free(t->over.v);
+	t->over = t->tier;
+	t->tier = (struct ends){ .n = 0 };
+}
+
+static bool
+must_be_ready(const struct vm *vm)
+{
+	return vm->conf != NULL && vm->conf->ready_else == READY_ELSE_STOP;
+}
+
+static bool
+needs_gate(const struct member *x)
+{
+	return !x->is_awaited && x->vm->conf != NULL &&
+	    ready_waits(x->vm->conf->ready);
+}
+
+/* One step waits for all such VMs of that one's host. Returns the step. */
+static uint32_t
+add_gate(struct tiers *t, const struct member *first)
+{
+	uint32_t host = t->p->steps[first->end].req.host;
+	struct readygate gate;
+
+	readygate_begin(&gate, t->p, host);
+	for (struct member *x = t->stage; x < t->stage + t->nstage; x++) {
+		const struct conf_vm *rule = x->vm->conf;
+
+		if (!needs_gate(x) || t->p->steps[x->end].req.host != host ||
+		    must_be_ready(x->vm) != must_be_ready(first->vm))
+			continue;
+		readygate_add(&gate, x->vm, rule->ready,
+		    rule->ready_timeout_ms / 1000);
+		plan_behind(t->p, gate.step, x->end);
+		x->is_awaited = true;
+	}
+	return readygate_end(&gate);
+}
+
+/* The next stage comes up once this one is ready. */
+static void
+await_stage(struct tiers *t)
+{
+	for (struct member *x = t->stage; x < t->stage + t->nstage; x++) {
+		struct ends *e = must_be_ready(x->vm) ? &t->done : &t->over;
+
+		if (needs_gate(x))
+			add_end(e, add_gate(t, x));
+		else if (!x->is_awaited && e == &t->done)
+			add_end(e, x->end);
+	}
+}
+
+/* Before the steps of that VM are added. */
+static void
+begin_vm(struct tiers *t, const struct vm *vm, const struct action *a)
+{
+	const struct vm *last =
+	    t->nstage > 0 ? t->stage[t->nstage - 1].vm : NULL;
+
+	if (last != NULL && mass_start_order(last) != mass_start_order(vm)) {
+		next_tier(t);
+		if (comes_up(a->kind) && !a->paused)
+			await_stage(t);
+		t->nstage = 0;
+	} else if (last != NULL && priority(last) != priority(vm) &&
+	    waits_by_priority(a->kind)) {
+		next_tier(t);
+	}
 }
 
 /* The steps of one VM, from that one on, are a chain. */
 static void
-link_vm(struct tiers *t, struct plan *p, uint32_t from, const struct vm *vm)
+link_vm(struct tiers *t, uint32_t from, const struct vm *vm)
 {
-	struct step *s = &p->steps[from];
+	struct step *s = &t->p->steps[from];
+	uint32_t end = (uint32_t)t->p->n - 1;
 
-	if (t->n == 0)
-		t->priority = priority(vm);
-	else if (priority(vm) != t->priority)
-		next_tier(t, priority(vm));
-	if (t->before > 0 && s->behind == NULL) {
-		s->behind = x_copyarray(t->ends, t->before, sizeof *t->ends);
-		s->nbehind = t->before;
+	if (t->over.n > 0 && s->behind == NULL) {
+		s->behind = x_copyarray(t->over.v, t->over.n, sizeof *t->over.v);
+		s->nbehind = t->over.n;
 	} else {
-		for (size_t i = 0; i < t->before; i++)
-			plan_behind(p, from, t->ends[i]);
+		for (size_t i = 0; i < t->over.n; i++)
+			plan_behind(t->p, from, t->over.v[i]);
 	}
-	t->ends[t->n++] = (uint32_t)p->n - 1;
+	for (size_t i = 0; i < t->done.n; i++)
+		plan_after(t->p, from, t->done.v[i]);
+	add_end(&t->tier, end);
+	t->stage[t->nstage++] = (struct member){ vm, end, false };
 }
 
 size_t
 mass_plan(struct plan *p, const struct action *v, size_t n,
     const struct model *m, struct err *errs)
 {
-	struct tiers t = { .ends = x_calloc(n + 1, sizeof *t.ends) };
+	struct tiers t = { p, .stage = x_calloc(n + 1, sizeof *t.stage) };
 	struct safety_starts starts = { .plan = p };
-	size_t planned = 0;
+	size_t planned = 0, used = p->n;
 
 	for (size_t i = 0; i < n; i++) {
-		uint32_t from = (uint32_t)p->n;
+		const struct vm *vm = model_vm(m, v[i].vm);
+		bool waits = vm != NULL &&
+		    (comes_up(v[i].kind) || waits_by_priority(v[i].kind));
 		struct action a = v[i];
+		uint32_t from;
 
+		if (waits)
+			begin_vm(&t, vm, &a);
+		from = (uint32_t)p->n;
 		a.before = p;
 		a.starts = &starts;
 		safety_starts_extend(&starts, m);
@@ -119,16 +233,21 @@ mass_plan(struct plan *p, const struct action *v, size_t n,
 			continue;
 		errs[i].kind = ERR_NONE; /* whatever was said on the way */
 		planned++;
-		if (is_waited_for(v[i].kind))
-			link_vm(&t, p, from, model_vm(m, v[i].vm));
+		used = p->n;
+		if (waits)
+			link_vm(&t, from, vm);
 	}
+	plan_cut(p, used); /* a wait for which no VM is left */
 	if (planned > 1) {
 		x_free(p->title);
 		p->title = x_asprintf("%s %zu VMs",
 		    action_infos[v[0].kind].doing, planned);
 	}
 	safety_starts_free(&starts);
-	x_free(t.ends);
+	x_free(t.tier.v);
+	x_free(t.over.v);
+	x_free(t.done.v);
+	x_free(t.stage);
 	return planned;
 }
 

@@ -6,16 +6,20 @@
 
 #include "core/actions/action.h"
 
-/* One action for several VMs, in the order of their priority. */
+/* One action for several VMs, by their start order and then their priority. */
 
-/* Who matters most goes down last and comes up first. */
+/* From 1 to 9. */
+int mass_start_order(const struct vm *vm);
+
+/* The VM that comes up first goes down last. */
 void mass_sort(uint32_t *vms, size_t n, enum action_kind kind,
     const struct model *m);
 
 /* Adds the plans of all that it can be done to, sorted like that, and the title
  * that fits. VMs that are shut down, saved or started wait until those of the
- * priority before are over, whatever came of them. errs: per action, ERR_NONE
- * when it is planned. Returns how many are. */
+ * tier before are over, whatever came of them. VMs that come up also wait until
+ * those of an earlier start order are ready. errs: per action, ERR_NONE when it
+ * is planned. Returns how many are. */
 size_t mass_plan(struct plan *p, const struct action *v, size_t n,
     const struct model *m, struct err *errs);
 

@@ -20,6 +20,8 @@ enum err_kind {
 enum err_reason {
 	BECAUSE_UNNAMED,
 	BECAUSE_EXISTS,            /* the name of a new volume is taken */
+	BECAUSE_MADE_BEFORE,       /* what a command is to create is there */
+	BECAUSE_ABSENT,            /* nothing has the name that was given */
 	BECAUSE_HAS_SNAPSHOT,      /* which keeps a shared disk on one host */
 	BECAUSE_DRBD_UNSYNCED,
 	BECAUSE_POOL_UNUSABLE,     /* it is full, or has failed */

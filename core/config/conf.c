@@ -79,6 +79,7 @@ conf_free(struct conf *c)
 	conf_section_free(CONF_STORAGE, c);
 	x_free(c->columns_file);
 	x_free(c->file);
+	x_free(c->sim_journal);
 	FREE_ALL(CONF_CLUSTER, c->clusters, c->nclusters);
 	for (size_t i = 0; i < c->nhosts; i++)
 		FREE_ALL(CONF_FENCE, c->hosts[i].fences, c->hosts[i].nfences);

@@ -142,6 +142,12 @@ struct conf_cluster {
  * characters, of which the first begins with '-'. xl hands them to a shell. */
 bool conf_ssh_options(const char *text);
 
+/* In an entry of vms, backups or replicas: see core/config/confinherit.h. */
+struct conf_heir {
+	bool inherit;
+	uint64_t taken;    /* a bit for each setting that it leaves to its parent */
+};
+
 struct conf_vm {
 	char *match;       /* name or glob (fnmatch) */
 	char *cluster;     /* that it is only about, or NULL */
@@ -167,6 +173,7 @@ struct conf_vm {
 	char *template;    /* what it was made from, or NULL */
 	enum tristate watch; /* auto: when it has a home or priority <= 3 */
 	int cpu_alarm;     /* per cent of its vCPUs; 0: none, -1: the rest's */
+	struct conf_heir heir;
 	char *file;
 	int line;
 };
@@ -204,6 +211,7 @@ struct conf_backup {
 	int test_wait_ms;
 	char *stores;  /* "NAME NAME ...", or NULL; see confstore.h */
 	char *exclude; /* "GLOB ...", or NULL */
+	struct conf_heir heir;
 	char *file;
 	int line;
 };
@@ -236,6 +244,7 @@ struct conf_replica {
 	char *pool; /* or NULL */
 	int64_t every_ms;
 	int64_t max_loss_ms, verify_ms, kb_s; /* 0: none */
+	struct conf_heir heir;
 	char *file;
 	int line;
 };
@@ -380,6 +389,7 @@ struct conf_sim {
 	size_t nfaults;
 	bool demo;         /* it also has a past, health and more pools */
 	bool pair;         /* that demo is the one of --demo=pair */
+	bool sandbox;      /* that pair is kept between processes */
 };
 
 /* What counts as trouble. Limits in per cent, 0: none; each is over when the
@@ -487,6 +497,7 @@ struct conf {
 	bool simulated;          /* the demo or a rehearsal: no check runs */
 	bool rehearsal;          /* a simulated copy of real clusters */
 	char *journal;           /* the database; NULL: the default place */
+	char *sim_journal;       /* that default for a simulation; else NULL */
 	char *columns;           /* of the home screen; NULL: as many as fit */
 	char *columns_file;      /* where they were chosen, for messages */
 	int columns_line;
@@ -564,6 +575,8 @@ bool conf_about(const struct conf *c, const char *about, uint32_t cluster);
 /* Makes the following searches quick. Call it again after changing the
  * match of an entry, or the vms of a group. */
 void conf_index(struct conf *c);
+/* The first entry from `from` on that may match; or one beyond the last. */
+size_t conf_index_next(const struct conf_index *x, const char *name, size_t from);
 
 /* The first entry whose match fits the name of a VM of that cluster; NULL when
  * none does. */

@@ -41,9 +41,8 @@ conf_index(struct conf *c)
 			add_word(x, word);
 }
 
-/* The first entry from `from` on that may match; or one beyond the last. */
-static size_t
-next(const struct conf_index *x, const char *name, size_t from)
+size_t
+conf_index_next(const struct conf_index *x, const char *name, size_t from)
 {
 	size_t named = nameindex_next(&x->entries, name, from);
 	size_t pattern = nameindex_next(&x->entries, ANY_PATTERN, from);
@@ -56,7 +55,8 @@ next(const struct conf_index *x, const char *name, size_t from)
 const struct conf_vm *
 conf_find_vm(const struct conf *c, uint32_t cluster, const char *name)
 {
-	for (size_t i = 0; (i = next(&c->vms_index, name, i)) < c->nvms; i++)
+	for (size_t i = 0;
+	     (i = conf_index_next(&c->vms_index, name, i)) < c->nvms; i++)
 		if (conf_about(c, c->vms[i].cluster, cluster) &&
 		    globs_fits(c->vms[i].match, name))
 			return &c->vms[i];
@@ -66,7 +66,8 @@ conf_find_vm(const struct conf *c, uint32_t cluster, const char *name)
 const struct conf_backup *
 conf_find_backup(const struct conf *c, uint32_t cluster, const char *name)
 {
-	for (size_t i = 0; (i = next(&c->backups_index, name, i)) < c->nbackups;
+	for (size_t i = 0;
+	     (i = conf_index_next(&c->backups_index, name, i)) < c->nbackups;
 	     i++)
 		if (conf_about(c, c->backups[i].cluster, cluster) &&
 		    globs_fits(c->backups[i].match, name))
@@ -78,7 +79,8 @@ const struct conf_replica *
 conf_match_replica(const struct conf *c, uint32_t cluster, const char *name)
 {
 	for (size_t i = 0;
-	     (i = next(&c->replicas_index, name, i)) < c->nreplicas; i++)
+	     (i = conf_index_next(&c->replicas_index, name, i)) < c->nreplicas;
+	     i++)
 		if (conf_about(c, c->replicas[i].cluster, cluster) &&
 		    globs_fits(c->replicas[i].match, name))
 			return &c->replicas[i];
@@ -106,7 +108,8 @@ conf_next_group(const struct conf *c, uint32_t cluster, const char *name,
 {
 	size_t i = after != NULL ? (size_t)(after - c->groups) + 1 : 0;
 
-	for (; (i = next(&c->groups_index, name, i)) < c->ngroups; i++)
+	for (; (i = conf_index_next(&c->groups_index, name, i)) < c->ngroups;
+	     i++)
 		if (conf_about(c, c->groups[i].cluster, cluster) &&
 		    globs_match(c->groups[i].vms, name))
 			return &c->groups[i];

@@ -10,6 +10,7 @@
 
 #include "core/base/mem.h"
 #include "core/config/conf_schema.h"
+#include "core/config/confinherit.h"
 #include "core/base/units.h"
 
 static void
@@ -123,6 +124,34 @@ conf_print_value(char out[CONF_PRINT_VALUE], const struct conf_setting *s,
 	return out;
 }
 
+bool
+conf_print_is_own(enum conf_section_id id, const struct conf_setting *s,
+    const void *at)
+{
+	if (confinherit_applies(id, s) && confinherit_is_heir(id, at))
+		return !confinherit_takes(id, at, s);
+	return !conf_print_is_default(s, at);
+}
+
+static bool
+has_value(const struct conf_setting *s, const void *at)
+{
+	if (conf_is_text(s))
+		return conf_get_text(s, at) != NULL;
+	return s->type != CONF_INT || conf_get(s, at) >= s->min;
+}
+
+static bool
+is_printed(enum conf_section_id id, const struct conf_setting *s, const void *at,
+    bool in_full)
+{
+	if (confinherit_is_heir(id, at) && confinherit_applies(id, s))
+		return conf_print_is_own(id, s, at);
+	if (conf_is_text(s) && conf_get_text(s, at) == NULL)
+		return false;
+	return s->required || in_full || !conf_print_is_default(s, at);
+}
+
 /* One setting to a line (depth >= 0), or all on the present one. */
 static void
 put_settings(struct buf *out, enum conf_section_id id, const void *at,
@@ -132,14 +161,14 @@ put_settings(struct buf *out, enum conf_section_id id, const void *at,
 	const char *between = "";
 
 	for (; s->name != NULL; s++) {
-		if (!s->required && conf_print_is_default(s, at) && (!in_full ||
-		    (conf_is_text(s) && conf_get_text(s, at) == NULL)))
-			continue;
-		if (conf_is_text(s) && conf_get_text(s, at) == NULL)
+		if (!is_printed(id, s, at, in_full))
 			continue;
 		put_indent(out, depth);
 		buf_printf(out, "%s%s = ", between, s->name);
-		put_value(out, s, at);
+		if (confinherit_is_heir(id, at) && !has_value(s, at))
+			conf_print_string(out, "");
+		else
+			put_value(out, s, at);
 		buf_puts(out, depth >= 0 ? ";\n" : ";");
 		between = depth >= 0 ? "" : " ";
 	}
@@ -393,5 +422,8 @@ conf_equal(const struct conf *a, const struct conf *b)
 void
 conf_print_vm(const struct conf_vm *v, struct buf *out)
 {
-	put_settings(out, CONF_VM, v, -1, false);
+	struct conf_vm whole = *v;
+
+	whole.heir.inherit = false;
+	put_settings(out, CONF_VM, &whole, -1, false);
 }

@@ -31,4 +31,9 @@ enum { CONF_PRINT_VALUE = 4096 };
 const char *conf_print_value(char out[CONF_PRINT_VALUE],
     const struct conf_setting *s, const void *at);
 
+/* Whether the entry itself decides that setting: it has another value than the
+ * default, or is an heir and does not leave it to its parent. */
+bool conf_print_is_own(enum conf_section_id id, const struct conf_setting *s,
+    const void *at);
+
 #endif

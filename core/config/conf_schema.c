@@ -27,6 +27,9 @@ enum {
 #define AT(type, field) .offset = offsetof(struct type, field), \
 	.size = sizeof(((struct type *)0)->field)
 #define TEXT(longest) .min = 1, .max = (longest)
+#define INHERIT(type) { "inherit", CONF_BOOL, AT(type, heir.inherit), \
+	.doc = "Take each missing setting from the next entry that covers the " \
+	"same VMs. An empty value then stands for the default." }
 
 static const struct conf_word transports[] = {
 	{ "auto", TRANSPORT_AUTO },
@@ -532,6 +535,7 @@ static const struct conf_setting backup[] = {
 	    .doc = "Name of the VM, or a pattern; the first match counts." },
 	{ "cluster", CONF_TEXT, AT(conf_backup, cluster), TEXT(64),
 	    .doc = "Limits it to one cluster; default: all." },
+	INHERIT(conf_backup),
 	{ "every", CONF_MS, AT(conf_backup, every_ms), .max = INT64_C(3660) * DAY,
 	    .words = conf_intervals,
 	    .doc = "How often guard or backup run backs it up; 0 s: never." },
@@ -630,6 +634,7 @@ static const struct conf_setting replica[] = {
 	    .doc = "Name of the VM, or a pattern; the first match counts." },
 	{ "cluster", CONF_TEXT, AT(conf_replica, cluster), TEXT(64),
 	    .doc = "Limits it to one cluster; default: all." },
+	INHERIT(conf_replica),
 	{ "to", CONF_LIST, true, AT(conf_replica, to), TEXT(4000),
 	    .doc = "The hosts that keep a replica. While the VM is on one of "
 	    "them, the host that it came from takes that one's place. The word "
@@ -659,6 +664,7 @@ static const struct conf_setting vm[] = {
 	    "counts." },
 	{ "cluster", CONF_TEXT, AT(conf_vm, cluster), TEXT(64),
 	    .doc = "Limits it to one cluster; default: all." },
+	INHERIT(conf_vm),
 	{ "priority", CONF_INT, AT(conf_vm, priority), .min = 1, .max = 9,
 	    .def = 5, .doc = "1 is the most important, 9 the least." },
 	{ "home", CONF_NAME, AT(conf_vm, home), TEXT(64),
@@ -688,7 +694,8 @@ static const struct conf_setting vm[] = {
 	    "ran until its host went down." },
 	{ "start_order", CONF_INT, AT(conf_vm, start_order), .min = 1,
 	    .max = 9, .def = 5,
-	    .doc = "Plans start those with 1 first, with 9 last." },
+	    .doc = "VMs with 1 start first and stop last, also in a command "
+	    "for several VMs." },
 	{ "ready", CONF_NAME, AT(conf_vm, ready), TEXT(255),
 	    .doc = "When VMs with a later start_order may start: running, "
 	    "delay:SECONDS, ping, tcp:PORT or xenstore:PATH=VALUE; with an "

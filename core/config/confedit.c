@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/config/conf_print.h"
+#include "core/config/confinherit.h"
 
 /* In place of a token's index. */
 #define ABSENT SIZE_MAX
@@ -119,21 +120,15 @@ put_string_setting(struct buf *out, const char *setting, const char *value)
 	buf_puts(out, ";");
 }
 
-static void
-put_inherited(struct buf *out, const struct confdoc *d, size_t rule)
+/* A rule for all VMs can have a parent only if it is limited to a cluster. */
+static bool
+begins_as_heir(const struct confkey *k, size_t wider)
 {
-	size_t match = confdoc_member(d, rule, "match");
-	size_t cluster = confdoc_member(d, rule, "cluster");
-
-	for (size_t i = confdoc_first(d, rule); i != 0;
-	     i = confdoc_next(d, rule, i))
-		if (i != match && i != cluster) {
-			buf_puts(out, " ");
-			confdoc_put_member(out, d, i);
-		}
+	return conf_find_setting(k->kind->section, CONFINHERIT) != NULL &&
+	    (wider != 0 || strcmp(k->name, "*") != 0);
 }
 
-/* At the list's end; or before the rule `wider`, with its settings. */
+/* At the list's end, or before the rule `wider`. */
 static size_t
 create_entry(struct edit *e, size_t list, size_t wider)
 {
@@ -150,8 +145,8 @@ create_entry(struct edit *e, size_t list, size_t wider)
 		put_string_setting(&text, k->kind->named_by, k->name);
 	if (k->cluster[0] != '\0' && k->kind->section != CONF_HOST)
 		put_string_setting(&text, "cluster", k->cluster);
-	if (wider != 0)
-		put_inherited(&text, e->d, wider);
+	if (begins_as_heir(k, wider))
+		buf_puts(&text, " " CONFINHERIT " = true;");
 	buf_puts(&text, " }");
 	rc = confdoc_insert(e->d, list, wider, text.p, &e->err);
 	buf_free(&text);
@@ -180,7 +175,7 @@ refuse_hidden(struct edit *e, size_t by)
 	return ABSENT;
 }
 
-/* Only the first rule that matches a VM counts. */
+/* A rule must come before any wider one. */
 static size_t
 reach_rule(struct edit *e, size_t list)
 {
@@ -369,6 +364,30 @@ unset(struct edit *e, size_t entry)
 	return item != 0 ? confdoc_remove(e->d, item, &e->err) : 0;
 }
 
+static bool
+is_heir(const struct confdoc *d, size_t rule)
+{
+	size_t item = confdoc_member(d, rule, CONFINHERIT);
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	bool is;
+
+	if (item != 0)
+		confdoc_put_member(&text, d, item);
+	is = item != 0 &&
+	    globs_match("*[Tt][Rr][Uu][Ee]* *[Yy][Ee][Ss]* *[Oo][Nn]*", text.p);
+	buf_free(&text);
+	return is;
+}
+
+/* An empty value means the default, which only an heir has to spell out. */
+static bool
+is_implied(const struct edit *e, size_t entry, const char *value)
+{
+	return value[0] == '\0' &&
+	    confinherit_applies(e->key.kind->section, e->key.setting) &&
+	    !is_heir(e->d, entry);
+}
+
 /* It cuts the line. */
 static int
 apply_line(struct edit *e, char *line)
@@ -383,16 +402,19 @@ apply_line(struct edit *e, char *line)
 	    (value != NULL && confkey_check_setting(&e->key, &e->err) != 0))
 		return -1;
 	if ((entry = reach_entry(e)) != ABSENT)
-		return value != NULL ? set(e, entry, value) : unset(e, entry);
+		return value == NULL || is_implied(e, entry, value) ?
+		    unset(e, entry) :
+		    set(e, entry, value);
 	if (e->err.kind != ERR_NONE)
 		return -1;
 	if (value == NULL &&
 	    conf_sections[e->key.kind->section].form != FORM_LIST)
 		return 0;
 	e->key.setting = NULL;
-	return err_set(&e->err, ERR_FAILED,
+	err_set(&e->err, ERR_FAILED,
 	    "the configuration has no %.300s; see: xendeck config get",
 	    confkey_text(text, &e->key));
+	return err_because(&e->err, BECAUSE_ABSENT);
 }
 
 /* --- Many rules at once, as each scan takes as long as the file --- */
@@ -422,7 +444,7 @@ find_own_rule(const struct confdoc *d, const struct nameindex *rules,
 {
 	char *key = x_strndup(line, strcspn(line, "\t")), match[CONFKEY_NAME];
 	struct err ignored;
-	bool sets = strchr(line, '\t') != NULL &&
+	bool sets = strlen(line) > strlen(key) + 1 &&
 	    confkey_parse(k, key, &ignored) == 0 &&
 	    confkey_check_setting(k, &ignored) == 0;
 	size_t list, rule;

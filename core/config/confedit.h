@@ -5,7 +5,8 @@
 #include "core/config/confkey.h"
 
 /* Changes are lines: "KEY\tVALUE" sets a key, and "KEY" removes it. The journal
- * stores them in that form. */
+ * stores them in that form. In a rule, an empty value sets the default, while a
+ * removed setting may be inherited: see confinherit.h. */
 
 /* Adds one. setting may be NULL if the key is whole; value NULL removes it. */
 void confedit_add(struct buf *changes, const char *key, const char *setting,

@@ -7,6 +7,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "core/config/confinherit.h"
 
 struct search {
 	struct conffile file;
@@ -106,7 +107,8 @@ search_setting(struct search *s, const struct conf_setting *setting)
 	const char *text =
 	    conf_is_text(setting) ? conf_get_text(setting, f->entry) : NULL;
 
-	if (text == NULL || setting->file == CONF_FILE_LOCAL)
+	if (text == NULL || setting->file == CONF_FILE_LOCAL ||
+	    confinherit_takes(f->key.kind->section, f->entry, setting))
 		return 0;
 	f->key.setting = setting;
 	f->is_whole = setting->type == CONF_PATH;

@@ -7,6 +7,7 @@
 
 #include "core/base/globs.h"
 #include "core/config/conf_print.h"
+#include "core/config/confinherit.h"
 
 bool
 confrename_is_named(const char *patterns, const char *name)
@@ -29,23 +30,26 @@ stays(const struct confrename *r, bool has_cluster)
 	return r->twin || (r->from_elsewhere && !has_cluster);
 }
 
-/* The new rule begins as a copy of `hiding`, which may be NULL. */
+/* `hiding` is the rule that the new name has so far, or NULL. */
 static void
 copy_rule(struct buf *changes, const struct confkey *to, const void *rule,
     const void *hiding)
 {
+	enum conf_section_id section = to->kind->section;
 	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
 
 	confedit_add(changes, confkey_text(key, to), "match", to->name);
-	for (const struct conf_setting *s =
-		 conf_sections[to->kind->section].settings;
+	confedit_add(changes, key, CONFINHERIT,
+	    confinherit_is_heir(section, rule) ? "true" : NULL);
+	for (const struct conf_setting *s = conf_sections[section].settings;
 	     s->name != NULL; s++) {
-		if (globs_match("match cluster", s->name))
+		if (!confinherit_applies(section, s))
 			continue;
-		if (!conf_print_is_default(s, rule))
+		if (conf_print_is_own(section, s, rule))
 			confedit_add(changes, key, s->name,
 			    conf_print_value(value, s, rule));
-		else if (hiding != NULL && !conf_print_is_default(s, hiding))
+		else if (hiding != NULL &&
+		    conf_print_is_own(section, s, hiding))
 			confedit_add(changes, key, s->name, NULL);
 	}
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/config/confedit.h"
+#include "core/config/confinherit.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 #include "core/storage/spaceplan.h"
@@ -164,7 +165,9 @@ hoststore_remove(struct buf *changes, const struct conf *conf,
 		char key[CONFKEY_TEXT];
 		struct confkey k;
 
-		if (!confstore_has(&l, store))
+		if (!confstore_has(&l, store) ||
+		    confinherit_takes(CONF_BACKUP, &conf->backups[i],
+			conf_find_setting(CONF_BACKUP, "stores")))
 			continue;
 		for (size_t j = 0; j < l.n; j++)
 			if (strcmp(l.v[j], store) != 0)

@@ -1,6 +1,6 @@
 /* Finds the placement rule that a running VM breaks, and the migration that
  * would mend it. One judge serves both: a move mends a rule if the VM has no
- * breach at its target. */
+ * breach at its target, or a soft one in place of a hard one. */
 #include "core/planner/breach.h"
 
 #include <stdio.h>
@@ -62,11 +62,12 @@ judge(const struct fleet *f, uint32_t vm, uint32_t host, const struct model *m)
 {
 	const struct fleet_vm *x = &f->vms[vm];
 	const struct vm *own = model_vm(m, x->id);
-	struct breach b = { BREACH_NONE, vm, host, FLEET_NONE, FLEET_NONE };
+	struct breach b = { BREACH_NONE, vm, host, FLEET_NONE, FLEET_NONE,
+		.hard = false };
 
 	if (host == FLEET_NONE)
 		return b;
-	if (!is_allowed(own->conf, f->hosts[host].name))
+	if ((b.hard = !is_allowed(own->conf, f->hosts[host].name)))
 		b.kind = BREACH_ALLOWED;
 	else if (own->home != MODEL_NONE && own->home != f->hosts[host].id)
 		b.kind = BREACH_HOME;
@@ -77,9 +78,10 @@ judge(const struct fleet *f, uint32_t vm, uint32_t host, const struct model *m)
 		uint32_t other = g->apart ? find_neighbour(f, g, vm, host) :
 					    find_majority(f, g, vm, host);
 
-		if (other != FLEET_NONE && kind > b.kind)
+		if (other != FLEET_NONE &&
+		    (g->hard != b.hard ? g->hard : kind > b.kind))
 			b = (struct breach){ kind, vm, host, x->groups[i],
-				other };
+				other, g->hard };
 	}
 	return b;
 }
@@ -135,14 +137,17 @@ breach_text(char out[BREACH_TEXT], const struct breach *b,
 	return out;
 }
 
+/* As in a plan, a soft rule gives way to a hard one, if it must. */
 static bool
-would_mend(const struct breach *b, uint32_t to, const struct fleet *f,
-    const struct model *m)
+would_mend(const struct breach *b, uint32_t to, bool must,
+    const struct fleet *f, const struct model *m)
 {
 	uint32_t host = fleet_find_host(f, model_host(m, to)->name);
-	enum breach_kind then = judge(f, b->vm, host, m).kind;
+	const struct breach then = judge(f, b->vm, host, m);
 
-	return then == BREACH_NONE || (then == BREACH_HOME && b->kind != then);
+	return then.kind == BREACH_NONE ||
+	    (then.kind == BREACH_HOME && b->kind != then.kind) ||
+	    (must && b->hard && !then.hard);
 }
 
 /* False if nothing is against it. */
@@ -173,10 +178,11 @@ breach_mend(char why[BREACH_TEXT], const struct breach *b, bool cold,
 	snprintf(why, BREACH_TEXT, "Every other host breaks a rule too.");
 	if (!all.here.can)
 		objects(why, &all.here, m);
-	for (size_t i = 0; all.here.can && to == MODEL_NONE && i < all.n; i++)
-		if (would_mend(b, all.v[i].host, f, m) &&
-		    !objects(why, &all.v[i], m))
-			to = all.v[i].host;
+	for (int must = 0; all.here.can && must < 2; must++)
+		for (size_t i = 0; to == MODEL_NONE && i < all.n; i++)
+			if (would_mend(b, all.v[i].host, must, f, m) &&
+			    !objects(why, &all.v[i], m))
+				to = all.v[i].host;
 	migrate_targets_free(&all);
 	return to;
 }

@@ -6,7 +6,7 @@
 
 /* The placement rules that running VMs break, hard and soft ones alike. */
 
-/* The gravest comes last. */
+/* The gravest comes last, but any hard rule is graver than a soft one. */
 enum breach_kind {
 	BREACH_NONE,
 	BREACH_HOME,
@@ -21,6 +21,7 @@ struct breach {
 	enum breach_kind kind;
 	uint32_t vm, host;     /* of the fleet */
 	uint32_t group, other; /* of APART and TOGETHER */
+	bool hard;             /* no plan would break it */
 };
 
 /* The gravest one. A VM that is stopped, or on an unreachable host, has none.
@@ -34,8 +35,9 @@ const char *breach_text(char out[BREACH_TEXT], const struct breach *b,
     const struct fleet *f, const struct model *m);
 
 /* The model's host to which `migrate` would take the VM, and where it breaks no
- * rule but perhaps that of its home. MODEL_NONE, and a sentence in why, if
- * there is none. A cold move shuts the VM down. */
+ * rule but perhaps that of its home. To mend a hard rule, it may break a soft
+ * one. MODEL_NONE, and a sentence in why, if there is none. A cold move shuts
+ * the VM down. */
 uint32_t breach_mend(char why[BREACH_TEXT], const struct breach *b, bool cold,
     const struct fleet *f, const struct model *m);
 

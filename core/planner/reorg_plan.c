@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "core/actions/comeback.h"
+#include "core/actions/readygate.h"
 #include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 #include "core/model/defdiff.h"
 #include "core/model/move_window.h"
-#include "core/config/ready.h"
 
 /* The steps of one move: [from, to) of the plan. */
 struct part {
@@ -125,37 +125,15 @@ is_of_tier(const struct tiers *t, size_t move, int order)
 /* Whether it must be ready: nobody else keeps later ones from being started. */
 static link_steps *const links[2] = { plan_behind, plan_after };
 
-static int
-limit_of(const struct fleet_vm *vm)
-{
-	enum { SPARE_S = 60 };
-	struct ready r;
-
-	return ready_parse(&r, vm->ready, NULL) == 0 && r.kind == READY_DELAY ?
-	    r.number + SPARE_S : vm->ready_s;
-}
-
-/* Its line for the host, and the first few of them for people. */
 static void
-await(struct tiers *t, uint32_t step, size_t move, struct buf *lines,
-    struct buf *names)
+await(struct tiers *t, struct readygate *gate, size_t move)
 {
-	enum { NAMES = 200 };
 	const struct fleet_vm *x = &t->f->vms[t->r->v[move].vm];
-	const struct vm *vm = model_vm(t->m, x->id);
-	const struct ready_vm line = { vm->name, vm->uuid, x->ready,
-		limit_of(x) };
 
-	ready_put(lines, &line);
-	if (names->len == 0)
-		buf_printf(names, "%s (%s)", vm->name, x->ready);
-	else if (names->len < NAMES)
-		buf_printf(names, ", %s (%s)", vm->name, x->ready);
-	else if (names->p[names->len - 1] != '.')
-		buf_puts(names, ", ...");
+	readygate_add(gate, model_vm(t->m, x->id), x->ready, x->ready_s);
 	for (uint32_t k = t->parts[move].from; k < t->parts[move].to; k++)
 		if (is_last(t->p, k, &t->parts[move]))
-			plan_behind(t->p, step, k);
+			plan_behind(t->p, gate->step, k);
 	t->awaited[move] = true;
 }
 
@@ -165,25 +143,15 @@ add_gate(struct tiers *t, size_t first)
 {
 	const struct move *m = &t->r->v[first];
 	bool must = t->f->vms[m->vm].ready_must;
-	struct buf lines, names;
-	struct request r;
-	uint32_t step;
+	struct readygate gate;
 
-	request_init(&r, REQ_READY);
-	r.host = t->f->hosts[m->to].id;
-	step = plan_add(t->p, &r, "before later ones are started");
-	buf_init(&lines, 1 << 20);
-	buf_init(&names, 1 << 10);
+	readygate_begin(&gate, t->p, t->f->hosts[m->to].id);
 	for (size_t i = first; i < t->r->n; i++)
 		if (is_of_tier(t, i, t->order) && t->r->v[i].gate &&
 		    t->r->v[i].to == m->to &&
 		    t->f->vms[t->r->v[i].vm].ready_must == must)
-			await(t, step, i, &lines, &names);
-	t->p->steps[step].req.body = x_strdup(lines.p);
-	t->p->steps[step].req.arg = x_strdup(names.p);
-	t->p->steps[step].req.value = ready_longest(lines.p, NULL);
-	buf_free(&lines);
-	buf_free(&names);
+			await(t, &gate, i);
+	readygate_end(&gate);
 }
 
 /* The first start of a later tier is move n: all before it are there. */

@@ -53,7 +53,8 @@ deck 0 c set ns1 --apart-from web
 cmp "$tmp/c.conf" "$tmp/before"
 
 deck 0 c set ns2 --home none --memory 512M --yes
-says c.conf 'match = "ns2"; priority = 2; *\}'
+says c.conf 'match = "ns2"; inherit = true; home = ""; *\}'
+is vm.ns2.home ''
 is 'vm.ns*.home' a
 deck 0 c set ns1 --apart-from none
 lacks c.conf apart-1

@@ -46,7 +46,7 @@ deck 0 c unprotect db --yes
 deck 0 c protection db
 says out 'no backup schedule; nothing keeps its replica current'
 deck 0 c protect --all --backup hourly --yes
-says err 'db keeps its own backup rule, which has no schedule'
+says err 'This misses db: the rule backup.db has every = 0 s'
 deck 0 c protect db --replica auto --yes
 deck 0 c protection db
 lacks out 'nothing keeps'
@@ -57,6 +57,8 @@ for vm in one two three; do
 	deck 0 c unprotect $vm --yes
 done
 deck 0 c protect --all --backup daily --dry-run
+says err 'This misses two: '
+deck 0 c protect --all --dry-run
 says err 'For all 4 exceptions'
 
 round='a cluster that is left out'

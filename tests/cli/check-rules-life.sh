@@ -12,6 +12,6 @@ deck 0 c config set backup.db.every daily
 rm "$tmp/alpha/etc/web.cfg"
 deck 0 c rename db web --yes
 lacks c.conf '"db"|apart'
-says c.conf 'match = "web"; every'
-says c.conf 'match = "web"; home'
+says c.conf 'match = "web"; inherit = true; every'
+says c.conf 'match = "web"; inherit = true; home'
 says c.conf 'vms = . "web" .; type'

@@ -10,7 +10,7 @@ bad=0
 
 allowed="
 alarm alarm_gaps alarm_judge alarm_keep alarm_text alarm_use answer arena buf conf conf_check
-conf_errors conf_groups conf_names conf_print conf_rules conf_schema globs reach cpuset defread defs deftext err event history mem model model_away model_defs
+conf_errors confinherit conf_groups conf_names conf_print conf_rules conf_schema globs reach cpuset defread defs deftext err event history mem model model_away model_defs
 model_host model_log model_rate model_state model_twin model_vm moments obs pollset prng query
 query_field query_parse query_regex query_term ready suggest textfind themes units utf8 uuid
 vmindex xlcfg crash xllog_sh nameindex conf_find inventory_index mentions
@@ -39,7 +39,7 @@ sysparse tcp wire wire_apply wire_dec wire_defget wire_fields wire_json xentop x
 xltopo xsparse argvcopy logins
 
 sim simdemo simfault simgen simlink simload simmake simmig simobs simop simpair simtext simtimer
-simpool simsetup simvm simworld simxen
+simpool simsetup simstate simvm simworld simxen
 
 big canvas clip foresight ground input line loop output pace signals style term text tty wall wall_head
 wall_journal wall_look
@@ -71,7 +71,7 @@ grep -qx main <<< "$symbols" || { echo "nm tells no symbols"; exit 1; }
 # The console and its keys, verbs, storing of keys and recordings, questions to
 # hosts; and whatever will build, plan, carry out or note down actions. Of the journal it
 # has what reads, name by name, and no statement that writes.
-reads='journal_(default_path|follow_new|db_(close|fail|fail_by|get_maintenance|get_ready|number|open_quiet|open_read|prepare|step|text|version))'
+reads='journal_(default_path|path_of|follow_new|db_(close|fail|fail_by|get_maintenance|get_ready|number|open_quiet|open_read|prepare|step|text|version))'
 writes='(INTO|UPDATE|FROM|TABLE) (ready|maintenance|heard|job|step) (SELECT|SET|VALUES|WHERE until_ms <|\()|PRAGMA journal_mode|(INTO|UPDATE|DELETE FROM|TABLE) xendeck_'
 if hits=$(grep -vxE "$reads" <<< "$symbols" | grep -E '^(console_|app_|cmd_|keymap|lineedit_|menu_|verb|session_|key_(fetch|store)|trust_|recorder_|wiring_(control|ask)|request_|command_(build|text)|safety_|jobs?_|journal_|action_|run_|runner_|plan_|step_|fence_|guard_|work_)')
 then

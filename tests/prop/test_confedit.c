@@ -155,6 +155,8 @@ write_all(struct writer *w, const struct wanted *x)
 	if (x->rule) {
 		put_name(w, "vms", "(");
 		open_entry(w, "match", "\"db*\"");
+		put_name(w, "inherit", "true");
+		put_end(w);
 		put_settings(w, x, RULE, 0);
 		close_list(w);
 	}

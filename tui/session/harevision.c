@@ -50,8 +50,8 @@ harevision_is_compatible(const struct conf *conf)
 	return !is_older(conf, HASTACK_COMPATIBLE);
 }
 
-static bool
-has_other_version(const struct conf *conf)
+bool
+harevision_has_other_version(const struct conf *conf)
 {
 	char version[VERSION_TEXT];
 
@@ -82,7 +82,7 @@ harevision_check(const struct conf *conf, const char *changes, struct err *err)
 		if ((globs_match(since_revision_1, key) &&
 			!harevision_is_compatible(conf)) ||
 		    (globs_match("*.keep_hourly", key) &&
-			has_other_version(conf)))
+			harevision_has_other_version(conf)))
 			rc = err_set(err, ERR_REFUSED,
 			    "another host may not know the setting "
 			    "%s. " HAREVISION_ADVICE,

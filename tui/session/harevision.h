@@ -20,4 +20,7 @@ bool harevision_is_compatible(const struct conf *conf);
 int
 harevision_check(const struct conf *conf, const char *changes, struct err *err);
 
+/* Whether any host that shares the settings runs another version. */
+bool harevision_has_other_version(const struct conf *conf);
+
 #endif

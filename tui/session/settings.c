@@ -29,6 +29,7 @@
 #include "tui/session/harevision.h"
 #include "tui/session/passphrase.h"
 #include "tui/session/settings_files.h"
+#include "tui/session/settings_rules.h"
 
 enum { FOLLOW_MS = 1000 };
 
@@ -247,7 +248,7 @@ preview_lines(struct verb_result *out, const char *lines)
 	x_free(masked);
 }
 
-/* As confwrite_draft. A file that the hosts need adds a change. */
+/* As confwrite_draft. What the other hosts need may add changes. */
 static int
 draft_with_files(struct confdraft *d, struct verb_result *out,
     struct buf *changes, const struct conf *conf, struct err *err)
@@ -258,6 +259,7 @@ draft_with_files(struct confdraft *d, struct verb_result *out,
 		return -1;
 	if (settings_files_adopt(out, changes, conf, &d->conf, err) != 0)
 		return -1;
+	settings_rules_spell_out(changes, conf, &d->conf);
 	if (changes->len == typed)
 		return 0;
 	confwrite_free(d);
@@ -284,6 +286,8 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 		rc = passphrase_review(out, conf, &d.conf, err);
 	if (rc == 0)
 		rc = harevision_check(conf, changes, err);
+	if (rc == 0)
+		rc = settings_rules_review(out, changes, &d.conf, m, err);
 	if (rc == 0 && keeps_nodes)
 		rc = hastack_check_nodes(conf, &d.conf, err);
 	if (rc == 0 && (rc = check_hosts_kept(&d.conf, m, err)) == 0)

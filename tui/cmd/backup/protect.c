@@ -10,7 +10,9 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/window.h"
+#include "core/config/conf_print.h"
 #include "core/config/confedit.h"
+#include "core/config/confinherit.h"
 #include "core/create/relocate.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -103,14 +105,14 @@ read_list(const struct protect *p, const char *name)
 	return list;
 }
 
-/* Returns whether the option was given. The word `end` removes the setting. */
+/* Returns whether the option was given. The word `end` sets the default. */
 static bool
 pass_or_end(struct protect *p, const char *key, const char *value,
     const char *setting, const char *end)
 {
 	if (value != NULL)
 		confedit_add(&p->changes, key, setting,
-		    strcasecmp(value, end) == 0 ? NULL : value);
+		    strcasecmp(value, end) == 0 ? "" : value);
 	return value != NULL;
 }
 
@@ -224,19 +226,35 @@ find_stores(const struct protect *p, struct first *f,
 	}
 }
 
+/* The time of day that the VM's rule has with an interval of whole days. */
+static const char *
+time_of_day(const struct protect *p, const struct vm *vm)
+{
+	const struct conf *conf = model_conf(p->m);
+	const struct conf_backup *rule =
+	    conf_find_backup(conf, vm->cluster, vm->name);
+
+	if (option(p, "--at") != NULL)
+		return option(p, "--at");
+	if (rule != NULL &&
+	    confinherit_takes(CONF_BACKUP, rule,
+		conf_find_setting(CONF_BACKUP, "at")))
+		rule = confinherit_parent(conf, CONF_BACKUP, rule);
+	return rule != NULL ? rule->at : NULL;
+}
+
 static int
 set_backup(struct protect *p, struct first *f)
 {
 	struct conf_backup rule = backupstate_rule(p->m, f->vm);
-	const char *at =
-	    option(p, "--at") != NULL ? option(p, "--at") : rule.at;
+	const char *at = time_of_day(p, f->vm);
 	bool was_scheduled = rule.every_ms > 0, wanted;
 	char key[CONFKEY_TEXT], time[16];
 
 	protect_key(key, CONF_BACKUP, f->vm, p->m);
 	wanted = pass_on(p, key, "--backup", "every");
 	wanted |= pass_on(p, key, "--at", "at");
-	wanted |= pass_or_end(p, key, p->stores, "stores", CONFSTORE_MAIN);
+	wanted |= pass_on(p, key, "--store", "stores");
 	wanted |= set_exclusions(p, key, f->vm);
 	wanted |=
 	    pass_or_end(p, key, option(p, "--test"), "test_every", "never");
@@ -246,7 +264,7 @@ set_backup(struct protect *p, struct first *f)
 	if (p->mode != NULL) {
 		rule.stop = strcmp(p->mode, "stop") == 0;
 		confedit_add(&p->changes, key, "stop",
-		    rule.stop ? "true" : NULL);
+		    rule.stop ? "true" : "false");
 	} else if (!wanted) {
 		return 0;
 	}
@@ -341,8 +359,17 @@ set_loss(struct protect *p, const char *key, struct conf_replica *rule,
 		    "--max-loss: it must exceed the interval plus fence_delay; "
 		    "try auto");
 	units_put_ms(&text, rule->max_loss_ms);
-	if (given != NULL || is_new)
+	if (given != NULL || is_new || option(p, "--every") != NULL) {
+		/* Each limits the other, so neither is inherited alone. */
+		char every[CONF_PRINT_VALUE];
+
+		if (!pass_on(p, key, "--every", "every"))
+			confedit_add(&p->changes, key, "every",
+			    conf_print_value(every,
+				conf_find_setting(CONF_REPLICA, "every"),
+				rule));
 		confedit_add(&p->changes, key, "max_loss", text.p);
+	}
 	buf_clear(&text);
 	protect_put_loss(&text, rule);
 	verb_preview(p->out, "%s", text.p);
@@ -384,8 +411,6 @@ set_replica(struct protect *p, struct first *f)
 	    (found == NULL || !replicaduty_wants(p->m, f->vm, f->replica)))
 		confedit_add(&p->changes, key, "to",
 		    model_host(p->m, f->replica)->name);
-	if (!pass_on(p, key, "--every", "every") && found == NULL)
-		confedit_add(&p->changes, key, "every", PROTECT_EVERY);
 	pass_on(p, key, "--pool", "pool");
 	if (f->move != NULL)
 		verb_warn(p->out,
@@ -624,7 +649,8 @@ const struct verb verb_protect = {
 		"all present and future VMs: see protect-all" }),
 	.help = "schedule backups and a replica for VMs",
 	.details =
-	    "It saves a rule for each VM, and starts the first copies. "
+	    "It saves these choices in a rule for each VM, which follows the "
+	    "general rule in all else, and starts the first copies. "
 	    "Guard keeps them up. By default, it fails over to a replica "
 	    "of up to 46 minutes, or three long intervals. "
 	    "--mirror needs ha enable and thin LVM, and restarts the VM once.",

@@ -298,7 +298,8 @@ explain_space(const struct cover *c, const struct conf *after)
 	spaceplan_free(&space);
 }
 
-/* Why the new rules do not protect that VM; or NULL. */
+/* Why the new rules do not protect that VM; or NULL. If the change itself
+ * misses a VM, settings_plan says so. */
 static const char *
 exception_of(const struct cover *c, const struct conf *after,
     const struct vm *vm)
@@ -306,15 +307,18 @@ exception_of(const struct cover *c, const struct conf *after,
 	const struct conf_backup *own =
 	    conf_find_backup(after, c->cluster, vm->name);
 
-	if (own != conf_find_backup(after, c->cluster, ALL) && own != NULL)
-		return own->every_ms > 0 ?
-		    "keeps its own backup rule" :
-		    "keeps its own backup rule, which has no schedule";
+	if (own != NULL && own->every_ms == 0 &&
+	    own != conf_find_backup(after, c->cluster, ALL) &&
+	    !confedit_touches(c->changes.p, "every"))
+		return "gets no backups until it is protected with --backup "
+		       "daily";
 	if (conf_find_replica(after, c->cluster, ALL) == NULL ||
 	    replicaduty_is_needless(vm, c->m))
 		return NULL;
 	if (conf_find_replica(after, c->cluster, vm->name) == NULL)
-		return "keeps its own rule, without a replica";
+		return confedit_touches(c->changes.p, "to") ?
+		    NULL :
+		    "gets no replica until it is protected with --replica auto";
 	return protect_better_pool(vm, c->m) != NULL ?
 	    "gets no replica until it is protected with --replica auto --move" :
 	    NULL;
@@ -479,7 +483,7 @@ const struct verb verb_protect_all = {
 	    { "--all", NULL, NULL, "protect --all is this command" }),
 	.help = "protect all present and future VMs of a cluster",
 	.details = "It saves one rule for backups and one for replicas. A VM's "
-		   "own rule comes first. "
+		   "own rule follows them in all that it does not set. "
 		   "After ha enable, a cluster without a backup store gets one "
 		   "on each of two hosts.",
 	.examples = "protect-all --cluster lab",

@@ -244,7 +244,8 @@ end_backups(struct verb_result *out, struct buf *changes, const struct vm *vm,
 	protect_key(key, CONF_BACKUP, vm, m);
 	confedit_add(changes, key, "every", "0 s");
 	confedit_add(changes, key, "at", NULL);
-	confedit_add(changes, key, "test_every", NULL);
+	if (rule->test_ms > 0)
+		confedit_add(changes, key, "test_every", "");
 	verb_preview(out,
 	    "End the scheduled backups of %s. Those that exist stay.",
 	    vm->name);

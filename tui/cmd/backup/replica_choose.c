@@ -336,7 +336,7 @@ out:
 	return rc;
 }
 
-/* Returns their IDs, the most important first, to be freed. */
+/* Returns their IDs in the order of their starts, to be freed. */
 static uint32_t *
 find_leavers(size_t *n, uint32_t from, uint32_t to, const struct model *m)
 {

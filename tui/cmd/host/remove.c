@@ -2,6 +2,7 @@
 #include <stdio.h>
 
 #include "core/base/globs.h"
+#include "core/config/confinherit.h"
 #include "core/config/confkey.h"
 #include "core/hosts/haleave.h"
 #include "core/hosts/hostentry.h"
@@ -70,7 +71,9 @@ check_replica_rules(const struct host *h, const struct conf *conf,
 	struct confkey k;
 
 	for (size_t i = 0; i < conf->nreplicas; i++) {
-		if (!globs_match(conf->replicas[i].to, h->name))
+		if (!globs_match(conf->replicas[i].to, h->name) ||
+		    confinherit_takes(CONF_REPLICA, &conf->replicas[i],
+			conf_find_setting(CONF_REPLICA, "to")))
 			continue;
 		confkey_entry_at(&k, conf, confkey_kind(CONF_REPLICA), i);
 		return err_set(err, ERR_CONF,

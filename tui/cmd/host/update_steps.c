@@ -153,18 +153,21 @@ stop_the_rest(struct update_step *u, const struct goal *evacuation)
 	const struct model *m = u->s.model;
 	struct action *v = x_calloc(model_nvms(m) + 1, sizeof *v);
 	struct err *errs = x_calloc(model_nvms(m) + 1, sizeof *errs);
+	uint32_t *vms = x_calloc(model_nvms(m) + 1, sizeof *vms);
+	enum action_kind kind =
+	    strcmp(u->args->stuck, "save") == 0 ? ACTION_SAVE : ACTION_SHUTDOWN;
 	struct plan p;
 	size_t n = 0, checks;
 	struct err err = { 0 };
 	int rc = 0;
 
-	for (size_t i = 0; i < model_nvms(m); i++)
-		if (vm_copy_on(model_vm_at(m, i), u->host->id) != NULL)
-			action_init(&v[n++],
-			    strcmp(u->args->stuck, "save") == 0 ?
-				ACTION_SAVE :
-				ACTION_SHUTDOWN,
-			    model_vm_at(m, i)->id);
+	FOR_EACH_VM (vm, m)
+		if (vm_copy_on(vm, u->host->id) != NULL)
+			vms[n++] = vm->id;
+	mass_sort(vms, n, kind, m);
+	for (size_t i = 0; i < n; i++)
+		action_init(&v[i], kind, vms[i]);
+	x_free(vms);
 	plan_init(&p);
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		if (v[i].kind == ACTION_SHUTDOWN &&

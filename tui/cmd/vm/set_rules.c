@@ -11,6 +11,7 @@
 #include "core/base/str.h"
 #include "core/commands/task.h"
 #include "core/config/confedit.h"
+#include "core/config/confinherit.h"
 #include "core/planner/rulediff.h"
 #include "core/storage/protect.h"
 #include "tui/cmd/vm/rules_change.h"
@@ -34,27 +35,49 @@ vm_at(const struct rules_change *r, size_t i)
 
 /* --- The entries that get a setting --- */
 
-/* Whether the entry of that pattern is, or will be, the VM's first one. A new
- * entry goes before the first wider one, and inherits its settings. */
-static bool
-is_reached_by(const char *pattern, const struct vm *vm)
+/* The first entry that decides that setting for the VM, or might; or NULL. */
+static const struct conf_vm *
+deciding_entry(const struct rules_change *r, const struct vm *vm,
+    const char *setting)
 {
-	return fnmatch(pattern, vm->name, 0) == 0 &&
-	    (vm->conf == NULL || globs_covers(vm->conf->match, pattern));
+	const struct conf_vm *entry = vm->conf;
+
+	if (entry != NULL && !globs_is_pattern(entry->match) &&
+	    confinherit_takes(CONF_VM, entry,
+		conf_find_setting(CONF_VM, setting)))
+		return confinherit_parent(r->conf, CONF_VM, entry);
+	return entry;
 }
 
+/* Whether the entry of that pattern is, or will come before, the VM's `entry`.
+ * A new one goes before the first wider one. */
 static bool
-is_reached(const struct rules_change *r, const struct vm *vm)
+is_reached_by(const char *pattern, const struct vm *vm,
+    const struct conf_vm *entry)
 {
+	return fnmatch(pattern, vm->name, 0) == 0 &&
+	    (entry == NULL || globs_covers(entry->match, pattern));
+}
+
+/* An entry for all clusters cannot inherit from one for a single cluster. */
+static bool
+is_reached(const struct rules_change *r, const struct vm *vm,
+    const char *setting)
+{
+	const struct conf_vm *entry = deciding_entry(r, vm, setting);
+
+	if (entry != vm->conf && vm->conf->cluster == NULL &&
+	    r->conf->nclusters > 1)
+		return false;
 	for (size_t i = 0; i < r->patterns.n; i++)
-		if (is_reached_by(r->patterns.v[i], vm))
+		if (is_reached_by(r->patterns.v[i], vm, entry))
 			return true;
 	return false;
 }
 
 /* An entry for all clusters serves only if no other cluster has such a VM. */
 static void
-pattern_key(char out[CONFKEY_TEXT], const char *pattern,
+pattern_key(char out[CONFKEY_TEXT], const char *pattern, const char *setting,
     const struct rules_change *r)
 {
 	struct confkey k = { .kind = confkey_kind(CONF_VM) };
@@ -63,11 +86,13 @@ pattern_key(char out[CONFKEY_TEXT], const char *pattern,
 	snprintf(k.name, sizeof k.name, "%s", pattern);
 	shared |= confkey_entry(&k, r->conf) != NULL;
 	FOR_EACH_VM (vm, r->m) {
+		const struct conf_vm *entry = deciding_entry(r, vm, setting);
+
 		if (fnmatch(pattern, vm->name, 0) != 0)
 			continue;
 		limited |= vm->cluster != r->cluster ||
-		    (is_reached_by(pattern, vm) && vm->conf != NULL &&
-			vm->conf->cluster != NULL);
+		    (is_reached_by(pattern, vm, entry) && entry != NULL &&
+			entry->cluster != NULL);
 	}
 	if (limited || !shared)
 		snprintf(k.cluster, sizeof k.cluster, "%s",
@@ -75,18 +100,7 @@ pattern_key(char out[CONFKEY_TEXT], const char *pattern,
 	confkey_text(out, &k);
 }
 
-/* An inherited setting can only be dropped from an entry of its own, which
- * setting it creates. */
-static void
-put_in_entry(struct rules_change *r, const char *key, const char *setting,
-    const char *value)
-{
-	if (value == NULL)
-		confedit_add(&r->changes, key, setting, "none");
-	confedit_add(&r->changes, key, setting, value);
-}
-
-/* value NULL removes it. A VM whose entry comes before a pattern's gets the
+/* An empty value removes it. A VM whose entry comes before a pattern's gets the
  * value in an entry of its own, so that it keeps its other settings. */
 static void
 put_setting(struct rules_change *r, const char *setting, const char *value)
@@ -94,13 +108,13 @@ put_setting(struct rules_change *r, const char *setting, const char *value)
 	char key[CONFKEY_TEXT];
 
 	for (size_t i = 0; i < r->vms.n; i++)
-		if (!is_reached(r, vm_at(r, i))) {
+		if (!is_reached(r, vm_at(r, i), setting)) {
 			protect_key(key, CONF_VM, vm_at(r, i), r->m);
-			put_in_entry(r, key, setting, value);
+			confedit_add(&r->changes, key, setting, value);
 		}
 	for (size_t i = 0; i < r->patterns.n; i++) {
-		pattern_key(key, r->patterns.v[i], r);
-		put_in_entry(r, key, setting, value);
+		pattern_key(key, r->patterns.v[i], setting, r);
+		confedit_add(&r->changes, key, setting, value);
 	}
 }
 
@@ -115,7 +129,7 @@ drop_setting(struct rules_change *r, const char *setting, size_t offset)
 			continue;
 		memcpy(&text, entry + offset, sizeof text);
 		if (text != NULL) {
-			put_setting(r, setting, NULL);
+			put_setting(r, setting, "");
 			return true;
 		}
 	}
@@ -186,8 +200,7 @@ set_start_order(struct rules_change *r, struct err *err)
 		return 0;
 	put_setting(r, "start_order", (char[]){ (char)('0' + order), '\0' });
 	verb_preview(r->out,
-	    "Start order %d for %s: failovers and guard start lower numbers "
-	    "first.",
+	    "Start order %d for %s: lower numbers start first, and stop last.",
 	    order, r->subject);
 	return 0;
 }

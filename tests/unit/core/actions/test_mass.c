@@ -118,6 +118,31 @@ test_up(void **state)
 	world_free(&w);
 }
 
+/* The start order outranks the priority, and a stage is awaited. */
+static void
+test_start_order(void **state)
+{
+	struct err errs[VMS];
+	struct world w;
+	struct plan p;
+
+	(void)state;
+	open_world(&w, false);
+	w.conf.vms[1].start_order = 1;
+	w.conf.vms[1].ready = x_strdup("ping");
+	w.conf.vms[1].ready_timeout_ms = 60000;
+	w.conf.vms[1].ready_else = READY_ELSE_STOP;
+	assert_int_equal(plan(&p, &w, ACTION_START, errs), VMS);
+	assert_int_equal(p.n, VMS + 1);
+	assert_string_equal(p.steps[0].req.name, "z1");
+	assert_int_equal(p.steps[2].req.op, REQ_READY);
+	assert_string_equal(p.steps[2].req.arg, "z1 (ping), z2 (ping)");
+	for (size_t i = 3; i < p.n; i++)
+		assert_true(p.steps[i].nafter == 1 && p.steps[i].after[0] == 2);
+	plan_free(&p);
+	world_free(&w);
+}
+
 static void
 check_word(struct world *w, enum action_kind kind, size_t n, const char *want)
 {
@@ -340,6 +365,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_down),
 		cmocka_unit_test(test_up),
+		cmocka_unit_test(test_start_order),
 		cmocka_unit_test(test_word),
 		cmocka_unit_test(test_many),
 		cmocka_unit_test(test_refused),

@@ -1,0 +1,19 @@
+#ifndef TUI_SESSION_SETTINGS_RULES_H
+#define TUI_SESSION_SETTINGS_RULES_H
+
+#include "tui/session/order.h"
+
+/* What a change of settings means for the rules of single VMs. `after` is the
+ * configuration with those changes. */
+
+/* Warns of each VM that a change to a general rule misses, with the command
+ * that includes it. Refuses to change a replica rule that has no hosts. */
+int settings_rules_review(struct verb_result *out, const char *changes,
+    const struct conf *after, const struct model *m, struct err *err);
+
+/* While a host has another version, it may not know `inherit`. This then adds
+ * the changes that turn the first heirs into whole rules. */
+void settings_rules_spell_out(struct buf *changes, const struct conf *before,
+    const struct conf *after);
+
+#endif
