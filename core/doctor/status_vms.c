@@ -9,6 +9,8 @@
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/wanted.h"
+#include "core/planner/breach.h"
+#include "core/planner/fleet_model.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/verdict.h"
 #include "core/restore/sheet.h"
@@ -130,6 +132,28 @@ start_together(struct status_group *down, const struct model *m)
 		down->remedy = all;
 }
 
+static void
+judge_rules(struct status *s)
+{
+	const struct conf *conf = model_conf(s->m);
+	struct status_group broken = { .n = 0 };
+
+	for (uint32_t i = 0;
+	     conf->nvms + conf->ngroups > 0 && i < conf->nclusters; i++) {
+		struct fleet f;
+
+		fleet_with_rules(&f, s->m, i, conf);
+		for (uint32_t vm = 0; vm < f.nvms; vm++)
+			if (breach_of(&f, vm, s->m).hard)
+				status_join(&broken,
+				    model_vm(s->m, f.vms[vm].id)->name,
+				    STATUS_REMEDY(SHOW_BROKEN_RULES));
+		fleet_free(&f);
+	}
+	status_add_group(s, GRADE_HINT, "broken-rule",
+	    "running against a hard placement rule", &broken);
+}
+
 void
 status_judge_vms(struct status *s)
 {
@@ -168,6 +192,7 @@ status_judge_vms(struct status *s)
 	if (!status_has_line(s) && s->has_journal)
 		status_add_ok(s, c.running, "%zu running, %zu stopped",
 		    c.running, c.stopped);
+	judge_rules(s);
 }
 
 /* --- Whether they are protected --- */

@@ -161,10 +161,14 @@ enum vm_conflict {
 	CONFLICT_NAME,  /* another VM in the cluster runs by the same name */
 };
 
+/* What the planner names if a VM fits nowhere. */
+enum refuge_obstacle { REFUGE_MEMORY, REFUGE_VCPUS, REFUGE_HOSTS, REFUGE_GROUP };
+
 /* Where the planner would start a VM if the host `from` failed. */
 struct vm_refuge {
 	bool known;
 	uint32_t from, to; /* to: MODEL_NONE if it fits nowhere */
+	enum refuge_obstacle obstacle;
 };
 
 struct vm {

@@ -87,7 +87,7 @@ kill_host(struct death *d, struct seats *s)
 }
 
 static void
-guess(struct outlook *o, uint32_t *to, struct seats *s, struct death *d)
+guess(struct outlook *o, struct outlook_vm *to, struct seats *s, struct death *d)
 {
 	size_t mark = seats_mark(s);
 	long work = PACKING_WORK;
@@ -99,7 +99,7 @@ guess(struct outlook *o, uint32_t *to, struct seats *s, struct death *d)
 		make_room(o, s, d);
 	}
 	for (size_t i = 0; to != NULL && i < d->n; i++)
-		to[d->vms[i]] = s->at[d->vms[i]];
+		to[d->vms[i]].to = s->at[d->vms[i]];
 	seats_undo(s, mark);
 	seats_revive(s, d->host);
 }
@@ -107,7 +107,7 @@ guess(struct outlook *o, uint32_t *to, struct seats *s, struct death *d)
 /* --- A plan ----------------------------------------------------------------------- */
 
 static void
-plan(struct outlook *o, uint32_t *to, const struct fleet *f, uint32_t host)
+plan(struct outlook *o, struct outlook_vm *to, const struct fleet *f, uint32_t host)
 {
 	const struct reorg_want want = { .goal = REORG_DOWN, .hosts = &host,
 		.nhosts = 1 };
@@ -121,10 +121,10 @@ plan(struct outlook *o, uint32_t *to, const struct fleet *f, uint32_t host)
 	reorg_solve(&r, &then, &want);
 	for (size_t i = 0; to != NULL && i < f->nvms; i++)
 		if (f->vms[i].at == host)
-			to[i] = FLEET_NONE;
+			to[i].to = FLEET_NONE;
 	for (size_t i = 0; to != NULL && i < r.n; i++)
 		if (f->vms[r.v[i].vm].at == host)
-			to[r.v[i].vm] = r.v[i].to;
+			to[r.v[i].vm].to = r.v[i].to;
 	o->lost = o->stopped = 0;
 	o->first = FLEET_NONE;
 	for (size_t i = 0; i < r.nleft; i++) {
@@ -135,6 +135,8 @@ plan(struct outlook *o, uint32_t *to, const struct fleet *f, uint32_t host)
 			continue;
 		}
 		o->lost++;
+		if (to != NULL)
+			to[vm].why = r.left[i].why;
 		if (o->first == FLEET_NONE)
 			o->first = vm;
 	}
@@ -177,7 +179,7 @@ find_worst(const struct fleet *f, const struct outlook *v, bool rough)
 }
 
 uint32_t
-outlook_each_to(const struct fleet *f, struct outlook *v, uint32_t *to, bool quick)
+outlook_each_to(const struct fleet *f, struct outlook *v, struct outlook_vm *to, bool quick)
 {
 	struct death d = {
 		.vms = x_malloc((f->nvms + 1) * sizeof *d.vms) };
@@ -186,7 +188,7 @@ outlook_each_to(const struct fleet *f, struct outlook *v, uint32_t *to, bool qui
 	struct seats s;
 
 	for (size_t i = 0; to != NULL && i < f->nvms; i++)
-		to[i] = FLEET_NONE;
+		to[i].to = FLEET_NONE;
 	seats_init(&s, f);
 	for (d.host = 0; d.host < f->nhosts; d.host++) {
 		v[d.host] = (struct outlook){ .first = FLEET_NONE };

@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "core/planner/fleet.h"
+#include "core/planner/reorg.h"
 
 /* What happens when a host dies, before it dies. */
 
@@ -25,8 +26,14 @@ struct outlook { /* of one host's death */
  * who is lost, then by who has to wait; FLEET_NONE: none hurts. */
 uint32_t outlook_each(const struct fleet *f, struct outlook *v, bool quick);
 
-/* Also a host for each VM, on which it fits if its own dies; or FLEET_NONE. */
-uint32_t outlook_each_to(const struct fleet *f, struct outlook *v, uint32_t *to,
+/* What becomes of a VM if its host dies. */
+struct outlook_vm {
+	uint32_t to;       /* where it fits; or FLEET_NONE */
+	enum left_why why; /* it fits nowhere, unless the outlook is rough */
+};
+
+/* Also that for each VM. */
+uint32_t outlook_each_to(const struct fleet *f, struct outlook *v, struct outlook_vm *to,
     bool quick);
 
 #endif

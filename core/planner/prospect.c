@@ -29,16 +29,23 @@ prospects_free(struct prospects *p)
 	*p = (struct prospects){ .hosts = NULL };
 }
 
+static enum refuge_obstacle
+obstacle_of(enum left_why why)
+{
+	return why == LEFT_HOSTS ? REFUGE_HOSTS : why == LEFT_GROUP ? REFUGE_GROUP :
+	    why == LEFT_VCPUS ? REFUGE_VCPUS : REFUGE_MEMORY;
+}
+
 /* A rough look that finds no room proves nothing. Nor does one at a VM whose
  * disks no other host has yet. Counts the VMs that routine work excuses. */
 static void
 add_refuges(struct prospects *p, uint32_t *excused, const struct fleet *f,
-    const struct outlook *v, const uint32_t *to, const struct model *m)
+    const struct outlook *v, const struct outlook_vm *to, const struct model *m)
 {
 	for (size_t i = 0; i < f->nvms; i++) {
 		const struct vm *vm = model_vm(m, f->vms[i].id);
 		uint32_t at = f->vms[i].at;
-		bool fits = to[i] != FLEET_NONE, early = false;
+		bool fits = to[i].to != FLEET_NONE, early = false;
 
 		if (at == FLEET_NONE)
 			continue;
@@ -46,13 +53,15 @@ add_refuges(struct prospects *p, uint32_t *excused, const struct fleet *f,
 			enum gap_kind kind = verdict_excuse(m, vm);
 
 			excused[at] += kind != GAP_NONE;
-			early = kind != GAP_NONE && kind != GAP_NO_MEMORY;
+			early = kind != GAP_NONE && kind != GAP_NO_MEMORY &&
+			    kind != GAP_PINNED;
 		}
 		p->vms = x_grow(p->vms, p->nvms, &p->vms_cap, sizeof *p->vms);
 		p->vms[p->nvms++] = (struct prospect_vm){ f->vms[i].id,
 			{ fits || (!early && !v[at].rough &&
 			f->hosts[at].use != FLEET_DOWN),
-			f->hosts[at].id, fits ? f->hosts[to[i]].id : MODEL_NONE } };
+			f->hosts[at].id, fits ? f->hosts[to[i].to].id : MODEL_NONE,
+			obstacle_of(to[i].why) } };
 	}
 }
 
@@ -96,7 +105,8 @@ look_at(struct prospects *p, const struct model *m, uint32_t cluster,
 	struct prospect_cluster *c = &p->clusters[cluster];
 	struct outlook *v;
 	struct fleet f;
-	uint32_t worst, *to, *excused;
+	struct outlook_vm *to;
+	uint32_t worst, *excused;
 	bool early = is_connecting(m, cluster);
 
 	fleet_with_plannedvms(&f, m, cluster, NULL, 0);

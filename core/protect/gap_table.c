@@ -97,6 +97,8 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	[GAP_NO_MEMORY] = { "no-memory", "no capacity",
 	    "it fits on no other host", REMEDY_FREE_MEMORY,
 	    .alarm = GAP_ALARM_PROTECTION, .needs_host = true },
+	[GAP_PINNED] = { "pinned", "pinned", "%W", REMEDY_RELAX_RULES,
+	    .alarm = GAP_ALARM_PROTECTION, .needs_host = true },
 	[GAP_INCOMPLETE] = { "incomplete", "incomplete", "%W", REMEDY_DOCTOR,
 	    .alarm = GAP_ALARM_PROTECTION },
 	[GAP_SNAPSHOT] = { "snapshot", "snapshot",

@@ -208,6 +208,12 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_FREE_MEMORY] = { REMEDY_IS_MANUAL, .words = "plan down %O",
 	    .note = "Free memory on another host, or relax the placement rules "
 		    "of %V" },
+	[REMEDY_RAISE_OVERCOMMIT] = { REMEDY_IS_MANUAL, .words = "plan down %O",
+	    .note = "Raise cpu_overcommit, or give the VMs fewer vCPUs" },
+	[REMEDY_RELAX_RULES] = { REMEDY_IS_MANUAL, .words = "rules %Q",
+	    .note = "Relax the placement rules of %V" },
+	[REMEDY_SHOW_BROKEN_RULES] = { REMEDY_IS_REPORT,
+	    .words = "rules --broken" },
 	[REMEDY_BALANCE] = { REMEDY_IS_REPORT,
 	    .words = "plan balance --cluster %C" },
 	[REMEDY_ADD_BRIDGE] = { REMEDY_IS_MANUAL, .words = "doctor",

@@ -164,6 +164,27 @@ explain_no_disks(struct gap *g, const struct peers *peers,
 		    replicaduty_is_unreported(m, vm), m);
 }
 
+/* Another host has its disks, so the planner knows what is in the way. */
+static void
+explain_no_place(struct gap *g, const struct model *m)
+{
+	const struct vm *vm = g->vm;
+	const struct conf_vm *rule = vm->conf;
+	uint32_t absent = absent_peer(m, vm, DEVREACH_REPLICA);
+
+	if (vm->refuge.obstacle == REFUGE_HOSTS && rule != NULL &&
+	    (rule->allowed_hosts != NULL || rule->forbidden_hosts != NULL))
+		gap_open(g, GAP_PINNED, absent,
+		    "its rules allow no other host that could run it", m);
+	else if (vm->refuge.obstacle == REFUGE_GROUP)
+		gap_open(g, GAP_PINNED, absent,
+		    "a hard group keeps it off the other hosts", m);
+	else if (gap_open(g, GAP_NO_MEMORY, absent, NULL, m) &&
+	    vm->refuge.obstacle == REFUGE_VCPUS &&
+	    g->remedy.id == REMEDY_FREE_MEMORY)
+		g->remedy.id = REMEDY_RAISE_OVERCOMMIT;
+}
+
 static void
 explain_no_host(struct gap *g, const struct peers *peers,
     const struct mirror *mirror, const struct model *m)
@@ -179,8 +200,7 @@ explain_no_host(struct gap *g, const struct peers *peers,
 	else if (peers->able != MODEL_NONE && model_defs(m, vm->host) == NULL)
 		gap_open(g, GAP_UNREAD, MODEL_NONE, NULL, m);
 	else if (peers->able != MODEL_NONE)
-		gap_open(g, GAP_NO_MEMORY, absent_peer(m, vm, DEVREACH_REPLICA),
-		    NULL, m);
+		explain_no_place(g, m);
 	else if (peers->incomplete != MODEL_NONE)
 		explain_incomplete(g, peers->incomplete, m);
 	else if (snapshot != NULL &&

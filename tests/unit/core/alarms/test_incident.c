@@ -531,7 +531,7 @@ lost_protection_of_many_is_one_mail(void **state)
 	(void)state;
 	FOR_EACH_VM (vm, r.w.model)
 		model_set_refuge(r.w.model, vm->id,
-		    (struct vm_refuge){ true, 0, MODEL_NONE });
+		    (struct vm_refuge){ true, 0, .to = MODEL_NONE });
 	PASS(120);
 	mailed(0, "");
 	PASS(120);

@@ -93,7 +93,8 @@ take_memory(bool is_short)
 {
 	FOR_EACH_VM (vm, r.w.model)
 		model_set_refuge(r.w.model, vm->id,
-		    (struct vm_refuge){ true, 0, is_short ? MODEL_NONE : 1 });
+		    (struct vm_refuge){
+			true, 0, .to = is_short ? MODEL_NONE : 1 });
 }
 
 /* --- Every pair of gaps --- */
