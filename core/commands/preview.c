@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
@@ -91,6 +92,33 @@ preview_words(char out[PREVIEW_WORDS], const struct step *s,
 		snprintf(out, PREVIEW_WORDS, "remove the snapshots");
 	else
 		request_text(out, PREVIEW_WORDS, r);
+}
+
+void
+preview_hide_names(struct buf *out, const char *text)
+{
+	static const struct {
+		const char *names, *words;
+	} kinds[] = {
+		{ "xdtpl.*..*", "template " },
+		{ "xdrep.*..* xdbase.*..*", "a snapshot of " },
+	};
+
+	while (*text != '\0') {
+		size_t n = strcspn(text, " \n");
+		char *word = x_strndup(text, n);
+		const char *name = str_base_name(word), *rest = word;
+
+		for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+			if (globs_match(kinds[i].names, name)) {
+				buf_puts(out, kinds[i].words);
+				rest = strstr(name, "..") + 2;
+			}
+		buf_puts(out, rest);
+		buf_add(out, text + n, strspn(text + n, " \n"));
+		text += n + strspn(text + n, " \n");
+		x_free(word);
+	}
 }
 
 /* A task step belongs to a host even if only the admin machine works. */

@@ -40,4 +40,8 @@ const char *preview_place(const struct request *r, const struct conf *conf);
 /* Its tool's command, to be freed; "" if it has none. */
 char *preview_tool(const struct request *r, const struct conf *conf);
 
+/* Appends the text, with words in place of the names of our own volumes:
+ * "template debian12" for /dev/vg0/xdtpl.0a1b2c3d..debian12. */
+void preview_hide_names(struct buf *out, const char *text);
+
 #endif

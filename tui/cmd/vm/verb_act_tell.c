@@ -28,6 +28,24 @@ verb_act_print_scripts(const struct plan *p, const struct session *s)
 	buf_free(&out);
 }
 
+/* People at a terminal get plain words, and logs the exact names. */
+static bool
+is_plain(FILE *to, bool verbose)
+{
+	return !verbose && isatty(fileno(to));
+}
+
+static void
+put_text(FILE *to, bool verbose, const char *text)
+{
+	struct buf plain = BUF_INIT(BUF_UNLIMITED);
+
+	if (is_plain(to, verbose))
+		preview_hide_names(&plain, text);
+	fputs(plain.len > 0 ? plain.p : text, to);
+	buf_free(&plain);
+}
+
 void
 verb_act_print_steps(FILE *to, const struct plan *p, const struct session *s)
 {
@@ -38,7 +56,7 @@ verb_act_print_steps(FILE *to, const struct plan *p, const struct session *s)
 	else
 		preview_plan(&out, p, &s->conf, PLAN_COLUMNS);
 	if (out.len > 0)
-		fputs(out.p, to);
+		put_text(to, s->verbose, out.p);
 	buf_free(&out);
 }
 
@@ -104,14 +122,17 @@ tell_report(FILE *to, const struct job_step *s, const char *told)
 }
 
 static void
-tell_done(const struct job *job, size_t i)
+tell_done(const struct job *job, size_t i, bool verbose)
 {
 	const struct job_step *s = &job->steps[i];
 
-	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL))
+	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL)) {
 		tell_report(stdout, s, "");
-	else if (is_told_when_done(job, i))
-		printf("%s\n", s->outcome);
+	} else if (is_told_when_done(job, i) &&
+	    !(s->plan.req.op == REQ_DEF_CHECK && is_plain(stdout, verbose))) {
+		put_text(stdout, verbose, s->outcome);
+		putchar('\n');
+	}
 }
 
 static void
@@ -120,6 +141,15 @@ tell_failed(const struct job_step *s)
 	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL))
 		tell_report(stderr, s, s->outcome);
 	fprintf(stderr, "xendeck: %s\n", s->outcome);
+}
+
+static void
+tell_begun(const struct verb_act_tell *t, const struct request *r, const char *what)
+{
+	printf("%s: ", preview_place(r, t->conf));
+	put_text(stdout, t->verbose, what);
+	printf(" ...%s\n", r->op == REQ_READY && isatty(STDIN_FILENO) ?
+	    " (^\\ skips the wait)" : "");
 }
 
 static void
@@ -135,14 +165,12 @@ tell_step(const struct verb_act_tell *t, const struct job *job, size_t i)
 		return;
 	preview_words(what, &s->plan, t->conf);
 	if (s->state == STEP_RUNNING && job_step_is_long(s))
-		printf("%s: %s ...%s\n", preview_place(r, t->conf), what,
-		    r->op == REQ_READY && isatty(STDIN_FILENO) ?
-		    " (^\\ skips the wait)" : "");
+		tell_begun(t, r, what);
 	else if (s->state == STEP_UNHEARD)
 		printf("%s: %s: the link is lost; checking again when it is "
 		    "back\n", host, what);
 	else if (s->state == STEP_DONE)
-		tell_done(job, i);
+		tell_done(job, i, t->verbose);
 	else if (s->state == STEP_SKIPPED && s->outcome != NULL && t->verbose)
 		fprintf(stderr, "xendeck: %s: %s\n", what, s->outcome);
 	else if (step_over(s) && s->outcome != NULL)
