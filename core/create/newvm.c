@@ -159,9 +159,11 @@ newvm_begin(struct newvm *n, const struct plan *p, const struct model *m,
 	    (n->lost == NULL &&
 		copyindex_check_name(m, n->cluster, n->name, err) != 0))
 		return -1;
-	if (vm != NULL && vm != n->moved && vm != n->lost)
-		return err_set(err, ERR_REFUSED,
-		    "a VM called %s already exists", n->name);
+	if (vm != NULL && vm != n->moved && vm != n->lost) {
+		err_set(err, ERR_REFUSED, "a VM called %s already exists",
+		    n->name);
+		return err_because(err, BECAUSE_MADE_BEFORE);
+	}
 	if (newvm_join(n, m, err) != 0)
 		return -1;
 	for (int i = 0; address_at(ip, &n->net, i); i++)

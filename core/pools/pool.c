@@ -285,6 +285,7 @@ pool_find_template(const struct model *m, const char *name, struct err *err)
 	err_set(err, ERR_FAILED, "no template is called '%.100s'%s", name,
 	    near.best != NULL ? suggest_text(&near, hint, sizeof hint) :
 				"; see xendeck template list");
+	err_because(err, BECAUSE_ABSENT);
 	return NULL;
 }
 

@@ -54,6 +54,7 @@ iso_find(const struct model *m, uint32_t host, const char *name,
 	    "no reachable host has the ISO '%.120s'; see xendeck iso list and "
 	    "iso add",
 	    name);
+	err_because(err, BECAUSE_ABSENT);
 	return NULL;
 }
 

@@ -60,8 +60,9 @@ snapshot_refuse_label(const struct model *m, const struct volume *const *v,
 			    arena_strdup(&labels, pool_aside_label(other, s)));
 	suggest_text(&near, hint, sizeof hint);
 	arena_free(&labels);
-	return err_set(err, ERR_FAILED, "%s has no snapshot '%s'%s", owner,
-	    label, hint);
+	err_set(err, ERR_FAILED, "%s has no snapshot '%s'%s", owner, label,
+	    hint);
+	return err_because(err, BECAUSE_ABSENT);
 }
 
 bool
@@ -94,11 +95,15 @@ snapshot_take(struct task *t, const struct volume *v, const char *label,
 	    vmdisk_check_side(m, v, err) != 0)
 		return -1;
 	pool_aside_path(path, pool_snapshot_base(base, v), "snap", label);
-	if (pool_volume(m, v->host, path) != NULL)
-		return err_set(err, ERR_FAILED, "%s already exists", path);
-	if (away != NULL)
-		return err_set(err, ERR_FAILED, "%s already exists on %s",
-		    away->path, model_host(m, away->host)->name);
+	if (pool_volume(m, v->host, path) != NULL) {
+		err_set(err, ERR_FAILED, "%s already exists", path);
+		return err_because(err, BECAUSE_MADE_BEFORE);
+	}
+	if (away != NULL) {
+		err_set(err, ERR_FAILED, "%s already exists on %s", away->path,
+		    model_host(m, away->host)->name);
+		return err_because(err, BECAUSE_MADE_BEFORE);
+	}
 	if (pool_access(p) == POOL_MIRRORED)
 		return err_set(err, ERR_REFUSED,
 		    "xendeck cannot snapshot a %s volume; back it up instead",

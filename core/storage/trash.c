@@ -630,9 +630,11 @@ plan_all(struct plan *p, struct buf *listed, const char *cluster,
 			    "--cluster",
 			    label);
 	}
-	if (p->n == 0 && label != NULL)
-		return err_set(err, ERR_FAILED,
-		    "nothing called '%s' was set aside", label);
+	if (p->n == 0 && label != NULL) {
+		err_set(err, ERR_FAILED, "nothing called '%s' was set aside",
+		    label);
+		return err_because(err, BECAUSE_ABSENT);
+	}
 	plan_chain(p, 0);
 	return 0;
 }

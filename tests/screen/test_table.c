@@ -7,6 +7,7 @@
 
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
+#include "tui/call/synonyms.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_row.h"
@@ -365,12 +366,66 @@ a_host_has_a_shell(void **state)
 	assert_false(s.app.fx.login);
 }
 
+/* They take the terminal, run on, or print a format of their own. */
+static const char without_json[] =
+    " console rehearse watch wall vnc run edit record guard completion convert "
+    "metrics backup sheet acknowledge cluster stop ";
+
+static void
+every_command_keeps_the_contract_for_scripts(void **state)
+{
+	(void)state;
+	for (const struct verb *const *v = s.app.verbs; *v != NULL; v++) {
+		static char format[] = "--format=json";
+		struct verb_call call;
+
+		if (!verb_is_public(*v))
+			continue;
+		if (verb_has_option(*v, "--yes") !=
+		    verb_has_option(*v, "--if-needed"))
+			fail_msg("%s and --if-needed", (*v)->name);
+		if (verb_call_read(&call, *v, 1, (char *[]){ format }, NULL) !=
+			0 &&
+		    !is_in(without_json, *v))
+			fail_msg("%s takes no --format json", (*v)->name);
+		verb_call_free(&call);
+	}
+}
+
+static void
+a_guess_runs_only_what_reads(void **state)
+{
+	static const char *const guesses[] = { "backups", "dominfo", "drain",
+		"halt", "hosts", "log", "logs", "ls", "new", "pools",
+		"poweroff", "remove", "resize", "restart", "revert", "rm",
+		"show", "snapshots", "upgrade", "uptime", "vms" };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof guesses / sizeof *guesses; i++) {
+		char first[32], second[32] = "";
+		struct words line = { 0 };
+		const struct verb *meant;
+		size_t used;
+
+		sscanf(verb_synonym(guesses[i]), "%31s %31s", first, second);
+		meant = verb_match_words(s.app.verbs,
+		    (const char *const[]){ first, second }, 2, &used);
+		words_append(&line, guesses[i]);
+		verb_guess(&line, 0);
+		assert_int_equal(strcmp(line.v[0], guesses[i]) == 0,
+		    verb_has_option(meant, "--yes"));
+		words_free(&line);
+	}
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(every_command_works_on_the_line, &s),
 		SCENE_TEST(every_command_is_in_a_menu, &s),
+		SCENE_TEST(every_command_keeps_the_contract_for_scripts, &s),
+		SCENE_TEST(a_guess_runs_only_what_reads, &s),
 		SCENE_TEST(menu_of_a_vm_has_the_everyday, &s),
 		SCENE_TEST(menu_is_grouped_and_filtered, &s),
 		SCENE_TEST(first_screen_has_the_most_used, &s),

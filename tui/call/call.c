@@ -21,6 +21,7 @@
 #include "tui/call/commas.h"
 #include "tui/call/file_operands.h"
 #include "tui/call/form_fields.h"
+#include "tui/call/if_needed.h"
 #include "tui/call/name_operands.h"
 #include "tui/call/several_vms.h"
 #include "tui/call/synonyms.h"
@@ -206,12 +207,18 @@ check_word(const struct verb *v, const char *word, struct err *err)
 static int
 read_format(struct verb_call *call, struct err *err)
 {
+	const struct verb_option *o = find_option(call->verb, "--format");
 	const char *name = NULL;
 
-	if (verb_call_choice(&name, call, "--format", "json|csv", err) != 0)
+	if (o != NULL &&
+	    verb_call_choice(&name, call, o->name, o->value, err) != 0)
 		return -1;
 	if (name == NULL)
 		return 0;
+	if (strcmp(o->value, "json") == 0) { /* it has no table */
+		add_pair(call, "--json", "");
+		return 0;
+	}
 	if (verb_call_flag(call, "--json"))
 		return err_set(err, ERR_USAGE,
 		    "--format cannot be used with --json");
@@ -458,6 +465,15 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 	split.args = verb_names_operands(call, m);
 	rc = call->verb->plan(out, &split, m, err);
 	words_free(&split.args);
+	if (rc != 0 && if_needed_excuses(call, err, m)) {
+		plan_cut(&out->plan, 0);
+		out->preview[0] = out->summary[0] = out->word[0] = '\0';
+		out->installs[0] = '\0';
+		snprintf(out->warning, sizeof out->warning,
+		    "Nothing to do: %.*s.", (int)strcspn(err->msg, ";"),
+		    err->msg);
+		return 0;
+	}
 	name_backup(out, call, m);
 	verb_files_warn(out, rc, call, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {

@@ -184,14 +184,60 @@ file_options(const struct verb_file *files)
 	return verb_files_is_result(files->kind) ? options : options + 1;
 }
 
+static bool
+table_has(const struct verb_option *o, const char *name)
+{
+	while (o != NULL && o->name != NULL && strcmp(o->name, name) != 0)
+		o++;
+	return o != NULL && o->name != NULL;
+}
+
+static bool
+has_plan_options(const struct verb *v)
+{
+	return v->action != NULL || v->plan != NULL;
+}
+
+/* Every command that asks before it acts takes this. */
+static const struct verb_option *
+repeat_options(const struct verb *v)
+{
+	static const struct verb_option options[] = {
+		{ "--if-needed", NULL, NULL,
+		    "take what is so already as success, and do the rest" },
+		{ .name = NULL },
+	};
+
+	return has_plan_options(v) || table_has(v->options, "--yes") ? options :
+								       NULL;
+}
+
+/* Every command that prints JSON takes --format json. */
+static const struct verb_option *
+format_options(const struct verb *v)
+{
+	static const struct verb_option options[] = {
+		{ "--format", NULL, "json", "the same as --json" },
+		{ .name = NULL },
+	};
+
+	if (v->list != NULL || table_has(v->options, "--format"))
+		return NULL;
+	return has_plan_options(v) || table_has(v->options, "--json") ?
+	    options :
+	    NULL;
+}
+
 const struct verb_option *
 verb_option_at(const struct verb *v, size_t i)
 {
 	const struct verb_option *const tables[] = {
 		v->options,
 		v->action != NULL ? action_options : NULL,
-		v->action != NULL || v->plan != NULL ? plan_options : NULL,
+		has_plan_options(v) ? plan_options : NULL,
 		v->list != NULL ? list_options : NULL,
+		format_options(v),
+		repeat_options(v),
 		file_options(v->files),
 	};
 
@@ -302,8 +348,9 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 		size_t n = strlen(out);
 		bool required = leads("required:", o->help) > 0;
 
-		/* These come last, and mean nothing in the console. */
-		if (o == file_options(v->files))
+		/* These come last, and are for scripts and other machines. */
+		if (o == format_options(v) || o == repeat_options(v) ||
+		    o == file_options(v->files))
 			break;
 		snprintf(out + n, VERB_USAGE_MAX - n,
 		    required ? "%s%s%s%s" : "%s[%s%s%s]", n > 0 ? " " : "",

@@ -11,6 +11,7 @@
 #include "core/pools/volplan.h"
 #include "tui/call/commas.h"
 #include "tui/call/form_fields.h"
+#include "tui/call/if_needed.h"
 #include "tui/call/name_operands.h"
 
 /* The operands that name VMs; the others follow them. */
@@ -37,6 +38,20 @@ verb_several_is(const struct verb_call *call, const struct model *m)
 	return many;
 }
 
+/* VMs of one start order stay in the order in which they were named. */
+static void
+sort_by_start_order(struct targets *t, const struct model *m)
+{
+	uint32_t *named = x_copyarray(t->v, t->n, sizeof *t->v);
+	size_t n = 0;
+
+	for (int order = 0; n < t->n; order++)
+		for (size_t i = 0; i < t->n; i++)
+			if (mass_start_order(model_vm(m, named[i])) == order)
+				t->v[n++] = named[i];
+	x_free(named);
+}
+
 static int
 find_vms(struct targets *t, const struct verb_call *call, const struct model *m,
     struct err *err)
@@ -48,8 +63,11 @@ find_vms(struct targets *t, const struct verb_call *call, const struct model *m,
 	for (size_t i = 0; i < count_names(call); i++)
 		verb_names_split(&names, call->args.v[i], m);
 	for (size_t i = 0; rc == 0 && i < names.n; i++)
-		rc = targets_add(t, m, names.v[i], &many, err);
+		if (targets_add(t, m, names.v[i], &many, err) != 0 &&
+		    !if_needed_excuses(call, err, m))
+			rc = -1;
 	words_free(&names);
+	sort_by_start_order(t, m);
 	return rc;
 }
 

@@ -1,5 +1,5 @@
-/* The names that other tools have for our commands. A synonym finds a command
- * but never runs it, because the other tool may mean something else by it. */
+/* The names that other tools have for our commands. A synonym runs a command
+ * only if that just reads, because the other tool may mean something else. */
 #include "tui/call/synonyms.h"
 
 #include <string.h>
@@ -9,32 +9,33 @@
 
 static const struct synonym {
 	const char *word, *meant;
+	bool reads;
 } synonyms[] = {
-	{ "backups", "backup list" },
-	{ "dominfo", "info" },
-	{ "drain", "evacuate" },
-	{ "halt", "stop" },
-	{ "host list", "list hosts" },
-	{ "hosts", "list hosts" },
-	{ "log", "history" },
-	{ "logs", "history" },
-	{ "ls", "list" },
-	{ "new", "create" },
-	{ "pools", "volume list" },
-	{ "poweroff", "stop" },
-	{ "remove", "delete" },
-	{ "resize", "set" },
-	{ "restart", "reboot" },
-	{ "revert", "snapshot rollback" },
-	{ "rm", "delete" },
-	{ "show", "info" },
-	{ "snapshots", "snapshot list" },
-	{ "upgrade", "update" },
-	{ "uptime", "list" },
-	{ "version", "xendeck --version" },
-	{ "vm list", "list vms" },
-	{ "vms", "list vms" },
-	{ NULL, NULL },
+	{ "backups", "backup list", true },
+	{ "dominfo", "info", true },
+	{ "drain", "evacuate", false },
+	{ "halt", "stop", false },
+	{ "host list", "list hosts", true },
+	{ "hosts", "list hosts", true },
+	{ "log", "history", true },
+	{ "logs", "history", true },
+	{ "ls", "list", true },
+	{ "new", "create", false },
+	{ "pools", "volume list", true },
+	{ "poweroff", "stop", false },
+	{ "remove", "delete", false },
+	{ "resize", "set", false },
+	{ "restart", "reboot", false },
+	{ "revert", "snapshot rollback", false },
+	{ "rm", "delete", false },
+	{ "show", "info", true },
+	{ "snapshots", "snapshot list", true },
+	{ "upgrade", "update", false },
+	{ "uptime", "list", true },
+	{ "version", "xendeck --version", true },
+	{ "vm list", "list vms", true },
+	{ "vms", "list vms", true },
+	{ .word = NULL },
 };
 
 const char *
@@ -48,6 +49,51 @@ verb_synonym(const char *line)
 			return s->meant;
 	}
 	return NULL;
+}
+
+/* Replaces n words of the line with those of the text. */
+static void
+splice(struct words *line, size_t at, size_t n, const char *text)
+{
+	struct words all = { 0 };
+	char word[GLOBS_WORD];
+
+	for (size_t i = 0; i < at; i++)
+		words_append(&all, line->v[i]);
+	while (globs_word(&text, word))
+		if (strcmp(word, "xendeck") != 0)
+			words_append(&all, word);
+	for (size_t i = at + n; i < line->n; i++)
+		words_append(&all, line->v[i]);
+	words_free(line);
+	*line = all;
+}
+
+/* How many words of the line spell those of the text; 0 if they do not. */
+static size_t
+spells(const struct words *line, size_t at, const char *text)
+{
+	char word[GLOBS_WORD];
+	size_t n = 0;
+
+	for (; globs_word(&text, word); n++)
+		if (at + n >= line->n || strcmp(line->v[at + n], word) != 0)
+			return 0;
+	return n;
+}
+
+void
+verb_guess(struct words *line, size_t at)
+{
+	const char *next = at + 1 < line->n ? line->v[at + 1] : "-";
+
+	if (spells(line, at, "status") > 0 && next[0] != '-')
+		splice(line, at, 1, "info");
+	else if (spells(line, at, "list") > 0 && globs_match("--all -a", next))
+		splice(line, at, 2, "list vms");
+	for (const struct synonym *s = synonyms; s->word != NULL; s++)
+		if (s->reads && spells(line, at, s->word) > 0)
+			splice(line, at, spells(line, at, s->word), s->meant);
 }
 
 const char *

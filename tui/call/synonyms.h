@@ -4,9 +4,14 @@
 #include <stdbool.h>
 
 #include "tui/call/entry.h"
+#include "tui/term/words.h"
 
 /* What to type instead of the first words of the line; or NULL. */
 const char *verb_synonym(const char *line);
+
+/* If the command at that word of the line is a known guess that only reads,
+ * puts the real command in its place. */
+void verb_guess(struct words *line, size_t at);
 
 /* For a word that v does not take, but a like command of another tool does: the
  * end of the error, with the command to run instead. Else "". */

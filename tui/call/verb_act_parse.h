@@ -14,7 +14,7 @@ struct verb_act_args {
 	const char *sworn;         /* or NULL */
 	int64_t timeout_ms;        /* 0: as long as it takes */
 	bool yes, dry_run, hard, paused, other_disk, carried, json, verbose;
-	bool with_disks, cold;
+	bool with_disks, cold, if_needed;
 	bool insist; /* the console asks, even if it is harmless */
 	const char *pool;
 	int64_t kb_s, pause_ms;

@@ -4,7 +4,9 @@
 #include <strings.h>
 
 #include "core/actions/mass.h"
+#include "core/base/globs.h"
 #include "core/base/suggest.h"
+#include "tui/call/if_needed.h"
 #include "tui/call/name_operands.h"
 #include "tui/table/rows.h"
 #include "tui/call/verb_act_parse.h"
@@ -137,6 +139,33 @@ check_oath(const struct verb_act_args *a, const struct targets *t,
 	    "--confirm-down needs the VM's name: %s", name);
 }
 
+static bool
+is_needed(struct action a, uint32_t id, const struct model *m, struct buf *notes)
+{
+	const struct vm *vm = model_vm(m, id);
+
+	a.vm = id;
+	if (!if_needed_is_so(&a, m))
+		return true;
+	if (vm->ncopies == 0)
+		buf_printf(notes, "%s is already stopped\n", vm->name);
+	else
+		buf_printf(notes, "%s is already %s on %s\n", vm->name,
+		    vm_state_word(vm->state), model_host(m, vm->host)->name);
+	return false;
+}
+
+/* The VM has the new name, and none has the old one. */
+static bool
+is_renamed(const struct verb_act_args *a, const struct model *m, const struct err *err)
+{
+	char hint[400];
+
+	return a->if_needed && a->kind == ACTION_RENAME &&
+	    err->reason == BECAUSE_ABSENT && !globs_is_pattern(a->text) &&
+	    target_count(m, a->text, hint, sizeof hint) == 1;
+}
+
 int
 verb_act_order(struct order *o, struct verb_act_args *a, const struct model *m,
     struct buf *notes, struct err *err)
@@ -152,8 +181,11 @@ verb_act_order(struct order *o, struct verb_act_args *a, const struct model *m,
 	    find_host(&action->to, a->to, m, err) == 0 &&
 	    find_vms(&t, a, action->host, action->to, m, notes, err) == 0)
 		rc = check_oath(a, &t, m, err);
+	else if (is_renamed(a, m, err))
+		rc = 0;
 	for (size_t i = 0; rc == 0 && i < t.n; i++)
-		order_add(o, t.v[i], action->host);
+		if (!a->if_needed || is_needed(*action, t.v[i], m, notes))
+			order_add(o, t.v[i], action->host);
 	targets_free(&t);
 	return rc;
 }

@@ -131,7 +131,8 @@ offer_options(const struct verb *v, const char *prefix, size_t n,
 
 	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
 		if (strcmp(o->name, "--json") != 0 &&
-		    strcmp(o->name, "--format") != 0)
+		    strcmp(o->name, "--format") != 0 &&
+		    strcmp(o->name, "--if-needed") != 0)
 			words_offer(out, prefix, n, o->name);
 }
 

@@ -206,8 +206,9 @@ none(const struct model *m, const char *word, struct err *err)
 	suggest_start(&s, word);
 	for (size_t i = 0; i < model_nvms(m); i++)
 		suggest_offer(&s, model_vm_at(m, i)->name);
-	return err_set(err, ERR_FAILED, "no VM is called '%.100s'%s", word,
+	err_set(err, ERR_FAILED, "no VM is called '%.100s'%s", word,
 	    suggest_text(&s, hint, sizeof hint));
+	return err_because(err, BECAUSE_ABSENT);
 }
 
 static int

@@ -442,9 +442,10 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		verb_warn(out, "This destroys permanently:%s", listed.p);
 	buf_free(&listed);
 	snprintf(out->word, sizeof out->word, "%s", name);
-	return out->plan.n > 0 ?
-	    0 :
-	    err_set(err, ERR_FAILED, "%.100s has no such replica", name);
+	if (out->plan.n > 0)
+		return 0;
+	err_set(err, ERR_FAILED, "%.100s has no such replica", name);
+	return err_because(err, BECAUSE_ABSENT);
 }
 
 static const struct verb_field delete_fields[] = {

@@ -99,12 +99,14 @@ put_name(struct new_check *c, const char *name, const struct vm *vm,
 
 		if (str_same(old->name, name) &&
 		    conf_about(saved, old->cluster, vm->cluster) &&
-		    globs_match(old->vms, vm->name))
-			return err_set(err, ERR_FAILED,
+		    globs_match(old->vms, vm->name)) {
+			err_set(err, ERR_FAILED,
 			    "%s has a check called %s already; choose another "
 			    "with --name, or run: xendeck config unset "
 			    "check.%zu",
 			    vm->name, name, i + 1);
+			return err_because(err, BECAUSE_MADE_BEFORE);
+		}
 	}
 	put(c, "name", name);
 	return 0;

@@ -7,6 +7,7 @@
 #include "tui/guard/guardlock.h"
 #include "tui/guard/reporting.h"
 #include "tui/session/known.h"
+#include "tui/term/jsonout.h"
 
 static void
 print_lines(const char *text)
@@ -62,7 +63,12 @@ examine(struct session *s, const struct verb_call *call)
 	    (struct status){ s->model, alarms, .has_journal = has_journal,
 		.is_monitored =
 		    !s->conf.simulated && guardlock_all_held(&s->conf) });
-	print_lines(n.body);
+	if (verb_call_flag(call, "--json")) {
+		jsonout_open("text", n.body);
+		jsonout_close();
+	} else {
+		print_lines(n.body);
+	}
 	arena_free(&mem);
 	alarms_free(alarms);
 	return 0;
@@ -77,6 +83,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 const struct verb verb_report = {
 	.name = "report",
 	.args = "",
+	.options = OPTIONS(OPTION_JSON),
 	.help = "show the weekly report, as of now",
 	.details = "Guard mails it at the time in the setting weekly_report, "
 		   "also when all is well. For an exit code, use `status`.",

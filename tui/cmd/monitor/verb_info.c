@@ -12,14 +12,12 @@
 int
 info_session(struct session *s, const struct verb_call *call)
 {
-	bool json = verb_call_flag(call, "--json") || call->format == FORMAT_JSON;
+	bool json = verb_call_flag(call, "--json");
 	const char *name = call->args.v[0];
 	size_t found, missing;
 	char hint[128];
 	struct buf out = BUF_INIT(REPORT_MAX);
 
-	if (call->format == FORMAT_CSV)
-		return verb_usage(call->verb, "it has no table; use --json");
 	if (s->reel == NULL)
 		session_await(s, NEED_DEFS);
 	if (session_gather(s, 0) != 0)
@@ -50,8 +48,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 const struct verb verb_info = {
 	.name = "info",
 	.args = "VM|HOST",
-	.options = OPTIONS(OPTION_JSON,
-	    { "--format", NULL, "json", "the same as --json" }),
+	.options = OPTIONS(OPTION_JSON),
 	.help = "show the details of a host or VM",
 	.details = "A VM can also be named by its UUID.",
 	.examples = "info adler\n"

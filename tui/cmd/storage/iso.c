@@ -62,11 +62,13 @@ plan_new(struct verb_result *out, const struct verb_call *call,
 		name = d.name;
 	if (iso_check_name(name, err) != 0)
 		return err_prefix(err, "--name");
-	if (iso_find(m, MODEL_NONE, name, NULL) != NULL)
-		return err_set(err, ERR_REFUSED,
+	if (iso_find(m, MODEL_NONE, name, NULL) != NULL) {
+		err_set(err, ERR_REFUSED,
 		    "%s exists already. Give another --name, or use iso copy "
 		    "for hosts that lack it",
 		    name);
+		return err_because(err, BECAUSE_MADE_BEFORE);
+	}
 	if (begin(&t, &cluster, &out->plan, call, m, err) != 0)
 		return -1;
 	STEP_PUT(&t.args, .source = d.file, .image.checksum = d.checksum);

@@ -182,9 +182,11 @@ plan_add_template(struct verb_result *out, const struct verb_call *call,
 		0 ||
 	    verb_call_choice(&type, call, "--type", CREATE_TYPES, err) != 0)
 		return -1;
-	if (pool_template(m, call->args.v[0]) != NULL)
-		return err_set(err, ERR_REFUSED, "template %s already exists",
+	if (pool_template(m, call->args.v[0]) != NULL) {
+		err_set(err, ERR_REFUSED, "template %s already exists",
 		    call->args.v[0]);
+		return err_because(err, BECAUSE_MADE_BEFORE);
+	}
 	if (call->args.n == 2 &&
 	    verb_download_read(&d, call->args.v[1], call, err) != 0)
 		return -1;

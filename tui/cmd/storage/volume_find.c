@@ -75,9 +75,11 @@ verb_volume_find(const struct verb_call *call, const struct model *m,
 		}
 		found = v;
 	}
-	if (found == NULL)
+	if (found == NULL) {
 		err_set(err, ERR_FAILED, "no volume is called '%.200s'%s", name,
 		    suggest_text(&near, hint, sizeof hint));
+		err_because(err, BECAUSE_ABSENT);
+	}
 	return found;
 }
 
