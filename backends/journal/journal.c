@@ -267,9 +267,7 @@ journal_open_faulty(const struct conf *conf, const char *path,
 		.lock = -1,
 	};
 	buf_init(&j->in, FRAME_MAX + (1 << 20));
-	if (path == NULL)
-		path = conf->journal;
-	j->path = path != NULL ? x_strdup(path) : journal_default_path(err);
+	j->path = path != NULL ? x_strdup(path) : journal_path_of(conf, err);
 	if (j->path != NULL && make_key(&j->key, err) == 0 &&
 	    journal_link_start(j, journal_now(), err) == 0)
 		return j;

@@ -60,6 +60,8 @@ struct journal_sink {
 /* The database's path that is used without another; to be freed. NULL and why:
  * there is no place for it. */
 char *journal_default_path(struct err *err);
+/* The configuration's journal; as above. */
+char *journal_path_of(const struct conf *conf, struct err *err);
 
 /* path NULL: the configuration's, else the default. ":memory:": nothing is kept,
  * and nobody else is heard of: for the simulator. Returns at once; whether the

@@ -169,6 +169,15 @@ journal_default_path(struct err *err)
 	return NULL;
 }
 
+char *
+journal_path_of(const struct conf *conf, struct err *err)
+{
+	if (conf->journal != NULL)
+		return x_strdup(conf->journal);
+	return conf->sim_journal != NULL ? x_strdup(conf->sim_journal) :
+	    journal_default_path(err);
+}
+
 int
 journal_db_version(struct journal_db *d, int64_t *version, struct err *err)
 {

@@ -387,8 +387,6 @@ journal_follow_new(const struct conf *conf, const char *path,
 	o->who = *who;
 	o->beside = beside_new();
 	o->next = MONO_ZERO;
-	if (path == NULL)
-		path = conf->journal;
-	o->path = path != NULL ? x_strdup(path) : journal_default_path(NULL);
+	o->path = path != NULL ? x_strdup(path) : journal_path_of(conf, NULL);
 	return &o->base;
 }

@@ -9,6 +9,7 @@
 #include "backends/sim/siminside.h"
 #include "backends/sim/simfault.h"
 #include "backends/sim/simlink.h"
+#include "backends/sim/simstate.h"
 #include "backends/sim/simtimer.h"
 #include "backends/sim/simworld.h"
 #include "core/base/mem.h"
@@ -158,7 +159,7 @@ begin(struct sim *s, struct mono now, int64_t wall_ms)
 		simlinks_note(s->l, s->early[i].host, NOTE_WARNING,
 		    s->early[i].text);
 	/* Poll by poll, since the links leave a backlog out. */
-	for (int64_t t = SIM_EPOCH; s->conf->sim.pair && t < virtual_ms(s, now);
+	for (int64_t t = s->w->now; s->conf->sim.pair && t < virtual_ms(s, now);
 	    t += s->conf->refresh_ms)
 		run(s, t);
 }
@@ -339,6 +340,30 @@ past_ms(const struct conf *conf, struct mono now)
 	int64_t ms = (HISTORY_LEN + 1) * (int64_t)conf->refresh_ms;
 
 	return conf->sim.pair && mono_diff_ms(now, MONO_ZERO) > ms ? ms : 0;
+}
+
+struct backend *
+sim_resume(const struct conf *conf, const struct event_sink *sink, struct mono now,
+    int64_t wall_ms)
+{
+	struct sim *s = x_calloc(1, sizeof *s);
+	int64_t away_ms, past = past_ms(conf, now);
+
+	*s = (struct sim){ .base = { &sim_ops }, .conf = conf, .sink = *sink };
+	s->w = simworld_new(conf, take_note, s);
+	if (simstate_load(s->w) != 0) {
+		simworld_free(s->w);
+		x_free(s);
+		return sim_new(conf, sink, now);
+	}
+	away_ms = wall_ms - simworld_wall_ms(s->w);
+	if (away_ms < past)
+		past = away_ms > 0 ? away_ms : 0;
+	else
+		s->w->now += away_ms - past;
+	s->start = mono_add_ms(now, SIM_EPOCH - s->w->now - past);
+	s->l = simlinks_new(s->w, conf, &s->sink, s->start);
+	return &s->base;
 }
 
 struct backend *

@@ -16,6 +16,11 @@
 struct backend *sim_new(const struct conf *conf,
     const struct event_sink *sink, struct mono start);
 
+/* The same for the sandbox, with its saved world if there is one. The time since
+ * that was saved has passed in it. */
+struct backend *sim_resume(const struct conf *conf, const struct event_sink *sink,
+    struct mono now, int64_t wall_ms);
+
 /* The built-in world of `xendeck --demo`; c is as conf_init left it. Returns 0. */
 int sim_demo_conf(struct conf *c);
 

@@ -239,13 +239,20 @@ matches(const struct ledger_job *l, const struct ledger_filter *f)
 	    (f->key == NULL || strcmp(f->key, l->key) == 0);
 }
 
+/* The sandbox has a journal instead. */
+static bool
+has_past(const struct conf *conf)
+{
+	return conf->sim.demo && !conf->sim.sandbox;
+}
+
 void
 simpast_jobs(const struct conf *conf, const struct ledger_filter *f,
     int64_t wall_ms, struct ledger_job **v, size_t *n)
 {
 	*v = x_calloc(NJOBS, sizeof **v);
 	*n = 0;
-	for (size_t i = 0; conf->sim.demo && i < NJOBS; i++) {
+	for (size_t i = 0; has_past(conf) && i < NJOBS; i++) {
 		struct ledger_job *l = &(*v)[*n];
 
 		if (!has_happened(conf, &jobs[i]))
@@ -291,11 +298,13 @@ simpast_notices(struct model *m, int64_t wall_ms)
 	const struct conf *conf = model_conf(m);
 	char vm[GLOBS_WORD];
 
+	if (!has_past(conf))
+		return;
 	if (conf->sim.pair)
 		simpair_notices(m, wall_ms);
-	else if (conf->sim.demo)
+	else
 		note_forecast(m, wall_ms / 1000);
-	for (size_t i = NJOBS; conf->sim.demo && i-- > 0;) {
+	for (size_t i = NJOBS; i-- > 0;) {
 		const struct pastjob *j = &jobs[i];
 
 		for (const char *s = j->vms; is_backup(j) &&

@@ -107,6 +107,7 @@ rehearsal_make(struct conf *copy, const struct model *m)
 	copy->commands = NULL;
 	copy->ncommands = 0;
 	copy->rehearsal = copy->simulated = true;
+	copy->sim.sandbox = false;
 	copy->read_only = false;
 	for (size_t i = 0; i < copy->nclusters; i++) {
 		copy->clusters[i].read_only = false;

@@ -273,6 +273,14 @@ check_alarms(const struct check *k, const char *file)
 	check_limit(k, file, "vm_cpu", a->vm_cpu, a->vm_cpu_clear);
 }
 
+static bool
+is_pair(const struct conf *c)
+{
+	return c->nclusters == 1 && c->nhosts == 2 && c->sim.nhosts == 2 &&
+	    c->hosts[0].transport == TRANSPORT_SIM &&
+	    c->hosts[1].transport == TRANSPORT_SIM;
+}
+
 void
 conf_check(const struct conf *c, const char *file, struct conf_errors *errs)
 {
@@ -282,6 +290,9 @@ conf_check(const struct conf *c, const char *file, struct conf_errors *errs)
 	if (c->nclusters == 0 && errs->n == 0)
 		conf_errors_add(errs, file, 0, "no host is defined: \"clusters\" "
 		    "needs at least one cluster with one host");
+	if (c->sim.sandbox && !is_pair(c))
+		conf_errors_add(errs, file, 0, "the sandbox keeps its two simulated "
+		    "hosts, in one cluster");
 	if (c->stale_ms <= c->refresh_ms)
 		conf_errors_add(errs, file, 0, "\"stale\" (%d ms) must be "
 		    "longer than \"refresh\" (%d ms)", c->stale_ms,

@@ -8,7 +8,7 @@ work=$(mktemp -d /tmp/xendeck-bench-XXXXXX)
 term=$build/tests/bench/bench_term
 agent=$build/tests/bench/bench_agent
 export HOME=$work XDG_CONFIG_HOME=$work XDG_STATE_HOME=$work SSH_AUTH_SOCK=
-export LC_ALL=C.UTF-8 TZ=UTC
+export LC_ALL=C.UTF-8 TZ=UTC XENDECK_SIM_SHARED=1
 unset NO_COLOR TMUX
 sshd=
 

@@ -1,18 +1,19 @@
 #!/bin/bash
-# What people type from other tools' habits works, or names the right command.
+# What people type from other tools' habits works if it only reads.
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
 while IFS='|' read -r line meant; do
 	read -ra words <<<"$line"
-	expect 2 --demo "${words[@]}"
-	says err "$meant"
+	expect 0 --demo "${words[@]}"
+	says out "$meant"
 done <<'END'
-status web1|xendeck info NAME
-list --all|xendeck list vms
-dominfo web1|did you mean "info"
-uptime|did you mean "list"
-log|did you mean "history"
+status web1|^net-sent
+list --all|^web4
+dominfo web1|^net-sent
+host list|^habicht
+log|back up 4 VMs
+version|^xendeck [0-9]
 END
 exhaustive || exit 0
 

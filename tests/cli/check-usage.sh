@@ -26,10 +26,8 @@ wrong 'missing VM ' run ssh
 wrong "unexpected argument 'b'" dmesg a b
 wrong 'did you mean "--dry-run"' stop web1 -n
 wrong 'did you mean "set"' resize web1
-wrong 'did you mean "list hosts"' host list
-wrong 'did you mean "list hosts"' hosts
+wrong 'did you mean "delete"' rm web1
 wrong 'did you mean "storage"' storge
-wrong 'xendeck --version' version
 wrong 'xendeck backup restore web1' restore web1
 wrong 'xendeck unprotect' protect mail --backup none
 wrong 'is longer than' info "$(printf %09000d 0)"

@@ -74,7 +74,7 @@ def check_command(program, text):
     text = re.sub(r"'[^']*'|\"[^\"]*\"", lambda m: re.sub(r"[\s;]", "_", m[0][1:-1]), text)
     words = re.split(r"(?:^|\s)(?:[|#>]|&&)|;", text)[0].split()
     while words and words[0].startswith("-"):
-        if words[0].removesuffix("=pair") not in program.global_options:
+        if re.sub("=(pair|sandbox)$", "", words[0]) not in program.global_options:
             yield f"unknown option: {words[0]}"
         del words[:2 if words[0] in program.take_value else 1]
     if not words or words[0].isupper() or words == ["help", "--all"]:

@@ -126,6 +126,11 @@ verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
 	/* On a busy host, guard's notices can come late. */
 	if (conf_ha_cluster(model_conf(m)) == cluster && hanode_runs_guard())
 		unguarded = false;
+	else if (model_conf(m)->sim.sandbox &&
+	    (reads == NULL || strcmp(reads->text, file) != 0))
+		verb_warn(out,
+		    "In the sandbox, guard runs only while the console is "
+		    "open.");
 	else if (notice_find(m, NOTICE_GUARD, cluster, "") == NULL)
 		verb_warn(out,
 		    "No guard runs for %s, so nothing keeps this up. %s", name,

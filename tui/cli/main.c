@@ -10,9 +10,11 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
+#include "tui/call/synonyms.h"
 #include "tui/cli/family.h"
 #include "tui/cli/forward.h"
 #include "tui/session/adhoc.h"
+#include "tui/session/sandbox.h"
 #include "tui/session/wiring.h"
 #include "tui/cli/options.h"
 #include "tui/cli/overview.h"
@@ -184,6 +186,25 @@ dispatch(const struct verb *v, struct verb_ctx ctx, const struct words *line,
 	return rc;
 }
 
+/* A second process sees the sandbox as it was last saved, and cannot change it. */
+static int
+enter_sandbox(struct verb_ctx *ctx, const struct verb *v)
+{
+	struct err err = { 0 };
+	long owner = 0;
+
+	if (!ctx->sandbox)
+		err_set(&err, ERR_USAGE, "--reset needs --demo=sandbox");
+	else if (ctx->reset && ctx->read_only)
+		err_set(&err, ERR_USAGE, "--reset cannot be used with --read-only");
+	else if (sandbox_enter(ctx->reset, &owner, &err) == 0 && owner != 0 &&
+	    v != NULL && verb_has_option(v, "--yes"))
+		err_set(&err, ERR_REFUSED, "process %ld is using the sandbox; "
+		    "end it, or run the command in its console", owner);
+	ctx->read_only |= owner != 0;
+	return err.kind != ERR_NONE ? verb_fail(&err) : 0;
+}
+
 static int
 run(const struct words *line, int argc, char **argv)
 {
@@ -194,7 +215,7 @@ run(const struct words *line, int argc, char **argv)
 	struct verb_ctx ctx = { 0 };
 	const struct verb *v;
 	size_t used = 1;
-	int first, n = 0;
+	int first, rc, n = 0;
 
 	set_locale();
 	signal(SIGPIPE, SIG_IGN);
@@ -218,6 +239,12 @@ run(const struct words *line, int argc, char **argv)
 	}
 	if (ctx.demo)
 		loop_set_demo_clock();
+	if ((ctx.sandbox || ctx.reset) && (rc = enter_sandbox(&ctx, v)) != 0)
+		return rc;
+	if (n == 0 && ctx.reset) {
+		puts("The sandbox starts afresh.");
+		return finish(0);
+	}
 	if (n == 0)
 		return forward_command(&verb_console, ctx, line, 1, no_verb,
 		    dispatch);
@@ -233,15 +260,34 @@ run(const struct words *line, int argc, char **argv)
 	    argv + first + used - 1, dispatch));
 }
 
+/* Where the command begins. Wrong options are reported later. */
+static size_t
+find_command(const struct words *line)
+{
+	size_t i = 0;
+
+	while (i < line->n && line->v[i][0] == '-')
+		i += globs_match("-c --config -H --hosts --timeout --theme",
+		    line->v[i]) ? 2 : 1;
+	return i;
+}
+
 int
 main(int argc, char **argv)
 {
 	struct words line = { 0 };
+	char **args;
 	int rc;
 
 	for (int i = 1; i < argc; i++)
 		words_append(&line, argv[i]);
-	rc = run(&line, argc, argv);
+	verb_guess(&line, find_command(&line));
+	args = x_calloc(line.n + 2, sizeof *args);
+	args[0] = argv[0];
+	for (size_t i = 0; i < line.n; i++)
+		args[i + 1] = line.v[i];
+	rc = run(&line, (int)line.n + 1, args);
+	x_free(args);
 	words_free(&line);
 	return rc;
 }

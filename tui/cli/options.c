@@ -28,12 +28,23 @@ set_hosts(struct verb_ctx *ctx, const char *value)
 static int
 set_demo(struct verb_ctx *ctx, const char *value)
 {
-	if (value != NULL && strcmp(value, "pair") != 0) {
-		fputs("xendeck: expected --demo or --demo=pair\n", stderr);
+	if (value != NULL && strcmp(value, "sandbox") == 0) {
+		ctx->sandbox = true;
+	} else if (value != NULL && strcmp(value, "pair") != 0) {
+		fputs("xendeck: expected --demo or --demo=pair, or --demo=sandbox\n",
+		    stderr);
 		return -1;
 	}
 	ctx->demo = true;
 	ctx->pair |= value != NULL;
+	return 0;
+}
+
+static int
+set_reset(struct verb_ctx *ctx, const char *value)
+{
+	(void)value;
+	ctx->reset = true;
 	return 0;
 }
 
@@ -123,8 +134,8 @@ const struct option_entry option_entries[] = {
 	    "/xendeck/xendeck.conf", set_conf },
 	{ "hosts", 'H', "LIST", "use these hosts instead of a configuration:\n"
 	    "[USER@]HOST[:PORT],... such as root@adler,falke", set_hosts },
-	{ "demo", 0, NULL, "use simulated hosts; --demo=pair has two, with HA",
-	    set_demo },
+	{ "demo", 0, NULL, "use simulated hosts; --demo=pair has two, with HA,\n"
+	    "and --demo=sandbox keeps those between commands", set_demo },
 	{ "read-only", 0, NULL, "refuse every action", set_read_only },
 	{ "verbose", 0, NULL, "show a plan's exact commands and their scripts",
 	    set_verbose },
@@ -138,6 +149,7 @@ const struct option_entry option_entries[] = {
 	    set_no_mouse },
 	{ "reader", 0, NULL, "show sentences for a screen reader instead of a table",
 	    set_reader },
+	{ "reset", 0, NULL, "with --demo=sandbox: start it afresh", set_reset },
 	{ "version", 0, NULL, "print the version", set_version },
 	{ "help", 'h', NULL, "print this help, or the help for a command", set_help },
 	{ .name = NULL },

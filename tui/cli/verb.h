@@ -24,6 +24,7 @@ struct verb_ctx {
 	bool generated;        /* conf_path was made for -H, or for this dom0 */
 	bool restarted;        /* the console, for changed settings */
 	bool demo, pair;       /* both for --demo=pair */
+	bool sandbox, reset;   /* the first beside those, for --demo=sandbox */
 	bool read_only;
 	bool verbose;
 	int64_t timeout_ms;    /* for slow hosts; 0: not given */
@@ -32,6 +33,13 @@ struct verb_ctx {
 	void (*report)(const struct conf_errors *e); /* as in conf_source */
 	enum show show;        /* instead of doing anything */
 };
+
+/* Whether jobs and notices go into a journal that outlives the process. */
+static inline bool
+verb_keeps(const struct verb_ctx *ctx)
+{
+	return !ctx->demo || ctx->sandbox;
+}
 
 /* Those that act on VMs, by enum action_kind. */
 extern const struct verb verb_acts[];

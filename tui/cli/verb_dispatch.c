@@ -164,11 +164,11 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 		session_complain(s);
 	session_report_unread(s);
 	known_recall_hosts(s);
-	if (call->verb == &verb_def_copy && !ctx->demo)
+	if (call->verb == &verb_def_copy && verb_keeps(ctx))
 		known_recall(s, (const char *const *)call->args.v, call->args.n,
 		    NULL);
 	verb_read_inventory(s, verb_call_wants(call));
-	if (!ctx->demo)
+	if (verb_keeps(ctx))
 		review_backups(s, asks_hosts);
 	return 0;
 }
@@ -212,7 +212,7 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 			prospects_note_now(s.model);
 		rc = print_listing(&s, call);
 	} else {
-		rc = apply(call, &s, ctx->demo);
+		rc = apply(call, &s, !verb_keeps(ctx));
 	}
 	session_close(&s);
 	return rc;
@@ -249,6 +249,21 @@ warn_of_overrides(const struct verb_call *call)
 		    verb_call_option(call, call->overridden.v[i]));
 }
 
+static bool
+is_forgotten(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	return !verb_keeps(ctx) && verb_has_option(call->verb, "--yes") &&
+	    !verb_call_flag(call, "--dry-run") && isatty(STDERR_FILENO);
+}
+
+static void
+say_forgotten(void)
+{
+	fflush(stdout);
+	fputs("This demo keeps no change. To keep them, use --demo=sandbox.\n",
+	    stderr);
+}
+
 int
 verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
     char **argv)
@@ -271,6 +286,8 @@ verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 		warn_of_overrides(&call);
 		verb_files_place(&call);
 		rc = run(ctx, &call);
+		if (rc == 0 && is_forgotten(ctx, &call))
+			say_forgotten();
 	}
 	verb_call_free(&call);
 	return rc;

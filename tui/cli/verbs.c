@@ -216,6 +216,7 @@ read_conf(const struct verb_ctx *ctx, struct conf *conf, bool optional)
 		.settings = ctx->settings,
 		.demo = ctx->demo,
 		.pair = ctx->pair,
+		.sandbox = ctx->sandbox,
 		.optional = optional,
 		.check = verb_check_conf,
 		.report = ctx->report,
@@ -350,12 +351,12 @@ verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
 	verb_open(ctx, s, &conf);
 	s->brief = acts;
 	s->verbose = ctx->verbose;
-	s->reads_journal = !ctx->demo;
-	if (ctx->demo)
+	s->reads_journal = verb_keeps(ctx);
+	if (!verb_keeps(ctx))
 		wiring_demo_past(s->model);
 	/* The simulator's hosts are as new as it is. Who acts is told of a bad journal
 	 * by not being let. */
-	if (!ctx->demo && wiring_maintenance(&s->conf, s->model, &err) != 0 &&
+	if (verb_keeps(ctx) && wiring_maintenance(&s->conf, s->model, &err) != 0 &&
 	    !acts)
 		fprintf(stderr, "xendeck: cannot determine which hosts are in "
 		    "maintenance: %s\n", err.msg);

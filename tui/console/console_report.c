@@ -22,7 +22,9 @@ spawn_words(struct words *out, const struct console *c)
 
 	words_add(out,
 	    realpath("/proc/self/exe", program) != NULL ? program : "xendeck");
-	if (c->o->demo) {
+	if (c->o->session->conf.sim.sandbox) {
+		words_add(out, "--demo=sandbox");
+	} else if (c->o->demo) {
 		words_add(out,
 		    c->o->session->conf.sim.pair ? "--demo=pair" : "--demo");
 	} else {

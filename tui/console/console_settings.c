@@ -28,6 +28,7 @@ follow(struct console *c)
 {
 	struct err why;
 	enum settings_news news = settings_follow(c->o->session, true, &why);
+	bool can_restart = !c->o->demo || c->o->session->conf.sim.sandbox;
 
 	switch (news) {
 	case SETTINGS_SAME: return;
@@ -38,10 +39,10 @@ follow(struct console *c)
 		break;
 	case SETTINGS_RESTART:
 		app_say(&c->app, STYLE_WARN,
-		    c->o->demo ? "The demo cannot take that change over: it "
-				 "would need a new simulation." :
-				 "The settings have changed. The console "
-				 "reconnects once no job or dialog is open.");
+		    !can_restart ? "The demo cannot take that change over: it "
+				   "would need a new simulation." :
+				   "The settings have changed. The console "
+				   "reconnects once no job or dialog is open.");
 		break;
 	case SETTINGS_INVALID:
 		app_say(&c->app, STYLE_WARN, "Keeping the old settings: %s",
@@ -50,7 +51,7 @@ follow(struct console *c)
 		    why.msg);
 		break;
 	}
-	c->outdated = news == SETTINGS_RESTART && !c->o->demo;
+	c->outdated = news == SETTINGS_RESTART && can_restart;
 	c->dirty = true;
 }
 
@@ -108,7 +109,7 @@ console_settings_open(struct console *c)
 	if (s == NULL || !s->conf.sim.demo || s->conf.rehearsal ||
 	    c->o->work == NULL)
 		return;
-	if (s->conf.sim.pair)
+	if (s->conf.sim.pair && !s->conf.sim.sandbox)
 		c->guide = (struct guide){ GUIDE_PLUG, .since = loop_now() };
 	c->guarding = (struct guarding){ s, c->o->work, .alarms = c->alarms };
 	c->guarding.quiet = mode != NULL && strcmp(mode, "quiet") == 0;

@@ -72,9 +72,9 @@ memory_take(struct memory *m, const struct event *e)
 {
 	if (!m->hosts || e->host >= m->s->conf.nhosts)
 		return;
-	/* Simulated ones begin anew each time. */
-	if (e->type == EVENT_OBS &&
-	    m->s->conf.hosts[e->host].transport != TRANSPORT_SIM)
+	/* Outside the sandbox, simulated ones begin anew each time. */
+	if (e->type == EVENT_OBS && (m->s->conf.sim.sandbox ||
+	    m->s->conf.hosts[e->host].transport != TRANSPORT_SIM))
 		journal_note_heard(m->journal, e->host, e->u.obs, e->wall_ms);
 	if (e->type != EVENT_DEFS)
 		return;

@@ -9,6 +9,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/unread.h"
+#include "tui/session/sandbox.h"
 #include "tui/session/seen.h"
 #include "tui/session/waiting.h"
 #include "tui/term/text.h"
@@ -62,6 +63,7 @@ session_open(struct session *s, struct conf *conf)
 	wiring_open(&s->wiring, &s->conf, &sink);
 	s->wiring.loop.speed = simulator_speed(&s->conf);
 	wiring_demo_replicas(&s->wiring);
+	sandbox_keep(&s->wiring);
 }
 
 int

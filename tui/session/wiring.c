@@ -287,7 +287,7 @@ wiring_history(const struct conf *conf, const struct ledger_filter *f,
 	char *path;
 	int rc;
 
-	if (conf->sim.demo) {
+	if (conf->sim.demo && !conf->sim.sandbox) {
 		simpast_jobs(conf, f, loop_wall_ms(), v, n);
 		return 0;
 	}

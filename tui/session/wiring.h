@@ -97,12 +97,17 @@ int wiring_read_conf(const char *path, char **used, struct conf *conf,
     struct conf_errors *errs);
 char *wiring_conf_path(void); /* as confread_default_path */
 
+#define WIRING_SANDBOX_CONF "xendeck.conf"
+/* The sandbox's folder, followed by `rest`. To be freed; NULL and why. */
+char *wiring_sandbox_path(const char *rest, struct err *err);
+
 /* Where a program has its configuration from. */
 struct conf_source {
 	const char *path; /* as above */
 	const char *settings; /* another session's, in place of that file; or NULL */
 	bool demo;        /* the demo's instead */
 	bool pair;        /* that of --demo=pair */
+	bool sandbox;     /* the sandbox's file, instead of all those */
 	bool optional;    /* that there is no file is fine */
 	/* As conf_errors.check. */
 	void (*check)(const struct conf *c, struct conf_errors *e);

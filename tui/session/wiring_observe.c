@@ -2,7 +2,11 @@
  * configuration. The wall screen is linked with this half alone: it has no way
  * to ask anything of a host. See wiring.h. */
 #include <assert.h>
+#include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "backends/os/beside.h"
@@ -12,6 +16,7 @@
 #include "backends/observe/remote.h"
 #include "backends/sim/sim.h"
 #include "backends/sim/simpair.h"
+#include "core/base/cksum.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"
 #include "tui/session/wiring.h"
@@ -46,13 +51,14 @@ wiring_end(struct wiring *w, struct backend *b)
 	b->ops->free(b);
 }
 
-static bool
-has_simulated(const struct conf *conf)
+static size_t
+count_simulated(const struct conf *conf)
 {
+	size_t n = 0;
+
 	for (size_t i = 0; i < conf->nhosts; i++)
-		if (conf->hosts[i].transport == TRANSPORT_SIM)
-			return true;
-	return false;
+		n += conf->hosts[i].transport == TRANSPORT_SIM;
+	return n;
 }
 
 void
@@ -63,7 +69,9 @@ wiring_open(struct wiring *w, const struct conf *conf,
 
 	*w = (struct wiring){ .conf = conf };
 	wiring_add(w, remote_new(conf, sink, (uint64_t)now.ns ^ (uint64_t)getpid()));
-	if (has_simulated(conf))
+	if (conf->sim.sandbox)
+		wiring_add(w, sim_resume(conf, sink, now, loop_wall_ms()));
+	else if (count_simulated(conf) > 0)
 		wiring_add(w, sim_new(conf, sink, now));
 }
 
@@ -82,8 +90,7 @@ wiring_close(struct wiring *w)
 char *
 wiring_journal_path(const struct conf *conf, struct err *err)
 {
-	return conf->journal != NULL ? x_strdup(conf->journal) :
-	    journal_default_path(err);
+	return journal_path_of(conf, err);
 }
 
 void
@@ -146,8 +153,51 @@ wiring_read_conf(const char *path, char **used, struct conf *conf,
 	return confread_file(path, conf, errs);
 }
 
-int
-wiring_load_conf(const struct conf_source *from, struct conf *conf)
+/* Below the user's own state folder, also for root. */
+static char *
+state_path(const char *name, const char *rest, struct err *err)
+{
+	const char *xdg = getenv("XDG_STATE_HOME"), *home = getenv("HOME");
+
+	if (xdg != NULL && xdg[0] == '/')
+		return x_asprintf("%s/xendeck/%s%s", xdg, name, rest);
+	if (home != NULL && home[0] == '/')
+		return x_asprintf("%s/.local/state/xendeck/%s%s", home, name, rest);
+	err_set(err, ERR_CONF, "a simulation needs a folder; set HOME or "
+	    "XDG_STATE_HOME");
+	return NULL;
+}
+
+char *
+wiring_sandbox_path(const char *rest, struct err *err)
+{
+	return state_path("sandbox", rest, err);
+}
+
+/* Each simulation has a journal of its own, by the name of its file. */
+static int
+place_journal(struct conf *conf, struct err *err)
+{
+	struct cksum_state file = { 0 };
+	char real[PATH_MAX], name[32];
+
+	if (conf->sim.sandbox) {
+		conf->sim_journal = wiring_sandbox_path("/journal.db", err);
+	} else if (conf->journal != NULL || conf->nhosts == 0 ||
+	    count_simulated(conf) < conf->nhosts ||
+	    getenv("XENDECK_SIM_SHARED") != NULL) {
+		return 0;
+	} else {
+		if (conf->file != NULL && realpath(conf->file, real) != NULL)
+			cksum_add(&file, real, strlen(real));
+		snprintf(name, sizeof name, "simulations/%08" PRIx32, file.crc);
+		conf->sim_journal = state_path(name, "/journal.db", err);
+	}
+	return conf->sim_journal != NULL || conf->file == NULL ? 0 : -1;
+}
+
+static int
+load_conf(const struct conf_source *from, struct conf *conf)
 {
 	struct conf_errors errs;
 	char *used = NULL;
@@ -179,4 +229,34 @@ wiring_load_conf(const struct conf_source *from, struct conf *conf)
 		x_replace(&conf->file, used);
 	x_free(used);
 	return rc == 0 ? 0 : ERR_CONF;
+}
+
+static int
+load_sandbox(struct conf_source from, struct conf *conf, struct err *err)
+{
+	char *file = wiring_sandbox_path("/" WIRING_SANDBOX_CONF, err);
+	int rc;
+
+	if (file == NULL)
+		return ERR_CONF;
+	from.path = file;
+	from.demo = from.pair = false;
+	conf->simulated = conf->sim.demo = conf->sim.pair = conf->sim.sandbox = true;
+	rc = load_conf(&from, conf);
+	x_free(file);
+	return rc;
+}
+
+int
+wiring_load_conf(const struct conf_source *from, struct conf *conf)
+{
+	struct err err = { 0 };
+	int rc = from->sandbox ? load_sandbox(*from, conf, &err) :
+	    load_conf(from, conf);
+
+	if (rc == 0 && place_journal(conf, &err) != 0)
+		rc = ERR_CONF;
+	if (err.kind != ERR_NONE && rc != 0)
+		fprintf(stderr, "xendeck: %s\n", err.msg);
+	return rc;
 }

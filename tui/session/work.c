@@ -630,6 +630,16 @@ count_left(const struct work *w, bool *strays)
 	return w->keep ? jobs_running(w->jobs) : 0;
 }
 
+/* As in the demo, the sandbox's shell speaks as if the console's guard ran. */
+static void
+pretend_guard(struct work *w)
+{
+	const int64_t until_ms = loop_wall_ms() + NOTICE_LASTING_MS;
+
+	work_notice(w, &(struct notice){ NOTICE_GUARD, 0, "", "", until_ms });
+	work_notice(w, &(struct notice){ NOTICE_GUARD_FILE, 0, "", "", until_ms });
+}
+
 void
 work_close(struct work *w)
 {
@@ -642,6 +652,8 @@ work_close(struct work *w)
 		return;
 	conf = &w->s->conf;
 	left = count_left(w, &strays);
+	if (w->keep && conf->sim.sandbox)
+		pretend_guard(w);
 	background_unwatch(&w->watch);
 	w->s->also = (struct event_sink){ 0 };
 	wiring_drop(&w->s->wiring, journal_backend(w->journal));
@@ -653,7 +665,7 @@ work_close(struct work *w)
 	memory_end(&w->memory);
 	journal_read_free(w->past, w->npast);
 	x_free(w);
-	if (left > 0)
+	if (left > 0 && !conf->sim.sandbox)
 		background_carry_on(conf, left, strays);
 }
 

@@ -57,7 +57,7 @@ struct watch {
 
 struct options {
 	const char *conf_path, *theme;
-	bool demo, pair, ascii;
+	bool demo, pair, sandbox, ascii;
 	int64_t page_ms;
 	uint32_t quit_key;
 };
@@ -113,7 +113,8 @@ parse_key(struct options *o, const char *text)
 static int
 parse_demo(struct options *o, const char *text)
 {
-	if (text != NULL && strcmp(text, "pair") != 0)
+	o->sandbox = text != NULL && strcmp(text, "sandbox") == 0;
+	if (text != NULL && strcmp(text, "pair") != 0 && !o->sandbox)
 		return usage("expected --demo or --demo=pair:", text);
 	o->demo = true;
 	o->pair = text != NULL;
@@ -351,7 +352,7 @@ run(struct watch *w, const struct options *o, struct err *err)
 	}
 	mem_set_oom_hook(out_of_memory);
 	atexit(term_rescue);
-	open_hosts(w, o->demo);
+	open_hosts(w, o->demo && !o->sandbox);
 	wall_init(&w->wall, w->model, w->alarms, loop_now());
 	w->wall.prospects = &w->foresight.prospects;
 	w->wall.page_ms = o->page_ms;
@@ -389,7 +390,7 @@ main(int argc, char **argv)
 		return rc;
 	conf_init(&w.conf);
 	rc = wiring_load_conf(&(struct conf_source){ .path = o.conf_path,
-	    .demo = o.demo, .pair = o.pair }, &w.conf);
+	    .demo = o.demo, .pair = o.pair, .sandbox = o.sandbox }, &w.conf);
 	if (rc == 0)
 		rc = run(&w, &o, &err);
 	if (err.kind != ERR_NONE)

@@ -24,7 +24,7 @@ read_conf(const struct daemon_options *o, struct conf *conf)
 static int
 run(const struct verb_ctx *ctx, struct daemon_options o)
 {
-	o.demo = ctx->demo;
+	o.demo = !verb_keeps(ctx);
 	o.read_conf = read_conf;
 	o.fail = verb_fail;
 	o.dryrun = verb_dryrun;

@@ -22,7 +22,7 @@ void
 verb_plan_init(struct verb_plan *v, const struct verb_ctx *ctx,
     const struct verb_call *call, struct session *s)
 {
-	*v = (struct verb_plan){ .verb = call->verb, .s = s, .demo = ctx->demo,
+	*v = (struct verb_plan){ .verb = call->verb, .s = s, .demo = !verb_keeps(ctx),
 		.json = verb_call_flag(call, "--json"),
 		.out = verb_call_option(call, "-o") };
 }

@@ -17,7 +17,7 @@ run_in(struct session *s, const struct verb_call *call)
 	struct alarm_record r;
 
 	if (wiring_is_with_guard(&s->conf, &err) != 0 ||
-	    (w = work_open(s, !s->conf.sim.demo, NULL, &err)) == NULL)
+	    (w = work_open(s, s->reads_journal, NULL, &err)) == NULL)
 		goto out;
 	if (alarms_ack_named(a, name, work_operator(w), &out, &err) != 0)
 		goto out;

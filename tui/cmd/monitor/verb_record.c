@@ -129,8 +129,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		return rc;
 	}
 	session_open(&s, &conf);
-	awaits_journal = !ctx->demo;
-	if (!ctx->demo)
+	awaits_journal = verb_keeps(ctx);
+	if (verb_keeps(ctx))
 		wiring_onlook(&s.wiring, &(struct onlooker){
 		    .oath = take_oath, .maintain = take_maintained,
 		    .state = take_state, .arg = &s });

@@ -37,6 +37,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	static char name[] = PROGRAM, conf[] = "-c", demo[] = "--demo",
 	    pair[] = "--demo=pair", ascii[] = "--ascii", theme[] = "--theme";
+	static char sandbox[] = "--demo=sandbox";
 	char **args = x_calloc(call->options.n + 8, sizeof *args);
 	char *path = beside_us(), *file = x_strdup(ctx->conf_path);
 	char *look = x_strdup(ctx->theme);
@@ -47,7 +48,9 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		args[n++] = conf;
 		args[n++] = file;
 	}
-	if (ctx->demo)
+	if (ctx->sandbox)
+		args[n++] = sandbox;
+	else if (ctx->demo)
 		args[n++] = ctx->pair ? pair : demo;
 	if (ctx->ascii)
 		args[n++] = ascii;

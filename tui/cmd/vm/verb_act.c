@@ -181,7 +181,7 @@ static int
 act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
     const struct verb *v)
 {
-	const struct verb_act_how how = { .keep = !ctx->demo, .dry = a->dry_run,
+	const struct verb_act_how how = { .keep = verb_keeps(ctx), .dry = a->dry_run,
 		.json = a->json, .timeout_ms = a->hard ? 0 : a->timeout_ms };
 	struct order o = { .v = NULL };
 	int rc;
@@ -191,7 +191,7 @@ act(const struct verb_ctx *ctx, struct session *s, struct verb_act_args *a,
 	if (a->hard)
 		s->timeout_ms = 0; /* it is the guest's, not the hosts' */
 	session_await(s, wants_defs(a->kind) ? NEED_DEFS : NEED_WORD);
-	if (a->kind == ACTION_START && !ctx->demo)
+	if (a->kind == ACTION_START && verb_keeps(ctx))
 		known_recall(s, (const char *const *)a->names, a->nnames, NULL);
 	rc = read_order(&o, a, v, s);
 	if (rc == 0 && o.n == 0)

@@ -26,7 +26,7 @@ open_work(const struct verb_ctx *ctx, struct session *s, struct err *why)
 		safety_writable(&s->conf, 0, why);
 		return NULL;
 	}
-	return work_open(s, !ctx->demo, NULL, why);
+	return work_open(s, verb_keeps(ctx), NULL, why);
 }
 
 static int
@@ -56,7 +56,8 @@ run_screen(const struct verb_ctx *ctx, struct session *s, const struct vm *vm,
 		.vm = vm != NULL ? vm->id : MODEL_NONE,
 		.vm_alone = vm != NULL,
 		.vm_log = log,
-		.title = s->conf.rehearsal ? "REHEARSAL" : ctx->demo ? "demo" : NULL,
+		.title = s->conf.rehearsal ? "REHEARSAL" : ctx->sandbox ? "sandbox" :
+		    ctx->demo ? "demo" : NULL,
 		.greeting = ctx->restarted ? "The changed settings are in effect." :
 		    NULL,
 		.demo = ctx->demo,
@@ -219,6 +220,7 @@ rehearse(const struct verb_ctx *ctx, const struct verb_call *call)
 		session_note(&s, EVENT_NO_HOST, NOTE_WARNING, "of VMs that share a "
 		    "name, only one is simulated");
 	simulated.demo = true;
+	simulated.sandbox = false;
 	rc = run_screen(&simulated, &s, NULL, false);
 	session_close(&s);
 	return rc;

@@ -133,7 +133,7 @@ look_hosts(struct session *s, const struct verb_call *call)
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	return session_verb(ctx, call, ctx->demo ? look_demo :
+	return session_verb(ctx, call, !verb_keeps(ctx) ? look_demo :
 	    look_hosts);
 }
 

@@ -142,7 +142,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	missing = session_complain(&s) > 0;
 	known_recall_hosts(&s);
 	if (verb_edit_read(&want, call, s.model, &err) == 0)
-		rc = edit(&want, &s, !ctx->demo, missing);
+		rc = edit(&want, &s, verb_keeps(ctx), missing);
 	else if ((rc = verb_fail(&err)) == ERR_FAILED && missing)
 		rc = ERR_UNREACHABLE;
 	session_close(&s);
