@@ -91,8 +91,8 @@ write_def(struct simworld *w, struct simproc *p)
 
 /* --- A command that makes a file --------------------------------------------- */
 
-/* "sh -c SCRIPT NAME PATH COMMAND...": becomes the command with the path behind
- * it. */
+/* "sh -c SCRIPT NAME PATH KIB COMMAND...": becomes the command with the path
+ * behind it. */
 static bool
 become(struct simworld *w, struct simproc *p)
 {
@@ -108,7 +108,7 @@ become(struct simworld *w, struct simproc *p)
 	for (; p->args[n + 1] != NULL; n++)
 		p->args[n] = p->args[n + 1];
 	p->args[n] = path;
-	p->args += 4;
+	p->args += 5;
 	return true;
 }
 

@@ -361,6 +361,16 @@ scheduler_of(const struct vm *vm, const struct host *h, const struct model *m)
 	    h->facts.scheduler;
 }
 
+/* The space for a file with its memory, with a margin for dom0's own files. It is
+ * rounded, as the console compares two plans, and a domain's size varies a little. */
+static int64_t
+memory_file_kb(const struct vm_copy *c)
+{
+	enum { UNIT_KB = 256 * 1024 };
+
+	return (c->mem_kb / (UNIT_KB / 2) + 1) / 2 * UNIT_KB + UNIT_KB;
+}
+
 static void
 fill(struct request *r, const struct action *a, const struct vm *vm,
     const struct vm_copy *c, const struct model *m)
@@ -381,6 +391,8 @@ fill(struct request *r, const struct action *a, const struct vm *vm,
 	}
 	if (r->op == REQ_SCHED)
 		x_replace(&r->arg, scheduler_of(vm, model_host(m, c->host), m));
+	if (r->op == REQ_SAVE || r->op == REQ_DUMP_CORE)
+		r->value = memory_file_kb(c);
 	if (r->op == REQ_SAVE && r->arg == NULL)
 		r->arg = default_path("/var/lib/xen", "save", vm, c,
 		    a->asked_ms, m);

@@ -2,8 +2,8 @@
  * looked at once more, in steps that fail before anything has been touched.
  *
  * Live: xl carries it over. With an explicit hand-over the copy that arrives
- * stays paused (xl migrate -p) until the source is seen to have nothing left of
- * it: two can then not run whatever xl thinks of its last handshake. Cold: shut
+ * stays paused (xl migrate -p) until the source is seen to have destroyed its
+ * own: two can then not run whatever xl thinks of its last handshake. Cold: shut
  * down, and started there only when it is seen to run nowhere. */
 #include "core/actions/migrate.h"
 

@@ -13,11 +13,7 @@
  * password, and must notice within half a minute that the other end is gone. */
 static const char migrate_ssh[] = "ssh" SSHOPTS_MIGRATE;
 
-/* $1 the path, the rest the command without it: nobody means to overwrite a
- * saved state or a core. Both hold the guest's secrets. */
-static const char keep_script[] =
-	"[ ! -e \"$1\" ] || { echo \"$1 is there already\" >&2; exit 1; }; "
-	"umask 077; p=$1; shift; exec \"$@\" \"$p\"";
+extern const char memory_file_sh[];
 
 /* Without a domain there. */
 int
@@ -109,8 +105,9 @@ command_destroy(struct argv *w)
 static void
 add_keep(struct argv *w)
 {
-	argv_add_script(w, keep_script);
+	argv_add_script(w, memory_file_sh);
 	argv_add(w, w->r->arg);
+	argv_add_number(w, w->r->value, "");
 	argv_add(w, "xl");
 }
 

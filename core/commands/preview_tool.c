@@ -79,7 +79,7 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 	if (r->op == REQ_PACEMAKER || (r->flags & REQUEST_PACEMAKER) != 0) {
 		buf_puts(out, pacemaker_tool(r->arg2));
 	} else if (r->op == REQ_SAVE || r->op == REQ_DUMP_CORE) {
-		put_words(out, args + 1);
+		put_words(out, args + 2);
 		put_word(out, args[0]);
 	} else if (r->op == REQ_SHUTDOWN) {
 		buf_puts(out, "xl shutdown -F");

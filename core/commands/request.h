@@ -30,7 +30,7 @@ enum request_op {
 	                  * it is let run when no other host has the VM; UNDO */
 	REQ_RESUME,      /* one that is suspended, as a migration that broke
 	                  * leaves it */
-	REQ_SAVE,        /* arg: path there; LEAVE */
+	REQ_SAVE,        /* arg: path there; value: KiB that must be free; LEAVE */
 	REQ_RENAME,      /* arg: the new name */
 	REQ_MEM_SET,     /* value: KiB */
 	REQ_VCPU_SET,    /* value: how many are online */
@@ -47,7 +47,7 @@ enum request_op {
 	REQ_CD_EJECT,    /* arg: virtual device */
 	REQ_TRIGGER,     /* arg: nmi, reset, power, ...: xl(1) */
 	REQ_SYSRQ,       /* arg: one letter */
-	REQ_DUMP_CORE,   /* arg: path there */
+	REQ_DUMP_CORE,   /* arg and value: as of REQ_SAVE */
 	REQ_MIGRATE,     /* to, arg: its address; PAUSED,
 	                  * CARRIED */
 	/* Of the host alone. */

@@ -30,7 +30,7 @@ is_behind(const struct jobs_at *a, const struct jobs_turn *t,
 		return false;
 	for (size_t i = 0; i < p->nbehind; i++)
 		wait |= p->behind[i] < a->i &&
-		    !step_over(&a->n->job->steps[p->behind[i]]);
+		    !jobs_is_through(a->n->job, p->behind[i]);
 	for (size_t i = 0; i < p->nafter; i++) {
 		const struct job_step *b;
 
@@ -39,9 +39,9 @@ is_behind(const struct jobs_at *a, const struct jobs_turn *t,
 			continue;
 		}
 		b = &a->n->job->steps[p->after[i]];
-		if (!step_over(b) || jobs_may_turn_out(a,
-		    p->after[i], t))
-			wait = true;
+		if (!jobs_is_through(a->n->job, p->after[i]) ||
+		    jobs_may_turn_out(a, p->after[i], t))
+			wait |= !jobs_may_overtake(a, b, t->m);
 		else if (!step_recovers(b) && b->state != STEP_DONE)
 			*culprit = p->after[i];
 		else if (step_recovers(b) && *culprit == SIZE_MAX)
@@ -315,8 +315,8 @@ jobs_limit_ms(struct jobs_at *a)
 	if (!r->has_cmd)
 		r->has_cmd = command_build(&r->cmd, a->j->conf,
 		    &a->s->plan.req, NULL) == 0;
-	return r->has_cmd && r->cmd.limit_ms > 0 ? r->cmd.limit_ms :
-	    JOBS_LIMIT_MS;
+	return (r->has_cmd && r->cmd.limit_ms > 0 ? r->cmd.limit_ms :
+	    JOBS_LIMIT_MS) + jobs_memory_ms(a);
 }
 
 /* What a VM does from now on tells nothing of an earlier step any more. */
@@ -494,6 +494,7 @@ jobs_turn_noting(struct jobs_at *a, const struct jobs_turn *t)
 	jobs_set_state(a, STEP_RUNNING, t->now);
 	a->r->began_at = a->r->new_since = t->now;
 	a->s->deadline = mono_add_ms(t->now, jobs_limit_ms(a));
+	jobs_watch_memory(a, t->m);
 	jobs_do(a, JOB_START);
 	try_silent(a, t);
 }

@@ -5,23 +5,46 @@
 #include "core/jobs/jobs_priv.h"
 #include "core/safety/safety.h"
 
+const struct job_step *
+jobs_migration_of(const struct job *job, size_t step)
+{
+	const struct step *p = &job->steps[step].plan;
+
+	for (size_t i = 0; i < p->nafter; i++) {
+		const struct job_step *b;
+
+		if (p->req.op != REQ_UNPAUSE || p->after[i] >= step)
+			break;
+		b = &job->steps[p->after[i]];
+		if (b->plan.req.op == REQ_MIGRATE &&
+		    (b->plan.req.flags & REQUEST_PAUSED) != 0)
+			return b;
+	}
+	return NULL;
+}
+
 bool
 jobs_ends_handover(const struct jobs_at *a)
 {
-	const struct step *p = &a->s->plan;
+	return jobs_releases(a) || jobs_migration_of(a->n->job, a->i) != NULL;
+}
 
-	if (jobs_releases(a))
-		return true;
-	for (size_t i = 0; i < p->nafter; i++) {
-		const struct request *b;
+bool
+jobs_may_overtake(const struct jobs_at *a, const struct job_step *before,
+    const struct model *m)
+{
+	return before == jobs_migration_of(a->n->job, a->i) &&
+	    (before->state == STEP_RUNNING || before->state == STEP_SETTLING) &&
+	    jobs_sight_sent(m, &before->plan.req);
+}
 
-		if (p->req.op != REQ_UNPAUSE || p->after[i] >= a->i)
-			break;
-		b = &a->n->job->steps[p->after[i]].plan.req;
-		if (b->op == REQ_MIGRATE && (b->flags & REQUEST_PAUSED) != 0)
-			return true;
-	}
-	return false;
+bool
+jobs_is_through(const struct job *job, size_t step)
+{
+	const struct job_step *migration = jobs_migration_of(job, step);
+
+	return step_over(&job->steps[step]) &&
+	    (migration == NULL || step_over(migration));
 }
 
 bool

@@ -75,6 +75,7 @@ struct jobs_run {
 	struct mono vain;        /* WAITING in vain since; MONO_NEVER: not */
 	struct mono held_at;     /* held for the first time; MONO_NEVER: not yet */
 	struct mono again;       /* not before */
+	int64_t large_gib;       /* of its domain's memory, beyond the usual */
 	int64_t pause_ms;        /* until it is tried once more */
 	struct mono began_at;    /* its start was asked for, or it was taken over */
 	struct mono new_since;   /* what came since then may be its doing */
@@ -224,6 +225,15 @@ bool jobs_waits_for_none(const struct jobs_at *a, size_t *culprit);
 bool jobs_text_ready(char *out, const struct jobs_at *a);
 
 /* jobs_pause.c */
+/* The migration whose guest that step unpauses; or NULL. */
+const struct job_step *jobs_migration_of(const struct job *job, size_t step);
+/* Whether the guest may be unpaused before that migration ends. xl returns only when
+ * Xen has freed the source's memory, which takes longer the more there is. */
+bool jobs_may_overtake(const struct jobs_at *a, const struct job_step *before,
+    const struct model *m);
+/* Whether it is over, and so is a migration that it has overtaken: later steps may
+ * need that memory. */
+bool jobs_is_through(const struct job *job, size_t step);
 /* The end of a start, or of a migration, that is not broken off: without it the
  * guest would stand still. */
 bool jobs_ends_handover(const struct jobs_at *a);
@@ -308,7 +318,11 @@ void jobs_ended(struct jobs_at *a, struct mono now);
 enum jobs_verdict { VERDICT_NOT_YET, VERDICT_DONE, VERDICT_FAILED,
 	VERDICT_NEVER /* nothing will ever tell */ };
 enum jobs_verdict jobs_judge(const struct jobs_at *a, const struct model *m);
-int64_t jobs_settle_limit_ms(enum request_op op);
+int64_t jobs_settle_limit_ms(const struct jobs_at *a);
+/* What a large domain adds to the limit of its command. */
+int64_t jobs_memory_ms(const struct jobs_at *a);
+/* Each turn of a step that has begun: its deadline grows with its domain. */
+void jobs_watch_memory(struct jobs_at *a, const struct model *m);
 void jobs_turn_settling(struct jobs_at *a, const struct jobs_turn *t);
 void jobs_turn_unknown(struct jobs_at *a, const struct jobs_turn *t);
 /* Whether an earlier step has shut down the VM of this one; begun: or is at it, or may
@@ -336,6 +350,10 @@ const struct vm_copy *jobs_copy_on(const struct model *m,
 /* "alpha shows it running (domain 12)"; for people. */
 void jobs_sight_text(char *out, size_t size, const struct model *m,
     const struct request *r);
+/* Whether the target of a migration has the guest, and its source only a spent domain. */
+bool jobs_sight_sent(const struct model *m, const struct request *r);
+/* The memory of its largest domain on the request's host, or 0. */
+int64_t jobs_sight_memory_kb(const struct model *m, const struct request *r);
 /* A stopped domain that nobody clears away. */
 bool jobs_sight_left(const struct model *m, const struct request *r);
 

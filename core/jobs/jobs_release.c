@@ -39,9 +39,12 @@ struct mono
 jobs_done_at(const struct jobs_at *a, size_t before)
 {
 	const struct jobs_run *b = &a->n->runs[before];
+	const struct job_step *s = &a->n->job->steps[before];
 
-	return jobs_releases(a) && b->ended &&
-	    a->n->job->steps[before].status == 0 ? b->ended_at : b->over_at;
+	if (s == jobs_migration_of(a->n->job, a->i) && !step_over(s))
+		return b->began_at; /* see jobs_may_overtake */
+	return jobs_releases(a) && b->ended && s->status == 0 ? b->ended_at :
+	    b->over_at;
 }
 
 /* Who has just begun to listen may have missed a guest that reboots, and would

@@ -76,7 +76,7 @@ is_in_the_way(const struct jobs_at *a, const struct jobs_at *b)
 	if (b->n != a->n && forces(q) && only_waits_for(b->n, q))
 		return false;
 	if (jobs_step_active(b->s) && jobs_same_vm(q, r))
-		return true;
+		return b->s != jobs_migration_of(a->n->job, a->i);
 	/* An older job has its VMs until it is over. While it is paused, somebody
 	 * may want to do by hand what it was paused for. */
 	return b->n->job->id < a->n->job->id && !job_over(b->n->job) &&

@@ -29,8 +29,7 @@ jobs_ended(struct jobs_at *a, struct mono now)
 	if (a->s->state != STEP_RUNNING && a->s->state != STEP_UNHEARD)
 		return;
 	jobs_set_state(a, STEP_SETTLING, now);
-	a->s->deadline = mono_add_ms(now,
-	    jobs_settle_limit_ms(a->s->plan.req.op));
+	a->s->deadline = mono_add_ms(now, jobs_settle_limit_ms(a));
 }
 
 static bool
@@ -110,6 +109,7 @@ overdue(struct jobs_at *a, const struct jobs_turn *t)
 void
 jobs_turn_running(struct jobs_at *a, const struct jobs_turn *t)
 {
+	jobs_watch_memory(a, t->m);
 	if (a->s->plan.req.op == REQ_MIGRATE)
 		jobs_watch_copying(a, t);
 	if (a->n->job->cancelling)

@@ -24,28 +24,35 @@ enum rule {
 	HARMLESS = 1 << 3,      /* changes nothing; may be killed */
 	MAY_CANCEL = 1 << 4,
 	ALWAYS_ZERO = 1 << 5,   /* xl ignores libxl's result */
+	PAGES = 1 << 6,         /* Xen allocates or frees the domain's memory */
+	COPIES = 1 << 7,        /* and xl reads or writes all of it */
 };
+
+/* The limits of all steps suit a domain of USUAL_GIB. Each further GiB adds time. */
+enum { USUAL_GIB = 16, LARGEST_GIB = 16384, PAGES_GIB_MS = 1000,
+	COPIES_GIB_MS = 30000 };
 
 static const struct row {
 	int64_t limit_ms; /* for the hosts to show it */
 	unsigned rules;
 } rows[REQ_OPS] = {
-	[REQ_START] = { 30000, 0 },
-	[REQ_RESTORE] = { 30000, 0 },
-	[REQ_SHUTDOWN] = { 300000, TAKES_TIME | MAY_CANCEL },
-	[REQ_REBOOT] = { 300000, TAKES_TIME | MAY_CANCEL },
-	[REQ_DESTROY] = { 60000, 0 },
+	[REQ_START] = { 30000, PAGES },
+	[REQ_RESTORE] = { 30000, COPIES },
+	[REQ_SHUTDOWN] = { 300000, TAKES_TIME | MAY_CANCEL | PAGES },
+	[REQ_REBOOT] = { 300000, TAKES_TIME | MAY_CANCEL | PAGES },
+	[REQ_DESTROY] = { 60000, PAGES },
 	[REQ_PAUSE] = { 20000, 0 },
 	[REQ_UNPAUSE] = { 20000, 0 },
-	[REQ_RELEASE] = { 60000, 0 },
-	[REQ_RESUME] = { 20000, 0 },
-	[REQ_SAVE] = { 30000, ZERO_NEEDED },
+	[REQ_RELEASE] = { 60000, PAGES },
+	[REQ_RESUME] = { 20000, COPIES },
+	[REQ_SAVE] = { 30000, ZERO_NEEDED | COPIES },
 	[REQ_RENAME] = { 20000, 0 },
 	[REQ_MEM_SET] = { 20000, ZERO_SUFFICES },
 	[REQ_VCPU_SET] = { 20000, ZERO_SUFFICES },
 	[REQ_TRIGGER] = { 0, ALWAYS_ZERO },
 	[REQ_SYSRQ] = { 0, ALWAYS_ZERO },
-	[REQ_MIGRATE] = { 60000, 0 },
+	[REQ_DUMP_CORE] = { 0, COPIES },
+	[REQ_MIGRATE] = { 60000, COPIES },
 	[REQ_DEF_CHECK] = { 0, HARMLESS | MAY_CANCEL },
 	[REQ_PROBE] = { 0, HARMLESS | MAY_CANCEL },
 	[REQ_CONNECT] = { 0, HARMLESS | MAY_CANCEL },
@@ -54,9 +61,32 @@ static const struct row {
 };
 
 int64_t
-jobs_settle_limit_ms(enum request_op op)
+jobs_settle_limit_ms(const struct jobs_at *a)
 {
-	return rows[op].limit_ms;
+	return rows[a->s->plan.req.op].limit_ms + a->r->large_gib * PAGES_GIB_MS;
+}
+
+int64_t
+jobs_memory_ms(const struct jobs_at *a)
+{
+	return a->r->large_gib * ((rows[a->s->plan.req.op].rules & COPIES) != 0 ?
+	    COPIES_GIB_MS : PAGES_GIB_MS);
+}
+
+void
+jobs_watch_memory(struct jobs_at *a, const struct model *m)
+{
+	const struct request *r = &a->s->plan.req;
+	int64_t gib, had_ms = jobs_memory_ms(a);
+
+	if ((rows[r->op].rules & (PAGES | COPIES)) == 0 || r->name == NULL)
+		return;
+	gib = jobs_sight_memory_kb(m, r) / (1024 * 1024);
+	gib = (gib < LARGEST_GIB ? gib : LARGEST_GIB) - USUAL_GIB;
+	if (gib <= a->r->large_gib)
+		return;
+	a->r->large_gib = gib;
+	a->s->deadline = mono_add_ms(a->s->deadline, jobs_memory_ms(a) - had_ms);
 }
 
 bool
@@ -319,8 +349,8 @@ is_being_cleared(struct jobs_at *a, const struct jobs_turn *t)
 	if (a->r->stopped_at.ns == MONO_NEVER.ns)
 		a->r->stopped_at = t->now;
 	end = mono_add_ms(a->r->stopped_at,
-	    outage_start(a->n->job, a->i) != SIZE_MAX ? BEFORE_START_MS :
-	    CLEARED_MS);
+	    outage_start(a->n->job, a->i) != SIZE_MAX ?
+	    BEFORE_START_MS + jobs_memory_ms(a) : CLEARED_MS);
 	mono_lower(t->deadline, end);
 	return !mono_reached(end, t->now);
 }

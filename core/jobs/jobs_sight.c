@@ -315,6 +315,31 @@ see_migrate(const struct model *m, const struct request *r,
 	return SIGHT_NOT_YET;
 }
 
+bool
+jobs_sight_sent(const struct model *m, const struct request *r)
+{
+	const struct vm_copy *old = find_domain(m, r), *new;
+	struct uuid uuid;
+
+	if (old == NULL || !old->spent || !jobs_host_live(m, r->host) ||
+	    !jobs_host_live(m, r->to))
+		return false;
+	new = jobs_copy_on(m, r, r->to, &uuid);
+	return new != NULL && is_up(new);
+}
+
+int64_t
+jobs_sight_memory_kb(const struct model *m, const struct request *r)
+{
+	const struct vm *vm = model_vm_alike(m, r->cluster, &r->uuid, r->name);
+	int64_t kb = 0;
+
+	for (size_t k = 0; vm != NULL && k < vm->ncopies; k++)
+		if (vm->copies[k].host == r->host && vm->copies[k].mem_kb > kb)
+			kb = vm->copies[k].mem_kb;
+	return kb;
+}
+
 static look *const looks[REQ_OPS] = {
 	[REQ_START] = see_start,
 	[REQ_RESTORE] = see_start,

@@ -167,6 +167,7 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 {
 	const struct request *r = &a->s->plan.req;
 	const char *done = rows[r->op].done;
+	size_t later;
 
 	out[0] = '\0';
 	if (jobs_undoes(a)) {
@@ -207,7 +208,9 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		done = NULL;
 	/* It is let run by a step of its own. */
 	if (r->op == REQ_MIGRATE && (r->flags & REQUEST_PAUSED) != 0)
-		done = "has arrived on @, paused";
+		done = jobs_was_needed_by(a, &later) &&
+		    a->n->job->steps[later].run_id[0] != '\0' ? "has left %" :
+		    "has arrived on @, paused";
 	if (done != NULL) {
 		add_done(out, a, done);
 	} else {

@@ -128,6 +128,8 @@ struct vm_copy {
 	struct mono named;       /* when it was first seen in its role */
 	bool ran;                /* it was seen to be more than paused */
 	bool stuck;              /* in a reboot: see crash.h */
+	bool spent;              /* it was sent or saved, and xl has removed its
+	                          * devices and its name: Xen frees its memory */
 	bool sworn;              /* since then somebody has: see model_swear */
 	uint64_t round;          /* of the host's observation that had it */
 };

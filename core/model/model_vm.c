@@ -221,6 +221,9 @@ update_copy(struct vm_copy *c, const struct obs_dom *d, const struct obs *o,
 	c->flags = d->flags;
 	c->ran |= (d->flags & (DOM_PAUSED | DOM_DYING)) == 0;
 	c->stuck &= (d->flags & (DOM_PAUSED | DOM_SHUTDOWN)) != 0;
+	/* Xen shows a domain as dying only after it has freed its memory. */
+	c->spent = d->name == NULL && (d->flags & DOM_SHUTDOWN) != 0 &&
+	    d->reason == REASON_SUSPEND;
 	c->reason = d->reason;
 	c->type = d->type;
 	c->vcpus = d->vcpus;

@@ -283,6 +283,11 @@ check_unpause(const struct model *m, const struct request *r,
 		since, s->copy, r->host };
 	struct sighting other = safety_find(&q);
 
+	/* What an operator has paused he may let go on while a host is silent;
+	 * not so what a broken migration has left. */
+	if (r->op == REQ_UNPAUSE && r->arg == NULL && s->copy->role == COPY_PLAIN &&
+	    !is_first_run(r, since, s->copy) && safety_is_alone(&q))
+		return 0;
 	if (other.copy != NULL && other.vm != s->vm)
 		return safety_refuse_seen(&q, other, err);
 	if (other.copy != NULL)
@@ -292,13 +297,7 @@ check_unpause(const struct model *m, const struct request *r,
 		    host_name(m, other.copy->host), safety_copy_state(other.copy));
 	if (is_first_run(r, since, s->copy))
 		return check_disks(m, r, err) != 0 ? -1 : check_proof(&q, r, err);
-	/* What an operator has paused he may let go on while a host is silent;
-	 * not so what a migration has left. */
-	if ((r->flags & REQUEST_SWORN) != 0 || (r->op == REQ_UNPAUSE &&
-	    r->arg == NULL && s->copy->role == COPY_PLAIN &&
-	    safety_is_alone(&q)))
-		return 0;
-	return safety_refuse_gaps(&q, err);
+	return (r->flags & REQUEST_SWORN) != 0 ? 0 : safety_refuse_gaps(&q, err);
 }
 
 /* What was just made has never run, and does so only when every other host has

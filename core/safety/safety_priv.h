@@ -37,7 +37,8 @@ bool safety_is_meant(const struct question *q, const struct vm *vm);
 struct mentions_vms safety_meant(const struct question *q);
 /* Another domain of it that a live host shows. */
 struct sighting safety_find(const struct question *q);
-/* No host has shown another one, be it silent by now. */
+/* No host has shown another one, be it silent by now. One that a live host shows as
+ * spent does not count. */
 bool safety_is_alone(const struct question *q);
 /* Whether the host's last word had a domain that is, or might be, of it. */
 bool safety_was_on(const struct question *q, uint32_t host);

@@ -66,9 +66,8 @@ is_nameless(const struct question *q, const struct vm *vm,
 	    (c->flags & DOM_DYING) == 0;
 }
 
-/* silent: also what hosts showed last that do not answer. */
 static struct sighting
-find_copy(const struct question *q, bool silent, bool remnants)
+find_copy(const struct question *q, bool remnants)
 {
 	FOR_EACH_VM (vm, q->m) {
 		for (size_t k = 0; k < vm->ncopies; k++) {
@@ -77,8 +76,8 @@ find_copy(const struct question *q, bool silent, bool remnants)
 			if (!remnants && c->name == NULL &&
 			    (c->flags & DOM_DYING) != 0)
 				continue;
-			if (c != q->but && is_copy_meant(q, vm, c) && (silent ||
-			    model_host(q->m, c->host)->health == HOST_LIVE))
+			if (c != q->but && is_copy_meant(q, vm, c) &&
+			    model_host(q->m, c->host)->health == HOST_LIVE)
 				return (struct sighting){ vm, c };
 		}
 	}
@@ -88,19 +87,28 @@ find_copy(const struct question *q, bool silent, bool remnants)
 struct sighting
 safety_find(const struct question *q)
 {
-	return find_copy(q, false, true);
+	return find_copy(q, true);
 }
 
 struct sighting
 safety_find_for(const struct question *q, const struct request *r)
 {
-	return find_copy(q, false, (r->flags & REQUEST_SWORN) == 0);
+	return find_copy(q, (r->flags & REQUEST_SWORN) == 0);
 }
 
 bool
 safety_is_alone(const struct question *q)
 {
-	return find_copy(q, true, true).copy == NULL;
+	FOR_EACH_VM (vm, q->m) {
+		for (size_t k = 0; k < vm->ncopies; k++) {
+			const struct vm_copy *c = &vm->copies[k];
+
+			if (c != q->but && is_copy_meant(q, vm, c) && !(c->spent &&
+			    model_host(q->m, c->host)->health == HOST_LIVE))
+				return false;
+		}
+	}
+	return true;
 }
 
 /* That somebody has sworn it to be no more was good for one start. */

@@ -120,11 +120,6 @@ check_bad_op(enum request_op op, const char *arg, int64_t value,
 static void
 test_commands(void **state)
 {
-	static const char keep[] = "sh -c '[ ! -e \"$1\" ] || { echo \"$1 is "
-	    "there already\" >&2; exit 1; }; umask 077; p=$1; shift; exec \"$@\" \"$p\"' "
-	    "xendeck ";
-	char want[512];
-
 	(void)state;
 	check_op(REQ_START, "/etc/xen/web 1.cfg", 0,
 	    "xl create '/etc/xen/web 1.cfg'");
@@ -134,10 +129,6 @@ test_commands(void **state)
 	check_op(REQ_DESTROY, NULL, 0, "xl destroy 7");
 	check_op(REQ_PAUSE, NULL, 0, "xl pause 7");
 	check_op(REQ_UNPAUSE, NULL, 0, "xl unpause 7");
-	snprintf(want, sizeof want, "%s/srv/w.save xl save 7", keep);
-	check_op(REQ_SAVE, "/srv/w.save", 0, want);
-	snprintf(want, sizeof want, "%s/srv/w.core xl dump-core 7", keep);
-	check_op(REQ_DUMP_CORE, "/srv/w.core", 0, want);
 	check_op(REQ_RENAME, "it's", 0, "xl rename 7 'it'\\''s'");
 	check_op(REQ_MEM_SET, NULL, 524288, "xl mem-set 7 524288k");
 	check_op(REQ_VCPU_SET, NULL, 2, "xl vcpu-set --ignore-host 7 2");
@@ -560,7 +551,14 @@ static void
 test_keep(void **state)
 {
 	const struct sandbox *s = *state;
+	struct request huge = make(REQ_SAVE, "/etc/xen/w.save", INT64_C(1) << 50);
+	struct command c;
 
+	assert_int_equal(command_build(&c, &s->conf, &huge, NULL), 0);
+	assert_int_equal(run(s, &c), 1);
+	assert_int_equal(count_files(s), 0);
+	command_free(&c);
+	request_free(&huge);
 	assert_int_equal(run_request(s, REQ_SAVE, "/etc/xen/w.save", NULL), 0);
 	check_file(s, "w.save", "state\n");
 	put(s, "w.save", "precious\n", 0600);
