@@ -58,6 +58,17 @@ grub_update() {
 	sync -f "$grub"
 }
 
+grub_scan_ucode() {
+	mkdir -p "$root/etc/default/grub.d"
+	# shellcheck disable=SC2016
+	case "$(grub_setting GRUB_CMDLINE_XEN) $(grub_setting GRUB_CMDLINE_XEN_DEFAULT)" in
+	*ucode=*) ;;
+	*) replace "$root/etc/default/grub.d/xendeck-ucode.cfg" printf '%s\n' '# Written by xendeck host add.' \
+	    'GRUB_CMDLINE_XEN_DEFAULT="$GRUB_CMDLINE_XEN_DEFAULT ucode=scan"' ;;
+	esac
+	grub_update
+}
+
 grub_hold() {
 	mkdir -p "${boot_trial%/*}"
 	replace "$boot_trial" printf '%s\n' '# xendeck host add removes this file when Xen has booted.' XEN_OVERRIDE_GRUB_DEFAULT=0

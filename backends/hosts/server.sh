@@ -13,6 +13,7 @@ trial=$root/run/xendeck-bridge
 grub=$root/boot/grub boot_trial=$root/etc/default/grub.d/00-xendeck-trial.cfg
 disc_line='^[[:space:]]*deb[^#]*[[:space:]]cdrom:'
 hook=$root/etc/xen/scripts/vif-post.d/xendeck.hook
+thin_hook=$root/etc/initramfs-tools/hooks/xendeck-thin
 sysctl=$root/etc/sysctl.d/99-xendeck.conf
 # shellcheck disable=SC2034
 tab='	'
@@ -66,6 +67,14 @@ create_group() { vgcreate "$1" "$2" </dev/null; } # NAME DEVICE
 
 create_pool() { # GROUP NAME KIB METADATA-KIB CHUNK-KIB
 	lvcreate --yes --type thin-pool --zero y -L "$3k" --poolmetadatasize "$4k" --chunksize "$5k" -n "$2" "$1"
+}
+
+# HOOK-TEXT. The file tells the survey that the initrd has the change.
+shorten_thin_check() {
+	replace "$thin_hook" printf '%s\n' '#!/bin/sh' '# Written by xendeck host add.' "$1"
+	chmod 755 "$thin_hook"
+	update-initramfs -u </dev/null || { rm "$thin_hook" && exit 1; }
+	sync -f "$root/boot"
 }
 
 # --- The bridge: see bridge_trial.sh ---
@@ -176,7 +185,7 @@ mark_lines() {
 
 case $1 in
 survey | programs_survey | programs_get_package | addresses | login | known_name | host_keys) "$@" ;;
-assign | disable_discs | grub_* | guest_logs_enable | limit_dom0 | create_group | create_pool | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_* | programs_*)
+assign | disable_discs | grub_* | guest_logs_enable | limit_dom0 | create_group | create_pool | shorten_thin_check | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_* | programs_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

@@ -18,7 +18,8 @@
 #include "core/hosts/thinpool.h"
 #include "core/hosts/uplink.h"
 
-extern const char bridge_trial_sh[], trim_logs_sh[], vif_hook_sh[];
+extern const char bridge_trial_sh[], thin_hook_sh[], trim_logs_sh[],
+    vif_hook_sh[];
 
 enum {
 	RETRY_MS = 2000,
@@ -225,6 +226,9 @@ change(struct setup *u, enum provision_part part)
 		return call(u,
 		    TOOL_ARGV("limit_dom0",
 			provision_memory_option(option, &u->server)));
+	case PROVISION_MICROCODE: return call(u, TOOL_ARGV("grub_scan_ucode"));
+	case PROVISION_THIN_CHECK:
+		return call(u, TOOL_ARGV("shorten_thin_check", thin_hook_sh));
 	case PROVISION_BALLOON:
 		return call(u,
 		    TOOL_ARGV("assign", "/etc/xen/xl.conf", "autoballoon",

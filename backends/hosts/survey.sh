@@ -67,13 +67,20 @@ setting() { # FILE KEY
 	    sed -n "s/#.*//; s/^[[:space:]]*$2[[:space:]]*=//p" "$root$1" | tail -n 1 | tr -d "\"'; \t"
 }
 
+sector_size() { lsblk -dnro LOG-SEC "$1" 2>/dev/null; } # DEVICE
+
 survey_storage() {
 	! has lsblk || lsblk -dnro WWN | awk 'NF { print "wwn\t" $1 "\tyes" }'
+	[ ! -d "${thin_hook%/*}" ] || [ -x "$thin_hook" ] || ! has update-initramfs || fact initrd checks-mappings yes
 	has vgs || return 0
 	groups=$(vgs --noheadings --nosuffix --units k -o vg_name,vg_uuid,vg_free)
 	volumes=$(lvs --noheadings -o lv_full_name,lv_attr)
 	printf '%s\n' "$groups" | awk 'NF { print "group\t" $1 "\t" $2; print "free\t" $1 "\t" $3 }'
 	printf '%s\n' "$volumes" | awk 'NF { print "volume\t" $1 "\t" $2 }'
+	# It only serves a warning, and a group may lack a disk. The largest comes first.
+	vgs --noheadings -o vg_name,pv_name | while read -r group device _; do
+		fact sector "$group" "$(sector_size "$device")"
+	done | sort -k 3nr
 }
 
 # DEVICE. A guest's disk, or an encrypted one, may hold data without a signature.
@@ -97,6 +104,7 @@ survey_disk() {
 		fact disk used 'its first MiB is not zero, so it may hold data; if it does not, zero that'
 	else
 		fact disk blank $((bytes / 1024))
+		fact disk sector "$(sector_size "$1")"
 	fi
 }
 

@@ -282,15 +282,27 @@ health_session() { # SYSFS-FOLDER
 	row "iscsi ${target##*:}" "$level" "${1##*/} is $state"
 }
 
+# SYSFS-FOLDER MEMBER. LACP gives a port that its switch does not bundle an aggregator
+# of its own. Several ports in an idle one are a standby to another switch.
+is_unbundled() {
+	read -r active <"$1/bonding/ad_aggregator" && read -r own <"${1%/*}/$2/bonding_slave/ad_aggregator_id" || return
+	[ -n "$active" ] && [ "$own" != "$active" ] || return
+	for port in $members; do
+		[ "$port" = "$2" ] || ! read -r number <"${1%/*}/$port/bonding_slave/ad_aggregator_id" || [ "$number" != "$own" ] || return 1
+	done
+}
+
 health_bond() { # SYSFS-FOLDER
 	read -r members <"$1/bonding/slaves" && [ -n "$members" ] || return
-	up='' down=''
+	up='' down='' idle=''
 	for member in $members; do
 		read -r state <"${1%/*}/$member/bonding_slave/mii_status"
-		if [ "$state" = up ]; then up="$up $member"; else down="$down $member"; fi
+		if [ "$state" != up ]; then down="$down $member"
+		elif is_unbundled "$1" "$member"; then idle="$idle $member"
+		else up="$up $member"; fi
 	done
-	case $up:$down in :*) level=critical ;; *:) level=ok ;; *) level=warning ;; esac
-	row "bond ${1##*/}" "$level" "up:${up:- none}${down:+, down:$down}"
+	case $up:$down$idle in :*) level=critical ;; *:) level=ok ;; *) level=warning ;; esac
+	row "bond ${1##*/}" "$level" "up:${up:- none}${down:+, down:$down}${idle:+, outside the LACP group:$idle; check the switch}"
 }
 
 # INTERFACE: adds the physical ports below it to up or down. Bridges, bonds and VLANs
@@ -442,7 +454,7 @@ smart_rows() {
 			if (NF) text = $0
 			if (/^Serial [Nn]umber:/) serial = ", serial number " $3
 			if (/^SMART support is: +(Unavailable|Disabled)/ && why == "") why = "SMART is " tolower($4)
-			if (tolower($0) ~ /^product: +(logical|virtual|perc)|-d (megaraid|cciss|3ware)/) why = hidden = "a RAID controller hides its disks; add a check with check_raid (monitoring.md)"
+			if (tolower($0) ~ /^product: +(logical|virtual|perc|mr[0-9]|megaraid|serveraid|p?raid |smc[0-9])|^(device model|model number|product): +dell ?boss|-d (megaraid|cciss|3ware)/) why = hidden = "a RAID controller hides its disks; add a check with check_raid (monitoring.md)"
 			if (sub(/^SMART (overall-health.*result|Health Status): /, "")) verdict = $0
 			if (sub(/^- /, "")) faults = faults ", " $0
 			read_signs()

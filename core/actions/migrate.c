@@ -228,8 +228,8 @@ want_there(struct buf *out, const struct passage *g, struct err *err)
 {
 	const struct obs_dom *d = passage_devices(g);
 	const struct probe_answer *cpu = probes_find(g->a->probes,
-	    g->live && passage_policy_fits(g) ? g->to->id : g->from->id,
-	    PROBE_CPU, "-");
+	    g->live && passage_policy_fit(g) == CPUPOLICY_FITS ? g->to->id :
+	    g->from->id, PROBE_CPU, "-");
 	char name[DISK_PATH_MAX];
 
 	for (size_t i = 0; d != NULL && i < d->ndisks; i++)

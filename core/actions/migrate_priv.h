@@ -5,6 +5,7 @@
 
 #include "core/actions/migrate.h"
 #include "core/xen/diskspec.h"
+#include "core/xen/cpupolicy.h"
 
 /* One VM on its way from here to there. */
 struct passage {
@@ -70,8 +71,8 @@ void migrate_say_unasked(struct migrate_target *t, const struct passage *p,
 enum { PASSAGE_POLICY = 12 };
 const char *passage_policy(char out[PASSAGE_POLICY], const struct passage *p,
     bool there);
-/* Whether the target is known to have all CPU features of the domain itself. */
-bool passage_policy_fits(const struct passage *p);
+/* Whether the target has all CPU features of the domain itself. */
+enum cpupolicy_fit passage_policy_fit(const struct passage *p);
 
 /* --- Devices (migrate_devices.c) --- */
 

@@ -256,8 +256,8 @@ passage_policy(char out[PASSAGE_POLICY], const struct passage *p, bool there)
 }
 
 /* After an earlier move of the same plan, it is another domain. */
-bool
-passage_policy_fits(const struct passage *p)
+enum cpupolicy_fit
+passage_policy_fit(const struct passage *p)
 {
 	char arg[PASSAGE_POLICY];
 	const struct probe_answer *guest = probes_find(p->a->probes,
@@ -265,10 +265,12 @@ passage_policy_fits(const struct passage *p)
 	const struct probe_answer *host = probes_find(p->a->probes, p->to->id,
 	    PROBE_POLICY, passage_policy(arg, p, true));
 
-	return p->copy->host == p->from->id && guest != NULL && host != NULL &&
-	    cpupolicy_fits(guest->text, host->text);
+	return p->copy->host == p->from->id && guest != NULL && host != NULL ?
+	    cpupolicy_compare(guest->text, host->text) : CPUPOLICY_UNKNOWN;
 }
 
+/* The policy decides if it is known, as hw_caps lacks the words that microcode
+ * changes. */
 static void
 judge_cpu(struct migrate_target *t, const struct passage *p)
 {
@@ -276,17 +278,26 @@ judge_cpu(struct migrate_target *t, const struct passage *p)
 	    PROBE_CPU, "-");
 	const struct probe_answer *b = probes_find(p->a->probes, p->to->id,
 	    PROBE_CPU, "-");
+	enum cpupolicy_fit fit = passage_policy_fit(p);
+	bool has_caps = a != NULL && b != NULL && a->said == PROBE_YES &&
+	    b->said == PROBE_YES;
 
-	if (a == NULL || b == NULL)
-		migrate_say_unasked(t, p, a == NULL ? p->from : p->to, "cpu",
-		    "its CPU features");
-	else if (a->said != PROBE_YES || b->said != PROBE_YES)
-		SAY(WARNS, "cpu", "Cannot verify that %s has all CPU features "
-		    "of %s.", p->to->name, p->from->name);
-	else if (lacks_bits(a->text, b->text) && !passage_policy_fits(p))
+	if (fit == CPUPOLICY_FITS)
+		return;
+	if (has_caps && lacks_bits(a->text, b->text))
 		SAY(BLOCKS, "cpu", "The processors of %s lack features that %s "
 		    "was started with on %s: move it cold.", p->to->name,
 		    p->vm->name, p->from->name);
+	else if (fit == CPUPOLICY_LACKS)
+		SAY(BLOCKS, "cpu", "%s lacks CPU features that %s was started "
+		    "with: give the hosts the same microcode and firmware "
+		    "settings, or move it cold.", p->to->name, p->vm->name);
+	else if (a == NULL || b == NULL)
+		migrate_say_unasked(t, p, a == NULL ? p->from : p->to, "cpu",
+		    "its CPU features");
+	else if (!has_caps)
+		SAY(WARNS, "cpu", "Cannot verify that %s has all CPU features "
+		    "of %s.", p->to->name, p->from->name);
 }
 
 static void

@@ -9,6 +9,7 @@
 #include "core/config/confmanual.h"
 #include "core/config/confnet.h"
 #include "core/doctor/doctor.h"
+#include "core/doctor/doctor_hardware.h"
 #include "core/doctor/doctor_host_tools.h"
 #include "core/ha/deviceowner.h"
 #include "core/model/bootentry.h"
@@ -70,6 +71,7 @@ doctor_ask_host(struct buf *lines, const struct model *m, const struct host *h)
 {
 	probe_line(&lines[h->id], PROBE_CPU, "-", NULL);
 	doctor_host_tools_ask(&lines[h->id]);
+	doctor_hardware_ask(&lines[h->id]);
 	for (enum network_type t = NETWORK_ROUTED; t <= NETWORK_NAT; t++)
 		if (forwarding_needed(m, h, t) != NULL)
 			probe_line(&lines[h->id], PROBE_FORWARDS,
@@ -399,6 +401,7 @@ doctor_host(struct doctor *d, const struct host *h)
 	check_agent(d, h);
 	check_clock(d, h);
 	check_setup(d, h);
+	doctor_hardware(d, h);
 	check_forwarding(d, h, NETWORK_ROUTED);
 	check_forwarding(d, h, NETWORK_NAT);
 	for (uint32_t i = 0; i < model_nhosts(d->m); i++)

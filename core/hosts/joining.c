@@ -2,6 +2,7 @@
  * by side, and get their peers' keys only when all of them are ready. */
 #include "core/hosts/joining.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -14,13 +15,14 @@
 #include "core/hosts/thinpool.h"
 #include "core/hosts/uplink.h"
 #include "core/network/vlan.h"
+#include "core/pools/sectorsize.h"
 
 enum {
 	MIB = 1024,
 	DOM0_LEAST_KB = 512 * MIB,
-	/* Without --dom0-memory. borg and QEMU run there too. */
+	/* Without --dom0-memory. borg, libguestfs and QEMU run there too. */
 	DOM0_SHARE = 8,
-	DOM0_LOW_KB = 2048 * MIB,
+	DOM0_LOW_KB = 3072 * MIB,
 	DOM0_HIGH_KB = 8192 * MIB,
 	SMALL_POOL_KB = 20 * 1024 * MIB,
 	OBSTACLES_MAX = 256 * 1024,
@@ -237,6 +239,14 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 			snprintf(out, TASK_VALUE, "limit dom0 to %s of memory",
 			    units_text_kb(text, s->goal.dom0_kb));
 		break;
+	case PROVISION_MICROCODE:
+		snprintf(out, TASK_VALUE, "let Xen load microcode updates%s",
+		    server_runs_xen(s) ? ", from its next boot on" : "");
+		break;
+	case PROVISION_THIN_CHECK:
+		snprintf(out, TASK_VALUE,
+		    "shorten the check of thin pools at boot");
+		break;
 	case PROVISION_BALLOON:
 		snprintf(out, TASK_VALUE, "switch autoballooning off");
 		break;
@@ -287,6 +297,7 @@ warn_of_pool(const struct builder *b, const struct member *x)
 	struct buf *out = &b->j->warnings;
 	char size[UNITS_TEXT];
 	struct thinpool pool;
+	int64_t sector;
 
 	if (thinpool_lay_out(&pool, s, NULL) != 0)
 		return;
@@ -295,6 +306,15 @@ warn_of_pool(const struct builder *b, const struct member *x)
 		    name_of(b, x), s->goal.disk);
 		b->j->takes_disk = true;
 	}
+	sector = pool.needs_group ? server_number(s, "disk", "sector") :
+				    server_number(s, "sector", s->goal.group);
+	if (sector > SECTORSIZE_USUAL)
+		buf_printf(out,
+		    "%s gets a pool with sectors of %" PRId64 " bytes, which "
+		    "cannot hold cloud images or most other VMs' disks. If you "
+		    "can, first format the disk with 512-byte sectors, as with "
+		    "nvme format.\n",
+		    name_of(b, x), sector);
 	if (s->goal.pool_kb == 0 && pool.data_kb < SMALL_POOL_KB)
 		buf_printf(out,
 		    "%s gets a pool of only %s for all its VMs, replicas and "

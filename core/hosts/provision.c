@@ -14,10 +14,12 @@ const char *const provision_names[PROVISION_PARTS] = {
 	[PROVISION_FALLBACK] = "fallback",
 	[PROVISION_PACKAGES] = "packages",
 	[PROVISION_MEMORY] = "memory",
+	[PROVISION_MICROCODE] = "microcode",
 	[PROVISION_BALLOON] = "balloon",
 	[PROVISION_XENDOMAINS] = "xendomains",
 	[PROVISION_GUEST_LOGS] = "guest-logs",
 	[PROVISION_POOL] = "pool",
+	[PROVISION_THIN_CHECK] = "thin-check",
 	[PROVISION_BRIDGE] = "bridge",
 	[PROVISION_DEFAULT_BRIDGE] = "default-bridge",
 	[PROVISION_FORWARDING] = "forwarding",
@@ -180,6 +182,18 @@ lacks_guest_logs(const struct server *s)
 	    strcmp(server_fact(s, "setting", "guest-logs"), "off") == 0;
 }
 
+/* Under Xen only the hypervisor can load microcode. Any ucode option counts, as
+ * it is the admin's choice. */
+static bool
+lacks_microcode(const struct server *s)
+{
+	bool has_menu = server_has(s, "xen", "next");
+
+	return (has_menu || !server_runs_xen(s)) &&
+	    strstr(server_fact(s, "xen", has_menu ? "next" : "settings"),
+		"ucode=") == NULL;
+}
+
 bool
 provision_tries_xen(const struct server *s)
 {
@@ -205,6 +219,10 @@ provision_lacks(const struct server *s, enum provision_part part)
 	case PROVISION_PACKAGES:
 		return provision_packages(missing, s)[0] != '\0';
 	case PROVISION_MEMORY: return menu_lacks_limit(s);
+	case PROVISION_MICROCODE: return lacks_microcode(s);
+	case PROVISION_THIN_CHECK:
+		return server_has(s, "initrd", "checks-mappings") &&
+		    (s->goal.group != NULL || thinpool_exists(s));
 	case PROVISION_BALLOON: return balloons(s);
 	case PROVISION_XENDOMAINS: return saves_guests(s);
 	case PROVISION_GUEST_LOGS: return lacks_guest_logs(s);
@@ -223,7 +241,8 @@ provision_disturbs(enum provision_part part)
 	return part != PROVISION_SOURCES && part != PROVISION_KEEP_XEN &&
 	    part != PROVISION_PACKAGES && part != PROVISION_POOL &&
 	    part != PROVISION_DEFAULT_BRIDGE && part != PROVISION_FORWARDING &&
-	    part != PROVISION_GUEST_LOGS;
+	    part != PROVISION_GUEST_LOGS && part != PROVISION_MICROCODE &&
+	    part != PROVISION_THIN_CHECK;
 }
 
 static int

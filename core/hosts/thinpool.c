@@ -49,6 +49,17 @@ thinpool_is_missing(const struct server *s)
 }
 
 bool
+thinpool_exists(const struct server *s)
+{
+	const struct setup_fact *f = NULL;
+
+	while ((f = hostsetup_next(&s->facts, "volume", NULL, f)) != NULL)
+		if (f->value[0] == 't')
+			return true;
+	return false;
+}
+
+bool
 thinpool_is_active(const struct server *s)
 {
 	enum { STATE = 4 };

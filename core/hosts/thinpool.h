@@ -13,6 +13,8 @@ struct thinpool {
 /* Completes a goal that has a group: "auto", and the pool's name. */
 int thinpool_choose(struct server *s, struct err *err);
 bool thinpool_is_missing(const struct server *s);
+/* Whether the server has any thin pool. */
+bool thinpool_exists(const struct server *s);
 bool thinpool_is_active(const struct server *s);
 /* Sizes a missing one. -1 unless it fits into unused space. */
 int

@@ -4,6 +4,8 @@
 #include "core/base/err.h"
 #include "core/model/inventory.h"
 
+enum { SECTORSIZE_USUAL = 512 };
+
 /* -1 if two hosts have reported different sizes, in bytes. "" fits any. */
 int sectorsize_compare(const char *host_a, const char *bytes_a,
     const char *host_b, const char *bytes_b, struct err *err);

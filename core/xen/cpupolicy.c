@@ -2,6 +2,7 @@
  * colon, in the order of policy() in core/commands/probe.sh. */
 #include "core/xen/cpupolicy.h"
 
+#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,19 +42,20 @@ read_words(uint32_t out[WORDS], const char *text)
 	return *text == '\0';
 }
 
-bool
-cpupolicy_fits(const char *guest, const char *host)
+enum cpupolicy_fit
+cpupolicy_compare(const char *guest, const char *host)
 {
 	uint32_t wants[WORDS], has[WORDS];
 
-	if (!read_words(wants, guest) || !read_words(has, host) ||
-	    wants[VENDOR] != has[VENDOR])
-		return false;
+	if (!read_words(wants, guest) || !read_words(has, host))
+		return CPUPOLICY_UNKNOWN;
+	if (wants[VENDOR] != has[VENDOR])
+		return CPUPOLICY_LACKS;
 	for (int i = LAST_BASIC_LEAF; i <= LAST_SUBLEAF_OF_7; i++)
 		if (wants[i] > has[i])
-			return false;
+			return CPUPOLICY_LACKS;
 	for (int i = LEAF_1_ECX; i < WORDS; i++)
 		if ((wants[i] & ~has[i] & ~ignored[i]) != 0)
-			return false;
-	return true;
+			return CPUPOLICY_LACKS;
+	return CPUPOLICY_FITS;
 }

@@ -25,6 +25,10 @@ done <$captured/sysfs
 for pool in tank:DEGRADED good:ONLINE scrubbed:OFFLINE unread:; do
 	echo "${pool#*:}" | install -D /dev/stdin "$tmp/root/proc/spl/kstat/zfs/${pool%:*}/state"
 done
+for file in {lacp,standby}/bonding/ad_aggregator:1 {lacp/bonding/slaves:'p1 p2',standby/bonding/slaves:'p1 p2 p3'} \
+    p{1,2,3}/bonding_slave/mii_status:up {p1/bonding_slave/ad_aggregator_id:1,p{2,3}/bonding_slave/ad_aggregator_id:2}; do
+	echo "${file#*:}" | install -D /dev/stdin "$tmp/root/sys/class/net/${file%:*}"
+done
 install -D /dev/null "$tmp/root/etc/default/grub.d/00-xendeck-trial.cfg"
 cp $captured/dmsetup "$tmp/store"
 printf '%s: 0 8388608 snapshot %s\n' old--vg-snap.a..web--disk '1426064/1679360 5560' vg-snap.b..db Invalid \
@@ -47,6 +51,8 @@ lacks out foreign
 says out 'store +boot +warning .*host add'
 rm "$tmp"/root/etc/default/grub.d/*
 says out 'store +zfs scrubbed +unknown'
+says out 'store +bond lacp +warning +up: p1, outside the LACP group: p2'
+says out 'store +bond standby +ok'
 in_order 'store +bond b1 +warning +up: d1, down: d2' 'store +drbd +warning +drbdsetup gives no state' \
     'store +iscsi new-san +critical' 'store +multipath mpatha +warning +1 of 2' 'store +raid md0 +critical +1 of 2' \
     'store +thin vg-pool +warning +data 87 %' 'store +zfs good +ok' 'store +zfs tank +critical +DEGRADED' 'store +zfs unread +unknown'

@@ -29,7 +29,7 @@ round='the advice works, and Xen does not'
 grep -o 'deb http.*' "$tmp/err" >>"$root/etc/apt/sources.list"
 read -ra advised < <(sed -n 's/.* Use //p' "$tmp/err")
 rm "$root"/sys/firmware/efi/efivars/*
-echo 'GRUB_CMDLINE_XEN="dom0_mem=12G,max:12G"' >"$root/etc/default/grub"
+echo 'GRUB_CMDLINE_XEN="dom0_mem=12G,max:12G ucode=no-scan"' >"$root/etc/default/grub"
 touch "$tmp/alpha/idle.reboot"
 add 1 alpha --bridge none "${advised[@]}"
 says err 'a power cycle boots plain Debian'
@@ -42,7 +42,7 @@ round='Xen works'
 rm "$tmp/alpha/idle.reboot"
 add 0 alpha --bridge none "${advised[@]}"
 holds $menu 'default=.*Xen'
-holds alpha/commandline '^dom0_mem=12G,max:12G$'
+holds alpha/commandline '^dom0_mem=12G,max:12G ucode=no-scan$'
 [ -z "$(ls "$root/etc/default/grub.d")" ] || fail 'a setting is left'
 rm "$tmp/c.conf"
 

@@ -10,6 +10,7 @@ servers alpha beta
 words=(alpha --pool new --disk /dev/sdb)
 interfaces=$tmp/alpha/root/etc/network/interfaces
 cp "$interfaces" "$tmp/interfaces"
+mkdir -p "$tmp/alpha/root/etc/initramfs-tools/hooks"
 
 fails() { # FAULT REGEX
 	round=$1
@@ -33,6 +34,7 @@ fails idle.update-grub '"memory" reported no error'
 fails fail.vgcreate 'vgcreate is broken'
 fails fail.lvcreate 'lvcreate is broken'
 fails idle.lvcreate '"pool" reported no error'
+fails fail.update-initramfs 'update-initramfs is broken'
 fails fail.systemd-run 'systemd-run is broken'
 fails idle.systemd-run 'did not begin'
 fails fail.ifup 'ifup xenbr0 has failed, so the change was undone'
@@ -60,12 +62,13 @@ fails fail.grub-reboot 'grub-reboot is broken'
 fails idle.grub-reboot 'grub-reboot reported no error'
 fails fail.reboot 'reboot is broken'
 fails idle.reboot 'booted without Xen'
-[ "$(count alpha update-grub)" = 3 ] || fail 'update-grub ran again after its success'
+[ "$(count alpha update-grub)" = 4 ] || fail 'update-grub ran again after its success'
 fails fail.update-grub 'update-grub is broken'
 fails idle.update-grub "Xen works, but is not GRUB's default"
 round='no fault'
 add 0 "${words[@]}"
 holds c.conf 'name = "alpha"'
+holds alpha/initrd/etc/lvm/lvmlocal.conf skip-mappings
 for tool in apt-get lvcreate reboot; do
 	[ "$(count alpha $tool)" = 3 ] || fail "$tool ran again after its success"
 done
@@ -80,5 +83,5 @@ begin -c "$tmp/c.conf" host add beta --yes
 until_true 300 grep -q 'beta reboots' "$tmp/err" || fail 'no preview'
 rm "$tmp/beta/hang.update-grub"
 ends 0
-[ "$(cut -d ' ' -f 2 "$tmp/beta/acts" | xargs)" = 'apt-get update-grub systemd-run ifup grub-reboot reboot update-grub' ] || fail 'other changes'
+[ "$(cut -d ' ' -f 2 "$tmp/beta/acts" | xargs)" = 'apt-get update-grub update-grub systemd-run ifup grub-reboot reboot update-grub' ] || fail 'other changes'
 exit $bad

@@ -62,13 +62,20 @@ fi
 
 round='a new cluster'
 touch "$tmp/beta/fail.ssh"
+mkdir -p "$tmp/alpha/root/etc/initramfs-tools/hooks"
+echo 'MemTotal: 16777216 kB' >"$tmp/beta/root/proc/meminfo"
+echo 4096 >"$tmp/beta/sector"
 add 1 alpha beta --pool vg0/thin --bridge lan --cluster berlin
+says err 'beta gets a pool with sectors of 4096 bytes'
+lacks err 'alpha gets a pool with sectors'
 holds c.conf 'name = "berlin"'
 says err 'cannot log in to alpha .*migration_ssh'
 holds c.conf 'name = "beta".*migration_address = "192.0.2.2"'
 add 2 alpha --cluster=x
 rm "$tmp/beta/fail.ssh"
-holds alpha/commandline '^dom0_mem=4096M,max:4096M$'
+holds alpha/commandline '^ucode=scan dom0_mem=4096M,max:4096M$'
+holds beta/commandline dom0_mem=3072M
+holds alpha/initrd/etc/lvm/lvmlocal.conf 'thin_check_options = . "-q", "--skip-mappings" .'
 holds alpha/root/etc/xen/xl.conf '^autoballoon="off"$'
 holds alpha/root/etc/xen/xl.conf '^vif.default.bridge="lan"$'
 holds alpha/root/etc/default/xendomains '^XENDOMAINS_SAVE=""$'
@@ -102,7 +109,7 @@ runs alpha web
 rm "$tmp/c.conf"
 echo 'autoballoon="on"' >"$tmp/alpha/root/etc/xen/xl.conf"
 install -D "$tmp/alpha/etc/web.cfg" "$tmp/beta/root/etc/xen/auto/web.cfg"
-sed -i s/4096/6144/g "$tmp/beta/root/boot/grub/grub.cfg"
+sed -i s/3072/6144/g "$tmp/beta/root/boot/grub/grub.cfg"
 add 1 beta --dom0-memory 6G --dry-run
 says err 'Skipped, as beta starts VMs at boot: reboot'
 add 0 alpha beta

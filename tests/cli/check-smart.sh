@@ -54,6 +54,12 @@ END
 says out '^sde yes$' # it hides its disks
 [ "$(grep -c -- '-n standby' "$tmp/calls")" = 8 ] || fail 'not one query for each disk'
 
+round='other RAID controllers'
+later && disk sde raid 's/LOGICAL VOLUME/MR9361-8i/'
+row_is sde 'unknown a RAID controller'
+later && disk sde ata 's/^Device Model:.*/Device Model:     DELLBOSS VD/'
+row_is sde 'unknown a RAID controller'
+
 round='a disk in a hot-swap bay, and a USB stick'
 echo 1 | tee "$root"/sys/block/sd[bc]/removable >/dev/null
 echo 'ATA     ' >"$root/sys/block/sdb/device/vendor"

@@ -58,7 +58,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	}
 	if (version_differs(version, text) && strstr(text, version) == NULL)
 		abort();
-	cpupolicy_fits(text, text);
+	cpupolicy_compare(text, text);
 	check_question(text);
 	probes_free(&p);
 	x_free(text);

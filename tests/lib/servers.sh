@@ -32,7 +32,7 @@ servers() { # NAME...
 		plain_server "$h" "192.0.2.$((++n))"
 		for other; do ln -s "$tmp/$h" "$tmp/$other/peers/192.0.2.$n"; done
 	done
-	for tool in apt-get dpkg dpkg-query update-grub grub-{probe,reboot,editenv} reboot vgs lvs vgcreate lvcreate lsblk wipefs \
+	for tool in apt-get dpkg dpkg-query update-{grub,initramfs} grub-{probe,reboot,editenv} reboot vgs lvs vgcreate lvcreate lsblk wipefs \
 	    ip ifup ifdown ifquery nft iptables-save ip6tables-save systemd-run seq ssh sync uname; do
 		ln -sf "$PWD/tests/fixtures/bin/server" "$tmp/$1/bin/$tool" # in every host's PATH
 	done

@@ -566,6 +566,25 @@ it_returns_to_an_older_cpu(void **state)
 	close_stage(&s);
 }
 
+static void
+microcode_differs_on_equal_cpus(void **state)
+{
+	struct stage s;
+	char domid[12];
+
+	(void)state;
+	open_stage(&s);
+	settle(&s);
+	snprintf(domid, sizeof domid, "%u",
+	    vm_main(model_vm(s.w.model, s.a.vm))->domid);
+	say_policy(&s, 0, domid, 15, 7);
+	say_policy(&s, 1, "hvm", 15, 6);
+	assert_int_equal(plan_to_h1(&s, "the same microcode"), -1);
+	say(&s, 1, "policy:cannot\thvm\t");
+	assert_int_equal(plan_to_h1(&s, "cpu "), 0);
+	close_stage(&s);
+}
+
 /* Each of two fits there, and both do not: the second one goes elsewhere. */
 static void
 those_before_take_memory(void **state)
@@ -782,6 +801,7 @@ main(void)
 		T(nothing_goes_unasked),
 		T(a_vlan_must_work_there),
 		T(it_returns_to_an_older_cpu),
+		T(microcode_differs_on_equal_cpus),
 		T(those_before_take_memory),
 		T(repair_reads_well),
 		T(silence_repairs_nothing),
