@@ -369,7 +369,7 @@ a_host_has_a_shell(void **state)
 /* They take the terminal, run on, or print a format of their own. */
 static const char without_json[] =
     " console rehearse watch wall vnc run edit record guard completion convert "
-    "metrics backup sheet acknowledge cluster stop ";
+    "metrics backup sheet acknowledge cluster stop bug-report ";
 
 static void
 every_command_keeps_the_contract_for_scripts(void **state)

@@ -75,7 +75,7 @@ const struct family families[] = {
 	{ "config", "show and change settings, networks and backup stores",
 	    .members = "config,settings,check-config,completion" },
 	{ "doctor", "check the set-up of every host, and print the fixes",
-	    .members = "repair,volume repair" },
+	    .members = "bug-report,repair,volume repair" },
 	{ .name = NULL },
 };
 

@@ -48,7 +48,7 @@ stays(const struct verb *v)
 		&verb_host_add, &verb_ha_enable, &verb_ha_disable, &verb_guard,
 		&verb_check_config, &verb_convert, &verb_record, &verb_replay,
 		&verb_vnc, &verb_complete, &verb_task, &verb_carry_on,
-		&verb_ha_node, &verb_completion };
+		&verb_ha_node, &verb_completion, &verb_bug_report };
 
 	for (size_t i = 0; i < sizeof local / sizeof *local; i++)
 		if (v == local[i])

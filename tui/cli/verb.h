@@ -88,6 +88,7 @@ extern const struct verb verb_console;
 extern const struct verb verb_def, verb_def_copy;
 extern const struct verb verb_dmesg;
 extern const struct verb verb_doctor, verb_init, verb_report, verb_status;
+extern const struct verb verb_bug_report;
 extern const struct verb verb_edit;
 extern const struct verb verb_evacuate;
 extern const struct verb verb_failover, verb_fence, verb_fence_verify,

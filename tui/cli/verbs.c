@@ -27,7 +27,8 @@ const struct verb *const verbs[] = {
 	&screen_sort, &screen_reconnect, &screen_help, &screen_if, &screen_theme,
 	&screen_keep, &screen_stop_time, &screen_goto, &screen_speed, &screen_shell,
 
-	&verb_init, &verb_host_add, &verb_host_remove, &verb_doctor, &verb_settings,
+	&verb_init, &verb_host_add, &verb_host_remove, &verb_doctor, &verb_bug_report,
+	&verb_settings,
 	&verb_config_cluster, &verb_config_host, &verb_config_store,
 	&verb_config_network,
 	&verb_config_get, &verb_config_set, &verb_config_unset,

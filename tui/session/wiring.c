@@ -15,6 +15,7 @@
 #include "backends/guest/vnctunnel.h"
 #include "backends/guestedit/appliance.h"
 #include "backends/journal/local_state.h"
+#include "backends/hosts/bugreport.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/hosts/peering.h"
 #include "backends/hosts/servercall.h"
@@ -571,6 +572,12 @@ int
 wiring_identify_firmware(char *name, const char *path, struct err *err)
 {
 	return ovmf_identify_file(name, path, err);
+}
+
+void
+wiring_bug_report(FILE *out, const struct conf *conf, const char *const *options)
+{
+	bugreport_write(out, conf, options);
 }
 
 int

@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include "core/hosts/joining.h"
 #include "core/model/backend.h"
@@ -241,6 +242,9 @@ void wiring_onlook_pair(struct wiring *w, struct model *m);
 
 /* As ovmf_identify_file; name has room for FIRMWARE_NAME bytes. */
 int wiring_identify_firmware(char *name, const char *path, struct err *err);
+
+/* As bugreport_write. */
+void wiring_bug_report(FILE *out, const struct conf *conf, const char *const *options);
 
 /* The questions of host add. They block. */
 int wiring_survey(struct member *x, struct arena *mem, const struct conf *conf,
