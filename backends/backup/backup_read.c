@@ -15,6 +15,7 @@
 #include "backends/backup/borg_disk.h"
 #include "backends/backup/preempt.h"
 #include "backends/pool/disk.h"
+#include "backends/pool/sectors.h"
 #include "backends/source/spool.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
@@ -313,6 +314,9 @@ backups_step_verify_disk(struct taskrun *t, struct err *err)
 
 	if (strcmp(t->args.backup.vdev, "manifest") == 0)
 		return reach_manifest(t, err);
+	if (sectors_check_backup(t, backups_source,
+		&(struct disk){ t->args.host, t->args.path, "raw" }, err) != 0)
+		return -1;
 	from = backups_source(t, err);
 	rc = from != NULL ? mover_copy(&m, from, NULL, err) : -1;
 	mover_free_source(from);

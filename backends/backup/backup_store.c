@@ -17,6 +17,7 @@
 #include "backends/backup/storeroom.h"
 #include "backends/pool/bootfile.h"
 #include "backends/pool/hostcall.h"
+#include "backends/pool/sectors.h"
 #include "backends/pool/spacewatch.h"
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
@@ -382,6 +383,19 @@ note_disk(struct taskrun *t, int64_t bytes, const struct mover *m,
 	    taskrun_text(t, "%" PRId64 "\t%s", bytes, origin), err);
 }
 
+/* The same for its line "sector". */
+static int
+note_sector(struct taskrun *t, const struct disk *d, struct err *err)
+{
+	int64_t bytes = sectors_of(t, d, err);
+
+	if (bytes < 0)
+		return -1;
+	return taskrun_note(t,
+	    taskrun_text(t, "backup sector %s", t->args.backup.vdev),
+	    taskrun_decimal(t, bytes), err);
+}
+
 static int
 store_disk(struct repository *r, struct err *err)
 {
@@ -391,7 +405,7 @@ store_disk(struct repository *r, struct err *err)
 	const char *id = recall(t, "id", err), *archive;
 	int64_t bytes;
 
-	if (id == NULL)
+	if (id == NULL || note_sector(t, &d, err) != 0)
 		return -1;
 	archive = repository_archive(r, id, t->args.backup.vdev);
 	if (t->args.backup.base[0] != '\0')
@@ -542,7 +556,8 @@ compose_manifest(struct buf *b, const struct repository *r, const char *id,
 	if (rc != 0)
 		return err_set(err, ERR_FAILED, "the manifest is too large");
 	if (put_needs(b, r, id, err) != 0 ||
-	    put_disks(b, r, id, "disk", err) != 0)
+	    put_disks(b, r, id, "disk", err) != 0 ||
+	    put_disks(b, r, id, "sector", err) != 0)
 		return -1;
 	return put_disks(b, r, id, "sum", err);
 }

@@ -40,8 +40,10 @@ static void
 start_command(struct part *p, const char *command, const char *const *options)
 {
 	char program[PATH_MAX];
-	char **argv = argvcopy_new(TOOL_ARGV(
-	    realpath("/proc/self/exe", program) != NULL ? program : "xendeck"));
+	char **argv =
+	    argvcopy_new(TOOL_ARGV(realpath("/proc/self/exe", program) != NULL ?
+		    program :
+		    "xendeck"));
 
 	for (; *options != NULL; options++)
 		argv = argvcopy_add(argv, *options);

@@ -181,8 +181,11 @@ size_of() { # PATH FORMAT
 	if is_drbd "$1"; then drbd_size "$1"; elif [ -b "$1" ]; then blockdev --getsize64 "$1"; else file_size "$@"; fi
 }
 
-# PATH|VG: in bytes; nothing for a file, or for a group whose PVs differ.
+# PATH|VG: in bytes; nothing for a file, or for a group whose PVs differ. Its group
+# answers for a volume without a device. A DRBD Secondary cannot be opened.
 sector_size() {
+	! is_drbd "$1" || set -- "$(drbd_below "$1" || echo /)"
+	case $1 in /dev/*/*/*) ;; /dev/*/*) [ -e "$1" ] || set -- "$(basename "${1%/*}")" ;; esac
 	# shellcheck disable=SC2046 # a list of devices
 	case $1 in /*) ;; *) set -- $(vgs --noheadings -o pv_name "$1" 2>/dev/null) ;; esac
 	common=

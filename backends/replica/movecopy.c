@@ -11,6 +11,7 @@
 
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
+#include "backends/pool/sectors.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/moveboot.h"
 #include "backends/replica/replica.h"
@@ -463,8 +464,13 @@ check_disk(const struct movecopy *m, const struct movecopy_disk *d,
 	if (!v.present)
 		return err_set(err, ERR_FAILED, "%s does not exist on %s",
 		    d->path, m->source);
-	return volume_check_identity(&v, d->path,
-	    d->id[0] != '\0' ? d->id : NULL, err);
+	if (volume_check_identity(&v, d->path, d->id[0] != '\0' ? d->id : NULL,
+		err) != 0)
+		return -1;
+	return sectors_check_copy(m->t,
+	    &(struct disk){ m->source, d->path, "raw" },
+	    &(struct disk){ m->target, d->scratch, "raw" },
+	    m->t->args.move.max_downtime_ms > 0, err);
 }
 
 int

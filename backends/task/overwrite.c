@@ -6,6 +6,7 @@
 #include "backends/backup/backups.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/hostcall.h"
+#include "backends/pool/sectors.h"
 #include "core/base/mem.h"
 
 /* Writes zeros where the mover writes nothing, as the device has old data. */
@@ -80,7 +81,7 @@ overwrite_step_check(struct taskrun *t, struct err *err)
 		    "%s has %" PRId64 " bytes, but the backup needs %" PRId64
 		    "; enlarge it, or use --as",
 		    d.path, bytes, t->args.backup.bytes);
-	return 0;
+	return sectors_check_backup(t, backups_source, &d, err);
 }
 
 int

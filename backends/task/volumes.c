@@ -10,6 +10,7 @@
 #include "backends/backup/backups.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/drbd_rollback.h"
+#include "backends/pool/sectors.h"
 #include "backends/pool/snapshots.h"
 #include "backends/pool/spacewatch.h"
 #include "backends/pool/volume.h"
@@ -129,14 +130,23 @@ copy_volume(struct taskrun *t, struct err *err)
 {
 	const struct disk from = disk_of(t->args.volume.from_host,
 	    t->args.volume.from_path, t->args.volume.from_format);
+	const struct disk to = target_of(t);
 	int rc;
 
-	if (t->args.file[0] != '\0' || t->args.volume.template_name[0] != '\0')
+	if (t->args.file[0] != '\0' ||
+	    t->args.volume.template_name[0] != '\0') {
+		if (sectors_check_image(t, open_image(t, err), &to, err) != 0)
+			return -1;
 		return pour(t, open_image(t, err), 0, err);
-	if (t->args.backup.vdev[0] != '\0')
+	}
+	if (t->args.backup.vdev[0] != '\0') {
+		if (sectors_check_backup(t, backups_source, &to, err) != 0)
+			return -1;
 		return pour(t, backups_source(t, err), t->conf->backup_kb_s,
 		    err);
-	if (disk_check_idle(t, &from, err) != 0)
+	}
+	if (disk_check_idle(t, &from, err) != 0 ||
+	    sectors_check_copy(t, &from, &to, false, err) != 0)
 		return -1;
 	if (t->args.volume.on_host)
 		rc = disk_copy_on_host(t, &from, t->args.path, err);

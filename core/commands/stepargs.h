@@ -91,6 +91,7 @@ struct backup_args {
 	const char *def_host, *def, *rules, *consistency, *autostart;
 	const char *vdev, *origin, *base, *sum;
 	int64_t size_kb, bytes, compare_ms;
+	int64_t sector; /* bytes; 0: not recorded */
 	bool full, unmarked, off;
 	bool read_back; /* the repository may be damaged */
 	bool refilled;  /* a repair and a new backup have preceded this step */

@@ -118,6 +118,7 @@ const struct stepfield stepfields[] = {
 	FIELD("sum", backup.sum),
 	FIELD("size", backup.size_kb),
 	FIELD("bytes", backup.bytes),
+	FIELD("sector", backup.sector),
 	FIELD("compare_ms", backup.compare_ms),
 	FIELD("full", backup.full),
 	FIELD("read_back", backup.read_back),

@@ -9,7 +9,7 @@
 
 #define GIB_KB INT64_C(1048576)
 /* A dom0 of 3 GiB shows a little less. */
-#define DOM0_LOW_KB (5 * GIB_KB / 2)
+#define DOM0_LOW_KB   (5 * GIB_KB / 2)
 #define HOST_SMALL_KB (12 * GIB_KB)
 #define POOL_LARGE_KB (512 * GIB_KB)
 

@@ -111,7 +111,8 @@ may_assign_secret(const char *line)
 		const char *rest = after_word(line, words[i]);
 
 		if (rest != NULL &&
-		    (strpbrk(line, "=\"") != NULL || strstr(line, " -") != NULL ||
+		    (strpbrk(line, "=\"") != NULL ||
+			strstr(line, " -") != NULL ||
 			strchr(rest, ':') != NULL))
 			return true;
 	}
@@ -145,8 +146,8 @@ put_line(struct buf *out, const struct redact *r, const char *line)
 		if (n > 0)
 			buf_puts(&rest, "REMOVED");
 		else
-			buf_add(&rest, strchr("\t\r", *line) != NULL ? " " : line,
-			    1);
+			buf_add(&rest,
+			    strchr("\t\r", *line) != NULL ? " " : line, 1);
 		line += n > 0 ? n : 1;
 	}
 	masked = weburl_mask(rest.p);

@@ -158,6 +158,14 @@ take_image_sizes(struct inventory *inv, const struct volume *images, size_t n)
 }
 
 static void
+take_sector(struct manifest *x, const char *const *f)
+{
+	for (size_t i = 0; i < x->ndisks; i++)
+		if (strcmp(x->disks[i].vdev, f[0]) == 0)
+			x->disks[i].sector = number(f[1]);
+}
+
+static void
 take_sum(struct manifest *x, const char *const *f)
 {
 	for (size_t i = 0; i < x->ndisks; i++)
@@ -266,15 +274,15 @@ take_disk(struct manifest_disk *v, size_t *n, const char *const *f)
 {
 	if (*n < MANIFEST_DISKS && f[2][0] == '/')
 		v[(*n)++] =
-		    (struct manifest_disk){ f[0], f[2], number(f[1]), NULL, 0 };
+		    (struct manifest_disk){ f[0], f[2], .bytes = number(f[1]) };
 }
 
 static void
 take_boot_file(struct manifest *x, const char *const *f)
 {
 	if (x->nboot < sizeof x->boot / sizeof x->boot[0])
-		x->boot[x->nboot++] =
-		    (struct manifest_disk){ f[0], "", number(f[1]), f[2], 0 };
+		x->boot[x->nboot++] = (struct manifest_disk){ f[0], "",
+			number(f[1]), .sum = f[2] };
 }
 
 /* False: it is of another kind. */
@@ -295,6 +303,8 @@ take_manifest_line(struct manifest *x, const char *kind, const char *const *f)
 		take_disk(x->omitted, &x->nomitted, f);
 	else if (strcmp(kind, "sum") == 0)
 		take_sum(x, f);
+	else if (strcmp(kind, "sector") == 0)
+		take_sector(x, f);
 	else if (strcmp(kind, "boot") == 0)
 		take_boot_file(x, f);
 	else

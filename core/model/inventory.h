@@ -142,6 +142,7 @@ struct manifest {
 		int64_t bytes;
 		const char *sum;    /* of cksum(1); NULL in older backups */
 		int64_t data_bytes; /* not zeros; 0: unknown */
+		int64_t sector;     /* its logical size; 0: unknown */
 	} disks[MANIFEST_DISKS], omitted[MANIFEST_DISKS];
 	struct manifest_disk boot[3]; /* named by needs_noun, without a path */
 	size_t ndisks, nomitted, nboot;

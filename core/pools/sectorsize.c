@@ -2,6 +2,9 @@
  * counts in sectors, and DRBD does not compare them. */
 #include "core/pools/sectorsize.h"
 
+#include <inttypes.h>
+#include <string.h>
+
 #include "core/base/str.h"
 
 int
@@ -43,4 +46,59 @@ sectorsize_check(const struct model *m, const struct pool *a,
 	return sectorsize_compare(model_host(m, a->host)->name,
 	    bytes_of(inv, a), model_host(m, b->host)->name, bytes_of(inv, b),
 	    err);
+}
+
+/* --- By the disk's content --- */
+
+static bool
+has_at(const unsigned char *head, size_t offset, const char *magic)
+{
+	return memcmp(head + offset, magic, strlen(magic)) == 0;
+}
+
+static bool
+is_blank(const unsigned char *head)
+{
+	return head[0] == 0 && memcmp(head, head + 1, SECTORSIZE_HEAD - 1) == 0;
+}
+
+/* The superblock of ext2, 3 and 4 is at 1024. Its word at 24 is the logarithm
+ * of the block size in KiB. */
+static bool
+is_ext_of_4k(const unsigned char *head)
+{
+	return has_at(head, 1024 + 56, "\x53\xef") && head[1024 + 24] >= 2;
+}
+
+/* A GPT's header is in the second sector. An MBR does not show its unit, nor do
+ * most other formats. */
+int64_t
+sectorsize_needed(const unsigned char head[SECTORSIZE_HEAD], int64_t origin)
+{
+	enum { LARGE = 4096 };
+
+	if (has_at(head, SECTORSIZE_USUAL, "EFI PART"))
+		return SECTORSIZE_USUAL;
+	if (has_at(head, LARGE, "EFI PART"))
+		return LARGE;
+	if (has_at(head, 510, "\x55\xaa"))
+		return origin;
+	if (is_blank(head) || is_ext_of_4k(head) ||
+	    has_at(head, LARGE - 10, "SWAPSPACE2"))
+		return 0;
+	return origin;
+}
+
+int
+sectorsize_refuse(const char *name, int64_t needed, const char *host,
+    int64_t bytes, struct err *err)
+{
+	return err_set(err, ERR_REFUSED,
+	    "%.150s needs sectors of %" PRId64
+	    " bytes, but its place on %s has sectors of %" PRId64
+	    ", so the guest would misread it. Use %s",
+	    name, needed, host, bytes,
+	    needed == SECTORSIZE_USUAL ?
+		"a pool on other disks, a ZFS pool or a directory" :
+		"an LVM pool on disks with such sectors");
 }

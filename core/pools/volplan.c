@@ -183,7 +183,8 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 	} else if (v->saved != NULL) {
 		STEP_PUT(args, .backup.vdev = v->saved->vdev,
 		    .backup.bytes = v->saved->bytes,
-		    .backup.sum = v->saved->sum);
+		    .backup.sum = v->saved->sum,
+		    .backup.sector = v->saved->sector);
 	} else if (v->template != NULL) {
 		STEP_PUT(args, .volume.template_name = v->template->name,
 		    .volume.template_id = v->template->id);

@@ -185,7 +185,8 @@ add_device_step(struct task *t, enum task_phase phase, enum taskstep_id id,
 	    &task_step(t, phase, id, "%s %s", text, r->path)->args;
 
 	STEP_PUT(args, .path = r->path, .backup.vdev = saved->vdev,
-	    .backup.bytes = saved->bytes, .backup.sum = saved->sum);
+	    .backup.bytes = saved->bytes, .backup.sum = saved->sum,
+	    .backup.sector = saved->sector);
 }
 
 static int

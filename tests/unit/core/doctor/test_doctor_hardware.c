@@ -66,8 +66,8 @@ each_lack_gets_one_hint(void **state)
 		assert_int_equal(d.found.n, cases[i].hint != NULL);
 		assert_int_equal(d.found.count[GRADE_HINT], d.found.n);
 		if (cases[i].hint != NULL)
-			assert_non_null(
-			    strstr(d.found.v[0].text, cases[i].hint));
+			assert_non_null(strstr(d.found.v[0].text,
+			    cases[i].hint));
 		doctor_free(&d);
 		probes_free(&p);
 		world_free(&w);
