@@ -10,6 +10,7 @@
 #include "core/guard/lone_boot.h"
 #include "core/model/alone.h"
 #include "core/model/bootentry.h"
+#include "core/model/lost.h"
 #include "core/model/wanted.h"
 #include "core/planner/advice.h"
 #include "core/pools/replicate.h"
@@ -257,6 +258,9 @@ refuse_old_replicas(struct guard *g, struct replan *r, const struct fleet_vm *x)
 			continue;
 		by_hand =
 		    remedy_for_unproven(g->m, model_host(g->m, found.source));
+		if (lost_needs_backup(g->m, vm))
+			guard_say(why, "%s, %s; restore that backup instead",
+			    x->replicas[i], objection);
 		guard_say(why, "%s, %s; to use it, %s", x->replicas[i],
 		    objection, remedy_clause(way, &by_hand, g->m));
 		refusals_add(&r->refused, vm->id, found.host, why);

@@ -130,6 +130,15 @@ is_failure(const struct notice *n)
 	return n != NULL && n->text[0] != '\0';
 }
 
+/* A VM that still runs needs its copies only once its host has failed. */
+static bool
+outlives_vm(const struct model *m, const struct vm *vm, uint32_t store_host)
+{
+	return store_host == MODEL_NONE ||
+	    (model_host(m, store_host)->health == HOST_LIVE &&
+		vm_copy_on(vm, store_host) == NULL);
+}
+
 static bool
 is_usable(const struct model *m, const struct vm *vm, const char *store)
 {
@@ -137,11 +146,10 @@ is_usable(const struct model *m, const struct vm *vm, const char *store)
 	    backupstate_notice(m, NOTICE_BACKUP, vm, store);
 	const struct notice *test =
 	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
-	uint32_t host = storestate_host(m, vm->cluster, store);
 
 	return backup != NULL && !backupstate_is_suspect(m, vm, store) &&
 	    backupstate_lacking_host(m, store) == NULL &&
-	    (host == MODEL_NONE || model_host(m, host)->health == HOST_LIVE) &&
+	    outlives_vm(m, vm, storestate_host(m, vm->cluster, store)) &&
 	    !(is_failure(test) && notice_at_ms(test) >= notice_at_ms(backup));
 }
 
@@ -177,6 +185,21 @@ lost_has_newer_backup(const struct model *m, const struct vm *vm)
 	const struct hostcopy *c = lost_replica(m, vm);
 
 	return c != NULL && lost_prefers_backup(m, vm, c);
+}
+
+/* A replica that is on schedule starts at once, and loses what its rule has
+ * accepted. */
+bool
+lost_needs_backup(const struct model *m, const struct vm *vm)
+{
+	const struct conf_replica *rule =
+	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
+	const struct hostcopy *c = lost_replica(m, vm);
+
+	return c != NULL && lost_prefers_backup(m, vm, c) &&
+	    (rule == NULL ||
+		notice_since_ms(m, c->r.ms) - lost_backup_ms(m, vm) >
+		    rule->every_ms);
 }
 
 static void
@@ -283,9 +306,21 @@ put_replica(struct buf *out, const struct model *m, const struct vm *vm,
 }
 
 /* A restore over the promoted replica sets that aside, and so keeps both. */
+void
+lost_put_way_to_backup(struct buf *out, const struct model *m,
+    const struct vm *vm)
+{
+	const struct hostcopy *replica = lost_replica(m, vm);
+
+	if (replica != NULL) {
+		put_choice(out, m, vm, replica);
+		buf_puts(out, ", then ");
+	}
+	lost_put_restore(out, m, vm);
+}
+
 static void
-put_backup(struct buf *out, const struct model *m, const struct vm *vm,
-    const struct hostcopy *replica)
+put_backup(struct buf *out, const struct model *m, const struct vm *vm)
 {
 	int64_t ms = lost_backup_ms(m, vm);
 
@@ -293,11 +328,7 @@ put_backup(struct buf *out, const struct model *m, const struct vm *vm,
 	put_age(out, ms != INT64_MAX ? ms : backupstate_newest_ms(m, vm));
 	buf_puts(out, backup_fault(m, vm));
 	put_caution(out, m, vm);
-	if (replica != NULL) {
-		put_choice(out, m, vm, replica);
-		buf_puts(out, ", then ");
-	}
-	lost_put_restore(out, m, vm);
+	lost_put_way_to_backup(out, m, vm);
 }
 
 const char *
@@ -311,7 +342,7 @@ lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm)
 	if (is_newer)
 		put_replica(&text, m, vm, c);
 	if (backup_ms != INT64_MAX)
-		put_backup(&text, m, vm, c);
+		put_backup(&text, m, vm);
 	if (c != NULL && !is_newer)
 		put_replica(&text, m, vm, c);
 	if (text.len == 0)

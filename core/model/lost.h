@@ -32,8 +32,8 @@ bool lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
 /* Its newest complete replica on a reachable host; or NULL. */
 const struct hostcopy *lost_replica(const struct model *m, const struct vm *vm);
 bool lost_has_way_back(const struct model *m, const struct vm *vm);
-/* The age of its newest backup that is within reach, and has failed no check;
- * else INT64_MAX. */
+/* The age of its newest backup that is within reach, has failed no check, and
+ * is on no host that still has its domain; else INT64_MAX. */
 int64_t lost_backup_ms(const struct model *m, const struct vm *vm);
 /* Whether that backup is newer than the replica, which may be NULL. This
  * decides from which copy a VM should come back. */
@@ -41,6 +41,9 @@ bool lost_prefers_backup(const struct model *m, const struct vm *vm,
     const struct hostcopy *replica);
 /* Whether it has a replica, and such a backup. */
 bool lost_has_newer_backup(const struct model *m, const struct vm *vm);
+/* Whether that backup is newer by more than one round. No advice then starts
+ * the replica. */
+bool lost_needs_backup(const struct model *m, const struct vm *vm);
 /* Appends "The backup of db, 5 min old, is newer than its replica, 9 d old",
  * the reverse, or the age of its only copy; nothing if it has none. */
 void lost_put_ages(struct buf *out, const struct model *m, const struct vm *vm,
@@ -48,6 +51,9 @@ void lost_put_ages(struct buf *out, const struct model *m, const struct vm *vm,
 /* Appends the command that restores and starts it. */
 void
 lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm);
+/* The same, after the command that gets its replica out of the way. */
+void lost_put_way_to_backup(struct buf *out, const struct model *m,
+    const struct vm *vm);
 /* Its replica and its last backup, the newer first, each with its age and its
  * command. The last full stop is missing. Returns out. */
 const char *

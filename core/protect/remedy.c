@@ -66,6 +66,45 @@ put_other_stopped(struct buf *line, const struct vm *first,
 			put_words(line, "%Q", &(struct phrase){ m, .vm = vm });
 }
 
+static bool
+is_failover(const struct remedy *r)
+{
+	return r->id == REMEDY_FAILOVER || r->id == REMEDY_FAILOVER_BY_HAND;
+}
+
+/* Whether the remedy is a failover that would start this VM on old data. */
+static bool
+must_skip(const struct remedy *r, const struct vm *vm, const struct model *m)
+{
+	return is_failover(r) && vm_copy_on(vm, r->host->id) != NULL &&
+	    lost_needs_backup(m, vm);
+}
+
+static const struct vm *
+first_skipped(const struct remedy *r, const struct model *m)
+{
+	FOR_EACH_VM (vm, m)
+		if (must_skip(r, vm, m))
+			return vm;
+	return NULL;
+}
+
+bool
+remedy_skips_vms(const struct remedy *r, const struct model *m)
+{
+	return first_skipped(r, m) != NULL;
+}
+
+/* Appends those VMs, as far as they fit. The plan warns of any others. */
+static void
+put_skipped(struct buf *line, const struct remedy *r, const struct model *m)
+{
+	FOR_EACH_VM (vm, m)
+		if (line->len < REMEDY_TEXT / 3 && must_skip(r, vm, m))
+			put_words(line, "--without %Q",
+			    &(struct phrase){ m, .vm = vm });
+}
+
 /* Half a command could do something else, so one that is too long is none. */
 static const char *
 line_of(char out[REMEDY_TEXT], const char *words, const struct remedy *r,
@@ -80,6 +119,8 @@ line_of(char out[REMEDY_TEXT], const char *words, const struct remedy *r,
 		put_words(&line, "--cluster %C", &p);
 	if (r->id == REMEDY_START_ALL)
 		put_other_stopped(&line, r->vm, m);
+	if (is_failover(r))
+		put_skipped(&line, r, m);
 	FOR_EACH_HOST (h, m)
 		if (confirms(r, h, m))
 			put_words(&line, "--confirm-down %H",
@@ -117,45 +158,58 @@ promotes(const struct remedy *r, const struct vm *vm, const struct model *m)
 	return r->vm == NULL && vm_copy_on(vm, r->host->id) != NULL;
 }
 
-/* Appends the ages of the VM's copies, and the way to a backup that is newer.
- * Of many VMs, it names the first with such a backup. A brief note has only
- * what the remedy needs. */
+static bool
+leads_to_backup(const struct remedy *r)
+{
+	return r->id == REMEDY_CHOOSE_TO_RESTORE ||
+	    r->id == REMEDY_KILL_TO_RESTORE;
+}
+
+/* Appends the commands that remain to be run for the VM's newer backup. */
 static void
-put_copies(struct buf *out, const struct remedy *r, bool is_brief,
+put_rest(struct buf *out, const struct remedy *r, const struct vm *vm,
     const struct model *m)
 {
-	const struct vm *first = r->vm;
+	buf_puts(out,
+	    leads_to_backup(r) ? ", so afterwards run: " :
+				 "; to use it, afterwards run: ");
+	if (r->id == REMEDY_KILL_TO_RESTORE)
+		lost_put_way_to_backup(out, m, vm);
+	else
+		lost_put_restore(out, m, vm);
+}
+
+/* Appends the ages of the VM's copies, and the way to a backup that is newer.
+ * Of many VMs, it names the first with such a backup. */
+static void
+put_copies(struct buf *out, const struct remedy *r, const struct model *m)
+{
+	const struct vm *first = r->vm, *skipped = first_skipped(r, m);
 	size_t n = 0;
 
 	FOR_EACH_VM (vm, m)
 		if (promotes(r, vm, m) && lost_has_newer_backup(m, vm) &&
 		    n++ == 0)
 			first = vm;
+	if (skipped != NULL)
+		first = skipped;
 	if (first == NULL ||
 	    (lost_replica(m, first) == NULL &&
 		lost_backup_ms(m, first) == INT64_MAX))
 		return;
-	if (is_brief) {
-		if (r->id == REMEDY_CHOOSE_TO_RESTORE) {
-			buf_puts(out,
-			    "Its backup is newer, so afterwards run: ");
-			lost_put_restore(out, m, first);
-		}
-		return;
-	}
 	buf_puts(out, out->len > 0 ? ". " : "");
 	lost_put_ages(out, m, first, lost_replica(m, first));
-	if (r->id != REMEDY_RESTORE && lost_has_newer_backup(m, first)) {
+	if (skipped != NULL)
 		buf_puts(out,
-		    r->id == REMEDY_CHOOSE_TO_RESTORE ?
-			", so afterwards run: " :
-			"; to use it, afterwards run: ");
-		lost_put_restore(out, m, first);
-	}
-	if (n > 1)
+		    ". Skip each such VM, and the failover prints how to "
+		    "restore it");
+	else if (r->id != REMEDY_RESTORE && lost_has_newer_backup(m, first))
+		put_rest(out, r, first, m);
+	if (n > 1 && skipped == NULL)
 		buf_printf(out, ". The plan shows %zu such VMs", n);
 }
 
+/* A brief note has only what the remedy needs. */
 static const char *
 note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
     const struct model *m)
@@ -166,8 +220,12 @@ note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
 
 	buf_puts(&text,
 	    phrase_text(out, REMEDY_TEXT, note != NULL ? note : "", &p));
-	if (remedy_infos[r->id].revives)
-		put_copies(&text, r, is_brief, m);
+	if (remedy_infos[r->id].revives && !is_brief) {
+		put_copies(&text, r, m);
+	} else if (leads_to_backup(r)) {
+		buf_puts(&text, "Its backup is newer");
+		put_rest(&text, r, r->vm, m);
+	}
 	utf8_clean(out, REMEDY_TEXT, text.p, text.len);
 	buf_free(&text);
 	return out;

@@ -30,6 +30,7 @@ enum remedy_id {
 	REMEDY_STOP_AND_START,
 	REMEDY_KILL,
 	REMEDY_KILL_COPY,
+	REMEDY_KILL_TO_RESTORE,
 	REMEDY_PAUSE_COPY,
 	REMEDY_UNPAUSE,
 	REMEDY_DELETE,
@@ -224,6 +225,9 @@ const char *remedy_clause(char out[REMEDY_TEXT], const struct remedy *r,
  */
 int remedy_refuse(struct err *err, struct remedy r, const struct model *m,
     const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+
+/* Whether it is a failover that leaves VMs down, as they need their backups. */
+bool remedy_skips_vms(const struct remedy *r, const struct model *m);
 
 const char *remedy_kind_name(const struct remedy *r);
 

@@ -33,6 +33,15 @@ is_up(const struct model *m, const struct host *h)
 		pacemaker_view_of(m, h->id) == PACEMAKER_MEMBER);
 }
 
+static bool
+has_survivor(const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health == HOST_LIVE)
+			return true;
+	return false;
+}
+
 static enum remedy_id
 way_back(const struct model *m, const struct host *h)
 {
@@ -56,7 +65,8 @@ way_back(const struct model *m, const struct host *h)
 	if (lost_host_is_off(m, h))
 		return REMEDY_REPAIR_HOST;
 	if (h->trouble == LINK_NO_REPORT)
-		return REMEDY_REVIVE_HOST;
+		return has_survivor(m, h->cluster) ? REMEDY_REVIVE_HOST :
+						     REMEDY_SHOW_HOST;
 	return is_up(m, h) ? REMEDY_CHECK_LOGIN : REMEDY_CHECK_HOST;
 }
 
@@ -64,15 +74,6 @@ struct remedy
 remedy_for_host(const struct model *m, const struct host *h)
 {
 	return (struct remedy){ way_back(m, h), .host = h };
-}
-
-static bool
-has_survivor(const struct model *m, uint32_t cluster)
-{
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && h->health == HOST_LIVE)
-			return true;
-	return false;
 }
 
 bool
@@ -197,7 +198,7 @@ for_failover(const struct model *m, const struct vm *vm)
 		    lost_host_is_off(m, model_host(m, vm->host)))
 			r = (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = h };
 		else if (failover.id != REMEDY_FAILOVER ||
-		    !lacks_memory(m, vm, h))
+		    !lacks_memory(m, vm, h) || lost_needs_backup(m, vm))
 			return failover;
 		else if (r.id == REMEDY_NONE)
 			r = (struct remedy){ REMEDY_MAKE_ROOM, vm, .host = h };
@@ -205,27 +206,12 @@ for_failover(const struct model *m, const struct vm *vm)
 	return r;
 }
 
-/* A replica that is on schedule starts at once, and loses what its rule has
- * accepted. The remedy's note then names a backup that is newer still. */
-static bool
-needs_backup(const struct model *m, const struct vm *vm,
-    const struct hostcopy *c)
-{
-	const struct conf_replica *rule =
-	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
-
-	return c != NULL && lost_prefers_backup(m, vm, c) &&
-	    (rule == NULL ||
-		notice_since_ms(m, c->r.ms) - lost_backup_ms(m, vm) >
-		    rule->every_ms);
-}
-
 /* A restore needs the replica out of its way, and then sets it aside. */
 static struct remedy
 for_replica(const struct model *m, const struct vm *vm,
     const struct hostcopy *c)
 {
-	return (struct remedy){ needs_backup(m, vm, c) ?
+	return (struct remedy){ lost_needs_backup(m, vm) ?
 		    REMEDY_CHOOSE_TO_RESTORE :
 		    REMEDY_CHOOSE_REPLICA,
 		vm, .host = model_host(m, c->host) };
@@ -236,7 +222,7 @@ remedy_for_lost_disk(const struct model *m, const struct vm *vm)
 {
 	const struct hostcopy *c = lost_replica(m, vm);
 
-	if (c == NULL || needs_backup(m, vm, c))
+	if (c == NULL || lost_needs_backup(m, vm))
 		return (struct remedy){ REMEDY_RESTORE, .vm = vm };
 	return for_replica(m, vm, c);
 }
@@ -278,16 +264,23 @@ remedy_leaves_pool(const struct model *m, const struct vm *vm, uint32_t from,
 	    (c = lost_replica(m, vm)) != NULL && c->host == to;
 }
 
+/* Whether one command suits it and others. That starts all their replicas. */
 static bool
 leaves_with_others(const struct model *m, const struct vm *vm, uint32_t from,
     uint32_t to)
 {
+	size_t n = 0;
+
 	if (!remedy_leaves_pool(m, vm, from, to))
 		return false;
-	FOR_EACH_VM (other, m)
-		if (other != vm && remedy_leaves_pool(m, other, from, to))
-			return true;
-	return false;
+	FOR_EACH_VM (other, m) {
+		if (!remedy_leaves_pool(m, other, from, to))
+			continue;
+		if (lost_needs_backup(m, other))
+			return false;
+		n++;
+	}
+	return n > 1;
 }
 
 static struct remedy
@@ -303,6 +296,8 @@ for_failed_pool(const struct model *m, const struct vm *vm, uint32_t host)
 			.host = model_host(m, c->host) };
 	if (vm->ncopies == 0)
 		return for_replica(m, vm, c);
+	if (lost_needs_backup(m, vm))
+		return (struct remedy){ REMEDY_KILL_TO_RESTORE, .vm = vm };
 	return (struct remedy){ REMEDY_LEAVE_POOL, vm,
 		.host = model_host(m, c->host) };
 }
@@ -400,7 +395,7 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 	struct remedy r;
 	uint32_t failed;
 
-	if (lost_is(m, vm) && needs_backup(m, vm, lost_replica(m, vm)))
+	if (lost_is(m, vm) && lost_needs_backup(m, vm))
 		return for_lost(m, vm);
 	if (is_stranded && (r = for_failover(m, vm)).id != REMEDY_NONE)
 		return r;

@@ -22,6 +22,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Then start it again" },
 	[REMEDY_KILL] = { REMEDY_IS_COMMAND, .words = "kill %Q" },
 	[REMEDY_KILL_COPY] = { REMEDY_IS_COMMAND, .words = "kill %Q --on %H" },
+	[REMEDY_KILL_TO_RESTORE] = { REMEDY_IS_COMMAND, .words = "kill %Q",
+	    .revives = true },
 	[REMEDY_PAUSE_COPY] = { REMEDY_IS_MANUAL, .words = "pause %Q --on %H",
 	    .note = "Stop one of the two copies at once, then check which has "
 		    "the right data" },

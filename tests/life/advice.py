@@ -7,7 +7,7 @@ COMMANDS = ("start", "stop", "kill", "unpause", "repair", "volume repair", "volu
             "autostart disable", "autostart enable")
 REPORTS = ("alarms", "doctor")
 TAKE_NO_NAME = ("volume repair",)
-WITH_VALUE = ("--on", "--to", "--from", "--pool", "--cluster", "--confirm-down", "--type", "--autostart")
+WITH_VALUE = ("--on", "--to", "--from", "--pool", "--cluster", "--confirm-down", "--type", "--autostart", "--without")
 PATTERN = re.compile(rf"\bxendeck ({'|'.join(COMMANDS)})(?![\w-])((?: [\w/=+-]+(?:\.+[\w/-]+)*)*)")
 
 

@@ -133,7 +133,8 @@ next_step(char out[SENTENCE], const struct frame *f, const struct incident *i,
 		snprintf(out, SENTENCE, "Next: wait for %s to boot.",
 		    i->subject);
 	else if (remedy.id == REMEDY_FAILOVER && has_offer &&
-	    a.goal == REORG_DOWN && a.host == i->host)
+	    a.goal == REORG_DOWN && a.host == i->host &&
+	    !remedy_skips_vms(&remedy, f->model))
 		snprintf(out, SENTENCE, "Next: press %s to fail %s over.", key,
 		    i->subject);
 	else if (!i->repaired)
