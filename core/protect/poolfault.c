@@ -199,6 +199,23 @@ poolfault_lacks_volume(const struct model *m, const struct vm *vm)
 	return false;
 }
 
+/* An ordinary start takes less time, and should wait for no listing. */
+bool
+poolfault_needs_listing(const struct model *m)
+{
+	enum { START_MS = 15000 };
+	int64_t age_ms = notice_since_ms(m, inventory_of(m)->read_ms);
+
+	FOR_EACH_VM (vm, m) {
+		int64_t down_ms = mono_diff_ms(model_now(m), vm->since);
+
+		if (down_ms >= START_MS && down_ms < age_ms &&
+		    wanted_is_missing(m, vm))
+			return true;
+	}
+	return false;
+}
+
 /* The disks of a replicated VM are always in pools. */
 static bool
 lacks_pool(const struct model *m, const struct hostcopy *c)

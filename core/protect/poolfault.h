@@ -8,6 +8,9 @@
 uint32_t poolfault_host(const struct model *m, const struct vm *vm);
 /* Whether a stopped VM's pool is listed, but without one of its volumes. */
 bool poolfault_lacks_volume(const struct model *m, const struct vm *vm);
+/* Whether a VM that should run has gone down since the last listing of the
+ * pools, and stays down. Only a new one shows whether it has lost its disks. */
+bool poolfault_needs_listing(const struct model *m);
 /* Whether the pool is failed or missing for the VM's replica or outdated disks
  * on that host. */
 bool

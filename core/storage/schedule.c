@@ -7,6 +7,7 @@
  * never moves the next, and any number of missed periods costs one backup. */
 #include "core/base/window.h"
 #include "core/model/notice.h"
+#include "core/model/wanted.h"
 #include "core/storage/backup.h"
 
 enum {
@@ -154,6 +155,16 @@ backup_latest_stop_ms(const struct vm *vm, const struct confstore_list *stores,
 	return most == INT64_MAX ? 0 : model_wall_ms(m) + most;
 }
 
+/* A backup locks a stopped VM, and so would hold up its start or its restore.
+ * One that stays down for a day gets its backups again. */
+static bool
+awaits_start(const struct vm *vm, const struct model *m)
+{
+	return vm->ncopies == 0 && wanted_find(&(struct wanted){ 0 }, m, vm) &&
+	    !wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR) &&
+	    mono_diff_ms(model_now(m), vm->since) < WINDOW_DAY_MS;
+}
+
 struct confstore_list
 backup_due_in_guard(const struct vm *vm, const struct model *m)
 {
@@ -177,7 +188,7 @@ backup_due_in_guard(const struct vm *vm, const struct model *m)
 		}
 	}
 	/* One shutdown serves every store that is due. */
-	if (all_wait)
+	if (all_wait || (due.n > 0 && awaits_start(vm, m)))
 		due.n = 0;
 	return due;
 }

@@ -5,6 +5,7 @@
 #include "core/ha/failover.h"
 #include "core/monitor/sampler.h"
 #include "core/pools/pool.h"
+#include "core/protect/poolfault.h"
 #include "core/protect/poolforecast.h"
 
 enum {
@@ -67,6 +68,20 @@ may_fail_over(const struct model *m)
 	return false;
 }
 
+/* The advice for a VM that stays down depends on it. */
+static void
+list_for_advice(struct poolwatch *w)
+{
+	enum { PAUSE_MS = 30000 };
+
+	if (!mono_reached(w->advice_due, loop_now()) ||
+	    !poolfault_needs_listing(w->s->model))
+		return;
+	w->advice_due = mono_add_ms(loop_now(), PAUSE_MS);
+	work_inventory(w->work,
+	    &(struct inventory_want){ .parts = WANT_POOLS });
+}
+
 void
 poolwatch_turn(struct poolwatch *w)
 {
@@ -74,9 +89,12 @@ poolwatch_turn(struct poolwatch *w)
 
 	if (w->due.ns == 0)
 		w->due = mono_add_ms(loop_now(), FIRST_MS);
-	if (!mono_reached(w->due, loop_now()) || work_probing(w->work) > 0 ||
-	    may_fail_over(m))
+	if (work_probing(w->work) > 0 || may_fail_over(m))
 		return;
+	if (!mono_reached(w->due, loop_now())) {
+		list_for_advice(w);
+		return;
+	}
 	if (!w->listing &&
 	    notice_since_ms(m, inventory_of(m)->read_ms) > FRESH_MS) {
 		w->listing = true;

@@ -12,7 +12,7 @@ struct poolwatch {
 	const char *cluster; /* NULL: all */
 
 	struct timelines reader; /* stop it at the end */
-	struct mono due;
+	struct mono due, advice_due;
 	bool listing;
 };
 

@@ -10,6 +10,8 @@
 #include "core/model/inventory.h"
 #include "core/model/pacemaker.h"
 #include "core/model/replication.h"
+#include "core/model/wanted.h"
+#include "core/planner/fleet_model.h"
 #include "core/planner/prospect.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/protection.h"
@@ -657,6 +659,27 @@ a_missing_pool_leads_to_the_replica(void **state)
 }
 
 static void
+a_vm_that_stays_down_gets_a_listing_and_no_backup(void **state)
+{
+	const struct wanted wish = wanted_now(w.model, db(), WANTED_RUNNING);
+
+	(void)state;
+	wanted_put(&wish, w.model, 0, "db", &journal);
+	wall_ms += 2 * INT64_C(86400000);
+	pass(1);
+	list("h0\tlisted\nh1\tlisted\n\tlisted\n");
+	assert_int_equal(backup_due_in_guard(db(), w.model).n, 1);
+	assert_false(poolfault_needs_listing(w.model));
+	reboot_h0();
+	assert_int_equal(backup_due_in_guard(db(), w.model).n, 0);
+	assert_true(poolfault_needs_listing(w.model));
+	list("h0\tlisted\nh1\tlisted\n\tlisted\n");
+	assert_false(poolfault_needs_listing(w.model));
+	note(NOTICE_STOPPED, "db", NOTICE_BY_OPERATOR);
+	assert_int_equal(backup_due_in_guard(db(), w.model).n, 1);
+}
+
+static void
 a_failed_pool_is_a_problem_of_its_running_vm(void **state)
 {
 	(void)state;
@@ -733,19 +756,90 @@ expect_advice(const char *wanted)
 		fail_msg("no \"%s\" in: %s", wanted, text);
 }
 
+/* A backup follows so long after the replica's last round. */
+static void
+back_up_after(int64_t minutes)
+{
+	wall_ms += minutes * 60000;
+	pass(1);
+	note(NOTICE_BACKUP, "db", "");
+	pass(280);
+}
+
+enum { NINE_DAYS = 9 * 24 * 60 };
+
+static void
+no_advice_starts_a_replica_that_a_backup_has_overtaken(void **state)
+{
+#define FAILED_POOL CURRENT "health\tthin v-t\tcritical Fail\n"
+	static const struct {
+		int64_t minutes;
+		const char *h0; /* its facts */
+		bool has_device;
+		const char *advice;
+	} cases[] = {
+		{ 5, NULL, true,
+		    "xendeck failover h0 (The backup of db, 5 min old, is "
+		    "newer than its replica, 10 min old; to use it, afterwards "
+		    "run: xendeck backup restore db --stop --start)" },
+		{ NINE_DAYS, NULL, true,
+		    "xendeck failover h0 --without db (The backup of db, 5 min "
+		    "old, is newer than its replica, 9 d old. Skip each" },
+		{ 5, NULL, false, "Run xendeck failover h0 --confirm-down h0" },
+		{ NINE_DAYS, NULL, false,
+		    "Run xendeck failover h0 --without db --confirm-down h0" },
+		{ 5, FAILED_POOL, true, "replica choose db --on h1 --start (" },
+		{ NINE_DAYS, FAILED_POOL, true,
+		    "xendeck kill db (The backup of db, 5 min old, is newer "
+		    "than its replica, 9 d old, so afterwards run: xendeck "
+		    "replica choose db --on h1, then xendeck backup restore db "
+		    "--stop --start)" },
+	};
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		back_up_after(cases[i].minutes);
+		set_host(0, cases[i].h0);
+		if (!cases[i].has_device)
+			note(NOTICE_UNFENCEABLE, "h0", "");
+		expect_advice(cases[i].advice);
+		tear_down(state);
+		set_up(state);
+	}
+}
+
+static void
+a_forecast_counts_no_backup_that_would_die(void **state)
+{
+	static const struct {
+		const char *store;
+		bool is_named;
+	} cases[] = {
+		{ "ssh://root@h1" CONFSTORE_FOLDER, true },
+		{ "/mnt/backups", true },
+		{ "ssh://root@h0" CONFSTORE_FOLDER, false },
+		{ "ssh://root@h0/var/backups", false },
+	};
+
+	(void)state;
+	back_up_after(NINE_DAYS);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct fleet f = { .nvms = 0 };
+
+		x_replace(&w.conf.backup_store, cases[i].store);
+		fleet_for_failover(&f, w.model, 0);
+		assert_int_equal(strstr(f.vms[0].replicas[1],
+				     "backup is newer") != NULL,
+		    cases[i].is_named);
+		fleet_free(&f);
+	}
+}
+
 static void
 a_vm_comes_back_from_its_newest_usable_copy(void **state)
 {
 	(void)state;
-	wall_ms += 9 * INT64_C(86400000);
-	pass(1);
-	note(NOTICE_BACKUP, "db", "");
-	pass(280);
+	back_up_after(NINE_DAYS);
 	set_host(0, NULL);
-	expect_advice(
-	    "xendeck failover h0 (The backup of db, 5 min old, is "
-	    "newer than its replica, 9 d old; to use it, afterwards run: "
-	    "xendeck backup restore db --stop --start)");
 	note(NOTICE_DOWN, "h0", NOTICE_OFF);
 	expect_advice("xendeck replica choose db --on h1 (The backup of db");
 	note(NOTICE_BACKUP_TESTED, "db", "it did not boot");
@@ -782,6 +876,8 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(lost_memory_is_an_alarm),
 		TEST(a_pool_at_its_end_is_urgent),
+		TEST(no_advice_starts_a_replica_that_a_backup_has_overtaken),
+		TEST(a_forecast_counts_no_backup_that_would_die),
 		TEST(a_vm_comes_back_from_its_newest_usable_copy),
 		TEST(an_old_replica_is_a_gap_beside_its_failing_rounds),
 		TEST(a_lost_bridge_is_an_alarm),
@@ -806,6 +902,7 @@ main(void)
 		TEST(a_first_round_waits_for_the_definition),
 		TEST(no_round_comes_between_the_steps_of_a_move),
 		TEST(a_missing_pool_leads_to_the_replica),
+		TEST(a_vm_that_stays_down_gets_a_listing_and_no_backup),
 		TEST(a_failed_pool_is_a_problem_of_its_running_vm),
 		TEST(a_full_pool_without_a_health_row_is_a_fault),
 	};
