@@ -237,17 +237,25 @@ knows_all_definitions(const struct guard *g)
 	return true;
 }
 
+/* A host that only refuses our login most likely still runs the VM. */
+static bool
+has_other_alarm(const struct guard *g, const char *name, const struct wanted *w)
+{
+	return lost_find(g->m, g->cluster, name) != NULL ||
+	    (w->host != MODEL_NONE &&
+		model_host(g->m, w->host)->health == HOST_REFUSED);
+}
+
 /* Its folder of definitions may only be mounted late, so the record stays for
  * as long as the alarm. */
 static void
-report_undefined(struct guard *g, const char *name)
+report_undefined(struct guard *g, const char *name, const struct wanted *w)
 {
 	struct guard_vm *s = guard_vm_of(g, name);
 	char why[NOTICE_TEXT] = "";
 
 	if (guard_is_overdue(g, s) && !g->halting &&
-	    lost_find(g->m, g->cluster, name) ==
-		NULL) /* it has its own alarm */
+	    !has_other_alarm(g, name, w))
 		guard_say(why,
 		    "%s is down, and no reachable host has its definition; "
 		    "restore that file, and check with xendeck doctor",
@@ -269,6 +277,6 @@ guard_follow_undefined(struct guard *g)
 		    !wanted_read(&w, model_conf(g->m), &n))
 			continue;
 		follow_end(g, n.name, NULL, &w);
-		report_undefined(g, n.name);
+		report_undefined(g, n.name, &w);
 	}
 }

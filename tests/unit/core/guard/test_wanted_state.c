@@ -166,6 +166,22 @@ a_restart_by_a_job_holds_until_the_reboot(void **state)
 }
 
 static void
+a_refused_login_does_not_mean_that_a_vm_is_down(void **state)
+{
+	struct wanted x = { WANTED_RUNNING, 8, .boot_id = "boot", .host = 0 };
+
+	(void)state;
+	wanted_put(&x, w.model, 0, "db", &(struct notice_sink){ notice, NULL });
+	world_link(&w, 0, LINK_REFUSED, "it accepts none of our keys");
+	for (int i = 0; i < 60; i++) {
+		world_pass(&w, 2000);
+		g->now = w.now;
+		guard_watch_vms(g);
+	}
+	assert_null(notice_find(w.model, NOTICE_LEFT_DOWN, 0, "db"));
+}
+
+static void
 count_interruption(void *arg, const struct notice *n)
 {
 	*(int *)arg += strcmp(n->text, NOTICE_INTERRUPTED) == 0;
@@ -259,6 +275,9 @@ main(void)
 		    a_restart_by_a_job_holds_until_the_reboot, begin, end),
 		cmocka_unit_test_setup_teardown(
 		    a_failed_update_misses_the_vm_that_it_saved, begin, end),
+		cmocka_unit_test_setup_teardown(
+		    a_refused_login_does_not_mean_that_a_vm_is_down, begin,
+		    end),
 		cmocka_unit_test_setup_teardown(
 		    its_alarm_stands_beside_that_of_its_host, begin, end),
 	};
