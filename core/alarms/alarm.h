@@ -220,6 +220,10 @@ size_t alarms_ack_all(struct alarms *a, const char *by, struct mono now,
  * that kind. Writes at least one line to the empty `done`. */
 int alarms_ack_named(struct alarms *a, const char *name, const char *by,
     struct buf *done, struct err *err);
+/* Gives an active alarm what an earlier process knew of it: when it began, and
+ * who acknowledged it when; ack_ms may be 0. */
+void alarms_resume(struct alarms *a, uint64_t id, int64_t since_wall_ms,
+    int64_t ack_ms, const char *by);
 /* Nobody does after all; false: nobody did. */
 bool alarms_unack(struct alarms *a, uint64_t id, struct mono now,
     int64_t wall_ms);

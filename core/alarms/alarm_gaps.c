@@ -1,4 +1,7 @@
 /* The alarms for gaps in the verdict on a VM. Each gap has its own. */
+#include <stdio.h>
+#include <string.h>
+
 #include "core/alarms/alarm_priv.h"
 #include "core/base/mem.h"
 #include "core/protect/verdict.h"
@@ -11,6 +14,21 @@ const enum alarm_kind alarm_of_gap[GAP_ALARM_OTHER] = {
 	[GAP_ALARM_PROTECTION] = ALARM_PROTECTION,
 };
 
+/* One fault may hit several of a VM's stores, so the text names its own. */
+static const char *
+describe(char out[NOTICE_TEXT], const struct vmgap *x, const struct model *m)
+{
+	char text[NOTICE_TEXT];
+
+	gap_text(out, &x->gap, m);
+	if (x->store == NULL || strstr(out, x->store) != NULL)
+		return out;
+	memcpy(text, out, sizeof text);
+	snprintf(out, NOTICE_TEXT, "in store %.40s: %.*s", x->store,
+	    NOTICE_TEXT - 52, text);
+	return out;
+}
+
 static void
 note_gap(struct alarms *a, const struct vmgap *x, const struct model *m)
 {
@@ -20,7 +38,7 @@ note_gap(struct alarms *a, const struct vmgap *x, const struct model *m)
 	alarms_note(a,
 	    &(struct finding){ alarm_of_gap[x->alarm], TRUTH_YES,
 		x->alarm == GAP_ALARM_DOWN ? NOTE_ALARM : NOTE_WARNING,
-		model_host(m, vm->host), vm, gap_text(why, &x->gap, m),
+		model_host(m, vm->host), vm, describe(why, x, m),
 		.item = x->item[0] != '\0' ? x->item : NULL, .since = a->now,
 		.value = -1, .limit = -1, .gap = x,
 		.is_urgent = gap_infos[x->gap.kind].urgency == GAP_ACT_NOW &&

@@ -277,6 +277,26 @@ alarms_ack(struct alarms *a, uint64_t id, const char *by, struct mono now,
 	return true;
 }
 
+/* The journal has all that of an incident. It also has a recent acknowledgement,
+ * unless somebody has taken that back. */
+void
+alarms_resume(struct alarms *a, uint64_t id, int64_t since_wall_ms,
+    int64_t ack_ms, const char *by)
+{
+	size_t i = find_live(a, id);
+	struct alarm *x;
+
+	if (i == a->nlive || (x = a->live[i])->kind == ALARM_INCIDENT)
+		return;
+	if (since_wall_ms < x->since_wall_ms)
+		x->since_wall_ms = since_wall_ms;
+	if (x->acked || ack_ms == 0 || a->wall_ms - ack_ms < ALARM_KEPT_MS)
+		return;
+	x->acked = true;
+	x->acked_wall_ms = ack_ms;
+	snprintf(x->acked_by, sizeof x->acked_by, "%s", by);
+}
+
 size_t
 alarms_ack_all(struct alarms *a, const char *by, struct mono now,
     int64_t wall_ms)

@@ -184,7 +184,9 @@ follow_wait(struct incident_vm *v, const struct incident *i,
 		return;
 	if (vm != NULL && lost_is(m, vm) && lost_replica(m, vm) == NULL)
 		snprintf(why, sizeof why,
-		    "%.64s is down, as its disks are on %.64s. %s", v->name,
+		    "%.64s is down, as its disks are %s %.64s. %s", v->name,
+		    lost_host_is_off(m, model_host(m, vm->host)) ? "on" :
+								   "gone from",
 		    v->from, lost_ways(ways, m, vm));
 	else if (vm != NULL && poolfault_host(m, vm) != MODEL_NONE)
 		snprintf(why, sizeof why,

@@ -1,7 +1,7 @@
 /* Keeps episodes beyond one guard. The history carries them over a restart. It
  * is each host's own, so the journal carries them over a move: a NOTICE_SENT
  * holds the same span. Its data is "ended", or "DONE [DONE STAGE DOWN [COUNT
- * TOLD URGENT CALM_ACK]]". */
+ * TOLD URGENT CALM_ACK [ACK BY]]]". */
 #include "core/monitor/episode.h"
 
 #include <inttypes.h>
@@ -100,20 +100,24 @@ put_span(const struct escalation *e, const struct episode *p,
 {
 	int64_t all = p->done_ms[AUDIENCE_ALARMS],
 		some = p->done_ms[AUDIENCE_INCIDENTS];
-	char name[SPAN_TEXT_MAX], data[160];
+	char ack[24 + ALARM_BY] = "";
+	char name[SPAN_TEXT_MAX], data[160 + sizeof ack];
 
 	episode_name(name, p);
+	if (p->ack_ms != 0)
+		snprintf(ack, sizeof ack, " %" PRId64 " %s", p->ack_ms,
+		    p->acked_by);
 	if (!p->open)
 		snprintf(data, sizeof data, "ended");
 	else if (all == some && p->sent_stage == STAGE_NONE &&
-	    p->told_ms == 0 && p->calm_ack_ms == 0)
+	    p->told_ms == 0 && p->calm_ack_ms == 0 && p->ack_ms == 0)
 		snprintf(data, sizeof data, "%" PRId64, all);
 	else
 		snprintf(data, sizeof data,
 		    "%" PRId64 " %" PRId64 " %d %zu %u %" PRId64 " %" PRId64
-		    " %" PRId64,
+		    " %" PRId64 "%s",
 		    all, some, (int)p->sent_stage, p->sent_down, p->sent_count,
-		    p->told_ms, p->urgent_ms, p->calm_ack_ms);
+		    p->told_ms, p->urgent_ms, p->calm_ack_ms, ack);
 	to->put(to->arg,
 	    &(struct span){ "alarm",
 		model_conf(e->model)->clusters[p->cluster].name, p->subject,
@@ -179,8 +183,42 @@ read_data(struct episode *p, const char *data)
 	p->sent_count = (unsigned)span_number(str_cut_word(&rest));
 	p->told_ms = span_number(str_cut_word(&rest));
 	p->urgent_ms = span_number(str_cut_word(&rest));
-	p->calm_ack_ms = span_number(rest);
+	p->calm_ack_ms = span_number(str_cut_word(&rest));
+	p->ack_ms = span_number(str_cut_word(&rest));
+	snprintf(p->acked_by, sizeof p->acked_by, "%s", rest);
 	x_free(words);
+}
+
+const char *
+escalation_acked_by(const struct span *s)
+{
+	enum { NUMBERS = 9 };
+	const char *at = s->data;
+
+	for (int i = 0; i < NUMBERS; i++) {
+		if ((at = strchr(at, ' ')) == NULL)
+			return NULL;
+		at++;
+	}
+	return at;
+}
+
+void
+episode_match_alarm(const struct escalation *e, struct episode *p,
+    const struct alarm *x)
+{
+	int64_t ack_ms;
+
+	if (p->open && p->alarm == 0)
+		alarms_resume(e->alarms, x->id, p->since_ms, p->ack_ms,
+		    p->acked_by);
+	ack_ms = x->acked && x->kind != ALARM_INCIDENT ? x->acked_wall_ms : 0;
+	if (ack_ms == p->ack_ms)
+		return;
+	p->ack_ms = ack_ms;
+	memcpy(p->acked_by, x->acked_by, sizeof p->acked_by);
+	p->written_ms = 0;
+	p->unshared |= p->told_ms != 0;
 }
 
 static void
@@ -216,6 +254,16 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 	    (inherited && kind == ALARM_SERVICE ? RECHECK_MS : RECALL_MS);
 }
 
+/* An earlier release put no store between the VM and the cause. */
+static bool
+has_same_cause(const char *text, const char *old)
+{
+	const char *cause = strstr(old, ": ");
+
+	return cause != NULL && strlen(text) >= strlen(cause) &&
+	    strcmp(text + strlen(text) - strlen(cause), cause) == 0;
+}
+
 void
 episode_adopt(struct escalation *e, struct episode *p, const char *text)
 {
@@ -223,7 +271,7 @@ episode_adopt(struct escalation *e, struct episode *p, const char *text)
 	    episode_obtain(e, p->kind, p->cluster, p->subject, "");
 
 	if (old == p || !old->open || old->alarm != 0 ||
-	    strcmp(old->text, text) != 0)
+	    !has_same_cause(text, old->text))
 		return;
 	x_replace(&p->text, text);
 	memcpy(p->done_ms, old->done_ms, sizeof p->done_ms);

@@ -73,6 +73,8 @@ struct episode {
 	struct mono unchanged; /* when their urgency and step last held */
 	int64_t
 	    calm_ack_ms; /* of an acknowledgement that covers no "Act now" */
+	int64_t ack_ms;  /* of its alarm's own acknowledgement; or 0 */
+	char acked_by[ALARM_BY];
 	enum reminder reminder; /* in this turn */
 	uint64_t
 	    bundle; /* equal for those whose last messages were one; or 0 */
@@ -99,6 +101,10 @@ void episode_share(const struct escalation *e, struct episode *p);
 /* For a new one: takes over what an earlier release has recorded of that alarm
  * without its item. */
 void episode_adopt(struct escalation *e, struct episode *p, const char *text);
+/* Gives the alarm of a recalled episode its age and its acknowledgement back.
+ * Of any other, it records the acknowledgement for the next guard. */
+void episode_match_alarm(const struct escalation *e, struct episode *p,
+    const struct alarm *x);
 /* False if it has had that text, or too many. */
 bool episode_add_reason(struct episode *p, const char *text);
 

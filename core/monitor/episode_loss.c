@@ -14,12 +14,15 @@
 enum { HOUR_MS = 3600000, DAY_MS = 24 * HOUR_MS };
 enum { MESSAGES_AN_HOUR = 4, CAUSES_NAMED = 20, VMS_NAMED = 12 };
 
-/* Equal for the same fault of two VMs, and whatever its numbers are. */
+/* Equal for the same fault of two VMs, and whatever its numbers are. But the
+ * names of two stores may differ only in a digit. */
 static uint64_t
 cause_of(const struct alarm *x, enum vmgap_loss loss)
 {
 	uint64_t hash = hash_more(HASH_START, &loss, sizeof loss);
 
+	if (x->gap != GAP_NONE && x->item != NULL)
+		hash = hash_more(hash, x->item, strlen(x->item));
 	for (const char *s = x->why != NULL ? x->why : ""; *s != '\0'; s++)
 		if (x->name[0] != '\0' && str_begins(s, x->name))
 			s += strlen(x->name) - 1;

@@ -333,6 +333,7 @@ follow(struct escalation *e, const struct alarm *x)
 	utf8_clean(text, sizeof text, sentence, strlen(sentence));
 	if (!p->open && x->gap != GAP_NONE)
 		episode_adopt(e, p, text);
+	episode_match_alarm(e, p, x);
 	if (x->on || !p->open)
 		p->seen_ms = now;
 	/* A warning that becomes an alarm escalates from the start. */

@@ -9,7 +9,7 @@
  * the members before v, and zero the rest. */
 struct escalation {
 	const struct model *model;
-	const struct alarms *alarms;
+	struct alarms *alarms;
 	const char *cluster; /* NULL: all */
 	struct quotas *quotas;
 	struct span_sink history;
@@ -30,6 +30,9 @@ struct escalation {
 void escalation_free(struct escalation *e);
 /* Takes over an alarm that an earlier guard left open; ignores other spans. */
 void escalation_recall(struct escalation *e, const struct span *s);
+/* Returns who had acknowledged the alarm of that span, which the text borrows
+ * from; or NULL. */
+const char *escalation_acked_by(const struct span *s);
 /* After that, with ha = "hosts": takes over from the guard of another host. */
 void escalation_take_over(struct escalation *e, const struct host *self);
 void escalation_turn(struct escalation *e);

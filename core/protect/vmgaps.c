@@ -37,7 +37,8 @@ add(struct lister *l, const struct gap *g, enum gap_alarm alarm,
 	    alarm != GAP_ALARM_DOWN && g->level == GAP_IS_PROBLEM &&
 	    (g->away == NULL || alarm != GAP_ALARM_PROTECTION);
 	bool has_store = l->store != NULL && !confstore_is_main(l->store);
-	struct vmgap x = { *g, alarm, .loss = loss };
+	struct vmgap x = { *g, alarm, .store = has_store ? l->store : NULL,
+		.loss = loss };
 	const struct vmgap *old;
 	size_t at = l->all->n;
 

@@ -26,6 +26,7 @@ struct vmgap {
 	/* Tells it from the VM's other alarms of that kind: the gap's name
 	 * unless it is a stage, and the store unless that is the main one. */
 	char item[VMGAP_ITEM];
+	const char *store; /* that store, from the configuration; or NULL */
 	enum vmgap_loss loss;
 	int64_t good_ms;  /* when the loss began, if a copy dates it; or 0 */
 	bool of_failover; /* only the check of its failover finds it */

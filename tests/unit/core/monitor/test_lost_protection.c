@@ -1,6 +1,7 @@
 /* Lost protection is one mail with reminders, and no gap hides another. */
 #include <string.h>
 
+#include "core/alarms/urgency.h"
 #include "core/base/mem.h"
 #include "tests/lib/incidentrig.h"
 #include "tests/lib/unit.h"
@@ -155,16 +156,24 @@ static const struct fault {
 };
 
 static void
-begin_fault(const struct fault *f)
+strike(const struct fault *f)
 {
-	buf_clear(&r.mails);
 	if (f->kind == NOTICE_KINDS)
 		take_memory(true);
-	else if (f->kind == NOTICE_GUARD)
+	else if (f->kind == NOTICE_GUARD || f->kind == NOTICE_HOLD)
 		incidentrig_notice(&r, f->kind, f->name, f->text);
+	else if (f->kind == NOTICE_ABSENT)
+		incidentrig_cut(&r, 1);
 	else
 		note(f->kind, f->name, f->text);
 	PASS(200);
+}
+
+static void
+begin_fault(const struct fault *f)
+{
+	buf_clear(&r.mails);
+	strike(f);
 	expect(&r.mails, "Subject:", 1);
 	expect(&r.mails, f->lead, 1);
 	assert_non_null(strstr(r.mails.p, f->text));
@@ -288,6 +297,122 @@ a_forgotten_hold_is_lost_protection(void **state)
 	expect(&r.mails, "Today: 2 VMs have had no failover since 15 Jan", 1);
 }
 
+/* --- A new guard --- */
+
+static const struct fault lasting[] = {
+	{ NOTICE_GUARD, "", .text = "cannot fence h0" },
+	{ NOTICE_HOLD, "", .text = "ops" },
+	{ NOTICE_ABSENT, .name = "h1" },
+	{ NOTICE_KINDS, .name = "" },
+	{ NOTICE_BACKUP_TRIED, "db", .text = "borg has failed" },
+};
+
+/* Guard starts again on h0, after three days of that fault. It was on h1 if it
+ * moves. */
+static void
+restart_after(const struct fault *f, bool moves, bool is_acknowledged)
+{
+	if (f->kind != NOTICE_BACKUP_TRIED)
+		r.w.conf.backups[0].every_ms = 0;
+	else
+		note(NOTICE_BACKUP_TRIED, "web", f->text);
+	incidentrig_restart(&r, moves && f->kind != NOTICE_ABSENT);
+	strike(f);
+	pass_days(1);
+	if (is_acknowledged)
+		acknowledge_all();
+	pass_days(2);
+	buf_clear(&r.mails);
+	incidentrig_restart(&r, 0);
+	PASS(300);
+}
+
+static bool
+is_today(const void *arg, const struct alarm *x)
+{
+	(void)arg;
+	return urgency_of(r.alarms, x, r.w.model) == URGENCY_TODAY;
+}
+
+static void
+a_loss_keeps_its_age(void **state)
+{
+	for (size_t i = 0; i < 2 * sizeof lasting / sizeof *lasting; i++) {
+		restart_after(&lasting[i / 2], i % 2 == 1, false);
+		assert_non_null(alarms_worst(r.alarms, is_today, NULL));
+		pass_days(4);
+		expect(&r.mails, "Subject:", 1);
+		assert_non_null(strstr(r.mails.p, " since 15 January ("));
+		tear_down(state);
+		set_up(state);
+	}
+}
+
+static void
+an_acknowledgement_lasts_as_long_as_its_fault(void **state)
+{
+	for (size_t i = 0; i < 2 * sizeof lasting / sizeof *lasting; i++) {
+		restart_after(&lasting[i / 2], i % 2 == 1, true);
+		pass_days(10);
+		expect(&r.mails, "Subject:", 0);
+		assert_string_equal(
+		    alarms_worst(r.alarms, is_today, NULL)->acked_by, "ops");
+		tear_down(state);
+		set_up(state);
+	}
+}
+
+static void
+an_old_acknowledgement_hides_no_relapse(void **state)
+{
+	(void)state;
+	restart_after(&lasting[0], false, true);
+	incidentrig_notice(&r, NOTICE_GUARD, "", "");
+	PASS(100);
+	incidentrig_restart(&r, 0);
+	buf_clear(&r.mails);
+	r.w.wall_ms += DAY_MS;
+	strike(&lasting[0]);
+	expect(&r.mails, "Subject: [warning] xendeck c0: Today", 1);
+}
+
+/* --- Words --- */
+
+static void
+each_failing_store_is_named(void **state)
+{
+	static char names[][8] = { "on-h0", "on-h1" }, place[] = "/mnt";
+	struct conf_store stores[] = { { names[0], .location = place },
+		{ names[1], .location = place } };
+
+	(void)state;
+	r.w.conf.stores = stores;
+	r.w.conf.nstores = 2;
+	r.w.conf.backups[0].stores = x_strdup("on-h0 on-h1");
+	note(NOTICE_BACKUP_TRIED, "on-h0/db", "no space");
+	note(NOTICE_BACKUP_TRIED, "on-h1/db", "no space");
+	PASS(100);
+	r.w.conf.stores = NULL;
+	r.w.conf.nstores = 0;
+	assert_non_null(strstr(r.mails.p, "- db: in store on-h0: no space\n"));
+	assert_non_null(strstr(r.mails.p, "- db: in store on-h1: no space\n"));
+}
+
+static void
+a_reinstalled_host_has_no_disks(void **state)
+{
+	(void)state;
+	incidentrig_cut(&r, 0);
+	for (uint32_t host = 0; host < 2; host++) {
+		world_undef(&r.w, host, "db");
+		world_undef(&r.w, host, "web");
+	}
+	incidentrig_boot(&r, 0, "second");
+	PASS(200);
+	assert_non_null(strstr(r.mails.p, "as its disks are gone from h0"));
+	expect(&r.mails, "disks are on", 0);
+}
+
 /* Release 0.3.0 gave that alarm no item. */
 static void
 an_upgrade_ends_no_alarm(void **state)
@@ -371,6 +496,11 @@ main(void)
 		TEST(a_script_runs_once_for_the_gaps_of_one_kind),
 		TEST(a_finding_outlasts_the_absence_of_a_host),
 		TEST(a_forgotten_hold_is_lost_protection),
+		TEST(a_loss_keeps_its_age),
+		TEST(an_acknowledgement_lasts_as_long_as_its_fault),
+		TEST(an_old_acknowledgement_hides_no_relapse),
+		TEST(each_failing_store_is_named),
+		TEST(a_reinstalled_host_has_no_disks),
 		TEST(an_upgrade_ends_no_alarm),
 		TEST(nobody_stands_by_for_a_guard_that_has_given_up),
 		TEST(a_start_that_hangs_gets_a_command),
