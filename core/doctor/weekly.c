@@ -15,6 +15,7 @@
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/storestate.h"
+#include "core/monitor/escalation.h"
 #include "core/monitor/weekly_time.h"
 #include "core/pools/pool.h"
 #include "core/protect/poolforecast.h"
@@ -48,6 +49,7 @@ weekly_recall(void *arg, const struct span *s)
 {
 	struct weekly *w = arg;
 	struct weekly_alarm *x = w->npast > 0 ? &w->past[w->npast - 1] : NULL;
+	const char *by = escalation_acked_by(s);
 
 	if (x == NULL || !continues(x, s)) {
 		if (x == NULL || !x->has_ended || is_incident(x))
@@ -58,6 +60,7 @@ weekly_recall(void *arg, const struct span *s)
 			.since_ms = s->since_ms };
 	}
 	x->text = is_incident(x) ? arena_strdup(&w->mem, s->text) : "";
+	x->acked_by = by != NULL ? arena_strdup(&w->mem, by) : NULL;
 	x->seen_ms = s->seen_ms;
 	x->has_ended = str_same(s->data, "ended");
 }
@@ -80,6 +83,7 @@ struct copies {
 
 struct tally {
 	size_t vms, protected_vms;
+	size_t unseen; /* of those VMs: only the journal knows them */
 	struct copies backups, replicas;
 	size_t mirrors, synced_mirrors;
 	const struct notice *test; /* the last restore test; or NULL */
@@ -119,11 +123,27 @@ count_vm(struct tally *t, const struct model *m, const struct vm *vm)
 		t->test = test;
 }
 
+/* The VMs that should run, but that no host reports, as theirs cannot be asked.
+ */
+static size_t
+count_unseen(const struct model *m)
+{
+	const struct uuid any = { { 0 } };
+	size_t count = 0;
+
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_WANTED, n)) != NULL;)
+		count += model_find_vm(m, n->cluster, &any, n->name) == NULL &&
+		    lost_find(m, n->cluster, n->name) == NULL;
+	return count;
+}
+
 static struct tally
 count_vms(const struct model *m)
 {
-	struct tally t = { .vms = 0 };
+	struct tally t = { .unseen = count_unseen(m) };
 
+	t.vms = t.unseen;
 	FOR_EACH_VM (vm, m)
 		if (vm->defined || vm->ncopies > 0)
 			count_vm(&t, m, vm);
@@ -140,15 +160,16 @@ plural(size_t n)
 
 static void
 put_copies(struct buf *out, const char *kind, const struct copies *c,
-    size_t vms)
+    const struct tally *t)
 {
 	char age[UNITS_TEXT];
 
 	if (c->n == 0)
-		buf_printf(out, "- %s: none\n", kind);
+		buf_printf(out, "- %s: %s\n", kind,
+		    t->unseen > 0 ? "unknown" : "none");
 	else
 		buf_printf(out, "- %s: %zu of %zu VM%s, at worst %s old (%s)\n",
-		    kind, c->n, vms, plural(vms),
+		    kind, c->n, t->vms, plural(t->vms),
 		    units_text_age(age, c->worst_ms), c->worst);
 }
 
@@ -175,13 +196,18 @@ put_protection(struct buf *out, const struct tally *t, const struct status *s)
 	for (const struct status_line *l = s->v; l < s->v + s->n; l++)
 		if (l->topic == STATUS_HA && l->grade == GRADE_OK)
 			buf_printf(out, "- HA %s\n", l->text);
-	put_copies(out, "Backups", &t->backups, t->vms);
+	if (t->unseen > 0)
+		buf_printf(out,
+		    "- Not checked: %zu VM%s that no host reports\n", t->unseen,
+		    plural(t->unseen));
+	put_copies(out, "Backups", &t->backups, t);
 	if (model_nhosts(s->m) > 1)
-		put_copies(out, "Replicas", &t->replicas, t->vms);
+		put_copies(out, "Replicas", &t->replicas, t);
 	if (t->mirrors > 0)
 		buf_printf(out, "- Mirrors: %zu of %zu in sync\n",
 		    t->synced_mirrors, t->mirrors);
-	put_test(out, t->test, s->m);
+	if (t->test != NULL || t->unseen == 0)
+		put_test(out, t->test, s->m);
 }
 
 /* --- Space --- */

@@ -9,6 +9,7 @@
 /* An alarm of the history, which knows its age better than a process does. */
 struct weekly_alarm {
 	const char *cluster, *subject, *name, *text; /* as in its span */
+	const char *acked_by; /* or NULL; it outlasts the journal's record */
 	int64_t since_ms, seen_ms;
 	bool has_ended;
 };

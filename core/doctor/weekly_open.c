@@ -13,13 +13,15 @@
 
 enum { MOST_ITEMS = 8, SENTENCE = 700 };
 
-/* Alarms that differ only in their subject and figures share an item. */
+/* Alarms that differ only in their subject and figures share an item, unless
+ * they are about different stores. */
 struct item {
 	uint64_t shape;
 	const struct alarm *first, *others[4];
 	size_t nothers;
-	int64_t since_ms; /* of the oldest */
-	bool is_known;    /* acknowledged, silenced or on hold */
+	int64_t since_ms;     /* of the oldest */
+	const char *acked_by; /* or NULL */
+	bool is_known;        /* acknowledged, silenced or on hold */
 };
 
 struct items {
@@ -30,8 +32,9 @@ struct items {
 	size_t n, cap;
 };
 
-static int64_t
-since_ms(const struct weekly *w, const struct alarm *x)
+/* Returns what the history has of an alarm that goes on; or NULL. */
+static const struct weekly_alarm *
+find_past(const struct weekly *w, const struct alarm *x)
 {
 	const char *cluster =
 	    model_conf(w->status->m)->clusters[x->cluster].name;
@@ -47,11 +50,9 @@ since_ms(const struct weekly *w, const struct alarm *x)
 		    str_same(p->cluster, cluster) &&
 		    (detail != NULL ? str_same(str_after(rest, "/"), detail) :
 				      *rest == '\0'))
-			return p->since_ms < x->since_wall_ms ?
-			    p->since_ms :
-			    x->since_wall_ms;
+			return p;
 	}
-	return x->since_wall_ms;
+	return NULL;
 }
 
 static uint64_t
@@ -61,6 +62,8 @@ shape_of(const struct alarm *x)
 	uint64_t hash = HASH_START;
 	char text[SENTENCE];
 
+	if (x->gap != GAP_NONE && x->item != NULL)
+		hash = hash_more(hash, x->item, strlen(x->item));
 	alarm_sentence(x, text, sizeof text);
 	for (const char *s = text; *s != '\0'; s++)
 		if (n > 0 && strncmp(s, x->name, n) == 0 &&
@@ -72,13 +75,27 @@ shape_of(const struct alarm *x)
 	return hash;
 }
 
+static struct item
+item_of(const struct weekly *w, const struct alarm *x)
+{
+	const struct weekly_alarm *past = find_past(w, x);
+	struct item it = { shape_of(x), x, .since_ms = x->since_wall_ms };
+
+	if (past != NULL && past->since_ms < it.since_ms)
+		it.since_ms = past->since_ms;
+	if (x->acked)
+		it.acked_by = x->acked_by;
+	else if (past != NULL)
+		it.acked_by = past->acked_by;
+	it.is_known =
+	    it.acked_by != NULL || x->silenced || x->kind == ALARM_HA_HOLD;
+	return it;
+}
+
 static void
 add_alarm(struct items *all, const struct alarm *x)
 {
-	const struct item new = {
-		shape_of(x), x, .since_ms = since_ms(all->w, x),
-		.is_known = x->acked || x->silenced || x->kind == ALARM_HA_HOLD
-	};
+	const struct item new = item_of(all->w, x);
 
 	for (size_t i = 0; x->name != NULL && i < all->n; i++) {
 		struct item *it = &all->v[i];
@@ -106,7 +123,7 @@ collect(struct items *all)
 	for (size_t i = 0; i < n; i++) {
 		const struct alarm *x = all->alarms[i];
 
-		if (x->state != ALARM_ACTIVE || alarm_is_past(x) ||
+		if (x->state != ALARM_ACTIVE || !x->on || alarm_is_past(x) ||
 		    x->kind == ALARM_MAINTENANCE)
 			continue;
 		all->alarms[all->nalarms++] = x;
@@ -157,9 +174,10 @@ is_said_by_alarms(const struct items *all, const struct status_line *l)
 
 	if (l->topic == STATUS_ALARMS || l->topic == STATUS_INCIDENTS)
 		return l->grade == GRADE_PROBLEM;
-	if (l->topic == STATUS_HA)
-		return has_kind(all,
-		    alarm_kind_named(l->kind, strlen(l->kind)));
+	if (str_same(l->kind, "ha-unarmed") && l->topic == STATUS_HA)
+		return has_kind(all, ALARM_HA_UNARMED);
+	if (str_same(l->kind, "ha-hold"))
+		return has_kind(all, ALARM_HA_HOLD);
 	if (str_same(l->kind, "undelivered"))
 		return has_kind(all, ALARM_MONITORING);
 	for (rest = names = x_strdup(l->subjects); is_said && *rest != '\0';)
@@ -244,9 +262,8 @@ put_item(struct section *to, const struct item *it, const struct status *s)
 		    it->others[i]->name);
 	if (named < it->nothers)
 		buf_printf(to->out, " and %zu more", it->nothers - named);
-	if (it->first->acked && it->first->acked_by[0] != '\0')
-		buf_printf(to->out, " (acknowledged by %s)",
-		    it->first->acked_by);
+	if (it->acked_by != NULL && it->acked_by[0] != '\0')
+		buf_printf(to->out, " (acknowledged by %s)", it->acked_by);
 	buf_puts(to->out, "\n");
 	put_advice(to, "", remedy_text(text, &remedy, "xendeck ", s->m));
 }

@@ -55,6 +55,7 @@ round='a hold is listed, and needs no repair'
 deck 0 c guard hold
 deck 0 c report
 in_order '^Acknowledged or on hold$' '^- HA of c is on hold' 'Next: xendeck ha resume' '^Protection$'
+counts 1 out '^- .*on hold' || fail 'the hold is listed twice'
 guard_stop
 
 round='the setting'

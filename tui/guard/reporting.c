@@ -107,18 +107,28 @@ has_pools(struct reporting *r)
 	return work_probing(r->lister) == 0;
 }
 
-/* A new guard first needs its alarms and the pools, but a host that hangs must
- * not keep the report back. */
+static bool
+is_armed(const struct model *m)
+{
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
+		if (notice_unarmed(m, i) != NULL)
+			return false;
+	return true;
+}
+
+/* A new guard first needs its alarms, the pools, and the answers of the fence
+ * devices. But a host that hangs must not keep the report back. */
 static bool
 is_ready(struct reporting *r)
 {
-	enum { PATIENCE_MS = 600000 };
+	enum { ARMING_MS = 45000, PATIENCE_MS = 600000 };
 	int64_t ms;
 
 	if (r->due_since.ns == 0)
 		r->due_since = loop_now();
 	ms = mono_diff_ms(loop_now(), r->due_since);
 	return (has_pools(r) || ms >= PATIENCE_MS) &&
+	    (is_armed(r->s->model) || ms >= ARMING_MS) &&
 	    ms > r->s->conf.alarms.min_duration_ms;
 }
 
