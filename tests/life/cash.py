@@ -11,6 +11,7 @@ if TYPE_CHECKING:
     from year import YearWalk
 
 ATTEMPTS = 3
+REFUSED_PAUSE_S = 300  # until guard tries a refused login again
 COMMAND = re.compile(r"xendeck ((?:failover|start|backup restore|replica choose|volume repair)(?: [^\s(),;]*[^\s(),;.])*)")
 
 
@@ -28,10 +29,14 @@ def running_disk(walk: "YearWalk", guest: Guest) -> Path | None:
     return domains[0].disks["xvda"] if domains and "p" not in domains[0].state else None
 
 
+def spares_host(walk: "YearWalk") -> bool:
+    return walk.seed % 4 == 1
+
+
 def strike(walk: "YearWalk", guest: Guest) -> None:
     """A single host is reinstalled at once. The operator also mends the logins, as nothing works without them."""
     host = guest.home
-    if walk.seed % 4 == 1:
+    if spares_host(walk):
         walk.note(f"# {host.name} reboots, and the disk of {guest.name} is gone")
         host.power_off()
         for volume in host.volumes():
@@ -42,7 +47,6 @@ def strike(walk: "YearWalk", guest: Guest) -> None:
         walk.note(f"# {host.name} burns")
         host.destroy()
         if len(walk.world.hosts) == 1:
-            walk.world.foreign_percent[host] = 0
             host.boot()
     for other in walk.world.hosts:
         (other.top / "refuses").unlink(missing_ok=True)
@@ -50,7 +54,9 @@ def strike(walk: "YearWalk", guest: Guest) -> None:
 
 
 def commands_in(text: str) -> list[list[str]]:
-    return [shlex.split(command) for command in COMMAND.findall(re.sub(r"\n +", " ", text))]
+    """Each once."""
+    unwrapped = re.sub(r"\n +(?! |Next:|Note:|Run:)", " ", text)
+    return [shlex.split(command) for command in dict.fromkeys(COMMAND.findall(unwrapped))]
 
 
 def calls_for_action(mail: Mail) -> bool:
@@ -77,11 +83,11 @@ def cash_promise(walk: "YearWalk") -> None:
     world = walk.world
     guest = walk.random.choice(walk.guests)
     promised = promised_day(walk)
-    replica = world.replica_of(guest)
-    replicated = guest.day_of(replica) if replica is not None else None
-    copies = [day for day in (replicated, walk.backed_up.get(guest)) if day is not None]
+    stores = world.backup_stores if spares_host(walk) else [world.store_for(guest)]
+    copies = [day for day in (world.replicated_day(guest), *(walk.backed_up.get((store, guest)) for store in stores)) if day is not None]
     (world.top / "mail.refuses").unlink(missing_ok=True)
     old = len(walk.read_mails())
+    pause_s = REFUSED_PAUSE_S if any((host.top / "refuses").exists() for host in world.hosts) else 0
     strike(walk, guest)
 
     def news() -> list[Mail]:
@@ -89,11 +95,12 @@ def cash_promise(walk: "YearWalk") -> None:
 
     if not copies:
         require(promised is None, f"the report said that all is well, but {guest.name} has no copy")
-        world.wait_until(lambda: any("Act now" in mail.subject for mail in news()), f"no mail says that {guest.name} is down")
+        world.wait_until(lambda: any("Act now" in mail.subject for mail in news()), f"no mail says that {guest.name} is down",
+                         pause_s)
         walk.note(f"# {guest.name} is lost, as the mails had warned")
         return
     world.wait_until(lambda: running_disk(walk, guest) or any(map(calls_for_action, news())),
-                     f"{guest.name} stays down, and no mail has a command for it")
+                     f"{guest.name} stays down, and no mail has a command for it", pause_s)
     is_automatic = running_disk(walk, guest) is not None
     if not is_automatic:
         require(promised is None or len(world.live_hosts()) == len(world.hosts),

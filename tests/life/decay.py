@@ -5,6 +5,7 @@ import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass
 from enum import Enum
+from functools import partial
 
 from yearworld import DISK_MIB, FILE_BYTES, MIB, Guest, YearWorld
 
@@ -25,23 +26,30 @@ class Decay:
     needs_pair: bool = False
 
 
-def unmount_store(world: YearWorld, _: Guest) -> None:
-    subprocess.run(["umount", world.store], check=True)
+def unmount_store(world: YearWorld, guest: Guest) -> None:
+    """A mock host has its own mounts, so its store only loses its folder."""
+    store = world.store_for(guest)
+    if store.host is None:
+        subprocess.run(["umount", store.mount], check=True)
+    else:
+        shutil.rmtree(store.folder)
 
 
-def fill_store(world: YearWorld, _: Guest) -> None:
-    if world.store.is_mount():
-        size = shutil.disk_usage(world.store).used + FILE_BYTES // 2
-        subprocess.run(["mount", "-o", f"remount,size={size}", world.store], check=True)
+def fill_store(world: YearWorld, guest: Guest) -> None:
+    mount = world.store_for(guest).mount
+    if mount.is_mount():
+        size = shutil.disk_usage(mount).used + FILE_BYTES // 2
+        subprocess.run(["mount", "-o", f"remount,size={size}", mount], check=True)
 
 
 def remove_backups(world: YearWorld, guest: Guest) -> None:
-    shutil.rmtree(world.store / "c" / guest.name, ignore_errors=True)
+    shutil.rmtree(world.store_for(guest).repository(guest), ignore_errors=True)
 
 
-def fill_pool(world: YearWorld, guest: Guest) -> None:
+def fill_pool(percent: float, world: YearWorld, guest: Guest) -> None:
     """That of its replica. A single mock host has no health check that would warn of its pool."""
-    world.foreign_percent[next(host for host in world.hosts if host is not guest.home)] = 92
+    peer = next(host for host in world.hosts if host is not guest.home)
+    world.foreign_percent[peer] = max(world.foreign_percent[peer], percent - world.own_percent(peer))
 
 
 def refuse_logins(_: YearWorld, guest: Guest) -> None:
@@ -64,11 +72,12 @@ DECAYS = (
     Decay("the store is unmounted", unmount_store, Told.ALWAYS),
     Decay("the store fills up", fill_store, Told.ALWAYS),
     Decay("somebody deletes the backups of {vm}", remove_backups, Told.ONCE),
-    Decay("others fill the pool with the replica of {vm} to 92 %", fill_pool, Told.ALWAYS, needs_pair=True),
+    Decay("others fill the pool with the replica of {vm} to 92 %", partial(fill_pool, 92), Told.ALWAYS, needs_pair=True),
     Decay("{host} refuses our key", refuse_logins, Told.ALWAYS),
     Decay("the BMCs get a new password", lambda world, _: (world.top / "bmc.refuses").touch(), Told.ALWAYS, needs_pair=True),
     Decay("the mail password expires", lambda world, _: (world.top / "mail.refuses").touch(), Told.MAYBE),
     Decay("the clock of {host} falls two years behind", set_clock_back, Told.MAYBE),
     Decay("somebody leaves a typo in the file of {vm}", mistype, Told.MAYBE),
     Decay("somebody grows the disk of {vm} with lvextend", grow_disk, Told.NEVER),
+    Decay("others fill the pool with the replica of {vm} to 88 %", partial(fill_pool, 88), Told.MAYBE, needs_pair=True),
 )

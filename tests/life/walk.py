@@ -30,7 +30,6 @@ from mirrorworld import MirrorWorld
 from oldworld import OldWorld
 from truth import Truth, Violation, require
 from world import World
-from yearworld import YearWorld
 
 ADVICE_DEPTH = 3
 FAILED, REFUSED, RESULT_UNKNOWN = 1, (2, 4, 5), 7
@@ -291,7 +290,7 @@ def walk_here(options):
     if oldguests.places_of(seed) and not options.mirror and not options.last_act:
         walk_class, world_class = OldWalk, OldWorld
     if options.year:
-        walk_class, world_class, hosts = year.YearWalk, YearWorld, year.hosts_of(seed)
+        walk_class, world_class, hosts = year.YearWalk, year.world_of(seed), year.hosts_of(seed)
     walk = walk_class(world_class(options.inside, options.program, same_group=seed % 2 == 1, hosts=hosts), seed, options)
     try:
         walk.run(options.steps)

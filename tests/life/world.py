@@ -230,7 +230,7 @@ class World:
         shutil.copytree(FIXTURES / "bin/dom0.d", self.top / "mock-dom0.d")
         shutil.copy(FIXTURES / "bin/ssh", self.top / "admin-bin")
         shutil.copy(HERE / "bin/login", self.top)
-        if "QUICK_BORG" not in os.environ and Path("/usr/lib/python3/dist-packages/borg").exists():
+        if Path("/usr/lib/python3/dist-packages/borg").exists():
             self.start_borg_server()
         (self.top / "masters").mkdir()
         (self.top / "admin-bin/ping").symlink_to("/bin/false")
@@ -240,10 +240,13 @@ class World:
 
     def start_borg_server(self):
         """As tests/run does. It ends with the walk's namespaces."""
-        folder = self.top / "admin-bin"
+        if "QUICK_BORG" not in os.environ:
+            self.serve_borg(self.top / "admin-bin", os.environ)
+
+    def serve_borg(self, folder, env):
         shutil.copy(FIXTURES / "quick/borg", folder / "cold")
         shutil.copy(FIXTURES / "quick/borg-client", folder / "borg")
-        subprocess.Popen([FIXTURES / "quick/borg-server", folder / "socket"], stdin=subprocess.DEVNULL)
+        subprocess.Popen([FIXTURES / "quick/borg-server", folder / "socket"], stdin=subprocess.DEVNULL, env=env)
 
     def configure(self, with_stores=True):
         hosts = ", ".join(

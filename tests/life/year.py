@@ -2,21 +2,32 @@
 import argparse
 import random
 import re
+import time
 from collections import Counter
 from pathlib import Path
 
 import cash
 from decay import DECAYS, Decay, Told
 from truth import Violation, require
-from world import Result
-from yearworld import STEP_DAYS, Guest, Mail, YearWorld, chunks_of
+from world import Host, Result
+from yearworld import FILE_BYTES, MIB, POOL_MIB, STEP_DAYS, Guest, Mail, Store, StoringWorld, YearWorld, chunks_of
 
 STEPS = 7  # of the clock, in a year
-RESERVE_PERCENT = 90
+FIRST_JOBS_S = 60  # by then, a new guard has begun any backup that it can
+RESERVE_PERCENT, FULL_PERCENT = 90, 95
+FILE_PERCENT = 100 * FILE_BYTES / (POOL_MIB * MIB)
 
 
 def hosts_of(seed: int) -> int:
     return 1 if seed % 3 == 0 else 2
+
+
+def world_of(seed: int) -> type[YearWorld]:
+    return StoringWorld if hosts_of(seed) == 2 and seed // 10 % 2 == 1 else YearWorld
+
+
+def is_healthy(seed: int) -> bool:
+    return seed % 10 == 6
 
 
 class YearWalk:
@@ -29,7 +40,7 @@ class YearWalk:
         names = ("db", "web") if seed % 8 == 0 else ("db",)
         self.guests = [Guest(name, host) for name, host in zip(names, world.hosts)]
         self.causes: dict[Decay, str] = {}  # all that has decayed, in words
-        self.backed_up: dict[Guest, int] = {}  # the day of the newest backup that is in the store
+        self.backed_up: dict[tuple[Store, Guest], int] = {}  # the day of the newest backup that is there
         self.mails: list[Mail] = []  # since the last step of the clock
         self.audited: Counter[str] = Counter()
         self.log: list[str] = []
@@ -67,26 +78,21 @@ class YearWalk:
         self.note(f"# {self.causes[decay]}")
         decay.strike(self.world, guest)
 
-    def repository(self, guest: Guest) -> Path:
-        return self.world.store / "c" / guest.name
-
-    def stored_bytes(self, guest: Guest) -> dict[Path, int]:
-        return {path: path.stat().st_size for path in self.repository(guest).glob("data/*/*")}
-
-    def note_backups(self, before: dict[Guest, dict[Path, int]]) -> None:
-        """Only a backup brings the guest's new file into the store."""
-        for guest, was in before.items():
+    def note_backups(self, before: dict[tuple[Store, Guest], dict[Path, int]]) -> None:
+        """Only a backup brings the guest's new file into a store."""
+        for (store, guest), was in before.items():
             if not was:
-                self.backed_up.pop(guest, None)
-            if sum(size for path, size in self.stored_bytes(guest).items() if path not in was) > 400_000:
-                self.backed_up[guest] = self.world.day
+                self.backed_up.pop((store, guest), None)
+            if sum(size for path, size in store.segments(guest).items() if path not in was) > 0.8 * FILE_BYTES:
+                self.backed_up[store, guest] = self.world.day
 
     def has_report(self) -> bool:
-        return any(mail.is_report for mail in self.read_mails()) or (self.world.top / "mail/refused").exists()
+        return any(mail.is_report for mail in self.read_mails())
 
     def is_copied(self, guest: Guest) -> bool:
-        has_replica = len(self.world.hosts) == 1 or self.world.replica_of(guest) is not None
-        return has_replica and bool(self.stored_bytes(guest)) and not self.world.has_open_job()
+        has_replica = len(self.world.hosts) == 1 or bool(self.world.copies_of(guest, "xdrep"))
+        has_backups = all(store.repository(guest).exists() for store in self.world.backup_stores)
+        return has_replica and has_backups and not self.world.has_open_job()
 
     def let_guard_work(self) -> None:
         """Guard begins the jobs that are due before it sends the report."""
@@ -95,7 +101,12 @@ class YearWalk:
         if world.day == 0:
             world.wait_until(lambda: all(map(self.is_copied, self.guests)), "guard makes no first copies")
             return
-        world.wait_until(self.has_report, "no weekly report comes")
+        if self.has_mail:
+            world.wait_until(self.has_report, "no weekly report comes")
+        else:
+            end = time.monotonic() + FIRST_JOBS_S
+            world.wait_until(lambda: world.has_begun_backups() or time.monotonic() > end, "guard has ended")
+            world.wait_until((world.top / "mail/refused").exists, "guard tries to send no report")
         world.wait_until(lambda: not world.has_open_job(), "a job does not end")
 
     def check_mails(self, news: list[Decay]) -> None:
@@ -105,6 +116,10 @@ class YearWalk:
                                   f"no mail warns or reminds of this: {self.causes[loud[0]]}")
         reports = [mail for mail in self.read_mails() if mail.is_report]
         require(len(reports) == (self.has_mail and self.world.day > 0), f"{len(reports)} reports have come")
+        for report in reports:
+            require(f"of {len(self.guests)} VM" in report.subject, f"the report miscounts the VMs: {report.subject}")
+        for mail in self.mails:
+            require(not re.search(r"\b(is|are) (down|lost)\b", mail.subject), f"all VMs run, but a mail says: {mail.subject}")
         is_well = any("All is well" in report.subject for report in reports)
         if all(decay.told == Told.NEVER for decay in self.causes):
             require(self.mails == reports, "a healthy cluster has sent more than its report")
@@ -112,15 +127,19 @@ class YearWalk:
         for decay in loud:
             require(not is_well or decay in news, f"the report says that all is well, although {self.causes[decay]}")
 
-    def check_space(self, before: dict[object, float]) -> None:
+    def check_space(self, before: dict[Host, float]) -> None:
+        """A copy that began below the reserve ends in it, as the mock pool reports its usage only between the steps."""
         world = self.world
         for host in world.hosts:
-            if max(before[host], world.foreign_percent[host]) >= RESERVE_PERCENT:
-                require(world.own_percent(host) <= before[host], f"xendeck writes into the full pool of {host.name}")
-            require(world.own_percent(host) < RESERVE_PERCENT, f"xendeck has filled the pool of {host.name}")
+            used = world.used_percent(host)
+            self.note(f"#   the pool of {host.name} goes from {before[host]:.1f} to {used:.1f} %")
+            if before[host] >= RESERVE_PERCENT:
+                require(used < before[host] + FILE_PERCENT / 4, f"xendeck writes into the full pool of {host.name}")
+                self.audited["full pools"] += 1
+            require(used < FULL_PERCENT, f"xendeck has filled the pool of {host.name}")
         for guest in self.guests:
-            replica = world.replica_of(guest)
-            if replica is not None and guest.day_of(replica) == world.day:
+            if world.replicated_day(guest) == world.day:
+                replica, = world.copies_of(guest, "replica")
                 require(len(chunks_of(replica)) <= 1.1 * len(chunks_of(guest.disk)),
                         f"the replica of {guest.name} keeps what its guest has trimmed")
 
@@ -136,9 +155,11 @@ class YearWalk:
         world.show_usage()
         world.empty_mailbox()
         self.mails = []
-        stored = {guest: self.stored_bytes(guest) for guest in self.guests}
-        usage = {host: world.own_percent(host) for host in world.hosts}
+        stored = {(store, guest): store.segments(guest) for store in world.backup_stores for guest in self.guests}
+        usage = {host: world.used_percent(host) for host in world.hosts}
         self.let_guard_work()
+        if self.verbose:
+            print(world.guard_log(), end="")
         self.check_mails(news)
         self.note_backups(stored)
         try:
@@ -147,8 +168,6 @@ class YearWalk:
             if not self.tolerated or not re.search(self.tolerated, str(violation)):
                 raise
             self.note(f"# tolerated: {violation}")
-        if self.verbose:
-            print(world.guard_log(), end="")
 
     # --- The year ---
 
@@ -157,11 +176,11 @@ class YearWalk:
 
         The first decay goes by the seed, so that a few seeds in a row have all kinds.
         """
-        if self.seed % 10 == 6:
+        if is_healthy(self.seed):
             return [[] for _ in range(steps)]
         plan: list[list[Decay]] = [[] for _ in range(self.random.randint(min(2, steps), steps))]
         kinds = [decay for decay in DECAYS if len(self.world.hosts) > 1 or not decay.needs_pair]
-        rank = sum(hosts_of(seed) == hosts_of(self.seed) for seed in range(1, self.seed + 1))
+        rank = sum(hosts_of(seed) == hosts_of(self.seed) and not is_healthy(seed) for seed in range(1, self.seed + 1))
         first = kinds.pop(rank % len(kinds))
         for decay in [first, *self.random.sample(kinds, self.random.choice((0, 0, 1)))]:
             plan[self.random.randrange(max(1, len(plan) - 1))].append(decay)

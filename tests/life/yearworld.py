@@ -24,7 +24,8 @@ MIB = 1 << 20
 STEP_DAYS = range(52, 60)
 BACKUP_DAYS, ROUND_DAYS, MAX_LOSS_DAYS = 50, 30, 80
 # The first MiB of a disk has its records. The rest takes files that come and go.
-DISK_MIB, FILE_BYTES, POOL_MIB = 4, MIB // 2, 16
+DISK_MIB, FILE_BYTES, POOL_MIB = 4, MIB // 2, 32
+HOST_STORE = "/srv/xendeck-backups/store"
 
 
 @dataclass
@@ -96,22 +97,63 @@ def chunks_of(volume: Path) -> set[tuple[int, int]]:
     return chunks
 
 
+@dataclass(frozen=True)
+class Store:
+    """A backup store on a file system of its own."""
+    mount: Path
+    folder: Path
+    host: Host | None = None  # whose pool has that file system
+
+    def create(self) -> None:
+        self.mount.mkdir(parents=True)
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4G", "none", self.mount], check=True)
+        (self.folder / "c").mkdir(parents=True)
+
+    def repository(self, guest: Guest) -> Path:
+        return self.folder / "c" / guest.name
+
+    def segments(self, guest: Guest) -> dict[Path, int]:
+        """The files with its backups' data, and their sizes."""
+        return {path: path.stat().st_size for path in self.repository(guest).glob("data/*/*")}
+
+
 class YearWorld(World):
+    """Its one store is on the admin machine."""
+
     def __init__(self, top: str, program: str, same_group: bool, hosts: int) -> None:
+        self.backup_stores: list[Store] = []
         super().__init__(top, program, same_group, hosts)
-        self.store = self.stores["main"]
         self.day = 0
         self.wrong_clocks: dict[Host, int] = {}  # by so many days
-        self.foreign_percent = dict.fromkeys(self.hosts, 0)  # of each pool, which others have filled
+        self.foreign_percent = dict.fromkeys(self.hosts, 0.0)  # of each pool, which others have filled
         self.guard: subprocess.Popen | None = None
-        for folder in (self.top / "mail", self.store):
-            folder.mkdir()
-        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4G", "none", self.store], check=True)
+        (self.top / "mail").mkdir()
+        self.create_stores()
         for name in ("admin-bin/sendmail", "admin-bin/fence_mock", "host-bin/ping"):
             shutil.copy(HERE / "bin/year", self.top / name)  # a host's own mounts may hide the sources
         (self.top / "measured").touch()
         for host in self.hosts:
             (host.top / "pool-kb").write_text(f"{POOL_MIB * 1024}\n")
+
+    def start_borg_server(self) -> None:
+        """One that has the clock, and serves the hosts too."""
+        self.set_clock(0)
+        (self.top / "borg").mkdir()
+        self.serve_borg(self.top / "borg", {**os.environ, "LD_PRELOAD": f"{self.top}/clock.so"})
+        for name in ("admin-bin/borg", "host-bin/borg"):
+            shutil.copy(HERE / "bin/year", self.top / name)
+
+    def create_stores(self) -> None:
+        self.backup_stores = [Store(self.stores["main"], self.stores["main"])]
+        self.backup_stores[0].create()
+
+    def store_settings(self) -> tuple[str, str]:
+        """Those at the top, and those of the backup rule."""
+        return f'storage = {{ backup_store = "{self.stores["main"]}"; }};', ""
+
+    def store_for(self, guest: Guest) -> Store:
+        """The one that outlives its host."""
+        return next(store for store in self.backup_stores if store.host is not guest.home)
 
     def configure(self, with_stores: bool = True) -> None:
         is_pair = len(self.hosts) > 1
@@ -121,11 +163,12 @@ class YearWorld(World):
             f' observer = "shell"; definitions = [ "{host.top}/etc" ]; {fence.format(host.name)} }}' for host in self.hosts)
         failover = 'on_host_down = "auto"; fence_delay = "3 s"; boot_grace = "0 s";'
         replicas = f'replicas = ( {{ match = "*"; to = [ "alpha", "beta" ]; every = "{ROUND_DAYS} d"; max_loss = "{MAX_LOSS_DAYS} d"; }} );'
+        stores, choice = self.store_settings()
         (self.top / "xendeck.conf").write_text(f"""
             refresh = "10 s"; stale = "5 min";
             clusters = ( {{ name = "c"; migration = "console"; hosts = ( {hosts} ); {failover * is_pair} }} );
-            storage = {{ backup_store = "{self.stores['main']}"; }};
-            backups = ( {{ match = "*"; every = "{BACKUP_DAYS} d"; verify_every = "200 d"; compare_every = "200 d"; }} );
+            {stores}
+            backups = ( {{ match = "*"; every = "{BACKUP_DAYS} d"; verify_every = "200 d"; compare_every = "200 d"; {choice} }} );
             {replicas * is_pair}
             actions = ( {{ type = "mail"; to = "ops@example.net"; }} );
             alarms = {{ host_cpu = 0; host_down = "10 s"; }};
@@ -140,17 +183,26 @@ class YearWorld(World):
     # --- Space ---
 
     def own_percent(self, host: Host) -> float:
-        """What the VMs and their copies take of its pool."""
+        """What the VMs, their replicas, snapshots and backups take of its pool."""
         chunks = set().union(*map(chunks_of, host.volumes()))
-        return 100 * len(chunks) * CHUNK_BYTES / (POOL_MIB * MIB)
+        stored = sum(shutil.disk_usage(store.mount).used for store in self.backup_stores if store.host is host)
+        return 100 * (len(chunks) * CHUNK_BYTES + stored) / (POOL_MIB * MIB)
+
+    def used_percent(self, host: Host) -> float:
+        return self.own_percent(host) + self.foreign_percent[host]
 
     def show_usage(self) -> None:
         for host in self.hosts:
-            (host.top / "used").write_text(f"{max(self.own_percent(host), self.foreign_percent[host]):.2f}\n")
+            (host.top / "used").write_text(f"{self.used_percent(host):.2f}\n")
 
-    def replica_of(self, guest: Guest) -> Path | None:
-        found = [volume for host in self.hosts for volume in host.volumes() if volume.name.startswith(f"replica.{guest.name}..")]
-        return found[0] if found else None
+    def copies_of(self, guest: Guest, kind: str) -> list[Path]:
+        """Those on its peer."""
+        return [volume for host in self.hosts if host is not guest.home
+                for volume in host.volumes() if volume.match(f"{kind}.*..{guest.name}")]
+
+    def replicated_day(self, guest: Guest) -> int | None:
+        """That of its last whole round. A round that has stopped leaves newer data in the replica, but no mark."""
+        return max(map(guest.day_of, self.copies_of(guest, "xdrep")), default=None)
 
     # --- Guard ---
 
@@ -166,8 +218,8 @@ class YearWorld(World):
     def guard_log(self) -> str:
         return (self.top / "guard.log").read_text()
 
-    def wait_until(self, is_true: Callable[[], object], complaint: str) -> None:
-        deadline = time.monotonic() + PATIENCE_S
+    def wait_until(self, is_true: Callable[[], object], complaint: str, more_s: int = 0) -> None:
+        deadline = time.monotonic() + PATIENCE_S + more_s
         while not is_true():
             require(self.guard.poll() is None and time.monotonic() < deadline, f"{complaint}. Guard's log:\n{self.guard_log()}")
             time.sleep(0.5)
@@ -181,9 +233,34 @@ class YearWorld(World):
     def has_open_job(self) -> bool:
         return bool(self.ask_journal("SELECT 1 FROM job WHERE ended_ms = 0"))
 
+    def has_begun_backups(self) -> bool:
+        return "begin: scheduled backups" in self.guard_log() and self.has_open_job()
+
     def mails(self) -> list[Mail]:
         return [Mail.read(path) for path in sorted((self.top / "mail").glob("[0-9]*"))]
 
     def empty_mailbox(self) -> None:
         for path in (self.top / "mail").iterdir():
             path.unlink()
+
+
+class StoringHost(Host):
+    def __init__(self, world: "StoringWorld", name: str, group: str) -> None:
+        super().__init__(world, name, group)
+        folder = self.top / f"root{HOST_STORE}"
+        self.store = Store(folder.parent, folder, self)
+        self.store.create()
+        with open(self.pool / folder.parent.name, "wb") as volume:
+            volume.truncate(POOL_MIB * MIB // 2)
+
+
+class StoringWorld(YearWorld):
+    """A pair as after protect --all: each pool has a store, and each VM is backed up to both."""
+    host_class = StoringHost
+
+    def create_stores(self) -> None:
+        self.backup_stores = [host.store for host in self.hosts]
+
+    def store_settings(self) -> tuple[str, str]:
+        stores = ", ".join(f'{{ name = "on-{host.name}"; location = "ssh://root@{host.name}{HOST_STORE}"; }}' for host in self.hosts)
+        return f"stores = ( {stores} );", 'stores = [ "on-alpha", "on-beta" ];'
