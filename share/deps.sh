@@ -35,6 +35,7 @@ tests="$tests pacemaker-cli-utils"
 # Ubuntu has the agents in two packages.
 tests="$tests fence-agents-dummy|fence-agents-extra|fence-agents
 fence-agents-ipmilan|fence-agents-base|fence-agents
+fence-agents-redfish|fence-agents-extra|fence-agents
 fence-agents-sbd|fence-agents-base|fence-agents promtool|prometheus"
 case $* in build | deb | 'build deb' | 'deb build') tests= ;; esac
 for extra; do

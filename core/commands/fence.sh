@@ -6,14 +6,15 @@
 # time, in seconds since 1970, after which no order may be sent.
 # Six arguments follow per device:
 # LEVEL AGENT SECONDS OPTIONS PASSWORD-FILE SECRETS-FILE.
-# off, cut and quick succeed only if the power is off; the last two exit with 10 if it is on.
+# off, cut and quick succeed only if the power is off; the last two exit with 10 if it is on,
+# and then print a second line if a device is slow.
 # Level 0 belongs to the host that runs this. If that reports off, own exits with 11, and
 # so does off, unless its target is off already.
 # Secrets pass only through shell builtins and pipes.
 set -f
 PATH=$PATH:/usr/sbin:/sbin
 export PYTHONWARNINGS=ignore
-action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited='' slot_clear=''
+action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited='' slot_clear='' slow=''
 # shellcheck disable=SC2034 # for fence_sbd.sh
 watched=${3#"$sbd_mode"}
 # shellcheck disable=SC2034
@@ -29,24 +30,65 @@ fail() {
 	return 1
 }
 
-# Reports the agent's last line, unless that holds a secret.
-agent_failed() {
-	said=${out##*"$N"}
-	IFS=$N
+# known_cause AGENT OPTIONS: explains $out, and fails if it cannot. The patterns are the
+# words of fence-agents 4.12 and of Python's requests, such as:
+#   ERROR: Failed: send_get_request: HTTPSConnectionPool(...): ... [SSL: CERTIFICATE_VERIFY_FAILED] ...
+#   ERROR: Failed: Unable to obtain correct plug status or plug is not available
+# fence_redfish ignores the HTTP status, so a refusal shows only as missing data.
+known_cause() {
+	kind=${1##*/} login='store a new password with xendeck fence add'
+	case $kind in fence_ipmilan* | fence_idrac | fence_ilo[345] | fence_imm) kind=ipmi ;; esac
+	case $kind:$out in
+	*ProxyError*) echo 'the proxy in https_proxy fails; add the device to no_proxy' ;;
+	*CERTIFICATE_VERIFY_FAILED*) echo 'its certificate is not trusted, as is usual from the factory; install a trusted one, or accept any with the option ssl_insecure=1' ;;
+	*SSLError*) echo 'the TLS handshake fails; check the option ipport, or update its firmware' ;;
+	*'Connection refused'*) echo 'Connection refused; check its address and the option ipport, and that the service is enabled' ;;
+	*'No route to host'* | *'Network is unreachable'*) echo 'no route to the device; check its address and its cable' ;;
+	*'name resolution'* | *'Name or service not known'*) echo 'its name does not resolve; give only a name or an IP address, without https://' ;;
+	*'Timed out waiting to power'*) echo 'the device answers, but has not switched; its account may lack the right to control the power' ;;
+	fence_redfish:*"KeyError: 'Members'"* | fence_redfish:*'Unable to get PowerState'*) echo "the BMC refuses the login, or needs a licence for Redfish; $login" ;;
+	fence_redfish:*'Expecting value'* | fence_redfish:) echo "the BMC refuses the login, or has no Redfish; $login" ;;
+	ipmi:*'Connection timed out'*) echo 'Connection timed out; check its address and power, and enable IPMI over LAN in the BMC' ;;
+	ipmi:*'correct plug status'*)
+		printf 'the BMC refuses the login, or its address is wrong; %s' "$login"
+		case ${1##*/}:$2 in *lanplus=* | fence_ipmilanplus:* | fence_ilo*) ;; *) echo '. Most BMCs need the option lanplus=1' && return ;; esac
+		case $2 in *privlvl=*) ;; *) echo '. An operator account needs the option privlvl=operator' ;; esac
+		;;
+	*'Unable to connect/login'*) echo "Unable to connect/login to fencing device; $login" ;;
+	*) return 1 ;;
+	esac
+}
+
+# Prints the agent's last line that is no usage hint, unless that holds a secret.
+last_words() {
+	said='' IFS=$N
+	for line in $out; do
+		case $line in *"Please use '-h' for usage") ;; *) said=$line ;; esac
+	done
 	for line in $secrets; do
 		case $said in *"${line#*=}"*) said= ;; esac
 	done
-	unset IFS
-	[ "$rc" != 137 ] || said='timed out'
-	said=${said#* ERROR: }
-	# The agents' words for a refused login. An IPMI device that is silent times out.
-	case ${1##*/}:$said in
-	fence_ipmilan*:*'correct plug status'* | fence_idrac:*'correct plug status'* | fence_ilo[345]:*'correct plug status'* | fence_imm:*'correct plug status'*)
-		said='the BMC refuses the login, or its address is wrong; store a new password with xendeck fence add'
-		;;
-	*:*'Unable to connect/login'*) said="$said; store a new password with xendeck fence add" ;;
-	esac
+	printf %s "${said#* ERROR: }"
+}
+
+agent_failed() { # AGENT OPTIONS
+	said='timed out'
+	[ "$action" = cut ] || said="$said; check the device's address and power"
+	[ "$rc" = 137 ] || said=$(known_cause "$1" "$2" || last_words)
 	fail "$1: ${said:-exit status $rc}"
+}
+
+# note_slow AGENT OPTIONS SECONDS: an agent asks for the status before it sends an order,
+# so from 7 s on, the order may miss a short turn of core/ha/fencewait.c. ipmitool waits
+# that long for a BMC that ignores its question about ciphers.
+note_slow() {
+	[ "$3" -ge 7 ] || return 0
+	slow="$1 took $3 s, so in a pair the fence of a hung host can take 5 minutes"
+	case ${1##*/}:$2 in
+	*cipher=* | *systems_uri=*) ;;
+	fence_ipmilan* | fence_idrac:* | fence_ilo[345]:* | fence_imm:*) slow="$slow; try the option cipher=3" ;;
+	fence_redfish:*) slow="$slow; the option systems_uri saves two requests" ;;
+	esac
 }
 
 # run_agent ACTION DEVICE: for status, succeeds only if the power is off.
@@ -62,6 +104,7 @@ run_agent() {
 		[ $left -gt 0 ] || fail "$3: this host's turn has ended" || return
 		[ $left -ge "$limit" ] || limit=$left
 	fi
+	began=$(date +%s)
 	# shellcheck disable=SC2086 # one option per word
 	out=$({
 		complaint=$({ printf '%s\n' $5 "$secrets" "action=$1" | timeout -s KILL "$limit" "$3" >&3; } 2>&1)
@@ -76,8 +119,12 @@ run_agent() {
 	case $1:$rc:$out in
 	status:2:*'Status: OFF'* | on:0:* | off:0:*) ;;
 	status:2:) fail "$3: exit status 2 without an answer, such as \"Status: OFF\"" ;;
-	status:0:*) powered=yes && return 1 ;;
-	*) agent_failed "$3" ;;
+	status:0:*)
+		note_slow "$3" "$5" $(($(date +%s) - began))
+		powered=yes
+		return 1
+		;;
+	*) agent_failed "$3" "$5" ;;
 	esac
 }
 
@@ -224,10 +271,10 @@ test:off)
 	;;
 *:off) printf 'power is off%s\n' "${errors:+ ($errors)}" ;;
 quick:on | cut:on)
-	printf 'the power is still on%s\n' "${errors:+ ($errors)}"
+	printf 'the power is still on%s\n' "${errors:+ ($errors)}${slow:+$N$slow}"
 	exit 10
 	;;
-status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}" ;;
+status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}${slow:+, but $slow}" ;;
 verify:maybe)
 	printf 'it is not proven off; fence it too, or make sure that it is off and use --confirm-down%s\n' "${errors:+ ($errors)}"
 	exit 1

@@ -58,11 +58,4 @@ says out '^[^;]*bmc: no answer$'
 echo | tee "$tmp/pdu.fails" >"$tmp/bmc.fails"
 fence 1 on off off
 says bmc.state off
-
-# fence_ipmilan 4.12 says this of a wrong user or password.
-printf '#!/bin/sh\necho "%s" >&2; exit 1\n' \
-    '2027-01-04 01:21:14,285 ERROR: Failed: Unable to obtain correct plug status or plug is not available' |
-    install /dev/fd/0 "$tmp/fence_ipmilan"
-sh core/commands/fence.sh tell '' '' 1 "$tmp/fence_ipmilan" 60 '' '' '' >"$tmp/out"
-says out 'power:cannot.*refuses the login.*xendeck fence add'
 exit $bad

@@ -101,10 +101,10 @@ with_apt 0 '^fence-agents-|^promtool'
 says out ' fence-agents .* prometheus '
 round='Debian 13 and later'
 with_apt 0 '^xen-tools|^ganeti' bench
-says out ' fence-agents-dummy fence-agents-ipmilan fence-agents-sbd promtool .* clustershell '
+says out ' fence-agents-dummy fence-agents-ipmilan fence-agents-redfish fence-agents-sbd promtool .* clustershell '
 says out 'skipping xen-tools'
 round=Ubuntu
-with_apt 0 '^fence-agents-(dummy|ipmilan|sbd)|^linux-image-cloud'
+with_apt 0 '^fence-agents-(dummy|ipmilan|redfish|sbd)|^linux-image-cloud'
 says out ' fence-agents-extra fence-agents-base '
 lacks out 'linux-image-cloud'
 with_apt 1 '^fence-agents'
