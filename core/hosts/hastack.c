@@ -141,6 +141,19 @@ add_packages(struct buf *out, const struct server *s, const char *names)
 			buf_printf(out, "%s%s", out->len > 0 ? " " : "", name);
 }
 
+static bool
+uses_redfish(const struct hastack *h)
+{
+	for (size_t i = 0; i < h->n; i++) {
+		const struct conf_host *c = hastack_host(h, i);
+
+		for (size_t k = 0; k < c->nfences; k++)
+			if (globs_match("*fence_redfish", c->fences[k].agent))
+				return true;
+	}
+	return false;
+}
+
 /* apt adds what they recommend, such as the fence agents' tools. */
 void
 hastack_packages(struct buf *out, const struct hastack *h, size_t node)
@@ -162,6 +175,8 @@ hastack_packages(struct buf *out, const struct hastack *h, size_t node)
 		add_packages(out, s,
 		    "libarchive13t64 libconfig11 libssh2-1t64 "
 		    "fence-agents-ipmilan");
+	if (!hastack_runs_debian_12(h, node) && uses_redfish(h))
+		add_packages(out, s, "fence-agents-redfish");
 }
 
 /* --- Corosync --- */

@@ -55,7 +55,7 @@ check_options(const struct conf_fence *f, struct conf_errors *errs)
 
 /* Options that select no outlet or machine. */
 #define TIMING "delay=* *_timeout=* *_wait=*"
-#define LOGIN  CONF_FENCE_USER " lanplus=* cipher=* privlvl=* auth=*"
+#define LOGIN  CONF_FENCE_USER " lanplus=* cipher=* privlvl=* auth=* ssl*=*"
 
 /* Whether b has each option of a, apart from the ignored ones. */
 static bool

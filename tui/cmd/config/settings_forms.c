@@ -326,7 +326,9 @@ static const struct verb_field fence_fields[] = {
 	{ "Password", "--password", "it goes into a private file",
 	    .flags = FIELD_SECRET },
 	{ "Outlet", .option = "--plug" },
-	{ "Options", .option = "--option" },
+	{ "Options", "--option",
+	    "lanplus=1 for IPMI; ssl_insecure=1 trusts any certificate",
+	    .flags = 0 },
 	{ "Runs on", "--run-on", .flags = FIELD_MORE, .initial = "admin",
 	    .words = "admin|peer" },
 	{ "Level", "--level", .flags = FIELD_MORE },
@@ -412,8 +414,11 @@ const struct verb verb_fence_add = {
 	.details =
 	    "The host must be up, and the device must report that. The "
 	    "password goes into a private file beside the configuration. A "
-	    "device that the host has already gets the new login.",
-	.search = "stonith ipmi",
+	    "device that the host has already gets the new login. For IPMI, "
+	    "use fence_ipmilan with the option lanplus=1. For Redfish, use "
+	    "fence_redfish; the option ssl_insecure=1 accepts any certificate, "
+	    "such as the factory's.",
+	.search = "stonith ipmi redfish bmc idrac ilo",
 	.examples = "fence add adler --agent fence_apc --ip 10.0.9.1 --plug 3",
 	.plan = plan_fence,
 	.subjects = FOR_HOST,

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "core/base/mem.h"
@@ -48,11 +49,55 @@ struct device {
 	char agent[ANSWER], user[ANSWER];
 };
 
+/* Expands the short answers "ipmi" and "redfish". */
+static int
+ask_agent(char out[ANSWER], const char *host, struct err *err)
+{
+	fprintf(stderr,
+	    "Which BMC or PDU switches the power of %s? Answer one of:\n"
+	    "  ipmi       a BMC with IPMI over LAN switched on "
+	    "(fence_ipmilan)\n"
+	    "  redfish    a BMC over HTTPS, such as a recent iDRAC or iLO "
+	    "(fence_redfish)\n"
+	    "  fence_...  another fence agent, such as fence_apc for a PDU\n"
+	    "  none       you confirm each failover of %s yourself\n",
+	    host, host);
+	if (ask_word(out, "Agent", err) != 0)
+		return -1;
+	if (strcasecmp(out, "ipmi") == 0)
+		snprintf(out, ANSWER, "fence_ipmilan");
+	else if (strcasecmp(out, "redfish") == 0)
+		snprintf(out, ANSWER, "fence_redfish");
+	return 0;
+}
+
+/* Sets the option that accepts any certificate, if the user agrees. */
+static int
+ask_certificate(const char **option, struct err *err)
+{
+	char answer[ANSWER] = "no";
+
+	fputs("A BMC's factory certificate cannot be verified. If you accept "
+	      "any certificate,\n"
+	      "a machine that poses as the BMC can get its password and fake "
+	      "its answers.\n",
+	    stderr);
+	if (ask(answer, "Accept any certificate (yes or no)", err) != 0)
+		return -1;
+	if (strcasecmp(answer, "yes") == 0 || strcasecmp(answer, "y") == 0)
+		*option = " ssl_insecure=1";
+	else if (strcasecmp(answer, "no") != 0 && strcasecmp(answer, "n") != 0)
+		return err_set(err, ERR_USAGE,
+		    "Accept any certificate: expected yes or no");
+	return 0;
+}
+
 static int
 ask_device(struct device *d, struct buf *changes, const char *entry,
     struct err *err)
 {
 	char address[ANSWER] = "", more[ANSWER] = "", *options;
+	const char *certificate = "";
 
 	if (ask_word(address, "Address", err) != 0 ||
 	    ask_word(d->user, "User", err) != 0)
@@ -62,7 +107,12 @@ ask_device(struct device *d, struct buf *changes, const char *entry,
 	if (ask(more, "All other options, with spaces between, such as plug=3",
 		err) != 0)
 		return -1;
-	options = x_asprintf("ip=%s username=%s %s", address, d->user, more);
+	if (strcmp(d->agent, "fence_redfish") == 0 &&
+	    strstr(more, "ssl") == NULL &&
+	    ask_certificate(&certificate, err) != 0)
+		return -1;
+	options = x_asprintf("ip=%s username=%s %s%s", address, d->user, more,
+	    certificate);
 	confedit_add(changes, entry, "agent", d->agent);
 	confedit_add(changes, entry, "options", options);
 	x_free(options);
@@ -83,12 +133,7 @@ askfences_ask(struct askfences *a, struct buf *changes, const struct hastack *h,
 		    (a->known != NULL &&
 			conf_find_host(a->known, name) != CONF_NO_HOST))
 			continue;
-		fprintf(stderr,
-		    "Which BMC or PDU switches the power of %s?\n"
-		    "Answer \"none\" to confirm each failover of %s "
-		    "yourself.\n",
-		    name, name);
-		if (ask_word(d.agent, "Agent", err) != 0)
+		if (ask_agent(d.agent, name, err) != 0)
 			return -1;
 		if (strcmp(d.agent, "none") == 0) {
 			a->has_none = true;
