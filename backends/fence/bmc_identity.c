@@ -21,33 +21,65 @@
 #define LAN_AGENTS     "*fence_ipmilan *fence_idrac *fence_imm"
 #define LANPLUS_AGENTS "*fence_ipmilanplus *fence_ilo[345]"
 
-/* --- The record: a hash of the devices, and the result --- */
+/* --- The records: a hash of the devices, and a result --- */
 
 enum { RECORD = 32 };
 
 static const char *
-format_record(char out[RECORD], const struct conf_host *h,
-    enum deviceowner owner)
+format_record(char out[RECORD], const struct conf_host *h, int result)
 {
 	snprintf(out, RECORD, "%016" PRIx64 " %d\n", deviceowner_hash(h),
-	    (int)owner);
+	    result);
 	return out;
+}
+
+/* Returns a result up to the highest; 0 if these devices have none. */
+static int
+read_result(enum peer_file which, const struct conf_host *h, int highest)
+{
+	struct buf stored = BUF_INIT(RECORD);
+	char path[PATH_MAX], text[RECORD];
+	int result = highest;
+
+	if (peer_files_path(path, which, h, NULL) == 0)
+		files_read(&stored, path, NULL);
+	while (result > 0 &&
+	    !str_same(stored.p, format_record(text, h, result)))
+		result--;
+	buf_free(&stored);
+	return result;
+}
+
+static int
+write_result(enum peer_file which, const struct conf_host *h, int result,
+    struct err *err)
+{
+	char path[PATH_MAX], text[RECORD];
+
+	format_record(text, h, result);
+	if (peer_files_path(path, which, h, err) != 0)
+		return -1;
+	return files_write(path, text, strlen(text), err);
 }
 
 static enum deviceowner
 read_record(const struct conf_host *h)
 {
-	enum deviceowner owner = DEVICE_FOREIGN;
-	struct buf stored = BUF_INIT(RECORD);
-	char path[PATH_MAX], text[RECORD];
+	return (enum deviceowner)read_result(PEER_DEVICE, h, DEVICE_FOREIGN);
+}
 
-	if (peer_files_path(path, PEER_DEVICE, h, NULL) == 0)
-		files_read(&stored, path, NULL);
-	while (owner > DEVICE_UNASKED &&
-	    !str_same(stored.p, format_record(text, h, owner)))
-		owner--;
-	buf_free(&stored);
-	return owner;
+enum deviceswitching
+bmc_identity_recall_switching(const struct conf_host *h)
+{
+	return (enum deviceswitching)read_result(PEER_SWITCHING, h,
+	    SWITCHING_FAILS);
+}
+
+int
+bmc_identity_record_switching(const struct conf_host *h,
+    enum deviceswitching switching, struct err *err)
+{
+	return write_result(PEER_SWITCHING, h, (int)switching, err);
 }
 
 enum deviceowner
@@ -64,11 +96,7 @@ int
 bmc_identity_record(const struct conf_host *h, enum deviceowner owner,
     struct err *err)
 {
-	char path[PATH_MAX], text[RECORD];
-
-	format_record(text, h, owner);
-	if (peer_files_path(path, PEER_DEVICE, h, err) != 0 ||
-	    files_write(path, text, strlen(text), err) != 0)
+	if (write_result(PEER_DEVICE, h, (int)owner, err) != 0)
 		return -1;
 	if (owner == DEVICE_VERIFIED)
 		cut_record_end(h, NULL);
@@ -250,8 +278,13 @@ is_fenceable_peer(const struct conf *conf, uint32_t host)
 }
 
 void
-bmc_identity_note_off(const struct conf_host *h)
+bmc_identity_note_off(const struct conf_host *h, bool was_on)
 {
+	char text[RECORD];
+
+	if (was_on)
+		peer_files_put(PEER_SWITCHING, h,
+		    format_record(text, h, SWITCHING_WORKS));
 	if (bmc_identity_recall(h) <= DEVICE_UNVERIFIED)
 		record(h, DEVICE_WAS_OFF);
 }
@@ -276,12 +309,15 @@ bmc_identity_learn(const struct conf *conf)
 		const struct conf_host *h = &conf->hosts[i];
 
 		cut_record_review(conf, i);
-		if (is_fenceable_peer(conf, i) &&
-		    bmc_identity_recall(h) != DEVICE_VERIFIED)
-			record(h,
-			    has_booted_host(conf, i) ?
-				DEVICE_VERIFIED :
-				ask_devices(&m, i, NULL));
+		if (!is_fenceable_peer(conf, i) ||
+		    bmc_identity_recall(h) == DEVICE_VERIFIED)
+			continue;
+		if (has_booted_host(conf, i)) {
+			bmc_identity_record_switching(h, SWITCHING_WORKS, NULL);
+			record(h, DEVICE_VERIFIED);
+		} else {
+			record(h, ask_devices(&m, i, NULL));
+		}
 	}
 	arena_free(&m.mem);
 }
@@ -292,6 +328,7 @@ bmc_identity_verify(const struct conf *conf, struct err *err)
 	struct machines m = { .conf = conf };
 	struct buf unverified = BUF_INIT(BUF_UNLIMITED);
 	enum deviceowner owner = DEVICE_UNASKED;
+	const char *untried = NULL;
 
 	for (uint32_t i = 0; owner != DEVICE_FOREIGN && i < conf->nhosts; i++) {
 		const struct conf_host *h = &conf->hosts[i];
@@ -303,14 +340,21 @@ bmc_identity_verify(const struct conf *conf, struct err *err)
 		if (owner == DEVICE_UNVERIFIED)
 			buf_printf(&unverified, "%s%s",
 			    unverified.len > 0 ? ", " : "", h->name);
+		if (bmc_identity_recall_switching(h) != SWITCHING_WORKS)
+			untried = h->name;
 	}
 	if (owner != DEVICE_FOREIGN && unverified.len > 0)
 		printf("the fence device of %s is unverified, and could switch "
 		       "another machine. To verify it, see xendeck help fence "
 		       "verify\n",
 		    unverified.p);
+	else if (owner == DEVICE_VERIFIED && untried != NULL)
+		printf("each fence device belongs to its host. To test that it "
+		       "can switch, run xendeck fence verify %s\n",
+		    untried);
 	else if (owner == DEVICE_VERIFIED)
-		puts("each fence device belongs to its host");
+		puts("each fence device belongs to its host, and has switched "
+		     "it");
 	buf_free(&unverified);
 	arena_free(&m.mem);
 	return owner == DEVICE_FOREIGN ? -1 : 0;

@@ -11,6 +11,7 @@
 
 static const char *const names[] = {
 	[PEER_DEVICE] = "device",
+	[PEER_SWITCHING] = "switching",
 	[PEER_CUTTING] = "cutting",
 	[PEER_CUT] = "cut",
 	[PEER_OFF] = "off",
@@ -30,9 +31,9 @@ peer_files_path(char out[PATH_MAX], enum peer_file which,
 	return 0;
 }
 
-/* It waits for no disk, as a failover is under way. */
 void
-peer_files_touch(enum peer_file which, const struct conf_host *h)
+peer_files_put(enum peer_file which, const struct conf_host *h,
+    const char *text)
 {
 	char path[PATH_MAX];
 	int fd;
@@ -41,8 +42,15 @@ peer_files_touch(enum peer_file which, const struct conf_host *h)
 	    (fd = open(path, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
 		 0600)) < 0)
 		return;
+	dprintf(fd, "%s", text);
 	futimens(fd, NULL);
 	close(fd);
+}
+
+void
+peer_files_touch(enum peer_file which, const struct conf_host *h)
+{
+	peer_files_put(which, h, "");
 }
 
 int64_t

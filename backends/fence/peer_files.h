@@ -9,8 +9,9 @@
 /* The files beside the journal in which this host keeps facts about a peer. */
 
 enum peer_file {
-	PEER_DEVICE,  /* see bmc_identity.c */
-	PEER_CUTTING, /* see cut_record.c */
+	PEER_DEVICE,    /* see bmc_identity.c */
+	PEER_SWITCHING, /* likewise */
+	PEER_CUTTING,   /* see cut_record.c */
 	/* Only the time of these counts. */
 	PEER_CUT,      /* this host has cut its power, and survived */
 	PEER_OFF,      /* it was proven or confirmed off */
@@ -19,6 +20,10 @@ enum peer_file {
 
 int peer_files_path(char out[PATH_MAX], enum peer_file which,
     const struct conf_host *h, struct err *err);
+/* Both wait for no disk, as a failover is under way. The text overwrites an
+ * earlier one of the same length. */
+void peer_files_put(enum peer_file which, const struct conf_host *h,
+    const char *text);
 void peer_files_touch(enum peer_file which, const struct conf_host *h);
 /* The seconds since then; INT64_MAX if that is unknown. */
 int64_t peer_files_age_s(enum peer_file which, const struct conf_host *h);

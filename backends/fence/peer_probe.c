@@ -15,6 +15,7 @@
 #include "backends/step/tool.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/commands/command.h"
 #include "core/ha/witness.h"
 #include "core/model/notice.h"
@@ -154,10 +155,11 @@ peer_probe_answers(const struct conf *conf, uint32_t host)
 	return false;
 }
 
-/* Returns the status of fence.sh, or -1. */
+/* Returns the status of fence.sh, or -1. Its lines after the first go to the
+ * remarks, which may be NULL. */
 static int
-run_devices(const struct conf *conf, uint32_t host, const char *action,
-    const char *cut_by, struct err *err)
+run_script(const struct conf *conf, uint32_t host, const char *action,
+    const char *cut_by, struct buf *remarks, struct err *err)
 {
 	struct command c = { .argv = NULL };
 	struct request r;
@@ -178,10 +180,20 @@ run_devices(const struct conf *conf, uint32_t host, const char *action,
 	if (rc >= 0)
 		err_set(err, ERR_FAILED, "the fence device of %s reports: %.*s",
 		    conf->hosts[host].name, (int)strcspn(out.p, "\n"), out.p);
+	if (remarks != NULL && *str_next_line(out.p) != '\0')
+		buf_printf(remarks, "%s: %s", conf->hosts[host].name,
+		    str_next_line(out.p));
 	buf_free(&out);
 	command_free(&c);
 	request_free(&r);
 	return rc;
+}
+
+static int
+run_devices(const struct conf *conf, uint32_t host, const char *action,
+    const char *cut_by, struct err *err)
+{
+	return run_script(conf, host, action, cut_by, NULL, err);
 }
 
 static enum fence_power
@@ -196,6 +208,15 @@ enum fence_power
 peer_probe_power(const struct conf *conf, uint32_t host, struct err *err)
 {
 	return power_of(run_devices(conf, host, "quick", NULL, err));
+}
+
+int
+peer_probe_test(const struct conf *conf, uint32_t host, struct buf *remarks,
+    struct err *err)
+{
+	int status = run_script(conf, host, "quick", NULL, remarks, err);
+
+	return status == EXIT_POWER_ON ? 0 : -1;
 }
 
 enum fence_power

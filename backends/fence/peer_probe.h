@@ -1,6 +1,7 @@
 #ifndef BACKENDS_FENCE_PEER_PROBE_H
 #define BACKENDS_FENCE_PEER_PROBE_H
 
+#include "core/base/buf.h"
 #include "core/base/err.h"
 #include "core/config/conf.h"
 #include "core/ha/fencewait.h"
@@ -34,6 +35,9 @@ peer_probe_power(const struct conf *conf, uint32_t host, struct err *err);
 /* The same after an order to cut it, which no device gets after that time. */
 enum fence_power peer_probe_cut(const struct conf *conf, uint32_t host,
     int64_t within_ms, struct err *err);
+/* -1 unless they report it on. Appends a line if they are slow. */
+int peer_probe_test(const struct conf *conf, uint32_t host, struct buf *remarks,
+    struct err *err);
 int
 peer_probe_switch_on(const struct conf *conf, uint32_t host, struct err *err);
 /* Before such a cut: whether this host's own device reports off. */

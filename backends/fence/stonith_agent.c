@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <syslog.h>
 
 #include "backends/fence/bmc_identity.h"
 #include "backends/fence/cut_record.h"
@@ -20,8 +21,10 @@ struct agent {
 	const char *journal;
 	const struct stonith_agent_call *call;
 	uint32_t host;
-	bool has_record;   /* of its cut: see cut_record.h */
-	struct err report; /* the last one of its devices */
+	bool has_cut;                /* the devices went from on to off */
+	bool has_record;             /* of its cut: see cut_record.h */
+	struct err report;           /* the last one of its devices */
+	char logged[FENCEWAIT_TEXT]; /* the last decision */
 };
 
 static struct mono
@@ -153,7 +156,7 @@ set_record(struct agent *a, bool is_wanted, struct err *err)
 
 /* A hold may have begun during the wait for the turn. */
 static int
-cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
+cut_power(struct agent *a, struct fence_poll *p, struct mono by,
     struct err *err)
 {
 	if (read_notes(p, a, err) != 0)
@@ -164,11 +167,29 @@ cut_power(const struct agent *a, struct fence_poll *p, struct mono by,
 	    mono_before(by, MONO_NEVER) ? mono_diff_ms(by, now()) :
 					  PEER_PROBE_ANY_TIME,
 	    err);
-	if (p->power == POWER_OFF) {
-		peer_files_touch(PEER_CUT, &a->conf->hosts[a->host]);
-		return 0;
-	}
-	return -1;
+	if (p->power != POWER_OFF)
+		return -1;
+	peer_files_touch(PEER_CUT, &a->conf->hosts[a->host]);
+	a->has_cut = true;
+	return 0;
+}
+
+/* Logs each answer of the devices, and each change of the other facts or of the
+ * decision. */
+static void
+log_step(struct agent *a, const struct fencewait *w, const struct fence_poll *p,
+    enum fencewait_step step)
+{
+	char text[FENCEWAIT_TEXT];
+
+	if (p->power != POWER_UNASKED)
+		syslog(LOG_INFO, "after %.1f s, %s", (double)p->power_ms / 1000,
+		    a->report.msg);
+	if (step == FENCEWAIT_ASK ||
+	    strcmp(fencewait_describe(text, w, p, step), a->logged) == 0)
+		return;
+	syslog(LOG_NOTICE, "%s %s", a->call->host, text);
+	memcpy(a->logged, text, sizeof text);
 }
 
 static int
@@ -181,6 +202,7 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 
 	while (take_poll(&p, a, step == FENCEWAIT_ASK, err) == 0) {
 		step = fencewait_next(w, &p, now());
+		log_step(a, w, &p, step);
 		if (set_record(a,
 			step == FENCEWAIT_CUT || fencewait_is_near(w, now()),
 			err) != 0)
@@ -198,6 +220,7 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 			if (cut_power(a, &p, w->cut_by, err) == 0)
 				return 0;
 			ended = now();
+			syslog(LOG_WARNING, "the cut has failed: %s", err->msg);
 			if (a->has_record)
 				tool_sleep(LATE_CUT_MS, NULL);
 			if (p.power != POWER_ON || !fencewait_resume(w, ended))
@@ -251,25 +274,22 @@ stonith_agent_off(const struct conf *conf, const char *journal,
 	/* corosync.conf keeps its token when fence_delay is lowered. */
 	if (w.token_ms > 0 && (running_ms = peer_probe_token_ms()) > w.token_ms)
 		w.token_ms = running_ms;
+	openlog("xendeck-fence", LOG_PID, LOG_DAEMON);
 	rc = fence(&a, &w, err);
 	set_record(&a, false, err);
 	if (rc == 0) {
+		syslog(LOG_NOTICE, "%s is verified off", call->host);
 		peer_files_touch(PEER_OFF, &conf->hosts[a.host]);
 		if (drbd_resume_here(conf, a.host, err) != 0)
 			fprintf(stderr, "%s\n", err->msg);
-		bmc_identity_note_off(&conf->hosts[a.host]);
+		bmc_identity_note_off(&conf->hosts[a.host], a.has_cut);
 		return 0;
 	}
+	syslog(LOG_WARNING, "%s is not fenced: %s", call->host, err->msg);
 	if (w.polled && !w.last.member && !w.last.answers && !w.last.alone &&
 	    !w.last.isolated)
 		peer_files_touch(PEER_UNFENCED, &conf->hosts[a.host]);
 	/* Pacemaker retries at once, and for ever. */
 	tool_sleep(FENCEWAIT_PAUSE_MS, NULL);
 	return -1;
-}
-
-int
-stonith_agent_test(const struct conf *conf, uint32_t host, struct err *err)
-{
-	return peer_probe_power(conf, host, err) == POWER_ON ? 0 : -1;
 }

@@ -15,10 +15,8 @@ struct stonith_agent_call {
 };
 
 /* Waits as core/ha/fencewait.h says, cuts its power and verifies that. During a
- * hold, or with read_only, it only verifies. */
+ * hold, or with read_only, it only verifies. Each decision goes to syslog. */
 int stonith_agent_off(const struct conf *conf, const char *journal,
     const struct stonith_agent_call *call, struct err *err);
-/* -1 unless they report it on. */
-int stonith_agent_test(const struct conf *conf, uint32_t host, struct err *err);
 
 #endif

@@ -13,6 +13,7 @@
 #include "backends/pool/hostcall.h"
 #include "core/base/units.h"
 #include "core/ha/mains.h"
+#include "core/model/slowboot.h"
 
 enum {
 	POLL_MS = 3000,
@@ -20,7 +21,6 @@ enum {
 	LAST_WRITES_MS =
 	    60000,            /* from the last ping to the end of a shutdown */
 	DISCHARGE_MS = 15000, /* of the power supplies */
-	BOOT_MS = 10 * 60 * 1000,
 	BMC_BOOT_MS = 5 * 60 * 1000,
 	UPTIME_ERROR_MS = 2000,
 	BOOT_SPREAD_MS = 20000, /* between two self-tests of one machine */
@@ -40,6 +40,7 @@ struct trial {
 	int64_t on_ms;     /* when they were last switched on */
 	bool saw_shutdown; /* a device has reported that by itself */
 	bool is_wrong;     /* the test has disproved a device */
+	bool is_stuck;     /* a device has not switched the host on */
 	struct err report; /* the last one of a device */
 };
 
@@ -109,18 +110,20 @@ is_reported_off(struct trial *x)
 }
 
 static bool
-is_any_off(struct trial *x)
-{
-	return is_reported_off(x) ||
-	    peer_probe_seems_off_itself(x->t->conf, x->host);
-}
-
-static bool
 has_booted(struct trial *x)
 {
 	const char *id = read_boot_id(x, &(struct err){ 0 });
 
 	return id != NULL && id[0] != '\0' && strcmp(id, x->boot_id) != 0;
+}
+
+/* An operator may reset a host that hangs in its poweroff. */
+static bool
+has_shutdown_ended(struct trial *x)
+{
+	return is_reported_off(x) ||
+	    peer_probe_seems_off_itself(x->t->conf, x->host) ||
+	    (x->bmcs != NULL && has_booted(x));
 }
 
 static bool
@@ -182,7 +185,7 @@ shut_down(struct trial *x, struct err *err)
 		    "it did not shut down within %d minutes",
 		    SHUTDOWN_MS / 60000);
 	if (rc > 0)
-		rc = await(x, is_any_off,
+		rc = await(x, has_shutdown_ended,
 		    x->bmcs != NULL ? SHUTDOWN_MS : LAST_WRITES_MS, err);
 	return rc < 0 ? -1 : 0;
 }
@@ -201,6 +204,23 @@ report_swap(struct trial *x, struct err *err)
 	    "of %s. Correct both. %s %s",
 	    conf->hosts[self].name, x->name, x->name,
 	    is_on ? "is booting" : "must be switched on by hand");
+}
+
+/* An unreachable host may still have its power. */
+static int
+report_inconclusive(struct trial *x, struct err *err)
+{
+	if (!reports(x, x->bmcs, POWER_ON))
+		return err_set(err, ERR_FAILED,
+		    "the test is inconclusive: %s. If %s stays off, switch it "
+		    "on by hand",
+		    x->report.msg, x->name);
+	return err_set(err, ERR_FAILED,
+	    "the test is inconclusive: %s left the network, but its BMC "
+	    "reports on. If it hangs in its poweroff, reset it and repeat the "
+	    "test. If it is off, that BMC is another machine's: switch %s on "
+	    "by hand, and correct the device",
+	    x->name, x->name);
 }
 
 /* With a BMC, the boot would prove nothing about the outlets. */
@@ -236,6 +256,7 @@ switch_on(struct trial *x, struct err *err)
 		return 0;
 	if (tool_check_cancel(err) != 0)
 		return -1;
+	x->is_stuck = true;
 	return err_set(err, ERR_FAILED,
 	    "%s. If %s stays off, switch it on by hand", x->report.msg,
 	    x->name);
@@ -246,6 +267,7 @@ static int
 power_cycle(struct trial *x, int64_t cut_ms, struct err *err)
 {
 	const struct conf *conf = x->t->conf;
+	int64_t boot_ms = slowboot_limit_ms(conf, x->host);
 	struct err cut = { 0 };
 	int rc = 0;
 
@@ -256,12 +278,8 @@ power_cycle(struct trial *x, int64_t cut_ms, struct err *err)
 	if (!x->saw_shutdown) {
 		if (peer_probe_seems_off_itself(conf, x->host))
 			return report_swap(x, err);
-		x->is_wrong = x->bmcs != NULL && reports(x, x->bmcs, POWER_ON);
 		if (x->bmcs != NULL)
-			return err_set(err, ERR_FAILED,
-			    "it has shut down, but %s. Switch %s on by hand, "
-			    "and correct that device",
-			    x->report.msg, x->name);
+			return report_inconclusive(x, err);
 	}
 	if (x->outlets != NULL)
 		rc = cut_outlets(x, cut_ms, &cut);
@@ -274,12 +292,13 @@ power_cycle(struct trial *x, int64_t cut_ms, struct err *err)
 		return err_set(err, ERR_FAILED,
 		    "%s. If %s stays off, switch it on by hand", cut.msg,
 		    x->name);
-	if ((rc = await(x, has_booted, BOOT_MS, err)) == 0)
+	if ((rc = await(x, has_booted, boot_ms, err)) == 0)
 		return err_set(err, ERR_FAILED,
-		    "it did not boot within %d minutes; switch it on by hand. "
-		    "The device may be another machine's, or its firmware may "
+		    "it did not boot within %d minutes (boot_grace); if it is "
+		    "off, switch it on by hand. The device may be another "
+		    "machine's, or its firmware may "
 		    "leave it off when the mains return",
-		    BOOT_MS / 60000);
+		    (int)(boot_ms / 60000));
 	return rc < 0 ? -1 : 0;
 }
 
@@ -315,7 +334,8 @@ test_devices(struct trial *x, struct err *err)
 	if (x->saw_shutdown)
 		return 0;
 	if (read_boot_delay(&first_ms, x, err) != 0 ||
-	    await(x, has_rejoined, BOOT_MS, err) < 0)
+	    await(x, has_rejoined, slowboot_limit_ms(x->t->conf, x->host),
+		err) < 0)
 		return -1;
 	if (power_cycle(x, SECOND_CUT_MS, err) != 0 ||
 	    read_boot_delay(&second_ms, x, err) != 0)
@@ -330,7 +350,7 @@ test_devices(struct trial *x, struct err *err)
 	return 0;
 }
 
-/* Tells each peer of the host that its devices are open, right or wrong. */
+/* Tells each peer of the host the result: see hanode_note_test(). */
 static int
 publish(struct trial *x, const char *result, struct err *err)
 {
@@ -346,6 +366,17 @@ publish(struct trial *x, const char *result, struct err *err)
 	return rc;
 }
 
+/* A test that has proved nothing leaves the earlier results alone. */
+static void
+publish_failure(struct trial *x)
+{
+	if (x->is_wrong)
+		publish(x, "wrong", &x->report);
+	else if (x->is_stuck)
+		publish(x, "stuck", &x->report);
+}
+
+/* Outlets count as unverified meanwhile, so that their cut is recorded. */
 int
 verification_step(struct taskrun *t, struct err *err)
 {
@@ -353,11 +384,11 @@ verification_step(struct taskrun *t, struct err *err)
 	struct trial x = { t, conf_find_host(conf, t->args.host),
 		.name = t->args.host };
 
-	if (prepare(&x, err) != 0 || publish(&x, "open", err) != 0)
+	if (prepare(&x, err) != 0 ||
+	    (x.outlets != NULL && publish(&x, "open", err) != 0))
 		return -1;
 	if (test_devices(&x, err) != 0) {
-		if (x.is_wrong)
-			publish(&x, "wrong", &x.report);
+		publish_failure(&x);
 		return -1;
 	}
 	taskrun_remove_directory(t);

@@ -242,7 +242,8 @@ readiness_check(const struct conf *conf, struct err *err)
 	}
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		deviceowner_put_row(&rows, conf->hosts[i].name,
-		    bmc_identity_recall(&conf->hosts[i]));
+		    bmc_identity_recall(&conf->hosts[i]),
+		    bmc_identity_recall_switching(&conf->hosts[i]));
 	named_files_check(&rows, conf, all);
 	rc = files_write(report_path(path), rows.p, rows.len, err);
 	buf_free(&last);

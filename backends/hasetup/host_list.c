@@ -12,6 +12,7 @@
 #include "backends/hasetup/host_settings.h"
 #include "backends/hasync/peer_link.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/hosts/hostentry.h"
 #include "core/validate/conf_fence.h"
 
@@ -83,44 +84,45 @@ get_files(struct config_files *f, int64_t *rank, struct hostexec from,
 	return rc;
 }
 
+/* Appends the output of that ha-node command on the host. */
 static int
-prepare(struct taskrun *t, const char *host, struct err *err)
+ask_node(struct buf *out, struct taskrun *t, const char *host,
+    const char *const *argv, struct err *err)
 {
 	struct tool tool;
-	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
-	int rc = hostexec_start(&tool, HOSTEXEC_OF(t, host),
-	    PEER_LINK_ARGV("prepare"), SPAWN_PIPES, err);
+	int rc =
+	    hostexec_start(&tool, HOSTEXEC_OF(t, host), argv, SPAWN_PIPES, err);
 
 	tool.stall_ms = FENCES_MS;
-	if (rc == 0 && (rc = tool_finish(&tool, &out, err)) == 0 && out.len > 0)
-		fputs(out.p, stdout);
-	buf_free(&out);
+	buf_puts(out, "");
+	if (rc == 0)
+		rc = tool_finish(&tool, out, err);
 	tool_free(&tool);
 	return rc;
 }
 
-static int
-reach_peers(struct taskrun *t, const char *host, struct err *err)
-{
-	struct tool tool;
-	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
-	int rc = hostexec_start(&tool, HOSTEXEC_OF(t, host),
-	    PEER_LINK_ARGV("check"), SPAWN_PIPES, err);
-
-	tool.stall_ms = FENCES_MS;
-	if (rc == 0 && (rc = tool_finish(&tool, &out, err)) == 0 &&
-	    (out.len == 0 || strcmp(out.p, "works\n") != 0))
-		rc = err_set(err, ERR_FAILED, "the test gave no result");
-	buf_free(&out);
-	tool_free(&tool);
-	return rc;
-}
-
-/* The names come first, as an address may have changed. */
+/* The names come first, as an address may have changed. The result is one line:
+ * the first slow device, and whose the devices are. */
 static int
 check_peers(struct taskrun *t, const char *host, struct err *err)
 {
-	return prepare(t, host, err) == 0 ? reach_peers(t, host, err) : -1;
+	struct buf owners = BUF_INIT(TOOL_OUTPUT_MAX);
+	struct buf test = BUF_INIT(TOOL_OUTPUT_MAX);
+	const char *slow = NULL;
+	int rc = ask_node(&owners, t, host, PEER_LINK_ARGV("prepare"), err);
+
+	if (rc == 0)
+		rc = ask_node(&test, t, host, PEER_LINK_ARGV("check", "timed"),
+		    err);
+	if (rc == 0 && (slow = str_after(test.p, "works\n")) == NULL)
+		rc = err_set(err, ERR_FAILED, "the test gave no result");
+	if (slow != NULL && slow[0] != '\0')
+		printf("%.*s. Also, ", (int)strcspn(slow, "\n"), slow);
+	if (rc == 0)
+		fputs(owners.p, stdout);
+	buf_free(&test);
+	buf_free(&owners);
+	return rc;
 }
 
 int

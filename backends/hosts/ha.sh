@@ -71,7 +71,7 @@ ha_bmc_address() { [ ! -e "$root/dev/ipmi0" ] || timeout 30 ipmitool lan print |
 
 ha_boot_id() { cat "$root/proc/sys/kernel/random/boot_id"; }
 ha_uptime() { cut -d . -f 1 "$root/proc/uptime"; }
-ha_tested() { xendeck ha-node tested "$1" "$2"; } # PEER open|right|wrong
+ha_tested() { xendeck ha-node tested "$1" "$2"; } # PEER open|right|wrong|stuck
 ha_unverified() { xendeck ha-node unverified; }
 
 pin_mark='# xendeck ha enable'

@@ -8,10 +8,10 @@
 
 #include "backends/pool/hostcall.h"
 #include "core/base/uuid.h"
+#include "core/model/slowboot.h"
 
 enum {
 	COMMAND_MS = 2 * 60 * 60 * 1000,
-	BOOT_MS = 20 * 60 * 1000,
 	LOCK_S = 30 * 60,
 	RETRY_MS = 3000,
 };
@@ -165,6 +165,8 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 {
 	const char *before = boot_id(t, err), *now = NULL;
 	int64_t began = tool_now_ms();
+	int64_t boot_ms =
+	    slowboot_limit_ms(t->conf, conf_find_host(t->conf, t->args.host));
 
 	if (before == NULL)
 		return -1;
@@ -176,7 +178,7 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 	if (hostcall(t, t->args.host, TOOL_ARGV("restart"), err) == NULL &&
 	    err->kind != ERR_UNREACHABLE)
 		return -1;
-	while (tool_now_ms() - began < BOOT_MS) {
+	while (tool_now_ms() - began < boot_ms) {
 		if (tool_sleep(RETRY_MS, err) != 0)
 			return -1;
 		now = boot_id(t, NULL);
@@ -188,7 +190,7 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 			    0;
 		}
 	}
-	return err_set(err, ERR_FAILED, "it %s within %d minutes",
+	return err_set(err, ERR_FAILED, "it %s within %d minutes (boot_grace)",
 	    now != NULL ? "did not reboot" : "did not come back",
-	    BOOT_MS / 60000);
+	    (int)(boot_ms / 60000));
 }

@@ -8,6 +8,7 @@
 #include "core/alarms/incident_priv.h"
 #include "core/alarms/urgency.h"
 #include "core/commands/unfinished.h"
+#include "core/model/slowboot.h"
 #include "core/model/wanted.h"
 #include "core/protect/autostart_fault.h"
 #include "core/protect/mirrorfault.h"
@@ -138,7 +139,8 @@ static struct remedy
 for_lost_host(const struct host *h, const struct model *m)
 {
 	if (!notice_host_is_down(m, h) &&
-	    (h->ncopies > 0 || remedy_lacks_guard(m, h->cluster)))
+	    (h->ncopies > 0 || slowboot_delays_vms(m, h) ||
+		remedy_lacks_guard(m, h->cluster)))
 		return remedy_for_stranded(m, h);
 	return remedy_for_host(m, h);
 }

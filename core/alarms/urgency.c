@@ -8,6 +8,7 @@
 #include "core/alarms/alarm_advice.h"
 #include "core/alarms/incident_priv.h"
 #include "core/base/str.h"
+#include "core/model/slowboot.h"
 #include "core/model/wanted.h"
 
 /* Whoever puts HA on hold or repairs a host gets that long. */
@@ -67,7 +68,7 @@ guard_fails_over(const struct model *m, uint32_t cluster)
 }
 
 /* Whether guard's reason not to fence a host is one that passes by itself. The
- * words are those of why_waiting() in core/guard/host_failure.c. */
+ * words are those of say_waiting() in core/guard/host_failure.c. */
 static bool
 is_wait(const char *reason)
 {
@@ -120,6 +121,9 @@ of_lost_host(const struct host *h, const struct alarm *x, const struct model *m)
 	if (conf_is_server(model_conf(m), h->id) ||
 	    remedy_lacks_guard(m, h->cluster))
 		return URGENCY_ACT_NOW;
+	if (slowboot_delays_vms(m, h))
+		return has_guard_given_up(h, m) ? URGENCY_ACT_NOW :
+						  URGENCY_STAND_BY;
 	if (h->ncopies == 0 && (h->seen || notice_host_is_down(m, h)))
 		return URGENCY_NO_HURRY;
 	if (remedy == REMEDY_FAILOVER && guard_fails_over(m, h->cluster) &&

@@ -328,9 +328,10 @@ static const struct conf_setting cluster[] = {
 	    .min = SECOND, .max = DAY, .def = 12 * SECOND, .doc = "How long a "
 	    "host must be unreachable before guard fences it." },
 	{ "boot_grace", CONF_MS, AT(conf_cluster, boot_grace_ms), .max = DAY,
-	    .def = 5 * MINUTE,
-	    .doc = "How long guard waits before it fences a host that may be "
-	    "booting." },
+	    .def = 20 * MINUTE,
+	    .doc = "How long a host may take to boot. Guard waits that long "
+	    "before it fences a host that may be booting. Jobs wait as long, "
+	    "and at least 20 min." },
 	{ "fence_check", CONF_MS, AT(conf_cluster, fence_check_ms),
 	    .min = 10 * SECOND, .max = DAY, .def = 10 * MINUTE,
 	    .doc = "How often guard tests each host's fence devices." },

@@ -379,7 +379,15 @@ check_device_owner(struct doctor *d, const struct host *h)
 {
 	static const struct fault unverified = { TOPIC_FENCING, GRADE_HINT,
 		"Plan a shutdown of %s, and see `xendeck help fence verify`." };
+	static const struct fault untried = { TOPIC_FENCING, GRADE_HINT,
+		"Plan a shutdown of %s, and see `xendeck help fence verify`." };
 
+	if (deviceowner_is_only_identified(d->m, h))
+		findings_check(&d->found, true, &untried, h->name,
+		    "The fence device of %s is identified, but has not "
+		    "switched "
+		    "it yet, so its account may lack that right.",
+		    h->name);
 	if (deviceowner_of(d->m, h) == DEVICE_UNVERIFIED)
 		findings_check(&d->found, true, &unverified, h->name,
 		    "The fence device of %s is unverified, and could cut "

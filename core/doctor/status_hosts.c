@@ -127,13 +127,17 @@ judge_mains(struct status *s)
 static void
 judge_devices(struct status *s)
 {
-	struct status_group hosts = { .n = 0 };
+	struct status_group hosts = { .n = 0 }, untried = { .n = 0 };
 
 	FOR_EACH_HOST (h, s->m)
 		if (deviceowner_of(s->m, h) == DEVICE_UNVERIFIED)
 			status_join(&hosts, h->name, STATUS_REMEDY(DOCTOR));
+		else if (deviceowner_is_only_identified(s->m, h))
+			status_join(&untried, h->name, STATUS_REMEDY(DOCTOR));
 	status_add_group(s, GRADE_HINT, "unverified-fence",
 	    "unverified fence device of", &hosts);
+	status_add_group(s, GRADE_HINT, "untried-fence",
+	    "never switched: the identified fence device of", &untried);
 }
 
 /* The host without which guard has none to fail over to; or NULL. */

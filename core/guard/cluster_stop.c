@@ -13,11 +13,29 @@ guard_is_halted(const struct guard *g)
 	return hold != NULL && strcmp(hold->text, NOTICE_BY_HALT) == 0;
 }
 
-/* A slower host gets boot_grace. After that it has failed, like any other. */
+/* Returns how long the absent hosts may take. One that is off boots nothing,
+ * but it may switch on late. */
+static int64_t
+patience_ms(const struct guard *g)
+{
+	enum { POWER_ON_MS = 300000 };
+	int64_t ms = g->conf->boot_grace_ms;
+
+	for (uint32_t i = g->first; i < g->end; i++) {
+		const struct host *h = model_host(g->m, i);
+
+		if (h->health != HOST_LIVE && !guard_is_off(g, h) &&
+		    !notice_host_is_down(g->m, h))
+			return ms;
+	}
+	return ms < POWER_ON_MS ? ms : POWER_ON_MS;
+}
+
+/* A slower host gets that time. After that it has failed, like any other. */
 static bool
 is_over(const struct guard *g)
 {
-	int64_t grace_ms = g->conf->boot_grace_ms;
+	int64_t grace_ms = patience_ms(g);
 	bool absent = false, settled = false, due = false;
 
 	for (uint32_t i = g->first; i < g->end; i++) {

@@ -25,6 +25,7 @@ struct guard_host {
 	int64_t fenced_ms;     /* of the last fence that was noticed */
 	bool was_live;
 	bool sick;                  /* hostfault_is_sick(), in this turn */
+	bool awaited;               /* only its grace delays its fence, now */
 	bool owed_power;            /* by power_on_after_fence */
 	char trouble[NOTICE_TEXT];  /* found in this turn */
 	char unfit[NOTICE_TEXT];    /* why it would not be failed over */

@@ -137,11 +137,15 @@ learn_from_live(const struct guard *g, const struct host *h)
 	const struct conf_host *c = &model_conf(g->m)->hosts[h->id];
 	const struct probe_answer *p = guard_power_of(g, h);
 	enum deviceowner owner = deviceowner_of(g->m, h);
+	const char *proof =
+	    deviceowner_switching_of(g->m, h) == SWITCHING_WORKS ?
+	    NOTICE_SWITCHED :
+	    "";
 
 	guard_learn_pings(g, h);
 	if (owner != DEVICE_UNASKED)
 		guard_keep(g, NOTICE_VERIFIED, h->name,
-		    owner == DEVICE_VERIFIED ? "" : NULL);
+		    owner == DEVICE_VERIFIED ? proof : NULL);
 	/* A host may boot before its sbd daemon clears the old message. */
 	if (p != NULL && p->said != PROBE_CANNOT && guard_ran_during(h, p, 0) &&
 	    (p->said != PROBE_NO || conf_fence_count_sbd(c) < c->nfences))

@@ -4,6 +4,7 @@
  */
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -13,6 +14,7 @@
 #include "core/ha/fencing.h"
 #include "core/model/bootentry.h"
 #include "core/model/pacemaker.h"
+#include "core/model/slowboot.h"
 #include "core/protect/health.h"
 #include "core/protect/hostfault.h"
 #include "core/protect/remedy.h"
@@ -220,6 +222,11 @@ judge_live(struct guard *g, const struct host *h)
 		guard_say(s->unfit, "guard would lose quorum with %s", h->name);
 	if (confmanual_host(model_conf(g->m), h->id))
 		return;
+	if (deviceowner_switching_of(g->m, h) == SWITCHING_FAILS)
+		guard_say(s->unfit,
+		    "the fence device of %s failed to switch it in its last "
+		    "test; see xendeck health",
+		    h->name);
 	if (p == NULL || p->said == PROBE_NO)
 		guard_say(s->unfit, "checking the fence devices");
 	else if (p->said == PROBE_CANNOT)
@@ -250,19 +257,38 @@ pacemaker_says(const struct guard *g, const struct host *h,
 	    pacemaker_view_of(g->m, h->id) == view;
 }
 
+static void
+say_booting(char why[NOTICE_TEXT], const struct guard *g, const struct host *h)
+{
+	struct buf cost = BUF_INIT(NOTICE_TEXT);
+	char way[REMEDY_TEXT];
+
+	slowboot_put_cost(&cost, g->m, h);
+	guard_say(why,
+	    "it may be booting (boot_grace); if it hangs, %s, which %s",
+	    advise(way, g, h), cost.p);
+	buf_free(&cost);
+	g->hosts[h->id].awaited = !g->halting &&
+	    (guard_is_halted(g) ||
+		notice_find(g->m, NOTICE_HOLD, g->cluster, "") == NULL);
+}
+
 /* During boot_grace, guard still acts as soon as the host is proven off.
  * core/alarms/urgency.c knows these reasons by their words. */
-static const char *
-why_waiting(const struct guard *g, const struct host *h)
+static void
+say_waiting(char why[NOTICE_TEXT], const struct guard *g, const struct host *h)
 {
 	if (awaits_device(g, h))
-		return "waiting for its fence device to answer";
-	if (guard_is_off(g, h))
-		return "it is off; waiting for another host to ping it";
-	if (pacemaker_says(g, h, PACEMAKER_FENCING))
-		return "waiting for Pacemaker to power it off; if that fails "
-		       "and it hangs, use xendeck failover";
-	return "it may be booting (boot_grace)";
+		guard_say(why, "waiting for its fence device to answer");
+	else if (guard_is_off(g, h))
+		guard_say(why,
+		    "it is off; waiting for another host to ping it");
+	else if (pacemaker_says(g, h, PACEMAKER_FENCING))
+		guard_say(why,
+		    "waiting for Pacemaker to power it off; if that fails and "
+		    "it hangs, use xendeck failover");
+	else
+		say_booting(why, g, h);
 }
 
 /* Returns whether an unreachable host that has power must keep it. */
@@ -296,7 +322,7 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 	    guard_device_says(g, h, PROBE_CANNOT))
 		guard_say(why, "its fence device fails; %s", advise(way, g, h));
 	else if (!mono_reached(g->hosts[h->id].grace, g->now))
-		guard_say(why, "%s", why_waiting(g, h));
+		say_waiting(why, g, h);
 	else if (!t->unreachable)
 		guard_say(why, "no other host confirms that it is down");
 	return why[0] != '\0';
@@ -377,6 +403,27 @@ judge_suspect(struct guard *g, const struct host *h)
 	return objection(why, g, h, &t) ? block(g, h, why) : PROOF_FENCE;
 }
 
+/* Publishes when the wait for a boot ends. That notice outlasts the wait for as
+ * long as guard then fences the host. */
+static void
+note_boot_wait(const struct guard *g, const struct host *h)
+{
+	enum { DRIFT_MS = 30000 };
+	const struct guard_host *s = &g->hosts[h->id];
+	const struct notice *was =
+	    notice_find(g->m, NOTICE_AWAITED, g->cluster, h->name);
+	struct notice n =
+	    notice_now(g->m, NOTICE_AWAITED, g->cluster, h->name, "");
+
+	if (s->awaited) {
+		n.until_ms += mono_diff_ms(s->grace, g->now);
+		if (was == NULL || llabs(n.until_ms - was->until_ms) > DRIFT_MS)
+			g->io.notice(g->io.arg, &n);
+	} else if (g->proofs[h->id] != PROOF_FENCE) {
+		guard_keep(g, NOTICE_AWAITED, h->name, NULL);
+	}
+}
+
 /* While one fence is bound to fail no VM can start, so no other host loses its
  * power. The failing one is still tried. */
 static void
@@ -443,6 +490,7 @@ guard_judge_hosts(struct guard *g)
 	    &(struct notice_sink){ g->io.notice, g->io.arg });
 	for (uint32_t i = g->first; i < g->end; i++) {
 		g->hosts[i].trouble[0] = g->hosts[i].unfit[0] = '\0';
+		g->hosts[i].awaited = false;
 		g->proofs[i] = PROOF_NEEDLESS;
 		guard_follow_host(g, model_host(g->m, i));
 		expect_defs(g, model_host(g->m, i));
@@ -454,6 +502,7 @@ guard_judge_hosts(struct guard *g)
 
 		if (h->health != HOST_LIVE && !guard_rests_empty(g, h))
 			g->proofs[i] = judge_suspect(g, h);
+		note_boot_wait(g, h);
 	}
 	check_devices(g);
 	for (uint32_t i = g->first; i < g->end; i++)

@@ -14,6 +14,7 @@
 #include "core/model/current.h"
 #include "core/model/devreach.h"
 #include "core/model/lost.h"
+#include "core/model/slowboot.h"
 #include "core/model/wanted.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
@@ -380,13 +381,27 @@ waits_for_maintenance(const struct guard *g, const struct vm *vm)
 	return false;
 }
 
+/* Whether its host may still be booting. That host's alarm then names it. */
+static bool
+waits_for_boot(const struct guard *g, const struct vm *vm)
+{
+	if (notice_find(g->m, NOTICE_LEFT_DOWN, g->cluster, vm->name) != NULL)
+		return false;
+	for (uint32_t i = g->first; i < g->end; i++)
+		if (g->hosts[i].awaited &&
+		    slowboot_had_vm(g->m, model_host(g->m, i), vm))
+			return true;
+	return false;
+}
+
 /* Whether a VM on an unreachable host runs is unknown, which is an alarm about
  * the host. */
 static enum verdict
 judge_for_alarm(const struct guard *g, const struct vm *vm)
 {
 	if (vm->ncopies == 0)
-		return waits_for_maintenance(g, vm) || g->halting ?
+		return waits_for_maintenance(g, vm) || waits_for_boot(g, vm) ||
+			g->halting ?
 		    NOT_WANTED :
 		    judge(g, vm);
 	if (is_half_moved(g, vm))

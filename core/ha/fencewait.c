@@ -5,6 +5,8 @@
  * the change of membership, which both sides see, and no wait moves them. */
 #include "core/ha/fencewait.h"
 
+#include <stdio.h>
+
 enum {
 	LEAST_TURN_MS = 20000,
 	RETRY_MS = 2000,
@@ -164,6 +166,42 @@ fencewait_next(struct fencewait *w, const struct fence_poll *p, struct mono now)
 	w->due = end_of_wait(w, now);
 	w->cut_by = w->retry_from = MONO_NEVER;
 	return mono_reached(w->due, now) ? FENCEWAIT_CUT : FENCEWAIT_POLL;
+}
+
+static const char *
+describe_step(const struct fencewait *w, enum fencewait_step step)
+{
+	switch (step) {
+	case FENCEWAIT_POLL:
+	case FENCEWAIT_ASK: break;
+	case FENCEWAIT_CUT: return "cutting its power";
+	case FENCEWAIT_IS_OFF: return "it is off already";
+	case FENCEWAIT_IS_MEMBER: return "it keeps its power";
+	case FENCEWAIT_BLOCKED: return "giving up";
+	}
+	if (w->confirmed)
+		return "waiting for this host's turn";
+	return w->counting ? "waiting for it to rejoin" :
+			     "no cut is allowed yet";
+}
+
+const char *
+fencewait_describe(char out[FENCEWAIT_TEXT], const struct fencewait *w,
+    const struct fence_poll *p, enum fencewait_step step)
+{
+	char wait[64] = "";
+
+	if (step == FENCEWAIT_POLL && w->counting && !w->confirmed)
+		snprintf(wait, sizeof wait,
+		    ", until %lld s after this call began",
+		    (long long)mono_diff_ms(w->due, w->began) / 1000);
+	snprintf(out, FENCEWAIT_TEXT, "%s, and answers %s%s%s: %s%s",
+	    p->member ? "is in Corosync" : "has left Corosync",
+	    p->answers ? "pings" : "no ping",
+	    p->alone ? "; no third machine answers" : "",
+	    p->isolated ? "; the gateway does not answer" : "",
+	    describe_step(w, step), wait);
+	return out;
 }
 
 bool

@@ -8,7 +8,8 @@
 
 enum {
 	FENCEWAIT_PAUSE_MS = 1000, /* before each FENCEWAIT_POLL */
-	FENCEWAIT_TURNS = 13,      /* the longest wait with a fast device */
+	FENCEWAIT_TEXT = 256,
+	FENCEWAIT_TURNS = 13, /* the longest wait with a fast device */
 };
 
 enum fence_power { POWER_UNASKED, POWER_UNKNOWN, POWER_ON, POWER_OFF };
@@ -57,6 +58,11 @@ struct fencewait {
 
 enum fencewait_step fencewait_next(struct fencewait *w,
     const struct fence_poll *p, struct mono now);
+/* Writes the facts of that poll and the step that followed, as the rest of a
+ * sentence about the target. Returns out. */
+const char *
+fencewait_describe(char out[FENCEWAIT_TEXT], const struct fencewait *w,
+    const struct fence_poll *p, enum fencewait_step step);
 /* Whether the cut is only seconds away. The peer's turn is over by then. */
 bool fencewait_is_near(const struct fencewait *w, struct mono now);
 /* After a cut that has left the power on: whether to go on with FENCEWAIT_ASK.

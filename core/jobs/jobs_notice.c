@@ -1,5 +1,6 @@
 /* Between jobs and notices: what a step announces, and what a fence means for
  * the steps of older jobs. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/commands/taskstep.h"
@@ -8,6 +9,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/notice.h"
+#include "core/model/slowboot.h"
 
 /* Such a step would hold its VM for many minutes and delay the failover. */
 static void
@@ -74,6 +76,19 @@ host_notice(struct notice *n, const struct job_effect *e, const struct model *m)
 	return r->op == REQ_HOLD || r->op == REQ_UNHOLD;
 }
 
+static void
+put_powered_notice(const struct host *h, const struct model *m,
+    const struct notice_sink *to)
+{
+	int64_t boot_ms = slowboot_limit_ms(model_conf(m), h->id);
+	char text[24];
+
+	snprintf(text, sizeof text, "%lld", (long long)boot_ms);
+	to->put(to->arg,
+	    &(struct notice){ NOTICE_POWERED, h->cluster, h->name, text,
+		model_wall_ms(m) + boot_ms });
+}
+
 /* The proof ends with the intent to power on, whatever becomes of that. */
 static void
 put_down_notice(struct notice n, const struct job_effect *e,
@@ -89,9 +104,7 @@ put_down_notice(struct notice n, const struct job_effect *e,
 	n.name = model_host(m, r->host)->name;
 	n.text = request_proves_off(r) ? NOTICE_OFF : NOTICE_CONFIRMED;
 	if (done && strcmp(r->arg, "on") == 0)
-		to->put(to->arg,
-		    &(struct notice){ NOTICE_POWERED, n.cluster, n.name, "",
-			model_wall_ms(m) + NOTICE_POWERED_MS });
+		put_powered_notice(model_host(m, r->host), m, to);
 	if (strcmp(r->arg, "on") == 0)
 		n.until_ms = 0;
 	else if (!done ||

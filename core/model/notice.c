@@ -257,8 +257,17 @@ notice_is_booting(const struct model *m, const struct host *h)
 {
 	const struct notice *n =
 	    notice_find(m, NOTICE_POWERED, h->cluster, h->name);
+	const struct notice *down =
+	    notice_find(m, NOTICE_DOWN, h->cluster, h->name);
+	int64_t on_ms;
 
-	return n != NULL && h->last_wall_ms < notice_at_ms(n);
+	if (n == NULL)
+		return false;
+	on_ms = n->text[0] != '\0' ? n->until_ms - span_number(n->text) :
+				     notice_at_ms(n);
+	return h->last_wall_ms < on_ms &&
+	    (down == NULL || strcmp(down->text, NOTICE_EMPTY) == 0 ||
+		notice_at_ms(down) <= on_ms);
 }
 
 int64_t

@@ -42,10 +42,12 @@ enum notice_kind {
 	NOTICE_REPLICA_TOOK,    /* of the same: the last good round's seconds */
 	NOTICE_SNAPSHOT,        /* of its volume's name: it was taken */
 	NOTICE_GUARD_FILE,      /* of the cluster: guard's configuration */
-	NOTICE_POWERED,         /* of a host: it was just switched on */
-	NOTICE_VERDICT,         /* of a VM: that of its last restore test */
-	NOTICE_DELETED,         /* of a VM that had backups */
-	NOTICE_RENAMED,         /* of a VM: its former name */
+	NOTICE_POWERED,  /* of a host: it was switched on; its life in ms */
+	NOTICE_AWAITED,  /* of a host: it may be booting; dated at the deadline
+			  */
+	NOTICE_VERDICT,  /* of a VM: that of its last restore test */
+	NOTICE_DELETED,  /* of a VM that had backups */
+	NOTICE_RENAMED,  /* of a VM: its former name */
 	NOTICE_FULL,     /* of "HOST/POOL": core/protect/poolforecast.h */
 	NOTICE_WANTED,   /* of a VM: core/model/wanted.h */
 	NOTICE_RESTARTS, /* of a VM: how often guard has started it */
@@ -81,7 +83,7 @@ enum notice_kind {
 	NOTICE_OUTLIVED,  /* of "HOST/BOOT_ID": HOST, off in that peer's boot */
 	NOTICE_UNLINKED, /* of a VM: the autostart entry that a job took away */
 	NOTICE_REWOUND,  /* of a VM: "restore" or "rollback", its last one */
-	NOTICE_VERIFIED, /* of a host: its fence devices are its own */
+	NOTICE_VERIFIED, /* of a host: its devices are its own; see below */
 	NOTICE_SAVED, /* of a VM: the file that its last stop has saved it to */
 	NOTICE_MOVING, /* of "HOST/VM": a move fills it, in that boot */
 	NOTICE_KINDS,
@@ -99,6 +101,9 @@ enum notice_kind {
 /* The text of a NOTICE_HOLD that ends when the hosts are back. */
 #define NOTICE_BY_HALT "cluster stop"
 
+/* The text of NOTICE_VERIFIED if the devices have switched their host. */
+#define NOTICE_SWITCHED "switched"
+
 /* The texts of NOTICE_DOWN. */
 #define NOTICE_OFF       "off"
 #define NOTICE_CONFIRMED "confirmed"
@@ -112,8 +117,9 @@ enum notice_kind {
 #define NOTICE_DECIDED_MS (INT64_C(370) * 86400000)
 
 enum {
-	NOTICE_RENEWED_MS = 30000, /* then others take guard for dead */
-	NOTICE_POWERED_MS = 300000,
+	NOTICE_RENEWED_MS = 30000,  /* then others take guard for dead */
+	NOTICE_POWERED_MS = 300000, /* if it has no text */
+	NOTICE_AWAITED_MS = 300000, /* for the fence after that deadline */
 	NOTICE_ABSENT_MS = 300000,
 	NOTICE_MOVING_MS = 300000,
 	NOTICE_STARTING_MS = 900000,

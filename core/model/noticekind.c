@@ -25,6 +25,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_DISKS] = { "disks", ABOUT_HOST, LASTING, .verbatim = true },
 	[NOTICE_POWERED] = { "powered", ABOUT_HOST, NOTICE_POWERED_MS,
 	    .shared = true },
+	[NOTICE_AWAITED] = { "awaited", ABOUT_HOST, NOTICE_AWAITED_MS,
+	    .shared = true },
 	[NOTICE_BOOT] = { "boot", ABOUT_HOST, LASTING },
 	[NOTICE_ABSENT] = { "absent", ABOUT_HOST, NOTICE_ABSENT_MS,
 	    .shared = true },

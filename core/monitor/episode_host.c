@@ -1,8 +1,17 @@
 /* The words of a message about a host that is unreachable. */
+#include "core/base/window.h"
 #include "core/base/words.h"
+#include "core/model/slowboot.h"
 #include "core/monitor/episode.h"
 
 enum { NAMED_IN_TITLE = 3, NAMED_IN_BODY = 30 };
+
+static bool
+had_vm(const struct host *h, const struct vm *vm, const struct model *m)
+{
+	return slowboot_is_awaited(m, h) ? slowboot_had_vm(m, h, vm) :
+					   vm_copy_on(vm, h->id) != NULL;
+}
 
 static size_t
 count_vms(const struct host *h, const struct model *m)
@@ -10,7 +19,7 @@ count_vms(const struct host *h, const struct model *m)
 	size_t n = 0;
 
 	FOR_EACH_VM (vm, m)
-		n += vm_copy_on(vm, h->id) != NULL;
+		n += had_vm(h, vm, m);
 	return n;
 }
 
@@ -22,7 +31,7 @@ put_vms(struct buf *out, const struct host *h, size_t most,
 	size_t n = count_vms(h, m), named = n > most ? most - 1 : n, k = 0;
 
 	FOR_EACH_VM (vm, m)
-		if (k < named && vm_copy_on(vm, h->id) != NULL)
+		if (k < named && had_vm(h, vm, m))
 			buf_printf(out, "%s%s", words_between(k++, n),
 			    vm->name);
 	if (named < n)
@@ -48,6 +57,10 @@ episode_host_title(struct buf *out, const struct host *h,
 		put_vms(out, h, NAMED_IN_TITLE, m);
 		buf_printf(out, "%s restart until you confirm that %s is off",
 		    has_vms ? " cannot" : "no VM can", h->name);
+	} else if (has_vms && slowboot_left_ms(m, h) > 0) {
+		put_vms(out, h, NAMED_IN_TITLE, m);
+		buf_printf(out, " wait%s for %s, which may be booting",
+		    count_vms(h, m) > 1 ? "" : "s", h->name);
 	} else {
 		buf_printf(out, "%s is unreachable%s", h->name,
 		    has_vms ? ", with " : "");
@@ -82,6 +95,34 @@ put_why_unproven(struct buf *out, const struct host *h, const struct model *m)
 	    "its VMs run twice.\n");
 }
 
+static void
+put_boot_wait(struct buf *out, const struct host *h, const struct model *m)
+{
+	const struct remedy cut = { REMEDY_FAILOVER, .host = h };
+	const struct vm *outdated = slowboot_outdated_vm(m, h);
+	char text[REMEDY_TEXT], end[WINDOW_TEXT];
+
+	windows_moment(end, model_wall_ms(m) + slowboot_left_ms(m, h),
+	    model_wall_ms(m), model_conf(m)->ahead_s);
+	buf_printf(out, "%s had ", h->name);
+	put_vms(out, h, NAMED_IN_BODY, m);
+	buf_printf(out, ". If %s is back by %s, nothing fails over. ", h->name,
+	    end);
+	if (outdated == NULL)
+		buf_puts(out, "Otherwise guard fails it over.\n");
+	else
+		buf_printf(out,
+		    "Otherwise you must fail it over, as the replica of %s "
+		    "then exceeds max_loss.\n",
+		    outdated->name);
+	if (remedy_obstacle(text, &cut, m)[0] != '\0')
+		return;
+	buf_printf(out, "To fail %s over now, run: xendeck %s\nThat ", h->name,
+	    remedy_command(text, &cut, m));
+	slowboot_put_cost(out, m, h);
+	buf_puts(out, ".\n");
+}
+
 void
 episode_host_body(struct buf *out, const struct host *h, const struct remedy *r,
     const struct escalation *e)
@@ -91,7 +132,11 @@ episode_host_body(struct buf *out, const struct host *h, const struct remedy *r,
 	    alarms_count_kind(e->alarms, ALARM_BACKUP).folded[NOTE_WARNING];
 	char ha[NOTICE_TEXT];
 
-	if (h->seen && h->ncopies == 0) {
+	if (slowboot_left_ms(m, h) > 0 && count_vms(h, m) > 0) {
+		put_boot_wait(out, h, m);
+		return;
+	}
+	if (h->seen && count_vms(h, m) == 0) {
 		buf_printf(out, "%s had no running VM.\n", h->name);
 	} else if (h->trouble == LINK_NO_XEN) {
 		buf_printf(out,

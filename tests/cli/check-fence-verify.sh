@@ -24,6 +24,18 @@ on alpha 6 ha status
 lacks out 'device of beta is unverified'
 ! journal_has alpha 'maintenance WHERE since_ms > 0' || fail 'beta stays in maintenance'
 
+round='a poweroff that hangs, until the operator resets the host'
+wrap_device '[[ $input != *ip=beta* || $input != *action=status* ]] || {
+	[ ! -e "$FAKE/../beta/off" ] || "$FAKE/../fence_mock" <<<"${input/=status/=on}"
+	echo "Status: ON"
+	exit 0
+}'
+on alpha 1 fence verify beta --yes
+says err 'inconclusive.*If it hangs.*If it is off'
+on alpha 0 ha-node ready
+says $report 'device of beta.ok verified, and has switched'
+wrap_device :
+
 round='a VM has started since the preview'
 cp "$(settings alpha)" "$tmp/bmc.conf"
 sed -i 's/"ip=beta"/&, "plug=2"/' "$(settings alpha)"
@@ -45,7 +57,17 @@ for fault in alpha/fail.fence_mock beta/fail.systemctl; do
 	[ ! -e "$tmp/beta/off" ] || fail "it went on despite $fault"
 	rm "$tmp/$fault"
 done
-says $report unverified
+says $report 'device of beta.ok verified'
+
+round='an account that may only read'
+wrap_device '[[ $input != *action=o[nf]* ]] || { echo "ERROR: Failed: Timed out waiting to power ON" >&2; exit 1; }'
+on alpha 1 fence verify beta --yes
+says err 'may lack the right to control the power'
+says $report 'test of beta.warning'
+power_on beta
+wrap_device :
+on alpha 0 fence verify beta --yes
+lacks $report warning
 
 round='swapped BMCs'
 wrap_device 'input=$(sed "s/alpha/@/; s/beta/alpha/; s/@/beta/" <<<"$input")'

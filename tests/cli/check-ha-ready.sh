@@ -29,6 +29,12 @@ lacks $report warning
 says $report 'fence device of beta.unknown unverified'
 ln -sf "$PWD/tests/fixtures/bin/stack" "$bin/getent"
 
+round='a slow device'
+wrap_device '[[ $input != *ip=beta* ]] || sleep 7'
+deck 0 c ha enable --yes
+says out 'beta: fence_mock took [0-9]+ s.*device of beta is unverified'
+wrap_device :
+
 round='a cut alone verifies nothing'
 touch "$tmp/beta/off"
 on alpha 0 ha-node fence beta
@@ -108,7 +114,11 @@ on alpha 1 ha-node fence beta
 says err 'that of another host'
 mv "$tmp"/{alpha,beta}/root/dev/ipmi0
 on alpha 0 ha-node prepare
-says out 'belongs to its host'
+says out 'belongs to its host.*run xendeck fence verify beta'
+on alpha 0 ha-node ready
+says $report 'device of beta.ok identified, but has not switched'
+on alpha 6 ha status
+says out 'device of beta is identified, but has not switched'
 deck 0 c config unset fence.beta/1 --dry-run
 says err 'beta loses its last fence device'
 

@@ -97,7 +97,7 @@ hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e))
 }
 
 int
-hanode_check(const struct conf *conf, struct err *err)
+hanode_check(const struct conf *conf, struct buf *remarks, struct err *err)
 {
 	struct arena mem = { 0 };
 	int rc = 0;
@@ -115,7 +115,7 @@ hanode_check(const struct conf *conf, struct err *err)
 		if (peer_link_open(&p, HOSTEXEC_AT(conf, i), err) != 0 ||
 		    peer_link_rank(&p, &(int64_t){ 0 }, err) != 0 ||
 		    (!confmanual_host(conf, i) &&
-			stonith_agent_test(conf, i, err) != 0))
+			peer_probe_test(conf, i, remarks, err) != 0))
 			rc = -1;
 		peer_link_close(&p);
 	}
@@ -295,10 +295,24 @@ hanode_is_verified(const struct conf_host *h)
 	return bmc_identity_recall(h) == DEVICE_VERIFIED;
 }
 
+enum deviceswitching
+hanode_switching_of(const struct conf_host *h)
+{
+	return bmc_identity_recall_switching(h);
+}
+
 int
 hanode_note_test(const struct conf_host *h, const char *result, struct err *err)
 {
+	enum deviceswitching switching = SWITCHING_UNTRIED;
+
 	if (strcmp(result, "right") == 0)
+		switching = SWITCHING_WORKS;
+	else if (strcmp(result, "stuck") == 0)
+		switching = SWITCHING_FAILS;
+	if (bmc_identity_record_switching(h, switching, err) != 0)
+		return -1;
+	if (switching == SWITCHING_WORKS)
 		return bmc_identity_record(h, DEVICE_VERIFIED, err);
 	if (strcmp(result, "wrong") == 0)
 		return bmc_identity_record(h, DEVICE_FOREIGN, err);

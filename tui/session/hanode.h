@@ -1,6 +1,7 @@
 #ifndef TUI_HANODE_H
 #define TUI_HANODE_H
 
+#include "core/ha/deviceowner.h"
 #include "core/hosts/hastack.h"
 #include "core/hosts/programs.h"
 #include "tui/guard/guarding.h"
@@ -32,8 +33,9 @@ int hanode_serve(const char *protocol,
     struct err *err);
 /* As config_files_rescue. */
 void hanode_rescue(void (*check)(const struct conf *c, struct conf_errors *e));
-/* -1 unless it reaches xendeck on each peer, and each peer's fence devices. */
-int hanode_check(const struct conf *conf, struct err *err);
+/* -1 unless it reaches xendeck on each peer, and each peer's fence devices.
+ * Appends a line for each peer whose devices are slow. */
+int hanode_check(const struct conf *conf, struct buf *remarks, struct err *err);
 /* Pins names and verifies BMCs: see backends/ha/readiness.h and
  * backends/fence/bmc_identity.h of backends/ha. */
 int hanode_prepare(const struct conf *conf, struct err *err);
@@ -98,7 +100,9 @@ void hanode_end_cut(const struct conf_host *h, const char *id, bool is_off);
 /* The seconds since this host last cut that peer's power; or INT64_MAX. */
 int64_t hanode_cut_age_s(const struct conf_host *h);
 bool hanode_is_verified(const struct conf_host *h);
-/* result: "right", "wrong", or "open" as the test begins. */
+enum deviceswitching hanode_switching_of(const struct conf_host *h);
+/* result: "right", "wrong", "stuck" if they did not switch, or "open" to
+ * withdraw what earlier tests have shown. */
 int hanode_note_test(const struct conf_host *h, const char *result,
     struct err *err);
 /* From any machine: appends the hosts with such devices, guard's host last. */

@@ -1,6 +1,7 @@
 /* guard status and ha status: what guard has published in the journal. */
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "core/config/confmanual.h"
 #include "core/ha/mains.h"
@@ -268,6 +269,9 @@ print_unverified(const struct session *s, uint32_t cluster)
 {
 	for (size_t i = 0; i < s->conf.nhosts; i++) {
 		const struct conf_host *h = &s->conf.hosts[i];
+		/* Only its peers know about this host's own device. */
+		const struct notice *verified =
+		    notice_find(s->model, NOTICE_VERIFIED, cluster, h->name);
 
 		if (h->cluster != cluster || h->nfences == 0)
 			continue;
@@ -278,12 +282,18 @@ print_unverified(const struct session *s, uint32_t cluster)
 			    "%s is not used\n",
 			    s->conf.hosts[conf_self(&s->conf)].name, h->name,
 			    h->name);
-		else if (!hanode_is_verified(h) &&
-		    notice_find(s->model, NOTICE_VERIFIED, cluster, h->name) ==
-			NULL)
+		else if (!hanode_is_verified(h) && verified == NULL)
 			printf("  the fence device of %s is unverified; see "
 			       "xendeck help fence verify\n",
 			    h->name);
+		else if (hanode_switching_of(h) != SWITCHING_WORKS &&
+		    (verified == NULL ||
+			strcmp(verified->text, NOTICE_SWITCHED) != 0))
+			printf(
+			    "  the fence device of %s is identified, but has "
+			    "not switched it yet:\n"
+			    "    to test that, run xendeck fence verify %s\n",
+			    h->name, h->name);
 	}
 }
 

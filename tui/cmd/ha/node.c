@@ -50,13 +50,18 @@ serve_images(struct node *n)
 	return hanode_serve_images(&n->err);
 }
 
+/* An older caller gives no operand, and accepts no further line. */
 static int
 check(struct node *n)
 {
-	if (hanode_check(&n->conf, &n->err) != 0)
-		return -1;
-	puts("works");
-	return 0;
+	struct buf remarks = BUF_INIT(BUF_UNLIMITED);
+	int rc = hanode_check(&n->conf, &remarks, &n->err);
+
+	if (rc == 0)
+		printf("works\n%s",
+		    n->words[1] != NULL && remarks.len > 0 ? remarks.p : "");
+	buf_free(&remarks);
+	return rc;
 }
 
 static int

@@ -306,7 +306,7 @@ only_a_foreign_device_is_a_fault(void **state)
 		struct buf rows = BUF_INIT(HOSTSETUP_MAX);
 
 		buf_puts(&rows, GOOD);
-		deviceowner_put_row(&rows, h->name, o);
+		deviceowner_put_row(&rows, h->name, o, SWITCHING_UNTRIED);
 		report(rows.p, 1);
 		buf_free(&rows);
 		assert_int_equal(deviceowner_of(w.model, h),
@@ -317,10 +317,38 @@ only_a_foreign_device_is_a_fault(void **state)
 	}
 }
 
+static void
+an_identity_is_no_proof_of_switching(void **state)
+{
+	const struct host *h = model_host(w.model, 1);
+
+	(void)state;
+	w.conf.clusters[0].fence_verified_only = true;
+	for (enum deviceswitching s = 0; s <= SWITCHING_FAILS; s++) {
+		struct buf rows = BUF_INIT(HOSTSETUP_MAX);
+
+		buf_puts(&rows, GOOD);
+		deviceowner_put_row(&rows, h->name, DEVICE_VERIFIED, s);
+		report(rows.p, 1);
+		buf_free(&rows);
+		assert_int_equal(deviceowner_switching_of(w.model, h), s);
+		assert_int_equal(deviceowner_is_only_identified(w.model, h),
+		    s == SWITCHING_UNTRIED);
+		assert_int_equal(faults(), s == SWITCHING_FAILS);
+		assert_true(deviceowner_may_cut(w.model, h));
+	}
+	/* The row of xendeck 0.3.0. */
+	report(GOOD "health\tfence device of h1\tok verified\n", 1);
+	assert_true(deviceowner_is_only_identified(w.model, h));
+	assert_true(deviceowner_may_cut(w.model, h));
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+		    an_identity_is_no_proof_of_switching, begin, end),
 		cmocka_unit_test_setup_teardown(busy_is_no_fault_and_no_proof,
 		    begin, end),
 		cmocka_unit_test_setup_teardown(

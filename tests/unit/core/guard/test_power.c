@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/config/conf_schema.h"
 #include "core/guard/guard_priv.h"
+#include "core/model/slowboot.h"
 #include "core/xen/lastknown.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -213,13 +215,13 @@ the_rate_limit_does_not_disarm_pacemaker(void **state)
 }
 
 static void
-a_host_that_shut_its_guests_down_gets_time(void **state)
+reboot_h1(void)
 {
 	struct obs_dom *web;
 
-	(void)state;
 	begin(3);
-	w.conf.clusters[0].boot_grace_ms = 5 * 60000;
+	w.conf.clusters[0].boot_grace_ms = 20 * 60000;
+	guard_keep(g, NOTICE_GUARD, "", "");
 	world_undom(&w, 1, 1);
 	web = world_dom(&w, 1, 1, 1, "web");
 	web->flags |= DOM_SHUTDOWN;
@@ -228,10 +230,101 @@ a_host_that_shut_its_guests_down_gets_time(void **state)
 	world_undom(&w, 1, 1);
 	turn(0);
 	turn(2);
-	assert_int_equal(g->proofs[1], PROOF_MISSING);
-	for (int minute = 0; minute < 5; minute++)
+}
+
+static void
+a_host_that_shut_its_guests_down_gets_time(void **state)
+{
+	const struct host *h;
+
+	(void)state;
+	reboot_h1();
+	h = model_host(w.model, 1);
+	for (int minutes = 20; minutes > 0; minutes--) {
+		assert_int_equal(g->proofs[1], PROOF_MISSING);
+		assert_int_equal(slowboot_left_ms(w.model, h), minutes * 60000);
+		assert_non_null(strstr(g->hosts[1].trouble,
+		    "run xendeck failover h1, which cuts its power"));
 		turn(2);
+	}
 	assert_int_equal(g->proofs[1], PROOF_FENCE);
+	assert_true(slowboot_is_awaited(w.model, h));
+	turn(0);
+	assert_null(notice_find(w.model, NOTICE_AWAITED, 0, "h1"));
+}
+
+static void
+a_host_that_is_off_gets_no_time(void **state)
+{
+	(void)state;
+	reboot_h1();
+	answer(1, "power", "no", "-");
+	guard_judge_hosts(g);
+	assert_int_equal(g->proofs[1], PROOF_VERIFY);
+	assert_false(slowboot_is_awaited(w.model, model_host(w.model, 1)));
+}
+
+static void
+a_crashed_host_gets_no_time(void **state)
+{
+	(void)state;
+	begin(3);
+	w.conf.clusters[0].boot_grace_ms = 20 * 60000;
+	turn(0);
+	turn(2);
+	assert_int_equal(g->proofs[1], PROOF_FENCE);
+	assert_null(notice_find(w.model, NOTICE_AWAITED, 0, "h1"));
+}
+
+/* Returns for how many minutes the hold lasts, if h1's device says so. */
+static int
+hold_after_cluster_stop(const char *power)
+{
+	int minutes = 0;
+
+	begin(3);
+	w.conf.clusters[0].boot_grace_ms = 20 * 60000;
+	guard_keep(g, NOTICE_HOLD, "", NOTICE_BY_HALT);
+	guard_keep(g, NOTICE_HALT, "h1", "an earlier boot");
+	while (guard_is_halted(g) && minutes < 60) {
+		w.obs[0].host.uptime_s = w.obs[2].host.uptime_s =
+		    60 * ++minutes;
+		turn(2);
+		answer(1, "power", power, "-");
+		guard_follow_halt(g);
+	}
+	return minutes;
+}
+
+static void
+a_cluster_start_waits_for_a_boot(void **state)
+{
+	(void)state;
+	assert_int_equal(hold_after_cluster_stop("yes"), 21);
+}
+
+static void
+but_not_as_long_for_a_host_that_is_off(void **state)
+{
+	(void)state;
+	assert_int_equal(hold_after_cluster_stop("no"), 6);
+}
+
+static void
+jobs_wait_for_boot_grace_or_its_default(void **state)
+{
+	struct conf_cluster c = { .name = NULL };
+
+	(void)state;
+	begin(2);
+	conf_section_defaults(CONF_CLUSTER, &c);
+	assert_int_equal(c.boot_grace_ms, 20 * 60000);
+	assert_int_equal(slowboot_limit_ms(&w.conf, 0), c.boot_grace_ms);
+	assert_int_equal(slowboot_limit_ms(&w.conf, CONF_NO_HOST),
+	    c.boot_grace_ms);
+	conf_section_free(CONF_CLUSTER, &c);
+	w.conf.clusters[0].boot_grace_ms = 45 * 60000;
+	assert_int_equal(slowboot_limit_ms(&w.conf, 0), 45 * 60000);
 }
 
 static void
@@ -376,6 +469,14 @@ main(void)
 		cmocka_unit_test_teardown(the_rate_limit_names_its_end, end),
 		cmocka_unit_test_teardown(
 		    a_host_that_shut_its_guests_down_gets_time, end),
+		cmocka_unit_test_teardown(a_host_that_is_off_gets_no_time, end),
+		cmocka_unit_test_teardown(a_crashed_host_gets_no_time, end),
+		cmocka_unit_test_teardown(a_cluster_start_waits_for_a_boot,
+		    end),
+		cmocka_unit_test_teardown(
+		    but_not_as_long_for_a_host_that_is_off, end),
+		cmocka_unit_test_teardown(
+		    jobs_wait_for_boot_grace_or_its_default, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

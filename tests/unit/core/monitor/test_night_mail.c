@@ -141,6 +141,38 @@ a_guard_that_only_waits_wakes_nobody(void **state)
 	expect("Act now", 0);
 }
 
+/* As guard does, a minute after h0 has gone. */
+static void
+await_boot_of_h0(void)
+{
+	struct notice n;
+
+	give_h0_a_bmc();
+	incidentrig_cut(&r, 0);
+	PASS(60);
+	n = notice_now(r.w.model, NOTICE_AWAITED, 0, "h0", "");
+	n.until_ms += 19 * 60000;
+	notice_apply(r.w.model, &n);
+	NOTICE(TROUBLE, "h0",
+	    "h0 is not fenced: it may be booting (boot_grace)");
+}
+
+static void
+a_slow_boot_is_explained_and_wakes_nobody(void **state)
+{
+	(void)state;
+	await_boot_of_h0();
+	PASS(18 * 60);
+	expect("Stand by: db and web wait for h0, which may be booting", 1);
+	expect("To fail h0 over now, run: xendeck failover h0\n"
+	       "That cuts its power",
+	    1);
+	PASS(3 * 60);
+	expect("Act now", 0);
+	PASS(5 * 60);
+	expect("Act now", 1);
+}
+
 static void
 standing_by_has_a_limit(void **state)
 {
@@ -423,6 +455,7 @@ main(void)
 		TEST(a_dead_bmc_needs_a_confirmation),
 		TEST(so_does_a_host_that_took_guard_along),
 		TEST(a_guard_that_only_waits_wakes_nobody),
+		TEST(a_slow_boot_is_explained_and_wakes_nobody),
 		TEST(standing_by_has_a_limit),
 		TEST(a_slow_repeat_still_gets_the_call),
 		TEST(reminders_thin_out_and_spare_scripts),
