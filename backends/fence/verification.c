@@ -296,8 +296,8 @@ power_cycle(struct trial *x, int64_t cut_ms, struct err *err)
 		return err_set(err, ERR_FAILED,
 		    "it did not boot within %d minutes (boot_grace); if it is "
 		    "off, switch it on by hand. The device may be another "
-		    "machine's, or its firmware may "
-		    "leave it off when the mains return",
+		    "machine's, or its firmware may leave it off when the "
+		    "mains return",
 		    (int)(boot_ms / 60000));
 	return rc < 0 ? -1 : 0;
 }

@@ -42,12 +42,11 @@ enum notice_kind {
 	NOTICE_REPLICA_TOOK,    /* of the same: the last good round's seconds */
 	NOTICE_SNAPSHOT,        /* of its volume's name: it was taken */
 	NOTICE_GUARD_FILE,      /* of the cluster: guard's configuration */
-	NOTICE_POWERED,  /* of a host: it was switched on; its life in ms */
-	NOTICE_AWAITED,  /* of a host: it may be booting; dated at the deadline
-			  */
-	NOTICE_VERDICT,  /* of a VM: that of its last restore test */
-	NOTICE_DELETED,  /* of a VM that had backups */
-	NOTICE_RENAMED,  /* of a VM: its former name */
+	NOTICE_POWERED,         /* of a host: switched on; its life in ms */
+	NOTICE_AWAITED,         /* of a host: it may boot until that date */
+	NOTICE_VERDICT,         /* of a VM: that of its last restore test */
+	NOTICE_DELETED,         /* of a VM that had backups */
+	NOTICE_RENAMED,         /* of a VM: its former name */
 	NOTICE_FULL,     /* of "HOST/POOL": core/protect/poolforecast.h */
 	NOTICE_WANTED,   /* of a VM: core/model/wanted.h */
 	NOTICE_RESTARTS, /* of a VM: how often guard has started it */
