@@ -234,6 +234,9 @@ guarding_turn(struct guarding *d, bool copies)
 		hand_over(d, d->guards[i]);
 	}
 	if (!copies || d->quiet) {
+		if (d->backups
+			.listing_backups) /* else they would lose a turn */
+			d->backups.backups_due = MONO_ZERO;
 		d->backups.listing_backups = d->backups.listing_test = false;
 		d->listing_replicas = false;
 	} else if (session_knows(d->s, NEED_DEFS)) {
