@@ -92,7 +92,8 @@ take_reports(struct feeder *e, struct err *err)
 		    strchr(statuses[FILE_NEW], status) != NULL;
 		if (e->f->forgotten)
 			return err_set(err, ERR_FAILED,
-			    "borg has lost its cache, or the last backup");
+			    "borg has lost its cache, or the store has lost "
+			    "the previous backup");
 		if (i >= e->offered ||
 		    strchr(statuses[file->kind], status) == NULL)
 			return err_set(err, ERR_FAILED,

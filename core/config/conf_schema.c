@@ -428,8 +428,8 @@ static const struct conf_setting host[] = {
 	    .doc = "Its building or room. In failover and other plans, this "
 	    "name stands for all hosts there." },
 	{ "cpu_kind", CONF_NAME, AT(conf_host, cpu_kind), TEXT(64),
-	    .doc = "Any name for its model of CPU, where hosts differ: plans "
-	    "migrate live between hosts of one kind only." },
+	    .doc = "A label of your choice for the host's CPU model. Plans "
+	    "migrate VMs live only between hosts with the same label." },
 	{ "memory_alarm", CONF_INT, AT(conf_host, memory_alarm), .max = 100,
 	    .def = -1, .doc = "Its own limit in place of alarms.host_memory." },
 	{ "cpu_alarm", CONF_INT, AT(conf_host, cpu_alarm), .max = 100,

@@ -106,7 +106,7 @@ judge_autostart(struct status *s)
 		    notice_find(s->m, NOTICE_GUARD, vm->cluster, "") == NULL)
 			status_join(&vms, vm->name, STATUS_REMEDY(RUN_GUARD));
 	status_add_group(s, GRADE_PROBLEM, "no-autostart",
-	    "no guard acts, so nothing would autostart", &vms);
+	    "no guard is active, so these VMs would not autostart", &vms);
 }
 
 static void

@@ -474,8 +474,8 @@ mirrorplan_upgrade(struct plan *p, const struct vm *vm, const struct model *m,
 	    model_host(m, now.host)->health != HOST_LIVE ||
 	    model_host(m, now.peer)->health != HOST_LIVE)
 		return err_set(err, ERR_REFUSED,
-		    "both hosts must report their side of %s; see xendeck "
-		    "protection %s",
+		    "the mirror of %s can be changed only while both of its "
+		    "hosts answer; see xendeck protection %s",
 		    vm->name, vm->name);
 	begin_set_up(&t,
 	    &(struct change){ p, m, vm, now.host, .peer = now.peer });

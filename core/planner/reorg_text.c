@@ -88,9 +88,11 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 		    host_name(f, v->from));
 		break;
 	case WHY_HOME:
-		snprintf(why, sizeof why, "%s", v->from == FLEET_NONE ?
-		    "it was stopped for maintenance" : vm->away ?
-		    "it was there before" : "its home");
+		if (v->from == FLEET_NONE)
+			snprintf(why, sizeof why, "it was stopped for maintenance");
+		else
+			snprintf(why, sizeof why, vm->away ? "it returns to %.64s" :
+			    "%.64s is its home", host_name(f, v->to));
 		break;
 	case WHY_WANTED:
 		snprintf(why, sizeof why, "it should run");
@@ -128,7 +130,7 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 	if (v->to == FLEET_NONE)
 		snprintf(out, n, "%s", why);
 	else
-		snprintf(out, n, "%s%s%s%s%s%s left free there; %s",
+		snprintf(out, n, "%s%s%s%s%sleaves %s free; %s",
 		    cold[0] != '\0' ? "not live: " : "", cold,
 		    cold[0] != '\0' ? "; " : "", copy, cd, size(room, v->room_kb),
 		    why);

@@ -9,9 +9,19 @@
 #include "core/model/backupstate.h"
 #include "core/model/lost.h"
 
+/* Whether it only lacks a first backup, which guard is about to make. */
+static bool
+awaits_guard(const struct gap *g)
+{
+	return (g->kind == GAP_NO_BACKUP || g->kind == GAP_FIRST_BACKUP) &&
+	    g->level == GAP_IS_PASSING && g->away == NULL;
+}
+
 static void
 describe_gap(struct protection *p, const struct model *m)
 {
+	if (awaits_guard(&p->cause))
+		p->cause.remedy.id = REMEDY_NONE;
 	gap_text(p->gap, &p->cause, m);
 	remedy_command(p->fix, &p->cause.remedy, m);
 }

@@ -115,8 +115,8 @@ safety_starts_again(const struct model *m, const struct request *r,
 	if (r->op != REQ_MIGRATE || !safety_is_booting(m, h) ||
 	    (!safety_may_yet_start(&q, h) && !host_makes_again(h, r->name)))
 		return false;
-	err_set(err, ERR_UNREACHABLE, "%.100s %s once more when it has left",
-	    h->name, safety_boot_reason(h));
+	err_set(err, ERR_UNREACHABLE, "%.100s %s again after the migration, "
+	    "so it would run twice", h->name, safety_boot_reason(h));
 	return true;
 }
 

@@ -27,12 +27,12 @@ safety_check_oath(const struct model *m, const struct request *r,
 		if (safety_was_on(&q, i))
 			return err_set(err, ERR_REFUSED, "%.100s was confirmed "
 			    "down, but has since reconnected and reported "
-			    "%.100s: if it is down now, confirm again",
+			    "%.100s: if that host is down now, confirm again",
 			    h->name, r->name);
 		if (safety_may_yet_start(&q, h))
 			return err_set(err, ERR_REFUSED, "%.100s was confirmed "
 			    "down, but has since reconnected and may have "
-			    "started %.100s at boot: if it is down now, "
+			    "started %.100s at boot: if that host is down now, "
 			    "confirm again", h->name, r->name);
 	}
 	return 0;

@@ -85,10 +85,10 @@ vncway_put(struct buf *out, const struct vncway *w)
 {
 	if (w->viewer != NULL)
 		buf_printf(out, "%s shows the screen of %s, via 127.0.0.1:%d "
-		    "here.\n", w->viewer, w->vm, w->port);
+		    "on this machine.\n", w->viewer, w->vm, w->port);
 	else
-		buf_printf(out, "The screen of %s is at 127.0.0.1:%d here.\n",
-		    w->vm, w->port);
+		buf_printf(out, "The screen of %s is at 127.0.0.1:%d on this "
+		    "machine.\n", w->vm, w->port);
 	if (w->viewer == NULL)
 		put_why_not(out, w);
 	if (w->password)

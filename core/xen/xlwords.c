@@ -93,8 +93,8 @@ static const struct row {
 	    "the target refuses SSH logins from root on the source: add its "
 	    "key to root's authorized_keys there" },
 	{ "Could not resolve hostname ", ":",
-	    "the source does not know the name %: add it there, or configure "
-	    "the target's migration address" },
+	    "the source host cannot resolve %: add that name to its /etc/hosts, "
+	    "or configure the target's migration address" },
 	{ "connect to host ", ":",
 	    "the source cannot reach % by SSH: check the network, or configure "
 	    "the target's migration address" },

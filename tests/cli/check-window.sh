@@ -69,5 +69,5 @@ says out 'web is no longer paused on cs2'
 deck 1 shut maintenance cs1 off --yes
 says out "web .*stays for now: may be moved from $opens on$"
 deck 0 open return cs1 --dry-run
-says out 'migrate web from cs2 to cs1.* it was there before'
+says out 'migrate web from cs2 to cs1.* it returns to cs1'
 exit $bad

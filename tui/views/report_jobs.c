@@ -219,8 +219,8 @@ report_job(struct buf *out, const struct ledger_job *l, int64_t wall_ms)
 	buf_printf(out, "when      %s, for %" PRId64 " s\n", when,
 	    end > l->made_ms ? (end - l->made_ms) / 1000 : 0);
 	buf_printf(out, "state     %s%s%s\n", is_partly_done(l) ? "partly " : "",
-	    report_job_state(l), l->ended_ms == 0 && !l->live ? ": its console "
-	    "has exited; the next one takes it over" : l->adopted ?
+	    report_job_state(l), l->ended_ms == 0 && !l->live ? ": the xendeck "
+	    "that started it has exited; the next console resumes the job" : l->adopted ?
 	    ", after its console exited" : "");
 	if (l->outcome != NULL)
 		buf_printf(out, "outcome   %s\n", clean(text, l->outcome));

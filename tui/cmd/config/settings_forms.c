@@ -407,7 +407,7 @@ const struct verb verb_fence_add = {
 		{ "--run-on", NULL, "admin|peer",
 		    "on this machine, or on another host" },
 		{ "--level", NULL, "NUMBER",
-		    "devices of one level must all be off" },
+		    "devices with one number fence together" },
 		{ "--timeout", NULL, "TIME",
 		    "the limit for one call of the agent" }),
 	.help = "test a new fence device for a host, and save it",

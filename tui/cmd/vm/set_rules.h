@@ -6,7 +6,7 @@
 /* The options of `set` that change a VM's rules, not its definition. */
 /* clang-format off */
 #define OPTIONS_OF_RULES \
-	{ "--autostart", NULL, "yes|auto|no", "yes: start it at boot; auto: only after a host failure" }, \
+	{ "--autostart", NULL, "yes|auto|no", "yes: at boot; auto: if it ran before; no: only in a failover" }, \
 	{ "--start-order", NULL, "N", "from 1 (first) to 9 (last); the default is 5" }, \
 	{ "--apart-from", NULL, "VM,...", "keep it on another host than these; or none" }, \
 	{ "--together-with", NULL, "VM,...", "keep it on one host with these; or none" }, \

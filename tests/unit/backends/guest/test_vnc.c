@@ -117,20 +117,20 @@ test_words(void **state)
 		.port = 5901 };
 
 	(void)state;
-	says(&w, "The screen of web is at 127.0.0.1:5901 here.\n"
+	says(&w, "The screen of web is at 127.0.0.1:5901 on this machine.\n"
 	    "There is no display here: point a VNC viewer at it.\n");
 	w.ssh = "192.0.2.1 50022 192.0.2.7 22";
-	says(&w, "The screen of web is at 127.0.0.1:5901 here.\n"
+	says(&w, "The screen of web is at 127.0.0.1:5901 on this machine.\n"
 	    "There is no display here. On your workstation, run\n"
 	    "    ssh -L 5901:127.0.0.1:5901 192.0.2.7\n"
 	    "and point a VNC viewer at 127.0.0.1:5901 there.\n");
 	w.display = true;
-	says(&w, "The screen of web is at 127.0.0.1:5901 here.\n"
+	says(&w, "The screen of web is at 127.0.0.1:5901 on this machine.\n"
 	    "No VNC viewer was started: install one, such as "
 	    "tigervnc-viewer, or name yours as vnc_viewer in the "
 	    "configuration.\n");
 	w.unwanted = w.password = true;
-	says(&w, "The screen of web is at 127.0.0.1:5901 here.\n"
+	says(&w, "The screen of web is at 127.0.0.1:5901 on this machine.\n"
 	    "It needs a password; on alpha this prints it:\n"
 	    "    xenstore-read /local/domain/7/console/vnc-pass\n");
 	w.password = w.unwanted = false;

@@ -1120,8 +1120,8 @@ test_leaves_booting_host(void **state)
 	jobrig_pass(g, 2000);
 	assert_string_equal(g->argv, "");
 	assert_string_equal(jobrig_job(g, id)->steps[0].awaits, "h0 was booted less "
-	    "than 3 minutes ago and may yet start it by itself once more when it "
-	    "has left");
+	    "than 3 minutes ago and may yet start it by itself again after the "
+	    "migration, so it would run twice");
 	g->w.obs[0].host.uptime_s = 180;
 	jobrig_pass(g, 2000);
 	assert_non_null(strstr(g->argv, "migrate"));
