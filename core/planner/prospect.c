@@ -187,6 +187,20 @@ add(char *out, size_t size, size_t n, uint32_t count, const char *one,
 }
 
 void
+prospect_word(char out[PROSPECT_WORD], const struct prospect *p)
+{
+	const struct outlook *o = &p->out;
+
+	if (o->lost > 0)
+		snprintf(out, PROSPECT_WORD, "%u%s down", o->lost,
+		    o->rough ? "?" : "");
+	else if (o->wait > 0)
+		snprintf(out, PROSPECT_WORD, "%u wait", o->wait);
+	else
+		snprintf(out, PROSPECT_WORD, "ok");
+}
+
+void
 prospect_text(char *out, size_t size, const struct prospect *p,
     const struct model *m)
 {
@@ -201,9 +215,8 @@ prospect_text(char *out, size_t size, const struct prospect *p,
 	    "restart elsewhere");
 	n = add(out, size, n, o->wait, "waits for capacity",
 	    "wait for capacity");
-	n = add(out, size, n, o->lost, o->rough ? "may not fit" :
-	    "does not fit", o->rough ? "may not fit" :
-	    "do not fit");
+	n = add(out, size, n, o->lost, o->rough ? "may stay down" :
+	    "stays down", o->rough ? "may stay down" : "stay down");
 	if (n == 0)
 		n = (size_t)snprintf(out, size, "no VM runs there");
 	if (o->lost > 0 && first != NULL && n < size)
@@ -215,6 +228,13 @@ prospect_text(char *out, size_t size, const struct prospect *p,
 		    " is" : "s are");
 	if (n < size)
 		snprintf(out + n, size - n, ".");
+}
+
+bool
+prospect_cluster_warns(const struct prospect_cluster *p)
+{
+	return p->known && p->failures > 0 && !p->passing &&
+	    p->can.verdict != SURVIVE_YES;
 }
 
 void

@@ -52,10 +52,18 @@ void prospects_look(struct prospects *p, const struct model *m,
 void prospects_note(const struct prospects *p, struct model *m);
 void prospects_note_now(struct model *m);
 
-/* One sentence: "6 VMs restart elsewhere, 1 waits for room, 1 is lost: db3."; empty
+/* "ok", "2 wait", "2 down"; with a question mark if a plan might do better. */
+enum { PROSPECT_WORD = 24 };
+void prospect_word(char out[PROSPECT_WORD], const struct prospect *p);
+
+/* One sentence: "6 VMs restart elsewhere, 1 stays down, starting with db3."; empty
  * when nothing is known. */
 void prospect_text(char *out, size_t size, const struct prospect *p,
     const struct model *m);
+
+/* Whether fewer hosts may fail than the configuration wants, or may be so, and no
+ * routine work explains it. */
+bool prospect_cluster_warns(const struct prospect_cluster *p);
 
 /* Whether as many hosts may die as the configuration wants, in a word: "N+1", "no
  * N+1", "N+1?"; empty when nothing is known or wanted. */

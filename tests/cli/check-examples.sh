@@ -11,7 +11,7 @@ unset COLUMNS
 mkdir "$tmp/cwd" && cd "$tmp/cwd" || exit 1
 mkdir ~/.ssh && echo 'ssh-ed25519 AAAA reader' > ~/.ssh/id_ed25519.pub
 
-interactive='^(console|edit|guard|record|rehearse|vnc|watch)'
+interactive='^(console|edit|guard|record|rehearse|vnc|wall|watch)'
 needs=(
 	# real hosts
 	'init|host add|ha (enable|disable|sync)|fence verify|cluster stop|trust|autostart|pacemaker|run'

@@ -8,7 +8,7 @@ commands() { sed -nE 's/^  ([a-z][a-z-]*( [a-z][a-z-]+)?) .*/\1/p' "$tmp/out"; }
 expect 0 --help
 [ "$(wc -l <"$tmp/out")" -le 50 ] || fail 'more than 50 lines'
 lacks out '.{81}'
-in_order '^  status ' '^  watch ' '^  stop ' '^  failback ' 'help --all' 'help completion'
+in_order '^  status ' '^  wall ' '^  stop ' '^  failback ' 'help --all' 'help completion'
 commands >"$tmp/found"
 for family in $(commands); do
 	expect 0 "$family" --help

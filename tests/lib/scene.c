@@ -22,6 +22,7 @@
 #include "core/planner/reorg_plan.h"
 #include "tests/lib/answers.h"
 #include "tui/cli/verb.h"
+#include "tui/console/app_forecast.h"
 #include "tui/term/input.h"
 
 static const struct {
@@ -538,6 +539,7 @@ scene_serve(struct scene *s)
 		if (!s->mute)
 			answer(s);
 		app_plan_follow(&s->app);
+		app_forecast_follow(&s->app);
 	} while (s->app.fx.solve);
 	s->app.fx.solve = solves; /* for who looks at it */
 	app_action_follow(&s->app);

@@ -253,9 +253,9 @@ one_of_two_is_killed(void **state)
 	(void)state;
 	scene_dom(&s, GAMMA, 40, 58, "web1");
 	scene_pass(&s, 6, 0xf);
-	scene_press(&s, ":kill web1 --on gamma<Enter>");
+	scene_press(&s, ":kill web1 --on gamma<Enter><F3>");
 	assert_true(scene_shows(&s, "xl destroy 40"));
-	scene_press(&s, "<Esc>:kill web1 --on alpha<Enter>");
+	scene_press(&s, "<Esc>:kill web1 --on alpha<Enter><F3>");
 	assert_true(scene_shows(&s, "xl destroy 3"));
 }
 

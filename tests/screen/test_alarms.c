@@ -312,9 +312,9 @@ folds_hide_no_alarm(void **state)
 	assert_true(scene_shows(&s, "\n! \xe2\x96\xb8" "alpha"));
 	assert_false(scene_shows(&s, "\n! \xe2\x96\xb8" "beta"));
 	KEYS('g', '-');
-	assert_true(scene_shows(&s, "prod (10)                    !"));
+	assert_true(scene_shows(&s, "prod (10)                  !"));
 	KEYS('a', 'a', KEYC_ESC);
-	assert_true(scene_shows(&s, "prod (10)                    \xc2\xb7"));
+	assert_true(scene_shows(&s, "prod (10)                  \xc2\xb7"));
 }
 
 /* Nor does a key say that all is well while an alarm is out of sight. */

@@ -164,7 +164,7 @@ marks_are_told_from_the_cursor(void **state)
 	const struct act *x = &s.app.ui.act;
 
 	(void)state;
-	scene_press(&s, "/mail<Enter> <Esc>/web1<Enter>d");
+	scene_press(&s, "/mail<Enter> <Esc>:web1<Enter>d");
 	assert_int_equal(x->stage, ACT_CONFIRM);
 	assert_string_equal(x->word, "mail");
 	assert_true(scene_shows(&s, "Shut down mail"));
@@ -172,12 +172,12 @@ marks_are_told_from_the_cursor(void **state)
 	scene_press(&s, "<Esc>x");
 	assert_true(scene_shows(&s, "mail, which is marked: actions"));
 	/* What would open the console of the other one. */
-	assert_false(scene_shows(&s, "open a VM's console"));
-	scene_press(&s, "<Esc> d"); /* now both are */
+	assert_false(scene_shows(&s, "open a VM's text console"));
+	scene_press(&s, "<Esc> :beta<Enter>-d"); /* now both are, one folded */
 	assert_int_equal(x->stage, ACT_CONFIRM);
 	assert_string_equal(x->word, "2");
 	assert_true(scene_shows(&s, "1 of the 2 marked VMs is not shown now"));
-	scene_press(&s, "<Esc><Esc>Ux");
+	scene_press(&s, "<Esc><Esc>U:web1<Enter>x");
 	assert_true(scene_shows(&s, ": actions"));
 	scene_press(&s, "d<Enter>"); /* the key that stands before it */
 	assert_int_equal(x->order.action.kind, ACTION_SHUTDOWN);
@@ -191,7 +191,7 @@ marks_are_unpaused(void **state)
 	(void)state;
 	scene_find(&s, BETA, "mail")->flags = DOM_PAUSED;
 	scene_pass(&s, 3, 0xf);
-	scene_press(&s, "/mail<Enter> <Esc>/web1<Enter>F");
+	scene_press(&s, "/mail<Enter> <Esc>:web1<Enter>F");
 	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_UNPAUSE);
 	assert_int_equal(s.app.ui.act.stage, ACT_CONFIRM);
 	assert_string_equal(s.app.ui.act.word, "mail");

@@ -299,12 +299,12 @@ backups_keep_their_row(void **state)
 	(void)state;
 	scene_press(&s, ":web1<Enter>H");
 	answer(backups);
-	assert_true(scene_shows_at_cursor(&s, "web1  2024-02-29"));
+	assert_true(scene_shows_at_cursor(&s, "web1 +1   2024-02-29"));
 	scene_press(&s, "<Right><Down>f<Esc>");
 	answer(backups);
-	assert_true(scene_shows_at_cursor(&s, "web1  2024-02-28"));
+	assert_true(scene_shows_at_cursor(&s, "web1      2024-02-28"));
 	scene_press(&s, "<Home>/web1<Enter>");
-	assert_true(scene_shows_at_cursor(&s, "web1  2024-02-29"));
+	assert_true(scene_shows_at_cursor(&s, "web1      2024-02-29"));
 }
 
 static void

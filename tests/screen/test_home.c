@@ -99,9 +99,9 @@ panes_turn(void **state)
 {
 	(void)state;
 	app_resize(&s.app, 80, 24);
-	scene_press(&s, "e");
+	scene_press(&s, "<^E>");
 	assert_true(scene_shows(&s, "Last events"));
-	scene_press(&s, "e");
+	scene_press(&s, "<^E>");
 	assert_false(scene_shows(&s, "Last events"));
 	scene_press(&s, "i");
 	assert_true(scene_shows(&s, "need a screen of 140 columns"));
@@ -112,13 +112,13 @@ panes_turn(void **state)
 	app_resize(&s.app, 200, 60);
 	assert_true(scene_shows(&s, "VM mail"));
 	assert_false(scene_shows(&s, "Last events")); /* he does not want it */
-	scene_press(&s, "ie");
+	scene_press(&s, "i<^E>");
 	assert_false(scene_shows(&s, "VM mail"));
 	assert_true(scene_shows(&s, "Last events"));
 	/* On a screen without room for it, a key that seemed to do nothing
 	 * would be a bad one. */
 	app_resize(&s.app, 60, 12);
-	scene_press(&s, "e");
+	scene_press(&s, "<^E>");
 	assert_true(scene_shows(&s, "need a screen of 15 lines"));
 }
 

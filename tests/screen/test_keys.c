@@ -165,6 +165,8 @@ last(void)
 		return STATS_DISK;
 	if (view() == VIEW_LOG)
 		return (long)model_log(s.model, 0)->seq - 1;
+	if (view() == VIEW_FORECAST)
+		return 3; /* alpha has four VMs */
 	if (view() == VIEW_JOBS)
 		return (long)jobs_count(jobs) - 1;
 	if (view() == VIEW_PLAN)
@@ -398,6 +400,14 @@ EXPECT(goes_cold, s.app.ui.act.stage == ACT_HOST &&
 EXPECT(reboots_cold, s.app.ui.act.order.action.cold && s.app.fx.plan == NULL)
 EXPECT(dry_run, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan == NULL &&
     view() == VIEW_OUTPUT)
+EXPECT(steps_shown, s.app.ui.act.stage == was.ui.act.stage &&
+    s.app.fx.plan == NULL && s.app.ui.act.steps_toggled)
+EXPECT(next_host, s.app.ui.forecast.host == BETA)
+EXPECT(previous_host, s.app.ui.forecast.host == DELTA)
+EXPECT(weak_host, s.app.ui.forecast.host != ALPHA &&
+    s.prospects.hosts[s.app.ui.forecast.host].out.lost > 0)
+EXPECT(left_forecast, view() != VIEW_FORECAST &&
+    s.app.ui.nlayers > was.nlayers)
 EXPECT(swears, s.app.ui.act.stage == ACT_CONFIRM &&
     s.app.ui.act.order.action.sworn && strcmp(s.app.ui.act.word, "spare") == 0)
 EXPECT(action_left, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan == NULL)
@@ -482,7 +492,7 @@ static const struct expectation {
 	{ CMD_DOWN, CTX_ACT_LINE, "<Esc><Esc>*K", moved_down },
 	{ CMD_PAGE_UP, CTX_ACT_LINE, "<Esc><Esc>*K<PgDn>", moved_far_up },
 	{ CMD_PAGE_DOWN, CTX_ACT_LINE, "<Esc><Esc>*K", moved_far_down },
-	{ CMD_ACT_DRY, CTX_ACT_LINE, "", dry_run },
+	{ CMD_ACT_DRY, CTX_ACT_LINE, "", steps_shown },
 	{ CMD_ACT_COLD, CTX_ACT_LINE, "<Esc><Esc>R", reboots_cold },
 	{ CMD_DOWN, CTX_ACT, "g", moved_down },
 	{ CMD_LAST, CTX_ACT, "g", at_last },
@@ -503,10 +513,15 @@ static const struct expectation {
 	{ CMD_ACT_CHOOSE, CTX_ACT, "<Esc><Esc>m", host_chosen },
 	{ CMD_ACT_CARRY, CTX_ACT, "<Esc><Esc>m", carried },
 	{ CMD_ACT_COLD, CTX_ACT, "<Esc><Esc>m", goes_cold },
-	{ CMD_ACT_DRY, CTX_ACT, "<Esc><Esc>:test1<Enter>d", dry_run },
+	{ CMD_ACT_DRY, CTX_ACT, "<Esc><Esc>:test1<Enter>d", steps_shown },
 	{ CMD_ACT_SWEAR, CTX_ACT, "<Esc><Esc>:spare<Enter>u", swears },
 	{ CMD_PLAN_WITHOUT, CTX_ACT, "<Esc><Esc>:plan evacuate alpha<Enter>"
 	    "<Enter>", left_out },
+	{ CMD_BACK_UP, CTX_ANY, "", form_open },
+	{ CMD_FORECAST_NEXT, CTX_ANY, "", next_host },
+	{ CMD_FORECAST_PREV, CTX_ANY, "", previous_host },
+	{ CMD_FORECAST_TROUBLE, CTX_ANY, "", weak_host },
+	{ CMD_FORECAST_REMEDY, CTX_ANY, "", left_forecast },
 	{ CMD_MORE, CTX_ANY, "", more_shown },
 	{ CMD_TAB, CTX_ANY, "", at_home },
 	{ CMD_JOBS, CTX_ANY, "", jobs_open },
@@ -528,7 +543,7 @@ static const struct expectation {
 	{ CMD_PLAN_LATER, CTX_PLAN, "gj", step_is_third },
 	{ CMD_PLAN_ANEW, CTX_PLAN, "", planned_anew },
 	{ CMD_PLAN_DISKS, CTX_PLAN, "", plan_copies_disks },
-	{ CMD_SUPPOSE, CTX_PLAN, "", line_begun },
+	{ CMD_SUPPOSE, CTX_ANY, "", line_begun },
 	{ CMD_PLAN_RUN, CTX_PLAN, "", plan_asked },
 	{ CMD_STATS, CTX_DETAIL, "", graphs_open },
 	{ CMD_STATS_LONGER, CTX_STATS, "", week_shown },
@@ -695,6 +710,8 @@ static const struct {
 	{ CTX_ACT, "*ujj" },
 	{ CTX_ACT_LINE, "Kweb1 x<Left><Left><Left><Left>" },
 	{ CTX_PLAN, "P<Enter>j" },
+	{ CTX_FORECAST, ":outlook<Enter>gj" },
+	{ CTX_WALL, ":wall<Enter>" },
 	{ CTX_JOBS, "Jj" },
 	{ CTX_STATS, "<Enter>tjj" },
 	{ CTX_JOB, "J<Enter>jj" },
@@ -746,7 +763,7 @@ go_to(enum context ctx, const char *first)
 {
 	/* Hosts that say nothing hold a plan up. */
 	s.mute = strstr(first, ":plan ") != NULL;
-	if (ctx == CTX_PLAN || s.mute) {
+	if (ctx == CTX_PLAN || ctx == CTX_FORECAST || s.mute) {
 		scene_define_all(&s);
 		scene_pass(&s, 2, 0xf);
 	}
@@ -967,8 +984,8 @@ key_bar_fits(void **state)
 {
 	(void)state;
 	for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
-		if (is_console(places[i].ctx)) /* has no key bar */
-			continue;
+		if (is_console(places[i].ctx) || places[i].ctx == CTX_WALL)
+			continue; /* it has no key bar */
 		teardown(NULL);
 		setup(NULL);
 		go_to(places[i].ctx, "");

@@ -256,7 +256,7 @@ reason_is_told_to_its_end(void **state)
 {
 	(void)state;
 	scene_press(&s, ":plan evacuate alpha<Enter>");
-	assert_true(scene_shows(&s, "shadow paging; 26.6 GiB left free there"));
+	assert_true(scene_shows(&s, "shadow paging; leaves 26.6 GiB free"));
 }
 
 /* Where there is room for few hosts, it says that there are more. */
@@ -611,7 +611,7 @@ nothing_migrates_unasked(void **state)
 		assert_int_equal(s.app.ui.act.stage, ACT_ASKING);
 		answer_now();
 		assert_int_equal(s.app.ui.act.order.nplanned, i == 2 ? 2 : 1);
-		assert_true(scene_shows(&s, i == 3 ? "cut off" : "xl migrate"));
+		assert_true(scene_shows(&s, i == 3 ? "cut off" : "Migrates web"));
 		scene_press(&s, "<Esc>");
 		assert_null(s.app.fx.plan);
 		marks_free(&s.app.ui.marks);

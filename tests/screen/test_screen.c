@@ -629,7 +629,7 @@ static const struct shot shots[] = {
 	{ .name = "columns-end", .keys = "C<End><Space>" },
 	{ .name = "columns-chosen", .make = few_columns },
 	{ .name = "more-columns", .keys = "o", .sizes = "40x12" },
-	{ .name = "panes", .make = dormant, .keys = "jjjjie",
+	{ .name = "panes", .make = dormant, .keys = "jjjji<^E>",
 	    .sizes = "90x30 80x60 140x40 400x120" },
 	{ .name = "no-panes", .make = no_panes },
 	{ .name = "command", .keys = ":sort c" },

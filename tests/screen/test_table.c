@@ -199,8 +199,7 @@ rows_supply_arguments(void **state)
 	scene_press(&s, "<Esc>:lab<Enter>xfit<Enter>");
 	assert_string_equal(s.app.ui.line.text, "fit --cluster lab ");
 	scene_press(&s, "<Esc>xoutlook<Enter>");
-	assert_string_equal(s.app.report, "outlook --cluster lab");
-	assert_non_null(s.app.fx.report);
+	assert_true(scene_shows(&s, "Forecast for lab"));
 	scene_press(&s, ":web1<Enter>:preflight<Enter>");
 	assert_string_equal(s.app.report, "preflight web1");
 }
@@ -333,7 +332,7 @@ static void
 new_and_released_spellings(void **state)
 {
 	(void)state;
-	scene_command(&s, "stop web1", "xl shutdown");
+	scene_command(&s, "stop web1", "Shuts web1 on alpha down");
 	scene_command(&s, "migrate web1 beta --cold", "web1");
 	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_MOVE);
 	scene_command(&s, "return alpha", "Plan: fail back alpha");

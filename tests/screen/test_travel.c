@@ -66,7 +66,7 @@ a_refused_time_leaves_the_console_in_the_present(void **state)
 	assert_non_null(t.tape);
 	s.tee = (struct event_sink){ keep, t.tape };
 	scene_pass(&s, 2, 0xf);
-	scene_press(&s, "b1<Enter>");
+	scene_press(&s, "@1<Enter>");
 	travel_do(&t, s.now, s.wall_ms);
 	assert_int_equal(s.app.ui.time.mode, TIME_NOW);
 	assert_true(scene_shows(&s, "is not a time"));

@@ -71,12 +71,12 @@ a_key_opens_and_closes(void **state)
 	assert_false(guestvnc_turn(&s));
 	answers(0);
 	assert_true(scene_shows(&s, "The screen of web1 is at "
-	    "127.0.0.1:5901 here."));
+	    "127.0.0.1:5901 on this machine."));
 	assert_true(scene_shows(&s, "There is no display here"));
 	assert_true(scene_shows(&s, "V on the VM closes it."));
 	app_resize(&s.app, 80, 50);
 	scene_press(&s, "<Esc><Enter>");
-	assert_true(scene_shows(&s, "open at 127.0.0.1:5901 here, 0 viewers"));
+	assert_true(scene_shows(&s, "open at 127.0.0.1:5901, 0 viewers"));
 	scene_press(&s, "V");
 	assert_false(f.there[0]);
 	assert_true(scene_shows(&s, "Its screen is closed."));

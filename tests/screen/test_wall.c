@@ -425,7 +425,7 @@ the_headline_is_the_worst(void **state)
 		const char *headline;
 	} cases[] = {
 		{ calm, "ALL OK" },
-		{ maintenance, "ALL OK: delta in maintenance" },
+		{ maintenance, "NO N+1: delta in maintenance" },
 		{ late, "WAITING: no data from 1 host" },
 		{ twice, "MAIL RUNS TWICE" },
 		{ alarms, "BETA DOWN: 3 VMs unreachable" },

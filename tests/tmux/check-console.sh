@@ -50,7 +50,7 @@ wait_for 'NAME.*STATE.*CPU.*MEMORY.*PROTECTED'
 shows 'vCPU' && fail "60 columns show too much"
 resize 200 60
 wait_for 'NAME.*STATE.*vCPU.*IF DOWN.*MEM.*UPTIME'
-keys e i
+keys C-e i
 wait_for ' VM dns1'
 wait_for 'Last events'
 resize 10 3

@@ -31,7 +31,7 @@ keys Escape
 wait_gone 'Columns'
 keys D
 wait_for ' old +'
-keys e
+keys C-e
 wait_for 'Last events'
 keys -l ':keep'
 keys Enter
@@ -39,7 +39,7 @@ wait_for 'Saved in '
 grep -q '^columns = name:20 mac:17 vcpus state host$' "$kept" ||
     fail "not kept: $(cat "$kept")"
 [ "$(stat -c %a "$kept")" = 600 ] || fail "others can read $kept"
-keys e
+keys C-e
 wait_gone 'Last events'
 keys q
 wait_for 'ended:0'
@@ -71,7 +71,7 @@ wait_gone 'ended:'
 cp "$kept" "$work/before"
 run "$xendeck --demo"
 wait_for '^ NAME.*STATE +CPU'
-keys e
+keys C-e
 wait_for 'Last events'
 quit_demo q
 cmp "$kept" "$work/before" || fail "the demo was kept"

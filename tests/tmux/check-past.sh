@@ -59,7 +59,7 @@ keys z
 wait_gone 'PAST'
 wait_for 'x Act'
 keys z
-wait_for 'This is now\.'
+wait_for 'Showing live data\.'
 
 # A time that is typed, and a screen that changes its size there.
 keys -l ':goto -5s'
@@ -70,7 +70,7 @@ resize 60 15
 wait_for '^ \( \) Step'
 resize 200 60
 wait_for '^ \( \) Step  \{ \} Event .* Quit'
-keys b
+keys @
 wait_for 'goto '
 keys Escape
 keys -l ':goto nonsense'

@@ -15,7 +15,11 @@ wait_for_demo
 
 enter :adler
 enter xoutlook
-wait_for 'outlook --cluster berlin, as of'
+wait_for 'If adler fails: [0-9]+ VMs restart'
+keys Right
+wait_for 'If bussard fails: [0-9]+ VMs restart'
+keys q
+enter ':outlook --cluster berlin --if "memory web1 3G"'
 wait_for '^bussard +[0-9]'
 keys q
 enter ':fit 4G'
@@ -33,7 +37,7 @@ wait_for 'Missing SIZE'
 enter :adler
 enter X
 wait_for 'Failover'
-enter ':outlook'
+enter ':fit 4G'
 wait_for '^xendeck: .*(no answer|adler)'
 
 quit_after_jobs Q

@@ -17,11 +17,11 @@ press '^> +db1' Down Down Down Down
 press 't Graphs' Enter
 press 'VM db1, last day .* to ' t
 press 'VM db1, last week .* to ' t
-wait_for '^>CPU% .*peak 800 % after ..-.. 02:30'
+wait_for '^>CPU .*peak 100 % after ..-.. 02:30'
 press 'last week .* to (.* )?0[3-5]:.0$' p
 wait_for '02:35  db1: postgresql is critical'
-wait_for '^>CPU% .*peak 800 %'
-press '^>CPU% .*peak [0-5][0-9.]* %' Left
+wait_for '^>CPU .*peak 100 %'
+press '^>CPU .*peak [0-7]?[0-9]\.[0-9] %' Left
 wait_gone postgresql
 press '^>Disk .*peak 180M/s' End p
 for size in '60 15' '200 60' '80 24'; do

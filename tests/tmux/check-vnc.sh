@@ -46,7 +46,7 @@ keys -l ':win-ad1'
 keys Enter
 wait_for '^>.*win-ad1'
 keys V
-wait_for 'The screen of win-ad1 is at 127\.0\.0\.1:[0-9]+ here\.'
+wait_for 'The screen of win-ad1 is at 127\.0\.0\.1:[0-9]+ on this machine\.'
 wait_for 'There is no display here: point a VNC viewer at it\.'
 wait_for '1 VNC'
 port=$(screen | sed -n 's/.*127\.0\.0\.1:\([0-9]*\) here.*/\1/p')

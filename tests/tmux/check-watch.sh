@@ -26,6 +26,7 @@ wait_for 'newest metrics [0-9]+s old'
 wait_for 'adler live'
 until_true watch_runs || fail "it is not a program of its own"
 keys q Q Escape C-c C-z 'C-\' C-d Enter F10 x A
+wait_for "To end it, run: kill $(watch_pid)"
 clock=$(screen | grep -oE '[0-9]{2}:[0-9]{2}:[0-9]{2}$' | head -n 1)
 wait_gone "$clock\$" # it goes on
 watch_runs || fail "a key ended it"
@@ -33,12 +34,22 @@ shows 'Stopped' && fail "^Z stopped it"
 kill -TERM "$(watch_pid)"
 wait_for 'ended:143'
 
+# --- wall is not locked.
+for key in q C-c; do
+	run "clear; $xendeck -c $work/sim.conf wall"
+	wait_for 'newest metrics .* q quits'
+	keys x
+	wait_for 'Press q to quit'
+	keys "$key"
+	wait_for 'ended:0'
+done
+
 # --- The pair's wall agrees with its console, and q leaves a demo.
 run "clear; $xendeck --demo=pair watch"
 wait_for 'ALL OK: 4 VMs up on 2 hosts'
 wait_for 'web1 +replica'
 wait_for 'HA armed .* q quits'
-shows_not 'without failover|unprotected' || fail 'the wall contradicts the console'
+shows_not 'stay down|unprotected' || fail 'the wall contradicts the console'
 keys q
 wait_for 'ended:0'
 

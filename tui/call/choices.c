@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/natural.h"
 #include "core/base/units.h"
 #include "core/config/confnet.h"
 #include "core/model/defdiff.h"
@@ -177,7 +178,7 @@ offer_isos(struct field_offer *out, const struct verb_call *call,
 static int
 by_value(const void *a, const void *b)
 {
-	return strcmp(((const struct field_choice *)a)->value,
+	return natural_compare(((const struct field_choice *)a)->value,
 	    ((const struct field_choice *)b)->value);
 }
 

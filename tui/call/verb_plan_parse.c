@@ -92,7 +92,8 @@ begin(struct planning *p, struct goal *g, const struct verb_call *call,
 		    why.msg);
 	if (live != NULL)
 		return err_set(err, ERR_REFUSED, "%s is up; to empty it, use "
-		    "xendeck evacuate %s", live->name, live->name);
+		    "xendeck evacuate %s. xendeck outlook previews its failure",
+		    live->name, live->name);
 	p->state = PLANNING_WAITS;
 	return 0;
 }

@@ -10,7 +10,7 @@
 
 const struct family families[] = {
 	{ "status", "show whether everything is all right",
-	    .members = "health,ha status,protection,outlook,report,watch",
+	    .members = "health,ha status,protection,outlook,report,wall",
 	    .heading = "Monitor" },
 	{ "list", "list hosts or VMs with their current metrics",
 	    .members = "top" },
@@ -25,7 +25,8 @@ const struct family families[] = {
 	    .members = "availability" },
 	{ "notify", "send alarms by mail or to a webhook",
 	    .members = "report" },
-	{ "watch", "open the read-only wall screen", .members = "" },
+	{ "wall", "open the read-only wall screen; watch locks it",
+	    .members = "watch" },
 
 	{ "start", "start VMs", .members = "", .heading = "Run VMs" },
 	{ "stop", "shut down VMs cleanly", .members = "kill,cluster stop" },

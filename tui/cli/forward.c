@@ -383,7 +383,8 @@ follow_guard(const struct forward *f, const struct conf *conf)
 	struct hop hop = { conf, .is_urgent = f->verb->works_alone };
 
 	warn_of_edits(conf);
-	if ((f->verb == &verb_console || f->verb == &verb_watch) &&
+	if ((f->verb == &verb_console || f->verb == &verb_wall ||
+		f->verb == &verb_watch) &&
 	    isatty(STDOUT_FILENO))
 		return run_screen(f, &hop);
 	return run_command(f, &hop);

@@ -118,6 +118,7 @@ extern const struct verb verb_top, verb_stats, verb_busiest;
 extern const struct verb verb_run;
 extern const struct verb verb_trust;
 extern const struct verb verb_vnc;
+extern const struct verb verb_wall;
 extern const struct verb verb_watch;
 
 /* All of them, ended by NULL. */

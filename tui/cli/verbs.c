@@ -33,6 +33,7 @@ const struct verb *const verbs[] = {
 	&verb_config_network,
 	&verb_config_get, &verb_config_set, &verb_config_unset,
 	&verb_console,
+	&verb_wall,
 	&verb_watch,
 	&verb_status, &verb_report,
 	&verb_list,

@@ -11,7 +11,9 @@
 #include "core/base/mem.h"
 #include "core/protect/replicaduty.h"
 #include "core/model/vmaddress.h"
+#include "tui/console/app_forecast.h"
 #include "tui/console/app_sheet.h"
+#include "tui/console/app_wall.h"
 #include "tui/table/table.h"
 #include "tui/views/dashboard.h"
 #include "tui/views/view.h"
@@ -66,6 +68,7 @@ app_free(struct app *a)
 	keymap_free(&a->keys);
 	act_close(&a->ui.act);
 	planning_close(&a->ui.planning);
+	replan_free(&a->ui.forecast.r);
 	form_free(&a->ui.form.form);
 	verb_call_free(&a->ui.list.call);
 	verb_call_free(&a->ui.list.outer);
@@ -291,6 +294,8 @@ app_resize(struct app *a, int w, int h)
 	a->w = w;
 	a->h = h;
 	app_vmconsole_resize(a);
+	app_forecast_measure(a);
+	app_wall_tick(a);
 	reader_touch(a, false);
 	if (a->ui.home.roomy != is_roomy(a))
 		app_remake(a);
@@ -311,10 +316,13 @@ refresh(struct app *a)
 	if (a->shape != model_shape(a->model) || a->doubled ||
 	    has_doubles(a->model) || a->ui.filter.n > 0 ||
 	    a->ui.sort != table_find("name")) {
-		a->ui.kept = a->ui.sel.kind == ROW_VM && a->ui.sel_set ?
-		    a->ui.sel.id : MODEL_NONE;
-		a->ui.pinned = a->ui.sel_row < a->rows.n &&
-		    !a->rows.v[a->ui.sel_row].grouped ? a->ui.kept : MODEL_NONE;
+		/* A filter that finds nothing leaves ui.sel without a row. */
+		bool has_row = a->ui.sel_row < a->rows.n;
+
+		a->ui.kept = has_row && a->ui.sel.kind == ROW_VM &&
+		    a->ui.sel_set ? a->ui.sel.id : MODEL_NONE;
+		a->ui.pinned = has_row && !a->rows.v[a->ui.sel_row].grouped ?
+		    a->ui.kept : MODEL_NONE;
 		app_remake(a);
 		return;
 	}
@@ -349,6 +357,8 @@ app_tick(struct app *a, struct mono now, int64_t wall_ms)
 	app_vmconsole_follow(a);
 	app_plan_watch(a);
 	app_sheet_tick(a);
+	app_forecast_measure(a);
+	app_wall_tick(a);
 	reader_tick(a);
 }
 
@@ -358,7 +368,9 @@ app_draw(const struct app *a, struct canvas *c)
 	struct frame f = app_frame(a);
 
 	c->ascii = a->ascii;
-	if (a->ui.reader && a->ui.layer[a->ui.nlayers - 1].view != VIEW_VMCONSOLE)
+	if (ui_context(&a->ui) == CTX_WALL)
+		wall_draw(&a->wall, c);
+	else if (a->ui.reader && a->ui.layer[a->ui.nlayers - 1].view != VIEW_VMCONSOLE)
 		reader_draw(a, c);
 	else
 		screen_draw(c, &f);

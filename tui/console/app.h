@@ -19,6 +19,7 @@
 #include "tui/session/vmcon.h"
 #include "tui/session/vmsaves.h"
 #include "tui/session/vncview.h"
+#include "tui/wall/wall.h"
 
 /* The console without terminal, clock and backends: keys and time in, a canvas
  * and effects out. */
@@ -140,6 +141,7 @@ struct app {
 	bool vmcon_alone;        /* leaving it is leaving the program */
 	const char *operator;    /* who sits here; NULL: nobody is told */
 	struct reader reader;
+	struct wall wall;        /* while VIEW_WALL is open */
 	struct app_ident keep[UI_LAYERS]; /* of the selection and the views */
 	struct app_ident *astray; /* marked VMs that this model does not have */
 	size_t nastray, astray_cap;

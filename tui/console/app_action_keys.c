@@ -49,20 +49,6 @@ app_action_accept(struct app *a)
 		app_action_agreed(a);
 }
 
-void
-cmd_act_dry(struct app *a)
-{
-	const struct act *x = &a->ui.act;
-
-	/* While a host is chosen there is no plan yet. */
-	if (x->stage == ACT_HOST && !app_action_host_plan(a))
-		return;
-	if (x->commands == NULL)
-		app_say(a, STYLE_WARN, "Nothing would run yet.");
-	else
-		app_action_dry(a);
-}
-
 static void
 scroll(struct app *a, long by)
 {
@@ -74,6 +60,35 @@ scroll(struct app *a, long by)
 	if (top > n - seen)
 		top = n - seen;
 	x->top = top > 0 ? (int)top : 0;
+}
+
+/* They follow the rest of the box, which scrolls to them. */
+static void
+toggle_steps(struct app *a)
+{
+	struct frame f = app_frame(a);
+	int seen, before = act_height(&f, app_layout(a).main, a->ascii, &seen);
+
+	a->ui.act.steps_toggled = !a->ui.act.steps_toggled;
+	a->ui.act.top = 0;
+	if (act_height(&f, app_layout(a).main, a->ascii, &seen) > before)
+		scroll(a, before - 1);
+}
+
+void
+cmd_act_dry(struct app *a)
+{
+	const struct act *x = &a->ui.act;
+
+	/* While a host is chosen there is no plan yet. */
+	if (x->stage == ACT_HOST && !app_action_host_plan(a))
+		return;
+	if (x->commands == NULL)
+		app_say(a, STYLE_WARN, "Nothing would run yet.");
+	else if (x->stage == ACT_ASK || x->stage == ACT_CONFIRM)
+		toggle_steps(a);
+	else
+		app_action_dry(a);
 }
 
 void

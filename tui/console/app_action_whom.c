@@ -1,7 +1,7 @@
 /* Which VMs an action is done to. On the home screen marks are meant wherever they
  * are, and what the cursor is on only where there are none. Who has forgotten his
  * marks, or does not see them, would take the cursor's VM for what is meant: so that is
- * said. */
+ * said. Marks that a filter hides are refused. */
 #include "tui/console/app_action_whom.h"
 
 #include <stdio.h>
@@ -9,6 +9,7 @@
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_forecast.h"
 #include "tui/console/command_row.h"
 
 /* A row says where the VM is. Where it starts is another matter when that host does not
@@ -42,6 +43,8 @@ at_hand(struct app *a)
 			return (struct row_id){ ROW_VM, listed.vm->id, MODEL_NONE };
 		row = NULL; /* the tree's selection is not on the screen */
 	}
+	if (l->view == VIEW_FORECAST)
+		return app_forecast_row(a);
 	if (l->view == VIEW_DETAIL)
 		return l->about;
 	return row != NULL ? row->id :
@@ -133,6 +136,8 @@ app_action_whom(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
+	if (command_row_refuses_marks(a))
+		return false;
 	if (command_row_has_marks(a))
 		add_marked(a, x);
 	else

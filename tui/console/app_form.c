@@ -82,16 +82,11 @@ preview(struct sheet_form *s, const struct model *m)
 		return;
 	}
 	snprintf(s->notice, sizeof s->notice, "%s", result.warning);
-	snprintf(s->preview, sizeof s->preview, "%s", result.preview);
+	order_brief_preview(s->preview, &result);
 	snprintf(s->summary, sizeof s->summary, "%s", result.summary);
 	snprintf(s->remark, sizeof s->remark, "%s", result.remark);
 	s->memory = result.memory;
 	s->pool = result.pool;
-	/* After a sentence, the file's lines can wait for the confirmation. */
-	if (result.diff_from > 0)
-		snprintf(s->preview + result.diff_from,
-		    sizeof s->preview - result.diff_from, "%s",
-		    result.preview + result.diff_to);
 	if (s->preview[0] == '\0' && result.plan.n > 0) {
 		snprintf(s->preview, sizeof s->preview, "%s.",
 		    result.plan.title);
@@ -249,7 +244,15 @@ enter_cluster(struct form *f, const struct conf *conf)
 		    conf->clusters[conf->hosts[host].cluster].name);
 }
 
-/* The title shows the cluster, so that alone does not open "More". */
+/* Whether it says where the subject is. A row supplies these, and the title or
+ * the summary shows them, so they do not open "More". */
+static bool
+is_place(const char *option)
+{
+	return str_same(option, "--cluster") || str_same(option, "--on") ||
+	    str_same(option, "--pool") || str_same(option, "--store");
+}
+
 void
 app_form_open(struct app *a, const struct verb_call *call)
 {
@@ -263,8 +266,7 @@ app_form_open(struct app *a, const struct verb_call *call)
 	enter_cluster(&s->form, model_conf(a->model));
 	for (size_t i = s->form.nmain; i < s->form.n; i++)
 		s->more |= s->form.values[i].entered &&
-		    strcmp(or_empty(s->form.fields[i].option), "--cluster") !=
-			0;
+		    !is_place(s->form.fields[i].option);
 	while (first + 1 < s->form.nmain && s->form.values[first].entered)
 		first++;
 	name_wanted(s->read, sizeof s->read, s);

@@ -4,7 +4,9 @@
 
 #include "tui/console/app_action_keys.h"
 #include "tui/console/app_action_menu.h"
+#include "tui/console/app_action_whom.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_forecast.h"
 #include "tui/console/app_rows.h"
 #include "tui/console/app_search.h"
 #include "tui/console/app_sheet.h"
@@ -154,6 +156,15 @@ cmd_create(struct app *a)
 }
 
 static void
+cmd_back_up(struct app *a)
+{
+	if (app_action_whom_any(a))
+		command_choose(a, verb_match(a->verbs, "backup create", NULL));
+	else
+		app_say(a, STYLE_WARN, "Select the VM to back up.");
+}
+
+static void
 cmd_alarms(struct app *a)
 {
 	app_push(a, VIEW_ALARMS, a->ui.sel);
@@ -291,6 +302,11 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_PLAN] = cmd_plan,
 	[CMD_FAILOVER] = cmd_failover,
 	[CMD_CREATE] = cmd_create,
+	[CMD_BACK_UP] = cmd_back_up,
+	[CMD_FORECAST_NEXT] = cmd_forecast_next,
+	[CMD_FORECAST_PREV] = cmd_forecast_prev,
+	[CMD_FORECAST_TROUBLE] = cmd_forecast_trouble,
+	[CMD_FORECAST_REMEDY] = cmd_forecast_remedy,
 	[CMD_STORAGE] = cmd_storage,
 	[CMD_BACKUPS] = cmd_backups,
 	[CMD_PROTECTION] = cmd_protection,

@@ -80,6 +80,7 @@ void
 cmd_filter(struct app *a)
 {
 	a->ui.filter_typing = true;
+	a->ui.filter_is_old = a->ui.filter_text[0] != '\0';
 	a->ui.anchor = a->ui.sel;
 	a->ui.menu = MENU_NONE;
 	lineedit_start(&a->ui.line, a->ui.filter_text,
@@ -114,6 +115,7 @@ void
 app_line_close(struct app *a)
 {
 	a->ui.filter_typing = a->ui.searching = a->ui.command_typing = false;
+	a->ui.filter_is_old = false;
 	lineedit_free(&a->ui.line);
 }
 
@@ -145,9 +147,18 @@ cmd_accept(struct app *a)
 
 /* --- Typing --------------------------------------------------------------------------- */
 
+/* A new text replaces the old filter, unless a blank adds it as another term. */
+static void
+drop_old_filter(struct app *a, bool continues)
+{
+	if (a->ui.filter_is_old && !continues)
+		lineedit_set(&a->ui.line, "");
+}
+
 static void
 typed(struct app *a, bool changed)
 {
+	a->ui.filter_is_old = false;
 	if (changed && a->ui.searching)
 		app_search(a, a->ui.line.text);
 	else if (changed && a->ui.filter_typing)
@@ -196,6 +207,8 @@ app_found_choose(struct app *a, size_t i)
 void
 app_type(struct app *a, uint32_t key)
 {
+	if (key >= ' ' && key < KEYC_UP)
+		drop_old_filter(a, key == ' ');
 	typed(a, lineedit_type(&a->ui.line, key));
 }
 
@@ -208,6 +221,7 @@ app_paste(struct app *a, const struct paste *p)
 	a->ui.msg[0] = '\0';
 	if (app_vmconsole_paste(a, p))
 		return;
+	drop_old_filter(a, p->cut);
 	if ((ui_context(&a->ui) & CTX_LINE) == 0)
 		app_say(a, STYLE_WARN, "Pasted text is ignored unless an input "
 		    "line is open.");

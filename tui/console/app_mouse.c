@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "tui/console/app_forecast.h"
 #include "tui/console/app_rows.h"
 #include "tui/console/app_sheet.h"
 #include "tui/views/menu.h"
@@ -160,8 +161,20 @@ click_list(struct app *a, struct mouse m, bool again)
 		act(a, "go-to-row");
 	else if (view == VIEW_JOBS)
 		act(a, "job-details");
+	else if (view == VIEW_FORECAST)
+		act(a, "remedy");
 	else if (view == VIEW_LIST)
 		app_key(a, KEYC_ENTER);
+}
+
+static void
+click_head(struct app *a, const struct layout *l, struct mouse m)
+{
+	struct frame f = app_frame(a);
+	uint32_t host = forecast_host_at(&f, l->head, a->h, m.x, m.y);
+
+	if (host != MODEL_NONE)
+		app_forecast_choose(a, host);
 }
 
 static void
@@ -245,6 +258,8 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 		click_tab(a, l, m.x);
 	else if (app_layer(a)->view == VIEW_FORM)
 		app_form_click(a, m.x, m.y);
+	else if (rect_has(l->head, m.x, m.y))
+		click_head(a, l, m);
 	else if (listview_is(app_layer(a)->view))
 		click_list(a, m, again);
 	else if (ctx == CTX_PLAN)
@@ -262,7 +277,8 @@ app_mouse(struct app *a, struct mouse m)
 	memset(&a->fx, 0, sizeof a->fx);
 	a->ui.msg[0] = '\0';
 	a->clicked = false;
-	if (app_vmconsole_mouse(a, m) || l.small || !a->mouse)
+	if (app_vmconsole_mouse(a, m) || l.small || !a->mouse ||
+	    ui_context(&a->ui) == CTX_WALL)
 		return;
 	/* The reader's screen is older than the rows, and laid out in lines. */
 	if (m.what == MOUSE_PRESS && !a->ui.reader)

@@ -11,6 +11,7 @@
 #include "tui/console/app_action_keys.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_forecast.h"
 #include "tui/console/command.h"
 #include "tui/console/command_plan.h"
 #include "tui/console/command_words.h"
@@ -63,8 +64,14 @@ app_plan_came(struct app *a, const struct reorg *r)
 	struct planning *p = &a->ui.planning;
 	struct reorg gone = { .v = NULL };
 
+	if (p->state == PLANNING_FORECASTS) {
+		app_forecast_came(a, r);
+		return;
+	}
 	reorg_free(&p->r.reorg);
 	p->r.reorg = r != NULL ? *r : gone;
+	if (p->state == PLANNING_NONE) /* it was closed meanwhile */
+		return;
 	p->state = r != NULL ? PLANNING_READY : PLANNING_FAILED;
 	if (r == NULL)
 		snprintf(p->error, sizeof p->error, "Cannot compute the plan: "
@@ -156,7 +163,8 @@ offer_power(struct app *a)
 	char line[LINEEDIT_MAX];
 
 	if (h == NULL) {
-		app_say(a, STYLE_STATUS, "No host needs a failover or a failback.");
+		app_say(a, STYLE_STATUS, "No host needs a failover or a failback. "
+		    ":outlook previews a failure.");
 		return;
 	}
 	snprintf(line, sizeof line, "fence %s on", h->name);
@@ -197,6 +205,8 @@ app_host_meant(struct app *a)
 	uint32_t host = a->rows.n == 0 && l->view != VIEW_DETAIL ? MODEL_NONE :
 	    app_host_of(a, l->view == VIEW_DETAIL ? l->about : a->ui.sel);
 
+	if (l->view == VIEW_FORECAST)
+		return a->ui.forecast.host;
 	if (l->view == VIEW_LIST && list->row < list->table.n &&
 	    list->table.rows[list->row].about.host != NULL)
 		host = conf_find_host(model_conf(a->model),

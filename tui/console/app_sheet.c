@@ -394,6 +394,10 @@ app_sheet_follow(struct app *a)
 	bool asks = a->ui.act.stage != ACT_NONE;
 
 	a->ui.list.stale |= asks || view == VIEW_FORM;
+	/* The time for which it is hidden must not count as a slow listing. */
+	a->ui.list.stale |= a->ui.list.waits &&
+	    !sheet_is_browser(&a->ui.list.call) &&
+	    (view != VIEW_LIST || a->ui.menu != MENU_NONE);
 	if (a->probing > 0 || asks)
 		return false;
 	if (view == VIEW_FORM)

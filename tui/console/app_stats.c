@@ -50,11 +50,24 @@ set_period(struct app *a, enum period p)
 	v->timeline = NULL;
 }
 
+/* Those that a VM has now; 0 for anything else. */
+static int
+count_vcpus(const struct model *m, const struct timeline_want *w)
+{
+	FOR_EACH_VM (vm, m)
+		if (w->kind == STATS_OF_VM && vm->cluster == w->cluster &&
+		    strcmp(vm->name, w->name) == 0 && vm_main(vm) != NULL &&
+		    vm_main(vm)->vcpus > 0)
+			return vm_main(vm)->vcpus;
+	return 0;
+}
+
 static void
 open_view(struct app *a, const struct timeline_want *w, bool has_period)
 {
 	x_free(a->ui.stats.timeline);
-	a->ui.stats = (struct statsview){ .want = *w };
+	a->ui.stats =
+	    (struct statsview){ .want = *w, .vcpus = count_vcpus(a->model, w) };
 	if (!has_period)
 		set_period(a, w->kind == STATS_OF_POOL ? MONTH : DAY);
 	app_push(a, VIEW_STATS, a->ui.sel);

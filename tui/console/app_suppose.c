@@ -6,6 +6,7 @@
 
 #include "core/planner/fleet_model.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_forecast.h"
 
 static bool
 has_sense(const struct app *a, uint32_t cluster, const char *what,
@@ -42,6 +43,8 @@ static void
 changed(struct app *a)
 {
 	a->fx.supposed = true;
+	if (app_layer(a)->view == VIEW_FORECAST)
+		app_forecast_renew(a);
 	if (app_layer(a)->view != VIEW_PLAN)
 		return;
 	a->ui.planning.r.supposed = a->ui.supposed;

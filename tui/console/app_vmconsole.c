@@ -5,6 +5,7 @@
 
 #include "core/safety/safety.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_forecast.h"
 #include "tui/views/view.h"
 
 enum { WHEEL_LINES = 3, HEAD = 1 };
@@ -72,8 +73,11 @@ app_vm_meant(struct app *a)
 	const struct layer *l = app_layer(a);
 	struct row_id id = l->view == VIEW_DETAIL ? l->about : a->ui.sel;
 
-	return id.kind == ROW_VM && (l->view == VIEW_DETAIL ||
-	    a->rows.n > 0) ? id.id : MODEL_NONE;
+	if (l->view == VIEW_FORECAST)
+		id = app_forecast_row(a);
+	else if (l->view != VIEW_DETAIL && a->rows.n == 0)
+		return MODEL_NONE;
+	return id.kind == ROW_VM ? id.id : MODEL_NONE;
 }
 
 void

@@ -68,7 +68,7 @@ show(struct app *a, struct vncview *v, const struct model *m)
 		    "it.", v->vnc->viewer, name, key);
 	} else if (!free) {
 		app_say(a, STYLE_STATUS, "The screen of %.100s is at "
-		    "127.0.0.1:%d here.", name, v->vnc->port);
+		    "127.0.0.1:%d on this machine.", name, v->vnc->port);
 	} else {
 		buf_printf(&text, "%s on the VM closes it.\n", key);
 		snprintf(title, sizeof title, "screen of %s", name);

@@ -8,6 +8,7 @@
 #include "core/model/lost.h"
 #include "core/pools/dependants.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_forecast.h"
 #include "tui/session/target.h"
 #include "tui/views/listview.h"
 
@@ -98,6 +99,22 @@ command_row_has_marks(struct app *a)
 		listview_markable(&list->table, list->row) != MODEL_NONE);
 }
 
+bool
+command_row_refuses_marks(struct app *a)
+{
+	size_t hidden;
+
+	if (!app_home_top(a) || a->ui.filter.n == 0)
+		return false;
+	hidden = a->ui.marks.n - rows_marked(&a->rows, &a->ui.marks);
+	if (hidden > 0)
+		app_say(a, STYLE_WARN,
+		    "Nothing was done: the filter hides %zu marked VM%s. Esc "
+		    "clears the filter.",
+		    hidden, hidden == 1 ? "" : "s");
+	return hidden > 0;
+}
+
 void
 command_row(struct app *a, struct command_row *out)
 {
@@ -115,6 +132,9 @@ command_row(struct app *a, struct command_row *out)
 			out->about = list->table.rows[list->row].about;
 		if (out->about.kind == FOR_VM && out->about.vm != NULL)
 			out->vm = find_vm(out->about.vm, a->model);
+	} else if (l->view == VIEW_FORECAST) {
+		id = app_forecast_row(a);
+		tree_row(a->model, id, app_host_of(a, id), out);
 	} else if (app_home_top(a) && marks->n > 0 &&
 	    !(marks->n == 1 && id.kind == ROW_VM && marks_has(marks, id.id))) {
 		out->about.kind = FOR_VM;

@@ -131,7 +131,8 @@ listed_name(struct app *a, const struct verb *v)
 	struct command_row row;
 
 	command_row(a, &row);
-	if (app_layer(a)->view != VIEW_LIST)
+	if (app_layer(a)->view != VIEW_LIST &&
+	    app_layer(a)->view != VIEW_FORECAST)
 		return "";
 	if ((v->subjects & row.about.kind & FOR_VM) != 0 &&
 	    row.about.vm != NULL)
@@ -159,12 +160,21 @@ press_key(struct app *a, const struct verb *v, const char *name)
 	app_act(a, keymap_named(&a->keys, v->key));
 }
 
+static bool
+refuses_marks(struct app *a, const struct verb *v)
+{
+	return v->plan != NULL && command_row_takes_marks(v) &&
+	    command_row_refuses_marks(a);
+}
+
 void
 command_choose(struct app *a, const struct verb *v)
 {
 	struct err err = { 0 };
 	struct verb_call call;
 
+	if (refuses_marks(a, v))
+		return;
 	if (v->goal == verb_plan_read_maintenance) {
 		app_maintenance_toggle(a, app_host_meant(a));
 	} else if (v->open == app_history) {
@@ -206,6 +216,10 @@ call_typed(struct app *a, const struct verb *v, const char *args)
 	if (!command_read(a, &call, v, args))
 		return;
 	typed = call.args.n;
+	if (typed < verb_operands(v).least && refuses_marks(a, v)) {
+		verb_call_free(&call);
+		return;
+	}
 	command_row_supply(a, &call, false);
 	begin(a, &call, call.args.n > typed, false);
 }
@@ -220,7 +234,8 @@ command_call(struct app *a, const struct verb *v, const char *args)
 		command_choose(a, v);
 	else if (v->plan != NULL || v->list != NULL)
 		call_typed(a, v, args);
-	else if (v->report != NULL || v->spawn != SPAWN_NEVER)
+	else if ((v->report != NULL && v->open == NULL) ||
+	    v->spawn != SPAWN_NEVER)
 		app_report(a, v, args);
 	else if (args[0] != '\0' && args[0] != '-' && o.n == 0)
 		return false;

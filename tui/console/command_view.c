@@ -107,7 +107,8 @@ show_list(struct app *a, bool hosts, const char *text)
 		return;
 	}
 	found = report_list(&out, FORMAT_TEXT,
-	    hosts ? REPORT_HOSTS : REPORT_VMS_WIDE, a->model, filter.query);
+	    hosts ? REPORT_HOSTS : REPORT_VMS_WIDE, true, a->model,
+	    filter.query);
 	filter_free(&filter);
 	snprintf(title, sizeof title, "%zu %s%s%s%.160s", found,
 	    hosts ? "host" : "VM", found == 1 ? "" : "s",

@@ -90,8 +90,14 @@ void
 command_say(struct app *a, const struct err *err)
 {
 	size_t n = strlen(err->msg);
+	char first[OBS_NAME_MAX + 1];
+	struct row_id id;
 
+	/* A name keeps its case. */
+	snprintf(first, sizeof first, "%.*s", (int)strcspn(err->msg, " :,'"),
+	    err->msg);
 	app_say(a, err->kind == ERR_NONE ? STYLE_STATUS : STYLE_WARN, "%c%s%s",
+	    name_find(a->model, first, &id) ? err->msg[0] :
 	    toupper((unsigned char)err->msg[0]),
 	    n > 0 ? err->msg + 1 : "", n > 0 && err->msg[n - 1] == '?' ? "" :
 	    ".");

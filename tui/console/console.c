@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "tui/console/app_forecast.h"
 #include "tui/console/app_stats.h"
 #include "tui/console/console_int.h"
 #include "tui/widgets/histfile.h"
@@ -229,6 +230,10 @@ foresee(struct console *c, struct mono now, struct mono *deadline)
 {
 	uint64_t changes = c->foresight.changes;
 
+	if (app_forecast_follow(&c->app)) {
+		console_work_plan(c);
+		c->dirty = true;
+	}
 	if (c->app.prospects == NULL)
 		return;
 	foresight_turn(&c->foresight, now, deadline);

@@ -166,7 +166,7 @@ view_words(struct canvas *c, const struct layout *l, const struct frame *f,
     struct canvas *drawn)
 {
 	const struct layer *at = &f->ui->layer[f->ui->nlayers - 1];
-	struct rect all = { 0, l->titles.y, c->w, l->titles.h + l->body.h };
+	struct rect all = { 0, 0, c->w, l->body.y + l->body.h };
 
 	if (at->view == VIEW_HOME) {
 		home_story_draw(drawn, l->story, f);

@@ -18,6 +18,13 @@
 #include "tui/session/preflight.h"
 
 void
+order_brief_preview(char *out, const struct verb_result *r)
+{
+	snprintf(out, sizeof r->preview, "%.*s%s", (int)r->diff_from,
+	    r->preview, r->preview + (r->diff_from > 0 ? r->diff_to : 0));
+}
+
+void
 order_free(struct order *o)
 {
 	order_unplan(o);

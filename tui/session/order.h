@@ -38,6 +38,10 @@ struct verb_result {
 	struct verb_usage memory, pool; /* for the bars of a form */
 };
 
+/* The preview without its lines of configuration, if a sentence precedes them.
+ * out has the size of the preview. */
+void order_brief_preview(char *out, const struct verb_result *r);
+
 struct order_target {
 	uint32_t vm, host; /* host: the one that is meant, or MODEL_NONE */
 	char *path;        /* of a restore, in place of the argument; or NULL */

@@ -12,6 +12,7 @@
 enum planning_state {
 	PLANNING_NONE,
 	PLANNING_WAITS,  /* it is being worked out */
+	PLANNING_FORECASTS, /* likewise, but only for the forecast */
 	PLANNING_READY,
 	PLANNING_FAILED, /* why is in error */
 };

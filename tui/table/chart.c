@@ -122,9 +122,12 @@ chart_subject(char *out, size_t size, const struct timeline_want *w)
 }
 
 static const char *
-words_of(char out[TEXT_MAX], const struct chart_metric *m, int64_t value)
+words_of(char out[TEXT_MAX], const struct chart *c, enum stats_metric k,
+    int64_t value)
 {
-	m->words(out, value);
+	chart_metrics(c->timeline->want.kind)[k].words(out,
+	    k == STATS_CPU && c->vcpus > 0 && value > 0 ? value / c->vcpus :
+							  value);
 	return out + strspn(out, " ");
 }
 
@@ -136,10 +139,15 @@ put_caption(struct doc *d, const struct chart *c, enum stats_metric k)
 	const struct chart_metric *m = &chart_metrics(t->want.kind)[k];
 	const struct timeline_range r = chart_range(c);
 	const struct stats_sum sum = timeline_sum(t, k, r);
-	/* The history lacks the number of vCPUs, so it has no share of them. */
-	const bool per_vcpu = t->want.kind == STATS_OF_VM && k == STATS_CPU;
-	char average[TEXT_MAX], peak[TEXT_MAX], when[TEXT_MAX];
+	const bool is_vm_cpu = t->want.kind == STATS_OF_VM && k == STATS_CPU;
+	const bool per_vcpu = is_vm_cpu && c->vcpus == 0;
+	char average[TEXT_MAX], peak[TEXT_MAX], when[TEXT_MAX], scale[40] = "";
 
+	/* The history lacks the number of vCPUs, which may have changed. */
+	if (is_vm_cpu && c->width >= 80)
+		snprintf(scale, sizeof scale,
+		    per_vcpu ? "; a vCPU is 100" : "; of %d vCPU%s", c->vcpus,
+		    c->vcpus == 1 ? "" : "s");
 	canvas_printf(&d->c, 0, d->y, LABEL, STYLE_TITLE, "%c%s",
 	    k == c->selected ? '>' : ' ', per_vcpu ? "CPU%" : m->label);
 	date_of(when, timeline_time(t, timeline_peak(t, k, r)));
@@ -149,10 +157,10 @@ put_caption(struct doc *d, const struct chart *c, enum stats_metric k)
 	else
 		canvas_printf(&d->c, LABEL, d->y, c->width - LABEL,
 		    STYLE_NORMAL, "average %s%s, peak %s%s %s %s%s",
-		    words_of(average, m, stats_average(&sum)), m->unit,
-		    words_of(peak, m, sum.peak), m->unit,
+		    words_of(average, c, k, stats_average(&sum)), m->unit,
+		    words_of(peak, c, k, sum.peak), m->unit,
 		    t->step == STATS_MINUTE ? "at" : "after", when + MONTH_AT,
-		    per_vcpu && c->width >= 80 ? "; a vCPU is 100" : "");
+		    scale);
 	doc_blank(d);
 }
 
@@ -182,7 +190,7 @@ put_bars(struct doc *d, const struct chart *c, enum stats_metric k)
 	char scale[TEXT_MAX];
 
 	canvas_right(&d->c, 0, d->y, MARGIN - 1, STYLE_FAINT,
-	    words_of(scale, &chart_metrics(t->want.kind)[k], top));
+	    words_of(scale, c, k, top));
 	for (int x = 0; x < count_columns(c); x++) {
 		const struct stats_sum s = timeline_sum(t, k, slots_of(c, x));
 

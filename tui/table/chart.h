@@ -32,6 +32,7 @@ struct chart {
 	int64_t cursor;  /* a time; 0: the captions sum up the whole period */
 	size_t selected; /* a graph; STATS_METRICS: none */
 	bool alone;      /* only that one is drawn */
+	int vcpus; /* of a VM, whose CPU is then a share of these; 0: unknown */
 };
 
 /* The slots in the cursor's column, or all of them. */

@@ -268,10 +268,10 @@ text_vcpus(const struct item *it, struct cell_text *out)
 
 	switch (it->row->id.kind) {
 	case ROW_CLUSTER:
-		n = it->sum != NULL ? it->sum->cpus : -1;
+		n = it->sum != NULL ? (int64_t)it->sum->vcpus : -1;
 		break;
 	case ROW_HOST:
-		n = it->host->seen ? it->host->facts.cpus : -1;
+		n = it->host->seen ? (int64_t)it->host->vcpus : -1;
 		break;
 	case ROW_DOM0:
 		n = it->host->seen ? it->host->dom0.vcpus : -1;

@@ -189,16 +189,12 @@ static void
 if_host_dies(const struct prospect *p, struct cell_text *out)
 {
 	const struct outlook *o = &p->out;
+	char word[PROSPECT_WORD];
 
 	if (!p->known)
 		return;
-	if (o->lost > 0)
-		snprintf(out->buf, sizeof out->buf, "!lose %u%s", o->lost,
-		    o->rough ? "?" : "");
-	else if (o->wait > 0)
-		snprintf(out->buf, sizeof out->buf, "%u wait", o->wait);
-	else
-		snprintf(out->buf, sizeof out->buf, "ok");
+	prospect_word(word, p);
+	snprintf(out->buf, sizeof out->buf, "%s%s", o->lost > 0 ? "!" : "", word);
 	column_say(out, out->buf, p->passing ? STYLE_BUSY : o->lost > 0 ? STYLE_WARN :
 	    o->wait > 0 ? STYLE_MID : STYLE_NORMAL);
 }

@@ -10,6 +10,7 @@
 
 #include "core/base/bisect.h"
 #include "core/base/mem.h"
+#include "core/base/natural.h"
 #include "core/model/lost.h"
 #include "tui/table/table.h"
 
@@ -116,7 +117,7 @@ cmp_str(const char *a, const char *b)
 {
 	if (a == NULL || b == NULL)
 		return (a != NULL) - (b != NULL);
-	return strcmp(a, b);
+	return natural_compare(a, b);
 }
 
 static int

@@ -64,7 +64,7 @@ set_rank(struct wants *ws, const char *id, int rank)
 static void
 adapt(struct wants *ws, const struct ui *ui, int width)
 {
-	enum { AFTER_MEMORY = 4, AT_80_COLUMNS = 7, LAST = 30 };
+	enum { AFTER_MEMORY = 4, AT_80_COLUMNS = 6, LAST = 30 };
 	enum { AROUND_NAME = 6, GROUP_W = 18 };
 	struct want *name = &ws->v[ws->name];
 	size_t bar = table_find("cpubar");
@@ -74,8 +74,12 @@ adapt(struct wants *ws, const struct ui *ui, int width)
 		set_rank(ws, "cpubar", AFTER_MEMORY);
 	else
 		set_rank(ws, "cpu", LAST);
-	if (ui->addresses)
+	if (ui->addresses) {
 		set_rank(ws, "ip", AT_80_COLUMNS);
+		set_rank(ws, "replica", AT_80_COLUMNS + 1);
+		set_rank(ws, "membar", AT_80_COLUMNS + 2);
+		set_rank(ws, "pool", AT_80_COLUMNS + 2);
+	}
 	/* Beside the side pane, only one of the two fits. */
 	if (ui->addresses && (ui->home.side || ui->home.side_due)) {
 		set_rank(ws, "replica", AT_80_COLUMNS);

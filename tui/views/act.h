@@ -44,6 +44,7 @@ struct act {
 	bool insist;                /* something has: it is asked in any case */
 	bool yes;                   /* it was said beforehand */
 	bool dry;                   /* what would run is all that is wanted */
+	bool steps_toggled;         /* against what the box shows at first */
 	bool verbose;               /* as exact commands, with their scripts */
 	char error[512];            /* what is wrong with what was typed */
 	char word[OBS_NAME_MAX + 1]; /* ACT_CONFIRM: that must be typed */

@@ -16,7 +16,7 @@
 #include "tui/session/planning.h"
 #include "tui/views/ui.h"
 
-enum { WIDEST = 100, QUESTION_H = 2, INPUT_LEAST = 12 };
+enum { WIDEST = 100, QUESTION_H = 2, INPUT_LEAST = 12, LOSSES_MOST = 12 };
 
 static enum style
 loss_style(const struct action *a, const struct model *m)
@@ -164,12 +164,11 @@ offer_cold_reboot(struct doc *d, const struct order *o, const struct frame *f)
 static void
 put_losses(struct doc *d, const struct act *x, const struct model *m)
 {
-	enum { MOST = 12 };
 	const char *production;
 	size_t told = 0;
 	char text[400];
 
-	for (size_t i = 0; i < x->order.n && told < MOST; i++) {
+	for (size_t i = 0; i < x->order.n && told < LOSSES_MOST; i++) {
 		struct action a = order_planned_action(&x->order, i, m);
 
 		if (!x->order.v[i].planned)
@@ -277,11 +276,50 @@ build_type(struct doc *d, const struct act *x, const struct frame *f)
 	}
 }
 
-/* One sentence says all that it does, and it destroys nothing. */
-static bool
-is_summed_up(const struct act *x)
+/* What a command does, in plain words; or "". */
+static const char *
+words_of(const struct verb_result *r)
 {
-	return x->order.built.summary[0] != '\0' && x->order.built.word[0] == '\0';
+	return r->explains || r->summary[0] == '\0' ? r->preview : r->summary;
+}
+
+/* Whether its sentence leaves nothing open, such as a disk or a host. */
+static bool
+is_fully_told(enum action_kind kind)
+{
+	return kind == ACTION_SHUTDOWN || kind == ACTION_REBOOT ||
+	    kind == ACTION_KILL || kind == ACTION_PAUSE ||
+	    kind == ACTION_UNPAUSE || kind == ACTION_MIGRATE ||
+	    kind == ACTION_MOVE;
+}
+
+/* The steps wait behind a key, unless only they say what happens, or name all
+ * the data that is destroyed. */
+static bool
+shows_steps(const struct act *x)
+{
+	const struct verb_result *r = &x->order.built;
+	bool are_needed = x->call.verb != NULL ?
+	    words_of(r)[0] == '\0' || r->word[0] != '\0' :
+	    x->order.planning == NULL && (x->order.nplanned > LOSSES_MOST ||
+	    !is_fully_told(x->order.action.kind));
+
+	return are_needed != x->steps_toggled;
+}
+
+/* After a sentence, the lines of the configuration wait with the steps. */
+static void
+put_words(struct doc *d, const struct act *x)
+{
+	const struct verb_result *r = &x->order.built;
+	char brief[sizeof r->preview];
+
+	if (words_of(r) != r->preview || shows_steps(x)) {
+		doc_lines(d, 0, STYLE_NORMAL, words_of(r));
+		return;
+	}
+	order_brief_preview(brief, r);
+	doc_lines(d, 0, STYLE_NORMAL, brief);
 }
 
 /* Returns a line that must be seen. */
@@ -308,8 +346,7 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 	if (x->order.action.kind == ACTION_REBOOT && !x->order.action.cold)
 		offer_cold_reboot(d, &x->order, f);
 	if (x->order.nplanned > 0)
-		doc_lines(d, 0, STYLE_NORMAL, x->order.built.explains ?
-		    x->order.built.preview : x->order.built.summary);
+		put_words(d, x);
 	if (x->stage == ACT_LOOK) {
 		doc_blank(d);
 		doc_text(d, 0, STYLE_FAINT, "Checking whether all VMs still "
@@ -320,8 +357,7 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 		doc_text(d, 0, STYLE_WARN, x->order.admission.why);
 	}
 	put_refusals(d, x, f->model);
-	/* A plan's steps are what the box is over. */
-	if (x->order.planning == NULL && !is_summed_up(x))
+	if (shows_steps(x))
 		put_commands(d, x, f->model);
 	return x->top;
 }
@@ -392,8 +428,9 @@ question(char *out, size_t size, const struct frame *f)
 		return;
 	case ACT_ASK:
 		add_key(out, size, f, "do-it", "confirms");
-		if (is_summed_up(x))
-			add_key(out, size, f, "dry-run", "shows the steps");
+		if (x->order.plan.n > 0)
+			add_key(out, size, f, "dry-run", shows_steps(x) ?
+			    "hides the steps" : "shows the steps");
 		break;
 	case ACT_REFUSED:
 		if (x->order.may_confirm_down)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/natural.h"
 #include "tui/table/rows.h"
 #include "tui/term/text.h"
 #include "tui/views/view.h"
@@ -13,7 +14,7 @@ by_name(const void *a, const void *b)
 {
 	const struct vm *x = *(const struct vm *const *)a;
 	const struct vm *y = *(const struct vm *const *)b;
-	int d = strcmp(x->name != NULL ? x->name : "",
+	int d = natural_compare(x->name != NULL ? x->name : "",
 	    y->name != NULL ? y->name : "");
 
 	return d != 0 ? d : (x->id > y->id) - (x->id < y->id);

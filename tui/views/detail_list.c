@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/natural.h"
 #include "tui/table/rows.h"
 #include "tui/table/table.h"
 
@@ -34,7 +35,7 @@ compare(const void *p, const void *q)
 		return a->troubled ? -1 : 1;
 	if (a->cpu_pm != b->cpu_pm)
 		return a->cpu_pm > b->cpu_pm ? -1 : 1;
-	names = strcmp(a->name, b->name);
+	names = natural_compare(a->name, b->name);
 	return names != 0 ? names :
 	    (a->row.id.id > b->row.id.id) - (a->row.id.id < b->row.id.id);
 }

@@ -149,8 +149,7 @@ count_rooms(char *out, size_t size, const struct prospects *p,
 	for (size_t i = 0; p != NULL && i < p->nclusters; i++) {
 		const struct prospect_cluster *c = &p->clusters[i];
 
-		if (!c->known || c->failures == 0 || c->passing ||
-		    c->can.verdict != verdict)
+		if (!prospect_cluster_warns(c) || c->can.verdict != verdict)
 			continue;
 		if (n++ == 0)
 			prospect_cluster_word(word, sizeof word, c);
@@ -462,7 +461,8 @@ filter_line(struct canvas *c, struct rect r, const struct frame *f)
 	    ui->filter_typing ? "/" : "filter: ");
 	if (ui->filter_typing)
 		used += lineedit_draw(&ui->line, c, (struct rect){ r.x + used,
-		    r.y, r.w - used - ROOM_FOUND, 1 }, STYLE_INPUT);
+		    r.y, r.w - used - ROOM_FOUND, 1 },
+		    ui->filter_is_old ? STYLE_TAB : STYLE_INPUT);
 	else
 		used += canvas_text(c, r.x + used, r.y,
 		    r.w - used - ROOM_FOUND, STYLE_INPUT, ui->filter_text);
@@ -477,6 +477,9 @@ filter_line(struct canvas *c, struct rect r, const struct frame *f)
 	if (ui->msg[0] != '\0')
 		canvas_printf(c, r.x + used + 2, r.y, r.w - used - 3,
 		    ui->msg_style, "; %s", ui->msg);
+	else if (ui->filter_is_old)
+		canvas_text(c, r.x + used + 2, r.y, r.w - used - 3,
+		    STYLE_INPUT, "; typing replaces it, Space adds to it");
 	else if (ui->filter.note[0] != '\0')
 		canvas_printf(c, r.x + used + 2, r.y, r.w - used - 3,
 		    ui->filter.waits ? STYLE_INPUT : STYLE_WARN, "; %s",

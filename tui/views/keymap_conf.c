@@ -140,6 +140,8 @@ is_new_default(const struct binding *b, uint32_t key)
 {
 	return (b->cmd >= CMD_FAILOVER && b->cmd < CMD_HISTORY) ||
 	    (b->cmd == CMD_ACT_COLD && key == KEYC_F(4)) ||
+	    (b->cmd == CMD_EDIT_DEF && key == 'e') ||
+	    b->cmd == CMD_EVENTS_PANE || b->cmd == CMD_GOTO ||
 	    strcmp(b->name, "alarm-history") == 0;
 }
 

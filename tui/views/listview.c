@@ -6,10 +6,10 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/base/natural.h"
 #include "tui/term/words.h"
 
 bool
@@ -50,7 +50,7 @@ compare_cells(const struct listing_row *a, const struct listing_row *b,
 		    (a->numbers[i] < b->numbers[i]);
 	if (a->suffixes[i] != NULL || b->suffixes[i] != NULL)
 		return a->suffixes[i] != NULL ? 1 : -1;
-	return strcasecmp(a->cells[i], b->cells[i]);
+	return natural_compare(a->cells[i], b->cells[i]);
 }
 
 /* Blank cells come last in both directions. */

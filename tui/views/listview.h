@@ -55,7 +55,9 @@ struct listview_columns {
 		int x, w;
 	} v[LISTING_COLUMNS];
 	size_t n;
-	int fold_x, count_x; /* of a group's mark and its number of members */
+	int fold_x;  /* of a group's mark */
+	int count_w; /* of its number of members, in the first column */
+	int end_x;   /* behind the last column */
 	bool is_meant[LISTING_COLUMNS]; /* for the screen, by the table's index
 					 */
 	bool is_cut;                    /* the table is wider than the screen */

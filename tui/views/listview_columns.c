@@ -1,6 +1,5 @@
-/* Fits a list's columns to the width of the screen. In a table that is too
- * wide, empty columns go first, then wide ones shrink, and then the end is cut.
- */
+/* Fits a list's columns to the width of the screen. Empty columns are left out.
+ * In a table that is too wide, wide ones shrink, and then the end is cut. */
 #include <stdio.h>
 #include <string.h>
 
@@ -58,12 +57,26 @@ total_width(const struct listview_columns *c)
 	return w;
 }
 
-/* From the end, until the others fit. */
-static void
-drop_empty(struct listview_columns *c, const struct listing *t, int room)
+/* Whether no row has a text there. Rows with columns of their own count only
+ * for those. */
+static bool
+is_empty(const struct listing *t, size_t column, bool inner)
 {
-	for (size_t k = c->n; k-- > 0 && total_width(c) > room;)
-		if (t->widths[c->v[k].index] == 0)
+	if (t->of_groups == NULL)
+		return t->widths[column] == 0;
+	for (const struct listing_row *r = t->rows; r < t->rows + t->n; r++)
+		if (r->inner == inner && column < r->n &&
+		    r->cells[column][0] != '\0')
+			return false;
+	return true;
+}
+
+/* The first one stays, as a heading begins there. */
+static void
+drop_empty(struct listview_columns *c, const struct listing *t, bool inner)
+{
+	for (size_t k = c->n; k-- > 1;)
+		if (is_empty(t, c->v[k].index, inner))
 			memmove(&c->v[k], &c->v[k + 1],
 			    (--c->n - k) * sizeof *c->v);
 }
@@ -106,7 +119,7 @@ place(struct listview_columns *c, int x, int end, int last_w)
 		x += column->w + GAP;
 	}
 	c->n = k;
-	c->count_x = x - GAP < end ? x - GAP : end;
+	c->end_x = x - GAP < end ? x - GAP : end;
 }
 
 void
@@ -115,7 +128,7 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 {
 	const struct listing *t = v->table;
 	const char *const *names = names_of(t, inner, width);
-	int x = v->has_marks ? 3 : 1, end = width;
+	int x = v->has_marks ? 3 : 1;
 
 	*out = (struct listview_columns){ .fold_x = x };
 	if (v->most_members > 0)
@@ -124,7 +137,7 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 	    (t->of_groups != NULL || t->rows[0].heading != NULL))
 		x += INDENT;
 	else if (v->most_members > 0)
-		end -= snprintf(NULL, 0, " +%zu!", v->most_members);
+		out->count_w = snprintf(NULL, 0, " +%zu!", v->most_members);
 	for (; names != NULL && names[out->n] != NULL &&
 	     (t->shown == 0 || out->n < t->shown);
 	     out->n++) {
@@ -134,12 +147,13 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 		out->v[out->n] = (struct listview_column){ i,
 			.w = natural_width(t, i, width) };
 	}
-	if (t->n > 0) /* sentences get all the room */
-		drop_empty(out, t, t->wraps ? 0 : end - x);
-	out->is_cut = total_width(out) > end - x;
+	out->v[0].w += out->count_w;
+	if (t->n > 0)
+		drop_empty(out, t, inner);
+	out->is_cut = total_width(out) > width - x;
 	if (out->is_cut && out->n > 1)
-		shrink(out, end - x);
-	place(out, x, end,
+		shrink(out, width - x);
+	place(out, x, width,
 	    t->on_screen != NULL && t->n > 0 && t->rows[0].detail != NULL ?
 		SHRINK_TO :
 		STUMP_W);

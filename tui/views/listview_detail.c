@@ -92,7 +92,7 @@ listview_put_detail(struct doc *d, const struct listview *v,
 	if (row == NULL)
 		return;
 	c = row->inner ? &l->inner : &l->outer;
-	if (row->heading != NULL && utf8_columns(row->heading) > c->count_x)
+	if (row->heading != NULL && utf8_columns(row->heading) > c->end_x)
 		doc_text(d, 0, STYLE_NORMAL, row->heading);
 	if (row->heading == NULL && !l->wraps)
 		put_cut_cells(d, v->table, row, c);

@@ -247,9 +247,11 @@ draw_cell(struct canvas *c, struct rect r, const struct listing *t,
 		canvas_text(c, r.x, r.y, r.w, style, row->cells[i]);
 }
 
+/* The count follows the group's name: further right, it would seem to belong to
+ * a column. */
 static void
 draw_fold(struct canvas *c, int y, const struct listview_line *line,
-    const struct listview_columns *columns)
+    const struct listview_columns *columns, int name_end)
 {
 	if (line->row->inner)
 		canvas_put(c, columns->fold_x, y, STYLE_RULE, MEMBER);
@@ -258,8 +260,7 @@ draw_fold(struct canvas *c, int y, const struct listview_line *line,
 	canvas_put(c, columns->fold_x, y, STYLE_LABEL,
 	    line->is_open ? OPEN : FOLDED);
 	if (!line->is_open)
-		canvas_printf(c, columns->count_x + 1, y,
-		    c->w - columns->count_x - 1,
+		canvas_printf(c, name_end + 1, y, c->w - name_end - 1,
 		    line->hides_alert ? STYLE_WARN : STYLE_FAINT, "+%zu%s",
 		    line->members, line->hides_alert ? "!" : "");
 }
@@ -270,15 +271,20 @@ draw_line(struct canvas *c, struct rect r, const struct listview *v,
 {
 	const struct listing_row *row = line->row;
 	struct listview_columns columns = *columns_of(l, row);
+	int name_end = columns.v[0].x;
 
 	if (row->mark != NULL)
 		canvas_text(c, r.x, r.y, 2, row->mark_style, row->mark);
 	if (row->heading != NULL) {
 		int x = columns.v[0].x, count_w = line->members > 0 ? 6 : 0;
 
-		columns.count_x = x +
-		    canvas_text(c, x, r.y, r.w - x - count_w,
-			row->alert ? STYLE_WARN : STYLE_HOST, row->heading);
+		name_end += canvas_text(c, x, r.y, r.w - x - count_w,
+		    row->alert ? STYLE_WARN : STYLE_HOST, row->heading);
+	} else if (line->members > 0) {
+		int w = utf8_columns(row->cells[columns.v[0].index]);
+
+		columns.v[0].w -= columns.count_w;
+		name_end += w < columns.v[0].w ? w : columns.v[0].w;
 	}
 	for (size_t k = 0; row->heading == NULL && k < columns.n; k++) {
 		const struct listview_column *column = &columns.v[k];
@@ -289,7 +295,7 @@ draw_line(struct canvas *c, struct rect r, const struct listview *v,
 				k + 1 == columns.n ? r.h : 1 },
 			    v->table, row, column->index);
 	}
-	draw_fold(c, r.y, line, &columns);
+	draw_fold(c, r.y, line, &columns, name_end);
 }
 
 static void

@@ -181,7 +181,7 @@ add_list(struct offers *o, const struct frame *f)
 	add_named(o, f, "actions", "Actions");
 	add(o,
 	    (struct offer){ keymap_shown(keymap_named(f->keys, "search")),
-		"Find", OFFER_NEEDED });
+		"Filter", OFFER_NEEDED });
 	add(o,
 	    (struct offer){
 		.key = keymap_shown(keymap_named(f->keys, "list-sort-next")),
@@ -208,6 +208,15 @@ can_steer_job(const struct frame *f)
 					     listview_selected_id(f));
 
 	return job != NULL && !job_over(job) && job->id < OTHERJOBS_ID;
+}
+
+static bool
+has_remedy(const struct frame *f)
+{
+	struct forecast_remedy r;
+
+	forecast_remedy(&r, f, (uint32_t)(listview_selected_id(f) - 1));
+	return r.way == FORECAST_RULES || r.way == FORECAST_COMMAND;
 }
 
 /* Each stage of the dialog before an action has keys of its own. */
@@ -247,9 +256,24 @@ label_of(const struct frame *f, const struct binding *b)
 		return NULL;
 	if (b->cmd == CMD_ACT_COLD && action->kind == ACTION_REBOOT)
 		return action->cold ? "Warm" : "Cold";
+	if (b->cmd == CMD_SEARCH && (ui_context(f->ui) & CTX_ROWS) != 0)
+		return "Filter";
+	if (b->cmd == CMD_FORECAST_REMEDY && !has_remedy(f))
+		return "Details";
 	if (b->cmd == CMD_PLAN_RUN && f->ui->planning.dry)
 		return "Steps";
 	return b->cmd == CMD_MORE && top_layer(f)->more ? "Less" : b->label;
+}
+
+static void
+add_forecast(struct offers *o, const struct frame *f)
+{
+	static const char *const names[] = { "remedy", "previous-host",
+		"next-host", "next-weak-host", "what-if" };
+
+	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+		add_named(o, f, names[i],
+		    label_of(f, keymap_named(f->keys, names[i])));
 }
 
 void
@@ -267,6 +291,8 @@ offers_collect(struct offers *o, const struct frame *f)
 		    ctx == CTX_HOME ? f->ui->sel : top_layer(f)->about);
 	if (ctx == CTX_OUTPUT && top_layer(f)->view == VIEW_LIST)
 		add_list(o, f);
+	if (ctx == CTX_FORECAST)
+		add_forecast(o, f);
 	for (const struct binding *b = f->keys->v; b < f->keys->v + f->keys->n;
 	     b++)
 		if ((b->contexts & (unsigned)ctx) != 0)

@@ -29,9 +29,10 @@ size_t report_info(struct buf *out, const struct model *m, const char *name);
 
 enum report_rows { REPORT_HOSTS, REPORT_VMS, REPORT_VMS_WIDE /* with addresses */ };
 
-/* The hosts or VMs that match. Other formats than text go to standard output. */
+/* The hosts or VMs that match. Other formats than text go to standard output.
+ * A person reads "stopped" where scripts rely on "dormant". */
 size_t report_list(struct buf *out, enum listing_format format, enum report_rows rows,
-    const struct model *m, const struct query *q);
+    bool for_person, const struct model *m, const struct query *q);
 
 /* Jobs of the journal, the newest first in v, told the oldest first: a line
  * each; and one with all of its steps. wall_ms: now. */

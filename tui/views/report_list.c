@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/natural.h"
 #include "core/base/utf8.h"
 #include "core/model/crash.h"
 #include "core/model/libvirt.h"
@@ -74,7 +75,7 @@ by_place(const void *a, const void *b)
 
 	if (x->host != y->host)
 		return x->host < y->host ? -1 : 1;
-	c = strcmp(x->name, y->name);
+	c = natural_compare(x->name, y->name);
 	return c != 0 ? c : uuid_cmp(&x->uuid, &y->uuid);
 }
 
@@ -107,7 +108,7 @@ vm_state_text(char *out, size_t size, const struct model *m,
 
 static void
 add_vm(struct listing *t, const struct model *m, const struct vm *vm,
-    enum listing_format format)
+    enum listing_format format, bool for_person)
 {
 	const struct vm_copy *c = vm_main(vm);
 	char state[96], uuid[UUID_STR] = "", address[64] = "";
@@ -115,6 +116,9 @@ add_vm(struct listing *t, const struct model *m, const struct vm *vm,
 	struct crash crash;
 
 	vm_state_text(state, sizeof state, m, vm);
+	if (for_person && format == FORMAT_TEXT &&
+	    strcmp(state, vm_state_name(VM_DORMANT)) == 0)
+		snprintf(state, sizeof state, "stopped");
 	if (vm->crashed && format == FORMAT_TEXT)
 		snprintf(state, sizeof state, "crashed");
 	if (!uuid_is_nil(&vm->uuid))
@@ -158,7 +162,7 @@ report_kind(const char *word, size_t n, bool *hosts)
 
 static void
 list_vms(struct listing *t, const struct model *m, const struct query *q,
-    enum listing_format format)
+    enum listing_format format, bool for_person)
 {
 	static const char *const columns[] = { VM_COLUMNS, NULL };
 	static const char *const keys[] = { VM_COLUMNS, "manager", "crashed_at",
@@ -176,7 +180,7 @@ list_vms(struct listing *t, const struct model *m, const struct query *q,
 		qsort(all, n, sizeof(const struct vm *), by_place);
 	t->columns = format == FORMAT_JSON ? keys : columns;
 	for (size_t i = 0; i < n; i++)
-		add_vm(t, m, all[i], format);
+		add_vm(t, m, all[i], format, for_person);
 	x_free(all);
 }
 
@@ -246,7 +250,7 @@ list_hosts(struct listing *t, const struct model *m, const struct query *q)
 
 size_t
 report_list(struct buf *out, enum listing_format format, enum report_rows rows,
-    const struct model *m, const struct query *q)
+    bool for_person, const struct model *m, const struct query *q)
 {
 	static const char *const host_titles[] = { "HOST", "CLUSTER", "STATE",
 		"VIA", "XEN", "CPUS", "CPU%", "MEMORY", "VMS", "UPTIME", NULL };
@@ -260,7 +264,7 @@ report_list(struct buf *out, enum listing_format format, enum report_rows rows,
 	if (hosts)
 		list_hosts(&t, m, q);
 	else
-		list_vms(&t, m, q, format);
+		list_vms(&t, m, q, format, for_person);
 	if (format != FORMAT_TEXT)
 		listing_print(&t, format, true);
 	else

@@ -10,6 +10,21 @@
 #include "tui/views/view.h"
 #include "tui/widgets/found.h"
 
+/* The console draws the wall on the whole screen. Only a menu hides it. */
+static void
+draw_nothing(struct canvas *c, const struct layout *l, const struct frame *f)
+{
+	(void)c;
+	(void)l;
+	(void)f;
+}
+
+static const struct view view_wall = {
+	.name = "wall",
+	.ctx = CTX_WALL,
+	.draw = draw_nothing,
+};
+
 const struct view *const views[VIEW_COUNT] = {
 	[VIEW_HOME] = &view_home,
 	[VIEW_DETAIL] = &view_detail,
@@ -25,6 +40,8 @@ const struct view *const views[VIEW_COUNT] = {
 	[VIEW_STATS] = &view_stats,
 	[VIEW_LIST] = &view_list,
 	[VIEW_FORM] = &view_form,
+	[VIEW_FORECAST] = &view_forecast,
+	[VIEW_WALL] = &view_wall,
 };
 
 enum context

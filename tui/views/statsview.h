@@ -12,6 +12,7 @@ struct statsview {
 	struct mono due;           /* when it is to be read again */
 	int64_t cursor;            /* as in struct chart */
 	size_t selected;
+	int vcpus; /* as in struct chart */
 };
 
 /* How it is drawn in that room. */

@@ -49,7 +49,7 @@ put_headline(struct doc *d, const struct frame *f, const struct job *job,
     const struct job_rows *rows)
 {
 	int64_t end_ms = job->ended_ms > 0 ? job->ended_ms : f->wall_ms;
-	char state[64], time[TEXT_MAX], count[100], goal[300];
+	char state[64], time[TEXT_MAX], count[100], goal[JOBS_TEXT];
 	int x = 1, y = d->y, end = d->c.w - 1;
 
 	doc_blank(d);
@@ -60,11 +60,8 @@ put_headline(struct doc *d, const struct frame *f, const struct job *job,
 	canvas_right(&d->c, 0, y, end, STYLE_NORMAL, count);
 	end -= utf8_columns(count) + 2;
 	x += 2 + canvas_text(&d->c, x, y, end - x, job_style(job), state);
-	/* The journal has an older word for a failback than its plan has. */
-	goal_title(goal, sizeof goal, job->goal);
 	canvas_text(&d->c, x, y, end - x, STYLE_HOST,
-	    job->goal->kind == REORG_RETURN && !job->partly ? goal :
-							      job->title);
+	    jobs_reword(goal, job, job->title));
 }
 
 /* A job that has ended badly keeps the part that it has not done empty. */

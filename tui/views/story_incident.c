@@ -152,9 +152,9 @@ next_step(char out[SENTENCE], const struct frame *f, const struct incident *i,
 		    i->subject);
 	else if (i->acked_by == NULL)
 		snprintf(out, SENTENCE,
-		    "Next: acknowledge it with %s, in the alarms (%s).",
-		    keymap_first(key, f->keys, "acknowledge"),
-		    keymap_first(text, f->keys, "alarms"));
+		    "Next: press %s for the alarms, then %s to acknowledge.",
+		    keymap_first(text, f->keys, "alarms"),
+		    keymap_first(key, f->keys, "acknowledge"));
 }
 
 /* The event, whether the outage is over, and its price: each in its own colour,

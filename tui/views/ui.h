@@ -15,6 +15,7 @@
 #include "tui/term/style.h"
 #include "tui/views/act.h"
 #include "tui/views/action_menu.h"
+#include "tui/views/forecast.h"
 #include "tui/views/liststate.h"
 #include "tui/views/sheet.h"
 #include "tui/views/statsview.h"
@@ -43,7 +44,7 @@ struct row_id {
 enum view_id {
 	VIEW_HOME, VIEW_DETAIL, VIEW_LOG, VIEW_HELP, VIEW_OUTPUT, VIEW_ALARMS,
 	VIEW_XENLOG, VIEW_VMCONSOLE, VIEW_JOBS, VIEW_JOB, VIEW_PLAN, VIEW_STATS,
-	VIEW_LIST, VIEW_FORM,
+	VIEW_LIST, VIEW_FORM, VIEW_FORECAST, VIEW_WALL,
 	VIEW_COUNT
 };
 
@@ -135,8 +136,9 @@ struct ui {
 	char searched[UI_FILTER_MAX]; /* the last filter, for n and N */
 	struct saved saved;
 	struct marks marks;
-	uint32_t kept;   /* VM that is shown whatever the filter; MODEL_NONE */
+	uint32_t kept;   /* selected VM that no longer matches; MODEL_NONE */
 	bool filter_typing;
+	bool filter_is_old; /* in the line: the next letter replaces it */
 	bool searching;  /* that line is the search of the topmost view */
 	bool command_typing;
 	struct lineedit line;      /* of what is being typed */
@@ -166,6 +168,7 @@ struct ui {
 	struct supposed supposed; /* for plans and prospects */
 	struct planning planning; /* a reorganisation that is looked at */
 
+	struct forecast forecast;
 	struct statsview stats;
 	struct sheet_list list;
 	struct sheet_form form;

@@ -41,7 +41,7 @@ extern const struct view view_jobs;
 extern const struct view view_job;
 extern const struct view view_plan;
 extern const struct view view_stats;
-extern const struct view view_list, view_form;
+extern const struct view view_list, view_form, view_forecast;
 
 /* Where keys go now. */
 enum context ui_context(const struct ui *ui);

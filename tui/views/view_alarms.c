@@ -74,6 +74,10 @@ add_sentence(struct listing *out, const struct frame *f, const struct alarm *x)
 	char text[1600], when[TEXT_MAX];
 
 	alarm_sentence(x, text, sizeof text);
+	/* Guard's reasons change while these last. */
+	if (x->state == ALARM_ENDED &&
+	    (x->kind == ALARM_HA_TROUBLE || x->kind == ALARM_HA_UNARMED))
+		buf_puts(&all, "at its end: ");
 	buf_puts(&all, text);
 	if (x->acked) {
 		text_when(when, x->acked_wall_ms, f->wall_ms);

@@ -226,7 +226,7 @@ static void
 screen(struct doc *d, const struct vncview *v)
 {
 	if (v != NULL)
-		doc_factf(d, "Screen", "open at 127.0.0.1:%d here, %zu "
+		doc_factf(d, "Screen", "open at 127.0.0.1:%d, %zu "
 		    "viewer%s", v->vnc->port, v->vnc->viewers,
 		    v->vnc->viewers == 1 ? "" : "s");
 }

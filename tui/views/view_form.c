@@ -286,6 +286,8 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	int hidden;
 
 	draw_title(c, l->titles, s);
+	if (f->ui->act.stage != ACT_NONE) /* its box has the summary */
+		return;
 	if (at.is_framed)
 		draw_frame(c, at.preview,
 		    details && s->summary[0] != '\0' ? "Details" : "Summary");

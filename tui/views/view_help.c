@@ -197,8 +197,7 @@ figures(struct help *h)
 	    "of a VM: of one processor, so 4 vCPUs can reach 400");
 	entry(h, "CPU", "its use as a share of all its processors or vCPUs");
 	entry(h, "PROTECTED", "yes, or the worst gap in its backups and failover");
-	entry(h, "vCPU", "of a VM; of a host its real "
-	    "processors");
+	entry(h, "vCPU", "of a VM; of a host or cluster, those of all its VMs");
 	entry(h, "MEMORY", "used/total of a host; of a VM "
 	    "what it has, and /maximum where that is more");
 	entry(h, "rx tx rd wr", "bytes per second as the VM "

@@ -25,8 +25,8 @@ draw_bar(struct canvas *c, int x, int y, int w, int64_t kb, int64_t all_kb)
 enum { NAME_W = 12 };
 
 /* It counts as the host's tile does: with what dom0 and Xen have. */
-static void
-draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
+void
+plan_draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
     struct reorg_level l, const struct plan_mark *mark)
 {
 	int bar = (r.w - NAME_W - 28) / 2;
@@ -80,8 +80,8 @@ hosts_most(const struct planning *p, struct rect r)
 	return left > r.h / 3 ? left : r.h / 3;
 }
 
-static void
-draw_more_hosts(struct canvas *c, struct rect r, int n)
+void
+plan_draw_more_hosts(struct canvas *c, struct rect r, int n)
 {
 	canvas_printf(c, r.x + 2, r.y, r.w - 2, STYLE_FAINT, "and %d more "
 	    "host%s", n, n == 1 ? "" : "s");
@@ -102,14 +102,14 @@ draw_hosts(struct canvas *c, struct rect r, const struct planning *p)
 		if (!is_shown(&f->hosts[i], v[i]))
 			continue;
 		if (c != NULL)
-			draw_host(c, (struct rect){ r.x, r.y + n, r.w, 1 },
+			plan_draw_host(c, (struct rect){ r.x, r.y + n, r.w, 1 },
 			    &f->hosts[i], v[i], &p->r.mark);
 		n++;
 	}
 	if (named < most && all > named) {
 		if (c != NULL)
-			draw_more_hosts(c, (struct rect){ r.x, r.y + n, r.w,
-			    1 }, all - named);
+			plan_draw_more_hosts(c, (struct rect){ r.x, r.y + n,
+			    r.w, 1 }, all - named);
 		n++;
 	}
 	x_free(v);
@@ -180,14 +180,12 @@ name_width(const struct replan *p, int w)
 static void
 shorten_reason(char *why, int w)
 {
-	static const char *const ends[] = { ": ", " there" };
 	char *end;
 
 	while (utf8_columns(why) > w && (end = strrchr(why, ';')) != NULL)
 		*end = '\0';
-	for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++)
-		if (utf8_columns(why) > w && (end = strstr(why, ends[i])) != NULL)
-			*end = '\0';
+	if (utf8_columns(why) > w && (end = strstr(why, ": ")) != NULL)
+		*end = '\0';
 }
 
 static void

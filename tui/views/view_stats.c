@@ -11,7 +11,7 @@ statsview_chart(const struct statsview *v, struct rect body)
 	int room = body.h - AXIS - 1 - body.h / LINES_PER_MARK;
 	struct chart c = { v->timeline, body.w,
 		room / (int)chart_count(v->want.kind) - 1, v->cursor,
-		v->selected, false };
+		v->selected, false, v->vcpus };
 
 	if (c.lines < 1) {
 		c.alone = true;

@@ -316,9 +316,8 @@ draw_ha(struct canvas *c, struct rect r, const struct model *m)
 
 /* Returns what is left of the line. */
 static struct rect
-draw_gaps(struct canvas *c, struct rect r, const struct model *m)
+draw_gaps(struct canvas *c, struct rect r, unsigned gaps)
 {
-	unsigned gaps = protection_count_gaps(m);
 	int used;
 
 	if (gaps == 0)
@@ -343,8 +342,7 @@ draw_footer(struct canvas *c, struct rect r, const struct wall *w,
 
 	canvas_fill(c, r, STYLE_STATUS, ' ');
 	r = draw_ha(c, r, w->model);
-	if (w->journal != ONLOOK_BLIND)
-		r = draw_gaps(c, r, w->model);
+	r = draw_gaps(c, r, v->unprotected);
 	text_age(age, mono_diff_ms(w->now, v->newest));
 	used = canvas_printf(c, r.x + 1, r.y, r.w - 2, STYLE_STATUS,
 	    "%c newest metrics %s old", wall_beat(w), age);
@@ -408,6 +406,9 @@ draw_silence(struct canvas *c, const struct wall *w, const struct wall_view *v)
 		    "network.");
 	y++;
 	draw_reasons(c, (struct rect){ 0, y, c->w, c->h - y }, v);
+	if (w->quit_hint != '\0')
+		canvas_printf(c, c->w - 8, c->h - 1, 7, STYLE_STATUS, "%c quits",
+		    w->quit_hint);
 }
 
 /* --- All of it --------------------------------------------------------------------------- */
@@ -426,6 +427,31 @@ draw_tiny(struct canvas *c, const struct wall *w, const struct wall_view *v)
 }
 
 void
+wall_notify(struct wall *w, struct mono now, const char *first,
+    const char *second)
+{
+	enum { NOTICE_MS = 6000 };
+
+	snprintf(w->notice[0], sizeof w->notice[0], "%s", first);
+	snprintf(w->notice[1], sizeof w->notice[1], "%s", second);
+	w->notice_until = mono_add_ms(now, NOTICE_MS);
+}
+
+static void
+draw_notice(struct canvas *c, const struct wall *w)
+{
+	int lines = w->notice[1][0] != '\0' ? 2 : 1;
+
+	if (w->notice[0][0] == '\0' || mono_reached(w->notice_until, w->now))
+		return;
+	canvas_fill(c, (struct rect){ 0, c->h - lines, c->w, lines },
+	    STYLE_HEADER_BUSY, ' ');
+	for (int i = 0; i < lines; i++)
+		canvas_text(c, 1, c->h - lines + i, c->w - 2, STYLE_HEADER_BUSY,
+		    w->notice[i]);
+}
+
+void
 wall_draw(const struct wall *w, struct canvas *c)
 {
 	struct wall_layout l;
@@ -435,6 +461,8 @@ wall_draw(const struct wall *w, struct canvas *c)
 	c->ascii = w->ascii;
 	canvas_clear(c);
 	wall_look(&v, w);
+	if (w->journal != ONLOOK_BLIND)
+		v.unprotected = protection_count_gaps(w->model);
 	wall_lay_out(&l, w);
 	g = wall_grid(l.tiles, v.nhosts, count_bad(&v));
 	if (c->w < LEAST_W || c->h < LEAST_H) {
@@ -450,5 +478,6 @@ wall_draw(const struct wall *w, struct canvas *c)
 		draw_news(c, l.news, w, &v);
 		draw_footer(c, l.footer, w, &v, g.pages);
 	}
+	draw_notice(c, w);
 	wall_view_free(&v);
 }

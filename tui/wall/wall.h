@@ -21,6 +21,8 @@ struct wall {
 	struct history *hours; /* each host's CPU in the last hour; or NULL */
 	bool demo, ascii;
 	char quit_hint;      /* the key that the footer names; or 0 */
+	char notice[2][80];  /* lines over the footer, */
+	struct mono notice_until; /* for so long */
 	enum onlook_state journal; /* of what operators do */
 	int64_t page_ms;     /* how long a page is shown */
 	int w, h;
@@ -37,6 +39,9 @@ void wall_init(struct wall *w, const struct model *m,
 void wall_resize(struct wall *w, int width, int height);
 /* Time passes: pages turn. */
 void wall_tick(struct wall *w, struct mono now, int64_t wall_ms);
+/* Shows an answer to a key for some seconds. The second line may be empty. */
+void wall_notify(struct wall *w, struct mono now, const char *first,
+    const char *second);
 void wall_draw(const struct wall *w, struct canvas *c);
 
 /* Silence of all hosts after which the screen says nothing but that. */

@@ -1,5 +1,6 @@
 /* The one thing that the wall says first, in letters that are read from across
- * the room. "ALL OK" needs every host to answer, and no alarm of any age. */
+ * the room. "ALL OK" needs every host to answer, no alarm of any age, room for
+ * a failover, and no unprotected VM. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -136,12 +137,26 @@ tell_incident(struct headline *h, const struct incident *i)
 	fates_loss(h->loss, i);
 }
 
+/* The first cluster that the console's top line reports as "no N+1"; or NULL.
+ */
+static const struct prospect_cluster *
+find_tight_cluster(const struct wall *w)
+{
+	for (size_t i = 0; w->prospects != NULL && i < w->prospects->nclusters;
+	     i++)
+		if (prospect_cluster_warns(&w->prospects->clusters[i]))
+			return &w->prospects->clusters[i];
+	return NULL;
+}
+
 /* When no alarm is loud, and no host is dead. */
 static void
 tell_calm(struct headline *h, const struct wall *w, const struct wall_view *v)
 {
 	unsigned late = v->all.hosts - v->all.live - v->all.resting;
+	const struct prospect_cluster *tight = find_tight_cluster(w);
 	const char *text = "ALL OK";
+	char word[PROSPECT_WORD];
 
 	h->style = STYLE_WARN;
 	if (late > 0) {
@@ -155,7 +170,13 @@ tell_calm(struct headline *h, const struct wall *w, const struct wall_view *v)
 	} else if (v->nalarms > 0) {
 		text = "NO NEW ALARM";
 		h->style = STYLE_BUSY;
+	} else if (tight != NULL) {
+		prospect_cluster_word(word, sizeof word, tight);
+		text = word;
+		prospect_cluster_text(h->detail, sizeof h->detail, tight,
+		    w->model);
 	} else {
+		text = v->unprotected > 0 ? "NO ALARM" : text;
 		h->style = STYLE_GOOD;
 	}
 	snprintf(h->text, sizeof h->text, "%s", text);

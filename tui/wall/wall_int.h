@@ -46,6 +46,7 @@ struct wall_view {
 	size_t nclusters;
 	const struct alarm **alarms; /* that go on, the loud ones first */
 	size_t nalarms, nloud;
+	unsigned unprotected;        /* VMs; 0 without the journal */
 	struct mono newest;          /* when any host last said something */
 	bool any;                    /* one ever did */
 };

@@ -92,13 +92,15 @@ vms_text(char *out, size_t size, const struct wall_sum *s)
 }
 
 /* What its death would do, where that is anything, and hosts are to be able to
- * die. Returns whether that is so. */
+ * die. Returns whether it stands beside the `used` columns; without room there,
+ * it takes a line of its own. */
 static bool
 draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
     int used)
 {
 	const struct outlook *o;
 	char text[64];
+	bool fits;
 
 	if (w->prospects == NULL || p->old || w->prospects->hosts[h->id].passing ||
 	    w->prospects->clusters[h->cluster].failures == 0)
@@ -106,12 +108,16 @@ draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
 	o = &w->prospects->hosts[h->id].out;
 	if (!w->prospects->hosts[h->id].known || o->lost + o->wait == 0)
 		return false;
-	snprintf(text, sizeof text, o->lost == 0 ? "%u would wait" : p->r.w < 30 ?
-	    "%u unprotected" : "%u without failover", o->lost > 0 ? o->lost : o->wait);
-	if (utf8_columns(text) + used + 2 <= p->r.w)
-		canvas_right(p->c, p->r.x, p->r.y, p->r.w, o->lost > 0 ?
-		    STYLE_WARN : STYLE_FAINT, text);
-	return true;
+	snprintf(text, sizeof text, o->lost == 0 ? "%u would wait" :
+	    "%u would stay down", o->lost > 0 ? o->lost : o->wait);
+	fits = utf8_columns(text) + used + 2 <= p->r.w;
+	if (!fits && p->r.h <= 2)
+		return false;
+	canvas_right(p->c, p->r.x, p->r.y, p->r.w, o->lost > 0 ? STYLE_WARN :
+	    STYLE_FAINT, text);
+	if (!fits)
+		line(p, 1);
+	return fits;
 }
 
 /* What is worst about it, shortly: the tile tells the host's name already. */

@@ -1,7 +1,7 @@
 /* xendeck-watch, the wall screen: a program of its own, linked without anything
  * that could act on a host or that takes keys, so that a terminal on a wall can
  * be left alone. It shows what it sees until a signal ends it; keys are read
- * and dropped, those of the terminal line (^C, ^Z) too. */
+ * and dropped, those of the terminal line (^C, ^Z) too, unless it is unlocked. */
 #define _GNU_SOURCE
 #include <getopt.h>
 #include <langinfo.h>
@@ -52,12 +52,13 @@ struct watch {
 	int64_t shown_second;
 	bool dirty;
 	uint32_t quit_key; /* KEYC_NONE: none */
+	bool unlocked;     /* Esc and ^C end it too */
 	int end;           /* exit code + 1 once it is known */
 };
 
 struct options {
 	const char *conf_path, *theme;
-	bool demo, pair, sandbox, ascii;
+	bool demo, pair, sandbox, ascii, unlocked;
 	int64_t page_ms;
 	uint32_t quit_key;
 };
@@ -82,6 +83,7 @@ print_help(void)
 	    "  -c, --config FILE  configuration, as for xendeck\n"
 	    "  --page SECONDS     how long a page is shown (10)\n"
 	    "  --quit-key KEY     a key that quits\n"
+	    "  --unlocked         q, Esc and Ctrl-C quit\n"
 	    "  --demo[=pair]      a simulated cluster; q quits\n"
 	    "  --ascii            draw with ASCII characters only\n"
 	    "  --theme NAME       as for xendeck\n"
@@ -118,8 +120,6 @@ parse_demo(struct options *o, const char *text)
 		return usage("expected --demo or --demo=pair:", text);
 	o->demo = true;
 	o->pair = text != NULL;
-	if (o->quit_key == KEYC_NONE)
-		o->quit_key = 'q';
 	loop_set_demo_clock();
 	return 0;
 }
@@ -128,11 +128,12 @@ parse_demo(struct options *o, const char *text)
 static int
 parse(struct options *o, int argc, char **argv)
 {
-	enum { PAGE = 256, KEY, DEMO, ASCII, THEME, MONO, VERSION };
+	enum { PAGE = 256, KEY, UNLOCKED, DEMO, ASCII, THEME, MONO, VERSION };
 	static const struct option longs[] = {
 		{ "config", required_argument, NULL, 'c' },
 		{ "page", required_argument, NULL, PAGE },
 		{ "quit-key", required_argument, NULL, KEY },
+		{ "unlocked", no_argument, NULL, UNLOCKED },
 		{ "demo", optional_argument, NULL, DEMO },
 		{ "ascii", no_argument, NULL, ASCII },
 		{ "theme", required_argument, NULL, THEME },
@@ -149,6 +150,7 @@ parse(struct options *o, int argc, char **argv)
 		case 'c': o->conf_path = optarg; break;
 		case PAGE: rc = parse_page(o, optarg); break;
 		case KEY: rc = parse_key(o, optarg); break;
+		case UNLOCKED: o->unlocked = true; break;
 		case DEMO: rc = parse_demo(o, optarg); break;
 		case ASCII: o->ascii = true; break;
 		case THEME: o->theme = optarg; break;
@@ -165,6 +167,8 @@ parse(struct options *o, int argc, char **argv)
 	}
 	if (rc != 0)
 		return rc;
+	if (o->quit_key == KEYC_NONE && (o->demo || o->unlocked))
+		o->quit_key = 'q';
 	return optind == argc ? -1 : usage("unexpected argument:",
 	    argv[optind]);
 }
@@ -209,6 +213,25 @@ handle_signals(struct watch *w)
 		resize(w);
 }
 
+/* A kiosk's quit key is not given away. */
+static void
+tell_way_out(struct watch *w, struct mono now)
+{
+	char text[80];
+
+	if (w->wall.quit_hint != '\0') {
+		snprintf(text, sizeof text, "Press %c to quit.", w->wall.quit_hint);
+		wall_notify(&w->wall, now, text, "");
+	} else {
+		snprintf(text, sizeof text, "To end it, %srun: kill %ld",
+		    w->quit_key != KEYC_NONE ? "press its quit key, or " : "",
+		    (long)getpid());
+		wall_notify(&w->wall, now,
+		    "This screen is locked for kiosks; xendeck wall is not.", text);
+	}
+	w->dirty = true;
+}
+
 /* Read, so that they do not pile up; and forgotten. */
 static void
 drop_keys(struct watch *w, struct mono now)
@@ -216,8 +239,11 @@ drop_keys(struct watch *w, struct mono now)
 	uint32_t key;
 
 	while ((key = term_key(w->term, now)) != KEYC_NONE)
-		if (w->quit_key != KEYC_NONE && key == w->quit_key)
+		if (key == w->quit_key || (w->unlocked &&
+		    (key == KEYC_ESC || key == KEYC_CTRL_OF('C'))))
 			w->end = 1;
+		else
+			tell_way_out(w, now);
 }
 
 static void
@@ -360,7 +386,8 @@ run(struct watch *w, const struct options *o, struct err *err)
 	w->wall.ascii = o->ascii || w->conf.ascii ||
 	    strcmp(nl_langinfo(CODESET), "UTF-8") != 0;
 	w->quit_key = o->quit_key;
-	w->wall.quit_hint = o->demo ? (char)o->quit_key : '\0';
+	w->unlocked = o->unlocked;
+	w->wall.quit_hint = o->demo || o->unlocked ? (char)o->quit_key : '\0';
 	w->last_frame = (struct mono){ INT64_MIN / 2 };
 	canvas_init(&w->canvas, 0, 0);
 	resize(w);

@@ -225,6 +225,19 @@ has_guide(const struct ui *ui, int h)
 	    view != VIEW_DETAIL;
 }
 
+/* Above the titles of the forecast's list. */
+static void
+cut_head(struct layout *l, const struct ui *ui)
+{
+	int h = ui->forecast.head_h;
+
+	if (ui->layer[ui->nlayers - 1].view != VIEW_FORECAST || h >= l->body.h)
+		return;
+	l->head = (struct rect){ l->titles.x, l->titles.y, l->titles.w, h };
+	l->titles.y += h;
+	cut_above(&l->body, h);
+}
+
 static void
 divide(struct layout *l, const struct ui *ui, bool panes, int w, int h)
 {
@@ -265,6 +278,7 @@ void
 layout_make(struct layout *l, const struct ui *ui, int w, int h)
 {
 	divide(l, ui, ui->nlayers == 1, w, h);
+	cut_head(l, ui);
 }
 
 void

@@ -23,6 +23,7 @@ struct layout {
 	int across, tile_h;   /* so many in a line, and so high each */
 	struct rect meters;   /* or a line for each, beside the tree */
 	bool side_due;        /* a wider screen would have them there */
+	struct rect head;     /* of the forecast */
 	struct rect titles;   /* of the columns, or of a view that is text */
 	struct rect body;     /* its rows; below the titles, as wide */
 	struct rect graphs;   /* home: of the selected row */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/natural.h"
 #include "core/config/confedit.h"
 #include "core/model/backupstate.h"
 #include "core/model/lost.h"
@@ -175,7 +176,7 @@ compare_rows(const void *p, const void *q)
 {
 	const struct listing_row *a = p, *b = q;
 
-	return strcmp(a->about.vm, b->about.vm);
+	return natural_compare(a->about.vm, b->about.vm);
 }
 
 static void

@@ -14,6 +14,7 @@
 #include "core/planner/suppose.h"
 #include "core/base/units.h"
 #include "core/base/words.h"
+#include "tui/console/app_forecast.h"
 #include "tui/term/jsonout.h"
 #include "tui/session/known.h"
 #include "tui/session/session.h"
@@ -440,6 +441,7 @@ outlook_body(struct session *s, const struct verb_call *call)
 
 const struct verb verb_outlook = {
 	.name = "outlook",
+	.aliases = (const char *const[]){ "forecast", NULL },
 	.args = "[SITE]",
 	.options = OPTIONS(OPTION_CLUSTER, OPTION_IF, OPTION_JSON, OPTION_FORMAT),
 	.help = "predict the effect of each host's failure",
@@ -451,4 +453,5 @@ const struct verb verb_outlook = {
 	.group = GROUP_HA,
 	.subjects = FOR_CLUSTER | FOR_HOST,
 	.report = outlook_body,
+	.open = app_forecast,
 };

@@ -210,7 +210,8 @@ list_text(const struct session *s, const struct args *a)
 
 	buf_init(&out, REPORT_MAX);
 	found = report_list(&out, a->format, a->hosts ? REPORT_HOSTS :
-	    a->wide ? REPORT_VMS_WIDE : REPORT_VMS, s->model, a->query);
+	    a->wide ? REPORT_VMS_WIDE : REPORT_VMS, isatty(STDOUT_FILENO),
+	    s->model, a->query);
 	verb_print(&out);
 	return found == 0 && a->text[0] != '\0' ? complain(a) : ERR_NONE;
 }

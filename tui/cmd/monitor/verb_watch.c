@@ -1,5 +1,5 @@
-/* watch: starts the wall screen, which is a program of its own so that nothing
- * that can act is linked into it. */
+/* wall and watch: they start the wall screen, which is a program of its own so
+ * that nothing that can act is linked into it. */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -8,6 +8,7 @@
 
 #include "core/base/mem.h"
 #include "tui/cli/verb.h"
+#include "tui/console/app_wall.h"
 
 #define PROGRAM "xendeck-watch"
 
@@ -37,8 +38,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	static char name[] = PROGRAM, conf[] = "-c", demo[] = "--demo",
 	    pair[] = "--demo=pair", ascii[] = "--ascii", theme[] = "--theme";
-	static char sandbox[] = "--demo=sandbox";
-	char **args = x_calloc(call->options.n + 8, sizeof *args);
+	static char sandbox[] = "--demo=sandbox", unlocked[] = "--unlocked";
+	char **args = x_calloc(call->options.n + 9, sizeof *args);
 	char *path = beside_us(), *file = x_strdup(ctx->conf_path);
 	char *look = x_strdup(ctx->theme);
 	size_t n = 0;
@@ -58,6 +59,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		args[n++] = theme;
 		args[n++] = look;
 	}
+	if (call->verb == &verb_wall)
+		args[n++] = unlocked;
 	for (size_t i = 0; i < call->options.n; i++)
 		args[n++] = call->options.v[i];
 	if (path != NULL)
@@ -75,12 +78,27 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	return ERR_FAILED;
 }
 
+#define OPTION_PAGE { "--page", NULL, "SECONDS", "how long each page is shown" }
+
+const struct verb verb_wall = {
+	.name = "wall",
+	.args = "",
+	.options = OPTIONS(OPTION_PAGE),
+	.help = "open the read-only wall screen",
+	.details = "q or Ctrl-C leaves it. For a kiosk, use watch.",
+	.examples = "wall",
+	.subjects = FOR_CLUSTER | FOR_HOST,
+	.search = "dashboard watch",
+	.run = run,
+	.open = app_wall,
+};
+
 const struct verb verb_watch = {
 	.name = "watch",
 	.args = "",
-	.options = OPTIONS({ "--page", NULL, "SECONDS", "how long each page is shown" },
+	.options = OPTIONS(OPTION_PAGE,
 	    { "--quit-key", NULL, "KEY", "the one key that ends it" }),
-	.help = "open the read-only wall screen",
+	.help = "open the wall screen locked, for a kiosk",
 	.details = "It ignores the keyboard, except for --quit-key, and exits "
 	    "on a signal. In the demo, q quits.",
 	.examples = "watch --page 15 --quit-key q",

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/natural.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/model/mirror.h"
@@ -338,7 +339,7 @@ compare_rows(const void *p, const void *q)
 
 	if (a->alert != b->alert)
 		return a->alert ? -1 : 1;
-	return strcmp(a->about.vm, b->about.vm);
+	return natural_compare(a->about.vm, b->about.vm);
 }
 
 static void
@@ -347,10 +348,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const char *const columns[] = { "vm", "broken", "priority",
 		"order", "home", "allowed", "apart", "together", "entry",
 		"backup", "replica", "fix", "reason", "cluster", "host", NULL };
-	static const char *const on_screen[] = { "vm", "broken", "priority",
-		"order", "home", "allowed", "apart", "together", "entry",
-		"backup", "replica", NULL };
-	static const char *const on_wide[] = { "vm", "host", "broken",
+	static const char *const on_screen[] = { "vm", "host", "broken",
 		"priority", "order", "home", "allowed", "apart", "together",
 		"entry", "backup", "replica", NULL };
 	static const struct listing_key keys[] = {
@@ -363,7 +361,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	struct lister l = { out, m, .conf = model_conf(m) };
 
 	*out = (struct listing){ columns, .shown = 13, .on_screen = on_screen,
-		.on_wide = on_wide, .keys = keys, .opens = "config vm" };
+		.keys = keys, .opens = "config vm" };
 	if (only != NULL && conf_find_cluster(l.conf, only) == CONF_NO_CLUSTER)
 		snprintf(out->note, sizeof out->note,
 		    "no cluster is called '%.100s'", only);

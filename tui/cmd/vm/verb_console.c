@@ -176,8 +176,9 @@ const struct verb verb_console = {
 	.args = "[VM]",
 	.options = OPTIONS({ "--log", NULL, NULL, "read the host's log of the console" },
 	    { "--for", NULL, "TIME", "print lines for this long" }, OPTION_TIMEOUT),
-	.help = "open a VM's console, or the full screen (the default)",
-	.details = "Without a terminal, it prints the VM's console output as "
+	.help = "open a VM's text console",
+	.details = "Without a VM, it opens xendeck's own console, as xendeck alone "
+	    "does. Without a terminal, it prints the VM's console output as "
 	    "lines. With --log, it prints the last output of a VM that is down.",
 	.examples = "console\n"
 	    "console web1\n"

@@ -1,0 +1,57 @@
+#ifndef TUI_VIEWS_FORECAST_H
+#define TUI_VIEWS_FORECAST_H
+
+#include "core/base/mono.h"
+#include "core/planner/replan.h"
+#include "tui/term/canvas.h"
+
+/* The screen that shows the failover plan of each host, before any has failed.
+ * Its head has the hosts and the survivors' memory, and its list the VMs. */
+
+struct forecast {
+	uint32_t host; /* that is assumed to fail */
+	bool is_ready; /* r is the plan for that host */
+	struct replan r;
+	char error[512]; /* why there is none; or "" */
+	struct mono asked, due;
+	int head_h;
+};
+
+struct frame;
+
+/* --- view_forecast.c --- */
+
+/* What Enter does for a VM. */
+struct forecast_remedy {
+	enum forecast_way {
+		FORECAST_DETAILS, /* it needs no remedy */
+		FORECAST_RULES,
+		FORECAST_COMMAND,
+		FORECAST_BY_HAND,
+	} way;
+	char command[1200];
+};
+
+/* The plan, or NULL while there is none to show. */
+const struct replan *forecast_plan(const struct frame *f);
+void forecast_remedy(struct forecast_remedy *out, const struct frame *f,
+    uint32_t vm);
+/* "2 VMs restart, 1 stays down". Returns whether any stays down. */
+bool forecast_summary(char *out, size_t size, const struct replan *r);
+/* Whether VMs would restart, but guard would not fail that host over. */
+bool forecast_is_manual(const struct replan *r, const struct model *m);
+
+/* --- forecast_head.c --- */
+
+/* Whether the screen offers that host. */
+bool forecast_has_host(const struct model *m, uint32_t host);
+/* Whether VMs would stay down or wait after its failure. */
+bool forecast_is_troubled(const struct frame *f, uint32_t host);
+/* The lines that the head takes of a screen of that size. */
+int forecast_head_height(const struct frame *f, int w, int h);
+void forecast_head_draw(struct canvas *c, struct rect r, const struct frame *f);
+/* The host in that cell of the head, on a screen of h lines; or MODEL_NONE. */
+uint32_t
+forecast_host_at(const struct frame *f, struct rect r, int h, int x, int y);
+
+#endif
