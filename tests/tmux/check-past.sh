@@ -38,7 +38,7 @@ wait_for '1 CRASHED'
 # Stopped: the second crash is told, and not shown.
 keys Z
 wait_for 'PAST PAUSED'
-wait_for '^ \( \) Step  \{ \} Event  b Go to  z Now  Z Run'
+wait_for '^ \( \) Step  \{ \} Event  @ Go to  z Now  Z Run'
 shows 'Retry' && fail "Retry is offered in the past"
 wait_for 'Now: !! web1 crashed on h1'
 wait_for '! 1 NEW NOW'

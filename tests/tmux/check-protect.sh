@@ -48,7 +48,7 @@ wait_for 'Add a fence device'
 keys fence_apc Tab 10.0.9.1 Tab admin Tab s3cret Tab 3
 wait_for 'Password +\*{6}( |$)'
 wait_for 'Outlet +3'
-confirm 'test the new fence device'
+confirm 'save the device if it reports'
 wait_for 'zeisig/2 +fence_apc ip=10.0.9.1 username=admin plug=3'
 
 keys / 'cluster lab' Enter Enter

@@ -23,7 +23,7 @@ run "$xendeck replay --paused --from 80% $work/rec"
 wait_for 'hosts 2/2'
 wait_for 'NAME.*STATE.*CPU'
 wait_for '1 CRASHED'
-wait_for '^ \( \) Step  \{ \} Event  b Go to  z End  Z Run'
+wait_for '^ \( \) Step  \{ \} Event  @ Go to  z End  Z Run'
 keys -l ':goto 20%'
 keys Enter
 wait_gone 'CRASHED'

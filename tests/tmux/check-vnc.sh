@@ -49,7 +49,7 @@ keys V
 wait_for 'The screen of win-ad1 is at 127\.0\.0\.1:[0-9]+ on this machine\.'
 wait_for 'There is no display here: point a VNC viewer at it\.'
 wait_for '1 VNC'
-port=$(screen | sed -n 's/.*127\.0\.0\.1:\([0-9]*\) here.*/\1/p')
+port=$(screen | sed -n 's/.*127\.0\.0\.1:\([0-9]*\) on this.*/\1/p')
 greeted "$port" || fail "nothing answers at port $port"
 listens || fail "the console has no port"
 keys Escape

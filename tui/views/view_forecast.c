@@ -348,9 +348,8 @@ explain(struct doc *d, const struct frame *f, uint64_t id)
 	keymap_first(key, f->keys, "remedy");
 	if (remedy.way == FORECAST_RULES)
 		buf_printf(&text,
-		    "%s opens the rules of %s, which has priority %d%s. %s "
-		    "tries "
-		    "another host or more memory.",
+		    "%s opens the rules of %s, which has priority %d%s. "
+		    "%s tries another host or more memory.",
 		    key, x.vm->name, x.vm->priority,
 		    x.vm->expendable ? " and is expendable" : "",
 		    keymap_first(what_if, f->keys, "what-if"));

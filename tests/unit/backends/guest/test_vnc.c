@@ -136,7 +136,7 @@ test_words(void **state)
 	w.password = w.unwanted = false;
 	w.viewer = "vncviewer";
 	says(&w, "vncviewer shows the screen of web, via 127.0.0.1:5901 "
-	    "here.\n");
+	    "on this machine.\n");
 }
 
 /* --- Whose a connection is ----------------------------------------------------------- */
