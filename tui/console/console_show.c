@@ -81,7 +81,9 @@ console_show(struct console *c, struct mono now, int64_t wall_ms)
 	app_tick(&c->app, now, wall_ms);
 	app_draw(&c->app, &c->canvas);
 	reader_shown(&c->app);
-	term_show(c->term, &c->canvas, c->dirty, now);
+	/* On a slow line, only the answer to a key may put changed rows off. */
+	term_show(c->term, &c->canvas, mono_before(c->last_frame, c->last_key),
+	    now);
 	c->frame_cost_ms = mono_diff_ms(loop_now(), now);
 	c->dirty = false;
 	c->shown_guest = vmcon_changes(&c->app.vmcon);

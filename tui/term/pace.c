@@ -233,6 +233,7 @@ pace_pick(struct pace *p, const struct canvas *was, const struct canvas *c,
 {
 	int64_t room = key ? 0 : p->rate * MOMENT_MS / 1000;
 	int first = p->next_line < c->h ? p->next_line : 0;
+	bool owes_one = !key; /* or urgent lines could starve the others */
 
 	p->left = false;
 	for (int i = 0; i < c->h; i++) {
@@ -245,7 +246,8 @@ pace_pick(struct pace *p, const struct canvas *was, const struct canvas *c,
 		ch = change_of(was, c, y);
 		if (ch.cells == 0 || is_urgent(&ch, c->w)) {
 			room -= ch.cells + ch.runs * RUN_BYTES;
-		} else if (room > 0) {
+		} else if (room > 0 || owes_one) {
+			owes_one = false;
 			room -= ch.cells + ch.runs * RUN_BYTES;
 			p->next_line = y + 1;
 		} else {
