@@ -316,6 +316,23 @@ put_restart(struct buf *out, const struct fate *x, const struct replan *r)
 }
 
 static void
+put_rules(struct buf *out, const struct fate *x, const char *key,
+    const struct frame *f)
+{
+	char what_if[KEYMAP_NAME];
+
+	buf_printf(out, "%s opens the rules of %s", key, x->vm->name);
+	if (x->left->why == LEFT_MEMORY || x->left->why == LEFT_SACRIFICED)
+		buf_printf(out,
+		    ", which has priority %d%s. "
+		    "%s tries another host or more memory",
+		    x->vm->priority,
+		    x->vm->expendable ? " and is expendable" : "",
+		    keymap_first(what_if, f->keys, "what-if"));
+	buf_puts(out, ".");
+}
+
+static void
 put_remedy(struct buf *out, const struct forecast_remedy *remedy,
     const struct gap *gap, const char *key, const struct model *m)
 {
@@ -336,7 +353,7 @@ explain(struct doc *d, const struct frame *f, uint64_t id)
 	const struct replan *r = forecast_plan(f);
 	const struct fate x = fate_of(r, (uint32_t)(id - 1));
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
-	char key[KEYMAP_NAME], what_if[KEYMAP_NAME];
+	char key[KEYMAP_NAME];
 	struct forecast_remedy remedy;
 	struct gap gap;
 
@@ -347,12 +364,7 @@ explain(struct doc *d, const struct frame *f, uint64_t id)
 	find_remedy(&remedy, &gap, &x, f->model);
 	keymap_first(key, f->keys, "remedy");
 	if (remedy.way == FORECAST_RULES)
-		buf_printf(&text,
-		    "%s opens the rules of %s, which has priority %d%s. "
-		    "%s tries another host or more memory.",
-		    key, x.vm->name, x.vm->priority,
-		    x.vm->expendable ? " and is expendable" : "",
-		    keymap_first(what_if, f->keys, "what-if"));
+		put_rules(&text, &x, key, f);
 	else if (remedy.way != FORECAST_DETAILS)
 		put_remedy(&text, &remedy, &gap, key, f->model);
 	doc_lines(d, 0, STYLE_NORMAL, text.p);
