@@ -120,8 +120,8 @@ forecast_summary(char *out, size_t size, const struct replan *r)
 
 /* --- One VM --- */
 
-/* The gap in the failover of a VM of the failed host. A lack of memory is left
- * to the plan, which also knows what is only assumed. */
+/* The gap in the failover of a VM of the failed host. A lack of memory or a
+ * rule is left to the plan, which also knows what is only assumed. */
 static bool
 find_gap(struct gap *g, const struct fate *x, const struct model *m)
 {
@@ -134,7 +134,8 @@ find_gap(struct gap *g, const struct fate *x, const struct model *m)
 	verdict_failover(g, &refuge, m, vm);
 	if (x->result == RESULT_STAYS_DOWN && refuge.host != MODEL_NONE)
 		return false; /* that gap is not why it stays down */
-	return g->kind != GAP_NONE && g->remedy.id != REMEDY_FREE_MEMORY;
+	return g->kind != GAP_NONE && g->remedy.id != REMEDY_FREE_MEMORY &&
+	    g->remedy.id != REMEDY_RELAX_RULES;
 }
 
 /* Whether it concerns all VMs of the host, and so is said once. */

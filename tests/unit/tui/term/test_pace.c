@@ -234,6 +234,20 @@ everybody_has_a_turn(void **state)
 		assert_true(seen[y] >= 100 / H);
 }
 
+static void
+urgent_lines_starve_no_other(void **state)
+{
+	struct pace p = { .rate = 100 };
+
+	(void)state;
+	fresh();
+	for (int y = 0; y < 5; y++)
+		canvas_text(&is, 0, y, 10, STYLE_NORMAL, "another");
+	canvas_text(&is, 55, 9, 10, STYLE_NORMAL, "99.9  9.9G");
+	pace_pick(&p, &was, &is, false, send);
+	assert_true(send[9]);
+}
+
 static int
 set_up(void **state)
 {
@@ -299,6 +313,7 @@ main(void)
 		cmocka_unit_test(fast_lines_get_everything),
 		cmocka_unit_test(keys_first),
 		cmocka_unit_test(everybody_has_a_turn),
+		cmocka_unit_test(urgent_lines_starve_no_other),
 		cmocka_unit_test(esc_waits_as_the_line_is),
 	};
 
