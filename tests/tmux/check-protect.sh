@@ -54,7 +54,7 @@ wait_for 'zeisig/2 +fence_apc ip=10.0.9.1 username=admin plug=3'
 keys / 'cluster lab' Enter Enter
 wait_for 'Cluster settings'
 keys auto
-confirm 'on_host_down = "auto"'
+confirm 'Guard will power a failed host off'
 wait_for 'lab +automatic failover, HA armed'
 keys q
 wait_for 'p Protect '
