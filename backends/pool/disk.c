@@ -271,8 +271,9 @@ disk_fetch(struct taskrun *t, const struct disk *d, const char *file,
     struct err *err)
 {
 	struct mover m = { 0 };
-	struct source *from =
-	    disk_check_idle(t, d, err) == 0 ? disk_source(t, d, err) : NULL;
+	struct source *from = disk_check_idle(t, d, err) == 0 ?
+	    disk_thin_source(t, d, err) :
+	    NULL;
 	struct sink *to =
 	    from != NULL ? disk_file_sink(file, from->bytes, err) : NULL;
 	int rc = to != NULL ? mover_copy(&m, from, to, err) : -1;

@@ -20,6 +20,10 @@ int disk_check_idle(struct taskrun *t, const struct disk *d, struct err *err);
 
 struct source *
 disk_source(struct taskrun *t, const struct disk *d, struct err *err);
+/* The same for an idle disk, a sparse sink and no rate limit: it may skip the
+ * empty space of a thin volume. */
+struct source *
+disk_thin_source(struct taskrun *t, const struct disk *d, struct err *err);
 /* The volume must be new, and read as zeros. */
 struct sink *
 disk_sink(struct taskrun *t, const struct disk *d, struct err *err);

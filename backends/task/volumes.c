@@ -151,7 +151,7 @@ copy_volume(struct taskrun *t, struct err *err)
 	if (t->args.volume.on_host)
 		rc = disk_copy_on_host(t, &from, t->args.path, err);
 	else
-		rc = pour(t, disk_source(t, &from, err), 0, err);
+		rc = pour(t, disk_thin_source(t, &from, err), 0, err);
 	return rc != 0 ? -1 : disk_check_idle(t, &from, err);
 }
 
