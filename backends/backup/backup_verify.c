@@ -51,6 +51,7 @@ struct verifier {
 	struct missing missing;
 	struct borg_check_files files;
 	struct repository_names with_gaps;
+	bool was_damaged;      /* at the start, or before a repair */
 	bool is_sound;         /* nothing has found damage in the repository */
 	bool has_skipped_data; /* borg's check of it was too long */
 	bool has_matched;      /* a backup is INTACT */
@@ -154,14 +155,15 @@ settled_verdict(const struct verifier *v, const char *id)
 	return verdict;
 }
 
-/* Whether borg's check is no proof for that backup. */
+/* Whether borg's check is no proof for that backup. A repair may have dropped
+ * whole files of it, and that leaves no gap. */
 static bool
 is_in_doubt(const struct verifier *v, const char *id)
 {
-	bool has_changed = settled_verdict(v, id) == UNKNOWN &&
-	    strstr(v->was_settled, id) != NULL;
+	bool may_have_changed = settled_verdict(v, id) == UNKNOWN &&
+	    (v->was_damaged || strstr(v->was_settled, id) != NULL);
 
-	return !v->is_sound || has_changed ||
+	return !v->is_sound || may_have_changed ||
 	    repository_has_name(&v->with_gaps, id) ||
 	    str_begins(repository_result(v->r, id, "verified"), "FAILED");
 }
@@ -403,6 +405,7 @@ verify(struct verifier *v, struct err *err)
 	const char *settled = repository_read_cache(r, SETTLED);
 
 	v->was_settled = settled != NULL ? settled : "";
+	v->was_damaged = is_marked_damaged(r) || r->t->args.backup.refilled;
 	if (list_backups(v, err) != 0)
 		return -1;
 	v->missing = missing_find(r);
