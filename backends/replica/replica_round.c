@@ -18,6 +18,7 @@
 #include "backends/step/taskrun.h"
 #include "core/base/headroom.h"
 #include "core/base/units.h"
+#include "core/config/poolkind.h"
 #include "core/storage/backup.h"
 #include "core/xen/progress.h"
 
@@ -315,11 +316,65 @@ hand_at(int64_t ms, int64_t blocks, int64_t verify_ms)
 	    (long double)blocks);
 }
 
-/* Compares the blocks that the hand has passed since the last round, and adds
- * them to `compared`. */
+/* Whether listing the data of both sides costs less than reading that part. ZFS
+ * reads all data to list it. */
+static bool
+is_worth_listing(const struct round_disk *d, struct range part)
+{
+	enum { LEAST_BYTES = 256 << 20, LEAST_SHARE = 64 };
+
+	return pooldriver_of(d->mark)->chunks &&
+	    pooldriver_of(d->r.copy)->chunks && part.bytes >= LEAST_BYTES &&
+	    part.bytes >= d->ranges.disk_bytes / LEAST_SHARE;
+}
+
+/* Lists where in that part either side may have data; in doubt, everywhere. */
+static void
+list_either(struct ranges *out, struct round *r, const struct round_disk *d,
+    struct range part)
+{
+	enum { GRAIN = 16 << 20 }; /* each range takes a round trip */
+	const struct ranges all = { d->ranges.disk_bytes, &part, 1, 1 };
+	struct ranges here = { .v = NULL }, there = here, rest = here;
+	struct err ignored;
+
+	*out = (struct ranges){ .disk_bytes = all.disk_bytes };
+	if (is_worth_listing(d, part) &&
+	    changes_data(&here, r->t, r->source, d->mark, &ignored) == 0 &&
+	    changes_data(&there, r->t, r->target, d->r.copy, &ignored) == 0) {
+		ranges_unite(&here, &there);
+		ranges_widen(&here, GRAIN);
+		ranges_split(out, &rest, &all, &here);
+	} else {
+		ranges_unite(out, &all);
+	}
+	ranges_free(&here);
+	ranges_free(&there);
+	ranges_free(&rest);
+}
+
+/* Compares that part, and adds what it has read to `compared`. */
 static int
-check_part(bool *agree, struct ranges *compared, struct round *r,
-    const struct round_disk *d, struct err *err)
+compare_data(bool *agree, struct ranges *compared, struct round *r,
+    const struct round_disk *d, struct range part, struct err *err)
+{
+	struct ranges data;
+	int rc = 0;
+
+	list_either(&data, r, d, part);
+	for (size_t i = 0; rc == 0 && *agree && i < data.n; i++)
+		rc = changes_agree(agree, r->t, r->source, d->mark, r->target,
+		    d->r.copy, data.v[i], err);
+	ranges_unite(compared, &data);
+	ranges_free(&data);
+	return rc;
+}
+
+/* Compares the blocks that the hand has passed since the last round, and adds
+ * them to `compared`. *is_whole: it has gone round the disk. */
+static int
+check_part(bool *agree, bool *is_whole, struct ranges *compared,
+    struct round *r, const struct round_disk *d, struct err *err)
 {
 	int64_t verify_ms = r->t->args.replica.verify_ms;
 	int64_t bytes = compared->disk_bytes, at = 0;
@@ -328,6 +383,7 @@ check_part(bool *agree, struct ranges *compared, struct round *r,
 	char time[MARKS_TIME];
 
 	*agree = true;
+	*is_whole = false;
 	if (verify_ms == 0 || blocks == 0 || d->r.base_here == NULL)
 		return 0;
 	if (before_ms == 0) /* the replica has had no record */
@@ -338,6 +394,7 @@ check_part(bool *agree, struct ranges *compared, struct round *r,
 		left = hand_at(r->ms, blocks, verify_ms) - at;
 		at %= blocks;
 	}
+	*is_whole = left >= blocks;
 	for (; *agree && left > 0; at = 0) {
 		int64_t n = left < blocks - at ? left : blocks - at;
 		int64_t end =
@@ -345,10 +402,8 @@ check_part(bool *agree, struct ranges *compared, struct round *r,
 		struct range part = { at * RANGES_SUM_BYTES,
 			end - at * RANGES_SUM_BYTES };
 
-		if (changes_agree(agree, r->t, r->source, d->mark, r->target,
-			d->r.copy, part, err) != 0)
+		if (compare_data(agree, compared, r, d, part, err) != 0)
 			return -1;
-		ranges_unite(compared, &(struct ranges){ .v = &part, .n = 1 });
 		left -= n;
 	}
 	return 0;
@@ -361,10 +416,10 @@ static int
 verify_disk(struct round *r, struct round_disk *d, struct err *err)
 {
 	int64_t bytes = d->ranges.disk_bytes;
-	bool agree;
+	bool agree, is_whole;
 
 	d->ranges.n = 0;
-	if (check_part(&agree, &d->ranges, r, d, err) != 0)
+	if (check_part(&agree, &is_whole, &d->ranges, r, d, err) != 0)
 		return -1;
 	d->mode = agree ? RANGECOPY_TRIM : RANGECOPY_CHANGES;
 	if (!agree) {
@@ -376,8 +431,7 @@ verify_disk(struct round *r, struct round_disk *d, struct err *err)
 	} else if (is_relief(r)) {
 		ranges_free(&d->ranges);
 		ranges_whole(&d->ranges, bytes);
-	} else if (!r->t->args.replica.swollen &&
-	    ranges_bytes(&d->ranges) < bytes) {
+	} else if (!r->t->args.replica.swollen && !is_whole) {
 		d->ranges.n = 0;
 	}
 	return 0;
