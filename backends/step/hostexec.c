@@ -122,24 +122,41 @@ put_loader(struct buf *out, const struct buf *script, bool as_input)
 	buf_puts(out, "')\"");
 }
 
-/* sudo logs its command line, so there the script leads standard input. That
- * costs a process. A script that is cut short only defines functions. */
+static char **
+script_argv(const struct buf *script, bool as_input, const char *const *words)
+{
+	struct buf loader = BUF_INIT(TOOL_OUTPUT_MAX);
+	char **argv;
+
+	put_loader(&loader, script, as_input);
+	argv = join(TOOL_ARGV("sh", "-c", loader.p, "xendeck-host"), words);
+	buf_free(&loader);
+	return argv;
+}
+
+/* The script leads standard input where sudo would log it, or the command line
+ * would be too long. That costs a process. A script that is cut short only
+ * defines functions. */
 int
 hostexec_script(struct tool *tool, struct hostexec to, const char *const *parts,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
 	const struct conf_host *h = find_host(to, NULL);
 	bool as_input = h != NULL && may_need_sudo(h);
-	struct buf script, loader;
+	struct buf script;
 	char **argv;
 	int rc;
 
 	buf_init(&script, TOOL_OUTPUT_MAX);
-	buf_init(&loader, TOOL_OUTPUT_MAX);
 	for (; *parts != NULL; parts++)
 		buf_puts(&script, *parts);
-	put_loader(&loader, &script, as_input);
-	argv = join(TOOL_ARGV("sh", "-c", loader.p, "xendeck-host"), words);
+	argv = script_argv(&script, as_input, words);
+	if (!as_input &&
+	    !sshbatch_fits(TOOL_OPENING, (const char *const *)argv)) {
+		as_input = true;
+		argvcopy_free(argv);
+		argv = script_argv(&script, as_input, words);
+	}
 	rc = hostexec_start(tool, to, (const char *const *)argv, mode, err);
 	/* The recovery after a cancel needs its shell too. */
 	tool->insist = true;
@@ -147,7 +164,6 @@ hostexec_script(struct tool *tool, struct hostexec to, const char *const *parts,
 		rc = tool_write(tool, script.p, script.len, err);
 	tool->insist = false;
 	argvcopy_free(argv);
-	buf_free(&loader);
 	buf_free(&script);
 	return rc;
 }
