@@ -42,7 +42,7 @@ int protect_read_interval(int64_t *ms, const char *option, const char *text,
 enum { PROTECT_EVERY_MS = 5 * 60000 };
 /* Three intervals but at least 45 minutes, and the time for fencing. A burst of
  * writes delays a round whatever its interval, and must not block a failover.
- */
+ * Nor must the wait for a host that hangs in a reboot. */
 int64_t protect_default_loss_ms(int64_t every_ms, const struct conf_cluster *c);
 /* Appends what a failover under that rule loses, and when guard asks first. */
 void protect_put_loss(struct buf *out, const struct conf_replica *rule);

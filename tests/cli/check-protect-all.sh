@@ -22,6 +22,9 @@ says err 'the last 15 min. .* older than 46 min'
 configure
 deck 0 c protect db --replica beta --dry-run
 says err 'the last 5 min. .* older than 46 min'
+sed 's/name = "c";/& boot_grace = "40 min";/' "$tmp/c.conf" >"$tmp/slow.conf"
+deck 0 slow protect db --replica beta --dry-run
+says err 'the last 5 min. .* older than 56 min'
 
 exhaustive || exit 0
 deck 0 c protect --all --yes
