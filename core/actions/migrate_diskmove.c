@@ -171,7 +171,8 @@ migrate_judge_diskmove(struct migrate_target *t, const struct passage *g)
 	if (find(&h, login, g, &err) != 0 ||
 	    add_task(&trial, &h, g, &err) < 0) {
 		migrate_say(t, MIGRATE_BLOCKS, "copy",
-		    "Cannot copy its disks: %s.", err.msg);
+		    "Cannot copy its disks: %s.", err.msg)
+		    ->because = err.reason;
 	} else {
 		diskmove_text(what, sizeof what, &h);
 		migrate_say(t, MIGRATE_MENDED, "copy",

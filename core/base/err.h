@@ -29,6 +29,7 @@ enum err_reason {
 	BECAUSE_STORE_FULL,
 	BECAUSE_IN_RESERVE, /* the pool or system disk below a store */
 	BECAUSE_UNTOUCHED, /* it failed before it had changed the disk */
+	BECAUSE_SLOW_LISTING, /* of a disk's changes, for max_downtime */
 };
 
 struct err {

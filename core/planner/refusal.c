@@ -58,6 +58,13 @@ refusals_add(struct refusals *to, uint32_t vm, uint32_t host, const char *why)
 	return add(to, vm, host, true, why);
 }
 
+void
+refusals_spare_slow(struct refusals *v)
+{
+	for (size_t i = 0; i < v->n; i++)
+		v->v[i].cold |= v->v[i].is_slow;
+}
+
 /* --- What is in the way --------------------------------------------------- */
 
 /* What the planner sees by itself, and what depends on who has gone by then. */
@@ -96,6 +103,19 @@ blocks_way(const struct migrate_targets *t, uint32_t host, bool meant)
 	return why;
 }
 
+static bool
+is_slow(const struct migrate_targets *live, uint32_t host)
+{
+	for (size_t i = 0; i < live->n; i++) {
+		const struct migrate_target *t = &live->v[i];
+
+		for (size_t k = 0; t->host == host && k < t->n; k++)
+			if (t->v[k].because == BECAUSE_SLOW_LISTING)
+				return true;
+	}
+	return false;
+}
+
 /* live: the same as cold when it is to be shut down for it. */
 static bool
 learn(struct refusals *to, const struct action *a,
@@ -108,9 +128,11 @@ learn(struct refusals *to, const struct action *a,
 		const char *no = blocks_way(cold, host, host == a->to);
 		const char *no_live = blocks_way(live, host, host == a->to);
 
-		if (no_live != NULL)
-			any |= add(to, a->vm, host, no != NULL, no != NULL ?
-			    no : no_live);
+		if (no_live == NULL)
+			continue;
+		any |= add(to, a->vm, host, no != NULL, no != NULL ? no :
+		    no_live);
+		find(to, a->vm, host)->is_slow = is_slow(live, host);
 	}
 	return any;
 }

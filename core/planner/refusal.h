@@ -15,6 +15,7 @@
 struct refusal {
 	uint32_t vm, host; /* of the model */
 	bool cold;         /* as in struct fleet_refusal */
+	bool is_slow;      /* a live migration would pause it for too long */
 	char *why;
 };
 
@@ -33,6 +34,8 @@ size_t refusals_find(struct refusals *to, const struct reorg *r,
 /* The VM cannot go to that host at all. False: that was known. */
 bool refusals_add(struct refusals *to, uint32_t vm, uint32_t host,
     const char *why);
+/* A VM that would be paused for too long is not shut down in place of that. */
+void refusals_spare_slow(struct refusals *v);
 /* The sealed fleet knows of these then, and of no others; it has its own
  * copies. */
 void refusals_apply(const struct refusals *v, struct fleet *f);

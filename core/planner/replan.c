@@ -353,6 +353,8 @@ replan_heed(struct replan *r, const struct model *m,
 		r->heeded++;
 	else if (!r->failover || !refuse_stuck(r, m, probes))
 		return false;
+	if (r->spares_slow)
+		refusals_spare_slow(&r->refused);
 	refusals_apply(&r->refused, &r->fleet);
 	return true;
 }

@@ -31,8 +31,9 @@ struct replan {
 			 * should      they not have answered here */
 	bool
 	    failover; /* a VM that cannot start is left, and the rest goes on */
-	bool with_disks; /* it copies local disks, whatever move_disks says */
-	bool live_only;  /* it shuts no VM down */
+	bool with_disks;  /* it copies local disks, whatever move_disks says */
+	bool live_only;   /* it shuts no VM down */
+	bool spares_slow; /* as refusals_spare_slow */
 	struct replan_edit *edits;
 	size_t nedits;
 	struct refusals refused; /* what hosts had against plans so far, */

@@ -490,10 +490,11 @@ check_walks(const struct diskmove *h, struct err *err)
 		    "run: xendeck config set cluster.%s.max_downtime %" PRId64
 		    "s",
 		    settings_of(h)->name, advice_s);
-	return err_set(err, ERR_REFUSED,
+	err_set(err, ERR_REFUSED,
 	    "listing their changes takes %.1f s, too long for a max_downtime "
 	    "of %g s; %s",
 	    (double)ms / 1000, (double)pause_ms(h) / 1000, cure);
+	return err_because(err, BECAUSE_SLOW_LISTING);
 }
 
 static int

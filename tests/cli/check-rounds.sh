@@ -60,4 +60,17 @@ says err 'takes 6.0 s.*xendeck config set cluster.c.max_downtime 24s'
 deck 0 c migrate db --to beta --max-downtime 24s --dry-run
 deck 0 c maintenance alpha on --dry-run
 in_order 'move db cold' 'max_downtime 24s'
+deck 4 c maintenance alpha on --yes
+says err 'db would be shut down.*--yes --cold'
+
+name='a VM that has left live returns with no shutdown unasked'
+sed 's/name = "c";/& max_downtime = "120 s";/' "$tmp/c.conf" >"$tmp/patient.conf"
+deck 0 patient maintenance alpha on --yes
+echo '/dev/beta/root 6400 6000' >/run/xendeck-locks/walk.beta.root
+deck 0 c maintenance alpha off --yes --cold --dry-run
+in_order 'move db cold'
+deck 1 c maintenance alpha off --yes
+says out 'db.*max_downtime 24s'
+[ "$(count beta 'begin shutdown') $(domains beta)" = '0 db -b----,' ] || unsafe "beta has $(domains beta)"
+exit $bad
 exit $bad

@@ -150,7 +150,9 @@ verb_plan_read_maintenance(struct planning *p, const struct verb_call *call,
 	mark->set = mark->empty != host_kept_empty(h);
 	p->reason = x_strdup(verb_call_option(call, "--reason"));
 	p->r.only_away = !mark->empty;
-	/* What cannot migrate has left with a shutdown too. */
+	/* What cannot migrate has left with a shutdown too. But a VM whose
+	 * disks are slow to list may have left live. */
+	p->r.spares_slow = !mark->empty && p->yes && !p->cold;
 	p->cold |= !mark->empty;
 	if (h->health != HOST_LIVE)
 		return 0;
