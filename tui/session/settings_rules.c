@@ -214,6 +214,72 @@ review_general(struct review *r, const struct general *g, size_t room)
 	x_free(v);
 }
 
+/* --- Heirs that lose their parent --- */
+
+/* Returns whether the heir loses an inherited value. */
+static bool
+put_loss(struct review *r, const struct confkey *k, const void *heir)
+{
+	enum conf_section_id section = k->kind->section;
+	const void *now = confkey_entry(k, r->after);
+	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
+	bool any = false, prunes = false;
+
+	for (const struct conf_setting *s = conf_sections[section].settings;
+	     now != NULL && s->name != NULL; s++) {
+		if (!confinherit_takes(section, heir, s) ||
+		    !differs(s, heir, now) || conf_print_is_default(s, heir))
+			continue;
+		if (any)
+			buf_puts(&r->text, ", ");
+		else
+			buf_printf(&r->text, "The rule %s no longer inherits ",
+			    confkey_text(key, k));
+		buf_puts(&r->text, s->name);
+		if (!s->secret)
+			buf_printf(&r->text, " = %s", value_of(value, s, heir));
+		prunes |= globs_match("keep_*", s->name);
+		any = true;
+	}
+	if (any)
+		buf_printf(&r->text, ".%s\n",
+		    prunes ? " Pruning deletes the backups that it no longer "
+			     "keeps." :
+			     "");
+	return any;
+}
+
+/* `changed` names a rule that goes, gets other VMs, or stops inheriting.
+ * Returns whether an heir loses a value by that. */
+static bool
+review_heirs(struct review *r, const struct confkey *changed, size_t room)
+{
+	const struct conf *before = model_conf(r->m);
+	const void *rule = confkey_entry(changed, before), *entry;
+	bool is_own = changed->setting != NULL &&
+	    strcmp(changed->setting->name, CONFINHERIT) == 0;
+	bool any = false;
+	struct confkey k;
+
+	for (size_t i = 0; rule != NULL &&
+	     (entry = confkey_entry_at(&k, before, changed->kind, i)) != NULL;
+	     i++) {
+		enum conf_section_id section = k.kind->section;
+
+		if (!confinherit_is_heir(section, entry) ||
+		    rule !=
+			(is_own ? entry :
+				  confinherit_parent(before, section, entry)))
+			continue;
+		if (r->text.len >= room) {
+			buf_puts(&r->text, "More rules inherit from it.\n");
+			return true;
+		}
+		any |= put_loss(r, &k, entry);
+	}
+	return any;
+}
+
 /* --- The changes --- */
 
 /* Without hosts, the rule would do nothing. */
@@ -266,9 +332,15 @@ settings_rules_review(struct verb_result *out, const char *changes,
 		struct confkey k;
 
 		line[strcspn(line, "\t")] = '\0';
-		if (confkey_parse(&k, line, NULL) != 0 || k.setting == NULL ||
-		    !confinherit_applies(k.kind->section, k.setting))
+		if (confkey_parse(&k, line, NULL) != 0 ||
+		    conf_find_setting(k.kind->section, CONFINHERIT) == NULL)
 			continue;
+		if (k.setting == NULL ||
+		    !confinherit_applies(k.kind->section, k.setting)) {
+			if (review_heirs(&r, &k, sizeof out->warning / 2))
+				out->harmless = false;
+			continue;
+		}
 		if (sets && k.kind->section == CONF_REPLICA)
 			rc = check_replica(&k, after, err);
 		if (globs_is_pattern(k.name))

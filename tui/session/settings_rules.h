@@ -7,7 +7,8 @@
  * configuration with those changes. */
 
 /* Warns of each VM that a change to a general rule misses, with the command
- * that includes it. Refuses to change a replica rule that has no hosts. */
+ * that includes it, and of the values that an heir loses with its parent.
+ * Refuses to change a replica rule that has no hosts. */
 int settings_rules_review(struct verb_result *out, const char *changes,
     const struct conf *after, const struct model *m, struct err *err);
 

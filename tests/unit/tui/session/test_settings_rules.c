@@ -1,0 +1,186 @@
+/* What a change of settings means for rules that inherit. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "backends/config/confread.h"
+#include "backends/config/confwrite.h"
+#include "backends/ha/readiness.h"
+#include "backends/step/files.h"
+#include "core/base/mem.h"
+#include "core/config/conf_print.h"
+#include "tests/lib/unit.h"
+#include "tui/session/settings_rules.h"
+
+#define GENERAL_BACKUP                                                         \
+	"{ match = \"*\"; at = \"02:30\"; keep_monthly = 36; "                 \
+	"exclude = [ \"*-swap\" ]; freeze = \"sync; true\"; }"
+#define GENERAL_REPLICA "{ match = \"*\"; to = [ \"a\", \"b\" ]; }"
+
+/* As host b has them under ha enable. */
+static void
+read_settings(struct conf *c, const char *rest)
+{
+	char *text =
+	    x_asprintf("clusters = ( { name = \"c\"; hosts = ( "
+		       "{ name = \"a\"; }, { name = \"b\"; } ); } );\n%s\n",
+		rest);
+	struct conf_errors errs;
+
+	conf_init(c);
+	conf_errors_init(&errs);
+	if (confread_text("/etc/x.conf", text, strlen(text), c, &errs) != 0)
+		fail_msg("%s: %s", text, errs.v->text);
+	c->clusters->ha = HA_ON_HOSTS;
+	c->hosts[1].is_self = true;
+	c->text = text; /* in place of a file */
+}
+
+static void
+draft(struct confdraft *d, const struct conf *c, const char *changes)
+{
+	struct err err = { 0 };
+
+	if (confwrite_draft(d, c, c->stamp, changes, &err) != 0)
+		fail_msg("%s: %s", changes, err.msg);
+}
+
+static void
+test_an_heir_loses_nothing_in_silence(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "backup.*\n",
+		    "backup.db no longer inherits keep_monthly = 36, freeze, "
+		    "exclude = *-swap. Pruning deletes" },
+		{ "backup.*.match\tweb*\n", "inherits keep_monthly = 36" },
+		{ "backup.db.inherit\tfalse\n", "inherits keep_monthly = 36" },
+		{ "replica.*\n", "replica.db no longer inherits to = a b." },
+		{ "backup.db\n", NULL },
+		{ "backup.*.match\td*\n", NULL },
+	};
+	struct model *m;
+	struct conf c;
+
+	(void)state;
+	read_settings(&c,
+	    "backups = ( { match = \"db\"; inherit = true; every = \"hourly\"; "
+	    "}, " GENERAL_BACKUP " );\n"
+	    "replicas = ( { match = \"db\"; inherit = true; every = \"1 min\"; "
+	    "}, " GENERAL_REPLICA " );");
+	m = model_new(&c);
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct verb_result out = { .harmless = true };
+		const char *said = cases[i][1];
+		struct confdraft d;
+
+		draft(&d, &c, cases[i][0]);
+		assert_int_equal(settings_rules_review(&out, cases[i][0],
+				     &d.conf, m, NULL),
+		    0);
+		if (said != NULL ? strstr(out.warning, said) == NULL :
+				   out.warning[0] != '\0')
+			fail_msg("%s: %s", cases[i][0], out.warning);
+		assert_int_equal(out.harmless, said == NULL);
+		confwrite_free(&d);
+	}
+	model_free(m);
+	conf_free(&c);
+}
+
+static void
+assert_same_values(enum conf_section_id section, const void *a, const void *b)
+{
+	char x[CONF_PRINT_VALUE], y[CONF_PRINT_VALUE];
+
+	for (const struct conf_setting *s = conf_sections[section].settings;
+	     s->name != NULL; s++)
+		if (strcmp(s->name, "inherit") != 0)
+			assert_string_equal(conf_print_value(x, s, a),
+			    conf_print_value(y, s, b));
+}
+
+/* The file must have neither `inherit` nor an empty value, and mean the same.
+ */
+static void
+assert_spelled_out(const struct conf *c, const char *typed)
+{
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	struct confdraft heirs, whole;
+
+	buf_puts(&changes, typed);
+	draft(&heirs, c, typed);
+	settings_rules_spell_out(&changes, c, &heirs.conf);
+	draft(&whole, c, changes.p);
+	assert_non_null(strstr(heirs.doc.files->text, "inherit"));
+	assert_null(strstr(whole.doc.files->text, "inherit"));
+	assert_null(strstr(whole.doc.files->text, "\"\""));
+	assert_same_values(CONF_BACKUP, conf_find_backup(&heirs.conf, 0, "db"),
+	    conf_find_backup(&whole.conf, 0, "db"));
+	assert_same_values(CONF_REPLICA,
+	    conf_match_replica(&heirs.conf, 0, "db"),
+	    conf_match_replica(&whole.conf, 0, "db"));
+	assert_same_values(CONF_VM, conf_find_vm(&heirs.conf, 0, "db"),
+	    conf_find_vm(&whole.conf, 0, "db"));
+	confwrite_free(&heirs);
+	confwrite_free(&whole);
+	buf_free(&changes);
+}
+
+static void
+report_older_peer(const char *root)
+{
+	char *run = x_asprintf("%s/run", root);
+	char *path = x_asprintf("%s" READINESS_REPORT, root);
+	FILE *f;
+
+	assert_int_equal(mkdir(run, 0700), 0);
+	assert_non_null(f = fopen(path, "w"));
+	fputs("other-version\ta\txendeck 0.2.0\n", f);
+	assert_int_equal(fclose(f), 0);
+	assert_int_equal(setenv("UPDATE_ROOT", root, 1), 0);
+	x_free(run);
+	x_free(path);
+}
+
+static void
+test_an_older_peer_gets_whole_rules(void **state)
+{
+	static const char *const cases[] = {
+		"backup.db.every\thourly\n",
+		"backup.db.every\tweekly\nbackup.db.exclude\t\n",
+		"backup.db.every\t0 s\nbackup.db.at\nreplica.db.to\tnone\n",
+		"backup.db.keep_monthly\t6\n",
+		"backup.d*.keep_daily\t30\nbackup.db.at\t04:00\n",
+		"replica.db.every\t1 min\n",
+		"vm.db.home\t\n",
+		"vm.db.priority\t5\n",
+	};
+	char *root = x_asprintf("%s/rulesXXXXXX",
+	    getenv("TMPDIR") != NULL ? getenv("TMPDIR") : "/tmp");
+	struct conf c;
+
+	(void)state;
+	assert_non_null(mkdtemp(root));
+	report_older_peer(root);
+	read_settings(&c,
+	    "backups = ( " GENERAL_BACKUP " );\n"
+	    "replicas = ( " GENERAL_REPLICA " );\n"
+	    "vms = ( { match = \"*\"; priority = 2; home = \"a\"; } );");
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		assert_spelled_out(&c, cases[i]);
+	conf_free(&c);
+	assert_int_equal(files_remove_tree(root, NULL), 0);
+	x_free(root);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(test_an_heir_loses_nothing_in_silence),
+		cmocka_unit_test(test_an_older_peer_gets_whole_rules),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
