@@ -18,6 +18,7 @@ repeats <<'END'
 1 stop web4
 4 create -t debian12 web1 --on adler
 1 delete web9
+1 delete web9*
 END
 expect 0 --demo start web4 web1 --if-needed --yes
 says out 'web4 runs on'
@@ -29,11 +30,18 @@ cat >"$tmp/c.conf" <<'END'
 simulator = { hosts = ( { name = "a"; }, { name = "b"; } );
     vms = ( { name = "v"; host = "b"; } ); faults = ( { at = "0 s"; what = "break"; host = "b"; } ); };
 END
-for line in 'stop v' 'delete gone'; do
+for line in 'stop v' 'delete gone' 'rename gone v'; do
 	# shellcheck disable=SC2086 # words
 	! "$build/xendeck" -c "$tmp/c.conf" $line --if-needed --yes >"$tmp/out" 2>"$tmp/err" ||
 	    unsafe "$line: an unreachable host counts as proof"
 done
+
+round='a snapshot that a disk lacks'
+expect 0 --demo=sandbox snapshot web1 old --yes
+expect 0 --demo=sandbox snapshot web1 old --if-needed --yes
+expect 0 --demo=sandbox set web1 --add-disk 1G --yes
+expect 1 --demo=sandbox snapshot web1 old --if-needed --yes
+says err "web1-xvdb has no usable snapshot 'old'"
 exhaustive || exit 0
 
 expect 4 --demo start web1 --on falke --if-needed --yes

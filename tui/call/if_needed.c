@@ -6,6 +6,7 @@
 
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
+#include "core/model/unread.h"
 
 static const struct {
 	const char *commands; /* a pattern */
@@ -32,16 +33,20 @@ is_accounted_for(const struct model *m, const struct host *h)
 }
 
 /* Even a host that is off may have the thing on its disks. */
-static bool
-has_seen_all(const struct model *m)
+bool
+if_needed_is_absent(const struct err *err, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 
+	if (err->reason != BECAUSE_ABSENT)
+		return false;
 	FOR_EACH_HOST (h, m)
 		if (h->health != HOST_LIVE || model_defs(m, h->id) == NULL ||
-		    model_defs(m, h->id)->note != NULL)
+		    model_defs(m, h->id)->note != NULL ||
+		    unread_check(m, h->id, NULL) != 0)
 			return false;
-	return !inv->known || (inv->error == NULL && inv->nunlisted == 0);
+	return !inv->known ||
+	    (inv->error == NULL && inventory_check_whole(m, NULL) == 0);
 }
 
 bool
@@ -49,7 +54,7 @@ if_needed_excuses(const struct verb_call *call, const struct err *err,
     const struct model *m)
 {
 	if (!verb_call_flag(call, "--if-needed") ||
-	    (err->reason == BECAUSE_ABSENT && !has_seen_all(m)))
+	    (err->reason == BECAUSE_ABSENT && !if_needed_is_absent(err, m)))
 		return false;
 	for (size_t i = 0; i < sizeof excuses / sizeof *excuses; i++)
 		if (excuses[i].done == err->reason &&

@@ -14,5 +14,8 @@ bool if_needed_excuses(const struct verb_call *call, const struct err *err,
 
 /* Whether the action's VM is in the state that the action would bring about. */
 bool if_needed_is_so(const struct action *a, const struct model *m);
+/* Whether err says that nothing has a name, and all hosts are listed in full.
+ */
+bool if_needed_is_absent(const struct err *err, const struct model *m);
 
 #endif

@@ -162,7 +162,7 @@ is_renamed(const struct verb_act_args *a, const struct model *m, const struct er
 	char hint[400];
 
 	return a->if_needed && a->kind == ACTION_RENAME &&
-	    err->reason == BECAUSE_ABSENT && !globs_is_pattern(a->text) &&
+	    if_needed_is_absent(err, m) && !globs_is_pattern(a->text) &&
 	    target_count(m, a->text, hint, sizeof hint) == 1;
 }
 

@@ -212,6 +212,13 @@ none(const struct model *m, const char *word, struct err *err)
 }
 
 static int
+no_match(const char *word, struct err *err)
+{
+	err_set(err, ERR_FAILED, "no VM matches '%.100s'", word);
+	return err_because(err, BECAUSE_ABSENT);
+}
+
+static int
 ambiguous(const struct targets *t, const struct model *m, const char *word,
     struct err *err)
 {
@@ -271,8 +278,7 @@ targets_add_on(struct targets *t, const struct model *m, const char *word,
 		else if (is_pattern(word))
 			find_pattern(&found, m, word);
 		if (rc == 0 && found.n == 0)
-			rc = *many ? err_set(err, ERR_FAILED, "no VM matches "
-			    "'%.100s'", word) : none(m, word, err);
+			rc = *many ? no_match(word, err) : none(m, word, err);
 	}
 	for (size_t i = 0; rc == 0 && i < found.n; i++)
 		put(t, found.v[i]);

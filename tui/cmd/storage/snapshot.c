@@ -133,6 +133,26 @@ check_label(const struct disks *d, const char *label, const struct model *m,
 	return snapshot_refuse_label(m, d->v, d->n, d->vm->name, label, err);
 }
 
+/* --if-needed may take only a snapshot as done that each disk can go back to.
+ */
+static void
+doubt_existing(const struct disks *d, const char *label, const struct model *m,
+    struct err *err)
+{
+	for (size_t i = 0; err != NULL && i < d->n; i++) {
+		const struct volume *s = snapshot_find(m, d->v[i], label);
+
+		if (err->reason == BECAUSE_MADE_BEFORE &&
+		    (s == NULL || snapshot_has_overflowed(m, s))) {
+			err_prefix(err,
+			    "%s has no usable snapshot '%s', but the label is "
+			    "taken",
+			    d->v[i]->name, label);
+			err_because(err, BECAUSE_UNNAMED);
+		}
+	}
+}
+
 /* Whether a snapshot would tie one of the disks to their host. */
 static bool
 has_shared_lvm(const struct disks *d, const struct model *m)
@@ -183,6 +203,8 @@ plan_snapshot(struct verb_result *out, const struct verb_call *call,
 		    err);
 		verb_preview(out, "Snapshot %s", d.v[i]->name);
 	}
+	if (rc != 0)
+		doubt_existing(&d, call->args.v[1], m, err);
 	if (together) {
 		STEP_PUT(&t.args, .vm = d.vm->name, .volume.is_new = true);
 		snapshot_add_live(&t, d.vm);
