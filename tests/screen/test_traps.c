@@ -77,6 +77,25 @@ marks_behind_the_filter_are_refused(void **state)
 }
 
 static void
+marks_behind_a_tabs_filter_are_refused(void **state)
+{
+	static const char *const keys[] = { "e", ":stop<Enter>",
+		":protect<Enter>", ":unprotect --backup<Enter>" };
+
+	(void)state;
+	scene_press(&s, ":web1<Enter> :mail<Enter> 9");
+	scene_pass(&s, 1, 0xf);
+	scene_press(&s, "/mail<Enter>");
+	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+		scene_press(&s, keys[i]);
+		assert_int_equal(s.app.ui.act.stage, ACT_NONE);
+		assert_true(scene_shows(&s, "the filter hides 1 marked VM"));
+	}
+	scene_press(&s, "<Esc>:stop<Enter>");
+	assert_int_equal(s.app.ui.act.order.n, 2);
+}
+
+static void
 the_wall_opens_and_closes(void **state)
 {
 	(void)state;
@@ -149,6 +168,7 @@ main(void)
 		SCENE_TEST(no_key_finds_a_vm_behind_a_mistyped_filter, &s),
 		SCENE_TEST(a_new_filter_replaces_the_old_one, &s),
 		SCENE_TEST(marks_behind_the_filter_are_refused, &s),
+		SCENE_TEST(marks_behind_a_tabs_filter_are_refused, &s),
 		SCENE_TEST(the_wall_opens_and_closes, &s),
 		SCENE_TEST(configured_keys_win_over_new_defaults, &s),
 		SCENE_TEST(a_name_keeps_its_case, &s),

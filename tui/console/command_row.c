@@ -99,14 +99,47 @@ command_row_has_marks(struct app *a)
 		listview_markable(&list->table, list->row) != MODEL_NONE);
 }
 
+static size_t
+count_listed_marks(struct app *a)
+{
+	const struct frame f = app_frame(a);
+	struct marks seen = { 0 }; /* a VM may have several rows */
+	struct listview v;
+	size_t n;
+
+	listview_open(&v, &f);
+	for (size_t i = 0; i < v.n; i++) {
+		uint32_t vm = listview_markable(v.table,
+		    (size_t)(v.v[i].row - v.table->rows));
+
+		if (vm != MODEL_NONE && marks_has(&a->ui.marks, vm))
+			marks_set(&seen, vm, true);
+	}
+	n = seen.n;
+	marks_free(&seen);
+	listview_close(&v);
+	return n;
+}
+
+static size_t
+count_hidden_marks(struct app *a)
+{
+	if (!command_row_has_marks(a))
+		return 0;
+	if (app_home_top(a))
+		return a->ui.filter.n == 0 ?
+		    0 :
+		    a->ui.marks.n - rows_marked(&a->rows, &a->ui.marks);
+	return app_layer(a)->list.search[0] == '\0' ?
+	    0 :
+	    a->ui.marks.n - count_listed_marks(a);
+}
+
 bool
 command_row_refuses_marks(struct app *a)
 {
-	size_t hidden;
+	size_t hidden = count_hidden_marks(a);
 
-	if (!app_home_top(a) || a->ui.filter.n == 0)
-		return false;
-	hidden = a->ui.marks.n - rows_marked(&a->rows, &a->ui.marks);
 	if (hidden > 0)
 		app_say(a, STYLE_WARN,
 		    "Nothing was done: the filter hides %zu marked VM%s. Esc "

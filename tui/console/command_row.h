@@ -22,7 +22,7 @@ void command_row_supply(struct app *a, struct verb_call *call, bool chosen);
 /* Whether VMs are marked, and the open view shows marks. */
 bool command_row_has_marks(struct app *a);
 
-/* Whether the tree's filter hides marked VMs, on which nothing may then act. It
+/* Whether the view's filter hides marked VMs, on which nothing may then act. It
  * tells the operator so. */
 bool command_row_refuses_marks(struct app *a);
 
