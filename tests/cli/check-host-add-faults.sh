@@ -68,7 +68,7 @@ fails idle.update-grub "Xen works, but is not GRUB's default"
 round='no fault'
 add 0 "${words[@]}"
 holds c.conf 'name = "alpha"'
-holds alpha/initrd/etc/lvm/lvmlocal.conf skip-mappings
+holds alpha/initrd/usr/sbin/thin_check skip-mappings
 for tool in apt-get lvcreate reboot; do
 	[ "$(count alpha $tool)" = 3 ] || fail "$tool ran again after its success"
 done

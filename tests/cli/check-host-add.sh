@@ -75,7 +75,7 @@ add 2 alpha --cluster=x
 rm "$tmp/beta/fail.ssh"
 holds alpha/commandline '^ucode=scan dom0_mem=4096M,max:4096M$'
 holds beta/commandline dom0_mem=3072M
-holds alpha/initrd/etc/lvm/lvmlocal.conf 'thin_check_options = . "-q", "--skip-mappings" .'
+holds alpha/initrd/usr/sbin/thin_check skip-mappings
 holds alpha/root/etc/xen/xl.conf '^autoballoon="off"$'
 holds alpha/root/etc/xen/xl.conf '^vif.default.bridge="lan"$'
 holds alpha/root/etc/default/xendomains '^XENDOMAINS_SAVE=""$'
