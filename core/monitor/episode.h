@@ -54,6 +54,7 @@ struct episode {
 	bool inherited;         /* from the guard of another host */
 	bool ended_for_scripts; /* their last run was its all-clear */
 	bool unshared;          /* the journal lacks its last message */
+	bool told_boot_wait;    /* its last message has explained that wait */
 	int64_t since_ms, seen_ms, written_ms;
 	int64_t done_ms[AUDIENCES]; /* runs at a lower age are done */
 	int64_t grace_ms;           /* a recalled alarm may return until then */
@@ -150,6 +151,9 @@ bool episode_was_due(const struct conf *conf, const struct conf_reaction *r,
 /* episode_shared.c: whether the run for another alarm stands for this one's. */
 bool episode_is_covered(const struct escalation *e,
     const struct conf_reaction *r, const struct episode *p, bool is_first_run);
+/* Whether its message would only repeat what host-down has said of a boot. */
+bool
+episode_repeats_boot_wait(const struct escalation *e, const struct alarm *x);
 /* Leaves the end of this alarm to another one's. False: there is none. */
 bool episode_hand_over(const struct escalation *e, size_t action,
     const struct episode *p);
@@ -179,7 +183,9 @@ void episode_loss_body(struct buf *out, bool kinds[ALARM_NKINDS],
 void episode_loss_lead(struct buf *out, const struct escalation *e,
     const struct episode *p);
 
-/* episode_host.c: appends the words for an unreachable host. */
+/* episode_host.c: whether VMs still wait for its boot. h may be NULL. */
+bool episode_host_is_awaited(const struct host *h, const struct model *m);
+/* These append the words for an unreachable host. */
 void episode_host_title(struct buf *out, const struct host *h,
     const struct remedy *r, const struct model *m);
 void episode_host_body(struct buf *out, const struct host *h,

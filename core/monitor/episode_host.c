@@ -38,6 +38,12 @@ put_vms(struct buf *out, const struct host *h, size_t most,
 		buf_printf(out, " and %zu more", n - named);
 }
 
+bool
+episode_host_is_awaited(const struct host *h, const struct model *m)
+{
+	return h != NULL && slowboot_left_ms(m, h) > 0 && count_vms(h, m) > 0;
+}
+
 void
 episode_host_title(struct buf *out, const struct host *h,
     const struct remedy *r, const struct model *m)
@@ -57,7 +63,7 @@ episode_host_title(struct buf *out, const struct host *h,
 		put_vms(out, h, NAMED_IN_TITLE, m);
 		buf_printf(out, "%s restart until you confirm that %s is off",
 		    has_vms ? " cannot" : "no VM can", h->name);
-	} else if (has_vms && slowboot_left_ms(m, h) > 0) {
+	} else if (episode_host_is_awaited(h, m)) {
 		put_vms(out, h, NAMED_IN_TITLE, m);
 		buf_printf(out, " wait%s for %s, which may be booting",
 		    count_vms(h, m) > 1 ? "" : "s", h->name);
@@ -132,7 +138,7 @@ episode_host_body(struct buf *out, const struct host *h, const struct remedy *r,
 	    alarms_count_kind(e->alarms, ALARM_BACKUP).folded[NOTE_WARNING];
 	char ha[NOTICE_TEXT];
 
-	if (slowboot_left_ms(m, h) > 0 && count_vms(h, m) > 0) {
+	if (episode_host_is_awaited(h, m)) {
 		put_boot_wait(out, h, m);
 		return;
 	}

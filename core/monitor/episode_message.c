@@ -271,6 +271,10 @@ episode_note_sent(const struct escalation *e, const struct conf_reaction *r,
     struct episode *p, const struct alarm *x)
 {
 	x_replace(&p->sent, p->text);
+	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS)
+		p->told_boot_wait =
+		    episode_host_is_awaited(alarm_lost_host(x, e->model),
+			e->model);
 	if (episode_gets_reminders(r) ||
 	    (p->told_ms == 0 && episode_is_mail_or_webhook(r)))
 		episode_note_told(e, p, x);

@@ -2,6 +2,7 @@
  * on what the history records, so a new guard decides the same. */
 #include <string.h>
 
+#include "core/alarms/alarm_advice.h"
 #include "core/monitor/episode.h"
 
 /* Whether one run of that action stands for both alarms. A script or a restart
@@ -50,6 +51,25 @@ episode_is_covered(const struct escalation *e, const struct conf_reaction *r,
 	return q != NULL &&
 	    (is_first_run || q->since_ms < p->since_ms ||
 		(q->since_ms == p->since_ms && q->alarm < p->alarm));
+}
+
+/* The history lacks this fact, so a new guard may explain the wait again. */
+bool
+episode_repeats_boot_wait(const struct escalation *e, const struct alarm *x)
+{
+	const struct host *h =
+	    x->kind == ALARM_HA_TROUBLE ? alarm_lost_host(x, e->model) : NULL;
+
+	if (h == NULL || !episode_host_is_awaited(h, e->model))
+		return false;
+	for (size_t k = 0; k < e->n; k++) {
+		const struct episode *q = e->v[k];
+
+		if (q->open && q->kind == ALARM_HOST_DOWN &&
+		    q->told_boot_wait && strcmp(q->subject, h->name) == 0)
+			return true;
+	}
+	return false;
 }
 
 bool

@@ -107,7 +107,7 @@ is_for(const struct escalation *e, const struct conf_reaction *r,
     const struct episode *p, const struct alarm *x)
 {
 	return episode_audience(r) == AUDIENCE_ALARMS ||
-	    (x->cause == CAUSE_OWN &&
+	    (x->cause == CAUSE_OWN && !episode_repeats_boot_wait(e, x) &&
 		notice_since_ms(e->model, p->since_ms) >=
 		    patience_ms(model_conf(e->model), x));
 }

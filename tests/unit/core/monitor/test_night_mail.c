@@ -141,15 +141,15 @@ a_guard_that_only_waits_wakes_nobody(void **state)
 	expect("Act now", 0);
 }
 
-/* As guard does, a minute after h0 has gone. */
+/* As guard does, some time after h0 has gone. */
 static void
-await_boot_of_h0(void)
+await_boot_of_h0(int seconds)
 {
 	struct notice n;
 
 	give_h0_a_bmc();
 	incidentrig_cut(&r, 0);
-	PASS(60);
+	PASS(seconds);
 	n = notice_now(r.w.model, NOTICE_AWAITED, 0, "h0", "");
 	n.until_ms += 19 * 60000;
 	notice_apply(r.w.model, &n);
@@ -161,7 +161,7 @@ static void
 a_slow_boot_is_explained_and_wakes_nobody(void **state)
 {
 	(void)state;
-	await_boot_of_h0();
+	await_boot_of_h0(60);
 	PASS(18 * 60);
 	expect("Stand by: db and web wait for h0, which may be booting", 1);
 	expect("To fail h0 over now, run: xendeck failover h0\n"
@@ -171,6 +171,19 @@ a_slow_boot_is_explained_and_wakes_nobody(void **state)
 	expect("Act now", 0);
 	PASS(5 * 60);
 	expect("Act now", 1);
+}
+
+static void
+a_slow_boot_is_explained_once(void **state)
+{
+	(void)state;
+	await_boot_of_h0(15);
+	PASS(5 * 60);
+	expect("Stand by: db and web wait for h0, which may be booting", 1);
+	NOTICE(AWAITED, "h0", NULL);
+	NOTICE(TROUBLE, "h0", "h0 is not fenced: its fence device fails");
+	PASS(60);
+	assert_non_null(strstr(r.mails.p, "its fence device fails"));
 }
 
 static void
@@ -456,6 +469,7 @@ main(void)
 		TEST(so_does_a_host_that_took_guard_along),
 		TEST(a_guard_that_only_waits_wakes_nobody),
 		TEST(a_slow_boot_is_explained_and_wakes_nobody),
+		TEST(a_slow_boot_is_explained_once),
 		TEST(standing_by_has_a_limit),
 		TEST(a_slow_repeat_still_gets_the_call),
 		TEST(reminders_thin_out_and_spare_scripts),
