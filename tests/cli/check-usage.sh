@@ -30,6 +30,11 @@ wrong 'did you mean "delete"' rm web1
 wrong 'did you mean "storage"' storge
 wrong 'xendeck backup restore web1' restore web1
 wrong 'xendeck unprotect' protect mail --backup none
+wrong 'did you mean "protect --backup"' backup schedule web1 daily
+wrong 'did you mean "config vm --help"' rule add apart db1 db2
+wrong 'or --every for the replica' protect web1 --interval 10s
+wrong 'without a HOST, it updates all' host update --all
+wrong "expected one VM, but 'http' follows" checks add web1 http
 wrong 'is longer than' info "$(printf %09000d 0)"
 
 expect 1 --demo reboot adler
@@ -40,6 +45,8 @@ expect 1 --demo snapshot rollbak db1 x
 says err 'did you mean "snapshot rollback"'
 expect 1 --demo snapshot lsit db1
 says err 'did you mean "snapshot list"'
+expect 1 --demo snapshot create db1 x
+says err 'run: xendeck snapshot VM LABEL'
 wrong 'did you mean "adler"' maintenance adlr on
 expect 4 --demo backup restore web1
 says err '^xendeck: web1 is running .*--stop'
@@ -54,6 +61,11 @@ for usage in 'backup get --to' 'backup extract --to' 'backup settings --to' 'bac
 	expect 0 ${usage% *} --help
 	says out "^usage: .* ${usage##* } "
 done
+
+# A command's own option replaces the common one of that name.
+expect 0 update --help
+says out '^  --if-needed +only hosts'
+lacks out '^  --if-needed +take'
 
 # No operand is dropped, however many there are.
 mapfile -t many < <(yes web1 | head -n 600)

@@ -536,6 +536,11 @@ const struct vm *
 verb_call_vm(const struct verb_call *call, const struct model *m,
     struct err *err)
 {
+	if (call->args.n > 1) {
+		err_set(err, ERR_USAGE, "expected one VM, but '%.100s' follows",
+		    call->args.v[1]);
+		return NULL;
+	}
 	return verb_call_find_vm(call->args.n == 1 ? call->args.v[0] : NULL, m,
 	    err);
 }

@@ -208,6 +208,8 @@ repeat_options(const struct verb *v)
 		{ .name = NULL },
 	};
 
+	if (table_has(v->options, "--if-needed"))
+		return NULL;
 	return has_plan_options(v) || table_has(v->options, "--yes") ? options :
 								       NULL;
 }

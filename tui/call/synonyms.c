@@ -11,6 +11,7 @@ static const struct synonym {
 	const char *word, *meant;
 	bool reads;
 } synonyms[] = {
+	{ "backup schedule", "protect --backup", false },
 	{ "backups", "backup list", true },
 	{ "dominfo", "info", true },
 	{ "drain", "evacuate", false },
@@ -28,6 +29,7 @@ static const struct synonym {
 	{ "restart", "reboot", false },
 	{ "revert", "snapshot rollback", false },
 	{ "rm", "delete", false },
+	{ "rule add", "config vm --help", false },
 	{ "show", "info", true },
 	{ "snapshots", "snapshot list", true },
 	{ "upgrade", "update", false },
@@ -106,6 +108,11 @@ verb_misuse(const struct verb *v, const char *word)
 		    "; for one host or VM, run: xendeck info NAME" },
 		{ "list", "--all -a",
 		    "; for all VMs, also stopped ones, run: xendeck list vms" },
+		{ "protect", "--interval",
+		    "; use --backup for backups, or --every for the replica" },
+		{ "snapshot", "create add new take",
+		    "; to take one, run: xendeck snapshot VM LABEL" },
+		{ "update", "--all -a", "; without a HOST, it updates all" },
 	};
 
 	for (size_t i = 0; i < sizeof misuses / sizeof *misuses; i++)

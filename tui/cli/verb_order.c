@@ -8,6 +8,7 @@
 #include "core/actions/migrate.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
+#include "tui/call/synonyms.h"
 #include "tui/cli/family.h"
 #include "tui/cli/verb.h"
 #include "tui/cmd/vm/verb_act.h"
@@ -111,17 +112,24 @@ advise_on_hosts(const struct planning *p, const struct model *m)
 	}
 }
 
-/* The subcommand that an unknown first operand resembles; or NULL. */
+/* The first operand, if it was refused as the name of no VM; or NULL. */
 static const char *
-meant_subcommand(const struct order *o)
+unknown_operand(const struct order *o)
 {
-	const char *word = o->call->args.n > 0 ? o->call->args.v[0] : "", *sub;
+	const char *word = o->call->args.n > 0 ? o->call->args.v[0] : "";
 	char unknown[128];
-	struct suggest s;
 
 	snprintf(unknown, sizeof unknown, "no VM is called '%.100s'", word);
-	if (strcmp(o->refusals, unknown) != 0)
-		return NULL;
+	return strcmp(o->refusals, unknown) == 0 ? word : NULL;
+}
+
+/* The subcommand that the word resembles; or NULL. */
+static const char *
+meant_subcommand(const struct order *o, const char *word)
+{
+	const char *sub;
+	struct suggest s;
+
 	suggest_start(&s, word);
 	for (const struct verb *const *v = verbs; *v != NULL; v++)
 		if ((sub = verb_subcommand(*v, o->call->verb->name)) != NULL)
@@ -135,7 +143,10 @@ static void
 print_refusal_of_call(const struct order *o)
 {
 	const char *text = o->refusals, *colon = strstr(text, ": ");
-	const char *meant = meant_subcommand(o);
+	const char *word = unknown_operand(o);
+	const char *meant = word != NULL ? meant_subcommand(o, word) : NULL;
+	const char *advice =
+	    word != NULL ? verb_misuse(o->call->verb, word) : "";
 	char option[32] = "";
 
 	if (colon != NULL && o->refused == ERR_REFUSED)
@@ -145,11 +156,11 @@ print_refusal_of_call(const struct order *o)
 	    !verb_call_flag(o->call, option))
 		fprintf(stderr, "xendeck: %s (%s)\n", text + strlen(option) + 2,
 		    option);
-	else if (meant != NULL)
+	else if (meant != NULL && advice[0] == '\0')
 		fprintf(stderr, "xendeck: %s; did you mean \"%s %s\"?\n", text,
 		    o->call->verb->name, meant);
 	else
-		fprintf(stderr, "xendeck: %s\n", text);
+		fprintf(stderr, "xendeck: %s%s\n", text, advice);
 }
 
 static int
