@@ -33,8 +33,8 @@ static const struct {
 } everyday[] = {
 	{ "status", FOR_CLUSTER | FOR_HOST },
 	{ "repair", FOR_VM },
-	{ "console", FOR_VM },
 	{ "start", FOR_VM },
+	{ "console", FOR_VM },
 	{ "unpause", FOR_VM },
 	{ "stop", FOR_VM },
 	{ "reboot", FOR_VM },
