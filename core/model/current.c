@@ -2,6 +2,7 @@
  * as it shows which generation its source had. */
 #include "core/model/current.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/model/defdiff.h"
@@ -214,6 +215,7 @@ current_check_superseded(const struct model *m, const struct vm *vm,
 {
 	uint32_t successor = current_successor(m, vm, host);
 	const struct hostcopy *top = current_newest(m, vm);
+	char way[200] = "";
 
 	if (current_check_split(m, vm, err) != 0)
 		return -1;
@@ -225,10 +227,14 @@ current_check_superseded(const struct model *m, const struct vm *vm,
 		    "the disks of %.64s on %.64s are outdated; its newer ones "
 		    "on %.64s were deleted or moved",
 		    vm->name, name_of(m, host), name_of(m, successor));
+	if (conf_find_replica(model_conf(m), vm->cluster, vm->name) != NULL)
+		snprintf(way, sizeof way,
+		    "; to renew them, run xendeck replicate %.64s --to %.64s",
+		    vm->name, name_of(m, host));
 	return err_set(err, ERR_REFUSED,
 	    "the disks of %.64s on %.64s are outdated since it failed over to "
-	    "%.64s",
-	    vm->name, name_of(m, host), name_of(m, successor));
+	    "%.64s%s",
+	    vm->name, name_of(m, host), name_of(m, successor), way);
 }
 
 int

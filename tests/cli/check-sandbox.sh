@@ -24,7 +24,9 @@ shows db1 falke 5
 
 round='the way back'
 box 0 fence adler on --yes
-box 0 replicate db1 --yes
+box 1 failback adler --dry-run
+says out 'to renew them, run xendeck replicate db1 --to adler$'
+box 0 replicate db1 --to adler --yes
 box 0 replicate web1 --yes
 box 0 failback adler --yes
 shows db1 adler
