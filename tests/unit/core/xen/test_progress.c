@@ -164,7 +164,7 @@ test_words(void **state)
 		    "a domain named app1 already" },
 		{ "migrate-fail-no-domain", "no longer exists" },
 		{ "migrate-fail-no-memory-target", "not enough free memory" },
-		{ "migrate-fail-unknown-host", "the name nosuchhost:" },
+		{ "migrate-fail-unknown-host", "cannot resolve nosuchhost:" },
 		{ "migrate-fail-unreachable", "cannot reach gamma port 22 by" },
 	};
 

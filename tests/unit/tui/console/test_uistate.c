@@ -267,7 +267,7 @@ kept_when_changed(void **state)
 	assert_non_null(strstr(s.app.ui.msg, "line 2 is invalid"));
 	assert_int_equal(keep_save(&k, &s.app, false, &e), 0);
 	is_in_file("folded-host = elsewhere\nwhat = is this\n");
-	scene_press(&s, "e");
+	scene_press(&s, "\x05");
 	assert_int_equal(keep_save(&k, &s.app, false, &e), 0);
 	is_in_file(HEAD "events-pane = yes\nfolded-host = elsewhere\n");
 	keep_close(&k);
@@ -276,7 +276,7 @@ kept_when_changed(void **state)
 	scene_init(&s);
 	keep_open(&k, path, false, &s.app);
 	assert_int_equal(s.app.ui.events_pane, PANE_ON);
-	scene_press(&s, "ee");
+	scene_press(&s, "\x05\x05");
 	assert_int_equal(keep_save(&k, &s.app, false, &e), 0);
 	assert_int_equal(keep_save(&k, &s.app, true, &e), -1);
 	is_in_file(HEAD "events-pane = yes\nfolded-host = elsewhere\n");
@@ -295,7 +295,7 @@ not_over_what_it_cannot_read(void **state)
 	assert_int_equal(system(note), 0);
 	keep_open(&k, path, true, &s.app);
 	assert_non_null(strstr(s.app.ui.msg, "too large"));
-	scene_press(&s, "e");
+	scene_press(&s, "\x05");
 	assert_int_equal(keep_save(&k, &s.app, false, &e), 0);
 	assert_int_equal(keep_save(&k, &s.app, true, &e), -1);
 	keep_close(&k);
