@@ -97,8 +97,9 @@ take_reports(struct feeder *e, struct err *err)
 		if (i >= e->offered ||
 		    strchr(statuses[file->kind], status) == NULL)
 			return err_set(err, ERR_FAILED,
-			    "borg reports the status %c for segment %zu",
-			    status, file->first);
+			    "borg did not store segment %zu of the disk as "
+			    "expected: its file list has the status %c",
+			    file->first, status);
 		if (i > 0) {
 			path_of(path, e, offered_file(e, i - 1));
 			unlink(path);
