@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Optional profile: the commands of getting-started.md are typed for two plain
-# Debian servers. Then each host loses power, and one boots alone. Last, the guest
-# is mirrored. CASES=replica or CASES=mirror runs only that part.
+# Debian servers. A host loses power, and the guest fails back. Then the other host
+# loses power, and one boots alone. Last, the guest is mirrored. CASES chooses among
+# failback, lone and mirror.
 guests=web1 disk=/dev/vg0/web1-xvdb address=10.77.0.141 writer_disks=/dev/xvdb
 cleanup() {
 	kill "${bmcs[@]}"
@@ -46,11 +47,30 @@ typed() {
 	says '^exit code 0' eventually 2400 answer
 }
 
-case_replica() {
+# As on an admin machine with the hosts' release, so that they get copies of its programs.
+admin_of_suite() {
+	[ -n "${XENDECK_LAB_SUITE:-}" ] || return 0
+	local program root
+	program=$("$lab_dir/agent" "$build" xendeck)
+	root=${program%/*/*} build=$tmp/admin
+	install -D /dev/stdin "$build/xendeck" <<-END
+	#!/usr/bin/env -S unshare --mount sh -e
+	for dir in /dev /proc ${tmp@Q} ${state@Q}; do mount --mkdir --rbind "\$dir" ${root@Q}"\$dir"; done
+	exec chroot ${root@Q} env -C ${tmp@Q} ${program#"$root"} "\$@"
+	END
+}
+
+case_failback() {
 	loses_power alpha beta
 	check "alpha returns" is_back alpha beta
 	check "with its backup store" ends_when_free . backup verify web1 --store on-alpha
-	moves_to alpha
+	check "the guest fails back" ends_when_free . failback alpha --yes
+	check "to alpha only" only_on alpha beta web1
+	check "without a gap" records_whole $address alpha "$disk"
+	check "and is protected" is_protected alpha
+}
+
+case_lone() {
 	moves_to beta
 	loses_power beta alpha
 	boots_alone beta alpha
@@ -109,6 +129,7 @@ tmp=$(mktemp -d)
 tiny_root
 plain_ready
 conf=$tmp/xendeck/xendeck.conf screen=xendeck-lab-$BASHPID
+admin_of_suite
 ln -s "$build/xendeck" "$tmp/bin"
 in_lan env SHELL=/bin/sh XDG_CONFIG_HOME="$tmp" XDG_STATE_HOME="$tmp/state" \
     tmux -L "$screen" -f /dev/null new-session -d -c "$tmp" -x 200 cat >/dev/null 2>&1
@@ -116,14 +137,18 @@ for h in alpha beta; do
 	eventually 120 on $h 'vgcreate -qq vg0 /dev/vdb'
 	bmc_start $h
 done
-pair_package
 
 mapfile -t lines < <(commands)
 check "the guide has five commands" test ${#lines[@]} = 5
 for line in "${lines[@]}"; do
 	check "$line" typed "$line"
 	case $line in
-	*'host add'*) ssh_forget alpha; ssh_forget beta; pair_settings ;;
+	*'host add'*)
+		ssh_forget alpha
+		ssh_forget beta
+		pair_settings
+		for h in alpha beta; do check "$h has its agent" ends 0 '^stats +libxenstat$' xd info $h; done
+		;;
 	*import*) echo 0 >"$tmp/seen-$address"; check "the guest writes" writer_resume alpha web1 $address ;;
 	*'protect --all') check "the guest would fail over" is_protected alpha ;;
 	*protection) pause=60 check "and is protected" eventually 2400 spaced says '^web1 +yes' xd protection ;;
@@ -131,4 +156,4 @@ for line in "${lines[@]}"; do
 done
 check "rounds get rarer" ends 0 . xd protect web1 --replica auto --every 30m --max-loss 2h --yes
 
-for name in ${CASES:-replica mirror}; do "case_$name"; done
+for name in ${CASES:-failback lone mirror}; do "case_$name"; done
