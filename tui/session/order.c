@@ -20,8 +20,12 @@
 void
 order_brief_preview(char *out, const struct verb_result *r)
 {
-	snprintf(out, sizeof r->preview, "%.*s%s", (int)r->diff_from,
-	    r->preview, r->preview + (r->diff_from > 0 ? r->diff_to : 0));
+	size_t size = strlen(r->preview) + 1;
+
+	memcpy(out, r->preview, size);
+	if (r->diff_from > 0 && r->diff_to < size)
+		memcpy(out + r->diff_from, r->preview + r->diff_to,
+		    size - r->diff_to);
 }
 
 void
