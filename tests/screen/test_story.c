@@ -345,6 +345,10 @@ the_guide_stays_until_its_step_is_done(void **state)
 	scene_pass(&s, 2, 0xf);
 	guide_follow(&g, &s.app);
 	guide_follow(&g, &s.app);
+	SHOWS("3/4 Repair"); /* O offers a failback only after a boot */
+	s.obs[BETA].host.uptime_s = 10;
+	scene_pass(&s, 2, 0xf);
+	guide_follow(&g, &s.app);
 	SHOWS("4/4 Fail back to beta");
 }
 

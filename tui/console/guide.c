@@ -9,6 +9,7 @@
 #include "core/model/notice.h"
 #include "core/protect/verdict.h"
 #include "tui/table/fates.h"
+#include "tui/views/view.h"
 
 enum { ARMING_MS = 5000, ANSWER_MS = 2000, FAREWELL_MS = 60000 };
 
@@ -61,6 +62,15 @@ has_outdated_disks(const struct model *m)
 			return true;
 	}
 	return false;
+}
+
+static bool
+can_fail_back(const struct app *a)
+{
+	struct advice offer;
+
+	return !has_outdated_disks(a->model) &&
+	    advise_offer(&offer, a->model, a->jobs);
 }
 
 static enum guide_stage
@@ -127,7 +137,7 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 			snprintf(out, size,
 			    "Tour 4/4 Fail back: the VMs migrate to %s, live.",
 			    h->name);
-		else if (has_outdated_disks(a->model))
+		else if (!can_fail_back(a))
 			snprintf(out, size,
 			    "Tour 3/4 Repair: guard updates the replicas on "
 			    "%s.",
