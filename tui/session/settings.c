@@ -16,6 +16,7 @@
 #include "backends/config/confwrite.h"
 #include "backends/os/memfile.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/weburl.h"
 #include "core/commands/task.h"
 #include "core/config/conf_print.h"
@@ -205,6 +206,34 @@ warn_of_manual(struct verb_result *out, const struct conf *was,
 	}
 }
 
+/* A host's store is known by that host's address in its location. */
+static void
+warn_of_left_stores(struct verb_result *out, const struct conf *was,
+    const struct conf *is)
+{
+	const struct confstore_list all = confstore_all(was);
+
+	for (size_t i = 0; i < all.n; i++) {
+		const char *store = all.v[i];
+		uint32_t host = confstore_host(was, store);
+		char location[CONFSTORE_LOCATION], *line;
+
+		if (host != CONF_NO_HOST)
+			host = conf_find_host(is, was->hosts[host].name);
+		if (host == CONF_NO_HOST || confstore_host(is, store) == host ||
+		    !str_same(confstore_location(was, store),
+			confstore_location(is, store)))
+			continue;
+		line = x_asprintf(
+		    "The store %s keeps the old address of %s. Afterwards, "
+		    "run: xendeck config store %s --location %s\n",
+		    store, is->hosts[host].name, store,
+		    confstore_host_location(location, is, host));
+		append_lines(out->warning, sizeof out->warning, line);
+		x_free(line);
+	}
+}
+
 static bool
 has_secret_url(const char *changes)
 {
@@ -303,6 +332,7 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 		if (out->harmless)
 			warn_of_risks(out, changes);
 		warn_of_manual(out, conf, &d.conf);
+		warn_of_left_stores(out, conf, &d.conf);
 		add_step(&out->plan, changes, host, conf);
 	}
 	buf_free(&lines);

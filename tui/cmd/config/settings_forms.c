@@ -150,8 +150,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	    exists ? "change" : "add", call->args.v[0]);
 	out->harmless = !exists || !verb_call_flag(call, "--location");
 	if (!out->harmless)
-		verb_warn(out,
-		    "The existing backups stay in the old location.");
+		verb_warn(out, "xendeck moves no backups to the new location.");
 	if (!exists)
 		verb_preview(out,
 		    "To use it, run: xendeck protect VM --store main,%s",
