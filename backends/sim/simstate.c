@@ -179,12 +179,12 @@ code_devices(struct codec *c, struct simdom *d)
 	if (FLAG(c, has_nics) && d->nics == NULL)
 		d->nics = arena_array(mem, SIMDEVICES_MAX, sizeof *d->nics);
 	d->nnics = count(c, d->nnics, has_nics ? SIMDEVICES_MAX : 0);
-	for (size_t i = 0; i < d->nnics; i++)
+	for (size_t i = 0; has_nics && i < d->nnics; i++)
 		code_nic(c, &d->nics[i]);
 	if (FLAG(c, has_disks) && d->disks == NULL)
 		d->disks = arena_array(mem, SIMDEVICES_MAX, sizeof *d->disks);
 	d->ndisks = count(c, d->ndisks, has_disks ? SIMDEVICES_MAX : 0);
-	for (size_t i = 0; i < d->ndisks; i++)
+	for (size_t i = 0; has_disks && i < d->ndisks; i++)
 		code_disk(c, &d->disks[i]);
 }
 

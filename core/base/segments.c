@@ -29,9 +29,11 @@ segments_init(struct segments *s, int64_t disk_bytes, struct err *err)
 {
 	*s = (struct segments){ .disk_bytes = disk_bytes,
 		.bytes = segments_bytes_for(disk_bytes) };
-	if (disk_bytes <= 0 || count_for(disk_bytes) > SEGMENTS_MAX)
-		return err_set(err, ERR_FAILED,
+	if (disk_bytes <= 0 || count_for(disk_bytes) > SEGMENTS_MAX) {
+		err_set(err, ERR_FAILED,
 		    "a disk of that size needs incremental = false");
+		return -1;
+	}
 	s->n = (size_t)count_for(disk_bytes);
 	s->v = x_calloc(s->n, sizeof *s->v);
 	return 0;
