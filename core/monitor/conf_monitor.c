@@ -121,7 +121,7 @@ reaction_problem(const struct conf *c, const struct conf_reaction *x)
 	for (const char *list = x->alarms; globs_word(&list, word);)
 		if (!names_an_alarm(word))
 			return "\"alarms\" has an unknown kind; "
-			       "internals/cases/monitoring.md lists the kinds";
+			       "monitoring.md lists the kinds";
 	for (const char *list = x->checks; globs_word(&list, word);)
 		if (!names_a_check(c, word, false))
 			return "\"checks\" names an unknown check";

@@ -19,6 +19,9 @@ says err 'the last 1 min. .* older than 46 min'
 configure 'replicas = ( { match = "*"; to = [ "beta" ]; } );'
 deck 0 c protect db --replica beta --max-loss auto --dry-run
 says err 'the last 15 min. .* older than 46 min'
+configure 'replicas = ( { match = "*"; to = [ "alpha", "beta" ]; } );'
+deck 0 c protect db --max-loss auto --dry-run
+says err 'Replicate db to another host every'
 configure
 deck 0 c protect db --replica beta --dry-run
 says err 'the last 5 min. .* older than 46 min'
@@ -49,7 +52,7 @@ deck 0 c unprotect db --yes
 deck 0 c protection db
 says out 'no backup schedule; nothing keeps its replica current'
 deck 0 c protect --all --backup hourly --yes
-says err 'This misses db: the rule backup.db has every = 0 s'
+says err 'This misses db: the rule backup.db has every = 0 ms'
 deck 0 c protect db --replica auto --yes
 deck 0 c protection db
 lacks out 'nothing keeps'

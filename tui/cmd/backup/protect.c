@@ -382,7 +382,7 @@ set_replica(struct protect *p, struct first *f)
 {
 	const struct conf_replica *found =
 	    conf_find_replica(model_conf(p->m), f->vm->cluster, f->vm->name);
-	const char *host = option(p, "--replica");
+	const char *host = option(p, "--replica"), *target;
 	char key[CONFKEY_TEXT], schedule[PROTECTION_SCHEDULE];
 	struct conf_replica rule = { .match = NULL };
 
@@ -417,8 +417,12 @@ set_replica(struct protect *p, struct first *f)
 		    "%s first moves into the pool %s, and is shut down for its "
 		    "last changes.",
 		    f->vm->name, f->move->name);
-	verb_preview(p->out, "Replicate %s to %s %s.", f->vm->name,
-	    host != NULL ? model_host(p->m, f->replica)->name : rule.to,
+	if (host != NULL)
+		target = model_host(p->m, f->replica)->name;
+	else
+		target =
+		    strchr(rule.to, ' ') != NULL ? "another host" : rule.to;
+	verb_preview(p->out, "Replicate %s to %s %s.", f->vm->name, target,
 	    protection_schedule(schedule, rule.every_ms, NULL));
 	return set_loss(p, key, &rule, f->vm, found == NULL);
 }

@@ -275,7 +275,7 @@ const struct verb verb_host_add = {
 	    { "--pool-size", NULL, "SIZE",
 		"by default 90 % of the free space" },
 	    { "--dom0-memory", NULL, "SIZE",
-		"by default an eighth of the memory, from 2G to 8G" },
+		"by default an eighth of the memory, from 3G to 8G" },
 	    { "--bridge", NULL, "NAME|none",
 		"by default that of the other hosts, or xenbr0" },
 	    { "--forwarding", NULL, NULL,

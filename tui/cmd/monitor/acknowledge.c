@@ -44,7 +44,7 @@ const struct verb verb_acknowledge = {
 	.help = "acknowledge incidents, so that they are no longer shown",
 	.details = "NAME limits it to the incidents of one host, VM or "
 		   "cluster. If NAME is a kind of alarm, such as "
-		   "job-unfinished, those alarms stop escalating for a day.",
+		   "job-unfinished, those alarms send no more reminders.",
 	.examples = "acknowledge\n"
 		    "acknowledge job-unfinished",
 	.run = run,

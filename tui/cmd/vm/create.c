@@ -326,8 +326,8 @@ const struct verb verb_create = {
 	.options = options,
 	.help = "create a VM with its disks, and start it",
 	.details = "As with xl, create FILE.cfg starts the VM that this file "
-		   "on a host defines. An option with a list can also be "
-		   "repeated.",
+		   "on a host defines. An option with a list, except --disk, "
+		   "can also be repeated.",
 	.examples = "create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G web5\n"
 		    "create /etc/xen/web4.cfg --on adler",
 	.plan = plan_new,
