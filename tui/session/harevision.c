@@ -70,6 +70,8 @@ harevision_check(const struct conf *conf, const char *changes, struct err *err)
 	    "heartbeat heartbeat_every "
 	    "*.max_pause action.*.smtp action.*.from action.*.user "
 	    "action.*.password_file";
+	static const char since_0_2_0[] =
+	    "*.keep_hourly *.inherit weekly_report action.*.report";
 	char *lines = x_strdup(changes), *rest = lines, *key;
 	int rc = 0;
 
@@ -81,7 +83,7 @@ harevision_check(const struct conf *conf, const char *changes, struct err *err)
 		*value = '\0';
 		if ((globs_match(since_revision_1, key) &&
 			!harevision_is_compatible(conf)) ||
-		    (globs_match("*.keep_hourly", key) &&
+		    (globs_match(since_0_2_0, key) &&
 			harevision_has_other_version(conf)))
 			rc = err_set(err, ERR_REFUSED,
 			    "another host may not know the setting "

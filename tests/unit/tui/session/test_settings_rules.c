@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "core/config/conf_print.h"
 #include "tests/lib/unit.h"
+#include "tui/session/harevision.h"
 #include "tui/session/settings_rules.h"
 
 #define GENERAL_BACKUP                                                         \
@@ -127,13 +128,18 @@ assert_spelled_out(const struct conf *c, const char *typed)
 	buf_free(&changes);
 }
 
-static void
-report_older_peer(const char *root)
+/* Returns the folder that holds the report. */
+static char *
+report_older_peer(void)
 {
-	char *run = x_asprintf("%s/run", root);
-	char *path = x_asprintf("%s" READINESS_REPORT, root);
+	char *root = x_asprintf("%s/rulesXXXXXX",
+	    getenv("TMPDIR") != NULL ? getenv("TMPDIR") : "/tmp");
+	char *run, *path;
 	FILE *f;
 
+	assert_non_null(mkdtemp(root));
+	run = x_asprintf("%s/run", root);
+	path = x_asprintf("%s" READINESS_REPORT, root);
 	assert_int_equal(mkdir(run, 0700), 0);
 	assert_non_null(f = fopen(path, "w"));
 	fputs("other-version\ta\txendeck 0.2.0\n", f);
@@ -141,6 +147,7 @@ report_older_peer(const char *root)
 	assert_int_equal(setenv("UPDATE_ROOT", root, 1), 0);
 	x_free(run);
 	x_free(path);
+	return root;
 }
 
 static void
@@ -156,13 +163,10 @@ test_an_older_peer_gets_whole_rules(void **state)
 		"vm.db.home\t\n",
 		"vm.db.priority\t5\n",
 	};
-	char *root = x_asprintf("%s/rulesXXXXXX",
-	    getenv("TMPDIR") != NULL ? getenv("TMPDIR") : "/tmp");
+	char *root = report_older_peer();
 	struct conf c;
 
 	(void)state;
-	assert_non_null(mkdtemp(root));
-	report_older_peer(root);
 	read_settings(&c,
 	    "backups = ( " GENERAL_BACKUP " );\n"
 	    "replicas = ( " GENERAL_REPLICA " );\n"
@@ -174,12 +178,59 @@ test_an_older_peer_gets_whole_rules(void **state)
 	x_free(root);
 }
 
+/* Returns whether that release has the setting. If not, it must be refused. */
+static bool
+check_setting(const struct conf *c, const char *released, const char *kind,
+    const char *name)
+{
+	char *line = x_asprintf("\n%s.%s\n", kind, name);
+	char *change =
+	    x_asprintf("%s%s%s\t1\n", kind, *kind != '\0' ? ".1." : "", name);
+	bool is_released = strstr(released, line) != NULL;
+
+	if (!is_released && harevision_check(c, change, NULL) == 0)
+		fail_msg("an older peer would get %s", change);
+	x_free(line);
+	x_free(change);
+	return is_released;
+}
+
+/* Its guard could not start with it. */
+static void
+test_an_older_peer_gets_no_new_setting(void **state)
+{
+	struct buf released = BUF_INIT(BUF_UNLIMITED);
+	char *root = report_older_peer();
+	size_t kept = 0, lines = 0;
+	struct conf c;
+
+	(void)state;
+	assert_int_equal(files_read(&released,
+			     "tests/fixtures/released/77b178fe/settings.txt",
+			     NULL),
+	    0);
+	read_settings(&c, "");
+	for (const struct confkind *k = confkinds; k->word != NULL; k++)
+		for (const struct conf_setting *s =
+			 conf_sections[k->section].settings;
+		     s->name != NULL; s++)
+			kept += check_setting(&c, released.p, k->word, s->name);
+	for (const char *p = released.p; *p != '\0'; p++)
+		lines += *p == '\n';
+	assert_int_equal(kept, lines - 1); /* the first is a comment */
+	conf_free(&c);
+	buf_free(&released);
+	assert_int_equal(files_remove_tree(root, NULL), 0);
+	x_free(root);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_an_heir_loses_nothing_in_silence),
 		cmocka_unit_test(test_an_older_peer_gets_whole_rules),
+		cmocka_unit_test(test_an_older_peer_gets_no_new_setting),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
