@@ -134,10 +134,10 @@ was_rejected(const struct tool *ssh)
 
 /* Copies the last report's row about that peer, whose check could not run. */
 static void
-keep_row(struct buf *rows, const char *last, const char *subject,
+keep_row(struct buf *rows, const char *last, const char *before_peer,
     const char *peer)
 {
-	char *lead = x_asprintf("health\t%s %s\t", subject, peer);
+	char *lead = x_asprintf("%s%s\t", before_peer, peer);
 
 	for (const char *line = last; *line != '\0'; line = str_next_line(line))
 		if (str_begins(line, lead))
@@ -179,11 +179,12 @@ check_peer(struct buf *rows, const char *last, const struct conf *conf,
 		    "in to all hosts, run: xendeck ha enable\n",
 		    peer);
 	} else {
-		keep_row(rows, last, "login to", peer);
+		keep_row(rows, last, "health\tlogin to ", peer);
 	}
 	if (!works) {
-		keep_row(rows, last, "clock of", peer);
-		keep_row(rows, last, "time zone of", peer);
+		keep_row(rows, last, "health\tclock of ", peer);
+		keep_row(rows, last, "health\ttime zone of ", peer);
+		keep_row(rows, last, "other-version\t", peer);
 	}
 	tool_free(&ssh);
 	buf_free(&answer);

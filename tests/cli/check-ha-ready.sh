@@ -81,6 +81,12 @@ says out 'beta has xendeck 0.1.0, but alpha has'
 on alpha 6 ha status --json
 says out '"other_versions": . "beta": "0.1.0" ., "hosts"'
 sed -i 2d "$bin/xendeck"
+mock ssh "echo 'No route to host' >&2; exit 255"
+on alpha 0 ha-node ready
+says $report '^other-version.beta.xendeck 0.1.0$' # it will return with that version
+ln -sf "$tmp/bin/ssh" "$bin/ssh"
+on alpha 0 ha-node ready
+lacks $report other-version
 
 round='whose BMC it is'
 ours=00112233-4455-6677-8899-aabbccddeeff other=10112233-4455-6677-8899-aabbccddeeff
