@@ -181,21 +181,31 @@ protect_read_interval(int64_t *ms, const char *option, const char *text,
 	    "%s: expected hourly, daily, weekly or a time such as 15m", option);
 }
 
+static int64_t
+fencing_ms(const struct conf_cluster *c)
+{
+	enum { LEAST_MS = 60000 };
+
+	return c->fence_delay_ms > LEAST_MS ? c->fence_delay_ms : LEAST_MS;
+}
+
+int64_t
+protect_reboot_loss_ms(int64_t every_ms, const struct conf_cluster *c)
+{
+	enum { SHUTDOWN_MS = 10 * 60000 }; /* of a host, before boot_grace */
+
+	return every_ms + SHUTDOWN_MS + c->boot_grace_ms + fencing_ms(c);
+}
+
 int64_t
 protect_default_loss_ms(int64_t every_ms, const struct conf_cluster *c)
 {
-	enum {
-		ROUNDS = 3,
-		LEAST_MS = 45 * 60000,
-		SHUTDOWN_MS = 10 * 60000, /* of a host, before boot_grace */
-		FENCING_MS = 60000,
-	};
-	int64_t reboot_ms = every_ms + SHUTDOWN_MS + c->boot_grace_ms;
-	int64_t ms =
-	    ROUNDS * every_ms > LEAST_MS ? ROUNDS * every_ms : LEAST_MS;
+	enum { ROUNDS = 3, LEAST_MS = 45 * 60000 };
+	int64_t reboot_ms = protect_reboot_loss_ms(every_ms, c);
+	int64_t ms = fencing_ms(c) +
+	    (ROUNDS * every_ms > LEAST_MS ? ROUNDS * every_ms : LEAST_MS);
 
-	return (reboot_ms > ms ? reboot_ms : ms) +
-	    (c->fence_delay_ms > FENCING_MS ? c->fence_delay_ms : FENCING_MS);
+	return reboot_ms > ms ? reboot_ms : ms;
 }
 
 void

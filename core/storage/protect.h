@@ -40,6 +40,8 @@ int protect_read_interval(int64_t *ms, const char *option, const char *text,
  * saved rule without one means 15 minutes. */
 #define PROTECT_EVERY "5 min"
 enum { PROTECT_EVERY_MS = 5 * 60000 };
+/* A replica's age when guard gives up a host that hangs in a reboot. */
+int64_t protect_reboot_loss_ms(int64_t every_ms, const struct conf_cluster *c);
 /* Three intervals but at least 45 minutes, and the time for fencing. A burst of
  * writes delays a round whatever its interval, and must not block a failover.
  * Nor must the wait for a host that hangs in a reboot. */

@@ -52,6 +52,24 @@ checks = ( { name = "ssh"; type = "tcp"; port = 22; vms = [ "web", "wbe" ]; } );
 says out '"wbe" matches nothing'
 lacks out '"web" matches'
 
+round='a max_loss that the wait for a slow boot would exceed'
+doctor_with() { # MAX-LOSS BOOT-GRACE
+	cat >"$tmp/c.conf" <<-END
+	clusters = ( { name = "c"; boot_grace = "$2"; hosts = ( { name = "g"; transport = "sim"; }, { name = "h"; transport = "sim"; } ); } );
+	simulator = { hosts = ( { name = "g"; }, { name = "h"; } ); vms = ( { name = "web"; host = "h"; } ); };
+	replicas = ( { match = "*"; to = [ "g", "h" ]; every = "5 min"; max_loss = "$1"; } );
+	END
+	"$build/xendeck" -c "$tmp/c.conf" doctor >"$tmp/out" || [ $? = 6 ]
+}
+doctor_with '16 min' '20 min'
+says out "config set 'replica.\*'.max_loss '46 min'"
+doctor_with '46 min' '40 min'
+says out "max_loss '56 min'"
+for loss in '36 min' '0 s'; do
+	doctor_with "$loss" '20 min'
+	lacks out max_loss
+done
+
 round='times, at 14:00'
 begins() { # TIME OPTION...
 	demo 0 stats db1 --format csv "${@:2}"
