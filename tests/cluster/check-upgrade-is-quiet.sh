@@ -45,6 +45,7 @@ pause=20 must wait_for 400 are_protected
 must dd if=/dev/urandom of=$R/alpha/vg0/db bs=64K count=1 conv=notrunc status=none
 must cp $R/alpha/vg0/db $R/db.expected
 pause=20 must wait_for 400 deck replicate db --yes
+pause=20 must wait_for 400 deck backup verify db --store on-beta
 pause=20 must wait_for 400 deck backup create db
 backups_of db | grep -x "$old_backup" || unsafe 'the backup of 0.3.0 has gone'
 sleep 300 # new alarms wait for their delay, and for each other

@@ -35,6 +35,7 @@ answer() {
 	'All other options'*:) word="lanplus=1 cipher=3 ipport=900$(host_number "$host")" ;;
 	Password*:) word=labonly ;;
 	*'[y/N]') word=y ;;
+	'Verify now?'*) word=n ;; # the power cuts below test the fence devices
 	*Type*'to confirm:') word=${last##*Type } word=${word%% *} ;;
 	*) return 1 ;;
 	esac
@@ -119,8 +120,11 @@ case_mirror() {
 	replicated=$(eventually 120 seen)
 	lab power $host off
 	restarts_on $peer
+	check "Pacemaker has fenced $host" says "$host.*success" on $peer stonith_admin --history $host
 	check "$host returns" lab up $host
 	check "and catches up" loses_nothing
+	check "the guest runs only on $peer" only_on $peer $host web1
+	check "and has written without a gap" records_whole $address $peer "$disk"
 }
 
 # Logins that time out and are repeated would swamp a host whose guest boots.

@@ -68,6 +68,7 @@ pool_ready() { # HOST KIND; also after a power cut
 
 # HOST DEVICE COUNT: it has the records from 1 to at least that.
 has_records() {
+	[ "$3" -gt 0 ] || return
 	on "$1" "dd if=$2 iflag=direct bs=1M count=16 status=none | tr -d '\\0'" |
 	    awk -v last="$3" '{ has[$2] } END { for (n = 1; n <= last; n++) if (!(n in has)) { print "it lacks " n; exit 1 } }'
 }
