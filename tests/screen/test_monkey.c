@@ -305,7 +305,7 @@ type_text(struct monkey *m, uint64_t r)
 		"0123456789", ":set \t\r", "/prio<=3\r", "/re:[a-z]+$\r",
 		"dy", "Ky", "Fy", ":mail\rRy", "uy", "*dy", "2", "web1\r",
 		":web2\rd", "xpause\r", "y", "J\r", "c", "\035", "S",
-		":create\r", ":stats web1\r" };
+		":create\r", ":stats web1\r", ":outlook\r", ":wall\r" };
 	const char *text = texts[r % (sizeof texts / sizeof texts[0])];
 
 	keys_come(m, text, strlen(text));
@@ -577,11 +577,16 @@ check(struct monkey *m, bool draw)
 {
 	const char *wrong = m->wrong != NULL ? m->wrong : check_ui(m);
 	int w = m->c.w, h = m->c.h;
+	unsigned view;
 
-	if (wrong != NULL || !draw)
+	if (wrong != NULL)
 		return wrong;
+	/* A view that only a command opens may be closed before its turn. */
+	view = 1u << m->s.app.ui.layer[m->s.app.ui.nlayers - 1].view;
+	if (!draw && (m->seen & view) != 0)
+		return NULL;
 	app_draw(&m->s.app, &m->c);
-	m->seen |= 1u << m->s.app.ui.layer[m->s.app.ui.nlayers - 1].view;
+	m->seen |= view;
 	MUST(m->c.w == w && m->c.h == h);
 	wrong = check_canvas(&m->c);
 	return wrong != NULL ? wrong : check_rows(m);
@@ -643,8 +648,10 @@ run(const uint64_t *steps, size_t n, size_t *at)
 		wrong = check(&m, *at % DRAW_EACH == 0 || *at + 1 == n);
 	}
 	/* Else it would prove little. */
-	if (wrong == NULL && n >= STEPS && m.seen != (1u << VIEW_COUNT) - 1)
+	if (wrong == NULL && n >= STEPS && m.seen != (1u << VIEW_COUNT) - 1) {
+		fprintf(stderr, "the views seen, by bit: %#x\n", m.seen);
 		wrong = "every view was seen";
+	}
 	if (wrong == NULL && n >= STEPS && m.asked < 5) {
 		fprintf(stderr, "%u jobs, %u after a question\n", m.plans,
 		    m.asked);
