@@ -324,18 +324,33 @@ find_unsettled(const struct model *m, const struct vm *vm)
 	return NULL;
 }
 
+/* Without a suffix to tell, as while the receiver has no name yet, the sender
+ * is the copy that has run, or else the older one. */
+static bool
+sends_rather_than(const struct vm_copy *c, const struct vm_copy *other)
+{
+	if (c->role != other->role)
+		return c->role == COPY_MIGRATEDAWAY;
+	if (c->ran != other->ran)
+		return c->ran;
+	return mono_diff_ms(other->first, c->first) > 0;
+}
+
 void
 vm_route(const struct vm *vm, uint32_t *from, uint32_t *to)
 {
-	*from = *to = MODEL_NONE;
+	const struct vm_copy *sender = NULL;
+
+	*to = MODEL_NONE;
 	for (size_t i = 0; i < vm->ncopies; i++) {
 		const struct vm_copy *c = &vm->copies[i];
 
 		if (c->role == COPY_INCOMING)
 			*to = c->host;
-		else if (c->role == COPY_MIGRATEDAWAY || *from == MODEL_NONE)
-			*from = c->host;
+		else if (sender == NULL || sends_rather_than(c, sender))
+			sender = c;
 	}
+	*from = sender != NULL ? sender->host : MODEL_NONE;
 	/* Only the sent copy has its suffix left: the plain one arrived. */
 	for (size_t i = 0; i < vm->ncopies && *to == MODEL_NONE; i++)
 		if (vm->copies[i].role == COPY_PLAIN &&

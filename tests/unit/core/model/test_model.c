@@ -196,6 +196,27 @@ migration_is_one_vm(void **state)
 	assert_int_equal(model_nconflicts(w.model, CONFLICT_NONE), 1);
 }
 
+/* libxl makes the receiving domain a moment before it names it. */
+static void
+migration_begins_without_a_name(void **state)
+{
+	(void)state;
+	world_send(&w, 1);
+	for (uint32_t from = 0; from < 2; from++) {
+		const char *name = from == 0 ? "web1" : "web2";
+		char want[64];
+
+		world_dom(&w, from, 5, 1 + from, name);
+		world_send(&w, from);
+		world_pass(&w, 1000);
+		world_dom(&w, 1 - from, 3, 1 + from, NULL)->flags = DOM_PAUSED;
+		world_send(&w, 1 - from);
+		snprintf(want, sizeof want, "%s: migrates from h%u to h%u",
+		    name, from, 1 - from);
+		assert_string_equal(last_log(), want);
+	}
+}
+
 static void
 one_end_of_a_migration_is_enough(void **state)
 {
@@ -1055,6 +1076,7 @@ main(void)
 		T(gone_for_good_is_removed),
 		T(start_with_new_uuid_is_same_vm),
 		T(migration_is_one_vm),
+		T(migration_begins_without_a_name),
 		T(one_end_of_a_migration_is_enough),
 		T(late_source_is_no_alarm),
 		T(two_claims_are_an_alarm),
