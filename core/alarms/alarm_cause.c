@@ -8,7 +8,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/mirror.h"
-#include "core/protect/health.h"
+#include "core/protect/poolfault.h"
 
 /* A fence, or a move of guard, takes less. */
 enum { TAKEOVER_MS = 90000 };
@@ -231,6 +231,25 @@ follows_uplink(const struct alarm *x, const struct incident *i,
 		str_same(model_host(m, x->host)->name, i->subject));
 }
 
+/* No message may bury the one that says how to start its VMs. Once they run,
+ * the pool still needs a repair, and its alarms stand for themselves. */
+static bool
+follows_pool(const struct alarm *x, const struct incident *i,
+    const struct model *m)
+{
+	uint32_t host = conf_find_host(model_conf(m), i->subject);
+	const struct vm *vm = model_vm(m, x->vm);
+
+	if (i->repaired || host == CONF_NO_HOST || x->is_urgent)
+		return false;
+	if (x->kind == ALARM_HEALTH || x->kind == ALARM_DEGRADED)
+		return x->host == host && poolfault_is_item(m, host, x->item);
+	if (vm == NULL || !alarm_may_follow(x))
+		return false;
+	return poolfault_host(m, vm) == host ||
+	    (x->kind != ALARM_BACKUP && poolfault_hits_copy(m, vm, host));
+}
+
 static bool
 follows_incident(const struct alarms *a, const struct alarm *x,
     const struct incident *i, const struct model *m)
@@ -249,6 +268,8 @@ follows_incident(const struct alarms *a, const struct alarm *x,
 
 		return v != NULL && v->fate != FATE_RUNNING;
 	}
+	if (i->kind == INCIDENT_POOL)
+		return follows_pool(x, i, m);
 	if (!awaits && !is_in_aftermath(i, m))
 		return false;
 	if (awaits && x->kind == ALARM_HOST_DOWN)

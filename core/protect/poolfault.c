@@ -16,8 +16,9 @@
 #include "core/model/thinhealth.h"
 #include "core/model/wanted.h"
 
-#define THIN_FAILED "*Fail *Error"
-#define ZFS_FAILED  "*SUSPENDED* *FAULTED* *UNAVAIL*"
+#define THIN_FAILED   "*Fail *Error"
+#define ZFS_FAILED    "*SUSPENDED* *FAULTED* *UNAVAIL*"
+#define REPLICAS_ITEM "pool of replicas"
 #define POOLLESS                                                               \
 	"no-pool\t" /* and a copy's first disk: a line of NOTICE_DISKS */
 
@@ -276,7 +277,7 @@ poolfault_find_missing(const struct model *m, uint32_t host,
     health_found *found, void *arg)
 {
 	static const struct health_fault missing = { NOTE_WARNING,
-		"pool of replicas",
+		REPLICAS_ITEM,
 		"the pool of its replicas is missing or inactive; check its "
 		"disks, then see vgs or zpool import" };
 	const struct hostcopy *c;
@@ -318,6 +319,26 @@ has_dead_disk(const struct model *m, uint32_t host)
 	return false;
 }
 
+static bool
+is_failed_pool(const struct health_row *r)
+{
+	if (str_begins(r->fact->key, "thin "))
+		return globs_match(THIN_FAILED, r->text);
+	return str_begins(r->fact->key, "zfs ") &&
+	    globs_match(ZFS_FAILED, r->text);
+}
+
+bool
+poolfault_is_item(const struct model *m, uint32_t host, const char *item)
+{
+	for (struct health_row r = { NULL };
+	     health_next(&r, m, host, HEALTH_OF_HOST);)
+		if (str_same(r.fact->key, item) && is_failed_pool(&r))
+			return true;
+	return str_same(item, REPLICAS_ITEM) ||
+	    (str_begins(item, "device ") && has_dead_disk(m, host));
+}
+
 bool
 poolfault_is_on(const struct model *m, uint32_t host)
 {
@@ -325,10 +346,7 @@ poolfault_is_on(const struct model *m, uint32_t host)
 		return false;
 	for (struct health_row r = { NULL };
 	     health_next(&r, m, host, HEALTH_OF_HOST);)
-		if ((str_begins(r.fact->key, "thin ") &&
-			globs_match(THIN_FAILED, r.text)) ||
-		    (str_begins(r.fact->key, "zfs ") &&
-			globs_match(ZFS_FAILED, r.text)))
+		if (is_failed_pool(&r))
 			return true;
 	return has_dead_disk(m, host) || lacks_pool_of_replica(m, host);
 }
