@@ -3,11 +3,16 @@
 
 kernel_version=$(ls "$RIG_IMAGE/usr/lib/modules")
 
-# An emulated CPU would take seconds for this, at each boot.
+# An emulated CPU would take seconds for this, at each boot. Debian 12 packs it with xz,
+# and Debian 13 with zstd. The offsets are those of the x86 boot protocol.
 unpack_kernel() {
-	local offset packed=$RIG_IMAGE/boot/vmlinuz-$kernel_version
-	offset=$(LC_ALL=C grep -abo $'\xfd7zXZ' "$packed" | cut -d : -f 1 | head -n 1)
-	tail -c "+$((offset + 1))" "$packed" | xz -d --single-stream >"$R/vmlinux"
+	local packed=$RIG_IMAGE/boot/vmlinuz-$kernel_version tool=xz sectors offset length
+	! grep -qx CONFIG_KERNEL_ZSTD=y "$RIG_IMAGE/boot/config-$kernel_version" || tool=zstd
+	sectors=$(od -An -j $((0x1f1)) -N 1 -t u1 "$packed")
+	read -r offset length < <(od -An -j $((0x248)) -N 8 -t u4 "$packed")
+	# The last four bytes are the unpacked size.
+	dd if="$packed" skip=$(((sectors + 1) * 512 + offset))B count=$((length - 4))B status=none |
+	    $tool -d >"$R/vmlinux"
 }
 
 create_initrd() (
@@ -19,6 +24,8 @@ create_initrd() (
 	    virtio_{pci,console,blk,net,rng} ext4 bridge |
 	    awk '$1 == "insmod" && !seen[$2]++ { print $2 }' >modules
 	xargs -I % cp "$RIG_IMAGE%" . <modules
+	find . -name '*.ko.xz' -exec xz -d {} +
+	sed -i 's/\.xz$//' modules
 	find . | bin/busybox cpio -o -H newc >"$R/initrd" 2>/dev/null
 )
 

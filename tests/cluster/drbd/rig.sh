@@ -11,7 +11,7 @@ MORE_PACKAGES=$(realpath "$(dirname "${BASH_SOURCE[0]}")/packages")
 export MORE_PACKAGES
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../rig.sh"
-need qemu-system-x86_64 qemu-img xz python3
+need qemu-system-x86_64 qemu-img xz zstd python3
 # shellcheck source=tests/cluster/drbd/install.sh
 . "$rig/drbd/install.sh"
 # shellcheck source=tests/cluster/drbd/stages.sh
