@@ -51,6 +51,7 @@ has_db alpha || fail 'db stays off after its backup'
 round='its pool fails'
 power_on beta
 deck 4 c replica choose db --on beta --start --yes
+deck 0 c replicate db # else the advice is to restore the newer backup
 mkdir -p "$tmp/alpha/root/sys/module/dm_thin_pool"
 mv "$bin/dmsetup" "$tmp/dmsetup"
 install /dev/fd/0 "$bin/dmsetup" <<END

@@ -56,6 +56,9 @@ says err 'does not match its checksum'
 [ ! -e "$tmp/image" ] || unsafe 'wrong data was given out'
 exhaustive || exit 0
 
+round='the next backup repairs that'
+back_up 'read all of xvda'
+
 round='the comparison finds data that the list of changes lacks'
 : >"$tmp/blind"
 scribble /dev/alpha/root $((40 * 256)) 1

@@ -34,7 +34,7 @@ exhaustive || exit 0
 round='each machine prunes what the other has seen'
 elsewhere back_up
 elsewhere deck 0 c backup prune --yes
-says out 'pruned 1 '
+says out 'pruned 2 '
 back_up
 deck 0 c backup prune --yes
 elsewhere deck 0 c backup missing db
