@@ -144,10 +144,9 @@ comeback_check_start(const struct model *m, const struct vm *vm, uint32_t host,
 	    hostneeds_check_defaults(m, d, host, host, err) != 0)
 		rc = err_prefix(err, "%s would not start again", vm->name);
 	else if (hostneeds_check(m, d, host, &why) != 0)
-		rc = err_set(err, ERR_REFUSED,
+		rc = err_set(err, why.kind,
 		    "%s would not start again: %s. Correct that on the host, "
-		    "or "
-		    "run: xendeck edit %s",
+		    "or run: xendeck edit %s",
 		    vm->name, why.msg, vm->name);
 	arena_free(&a);
 	return rc;

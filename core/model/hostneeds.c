@@ -312,12 +312,17 @@ hostneeds_check(const struct model *m, const struct def *d, uint32_t host,
 {
 	struct hostneed n;
 
-	FOR_EACH_NEED (&n, m, d, host)
-		if (n.need.kind != NEED_FORWARDING &&
-		    !(needs_is_disk(&n.need) &&
-			str_begins(n.need.path, "/dev/")) &&
-		    hostneeds_judge(&n, host, why) == NEED_MISSING)
-			return -1;
+	FOR_EACH_NEED (&n, m, d, host) {
+		bool is_disk = needs_is_disk(&n.need);
+
+		if (n.need.kind == NEED_FORWARDING ||
+		    (is_disk && str_begins(n.need.path, "/dev/")) ||
+		    hostneeds_judge(&n, host, why) != NEED_MISSING)
+			continue;
+		if (why != NULL && !is_disk && !needs_is_boot_file(&n.need))
+			why->kind = ERR_FAILED;
+		return -1;
+	}
 	return 0;
 }
 
