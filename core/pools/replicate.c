@@ -656,10 +656,12 @@ put_record(struct buf *args, const struct round *r, struct err *err)
 	char *path = copies_definition_path(r->m, r->h.vm, r->h.to,
 	    there != NULL ? there->path : r->def->path);
 	struct buf text = BUF_INIT(DEFS_FILE_MAX);
-	int rc;
+	int rc = 0;
 
-	rc = diskmove_definition(&text, &r->h, r->def, err);
-	if (rc == 0)
+	/* The round keeps the last good definition in place of a faulty one. */
+	if (r->def->fault != NULL)
+		diskmove_put_record(args, &r->h, r->h.from, r->def->text, path);
+	else if ((rc = diskmove_definition(&text, &r->h, r->def, err)) == 0)
 		diskmove_put_record(args, &r->h, r->h.from, text.p, path);
 	buf_free(&text);
 	x_free(path);
