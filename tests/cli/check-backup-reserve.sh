@@ -16,7 +16,7 @@ use_store() { # LOCATION
 	configure 'stores = ( { name = "on-beta"; location = "'"$1"'"; } );
 	    backups = ( { match = "*"; every = "daily"; exclude = [ "xvdb" ]; stores = [ "on-beta" ]; } );'
 }
-limit_bandwidth() { sed -i 's/storage = {/& backup_bandwidth = "400K";/' "$tmp/c.conf"; }
+limit_bandwidth() { sed -i 's/storage = {/& backup_bandwidth = "2M";/' "$tmp/c.conf"; }
 scribble /dev/alpha/root 0 16
 
 round='the system disk'
@@ -88,7 +88,7 @@ deck 0 c backup create db
 [ -e "$other/old.compact" ] || fail "another repository's cache is gone"
 
 round='the pool fills meanwhile'
-scribble /dev/alpha/root 0 10240 # borg buffers a part of it
+scribble /dev/alpha/root 0 30720 # borg begins only once it has 4096 characters of paths, each for 1M
 limit_bandwidth
 # shellcheck disable=SC2317 # until_true calls it
 has_begun() { [ "$(du -sk $store | cut -f 1)" -gt 1024 ]; }

@@ -22,7 +22,9 @@ try 0 "${new[@]}" --verbose -r 2048 -i '192.0.2.30/255.255.255.0' --dns '192.0.2
     --gateway 192.0.2.1 --ssh-key "$tmp/own.pub"
 says out 'address=192.0.2.30/24'
 says out 'dns=192.0.2.1,192.0.2.2'
-[ "$(cat "$tmp/err")" = 'No backup rule covers new; see xendeck protect.' ] || fail 'a warning'
+[ "$(cat "$tmp/err")" = 'Nothing starts new at boot until you run:
+  xendeck set new --autostart yes && systemctl enable --now xendeck-guard
+No backup rule covers new; see xendeck protect.' ] || fail 'a warning'
 try 0 "${new[@]}" --verbose -i DHCP
 says out "'address=dhcp'"
 

@@ -34,7 +34,8 @@ cp $captured/dmsetup "$tmp/store"
 printf '%s: 0 8388608 snapshot %s\n' old--vg-snap.a..web--disk '1426064/1679360 5560' vg-snap.b..db Invalid \
     vg-snap.c..db '8000000/8429568 31128' vg-foreign Invalid >>"$tmp/store/dmsetup"
 guest alpha web
-echo 'disk = [ "drbd:new-drbd-root,xvda,w" ]' >>"$tmp/alpha/etc/web.cfg"
+ln -s /bin/true "$tmp/block-drbd" # a host must have the script, and this machine has no /etc/xen
+echo "disk = [ 'script=$tmp/block-drbd,new-drbd-root,raw,xvda,w' ]" >>"$tmp/alpha/etc/web.cfg"
 cp "$tmp/alpha/etc/web.cfg" "$tmp/beta/etc"
 serve_env=HEALTH_ROOT=$tmp/root serve alpha beta store
 echo "clusters = ( { name = \"c\"; hosts = ( $(hosts alpha beta) ); },

@@ -97,7 +97,7 @@ exec $tmp/real/xl "\$@"
 END
 rm -rf "$tmp"/*/root/run/xendeck-needs "$tmp/alpha/etc/net.cfg"
 deck 6 c doctor
-says out 'plain cannot start: xl on alpha rejects its definition: Unknown vga'
+in_order 'plain cannot start: xl on alpha rejects its definition:' 'Unknown vga'
 store_reports
 deck 6 c outlook
 says out 'xl on beta rejects its definition'

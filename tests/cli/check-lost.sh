@@ -115,11 +115,15 @@ deck 0 no-alpha replica choose db --on beta --start --confirm-down alpha --witho
 is_back root
 
 again 'a replica on a host that is not prepared for its VLAN'
+mkdir -p "$tmp"/{alpha,beta}/root/sys/class/net/xenbr0/bridge
+# shellcheck disable=SC2016 # each host has its own
+printf '#!/bin/sh\nLINKS_ROOT=$FAKE/root exec /bin/sh "$@"\n' | install /dev/fd/0 "$tmp/alpha/bin/sh"
 echo 'vif = [ "bridge=xenbr0.10,script=vif-xendeck-vlan,backend=0" ]' >>"$tmp/alpha/etc/db.cfg"
 deck 0 c replicate db --to beta
 kill_alpha
 deck 0 no-alpha replica choose db --on beta --start --confirm-down alpha --without-missing --dry-run
 says out 'install the hotplug script for VLANs'
+rm "$tmp/alpha/bin/sh"
 
 again 'the backup in place of the replica'
 scribble /dev/alpha/root 0 16

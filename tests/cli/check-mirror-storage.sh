@@ -4,6 +4,7 @@
 . "$(dirname "$0")/../lib/mirror.sh"
 echo "storage = { backup_store = \"$tmp/store\"; };" >>"$tmp/c.conf"
 scribble /dev/alpha/root 0 64
+scribble /dev/alpha/data 0 96
 mirror_db
 
 remember() { # HOST LABEL

@@ -69,7 +69,7 @@ has_volumes zvol/beta 'replica.db..root xdrep.TIME.alpha..root'
 
 round='the replica was written to'
 scribble /dev/zvol/beta/replica.db..root 64 1
-replicate alpha beta 128K
+replicate alpha beta 64K # and zeros over that write, which take no sending
 scribble /dev/zvol/beta/replica.db..root 64 1
 fail_over alpha beta ''
 

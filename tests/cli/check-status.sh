@@ -25,7 +25,7 @@ rm "$tmp/alpha/used"
 round='autostart without guard'
 deck 0 c set db --autostart yes
 deck 6 c status
-says out '^problem +ha +no guard acts'
+says out '^problem +ha +no guard is active'
 
 round='HA, and a VM that has no replica'
 sed -i 's/name = "c";/& on_host_down = "auto";/' "$tmp/c.conf"
