@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "core/base/mem.h"
@@ -49,6 +50,17 @@ may_choose_cipher(const char *line)
 		!str_same(line, "Include " DROP_INS "\n"));
 }
 
+/* A pipe could block, and only ssh may consume what it has. */
+static bool
+may_have_chosen(const char *path)
+{
+	struct stat file;
+
+	if (stat(path, &file) != 0)
+		return false;
+	return !S_ISREG(file.st_mode) || has_line(path, may_choose_cipher);
+}
+
 static bool
 has_drop_in_chosen(void)
 {
@@ -57,7 +69,7 @@ has_drop_in_chosen(void)
 
 	if (glob(DROP_INS, GLOB_NOSORT, NULL, &files) == 0)
 		for (size_t i = 0; !found && i < files.gl_pathc; i++)
-			found = has_line(files.gl_pathv[i], may_choose_cipher);
+			found = may_have_chosen(files.gl_pathv[i]);
 	globfree(&files);
 	return found;
 }
@@ -68,7 +80,7 @@ has_user_chosen(void)
 {
 	const struct passwd *pw = getpwuid(getuid());
 	char *path = x_asprintf("%s/.ssh/config", pw != NULL ? pw->pw_dir : "");
-	bool found = has_line(path, may_choose_cipher);
+	bool found = may_have_chosen(path);
 
 	x_free(path);
 	return found;
@@ -80,9 +92,8 @@ is_chosen(const char *config)
 	if (has_drop_in_chosen())
 		return true;
 	if (config != NULL)
-		return has_line(config, may_choose_cipher);
-	return has_user_chosen() ||
-	    has_line("/etc/ssh/ssh_config", may_choose_cipher);
+		return may_have_chosen(config);
+	return has_user_chosen() || may_have_chosen("/etc/ssh/ssh_config");
 }
 
 const char *
