@@ -155,7 +155,7 @@ dual() {
 	esac
 }
 bridge() {
-	if [ -d "/sys/class/net/$1/bridge" ] ||
+	if [ -d "${LINKS_ROOT:-}/sys/class/net/$1/bridge" ] ||
 	    ovs-vsctl --timeout=5 br-exists "$1" 2>/dev/null; then
 		say yes ''
 	else

@@ -110,7 +110,8 @@ lacks out 'in no backup'
 add_disk /run/own/extra,raw,xvdc,cdrom
 rm "$tmp/alpha/own/vmlinuz"
 guest alpha web
-echo "disk = [ '/run/own/extra,raw,xvdc,cdrom' ]" >>"$tmp/alpha/etc/web.cfg"
+cp "$tmp"/alpha/own/extra{,.iso} # beta has not been asked about this one
+echo "disk = [ '/run/own/extra.iso,raw,xvdc,cdrom' ]" >>"$tmp/alpha/etc/web.cfg"
 runs alpha web
 deck 6 c outlook
 says out 'xendeck def copy web --from alpha --to beta'
