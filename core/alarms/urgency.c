@@ -73,7 +73,7 @@ static bool
 is_wait(const char *reason)
 {
 	return strstr(reason, "waiting for ") != NULL ||
-	    strstr(reason, "(boot_grace)") != NULL;
+	    slowboot_is_reason(reason);
 }
 
 static bool

@@ -18,8 +18,9 @@ struct guard_host {
 	struct mono pinged; /* MONO_ZERO: that is due */
 	struct mono noted;  /* the last "off" that the journal knows of */
 	struct mono forecast_again;
-	uint64_t shape;    /* of the model, at its last forecast */
-	struct mono grace; /* it may be booting until then */
+	uint64_t shape;     /* of the model, at its last forecast */
+	struct mono grace;  /* it may be booting until then */
+	struct mono waking; /* a sign of life belongs to that boot until then */
 	struct mono advise_again;
 	struct mono news_read; /* guard has its decisions by then */
 	int64_t fenced_ms;     /* of the last fence that was noticed */

@@ -273,6 +273,26 @@ say_booting(char why[NOTICE_TEXT], const struct guard *g, const struct host *h)
 		notice_find(g->m, NOTICE_HOLD, g->cluster, "") == NULL);
 }
 
+static void
+await_boot(char why[NOTICE_TEXT], const struct guard *g, const struct host *h)
+{
+	enum { WAKING_MS = 180000 };
+
+	say_booting(why, g, h);
+	g->hosts[h->id].waking = mono_add_ms(g->now, WAKING_MS);
+}
+
+/* At the end of its boot, a host answers pings and joins Corosync before guard
+ * has logged in. That is no reason to call the operator. */
+static bool
+is_waking(const struct guard *g, const struct host *h)
+{
+	const struct guard_host *s = &g->hosts[h->id];
+
+	return slowboot_is_awaited(g->m, h) &&
+	    !mono_reached(s->waking, g->now) && !mono_reached(s->grace, g->now);
+}
+
 /* During boot_grace, guard still acts as soon as the host is proven off.
  * core/alarms/urgency.c knows these reasons by their words. */
 static void
@@ -288,7 +308,7 @@ say_waiting(char why[NOTICE_TEXT], const struct guard *g, const struct host *h)
 		    "waiting for Pacemaker to power it off; if that fails and "
 		    "it hangs, use xendeck failover");
 	else
-		say_booting(why, g, h);
+		await_boot(why, g, h);
 }
 
 /* Returns whether an unreachable host that has power must keep it. */
@@ -305,6 +325,9 @@ objection(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 		guard_say(why, "it runs, but the login fails");
 	else if (host_kept_empty(h) && h->ncopies == 0)
 		guard_say(why, "it is in maintenance");
+	else if (is_waking(g, h) &&
+	    (t->reply || pacemaker_says(g, h, PACEMAKER_MEMBER)))
+		say_booting(why, g, h);
 	else if (t->reply)
 		guard_say(why,
 		    "other hosts still reach it or its guests; if it hangs, %s",

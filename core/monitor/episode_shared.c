@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
+#include "core/model/slowboot.h"
 #include "core/monitor/episode.h"
 
 /* Whether one run of that action stands for both alarms. A script or a restart
@@ -53,20 +54,21 @@ episode_is_covered(const struct escalation *e, const struct conf_reaction *r,
 		(q->since_ms == p->since_ms && q->alarm < p->alarm));
 }
 
-/* The history lacks this fact, so a new guard may explain the wait again. */
+/* The history lacks this fact, so a new guard may explain the wait again. The
+ * alarm may still have that reason when the wait has just ended. */
 bool
 episode_repeats_boot_wait(const struct escalation *e, const struct alarm *x)
 {
-	const struct host *h =
-	    x->kind == ALARM_HA_TROUBLE ? alarm_lost_host(x, e->model) : NULL;
-
-	if (h == NULL || !episode_host_is_awaited(h, e->model))
+	if (x->kind != ALARM_HA_TROUBLE || x->item != NULL ||
+	    (!slowboot_is_reason(x->why) &&
+		!episode_host_is_awaited(alarm_lost_host(x, e->model),
+		    e->model)))
 		return false;
 	for (size_t k = 0; k < e->n; k++) {
 		const struct episode *q = e->v[k];
 
 		if (q->open && q->kind == ALARM_HOST_DOWN &&
-		    q->told_boot_wait && strcmp(q->subject, h->name) == 0)
+		    q->told_boot_wait && strcmp(q->subject, x->name) == 0)
 			return true;
 	}
 	return false;

@@ -254,6 +254,49 @@ a_host_that_shut_its_guests_down_gets_time(void **state)
 }
 
 static void
+answer_pings_of_h1(void)
+{
+	for (uint32_t k = 0; k < w.conf.nhosts; k++)
+		answer(k, "ping", "yes", w.conf.hosts[1].address);
+	g->now = w.now;
+	guard_judge_hosts(g);
+}
+
+static void
+the_end_of_a_boot_belongs_to_the_wait(void **state)
+{
+	(void)state;
+	reboot_h1();
+	for (int minute = 0; minute < 3; minute++) {
+		answer_pings_of_h1();
+		assert_int_equal(g->proofs[1], PROOF_MISSING);
+		assert_true(slowboot_is_awaited(w.model,
+		    model_host(w.model, 1)));
+		assert_non_null(strstr(g->hosts[1].trouble, "may be booting"));
+		w.now = mono_add_ms(w.now, 60000);
+	}
+	answer_pings_of_h1();
+	assert_false(slowboot_is_awaited(w.model, model_host(w.model, 1)));
+	assert_non_null(strstr(g->hosts[1].trouble, "still reach it"));
+}
+
+static void
+the_wait_ends_with_the_first_report(void **state)
+{
+	(void)state;
+	reboot_h1();
+	world_link(&w, 1, LINK_LIVE, NULL);
+	guard_judge_hosts(g);
+	assert_int_not_equal(model_host(w.model, 1)->health, HOST_LIVE);
+	assert_true(slowboot_is_awaited(w.model, model_host(w.model, 1)));
+
+	turn(0);
+	world_link(&w, 1, LINK_DOWN, "timed out");
+	answer_pings_of_h1();
+	assert_null(notice_find(w.model, NOTICE_AWAITED, 0, "h1"));
+}
+
+static void
 a_host_that_is_off_gets_no_time(void **state)
 {
 	(void)state;
@@ -469,6 +512,10 @@ main(void)
 		cmocka_unit_test_teardown(the_rate_limit_names_its_end, end),
 		cmocka_unit_test_teardown(
 		    a_host_that_shut_its_guests_down_gets_time, end),
+		cmocka_unit_test_teardown(the_end_of_a_boot_belongs_to_the_wait,
+		    end),
+		cmocka_unit_test_teardown(the_wait_ends_with_the_first_report,
+		    end),
 		cmocka_unit_test_teardown(a_host_that_is_off_gets_no_time, end),
 		cmocka_unit_test_teardown(a_crashed_host_gets_no_time, end),
 		cmocka_unit_test_teardown(a_cluster_start_waits_for_a_boot,

@@ -186,6 +186,23 @@ a_slow_boot_is_explained_once(void **state)
 	assert_non_null(strstr(r.mails.p, "its fence device fails"));
 }
 
+/* Guard's notices change one by one, and the alarms follow them later. */
+static void
+the_end_of_a_slow_boot_wakes_nobody(void **state)
+{
+	(void)state;
+	await_boot_of_h0(15);
+	PASS(7 * 60);
+	NOTICE(AWAITED, "h0", NULL);
+	PASS(1);
+	incidentrig_boot(&r, 0, "second");
+	PASS(1);
+	NOTICE(TROUBLE, "h0", NULL);
+	restart_vms();
+	expect("Act now", 0);
+	expect("kind: ha-blocked", 0);
+}
+
 static void
 standing_by_has_a_limit(void **state)
 {
@@ -470,6 +487,7 @@ main(void)
 		TEST(a_guard_that_only_waits_wakes_nobody),
 		TEST(a_slow_boot_is_explained_and_wakes_nobody),
 		TEST(a_slow_boot_is_explained_once),
+		TEST(the_end_of_a_slow_boot_wakes_nobody),
 		TEST(standing_by_has_a_limit),
 		TEST(a_slow_repeat_still_gets_the_call),
 		TEST(reminders_thin_out_and_spare_scripts),
