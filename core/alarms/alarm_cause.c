@@ -7,8 +7,10 @@
 #include "core/alarms/incident_priv.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/protect/poolfault.h"
+#include "core/protect/verdict.h"
 
 /* A fence, or a move of guard, takes less. */
 enum { TAKEOVER_MS = 90000 };
@@ -216,6 +218,16 @@ alarm_down_vm(const struct alarm *x)
 	return x->kind == ALARM_HA_TROUBLE ? x->item : NULL;
 }
 
+bool
+alarm_can_await_host(const struct alarm *x, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, x->vm);
+
+	return x->kind == ALARM_VM_LOST && vm != NULL && vm->ncopies == 0 &&
+	    !verdict_should_run(m, vm) &&
+	    lost_host_is_off(m, model_host(m, x->host));
+}
+
 static bool
 follows_uplink(const struct alarm *x, const struct incident *i,
     const struct model *m)
@@ -263,6 +275,8 @@ follows_incident(const struct alarms *a, const struct alarm *x,
 		return i->kind == INCIDENT_UPLINK && follows_uplink(x, i, m);
 	if (alarm_is_about_lost_jobs(x))
 		return took_host_down(i);
+	if (awaits && x->host == i->host && alarm_can_await_host(x, m))
+		return true;
 	if (name != NULL) {
 		const struct incident_vm *v = incident_vm(i, name);
 

@@ -90,6 +90,8 @@ extern const enum alarm_kind alarm_of_gap[GAP_ALARM_OTHER];
 void alarms_judge_gaps(struct alarms *a, const struct model *m);
 /* alarm_cause.c */
 void alarms_judge_incidents(struct alarms *a, const struct model *m);
+/* Whether it is about a stopped VM whose disks will return with its host. */
+bool alarm_can_await_host(const struct alarm *x, const struct model *m);
 void alarms_find_cause(const struct alarms *a, struct alarm *x,
     const struct model *m);
 /* alarm_services.c */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
+#include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
 #include "core/base/str.h"
 #include "core/model/slowboot.h"
@@ -145,6 +146,8 @@ of_outage(const struct alarms *a, const struct alarm *x, const struct model *m)
 		return of_incident(i, m);
 	if (lost != NULL)
 		return of_lost_host(lost, x, m);
+	if (alarm_can_await_host(x, m))
+		return URGENCY_NO_HURRY;
 	if (alarm_down_vm(x) != NULL || x->is_urgent)
 		return URGENCY_ACT_NOW;
 	if (x->kind == ALARM_HOST_REFUSED)

@@ -46,6 +46,8 @@ void verdict_backup(struct gap *g, const struct model *m, const struct vm *vm);
 void verdict_failover(struct gap *g, struct verdict_refuge *r,
     const struct model *m, const struct vm *vm);
 
+bool verdict_should_run(const struct model *m, const struct vm *vm);
+
 /* The host whose failed or missing pool stops this VM. MODEL_NONE if there is
  * none, or if nothing expects the VM to run. */
 uint32_t verdict_failed_pool(const struct model *m, const struct vm *vm);

@@ -5,7 +5,6 @@
 
 /* What the parts of the verdict share. */
 
-bool verdict_should_run(const struct model *m, const struct vm *vm);
 bool verdict_has_schedule(const struct model *m, const struct vm *vm);
 /* False if no gap in its failover can be a problem. */
 bool verdict_expects_failover(const struct model *m, const struct vm *vm);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/model/dryrun.h"
+#include "core/xen/hostsetup.h"
 #include "tests/lib/incidentrig.h"
 #include "tests/lib/unit.h"
 
@@ -342,6 +343,54 @@ weeks_without_a_peer_are_one_story(void **state)
 }
 
 static void
+stop_with_local_disk(unsigned vm, const char *name)
+{
+	struct obs_disk disk = { .vdev = "xvda", .target = "/dev/vg/disk" };
+
+	for (uint32_t host = 0; host < 2; host++)
+		world_undef(&r.w, host, name);
+	/* Without any report of a set-up, all disks count as shared. */
+	world_undef(&r.w, 0, "set-up");
+	defset_add(&r.w.defs[0], &(struct def){ .name = "set-up" },
+	    HOSTSETUP_PATH);
+	defset_add(&r.w.defs[0],
+	    &(struct def){ .name = name, .disks = &disk, .ndisks = 1 }, NULL);
+	r.w.obs[0].doms[vm].flags |= DOM_SHUTDOWN;
+	r.w.obs[0].doms[vm].reason = REASON_POWEROFF;
+	PASS(1);
+	world_undom(&r.w, 0, vm);
+	PASS(5);
+	NOTICE(WANTED, name, NULL);
+	NOTICE(STOPPED, name, NOTICE_BY_OPERATOR);
+	PASS(300);
+	buf_clear(&r.mails);
+}
+
+static void
+a_stopped_vm_waits_for_its_host(void **state)
+{
+	(void)state;
+	stop_with_local_disk(WEB, "web");
+	lose_h0();
+	PASS(300);
+	assert_non_null(strstr(r.scripts.p, "vm-lost"));
+	expect("Act now: h0 failed", 1);
+	expect("kind: vm-lost", 0);
+}
+
+static void
+and_wakes_nobody_without_an_incident(void **state)
+{
+	(void)state;
+	stop_with_local_disk(WEB, "web");
+	stop_with_local_disk(DB, "db");
+	lose_h0();
+	PASS(300);
+	expect("No hurry: web is lost", 1);
+	expect("Act now", 0);
+}
+
+static void
 a_survivor_must_leave_maintenance(void **state)
 {
 	(void)state;
@@ -496,6 +545,8 @@ main(void)
 		TEST(nor_for_the_next_guard),
 		TEST(reminders_share_one_mail),
 		TEST(weeks_without_a_peer_are_one_story),
+		TEST(a_stopped_vm_waits_for_its_host),
+		TEST(and_wakes_nobody_without_an_incident),
 		TEST(a_survivor_must_leave_maintenance),
 		TEST(a_waiting_mail_follows_the_result),
 		TEST(each_try_asks_the_planner),
