@@ -7,6 +7,7 @@
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
 #include "core/alarms/urgency.h"
+#include "core/base/words.h"
 #include "core/commands/unfinished.h"
 #include "core/model/slowboot.h"
 #include "core/model/wanted.h"
@@ -246,6 +247,36 @@ put_followers(struct buf *out, const struct incident *i, const struct alarms *a)
 }
 
 static bool
+is_stopped_follower(const struct alarm *x, const struct incident *i)
+{
+	return x->kind == ALARM_VM_LOST && x->on && alarm_follows(x, i) &&
+	    incident_vm(i, x->name) == NULL;
+}
+
+/* These VMs get no message of their own, and whoever reinstalls the host must
+ * know of them. */
+static void
+put_stopped_vms(struct buf *out, const struct incident *i,
+    const struct alarms *a)
+{
+	size_t n = 0, named = 0;
+
+	for (size_t k = 0; k < a->nlive; k++)
+		n += is_stopped_follower(a->live[k], i);
+	if (n == 0)
+		return;
+	buf_printf(out, "%s also has the disks of the stopped VM%s ",
+	    i->subject, n == 1 ? "" : "s");
+	for (size_t k = 0; k < a->nlive && named < words_named(n); k++)
+		if (is_stopped_follower(a->live[k], i))
+			buf_printf(out, "%s%s", words_between(named++, n),
+			    a->live[k]->name);
+	if (named < n)
+		buf_printf(out, " and %zu more", n - named);
+	buf_puts(out, ". Before you replace its disks, see xendeck alarms.\n");
+}
+
+static bool
 has_vms_elsewhere(const struct incident *i, const struct model *m)
 {
 	for (size_t k = 0; i->host != MODEL_NONE && k < i->nvms; k++) {
@@ -316,10 +347,12 @@ incident_report(struct buf *out, const struct incident *i,
     const struct alarms *a, const struct model *m)
 {
 	incident_summary(out, i, m);
-	if (i->over_ms != 0)
+	if (i->over_ms != 0) {
 		put_all_clear(out, i, a, m);
-	else
+	} else {
 		put_followers(out, i, a);
+		put_stopped_vms(out, i, a);
+	}
 	if (i->nvms > 1) {
 		buf_puts(out, "\n");
 		incident_list_vms(out, i, m);

@@ -218,13 +218,23 @@ alarm_down_vm(const struct alarm *x)
 	return x->kind == ALARM_HA_TROUBLE ? x->item : NULL;
 }
 
+/* A stand-in may have run until its host failed, unless guard would know. */
+static bool
+was_stopped(const struct model *m, const struct vm *vm)
+{
+	if (vm->ncopies > 0 || verdict_should_run(m, vm))
+		return false;
+	return !lost_is_stand_in(vm) ||
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) != NULL ||
+	    notice_find(m, NOTICE_GUARD, vm->cluster, "") != NULL;
+}
+
 bool
 alarm_can_await_host(const struct alarm *x, const struct model *m)
 {
 	const struct vm *vm = model_vm(m, x->vm);
 
-	return x->kind == ALARM_VM_LOST && vm != NULL && vm->ncopies == 0 &&
-	    !verdict_should_run(m, vm) &&
+	return x->kind == ALARM_VM_LOST && vm != NULL && was_stopped(m, vm) &&
 	    lost_host_is_off(m, model_host(m, x->host));
 }
 
@@ -254,6 +264,8 @@ follows_pool(const struct alarm *x, const struct incident *i,
 
 	if (i->repaired || host == CONF_NO_HOST || x->is_urgent)
 		return false;
+	if (i->acked_by != NULL && x->since_wall_ms > i->acked_ms)
+		return false; /* no reminder would mention it */
 	if (x->kind == ALARM_HEALTH || x->kind == ALARM_DEGRADED)
 		return x->host == host && poolfault_is_item(m, host, x->item);
 	if (vm == NULL || !alarm_may_follow(x))

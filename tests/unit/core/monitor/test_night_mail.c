@@ -390,6 +390,33 @@ and_wakes_nobody_without_an_incident(void **state)
 	expect("Act now", 0);
 }
 
+/* Whoever reinstalls h0 must know that. */
+static void
+the_incident_names_a_stopped_vm(void **state)
+{
+	(void)state;
+	stop_with_local_disk(WEB, "web");
+	lose_h0();
+	incidentrig_start(&r, DB, 1);
+	PASS(300);
+	expect("Subject:", 1);
+	expect("h0 also has the disks of the stopped VM web.", 1);
+}
+
+/* Only its backup shows that it exists, and it may have run until h0 failed. */
+static void
+an_unseen_vm_is_not_taken_as_stopped(void **state)
+{
+	(void)state;
+	NOTICE(GUARD, "", NULL);
+	lose_h0();
+	restart_vms();
+	NOTICE(RAN, "shop", "h0");
+	NOTICE(BACKUP, "shop", "");
+	PASS(300);
+	expect("Act now: shop is lost", 1);
+}
+
 static void
 a_survivor_must_leave_maintenance(void **state)
 {
@@ -547,6 +574,8 @@ main(void)
 		TEST(weeks_without_a_peer_are_one_story),
 		TEST(a_stopped_vm_waits_for_its_host),
 		TEST(and_wakes_nobody_without_an_incident),
+		TEST(the_incident_names_a_stopped_vm),
+		TEST(an_unseen_vm_is_not_taken_as_stopped),
 		TEST(a_survivor_must_leave_maintenance),
 		TEST(a_waiting_mail_follows_the_result),
 		TEST(each_try_asks_the_planner),

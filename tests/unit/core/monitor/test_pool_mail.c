@@ -119,6 +119,26 @@ a_failed_backup_waits_too(void **state)
 	expect_mail("have vanished", true);
 }
 
+/* db waits for a new disk, and the operator has stopped the reminders. */
+static void
+an_acknowledgement_hides_no_later_pool(void **state)
+{
+	static const char both[] = "health\tthin vg-pool\tcritical Fail\n"
+				   "health\tthin other-pool\tcritical Fail\n";
+	struct buf done = BUF_INIT(BUF_UNLIMITED);
+
+	(void)state;
+	pass(400, thin.disk, thin.facts, "");
+	assert_int_equal(alarms_ack_named(r.alarms, "h0", "ops", &done, NULL),
+	    0);
+	buf_free(&done);
+	buf_clear(&r.mails);
+	pass(300, thin.disk, thin.facts, "");
+	expect_mail("Subject:", false);
+	pass(600, thin.disk, both, "");
+	expect_mail("other-pool", true);
+}
+
 static int
 set_up(void **state)
 {
@@ -152,6 +172,7 @@ main(void)
 		POOL(thick),
 		TEST(other_faults_are_not_hidden),
 		TEST(a_failed_backup_waits_too),
+		TEST(an_acknowledgement_hides_no_later_pool),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
