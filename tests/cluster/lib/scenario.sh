@@ -156,28 +156,26 @@ boot() { # HOST...
 # Starts a VM that every host can run. With "thin", only HOST has its definition
 # and its disk, $R/HOST/vg0/NAME, which holds random data.
 vm() { # NAME HOST [thin]
-	local - host definition=$R/$2/root/etc/xen/$1.cfg
+	local - host definition=$R/$2/root/etc/xen/$1.cfg draft=$R/$1.cfg
 	set -e
-	cat >"$definition" <<-END
+	cat >"$draft" <<-END
 		name = "$1"
 		uuid = "$(</proc/sys/kernel/random/uuid)"
 		memory = 128
 	END
-	[ -z "${vm_more:-}" ] || echo "$vm_more" >>"$definition"
+	[ -z "${vm_more:-}" ] || echo "$vm_more" >>"$draft"
 	if [ "${3:-}" = thin ]; then
-		add_disk "$1" "$2"
-	else
+		head -c 1M /dev/urandom >"$R/$2/vg0/$1"
+		echo "disk = [ '/dev/vg0/$1,raw,xvda,rw' ]" >>"$draft"
+	fi
+	# Guard must not read a definition that still lacks its disk.
+	mv "$draft" "$definition"
+	if [ "${3:-}" != thin ]; then
 		for host in "${hosts[@]}"; do
 			[ "$host" = "$2" ] || cp "$definition" "$R/$host/root/etc/xen/"
 		done
 	fi
 	must on "$2" xl create "/etc/xen/$1.cfg"
-}
-
-add_disk() { # VM HOST
-	local path=/dev/vg0/$1
-	head -c 1M /dev/urandom >"$R/$2/vg0/$1"
-	echo "disk = [ '$path,raw,xvda,rw' ]" >>"$R/$2/root/etc/xen/$1.cfg"
 }
 
 # The status can say "armed" before the journals know where the VMs run, so
