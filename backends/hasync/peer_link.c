@@ -228,8 +228,7 @@ peer_link_put_journal(struct peer_link *p, struct journal_copy *from,
 	rc = journal_copy_read(from, &tables, &serial, err);
 	if (rc == 0 && tables.len > 0) {
 		bytes_put_u32(begin(&p->request), PUT_JOURNAL);
-		bytes_put_i64(&p->request,
-		    term * LOCAL_STATE_TERM + serial % (LOCAL_STATE_TERM - 1));
+		bytes_put_i64(&p->request, local_state_copy_rank(term, serial));
 		buf_add(&p->request, tables.p, tables.len);
 		rc = call(p, &in, err);
 	}

@@ -9,6 +9,7 @@
 #include "backends/fence/peer_probe.h"
 #include "backends/hasync/peer_link.h"
 #include "backends/monitor/historypipe.h"
+#include "backends/step/taskrun.h"
 #include "core/base/mem.h"
 #include "core/model/notice.h"
 
@@ -16,7 +17,8 @@ enum {
 	ROUND_MS = 1000,
 	RECONNECT_MS = 5000,
 	LAST_ROUND_MS = 10000,
-	TAKE_OVER_MS = 45000
+	TAKE_OVER_MS = 45000,
+	AWAIT_MS = 20000
 };
 
 static int
@@ -136,6 +138,68 @@ state_sync_take_over(const struct local_state *s, const struct conf *conf,
 		    (rank / LOCAL_STATE_TERM + 2) * LOCAL_STATE_TERM - 1, err);
 	journal_copy_close(journal);
 	return rc;
+}
+
+/* --- In a job --- */
+
+/* The least rank of a copy that has all of this journal's notices. */
+static int
+rank_of_copy(int64_t *rank, struct err *err)
+{
+	struct buf tables = BUF_INIT(BUF_UNLIMITED);
+	struct journal_copy *journal;
+	struct local_state s;
+	int64_t serial = 0;
+	int rc;
+
+	if (local_state_init(&s, err) != 0 ||
+	    (journal = journal_copy_open(s.journal, err)) == NULL)
+		return -1;
+	rc = journal_copy_read(journal, &tables, &serial, err);
+	*rank = local_state_copy_rank(local_state_stored_rank(&s) /
+		LOCAL_STATE_TERM,
+	    serial);
+	journal_copy_close(journal);
+	buf_free(&tables);
+	return rc;
+}
+
+static int
+await_rank(struct peer_link *p, int64_t least, struct err *err)
+{
+	const int64_t end_ms = tool_now_ms() + AWAIT_MS;
+	int64_t rank;
+
+	p->tool.stall_ms = AWAIT_MS;
+	while (peer_link_rank(p, &rank, err) == 0) {
+		if (rank >= least)
+			return 0;
+		if (tool_now_ms() >= end_ms)
+			return err_set(err, ERR_FAILED,
+			    "guard's state has not arrived in %d s; see "
+			    "xendeck ha status",
+			    AWAIT_MS / 1000);
+		if (tool_sleep(ROUND_MS / 4, err) != 0)
+			break;
+	}
+	return -1;
+}
+
+/* Waits until guard has copied this journal's notices to the host. */
+int
+state_sync_step_await(struct taskrun *t, struct err *err)
+{
+	struct peer_link p;
+	int64_t least;
+	int rc;
+
+	if (rank_of_copy(&least, err) != 0)
+		return -1;
+	rc = peer_link_open(&p, HOSTEXEC_OF(t, t->args.host), err);
+	if (rc == 0)
+		rc = await_rank(&p, least, err);
+	peer_link_close(&p);
+	return rc == 0 ? 0 : err_prefix(err, "it may still act as before");
 }
 
 /* --- While guard runs --- */

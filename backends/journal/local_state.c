@@ -56,6 +56,12 @@ local_state_stored_rank(const struct local_state *s)
 }
 
 int64_t
+local_state_copy_rank(int64_t term, int64_t serial)
+{
+	return term * LOCAL_STATE_TERM + serial % (LOCAL_STATE_TERM - 1);
+}
+
+int64_t
 local_state_rank(const struct local_state *s)
 {
 	struct flock lock = { .l_type = F_WRLCK };

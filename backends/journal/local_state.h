@@ -25,6 +25,7 @@ int local_state_init(struct local_state *s, struct err *err);
 #define LOCAL_STATE_TERM  (INT64_C(1) << 32)
 #define LOCAL_STATE_GUARD INT64_MAX /* guard runs there now */
 
+int64_t local_state_copy_rank(int64_t term, int64_t serial);
 int64_t local_state_rank(const struct local_state *s);
 /* The same without LOCAL_STATE_GUARD; 0 if there is none. */
 int64_t local_state_stored_rank(const struct local_state *s);

@@ -169,6 +169,8 @@ STEP(HOST_TRUST, peering_step_trust, "host_trust", "host peer", .slow = true,
 STEP(HOST_REVOKE, peering_step_revoke, "host_revoke", "host peer")
 STEP(HA_SETUP, hasetup_step, "ha_setup", "host part", .slow = true,
     .attended = true)
+STEP(AWAIT_COPY, state_sync_step_await, "await_copy", "host", .urgent = true,
+    .minor = true, .attended = true)
 STEP(INSTALL, hasetup_step_install, "install", "host packages", .slow = true,
     .tool = "apt-get install ...")
 STEP(UPDATE_HAND_OVER, hasetup_step_hand_over, "update_hand_over", "host peer",

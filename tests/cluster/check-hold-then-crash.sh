@@ -1,19 +1,34 @@
 #!/bin/bash
 # During a hold, guard's host freezes with its power on. Nothing may be fenced
-# until guard resume; after that the VM must fail over.
+# until guard resume; after that the VM must fail over. A hold succeeds only
+# when the peer knows of it.
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
 knows_hold() { # HOST
-	[ "$(count_rows "$1" "ready WHERE alarm GLOB '*hold*' AND until_ms")" -gt 0 ]
+	[ "$(count_rows "$1" "ready WHERE alarm GLOB 'notice?hold?*' AND until_ms")" -gt 0 ]
+}
+signal_copies() { # SIGNAL
+	must on alpha pkill "-$1" -P "$(on alpha systemctl show -P MainPID xendeck-ha-guard)"
 }
 
 boot alpha beta
 vm web alpha
 enable_ha
 must has_guard alpha
-must deck guard hold
+
+say 'the copy of the journal is stuck, so beta would still fence'
+signal_copies STOP
+deck ha hold >"$R/out" 2>&1 && unsafe 'the hold is said to work'
+grep 'could not confirm the hold on beta' "$R/out" || fail "it says: $(cat "$R/out")"
+signal_copies CONT
 must wait_for 120 knows_hold beta
+
+say 'the next command may pull a cable'
+must deck ha resume
+not knows_hold beta || fail 'beta still holds'
+must deck guard hold
+knows_hold beta || unsafe 'beta does not know of the hold'
 
 cable down alpha
 must freeze alpha

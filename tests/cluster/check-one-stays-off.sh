@@ -4,14 +4,14 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
-knows_hold() { [ "$(count_rows "$1" "ready WHERE alarm GLOB '*hold*' AND until_ms")" -gt 0 ]; }
+knows_hold() { [ "$(count_rows "$1" "ready WHERE alarm GLOB 'notice?hold?*' AND until_ms")" -gt 0 ]; }
 
 cluster_more='boot_grace = "30 s";'
 boot alpha beta
 vm web alpha
 enable_ha
 must deck guard hold
-must wait_for 120 knows_hold beta
+must knows_hold beta
 
 cable down alpha
 power_off beta

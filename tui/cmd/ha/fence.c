@@ -5,6 +5,7 @@
 #include "core/actions/crm.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/commands/task.h"
 #include "core/ha/failover.h"
 #include "core/ha/fencing.h"
 #include "core/model/bootentry.h"
@@ -14,6 +15,7 @@
 #include "core/validate/conf_fence.h"
 #include "tui/call/call.h"
 #include "tui/call/form_fields.h"
+#include "tui/session/hanode.h"
 
 /* From another node, which will live to report the result. */
 static int
@@ -123,6 +125,41 @@ has_fenced_mirror(const struct model *m, const char *cluster)
 	return false;
 }
 
+/* Each host's fence agent reads the hold in its own copy of the journal, and
+ * the operator's next command may take the network down. */
+static void
+await_copies(struct verb_result *out, const char *name, const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	const uint32_t self = conf_self(conf), cluster = conf_ha_cluster(conf);
+	const size_t decisions = out->plan.n;
+
+	if (self == CONF_NO_HOST || cluster == CONF_NO_CLUSTER ||
+	    !conf_about(conf, name, cluster) || decisions == 0)
+		return;
+	FOR_EACH_HOST (h, m) {
+		struct task t;
+
+		if (h->cluster != cluster || h->id == self ||
+		    h->health != HOST_LIVE || conf_is_server(conf, h->id))
+			continue;
+		if (!hanode_runs_guard()) {
+			verb_warn(out,
+			    "No guard runs, so %s acts as before until one "
+			    "starts",
+			    h->name);
+			continue;
+		}
+		task_init(&t, &out->plan, conf, h->id);
+		task_step(&t, TASK_FINISH, TASKSTEP_AWAIT_COPY, "confirm %s",
+		    out->plan.steps[0].req.op == REQ_HOLD ?
+			"the hold" :
+			"the end of the hold");
+		task_add(&out->plan, &t, "%s", out->plan.title);
+	}
+	plan_require(&out->plan, decisions);
+}
+
 static int
 plan_hold(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -167,9 +204,11 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 		    "If a host hangs or is cut off during the hold, mirrored "
 		    "VMs on its peer stall until you run: xendeck failover "
 		    "HOST");
-	if (!hold || verb_call_option(call, "--force") != NULL)
-		return 0;
-	return check_guards(&out->plan, m, err);
+	if (hold && verb_call_option(call, "--force") == NULL &&
+	    check_guards(&out->plan, m, err) != 0)
+		return -1;
+	await_copies(out, name, m);
+	return 0;
 }
 
 const struct verb verb_fence = {
