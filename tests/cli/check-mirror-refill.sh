@@ -32,6 +32,8 @@ echo $((16 << 30)) >"$limit"
 enable_ha 0
 deck 0 c guard hold --force
 start_guard alpha
+deck 0 c ha hold
+says out 'beta: confirm the hold: done'
 if exhaustive; then
 	install /dev/fd/0 "$bin/blockdev" <<<'case $FAKE in */beta) echo 4096 ;; *) echo 512 ;; esac'
 	deck 1 c replicate db --yes

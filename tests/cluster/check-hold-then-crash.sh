@@ -9,7 +9,8 @@ knows_hold() { # HOST
 	[ "$(count_rows "$1" "ready WHERE alarm GLOB 'notice?hold?*' AND until_ms")" -gt 0 ]
 }
 signal_copies() { # SIGNAL
-	must on alpha pkill "-$1" -P "$(on alpha systemctl show -P MainPID xendeck-ha-guard)"
+	# shellcheck disable=SC2046 # the children of guard that talk to beta
+	must on alpha kill "-$1" $(on alpha ps -e -o ppid= -o args= | awk '$2 ~ /ssh$/ && /ha-node.*serve/ { print $1 }')
 }
 
 boot alpha beta

@@ -28,6 +28,7 @@ both_have actions
 
 round='a hold follows guard, and stops Pacemaker'
 on beta 0 guard hold
+says out 'beta: confirm the hold: done'
 reaches beta "ready WHERE alarm GLOB '*hold*' AND until_ms"
 ! pacemaker_fences beta alpha || fail 'alpha is fenced'
 says err 'Corosync reaches alpha'

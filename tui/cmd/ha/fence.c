@@ -125,10 +125,36 @@ has_fenced_mirror(const struct model *m, const char *cluster)
 	return false;
 }
 
+static void
+await_copy(struct verb_result *out, const struct host *h, bool hold,
+    const struct model *m)
+{
+	struct task t;
+
+	if (h->health != HOST_LIVE && !(hold && h->health == HOST_STALE)) {
+		if (hold && !notice_is_down(m, h))
+			verb_warn(out,
+			    "%s is unreachable, and may not learn of the hold",
+			    h->name);
+		return;
+	}
+	if (!hanode_runs_guard()) {
+		verb_warn(out,
+		    "No guard runs, so %s acts as before until one starts",
+		    h->name);
+		return;
+	}
+	task_init(&t, &out->plan, model_conf(m), h->id);
+	task_step(&t, TASK_FINISH, TASKSTEP_AWAIT_COPY, "confirm %s",
+	    hold ? "the hold" : "the end of the hold");
+	task_add(&out->plan, &t, "%s", out->plan.title);
+}
+
 /* Each host's fence agent reads the hold in its own copy of the journal, and
  * the operator's next command may take the network down. */
 static void
-await_copies(struct verb_result *out, const char *name, const struct model *m)
+await_copies(struct verb_result *out, const char *name, bool hold,
+    const struct model *m)
 {
 	const struct conf *conf = model_conf(m);
 	const uint32_t self = conf_self(conf), cluster = conf_ha_cluster(conf);
@@ -137,26 +163,10 @@ await_copies(struct verb_result *out, const char *name, const struct model *m)
 	if (self == CONF_NO_HOST || cluster == CONF_NO_CLUSTER ||
 	    !conf_about(conf, name, cluster) || decisions == 0)
 		return;
-	FOR_EACH_HOST (h, m) {
-		struct task t;
-
-		if (h->cluster != cluster || h->id == self ||
-		    h->health != HOST_LIVE || conf_is_server(conf, h->id))
-			continue;
-		if (!hanode_runs_guard()) {
-			verb_warn(out,
-			    "No guard runs, so %s acts as before until one "
-			    "starts",
-			    h->name);
-			continue;
-		}
-		task_init(&t, &out->plan, conf, h->id);
-		task_step(&t, TASK_FINISH, TASKSTEP_AWAIT_COPY, "confirm %s",
-		    out->plan.steps[0].req.op == REQ_HOLD ?
-			"the hold" :
-			"the end of the hold");
-		task_add(&out->plan, &t, "%s", out->plan.title);
-	}
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->id != self &&
+		    !conf_is_server(conf, h->id))
+			await_copy(out, h, hold, m);
 	plan_require(&out->plan, decisions);
 }
 
@@ -207,7 +217,7 @@ plan_hold(struct verb_result *out, const struct verb_call *call,
 	if (hold && verb_call_option(call, "--force") == NULL &&
 	    check_guards(&out->plan, m, err) != 0)
 		return -1;
-	await_copies(out, name, m);
+	await_copies(out, name, hold, m);
 	return 0;
 }
 
