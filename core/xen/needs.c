@@ -76,13 +76,38 @@ add(struct reading *r, enum need_kind kind, const char *key, const char *path)
 	    (struct need){ kind, key, arena_strdup(r->a, path) };
 }
 
+/* Whether xl takes no notice of that setting in such a guest. Old files name
+ * hvmloader as the kernel, which xm needed (xl_parse.c). libxl runs no boot
+ * loader for an HVM guest, and loads firmware for no other. */
+static bool
+is_ignored(const struct reading *r, const char *key)
+{
+	const char *kernel = xlcfg_string(r->c, "kernel");
+	const bool is_hvm = r->d->type == VM_TYPE_HVM;
+	const bool has_stub = is_hvm &&
+	    xlcfg_number(r->c, "device_model_stubdomain_override") > 0;
+
+	if (str_same(key, "kernel"))
+		return is_hvm && kernel != NULL &&
+		    str_same(str_base_name(kernel), "hvmloader");
+	if (str_same(key, "bootloader"))
+		return is_hvm;
+	if (str_same(key, "device_model_override"))
+		return has_stub;
+	if (str_begins(key, "stubdomain_"))
+		return !has_stub;
+	return !is_hvm &&
+	    globs_match("bios_path_override firmware_override *_firmware", key);
+}
+
 static bool
 add_boot_file(struct reading *r, enum need_kind kind, const char *key)
 {
 	const char *path = xlcfg_string(r->c, key);
 
 	/* "firmware" also takes words, such as "uefi". */
-	if (path == NULL || (kind == NEED_FIRMWARE && path[0] != '/'))
+	if (path == NULL || (kind == NEED_FIRMWARE && path[0] != '/') ||
+	    is_ignored(r, key))
 		return false;
 	add(r, kind, key, path);
 	return true;
@@ -170,7 +195,9 @@ add_setting(struct reading *r, const struct setting *s)
 	const struct xlcfg_setting *found = xlcfg_find(r->c, s->key);
 	char value[OBS_TEXT_MAX + 1];
 
-	for (size_t i = 0; found != NULL && i < found->n; i++) {
+	if (found == NULL || is_ignored(r, s->key))
+		return;
+	for (size_t i = 0; i < found->n; i++) {
 		const char *item = found->v[i];
 
 		if (s->part != NULL)
@@ -253,6 +280,12 @@ bool
 needs_is_boot_file(const struct need *n)
 {
 	return n->kind <= NEED_BOOTLOADER;
+}
+
+bool
+needs_is_worth_trying(const struct need *n)
+{
+	return needs_is_boot_file(n) || n->kind == NEED_FILE;
 }
 
 bool

@@ -49,6 +49,10 @@ const char *needs_noun(const struct need *n);
 const char *needs_probe(const struct need *n);
 bool needs_is_file(const struct need *n);
 bool needs_is_boot_file(const struct need *n);
+/* Whether a failover or a restore tries the start although it seems to be
+ * missing: a boot file, firmware or a device model. Only xl knows for sure
+ * whether it opens such a file, and the guest does not run if it cannot. */
+bool needs_is_worth_trying(const struct need *n);
 bool needs_is_disk(const struct need *n);
 /* Whether it names pygrub in a folder that changes with Xen's version. */
 bool needs_is_pygrub_path(const struct need *n);

@@ -8,7 +8,7 @@
 needs=(
 	KERNEL "kernel = '/run/own/file'"
 	RAMDISK "ramdisk = '/run/own/file'"
-	FIRMWARE "bios_path_override = '/run/own/file'"
+	FIRMWARE "type = 'hvm'; bios_path_override = '/run/own/file'"
 	BOOTLOADER "bootloader = '/run/own/file'"
 	DISK "disk = [ '/run/own/file,raw,xvda,ro' ]"
 	FILE "device_model_override = '/run/own/file'"
