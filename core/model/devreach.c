@@ -477,6 +477,14 @@ lacks_disk(const struct model *m, const struct vm *vm, uint32_t from,
 	return is_local(m, vm, &id) || doubts_count(m, vm);
 }
 
+static bool
+has_failed(const struct model *m, uint32_t host)
+{
+	return host < model_nhosts(m) &&
+	    (model_host(m, host)->health == HOST_DOWN ||
+		model_host(m, host)->health == HOST_STALE);
+}
+
 /* Whether a missing need rules the host out. A failover leaves a CD out, and a
  * guest without forwarding at least runs. */
 static bool
@@ -487,6 +495,8 @@ is_vital(const struct hostneed *n, const struct vm *vm, uint32_t from)
 	if (n->need.kind == NEED_FORWARDING)
 		return doubts_count(n->m, vm) &&
 		    hostneeds_judge(n, from, NULL) != NEED_MISSING;
+	if (needs_is_worth_trying(&n->need))
+		return !has_failed(n->m, from);
 	return n->need.kind != NEED_CD;
 }
 
@@ -568,6 +578,31 @@ lacks_need(const struct model *m, const struct vm *vm, uint32_t from,
 	return doubts && model_setup(m, from)->text != NULL &&
 	    model_setup(m, host)->text != NULL &&
 	    hostneeds_check_defaults(m, d, from, host, why) != 0;
+}
+
+bool
+devreach_is_orphaned(const struct model *m, const struct vm *vm)
+{
+	return has_failed(m, devreach_origin(m, vm));
+}
+
+bool
+devreach_is_last_resort(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *why)
+{
+	uint32_t from = devreach_origin(m, vm);
+	const struct def *d;
+	struct hostneed n;
+
+	if (from == host || !has_failed(m, from))
+		return false;
+	if ((d = hostneeds_def(m, vm, host)) == NULL)
+		d = def_of_vm(m, vm, from);
+	FOR_EACH_NEED (&n, m, d, host)
+		if (needs_is_worth_trying(&n.need) &&
+		    hostneeds_judge(&n, host, why) == NEED_MISSING)
+			return true;
+	return false;
 }
 
 /* xl would hang or fail. Where the data is, the files in an unmounted folder

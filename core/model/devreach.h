@@ -28,6 +28,13 @@ enum devreach {
 enum devreach devreach_of(const struct model *m, const struct vm *vm,
     uint32_t host, struct err *why);
 
+/* Whether the host that has its data is unreachable. A missing boot file then
+ * rules no other host out. */
+bool devreach_is_orphaned(const struct model *m, const struct vm *vm);
+/* Whether this host is within reach only for that reason. why may be NULL. */
+bool devreach_is_last_resort(const struct model *m, const struct vm *vm,
+    uint32_t host, struct err *why);
+
 enum { DEVREACH_SCAN_DISKS = 8 };
 
 /* For asking about one VM on many hosts. The hosts that mention neither the VM

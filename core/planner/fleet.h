@@ -99,8 +99,8 @@ struct fleet_vm {
 	const uint64_t *allowed;
 	/* By host: "its replica of 14:02:10, 48 s old", or NULL. NULL: none. */
 	const char **replicas;
-	/* Likewise: a CD that a failover to that host leaves out. */
-	const char **missing_cds;
+	/* Likewise: "leaves out the missing CD a.iso", in a failover to there. */
+	const char **caveats;
 	bool lossless; /* its mirror has every acknowledged write */
 	const struct fleet_refusal *refused;
 	size_t nrefused;

@@ -2,6 +2,7 @@
  * bridges. */
 #include "core/planner/fleet_devices.h"
 
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/config/reach.h"
 #include "core/model/current.h"
@@ -40,18 +41,31 @@ note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
 }
 
 static void
+add_caveat(struct fleet *f, struct fleet_vm *x, uint32_t host, const char *what,
+    const char *detail)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	if (x->caveats == NULL)
+		x->caveats =
+		    arena_array(&f->mem, f->nhosts, sizeof *x->caveats);
+	if (x->caveats[host] != NULL)
+		buf_printf(&text, "%s; ", x->caveats[host]);
+	buf_printf(&text, "%s %s", what, detail);
+	x->caveats[host] = arena_strdup(&f->mem, text.p);
+	buf_free(&text);
+}
+
+static void
 note_cd(struct fleet *f, struct fleet_vm *x, const struct model *m,
     uint32_t host)
 {
 	const char *cd =
 	    hostneeds_eject(NULL, m, model_vm(m, x->id), f->hosts[host].id);
 
-	if (cd == NULL)
-		return;
-	if (x->missing_cds == NULL)
-		x->missing_cds =
-		    arena_array(&f->mem, f->nhosts, sizeof *x->missing_cds);
-	x->missing_cds[host] = arena_strdup(&f->mem, cd);
+	if (cd != NULL)
+		add_caveat(f, x, host, "leaves out the missing CD",
+		    str_base_name(cd));
 }
 
 /* Lost writes count more than the rules' preferences. The VM's own host comes
@@ -85,6 +99,43 @@ prefer_newest(struct fleet *f, struct fleet_vm *x, const struct model *m)
 	x->prefer = hosts;
 	x->nprefer = first + n;
 	x->rank = NULL;
+}
+
+/* Ranks the hosts that seem to lack a boot file after all others. The order
+ * within both groups stays. */
+static void
+prefer_bootable(struct fleet *f, struct fleet_vm *x, const struct model *m)
+{
+	uint32_t *hosts = arena_array(&f->mem, f->nhosts, sizeof *hosts);
+	uint32_t *ranks = arena_array(&f->mem, f->nhosts, sizeof *ranks);
+	bool any = false;
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < f->nhosts; i++) {
+		uint32_t rank = i == x->at ? 0 : 1 + fleet_rank(x, i);
+		struct err why;
+		size_t at;
+
+		if (!reach_has(x->allowed, i))
+			continue;
+		if (devreach_is_last_resort(m, model_vm(m, x->id),
+			f->hosts[i].id, &why)) {
+			add_caveat(f, x, i, "may fail, as", why.msg);
+			rank += (uint32_t)f->nhosts + 1;
+			any = true;
+		}
+		for (at = n++; at > 0 && rank < ranks[at - 1]; at--) {
+			hosts[at] = hosts[at - 1];
+			ranks[at] = ranks[at - 1];
+		}
+		hosts[at] = i;
+		ranks[at] = rank;
+	}
+	if (!any)
+		return;
+	x->prefer = hosts;
+	x->rank = ranks;
+	x->nprefer = n;
 }
 
 static void
@@ -179,12 +230,15 @@ fleet_devices_for_failover(struct fleet *f, const struct model *m)
 		struct fleet_vm *x = &f->vms[i];
 		const struct fleet_vm before = *x;
 
-		if (x->id != MODEL_NONE)
-			narrow(f, x, m, DEVREACH_REPLICA, false);
-		if (x->claimed == before.claimed)
+		if (x->id == MODEL_NONE)
 			continue;
-		*x = before;
-		narrow(f, x, m, DEVREACH_UNKNOWN, false);
 		narrow(f, x, m, DEVREACH_REPLICA, false);
+		if (x->claimed != before.claimed) {
+			*x = before;
+			narrow(f, x, m, DEVREACH_UNKNOWN, false);
+			narrow(f, x, m, DEVREACH_REPLICA, false);
+		}
+		if (devreach_is_orphaned(m, model_vm(m, x->id)))
+			prefer_bootable(f, x, m);
 	}
 }

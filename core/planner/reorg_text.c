@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/base/str.h"
 #include "core/config/ready.h"
 #include "core/planner/reorg.h"
 #include "core/base/words.h"
@@ -76,7 +75,7 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 {
 	const struct fleet_vm *vm = &f->vms[v->vm];
 	char why[300] = "", room[SIZE], cold[160], copy[240] = "";
-	char cd[100] = "";
+	char caveat[200] = "";
 
 	switch (v->why) {
 	case WHY_DEAD:
@@ -123,16 +122,15 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 		snprintf(copy, sizeof copy, "starts from %s; ", vm->replicas[v->to]);
 	else if (v->kind == MOVE_START && v->why == WHY_DEAD && vm->lossless)
 		snprintf(copy, sizeof copy, "mirrored, loses nothing; ");
-	if (v->kind == MOVE_START && vm->missing_cds != NULL &&
-	    vm->missing_cds[v->to] != NULL)
-		snprintf(cd, sizeof cd, "leaves out the missing CD %.60s; ",
-		    str_base_name(vm->missing_cds[v->to]));
+	if (v->kind == MOVE_START && vm->caveats != NULL &&
+	    vm->caveats[v->to] != NULL)
+		snprintf(caveat, sizeof caveat, "%.190s; ", vm->caveats[v->to]);
 	if (v->to == FLEET_NONE)
 		snprintf(out, n, "%s", why);
 	else
 		snprintf(out, n, "%s%s%s%s%sleaves %s free; %s",
 		    cold[0] != '\0' ? "not live: " : "", cold,
-		    cold[0] != '\0' ? "; " : "", copy, cd, size(room, v->room_kb),
+		    cold[0] != '\0' ? "; " : "", copy, caveat, size(room, v->room_kb),
 		    why);
 }
 

@@ -1,4 +1,5 @@
 /* Whatever chooses a host for a VM keeps it where its disks and bridges are. */
+#include <stdio.h>
 #include <string.h>
 
 #include "backends/sim/simdef.h"
@@ -6,6 +7,7 @@
 #include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/ha/cib.h"
+#include "core/ha/failover.h"
 #include "core/ha/rehearsal.h"
 #include "core/model/devreach.h"
 #include "tests/lib/unit.h"
@@ -68,8 +70,8 @@ a_vm_needs_its_files(void **state)
 {
 	static const char has[] = "file\t/f\tyes\n", lacks[] = "file\t/f\tno\n";
 	static const char *const needed[] = { "kernel='/f'", "ramdisk='/f'",
-		"firmware='/f'", "bios_path_override='/f'", "bootloader='/f'",
-		"disk=['/f,raw,xvdb,ro']" };
+		"firmware='/f'", "type='hvm'\nbios_path_override='/f'",
+		"bootloader='/f'", "disk=['/f,raw,xvdb,ro']" };
 
 	(void)state;
 	run_shop_on_h0();
@@ -84,6 +86,87 @@ a_vm_needs_its_files(void **state)
 	assert_int_equal(reach_on_h1("bootloader='pygrub'\nkernel='/f'", has,
 			     lacks),
 	    DEVREACH_SAME);
+}
+
+#define HVM  "builder='hvm'\n"
+#define STUB HVM "device_model_stubdomain_override=1\n"
+
+static void
+what_xl_ignores_is_no_need(void **state)
+{
+	static const char lacks[] = "file\t/f\tno\nfile\t/x/hvmloader\tno\n";
+	static const struct {
+		const char *lines;
+		bool is_ignored;
+	} rows[] = {
+		{ HVM "kernel='/x/hvmloader'", true },
+		{ "kernel='/x/hvmloader'", false },
+		{ HVM "kernel='/f'", false },
+		{ HVM "firmware_override='/x/hvmloader'", false },
+		{ HVM "device_model='/f'", true },
+		{ HVM "device_model_override='/f'", false },
+		{ STUB "device_model_override='/f'", true },
+		{ HVM "stubdomain_kernel='/f'", true },
+		{ STUB "stubdomain_kernel='/f'", false },
+		{ HVM "bootloader='/f'", true },
+		{ HVM "bootloader='pygrub'\nkernel='/f'", false },
+		{ "bios_path_override='/f'\nfirmware_override='/f'", true },
+		{ "acpi_firmware='/f'\nsmbios_firmware='/f'", true },
+		{ HVM "acpi_firmware='/f'", false },
+	};
+
+	(void)state;
+	run_shop_on_h0();
+	for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+		assert_int_equal(reach_on_h1(rows[i].lines, PLAIN, lacks),
+		    rows[i].is_ignored ? DEVREACH_SAME : DEVREACH_INCOMPLETE);
+}
+
+/* The host that a failover of h0 chooses, and its plan's words for that. */
+static uint32_t
+fail_over(char why[400])
+{
+	struct replan r = { .failover = true };
+	struct goal g;
+	struct err err;
+	struct plan p;
+	uint32_t host;
+
+	assert_true(failover_goal(&g, 0, w.model));
+	assert_int_equal(replan_begin(&r, &g, NULL, w.model, &err), 0);
+	replan_solve(&r);
+	plan_init(&p);
+	assert_int_equal(replan_steps_if_off(&p, &r, w.model, NULL, NULL, &err),
+	    0);
+	assert_int_equal(p.steps[0].req.op, REQ_START);
+	host = p.steps[0].req.host;
+	snprintf(why, 400, "%s", p.steps[0].why);
+	plan_free(&p);
+	replan_free(&r);
+	return host;
+}
+
+static void
+a_failover_tries_without_a_boot_file(void **state)
+{
+	static const char has[] = "file\t/f\tyes\n", lacks[] = "file\t/f\tno\n";
+	static const char kernel[] = "kernel='/f'";
+	char why[400];
+
+	(void)state;
+	run_shop_on_h0();
+	report(0, kernel, has);
+	world_link(&w, 0, LINK_DOWN, "timed out");
+	for (uint32_t able = 1; able <= 2; able++) {
+		report(able, kernel, has);
+		report(3 - able, kernel, lacks);
+		assert_int_equal(fail_over(why), able);
+		assert_null(strstr(why, "may fail"));
+	}
+	w.obs[2].host.free_kb = 0;
+	world_send(&w, 2);
+	assert_int_equal(fail_over(why), 1);
+	assert_non_null(strstr(why, "may fail, as h1 lacks its kernel /f"));
 }
 
 static void
@@ -256,6 +339,8 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_vm_needs_its_bridges),
 		TEST(a_vm_needs_its_files),
+		TEST(what_xl_ignores_is_no_need),
+		TEST(a_failover_tries_without_a_boot_file),
 		TEST(start_chooses_a_host_with_its_disk),
 		TEST(an_old_definition_has_other_disks),
 		TEST(pacemaker_gets_bans),
