@@ -342,6 +342,14 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STAT
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $| $(LIBS)
 
+# Several commands in one process, with a virtual clock and the same simulated hosts.
+DEATHS      = $(patsubst %.c,$(B)/%,$(wildcard tests/deaths/test_*.c))
+DEATHS_WRAP = clock_gettime time poll fork jobs_take \
+              sandbox_keep sim_resume simpast_stock simpool_attach simtask_run
+$(DEATHS): $(call objs,$(wildcard tests/deaths/*.c)) $(TEST_LIB) $(ARCHIVES)
+	@$(info $()  LD    $@)
+	@$(CC) $(ALL_LDFLAGS) $(DEATHS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+
 # Programs that the benchmarks need, and nobody else.
 BENCH_PROGS = $(patsubst %.c,$(B)/%,$(sort $(wildcard tests/bench/*.c)))
 BENCH_SCALE = $(B)/tests/bench/bench_scale
@@ -405,7 +413,7 @@ storm:
 	+@$(SUBMAKE) $(B)/xendeck
 	@XENDECK_BUILD=$(B) tests/cluster/storm/run.py $(STORM)
 
-CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS)
+CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATHS)
 # ssh/check-slow-line.sh runs bench_term.
 check-build: all $(B)/tests/bench/bench_term $(firstword $(CAMERAS)) $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
     p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) \

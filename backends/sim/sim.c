@@ -38,6 +38,8 @@ struct sim {
 	/* From before the first turn, when nothing may be emitted. */
 	struct early_note *early;
 	size_t nearly, early_cap;
+	/* The one that owns the world, and the list of those beside it. */
+	struct sim *first, *next;
 };
 
 static struct sim *
@@ -72,10 +74,12 @@ next_ms(const struct sim *s)
 {
 	int64_t t = simworld_next(s->w), x;
 
+	s = s->first;
 	if ((x = simtimer_next(&s->script)) < t)
 		t = x;
-	if ((x = simlinks_next(s->l)) < t)
-		t = x;
+	for (const struct sim *each = s; each != NULL; each = each->next)
+		if ((x = simlinks_next(each->l)) < t)
+			t = x;
 	if (s->part != NULL && (x = s->part->ops->next(s->part)) < t)
 		t = x;
 	return t;
@@ -137,10 +141,12 @@ run(struct sim *s, int64_t until)
 {
 	int64_t t;
 
+	s = s->first;
 	while ((t = next_ms(s)) <= until) {
 		simworld_run(s->w, t > s->w->now ? t : s->w->now);
 		run_script(s);
-		simlinks_run(s->l, until);
+		for (struct sim *each = s; each != NULL; each = each->next)
+			simlinks_run(each->l, until);
 		if (s->part != NULL)
 			s->part->ops->run(s->part);
 	}
@@ -232,7 +238,8 @@ control(struct backend *b, uint32_t host, enum backend_control what,
 		simlinks_break(s->l, h, false);
 		break;
 	}
-	simlinks_check(s->l, h);
+	for (struct sim *each = s->first; each != NULL; each = each->next)
+		simlinks_check(each->l, h);
 	return 0;
 }
 
@@ -261,7 +268,11 @@ sim_free(struct backend *b)
 		s->part->ops->free(s->part);
 	simtimer_free(&s->script);
 	simlinks_free(s->l);
-	simworld_free(s->w);
+	if (s == s->first)
+		simworld_free(s->w);
+	for (struct sim *each = s->first; each != NULL; each = each->next)
+		if (each->next == s)
+			each->next = s->next;
 	x_free(s);
 }
 
@@ -301,13 +312,13 @@ sim_now(struct backend *b, struct mono now)
 struct sim_part *
 sim_part(struct backend *b)
 {
-	return self(b)->part;
+	return self(b)->first->part;
 }
 
 void
 sim_set_part(struct backend *b, struct sim_part *part)
 {
-	self(b)->part = part;
+	self(b)->first->part = part;
 }
 
 static const struct backend_ops sim_ops = {
@@ -349,7 +360,8 @@ sim_resume(const struct conf *conf, const struct event_sink *sink, struct mono n
 	struct sim *s = x_calloc(1, sizeof *s);
 	int64_t away_ms, past = past_ms(conf, now);
 
-	*s = (struct sim){ .base = { &sim_ops }, .conf = conf, .sink = *sink };
+	*s = (struct sim){ .base = { &sim_ops }, .conf = conf, .sink = *sink,
+		.first = s };
 	s->w = simworld_new(conf, take_note, s);
 	if (simstate_load(s->w) != 0) {
 		simworld_free(s->w);
@@ -373,6 +385,7 @@ sim_new(const struct conf *conf, const struct event_sink *sink,
 	struct sim *s = x_calloc(1, sizeof *s);
 
 	s->base.ops = &sim_ops;
+	s->first = s;
 	s->conf = conf;
 	s->sink = *sink;
 	s->start = start = mono_add_ms(start, -past_ms(conf, start));
@@ -381,5 +394,18 @@ sim_new(const struct conf *conf, const struct event_sink *sink,
 	for (size_t i = 0; i < conf->sim.nfaults && !simworld_is_quiet(); i++)
 		simtimer_set(&s->script, SIM_EPOCH + conf->sim.faults[i].at_ms,
 		    0, (uint32_t)i, 0);
+	return &s->base;
+}
+
+struct backend *
+sim_beside(struct backend *b, const struct event_sink *sink)
+{
+	struct sim *first = self(b), *s = x_calloc(1, sizeof *s);
+
+	*s = (struct sim){ .base = { &sim_ops }, .conf = first->conf,
+		.sink = *sink, .start = first->start, .has_wall = true,
+		.w = first->w, .first = first, .next = first->next };
+	s->l = simlinks_new(s->w, s->conf, &s->sink, s->start);
+	first->next = s;
 	return &s->base;
 }

@@ -24,6 +24,10 @@ struct sim_part {
 	const struct sim_part_ops *ops;
 };
 
+/* A backend with links of its own to the hosts of b, which must have had a turn
+ * and outlive it. */
+struct backend *sim_beside(struct backend *b, const struct event_sink *sink);
+
 struct simworld *sim_world(struct backend *b);
 /* Whether it has had a turn, and so knows the wall clock. */
 bool sim_has_begun(struct backend *b);
