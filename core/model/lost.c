@@ -9,6 +9,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/model/hostoff.h"
 #include "core/model/model_priv.h"
 #include "core/model/replication.h"
 #include "core/model/storestate.h"
@@ -16,9 +17,7 @@
 bool
 lost_host_is_off(const struct model *m, const struct host *h)
 {
-	return h->health != HOST_LIVE &&
-	    (notice_is_down_as(m, h, NOTICE_OFF) ||
-		notice_is_down_as(m, h, NOTICE_CONFIRMED));
+	return hostoff_is(m, h);
 }
 
 bool
