@@ -345,7 +345,7 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STAT
 # Several commands in one process, with a virtual clock and the same simulated hosts.
 DEATHS      = $(patsubst %.c,$(B)/%,$(wildcard tests/deaths/test_*.c))
 DEATHS_WRAP = clock_gettime time poll fork jobs_take \
-              sandbox_keep sim_resume simpast_stock simpool_attach simtask_run
+              sandbox_keep sim_resume simpast_stock simpool_attach simtask_run simworld_observe
 $(DEATHS): $(call objs,$(wildcard tests/deaths/*.c)) $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(DEATHS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
