@@ -574,6 +574,13 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 	if (a->kind == ACTION_MIGRATE || a->kind == ACTION_MOVE ||
 	    a->kind == ACTION_REPAIR)
 		return migrate_plan(p, a, m, err);
+	if (migrate_start_moves_disks(a, m, a->host)) {
+		struct action move = *a;
+
+		move.to = a->host;
+		move.host = MODEL_NONE;
+		return migrate_plan(p, &move, m, err);
+	}
 	if (a->kind == ACTION_RENAME)
 		return plan_rename(p, a, vm, m, err);
 	if (action_reboots_cold(a, m, NULL)) {

@@ -7,10 +7,12 @@
 #include "core/actions/action_priv.h"
 #include "core/actions/placement.h"
 #include "core/commands/unfinished.h"
+#include "core/actions/migrate.h"
 #include "core/model/bootentry.h"
 #include "core/model/current.h"
 #include "core/model/nextstart.h"
 #include "core/model/wanted.h"
+#include "core/protect/fallback.h"
 
 static const char *
 where(const struct action *a, const struct vm *vm, const struct model *m)
@@ -169,6 +171,13 @@ action_loss(char *out, size_t size, const struct action *a,
 	}
 	if (a->kind == ACTION_RENAME && vm->ncopies == 0)
 		s = "Renames %s in its definitions.";
+	if (migrate_start_moves_disks(a, m, a->host))
+		s = "Starts %s on %s, once its disks are copied there; nothing is "
+		    "lost.";
+	if (a->kind == ACTION_MOVE && vm->ncopies == 0)
+		s = migrate_starts_stopped(a, m) ?
+		    "Moves %s from %s to %s, and starts it there; nothing is lost." :
+		    "Moves %s from %s to %s; it stays stopped.";
 	if (a->kind == ACTION_REBOOT && a->cold)
 		s = "Shuts %s on %s down and starts it with its pending changes; "
 		    "its users are cut off meanwhile.";
@@ -225,6 +234,22 @@ warn_of_drivers(char *out, size_t size, const struct action *a,
 		    vm->name, why.msg);
 }
 
+/* xl has the last word on what a start needs, so this is no refusal. */
+static bool
+warn_of_needs(char *out, size_t size, const struct vm *vm, const struct model *m)
+{
+	struct err why;
+	uint32_t other = fallback_host(m, vm, &why);
+
+	if (other == MODEL_NONE ||
+	    fallback_check_needs(m, vm, fallback_own_host(m, vm), NULL) == 0)
+		return false;
+	snprintf(out, size, "%.200s, so this will probably fail; %.60s can start it "
+	    "(--on %.60s).", why.msg, model_host(m, other)->name,
+	    model_host(m, other)->name);
+	return true;
+}
+
 bool
 action_warning(char *out, size_t size, const struct action *a,
     const struct model *m)
@@ -236,6 +261,9 @@ action_warning(char *out, size_t size, const struct action *a,
 	if (vm == NULL)
 		return false;
 	if (warn_of_fork(out, size, a, vm, m))
+		return true;
+	if (a->kind == ACTION_START && a->host == MODEL_NONE &&
+	    a->to == fallback_own_host(m, vm) && warn_of_needs(out, size, vm, m))
 		return true;
 	if (a->kind == ACTION_MEMORY && vm->ncopies > 0 && a->value > 0 &&
 	    a->value < vm_main(vm)->mem_kb / 2) {

@@ -20,6 +20,7 @@
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
 #include "core/protect/drbdside.h"
+#include "core/protect/fallback.h"
 #include "core/model/room.h"
 #include "core/model/hostbound.h"
 #include "core/pools/copies.h"
@@ -222,6 +223,18 @@ no_definition(uint32_t host, const struct vm *vm, const struct model *m,
 	    "%.100s", vm->name);
 }
 
+static int
+refuse_without_disks(uint32_t host, const struct vm *vm, const struct model *m,
+    struct err *err)
+{
+	struct err why = { 0 };
+
+	devreach_of(m, vm, host, &why);
+	return err_set(err, ERR_FAILED, "%.64s has no definition of %.64s, and "
+	    "%.280s. To copy its disks, add --with-disks",
+	    model_host(m, host)->name, vm->name, why.msg);
+}
+
 /* --- The place ------------------------------------------------------------ */
 
 /* The host that starts it at boot, with its own disks; or MODEL_NONE. A start
@@ -300,6 +313,39 @@ check_current(const struct action *a, const struct vm *vm, uint32_t host,
 	return doubt == MODEL_NONE ? 0 : err_set(err, ERR_REFUSED, "%.64s %s "
 	    "and may have a newer copy", model_host(m, doubt)->name,
 	    current_why_absent(m, doubt));
+}
+
+/* Ends a refusal with the host that could start it instead. Returns -1. */
+static int
+suggest_other(uint32_t but, const struct plan *p, const struct vm *vm,
+    const struct model *m, const char *because, struct err *err)
+{
+	uint32_t other = fallback_best(m, vm, but);
+	size_t n;
+
+	if (err == NULL || other == MODEL_NONE ||
+	    action_has_room(p, vm, other, fallback_memory_kb(m, vm), m, NULL) != 0)
+		return -1;
+	n = strlen(err->msg);
+	snprintf(err->msg + n, sizeof err->msg - n, "; %.100s %s (--on %.60s)",
+	    model_host(m, other)->name, because, model_host(m, other)->name);
+	return -1;
+}
+
+/* The definition for a host that has none: a dead host's last one, or that of the
+ * VM's own host if the operator or a need takes the VM away from it. */
+static const struct def *
+definition_to_bring(const struct action *a, const struct vm *vm, uint32_t host,
+    const struct model *m)
+{
+	uint32_t own = fallback_own_host(m, vm);
+
+	if (a->kind != ACTION_START)
+		return NULL;
+	if (own != MODEL_NONE && devreach_is_shared(m, vm, own, host) &&
+	    (a->choosing || fallback_is_needed(m, vm, NULL)))
+		return def_of_vm(m, vm, own);
+	return action_known(m, vm);
 }
 
 /* Earlier steps of a larger plan may bring the disks there. */
@@ -407,20 +453,26 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 		return a->later ? 0 : action_has_room(p, vm, host, at->kb, m, err);
 	}
 	if (check_devices(a, vm, host, m, err) != 0)
-		return -1;
+		return a->kind == ACTION_START && a->host == MODEL_NONE &&
+		    fallback_is_needed(m, vm, NULL) ?
+		    suggest_other(host, p, vm, m, "can start it", err) : -1;
 	*at = look_at(host, vm, m);
-	if (at->path == NULL && known != NULL) {
+	if (at->path == NULL &&
+	    (known = definition_to_bring(a, vm, host, m)) != NULL) {
 		at->known = known;
 		at->kb = needed_kb(known);
 	}
 	if (a->kind == ACTION_START && at->path == NULL && known == NULL)
-		return no_definition(host, vm, m, err);
+		return a->choosing && fallback_own_host(m, vm) != MODEL_NONE ?
+		    refuse_without_disks(host, vm, m, err) :
+		    no_definition(host, vm, m, err);
 	if (a->later || action_has_room(p, vm, host, at->kb, m, err) == 0)
 		return 0;
 	other = find_other(host, p, vm, m);
 	if (other == MODEL_NONE || err == NULL ||
 	    devreach_of(m, vm, other, NULL) != DEVREACH_SAME)
-		return -1;
+		return a->kind == ACTION_START ?
+		    suggest_other(host, p, vm, m, "has capacity", err) : -1;
 	snprintf(more, sizeof more, "; %.100s has capacity (--on %.60s)",
 	    model_host(m, other)->name, model_host(m, other)->name);
 	n = strlen(err->msg);

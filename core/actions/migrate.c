@@ -18,6 +18,7 @@
 #include "core/actions/repair.h"
 #include "core/base/mem.h"
 #include "core/pools/copies.h"
+#include "core/protect/fallback.h"
 #include "core/safety/safety.h"
 #include "core/model/bridge.h"
 #include "core/model/mirror.h"
@@ -450,6 +451,8 @@ start_there(struct plan *p, const struct passage *g, const struct opening *o,
 	uint32_t first = (uint32_t)p->n, start, step;
 
 	x_free(path);
+	if (g->copy == NULL)
+		r.value = fallback_memory_kb(g->m, g->vm);
 	if (g->a->paused)
 		r.flags |= REQUEST_PAUSED;
 	r.flags |= action_oath(g->a);
@@ -498,7 +501,7 @@ plan_diskmove(struct plan *p, const struct passage *g, const struct opening *o,
 	if (arrived < 0)
 		return -1;
 	wait_for(p, first, o);
-	if (!g->live && g->copy != NULL)
+	if (g->starts)
 		start_there(p, g, o, (uint32_t)arrived);
 	first = (uint32_t)p->n;
 	autostart_disable_others(p, g->m, g->vm, g->to->id);
@@ -506,6 +509,19 @@ plan_diskmove(struct plan *p, const struct passage *g, const struct opening *o,
 		plan_after(p, first, (uint32_t)arrived);
 	plan_chain(p, first);
 	return 0;
+}
+
+/* Where its disks are already, the move of a stopped VM is its start. */
+static int
+plan_start(struct plan *p, const struct passage *g, struct err *err)
+{
+	struct action start = *g->a;
+
+	start.kind = ACTION_START;
+	start.host = g->to->id;
+	start.to = MODEL_NONE;
+	start.choosing = true;
+	return action_plan(p, &start, g->m, err);
 }
 
 int
@@ -529,6 +545,8 @@ migrate_plan(struct plan *p, const struct action *a, const struct model *m,
 	if (choose(&to, a, m, vm, err) != 0)
 		return -1;
 	g = passage_of(a, m, to);
+	if (g.copy == NULL && !g.moves_disks && a->kind == ACTION_MOVE)
+		return plan_start(p, &g, err);
 	rc = open_plan(&o, p, &g, err);
 	if (rc == 0 && !g.moves_disks)
 		rc = bring_definition(&o, p, &g, err);

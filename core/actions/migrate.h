@@ -66,6 +66,14 @@ int migrate_questions(struct buf *out, const struct action *a, uint32_t to,
 /* Whether the inventory is needed to tell what goes to that host. */
 bool migrate_may_move_disks(const struct action *a, const struct model *m, uint32_t to);
 
+/* Whether the action is a start on `to` that must first bring the disks there from a
+ * live host. migrate_plan then plans it. */
+bool migrate_start_moves_disks(const struct action *a, const struct model *m,
+    uint32_t to);
+/* Whether a stopped VM runs after its move. It does not with --with-disks, or if it
+ * was stopped on purpose. */
+bool migrate_starts_stopped(const struct action *a, const struct model *m);
+
 /* As people read it: one paragraph per host, or only that of a->to. */
 int migrate_text(struct buf *out, const struct migrate_targets *t,
     const struct action *a, const struct model *m);

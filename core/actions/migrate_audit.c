@@ -34,6 +34,8 @@ prepare(struct audit *a, const struct model *m, const struct vm *vm,
 	a->passage.vm = &a->vm;
 	a->passage.copy = &a->copy;
 	a->passage.from = a->passage.to;
+	a->passage.starts = true;
+	a->passage.moves_disks = false;
 	return true;
 }
 

@@ -3,12 +3,15 @@
 
 #include "core/actions/migrate_priv.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/model/devreach.h"
 #include "core/model/replication.h"
+#include "core/pools/bootcopy.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/precopy.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/fallback.h"
 #include "core/xen/defs.h"
 
 static bool
@@ -27,11 +30,21 @@ migrate_may_move_disks(const struct action *a, const struct model *m,
 
 	if (vm == NULL)
 		return false;
+	if (a->kind == ACTION_START)
+		return migrate_start_moves_disks(a, m, to);
 	if (vm->ncopies == 0)
-		return a->with_disks && a->kind == ACTION_MOVE;
+		return a->kind == ACTION_MOVE &&
+		    (a->with_disks || fallback_needs_round(m, vm, to));
 	if (a->with_disks)
 		return devreach_of(m, vm, to, NULL) != DEVREACH_SAME;
 	return replication_find(&known, m, vm, to) && known.source == vm->host;
+}
+
+/* The host that has its disks before the plan's first step. */
+static uint32_t
+source_of(const struct passage *p)
+{
+	return p->copy != NULL ? p->vm->host : p->from->id;
 }
 
 bool
@@ -40,36 +53,28 @@ passage_moves_disks(const struct passage *p)
 	if (p->to == NULL || !migrate_may_move_disks(p->a, p->m, p->to->id))
 		return false;
 	return !is_listed(p->m, p->from) || !is_listed(p->m, p->to) ||
-	    diskmove_kb(p->m, p->vm, p->vm->host, p->to->id) >= 0;
+	    diskmove_kb(p->m, p->vm, source_of(p), p->to->id) >= 0;
 }
 
 /* Only a running VM's other disks are compared with the target's. */
 bool
 passage_takes_stopped(const struct passage *p)
 {
-	uint32_t from, to = p->a->to;
-	const struct def *d;
-	struct replica known;
+	const uint32_t from = p->from->id, to = p->to->id;
+	const struct def *d = migrate_def_on(p, from);
 
-	if (to == MODEL_NONE || !migrate_may_move_disks(p->a, p->m, to) ||
-	    !is_listed(p->m, model_host(p->m, to)) ||
-	    replication_find(&known, p->m, p->vm, to) ||
-	    vmdisk_check_stopped(p->vm, p->m, NULL) != 0 ||
-	    (d = vmdisk_definition(&from, p->vm, p->m, NULL)) == NULL ||
-	    from != p->from->id || d->pinned)
-		return false;
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (vmdisk_is_own(&d->disks[i]) &&
 		    !diskmove_is_local(p->m, &d->disks[i], from, to))
 			return false;
-	return diskmove_kb(p->m, p->vm, from, to) >= 0;
+	return true;
 }
 
 bool
 passage_takes(const struct passage *p, const struct obs_disk *d)
 {
 	return p->moves_disks &&
-	    diskmove_is_local(p->m, d, p->vm->host, p->to->id);
+	    diskmove_is_local(p->m, d, source_of(p), p->to->id);
 }
 
 static int
@@ -103,6 +108,22 @@ add_definition_check(struct plan *p, const struct passage *g, const char *text,
 	p->steps[step].req.body = x_strdup(text);
 }
 
+/* The move could not carry a boot file that the source has lost. */
+static int
+use_boot_copies(struct buf *text, const struct def *d, const struct passage *g,
+    struct err *err)
+{
+	for (const struct need *n = d->needs; n < d->needs + d->nneeds; n++) {
+		const char *copy =
+		    fallback_boot_copy(g->m, g->vm, g->to->id, n);
+
+		if (copy != NULL && !str_same(copy, n->path) &&
+		    bootcopy_use(text, n, copy, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
 static int64_t
 add_task(struct plan *p, const struct diskmove *h, const struct passage *g,
     struct err *err)
@@ -116,6 +137,7 @@ add_task(struct plan *p, const struct diskmove *h, const struct passage *g,
 
 	if (known != NULL &&
 	    (diskmove_definition(&text, h, known, err) != 0 ||
+		use_boot_copies(&text, known, g, err) != 0 ||
 		snapaway_define(&text, h, err) != 0))
 		goto out;
 	if (known != NULL)

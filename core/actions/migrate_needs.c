@@ -69,7 +69,7 @@ counts(const struct passage *p, const struct hostneed *n, bool of_domain)
 		return p->from != p->to && p->copy != NULL;
 	if (kind == NEED_ACCEPTANCE && p->audit)
 		return p->from == p->to;
-	return needs_is_boot_file(&n->need) || (!p->live && p->copy != NULL);
+	return needs_is_boot_file(&n->need) || p->starts;
 }
 
 /* Walks the needs that count, each once. */
@@ -149,9 +149,9 @@ migrate_want_needs(struct buf *out, const struct passage *p)
 		    !is_carried(p, &w.n.need) &&
 		    (!p->live || w.n.need.kind == NEED_BRIDGE ||
 			w.n.need.kind == NEED_VLAN) &&
-		    p->copy != NULL)
+		    (p->live || p->starts))
 			needprobe_ask(out, &w.n, p->to->id);
-	if (p->live || p->copy == NULL)
+	if (!p->starts)
 		return;
 	FOR_EACH_NEED (&n, p->m, definition_there(p), p->to->id)
 		if (n.need.kind == NEED_FORWARDING)

@@ -15,6 +15,7 @@ struct passage {
 	const struct vm_copy *copy; /* NULL: it does not run */
 	const struct host *from, *to; /* to: NULL in what is about here */
 	bool live;
+	bool starts;        /* it is started there, from its definition */
 	bool moves_disks;   /* it takes local disks along, or may */
 	bool carried; /* through the console */
 	bool audit; /* no move is meant: see migrate_audit.h */
@@ -93,10 +94,15 @@ void migrate_judge_file(struct migrate_target *t, const struct passage *p,
     const char *path, bool needed_now);
 void migrate_judge_needs(struct migrate_target *t, const struct passage *p);
 
+/* --- A stopped VM (migrate_stopped.c) --- */
+
+void migrate_judge_stopped_here(struct migrate_target *t, const struct passage *p);
+void migrate_judge_stopped_there(struct migrate_target *t, const struct passage *p);
+
 /* --- Local disks (migrate_diskmove.c) --- */
 
 bool passage_moves_disks(const struct passage *p);
-/* Whether a stopped VM can go to a->to with all its disks. */
+/* Whether a stopped VM can go to p->to with all its disks. */
 bool passage_takes_stopped(const struct passage *p);
 bool passage_takes(const struct passage *p, const struct obs_disk *d);
 /* False: it is unknown which disks go along. */

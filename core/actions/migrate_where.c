@@ -12,6 +12,7 @@
 #include "core/base/units.h"
 #include "core/actions/migrate_priv.h"
 #include "core/actions/placement.h"
+#include "core/protect/fallback.h"
 
 #define HOME_SCORE (INT64_C(1) << 52)
 #define LIKE_SCORE (INT64_C(1) << 40)
@@ -31,6 +32,9 @@ passage_of(const struct action *a, const struct model *m, uint32_t to)
 	p.copy = vm_main(p.vm);
 	p.from = model_host(m, a->later && a->host != MODEL_NONE ? a->host :
 	    p.copy != NULL ? p.copy->host : p.vm->host);
+	if (fallback_own_host(m, p.vm) != MODEL_NONE)
+		p.from = model_host(m, fallback_own_host(m, p.vm));
+	p.starts = !p.live && (p.copy != NULL || migrate_starts_stopped(a, m));
 	p.to = to != MODEL_NONE ? model_host(m, to) : NULL;
 	p.moves_disks = passage_moves_disks(&p);
 	p.carried = (p.live || p.moves_disks) && (a->carried ||
@@ -295,7 +299,7 @@ judge_targets(struct migrate_targets *t, const struct action *a,
 		*v = (struct migrate_target){ .host = i, .can = true,
 			.sure = true };
 		t->n++;
-		if (p.copy == NULL)
+		if (p.copy == NULL && !t->here.can)
 			continue;
 		migrate_judge_there(v, &p);
 		if (v->can && only == MODEL_NONE)

@@ -89,20 +89,8 @@ migrate_judge_here(struct migrate_target *t, const struct passage *p)
 		SAY(BLOCKS, "read-only", "%s.", err.msg);
 	if (libvirt_check(p->m, p->vm->cluster, p->vm->name, &err) != 0)
 		SAY(BLOCKS, "libvirt", "%s.", err.msg);
-	if (p->copy == NULL && passage_takes_stopped(p))
-		return;
-	if (p->copy == NULL && !p->live && p->a->with_disks &&
-	    (p->a->to == MODEL_NONE || !p->vm->defined ||
-	    !devreach_is_shared(p->m, p->vm, p->vm->def_host, p->a->to))) {
-		SAY(BLOCKS, "not-running", "%s is not running. Its disks move "
-		    "with --pool POOL, or: xendeck relocate %s --to %s.",
-		    p->vm->name, p->vm->name, p->a->to != MODEL_NONE ?
-		    model_host(p->m, p->a->to)->name : "HOST");
-		return;
-	}
 	if (p->copy == NULL) {
-		SAY(BLOCKS, "not-running", "%s is not running: start it on the "
-		    "target host instead.", p->vm->name);
+		migrate_judge_stopped_here(t, p);
 		return;
 	}
 	if (p->from->health != HOST_LIVE)
@@ -395,6 +383,11 @@ migrate_judge_there(struct migrate_target *t, const struct passage *p)
 		    p->to->kept_why != NULL ? ": " : "",
 		    p->to->kept_why != NULL ? p->to->kept_why : "");
 	judge_taken(t, p);
+	if (p->copy == NULL) {
+		migrate_judge_stopped_there(t, p);
+		judge_rules(t, p);
+		return;
+	}
 	judge_restart(t, p, p->to->id);
 	migrate_judge_memory(t, p);
 	judge_xen(t, p);

@@ -204,14 +204,11 @@ static bool
 solve(struct guard *g)
 {
 	replan_solve(&g->draft);
-	for (size_t i = 0; i < g->draft.reorg.n; i++)
-		if (g->draft.reorg.v[i].kind == MOVE_LIVE ||
-		    g->draft.reorg.v[i].kind == MOVE_COLD) {
-			g->io.ask_moves(g->io.arg, &g->draft);
-			g->draft_until = mono_add_ms(g->now, PREFLIGHT_MS);
-			return true;
-		}
-	return false;
+	if (!guard_needs_preflight(g, &g->draft))
+		return false;
+	g->io.ask_moves(g->io.arg, &g->draft);
+	g->draft_until = mono_add_ms(g->now, PREFLIGHT_MS);
+	return true;
 }
 
 static void
@@ -301,6 +298,7 @@ adjust_vm(struct guard *g, struct replan *r, struct fleet_vm *x)
 	refuse_doubtful(g, r, vm);
 	refuse_old_replicas(g, r, x);
 	guard_retreat_adjust(g, r, x);
+	guard_fallback_adjust(g, r, x);
 	if (!x->wanted || (vm->ncopies > 0 && !model_vm_stale(g->m, vm)))
 		return;
 	for (uint32_t i = g->first; i < g->end; i++) {

@@ -167,6 +167,12 @@ bool guard_retreat_goal(struct guard *g, struct goal *goal);
 void
 guard_retreat_adjust(struct guard *g, struct replan *r, struct fleet_vm *x);
 
+/* last_round.c. Opens other hosts to a VM that its own cannot start. */
+void
+guard_fallback_adjust(struct guard *g, struct replan *r, struct fleet_vm *x);
+/* Whether the hosts must be asked before a solved plan gets its steps. */
+bool guard_needs_preflight(const struct guard *g, const struct replan *r);
+
 /* wanted_state.c: for each VM, and then for the records that have none. */
 void guard_follow_vm(struct guard *g, const struct vm *vm);
 void guard_follow_undefined(struct guard *g);

@@ -526,7 +526,7 @@ check_vm(const struct diskmove *h, struct err *err)
 		    remedy_for_replica(h->m, h->vm, model_host(h->m, h->to)),
 		    h->m, "%s has its outdated disks;",
 		    model_host(h->m, h->to)->name);
-	if (h->vm->host != h->from)
+	if (h->vm->ncopies > 0 && h->vm->host != h->from)
 		return err_set(err, ERR_REFUSED,
 		    "one plan cannot copy the disks of %s twice", name);
 	if (there != NULL && there->r.role == COPYRECORD_CURRENT)

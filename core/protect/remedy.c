@@ -6,12 +6,15 @@
 #include <string.h>
 
 #include "core/base/format.h"
+#include "core/base/mem.h"
 #include "core/base/quote.h"
 #include "core/base/utf8.h"
 #include "core/base/words.h"
 #include "core/model/dryrun.h"
 #include "core/model/lost.h"
 #include "core/model/notice.h"
+#include "core/model/room.h"
+#include "core/protect/fallback.h"
 #include "core/protect/phrase.h"
 #include "core/protect/verdict_priv.h"
 
@@ -53,17 +56,54 @@ confirms(const struct remedy *r, const struct host *h, const struct model *m)
 	    notice_is_down_as(m, h, NOTICE_CONFIRMED);
 }
 
-/* Appends the other VMs that only need a start, as far as they fit. */
-static void
-put_other_stopped(struct buf *line, const struct vm *first,
+/* The host that a start must name, as the usual one cannot; or MODEL_NONE. */
+static uint32_t
+other_host(const struct remedy *r, const struct model *m, struct err *why)
+{
+	bool is_start = r->id == REMEDY_START || r->id == REMEDY_START_ALL ||
+	    r->id == REMEDY_START_CRASHED;
+
+	return is_start && r->vm != NULL ? fallback_host(m, r->vm, why) :
+					   MODEL_NONE;
+}
+
+/* Takes the VM's memory from what is left on the host, if that suffices.
+ * MODEL_NONE is its own host. */
+static bool
+reserve(int64_t *taken_kb, const struct vm *vm, uint32_t host,
     const struct model *m)
 {
+	int64_t left_kb;
+
+	if (host == MODEL_NONE)
+		host = fallback_own_host(m, vm);
+	if (host == MODEL_NONE ||
+	    !room_left_kb(&left_kb, m, model_host(m, host)))
+		return true;
+	if (taken_kb[host] + fallback_memory_kb(m, vm) > left_kb)
+		return false;
+	taken_kb[host] += fallback_memory_kb(m, vm);
+	return true;
+}
+
+/* Appends the other VMs that only need the same start, as far as they fit into
+ * the line and the hosts. */
+static void
+put_other_stopped(struct buf *line, const struct vm *first, uint32_t host,
+    const struct model *m)
+{
+	int64_t *taken_kb = x_calloc(model_nhosts(m), sizeof *taken_kb);
+
+	reserve(taken_kb, first, host, m);
 	FOR_EACH_VM (vm, m)
 		if (line->len < REMEDY_TEXT / 3 && vm != first &&
 		    vm->cluster == first->cluster && vm->ncopies == 0 &&
 		    verdict_should_run(m, vm) &&
-		    remedy_for_down(m, vm).id == REMEDY_START)
+		    remedy_for_down(m, vm).id == REMEDY_START &&
+		    fallback_host(m, vm, NULL) == host &&
+		    reserve(taken_kb, vm, host, m))
 			put_words(line, "%Q", &(struct phrase){ m, .vm = vm });
+	x_free(taken_kb);
 }
 
 static bool
@@ -112,13 +152,17 @@ line_of(char out[REMEDY_TEXT], const char *words, const struct remedy *r,
 {
 	const struct remedy_info *info = &remedy_infos[r->id];
 	const struct phrase p = { m, r->vm, r->host, .item = r->item };
+	const uint32_t other = other_host(r, m, NULL);
 	struct buf line = BUF_INIT(REMEDY_TEXT / 2);
 
 	put_words(&line, words, &p);
 	if (info->names_cluster && model_conf(m)->nclusters > 1)
 		put_words(&line, "--cluster %C", &p);
 	if (r->id == REMEDY_START_ALL)
-		put_other_stopped(&line, r->vm, m);
+		put_other_stopped(&line, r->vm, other, m);
+	if (other != MODEL_NONE)
+		put_words(&line, "--on %H",
+		    &(struct phrase){ m, .host = model_host(m, other) });
 	if (is_failover(r))
 		put_skipped(&line, r, m);
 	FOR_EACH_HOST (h, m)
@@ -217,7 +261,11 @@ note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
 	const char *note = remedy_infos[r->id].note;
 	const struct phrase p = { m, r->vm, r->host, .item = r->item };
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct err why;
 
+	if (!is_brief && other_host(r, m, &why) != MODEL_NONE)
+		buf_printf(&text, "That loses nothing. %s%s", why.msg,
+		    note != NULL ? ". " : "");
 	buf_puts(&text,
 	    phrase_text(out, REMEDY_TEXT, note != NULL ? note : "", &p));
 	if (remedy_infos[r->id].revives && !is_brief) {

@@ -14,6 +14,7 @@
 #include "core/model/room.h"
 #include "core/model/wanted.h"
 #include "core/protect/drbdside.h"
+#include "core/protect/fallback.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
 #include "core/protect/verdict.h"
@@ -381,7 +382,8 @@ for_stopped(const struct model *m, const struct vm *vm)
 	if (closed != NULL)
 		return (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = closed };
 	if (origin < model_nhosts(m) &&
-	    hostneeds_check(m, def_of_vm(m, vm, origin), origin, NULL) != 0)
+	    hostneeds_check(m, def_of_vm(m, vm, origin), origin, NULL) != 0 &&
+	    fallback_host(m, vm, NULL) == MODEL_NONE)
 		return (struct remedy){ REMEDY_EDIT, .vm = vm };
 	return (struct remedy){ vm_has_crashed(vm) ? REMEDY_START_CRASHED :
 						     REMEDY_START,

@@ -7,6 +7,7 @@
 #include "core/ha/failover.h"
 #include "core/model/notice.h"
 #include "tui/call/verb_act_parse.h"
+#include "tui/session/preflight.h"
 
 /* The reverse of quote_argv. */
 static void
@@ -130,6 +131,7 @@ remedycall_check(const struct verb *const *table, const char *line,
 	else if (rc == 0 && can_plan(&call, m))
 		verb_call_order(&o, &call);
 	if (rc == 0 && (o.n > 0 || o.call != NULL) &&
+	    (inventory_of(m)->known || !preflight_start_lists(&o, m)) &&
 	    !order_plan(&o, m, NULL) && o.refusals != NULL)
 		rc = err_set(err, o.refused, "%s", o.refusals);
 	order_free(&o);

@@ -115,6 +115,7 @@ verb_act_options(struct action *action, const struct verb_act_args *a)
 	if (action->kind == ACTION_SHUTDOWN && a->hard && a->timeout_ms > 0)
 		action->value = (a->timeout_ms + 999) / 1000;
 	action->sworn = a->sworn != NULL;
+	action->choosing = action->kind == ACTION_START && a->on != NULL;
 	action->hard = a->hard;
 	action->cold = a->cold;
 	action->paused = a->paused;

@@ -14,6 +14,7 @@
 #include "tui/console/app_action_type.h"
 #include "tui/console/app_action_whom.h"
 #include "tui/console/app_cmd.h"
+#include "tui/session/preflight.h"
 
 /* --- Keys ------------------------------------------------------------------------- */
 
@@ -126,7 +127,12 @@ begin(struct app *a, const char *arg)
 	case ARG_NONE:
 		if (x->order.action.kind == ACTION_START)
 			app_action_saves_tell(a);
-		app_action_ask(a);
+		if (preflight_start_lists(&x->order, a->model)) {
+			x->stage = ACT_ASKING;
+			a->fx.probe = true;
+		} else {
+			app_action_ask(a);
+		}
 		break;
 	case ARG_HOST:
 		app_action_host(a);

@@ -5,6 +5,7 @@
 #include "core/base/mem.h"
 #include "core/actions/migrate.h"
 #include "core/planner/reorg_plan.h"
+#include "tui/session/order.h"
 #include "tui/session/waiting.h"
 #include "tui/term/loop.h"
 
@@ -18,6 +19,8 @@ gather(struct buf *lines, const struct action *a, const struct model *m)
 	struct migrate_targets t;
 	struct action sworn = *a;
 
+	if (a->kind == ACTION_START)
+		return;
 	sworn.sworn = true;
 	migrate_targets_named(&t, &sworn, m);
 	for (size_t i = 0; t.here.can && i < t.n; i++) {
@@ -36,10 +39,24 @@ needs_inventory(const struct action *a, const struct model *m)
 {
 	const struct vm *vm = model_vm(m, a->vm);
 
+	if (a->kind == ACTION_START)
+		return migrate_start_moves_disks(a, m, a->host);
 	for (uint32_t i = 0; vm != NULL && i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == vm->cluster &&
 		    (a->to == MODEL_NONE || a->to == i) && migrate_may_move_disks(a, m, i))
 			return true;
+	return false;
+}
+
+bool
+preflight_start_lists(const struct order *o, const struct model *m)
+{
+	for (size_t i = 0; o->action.kind == ACTION_START && i < o->n; i++) {
+		const struct action a = order_action(o, i, NULL);
+
+		if (needs_inventory(&a, m))
+			return true;
+	}
 	return false;
 }
 
@@ -98,7 +115,7 @@ preflight_ask_moves(struct work *w, const struct reorg *r,
 		v[n].probes = work_probes(w);
 		if (asks_all(r, f, i))
 			v[n].to = MODEL_NONE;
-		n += v[n].kind == ACTION_MIGRATE || v[n].kind == ACTION_MOVE;
+		n += v[n].kind != ACTION_SHUTDOWN;
 	}
 	preflight_ask(w, v, n, m);
 	x_free(v);

@@ -9,6 +9,11 @@
 
 /* Asks the hosts what has to be known before a VM goes to another one. */
 
+struct order;
+
+/* Whether it is a start that moves disks, and so needs the hosts' storage listed. */
+bool preflight_start_lists(const struct order *o, const struct model *m);
+
 /* All questions that these actions want to be asked: of where each VM is, and
  * of its `to` or, MODEL_NONE, of every other host of its cluster. Each host is
  * asked everything once. Answers come to work_probes. */

@@ -27,10 +27,12 @@ const struct verb verb_acts[ACTION_COUNT] = {
 		{ "--other-disk", NULL, NULL,
 		    "start it even if its disk there is another volume than "
 		    "the one it last used" },
-		DOWN),
+		OPTION_WITH_DISKS, DOWN),
 	    .key = "start", .help = "start VMs",
 	    .details =
-		"A VM starts on its home host, or on the host given with --on.",
+		"A VM starts on its home host, or on the host given with --on. "
+		"If that host has a replica, a last round comes first, so "
+		"nothing is lost.",
 	    .examples = "start web4 erp-archive\n"
 			"start web4 --on falke"),
 	ROW(ACTION_SHUTDOWN, "stop", GROUP_VM, "VM...", ALIAS("shutdown"),
@@ -141,6 +143,9 @@ const struct verb verb_acts[ACTION_COUNT] = {
 		    "ignored: migrate --cold is this command" }),
 	    .replaces = "migrate", .with_option = "--cold",
 	    .help = "shut down VMs and start them on another host",
+	    .details = "A VM that is down moves too, and starts there. It stays "
+		       "stopped if it was stopped on purpose, or with "
+		       "--with-disks.",
 	    .examples = "move web1 --to falke"),
 	ROW(ACTION_REPAIR, "repair", GROUP_CLUSTER, "VM...",
 	    .help = "clean up after a broken migration or storage job",
