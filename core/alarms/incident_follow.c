@@ -77,18 +77,31 @@ note_running(struct incident_vm *v, const struct incident *i,
 	    LOSS_UNKNOWN;
 }
 
-/* Without a last report, a failure is dated after its failover has begun. A
- * reboot is dated early, perhaps before the failover that brought the VM. */
+/* Without a last report, a failure is dated after its failover has begun. */
+bool
+incident_precedes(const struct incident *i, const struct notice *n,
+    const struct model *m)
+{
+	const struct notice *proof =
+	    notice_find(m, NOTICE_DOWN, i->cluster, i->subject);
+	int64_t ms = notice_at_ms(n);
+
+	if (ms >= i->failed_ms)
+		return true;
+	return i->kind == INCIDENT_FAILURE &&
+	    (ms >= i->found_ms - START_MS ||
+		(proof != NULL && ms >= notice_at_ms(proof)));
+}
+
+/* A reboot is dated early, perhaps before the failover that brought the VM. */
 static bool
 is_after_failure(const struct notice *n, const struct incident_vm *v,
-    const struct incident *i)
+    const struct incident *i, const struct model *m)
 {
 	if (i->kind != INCIDENT_FAILURE && span_number(n->text) != 0 &&
 	    strcmp(v->from, v->to) == 0)
 		return notice_at_ms(n) >= i->found_ms;
-	return notice_at_ms(n) >= i->failed_ms ||
-	    (i->kind == INCIDENT_FAILURE &&
-		notice_at_ms(n) >= i->found_ms - START_MS);
+	return incident_precedes(i, n, m);
 }
 
 /* The notices of another process's job may arrive after the VM. */
@@ -100,7 +113,8 @@ follow_loss(struct incident_vm *v, const struct incident *i, struct arena *mem,
 	    notice_find(m, NOTICE_PROMOTED, i->cluster, v->name);
 	char name[NOTICE_KEY];
 
-	if (n != NULL && v->loss != LOSS_WRITES && is_after_failure(n, v, i) &&
+	if (n != NULL && v->loss != LOSS_WRITES &&
+	    is_after_failure(n, v, i, m) &&
 	    notice_at_ms(n) <= v->since_ms + SKEW_MS) {
 		v->replica_ms =
 		    strcmp(v->from, v->to) != 0 ? span_number(n->text) : 0;

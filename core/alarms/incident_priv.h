@@ -24,6 +24,9 @@ void incident_forget(const struct incident *i, const struct model *m,
 /* incident_follow.c: brings its VMs, `fates` and `repaired` up to date. */
 void
 incident_follow(struct incident *i, struct arena *mem, const struct model *m);
+/* Whether a job wrote that notice after the failure of the incident's host. */
+bool incident_precedes(const struct incident *i, const struct notice *n,
+    const struct model *m);
 bool incident_has_host(const struct incident *i, const struct host *h);
 /* Whether the host has not been back since. */
 bool incident_awaits(const struct incident *i, const struct host *h,

@@ -126,6 +126,27 @@ add_last_reported(struct incident_review *r, struct incident *i,
 	}
 }
 
+/* The jobs' record of the VMs that have left their newer disks on the host. No
+ * report of the host need have shown them. */
+static void
+add_promoted(struct incident_review *r, struct incident *i,
+    const struct host *h)
+{
+	struct notice n = { NOTICE_PROMOTED, r->cluster, .name = "" };
+
+	while (notice_step(r->model, &n)) {
+		const char *from = strchr(n.text, ' ');
+		const struct vm *vm;
+
+		if (from == NULL || strcmp(from + 1, h->name) != 0 ||
+		    !incident_precedes(i, &n, r->model))
+			continue;
+		vm = incident_model_vm(r->model, r->cluster, n.name);
+		if (vm != NULL && vm_runs(vm))
+			add_vm(r, i, n.name, h);
+	}
+}
+
 /* --- Hosts --- */
 
 /* A confirmation for single VMs leaves no proof about their host. */
@@ -185,9 +206,10 @@ find_failure(struct incident_review *r, const struct host *h)
 			i->failed_ms = ms;
 	}
 	add_last_reported(r, i, h);
+	add_promoted(r, i, h);
 	if (r->alarms != NULL)
 		add_wanted(r, i, h);
-	if (is_new && r->alarms != NULL)
+	if (is_new && (r->alarms != NULL || r->only_failures))
 		merge_relapse(r, h);
 }
 
@@ -385,6 +407,8 @@ find_all(struct incident_review *r)
 	FOR_EACH_HOST (h, r->model)
 		if (h->cluster == r->cluster)
 			find_failure(r, h);
+	if (r->only_failures)
+		return;
 	FOR_EACH_VM (vm, r->model)
 		if (vm->cluster == r->cluster) {
 			find_crash(r, vm);
@@ -429,6 +453,16 @@ incident_is_history(const struct incident *i, const struct model *m)
 	    notice_since_ms(m, i->acked_ms) > LIST_MS;
 }
 
+static bool
+is_ours(const struct incident_review *r, const struct incident *i)
+{
+	if (i->cluster != r->cluster || i->nvms == 0)
+		return false;
+	return !r->only_failures ||
+	    (i->kind == INCIDENT_FAILURE && i->back_ms == 0 &&
+		incident_absentee(i, r->model) != NULL);
+}
+
 static void
 save_all(struct incident_review *r)
 {
@@ -438,7 +472,7 @@ save_all(struct incident_review *r)
 	for (size_t k = 0; k < r->all.n; k++) {
 		struct incident *i = &r->all.v[k];
 
-		if (i->cluster != r->cluster || i->nvms == 0)
+		if (!is_ours(r, i))
 			continue;
 		if (i->over_ms != 0 && ++repaired > REPAIRED_MAX) {
 			incident_forget(i, m, &r->to);

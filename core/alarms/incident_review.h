@@ -12,6 +12,8 @@ struct incident_review {
 	/* Guard's; NULL in other sessions, which cannot tell a reboot. */
 	const struct alarms *alarms;
 	bool opens_none; /* as its notices reach no journal */
+	/* A guard seems to run, but may have died: record only failed hosts. */
+	bool only_failures;
 
 	struct incidents all;
 };

@@ -316,8 +316,22 @@ put_hosts(struct buf *out, const struct incident *i, const struct model *m)
 		    moment(at, m, i->back_ms, false));
 }
 
+/* Whether any VM got other disks while the host was away, as by a restore. The
+ * incident lists only the VMs that are known to have run there. */
+static bool
+has_replaced_disks(const struct incident *i, const struct model *m)
+{
+	struct notice n = { NOTICE_PROMOTED, i->cluster, .name = "" };
+
+	while (i->kind == INCIDENT_FAILURE && notice_step(m, &n))
+		if (incident_precedes(i, &n, m) &&
+		    (i->back_ms == 0 || notice_at_ms(&n) <= i->back_ms))
+			return true;
+	return false;
+}
+
 static void
-put_losses(struct buf *out, const struct incident *i)
+put_losses(struct buf *out, const struct incident *i, const struct model *m)
 {
 	const struct incident_vm *lost = NULL, *kept = NULL;
 	size_t intact = 0;
@@ -331,7 +345,7 @@ put_losses(struct buf *out, const struct incident *i)
 		if (v->kept[0] == '\0' && v->loss == LOSS_WRITES)
 			lost = v;
 	}
-	if (intact == i->nvms ||
+	if ((intact == i->nvms && !has_replaced_disks(i, m)) ||
 	    (i->kind == INCIDENT_CRASH && i->fates[FATE_RUNNING] == 0))
 		buf_puts(out, "No disk went back to an older state.\n");
 	if (lost != NULL)
@@ -361,7 +375,7 @@ incident_summary(struct buf *out, const struct incident *i,
 	buf_printf(out, "\n%s.\n",
 	    i->nvms > 1 ? incident_result(text, i) :
 			  incident_vm_line(text, i, i->vms, m));
-	put_losses(out, i);
+	put_losses(out, i, m);
 }
 
 enum { RANKS = (int)FATES * (int)LOSSES };

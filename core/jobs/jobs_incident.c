@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "core/base/str.h"
 #include "core/commands/stepcodec.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
@@ -50,6 +51,17 @@ may_lose_writes(const struct request *r)
 	    id == TASKSTEP_MIRROR_DISCARD;
 }
 
+/* The host that has the newer disks of a promoted VM; "" if it answers. */
+static const char *
+absent_origin(const struct stepargs *a, const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->health != HOST_LIVE &&
+		    str_same(h->name, a->replica.outdates))
+			return h->name;
+	return "";
+}
+
 /* Other disks count from the intent, as this process may die before the end. */
 static void
 note_disks(const struct job_effect *e, const struct model *m,
@@ -64,7 +76,8 @@ note_disks(const struct job_effect *e, const struct model *m,
 
 	if (e->record == RECORD_INTENT &&
 	    taskstep_of(r)->id == TASKSTEP_PROMOTE) {
-		snprintf(text, sizeof text, "%" PRId64, a.replica.ms);
+		snprintf(text, sizeof text, "%" PRId64 " %s", a.replica.ms,
+		    absent_origin(&a, m));
 		n = notice_now(m, NOTICE_PROMOTED, r->cluster, a.vm, text);
 	} else if (e->record == RECORD_INTENT && may_lose_writes(r)) {
 		n = notice_now(m, NOTICE_PROMOTED, r->cluster,

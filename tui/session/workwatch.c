@@ -35,6 +35,17 @@ workwatch_asks(struct workwatch *x, struct ledger_filter *f,
 	return true;
 }
 
+/* In the sandbox, a notice that needs no renewal only stands in for guard. */
+static bool
+has_guard(const struct model *m, uint32_t cluster)
+{
+	const struct notice *n = notice_find(m, NOTICE_GUARD, cluster, "");
+
+	return n != NULL &&
+	    (!model_conf(m)->sim.sandbox ||
+		n->until_ms - model_wall_ms(m) < DAY_MS);
+}
+
 void
 workwatch_review(struct workwatch *x, const struct model *m,
     const struct notice_sink *to, bool urgent)
@@ -42,10 +53,13 @@ workwatch_review(struct workwatch *x, const struct model *m,
 	if (!urgent && mono_diff_ms(loop_now(), x->reviewed) < EVERY_MS)
 		return;
 	x->reviewed = loop_now();
-	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
-		if (notice_find(m, NOTICE_GUARD, i, "") == NULL)
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++) {
+		bool is_guarded = has_guard(m, i);
+
+		if (!is_guarded || urgent)
 			incident_review(&(struct incident_review){
-			    m, i, *to, .alarms = NULL });
+			    m, i, *to, .only_failures = is_guarded });
+	}
 }
 
 static uint64_t

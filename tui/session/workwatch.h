@@ -19,7 +19,9 @@ struct workwatch {
 /* Whether the journal is to be asked for jobs now, and for which. */
 bool workwatch_asks(struct workwatch *x, struct ledger_filter *f,
     const struct model *m, struct mono *deadline);
-/* Once a second at most, unless it is urgent. */
+/* Once a second at most, unless it is urgent, as at the end of a job. A
+ * failover is then recorded even beside a guard, whose notice may have outlived
+ * it. */
 void workwatch_review(struct workwatch *x, const struct model *m,
     const struct notice_sink *to, bool urgent);
 /* Puts what has changed about incidents into the event log. */

@@ -90,6 +90,48 @@ repair_h0(void)
 	PASS(60);
 }
 
+/* web restarts on the same disks. No report of h0 has shown the VM "new". */
+static void
+lose_h0_with_a_third_vm(const char *promoted, struct buf *summary)
+{
+	incidentrig_cut(&r, 0);
+	NOTICE(DOWN, "h0", NOTICE_OFF);
+	NOTICE(INCIDENT_VM, "failure-0-1/web", "running none 1 0 h0 h1 -");
+	NOTICE(INCIDENT_VM, "failure-0-1/db", "running none 1 0 h0 h1 -");
+	NOTICE(INCIDENT, "failure-0-1",
+	    "failure 1 0 0 1800000040000 1800000050000 0 0 h0");
+	PASS(40);
+	NOTICE(PROMOTED, "new", promoted);
+	if (promoted != NULL)
+		world_dom(&r.w, 1, 9, 9, "new");
+	PASS(10);
+	incident_summary(summary, alarms_incidents(r.alarms)->v, r.w.model);
+}
+
+static void
+no_older_disk_is_denied(void **state)
+{
+	static const struct {
+		const char *promoted, *says;
+	} cases[] = {
+		{ NULL, "No disk went back" },
+		{ "1800000030000 h0", "new lost writes" },
+		{ "0", "2 VMs restarted" },
+	};
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct buf summary = BUF_INIT(BUF_UNLIMITED);
+
+		lose_h0_with_a_third_vm(cases[i].promoted, &summary);
+		has(&summary, cases[i].says);
+		if (cases[i].promoted != NULL)
+			assert_null(strstr(summary.p, "No disk went back"));
+		buf_free(&summary);
+		tear_down(state);
+		set_up(state);
+	}
+}
+
 static void
 a_failover_reports_the_restore_that_it_undoes(void **state)
 {
@@ -591,6 +633,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_failover_is_two_mails),
+		TEST(no_older_disk_is_denied),
 		TEST(only_their_number_ends_old_incidents),
 		TEST(an_all_clear_admits_a_vm_that_waits_for_its_start),
 		TEST(a_failover_reports_the_restore_that_it_undoes),
