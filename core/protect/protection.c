@@ -144,7 +144,7 @@ describe(struct protection *p, const char *brief, const char *text)
 
 static void
 describe_refuge(struct protection *p, const struct verdict_refuge *r,
-    const struct model *m)
+    const struct model *m, const struct vm *vm)
 {
 	char age[UNITS_TEXT], from[100] = "";
 
@@ -154,7 +154,9 @@ describe_refuge(struct protection *p, const struct verdict_refuge *r,
 		snprintf(from, sizeof from, ", from a replica %s old",
 		    units_text_age(age, r->loss_ms));
 	snprintf(p->brief, sizeof p->brief, "to %.64s, %s",
-	    model_host(m, r->host)->name,
+	    verdict_is_only_refuge(m, vm, r->host) ?
+		model_host(m, r->host)->name :
+		"another host",
 	    r->way == FAILOVER_AUTOMATIC ? "automatic" : "manual");
 	snprintf(p->text, sizeof p->text, "%s%s", p->brief, from);
 }
@@ -192,7 +194,7 @@ protection_failover(struct protection *p, const struct model *m,
 		describe(p, "by Pacemaker", "by Pacemaker");
 		break;
 	case FAILOVER_MANUAL:
-	case FAILOVER_AUTOMATIC: describe_refuge(p, &r, m); break;
+	case FAILOVER_AUTOMATIC: describe_refuge(p, &r, m, vm); break;
 	}
 	if (r.unfenced)
 		add_loss(p, "can lose writes");

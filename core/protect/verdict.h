@@ -19,7 +19,7 @@ enum failover_way {
 /* What would happen if its host failed. */
 struct verdict_refuge {
 	enum failover_way way;
-	uint32_t host; /* that could run it; or MODEL_NONE */
+	uint32_t host; /* one that could run it; or MODEL_NONE */
 	bool from_replica;
 	int64_t loss_ms;    /* that replica's age; INT64_MAX: unknown */
 	bool lossless;      /* a mirror keeps every acknowledged write */
@@ -45,6 +45,11 @@ void verdict_run(struct gap *g, const struct model *m, const struct vm *vm);
 void verdict_backup(struct gap *g, const struct model *m, const struct vm *vm);
 void verdict_failover(struct gap *g, struct verdict_refuge *r,
     const struct model *m, const struct vm *vm);
+
+/* Whether no other host could take the VM. Only then may a view name its
+ * refuge: the planner chooses among several, by the loads of that moment. */
+bool verdict_is_only_refuge(const struct model *m, const struct vm *vm,
+    uint32_t host);
 
 bool verdict_should_run(const struct model *m, const struct vm *vm);
 

@@ -30,8 +30,10 @@ is_available(const struct host *h)
 	return h->health == HOST_LIVE && !host_kept_empty(h);
 }
 
+/* Of all hosts but its own and `except`, which may be MODEL_NONE. */
 static void
-survey(struct peers *p, const struct model *m, const struct vm *vm)
+survey(struct peers *p, const struct model *m, const struct vm *vm,
+    uint32_t except)
 {
 	bool has_drbd = drbdside_any(m, vm->host);
 	struct devreach_scan scan;
@@ -41,7 +43,8 @@ survey(struct peers *p, const struct model *m, const struct vm *vm)
 	};
 	devreach_scan_begin(&scan, m, vm, false);
 	FOR_EACH_HOST (h, m) {
-		if (h->id == vm->host || h->cluster != vm->cluster)
+		if (h->id == vm->host || h->id == except ||
+		    h->cluster != vm->cluster)
 			continue;
 		p->count++;
 		if (!is_available(h))
@@ -102,6 +105,16 @@ refuge_of(const struct peers *peers, const struct model *m, const struct vm *vm)
 		devreach_of(m, vm, to, NULL) <= DEVREACH_REPLICA))
 		return to;
 	return peers->able;
+}
+
+bool
+verdict_is_only_refuge(const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	struct peers others;
+
+	survey(&others, m, vm, host);
+	return others.able == MODEL_NONE;
 }
 
 /* --- No host would take it --- */
@@ -374,7 +387,7 @@ judge_running(struct gap *g, struct verdict_refuge *r, const struct model *m)
 	struct mirror mirror = { .state = MIRROR_NONE };
 	struct peers peers;
 
-	survey(&peers, m, vm);
+	survey(&peers, m, vm, MODEL_NONE);
 	if (peers.count == 0)
 		r->way = FAILOVER_ONE_HOST;
 	else if (model_host(m, vm->host)->health == HOST_DOWN)
@@ -402,7 +415,7 @@ verdict_excuse(const struct model *m, const struct vm *vm)
 	struct gap g;
 
 	gap_init(&g, vm);
-	survey(&peers, m, vm);
+	survey(&peers, m, vm, MODEL_NONE);
 	if (mirror_of(&mirror, m, vm) >= MIRROR_UNKNOWN)
 		explain_mirror(&g, &r, &mirror, m);
 	else

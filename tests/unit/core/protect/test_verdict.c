@@ -76,15 +76,15 @@ apply(uint32_t host, struct event e)
 }
 
 static void
-report(uint32_t host)
+report(uint32_t host, const char *text)
 {
 	static const char def[] = "name='db'\nmemory=1024\nvif=['bridge=br0']"
 				  "\ndisk=['/dev/v/a,raw,xvda,w']\n";
 	const struct def_file files[] = {
-		{ HOSTSETUP_PATH, facts[host], strlen(facts[host]), -1 },
+		{ HOSTSETUP_PATH, text, strlen(text), -1 },
 		{ "/etc/xen/db.cfg", def, strlen(def), -1 },
 	};
-	const struct defs *d = defs_read(NULL, files, 2 - host, NULL);
+	const struct defs *d = defs_read(NULL, files, host == 0 ? 2 : 1, NULL);
 
 	w.obs[host].t_ns++;
 	w.obs[host].seq++;
@@ -103,7 +103,7 @@ pass(int seconds)
 		w.now = mono_add_ms(w.now, 1000);
 		for (uint32_t host = 0; host < 2; host++)
 			if (facts[host] != NULL)
-				report(host);
+				report(host, facts[host]);
 		model_tick(w.model, w.now, wall_ms, &next);
 		if (has_guard)
 			note(NOTICE_GUARD, "", "");
@@ -375,6 +375,25 @@ a_replica_on_an_absent_host_is_not_called_missing(void **state)
 	verdict_failover(&g, &refuge, w.model, db());
 	assert_string_equal(gap_infos[g.kind].name, "no-peer");
 	assert_ptr_equal(g.away, model_host(w.model, 1));
+}
+
+static void
+a_host_is_named_only_if_the_planner_has_no_choice(void **state)
+{
+	struct protection p;
+
+	(void)state;
+	protection_failover(&p, w.model, db());
+	assert_string_equal(p.brief, "to h1, automatic");
+	world_free(&w);
+	begin(true);
+	set_host(1, REPLICA BRIDGE);
+	apply(2,
+	    (struct event){ .type = EVENT_LINK, .u.link.state = LINK_LIVE });
+	report(2, REPLICA BRIDGE);
+	prospects_note_now(w.model);
+	protection_failover(&p, w.model, db());
+	assert_string_equal(p.brief, "to another host, automatic");
 }
 
 static void
@@ -889,6 +908,7 @@ main(void)
 		TEST(maintenance_is_quiet_until_the_replica_stays_old),
 		TEST(a_backup_waits_for_its_store_and_follows_its_return),
 		TEST(a_replica_on_an_absent_host_is_not_called_missing),
+		TEST(a_host_is_named_only_if_the_planner_has_no_choice),
 		TEST(an_overdue_backup_blames_the_absent_store),
 		TEST(a_dead_sshd_is_no_dead_guard),
 		TEST(a_replica_is_as_old_as_its_host_says),
