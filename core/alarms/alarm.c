@@ -236,6 +236,7 @@ describe(struct alarm *x, const struct finding *f)
 	}
 	x->host = f->host->id;
 	x->trouble = f->host->trouble;
+	x->is_off = f->is_off;
 	x_replace(&x->name, f->vm != NULL ? f->vm->name : f->host->name);
 	x_replace(&x->place, f->vm != NULL ? f->host->name : NULL);
 	x_replace(&x->why, f->vm == NULL && f->why == NULL ? f->host->reason : f->why);

@@ -101,6 +101,7 @@ struct alarm {
 	char *why;            /* the host's reason; of a VM that runs twice where;
 	                       * or NULL */
 	enum link_trouble trouble; /* of the host */
+	bool is_off;          /* of ALARM_HOST_DOWN: `why` is then the proof */
 	struct mono since;    /* when the trouble began, before it was told */
 	int64_t since_wall_ms;
 	struct mono ended;    /* MONO_NEVER while it goes on */

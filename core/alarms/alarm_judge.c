@@ -8,6 +8,7 @@
 #include "core/base/headroom.h"
 #include "core/model/crash.h"
 #include "core/model/devreach.h"
+#include "core/model/hoststate.h"
 #include "core/protect/autostart_fault.h"
 #include "core/protect/health.h"
 #include "core/protect/space.h"
@@ -112,6 +113,7 @@ judge_host(struct alarms *a, const struct model *m, const struct host *h)
 	alarms_note(a, &(struct finding){ .kind = ALARM_HOST_DOWN,
 	    .level = NOTE_ALARM, .host = h, .since = h->seen ? h->last :
 	    h->trouble_since, .value = -1, .limit = -1,
+	    .why = hoststate_reason(m, h), .is_off = hostoff_is(m, h),
 	    .truth = down ? TRUTH_YES : TRUTH_NO });
 	note(a, ALARM_HOST_REFUSED, NOTE_ALARM, h, NULL,
 	    h->health == HOST_REFUSED);

@@ -60,6 +60,7 @@ struct finding {
 	int64_t patience_ms; /* it is routine work for so long */
 	const struct vmgap *gap; /* or NULL */
 	bool is_urgent;
+	bool is_off;
 };
 
 /* Where in live the first of that subject is, or would have to be put. */

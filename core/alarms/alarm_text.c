@@ -96,6 +96,10 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 
 	switch (x->kind) {
 	case ALARM_HOST_DOWN:
+		if (x->is_off) {
+			snprintf(out, size, "%s is off: %s", x->name, why);
+			return;
+		}
 		/* Without Xen, the reason says the same. */
 		why = x->trouble != LINK_NO_XEN ? x->why : NULL;
 		snprintf(out, size, "%s %s%s%s", x->name,

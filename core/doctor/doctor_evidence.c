@@ -2,6 +2,7 @@
  * a host that has not answered, so the other hosts' answers would stand for
  * all. */
 #include "core/doctor/doctor.h"
+#include "core/model/hoststate.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
 #include "core/model/unread.h"
@@ -59,7 +60,7 @@ static const char *
 lack_of(const struct doctor *d, const struct host *h, unsigned needs)
 {
 	if (needs != 0 && h->health != HOST_LIVE)
-		return "is not connected";
+		return hostoff_is(d->m, h) ? "is off" : "is not connected";
 	if ((needs & NEEDS_REPORT) != 0 && !unread_is_none(d->m, h->id))
 		return "has not sent all its guest files";
 	if ((needs & NEEDS_PROBES) != 0 &&

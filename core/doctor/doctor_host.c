@@ -14,6 +14,7 @@
 #include "core/ha/deviceowner.h"
 #include "core/model/bootentry.h"
 #include "core/model/bridge.h"
+#include "core/model/hoststate.h"
 #include "core/model/room.h"
 #include "core/protect/health.h"
 #include "core/validate/conf_fence.h"
@@ -101,7 +102,12 @@ check_link(struct doctor *d, const struct host *h)
 		"info` works there, as root or with `sudo -n`." };
 	static const struct fault no_xen = { TOPIC_SSH, GRADE_PROBLEM,
 		"Make Xen the default of GRUB on %s, and reboot it." };
+	static const struct fault off = { TOPIC_SSH, GRADE_PROBLEM,
+		"Repair %s if it is broken, and power it on." };
 
+	if (hostoff_is(d->m, h))
+		return !findings_check(&d->found, true, &off, h->name,
+		    "%s is off.", h->name);
 	return !findings_check(&d->found, h->health != HOST_LIVE,
 	    h->trouble == LINK_NO_XEN ? &no_xen : &down, h->name,
 	    "%s is not connected: %s", h->name,

@@ -6,6 +6,7 @@
 #include "core/doctor/status_priv.h"
 #include "core/model/crash.h"
 #include "core/model/defdiff.h"
+#include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/wanted.h"
@@ -32,6 +33,7 @@ join_gap(struct status *s, struct status_group *group, const struct gap *g)
 
 struct census {
 	struct status_group gaps[GAP_KINDS], twice, frozen, paused, unreleased;
+	struct status_group off; /* stranded on a host that is proven off */
 	size_t running, stopped;
 	size_t startable; /* of those that are down */
 };
@@ -107,6 +109,8 @@ count_vm(struct status *s, struct census *c, const struct vm *vm)
 	c->startable += g.kind == GAP_DOWN && g.remedy.id == REMEDY_START;
 	if (vm->conflict == CONFLICT_UUID)
 		status_join(&c->twice, vm->name, STATUS_REMEDY(SHOW_ALARMS));
+	else if (g.kind == GAP_STRANDED && hostoff_is(s->m, g.host))
+		status_join(&c->off, vm->name, g.remedy);
 	else if (g.kind != GAP_NONE)
 		status_join(&c->gaps[g.kind], vm->name, g.remedy);
 	else if (vm->state == VM_PAUSED)
@@ -177,6 +181,8 @@ status_judge_vms(struct status *s)
 	if (c.startable > 1 && c.startable == c.gaps[GAP_DOWN].n)
 		start_together(&c.gaps[GAP_DOWN], s->m);
 	status_add_group(s, GRADE_PROBLEM, "twice", "RUNNING TWICE", &c.twice);
+	status_add_group(s, GRADE_PROBLEM, gap_infos[GAP_STRANDED].name,
+	    "down, as their host is off", &c.off);
 	for (size_t i = 0; i < sizeof states / sizeof *states; i++)
 		status_add_group(s, GRADE_PROBLEM,
 		    gap_infos[states[i].kind].name, states[i].state,
@@ -187,7 +193,7 @@ status_judge_vms(struct status *s)
 	    "paused, but should run", &c.unreleased);
 	status_judge_autostart(s);
 	status_add_group(s, GRADE_HINT, "paused", "paused", &c.paused);
-	if (c.gaps[GAP_STRANDED].n == 0)
+	if (c.gaps[GAP_STRANDED].n + c.off.n == 0)
 		status_add_doubts(s);
 	if (!status_has_line(s) && s->has_journal)
 		status_add_ok(s, c.running, "%zu running, %zu stopped",

@@ -7,6 +7,7 @@
 
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/hoststate.h"
 #include "core/model/mentions.h"
 #include "core/model/replication.h"
 #include "core/model/unread.h"
@@ -255,12 +256,14 @@ current_check_confirmed(const struct model *m, const struct vm *vm,
 		    vm->name, name_of(m, arrival->host), vm->name);
 	if (holder == MODEL_NONE || devreach_is_shared(m, vm, holder, host))
 		return 0;
+	if (model_host(m, holder)->health != HOST_LIVE)
+		return err_set(err, ERR_REFUSED,
+		    "the current disks of %.64s are on %.64s, which is %s",
+		    vm->name, name_of(m, holder),
+		    hoststate_absence(m, model_host(m, holder)));
 	return err_set(err, ERR_REFUSED,
-	    "the current disks of %.64s are on %.64s%s", vm->name,
-	    name_of(m, holder),
-	    model_host(m, holder)->health != HOST_LIVE ?
-		", which is unreachable" :
-		"");
+	    "the current disks of %.64s are on %.64s", vm->name,
+	    name_of(m, holder));
 }
 
 /* --- Hosts that cannot be asked --- */
@@ -291,7 +294,8 @@ const char *
 current_why_absent(const struct model *m, uint32_t host)
 {
 	if (model_host(m, host)->health != HOST_LIVE)
-		return "is unreachable";
+		return hostoff_is(m, model_host(m, host)) ? "is off" :
+							    "is unreachable";
 	return model_has_fresh_defs(m, host) ?
 	    "has an old agent or unreadable records" :
 	    "has not reported its copies";

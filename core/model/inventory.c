@@ -10,6 +10,7 @@
 #include "core/config/confstore.h"
 #include "core/model/backupname.h"
 #include "core/model/diskid.h"
+#include "core/model/hoststate.h"
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
 
@@ -574,10 +575,12 @@ recall_volumes(struct inventory *inv, const struct model *m)
 }
 
 static const char *
-why_unlisted(struct arena *mem, const struct host *h)
+why_unlisted(struct arena *mem, const struct model *m, const struct host *h)
 {
 	char text[NOTICE_TEXT];
 
+	if (hostoff_is(m, h))
+		return "it is off";
 	if (h->link == LINK_LIVE || h->reason == NULL)
 		return "it is unreachable";
 	snprintf(text, sizeof text, "it is unreachable: %s", h->reason);
@@ -637,7 +640,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 	inv->host_error =
 	    arena_array(&inv->mem, m->nhosts + 1, sizeof *inv->host_error);
 	for (uint32_t i = 0; i < m->nhosts; i++)
-		inv->host_error[i] = why_unlisted(&inv->mem, model_host(m, i));
+		inv->host_error[i] =
+		    why_unlisted(&inv->mem, m, model_host(m, i));
 	buf_init(&definition, INVENTORY_MAX);
 	buf_init(&undo_logs, INVENTORY_MAX);
 	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;

@@ -9,7 +9,7 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	    REMEDY_START, .alarm = GAP_ALARM_DOWN, .urgency = GAP_ACT_NOW },
 	[GAP_CRASHED] = { "crashed", "crashed", "it has crashed", REMEDY_START,
 	    .alarm = GAP_ALARM_OTHER, .urgency = GAP_ACT_NOW },
-	[GAP_STRANDED] = { "stranded", "host down", "its host is unreachable",
+	[GAP_STRANDED] = { "stranded", "host down", "its host is %A",
 	    REMEDY_FAILOVER, .alarm = GAP_ALARM_OTHER, .urgency = GAP_ACT_NOW },
 	[GAP_LOST] = { "lost", "lost", "it is lost", REMEDY_SHOW_ALARMS,
 	    .alarm = GAP_ALARM_OTHER, .urgency = GAP_ACT_NOW },

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/model/hoststate.h"
 
 static const char *
 cluster_of(const struct phrase *p)
@@ -55,6 +56,7 @@ put_value(struct buf *out, char letter, const struct phrase *p)
 	case 'Q': put_operand(out, p->m, p->vm); break;
 	case 'O': buf_puts(out, model_host(p->m, p->vm->host)->name); break;
 	case 'H': buf_puts(out, p->host->name); break;
+	case 'A': buf_puts(out, hoststate_absence(p->m, p->host)); break;
 	case 'C': buf_puts(out, cluster_of(p)); break;
 	case 'I': buf_puts(out, p->item); break;
 	case 'L': put_label(out, p->item); break;

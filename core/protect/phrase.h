@@ -10,6 +10,7 @@ struct phrase {
 	const struct model *m;
 	/* %V is its name, %Q the same as an operand, and %O its host. */
 	const struct vm *vm;
+	/* %A is "off" or "unreachable". */
 	const struct host *host; /* %H; %C is its cluster, or else the VM's */
 	const char *item;        /* %I; %L is the label of that snapshot */
 	const char *why;         /* %W */

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "core/model/hoststate.h"
 #include "core/model/unread.h"
 #include "tui/session/sandbox.h"
 #include "tui/session/seen.h"
@@ -449,6 +450,10 @@ session_complain_of(const struct session *s, uint32_t cluster)
 		    (h->seen && s->reel != NULL))
 			continue;
 		n++;
+		if (hostoff_is(s->model, h)) {
+			fprintf(stderr, "xendeck: %s is off\n", h->name);
+			continue;
+		}
 		if (waiting_complain(s, i))
 			continue;
 		fprintf(stderr, "xendeck: %s%s%s\n",

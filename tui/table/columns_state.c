@@ -2,6 +2,7 @@
  * where that is old. Every state is told in letters, whatever the colours. */
 #include <stdio.h>
 
+#include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/notice.h"
 #include "core/model/wanted.h"
@@ -34,6 +35,10 @@ host_state(const struct item *it, struct cell_text *out)
 
 	if (maintenance(it, out))
 		return;
+	if (hostoff_is(it->f->model, h)) {
+		column_say(out, "OFF", STYLE_ALARM);
+		return;
+	}
 	switch (h->health) {
 	case HOST_LIVE:
 		if (hostsetup_needs_reboot(model_setup(it->f->model, h->id)))

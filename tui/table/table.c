@@ -2,6 +2,7 @@
  * are in table_fit.c. */
 #include "tui/table/table.h"
 
+#include "core/model/hoststate.h"
 #include "core/model/notice.h"
 
 #include <stdio.h>
@@ -72,7 +73,9 @@ table_reason(const struct item *it, enum style *style)
 	if (it->row->id.kind != ROW_HOST) /* nothing runs on a host that is off */
 		return it->stale && notice_host_is_down(it->f->model, h) ? "" : NULL;
 	*style = STYLE_WARN;
-	if (h->health == HOST_DOWN && notice_is_down_as(it->f->model, h, NOTICE_OFF))
+	if (notice_is_down_as(it->f->model, h, NOTICE_CONFIRMED))
+		return hoststate_reason(it->f->model, h);
+	if (hostoff_is(it->f->model, h))
 		return h->ncopies > 0 ? "power is off; its VMs are down" :
 		    "power is off";
 	if (h->health == HOST_DOWN && notice_is_booting(it->f->model, h))

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm.h"
+#include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/poolfill.h"
 #include "tui/table/columns.h"
@@ -120,6 +121,10 @@ health_words(struct words_out *o, const struct item *it, bool figures)
 {
 	const struct host *h = it->host;
 
+	if (hostoff_is(it->f->model, h)) {
+		say(o, "OFF, %s", hoststate_reason(it->f->model, h));
+		return;
+	}
 	switch (h->health) {
 	case HOST_LIVE:
 		say(o, h->note != NULL ? "live with a note" : "live");

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "core/model/bootentry.h"
+#include "core/model/hoststate.h"
 #include "core/planner/reorg_plan.h"
 #include "tui/session/planning.h"
 #include "tui/term/text.h"
@@ -29,7 +30,8 @@ put_price(struct doc *d, const char *host, size_t dead)
 static void
 put_last_word(struct doc *d, const struct host *h, const struct model *m)
 {
-	const char *why = h->reason != NULL ? h->reason : "";
+	const char *why = hostoff_is(m, h) ? "it is off" :
+	    h->reason != NULL ? h->reason : "";
 	char when[TEXT_MAX], age[TEXT_MAX], text[400];
 
 	if (!h->seen)

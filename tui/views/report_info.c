@@ -9,6 +9,7 @@
 #include "core/base/format.h"
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
+#include "core/model/hoststate.h"
 #include "core/model/libvirt.h"
 #include "core/protect/protection.h"
 #include "core/model/room.h"
@@ -267,6 +268,11 @@ state_line(struct buf *out, const struct model *m, const struct vm *vm)
 			line(out, "reboot", "failed: %s", crash_cause(cause, &c));
 		return;
 	}
+	if (out != NULL && vm->ncopies > 0 &&
+	    hostoff_is(m, model_host(m, vm->host))) {
+		line(out, "state", "down (its host is off)");
+		return;
+	}
 	line(out, "state", "%s%s", vm_state_name(vm->state),
 	    out != NULL && model_vm_stale(m, vm) ? " (its host is "
 	    "unreachable)" : "");
@@ -281,11 +287,14 @@ show_host(struct buf *out, const struct model *m, const struct host *h)
 
 	first_line(out, "host", h->name);
 	line(out, "cluster", "%s", model_conf(m)->clusters[h->cluster].name);
-	line(out, "state", "%s", host_health_name(h->health));
+	line(out, "state", "%s", out != NULL ? hoststate_name(m, h) :
+	    host_health_name(h->health));
+	if (out == NULL)
+		printf(", \"is_off\": %s", hostoff_is(m, h) ? "true" : "false");
 	age_line(out, m, h);
 	maintenance_line(out, h);
 	incident_line(out, m, h->cluster, h, NULL);
-	text_line(out, "reason", h->reason);
+	text_line(out, "reason", hoststate_reason(m, h));
 	text_line(out, "transport", h->transport);
 	text_line(out, "observer", h->observer);
 	text_line(out, "stats", f->stats);

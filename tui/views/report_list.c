@@ -7,6 +7,7 @@
 #include "core/base/natural.h"
 #include "core/base/utf8.h"
 #include "core/model/crash.h"
+#include "core/model/hoststate.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
 #include "core/model/vmaddress.h"
@@ -119,6 +120,9 @@ add_vm(struct listing *t, const struct model *m, const struct vm *vm,
 	if (for_person && format == FORMAT_TEXT &&
 	    strcmp(state, vm_state_name(VM_DORMANT)) == 0)
 		snprintf(state, sizeof state, "stopped");
+	if (format == FORMAT_TEXT && c != NULL && !lost_is(m, vm) &&
+	    vm->conflict == CONFLICT_NONE && hostoff_is(m, model_host(m, vm->host)))
+		snprintf(state, sizeof state, "down");
 	if (vm->crashed && format == FORMAT_TEXT)
 		snprintf(state, sizeof state, "crashed");
 	if (!uuid_is_nil(&vm->uuid))
@@ -188,11 +192,15 @@ list_vms(struct listing *t, const struct model *m, const struct query *q,
 
 static void
 host_state_text(char *out, size_t size, const struct model *m,
-    const struct host *h)
+    const struct host *h, enum listing_format format)
 {
 	const char *kept = host_kept_empty(h) ? ", maintenance" : "";
 	char age[TEXT_MAX];
 
+	if (format == FORMAT_TEXT && hostoff_is(m, h)) {
+		snprintf(out, size, "off%s", kept);
+		return;
+	}
 	if (h->health == HOST_LIVE || !h->seen) {
 		snprintf(out, size, "%s%s", host_health_name(h->health), kept);
 		return;
@@ -203,14 +211,15 @@ host_state_text(char *out, size_t size, const struct model *m,
 }
 
 static void
-add_host(struct listing *t, const struct model *m, const struct host *h)
+add_host(struct listing *t, const struct model *m, const struct host *h,
+    enum listing_format format)
 {
 	const struct obs_host *f = &h->facts;
 	int64_t used = f->mem_kb >= 0 && f->free_kb >= 0 ?
 	    f->mem_kb - f->free_kb : -1;
 	char state[64], via[64], mem[TEXT_MAX];
 
-	host_state_text(state, sizeof state, m, h);
+	host_state_text(state, sizeof state, m, h, format);
 	snprintf(via, sizeof via, "%s/%s",
 	    h->observer != NULL ? h->observer : "-",
 	    h->transport != NULL ? h->transport : "-");
@@ -227,10 +236,12 @@ add_host(struct listing *t, const struct model *m, const struct host *h)
 	listing_integer(t, h->seen ? (int64_t)h->ncopies : -1);
 	add_figure(t, text_uptime, f->uptime_s);
 	listing_integer(t, f->mem_kb);
+	listing_json_bool(t, "is_off", hostoff_is(m, h));
 }
 
 static void
-list_hosts(struct listing *t, const struct model *m, const struct query *q)
+list_hosts(struct listing *t, const struct model *m, const struct query *q,
+    enum listing_format format)
 {
 	static const char *const columns[] = { "name", "cluster", "state", "via",
 		"xen", "cpus", "cpu_percent", "memory_used_kb", "vms", "uptime_s",
@@ -242,7 +253,7 @@ list_hosts(struct listing *t, const struct model *m, const struct query *q)
 
 		query_facts_host(&f, m, model_host(m, i));
 		if (query_match(q, &f))
-			add_host(t, m, model_host(m, i));
+			add_host(t, m, model_host(m, i), format);
 	}
 }
 
@@ -262,7 +273,7 @@ report_list(struct buf *out, enum listing_format format, enum report_rows rows,
 	size_t n;
 
 	if (hosts)
-		list_hosts(&t, m, q);
+		list_hosts(&t, m, q, format);
 	else
 		list_vms(&t, m, q, format, for_person);
 	if (format != FORMAT_TEXT)

@@ -1,5 +1,6 @@
 /* Everything that is known of one cluster or host, in full sentences where
  * something is wrong; VMs are in view_detail_vm.c. */
+#include "core/model/hoststate.h"
 #include "core/protect/health.h"
 #include "tui/views/view.h"
 
@@ -29,6 +30,11 @@ host_trouble(const struct frame *f, const struct host *h, char *out,
 	const char *why = h->reason != NULL ? h->reason : "no reason given";
 	char age[TEXT_MAX];
 
+	if (hostoff_is(f->model, h)) {
+		snprintf(out, size, "%s is off: %s", h->name,
+		    hoststate_reason(f->model, h));
+		return true;
+	}
 	text_age(age, mono_diff_ms(f->now, host_fine_until(h)));
 	switch (h->health) {
 	case HOST_LIVE:
@@ -168,10 +174,10 @@ host_link(struct doc *d, const struct frame *f, const struct host *h)
 		    h->health), link_state_name(h->link), age);
 	} else { /* each attempt gives the link another state */
 		text_age(age, mono_diff_ms(f->now, host_fine_until(h)));
-		doc_factf(d, "State", "%s for %s, link %s", host_health_name(
-		    h->health), age, link_state_name(h->link));
+		doc_factf(d, "State", "%s for %s, link %s", hoststate_name(
+		    f->model, h), age, link_state_name(h->link));
 	}
-	doc_fact(d, "Reason", STYLE_WARN, h->reason);
+	doc_fact(d, "Reason", STYLE_WARN, hoststate_reason(f->model, h));
 	doc_fact(d, "Note", STYLE_WARN, h->note);
 	doc_factf(d, "Address", "%s%s%s", conf->user != NULL ? conf->user : "",
 	    conf->user != NULL ? "@" : "",

@@ -8,6 +8,7 @@
 #include "core/base/globs.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
+#include "core/model/hoststate.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
 #include "core/protect/protection.h"
@@ -155,7 +156,10 @@ where(struct doc *d, const struct frame *f, const struct vm *vm)
 		return;
 	text_age(age, mono_diff_ms(f->now,
 	    model_host(f->model, vm->host)->last));
-	doc_fact(d, "", STYLE_WARN, "The data below is stale: its host is "
+	doc_fact(d, "", STYLE_WARN,
+	    hostoff_is(f->model, model_host(f->model, vm->host)) ?
+	    "The data below is stale: its host is off." :
+	    "The data below is stale: its host is "
 	    "unreachable, and the VM may or may not be running.");
 	if (model_host(f->model, vm->host)->seen)
 		doc_factf(d, "Last answer", "%s ago", age);

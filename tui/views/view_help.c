@@ -166,6 +166,8 @@ states(struct help *h)
 		{ "stale 12s", "no metrics for that long; its VMs are shown as "
 		    "they were, marked with the age: run? 12s" },
 		{ "DOWN 3m", "no link; its VMs may still be running" },
+		{ "OFF", "its fence device has verified that, or an operator "
+		    "has confirmed it" },
 		{ "down", "the VM's host is proven to be off" },
 		{ "REFUSED", "the link needs attention: changed host key or "
 		    "access denied; the reason is shown beside it" },

@@ -7,6 +7,7 @@
 #include "core/base/utf8.h"
 #include "core/ha/failover.h"
 #include "core/model/bootentry.h"
+#include "core/model/hoststate.h"
 #include "core/model/notice.h"
 #include "tui/term/text.h"
 #include "tui/views/planview.h"
@@ -308,7 +309,8 @@ draw_evidence(struct canvas *c, struct rect r, const struct frame *f,
 
 	text_age(age, model_wall_ms(f->model) - h->last_wall_ms);
 	canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL, "%s last answered %s ago: %s",
-	    h->name, age, h->reason != NULL ? h->reason :
+	    h->name, age, hostoff_is(f->model, h) ? "it is off" :
+	    h->reason != NULL ? h->reason :
 	    host_health_name(h->health));
 	canvas_printf(c, r.x, r.y + 1, r.w, STYLE_WARN, "Fence: %s",
 	    failover_proof_text(planning_is_confirmed(p, h->id) ? PROOF_CONFIRMED :

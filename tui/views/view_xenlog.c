@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/answer.h"
+#include "core/model/hoststate.h"
 #include "tui/term/text.h"
 #include "tui/views/view.h"
 
@@ -51,13 +52,16 @@ put_text(struct doc *d, const char *p)
 
 /* Why nothing can be asked now. */
 static void
-put_refusal(struct doc *d, const struct host *h)
+put_refusal(struct doc *d, const struct model *m, const struct host *h)
 {
 	char text[700];
 
 	if (h->health == HOST_LIVE)
 		snprintf(text, sizeof text, "%s cannot be queried: this is a "
 		    "recording.", h->name);
+	else if (hostoff_is(m, h))
+		snprintf(text, sizeof text, "%s is off, so its log cannot be "
+		    "read now.", h->name);
 	else
 		snprintf(text, sizeof text, "%s is %s, so its log cannot be "
 		    "read now%s%s", h->name, host_health_name(h->health),
@@ -79,7 +83,7 @@ xenlog_build(struct doc *d, const struct frame *f, const struct layer *l)
 	else if (a->text != NULL)
 		put_text(d, a->text);
 	if (f->ui->ask_refused) {
-		put_refusal(d, h);
+		put_refusal(d, f->model, h);
 	} else if (is_pending(f, a)) {
 		snprintf(text, sizeof text, "Asking %.40s ...", h->name);
 		doc_text(d, 0, STYLE_FAINT, text);

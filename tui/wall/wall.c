@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/model/hoststate.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/protection.h"
 #include "tui/table/fates.h"
@@ -177,12 +178,7 @@ draw_alarm(struct canvas *c, struct rect r, const struct wall *w,
 		r.x += used;
 		r.w -= used;
 	}
-	/* The connection error of a host that is off would mislead. */
-	if (x->kind == ALARM_HOST_DOWN &&
-	    notice_is_down_as(w->model, model_host(w->model, x->host), NOTICE_OFF))
-		snprintf(text, sizeof text, "%s is powered off", x->name);
-	else
-		alarm_sentence(x, text, sizeof text);
+	alarm_sentence(x, text, sizeof text);
 	return draw_wrapped(c, r, plain, text);
 }
 
@@ -363,11 +359,13 @@ draw_footer(struct canvas *c, struct rect r, const struct wall *w,
 
 /* Why each host says nothing, as far as there is room. */
 static void
-draw_reasons(struct canvas *c, struct rect r, const struct wall_view *v)
+draw_reasons(struct canvas *c, struct rect r, const struct model *m,
+    const struct wall_view *v)
 {
 	for (size_t i = 0; i < v->nhosts && (int)i < r.h; i++) {
 		const struct host *h = v->hosts[i].host;
-		const char *why = h->reason != NULL ? h->reason :
+		const char *why = hostoff_is(m, h) ? "off" :
+		    h->reason != NULL ? h->reason :
 		    h->link == LINK_IDLE ? "not tried yet" :
 		    h->link == LINK_CONNECTING ? "is connecting" :
 		    "is connected, but sends no data";
@@ -405,7 +403,7 @@ draw_silence(struct canvas *c, const struct wall *w, const struct wall_view *v)
 		    "The state of the VMs is unknown. Check this machine's "
 		    "network.");
 	y++;
-	draw_reasons(c, (struct rect){ 0, y, c->w, c->h - y }, v);
+	draw_reasons(c, (struct rect){ 0, y, c->w, c->h - y }, w->model, v);
 	if (w->quit_hint != '\0')
 		canvas_printf(c, c->w - 8, c->h - 1, 7, STYLE_STATUS, "%c quits",
 		    w->quit_hint);

@@ -2,6 +2,7 @@
  * VMs run on it, and the worst thing about it. A tile that is larger tells the
  * same larger, then adds. Old figures are grey and say how old they are; colour
  * says nothing that a word does not say too. */
+#include "core/model/hoststate.h"
 #include "tui/wall/wall_int.h"
 
 #include <stdio.h>
@@ -57,6 +58,10 @@ state_text(char *out, size_t size, const struct wall *w,
 		return;
 	}
 	*style = of->calm ? STYLE_STALE : STYLE_ALARM;
+	if (hostoff_is(w->model, h)) {
+		snprintf(out, size, "OFF %s", age);
+		return;
+	}
 	switch (of->dead ? HOST_DOWN : h->health) {
 	case HOST_LIVE:
 		*style = STYLE_GOOD;
@@ -122,8 +127,8 @@ draw_prospect(struct pen *p, const struct wall *w, const struct host *h,
 
 /* What is worst about it, shortly: the tile tells the host's name already. */
 static bool
-worst_text(char *out, size_t size, const struct wall_host *h,
-    enum style *style)
+worst_text(char *out, size_t size, const struct wall *w,
+    const struct wall_host *h, enum style *style)
 {
 	const struct alarm *x = h->alarm;
 	char known[WALL_KNOWN];
@@ -145,7 +150,7 @@ worst_text(char *out, size_t size, const struct wall_host *h,
 	}
 	if (x == NULL) {
 		const char *why = h->host->health == HOST_LIVE ? NULL :
-		    h->host->reason;
+		    hoststate_reason(w->model, h->host);
 
 		*style = STYLE_WARN;
 		if (why != NULL)
@@ -331,7 +336,7 @@ draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
 		    h->sum.unsure == 1 ? "" : "s");
 		if (h->sum.unsure > 0)
 			draw_wrapped(p, 1, STYLE_NORMAL, text);
-		if (worst_text(text, sizeof text, h, &style))
+		if (worst_text(text, sizeof text, w, h, &style))
 			draw_wrapped(p, 2, STYLE_FAINT, text);
 		if (p->r.h > 0)
 			line(p, wall_vms(p->c, p->r, w, h));
@@ -383,7 +388,7 @@ wall_tile(struct canvas *c, struct rect r, const struct wall *w,
 	}
 	if (h->host->seen)
 		draw_figures(&p, w, h);
-	if (worst_text(text, sizeof text, h, &style))
+	if (worst_text(text, sizeof text, w, h, &style))
 		draw_wrapped(&p, p.r.h > 6 ? 3 : 1, style, text);
 	if (!h->host->seen)
 		return;

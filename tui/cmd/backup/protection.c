@@ -7,6 +7,7 @@
 #include "core/base/natural.h"
 #include "core/config/confedit.h"
 #include "core/model/backupstate.h"
+#include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/protect/protection.h"
@@ -224,8 +225,11 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		if (!model_host(m, i)->seen &&
 		    !conf_is_server(model_conf(m), i))
 			snprintf(out->note, sizeof out->note,
-			    "%s has not answered, so its VMs may be missing",
-			    model_host(m, i)->name);
+			    "%s %s, so its VMs may be missing",
+			    model_host(m, i)->name,
+			    hostoff_is(m, model_host(m, i)) ?
+				"is off" :
+				"has not answered");
 }
 
 /* --- unprotect --- */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/model/hoststate.h"
 #include "core/protect/protection.h"
 #include "core/planner/fit.h"
 #include "core/planner/fleet_model.h"
@@ -110,9 +111,10 @@ complain_of_unknown(const struct fleet *f, const struct model *m)
 	for (uint32_t i = 0; i < f->nhosts; i++) {
 		if (!is_unknown(f, i, m))
 			continue;
-		fprintf(stderr, "xendeck: %s is unreachable and its VMs are "
+		fprintf(stderr, "xendeck: %s is %s and its VMs are "
 		    "unknown: cannot verify that they fit elsewhere\n",
-		    f->hosts[i].name);
+		    f->hosts[i].name,
+		    hoststate_absence(m, model_host(m, f->hosts[i].id)));
 		rc = ERR_UNREACHABLE;
 	}
 	return rc;
@@ -198,14 +200,15 @@ const struct verb verb_fit = {
 
 static void
 tell_host(const struct fleet *f, uint32_t i, const struct outlook *o,
-    bool json, bool unknown)
+    bool json, bool unknown, bool is_off)
 {
 	const char *first = o->first != FLEET_NONE ? f->vms[o->first].name :
 	    NULL;
 
 	if (!json && survive_is_lost(&f->hosts[i])) {
 		printf("%-16s %7s %5s %5s %7s  %s\n", f->hosts[i].name,
-		    "-", "-", "-", "-", unknown ? "it is unreachable, and its "
+		    "-", "-", "-", "-", is_off ? "it is off" :
+		    unknown ? "it is unreachable, and its "
 		    "VMs are unknown" : "it is down");
 		return;
 	}
@@ -260,6 +263,17 @@ tell_tied(const struct fleet *f)
 			    f->hosts[vm->at].name, vm->claimed);
 }
 
+/* Only a plan chooses among several replicas. */
+static const char *
+would_or_could(const struct fleet *f, const struct fleet_vm *vm)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < f->nhosts; i++)
+		n += vm->replicas[i] != NULL;
+	return n > 1 ? "could" : "would";
+}
+
 static void
 tell_replicas(const struct fleet *f, const struct outlook *v)
 {
@@ -267,7 +281,8 @@ tell_replicas(const struct fleet *f, const struct outlook *v)
 		for (size_t i = 0; vm->replicas != NULL && i < f->nhosts; i++)
 			if (vm->replicas[i] != NULL && (vm->at == FLEET_NONE ||
 			    v[vm->at].first != (uint32_t)(vm - f->vms)))
-				printf("%s would start on %s from %s%s.\n", vm->name,
+				printf("%s %s start on %s from %s%s.\n", vm->name,
+				    would_or_could(f, vm),
 				    f->hosts[i].name, vm->replicas[i],
 				    vm->at != FLEET_NONE && v[vm->at].lost > 1 ?
 				    ", unless it is among the lost" : "");
@@ -302,7 +317,9 @@ outlook(struct fleet *f, const struct args *a, const struct model *m)
 	printf(a->json ? "{ \"hosts\": [" : "IF IT DIES       RESTART  WAIT  "
 	    "LOST STOPPED  FIRST LOST\n");
 	for (uint32_t i = 0; i < f->nhosts; i++) {
-		tell_host(f, i, &v[i], a->json, is_unknown(f, i, m));
+		tell_host(f, i, &v[i], a->json, is_unknown(f, i, m),
+		    f->hosts[i].id < model_nhosts(m) &&
+		    hostoff_is(m, model_host(m, f->hosts[i].id)));
 		unknown |= is_unknown(f, i, m);
 	}
 	if (a->json) {

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "core/model/hoststate.h"
 #include "core/planner/prospect.h"
 #include "core/query/query.h"
 #include "core/base/units.h"
@@ -135,7 +136,7 @@ add_json_host(struct recorder *r, struct session *s, const struct args *a,
 		.wall_ms = session_wall_ms(s, model_now(s->model)),
 		.u.link = {
 			.state = h->link,
-			.reason = h->reason,
+			.reason = hoststate_reason(s->model, h),
 			.transport = h->transport,
 			.observer = h->observer,
 			.note = h->note,

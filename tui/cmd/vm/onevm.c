@@ -3,6 +3,7 @@
  * same, as far as anybody has answered. */
 #include "tui/cmd/vm/onevm.h"
 
+#include "core/model/hoststate.h"
 #include "tui/term/loop.h"
 #include "tui/session/target.h"
 #include "tui/session/waiting.h"
@@ -88,8 +89,9 @@ find(struct session *s, const char *word, int64_t timeout_ms, bool any,
 	c = vm_main(*vm);
 	if (c != NULL && (*vm)->state != VM_GONE && (*vm)->state != VM_DORMANT)
 		err_set(&err, ERR_UNREACHABLE, "%.200s was last seen on %s, "
-		    "which is unreachable", (*vm)->name,
-		    model_host(s->model, c->host)->name);
+		    "which is %s", (*vm)->name,
+		    model_host(s->model, c->host)->name,
+		    hoststate_absence(s->model, model_host(s->model, c->host)));
 	else
 		err_set(&err, ERR_FAILED, "%.200s is not running; for its last "
 		    "output, run: xendeck console %.200s --log", (*vm)->name,
