@@ -395,6 +395,18 @@ write_definition(struct plan *p, const struct newvm *n, const struct vm *vm,
 	return 0;
 }
 
+/* Of the plan's last two steps, which check a definition and write it, keeps
+ * the second. A restored file that this xl rejects can still be edited. */
+static void
+drop_check(struct plan *p)
+{
+	struct request write;
+
+	request_copy(&write, &p->steps[p->n - 1].req);
+	plan_cut(p, p->n - 2);
+	plan_add(p, &write, NULL);
+}
+
 /* A renamed VM's file keeps its name. */
 static bool
 defines_another(const char *path, const struct def *own, uint32_t host,
@@ -455,7 +467,9 @@ define_on(struct plan *p, const struct newvm *n, const struct def *d,
 	buf_free(&path);
 	if (rc != 0)
 		return -1;
-	plan_after(p, (uint32_t)p->n - 2, after);
+	if (n->restores)
+		drop_check(p);
+	plan_after(p, (uint32_t)p->n - (n->restores ? 1 : 2), after);
 	if (host != n->host || !n->start)
 		return 0;
 	if (hostbound_check(m, d, host, &why) != 0)
@@ -573,7 +587,8 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 		return -1;
 	}
 	vlan_prepare_cluster(p, d.nics, d.nnics, m, n->host);
-	add_checks(p, n, &d, m);
+	if (!n->restores)
+		add_checks(p, n, &d, m);
 	if (n->moved != NULL)
 		rc = add_copy(p, n, m, err);
 	else

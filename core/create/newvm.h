@@ -37,8 +37,9 @@ struct newvm {
 	int64_t maxmem_kb, disk_kb; /* disk_kb: of all its disks */
 	int vcpus, vcpus_max, priority;
 	bool start;
-	bool for_test;          /* its disks go when its task ends */
-	bool salvages;          /* the disks of its backup may have gaps */
+	bool for_test; /* its disks go when its task ends */
+	bool restores; /* so no check of the start holds up the disks */
+	bool salvages; /* the disks of its backup may have gaps */
 	const struct vm *moved; /* the VM whose place it takes; or NULL */
 	bool warm;              /* its disks are copied while that one runs */
 	const struct vm *lost;  /* the VM that it brings back; or NULL */
@@ -94,6 +95,10 @@ void newvm_put_link(struct buf *spec, const struct newvm *n, int i,
 /* Only the choice of host and pool. There is nothing to free. */
 int newvm_place(struct newvm *n, const struct plan *p, const struct model *m,
     struct err *err);
+
+/* -1 if its host lacks the memory to start it after the steps so far. */
+int newvm_check_memory(const struct newvm *n, const struct plan *p,
+    const struct model *m, struct err *why);
 
 /* Adds to n->told what rule or limit its host breaks. */
 void

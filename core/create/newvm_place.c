@@ -150,30 +150,36 @@ refuse_place(const struct newvm *n, bool chosen, const struct model *m,
 }
 
 int
+newvm_check_memory(const struct newvm *n, const struct plan *p,
+    const struct model *m, struct err *why)
+{
+	char needed[UNITS_TEXT], left[UNITS_TEXT];
+	int64_t *rooms = rooms_after(p, m), room = rooms[n->host];
+
+	x_free(rooms);
+	if (room >= n->mem_kb ||
+	    (n->moved != NULL && vm_copy_on(n->moved, n->host) != NULL))
+		return 0;
+	return err_set(why, ERR_FAILED, "it needs %s of memory, %s is free",
+	    units_text_kb(needed, n->mem_kb),
+	    units_text_kb(left, room > 0 ? room : 0));
+}
+
+int
 newvm_place(struct newvm *n, const struct plan *p, const struct model *m,
     struct err *err)
 {
-	char needed[UNITS_TEXT], left[UNITS_TEXT];
 	bool chosen = n->host != MODEL_NONE;
-	int64_t *rooms, room;
 
 	if (!chosen)
 		n->host = choose_host(n, p, m);
 	if (pool_for(n, m, n->host) == NULL)
 		return refuse_place(n, chosen, m, err);
 	n->pool = pool_for(n, m, n->host);
-	if (!n->start)
-		return 0;
-	rooms = rooms_after(p, m);
-	room = rooms[n->host];
-	x_free(rooms);
-	if (room >= n->mem_kb ||
-	    (n->moved != NULL && vm_copy_on(n->moved, n->host) != NULL))
-		return 0;
-	return err_set(err, ERR_FAILED,
-	    "cannot start %s on %s: it needs %s of memory, %s is free", n->name,
-	    model_host(m, n->host)->name, units_text_kb(needed, n->mem_kb),
-	    units_text_kb(left, room > 0 ? room : 0));
+	if (n->start && newvm_check_memory(n, p, m, err) != 0)
+		return err_prefix(err, "cannot start %s on %s", n->name,
+		    model_host(m, n->host)->name);
+	return 0;
 }
 
 void

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/actions/autostart.h"
+#include "core/base/mem.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
@@ -376,16 +377,54 @@ finish(struct plan *p, struct newvm *n, bool is_itself,
 	return rc;
 }
 
+char *
+restore_explain_unstarted(const char *vm, const struct err *obstacle)
+{
+	return x_asprintf(
+	    "%s is restored, but not started: %s. Fix the cause, for example "
+	    "with xendeck edit %s, and then run: xendeck start %s",
+	    vm, obstacle->msg, vm, vm);
+}
+
+/* Returns whether it is to be started. */
+static bool
+judge_start(struct newvm *n, const struct plan *p, bool is_asked,
+    struct err *obstacle, const struct model *m)
+{
+	struct err why;
+
+	if (revive_check_settings(n->text.p, n->host, m, &why) != 0) {
+		if (is_asked)
+			*obstacle = why;
+		else
+			newvm_tell(n, "%s cannot start as it is: %s.", n->name,
+			    why.msg);
+		return false;
+	}
+	if (is_asked && newvm_check_memory(n, p, m, obstacle) != 0) {
+		err_prefix(obstacle, "%s is too full",
+		    model_host(m, n->host)->name);
+		return false;
+	}
+	return is_asked;
+}
+
 int
 restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
-    const struct revive *how, const struct model *m, struct err *err)
+    const struct revive *how, struct err *obstacle, const struct model *m,
+    struct err *err)
 {
 	bool is_itself = strcmp(n->name, x->vm) == 0;
+	struct revive fit = *how;
 
+	*obstacle = (struct err){ .msg = "" };
 	n->lost = is_itself ? lost_find(m, n->cluster, n->name) : NULL;
-	n->start = how->start;
-	if (restore_prepare(n, x, p, m, err) != 0 ||
-	    revive_fit(&n->text, &n->told, how, n->host, m, err) != 0 ||
+	n->restores = true;
+	n->start = false;
+	if (restore_prepare(n, x, p, m, err) != 0)
+		return -1;
+	fit.start = n->start = judge_start(n, p, how->start, obstacle, m);
+	if (revive_fit(&n->text, &n->told, &fit, n->host, m, err) != 0 ||
 	    finish(p, n, is_itself, how, m, err) != 0)
 		return -1;
 	if (!is_itself) { /* its guest still has the original's addresses */

@@ -24,9 +24,14 @@ bool restore_has_failed_test(const struct manifest *x, const struct model *m);
 int restore_check_newest(const struct manifest *x, const struct model *m,
     struct err *err);
 
-/* As a new VM, or in place of a lost one. The caller frees n. */
+/* As a new VM, or in place of a lost one. The caller frees n. If a start is
+ * asked for and cannot work, the plan has none, and `obstacle` gets the reason;
+ * else its text is empty. */
 int restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
-    const struct revive *how, const struct model *m, struct err *err);
+    const struct revive *how, struct err *obstacle, const struct model *m,
+    struct err *err);
+/* The sentences that say so, with the way on. The caller frees them. */
+char *restore_explain_unstarted(const char *vm, const struct err *obstacle);
 /* Only its text, and the task that makes its disks. */
 int restore_prepare(struct newvm *n, const struct manifest *x,
     const struct plan *p, const struct model *m, struct err *err);

@@ -204,10 +204,13 @@ add_to(struct plan *p, const struct builder *b, const struct manifest *x,
 		.seed = p->seed + p->n };
 	size_t before = p->n;
 	struct revive how = b->r->how;
+	struct err obstacle;
 	int rc;
 
 	how.start = start;
-	rc = restore_new(p, &n, x, &how, b->m, err);
+	rc = restore_new(p, &n, x, &how, &obstacle, b->m, err);
+	if (rc == 0 && obstacle.msg[0] != '\0')
+		rc = err_set(err, obstacle.kind, "%s", obstacle.msg);
 	if (rc == 0 && p == b->plan && n.told.len > 0)
 		tell(b, x_strdup(n.told.p), false);
 	if (rc != 0)
@@ -272,8 +275,7 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 			x->vm),
 		    false);
 	if (b->r->how.start && !runs && !x->was_off)
-		tell(b, x_asprintf("%s is not started: %s", x->vm, stopped.msg),
-		    true);
+		tell(b, restore_explain_unstarted(x->vm, &stopped), true);
 	return 0;
 }
 

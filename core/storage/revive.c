@@ -41,28 +41,23 @@ check_nic(const struct def *d, struct obs_nic *nic, uint32_t host,
 	    host, why);
 }
 
-/* What is no device, and no file that a backup or a replica brings. */
-static int
-check_settings(struct buf *told, const struct revive *how, const struct def *d,
-    uint32_t host, const struct model *m, struct err *err)
+int
+revive_check_settings(const char *text, uint32_t host, const struct model *m,
+    struct err *why)
 {
+	struct arena a = { NULL };
 	struct hostneed n;
-	struct err why;
+	struct def d;
+	int rc = 0;
 
-	FOR_EACH_NEED (&n, m, d, host) {
-		if (n.nic != NULL || needs_is_disk(&n.need) ||
-		    needs_is_boot_file(&n.need) ||
-		    hostneeds_judge(&n, host, &why) != NEED_MISSING)
-			continue;
-		if (how->start)
-			return err_set(err, ERR_REFUSED,
-			    "cannot start %s: %s. Repeat this without --start, "
-			    "and run: xendeck edit %s",
-			    d->name, why.msg, d->name);
-		buf_printf(told, "%s%s cannot start as it is: %s.",
-		    told->len > 0 ? "\n" : "", d->name, why.msg);
-	}
-	return 0;
+	def_read(&d, &a, text, strlen(text));
+	FOR_EACH_NEED (&n, m, &d, host)
+		if (rc == 0 && n.nic == NULL && !needs_is_disk(&n.need) &&
+		    !needs_is_worth_trying(&n.need) &&
+		    hostneeds_judge(&n, host, why) == NEED_MISSING)
+			rc = -1;
+	arena_free(&a);
+	return rc;
 }
 
 static int
@@ -132,9 +127,7 @@ revive_fit(struct buf *text, struct buf *told, const struct revive *how,
 	int rc;
 
 	def_read(&d, &a, arena_strdup(&a, text->p), text->len);
-	rc = check_settings(told, how, &d, host, m, err);
-	if (rc == 0)
-		rc = fit_disks(text, told, how, &d, host, m, err);
+	rc = fit_disks(text, told, how, &d, host, m, err);
 	for (size_t i = d.nnics; rc == 0 && i-- > 0;) {
 		if (check_nic(&d, &d.nics[i], host, m, &why) == 0)
 			continue;
@@ -254,6 +247,23 @@ read_definition(struct buf *text, const struct vm *vm, const struct hostcopy *c,
 	return rc;
 }
 
+static int
+fit_replica(struct buf *text, struct buf *told, const struct revive *how,
+    const struct vm *vm, uint32_t host, const struct model *m, struct err *err)
+{
+	struct err why;
+
+	if (revive_check_settings(text->p, host, m, &why) == 0)
+		return revive_fit(text, told, how, host, m, err);
+	if (how->start)
+		return err_set(err, ERR_REFUSED,
+		    "cannot start %s: %s. Repeat this without --start, and "
+		    "run: xendeck edit %s",
+		    vm->name, why.msg, vm->name);
+	buf_printf(told, "\n%s cannot start as it is: %s.", vm->name, why.msg);
+	return revive_fit(text, told, how, host, m, err);
+}
+
 int
 revive_replica(struct plan *p, struct buf *told, const struct revive *how,
     const struct vm *vm, const struct hostcopy *c, const struct model *m,
@@ -280,7 +290,7 @@ revive_replica(struct plan *p, struct buf *told, const struct revive *how,
 		buf_printf(told, "\n%s",
 		    autostart_instead(instead, m, vm->cluster, vm->name));
 	whole = arena_strdup(&a, text.p);
-	if (revive_fit(&text, told, how, c->host, m, err) != 0)
+	if (fit_replica(&text, told, how, vm, c->host, m, err) != 0)
 		goto out;
 	def_read(&d, &a, text.p, text.len);
 	vlan_prepare_cluster(p, d.nics, d.nnics, m, c->host);

@@ -15,6 +15,11 @@ struct revive {
 	size_t nconfirmed;
 };
 
+/* -1 if the host is known to lack a need of that definition which is no device,
+ * and not worth a try. */
+int revive_check_settings(const char *text, uint32_t host,
+    const struct model *m, struct err *why);
+
 /* Looks for the PCI devices and networks of that definition which the host
  * lacks, and adds a line to `told` for each. It removes them if asked to; else
  * they make it refuse a start. A CD that is known to be missing always goes. */

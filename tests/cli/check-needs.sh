@@ -24,7 +24,16 @@ add_disk() { sed "s|xvdb,rw'|&, '$1'|" "$tmp/db.cfg" >"$tmp/alpha/etc/db.cfg"; }
 deck 0 c protect db --backup daily --yes
 deck 0 c backup restore db --as db2 --on beta --yes
 boots_its_kernel beta db2
+
+# A start that cannot work keeps no data from coming back.
+sed -i 's/^memory.*/memory = 999999/' "$tmp/alpha/etc/db.cfg"
+deck 0 c backup create db
+deck 1 c backup restore db --as huge --on beta --start --yes
+says err 'huge is restored, but not started: beta is too full.*xendeck start huge'
+boots_its_kernel beta huge
+cp "$tmp/db.cfg" "$tmp/alpha/etc"
 exhaustive || exit 0
+deck 0 c backup create db
 
 # A host's own file is not the backup's, and a restore over the VM brings a lost one.
 echo other >"$tmp/alpha/own/vmlinuz"

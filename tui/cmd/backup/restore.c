@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/comeback.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/hostbound.h"
@@ -71,6 +72,32 @@ add_restore(struct verb_result *out, const struct vm *vm,
 	return rc;
 }
 
+static void
+warn_unstarted(struct verb_result *out, const char *vm,
+    const struct err *obstacle)
+{
+	char *text = restore_explain_unstarted(vm, obstacle);
+
+	verb_warn(out, "%s", text);
+	out->incomplete = true;
+	x_free(text);
+}
+
+/* A VM that runs has something to lose, so the operator decides. */
+static int
+check_restart(const struct vm *vm, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct err why;
+
+	if (vm->ncopies != 1 || !verb_call_flag(call, "--stop") ||
+	    comeback_check_start(m, vm, vm->host, &why) == 0)
+		return 0;
+	return err_set(err, why.kind,
+	    "%s. To restore it all the same, first run: xendeck stop %s",
+	    why.msg, vm->name);
+}
+
 static int
 plan_over(struct verb_result *out, const struct vm *vm,
     const struct revive *how, const struct verb_call *call,
@@ -80,8 +107,11 @@ plan_over(struct verb_result *out, const struct vm *vm,
 	    restore_boot_mends(vm, &inventory_of(m)->manifest, m);
 	const struct def *d;
 	struct downtime down;
+	struct err obstacle;
 	uint32_t host;
 
+	if (!mends && check_restart(vm, call, m, err) != 0)
+		return -1;
 	if (!verb_call_flag(call, "--overwrite"))
 		verb_warn(out,
 		    "The present disks of %s are set aside until you purge "
@@ -98,9 +128,10 @@ plan_over(struct verb_result *out, const struct vm *vm,
 		return verb_restart(&down, out, m, err);
 	if ((d = vmdisk_definition(&host, vm, m, err)) == NULL)
 		return -1;
-	if (hostbound_check(m, d, host, err) != 0)
-		return err_prefix(err, "--start");
-	return revive_start(&out->plan, how, d, host, m, err);
+	if (hostbound_check(m, d, host, &obstacle) == 0)
+		return revive_start(&out->plan, how, d, host, m, err);
+	warn_unstarted(out, vm->name, &obstacle);
+	return 0;
 }
 
 static int
@@ -129,6 +160,8 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
     const struct revive *how, const struct model *m, struct err *err)
 {
 	char source[BACKUP_LABEL];
+	struct err obstacle;
+	bool starts;
 
 	out->plan.title = x_asprintf("restore %s from backup %s", n->name,
 	    restore_label(source, x, m));
@@ -137,10 +170,13 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
 		verb_warn(out, "No rule matches %s. Its rule was: %s", n->name,
 		    x->rules);
 	verb_create_warn_name(out, n, m);
-	if (restore_new(&out->plan, n, x, how, m, err) != 0)
+	if (restore_new(&out->plan, n, x, how, &obstacle, m, err) != 0)
 		return -1;
 	if (n->told.len > 0)
 		verb_warn(out, "%s", n->told.p);
+	starts = how->start && obstacle.msg[0] == '\0';
+	if (how->start && !starts)
+		warn_unstarted(out, n->name, &obstacle);
 	out->harmless = !how->start;
 	if (n->lost != NULL) {
 		verb_revive_warn(out, n->lost, m);
@@ -154,7 +190,7 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
 	verb_preview(out,
 	    "Restore backup %s as %s on %s, in pool %s. It is %s started.",
 	    source, n->name, model_host(m, n->host)->name, n->pool->name,
-	    how->start ? "then" : "not");
+	    starts ? "then" : "not");
 	return 0;
 }
 
