@@ -44,7 +44,8 @@ for_down(const struct model *m, uint32_t cluster, const char *name)
 	if (vm == NULL)
 		return (struct remedy){ .id = REMEDY_DOCTOR };
 	if (vm->ncopies == 0 || vm->state == VM_CRASHED ||
-	    model_vm_stale(m, vm) || poolfault_host(m, vm) != MODEL_NONE)
+	    vm->state == VM_SHUTDOWN || model_vm_stale(m, vm) ||
+	    poolfault_host(m, vm) != MODEL_NONE)
 		return remedy_for_down(m, vm);
 	if (vm->state == VM_PAUSED)
 		return (struct remedy){ REMEDY_UNPAUSE, .vm = vm };

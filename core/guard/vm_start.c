@@ -71,6 +71,7 @@ enum verdict {
 	/* It should run, but only an operator starts it. */
 	LEFT_CRASHED,
 	LEFT_PAUSED,
+	LEFT_LINGERING,
 	LEFT_BY_JOB,
 	LEFT_BY_MIGRATION,
 	LEFT_BY_AUTOSTART,
@@ -321,6 +322,12 @@ explain(char out[NOTICE_TEXT], struct guard *g, const struct vm *vm,
 			    "%s is paused, and guard has not seen it run; %s",
 			    vm->name, way);
 		break;
+	case LEFT_LINGERING:
+		say_down(out, g, vm,
+		    vm_main(vm)->reason == REASON_SUSPEND ?
+			"it stays suspended" :
+			"it has shut down, and xl has not removed its domain");
+		break;
 	case LEFT_BY_JOB:
 		say_down(out, g, vm, "a job stopped it, and then ended early");
 		break;
@@ -408,6 +415,8 @@ judge_for_alarm(const struct guard *g, const struct vm *vm)
 		return LEFT_BY_MIGRATION;
 	if (is_half_started(g, vm))
 		return LEFT_PAUSED;
+	if (crash_lingers(g->m, vm) && !guard_has_job(g, vm) && !g->halting)
+		return LEFT_LINGERING;
 	if (should_clear(g, vm))
 		return judge_by_limit(g, vm);
 	if (!notice_is_down(g->m, model_host(g->m, vm->host)) ||

@@ -8,10 +8,13 @@
 #include <string.h>
 
 #include "core/base/str.h"
+#include "core/model/defdiff.h"
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
+#include "core/model/wanted.h"
 #include "core/xen/diskspec.h"
 #include "core/xen/hostsetup.h"
+#include "core/xen/xlcfg.h"
 #include "core/xen/xlwords.h"
 
 /* Files and some hosts report whole seconds, and a report takes time. */
@@ -20,6 +23,9 @@ enum { SLACK_MS = 3000 };
 /* Limits of a reboot: for xl to remove the old domain, and for all of it, with
  * a boot loader and hotplug scripts on a busy host. */
 enum { CLEARED_MS = 60000, STUCK_MS = 300000 };
+
+/* A guest is suspended while xl saves all its memory. */
+enum { SAVED_MS = 30 * 60 * 1000 };
 
 struct logged {
 	const struct setup_fact *fact; /* NULL: none */
@@ -198,18 +204,47 @@ has_failed(const struct model *m, const struct vm *vm, const struct logged *l)
 	    (lines_of(l)[0] != '\0' || age_ms(m, l) > GONE_MS);
 }
 
+/* Whether its domain has ended in a way after which xl starts it again. */
+static bool
+awaits_restart(const struct model *m, const struct vm *vm)
+{
+	const struct def *d;
+
+	if (vm->state != VM_SHUTDOWN)
+		return false;
+	if (vm_main(vm)->reason != REASON_POWEROFF)
+		return vm_main(vm)->reason == REASON_REBOOT ||
+		    vm_main(vm)->reason == REASON_SOFT_RESET;
+	d = def_of_vm(m, vm, vm->host);
+	return d != NULL && d->returns &&
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL;
+}
+
+/* Guard may have watched the domain for longer than this process. */
+static bool
+is_recorded_as_crashed(const struct model *m, const struct vm *vm)
+{
+	const struct wanted now = wanted_now(m, vm, WANTED_CRASHED);
+	struct wanted was;
+
+	return wanted_find(&was, m, vm) && was.state == now.state &&
+	    wanted_is_same_domain(&was, &now);
+}
+
 /* Whether nothing removes the old domain, or xl never finishes the new one. */
 static bool
 is_stuck(const struct model *m, const struct vm *vm)
 {
 	const struct vm_copy *c = vm_main(vm);
-	bool is_old = vm->state == VM_SHUTDOWN && c->reason == REASON_REBOOT;
+	bool is_old = awaits_restart(m, vm);
 	struct logged l;
 
 	if ((!is_old && (vm->state != VM_PAUSED || c->ran)) ||
 	    model_vm_stale(m, vm))
 		return false;
-	if (is_old && mono_diff_ms(c->last, vm->since) > CLEARED_MS)
+	if (is_old &&
+	    (mono_diff_ms(c->last, vm->since) > CLEARED_MS ||
+		is_recorded_as_crashed(m, vm)))
 		return true;
 	if (is_old && !mono_before(c->first, vm->since) &&
 	    host_lacks_monitor(model_host(m, c->host), vm->name))
@@ -236,6 +271,61 @@ crash_cause(char out[CRASH_CAUSE], const struct crash *c)
 	return out;
 }
 
+/* --- A domain that stays after its shutdown --- */
+
+/* False if the domain was in its state when this process began to look. */
+static bool
+saw_change(const struct model *m, const struct vm *vm)
+{
+	return mono_before(model_host(m, vm->host)->first, vm->since);
+}
+
+static bool
+is_preserved(const struct def *d)
+{
+	struct arena a = { NULL };
+	struct xlcfg c;
+	bool is;
+
+	xlcfg_read(&c, &a, d->text, d->len);
+	is = str_same(xlcfg_string(&c, "on_poweroff"), "preserve");
+	arena_free(&a);
+	return is;
+}
+
+/* xl removes a domain that has powered off within a moment, so a process that
+ * finds one need not wait. A stop leaves its notice, also as a part of a job.
+ * rename-restart keeps the old domain, under a name without a definition. */
+bool
+crash_lingers(const struct model *m, const struct vm *vm)
+{
+	const struct vm_copy *c = vm_main(vm);
+	const struct def *d;
+	int64_t ms;
+
+	if (vm->state != VM_SHUTDOWN || model_vm_stale(m, vm) ||
+	    (d = def_of_vm(m, vm, vm->host)) == NULL ||
+	    (notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) != NULL &&
+		!wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED)))
+		return false;
+	ms = mono_diff_ms(c->last, vm->since);
+	if (c->reason == REASON_SUSPEND)
+		return ms > SAVED_MS ||
+		    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) !=
+		    NULL;
+	return !awaits_restart(m, vm) && !is_preserved(d) &&
+	    (ms > CLEARED_MS || !saw_change(m, vm));
+}
+
+bool
+crash_is_passing(const struct model *m, const struct vm *vm)
+{
+	return vm->state == VM_SHUTDOWN && saw_change(m, vm) &&
+	    (awaits_restart(m, vm) ||
+		(vm_main(vm)->reason == REASON_SUSPEND &&
+		    !crash_lingers(m, vm)));
+}
+
 /* --- Crashes --- */
 
 /* Until the log is polled, the time is known only if this model saw it. */
@@ -250,8 +340,7 @@ of_kept_domain(const struct model *m, const struct vm *vm)
 	if (l.fact != NULL && l.host == c->host && !is_outdated(m, vm, &l)) {
 		crash.at_ms = time_of(l.fact);
 		crash.logged = c->stuck ? lines_of(&l) : NULL;
-	} else if (mono_before(model_host(m, c->host)->first, vm->since) &&
-	    mono_before(c->first, vm->since)) {
+	} else if (saw_change(m, vm) && mono_before(c->first, vm->since)) {
 		crash.at_ms = wall_ms_of(m, vm->since);
 	}
 	return crash;

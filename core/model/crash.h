@@ -26,6 +26,13 @@ const char *crash_cause(char out[CRASH_CAUSE], const struct crash *c);
 /* Whether any host has a crash under its name, also one that is over. */
 bool crash_is_logged(const struct model *m, const struct vm *vm);
 
+/* A domain that has shut down or is suspended normally goes, or resumes, soon.
+ * Returns whether it stays, and neither a stop nor its definition asks for
+ * that. Such a VM is down. */
+bool crash_lingers(const struct model *m, const struct vm *vm);
+/* Whether it was just seen to begin a reboot, a save or a migration. */
+bool crash_is_passing(const struct model *m, const struct vm *vm);
+
 /* Where a VM without a domain ran last, as far as is known, and as what. */
 struct crash_run {
 	uint32_t host;

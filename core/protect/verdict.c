@@ -4,6 +4,7 @@
 
 #include "core/base/window.h"
 #include "core/model/bootentry.h"
+#include "core/model/crash.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
 #include "core/protect/hostfault.h"
@@ -16,7 +17,7 @@ bool
 verdict_should_run(const struct model *m, const struct vm *vm)
 {
 	if (vm_runs(vm) || wanted_is_missing(m, vm) ||
-	    bootentry_has_failed(m, vm))
+	    bootentry_has_failed(m, vm) || crash_lingers(m, vm))
 		return true;
 	return notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&
 	    (vm->cut_off ||
@@ -55,7 +56,8 @@ verdict_run(struct gap *g, const struct model *m, const struct vm *vm)
 		gap_open(g, GAP_POOL_FAILED, host, NULL, m);
 	else if (vm_has_crashed(vm))
 		gap_open(g, GAP_CRASHED, vm->host, NULL, m);
-	else if (!vm_runs(vm) && verdict_should_run(m, vm))
+	else if (!vm_runs(vm) && verdict_should_run(m, vm) &&
+	    !crash_is_passing(m, vm))
 		gap_open(g, GAP_DOWN, vm->host, NULL, m);
 	else if (hostfault_hits(m, vm, HOSTFAULT_UPLINK))
 		gap_open(g, GAP_NO_UPLINK, vm->host, NULL, m);

@@ -2,19 +2,22 @@
  * tests/cli/check-crashed.sh has the logs themselves. */
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/model/crash.h"
+#include "core/protect/verdict.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 
 static struct world w;
+static const char *setting; /* of web's definition */
 static int64_t wall_ms;
 
 /* web has no UUID in its definition. */
 static void
 report(uint32_t host, const char *facts)
 {
-	static const char web[] = "name = \"web\"\nmemory = 128\n";
+	char *web = x_asprintf("name = \"web\"\nmemory = 128\n%s\n", setting);
 	const struct def_file files[] = {
 		{ .path = "/etc/xen/web.cfg", .text = web, .len = strlen(web) },
 		{ .path = HOSTSETUP_PATH, .text = facts, .len = strlen(facts) },
@@ -24,6 +27,7 @@ report(uint32_t host, const char *facts)
 
 	model_apply(w.model, &e);
 	defs_unref(defs);
+	x_free(web);
 }
 
 static const struct vm *
@@ -43,6 +47,7 @@ static void
 begin(void)
 {
 	wall_ms = 0;
+	setting = "";
 	world_init(&w, 1, 2);
 	w.hold_defs = true;
 	w.obs[0].wall_ms = OBS_UNKNOWN;
@@ -105,6 +110,52 @@ ignores_absurd_times(void **state)
 	world_free(&w);
 }
 
+static enum gap_kind
+gap_at(int64_t s)
+{
+	struct gap g;
+
+	verdict_run(&g, w.model, web_at(s));
+	return g.kind;
+}
+
+static void
+a_domain_that_stays_is_down(void **state)
+{
+	static const struct {
+		const char *setting;
+		enum shutdown_reason reason;
+		enum gap_kind soon, late; /* after 90 s, and after an hour */
+	} rows[] = {
+		{ "", REASON_POWEROFF, GAP_DOWN, GAP_DOWN },
+		{ "on_poweroff='preserve'", REASON_POWEROFF, GAP_NONE,
+		    GAP_NONE },
+		{ "on_poweroff='restart'", REASON_POWEROFF, GAP_CRASHED,
+		    GAP_CRASHED },
+		{ "", REASON_REBOOT, GAP_CRASHED, GAP_CRASHED },
+		{ "", REASON_SOFT_RESET, GAP_CRASHED, GAP_CRASHED },
+		{ "", REASON_SUSPEND, GAP_NONE, GAP_DOWN },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+		struct obs_dom *d;
+
+		begin();
+		setting = rows[i].setting;
+		report(0, "");
+		d = world_dom(&w, 0, 5, 1, "web");
+		assert_int_equal(gap_at(100), GAP_NONE);
+		d->flags = DOM_SHUTDOWN;
+		d->reason = rows[i].reason;
+		assert_int_equal(gap_at(101), GAP_NONE);
+		assert_int_equal(gap_at(130), GAP_NONE);
+		assert_int_equal(gap_at(191), rows[i].soon);
+		assert_int_equal(gap_at(3700), rows[i].late);
+		world_free(&w);
+	}
+}
+
 int
 main(void)
 {
@@ -112,6 +163,7 @@ main(void)
 		cmocka_unit_test(ends_with_the_next_start),
 		cmocka_unit_test(allows_for_a_wrong_clock),
 		cmocka_unit_test(ignores_absurd_times),
+		cmocka_unit_test(a_domain_that_stays_is_down),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
