@@ -58,6 +58,7 @@ define() { # NAME LINE...: later lines win
 	printf '%s\n' "$@" >>"$file"
 }
 rejects() { define dxb "$2" && answer 1 "$1" -N create -q "$file"; } # REGEX LINE
+warns() { define dxb "$2" && answer 0 "$1" -N create -q "$file"; }   # REGEX LINE
 cannot_start() { define dxb "$2" && answer "${3:-3}" "$1" create -p "$file" && shows dxa; } # REGEX LINE [CODE]
 starts_paused() { define dxb "$1" && answer 0 '' create -qp "$file" && shows 'dxa dxb:paused' && answer 0 '' destroy dxb; }
 uuid=11111111-2222-4333-8444-555555555555
@@ -81,9 +82,61 @@ rejects 'config parsing error near' 'type = pvh'
 rejects 'unknown value for format' "disk = [ '$disk1,rubbish,xvda,rw' ]"
 rejects 'unknown value for access' "disk = [ '$disk1,raw,xvda,rubbish' ]"
 rejects 'Unknown on_crash action "reboot"' 'on_crash = "reboot"'
+rejects 'Failed to parse UUID: x' 'uuid = "x"'
+rejects 'maxvcpus < vcpus' 'vcpus = 3'
+rejects 'Contradicting "builder" and "type"' 'builder = "hvm"'
+rejects 'Invalid domain type kvm' 'type = "kvm"'
+warns "dxb.cfg:9: warning: parameter .memory' is not a valid number" 'memory = "2G"'
+warns "parameter .vcpus' is a list but should be a single value" 'vcpus = [ 1 ]'
+warns "parameter .disk' is a single value but should be a list" "disk = '$disk1,raw,xvda,rw'"
+warns "^Invalid parameter .mac'" "vif = [ 'mac=00:16:3e:zz:00:01' ]"
+warns "^unrecognized argument .colour=red'" "vif = [ 'colour=red' ]"
 define dxb 'maxmem = 64' "vif = [ 'bridge=nobr', # it is not looked for" ']; unknown = 1'
 answer 0 '' -N create -q "$file"
 shows ''
+
+echo 'Files from the time of xm'
+file=$dir/dxb.cfg
+cat >"$file" <<END
+kernel = "/usr/lib/xen/boot/hvmloader"
+builder = 'hvm'
+memory = 128
+shadow_memory = 8
+name = "dxb"
+vif = [ 'type=ioemu, bridge=xenbr0' ]
+disk = [ 'phy:$disk1,ioemu:hda,w', ',hdc:cdrom,r' ]
+device_model = '/usr/lib/xen/bin/qemu-dm'
+boot = "cda"
+sdl = 0
+vnc = 0
+serial = 'pty'
+END
+answer 0 '^WARNING: ignoring device_model directive' -N create -q "$file"
+answer 0 '^WARNING: .* override HVM guest firmware. Ignore that' create -qp "$file"
+shows dxb:paused
+id=$(xl domid dxb)
+lacks hvmloader
+afresh
+cat >"$file" <<END
+kernel      = '$kernel'
+ramdisk     = '$ramdisk'
+vcpus       = '1'
+memory      = '96'
+root        = '/dev/xvda2 ro'
+disk        = [
+                  'phy:$disk1,xvda2,w',
+                  'phy:$disk2,sda1,w',
+              ]
+name        = 'dxb'
+vif         = [ 'type=netfront, mac=00:16:3E:00:00:73, bridge=xenbr0' ]
+localtime   = 'no'
+on_crash    = 'restart'
+END
+answer 0 "parameter .localtime' is not a valid number" -N create -q "$file"
+answer 0 "^Invalid parameter .type'" create -qp "$file"
+shows dxb:paused
+afresh
+warns '^WARNING: Specifying "bootloader_args" as a string is deprecated' 'bootloader_args = "-q"'
 
 echo 'A start'
 answer 3 'Failed to read config file' create "$dir/none.cfg"
@@ -108,6 +161,13 @@ cannot_start "can't allocate low memory|failed to free memory" 'memory = 99000'
 cannot_start "failed to open file '/none'" 'kernel = "/none"'
 cannot_start 'Illegal pool specified: none' 'pool = "none"' 6
 cannot_start 'device model did not start' "vfb = [ 'vnc=1,vnclisten=192.0.2.8' ]"
+# The parser lets these pass.
+cannot_start 'too large|Out of memory' 'memory = 8'
+cannot_start '' 'memory = "2G"'
+cannot_start 'Hard affinity completely outside' 'cpus = "7"'
+cannot_start 'already exists in xenstore' "disk = [ '$disk2,raw,xvda,ro', '$disk2,raw,xvda,ro' ]"
+cannot_start 'vif-bridge online .* exited with error' "vif = [ 'bridge=xenbr0,vifname=a-name-of-twenty-chars' ]"
+starts_paused 'memory = "2G"; maxmem = 96'
 # Xen lets a domain with the same UUID be a second writer.
 starts_paused "uuid = '$uuid'; disk = [ '$disk1,raw,xvda,rw' ]"
 
@@ -138,22 +198,31 @@ answer 0 '' mem-set "$id" 98304k
 answer 1 'however maxcpus is 2!' vcpu-set --ignore-host "$id" 3
 answer 0 '' vcpu-set --ignore-host "$id" 1
 answer 0 '' vcpu-pin "$id" all 0
+answer 1 'Setting vcpu affinity: Invalid argument' vcpu-pin "$id" 0 7
+answer 1 'Setting vcpu affinity: Invalid argument' vcpu-pin "$id" 5 0
+answer 0 '^libxl: error: .*Setting vcpu affinity' vcpu-pin "$id" all 7
+answer 0 '' vcpu-pin "$id" all all
 answer 0 '' sched-credit2 -d "$id" -w 512 -c 0
+answer 1 'Cpu cap out of range, valid range is from 0 to 200' sched-credit2 -d "$id" -c 500
 answer 1 '' sched-credit -d "$id"
 answer 1 '' sched-rtds -d "$id" -v all -p 10000 -b 4000 -e 0
 answer 0 "Send trigger 'reset' failed" trigger "$id" reset
+answer 0 "Send trigger 'init' failed" trigger "$id" init
 answer 0 '' sysrq "$id" s
 answer 0 '' block-attach "$id" "$disk2,raw,xvdb,rw"
 has '"vdev": "xvdb"'
 answer 1 'already exists' block-attach "$id" "$disk2,raw,xvdb,rw"
 answer 1 'failed to stat' block-attach "$id" "$disk2-none,raw,xvdc,rw"
 answer 0 '' block-detach "$id" xvdb
+answer 1 'unsupported virtual disk identifier disk2' block-attach "$id" "$disk2,raw,disk2,rw"
 lacks '"vdev": "xvd[bc]"'
 answer 1 'Device xvdz not connected' block-detach "$id" xvdz
 answer 1 'requires an HVM domain' cd-insert "$id" hdc "$ramdisk"
 answer 1 'requires an HVM domain' cd-eject "$id" hdc
 answer 0 '' network-attach "$id" bridge=xenbr0 mac=00:16:3e:00:00:72
 has '"mac": "00:16:3e:00:00:72"'
+answer 1 "unrecognized argument .colour=red'" network-attach "$id" bridge=xenbr0 colour=red
+answer 1 "Invalid parameter .mac'" network-attach "$id" bridge=xenbr0 mac=00:16:3e:zz:00:01
 answer 1 'Unknown device 7' network-detach "$id" 7
 answer 0 '' network-detach "$id" 00:16:3e:00:00:72
 lacks 00:00:72
@@ -178,6 +247,21 @@ has '"bridge": "nobr"'
 answer 0 '' reboot "$id"
 logs dxa 'unable to add vif devices'
 judge 'a domain is left' soon are ''
+
+echo 'A paused guest answers nothing'
+afresh
+define dxa "disk = [ '$disk1,raw,xvda,rw' ]" "vif = [ 'bridge=xenbr0,mac=00:16:3e:00:00:71' ]"
+answer 0 '' create -q "$file"
+boots dxa
+answer 0 '' pause "$id"
+answer 1 'unable to remove device' block-detach "$id" xvda
+has '"vdev": "xvda"'
+answer 0 '' network-detach "$id" 0
+answer 0 '' sysrq "$id" s
+answer 1 "guest didn't acknowledge suspend" save "$id" "$dir/unsaved"
+judge 'it leaves no file' test -s "$dir/unsaved"
+answer 1 "guest didn't acknowledge control request" shutdown "$id"
+shows dxa:paused
 
 echo 'A shutdown'
 afresh
