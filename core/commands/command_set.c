@@ -148,6 +148,9 @@ command_nic_attach(struct argv *w)
 	    (!vifspec_get(value, s, "script") || vifspec_is_known_script(value)))
 		return err_set(w->err, ERR_USAGE, "network interface: Xen "
 		    "ignores vlan=; use xendeck set VM --add-nic");
+	/* xl would keep the failed NIC, and the next reboot would fail on it. */
+	if (vifspec_has_long_name(s))
+		return argv_bad(w, "network interface", VIFSPEC_LONG_NAME);
 	argv_add_xl(w, "network-attach");
 	argv_add_domid(w);
 	while (*s != '\0') {

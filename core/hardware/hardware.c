@@ -25,6 +25,7 @@
 #include "core/model/defpending.h"
 #include "core/model/room.h"
 #include "core/pools/vmdisk.h"
+#include "core/xen/defread.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
 
@@ -366,6 +367,19 @@ lead_with_checks(struct hardware *h)
 	plan_free(&rest);
 }
 
+/* xl's own check lets some faults pass that would end the next start. */
+static int
+check_text(struct hardware *h, const struct buf *text, struct err *err)
+{
+	struct def d;
+
+	if (h->d->fault != NULL || !def_read(&d, &h->mem, text->p, text->len) ||
+	    d.fault == NULL)
+		return 0;
+	return err_set(err, ERR_USAGE, "xl could not start %s afterwards: %s",
+	    h->vm->name, d.fault);
+}
+
 static int
 add_steps(struct hardware *h, struct err *err)
 {
@@ -380,6 +394,8 @@ add_steps(struct hardware *h, struct err *err)
 	if (xlpatch_apply(&h->out->text, c.patch, err) != 0)
 		return err_prefix(err, "%.200s on %s", h->d->path,
 		    model_host(h->m, h->host)->name);
+	if (check_text(h, &h->out->text, err) != 0)
+		return -1;
 	c.text = h->out->text.p;
 	plan_init(&defs);
 	if (defplan_spread(&defs, &h->out->told, &c, h->m, h->vm, err) != 0) {

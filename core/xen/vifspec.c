@@ -62,3 +62,16 @@ vifspec_is_known_script(const char *script)
 
 	return globs_match(known, str_base_name(script));
 }
+
+bool
+vifspec_has_long_name(const char *spec)
+{
+	enum { IFNAME_MAX = 15 };
+	char value[OBS_TEXT_MAX + 1];
+
+	if (vifspec_get(value, spec, "script") &&
+	    !vifspec_is_known_script(value))
+		return false;
+	return vifspec_get(value, spec, "vifname") &&
+	    strlen(value) > IFNAME_MAX;
+}

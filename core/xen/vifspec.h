@@ -27,4 +27,8 @@ bool vifspec_is_tagged(const struct obs_nic *nic);
 /* Whether it is a script of Xen or xendeck. None of those reads "vlan=". */
 bool vifspec_is_known_script(const char *script);
 
+/* Whether its script would fail, because Linux refuses its vifname. */
+bool vifspec_has_long_name(const char *spec);
+#define VIFSPEC_LONG_NAME "vifname is longer than 15 characters"
+
 #endif

@@ -1,14 +1,18 @@
 /* The faults of a definition that show without asking a host: the grammar of
  * tools/libs/util/libxlu_cfg_{l.l,y.y}, and the commonest refusals of
- * tools/xl/xl_parse.c. xlcfg.c reads what it can; this file is strict.
+ * tools/xl/xl_parse.c. It also knows what `xl -N create` lets pass, though no
+ * start can succeed. xlcfg.c reads what it can; this file is strict.
  * tests/prop/test_xlutil.c compares the grammar with Xen's library. */
 #include "core/xen/xlaccept.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "core/xen/vdev.h"
+#include "core/xen/vifspec.h"
 
 /* The other tokens are their own characters. */
 enum { END = 0, NAME = 'a', ATOM = '0', INVALID = '?', FAULT_MAX = 160 };
@@ -168,6 +172,70 @@ find_unknown_word(char out[FAULT_MAX], const struct xlcfg *c)
 	return false;
 }
 
+static bool
+is_number(const char *text)
+{
+	char *end;
+
+	return text != NULL && strtoll(text, &end, 0) >= 0 && end != text &&
+	    *end == '\0';
+}
+
+/* xl warns of a value of the wrong kind, and goes on without it. A guest starts
+ * without most of them, but needs its disks, and memory or maxmem. */
+static bool
+find_ignored_need(char out[FAULT_MAX], const struct xlcfg *c)
+{
+	const struct xlcfg_setting *memory = xlcfg_find(c, "memory");
+	const struct xlcfg_setting *disks = xlcfg_find(c, "disk");
+
+	if (memory != NULL && !is_number(xlcfg_string(c, "memory")) &&
+	    !is_number(xlcfg_string(c, "maxmem")))
+		snprintf(out, FAULT_MAX,
+		    "line %u: memory is not a valid number of MiB, such as "
+		    "2048",
+		    memory->line);
+	else if (disks != NULL && !disks->list && disks->v[0][0] != '\0')
+		snprintf(out, FAULT_MAX,
+		    "line %u: disk is not a list in brackets", disks->line);
+	else
+		return false;
+	return true;
+}
+
+static bool
+find_bad_vdev(char out[FAULT_MAX], const struct def *d)
+{
+	for (size_t i = 0; i < d->ndisks; i++) {
+		const char *vdev = d->disks[i].vdev;
+
+		if (vdev_disk(vdev) < 0 && !is_number(vdev)) {
+			snprintf(out, FAULT_MAX,
+			    "%.40s is not a virtual device such as xvdb", vdev);
+			return true;
+		}
+		for (size_t k = 0; k < i; k++)
+			if (vdev_same(vdev, d->disks[k].vdev)) {
+				snprintf(out, FAULT_MAX, "two disks are %.40s",
+				    vdev);
+				return true;
+			}
+	}
+	return false;
+}
+
+static bool
+find_long_vifname(char out[FAULT_MAX], const struct xlcfg_setting *vifs)
+{
+	for (size_t i = 0; vifs != NULL && vifs->list && i < vifs->n; i++)
+		if (vifspec_has_long_name(vifs->v[i])) {
+			snprintf(out, FAULT_MAX, "line %u: " VIFSPEC_LONG_NAME,
+			    vifs->line);
+			return true;
+		}
+	return false;
+}
+
 const char *
 xlaccept_fault(struct arena *a, const struct def *d, const struct xlcfg *c)
 {
@@ -176,7 +244,9 @@ xlaccept_fault(struct arena *a, const struct def *d, const struct xlcfg *c)
 	const char *uuid = xlcfg_string(c, "uuid");
 	char fault[FAULT_MAX];
 
-	if (find_syntax_error(fault, d) || find_unknown_word(fault, c))
+	if (find_syntax_error(fault, d) || find_unknown_word(fault, c) ||
+	    find_ignored_need(fault, c) || find_bad_vdev(fault, d) ||
+	    find_long_vifname(fault, xlcfg_find(c, "vif")))
 		return arena_strdup(a, fault);
 	if (maxvcpus > 0 && maxvcpus < xlcfg_number(c, "vcpus"))
 		return "maxvcpus is less than vcpus";

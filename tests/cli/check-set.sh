@@ -43,6 +43,7 @@ done <<'END'
 --remove-nic 3|no NIC '3'
 --add-nic a";b|not a bridge
 --add-nic brigde=xenbr0|no setting .brigde.; did you mean "bridge"
+--add-nic bridge=xenbr0,vifname=a-name-of-twenty-chars|vifname is longer than 15
 --boot disk|only an HVM guest
 --boot floppy|expected an order
 --type hvm|expected pvh or pv

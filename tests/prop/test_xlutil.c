@@ -158,7 +158,7 @@ files(void **state)
 static void
 faults(void **state)
 {
-	static const char *const tokens[] = { "memory", "=", "=", "'a'", "1",
+	static const char *const tokens[] = { "extra", "=", "=", "'a'", "1",
 		"[", "]", ",", "\n", ";", "+=", "# c\n", "\r", "'", "-1", "X",
 		"1.5", "\\\n", "\"a\\\"b\"", "(", "" };
 	static const char *const good[] = { "a", "=", "1", "\n", "b", "=", "[",
