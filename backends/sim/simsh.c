@@ -25,32 +25,49 @@ has(const struct simproc *p, const char *line)
 
 /* --- xl -N create of what comes on standard input ---------------------------- */
 
+/* Ends the check of a file that xl can parse. */
+static void
+check_numbers(struct simproc *p, const struct xlcfg *c)
+{
+	static const char *const keys[] = { "memory", "maxmem", "vcpus",
+		"maxvcpus", NULL };
+	const bool is_edited = p->args[5] != NULL;
+
+	for (const char *const *key = keys; *key != NULL; key++) {
+		const struct xlcfg_setting *s = xlcfg_find(c, *key);
+
+		if (s == NULL || xlcfg_number(c, *key) >= 0)
+			continue;
+		simproc_print(p, "%s:%u: warning: parameter `%s' is not a valid "
+		    "number\n", p->args[4], s->line, *key);
+		if (is_edited) {
+			simproc_fail(p, 1, "xl would ignore a value: line %u: "
+			    "parameter `%s' is not a valid number\n", s->line, *key);
+			return;
+		}
+	}
+	simproc_end(p, 0);
+}
+
 static void
 check(struct simworld *w, struct simproc *p)
 {
 	const char *name = p->args[4];
-	const struct xlcfg_setting *s;
 	struct arena a = { 0 };
 	struct xlcfg c;
 	int line = 0;
 
 	(void)w;
 	xlcfg_read(&c, &a, p->input != NULL ? p->input : "", p->input_len);
-	simproc_print(p, "Parsing config from /tmp/xendeck.sim/%s\n", name);
-	s = xlcfg_find(&c, "memory");
 	if (c.error != NULL) {
 		sscanf(c.error, "line %d", &line);
-		simproc_fail(p, 1, "/tmp/xendeck.sim/%s:%d: config parsing "
+		simproc_fail(p, 1, "%s:%d: config parsing "
 		    "error: syntax error\nFailed to parse config: Invalid "
 		    "argument\n", name, line);
 	} else if (xlcfg_string(&c, "name") == NULL) {
 		simproc_fail(p, 1, "Domain name must be specified.\n");
 	} else {
-		if (s != NULL && xlcfg_number(&c, "memory") < 0)
-			simproc_print(p, "/tmp/xendeck.sim/%s:%u: warning: "
-			    "parameter `memory' is not a valid number\n", name,
-			    s->line);
-		simproc_end(p, 0);
+		check_numbers(p, &c);
 	}
 	arena_free(&a);
 }
@@ -230,9 +247,9 @@ simsh_begin(struct simworld *w, struct simproc *p)
 	}
 	if (strcmp(p->args[3], "xendeck-shutdown") == 0 && p->args[5] != NULL)
 		return begin_shutdown(w, p);
-	if (has(p, "exec \"$@\""))
+	if (has(p, "\"$@\" \"$file\""))
 		return become(w, p);
-	if (has(p, " -N create -q \"$f\"")) {
+	if (has(p, " -N create -q ")) {
 		p->step = check;
 		simproc_wait(w, p, 0, CHECK_MS);
 	} else if (has(p, "mv -f -- \"$t\" \"$f\"")) {

@@ -177,6 +177,31 @@ defplan_catch_up(struct plan *p, const struct model *m, const struct vm *vm,
 	return rc;
 }
 
+size_t
+defplan_first_write(const struct plan *p)
+{
+	size_t i = 0;
+
+	while (i < p->n && p->steps[i].req.op != REQ_DEF_WRITE)
+		i++;
+	return i;
+}
+
+void
+defplan_mark_edited(struct plan *p)
+{
+	size_t write = defplan_first_write(p);
+
+	if (write < p->n) /* its check comes right before it */
+		x_replace(&p->steps[write - 1].req.arg2, "edited");
+}
+
+bool
+defplan_is_edited(const struct request *r)
+{
+	return r->op == REQ_DEF_CHECK && r->arg2 != NULL;
+}
+
 /* --- All hosts ------------------------------------------------------------ */
 
 static bool

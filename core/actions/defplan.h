@@ -48,6 +48,15 @@ int defplan_edit(struct plan *p, struct buf *told, struct defplan_change *c,
     const char *first, const struct model *m, const struct vm *vm,
     struct err *err);
 
+/* Makes the plan's first check strict, for a text that the operator has typed:
+ * it also fails if xl would ignore a value, unless the old file has that fault. */
+void defplan_mark_edited(struct plan *p);
+/* Whether it is that check. Its words are xl's warnings. */
+bool defplan_is_edited(const struct request *r);
+
+/* The step that writes the first file, or p->n. */
+size_t defplan_first_write(const struct plan *p);
+
 /* Of REQ_DEF_WRITE, if the file is not what was read. */
 enum { DEFPLAN_EXIT_STALE = 3 };
 

@@ -6,17 +6,7 @@
 #include "core/commands/probe.h"
 #include "core/xen/defname.h"
 
-/* $1 the file's own name, so that xl's complaints name it. The text comes on
- * standard input. */
-static const char check_script[] =
-	"umask 077\n"
-	"d=$(mktemp -d \"${TMPDIR:-/tmp}/xendeck.XXXXXX\") || exit 1\n"
-	"trap 'rm -rf \"$d\"' EXIT\n"
-	"trap 'exit 1' HUP INT TERM\n"
-	"f=$d/$1\n"
-	"cat >\"$f\" || exit 1\n"
-	"x=$(command -v xl) || x=xl\n" /* sudo's PATH may lack /usr/local */
-	"$XENDECK_SUDO \"$x\" -N create -q \"$f\" >/dev/null\n";
+extern const char def_check_sh[];
 
 /* $1 the path, $2 what cksum(1) must say of the file that is there: what was
  * read before it was edited; "-": there must be none; "": whatever it is. Of a
@@ -60,8 +50,10 @@ command_def_check(struct argv *w)
 {
 	if (argv_check_path(w, "definition", w->r->arg) != 0)
 		return -1;
-	argv_add_script(w, check_script);
+	argv_add_script(w, def_check_sh);
 	argv_add(w, strrchr(w->r->arg, '/') + 1);
+	if (w->r->arg2 != NULL) /* see defplan_mark_edited */
+		argv_add(w, w->r->arg);
 	return 0;
 }
 

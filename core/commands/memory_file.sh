@@ -11,4 +11,8 @@ if [ "$free" -lt "$needed" ] 2>/dev/null; then
 	exit 1
 fi
 umask 077
-exec "$@" "$file"
+"$@" "$file" && exit
+status=$?
+# xl keeps the guest when it fails, and leaves a partial file. After a signal, that is unknown.
+[ $status -ge 128 ] || rm -f -- "$file"
+exit $status

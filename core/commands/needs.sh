@@ -70,6 +70,7 @@ need_promotes() {
 } 2>/dev/null
 
 # 'CRC SIZE PATH'. xl also exits with 1 when it cannot reach Xen, or read the file.
+# It starts a guest despite its warnings; core/xen/xlaccept.c knows those that are fatal.
 need_accepts() {
 	set -- "${1%% /*}" "/${1#* /}"
 	why=$(need_xl -N create -q "$2" 2>&1 >/dev/null)
@@ -77,7 +78,7 @@ need_accepts() {
 	0:*) need_says yes ;;
 	1: | *'xl context'* | *sudo:* | *'Failed to read config'* | *physinfo* | *'ermission denied'* | *"ERROR:  Can't find"*)
 		need_says cannot "$why" ;;
-	1:*) need_says no "$(printf '%s\n' "$why" | grep -viE '^(warning|Parsing config)|deprecated' | head -n 1)" ;;
+	1:*) need_says no "$(printf '%s\n' "$why" | grep -viE '^(warning|Parsing config|Invalid parameter `|unrecognized argument)|: warning: |deprecated' | head -n 1)" ;;
 	*) need_says cannot "xl has failed: $why" ;;
 	esac
 	[ "$(cksum <"$2")" = "$1" ] || need_says cannot 'the file has changed'

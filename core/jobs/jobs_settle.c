@@ -49,6 +49,7 @@ static const struct row {
 	[REQ_RENAME] = { 20000, 0 },
 	[REQ_MEM_SET] = { 20000, ZERO_SUFFICES },
 	[REQ_VCPU_SET] = { 20000, ZERO_SUFFICES },
+	[REQ_VCPU_PIN] = { 0, ALWAYS_ZERO },
 	[REQ_TRIGGER] = { 0, ALWAYS_ZERO },
 	[REQ_SYSRQ] = { 0, ALWAYS_ZERO },
 	[REQ_DUMP_CORE] = { 0, COPIES },

@@ -25,6 +25,10 @@ defedit_take(struct def *d, struct arena *a, const struct model *m,
 		return err_set(err, ERR_USAGE, "the text has a NUL byte in it");
 	if (!def_read(d, a, text, len))
 		return 0;
+	/* xl words a syntax error better. */
+	if (d->fault != NULL && d->error == NULL)
+		return err_set(err, ERR_FAILED, "xl could not start %.100s with "
+		    "this text: %s", vm->name, d->fault);
 	/* By nothing but the UUID: no VM is called "". */
 	other = model_find_vm(m, vm->cluster, &d->uuid, "");
 	if (other == NULL && strcmp(d->name, vm->name) != 0)

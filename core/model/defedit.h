@@ -14,7 +14,7 @@
 
 /* Takes the text for that VM; *d, which points into it and the arena, is what
  * it says of it, without a name when it is not understood: xl then says what is
- * wrong. -1: it can be no definition, or is another VM's. */
+ * wrong. -1: it can be no definition, could not start, or is another VM's. */
 int defedit_take(struct def *d, struct arena *a, const struct model *m,
     const struct vm *vm, const char *text, size_t len, struct err *err);
 

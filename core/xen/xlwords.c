@@ -14,6 +14,7 @@
 static const struct row {
 	const char *mark, *until, *say;
 } rows[] = {
+	{ "xl would ignore a value: ", "", "%" }, /* from def_check.sh */
 	{ "Migration failed during final handshake", "",
 	    "the migration failed in its final handshake: check both hosts "
 	    "first" },
@@ -34,6 +35,17 @@ static const struct row {
 	    "one of its disks is mounted in dom0: unmount it" },
 	{ "segment kernel too large", "",
 	    "the VM's memory is too small for its kernel: give it more" },
+	{ "segment padding too large", "",
+	    "the VM's memory is too small for its kernel: give it more" },
+	{ "shadow_memkb value ", "",
+	    "its definition has no valid memory: set it to a number of MiB" },
+	{ "Hard affinity completely outside", "",
+	    "this host has none of the CPUs that it is pinned to: correct "
+	    "cpus in its definition" },
+	{ "Setting vcpu affinity: Invalid argument", "",
+	    "its CPU pool has none of those CPUs" },
+	{ "unsupported virtual disk identifier ", "",
+	    "% is not a virtual device such as xvdb" },
 	{ "no loader found: Invalid kernel", "",
 	    "xl cannot load its kernel (Invalid kernel): the file is damaged, "
 	    "or not one for this type of guest" },
@@ -65,6 +77,12 @@ static const struct row {
 	{ "guest didn't acknowledge control request: ", "",
 	    "the guest did not answer within a minute: it is paused, hung or "
 	    "still booting; unpause it, or kill it" },
+	{ "guest didn't acknowledge suspend", "",
+	    "the guest did not answer within a minute: it is paused, hung or "
+	    "still booting" },
+	{ "unable to remove device with path /local/domain/0/backend/vbd/", "",
+	    "the guest has not released the disk, and may still do so: check "
+	    "that it is not hung, and unmount the disk there" },
 	{ "external graceful reboot not possible", "",
 	    "the guest has no PV drivers: use reboot --cold" },
 	{ "external graceful shutdown not possible", "",

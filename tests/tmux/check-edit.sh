@@ -54,5 +54,18 @@ wait_for 'memory: "?512"? becomes "?1024'
 keys y
 wait_for 'Saved dns1 on .* and '
 kept && fail "a text that was written stays"
+
+# What xl would ignore is refused, in the preview or by the host, and the text is kept.
+# shellcheck disable=SC2016
+does 'sed -i "s/^memory.*/memory = \"2G\"/; /^maxmem/d" "$1"'
+keys E
+wait_for 'memory is not a valid number'
+# shellcheck disable=SC2016
+does 'sed -i "s/2G/512/; s/^vcpus.*/vcpus = \"two\"/" "$1"'
+keys e
+wait_for 'becomes "two"'
+keys y
+wait_for "not written; E reopens your text. line [0-9]+: parameter .vcpus' is not a valid"
+kept || fail "a refused text is gone"
 quit_after_jobs q
 echo "all well"

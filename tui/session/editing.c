@@ -16,6 +16,7 @@
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
+#include "core/xen/xlwords.h"
 #include "tui/session/deftext.h"
 
 static void
@@ -210,6 +211,7 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 	    make_plan(e, &missed, text->p, m, vm, err) != 0) {
 		plan_free(&e->plan);
 	} else {
+		defplan_mark_edited(&e->plan);
 		if (e->was != NULL)
 			tell_changes(told, e, &d, vm);
 		warn_excluded(told, e->first, &d, backupstate_rule(m, vm).exclude);
@@ -277,6 +279,20 @@ editing_run(struct editing *e, struct buf *told, const struct model *m,
 
 /* --- Afterwards ------------------------------------------------------------------ */
 
+/* What xl said of the edited text, or NULL. */
+static const char *
+xl_words(const struct job *job)
+{
+	for (size_t i = 0; job != NULL && i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (defplan_is_edited(&s->plan.req) && s->words != NULL &&
+		    s->words[0] != '\0')
+			return s->words;
+	}
+	return NULL;
+}
+
 static const char *
 why(const struct job *job)
 {
@@ -291,8 +307,11 @@ bool
 editing_turn(struct editing *e, const struct jobs *jobs,
     const struct model *m, enum err_kind *kind, char *text, size_t size)
 {
+	const size_t write = defplan_first_write(&e->plan);
 	const struct job *job;
+	const char *words;
 	struct buf hosts;
+	char reason[200];
 
 	if (e->job == 0)
 		return false;
@@ -301,21 +320,29 @@ editing_turn(struct editing *e, const struct jobs *jobs,
 		return false;
 	e->job = 0;
 	*kind = job != NULL && job->state == JOB_DONE ? ERR_NONE : ERR_FAILED;
-	/* The second step writes the file that was edited. */
-	if (*kind != ERR_NONE && (job == NULL || job->nsteps < 2 ||
-	    job->steps[1].state != STEP_DONE)) {
+	words = xl_words(job);
+	if (*kind != ERR_NONE && (job == NULL || job->nsteps <= write ||
+	    job->steps[write].state != STEP_DONE)) {
+		/* The step's own sentence would push xl's reason off the line. */
+		bool refused = words != NULL &&
+		    job->steps[write - 1].state == STEP_FAILED &&
+		    xlwords_explain(reason, sizeof reason, words);
+
 		snprintf(text, size, "%.80s: not written; E reopens your text. "
-		    "%.200s", e->vm.name, why(job));
+		    "%.200s", e->vm.name, refused ? reason : why(job));
 		return true;
 	}
 	buf_init(&hosts, size);
 	put_hosts(&hosts, &e->plan, m);
-	if (*kind == ERR_NONE)
-		snprintf(text, size, "Saved %.100s on %s; the old files are kept.",
-		    e->vm.name, hosts.len > 0 ? hosts.p : "its host");
-	else
+	if (*kind != ERR_NONE)
 		snprintf(text, size, "Saved %.80s on %s, but not on every host: "
 		    "%.200s", e->vm.name, model_host(m, e->host)->name, why(job));
+	else if (words != NULL)
+		snprintf(text, size, "Saved %.80s; its job has xl's warnings. %.*s",
+		    e->vm.name, (int)strcspn(words, "\n"), words);
+	else
+		snprintf(text, size, "Saved %.100s on %s; the old files are kept.",
+		    e->vm.name, hosts.len > 0 ? hosts.p : "its host");
 	buf_free(&hosts);
 	editing_drop(e);
 	return true;

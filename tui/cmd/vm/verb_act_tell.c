@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "core/actions/defplan.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
 #include "core/commands/preview.h"
@@ -126,6 +127,8 @@ tell_done(const struct job *job, size_t i, bool verbose)
 {
 	const struct job_step *s = &job->steps[i];
 
+	if (defplan_is_edited(&s->plan.req) && s->words != NULL)
+		tell_report(stderr, s, "");
 	if ((taskstep_of(&s->plan.req)->reports && s->words != NULL)) {
 		tell_report(stdout, s, "");
 	} else if (is_told_when_done(job, i) &&

@@ -73,6 +73,7 @@ static int
 write_text(struct editing *e, struct session *s, bool keep, bool *again)
 {
 	struct verb_act_end end = { .failed = REQ_NONE };
+	const size_t write = defplan_first_write(&e->plan);
 	int rc = 0;
 
 	if (e->want.dry)
@@ -81,12 +82,11 @@ write_text(struct editing *e, struct session *s, bool keep, bool *again)
 		rc = verb_act_carry_out(s, &e->plan, keep, 0, &end);
 	if (end.failed == REQ_DEF_CHECK)
 		tell_words(end.words);
-	/* The second step writes the file that was edited. */
-	if (end.step > 1)
+	if (end.step > write)
 		fprintf(stderr, "xendeck: written on %s, but not on every host; "
 		    "to try those again, run: xendeck set %s\n",
 		    s->conf.hosts[e->host].name, e->vm.name);
-	if (rc == 0 || end.step > 1)
+	if (rc == 0 || end.step > write)
 		editing_drop(e);
 	*again = end.failed == REQ_DEF_CHECK && e->open;
 	return is_stale(&end) ? ERR_REFUSED : rc;

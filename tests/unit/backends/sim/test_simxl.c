@@ -516,7 +516,7 @@ definitions(void **state)
 	struct request r = definition(REQ_DEF_CHECK, "/etc/xen/x.cfg",
 	    "name = \"x\"\nmemory = [\n");
 
-	assert_has(request(g, &r, 3000), "1: Parsing config from ");
+	assert_has(request(g, &r, 3000), "1: x.cfg:");
 	r = definition(REQ_DEF_CHECK, "/etc/xen/x.cfg", "memory = 64\n");
 	assert_has(request(g, &r, 3000), "Domain name must be specified.\n");
 	r = definition(REQ_DEF_CHECK, "/etc/xen/x.cfg",
