@@ -111,6 +111,20 @@ fallback_check_arrival(const struct model *m, const struct vm *vm,
 	return rc;
 }
 
+/* What only the replica's definition needs is no obstacle, as the present one
+ * comes along. */
+static int
+check_replica(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	struct err fault = { 0 };
+
+	if (reach_with_replica(m, vm, host, &fault) > DEVREACH_INCOMPLETE ||
+	    fault.reason == BECAUSE_POOL_UNUSABLE)
+		return err_set(why, ERR_REFUSED, "%s", fault.msg);
+	return fallback_check_arrival(m, vm, host, why);
+}
+
 int
 fallback_check_needs(const struct model *m, const struct vm *vm, uint32_t host,
     struct err *why)
@@ -118,10 +132,7 @@ fallback_check_needs(const struct model *m, const struct vm *vm, uint32_t host,
 	const struct def *d = def_of_vm(m, vm, host);
 
 	if (fallback_needs_round(m, vm, host))
-		return reach_with_replica(m, vm, host, why) ==
-			DEVREACH_REPLICA ?
-		    fallback_check_arrival(m, vm, host, why) :
-		    -1;
+		return check_replica(m, vm, host, why);
 	if (d == NULL)
 		d = own_def(m, vm);
 	if (devreach_of(m, vm, host, why) != DEVREACH_SAME ||

@@ -41,6 +41,8 @@ def protect(truth, vm, result):
 def start(truth, vm, result):
     if announces_loss(result) and not result.ok and may_have_acted(result):
         vm.warned = True
+    if re.search(r": copy (the last changes|.* to pool)", result.output):
+        forget_replicas(truth, vm, result)
 
 
 def choose(truth, vm, result):

@@ -251,6 +251,14 @@ def must_replicate(walk, vm):
     require(result.ok or not is_safe, f"all hosts are up, but {vm.name} cannot be replicated")
 
 
+def start_on_replica(walk, vm):
+    """The invariants require every write, as the plan announces no loss."""
+    host = walk.random.choice(sorted(host.name for host in vm.replicas))
+    walk.xendeck("shutdown", vm.name, "--yes")
+    line = walk.random.choice((f"start $vm --on {host} --yes", f"move $vm --to {host} --yes"))
+    walk.random.choice((command, command, breaking))(line)(walk, vm)
+
+
 # --- Hosts ---------------------------------------------------------------------
 
 def cut_power(walk, host):
@@ -445,6 +453,8 @@ OPERATIONS = [
     (6, None, create),
     (14, stopped, command("start $vm --yes")),
     (6, living, command("start $vm --on $host --yes")),
+    (2, stopped, command("start $vm --on $other --with-disks --yes")),
+    (8, protected, start_on_replica),
     (10, orphaned, command("start $vm --on $host --confirm-down $vm --yes")),
     (3, running, command("shutdown $vm --yes")),
     (2, running, command("kill $vm --yes")),
