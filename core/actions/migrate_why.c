@@ -11,6 +11,7 @@
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/hoststate.h"
 #include "core/model/libvirt.h"
 #include "core/safety/safety.h"
 #include "core/xen/cpupolicy.h"
@@ -370,6 +371,10 @@ judge_rules(struct migrate_target *t, const struct passage *p)
 void
 migrate_judge_there(struct migrate_target *t, const struct passage *p)
 {
+	if (hostoff_is(p->m, p->to)) {
+		SAY(BLOCKS, "target", "%s is off.", p->to->name);
+		return;
+	}
 	if (p->to->health != HOST_LIVE) {
 		SAY(BLOCKS, "target", "%s is not reporting (%s)%s%s.",
 		    p->to->name, host_health_name(p->to->health),

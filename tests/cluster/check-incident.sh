@@ -32,7 +32,7 @@ expect_mails 0 'new VMs'
 
 say 'power cut'
 power_off alpha
-await 300 'alpha DOWN .* fenced'
+await 300 'alpha OFF .* fenced'
 must wait_for 600 all_run_on_beta
 await 100 '30 restarted on beta'
 shows 'Up to [0-9]+ min of writes lost' || fail 'the screen lacks a loss'

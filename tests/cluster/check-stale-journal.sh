@@ -22,7 +22,7 @@ power_on alpha
 must wait_for 100 is_booted alpha
 must wait_slowly 120 deck failover beta --confirm-down beta --yes
 must wait_for 100 has_guard alpha
-wait_for 180 alarmed 'db: beta is unreachable and may have a newer copy' || fail 'no alarm about db'
+wait_for 180 alarmed 'db: beta is .* and may have a newer copy' || fail 'no alarm about db'
 not runs db || fail 'db runs from its old disk'
 
 power_on beta
