@@ -158,7 +158,7 @@ next_of(const struct job *job, const struct tally *t, const struct vm *vm)
 		return AFTERMATH_INSPECT;
 	if (!t->placed && (!t->changed || was_not_created(t, vm)))
 		return AFTERMATH_REPEAT;
-	if (t->vm != NULL && t->unstarted && !t->lacks_more &&
+	if ((t->vm != NULL || t->defined) && t->unstarted && !t->lacks_more &&
 	    job->goal == NULL && (vm == NULL || vm->ncopies == 0))
 		return AFTERMATH_START;
 	return AFTERMATH_INSPECT;
@@ -189,6 +189,5 @@ aftermath_of(struct aftermath *out, const struct job *job,
 		buf_puts(&state, "; temporary data is removed");
 	snprintf(out->state, sizeof out->state, "%s", state.p);
 	out->next = next_of(job, &t, vm);
-	out->vm = t.vm != NULL ? t.vm->name : NULL;
 	buf_free(&state);
 }

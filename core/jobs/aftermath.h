@@ -9,14 +9,13 @@
 enum aftermath_next {
 	AFTERMATH_INSPECT, /* a part is done, or may be */
 	AFTERMATH_REPEAT,  /* the same command, once the cause is fixed */
-	AFTERMATH_START,   /* only the VM's start is missing */
+	AFTERMATH_START,   /* only starts are missing */
 	AFTERMATH_REPAIR,  /* a storage task's recovery is unfinished */
 };
 
 struct aftermath {
 	char state[1024]; /* "create web: failed; web was not created" */
 	enum aftermath_next next;
-	const char *vm; /* the job's only VM, borrowed; or NULL */
 };
 
 void aftermath_of(struct aftermath *out, const struct job *job,

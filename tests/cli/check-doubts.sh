@@ -72,6 +72,7 @@ burn
 deck 1 c backup restore --all --on alpha --start --yes
 same /dev/alpha/db-xvda "$tmp/was/saved/root"
 says err 'web is restored, but not started'
+says err 'then run: xendeck start db$'
 is_empty alpha
 echo $kernel >>"$tmp/alpha/has"
 sed -i "s/; cpus.*//" "$tmp/alpha/etc/web.cfg"

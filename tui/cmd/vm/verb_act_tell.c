@@ -268,6 +268,19 @@ tell_state(const struct job *job, const struct model *m)
 	fprintf(stderr, "xendeck: %s\n", a.state);
 }
 
+static void
+put_unstarted(struct buf *out, const struct job *job)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (s->plan.req.op != REQ_START || s->state == STEP_DONE)
+			continue;
+		buf_puts(out, " ");
+		quote_argv(out, (const char *const[]){ s->plan.req.name, NULL });
+	}
+}
+
 void
 verb_act_tell_next(const struct job *job, const struct model *m, bool kept)
 {
@@ -284,9 +297,9 @@ verb_act_tell_next(const struct job *job, const struct model *m, bool kept)
 	} else if (a.next == AFTERMATH_REPEAT) {
 		fputs("Next: fix the cause, then run the command again\n", stderr);
 	} else if (a.next == AFTERMATH_START) {
-		quote_argv(&name, (const char *const[]){ "xendeck", "start", a.vm,
-		    NULL });
-		fprintf(stderr, "Next: fix the cause, then run: %s\n", name.p);
+		put_unstarted(&name, job);
+		fprintf(stderr, "Next: fix the cause, then run: xendeck start%s\n",
+		    name.p);
 	} else if (kept) {
 		fprintf(stderr, "Next: see which steps are done: xendeck history "
 		    "--job %s\n", job->key);
