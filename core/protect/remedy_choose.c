@@ -407,6 +407,8 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 		return remedy_for_host(m, model_host(m, vm->host));
 	if ((failed = poolfault_host(m, vm)) != MODEL_NONE)
 		return for_failed_pool(m, vm, failed);
+	if (vm->state == VM_SHUTDOWN && vm_main(vm)->reason == REASON_SUSPEND)
+		return (struct remedy){ REMEDY_REPAIR, .vm = vm };
 	if (vm->ncopies > 0)
 		return (struct remedy){ REMEDY_KILL, .vm = vm };
 	r = for_stopped(m, vm);

@@ -21,7 +21,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_STOP_AND_START] = { REMEDY_IS_COMMAND, .words = "stop %Q",
 	    .note = "Then start it again" },
 	[REMEDY_KILL] = { REMEDY_IS_COMMAND, .words = "kill %Q",
-	    .note = "then run xendeck start %Q" },
+	    .note = "Then start it again" },
 	[REMEDY_KILL_COPY] = { REMEDY_IS_COMMAND, .words = "kill %Q --on %H" },
 	[REMEDY_KILL_TO_RESTORE] = { REMEDY_IS_COMMAND, .words = "kill %Q",
 	    .revives = true },

@@ -114,13 +114,14 @@ deck 0 c console broken --log
 says out 'Kernel panic'
 
 round='a domain that stays after its shutdown'
-for vm in stuck preserved; do guest alpha $vm; done
+for vm in stuck preserved saving; do guest alpha $vm; done
 echo 'on_poweroff = "preserve"' >>"$tmp/alpha/etc/preserved.cfg"
 runs alpha stuck ---s--
 runs alpha preserved ---s--
+runs alpha saving ---ss-
 deck 6 c status
 says out 'down, but should run: stuck$'
-in_order 'xendeck kill stuck' 'xendeck start stuck'
+in_order 'xendeck kill stuck' 'Then start it'
 deck 0 c kill stuck --yes
 deck 0 c start stuck --yes
 deck 6 c status

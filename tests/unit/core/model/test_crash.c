@@ -152,6 +152,8 @@ a_domain_that_stays_is_down(void **state)
 		assert_int_equal(gap_at(130), GAP_NONE);
 		assert_int_equal(gap_at(191), rows[i].soon);
 		assert_int_equal(gap_at(3700), rows[i].late);
+		assert_int_equal(remedy_for_down(w.model, web_at(3701)).id,
+		    d->reason == REASON_SUSPEND ? REMEDY_REPAIR : REMEDY_KILL);
 		world_free(&w);
 	}
 }
