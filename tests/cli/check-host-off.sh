@@ -5,11 +5,12 @@
 . "$(dirname "$0")/../lib/thin.sh"
 
 # The examples of all commands that end by themselves and name no address or path.
+# Those that set hosts up log in without the journal, and are left out.
 # Those that would act get --dry-run. make check takes the first of each report.
 examples() {
 	local command flags
 	"$build/xendeck" help --all | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?) .*/\1/p' |
-	    grep -vE '^(console|edit|guard|record|rehearse|top|vnc|wall|watch|init|trust|host add|fence add|notify|run|checks add)' |
+	    grep -vE '^(console|edit|guard|record|rehearse|top|vnc|wall|watch|init|trust|host add|ha enable|fence add|notify|run|checks add)' |
 	    while read -r command; do
 		# shellcheck disable=SC2086 # one or two words
 		"$build/xendeck" $command --help >"$tmp/help"
@@ -21,14 +22,15 @@ examples() {
 }
 
 walk() { # ERROR RENAMES OPTIONS...
-	local words off=0
+	local words off=0 noisy=
 	while read -r name; do
 		eval "words=($name)"
 		timeout 120 "$build/xendeck" "${@:3}" "${words[@]}" >"$tmp/out" 2>&1 </dev/null
 		[ $? -lt 124 ] || fail 'it hangs or crashes'
-		! tr -s ' \n' ' ' <"$tmp/out" | grep -qE "$1" || fail 'it prints the connection error'
+		! tr -s ' \n' ' ' <"$tmp/out" | grep -qE "$1" || noisy+="$name; "
 		! grep -q ' is off' "$tmp/out" || off=$((off + 1))
 	done < <(sed -E "$2" "$tmp/examples")
+	[ -z "$noisy" ] || fail "these print the connection error: $noisy"
 	[ $off -ge 10 ] || fail "only $off commands call the host off"
 }
 
