@@ -41,6 +41,16 @@ drbd_rows() {
 		if (/ disk\( Negotiating -> UpToDate/ && !compared[m]) blind[m] = !ahead[m]
 		if (/Primary/) blind[m] = 0
 	}
+	# [10512.136930] drbd db-xvda: peer( Primary -> Unknown ) conn( Connected -> NetworkFailure )
+	# A line names a resource or a minor. A peer that left in order may have stopped its VM only for that.
+	function follow_peer(key,    role) {
+		if (/peer\( Primary -> Unknown/) role = "Primary"
+		else if (/peer\( Secondary -> Unknown/) role = /-> TearDown/ ? "" : "Secondary"
+		else if (!/role\( Secondary -> Primary|Handshake/) return
+		was[key] = role
+		was_at[key] = NR
+	}
+	function peer_was(r) { return was_at["drbd " r] + 0 > was_at["drbd" minor[r]] + 0 ? was["drbd " r] : was["drbd" minor[r]] }
 	function is_blind(r) {
 		if (minor[r] in blind) return blind[minor[r]]
 		return peer[r] == "Diskless" && !written[r] && !current[minor[r]]
@@ -58,6 +68,7 @@ drbd_rows() {
 	function put_side(path, r,    words) {
 		words = "minor:" minor[r] " peer-disk:" peer[r]
 		if (taken[r]) words = words " peer-primary"
+		if (link[r] != "Connected" && peer_was(r) != "") words = words " peer-was:" peer_was(r)
 		if (ours[r]) words = words " ours"
 		if (fenced[r]) words = words " fenced"
 		if (stonith[r] && !async[r] && !calls_us[r]) words = words " other-handler"
@@ -99,6 +110,7 @@ drbd_rows() {
 	}
 	$1 == "==" { part = $2; next }
 	part == "files" { if ($0 == "handler") handler = 1; else if (sub(/.*\./, "")) current[$0] = 1 }
+	part == "log" && match($0, / drbd( [^ :]+|[0-9]+)/) { follow_peer(substr($0, RSTART + 1, RLENGTH - 1)) }
 	part == "log" && match($0, /[^ ]+: (Starting worker|Handshake)/) {
 		split(substr($0, RSTART), named, ":")
 		unmet[named[1]] = /Starting worker/
@@ -153,7 +165,8 @@ drbd_needs() { # ROOT
 }
 
 # events2 has one format in DRBD 8.4.6 and later, and in 9. Only the kernel's log
-# tells a split brain from a disconnect by hand, and whether a side has met its peer.
+# tells a split brain from a disconnect by hand, whether a side has met its peer, and
+# which role that peer had last.
 # Nothing here opens a device, as that may be frozen.
 health_drbd() {
 	health_query drbdsetup events2 --now --statistics all || return
@@ -162,7 +175,7 @@ health_drbd() {
 	'exists -') return 0 ;;
 	*StandAlone* | *connection:Connecting* | *peer-disk:Diskless* | *peer-disk:Failed*)
 		log=$(dmesg | grep -E -e 'drbd.*(Split-Brain detected but unres|(conn|repl)\( [A-Za-z]* -> (WFBitMap|Established))' \
-		    -e 'drbd.*: (Starting worker|Handshake.* successful|attached to UUIDs|uuid_compare|.*Primary|.*-> UpToDate)')
+		    -e 'drbd.*: (Starting worker|Handshake.* successful|attached to UUIDs|uuid_compare|.*Primary|.*-> (UpToDate|Unknown))')
 		;;
 	*'exists -'*) ;;
 	*)

@@ -91,6 +91,38 @@ mirror_user(const struct model *m, uint32_t host, const char *path)
 	return NULL;
 }
 
+/* Whether no other host can be the peer of that side. */
+static bool
+is_peer_of(const struct model *m, uint32_t host, const struct mirror_side *s)
+{
+	uint32_t peer = mirror_peer(m, s->host, s->path);
+
+	if (peer != MODEL_NONE)
+		return peer == host;
+	FOR_EACH_HOST (h, m)
+		if (h->id != host &&
+		    h->cluster == model_host(m, host)->cluster &&
+		    model_defs(m, h->id) == NULL)
+			return false;
+	return true;
+}
+
+/* The host's own last report is newer if that already shows no link. */
+enum mirror_role
+mirror_last_role(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side own, other;
+	size_t at = 0;
+
+	if (!mirror_next_disk(path, mirror_def(m, vm), &at) ||
+	    !mirror_peer_side(&other, m, host, path) || !other.fresh ||
+	    other.primary || !is_peer_of(m, host, &other) ||
+	    (mirror_side(&own, m, host, path) && own.link != MIRROR_CONNECTED))
+		return MIRROR_ROLE_UNKNOWN;
+	return other.peer_was;
+}
+
 /* --- Its state --- */
 
 static void note(struct mirror *out, enum mirror_state state, const char *fmt,

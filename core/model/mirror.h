@@ -26,6 +26,12 @@ enum mirror_link {
 	MIRROR_CONNECTED,
 };
 
+enum mirror_role {
+	MIRROR_ROLE_UNKNOWN,
+	MIRROR_SECONDARY,
+	MIRROR_PRIMARY,
+};
+
 /* The texts are the model's. An older agent reports only the members up to
  * `link`. */
 struct mirror_side {
@@ -37,6 +43,8 @@ struct mirror_side {
 	enum mirror_link link;
 	enum mirror_data peer_disk;
 	bool peer_primary;
+	/* When the link broke, unless this side has been Primary since. */
+	enum mirror_role peer_was;
 	bool ours;   /* xendeck has created it */
 	bool fenced; /* protocol C, resource-and-stonith and our handler */
 	bool other_handler; /* the same, but with the operator's handler */
@@ -90,6 +98,11 @@ bool mirror_has(const struct model *m, const struct vm *vm);
 /* The VM of that host's cluster that has the disk; or NULL. */
 const struct vm *
 mirror_user(const struct model *m, uint32_t host, const char *path);
+
+/* That host's role for the VM's disks when its peer lost it. The hotplug script
+ * makes a side Primary while its VM runs there. */
+enum mirror_role
+mirror_last_role(const struct model *m, const struct vm *vm, uint32_t host);
 
 /* In ascending order of concern. A VM has the worst state of its disks. */
 enum mirror_state {

@@ -92,6 +92,10 @@ read_details(struct mirror_side *s, const char *words)
 
 	s->peer_disk = data_of(value_of(words, "peer-disk:"));
 	s->peer_primary = has_word(words, "peer-primary");
+	if (has_word(words, "peer-was:Primary"))
+		s->peer_was = MIRROR_PRIMARY;
+	else if (has_word(words, "peer-was:Secondary"))
+		s->peer_was = MIRROR_SECONDARY;
 	s->ours = has_word(words, "ours");
 	s->fenced = has_word(words, "fenced");
 	s->other_handler = has_word(words, "other-handler");

@@ -1,12 +1,14 @@
 /* What ran on a host that has been down since before this model began. The
  * journal may know, but it may be lost or old, and the records on the other
- * hosts are not. So a replica shows its VM on its source, and a VM that has
- * since been promoted elsewhere is taken off. */
+ * hosts are not. So a replica shows its VM on its source, a mirror shows it on
+ * the lost Primary, and a VM that has since been promoted elsewhere is taken
+ * off. */
 #include <string.h>
 
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/mirror.h"
 #include "core/model/model_priv.h"
 #include "core/model/replication.h"
 #include "core/model/wanted.h"
@@ -77,6 +79,15 @@ arrived_ms(const struct model *m, const struct vm *vm, const struct host *h)
 	    0;
 }
 
+/* Whether no host has shown the VM to this model. */
+static bool
+is_unseen(const struct model *m, const struct vm *vm)
+{
+	return vm->ncopies == 0 &&
+	    (vm->seen_on == MODEL_NONE ||
+		is_unobserved(model_host(m, vm->seen_on)));
+}
+
 /* Whether the VM, which ran on that host at that time, is missing since. A
  * later report or stop overrules that. */
 static bool
@@ -86,9 +97,7 @@ is_missing(const struct model *m, const struct vm *vm, const struct host *h,
 	const struct notice *stop =
 	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name);
 
-	return ran_ms > 0 && vm->ncopies == 0 &&
-	    (vm->seen_on == MODEL_NONE ||
-		is_unobserved(model_host(m, vm->seen_on))) &&
+	return ran_ms > 0 && is_unseen(m, vm) &&
 	    (!h->seen || h->last_wall_ms < ran_ms) &&
 	    (stop == NULL ||
 		(notice_at_ms(stop) < ran_ms &&
@@ -149,16 +158,42 @@ add_replicated(struct model *m, const struct hostcopy *c)
 		seat(m, h, vm, c->def);
 }
 
-/* The VMs without records. */
+/* Without a UUID, it may have gone on as a namesake, and the peer reports its
+ * own promotion only seconds later. */
+static bool
+was_primary(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	for (const struct vm *x = NULL; (x = model_vm_named(m, vm, x)) != NULL;)
+		if (!is_unseen(m, x))
+			return false;
+	return mirror_last_role(m, vm, h->id) == MIRROR_PRIMARY &&
+	    !wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR);
+}
+
+/* Whether a job has brought it there. Without a report of that host, only the
+ * VMs count that another host could start. A simulated host has no past. */
+static bool
+has_arrived(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	if (!is_missing(m, vm, h, arrived_ms(m, vm, h)) ||
+	    mirror_last_role(m, vm, h->id) == MIRROR_SECONDARY)
+		return false;
+	return h->seen ||
+	    (m->conf->hosts[h->id].transport != TRANSPORT_SIM && vm->defined &&
+		devreach_is_shared(m, vm, h->id, vm->def_host));
+}
+
+/* The VMs without replicas. */
 static void
 add_arrived(struct model *m, struct host_node *h)
 {
 	FOR_EACH_VM (vm, m) {
 		const struct def *d;
 
-		if (vm->cluster == h->pub.cluster && h->pub.seen &&
-		    is_missing(m, vm, &h->pub, arrived_ms(m, vm, &h->pub)) &&
-		    current_holder(m, vm) == MODEL_NONE &&
+		if (vm->cluster == h->pub.cluster &&
+		    (was_primary(m, vm, &h->pub) ||
+			(has_arrived(m, vm, &h->pub) &&
+			    current_holder(m, vm) == MODEL_NONE)) &&
 		    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
 			seat(m, h, vm, d);
 	}
@@ -173,7 +208,7 @@ has_moved_on(const struct model *m, const struct vm *vm, const struct host *h)
 	const struct hostcopy *top = current_newest(m, vm);
 	uint32_t holder = current_holder(m, vm);
 
-	if (holder == h->id)
+	if (holder == h->id || mirror_last_role(m, vm, h->id) == MIRROR_PRIMARY)
 		return false;
 	if (top != NULL && top->r.role == COPYRECORD_GONE &&
 	    copyrecord_has(&top->r.overruled, h->name))
