@@ -111,6 +111,9 @@ void journal_note_definition(struct journal *j,
 /* What a host says now; costs little when it is what it said before. */
 void journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
     int64_t wall_ms);
+/* The same at once, however short this process lives. */
+void journal_put_heard(struct journal *j, uint32_t host, const struct obs *o,
+    int64_t wall_ms);
 void journal_ask_heard(struct journal *j, uint32_t host);
 
 /* Somebody has seen an alarm, for so long. until_ms 0: no more. */

@@ -110,8 +110,9 @@ hash_of(const struct obs *o)
 	return h;
 }
 
-static void
-put(struct journal *j, uint32_t host, const struct obs *o, int64_t wall_ms)
+void
+journal_put_heard(struct journal *j, uint32_t host, const struct obs *o,
+    int64_t wall_ms)
 {
 	const struct conf_host *c = &j->conf->hosts[host];
 	struct wire_encoder *e = wire_encoder_new();
@@ -140,7 +141,7 @@ journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
 	if (x->first_ms == 0)
 		x->first_ms = wall_ms;
 	/* A wall clock may go back. On a host, the next guard depends on it. */
-	if (conf_self(j->conf) == CONF_NO_HOST &&
+	if (conf_self(j->conf) == CONF_NO_HOST && !j->conf->sim.sandbox &&
 	    wall_ms - x->first_ms < FIRST_MS && wall_ms >= x->first_ms)
 		return;
 	hash = hash_of(o);
@@ -149,7 +150,7 @@ journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
 		return;
 	x->hash = hash;
 	x->put_ms = wall_ms;
-	put(j, host, o, wall_ms);
+	journal_put_heard(j, host, o, wall_ms);
 }
 
 void

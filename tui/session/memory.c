@@ -1,6 +1,7 @@
 /* See memory.h. */
 #include "tui/session/memory.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "backends/journal/journal.h"
@@ -67,14 +68,19 @@ note_missing(struct memory *m, uint32_t host, const struct defs *was,
 	}
 }
 
+/* Outside the sandbox, simulated hosts begin anew each time. */
+static bool
+has_past(const struct conf *conf, uint32_t host)
+{
+	return conf->sim.sandbox || conf->hosts[host].transport != TRANSPORT_SIM;
+}
+
 void
 memory_take(struct memory *m, const struct event *e)
 {
 	if (!m->hosts || e->host >= m->s->conf.nhosts)
 		return;
-	/* Outside the sandbox, simulated ones begin anew each time. */
-	if (e->type == EVENT_OBS && (m->s->conf.sim.sandbox ||
-	    m->s->conf.hosts[e->host].transport != TRANSPORT_SIM))
+	if (e->type == EVENT_OBS && has_past(&m->s->conf, e->host))
 		journal_note_heard(m->journal, e->host, e->u.obs, e->wall_ms);
 	if (e->type != EVENT_DEFS)
 		return;
@@ -93,6 +99,64 @@ memory_written(struct memory *m, const struct request *r)
 	defs = defs_read(NULL, &file, 1, NULL);
 	note_defs(m, r->host, defs);
 	defs_unref(defs);
+}
+
+/* --- A host that is about to die -------------------------------------------------- */
+
+static struct obs_dom
+dom_of(struct arena *a, const struct vm *vm, const struct vm_copy *c)
+{
+	static const char *const suffixes[] = { [COPY_PLAIN] = "",
+		[COPY_INCOMING] = "--incoming",
+		[COPY_MIGRATEDAWAY] = "--migratedaway" };
+	char name[OBS_NAME_MAX + sizeof "--migratedaway"];
+	struct obs_dom d;
+
+	obs_dom_init(&d);
+	if (c->name != NULL) {
+		snprintf(name, sizeof name, "%s%s", c->name, suffixes[c->role]);
+		d.name = arena_strdup(a, name);
+	}
+	d.domid = c->domid;
+	d.uuid = vm->uuid;
+	d.type = c->type;
+	d.flags = c->flags;
+	d.reason = c->reason;
+	d.vcpus = c->vcpus;
+	d.vcpus_max = c->vcpus_max;
+	d.mem_kb = c->mem_kb;
+	d.maxmem_kb = c->maxmem_kb;
+	d.start_s = c->start_s;
+	d.nics = vm->detail.nics;
+	d.nnics = vm->detail.nnics;
+	d.disks = vm->detail.disks;
+	d.ndisks = vm->detail.ndisks;
+	return d;
+}
+
+/* From the model, as the last observation may be older than this journal link. */
+void
+memory_keep_report(struct memory *m, uint32_t host)
+{
+	const struct host *h = model_host(m->s->model, host);
+	struct obs o;
+
+	if (!m->hosts || !h->seen || h->recalled || !has_past(&m->s->conf, host))
+		return;
+	obs_init(&o);
+	o.wall_ms = h->clock_ms;
+	o.t_ns = h->t_ns;
+	o.host = h->facts;
+	o.doms = arena_array(&o.mem, h->ncopies + 1, sizeof *o.doms);
+	o.doms[o.ndoms++] = h->dom0;
+	FOR_EACH_VM (vm, m->s->model)
+		for (size_t i = 0; i < vm->ncopies; i++)
+			if (vm->copies[i].host == host && o.ndoms <= h->ncopies)
+				o.doms[o.ndoms++] = dom_of(&o.mem, vm,
+				    &vm->copies[i]);
+	obs_normalise(&o);
+	journal_put_heard(m->journal, host, &o, h->last_wall_ms);
+	obs_free(&o);
 }
 
 /* --- Hosts that died before ------------------------------------------------------- */

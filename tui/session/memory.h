@@ -29,6 +29,8 @@ void memory_end(struct memory *m);
 void memory_take(struct memory *m, const struct event *e);
 /* Of a definition that a job has written: the host may die before it reports it. */
 void memory_written(struct memory *m, const struct request *r);
+/* Before a host loses its power: a short command has not stored its report. */
+void memory_keep_report(struct memory *m, uint32_t host);
 void memory_turn(struct memory *m);
 
 #endif

@@ -27,6 +27,8 @@
 #include "core/model/backupstate.h"
 #include "core/model/copyindex.h"
 #include "core/model/decision.h"
+#include "core/model/devreach.h"
+#include "core/model/mirror.h"
 #include "core/model/poolfill.h"
 #include "core/protect/poolfault.h"
 #include "tui/session/asking.h"
@@ -320,6 +322,24 @@ keep_oath(struct work *w, const struct job *job, const struct request *q)
 	}
 }
 
+/* The failover that follows a fence may be another command. And a failed start makes
+ * DRBD forget that the lost peer was Primary. */
+static void
+remember_host(struct work *w, const struct request *q)
+{
+	const struct model *m = w->s->model;
+
+	if (q->op != REQ_FENCE || q->arg == NULL)
+		return;
+	if (request_proves_off(q))
+		memory_keep_report(&w->memory, q->host);
+	FOR_EACH_VM (vm, m)
+		if (vm_copy_on(vm, q->host) != NULL &&
+		    mirror_last_role(m, vm, q->host) == MIRROR_PRIMARY)
+			devreach_note_start(m, vm, q->host,
+			    &(struct notice_sink){ put_notice, w });
+}
+
 /* What was done on purpose alarms nobody, here or at another console. */
 static void
 excuse_step(struct work *w, const struct job_step *s)
@@ -472,6 +492,8 @@ carry_out(struct work *w, const struct job_effect *e)
 		/* What a task leaves unfinished is stored before its outcome. */
 		if (is_task_outcome(e))
 			jobs_notices_of(e, w->s->model, &notices);
+		if (e->record == RECORD_INTENT)
+			remember_host(w, &e->job->steps[e->step].plan.req);
 		journal_write(w->journal, e);
 		if (e->record == RECORD_INTENT)
 			keep_oath(w, e->job, &e->job->steps[e->step].plan.req);
