@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/wanted.h"
 #include "core/planner/fleet_arrivals.h"
 #include "core/planner/fleet_disks.h"
 #include "core/planner/fleet_model.h"
@@ -131,6 +132,22 @@ only_away(struct replan *r)
 	}
 }
 
+/* A dead host's stored report may be older than the stop of a VM in it. */
+static void
+keep_stopped(struct fleet *f, const struct model *m)
+{
+	for (struct fleet_vm *x = f->vms; x < f->vms + f->nvms; x++) {
+		const struct vm *vm = model_vm(m, x->id);
+
+		if (vm != NULL && vm->ncopies == 1 &&
+		    model_host(m, vm->host)->recalled &&
+		    wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR) &&
+		    notice_at_ms(notice_find(m, NOTICE_STOPPED, vm->cluster,
+			vm->name)) > model_host(m, vm->host)->last_wall_ms)
+			x->wanted = false;
+	}
+}
+
 /* Another host of its cluster, if none of them answers; else NULL. */
 static const struct host *
 find_unreachable_peer(const struct host *h, const struct model *m)
@@ -150,7 +167,9 @@ find_unreachable_peer(const struct host *h, const struct model *m)
 /* --- The plan
  * ------------------------------------------------------------------- */
 
-/* Nothing to be done and nobody knows what is to be done are two answers. */
+/* Nothing to be done and nobody knows what is to be done are two answers. A
+ * failover still proves its host off, and names the VMs in doubt: staydown.h.
+ */
 static int
 check_seen(const struct replan *r, const struct model *m, struct err *err)
 {
@@ -170,19 +189,17 @@ check_seen(const struct replan *r, const struct model *m, struct err *err)
 			    "it is unknown what ran on %.64s, and %.64s is "
 			    "unreachable too: %.300s",
 			    h->name, peer->name, peer->reason);
-		if (!r->told && h != NULL &&
+		if (!r->told && !r->failover && h != NULL &&
 		    (!h->seen || (h->recalled && r->goal.kind != REORG_DOWN)))
 			return err_set(err, ERR_UNREACHABLE,
 			    "%.64s has been unreachable since xendeck started, "
 			    "so it is unknown what %s",
 			    model_host(m, id)->name,
 			    r->goal.kind == REORG_DOWN ?
-				"ran there: plan in a "
-				"console that saw it, or start its VMs by "
-				"name" :
+				"ran there; a failover names the VMs that "
+				"may have" :
 				"runs there: try again when it answers, or, if "
-				"it is down, plan \"down\" in a console that "
-				"saw it");
+				"it is down, fail it over");
 	}
 	return 0;
 }
@@ -194,6 +211,7 @@ replan_look(struct replan *r, const struct model *m, struct err *err)
 	r->heeded = 0;
 	if (r->failover || r->goal.kind == REORG_DOWN) {
 		fleet_for_failover(&r->fleet, m, r->cluster);
+		keep_stopped(&r->fleet, m);
 	} else {
 		fleet_of_model(&r->fleet, m, r->cluster);
 		r->fleet.with_disks = r->with_disks ||

@@ -37,7 +37,15 @@ round='a reset, and a world that cannot be read'
 box 0 --reset
 box 1 info web5
 [ ! -e "$XDG_STATE_HOME/xendeck/journal.db" ] || fail 'it has used the real journal'
+
+round='the fence has stored what ran on the other host'
+box 0 fence falke off --yes
+box 0 failover falke --yes
+says out '^mail runs on adler'
+says out 'falke: 6 GiB of 28 GiB in use'
+lacks err 'restore|unknown whether'
 exhaustive || exit 0
+box 0 --reset
 
 box 0 stop db2 --yes
 truncate -s -9 "$folder/world"

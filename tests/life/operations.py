@@ -289,12 +289,10 @@ def fail_over(walk, host):
         if vm.home is host and announces_loss(result) and result.status in (1, 7):
             vm.warned = True
     # No guard or console has seen what ran there. Where no round shows it either, it names the VM for the operator.
-    named = re.findall(r"\w+", "".join(re.findall(r"defined? (.*), which runs? nowhere now", result.output)))
+    named = re.findall(r"\w+", "".join(re.findall(r"unknown whether (.*) ran on", result.output)))
     named += re.findall(r"(\w+) was stopped when last seen", result.output)
     if "what was started or moved there since is unknown" in result.output:
         named += [vm.name for vm in walk.truth.living() if vm.shared or vm.mirrored]
-    if "start its VMs by name" in result.output:
-        named += [vm.name for vm in walk.truth.living() if vm.shared or vm.replicas or vm.mirrored]
     for vm in walk.truth.living():
         if vm.crashed and vm.home is host and not vm.ran_in_round and vm.name in named:
             walk.note("as recommended:")

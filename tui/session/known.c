@@ -10,7 +10,10 @@
 #include "core/base/utf8.h"
 #include "core/base/words.h"
 #include "core/model/current.h"
+#include "core/model/hostoff.h"
+#include "core/model/mirror.h"
 #include "core/model/replication.h"
+#include "core/model/wanted.h"
 #include "tui/term/loop.h"
 #include "tui/term/text.h"
 
@@ -98,7 +101,8 @@ known_recall_hosts(struct session *s)
 	for (uint32_t h = 0; h < s->conf.nhosts; h++)
 		if (model_host(s->model, h)->health != HOST_LIVE &&
 		    !model_host(s->model, h)->seen &&
-		    s->conf.hosts[h].transport != TRANSPORT_SIM)
+		    (s->conf.sim.sandbox ||
+		    s->conf.hosts[h].transport != TRANSPORT_SIM))
 			wiring_recall(&s->conf, h, s->model);
 	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
 }
@@ -127,6 +131,28 @@ add_idle(void *arg, const char *name)
 	x->names = x_grow(x->names, x->n, &x->cap, sizeof *x->names);
 	utf8_clean(clean, sizeof clean, name, strlen(name));
 	x->names[x->n++] = x_strdup(clean);
+}
+
+static void
+free_idle(struct idle *x)
+{
+	while (x->n > 0)
+		x_free(x->names[--x->n]);
+	x_free(x->names);
+}
+
+void
+known_recall_idle(struct session *s)
+{
+	for (uint32_t h = 0; s->reel == NULL && h < s->conf.nhosts; h++) {
+		struct idle x = { .s = s, .cluster = s->conf.hosts[h].cluster };
+
+		if (!is_silent(s, h))
+			continue;
+		wiring_defined(&s->conf, h, add_idle, &x);
+		recall_host(s, h, (const char *const *)x.names, x.n, NULL);
+		free_idle(&x);
+	}
 }
 
 /* Those whose disks are not known to be on another host. */
@@ -161,24 +187,27 @@ tell_idle(const struct session *s, uint32_t host)
 		    "xendeck start %s --confirm-down %s\n",
 		    x.n > 1 ? "" : "s",
 		    x.names[0], x.names[0]);
-	while (x.n > 0)
-		x_free(x.names[--x.n]);
-	x_free(x.names);
+	free_idle(&x);
 }
 
-/* They may have been started since their last round. */
+/* They may have been started since their last round, or since their stop. */
 static void
-tell_replicated(const struct model *m, uint32_t host)
+tell_stopped(const struct model *m, uint32_t host)
 {
 	struct replica r;
 
-	FOR_EACH_VM (vm, m)
-		if (vm->ncopies == 0 && current_holder(m, vm) == host &&
-		    replication_newest(&r, m, vm))
+	FOR_EACH_VM (vm, m) {
+		bool has_replica = vm->ncopies == 0 &&
+		    current_holder(m, vm) == host && replication_newest(&r, m, vm);
+
+		if (has_replica || (vm->ncopies == 0 &&
+		    mirror_last_role(m, vm, host) == MIRROR_PRIMARY &&
+		    wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR)))
 			fprintf(stderr, "xendeck: %s was stopped when last seen; to "
-			    "start its replica, make sure that its host is off, and run: "
-			    "xendeck start %s --confirm-down %s\n",
-			    vm->name, vm->name, vm->name);
+			    "start its %s, make sure that its host is off, and run: "
+			    "xendeck start %s --confirm-down %s\n", vm->name,
+			    has_replica ? "replica" : "mirror", vm->name, vm->name);
+	}
 }
 
 static void
@@ -193,6 +222,16 @@ tell_backed_up(const struct model *m, const struct host *h)
 		    h->name);
 }
 
+/* Whether the host was fenced right after its last report. */
+static bool
+was_seen_to_die(const struct model *m, const struct host *h)
+{
+	enum { FENCE_MS = 60 * 1000 };
+	int64_t fenced_ms = hostoff_proven_ms(m, h);
+
+	return fenced_ms != 0 && fenced_ms - h->last_wall_ms < FENCE_MS;
+}
+
 void
 known_tell(const struct session *s, uint32_t host)
 {
@@ -200,16 +239,23 @@ known_tell(const struct session *s, uint32_t host)
 	char age[TEXT_MAX];
 
 	if (!h->seen || h->recalled)
-		tell_replicated(s->model, host);
-	if (!h->seen) {
-		if (h->ncopies > 0)
-			fprintf(stderr, "xendeck: only the VMs with a replica are "
-			    "known to have run on %s\n", h->name);
-		tell_idle(s, host);
-		tell_backed_up(s->model, h);
-	} else if (h->recalled) {
+		tell_stopped(s->model, host);
+	if (h->recalled && !was_seen_to_die(s->model, h)) {
 		text_age(age, mono_diff_ms(model_now(s->model), h->last));
 		fprintf(stderr, "xendeck: %s was last seen %s ago: what was "
 		    "started or moved there since is unknown\n", h->name, age);
 	}
+}
+
+void
+known_tell_ways(const struct session *s, uint32_t host)
+{
+	const struct host *h = model_host(s->model, host);
+
+	known_tell(s, host);
+	if (h->seen)
+		return;
+	tell_idle(s, host);
+	if (h->ncopies == 0)
+		tell_backed_up(s->model, h);
 }

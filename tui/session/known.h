@@ -17,9 +17,14 @@ bool known_recall(struct session *s, const char *const *names, size_t n,
 /* The same for all that hosts which do not answer said last. */
 void known_recall_hosts(struct session *s);
 
-/* Says on stderr how old it is what is known of a host that was dead before; where
- * nothing is, which VMs it defined that no host has which answers: it may have run
- * them. */
+/* For hosts without a stored report: their definitions of the VMs that run nowhere. */
+void known_recall_idle(struct session *s);
+
+/* Prints on stderr how old the knowledge of a host is that was dead before, and which
+ * of its VMs were stopped then. */
 void known_tell(const struct session *s, uint32_t host);
+/* The same for a plan that is only shown. Without a report of the host, it adds the VMs
+ * that may have run there, and how to bring them back. */
+void known_tell_ways(const struct session *s, uint32_t host);
 
 #endif

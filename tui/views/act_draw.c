@@ -7,6 +7,7 @@
 
 #include "core/base/utf8.h"
 #include "core/commands/preview.h"
+#include "core/ha/staydown.h"
 #include "core/jobs/arrivals.h"
 #include "core/model/nextstart.h"
 #include "tui/views/act.h"
@@ -73,6 +74,16 @@ put_lost_writes(struct doc *d, const struct replan *r)
 	}
 }
 
+static void
+put_doubts(struct doc *d, const struct replan *r, const struct model *m)
+{
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
+
+	if (r->failover && staydown_put_doubts(&lines, r, m))
+		doc_lines(d, 0, STYLE_ALARM, lines.p);
+	buf_free(&lines);
+}
+
 /* What the plan does in short, and whom it interrupts. */
 static void
 put_plan(struct doc *d, const struct act *x, const struct frame *f)
@@ -107,6 +118,7 @@ put_plan(struct doc *d, const struct act *x, const struct frame *f)
 		doc_text(d, 0, STYLE_ALARM, text);
 	}
 	put_lost_writes(d, r);
+	put_doubts(d, r, m);
 	if (x->order.action.sworn)
 		act_oath_build(d, r, m);
 	for (size_t i = 0; i < r->reorg.n; i++) {

@@ -1,8 +1,7 @@
 /* failover: fences hosts and starts their VMs elsewhere. */
 #include <stdio.h>
-#include <string.h>
 
-#include "core/model/lost.h"
+#include "core/ha/staydown.h"
 #include "tui/cmd/host/verb_plan.h"
 #include "tui/session/known.h"
 #include "tui/session/preflight.h"
@@ -26,6 +25,7 @@ make_plan(struct verb_plan *f, const struct verb_call *call, int64_t began_ms)
 
 	session_await(f->s, NEED_DEFS);
 	known_recall_hosts(f->s);
+	known_recall_idle(f->s);
 	if (verb_plan_read(&f->planning, call, f->s->model, &err) != 0)
 		return verb_fail(&err);
 	if (await_guard(f, began_ms) && replan_look(r, f->s->model, &err) != 0)
@@ -40,54 +40,24 @@ make_plan(struct verb_plan *f, const struct verb_call *call, int64_t began_ms)
 	return rc;
 }
 
-/* Names the VMs that were to start and do not run. */
+/* Names the VMs that stay down, and returns the exit code for that. */
 static int
 report(const struct verb_plan *f)
 {
-	const struct uuid any = { { 0 } };
-	int rc = reorg_cost_misses(&f->planning.r.reorg.cost) ? ERR_FAILED : 0;
+	const struct replan *r = &f->planning.r;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	bool fails;
 
-	for (size_t i = 0; !f->planning.dry && i < f->order.plan.n; i++) {
-		const struct request *r = &f->order.plan.steps[i].req;
-		const struct vm *vm;
-
-		if (r->op != REQ_START)
-			continue;
-		vm = model_vm_alike(f->s->model, r->cluster, &any, r->name);
-		if (vm == NULL || !vm_runs(vm) ||
-		    model_vm_stale(f->s->model, vm)) {
-			fprintf(stderr, "xendeck: %s is not running\n",
-			    r->name);
-			rc = ERR_FAILED;
-		}
-	}
-	return rc;
-}
-
-static bool
-starts(const struct plan *p, const struct vm *vm)
-{
-	for (size_t i = 0; i < p->n; i++)
-		if (p->steps[i].req.op == REQ_START &&
-		    strcmp(p->steps[i].req.name, vm->name) == 0)
-			return true;
-	return false;
-}
-
-/* The hosts may not have reported this plan's promotions yet. */
-static void
-report_lost(const struct verb_plan *f)
-{
-	const struct model *m = f->s->model;
-	const struct vm *vm;
-	char ways[LOST_TEXT];
-
+	if (f->planning.dry)
+		fails = staydown_put_doubts(&text, r, f->s->model) ||
+		    reorg_cost_misses(&r->reorg.cost);
+	else
+		fails = staydown_report(&text, r, &f->order.plan, f->s->model);
 	fflush(stdout);
-	for (size_t at = 0; (vm = lost_next(m, &at)) != NULL;)
-		if (vm->cluster == f->planning.r.cluster &&
-		    !starts(&f->order.plan, vm))
-			fprintf(stderr, "xendeck: %s is lost. %s\n", vm->name,
-			    lost_ways(ways, m, vm));
+	if (text.len > 0)
+		verb_order_print_lines("", text.p);
+	buf_free(&text);
+	return fails ? ERR_FAILED : 0;
 }
 
 static int
@@ -114,8 +84,6 @@ apply(struct verb_plan *f, int64_t began_ms)
 	if ((rc == ERR_FAILED || rc == ERR_REFUSED) && await_guard(f, began_ms))
 		rc = 0;
 	missing = report(f);
-	if (!f->planning.dry)
-		report_lost(f);
 	return rc != 0 ? rc : missing;
 }
 

@@ -63,7 +63,7 @@ tell_known(const struct replan *r, const struct session *s)
 		    r->fleet.hosts[r->want.hosts[i]].id : CONF_NO_HOST;
 
 		if (host < s->conf.nhosts)
-			known_tell(s, host);
+			known_tell_ways(s, host);
 	}
 }
 
