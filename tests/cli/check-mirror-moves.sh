@@ -32,6 +32,17 @@ deck 0 c start db --on alpha --yes
 is_primary_on alpha
 exhaustive || exit 0
 
+round='its host lacks the memory, and the other side has it'
+deck 0 c config vm db --autostart yes --yes
+stop_all alpha
+echo 60 >"$tmp/alpha/free-memory"
+deck 6 c status
+says out 'Next: xendeck start db --on beta$'
+deck 0 c move db --to beta --yes
+is_primary_on beta
+rm "$tmp/alpha/free-memory"
+deck 0 c move db --to alpha --yes
+
 round='a migration fails'
 replace_xl alpha migrate 'drbdsetup show root >shown; exit 1'
 deck 1 c migrate db --to beta --yes

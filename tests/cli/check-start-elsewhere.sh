@@ -12,7 +12,7 @@ runs_only_on() { # HOST OTHER
 }
 advises() { # COMMAND
 	deck 6 c status
-	says out "xendeck $1( |$)"
+	says out "Next: xendeck $1$"
 }
 # shellcheck disable=SC2317 # until_true calls it
 has_db() { [[ $(domains "$1") == 'db -b'* ]]; }
@@ -117,6 +117,7 @@ writes beta 32
 echo 1000 >"$tmp/cut"
 guard_until grep -q 'alarm.*cannot start db: .*its move to alpha failed' "$tmp/out"
 [ -z "$(domains alpha)" ] || unsafe 'it was started on old data'
+lacks out 'another cluster'
 rm "$tmp/cut"
 
 round='guard moves it'
@@ -150,4 +151,4 @@ has_guests beta 'mail web'
 deck 0 c stop mail --yes
 deck 4 c move mail --to alpha --yes
 says err 'xendeck start mail --on alpha'
-exit $bad
+exit "$bad"
