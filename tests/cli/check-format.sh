@@ -20,7 +20,7 @@ lines=$(($(wc -l < "$tmp/out") - 1))
 rows 0 "len(v) == $lines" --demo list
 rows 0 'v[0]["net_received"] >= 0 and v[0]["cpu_percent"] >= 0' --demo list name=db1
 rows 0 'v[0]["memory_kb"] > 0 and c[0]["cpu_percent"] == ""' --demo list name=web4
-rows 0 'len(v) == 6 and v[0]["memory_kb"] > v[0]["memory_used_kb"]' --demo list hosts
+only_json=is_off rows 0 'len(v) == 6 and v[0]["memory_kb"] > v[0]["memory_used_kb"]' --demo list hosts
 rows 0 'len(v) == 2' --demo top -n 2 -d 0.2 name=db1
 rows 0 'int(c[0]["size_kb"]) == v[0]["size_kb"]' --demo volume list
 rows 0 'c[0]["job"] == v[0]["job"]' --demo history

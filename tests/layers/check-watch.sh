@@ -29,7 +29,7 @@ poolkind copyindex copyrecord current lineage model_stranded lost model_lost cks
 backupstate storestate weburl confstore confnet conf_networks hostbound pcispec vdev vifspec restoretest_vm
 alone mirror mirror_side mirrorfault thinhealth
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
-bootentry outcome space vmgaps xlwords
+hostoff hoststate bootentry outcome space vmgaps xlwords
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts
