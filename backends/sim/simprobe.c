@@ -238,7 +238,8 @@ answer(struct question *q)
 	else if (strcmp(q->ask, "unused") == 0 || strcmp(q->ask, "dual") == 0 ||
 	    strcmp(q->ask, "tool") == 0 || strcmp(q->ask, "forwards") == 0 ||
 	    strcmp(q->ask, "address") == 0 || strcmp(q->ask, "cpupool") == 0 ||
-	    strcmp(q->ask, "accepts") == 0 || strcmp(q->ask, "promotes") == 0)
+	    strcmp(q->ask, "accepts") == 0 || strcmp(q->ask, "promotes") == 0 ||
+	    strcmp(q->ask, "reboots") == 0)
 		say(q, "yes", "");
 	else if (strcmp(q->ask, "ping") == 0)
 		say(q, answers_ping(q) ? "yes" : "no", "");

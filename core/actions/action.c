@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "core/actions/action_priv.h"
+#include "core/actions/comeback.h"
 #include "core/actions/crm.h"
 #include "core/actions/sizing.h"
 #include "core/base/units.h"
@@ -462,7 +463,9 @@ plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
 	    (a->kind == ACTION_MEMORY &&
 	    check_memory(a, vm, c, p, m, err) != 0) ||
 	    ((a->kind == ACTION_VCPUS || a->kind == ACTION_PIN) &&
-	    check_vcpus(a, vm, c, err) != 0)) {
+	    check_vcpus(a, vm, c, err) != 0) ||
+	    (a->kind == ACTION_REBOOT &&
+	    comeback_plan(p, m, vm, c->host, COMEBACK_REBOOTED, err) != 0)) {
 		request_free(&r);
 		return -1;
 	}

@@ -1,34 +1,24 @@
 /* reboot --cold: a stop and a start, which reads the definition. The VM must
  * not stop for a start that is known to fail. A guest without PV drivers has no
  * other reboot, as Xen has no reset button on x86 (XEN_DOMCTL_sendtrigger). */
+#include <string.h>
+
 #include "core/actions/action_priv.h"
 #include "core/actions/comeback.h"
 #include "core/actions/downtime.h"
 #include "core/base/mem.h"
-#include "core/model/defpending.h"
-
-static int
-plan_check(struct plan *p, const struct def *d, const struct vm *vm,
-    const struct vm_copy *c, const struct model *m, struct err *err)
-{
-	if (d != NULL && c->mem_kb > 0 && d->mem_kb > c->mem_kb &&
-	    action_has_room(p, vm, c->host, d->mem_kb - c->mem_kb, m, err) != 0)
-		return -1;
-	return comeback_plan_start(p, m, vm, c->host, err);
-}
+#include "core/model/defdiff.h"
+#include "core/xen/xlcfg.h"
 
 int
 action_plan_cold_reboot(struct plan *p, const struct vm *vm,
     const struct vm_copy *c, const struct model *m, struct err *err)
 {
 	uint32_t check = (uint32_t)p->n;
-	struct arena a = { NULL };
 	struct downtime down;
-	int rc =
-	    plan_check(p, defpending_def(&a, m, vm, c->host), vm, c, m, err);
 
-	arena_free(&a);
-	if (rc != 0 || downtime_begin(&down, p, vm, m, err) != 0 ||
+	if (comeback_plan(p, m, vm, c->host, COMEBACK_AS_DEFINED, err) != 0 ||
+	    downtime_begin(&down, p, vm, m, err) != 0 ||
 	    downtime_end(&down, p, false, m, err) != 0) {
 		plan_cut(p, check);
 		return -1;
@@ -54,8 +44,29 @@ action_reboot_lacks_drivers(const struct action *a, const struct model *m)
 	    !vm_main(vm)->pv_reboot;
 }
 
-/* Old drivers do not announce themselves. So a guest that could not be started
- * again is asked with `xl reboot`, which fails harmlessly if it has none. */
+bool
+action_reboot_leaves_off(const struct action *a, const struct model *m)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+	struct arena mem = { NULL };
+	const struct def *d;
+	const char *action;
+	struct xlcfg c;
+	bool leaves_off;
+
+	if (a->kind != ACTION_REBOOT || a->cold || vm == NULL ||
+	    vm->ncopies != 1 || (d = def_of_vm(m, vm, vm->host)) == NULL)
+		return false;
+	xlcfg_read(&c, &mem, d->text, d->len);
+	action = xlcfg_string(&c, "on_reboot");
+	leaves_off = action != NULL && strstr(action, "restart") == NULL;
+	arena_free(&mem);
+	return leaves_off;
+}
+
+/* Old drivers do not announce themselves, and a domain may have another on_reboot
+ * than its definition. So a guest that could not be started again gets the plain
+ * reboot, which fails harmlessly in both cases. */
 bool
 action_reboots_cold(const struct action *a, const struct model *m,
     struct err *err)
@@ -65,7 +76,8 @@ action_reboots_cold(const struct action *a, const struct model *m,
 	struct plan trial;
 	int rc;
 
-	if (!action_reboot_lacks_drivers(a, m))
+	if (!action_reboot_lacks_drivers(a, m) &&
+	    !action_reboot_leaves_off(a, m))
 		return a->kind == ACTION_REBOOT && a->cold;
 	plan_init(&trial);
 	rc = action_plan_cold_reboot(&trial, vm, vm_main(vm), m,

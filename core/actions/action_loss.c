@@ -10,6 +10,9 @@
 #include "core/actions/migrate.h"
 #include "core/model/bootentry.h"
 #include "core/model/current.h"
+#include "core/model/defdiff.h"
+#include "core/model/driverdom.h"
+#include "core/model/hostneeds.h"
 #include "core/model/nextstart.h"
 #include "core/model/wanted.h"
 #include "core/protect/fallback.h"
@@ -250,6 +253,50 @@ warn_of_needs(char *out, size_t size, const struct vm *vm, const struct model *m
 	return true;
 }
 
+/* The definition is only a hint here: the job asks about the running domain. */
+static bool
+warn_of_reboot(char *out, size_t size, const struct action *a,
+    const struct vm *vm, const struct model *m)
+{
+	const struct def *d;
+	struct err why = { 0 };
+
+	if (a->kind != ACTION_REBOOT || a->cold || vm->ncopies != 1)
+		return false;
+	d = def_of_vm(m, vm, vm->host);
+	if (action_reboot_leaves_off(a, m) && action_reboots_cold(a, m, &why))
+		snprintf(out, size, "The on_reboot of %s would leave it off, so it "
+		    "is shut down and started from its definition.", vm->name);
+	else if (action_reboot_leaves_off(a, m))
+		snprintf(out, size, "The on_reboot of %.60s leaves it off, so the "
+		    "job will probably refuse. A shutdown and start is not "
+		    "possible: %.200s.", vm->name, why.msg);
+	else if (host_lacks_monitor(model_host(m, vm->host), vm->name))
+		snprintf(out, size, "%s has no xl monitor process, so it will stay "
+		    "down; then kill it and start it.", vm->name);
+	else if (d != NULL && hostneeds_check(m, d, vm->host, &why) != 0)
+		snprintf(out, size, "%.60s would not start from its definition: "
+		    "%.200s. The job first checks the files that it was started "
+		    "with.", vm->name, why.msg);
+	else
+		return false;
+	return true;
+}
+
+static bool
+warn_of_clients(char *out, size_t size, const struct action *a,
+    const struct vm *vm, const struct model *m)
+{
+	char clients[DRIVERDOM_TEXT];
+
+	if ((a->kind != ACTION_SHUTDOWN && a->kind != ACTION_KILL &&
+	    a->kind != ACTION_SAVE) || !driverdom_say_clients(clients, m, vm))
+		return false;
+	snprintf(out, size, "%s. A guest that keeps running loses those devices "
+	    "until its next start.", clients);
+	return true;
+}
+
 bool
 action_warning(char *out, size_t size, const struct action *a,
     const struct model *m)
@@ -275,12 +322,9 @@ action_warning(char *out, size_t size, const struct action *a,
 		warn_of_drivers(out, size, a, vm, m);
 		return true;
 	}
-	if (a->kind == ACTION_REBOOT && !a->cold && vm->ncopies > 0 &&
-	    host_lacks_monitor(model_host(m, vm->host), vm->name)) {
-		snprintf(out, size, "%s has no xl monitor process, so it will stay "
-		    "down; then kill it and start it.", vm->name);
+	if (warn_of_reboot(out, size, a, vm, m) ||
+	    warn_of_clients(out, size, a, vm, m))
 		return true;
-	}
 	return to != MODEL_NONE && placement_objects(out, size, m, vm, to, NULL);
 }
 

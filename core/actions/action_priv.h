@@ -46,7 +46,9 @@ void action_rules_changed(struct buf *out, const struct conf *conf,
 
 /* Whether it is the plain reboot of a guest that reports no PV drivers. */
 bool action_reboot_lacks_drivers(const struct action *a, const struct model *m);
-/* Whether it is a reboot by a shutdown and a start. If a guest without drivers
+/* Whether it is the plain reboot of a guest whose on_reboot starts none. */
+bool action_reboot_leaves_off(const struct action *a, const struct model *m);
+/* Whether it is a reboot by a shutdown and a start. If one of those two guests
  * cannot have that, err says why. */
 bool action_reboots_cold(const struct action *a, const struct model *m,
     struct err *err);

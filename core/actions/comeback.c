@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "core/actions/action_priv.h"
 #include "core/actions/migrate_priv.h"
 #include "core/actions/needprobe.h"
 #include "core/base/globs.h"
@@ -14,10 +15,35 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/diskid.h"
+#include "core/model/driverdom.h"
 #include "core/model/hostneeds.h"
 #include "core/model/hostshare.h"
 #include "core/model/nextstart.h"
 #include "core/xen/defname.h"
+
+enum question {
+	ASK_CLIENTS = 1 << 0,    /* no running guest needs it */
+	ASK_BACKENDS = 1 << 1,   /* its own driver domains run */
+	ASK_DEFINITION = 1 << 2, /* the host has one, and all that it needs */
+	ASK_MEMORY = 1 << 3,     /* the host has what its definition adds */
+	ASK_SAMENESS = 1 << 4,   /* it keeps its devices, memory and vCPUs */
+	ASK_DOMAIN = 1 << 5,     /* xl can rebuild the running domain */
+	ASK_OTHERS = ASK_CLIENTS | ASK_BACKENDS,
+	ASK_START = ASK_DEFINITION | ASK_MEMORY,
+};
+
+static const unsigned questions[COMEBACK_WAYS] = {
+	[COMEBACK_AS_IT_RAN] = ASK_OTHERS | ASK_START | ASK_SAMENESS,
+	[COMEBACK_WITH_HOST] = ASK_BACKENDS | ASK_START | ASK_SAMENESS,
+	[COMEBACK_RESTORED] = ASK_OTHERS | ASK_MEMORY | ASK_SAMENESS,
+	[COMEBACK_AS_DEFINED] = ASK_OTHERS | ASK_START,
+	[COMEBACK_FORCED] = ASK_OTHERS | ASK_START,
+	[COMEBACK_REBOOTED] = ASK_OTHERS | ASK_DOMAIN,
+	[COMEBACK_MOVED] = ASK_OTHERS | ASK_MEMORY | ASK_SAMENESS,
+	[COMEBACK_MIGRATED] = ASK_OTHERS,
+};
+
+/* --- By the last reports --- */
 
 /* The files in an unmounted folder may be those that the VM has always used, so
  * each disk counts as one that is only read. */
@@ -95,8 +121,8 @@ comeback_check_devices(const struct model *m, const struct vm *vm,
 }
 
 /* A definition that has changed since the start says what its owner wants. */
-int
-comeback_check_size(const struct model *m, const struct vm *vm, struct err *err)
+static int
+check_size(const struct model *m, const struct vm *vm, struct err *err)
 {
 	const struct vm_copy *c = vm_main(vm);
 	const struct def *d = c != NULL ? def_of_vm(m, vm, c->host) : NULL;
@@ -120,16 +146,14 @@ comeback_check_size(const struct model *m, const struct vm *vm, struct err *err)
 	return 0;
 }
 
-int
-comeback_check_start(const struct model *m, const struct vm *vm, uint32_t host,
-    struct err *err)
+static int
+check_definition(const struct model *m, const struct vm *vm, uint32_t host,
+    const struct def *pending, struct err *err)
 {
 	const struct def *d = def_of_vm(m, vm, host), *rival;
-	struct arena a = { NULL };
 	struct err why;
-	int rc = 0;
 
-	if (d == NULL || def_is_another(d, vm))
+	if (d == NULL || pending == NULL || def_is_another(d, vm))
 		return err_set(err, ERR_FAILED,
 		    "%.100s has no definition of %.100s to start it from; "
 		    "copy its file into /etc/xen there",
@@ -139,34 +163,142 @@ comeback_check_start(const struct model *m, const struct vm *vm, uint32_t host,
 		    "%s would not start again: %s and %s both define it; "
 		    "remove one or add .disabled to its name",
 		    vm->name, d->path, rival->path);
-	d = defpending_def(&a, m, vm, host);
-	if (check_shares(m, d, host, err) != 0 ||
-	    hostneeds_check_defaults(m, d, host, host, err) != 0)
-		rc = err_prefix(err, "%s would not start again", vm->name);
-	else if (hostneeds_check(m, d, host, &why) != 0)
-		rc = err_set(err, why.kind,
+	if (check_shares(m, pending, host, err) != 0 ||
+	    hostneeds_check_defaults(m, pending, host, host, err) != 0)
+		return err_prefix(err, "%s would not start again", vm->name);
+	if (hostneeds_check(m, pending, host, &why) != 0)
+		return err_set(err, why.kind,
 		    "%s would not start again: %s. Correct that on the host, "
 		    "or run: xendeck edit %s",
 		    vm->name, why.msg, vm->name);
-	arena_free(&a);
-	return rc;
+	return 0;
+}
+
+/* The clients of a domain that has ended have nothing more to lose. */
+static int
+check_clients(const struct model *m, const struct vm *vm, struct err *err)
+{
+	char clients[DRIVERDOM_TEXT];
+
+	if (!vm_runs(vm) || vm->state == VM_CRASHED ||
+	    !driverdom_say_clients(clients, m, vm))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s, which would lose the devices that it serves. Stop its guests "
+	    "first, and start them again afterwards",
+	    clients);
+}
+
+/* On another host, the move judges all of its memory. */
+static int
+check_memory(const struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct def *d, struct err *err)
+{
+	const struct vm_copy *c = vm_copy_on(vm, host);
+	struct err why;
+
+	if (c == NULL || c->mem_kb <= 0 ||
+	    d->mem_kb - c->mem_kb <= NEXTSTART_OVERHEAD_KB ||
+	    action_has_room(p, vm, host, d->mem_kb - c->mem_kb, m, &why) == 0)
+		return 0;
+	return err_set(err, why.kind,
+	    "%s, so it would not start again. Free some memory there, or run: "
+	    "xendeck set %s --memory SIZE",
+	    why.msg, vm->name);
+}
+
+/* A file without any device or kernel only names the VM. */
+static int
+check_sameness(const struct model *m, const struct vm *vm, const struct def *d,
+    struct err *err)
+{
+	if (check_size(m, vm, err) != 0)
+		return -1;
+	return d->ndisks + d->nnics + d->nneeds > 0 ?
+	    comeback_check_devices(m, vm, d, err) :
+	    0;
+}
+
+/* The running domain's NICs, as a definition. The needs of d, which may be
+ * NULL, show whether they are a driver domain's. */
+static struct def
+nics_of_domain(const struct vm *vm, const struct def *d)
+{
+	return (struct def){ .nics = vm->detail.nics,
+		.nnics = vm->detail.nnics,
+		.needs = d != NULL ? d->needs : NULL,
+		.nneeds = d != NULL ? d->nneeds : 0 };
+}
+
+/* No report has the domain's files and its on_reboot, so a step asks for those.
+ */
+static int
+check_domain(const struct model *m, const struct vm *vm, uint32_t host,
+    const struct def *d, struct err *err)
+{
+	const struct def domain = nics_of_domain(vm, d);
+	struct hostneed n;
+	struct err why;
+
+	FOR_EACH_NEED (&n, m, &domain, host)
+		if (n.nic != NULL && n.need.kind != NEED_FORWARDING &&
+		    hostneeds_judge(&n, host, &why) == NEED_MISSING)
+			return err_set(err, ERR_REFUSED,
+			    "%s would not start again: %s. Correct that on the "
+			    "host first",
+			    vm->name, why.msg);
+	return 0;
+}
+
+/* The definition that it would start from; or NULL. A move takes one along. */
+static const struct def *
+next_definition(struct arena *a, const struct model *m, const struct vm *vm)
+{
+	const struct def *d = defpending_def(a, m, vm, vm->host);
+
+	return d != NULL ? d : def_of_vm(m, vm, MODEL_NONE);
+}
+
+static int
+judge(const struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, enum comeback_way way, const struct def *d, struct err *err)
+{
+	unsigned asks = questions[way];
+
+	/* A guest that hangs may get its definition from another host. */
+	if (way == COMEBACK_FORCED && def_of_vm(m, vm, host) == NULL)
+		asks &= ~(unsigned)ASK_DEFINITION;
+	if (((asks & ASK_CLIENTS) != 0 && check_clients(m, vm, err) != 0) ||
+	    ((asks & ASK_DOMAIN) != 0 &&
+		check_domain(m, vm, host, d, err) != 0) ||
+	    ((asks & ASK_DEFINITION) != 0 &&
+		check_definition(m, vm, host, d, err) != 0))
+		return -1;
+	if (d == NULL)
+		return 0;
+	if ((asks & ASK_BACKENDS) != 0 &&
+	    driverdom_check_running(m, d, host, err) != 0)
+		return err_prefix(err, "%s would not run again", vm->name);
+	if ((asks & ASK_MEMORY) != 0 &&
+	    check_memory(p, m, vm, host, d, err) != 0)
+		return -1;
+	return (asks & ASK_SAMENESS) != 0 ? check_sameness(m, vm, d, err) : 0;
 }
 
 int
 comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
-    struct err *err)
+    enum comeback_way way, struct err *err)
 {
+	const struct plan nothing = { .n = 0 };
 	struct arena a = { NULL };
-	int rc;
+	int rc =
+	    judge(&nothing, m, vm, host, way, next_definition(&a, m, vm), err);
 
-	if (comeback_check_start(m, vm, host, err) != 0 ||
-	    comeback_check_size(m, vm, err) != 0)
-		return -1;
-	rc =
-	    comeback_check_devices(m, vm, defpending_def(&a, m, vm, host), err);
 	arena_free(&a);
 	return rc;
 }
+
+/* --- Asking the host afresh --- */
 
 /* Whether the domain is known to run without that disk. */
 static bool
@@ -216,45 +348,58 @@ ask_needs(struct buf *lines, const struct model *m, const struct def *d,
 			needprobe_ask(lines, &n, host);
 }
 
-int
-comeback_plan_start(struct plan *p, const struct model *m, const struct vm *vm,
-    uint32_t host, struct err *err)
+static void
+ask_definition(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct def *d)
 {
 	struct buf lines = BUF_INIT(BUF_UNLIMITED);
-	struct arena a = { NULL };
-	const struct def *d;
-	uint32_t first;
+	uint32_t first = migrate_step(p, m, vm, REQ_DEF_CHECK, host, NULL,
+	    d->path, "xl must accept it");
 
-	if (comeback_check_start(m, vm, host, err) != 0)
-		return -1;
-	d = defpending_def(&a, m, vm, host);
-	first = migrate_step(p, m, vm, REQ_DEF_CHECK, host, NULL, d->path,
-	    "xl must accept it");
 	p->steps[first].req.body = x_strdup(d->text);
 	/* PROBE_DISK would object to the snapshots of a device in use. */
-	for (size_t i = 0; i < d->ndisks; i++)
+	for (size_t i = 0; i < d->ndisks && !driverdom_serves_disks(d); i++)
 		if (is_new_disk(m, vm, host, &d->disks[i]))
 			ask_disk(&lines, &d->disks[i]);
-	/* dom0 does not see the disks of a driver domain. */
-	if (strstr(d->text, "backend=") != NULL)
-		buf_clear(&lines);
 	ask_needs(&lines, m, d, host);
 	if (lines.len > 0)
 		migrate_step(p, m, vm, REQ_PROBE, host, NULL, lines.p,
 		    "check the VM's disks and bridges");
 	plan_chain(p, first);
 	buf_free(&lines);
-	arena_free(&a);
-	return 0;
+}
+
+static void
+ask_domain(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const struct vm_copy *c = vm_copy_on(vm, host);
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
+	char arg[PROBE_ARG_MAX];
+
+	if (c == NULL)
+		return;
+	snprintf(arg, sizeof arg, "%u %s", c->domid, vm->name);
+	if (probe_line(&line, PROBE_REBOOTS, arg, NULL) == 0)
+		migrate_step(p, m, vm, REQ_PROBE, host, NULL, line.p,
+		    "check that xl can start it again");
+	buf_free(&line);
 }
 
 int
 comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
-    uint32_t host, struct err *err)
+    uint32_t host, enum comeback_way way, struct err *err)
 {
-	return comeback_check(m, vm, host, err) != 0 ?
-	    -1 :
-	    comeback_plan_start(p, m, vm, host, err);
+	struct arena a = { NULL };
+	const struct def *d = next_definition(&a, m, vm);
+	int rc = judge(p, m, vm, host, way, d, err);
+
+	if (rc == 0 && (questions[way] & ASK_DEFINITION) != 0 && d != NULL)
+		ask_definition(p, m, vm, host, d);
+	if (rc == 0 && (questions[way] & ASK_DOMAIN) != 0)
+		ask_domain(p, m, vm, host);
+	arena_free(&a);
+	return rc;
 }
 
 bool
@@ -267,7 +412,7 @@ comeback_ask_disks(struct plan *p, const struct model *m, const struct vm *vm,
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (!d->disks[i].readonly)
 			ask_disk(&lines, &d->disks[i]);
-	asks = lines.len > 0 && strstr(d->text, "backend=") == NULL;
+	asks = lines.len > 0 && !driverdom_serves_disks(d);
 	if (asks)
 		migrate_step(p, m, vm, REQ_PROBE, host, NULL, lines.p,
 		    "check the VM's disks");

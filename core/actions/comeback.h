@@ -4,27 +4,34 @@
 #include "core/commands/plan.h"
 #include "core/model/model.h"
 
-/* Whether a running VM would come back on its host, asked before it stops. */
+/* The judge of a stop that is only a means: whether the VM would come back, and
+ * whether other guests can do without it. Every plan that stops or reboots a
+ * running VM to have it run again asks here first. */
 
-/* By the host's last report: whether its definition would start. */
-int comeback_check_start(const struct model *m, const struct vm *vm,
-    uint32_t host, struct err *err);
+/* How it comes back. comeback.c has the questions for each. */
+enum comeback_way {
+	COMEBACK_AS_IT_RAN,  /* on its host: a backup, a rollback */
+	COMEBACK_WITH_HOST,  /* the same, and all other guests there stop too */
+	COMEBACK_RESTORED,   /* the same, with the boot files of a backup */
+	COMEBACK_AS_DEFINED, /* with its pending changes: reboot --cold */
+	COMEBACK_FORCED,     /* the same, as it hangs or has crashed */
+	COMEBACK_REBOOTED, /* xl rebuilds it from the domain's configuration */
+	COMEBACK_MOVED,    /* the move judges its target's needs */
+	COMEBACK_MIGRATED, /* the same, without a stop */
+	COMEBACK_WAYS,
+};
+
+/* By the hosts' last reports. `host` is where it is to come back. */
+int comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
+    enum comeback_way way, struct err *err);
+/* The same after the plan's steps so far. It adds a chain of steps that ask the
+ * host afresh, which may be empty. The stop must wait for the last one. */
+int comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, enum comeback_way way, struct err *err);
+
 /* -1 if the domain has a disk or a NIC that this definition lacks. */
 int comeback_check_devices(const struct model *m, const struct vm *vm,
     const struct def *d, struct err *err);
-/* -1 if the domain was given more memory or vCPUs than its definition has. */
-int comeback_check_size(const struct model *m, const struct vm *vm,
-    struct err *err);
-/* All three, for a restart that is only a means. */
-int comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
-    struct err *err);
-
-/* As comeback_check_start and comeback_check, and a chain of steps that ask the
- * host afresh. The shutdown must wait for the last one. */
-int comeback_plan_start(struct plan *p, const struct model *m,
-    const struct vm *vm, uint32_t host, struct err *err);
-int comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
-    uint32_t host, struct err *err);
 
 /* For a host that is to get this definition. Returns whether it has added a
  * step that asks for its writable disks. */

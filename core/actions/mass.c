@@ -11,9 +11,10 @@
 #include "core/actions/readygate.h"
 #include "core/base/mem.h"
 #include "core/config/ready.h"
+#include "core/model/startorder.h"
 #include "core/safety/safety_starts.h"
 
-enum { PRIORITY = 5, START_ORDER = 5 };
+enum { PRIORITY = 5 };
 
 static int
 priority(const struct vm *vm)
@@ -21,18 +22,11 @@ priority(const struct vm *vm)
 	return vm_priority(vm) > 0 ? vm_priority(vm) : PRIORITY;
 }
 
-int
-mass_start_order(const struct vm *vm)
-{
-	int order = vm->conf != NULL ? vm->conf->start_order : 0;
-
-	return order > 0 ? order : START_ORDER;
-}
-
 /* --- Order ---------------------------------------------------------------- */
 
 struct place {
 	const struct vm *vm;
+	int stage;
 	bool last_first;
 };
 
@@ -40,7 +34,7 @@ static int
 compare(const void *p, const void *q)
 {
 	const struct place *a = p, *b = q;
-	int c = mass_start_order(a->vm) - mass_start_order(b->vm);
+	int c = a->stage - b->stage;
 
 	if (c == 0)
 		c = priority(a->vm) - priority(b->vm);
@@ -58,6 +52,7 @@ mass_sort(uint32_t *vms, size_t n, enum action_kind kind,
 
 	for (size_t i = 0; i < n; i++)
 		v[i] = (struct place){ model_vm(m, vms[i]),
+			startorder_of(m, model_vm(m, vms[i])),
 			kind == ACTION_SHUTDOWN || kind == ACTION_KILL ||
 			kind == ACTION_PAUSE || kind == ACTION_SAVE };
 	qsort(v, n, sizeof *v, compare);
@@ -172,12 +167,13 @@ await_stage(struct tiers *t)
 
 /* Before the steps of that VM are added. */
 static void
-begin_vm(struct tiers *t, const struct vm *vm, const struct action *a)
+begin_vm(struct tiers *t, const struct vm *vm, const struct action *a,
+    const struct model *m)
 {
 	const struct vm *last =
 	    t->nstage > 0 ? t->stage[t->nstage - 1].vm : NULL;
 
-	if (last != NULL && mass_start_order(last) != mass_start_order(vm)) {
+	if (last != NULL && startorder_of(m, last) != startorder_of(m, vm)) {
 		next_tier(t);
 		if (comes_up(a->kind) && !a->paused)
 			await_stage(t);
@@ -224,7 +220,7 @@ mass_plan(struct plan *p, const struct action *v, size_t n,
 		uint32_t from;
 
 		if (waits)
-			begin_vm(&t, vm, &a);
+			begin_vm(&t, vm, &a, m);
 		from = (uint32_t)p->n;
 		a.before = p;
 		a.starts = &starts;

@@ -8,9 +8,6 @@
 
 /* One action for several VMs, by their start order and then their priority. */
 
-/* From 1 to 9. */
-int mass_start_order(const struct vm *vm);
-
 /* The VM that comes up first goes down last. */
 void mass_sort(uint32_t *vms, size_t n, enum action_kind kind,
     const struct model *m);

@@ -250,13 +250,6 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 		judge_volume(t, p, d, path, here, there);
 }
 
-/* From a disk, the network or a kernel of its host. */
-static bool
-can_boot(const struct def *d)
-{
-	return d != NULL && d->ndisks + d->nnics + d->nneeds > 0;
-}
-
 void
 migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 {
@@ -281,10 +274,9 @@ migrate_judge_devices(struct migrate_target *t, const struct passage *p)
 		for (size_t i = 0; i < d->ndisks; i++)
 			if (!passage_takes(p, &d->disks[i]))
 				judge_disk(t, p, &d->disks[i]);
-	if (!p->live && !p->audit &&
-	    (comeback_check_size(p->m, p->vm, &why) != 0 ||
-		(can_boot(known) &&
-		    comeback_check_devices(p->m, p->vm, known, &why) != 0)))
+	if (!p->audit && p->vm->ncopies > 0 &&
+	    comeback_check(p->m, p->vm, p->to->id,
+		p->live ? COMEBACK_MIGRATED : COMEBACK_MOVED, &why) != 0)
 		SAY(BLOCKS, "attached", "%s.", why.msg);
 	migrate_judge_needs(t, p);
 }

@@ -193,7 +193,8 @@ judge_file(struct migrate_target *t, const struct passage *p,
 		    "%s is missing on %s. Set bootloader = 'pygrub' with "
 		    "xendeck edit %s.",
 		    file->path, p->to->name, p->vm->name);
-	else if (!is_carried(p, file))
+	else if (!is_carried(p, file) ||
+	    (lacks && hostneeds_lacks(p->m, p->from->id, file->path)))
 		migrate_judge_file(t, p, file->path,
 		    !p->live || !needs_is_boot_file(file) ||
 			p->copy->type == VM_TYPE_HVM);

@@ -3,7 +3,6 @@
 
 #include "core/actions/comeback.h"
 #include "core/base/mem.h"
-#include "core/model/defdiff.h"
 #include "core/model/notice.h"
 #include "core/safety/safety.h"
 
@@ -26,8 +25,7 @@ restart_plan(struct plan *p, const struct vm *vm, const struct model *m,
 		    vm->name);
 	if (start.later &&
 	    (safety_could_restart(m, vm, vm->host, MODEL_NONE, err) != 0 ||
-		(def_of_vm(m, vm, vm->host) != NULL &&
-		    comeback_check_start(m, vm, vm->host, err) != 0) ||
+		comeback_check(m, vm, vm->host, COMEBACK_FORCED, err) != 0 ||
 		action_plan(p, &stop, m, err) != 0))
 		return -1;
 	if (action_plan(p, &start, m, err) != 0)

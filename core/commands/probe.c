@@ -8,9 +8,10 @@
 
 #include "core/config/conf.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/utf8.h"
 
-extern const char needs_sh[], probe_sh[], xllog_sh[];
+extern const char needs_sh[], probe_sh[], probe_reboot_sh[], xllog_sh[];
 
 static const char mark[] = "xendeck-probe:";
 
@@ -38,6 +39,7 @@ static const struct {
 	[PROBE_CPUPOOL] = { "cpupool", false },
 	[PROBE_ACCEPTS] = { "accepts", false },
 	[PROBE_PROMOTES] = { "promotes", false },
+	[PROBE_REBOOTS] = { "reboots", false },
 	[PROBE_POWER] = { "power", true },
 };
 
@@ -182,11 +184,20 @@ is_line(const char *s, size_t n)
 	return is_question((enum probe_ask)ask, arg, len);
 }
 
+/* All parts together would not fit into a command line of QUOTE_MAX. */
+static char *
+script_for(const char *arg)
+{
+	if (arg != NULL && str_begins(arg, "reboots "))
+		return x_asprintf("%s%s", probe_reboot_sh, probe_sh);
+	return x_asprintf("%s%s%s", needs_sh, xllog_sh, probe_sh);
+}
+
 int
 probe_argv(char **argv, size_t n, bool need, const char *arg,
     struct err *err)
 {
-	char *script = x_asprintf("%s%s%s", needs_sh, xllog_sh, probe_sh);
+	char *script = script_for(arg);
 	const char *const head[] = { "sh", "-c", script, "xendeck-probe",
 		need ? "need" : "tell" };
 	size_t k = 0, lines = 0;

@@ -42,6 +42,7 @@ enum probe_ask {
 	PROBE_CPUPOOL,  /* NAME: there is such a CPU pool */
 	PROBE_ACCEPTS,  /* CRC SIZE PATH: xl accepts that definition */
 	PROBE_PROMOTES, /* PATH: a guest can open this DRBD device */
+	PROBE_REBOOTS,  /* DOMID NAME: xl would build that domain again */
 	PROBE_ASKS,
 };
 

@@ -333,6 +333,7 @@ for q; do
 	policy) policy "$arg" ;;
 	ping) reaches "$arg" & ;;
 	crashed) crashed "${arg%% *}" "${arg#* }" ;;
+	reboots) domid=${arg%% *} vm=${arg#* }; [ "$mode" = tell ] || arg=$vm; reboots "$domid" "$vm" ;;
 	sender) idle 'migrate save' "${arg%% *}" "${arg#* }" ;;
 	receiver) idle migrate-receive ;;
 	*) say cannot 'is not understood' ;;

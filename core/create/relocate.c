@@ -117,9 +117,10 @@ check_movable(const struct newvm *n, const struct def *d, uint32_t from,
 		    vm->name, vm->name);
 	if (n->start && hostneeds_check_defaults(m, d, from, n->host, err) != 0)
 		return -1;
-	if (n->start && comeback_check_size(m, vm, err) != 0)
-		return -1;
-	return comeback_check_devices(m, vm, d, err);
+	if (!n->start)
+		return 0;
+	return comeback_check(m, vm, n->host,
+	    n->host == from ? COMEBACK_AS_IT_RAN : COMEBACK_MOVED, err);
 }
 
 /* Only raw volumes are copied in ranges. DRBD and iSCSI need other ways in. */

@@ -13,8 +13,6 @@
 #include "core/pools/replicate.h"
 #include "core/protect/replicaduty.h"
 
-enum { DEFAULT_STAGE = 5 };
-
 static bool
 is_reached(const struct model *m, uint32_t cluster, uint32_t host)
 {
@@ -29,7 +27,7 @@ stage_of(const struct model *m, uint32_t cluster, const struct vm *vm)
 	if (vm->ncopies == 0 || !vm_runs(vm) || vm->state == VM_CRASHED ||
 	    !is_reached(m, cluster, vm->host))
 		return HALT_NO_STAGE;
-	return vm->conf != NULL ? vm->conf->start_order : DEFAULT_STAGE;
+	return startorder_of(m, vm);
 }
 
 int

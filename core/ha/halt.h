@@ -3,16 +3,16 @@
 
 #include "core/base/err.h"
 #include "core/commands/plan.h"
-#include "core/model/model.h"
+#include "core/model/startorder.h"
 
 /* The plans of `cluster stop` and `cluster start`. Those of a stop are about
  * the reachable hosts and claim no VM, so no other job can refuse them. */
 
-enum { HALT_NO_STAGE = 0, HALT_ALL_STAGES = 10 };
+enum { HALT_NO_STAGE = 0, HALT_ALL_STAGES = STARTORDER_LAST + 1 };
 
-/* The highest start_order below that one which a running VM has. */
+/* The highest stage below that one which a running VM has. */
 int halt_next_stage(const struct model *m, uint32_t cluster, int below);
-/* Appends the running VMs with at least that start_order, unless names is NULL.
+/* Appends the running VMs with at least that stage, unless names is NULL.
  * Returns their number. */
 size_t halt_running(struct buf *names, const struct model *m, uint32_t cluster,
     int stage);

@@ -189,7 +189,8 @@ add_shutdown(const struct change *c)
 	autostart_replace_copies(c->p, c->m, c->vm, c->host, c->def->path);
 	if (c->vm->ncopies == 0)
 		return 0;
-	if (comeback_check(c->m, c->vm, c->host, c->err) != 0)
+	if (comeback_check(c->m, c->vm, c->host, COMEBACK_AS_IT_RAN, c->err) !=
+	    0)
 		return -1;
 	if (!c->proves_off &&
 	    safety_could_restart(c->m, c->vm, c->host, MODEL_NONE, c->err) != 0)

@@ -11,6 +11,7 @@
 #include "core/model/copyindex.h"
 #include "core/model/model_priv.h"
 #include "core/xen/diskspec.h"
+#include "core/xen/needs.h"
 
 #define ANY_REPOSITORY ""
 
@@ -20,6 +21,14 @@ disk_key(char out[DISK_PATH_MAX], const struct obs_disk *d)
 	char path[DISK_PATH_MAX];
 
 	diskspec_canonical(out, diskspec_path(path, d) ? path : d->target);
+	return out;
+}
+
+/* Driver domains share the index of the disks, whose keys are paths. */
+static const char *
+backend_key(char out[DISK_PATH_MAX], const char *name)
+{
+	snprintf(out, DISK_PATH_MAX, "backend=%.*s", OBS_NAME_MAX, name);
 	return out;
 }
 
@@ -52,6 +61,17 @@ change_disks(struct nameindex *x, const struct obs_disk *v, size_t n, size_t id,
 	for (size_t i = 0; i < n; i++)
 		if (v[i].target != NULL)
 			change(x, disk_key(key, &v[i]), id);
+}
+
+static void
+change_backends(struct nameindex *x, const struct def *d, size_t id,
+    mentions_change *change)
+{
+	char key[DISK_PATH_MAX];
+
+	for (size_t i = 0; i < d->nneeds; i++)
+		if (d->needs[i].kind == NEED_BACKEND)
+			change(x, backend_key(key, d->needs[i].path), id);
 }
 
 static void
@@ -101,6 +121,7 @@ model_mention_defs(struct model *m, const struct host_node *h,
 		}
 		change_disks(&x->defs_by_disk, d->disks, d->ndisks, number,
 		    change);
+		change_backends(&x->defs_by_disk, d, number, change);
 	}
 }
 
@@ -261,6 +282,16 @@ mentions_add_renamed(struct mentions_vms *out, const struct model *m)
 {
 	add_defined(out, m,
 	    nameindex_find(&m->mentions.defs_by_repository, ANY_REPOSITORY));
+}
+
+void
+mentions_add_clients(struct mentions_vms *out, const struct model *m,
+    const char *backend)
+{
+	char key[DISK_PATH_MAX];
+
+	backend_key(key, backend);
+	add_defined(out, m, nameindex_find(&m->mentions.defs_by_disk, key));
 }
 
 static void

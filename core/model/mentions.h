@@ -48,5 +48,8 @@ void mentions_add_users(struct mentions_vms *out, const struct model *m,
 
 /* Adds the VMs with a definition that names a backup repository. */
 void mentions_add_renamed(struct mentions_vms *out, const struct model *m);
+/* Adds the VMs with a definition that has this value of `backend=`. */
+void mentions_add_clients(struct mentions_vms *out, const struct model *m,
+    const char *backend);
 
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/model/defdiff.h"
+#include "core/model/driverdom.h"
 #include "core/model/libvirt.h"
 #include "core/model/model_twin.h"
 #include "core/model/move_window.h"
@@ -15,6 +16,7 @@
 #include "core/protect/verdict.h"
 #include "core/protect/drbdside.h"
 #include "core/model/room.h"
+#include "core/model/startorder.h"
 #include "core/planner/fleet_devices.h"
 #include "core/model/wanted.h"
 
@@ -322,9 +324,9 @@ set_rules(struct fleet_vm *x, const struct conf_vm *c, int def_priority)
 	x->by_priority = c == NULL || c->expendable == TRI_AUTO;
 	x->expendable = x->by_priority ? x->priority >= FLEET_EXPENDABLE :
 	    c->expendable == TRI_YES;
+	x->order = (uint8_t)startorder_of_rule(c);
 	if (c == NULL)
 		return;
-	x->order = (uint8_t)c->start_order;
 	x->ready = ready_waits(c->ready) ? c->ready : NULL;
 	x->ready_s = c->ready_timeout_ms / 1000;
 	x->ready_must = c->ready_else == READY_ELSE_STOP;
@@ -423,6 +425,9 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 	x->wanted = is_wanted(k->m, vm);
 	measure(x, vm);
 	set_rules(x, entry_of(k, vm), vm->def_priority);
+	x->order = (uint8_t)startorder_of(k->m, vm);
+	if (driverdom_clients(NULL, k->m, vm) > 0)
+		x->expendable = x->by_priority = false;
 	set_moves(k, x, vm);
 	x->claimed = find_claim(k, vm);
 	if (k->libvirt && libvirt_manages(k->m, vm))

@@ -315,7 +315,7 @@ static int
 check_return(const struct vm *vm, const struct model *m, struct err *err)
 {
 	return def_of_vm(m, vm, vm->host) == NULL ? 0 :
-	    comeback_check(m, vm, vm->host, err);
+	    comeback_check(m, vm, vm->host, COMEBACK_AS_IT_RAN, err);
 }
 
 int

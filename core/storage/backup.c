@@ -50,6 +50,20 @@ permit_snapshot(struct task *t, const char *path, const struct model *m,
 	return pool_permit(t, m, pool, POOL_ADDS, err);
 }
 
+static int
+refuse_live(const struct vm *vm, const struct err *why, const struct model *m,
+    struct err *err)
+{
+	struct err stop;
+
+	if (comeback_check(m, vm, vm->host, COMEBACK_AS_IT_RAN, &stop) != 0)
+		return err_set(err, why->kind,
+		    "%s. It cannot be shut down for the backup either: %s",
+		    why->msg, stop.msg);
+	return err_set(err, why->kind,
+	    "%s; use --mode stop, with backup create or protect", why->msg);
+}
+
 /* The first step has the space that they take, so that the job engine lets
  * backups in a full group take turns. */
 static int
@@ -60,9 +74,7 @@ add_snapshots(struct task *t, const struct vm *vm, const char *exclude,
 	struct err why;
 
 	if (backup_live_judge(&l, vm, exclude, m, &why) != 0)
-		return err_set(err, why.kind,
-		    "%s; use --mode stop, with backup create or protect",
-		    why.msg);
+		return refuse_live(vm, &why, m, err);
 	STEP_PUT(&t->args, .snap.percent = l.size.percent);
 	if (l.size.pool != NULL)
 		STEP_PUT(&t->steps[0].args, .volume.pool = l.size.pool->id,
@@ -441,7 +453,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	uint32_t first = (uint32_t)p->n;
 	struct task t;
 
-	if (comeback_plan(p, m, vm, vm->host, err) != 0)
+	if (comeback_plan(p, m, vm, vm->host, COMEBACK_AS_IT_RAN, err) != 0)
 		return -1;
 	s.store = stores->v[0];
 	task_init(&t, p, model_conf(m), vm->host);

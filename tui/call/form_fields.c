@@ -179,11 +179,13 @@ begin_downtime(struct downtime *d, struct plan *p, const struct vm *vm,
 	return downtime_begin(d, p, vm, m, err);
 }
 
-int
-verb_stop(struct downtime *d, struct verb_result *out,
-    const struct verb_call *call, const struct vm *vm, const struct model *m,
-    struct err *err)
+static int
+stop_for(struct downtime *d, struct verb_result *out,
+    const struct verb_call *call, const struct vm *vm, enum comeback_way way,
+    const struct model *m, struct err *err)
 {
+	uint32_t first = (uint32_t)out->plan.n;
+
 	*d = (struct downtime){ .vm = NULL };
 	if (vm->ncopies != 1)
 		return vmdisk_check_stopped(vm, m, err);
@@ -192,8 +194,10 @@ verb_stop(struct downtime *d, struct verb_result *out,
 		    "--stop: %s is running on %s; shut it down first, or let "
 		    "this option stop and restart it",
 		    vm->name, model_host(m, vm->host)->name);
-	if (begin_downtime(d, &out->plan, vm, m, err) != 0)
+	if (comeback_plan(&out->plan, m, vm, vm->host, way, err) != 0 ||
+	    begin_downtime(d, &out->plan, vm, m, err) != 0)
 		return -1;
+	d->first = first;
 	x_replace(&out->plan.title, NULL); /* the change gives it one */
 	verb_warn(out,
 	    "%s is shut down first, and started again after the change.",
@@ -202,19 +206,19 @@ verb_stop(struct downtime *d, struct verb_result *out,
 }
 
 int
+verb_stop(struct downtime *d, struct verb_result *out,
+    const struct verb_call *call, const struct vm *vm, const struct model *m,
+    struct err *err)
+{
+	return stop_for(d, out, call, vm, COMEBACK_RESTORED, m, err);
+}
+
+int
 verb_stop_checked(struct downtime *d, struct verb_result *out,
     const struct verb_call *call, const struct vm *vm, const struct model *m,
     struct err *err)
 {
-	uint32_t first = (uint32_t)out->plan.n;
-
-	if (vm->ncopies == 1 && verb_call_flag(call, "--stop") &&
-	    comeback_plan(&out->plan, m, vm, vm->host, err) != 0)
-		return -1;
-	if (verb_stop(d, out, call, vm, m, err) != 0)
-		return -1;
-	d->first = first;
-	return 0;
+	return stop_for(d, out, call, vm, COMEBACK_AS_IT_RAN, m, err);
 }
 
 int

@@ -8,6 +8,7 @@
 
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
+#include "core/model/startorder.h"
 #include "core/pools/volplan.h"
 #include "tui/call/commas.h"
 #include "tui/call/form_fields.h"
@@ -47,7 +48,7 @@ sort_by_start_order(struct targets *t, const struct model *m)
 
 	for (int order = 0; n < t->n; order++)
 		for (size_t i = 0; i < t->n; i++)
-			if (mass_start_order(model_vm(m, named[i])) == order)
+			if (startorder_of(m, model_vm(m, named[i])) == order)
 				t->v[n++] = named[i];
 	x_free(named);
 }

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "core/actions/comeback.h"
 #include "core/base/units.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
@@ -58,12 +59,27 @@ needs_stop(struct backup_live *l, const struct vm *vm,
 	return true;
 }
 
+/* Whether a backup may shut the VM down. Only a running one can be judged. */
+static bool
+can_stop(const struct vm *vm, const struct model *m, struct err *why)
+{
+	return vm->ncopies == 0 ||
+	    comeback_check(m, vm, vm->host, COMEBACK_AS_IT_RAN, why) == 0;
+}
+
 /* Returns whether there is one. */
 static bool
 warn_of_limit(struct verb_result *out, const struct vm *vm,
     const struct backup_live *l, const struct model *m)
 {
-	if (l->files != NULL)
+	struct err refusal;
+
+	if (l->files != NULL && !can_stop(vm, m, &refusal))
+		verb_warn(out,
+		    "%s: its backups need reflinks in %s, as it cannot be shut "
+		    "down for them: %s.",
+		    vm->name, l->files->directory, refusal.msg);
+	else if (l->files != NULL)
 		verb_warn(out,
 		    "%s: its backups need reflinks in %s. If the first one "
 		    "fails, run: xendeck protect %s --mode stop",
@@ -85,7 +101,7 @@ verb_protect_try(struct verb_result *out, const struct vm *vm,
 {
 	char price[PRICE_TEXT];
 	struct backup_live l;
-	struct err why;
+	struct err why, refusal;
 	bool must_stop = needs_stop(&l, vm, rule, m, &why);
 
 	price_of(price, &l, rule, model_conf(m));
@@ -98,6 +114,10 @@ verb_protect_try(struct verb_result *out, const struct vm *vm,
 		verb_warn(out,
 		    "Each backup shuts %s down for %s, at any time of day.",
 		    vm->name, price);
+	else if (must_stop && !can_stop(vm, m, &refusal))
+		return err_set(err, why.kind,
+		    "%s. It cannot be shut down for a backup either: %s",
+		    why.msg, refusal.msg);
 	else if (must_stop && vm->ncopies > 0)
 		return err_set(err, why.kind,
 		    "--mode: %s. With --mode stop, each backup shuts %s down "
@@ -142,13 +162,14 @@ verb_protect_try_all(struct verb_result *out, uint32_t cluster,
 		    conf_find_backup(after, cluster, vm->name);
 		char price[PRICE_TEXT];
 		struct backup_live l;
-		struct err why;
+		struct err why, refusal;
 
 		if (vm->cluster != cluster ||
 		    (!vm->defined && vm->ncopies == 0) || rule == NULL ||
 		    rule->every_ms == 0)
 			continue;
-		if (needs_stop(&l, vm, rule, m, &why) && !rule->stop) {
+		if (needs_stop(&l, vm, rule, m, &why) && !rule->stop &&
+		    can_stop(vm, m, &refusal)) {
 			buf_printf(&names, " %s%s%s", prefix,
 			    prefix[0] != '\0' ? "/" : "", vm->name);
 			if (failing++ < NAMED)

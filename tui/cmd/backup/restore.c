@@ -91,7 +91,7 @@ check_restart(const struct vm *vm, const struct verb_call *call,
 	struct err why;
 
 	if (vm->ncopies != 1 || !verb_call_flag(call, "--stop") ||
-	    comeback_check_start(m, vm, vm->host, &why) == 0)
+	    comeback_check(m, vm, vm->host, COMEBACK_AS_IT_RAN, &why) == 0)
 		return 0;
 	return err_set(err, why.kind,
 	    "%s. To restore it all the same, first run: xendeck stop %s",

@@ -115,7 +115,8 @@ check_stuck(const struct replan *r, const struct host *h,
 			continue;
 		if ((strcmp(args->stuck, "save") == 0 ?
 			    check_saved(vm, h, m, err) :
-			    comeback_check(m, vm, h->id, err)) != 0)
+			    comeback_check(m, vm, h->id, COMEBACK_WITH_HOST,
+				err)) != 0)
 			return -1;
 	}
 	return 0;

@@ -172,7 +172,7 @@ stop_the_rest(struct update_step *u, const struct goal *evacuation)
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		if (v[i].kind == ACTION_SHUTDOWN &&
 		    comeback_plan(&p, m, model_vm(m, v[i].vm), u->host->id,
-			&err) != 0)
+			COMEBACK_WITH_HOST, &err) != 0)
 			rc = fail(&err);
 	checks = p.n;
 	mass_plan(&p, v, n, m, errs);

@@ -154,7 +154,9 @@ test_kernel_is_gone(void **state)
 	struct err err;
 
 	(void)state;
-	assert_int_equal(comeback_plan(&p, w.model, vm, 0, &err), -1);
+	assert_int_equal(comeback_plan(&p, w.model, vm, 0, COMEBACK_AS_IT_RAN,
+			     &err),
+	    -1);
 	says(err.msg, "h0 lacks its kernel /boot/old");
 }
 

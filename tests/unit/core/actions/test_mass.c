@@ -72,6 +72,9 @@ check(const struct world *w, enum action_kind kind, const char *title,
 	plan_free(&p);
 }
 
+#define ASKS(domain) "sh -c {script} xendeck-probe need 'reboots " domain \
+	"'  # check that xl can start it again\n"
+
 /* Nobody who matters is told to stop before those who matter less have. */
 static void
 test_down(void **state)
@@ -94,11 +97,16 @@ test_down(void **state)
 	    "4 h0: xl destroy 1\n"
 	    "5 h0: xl destroy 4\n");
 	check(&w, ACTION_REBOOT, "reboot 5 VMs",
-	    "1 h0: xl reboot 1\n"
-	    "2 h0: xl reboot 4\n"
-	    "3 h0: xl reboot 3\n"
-	    "4 h0: xl reboot 2\n"
-	    "5 h0: xl reboot 5\n");
+	    "1 h0: " ASKS("1 a1")
+	    "2 h0: xl reboot 1  # after 1\n"
+	    "3 h0: " ASKS("4 a2")
+	    "4 h0: xl reboot 4  # after 3\n"
+	    "5 h0: " ASKS("3 m1")
+	    "6 h0: xl reboot 3  # after 5\n"
+	    "7 h0: " ASKS("2 z1")
+	    "8 h0: xl reboot 2  # after 7\n"
+	    "9 h0: " ASKS("5 z2")
+	    "10 h0: xl reboot 5  # after 9\n");
 	world_free(&w);
 }
 

@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "core/model/startorder.h"
 #include "core/planner/fleet_model.h"
 #include "core/base/mem.h"
 #include "core/base/prng.h"
@@ -373,7 +374,7 @@ rules_arrive(void **state)
 	send_all(f);
 	make(f);
 	assert_int_equal(vm(f, "db1")->priority, 2);
-	assert_int_equal(vm(f, "db1")->order, 1);
+	assert_int_equal(vm(f, "db1")->order, STARTORDER_STEP);
 	assert_int_equal(fleet_rank(vm(f, "db1"), 3), 0);
 	assert_int_equal(fleet_rank(vm(f, "db1"), 1), 1);
 	assert_int_equal(fleet_rank(vm(f, "db1"), 2), 2);
