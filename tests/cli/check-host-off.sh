@@ -48,10 +48,12 @@ sys.exit(not any("guard" in row[0].split() for row in rows))' "$XDG_STATE_HOME/x
 examples >"$tmp/examples"
 
 round='the sandbox, after a fence'
-box() { expect "$1" --demo=sandbox "${@:2}"; }
+box() { # CODE ARGS...; a command's idle time passes faster than the clock
+	XENDECK_DEMO_TIME=$((XENDECK_DEMO_TIME + 100))
+	expect "$1" --demo=sandbox "${@:2}"
+}
 box 0 fence adler off --yes
 box 0 failover adler --yes
-XENDECK_DEMO_TIME=$((XENDECK_DEMO_TIME + 100))
 box 6 alarms --incidents
 says out 'Its fence device has verified that it is off'
 tells_loss db1 falke
