@@ -252,6 +252,15 @@ check_state(const struct action *a, const struct vm *vm,
 	if (paused && (a->kind == ACTION_SHUTDOWN || a->kind == ACTION_REBOOT))
 		return err_set(err, ERR_FAILED, "%.100s is paused and cannot "
 		    "handle a shutdown request: unpause it, or kill it", n);
+	/* Xen itself suspends an HVM guest that has no PV drivers. */
+	if (paused && a->kind == ACTION_SAVE &&
+	    (c->type != VM_TYPE_HVM || c->pv_reboot))
+		return err_set(err, ERR_FAILED, "%.100s is paused and cannot "
+		    "handle a request to suspend: unpause it first", n);
+	/* xl would fail, and the guest would lose the disk when it is unpaused. */
+	if (paused && a->kind == ACTION_DISK_DETACH)
+		return err_set(err, ERR_FAILED, "%.100s is paused and cannot "
+		    "release a disk: unpause it first", n);
 	if (paused && a->kind == ACTION_PAUSE)
 		return err_set(err, ERR_FAILED, "%.100s is already paused", n);
 	if (!paused && a->kind == ACTION_UNPAUSE)

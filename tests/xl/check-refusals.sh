@@ -82,4 +82,14 @@ deck 6 c doctor
 in_order 'old cannot start' 'memory is not a valid number'
 deck 2 c nic-attach web bridge=xenbr0,vifname=a-name-of-twenty-chars --yes
 says err 'vifname is longer'
+
+round='xl is not asked for what a paused guest cannot do'
+deck 0 c pause web --yes
+: >"$tmp/alpha/acts"
+for words in shutdown save 'reboot --cold' 'set --remove-disk xvda'; do
+	# shellcheck disable=SC2086 # several words
+	deck 1 c $words web --yes
+	says err 'web is paused and cannot'
+done
+[ ! -s "$tmp/alpha/acts" ] || fail 'xl was asked'
 exit $bad
