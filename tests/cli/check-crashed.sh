@@ -114,10 +114,11 @@ deck 0 c console broken --log
 says out 'Kernel panic'
 
 round='a domain that stays after its shutdown'
-for vm in stuck preserved saving; do guest alpha $vm; done
+for vm in stuck preserved rebooting saving; do guest alpha $vm; done
 echo 'on_poweroff = "preserve"' >>"$tmp/alpha/etc/preserved.cfg"
 runs alpha stuck ---s--
 runs alpha preserved ---s--
+runs alpha rebooting ---sr-
 runs alpha saving ---ss-
 deck 6 c status
 says out 'down, but should run: stuck$'
