@@ -117,10 +117,25 @@ equip(struct fleet_host *h, const struct fleet_host *like, int64_t kb,
 		h->vcpus_max = cpus * (like->vcpus_max / like->cpus);
 }
 
+/* Copies an array of one text per host, with none for the new host `at`. */
+static const char **
+widen(struct fleet *f, const char **texts, uint32_t at)
+{
+	const char **wider;
+
+	if (texts == NULL)
+		return NULL;
+	wider = arena_array(&f->mem, f->nhosts, sizeof *wider);
+	for (size_t i = 0; i + 1 < f->nhosts; i++)
+		wider[i < at ? i : i + 1] = texts[i];
+	return wider;
+}
+
 static int
 suppose_add(struct fleet *f, const struct words *w, struct err *err)
 {
 	struct fleet_host h = { .id = FLEET_NONE, .vcpus_max = INT32_MAX };
+	uint32_t at;
 	int64_t kb;
 	long cpus;
 
@@ -134,6 +149,11 @@ suppose_add(struct fleet *f, const struct words *w, struct err *err)
 	equip(&h, find_like(f, kb), kb, (int32_t)cpus);
 	*fleet_add_host(f, h.name) = h;
 	fleet_seal(f);
+	at = fleet_find_host(f, h.name);
+	for (size_t i = 0; i < f->nvms; i++) {
+		f->vms[i].replicas = widen(f, f->vms[i].replicas, at);
+		f->vms[i].caveats = widen(f, f->vms[i].caveats, at);
+	}
 	return 0;
 }
 

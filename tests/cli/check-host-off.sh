@@ -52,6 +52,8 @@ box() { # CODE ARGS...; a command's idle time passes faster than the clock
 	XENDECK_DEMO_TIME=$((XENDECK_DEMO_TIME + 100))
 	expect "$1" --demo=sandbox "${@:2}"
 }
+box 0 outlook --if 'add aaa 128GiB 32'
+says out '^db1 would start on falke from its replica'
 box 0 fence adler off --yes
 box 0 failover adler --yes
 box 6 alarms --incidents
