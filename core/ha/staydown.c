@@ -212,7 +212,18 @@ put_doubts(struct buf *out, const struct replan *r, const char *const *names,
 	    names[0], names[0]);
 }
 
-/* A lost VM gets its own line after the job. */
+/* Whether a start may work. A lost VM gets its own line after the job. */
+static bool
+has_survivor(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->health == HOST_LIVE &&
+		    (def_of_vm(m, vm, h->id) != NULL ||
+			devreach_is_shared(m, vm, vm->def_host, h->id)))
+			return !lost_is(m, vm);
+	return false;
+}
+
 static bool
 find_doubts(struct buf *out, const struct replan *r, const struct model *m,
     const bool *planned)
@@ -226,7 +237,7 @@ find_doubts(struct buf *out, const struct replan *r, const struct model *m,
 
 		if (vm != NULL && !planned[i] && !is_skipped(r, x) &&
 		    is_in_doubt(r, m, vm) && !is_owed(r, m, vm) &&
-		    !lost_is(m, vm))
+		    has_survivor(m, vm))
 			names[n++] = vm->name;
 	}
 	if (n > 0)
@@ -353,7 +364,8 @@ put_lost(struct report *x)
 			continue;
 		buf_printf(x->out, "%s is lost. %s\n", vm->name,
 		    lost_ways(ways, x->m, vm));
-		x->ndown += is_in_doubt(x->r, x->m, vm);
+		x->ndown +=
+		    is_in_doubt(x->r, x->m, vm) && lost_has_way_back(x->m, vm);
 	}
 }
 

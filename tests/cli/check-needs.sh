@@ -129,9 +129,10 @@ deck 0 c replicate db
 deck 0 c protection
 says out 'alpha lacks its kernel'
 stop_all alpha
-deck 0 no-alpha failover alpha --confirm-down alpha --dry-run
+deck 1 no-alpha failover alpha --confirm-down alpha --dry-run
+says err 'unknown whether web ran on alpha'
 says out 'leaves out the missing CD'
-deck 0 no-alpha failover alpha --confirm-down alpha --yes
+deck 1 no-alpha failover alpha --confirm-down alpha --yes
 boots_its_kernel beta db
 lacks beta/etc/db.cfg extra
 deck 0 no-alpha start web --confirm-down web --yes

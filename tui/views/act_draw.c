@@ -79,8 +79,10 @@ put_doubts(struct doc *d, const struct replan *r, const struct model *m)
 {
 	struct buf lines = BUF_INIT(BUF_UNLIMITED);
 
-	if (r->failover && staydown_put_doubts(&lines, r, m))
+	if (r->failover && staydown_put_doubts(&lines, r, m)) {
+		lines.p[0] = (char)toupper((unsigned char)lines.p[0]);
 		doc_lines(d, 0, STYLE_ALARM, lines.p);
+	}
 	buf_free(&lines);
 }
 

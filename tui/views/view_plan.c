@@ -47,6 +47,12 @@ plan_draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
 		    "kept empty for maintenance");
 		return;
 	}
+	if (h->silent && h->cpus == 0) { /* its size is unknown */
+		text_kib(a, l.before_kb);
+		canvas_printf(c, x, r.y, r.x + r.w - x, STYLE_NORMAL,
+		    "its VMs had %s", a + strspn(a, " "));
+		return;
+	}
 	l.before_kb += h->own_kb - h->idle_kb;
 	l.after_kb += h->own_kb - h->idle_kb;
 	if (bar > 3) {
@@ -308,8 +314,9 @@ draw_evidence(struct canvas *c, struct rect r, const struct frame *f,
 	char age[TEXT_MAX], text[500];
 
 	text_age(age, model_wall_ms(f->model) - h->last_wall_ms);
-	canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL, "%s last answered %s ago: %s",
-	    h->name, age, hostoff_is(f->model, h) ? "it is off" :
+	snprintf(text, sizeof text, "last answered %s ago", age);
+	canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL, "%s %s: %s", h->name,
+	    h->seen ? text : "has not answered", hostoff_is(f->model, h) ? "it is off" :
 	    h->reason != NULL ? h->reason :
 	    host_health_name(h->health));
 	canvas_printf(c, r.x, r.y + 1, r.w, STYLE_WARN, "Fence: %s",
