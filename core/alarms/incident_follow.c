@@ -60,6 +60,16 @@ has_same_disks(const struct model *m, const struct vm *vm, const char *from)
 	    devreach_is_shared(m, vm, host, vm->host);
 }
 
+/* Whether its disks came from that host by a move, which sends every write. */
+static bool
+has_moved_disks(const struct model *m, const struct vm *vm, const char *from)
+{
+	const struct hostcopy *c = copyindex_on(m, vm, vm->host);
+
+	return c != NULL && c->r.role == COPYRECORD_CURRENT && c->r.moved &&
+	    strcmp(c->r.source, from) == 0;
+}
+
 static void
 note_running(struct incident_vm *v, const struct incident *i,
     const struct vm *vm, const struct model *m)
@@ -72,7 +82,9 @@ note_running(struct incident_vm *v, const struct incident *i,
 	v->fate = FATE_RUNNING;
 	v->to = model_host(m, vm->host)->name;
 	v->since_ms = model_wall_ms(m) - up_ms;
-	v->loss = i->kind != INCIDENT_POOL && has_same_disks(m, vm, v->from) ?
+	v->loss = i->kind != INCIDENT_POOL &&
+		(has_same_disks(m, vm, v->from) ||
+		    has_moved_disks(m, vm, v->from)) ?
 	    LOSS_NONE :
 	    LOSS_UNKNOWN;
 }
