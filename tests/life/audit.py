@@ -36,12 +36,9 @@ def compare_views(walk):
 
 
 def with_consent(walk, *args):
-    """On thick volumes and files, protect first names the price of a shutdown, and the option that accepts it."""
     result = walk.xendeck(*args)
-    offer = re.search(r"With (--mode stop), each backup shuts|shutdown \((--move)\)", result.output)
-    if args[0] == "protect" and result.status == 4 and offer:
-        return walk.xendeck(*args, *offer[offer.lastindex].split())
-    return result
+    consent = dryruns.consent_for(args, result)
+    return walk.xendeck(*args, *consent) if consent else result
 
 
 def try_remedy(walk, views):

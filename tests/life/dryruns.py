@@ -49,8 +49,16 @@ def command_of(walk, words):
     return name + args if args or usage.startswith("[") else None
 
 
+def consent_for(command, result):
+    """On thick volumes and files, protect first names the price of a shutdown, and the option that accepts it."""
+    offer = re.search(r"With (--mode stop), each backup shuts|shutdown \((--move)\)", result.output)
+    return offer[offer.lastindex].split() if command[0] == "protect" and result.status == 4 and offer else []
+
+
 def check_command(walk, command, text):
     answer = walk.world.xendeck([*command, "--dry-run"])
+    if consent := consent_for(command, answer):
+        answer = walk.world.xendeck([*command, *consent, "--dry-run"])
     story = f"'xendeck {' '.join(command)}' was advised by:\n    {text}\n  Its dry run says:\n{answer.output}"
     require(answer.ok, f"refused advice: {story}")
     require(answer.output.strip() and not re.search(r"^Nothing to do", answer.output, re.M), f"idle advice: {story}")
