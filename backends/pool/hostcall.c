@@ -91,6 +91,17 @@ hostcall_script(struct taskrun *t, const char *text, const char *lead)
 	return text;
 }
 
+bool
+hostcall_is_off(const struct taskrun *t, const char *host)
+{
+	const struct step_texts off = t->args.recovery.off;
+
+	for (size_t i = 0; i < off.n; i++)
+		if (strcmp(off.v[i], host) == 0)
+			return true;
+	return false;
+}
+
 /* Returns the words for the host that does the operation, which becomes *host.
  * For argvcopy_free; or NULL and why. */
 static char **
@@ -107,6 +118,10 @@ route(struct taskrun *t, const char **host, const char *const *words,
 			return NULL;
 		}
 		*host = layer[1];
+	}
+	if (hostcall_is_off(t, *host)) {
+		err_set(err, ERR_FAILED, "%s is off", *host);
+		return NULL;
 	}
 	/* On its server, /dev/iscsi/PORTAL/NAME is the LV xdlun.NAME. */
 	for (argv = argvcopy_new(TOOL_ARGV(NULL)); *words != NULL; words++)

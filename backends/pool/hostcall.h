@@ -62,4 +62,8 @@ const char *const *hostcall_peers(struct taskrun *t, const char *path);
 /* Splits at blanks; ends with NULL. */
 const char *const *hostcall_words(struct taskrun *t, const char *text);
 
+/* Whether the job knows the host to be off. Only a recovery is told that, and a
+ * call to such a host fails at once. */
+bool hostcall_is_off(const struct taskrun *t, const char *host);
+
 #endif

@@ -198,6 +198,7 @@ arrival_cancel(const struct movecopy *m, struct err *err)
 int
 arrival_resume(bool *open, bool *same, struct taskrun *t, struct err *err)
 {
+	const struct step_texts off = t->args.recovery.off;
 	char text[LINEAGE_TEXT];
 	struct record x;
 
@@ -208,6 +209,7 @@ arrival_resume(bool *open, bool *same, struct taskrun *t, struct err *err)
 	if (!*open)
 		return 0;
 	t->args = stepcodec_read(&t->mem, x.r.recovery);
+	t->args.recovery.off = off;
 	if (record_read(&x, t, t->args.source, NULL) == 0)
 		*same = strcmp(lineage_format(text, &x.r.lineage),
 			    t->args.copy.source_generation) == 0;

@@ -15,6 +15,7 @@
 #include "backends/replica/moveboot.h"
 #include "backends/replica/record.h"
 #include "backends/replica/replica.h"
+#include "core/pools/pool.h"
 #include "core/xen/defs.h"
 
 /* The note of that key is made before the source's volumes are renamed, changed
@@ -118,6 +119,11 @@ handover_has_left(bool *left, struct movecopy *m, struct err *err)
 
 	if (is_at_stage(&open, t, departed, err) != 0)
 		return -1;
+	/* The target has all that the guest had written at the handover. */
+	if (open && hostcall_is_off(t, m->source)) {
+		*left = true;
+		return taskrun_note(t, stage_key, landing, err);
+	}
 	if (open && t->args.domid != 0)
 		answer = hostcall_with(t, m->source,
 		    TOOL_ARGV("migrate_outcome", t->args.token,
@@ -365,6 +371,45 @@ handover_step_switch_back(struct taskrun *t, struct err *err)
 	return rc;
 }
 
+static int
+restore_names(const struct movecopy *m, struct err *err)
+{
+	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
+		if (ensure_name(m->t, m->source, d->aside, d->path, d->id,
+			err) != 0)
+			return -1;
+	return 0;
+}
+
+/* For a move to a replica whose host is off. The source's disks have all that
+ * the guest wrote up to the handover, so they stay its own, unless the landing
+ * has made them the replica. The VM's next start outdates the target's copy. */
+static int
+stay_on_source(const struct movecopy *m, struct err *err)
+{
+	struct taskrun *t = m->t;
+	const struct move_args *a = &t->args.move;
+	struct record source;
+
+	if (record_read(&source, t, m->source, err) != 0)
+		return -1;
+	if (source.r.role != COPYRECORD_CURRENT) {
+		printf("%s is off; %s has a replica of %s\n", m->target,
+		    m->source, t->args.about);
+		return 0;
+	}
+	if (taskrun_note(t, stage_key, setting_aside, err) != 0 ||
+	    restore_names(m, err) != 0 ||
+	    (a->def_old[0] != '\0' &&
+		hostcall_with(t, m->source,
+		    TOOL_ARGV("retire", a->def_aside, a->def_old),
+		    HOSTCALL_INSIST, err) == NULL))
+		return -1;
+	printf("%s is off, so %s keeps its disks on %s\n", m->target,
+	    t->args.about, m->source);
+	return 0;
+}
+
 int
 handover_settle(struct taskrun *t, struct err *err)
 {
@@ -373,15 +418,20 @@ handover_settle(struct taskrun *t, struct err *err)
 	bool left;
 
 	movecopy_read(&m, t);
+	if (m.to_replica && hostcall_is_off(t, m.target))
+		return stay_on_source(&m, err);
 	if (handover_has_left(&left, &m, err) != 0 ||
 	    taskrun_recall(t, stage_key, &stage, err) != 0)
 		return -1;
+	if (!left && m.to_replica && hostcall_is_off(t, m.source)) {
+		printf("%s is off; %s has a replica of %s\n", m.source,
+		    m.target, t->args.about);
+		return 0;
+	}
 	if (left && handover_land(&m, err) != 0)
 		return -1;
-	for (size_t i = 0; !left && stage != NULL && i < m.n; i++)
-		if (ensure_name(t, m.source, m.v[i].aside, m.v[i].path,
-			m.v[i].id, err) != 0)
-			return -1;
+	if (!left && stage != NULL && restore_names(&m, err) != 0)
+		return -1;
 	printf("the disks of %s are on %s\n", t->args.about,
 	    left ? m.target : m.source);
 	return 0;
@@ -401,11 +451,59 @@ find_stage(const char **stage, const struct movecopy *m, bool same,
 	if (v.present || !same)
 		return 0;
 	*stage = departed;
-	if (volume_look(&v, m->t, m->source, last->path, "raw", err) != 0)
-		return runs_on_target(m) ? 0 : -1;
-	if (v.present)
-		*stage = setting_aside;
+	if (volume_look(&v, m->t, m->source, last->path, "raw", err) == 0) {
+		*stage = v.present ? setting_aside : departed;
+		return 0;
+	}
+	if (runs_on_target(m))
+		return 0;
+	/* Only a replica is of use whether or not the copy was completed. */
+	*stage = NULL;
+	return m->to_replica && hostcall_is_off(m->t, m->source) ? 0 : -1;
+}
+
+/* For a target that was off while its VM went on from the source's disks. A
+ * copy that has got its name becomes a replica again, and a snapshot keeps what
+ * the guest has written to it. */
+static int
+take_landing_back(const struct movecopy *m, struct err *err)
+{
+	struct taskrun *t = m->t;
+	const struct move_args *a = &t->args.move;
+	char kept[DISK_PATH_MAX];
+	struct look v;
+
+	/* The first disk goes last, as a repetition finds the stage by it. */
+	for (size_t i = m->n; i-- > 0;) {
+		const struct movecopy_disk *d = &m->v[i];
+
+		pool_aside_path(kept, d->name, "deleted", a->label);
+		if (volume_look(&v, t, m->target, d->name, "raw", err) != 0)
+			return -1;
+		if (!v.present)
+			continue;
+		if (volume_look(&v, t, m->target, kept, "raw", err) != 0 ||
+		    (!v.present &&
+			changes_mark(t, m->target, d->name, kept, err) != 0) ||
+		    ensure_name(t, m->target, d->name, d->scratch, "", err) !=
+			0)
+			return -1;
+	}
+	printf("what %s wrote on %s is kept until: xendeck purge %s\n",
+	    t->args.about, m->target, a->label);
 	return 0;
+}
+
+/* Whether the source has the VM's disks under their own names, and the target
+ * has no domain of it. */
+static bool
+has_stayed(const struct movecopy *m)
+{
+	struct look v;
+
+	return volume_look(&v, m->t, m->source, m->v[m->n - 1].path, "raw",
+		   NULL) == 0 &&
+	    v.present && !runs_on_target(m);
 }
 
 int
@@ -413,11 +511,16 @@ handover_reconstruct(struct taskrun *t, bool same, struct err *err)
 {
 	const char *stage;
 	struct movecopy m;
+	struct look v;
 
 	movecopy_read(&m, t);
 	if (m.n == 0)
 		return err_set(err, ERR_FAILED,
 		    "the record of the move names no disk");
+	if (m.to_replica && has_stayed(&m) &&
+	    (volume_look(&v, t, m.target, m.v->name, "raw", err) != 0 ||
+		(v.present && take_landing_back(&m, err) != 0)))
+		return -1;
 	if (taskrun_recall(t, stage_key, &stage, err) != 0 ||
 	    (stage == NULL && find_stage(&stage, &m, same, err) != 0))
 		return -1;
@@ -430,7 +533,8 @@ remove_old_definition(const struct movecopy *m, struct err *err)
 {
 	const char *aside = m->t->args.move.def_aside;
 
-	if (!m->to_replica || aside[0] == '\0')
+	if (!m->to_replica || aside[0] == '\0' ||
+	    hostcall_is_off(m->t, m->source))
 		return 0;
 	return volume_remove(m->t, m->source, aside, NULL, err);
 }

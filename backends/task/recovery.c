@@ -237,5 +237,8 @@ recovery_step_arrival(struct taskrun *t, struct err *err)
 	if (handover_reconstruct(t, same, err) != 0 ||
 	    handover_settle(t, err) != 0)
 		return -1;
+	/* `doctor` finds what is left on the source when that is back. */
+	if (hostcall_is_off(t, t->args.source))
+		return remove_scratch(t, err);
 	return recovery_step_clean(t, err);
 }

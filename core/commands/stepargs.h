@@ -254,6 +254,7 @@ struct recovery_args {
 	STEP_LIST(struct renamed_volume) renames;
 	struct step_texts forward; /* their IDs, if they are to be completed */
 	struct step_texts scratch;
+	struct step_texts off; /* hosts that are proven off */
 	const char *scratch_path, *defined_on, *definition; /* of a new disk */
 	bool draft;                                         /* a template's */
 	bool repair;                            /* a later job runs it */

@@ -40,6 +40,7 @@ free_node(struct jobs_node *n)
 	for (size_t i = 0; i < n->job->nsteps; i++) {
 		if (n->runs[i].has_cmd)
 			command_free(&n->runs[i].cmd);
+		x_free(n->runs[i].input);
 		x_free(n->runs[i].why);
 	}
 	x_free(n->runs);
@@ -317,6 +318,7 @@ jobs_pause(struct jobs *j, uint64_t id, bool paused)
 static void
 turn_step(struct jobs_at *a, const struct jobs_turn *t)
 {
+	jobs_off_end(a, t);
 	switch (a->s->state) {
 	case STEP_NOTING:
 		jobs_turn_noting(a, t);

@@ -184,10 +184,6 @@ void jobs_news(struct jobs *j, const struct run_news *n, struct mono now,
 /* What an effect wanted could not be begun: nothing has happened. */
 void jobs_not_started(struct jobs *j, const struct job_effect *e,
     const char *why, struct mono now);
-/* A notice was put or heard. A fence ends the steps that wait for its host. */
-struct notice;
-void jobs_notice(struct jobs *j, const struct notice *n, struct mono now,
-    int64_t wall_ms);
 /* The notices that follow from a JOB_WRITE effect. */
 struct notice_sink;
 void jobs_notices_of(const struct job_effect *e, const struct model *m,

@@ -9,6 +9,7 @@
 #include "core/jobs/jobs_priv.h"
 #include "core/base/mem.h"
 #include "core/model/defpending.h"
+#include "core/model/hostoff.h"
 #include "core/model/move_window.h"
 #include "core/safety/safety.h"
 
@@ -26,8 +27,8 @@ is_behind(const struct jobs_at *a, const struct jobs_turn *t,
 
 	*culprit = SIZE_MAX;
 	*since = MONO_ZERO;
-	if (step_recovers(a->s)) /* jobs_recovery_waits has decided */
-		return false;
+	if (step_recovers(a->s) && !jobs_off_awaits_proof(a))
+		return false; /* jobs_recovery_waits has decided */
 	for (size_t i = 0; i < p->nbehind; i++)
 		wait |= p->behind[i] < a->i &&
 		    !jobs_is_through(a->n->job, p->behind[i]);
@@ -81,6 +82,8 @@ check_host(const struct jobs_at *a, const struct model *m, uint32_t host,
 	h = model_host(m, host);
 	if (h->health == HOST_LIVE)
 		return 0;
+	if (hostoff_is(m, h))
+		return err_set(err, ERR_UNREACHABLE, "%s is off", h->name);
 	return err_set(err, ERR_UNREACHABLE, "%s is not connected%s%s",
 	    jobs_host_name(a->j, host), h->reason != NULL ? ": " : "",
 	    h->reason != NULL ? h->reason : "");
@@ -187,6 +190,7 @@ may_begin(struct jobs_at *a, const struct jobs_turn *t, struct mono since,
 
 	if (request_is_local(r) && r->op != REQ_MIGRATE)
 		return safety_check(t->m, r, since, err);
+	jobs_off_rely(a, t->m);
 	heard = needs_looks(a, since) ?
 	    jobs_hear_hosts(a, t, since, &unheard) : 0;
 	if (check_host(a, t->m, r->host, err) != 0 ||
@@ -348,6 +352,7 @@ begin(struct jobs_at *a, const struct jobs_turn *t)
 		jobs_fail(a, t->now, t->wall_ms, err.msg);
 		return;
 	}
+	jobs_off_tell_recovery(a, t->m);
 	end_looking(a);
 	s->tries++;
 	snprintf(s->run_id, sizeof s->run_id, "%.*s-%zu-%u",

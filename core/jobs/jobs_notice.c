@@ -1,5 +1,4 @@
-/* Between jobs and notices: what a step announces, and what a fence means for
- * the steps of older jobs. */
+/* The notices that a step announces. */
 #include <stdio.h>
 #include <string.h>
 
@@ -10,49 +9,6 @@
 #include "core/model/devreach.h"
 #include "core/model/notice.h"
 #include "core/model/slowboot.h"
-
-/* Such a step would hold its VM for many minutes and delay the failover. */
-static void
-end_on_fenced(struct jobs_at *a, uint32_t host, struct mono now,
-    int64_t wall_ms)
-{
-	const struct request *r = &a->s->plan.req;
-	enum step_state state = a->s->state;
-	bool sends = state == STEP_RUNNING || state == STEP_UNHEARD;
-
-	if (request_is_local(r) ||
-	    (r->host != host &&
-		(r->op != REQ_MIGRATE || r->to != host || sends)))
-		return;
-	if (state == STEP_WAITING || state == STEP_NOTING)
-		jobs_fail(a, now, wall_ms, "the host was fenced");
-	else if (sends || state == STEP_SETTLING)
-		jobs_end_step(a, STEP_UNKNOWN,
-		    "the host was fenced during this step", now, wall_ms);
-	a->r->looking = false;
-}
-
-void
-jobs_notice(struct jobs *j, const struct notice *n, struct mono now,
-    int64_t wall_ms)
-{
-	uint32_t host = n->kind == NOTICE_FENCED ?
-	    conf_find_host(j->conf, n->name) :
-	    CONF_NO_HOST;
-
-	for (size_t k = 0; host != CONF_NO_HOST && k < j->n; k++) {
-		const struct job *job = j->v[k]->job;
-
-		if (job_over(job) || job->state == JOB_NOTING ||
-		    job->made_ms > notice_at_ms(n))
-			continue;
-		for (size_t i = 0; i < job->nsteps; i++) {
-			struct jobs_at a = jobs_step_at(j, j->v[k], i);
-
-			end_on_fenced(&a, host, now, wall_ms);
-		}
-	}
-}
 
 static bool
 host_notice(struct notice *n, const struct job_effect *e, const struct model *m)
@@ -138,7 +94,8 @@ put_pending_notices(const struct job_effect *e, const struct model *m,
 }
 
 /* The host that has the step's VM as of this record; or REQUEST_NO_HOST. A stop
- * counts from its intent, because no later process can see where the VM was. */
+ * or a migration counts from its intent, because no later process can see where
+ * the VM was. */
 static uint32_t
 host_with_data(const struct job_effect *e)
 {
@@ -147,6 +104,7 @@ host_with_data(const struct job_effect *e)
 
 	if (e->record == RECORD_INTENT)
 		return r->op == REQ_SHUTDOWN || r->op == REQ_SAVE ||
+			r->op == REQ_MIGRATE ||
 			(r->op == REQ_DESTROY && r->arg == NULL) ?
 		    r->host :
 		    REQUEST_NO_HOST;

@@ -82,6 +82,7 @@ struct jobs_run {
 	struct mono ended_at;    /* its end was heard of */
 	struct mono stopped_at;  /* shown to have; MONO_NEVER: not yet */
 	struct mono over_at;     /* its outcome was settled */
+	char *input;             /* of cmd, if that is more than its body */
 	char *why;               /* the last word of why it does not begin */
 	struct progress said;
 	struct mono rated_at;    /* kb_s counts from then, */
@@ -292,6 +293,20 @@ bool jobs_helps(const struct jobs_at *a, const struct jobs_at *b);
 /* jobs_trial.c: whether the step must not begin its outage now. It ends one
  * that never may. */
 bool jobs_awaits_trial(struct jobs_at *a, const struct jobs_turn *t);
+
+/* jobs_off.c: a host was proven off after the job was made. */
+/* Ends the step if it needs that host. */
+void jobs_off_end(struct jobs_at *a, const struct jobs_turn *t);
+/* Whether it is a task's step that must be cancelled instead. */
+bool jobs_off_cancels(const struct jobs_at *a, const struct model *m);
+/* Whether that recovery step is an earlier job's, which a failover runs after its
+ * proofs. */
+bool jobs_off_awaits_proof(const struct jobs_at *a);
+/* Lets a step that brings its guest back rely on the proof. */
+void jobs_off_rely(struct jobs_at *a, const struct model *m);
+/* Adds the hosts that are off to a recovery's command. Its request must not have
+ * them, as the journal keeps that for later repairs. */
+void jobs_off_tell_recovery(struct jobs_at *a, const struct model *m);
 
 /* jobs_begin.c: from WAITING to RUNNING. */
 void jobs_show_wait(struct jobs_at *a, const char *why);

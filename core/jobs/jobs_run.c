@@ -112,7 +112,7 @@ jobs_turn_running(struct jobs_at *a, const struct jobs_turn *t)
 	jobs_watch_memory(a, t->m);
 	if (a->s->plan.req.op == REQ_MIGRATE)
 		jobs_watch_copying(a, t);
-	if (a->n->job->cancelling)
+	if (a->n->job->cancelling || jobs_off_cancels(a, t->m))
 		try_cancel(a, t);
 	if (mono_reached(a->s->deadline, t->now))
 		overdue(a, t);

@@ -285,6 +285,7 @@ model_tick(struct model *m, struct mono now, int64_t wall_ms,
 	}
 	changed |= model_settle_defs(m);
 	model_settle_stranded(m);
+	model_settle_off(m);
 	changed |= model_expire(m, next);
 	changed |= model_settle_crashes(m);
 	return model_settle_lost(m) || changed;

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/current.h"
+#include "core/model/hostoff.h"
 #include "core/model/model_priv.h"
 
 void
@@ -84,6 +86,28 @@ model_settle_oaths(struct model *m)
 			model_take_from(m, &m->hosts[c->host], v);
 	}
 	m->sworn = left;
+}
+
+/* Whether its domain on a live host runs on its current disks. */
+static bool
+has_gone_on(const struct model *m, const struct vm *vm)
+{
+	for (size_t i = 0; i < vm->ncopies; i++)
+		if (m->hosts[vm->copies[i].host].pub.health == HOST_LIVE &&
+		    current_successor(m, vm, vm->copies[i].host) != MODEL_NONE)
+			return false;
+	return runs(m, vm);
+}
+
+void
+model_settle_off(struct model *m)
+{
+	for (struct host_node *h = m->hosts; h < m->hosts + m->nhosts; h++)
+		for (size_t i = 0; hostoff_is(m, &h->pub) && i < h->nseats;)
+			if (has_gone_on(m, &h->seats[i].vm->vm))
+				model_take_from(m, h, h->seats[i].vm);
+			else
+				i++;
 }
 
 bool

@@ -171,6 +171,9 @@ bool model_are_twins(const struct vm *a, const struct vm *b);
 
 /* model_oath.c */
 void model_settle_oaths(struct model *m);
+/* Takes a VM that runs on a live host off a host that is off: the other end of its
+ * migration. */
+void model_settle_off(struct model *m);
 /* Unseats the VM, but remembers that the host had it. */
 void model_take_from(struct model *m, struct host_node *h, struct vm_node *v);
 void model_free_oaths(struct host *h); /* it speaks for itself again */

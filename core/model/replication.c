@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/base/window.h"
 #include "core/model/current.h"
+#include "core/model/hostoff.h"
 #include "core/model/mentions.h"
 
 void
@@ -124,6 +125,8 @@ replication_loss_ms(const struct model *m, const struct replica *r)
 	int64_t end_ms =
 	    source->health != HOST_LIVE ? notice_fenced_ms(m, source) : 0;
 
+	if (end_ms == 0)
+		end_ms = hostoff_proven_ms(m, source);
 	return end_ms >= r->ms ? end_ms - r->ms : notice_since_ms(m, r->ms);
 }
 

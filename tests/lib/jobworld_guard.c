@@ -95,7 +95,6 @@ notice(void *arg, const struct notice *n)
 	}
 	notice_apply(g->journal, n);
 	notice_apply(w->d->m, n);
-	jobs_notice(w->d->jobs, n, w->now, desk_wall(w->now));
 }
 
 static void

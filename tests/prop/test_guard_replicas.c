@@ -106,7 +106,6 @@ notice(void *arg, const struct notice *n)
 	    sizeof *p->notices);
 	p->notices[p->nnotices++] = kept;
 	notice_apply(p->desk.m, &kept);
-	jobs_notice(p->desk.jobs, &kept, p->desk.now, desk_wall(p->desk.now));
 }
 
 static void

@@ -166,7 +166,6 @@ take_notice(struct work *w, const struct notice *n)
 {
 	w->backed_up |= n->kind == NOTICE_BACKUP;
 	notice_apply(w->s->model, n);
-	jobs_notice(w->jobs, n, loop_now(), loop_wall_ms());
 }
 
 static void
