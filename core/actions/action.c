@@ -11,12 +11,15 @@
 #include "core/actions/action_priv.h"
 #include "core/actions/comeback.h"
 #include "core/actions/crm.h"
+#include "core/actions/cutmove.h"
+#include "core/actions/repair.h"
 #include "core/actions/sizing.h"
 #include "core/base/units.h"
 #include "core/commands/command.h"
 #include "core/commands/probe.h"
 #include "core/base/mem.h"
 #include "core/actions/migrate.h"
+#include "core/model/hostoff.h"
 #include "core/safety/safety.h"
 #include "core/commands/unfinished.h"
 #include "core/model/bootentry.h"
@@ -193,12 +196,19 @@ find_copy(const struct vm_copy **copy, const struct action *a,
 {
 	bool aid = a->kind == ACTION_KILL || a->kind == ACTION_PAUSE ||
 	    a->kind == ACTION_UNPAUSE;
+	const struct vm_copy *left = NULL; /* on a host that is not off */
+	size_t count = 0;
 
 	if (vm->ncopies == 0)
 		return not_seen(a, vm, m, err);
-	if (a->host == MODEL_NONE && vm->ncopies > 1 && aid)
-		return many(vm, m, err);
 	*copy = vm_main(vm);
+	for (size_t i = 0; i < vm->ncopies; i++)
+		if (!hostoff_is(m, model_host(m, vm->copies[i].host)) && count++ == 0)
+			left = &vm->copies[i];
+	if (a->host == MODEL_NONE && count > 1 && aid)
+		return many(vm, m, err);
+	if (count == 1)
+		*copy = left;
 	if (a->host == MODEL_NONE || (*copy)->host == a->host)
 		return 0;
 	for (size_t i = 0; i < vm->ncopies; i++)
@@ -573,6 +583,8 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 		return err_set(err, ERR_FAILED, "the VM no longer exists");
 	if (safety_writable(model_conf(m), vm->cluster, err) != 0)
 		return -1;
+	if (a->kind == ACTION_REPAIR && cutmove_of(&(struct cutmove){ 0 }, m, vm))
+		return repair_plan(p, a, m, err);
 	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
 	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
 		if (unfinished_is_of(n, vm->cluster, vm->name) &&

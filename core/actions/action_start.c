@@ -11,6 +11,7 @@
 #include "core/actions/comeback.h"
 #include "core/actions/connect.h"
 #include "core/actions/crm.h"
+#include "core/actions/cutmove.h"
 #include "core/actions/defplan.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
@@ -110,6 +111,7 @@ struct place {
 	const struct def *known; /* to be written there first; or NULL */
 	bool promotes;     /* the host's replica, which brings a definition */
 	struct replica replica;
+	bool is_cut;       /* its domain is a leftover: see cutmove.h */
 };
 
 static int64_t
@@ -579,7 +581,7 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 	    update_definition(p, a, vm, at->host, m, err) != 0) {
 		return -1;
 	}
-	if (!at->promotes && (vm->ncopies == 0 || model_vm_stale(m, vm)) &&
+	if (!at->promotes && (vm->ncopies == 0 || model_vm_stale(m, vm) || at->is_cut) &&
 	    needs_claim(a, vm, at->host, m)) {
 		if (p->title == NULL)
 			p->title = x_asprintf("%s %s on %s", a->kind == ACTION_START ?
@@ -598,14 +600,15 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 	return 0;
 }
 
-int
-action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
+/* is_cut: earlier steps settle its migration, so only the job can check the start. */
+static int
+plan_start(struct plan *p, const struct action *a, const struct vm *vm, bool is_cut,
     const struct model *m, struct err *err)
 {
 	struct action where = *a;
 	struct place at = { .host = MODEL_NONE, .kb = OBS_UNKNOWN };
-	bool runs = vm->ncopies > 0 && !model_vm_stale(m, vm) &&
-	    (vm->state != VM_DYING || !a->sworn);
+	bool runs = is_cut || (vm->ncopies > 0 && !model_vm_stale(m, vm) &&
+	    (vm->state != VM_DYING || !a->sworn));
 	uint32_t first = (uint32_t)p->n, last;
 	char instead[AUTOSTART_TEXT];
 	struct request r;
@@ -640,6 +643,7 @@ action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
 		return -1;
 	}
 	crm_route(&r, m);
+	at.is_cut = is_cut;
 	if (prepare(p, &r, a, &at, vm, m, err) != 0) {
 		request_free(&r);
 		return -1;
@@ -667,4 +671,38 @@ action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
 		    autostart_instead(instead, m, vm->cluster, vm->name));
 	plan_release(p, (uint32_t)p->n - 1, model_conf(m));
 	return 0;
+}
+
+/* The start of a VM whose migration has lost a host. */
+static int
+plan_after_cut(struct plan *p, const struct action *a, const struct cutmove *cut,
+    const struct model *m, struct err *err)
+{
+	uint32_t first = (uint32_t)p->n, settled = cutmove_plan(p, cut, m);
+	uint32_t own = (uint32_t)p->n;
+	struct action later = *a;
+
+	if (cutmove_goes_on(cut))
+		return 0;
+	later.later = true;
+	if (plan_start(p, &later, cut->vm, true, m, err) != 0) {
+		plan_cut(p, first);
+		return -1;
+	}
+	for (uint32_t i = own; i < p->n; i++)
+		plan_behind(p, i, settled);
+	return 0;
+}
+
+int
+action_plan_start(struct plan *p, const struct action *a, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	struct cutmove cut;
+
+	if (a->kind == ACTION_START && a->sworn && !a->paused &&
+	    cutmove_of(&cut, m, vm) && !cutmove_defers_start(&cut) &&
+	    (cut.cure != CUTMOVE_KEEP || !cutmove_goes_on(&cut)))
+		return plan_after_cut(p, a, &cut, m, err);
+	return plan_start(p, a, vm, false, m, err);
 }

@@ -13,11 +13,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/cutmove.h"
 #include "core/base/mem.h"
 #include "core/actions/connect.h"
 #include "core/actions/migrate_priv.h"
 #include "core/model/current.h"
+#include "core/model/hostoff.h"
 #include "core/pools/copies.h"
+#include "core/protect/remedy.h"
 
 enum kind { NONE, AWAKE, ASLEEP, ANY };
 
@@ -74,7 +77,7 @@ struct left {
 };
 
 static struct left
-find_left(const struct vm *vm)
+find_left(const struct vm *vm, const struct model *m)
 {
 	struct left l = { .plain = NULL };
 
@@ -83,6 +86,8 @@ find_left(const struct vm *vm)
 		const struct vm_copy **slot = c->role == COPY_PLAIN ? &l.plain :
 		    c->role == COPY_INCOMING ? &l.incoming : &l.away;
 
+		if (hostoff_is(m, model_host(m, c->host)))
+			continue;
 		if ((c->flags & DOM_DYING) != 0)
 			l.dying = true;
 		else if (*slot != NULL)
@@ -156,7 +161,7 @@ bool
 repair_needed(char *out, size_t size, const struct vm *vm,
     const struct model *m)
 {
-	struct left l = find_left(vm);
+	struct left l = find_left(vm, m);
 	const struct row *row = find_row(&l);
 
 	if (row == NULL || row->may_last || is_young(vm, m))
@@ -165,19 +170,24 @@ repair_needed(char *out, size_t size, const struct vm *vm,
 	return true;
 }
 
-/* Every host of the cluster must be able to say what it has: a copy may be
+/* Every host of the cluster must say what it has, or be off: a copy may be
  * anywhere. */
 static int
-check_hosts(const struct vm *vm, const struct model *m, struct err *err)
+check_hosts(const struct action *a, const struct vm *vm, const struct model *m,
+    struct err *err)
 {
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == vm->cluster && h->health != HOST_LIVE)
+	FOR_EACH_HOST (h, m) {
+		const struct remedy way = remedy_for_unproven(m, h);
+		char text[REMEDY_TEXT];
+
+		if (h->cluster == vm->cluster && h->health != HOST_LIVE &&
+		    !(a->sworn && hostoff_is(m, h)))
 			return err_set(err, ERR_UNREACHABLE, "%s is not "
-			    "reporting (%s), and may have a copy of %s: at "
-			    "most one may run, so bring that host back, or "
-			    "manually kill the copies that you know are "
-			    "unusable",
-			    h->name, host_health_name(h->health), vm->name);
+			    "reporting (%s), and may have a copy of %s: bring "
+			    "that host back, or %s", h->name,
+			    host_health_name(h->health), vm->name,
+			    remedy_clause(text, &way, m));
+	}
 	return 0;
 }
 
@@ -201,6 +211,7 @@ struct cure_plan {
 	struct plan *p;
 	const struct model *m;
 	const struct vm *vm;
+	unsigned oath; /* the flags of its steps */
 	uint32_t last;
 	bool any;
 };
@@ -229,6 +240,7 @@ add(struct cure_plan *c, enum request_op op, const struct vm_copy *copy,
 		arg = left_as(left, c->vm, copy);
 	step = migrate_step(c->p, c->m, c->vm, op, copy->host,
 	    op == REQ_PROBE ? NULL : copy, arg, why);
+	c->p->steps[step].req.flags |= c->oath;
 	if (c->any)
 		plan_after(c->p, step, c->last);
 	c->last = step;
@@ -336,17 +348,23 @@ repair_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err)
 {
 	const struct vm *vm = model_vm(m, a->vm);
-	struct cure_plan c = { .p = p, .m = m, .vm = vm };
+	struct cure_plan c = { .p = p, .m = m, .vm = vm,
+		.oath = action_oath(a) };
 	const struct row *row;
+	struct cutmove cut;
 	struct left l;
 
 	if (vm == NULL)
 		return err_set(err, ERR_FAILED, "the VM no longer exists");
 	if (repair_plan_mirror(p, vm, m))
 		return 0;
-	if (check_hosts(vm, m, err) != 0)
+	if (check_hosts(a, vm, m, err) != 0)
 		return -1;
-	l = find_left(vm);
+	if (cutmove_of(&cut, m, vm)) {
+		cutmove_plan(p, &cut, m);
+		return 0;
+	}
+	l = find_left(vm, m);
 	row = find_row(&l);
 	if (row == NULL)
 		return refuse(vm, &l, err);
@@ -359,17 +377,6 @@ repair_plan(struct plan *p, const struct action *a, const struct model *m,
 	if (p->title == NULL)
 		p->title = x_asprintf("repair %s", vm->name);
 	return 0;
-}
-
-void
-repair_plan_orphan(struct plan *p, const struct vm *vm, const struct vm_copy *incoming,
-    const struct model *m)
-{
-	struct cure_plan c = { .p = p, .m = m, .vm = vm };
-
-	add(&c, REQ_DESTROY, incoming, NULL, "its source has died");
-	p->steps[c.last].req.flags |= REQUEST_HARD;
-	p->title = x_asprintf("remove the incomplete copy of %s", vm->name);
 }
 
 /* The first step names the VM, so the journal refuses this beside a live move. */

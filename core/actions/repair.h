@@ -18,10 +18,7 @@ bool repair_needed(char *out, size_t size, const struct vm *vm,
 
 int repair_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err);
-/* Fills an empty plan. The caller has proof that the copy's sender has died. */
-void repair_plan_orphan(struct plan *p, const struct vm *vm,
-    const struct vm_copy *incoming, const struct model *m);
-/* The same for a running VM with a current_arrival(). */
+/* Fills an empty plan, for a running VM with a current_arrival(). */
 void
 repair_plan_arrival(struct plan *p, const struct vm *vm, const struct model *m);
 

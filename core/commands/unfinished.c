@@ -7,12 +7,6 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 
-static const char *
-lines_of(const struct notice *n)
-{
-	return n->text + strcspn(n->text, "\n");
-}
-
 void
 unfinished_begin(struct buf *out, const struct request *r,
     const struct conf *conf)
@@ -36,15 +30,6 @@ unfinished_put(struct buf *out, const struct request *r,
 		    r->arg, r->name != NULL ? r->name : "", r->body));
 }
 
-bool
-unfinished_is_of(const struct notice *n, uint32_t cluster, const char *vm)
-{
-	char name[TASK_VALUE];
-
-	return n->cluster == cluster &&
-	    strcmp(STEP_NAME(name, lines_of(n), vm), vm) == 0;
-}
-
 static bool
 calls_host(const struct stepargs *a, const char *host)
 {
@@ -66,7 +51,7 @@ unfinished_needs_host(const struct notice *n, const char *host)
 {
 	struct arena mem = { NULL };
 	const struct recovery_args a =
-	    stepcodec_read(&mem, lines_of(n)).recovery;
+	    stepcodec_read(&mem, unfinished_lines(n)).recovery;
 	bool found = false;
 
 	for (size_t i = 0; !found && i < a.pending.n; i++) {
@@ -92,7 +77,7 @@ holds_vm(const struct notice *n, const char *vm)
 {
 	struct arena mem = { NULL };
 	const struct recovery_args a =
-	    stepcodec_read(&mem, lines_of(n)).recovery;
+	    stepcodec_read(&mem, unfinished_lines(n)).recovery;
 	bool found = false;
 
 	for (size_t i = 0; i < a.pending.n; i++)
@@ -117,7 +102,7 @@ names_path(const struct notice *n, const char *path)
 {
 	struct arena mem = { NULL };
 	const struct recovery_args a =
-	    stepcodec_read(&mem, lines_of(n)).recovery;
+	    stepcodec_read(&mem, unfinished_lines(n)).recovery;
 	bool found = false;
 
 	for (size_t i = 0; i < a.pending.n; i++) {
@@ -170,7 +155,7 @@ unfinished_plan(struct plan *p, const struct notice *n, unsigned flags,
 {
 	struct arena mem = { NULL };
 	const struct recovery_args a =
-	    stepcodec_read(&mem, lines_of(n)).recovery;
+	    stepcodec_read(&mem, unfinished_lines(n)).recovery;
 	size_t first = p->n;
 
 	for (size_t i = 0; i < a.pending.n; i++) {

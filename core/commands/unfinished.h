@@ -15,6 +15,8 @@ void unfinished_begin(struct buf *out, const struct request *r,
 void unfinished_put(struct buf *out, const struct request *r,
     const struct conf *conf);
 
+/* Its KEY=VALUE lines. */
+const char *unfinished_lines(const struct notice *n);
 /* Whether the task was about that VM. */
 bool unfinished_is_of(const struct notice *n, uint32_t cluster, const char *vm);
 /* Whether one of the remaining steps runs on that host, or calls it. */
@@ -22,6 +24,17 @@ bool unfinished_needs_host(const struct notice *n, const char *host);
 /* -1 while a task may have switched only some disks of that VM. */
 int unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
     struct err *err);
+
+struct unfinished_move {
+	uint32_t lost; /* its host that is unreachable */
+	bool is_live, to_replica;
+};
+
+/* Whether the task is a move that holds the VM, has lost one of its hosts, and
+ * can be settled without it. */
+bool unfinished_find_move(struct unfinished_move *out, const struct notice *n,
+    const struct model *m, const struct vm *vm);
+
 /* -1 while a recovery may need that volume. */
 int
 unfinished_check_path(const struct model *m, const char *path, struct err *err);

@@ -21,6 +21,7 @@ enum {
 	RENEW_MS = 10000,
 	RETRY_MS = 20000,
 	FIRST_RETRY_MS = 5000, /* after a failed start */
+	HELD_RETRY_MS = 2000,  /* for a VM that a failover has left */
 	PREFLIGHT_MS = 45000,
 	SETTLE_MS = 30000, /* before VMs go to a host that has come back */
 	ADVISE_MS = 10 * 60 * 1000,
@@ -177,18 +178,21 @@ apply_draft(struct guard *g)
 	struct plan p;
 
 	plan_init(&p);
-	if (r->reorg.n > 0 &&
+	if (failover_has_steps(r, g->m) &&
 	    (replan_holds(r, g->m, &err) != 0 ||
 		failover_plan_pinged(&p, r, g->proofs, g->m, g->io.probes,
 		    &err) != 0))
 		plan_cut(&p, 0);
 	if (reorg_is_need(r->goal.kind) && !g->expects_defs)
 		note_failures(g, &err);
+	if (p.n == 0 && failover_leaves_work(r))
+		g->recover_again = mono_add_ms(g->now, HELD_RETRY_MS);
 	if (!reorg_is_need(r->goal.kind)) {
 		apply(g, &p);
 	} else if ((g->job = apply(g, &p)) == 0 && !g->expects_defs) {
 		g->failure[0] = '\0';
-		if (err.kind == ERR_NONE && r->reorg.nleft > 0) {
+		if (err.kind == ERR_NONE && r->reorg.nleft > 0 &&
+		    !failover_leaves_work(r)) {
 			reorg_left_why(err.msg, sizeof err.msg, r->reorg.left,
 			    &r->fleet);
 			guard_say(g->failure, "cannot start %s: %s",
@@ -333,6 +337,8 @@ begin_draft(struct guard *g, struct goal *goal)
 	drop_draft(g);
 	if (guard_prepare(g, &g->draft, goal, &err) != 0)
 		return;
+	if (g->draft.failover && g->io.spare_held != NULL)
+		g->io.spare_held(g->io.arg, &g->draft.fleet);
 	g->drafting = true;
 	if (!solve(g))
 		finish_draft(g);
@@ -361,7 +367,7 @@ static void
 review_job(struct guard *g)
 {
 	const struct job *job = jobs_find(g->io.jobs, g->job);
-	bool start_failed = false;
+	bool start_failed = false, starts = false;
 
 	if (job == NULL || !job_over(job))
 		return;
@@ -374,6 +380,7 @@ review_job(struct guard *g)
 		if (s->plan.req.op == REQ_START && s->status == 0 &&
 		    job->goal->kind == REORG_START)
 			guard_count_start(g, s->plan.req.name);
+		starts |= s->plan.req.op == REQ_START;
 		start_failed |= s->plan.req.op == REQ_START && s->status > 0;
 		if (s->state == STEP_FAILED)
 			guard_say(g->failure, "%s", s->outcome);
@@ -384,8 +391,9 @@ review_job(struct guard *g)
 	}
 	if (job->state != JOB_DONE)
 		guard_say(g->failure, "%s", job->outcome);
-	else
-		g->recover_again = g->now;
+	else /* the hosts have yet to report what it has settled */
+		g->recover_again =
+		    mono_add_ms(g->now, starts ? 0 : HELD_RETRY_MS);
 	if (start_failed)
 		g->recover_again = mono_add_ms(g->now, FIRST_RETRY_MS);
 }
@@ -435,8 +443,6 @@ clear_way(struct guard *g)
 
 	plan_init(&p);
 	guard_stop_late(g, &p);
-	if (g->conf->on_host_down == ON_AUTO)
-		guard_repair(g, &p);
 	if (p.n == 0)
 		guard_alone_settle(g, &p);
 	if (apply(g, &p) == 0)
@@ -505,6 +511,8 @@ tidy(struct guard *g)
 	guard_clear_crashed(g, &p);
 	apply(g, &p);
 	plan_init(&p);
+	if (g->conf->on_host_down == ON_AUTO)
+		guard_close_move(g, &p);
 	guard_reset_mirror(g, &p);
 	apply(g, &p);
 	if (!has_proof(g, PROOF_FENCE) && guard_retreat_goal(g, &goal))
@@ -530,7 +538,8 @@ report_hosts(struct guard *g)
 
 		if (h->health != HOST_LIVE)
 			s->advise_again = mono_add_ms(g->now, SETTLE_MS);
-		if (g->conf->on_host_down == ON_AUTO && failover_is_due(h)) {
+		if (g->conf->on_host_down == ON_AUTO &&
+		    failover_is_due(h, g->m)) {
 			guard_say(s->trouble, "%s", g->failure);
 			lost++;
 		}

@@ -23,6 +23,8 @@ struct guard_io {
 	void (*notice)(void *arg, const struct notice *n);
 	void *arg;
 	bool quiet; /* guard reports, but starts no job */
+	/* See core/ha/heldvm.h; or NULL. */
+	void (*spare_held)(void *arg, struct fleet *f);
 };
 
 enum { GUARD_TURN_MS = 500 };

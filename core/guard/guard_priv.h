@@ -148,13 +148,8 @@ void guard_follow_halt(struct guard *g);
 /* Whether HA is on hold for `cluster stop`. */
 bool guard_is_halted(const struct guard *g);
 
-/* migration_repair.c. The VM's incoming domain, if that is all that is left of
- * it.
- */
-const struct vm_copy *
-guard_orphan_of(const struct guard *g, const struct vm *vm);
-/* Fills an empty plan, for one VM at most. */
-void guard_repair(struct guard *g, struct plan *p);
+/* leftovers.c. Plans for one running VM whose move has stayed open. */
+void guard_close_move(struct guard *g, struct plan *p);
 /* Plans for one VM whose disks still allow two Primaries after its migration.
  */
 void guard_reset_mirror(struct guard *g, struct plan *p);

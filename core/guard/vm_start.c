@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/actions/cutmove.h"
 #include "core/actions/repair.h"
 #include "core/base/bisect.h"
 #include "core/base/mem.h"
@@ -13,6 +14,7 @@
 #include "core/model/crash.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/slowboot.h"
 #include "core/model/wanted.h"
@@ -183,11 +185,14 @@ static bool
 is_half_moved(const struct guard *g, const struct vm *vm)
 {
 	char text[NOTICE_TEXT];
+	struct cutmove cut;
 
+	if (cutmove_of(&cut, g->m, vm) && cut.cure != CUTMOVE_KEEP &&
+	    (cut.lost == MODEL_NONE ||
+		hostoff_is(g->m, model_host(g->m, cut.lost))))
+		return true;
 	if (vm->state != VM_MIGRATING)
 		return false;
-	if (guard_orphan_of(g, vm) != NULL)
-		return true;
 	for (size_t i = 0; i < vm->ncopies; i++)
 		if ((vm->copies[i].flags & (DOM_PAUSED | DOM_SHUTDOWN)) == 0)
 			return false;
@@ -473,6 +478,17 @@ end_turn(struct guard *g)
 	}
 }
 
+/* Whether its migration has lost a host that is back already. The plan that
+ * starts the waiting VMs settles that. */
+static bool
+awaits_settling(const struct guard *g, const struct vm *vm)
+{
+	struct cutmove cut;
+
+	return g->conf->on_host_down == ON_AUTO && cutmove_of(&cut, g->m, vm) &&
+	    cut.lost == MODEL_NONE && !guard_has_job(g, vm);
+}
+
 bool
 guard_watch_vms(struct guard *g)
 {
@@ -486,7 +502,7 @@ guard_watch_vms(struct guard *g)
 			    &(struct notice_sink){ g->io.notice, g->io.arg });
 		guard_follow_vm(g, vm);
 		report(g, vm);
-		waiting |= guard_wants(g, vm);
+		waiting |= guard_wants(g, vm) || awaits_settling(g, vm);
 	}
 	guard_follow_undefined(g);
 	if (g->nvms > 0)

@@ -4,11 +4,13 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/actions/cutmove.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/ha/fencing.h"
 #include "core/ha/witness.h"
 #include "core/model/devreach.h"
+#include "core/model/hostoff.h"
 #include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
@@ -101,10 +103,10 @@ failover_proof_text(enum proof proof)
 }
 
 bool
-failover_is_due(const struct host *h)
+failover_is_due(const struct host *h, const struct model *m)
 {
 	return (h->health == HOST_DOWN || h->health == HOST_STALE) &&
-	    h->ncopies > 0;
+	    (h->ncopies > 0 || cutmove_has_lost(m, h));
 }
 
 bool
@@ -113,7 +115,7 @@ failover_goal(struct goal *g, uint32_t cluster, const struct model *m)
 	*g = (struct goal){ .kind = REORG_DOWN };
 	g->names = x_calloc(model_nhosts(m), sizeof *g->names);
 	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && failover_is_due(h))
+		if (h->cluster == cluster && failover_is_due(h, m))
 			g->names[g->n++] = x_strdup(h->name);
 	return g->n > 0;
 }
@@ -185,15 +187,76 @@ begin_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
 	return failover_add_proofs(p, proofs, m, err);
 }
 
+/* Whether the plan settles a migration of the fleet's VM that has lost a host.
+ */
+static bool
+settles(struct cutmove *cut, const struct replan *r, const struct fleet_vm *x,
+    const struct model *m)
+{
+	const struct replan_edit *edit = replan_edit_of(r, x->id);
+	const struct vm *vm = model_vm(m, x->id);
+
+	return reorg_is_need(r->goal.kind) && r->goal.kind != REORG_EVACUATE &&
+	    vm != NULL && !x->held &&
+	    (edit == NULL || edit->host != MODEL_NONE) &&
+	    cutmove_of(cut, m, vm);
+}
+
+bool
+failover_has_steps(const struct replan *r, const struct model *m)
+{
+	struct cutmove cut;
+
+	for (size_t i = 0; i < r->fleet.nvms; i++)
+		if (settles(&cut, r, &r->fleet.vms[i], m) ||
+		    (r->fleet.vms[i].held && !hostoff_covers(m, r->cluster, 0)))
+			return true;
+	return r->reorg.n > 0;
+}
+
+bool
+failover_leaves_work(const struct replan *r)
+{
+	for (size_t i = 0; i < r->fleet.nvms; i++)
+		if (r->fleet.vms[i].held)
+			return true;
+	return false;
+}
+
+static void
+add_settling(struct plan *p, const struct replan *r, const struct model *m)
+{
+	struct cutmove cut;
+
+	for (size_t i = 0; i < r->fleet.nvms; i++)
+		if (settles(&cut, r, &r->fleet.vms[i], m))
+			cutmove_plan(p, &cut, m);
+}
+
+/* A leftover domain has memory, and its receiver may have xl's lock. */
+static void
+start_behind_removals(struct plan *p, uint32_t first, uint32_t end)
+{
+	for (uint32_t i = first; i < end; i++)
+		for (uint32_t k = end;
+		     p->steps[i].req.op == REQ_DESTROY && k < p->n; k++)
+			if (p->steps[k].req.op == REQ_START &&
+			    p->steps[k].req.host == p->steps[i].req.host)
+				plan_behind(p, k, i);
+}
+
 /* They depend on all steps so far. */
 static int
 add_moves(struct plan *p, const struct replan *r, const struct model *m,
     const struct probes *probes, struct err *err)
 {
-	size_t nproofs = p->n;
+	uint32_t nproofs = (uint32_t)p->n, nsettling;
 
+	add_settling(p, r, m);
+	nsettling = (uint32_t)p->n;
 	if (replan_steps_if_off(p, r, m, probes, NULL, err) != 0)
 		return -1;
+	start_behind_removals(p, nproofs, nsettling);
 	plan_require(p, nproofs);
 	for (size_t i = nproofs; r->goal.kind == REORG_DOWN && i < p->n; i++) {
 		struct request *q = &p->steps[i].req;

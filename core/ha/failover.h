@@ -24,8 +24,9 @@ enum proof *failover_proofs(uint32_t cluster, const struct goal *goal,
     const struct model *m);
 const char *failover_proof_text(enum proof proof);
 
-/* Whether it is unreachable and had VMs when it last answered. */
-bool failover_is_due(const struct host *h);
+/* Whether it is unreachable, and had VMs when it last answered or was one end
+ * of a migration. */
+bool failover_is_due(const struct host *h, const struct model *m);
 /* The goal that names all such hosts of the cluster. False: there is none. Free
  * the goal in any case. */
 bool failover_goal(struct goal *g, uint32_t cluster, const struct model *m);
@@ -36,8 +37,13 @@ void failover_add_fence(struct plan *p, const struct host *h,
 /* Adds the steps of all proofs; -1 if one is missing. */
 int failover_add_proofs(struct plan *p, const enum proof *proofs,
     const struct model *m, struct err *err);
-/* Fills an empty plan: the proofs, pings that may refute a device's "off", then
- * the moves, which depend on both. */
+/* Whether a solved failover does more than repeat the proofs. */
+bool failover_has_steps(const struct replan *r, const struct model *m);
+/* Whether it leaves a VM to the next failover: see heldvm.h. */
+bool failover_leaves_work(const struct replan *r);
+/* Fills an empty plan: the proofs, and pings that may refute a device's "off".
+ * Then the steps that settle the lost hosts' migrations, and the moves, which
+ * depend on both. */
 int
 failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
     const struct model *m, const struct probes *probes, struct err *err);

@@ -1,28 +1,54 @@
-/* The proof is that of a failover, but it serves only a VM that loses nothing
- * by its start: no replica is promoted, and no CD is left out. */
+/* Renews the proof that hosts are off, for a command that is no failover. It
+ * serves only a VM that loses nothing by it: no replica is promoted, and no CD
+ * is left out. */
 #include "core/ha/survivor.h"
 
 #include "core/ha/failover.h"
 #include "core/ha/witness.h"
+#include "core/model/bootentry.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
+#include "core/model/hostoff.h"
+#include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
+
+static bool
+is_confirmed(const struct model *m, const struct host *h)
+{
+	return notice_is_down_as(m, h, NOTICE_CONFIRMED);
+}
+
+/* A confirmation cannot be repeated without the operator. Somebody may have
+ * switched the host on since, so it does not cover what starts at boot there.
+ */
+static bool
+can_renew(const struct model *m, const struct host *h, const char *vm)
+{
+	if (!is_confirmed(m, h))
+		return failover_proof(h, NULL, m) == PROOF_VERIFY;
+	return model_setup(m, h->id)->text != NULL ?
+	    bootentry_find(m, h->id, vm) == NULL :
+	    model_conf(m)->hosts[h->id].transport == TRANSPORT_SIM;
+}
+
+/* For the VM of that name, or for any if it is NULL. */
+static bool
+can_prove(const struct model *m, uint32_t cluster, const char *vm)
+{
+	if (!hostoff_covers(m, cluster, 0) || pacemaker_is_declared(m, cluster))
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health != HOST_LIVE &&
+		    !can_renew(m, h, vm))
+			return false;
+	return true;
+}
 
 bool
 survivor_can_prove(const struct model *m, uint32_t cluster)
 {
-	bool any = false;
-
-	FOR_EACH_HOST (h, m) {
-		if (h->cluster != cluster || h->health == HOST_LIVE)
-			continue;
-		if (!notice_is_down_as(m, h, NOTICE_OFF) ||
-		    failover_proof(h, NULL, m) != PROOF_VERIFY)
-			return false;
-		any = true;
-	}
-	return any && !pacemaker_is_declared(m, cluster);
+	return can_prove(m, cluster, NULL);
 }
 
 void
@@ -31,44 +57,91 @@ survivor_add_proofs(struct plan *p, const struct model *m, uint32_t cluster)
 	FOR_EACH_HOST (h, m) {
 		if (h->cluster != cluster || h->health == HOST_LIVE)
 			continue;
+		if (is_confirmed(m, h)) {
+			witness_add_pings(p, h, m);
+			continue;
+		}
 		failover_add_fence(p, h, "verify", REQUEST_DEAD,
 		    failover_proof_text(PROOF_VERIFY), m);
 		witness_add_steps(p, (uint32_t)p->n - 1, m);
 	}
 }
 
-/* Whether its data is on a reachable host, and no other one is asked for. */
+/* Whether a start on that host has every write and every disk. */
 static bool
-is_plain_start(const struct action *a, const struct vm *vm,
-    const struct model *m)
+is_whole_on(const struct model *m, const struct vm *vm, uint32_t host)
 {
-	uint32_t host;
+	struct mirror mirror;
 
-	if (a->kind != ACTION_START || a->sworn || vm == NULL ||
-	    vm->ncopies > 0)
+	return devreach_of(m, vm, host, NULL) == DEVREACH_SAME &&
+	    hostneeds_eject(NULL, m, vm, host) == NULL &&
+	    (devreach_origin(m, vm) == host ||
+		mirror_of(&mirror, m, vm) == MIRROR_NONE || mirror.fenced);
+}
+
+/* Whether the start that the proof allows would lose nothing. */
+static bool
+is_lossless_start(struct action a, const struct vm *vm, const struct model *m)
+{
+	bool lossless = false;
+	struct plan p;
+
+	if (current_doubt(m, vm) != MODEL_NONE ||
+	    devreach_origin(m, vm) >= model_nhosts(m))
 		return false;
-	host = devreach_origin(m, vm);
-	return host < model_nhosts(m) &&
-	    model_host(m, host)->health == HOST_LIVE &&
-	    (a->host == MODEL_NONE || a->host == host) &&
-	    current_doubt(m, vm) == MODEL_NONE &&
-	    hostneeds_eject(NULL, m, vm, host) == NULL;
+	a.sworn = a.dead = true;
+	plan_init(&p);
+	if (action_plan(&p, &a, m, NULL) != 0) {
+		plan_free(&p);
+		/* Its own refusal says more than a missing proof would. */
+		return vm->ncopies == 0 &&
+		    model_host(m, devreach_origin(m, vm))->health == HOST_LIVE;
+	}
+	for (size_t i = 0; i < p.n; i++)
+		if (p.steps[i].req.op == REQ_START)
+			lossless = is_whole_on(m, vm, p.steps[i].req.host);
+		else if (p.steps[i].req.op == REQ_UNPAUSE)
+			lossless = true;
+	plan_free(&p);
+	return lossless;
+}
+
+static bool
+is_refused(const struct action *a, const struct model *m)
+{
+	struct plan p;
+	bool refused;
+
+	plan_init(&p);
+	refused = action_plan(&p, a, m, NULL) != 0;
+	plan_free(&p);
+	return refused;
+}
+
+static bool
+needs_proofs(const struct action *a, const struct vm *vm, const struct model *m)
+{
+	if (a->sworn || !can_prove(m, vm->cluster, vm->name))
+		return false;
+	if (a->kind == ACTION_START)
+		return is_lossless_start(*a, vm, m);
+	return (a->kind == ACTION_UNPAUSE || a->kind == ACTION_REPAIR) &&
+	    is_refused(a, m);
 }
 
 void
-survivor_prepare_starts(struct plan *p, struct action *v, size_t n,
+survivor_prepare(struct plan *p, struct action *v, size_t n,
     const struct model *m)
 {
 	for (uint32_t cluster = 0; cluster < model_conf(m)->nclusters;
 	     cluster++) {
 		bool any = false;
 
-		if (!survivor_can_prove(m, cluster))
-			continue;
 		for (struct action *a = v; a < v + n; a++) {
 			const struct vm *vm = model_vm(m, a->vm);
 
-			if (is_plain_start(a, vm, m) && vm->cluster == cluster)
+			if (vm != NULL && vm->cluster == cluster &&
+			    needs_proofs(a, vm, m))
 				any = a->sworn = a->dead = true;
 		}
 		if (any)

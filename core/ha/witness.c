@@ -65,9 +65,8 @@ witness_unique_addresses(const char *v[WITNESS_OWN_ADDRESSES],
 }
 
 void
-witness_add_steps(struct plan *p, uint32_t fence, const struct model *m)
+witness_add_pings(struct plan *p, const struct host *h, const struct model *m)
 {
-	const struct host *h = model_host(m, p->steps[fence].req.host);
 	const char *addresses[WITNESS_OWN_ADDRESSES];
 	size_t naddresses =
 	    witness_unique_addresses(addresses, model_conf(m), h->id);
@@ -86,8 +85,18 @@ witness_add_steps(struct plan *p, uint32_t fence, const struct model *m)
 		r.host = witnesses[i];
 		r.cluster = h->cluster;
 		r.arg = x_strdup(lines.p);
-		plan_after(p, plan_add(p, &r, why), fence);
+		plan_add(p, &r, why);
 	}
 	buf_free(&lines);
 	x_free(why);
+}
+
+void
+witness_add_steps(struct plan *p, uint32_t fence, const struct model *m)
+{
+	uint32_t first = (uint32_t)p->n;
+
+	witness_add_pings(p, model_host(m, p->steps[fence].req.host), m);
+	for (uint32_t i = first; i < p->n; i++)
+		plan_after(p, i, fence);
 }

@@ -17,8 +17,10 @@ size_t witness_addresses(const char *v[WITNESS_OWN_ADDRESSES],
 /* Those of them that no other host has. */
 size_t witness_unique_addresses(const char *v[WITNESS_OWN_ADDRESSES],
     const struct conf *conf, uint32_t host);
-/* Adds steps that follow this fence step, and fail if its host answers a ping.
- */
+/* Adds steps that fail if the host answers a ping. */
+void
+witness_add_pings(struct plan *p, const struct host *h, const struct model *m);
+/* The same for the host of this fence step, which they follow. */
 void witness_add_steps(struct plan *p, uint32_t fence, const struct model *m);
 
 #endif

@@ -24,7 +24,7 @@ otherjobs_find(const struct otherjobs *o, uint64_t id)
 static bool
 is_own(const struct jobs *own, const char *key)
 {
-	for (size_t i = 0; i < jobs_count(own); i++)
+	for (size_t i = 0; own != NULL && i < jobs_count(own); i++)
 		if (str_same(jobs_at(own, i)->key, key))
 			return true;
 	return false;

@@ -16,7 +16,8 @@ struct otherjobs {
 	uint64_t nknown;
 };
 
-/* Replaces them by those of the journal's rows that are not in `own`. */
+/* Replaces them by those of the journal's rows that are not in `own`, which may
+ * be NULL. */
 void otherjobs_take(struct otherjobs *o, const struct ledger_job *rows,
     size_t n, const struct jobs *own, const struct conf *conf);
 void otherjobs_free(struct otherjobs *o);

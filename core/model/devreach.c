@@ -319,7 +319,8 @@ devreach_origin(const struct model *m, const struct vm *vm)
 {
 	uint32_t host, successor;
 
-	if (vm->ncopies > 0 && !model_vm_stale(m, vm))
+	if (vm->ncopies > 0 && !model_vm_stale(m, vm) &&
+	    vm_main(vm)->role != COPY_INCOMING)
 		return vm->host;
 	if ((host = current_holder(m, vm)) != MODEL_NONE)
 		return host;

@@ -149,6 +149,14 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 
 /* --- Before it began ------------------------------------------------------ */
 
+/* Whether the copy may be one end of a migration, and that domain the other. */
+static bool
+is_counterpart(const struct vm *vm, const struct vm_copy *c, const struct obs_dom *d)
+{
+	return uuid_cmp(&vm->uuid, &d->uuid) == 0 && ((c->flags & DOM_SHUTDOWN) != 0 ?
+	    c->reason == REASON_SUSPEND : (c->flags & DOM_PAUSED) != 0 && !c->ran);
+}
+
 static bool
 runs_elsewhere(const struct model *m, uint32_t cluster,
     const struct obs_dom *d)
@@ -157,7 +165,8 @@ runs_elsewhere(const struct model *m, uint32_t cluster,
 	    d->name != NULL ? d->name : "");
 
 	for (size_t i = 0; vm != NULL && i < vm->ncopies; i++)
-		if (m->hosts[vm->copies[i].host].pub.health == HOST_LIVE)
+		if (m->hosts[vm->copies[i].host].pub.health == HOST_LIVE &&
+		    !is_counterpart(vm, &vm->copies[i], d))
 			return true;
 	return false;
 }

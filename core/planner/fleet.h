@@ -101,6 +101,9 @@ struct fleet_vm {
 	const char **replicas;
 	/* Likewise: "leaves out the missing CD a.iso", in a failover to there. */
 	const char **caveats;
+	/* What its start does about a migration that has lost a host; or NULL. */
+	const char *cut;
+	bool held; /* by a job, so a failover leaves it to the next one */
 	bool lossless; /* its mirror has every acknowledged write */
 	const struct fleet_refusal *refused;
 	size_t nrefused;

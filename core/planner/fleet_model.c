@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/cutmove.h"
 #include "core/model/defdiff.h"
 #include "core/model/driverdom.h"
 #include "core/model/libvirt.h"
@@ -364,9 +365,8 @@ set_moves(struct maker *k, struct fleet_vm *x, const struct vm *vm)
 	    k->place[vm->def_host] : x->at);
 }
 
-/* A host died while the VM was on its way from or to it: no proof that it runs
- * nowhere can be had as long as another host has a domain of it, and so it must
- * not keep those from being started for which there is one. */
+/* No start can be proven safe while a live host has a domain of the VM, and
+ * that must not keep the other VMs from being started. */
 static const char *
 find_claim(struct maker *k, const struct vm *vm)
 {
@@ -381,11 +381,42 @@ find_claim(struct maker *k, const struct vm *vm)
 
 		if (h->health != HOST_LIVE)
 			continue;
-		snprintf(text, sizeof text, "%.100s has a domain of it: plan "
-		    "again when its migration has ended", h->name);
+		snprintf(text, sizeof text, "%.100s has a domain of it", h->name);
 		return arena_strdup(&k->mem, text);
 	}
 	return NULL;
+}
+
+/* A VM whose migration has lost a host counts as one of that host's VMs. Its start
+ * is then the unpause of a whole domain, or follows the removal of a useless one.
+ * Returns whether the VM is of that kind. */
+static bool
+place_cut(struct maker *k, struct fleet_vm *x, const struct vm *vm)
+{
+	struct cutmove c;
+	uint32_t at;
+
+	if (!cutmove_of(&c, k->m, vm) || c.lost == MODEL_NONE ||
+	    (c.cure == CUTMOVE_KEEP && cutmove_goes_on(&c)))
+		return false;
+	x->cut = cutmove_text(&c);
+	x->claimed = NULL;
+	x->leaving = false;
+	x->stuck = "its migration has lost a host";
+	x->wanted |= cutmove_was_running(&c, k->m);
+	x->at = k->place[c.lost];
+	x->mem_kb = x->start_kb;
+	at = c.domain != NULL ? k->place[c.domain->host] : FLEET_NONE;
+	if (cutmove_goes_on(&c)) {
+		x->mem_kb = x->start_kb = 0;
+		x->allowed = only_host(k, at);
+	} else if (c.cure == CUTMOVE_REMOVE && c.domain->mem_kb > 0) {
+		k->f->hosts[at].mem_kb += c.domain->mem_kb;
+	}
+	if (cutmove_defers_start(&c))
+		x->claimed = "its unfinished move is settled first, which shows "
+		    "where its disks are";
+	return true;
 }
 
 /* What is on its way fills its target's memory bit by bit. */
@@ -417,7 +448,7 @@ static void
 add_vm(struct maker *k, const struct vm *vm, const char *name)
 {
 	struct fleet_vm *x = fleet_add_vm(k->f, name);
-	bool there = vm_main(vm) != NULL;
+	bool there = vm_main(vm) != NULL, is_cut;
 
 	x->id = vm->id;
 	if (there || is_returning(vm))
@@ -430,6 +461,7 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 		x->expendable = x->by_priority = false;
 	set_moves(k, x, vm);
 	x->claimed = find_claim(k, vm);
+	is_cut = place_cut(k, x, vm);
 	if (k->libvirt && libvirt_manages(k->m, vm))
 		leave_to_libvirt(k, x);
 	else if (x->claimed != NULL)
@@ -438,7 +470,7 @@ add_vm(struct maker *k, const struct vm *vm, const char *name)
 		require_data(k, x, vm);
 	if (there)
 		k->f->hosts[x->at].mem_kb += x->mem_kb;
-	if (vm->state == VM_MIGRATING)
+	if (vm->state == VM_MIGRATING && !is_cut)
 		keep_room(k, x, vm);
 }
 

@@ -125,11 +125,13 @@ reorg_move_why(char *out, size_t n, const struct move *v,
 	if (v->kind == MOVE_START && vm->caveats != NULL &&
 	    vm->caveats[v->to] != NULL)
 		snprintf(caveat, sizeof caveat, "%.190s; ", vm->caveats[v->to]);
+	if (v->kind == MOVE_START && vm->cut != NULL)
+		snprintf(cold, sizeof cold, "%s", vm->cut);
 	if (v->to == FLEET_NONE)
 		snprintf(out, n, "%s", why);
 	else
 		snprintf(out, n, "%s%s%s%s%sleaves %s free; %s",
-		    cold[0] != '\0' ? "not live: " : "", cold,
+		    cold[0] != '\0' && v->kind != MOVE_START ? "not live: " : "", cold,
 		    cold[0] != '\0' ? "; " : "", copy, caveat, size(room, v->room_kb),
 		    why);
 }

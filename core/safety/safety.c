@@ -251,6 +251,8 @@ check_left(const struct model *m, const struct request *r, struct mono since,
 		const struct vm_copy *o = &s->vm->copies[i];
 		const struct host *h = model_host(m, o->host);
 
+		if (h->health != HOST_LIVE && (r->flags & REQUEST_SWORN) != 0)
+			continue;
 		if (since.ns != 0 && mono_diff_ms(h->last, since) < SURE_MS)
 			return err_set(err, ERR_REFUSED, "%.100s has not "
 			    "reported since the check that %.100s is not "

@@ -123,7 +123,7 @@ static void
 start_guard(struct jobworld *w)
 {
 	const struct guard_io io = { w->d->m, w->d->jobs, &w->d->asking.probes,
-		NULL, apply, ask, ask_power, NULL, notice, w, false };
+		NULL, apply, ask, ask_power, NULL, notice, w, .quiet = false };
 
 	w->guard->guard = guard_new(0, &io);
 	notice_follow(w->d->m);

@@ -306,29 +306,30 @@ live_host_is_not_failed_over(void **state)
 	assert_true(scene_shows(&s, "there is nothing to fail over"));
 }
 
-/* Nobody can prove of it that it runs nowhere: the others are started without
- * it. */
+/* Its half-received domain is removed, and it starts with the others. */
 static void
 one_on_its_way_holds_nobody_up(void **state)
 {
 	const struct plan *p;
-	size_t starts = 0;
+	size_t starts = 0, removals = 0;
 
 	(void)state;
 	scene_dom(&s, GAMMA, 77, 5, "mail--incoming")->flags = DOM_PAUSED;
 	kill_host(BETA, 0xf & ~(1u << BETA));
 	scene_press(&s, DOWN);
-	assert_true(scene_shows(&s, "left mail: gamma has a domain of it"));
+	assert_true(scene_shows(&s, "its half-received domain"));
 	scene_press(&s, "<Enter>!beta<Enter>");
 	p = s.app.fx.plan;
 	assert_non_null(p);
 	for (size_t i = 0; i < p->n; i++) {
-		if (p->steps[i].req.op != REQ_START)
-			continue;
-		assert_string_not_equal(p->steps[i].req.name, "mail");
-		starts++;
+		const struct request *r = &p->steps[i].req;
+
+		removals += r->op == REQ_DESTROY && r->domid == 77;
+		starts += r->op == REQ_START;
+		if (r->op == REQ_START && strcmp(r->name, "mail") == 0)
+			assert_int_equal(removals, 1);
 	}
-	assert_int_equal(starts, 2);
+	assert_int_equal(starts, 3);
 }
 
 /* Not all hosts define all VMs. */

@@ -6,6 +6,7 @@
 
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
+#include "core/ha/heldvm.h"
 #include "core/model/notice.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_keys.h"
@@ -21,6 +22,15 @@
 
 /* --- Making one ---------------------------------------------------------------- */
 
+static void
+spare_held(struct app *a)
+{
+	struct replan *r = &a->ui.planning.r;
+
+	if (r->failover)
+		heldvm_spare(&r->fleet, a->jobs, a->others, a->model);
+}
+
 /* The world of now, the same wishes. */
 static void
 make(struct app *a)
@@ -35,6 +45,7 @@ make(struct app *a)
 		snprintf(p->error, sizeof p->error, "%s", err.msg);
 		return;
 	}
+	spare_held(a);
 	p->state = PLANNING_WAITS;
 	a->fx.solve = true;
 }
@@ -136,6 +147,7 @@ app_plan_open(struct app *a, struct planning *read)
 	*read = (struct planning){ .state = PLANNING_NONE };
 	p->vm = MODEL_NONE;
 	p->yes &= !p->dry && !p->r.failover;
+	spare_held(a);
 	a->fx.solve = true;
 	app_push(a, VIEW_PLAN, a->ui.sel);
 	if (p->dry)
@@ -471,7 +483,8 @@ cmd_plan_run(struct app *a)
 	} else if (is_under_way(a, &p->r.goal, p->r.cluster)) {
 		return;
 	} else if (p->r.reorg.n == 0 && !p->r.mark.set &&
-	    !(p->r.failover && p->ndown > 0)) {
+	    !(p->r.failover && (p->ndown > 0 ||
+	    failover_has_steps(&p->r, a->model)))) {
 		app_say(a, STYLE_STATUS, "There is nothing to apply.");
 	} else if (replan_holds(&p->r, a->model, NULL) != 0) {
 		make(a);

@@ -85,8 +85,8 @@ next_stage(const struct guide *g, const struct app *a)
 	case GUIDE_FAILOVER:
 		if (mono_diff_ms(h->last, g->since) > ANSWER_MS)
 			return GUIDE_PLUG; /* it came back before guard acted */
-		return h->health == HOST_DOWN && !failover_is_due(h) &&
-			!is_busy ?
+		return h->health == HOST_DOWN &&
+			!failover_is_due(h, a->model) && !is_busy ?
 		    GUIDE_REPAIR :
 		    g->stage;
 	case GUIDE_REPAIR:

@@ -356,7 +356,7 @@ count_lost(const struct model *m, uint32_t cluster)
 
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		n += model_host(m, i)->cluster == cluster &&
-		    failover_is_due(model_host(m, i));
+		    failover_is_due(model_host(m, i), m);
 	return n;
 }
 
@@ -484,7 +484,7 @@ backupsched_give_way(struct backupsched *d, const struct backupsched_io *io)
 
 	d->urgent_hosts = 0;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		d->urgent_hosts += failover_is_due(model_host(m, i)) ||
+		d->urgent_hosts += failover_is_due(model_host(m, i), m) ||
 		    hinders_maintenance(model_host(m, i));
 	if (d->urgent_hosts <= before)
 		return;

@@ -9,6 +9,7 @@
 #include "core/jobs/purpose.h"
 #include "core/storage/replicator.h"
 #include "tui/session/hanode.h"
+#include "tui/session/held.h"
 #include "tui/session/preflight.h"
 #include "tui/session/settings.h"
 
@@ -103,12 +104,20 @@ guarding_act(void *arg, enum reaction_type type, const struct alarm *x,
 	return rc;
 }
 
+static void
+spare_held(void *arg, struct fleet *f)
+{
+	const struct guarding *d = arg;
+
+	held_spare(f, d->s);
+}
+
 static struct guard_io
 io_of(struct guarding *d)
 {
 	return (struct guard_io){ d->s->model, work_jobs(d->work),
 		work_probes(d->work), d->alarms, apply, ask, ask_power,
-		ask_moves, notice, d, d->quiet };
+		ask_moves, notice, d, d->quiet, spare_held };
 }
 
 /* Rounds that overlap would put a reload off for ever. But they go on beside

@@ -62,7 +62,7 @@ static bool
 may_fail_over(const struct model *m)
 {
 	FOR_EACH_HOST (h, m)
-		if (failover_is_due(h) &&
+		if (failover_is_due(h, m) &&
 		    mono_diff_ms(model_now(m), h->trouble_since) < EVERY_MS)
 			return true;
 	return false;

@@ -172,7 +172,7 @@ plan_actions(struct order *o, const struct model *m,
 	struct err *errs = x_calloc(o->n + 1, sizeof *errs);
 	size_t nproofs;
 
-	survivor_prepare_starts(&o->plan, v, o->n, m);
+	survivor_prepare(&o->plan, v, o->n, m);
 	nproofs = o->plan.n;
 	o->nplanned = mass_plan(&o->plan, v, o->n, m, errs);
 	plan_require(&o->plan, nproofs);

@@ -8,6 +8,7 @@
 #include "core/alarms/incident_review.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/ha/failover.h"
 
 enum { EVERY_MS = 1000, UNANSWERED_MS = 10000, JOBS = 20, DAY_MS = 86400000 };
 
@@ -23,6 +24,9 @@ workwatch_asks(struct workwatch *x, struct ledger_filter *f,
 	for (size_t i = 0; i < x->others.n; i++)
 		wanted |= x->others.v[i]->goal != NULL &&
 		    x->others.v[i]->state == JOB_RUNNING;
+	/* A failover must know which VMs they hold. */
+	FOR_EACH_HOST (h, m)
+		wanted |= failover_is_due(h, m);
 	if (!wanted || !x->followed)
 		return false;
 	if (!mono_reached(due, loop_now())) {

@@ -80,7 +80,7 @@ advise_offer(struct advice *a, const struct model *m, const struct jobs *jobs)
 {
 	FOR_EACH_HOST (h, m) {
 		*a = (struct advice){ .goal = REORG_DOWN, .host = h->id };
-		if (failover_is_due(h) && !is_under_way(a, jobs, h))
+		if (failover_is_due(h, m) && !is_under_way(a, jobs, h))
 			return true;
 	}
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
@@ -93,7 +93,7 @@ const struct host *
 advise_power_on(const struct model *m)
 {
 	FOR_EACH_HOST (h, m)
-		if (notice_is_down_as(m, h, NOTICE_OFF) && !failover_is_due(h))
+		if (notice_is_down_as(m, h, NOTICE_OFF) && !failover_is_due(h, m))
 			return h;
 	return NULL;
 }

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/cutmove.h"
 #include "core/guard/guard_priv.h"
 #include "core/model/wanted.h"
 #include "core/planner/goal.h"
@@ -218,6 +219,8 @@ a_failed_update_misses_the_vm_that_it_saved(void **state)
 static void
 an_incoming_domain_goes_only_if_its_source_has_died(void **state)
 {
+	const struct uuid uuid = world_uuid(1);
+	struct cutmove cut;
 	struct plan p;
 
 	(void)state;
@@ -225,14 +228,16 @@ an_incoming_domain_goes_only_if_its_source_has_died(void **state)
 	world_dom(&w, 0, 8, 1, "web--incoming")->flags = DOM_PAUSED;
 	world_send(&w, 0);
 	record(NULL);
-	settle();
-	guard_repair(g, &p);
-	assert_int_equal(p.n, 0);
+	assert_false(settle());
+	assert_false(cutmove_of(&cut, w.model,
+	    model_find_vm(w.model, 0, &uuid, "web")));
 
 	record("earlier");
-	settle();
+	assert_true(settle());
 	assert_true(alarm_has("run xendeck repair web"));
-	guard_repair(g, &p);
+	assert_true(cutmove_of(&cut, w.model,
+	    model_find_vm(w.model, 0, &uuid, "web")));
+	cutmove_plan(&p, &cut, w.model);
 	assert_int_equal(p.n, 1);
 	assert_int_equal(p.steps[0].req.op, REQ_DESTROY);
 	assert_string_equal(p.steps[0].req.arg, "web--incoming");

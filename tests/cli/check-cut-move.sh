@@ -1,0 +1,91 @@
+#!/bin/bash
+# A host dies while db moves from alpha to beta with its disks, and one failover follows.
+# Each trial is PHASE-HOST, the host that dies, and has a pair of its own. With "-lost",
+# the job and its journal die too, as they do on guard's host.
+export LOGINS=mock
+# shellcheck source=tests/lib/need.sh
+. "$(dirname "$0")/../lib/need.sh"
+if [ $# = 0 ]; then
+	trials=(copy-alpha-lost landed-beta)
+	! exhaustive || trials+=(copy-alpha copy-beta landing-{alpha,alpha-lost,beta} warm-{alpha,beta})
+	need mountns
+	pids=()
+	for trial in "${trials[@]}"; do
+		"$0" "$trial" &
+		pids+=($!)
+	done
+	for pid in "${pids[@]}"; do wait "$pid" || bad=1; done
+	exit "${bad:-0}"
+fi
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+IFS=- read -r phase victim lost <<<"$1"
+round=$1
+[ "$victim" = alpha ] && survivor=beta || survivor=alpha
+
+power_cut() { # HOST
+	rm "$tmp/$1/power"
+	grep -lsxz "FAKE=$tmp/$1" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
+	stop_all "$1"
+}
+
+# The move waits in beta's first rename: before it, or after it for the phase "landed".
+hold_landing() {
+	mv "$tmp"/{alpha/bin/,}lvrename
+	install /dev/fd/0 "$tmp/alpha/bin/lvrename" <<-END
+		#!/bin/sh
+		[ "\$FAKE" = $tmp/beta ] && [ ! -e $tmp/held ] || exec $tmp/lvrename "\$@"
+		[ $phase != landed ] || $tmp/lvrename "\$@"
+		: >$tmp/held
+		while [ ! -e $tmp/over ]; do sleep 0.1; done
+		exec $tmp/lvrename "\$@"
+	END
+}
+
+# shellcheck disable=SC2317 # until_true calls it
+is_held() { [ -e "$tmp/held" ] || { [ "$phase" = copy ] && [[ $(domains beta) == *--incoming* ]]; }; }
+
+scribble /dev/alpha/root 0 64
+deck 0 c replicate db --to beta
+keep_state alpha replica
+scribble /dev/alpha/root 32 64
+keep_state alpha all
+
+if [ "$phase" = copy ]; then : >"$tmp/beta/hang.incoming"; else hold_landing; fi
+[ "$phase" = warm ] && verb=move || verb=migrate
+begin -c "$tmp/c.conf" $verb db --to beta --with-disks --yes
+until_true 120 is_held || fail 'the move has not reached its phase'
+if [ -n "$lost" ]; then
+	mapfile -t ours < <(pgrep -f -- "-c $tmp/c.conf")
+	kill -KILL "${ours[@]}"
+	ends 137
+	lose_journal
+fi
+power_cut "$victim"
+: >"$tmp/over"
+
+patience=400 deck 0 c failover "$victim" --confirm-down "$victim" --yes
+[ "$(domains $survivor)" = 'db -b----,' ] || fail "$survivor has: $(domains $survivor)"
+# Only a source that dies during the copy takes the last writes with it.
+if [ "$phase-$victim" = copy-alpha ]; then
+	says out 'start db on beta: .*starts from its replica'
+	same /dev/beta/root "$tmp/was/replica/root"
+else
+	same "/dev/$survivor/root" "$tmp/was/all/root"
+fi
+[ ! -L "/dev/$survivor/root" ] || fail 'its disk is still a link to the replica'
+deck 0 c pause db --yes
+deck 0 c unpause db --yes
+
+# The host returns, and becomes the replica's host without a loss on the survivor.
+rm -f "$tmp/beta/hang.incoming"
+ln "$tmp/power" "$tmp/$victim/power"
+scribble "/dev/$survivor/root" 8 8
+keep_state "$survivor" later
+"$build/xendeck" -c "$tmp/c.conf" repair db --yes >"$tmp/out" 2>"$tmp/err"
+"$build/xendeck" -c "$tmp/c.conf" repair db --yes >>"$tmp/out" 2>>"$tmp/err"
+[ "$(domains alpha)$(domains beta)" = 'db -b----,' ] || unsafe 'it does not run once'
+same "/dev/$survivor/root" "$tmp/was/later/root"
+deck 0 c replicate db --to "$victim" --yes
+same "/dev/$victim/replica.db..root" "$tmp/was/later/root"
+exit $bad
