@@ -20,6 +20,7 @@
 #include "core/model/hostshare.h"
 #include "core/model/nextstart.h"
 #include "core/xen/defname.h"
+#include "core/xen/xlcfg.h"
 
 enum question {
 	ASK_CLIENTS = 1 << 0,    /* no running guest needs it */
@@ -28,18 +29,20 @@ enum question {
 	ASK_MEMORY = 1 << 3,     /* the host has what its definition adds */
 	ASK_SAMENESS = 1 << 4,   /* it keeps its devices, memory and vCPUs */
 	ASK_DOMAIN = 1 << 5,     /* xl can rebuild the running domain */
+	ASK_SHUTDOWN = 1 << 6,   /* a shutdown removes its domain */
 	ASK_OTHERS = ASK_CLIENTS | ASK_BACKENDS,
-	ASK_START = ASK_DEFINITION | ASK_MEMORY,
+	ASK_RESTART = ASK_SHUTDOWN | ASK_MEMORY,
+	ASK_START = ASK_RESTART | ASK_DEFINITION,
 };
 
 static const unsigned questions[COMEBACK_WAYS] = {
 	[COMEBACK_AS_IT_RAN] = ASK_OTHERS | ASK_START | ASK_SAMENESS,
 	[COMEBACK_WITH_HOST] = ASK_BACKENDS | ASK_START | ASK_SAMENESS,
-	[COMEBACK_RESTORED] = ASK_OTHERS | ASK_MEMORY | ASK_SAMENESS,
+	[COMEBACK_RESTORED] = ASK_OTHERS | ASK_RESTART | ASK_SAMENESS,
 	[COMEBACK_AS_DEFINED] = ASK_OTHERS | ASK_START,
-	[COMEBACK_FORCED] = ASK_OTHERS | ASK_START,
+	[COMEBACK_FORCED] = ASK_OTHERS | ASK_MEMORY | ASK_DEFINITION,
 	[COMEBACK_REBOOTED] = ASK_OTHERS | ASK_DOMAIN,
-	[COMEBACK_MOVED] = ASK_OTHERS | ASK_MEMORY | ASK_SAMENESS,
+	[COMEBACK_MOVED] = ASK_OTHERS | ASK_RESTART | ASK_SAMENESS,
 	[COMEBACK_MIGRATED] = ASK_OTHERS,
 };
 
@@ -189,6 +192,29 @@ check_clients(const struct model *m, const struct vm *vm, struct err *err)
 	    clients);
 }
 
+/* A domain that stays, or that xl builds again, is in the way of the start. */
+static int
+check_shutdown(const struct vm *vm, const struct def *d, struct err *err)
+{
+	struct arena a = { NULL };
+	const char *action;
+	struct xlcfg c;
+	int rc = 0;
+
+	if (strstr(d->text, "on_poweroff") == NULL)
+		return 0;
+	xlcfg_read(&c, &a, d->text, d->len);
+	action = xlcfg_string(&c, "on_poweroff");
+	if (d->returns || str_same(action, "preserve"))
+		rc = err_set(err, ERR_REFUSED,
+		    "%s has on_poweroff = \"%.30s\", so a shutdown would not "
+		    "remove its domain. Delete that line with xendeck edit %s; "
+		    "that applies from its next start",
+		    vm->name, action, vm->name);
+	arena_free(&a);
+	return rc;
+}
+
 /* On another host, the move judges all of its memory. */
 static int
 check_memory(const struct plan *p, const struct model *m, const struct vm *vm,
@@ -279,8 +305,9 @@ judge(const struct plan *p, const struct model *m, const struct vm *vm,
 	if ((asks & ASK_BACKENDS) != 0 &&
 	    driverdom_check_running(m, d, host, err) != 0)
 		return err_prefix(err, "%s would not run again", vm->name);
-	if ((asks & ASK_MEMORY) != 0 &&
-	    check_memory(p, m, vm, host, d, err) != 0)
+	if (((asks & ASK_SHUTDOWN) != 0 && check_shutdown(vm, d, err) != 0) ||
+	    ((asks & ASK_MEMORY) != 0 &&
+		check_memory(p, m, vm, host, d, err) != 0))
 		return -1;
 	return (asks & ASK_SAMENESS) != 0 ? check_sameness(m, vm, d, err) : 0;
 }

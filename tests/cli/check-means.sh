@@ -8,7 +8,7 @@
 # A command, and the reasons that do not apply to it. make check takes the first three.
 commands=(
 	'backup create web --mode stop' ''
-	'reboot web' 'memory kernel grown' # it does not read the definition
+	'reboot web' 'memory preserved kernel grown' # it does not read the definition
 	'move web --to beta --with-disks' ''
 	'reboot web --cold' 'grown'
 	'protect web --backup daily --mode stop' ''
@@ -26,6 +26,7 @@ reasons=(
 	memory 'needs .* (more on alpha|and beta has|free)'
 	disk_client 'web is the driver domain of mail'
 	backend 'driver domain net'
+	preserved 'would not remove its domain'
 	kernel /run/own/gone
 	grown 'only 1 of its 2 NICs'
 )
@@ -50,6 +51,7 @@ add() { echo "$2" >>"$tmp/alpha/etc/$1.cfg"; } # VM LINE
 nic_client() { add mail "vif = [ 'bridge=dmz,backend=web' ]"; }
 disk_client() { add mail "disk += [ 'backend=1,vdev=xvdc,target=/dev/inside' ]"; }
 backend() { add web "vif = [ 'bridge=dmz,backend=net' ]"; }
+preserved() { add web "on_poweroff = 'preserve'"; }
 memory() { add web 'memory = 63000'; }
 kernel() { sed -i "s|^bootloader.*|kernel = '/run/own/gone'|" "$tmp/alpha/etc/web.cfg"; }
 grown() { at alpha xl network-attach 1 bridge=xenbr0; }
