@@ -412,6 +412,8 @@ reorg_hosts_text(struct buf *out, const struct reorg *r,
 			rc = buf_printf(out, "  %s: %s\n", f->hosts[i].name,
 			    v[i].vms > 0 ? stay : "kept empty for maintenance");
 		}
+		else if (f->hosts[i].silent && f->hosts[i].cpus == 0)
+			continue; /* it has never reported its size */
 		else if (v[i].before_kb != v[i].after_kb)
 			rc = buf_printf(out, "  %s: %s of %s in use, then "
 			    "%s\n", f->hosts[i].name, size(a, v[i].before_kb),

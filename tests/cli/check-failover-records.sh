@@ -27,6 +27,7 @@ fail_over 1
 has beta 'db -b----,'
 says err 'unknown whether web ran on alpha.*xendeck start web --confirm-down web$'
 lacks err 'restore|db is'
+lacks out 'alpha: .* in use'
 deck 0 c start web --confirm-down web --yes
 fail_over 0
 lacks err 'web|db'
