@@ -7,6 +7,7 @@
 #include "core/alarms/incident_priv.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/protect/poolfault.h"
@@ -235,7 +236,7 @@ alarm_can_await_host(const struct alarm *x, const struct model *m)
 	const struct vm *vm = model_vm(m, x->vm);
 
 	return x->kind == ALARM_VM_LOST && vm != NULL && was_stopped(m, vm) &&
-	    lost_host_is_off(m, model_host(m, x->host));
+	    hostoff_is(m, model_host(m, x->host));
 }
 
 static bool

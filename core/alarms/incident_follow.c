@@ -5,6 +5,7 @@
 
 #include "core/alarms/incident_priv.h"
 #include "core/model/devreach.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/replication.h"
@@ -211,8 +212,7 @@ follow_wait(struct incident_vm *v, const struct incident *i,
 	if (vm != NULL && lost_is(m, vm) && lost_replica(m, vm) == NULL)
 		snprintf(why, sizeof why,
 		    "%.64s is down, as its disks are %s %.64s. %s", v->name,
-		    lost_host_is_off(m, model_host(m, vm->host)) ? "on" :
-								   "gone from",
+		    hostoff_is(m, model_host(m, vm->host)) ? "on" : "gone from",
 		    v->from, lost_ways(ways, m, vm));
 	else if (vm != NULL && poolfault_host(m, vm) != MODEL_NONE)
 		snprintf(why, sizeof why,

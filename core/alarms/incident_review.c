@@ -8,6 +8,7 @@
 #include "core/alarms/incident_priv.h"
 #include "core/base/mem.h"
 #include "core/model/crash.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
 #include "core/protect/verdict.h"
@@ -155,7 +156,7 @@ has_failed(const struct model *m, const struct host *h)
 {
 	const struct notice *n = host_notice(m, NOTICE_ABANDONED, h);
 
-	return lost_host_is_off(m, h) ||
+	return hostoff_is(m, h) ||
 	    (n != NULL && h->health != HOST_LIVE &&
 		h->last_wall_ms < notice_at_ms(n));
 }

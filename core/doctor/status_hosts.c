@@ -3,6 +3,7 @@
 #include "core/doctor/status_priv.h"
 #include "core/ha/deviceowner.h"
 #include "core/ha/mains.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/marks.h"
@@ -28,13 +29,12 @@ status_judge_hosts(struct status *s)
 			status_join(&awaited, h->name, r);
 		else if (h->health == HOST_REFUSED)
 			status_join(&refused, h->name, r);
-		else if (h->trouble != LINK_UNEXPLAINED &&
-		    !lost_host_is_off(s->m, h))
+		else if (h->trouble != LINK_UNEXPLAINED && !hostoff_is(s->m, h))
 			status_join(h->trouble == LINK_NO_XEN ? &no_xen :
 								&no_report,
 			    h->name, r);
 		else if (h->health != HOST_LIVE)
-			status_join(lost_host_is_off(s->m, h) ? &off : &silent,
+			status_join(hostoff_is(s->m, h) ? &off : &silent,
 			    h->name, r);
 	}
 	status_add_group(s, GRADE_PROBLEM, "unreachable", "unreachable",

@@ -8,6 +8,7 @@
 #include "core/guard/guard_priv.h"
 #include "core/model/alone.h"
 #include "core/model/current.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/replication.h"
@@ -91,7 +92,7 @@ note_peers(struct guard *g, const struct host *h)
 		if (peer->health == HOST_LIVE) {
 			if (peer != h && g->conf->ha == HA_ON_HOSTS)
 				note_meeting(g, h, peer);
-		} else if (lost_host_is_off(g->m, peer) ||
+		} else if (hostoff_is(g->m, peer) ||
 		    (notice_is_down(g->m, peer) && guard_is_off(g, peer))) {
 			note_survivor(g, h, peer);
 		}

@@ -5,6 +5,7 @@
 #include "core/commands/task.h"
 #include "core/hosts/hostentry.h"
 #include "core/hosts/leaving.h"
+#include "core/model/hostoff.h"
 #include "core/protect/remedy.h"
 
 static bool
@@ -27,7 +28,7 @@ haleave_check(const struct host *h, const struct model *m, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "HA needs two hosts. First run on a host: xendeck ha "
 		    "disable");
-	if (h->health != HOST_LIVE && !leaving_is_dead(h, m))
+	if (h->health != HOST_LIVE && !hostoff_is(m, h))
 		return remedy_refuse(err, remedy_for_unproven(m, h), m,
 		    "%s may only be rebooting; first", h->name);
 	/* A running host still counts between its stop and the reload. */

@@ -6,6 +6,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
@@ -17,14 +18,6 @@ static bool
 is_peer(const struct host *peer, const struct host *h)
 {
 	return peer != h && peer->cluster == h->cluster;
-}
-
-/* One that is away for maintenance may be only rebooting. */
-bool
-leaving_is_dead(const struct host *h, const struct model *m)
-{
-	return notice_is_down_as(m, h, NOTICE_OFF) ||
-	    notice_is_down_as(m, h, NOTICE_CONFIRMED);
 }
 
 static bool
@@ -53,7 +46,7 @@ can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
 	const struct hostcopy *top = current_newest(m, vm);
 	uint32_t origin = devreach_origin(m, vm);
 
-	if (leaving_is_dead(h, m) &&
+	if (hostoff_is(m, h) &&
 	    ((lost_is(m, vm) && lost_has_way_back(m, vm)) ||
 		(top != NULL && top->r.role == COPYRECORD_GONE)))
 		return true;
@@ -76,7 +69,7 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 {
 	const char *entry = bootentry_find(m, h->id, vm->name);
 
-	if (!leaving_is_dead(h, m) && has_side(h, vm, m))
+	if (!hostoff_is(m, h) && has_side(h, vm, m))
 		return remedy_refuse(err,
 		    (struct remedy){ REMEDY_END_MIRROR, .vm = vm }, m,
 		    "%s has a side of the mirror of %s. End the mirror first:",
@@ -86,7 +79,7 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 		    "%s still needs its disks or its definition on %s; move "
 		    "that VM away, or delete it",
 		    vm->name, h->name);
-	if (entry != NULL && !leaving_is_dead(h, m))
+	if (entry != NULL && !hostoff_is(m, h))
 		return err_set(err, ERR_REFUSED,
 		    "%s would start a second copy of %s at boot; remove %s "
 		    "there",

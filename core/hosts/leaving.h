@@ -11,8 +11,6 @@ int leaving_check(const struct host *h, const struct model *m, struct err *err);
 /* The same, and -1 unless its peers can revoke its keys. */
 int leaving_check_cluster(const struct host *h, const struct model *m,
     struct err *err);
-/* Whether it was fenced, or confirmed to be down. */
-bool leaving_is_dead(const struct host *h, const struct model *m);
 
 /* Adds the steps that revoke a host's keys before it leaves its cluster. */
 void leaving_plan(struct plan *p, const struct host *h, const struct model *m);

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "core/base/str.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/pools/diskmove.h"
@@ -120,7 +121,7 @@ lacks_proof(const struct choice *c)
 {
 	FOR_EACH_HOST (h, c->m)
 		if (h->cluster == c->vm->cluster && h->health != HOST_LIVE &&
-		    !lost_host_is_off(c->m, h))
+		    !hostoff_is(c->m, h))
 			return true;
 	return false;
 }

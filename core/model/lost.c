@@ -15,12 +15,6 @@
 #include "core/model/storestate.h"
 
 bool
-lost_host_is_off(const struct model *m, const struct host *h)
-{
-	return hostoff_is(m, h);
-}
-
-bool
 lost_is(const struct model *m, const struct vm *vm)
 {
 	const struct hostcopy *top;
@@ -32,17 +26,17 @@ lost_is(const struct model *m, const struct vm *vm)
 	if (!vm->defined && vm->ncopies == 0)
 		return false;
 	for (size_t i = 0; i < vm->ncopies; i++)
-		if (!lost_host_is_off(m, model_host(m, vm->copies[i].host)))
+		if (!hostoff_is(m, model_host(m, vm->copies[i].host)))
 			return false;
 	if ((origin = devreach_origin(m, vm)) >= model_nhosts(m))
 		origin = vm->def_host;
-	if (!lost_host_is_off(m, model_host(m, origin)))
+	if (!hostoff_is(m, model_host(m, origin)))
 		return false;
 	top = current_newest(m, vm);
 	if (top != NULL && top->r.role == COPYRECORD_GONE)
 		return false;
 	FOR_EACH_HOST (h, m) {
-		if (h->cluster != vm->cluster || lost_host_is_off(m, h))
+		if (h->cluster != vm->cluster || hostoff_is(m, h))
 			continue;
 		if (devreach_is_shared(m, vm, origin, h->id))
 			return false;

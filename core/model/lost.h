@@ -9,8 +9,6 @@
 
 enum { LOST_TEXT = 600 };
 
-/* Verified off or confirmed down, and not seen since. */
-bool lost_host_is_off(const struct model *m, const struct host *h);
 bool lost_is(const struct model *m, const struct vm *vm);
 /* The lost VM of that name; or NULL. The cluster may be CONF_NO_CLUSTER. */
 const struct vm *

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/model_priv.h"
 #include "core/model/unread.h"
@@ -64,7 +65,7 @@ place(const struct model *m, uint32_t cluster, const char *last)
 
 		if (h->cluster != cluster || conf_is_server(m->conf, h->id))
 			continue;
-		if (!fresh && !lost_host_is_off(m, h))
+		if (!fresh && !hostoff_is(m, h))
 			return MODEL_NONE;
 		if (strcmp(h->name, last) == 0 || (fresh && host == MODEL_NONE))
 			host = h->id;
@@ -246,7 +247,7 @@ awaits_host(const struct model *m, uint32_t cluster)
 {
 	FOR_EACH_HOST (h, m)
 		if (h->cluster == cluster && !conf_is_server(m->conf, h->id) &&
-		    !model_has_fresh_defs(m, h->id) && !lost_host_is_off(m, h))
+		    !model_has_fresh_defs(m, h->id) && !hostoff_is(m, h))
 			return true;
 	return false;
 }

@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mentions.h"
 #include "core/model/pacemaker.h"
@@ -269,7 +270,7 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 		if (h->cluster != vm.cluster || h->health == HOST_LIVE)
 			continue;
 		STEP_PUT(&t.args, .peers = ONE_TEXT(h->name));
-		if (lost_host_is_off(m, h))
+		if (hostoff_is(m, h))
 			STEP_PUT(&t.args, .copy.overrules = ONE_TEXT(h->name));
 		any = true;
 	}
@@ -534,9 +535,8 @@ copies_plan_give_up(struct plan *p, const struct model *m, const struct vm *vm,
 	copies_put_known(&t.args, m, vm, keeper);
 	FOR_EACH_HOST (h, m)
 		if (h->cluster == vm->cluster &&
-		    (c != NULL ?
-			    h->id != keeper && is_peer(m, vm, h->id) :
-			    lost_host_is_off(m, h) && !lost_is_stand_in(vm)))
+		    (c != NULL ? h->id != keeper && is_peer(m, vm, h->id) :
+				 hostoff_is(m, h) && !lost_is_stand_in(vm)))
 			STEP_PUT(&t.args, .peers = ONE_TEXT(h->name));
 	task_step(&t, TASK_FINISH, TASKSTEP_COPY_RETIRE,
 	    "record that %s is deleted", vm->name);

@@ -8,6 +8,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
@@ -29,7 +30,7 @@ has_fence(const struct model *m, const struct host *h)
 static bool
 is_up(const struct model *m, const struct host *h)
 {
-	return !lost_host_is_off(m, h) && h->trouble != LINK_NO_XEN &&
+	return !hostoff_is(m, h) && h->trouble != LINK_NO_XEN &&
 	    (h->health == HOST_REFUSED ||
 		pacemaker_view_of(m, h->id) == PACEMAKER_MEMBER);
 }
@@ -51,7 +52,7 @@ way_back(const struct model *m, const struct host *h)
 	if (h->health == HOST_LIVE)
 		return host_kept_empty(h) ? REMEDY_END_MAINTENANCE :
 					    REMEDY_NONE;
-	if (h->trouble == LINK_NO_XEN && !lost_host_is_off(m, h))
+	if (h->trouble == LINK_NO_XEN && !hostoff_is(m, h))
 		return REMEDY_BOOT_XEN;
 	if (h->health == HOST_REFUSED)
 		return has_ha && h->trouble == LINK_UNEXPLAINED ?
@@ -63,7 +64,7 @@ way_back(const struct model *m, const struct host *h)
 		return REMEDY_SHOW_HOST;
 	if (notice_is_down_as(m, h, NOTICE_OFF) && has_fence(m, h))
 		return REMEDY_POWER_ON;
-	if (lost_host_is_off(m, h))
+	if (hostoff_is(m, h))
 		return REMEDY_REPAIR_HOST;
 	if (h->trouble == LINK_NO_REPORT)
 		return has_survivor(m, h->cluster) ? REMEDY_REVIVE_HOST :
@@ -110,7 +111,7 @@ remedy_needs_confirmation(const struct model *m, const struct host *h)
 	    notice_find(m, NOTICE_DISTRUSTED, h->cluster, h->name) != NULL ||
 	    notice_find(m, NOTICE_UNFENCEABLE, h->cluster, h->name) != NULL ||
 	    (remedy_lacks_guard(m, h->cluster) &&
-		(!lost_host_is_off(m, h) ||
+		(!hostoff_is(m, h) ||
 		    pacemaker_view_of(m, h->id) == PACEMAKER_FENCING));
 }
 
@@ -196,7 +197,7 @@ for_failover(const struct model *m, const struct vm *vm)
 		if (!has_disks(m, vm, h))
 			continue;
 		if (host_kept_empty(h) &&
-		    lost_host_is_off(m, model_host(m, vm->host)))
+		    hostoff_is(m, model_host(m, vm->host)))
 			r = (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = h };
 		else if (failover.id != REMEDY_FAILOVER ||
 		    !lacks_memory(m, vm, h) || lost_needs_backup(m, vm))
@@ -328,7 +329,7 @@ is_side_in_doubt(const struct model *m, const struct vm *vm, uint32_t host)
 			uint32_t peer = mirror_peer(m, host, path);
 
 			return peer != MODEL_NONE &&
-			    lost_host_is_off(m, model_host(m, peer));
+			    hostoff_is(m, model_host(m, peer));
 		}
 	return false;
 }

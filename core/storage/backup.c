@@ -17,6 +17,7 @@
 #include "core/jobs/ledger.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
+#include "core/model/hostoff.h"
 #include "core/model/notice.h"
 #include "core/model/storestate.h"
 #include "core/pools/marks.h"
@@ -594,8 +595,7 @@ backup_put_hosts_off(struct buf *args, const struct model *m)
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		const struct host *h = model_host(m, i);
 
-		if (notice_is_down_as(m, h, NOTICE_OFF) ||
-		    notice_is_down_as(m, h, NOTICE_CONFIRMED) ||
+		if (hostoff_is(m, h) ||
 		    (h->health != HOST_LIVE && notice_fenced_ms(m, h) != 0))
 			STEP_PUT(args, .backup.hosts_off = ONE_TEXT(h->name));
 	}

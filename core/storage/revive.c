@@ -12,6 +12,7 @@
 #include "core/model/defpending.h"
 #include "core/model/hostbound.h"
 #include "core/model/hostneeds.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
@@ -221,7 +222,7 @@ check_source(const struct replica *r, const struct model *m, struct err *err)
 	const struct host *h =
 	    r->source != MODEL_NONE ? model_host(m, r->source) : NULL;
 
-	if (h == NULL || h->health == HOST_LIVE || lost_host_is_off(m, h))
+	if (h == NULL || h->health == HOST_LIVE || hostoff_is(m, h))
 		return 0;
 	return remedy_refuse(err, remedy_for_unproven(m, h), m,
 	    "%s has only a replica, and %s is unreachable; if it is down,",

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/model/bootentry.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 
 int
@@ -60,7 +61,7 @@ verb_revive_warn(struct verb_result *out, const struct vm *vm,
 {
 	const struct host *h = model_host(m, vm->host);
 
-	if (!lost_host_is_off(m, h))
+	if (!hostoff_is(m, h))
 		return;
 	verb_warn(out, "If %s returns, its disks of %s are outdated.", h->name,
 	    vm->name);

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/doctor/doctor_mirror.h"
 #include "core/ha/failover.h"
+#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/planner/fleet_model.h"
@@ -332,7 +333,7 @@ it_is_not_lost_while_it_has_a_side(void **state)
 	notice_apply(w.model,
 	    &(struct notice){ NOTICE_DOWN, 0, "h0", NOTICE_OFF,
 		model_wall_ms(w.model) + NOTICE_LASTING_MS });
-	assert_true(lost_host_is_off(w.model, model_host(w.model, 0)));
+	assert_true(hostoff_is(w.model, model_host(w.model, 0)));
 	assert_false(lost_is(w.model, vm));
 	report(1, ALONE("Inconsistent", "DUnknown fenced"), DISKS);
 	assert_false(lost_is(w.model, vm));
