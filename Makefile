@@ -2,6 +2,7 @@
 # make quick      the unit and screen tests, without sanitizers
 # make check      those, and the main story of every feature
 # make check-all  every case and the long seeds, with ASan and UBSan
+# make coverage   what make check reaches of the code that holds users' data
 # make check-cluster     real Pacemaker in containers, as root: tests/cluster
 # make storm      300 random faults and commands in those containers
 # make demo       the console on a simulated cluster
@@ -78,7 +79,7 @@ pkg_missing = $(shell $(PKG_CONFIG) --exists $(1) || for module in $(1); do \
     $(PKG_CONFIG) --exists $$module || echo $$module; done)
 MISSING := $(call pkg_missing,$(PKGS_BACKENDS) $(PKGS_LOADED) $(PKGS_TUI) \
     $(if $(filter yes,$(XEN)),$(PKGS_AGENT)) \
-    $(if $(filter quick check check-all check-build,$(GOALS)),$(PKGS_TESTS)))
+    $(if $(filter quick check check-all check-build coverage,$(GOALS)),$(PKGS_TESTS)))
 ifneq ($(MISSING),)
 $(error missing libraries: $(MISSING). Run: sudo sh share/deps.sh$(if \
     $(filter $(PKGS_TESTS),$(MISSING)),, build))
@@ -162,6 +163,16 @@ QUICK    = -O0
 endif
 REACH_LOG = -DREACH_LOG='"$(abspath $(B))/logs/reached"'
 $(B)/tests/reach/record.o: EXTRA += $(REACH_LOG)
+
+# The build of make coverage also counts the branches of these folders.
+MEASURED = backends/backup backends/replica backends/pool backends/fence \
+           core/restore core/mirror core/pools core/storage
+ifdef COVERAGE
+REACH    += $(B)/tests/coverage/flush.o
+REACH_LD += -Wl,--wrap=_exit,--wrap=execv
+LIBS     += -lgcov
+$(call objs,$(wildcard $(MEASURED:%=%/*.c))): ALL_CFLAGS += -O0 --coverage
+endif
 
 $(B)/xendeck: $(B)/tui/cli/main.o $(REACH) $(ARCHIVES)
 	@$(info $()  LD    $@)
@@ -402,6 +413,15 @@ quick:
 	+@$(SUBMAKE) $(QUICK_BUILD) ONLY='$(or $(ONLY),unit/ screen/)' check-build
 	@TIER=$(if $(ONLY),all,main) tests/run build/quick $(or $(ONLY),unit/ screen/)
 
+# ONLY measures those tests alone, without the floor. BASE names the counts.json
+# of earlier runs, to add them.
+coverage:
+	+@$(SUBMAKE) $(QUICK_BUILD) B=build/coverage COVERAGE=yes check-build
+	@find build/coverage -name '*.gcda' -delete
+	@TIER=main tests/run build/coverage $(ONLY); tests=$$?; \
+	    tests/coverage/report.py build/coverage $(MEASURED) --base $(BASE) \
+	    $(if $(ONLY),,--floor 80) && exit $$tests
+
 # Here ONLY names scenarios, such as failover. They mostly wait.
 check-cluster:
 	+@$(SUBMAKE) $(B)/xendeck $(B)/xendeck-watch $(SOURCE)
@@ -439,4 +459,4 @@ clean:
 	rm -rf build
 
 .PHONY: all bench demo install uninstall quick check check-build fuzz lint clean \
-        screenshots check-all check-cluster storm deb dist lab-up lab-down lab-ssh lab-check
+        coverage screenshots check-all check-cluster storm deb dist lab-up lab-down lab-ssh lab-check
