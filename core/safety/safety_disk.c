@@ -208,6 +208,24 @@ safety_refuse_disks(const struct question *q, const struct request *r,
 	return 0;
 }
 
+/* Xen lets a guest have one disk twice, and each device then has its own cache. */
+static int
+check_twice(const struct question *q, const struct obs_disk *d, struct err *err)
+{
+	const struct vm *vm = model_find_vm(q->m, q->cluster, q->uuid, q->name);
+	const struct def own = vm != NULL ? disks_of(q->m, vm) : disks_seen(q);
+	struct diskid id, other;
+
+	for (size_t i = 0; i < own.ndisks && identify(&id, q->m, q->on, d); i++)
+		if (!safety_same_name(own.disks[i].vdev, d->vdev) &&
+		    identify(&other, q->m, q->on, &own.disks[i]) &&
+		    diskid_match(model_conf(q->m), &id, &other) >= DISK_SAME_PATH)
+			return err_set(err, ERR_REFUSED,
+			    "%.64s already has %.160s as a disk: two writers destroy it",
+			    q->name, d->target);
+	return 0;
+}
+
 int
 safety_refuse_attach(const struct model *m, const struct request *r,
     struct err *err)
@@ -219,7 +237,7 @@ safety_refuse_attach(const struct model *m, const struct request *r,
 	int rc = 0;
 
 	if (r->arg != NULL && diskspec_read(&d, &a, r->arg))
-		rc = check_disk(&q, r, &d, err);
+		rc = check_twice(&q, &d, err) != 0 ? -1 : check_disk(&q, r, &d, err);
 	arena_free(&a);
 	return rc;
 }

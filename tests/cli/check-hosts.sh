@@ -71,6 +71,8 @@ guest etc/twin.cfg twin 'disk = ["/dev/mapper/vg0-web,,xvda"]'
 run 4 start --yes web twin
 echo '{"doms": [{"name": "web"}, {"name": "db"}]}' > "$c/host.json"
 run 4 disk-attach --yes db phy:/dev/vg0/web,xvdb,w
+run 4 disk-attach --dry-run web phy:/dev/mapper/vg0-web,xvdz,w
+says err "already has"
 for path in /dev/vg0/xdtpl.0000000a..base /dev/mapper/vg0-xdtpl.0000000a..base; do
 	run 4 disk-attach --yes db "phy:$path,xvdb,w"
 	says err "is a template's copy"
