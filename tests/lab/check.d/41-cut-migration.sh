@@ -3,7 +3,7 @@
 # of the memory, and once just after the handover. One failover brings the guest back.
 guests=check-cut
 cleanup() {
-	[ -z "${verb:-}" ] || kill -CONT "$verb" 2>/dev/null
+	kill -CONT "${verb:-}" 2>/dev/null || true
 	lab down
 	eventually 60 rm -rf "$tmp"
 	lab up --fresh alpha beta
@@ -18,7 +18,7 @@ cut_migration() {
 	eventually 300 guest_runs "$2" check-cut--incoming || return
 	if [ "$3" = handover ]; then
 		kill -STOP "$verb"
-		on "$2" 'timeout 600 sh -c "until xl domid check-cut; do :; done" 2>/dev/null' || return
+		on "$2" 'timeout 600 sh -c "until xl domid check-cut; do :; done" >/dev/null 2>&1' || return
 	fi
 	lab power "$1" off
 	kill -CONT "$verb"
@@ -28,7 +28,10 @@ fails_over() { ends 0 "$2" xd failover "$1" --confirm-down "$1" --yes; } # HOST 
 is_whole() { state_is "$1" check-cut '^[r-][b-]----' && not guest_runs "$1" check-cut--incoming; } # HOST
 
 xendeck_ready
-check "a PVH guest with a shared disk" definition check-cut --type pvh --memory 88 --tick 0 --ip $address --disk check-cut
+on alpha "lvcreate -qq -y -L 32M -n check-cut vgs && dd if=/dev/zero of=$disk bs=1M count=16 oflag=direct status=none"
+on beta "lvchange -qq -ay $disk"
+check "a PVH guest with a shared disk" definition check-cut --type pvh --memory 88 --tick 0 --ip $address \
+    --extra "disk = [ '$disk,raw,xvda,rw' ]"
 check "it starts" ends 0 'check-cut runs on alpha' xd start check-cut --on alpha --yes
 echo 0 >"$tmp/seen-$address"
 check "it writes" writer_resume alpha check-cut $address
