@@ -1,0 +1,102 @@
+/* The planners of core/mirror, by the tables beside this file. */
+#include "core/mirror/choose_side.h"
+#include "core/mirror/convert.h"
+#include "core/mirror/heal.h"
+#include "tests/lib/plantable.h"
+#include "tests/lib/unit.h"
+
+static struct revive
+proofs_of(const struct plancall *c)
+{
+	uint32_t host = plancall_host(c, "confirm-down");
+
+	return (struct revive){ .confirmed = { host },
+		.nconfirmed = host != MODEL_NONE };
+}
+
+static int
+convert(const struct plancall *c)
+{
+	const struct replicate r = { plancall_vm(c), plancall_host(c, "to"),
+		.pool = plancall_option(c, "pool") };
+
+	if (mirrorplan_check_settled(r.vm, c->m, c->err) != 0)
+		return -1;
+	return mirrorplan_convert(c->plan, &r, c->m, c->err);
+}
+
+static int
+upgrade(const struct plancall *c)
+{
+	return mirrorplan_upgrade(c->plan, plancall_vm(c), c->m, c->err);
+}
+
+static int
+end(const struct plancall *c)
+{
+	const struct revive how = proofs_of(c);
+	uint32_t keeper;
+
+	if (mirrorplan_end(c->plan, &keeper, plancall_vm(c), &how, c->m,
+		c->err) != 0)
+		return -1;
+	return buf_printf(c->told, "%s keeps it",
+	    model_host(c->m, keeper)->name);
+}
+
+static int
+choose(const struct plancall *c)
+{
+	const struct revive how = proofs_of(c);
+
+	buf_printf(c->told, "a choice is %s\n",
+	    mirrorchoice_is_needed(plancall_vm(c), c->m) ? "needed" :
+							   "needless");
+	return mirrorchoice_plan(c->plan, c->told, &how, plancall_vm(c),
+	    plancall_host(c, "on"), c->m, c->err);
+}
+
+static int
+heal(const struct plancall *c)
+{
+	if (!mirrorheal_is_needed(plancall_vm(c), c->m))
+		return err_set(c->err, ERR_REFUSED, "it is left alone");
+	return mirrorheal_plan(c->plan, plancall_vm(c), c->m, c->err);
+}
+
+static int
+resync(const struct plancall *c)
+{
+	return mirrorheal_plan_resync(c->plan, plancall_vm(c), c->m, c->err);
+}
+
+static int
+verify(const struct plancall *c)
+{
+	return mirrorheal_plan_verify(c->plan, plancall_vm(c), c->m, c->err);
+}
+
+static const struct plancommand commands[] = {
+	{ "convert", convert },
+	{ "upgrade", upgrade },
+	{ "end", end },
+	{ "choose", choose },
+	{ "heal", heal },
+	{ "resync", resync },
+	{ "verify", verify },
+	{ NULL },
+};
+
+PLANTABLE(conversions, "tests/unit/core/mirror/convert.txt", commands)
+PLANTABLE(repairs, "tests/unit/core/mirror/heal.txt", commands)
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(conversions),
+		cmocka_unit_test(repairs),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
