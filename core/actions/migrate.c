@@ -167,9 +167,10 @@ choose(uint32_t *to, const struct action *a, const struct model *m,
 	} else if (a->to == t.here.host) {
 		rc = err_set(err, ERR_USAGE, "%s is already on %s", vm->name,
 		    model_host(m, a->to)->name);
-	} else {
+	} else if (t.n == 0) {
 		rc = err_set(err, ERR_REFUSED, "%s cannot go to another "
 		    "cluster", vm->name);
+	} else {
 		for (size_t i = 0; i < t.n; i++) {
 			if (t.v[i].host != a->to)
 				continue;
