@@ -9,6 +9,7 @@
 #include "core/model/hostneeds.h"
 #include "core/model/lost.h"
 #include "core/model/replication.h"
+#include "core/protect/fallback.h"
 
 /* A replica serves a start after a failure, but no move that makes room. */
 static void
@@ -144,8 +145,9 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 {
 	const struct vm *vm = model_vm(m, x->id);
 	uint64_t *bits = arena_array(&f->mem, f->nhosts / 64 + 1, sizeof *bits);
+	const uint32_t own = fallback_own_host(m, vm);
 	struct err why = { 0 };
-	uint32_t refuser = MODEL_NONE; /* the first one */
+	uint32_t refuser = MODEL_NONE; /* its own host, else the first one */
 	struct devreach_scan scan;
 	bool elsewhere = false;
 
@@ -172,7 +174,7 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		if (reach <= tolerated) {
 			bits[i / 64] |= UINT64_C(1) << (i % 64);
 			elsewhere |= i != x->at;
-		} else if (refuser == MODEL_NONE) {
+		} else if (refuser == MODEL_NONE || host == own) {
 			refuser = host;
 		}
 	}

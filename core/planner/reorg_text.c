@@ -218,6 +218,19 @@ no_host_text(char *out, size_t size, const struct left *l, const struct fleet *f
 		    n - 1);
 }
 
+/* Whether an open host is out of the question, however much memory it has. */
+static bool
+skips_a_host(const struct left *l, const struct fleet *f)
+{
+	const struct fleet_vm *vm = &f->vms[l->vm];
+
+	for (uint32_t i = 0; i < f->nhosts; i++)
+		if (i != vm->at && f->hosts[i].use == FLEET_OPEN &&
+		    !fleet_allows(vm, i))
+			return true;
+	return false;
+}
+
 void
 reorg_left_why(char *out, size_t n, const struct left *l,
     const struct fleet *f)
@@ -231,6 +244,7 @@ reorg_left_why(char *out, size_t n, const struct left *l,
 		need_and_have(need, have, l);
 		snprintf(out, n, "needs %s, and %s, %s, has %s", need,
 		    host_name(f, l->host), l->home ? "its home" :
+		    skips_a_host(l, f) ? "its best possible host" :
 		    "the host with most free", have);
 		return;
 	case LEFT_VCPUS:
