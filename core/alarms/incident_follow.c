@@ -4,10 +4,12 @@
 #include <string.h>
 
 #include "core/alarms/incident_priv.h"
+#include "core/base/str.h"
 #include "core/model/devreach.h"
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
+#include "core/model/promoted.h"
 #include "core/model/replication.h"
 #include "core/model/unread.h"
 #include "core/model/wanted.h"
@@ -61,16 +63,6 @@ has_same_disks(const struct model *m, const struct vm *vm, const char *from)
 	    devreach_is_shared(m, vm, host, vm->host);
 }
 
-/* Whether its disks came from that host by a move, which sends every write. */
-static bool
-has_moved_disks(const struct model *m, const struct vm *vm, const char *from)
-{
-	const struct hostcopy *c = copyindex_on(m, vm, vm->host);
-
-	return c != NULL && c->r.role == COPYRECORD_CURRENT && c->r.moved &&
-	    strcmp(c->r.source, from) == 0;
-}
-
 static void
 note_running(struct incident_vm *v, const struct incident *i,
     const struct vm *vm, const struct model *m)
@@ -83,9 +75,7 @@ note_running(struct incident_vm *v, const struct incident *i,
 	v->fate = FATE_RUNNING;
 	v->to = model_host(m, vm->host)->name;
 	v->since_ms = model_wall_ms(m) - up_ms;
-	v->loss = i->kind != INCIDENT_POOL &&
-		(has_same_disks(m, vm, v->from) ||
-		    has_moved_disks(m, vm, v->from)) ?
+	v->loss = i->kind != INCIDENT_POOL && has_same_disks(m, vm, v->from) ?
 	    LOSS_NONE :
 	    LOSS_UNKNOWN;
 }
@@ -132,6 +122,8 @@ follow_loss(struct incident_vm *v, const struct incident *i, struct arena *mem,
 		v->replica_ms =
 		    strcmp(v->from, v->to) != 0 ? span_number(n->text) : 0;
 		v->loss = v->replica_ms != 0 ? LOSS_WRITES : LOSS_UNKNOWN;
+		if (str_same(str_after(n->text, PROMOTED_BY_MOVE), v->from))
+			v->loss = LOSS_NONE;
 	}
 	n = notice_find(m, NOTICE_REWOUND, i->cluster, v->name);
 	if (n != NULL && v->loss == LOSS_WRITES &&

@@ -7,6 +7,7 @@
 #include "core/commands/stepcodec.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/model/promoted.h"
 #include "core/model/replication.h"
 #include "core/planner/goal.h"
 
@@ -62,6 +63,24 @@ absent_origin(const struct stepargs *a, const struct model *m)
 	return "";
 }
 
+/* Whether it is a move's handover of the disks that its source had at its boot.
+ * A later replacement of them must not be forgotten. */
+static bool
+moves_every_write(const struct request *r, const struct stepargs *a,
+    const struct model *m)
+{
+	const uint32_t source = conf_find_host(model_conf(m), a->source);
+	const struct notice *was;
+
+	if (taskstep_of(r)->id != TASKSTEP_SWITCH || source == CONF_NO_HOST ||
+	    r->name == NULL)
+		return false;
+	was = notice_find(m, NOTICE_PROMOTED, r->cluster, r->name);
+	return was == NULL || str_begins(was->text, PROMOTED_BY_MOVE) ||
+	    notice_since_ms(m, notice_at_ms(was)) / 1000 >
+	    model_host(m, source)->facts.uptime_s;
+}
+
 /* Other disks count from the intent, as this process may die before the end. */
 static void
 note_disks(const struct job_effect *e, const struct model *m,
@@ -79,6 +98,9 @@ note_disks(const struct job_effect *e, const struct model *m,
 		snprintf(text, sizeof text, "%" PRId64 " %s", a.replica.ms,
 		    absent_origin(&a, m));
 		n = notice_now(m, NOTICE_PROMOTED, r->cluster, a.vm, text);
+	} else if (e->record == RECORD_INTENT && moves_every_write(r, &a, m)) {
+		snprintf(text, sizeof text, PROMOTED_BY_MOVE "%s", a.source);
+		n = notice_now(m, NOTICE_PROMOTED, r->cluster, r->name, text);
 	} else if (e->record == RECORD_INTENT && may_lose_writes(r)) {
 		n = notice_now(m, NOTICE_PROMOTED, r->cluster,
 		    r->name != NULL ? r->name : a.vm, "0");

@@ -14,11 +14,9 @@ advises() { # COMMAND
 	deck 6 c status
 	says out "Next: xendeck $1$"
 }
-# shellcheck disable=SC2317 # until_true calls it
-has_db() { [[ $(domains "$1") == 'db -b'* ]]; }
 guard_until() { # COMMAND...
 	begin -c "$tmp/c.conf" guard
-	pause=0.5 until_true 200 "$@" || fail "still false: $*"
+	pause=0.5 until_true 100 "$@" || fail "still false: $*"
 	kill "$pid"
 	ends 0
 }
@@ -94,35 +92,49 @@ has_every_write beta
 deck 0 c start db
 runs_only_on beta alpha
 
-round='guard leaves a VM that it would not fail over'
-echo "pool = 'fast'" >>"$tmp/beta/etc/db.cfg"
-echo fast >"$tmp/alpha/cpupools"
-deck 0 c replicate db
-new_boot() { stop_all "$1" && lose_journal; } # HOST: autostart then wants it
-new_boot beta
-writes beta 24
-advises 'start db --on alpha'
-settings '' 'on_host_down = "auto";'
+round='guard moves it after a reboot'
+guarded() { # REPLICA-SETTINGS
+	settings "$1" 'on_host_down = "auto";'
+	sed -i -E "s#name = \"(alpha|beta)\";#& fence = ( { agent = \"$tmp/fence\"; options = [ \"plug=\1\" ]; } );#g" "$tmp/c.conf"
+}
 printf '#!/bin/sh\necho Status: ON\n' | install /dev/fd/0 "$tmp/fence"
-add_fences() { sed -i -E "s#name = \"(alpha|beta)\";#& fence = ( { agent = \"$tmp/fence\"; options = [ \"plug=\1\" ]; } );#g" "$tmp/c.conf"; }
-add_fences
-guard_until grep -q 'alarm.*cannot start db: .*beta has no CPU pool fast.*xendeck start db --on alpha' "$tmp/out"
-lacks out 'has no replica'
-has_guests alpha ''
-
-round='guard starts nothing after a failed round'
-settings 'max_loss = "2 h";' 'on_host_down = "auto";'
-add_fences
-writes beta 32
-echo 1000 >"$tmp/cut"
-guard_until grep -q 'alarm.*cannot start db: .*its move to alpha failed' "$tmp/out"
-[ -z "$(domains alpha)" ] || unsafe 'it was started on old data'
-lacks out 'another cluster'
-rm "$tmp/cut"
-
-round='guard moves it'
-guard_until has_db alpha
+guarded 'max_loss = "2 h";'
+deck 0 c replicate db
+guard_until has_reports
+writes beta 24
+stop_all beta
+free_mib beta 60
+cat /proc/sys/kernel/random/uuid >"$tmp/boot_id"
+at beta mount -n --bind "$tmp/boot_id" /proc/sys/kernel/random/boot_id
+guard_until grep -q 'beta went down.*db restarted' "$tmp/out"
+lacks out 'lost writes|another cluster'
+runs_only_on alpha beta
 has_every_write alpha
+
+round='guard leaves a VM that it would not fail over'
+free_mib beta 4000
+echo "pool = 'fast'" >>"$tmp/alpha/etc/db.cfg"
+echo fast >"$tmp/beta/cpupools"
+deck 0 c replicate db
+stop_all alpha
+lose_journal # so its autostart rule wants it
+writes alpha 32
+advises 'start db --on beta'
+guarded ''
+free_mib alpha 60
+guard_until grep -q 'cannot start db: alpha has no CPU pool fast.*no max_loss; run xendeck start db --on beta' "$tmp/out"
+lacks out 'has no replica'
+has_guests beta ''
+
+round='guard starts nothing after a failed round, and waits'
+guarded 'max_loss = "2 h";'
+writes alpha 40
+echo 1000 >"$tmp/cut"
+guard_until grep -q 'cannot start db: .*its move to beta failed' "$tmp/out"
+[ -z "$(domains beta)" ] || unsafe 'it was started on old data'
+has_every_write alpha
+rm "$tmp/cut"
+deck 0 c delete db --yes
 
 round='thick volumes move on request'
 configure ''
