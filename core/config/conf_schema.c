@@ -519,13 +519,9 @@ static const struct conf_setting pool[] = {
 	AT(type, field), .min = (least), .max = 10000, .def = (usual), \
 	.doc = (text) }
 
-#define RETENTION(type) \
-	KEEP(type, keep_last, 1, 3, "Pruning keeps this many of the newest backups."), \
-	KEEP(type, keep_hourly, 0, -1, "Pruning keeps one backup for each of this many hours. " \
-	    "Default: those of a day, if backups run more often than daily."), \
-	KEEP(type, keep_daily, 0, 7, "Pruning keeps one backup for each of this many days."), \
-	KEEP(type, keep_weekly, 0, 4, "Pruning keeps one backup for each of this many weeks."), \
-	KEEP(type, keep_monthly, 0, 6, "Pruning keeps one backup for each of this many months.")
+/* Without a value, confstore_rule() asks the VM's rule. */
+#define STORE_KEEP(field, least, what, usual) KEEP(conf_store, field, least, -1, \
+	"Pruning keeps " what ". Default: as the VM's rule says, but at least " usual ".")
 
 const struct conf_word conf_intervals[] = {
 	{ "hourly", HOUR }, { "daily", DAY }, { "weekly", 7 * DAY }, { NULL, 0 },
@@ -547,7 +543,12 @@ static const struct conf_setting backup[] = {
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .doc = "How often guard or backup run verifies its backups; 0 s: "
 	    "never." },
-	RETENTION(conf_backup),
+	KEEP(conf_backup, keep_last, 1, 3, "Pruning keeps this many of the newest backups."),
+	KEEP(conf_backup, keep_hourly, 0, -1, "Pruning keeps one backup for each of this many hours. "
+	    "Default: those of a day, if backups run more often than daily."),
+	KEEP(conf_backup, keep_daily, 0, 7, "Pruning keeps one backup for each of this many days."),
+	KEEP(conf_backup, keep_weekly, 0, 4, "Pruning keeps one backup for each of this many weeks."),
+	KEEP(conf_backup, keep_monthly, 0, 6, "Pruning keeps one backup for each of this many months."),
 	{ "freeze", CONF_TEXT, AT(conf_backup, freeze), TEXT(1000), .secret = true,
 	    .file = CONF_FILE_COMMAND,
 	    .doc = "Shell "
@@ -597,7 +598,12 @@ static const struct conf_setting store[] = {
 	{ "at", CONF_TEXT, AT(conf_store, at), TEXT(64),
 	    .doc = "Local time of day for backups to this store, such as "
 	    "03:30." },
-	RETENTION(conf_store),
+	STORE_KEEP(keep_last, 1, "this many of the newest backups", "3"),
+	STORE_KEEP(keep_hourly, 0, "one backup for each of this many hours",
+	    "those of a day, if backups run more often than daily"),
+	STORE_KEEP(keep_daily, 0, "one backup for each of this many days", "7"),
+	STORE_KEEP(keep_weekly, 0, "one backup for each of this many weeks", "4"),
+	STORE_KEEP(keep_monthly, 0, "one backup for each of this many months", "6"),
 	{ .name = NULL },
 };
 
@@ -932,7 +938,7 @@ const struct conf_section conf_sections[CONF_NSECTIONS] = {
 	[CONF_BACKUP] = { "backups", "an entry of backups", CONF_TOP, FORM_LIST,
 	    backup, "Backup schedules and retention, by VM." },
 	[CONF_STORE] = { "stores", "a store", CONF_TOP, FORM_LIST, store,
-	    "Further backup stores, each with its own schedule and retention." },
+	    "Further backup stores, which may have their own schedule and retention." },
 	[CONF_NETWORK] = { "networks", "a network", CONF_TOP, FORM_LIST, network,
 	    "Named networks for the NICs of VMs." },
 	[CONF_REPLICA] = { "replicas", "an entry of replicas", CONF_TOP,

@@ -258,28 +258,41 @@ confstore_retention(char out[CONFSTORE_RETENTION], const struct conf_backup *b)
 	return out;
 }
 
+/* Returns the store's own number, or else the rule's. A rule cannot go below
+ * the default: up to 0.4.0, these stores ignored it, so they may hold backups
+ * that a saved rule would delete. */
+static int
+kept(int own, int rule, int usual)
+{
+	if (own >= 0)
+		return own;
+	return rule > usual ? rule : usual;
+}
+
 struct conf_backup
 confstore_rule(const struct conf *c, const struct conf_backup *rule,
     const char *store)
 {
 	const struct conf_store *s = confstore_find(c, store);
-	struct conf_backup b = { .match = NULL };
+	struct conf_backup usual = { .match = NULL }, b;
 
-	if (rule != NULL)
-		b = *rule;
-	else
-		conf_section_defaults(CONF_BACKUP, &b);
+	if (rule == NULL || s != NULL)
+		conf_section_defaults(CONF_BACKUP, &usual);
+	b = rule != NULL ? *rule : usual;
 	if (s == NULL)
 		return b;
 	if (b.every_ms > 0 && s->every_ms > 0) {
 		b.every_ms = s->every_ms;
 		b.at = s->at;
 	}
-	b.keep_last = s->keep_last;
-	b.keep_hourly = s->keep_hourly;
-	b.keep_daily = s->keep_daily;
-	b.keep_weekly = s->keep_weekly;
-	b.keep_monthly = s->keep_monthly;
+	usual.every_ms = b.every_ms;
+	b.keep_last = kept(s->keep_last, b.keep_last, usual.keep_last);
+	b.keep_hourly =
+	    kept(s->keep_hourly, b.keep_hourly, confstore_keep_hourly(&usual));
+	b.keep_daily = kept(s->keep_daily, b.keep_daily, usual.keep_daily);
+	b.keep_weekly = kept(s->keep_weekly, b.keep_weekly, usual.keep_weekly);
+	b.keep_monthly =
+	    kept(s->keep_monthly, b.keep_monthly, usual.keep_monthly);
 	return b;
 }
 

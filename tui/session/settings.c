@@ -31,6 +31,7 @@
 #include "tui/session/passphrase.h"
 #include "tui/session/settings_files.h"
 #include "tui/session/settings_rules.h"
+#include "tui/session/settings_stores.h"
 
 enum { FOLLOW_MS = 1000 };
 
@@ -234,6 +235,18 @@ warn_of_left_stores(struct verb_result *out, const struct conf *was,
 	}
 }
 
+static void
+warn_of_ignored(struct verb_result *out, const char *changes,
+    const struct conf *after)
+{
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
+
+	settings_stores_put_ignored(&lines, changes, after);
+	if (lines.len > 0)
+		append_lines(out->warning, sizeof out->warning, lines.p);
+	buf_free(&lines);
+}
+
 static bool
 has_secret_url(const char *changes)
 {
@@ -317,6 +330,8 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 		rc = harevision_check(conf, changes, err);
 	if (rc == 0)
 		rc = settings_rules_review(out, changes, &d.conf, m, err);
+	if (rc == 0)
+		warn_of_ignored(out, typed != NULL ? typed : "", &d.conf);
 	if (rc == 0 && keeps_nodes)
 		rc = hastack_check_nodes(conf, &d.conf, err);
 	if (rc == 0 && (rc = check_hosts_kept(&d.conf, m, err)) == 0)

@@ -18,6 +18,7 @@
 #include "core/model/devreach.h"
 #include "core/model/libvirt.h"
 #include "core/model/mirror.h"
+#include "core/pools/diskmove.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/protection.h"
@@ -182,25 +183,38 @@ explain_extras(const struct protect *p, const struct vm *vm)
 	return 0;
 }
 
+/* Returns whether an option was given. Saving rejects a bad number. */
+static bool
+set_retention(struct protect *p, const char *key, struct conf_backup *rule)
+{
+	bool given = false;
+
+	for (size_t i = 0; i < RETENTION; i++) {
+		const struct conf_setting *s =
+		    conf_find_setting(CONF_BACKUP, retention[i].setting);
+		const char *value = option(p, retention[i].option);
+
+		if (!pass_on(p, key, retention[i].option, s->name))
+			continue;
+		conf_set(s, rule,
+		    value[0] != '\0' ? strtol(value, NULL, 10) : s->def);
+		given = true;
+	}
+	return given;
+}
+
 static void
 explain_backup(const struct protect *p, const struct vm *vm,
     const struct conf_backup *rule, const char *store)
 {
 	char schedule[PROTECTION_SCHEDULE], kept[CONFSTORE_RETENTION];
 	bool own = confstore_is_main(store);
-	struct conf_backup after = *rule;
 
-	for (size_t i = 0; own && i < RETENTION; i++)
-		if (option(p, retention[i].option) != NULL)
-			conf_set(conf_find_setting(CONF_BACKUP,
-				     retention[i].setting),
-			    &after,
-			    strtol(option(p, retention[i].option), NULL, 10));
 	verb_preview(p->out,
 	    "Back up %s %s%s%s. Keep %s ones; delete the others.", vm->name,
 	    protection_schedule(schedule, rule->every_ms, rule->at),
 	    own ? "" : " in ", own ? "" : store,
-	    confstore_retention(kept, &after));
+	    confstore_retention(kept, rule));
 }
 
 /* By the rule as it will be. */
@@ -258,9 +272,7 @@ set_backup(struct protect *p, struct first *f)
 	wanted |= set_exclusions(p, key, f->vm);
 	wanted |=
 	    pass_or_end(p, key, option(p, "--test"), "test_every", "never");
-	for (size_t i = 0; i < RETENTION; i++)
-		wanted |=
-		    pass_on(p, key, retention[i].option, retention[i].setting);
+	wanted |= set_retention(p, key, &rule);
 	if (p->mode != NULL) {
 		rule.stop = strcmp(p->mode, "stop") == 0;
 		confedit_add(&p->changes, key, "stop",
@@ -377,6 +389,32 @@ set_loss(struct protect *p, const char *key, struct conf_replica *rule,
 	return 0;
 }
 
+/* A rule's pool counts only for a replica that does not exist yet. */
+static void
+warn_of_other_pool(const struct protect *p, const struct first *f)
+{
+	const char *wanted = option(p, "--pool");
+
+	FOR_EACH_HOST (h, p->m) {
+		struct diskmove disks = { p->m, f->vm,
+			.from = devreach_origin(p->m, f->vm), .to = h->id };
+		const struct pool *pool;
+
+		if (wanted == NULL || h->cluster != f->vm->cluster ||
+		    disks.from == MODEL_NONE || disks.from == h->id ||
+		    (f->replica != MODEL_NONE && f->replica != h->id))
+			continue;
+		diskmove_list(&disks);
+		pool = diskmove_replica_pool(&disks);
+		if (pool != NULL && strcmp(pool->name, wanted) != 0)
+			verb_warn(p->out,
+			    "--pool counts only for a new replica: the one of "
+			    "%s on %s stays in %s. To replace it, then run: "
+			    "xendeck replica delete %s",
+			    f->vm->name, h->name, pool->name, f->vm->name);
+	}
+}
+
 static int
 set_replica(struct protect *p, struct first *f)
 {
@@ -412,6 +450,7 @@ set_replica(struct protect *p, struct first *f)
 		confedit_add(&p->changes, key, "to",
 		    model_host(p->m, f->replica)->name);
 	pass_on(p, key, "--pool", "pool");
+	warn_of_other_pool(p, f);
 	if (f->move != NULL)
 		verb_warn(p->out,
 		    "%s first moves into the pool %s, and is shut down for its "
@@ -447,6 +486,11 @@ add_mirror(struct protect *p, struct first *f)
 	if (mirrorplan_check_settled(f->vm, p->m, p->err) != 0 ||
 	    (f->mirrored && find_host(p, f) != 0))
 		return -1;
+	if (!f->mirrored && (r.pool != NULL || option(p, "--replica") != NULL))
+		verb_warn(p->out,
+		    "--replica and --pool have no effect on %s, which is "
+		    "mirrored already.",
+		    f->vm->name);
 	r.to = f->replica;
 	f->replica = MODEL_NONE;
 	return verb_mirror_begin(p->out, &r, p->m, p->err);
@@ -556,6 +600,29 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 	return 0;
 }
 
+/* settings_plan reports the options that a store ignores. */
+static void
+warn_of_idle_options(const struct protect *p, const struct first *v, size_t n)
+{
+	bool moves = false;
+
+	for (size_t i = 0; i < n; i++)
+		moves |= v[i].move != NULL;
+	if (!moves && verb_call_flag(p->call, "--move"))
+		verb_warn(p->out,
+		    "--move has no effect: it only moves disks that are on "
+		    "thick LVM or in files, and only with --replica.");
+	for (const struct verb_option *o = p->call->verb->options;
+	     o->name != NULL; o++)
+		if (verb_call_option(p->call, o->name) != NULL &&
+		    option(p, o->name) == NULL &&
+		    !globs_match("--backup --replica", o->name))
+			verb_warn(p->out,
+			    "%s none has no effect; see xendeck protect "
+			    "--help.",
+			    o->name);
+}
+
 static int
 plan_targets(struct protect *p, const struct targets *t)
 {
@@ -572,6 +639,7 @@ plan_targets(struct protect *p, const struct targets *t)
 		    "nothing to change; try --backup daily or --replica auto, "
 		    "or end them with xendeck unprotect");
 	if (rc == 0) {
+		warn_of_idle_options(p, v, t->n);
 		verb_preview_space(p->out, p->space, CONF_NO_CLUSTER);
 		rc = add_steps(p, v, t->n);
 	}

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/actions/autostart.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
@@ -51,6 +52,17 @@ pass_on(struct cover *c, const char *key, const char *name, const char *setting)
 	if (option(c, name) != NULL)
 		confedit_add(&c->changes, key, setting, option(c, name));
 	return option(c, name) != NULL;
+}
+
+/* Warns of each of those options that was given. */
+static void
+warn_if_given(const struct cover *c, const char *names, const char *reason)
+{
+	char name[GLOBS_WORD];
+
+	while (globs_word(&names, name))
+		if (option(c, name) != NULL)
+			verb_warn(c->out, "%s has no effect %s.", name, reason);
 }
 
 static void
@@ -129,6 +141,9 @@ add_host_stores(struct cover *c, struct buf *names)
 		    units_text_kb(size, s[i].kb), s[i].path,
 		    c->conf->hosts[c->pools[i]->host].name);
 	}
+	if (!s[0].is_new && !s[1].is_new)
+		warn_if_given(c, "--size",
+		    "on existing stores; enlarge their volumes on the hosts");
 	if (names->len == 0)
 		verb_warn(c->out,
 		    "Stores on the hosts do not replace a copy elsewhere: a "
@@ -174,8 +189,10 @@ set_backup(struct cover *c)
 	int64_t ms = rule.every_ms;
 	char key[CONFKEY_TEXT];
 
-	if (str_same(every, "none"))
+	if (str_same(every, "none")) {
+		warn_if_given(c, "--at --store --size", "with --backup none");
 		return 0;
+	}
 	if (every == NULL && ms == 0)
 		every = "daily";
 	if (protect_read_interval(&ms, "--backup", every, c->err) != 0)
@@ -219,7 +236,11 @@ set_replica(struct cover *c)
 	    protect_read_interval(&rule.every_ms, "--every", every, c->err) !=
 		0)
 		return -1;
-	if (strcmp(wanted, "none") == 0 || (found != NULL && every == NULL))
+	if (strcmp(wanted, "none") == 0) {
+		warn_if_given(c, "--every", "with --replica none");
+		return 0;
+	}
+	if (found != NULL && every == NULL)
 		return 0;
 	if (c->pools[1] == NULL) {
 		verb_preview(c->out,

@@ -127,6 +127,20 @@ add_encryption(struct verb_result *out, struct buf *changes,
 	return passphrase_plan_new(&out->plan, changes, conf, err);
 }
 
+static bool
+has_scheduled_backups(const struct conf *conf, const char *store)
+{
+	for (size_t i = 0; i < conf->nbackups; i++) {
+		const struct confstore_list stores =
+		    confstore_of(conf, &conf->backups[i]);
+
+		if (conf->backups[i].every_ms > 0 &&
+		    confstore_has(&stores, store))
+			return true;
+	}
+	return false;
+}
+
 static int
 plan_store(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -154,6 +168,12 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	if (!exists)
 		verb_preview(out,
 		    "To use it, run: xendeck protect VM --store main,%s",
+		    call->args.v[0]);
+	else if (!confstore_is_main(call->args.v[0]) &&
+	    !has_scheduled_backups(model_conf(m), call->args.v[0]))
+		verb_preview(out,
+		    "No scheduled backup goes there yet. To use it, run: "
+		    "xendeck protect VM --store main,%s",
 		    call->args.v[0]);
 	verb_settings_changes(&changes, entry, call);
 	rc = verb_call_flag(call, "--encrypt") ?
