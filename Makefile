@@ -211,7 +211,7 @@ $(B)/tui/%.o: EXTRA = $(CFLAGS_TUI)
 # cmocka 1 lacks its successor.
 $(B)/tests/%.o: EXTRA = $(CFLAGS_BACKENDS) $(CFLAGS_TUI) -Wno-null-dereference \
     -Wno-deprecated-declarations $(QUICK)
-$(B)/tests/lib/%.o $(B)/tests/prop/%.o: QUICK =
+$(B)/tests/lib/%.o $(B)/tests/prop/%.o $(B)/tests/sweep/%.o: QUICK =
 
 # VERSION is no header, so the compiler's dependencies miss it.
 VERSIONED := $(filter %.c,$(shell grep -rl XENDECK_VERSION core backends tui))
@@ -361,6 +361,14 @@ $(DEATHS): $(call objs,$(wildcard tests/deaths/*.c)) $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(DEATHS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
+# Steps with a fault at each outside call. tests/sweep/calls.c names what it wraps.
+SWEEPS     = $(patsubst %.c,$(B)/%,$(wildcard tests/sweep/test_*.c))
+SWEEP_WRAP = $(shell sed -n 's/^WRAP(\(.*\));/\1/p' tests/sweep/calls.c) $(if $(COVERAGE),_exit execv)
+$(B)/tests/sweep.a: $(call objs,$(filter-out tests/sweep/test_%,$(wildcard tests/sweep/*.c)))
+$(SWEEPS): $(B)/%: $(B)/%.o $(B)/tests/sweep.a $(filter %/flush.o,$(REACH)) $(TEST_LIB) $(ARCHIVES)
+	@$(info $()  LD    $@)
+	@$(CC) $(ALL_LDFLAGS) $(SWEEP_WRAP:%=-Wl,--wrap=%) -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+
 # Programs that the benchmarks need, and nobody else.
 BENCH_PROGS = $(patsubst %.c,$(B)/%,$(sort $(wildcard tests/bench/*.c)))
 BENCH_SCALE = $(B)/tests/bench/bench_scale
@@ -433,7 +441,7 @@ storm:
 	+@$(SUBMAKE) $(B)/xendeck
 	@XENDECK_BUILD=$(B) tests/cluster/storm/run.py $(STORM)
 
-CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATHS)
+CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATHS) $(SWEEPS)
 # ssh/check-slow-line.sh runs bench_term.
 check-build: all $(B)/tests/bench/bench_term $(firstword $(CAMERAS)) $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
     p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) \
