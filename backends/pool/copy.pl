@@ -1,5 +1,5 @@
-# Both ends of a copy between hosts, which rangecopy.c directs. It needs only
-# perl-base. Direct I/O is essential: dom0's cache does not see what guests write.
+# Both ends of a copy between hosts, which rangecopy.c directs, and the writer of disk.c.
+# It needs only perl-base. Direct I/O is essential: dom0's cache does not see what guests write.
 #
 # send TAG [COMMAND...] reads lines of LETTER A B [PATH], and writes frames to the
 # command, or else to standard output:
@@ -13,9 +13,12 @@
 # A range's frame has a bit for each block of zeros, and the other blocks follow it.
 # receive TAG PATH... applies the frames. It answers d and s with that letter, and a
 # range with the number of blocks that it wrote, as a letter: A is 0.
+# write TAG PATH reads "OFFSET LENGTH\n" and that many bytes, repeated, then "end\n". After
+# "OFFSET LENGTH new\n" it skips the zeros, which the disk has already. It prints the
+# checksum of all those ranges, as it has read them back.
 # The tag, NAME=VALUE, is for those who look for the process or its command.
 use strict;
-use Fcntl qw(O_RDONLY O_RDWR O_DIRECT);
+use Fcntl qw(O_RDONLY O_RDWR O_DIRECT F_GETFL F_SETFL);
 use IO::Handle;
 
 use constant { PAGE => 4096, BLOCK => 64 << 10, PIECE => 1 << 20, BATCH => 16 << 20, HOLE => 64 << 20 };
@@ -139,6 +142,7 @@ sub drop_from_cache {
 # The receiver's present disk, and [HANDLE, NAME, OFFSET, DATA]... that it has not read back.
 my ($copy, $copy_name, @written);
 my $unchecked = 0;
+my $checksum; # a pipe for what it has read back, if any
 # The zeros that it has not freed yet. A pool frees only whole chunks, which may be
 # larger than a piece.
 my ($hole_start, $hole_end) = (0, 0);
@@ -150,19 +154,25 @@ sub read_back {
 	for (splice @written) {
 		my ($disk, $name, $offset, $length) = (@$_[0 .. 2], length $_->[3]);
 
-		drop_from_cache($disk, $name) unless -b $disk or $seen{$name}++;
+		drop_from_cache($disk, $name) unless fcntl($disk, F_GETFL, 0) & O_DIRECT or $seen{$name}++;
 		sysseek $disk, $offset, 0 and fill($disk, $check, $length, $check_at)
 		    and $_->[3] eq substr($check, $check_at, $length)
 		    or die "$name differs from what was written at byte $offset\n";
+		!$checksum or drain($checksum, $check, $length, $check_at) or die "cksum has failed\n";
 	}
 	$unchecked = 0;
 }
 
-# OFFSET BUFFER LENGTH BUFFER-OFFSET
-sub put {
-	sysseek $copy, $_[0], 0 and drain($copy, @_[1 .. 3]) or die "cannot write $copy_name: $!\n";
+# OFFSET BUFFER LENGTH BUFFER-OFFSET: what the copy must have when it is read back.
+sub expect {
 	push @written, [ $copy, $copy_name, $_[0], substr($_[1], $_[3], $_[2]) ];
 	read_back() if ($unchecked += $_[2]) >= BATCH;
+}
+
+# The same, after writing it.
+sub put {
+	sysseek $copy, $_[0], 0 and drain($copy, @_[1 .. 3]) or die "cannot write $copy_name: $!\n";
+	expect(@_);
 }
 
 # A discard may fail, or leave data. So the range is read, and such data is overwritten.
@@ -238,6 +248,46 @@ sub receive_frames {
 	}
 }
 
+sub read_line {
+	my ($line, $letter) = ("", "");
+
+	$line .= $letter while fill(*STDIN, $letter, 1, 0) && $letter ne "\n" && length $line < 64;
+	return $line;
+}
+
+sub write_range {
+	my ($offset, $left, $is_new) = @_;
+
+	while (my $length = least(PIECE, $left)) {
+		fill(*STDIN, $data, $length, $at) or die "the copy was cut short\n";
+		for my $run (runs($length, $is_new ? find_zeros($data, $length, $at) : 0)) {
+			my ($from, $n, $is_zeros) = @$run;
+
+			($is_zeros ? \&expect : \&put)->($offset + $from, $data, $n, $at + $from);
+		}
+		$offset += $length;
+		$left -= $length;
+	}
+}
+
+sub write_stream {
+	my ($line, $sector);
+
+	($copy, $sector) = open_disk($copy_name = $_[0], O_RDWR);
+	open $checksum, "|-", "cksum" or die "cannot run cksum: $!\n";
+	fcntl $_, F_SETPIPE_SZ, PIECE for *STDIN, $checksum;
+	while (my ($offset, $length, $is_new) = ($line = read_line()) =~ /^(\d+) (\d+)( new)?$/) {
+		# An image may end within a sector, which direct I/O refuses.
+		fcntl $copy, F_SETFL, 0 if $offset % $sector || $length % $sector;
+		write_range($offset, $length, $is_new);
+	}
+	$line eq "end" or die "the copy was cut short\n";
+	read_back();
+	$copy->sync && close $copy or die "cannot flush the copy: $!\n";
+	close $checksum or die "cksum has failed\n";
+}
+
 my ($end, $tag, @words) = @ARGV;
 %ENV = (%ENV, split /=/, $tag, 2);
-$end eq "send" ? send_frames(@words) : receive_frames(@words);
+my %ends = (send => \&send_frames, receive => \&receive_frames, write => \&write_stream);
+$ends{$end}->(@words);

@@ -1,5 +1,5 @@
-/* Disks on hosts as ends of the mover. A raw disk is a stream through
- * host_data.sh; any other format goes through disk_nbd.c. */
+/* Disks on hosts as ends of the mover. A raw disk is read by host_data.sh, and
+ * written by copy.pl; any other format goes through disk_nbd.c. */
 #include "backends/pool/disk.h"
 
 #include <inttypes.h>
@@ -17,6 +17,8 @@
  * bytes, or the last ones; after r follows all the rest. */
 enum { PIECE = 256 << 10 };
 
+extern const char copy_pl[];
+
 struct reader {
 	struct source base;
 	struct tool tool;
@@ -29,11 +31,13 @@ struct writer {
 	int64_t bytes;
 };
 
-int64_t
-disk_size(struct taskrun *t, const struct disk *d, struct err *err)
+/* op: an operation that answers with the disk's size. */
+static int64_t
+ask_size(struct taskrun *t, const char *op, const struct disk *d,
+    struct err *err)
 {
 	const char *answer =
-	    hostcall(t, d->host, TOOL_ARGV("size_of", d->path, d->format), err);
+	    hostcall(t, d->host, TOOL_ARGV(op, d->path, d->format), err);
 	long long bytes;
 	char *end;
 
@@ -44,6 +48,18 @@ disk_size(struct taskrun *t, const struct disk *d, struct err *err)
 		return bytes;
 	return err_set(err, ERR_FAILED, "cannot determine the size of %s",
 	    d->path);
+}
+
+int64_t
+disk_size(struct taskrun *t, const struct disk *d, struct err *err)
+{
+	return ask_size(t, "size_of", d, err);
+}
+
+int
+disk_check_readable(struct taskrun *t, const struct disk *d, struct err *err)
+{
+	return ask_size(t, "probe", d, err) < 0 ? -1 : 0;
 }
 
 int
@@ -227,8 +243,8 @@ disk_sink(struct taskrun *t, const struct disk *d, struct err *err)
 	w = x_calloc(1, sizeof *w);
 	w->base =
 	    (struct sink){ true, writer_write, writer_finish, writer_free };
-	if (hostcall_start(&w->tool, t, d->host, TOOL_ARGV("write", d->path),
-		SPAWN_PIPES, err) == 0) {
+	if (hostcall_start(&w->tool, t, d->host,
+		TOOL_ARGV("write", d->path, copy_pl), SPAWN_PIPES, err) == 0) {
 		mover_widen(w->tool.child.in);
 		return &w->base;
 	}
@@ -250,7 +266,7 @@ disk_copy_on_host(struct taskrun *t, const struct disk *from, const char *to,
 		return -1;
 	rc = hostcall_start(&tool, t, from->host,
 	    TOOL_ARGV("copy", from->path, to,
-		taskrun_text(t, "%" PRId64, bytes)),
+		taskrun_text(t, "%" PRId64, bytes), copy_pl),
 	    SPAWN_PIPES, err);
 	tool.stall_ms += 2 * bytes / HOSTCALL_BYTES_MS;
 	if (rc != 0 || tool_finish(&tool, &out, err) != 0 ||

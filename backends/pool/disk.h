@@ -15,6 +15,9 @@ struct disk {
 
 /* The size that its guest sees; -1 and why. */
 int64_t disk_size(struct taskrun *t, const struct disk *d, struct err *err);
+/* -1 unless its host can read the disk's start. A VM may be using it. */
+int
+disk_check_readable(struct taskrun *t, const struct disk *d, struct err *err);
 /* -1 if a VM or anything else on its host has it open. */
 int disk_check_idle(struct taskrun *t, const struct disk *d, struct err *err);
 

@@ -397,7 +397,7 @@ list() {
 operate() {
 	op=$1
 	shift
-	case $op in create | cow | snapshot | track | snapshot_all | hold_paused | rename | rename_open | remove | remove_alone | remove_marks | grow | shrink | rollback | look)
+	case $op in create | cow | snapshot | track | snapshot_all | hold_paused | rename | rename_open | remove | remove_alone | remove_marks | remove_snapshots | grow | shrink | rollback | look)
 		trap '' HUP PIPE TERM
 		;;
 	esac
@@ -407,11 +407,11 @@ operate() {
 		trap '' HUP PIPE TERM
 		lock_pool "$1"
 		;;
-	create | remove | grow | shrink | look) lock_pool "$1" ;;
+	create | remove | remove_snapshots | grow | shrink | look) lock_pool "$1" ;;
 	cow | snapshot | track | rename | rollback) lock_pool "$1" "$2" ;;
 	esac
 	case $op in
-	look | grow | headroom | grain) drive "$op" "$@" ;;
+	look | grow | headroom | grain | remove_snapshots) drive "$op" "$@" ;;
 	create) vacant "$1" && drive create "$@" ;;
 	cow | snapshot | reflinks) vacant "$2" && drive "$op" "$@" ;;
 	remove) ! exists "$1" || { idle "$1" && drive remove "$1"; } ;;
@@ -432,7 +432,7 @@ operate() {
 	rename_open) with_pools rename_open "$@" ;;
 	domain | domain_alone | hold_paused | resume) "$op" "$@" ;;
 	test_boot | test_address | test_dhcp | test_state | test_run | test_console | test_close | test_remove) "$op" "$@" ;;
-	read | write | copy | nbd | unused | sum) "data_$op" "$@" ;;
+	read | write | copy | nbd | unused | sum | probe) "data_$op" "$@" ;;
 	drbd_* | mirror_*) "$op" "$@" ;;
 	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | remove_marks | track | size_of | sector_size | snapshot_all | read_into_borg | list) "$op" "$@" ;;

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# A host's ends of the data mover. Raw disks need only coreutils.
+# A host's ends of the data mover.
 
 # PATH [packed]: its bytes. Standard error gets their checksum, and the word that
 # the reader succeeded.
@@ -57,53 +57,21 @@ data_bytes() { # PATH [OFFSET LENGTH]
 	fi
 }
 
-# For data_write: makes the ranges START:END durable, and prints them from the disk.
-data_read_back() {
-	sync "$to"
-	if [ -b "$stored" ]; then
-		blockdev --flushbufs "$stored"
-	else
-		dd if="$stored" iflag=nocache count=0 status=none # drops the whole file from the cache
-	fi
-	for range; do
-		dd if="$stored" bs=1M skip="${range%:*}" count=$((${range#*:} - ${range%:*})) \
-		    iflag=skip_bytes,count_bytes,nocache status=none
-	done
+# PATH FORMAT: as size_of, once it has read the first block. A DRBD Secondary cannot be opened.
+data_probe() {
+	is_drbd "$1" || data_bytes "$1" 0 4096 >/dev/null
+	size_of "$@"
 }
 
-# One batch is read back while the next is written.
-data_end_batch() {
-	[ -z "$reader" ] || wait "$reader"
-	# shellcheck disable=SC2086 # a list
-	data_read_back $ranges "$start:$end" >&4 &
-	reader=$! ranges='' start=$end unread=0
-}
-
-# PATH. Input: "OFFSET LENGTH\n" and that many bytes, repeated, then "end\n".
-# It reads those ranges back, and prints their checksum.
+# PATH SCRIPT: runs the end "write" of copy.pl, which is that script.
 data_write() {
-	to=$1 stored=$1 offset='' start=0 end=0 ranges='' unread=0 reader=''
+	need perl perl-base
+	to=$1
 	if is_drbd "$1"; then
 		drbdadm primary "${1##*/}"
-		to=$(drbd_device "$1") stored=$(drbd_below "$1")
+		to=$(drbd_device "$1")
 	fi
-	pipes=$(mktemp -d)
-	trap 'exec 4>&-; wait; rm -rf "$pipes"' EXIT
-	mkfifo "$pipes/read"
-	cksum <"$pipes/read" &
-	exec 4>"$pipes/read"
-	while read -r offset length && [ "$offset" != end ]; do
-		dd of="$to" bs=1M seek="$offset" count="$length" conv=notrunc,nocreat status=none \
-		    iflag=fullblock,count_bytes oflag=seek_bytes
-		[ "$offset" = "$end" ] || ranges="$ranges $start:$end" start=$offset
-		end=$((offset + length)) unread=$((unread + length))
-		[ $unread -lt $((64 << 20)) ] || data_end_batch
-	done
-	[ "$offset" = end ] || die 'the copy was cut short'
-	data_end_batch
-	wait "$reader"
-	exec 4>&-
-	wait
+	perl -C0 -e "$2" write XENDECK_WRITE=1 "$to"
 	! is_drbd "$1" || drbd_close "$1"
 }
 
@@ -128,8 +96,8 @@ data_unused() {
 	echo "$device"
 }
 
-# PATH NEW BYTES: within this host.
-data_copy() { { echo 0 "$3" && data_read "$1" && echo end; } | data_write "$2"; }
+# PATH NEW BYTES SCRIPT: within this host.
+data_copy() { { echo 0 "$3" new && data_read "$1" && echo end; } | data_write "$2" "$4"; }
 
 # PATH FORMAT [--read-only]: serves NBD on standard input and output. qemu-nbd
 # knows only listening sockets, and every Debian has perl-base.

@@ -9,8 +9,11 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/ranges.h"
 
-enum { GRAIN = 1 << 20 /* of zeros that are not written */ };
+/* A sparse sink gets no RANGES_GRAIN of zeros. But its pool may allocate in
+ * larger chunks, so data is counted by the GRAIN. */
+enum { GRAIN = 1 << 20 };
 
 struct tally {
 	struct cksum_state read, written;
@@ -42,30 +45,49 @@ mover_widen(int fd)
 	fcntl(fd, F_SETPIPE_SZ, GRAIN); /* a refusal costs only time */
 }
 
-/* The length of the grains at the start that are alike: all zeros, or none. */
+/* The length of the grains at the start that are alike: all zeros, or none.
+ * They are aligned on the disk, where p is at that offset. */
 static size_t
-measure_run(const char *p, size_t n, bool *zero)
+measure_run(const char *p, size_t n, int64_t offset, size_t grain, bool *zero)
 {
-	size_t run = 0;
+	size_t run = grain - (size_t)offset % grain;
 
-	*zero = mem_is_zero(p, n < GRAIN ? n : GRAIN);
-	do
-		run += n - run < GRAIN ? n - run : GRAIN;
+	*zero = mem_is_zero(p, n < run ? n : run);
 	while (run < n &&
-	    mem_is_zero(p + run, n - run < GRAIN ? n - run : GRAIN) == *zero);
-	return run;
+	    mem_is_zero(p + run, n - run < grain ? n - run : grain) == *zero)
+		run += grain;
+	return run < n ? run : n;
+}
+
+static int64_t
+count_data(const char *p, size_t n)
+{
+	int64_t bytes = 0;
+
+	for (size_t run; n > 0; p += run, n -= run) {
+		bool zero;
+
+		run = measure_run(p, n, 0, GRAIN, &zero);
+		bytes += zero ? 0 : (int64_t)run;
+	}
+	return bytes;
 }
 
 static int
 put_block(struct mover *m, struct tally *tally, struct sink *to, int64_t offset,
     const char *p, size_t n, struct err *err)
 {
+	m->data_bytes += count_data(p, n);
+	if (m->room_bytes > 0 && m->data_bytes > m->room_bytes)
+		return err_set(err, ERR_FAILED,
+		    "the pool is too full: it has room for %" PRId64
+		    " MiB of this disk's data",
+		    m->room_bytes >> 20);
 	for (size_t run; n > 0; p += run, n -= run, offset += (int64_t)run) {
 		struct cksum_state sum = { 0 };
 		bool zero;
 
-		run = measure_run(p, n, &zero);
-		m->data_bytes += zero ? 0 : (int64_t)run;
+		run = measure_run(p, n, offset, RANGES_GRAIN, &zero);
 		if (zero)
 			sum.bytes = run; /* the CRC of zeros is 0 */
 		else
@@ -73,11 +95,6 @@ put_block(struct mover *m, struct tally *tally, struct sink *to, int64_t offset,
 		cksum_append(&tally->read, &sum);
 		if (to == NULL || (zero && to->sparse))
 			continue;
-		if (m->room_bytes > 0 && m->data_bytes > m->room_bytes)
-			return err_set(err, ERR_FAILED,
-			    "the pool is too full: it has room for %" PRId64
-			    " MiB of this disk's data",
-			    m->room_bytes >> 20);
 		cksum_append(&tally->written, &sum);
 		if (to->write(to, offset, p, run, err) != 0)
 			return -1;
@@ -85,8 +102,7 @@ put_block(struct mover *m, struct tally *tally, struct sink *to, int64_t offset,
 	return 0;
 }
 
-/* A host starts a process for each block that it writes into a sparse disk. A
- * stream gets what its pipe can hold, while the next block is read. */
+/* A stream gets what its pipe can hold, while the next block is read. */
 static size_t
 block_size(const struct mover *m, const struct sink *to)
 {

@@ -15,7 +15,7 @@ deck 1 c iso add "$tmp/one.iso" --checksum "sha256:$(sha256sum <"$tmp/payload" |
 deck 1 c iso add "$tmp/payload" --name text.iso
 says err 'not an ISO'
 if exhaustive; then
-	for round in 'dd:exit 1' 'dd:exit 0' 'mv:exit 0' 'stat:echo 1000'; do
+	for round in 'perl:exit 1' 'perl:exit 0' 'mv:exit 0' 'stat:echo 1000'; do
 		tool=${round%:*}
 		program "alpha/bin/$tool" "case \$* in *xdpart* | -fc*/isos) ${round#*:} ;; *) exec /bin/$tool \"\$@\" ;; esac"
 		deck 1 c iso add "$tmp/one.iso"

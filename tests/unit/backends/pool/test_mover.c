@@ -120,6 +120,23 @@ test_copies_the_data_and_skips_zeros(void **state)
 	assert_string_equal(m.sum, sum);
 }
 
+/* As on a disk that its guest has trimmed. */
+static void
+test_skips_the_zeros_within_a_mib(void **state)
+{
+	enum { BLOCK = 64 << 10 };
+	struct mover m = { 0 };
+
+	(void)state;
+	disk[3 * MIB + BLOCK] = 1;
+	assert_int_equal(move((struct world){ .length = SIZE }, &m, SIZE, NULL),
+	    0);
+	assert_memory_equal(copy, disk, SIZE);
+	disk[3 * MIB + BLOCK] = 0;
+	assert_int_equal(w.written, 3 * MIB + 1000 + BLOCK);
+	assert_int_equal(m.data_bytes, 4 * MIB + 1000);
+}
+
 static void
 test_no_faulty_copy_counts(void **state)
 {
@@ -180,6 +197,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_copies_the_data_and_skips_zeros),
+		cmocka_unit_test(test_skips_the_zeros_within_a_mib),
 		cmocka_unit_test(test_no_faulty_copy_counts),
 		cmocka_unit_test(test_stops_before_the_pool_is_full),
 		cmocka_unit_test(test_checksum_is_that_of_cksum),
