@@ -103,6 +103,27 @@ zfs_remove() {
 	esac
 }
 
+# PATH IDENTITY. Input: the paths of the snapshots that the plan has named. One command
+# destroys all that have no clone, or none of them.
+zfs_remove_snapshots() {
+	answer=$(zfs_look "$1") || exit 1
+	case $answer in present"$tab"*"$tab$2$tab"*) ;; *) return 0 ;; esac # its removal reports that
+	idle "$1"
+	named=$newline$(cat)$newline doomed=
+	rows=$(zfs list -H -t snapshot -S createtxg -o name,clones "$(dataset "$1")") || exit 1
+	each_row zfs_doom "$tab" "$rows"
+	[ -z "$doomed" ] || why=$(zfs destroy "$(dataset "$1")@${doomed#,}" 2>&1) ||
+	    die "${why##*"$newline"}; if another tool holds that snapshot, see zfs holds and zfs release"
+}
+
+zfs_doom() { # SNAPSHOT CLONES
+	case ${2:-} in */*) return 0 ;; esac
+	case $named in
+	*"$newline/dev/zvol/$1$newline"*) doomed=$doomed,${1#*@} ;;
+	*) die "the snapshot $1 is newer than this job's plan, so nothing was destroyed; run the command again" ;;
+	esac
+}
+
 # PATH: as lvm_remove_mark. ZFS itself refuses a mark that is open, held or cloned, and
 # then there is no answer.
 zfs_remove_mark() {
@@ -124,6 +145,18 @@ zfs_list() {
 	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\t%s\t%.0f\t%.0f\t%s\t%s%s\n", $1, $5 / 1024, $6, $7 / 1024,
 	            ($9 - $10) / 1024, $11, traits, ($9 > 0 ? " reserved" : "")
 	        if ($13 != "yes" && sub(/@.*/, "", $8)) printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tclone\n", $1, $8 }'
+	zfs_list_foreign "$1" "$rows"
+}
+
+# POOL ROWS: the snapshots without a clone, which other tools have taken. They may be
+# many, so only a volume that is set aside lists more than its first.
+zfs_list_foreign() {
+	snapshots=$(zfs list -H -d 2 -t snapshot -s name -o name "$1") || exit 1
+	printf '%s\n' "$2" "$snapshots" | awk -F '\t' '
+	    $2 == "volume" { is_volume[$1]; is_cloned[$8] }
+	    NF > 1 || split($1, part, "@") != 2 || !(part[1] in is_volume) || $1 in is_cloned { next }
+	    part[1] ~ "/(deleted|replaced)[.][^/]*$" || (part[1] !~ "[.][.][^/]*$" && !seen[part[1]]++) {
+	        printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tsnapshot\n", $1, part[1] }'
 }
 
 zfs_track() { zfs_cow "$1" "$2"; }

@@ -15,6 +15,7 @@
 #include "backends/pool/spacewatch.h"
 #include "backends/pool/volume.h"
 #include "backends/task/templates.h"
+#include "core/base/str.h"
 #include "core/config/poolkind.h"
 
 static struct disk
@@ -264,12 +265,34 @@ volumes_step_rename(struct taskrun *t, struct err *err)
 	return 0;
 }
 
+/* Destroys the volume's ZFS snapshots among `disks`, which the plan has named.
+ */
+static int
+remove_named_snapshots(struct taskrun *t, const struct disk *d, struct err *err)
+{
+	const char *prefix = taskrun_text(t, "%s@", d->path);
+	struct buf named = BUF_INIT(BUF_UNLIMITED);
+	int rc = 0;
+
+	for (size_t i = 0; i < t->args.disks.n; i++)
+		if (str_begins(t->args.disks.v[i], prefix))
+			buf_printf(&named, "%s\n", t->args.disks.v[i]);
+	if (named.len > 0)
+		rc = volume_change(t, d->host,
+		    TOOL_ARGV("remove_snapshots", d->path, t->args.id),
+		    (struct hostcall_how){ .insist = true, .input = named.p },
+		    err);
+	buf_free(&named);
+	return rc;
+}
+
 int
 volumes_step_remove(struct taskrun *t, struct err *err)
 {
 	const struct disk d = target_of(t);
 
-	if (volume_remove(t, d.host, d.path,
+	if (remove_named_snapshots(t, &d, err) != 0 ||
+	    volume_remove(t, d.host, d.path,
 		t->args.id[0] != '\0' ? t->args.id : NULL, err) != 0)
 		return doubt(err);
 	printf("removed %s\n", d.path);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/pools/vmdisk.h"
 
 static bool
@@ -78,6 +79,27 @@ is_base(const struct dependency *d, const struct volume *v,
 		strcmp(d->base + n + 1, v->name) == 0);
 }
 
+/* Whether it is a ZFS snapshot of another tool. Our own have clones. */
+static bool
+is_foreign(const struct dependency *d)
+{
+	return d->kind == DEPENDS_SNAPSHOT && str_begins(d->path, "/dev/zvol/");
+}
+
+const struct dependency *
+dependants_next_foreign(const struct model *m, const struct volume *v,
+    const struct dependency *after)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct dependency *d = after;
+	     (d = inventory_next_dependency(inv, v->name, d)) != NULL;)
+		if (is_foreign(d) && d->host == v->host &&
+		    strcmp(d->base, v->path) == 0)
+			return d;
+	return NULL;
+}
+
 const struct dependency *
 dependants_next(const struct model *m, const struct volume *v,
     const struct dependency *after)
@@ -87,7 +109,8 @@ dependants_next(const struct model *m, const struct volume *v,
 
 	for (const struct dependency *d = after;
 	     (d = inventory_next_dependency(inv, v->name, d)) != NULL;)
-		if (d->kind != DEPENDS_CLONE && is_base(d, v, p) &&
+		if (d->kind != DEPENDS_CLONE && !is_foreign(d) &&
+		    is_base(d, v, p) &&
 		    (d->host == v->host ||
 			(p != NULL && pool_on(m, p, d->host) != NULL)))
 			return d;

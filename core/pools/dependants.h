@@ -22,6 +22,10 @@ enum dependants_kind {
  * and over those that may be such. */
 const struct dependency *dependants_next(const struct model *m,
     const struct volume *v, const struct dependency *after);
+/* Likewise over the ZFS snapshots that other tools have taken of the volume.
+ * They hinder only its removal. Unless it is set aside, just one is listed. */
+const struct dependency *dependants_next_foreign(const struct model *m,
+    const struct volume *v, const struct dependency *after);
 /* Always -1: why the volume must stay as it is. */
 int dependants_refuse(const struct model *m, const struct volume *v,
     const struct dependency *d, struct err *err);

@@ -7,6 +7,7 @@
 
 #include "core/actions/autostart.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/commands/unfinished.h"
 #include "core/model/crash.h"
 #include "core/model/defdiff.h"
@@ -433,6 +434,7 @@ add_removal(struct task *t, struct buf *listed, enum fate *fates,
     const struct volume *v, const struct model *m, struct err *err)
 {
 	const struct volume *all = inventory_of(m)->volumes;
+	struct buf *args;
 
 	if (fates[v - all] == FATE_GOES)
 		return 0;
@@ -456,9 +458,15 @@ add_removal(struct task *t, struct buf *listed, enum fate *fates,
 		return -1;
 	marks_drop(t, v, m);
 	remove_versions(t, listed, fates, v, m);
-	volplan_change(t, v, TASKSTEP_REMOVE, "remove");
+	args = volplan_change(t, v, TASKSTEP_REMOVE, "remove");
 	buf_printf(listed, "\n  %s on %s", v->path,
 	    model_host(m, v->host)->name);
+	for (const struct dependency *d = NULL;
+	     (d = dependants_next_foreign(m, v, d)) != NULL;) {
+		STEP_PUT(args, .disks = ONE_TEXT(d->path));
+		buf_printf(listed, "\n    its ZFS snapshot %s",
+		    str_base_name(d->path));
+	}
 	return 0;
 }
 

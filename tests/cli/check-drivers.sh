@@ -367,6 +367,36 @@ zfs_foreign() {
 	is_absent "$snapshot"
 }
 
+# A purge destroys such snapshots only if its plan has named them all.
+zfs_named() {
+	local old=${prefix}replaced.1..db-root
+	local dataset=tank/${old##*/}
+	keeps_both() { [ -d "$FAKE/$dataset@a" ] && [ -d "$FAKE/$dataset@b c" ] || unsafe 'a snapshot is gone'; }
+	create "$old"
+	is_present "$old" $small
+	zfs snapshot "$dataset@a" "$dataset@b c" tank/db-root@{x,y} || fail 'no snapshot'
+	listing
+	says out "^depends$t$old@b c$t$old${t}snapshot\$"
+	[ "$(grep -c "${t}snapshot\$" "$tmp/out")" = 3 ] || fail 'it does not list two, and the first of a disk in use'
+	zfs destroy tank/db-root@x,y || fail 'they stay'
+
+	refused 'has children' remove_alone "$old"
+	refused 'b c is newer than' remove_snapshots "$old" "$identity" <<<"$old@a"
+	keeps_both
+	printf '%s\n' "$old@a" "$old@b c" >"$tmp/named"
+	ok remove_snapshots "$old" 1 <"$tmp/named"
+	keeps_both
+	echo "$old" >"$FAKE/attached"
+	refused 'is in use' remove_snapshots "$old" "$identity" <"$tmp/named"
+	rm "$FAKE/attached"
+	zfs hold keep "$dataset@a" || fail 'no hold'
+	refused 'zfs release' remove_snapshots "$old" "$identity" <"$tmp/named"
+	keeps_both
+	zfs release keep "$dataset@a" || fail 'the hold stays'
+	ok remove_snapshots "$old" "$identity" <"$tmp/named"
+	ok remove_alone "$old" && answers absent
+}
+
 # A guest is not paused while the pool of its second disk is busy.
 zfs_beside_lvm() {
 	local pairs=(/dev/vg/{,xdtmp.1..}boot "$disk" "${prefix}xdtmp.1..db-root")
@@ -479,6 +509,6 @@ contract thick /dev/vg/          raw   -    lvm:vg             lvs
 contract thin  /dev/vg/          raw   pool thin:vg/pool       lvs     marks pauses stamps
 contract dir   /run/images/      raw   -    dir:/run/images    stat
 contract qcow2 /run/images/      qcow2 -    qcow2:/run/images  stat
-contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_unchanged zfs_foreign zfs_beside_lvm
+contract zfs   /dev/zvol/tank/   raw   -    zfs:tank           zfs     marks zfs_traits zfs_together zfs_hold zfs_unchanged zfs_foreign zfs_named zfs_beside_lvm
 contract drbd  /dev/drbd/by-res/ raw   -    drbd:vg            drbdadm drbd_pair drbd_over_volume
 contract iscsi /dev/vg/xdlun.    raw   -    iscsi:192.0.2.9/vg lvs     iscsi_target
