@@ -68,12 +68,18 @@ filler_finish(struct sink *s, char sum[CKSUM_TEXT], struct err *err)
 		"the device differs from the backup when it is read back");
 }
 
+/* Checks that the backup's disk `vdev` fits the device. Without a `vdev`, the
+ * device is the source of a backup, and must be readable in its `format`. */
 int
 overwrite_step_check(struct taskrun *t, struct err *err)
 {
-	const struct disk d = { t->args.host, t->args.path, "raw" };
-	int64_t bytes = disk_size(t, &d, err);
+	struct disk d = { t->args.host, t->args.path, t->args.format };
+	int64_t bytes;
 
+	if (t->args.backup.vdev[0] == '\0')
+		return disk_check_readable(t, &d, err);
+	d.format = "raw";
+	bytes = disk_size(t, &d, err);
 	if (bytes < 0)
 		return -1;
 	if (bytes < t->args.backup.bytes)

@@ -289,6 +289,19 @@ vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err)
 	return 0;
 }
 
+/* /dev/mapper/vg0-db_crypt need not be the LV db_crypt of vg0. */
+int
+vmdisk_device(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
+    const struct obs_disk *d, struct err *err)
+{
+	if (vmdisk_path(out, d, err) != 0)
+		return -1;
+	if (strstr(d->target, "/mapper/") != NULL && !vmdisk_is_file(out) &&
+	    pool_volume(m, host, out) == NULL)
+		diskspec_path(out, d);
+	return 0;
+}
+
 bool
 vmdisk_is_file(const char *path)
 {
@@ -347,7 +360,7 @@ vmdisk_volume(const struct model *m, uint32_t host, const struct obs_disk *d,
 	const struct unlisted *u;
 	const struct volume *v;
 
-	if (vmdisk_path(path, d, err) != 0)
+	if (vmdisk_device(path, m, host, d, err) != 0)
 		return NULL;
 	v = pool_volume(m, host, path);
 	if (v != NULL && pool_of_volume(m, v) != NULL)

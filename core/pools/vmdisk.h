@@ -31,9 +31,13 @@ bool vmdisk_is_swap(const struct obs_disk *d);
 const struct obs_disk *vmdisk_root(const struct def *d);
 /* The 'b' of xvdb, hdb and sdb2; 0 if the device has another form. */
 char vmdisk_letter(const char *vdev);
-/* The canonical path; -1 if it has none. */
+/* The canonical path, for comparing; -1 if it has none. */
 int
 vmdisk_path(char out[DISK_PATH_MAX], const struct obs_disk *d, struct err *err);
+/* The path at which that host opens the disk. It is the canonical one, except
+ * for a name in /dev/mapper that is no listed LV, such as LUKS or multipath. */
+int vmdisk_device(char out[DISK_PATH_MAX], const struct model *m, uint32_t host,
+    const struct obs_disk *d, struct err *err);
 bool vmdisk_is_file(const char *path);
 /* For a file that no definition names. */
 const char *vmdisk_format_by_name(const char *path);

@@ -38,6 +38,17 @@ is_foreign_device(const struct model *m, uint32_t host, const char *path)
 	    (mirror_side(&s, m, host, path) && !s.ours);
 }
 
+/* As vmdisk_device, but an LV that has vanished is known by the backup. */
+static int
+find_device(char out[DISK_PATH_MAX], const struct task *t,
+    const struct obs_disk *d, const struct manifest_disk *saved,
+    const struct model *m, struct err *err)
+{
+	if (vmdisk_path(out, d, NULL) == 0 && strcmp(out, saved->path) == 0)
+		return 0;
+	return vmdisk_device(out, m, t->host, d, err);
+}
+
 /* The definition stays as it is, so the new volume needs its format. */
 static int
 find_replacement(struct replacement *r, struct task *t, const struct def *now,
@@ -52,7 +63,7 @@ find_replacement(struct replacement *r, struct task *t, const struct def *now,
 		return err_set(err, ERR_FAILED,
 		    "%s has no disk %s now; use --disk or --as", t->vm,
 		    saved->vdev);
-	if (vmdisk_path(r->path, d, err) != 0)
+	if (find_device(r->path, t, d, saved, m, err) != 0)
 		return -1;
 	r->old = pool_volume(m, t->host, r->path);
 	r->fresh = restore_volume_for(saved,
@@ -110,6 +121,15 @@ static int
 destroy(struct task *t, struct buf *listed, const struct volume *v,
     const struct model *m, struct err *err)
 {
+	const struct dependency *foreign = dependants_next_foreign(m, v, NULL);
+
+	if (foreign != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "--overwrite: %s has ZFS snapshots of another tool, such "
+		    "as "
+		    "%s. Remove those with zfs destroy, or restore without "
+		    "--overwrite",
+		    v->path, str_after(foreign->path, "/dev/zvol/"));
 	if (dependants_check(m, v, DEPENDANTS_BY_DATA, err) != 0 ||
 	    unfinished_check_path(m, v->path, err) != 0)
 		return -1;
@@ -189,13 +209,25 @@ add_device_step(struct task *t, enum task_phase phase, enum taskstep_id id,
 	    .backup.sector = saved->sector);
 }
 
+/* A VM other than `vm` that has the device, under any spelling; or NULL. */
+static const struct vm *
+other_user(uint32_t host, const char *path, const struct vm *vm,
+    const struct model *m)
+{
+	char name[DISK_PATH_MAX];
+
+	diskspec_canonical(name, path);
+	return vmdisk_user(m,
+	    &(struct volume){ host, name, str_base_name(name), .thin = "",
+		.origin = "", .id = "", .block = "" },
+	    vm);
+}
+
 static int
 overwrite_device(struct task *t, const struct replacement *r,
     const struct restore_over *how, const struct model *m, struct err *err)
 {
-	const struct volume device = { t->host, r->path, str_base_name(r->path),
-		.thin = "", .origin = "", .id = "", .block = "" };
-	const struct vm *other = vmdisk_user(m, &device, how->vm);
+	const struct vm *other = other_user(t->host, r->path, how->vm, m);
 	const char *error = inventory_of(m)->host_error[t->host];
 	char advice[VMDISK_ADVICE];
 
@@ -279,7 +311,7 @@ supply_omitted(struct task *t, const struct obs_disk *d,
 	char path[DISK_PATH_MAX];
 	struct new_volume v;
 
-	if (d == NULL || vmdisk_path(path, d, NULL) != 0 ||
+	if (d == NULL || find_device(path, t, d, omitted, m, NULL) != 0 ||
 	    pool_volume(m, t->host, path) != NULL ||
 	    is_foreign_device(m, t->host, path))
 		return 0;

@@ -53,7 +53,7 @@ judge_disks(struct backup_live *out, uint32_t host,
 
 		if (!vmdisk_is_own(d) || d->readonly ||
 		    backup_excludes(exclude, d) ||
-		    vmdisk_path(path, d, NULL) != 0)
+		    vmdisk_device(path, m, host, d, NULL) != 0)
 			continue;
 		p = pool_of(m, host, path);
 		if (p == NULL && pooldriver_of(path)->groups)

@@ -33,7 +33,7 @@ note_plain_device(struct disks *d, const struct obs_disk *disk,
 
 	if (!inventory_of(m)->known ||
 	    inventory_of(m)->host_error[d->host] != NULL ||
-	    vmdisk_path(path, disk, NULL) != 0 ||
+	    vmdisk_device(path, m, d->host, disk, NULL) != 0 ||
 	    !pooldriver_of(path)->groups ||
 	    pool_has_directory(m, d->host, path))
 		return false;

@@ -18,7 +18,7 @@ put_disk(struct task *t, const struct obs_disk *d, const struct model *m,
 {
 	char path[DISK_PATH_MAX];
 
-	if (vmdisk_path(path, d, err) != 0)
+	if (vmdisk_device(path, m, t->host, d, err) != 0)
 		return -1;
 	pool_route(t, m, t->host, path);
 	STEP_PUT(&t->args,
