@@ -338,6 +338,6 @@ simrecord_complete_promotion(struct buf *args, struct simworld *w,
 	if (r.mark[0] != '\0')
 		STEP_PUT(args, .disks = { r.disks.v, r.disks.n },
 		    .move.def_path = given.replica.def_file,
-		    .move.def_text = r.def_text);
+		    .move.def_text = r.def_text, .name = r.label);
 	arena_free(&c.mem);
 }

@@ -13,7 +13,7 @@ void simrecord_step(struct simworld *w, uint32_t host, enum taskstep_id id,
     const struct stepargs *args);
 
 /* Appends to a promotion's arguments what the real step reads from the record:
- * the disks and the definition. */
+ * the disks, the definition, and their label as `name`. */
 void simrecord_complete_promotion(struct buf *args, struct simworld *w,
     uint32_t host);
 

@@ -245,6 +245,12 @@ simsh_begin(struct simworld *w, struct simproc *p)
 		x_replace(&p->args[1], "sched-credit2");
 		return true;
 	}
+	if (strcmp(p->args[3], "xendeck-orphan") == 0) {
+		p->args += 2;
+		x_replace(&p->args[0], "xl");
+		x_replace(&p->args[1], "destroy");
+		return true;
+	}
 	if (strcmp(p->args[3], "xendeck-shutdown") == 0 && p->args[5] != NULL)
 		return begin_shutdown(w, p);
 	if (has(p, "\"$@\" \"$file\""))

@@ -536,7 +536,8 @@ change_role(const struct simtask *t)
 		const char *aside = t->args.replica.outdated.v[i].aside;
 		struct simstored *s;
 
-		marks_replica_path(copy, path, t->args.vm);
+		marks_replica_path(copy, path,
+		    *t->args.name != '\0' ? t->args.name : t->args.vm);
 		if (aside[0] != '\0')
 			simstore_snapshot(t->w, t->host, path, aside);
 		s = simstore_volume(t->w, t->host, promotes ? copy : path);
