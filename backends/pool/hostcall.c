@@ -120,7 +120,7 @@ route(struct taskrun *t, const char **host, const char *const *words,
 		*host = layer[1];
 	}
 	if (hostcall_is_off(t, *host)) {
-		err_set(err, ERR_FAILED, "%s is off", *host);
+		err_set(err, ERR_UNREACHABLE, "%s is off", *host);
 		return NULL;
 	}
 	/* On its server, /dev/iscsi/PORTAL/NAME is the LV xdlun.NAME. */
