@@ -6,6 +6,8 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/current.h"
+#include "core/model/devreach.h"
 
 void
 unfinished_begin(struct buf *out, const struct request *r,
@@ -72,8 +74,45 @@ refuse(const struct notice *n, struct err *err)
 	    (int)strcspn(n->text, "\n"), n->text);
 }
 
+/* Whether the VM has gone on from a replica, or can only do so, and nothing can
+ * start it on that host's disks. */
 static bool
-holds_vm(const struct notice *n, const char *vm)
+has_left_host(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+
+	if (current_holder(m, vm) != host)
+		return top != NULL && top->r.role == COPYRECORD_CURRENT &&
+		    top->host != host && !top->r.moved &&
+		    str_same(top->r.source, model_host(m, host)->name);
+	if (model_host(m, host)->health == HOST_LIVE)
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->id != host && h->cluster == vm->cluster &&
+		    devreach_is_shared(m, vm, host, h->id))
+			return false;
+	return true;
+}
+
+/* Whether the step only takes renames back on a host that the VM has left. */
+static bool
+is_about_old_disks(const struct model *m, const struct notice *n,
+    const struct pending_step *step, struct arena *mem)
+{
+	const struct stepargs a = stepcodec_read(mem, step->body);
+	const struct vm *vm =
+	    model_find_vm(m, n->cluster, &(struct uuid){ { 0 } }, step->holds);
+	uint32_t host = conf_find_host(model_conf(m), step->host);
+
+	for (size_t i = 0; i < a.recovery.renames.n; i++)
+		if (!str_same(a.recovery.renames.v[i].host, step->host))
+			return false;
+	return a.recovery.renames.n > 0 && vm != NULL && host != CONF_NO_HOST &&
+	    has_left_host(m, vm, host);
+}
+
+static bool
+holds_vm(const struct model *m, const struct notice *n, const char *vm)
 {
 	struct arena mem = { NULL };
 	const struct recovery_args a =
@@ -81,7 +120,8 @@ holds_vm(const struct notice *n, const char *vm)
 	bool found = false;
 
 	for (size_t i = 0; i < a.pending.n; i++)
-		found |= strcmp(a.pending.v[i].holds, vm) == 0;
+		found |= strcmp(a.pending.v[i].holds, vm) == 0 &&
+		    !is_about_old_disks(m, n, &a.pending.v[i], &mem);
 	arena_free(&mem);
 	return found;
 }
@@ -92,7 +132,7 @@ unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
 {
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
-		if (n->cluster == cluster && holds_vm(n, vm))
+		if (n->cluster == cluster && holds_vm(m, n, vm))
 			return refuse(n, err);
 	return 0;
 }

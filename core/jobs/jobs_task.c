@@ -115,6 +115,42 @@ jobs_recovery_waits(struct jobs_at *a, const struct jobs_turn *t)
 	return false;
 }
 
+/* Whether the way back has nothing to undo, as no step that renames or replaces
+ * a disk has begun. A move's copy changes its target from the first step on. */
+static bool
+has_left_disks_alone(const struct job *job, size_t step)
+{
+	const struct request *settle = &job->steps[step].plan.req;
+	struct extent x = extent_of(job, step);
+
+	if (x.first == x.recovery || STEP_HAS(settle->body, move.label) ||
+	    STEP_HAS(settle->body, recovery.forward))
+		return false;
+	for (size_t i = x.first; i < x.recovery; i++) {
+		const struct job_step *s = &job->steps[i];
+		const struct taskstep *kind = taskstep_of(&s->plan.req);
+
+		if (s->run_id[0] != '\0' &&
+		    (kind->replaces_disk || kind->places_disk ||
+			(s->plan.req.op == REQ_TASK &&
+			    STEP_HAS(s->plan.req.body, volume.back))))
+			return false;
+	}
+	return true;
+}
+
+/* A step that names a VM keeps it from starting. */
+static void
+put_pending(struct buf *text, const struct job *job, size_t step,
+    const struct model *m)
+{
+	struct request r = job->steps[step].plan.req;
+
+	if (r.name != NULL && has_left_disks_alone(job, step))
+		r.name = NULL;
+	unfinished_put(text, &r, model_conf(m));
+}
+
 /* Once the task's last step is over. */
 static void
 put_unfinished(const struct job *job, size_t step, const struct model *m,
@@ -134,8 +170,7 @@ put_unfinished(const struct job *job, size_t step, const struct model *m,
 	unfinished_begin(&text, r, model_conf(m));
 	for (size_t i = x.recovery; i < x.end; i++)
 		if (is_pending(job, i)) {
-			unfinished_put(&text, &job->steps[i].plan.req,
-			    model_conf(m));
+			put_pending(&text, job, i, m);
 			n.text = text.p;
 			n.until_ms = model_wall_ms(m) + NOTICE_LASTING_MS;
 		}
