@@ -136,6 +136,18 @@ cache_generation(struct news *x, uint32_t host)
 	copyindex_cache(x->m, host, &r, x->to);
 }
 
+/* A mirror has no records, and its host may die before it has reported that. */
+static void
+forget_generation(struct news *x)
+{
+	const struct uuid uuid = uuid_of(x);
+	struct copyrecord r;
+
+	copyrecord_init(&r, x->args.about, &uuid);
+	r.role = COPYRECORD_REPLICA; /* which is never cached */
+	copyindex_cache(x->m, x->step->plan.req.host, &r, x->to);
+}
+
 static void
 put_origin(const struct news *x, const char *host)
 {
@@ -168,6 +180,8 @@ put_success(struct news *x, const struct model *m)
 	} else if (x->id == TASKSTEP_MIRROR_SWITCH ||
 	    x->id == TASKSTEP_MIRROR_DROP) {
 		withdraw_replica(x);
+		if (x->id == TASKSTEP_MIRROR_SWITCH)
+			forget_generation(x);
 	} else if (x->id == TASKSTEP_MIGRATE || x->id == TASKSTEP_SWITCH ||
 	    x->id == TASKSTEP_SWITCH_BACK) {
 		put_replica(x, x->args.source, x->args.replica.ms);

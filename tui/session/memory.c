@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "backends/journal/journal.h"
+#include "core/commands/taskstep.h"
 #include "core/base/mem.h"
 #include "core/commands/request.h"
 #include "tui/term/loop.h"
@@ -88,17 +89,33 @@ memory_take(struct memory *m, const struct event *e)
 	note_missing(m, e->host, model_defs(m->s->model, e->host), e->u.defs);
 }
 
-void
-memory_written(struct memory *m, const struct request *r)
+static void
+note_file(struct memory *m, uint32_t host, const char *path, const char *text)
 {
-	const struct def_file file = { r->arg, r->body, strlen(r->body), -1 };
+	const struct def_file file = { path, text, strlen(text), -1 };
 	const struct defs *defs;
 
 	if (!m->hosts)
 		return;
 	defs = defs_read(NULL, &file, 1, NULL);
-	note_defs(m, r->host, defs);
+	note_defs(m, host, defs);
 	defs_unref(defs);
+}
+
+void
+memory_written(struct memory *m, const struct request *r)
+{
+	enum taskstep_id id = taskstep_of(r)->id;
+	struct arena mem = { NULL };
+	struct move_args a;
+
+	if (r->op == REQ_DEF_WRITE)
+		note_file(m, r->host, r->arg, r->body);
+	if (id != TASKSTEP_MIRROR_SWITCH && id != TASKSTEP_MIRROR_END)
+		return;
+	a = stepcodec_read(&mem, r->body).move;
+	note_file(m, r->host, a.def_path, a.def_text);
+	arena_free(&mem);
 }
 
 /* --- A host that is about to die -------------------------------------------------- */

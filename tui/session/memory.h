@@ -27,7 +27,7 @@ void memory_end(struct memory *m);
 
 /* Of each event before the model has it, and once per turn. */
 void memory_take(struct memory *m, const struct event *e);
-/* Of a definition that a job has written: the host may die before it reports it. */
+/* Of a step that is done, if it wrote a definition: the host may die before it reports it. */
 void memory_written(struct memory *m, const struct request *r);
 /* Before a host loses its power: a short command has not stored its report. */
 void memory_keep_report(struct memory *m, uint32_t host);

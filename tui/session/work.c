@@ -355,7 +355,7 @@ excuse_step(struct work *w, const struct job_step *s)
 static void
 take_outcome(struct work *w, const struct job_step *s)
 {
-	if (s->plan.req.op == REQ_DEF_WRITE && s->result == STEP_DONE)
+	if (s->result == STEP_DONE)
 		memory_written(&w->memory, &s->plan.req);
 	excuse_step(w, s);
 }
