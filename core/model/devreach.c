@@ -178,6 +178,10 @@ compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
 		err_because(why, BECAUSE_HAS_SNAPSHOT);
 		return DEVREACH_UNKNOWN;
 	}
+	/* A host may die before it has identified a new disk. */
+	if (match == DISK_SAME_PATH && own.id[0] == '\0' &&
+	    own.host->health != HOST_LIVE && has_group(m, from, &there))
+		return DEVREACH_SAME;
 	/* A host identifies only the disks that its own definitions name. */
 	if ((is_declared(model_conf(m), &own) &&
 		strcmp(own.name, there.name) == 0) ||
