@@ -4,7 +4,9 @@
 #include <stdio.h>
 
 #include "core/actions/cutmove.h"
-#include "core/jobs/jobs.h"
+#include "core/base/str.h"
+#include "core/commands/taskstep.h"
+#include "core/jobs/outage.h"
 #include "core/model/devreach.h"
 #include "core/planner/goal.h"
 
@@ -23,19 +25,51 @@ is_unreachable(const struct model *m, uint32_t host)
 	    model_host(m, host)->health != HOST_LIVE;
 }
 
-/* Whether the VM may be down because of an unreachable host. */
 static bool
-needs_failover(const struct vm *vm, const struct request *r,
-    const struct model *m)
+needs_lost_host(const struct request *r, const struct model *m)
+{
+	char source[TASK_VALUE], target[TASK_VALUE];
+
+	if (is_unreachable(m, r->host) || is_unreachable(m, r->to))
+		return true;
+	return request_runs_task(r) &&
+	    (is_unreachable(m,
+		 conf_find_host(model_conf(m),
+		     STEP_NAME(source, r->body, source))) ||
+		is_unreachable(m,
+		    conf_find_host(model_conf(m),
+			STEP_NAME(target, r->body, target))));
+}
+
+/* Whether the job has begun to shut the VM down, and is to start it again. */
+static bool
+has_outage(const struct job *job, const struct vm *vm)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (s->plan.req.op == REQ_SHUTDOWN && s->run_id[0] != '\0' &&
+		    str_same(s->plan.req.name, vm->name) &&
+		    outage_state(job, i) == OUTAGE_OPEN)
+			return true;
+	}
+	return false;
+}
+
+/* Whether the VM may be down because of an unreachable host, or soon will be.
+ */
+static bool
+needs_failover(const struct vm *vm, const struct job *job,
+    const struct request *r, const struct model *m)
 {
 	struct cutmove cut;
 
 	if (cutmove_of(&cut, m, vm))
 		return true;
-	if (vm_is_up(vm) && !model_vm_stale(m, vm))
+	if (vm_is_up(vm) && !model_vm_stale(m, vm) && !has_outage(job, vm))
 		return false;
 	return is_unreachable(m, devreach_origin(m, vm)) ||
-	    is_unreachable(m, r->host) || is_unreachable(m, r->to);
+	    needs_lost_host(r, m);
 }
 
 static void
@@ -52,16 +86,25 @@ spare(struct fleet *f, struct fleet_vm *x, const struct job *job)
 	    arena_array(&f->mem, f->nhosts / 64 + 1, sizeof *x->allowed);
 }
 
-/* The fleet's VM that the step is about; or FLEET_NONE. */
+/* The fleet's VM that the step is about; or FLEET_NONE. A job that renames it
+ * has both names. */
 static uint32_t
 vm_of(const struct fleet *f, const struct job_step *s)
 {
 	const struct request *r = &s->plan.req;
+	const char *name = r->name;
+	char about[TASK_VALUE];
+	uint32_t x = FLEET_NONE;
 
-	for (size_t i = 0; r->name != NULL && i < f->nhosts; i++)
+	if (name == NULL && r->op == REQ_TASK &&
+	    (r->flags & REQUEST_RECOVERY) == 0 && taskstep_of(r)->places_disk)
+		name = STEP_NAME(about, r->body, about);
+	for (size_t i = 0; name != NULL && i < f->nhosts; i++)
 		if (f->hosts[i].id == r->host)
-			return fleet_find_vm(f, r->name);
-	return FLEET_NONE;
+			x = fleet_find_vm(f, name);
+	if (x == FLEET_NONE && request_op_renames(r->op) && r->arg != NULL)
+		return fleet_find_vm(f, r->arg);
+	return x;
 }
 
 static void
@@ -73,7 +116,7 @@ spare_job(struct fleet *f, const struct job *job, const struct model *m)
 		    x != FLEET_NONE ? model_vm(m, f->vms[x].id) : NULL;
 
 		if (vm != NULL && !f->vms[x].held &&
-		    needs_failover(vm, &job->steps[i].plan.req, m))
+		    needs_failover(vm, job, &job->steps[i].plan.req, m))
 			spare(f, &f->vms[x], job);
 	}
 }

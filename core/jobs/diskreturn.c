@@ -11,6 +11,7 @@
 #include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/jobs/outage.h"
+#include "core/model/hostoff.h"
 #include "core/pools/copies.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
@@ -111,6 +112,9 @@ is_for_good(struct way_back *w, size_t step)
 	enum step_state state = w->job->steps[step].state;
 
 	if (state == STEP_UNKNOWN)
+		return true;
+	if (id == TASKSTEP_SWITCH && r->host < model_nhosts(w->m) &&
+	    hostoff_is(w->m, model_host(w->m, r->host)))
 		return true;
 	if (id == TASKSTEP_SETTLE)
 		return state != STEP_DONE;

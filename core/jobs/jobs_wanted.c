@@ -4,6 +4,7 @@
 
 #include "core/base/globs.h"
 #include "core/commands/taskstep.h"
+#include "core/jobs/jobs_lost.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/jobs/outage.h"
 #include "core/model/current.h"
@@ -382,6 +383,7 @@ jobs_wanted_notices(const struct job_effect *e, const struct model *m,
 	if (e->record == RECORD_END) {
 		forget_interruptions(&x);
 		jobs_note_interrupted(e->job, m, to);
+		jobs_lost_note(e->job, m, to);
 	} else if (e->record == RECORD_INTENT) {
 		note_intent(&x, e->step);
 	} else {

@@ -226,6 +226,21 @@ has_moved_on(const struct model *m, const struct vm *vm, const struct host *h)
 	    notice_at_ms(ran) > h->last_wall_ms;
 }
 
+/* Whether a job may have left its disks on that host half changed, and it has a
+ * replica from before. */
+static bool
+is_torn_on(const struct model *m, const struct vm *vm, const struct host *h)
+{
+	struct replica r;
+	struct wanted w;
+
+	return vm->ncopies == 0 && wanted_find(&w, m, vm) && w.host == h->id &&
+	    w.state == WANTED_TORN && current_holder(m, vm) == h->id &&
+	    wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED) &&
+	    replication_newest(&r, m, vm) && r.record != NULL &&
+	    r.record->r.ms < w.since_ms;
+}
+
 /* Whether the VM should run, and ran there last. The host's last report lacks
  * it if it came too early, or during the host's shutdown. */
 static bool
@@ -247,7 +262,8 @@ add_wanted(struct model *m, struct host_node *h)
 	FOR_EACH_VM (vm, m) {
 		const struct def *d;
 
-		if (is_wanted_on(m, vm, &h->pub) &&
+		if ((is_torn_on(m, vm, &h->pub) ||
+			(h->pub.seen && is_wanted_on(m, vm, &h->pub))) &&
 		    (d = def_of_vm(m, vm, MODEL_NONE)) != NULL)
 			seat(m, h, vm, d);
 	}
@@ -326,7 +342,7 @@ model_settle_stranded(struct model *m)
 		    !has_heard_all(m, h->pub.cluster))
 			continue;
 		add_arrived(m, h);
-		if (h->pub.seen && !host_kept_empty(&h->pub))
+		if (!host_kept_empty(&h->pub))
 			add_wanted(m, h);
 	}
 	m->stranded_generation = m->generation;

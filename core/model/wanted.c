@@ -10,6 +10,7 @@ static const char *const states[WANTED_STATES] = {
 	[WANTED_LOST] = "lost",
 	[WANTED_CRASHED] = "crashed",
 	[WANTED_HALTED] = "halted",
+	[WANTED_TORN] = "torn",
 };
 
 bool

@@ -12,6 +12,9 @@ enum wanted_state {
 	WANTED_LOST,    /* it went with its host, or by a plan */
 	WANTED_CRASHED,
 	WANTED_HALTED, /* by `cluster stop` */
+	/* A job broke off in its disks. Only a failover to a replica starts it.
+	 */
+	WANTED_TORN,
 	WANTED_STATES,
 };
 

@@ -148,6 +148,27 @@ keep_stopped(struct fleet *f, const struct model *m)
 	}
 }
 
+/* A VM without a domain counts as one of the unreachable host that has kept it
+ * off. */
+static void
+place_lost(struct fleet *f, const struct reorg_want *want,
+    const struct model *m)
+{
+	for (struct fleet_vm *x = f->vms; x < f->vms + f->nvms; x++) {
+		const struct vm *vm = model_vm(m, x->id);
+		struct wanted w;
+
+		if (vm == NULL || x->at != FLEET_NONE || !x->wanted ||
+		    !wanted_is_lost(m, vm) || !wanted_find(&w, m, vm) ||
+		    w.state != WANTED_LOST)
+			continue;
+		for (uint32_t i = 0; i < f->nhosts; i++)
+			if (f->hosts[i].id == w.host && f->hosts[i].silent &&
+			    reorg_names_host(want, i))
+				x->at = i;
+	}
+}
+
 /* Another host of its cluster, if none of them answers; else NULL. */
 static const struct host *
 find_unreachable_peer(const struct host *h, const struct model *m)
@@ -225,6 +246,8 @@ replan_look(struct replan *r, const struct model *m, struct err *err)
 	refusals_apply(&r->refused, &r->fleet);
 	if (goal_aim(&r->want, &r->hosts, &r->goal, &r->fleet, err) != 0)
 		return -1;
+	if (r->goal.kind == REORG_DOWN)
+		place_lost(&r->fleet, &r->want, m);
 	fleet_arrivals(&r->fleet, &r->want, m);
 	only_away(r);
 	return check_seen(r, m, err);
