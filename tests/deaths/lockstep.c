@@ -1,0 +1,302 @@
+/* See lockstep.h. The clock, poll and fork are linked in by ld --wrap. The
+ * thread that polls looks for the next one to run, and moves the clock if there
+ * is none. */
+#define _GNU_SOURCE /* MAP_ANONYMOUS */
+#include "tests/deaths/lockstep.h"
+
+#include <err.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <pthread.h>
+#include <semaphore.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "core/base/format.h"
+#include "core/base/mem.h"
+#include "tui/cli/verb.h"
+
+enum {
+	EPOCH_S = 1781618400, /* 2026-06-16 14:00 UTC */
+	BOOTED_S = 86400,
+	ACTORS = 32,
+	CHILDREN = 32,
+	WORDS = 16,
+	CHORES_MS = 3000, /* the journal's writers look at the clock so often */
+	NAP_US = 50,
+};
+
+/* A command; or the test itself, which is the first one. */
+struct actor {
+	struct command_run run;
+	char line[256];
+	sem_t turn;
+	/* What it waits for. */
+	struct pollfd *fds;
+	nfds_t nfds;
+	const bool *flag;
+	int64_t until_ms;
+};
+
+struct child {
+	pid_t pid;
+	int stat; /* its file in /proc */
+};
+
+static struct actor actors[ACTORS];
+static size_t nactors, current;
+static struct child children[CHILDREN];
+static size_t nchildren;
+static int64_t before_begin;
+static int64_t *now_ms = &before_begin; /* shared with the children */
+static bool is_child;
+static void (*on_tick)(void);
+
+int __real_poll(struct pollfd *v, nfds_t n, int ms);
+pid_t __real_fork(void);
+int __wrap_poll(struct pollfd *v, nfds_t n, int ms);
+pid_t __wrap_fork(void);
+int __wrap_clock_gettime(clockid_t id, struct timespec *out);
+time_t __wrap_time(time_t *out);
+
+/* --- The clock --- */
+
+void
+lockstep_begin(void (*tick)(void))
+{
+	int64_t began_ms = *now_ms;
+
+	now_ms = mmap(NULL, sizeof *now_ms, PROT_READ | PROT_WRITE,
+	    MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	if (now_ms == MAP_FAILED)
+		err(1, "mmap");
+	*now_ms = began_ms;
+	on_tick = tick;
+	is_child = false;
+	nactors = 1;
+	nchildren = current = 0;
+	sem_init(&actors[0].turn, 0, 0);
+}
+
+int
+__wrap_clock_gettime(clockid_t id, struct timespec *out)
+{
+	out->tv_sec =
+	    (id == CLOCK_REALTIME ? EPOCH_S : BOOTED_S) + *now_ms / 1000;
+	out->tv_nsec = *now_ms % 1000 * 1000000;
+	return 0;
+}
+
+time_t
+__wrap_time(time_t *out)
+{
+	time_t now = EPOCH_S + *now_ms / 1000;
+
+	if (out != NULL)
+		*out = now;
+	return now;
+}
+
+void
+lockstep_say(const char *fmt, ...)
+{
+	char text[1024];
+
+	FORMAT_ARGS(text, fmt);
+	printf("[%6.1f] %s\n", (double)*now_ms / 1000, text);
+}
+
+/* --- Child processes of the commands --- */
+
+pid_t
+__wrap_fork(void)
+{
+	pid_t pid = __real_fork();
+	char path[40];
+
+	is_child |= pid == 0;
+	if (pid <= 0 || current == 0)
+		return pid;
+	if (nchildren == CHILDREN)
+		errx(1, "too many child processes");
+	snprintf(path, sizeof path, "/proc/%ld/stat", (long)pid);
+	children[nchildren++] =
+	    (struct child){ pid, open(path, O_RDONLY | O_CLOEXEC) };
+	return pid;
+}
+
+/* As in proc(5); 'Z' if it is gone. */
+static char
+state_of(const struct child *c)
+{
+	char text[64] = "";
+	const char *name_end;
+
+	if (pread(c->stat, text, sizeof text - 1, 0) <= 0 ||
+	    (name_end = strrchr(text, ')')) == NULL)
+		return 'Z';
+	return name_end[2];
+}
+
+static void
+await_children(void)
+{
+	for (size_t i = 0; i < nchildren;) {
+		char state = state_of(&children[i]);
+
+		if (state == 'Z') {
+			close(children[i].stat);
+			children[i] = children[--nchildren];
+		} else if (state == 'S') {
+			i++;
+		} else {
+			usleep(NAP_US);
+		}
+	}
+}
+
+static void
+wake_up(int signo)
+{
+	(void)signo;
+}
+
+static int
+poll_in_child(struct pollfd *v, nfds_t n)
+{
+	sigaction(SIGURG, &(struct sigaction){ .sa_handler = wake_up }, NULL);
+	return __real_poll(v, n, -1);
+}
+
+/* --- Turns --- */
+
+static bool
+is_ready(const struct actor *a)
+{
+	if (a->run.over)
+		return false;
+	return *now_ms >= a->until_ms || (a->flag != NULL && *a->flag) ||
+	    (a->nfds > 0 && __real_poll(a->fds, a->nfds, 0) > 0);
+}
+
+static void
+pass_time(void)
+{
+	int64_t next_ms = (*now_ms / CHORES_MS + 1) * CHORES_MS;
+
+	for (const struct actor *a = actors; a < actors + nactors; a++)
+		if (!a->run.over && a->until_ms < next_ms)
+			next_ms = a->until_ms;
+	*now_ms = next_ms;
+	for (size_t i = 0; next_ms % CHORES_MS == 0 && i < nchildren; i++)
+		kill(children[i].pid, SIGURG);
+	on_tick();
+}
+
+static size_t
+find_ready(void)
+{
+	for (;; pass_time()) {
+		await_children();
+		for (size_t i = 1; i <= nactors; i++)
+			if (is_ready(&actors[(current + i) % nactors]))
+				return (current + i) % nactors;
+	}
+}
+
+static void
+await_turn(struct actor *a)
+{
+	while (sem_wait(&a->turn) != 0)
+		continue;
+}
+
+static void
+pass_turn(void)
+{
+	current = find_ready();
+	sem_post(&actors[current].turn);
+}
+
+int
+__wrap_poll(struct pollfd *v, nfds_t n, int ms)
+{
+	struct actor *a = &actors[current];
+
+	if (is_child)
+		return poll_in_child(v, n);
+	a->fds = v;
+	a->nfds = n;
+	a->until_ms = ms < 0 ? INT64_MAX : *now_ms + (ms > 0 ? ms : 1);
+	pass_turn();
+	await_turn(a);
+	return __real_poll(v, n, 0);
+}
+
+bool
+lockstep_await(const bool *flag, int64_t ms)
+{
+	actors[0].flag = flag;
+	actors[0].until_ms = *now_ms + ms;
+	pass_turn();
+	await_turn(&actors[0]);
+	return *flag;
+}
+
+/* --- Commands --- */
+
+static int
+dispatch(char *line)
+{
+	const struct verb_ctx ctx = {
+		.demo = true, .pair = true, .sandbox = true
+	};
+	const struct verb *v;
+	char *argv[WORDS];
+	size_t argc = 0, used = 1;
+
+	while ((argv[argc] = strtok_r(line, " ", &line)) != NULL)
+		argc++;
+	v = verb_match_words(verbs, (const char *const *)argv, argc, &used);
+	if (v == NULL)
+		errx(1, "there is no command %s", argv[0]);
+	return verb_dispatch(v, &ctx, (int)(argc + 1 - used), argv + used - 1);
+}
+
+static void *
+act(void *arg)
+{
+	struct actor *a = arg;
+	char *words;
+
+	await_turn(a);
+	words = x_strdup(a->line);
+	lockstep_say("$ xendeck %s", a->line);
+	a->run.status = dispatch(words);
+	a->run.over = true;
+	lockstep_say("exit code %d of %s", a->run.status, a->line);
+	x_free(words);
+	pass_turn();
+	return NULL;
+}
+
+const struct command_run *
+lockstep_command(const char *fmt, ...)
+{
+	struct actor *a = &actors[nactors];
+	pthread_t thread;
+
+	if (++nactors > ACTORS)
+		errx(1, "too many commands");
+	*a = (struct actor){ .until_ms = *now_ms };
+	FORMAT_ARGS(a->line, fmt);
+	sem_init(&a->turn, 0, 0);
+	if (pthread_create(&thread, NULL, act, a) != 0)
+		errx(1, "cannot start a thread");
+	pthread_detach(thread);
+	return &a->run;
+}
