@@ -65,10 +65,10 @@ enum {
 	FRAMES = 64,
 	LOGGED_WORD = 60,
 	CHILDREN = 256,
-	FILE_FAULTS = SWEEP_BIT(SWEEP_FAIL) | SWEEP_BIT(SWEEP_KILL),
+	FILE_FAULTS = TRIAL_BIT(SWEEP_FAIL) | TRIAL_BIT(SWEEP_KILL),
 	PIPE_FAULTS =
-	    FILE_FAULTS | SWEEP_BIT(SWEEP_LOST) | SWEEP_BIT(SWEEP_CANCEL),
-	LIES = SWEEP_BIT(SWEEP_LIE) | SWEEP_BIT(SWEEP_GARBAGE),
+	    FILE_FAULTS | TRIAL_BIT(SWEEP_LOST) | TRIAL_BIT(SWEEP_CANCEL),
+	LIES = TRIAL_BIT(SWEEP_LIE) | TRIAL_BIT(SWEEP_GARBAGE),
 };
 
 /* A request, whose whole answer is there as soon as it is sent. */
@@ -194,8 +194,8 @@ strike_call(const struct sweep_call *c)
 	const struct sweep *s = trial->scenario;
 	enum sweep_fault fault = strike(c->host, c->words[0],
 	    PIPE_FAULTS | (is_trusted(c->words[0]) ? 0 : LIES) |
-		(c->host != NULL ? SWEEP_BIT(SWEEP_DOWN) : 0) |
-		(s->meddle != NULL ? SWEEP_BIT(SWEEP_MEDDLE) : 0));
+		(c->host != NULL ? TRIAL_BIT(SWEEP_DOWN) : 0) |
+		(s->meddle != NULL ? TRIAL_BIT(SWEEP_MEDDLE) : 0));
 
 	if (fault == SWEEP_KILL)
 		return fault;
@@ -556,7 +556,7 @@ read_pipe(__typeof__(tool_read) *real, struct tool *t, void *data, size_t n,
     struct err *err)
 {
 	enum sweep_fault fault =
-	    strike(NULL, "a read", PIPE_FAULTS | SWEEP_BIT(SWEEP_GARBAGE));
+	    strike(NULL, "a read", PIPE_FAULTS | TRIAL_BIT(SWEEP_GARBAGE));
 	ssize_t got =
 	    strike_pipe(t, fault, err) == 0 ? real(t, data, n, err) : -1;
 

@@ -518,7 +518,7 @@ strike_site(const struct site *site)
 
 	for (enum sweep_fault f = SWEEP_FAIL; f < SWEEP_FAULTS; f++)
 		for (unsigned call = exhaustive() ? 1 : site->calls;
-		     (site->faults & SWEEP_BIT(f)) != 0 && call <= site->calls;
+		     (site->faults & TRIAL_BIT(f)) != 0 && call <= site->calls;
 		     call++, trials++)
 			run_trial(f, site, call);
 	return trials;
