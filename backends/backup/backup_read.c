@@ -28,8 +28,10 @@ struct archive_source {
 	struct repository repository;
 	struct borg_disk disk;
 	const char *sum;
-	int64_t got;   /* the offset up to which it has given out the disk */
-	bool whole;    /* borg has succeeded, and the length is right */
+	int64_t got; /* the offset up to which it has given out the disk */
+	bool whole;  /* borg has succeeded, and the length is right */
+	bool
+	    differs; /* from its length or checksum, though borg saw no fault */
 	bool salvages; /* the zeros that a repair has left are no failure */
 	int mark;      /* of preempt.h, in a restore test; else -1 */
 };
@@ -68,7 +70,7 @@ finish_borg(struct archive_source *a, struct err *err)
 static int
 wrong_length(struct archive_source *a, struct err *err)
 {
-	a->repository.fault = BORG_DAMAGED;
+	a->differs = true;
 	return err_set(err, ERR_FAILED,
 	    "cannot read the backup: %s does not have the expected %" PRId64
 	    " bytes",
@@ -103,7 +105,6 @@ source_start(struct archive_source *a, const char *id, const char *vdev,
 		return err_set(err, ERR_FAILED, "the backup has no disk %s",
 		    vdev);
 	a->disk.bytes = a->source.bytes;
-	a->disk.skips = a->sum[0] != '\0' && !a->salvages;
 	return borg_disk_start(&a->disk, &a->repository,
 	    repository_archive(&a->repository, id, vdev), a->got, err);
 }
@@ -170,7 +171,7 @@ source_free(struct source *s)
 }
 
 static struct archive_source *
-source_new(int64_t bytes, const char *sum)
+source_new(int64_t bytes, const char *sum, bool skips)
 {
 	struct archive_source *a = x_calloc(1, sizeof *a);
 
@@ -181,38 +182,9 @@ source_new(int64_t bytes, const char *sum)
 	a->repository.lock = -1;
 	a->mark = -1;
 	a->disk.borg = TOOL_NONE;
+	a->disk.skips = skips && sum[0] != '\0';
 	a->sum = sum;
 	return a;
-}
-
-static void
-source_judge_and_free(struct source *s)
-{
-	const struct repository *r = &((struct archive_source *)s)->repository;
-
-	if (r->fault == BORG_DAMAGED || s->wrong) {
-		repository_mark_damaged(r, r->t->args.backup.id, NULL);
-		puts(PROGRESS_VERDICT " " BACKUPSTATE_DAMAGED);
-	}
-	source_free(s);
-}
-
-struct source *
-backups_source(struct taskrun *t, struct err *err)
-{
-	struct archive_source *a =
-	    source_new(t->args.backup.bytes, t->args.backup.sum);
-	int rc = t->args.test.vm[0] != '\0' ?
-	    preempt_open_background(&a->mark, &a->repository, t, err) :
-	    preempt_open(&a->repository, t, err);
-
-	a->source.free = source_judge_and_free;
-	a->salvages = t->args.backup.salvage;
-	if (rc == 0 &&
-	    source_start(a, t->args.backup.id, t->args.backup.vdev, err) == 0)
-		return &a->source;
-	source_free(&a->source);
-	return NULL;
 }
 
 /* Adds the rest of the disk to the checksum. */
@@ -236,11 +208,13 @@ add_up(struct cksum_state *sum, struct archive_source *a, struct err *err)
 	return n < 0 ? -1 : 0;
 }
 
-int
-backup_read_check(struct backup_read_progress *p, struct repository *r,
-    const char *id, const struct manifest_entry *d, struct err *err)
+/* Reads the rest of the disk. Returns 0, -1, or 1 if borg has given out other
+ * data than the manifest describes. */
+static int
+compare(struct backup_read_progress *p, struct repository *r, const char *id,
+    const struct manifest_entry *d, struct err *err)
 {
-	struct archive_source *a = source_new(d->bytes, d->sum);
+	struct archive_source *a = source_new(d->bytes, d->sum, !p->is_second);
 	char sum[CKSUM_TEXT];
 	int rc;
 
@@ -256,13 +230,90 @@ backup_read_check(struct backup_read_progress *p, struct repository *r,
 	r->fault = a->repository.fault;
 	cksum_format(sum, &p->sum);
 	if (rc == 0 && d->sum[0] != '\0' && strcmp(sum, d->sum) != 0) {
-		r->fault = BORG_DAMAGED;
-		rc = err_set(err, ERR_FAILED,
+		a->differs = true;
+		err_set(err, ERR_FAILED,
 		    "the data of %s does not match its checksum",
 		    a->source.name);
 	}
+	if (a->differs)
+		rc = 1;
 	source_free(&a->source);
 	return rc;
+}
+
+/* A difference that borg has not noticed may be a fault of the reading. So it
+ * is damage only if it recurs in a read that skips nothing. */
+int
+backup_read_check(struct backup_read_progress *p, struct repository *r,
+    const char *id, const struct manifest_entry *d, struct err *err)
+{
+	int rc;
+
+	while ((rc = compare(p, r, id, d, err)) > 0 && !p->is_second)
+		*p = (struct backup_read_progress){ .is_second = true };
+	if (rc > 0)
+		r->fault = BORG_DAMAGED;
+	return rc != 0 ? -1 : 0;
+}
+
+static bool
+is_preempted(void *mark)
+{
+	return preempt_is_due(*(int *)mark);
+}
+
+/* Sets the repository's fault by the second read of backup_read_check. A
+ * restore does not wait for that of a test. */
+static void
+read_again(struct archive_source *a)
+{
+	const struct backup_args *args = &a->repository.t->args.backup;
+	struct backup_read_progress p = { .is_second = true };
+	struct manifest_entry d = { .bytes = args->bytes };
+	struct err why;
+
+	snprintf(d.vdev, sizeof d.vdev, "%s", args->vdev);
+	snprintf(d.sum, sizeof d.sum, "%s", args->sum);
+	tool_free(&a->disk.borg);
+	a->disk.borg = TOOL_NONE;
+	tool_interrupt_when(is_preempted, &a->mark);
+	if (backup_read_check(&p, &a->repository, args->id, &d, &why) == 0)
+		printf("A second read found %s intact, so try again.\n",
+		    a->source.name);
+	tool_interrupt_when(NULL, NULL);
+}
+
+static void
+source_judge_and_free(struct source *s)
+{
+	struct archive_source *a = (struct archive_source *)s;
+	const struct repository *r = &a->repository;
+
+	if (a->differs || s->wrong)
+		read_again(a);
+	if (r->fault == BORG_DAMAGED) {
+		repository_mark_damaged(r, r->t->args.backup.id, NULL);
+		puts(PROGRESS_VERDICT " " BACKUPSTATE_DAMAGED);
+	}
+	source_free(s);
+}
+
+struct source *
+backups_source(struct taskrun *t, struct err *err)
+{
+	struct archive_source *a = source_new(t->args.backup.bytes,
+	    t->args.backup.sum, !t->args.backup.salvage);
+	int rc = t->args.test.vm[0] != '\0' ?
+	    preempt_open_background(&a->mark, &a->repository, t, err) :
+	    preempt_open(&a->repository, t, err);
+
+	a->source.free = source_judge_and_free;
+	a->salvages = t->args.backup.salvage;
+	if (rc == 0 &&
+	    source_start(a, t->args.backup.id, t->args.backup.vdev, err) == 0)
+		return &a->source;
+	source_free(&a->source);
+	return NULL;
 }
 
 /* Only now is it known how much a sparse pool must take. The disks of one task

@@ -7,7 +7,8 @@
 /* How far backup_read_check has come. Zero it first. */
 struct backup_read_progress {
 	struct cksum_state sum;
-	bool can_seek; /* a further call need not fetch that part again */
+	bool can_seek;  /* a further call need not fetch that part again */
+	bool is_second; /* the first read has differed from the manifest */
 };
 
 /* Reads the rest of a disk of that backup, against its length and checksum. On

@@ -119,6 +119,33 @@ prepare(struct repository *r, struct err *err)
 	return storeprobe_report_failure(r->t, err);
 }
 
+/* A scheduled backup prunes at its end, which it would never reach in a full
+ * store. That later step reports any error of the pruning. */
+static int
+make_room(struct taskrun *t, struct err *err)
+{
+	int rc = storeroom_check(t, err);
+	bool is_in_reserve = rc != 0 && err->reason == BECAUSE_IN_RESERVE;
+	struct err ignored;
+
+	if (t->args.backup.keep[0] == '\0' || (rc != 0 && !is_in_reserve))
+		return rc;
+	if (is_in_reserve || t->args.backup.was_full || storeprobe_is_full(t))
+		backups_step_prune(t, &ignored);
+	return is_in_reserve ? storeroom_check(t, err) : 0;
+}
+
+static const char *
+retention_in(const struct taskrun *t, const char *store)
+{
+	const struct path_pairs *all = &t->args.backup.retentions;
+
+	for (size_t i = 0; i < all->n; i++)
+		if (strcmp(all->v[i].from, store) == 0)
+			return all->v[i].to;
+	return "";
+}
+
 /* The file "empty" spares a first backup a second listing. */
 static int
 check_store(struct taskrun *t, const char *store, struct err *err)
@@ -127,7 +154,8 @@ check_store(struct taskrun *t, const char *store, struct err *err)
 	int rc;
 
 	t->args.backup.store = store;
-	if (storeroom_check(t, err) != 0)
+	t->args.backup.keep = retention_in(t, store);
+	if (make_room(t, err) != 0)
 		return -1;
 	rc = open_for_backup(&r, t, err);
 	if (rc == 0)
@@ -162,22 +190,6 @@ backups_step_check(struct taskrun *t, struct err *err)
 		if (check_store(t, stores->v[i], i == 0 ? err : &later) == 0)
 			return check_hour(t, err);
 	return -1;
-}
-
-/* A scheduled backup prunes at its end, which it would never reach in a full
- * store. That later step reports any error of the pruning. */
-static int
-make_room(struct taskrun *t, struct err *err)
-{
-	int rc = storeroom_check(t, err);
-	bool is_in_reserve = rc != 0 && err->reason == BECAUSE_IN_RESERVE;
-	struct err ignored;
-
-	if (t->args.backup.keep[0] == '\0' || (rc != 0 && !is_in_reserve))
-		return rc;
-	if (is_in_reserve || t->args.backup.was_full || storeprobe_is_full(t))
-		backups_step_prune(t, &ignored);
-	return is_in_reserve ? storeroom_check(t, err) : 0;
 }
 
 int

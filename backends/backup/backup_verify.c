@@ -58,7 +58,8 @@ struct verifier {
 	const char *was_settled;
 	struct buf settled;
 	struct tally damaged, incurable;
-	size_t intact;
+	size_t intact, deleted;
+	struct repository later; /* as listed after the last deletion */
 };
 
 static bool
@@ -195,12 +196,37 @@ count(struct tally *tally, struct taskrun *t, const char *id)
 		tally->ids = taskrun_text(t, "%s %s", tally->ids, id);
 }
 
+/* Whether xendeck has deleted that backup since the listing at the start. One
+ * that is gone without a record stays unknown, and the retry reports it. */
+static bool
+is_deleted(struct verifier *v, const char *id)
+{
+	struct missing missing;
+	struct err why;
+	int rc;
+
+	if (v->r->lock < 0 || tool_check_cancel(&why) != 0)
+		return false;
+	do {
+		v->later = *v->r;
+		rc = repository_refresh(&v->later, &why);
+	} while (rc != 0 && resume(v, &why));
+	if (rc != 0 || repository_has(&v->later, id, "manifest"))
+		return false;
+	missing = missing_find(&v->later);
+	return !missing_has(&missing, id);
+}
+
 static int
 verify_backup(struct verifier *v, const char *id, struct err *err)
 {
 	struct taskrun *t = v->r->t;
 	enum verdict verdict = judge_backup(v, id, err);
 
+	if (verdict == UNKNOWN && is_deleted(v, id)) {
+		v->deleted++;
+		return 0;
+	}
 	if (verdict == UNKNOWN)
 		return err_prefix(err, "cannot verify backup %s of %s", id,
 		    repository_subject(t));
@@ -355,9 +381,11 @@ report(const struct verifier *v, struct err *err)
 	if (v->missing.n > 0)
 		return err_set(err, ERR_FAILED, "%s",
 		    missing_report(&v->missing, v->r));
-	if (v->intact == 0)
+	if (v->intact == 0) {
+		puts(PROGRESS_VERDICT " " BACKUPSTATE_RUINED);
 		return err_set(err, ERR_FAILED, "%s has no intact backup",
 		    repository_subject(t));
+	}
 	missing_report_other_disks(v->r);
 	if (v->has_skipped_data)
 		puts("borg check --verify-data did not fit between two "
@@ -397,7 +425,29 @@ let_backup_pass(struct verifier *v, struct err *err)
 	return tool_check_cancel(err) == 0 || resume(v, err) ? 0 : -1;
 }
 
-/* Backups that are made meanwhile are left to the next verification. */
+/* Backups that are made meanwhile are left to the next verification, unless
+ * they have replaced all the others. Then the newest is read. */
+static int
+verify_backups(struct verifier *v, struct err *err)
+{
+	struct repository *r = v->r;
+
+	for (size_t i = r->nbackups; i-- > 0;)
+		if (verify_backup(v, r->backups[i].id, err) != 0)
+			return -1;
+	while (v->intact == 0 && v->deleted > 0 && v->damaged.n == 0 &&
+	    v->later.nbackups > 0) {
+		r->archives = v->later.archives;
+		r->backups = v->later.backups;
+		r->nbackups = v->later.nbackups;
+		v->deleted = 0;
+		if (verify_backup(v, r->backups[r->nbackups - 1].id, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Damage that was found still counts if the rest stays unknown. */
 static int
 verify(struct verifier *v, struct err *err)
 {
@@ -411,14 +461,14 @@ verify(struct verifier *v, struct err *err)
 	v->missing = missing_find(r);
 	if (check_repository(v, err) != 0)
 		return -1;
-	for (size_t i = r->nbackups; i-- > 0;)
-		if (verify_backup(v, r->backups[i].id, err) != 0)
-			return -1;
-	if (let_backup_pass(v, err) != 0 ||
+	if (verify_backups(v, err) == 0 && let_backup_pass(v, err) == 0 &&
 	    repository_write_cache(r, SETTLED,
-		v->settled.len > 0 ? v->settled.p : "", err) != 0)
+		v->settled.len > 0 ? v->settled.p : "", err) == 0)
+		return report(v, err);
+	if (v->damaged.n == 0 && v->is_sound)
 		return -1;
-	return report(v, err);
+	note_damage(r);
+	return err_prefix(err, "%s is damaged", r->location);
 }
 
 int

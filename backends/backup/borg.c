@@ -125,6 +125,17 @@ reads_without_lock(const char *const *words)
 	return unwritable;
 }
 
+/* These would move borg's log, change its exit codes or its JSON, or give a new
+ * repository another passphrase: see "Environment Variables" in borg(1). */
+static void
+drop_user_settings(void)
+{
+	unsetenv("BORG_LOGGING_CONF");
+	unsetenv("BORG_JSON_INDENT");
+	unsetenv("BORG_NEW_PASSPHRASE");
+	setenv("BORG_EXIT_CODES", "legacy", 1);
+}
+
 int
 borg_start(struct tool *tool, const char *remote, const char *const *words,
     struct err *err)
@@ -135,6 +146,7 @@ borg_start(struct tool *tool, const char *remote, const char *const *words,
 	*tool = TOOL_NONE;
 	if (tool_need("borg", "borgbackup", err) != 0)
 		return -1;
+	drop_user_settings();
 	/* Loading FUSE's modules takes a quarter of borg's start. */
 	setenv("BORG_FUSE_IMPL",
 	    strcmp(words[0], "mount") == 0 ? "pyfuse3,llfuse" : "none", 1);

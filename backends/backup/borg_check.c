@@ -7,7 +7,8 @@
 #include <string.h>
 
 #define CHECK_OF(location, ...)                                                \
-	TOOL_ARGV("check", "--info", "--lock-wait=30", location, __VA_ARGS__)
+	TOOL_ARGV("check", "--info", "--show-rc", "--lock-wait=30", location,  \
+	    __VA_ARGS__)
 #define CHECK(r, ...) CHECK_OF((r)->location, __VA_ARGS__)
 
 enum { UNHEARD_TURNS_MAX = 3 };
@@ -18,7 +19,6 @@ struct findings {
 	bool has_seen_first_file;
 	bool has_seen_last_file;
 	bool has_paused;
-	bool has_warned; /* by its exit status */
 	bool has_damage;
 	bool is_append_only;
 };
@@ -41,14 +41,16 @@ take_finding(void *arg, const char *line)
 		f->has_paused = true;
 	if (strstr(line, "object count mismatch") != NULL ||
 	    strstr(line, "check, errors found") != NULL ||
-	    strstr(line, "complete, problems found") != NULL)
+	    strstr(line, "complete, problems found") != NULL ||
+	    strstr(line, "terminating with warning status") != NULL)
 		f->has_damage = true;
 	if (strstr(line, "is in append-only mode") != NULL)
 		f->is_append_only = true;
-	return false;
+	return strstr(line, "terminating with ") != NULL;
 }
 
-/* borg check exits with 1 when it has run to its end and found errors. */
+/* borg check exits with 1 when it has run to its end and found errors. So does
+ * a Python that cannot load borg, so only the status in borg's log counts. */
 static int
 run_borg(struct findings *f, struct repository *r, const char *const *words,
     struct err *err)
@@ -62,9 +64,7 @@ run_borg(struct findings *f, struct repository *r, const char *const *words,
 	borg.arg = f;
 	if (rc == 0)
 		rc = tool_finish(&borg, NULL, err);
-	f->has_warned = borg.status == 1;
-	if (borg_explain(&borg, &r->fault, err) && f->has_warned)
-		f->has_damage = true;
+	borg_explain(&borg, &r->fault, err);
 	tool_free(&borg);
 	return rc;
 }
@@ -122,7 +122,7 @@ borg_check_turn(struct borg_check_files *files, struct repository *r,
 	struct findings f = { 0 };
 	int rc = run_borg(&f, r, CHECK(r, "--repository-only", limit), err);
 
-	if (f.has_damage || f.has_warned)
+	if (f.has_damage)
 		rc = report_damage(r, err);
 	files->is_whole = rc == 0 && (files->is_whole || f.has_seen_first_file);
 	if (rc != 0)

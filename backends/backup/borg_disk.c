@@ -43,6 +43,8 @@ borg_disk_start(struct borg_disk *d, const struct repository *r,
 	char **words = argvcopy_new(TOOL_ARGV("extract", "--stdout", archive));
 	int rc;
 
+	d->r = r;
+	d->archive = archive;
 	d->at = 0;
 	d->end = d->skips ? 0 : INT64_MAX;
 	if (d->skips) {
@@ -60,8 +62,8 @@ borg_disk_start(struct borg_disk *d, const struct repository *r,
 	return rc;
 }
 
-/* Waits for the name of the next file. Returns its segment; -1 if it is none,
- * or if data or the end come without a name. */
+/* Waits for the name of the next file, and sets its segment; -1 if it is none.
+ * Returns 1, or 0 if data or the end come without a name. */
 static int
 await_name(int64_t *segment, struct tool *borg, struct err *err)
 {
@@ -74,11 +76,27 @@ await_name(int64_t *segment, struct tool *borg, struct err *err)
 
 		poll(p, 2, TICK_MS);
 		tool_hear(borg);
-		if (borg_take_listed(segment, &borg->errors) ||
-		    p[0].revents != 0)
+		if (borg_take_listed(segment, &borg->errors))
+			return 1;
+		if (p[0].revents != 0)
 			return 0;
 	}
 	return -1;
+}
+
+/* Data without names has no place, so borg must give out the zeros too. A borg
+ * that has failed is not tried again. */
+static int
+start_without_skipping(struct borg_disk *d, struct err *err)
+{
+	char byte;
+	ssize_t n = tool_read(&d->borg, &byte, 1, err);
+
+	if (n < 0 || (n == 0 && tool_finish(&d->borg, NULL, err) != 0))
+		return -1;
+	tool_free(&d->borg);
+	d->skips = false;
+	return borg_disk_start(d, d->r, d->archive, 0, err);
 }
 
 /* The empty file after the last segment leads to the end of the disk. */
@@ -86,9 +104,12 @@ static int
 enter_file(struct borg_disk *d, struct err *err)
 {
 	int64_t size = segments_bytes_for(d->bytes), segment;
+	int named = await_name(&segment, &d->borg, err);
 
-	if (await_name(&segment, &d->borg, err) != 0)
+	if (named < 0)
 		return -1;
+	if (named == 0 && d->at == 0)
+		return start_without_skipping(d, err);
 	if (segment * size < d->at) {
 		d->end = INT64_MAX;
 		return 0;

@@ -8,9 +8,12 @@
 struct borg_disk {
 	int64_t bytes;
 	/* It skips the files of zeros. A lost file looks the same, so only the
-	 * disk's checksum proves the result. */
+	 * disk's checksum proves the result. If borg's log does not name the
+	 * files, this is cleared, and the read begins again at 0. */
 	bool skips;
 
+	const struct repository *r;
+	const char *archive;
 	struct tool borg;
 	int64_t at, end; /* the rest of the file that borg is writing */
 	bool has_segments;

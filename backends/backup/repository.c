@@ -254,15 +254,17 @@ note_of(const struct repository *r, const char *id)
 	    repository_decode(r->t, a->comment != NULL ? a->comment : ""));
 }
 
+/* An empty manifest counts as damaged, so it takes a second read. */
 int
 repository_read_manifest(struct repository *r, const char *id, struct buf *out,
     struct err *err)
 {
-	int rc = repository_run(r,
-	    TOOL_ARGV("extract", "--stdout",
-		repository_archive(r, id, "manifest")),
-	    NULL, out, TOOL_STALL_MS, err);
+	const char *const *words = TOOL_ARGV("extract", "--stdout",
+	    repository_archive(r, id, "manifest"));
+	int rc = repository_run(r, words, NULL, out, TOOL_STALL_MS, err);
 
+	if (rc == 0 && out->len == 0)
+		rc = repository_run(r, words, NULL, out, TOOL_STALL_MS, err);
 	if (rc != 0 && r->fault == BORG_DAMAGED)
 		repository_mark_damaged(r, id, NULL);
 	return rc;

@@ -1,5 +1,6 @@
-/* Boots a restored copy, and judges it. A cancel, a lost host or a test that
- * has to give way shows nothing about the backup, and has no verdict. */
+/* Boots a restored copy, and judges it. A cancel, a fault of the host or a
+ * test that has to give way shows nothing about the backup, and has no verdict.
+ */
 #include "backends/backup/restoretest_boot.h"
 
 #include <stdio.h>
@@ -14,12 +15,14 @@
 #include "backends/pool/diskvols.h"
 #include "backends/pool/guests.h"
 #include "backends/pool/volume.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/model/backupstate.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/xen/defread.h"
 #include "core/xen/progress.h"
+#include "core/xen/xlwords.h"
 
 enum { POLL_MS = 3000 };
 
@@ -189,31 +192,32 @@ subject_of(struct taskrun *t)
 	    repository_subject(t));
 }
 
-/* Always -1, as are the next three. */
-static int
-report_failure(const char *verdict, struct err *err)
-{
-	printf(PROGRESS_VERDICT " %s\n", verdict);
-	return err_set(err, ERR_FAILED, "the test %s", verdict);
-}
-
+/* Always -1, as are the next two. */
 static int
 record_failure(struct taskrun *t, const char *verdict, struct err *err)
 {
 	if (t->args.backup.id[0] != '\0')
 		backups_record_test(t, false, verdict, NULL);
-	return report_failure(verdict, err);
+	printf(PROGRESS_VERDICT " %s\n", verdict);
+	return err_set(err, ERR_FAILED, "the test %s", verdict);
 }
 
+/* xl create takes from the backup only what the copy boots. Any other cause,
+ * such as a lack of memory, is the host's. */
 static int
-fail_to_start(struct taskrun *t, struct err *err)
+fail_to_start(struct taskrun *t, const char *log, struct err *err)
 {
-	if (err->kind != ERR_FAILED || tool_check_cancel(err) != 0)
-		return -1;
+	char cause[TOOL_CAUSE] = "xl reported no cause";
+
+	xlwords_explain(cause, sizeof cause, log);
+	cause[strcspn(cause, "\t")] = '\0';
+	if (strstr(log, "kernel") == NULL && strstr(log, "ramdisk") == NULL &&
+	    strstr(log, "bootloader") == NULL)
+		return err_set(err, ERR_FAILED, "%s did not start the copy: %s",
+		    t->args.host, cause);
 	return record_failure(t,
-	    taskrun_text(t, "%s: the copy did not start: %.*s",
-		backupstate_results[BACKUPSTATE_FAILED],
-		(int)strcspn(err->msg, "\t\n"), err->msg),
+	    taskrun_text(t, "%s: the copy did not start: %s",
+		backupstate_results[BACKUPSTATE_FAILED], cause),
 	    err);
 }
 
@@ -257,15 +261,10 @@ conclude(struct taskrun *t, const struct restoretest_checks *c, struct err *err)
 	const char *made = t->args.backup.id[0] != '\0' ? "restored" : "cloned",
 		   *verdict;
 
-	/* That is no fault of the backup, so the store is not told. */
 	if (answered[0] == '\0' && c->missing != NULL)
-		return report_failure(
-		    taskrun_text(t,
-			"%s: %s lacks the plugin of the check %s; "
-			"install it there",
-			backupstate_results[BACKUPSTATE_FAILED], t->args.host,
-			c->missing),
-		    err);
+		return err_set(err, ERR_FAILED,
+		    "%s lacks the plugin of the check %s; install it there",
+		    t->args.host, c->missing);
 	if (answered[0] != '\0')
 		verdict = taskrun_text(t, "%s: %s and answered %.150s%s",
 		    backupstate_results[BACKUPSTATE_PASSED], made, answered,
@@ -377,7 +376,9 @@ restoretest_step_boot(struct taskrun *t, struct err *err)
 	    TOOL_ARGV("test_boot", t->args.test.vm, nics),
 	    (struct hostcall_how){ .input = t->args.test.text }, err);
 	if (domid == NULL)
-		return fail_to_start(t, err);
+		return -1;
+	if (str_begins(domid, "refused"))
+		return fail_to_start(t, domid + strlen("refused"), err);
 	if (domid[0] == '\0')
 		return err_set(err, ERR_FAILED, "the copy did not start");
 	if (checks.net.n > 0 &&

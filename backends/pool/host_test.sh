@@ -35,10 +35,14 @@ record_console() {
 test_boot() {
 	lock_domain "$1"
 	file=$(mktemp)
-	trap 'rm -f "$file"; unlock_domain' EXIT
+	trap 'rm -f "$file" "$file.log"; unlock_domain' EXIT
 	cat >"$file"
 	connect_definition <"$file"
-	xl create -qp "$file" </dev/null >/dev/null 6>&-
+	if ! xl create -qp "$file" </dev/null >/dev/null 2>"$file.log" 6>&-; then
+		echo refused
+		cat "$file.log"
+		return
+	fi
 	domid=$(xl domid "$1")
 	[ "$2" = 0 ] || take_nics "$1" "$domid" "$2"
 	record_console "$1" "$domid"

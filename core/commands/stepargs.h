@@ -106,6 +106,7 @@ struct backup_args {
 	bool was_full;     /* the store, at its last job */
 	bool can_wait;     /* it is scheduled, and its VM is not down for it */
 	struct step_texts checked_stores;
+	struct path_pairs retentions;   /* from such a store to its `keep` */
 	struct step_texts pool_folders; /* of the pools that nobody declared */
 	struct step_texts hosts_off; /* proven so when the step was planned */
 	const char *keep, *owner; /* for pruning: borg's options, and a UUID */

@@ -139,6 +139,7 @@ const struct stepfield stepfields[] = {
 	FIELD("planned_ms", backup.planned_ms),
 	FIELD("latest_ms", backup.latest_ms),
 	TEXTS("checked_store", backup.checked_stores),
+	PAIRS("pruned_store", "pruned_store_keep", backup.retentions),
 	TEXTS("pool_folder", backup.pool_folders),
 	TEXTS("host_off", backup.hosts_off),
 	FIELD("keep", backup.keep),

@@ -30,26 +30,64 @@ notice_of(char name[NOTICE_KEY], const struct job *job, size_t step,
 		job->made_ms + NOTICE_LASTING_MS };
 }
 
-static void
-put_attempt(struct notice n, enum notice_kind kind, const struct job_step *s,
-    const struct notice_sink *to)
-{
-	char title[TASK_VALUE], text[2 * TASK_VALUE] = "";
+enum { FAULT_TEXT = 2 * TASK_VALUE };
 
+/* Returns text: the step's error or warning, or "". */
+static const char *
+fault_of(char text[FAULT_TEXT], const struct job_step *s)
+{
+	char title[TASK_VALUE];
+
+	text[0] = '\0';
 	STEP_NAME(title, s->plan.req.body, title);
 	if (str_same(s->verdict, BACKUPSTATE_LOCKED))
-		snprintf(text, sizeof text, "%s: %s", s->verdict, s->outcome);
+		snprintf(text, FAULT_TEXT, "%s: %s", s->verdict, s->outcome);
 	else if (s->result != STEP_DONE &&
 	    (s->verdict != NULL || job_outcome_names(s->outcome, title)))
-		snprintf(text, sizeof text, "%s", s->outcome);
+		snprintf(text, FAULT_TEXT, "%s", s->outcome);
 	else if (s->result != STEP_DONE)
-		snprintf(text, sizeof text, "could not %s: %s", title,
+		snprintf(text, FAULT_TEXT, "could not %s: %s", title,
 		    s->outcome);
 	else if (s->warning != NULL)
-		snprintf(text, sizeof text, "%s", s->warning);
+		snprintf(text, FAULT_TEXT, "%s", s->warning);
+	return text;
+}
+
+static bool
+has_found_fault(const struct job_step *s)
+{
+	return s->result != STEP_DONE &&
+	    str_begins(s->verdict, backupstate_results[BACKUPSTATE_FAILED]);
+}
+
+/* Stores the result of a verification or a test. Only the step's own verdict
+ * makes that bad. */
+static void
+put_check(struct notice n, enum notice_kind kind, const struct job_step *s,
+    const struct notice_sink *to)
+{
+	char fault[FAULT_TEXT], text[sizeof BACKUPSTATE_UNKNOWN + FAULT_TEXT];
+	bool is_unknown = fault_of(fault, s)[0] != '\0' && !has_found_fault(s);
+
+	snprintf(text, sizeof text, "%s%s",
+	    is_unknown ? BACKUPSTATE_UNKNOWN : "", fault);
 	n.kind = kind;
 	n.text = text;
 	to->put(to->arg, &n);
+}
+
+/* An unknown result does not replace a bad one. */
+static void
+put_verification(struct notice n, const struct job_step *s,
+    const struct model *m, const struct notice_sink *to)
+{
+	const struct notice *was =
+	    notice_find(m, NOTICE_BACKUP_VERIFIED, n.cluster, n.name);
+
+	if (s->result == STEP_DONE || has_found_fault(s) ||
+	    (!backupstate_is_bad(was) &&
+		!str_same(s->verdict, BACKUPSTATE_BUSY)))
+		put_check(n, NOTICE_BACKUP_VERIFIED, s, to);
 }
 
 /* Guard's next attempt then waits as after one at the time of n. */
@@ -69,8 +107,12 @@ static void
 put_tried(struct notice n, const struct job_step *s, const struct model *m,
     const struct notice_sink *to)
 {
+	char fault[FAULT_TEXT];
+
 	if (!str_same(s->verdict, BACKUPSTATE_BUSY)) {
-		put_attempt(n, NOTICE_BACKUP_TRIED, s, to);
+		to->put(to->arg,
+		    &(struct notice){ NOTICE_BACKUP_TRIED, n.cluster, n.name,
+			fault_of(fault, s), n.until_ms });
 		if (str_same(s->verdict, BACKUPSTATE_LOCKED))
 			to->put(to->arg,
 			    &(struct notice){ NOTICE_BACKUP_LOCKED, n.cluster,
@@ -209,12 +251,11 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 		if (done)
 			to->put(to->arg, &n);
 	} else if (strcmp(value, "verify") == 0) {
-		if (!str_same(s->verdict, BACKUPSTATE_BUSY))
-			put_attempt(n, NOTICE_BACKUP_VERIFIED, s, to);
+		put_verification(n, s, m, to);
 	} else if (strcmp(value, "test") == 0) {
 		n = (struct notice){ NOTICE_VERDICT, n.cluster,
 			STEP_NAME(vm, args, vm), s->verdict, n.until_ms };
-		put_attempt(n, NOTICE_BACKUP_TESTED, s, to);
+		put_check(n, NOTICE_BACKUP_TESTED, s, to);
 		if (n.text != NULL)
 			to->put(to->arg, &n);
 	} else if (strcmp(value, "replica-test") == 0) {

@@ -77,14 +77,41 @@ backupstate_stores(const struct model *m, const struct vm *vm)
 	return confstore_of(model_conf(m), rule_of(m, vm));
 }
 
+const char *
+backupstate_why_unknown(const struct notice *n)
+{
+	return n != NULL ? str_after(n->text, BACKUPSTATE_UNKNOWN) : NULL;
+}
+
+bool
+backupstate_is_bad(const struct notice *n)
+{
+	return n != NULL && n->text[0] != '\0' &&
+	    backupstate_why_unknown(n) == NULL;
+}
+
+const struct notice *
+backupstate_bad_test(const struct model *m, const struct vm *vm)
+{
+	const struct notice *last =
+	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
+	const struct notice *verdict =
+	    notice_find(m, NOTICE_VERDICT, vm->cluster, vm->name);
+
+	if (backupstate_why_unknown(last) == NULL)
+		return backupstate_is_bad(last) ? last : NULL;
+	if (verdict != NULL &&
+	    backupstate_test_result(verdict->text) == BACKUPSTATE_FAILED)
+		return verdict;
+	return NULL;
+}
+
 bool
 backupstate_is_suspect(const struct model *m, const struct vm *vm,
     const char *store)
 {
-	const struct notice *n =
-	    backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm, store);
-
-	return n != NULL && n->text[0] != '\0';
+	return backupstate_is_bad(backupstate_notice(m, NOTICE_BACKUP_VERIFIED,
+	    vm, store));
 }
 
 const struct host *

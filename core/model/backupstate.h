@@ -8,6 +8,7 @@
 
 /* Verdicts of steps on a repository. */
 #define BACKUPSTATE_DAMAGED "failed: the backup is damaged"
+#define BACKUPSTATE_RUINED  "failed: no backup is intact"
 #define BACKUPSTATE_BUSY    "busy"
 #define BACKUPSTATE_LOCKED  "its backup waits for a lock"
 #define BACKUPSTATE_MISSING "missing: " /* the alarm's text follows */
@@ -31,8 +32,22 @@ struct conf_backup backupstate_rule(const struct model *m, const struct vm *vm);
 struct confstore_list
 backupstate_stores(const struct model *m, const struct vm *vm);
 
-/* Whether a verification has failed there, or a restore has found damage. A
- * good verification ends that, and so does a new backup that is read back. */
+/* A verification or a restore test has three results. Its notice has no text if
+ * it was good, and this code before the cause if it found out nothing. Any
+ * other text is bad, as is every failure that 0.4.0 has stored. */
+#define BACKUPSTATE_UNKNOWN "unknown: "
+
+/* Whether that check was bad. n may be NULL, here and in the next. */
+bool backupstate_is_bad(const struct notice *n);
+/* Why its result is unknown; NULL if it is known. */
+const char *backupstate_why_unknown(const struct notice *n);
+/* A notice of the VM's last restore test with a known result, if that was bad;
+ * else NULL. */
+const struct notice *
+backupstate_bad_test(const struct model *m, const struct vm *vm);
+
+/* Whether a verification or a restore has found damage there. A good
+ * verification ends that, and so does a new backup that is read back. */
 bool backupstate_is_suspect(const struct model *m, const struct vm *vm,
     const char *store);
 /* The host that should have that store, and reports that it has none; or NULL.

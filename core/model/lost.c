@@ -117,12 +117,6 @@ lost_has_way_back(const struct model *m, const struct vm *vm)
 	    backupstate_newest_ms(m, vm) != INT64_MAX;
 }
 
-static bool
-is_failure(const struct notice *n)
-{
-	return n != NULL && n->text[0] != '\0';
-}
-
 /* A VM that still runs needs its copies only once its host has failed. */
 static bool
 outlives_vm(const struct model *m, const struct vm *vm, uint32_t store_host)
@@ -137,13 +131,12 @@ is_usable(const struct model *m, const struct vm *vm, const char *store)
 {
 	const struct notice *backup =
 	    backupstate_notice(m, NOTICE_BACKUP, vm, store);
-	const struct notice *test =
-	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
+	const struct notice *test = backupstate_bad_test(m, vm);
 
 	return backup != NULL && !backupstate_is_suspect(m, vm, store) &&
 	    backupstate_lacking_host(m, store) == NULL &&
 	    outlives_vm(m, vm, storestate_host(m, vm->cluster, store)) &&
-	    !(is_failure(test) && notice_at_ms(test) >= notice_at_ms(backup));
+	    (test == NULL || notice_at_ms(test) < notice_at_ms(backup));
 }
 
 int64_t
@@ -235,13 +228,9 @@ backup_fault(const struct model *m, const struct vm *vm)
 	const struct confstore_list all = confstore_all(model_conf(m));
 
 	for (size_t i = 0; i < all.n; i++)
-		if (is_failure(backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm,
-			all.v[i])))
+		if (backupstate_is_suspect(m, vm, all.v[i]))
 			return ", last verification FAILED";
-	if (is_failure(notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster,
-		vm->name)))
-		return ", last test FAILED";
-	return "";
+	return backupstate_bad_test(m, vm) != NULL ? ", last test FAILED" : "";
 }
 
 /* A start takes a new proof, which only the operator has for these hosts. */

@@ -59,6 +59,12 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	[GAP_TEST_OVERDUE] = { "test-overdue", "untested",
 	    "its restore test is overdue", REMEDY_TEST_BACKUP,
 	    .alarm = GAP_ALARM_BACKUP, .urgency = GAP_NO_HURRY },
+	[GAP_VERIFY_UNKNOWN] = { "verify-unknown", "unverified", "%W",
+	    REMEDY_VERIFY_BACKUPS, .alarm = GAP_ALARM_BACKUP,
+	    .urgency = GAP_NO_HURRY },
+	[GAP_TEST_UNKNOWN] = { "test-unknown", "untested", "%W",
+	    REMEDY_TEST_BACKUP, .alarm = GAP_ALARM_BACKUP,
+	    .urgency = GAP_NO_HURRY },
 	[GAP_READ_ONLY_DISK] = { "read-only-disk", "part backup",
 	    "its read-only disk %W is in no backup; keep a copy, and exclude "
 	    "it",

@@ -140,6 +140,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Each backup then shuts the VM down" },
 	[REMEDY_TEST_BACKUP] = { REMEDY_IS_COMMAND, .words = "backup test %V",
 	    .names_cluster = true },
+	[REMEDY_VERIFY_BACKUPS] = { REMEDY_IS_COMMAND,
+	    .words = "backup verify %V", .names_cluster = true },
 	[REMEDY_REPAIR_BACKUPS] = { REMEDY_IS_COMMAND,
 	    .words = "backup repair %V", .names_cluster = true },
 	[REMEDY_FIND_BACKUPS] = { REMEDY_IS_MANUAL,

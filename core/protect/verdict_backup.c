@@ -86,7 +86,6 @@ absent_host(const struct model *m, const struct vm *vm, const char *store)
 	return h != NULL ? h->id : MODEL_NONE;
 }
 
-/* A verification that only could not reach the store calls for no repair. */
 static void
 open_damage(struct gap *g, const struct notice *evidence, const struct model *m)
 {
@@ -140,7 +139,7 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 		open_damage(g, damaged, m);
 	if (is_failure(tried))
 		open_failure(g, rule, store, tried, m);
-	if (is_failure(verified))
+	if (backupstate_is_bad(verified))
 		gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, verified->text, m);
 	if (rule != NULL && !is_failure(tried) &&
 	    is_overdue(m, backupstate_age_ms(m, NOTICE_BACKUP, vm, store),
@@ -150,6 +149,9 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 		    confstore_is_main(store) ? GAP_BACKUP_OVERDUE :
 					       GAP_COPY_OVERDUE,
 		    absent_host(m, vm, store), NULL, m);
+	if (backupstate_why_unknown(verified) != NULL)
+		gap_open(g, GAP_VERIFY_UNKNOWN, absent_host(m, vm, store),
+		    backupstate_why_unknown(verified), m);
 }
 
 /* Without a schedule no good test will follow, so a newer backup must do. */
@@ -162,7 +164,8 @@ is_superseded(const struct notice *test, const struct model *m,
 	    notice_since_ms(m, notice_at_ms(test));
 }
 
-/* It counts again once a VM whose schedule had ended gets a new one. */
+/* It outlasts a test without a result, and counts again once a VM whose
+ * schedule had ended gets a new one. */
 static bool
 has_failed_verdict(const struct model *m, const struct vm *vm,
     const struct conf_backup *rule)
@@ -181,13 +184,17 @@ judge_test(struct gap *g, const struct conf_backup *rule, const struct model *m)
 	const struct vm *vm = g->vm;
 	const struct notice *n =
 	    notice_find(m, NOTICE_BACKUP_TESTED, vm->cluster, vm->name);
+	const char *unknown = backupstate_why_unknown(n);
+	bool is_scheduled = rule != NULL && rule->every_ms > 0;
 
-	if (is_failure(n) && !is_superseded(n, m, vm, rule))
+	if (backupstate_is_bad(n) && !is_superseded(n, m, vm, rule))
 		gap_open(g, GAP_TEST_FAILED, MODEL_NONE, n->text, m);
-	else if (n == NULL && rule != NULL && rule->every_ms > 0 &&
+	else if ((unknown != NULL || (n == NULL && is_scheduled)) &&
 	    has_failed_verdict(m, vm, rule))
 		gap_open(g, GAP_TEST_FAILED, MODEL_NONE,
 		    "its last restore test failed", m);
+	else if (unknown != NULL && !is_superseded(n, m, vm, rule))
+		gap_open(g, GAP_TEST_UNKNOWN, MODEL_NONE, unknown, m);
 	else if (rule != NULL && (n != NULL || !is_guard_at_work(m, vm)) &&
 	    is_overdue(m, notice_age_ms(m, NOTICE_VERDICT, vm), rule->test_ms))
 		gap_open(g, GAP_TEST_OVERDUE, MODEL_NONE, NULL, m);

@@ -369,20 +369,39 @@ put_owner(struct buf *args, struct backup_set s, const struct model *m)
 	STEP_PUT(args, .backup.owner = uuid);
 }
 
-static void
-put_retention(struct buf *args, struct backup_set s, const struct model *m)
+enum { KEEP_TEXT = 160 };
+
+/* Returns keep: the retention as the step "prune" takes it. */
+static const char *
+keep_of(char keep[KEEP_TEXT], struct backup_set s, const struct model *m)
 {
 	const struct conf_backup c =
 	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
-	char keep[160];
 
-	snprintf(keep, sizeof keep,
+	snprintf(keep, KEEP_TEXT,
 	    "--keep-last=%d --keep-hourly=%d --keep-daily=%d --keep-weekly=%d "
 	    "--keep-monthly=%d",
 	    c.keep_last, confstore_keep_hourly(&c), c.keep_daily, c.keep_weekly,
 	    c.keep_monthly);
+	return keep;
+}
+
+static void
+put_retention(struct buf *args, struct backup_set s, const struct model *m)
+{
+	char keep[KEEP_TEXT];
+
 	put_owner(args, s, m);
-	STEP_PUT(args, .backup.keep = keep);
+	STEP_PUT(args, .backup.keep = keep_of(keep, s, m));
+}
+
+/* Whether the backup may prune that store to make room. A repair needs all
+ * that a damaged repository has. */
+static bool
+may_prune_first(const struct vm *vm, const char *store,
+    const struct backup_how *how, const struct model *m)
+{
+	return how->upkeep && !backupstate_is_suspect(m, vm, store);
 }
 
 static int
@@ -428,7 +447,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	STEP_PUT(args, .backup.def_host = model_host(m, def_host)->name,
 	    .backup.def = def->path,
 	    .backup.can_wait = how->upkeep && (live || vm->ncopies == 0));
-	if (how->upkeep && !backupstate_is_suspect(m, vm, s.store))
+	if (may_prune_first(vm, s.store, how, m))
 		put_retention(args, s, m);
 	STEP_PUT(&t.args,
 	    .backup.was_full =
@@ -450,7 +469,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
     struct err *err)
 {
 	const struct confstore_list *stores = &how->stores;
-	char label[BACKUP_LABEL];
+	char label[BACKUP_LABEL], keep[KEEP_TEXT];
 	uint32_t first = (uint32_t)p->n;
 	struct task t;
 
@@ -463,9 +482,18 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	put_pool_folders(&t.args, m);
 	STEP_PUT(&t.args, .backup.records = "failure",
 	    .backup.latest_ms = how->latest_ms, .backup.can_wait = how->upkeep);
-	for (size_t i = 0; i < stores->n; i++)
+	put_owner(&t.args, s, m);
+	for (size_t i = 0; i < stores->n; i++) {
+		struct backup_set each = s;
+
+		each.store = stores->v[i];
 		STEP_PUT(&t.args,
-		    .backup.checked_stores = ONE_TEXT(stores->v[i]));
+		    .backup.checked_stores = ONE_TEXT(each.store));
+		if (may_prune_first(vm, each.store, how, m))
+			STEP_PUT(&t.args,
+			    .backup.retentions = ONE_ITEM(path_pair, each.store,
+				keep_of(keep, each, m)));
+	}
 	task_step(&t, TASK_PREPARE, TASKSTEP_CHECK_STORES,
 	    "check the backup store of %s", vm->name);
 	task_add(p, &t, "back up %s", backup_label(label, s, t.conf));
@@ -520,12 +548,22 @@ add_tasks(struct plan *p, uint32_t *last, const struct vm *vm,
 static uint32_t add_prune(struct plan *p, struct backup_set s,
     const char *records, const struct model *m);
 
+/* A verification without a result is repeated after each backup. Pruning does
+ * not depend on such a retry, or the store would fill up. */
 static void
 add_upkeep(struct plan *p, uint32_t last, const struct vm *vm,
     struct backup_set s, const struct model *m)
 {
 	int64_t verify_ms = rule_of(model_conf(m), s.cluster, s.vm).verify_ms;
+	const struct notice *verified =
+	    backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm, s.store);
 
+	if (verify_ms > 0 && backupstate_why_unknown(verified) != NULL) {
+		plan_after(p, add_prune(p, s, "failure", m), last);
+		last = (uint32_t)p->n - 1;
+		plan_after(p, backup_verify(p, s, m), last);
+		return;
+	}
 	if (verify_ms > 0 &&
 	    backupstate_age_ms(m, NOTICE_BACKUP_VERIFIED, vm, s.store) >=
 		verify_ms) {

@@ -67,7 +67,21 @@ echo 91 >"$tmp/beta/used"
 deck 1 c backup create db
 says err 'on-beta is in pool beta/pool on beta, which is over 90 % full'
 [ -z "$(ls $store/c)" ] || fail 'borg wrote there'
-exhaustive || exit $bad
+
+round='a scheduled backup prunes first, also if it would stop its VM'
+rm "$tmp/beta/used"
+for stop in true false; do
+	until [ "$(borg list --short $store/c/db 2>/dev/null | grep -c manifest)" = 2 ]; do deck 0 c backup create db; done
+	echo 91 >"$tmp/beta/used"
+	lose_journal
+	sed "s/every =/stop = $stop; &/; s/location =/keep_last = 1; keep_daily = 0; keep_weekly = 0; keep_monthly = 0; &/" "$tmp/c.conf" >"$tmp/short.conf"
+	deck 1 short backup run --yes
+	says err 'over 90 % full'
+	[ "$(borg list --short $store/c/db | grep -c manifest)" = 1 ] || fail 'nothing was pruned'
+	[ "$(count alpha 'begin shutdown')" = 0 ] || fail 'db was shut down for nothing'
+	exhaustive || exit $bad
+	rm "$tmp/beta/used"
+done
 echo '1 93.10' >"$tmp/beta/used"
 deck 1 c backup create db
 says err 'whose metadata is over 90 % full'

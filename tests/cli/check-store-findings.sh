@@ -35,7 +35,7 @@ same "$tmp/image" /dev/alpha/root
 protection '^db +yes'
 
 round='a failed test'
-echo 'it does not start alone' | tee "$tmp"/{alpha,beta}/fail.create >/dev/null
+echo 'bootloader failed' | tee "$tmp"/{alpha,beta}/fail.create >/dev/null
 deck 0 c protect db --test daily --yes
 deck 1 c backup test db
 deck 0 c unprotect db --yes

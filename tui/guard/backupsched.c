@@ -433,7 +433,8 @@ test(const struct backupsched_io *io, const struct vm *vm)
 
 	begin_plan(&p, x_asprintf("scheduled restore test of %s", vm->name));
 	if (x == NULL || restoretest_plan_backup(&p, &t, x, m, &err) != 0) {
-		err_prefix(&err, "its restore test was skipped");
+		err_prefix(&err,
+		    BACKUPSTATE_UNKNOWN "its restore test was skipped");
 		note_failure(io, NOTICE_BACKUP_TESTED, vm, CONFSTORE_MAIN,
 		    err.msg);
 	}
