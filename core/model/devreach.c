@@ -188,7 +188,12 @@ compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
 	    (match == DISK_SAME_PATH && is_remote(d)) ||
 	    (other == NULL && has_group(m, to, &own)))
 		return DEVREACH_SAME;
-	if (is_local(m, vm, &own))
+	if (why != NULL && replication_find(&(struct replica){ 0 }, m, vm, to))
+		err_set(why, ERR_REFUSED,
+		    "its disk %.200s is local to %.64s, and %.64s has only a "
+		    "replica",
+		    own.name, own.host->name, there.host->name);
+	else if (is_local(m, vm, &own))
 		err_set(why, ERR_REFUSED,
 		    "its disk %.200s is local to %.64s, and %.64s has no "
 		    "replica; see xendeck replicate --help",

@@ -134,6 +134,7 @@ guard_until grep -q 'cannot start db: .*its move to beta failed' "$tmp/out"
 [ -z "$(domains beta)" ] || unsafe 'it was started on old data'
 has_every_write alpha
 rm "$tmp/cut"
+free_mib alpha 4000
 deck 0 c delete db --yes
 
 round='thick volumes move on request'
