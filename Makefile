@@ -30,6 +30,8 @@ ifneq ($(findstring clang,$(shell $(CC) --version 2>/dev/null | head -n 1)),clan
 WARN += -Wduplicated-cond -Wduplicated-branches -Wlogical-op \
         -Wjump-misses-init
 GCC = yes
+# For the tests: gold, which comes with binutils, links in half the time.
+GOLD := $(if $(shell command -v ld.gold 2>/dev/null),-fuse-ld=gold)
 else
 # Unlike gcc, clang reports { a, .c = c }, which leaves the rest zero on purpose.
 WARN += -Wno-missing-field-initializers
@@ -52,12 +54,10 @@ SAN = -fsanitize=address,undefined -fno-sanitize-recover=undefined $(UBSAN) \
       -fno-omit-frame-pointer -foptimize-sibling-calls -fno-pie
 HARDEN_LD = -no-pie $(SAN_LD)
 QUICK = -O0
-# Some distributions have these in packages of their own. gold, which comes with
-# binutils, links in half the time.
+# Some distributions have these in packages of their own.
 ifdef GCC
 SAN_LD := $(foreach l,asan ubsan,$(if $(findstring /,$(shell $(CC) \
-    -print-file-name=lib$(l).a)),-static-lib$(l))) \
-    $(if $(shell command -v ld.gold 2>/dev/null),-fuse-ld=gold)
+    -print-file-name=lib$(l).a)),-static-lib$(l))) $(GOLD)
 endif
 endif
 
@@ -160,6 +160,8 @@ REACH    = $(B)/tests/reach/record.o
 REACH_LD = -Wl,--wrap=verb_dispatch,--wrap=command_call,--wrap=taskexec_run \
            -Wl,--wrap=update_steps_run
 QUICK    = -O0
+# The checks start thousands of programs, which need no relocations this way.
+HARDEN_LD = -no-pie $(GOLD)
 endif
 REACH_LOG = -DREACH_LOG='"$(abspath $(B))/logs/reached"'
 $(B)/tests/reach/record.o: EXTRA += $(REACH_LOG)
@@ -335,7 +337,7 @@ ifdef SHARED
 TEST_SHARED = $(abspath $(B))/libxendeck.so
 $(TEST_SHARED): $(call objs,$(CORE) $(BACKENDS) $(TUI)) $(REACH)
 	@$(info $()  LD    $(B)/$(@F))
-	@$(CC) -shared $(LDFLAGS) $(REACH_LD) -o $@ $^ $(LIBS)
+	@$(CC) -shared $(GOLD) $(LDFLAGS) $(REACH_LD) -o $@ $^ $(LIBS)
 else
 TEST_STATIC = $(ARCHIVES)
 endif
