@@ -75,10 +75,10 @@ siteline_kb(const char *size)
 void
 siteline_split(struct siteline *line, struct arena *a, const char *text)
 {
-	char *rest = arena_strdup(a, text), *tail = strstr(rest, " ; ");
+	char *rest = arena_strdup(a, text), *tail = strstr(rest, "; ");
 
 	line->text = arena_strdup(a, text);
-	line->tail = tail != NULL ? tail + strlen(" ; ") : "";
+	line->tail = tail != NULL ? tail + strlen("; ") : "";
 	if (tail != NULL)
 		*tail = '\0';
 	line->nwords = 0;
