@@ -224,6 +224,13 @@ add_start(struct change *c)
 /* --- The conversion --- */
 
 static int
+refuse_outdated(const struct change *c, const struct host *h)
+{
+	return remedy_refuse(c->err, remedy_for_replica(c->m, c->vm, h), c->m,
+	    "%s has outdated disks of %s;", h->name, c->vm->name);
+}
+
+static int
 check_copies(const struct change *c)
 {
 	const char *vm = c->vm->name;
@@ -232,9 +239,7 @@ check_copies(const struct change *c)
 		if (h->cluster != c->vm->cluster || h->id == c->host)
 			continue;
 		if (replicate_must_demote(c->m, c->vm, h->id))
-			return remedy_refuse(c->err,
-			    remedy_for_replica(c->m, c->vm, h), c->m,
-			    "%s has outdated disks of %s;", h->name, vm);
+			return refuse_outdated(c, h);
 		if (h->id != c->peer && replicaduty_has_had(c->m, c->vm, h->id))
 			return err_set(c->err, ERR_REFUSED,
 			    "a mirror has no third copy; first run: xendeck "
@@ -356,6 +361,9 @@ follow_round(struct change *c, const struct request *round)
 	const struct stepargs a = stepcodec_read(&c->mem, round->body);
 	char pool[DISK_PATH_MAX], twin_pool[DISK_PATH_MAX];
 
+	/* It finds such disks even on a host that has lost its record. */
+	if (taskstep_of(round)->id == TASKSTEP_DEMOTE)
+		return refuse_outdated(c, model_host(c->m, c->peer));
 	for (size_t i = 0; i < a.replica.disks.n; i++) {
 		const struct replicated_disk *d = &a.replica.disks.v[i];
 		const struct volume *v = pool_volume(c->m, c->host, d->path);
