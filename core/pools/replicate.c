@@ -500,6 +500,12 @@ refuse_volume(const struct round *r, const struct volume *v, struct err *err)
 			    "%s has disks of its own for %s, which may be "
 			    "newer;",
 			    host, vm);
+	if (marks_is_kind(v->name, MARKS_REPLICA))
+		return err_set(err, ERR_REFUSED,
+		    "%s on %s is the replica of another disk of that name; "
+		    "choose another pool with --pool, or see xendeck replica "
+		    "list",
+		    v->path, host);
 	return vmdisk_refuse_taken(r->m, v, err);
 }
 

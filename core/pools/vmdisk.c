@@ -497,6 +497,11 @@ vmdisk_refuse_taken(const struct model *m, const struct volume *v,
 	if (unread_check(m, v->host, err) != 0)
 		return err_prefix(err,
 		    "%s exists already, and a stopped VM may use it", v->path);
+	if (!model_has_fresh_defs(m, v->host))
+		return err_set(err, ERR_UNREACHABLE,
+		    "%s exists already, and a stopped VM may use it: %s has "
+		    "not reported its definitions",
+		    v->path, host);
 	return err_set(err, ERR_REFUSED,
 	    "%s exists already on %s, and no VM uses it. This sets it aside, "
 	    "and keeps its data: xendeck volume delete %s --on %s",
