@@ -73,12 +73,12 @@ filler_finish(struct sink *s, char sum[CKSUM_TEXT], struct err *err)
 int
 overwrite_step_check(struct taskrun *t, struct err *err)
 {
-	struct disk d = { t->args.host, t->args.path, t->args.format };
+	const struct disk d = { t->args.host, t->args.path,
+		t->args.format[0] != '\0' ? t->args.format : "raw" };
 	int64_t bytes;
 
 	if (t->args.backup.vdev[0] == '\0')
 		return disk_check_readable(t, &d, err);
-	d.format = "raw";
 	bytes = disk_size(t, &d, err);
 	if (bytes < 0)
 		return -1;

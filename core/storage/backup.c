@@ -27,12 +27,13 @@
 #include "core/storage/snapshot.h"
 #include "core/storage/storenews.h"
 
-/* The VM's format for that path; NULL if its definition lacks the disk. */
+/* The VM's format for that device; NULL if its definition lacks the disk. */
 static const char *
-defined_format(const struct def *def, const char *path)
+defined_format(const struct def *def, const char *device)
 {
-	char other[DISK_PATH_MAX];
+	char path[DISK_PATH_MAX], other[DISK_PATH_MAX];
 
+	diskspec_canonical(path, device);
 	for (size_t i = 0; i < def->ndisks; i++)
 		if (vmdisk_path(other, &def->disks[i], NULL) == 0 &&
 		    strcmp(other, path) == 0)
@@ -176,7 +177,7 @@ put_disk(struct task *t, const struct obs_disk *d, const struct def *def,
 	const char *format;
 	struct buf *args;
 
-	if (vmdisk_path(path, d, err) != 0)
+	if (vmdisk_device(path, m, t->host, d, err) != 0)
 		return -1;
 	if (d->vdev == NULL ||
 	    d->vdev[strspn(d->vdev, ARGV_LOWER ARGV_DIGITS)] != '\0')
@@ -239,7 +240,7 @@ put_omitted(struct task *t, const struct obs_disk *d, const struct def *def,
 	const struct volume *v;
 	const char *format;
 
-	vmdisk_path(path, d, NULL);
+	vmdisk_device(path, m, t->host, d, NULL);
 	format = vmdisk_copy_format(path, defined_format(def, path));
 	pool_route(t, m, t->host, path);
 	STEP_PUT(&t->args,
@@ -281,23 +282,39 @@ check_unwritten(const struct vm *vm, uint32_t host, const struct obs_disk *d,
 	    other->name, v->path, vm->name, other->name);
 }
 
+static size_t
+count_attached(const struct vm *vm)
+{
+	return vm->ncopies > 0 ? vm->detail.ndisks : 0;
+}
+
+/* Disk i, counting the attached ones and then the definition's. NULL if it is
+ * not the VM's own, or has been counted already. */
+static const struct obs_disk *
+disk_at(const struct vm *vm, const struct def *def, size_t i)
+{
+	size_t attached = count_attached(vm);
+	const struct obs_disk *d =
+	    i < attached ? &vm->detail.disks[i] : &def->disks[i - attached];
+
+	if (!vmdisk_is_own(d) ||
+	    (attached > 0 && i >= attached && has_vdev(&vm->detail, d->vdev)))
+		return NULL;
+	return d;
+}
+
 /* Those that are attached, and those that only the definition has, which need
  * no snapshot. */
 static int
 put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
     const char *exclude, const struct model *m, struct err *err)
 {
-	size_t attached = vm->ncopies > 0 ? vm->detail.ndisks : 0, n = 0,
-	       omitted = 0;
+	size_t attached = count_attached(vm), n = 0, omitted = 0;
 
 	for (size_t i = 0; i < attached + def->ndisks; i++) {
-		const struct obs_disk *d = i < attached ?
-		    &vm->detail.disks[i] :
-		    &def->disks[i - attached];
+		const struct obs_disk *d = disk_at(vm, def, i);
 
-		if (!vmdisk_is_own(d) ||
-		    (attached > 0 && i >= attached &&
-			has_vdev(&vm->detail, d->vdev)))
+		if (d == NULL)
 			continue;
 		if (backup_excludes(exclude, d)) {
 			put_omitted(t, d, def, m);
@@ -461,8 +478,35 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	return rc;
 }
 
-/* No VM is shut down unless it can start again, and one of its stores can take
- * the backup. */
+/* A step for each disk that the backup will read. */
+static void
+add_disk_checks(struct task *t, const struct vm *vm, const char *exclude,
+    const struct model *m)
+{
+	uint32_t host = backup_live_host(vm, m), def_host;
+	const struct def *def = vmdisk_any_definition(&def_host, vm, m, NULL);
+
+	for (size_t i = 0; def != NULL && i < count_attached(vm) + def->ndisks;
+	     i++) {
+		const struct obs_disk *d = disk_at(vm, def, i);
+		char path[DISK_PATH_MAX];
+		struct task_step *s;
+
+		if (d == NULL || backup_excludes(exclude, d) ||
+		    vmdisk_device(path, m, host, d, NULL) != 0)
+			continue;
+		pool_route(t, m, host, path);
+		s = task_step(t, TASK_PREPARE, TASKSTEP_DEVICE_CHECK,
+		    "check that %s can be read", path);
+		s->host = host;
+		STEP_PUT(&s->args, .path = path,
+		    .format =
+			vmdisk_copy_format(path, defined_format(def, path)));
+	}
+}
+
+/* No VM is shut down unless it can start again, one of its stores can take the
+ * backup, and its disks can be read. */
 static int
 add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
     struct backup_set s, const struct backup_how *how, const struct model *m,
@@ -496,6 +540,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	}
 	task_step(&t, TASK_PREPARE, TASKSTEP_CHECK_STORES,
 	    "check the backup store of %s", vm->name);
+	add_disk_checks(&t, vm, how->exclude, m);
 	task_add(p, &t, "back up %s", backup_label(label, s, t.conf));
 	if (downtime_begin(down, p, vm, m, err) != 0)
 		return -1;
