@@ -11,6 +11,7 @@
 
 #include "backends/pool/hostpair.h"
 #include "backends/pool/sectors.h"
+#include "core/base/ranges.h"
 #include "core/base/str.h"
 #include "core/commands/argv.h"
 #include "core/config/poolkind.h"
@@ -52,6 +53,22 @@ insist(struct taskrun *t, const char *host, const char *const *words,
 {
 	return hostcall_with(t, host, words, HOSTCALL_INSIST, err) != NULL ? 0 :
 									     -1;
+}
+
+int64_t
+drbd_ask_size(struct taskrun *t, const char *host, const char *path,
+    struct err *err)
+{
+	const char *answer = hostcall_with(t, host,
+	    TOOL_ARGV("drbd_size", path), HOSTCALL_INSIST, err);
+	int64_t bytes;
+
+	if (answer == NULL)
+		return -1;
+	if (ranges_number(&bytes, answer, '\0') != NULL && bytes > 0)
+		return bytes;
+	return err_set(err, ERR_FAILED, "%s did not report the size of %s",
+	    host, path);
 }
 
 /* For a new side. The answer goes into the other host's resource file. */
@@ -264,15 +281,14 @@ drbd_add_side(struct taskrun *t, const char *path, const char *survivor,
 	if (ask_side(&begun, t, empty.host, path, NULL) == 0 &&
 	    check_same_minor(old, &begun, path, err) != 0)
 		return -1;
-	if ((size = hostcall(t, survivor, TOOL_ARGV("drbd_size", path), err)) ==
-	    NULL)
+	if ((how.bytes = drbd_ask_size(t, survivor, path, err)) < 0)
 		return -1;
+	size = taskrun_decimal(t, how.bytes);
 	if (!str_same(fresh->thin, "-") &&
 	    insist(t, empty.host,
 		TOOL_ARGV("drbd_check_room", empty.pool, size, path), err) != 0)
 		return -1;
 	r.minor = old->minor;
-	how.bytes = strtoll(size, NULL, 10);
 	if (rewrite(t, &r, old, err) != 0 ||
 	    insist(t, survivor, TOOL_ARGV("drbd_current", path), err) != 0 ||
 	    write_side(t, &r, fresh,

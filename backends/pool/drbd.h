@@ -13,6 +13,10 @@ int drbd_change(struct taskrun *t, const char *host, const char *const *words,
 /* The rest needs no layer line, and can be repeated after any failure. A path
  * is /dev/drbd/by-res/NAME. */
 
+/* In bytes; -1 and why. */
+int64_t drbd_ask_size(struct taskrun *t, const char *host, const char *path,
+    struct err *err);
+
 struct drbd_side {
 	const char *host;
 	const char *pool; /* "GROUP" or "GROUP/THIN-POOL" */

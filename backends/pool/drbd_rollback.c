@@ -5,9 +5,9 @@
 #include "backends/pool/drbd_rollback.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "backends/pool/changes.h"
+#include "backends/pool/drbd.h"
 #include "backends/pool/hostcall.h"
 #include "backends/pool/rangecopy.h"
 #include "core/base/units.h"
@@ -35,14 +35,16 @@ ask(const struct rollback *r, const char *op, struct err *err)
 static int
 list_ranges(struct rollback *r, struct err *err)
 {
-	const char *lv = ask(r, "drbd_below", err), *size;
+	const char *lv = ask(r, "drbd_below", err);
+	int64_t bytes;
 
-	if (lv == NULL || (size = ask(r, "drbd_size", err)) == NULL ||
+	if (lv == NULL ||
+	    (bytes = drbd_ask_size(r->t, r->host, r->path, err)) < 0 ||
 	    ask(r, "drbd_fit_snapshot", err) == NULL ||
 	    changes_since(&r->differ, NULL, &(struct ranges){ .v = NULL }, r->t,
 		r->host, lv, r->snapshot, err) != 0)
 		return -1;
-	r->differ.disk_bytes = strtoll(size, NULL, 10);
+	r->differ.disk_bytes = bytes;
 	return 0;
 }
 
