@@ -10,6 +10,7 @@
 #include <ftw.h>
 #include <glob.h>
 #include <limits.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -46,6 +47,7 @@ static struct {
 	int home, output, out, err; /* the last two are the test's own */
 	struct conf conf;
 	bool in_step;
+	taskrun_step *function; /* in place of the step; or NULL */
 	uint64_t tasks;
 	struct buf said;
 	int status;
@@ -138,6 +140,21 @@ collect_output(void)
 	assert_int_equal(ftruncate(rig.output, 0), 0);
 }
 
+static int
+run_function(const char *state, const char *body)
+{
+	struct taskrun t = { .conf = &rig.conf, .state = state };
+	struct err err = { 0 };
+	int rc;
+
+	t.args = stepcodec_read(&t.mem, body);
+	signal(SIGPIPE, SIG_IGN);
+	if ((rc = rig.function(&t, &err)) != 0)
+		fprintf(stderr, "%s\n", err.msg);
+	arena_free(&t.mem);
+	return rc != 0;
+}
+
 /* Returns its exit status. */
 static int
 run_step(char *name, char *body)
@@ -150,7 +167,9 @@ run_step(char *name, char *body)
 	direct_output(rig.output, rig.output);
 	rig.in_step = true;
 	calls_begin_step(name);
-	status = taskexec_run(&rig.conf, state, (char *[]){ name, body, NULL });
+	status = rig.function != NULL ?
+	    run_function(state, body) :
+	    taskexec_run(&rig.conf, state, (char *[]){ name, body, NULL });
 	if (trial->dead)
 		status = KILLED;
 	calls_end_step();
@@ -238,6 +257,21 @@ sweep_step(enum taskstep_id id, const char *host, const struct stepargs *args)
 	sweep_task_init(&t, host);
 	stepcodec_write(&task_step(&t, TASK_MOVE, id, "the step")->args, args);
 	return sweep_task(&t);
+}
+
+bool
+sweep_function(taskrun_step *function, const struct stepargs *args)
+{
+	struct buf body = BUF_INIT(TASK_MAX);
+
+	buf_puts(&body, "\n");
+	stepcodec_write(&body, args);
+	begin_job();
+	rig.function = function;
+	rig.status = run_step((char[]){ "of the test" }, body.p);
+	rig.function = NULL;
+	buf_free(&body);
+	return rig.status == 0;
 }
 
 static void

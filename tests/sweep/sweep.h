@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "backends/step/taskrun.h"
 #include "core/commands/stepcodec.h"
 #include "core/commands/task.h"
 #include "tests/lib/unit.h"
@@ -85,6 +86,10 @@ bool sweep_plan(const struct plan *p);
 	sweep_step(TASKSTEP_##id, host, &(struct stepargs){ __VA_ARGS__ })
 bool
 sweep_step(enum taskstep_id id, const char *host, const struct stepargs *args);
+/* The same for a function that is only a part of some steps. */
+#define SWEEP_FUNCTION(function, ...)                                          \
+	sweep_function(function, &(struct stepargs){ __VA_ARGS__ })
+bool sweep_function(taskrun_step *function, const struct stepargs *args);
 /* Whether a step of the last task has printed that, as its result or error. */
 bool sweep_said(const char *text);
 const char *sweep_output(void);
