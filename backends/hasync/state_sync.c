@@ -164,16 +164,6 @@ rank_of_copy(int64_t *rank, struct err *err)
 	return rc;
 }
 
-/* A higher term, or the last rank of this one, is of the host's own making. */
-static bool
-is_copy_since(int64_t rank, int64_t least)
-{
-	const int64_t next_term =
-	    (least / LOCAL_STATE_TERM + 1) * LOCAL_STATE_TERM;
-
-	return rank >= least && rank < next_term - 1;
-}
-
 static int
 await_rank(struct peer_link *p, int64_t least, struct err *err)
 {
@@ -182,7 +172,7 @@ await_rank(struct peer_link *p, int64_t least, struct err *err)
 
 	p->tool.stall_ms = AWAIT_MS;
 	while (peer_link_rank(p, &rank, err) == 0) {
-		if (is_copy_since(rank, least))
+		if (local_state_is_copy_since(rank, least))
 			return 0;
 		if (tool_now_ms() >= end_ms)
 			return err_set(err, ERR_FAILED,

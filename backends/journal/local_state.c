@@ -61,6 +61,16 @@ local_state_copy_rank(int64_t term, int64_t serial)
 	return term * LOCAL_STATE_TERM + serial % (LOCAL_STATE_TERM - 1);
 }
 
+/* A higher term, or the last rank of this one, is of the host's own making. */
+bool
+local_state_is_copy_since(int64_t rank, int64_t least)
+{
+	const int64_t next_term =
+	    (least / LOCAL_STATE_TERM + 1) * LOCAL_STATE_TERM;
+
+	return rank >= least && rank < next_term - 1;
+}
+
 int64_t
 local_state_rank(const struct local_state *s)
 {

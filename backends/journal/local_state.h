@@ -26,6 +26,9 @@ int local_state_init(struct local_state *s, struct err *err);
 #define LOCAL_STATE_GUARD INT64_MAX /* guard runs there now */
 
 int64_t local_state_copy_rank(int64_t term, int64_t serial);
+/* Whether a host of that rank has the copy `least`, or a later one of its term.
+ */
+bool local_state_is_copy_since(int64_t rank, int64_t least);
 int64_t local_state_rank(const struct local_state *s);
 /* The same without LOCAL_STATE_GUARD; 0 if there is none. */
 int64_t local_state_stored_rank(const struct local_state *s);
