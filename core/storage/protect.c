@@ -20,8 +20,7 @@ protect_is_name_elsewhere(const char *name, uint32_t cluster,
     const struct model *m)
 {
 	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
-		if (i != cluster &&
-		    model_vm_alike(m, i, &(struct uuid){ { 0 } }, name) != NULL)
+		if (i != cluster && vmdisk_existing(m, i, name) != NULL)
 			return true;
 	return false;
 }
@@ -54,11 +53,22 @@ protect_key(char out[CONFKEY_TEXT], enum conf_section_id section,
 	return false;
 }
 
+uint32_t
+protect_own_host(const struct vm *vm, const struct model *m)
+{
+	uint32_t host = devreach_origin(m, vm);
+
+	if (host != MODEL_NONE)
+		return host;
+	return vmdisk_any_definition(&host, vm, m, NULL) != NULL ? host :
+								   MODEL_NONE;
+}
+
 static bool
 is_peer(const struct vm *vm, uint32_t host, const struct model *m)
 {
 	return model_host(m, host)->cluster == vm->cluster &&
-	    host != devreach_origin(m, vm);
+	    host != protect_own_host(vm, m);
 }
 
 const struct pool *
@@ -105,8 +115,8 @@ protect_promised_kb(const struct model *m)
 		const struct hostfilter hosts = replicaduty_hosts(m, vm);
 
 		FOR_EACH_HOST_IN (h, &hosts, m)
-			if (is_peer(vm, h->id, m) &&
-			    replicaduty_wants(m, vm, h->id))
+			if (replicaduty_wants(m, vm, h->id) &&
+			    is_peer(vm, h->id, m))
 				kb[h->id] += vm->def_mem_kb;
 	}
 	return kb;

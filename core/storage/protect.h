@@ -15,6 +15,9 @@ bool protect_is_name_elsewhere(const char *name, uint32_t cluster,
     const struct model *m);
 bool protect_has_namesake(const struct vm *vm, const struct model *m);
 
+/* The host that has its disks, also if it has never been seen to run; or
+ * MODEL_NONE. */
+uint32_t protect_own_host(const struct vm *vm, const struct model *m);
 /* The host's thin or ZFS pool with most space; or NULL. */
 const struct pool *
 protect_pool_for_copies(uint32_t host, const struct model *m);

@@ -15,7 +15,6 @@
 #include "core/config/confinherit.h"
 #include "core/create/relocate.h"
 #include "core/model/defdiff.h"
-#include "core/model/devreach.h"
 #include "core/model/libvirt.h"
 #include "core/model/mirror.h"
 #include "core/pools/diskmove.h"
@@ -336,7 +335,7 @@ find_host(struct protect *p, struct first *f)
 	if ((f->replica = r.to) == MODEL_NONE)
 		return -1;
 	if (model_host(p->m, r.to)->cluster != f->vm->cluster ||
-	    r.to == devreach_origin(p->m, f->vm))
+	    r.to == protect_own_host(f->vm, p->m))
 		return err_set(p->err, ERR_USAGE,
 		    "--replica: expected another host of the cluster of %s",
 		    f->vm->name);
@@ -394,14 +393,15 @@ static void
 warn_of_other_pool(const struct protect *p, const struct first *f)
 {
 	const char *wanted = option(p, "--pool");
+	uint32_t from = protect_own_host(f->vm, p->m);
 
+	if (wanted == NULL || from == MODEL_NONE)
+		return;
 	FOR_EACH_HOST (h, p->m) {
-		struct diskmove disks = { p->m, f->vm,
-			.from = devreach_origin(p->m, f->vm), .to = h->id };
+		struct diskmove disks = { p->m, f->vm, from, .to = h->id };
 		const struct pool *pool;
 
-		if (wanted == NULL || h->cluster != f->vm->cluster ||
-		    disks.from == MODEL_NONE || disks.from == h->id ||
+		if (h->cluster != f->vm->cluster || h->id == from ||
 		    (f->replica != MODEL_NONE && f->replica != h->id))
 			continue;
 		diskmove_list(&disks);
