@@ -432,41 +432,46 @@ has_used(struct taskrun *t, const char *cluster,
 	return false;
 }
 
-/* Reports a store that fails, or lacks all the repositories that this machine
- * has used there. It opens none of them. */
-static void
-check_store(struct store *s, const char *cluster)
+/* Returns -1 for a store that fails, or lacks all the repositories that this
+ * machine has used there. It opens none of them. */
+static int
+check_store(struct store *s, const char *cluster, struct err *err)
 {
 	struct taskrun *t = &s->t;
 	const char *store = taskrun_store(t);
 	struct repository_names used = { 0 };
-	struct err err;
 
-	if (store[0] == '/' && storemount_check(store, &err) != 0) {
-		print_error(t, &err);
-		return;
-	}
 	s->seen = (struct browsed){ 0 };
-	if (backup_browse(&s->seen, t, cluster, &err) != 0) {
-		print_error(t, &err);
-		return;
-	}
+	if ((store[0] == '/' && storemount_check(store, err) != 0) ||
+	    backup_browse(&s->seen, t, cluster, err) != 0)
+		return -1;
 	if (s->seen.vms.n > 0)
-		return;
+		return 0;
 	repository_add_entries(&used, t,
 	    taskrun_text(t, "%s/%s", taskrun_store_cache(t), cluster));
 	/* A login that allows only borg shows no folders. */
-	if (store[0] != '/' &&
-	    catalog_fetch(&s->catalog, t, cluster, &err) != 0) {
-		if (err.kind == ERR_UNREACHABLE || used.n == 0)
-			print_error(t, &err);
-	} else if (store[0] == '/' && has_used(t, cluster, &used)) {
-		err_set(&err, ERR_FAILED,
+	if (store[0] != '/' && catalog_fetch(&s->catalog, t, cluster, err) != 0)
+		return err->kind == ERR_UNREACHABLE || used.n == 0 ? -1 : 0;
+	if (store[0] == '/' && has_used(t, cluster, &used))
+		return err_set(err, ERR_FAILED,
 		    "cannot find any backup in %s, which has had some; check "
 		    "that its disk is mounted",
 		    store);
-		print_error(t, &err);
+	return 0;
+}
+
+static void
+print_check(struct store *s, const char *cluster)
+{
+	struct err err;
+	const char *error = "";
+
+	if (check_store(s, repository_encode(&s->t, cluster), &err) != 0) {
+		print_error(&s->t, &err);
+		error = err.msg;
 	}
+	printf("\tchecked\t%s\t%s\t%.*s\n", cluster, taskrun_store_name(&s->t),
+	    (int)strcspn(error, "\n"), error);
 }
 
 static int
@@ -505,7 +510,7 @@ backups_list(struct taskrun *t)
 	for (const char *name = strtok_r(clusters, "\n", &rest);
 	     rc == 0 && name != NULL; name = strtok_r(NULL, "\n", &rest)) {
 		for (size_t i = 0; checks && i < stores.n; i++)
-			check_store(&stores.v[i], repository_encode(t, name));
+			print_check(&stores.v[i], name);
 		if (!checks)
 			rc = list_cluster(t, &stores, name, &err);
 	}

@@ -337,6 +337,9 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 	else if (strcmp(kind, "newest") == 0 && cluster != CONF_NO_CLUSTER)
 		inv->newest[inv->nnewest++] = (struct newest_backup){ cluster,
 			f[1], store_of(f[2]), number(f[3]) };
+	else if (strcmp(kind, "checked") == 0 && cluster != CONF_NO_CLUSTER)
+		inv->checks[inv->nchecks++] =
+		    (struct store_check){ cluster, store_of(f[1]), f[2] };
 	else if (strcmp(kind, "ruined") == 0 && cluster != CONF_NO_CLUSTER)
 		inv->ruined[inv->nruined++] =
 		    (struct ruined_repository){ cluster, f[1], store_of(f[2]) };
@@ -627,6 +630,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	inv->manifests =
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
 	inv->stores = room_for(&inv->mem, copy, "store", sizeof *inv->stores);
+	inv->checks = room_for(&inv->mem, copy, "checked", sizeof *inv->checks);
 	inv->newest = room_for(&inv->mem, copy, "newest", sizeof *inv->newest);
 	inv->ruined = room_for(&inv->mem, copy, "ruined", sizeof *inv->ruined);
 	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);

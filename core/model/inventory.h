@@ -114,6 +114,13 @@ struct store_size {
 	int64_t size_kb, free_kb;
 };
 
+/* Of a cluster's part of a store, for WANT_STORE_CHECK. */
+struct store_check {
+	uint32_t cluster;
+	const char *store;
+	const char *error; /* or "" */
+};
+
 /* Of a repository that was just read. */
 struct newest_backup {
 	uint32_t cluster;
@@ -182,6 +189,8 @@ struct inventory {
 	size_t npools, nvolumes, ntemplates, nbackups;
 	struct store_size *stores;
 	size_t nstores;
+	struct store_check *checks;
+	size_t nchecks;
 	struct newest_backup *newest;
 	size_t nnewest;
 	struct ruined_repository *ruined;

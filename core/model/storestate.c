@@ -11,6 +11,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/diskid.h"
 #include "core/model/hostshare.h"
+#include "core/model/inventory.h"
 
 const char *
 storestate_format(char out[STORESTATE_TEXT], const struct storestate *s)
@@ -127,6 +128,56 @@ storestate_warning(char out[NOTICE_TEXT], const struct model *m,
 		    " %% used)",
 		    store, units_text_kb(size, s.free_kb), s.percent);
 	return out;
+}
+
+/* --- Failed checks --- */
+
+static const char *
+fault_name(char out[NOTICE_KEY], const struct conf *conf, const char *store)
+{
+	char name[NOTICE_KEY];
+
+	snprintf(out, NOTICE_KEY, "%.16s/fault", name_of(name, conf, store));
+	return out;
+}
+
+const struct notice *
+storestate_fault(const struct model *m, uint32_t cluster, const char *store)
+{
+	char name[NOTICE_KEY];
+
+	return notice_find(m, NOTICE_STORE, cluster,
+	    fault_name(name, model_conf(m), store));
+}
+
+/* The host's own state shows these faults, and also their end. */
+static bool
+is_fault_of_host(const struct model *m, const struct store_check *c)
+{
+	uint32_t host = storestate_host(m, c->cluster, c->store);
+
+	return backupstate_lacking_host(m, c->store) != NULL ||
+	    (host != MODEL_NONE && model_host(m, host)->health != HOST_LIVE);
+}
+
+void
+storestate_review(const struct model *m, const struct notice_sink *to)
+{
+	const struct inventory *inv = inventory_of(m);
+	char name[NOTICE_KEY];
+
+	for (size_t i = 0; i < inv->nchecks; i++) {
+		const struct store_check *c = &inv->checks[i];
+		struct notice n = notice_now(m, NOTICE_STORE, c->cluster,
+		    fault_name(name, model_conf(m), c->store),
+		    is_fault_of_host(m, c) ? "" : c->error);
+
+		if (n.text[0] == '\0')
+			n.until_ms = 0;
+		if (n.until_ms != 0 ||
+		    storestate_fault(m, c->cluster, c->store) != NULL)
+			to->put(to->arg, &n);
+	}
 }
 
 /* --- Where it lies --- */

@@ -40,6 +40,12 @@ storestate_room(struct storestate *s, const struct model *m, const char *store);
 const char *storestate_warning(char out[NOTICE_TEXT], const struct model *m,
     uint32_t cluster, const char *store);
 
+/* Keeps or withdraws the errors of the inventory's checks of stores. */
+void storestate_review(const struct model *m, const struct notice_sink *to);
+/* The error of the store's last check; or NULL. */
+const struct notice *
+storestate_fault(const struct model *m, uint32_t cluster, const char *store);
+
 /* The host that is the server of that URL; or MODEL_NONE. */
 uint32_t
 storestate_server(const struct conf *conf, const struct confstore_url *u);

@@ -65,6 +65,7 @@ enum remedy_id {
 	REMEDY_TEST_REPLICA,
 	REMEDY_SET_CLOCK,
 	REMEDY_ADD_REPLICA,
+	REMEDY_MOVE_FOR_REPLICA,
 	REMEDY_SET_MAX_LOSS,
 	REMEDY_MIRROR,
 	REMEDY_END_MIRROR,
@@ -90,6 +91,7 @@ enum remedy_id {
 	REMEDY_EDIT_EXCLUDE,
 	REMEDY_ADD_STORE,
 	REMEDY_FREE_STORE,
+	REMEDY_REPAIR_STORE,
 	REMEDY_MAKE_SHEET,
 	REMEDY_PROTECT_ALL,
 	REMEDY_SHOW_GAPS,
@@ -234,6 +236,9 @@ const char *remedy_kind_name(const struct remedy *r);
 
 /* Whether a failover needs the operator's word that this host is off. */
 bool remedy_needs_confirmation(const struct model *m, const struct host *h);
+/* Whether the inventory shows that the VM can get a replica only after a move
+ * into another pool of its host. */
+bool remedy_needs_move(const struct model *m, const struct vm *vm);
 /* Whether Pacemaker should run the cluster's guard, and does not. */
 bool remedy_lacks_guard(const struct model *m, uint32_t cluster);
 

@@ -2,13 +2,16 @@
  * would refuse the obvious command. */
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/model/alone.h"
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
+#include "core/model/diskid.h"
 #include "core/model/hostneeds.h"
 #include "core/model/hostoff.h"
+#include "core/model/inventory.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
@@ -135,6 +138,47 @@ remedy_for_replica(const struct model *m, const struct vm *vm,
 	if (h->id != vm->host && current_absent_peer(m, vm) != MODEL_NONE)
 		return (struct remedy){ REMEDY_REPLICATE_TO, vm, .host = h };
 	return (struct remedy){ REMEDY_REPLICATE, vm, .host = h };
+}
+
+static bool
+has_pool_for_replicas(const struct inventory *inv, uint32_t host)
+{
+	for (size_t i = 0; i < inv->npools; i++)
+		if (inv->pools[i].host == host &&
+		    inv->pools[i].kind->keeps_marks)
+			return true;
+	return false;
+}
+
+static bool
+is_in_plain_pool(const struct inventory *inv, const struct volume *v)
+{
+	for (const struct pool *p = inv->pools; p < inv->pools + inv->npools;
+	     p++)
+		if (p->host == v->host && inventory_is_in(v, p))
+			return !p->kind->keeps_marks;
+	return false;
+}
+
+bool
+remedy_needs_move(const struct model *m, const struct vm *vm)
+{
+	const struct inventory *inv = inventory_of(m);
+	uint32_t host = vm->ncopies > 0 ? vm->host : vm->def_host;
+	const struct def *d =
+	    has_pool_for_replicas(inv, host) ? def_of_vm(m, vm, host) : NULL;
+	struct diskid id;
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		if (d->disks[i].readonly || d->disks[i].target == NULL)
+			continue;
+		diskid_of(&id, m, host, &d->disks[i]);
+		FOR_EACH_KIN (v, inv, host, id.name)
+			if (str_same(v->path, id.name) &&
+			    is_in_plain_pool(inv, v))
+				return !mirror_has(m, vm);
+	}
+	return false;
 }
 
 /* Returns a live host if all of those are in maintenance; else NULL. */

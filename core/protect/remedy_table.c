@@ -107,6 +107,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Correct the clocks of the hosts" },
 	[REMEDY_ADD_REPLICA] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --replica auto" },
+	[REMEDY_MOVE_FOR_REPLICA] = { REMEDY_IS_COMMAND,
+	    .words = "protect %Q --replica auto --move",
+	    .note = "That moves %V into a thin pool, with a short shutdown" },
 	[REMEDY_SET_MAX_LOSS] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --max-loss auto" },
 	[REMEDY_MIRROR] = { REMEDY_IS_COMMAND, .words = "protect %Q --mirror" },
@@ -164,6 +167,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_ADD_STORE] = { REMEDY_IS_MANUAL, .words = "",
 	    .note = "Add a store on another machine with: xendeck protect %Q "
 		    "--store STORES" },
+	[REMEDY_REPAIR_STORE] = { REMEDY_IS_MANUAL, .words = "doctor",
+	    .note = "Mount or repair the backup store, or its login" },
 	[REMEDY_FREE_STORE] = { REMEDY_IS_MANUAL, .words = "backup prune",
 	    .note = "Enlarge the store, or keep fewer backups. An append-only "
 		    "store also needs borg compact on its server" },

@@ -116,6 +116,19 @@ open_failure(struct gap *g, const struct conf_backup *rule, const char *store,
 		g->remedy.id = REMEDY_STOP_MODE;
 }
 
+/* A later backup there shows that the store works again. */
+static void
+judge_check(struct gap *g, const char *store, const struct model *m)
+{
+	const struct notice *fault = storestate_fault(m, g->vm->cluster, store);
+	const struct notice *backup =
+	    backupstate_notice(m, NOTICE_BACKUP, g->vm, store);
+
+	if (fault != NULL && backup != NULL &&
+	    notice_at_ms(backup) <= notice_at_ms(fault))
+		gap_open(g, GAP_STORE_FAILED, MODEL_NONE, fault->text, m);
+}
+
 static void
 judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
     const struct model *m)
@@ -133,6 +146,7 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 	if (has_lost_store(m, vm, store))
 		gap_open(g, GAP_STORE_LOST,
 		    backupstate_lacking_host(m, store)->id, NULL, m);
+	judge_check(g, store, m);
 	if (missing != NULL)
 		gap_open(g, GAP_BACKUP_MISSING, MODEL_NONE, missing->text, m);
 	if (damaged != NULL)

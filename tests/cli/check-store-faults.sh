@@ -19,6 +19,19 @@ mount -o remount,rw /run/store
 deck 0 c backup create db --yes
 in_order 'check the backup store' 'consistency: stopped' 'db runs on alpha'
 
+round='status knows what doctor has found'
+examine() { "$build/xendeck" -c "$tmp/c.conf" doctor >"$tmp/out" || :; }
+deck 0 c status
+mv /run/store/c /run/store/away
+examine
+says out 'A backup store fails'
+deck 6 c status
+says out 'cannot find any backup'
+mv /run/store/away /run/store/c
+examine
+lacks out 'cannot find any backup'
+deck 0 c status
+
 exhaustive || exit 0
 
 round='read-only'

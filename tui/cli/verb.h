@@ -173,6 +173,9 @@ int verb_session(const struct verb_ctx *ctx, struct session *s, bool acts);
 
 /* Renews the model's inventory, and waits for that. */
 void verb_read_inventory(struct session *s, struct inventory_want want);
+/* Notes in the journal what the inventory shows to be wrong with backups and
+ * stores, so that it counts whichever command has found it. */
+void verb_review_backups(struct session *s, bool knows_vms);
 
 /* The same for one that only looks: lets body work with it, and returns what that
  * returned. */

@@ -7,6 +7,7 @@
 
 #include "core/model/backupname.h"
 #include "core/model/backupstate.h"
+#include "core/model/storestate.h"
 #include "core/planner/prospect.h"
 #include "tui/call/call.h"
 #include "tui/call/file_operands.h"
@@ -131,14 +132,14 @@ note_finding(void *arg, const struct notice *n)
 		work_notice(r->work, n);
 }
 
-/* A missing or damaged backup counts, whichever command finds it. */
-static void
-review_backups(struct session *s, bool knows_vms)
+void
+verb_review_backups(struct session *s, bool knows_vms)
 {
 	struct review r = { s, NULL };
 	const struct notice_sink to = { note_finding, &r };
 
 	backupstate_review_damage(s->model, &to);
+	storestate_review(s->model, &to);
 	if (knows_vms)
 		backupstate_review(s->model, &to);
 	work_close(r.work);
@@ -169,7 +170,7 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 		    NULL);
 	verb_read_inventory(s, verb_call_wants(call));
 	if (verb_keeps(ctx))
-		review_backups(s, asks_hosts);
+		verb_review_backups(s, asks_hosts);
 	return 0;
 }
 

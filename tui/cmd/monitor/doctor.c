@@ -1,5 +1,5 @@
 /* doctor: runs the probes of core/doctor and prints its findings. It changes
- * nothing. */
+ * nothing, but the journal keeps what it finds of the backup stores. */
 #include <stdio.h>
 
 #include "core/base/mem.h"
@@ -146,7 +146,7 @@ report(const struct findings *f, const struct verb_call *call)
 }
 
 static int
-diagnose(struct session *s, const struct verb_call *call)
+diagnose(struct session *s, const struct verb_call *call, bool keeps)
 {
 	struct doctor d = { .m = s->model };
 	struct err err = { 0 };
@@ -178,13 +178,22 @@ diagnose(struct session *s, const struct verb_call *call)
 	doctor_free(&d);
 	alarms_free(alarms);
 	work_close(w);
+	if (keeps)
+		verb_review_backups(s, true);
 	return rc;
 }
 
 static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
-	return session_verb(ctx, call, diagnose);
+	struct session s;
+	int rc = verb_session(ctx, &s, false);
+
+	if (rc != 0)
+		return rc;
+	rc = diagnose(&s, call, verb_keeps(ctx));
+	session_close(&s);
+	return rc;
 }
 
 const struct verb verb_doctor = {
