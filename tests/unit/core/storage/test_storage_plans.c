@@ -77,6 +77,16 @@ purge(const struct plancall *c)
 }
 
 static int
+remove_volume(const struct plancall *c)
+{
+	const struct volume *v = plancall_volume(c, 0);
+	struct task t;
+
+	task_init(&t, c->plan, &c->site->conf, v->host);
+	return finish_task(c, &t, trash_remove(&t, c->told, v, c->m, c->err));
+}
+
+static int
 leave(const struct plancall *c)
 {
 	const struct volume *v = plancall_volume(c, 1);
@@ -247,7 +257,8 @@ restore(const struct plancall *c)
 static int
 tell_store(const struct plancall *c)
 {
-	storenews_put_all(c->told, 0, c->line.words[0], c->m);
+	storenews_put_all(c->told, plancall_flag(c, "other") ? 1 : 0,
+	    c->line.words[0], c->m);
 	return 0;
 }
 
@@ -391,6 +402,7 @@ static const struct plancommand commands[] = {
 	{ "delete", delete_vm },
 	{ "undelete", undelete },
 	{ "purge", purge },
+	{ "remove", remove_volume },
 	{ "leave", leave },
 	{ "repair", repair },
 	{ "add-repairs", add_repairs },
