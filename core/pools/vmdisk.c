@@ -394,7 +394,8 @@ add_uses(struct vmdisk_uses *x, const struct model *m, const struct vm *vm,
 	}
 }
 
-/* The attached and defined disks of the VMs that may use the volume. */
+/* The attached and defined disks of the VMs that may use the volume. Its own
+ * host may define a VM with other disks than the rest do. */
 static void
 find_uses(struct vmdisk_uses *x, const struct model *m, const struct volume *v)
 {
@@ -408,12 +409,18 @@ find_uses(struct vmdisk_uses *x, const struct model *m, const struct volume *v)
 	for (size_t i = 0; i < vms.n; i++) {
 		const struct vm *vm = vms.v[i];
 		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+		const struct def *here =
+		    model_host(m, v->host)->cluster == vm->cluster ?
+		    def_of_vm(m, vm, v->host) :
+		    NULL;
 
 		if (vm->ncopies > 0)
 			add_uses(x, m, vm, vm->host, vm->detail.disks,
 			    vm->detail.ndisks);
 		if (d != NULL)
 			add_uses(x, m, vm, vm->def_host, d->disks, d->ndisks);
+		if (here != NULL && here != d)
+			add_uses(x, m, vm, v->host, here->disks, here->ndisks);
 	}
 	x_free(vms.v);
 }
