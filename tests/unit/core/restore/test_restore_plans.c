@@ -2,6 +2,7 @@
 #include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/defdiff.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
 #include "core/restore/restoretest.h"
@@ -134,6 +135,19 @@ test_replica(const struct plancall *c)
 	    c->err);
 }
 
+/* The VM's own definition, as if a planner had left its disks as they are. */
+static int
+isolate(const struct plancall *c)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	buf_puts(&text, def_of_vm(c->m, plancall_vm(c), MODEL_NONE)->text);
+	rc = restoretest_isolate(&text, c->told, TEST_ID, c->err);
+	buf_free(&text);
+	return rc;
+}
+
 static int
 end_test(const struct plancall *c)
 {
@@ -179,6 +193,7 @@ static const struct plancommand commands[] = {
 	{ "rebuild", rebuild },
 	{ "test-backup", test_backup },
 	{ "test-replica", test_replica },
+	{ "isolate", isolate },
 	{ "end-test", end_test },
 	{ "sheet", sheet },
 	{ NULL },
