@@ -154,6 +154,7 @@ send_observation(struct builder *b, uint32_t host)
 	const char *name = b->site->conf.hosts[host].name;
 	const struct siteline *left =
 	    sitelines_find(&b->lines, name, "free", NULL);
+	char rebooting[OBS_NAME_MAX] = "";
 	struct obs o;
 
 	obs_init(&o);
@@ -166,7 +167,9 @@ send_observation(struct builder *b, uint32_t host)
 	o.host.mem_kb = siteline_kb("64G");
 	o.host.free_kb = siteline_kb(left != NULL ? left->words[0] : "32G");
 	o.host.whole = true;
-	o.host.rebooting = "";
+	FOR_EACH_LINE(vm, b, name, "reboots")
+	snprintf(rebooting, sizeof rebooting, "%s/", vm->words[0]);
+	o.host.rebooting = rebooting;
 	o.doms = arena_array(&o.mem, b->lines.n + 1, sizeof *o.doms);
 	add_domain(&o);
 	FOR_EACH_LINE(runs, b, name, "runs")

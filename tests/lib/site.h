@@ -23,6 +23,7 @@
  *	HOST is: down|off|silent|unlisted|kept  off is down with proof; silent
  *	                                        has reported no definitions
  *	HOST free: SIZE                         of its memory
+ *	HOST reboots: NAME                      xl is about to make it again
  *	HOST conf TEXT
  *	HOST pool KIND LOCATION: SIZE FREE [id= trait= real= metadata= sector=]
  *	HOST volume PATH: SIZE [used= id= thin= origin= backing= reserves=

@@ -21,6 +21,7 @@ static const struct kind {
 	{ "list", false, ADDS },
 	{ "is", true, 0 },
 	{ "free", true, 0 },
+	{ "reboots", true, 0 },
 	{ "conf", true, ADDS },
 	{ "pool", true, 2 },
 	{ "volume", true, 1 },

@@ -2,6 +2,7 @@
 #include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/jobs/ledger.h"
 #include "core/model/defdiff.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
@@ -102,8 +103,16 @@ rebuild(const struct plancall *c)
 	const struct rebuild r = { plancall_option(c, "pool"),
 		plancall_host(c, "on"), &without, without != NULL,
 		revival_of(c), tell, c->told };
-	size_t n = rebuild_plan(c->plan, &r, c->m);
+	size_t before = plancall_flag(c, "full") ? LEDGER_STEPS_MAX : 0, n;
+	struct request filler;
 
+	while (c->plan->n < before) {
+		request_init(&filler, REQ_PROBE);
+		plan_add(c->plan, &filler, NULL);
+	}
+	n = rebuild_plan(c->plan, &r, c->m);
+	if (before > 0 && c->plan->n == before)
+		plan_cut(c->plan, 0);
 	x_free(without);
 	return n > 0 ? 0 : err_set(c->err, ERR_FAILED, "nothing is restored");
 }
