@@ -453,17 +453,21 @@ add_uncovered(struct ranges *out, int64_t from, struct taskrun *t,
 	return rc;
 }
 
-/* The marks are equal only within the disk's old size. A replica never gets
- * smaller, so it may have old data behind that. */
+/* The marks are equal only within the smaller one. A replica never gets
+ * smaller, so it may have old data behind that; after a move, so may the disk.
+ */
 static int
 add_growth(struct ranges *out, struct taskrun *t, const struct replica_disk *d,
     const char *mark, struct err *err)
 {
-	int64_t from = d->base_here->bytes;
+	int64_t here = d->base_here->bytes, there = d->base_there->bytes;
+	int64_t from = here < there ? here : there;
 	struct ranges rest;
 
-	if (d->base_there->bytes > from) {
-		ranges_whole(&rest, d->base_there->bytes);
+	if (out->disk_bytes <= from)
+		return 0;
+	if (here != there) {
+		ranges_whole(&rest, here < there ? there : here);
 		ranges_keep_from(&rest, from / RANGES_GRAIN * RANGES_GRAIN);
 		ranges_unite(out, &rest);
 		ranges_free(&rest);
@@ -518,9 +522,7 @@ list_by_marks(struct ranges *out, struct ranges *data, struct taskrun *t,
 	    d->own_bytes > out->disk_bytes / RESEND_SHARE)
 		return err_set(err, ERR_FAILED,
 		    "the replica has many changes of its own");
-	if (out->disk_bytes > d->base_here->bytes)
-		return add_growth(out, t, d, mark, err);
-	return 0;
+	return add_growth(out, t, d, mark, err);
 }
 
 /* Whether comparing could do better than the attempt that failed with that. */
