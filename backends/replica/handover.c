@@ -494,16 +494,28 @@ take_landing_back(const struct movecopy *m, struct err *err)
 	return 0;
 }
 
-/* Whether the source has the VM's disks under their own names, and the target
- * has no domain of it. */
-static bool
-has_stayed(const struct movecopy *m)
+/* Whether both hosts have the VM's disks under their own names, and the target
+ * has no domain of it. Only a source that is off may leave that unanswered. */
+static int
+has_stayed(bool *stayed, const struct movecopy *m, struct err *err)
 {
+	struct taskrun *t = m->t;
+	struct guest g;
 	struct look v;
 
-	return volume_look(&v, m->t, m->source, m->v[m->n - 1].path, "raw",
-		   NULL) == 0 &&
-	    v.present && !runs_on_target(m);
+	*stayed = false;
+	if (volume_look(&v, t, m->target, m->v->name, "raw", err) != 0)
+		return -1;
+	if (!v.present || hostcall_is_off(t, m->source))
+		return 0;
+	if (guests_look(&g, t, m->target, t->args.about, err) != 0)
+		return -1;
+	if (g.present)
+		return 0;
+	if (volume_look(&v, t, m->source, m->v[m->n - 1].path, "raw", err) != 0)
+		return -1;
+	*stayed = v.present;
+	return 0;
 }
 
 int
@@ -511,15 +523,15 @@ handover_reconstruct(struct taskrun *t, bool same, struct err *err)
 {
 	const char *stage;
 	struct movecopy m;
-	struct look v;
+	bool stayed;
 
 	movecopy_read(&m, t);
 	if (m.n == 0)
 		return err_set(err, ERR_FAILED,
 		    "the record of the move names no disk");
-	if (m.to_replica && has_stayed(&m) &&
-	    (volume_look(&v, t, m.target, m.v->name, "raw", err) != 0 ||
-		(v.present && take_landing_back(&m, err) != 0)))
+	if (m.to_replica &&
+	    (has_stayed(&stayed, &m, err) != 0 ||
+		(stayed && take_landing_back(&m, err) != 0)))
 		return -1;
 	if (taskrun_recall(t, stage_key, &stage, err) != 0 ||
 	    (stage == NULL && find_stage(&stage, &m, same, err) != 0))
