@@ -73,11 +73,18 @@ name_kept(char kept[DISK_PATH_MAX], struct taskrun *t, const char *path,
 	const char *lv =
 	    hostcall(t, t->args.peer, TOOL_ARGV("drbd_below", path), err);
 
-	if (lv != NULL)
-		pool_aside_path(kept,
-		    taskrun_text(t, "%.*s%s", (int)(str_base_name(lv) - lv), lv,
-			str_base_name(path)),
-		    "deleted", label);
+	if (lv == NULL)
+		return NULL;
+	if (!str_begins(lv, "/dev/")) {
+		err_set(err, ERR_FAILED,
+		    "%s did not report the volume below %s", t->args.peer,
+		    path);
+		return NULL;
+	}
+	pool_aside_path(kept,
+	    taskrun_text(t, "%.*s%s", (int)(str_base_name(lv) - lv), lv,
+		str_base_name(path)),
+	    "deleted", label);
 	return lv;
 }
 
