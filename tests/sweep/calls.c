@@ -65,10 +65,10 @@ enum {
 	FRAMES = 64,
 	LOGGED_WORD = 60,
 	CHILDREN = 256,
-	FILE_FAULTS = TRIAL_BIT(SWEEP_FAIL) | TRIAL_BIT(SWEEP_KILL),
+	FILE_FAULTS = SWEEP_BIT(SWEEP_FAIL) | SWEEP_BIT(SWEEP_KILL),
 	PIPE_FAULTS =
-	    FILE_FAULTS | TRIAL_BIT(SWEEP_LOST) | TRIAL_BIT(SWEEP_CANCEL),
-	LIES = TRIAL_BIT(SWEEP_LIE) | TRIAL_BIT(SWEEP_GARBAGE),
+	    FILE_FAULTS | SWEEP_BIT(SWEEP_LOST) | SWEEP_BIT(SWEEP_CANCEL),
+	LIES = SWEEP_BIT(SWEEP_LIE) | SWEEP_BIT(SWEEP_GARBAGE),
 };
 
 /* A request, whose whole answer is there as soon as it is sent. */
@@ -148,10 +148,23 @@ find_site(const char *host, const char *name, unsigned faults)
 	return &trial->sites[trial->nsites++];
 }
 
+/* The list has blanks between its words, or is NULL. */
+static bool
+lists(const char *list, const char *word)
+{
+	for (size_t n; list != NULL && *list != '\0';
+	     list += n + (list[n] == ' '))
+		if ((n = strcspn(list, " ")) == strlen(word) &&
+		    strncmp(list, word, n) == 0)
+			return true;
+	return false;
+}
+
 /* Counts a call that can have those faults, and returns the one that it has. */
 static enum sweep_fault
 strike(const char *host, const char *name, unsigned faults)
 {
+	const struct sweep *s = trial->scenario;
 	struct site *site;
 
 	if (step.name == NULL || step.is_nested)
@@ -160,7 +173,8 @@ strike(const char *host, const char *name, unsigned faults)
 		return SWEEP_KILL;
 	if (host != NULL && strcmp(host, trial->down) == 0)
 		return SWEEP_DOWN;
-	if (!trial->armed || trial->struck)
+	if (!trial->armed || trial->struck ||
+	    (s->steps != NULL && !lists(s->steps, step.name)))
 		return SWEEP_NONE;
 	site = find_site(host, name, faults);
 	if (++site->calls != trial->call || site->hash != trial->site)
@@ -174,28 +188,15 @@ strike(const char *host, const char *name, unsigned faults)
 	return trial->fault;
 }
 
-static bool
-is_trusted(const char *name)
-{
-	const char *list = trial->scenario->trusted;
-
-	for (size_t n; list != NULL && *list != '\0';
-	     list += n + (list[n] == ' '))
-		if ((n = strcspn(list, " ")) == strlen(name) &&
-		    strncmp(list, name, n) == 0)
-			return true;
-	return false;
-}
-
 /* The same for an operation or a program. */
 static enum sweep_fault
 strike_call(const struct sweep_call *c)
 {
 	const struct sweep *s = trial->scenario;
 	enum sweep_fault fault = strike(c->host, c->words[0],
-	    PIPE_FAULTS | (is_trusted(c->words[0]) ? 0 : LIES) |
-		(c->host != NULL ? TRIAL_BIT(SWEEP_DOWN) : 0) |
-		(s->meddle != NULL ? TRIAL_BIT(SWEEP_MEDDLE) : 0));
+	    PIPE_FAULTS | (lists(s->trusted, c->words[0]) ? 0 : LIES) |
+		(c->host != NULL ? SWEEP_BIT(SWEEP_DOWN) : 0) |
+		(s->meddle != NULL ? SWEEP_BIT(SWEEP_MEDDLE) : 0));
 
 	if (fault == SWEEP_KILL)
 		return fault;
@@ -556,10 +557,11 @@ read_pipe(__typeof__(tool_read) *real, struct tool *t, void *data, size_t n,
     struct err *err)
 {
 	enum sweep_fault fault =
-	    strike(NULL, "a read", PIPE_FAULTS | TRIAL_BIT(SWEEP_GARBAGE));
+	    strike(NULL, "a read", PIPE_FAULTS | SWEEP_BIT(SWEEP_GARBAGE));
 	ssize_t got =
 	    strike_pipe(t, fault, err) == 0 ? real(t, data, n, err) : -1;
 
+	sweep_pass(trial->scenario->read_ms);
 	if (fault == SWEEP_GARBAGE && got > 0)
 		*(unsigned char *)data ^= 0x80;
 	return got;

@@ -44,6 +44,13 @@ guest_path(const char *host, size_t disk)
 struct fake_file *
 guest_disk(const char *host, size_t disk)
 {
+	FOR_EACH_FAKE (f, host) {
+		const char *dot = strrchr(f->path, '.');
+
+		if (f->open && dot != NULL &&
+		    strcmp(dot + 1, guest_disks[disk]) == 0)
+			return f;
+	}
 	return fake_find(host, guest_path(host, disk));
 }
 

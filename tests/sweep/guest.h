@@ -17,6 +17,7 @@ extern const char *const guest_disks[GUEST_DISKS]; /* their names */
 const char *
 guest_text(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 const char *guest_path(const char *host, size_t disk);
+/* A guest keeps a disk that it has open, also under another name. */
 struct fake_file *guest_disk(const char *host, size_t disk); /* or NULL */
 const char *guest_definition(const char *host);
 

@@ -1,7 +1,12 @@
 /* Rounds and promotions, with the arguments that core/pools gives them. */
 #include "tests/sweep/replicas.h"
 
+#include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "core/base/hash.h"
+#include "core/base/str.h"
 
 enum { ROOM_KB = 1 << 20 };
 
@@ -73,7 +78,8 @@ replicas_failover_state(const char *host)
 
 	was = *fake;
 	for (size_t i = 0; i < FAKE_HOSTS; i++)
-		fake->hosts[i].domains[0].paused = true;
+		memset(fake->hosts[i].domains, 0,
+		    sizeof fake->hosts[i].domains);
 	state = replicas_promote(host, NULL) ? guest_state_of(host, "") : 0;
 	*fake = was;
 	return state;
@@ -87,4 +93,102 @@ replicas_expect_tidy(const char *from, const char *to)
 		EXPECT(fake_count(*host, "/dev/*/xdrep.*") == GUEST_DISKS &&
 			fake_count(*host, "/dev/*") == 2 * GUEST_DISKS,
 		    "%s has %zu volumes", *host, fake_count(*host, "/dev/*"));
+}
+
+void
+replicas_set_up_disks(void)
+{
+	guest_create("alpha");
+	guest_start("alpha");
+}
+
+void
+replicas_set_up(void)
+{
+	replicas_set_up_disks();
+	replicas_expect_round("alpha", "beta");
+	fake_discard(guest_disk("alpha", 0), 2, 1);
+	fake_scribble(guest_disk("alpha", 0), 8, 2);
+	guest_write("alpha");
+}
+
+struct fake_file *
+replicas_copy(const char *host, size_t disk)
+{
+	return fake_find(host,
+	    guest_text("/dev/%s/replica.db..%s", host, guest_disks[disk]));
+}
+
+void
+replicas_expect_round(const char *from, const char *to)
+{
+	int state = guest_newest_state();
+
+	EXPECT(replicas_round(from, to, NULL), "the round fails");
+	EXPECT(guest_state_of(to, "replica.db..") >= state,
+	    "the round leaves the replica different");
+	replicas_expect_tidy(from, to);
+}
+
+struct copyrecord
+replicas_record(const char *host)
+{
+	struct copyrecord r;
+
+	if (!fake_record(&r, host)) {
+		r.vm = "db";
+		uuid_parse(&r.uuid, GUEST_UUID);
+	}
+	return r;
+}
+
+uint64_t
+replicas_fingerprint(const char *pattern)
+{
+	uint64_t sum = 0;
+
+	for (size_t i = 0; i < FAKE_HOSTS; i++)
+		FOR_EACH_FAKE (f, fake->hosts[i].name)
+			if (fnmatch(pattern, f->path, 0) == 0)
+				sum += hash_more(fake_digest(f) + i, f->path,
+				    strlen(f->path));
+	return sum;
+}
+
+/* --- Boot files --- */
+
+const char *
+replicas_with_kernel(const char *host)
+{
+	return guest_text("%skernel = \"" REPLICAS_KERNEL "\"\n",
+	    guest_definition(host));
+}
+
+bool
+replicas_has_kernel(const char *host, const char *definition, const char *text)
+{
+	char path[FAKE_PATH] = "";
+	const char *line = strstr(definition, "kernel = ");
+
+	return line != NULL &&
+	    sscanf(line, "kernel = %*c%191[^\"']", path) == 1 &&
+	    str_same(fake_text(host, path), text);
+}
+
+/* PATH PART BYTES */
+int
+replicas_iso_begin(const struct sweep_call *c)
+{
+	if (fake_find(c->host, c->words[1]) != NULL)
+		return fputs("1\n", c->out) < 0;
+	fake_remove(fake_find(c->host, c->words[2]));
+	fake_create(c->host, c->words[2], strtoll(c->words[3], NULL, 10));
+	return 0;
+}
+
+int
+replicas_iso_remove(const struct sweep_call *c)
+{
+	fake_remove(fake_find(c->host, c->words[1]));
+	return 0;
 }

@@ -106,6 +106,15 @@ sweep_fail(const char *fmt, ...)
 		report_failure();
 }
 
+/* cmocka would go on with the step's output in place of its own. */
+static void
+report_crash(int number)
+{
+	dprintf(rig.err, "%.*s%s: it has crashed\n", (int)trial->logged,
+	    trial->log, trial->title);
+	signal(number, SIG_DFL);
+}
+
 /* --- Steps --- */
 
 static int
@@ -164,6 +173,8 @@ run_step(char *name, char *body)
 	int free_fd = lowest_free_fd(), status;
 
 	trial_log("step %s\n", name);
+	if (trial->scenario->before_step != NULL)
+		trial->scenario->before_step(name);
 	direct_output(rig.output, rig.output);
 	rig.in_step = true;
 	calls_begin_step(name);
@@ -496,6 +507,7 @@ begin_trial(enum sweep_fault fault, const struct site *site, unsigned call)
 void
 sweep_start(const struct sweep *s)
 {
+	signal(SIGSEGV, report_crash);
 	trial->scenario = s;
 	begin_trial(SWEEP_NONE, &(struct site){ .name = "the set-up" }, 0);
 	forget_world();
@@ -548,11 +560,13 @@ run_trial(enum sweep_fault fault, const struct site *site, unsigned call)
 static unsigned
 strike_site(const struct site *site)
 {
-	unsigned trials = 0;
+	unsigned trials = 0, faults = site->faults;
 
+	if (!exhaustive() && trial->scenario->faults != 0)
+		faults &= trial->scenario->faults;
 	for (enum sweep_fault f = SWEEP_FAIL; f < SWEEP_FAULTS; f++)
 		for (unsigned call = exhaustive() ? 1 : site->calls;
-		     (site->faults & TRIAL_BIT(f)) != 0 && call <= site->calls;
+		     (faults & SWEEP_BIT(f)) != 0 && call <= site->calls;
 		     call++, trials++)
 			run_trial(f, site, call);
 	return trials;

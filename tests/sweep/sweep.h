@@ -25,6 +25,8 @@ enum sweep_fault {
 	SWEEP_FAULTS,
 };
 
+#define SWEEP_BIT(fault) (1U << (fault))
+
 /* An operation of host.sh, or a program. */
 struct sweep_call {
 	const char *host;         /* NULL: this machine */
@@ -54,6 +56,11 @@ struct sweep {
 	 * by blanks. They never lie. */
 	const char *trusted;
 	bool fails; /* even without a fault */
+	/* For a variant of another scenario: only these steps are struck, apart
+	 * by blanks; and make check uses only the faults with these bits. */
+	const char *steps;
+	unsigned faults;
+	int64_t read_ms; /* that each read from a program takes */
 
 	void (*set_up)(void); /* once; each trial begins with what it leaves */
 	bool (*run)(void);    /* the job; whether it says that it is done */
@@ -62,6 +69,7 @@ struct sweep {
 	 * repeated. No fault strikes any more. */
 	void (*finish)(bool done);
 
+	void (*before_step)(const char *name);
 	/* These two see each call to a host, and each start of a program. */
 	void (*before_call)(const struct sweep_call *c);
 	void (*meddle)(const struct sweep_call *c);

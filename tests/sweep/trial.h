@@ -7,8 +7,6 @@
 
 enum { TRIAL_SITES = 1024, TRIAL_LOG = 256 << 10, TRIAL_NAME = 64 };
 
-#define TRIAL_BIT(fault) (1U << (fault))
-
 /* A call with the chain of functions that leads to it. */
 struct site {
 	uint64_t hash;
