@@ -100,7 +100,8 @@ data_unused() {
 data_copy() { { echo 0 "$3" new && data_read "$1" && echo end; } | data_write "$2" "$4"; }
 
 # PATH FORMAT [--read-only]: serves NBD on standard input and output. qemu-nbd
-# knows only listening sockets, and every Debian has perl-base.
+# knows only listening sockets, and every Debian has perl-base. Both directions end
+# with the server, so that its client notices.
 data_nbd() {
 	need qemu-nbd qemu-utils
 	need perl perl-base
@@ -115,11 +116,12 @@ data_nbd() {
 	        -e "/proc/$server/exe" or exit 1;
 	        select undef, undef, undef, 0.01;
 	    }
-	    my ($from, $to) = (fork // exit 1) ? ($socket, *STDOUT) : (*STDIN, $socket);
+	    my $child = fork // exit 1;
+	    my ($from, $to) = $child ? ($socket, *STDOUT) : (*STDIN, $socket);
 	    while (sysread $from, my $data, 1 << 20) {
 	        substr $data, 0, syswrite($to, $data) || exit(1), "" while length $data;
 	    }
-	    shutdown $socket, 1' "$directory/socket" $server
+	    $child ? kill "TERM", $child : shutdown $socket, 1' "$directory/socket" $server
 	wait $server
 	trap 'rm -rf "$directory"' EXIT
 }
