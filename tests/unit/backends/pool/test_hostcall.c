@@ -145,6 +145,72 @@ a_hung_operation_is_unknown_and_its_answer_never_arrives(void **state)
 }
 
 static void
+a_shell_that_ends_quietly_has_not_answered(void **state)
+{
+	static const char *const parts[] = { "read -r _; echo absent", NULL };
+	struct hostshell *s;
+	struct err err;
+
+	(void)state;
+	hostshell_end_all();
+	s = hostshell_on(HOSTEXEC_OF(&t, "h"), parts, &err);
+	hostshell_send(s, TOOL_ARGV("look"), HOSTCALL_INSIST);
+	assert_string_equal(hostshell_line(s), "absent");
+	assert_int_equal(hostshell_finish(s, &err), -1);
+	assert_int_equal(err.kind, ERR_UNREACHABLE);
+}
+
+static void
+what_is_too_long_is_not_cut(void **state)
+{
+	enum { LONG = 17 << 20 };
+	char *text = memset(x_calloc(1, LONG + 1), 'a', LONG);
+	struct err err;
+
+	(void)state;
+	assert_null(hostcall_with(&t, "h",
+	    TOOL_ARGV("define", path_of("long"), "1", "644"),
+	    (struct hostcall_how){ .input = text }, &err));
+	x_free(text);
+	assert_int_equal(err.kind, ERR_USAGE);
+	assert_int_equal(access(path_of("long"), F_OK), -1);
+
+	set_xl("[ $2 = 1 ] && exec echo short\n"
+	       "[ $2 = 2 ] && exec head -c 33M /dev/zero\n"
+	       "yes $(printf %09999d 0) | head -c 33M");
+	for (int i = 2; i <= 3; i++) {
+		assert_null(ask("pause", taskrun_decimal(&t, i), &err));
+		assert_non_null(strstr(err.msg, "too long"));
+		assert_string_equal(ask("pause", "1", NULL), "short");
+	}
+}
+
+static void
+a_request_that_finds_a_lock_taken_is_repeated(void **state)
+{
+	(void)state;
+	set_xl("mkdir ${0%/*}/asked 2>/dev/null || exec echo done\n"
+	       "echo xendeck-busy: /dev/vg >&2; exit 1");
+	assert_string_equal(ask("pause", "1", NULL), "done");
+}
+
+static void
+a_host_that_is_off_is_not_asked(void **state)
+{
+	struct tool tool;
+
+	(void)state;
+	set_xl(": >${0%/*}/called");
+	t.args.recovery.off = (struct step_texts){ TOOL_ARGV("h"), 1 };
+	assert_null(ask("pause", "1", NULL));
+	assert_int_equal(hostcall_start(&tool, &t, "h", TOOL_ARGV("pause", "1"),
+			     SPAWN_PIPES, NULL),
+	    -1);
+	t.args.recovery.off.n = 0;
+	assert_int_equal(access(path_of("called"), F_OK), -1);
+}
+
+static void
 another_volume_of_that_name_is_not_removed(void **state)
 {
 	const char *path = path_of("disk.img"), *look;
@@ -250,6 +316,10 @@ main(void)
 		    half_an_answer_is_a_failure_and_a_new_shell_follows),
 		cmocka_unit_test(
 		    a_hung_operation_is_unknown_and_its_answer_never_arrives),
+		cmocka_unit_test(a_shell_that_ends_quietly_has_not_answered),
+		cmocka_unit_test(what_is_too_long_is_not_cut),
+		cmocka_unit_test(a_request_that_finds_a_lock_taken_is_repeated),
+		cmocka_unit_test(a_host_that_is_off_is_not_asked),
 		cmocka_unit_test(another_volume_of_that_name_is_not_removed),
 		cmocka_unit_test(calls_run_at_once_and_fail_apart),
 		cmocka_unit_test(only_what_follows_the_first_mark_counts),
