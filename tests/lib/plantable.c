@@ -277,8 +277,9 @@ describe(struct table *t, const char *line) /* NOLINT(misc-no-recursion) */
 	head = x_asprintf("\nsite %.*s\n", (int)strcspn(name, "\n"), name);
 	if ((s = strstr(t->sites, head)) == NULL)
 		fail_msg("%s:%u: unknown site", t->path, t->line);
-	for (s += strlen(head); *s == '\t'; s = str_next_line(s))
-		describe(t, s);
+	else
+		for (s += strlen(head); *s == '\t'; s = str_next_line(s))
+			describe(t, s);
 	x_free(head);
 }
 
