@@ -1,6 +1,7 @@
 /* The operator's choice of a side. A forced side gets a new UUID. So if its
  * peer has written alone, DRBD finds a split brain and overwrites nothing. */
 #include <stdio.h>
+#include <string.h>
 
 #include "backends/pool/volume.h"
 #include "backends/replica/mirrorside.h"
@@ -146,11 +147,21 @@ keep(struct taskrun *t, const char *path, const char *label, struct err *err)
 
 /* --- The end of a split brain --- */
 
+/* As "5B1C8E0A3D7F2A64:0000000000000000:...", the current one first; or NULL
+ * and why. */
 static const char *
 uuids_of(const struct mirrorside *s, struct err *err)
 {
-	return hostcall(s->t, s->host,
+	const char *answer = hostcall(s->t, s->host,
 	    TOOL_ARGV("mirror_admin", s->path, "get-gi"), err);
+
+	if (answer == NULL ||
+	    (strspn(answer, "0123456789ABCDEFabcdef") == UUID_DIGITS &&
+		answer[UUID_DIGITS] == ':'))
+		return answer;
+	err_set(err, ERR_FAILED, "%s did not report the UUIDs of DRBD %s",
+	    s->host, str_base_name(s->path));
+	return NULL;
 }
 
 /* DRBD heeds --discard-my-data only in a split brain. If the winner's UUID is
