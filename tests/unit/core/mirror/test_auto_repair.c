@@ -1,7 +1,8 @@
 /* When guard repairs and compares the mirror of db, which runs on h0. */
 #include <string.h>
 
-#include "core/commands/taskstep.h"
+#include "core/base/mem.h"
+#include "core/commands/task.h"
 #include "core/mirror/auto_repair.h"
 #include "core/model/inventory.h"
 #include "core/xen/hostsetup.h"
@@ -178,6 +179,119 @@ only_a_resync_that_stands_still_is_checked(void **state)
 	assert_int_equal(begun[TASKSTEP_MIRROR_RETURN], 1);
 }
 
+/* A job that stays open: a task about the VM, or else its shutdown. */
+static void
+add_job(const char *vm, bool is_task)
+{
+	struct request r;
+	struct plan p;
+	struct task t;
+
+	plan_init(&p);
+	if (is_task) {
+		task_init(&t, &p, &w.conf, 0);
+		STEP_PUT(&t.args, .vm = vm);
+		task_step(&t, TASK_FINISH, TASKSTEP_RESIZE, "grow its disk");
+		task_add(&p, &t, "change %s", vm);
+	} else {
+		request_init(&r, REQ_SHUTDOWN);
+		r.host = r.cluster = 0;
+		r.name = x_strdup(vm);
+		plan_add(&p, &r, NULL);
+		p.title = x_strdup("shut it down");
+	}
+	jobs_add(jobs, &p, "root", w.now, model_wall_ms(w.model));
+	plan_free(&p);
+}
+
+static void
+expect_repairs(unsigned n, const char *on_h1)
+{
+	pass(MINUTE_S, WRITER, on_h1);
+	assert_int_equal(begun[TASKSTEP_MIRROR_RETURN], n);
+}
+
+static void
+the_jobs_of_other_vms_do_not_hold_a_repair(void **state)
+{
+	(void)state;
+	add_job("web", true);
+	add_job("web", false);
+	expect_repairs(1, PARTED);
+}
+
+static void
+no_repair_beside_a_task_about_the_vm(void **state)
+{
+	(void)state;
+	add_job("db", true);
+	expect_repairs(0, PARTED);
+	pass(2 * HOUR_S, RESYNC("1"));
+	assert_int_equal(begun[TASKSTEP_MIRROR_RETURN], 0);
+}
+
+static void
+no_repair_beside_its_shutdown(void **state)
+{
+	(void)state;
+	add_job("db", false);
+	expect_repairs(0, PARTED);
+}
+
+static void
+no_repair_of_a_half_made_change(void **state)
+{
+	(void)state;
+	expect_repairs(0,
+	    PARTED "copy\tformat\t1\ncopy\tvm\tdb\ncopy\trole\treplica\n"
+		   "copy\tarrival\t1f\ncopy\tend\t1\ncopies\tlisted\tyes\n");
+	notice_apply(w.model,
+	    &(struct notice){ NOTICE_UNFINISHED, 0, "1f",
+		"unfinished\nstep=settle\non=h0\ntext=t\nholds=db\nbody=\n",
+		NOTICE_LASTING_MS });
+	expect_repairs(0, PARTED "copies\tlisted\tyes\n");
+}
+
+static void
+no_repair_without_ha(void **state)
+{
+	(void)state;
+	memset(&w.conf.clusters[0].ha, 0, sizeof w.conf.clusters[0].ha);
+	expect_repairs(0, PARTED);
+}
+
+/* An old listing may lack an LV, whose side would then be made anew. */
+static void
+a_repair_waits_for_a_fresh_listing(void **state)
+{
+	const struct guard_io io = {
+		.model = w.model, .jobs = jobs, .apply = apply, .notice = notice
+	};
+
+	(void)state;
+	pass(5, WRITER, PARTED);
+	assert_true(auto_repair_turn(&care, &io, 0,
+	    mono_add_ms(w.now, (int64_t)MINUTE_S * 1000), false));
+	assert_int_equal(begun[TASKSTEP_MIRROR_RETURN], 0);
+}
+
+static void
+a_failed_comparison_is_repeated_while_the_vm_runs(void **state)
+{
+	const struct notice failed =
+	    notice_now(w.model, NOTICE_MIRROR_VERIFIED, 0, "db", "it failed");
+
+	(void)state;
+	notice_apply(w.model, &failed);
+	pass(23 * HOUR_S, SYNCED("Primary"), SYNCED("Secondary"));
+	assert_int_equal(begun[TASKSTEP_MIRROR_VERIFY], 0);
+	pass(HOUR_S + 30 * MINUTE_S, SYNCED("Primary"), SYNCED("Secondary"));
+	assert_int_equal(begun[TASKSTEP_MIRROR_VERIFY], 1);
+	world_undom(&w, 0, 1);
+	pass(DAY_S, SYNCED("Secondary"), SYNCED("Secondary"));
+	assert_int_equal(begun[TASKSTEP_MIRROR_VERIFY], 1);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, begin, end)
 
 int
@@ -189,6 +303,13 @@ main(void)
 		TEST(a_refusal_is_reported_until_the_mirror_is_whole),
 		TEST(one_comparison_begins_after_a_week),
 		TEST(only_a_resync_that_stands_still_is_checked),
+		TEST(the_jobs_of_other_vms_do_not_hold_a_repair),
+		TEST(no_repair_beside_a_task_about_the_vm),
+		TEST(no_repair_beside_its_shutdown),
+		TEST(no_repair_of_a_half_made_change),
+		TEST(no_repair_without_ha),
+		TEST(a_repair_waits_for_a_fresh_listing),
+		TEST(a_failed_comparison_is_repeated_while_the_vm_runs),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
