@@ -56,8 +56,10 @@ snapshot_refuse_label(const struct model *m, const struct volume *const *v,
 	for (size_t i = 0; i < n; i++)
 		for (const struct volume *s = NULL;
 		     (s = dependants_next_snapshot(m, v[i], s)) != NULL;)
-			suggest_offer(&near,
-			    arena_strdup(&labels, pool_aside_label(other, s)));
+			if (!snapaway_is(m, s))
+				suggest_offer(&near,
+				    arena_strdup(&labels,
+					pool_aside_label(other, s)));
 	suggest_text(&near, hint, sizeof hint);
 	arena_free(&labels);
 	err_set(err, ERR_FAILED, "%s has no snapshot '%s'%s", owner, label,

@@ -4,6 +4,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/jobs/ledger.h"
+#include "core/model/defdiff.h"
 #include "core/model/storestate.h"
 #include "core/protect/protection.h"
 #include "core/storage/backup_repair.h"
@@ -101,7 +102,11 @@ leave(const struct plancall *c)
 static int
 repair(const struct plancall *c)
 {
-	return leftovers_plan(c->plan, c->m, c->err);
+	int rc = leftovers_plan(c->plan, c->m, c->err);
+
+	if (plancall_flag(c, "twice"))
+		leftovers_add(c->plan, c->m);
+	return rc;
 }
 
 static int
@@ -264,28 +269,51 @@ tell_store(const struct plancall *c)
 
 /* --- Lost VMs --- */
 
+static struct revive
+revival_of(const struct plancall *c)
+{
+	uint32_t down = plancall_host(c, "confirm-down");
+
+	return (struct revive){ plancall_flag(c, "start"),
+		plancall_flag(c, "without-missing"), { down },
+		down != MODEL_NONE };
+}
+
 static int
 revive(const struct plancall *c)
 {
 	const struct vm *vm = plancall_vm(c);
-	uint32_t down = plancall_host(c, "confirm-down");
-	const struct revive how = { plancall_flag(c, "start"),
-		plancall_flag(c, "without-missing"), { down },
-		down != MODEL_NONE };
+	const struct revive how = revival_of(c);
 	int rc = revive_replica(c->plan, c->told, &how, vm,
 	    copyindex_on(c->m, vm, plancall_host(c, "on")), c->m, c->err);
 
 	return finish(c, rc);
 }
 
-/* The part of a failover that follows its proofs. */
+static int
+start(const struct plancall *c)
+{
+	const struct def *d = def_of_vm(c->m, plancall_vm(c), 0);
+	const struct revive how = revival_of(c);
+
+	add_first_step(c);
+	return finish(c, revive_start(c->plan, &how, d, 0, c->m, c->err));
+}
+
+/* The part of a failover that follows its proofs. With to=, it starts the VM.
+ */
 static int
 confirm(const struct plancall *c)
 {
 	enum proof *proofs = failover_proofs(0, NULL, c->m);
 	struct replan_edit left = { .vm = plancall_vm(c)->id };
+	struct fleet_host to = { .id = plancall_host(c, "to") };
+	struct fleet_vm vm = { .id = left.vm };
+	struct move move = { .kind = MOVE_START };
 	const struct replan r = { .edits = &left,
-		.nedits = plancall_flag(c, "edited") };
+		.nedits = plancall_flag(c, "edited"),
+		.fleet = { .hosts = &to, .vms = &vm },
+		.reorg = { .v = &move, .n = to.id != MODEL_NONE } };
 	int rc;
 
 	if (plancall_option(c, "down") != NULL)
@@ -421,6 +449,7 @@ static const struct plancommand commands[] = {
 	{ "restore", restore },
 	{ "tell", tell_store },
 	{ "revive", revive },
+	{ "start", start },
 	{ "confirm", confirm },
 	{ "choose", choose_host },
 	{ "advise", advise },
