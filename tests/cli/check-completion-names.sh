@@ -1,5 +1,6 @@
 #!/bin/bash
 # Completion offers what is on real hosts, and never waits for one.
+# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -16,7 +17,6 @@ deck 0 c volume list
 deck 0 c list
 deck 0 c complete create new --pool ''
 says out '^alpha/pool$'
-exhaustive || exit 0
 
 round='an old name goes'
 deck 0 c rename db orders --yes

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A VM that crashed before the command began, with no guard: its time, and its last output.
+# tier: all
 uuids=yes
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"

@@ -51,6 +51,9 @@ run() { # ARGUMENTS
 
 round=--help
 xendeck help --all | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?) .*/\1/p' > "$tmp/commands"
+# make check takes only the commands that no other check of it runs: see tests/reach.
+only_here='(cd|disk|nic|vcpu)-[a-z]+|dump-core|pci release|sched|sysrq|trigger|volume (create|delete|rename)'
+exhaustive || sed -i -E "/^($only_here)\$/!d" "$tmp/commands"
 while read -r command; do
 	# shellcheck disable=SC2086
 	xendeck $command --help | sed -n '/^Examples:/,/^$/s/^  xendeck //p'
@@ -58,9 +61,8 @@ done < "$tmp/commands" > "$tmp/examples"
 while read -r example; do
 	[[ $example =~ $unserved || $example == -H* ]] || run "$example"
 done < "$tmp/examples"
-[ ${#ran[@]} -gt 80 ] || fail "only ${#ran[@]} examples"
-
 exhaustive || exit 0
+[ ${#ran[@]} -gt 80 ] || fail "only ${#ran[@]} examples"
 
 for page in "$root"/{README,share/doc/*.md,share/man/*.in}; do
 	round=${page##*/}

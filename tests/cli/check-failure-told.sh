@@ -1,5 +1,6 @@
 #!/bin/bash
 # A failed job prints its error once, then the state and the way on.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/storage.sh

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The help fits one screen, and leads from there to the other commands.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 

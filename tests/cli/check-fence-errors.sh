@@ -1,5 +1,6 @@
 #!/bin/bash
 # What fence.sh makes of the errors of the real fence_redfish, of other agents' words, and of a slow device.
+# tier: all
 # shellcheck disable=SC2016
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Commands as xl and xm spell them.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 

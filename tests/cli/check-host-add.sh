@@ -93,8 +93,10 @@ log=$tmp/alpha/root/var/log/xen/console/guest-a\ b.log
 before=$(changes)
 add 0 alpha beta --pool vg0
 says err 'Nothing to do'
-add 1 alpha --dom0-memory 6G
-says err 'Skipped, as alpha is not in maintenance: limit dom0 to 6G'
+if exhaustive; then
+	add 1 alpha --dom0-memory 6G
+	says err 'Skipped, as alpha is not in maintenance: limit dom0 to 6G'
+fi
 
 if ! exhaustive; then
 	observe_worlds

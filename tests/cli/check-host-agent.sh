@@ -1,6 +1,7 @@
 #!/bin/bash
 # host add installs and renews the agent: as a copy, from a build on a host, or
 # from --package. tests/cluster/check-other-release.sh has the real build.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 export LOGINS=real # host add sets them up
@@ -18,11 +19,9 @@ agent_is() { "$tmp/$1/$copy" --version | grep -qx "xendeck-agent $2, built for X
 
 round='fresh servers get the agent of this machine'
 own_agent "$version" 4.17
-if exhaustive; then
-	add_both 0 --dry-run
-	in_order 'reboot into Xen' "install this machine's xendeck-agent"
-	[ -z "$(find "$tmp"/*/root -name '*xendeck*')" ] || fail 'the survey has left files'
-fi
+add_both 0 --dry-run
+in_order 'reboot into Xen' "install this machine's xendeck-agent"
+[ -z "$(find "$tmp"/*/root -name '*xendeck*')" ] || fail 'the survey has left files'
 add_both 0
 for h in alpha beta; do cmp "$prefix/sbin/xendeck-agent" "$tmp/$h/$copy"; done
 
@@ -36,7 +35,6 @@ for h in alpha beta; do agent_is $h "$version" 4.17; done
 holds alpha/mmdebstrap.arguments '^--include=build-essential,debhelper-compat,[-a-z0-9,.]*libxen-dev[-a-z0-9,.]*$'
 holds alpha/mmdebstrap.arguments "^$tmp/alpha/root/etc/apt/sources.list\$"
 [ ! -e "$tmp/alpha/root/var/cache/xendeck-build/work" ] || fail 'the root is left'
-exhaustive || exit 0
 
 add_both 0
 says err 'Nothing to do'

@@ -6,7 +6,7 @@
 
 # The examples of all commands that end by themselves and name no address or path.
 # Those that set hosts up log in without the journal, and are left out.
-# Those that would act get --dry-run. make check takes the first of each report.
+# Those that would act get --dry-run.
 examples() {
 	local command flags
 	"$build/xendeck" help --all | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?) .*/\1/p' |
@@ -16,8 +16,7 @@ examples() {
 		"$build/xendeck" $command --help >"$tmp/help"
 		flags=$(sed -nE 's/^ +(--yes|--dry-run) .*/\1/p' "$tmp/help" | xargs)
 		[[ $flags != --yes ]] || continue
-		sed -n "/^Examples:/,/^$/s/^  xendeck \(.*\)/\1 $flags/p" "$tmp/help" >"$tmp/own"
-		if exhaustive; then cat "$tmp/own"; elif [ -z "$flags" ]; then head -n 1 "$tmp/own"; fi
+		sed -n "/^Examples:/,/^$/s/^  xendeck \(.*\)/\1 $flags/p" "$tmp/help"
 	done | grep -vE -e '@|://|[0-9]\.[0-9]+\.| /|-H |[|>]'
 }
 
@@ -45,7 +44,7 @@ rows = sqlite3.connect(sys.argv[1]).execute("SELECT alarm FROM ready").fetchall(
 sys.exit(not any("guard" in row[0].split() for row in rows))' "$XDG_STATE_HOME/xendeck/journal.db" 2>/dev/null
 }
 
-examples >"$tmp/examples"
+! exhaustive || examples >"$tmp/examples"
 
 round='the sandbox, after a fence'
 box() { # CODE ARGS...; a command's idle time passes faster than the clock
@@ -60,7 +59,7 @@ box 6 alarms --incidents
 says out 'Its fence device has verified that it is off'
 tells_loss db1 falke
 tells_loss web1 falke
-walk 'No route|cannot connect' '' --demo=sandbox
+! exhaustive || walk 'No route|cannot connect' '' --demo=sandbox
 
 round='mock hosts, with a new journal and a guard that has just died'
 deck 0 c replicate db --to beta

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The manual pages: made by the build, nothing left to fill in, no complaint
 # from groff, and what the programs say of themselves is in them.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 

@@ -1,6 +1,7 @@
 #!/bin/bash
 # SMART's rows, from what smartctl 7.3 printed for QEMU's disks. For ata-failed and
 # pending, it read an edited dump of such a disk's answers ("smartctl -").
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 root=$tmp/root now=0

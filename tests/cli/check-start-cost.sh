@@ -1,6 +1,7 @@
 #!/bin/bash
 # The programs that shell commands start on two hosts without an agent. strace
 # sees all of them, from the login shell on; what a mock runs inside is left out.
+# tier: all
 export LOGINS=mock
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"

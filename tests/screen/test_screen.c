@@ -21,6 +21,7 @@
 #include "tests/lib/golden.h"
 #include "tests/lib/guestcons.h"
 #include "tests/lib/guestvnc.h"
+#include "tests/lib/need.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
 #include "tests/lib/shot.h"
@@ -802,7 +803,7 @@ never_style_alone(void **state)
 		"s", "I", "t", ">", "n", "L", "C", "?" };
 
 	(void)state;
-	for (size_t i = 0; i < NSHOTS; i++) {
+	for (size_t i = 0; i < NSHOTS; i += exhaustive() ? 1 : 10) {
 		struct buf b[4];
 		struct scene s;
 

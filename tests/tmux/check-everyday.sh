@@ -1,6 +1,7 @@
 #!/bin/bash
 # The everyday jobs by keys alone, at 80x24, from the home screen: on a mock host
 # with real files and the real borg.
+# tier: all
 # shellcheck source=dom0.sh
 . "$(dirname "$0")/dom0.sh"
 # shellcheck source=tests/lib/storage.sh

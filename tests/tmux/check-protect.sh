@@ -1,5 +1,6 @@
 #!/bin/bash
 # A VM becomes protected by keys alone, and a console follows its file.
+# tier: all
 # shellcheck source=tests/tmux/lib.sh
 . "$(dirname "$0")/lib.sh"
 DEADLINE=150 # guard plans backups once a minute, and skips a VM that is in a job

@@ -1,5 +1,6 @@
 #!/bin/bash
 # "Was it slow last night?" is answered by keys alone.
+# tier: all
 # shellcheck source=tests/tmux/lib.sh
 . "$(dirname "$0")/lib.sh"
 DEADLINE=90

@@ -1,6 +1,7 @@
 #!/bin/bash
 # The wall screen in a terminal: found and started by `xendeck watch`, deaf to
 # keys, at home in every size, and the terminal is as it was however it ends.
+# tier: all
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 

@@ -1,6 +1,7 @@
 #!/bin/bash
 # share/deps.sh and the Makefile's list of missing libraries. The package managers,
 # pkg-config and id are mocks, and nothing else is in PATH that could install.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 export tmp
@@ -81,8 +82,6 @@ says err 'nonexistent is missing'
 try_make 0
 says out 'LD .*/xendeck$'
 lacks out 'LD .*/xendeck-agent$'
-
-exhaustive || exit 0
 need root mountns
 
 # apt offers every package but those that a release lacks.

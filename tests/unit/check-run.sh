@@ -1,5 +1,6 @@
 #!/bin/bash
 # tests/run repeats a check that an overload may have failed, and no other.
+# tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 

@@ -1,6 +1,7 @@
 /* A month on the wall, in fast time: a simulated cluster with a full calendar
  * of faults, and a host that makes VMs with ever new UUIDs and names. What is
  * allocated must not grow after the first days, whatever happened. */
+/* tier: all */
 #include <locale.h>
 #include <malloc.h>
 #include <setjmp.h>

@@ -1,4 +1,5 @@
 /* Screens of every size are divided without overlap and without holes. */
+/* tier: all */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
