@@ -1,6 +1,5 @@
 #!/bin/bash
 # Backups after the clock was set back: the one made last is the newest.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

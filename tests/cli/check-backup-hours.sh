@@ -1,6 +1,5 @@
 #!/bin/bash
 # Hourly backups reach back a day, and lose none that the other rules keep.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -9,17 +8,19 @@ prune_to() { # FILE
 	borg list --short -a '*.manifest' "$tmp/store/c/db" | sort >"$tmp/$1"
 }
 
-deck 0 c protect db --backup hourly --dry-run
-says err 'Keep the last 3, 24 hourly, 7 daily'
-deck 0 c protect db --backup hourly --keep-hourly 48 --dry-run
-says err 'Keep the last 3, 48 hourly'
-deck 0 c protect --all --backup 6h --dry-run
-says err 'Keep the last 3, 4 hourly'
-deck 0 c protect db --backup daily --dry-run
-says err 'Keep the last 3, 7 daily'
-configure 'stores = ( { name = "vault"; location = "/vault"; } );'
-deck 0 c protect db --backup hourly --store vault --dry-run
-says err 'in vault. Keep the last 3, 24 hourly'
+if exhaustive; then
+	deck 0 c protect db --backup hourly --dry-run
+	says err 'Keep the last 3, 24 hourly, 7 daily'
+	deck 0 c protect db --backup hourly --keep-hourly 48 --dry-run
+	says err 'Keep the last 3, 48 hourly'
+	deck 0 c protect --all --backup 6h --dry-run
+	says err 'Keep the last 3, 4 hourly'
+	deck 0 c protect db --backup daily --dry-run
+	says err 'Keep the last 3, 7 daily'
+	configure 'stores = ( { name = "vault"; location = "/vault"; } );'
+	deck 0 c protect db --backup hourly --store vault --dry-run
+	says err 'in vault. Keep the last 3, 24 hourly'
+fi
 
 borg init --make-parent-dirs -e none "$tmp/store/c/db"
 for hour in 01T{10,11,12} 02T{18..23} 03T{00..23}; do

@@ -60,6 +60,11 @@ deck 0 c backup prune --yes
 says out 'pruned 0 '
 deck 0 c backup keep db "${ids[0]}" --release --yes
 
+runs alpha db
+deck 4 c backup restore db --yes
+says err 'is running'
+rm "$tmp"/alpha/doms/*
+
 exhaustive || exit 0
 
 echo wrong >"$tmp/secret"
@@ -116,8 +121,4 @@ cmp "$tmp/first" "$tmp/raw/db-root.img" || fail 'a failed restore has changed th
 pool_has raw db-root.img
 deck 0 c backup prune --yes
 backups 2
-
-runs alpha db
-deck 4 c backup restore db --yes
-says err 'is running'
 exit $bad

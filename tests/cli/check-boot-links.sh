@@ -1,6 +1,5 @@
 #!/bin/bash
 # Links in /etc/xen/auto: start keeps them, and status names each one that is lost or can start a second copy.
-# tier: all
 # shellcheck source=tests/lib/old.sh
 . "$(dirname "$0")/../lib/old.sh"
 

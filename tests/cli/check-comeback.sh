@@ -29,14 +29,13 @@ deck 0 c backup restore whole --stop --overwrite --yes
 same "$tmp/good" /dev/sdb
 has_guests alpha 'web whole'
 
-exhaustive || exit 0
-
 round='nothing else may use that device'
 deck 1 c backup restore whole --stop --yes
 says err 'writes the backup over it'
 sed s/whole/twin/ "$tmp/alpha/etc/whole.cfg" >"$tmp/alpha/etc/twin.cfg"
 deck 4 c backup restore whole --stop --overwrite --yes
 rm "$tmp/alpha/etc/twin.cfg"
+exhaustive || exit 0
 
 round='a backup is cancelled during the shutdown'
 echo 2 >"$tmp/alpha/slow.stop"

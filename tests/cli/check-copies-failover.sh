@@ -1,6 +1,5 @@
 #!/bin/bash
 # Failovers among three hosts, with reports in the journal that are out of date.
-# tier: all
 thin_hosts='alpha beta gamma'
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
@@ -40,6 +39,7 @@ lose_journal
 deck 0 c replicate db
 for h in alpha gamma; do same /dev/{beta/,$h/replica.db..}root; done
 deck 0 c purge --all --yes
+exhaustive || exit 0
 
 round='a host gets another name'
 sed -i 's/name = "gamma"/name = "delta"/' "$tmp/c.conf"

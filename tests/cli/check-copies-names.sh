@@ -1,7 +1,6 @@
 #!/bin/bash
 # Other VMs and volumes want the names that a replica needs, and a VM gets a second
 # copy without a failover.
-# tier: all
 uuids=yes
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"

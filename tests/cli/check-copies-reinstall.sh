@@ -1,6 +1,5 @@
 #!/bin/bash
 # A host loses its records, or db's disks are changed behind xendeck's back.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

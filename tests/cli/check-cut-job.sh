@@ -2,13 +2,14 @@
 # A host dies while a job has db shut down, and one failover follows. tests/deaths has
 # every such moment; these few run the real steps. Each trial is JOB-HOST, the host that
 # dies, and has a pair of its own.
-# tier: all
 export LOGINS=mock
 # shellcheck source=tests/lib/need.sh
 . "$(dirname "$0")/../lib/need.sh"
 if [ $# = 0 ]; then
 	need mountns
-	for trial in rollback-alpha rollback-beta backup-alpha; do "$0" $trial || exit 1; done
+	trials=(rollback-alpha)
+	! exhaustive || trials+=(rollback-beta backup-alpha)
+	for trial in "${trials[@]}"; do "$0" $trial || exit 1; done
 	exit 0
 fi
 # shellcheck source=tests/lib/thin.sh

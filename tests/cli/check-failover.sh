@@ -181,20 +181,18 @@ deck 4 c failover alpha --yes
 says err 'confirm-down alpha'
 deck 0 c failover alpha --confirm-down alpha --dry-run
 
-if exhaustive; then
-	# None of these is proof.
-	for body in 'exit 0' 'grep -q =status && exit 2; exit 0' 'sleep 30' 'grep password; exit 1'; do
-		round=$body
-		limit=60s
-		[ "$body" != 'sleep 30' ] || limit=1s
-		configure "$(script agent "$body" $limit)"
-		deck 1 c failover alpha --yes
-		says err 'web is not running'
-		[ -z "$(domains beta)$(domains gamma)" ] || unsafe 'started without a fence'
-		! grep -rq swordfish "$tmp"/{out,err,state} || fail 'the password leaks'
-	done
-	round=
-fi
+# None of these is proof.
+for body in 'exit 0' 'grep -q =status && exit 2; exit 0' 'sleep 30' 'grep password; exit 1'; do
+	round=$body
+	limit=60s
+	[ "$body" != 'sleep 30' ] || limit=1s
+	configure "$(script agent "$body" $limit)"
+	deck 1 c failover alpha --yes
+	says err 'web is not running'
+	[ -z "$(domains beta)$(domains gamma)" ] || unsafe 'started without a fence'
+	! grep -rq swordfish "$tmp"/{out,err,state} || fail 'the password leaks'
+done
+round=
 
 # Nor is a device's "off", while the host answers pings.
 configure "$(outlet left)"

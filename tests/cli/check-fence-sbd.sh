@@ -95,8 +95,6 @@ deck 0 c fence alpha
 says out 'power is off'
 configure
 
-exhaustive || exit 0
-
 # A message from before the host's boot does not discredit the device.
 slot off
 begin -c "$tmp/c.conf" guard

@@ -43,31 +43,32 @@ on alpha 1 task fence_verify host=beta
 says err 'no outlet was cut.*db still runs'
 [ ! -e "$tmp/beta/off" ] || unsafe 'an outlet was cut while a VM runs'
 cp "$tmp/bmc.conf" "$(settings alpha)"
-exhaustive || exit $bad
 
-round="guard's own host"
-on alpha 0 fence verify alpha --yes
-says beta/acts 'ha-node verify alpha --yes'
+if exhaustive; then
+	round="guard's own host"
+	on alpha 0 fence verify alpha --yes
+	says beta/acts 'ha-node verify alpha --yes'
 
-round='tools that fail'
-for fault in alpha/fail.fence_mock beta/fail.systemctl; do
-	touch "$tmp/$fault"
+	round='tools that fail'
+	for fault in alpha/fail.fence_mock beta/fail.systemctl; do
+		touch "$tmp/$fault"
+		on alpha 1 fence verify beta --yes
+		says err 'is broken'
+		[ ! -e "$tmp/beta/off" ] || fail "it went on despite $fault"
+		rm "$tmp/$fault"
+	done
+	says $report 'device of beta.ok verified'
+
+	round='an account that may only read'
+	wrap_device '[[ $input != *action=o[nf]* ]] || { echo "ERROR: Failed: Timed out waiting to power ON" >&2; exit 1; }'
 	on alpha 1 fence verify beta --yes
-	says err 'is broken'
-	[ ! -e "$tmp/beta/off" ] || fail "it went on despite $fault"
-	rm "$tmp/$fault"
-done
-says $report 'device of beta.ok verified'
-
-round='an account that may only read'
-wrap_device '[[ $input != *action=o[nf]* ]] || { echo "ERROR: Failed: Timed out waiting to power ON" >&2; exit 1; }'
-on alpha 1 fence verify beta --yes
-says err 'may lack the right to control the power'
-says $report 'test of beta.warning'
-power_on beta
-wrap_device :
-on alpha 0 fence verify beta --yes
-lacks $report warning
+	says err 'may lack the right to control the power'
+	says $report 'test of beta.warning'
+	power_on beta
+	wrap_device :
+	on alpha 0 fence verify beta --yes
+	lacks $report warning
+fi
 
 round='swapped BMCs'
 wrap_device 'input=$(sed "s/alpha/@/; s/beta/alpha/; s/@/beta/" <<<"$input")'
@@ -121,6 +122,7 @@ on alpha 0 ha-node ready
 says $report 'fence of beta.critical'
 on alpha 6 ha status
 says out 'alpha lost its own power'
+exhaustive || exit 0
 
 round='until it is verified'
 stop_all alpha

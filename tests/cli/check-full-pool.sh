@@ -1,7 +1,6 @@
 #!/bin/bash
 # A thin pool whose data or metadata is nearly full keeps no snapshot of a round or of
 # a backup, even while the store is away.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -9,6 +8,8 @@ deck 0 c protect db --backup daily --replica beta --exclude xvdb --yes
 echo '1 93.10' >"$tmp/beta/used"
 deck 4 c replicate db
 says err 'lvextend --poolmetadatasize .* /dev/beta/pool'
+exhaustive || exit 0
+
 echo '1 99.00' >"$tmp/beta/used"
 deck 1 c volume create more 4M --on beta --yes
 says err 'extend its metadata'

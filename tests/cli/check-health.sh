@@ -82,8 +82,6 @@ cp $captured/dmesg "$tmp/alpha"
 deck 6 c alarms
 lacks out 'split brain'
 
-exhaustive || exit 0
-
 round='which side is current'
 deck 4 c start web --on beta --yes
 says err 'alpha may have newer data'
@@ -104,6 +102,7 @@ deck 4 c start web --on alpha --dry-run
 says err 'has not been connected since alpha booted'
 echo '[   51.000000] drbd new-drbd-root: Handshake successful: Agreed network protocol version 101' >>"$tmp/alpha/dmesg"
 deck 0 c start web --on alpha --dry-run
+exhaustive || exit 0
 
 round='a new side has lost nothing'
 sed -i 's/ disk:UpToDate/ disk:Inconsistent/' "$tmp/alpha/drbdsetup"

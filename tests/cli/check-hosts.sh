@@ -50,8 +50,6 @@ ln -sf "$c/h1/etc/web.cfg" "$tmp/auto/10-shop" # each run has its own copy of th
 run 0 autostart enable web --yes
 says err 'at boot already'
 
-exhaustive || exit 0
-
 # --- One writer per disk ---
 for kind in control cdrom-first double-slash mapper unknown-sxp drbd; do
 	use disk-$kind
@@ -78,6 +76,7 @@ for path in /dev/vg0/xdtpl.0000000a..base /dev/mapper/vg0-xdtpl.0000000a..base; 
 	says err "is a template's copy"
 done
 run 0 disk-attach --dry-run db phy:/dev/vg0/xdtpl.0000000a..base,xvdb,r
+exhaustive || exit 0
 
 # --- Guest files ---
 use two-files

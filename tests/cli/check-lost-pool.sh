@@ -1,6 +1,5 @@
 #!/bin/bash
 # One command starts the replicas of all VMs that a failed pool has stopped.
-# tier: all
 # shellcheck source=tests/lib/mirror.sh
 . "$(dirname "$0")/../lib/mirror.sh"
 

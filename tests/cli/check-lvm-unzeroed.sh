@@ -2,7 +2,6 @@
 # alpha's thin pool has chunks of 1 MiB and does not zero them (lvcreate -Zn), so the
 # first write to a chunk uncovers old data in the rest of it. A VM moves from there to
 # its replica on beta, writes 4 KiB, and moves back. Its disk must be the same afterwards.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

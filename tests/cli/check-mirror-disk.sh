@@ -1,6 +1,5 @@
 #!/bin/bash
 # The disk below a mirror fails, and is replaced while the VM runs.
-# tier: all
 # shellcheck source=tests/lib/mirror.sh
 . "$(dirname "$0")/../lib/mirror.sh"
 echo "storage = { backup_store = \"$tmp/store\"; };" >>"$tmp/c.conf"
@@ -32,6 +31,7 @@ deck 0 c maintenance alpha on --yes
 drbd_is beta root 'Primary/Secondary UpToDate/Diskless Connected'
 is_single || unsafe 'two Primaries are allowed'
 deck 4 c migrate db --to alpha --yes
+exhaustive || exit 0
 
 round='ha enable updates the resources'
 enable_ha 0

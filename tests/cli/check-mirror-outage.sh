@@ -1,6 +1,5 @@
 #!/bin/bash
 # A mirrored VM while its hosts reboot and die.
-# tier: all
 # shellcheck source=tests/lib/mirror.sh
 . "$(dirname "$0")/../lib/mirror.sh"
 
@@ -54,6 +53,7 @@ says err 'replica choose db'
 power_on beta
 deck 0 c start db --on beta --yes
 is_primary_on beta
+exhaustive || exit 0
 
 round='an update does not reboot into another DRBD'
 printf '#!/bin/sh\necho "this mock does not reboot" >&2; exit 1\n' | install /dev/fd/0 "$bin/reboot"

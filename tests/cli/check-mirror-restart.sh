@@ -1,7 +1,6 @@
 #!/bin/bash
 # A VM that runs on its peer's disk is not stopped for a start that would fail.
 # Nor does it start on a disk that only a Diskless peer has made UpToDate.
-# tier: all
 # shellcheck source=tests/lib/mirror.sh
 . "$(dirname "$0")/../lib/mirror.sh"
 

@@ -13,7 +13,6 @@ round='frozen'
 cut_link
 deck 6 c alarms
 says out 'health-critical +alpha: drbd root: its I/O is frozen, so db stalls.*xendeck failover beta'
-exhaustive || exit 0
 deck 6 c status
 says out 'stalled on a frozen disk: db'
 
@@ -36,17 +35,19 @@ finish_resync
 deck 0 c info db
 says out "$promise"
 
-round='no handler'
-chmod -x "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer"
-deck 0 c protection db
-says out 'can lose writes'
-chmod +x "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer"
+if exhaustive; then
+	round='no handler'
+	chmod -x "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer"
+	deck 0 c protection db
+	says out 'can lose writes'
+	chmod +x "$tmp/beta/root/usr/local/sbin/xendeck-fence-peer"
 
-round='a lost part of the set-up'
-rm -f "$tmp/beta/root/etc/modprobe.d/xendeck-drbd.conf"
-deck 6 c doctor
-says out "beta has a mirror of db, but lacks DRBD's module options"
-! grep -raq 5ec2e7 "$tmp/state" || fail 'the journal has the secret'
+	round='a lost part of the set-up'
+	rm -f "$tmp/beta/root/etc/modprobe.d/xendeck-drbd.conf"
+	deck 6 c doctor
+	says out "beta has a mirror of db, but lacks DRBD's module options"
+	! grep -raq 5ec2e7 "$tmp/state" || fail 'the journal has the secret'
+fi
 
 round='a survivor'
 handler_answers alpha 7

@@ -50,7 +50,6 @@ deck 0 c snapshot rollback db first --yes
 is_as first
 same /dev/alpha/deleted.db-undone..root "$tmp/was/second/root"
 drbd_is alpha root 'Secondary/Secondary UpToDate/UpToDate Connected'
-exhaustive || exit 0
 deck 0 c purge db-undone --yes
 
 round='a rollback that breaks off is taken back'
@@ -78,6 +77,7 @@ mv "$tmp/thin_delta" "$bin" && rm "$tmp/cut"
 deck 0 c volume repair --yes
 is_as third
 deck 0 c purge db-undone --yes
+exhaustive || exit 0
 
 round='backups of changes'
 start_db alpha

@@ -1,6 +1,5 @@
 #!/bin/bash
 # A host has booted without its pool, and a third one is down: the advice of status works.
-# tier: all
 thin_hosts='alpha beta gamma'
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"

@@ -1,6 +1,5 @@
 #!/bin/bash
 # Replicas and backups go on after a restore that overwrites thin disks, also at its second attempt.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 

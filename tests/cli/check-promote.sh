@@ -45,7 +45,6 @@ for tool in lvs lvrename; do wrap $tool "echo $tool >>$tmp/tools.\$SHELL_ID"; do
 fail_over 0
 runs_whole
 is_cheap
-exhaustive || exit 0
 
 round='a round had begun, but written nothing'
 reset
@@ -89,7 +88,9 @@ for tool in mv lvrename; do
 	wrap $tool "if [ -n \"\$SHELL_ID\" ] && [ -z \"\$INNER\" ] && read -r left status <$tmp/strike; then
 	    echo \$((left - 1)) \$status >$tmp/strike; [ \$left != 1 ] || exit \$status; fi; export INNER=yes"
 done
-for fault in {1..5}' '{0,5}; do
+faults=({1..5}' 0')
+! exhaustive || faults+=({1..5}' 5')
+for fault in "${faults[@]}"; do
 	round="change ${fault% *} does nothing, and exits with ${fault#* }"
 	reset
 	echo "$fault" >"$tmp/strike"

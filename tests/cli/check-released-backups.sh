@@ -1,5 +1,4 @@
 #!/bin/bash
-# tier: all
 # A store of 5799688e keeps working, with its journal and cache. Never regenerate the
 # fixture. It had three backups of was/root, of which the first is kept. A second machine
 # then pruned one, which the cache still lists.

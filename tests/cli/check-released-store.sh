@@ -1,5 +1,4 @@
 #!/bin/bash
-# tier: all
 # The store and the catalog that f95c8ac8 made keep working. Never regenerate the
 # fixture. store.tar.gz has a backup of old, which was then deleted, and one of db,
 # whose disks are in was/.

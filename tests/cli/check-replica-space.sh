@@ -56,7 +56,6 @@ round='a swollen replica'
 swell
 replicate 0 --verify
 is_as_small
-exhaustive || exit $bad
 
 round='the pool ignores a discard'
 ln -s /bin/true "$tmp/alpha/bin/fallocate"
@@ -112,6 +111,7 @@ scribble $disk 3000 1
 replicate 0
 same $disk $replica
 unzero none
+exhaustive || exit 0
 
 round='a swollen replica in the turn of its comparison'
 swell

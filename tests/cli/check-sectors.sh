@@ -24,13 +24,12 @@ deck 0 c import "$tmp/mbr.raw" part --on alpha --pool alpha/pool "${import[@]}" 
 deck 0 c backup create part --yes
 refused backup restore part --as twin --on beta --pool beta/pool
 
-exhaustive || exit 0
-
 refused move part --to beta --pool beta/pool
 round='a restore in place, after the disks were replaced'
 sectors alpha 4096
 refused backup restore part --overwrite
 cmp -n 512 "$tmp/mbr.raw" /dev/alpha/part* || unsafe 'the old disk is gone'
+exhaustive || exit 0
 
 round='a backup that has no record of its sectors'
 sectors alpha ''

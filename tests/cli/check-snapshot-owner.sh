@@ -1,5 +1,4 @@
 #!/bin/bash
-# tier: all
 # A snapshot that stayed behind never goes to another VM whose disk has the same name.
 thin_hosts='alpha beta gamma'
 # shellcheck source=tests/lib/thin.sh
@@ -49,6 +48,7 @@ deck 4 no-beta migrate other --to alpha --with-disks --yes
 says err 'would inherit the snapshot'
 deck 0 no-beta volume delete /dev/alpha/snap.one..root --on alpha --dry-run
 deck 0 no-beta volume clone /dev/alpha/snap.one..root root --on alpha --dry-run
+exhaustive || exit 0
 
 round='its name was taken while its VM was deleted'
 stop_all beta

@@ -23,8 +23,6 @@ same /dev/alpha/deleted.db-undone..root "$tmp/was/later/root"
 deck 0 c snapshot list db
 says out '^db +one +[0-9]+[sm].* alpha +ready +(root,data|data,root)$'
 
-exhaustive || exit 0
-
 round='the replica follows'
 deck 0 c replicate db --to beta
 says out 'sent 128K to the replica of db on beta$'
@@ -55,6 +53,7 @@ is_at away
 lacks alpha/etc/db.cfg xendeck_snapshots
 roll_back one
 roll_back two
+exhaustive || exit 0
 
 round='a fault leaves no half'
 before=$(volumes alpha)

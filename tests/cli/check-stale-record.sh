@@ -1,7 +1,6 @@
 #!/bin/bash
 # A VM has moved to beta, and was put back on alpha by hand. Beta's record
 # refuses the next move, before anything is copied.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -13,6 +12,8 @@ cp -a "$tmp"/records/* "$tmp/beta/copies"
 
 deck 4 c move db --to beta --with-disks --yes
 says err 'beta records disks of its own.*replica choose db --on alpha'
+exhaustive || exit 0
+
 deck 0 c replica choose db --on alpha --yes
 deck 0 c replicate db --to beta --yes
 deck 0 c move db --to beta --with-disks --yes

@@ -60,8 +60,6 @@ runs_only_on beta alpha
 has_every_write beta
 has_volumes alpha 'replica.db..db-disk xdrep.TIME.beta..db-disk'
 
-exhaustive || exit 0
-
 round='a host that cannot start it gets no disks'
 stop_all beta
 writes beta 8
@@ -136,6 +134,7 @@ has_every_write alpha
 rm "$tmp/cut"
 free_mib alpha 4000
 deck 0 c delete db --yes
+exhaustive || exit 0
 
 round='thick volumes move on request'
 configure ''

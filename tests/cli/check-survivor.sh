@@ -1,6 +1,5 @@
 #!/bin/bash
 # While a fenced host stays off, its fence device is the proof for a start.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -43,6 +42,7 @@ beta_has ''
 answers_pings false
 deck 0 fenced start db
 beta_has 'db -b----,'
+exhaustive || exit 0
 
 ln -s /bin/true "$tmp/alpha/bin/ovs-vsctl" # it has every bridge
 power_is ON 0

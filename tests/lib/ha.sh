@@ -65,9 +65,12 @@ enable_ha() { # CODE [PASSWORD-OF-BETA OPTION...]
 }
 
 on() { # HOST CODE ARGS...: as deck
+	local got
 	name="on $1: ${*:3}"
 	ssh -n "$1" xendeck -c "$(settings "$1")" "$(printf '%q ' "${@:3}")" >"$tmp/out" 2>"$tmp/err"
-	[ $? = "$2" ] || fail "the exit code is not $2"
+	got=$?
+	[ "$2:$got" != 4:0 ] || unsafe 'exit code 0, not the refusal 4'
+	[ $got = "$2" ] || fail "the exit code is not $2"
 }
 
 # SCRIPT: it sees each $input of the fence device first.

@@ -1,7 +1,6 @@
 #!/bin/bash
 # What a VM was saved to is only offered as long as it has not run since, whoever
 # started it: its memory would destroy the disks.
-# tier: all
 export LOGINS=real
 uuids=yes
 # shellcheck source=tests/lib/verbs.sh
