@@ -1,6 +1,7 @@
 /* Recordings of worlds with faults, played in every way: what is shown of a
  * moment depends on the moment alone, not on the speed, on how turns of the
  * loop divide it, or on the way that led there. */
+/* tier: all */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,6 @@
 /* The tape of a simulated world with faults: what it plays is what was seen,
  * it stays within its bounds, and when it cannot go on it says so. */
+/* tier: all */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,6 @@
 /* The simulator as the console sees it: through its events only, in virtual
  * time that these tests let pass as fast as they like. */
+/* tier: all */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
