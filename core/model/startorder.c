@@ -7,11 +7,16 @@
 enum { DEFAULT_ORDER = 5 };
 
 int
+startorder_setting(const struct conf_vm *rule)
+{
+	return rule != NULL && rule->start_order > 0 ? rule->start_order :
+						       DEFAULT_ORDER;
+}
+
+int
 startorder_of_rule(const struct conf_vm *rule)
 {
-	int order = rule != NULL ? rule->start_order : 0;
-
-	return (order > 0 ? order : DEFAULT_ORDER) * STARTORDER_STEP;
+	return startorder_setting(rule) * STARTORDER_STEP;
 }
 
 /* Replaces the VMs by their clients. */

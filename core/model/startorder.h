@@ -9,6 +9,8 @@
 
 enum { STARTORDER_STEP = 4, STARTORDER_LAST = 9 * STARTORDER_STEP };
 
+/* The start_order of a rule, which may be NULL, as users see it. */
+int startorder_setting(const struct conf_vm *rule);
 /* By a rule alone, which may be NULL. */
 int startorder_of_rule(const struct conf_vm *rule);
 int startorder_of(const struct model *m, const struct vm *vm);

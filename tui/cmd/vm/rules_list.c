@@ -10,6 +10,7 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/model/mirror.h"
+#include "core/model/startorder.h"
 #include "core/planner/breach.h"
 #include "core/planner/fleet_model.h"
 #include "core/storage/protect.h"
@@ -152,7 +153,7 @@ put_start(struct buf *out, const struct fleet_vm *x, const struct vm *vm)
 		    (c == NULL || c->priority != x->priority) ?
 		" from its definition" :
 		"",
-	    x->order);
+	    startorder_setting(c));
 	if (c == NULL) {
 		buf_puts(out, " (no entry matches)");
 		return;
@@ -276,7 +277,7 @@ add_row(struct lister *l, const struct breach *b)
 	listing_text(out, name);
 	listing_text(out, breach_word(b->kind));
 	add_rank(out, x->priority);
-	add_rank(out, x->order);
+	add_rank(out, startorder_setting(c));
 	listing_text(out, c != NULL && c->home != NULL ? c->home : "");
 	add_hosts(out, c);
 	add_partners(l, x, vm, true);
