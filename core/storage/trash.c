@@ -397,29 +397,42 @@ recover(struct task *t, struct buf *listed, const struct volume *v,
 /* For each volume of the inventory. */
 enum fate { FATE_STAYS, FATE_CHOSEN, FATE_GOES };
 
-/* A definition's earlier versions, "FILE.~N~", go with its last one. */
+/* Whether the volume is "FILE.~N~", and its host no longer has FILE. */
+static bool
+is_orphan_version(const struct volume *v, const char *file, size_t length,
+    const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+
+	if (strncmp(v->name, file, length) != 0 ||
+	    fnmatch(".~[0-9]*~", v->name + length, 0) != 0)
+		return false;
+	snprintf(path, sizeof path, "%.*s", (int)(v->name + length - v->path),
+	    v->path);
+	return defs_at_path(model_defs(m, v->host), path) == NULL;
+}
+
+/* A definition's earlier versions go with its last one, also on the hosts that
+ * its VM has left. */
 static void
 remove_versions(struct task *t, struct buf *listed, enum fate *fates,
     const struct volume *last, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
-	char path[DISK_PATH_MAX];
-	size_t n;
+	const char *file;
 
 	if (fnmatch("deleted.*..*.disabled", last->name, 0) != 0)
 		return;
-	snprintf(path, sizeof path, "%.*s%s", (int)(last->name - last->path),
-	    last->path, strstr(last->name, "..") + 2);
-	n = strlen(path) - strlen(disabled);
-	path[n] = '\0';
-	if (defs_at_path(model_defs(m, last->host), path) != NULL)
-		return;
+	file = strstr(last->name, "..") + 2;
 	for (size_t i = 0; i < inv->nvolumes; i++) {
 		const struct volume *v = &inv->volumes[i];
 
-		if (v->host != last->host || fates[i] == FATE_GOES ||
-		    strncmp(v->path, path, n) != 0 ||
-		    fnmatch(".~[0-9]*~", v->path + n, 0) != 0)
+		if (fates[i] == FATE_GOES ||
+		    !model_has_fresh_defs(m, v->host) ||
+		    model_host(m, v->host)->cluster !=
+			model_host(m, last->host)->cluster ||
+		    !is_orphan_version(v, file, strlen(file) - strlen(disabled),
+			m))
 			continue;
 		fates[i] = FATE_GOES;
 		volplan_change(t, v, TASKSTEP_REMOVE, "remove");
