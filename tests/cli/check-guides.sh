@@ -24,7 +24,7 @@ Run `backup restore VM --as NAME` or `:if`, set `max_loss`, and [read on](#a-vms
 EOF
 cat > "$doc/bad.md" <<'EOF'
 `xendeck teleport`, `agent install`, `backup melt VM`, `:warp`, `defrag`, `guard nap`
-`start --with-disks`, `--sideways`, `create -Z`, `xendeck --dem list`
+`start --keep-last`, `--sideways`, `create -Z`, `xendeck --dem list`
 `fence_dealy`, `colour = "red"`, `storage.max_loss`
 [a](missing.md), [b](good.md#nowhere), [c](#not-here)
 
@@ -43,7 +43,7 @@ bad.md:1: unknown command: backup melt
 bad.md:1: unknown command: warp
 bad.md:1: unknown command or setting: defrag
 bad.md:1: unknown command: guard nap
-bad.md:2: unknown option of start: --with-disks
+bad.md:2: unknown option of start: --keep-last
 bad.md:2: unknown option: --sideways
 bad.md:2: unknown option of create: -Z
 bad.md:2: unknown option: --dem
