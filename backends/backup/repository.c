@@ -18,6 +18,7 @@
 #include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
+#include "core/base/str.h"
 
 #define PARTIAL " +partial"
 #define KEPT    " +kept="
@@ -254,7 +255,7 @@ note_of(const struct repository *r, const char *id)
 	    repository_decode(r->t, a->comment != NULL ? a->comment : ""));
 }
 
-/* An empty manifest counts as damaged, so it takes a second read. */
+/* A text that is no manifest counts as damage, so it takes a second read. */
 int
 repository_read_manifest(struct repository *r, const char *id, struct buf *out,
     struct err *err)
@@ -263,8 +264,10 @@ repository_read_manifest(struct repository *r, const char *id, struct buf *out,
 	    repository_archive(r, id, "manifest"));
 	int rc = repository_run(r, words, NULL, out, TOOL_STALL_MS, err);
 
-	if (rc == 0 && out->len == 0)
+	if (rc == 0 && !str_begins(out->p, "format\t")) {
+		buf_clear(out);
 		rc = repository_run(r, words, NULL, out, TOOL_STALL_MS, err);
+	}
 	if (rc != 0 && r->fault == BORG_DAMAGED)
 		repository_mark_damaged(r, id, NULL);
 	return rc;
