@@ -282,7 +282,7 @@ const struct stepfield stepfields[] = {
 	    MEMBER("back", renamed_volume, back)),
 	TEXTS("forward", recovery.forward),
 	TEXTS("scratch", recovery.scratch),
-	TEXTS("host_off", recovery.off),
+	TEXTS("proven_off", recovery.off),
 	FIELD("scratch_path", recovery.scratch_path),
 	FIELD("defined_on", recovery.defined_on),
 	FIELD("definition", recovery.definition),
