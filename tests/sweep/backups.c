@@ -234,7 +234,8 @@ note_new_backup(void)
 	snprintf(m->id, sizeof m->id, "%.16s", a->name);
 	sum_up(m->sum, backups_disk());
 	m->digest = fake_digest(backups_disk());
-	EXPECT(backups_is_whole(world->n++), "the backup differs from the disk");
+	EXPECT(backups_is_whole(world->n++),
+	    "the backup differs from the disk");
 	EXPECT(strstr(stored_text(a), m->sum) != NULL,
 	    "the manifest has a wrong checksum");
 }
@@ -243,7 +244,8 @@ static void
 put_changes(struct task *t, struct buf *store)
 {
 	const char *disk = guest_path("alpha", 0);
-	const char *snapshot = guest_text("/dev/alpha/xdtmp.%08x..root", t->token);
+	const char *snapshot =
+	    guest_text("/dev/alpha/xdtmp.%08x..root", t->token);
 	const char *base = guest_text("/dev/alpha/xdbase.%08x..root", t->token);
 
 	STEP_PUT(store, .path = snapshot, .backup.base = base,
@@ -291,7 +293,8 @@ backups_add(void)
 	int before = world->n;
 
 	sweep_pass(DAY_MS);
-	fake_scribble(backups_disk(), BACKUPS_LAST_CHUNK, 1);
+	fake_scribble(backups_disk(),
+	    (int)(backups_disk()->bytes / FAKE_CHUNK) - 1, 1);
 	EXPECT(backups_make(BACKUPS_CHANGES, NULL) && world->n == before + 1,
 	    "the next backup fails");
 }
@@ -355,9 +358,9 @@ backups_is_whole(int number)
 static bool
 has_failed(int number, const char *check)
 {
-	FILE *f = fopen(guest_text(BACKUPS_CACHE "/%s.%s", backups_id(number),
-			    check),
-	    "re");
+	FILE *f =
+	    fopen(guest_text(BACKUPS_CACHE "/%s.%s", backups_id(number), check),
+		"re");
 	bool failed = f != NULL && fgetc(f) == 'F';
 
 	if (f != NULL)

@@ -46,7 +46,8 @@ unsigned backups_seen(void);
 
 /* Runs a backup job. `more` may be NULL: further arguments, which count. */
 bool backups_make(enum backups_way way, const struct stepargs *more);
-/* A day later, the disk changes and gets a backup, which must succeed. */
+/* A day later, the end of the disk changes, and it gets a backup, which must
+ * succeed. */
 void backups_add(void);
 /* One step about db, as in BACKUPS_STEP(VERIFY, .backup.refilled = true). */
 #define BACKUPS_STEP(id, ...)                                                  \

@@ -147,7 +147,8 @@ lacks_space(const struct run *x)
 static int
 init(struct run *x)
 {
-	static const char config[] = "[repository]\nadditional_free_space = 0\n";
+	static const char config[] =
+	    "[repository]\nadditional_free_space = 0\n";
 	char file[FAKE_PATH + 20];
 
 	if (x->r != NULL)
@@ -456,7 +457,8 @@ check(struct run *x)
 	}
 	is_bad = reads_files && x->r->has_bad_file;
 	for (size_t i = 0; reads_archives && i < x->r->n; i++)
-		if (x->name == NULL || str_same(x->name, x->r->archives[i].name))
+		if (x->name == NULL ||
+		    str_same(x->name, x->r->archives[i].name))
 			is_bad |= check_archive(x, &x->r->archives[i]);
 	if (reads_archives)
 		say(x, "INFO", "", "Archive consistency check complete");

@@ -41,6 +41,7 @@ set_up_first(void)
 {
 	backups_set_up();
 	earlier = 0;
+	backups_disk()->bytes = FAKE_CHUNK;
 	fake_put_text("alpha", BACKUPS_KERNEL, "Linux");
 	add_to_definition("kernel = '" BACKUPS_KERNEL "'");
 }
@@ -56,11 +57,12 @@ static void
 set_up_later(void)
 {
 	backups_set_up();
+	backups_disk()->bytes = (int64_t)(BACKUPS_SEGMENT + 1) * FAKE_CHUNK;
 	backups_add();
 	earlier = 1;
 	sweep_pass(5000);
 	backups_disk()->bytes += FAKE_CHUNK;
-	fake_scribble(backups_disk(), BACKUPS_LAST_CHUNK + 2, 1);
+	fake_scribble(backups_disk(), BACKUPS_SEGMENT + 1, 1);
 }
 
 static bool
@@ -73,7 +75,10 @@ make_compared(void)
 static void
 set_up_host(void)
 {
-	set_up_later();
+	backups_set_up();
+	backups_disk()->bytes = FAKE_CHUNK;
+	backups_add();
+	earlier = 1;
 	backups_answer("borg_version *", 0, "borg 1.2.4\n", "");
 }
 
@@ -107,16 +112,23 @@ check_first(bool done)
 		manifest_has("\nautostart\tdb.cfg\n"),
 	    "the manifest is incomplete");
 	EXPECT(manifest_has("\nboot\tkernel\t5\t") ?
-		strcmp(stored_text(backups_archive(0, "kernel")), "Linux") == 0 :
+		strcmp(stored_text(backups_archive(0, "kernel")), "Linux") ==
+		    0 :
 		manifest_has("\nlacks\tkernel"),
 	    "the kernel is left out in silence");
+}
+
+static void
+check_later(bool done)
+{
+	check_backup(done);
+	backups_add();
 }
 
 static void
 finish_backup(bool done)
 {
 	(void)done;
-	backups_add();
 	EXPECT(fake_count("alpha", "*xdtmp*") == 0, "a snapshot is left");
 }
 
@@ -142,7 +154,7 @@ static void
 test_later_backup(void **state)
 {
 	(void)state;
-	sweep_backup(set_up_later, make_compared, check_backup);
+	sweep_backup(set_up_later, make_compared, check_later);
 }
 
 static void
@@ -250,23 +262,28 @@ test_marks(void **state)
 {
 	(void)state;
 	backups_start("stores = ( { name = \"far\"; location = \"/far\"; } );"
-		      "backups = ( { match = \"db\"; stores = [ \"main\", \"far\" ]; } );",
+		      "backups = ( { match = \"db\"; stores = [ \"main\", "
+		      "\"far\" ]; } );",
 	    0);
 	fake_snapshot(backups_disk(), "/dev/alpha/xdbase.1.far..root");
 	fake_snapshot(backups_disk(), "/dev/alpha/xdbase.2.gone..root");
 	fake_snapshot(backups_disk(), "/dev/alpha/xdrep.1..root");
 	fake_create("alpha", "/dev/alpha/xdbase.3..data", FAKE_CHUNK);
 	fake_create("beta", "/dev/beta/xdbase.4..root", FAKE_CHUNK);
-	fake_host("alpha")->fill = 91;
 	BACKUPS_DONE(backups_make(BACKUPS_CHANGES,
 			 MORE(.backup.untracked = ONE_TEXT("/dev/alpha/data"),
 			     .replica.dropped = ONE_ITEM(dropped_volume, "beta",
-				 "/dev/beta/root"))),
-	    "the next one reads all of xvda: its pool is over 90 % full");
-	EXPECT(fake_count("alpha", "*/xd*") == 2, "other marks are left");
+				  "/dev/beta/root"))),
+	    "is stored");
+	EXPECT(fake_count("alpha", "*/xd*") == 3, "other marks are left");
 	assert_non_null(fake_match("alpha", "*.far..root"));
 	assert_non_null(fake_match("alpha", "*/xdrep.*"));
 	assert_int_equal(fake_count("beta", "*"), 0);
+
+	fake_host("alpha")->fill = 91;
+	BACKUPS_DONE(CHANGES(),
+	    "reads all of xvda: its pool is over 90 % full");
+	assert_null(fake_match("alpha", "*/xdbase*"));
 }
 
 /* --- Refusals --- */
@@ -367,8 +384,8 @@ test_partial_backups_say_so(void **state)
 	add_to_definition("kernel = '/boot/lost'");
 	BACKUPS_DONE(STREAM(), "warning: its last backup lacks the kernel");
 	BACKUPS_SAID("partial backup");
-	assert_non_null(
-	    strstr(backups_archive(0, "manifest")->comment, "+partial"));
+	assert_non_null(strstr(backups_archive(0, "manifest")->comment,
+	    "+partial"));
 
 	backups_disk()->bytes = 0;
 	BACKUPS_REFUSED(STREAM(), "cannot determine the size");
@@ -479,9 +496,11 @@ test_stale_locks(void **state)
 			cases[i].owner));
 		backups_answer("runs_borg 77 ", cases[i].status, cases[i].runs,
 		    "");
-		BACKUPS_STEP(MISSING, .backup.hosts_off = ONE_TEXT(cases[i].off));
+		BACKUPS_STEP(MISSING,
+		    .backup.hosts_off = ONE_TEXT(cases[i].off));
 		EXPECT(backups_has_file(LOCK "roster") != cases[i].is_removed &&
-			backups_has_file(LOCK "exclusive") != cases[i].is_removed,
+			backups_has_file(LOCK "exclusive") !=
+			    cases[i].is_removed,
 		    "case %zu", i);
 	}
 }
@@ -492,11 +511,14 @@ test_room_below_the_store_of_a_host(void **state)
 	static const struct {
 		const char *answer, *error;
 	} cases[] = {
-		{ "pool 1000000 90000 10 vg/pool\n", "which is over 90 % full" },
-		{ "pool 1000000 900000 90 vg/pool\n", "whose metadata is over" },
+		{ "pool 1000000 90000 10 vg/pool\n",
+		    "which is over 90 % full" },
+		{ "pool 1000000 900000 90 vg/pool\n",
+		    "whose metadata is over" },
 		{ "system 30000000 1000\n", "on the system disk of beta" },
 		{ "pool 1\n", "did not report the free space" },
-		{ "pool 1000000 900000 10 vg/pool\n", "is not set up on its host" },
+		{ "pool 1000000 900000 10 vg/pool\n",
+		    "is not set up on its host" },
 		{ "none\n", "is not set up on its host" },
 	};
 

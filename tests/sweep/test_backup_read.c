@@ -331,7 +331,8 @@ test_gaps_that_stay(void **state)
 
 	backups_answer("borg * check *", 0, "",
 	    BACKUPS_LOG("INFO", "", "Archive consistency check complete"));
-	BACKUPS_REFUSED(GAPS(0), "may have gaps, but borg does not report where");
+	BACKUPS_REFUSED(GAPS(0),
+	    "may have gaps, but borg does not report where");
 	backups_forget_answers();
 	backups_add();
 	BACKUPS_DONE(verify(), "1 of the 2 backups of db are intact");
@@ -406,12 +407,12 @@ test_a_boot_file_is_not_replaced(void **state)
 	(void)state;
 	backups_start(NULL, 1);
 	fake_put_text("alpha", BACKUPS_KERNEL, "Linux");
-	assert_true(
-	    BACKUPS_STEP(RESTORE_BOOT, DISK_OF(0), .path = BACKUPS_KERNEL));
+	assert_true(BACKUPS_STEP(RESTORE_BOOT, DISK_OF(0),
+	    .path = BACKUPS_KERNEL));
 	backups_answer("size_of *", SWEEP_UNREACHABLE, "", "");
 	backups_watch("borg *");
-	assert_false(
-	    BACKUPS_STEP(RESTORE_BOOT, DISK_OF(0), .path = BACKUPS_KERNEL));
+	assert_false(BACKUPS_STEP(RESTORE_BOOT, DISK_OF(0),
+	    .path = BACKUPS_KERNEL));
 	assert_int_equal(backups_seen(), 0);
 	assert_string_equal(fake_text("alpha", BACKUPS_KERNEL), "Linux");
 }

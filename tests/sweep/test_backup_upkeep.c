@@ -1,5 +1,6 @@
 /* Pruning, keeping and missing backups. Whatever happens, no backup goes that
- * should stay, none is left in part, and no deletion of ours raises an alarm. */
+ * should stay, none is left in part, and no deletion of ours raises an alarm.
+ */
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -112,8 +113,8 @@ static void
 test_a_full_store_gets_its_reserve_back(void **state)
 {
 	(void)state;
-	sweep_start(&(struct sweep){ .fakes = backups_fakes,
-	    .set_up = set_up_full_store });
+	sweep_start(&(struct sweep){
+	    .fakes = backups_fakes, .set_up = set_up_full_store });
 	backups_answer("borg * delete *", 2, "", "");
 	assert_false(prune());
 	assert_string_equal(backups_repository()->reserve, "64M");

@@ -1,4 +1,8 @@
-/* The files and gaps in borg's log, as borg 1.2.4 and 1.4.5 word them. */
+/* The files, gaps and errors in borg's log, as borg 1.2.4 and 1.4.5 word them.
+ */
+#include <stdlib.h>
+#include <string.h>
+
 #include "backends/backup/borg.h"
 #include "tests/lib/unit.h"
 
@@ -63,12 +67,105 @@ each_wording_of_a_gap_is_found(void **state)
 	assert_false(borg_parse_gap(&gap, "Remote: (Byte 1-2, no JSON"));
 }
 
+#define LOG(level, id, message)                                                \
+	"{\"levelname\": \"" level "\", \"msgid\": \"" id                      \
+	"\", \"message\": \"" message "\"}\n"
+#define ERROR(id, message) LOG("ERROR", id, message)
+#define CLOSED             ERROR("ConnectionClosedWithHint", "Connection closed")
+#define REMOTE(message)    LOG("WARNING", "", "Remote: " message)
+#define TRACEBACK(last)                                                        \
+	ERROR("Exception", "Local Exception")                                  \
+	ERROR("",                                                              \
+	    "Traceback (most recent call last):\\n  File x\\n" last            \
+	    "\\n\\nPlatform: Linux\\n")
+
+static const struct failure {
+	const char *log;
+	int status;
+	enum borg_fault fault;
+	const char *error; /* NULL: the log has no cause */
+} failures[] = {
+	{ ERROR("IntegrityError", "bad"), 2, BORG_DAMAGED, "borg: bad" },
+	{ ERROR("DecompressionError", "bad"), 2, BORG_DAMAGED, "bad" },
+	{ ERROR("NoManifestError", "bad"), 2, BORG_DAMAGED, "bad" },
+	{ ERROR("Repository.CheckNeeded", "bad"), 2, BORG_DAMAGED, "bad" },
+	{ ERROR("ObjectNotFound", "bad") CLOSED, 2, BORG_DAMAGED, "bad" },
+	{ LOG("WARNING", "", "stdin: backup error"), 1, BORG_DAMAGED, "stdin" },
+	{ LOG("WARNING", "", "a: Size inconsistency detected"), 1, BORG_DAMAGED,
+	    "Size" },
+	{ ERROR("IntegrityError", "bad"), -1, BORG_OTHER, NULL },
+	{ LOG("WARNING", "", "stdin: backup error"), 137, BORG_OTHER, NULL },
+	{ REMOTE("motd: backup error") CLOSED, 2, BORG_OTHER, "closed" },
+	{ "ImportError\n", 1, BORG_OTHER, NULL },
+	{ ERROR("Archive.DoesNotExist", "gone"), 2, BORG_OTHER, "gone" },
+	{ ERROR("InvalidRepository", "no"), 2, BORG_ABSENT, "no" },
+	{ ERROR("Repository.InvalidRepository", "no"), 2, BORG_ABSENT, "no" },
+	{ ERROR("StorageQuotaExceeded", "quota"), 2, BORG_FULL, "is full" },
+	{ TRACEBACK("OSError: Disk quota exceeded"), 2, BORG_OTHER,
+	    "borg: OSError: Disk quota exceeded" },
+	{ TRACEBACK("PermissionError: '/a/lock.exclusive'"), 2, BORG_LOCKED,
+	    "locked by another user" },
+	{ TRACEBACK("PermissionError: '/a/data'"), 2, BORG_OTHER, "/a/data" },
+	{ REMOTE("ssh: No route to host") CLOSED, 2, BORG_OTHER,
+	    "is unreachable: ssh: No route" },
+	{ REMOTE("a@b: Permission denied (publickey).") CLOSED, 2, BORG_OTHER,
+	    "is unreachable" },
+	{ REMOTE("Host key verification failed.") CLOSED, 2, BORG_OTHER,
+	    "is unreachable" },
+	{ LOG("CRITICAL", "", "Got unexpected RPC data format"), 2, BORG_OTHER,
+	    ".bashrc" },
+	{ ERROR("", "Cache is newer than repository"), 2, BORG_OTHER,
+	    "was rolled back" },
+};
+
+static void
+expect_failure(const struct failure *f)
+{
+	struct tool borg = { .status = f->status,
+		.errors = BUF_INIT(BUF_UNLIMITED) };
+	struct err err = { .msg = "" };
+	enum borg_fault fault;
+
+	buf_puts(&borg.errors, f->log);
+	if (borg_explain(&borg, &fault, &err) != (f->error != NULL) ||
+	    fault != f->fault ||
+	    (f->error != NULL && strstr(err.msg, f->error) == NULL))
+		fail_msg("%sgives the fault %d: %s", f->log, fault, err.msg);
+	assert_int_equal(err.reason == BECAUSE_STORE_FULL,
+	    strstr(f->log, "quota") != NULL);
+	buf_free(&borg.errors);
+}
+
+static void
+only_evidence_about_the_data_is_damage(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < sizeof failures / sizeof *failures; i++)
+		expect_failure(&failures[i]);
+}
+
+static void
+a_wrong_passphrase_is_no_damage(void **state)
+{
+	static const char *const cases[][2] = { { "", "are encrypted" },
+		{ "word", "does not open" }, { "word\r", "carriage return" } };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		setenv("BORG_PASSPHRASE", cases[i][0], 1);
+		expect_failure(&(struct failure){ ERROR("PassphraseWrong", "x"),
+		    2, BORG_OTHER, cases[i][1] });
+	}
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(listed_files_leave_the_other_lines),
 		cmocka_unit_test(each_wording_of_a_gap_is_found),
+		cmocka_unit_test(only_evidence_about_the_data_is_damage),
+		cmocka_unit_test(a_wrong_passphrase_is_no_damage),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
