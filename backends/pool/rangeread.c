@@ -1,6 +1,7 @@
 /* Takes the place of copy.pl's receiver. */
 #include "backends/pool/rangeread.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -122,9 +123,8 @@ rangeread_next(struct rangeread *r, struct range *piece,
 		if (tool_write(&r->tool, line, strlen(line), err) != 0)
 			return -1;
 	}
-	if (!advance(piece, &r->taken, r->ranges))
-		return err_set(err, ERR_FAILED,
-		    "no more of the disk was ordered");
+	assert(r->ahead > 0);
+	advance(piece, &r->taken, r->ranges);
 	r->ahead--;
 	if ((bits = take_frame(r, 'z', *piece, err)) < 0)
 		return -1;

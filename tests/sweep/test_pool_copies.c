@@ -6,14 +6,19 @@
 #include <sys/stat.h>
 
 #include "backends/pool/bootfile.h"
+#include "backends/pool/diskvols.h"
 #include "backends/pool/rangecopy.h"
+#include "backends/pool/sectors.h"
 #include "backends/pool/spacewatch.h"
 #include "core/base/str.h"
+#include "core/pools/marks.h"
 #include "tests/sweep/guest.h"
 
 #define SOURCE "/dev/alpha/root"
 #define COPY   "/dev/beta/root"
 #define KERNEL "/boot/vmlinuz"
+#define OLD    "20260101T000000Z"
+#define NEW    "20260102T000000Z"
 
 enum { MIB_CHUNKS = (1 << 20) / FAKE_CHUNK, MAP = 8 };
 
@@ -194,10 +199,12 @@ set_up_full(void)
 	add_disks(3);
 }
 
+/* After a MiB with data, its pool has one of written zeros. */
 static void
 set_up_sparse(void)
 {
-	add_disks(3 * MIB_CHUNKS);
+	add_disks(5 * MIB_CHUNKS);
+	fake_write(source(), 4 << 20, "", 1);
 }
 
 static bool
@@ -314,12 +321,21 @@ test_a_fetched_disk_must_stay_idle(void **state)
 	assert_int_equal(st.st_size, 3 * FAKE_CHUNK);
 }
 
+static int
+check_sectors_in_use(struct taskrun *t, struct err *err)
+{
+	return sectors_check_copy(t, &(struct disk){ "alpha", SOURCE, "raw" },
+	    &(struct disk){ "beta", COPY, "raw" }, true, err);
+}
+
+/* A blank disk suits any sectors, unless a guest has seen them already. */
 static void
 test_sectors(void **state)
 {
 	(void)state;
 	start(set_up_full);
 	fake_host("beta")->sector = 4096;
+	assert_false(SWEEP_FUNCTION(check_sectors_in_use, .host = "beta"));
 	assert_true(copy_to("beta"));
 
 	start(set_up_full);
@@ -331,12 +347,12 @@ test_sectors(void **state)
 
 /* --- Ranges --- */
 
-enum pool { ZEROED, UNZEROED, UNLISTED, THICK };
+enum pool_kind { ZEROED, UNZEROED, UNLISTED, THICK };
 
 /* A letter for each chunk: '.' is a hole, '0' written zeros, and 'x' data. In
  * an unzeroed pool, a write to one of a pair uncovers old data in the other. */
 static const struct row {
-	enum pool from, to;
+	enum pool_kind from, to;
 	enum rangecopy_mode mode;
 	const char *source, *changed, *before, *after;
 } rows[] = {
@@ -367,7 +383,8 @@ static const struct row {
 }, *row;
 
 static void
-add_mapped(const char *host, const char *path, enum pool pool, const char *map)
+add_mapped(const char *host, const char *path, enum pool_kind pool,
+    const char *map)
 {
 	struct fake_file *f =
 	    fake_create(host, path, (int64_t)MAP * FAKE_CHUNK);
@@ -418,6 +435,8 @@ send_ranges(struct taskrun *t, struct err *err)
 		rc = rangecopy_sync(&c, err);
 	rangecopy_close(&c);
 	ranges_free(&r);
+	if (rc != 0 && err->reason == BECAUSE_SOURCE_UNREADABLE)
+		puts("it blames the source");
 	return rc;
 }
 
@@ -459,12 +478,107 @@ test_ranges(void **state)
 	    .check = check_no_hole });
 
 	start(set_up_row);
+	source()->invalid = true;
+	expect_failure(copy_ranges(), "it blames the source");
+	source()->invalid = false;
 	for (size_t i = 0; i < sizeof grains / sizeof *grains; i++) {
 		snprintf(world->grain, sizeof world->grain, "%s", grains[i]);
 		expect_failure(copy_ranges(), "the size of the chunks");
 		assert_string_equal(map_of(fake_find("beta", COPY)),
 		    row->before);
 	}
+}
+
+/* --- Marks --- */
+
+static int
+mark_and_compare(struct taskrun *t, struct err *err)
+{
+	const char *mark = "/dev/alpha/xdtmp.1..root";
+	struct ranges r = { .v = NULL };
+	int rc = changes_mark(t, "alpha", SOURCE, mark, err);
+
+	EXPECT(rc != 0 || fake_find("alpha", mark) != NULL, "it has no mark");
+	if (rc == 0)
+		rc = changes_compare(&r, t, "alpha", mark, "beta", COPY, err);
+	EXPECT(rc != 0 || ranges_bytes(&r) == source()->bytes,
+	    "the disks count as equal");
+	ranges_free(&r);
+	return rc;
+}
+
+static bool
+compare(void)
+{
+	return SWEEP_FUNCTION(mark_and_compare, .host = "alpha");
+}
+
+static int
+check_space(struct taskrun *t, struct err *err)
+{
+	return changes_check(t, "alpha", SOURCE, 90, err);
+}
+
+static const char *
+mark_for(const char *time, const char *peer)
+{
+	char path[DISK_PATH_MAX];
+
+	marks_round_path(path, SOURCE, time, peer);
+	return guest_text("%s", path);
+}
+
+static int
+remove_old_marks(struct taskrun *t, struct err *err)
+{
+	struct diskvols s;
+
+	if (diskvols_read(&s, t, "alpha", SOURCE, err) != 0)
+		return -1;
+	return diskvols_sweep(&s, t, MARKS_ROUND, "beta",
+	    diskvols_round(&s, NEW, "beta"), err);
+}
+
+static bool
+tidy(void)
+{
+	return SWEEP_FUNCTION(remove_old_marks, .host = "alpha");
+}
+
+static void
+set_up_marks(void)
+{
+	set_up_full();
+	fake_snapshot(source(), mark_for(OLD, "beta"));
+	fake_snapshot(source(), mark_for(OLD, "gamma"));
+	fake_snapshot(source(), mark_for(OLD, "retired"));
+	fake_snapshot(source(), mark_for(NEW, "beta"));
+	fake_snapshot(source(), guest_text("%s2", mark_for(OLD, "beta")));
+	fake_snapshot(source(), "/dev/alpha/xdbase.1..root");
+}
+
+static void
+check_marks(bool done)
+{
+	size_t old = fake_count("alpha", mark_for(OLD, "beta")) +
+	    fake_count("alpha", mark_for(OLD, "retired"));
+
+	EXPECT(fake_count("alpha", "/dev/alpha/*") - old == 5,
+	    "a volume is gone that is still needed");
+	EXPECT(!done || old == 0, "an old mark is left");
+}
+
+static void
+test_marks(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .set_up = set_up_full, .run = compare });
+	sweep_run(&(struct sweep){
+	    .set_up = set_up_marks, .run = tidy, .check = check_marks });
+
+	assert_true(SWEEP_FUNCTION(check_space, .host = "alpha"));
+	fake_host("alpha")->fill = 90;
+	expect_failure(SWEEP_FUNCTION(check_space, .host = "alpha"), "full");
 }
 
 /* --- Boot files --- */
@@ -575,6 +689,7 @@ main(void)
 		cmocka_unit_test(test_a_fetched_disk_must_stay_idle),
 		cmocka_unit_test(test_sectors),
 		cmocka_unit_test(test_ranges),
+		cmocka_unit_test(test_marks),
 		cmocka_unit_test(test_boot_files),
 		cmocka_unit_test(
 		    test_a_copy_ends_at_the_second_failure_in_a_row),

@@ -495,6 +495,9 @@ test_changes(void **state)
 	expect_refusal(remove_pair(), "in use", 2);
 	expect_refusal(rename_pair(), "in use", 2);
 	assert_true(grow());
+	assert_true(SWEEP_STEP(SNAPSHOT, "beta", .path = PATH, .to = SNAPSHOT,
+	    .volume.layers = ONE_TEXT(LAYER)));
+	assert_true(has_data(1, SNAPSHOT) && !has_data(0, SNAPSHOT));
 	fake_find("beta", PATH)->open = false;
 	expect_refusal(SWEEP_STEP(RESIZE, "alpha", .path = PATH, .kb = KB / 2,
 			   .volume.shrink = true,

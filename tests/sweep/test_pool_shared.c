@@ -331,6 +331,24 @@ test_a_lun_needs_its_server_and_its_hosts(void **state)
 	assert_false(SWEEP_FUNCTION(check_idle, .host = "beta", .path = path));
 }
 
+/* The target stays, so its VM keeps running. */
+static void
+test_a_snapshot_of_a_lun_in_use(void **state)
+{
+	const char *snapshot = "/dev/iscsi/192.0.2.9/snap.a..db-root";
+
+	(void)state;
+	place = &target;
+	change = REMOVE;
+	sweep_start(&scenario);
+	world->in_use = true;
+	assert_true(SWEEP_STEP(SNAPSHOT, "alpha", .path = path_of("db-root"),
+	    .to = snapshot, .volume.layers = ONE_TEXT(target.layer)));
+	assert_true(fake_digest(volume("snap.a..db-root")) ==
+	    fake_digest(volume("db-root")));
+	finish_change(true);
+}
+
 static bool
 has_waited(void *since_ms)
 {
@@ -373,6 +391,7 @@ main(void)
 		cmocka_unit_test(test_iscsi),
 		cmocka_unit_test(test_another_volume_or_an_origin_stays),
 		cmocka_unit_test(test_a_lun_needs_its_server_and_its_hosts),
+		cmocka_unit_test(test_a_snapshot_of_a_lun_in_use),
 		cmocka_unit_test(test_a_change_waits_for_the_lock),
 	};
 

@@ -1,6 +1,9 @@
 /* Snapshots of a running VM. They count only if they are of one instant, and
  * the guest is left neither paused nor frozen. */
+#include <fcntl.h>
+#include <glob.h>
 #include <string.h>
+#include <sys/file.h>
 
 #include "core/base/str.h"
 #include "tests/sweep/guest.h"
@@ -36,6 +39,18 @@ snapshot_of(size_t disk)
 	return guest_text("/dev/alpha/" PREFIX "%s", guest_disks[disk]);
 }
 
+static bool
+are_hooks_locked(void)
+{
+	glob_t found = { 0 };
+	int fd = glob("state/pool-locks/hooks.*", 0, NULL, &found) == 0 ?
+	    open(found.gl_pathv[0], O_RDONLY) :
+	    -1;
+
+	globfree(&found);
+	return fd >= 0 && flock(fd, LOCK_SH | LOCK_NB) != 0;
+}
+
 /* timeout -k 5 120 sh -c freeze|thaw. One that fails may have frozen a part. */
 static int
 hook(const struct sweep_call *c)
@@ -44,6 +59,8 @@ hook(const struct sweep_call *c)
 
 	EXPECT(!guest()->paused || world->is_stuck || sweep_struck() != 0,
 	    "the %s hook waits for a paused guest", c->words[6]);
+	EXPECT(str_same(c->words[6], "thaw") || are_hooks_locked(),
+	    "another job's thaw could end this freeze");
 	world->is_frozen = fails || str_same(c->words[6], "freeze");
 	return fails ? fake_die(c, "no agent") : 0;
 }

@@ -195,6 +195,20 @@ a_request_that_finds_a_lock_taken_is_repeated(void **state)
 }
 
 static void
+only_a_slow_change_gives_up_its_lock(void **state)
+{
+	struct poollock lock = { files_lock(top, false, NULL), -1 };
+	const struct hostcall_how how = { .lock = &lock };
+
+	(void)state;
+	set_xl("[ $2 = 1 ] || echo xendeck-slow >&2; exit 1");
+	assert_null(hostcall_with(&t, "h", TOOL_ARGV("pause", "1"), how, NULL));
+	assert_int_equal(files_lock(top, false, NULL), -1);
+	assert_null(hostcall_with(&t, "h", TOOL_ARGV("pause", "2"), how, NULL));
+	assert_int_equal(lock.pool, -1);
+}
+
+static void
 a_host_that_is_off_is_not_asked(void **state)
 {
 	struct tool tool;
@@ -319,6 +333,7 @@ main(void)
 		cmocka_unit_test(a_shell_that_ends_quietly_has_not_answered),
 		cmocka_unit_test(what_is_too_long_is_not_cut),
 		cmocka_unit_test(a_request_that_finds_a_lock_taken_is_repeated),
+		cmocka_unit_test(only_a_slow_change_gives_up_its_lock),
 		cmocka_unit_test(a_host_that_is_off_is_not_asked),
 		cmocka_unit_test(another_volume_of_that_name_is_not_removed),
 		cmocka_unit_test(calls_run_at_once_and_fail_apart),
