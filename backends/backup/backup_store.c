@@ -508,9 +508,7 @@ put_disks(struct buf *b, const struct repository *r, const char *id,
 			return -1;
 		if (!repository_has(r, id, vdev))
 			return missing_archive(r, id, vdev, err);
-		if (buf_printf(b, "%s\t%s\t%s\n", kind, vdev, fields) != 0)
-			return err_set(err, ERR_FAILED,
-			    "the manifest is too large");
+		buf_printf(b, "%s\t%s\t%s\n", kind, vdev, fields);
 	}
 	return 0;
 }
@@ -530,8 +528,7 @@ put_needs(struct buf *b, const struct repository *r, const char *id,
 		if (sscanf(s, "boot %63s", name) == 1 &&
 		    !repository_has(r, id, name))
 			return missing_archive(r, id, name, err);
-	if (buf_puts(b, lines) != 0)
-		return err_set(err, ERR_FAILED, "the manifest is too large");
+	buf_puts(b, lines);
 	return 0;
 }
 
@@ -549,29 +546,26 @@ compose_manifest(struct buf *b, const struct repository *r, const char *id,
 	const char *def = recall(r->t, "def", err);
 	const char *omitted =
 	    r->t->args.backup.omitted.n > 0 ? recall(r->t, "omitted", err) : "";
-	int rc;
 
 	if (def == NULL || omitted == NULL)
 		return -1;
-	rc =
-	    buf_printf(b, "format\t1\nrules\t%s\n%s%s", r->t->args.backup.rules,
-		r->t->args.backup.off ? "state\toff\n" : "", omitted);
-	if (rc == 0 && r->t->args.backup.autostart[0] != '\0')
-		rc = buf_printf(b, "autostart\t%s\n",
+	buf_printf(b, "format\t1\nrules\t%s\n%s%s", r->t->args.backup.rules,
+	    r->t->args.backup.off ? "state\toff\n" : "", omitted);
+	if (r->t->args.backup.autostart[0] != '\0')
+		buf_printf(b, "autostart\t%s\n",
 		    as_field(r->t, r->t->args.backup.autostart));
-	while (rc == 0 && *def != '\0') {
+	while (*def != '\0') {
 		size_t n = strcspn(def, "\n");
 
-		rc = buf_printf(b, "def\t%.*s\n", (int)n, def);
+		buf_printf(b, "def\t%.*s\n", (int)n, def);
 		def += n + (def[n] == '\n');
 	}
-	if (rc != 0)
-		return err_set(err, ERR_FAILED, "the manifest is too large");
 	if (put_needs(b, r, id, err) != 0 ||
 	    put_disks(b, r, id, "disk", err) != 0 ||
-	    put_disks(b, r, id, "sector", err) != 0)
+	    put_disks(b, r, id, "sector", err) != 0 ||
+	    put_disks(b, r, id, "sum", err) != 0)
 		return -1;
-	return put_disks(b, r, id, "sum", err);
+	return buf_check(b, "the manifest", err);
 }
 
 static int

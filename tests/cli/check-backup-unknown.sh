@@ -68,7 +68,7 @@ rm "$tmp/image.1" # as the job's recovery would
 is_unmarked
 
 round="the user's settings of borg"
-once '*.xvda *' 'env >$tmp/env; borg "$@"'
+once '*.xvda *' "env >$tmp/env; borg \"\$@\""
 BORG_LOGGING_CONF=$tmp/log.conf BORG_EXIT_CODES=modern BORG_JSON_INDENT=x BORG_NEW_PASSPHRASE=x extracts
 lacks env '^BORG_(LOGGING_CONF|EXIT_CODES=modern|JSON_INDENT|NEW_PASSPHRASE)'
 

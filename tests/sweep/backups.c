@@ -112,6 +112,7 @@ run(const struct sweep_call *c)
 const struct sweep_fake backups_fakes[] = {
 	{ "borg", run },
 	{ "borg_version", run },
+	{ "cat", run },
 	{ "changes", run },
 	{ "destroy", run },
 	{ "env", run },

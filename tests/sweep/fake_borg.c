@@ -510,6 +510,8 @@ fake_borg(const struct sweep_call *c)
 		return init(&x);
 	if (x.r == NULL)
 		return die(&x, "Repository.DoesNotExist");
+	if (x.r->hides_log && freopen("/dev/null", "w", c->err) == NULL)
+		return ERROR;
 	if (x.r->is_locked)
 		return die(&x, "LockTimeout");
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)

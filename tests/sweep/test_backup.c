@@ -237,6 +237,18 @@ test_clock_stands_still(void **state)
 	EXPECT(CHANGES() || sweep_said("has the status U"), "it fails");
 }
 
+/* Without its cache, it would have stored zeros. */
+static void
+test_borg_must_report_each_file(void **state)
+{
+	(void)state;
+	backups_start(NULL, 1);
+	backups_repository()->hides_log = true;
+	backups_repository()->cached.nfiles = 0;
+	BACKUPS_REFUSED(CHANGES(), "borg has reported 0 of 4 files");
+	assert_int_equal(backups_made(), 1);
+}
+
 static void
 test_comparison_finds_a_missed_change(void **state)
 {
@@ -393,6 +405,19 @@ test_partial_backups_say_so(void **state)
 }
 
 static void
+test_a_manifest_is_never_cut(void **state)
+{
+	static char definition[1 << 20];
+
+	(void)state;
+	backups_start(NULL, 0);
+	memset(definition, '\n', sizeof definition - 1);
+	backups_answer("cat *", 0, definition, "");
+	BACKUPS_REFUSED(STREAM(), "the manifest");
+	assert_int_equal(backups_made(), 0);
+}
+
+static void
 test_borg_of_the_host_must_fit(void **state)
 {
 	static const char *const versions[] = { "borg 1.1.16\n",
@@ -427,6 +452,17 @@ test_a_vanished_store_is_not_created_again(void **state)
 	BACKUPS_REFUSED(backups_make(BACKUPS_STREAM,
 			    MORE(.backup.store = "gone")),
 	    "is no longer configured");
+}
+
+static void
+test_no_store_on_the_disk_of_a_host(void **state)
+{
+	(void)state;
+	backups_start(NULL, 0);
+	sweep_conf()->hosts[0].is_self = true;
+	BACKUPS_REFUSED(CHANGES(), "backups must outlive this host");
+	assert_null(backups_repository());
+	unsetenv("BORG_HOST_ID");
 }
 
 static void
@@ -567,13 +603,16 @@ main(void)
 		cmocka_unit_test(test_growth_uncovers_data),
 		cmocka_unit_test(test_each_doubt_reads_all),
 		cmocka_unit_test(test_clock_stands_still),
+		cmocka_unit_test(test_borg_must_report_each_file),
 		cmocka_unit_test(test_comparison_finds_a_missed_change),
 		cmocka_unit_test(test_marks),
 		cmocka_unit_test(test_no_manifest_without_its_data),
 		cmocka_unit_test(test_changes_before_the_commit),
 		cmocka_unit_test(test_partial_backups_say_so),
+		cmocka_unit_test(test_a_manifest_is_never_cut),
 		cmocka_unit_test(test_borg_of_the_host_must_fit),
 		cmocka_unit_test(test_a_vanished_store_is_not_created_again),
+		cmocka_unit_test(test_no_store_on_the_disk_of_a_host),
 		cmocka_unit_test(test_encryption),
 		cmocka_unit_test(test_locks),
 		cmocka_unit_test(test_stale_locks),

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "backends/backup/diskserve.h"
@@ -81,12 +82,43 @@ runs_of_zeros_are_served_and_a_lost_file_is_not(void **state)
 	files_remove_tree(top, NULL);
 }
 
+/* It takes the place of the whole disk, so it must have its size. */
+static void
+one_file_of_the_wrong_size_is_not_served(void **state)
+{
+	char top[] = "/tmp/xendeck-serve-XXXXXX", disk[SEGMENT], path[100];
+	struct spawn server;
+	int64_t segment;
+	struct err err;
+
+	(void)state;
+	assert_non_null(mkdtemp(top));
+	put(disk, top, "stdin", 'a', 1);
+	snprintf(path, sizeof path, "%s/absent/socket", top);
+	assert_int_equal(diskserve_start(&server, path, top, SEGMENT, NULL),
+	    -1);
+	snprintf(path, sizeof path, "%s.socket", top);
+	assert_int_equal(diskserve_start(&server, path, top, SEGMENT + 1, NULL),
+	    0);
+	assert_int_equal(waitpid(server.pid, NULL, 0), server.pid);
+	server.pid = 0;
+	assert_int_equal(diskserve_check(&server, &segment, &err), -1);
+	assert_non_null(strstr(err.msg, "has the wrong size"));
+	assert_int_equal(diskserve_check(&server, &segment, &err), -1);
+	assert_string_equal(err.msg, "its reader has ended");
+
+	spawn_end(&server);
+	unlink(path);
+	files_remove_tree(top, NULL);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 		    runs_of_zeros_are_served_and_a_lost_file_is_not),
+		cmocka_unit_test(one_file_of_the_wrong_size_is_not_served),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
