@@ -95,11 +95,14 @@ is_suspended(const struct vm_copy *d)
 	return (d->flags & DOM_SHUTDOWN) != 0 && d->reason == REASON_SUSPEND;
 }
 
+/* Whether it has been paused since it was made. A guest that was paused on
+ * purpose has used a CPU on its host, even if this process has not seen that.
+ */
 static bool
 is_waiting(const struct vm_copy *d)
 {
 	return (d->flags & (DOM_PAUSED | DOM_SHUTDOWN)) == DOM_PAUSED &&
-	    !d->ran;
+	    !d->ran && d->cpu_ns <= 0;
 }
 
 /* The cure for a domain whose peer is known to be lost. */
@@ -122,8 +125,7 @@ choose_cure(const struct cutmove *c, const struct model *m)
 	    CUTMOVE_KEEP;
 }
 
-/* Whether the domain itself shows that it is one end of a migration. A guest
- * that was paused on purpose has used a CPU on its host. */
+/* Whether the domain itself shows that it is one end of a migration. */
 static bool
 shows_migration(const struct cutmove *c, const struct model *m)
 {
@@ -219,7 +221,8 @@ bool
 cutmove_defers_start(const struct cutmove *c)
 {
 	return !cutmove_goes_on(c) &&
-	    ((c->unfinished != NULL && !c->move.to_replica) ||
+	    ((c->unfinished != NULL && !c->move.to_replica &&
+		 !c->move.has_source) ||
 		c->lost == MODEL_NONE);
 }
 

@@ -154,7 +154,8 @@ static bool
 is_counterpart(const struct vm *vm, const struct vm_copy *c, const struct obs_dom *d)
 {
 	return uuid_cmp(&vm->uuid, &d->uuid) == 0 && ((c->flags & DOM_SHUTDOWN) != 0 ?
-	    c->reason == REASON_SUSPEND : (c->flags & DOM_PAUSED) != 0 && !c->ran);
+	    c->reason == REASON_SUSPEND : (c->flags & DOM_PAUSED) != 0 && !c->ran &&
+	    c->cpu_ns <= 0);
 }
 
 static bool

@@ -31,6 +31,7 @@ runs() {
 	local id uuid
 	id=$(($(cat "$tmp/$1/next" 2>/dev/null || echo 0) + 1))
 	echo $id > "$tmp/$1/next"
+	: > "$tmp/$1/ran.$id"
 	uuid=$(sed -n 's/^uuid = "\(.*\)"/\1/p' "$tmp/$1/etc/$2.cfg")
 	echo "$2 131072 1 ${3:--b----} ${uuid:-$(</proc/sys/kernel/random/uuid)}" > "$tmp/$1/doms/$id"
 }
