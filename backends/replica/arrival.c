@@ -67,6 +67,17 @@ is_ours(const struct record *target)
 	return strcmp(target->r.arrival, target->t->args.token) == 0;
 }
 
+int
+arrival_is_open(bool *is_open, const struct movecopy *m, struct err *err)
+{
+	struct record target;
+
+	if (record_read(&target, m->t, m->target, err) != 0)
+		return -1;
+	*is_open = is_ours(&target);
+	return 0;
+}
+
 /* Without both clocks, the replica has only the time of the round's machine. */
 static void
 copy_date(struct record *to, const struct record *from)

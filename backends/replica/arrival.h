@@ -9,6 +9,8 @@
 
 /* Before the handover. */
 int arrival_open(const struct movecopy *m, struct err *err);
+/* Whether the target's record still shows this move as open. */
+int arrival_is_open(bool *is_open, const struct movecopy *m, struct err *err);
 /* After the copies have got their names. It can be repeated. */
 int arrival_land(const struct movecopy *m, struct err *err);
 /* After a move that did not happen. */

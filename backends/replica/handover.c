@@ -410,6 +410,28 @@ stay_on_source(const struct movecopy *m, struct err *err)
 	return 0;
 }
 
+/* For any other move of a guest that was shut down, if the target is off. The
+ * source's definition leaves before the target gets one. While it is there, the
+ * guest cannot have run on the target, and the source's disks are current. */
+static int
+take_departure_back(const struct movecopy *m, struct err *err)
+{
+	struct taskrun *t = m->t;
+	const struct move_args *a = &t->args.move;
+	struct look own, aside;
+
+	if (t->args.domid != 0 || a->def_old[0] == '\0' ||
+	    !hostcall_is_off(t, m->target))
+		return 0;
+	/* In a shared folder, the target's may have taken its place. */
+	if (volume_look(&own, t, m->source, a->def_old, "raw", err) != 0 ||
+	    volume_look(&aside, t, m->source, a->def_aside, "raw", err) != 0)
+		return -1;
+	if (!own.present || aside.present)
+		return 0;
+	return taskrun_note(t, stage_key, setting_aside, err);
+}
+
 int
 handover_settle(struct taskrun *t, struct err *err)
 {
@@ -420,7 +442,8 @@ handover_settle(struct taskrun *t, struct err *err)
 	movecopy_read(&m, t);
 	if (m.to_replica && hostcall_is_off(t, m.target))
 		return stay_on_source(&m, err);
-	if (handover_has_left(&left, &m, err) != 0 ||
+	if (take_departure_back(&m, err) != 0 ||
+	    handover_has_left(&left, &m, err) != 0 ||
 	    taskrun_recall(t, stage_key, &stage, err) != 0)
 		return -1;
 	if (!left && m.to_replica && hostcall_is_off(t, m.source)) {
@@ -518,6 +541,36 @@ has_stayed(bool *stayed, const struct movecopy *m, struct err *err)
 	return 0;
 }
 
+/* For the target of take_departure_back(), when it is back. The copies that
+ * have got their names become scratch volumes again, but only if the source
+ * has the very disks that were to move. */
+static int
+take_names_back(const struct movecopy *m, struct err *err)
+{
+	const struct movecopy_disk *last = &m->v[m->n - 1];
+	struct look v;
+	bool is_open, stayed = false;
+
+	if (m->to_replica || m->t->args.domid != 0)
+		return 0;
+	if (arrival_is_open(&is_open, m, err) != 0 ||
+	    (is_open && has_stayed(&stayed, m, err) != 0))
+		return -1;
+	if (!stayed)
+		return 0;
+	if (volume_look(&v, m->t, m->source, last->path, "raw", err) != 0 ||
+	    volume_check_identity(&v, last->path, last->id, err) != 0)
+		return -1;
+	for (size_t i = m->n; i-- > 0;)
+		if (volume_look(&v, m->t, m->target, m->v[i].scratch, "raw",
+			err) != 0 ||
+		    (!v.present &&
+			ensure_name(m->t, m->target, m->v[i].name,
+			    m->v[i].scratch, "", err) != 0))
+			return -1;
+	return 0;
+}
+
 int
 handover_reconstruct(struct taskrun *t, bool same, struct err *err)
 {
@@ -533,7 +586,8 @@ handover_reconstruct(struct taskrun *t, bool same, struct err *err)
 	    (has_stayed(&stayed, &m, err) != 0 ||
 		(stayed && take_landing_back(&m, err) != 0)))
 		return -1;
-	if (taskrun_recall(t, stage_key, &stage, err) != 0 ||
+	if (take_names_back(&m, err) != 0 ||
+	    taskrun_recall(t, stage_key, &stage, err) != 0 ||
 	    (stage == NULL && find_stage(&stage, &m, same, err) != 0))
 		return -1;
 	return stage != NULL ? taskrun_note(t, stage_key, stage, err) : 0;
@@ -561,7 +615,8 @@ handover_clean(struct taskrun *t, struct err *err)
 	struct look v;
 
 	movecopy_read(&m, t);
-	if (volume_look(&v, t, m.target, m.v->scratch, "raw", err) != 0)
+	if (take_names_back(&m, err) != 0 ||
+	    volume_look(&v, t, m.target, m.v->scratch, "raw", err) != 0)
 		return -1;
 	if (!v.present)
 		return remove_old_definition(&m, err);

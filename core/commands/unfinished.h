@@ -27,7 +27,7 @@ int unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
 
 struct unfinished_move {
 	uint32_t lost; /* its host that is unreachable */
-	bool is_live, to_replica;
+	bool is_live, to_replica, has_source;
 };
 
 /* Whether the task is a move that holds the VM, has lost one of its hosts, and

@@ -31,7 +31,8 @@ if_unreachable(const struct model *m, const char *name)
 	    MODEL_NONE;
 }
 
-/* Without its target, only a move to a replica can be settled. */
+/* Without its target, only a move to a replica can be settled, or one whose
+ * guest was shut down. */
 static bool
 read_move(struct unfinished_move *out, const struct stepargs *a,
     const struct model *m)
@@ -42,11 +43,12 @@ read_move(struct unfinished_move *out, const struct stepargs *a,
 	*out = (struct unfinished_move){ .lost = source != MODEL_NONE ? source :
 									target,
 		.is_live = a->domid != 0,
-		.to_replica = a->replica.host[0] != '\0' };
+		.to_replica = a->replica.host[0] != '\0',
+		.has_source = source == MODEL_NONE };
 	return a->move.label[0] != '\0' && a->mirror.disks.n == 0 &&
 	    !a->mirror.ends &&
 	    (source == MODEL_NONE) != (target == MODEL_NONE) &&
-	    (target == MODEL_NONE || out->to_replica);
+	    (target == MODEL_NONE || out->to_replica || !out->is_live);
 }
 
 bool

@@ -7,6 +7,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/words.h"
+#include "core/commands/unfinished.h"
 #include "core/config/poolkind.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
@@ -88,12 +89,30 @@ is_half_moved(const struct model *m, const struct vm *vm)
 	return nlive == 1 && is_end;
 }
 
+/* The dead host without which a job cannot release the VM's disks; or NULL. */
+static const struct host *
+find_awaited(const struct replan *r, const struct model *m, const struct vm *vm)
+{
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
+		for (size_t i = 0; i < r->want.nhosts; i++)
+			if (unfinished_is_of(n, vm->cluster, vm->name) &&
+			    unfinished_needs_host(n,
+				dead_host(r, m, i)->name) &&
+			    unfinished_check_vm(m, vm->cluster, vm->name,
+				NULL) != 0)
+				return dead_host(r, m, i);
+	return NULL;
+}
+
 /* Whether a record says that it should run, and that it was on a dead host. */
 static bool
 is_owed(const struct replan *r, const struct model *m, const struct vm *vm)
 {
 	if (vm->ncopies > 0)
 		return is_half_moved(m, vm);
+	if (find_awaited(r, m, vm) != NULL)
+		return !wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR);
 	for (size_t i = 0; i < r->want.nhosts; i++)
 		if (devreach_origin(m, vm) == dead_host(r, m, i)->id)
 			return verdict_should_run(m, vm);
@@ -307,8 +326,16 @@ put_way_on(const struct report *x, const struct vm *vm, bool has_reason)
 	struct remedy way = remedy_for_down(x->m, vm);
 	bool repeats =
 	    way.id == REMEDY_FAILOVER || way.id == REMEDY_FAILOVER_BY_HAND;
+	const struct host *awaited = find_awaited(x->r, x->m, vm);
 	char text[REMEDY_TEXT];
 
+	if (awaited != NULL) {
+		buf_printf(x->out,
+		    ". An unfinished job holds its disks. Next: bring %s "
+		    "back, and run: xendeck volume repair",
+		    awaited->name);
+		return;
+	}
 	if (is_half_moved(x->m, vm))
 		way = (struct remedy){ REMEDY_REPAIR, .vm = vm };
 	else if (repeats && has_reason)
