@@ -612,7 +612,7 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 
 		if (find_copy(&c, a, vm, m, err) != 0)
 			return -1;
-		return action_plan_cold_reboot(p, vm, c, m, err);
+		return action_plan_cold_reboot(p, a, c, m, err);
 	}
 	if (a->kind == ACTION_SHUTDOWN && !a->later &&
 	    (wanted_is_missing(m, vm) || vm->crashed ||

@@ -11,14 +11,16 @@
 #include "core/xen/xlcfg.h"
 
 int
-action_plan_cold_reboot(struct plan *p, const struct vm *vm,
+action_plan_cold_reboot(struct plan *p, const struct action *a,
     const struct vm_copy *c, const struct model *m, struct err *err)
 {
+	const struct vm *vm = model_vm(m, a->vm);
 	uint32_t check = (uint32_t)p->n;
 	struct downtime down;
 
 	if (comeback_plan(p, m, vm, c->host, COMEBACK_AS_DEFINED, err) != 0 ||
-	    downtime_begin(&down, p, vm, m, err) != 0 ||
+	    (a->dead ? downtime_begin_proven(&down, p, vm, NULL, m, err) :
+		       downtime_begin(&down, p, vm, m, err)) != 0 ||
 	    downtime_end(&down, p, false, m, err) != 0) {
 		plan_cut(p, check);
 		return -1;
@@ -80,7 +82,7 @@ action_reboots_cold(const struct action *a, const struct model *m,
 	    !action_reboot_leaves_off(a, m))
 		return a->kind == ACTION_REBOOT && a->cold;
 	plan_init(&trial);
-	rc = action_plan_cold_reboot(&trial, vm, vm_main(vm), m,
+	rc = action_plan_cold_reboot(&trial, a, vm_main(vm), m,
 	    err != NULL ? err : &ignored);
 	plan_free(&trial);
 	return rc == 0;

@@ -52,7 +52,7 @@ bool action_reboot_leaves_off(const struct action *a, const struct model *m);
  * cannot have that, err says why. */
 bool action_reboots_cold(const struct action *a, const struct model *m,
     struct err *err);
-int action_plan_cold_reboot(struct plan *p, const struct vm *vm,
+int action_plan_cold_reboot(struct plan *p, const struct action *a,
     const struct vm_copy *c, const struct model *m, struct err *err);
 int action_plan_start(struct plan *p, const struct action *a,
     const struct vm *vm, const struct model *m, struct err *err);

@@ -22,40 +22,67 @@ check_sides(const struct vm *vm, const struct model *m, struct err *err)
 	return 0;
 }
 
-int
-downtime_begin(struct downtime *d, struct plan *p, const struct vm *vm,
-    const struct model *m, struct err *err)
+static int
+add_shutdown(struct downtime *d, struct plan *p, const struct model *m,
+    struct err *err)
 {
 	struct action a;
 
-	*d = (struct downtime){ .vm = vm, .first = (uint32_t)p->n };
-	action_init(&a, ACTION_SHUTDOWN, vm->id);
-	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, err) != 0 ||
-	    check_sides(vm, m, err) != 0 || action_plan(p, &a, m, err) != 0)
+	action_init(&a, ACTION_SHUTDOWN, d->vm->id);
+	if (check_sides(d->vm, m, err) != 0 || action_plan(p, &a, m, err) != 0)
 		return -1;
 	d->shutdown = (uint32_t)p->n - 1;
 	return 0;
 }
 
 int
+downtime_begin(struct downtime *d, struct plan *p, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	*d = (struct downtime){ .vm = vm, .first = (uint32_t)p->n };
+	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, err) != 0)
+		return -1;
+	return add_shutdown(d, p, m, err);
+}
+
+/* The proofs come before the shutdown too, or the VM might stay off. */
+int
+downtime_begin_proven(struct downtime *d, struct plan *p, const struct vm *vm,
+    downtime_prove *prove, const struct model *m, struct err *err)
+{
+	*d = (struct downtime){ vm, (uint32_t)p->n, .is_proven = true,
+		.prove = prove };
+	if (prove != NULL)
+		prove(p, m, vm->cluster);
+	return add_shutdown(d, p, m, err);
+}
+
+int
 downtime_end(const struct downtime *d, struct plan *p, bool always,
     const struct model *m, struct err *err)
 {
-	uint32_t last = (uint32_t)p->n - 1;
+	uint32_t last = (uint32_t)p->n - 1, proven;
 	struct action a;
 
 	plan_chain(p, d->first);
 	if (d->first > 0) /* it is not to wait for its turn while it is down */
 		plan_behind(p, d->first, d->first - 1);
+	if (d->prove != NULL)
+		d->prove(p, m, d->vm->cluster);
+	proven = (uint32_t)p->n - 1;
+	plan_chain(p, last + 1);
 	action_init(&a, ACTION_START, d->vm->id);
+	a.sworn = a.dead = d->is_proven;
 	a.host = d->vm->host;
 	a.later = true;
 	if (action_plan(p, &a, m, err) != 0)
 		return -1;
 	for (uint32_t i = last + 1; i < p->n; i++) {
+		if (i > proven && proven > last)
+			plan_after(p, i, proven);
 		if (!always) {
 			plan_after(p, i, last);
-		} else if (p->steps[i].req.op == REQ_START) {
+		} else if (p->steps[i].req.op == REQ_START || i <= proven) {
 			plan_after(p, i, d->shutdown);
 			plan_behind(p, i, last);
 		} else if (p->steps[i].req.op == REQ_CONNECT) {

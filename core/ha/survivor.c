@@ -12,6 +12,9 @@
 #include "core/model/hostoff.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
+#include "core/safety/safety.h"
+
+enum { UNWATCHED_MS = 60 * 60 * 1000 };
 
 static bool
 is_confirmed(const struct model *m, const struct host *h)
@@ -19,30 +22,42 @@ is_confirmed(const struct model *m, const struct host *h)
 	return notice_is_down_as(m, h, NOTICE_CONFIRMED);
 }
 
-/* A confirmation cannot be repeated without the operator. Somebody may have
- * switched the host on since, so it does not cover what starts at boot there.
- */
+/* Whether a confirmation still shows that the host does not run the VM. It
+ * cannot be repeated without the operator, and somebody may have switched the
+ * host on since. Only a guard would have seen that. */
 static bool
-can_renew(const struct model *m, const struct host *h, const char *vm)
+still_covers(const struct model *m, const struct host *h, const char *vm)
 {
-	if (!is_confirmed(m, h))
-		return failover_proof(h, NULL, m) == PROOF_VERIFY;
+	if (notice_since_ms(m, hostoff_proven_ms(m, h)) > UNWATCHED_MS &&
+	    notice_find(m, NOTICE_GUARD, h->cluster, "") == NULL)
+		return false;
 	return model_setup(m, h->id)->text != NULL ?
 	    bootentry_find(m, h->id, vm) == NULL :
 	    model_conf(m)->hosts[h->id].transport == TRANSPORT_SIM;
+}
+
+bool
+survivor_can_restart(const struct model *m, uint32_t cluster)
+{
+	if (!hostoff_covers(m, cluster, 0) || pacemaker_is_declared(m, cluster))
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health != HOST_LIVE &&
+		    !is_confirmed(m, h) &&
+		    failover_proof(h, NULL, m) != PROOF_VERIFY)
+			return false;
+	return true;
 }
 
 /* For the VM of that name, or for any if it is NULL. */
 static bool
 can_prove(const struct model *m, uint32_t cluster, const char *vm)
 {
-	if (!hostoff_covers(m, cluster, 0) || pacemaker_is_declared(m, cluster))
-		return false;
 	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && h->health != HOST_LIVE &&
-		    !can_renew(m, h, vm))
+		if (h->cluster == cluster && is_confirmed(m, h) &&
+		    !still_covers(m, h, vm))
 			return false;
-	return true;
+	return survivor_can_restart(m, cluster);
 }
 
 bool
@@ -65,6 +80,22 @@ survivor_add_proofs(struct plan *p, const struct model *m, uint32_t cluster)
 		    failover_proof_text(PROOF_VERIFY), m);
 		witness_add_steps(p, (uint32_t)p->n - 1, m);
 	}
+}
+
+static bool
+restart_needs_proofs(const struct vm *vm, const struct model *m)
+{
+	return survivor_can_restart(m, vm->cluster) &&
+	    safety_could_restart(m, vm, vm->host, MODEL_NONE, NULL) != 0;
+}
+
+int
+survivor_begin_downtime(struct downtime *d, struct plan *p, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	if (!restart_needs_proofs(vm, m))
+		return downtime_begin(d, p, vm, m, err);
+	return downtime_begin_proven(d, p, vm, survivor_add_proofs, m, err);
 }
 
 /* Whether a start on that host has every write and every disk. */
@@ -119,8 +150,27 @@ is_refused(const struct action *a, const struct model *m)
 }
 
 static bool
+is_cold_with_proofs(struct action a, const struct model *m)
+{
+	bool starts = false;
+	struct plan p;
+
+	a.sworn = a.dead = true;
+	plan_init(&p);
+	if (action_plan(&p, &a, m, NULL) != 0)
+		starts = a.cold; /* its own refusal says more */
+	for (size_t i = 0; i < p.n; i++)
+		starts |= p.steps[i].req.op == REQ_START;
+	plan_free(&p);
+	return starts;
+}
+
+static bool
 needs_proofs(const struct action *a, const struct vm *vm, const struct model *m)
 {
+	if (a->kind == ACTION_REBOOT)
+		return restart_needs_proofs(vm, m) &&
+		    is_cold_with_proofs(*a, m);
 	if (a->sworn || !can_prove(m, vm->cluster, vm->name))
 		return false;
 	if (a->kind == ACTION_START)

@@ -332,8 +332,8 @@ restart_gap(const struct question *q, const struct host *h, uint32_t from)
 	if (stays_off(q, h))
 		return NULL;
 	return q->on == MODEL_NONE && h->id != from && (!h->seen ||
-	    h->recalled || safety_starts_at_boot(q, h)) ? gap_reason(q, h) :
-	    NULL;
+	    h->recalled || safety_was_on(q, h->id) ||
+	    safety_starts_at_boot(q, h)) ? gap_reason(q, h) : NULL;
 }
 
 int

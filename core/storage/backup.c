@@ -14,6 +14,7 @@
 #include "core/base/units.h"
 #include "core/commands/argv.h"
 #include "core/config/conf_print.h"
+#include "core/ha/survivor.h"
 #include "core/jobs/ledger.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
@@ -542,7 +543,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	    "check the backup store of %s", vm->name);
 	add_disk_checks(&t, vm, how->exclude, m);
 	task_add(p, &t, "back up %s", backup_label(label, s, t.conf));
-	if (downtime_begin(down, p, vm, m, err) != 0)
+	if (survivor_begin_downtime(down, p, vm, m, err) != 0)
 		return -1;
 	down->first = first;
 	return 0;

@@ -10,7 +10,6 @@
 #include "core/model/notice.h"
 #include "core/pools/vmdisk.h"
 #include "core/safety/safety.h"
-#include "core/storage/revive.h"
 #include "tui/session/hanode.h"
 #include "tui/session/settings.h"
 
@@ -155,28 +154,20 @@ verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
 	return unguarded;
 }
 
-/* A fenced host is verified before the shutdown too, or the VM might stay off.
- */
 static int
 begin_downtime(struct downtime *d, struct plan *p, const struct vm *vm,
     const struct model *m, struct err *err)
 {
-	struct action a;
 	struct err why;
 
-	if (survivor_can_prove(m, vm->cluster)) {
-		*d = (struct downtime){ .vm = vm, .first = (uint32_t)p->n };
-		survivor_add_proofs(p, m, vm->cluster);
-		action_init(&a, ACTION_SHUTDOWN, vm->id);
-		return action_plan(p, &a, m, err);
-	}
-	if (safety_could_restart(m, vm, vm->host, MODEL_NONE, &why) != 0)
+	if (!survivor_can_restart(m, vm->cluster) &&
+	    safety_could_restart(m, vm, vm->host, MODEL_NONE, &why) != 0)
 		return err_set(err, why.kind,
 		    "%s. Make sure that this host is off, shut the VM down, "
 		    "repeat this, "
 		    "and run: xendeck start %s --confirm-down %s",
 		    why.msg, vm->name, vm->name);
-	return downtime_begin(d, p, vm, m, err);
+	return survivor_begin_downtime(d, p, vm, m, err);
 }
 
 static int
@@ -225,16 +216,5 @@ int
 verb_restart(const struct downtime *d, struct verb_result *out,
     const struct model *m, struct err *err)
 {
-	const struct revive how = { .start = true };
-	const struct def *def;
-	uint32_t host;
-
-	if (d->vm == NULL)
-		return 0;
-	if (!survivor_can_prove(m, d->vm->cluster))
-		return downtime_end(d, &out->plan, false, m, err);
-	if ((def = vmdisk_definition(&host, d->vm, m, err)) == NULL)
-		return -1;
-	plan_chain(&out->plan, d->first);
-	return revive_start(&out->plan, &how, def, host, m, err);
+	return d->vm != NULL ? downtime_end(d, &out->plan, false, m, err) : 0;
 }

@@ -44,7 +44,7 @@ recall_host(struct session *s, uint32_t host, const char *const *names, size_t n
 {
 	struct known_def *known = x_calloc(n + 1, sizeof *known);
 	struct def_file *files = x_calloc(n + 1, sizeof *files);
-	size_t found = 0;
+	size_t found = 0, ndefs;
 
 	for (size_t i = 0; i < n; i++) {
 		const char *slash = strchr(names[i], '/');
@@ -59,8 +59,11 @@ recall_host(struct session *s, uint32_t host, const char *const *names, size_t n
 		if (seen_ms != NULL && k->seen_ms > *seen_ms)
 			*seen_ms = k->seen_ms;
 	}
-	/* Its set-up has no name. It shows whether its DRBD was connected. */
-	if (found > 0 && wiring_known(&s->conf, host, "", &known[found]) == 0) {
+	/* Its set-up has no name. It shows whether its DRBD was connected, and
+	 * what it starts at boot. */
+	ndefs = found;
+	if ((found > 0 || hostoff_is(s->model, model_host(s->model, host))) &&
+	    wiring_known(&s->conf, host, "", &known[found]) == 0) {
 		files[found] = (struct def_file){ known[found].path, known[found].text,
 			strlen(known[found].text), -1 };
 		found++;
@@ -71,7 +74,7 @@ recall_host(struct session *s, uint32_t host, const char *const *names, size_t n
 		wiring_known_free(&known[i]);
 	x_free(known);
 	x_free(files);
-	return found;
+	return ndefs;
 }
 
 /* Of all that a VM had on silent hosts, each is told: who has the newest is for the

@@ -8,6 +8,7 @@
 #include "core/commands/taskstep.h"
 #include "core/base/mem.h"
 #include "core/commands/request.h"
+#include "core/model/notice.h"
 #include "tui/term/loop.h"
 
 /* --- Definitions ------------------------------------------------------------------ */
@@ -109,6 +110,9 @@ memory_written(struct memory *m, const struct request *r)
 	struct arena mem = { NULL };
 	struct move_args a;
 
+	/* A failover would else look for the VM under its old name. */
+	if (r->op == REQ_RENAME)
+		memory_keep_report(m, r->host);
 	if (r->op == REQ_DEF_WRITE)
 		note_file(m, r->host, r->arg, r->body);
 	if (id != TASKSTEP_MIRROR_SWITCH && id != TASKSTEP_MIRROR_END)
@@ -208,6 +212,60 @@ memory_turn(struct memory *m)
 		m->asked[i] = true;
 		journal_ask_heard(m->journal, i);
 	}
+}
+
+/* --- Hosts that are back ---------------------------------------------------------- */
+
+enum { WRITE_MS = 3000 };
+
+struct writer {
+	const struct conf *conf;
+	struct journal *journal;
+};
+
+static void
+mark_found(void *found, const struct notice *n)
+{
+	*(bool *)found |= n->kind == NOTICE_DOWN;
+}
+
+static void
+ignore_result(void *arg, uint64_t seq, const char *error)
+{
+	(void)arg;
+	(void)seq;
+	(void)error;
+}
+
+static void
+write_notice(void *arg, const struct notice *n)
+{
+	const struct writer *w = arg;
+	char key[NOTICE_KEY];
+
+	notice_key(key, w->conf, n);
+	journal_acknowledge(w->journal, key, n->until_ms, n->text);
+}
+
+/* A session with jobs ends those proofs at once. One that only reports must do it too,
+ * or an old proof would count again when its host next becomes unreachable. */
+void
+memory_note_returns(struct session *s)
+{
+	const struct journal_sink sink = { .written = ignore_result };
+	struct writer w = { &s->conf, NULL };
+	bool found = false;
+
+	notice_review_down(s->model,
+	    &(struct notice_sink){ mark_found, &found });
+	if (!found)
+		return;
+	/* The host may have been proven off again meanwhile. */
+	wiring_maintenance(&s->conf, s->model, NULL);
+	if ((w.journal = journal_open(&s->conf, NULL, "", &sink, NULL)) == NULL)
+		return;
+	notice_review_down(s->model, &(struct notice_sink){ write_notice, &w });
+	journal_close(w.journal, WRITE_MS);
 }
 
 /* --- Beginning and end -------------------------------------------------------------- */

@@ -33,4 +33,8 @@ void memory_written(struct memory *m, const struct request *r);
 void memory_keep_report(struct memory *m, uint32_t host);
 void memory_turn(struct memory *m);
 
+/* Ends the journal's proofs that hosts are off which have answered this session. It opens
+ * the journal only if there is such a proof, and may wait for a disk. */
+void memory_note_returns(struct session *s);
+
 #endif

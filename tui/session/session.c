@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/model/hoststate.h"
 #include "core/model/unread.h"
+#include "tui/session/memory.h"
 #include "tui/session/sandbox.h"
 #include "tui/session/seen.h"
 #include "tui/session/waiting.h"
@@ -84,6 +85,8 @@ session_open_replay(struct session *s, const char *path, struct err *err)
 void
 session_close(struct session *s)
 {
+	if (s->reads_journal && s->reel == NULL)
+		memory_note_returns(s);
 	historyout_close(&s->history_out, &s->wiring);
 	wiring_close(&s->wiring);
 	wiring_end_logins(&s->sockets);

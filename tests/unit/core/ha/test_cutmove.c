@@ -225,6 +225,27 @@ a_confirmation_counts_until_a_sign_of_life(void **state)
 }
 
 static void
+an_old_confirmation_counts_only_under_guard(void **state)
+{
+	struct notice guard;
+
+	(void)state;
+	lose_h0((struct domain){ "db--migratedaway", SUSPENDED },
+	    (struct domain){ "db", PAUSED }, (struct domain){ 0 });
+	w.conf.hosts[0].transport = TRANSPORT_SIM;
+	prove_off(NOTICE_CONFIRMED);
+	w.wall_ms += INT64_C(2) * 60 * 60 * 1000;
+	world_pass(&w, 100);
+	assert_true(survivor_can_restart(w.model, 0));
+	assert_false(is_planned(ACTION_START));
+
+	guard = notice_now(w.model, NOTICE_GUARD, 0, "", "");
+	notice_apply(w.model, &guard);
+	assert_true(is_planned(ACTION_START));
+	world_free(&w);
+}
+
+static void
 an_arrived_guest_is_free_once_its_source_is_off(void **state)
 {
 	static const char *const proofs[] = { NOTICE_OFF, NOTICE_CONFIRMED };
@@ -250,6 +271,7 @@ main(void)
 		cmocka_unit_test(a_guest_that_was_paused_on_purpose_stays_so),
 		cmocka_unit_test(a_held_vm_waits_for_the_next_failover),
 		cmocka_unit_test(a_confirmation_counts_until_a_sign_of_life),
+		cmocka_unit_test(an_old_confirmation_counts_only_under_guard),
 		cmocka_unit_test(
 		    an_arrived_guest_is_free_once_its_source_is_off),
 	};
