@@ -131,8 +131,9 @@ check_host(struct plan *before, const struct replicate *r,
 
 	if (before == NULL && protect_pool_for_copies(r->to, m) == NULL)
 		return err_set(err, ERR_REFUSED,
-		    "%s has no thin LVM or ZFS pool",
-		    model_host(m, r->to)->name);
+		    "%s has no thin LVM or ZFS pool; create one with: xendeck "
+		    "host add %s --pool auto",
+		    model_host(m, r->to)->name, model_host(m, r->to)->name);
 	if (before == NULL)
 		return 0;
 	n = before->n;
