@@ -360,6 +360,8 @@ is_name_taken(const char *name, uint32_t cluster, const struct model *m)
 	const struct def *d;
 	uint32_t host;
 
+	if (vm != NULL && vm->ncopies > 0)
+		return true;
 	if (vm == NULL || is_only_outdated(vm, m) ||
 	    (d = vmdisk_any_definition(&host, vm, m, NULL)) == NULL)
 		return false;
