@@ -262,6 +262,29 @@ test_repair_of_switch(void **state)
 	}
 }
 
+/* alpha has gone back while beta was away with the mirror's definition. */
+static void
+test_late_way_back(void **state)
+{
+	static struct sweep s;
+
+	(void)state;
+	breaks_host = "alpha";
+	breaks_at = "define";
+	s = (struct sweep){ .fakes = breaking_fakes(),
+		.set_up = set_up_half_a_switch };
+	sweep_start(&s);
+	fake_put_text("beta", GUEST_DEFINITION, MIRRORED);
+	for (size_t i = 0; i < GUEST_DISKS; i++) {
+		fake_rename(fake_side_lv("alpha", i), guest_path("alpha", i));
+		fake_side("alpha", i)->stage = MIRROR_NONE;
+	}
+	SET_RECORD("alpha", arrival, "");
+	guest_write("alpha");
+	assert_true(repair_from_beta());
+	expect_replica();
+}
+
 static void
 expect_no_switch(const char *words)
 {
@@ -545,6 +568,11 @@ test_discard_in_trouble(void **state)
 	check_discard(true);
 
 	start(set_up_split);
+	fake_side("beta", 0)->disk = "Inconsistent";
+	assert_true(discard_beta());
+	check_discard(true);
+
+	start(set_up_split);
 	fake_side("alpha", 0)->disk = "Inconsistent";
 	assert_false(discard_beta());
 	assert_int_equal(data_of("beta", "xdrbd."), given_up);
@@ -791,6 +819,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_switch),
 		cmocka_unit_test(test_repair_of_switch),
+		cmocka_unit_test(test_late_way_back),
 		cmocka_unit_test(test_switch_refused),
 		cmocka_unit_test(test_end),
 		cmocka_unit_test(test_drop),

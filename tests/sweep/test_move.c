@@ -10,6 +10,7 @@
 #include "tests/sweep/replicas.h"
 
 enum { MIB = 1 << 20, DOWNTIME_MS = 60000, SLOW_MS = 20000 };
+enum { FAILED = 1, UNKNOWN = 255 }; /* as the status of a step */
 
 #define ASIDE_DEFINITION "/etc/xen/deleted.db-moved..db.cfg.disabled"
 #define BREAKS           (SWEEP_BIT(SWEEP_FAIL) | SWEEP_BIT(SWEEP_LOST))
@@ -27,10 +28,12 @@ static struct way {
 static struct gate {
 	bool suspended, passed;
 	bool has_paused, has_failed;
+	bool crashes; /* the guest, on the target */
 } * gate;
 
 static int promised;    /* the replica's state */
 static bool is_quiet;   /* the guest does not write */
+static bool is_watched; /* no guest can have written since the move */
 static char *last_task; /* its arguments */
 
 /* --- xl migrate --- */
@@ -66,8 +69,9 @@ follow_relay(void)
 	    fake_domain("alpha", "db") != NULL) {
 		fake_halt("alpha", "db", "/dev/*");
 		fake_halt("beta", "db--incoming", "");
-		fake_boot("beta", "db", 9,
-		    way.to_replica ? "*/replica.*" : "*/xdtmp.*");
+		if (!gate->crashes)
+			fake_boot("beta", "db", 9,
+			    way.to_replica ? "*/replica.*" : "*/xdtmp.*");
 	}
 }
 
@@ -198,6 +202,8 @@ move(void)
 	x_replace(&last_task, t.args.p);
 	done = sweep_task(&t);
 	end_relay();
+	EXPECT(!gate->passed || sweep_status() != FAILED || way.fails != NULL,
+	    "the guest has left, and the error denies it");
 	return done;
 }
 
@@ -207,7 +213,8 @@ move_back(void)
 	struct task t;
 
 	begin_task(&t, "beta", "alpha");
-	STEP_PUT(&t.args, .path = ASIDE_DEFINITION, .move.compare = true);
+	STEP_PUT(&t.args, .path = ASIDE_DEFINITION,
+	    .move.compare = !is_watched);
 	for (size_t i = 0; i < GUEST_DISKS; i++)
 		STEP_PUT(&t.args,
 		    .move.disks = ONE_ITEM(moved_disk, guest_path("beta", i),
@@ -329,10 +336,6 @@ finish_move(bool done)
 		gate->has_failed = true;
 		EXPECT(move() && str_same(expect_settled(), "beta"),
 		    "the repetition fails");
-	} else {
-		EXPECT(!way.live || sweep_status() != 1 ||
-			sweep_struck() != SWEEP_NONE,
-		    "the guest has left, and the error denies it");
 	}
 	expect_tidy();
 	EXPECT(!way.live || str_same(guest_host(), "beta"), "it does not run");
@@ -598,6 +601,9 @@ finish_return(bool done)
 		EXPECT(!done && move_back() &&
 			str_same(expect_settled(), "alpha"),
 		    "the VM has not returned");
+	EXPECT(move_back() && sweep_said("have stayed"),
+	    "a repetition moves it");
+	expect_settled();
 }
 
 static void
@@ -643,6 +649,10 @@ test_return_refused(void **state)
 	guest_disk("beta", 1)->open = false;
 	guest_write("beta");
 	EXPECT_REFUSED(move_back(), "has changed since the move");
+	fake_remove(replicas_copy("alpha", 1));
+	is_watched = true;
+	EXPECT_REFUSED(move_back(), "is missing on alpha");
+	is_watched = false;
 
 	racing = complete((struct way){ .live = false },
 	    (struct sweep){ .set_up = set_up_moved });
@@ -809,6 +819,18 @@ test_last_copy_too_slow(void **state)
 	expect_stays("the migration was stopped");
 }
 
+static void
+test_guest_crashes(void **state)
+{
+	(void)state;
+	start((struct way){ .live = true }, (struct sweep){ .read_ms = 0 });
+	gate->crashes = true;
+	assert_false(move());
+	assert_true(sweep_said("did not resume there"));
+	assert_int_equal(sweep_status(), UNKNOWN);
+	assert_string_equal(expect_settled(), "beta");
+}
+
 /* --- Boot files --- */
 
 static void
@@ -860,6 +882,7 @@ main(void)
 		cmocka_unit_test(test_volumes_meanwhile),
 		cmocka_unit_test(test_limits),
 		cmocka_unit_test(test_last_copy_too_slow),
+		cmocka_unit_test(test_guest_crashes),
 		cmocka_unit_test(test_kernel),
 	};
 

@@ -168,6 +168,17 @@ test_half_a_promotion(void **state)
 	assert_int_equal(replicas_fingerprint("*"), written);
 }
 
+static void
+test_promotion_with_missed_change(void **state)
+{
+	(void)state;
+	start(set_up_death);
+	assert_true(PROMOTE(.replica.patch = "memory = 256\n",
+	    .replica.def_file = "/etc/xen/other.cfg"));
+	assert_non_null(strstr(fake_text("beta", "/etc/xen/other.cfg"), "256"));
+	assert_null(fake_text("beta", GUEST_DEFINITION));
+}
+
 static bool
 promote_from_journal(int64_t ms)
 {
@@ -298,6 +309,22 @@ test_demotion_refused(void **state)
 	lineage_raise(&own, 7);
 	SET_RECORD("alpha", lineage, own);
 	EXPECT_REFUSED(demote(), "are not older");
+}
+
+/* The VM has started elsewhere after its promotion here broke off. */
+static void
+test_demotion_of_half_a_promotion(void **state)
+{
+	(void)state;
+	start(set_up_death);
+	SET_RECORD("beta", role, COPYRECORD_PROMOTING);
+	fake_rename(replicas_copy("beta", 0), on_beta[0]);
+	assert_true(STEP_ON(DEMOTE, "beta", .source = "beta", .target = "alpha",
+	    .replica.outdated = ONE_ITEM(outdated_disk, on_beta[0],
+		guest_text("lv-%u", guest_disk("beta", 0)->id),
+		"/dev/beta/deleted.db-lost..root")));
+	assert_int_equal(replicas_record("beta").role, COPYRECORD_REPLICA);
+	assert_int_equal(replicas_failover_state("beta"), promised);
 }
 
 /* --- The end of a replica --- */
@@ -498,9 +525,11 @@ main(void)
 		cmocka_unit_test(test_promotion),
 		cmocka_unit_test(test_promotion_refused),
 		cmocka_unit_test(test_half_a_promotion),
+		cmocka_unit_test(test_promotion_with_missed_change),
 		cmocka_unit_test(test_promotion_without_record),
 		cmocka_unit_test(test_demotion),
 		cmocka_unit_test(test_demotion_refused),
+		cmocka_unit_test(test_demotion_of_half_a_promotion),
 		cmocka_unit_test(test_drop),
 		cmocka_unit_test(test_drop_refused),
 		cmocka_unit_test(test_choice),

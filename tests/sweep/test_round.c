@@ -2,6 +2,7 @@
  * one instant, and none older than the last round that said it was done. */
 #include <string.h>
 
+#include "backends/step/files.h"
 #include "core/base/headroom.h"
 #include "core/base/str.h"
 #include "core/xen/progress.h"
@@ -555,6 +556,53 @@ test_unzeroed_pool(void **state)
 	assert_true(fake_is_zeros(root, 7));
 }
 
+/* ZFS lists every hole, whether or not it is new. */
+static int
+list_as_zfs(const struct sweep_call *c)
+{
+	const struct fake_file *f = fake_find(c->host, c->words[1]);
+	const struct fake_file *base =
+	    c->words[2] != NULL ? fake_find(c->host, c->words[2]) : NULL;
+
+	fprintf(c->out, "%d\n", (int)f->bytes);
+	for (int i = 0; i < f->bytes / FAKE_CHUNK; i++)
+		if (f->chunks[i] == 0 || base == NULL ||
+		    f->chunks[i] != base->chunks[i])
+			fprintf(c->out, "%s%d %d\n",
+			    f->chunks[i] == 0 ? "free " : "", i * FAKE_CHUNK,
+			    FAKE_CHUNK);
+	return fputs("end\n", c->out) < 0;
+}
+
+/* A hole is a change only where the last round's data was. That is cached, and
+ * the second round finds the cache lost. */
+static void
+test_holes_on_zfs(void **state)
+{
+	static const struct sweep_fake fakes[] = { { "changes", list_as_zfs },
+		{ NULL, NULL } };
+	static const struct sweep zfs = { .fakes = fakes };
+	const struct replicated_disk disk = { "/dev/zvol/a/root",
+		"/dev/zvol/b/root", "pool", .room_kb = ROOM_KB };
+	struct fake_file *f;
+
+	(void)state;
+	sweep_start(&zfs);
+	f = fake_create("alpha", disk.path, MIB);
+	fake_scribble(f, 0, 8);
+	for (int round = 0; round < 5; round++) {
+		fake_discard(f, round, 1);
+		if (round == 1)
+			files_remove_tree("state/replica-cache", NULL);
+		if (round == 3)
+			fake_remove(fake_match("alpha", "*/xdrep.*"));
+		assert_true(ROUND(.replica.disks = { &disk, 1 }));
+		assert_int_equal(sweep_said("compared"), round == 3);
+		assert_int_equal(fake_digest(fake_match("beta", "*/replica.*")),
+		    fake_digest(f));
+	}
+}
+
 /* --- Space --- */
 
 static bool
@@ -704,6 +752,23 @@ test_rejected_definition(void **state)
 	}
 }
 
+/* The last good definition does not fit a replica with other disks. */
+static void
+test_rejected_with_other_disks(void **state)
+{
+	static const char *disks[] = { "/dev/beta/root", "/dev/beta/old" };
+
+	(void)state;
+	for (size_t n = 1; n <= 2; n++) {
+		start(set_up_later);
+		SET_RECORD("beta", disks,
+		    ((struct copyrecord_list){ disks, n }));
+		assert_false(
+		    round_with_definition("name = \"db\"\nuuid = \"x\"\n"));
+		assert_int_equal(replicas_record("beta").disks.n, n);
+	}
+}
+
 static bool
 round_with_kernel(void)
 {
@@ -770,11 +835,13 @@ main(void)
 		cmocka_unit_test(test_larger_mark),
 		cmocka_unit_test(test_lost_marks),
 		cmocka_unit_test(test_unzeroed_pool),
+		cmocka_unit_test(test_holes_on_zfs),
 		cmocka_unit_test(test_room),
 		cmocka_unit_test(test_pool_fills_up),
 		cmocka_unit_test(test_partial_comparisons),
 		cmocka_unit_test(test_outdated_listing),
 		cmocka_unit_test(test_rejected_definition),
+		cmocka_unit_test(test_rejected_with_other_disks),
 		cmocka_unit_test(test_kernel),
 	};
 
