@@ -17,13 +17,13 @@ carry(struct buf *text, struct taskrun *t, const struct need *n,
 {
 	const struct disk here = { t->args.source, n->path, "raw" };
 	const struct disk there = { t->args.target, n->path, "raw" };
-	const char *copy;
+	const char *copy = bootfile_send(t, &here, there.host, err);
 
 	/* An upgrade may have removed the file since the guest booted. */
-	if (bootfile_exists(t, &here, err) == 0 &&
-	    bootfile_exists(t, &there, err) > 0)
+	if (copy == NULL && bootfile_exists(t, &here, NULL) == 0 &&
+	    bootfile_exists(t, &there, NULL) > 0)
 		return 0;
-	if ((copy = bootfile_send(t, &here, there.host, err)) == NULL)
+	if (copy == NULL)
 		return err_prefix(err, "cannot copy its %s to %s",
 		    needs_noun(n), there.host);
 	if (strcmp(copy, n->path) == 0)
