@@ -202,7 +202,8 @@ move(void)
 	x_replace(&last_task, t.args.p);
 	done = sweep_task(&t);
 	end_relay();
-	EXPECT(!gate->passed || sweep_status() != FAILED || way.fails != NULL,
+	EXPECT(!gate->passed || sweep_status() != FAILED ||
+		sweep_said("the final copy"),
 	    "the guest has left, and the error denies it");
 	return done;
 }
@@ -498,10 +499,10 @@ static void
 finish_without_console(bool done)
 {
 	is_quiet = true;
-	if (way.to_replica) {
+	if (way.to_replica)
 		try_ending(end_without_source);
+	if (way.to_replica && !done)
 		try_ending(end_without_target);
-	}
 	EXPECT(lose_journal(), "the repair fails");
 	EXPECT(str_same(expect_settled(), "beta") || !done, "it has not moved");
 	is_quiet = false;
@@ -857,13 +858,19 @@ test_kernel(void **state)
 {
 	struct sweep s = complete((struct way){ .untracked = true },
 	    (struct sweep){ .steps = "precopy",
-		.faults = SWEEP_BIT(SWEEP_LOST),
+		.faults = SWEEP_BIT(SWEEP_FAIL),
 		.set_up = set_up_kernel,
 		.check = check_kernel });
 
 	(void)state;
 	s.finish = NULL;
 	sweep_run(&s);
+
+	sweep_start(&s);
+	fake_remove(fake_find("alpha", REPLICAS_KERNEL));
+	assert_true(move());
+	assert_true(replicas_has_kernel("beta",
+	    fake_text("beta", GUEST_DEFINITION), "another"));
 }
 
 int
