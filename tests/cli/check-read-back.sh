@@ -85,6 +85,33 @@ for result in true false; do
 	send f
 done
 
+rm "$tmp/bin/fallocate"
+
+# REGEX SECTOR-SIZE [PERL]: the receiver gets 512 bytes for a disk of 1 MiB, and fails. The
+# Perl takes the place of a part of its host.
+refuses() {
+	: >"$disk"
+	perl -e 'print pack "(a Q> Q> L>)2 A512 a Q> Q> L>", "d", 0, 1 << 20, shift, "w", 0, 512, 0, "data", "s"' "$2" >"$tmp/input"
+	! perl -MIO::Handle -e "BEGIN { ${3:-} } do './backends/pool/copy.pl'; die \$@ if \$@" receive A=1 "$disk" \
+	    <"$tmp/input" >"$tmp/out" 2>"$tmp/err" || unsafe 'it succeeded'
+	says err "$1"
+	lacks out s
+}
+round='the receiver refuses'
+refuses 'the guest expects 4096' 4096
+[ ! -s "$disk" ] || unsafe 'it has written'
+refuses 'grown beyond its copy' 512 '*CORE::GLOBAL::truncate = sub { 1 }'
+[ ! -s "$disk" ] || unsafe 'it has written'
+for failing in 1 2; do refuses 'cannot flush' 512 "*IO::Handle::sync = sub { ++\$n != $failing }"; done
+mock dd "printf x | /bin/dd of=$disk conv=notrunc status=none"
+refuses 'differs from what was written' 512
+rm "$tmp/bin/dd"
+
+round='the source is shorter than its ranges'
+! printf '%s\n' "d 0 0 $tmp/source" "w $((2 * mib - 1)) 2" | perl backends/pool/copy.pl send A=1 >/dev/null 2>"$tmp/err" ||
+    unsafe 'it succeeded'
+says err '^xendeck-unreadable$'
+
 round='a cancelled copy still flushes its volume'
 host_says_idle() { # PATH: it is open for the first two looks
 	: >"$tmp/looks"

@@ -26,6 +26,7 @@ static struct world {
 		bool is_ready;                  /* for a change */
 	} sides[2];
 	bool is_finished, is_primary, is_stale, is_full;
+	bool may_copy;        /* a copy may have outlived its step */
 	uint64_t now, before; /* digests of the disk and of its snapshot */
 } * world;
 
@@ -129,8 +130,17 @@ drbd_below(const struct sweep_call *c)
 static int
 drbd_open(const struct sweep_call *c)
 {
-	world->is_primary = true;
+	EXPECT(!world->may_copy, "the rollback's own copy may still write");
+	world->is_primary = world->may_copy = true;
 	return drbd_below(c);
+}
+
+static int
+end_copy(const struct sweep_call *c)
+{
+	(void)c;
+	world->may_copy = false;
+	return 0;
 }
 
 static int
@@ -157,12 +167,13 @@ static const struct sweep_fake fakes[] = { { "create", create_side },
 	{ "drbd_finish", drbd_finish }, { "drbd_fit_snapshot", succeed },
 	{ "drbd_node", drbd_node }, { "drbd_open", drbd_open },
 	{ "drbd_rewrite", write_file }, { "drbd_size", drbd_size },
-	{ "grow", change_side }, { "rename", change_side }, { NULL, NULL } };
+	{ "end_copy", end_copy }, { "grow", change_side },
+	{ "rename", change_side }, { NULL, NULL } };
 
 /* The drivers check the results of these themselves. */
 static const char trusted[] =
     "create drbd_await_peer drbd_begin drbd_close drbd_create drbd_draft "
-    "drbd_finish drbd_rewrite grow remove rename";
+    "drbd_finish drbd_rewrite end_copy grow remove rename";
 
 static void
 set_up_hosts(void)

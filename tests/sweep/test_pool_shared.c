@@ -295,6 +295,31 @@ test_another_volume_or_an_origin_stays(void **state)
 	assert_non_null(volume("other"));
 }
 
+/* Somebody has renamed it by hand, and another volume has the new name. */
+static void
+replace_volume(const struct sweep_call *c)
+{
+	if (!str_same(c->words[0], "rename"))
+		return;
+	fake_rename(volume("db-root"), path_of("kept"));
+	fake_create("alpha", path_of("db-data"), BYTES);
+}
+
+static void
+test_a_rename_must_give_the_same_volume(void **state)
+{
+	struct sweep s = scenario;
+
+	(void)state;
+	place = &group;
+	change = RENAME;
+	s.before_call = replace_volume;
+	sweep_start(&s);
+	assert_false(run_change());
+	assert_true(sweep_said("no longer the volume"));
+	assert_null(volume("db-root"));
+}
+
 static int
 check_idle(struct taskrun *t, struct err *err)
 {
@@ -390,6 +415,7 @@ main(void)
 		cmocka_unit_test(test_shared_group),
 		cmocka_unit_test(test_iscsi),
 		cmocka_unit_test(test_another_volume_or_an_origin_stays),
+		cmocka_unit_test(test_a_rename_must_give_the_same_volume),
 		cmocka_unit_test(test_a_lun_needs_its_server_and_its_hosts),
 		cmocka_unit_test(test_a_snapshot_of_a_lun_in_use),
 		cmocka_unit_test(test_a_change_waits_for_the_lock),
