@@ -33,16 +33,16 @@ format_record(char out[RECORD], const struct conf_host *h, int result)
 	return out;
 }
 
-/* Returns a result up to the highest; 0 if these devices have none. */
+/* Returns a result up to the highest; 0 if these devices have none, and -1 if
+ * the record cannot be read. */
 static int
 read_result(enum peer_file which, const struct conf_host *h, int highest)
 {
 	struct buf stored = BUF_INIT(RECORD);
-	char path[PATH_MAX], text[RECORD];
-	int result = highest;
+	char text[RECORD];
+	int result =
+	    peer_files_read(&stored, which, h, NULL) == 0 ? highest : -1;
 
-	if (peer_files_path(path, which, h, NULL) == 0)
-		files_read(&stored, path, NULL);
 	while (result > 0 &&
 	    !str_same(stored.p, format_record(text, h, result)))
 		result--;
@@ -62,17 +62,21 @@ write_result(enum peer_file which, const struct conf_host *h, int result,
 	return files_write(path, text, strlen(text), err);
 }
 
+/* An unreadable record may be that of a foreign BMC. */
 static enum deviceowner
 read_record(const struct conf_host *h)
 {
-	return (enum deviceowner)read_result(PEER_DEVICE, h, DEVICE_FOREIGN);
+	int result = read_result(PEER_DEVICE, h, DEVICE_FOREIGN);
+
+	return result < 0 ? DEVICE_SUSPECT : (enum deviceowner)result;
 }
 
 enum deviceswitching
 bmc_identity_recall_switching(const struct conf_host *h)
 {
-	return (enum deviceswitching)read_result(PEER_SWITCHING, h,
-	    SWITCHING_FAILS);
+	int result = read_result(PEER_SWITCHING, h, SWITCHING_FAILS);
+
+	return result < 0 ? SWITCHING_UNTRIED : (enum deviceswitching)result;
 }
 
 int
@@ -105,11 +109,12 @@ bmc_identity_record(const struct conf_host *h, enum deviceowner owner,
 	return 0;
 }
 
-/* If that fails, bmc_identity_learn asks again. */
+/* If that fails, bmc_identity_learn asks again. An unreadable record stays. */
 static void
 record(const struct conf_host *h, enum deviceowner owner)
 {
-	bmc_identity_record(h, owner, NULL);
+	if (owner != DEVICE_SUSPECT)
+		bmc_identity_record(h, owner, NULL);
 }
 
 /* --- Asking --- */
@@ -337,7 +342,7 @@ bmc_identity_verify(const struct conf *conf, struct err *err)
 			continue;
 		owner = ask_devices(&m, i, err);
 		record(h, owner);
-		if (owner == DEVICE_UNVERIFIED)
+		if (owner == DEVICE_UNVERIFIED || owner == DEVICE_SUSPECT)
 			buf_printf(&unverified, "%s%s",
 			    unverified.len > 0 ? ", " : "", h->name);
 		if (bmc_identity_recall_switching(h) != SWITCHING_WORKS)

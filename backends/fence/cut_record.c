@@ -43,18 +43,27 @@ describe(const struct conf_host *h)
 	return c;
 }
 
-static bool
-read_record(struct cut *c, const struct conf_host *h)
+/* Returns 1 if there is a record, 0 if not, or -1. */
+static int
+read_record(struct cut *c, const struct conf_host *h, struct err *err)
 {
 	struct buf text = BUF_INIT((size_t)2 * LINE);
-	char path[PATH_MAX];
-	bool found = peer_files_path(path, PEER_CUTTING, h, NULL) == 0 &&
-	    files_read(&text, path, NULL) == 0 && text.len > 0 &&
-	    sscanf(text.p, "%39s %39s %39s %39s", c->boot, c->devices,
-		c->began_s, c->id) == 4;
+	int rc = peer_files_read(&text, PEER_CUTTING, h, err);
 
+	if (rc == 0 && text.len > 0)
+		rc = sscanf(text.p, "%39s %39s %39s %39s", c->boot, c->devices,
+			 c->began_s, c->id) == 4;
 	buf_free(&text);
-	return found;
+	return rc;
+}
+
+static bool
+is_fatal(const struct cut *was, const struct conf_host *h)
+{
+	const struct cut now = describe(h);
+
+	return strcmp(was->boot, now.boot) != 0 &&
+	    strcmp(was->devices, now.devices) == 0;
 }
 
 static int
@@ -88,10 +97,10 @@ cut_record_reserve(const struct conf_host *h)
 bool
 cut_record_is_fatal(const struct conf_host *h)
 {
-	struct cut was, now = describe(h);
+	struct cut was;
+	int found = read_record(&was, h, NULL);
 
-	return read_record(&was, h) && strcmp(was.boot, now.boot) != 0 &&
-	    strcmp(was.devices, now.devices) == 0;
+	return found < 0 || (found > 0 && is_fatal(&was, h));
 }
 
 int
@@ -100,13 +109,16 @@ cut_record_begin(const struct conf_host *h, const char *id, struct err *err)
 	const struct cut c = describe(h);
 	char line[LINE + 1];
 	struct err why;
+	struct cut was;
+	int found = read_record(&was, h, &why);
 
-	if (cut_record_is_fatal(h))
+	if (found > 0 && is_fatal(&was, h))
 		return 0;
 	snprintf(line, sizeof line, "%s %s %s %.39s", c.boot, c.devices,
 	    c.began_s, id);
-	if (write_record(h, line, &why) == 0)
+	if (found >= 0 && write_record(h, line, &why) == 0)
 		return 0;
+	cut_record_end(h, id); /* which may be there, but not synced */
 	return err_set(err, ERR_REFUSED,
 	    "nothing was cut: a cut with an unverified device must be recorded "
 	    "(%.200s). Make sure that %s is off, and use --confirm-down",
@@ -118,9 +130,11 @@ cut_record_end(const struct conf_host *h, const char *id)
 {
 	char path[PATH_MAX];
 	struct cut c;
+	int found = read_record(&c, h, NULL);
 
-	if (!read_record(&c, h) ||
-	    (id != NULL && (strcmp(c.id, id) != 0 || cut_record_is_fatal(h))))
+	if (found == 0 ||
+	    (id != NULL &&
+		(found < 0 || strcmp(c.id, id) != 0 || is_fatal(&c, h))))
 		return;
 	if (peer_files_path(path, PEER_CUTTING, h, NULL) == 0 &&
 	    write_record(h, "", NULL) != 0)
@@ -155,10 +169,10 @@ cut_record_review(const struct conf *conf, uint32_t host)
 	struct cut c;
 	int64_t age_s;
 
-	if (!read_record(&c, h))
+	if (read_record(&c, h, NULL) <= 0)
 		return;
 	age_s = time(NULL) - (int64_t)(uint32_t)strtoul(c.began_s, NULL, 10);
-	if (cut_record_is_fatal(h) ? was_fenced_by(conf, host, age_s) :
-				     age_s > LONGEST_CUT_S)
+	if (is_fatal(&c, h) ? was_fenced_by(conf, host, age_s) :
+			      age_s > LONGEST_CUT_S)
 		cut_record_end(h, NULL);
 }

@@ -15,7 +15,8 @@ cut_record_begin(const struct conf_host *h, const char *id, struct err *err);
 /* This host has survived that cut. NULL stands for any, in any boot. */
 void cut_record_end(const struct conf_host *h, const char *id);
 
-/* Whether this host died during a cut with the peer's present devices. */
+/* Whether this host died during a cut with the peer's present devices, or may
+ * have, as the record cannot be read. */
 bool cut_record_is_fatal(const struct conf_host *h);
 /* Drops a record whose cut is long over, or was not what ended that boot. It
  * may ask the peer. */

@@ -144,7 +144,7 @@ start_probe(const struct handler *h, const char *lock_kind,
 		int64_t asked_ms = tool_now_ms();
 		struct drbd_sides sides;
 
-		drbd_sides_list(&sides, h->conf, h->peer.host);
+		drbd_sides_list(&sides, h->conf, h->peer.host, NULL);
 		probe(h, &sides, asked_ms);
 		tool_sleep(PAUSES_PER_PROBE * pause_ms(h), NULL);
 		_exit(0);

@@ -40,17 +40,19 @@ has_side(const struct drbd_sides *l, bool (*is)(const struct fencepeer_side *))
 }
 
 /* Renews the list until it has no such side, or the time is over. */
-static void
+static int
 wait_while(struct drbd_sides *l, const struct conf *conf, uint32_t down,
-    bool (*is)(const struct fencepeer_side *), int64_t ms)
+    bool (*is)(const struct fencepeer_side *), int64_t ms, struct err *err)
 {
 	int64_t end = tool_now_ms() + ms;
 
 	while (has_side(l, is) && tool_now_ms() < end) {
 		tool_sleep(PAUSE_MS, NULL);
 		drbd_sides_free(l);
-		drbd_sides_list(l, conf, down);
+		if (drbd_sides_list(l, conf, down, err) != 0)
+			return -1;
 	}
+	return 0;
 }
 
 static int
@@ -70,31 +72,43 @@ resume(const struct fencepeer_side *s, struct err *err)
 	return 0;
 }
 
+static int
+resume_listed(struct drbd_sides *l, const struct conf *conf, uint32_t down,
+    struct err *err)
+{
+	int rc = 0;
+
+	if (wait_while(l, conf, down, is_connected, NOTICE_MS, err) != 0)
+		return -1;
+	if (has_side(l, is_connected))
+		return err_set(err, ERR_REFUSED,
+		    "DRBD still reaches %s, so it is not down",
+		    conf->hosts[down].name);
+	drbd_sides_note_off(l);
+	if (wait_while(l, conf, down, is_frozen, HANDLER_MS, err) != 0)
+		return -1;
+	for (size_t i = 0; i < l->n; i++)
+		if (is_frozen(&l->v[i]) && resume(&l->v[i], err) != 0)
+			rc = -1;
+	return rc;
+}
+
 int
 drbd_resume_here(const struct conf *conf, uint32_t down, struct err *err)
 {
 	struct drbd_sides l;
-	int rc = 0;
+	int rc;
 
 	if (!tool_exists("drbdsetup"))
 		return 0;
-	drbd_sides_list(&l, conf, down);
-	wait_while(&l, conf, down, is_connected, NOTICE_MS);
-	if (has_side(&l, is_connected)) {
-		drbd_sides_free(&l);
-		return err_set(err, ERR_REFUSED,
-		    "DRBD still reaches %s, so it is not down",
-		    conf->hosts[down].name);
-	}
-	drbd_sides_note_off(&l);
-	wait_while(&l, conf, down, is_frozen, HANDLER_MS);
-	for (size_t i = 0; i < l.n; i++)
-		if (is_frozen(&l.v[i]) && resume(&l.v[i], err) != 0)
-			rc = -1;
+	rc = drbd_sides_list(&l, conf, down, err);
+	if (rc == 0)
+		rc = resume_listed(&l, conf, down, err);
 	drbd_sides_free(&l);
 	return rc;
 }
 
+/* A host whose membership is unknown is tried too. */
 int
 drbd_resume_everywhere(const struct conf *conf, uint32_t down, struct err *err)
 {
@@ -106,7 +120,7 @@ drbd_resume_everywhere(const struct conf *conf, uint32_t down, struct err *err)
 
 		if (i == down || conf->hosts[i].is_self ||
 		    conf_is_server(conf, i) ||
-		    peer_probe_member(conf, i, &ignored) <= 0)
+		    peer_probe_member(conf, i, &ignored) == 0)
 			continue;
 		peer_routes_find(&routes, conf, i);
 		if (peer_routes_run(&routes,

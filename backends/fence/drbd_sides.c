@@ -7,6 +7,7 @@
 #include "backends/fence/drbd_sides.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "backends/fence/peer_routes.h"
 #include "backends/step/files.h"
@@ -38,11 +39,27 @@ output_of(const char *const *argv, struct err *err)
 	return text;
 }
 
+/* Likewise. Even without a resource, the answer has the line "exists -". */
 static char *
 read_events(struct err *err)
 {
-	return output_of(TOOL_ARGV("drbdsetup", "events2", "--now", "all"),
-	    err);
+	char *events =
+	    output_of(TOOL_ARGV("drbdsetup", "events2", "--now", "all"), err);
+
+	if (events == NULL || events[0] != '\0')
+		return events;
+	x_free(events);
+	err_set(err, ERR_FAILED, "drbdsetup events2 prints nothing");
+	return NULL;
+}
+
+static bool
+is_loaded(void)
+{
+	char path[PATH_MAX];
+
+	snprintf(path, sizeof path, "%s/proc/drbd", root());
+	return access(path, F_OK) == 0;
 }
 
 int
@@ -125,21 +142,23 @@ last_log_line(void)
 	return line;
 }
 
-void
-drbd_sides_list(struct drbd_sides *l, const struct conf *conf, uint32_t peer)
+int
+drbd_sides_list(struct drbd_sides *l, const struct conf *conf, uint32_t peer,
+    struct err *err)
 {
 	struct fencepeer_side side;
 	size_t cap = 0;
 	char *events;
 
 	*l = (struct drbd_sides){ .log_line = last_log_line() };
-	if ((events = read_events(NULL)) == NULL)
-		return;
+	if ((events = read_events(err)) == NULL)
+		return is_loaded() ? -1 : 0;
 	for (const char *rest = events; fencepeer_next_side(&side, &rest);) {
 		if (drbd_sides_peer(conf, side.name) == peer)
 			*X_APPEND(l->v, l->n, cap) = side;
 	}
 	x_free(events);
+	return 0;
 }
 
 void
@@ -179,8 +198,9 @@ drbd_sides_was_off(const char *name)
 	char path[PATH_MAX], *log = NULL;
 	bool holds;
 
-	buf_puts(&line, "");
-	if (files_read(&line, drbd_sides_path(path, name, "off"), NULL) == 0)
+	/* An empty line dates nothing, as every log would contain it. */
+	if (files_read(&line, drbd_sides_path(path, name, "off"), NULL) == 0 &&
+	    line.len > 0)
 		log = output_of(TOOL_ARGV("dmesg"), NULL);
 	holds = log != NULL && fencepeer_is_apart_since(log, line.p, name);
 	x_free(log);

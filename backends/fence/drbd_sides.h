@@ -22,8 +22,10 @@ struct drbd_sides {
 	char *log_line; /* the kernel's last one before that; or NULL */
 };
 
-void
-drbd_sides_list(struct drbd_sides *l, const struct conf *conf, uint32_t peer);
+/* -1 and an empty list if DRBD is loaded, but does not answer. Free it in any
+ * case. */
+int drbd_sides_list(struct drbd_sides *l, const struct conf *conf,
+    uint32_t peer, struct err *err);
 void drbd_sides_free(struct drbd_sides *l);
 
 /* Records that the peer was off, for the sides that were not connected. */

@@ -1,6 +1,7 @@
 /* Names and dates this host's files about its peers. */
 #include "backends/fence/peer_files.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <sys/stat.h>
@@ -8,6 +9,7 @@
 #include <unistd.h>
 
 #include "backends/journal/local_state.h"
+#include "backends/step/files.h"
 
 static const char *const names[] = {
 	[PEER_DEVICE] = "device",
@@ -29,6 +31,19 @@ peer_files_path(char out[PATH_MAX], enum peer_file which,
 	snprintf(out, PATH_MAX, "%s-ha-%s-%s", s.journal, names[which],
 	    h->name);
 	return 0;
+}
+
+int
+peer_files_read(struct buf *out, enum peer_file which,
+    const struct conf_host *h, struct err *err)
+{
+	char path[PATH_MAX];
+
+	if (peer_files_path(path, which, h, err) != 0)
+		return -1;
+	if (access(path, F_OK) != 0 && errno == ENOENT)
+		return 0;
+	return files_read(out, path, err);
 }
 
 void

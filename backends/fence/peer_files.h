@@ -3,6 +3,7 @@
 
 #include <limits.h>
 
+#include "core/base/buf.h"
 #include "core/base/err.h"
 #include "core/config/conf.h"
 
@@ -19,6 +20,9 @@ enum peer_file {
 };
 
 int peer_files_path(char out[PATH_MAX], enum peer_file which,
+    const struct conf_host *h, struct err *err);
+/* Appends its text, if it exists. -1 if it cannot be read. */
+int peer_files_read(struct buf *out, enum peer_file which,
     const struct conf_host *h, struct err *err);
 /* Both wait for no disk, as a failover is under way. The text overwrites an
  * earlier one of the same length. */

@@ -26,6 +26,7 @@ extern const char neighbours_sh[];
 
 enum { MEMBERS_MS = 60000, NEIGHBOURS_MS = 30000, PING_MS = 5000 };
 enum { EXIT_POWER_ON = 10, EXIT_SWAPPED = 11 }; /* of fence.sh */
+enum { QUORATE = 0, NOT_QUORATE = 2 };          /* corosync-quorumtool(8) */
 
 int
 peer_probe_member(const struct conf *conf, uint32_t host, struct err *err)
@@ -47,13 +48,23 @@ peer_probe_member(const struct conf *conf, uint32_t host, struct err *err)
 	return rc;
 }
 
+static int
+ask_quorum(void)
+{
+	return tool_status(TOOL_ARGV("corosync-quorumtool", "-s"), NULL,
+	    MEMBERS_MS, NULL);
+}
+
+bool
+peer_probe_has_quorum(void)
+{
+	return ask_quorum() == QUORATE;
+}
+
 bool
 peer_probe_lacks_quorum(void)
 {
-	enum { NOT_QUORATE = 2 }; /* corosync-quorumtool(8) */
-
-	return tool_status(TOOL_ARGV("corosync-quorumtool", "-s"), NULL,
-		   MEMBERS_MS, NULL) == NOT_QUORATE;
+	return ask_quorum() == NOT_QUORATE;
 }
 
 /* The answer is "KEY (u32) = VALUE". */

@@ -11,6 +11,8 @@
 
 /* 1 if Corosync reaches it, 0 if not, and -1 if that is unknown. */
 int peer_probe_member(const struct conf *conf, uint32_t host, struct err *err);
+/* Both are false if that is unknown. */
+bool peer_probe_has_quorum(void);
 bool peer_probe_lacks_quorum(void);
 /* The token timeout that Corosync runs with; 0 if that is unknown. */
 int64_t peer_probe_token_ms(void);

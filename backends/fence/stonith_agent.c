@@ -21,6 +21,7 @@ struct agent {
 	const char *journal;
 	const struct stonith_agent_call *call;
 	uint32_t host;
+	bool is_member;              /* at the last poll */
 	bool has_cut;                /* the devices went from on to off */
 	bool has_record;             /* of its cut: see cut_record.h */
 	struct err report;           /* the last one of its devices */
@@ -77,10 +78,10 @@ take_poll(struct fence_poll *p, struct agent *a, bool with_device,
 	p->isolated = gateway[0] != '\0' && !peer_probe_ping(gateway);
 	/* Of more hosts, quorum proves that the network works. Pacemaker
 	 * does not end this agent when that is lost. */
-	p->alone = !p->answers && (is_pair || peer_probe_lacks_quorum()) &&
+	p->alone = !p->answers && (is_pair || !peer_probe_has_quorum()) &&
 	    !peer_probe_network_works(a->conf, a->host);
 	member = peer_probe_member(a->conf, a->host, err);
-	p->member = member > 0;
+	a->is_member = p->member = member > 0;
 	p->lost = mono_add_ms(now(), -peer_probe_membership_age_ms());
 	return member < 0 ? -1 : 0;
 }
@@ -169,6 +170,9 @@ cut_power(struct agent *a, struct fence_poll *p, struct mono by,
 	    err);
 	if (p->power != POWER_OFF)
 		return -1;
+	/* The device has then switched another machine off. */
+	if (p->answers && peer_probe_answers(a->conf, a->host))
+		return err_prefix(err, "%s still answers pings", a->call->host);
 	peer_files_touch(PEER_CUT, &a->conf->hosts[a->host]);
 	a->has_cut = true;
 	return 0;
@@ -286,7 +290,7 @@ stonith_agent_off(const struct conf *conf, const char *journal,
 		return 0;
 	}
 	syslog(LOG_WARNING, "%s is not fenced: %s", call->host, err->msg);
-	if (w.polled && !w.last.member && !w.last.answers && !w.last.alone &&
+	if (w.polled && !a.is_member && !w.last.answers && !w.last.alone &&
 	    !w.last.isolated)
 		peer_files_touch(PEER_UNFENCED, &conf->hosts[a.host]);
 	/* Pacemaker retries at once, and for ever. */

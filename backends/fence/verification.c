@@ -92,7 +92,13 @@ await(struct trial *x, bool (*holds)(struct trial *x), int64_t ms,
 static const char *
 read_boot_id(struct trial *x, struct err *err)
 {
-	return servercall(x->t, x->name, TOOL_ARGV("ha_boot_id"), err);
+	const char *id =
+	    servercall(x->t, x->name, TOOL_ARGV("ha_boot_id"), err);
+
+	if (id == NULL || id[0] != '\0')
+		return id;
+	err_set(err, ERR_FAILED, "it does not report its boot ID");
+	return NULL;
 }
 
 /* A firewall may drop all pings. */
@@ -114,7 +120,7 @@ has_booted(struct trial *x)
 {
 	const char *id = read_boot_id(x, &(struct err){ 0 });
 
-	return id != NULL && id[0] != '\0' && strcmp(id, x->boot_id) != 0;
+	return id != NULL && strcmp(id, x->boot_id) != 0;
 }
 
 /* An operator may reset a host that hangs in its poweroff. */
