@@ -371,6 +371,15 @@ $(SWEEPS): $(B)/%: $(B)/%.o $(B)/tests/sweep.a $(filter %/flush.o,$(REACH)) $(TE
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(SWEEP_WRAP:%=-Wl,--wrap=%) -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
+# backends/fence in a world of its own. tests/fence/calls.c names what it wraps.
+FENCES     = $(patsubst %.c,$(B)/%,$(wildcard tests/fence/test_*.c))
+FENCE_WRAP = $(shell sed -n 's/^WRAP(\(.*\));/\1/p' tests/fence/calls.c) syslog __syslog_chk \
+             $(if $(COVERAGE),_exit execv)
+$(FENCES): $(B)/%: $(B)/%.o $(call objs,$(filter-out tests/fence/test_%,$(wildcard tests/fence/*.c))) \
+    $(filter %/flush.o,$(REACH)) $(TEST_LIB) $(ARCHIVES)
+	@$(info $()  LD    $@)
+	@$(CC) $(ALL_LDFLAGS) $(FENCE_WRAP:%=-Wl,--wrap=%) -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+
 # Programs that the benchmarks need, and nobody else.
 BENCH_PROGS = $(patsubst %.c,$(B)/%,$(sort $(wildcard tests/bench/*.c)))
 BENCH_SCALE = $(B)/tests/bench/bench_scale
@@ -443,7 +452,7 @@ storm:
 	+@$(SUBMAKE) $(B)/xendeck
 	@XENDECK_BUILD=$(B) tests/cluster/storm/run.py $(STORM)
 
-CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATHS) $(SWEEPS)
+CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATHS) $(SWEEPS) $(FENCES)
 # ssh/check-slow-line.sh runs bench_term.
 check-build: all $(B)/tests/bench/bench_term $(firstword $(CAMERAS)) $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
     p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) \
