@@ -38,10 +38,11 @@ struct fake_domain {
 struct fake_host {
 	const char *name;
 	struct fake_domain domains[FAKE_DOMAINS];
-	int sector;      /* bytes */
-	int fill;        /* of its pool, in percent */
-	bool unzeroed;   /* its pool has double chunks, and shows old data */
-	int64_t ahead_s; /* of its clock */
+	int sector;         /* bytes */
+	int fill;           /* of its pool, in percent */
+	bool unzeroed;      /* its pool has double chunks, and shows old data */
+	bool takes_no_data; /* its end of a copy has died */
+	int64_t ahead_s;    /* of its clock */
 };
 
 struct fake_world {

@@ -166,6 +166,10 @@ follow_order(struct copy *p, const struct sweep_call *c, char *line)
 	int64_t a = strtoll(line + 1, &rest, 10), b = strtoll(rest, &rest, 10);
 
 	rest[strcspn(rest, "\n")] = '\0';
+	if (fake_host(p->host)->takes_no_data) {
+		fake_die(c, "Broken pipe");
+		return 0;
+	}
 	if (line[0] == 's')
 		return 's';
 	if (line[0] == 'd')

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backends/os/spawn.h"
+#include "backends/step/files.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
 
@@ -128,6 +130,25 @@ replicas_expect_round(const char *from, const char *to)
 	EXPECT(guest_state_of(to, "replica.db..") >= state,
 	    "the round leaves the replica different");
 	replicas_expect_tidy(from, to);
+}
+
+void
+replicas_check_writer(const struct sweep_call *c)
+{
+	const char *host = c->piped != NULL ? c->piped[0] : c->host;
+	const char *token, *writer;
+	int lock;
+
+	if (!str_same(c->words[0], "perl") || replicas_copy(host, 1) == NULL ||
+	    sweep_struck() == SWEEP_MEDDLE)
+		return;
+	token = strchr(c->words[4], '=') + 1;
+	writer = replicas_record(host).writer;
+	EXPECT(strstr(writer, token) != NULL, "the replica's writer is '%s'",
+	    writer);
+	lock = files_try_lock("state/replica-cache/c/db", FILES_SHARED, NULL);
+	EXPECT(lock < 0 || c->piped == NULL, "the replica is not locked");
+	spawn_close_fd(&lock);
 }
 
 struct copyrecord

@@ -26,6 +26,10 @@ struct fake_file *replicas_copy(const char *host, size_t disk); /* or NULL */
 /* A round succeeds, and leaves the replica equal and both hosts tidy. */
 void replicas_expect_round(const char *from, const char *to);
 
+/* For before_call: a copy to a replica begins only under the task's claim; and,
+ * but for a promotion's, under the lock of this machine. */
+void replicas_check_writer(const struct sweep_call *c);
+
 /* An empty one if the host has none. */
 struct copyrecord replicas_record(const char *host);
 #define SET_RECORD(host, member, value)                                        \

@@ -26,6 +26,7 @@ static void
 sweep_mirror(struct sweep s)
 {
 	s.fakes = s.fakes != NULL ? s.fakes : fake_mirror_ops;
+	s.before_call = replicas_check_writer;
 	sweep_run(&s);
 }
 
@@ -322,6 +323,26 @@ test_switch_refused(void **state)
 	expect_no_switch("the definition of db has changed");
 }
 
+static void
+edit_definition(const char *step)
+{
+	if (str_same(step, "mirror_switch"))
+		fake_put_text("alpha", GUEST_DEFINITION, "memory = 256\n");
+}
+
+static void
+test_edit_during_shutdown(void **state)
+{
+	static const struct sweep s = { .fakes = fake_mirror_ops,
+		.set_up = set_up_replica,
+		.before_step = edit_definition };
+
+	(void)state;
+	sweep_start(&s);
+	EXPECT_KEPT("/dev/*", switch_to_mirror(), "has changed meanwhile");
+	assert_true(is_defined("alpha", "memory = 256\n"));
+}
+
 /* --- Back to plain volumes --- */
 
 static void
@@ -510,7 +531,7 @@ set_up_split(void)
 	write_alone("beta", 0);
 	write_alone("beta", 1);
 	fake_side("alpha", 0)->disk = "Consistent";
-	fake_side("beta", 0)->primary = true;
+	fake_side("beta", 0)->primary = fake_side("beta", 1)->primary = true;
 	fake_side("beta", 1)->connects = true;
 	fake_create("beta", "/dev/beta/deleted.db-lost..data", FAKE_CHUNK);
 	note_data();
@@ -532,6 +553,11 @@ check_discard(bool done)
 		data_of("beta", "deleted.db-lost2..") == given_up ||
 		data_of("beta", "deleted.db-lost3..") == given_up,
 	    "what beta had written is lost");
+	for (size_t i = 0; i < GUEST_DISKS; i++)
+		EXPECT(!fake_side("beta", i)->primary ||
+			data_of("beta", "xdrbd.") == given_up,
+		    "a side is discarded that may have been written since its "
+		    "snapshot");
 	for (size_t i = 0; done && i < GUEST_DISKS; i++)
 		EXPECT(fake_mirror->linked[i] ||
 			!str_same(fake_side("beta", i)->disk, "UpToDate"),
@@ -555,6 +581,25 @@ test_discard(void **state)
 	    .run = discard_beta,
 	    .check = check_discard,
 	    .finish = finish_discard });
+}
+
+static void
+overflow_snapshots(const struct sweep_call *c)
+{
+	FOR_EACH_FAKE (f, c->host)
+		f->invalid = f->origin != 0;
+}
+
+static void
+test_discard_without_snapshot(void **state)
+{
+	static struct sweep s = { .fakes = fake_mirror_ops,
+		.set_up = set_up_split };
+
+	(void)state;
+	sweep_start(&s);
+	s.before_call = overflow_snapshots;
+	EXPECT_KEPT("*/xdrbd.*", discard_beta(), "nothing was discarded");
 }
 
 static void
@@ -821,10 +866,12 @@ main(void)
 		cmocka_unit_test(test_repair_of_switch),
 		cmocka_unit_test(test_late_way_back),
 		cmocka_unit_test(test_switch_refused),
+		cmocka_unit_test(test_edit_during_shutdown),
 		cmocka_unit_test(test_end),
 		cmocka_unit_test(test_drop),
 		cmocka_unit_test(test_end_refused),
 		cmocka_unit_test(test_discard),
+		cmocka_unit_test(test_discard_without_snapshot),
 		cmocka_unit_test(test_discard_in_trouble),
 		cmocka_unit_test(test_force),
 		cmocka_unit_test(test_return),

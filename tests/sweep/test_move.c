@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/replica/handover.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -28,7 +29,9 @@ static struct way {
 static struct gate {
 	bool suspended, passed;
 	bool has_paused, has_failed;
-	bool crashes; /* the guest, on the target */
+	bool expires;   /* the relay, before the order has come */
+	bool beta_dies; /* when the old volumes are set aside */
+	bool crashes;   /* the guest, on the target */
 } * gate;
 
 static int promised;    /* the replica's state */
@@ -44,7 +47,7 @@ migrate_send(const struct sweep_call *c)
 	gate->suspended = true;
 	fputc('r', c->out);
 	fflush(c->out);
-	if (fgetc(c->in) != 'g')
+	if (fgetc(c->in) != 'g' || gate->expires)
 		return fake_die(c, "xendeck: the migration was stopped");
 	gate->passed = true;
 	return 0;
@@ -117,6 +120,13 @@ static void
 before_call(const struct sweep_call *c)
 {
 	follow_relay();
+	replicas_check_writer(c);
+	EXPECT(!str_same(c->words[0], "end_copy") ||
+		!str_same(c->host, "beta") || !gate->passed ||
+		fake_domain("beta", "db") == NULL,
+	    "it ends the processes of the guest");
+	if (gate->beta_dies && str_same(c->words[0], "rename_open"))
+		fake_host("beta")->takes_no_data = true;
 	if (!is_quiet)
 		guest_keep_writing(c);
 }
@@ -310,6 +320,13 @@ expect_settled(void)
 		is_outdated(other, &r) :
 		fake_count(host, "/var/*") == 0 && str_same(host, "alpha"),
 	    "the records do not show that %s has the VM", host);
+	EXPECT(sweep_struck() == SWEEP_KILL ||
+		!sweep_said("the old record is still") ||
+		copyrecord_has(&r.overruled, other),
+	    "the disks on %s would count without their record", other);
+	EXPECT(replicas_record(other).mark[0] == '\0' ||
+		replicas_failover_state(other) > 0,
+	    "the record promises a replica that is not there");
 	EXPECT(!way.to_replica ||
 		replicas_record(other).role != COPYRECORD_REPLICA ||
 		replicas_failover_state(other) >= promised,
@@ -335,13 +352,15 @@ finish_move(bool done)
 		EXPECT(!done, "the VM has not moved");
 		expect_tidy();
 		gate->has_failed = true;
+		gate->expires = false;
 		EXPECT(move() && str_same(expect_settled(), "beta"),
 		    "the repetition fails");
 	}
 	expect_tidy();
 	EXPECT(!way.live || str_same(guest_host(), "beta"), "it does not run");
 	if (!way.to_replica)
-		EXPECT(guest_state_of("alpha", "deleted.db-moved..") > 0,
+		EXPECT(guest_state_of("alpha", "deleted.db-moved..") > 0 &&
+			fake_count("alpha", "/etc/*") == 1,
 		    "the old disks are not kept");
 	else if (replicas_record("alpha").role == COPYRECORD_REPLICA &&
 	    !way.live)
@@ -429,6 +448,32 @@ test_recovery(void **state)
 	(void)state;
 	sweep_move((struct way){ .live = true, .fails = "rename_open" }, s);
 	sweep_move((struct way){ .to_replica = true, .fails = "define" }, s);
+}
+
+static void
+set_up_expiry(void)
+{
+	set_up();
+	gate->expires = true;
+}
+
+static void
+check_expiry(bool done)
+{
+	EXPECT(!done && count_names("beta") == 0, "the copies count");
+}
+
+/* The order was given, but the guest has resumed on the source. */
+static void
+test_order_too_late(void **state)
+{
+	(void)state;
+	sweep_move((struct way){ .live = true },
+	    (struct sweep){ .steps = "migrate",
+		.fails = true,
+		.faults = SWEEP_BIT(SWEEP_GARBAGE) | SWEEP_BIT(SWEEP_DOWN),
+		.set_up = set_up_expiry,
+		.check = check_expiry });
 }
 
 /* --- The console dies with the step --- */
@@ -586,6 +631,30 @@ test_repair(void **state)
 	    s);
 }
 
+/* The repair comes long after the move. */
+static void
+test_late_repair(void **state)
+{
+	const struct way w = { .no_recovery = true, .fails = "rename_open" };
+	const struct sweep s = { .set_up = set_up_half_a_move };
+	struct lineage later = { .generation = 0 };
+
+	(void)state;
+	start(w, s);
+	lineage_raise(&later, 7);
+	SET_RECORD("alpha", lineage, later);
+	assert_true(repair());
+	assert_int_equal(count_names("beta"), 0);
+
+	start((struct way){ .live = true,
+		  .no_recovery = true,
+		  .fails = "rename_open" },
+	    s);
+	is_quiet = true;
+	fake_find("alpha", aside_on("alpha", 0))->id = 999;
+	EXPECT_REFUSED(repair(), "no longer the volume");
+}
+
 /* --- The way back --- */
 
 static void
@@ -711,6 +780,18 @@ claim_replica(void)
 }
 
 static void
+open_other_move(void)
+{
+	SET_RECORD("beta", arrival, "12345678");
+}
+
+static void
+remove_mark(void)
+{
+	fake_remove(fake_match("alpha", "*/xdrep.*..data"));
+}
+
+static void
 replace_disk(void)
 {
 	guest_disk("alpha", 1)->id = 999;
@@ -736,6 +817,67 @@ test_changes_meanwhile(void **state)
 	expect_stays("no longer the volume");
 	start_with((struct way){ .live = true }, "migrate", overflow_marks);
 	expect_stays("overflowed");
+}
+
+static void
+test_other_jobs_meanwhile(void **state)
+{
+	(void)state;
+	start_with((struct way){ .live = false }, "switch", open_other_move);
+	assert_false(move());
+	assert_string_equal(replicas_record("beta").arrival, "12345678");
+	assert_int_equal(guest_state_of("alpha", ""), guest_newest_state());
+
+	start_with((struct way){ .to_replica = true }, "switch", remove_mark);
+	promised = 0;
+	assert_true(move());
+	assert_string_equal(expect_settled(), "beta");
+
+	start((struct way){ .to_replica = true },
+	    (struct sweep){ .read_ms = 0 });
+	SET_RECORD("beta", role, COPYRECORD_PROMOTING);
+	is_quiet = true;
+	EXPECT_REFUSED(move(), "disks of its own");
+}
+
+/* Once, and before the last look at the disks. */
+static void
+start_guest_again(const struct sweep_call *c)
+{
+	if (guest_host() != NULL || count_names("alpha") < GUEST_DISKS ||
+	    !str_same(c->words[0], "changes"))
+		return;
+	guest_start("alpha");
+}
+
+static void
+test_guest_starts_again(void **state)
+{
+	static struct sweep s;
+
+	(void)state;
+	s = complete((struct way){ .live = false },
+	    (struct sweep){ .read_ms = 0 });
+	s.before_call = start_guest_again;
+	sweep_start(&s);
+	expect_stays("is in use by a VM");
+}
+
+static void
+test_target_dies(void **state)
+{
+	(void)state;
+	start((struct way){ .live = true }, (struct sweep){ .read_ms = 0 });
+	gate->beta_dies = true;
+	expect_stays("Broken pipe");
+}
+
+static void
+test_mode_of_definition(void **state)
+{
+	(void)state;
+	assert_string_equal(handover_mode("name = \"db\"\n"), "644");
+	assert_string_equal(handover_mode("vncpasswd = \"secret\"\n"), "600");
 }
 
 static void
@@ -881,11 +1023,17 @@ main(void)
 		cmocka_unit_test(test_migration),
 		cmocka_unit_test(test_move_to_replica),
 		cmocka_unit_test(test_recovery),
+		cmocka_unit_test(test_order_too_late),
 		cmocka_unit_test(test_console_dies),
 		cmocka_unit_test(test_repair),
+		cmocka_unit_test(test_late_repair),
 		cmocka_unit_test(test_return),
 		cmocka_unit_test(test_return_refused),
 		cmocka_unit_test(test_changes_meanwhile),
+		cmocka_unit_test(test_other_jobs_meanwhile),
+		cmocka_unit_test(test_guest_starts_again),
+		cmocka_unit_test(test_target_dies),
+		cmocka_unit_test(test_mode_of_definition),
 		cmocka_unit_test(test_volumes_meanwhile),
 		cmocka_unit_test(test_limits),
 		cmocka_unit_test(test_last_copy_too_slow),

@@ -111,6 +111,29 @@ finish_promotion(bool done)
 	    "an unused disk is left");
 }
 
+/* A round from another console takes whatever is still a replica. */
+static void
+begin_rival(const struct sweep_call *c)
+{
+	(void)c;
+	if (replicas_record("beta").role != COPYRECORD_REPLICA)
+		return;
+	SET_RECORD("beta", writer, "round cafe");
+	fake_scribble(replicas_copy("beta", 0), 5, 1);
+}
+
+static void
+watch_promotion(const struct sweep_call *c)
+{
+	const char *writer = replicas_record("beta").writer;
+
+	replicas_check_writer(c);
+	EXPECT(!str_same(c->words[0], "survey_replica") ||
+		!str_same(writer, "round beef") ||
+		str_same(c->words[1], "beef"),
+	    "the broken round's receiver is not ended");
+}
+
 static void
 test_promotion(void **state)
 {
@@ -118,7 +141,9 @@ test_promotion(void **state)
 	sweep_run(&(struct sweep){ .set_up = set_up_broken_round,
 	    .run = promote,
 	    .check = check_promotion,
-	    .finish = finish_promotion });
+	    .finish = finish_promotion,
+	    .before_call = watch_promotion,
+	    .meddle = begin_rival });
 }
 
 static void
@@ -382,6 +407,8 @@ test_drop_refused(void **state)
 
 	(void)state;
 	start(set_up_return);
+	EXPECT_REFUSED(drop(), "no longer a replica");
+	SET_RECORD("beta", role, COPYRECORD_OUTDATED);
 	EXPECT_REFUSED(drop(), "no longer a replica");
 	mark = guest_text("%s", fake_match("alpha", "*/xdrep.*")->path);
 	EXPECT_KEPT("/dev/beta/*",

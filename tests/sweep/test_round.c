@@ -68,12 +68,19 @@ finish_round(bool done)
 }
 
 static void
+before_call(const struct sweep_call *c)
+{
+	replicas_check_writer(c);
+	guest_keep_writing(c);
+}
+
+static void
 sweep_round(struct sweep s)
 {
 	s.run = s.run != NULL ? s.run : round_to_beta;
 	s.check = s.check != NULL ? s.check : check_round;
 	s.finish = s.finish != NULL ? s.finish : finish_round;
-	s.before_call = guest_keep_writing;
+	s.before_call = before_call;
 	sweep_run(&s);
 }
 
@@ -259,6 +266,10 @@ test_roles(void **state)
 	lineage_raise(&newer, 7);
 	SET_RECORD("beta", lineage, newer);
 	EXPECT_REFUSED(round_to_beta(), "is newer than its disks");
+	SET_RECORD("beta", source, "gamma");
+	SET_RECORD("alpha", role, COPYRECORD_GONE);
+	EXPECT_REFUSED(ROUND(.copy.generation = "1 00000001"),
+	    "is newer than its disks");
 	fake_remove(fake_match("alpha", "/var/*"));
 	EXPECT_REFUSED(round_to_beta(), "has lost its record");
 }
@@ -288,6 +299,7 @@ test_what_a_round_records(void **state)
 	assert_string_equal(there.mark, "29990101T000001Z");
 	assert_string_equal(there.writer, "");
 	assert_true(there.running);
+	assert_true(copyrecord_has(&there.needs, "/dev/beta/replica.db..data"));
 	assert_int_equal(there.lineage.generation, here.lineage.generation);
 	assert_in_range(there.host_ms - there.ms, 3598000, 3602000);
 	assert_true(round_to_beta());
@@ -704,6 +716,10 @@ test_outdated_listing(void **state)
 		disks[i] = (struct replicated_disk){ guest_path("alpha", i),
 			guest_path("beta", i), "pool", ROOM_KB, "",
 			list_names("alpha"), list_names("beta") };
+	/* It misses a broken round, and then a whole one. */
+	SET_RECORD("beta", writer, "round beef");
+	fake_snapshot(guest_disk("alpha", 0),
+	    "/dev/alpha/xdrep.20000101T000000Z.beta..root");
 	for (int round = 0; round < 2; round++) {
 		guest_write("alpha");
 		assert_true(ROUND(.replica.disks = { disks, GUEST_DISKS }));
