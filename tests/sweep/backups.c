@@ -98,6 +98,8 @@ run(const struct sweep_call *c)
 	for (const struct answer *a = world->answers + world->nanswers;
 	     a-- > world->answers;)
 		if (fnmatch(a->pattern, line, 0) == 0) {
+			if (strcmp(c->words[0], "read_into_borg") == 0)
+				fgetc(c->in); /* the passphrase has come */
 			fputs(a->out, c->out);
 			fputs(a->errors, c->err);
 			return a->status;

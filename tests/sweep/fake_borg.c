@@ -19,6 +19,8 @@ enum { WARNING = 1, ERROR = 2 };
 static struct {
 	unsigned ids;
 	struct stored_repository v[STORED_REPOSITORIES];
+	/* A borg may be killed at any moment, so a change is logged first. */
+	struct stored_repository redo, *_Atomic redone;
 } * all;
 
 /* A command line. */
@@ -38,9 +40,26 @@ fake_borg_init(void)
 	all = sweep_shared(sizeof *all);
 }
 
+static void
+finish_change(void)
+{
+	if (all->redone != NULL)
+		*all->redone = all->redo;
+	all->redone = NULL;
+}
+
+/* Gives the repository the content of all->redo. */
+static void
+change(struct stored_repository *r)
+{
+	all->redone = r;
+	finish_change();
+}
+
 struct stored_repository *
 stored_repository(const char *pattern)
 {
+	finish_change();
 	for (size_t i = 0; i < STORED_REPOSITORIES; i++)
 		if (fnmatch(pattern, all->v[i].path, 0) == 0)
 			return &all->v[i];
@@ -155,18 +174,19 @@ init(struct run *x)
 		return die(x, "Repository.AlreadyExists");
 	if (option(x, "--make-parent-dirs") == NULL)
 		return die(x, "Repository.ParentPathDoesNotExist");
-	x->r = stored_repository("");
-	*x->r = (struct stored_repository){ .id = ++all->ids,
+	if (**x->location == '/') {
+		files_make_directories(x->path, NULL);
+		snprintf(file, sizeof file, "%s/index.0", x->path);
+		files_write(file, "", 0, NULL);
+		snprintf(file, sizeof file, "%s/config", x->path);
+		files_write(file, config, strlen(config), NULL);
+	}
+	all->redo = (struct stored_repository){ .id = ++all->ids,
 		.is_encrypted = option(x, "repokey") != NULL,
 		.reserve = "64M" };
-	memcpy(x->r->path, x->path, sizeof x->path);
-	if (**x->location != '/')
-		return 0;
-	files_make_directories(x->path, NULL);
-	snprintf(file, sizeof file, "%s/index.0", x->path);
-	files_write(file, "", 0, NULL);
-	snprintf(file, sizeof file, "%s/config", x->path);
-	return files_write(file, config, strlen(config), NULL) != 0;
+	memcpy(all->redo.path, x->path, sizeof x->path);
+	change(stored_repository(""));
+	return 0;
 }
 
 static struct stored_file *
@@ -254,9 +274,12 @@ store(const struct run *x, struct stored_archive *a)
 	snprintf(a->name, sizeof a->name, "%s", x->name);
 	snprintf(a->comment, sizeof a->comment, "%s", comment_of(x));
 	a->id = ++all->ids;
-	x->r->archives[x->r->n] = *a;
-	x->r->n++;
-	commit(x->r);
+	all->redo = *x->r;
+	all->redo.archives[all->redo.n++] = *a;
+	if (option(x, "--paths-from-stdin") != NULL)
+		all->redo.cached = *a;
+	commit(&all->redo);
+	change(x->r);
 	return 0;
 }
 
@@ -275,26 +298,22 @@ create(struct run *x)
 	while (getdelim(&path, &size, '\0', x->c->in) > 0)
 		add_path(&a, x, path);
 	free(path);
-	if (store(x, &a) != 0)
-		return ERROR;
-	x->r->cached = a;
-	return 0;
+	return store(x, &a);
 }
 
 static int
 delete_archives(struct run *x)
 {
-	struct stored_repository after = *x->r;
-
 	if (lacks_space(x))
 		return ERROR;
 	EXPECT(x->name != NULL || x->location[1] != NULL,
 	    "the whole repository is deleted");
+	all->redo = *x->r;
 	if (x->name != NULL)
-		stored_delete(&after, x->name);
+		stored_delete(&all->redo, x->name);
 	for (const char *const *w = x->location + 1; *w != NULL; w++)
-		stored_delete(&after, *w);
-	*x->r = after;
+		stored_delete(&all->redo, *w);
+	change(x->r);
 	return 0;
 }
 

@@ -328,8 +328,7 @@ test_no_manifest_without_its_data(void **state)
 		backups_answer(cases[i].call, cases[i].status, cases[i].out,
 		    cases[i].log);
 		EXPECT(!backups_make(cases[i].way, NULL), "it succeeds");
-		EXPECT(sweep_said(cases[i].error) || sweep_said("Broken pipe"),
-		    "it lacks \"%s\"", cases[i].error);
+		BACKUPS_SAID(cases[i].error);
 		assert_int_equal(backups_made(), 1);
 	}
 }
@@ -430,6 +429,49 @@ test_borg_of_the_host_must_fit(void **state)
 		backups_answer("borg_version *", 0, versions[i], "");
 		BACKUPS_DONE(STREAM(), "is stored");
 	}
+	assert_int_equal(backups_seen(), 0);
+}
+
+static void
+test_a_new_archive_is_read_back_in_doubt(void **state)
+{
+	(void)state;
+	sweep_start(&(struct sweep){
+	    .fakes = backups_fakes, .set_up = set_up_first });
+	backups_answer("borg * --dry-run *.kernel ", 2, "",
+	    BACKUPS_LOG("ERROR", "IntegrityError", "bad chunk"));
+	BACKUPS_REFUSED(backups_make(BACKUPS_STREAM,
+			    MORE(.backup.read_back = true)),
+	    "verdict: failed");
+	assert_int_equal(backups_made(), 0);
+
+	/* borg has other data for a segment that has not changed. */
+	backups_start(NULL, 1);
+	sweep_pass(5000);
+	fake_scribble(&backups_repository()->cached.data, 0, 1);
+	BACKUPS_REFUSED(make_compared(), "does not match its checksum");
+	assert_int_equal(backups_made(), 1);
+}
+
+static void
+test_the_host_can_only_append_a_whole_disk(void **state)
+{
+	(void)state;
+	sweep_start(&(struct sweep){
+	    .fakes = backups_fakes, .set_up = set_up_host });
+	backups_watch(
+	    "borg * serve --append-only --restrict-to-repository */c/db ");
+	assert_true(STREAM());
+	assert_int_equal(backups_seen(), 1);
+
+	backups_answer("borg * {size} *", 0, "65536", "");
+	backups_answer("read_into_borg *", 0, "",
+	    "xendeck-read: ok\nxendeck-sum: 1 512\n");
+	BACKUPS_REFUSED(STREAM(), "is incomplete");
+
+	backups_start(BACKUPS_REMOTE, 0);
+	backups_watch("borg_version *");
+	assert_true(STREAM());
 	assert_int_equal(backups_seen(), 0);
 }
 
@@ -542,6 +584,41 @@ test_stale_locks(void **state)
 }
 
 static void
+take_the_lock(const struct sweep_call *c)
+{
+	if (strcmp(c->words[0], "runs_borg") == 0)
+		backups_write_file(LOCK "roster",
+		    "{\"shared\": [[\"gamma@xendeck\", 5, 0]]}");
+}
+
+static void
+test_a_lock_that_comes_meanwhile_stays(void **state)
+{
+	(void)state;
+	sweep_start(&(struct sweep){ .fakes = backups_fakes,
+	    .set_up = set_up_later,
+	    .before_call = take_the_lock });
+	backups_write_file(LOCK "roster",
+	    "{\"shared\": [[\"beta@xendeck\", 77, 0]]}");
+	backups_answer("runs_borg *", 0, "no\n", "");
+	BACKUPS_MISSING();
+	assert_true(backups_has_file(LOCK "roster"));
+}
+
+/* What this machine knows of another store says nothing about this one. */
+static void
+test_the_cache_belongs_to_one_store(void **state)
+{
+	(void)state;
+	backups_start(NULL, 1);
+	sweep_pass(5000);
+	backups_write_file(BACKUPS_CACHE "/location", "/old/c/db\n");
+	backups_write_file(BACKUPS_CACHE "/damaged", "");
+	BACKUPS_DONE(CHANGES(), "has no record of a complete last backup");
+	backups_expect_no_blame();
+}
+
+static void
 test_room_below_the_store_of_a_host(void **state)
 {
 	static const struct {
@@ -618,6 +695,10 @@ main(void)
 		cmocka_unit_test(test_stale_locks),
 		cmocka_unit_test(test_room_below_the_store_of_a_host),
 		cmocka_unit_test(test_only_a_full_store_is_pruned_first),
+		cmocka_unit_test(test_a_new_archive_is_read_back_in_doubt),
+		cmocka_unit_test(test_the_host_can_only_append_a_whole_disk),
+		cmocka_unit_test(test_a_lock_that_comes_meanwhile_stays),
+		cmocka_unit_test(test_the_cache_belongs_to_one_store),
 	};
 
 	return cmocka_run_group_tests(tests, sweep_enter, sweep_leave);

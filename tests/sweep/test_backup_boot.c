@@ -147,6 +147,16 @@ test_verdicts(void **state)
 }
 
 static void
+test_every_check_must_answer(void **state)
+{
+	(void)state;
+	start(CHECKS(PORT ", " PLUGIN));
+	backups_answer("test_run *check_x*", 0, "2 down\n", "");
+	BACKUPS_REFUSED(boot(), "did not answer the check own");
+	assert_true(backups_is_marked(0));
+}
+
+static void
 test_copy_without_an_address(void **state)
 {
 	(void)state;
@@ -231,6 +241,7 @@ main(void)
 		cmocka_unit_test(test_the_host_takes_no_address_of_the_guest),
 		cmocka_unit_test(test_the_end_is_proven),
 		cmocka_unit_test(test_a_replica_is_cloned_from_one_round),
+		cmocka_unit_test(test_every_check_must_answer),
 	};
 
 	return cmocka_run_group_tests(tests, sweep_enter, sweep_leave);

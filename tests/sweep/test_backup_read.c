@@ -527,6 +527,84 @@ test_jobs_beside_a_verification(void **state)
 	close(flag);
 }
 
+static void
+find_damage_meanwhile(const struct sweep_call *c)
+{
+	be_rival(c);
+	if (has_word(c, "--lock-wait=100"))
+		backups_write_file(BACKUPS_CACHE "/damaged", "");
+}
+
+static void
+test_damage_that_the_other_job_finds_stays(void **state)
+{
+	(void)state;
+	rival.times = 0;
+	sweep_start(&(struct sweep){ .fakes = backups_fakes,
+	    .set_up = set_up_good,
+	    .before_call = find_damage_meanwhile });
+	rival.word = "--verify-data";
+	rival.flag = URGENT;
+	rival.times = 1;
+	forge(0);
+	BACKUPS_REFUSED(verify(), backups_id(0));
+
+	stored_delete(backups_repository(), guest_text("%s.*", backups_id(0)));
+	assert_true(BACKUPS_STEP(MISSING, .backup.release = true) && verify());
+	assert_false(backups_has_file(BACKUPS_CACHE "/damaged"));
+}
+
+/* An earlier check may have paused behind a bad file. */
+static void
+test_a_server_checks_from_its_first_file(void **state)
+{
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 1);
+	backups_watch("borg * --repository-only *");
+	assert_true(verify());
+	assert_int_equal(backups_seen(), 2);
+	backups_answer("borg * --repository-only *", 0, "",
+	    BACKUPS_LOG("INFO", "", "Skipping to segments >= 0")
+		BACKUPS_LOG("INFO", "", "finished segment check at segment 9"));
+	assert_true(verify());
+	assert_int_equal(backups_seen(), 3);
+}
+
+static void
+expect_urgency(const struct sweep_call *c)
+{
+	struct flock lock = {
+		.l_type = F_WRLCK, .l_start = URGENT, .l_len = 1
+	};
+	int fd = open(BACKUPS_CACHE, O_RDONLY | O_CLOEXEC);
+
+	if (has_word(c, "--list") && has_word(c, "extract"))
+		EXPECT(fcntl(fd, F_OFD_GETLK, &lock) == 0 &&
+			lock.l_type != F_UNLCK,
+		    "a verification would not yield to this restore");
+	close(fd);
+}
+
+static void
+test_a_restore_goes_first_but_not_beside_a_job(void **state)
+{
+	int flag, lock;
+
+	(void)state;
+	sweep_start(&(struct sweep){ .fakes = backups_fakes,
+	    .set_up = set_up_good,
+	    .before_call = expect_urgency });
+	flag = raise_flag(BACKGROUND);
+	lock = files_lock(BACKUPS_CACHE, false, NULL);
+	BACKUPS_REFUSED(EXTRACT(1), "another backup job of db is running");
+	BACKUPS_REFUSED(BACKUPS_STEP(FORGET, .backup.id = backups_id(0)),
+	    "another backup job");
+	assert_true(backups_is_whole(0));
+	close(lock);
+	close(flag);
+	assert_true(EXTRACT(1) && image_is_right());
+}
+
 int
 main(void)
 {
@@ -547,6 +625,10 @@ main(void)
 		cmocka_unit_test(test_a_verification_yields_and_goes_on),
 		cmocka_unit_test(test_a_restore_test_yields_and_goes_on),
 		cmocka_unit_test(test_jobs_beside_a_verification),
+		cmocka_unit_test(test_damage_that_the_other_job_finds_stays),
+		cmocka_unit_test(test_a_server_checks_from_its_first_file),
+		cmocka_unit_test(
+		    test_a_restore_goes_first_but_not_beside_a_job),
 	};
 
 	return cmocka_run_group_tests(tests, sweep_enter, sweep_leave);

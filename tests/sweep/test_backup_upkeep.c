@@ -248,6 +248,39 @@ test_foreign_archives_stay(void **state)
 	assert_true(backups_is_whole(0));
 }
 
+static void
+test_a_doubt_about_the_owner_spares_a_backup(void **state)
+{
+	(void)state;
+	sweep_start(&(struct sweep){
+	    .fakes = backups_fakes, .set_up = set_up_backups });
+	backups_answer(guest_text("borg * extract *%s.manifest ",
+			   backups_id(0)),
+	    2, "", BACKUPS_LOG("ERROR", "ConnectionClosed", "closed"));
+	BACKUPS_REFUSED(prune(), "closed");
+	assert_string_equal(backups_left(), "xxxxx");
+	backups_forget_answers();
+
+	/* The rules would count the backup of the other VM in place of ours. */
+	fake_put_text("alpha", GUEST_DEFINITION, "name = 'db'\n");
+	backups_add();
+	BACKUPS_DONE(prune(), "pruned 0 ");
+	assert_string_equal(backups_left(), "xxxxxx");
+}
+
+static void
+test_nothing_of_a_deleted_backup_stays_in_the_cache(void **state)
+{
+	(void)state;
+	backups_start(NULL, 2);
+	mark_damaged(0);
+	backups_write_file(BACKUPS_CACHE "/files", "the guest's names");
+	assert_true(FORGET(0));
+	assert_false(backups_has_file(BACKUPS_CACHE "/files"));
+	assert_false(backups_is_marked(0));
+	assert_string_equal(backups_left(), "-x");
+}
+
 /* --- Missing backups --- */
 
 static void
@@ -368,6 +401,9 @@ main(void)
 		cmocka_unit_test(test_another_machine_learns_of_them),
 		cmocka_unit_test(test_disks_that_take_turns),
 		cmocka_unit_test(test_key),
+		cmocka_unit_test(test_a_doubt_about_the_owner_spares_a_backup),
+		cmocka_unit_test(
+		    test_nothing_of_a_deleted_backup_stays_in_the_cache),
 	};
 
 	return cmocka_run_group_tests(tests, sweep_enter, sweep_leave);
