@@ -14,7 +14,7 @@ for h in alpha beta; do
 	echo "{ \"pdev_path\": \"/dev/zvol/$h/root\", \"vdev\": \"xvda\", \"readwrite\": 1 }" >"$tmp/$h/disks.db"
 done
 zfs_on() { FAKE=$tmp/$1 "$tmp/$1/tools/zfs" "${@:2}"; }
-calls() { grep -v 'name,type\|^zstream\|^zpool [^s]' "$tmp/$1/zfs.calls" | cut -d ' ' -f 2 | xargs; } # but the plan's
+calls() { grep -v 'name,type\|-d 2 -t snapshot\|^zstream\|^zpool [^s]' "$tmp/$1/zfs.calls" | cut -d ' ' -f 2 | xargs; } # but the plan's
 replicate() { # FROM TO SIZE
 	scribble "/dev/zvol/$1/root" 16 16
 	rm -f "$tmp"/*/zfs.calls
