@@ -44,6 +44,8 @@ hold_landing() {
 
 # shellcheck disable=SC2317 # until_true calls it
 is_held() { [ -e "$tmp/held" ] || { [ "$phase" = copy ] && [[ $(domains beta) == *--incoming* ]]; }; }
+# shellcheck disable=SC2317 # until_true calls it
+has_ended() { ! kill -0 "$pid" 2>/dev/null; }
 
 scribble /dev/alpha/root 0 64
 deck 0 c replicate db --to beta
@@ -74,6 +76,8 @@ else
 	same "/dev/$survivor/root" "$tmp/was/all/root"
 fi
 [ ! -L "/dev/$survivor/root" ] || fail 'its disk is still a link to the replica'
+# A move that lands by itself may outlast the failover, and has the VM's lock until it ends.
+[ "$round" != landing-alpha ] || until_true 120 has_ended || fail 'the move does not end'
 deck 0 c pause db --yes
 deck 0 c unpause db --yes
 
