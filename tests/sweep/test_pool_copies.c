@@ -25,6 +25,7 @@ enum { MIB_CHUNKS = (1 << 20) / FAKE_CHUNK, MAP = 8 };
 static struct world {
 	enum { HONEST, SHIFTED, SHORT, FAILING } sender;
 	bool flips;       /* a copy within the host changes a byte */
+	bool drops;       /* the writer succeeds without writing */
 	bool has_no_list; /* of the source's data */
 	char grain[32];   /* an answer in place of the true one */
 	int full_after;   /* so many questions about the pool's space */
@@ -94,6 +95,16 @@ read_disk(const struct sweep_call *c)
 	return fake_run(c);
 }
 
+static int
+write_disk(const struct sweep_call *c)
+{
+	if (!world->drops)
+		return fake_run(c);
+	while (fgetc(c->in) != EOF)
+		continue;
+	return 0;
+}
+
 /* PATH NEW BYTES */
 static int
 copy_on_host(const struct sweep_call *c)
@@ -156,7 +167,8 @@ headroom(const struct sweep_call *c)
 static const struct sweep_fake fakes[] = { { "changes", changes },
 	{ "copy", copy_on_host }, { "env", send_frames }, { "grain", grain },
 	{ "headroom", headroom }, { "iso_begin", iso_begin },
-	{ "iso_remove", iso_remove }, { "read", read_disk }, { NULL, NULL } };
+	{ "iso_remove", iso_remove }, { "read", read_disk },
+	{ "write", write_disk }, { NULL, NULL } };
 
 static void
 set_up_world(void)
@@ -283,6 +295,10 @@ test_faulty_readers(void **state)
 	start(set_up_full);
 	world->sender = FAILING;
 	expect_failure(copy_to("beta"), "root: dd: Input/output error");
+	world->sender = HONEST;
+	world->drops = true;
+	expect_failure(copy_to("beta"), "no checksum");
+	assert_false(is_equal("beta"));
 	world->flips = true;
 	expect_failure(copy_to("alpha"), "differs from it");
 }
