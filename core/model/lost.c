@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
+#include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/hostoff.h"
 #include "core/model/model_priv.h"
@@ -108,6 +109,28 @@ lost_replica(const struct model *m, const struct vm *vm)
 			best = r;
 	}
 	return best.record;
+}
+
+uint32_t
+lost_outdated_host(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *c;
+
+	for (size_t at = 0; (c = copyindex_next(m, vm, &at)) != NULL;)
+		if (copyindex_is_known(m, c->host) &&
+		    current_successor(m, vm, c->host) != MODEL_NONE &&
+		    def_of_vm(m, vm, c->host) != NULL)
+			return c->host;
+	return MODEL_NONE;
+}
+
+/* The host whose copy has the names that the VM's disks need; or MODEL_NONE. */
+static uint32_t
+host_in_the_way(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *replica = lost_replica(m, vm);
+
+	return replica != NULL ? replica->host : lost_outdated_host(m, vm);
 }
 
 bool
@@ -251,8 +274,8 @@ lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm)
 	if (model_conf(m)->nclusters > 1)
 		buf_printf(out, " --cluster %s",
 		    model_conf(m)->clusters[vm->cluster].name);
-	/* A failover or guard may have started the replica by then. */
-	if (lost_replica(m, vm) != NULL)
+	/* A failover or guard may have started that copy by then. */
+	if (host_in_the_way(m, vm) != MODEL_NONE)
 		buf_puts(out, " --stop");
 	put_start(out, m, vm);
 }
@@ -270,10 +293,10 @@ put_caution(struct buf *out, const struct model *m, const struct vm *vm)
 
 static void
 put_choice(struct buf *out, const struct model *m, const struct vm *vm,
-    const struct hostcopy *c)
+    uint32_t host)
 {
 	buf_printf(out, "xendeck replica choose %s --on %s", vm->name,
-	    model_host(m, c->host)->name);
+	    model_host(m, host)->name);
 }
 
 static void
@@ -283,19 +306,19 @@ put_replica(struct buf *out, const struct model *m, const struct vm *vm,
 	buf_puts(out, out->len > 0 ? ". Replica, " : "Replica, ");
 	put_age(out, notice_since_ms(m, c->r.ms));
 	put_caution(out, m, vm);
-	put_choice(out, m, vm, c);
+	put_choice(out, m, vm, c->host);
 	put_start(out, m, vm);
 }
 
-/* A restore over the promoted replica sets that aside, and so keeps both. */
+/* A restore over the chosen copy sets that aside, and so keeps both. */
 void
 lost_put_way_to_backup(struct buf *out, const struct model *m,
     const struct vm *vm)
 {
-	const struct hostcopy *replica = lost_replica(m, vm);
+	uint32_t host = host_in_the_way(m, vm);
 
-	if (replica != NULL) {
-		put_choice(out, m, vm, replica);
+	if (host != MODEL_NONE) {
+		put_choice(out, m, vm, host);
 		buf_puts(out, ", then ");
 	}
 	lost_put_restore(out, m, vm);

@@ -29,6 +29,9 @@ bool lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
 
 /* Its newest complete replica on a reachable host; or NULL. */
 const struct hostcopy *lost_replica(const struct model *m, const struct vm *vm);
+/* A reachable host that still has its disks from before a failover; or
+ * MODEL_NONE. */
+uint32_t lost_outdated_host(const struct model *m, const struct vm *vm);
 bool lost_has_way_back(const struct model *m, const struct vm *vm);
 /* The age of its newest backup that is within reach, has failed no check, and
  * is on no host that still has its domain; else INT64_MAX. */
@@ -49,7 +52,8 @@ void lost_put_ages(struct buf *out, const struct model *m, const struct vm *vm,
 /* Appends the command that restores and starts it. */
 void
 lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm);
-/* The same, after the command that gets its replica out of the way. */
+/* The same, after the command that gets its replica or its outdated disks out
+ * of the way. */
 void lost_put_way_to_backup(struct buf *out, const struct model *m,
     const struct vm *vm);
 /* Its replica and its last backup, the newer first, each with its age and its

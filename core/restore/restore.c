@@ -264,22 +264,22 @@ copy_text(struct newvm *n, const struct manifest *x, const struct def *saved,
 	return rc;
 }
 
-/* A host has one record of a VM, and the replica needs that. */
+/* A host has one record of a VM, and its replica or outdated disks need that.
+ */
 static int
-check_beside_replica(const struct newvm *n, const struct model *m,
-    struct err *err)
+check_beside_copy(const struct newvm *n, const struct model *m, struct err *err)
 {
+	const struct host *h = model_host(m, n->host);
 	const struct hostcopy *c =
 	    n->lost != NULL ? copyindex_on(m, n->lost, n->host) : NULL;
-	const char *host = model_host(m, n->host)->name;
+	bool is_outdated = c != NULL && lost_outdated_host(m, n->lost) == h->id;
 
-	if (c == NULL || c->r.mark[0] == '\0')
+	if (!is_outdated && (c == NULL || c->r.mark[0] == '\0'))
 		return 0;
 	return remedy_refuse(err,
-	    (struct remedy){ REMEDY_CHOOSE_ONLY, .vm = n->lost,
-		.host = model_host(m, n->host) },
-	    m, "%s has a replica of %s; choose another host, or first", host,
-	    n->name);
+	    (struct remedy){ REMEDY_CHOOSE_ONLY, .vm = n->lost, .host = h }, m,
+	    "%s has %s of %s; choose another host, or first", h->name,
+	    is_outdated ? "outdated disks" : "a replica", n->name);
 }
 
 int
@@ -306,7 +306,7 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 		n->mem_kb = d.mem_kb;
 		if (check_complete(&d, x, err) == 0 &&
 		    newvm_begin(n, p, m, err) == 0 &&
-		    check_beside_replica(n, m, err) == 0)
+		    check_beside_copy(n, m, err) == 0)
 			rc = copy_text(n, x, &d, &a, m, err);
 	}
 	for (size_t i = 0; rc == 0 && i < x->ndisks; i++)
