@@ -52,8 +52,11 @@ has_volumes gamma '*'
 round='a new disk, and then a move into the replica'
 stop_all beta
 deck 0 c set db --add-disk 1M --yes
-deck 4 c move db --to alpha --with-disks --yes
-says err 'xendeck relocate db --to alpha'
+scribble /dev/beta/db-* 0 4
+deck 0 c move db --to alpha --with-disks --yes
+same /dev/{alpha,beta}/*db-xvd?
+deck 0 c move db --to beta --with-disks --yes
+deck 0 c set db --add-disk 1M --yes
 runs beta db
 deck 0 c move db --to alpha --yes
 [ -z "$(find "$tmp/beta/etc" -name '*db-moved*')" ] || fail 'the old definition is left to purge'
