@@ -1,6 +1,9 @@
 /* A shutdown before a storage task, and the start after it. */
 #include "core/actions/downtime.h"
 
+#include "core/actions/connect.h"
+#include "core/base/mem.h"
+#include "core/model/defdiff.h"
 #include "core/model/mirror.h"
 #include "core/safety/safety.h"
 
@@ -45,6 +48,23 @@ downtime_begin(struct downtime *d, struct plan *p, const struct vm *vm,
 	return add_shutdown(d, p, m, err);
 }
 
+/* Without its peer, a DRBD side is promoted again only if it is known to be
+ * current. Preparing it while it is still Primary records that. */
+static void
+prepare_disks(struct plan *p, const struct vm *vm, const struct model *m)
+{
+	struct request start;
+
+	request_init(&start, REQ_START);
+	start.host = vm->host;
+	start.cluster = vm->cluster;
+	start.uuid = vm->uuid;
+	start.name = x_strdup(vm->name);
+	start.flags = REQUEST_SWORN;
+	connect_for_start(p, &start, def_of_vm(m, vm, vm->host), m);
+	request_free(&start);
+}
+
 /* The proofs come before the shutdown too, or the VM might stay off. */
 int
 downtime_begin_proven(struct downtime *d, struct plan *p, const struct vm *vm,
@@ -54,6 +74,7 @@ downtime_begin_proven(struct downtime *d, struct plan *p, const struct vm *vm,
 		.prove = prove };
 	if (prove != NULL)
 		prove(p, m, vm->cluster);
+	prepare_disks(p, vm, m);
 	return add_shutdown(d, p, m, err);
 }
 

@@ -5,6 +5,19 @@
 . "$(dirname "$0")/../lib/mirror.sh"
 
 mirror_db
+
+round='its peer is off, and xl has started it on disks that it has not written'
+handler_answers alpha 7
+power_off beta
+deck 0 c failover beta --confirm-down beta --yes
+deck 0 c reboot db --cold --yes
+[ "$(count alpha 'end create')" = 2 ] || fail 'db was not started again'
+power_on beta
+handler_answers alpha
+is_primary_on alpha
+: >"$tmp/alpha/acts"
+
+round=
 fail_disk alpha root
 deck 4 c reboot db --cold --yes
 says err 'db would stay off, as DRBD root is Diskless on alpha'
