@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/commands/unfinished.h"
+#include "core/model/hostoff.h"
 
 const char *
 unfinished_lines(const struct notice *n)
@@ -51,6 +52,18 @@ read_move(struct unfinished_move *out, const struct stepargs *a,
 	    (target == MODEL_NONE || out->to_replica || !out->is_live);
 }
 
+/* Whether a repair has failed although the lost host was proven off. Without a
+ * replica, only that host's return changes the result. */
+static bool
+awaits_return(const struct unfinished_move *move, const struct notice *n,
+    const struct stepargs *a, const struct model *m)
+{
+	const struct host *lost = model_host(m, move->lost);
+
+	return !move->to_replica && a->recovery.repair && hostoff_is(m, lost) &&
+	    notice_at_ms(n) >= hostoff_proven_ms(m, lost);
+}
+
 bool
 unfinished_find_move(struct unfinished_move *out, const struct notice *n,
     const struct model *m, const struct vm *vm)
@@ -67,7 +80,8 @@ unfinished_find_move(struct unfinished_move *out, const struct notice *n,
 		    stepcodec_read(&mem, a.pending.v[i].body);
 
 		found = strcmp(a.pending.v[i].holds, vm->name) == 0 &&
-		    read_move(out, &step, m);
+		    read_move(out, &step, m) &&
+		    !awaits_return(out, n, &step, m);
 	}
 	arena_free(&mem);
 	return found;
