@@ -66,9 +66,9 @@ action_reboot_leaves_off(const struct action *a, const struct model *m)
 	return leaves_off;
 }
 
-/* Old drivers do not announce themselves, and a domain may have another on_reboot
- * than its definition. So a guest that could not be started again gets the plain
- * reboot, which fails harmlessly in both cases. */
+/* Old drivers do not announce themselves, and a domain may have another
+ * on_reboot than its definition. So a guest that could not be started again
+ * gets the plain reboot, which fails harmlessly in both cases. */
 bool
 action_reboots_cold(const struct action *a, const struct model *m,
     struct err *err)

@@ -264,8 +264,8 @@ note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
 	struct err why;
 
 	if (!is_brief && other_host(r, m, &why) != MODEL_NONE)
-		buf_printf(&text, "%s. The start elsewhere loses nothing%s", why.msg,
-		    note != NULL ? ". " : "");
+		buf_printf(&text, "%s. The start elsewhere loses nothing%s",
+		    why.msg, note != NULL ? ". " : "");
 	buf_puts(&text,
 	    phrase_text(out, REMEDY_TEXT, note != NULL ? note : "", &p));
 	if (remedy_infos[r->id].revives && !is_brief) {

@@ -143,9 +143,10 @@ const struct verb verb_acts[ACTION_COUNT] = {
 		    "ignored: migrate --cold is this command" }),
 	    .replaces = "migrate", .with_option = "--cold",
 	    .help = "shut down VMs and start them on another host",
-	    .details = "A VM that is down moves too, and starts there. It stays "
-		       "stopped if it was stopped on purpose, or with "
-		       "--with-disks.",
+	    .details =
+		"A VM that is down moves too, and starts there. It stays "
+		"stopped if it was stopped on purpose, or with "
+		"--with-disks.",
 	    .examples = "move web1 --to falke"),
 	ROW(ACTION_REPAIR, "repair", GROUP_CLUSTER, "VM...",
 	    .help = "clean up after a broken migration or storage job",
