@@ -359,6 +359,8 @@ load(const struct sweep_call *c)
 {
 	const struct place p = place_of(c);
 
+	if (p.own->broken)
+		return fake_die(c, "Can not open backing device");
 	if (is(p.own, "Diskless") && is(p.peer, "Diskless") && p.own->primary)
 		return fake_die(c, "Can only attach to the data we lost last");
 	bring_up(p,

@@ -11,6 +11,7 @@ enum mirror_stage { MIRROR_NONE, MIRROR_DRAFT, MIRROR_MADE };
 struct fake_side {
 	enum mirror_stage stage;
 	bool up, primary, trusted;
+	bool broken;             /* its disk cannot be attached */
 	bool connects, discards; /* it is not StandAlone; --discard-my-data */
 	const char *disk;        /* its state */
 	const char *replication; /* or NULL: Established */

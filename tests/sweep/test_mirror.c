@@ -612,6 +612,11 @@ test_discard_in_trouble(void **state)
 	assert_true(sweep_said("warning"));
 	check_discard(true);
 
+	start(set_up_mirror);
+	fake_mirror->cut = true; /* for any new connection */
+	assert_true(discard_beta());
+	expect_mirror(guest_newest_state());
+
 	start(set_up_split);
 	fake_side("beta", 0)->disk = "Inconsistent";
 	assert_true(discard_beta());
@@ -747,6 +752,13 @@ test_return_in_trouble(void **state)
 	start(set_up_split);
 	fake_side("alpha", 0)->connects = true;
 	EXPECT_REFUSED(bring_beta_back(), "disconnected");
+
+	/* Only a Primary knows that the other disk has failed last. */
+	start(set_up_both_diskless);
+	fake_side("alpha", 0)->primary = false;
+	fake_side("alpha", 0)->broken = true;
+	assert_false(bring_alpha_back());
+	assert_string_equal(fake_side("beta", 0)->disk, "Diskless");
 
 	start(set_up_mirror);
 	fake_side("alpha", 0)->replication = "SyncSource";

@@ -2,6 +2,7 @@
  * In the end one host has the VM's names, and all that it has written. */
 #include <glob.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "backends/replica/handover.h"
@@ -11,6 +12,7 @@
 #include "tests/sweep/replicas.h"
 
 enum { MIB = 1 << 20, DOWNTIME_MS = 60000, SLOW_MS = 20000 };
+enum { NAP_NS = 100 * 1000 * 1000 };
 enum { FAILED = 1, UNKNOWN = 255 }; /* as the status of a step */
 
 #define ASIDE_DEFINITION "/etc/xen/deleted.db-moved..db.cfg.disabled"
@@ -31,6 +33,7 @@ static struct gate {
 	bool has_paused, has_failed;
 	bool expires;   /* the relay, before the order has come */
 	bool beta_dies; /* when the old volumes are set aside */
+	bool is_held;   /* the memory is still being sent */
 	bool crashes;   /* the guest, on the target */
 } * gate;
 
@@ -44,6 +47,10 @@ static char *last_task; /* its arguments */
 static int
 migrate_send(const struct sweep_call *c)
 {
+	while (__atomic_load_n(&gate->is_held, __ATOMIC_RELAXED)) {
+		sweep_pass(SLOW_MS);
+		nanosleep(&(struct timespec){ 0, NAP_NS }, NULL);
+	}
 	gate->suspended = true;
 	fputc('r', c->out);
 	fflush(c->out);
@@ -963,6 +970,57 @@ test_last_copy_too_slow(void **state)
 }
 
 static void
+write_much(const char *step)
+{
+	before_step(step);
+	if (!str_same(step, "migrate"))
+		return;
+	gate->is_held = true;
+	fake_scribble(guest_disk("alpha", 0), 0, 5 * MIB / FAKE_CHUNK);
+	guest_note_state("alpha");
+}
+
+static void
+suspend_in_round(const struct sweep_call *c)
+{
+	before_call(c);
+	if (str_same(c->words[0], "track"))
+		__atomic_store_n(&gate->is_held, false, __ATOMIC_RELAXED);
+}
+
+/* The memory takes until a further round has begun. */
+static void
+test_round_during_migration(void **state)
+{
+	static struct sweep s;
+
+	(void)state;
+	s = complete((struct way){ .live = true,
+			 .more.move.max_downtime_ms = 10 * DOWNTIME_MS },
+	    (struct sweep){ .read_ms = 200 });
+	s.before_step = write_much;
+	s.before_call = suspend_in_round;
+	sweep_start(&s);
+	guest_disk("alpha", 0)->bytes = 6 * MIB;
+	assert_true(move());
+	finish_move(true);
+}
+
+/* The recovery of a step that died after its last write. */
+static void
+test_second_landing(void **state)
+{
+	uint64_t before;
+
+	(void)state;
+	start((struct way){ .no_recovery = true },
+	    (struct sweep){ .set_up = set_up_moved });
+	before = replicas_fingerprint("*");
+	assert_true(continue_move(TASKSTEP_SETTLE, NULL));
+	assert_int_equal(replicas_fingerprint("*"), before);
+}
+
+static void
 test_guest_crashes(void **state)
 {
 	(void)state;
@@ -1037,6 +1095,8 @@ main(void)
 		cmocka_unit_test(test_volumes_meanwhile),
 		cmocka_unit_test(test_limits),
 		cmocka_unit_test(test_last_copy_too_slow),
+		cmocka_unit_test(test_round_during_migration),
+		cmocka_unit_test(test_second_landing),
 		cmocka_unit_test(test_guest_crashes),
 		cmocka_unit_test(test_kernel),
 	};

@@ -336,6 +336,40 @@ test_demotion_refused(void **state)
 	EXPECT_REFUSED(demote(), "are not older");
 }
 
+static int
+pretend_to_mark(const struct sweep_call *c)
+{
+	return fputs("marked\n", c->out) < 0;
+}
+
+static void
+test_demotion_without_snapshot(void **state)
+{
+	static const struct sweep_fake fakes[] = { { "track", pretend_to_mark },
+		{ NULL, NULL } };
+	static struct sweep s = { .set_up = set_up_return };
+
+	(void)state;
+	sweep_start(&s);
+	s.fakes = fakes;
+	EXPECT_HARMLESS(demote(), "did not create");
+}
+
+/* Another job has demoted it, and a new volume has taken the name. */
+static void
+test_late_demotion(void **state)
+{
+	uint64_t before;
+
+	(void)state;
+	start(set_up_return);
+	assert_true(demote());
+	fake_create("alpha", on_alpha[0], MIB);
+	before = replicas_fingerprint("*");
+	assert_true(demote());
+	assert_int_equal(replicas_fingerprint("*"), before);
+}
+
 /* The VM has started elsewhere after its promotion here broke off. */
 static void
 test_demotion_of_half_a_promotion(void **state)
@@ -556,6 +590,8 @@ main(void)
 		cmocka_unit_test(test_promotion_without_record),
 		cmocka_unit_test(test_demotion),
 		cmocka_unit_test(test_demotion_refused),
+		cmocka_unit_test(test_demotion_without_snapshot),
+		cmocka_unit_test(test_late_demotion),
 		cmocka_unit_test(test_demotion_of_half_a_promotion),
 		cmocka_unit_test(test_drop),
 		cmocka_unit_test(test_drop_refused),

@@ -173,11 +173,25 @@ set_up_grown(void)
 }
 
 static void
+set_up_grown_empty(void)
+{
+	replicas_set_up_disks();
+	guest_stop("alpha");
+	replicas_expect_round("alpha", "beta");
+	resize_root("alpha", 16);
+	note_states();
+}
+
+static void
 test_grown_disk(void **state)
 {
 	(void)state;
 	sweep_round((struct sweep){
 	    .set_up = set_up_grown, .faults = FEW_FAULTS });
+
+	/* The new part has no data, so no copy notices the size. */
+	sweep_round((struct sweep){
+	    .set_up = set_up_grown_empty, .faults = SWEEP_BIT(SWEEP_LIE) });
 }
 
 /* No pool reports this change. */
