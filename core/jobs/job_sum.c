@@ -96,7 +96,8 @@ job_sum(char *out, size_t size, const struct job *job)
 	if (job->expected_ms <= 0)
 		return;
 	for (size_t i = 0; i < job->nsteps; i++) /* a wait is for several VMs */
-		if (job->steps[i].plan.req.name != NULL)
+		if (job->steps[i].plan.req.name != NULL &&
+		    step_counts(&job->steps[i]))
 			name(&vms[fate_of(job, i)],
 			    job->steps[i].plan.req.name);
 	for (size_t i = 0; i < FATES; i++)

@@ -71,6 +71,7 @@ patience=400 deck 0 c failover "$victim" --confirm-down "$victim" --yes
 # Only a source that dies during the copy takes the last writes with it.
 if [ "$phase-$victim" = copy-alpha ]; then
 	says out 'start db on beta: .*starts from its replica'
+	says out '1 VM started'
 	same /dev/beta/root "$tmp/was/replica/root"
 else
 	same "/dev/$survivor/root" "$tmp/was/all/root"
