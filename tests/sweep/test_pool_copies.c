@@ -79,8 +79,10 @@ send_frames(const struct sweep_call *c)
 
 		send_frame(c->out, source(), line[0], at,
 		    strtoll(rest, NULL, 10));
-		if (world->sender == SHORT && line[0] == 'z')
-			break;
+		/* It goes on reading, or a late order would fail first. */
+		if (world->sender == SHORT && line[0] == 'z' &&
+		    freopen("/dev/null", "w", c->out) == NULL)
+			return 1;
 	}
 	return world->sender == FAILING ? fake_die(c, "Input/output error") : 0;
 }
@@ -251,7 +253,10 @@ static void
 check_copy(bool done)
 {
 	EXPECT(!done || is_equal(target), "the copy differs");
-	EXPECT(fake_find(target, COPY)->chunks[0] == 0, "it has got zeros");
+	/* Garbage may take the place of the source's zeros. */
+	if (done || sweep_struck() != SWEEP_GARBAGE)
+		EXPECT(fake_find(target, COPY)->chunks[0] == 0,
+		    "it has got zeros");
 }
 
 /* Ranges have no checksum; ssh guards their bytes. */
