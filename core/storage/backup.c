@@ -2,6 +2,7 @@
  */
 #include "core/storage/backup.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -298,6 +299,7 @@ disk_at(const struct vm *vm, const struct def *def, size_t i)
 	const struct obs_disk *d =
 	    i < attached ? &vm->detail.disks[i] : &def->disks[i - attached];
 
+	assert(d != NULL);
 	if (!vmdisk_is_own(d) ||
 	    (attached > 0 && i >= attached && has_vdev(&vm->detail, d->vdev)))
 		return NULL;

@@ -110,9 +110,13 @@ sweep_fail(const char *fmt, ...)
 static void
 report_crash(int number)
 {
-	dprintf(rig.err, "%.*s%s: it has crashed\n", (int)trial->logged,
-	    trial->log, trial->title);
+	static const char end[] = ": it has crashed\n";
+
 	signal(number, SIG_DFL);
+	if (write(rig.err, trial->log, trial->logged) < 0 ||
+	    write(rig.err, trial->title, strlen(trial->title)) < 0 ||
+	    write(rig.err, end, sizeof end - 1) < 0)
+		_exit(1);
 }
 
 /* --- Steps --- */
