@@ -203,7 +203,9 @@ find_index(struct repository *r, struct store *s, const char *cluster,
 		return true;
 	if (r->fault == BORG_ABSENT && repository_is_known(r))
 		print_newest(r, cluster, name);
-	if (r->fault == BORG_DAMAGED)
+	if (r->fault == BORG_DAMAGED ||
+	    (r->fault == BORG_UNREADABLE &&
+		repository_read_cache(r, "damaged") != NULL))
 		print_ruined(r, cluster, name);
 	if (give_up(s, &err) || r->fault != BORG_ABSENT ||
 	    repository_is_known(r))

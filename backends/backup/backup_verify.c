@@ -55,6 +55,7 @@ struct verifier {
 	bool is_sound;         /* nothing has found damage in the repository */
 	bool has_skipped_data; /* borg's check of it was too long */
 	bool has_matched;      /* a backup is INTACT */
+	bool is_rereading;     /* after BORG_UNREADABLE, with no progress yet */
 	const char *was_settled;
 	struct buf settled;
 	struct tally damaged, incurable;
@@ -68,12 +69,34 @@ is_marked_damaged(const struct repository *r)
 	return access(repository_cache_file(r, "damaged"), F_OK) == 0;
 }
 
-/* As verify_yield_resume. The other job may find damage. */
+static void
+note_progress(struct verifier *v)
+{
+	v->is_rereading = false;
+	verify_yield_progress(&v->yield);
+}
+
+/* A share that loses its link fails a read as a bad sector does. But then the
+ * next borg succeeds, or cannot even open the repository. */
+static bool
+must_reread(struct verifier *v)
+{
+	if (v->r->fault != BORG_UNREADABLE)
+		return false;
+	v->is_rereading = !v->is_rereading;
+	v->r->fault = v->is_rereading ? BORG_OTHER : BORG_DAMAGED;
+	return v->is_rereading;
+}
+
+/* Whether to try again: as verify_yield_resume, or for a second read. The other
+ * job may find damage. */
 static bool
 resume(struct verifier *v, struct err *err)
 {
 	bool was_marked = is_marked_damaged(v->r);
 
+	if (!v->yield.is_interrupted)
+		return must_reread(v);
 	if (!verify_yield_resume(&v->yield, err))
 		return false;
 	if (!was_marked && is_marked_damaged(v->r))
@@ -101,7 +124,7 @@ read_manifest(struct manifest_disks *disks, struct verifier *v, const char *id,
 	while ((rc = repository_read_manifest(v->r, id, &text, err)) != 0 &&
 	    resume(v, err))
 		buf_clear(&text);
-	verify_yield_progress(&v->yield);
+	note_progress(v);
 	if (rc != 0)
 		verdict = judge_failure(v->r);
 	else if (manifest_parse_all(disks, text.len > 0 ? text.p : "", err) !=
@@ -123,7 +146,7 @@ read_disk(struct verifier *v, const char *id, const struct manifest_entry *d,
 
 		rc = backup_read_check(&p, v->r, id, d, err);
 		if (rc == 0 || (p.can_seek && p.sum.bytes > before))
-			verify_yield_progress(&v->yield);
+			note_progress(v);
 	} while (rc != 0 && resume(v, err));
 	return rc == 0 ? INTACT : judge_failure(v->r);
 }
@@ -267,7 +290,7 @@ check_files(struct verifier *v, struct err *err)
 {
 	while (!v->files.is_done)
 		if (take_turn(v, err) == 0)
-			verify_yield_progress(&v->yield);
+			note_progress(v);
 		else if (!resume(v, err))
 			return -1;
 	return 0;
@@ -296,7 +319,7 @@ check_chunks(struct verifier *v, struct err *err)
 		else if (!resume(v, err))
 			return -1;
 	v->has_skipped_data = true;
-	verify_yield_progress(&v->yield);
+	note_progress(v);
 	if (check_files(v, err) != 0)
 		return -1;
 	while (borg_check_archives(v->r, gaps, err) != 0)
@@ -310,7 +333,7 @@ check_repository(struct verifier *v, struct err *err)
 {
 	int rc = check_chunks(v, err);
 
-	verify_yield_progress(&v->yield);
+	note_progress(v);
 	v->is_sound &= rc == 0;
 	if (rc == 0 || v->r->fault == BORG_DAMAGED)
 		return 0;
@@ -413,7 +436,7 @@ list_backups(struct verifier *v, struct err *err)
 		return err_prefix(err, "cannot verify the backups of %s",
 		    repository_subject(v->r->t));
 	}
-	verify_yield_progress(&v->yield);
+	note_progress(v);
 	return 0;
 }
 

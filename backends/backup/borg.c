@@ -12,6 +12,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/ssh/sshcipher.h"
 #include "backends/step/files.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/segments.h"
 #include "core/base/sshopts.h"
@@ -203,6 +204,27 @@ is_foreign_lock(const char *message)
 	    strstr(message, "/lock.exclusive'") != NULL;
 }
 
+/* borg has no ID for that, so only the traceback's last frame shows it: one of
+ * the readers of LoggedIO, in borg's repository.py. */
+static bool
+is_unreadable_file(const char *message)
+{
+	const char *frame = NULL;
+	char function[32];
+
+	for (const char *at = message; (at = strstr(at, "File \"")) != NULL;)
+		frame = at++;
+	if (frame == NULL ||
+	    (strstr(frame, "[Errno 5]") == NULL &&
+		strstr(frame, "[Errno 2]") == NULL))
+		return false;
+	return sscanf(frame, "File \"%*[^\"]\", line %*[0-9], in %31s",
+		   function) == 1 &&
+	    strstr(frame, "borg/repository.py\"") != NULL &&
+	    globs_match("open_fd iter_objects read _read is_committed_segment",
+		function);
+}
+
 /* An error of a remote borg has the same ID, at times without "Repository.". */
 static enum borg_fault
 fault_of(const char *id, const char *message)
@@ -227,7 +249,7 @@ fault_of(const char *id, const char *message)
 	if (strstr(id, "InsufficientFreeSpaceError") != NULL ||
 	    strstr(id, "StorageQuotaExceeded") != NULL)
 		return BORG_FULL;
-	return BORG_OTHER;
+	return is_unreadable_file(message) ? BORG_UNREADABLE : BORG_OTHER;
 }
 
 /* borg passes on all that ssh prints as "Remote:", a login banner too. */

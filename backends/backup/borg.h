@@ -20,6 +20,9 @@ enum borg_fault {
 	BORG_LOCKED,  /* another borg is using it */
 	BORG_DAMAGED, /* stored data is wrong or missing */
 	BORG_FULL,    /* its file system lacks space */
+	/* A file of its data is gone or gives an I/O error, perhaps only now.
+	 */
+	BORG_UNREADABLE,
 };
 
 enum borg_directory { BORG_CACHE, BORG_CONFIG, BORG_DIRECTORIES };

@@ -87,6 +87,21 @@ says out '^xendeck-verdict: failed'
 is_marked "$new"
 [ ! -e "$cache/$old.verified" ] || fail 'the unread backup has a result'
 
+# Reading /proc/self/mem at 0 fails as a bad sector does, or a wrong checksum in ZFS.
+round='a file of the store cannot be read, twice'
+behave
+reset_store
+ln -sf /proc/self/mem "$(find "$repository/data" -type f -printf '%s %p\n' | sort -n | sed -n '$s/.* //p')"
+once '* list *' "borg \"\$@\" 2>$tmp/traceback; cat $tmp/traceback >&2; exit 2"
+step_fails 'Input/output error' verify
+says out '^xendeck-verdict: failed'
+
+round='the same error, but then the link is gone'
+reset_store
+always '* list *' "[ -s $tmp/traceback ] || { $link_drops; }; cat $tmp/traceback >&2; : >$tmp/traceback; exit 2"
+step_fails 'Connection closed' verify
+is_unmarked
+
 # COMMAND: another machine runs it just before the first manifest is read.
 meanwhile() {
 	behave

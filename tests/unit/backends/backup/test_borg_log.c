@@ -79,6 +79,11 @@ each_wording_of_a_gap_is_found(void **state)
 	    "Traceback (most recent call last):\\n  File x\\n" last            \
 	    "\\n\\nPlatform: Linux\\n")
 
+#define RAISED_IN(file, function, last)                                        \
+	TRACEBACK("  File \\\"/lib/" file "\\\", line 7, in " function         \
+		  "\\n    code\\n" last)
+#define IO_ERROR "OSError: [Errno 5] Input/output error"
+
 static const struct failure {
 	const char *log;
 	int status;
@@ -106,6 +111,16 @@ static const struct failure {
 	{ TRACEBACK("PermissionError: '/a/lock.exclusive'"), 2, BORG_LOCKED,
 	    "locked by another user" },
 	{ TRACEBACK("PermissionError: '/a/data'"), 2, BORG_OTHER, "/a/data" },
+	{ RAISED_IN("borg/repository.py", "_read", IO_ERROR), 2,
+	    BORG_UNREADABLE, "Input/output" },
+	{ RAISED_IN("borg/repository.py", "open_fd", "[Errno 2] No such"), 2,
+	    BORG_UNREADABLE, "No such" },
+	{ RAISED_IN("borg/repository.py", "open_fd", "[Errno 24] Too many"), 2,
+	    BORG_OTHER, "Too many" },
+	{ RAISED_IN("borg/repository.py", "open", IO_ERROR), 2, BORG_OTHER,
+	    "Input/output" },
+	{ RAISED_IN("configparser.py", "_read", IO_ERROR), 2, BORG_OTHER,
+	    "Input/output" },
 	{ REMOTE("ssh: No route to host") CLOSED, 2, BORG_OTHER,
 	    "is unreachable: ssh: No route" },
 	{ REMOTE("a@b: Permission denied (publickey).") CLOSED, 2, BORG_OTHER,
