@@ -443,13 +443,44 @@ remove_versions(struct task *t, struct buf *listed, enum fate *fates,
 	}
 }
 
+/* With the ZFS snapshots of other tools. Those may be hundreds, and a question
+ * has little room, so it counts more than a few. */
+static void
+remove_with_foreign(struct task *t, struct buf *listed, const struct volume *v,
+    const struct model *m)
+{
+	enum { NAMED = 3 };
+	const struct dependency *first = dependants_next_foreign(m, v, NULL),
+				*d;
+	char verb[64] = "remove";
+	struct buf *args;
+	size_t n = 0;
+
+	for (d = first; d != NULL; d = dependants_next_foreign(m, v, d))
+		n++;
+	if (n > 0)
+		snprintf(verb, sizeof verb, "remove %zu ZFS snapshot%s and", n,
+		    n > 1 ? "s" : "");
+	args = volplan_change(t, v, TASKSTEP_REMOVE, verb);
+	buf_printf(listed, "\n  %s on %s", v->path,
+	    model_host(m, v->host)->name);
+	if (n > NAMED)
+		buf_printf(listed, "\n    its %zu ZFS snapshots, such as %s", n,
+		    str_base_name(first->path));
+	for (d = first; d != NULL; d = dependants_next_foreign(m, v, d)) {
+		STEP_PUT(args, .disks = ONE_TEXT(d->path));
+		if (n <= NAMED)
+			buf_printf(listed, "\n    its ZFS snapshot %s",
+			    str_base_name(d->path));
+	}
+}
+
 /* What depends on it must be chosen too, and goes first. */
 static int
 add_removal(struct task *t, struct buf *listed, enum fate *fates,
     const struct volume *v, const struct model *m, struct err *err)
 {
 	const struct volume *all = inventory_of(m)->volumes;
-	struct buf *args;
 
 	if (fates[v - all] == FATE_GOES)
 		return 0;
@@ -473,15 +504,7 @@ add_removal(struct task *t, struct buf *listed, enum fate *fates,
 		return -1;
 	marks_drop(t, v, m);
 	remove_versions(t, listed, fates, v, m);
-	args = volplan_change(t, v, TASKSTEP_REMOVE, "remove");
-	buf_printf(listed, "\n  %s on %s", v->path,
-	    model_host(m, v->host)->name);
-	for (const struct dependency *d = NULL;
-	     (d = dependants_next_foreign(m, v, d)) != NULL;) {
-		STEP_PUT(args, .disks = ONE_TEXT(d->path));
-		buf_printf(listed, "\n    its ZFS snapshot %s",
-		    str_base_name(d->path));
-	}
+	remove_with_foreign(t, listed, v, m);
 	return 0;
 }
 
