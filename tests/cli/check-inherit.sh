@@ -25,6 +25,10 @@ follow_advice() {
 	eval "deck 0 c $line --yes"
 }
 
+round='a store without a retention shows the least that it keeps, as in 0.4.0'
+is store.vault.keep_monthly 6
+is store.vault.keep_hourly ''
+
 round='a later store reaches an heir, and a saved rule keeps its meaning'
 deck 0 c protect db --backup hourly --exclude nothing --yes
 deck 0 c protect --all --store main,vault --replica none --yes

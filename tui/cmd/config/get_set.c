@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/weburl.h"
 #include "core/config/conf_print.h"
 #include "core/config/confedit.h"
@@ -12,11 +13,27 @@
 
 /* --- config get --- */
 
+/* For a number of the retention that a store does not set, that is the least
+ * that the store keeps. Scripts of 0.4.0 expect a number. */
+static const char *
+value_of(char out[CONF_PRINT_VALUE], const struct confkey *k, const void *entry)
+{
+	const struct conf_setting *s = k->setting;
+	struct conf_backup usual = { .match = NULL };
+
+	if (k->kind->section != CONF_STORE || !str_begins(s->name, "keep_") ||
+	    !conf_print_is_default(s, entry))
+		return conf_print_value(out, s, entry);
+	conf_section_defaults(CONF_BACKUP, &usual);
+	return conf_print_value(out, conf_find_setting(CONF_BACKUP, s->name),
+	    &usual);
+}
+
 static void
 add_row(struct listing *out, const struct confkey *k, const void *entry)
 {
 	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
-	char *masked = weburl_mask(conf_print_value(value, k->setting, entry));
+	char *masked = weburl_mask(value_of(value, k, entry));
 
 	listing_row(out);
 	listing_text(out, confkey_text(key, k));
