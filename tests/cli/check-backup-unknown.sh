@@ -34,6 +34,10 @@ says out 'db: could not verify .*Connection closed'
 deck 0 c backup run
 in_order 'is stored' pruned 'are intact'
 deck 0 c alarms
+once '* check *' "$link_drops"
+deck 1 c backup verify db
+deck 0 c protection
+says out 'could not verify .* xendeck backup verify db'
 
 round='no failure of borg is damage, unless borg says so'
 reset_store
