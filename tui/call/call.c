@@ -432,21 +432,29 @@ verb_call_list(struct listing *out, const struct verb_call *call,
 		list_named(out, call, m);
 }
 
-/* The backup that a day or time has turned out to mean. */
+/* The backup that a day or time has turned out to mean, or that a question is
+ * about. */
 static void
-name_backup(struct verb_result *out, const struct verb_call *call,
+name_backup(struct verb_result *out, bool asks, const struct verb_call *call,
     const struct model *m)
 {
 	const struct inventory_want want = verb_call_wants(call);
 	const struct manifest *x = &inventory_of(m)->manifest;
-	char date[TEXT_MAX];
+	char date[TEXT_MAX], age[UNITS_TEXT];
+	int64_t ms;
 
-	if ((want.parts & (WANT_MANIFEST | WANT_FILES)) == 0 ||
-	    want.backup == NULL || x->found != 1 ||
-	    strcmp(want.backup, x->id) == 0)
+	if ((want.parts & (WANT_MANIFEST | WANT_FILES)) == 0 || x->found != 1)
 		return;
-	text_date(date, backup_id_ms(x->id));
-	verb_warn(out, "This is backup %s, from %s.", x->id, date);
+	if ((!asks || (want.parts & WANT_ALL) != 0) &&
+	    (want.backup == NULL || strcmp(want.backup, x->id) == 0))
+		return;
+	ms = backup_id_ms(x->id);
+	text_date(date, ms);
+	if (ms > model_wall_ms(m))
+		verb_warn(out, "This is backup %s, from %s.", x->id, date);
+	else
+		verb_warn(out, "This is backup %s, from %s, %s ago.", x->id,
+		    date, units_text_age(age, model_wall_ms(m) - ms));
 }
 
 static int
@@ -474,7 +482,7 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 		    err->msg);
 		return 0;
 	}
-	name_backup(out, call, m);
+	name_backup(out, rc == 0 && !out->harmless, call, m);
 	verb_files_warn(out, rc, call, err);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
 		const struct request *r = &out->plan.steps[i].req;
