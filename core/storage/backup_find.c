@@ -96,7 +96,7 @@ backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
 {
 	const struct inventory *inv = inventory_of(m);
 	struct suggest near_vm, near_id;
-	const char *newest = NULL, *heir = NULL;
+	const char *oldest = NULL, *newest = NULL, *heir = NULL;
 	char hint[128];
 
 	if (inv->error != NULL)
@@ -109,7 +109,10 @@ backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
 		suggest_offer(&near_vm, b->vm);
 		if (strcmp(b->vm, vm) == 0) {
 			suggest_offer(&near_id, b->id);
-			newest = b->id;
+			if (oldest == NULL || strcmp(b->id, oldest) < 0)
+				oldest = b->id;
+			if (newest == NULL || strcmp(b->id, newest) > 0)
+				newest = b->id;
 		} else if (strcmp(b->repository, vm) == 0) {
 			heir = b->vm;
 		}
@@ -143,7 +146,13 @@ backup_refuse_unknown(const struct model *m, const char *vm, const char *id,
 		return err_set(err, ERR_FAILED,
 		    "--backup: %.100s has no backup '%.60s'%s", vm, id,
 		    suggest_text(&near_id, hint, sizeof hint));
+	if (oldest == newest)
+		return err_set(err, ERR_FAILED,
+		    "--backup: %.100s has no backup '%.60s'; its only one is "
+		    "%s",
+		    vm, id, newest);
 	return err_set(err, ERR_FAILED,
-	    "--backup: %.100s has no backup '%.60s'; its newest is %s", vm, id,
-	    newest);
+	    "--backup: %.100s has no backup '%.60s'; its oldest is %s, and its "
+	    "newest is %s",
+	    vm, id, oldest, newest);
 }

@@ -1,4 +1,4 @@
-/* A period is "FIRST..LAST", which no ID can be. */
+/* A period is "..LAST", which no ID can be. */
 #include "core/storage/backup_period.h"
 
 #include <inttypes.h>
@@ -9,11 +9,9 @@
 #include "core/storage/backup.h"
 
 const char *
-backup_period_text(char out[BACKUP_PERIOD_TEXT], int64_t first_ms,
-    int64_t last_ms)
+backup_period_text(char out[BACKUP_PERIOD_TEXT], int64_t last_ms)
 {
-	snprintf(out, BACKUP_PERIOD_TEXT, "%" PRId64 "..%" PRId64, first_ms,
-	    last_ms);
+	snprintf(out, BACKUP_PERIOD_TEXT, "..%" PRId64, last_ms);
 	return out;
 }
 
@@ -21,8 +19,7 @@ bool
 backup_period_has(const char *wanted, const char *id)
 {
 	int64_t ms = backup_id_ms(id);
-	char *dots;
 
-	return ms >= strtoll(wanted, &dots, 10) &&
-	    strncmp(dots, "..", 2) == 0 && ms <= strtoll(dots + 2, NULL, 10);
+	return ms >= 0 && strncmp(wanted, "..", 2) == 0 &&
+	    ms <= strtoll(wanted + 2, NULL, 10);
 }

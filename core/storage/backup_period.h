@@ -9,9 +9,8 @@
 
 enum { BACKUP_PERIOD_TEXT = 48 };
 
-/* Both ends count, in ms since 1970. Returns out. */
-const char *backup_period_text(char out[BACKUP_PERIOD_TEXT], int64_t first_ms,
-    int64_t last_ms);
+/* All time up to and including last_ms, since 1970. Returns out. */
+const char *backup_period_text(char out[BACKUP_PERIOD_TEXT], int64_t last_ms);
 /* False too if `wanted` is no period. */
 bool backup_period_has(const char *wanted, const char *id);
 

@@ -113,7 +113,7 @@ test_restores_pass_over_damage(void **state)
 	BACKUPS_SAID(guest_text("\tsum\txvda\t%s", backups_sum(2)));
 	assert_true(LIST("manifest", .vm = "db", .backup.id = backups_id(3)));
 	assert_true(is_chosen(3));
-	backup_period_text(period, 0, backup_id_ms(backups_id(1)));
+	backup_period_text(period, backup_id_ms(backups_id(1)));
 	assert_true(LIST("manifest", .vm = "db", .backup.id = period));
 	assert_true(is_chosen(0));
 

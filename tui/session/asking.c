@@ -160,7 +160,7 @@ asking_power(struct asking *q, const struct model *m, uint32_t host,
 	ask_power(q, m, host, MONO_NEVER, now);
 }
 
-/* A day means its own backups, and a time all until then. An ID stays exact. */
+/* A day or time means all backups until then. An ID stays exact. */
 static const char *
 wanted_backup(char period[BACKUP_PERIOD_TEXT], const char *typed)
 {
@@ -169,7 +169,7 @@ wanted_backup(char period[BACKUP_PERIOD_TEXT], const char *typed)
 	if (typed == NULL || strspn(typed, "0123456789") > strlen("2026") ||
 	    !moment_read_past(&t, typed, loop_wall_ms()))
 		return typed;
-	return backup_period_text(period, t.kind == MOMENT_DAY ? t.ms : 0, t.last_ms);
+	return backup_period_text(period, t.last_ms);
 }
 
 /* NULL if it cannot begin. */
