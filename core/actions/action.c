@@ -571,6 +571,17 @@ plan_stop_note(struct plan *p, const struct vm *vm)
 	return 0;
 }
 
+/* Without proof against the lost host, the storage is still repaired as far as
+ * its own steps can tell. */
+static bool
+settles_cut_move(const struct vm *vm, const struct model *m)
+{
+	struct cutmove c;
+
+	return cutmove_of(&c, m, vm) && (c.cure != CUTMOVE_KEEP ||
+	    c.lost == MODEL_NONE || hostoff_is(m, model_host(m, c.lost)));
+}
+
 int
 action_plan(struct plan *p, const struct action *a, const struct model *m,
     struct err *err)
@@ -583,7 +594,7 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 		return err_set(err, ERR_FAILED, "the VM no longer exists");
 	if (safety_writable(model_conf(m), vm->cluster, err) != 0)
 		return -1;
-	if (a->kind == ACTION_REPAIR && cutmove_of(&(struct cutmove){ 0 }, m, vm))
+	if (a->kind == ACTION_REPAIR && settles_cut_move(vm, m))
 		return repair_plan(p, a, m, err);
 	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
 	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
