@@ -277,7 +277,8 @@ count(struct scene *s, struct obs *o)
 		struct obs_dom *d = &o->doms[i];
 		int64_t load = load_of(d), wave = s->now.ns / 1000000000 % 10;
 
-		d->cpu_ns += load * (90 + wave) / 100 * 1000000;
+		if (strstr(d->name, "--incoming") == NULL) /* it has never run */
+			d->cpu_ns += load * (90 + wave) / 100 * 1000000;
 		d->net_rx += load * 1500 * (wave + 1);
 		d->net_tx += load * 700;
 		d->disk_rd += load * 10;

@@ -373,13 +373,14 @@ test_changes_before_the_commit(void **state)
 		{ lose_kernel, ".kernel is missing from" },
 		{ start_guest, "is in use by a VM" },
 	};
+	static const struct sweep s = { .fakes = backups_fakes,
+		.set_up = set_up_first,
+		.before_call = meddle_before_commit };
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		meddle = cases[i].meddle;
-		sweep_start(&(struct sweep){ .fakes = backups_fakes,
-		    .set_up = set_up_first,
-		    .before_call = meddle_before_commit });
+		sweep_start(&s);
 		BACKUPS_REFUSED(STREAM(), cases[i].error);
 		assert_int_equal(backups_made(), 0);
 	}
