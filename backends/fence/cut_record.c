@@ -98,9 +98,9 @@ bool
 cut_record_is_fatal(const struct conf_host *h)
 {
 	struct cut was;
-	int found = read_record(&was, h, NULL);
 
-	return found < 0 || (found > 0 && is_fatal(&was, h));
+	/* An unreadable record accuses no device, but no cut can begin. */
+	return read_record(&was, h, NULL) > 0 && is_fatal(&was, h);
 }
 
 int
