@@ -299,6 +299,15 @@ check_autostart(struct doctor *d, const struct vm *vm)
 		    h->name, vm->name);
 }
 
+static bool
+can_be_followed(const struct remedy *r, const struct model *m)
+{
+	char obstacle[REMEDY_TEXT];
+
+	return (r->host == NULL || r->host->health == HOST_LIVE) &&
+	    remedy_obstacle(obstacle, r, m)[0] == '\0';
+}
+
 static void
 check_backup(struct doctor *d, const struct vm *vm)
 {
@@ -319,9 +328,10 @@ check_backup(struct doctor *d, const struct vm *vm)
 
 		snprintf(text, sizeof text, "%s: %s%s", vm->name,
 		    gap_text(why, &g, d->m),
-		    has_guard ? "" :
-				". Schedules need guard, or `xendeck backup "
-				"run` from cron.");
+		    has_guard || !can_be_followed(&g.remedy, d->m) ?
+			"" :
+			". Schedules need guard, or `xendeck backup "
+			"run` from cron.");
 		doctor_fix_add(d, TOPIC_BACKUPS, GRADE_PROBLEM, g.remedy,
 		    vm->name, "%s", text);
 	}

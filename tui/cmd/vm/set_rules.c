@@ -255,6 +255,26 @@ find_host(uint32_t *host, const struct rules_change *r, const char *name,
 	return 0;
 }
 
+/* A move with a shutdown may need every host. */
+static void
+advise_failback(struct rules_change *r, const struct vm *vm, const char *home)
+{
+	const char *now = model_host(r->m, vm->host)->name;
+
+	FOR_EACH_HOST (h, r->m)
+		if (h->cluster == vm->cluster && h->health != HOST_LIVE) {
+			verb_preview(r->out,
+			    "It runs on %s now. Once %s is back, run: xendeck "
+			    "failback %s",
+			    now, h->name, home);
+			return;
+		}
+	verb_preview(r->out,
+	    "It runs on %s now. To move it, see the tab Rules or run: xendeck "
+	    "failback %s",
+	    now, home);
+}
+
 static int
 set_home(struct rules_change *r, struct err *err)
 {
@@ -275,10 +295,7 @@ set_home(struct rules_change *r, struct err *err)
 	put_setting(r, "home", name);
 	verb_preview(r->out, "A failback returns %s to %s.", r->subject, name);
 	if (r->vms.n == 1 && vm->ncopies > 0 && vm->host != host)
-		verb_preview(r->out,
-		    "It runs on %s now. To move it, see the tab Rules or run: "
-		    "xendeck failback %s",
-		    model_host(r->m, vm->host)->name, name);
+		advise_failback(r, vm, name);
 	return 0;
 }
 
