@@ -160,6 +160,10 @@ class Walk:
         self.world.clock = 0
         if self.truth.broken:
             self.repair()
+        for vm in self.truth.vms:  # one that was deleted while its host was down; an alarm asks for this
+            if vm.deleted and self.truth.definitions(vm, self.world.hosts):
+                require(f"xendeck delete {vm.name}" in self.xendeck("alarms").output, f"the deleted {vm.name} is back")
+                self.insist("delete", vm.name, "--yes")
         for vm in self.truth.living():
             if self.truth.domain(vm) is None:
                 self.insist("start", vm.name, "--yes")
