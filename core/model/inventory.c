@@ -14,7 +14,7 @@
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
 
-enum { FIELDS = 14 };
+enum { FIELDS = 15 };
 
 static int64_t
 number(const char *s)
@@ -262,7 +262,11 @@ add_backup(struct inventory *inv, uint32_t cluster, const char *const *f)
 		.store = store_of(f[8]),
 		.partial = strstr(f[9], "partial") != NULL,
 		.note = strstr(f[9], "kept") != NULL ? f[10] : NULL,
-		.verdict = f[11] };
+		.verdict = f[11],
+		.changed_kb = number(f[12]),
+		.has_change = f[12][0] != '\0',
+		.is_surge = strstr(f[9], "surge") != NULL,
+		.is_held = strstr(f[9], "held") != NULL };
 	size_t at = inv->nbackups++;
 
 	for (; at > 0 && goes_before(&b, &inv->backups[at - 1]); at--)

@@ -106,6 +106,13 @@ struct backup {
 	const char *verdict;    /* of its test; or "" */
 	const char *note;       /* why it is kept; NULL: it is not */
 	bool partial;
+	/* Since the backup before it in that store; only if has_change. */
+	int64_t changed_kb;
+	bool has_change;
+	bool is_surge; /* that change was far beyond the VM's usual */
+	/* It is the last one before a surge, and kept until somebody
+	 * acknowledges that. `note` is independent of this. */
+	bool is_held;
 };
 
 /* The file system that holds a backup store. */
