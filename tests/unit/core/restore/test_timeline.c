@@ -1,0 +1,69 @@
+/* The timeline of a VM, by the table beside this file. */
+#include "core/base/mem.h"
+#include "core/restore/timeline.h"
+#include "tests/lib/plantable.h"
+#include "tests/lib/unit.h"
+
+static void
+put_point(struct buf *out, const struct timeline_point *p)
+{
+	buf_printf(out, "%s %s in %s", timeline_kind_name(p->kind), p->name,
+	    p->place);
+	if (p->ms >= 0)
+		buf_printf(out, ", %lld min old",
+		    (long long)(SITE_NOW_MS - p->ms) / 60000);
+	if (p->changed_kb >= 0)
+		buf_printf(out, ", changed %lld", (long long)p->changed_kb);
+	if (p->backup != NULL)
+		buf_printf(out, ", from %s", p->backup->store);
+	buf_printf(out, "%s%s%s%s%s%s\n", p->is_partial ? ", partial" : "",
+	    p->is_kept ? ", kept" : "", p->is_surge ? ", surge" : "",
+	    p->is_held ? ", held" : "", p->obstacle != NULL ? ", " : "",
+	    p->obstacle != NULL ? p->obstacle : "");
+}
+
+static int
+points(const struct plancall *c)
+{
+	struct timeline t;
+
+	timeline_read(&t, c->m, 0, c->line.words[0]);
+	for (size_t i = 0; i < t.n; i++)
+		put_point(c->told, &t.v[i]);
+	if (t.vm == NULL)
+		buf_puts(c->told, "no such VM now\n");
+	if (t.store_gap != NULL)
+		buf_printf(c->told, "stores: %s\n", t.store_gap);
+	if (t.host_gap != NULL)
+		buf_printf(c->told, "hosts: %s\n", t.host_gap);
+	timeline_free(&t);
+	return 0;
+}
+
+static int
+owners(const struct plancall *c)
+{
+	size_t n;
+	struct timeline_owner *v = timeline_owners(&n, c->m);
+
+	for (size_t i = 0; i < n; i++)
+		buf_printf(c->told, "%s\n", v[i].name);
+	x_free(v);
+	return 0;
+}
+
+static const struct plancommand commands[] = {
+	{ "points", points },
+	{ "owners", owners },
+	{ NULL },
+};
+
+PLANTABLE(timelines, "tests/unit/core/restore/timeline.txt", commands)
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = { cmocka_unit_test(timelines) };
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
