@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/bisect.h"
+#include "core/model/asidename.h"
 
 /* What is left of a path without its folder and every KIND.LABEL.. in front. */
 static const char *
@@ -20,14 +21,13 @@ stem_of(const char *path)
 static void
 add_volume(struct inventory *inv, size_t i)
 {
-	const char *name = inv->volumes[i].name, *dot = strchr(name, '.');
-	const char *end = dot != NULL ? strstr(dot + 1, "..") : NULL;
+	const char *name = inv->volumes[i].name;
+	size_t length = asidename_label_length(name);
 
 	nameindex_add(&inv->volumes_by_stem, stem_of(name), i);
-	if (end != NULL)
+	if (length > 0)
 		nameindex_add(&inv->volumes_by_label,
-		    arena_strndup(&inv->mem, dot + 1, (size_t)(end - dot) - 1),
-		    i);
+		    arena_strndup(&inv->mem, strchr(name, '.') + 1, length), i);
 }
 
 void

@@ -11,6 +11,7 @@
 #include "core/base/suggest.h"
 #include "core/base/units.h"
 #include "core/commands/argv.h"
+#include "core/model/asidename.h"
 #include "core/pools/lun.h"
 #include "core/protect/remedy.h"
 
@@ -482,13 +483,12 @@ pool_aside_path(char out[DISK_PATH_MAX], const char *path, const char *kind,
 const char *
 pool_aside_label(char out[DISK_PATH_MAX], const struct volume *v)
 {
-	const char *dot = strchr(v->name, '.');
-	const char *end = dot != NULL ? strstr(dot + 1, "..") : NULL;
+	size_t length = asidename_label_length(v->name);
 
 	out[0] = '\0';
-	if (end != NULL)
-		snprintf(out, DISK_PATH_MAX, "%.*s", (int)(end - dot) - 1,
-		    dot + 1);
+	if (length > 0)
+		snprintf(out, DISK_PATH_MAX, "%.*s", (int)length,
+		    strchr(v->name, '.') + 1);
 	return out;
 }
 

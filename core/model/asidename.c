@@ -1,0 +1,162 @@
+/* Reads and writes the names of disks that are set aside. */
+#include "core/model/asidename.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/hash.h"
+#include "core/base/str.h"
+
+#define DIGITS "0123456789"
+#define NAME_CHARS                                                             \
+	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS "_.-"
+
+enum { HASH_LENGTH = sizeof "_1a2b" - 1, TOKEN_LENGTH = 8 };
+
+static const char *const words[ASIDE_CAUSES] = {
+	[ASIDE_RESTORE] = "-replaced",
+	[ASIDE_ROLLBACK] = "-undone",
+	[ASIDE_REWIND] = "-rewound",
+	[ASIDE_FAILOVER] = "-lost",
+};
+
+static bool
+is_time(const char *s)
+{
+	return strspn(s, DIGITS) == 8 && s[8] == 'T' &&
+	    strspn(s + 9, DIGITS) == 6 && s[15] == 'Z';
+}
+
+/* The length of VM in a label of that length; 0 if it has another form. */
+static size_t
+split_label(enum aside_cause *cause, const char *label, size_t n)
+{
+	while (n > 0 && strchr(DIGITS, label[n - 1]) != NULL)
+		n--;
+	for (*cause = 0; *cause < ASIDE_CAUSES; ++*cause) {
+		size_t k = strlen(words[*cause]);
+
+		if (n > k && strncmp(label + n - k, words[*cause], k) == 0)
+			return n - k;
+	}
+	return 0;
+}
+
+/* A task that fails keeps its new volume as "replaced.TOKEN..NAME". That was
+ * never a state of the VM. */
+static bool
+read_replaced(struct asidename *n, const char *name, size_t length)
+{
+	if (length == strlen("replaced.") + TOKEN_LENGTH ||
+	    length >= sizeof n->label)
+		return false;
+	n->cause = ASIDE_RESTORE;
+	memcpy(n->label, name, length);
+	return true;
+}
+
+bool
+asidename_read(struct asidename *n, const char *name)
+{
+	const char *label = str_after(name, "deleted."), *end;
+	size_t length;
+
+	if (label == NULL && !str_begins(name, "replaced."))
+		return false;
+	if ((end = strstr(strchr(name, '.') + 1, "..")) == NULL)
+		return false;
+	*n = (struct asidename){ .disk = end + 2 };
+	if (label == NULL)
+		return read_replaced(n, name, (size_t)(end - name));
+	length = (size_t)(end - label);
+	if (length > ASIDENAME_TIME && end[-ASIDENAME_TIME] == '.' &&
+	    is_time(end - ASIDENAME_TIME + 1)) {
+		memcpy(n->time, end - ASIDENAME_TIME + 1, ASIDENAME_TIME - 1);
+		length -= ASIDENAME_TIME;
+	}
+	if (length >= sizeof n->label ||
+	    (n->vm_length = split_label(&n->cause, label, length)) == 0)
+		return false;
+	memcpy(n->label, label, length);
+	/* Else it is a deleted VM whose name ends with one of the new words. */
+	return n->time[0] != '\0' || n->cause == ASIDE_ROLLBACK ||
+	    n->cause == ASIDE_FAILOVER;
+}
+
+/* The VM of a label: its name, of which `length` bytes are used. */
+static void
+put_vm(char out[ASIDENAME_VM + 1], const char *vm, size_t length)
+{
+	size_t n;
+
+	snprintf(out, ASIDENAME_VM + 1, "%s", vm);
+	for (char *s = out; *s != '\0'; s++)
+		if (strchr(NAME_CHARS, *s) == NULL || str_begins(s, "..") ||
+		    (s == out && *s == '.'))
+			*s = '_';
+	n = strlen(out);
+	if (length < n && length > HASH_LENGTH)
+		snprintf(out + length - HASH_LENGTH, HASH_LENGTH + 1, "_%04x",
+		    (unsigned)(hash_more(HASH_START, out, n) >> 24 & 0xffff));
+}
+
+bool
+asidename_is_for(const struct asidename *n, const char *vm)
+{
+	char own[ASIDENAME_VM + 1];
+
+	put_vm(own, vm, n->vm_length);
+	return n->vm_length > 0 && strlen(own) == n->vm_length &&
+	    strncmp(own, n->label, n->vm_length) == 0;
+}
+
+bool
+asidename_is_called(const struct asidename *n, const char *label)
+{
+	const char *rest = n->label + n->vm_length;
+	size_t all = strlen(label), k = strlen(rest);
+	char vm[ASIDENAME_VM + 1];
+
+	if (all <= k || strcmp(label + all - k, rest) != 0)
+		return strcmp(label, n->label) == 0;
+	snprintf(vm, sizeof vm, "%.*s", (int)(all - k), label);
+	return asidename_is_for(n, vm);
+}
+
+size_t
+asidename_length(const char *name)
+{
+	size_t n = 0;
+
+	for (; *name != '\0'; name++)
+		n += *name == '-' ? 2 : 1;
+	return n;
+}
+
+void
+asidename_label(char out[ASIDENAME_LABEL], const char *vm, size_t room,
+    enum aside_cause cause, unsigned number)
+{
+	char own[ASIDENAME_VM + 1];
+	size_t length = ASIDENAME_VM;
+
+	do
+		put_vm(own, vm, length);
+	while (asidename_length(own) > room && --length > HASH_LENGTH);
+	snprintf(out, ASIDENAME_LABEL, "%s%s%.0u", own, words[cause],
+	    number > 1 ? number : 0);
+}
+
+size_t
+asidename_label_length(const char *name)
+{
+	const char *dot = strchr(name, '.');
+	const char *end = dot != NULL ? strstr(dot + 1, "..") : NULL;
+	struct asidename n;
+
+	if (end == NULL)
+		return 0;
+	if (asidename_read(&n, name) && n.time[0] != '\0')
+		end -= ASIDENAME_TIME;
+	return (size_t)(end - dot) - 1;
+}

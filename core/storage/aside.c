@@ -1,0 +1,333 @@
+/* Lists the earlier states of a VM whose disks are set aside. The hosts'
+ * volumes are the only record: core/model/asidename.h has their names. A volume
+ * belongs to the VM whose disk it lies beside, so a rename changes nothing. */
+#include "core/storage/aside.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/mem.h"
+#include "core/base/natural.h"
+#include "core/base/str.h"
+#include "core/model/copyindex.h"
+#include "core/model/defdiff.h"
+#include "core/pools/vmdisk.h"
+#include "core/storage/backup.h"
+
+struct search {
+	struct aside_list *list;
+	const struct vm *vm;
+	const struct model *m;
+	const struct def *def;
+	uint32_t home; /* the host of its disks */
+};
+
+const char *
+aside_cause_name(enum aside_cause cause)
+{
+	static const char *const names[ASIDE_CAUSES] = {
+		[ASIDE_RESTORE] = "restore",
+		[ASIDE_ROLLBACK] = "rollback",
+		[ASIDE_REWIND] = "rewind",
+		[ASIDE_FAILOVER] = "failover",
+	};
+
+	return names[cause];
+}
+
+/* The path that the volume had. */
+static const char *
+former_path(char out[DISK_PATH_MAX], const struct volume *v,
+    const struct asidename *n)
+{
+	snprintf(out, DISK_PATH_MAX, "%.*s%s", (int)(v->name - v->path),
+	    v->path, n->disk);
+	return out;
+}
+
+static const struct vm *
+user_beside(const struct volume *v, const struct asidename *n,
+    const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+	const struct volume *disk =
+	    pool_disk_at(m, v->host, former_path(path, v, n));
+
+	return disk != NULL ? vmdisk_user(m, disk, NULL) : NULL;
+}
+
+/* Whether the VM has that path on the host, or would after a failover. */
+static bool
+has_path(const struct search *s, uint32_t host, const char *path)
+{
+	const struct hostcopy *c = copyindex_on(s->m, s->vm, host);
+	const struct def *d = def_of_vm(s->m, s->vm, host);
+	char own[DISK_PATH_MAX];
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
+		if (vmdisk_path(own, &d->disks[i], NULL) == 0 &&
+		    strcmp(own, path) == 0)
+			return true;
+	return c != NULL && copyrecord_has(&c->r.disks, path);
+}
+
+/* Whether the label is that of a deleted VM which had such a disk. */
+static bool
+is_of_deleted(const struct volume *v, const struct asidename *n,
+    const struct model *m)
+{
+	char label[DISK_PATH_MAX];
+
+	FOR_EACH_KIN (o, inventory_of(m), MODEL_NONE, n->disk)
+		if (str_begins(o->name, "deleted.") &&
+		    model_host(m, o->host)->cluster ==
+			model_host(m, v->host)->cluster &&
+		    asidename_is_for(n, pool_aside_label(label, o)))
+			return true;
+	return false;
+}
+
+static bool
+is_own(const struct search *s, const struct volume *v,
+    const struct asidename *n)
+{
+	const struct vm *user = user_beside(v, n, s->m);
+	char path[DISK_PATH_MAX];
+	bool is_in_place =
+	    user == s->vm || has_path(s, v->host, former_path(path, v, n));
+
+	if (asidename_is_for(n, s->vm->name))
+		return is_in_place || user == NULL;
+	return is_in_place && !is_of_deleted(v, n, s->m);
+}
+
+/* Whether another host's entry stands for this shared volume. */
+static bool
+is_repeated(const struct search *s, const struct volume *v)
+{
+	const struct pool *p = pool_of_volume(s->m, v);
+
+	if (v->host == s->home || p == NULL)
+		return false;
+	if (pool_on(s->m, p, s->home) != NULL &&
+	    pool_volume(s->m, s->home, v->path) != NULL)
+		return true;
+	return !pool_is_first(s->m, p) &&
+	    (!pool_is_mirror(p) || pool_other_side(s->m, v) != NULL);
+}
+
+static bool
+has_vdev(const struct aside_point *p, const char *vdev)
+{
+	for (size_t i = 0; i < p->ndisks; i++)
+		if (strcmp(p->disks[i].vdev, vdev) == 0)
+			return true;
+	return false;
+}
+
+static struct aside_point *
+point_for(const struct search *s, const struct asidename *n, const char *vdev)
+{
+	struct aside_list *l = s->list;
+	struct aside_point *p;
+
+	for (size_t i = 0; i < l->n; i++)
+		if (strcmp(l->v[i].name, n->label) == 0 &&
+		    strcmp(l->v[i].time, n->time) == 0 &&
+		    !has_vdev(&l->v[i], vdev))
+			return &l->v[i];
+	p = X_APPEND(l->v, l->n, l->cap);
+	*p = (struct aside_point){ .name = arena_strdup(&l->mem, n->label),
+		.time = arena_strdup(&l->mem, n->time),
+		.cause = n->cause,
+		.ms = backup_id_ms(n->time),
+		.host = s->home,
+		.disks =
+		    arena_array(&l->mem, s->def->ndisks, sizeof *p->disks) };
+	return p;
+}
+
+/* Whether the journal only remembers the volume, and a host that is listed has
+ * shown it too. */
+static bool
+is_listed_elsewhere(const struct search *s, const struct volume *v)
+{
+	FOR_EACH_KIN (o, inventory_of(s->m), MODEL_NONE, v->name)
+		if (strcmp(o->path, v->path) == 0 &&
+		    pool_of_volume(s->m, o) != NULL &&
+		    pool_of_volume(s->m, o)->id[0] != '\0' &&
+		    (pool_of_volume(s->m, o)->kind->driver->access ==
+			    POOL_MIRRORED ||
+			strcmp(o->id, v->id) == 0))
+			return true;
+	return false;
+}
+
+static void
+consider(const struct search *s, const struct volume *v, bool is_remembered,
+    const char *vdev, const char *disk)
+{
+	struct aside_point *p;
+	struct asidename n;
+
+	if (!asidename_read(&n, v->name) || strcmp(n.disk, disk) != 0 ||
+	    model_host(s->m, v->host)->cluster != s->vm->cluster ||
+	    (is_remembered ? is_listed_elsewhere(s, v) : is_repeated(s, v)) ||
+	    !is_own(s, v, &n))
+		return;
+	p = point_for(s, &n, vdev);
+	p->disks[p->ndisks++] = (struct aside_disk){ vdev, v };
+	p->is_remembered |= is_remembered;
+	if (v->host != s->home)
+		p->host = v->host;
+}
+
+static void
+add_disk(const struct search *s, const struct obs_disk *d)
+{
+	const struct inventory *inv = inventory_of(s->m);
+	char path[DISK_PATH_MAX];
+	const char *name;
+
+	if (!vmdisk_is_own(d) || d->vdev == NULL ||
+	    vmdisk_path(path, d, NULL) != 0)
+		return;
+	name = str_base_name(path);
+	FOR_EACH_KIN (v, inv, MODEL_NONE, name)
+		consider(s, v, false, d->vdev, name);
+	for (size_t i = 0; i < inv->nremembered; i++)
+		consider(s, &inv->remembered[i], true, d->vdev, name);
+}
+
+/* The journal has the time of the VM's last restore, rollback and failover. A
+ * name without a time gets that, if it is the only one of its cause. */
+static void
+ask_journal(const struct search *s, struct aside_point *p)
+{
+	const bool is_lost = p->cause == ASIDE_FAILOVER;
+	const struct notice *n =
+	    notice_find(s->m, is_lost ? NOTICE_PROMOTED : NOTICE_REWOUND,
+		s->vm->cluster, s->vm->name);
+
+	if (p->ms >= 0 || n == NULL)
+		return;
+	for (size_t i = 0; i < s->list->n; i++)
+		if (&s->list->v[i] != p && s->list->v[i].cause == p->cause)
+			return;
+	if (is_lost || strcmp(n->text, aside_cause_name(p->cause)) == 0)
+		p->ms = notice_at_ms(n);
+}
+
+static int
+by_time(const void *x, const void *y)
+{
+	const struct aside_point *a = x, *b = y;
+	int order = (a->ms > b->ms) - (a->ms < b->ms);
+
+	if (order == 0)
+		order = natural_compare(a->name, b->name);
+	return order != 0 ? order : (a->host > b->host) - (a->host < b->host);
+}
+
+void
+aside_list(struct aside_list *l, const struct vm *vm, const struct model *m)
+{
+	struct search s = { l, vm, m, .home = MODEL_NONE };
+
+	*l = (struct aside_list){ .v = NULL };
+	s.def = vmdisk_any_definition(&s.home, vm, m, NULL);
+	if (s.def == NULL && vm->def_host < model_nhosts(m))
+		s.def = def_of_vm(m, vm, s.home = vm->def_host);
+	for (size_t i = 0; s.def != NULL && i < s.def->ndisks; i++)
+		add_disk(&s, &s.def->disks[i]);
+	for (size_t i = 0; i < l->n; i++)
+		ask_journal(&s, &l->v[i]);
+	if (l->n > 1)
+		qsort(l->v, l->n, sizeof *l->v, by_time);
+}
+
+void
+aside_list_free(struct aside_list *l)
+{
+	arena_free(&l->mem);
+	x_free(l->v);
+	*l = (struct aside_list){ .v = NULL };
+}
+
+const struct aside_point *
+aside_last(const struct aside_list *l, const struct vm *vm, struct err *err)
+{
+	const struct aside_point *last = NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; i < l->n; i++) {
+		if (l->v[i].cause == ASIDE_FAILOVER)
+			continue;
+		n++;
+		/* A name with a time is from a later release than any other. */
+		if (last == NULL || last->time[0] == '\0' ||
+		    l->v[i].time[0] != '\0')
+			last = &l->v[i];
+	}
+	if (last == NULL) {
+		err_set(err, ERR_FAILED,
+		    "%s has no disks that a restore, rollback or rewind has "
+		    "set aside; to see its points, run: xendeck rewind %s",
+		    vm->name, vm->name);
+		err_because(err, BECAUSE_ABSENT);
+	} else if (last->ms < 0 && n > 1) {
+		err_set(err, ERR_REFUSED,
+		    "cannot tell which of the %zu earlier states of %s is the "
+		    "last; choose one with --to, from: xendeck rewind %s",
+		    n, vm->name, vm->name);
+		return NULL;
+	}
+	return last;
+}
+
+static bool
+has_volume(const struct vm *vm, const struct volume *v, const struct model *m)
+{
+	struct aside_list l;
+	bool found = false;
+
+	aside_list(&l, vm, m);
+	for (size_t i = 0; i < l.n; i++)
+		for (size_t k = 0; k < l.v[i].ndisks; k++)
+			found |=
+			    strcmp(l.v[i].disks[k].volume->path, v->path) == 0;
+	aside_list_free(&l);
+	return found;
+}
+
+/* The VM whose replica on the volume's host would get its former path. */
+static const struct vm *
+replicated_beside(const struct volume *v, const struct asidename *n,
+    const struct model *m)
+{
+	char path[DISK_PATH_MAX];
+	const struct hostcopy *c;
+
+	former_path(path, v, n);
+	for (size_t at = 0; (c = copyindex_next_on(m, v->host, &at)) != NULL;)
+		if (copyrecord_has(&c->r.disks, path))
+			return copyindex_owner(m, c);
+	return NULL;
+}
+
+const struct vm *
+aside_owner(const struct volume *v, const struct model *m)
+{
+	char name[ASIDENAME_LABEL];
+	struct asidename n;
+	const struct vm *vm;
+
+	if (!asidename_read(&n, v->name))
+		return NULL;
+	snprintf(name, sizeof name, "%.*s", (int)n.vm_length, n.label);
+	if ((vm = user_beside(v, &n, m)) == NULL &&
+	    (vm = replicated_beside(v, &n, m)) == NULL)
+		vm = vmdisk_existing(m, model_host(m, v->host)->cluster, name);
+	return vm != NULL && has_volume(vm, v, m) ? vm : NULL;
+}
