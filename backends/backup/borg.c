@@ -225,6 +225,15 @@ is_unreadable_file(const char *message)
 		function);
 }
 
+/* A broken key ends in one of many exceptions, below borg's _load. */
+static bool
+is_bad_key(const char *id, const char *message)
+{
+	return globs_match("PassphraseWrong RepoKeyNotFoundError", id) ||
+	    strstr(message, "self._load(key_data, passphrase)") != NULL ||
+	    strncmp(message, "encrypted key ", 14) == 0;
+}
+
 /* An error of a remote borg has the same ID, at times without "Repository.". */
 static enum borg_fault
 fault_of(const char *id, const char *message)
@@ -249,6 +258,16 @@ fault_of(const char *id, const char *message)
 	if (strstr(id, "InsufficientFreeSpaceError") != NULL ||
 	    strstr(id, "StorageQuotaExceeded") != NULL)
 		return BORG_FULL;
+	if (is_bad_key(id, message))
+		return BORG_BAD_KEY;
+	if (strstr(message, "is newer than repository") != NULL)
+		return BORG_ROLLED_BACK;
+	if (globs_match("Archive.AlreadyExists Repository.AlreadyExists", id))
+		return BORG_EXISTS;
+	if (strstr(message, " is in append-only mode") != NULL)
+		return BORG_APPEND_ONLY;
+	if (strcmp(id, "PathNotAllowed") == 0)
+		return BORG_NOT_ALLOWED;
 	return is_unreadable_file(message) ? BORG_UNREADABLE : BORG_OTHER;
 }
 
@@ -343,7 +362,7 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 		    "changed with borg 1.2.4. "
 		    "If nobody else can write to the repository, see \"A newer "
 		    "borg\" in upgrade.md");
-	else if (strstr(c.error, "is newer than repository") != NULL)
+	else if (c.fault == BORG_ROLLED_BACK)
 		err_set(err, ERR_FAILED,
 		    "the repository was rolled back, or replaced by an older "
 		    "copy; "

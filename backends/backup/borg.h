@@ -23,6 +23,11 @@ enum borg_fault {
 	/* A file of its data is gone or gives an I/O error, perhaps only now.
 	 */
 	BORG_UNREADABLE,
+	BORG_BAD_KEY,     /* it is gone, broken, or has another passphrase */
+	BORG_ROLLED_BACK, /* it is older than borg remembers it */
+	BORG_EXISTS,      /* the new archive or repository */
+	BORG_APPEND_ONLY, /* the server refuses to destroy anything */
+	BORG_NOT_ALLOWED, /* the login is restricted to other paths */
 };
 
 enum borg_directory { BORG_CACHE, BORG_CONFIG, BORG_DIRECTORIES };

@@ -103,6 +103,11 @@ static const struct failure {
 	{ REMOTE("motd: backup error") CLOSED, 2, BORG_OTHER, "closed" },
 	{ "ImportError\n", 1, BORG_OTHER, NULL },
 	{ ERROR("Archive.DoesNotExist", "gone"), 2, BORG_OTHER, "gone" },
+	{ ERROR("Archive.AlreadyExists", "there"), 2, BORG_EXISTS, "there" },
+	{ ERROR("RepoKeyNotFoundError", "No key"), 2, BORG_BAD_KEY, "No key" },
+	{ ERROR("PathNotAllowed", "/a"), 2, BORG_NOT_ALLOWED, "/a" },
+	{ TRACEBACK("ValueError: /a is in append-only mode"), 2,
+	    BORG_APPEND_ONLY, "append-only" },
 	{ ERROR("InvalidRepository", "no"), 2, BORG_ABSENT, "no" },
 	{ ERROR("Repository.InvalidRepository", "no"), 2, BORG_ABSENT, "no" },
 	{ ERROR("StorageQuotaExceeded", "quota"), 2, BORG_FULL, "is full" },
@@ -129,7 +134,7 @@ static const struct failure {
 	    "is unreachable" },
 	{ LOG("CRITICAL", "", "Got unexpected RPC data format"), 2, BORG_OTHER,
 	    ".bashrc" },
-	{ ERROR("", "Cache is newer than repository"), 2, BORG_OTHER,
+	{ ERROR("", "Cache is newer than repository"), 2, BORG_ROLLED_BACK,
 	    "was rolled back" },
 };
 
@@ -169,7 +174,7 @@ a_wrong_passphrase_is_no_damage(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		setenv("BORG_PASSPHRASE", cases[i][0], 1);
 		expect_failure(&(struct failure){ ERROR("PassphraseWrong", "x"),
-		    2, BORG_OTHER, cases[i][1] });
+		    2, BORG_BAD_KEY, cases[i][1] });
 	}
 }
 
