@@ -1,7 +1,8 @@
 /* borg skips a file whose path, size and time are in its cache, and reuses its
  * chunks. So an unchanged segment is an empty sparse file with its old time.
  * Without that cache borg would store the zeros and succeed: it must report
- * each such file as unchanged, and no other. Only a few files exist at once.
+ * each such file as unchanged, and no other. The files that wait for borg have
+ * at most SPOOL_BYTES of data; it reads one more, and we fill another.
  *
  * A file costs borg as much as 50 chunks do, so segments of zeros share one.
  * That really has its content, and needs no cache. */
@@ -17,6 +18,7 @@
 #include <unistd.h>
 
 #include "backends/backup/borglock.h"
+#include "backends/backup/borgversion.h"
 #include "backends/pool/hostpair.h"
 #include "backends/pool/mover.h"
 #include "backends/pool/rangeread.h"
@@ -24,8 +26,9 @@
 #include "core/base/mem.h"
 
 enum {
-	/* borg reads its paths in blocks of 4096 characters. */
-	WINDOW_BYTES = 12288,
+	BLOCK_CHARACTERS = 4096, /* in which borg reads its paths */
+	WINDOW_BYTES = 3 * BLOCK_CHARACTERS,
+	SPOOL_BYTES = 16 << 20,
 	TICK_MS = 200,
 	PATH_BYTES = 4200,
 	ZEROS_TIME_S = 1,
@@ -54,6 +57,9 @@ struct feeder {
 	struct file *ring;        /* the last window + 1 that were offered */
 	size_t window;            /* the most that wait for borg's report */
 	size_t offered, reported; /* files */
+	int64_t spooled;          /* the bytes of new files that wait */
+	long version;             /* of borg; 0 until it is needed */
+	bool is_path_begun;       /* borg has the next path's directory */
 	struct file zeros;        /* not yet offered, if it has bytes */
 	int64_t began_ms, shown_ms, total, done, sent;
 };
@@ -100,11 +106,43 @@ take_reports(struct feeder *e, struct err *err)
 			    "borg did not store segment %zu of the disk as "
 			    "expected: its file list has the status %c",
 			    file->first, status);
+		if (file->kind == FILE_NEW)
+			e->spooled -= file->bytes;
 		if (i > 0) {
 			path_of(path, e, offered_file(e, i - 1));
 			unlink(path);
 		}
 	}
+	return 0;
+}
+
+/* Whether to wait until borg has taken data. Before 1.2.2, it does not
+ * normalise paths, so only the window can bound the files. */
+static bool
+is_spool_full(struct feeder *e)
+{
+	struct err ignored;
+
+	if (e->spooled < SPOOL_BYTES)
+		return false;
+	if (e->version == 0)
+		e->version = borgversion_ask(&ignored);
+	return e->version >= BORGVERSION(1, 2, 2);
+}
+
+/* borg sees no path until its block is full. So this begins the next path, with
+ * a block of slashes, which borg reads as one. */
+static int
+flush_paths(struct feeder *e, struct err *err)
+{
+	char slashes[BLOCK_CHARACTERS];
+
+	memset(slashes, '/', sizeof slashes);
+	e->is_path_begun = true;
+	if (tool_write(&e->borg, e->directory, strlen(e->directory), err) !=
+		0 ||
+	    tool_write(&e->borg, slashes, sizeof slashes, err) != 0)
+		return borg_failed(e, err);
 	return 0;
 }
 
@@ -118,8 +156,13 @@ await_room(struct feeder *e, struct err *err)
 		if (take_reports(e, err) != 0 ||
 		    tool_check_stall(&e->borg, since, err) != 0)
 			return -1;
-		if (e->offered - e->reported < e->window)
+		if (e->offered - e->reported < e->window && !is_spool_full(e))
 			return 0;
+		if (is_spool_full(e) && !e->is_path_begun) {
+			if (flush_paths(e, err) != 0)
+				return -1;
+			continue;
+		}
 		if (e->borg.child.err < 0) {
 			if (tool_finish(&e->borg, NULL, err) == 0)
 				tool_report(&e->borg, err);
@@ -191,6 +234,7 @@ offer(struct feeder *e, struct file file, struct err *err)
 {
 	const struct timespec times[2] = { { 0, 0 }, { file.time_s, 0 } };
 	char path[PATH_BYTES];
+	const char *rest;
 	int fd, rc = 0;
 
 	if (await_room(e, err) != 0)
@@ -206,7 +250,11 @@ offer(struct feeder *e, struct file file, struct err *err)
 	if (rc != 0)
 		return -1;
 	*offered_file(e, e->offered++) = file;
-	if (tool_write(&e->borg, path, strlen(path) + 1, err) != 0)
+	if (file.kind == FILE_NEW)
+		e->spooled += file.bytes;
+	rest = e->is_path_begun ? path + strlen(e->directory) : path;
+	e->is_path_begun = false;
+	if (tool_write(&e->borg, rest, strlen(rest) + 1, err) != 0)
 		return borg_failed(e, err);
 	return 0;
 }
