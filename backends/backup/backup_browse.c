@@ -158,9 +158,10 @@ is_denial(const char *errors)
 	return cause != NULL && cause < ls + strcspn(ls, "\n");
 }
 
+/* vms: a pattern for the server's shell. */
 static int
 browse_remote(struct browsed *found, struct taskrun *t, const char *path,
-    struct err *err)
+    const char *vms, struct err *err)
 {
 	struct tool ssh;
 	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
@@ -169,9 +170,9 @@ browse_remote(struct browsed *found, struct taskrun *t, const char *path,
 	rc = backup_browse_log_in(&ssh, t,
 	    taskrun_text(t,
 		"env LC_ALL=C ls -- '%s' >/dev/null; echo " BEGIN
-		"; cd '%s' && ls -d -- */config && ls -d -- */index.*; "
+		"; cd '%s' && ls -d -- %s/config && ls -d -- %s/index.*; "
 		"echo " END,
-		path, path),
+		path, path, vms, vms),
 	    err);
 	if (rc == 0 && tool_finish(&ssh, &out, err) != 0 &&
 	    (ssh.status < 0 || ssh.status == SSH_FAILED))
@@ -199,7 +200,7 @@ backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
 	if (folder == NULL)
 		return 0;
 	return browse_remote(found, t, taskrun_text(t, "%s%s", folder, cluster),
-	    err);
+	    "*", err);
 }
 
 const char *
@@ -215,4 +216,26 @@ backup_browse_state(const struct browsed *found, const char *vm)
 			count++;
 		}
 	return count == 1 ? state : NULL;
+}
+
+/* Its location ends with CLUSTER/VM, whose encoding leaves a shell nothing to
+ * expand. */
+const char *
+backup_browse_state_of(const struct repository *r)
+{
+	struct taskrun *t = r->t;
+	const char *vm = str_base_name(r->location);
+	const char *top =
+	    arena_strndup(&t->mem, r->location, (size_t)(vm - 1 - r->location));
+	const char *folder = backup_browse_folder(t);
+	struct browsed found = { 0 };
+	struct err ignored;
+
+	if (top[0] == '/')
+		add_states(&found, t, top, vm);
+	else if (folder != NULL)
+		browse_remote(&found, t,
+		    taskrun_text(t, "%s%s", folder, str_base_name(top)), vm,
+		    &ignored);
+	return backup_browse_state(&found, vm);
 }

@@ -16,6 +16,8 @@ int backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
 /* A text that changes with each of borg's transactions; NULL if it is unknown.
  */
 const char *backup_browse_state(const struct browsed *found, const char *vm);
+/* Asks the store for that text of one repository. */
+const char *backup_browse_state_of(const struct repository *r);
 
 /* A remote store's folder for its server's shell, with a slash at the end and
  * no quote in it. NULL: the store is local, or only borg can read its location.

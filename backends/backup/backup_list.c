@@ -1,6 +1,6 @@
 /* The backups' part of the inventory. A cached index is shown only for a
  * repository that was just seen in the store; for any other, borg is asked. For
- * a list of all backups, it must also be unchanged since the cached "state". */
+ * a list of all backups, it must also be unchanged by repostate.h. */
 #include <stdio.h>
 #include <string.h>
 
@@ -12,6 +12,7 @@
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/preempt.h"
+#include "backends/backup/repostate.h"
 #include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
 #include "core/base/str.h"
@@ -156,18 +157,21 @@ print_ruined(const struct repository *r, const char *cluster, const char *name)
 	    taskrun_store_name(r->t));
 }
 
+/* Loads the cached index, and returns whether it can be shown. The job that has
+ * recorded its state may have met another machine's deletions. */
 static bool
-cache_will_do(const struct repository *r, const struct store *s,
+cache_will_do(struct repository *r, const struct store *s, const char *cluster,
     const char *name)
 {
-	const char *state = backup_browse_state(&s->seen, name);
-
-	if (!repository_has_name(&s->seen.vms, name))
+	if (!repository_has_name(&s->seen.vms, name) || !repository_load(r) ||
+	    (r->nbackups == 0 && repository_read_cache(r, "state") == NULL))
 		return false;
-	if (!s->lists_all ||
-	    (state != NULL &&
-		str_same(state, repository_read_cache(r, "state"))))
+	if (!s->lists_all)
 		return true;
+	if (repostate_matches(r, backup_browse_state(&s->seen, name))) {
+		print_newest(r, cluster, name);
+		return true;
+	}
 	if (tool_now_ms() - s->began_ms < RENEW_MS)
 		return false;
 	puts(
@@ -188,14 +192,13 @@ find_index(struct repository *r, struct store *s, const char *cluster,
 		print_error(r->t, &err);
 		return false;
 	}
-	if (!afresh && cache_will_do(r, s, name) && repository_load(r) &&
-	    (r->nbackups > 0 || repository_read_cache(r, "state") != NULL))
+	if (!afresh && cache_will_do(r, s, cluster, name))
 		return true;
 	if (repository_refresh(r, &err) == 0) {
 		if (missing_find(r).n > 0 && r->nbackups == 0)
 			print_ruined(r, cluster, name);
-		else if (s->lists_all && state != NULL)
-			repository_write_cache(r, "state", state, NULL);
+		else
+			repostate_save(r, state);
 		print_newest(r, cluster, name);
 		return true;
 	}

@@ -13,6 +13,7 @@
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/preempt.h"
+#include "backends/backup/repostate.h"
 #include "backends/backup/storeprobe.h"
 #include "backends/backup/storeroom.h"
 #include "backends/pool/bootfile.h"
@@ -587,11 +588,8 @@ write_manifest(struct repository *r, const char *id, const char *text,
 	for (size_t i = 0; i < disks.n; i++)
 		kb += disks.v[i].bytes / 1024;
 	b.kb = taskrun_text(r->t, "%" PRId64, kb);
-	if (repository_run(r,
-		TOOL_ARGV("create", "--lock-wait=30", "--comment",
-		    repository_comment(r->t, &b),
-		    repository_archive(r, id, "manifest"), "-"),
-		text, NULL, BORG_CREATE_MS, err) != 0)
+	if (repository_create(r, taskrun_text(r->t, "%s.manifest", id),
+		repository_comment(r->t, &b), text, err) != 0)
 		return -1;
 	/* The backup exists now. Without an index, the next listing asks borg.
 	 */
@@ -644,6 +642,7 @@ finish(struct repository *r, const char *id, const char *manifest)
 	/* A first backup has many logins already; its pruning measures. */
 	if (r->location[0] == '/' || r->nbackups > 1 || t->args.backup.was_full)
 		storeprobe_report_backup(t);
+	repostate_refresh(r, &why);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
 	    is_partial(manifest) ? "partial " : "", id, repository_subject(t),
 	    t->args.backup.consistency, remark);

@@ -12,6 +12,7 @@
 #include "backends/backup/missing.h"
 #include "backends/backup/preempt.h"
 #include "backends/backup/repository.h"
+#include "backends/backup/repostate.h"
 #include "backends/backup/storeprobe.h"
 #include "backends/os/argvcopy.h"
 #include "backends/step/files.h"
@@ -63,10 +64,26 @@ delete_archives(struct repository *r, const struct repository_names *names,
 	rc = repository_run(r, (const char *const *)words, NULL, NULL,
 	    BORG_LONG_MS, err);
 	argvcopy_free(words);
-	if (rc == 0)
-		rc = repository_refresh(r, err);
 	if (rc != 0) /* it may list what is gone */
 		unlink(repository_cache_file(r, "index"));
+	return rc;
+}
+
+/* Compacting changes the repository's state, so the listing comes last. It
+ * follows a failure too, for a second attempt. */
+static int
+compact_and_list(struct repository *r, struct err *err)
+{
+	int rc = repository_run(r, TOOL_ARGV("compact", r->location), NULL,
+	    NULL, BORG_LONG_MS, err);
+	const enum borg_fault fault = r->fault;
+	struct err later;
+
+	if (repostate_refresh(r, rc == 0 ? err : &later) != 0) {
+		unlink(repository_cache_file(r, "index"));
+		return -1;
+	}
+	r->fault = fault;
 	return rc;
 }
 
@@ -99,7 +116,8 @@ delete_and_compact(struct repository *r, const struct repository_names *ids,
 			return -1;
 		missing_add_old_records(&names, r);
 	}
-	if (names.n > 0 && delete_archives(r, &names, err) != 0)
+	if ((names.n > 0 && delete_archives(r, &names, err) != 0) ||
+	    compact_and_list(r, err) != 0)
 		return -1;
 	names = doomed_archives(r, ids);
 	if (names.n > 0)
@@ -112,8 +130,7 @@ delete_and_compact(struct repository *r, const struct repository_names *ids,
 		unlink(taskrun_text(r->t, "%s/%s.verdict", r->cache,
 		    ids->v[i]));
 	}
-	return repository_run(r, TOOL_ARGV("compact", r->location), NULL, NULL,
-	    BORG_LONG_MS, err);
+	return 0;
 }
 
 /* A value of NULL reads it. borg config works only on a local repository. */

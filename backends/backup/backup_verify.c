@@ -428,7 +428,7 @@ report(const struct verifier *v, struct err *err)
 static int
 list_backups(struct verifier *v, struct err *err)
 {
-	while (repository_refresh(v->r, err) != 0) {
+	while (repository_refresh_fully(v->r, err) != 0) {
 		if (resume(v, err))
 			continue;
 		if (v->r->fault == BORG_DAMAGED)

@@ -189,8 +189,8 @@ backups_step_repair(struct taskrun *t, struct err *err)
 	int rc = -1;
 
 	if (repository_open(&r, t, false, err) == 0 &&
-	    (repository_refresh(&r, err) == 0 || r.fault == BORG_DAMAGED ||
-		r.fault == BORG_UNREADABLE))
+	    (repository_refresh_fully(&r, err) == 0 ||
+		r.fault == BORG_DAMAGED || r.fault == BORG_UNREADABLE))
 		rc = repair(&r, err);
 	if (rc == 0)
 		printf("borg has finished its %s repair of %s\n",

@@ -177,11 +177,8 @@ missing_record(struct repository *r, const struct repository_names *deleted,
 	for (size_t i = 0; i < deleted->n; i++)
 		expected_entry(&e, deleted->v[i])->deleted = e.version;
 	expected_trim(&e, EXPECTED_STORED);
-	rc = repository_run(r,
-	    TOOL_ARGV("create", "--comment", text_of(&e, r->t, EXPECTED_STORED),
-		taskrun_text(r->t, "%s::" RECORD "%ld", r->location, e.version),
-		"-"),
-	    NULL, NULL, BORG_CREATE_MS, err);
+	rc = repository_create(r, taskrun_text(r->t, RECORD "%ld", e.version),
+	    text_of(&e, r->t, EXPECTED_STORED), NULL, err);
 	if (rc == 0)
 		rc = save(&e, r, err);
 	expected_free(&e);
@@ -436,7 +433,8 @@ backups_step_missing(struct taskrun *t, struct err *err)
 	struct repository r;
 	int rc = -1;
 
-	if (preempt_open(&r, t, err) == 0 && repository_refresh(&r, err) == 0)
+	if (preempt_open(&r, t, err) == 0 &&
+	    repository_refresh_fully(&r, err) == 0)
 		rc = review(&r, err);
 	repository_close(&r);
 	return rc;

@@ -15,6 +15,7 @@
 
 #include "backends/backup/borgcache.h"
 #include "backends/backup/borglock.h"
+#include "backends/backup/commentcache.h"
 #include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
@@ -218,6 +219,19 @@ repository_run(struct repository *r, const char *const *words,
 	return rc;
 }
 
+int
+repository_create(struct repository *r, const char *name, const char *comment,
+    const char *text, struct err *err)
+{
+	if (repository_run(r,
+		TOOL_ARGV("create", "--lock-wait=30", "--comment", comment,
+		    taskrun_text(r->t, "%s::%s", r->location, name), "-"),
+		text, NULL, BORG_CREATE_MS, err) != 0)
+		return -1;
+	r->created = (struct borg_archive){ .name = name, .comment = comment };
+	return 0;
+}
+
 const char *
 repository_archive(const struct repository *r, const char *id, const char *part)
 {
@@ -355,7 +369,7 @@ save_index(const struct repository *r, struct err *err)
 	int rc = repository_write_cache(r, "location",
 	    taskrun_text(r->t, "%s\n", r->location), err);
 
-	unlink(repository_cache_file(r, "state")); /* see backup_list.c */
+	unlink(repository_cache_file(r, "state")); /* see repostate.c */
 	if (rc == 0 && r->archives.encrypted)
 		rc = repository_write_cache(r, "encrypted", "", err);
 	for (const struct repository_backup *x = r->backups;
@@ -406,9 +420,13 @@ index_archives(struct repository *r)
 	qsort(r->backups, r->nbackups, sizeof *r->backups, by_age);
 }
 
+/* last: how many of the newest; 0: all. */
 static int
-list_archives(struct repository *r, const char *format, struct err *err)
+list_last(struct repository *r, const char *format, size_t last,
+    struct err *err)
 {
+	const char *limit =
+	    last > 0 ? taskrun_text(r->t, "--last=%zu", last) : NULL;
 	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc;
 
@@ -422,13 +440,42 @@ list_archives(struct repository *r, const char *format, struct err *err)
 	if (r->location[0] == '/')
 		borglock_clear(r->t, r->location);
 	rc = repository_run(r,
-	    TOOL_ARGV("list", "--json", "--format", format, r->location), NULL,
-	    &out, TOOL_STALL_MS, err);
+	    TOOL_ARGV("list", "--json", "--format", format, r->location, limit),
+	    NULL, &out, TOOL_STALL_MS, err);
 	if (rc == 0)
 		rc = borg_parse_listing(&r->archives, &r->t->mem,
 		    out.len > 0 ? out.p : "", err);
 	buf_free(&out);
 	return rc;
+}
+
+static int
+list_archives(struct repository *r, const char *format, struct err *err)
+{
+	return list_last(r, format, 0, err);
+}
+
+/* Lists the names, and asks only for the comments that the cache lacks. Another
+ * writer may come between the two, and then all are listed. */
+static int
+list_news(struct repository *r, struct err *err)
+{
+	struct repository last = *r;
+	size_t lacking;
+
+	if (list_archives(r, "{archive}", err) != 0)
+		return -1;
+	commentcache_fill(r);
+	if ((lacking = commentcache_count_lacking(r)) == 0)
+		return 0;
+	if (list_last(&last, "{comment}", lacking, err) != 0) {
+		r->fault = last.fault;
+		return -1;
+	}
+	commentcache_fill_from(r, &last.archives);
+	return commentcache_count_lacking(r) == 0 ?
+	    0 :
+	    list_archives(r, "{comment}", err);
 }
 
 /* Earlier releases cached only an index. */
@@ -439,11 +486,17 @@ repository_is_known(const struct repository *r)
 	    access(repository_cache_file(r, "index"), F_OK) == 0;
 }
 
-int
-repository_refresh(struct repository *r, struct err *err)
+/* In a folder, a comment costs far less than a second start of borg. */
+static int
+refresh(struct repository *r, bool trusts_cache, struct err *err)
 {
-	int rc = list_archives(r, "{comment}", err);
+	bool is_remote = r->location[0] != '/';
+	int rc = is_remote && trusts_cache && commentcache_exists(r) ?
+	    list_news(r, err) :
+	    list_archives(r, "{comment}", err);
 
+	if (rc == 0 && is_remote)
+		commentcache_save(r);
 	/* One damaged archive must not hide the others. */
 	if (rc != 0 && r->fault == BORG_DAMAGED)
 		rc = list_archives(r, "{archive}", err);
@@ -457,6 +510,18 @@ repository_refresh(struct repository *r, struct err *err)
 		return -1;
 	index_archives(r);
 	return save_index(r, err);
+}
+
+int
+repository_refresh(struct repository *r, struct err *err)
+{
+	return refresh(r, true, err);
+}
+
+int
+repository_refresh_fully(struct repository *r, struct err *err)
+{
+	return refresh(r, false, err);
 }
 
 /* An unmounted store looks like a new one, but for the repositories that this

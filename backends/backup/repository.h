@@ -27,6 +27,7 @@ struct repository {
 	int lock;
 	enum borg_fault fault;        /* of the last failure */
 	struct borg_listing archives; /* after repository_refresh */
+	struct borg_archive created;  /* since then; its ID is unknown */
 	/* After repository_refresh or repository_load; the oldest first. */
 	struct repository_backup *backups;
 	size_t nbackups;
@@ -70,6 +71,9 @@ void repository_close(struct repository *r);
 /* Runs borg to its end, and sets r->fault. input and out may be NULL. */
 int repository_run(struct repository *r, const char *const *words,
     const char *input, struct buf *out, int64_t stall_ms, struct err *err);
+/* Creates the archive of that name, whose one file has the text (or NULL). */
+int repository_create(struct repository *r, const char *name,
+    const char *comment, const char *text, struct err *err);
 /* "LOCATION::ID.PART" */
 const char *repository_archive(const struct repository *r, const char *id,
     const char *part);
@@ -78,8 +82,11 @@ repository_has(const struct repository *r, const char *id, const char *part);
 int repository_read_manifest(struct repository *r, const char *id,
     struct buf *out, struct err *err);
 
-/* Lists the archives, and renews the cached index. */
+/* Lists the archives, and renews the cached index. An archive on a server has
+ * its comment only if commentcache.c knows it as one that xendeck reads. */
 int repository_refresh(struct repository *r, struct err *err);
+/* The same, but borg loads each archive, and so checks its signature. */
+int repository_refresh_fully(struct repository *r, struct err *err);
 /* As repository_refresh, but creates a repository that has never existed, or
  * that a host's store has lost. */
 int repository_prepare(struct repository *r, struct err *err);

@@ -342,15 +342,18 @@ static int
 list_archives(const struct run *x)
 {
 	bool has_comments = option(x, "{comment}") != NULL;
+	const char *limit = option(x, "--last=");
+	size_t last = limit != NULL ? strtoul(limit, NULL, 10) : x->r->n;
+	size_t first = last < x->r->n ? x->r->n - last : 0;
 
 	fputs("{\"archives\": [", x->c->out);
-	for (size_t i = 0; i < x->r->n; i++) {
+	for (size_t i = first; i < x->r->n; i++) {
 		const struct stored_archive *a = &x->r->archives[i];
 
 		if (has_comments && a->is_rotten && a->data.bytes == 0)
 			return die(x, "IntegrityError");
 		fprintf(x->c->out, "%s{\"id\": \"%u\", \"name\": \"%s",
-		    i > 0 ? ", " : "", a->id, a->name);
+		    i > first ? ", " : "", a->id, a->name);
 		if (has_comments) {
 			fputs("\", \"comment\": \"", x->c->out);
 			put_json_text(x->c->out, a->comment);

@@ -179,6 +179,87 @@ test_the_cache_counts_only_while_it_is_true(void **state)
 }
 
 static void
+test_a_job_records_the_state(void **state)
+{
+	(void)state;
+	backups_start(NULL, 3);
+	backups_watch("borg * list */db ");
+	assert_true(LIST_ALL() && is_listed(2));
+	assert_int_equal(backups_seen(), 0);
+	BACKUPS_SAID("\tnewest\tc\tdb\t");
+
+	assert_true(BACKUPS_STEP(PRUNE, .vm = "db",
+	    .backup.keep = BACKUPS_KEEP(2)));
+	backups_watch("borg * list */db ");
+	assert_true(LIST_ALL() && is_listed(1) && !is_listed(0));
+	assert_int_equal(backups_seen(), 0);
+
+	/* A slower listing replaces the index with what it has seen. */
+	backups_write_file(BACKUPS_CACHE "/index",
+	    guest_text("%s 1 crash\n", backups_id(0)));
+	assert_true(LIST_ALL() && is_listed(2) && !is_listed(0));
+}
+
+/* The server shows the state only before the job's last listing. */
+static void
+test_a_later_writer_is_not_missed(void **state)
+{
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 1);
+	backups_answer("ssh *", 0, FOLDERS("db/config\ndb/index.4\n"), "");
+	backups_add();
+	backups_watch("borg * list */db ");
+	assert_true(LIST_ALL() && is_listed(1));
+	assert_int_equal(backups_seen(), 0);
+
+	stored_delete(backups_repository(), guest_text("%s.*", backups_id(1)));
+	backups_answer("ssh *", 0, FOLDERS("db/config\ndb/index.8\n"), "");
+	assert_true(LIST_ALL() && is_listed(0) && !is_listed(1));
+}
+
+static void
+test_only_new_comments_are_asked_for(void **state)
+{
+	struct stored_archive *mark;
+
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 3);
+	backups_watch("borg *{comment} */db *");
+	backups_add();
+	assert_true(BACKUPS_STEP(PRUNE, .vm = "db",
+	    .backup.keep = BACKUPS_KEEP(3)));
+	assert_true(LIST_ALL() && is_listed(3) && !is_listed(0));
+	assert_int_equal(backups_seen(), 0);
+
+	/* Another machine replaces a mark under the same name. */
+	assert_true(BACKUPS_STEP(PIN, .vm = "db", .backup.id = backups_id(1),
+	    .backup.note = "old"));
+	BACKUPS_DONE(LIST_ALL(), "kept\told\t");
+	mark = backups_archive(1, "keep");
+	strcpy(mark->comment, "new");
+	mark->id += 1000;
+	backups_watch("borg *{comment} */db --last=2 ");
+	BACKUPS_DONE(LIST_ALL(), "kept\tnew\t");
+	assert_int_equal(backups_seen(), 1);
+
+	/* A writer comes between the two listings. */
+	strcpy(mark->comment, "newer");
+	mark->id += 1000;
+	backups_answer("borg *--last=*", 0, "{\"archives\": []}", "");
+	BACKUPS_DONE(LIST_ALL(), "kept\tnewer\t");
+
+	mark->id += 1000;
+	backups_answer("borg *--last=*", 2, "",
+	    BACKUPS_LOG("ERROR", "", "lost"));
+	BACKUPS_DONE(LIST_ALL(), "\terror\tborg: lost");
+	backups_forget_answers();
+
+	backups_write_file(BACKUPS_CACHE "/comments", "garbage\n\n1");
+	BACKUPS_DONE(LIST_ALL(), "kept\tnewer\t");
+	assert_true(is_listed(3));
+}
+
+static void
 test_a_store_that_is_gone(void **state)
 {
 	(void)state;
@@ -345,6 +426,9 @@ main(void)
 		cmocka_unit_test(test_restores_pass_over_damage),
 		cmocka_unit_test(test_the_newest_of_two_stores),
 		cmocka_unit_test(test_the_cache_counts_only_while_it_is_true),
+		cmocka_unit_test(test_a_job_records_the_state),
+		cmocka_unit_test(test_a_later_writer_is_not_missed),
+		cmocka_unit_test(test_only_new_comments_are_asked_for),
 		cmocka_unit_test(test_a_store_that_is_gone),
 		cmocka_unit_test(test_logins_to_a_server),
 		cmocka_unit_test(test_a_new_name_leads_to_the_backups),
