@@ -1,5 +1,6 @@
 /* Decides what a backup must read. The record of the last one is removed before
  * borg runs and written after the manifest, so any failure costs a full read.
+ * Meanwhile restores have it under another name: see backup_diff.c.
  */
 #include "backends/backup/backup_changes.h"
 
@@ -40,6 +41,12 @@ static const char *
 record_of(const struct repository *r, const char *vdev)
 {
 	return repository_cache_file(r, taskrun_text(r->t, "%s.base", vdev));
+}
+
+static const char *
+retired_record_of(const struct repository *r, const char *vdev)
+{
+	return taskrun_text(r->t, "%s.last", record_of(r, vdev));
 }
 
 static int
@@ -132,7 +139,8 @@ feed(struct store *s, struct err *err)
 
 	last_s = s->feed.now_s > last_s ? s->feed.now_s : last_s;
 	s->feed.now_s = now_s > last_s ? now_s : last_s + 1;
-	if (unlink(record_of(s->r, s->vdev)) == 0 ?
+	if (rename(record_of(s->r, s->vdev),
+		retired_record_of(s->r, s->vdev)) == 0 ?
 		files_sync(s->r->cache, err) != 0 :
 		errno != ENOENT &&
 		    files_fail("remove", record_of(s->r, s->vdev), err) != 0)
@@ -380,6 +388,7 @@ keep(struct repository *r, const struct tracked_disk *d, struct err *err)
 
 	if (draft == NULL || drop_marks(t, host, d->path, err) != 0)
 		return -1;
+	unlink(retired_record_of(r, d->vdev));
 	if (d->base[0] == '\0')
 		return err_set(err, ERR_FAILED, "its pool is over 90 %% full");
 	if (volume_rename(t, host, d->snapshot, d->base, NULL, err) != 0)

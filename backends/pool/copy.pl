@@ -15,7 +15,8 @@
 # range with the number of blocks that it wrote, as a letter: A is 0.
 # write TAG PATH reads "OFFSET LENGTH\n" and that many bytes, repeated, then "end\n". After
 # "OFFSET LENGTH new\n" it skips the zeros, which the disk has already. It prints the
-# checksum of all those ranges, as it has read them back.
+# checksum of all those ranges, as it has read them back. "OFFSET LENGTH free\n" has no
+# bytes, and is no part of that: it frees the range.
 # The tag, NAME=VALUE, is for those who look for the process or its command.
 use strict;
 use Fcntl qw(O_RDONLY O_RDWR O_DIRECT F_GETFL F_SETFL);
@@ -270,16 +271,29 @@ sub write_range {
 	}
 }
 
+sub free_range {
+	my ($offset, $end, $pipe) = ($_[0], $_[0] + $_[1], $checksum);
+
+	read_back();
+	undef $checksum;
+	for (; $offset < $end; $offset += HOLE) {
+		add_to_hole($offset, least(HOLE, $end - $offset));
+		free_hole();
+	}
+	read_back();
+	$checksum = $pipe;
+}
+
 sub write_stream {
 	my ($line, $sector);
 
 	($copy, $sector) = open_disk($copy_name = $_[0], O_RDWR);
 	open $checksum, "|-", "cksum" or die "cannot run cksum: $!\n";
 	fcntl $_, F_SETPIPE_SZ, PIECE for *STDIN, $checksum;
-	while (my ($offset, $length, $is_new) = ($line = read_line()) =~ /^(\d+) (\d+)( new)?$/) {
+	while (my ($offset, $length, $how) = ($line = read_line()) =~ /^(\d+) (\d+)( new| free|)$/) {
 		# An image may end within a sector, which direct I/O refuses.
 		fcntl $copy, F_SETFL, 0 if $offset % $sector || $length % $sector;
-		write_range($offset, $length, $is_new);
+		$how eq " free" ? free_range($offset, $length) : write_range($offset, $length, $how);
 	}
 	$line eq "end" or die "the copy was cut short\n";
 	read_back();

@@ -211,6 +211,20 @@ writer_write(struct sink *s, int64_t offset, const void *data, size_t n,
 	return tool_write(&w->tool, data, n, err);
 }
 
+/* The host reads the range back, in silence. */
+int
+disk_sink_discard(struct sink *s, int64_t offset, int64_t bytes,
+    struct err *err)
+{
+	struct writer *w = (struct writer *)(void *)s;
+	char line[48];
+
+	snprintf(line, sizeof line, "%" PRId64 " %" PRId64 " free\n", offset,
+	    bytes);
+	w->tool.stall_ms += bytes / HOSTCALL_BYTES_MS;
+	return tool_write(&w->tool, line, strlen(line), err);
+}
+
 static int
 writer_finish(struct sink *s, char sum[CKSUM_TEXT], struct err *err)
 {

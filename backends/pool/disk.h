@@ -27,9 +27,13 @@ disk_source(struct taskrun *t, const struct disk *d, struct err *err);
  * empty space of a thin volume. */
 struct source *
 disk_thin_source(struct taskrun *t, const struct disk *d, struct err *err);
-/* The volume must be new, and read as zeros. */
+/* For the mover, the volume must be new, and read as zeros. */
 struct sink *
 disk_sink(struct taskrun *t, const struct disk *d, struct err *err);
+/* For the sink of a raw disk: makes that range read as zeros, and frees it
+ * where the pool can. It is no part of the sink's checksum. */
+int disk_sink_discard(struct sink *s, int64_t offset, int64_t bytes,
+    struct err *err);
 /* Copies a raw disk to a new volume of its host, without the network. */
 int disk_copy_on_host(struct taskrun *t, const struct disk *from,
     const char *to, struct err *err);

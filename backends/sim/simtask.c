@@ -129,6 +129,13 @@ create(const struct simtask *t)
 	return 1;
 }
 
+/* A restore from a base creates its own volume. */
+static int
+copy(const struct simtask *t)
+{
+	return t->args.backup.base[0] != '\0' ? create(t) : 0;
+}
+
 /* A definition is set aside, recovered or removed. */
 static bool
 move_file(struct simworld *w, uint32_t host, const char *path, const char *to)
@@ -660,6 +667,7 @@ return_vms(const struct simtask *t)
 static int (*const steps[TASKSTEPS])(const struct simtask *) = {
 	[TASKSTEP_LIST] = list,
 	[TASKSTEP_CREATE] = create,
+	[TASKSTEP_COPY] = copy,
 	[TASKSTEP_CLONE] = create,
 	[TASKSTEP_KEEP] = keep,
 	[TASKSTEP_RENAME] = move,

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backends/backup/backup_patch.h"
 #include "backends/backup/backups.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/drbd_rollback.h"
@@ -16,6 +17,7 @@
 #include "backends/pool/volume.h"
 #include "backends/task/templates.h"
 #include "core/base/str.h"
+#include "core/base/units.h"
 #include "core/config/poolkind.h"
 
 static struct disk
@@ -98,28 +100,47 @@ volumes_step_create(struct taskrun *t, struct err *err)
 }
 
 /* The disks of one task share the room that the plan found in their pool. */
+static const char *
+written_key(struct taskrun *t)
+{
+	return taskrun_text(t, "written %s", t->args.volume.pool);
+}
+
+/* The bytes that the task has written to the step's pool; -1 and why. */
+static int64_t
+recall_written(struct taskrun *t, struct err *err)
+{
+	const char *note;
+
+	if (taskrun_recall(t, written_key(t), &note, err) != 0)
+		return -1;
+	return note != NULL ? strtoll(note, NULL, 10) : 0;
+}
+
+static int
+note_written(struct taskrun *t, int64_t bytes, struct err *err)
+{
+	return taskrun_note(t, written_key(t), taskrun_decimal(t, bytes), err);
+}
+
 static int
 pour(struct taskrun *t, struct source *from, int64_t kb_s, struct err *err)
 {
 	const struct disk d = target_of(t);
-	const char *key = taskrun_text(t, "written %s", t->args.volume.pool);
 	struct mover m = { .kb_s = kb_s };
 	struct sink *to = NULL;
-	const char *note;
 	int64_t written;
 	int rc = -1;
 
-	if (from == NULL || taskrun_recall(t, key, &note, err) != 0)
+	if (from == NULL || (written = recall_written(t, err)) < 0)
 		goto out;
-	written = note != NULL ? strtoll(note, NULL, 10) : 0;
 	if (t->args.volume.room_kb.given) {
 		m.room_bytes = t->args.volume.room_kb.value * 1024 - written;
 		m.room_bytes = m.room_bytes > 0 ? m.room_bytes : 1;
 	}
 	if ((to = disk_sink(t, &d, err)) != NULL &&
 	    mover_copy(&m, from, to, err) == 0)
-		rc = taskrun_note(t, key,
-		    taskrun_text(t, "%" PRId64, written + m.data_bytes), err);
+		rc = note_written(t, written + m.data_bytes, err);
 out:
 	mover_free_sink(to);
 	mover_free_source(from);
@@ -156,12 +177,81 @@ copy_volume(struct taskrun *t, struct err *err)
 	return rc != 0 ? -1 : disk_check_idle(t, &from, err);
 }
 
-int
-volumes_step_copy(struct taskrun *t, struct err *err)
+static int
+copy_watched(struct taskrun *t, struct err *err)
 {
 	if (t->args.volume.fill_percent == 0)
 		return copy_volume(t, err);
 	return spacewatch_run(t, copy_volume, spacewatch_check_fill, err);
+}
+
+static int
+check_room(struct taskrun *t, int64_t bytes, struct err *err)
+{
+	int64_t written = recall_written(t, err), lacking_kb;
+	char size[UNITS_TEXT];
+
+	if (written < 0)
+		return -1;
+	lacking_kb = (written + bytes) / 1024 - t->args.volume.room_kb.value;
+	if (lacking_kb <= 0)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "the pool is too full for %s; free at least %s%s",
+	    t->args.backup.vdev, units_text_kb(size, lacking_kb),
+	    t->args.rewinds[0] == '\0' ?
+		"" :
+		". With --overwrite, the backup is verified, and then takes "
+		"the space of the present disks");
+}
+
+static int
+restore_all(struct taskrun *t, const struct err *why, struct err *err)
+{
+	const char *vdev = t->args.backup.vdev;
+
+	if (tool_check_cancel(err) != 0 ||
+	    volume_remove(t, t->args.host, t->args.path, NULL, err) != 0)
+		return -1;
+	if (check_room(t, t->args.backup.size_kb * 1024, err) != 0)
+		return err_prefix(err, "cannot fetch only the changes (%s)",
+		    why->msg);
+	if (volumes_step_create(t, err) != 0 || copy_watched(t, err) != 0)
+		return -1;
+	printf("fetched all of %s: %s\n", vdev, why->msg);
+	return 0;
+}
+
+/* For a backup's disk with a base. No earlier step has created its volume. */
+static int
+restore_changes(struct taskrun *t, struct err *err)
+{
+	char size[UNITS_TEXT], all[UNITS_TEXT];
+	int64_t bytes = 0, written;
+	struct err why;
+	enum backup_patch_result result =
+	    backup_patch(&bytes, t, check_room, &why);
+
+	if (result == BACKUP_PATCH_DOUBT)
+		return restore_all(t, &why, err);
+	if (result == BACKUP_PATCH_FAILED) {
+		*err = why;
+		return -1;
+	}
+	if ((written = recall_written(t, err)) < 0 ||
+	    note_written(t, written + bytes, err) != 0)
+		return -1;
+	printf("fetched the changed %s of %s (%s)\n",
+	    units_text_kb(size, bytes / 1024), t->args.backup.vdev,
+	    units_text_kb(all, t->args.backup.bytes / 1024));
+	return 0;
+}
+
+int
+volumes_step_copy(struct taskrun *t, struct err *err)
+{
+	return t->args.backup.base[0] != '\0' ? restore_changes(t, err) :
+						copy_watched(t, err);
 }
 
 /* LVM rounds sizes up, so it may be large enough already. */

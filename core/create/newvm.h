@@ -37,12 +37,14 @@ struct newvm {
 	int64_t maxmem_kb, disk_kb; /* disk_kb: of all its disks */
 	int vcpus, vcpus_max, priority;
 	bool start;
-	bool for_test; /* its disks go when its task ends */
-	bool restores; /* so no check of the start holds up the disks */
-	bool salvages; /* the disks of its backup may have gaps */
-	const struct vm *moved; /* the VM whose place it takes; or NULL */
-	bool warm;              /* its disks are copied while that one runs */
-	const struct vm *lost;  /* the VM that it brings back; or NULL */
+	bool for_test;        /* its disks go when its task ends */
+	bool restores;        /* so no check of the start holds up the disks */
+	bool salvages;        /* the disks of its backup may have gaps */
+	bool follows_changes; /* its disks may begin as clones of their bases */
+	const struct volume *beside; /* that host is preferred; or NULL */
+	const struct vm *moved;      /* the VM whose place it takes; or NULL */
+	bool warm;             /* its disks are copied while that one runs */
+	const struct vm *lost; /* the VM that it brings back; or NULL */
 	uint64_t seed;
 	/* From newvm_begin. */
 	struct prng random;

@@ -123,7 +123,11 @@ choose_host(const struct newvm *n, const struct plan *p, const struct model *m)
 		usable[h->id] =
 		    is_allowed(n, h, p, m) && is_equipped(n, h->id, m);
 	begin_planner(&planner, n, p, m);
-	best = plannedvm_choose(&planner, usable);
+	if (n->beside != NULL && usable[n->beside->host] &&
+	    plannedvm_judge(&planner, n->beside->host) == SEAT_OK)
+		best = n->beside->host;
+	else
+		best = plannedvm_choose(&planner, usable);
 	plannedvm_free(&planner);
 	if (best == MODEL_NONE)
 		best = roomiest(n, usable, p, m);

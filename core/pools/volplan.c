@@ -148,23 +148,39 @@ add_naming(struct task *t, const char *scratch, const char *path, bool for_test)
 	}
 }
 
+static struct task_step *
+add_copy_step(struct task *t, const struct new_volume *v)
+{
+	const char *name = str_base_name(v->path);
+
+	if (v->base != NULL)
+		return task_step(t, TASK_PREPARE, TASKSTEP_COPY,
+		    "clone the last backup's snapshot as %s, and fetch what "
+		    "differs",
+		    name);
+	if (v->why_whole != NULL)
+		return task_step(t, TASK_PREPARE, TASKSTEP_COPY,
+		    "copy the backup to %s and verify it (%s)", name,
+		    v->why_whole);
+	return task_step(t, TASK_PREPARE, TASKSTEP_COPY,
+	    "copy %s to %s and verify it",
+	    v->from != NULL      ? v->from->path :
+		v->saved != NULL ? "the backup" :
+				   "the image",
+	    name);
+}
+
 static void
 add_copy(struct task *t, const struct new_volume *v, const char *scratch,
     const struct model *m)
 {
 	char pool[TASK_VALUE];
-	struct buf *args = &task_step(t, TASK_PREPARE, TASKSTEP_COPY,
-	    "copy %s to %s and verify it",
-	    v->from != NULL      ? v->from->path :
-		v->saved != NULL ? "the backup" :
-				   "the image",
-	    str_base_name(v->path))
-				->args;
+	struct buf *args = &add_copy_step(t, v)->args;
 
 	key_of(pool, v->pool, m);
 	STEP_PUT(args, .path = scratch, .format = v->format,
 	    .volume.pool = pool);
-	if (pool_is_sparse(v->pool))
+	if (pool_is_sparse(v->pool) || v->base != NULL)
 		STEP_PUT(args,
 		    .volume.room_kb = { true,
 			v->for_test ? pool_test_room_kb(v->pool) :
@@ -172,6 +188,8 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 	if (v->for_test &&
 	    (v->pool->kind->keeps_marks || pool_has_files(v->pool)))
 		STEP_PUT(args, .volume.fill_percent = HEADROOM_COPIES);
+	else if (v->base != NULL)
+		STEP_PUT(args, .volume.fill_percent = HEADROOM_DISKS);
 	if (v->from != NULL) {
 		STEP_PUT(args,
 		    .volume.from_host = v->clone ?
@@ -259,6 +277,19 @@ add_clone(struct task *t, const struct new_volume *v, const char *scratch,
 	return claim(t, v->pool, pool_is_sparse(v->pool) ? 0 : more_kb, m, err);
 }
 
+/* Only the step learns how much differs, so it checks the space itself. It also
+ * gets what it needs to create a blank volume, and to restore everything. */
+static int
+add_patched_clone(struct task *t, const struct new_volume *v,
+    const char *scratch, const struct model *m, struct err *err)
+{
+	add_copy(t, v, scratch, m);
+	STEP_PUT(&t->steps[t->n - 1].args, .backup.base = v->base->path,
+	    .backup.size_kb = needed_kb(v), .kb = v->kb,
+	    .volume.thin = pool_layout(v->pool, v->from));
+	return pool_check_space(v->pool, 0, err);
+}
+
 int
 volplan_fill(char scratch[DISK_PATH_MAX], struct task *t,
     const struct new_volume *v, const struct model *m, struct err *err)
@@ -268,6 +299,8 @@ volplan_fill(char scratch[DISK_PATH_MAX], struct task *t,
 	volplan_scratch(scratch, t, v->path);
 	if (v->from != NULL && v->clone && v->pool->kind->sparse)
 		return add_clone(t, v, scratch, m, err);
+	if (v->base != NULL)
+		return add_patched_clone(t, v, scratch, m, err);
 	if (v->image != NULL)
 		volplan_prepare(t, v, scratch);
 	if (add_create(t, v, scratch, m, err) != 0)

@@ -23,6 +23,9 @@ struct new_volume {
 	bool clone;
 	bool warm; /* `from` is in use: see core/pools/precopy.h */
 	const struct manifest_disk *saved; /* a disk of a backup */
+	/* For that disk, one of the two or neither: core/restore/base.h. */
+	const struct volume *base;
+	const char *why_whole;
 	bool for_test; /* it is removed when the task ends */
 };
 

@@ -15,6 +15,7 @@
 #include "core/pools/marks.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
+#include "core/restore/base.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
 #include "core/storage/trash.h"
@@ -183,6 +184,8 @@ replace_disks(struct task *t, const struct replacement *v, size_t n,
 		for (size_t k = 0; how->destroyed != NULL && k < n; k++)
 			if (v[k].fresh.pool == fresh.pool)
 				afterwards.free_kb += freed_kb(&v[k], m);
+		if (how->destroyed == NULL && !how->is_whole)
+			restore_base_use(&fresh, v[i].path, m);
 		fresh.pool = &afterwards;
 		if (volplan_make(t, &fresh, m, &full) == 0)
 			continue;

@@ -12,6 +12,7 @@
 #include "core/pools/copies.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
+#include "core/restore/base.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
 #include "core/storage/backup_repair.h"
@@ -181,6 +182,24 @@ new_home_of(const struct model *m, uint32_t host,
 			   restore_home_of(m, host, saved->path, saved);
 }
 
+/* The path that the disk has now, as the backup may be older than a rename or a
+ * move. Returns out, or the backup's path. */
+static const char *
+present_path(char out[DISK_PATH_MAX], const struct manifest *x,
+    const struct manifest_disk *saved, const struct model *m)
+{
+	const struct vm *vm = vmdisk_existing(m, x->cluster, x->vm);
+	uint32_t host;
+	const struct def *def =
+	    vm != NULL ? vmdisk_definition(&host, vm, m, NULL) : NULL;
+	const struct obs_disk *d =
+	    def != NULL ? restore_disk_of(def, saved->vdev) : NULL;
+
+	return d != NULL && vmdisk_device(out, m, host, d, NULL) == 0 ?
+	    out :
+	    saved->path;
+}
+
 /* Unless a pool was named, each disk returns to its own. */
 static int
 add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
@@ -210,6 +229,9 @@ add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
 	v = omitted ? restore_empty_volume(saved, format) :
 		      restore_volume_for(saved, verbatim ? "raw" : format);
 	v.for_test = n->for_test;
+	v.pool = n->pool;
+	if (n->follows_changes)
+		restore_base_use(&v, present_path(path, x, saved, m), m);
 	newvm_disk_name(name, n, def->name, saved->path, saved->vdev);
 	if (newvm_disk(path, n, name, format, v, m, err) != 0)
 		return -1;
@@ -288,9 +310,13 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 {
 	struct arena a = { NULL };
 	bool home = n->pool_name == NULL;
+	char path[DISK_PATH_MAX];
 	struct def d;
 	int rc = -1;
 
+	if (n->follows_changes && strcmp(n->name, x->vm) != 0)
+		n->beside = restore_base_find(m, MODEL_NONE,
+		    present_path(path, x, x->disks, m));
 	for (uint32_t i = 0; n->pool_name == NULL && i < model_nhosts(m); i++) {
 		const struct pool *was = new_home_of(m, i, x->disks);
 

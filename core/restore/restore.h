@@ -42,6 +42,7 @@ struct restore_over {
 	const char *label; /* under which the old volumes are set aside */
 	/* Unless NULL, they are destroyed first instead, and listed here. */
 	struct buf *destroyed;
+	bool is_whole; /* all data comes from the store, and none from a base */
 };
 
 /* Into a stopped VM, unless the plan ends with its shutdown. */

@@ -90,10 +90,15 @@ data_write(const struct sweep_call *c)
 	while (fgets(line, sizeof line, c->in) != NULL &&
 	    strcmp(line, "end\n") != 0) {
 		int64_t at = strtoll(line, &rest, 10);
-		int64_t end = at + strtoll(rest, NULL, 10);
+		int64_t end = at + strtoll(rest, &rest, 10);
 
 		if (end > f->bytes)
 			return fake_die(c, "dd: No space left on device");
+		if (strcmp(rest, " free\n") == 0) {
+			fake_discard(f, (int)(at / FAKE_CHUNK),
+			    (int)((end - at) / FAKE_CHUNK));
+			continue;
+		}
 		for (size_t n; at < end &&
 		     (n = fread(block, 1, part_of(end - at), c->in)) > 0;
 		     at += (int64_t)n) {

@@ -320,6 +320,7 @@ static const struct verb_field restore_fields[] = {
 	{ "Overwrite", "--overwrite", .flags = FIELD_MORE },
 	{ "Only disk", "--disk", .flags = FIELD_MORE, .offer = offer_disks },
 	{ "Store", "--store", STORE },
+	{ "Read all", "--full", .flags = FIELD_MORE },
 	{ "Salvage", "--salvage", .flags = FIELD_MORE },
 	FIELDS_REVIVE(FIELD_MORE),
 	{ .label = NULL },

@@ -38,6 +38,7 @@ read_restore(struct verb_result *out, struct newvm *n,
 		.pool_name = verb_call_option(call, "--pool"),
 		.salvages = verb_call_flag(call, "--salvage"),
 		.seed = call->seed };
+	n->follows_changes = !n->salvages && !verb_call_flag(call, "--full");
 	if (n->salvages)
 		verb_warn(out,
 		    "What backup %s has lost reads as zeros. The job lists "
@@ -54,8 +55,8 @@ add_restore(struct verb_result *out, const struct vm *vm,
 	struct buf destroyed = BUF_INIT(TASK_MAX);
 	char label[16];
 	const struct restore_over how = { vm, verb_call_option(call, "--disk"),
-		label,
-		verb_call_flag(call, "--overwrite") ? &destroyed : NULL };
+		label, verb_call_flag(call, "--overwrite") ? &destroyed : NULL,
+		.is_whole = verb_call_flag(call, "--full") };
 	int rc;
 
 	snprintf(label, sizeof label, "%06x",
@@ -298,6 +299,8 @@ static const struct verb_option restoring[] = {
 	OPTION_STOP,
 	{ "--overwrite", NULL, NULL,
 	    "verify the backup, then destroy the present disks for space" },
+	{ "--full", NULL, NULL,
+	    "read all data from the store, not only what differs" },
 	SALVAGE,
 	WHICH,
 	WHERE,

@@ -35,7 +35,8 @@ in_place(const struct plancall *c)
 {
 	const struct restore_over how = { plancall_vm(c),
 		plancall_option(c, "disk"), "label",
-		plancall_flag(c, "overwrite") ? c->told : NULL };
+		plancall_flag(c, "overwrite") ? c->told : NULL,
+		.is_whole = plancall_flag(c, "full") };
 	struct action stop;
 	int rc;
 
@@ -76,6 +77,7 @@ as_new(const struct plancall *c)
 		.host = plancall_host(c, "on"),
 		.pool_name = plancall_option(c, "pool"),
 		.salvages = plancall_flag(c, "salvage"),
+		.follows_changes = !plancall_flag(c, "full"),
 	};
 	struct err obstacle;
 	int rc;

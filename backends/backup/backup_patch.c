@@ -1,0 +1,243 @@
+/* Restores a disk from a clone of a base and the segments that differ. The rest
+ * of the clone is not read: its recorded CRCs, joined with those of the fetched
+ * segments, must give the checksum of the manifest. The repository stays locked
+ * throughout, so no backup replaces the base or its record. */
+#include "backends/backup/backup_patch.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "backends/backup/backup_diff.h"
+#include "backends/backup/preempt.h"
+#include "backends/pool/changes.h"
+#include "backends/pool/disk.h"
+#include "backends/pool/spacewatch.h"
+#include "backends/pool/volume.h"
+#include "backends/step/files.h"
+#include "core/base/str.h"
+
+enum { CHECK_MS = 5000 };
+
+struct patch {
+	struct taskrun *t;
+	struct repository repository;
+	struct backup_diff diff; /* its record follows the clone */
+	struct tool borg;
+	struct sink *clone;
+	char *data; /* one segment */
+	struct cksum_state written;
+	int64_t total, began_ms, shown_ms, checked_ms;
+};
+
+/* Where a pool does not zero its chunks, a write to a part of one may uncover
+ * old data in the rest. */
+static int
+check_grain(const struct patch *p, struct err *why)
+{
+	struct grain g;
+
+	if (changes_grain(&g, p->t, p->t->args.host, p->diff.base.mark, why) !=
+	    0)
+		return -1;
+	if (g.holes == GRAIN_STALE_HOLES && p->diff.base.bytes % g.bytes != 0)
+		return err_set(why, ERR_FAILED,
+		    "its pool has large chunks, and does not zero them");
+	return 0;
+}
+
+/* Whoever has the base open may be writing to it. */
+static int
+clone_base(const struct patch *p, struct err *why)
+{
+	const struct stepargs *a = &p->t->args;
+	const struct disk base = { a->host, p->diff.base.mark, "raw" };
+	struct look v;
+
+	if (check_grain(p, why) != 0 ||
+	    disk_check_idle(p->t, &base, why) != 0 ||
+	    volume_change(p->t, a->host, TOOL_ARGV("cow", base.path, a->path),
+		HOSTCALL_INSIST, why) != 0 ||
+	    volume_look(&v, p->t, a->host, a->path, "raw", why) != 0)
+		return -1;
+	if (!v.present || !v.valid || v.bytes != a->backup.bytes)
+		return err_set(why, ERR_FAILED, "%s did not clone %s", a->host,
+		    base.path);
+	return 0;
+}
+
+/* borg looks these up in a table, however many they are: see borg help
+ * patterns. */
+static void
+put_patterns(FILE *out, const void *arg)
+{
+	const struct backup_diff *d = arg;
+
+	for (size_t i = 0; i < d->fetch.n; i++) {
+		const struct range r = d->fetch.v[i];
+
+		for (int64_t at = r.offset; at < r.offset + r.bytes;
+		     at += d->base.bytes)
+			fprintf(out, "+ pf:%s%0*" PRId64 "\n", d->folder,
+			    SEGMENTS_DIGITS, at / d->base.bytes);
+	}
+	fputs("- re:.\n", out);
+}
+
+static int
+start_borg(struct patch *p, struct err *why)
+{
+	const struct backup_args *a = &p->t->args.backup;
+	const char *file = taskrun_path(p->t, "patterns", why);
+
+	if (file == NULL ||
+	    files_write_with(file, put_patterns, &p->diff, why) != 0 ||
+	    borg_start(&p->borg, p->repository.host_borg,
+		TOOL_ARGV("extract", "--stdout",
+		    taskrun_text(p->t, "--patterns-from=%s", file),
+		    repository_archive(&p->repository, a->id, a->vdev)),
+		why) != 0)
+		return -1;
+	mover_widen(p->borg.child.out);
+	return 0;
+}
+
+static int
+finish_borg(struct patch *p, struct err *why)
+{
+	if (tool_finish(&p->borg, NULL, why) == 0)
+		return 0;
+	borg_explain(&p->borg, &p->repository.fault, why);
+	return -1;
+}
+
+/* A pool with large chunks takes more than is written, and the VM still runs
+ * on it. */
+static int
+watch(struct patch *p, struct err *why)
+{
+	int64_t done = (int64_t)p->written.bytes;
+
+	mover_progress(&p->shown_ms, done, p->total);
+	if (mover_throttle(p->began_ms, done, p->t->conf->backup_kb_s, why) !=
+	    0)
+		return -1;
+	if (tool_now_ms() - p->checked_ms < CHECK_MS)
+		return 0;
+	p->checked_ms = tool_now_ms();
+	return spacewatch_check_fill(p->t, why);
+}
+
+static int
+fetch_segment(struct patch *p, int64_t at, struct err *why)
+{
+	struct segments *s = &p->diff.base;
+	size_t i = (size_t)(at / s->bytes),
+	       bytes = (size_t)segments_length(s, i);
+	ssize_t n = tool_read(&p->borg, p->data, bytes, why);
+	struct cksum_state sum = { 0 };
+
+	if (n < 0 || ((size_t)n < bytes && finish_borg(p, why) != 0))
+		return -1;
+	if ((size_t)n < bytes)
+		return err_set(why, ERR_FAILED, "borg did not give segment %zu",
+		    i);
+	cksum_add(&sum, p->data, bytes);
+	cksum_append(&p->written, &sum);
+	s->v[i].crc = sum.crc;
+	if (p->clone->write(p->clone, at, p->data, bytes, why) != 0)
+		return -1;
+	return watch(p, why);
+}
+
+static int
+fetch(struct patch *p, struct err *why)
+{
+	const struct ranges *all = &p->diff.fetch;
+
+	if (all->n == 0)
+		return 0;
+	if (start_borg(p, why) != 0)
+		return -1;
+	p->data = arena_array(&p->t->mem, (size_t)p->diff.base.bytes, 1);
+	p->began_ms = p->checked_ms = tool_now_ms();
+	for (const struct range *r = all->v; r < all->v + all->n; r++)
+		for (int64_t at = r->offset; at < r->offset + r->bytes;
+		     at += p->diff.base.bytes)
+			if (fetch_segment(p, at, why) != 0)
+				return -1;
+	return finish_borg(p, why);
+}
+
+static int
+clear(struct patch *p, struct err *why)
+{
+	struct segments *s = &p->diff.base;
+
+	for (size_t i = 0; i < p->diff.clear.n; i++) {
+		const struct range r = p->diff.clear.v[i];
+
+		for (int64_t at = r.offset; at < r.offset + r.bytes;
+		     at += s->bytes)
+			s->v[at / s->bytes].crc = 0; /* that of zeros */
+		if (disk_sink_discard(p->clone, r.offset, r.bytes, why) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int
+prove(struct patch *p, struct err *why)
+{
+	char ours[CKSUM_TEXT], theirs[CKSUM_TEXT];
+
+	if (p->clone->finish(p->clone, theirs, why) != 0)
+		return -1;
+	cksum_format(ours, &p->written);
+	if (!str_same(ours, theirs))
+		return err_set(why, ERR_FAILED,
+		    "the changes differed when they were read back");
+	segments_sum(ours, &p->diff.base);
+	if (!str_same(ours, p->t->args.backup.sum))
+		return err_set(why, ERR_FAILED,
+		    "the last backup's snapshot with the changes did not have "
+		    "this backup's checksum");
+	return 0;
+}
+
+static int
+apply(struct patch *p, struct err *why)
+{
+	const struct disk d = { p->t->args.host, p->t->args.path, "raw" };
+
+	if (clone_base(p, why) != 0 ||
+	    (p->clone = disk_sink(p->t, &d, why)) == NULL ||
+	    fetch(p, why) != 0 || clear(p, why) != 0)
+		return -1;
+	return prove(p, why);
+}
+
+enum backup_patch_result
+backup_patch(int64_t *bytes, struct taskrun *t,
+    int (*check_room)(struct taskrun *t, int64_t bytes, struct err *err),
+    struct err *err)
+{
+	struct patch p = { .t = t, .borg = TOOL_NONE };
+	enum backup_patch_result result = BACKUP_PATCH_FAILED;
+
+	if (preempt_open(&p.repository, t, err) != 0)
+		goto out;
+	if (backup_diff_find(&p.diff, &p.repository, err) != 0) {
+		result = BACKUP_PATCH_DOUBT;
+		goto out;
+	}
+	*bytes = p.total = ranges_bytes(&p.diff.fetch);
+	if (check_room(t, p.total, err) == 0)
+		result = apply(&p, err) == 0 ? BACKUP_PATCH_DONE :
+					       BACKUP_PATCH_DOUBT;
+out:
+	mover_free_sink(p.clone);
+	tool_free(&p.borg);
+	backup_diff_free(&p.diff);
+	repository_close(&p.repository);
+	return result;
+}
