@@ -112,6 +112,20 @@ read_zone(int *east_s, const char *s)
 	return *s == '\0' && hours <= 14 && minutes < 60;
 }
 
+/* When summer time ends, a local time comes twice; when it begins, never. This
+ * returns the earlier reading, so "up to then" includes nothing later. */
+static int64_t
+earliest_ms(struct tm typed)
+{
+	const int64_t as_utc_ms = (int64_t)timegm(&typed) * 1000;
+	const long was_s = local(as_utc_ms - DAY_MS).tm_gmtoff;
+	const long then_s = local(as_utc_ms + DAY_MS).tm_gmtoff;
+	const int64_t by_old_ms = as_utc_ms - was_s * 1000;
+
+	return local(by_old_ms).tm_gmtoff == was_s ? by_old_ms :
+						     as_utc_ms - then_s * 1000;
+}
+
 static bool
 read_clock(struct moment *out, struct tm tm, const char *s, const char *gap)
 {
@@ -130,7 +144,7 @@ read_clock(struct moment *out, struct tm tm, const char *s, const char *gap)
 	skip(&s, " ");
 	/* A zone needs a date, or "22:00-06:00" would pass for one time. */
 	if (*s == '\0')
-		out->ms = (int64_t)mktime(&tm) * 1000;
+		out->ms = earliest_ms(tm);
 	else if (out->kind != MOMENT_CLOCK && read_zone(&east_s, s))
 		out->ms = ((int64_t)timegm(&tm) - east_s) * 1000;
 	else

@@ -43,6 +43,27 @@ reads_what_people_type(void **state)
 }
 
 static void
+reads_no_later_time_when_the_clocks_change(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "2025-10-26 01:59", "2025-10-25T23:59Z" },
+		{ "2025-10-26 02:30", "2025-10-26T00:30Z" },
+		{ "2025-10-26 03:00", "2025-10-26T02:00Z" },
+		{ "2026-03-29 01:59", "2026-03-29T00:59Z" },
+		{ "2026-03-29 02:30", "2026-03-29T00:30Z" },
+		{ "2026-03-29 03:00", "2026-03-29T01:00Z" },
+	};
+	struct moment typed, meant;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		assert_true(moment_read_past(&typed, cases[i][0], now));
+		assert_true(moment_read_past(&meant, cases[i][1], now));
+		assert_int_equal(typed.ms, meant.ms);
+	}
+}
+
+static void
 refuses_the_rest(void **state)
 {
 	static const char *const cases[] = { "", "7", "1M", "2026-02-29",
@@ -62,6 +83,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_what_people_type),
+		cmocka_unit_test(reads_no_later_time_when_the_clocks_change),
 		cmocka_unit_test(refuses_the_rest),
 	};
 
