@@ -162,6 +162,23 @@ add_snapshots(struct timeline *t, const struct disks *d, const struct model *m)
 }
 
 static void
+add_set_aside(struct timeline *t, const struct disks *d, const struct model *m)
+{
+	aside_list(&t->aside, t->vm, m);
+	for (size_t i = 0; i < t->aside.n; i++) {
+		const struct aside_point *a = &t->aside.v[i];
+		struct timeline_point *p =
+		    add_point(t, TIMELINE_ASIDE, a->name);
+
+		p->aside = a;
+		p->ms = a->ms;
+		p->place = model_host(m, a->host)->name;
+		p->obstacle = a->is_remembered ? "unreachable" : NULL;
+		p->is_partial = a->ndisks < d->n || d->has_others;
+	}
+}
+
+static void
 note_host_gap(struct timeline *t, uint32_t host, const char *why,
     const struct model *m)
 {
@@ -194,6 +211,7 @@ add_volumes(struct timeline *t, const struct model *m)
 	}
 	find_disks(&d, def, host, m);
 	add_snapshots(t, &d, m);
+	add_set_aside(t, &d, m);
 }
 
 static int
@@ -234,6 +252,7 @@ void
 timeline_free(struct timeline *t)
 {
 	x_free(t->v);
+	aside_list_free(&t->aside);
 	arena_free(&t->mem);
 	*t = (struct timeline){ .v = NULL };
 }
@@ -291,4 +310,26 @@ timeline_named(const struct timeline *t, const char *name)
 		if (strcmp(t->v[i].name, name) == 0)
 			return &t->v[i];
 	return NULL;
+}
+
+struct timeline_choice
+timeline_until(const struct timeline *t, int64_t ms, bool only_backups)
+{
+	struct timeline_choice c = { .point = NULL };
+
+	for (size_t i = 0; i < t->n && c.next == NULL; i++) {
+		const struct timeline_point *p = &t->v[i];
+
+		if (p->ms < 0 ||
+		    (p->aside != NULL && p->aside->cause == ASIDE_FAILOVER) ||
+		    (only_backups && p->kind != TIMELINE_BACKUP))
+			continue;
+		if (p->ms > ms)
+			c.next = p->obstacle == NULL ? p : NULL;
+		else if (p->obstacle != NULL)
+			c.skipped = p;
+		else
+			c = (struct timeline_choice){ .point = p };
+	}
+	return c;
 }

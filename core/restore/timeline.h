@@ -1,7 +1,7 @@
 #ifndef CORE_RESTORE_TIMELINE_H
 #define CORE_RESTORE_TIMELINE_H
 
-#include "core/model/inventory.h"
+#include "core/storage/aside.h"
 
 /* The earlier states of a VM, from an inventory with WANT_POOLS and
  * WANT_BACKUPS. A timeline points into the model, and holds until the next
@@ -21,7 +21,8 @@ struct timeline_point {
 	const char *place;  /* its stores with commas, or its host */
 	/* Why the VM cannot go back to it, such as "damaged"; or NULL. */
 	const char *obstacle;
-	bool is_partial; /* it lacks one of the VM's disks */
+	bool is_partial;                 /* it lacks one of the VM's disks */
+	const struct aside_point *aside; /* only of that kind */
 	/* Only of a backup. The flags are as in struct backup. */
 	const struct backup *backup; /* its best copy */
 	bool is_damaged;             /* in every store */
@@ -37,6 +38,7 @@ struct timeline {
 	size_t n, cap;
 	/* Why backups, or points on hosts, may be missing; or NULL. */
 	const char *store_gap, *host_gap;
+	struct aside_list aside;
 	struct arena mem;
 };
 
@@ -58,5 +60,17 @@ const char *timeline_kind_name(enum timeline_kind kind);
 /* The newest point of that name; or NULL. */
 const struct timeline_point *
 timeline_named(const struct timeline *t, const char *name);
+
+/* What a time means. */
+struct timeline_choice {
+	const struct timeline_point *point;   /* NULL: there is none */
+	const struct timeline_point *skipped; /* a nearer, unusable one */
+	const struct timeline_point *next; /* the first usable one after it */
+};
+
+/* Finds the last usable point up to that time, inclusive. Only its name chooses
+ * a point without a time, or the writes that a failover has lost. */
+struct timeline_choice
+timeline_until(const struct timeline *t, int64_t ms, bool only_backups);
 
 #endif

@@ -1,6 +1,7 @@
 /* The timeline of a VM, by the table beside this file. */
 #include "core/base/mem.h"
 #include "core/restore/timeline.h"
+#include "core/storage/backup.h"
 #include "tests/lib/plantable.h"
 #include "tests/lib/unit.h"
 
@@ -41,6 +42,23 @@ points(const struct plancall *c)
 }
 
 static int
+until(const struct plancall *c)
+{
+	struct timeline_choice choice;
+	struct timeline t;
+
+	timeline_read(&t, c->m, 0, c->line.words[0]);
+	choice = timeline_until(&t, backup_id_ms(c->line.words[1]),
+	    plancall_flag(c, "backups"));
+	buf_printf(c->told, "%s, skipping %s, before %s",
+	    choice.point != NULL ? choice.point->name : "none",
+	    choice.skipped != NULL ? choice.skipped->name : "none",
+	    choice.next != NULL ? choice.next->name : "none");
+	timeline_free(&t);
+	return 0;
+}
+
+static int
 owners(const struct plancall *c)
 {
 	size_t n;
@@ -54,6 +72,7 @@ owners(const struct plancall *c)
 
 static const struct plancommand commands[] = {
 	{ "points", points },
+	{ "until", until },
 	{ "owners", owners },
 	{ NULL },
 };
