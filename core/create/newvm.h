@@ -40,6 +40,7 @@ struct newvm {
 	bool for_test;        /* its disks go when its task ends */
 	bool restores;        /* so no check of the start holds up the disks */
 	bool salvages;        /* the disks of its backup may have gaps */
+	bool is_isolated;     /* a restored copy without NICs or host devices */
 	bool follows_changes; /* its disks may begin as clones of their bases */
 	const struct volume *beside; /* that host is preferred; or NULL */
 	const struct vm *moved;      /* the VM whose place it takes; or NULL */

@@ -15,6 +15,7 @@
 #include "core/restore/base.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
+#include "core/restore/restoretest.h"
 #include "core/storage/backup_repair.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defread.h"
@@ -341,6 +342,8 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 		rc = add_disk(n, x, &d, &x->omitted[i], home, m, err);
 	if (rc == 0)
 		rc = restore_boot_add(n, x, &d, m, err);
+	if (rc == 0 && n->is_isolated)
+		rc = restoretest_confine(&n->text, n->name, err);
 	if (rc == 0) {
 		restore_put_source(&n->task, x);
 		newvm_tell_unmirrored(n, &d);

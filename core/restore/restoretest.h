@@ -32,5 +32,8 @@ void restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
  */
 int restoretest_isolate(struct buf *text, struct buf *args, uint32_t id,
     struct err *err);
+/* Cuts off the VM of that name in the same way, but for good. Its own disks
+ * must be in place already. */
+int restoretest_confine(struct buf *text, const char *name, struct err *err);
 
 #endif

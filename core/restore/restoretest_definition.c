@@ -1,6 +1,6 @@
-/* Writes the definition of the domain that a restore test boots. Only listed
- * settings stay, so no device, socket or file that a later Xen adds can connect
- * the copy to production. */
+/* Writes the definition of the domain that a restore test boots, and that of an
+ * isolated copy. Only listed settings stay, so no device, socket or file that a
+ * later Xen adds can connect the copy to production. */
 #include <stdio.h>
 #include <string.h>
 
@@ -22,6 +22,19 @@ static const char harmless[] =
     "dm_restrict device_model_user bootloader_restrict bootloader_user "
     "seclabel init_seclabel";
 
+/* An isolated copy is a VM, and the operator looks at its screen. */
+static const char lasting[] = "uuid vnc* vfb keymap";
+
+/* Appends statements that unset each setting, unless it is harmless or kept. */
+static void
+put_unsets(struct buf *patch, const struct xlcfg *was, const char *kept)
+{
+	for (size_t i = 0; i < was->n; i++)
+		if (!globs_match(harmless, was->v[i].key) &&
+		    !globs_match(kept, was->v[i].key))
+			xlpatch_text(patch, was->v[i].key, NULL);
+}
+
 static int
 rewrite(struct buf *text, const struct xlcfg *was, enum vm_type type,
     uint32_t id, struct err *err)
@@ -31,9 +44,7 @@ rewrite(struct buf *text, const struct xlcfg *was, enum vm_type type,
 	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	for (size_t i = 0; i < was->n; i++)
-		if (!globs_match(harmless, was->v[i].key))
-			xlpatch_text(&patch, was->v[i].key, NULL);
+	put_unsets(&patch, was, NULL);
 	uuid_format(digits, &uuid);
 	xlpatch_text(&patch, "name", restoretest_name(name, id));
 	xlpatch_text(&patch, "uuid", digits);
@@ -86,13 +97,11 @@ put_network(struct buf *text, struct buf *args, const struct xlcfg *was,
 
 /* Each disk that xl would see, whether or not xendeck understands it. */
 static int
-check_disks(const struct xlcfg *c, struct arena *a, uint32_t id,
+check_disks(const struct xlcfg *c, struct arena *a, const char *name,
     struct err *err)
 {
 	const struct xlcfg_setting *specs = xlcfg_find(c, "disk");
-	char name[RESTORETEST_NAME];
 
-	restoretest_name(name, id);
 	for (size_t i = 0; specs != NULL && i < specs->n; i++) {
 		struct obs_disk d;
 
@@ -107,25 +116,57 @@ check_disks(const struct xlcfg *c, struct arena *a, uint32_t id,
 	return 0;
 }
 
+/* Reads the definition of the copy of that name, and checks its disks. */
+static int
+read_copy(struct xlcfg *was, struct def *d, struct arena *a,
+    const struct buf *text, const char *name, struct err *err)
+{
+	const char *original = arena_strdup(a, text->p);
+
+	def_read(d, a, original, strlen(original));
+	xlcfg_locate(was, a, original, strlen(original));
+	if (was->error != NULL)
+		return err_set(err, ERR_FAILED,
+		    "cannot isolate its definition: %s", was->error);
+	return check_disks(was, a, name, err);
+}
+
 int
 restoretest_isolate(struct buf *text, struct buf *args, uint32_t id,
     struct err *err)
 {
+	char name[RESTORETEST_NAME];
 	struct arena a = { NULL };
-	const char *original = arena_strdup(&a, text->p);
 	struct xlcfg was;
 	struct def d;
-	int rc = -1;
+	int rc = read_copy(&was, &d, &a, text, restoretest_name(name, id), err);
 
-	def_read(&d, &a, original, strlen(original));
-	xlcfg_locate(&was, &a, original, strlen(original));
-	if (was.error != NULL)
-		err_set(err, ERR_FAILED, "cannot isolate its definition: %s",
-		    was.error);
-	else if (check_disks(&was, &a, id, err) == 0)
+	if (rc == 0)
 		rc = rewrite(text, &was, d.type, id, err);
 	if (rc == 0)
 		put_network(text, args, &was, &d);
+	arena_free(&a);
+	return rc;
+}
+
+/* A test moves its NICs into a namespace at its only start. This copy may
+ * reboot, move, or be started with plain xl, so it has none. */
+int
+restoretest_confine(struct buf *text, const char *name, struct err *err)
+{
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
+	struct arena a = { NULL };
+	struct xlcfg was;
+	struct def d;
+	int rc = read_copy(&was, &d, &a, text, name, err);
+
+	if (rc == 0) {
+		put_unsets(&patch, &was, lasting);
+		if (d.type == VM_TYPE_HVM)
+			xlpatch_text(&patch, "serial", "pty");
+		rc = patch.len > 0 ? xlpatch_apply(text, patch.p, err) : 0;
+	}
+	buf_free(&patch);
 	arena_free(&a);
 	return rc;
 }
