@@ -221,6 +221,7 @@ describe(struct alarm *x, const struct finding *f)
 	x->level = f->level;
 	x->unrelated = f->unrelated;
 	x->is_urgent = f->is_urgent;
+	x->seen_ms = f->seen_ms;
 	if (f->gap != NULL) {
 		x->gap = f->gap->gap.kind;
 		x->loss = f->gap->loss;

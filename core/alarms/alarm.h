@@ -45,6 +45,7 @@ enum alarm_kind {
 	ALARM_SNAPSHOT,     /* an old one ties its VM to a host */
 	ALARM_PROTECTION,   /* a VM has lost what was set up for it */
 	ALARM_MAINTENANCE,  /* has lasted for a day */
+	ALARM_SURGE,        /* core/model/surgestate.h */
 	ALARM_NKINDS,
 };
 
@@ -91,6 +92,7 @@ struct alarm {
 	enum vmgap_loss loss;
 	int64_t good_ms;
 	bool of_failover;
+	int64_t seen_ms;      /* of a surge, as in struct surgestate */
 	bool is_urgent;       /* data goes unless somebody acts, at any level */
 	enum alarm_cause cause;
 	char *incident;       /* the ID of CAUSE_INCIDENT; else NULL */
@@ -215,10 +217,12 @@ const struct incident *alarms_incident_of(const struct alarms *a,
  * alarm ends. False when there is nothing to acknowledge. */
 bool alarms_ack(struct alarms *a, uint64_t id, const char *by, struct mono now,
     int64_t wall_ms);
+/* All but surges: acknowledging one gives up its last good backup. */
 size_t alarms_ack_all(struct alarms *a, const char *by, struct mono now,
     int64_t wall_ms);
 /* The incidents of that host, VM or cluster, all for "", or else the alarms of
- * that kind. Writes at least one line to the empty `done`. */
+ * that kind; with "KIND NAME", only those of that subject.
+ * Writes at least one line to the empty `done`. */
 int alarms_ack_named(struct alarms *a, const char *name, const char *by,
     struct buf *done, struct err *err);
 /* Gives an active alarm what an earlier process knew of it: when it began, and

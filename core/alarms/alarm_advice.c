@@ -202,6 +202,8 @@ alarm_remedy(const struct alarms *a, const struct alarm *x,
 		return (struct remedy){ .id = REMEDY_NONE };
 	if (x->gap != GAP_NONE && vm != NULL && for_gap(&r, x, vm, m))
 		return r;
+	if (x->kind == ALARM_SURGE && vm != NULL)
+		return alarm_surge_remedy(x, vm, m);
 	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL && vm != NULL) {
 		autostart_fault_of(&r, m, vm);
 		return r;

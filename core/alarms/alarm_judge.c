@@ -490,6 +490,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 	for (size_t at = 0; (lost = lost_next(m, &at)) != NULL;)
 		judge_lost(a, m, lost);
 	alarms_judge_gaps(a, m);
+	alarms_judge_surges(a, m);
 	alarms_judge_services(a, m);
 	for (size_t i = 0; i < a->nlive; i++)
 		if (a->live[i]->kind == ALARM_VM_MISSING)
@@ -508,6 +509,7 @@ alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 	case ALARM_VM_CRASHED:
 	case ALARM_VM_MISSING:
 	case ALARM_HOST_REFUSED:
+	case ALARM_SURGE:
 	case ALARM_SERVICE: /* its retries were the delay */
 	case ALARM_NKINDS:
 		return 0;

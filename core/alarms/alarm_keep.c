@@ -123,6 +123,17 @@ put_incident_ack(struct alarms *a, const struct alarm *x, int64_t until_ms)
 	put(a, key, until_ms);
 }
 
+/* So is a surge's, which pruning must know of. */
+static void
+put_surge_ack(struct alarms *a, const struct alarm *x, int64_t until_ms)
+{
+	char key[NOTICE_KEY];
+
+	notice_key(key, a->conf, &(struct notice){ NOTICE_SURGE_ACK, x->cluster,
+	    .name = x->name });
+	put(a, key, until_ms);
+}
+
 void
 alarms_keep_ack(struct alarms *a, const struct alarm *x)
 {
@@ -131,6 +142,8 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 	name_of(a, x, acked, what);
 	if (x->kind == ALARM_INCIDENT)
 		put_incident_ack(a, x, x->acked_wall_ms + NOTICE_LASTING_MS);
+	else if (x->kind == ALARM_SURGE)
+		put_surge_ack(a, x, x->seen_ms + NOTICE_LASTING_MS);
 	else
 		put(a, what, x->acked_wall_ms + kept_ms(x->kind));
 	/* That is only news, so nothing else would end it. */
@@ -153,6 +166,8 @@ alarms_keep_unack(struct alarms *a, const struct alarm *x)
 		forget(a, at);
 	if (x->kind == ALARM_INCIDENT)
 		put_incident_ack(a, x, 0);
+	else if (x->kind == ALARM_SURGE)
+		put_surge_ack(a, x, 0);
 	else
 		put(a, what, ALARM_TAKEN_BACK);
 }

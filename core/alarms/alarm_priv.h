@@ -61,6 +61,7 @@ struct finding {
 	const struct vmgap *gap; /* or NULL */
 	bool is_urgent;
 	bool is_off;
+	int64_t seen_ms;
 };
 
 /* Where in live the first of that subject is, or would have to be put. */
@@ -94,6 +95,10 @@ void alarms_judge_incidents(struct alarms *a, const struct model *m);
 /* Whether it is about a stopped VM whose disks will return with its host. */
 bool alarm_can_await_host(const struct alarm *x, const struct model *m);
 void alarms_find_cause(const struct alarms *a, struct alarm *x,
+    const struct model *m);
+/* alarm_surge.c */
+void alarms_judge_surges(struct alarms *a, const struct model *m);
+struct remedy alarm_surge_remedy(const struct alarm *x, const struct vm *vm,
     const struct model *m);
 /* alarm_services.c */
 void alarms_judge_services(struct alarms *a, const struct model *m);

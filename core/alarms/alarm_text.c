@@ -34,6 +34,7 @@ static const struct {
 	[ALARM_STORE] = { "backup-space", "BACKUP SPACE" },
 	[ALARM_REPLICA] = { "replica", "REPLICA" },
 	[ALARM_SNAPSHOT] = { "snapshot", "SNAPSHOT" },
+	[ALARM_SURGE] = { "surge", "SURGE" },
 	[ALARM_MONITORING] = { "monitoring", "MONITORING" },
 	[ALARM_SERVICE] = { "service", "SERVICE" },
 };
@@ -148,6 +149,7 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 	case ALARM_REPLICA:
 	case ALARM_VM_DOWN:
 	case ALARM_SNAPSHOT:
+	case ALARM_SURGE:
 	case ALARM_PROTECTION:
 		snprintf(out, size, "%s: %s", x->name, why);
 		return;

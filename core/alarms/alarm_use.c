@@ -7,6 +7,7 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 /* --- What is told ------------------------------------------------------------ */
 
@@ -304,7 +305,8 @@ alarms_ack_all(struct alarms *a, const char *by, struct mono now,
 	size_t n = 0;
 
 	for (size_t i = a->nlive; i-- > 0;)
-		if (a->live[i]->state == ALARM_ACTIVE && !a->live[i]->acked) {
+		if (a->live[i]->state == ALARM_ACTIVE && !a->live[i]->acked &&
+		    a->live[i]->kind != ALARM_SURGE) {
 			ack(a, i, by, now, wall_ms);
 			n++;
 		}
@@ -317,11 +319,23 @@ is_incident_of(const struct incident *i, const char *name)
 	return name[0] == '\0' || strcmp(i->subject, name) == 0;
 }
 
+/* The subject is NAME, CLUSTER/NAME, or "" for any. */
+static bool
+is_about(const struct alarms *a, const struct alarm *x, const char *subject)
+{
+	const char *rest = str_after(subject, a->conf->clusters[x->cluster].name);
+
+	return subject[0] == '\0' || str_same(subject, x->name) ||
+	    (str_begins(rest, "/") && str_same(rest + 1, x->name));
+}
+
 int
 alarms_ack_named(struct alarms *a, const char *name, const char *by,
     struct buf *done, struct err *err)
 {
-	enum alarm_kind kind = alarm_kind_named(name, strlen(name));
+	size_t len = strcspn(name, " ");
+	enum alarm_kind kind = alarm_kind_named(name, len);
+	const char *subject = name + len + strspn(name + len, " ");
 	bool known = name[0] == '\0';
 	char text[INCIDENT_TEXT];
 
@@ -335,13 +349,18 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 		const struct incident *of = alarms_incident_of(a, x);
 
 		/* A repeat renews it, for an alarm that has become urgent since. */
-		if (x->state != ALARM_ACTIVE ||
+		if (x->state != ALARM_ACTIVE || (x->kind == ALARM_SURGE && !x->on) ||
 		    (x->acked && (name[0] == '\0' || alarm_is_past(x))) ||
 		    x->kind != (known ? ALARM_INCIDENT : kind) ||
+		    (!known && !is_about(a, x, subject)) ||
 		    (known && (of == NULL || !is_incident_of(of, name))))
 			continue;
 		alarm_sentence(x, text, sizeof text);
-		buf_printf(done, "Acknowledged: %s.\n", text);
+		if (x->kind == ALARM_SURGE)
+			buf_printf(done, "Acknowledged the surge of %s. Pruning "
+			    "may now delete backup %s.\n", x->name, x->item);
+		else
+			buf_printf(done, "Acknowledged: %s.\n", text);
 		ack(a, i, by, a->now, a->wall_ms);
 	}
 	if (done->len == 0)

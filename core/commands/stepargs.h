@@ -110,6 +110,7 @@ struct backup_args {
 	struct step_texts pool_folders; /* of the pools that nobody declared */
 	struct step_texts hosts_off; /* proven so when the step was planned */
 	const char *keep, *owner; /* for pruning: borg's options, and a UUID */
+	int64_t held_s, acked_s, reverted_s; /* as in struct surge_news */
 	const char *note, *stage;
 	bool release;
 	struct step_optional newest_left_ms;

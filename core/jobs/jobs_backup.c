@@ -13,6 +13,7 @@
 #include "core/model/lost.h"
 #include "core/model/noticekind.h"
 #include "core/model/replication.h"
+#include "core/model/surgestate.h"
 
 /* The NOTICE_BACKUP of the step's VM and store, dated at the job's start. */
 static struct notice
@@ -242,6 +243,9 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 
 	if (n.cluster >= model_conf(m)->nclusters)
 		return;
+	if (s->surge != NULL)
+		surgestate_put(m, n.cluster, STEP_NAME(vm, args, vm), s->surge,
+		    job->made_ms, to);
 	if (put_findings(n, s, m, to))
 		return;
 	STEP_NAME(value, args, backup.records);

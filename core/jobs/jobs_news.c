@@ -77,6 +77,8 @@ take_ended(struct jobs_at *a, const struct run_news *n, struct mono now)
 	    a->r->said.verdict[0] != '\0' ? a->r->said.verdict : NULL);
 	x_replace(&a->s->store,
 	    a->r->said.store[0] != '\0' ? a->r->said.store : NULL);
+	x_replace(&a->s->surge,
+	    a->r->said.surge[0] != '\0' ? a->r->said.surge : NULL);
 	x_replace(&a->s->warning,
 	    a->r->said.warning[0] != '\0' ? a->r->said.warning : NULL);
 	if (a->n->job->adopted)

@@ -84,7 +84,10 @@ enum notice_kind {
 	NOTICE_REWOUND,  /* of a VM: "restore" or "rollback", its last one */
 	NOTICE_VERIFIED, /* of a host: its devices are its own; see below */
 	NOTICE_SAVED, /* of a VM: the file that its last stop has saved it to */
-	NOTICE_MOVING, /* of "HOST/VM": a move fills it, in that boot */
+	NOTICE_MOVING,    /* of "HOST/VM": a move fills it, in that boot */
+	NOTICE_SURGE,     /* of a VM: core/model/surgestate.h */
+	NOTICE_SURGE_ACK, /* likewise */
+	NOTICE_PARKED, /* of a deleted VM's backups: see jobs_name.c */
 	NOTICE_KINDS,
 };
 

@@ -53,6 +53,10 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_UNLINKED] = { "unlinked", ABOUT_VM, LASTING, ENDS_WITH_VM },
 	[NOTICE_REWOUND] = { "rewound", ABOUT_VM, LASTING, FOLLOWS_VM,
 	    .shared = true },
+	[NOTICE_SURGE] = { "surge", ABOUT_VM, LASTING, ENDS_WITH_VM,
+	    .shared = true },
+	[NOTICE_SURGE_ACK] = { "surge-ack", ABOUT_VM, LASTING, FOLLOWS_VM,
+	    .shared = true },
 	[NOTICE_RAN] = { "ran", ABOUT_VM, LASTING, FOLLOWS_VM },
 	[NOTICE_STARTED] = { "started", ABOUT_VM, LASTING, ENDS_WITH_VM,
 	    .verbatim = true },
@@ -123,6 +127,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_STORE] = { "store", ABOUT_OTHER, LASTING, .shared = true },
 	[NOTICE_STORE_ROOM] = { "store-room", ABOUT_OTHER, LASTING,
 	    .shared = true },
+	[NOTICE_PARKED] = { "parked", ABOUT_OTHER },
 	[NOTICE_FULL] = { "full", ABOUT_OTHER, .shared = true },
 	[NOTICE_DECIDED] = { "decided", ABOUT_OTHER, NOTICE_DECIDED_MS },
 };

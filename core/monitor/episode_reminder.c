@@ -74,14 +74,15 @@ episode_note_ack(const struct escalation *e, struct episode *p,
 	episode_record(e, p);
 }
 
-/* Of the alarms about one unreachable host, only host-down is repeated. */
+/* Of the alarms about one unreachable host, only host-down is repeated. A surge
+ * is sent once: its backup stays kept, and the weekly report lists it. */
 bool
 episode_repeats(const struct escalation *e, const struct episode *p,
     const struct alarm *x)
 {
 	const struct host *lost = alarm_lost_host(x, e->model);
 
-	if (!x->on || x->silenced ||
+	if (!x->on || x->silenced || x->kind == ALARM_SURGE ||
 	    (ack_ms(e, x) != 0 && !episode_outgrows_ack(e, p, x)))
 		return false;
 	if (lost != NULL && x->kind != ALARM_HOST_DOWN &&

@@ -18,7 +18,8 @@ static bool
 only_informs(enum alarm_kind kind)
 {
 	return kind == ALARM_INCIDENT || kind == ALARM_VM_DOWN ||
-	    kind == ALARM_PROTECTION || kind == ALARM_MAINTENANCE;
+	    kind == ALARM_PROTECTION || kind == ALARM_MAINTENANCE ||
+	    kind == ALARM_SURGE;
 }
 
 static bool
@@ -165,7 +166,8 @@ send_update(const struct escalation *e, struct episode *p,
 }
 
 /* Likewise. An incident's all-clear is enough for a reader of mails, but a
- * program may wait for the end of each alarm that it has had. */
+ * program may wait for the end of each alarm that it has had. A surge ends only
+ * because somebody has acknowledged it. */
 static void
 send_end(const struct escalation *e, struct episode *p, const char *event,
     bool has_all_clear)
@@ -174,7 +176,8 @@ send_end(const struct escalation *e, struct episode *p, const char *event,
 
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
-		bool is_needless = has_all_clear && r->type == REACT_MAIL &&
+		bool is_needless = (has_all_clear || p->kind == ALARM_SURGE) &&
+		    r->type == REACT_MAIL &&
 		    episode_audience(r) == AUDIENCE_INCIDENTS;
 
 		if (r->type == REACT_SCRIPT && p->ended_for_scripts)

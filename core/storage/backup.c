@@ -22,6 +22,7 @@
 #include "core/model/hostoff.h"
 #include "core/model/notice.h"
 #include "core/model/storestate.h"
+#include "core/model/surgestate.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
@@ -351,6 +352,17 @@ has_past(const struct vm *vm, const char *store, const struct model *m)
 }
 
 static void
+put_surge_news(struct buf *args, uint32_t cluster, const char *vm,
+    const struct model *m)
+{
+	const struct surge_news news = surgestate_news(m, cluster, vm);
+
+	STEP_PUT(args, .backup.held_s = news.held_s,
+	    .backup.acked_s = news.acked_s,
+	    .backup.reverted_s = news.reverted_s);
+}
+
+static void
 add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
     const struct model *m)
 {
@@ -371,6 +383,7 @@ add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
 		hostsetup_get(model_setup(m, t->host), "boot", vm->name),
 	    .backup.has_past = has_past(vm, store, m),
 	    .backup.off = vm->ncopies == 0);
+	put_surge_news(args, vm->cluster, vm->name, m);
 	storenews_put_all(args, vm->cluster, store, m);
 	buf_free(&rules);
 }
@@ -412,6 +425,7 @@ put_retention(struct buf *args, struct backup_set s, const struct model *m)
 	char keep[KEEP_TEXT];
 
 	put_owner(args, s, m);
+	put_surge_news(args, s.cluster, s.vm, m);
 	STEP_PUT(args, .backup.keep = keep_of(keep, s, m));
 }
 
@@ -530,6 +544,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	STEP_PUT(&t.args, .backup.records = "failure",
 	    .backup.latest_ms = how->latest_ms, .backup.can_wait = how->upkeep);
 	put_owner(&t.args, s, m);
+	put_surge_news(&t.args, s.cluster, s.vm, m);
 	for (size_t i = 0; i < stores->n; i++) {
 		struct backup_set each = s;
 

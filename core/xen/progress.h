@@ -16,6 +16,7 @@ enum {
 #define PROGRESS_VERDICT "xendeck-verdict:"
 #define PROGRESS_WARNING "xendeck-warning:"
 #define PROGRESS_STORE "xendeck-store:"
+#define PROGRESS_SURGE "xendeck-surge:"
 
 struct progress {
 	int pm;         /* per mille of this round; -1: unknown */
@@ -29,6 +30,7 @@ struct progress {
 	char verdict[PROGRESS_LINE]; /* as NOTICE_VERDICT stores it; or "" */
 	char warning[PROGRESS_LINE]; /* why a whole backup needs an alarm; or "" */
 	char store[PROGRESS_LINE]; /* core/model/storestate.h; or "" */
+	char surge[PROGRESS_LINE]; /* core/model/surgestate.h; or "" */
 	char line[PROGRESS_LINE];
 	size_t nline;
 	char words[PROGRESS_WORDS + 1]; /* whole lines of clean text */

@@ -49,7 +49,8 @@ take_remote(void *arg, const struct span *span)
 		alarms_heard(s->alarms, &r, loop_now(), loop_wall_ms());
 	}
 	if (notice_from_span(&n, model_conf(s->model), span) &&
-	    (!s->acks_only || n.kind == NOTICE_INCIDENT_ACK))
+	    (!s->acks_only || n.kind == NOTICE_INCIDENT_ACK ||
+		n.kind == NOTICE_SURGE_ACK))
 		notice_apply(s->model, &n);
 	take_local(arg, span);
 }

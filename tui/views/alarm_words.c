@@ -58,6 +58,8 @@ static const char *const meanings[ALARM_NKINDS] = {
 	[ALARM_PROTECTION] = "It would not survive all that it was set up for.",
 	[ALARM_MAINTENANCE] = "No VM can fail over to it.",
 	[ALARM_SNAPSHOT] = "The snapshot ties the VM to its host.",
+	[ALARM_SURGE] = "Ransomware looks like this, and so does an upgrade. "
+	    "Acknowledging it lets pruning delete the last backup from before.",
 	[ALARM_REPLICA] = "A failover would lose more than planned.",
 	[ALARM_VM_NAME] = "Commands that use the name may hit the wrong VM. "
 	    "Rename one of them.",

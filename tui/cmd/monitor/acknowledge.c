@@ -9,13 +9,17 @@
 static int
 run_in(struct session *s, const struct verb_call *call)
 {
-	const char *name = call->args.n > 0 ? call->args.v[0] : "";
 	struct buf out = BUF_INIT(BUF_UNLIMITED);
+	char name[ALARM_RECORD];
 	struct alarms *a = verb_alarms_now(s);
 	struct err err = { 0 };
 	struct work *w = NULL;
 	struct alarm_record r;
 
+	snprintf(name, sizeof name, "%s%s%s",
+	    call->args.n > 0 ? call->args.v[0] : "",
+	    call->args.n > 1 ? " " : "",
+	    call->args.n > 1 ? call->args.v[1] : "");
 	if (wiring_is_with_guard(&s->conf, &err) != 0 ||
 	    (w = work_open(s, s->reads_journal, NULL, &err)) == NULL)
 		goto out;
@@ -40,13 +44,17 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_acknowledge = {
 	.name = "acknowledge",
-	.args = "[NAME]",
+	.args = "[NAME [VM]]",
 	.help = "acknowledge incidents, so that they are no longer shown",
-	.details = "NAME limits it to the incidents of one host, VM or "
-		   "cluster. If NAME is a kind of alarm, such as "
-		   "job-unfinished, those alarms send no more reminders.",
+	.details =
+	    "NAME limits it to the incidents of one host, VM or "
+	    "cluster. If NAME is a kind of alarm, such as "
+	    "job-unfinished, those alarms send no more reminders. "
+	    "VM limits that to one VM. Acknowledging a surge lets pruning "
+	    "delete the last backup from before it.",
 	.examples = "acknowledge\n"
-		    "acknowledge job-unfinished",
+		    "acknowledge job-unfinished\n"
+		    "acknowledge surge db1",
 	.run = run,
 	.subjects = FOR_CLUSTER,
 	.rare = true,

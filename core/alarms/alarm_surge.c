@@ -1,0 +1,75 @@
+/* The alarm of a surge. Its item is the last good backup. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <time.h>
+
+#include "core/alarms/alarm_priv.h"
+#include "core/base/units.h"
+#include "core/base/window.h"
+#include "core/model/surgestate.h"
+
+static const char *
+describe(char out[REMEDY_TEXT], const struct surgestate *s, const struct vm *vm,
+    const struct model *m)
+{
+	const struct remedy accept = { REMEDY_ACCEPT_SURGE, .vm = vm };
+	window_ahead *ahead = model_conf(m)->ahead_s;
+	time_t local =
+	    s->held_s + (ahead != NULL ? ahead(s->held_s * 1000) : 0);
+	struct tm tm = { 0 };
+	char when[40], size[UNITS_TEXT], command[REMEDY_TEXT];
+	char what[80] = "far more than usual";
+
+	gmtime_r(&local, &tm);
+	strftime(when, sizeof when, "%a %F %H:%M", &tm);
+	if (s->kb > 0)
+		snprintf(what, sizeof what, "%" PRId64 " %% of its data (%s)",
+		    s->percent, units_text_kb(size, s->kb));
+	snprintf(out, REMEDY_TEXT,
+	    "%s changed since the backup of %s, which is kept. If that was "
+	    "intended, release it with: xendeck %.300s",
+	    what, when, remedy_command(command, &accept, m));
+	return out;
+}
+
+void
+alarms_judge_surges(struct alarms *a, const struct model *m)
+{
+	const struct uuid any = { { 0 } };
+
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_SURGE, n)) != NULL;) {
+		const struct vm *vm =
+		    model_find_vm(m, n->cluster, &any, n->name);
+		char why[REMEDY_TEXT];
+		struct surgestate s;
+		uint32_t host;
+
+		if (vm == NULL || !surgestate_of(&s, m, n->cluster, n->name))
+			continue;
+		host = vm->host < model_nhosts(m) ? vm->host : vm->def_host;
+		if (host < model_nhosts(m))
+			alarms_note(a,
+			    &(struct finding){ ALARM_SURGE, TRUTH_YES,
+				NOTE_WARNING, model_host(m, host), vm,
+				describe(why, &s, vm, m), .item = s.id,
+				.since = a->now, .value = -1, .limit = -1,
+				.is_urgent = true, .unrelated = true,
+				.seen_ms = s.seen_ms });
+	}
+}
+
+struct remedy
+alarm_surge_remedy(const struct alarm *x, const struct vm *vm,
+    const struct model *m)
+{
+	const struct notice *n =
+	    notice_find(m, NOTICE_REWOUND, vm->cluster, vm->name);
+	struct surgestate s;
+	bool is_back = n != NULL &&
+	    surgestate_of(&s, m, vm->cluster, vm->name) &&
+	    notice_at_ms(n) > s.held_s * 1000;
+
+	return (struct remedy){ is_back ? REMEDY_ACCEPT_SURGE : REMEDY_REWIND,
+		vm, .item = x->item };
+}

@@ -1,0 +1,87 @@
+/* Reads and writes the journal's notices about a VM's surge. */
+#include "core/model/surgestate.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/ranges.h"
+
+/* When that notice began; 0 if there is none. */
+static int64_t
+seconds_of(const struct model *m, enum notice_kind kind, uint32_t cluster,
+    const char *vm)
+{
+	const struct notice *n = notice_find(m, kind, cluster, vm);
+
+	return n != NULL ? notice_at_ms(n) / 1000 : 0;
+}
+
+/* Whether the report is well formed, and not acknowledged. */
+static bool
+is_open(struct surgestate *s, const char *report, const struct model *m,
+    uint32_t cluster, const char *vm)
+{
+	const int64_t latest_s = INT64_C(1) << 40;
+	size_t n = strspn(report, "0123456789TZ");
+	const char *at;
+
+	*s = (struct surgestate){ .held_s = 0 };
+	if (n == 0 || n >= sizeof s->id || report[n] != ' ')
+		return false;
+	memcpy(s->id, report, n);
+	at = ranges_number(&s->held_s, report + n + 1, ' ');
+	at = ranges_number(&s->percent, ranges_number(&s->kb, at, ' '), '\0');
+	return at != NULL && s->held_s < latest_s &&
+	    !surge_is_acked(s->held_s,
+		seconds_of(m, NOTICE_SURGE_ACK, cluster, vm),
+		model_wall_ms(m) / 1000);
+}
+
+bool
+surgestate_of(struct surgestate *s, const struct model *m, uint32_t cluster,
+    const char *vm)
+{
+	const struct notice *n = notice_find(m, NOTICE_SURGE, cluster, vm);
+
+	if (n == NULL || !is_open(s, n->text, m, cluster, vm))
+		return false;
+	s->seen_ms = notice_at_ms(n);
+	return true;
+}
+
+struct surge_news
+surgestate_news(const struct model *m, uint32_t cluster, const char *vm)
+{
+	int64_t rewound_s = seconds_of(m, NOTICE_REWOUND, cluster, vm);
+	int64_t promoted_s = seconds_of(m, NOTICE_PROMOTED, cluster, vm);
+	struct surgestate s;
+
+	return (struct surge_news){
+		.held_s = surgestate_of(&s, m, cluster, vm) ? s.held_s : 0,
+		.acked_s = seconds_of(m, NOTICE_SURGE_ACK, cluster, vm),
+		.reverted_s = rewound_s > promoted_s ? rewound_s : promoted_s,
+	};
+}
+
+/* The date is later than every reported point, whatever the clock says, so that
+ * one acknowledgement covers them all. */
+void
+surgestate_put(const struct model *m, uint32_t cluster, const char *vm,
+    const char *report, int64_t made_ms, const struct notice_sink *to)
+{
+	struct surgestate now, first;
+	char text[NOTICE_TEXT];
+
+	if (!is_open(&now, report, m, cluster, vm))
+		return;
+	if (made_ms < (now.held_s + 1) * 1000)
+		made_ms = (now.held_s + 1) * 1000;
+	if (surgestate_of(&first, m, cluster, vm)) {
+		report = notice_find(m, NOTICE_SURGE, cluster, vm)->text;
+		made_ms = first.seen_ms > made_ms ? first.seen_ms : made_ms;
+	}
+	snprintf(text, sizeof text, "%s", report);
+	to->put(to->arg,
+	    &(struct notice){
+		NOTICE_SURGE, cluster, vm, text, made_ms + NOTICE_LASTING_MS });
+}

@@ -1,0 +1,165 @@
+/* A surge is one mail, and its alarm lasts until somebody acknowledges it. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/model/surgestate.h"
+#include "tests/lib/incidentrig.h"
+#include "tests/lib/unit.h"
+
+static struct incidentrig r;
+
+enum { HOUR_S = 3600 };
+
+static void
+apply(void *arg, const struct notice *n)
+{
+	(void)arg;
+	notice_apply(r.w.model, n);
+}
+
+static void
+pass_hours(int hours)
+{
+	for (int i = 0; i < hours; i++) {
+		r.w.wall_ms += (HOUR_S - 2) * INT64_C(1000);
+		incidentrig_pass(&r, 2);
+	}
+}
+
+static int64_t
+now_s(void)
+{
+	return r.w.wall_ms / 1000;
+}
+
+/* A backup that begins now holds that point. */
+static void
+report(const char *vm, const char *id, int64_t held_s)
+{
+	char text[80];
+
+	snprintf(text, sizeof text, "%s %" PRId64 " 146800640 70", id, held_s);
+	surgestate_put(r.w.model, 0, vm, text, r.w.wall_ms,
+	    &(struct notice_sink){ apply, NULL });
+	pass_hours(1);
+}
+
+static void
+write_records(void)
+{
+	struct alarm_record record;
+	struct notice n;
+
+	while (alarms_take_record(r.alarms, &record))
+		if (notice_read(&n, &r.w.conf, record.what, record.until_ms,
+			"ops"))
+			apply(NULL, &n);
+	pass_hours(1);
+}
+
+static void
+acknowledge(const char *name)
+{
+	struct buf done = BUF_INIT(BUF_UNLIMITED);
+
+	alarms_ack_named(r.alarms, name, "ops", &done, NULL);
+	buf_free(&done);
+	write_records();
+}
+
+static int64_t
+held_of(const char *vm)
+{
+	return surgestate_news(r.w.model, 0, vm).held_s;
+}
+
+static void
+expect_mail(const char *text)
+{
+	if (strstr(r.mails.p, text) == NULL)
+		fail_msg("no \"%s\" in:\n%s", text, r.mails.p);
+}
+
+static int
+set_up(void **state)
+{
+	(void)state;
+	incidentrig_open(&r);
+	pass_hours(2);
+	return 0;
+}
+
+static int
+tear_down(void **state)
+{
+	(void)state;
+	incidentrig_close(&r);
+	return 0;
+}
+
+static void
+it_is_one_mail(void **state)
+{
+	const int64_t held_s = now_s() - HOUR_S;
+
+	(void)state;
+	report("db", "1T1Z", held_s);
+	assert_int_equal(r.nmails, 1);
+	expect_mail("db: 70 % of its data (140G) changed since the backup of");
+	expect_mail("xendeck rewind db --to 1T1Z");
+	expect_mail("xendeck acknowledge surge db");
+
+	report("db", "1T2Z", held_s + 60); /* from another store */
+	incidentrig_restart(&r, 0);
+	pass_hours(30);
+	incidentrig_restart(&r, 1);
+	pass_hours(30);
+	assert_int_equal(held_of("db"), held_s);
+	assert_int_equal(alarms_count(r.alarms).active, 1);
+
+	acknowledge("surge db");
+	report("db", "1T2Z", held_s + 60); /* its job had begun already */
+	incidentrig_pass(&r, 60);
+	assert_int_equal(held_of("db"), 0);
+	assert_int_equal(alarms_count(r.alarms).active, 0);
+	assert_int_equal(r.nmails, 1);
+
+	report("db", "1T3Z", now_s() - HOUR_S);
+	assert_int_equal(r.nmails, 2);
+	expect_mail("xendeck rewind db --to 1T3Z");
+}
+
+static void
+only_its_own_acknowledgement_releases_it(void **state)
+{
+	const int64_t held_s = now_s() - HOUR_S;
+
+	(void)state;
+	report("db", "1T1Z", held_s);
+	report("web", "1T1Z", held_s);
+	acknowledge("");
+	acknowledge("db");
+	acknowledge("backup");
+	alarms_ack_all(r.alarms, "ops", r.w.now, r.w.wall_ms);
+	write_records();
+	acknowledge("surge web");
+	assert_int_equal(held_of("db"), held_s);
+	assert_int_equal(held_of("web"), 0);
+	acknowledge("surge");
+	assert_int_equal(held_of("db"), 0);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(it_is_one_mail, set_up,
+		    tear_down),
+		cmocka_unit_test_setup_teardown(
+		    only_its_own_acknowledgement_releases_it, set_up,
+		    tear_down),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
