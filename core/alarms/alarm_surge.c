@@ -9,26 +9,22 @@
 #include "core/model/surgestate.h"
 
 static const char *
-describe(char out[REMEDY_TEXT], const struct surgestate *s, const struct vm *vm,
+describe(char out[NOTICE_TEXT], const struct surgestate *s,
     const struct model *m)
 {
-	const struct remedy accept = { REMEDY_ACCEPT_SURGE, .vm = vm };
 	window_ahead *ahead = model_conf(m)->ahead_s;
 	time_t local =
 	    s->held_s + (ahead != NULL ? ahead(s->held_s * 1000) : 0);
+	char when[40], size[UNITS_TEXT], what[80] = "far more than usual";
 	struct tm tm = { 0 };
-	char when[40], size[UNITS_TEXT], command[REMEDY_TEXT];
-	char what[80] = "far more than usual";
 
 	gmtime_r(&local, &tm);
 	strftime(when, sizeof when, "%a %F %H:%M", &tm);
 	if (s->kb > 0)
 		snprintf(what, sizeof what, "%" PRId64 " %% of its data (%s)",
 		    s->percent, units_text_kb(size, s->kb));
-	snprintf(out, REMEDY_TEXT,
-	    "%s changed since the backup of %s, which is kept. If that was "
-	    "intended, release it with: xendeck %.300s",
-	    what, when, remedy_command(command, &accept, m));
+	snprintf(out, NOTICE_TEXT,
+	    "%s changed after the backup of %s, which is now kept", what, when);
 	return out;
 }
 
@@ -41,7 +37,7 @@ alarms_judge_surges(struct alarms *a, const struct model *m)
 	     (n = notice_next(m, NOTICE_SURGE, n)) != NULL;) {
 		const struct vm *vm =
 		    model_find_vm(m, n->cluster, &any, n->name);
-		char why[REMEDY_TEXT];
+		char why[NOTICE_TEXT];
 		struct surgestate s;
 		uint32_t host;
 
@@ -52,7 +48,7 @@ alarms_judge_surges(struct alarms *a, const struct model *m)
 			alarms_note(a,
 			    &(struct finding){ ALARM_SURGE, TRUTH_YES,
 				NOTE_WARNING, model_host(m, host), vm,
-				describe(why, &s, vm, m), .item = s.id,
+				describe(why, &s, m), .item = s.id,
 				.since = a->now, .value = -1, .limit = -1,
 				.is_urgent = true, .unrelated = true,
 				.seen_ms = s.seen_ms });

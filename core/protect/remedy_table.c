@@ -159,8 +159,11 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_RESTORE_COPY] = { REMEDY_IS_MANUAL, .words = "",
 	    .note = "If that host is lost, run: xendeck backup restore %V --as "
 		    "NAME" },
-	[REMEDY_REWIND] = { REMEDY_IS_MANUAL, .words = "backup restore %V --backup %I --stop",
-	    .note = "If ransomware or a mistake has changed %V, go back" },
+	[REMEDY_REWIND] = { REMEDY_IS_MANUAL,
+	    .words = "backup restore %V --backup %I --stop",
+	    .note = "If the change was intended, release that backup with: "
+		    "xendeck acknowledge surge %Q. If it was ransomware or a "
+		    "mistake, go back" },
 	[REMEDY_ACCEPT_SURGE] = { REMEDY_IS_MANUAL,
 	    .words = "acknowledge surge %Q",
 	    .note = "Check that the data of %V is good again" },

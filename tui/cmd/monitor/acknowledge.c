@@ -44,7 +44,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_acknowledge = {
 	.name = "acknowledge",
-	.args = "[NAME [VM]]",
+	.args = "[NAME] [VM]",
 	.help = "acknowledge incidents, so that they are no longer shown",
 	.details =
 	    "NAME limits it to the incidents of one host, VM or "
