@@ -61,6 +61,8 @@ zfs_is_one_pool() { # PATH...
 # no line break in a name.
 zfs_snapshot_together() {
 	need zfs zfsutils-linux
+	zfs_unique=
+	case ${2##*/} in snap.*) zfs_unique=.$(date +%s).$$ ;; esac # a promotion fails if a name is there twice
 	each_pair zfs_name_snapshot "$@" | xargs -d '\n' zfs snapshot || exit 1
 	cloned=yes
 	each_pair zfs_clone "$@"
@@ -69,7 +71,7 @@ zfs_snapshot_together() {
 }
 
 zfs_await_clone() { await_device "$2"; }
-zfs_name_snapshot() { printf '%s@%s\n' "${1#/dev/zvol/}" "${2##*/}"; }
+zfs_name_snapshot() { printf '%s@%s\n' "${1#/dev/zvol/}" "${2##*/}${zfs_unique:-}"; }
 
 # The deferred destroy removes the snapshot together with its clone. A mark gets no
 # partitions, in which dom0 might find and open the guest's own volumes.

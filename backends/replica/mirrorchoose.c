@@ -3,9 +3,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/pool/diskvols.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/mirrorside.h"
 #include "core/base/str.h"
+#include "core/base/utc.h"
+#include "core/model/asidename.h"
 #include "core/pools/pool.h"
 
 enum { LABELS = 100, UUID_DIGITS = 16 };
@@ -89,38 +92,60 @@ name_kept(char kept[DISK_PATH_MAX], struct taskrun *t, const char *path,
 	return lv;
 }
 
-/* How many of the disks have a volume with that label; or -1. */
+/* How many volumes beside the disks have that label, with any time; or -1. */
 static int
 count_kept(struct taskrun *t, const char *label, struct err *err)
 {
 	char kept[DISK_PATH_MAX];
-	struct look v;
+	struct asidename name;
+	struct diskvols s;
 	int n = 0;
 
 	for (size_t i = 0; i < t->args.disks.n; i++) {
-		if (name_kept(kept, t, t->args.disks.v[i], label, err) ==
-			NULL ||
-		    volume_look(&v, t, t->args.peer, kept, "raw", err) != 0)
+		const char *answer;
+
+		if (name_kept(kept, t, t->args.disks.v[i], label, err) == NULL)
 			return -1;
-		n += v.present;
+		answer =
+		    hostcall(t, t->args.peer, TOOL_ARGV("names", kept), err);
+		if (diskvols_parse(&s, t, t->args.peer, kept, answer, err) != 0)
+			return -1;
+		for (const char *const *w = hostcall_words(t, answer);
+		     *w != NULL; w++)
+			n += asidename_read(&name, *w) &&
+			    asidename_is_called(&name, label);
 	}
 	return n;
 }
 
+/* The ".TIME" that ends the step's label. That of an earlier release has none.
+ */
+static const char *
+time_of(const struct taskrun *t)
+{
+	const char *dot = strrchr(t->args.move.label, '.');
+
+	return dot != NULL && utc_parse_ms(dot + 1) >= 0 ? dot : "";
+}
+
+/* Without the time. The plan may have had no listing to number it by. */
 static const char *
 free_label(struct taskrun *t, struct err *err)
 {
-	const char *label = t->args.move.label;
+	const char *first = taskrun_text(t, "%.*s",
+	    (int)(strlen(t->args.move.label) - strlen(time_of(t))),
+	    t->args.move.label);
+	const char *label = first;
 
 	for (int i = 2; i < LABELS; i++) {
 		int n = count_kept(t, label, err);
 
 		if (n <= 0)
 			return n == 0 ? label : NULL;
-		label = taskrun_text(t, "%s%d", t->args.move.label, i);
+		label = taskrun_text(t, "%s%d", first, i);
 	}
 	err_set(err, ERR_FAILED, "%s keeps too many volumes as %s; purge some",
-	    t->args.peer, t->args.move.label);
+	    t->args.peer, first);
 	return NULL;
 }
 
@@ -238,7 +263,8 @@ mirrorchoose_step_discard(struct taskrun *t, struct err *err)
 	int rc = label != NULL ? 0 : -1;
 
 	for (size_t i = 0; rc == 0 && i < disks->n; i++)
-		rc = keep(t, disks->v[i], label, err);
+		rc = keep(t, disks->v[i],
+		    taskrun_text(t, "%s%s", label, time_of(t)), err);
 	for (size_t i = 0; rc == 0 && i < disks->n; i++)
 		rc = discard(t, disks->v[i], err);
 	if (rc == 0)

@@ -10,6 +10,7 @@
 #include "core/model/unread.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
+#include "core/storage/aside.h"
 #include "core/storage/trash.h"
 
 static struct remedy
@@ -42,9 +43,19 @@ check_set_aside(struct doctor *d, const struct volume *v)
 	const char *name = marks_is_kind(v->name, "deleted") ?
 	    pool_aside_label(label, v) :
 	    v->name;
+	const struct vm *vm = aside_owner(v, d->m);
+	struct asidename n;
 
-	doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name), name,
-	    "%s is set aside.", name);
+	if (vm != NULL && asidename_read(&n, v->name))
+		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name),
+		    name,
+		    "%s is set aside. It is %s before a %s, and `xendeck "
+		    "rewind %s --to %s` goes back to it.",
+		    name, vm->name, aside_cause_name(n.cause), vm->name,
+		    n.label);
+	else
+		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name),
+		    name, "%s is set aside.", name);
 }
 
 static bool

@@ -9,7 +9,7 @@
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
-#include "core/pools/diskmove.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/keep.h"
 #include "core/protect/drbdside.h"
 
@@ -92,10 +92,12 @@ add_disks(struct choice *c, struct err *err)
 static void
 add_discard(struct choice *c, struct buf *told)
 {
-	char label[DISKMOVE_LABEL];
+	const struct asidelabel kept =
+	    asidelabel_of(c->vm, ASIDE_FAILOVER, c->m);
+	const char *label = kept.name;
 
-	snprintf(label, sizeof label, "%.48s-lost", c->vm->name);
-	STEP_PUT(&c->task.args, .peer = c->loser->name, .move.label = label);
+	STEP_PUT(&c->task.args, .peer = c->loser->name,
+	    .move.label = kept.timed);
 	task_step(&c->task, TASK_FINISH, TASKSTEP_MIRROR_DISCARD,
 	    "keep the disks on %s as %s, then discard their changes",
 	    c->loser->name, label);

@@ -1,17 +1,19 @@
 /* Reads and writes the names of disks that are set aside. */
 #include "core/model/asidename.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/hash.h"
 #include "core/base/str.h"
+#include "core/base/utc.h"
 
 #define DIGITS "0123456789"
 #define NAME_CHARS                                                             \
 	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ" DIGITS "_.-"
 
-enum { HASH_LENGTH = sizeof "_1a2b" - 1, TOKEN_LENGTH = 8 };
+enum { HASH_LENGTH = sizeof "_1a2b3c4d" - 1, TOKEN_LENGTH = 8 };
 
 static const char *const words[ASIDE_CAUSES] = {
 	[ASIDE_RESTORE] = "-replaced",
@@ -19,13 +21,6 @@ static const char *const words[ASIDE_CAUSES] = {
 	[ASIDE_REWIND] = "-rewound",
 	[ASIDE_FAILOVER] = "-lost",
 };
-
-static bool
-is_time(const char *s)
-{
-	return strspn(s, DIGITS) == 8 && s[8] == 'T' &&
-	    strspn(s + 9, DIGITS) == 6 && s[15] == 'Z';
-}
 
 /* The length of VM in a label of that length; 0 if it has another form. */
 static size_t
@@ -70,7 +65,7 @@ asidename_read(struct asidename *n, const char *name)
 		return read_replaced(n, name, (size_t)(end - name));
 	length = (size_t)(end - label);
 	if (length > ASIDENAME_TIME && end[-ASIDENAME_TIME] == '.' &&
-	    is_time(end - ASIDENAME_TIME + 1)) {
+	    utc_parse_ms(end - ASIDENAME_TIME + 1) >= 0) {
 		memcpy(n->time, end - ASIDENAME_TIME + 1, ASIDENAME_TIME - 1);
 		length -= ASIDENAME_TIME;
 	}
@@ -87,6 +82,7 @@ asidename_read(struct asidename *n, const char *name)
 static void
 put_vm(char out[ASIDENAME_VM + 1], const char *vm, size_t length)
 {
+	uint64_t hash;
 	size_t n;
 
 	snprintf(out, ASIDENAME_VM + 1, "%s", vm);
@@ -95,9 +91,10 @@ put_vm(char out[ASIDENAME_VM + 1], const char *vm, size_t length)
 		    (s == out && *s == '.'))
 			*s = '_';
 	n = strlen(out);
+	hash = hash_more(HASH_START, out, n);
 	if (length < n && length > HASH_LENGTH)
-		snprintf(out + length - HASH_LENGTH, HASH_LENGTH + 1, "_%04x",
-		    (unsigned)(hash_more(HASH_START, out, n) >> 24 & 0xffff));
+		snprintf(out + length - HASH_LENGTH, HASH_LENGTH + 1,
+		    "_%08" PRIx32, (uint32_t)(hash ^ hash >> 32));
 }
 
 bool
@@ -121,6 +118,25 @@ asidename_is_called(const struct asidename *n, const char *label)
 		return strcmp(label, n->label) == 0;
 	snprintf(vm, sizeof vm, "%.*s", (int)(all - k), label);
 	return asidename_is_for(n, vm);
+}
+
+bool
+asidename_is_volume(const char *name, const char *typed)
+{
+	const size_t folder = (size_t)(str_base_name(name) - name);
+	struct asidename own;
+	const char *label, *end;
+	char cut[ASIDENAME_LABEL];
+
+	if (strcmp(name, typed) == 0)
+		return true;
+	if (!asidename_read(&own, name + folder) || own.time[0] == '\0' ||
+	    strncmp(name, typed, folder) != 0 ||
+	    (label = str_after(typed + folder, "deleted.")) == NULL ||
+	    (end = strstr(label, "..")) == NULL)
+		return false;
+	snprintf(cut, sizeof cut, "%.*s", (int)(end - label), label);
+	return asidename_is_called(&own, cut) && strcmp(end + 2, own.disk) == 0;
 }
 
 size_t

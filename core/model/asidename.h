@@ -43,6 +43,10 @@ bool asidename_is_for(const struct asidename *n, const char *vm);
 /* Whether that is its label, or would be if VM were not cut. */
 bool asidename_is_called(const struct asidename *n, const char *label);
 
+/* Whether `typed` is that volume's name, or the one that it would have without
+ * its TIME, as scripts for 0.4.0 know it. Both may be paths. */
+bool asidename_is_volume(const char *name, const char *typed);
+
 /* Writes a label, whose VM counts at most `room` in asidename_length. */
 void asidename_label(char out[ASIDENAME_LABEL], const char *vm, size_t room,
     enum aside_cause cause, unsigned number);

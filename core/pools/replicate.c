@@ -16,6 +16,7 @@
 #include "core/model/libvirt.h"
 #include "core/model/pacemaker.h"
 #include "core/model/unread.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
@@ -411,10 +412,11 @@ static void
 add_demotion(struct plan *p, const struct round *r)
 {
 	const struct vm *vm = r->h.vm;
-	char label[DISKMOVE_LABEL], path[DISK_PATH_MAX];
+	const struct asidelabel kept = asidelabel_of(vm, ASIDE_FAILOVER, r->m);
+	const char *label = kept.name;
+	char path[DISK_PATH_MAX];
 	struct task t;
 
-	diskmove_label(label, r->m, vm->name, "lost");
 	task_init(&t, p, model_conf(r->m), r->h.to);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);
@@ -423,7 +425,7 @@ add_demotion(struct plan *p, const struct round *r)
 	for (size_t i = 0; i < r->noutdated; i++) {
 		const struct volume *v = r->outdated[i];
 
-		pool_aside_path(path, v->path, "deleted", label);
+		pool_aside_path(path, v->path, "deleted", kept.timed);
 		STEP_PUT(&t.args,
 		    .replica.outdated =
 			ONE_ITEM(outdated_disk, v->path, v->id, path));

@@ -342,12 +342,31 @@ check_sides(const struct model *m, const struct volume *v, struct err *err)
 }
 
 static int
+add_rename_step(struct task *t, enum task_phase phase, const struct volume *v,
+    const char *to, const struct model *m, struct err *err)
+{
+	struct task_step *s;
+
+	if (unfinished_check_path(m, v->path, err) != 0 ||
+	    check_sides(m, v, err) != 0 ||
+	    dependants_check(m, v, DEPENDANTS_BY_NAME, err) != 0)
+		return -1;
+	s = task_step(t, phase, TASKSTEP_RENAME, "rename %s to %s", v->path,
+	    str_base_name(to));
+	s->host = v->host;
+	STEP_PUT(&s->args, .path = v->path, .to = to, .volume.back = v->path,
+	    .id = v->id, .volume.shared = pool_of_volume(m, v) == NULL);
+	task_recovery(t, TASK_THEN_SETTLE);
+	task_recovery(t, TASK_THEN_CLEAN);
+	return 0;
+}
+
+static int
 add_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err)
 {
 	const struct volume *taken = pool_volume(m, v->host, to);
 	char label[DISK_PATH_MAX];
-	struct task_step *s;
 
 	if (taken != NULL && marks_is_kind(taken->name, "deleted"))
 		return err_set(err, ERR_REFUSED,
@@ -356,17 +375,8 @@ add_rename(struct task *t, struct buf *listed, const struct volume *v,
 	if (taken != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s already exists; purge or rename it first", to);
-	if (unfinished_check_path(m, v->path, err) != 0 ||
-	    check_sides(m, v, err) != 0 ||
-	    dependants_check(m, v, DEPENDANTS_BY_NAME, err) != 0)
+	if (add_rename_step(t, TASK_ASIDE, v, to, m, err) != 0)
 		return -1;
-	s = task_step(t, TASK_ASIDE, TASKSTEP_RENAME, "rename %s to %s",
-	    v->path, str_base_name(to));
-	s->host = v->host;
-	STEP_PUT(&s->args, .path = v->path, .to = to, .volume.back = v->path,
-	    .id = v->id, .volume.shared = pool_of_volume(m, v) == NULL);
-	task_recovery(t, TASK_THEN_SETTLE);
-	task_recovery(t, TASK_THEN_CLEAN);
 	if (listed != NULL)
 		buf_printf(listed, "\n  %s on %s", v->path,
 		    model_host(m, v->host)->name);
@@ -391,6 +401,20 @@ volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
 			return -1;
 	}
 	return add_rename(t, listed, v, to, m, err);
+}
+
+int
+volplan_set_aside(struct task *t, const struct volume *v, const char *to,
+    const struct model *m, struct err *err)
+{
+	return add_rename(t, NULL, v, to, m, err);
+}
+
+int
+volplan_put_in_place(struct task *t, const struct volume *v, const char *to,
+    const struct model *m, struct err *err)
+{
+	return add_rename_step(t, TASK_SWITCH, v, to, m, err);
 }
 
 int

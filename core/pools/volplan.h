@@ -44,6 +44,12 @@ int volplan_allocate(char scratch[DISK_PATH_MAX], struct task *t,
 /* Its snapshots follow it. `listed`, unless NULL, gets each path. */
 int volplan_rename(struct task *t, struct buf *listed, const struct volume *v,
     const char *to, const struct model *m, struct err *err);
+/* The two halves of an exchange, each without the volume's snapshots. The
+ * second runs after all of the first, and `to` must be free by then. */
+int volplan_set_aside(struct task *t, const struct volume *v, const char *to,
+    const struct model *m, struct err *err);
+int volplan_put_in_place(struct task *t, const struct volume *v, const char *to,
+    const struct model *m, struct err *err);
 /* A step that changes it in place; the caller adds further arguments. */
 struct buf *volplan_change(struct task *t, const struct volume *v,
     enum taskstep_id id, const char *verb);

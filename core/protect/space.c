@@ -13,6 +13,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
+#include "core/model/asidename.h"
 #include "core/model/mentions.h"
 #include "core/model/thinhealth.h"
 #include "core/protect/remedy.h"
@@ -196,7 +197,7 @@ purge_name(struct arena *mem, const struct volume *v)
 
 	if (!globs_match("deleted.*..*", v->name))
 		return v->name;
-	return arena_strndup(mem, label, (size_t)(strstr(label, "..") - label));
+	return arena_strndup(mem, label, asidename_label_length(v->name));
 }
 
 /* Its kb is 0 if the volume must stay. The next round or backup would only

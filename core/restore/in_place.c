@@ -10,6 +10,7 @@
 #include "core/base/str.h"
 #include "core/commands/unfinished.h"
 #include "core/model/mirror.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
@@ -18,6 +19,7 @@
 #include "core/restore/base.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
+#include "core/storage/aside_boot.h"
 #include "core/storage/trash.h"
 #include "core/xen/defread.h"
 
@@ -158,7 +160,10 @@ clear_place(struct task *t, const struct replacement *r,
 	if ((other = vmdisk_user(m, r->old, how->vm)) != NULL)
 		return vmdisk_refuse_twin(other, r->path, err);
 	if (how->destroyed == NULL) {
-		pool_aside_path(aside, r->path, "replaced", how->label);
+		const struct asidelabel label =
+		    asidelabel_of(how->vm, ASIDE_RESTORE, m);
+
+		pool_aside_path(aside, r->path, "deleted", label.timed);
 		return volplan_rename(t, NULL, r->old, aside, m, err);
 	}
 	if (pool_access(r->fresh.pool) != POOL_DIRECT)
@@ -407,6 +412,8 @@ restore_over(struct plan *p, const struct restore_over *how,
 	buf_puts(&text, d->text);
 	if (rc == 0 && how->vdev == NULL)
 		rc = restore_boot_supply(&t, &text, d, x, m, err);
+	if (rc == 0 && how->destroyed == NULL)
+		rc = aside_boot_keep(&text, d, vm, host, ASIDE_RESTORE, m, err);
 	last = task_add(p, &t, "restore %s from backup %s", vm->name,
 	    restore_label(source, x, m));
 	if (rc == 0 && strcmp(text.p, d->text) != 0) {

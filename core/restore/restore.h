@@ -38,9 +38,9 @@ int restore_prepare(struct newvm *n, const struct manifest *x,
 
 struct restore_over {
 	const struct vm *vm;
-	const char *vdev;  /* only that disk; or NULL */
-	const char *label; /* under which the old volumes are set aside */
-	/* Unless NULL, they are destroyed first instead, and listed here. */
+	const char *vdev; /* only that disk; or NULL */
+	/* The old volumes are set aside. Unless this is NULL, they are
+	 * destroyed first instead, and listed here. */
 	struct buf *destroyed;
 	bool is_whole; /* all data comes from the store, and none from a base */
 };

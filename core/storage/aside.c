@@ -10,10 +10,11 @@
 #include "core/base/mem.h"
 #include "core/base/natural.h"
 #include "core/base/str.h"
+#include "core/base/utc.h"
 #include "core/model/copyindex.h"
 #include "core/model/defdiff.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/vmdisk.h"
-#include "core/storage/backup.h"
 
 struct search {
 	struct aside_list *list;
@@ -141,7 +142,7 @@ point_for(const struct search *s, const struct asidename *n, const char *vdev)
 	*p = (struct aside_point){ .name = arena_strdup(&l->mem, n->label),
 		.time = arena_strdup(&l->mem, n->time),
 		.cause = n->cause,
-		.ms = backup_id_ms(n->time),
+		.ms = utc_parse_ms(n->time),
 		.host = s->home,
 		.disks =
 		    arena_array(&l->mem, s->def->ndisks, sizeof *p->disks) };
@@ -205,17 +206,17 @@ add_disk(const struct search *s, const struct obs_disk *d)
 static void
 ask_journal(const struct search *s, struct aside_point *p)
 {
-	const bool is_lost = p->cause == ASIDE_FAILOVER;
 	const struct notice *n =
-	    notice_find(s->m, is_lost ? NOTICE_PROMOTED : NOTICE_REWOUND,
-		s->vm->cluster, s->vm->name);
+	    notice_find(s->m, NOTICE_REWOUND, s->vm->cluster, s->vm->name);
 
-	if (p->ms >= 0 || n == NULL)
+	if (p->ms >= 0)
 		return;
 	for (size_t i = 0; i < s->list->n; i++)
 		if (&s->list->v[i] != p && s->list->v[i].cause == p->cause)
 			return;
-	if (is_lost || strcmp(n->text, aside_cause_name(p->cause)) == 0)
+	if (p->cause == ASIDE_FAILOVER)
+		p->ms = asidelabel_failover_ms(s->vm, s->m);
+	else if (n != NULL && strcmp(n->text, aside_cause_name(p->cause)) == 0)
 		p->ms = notice_at_ms(n);
 }
 

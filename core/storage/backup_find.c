@@ -3,48 +3,14 @@
 #include <string.h>
 
 #include "core/base/suggest.h"
+#include "core/base/utc.h"
 #include "core/model/backupname.h"
 #include "core/storage/backup.h"
-
-static int
-number_at(const char *digits, size_t n)
-{
-	int value = 0;
-
-	for (size_t i = 0; i < n; i++)
-		value = value * 10 + (digits[i] - '0');
-	return value;
-}
-
-static int64_t
-leap_days_until(int year)
-{
-	return year / 4 - year / 100 + year / 400;
-}
 
 int64_t
 backup_id_ms(const char *id)
 {
-	static const int before[] = { 0, 31, 59, 90, 120, 151, 181, 212, 243,
-		273, 304, 334 };
-	static const char digits[] = "0123456789";
-	int year, month;
-	int64_t days, minutes;
-
-	if (strspn(id, digits) != 8 || id[8] != 'T' ||
-	    strspn(id + 9, digits) != 6 || id[15] != 'Z')
-		return -1;
-	year = number_at(id, 4);
-	month = number_at(id + 4, 2);
-	if (year < 1970 || month < 1 || month > 12)
-		return -1;
-	days = (year - 1970) * INT64_C(365) +
-	    leap_days_until(month > 2 ? year : year - 1) -
-	    leap_days_until(1969) + before[month - 1] + number_at(id + 6, 2) -
-	    1;
-	minutes =
-	    (days * 24 + number_at(id + 9, 2)) * 60 + number_at(id + 11, 2);
-	return (minutes * 60 + number_at(id + 13, 2)) * 1000;
+	return utc_parse_ms(id);
 }
 
 /* What a deleted VM has left is NAME..1 once its name is taken. */

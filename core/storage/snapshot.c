@@ -5,7 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/base/suggest.h"
+#include "core/model/defdiff.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
@@ -147,24 +150,83 @@ goes_by_clone(const struct model *m, const struct volume *v,
 	    trash_holds(origin);
 }
 
-static const char *
-undone_label(char out[DISKMOVE_LABEL], const struct model *m,
-    const struct volume *v)
+/* How a volume goes back. The first three need no space for its present
+ * content, and the last loses that. */
+enum way {
+	BY_MIRROR, /* the differences are written through it */
+	BY_CLONE,  /* a clone of the snapshot takes its place */
+	BY_RENAME, /* the snapshot itself does */
+	BY_MERGE_AFTER_COPY,
+	BY_MERGE,
+};
+
+/* Whether the pool can take a copy of each of the VM's disks there that has
+ * such a snapshot. A part of them would be no state of the VM. */
+static bool
+has_room_for_copies(const struct model *m, const struct vm *vm,
+    const struct volume *v, const struct volume *snapshot)
 {
+	const struct pool *p = pool_of_volume(m, v);
+	const struct def *d = def_of_vm(m, vm, v->host);
+	char label[DISK_PATH_MAX];
+	int64_t kb = v->kb;
+
+	pool_aside_label(label, snapshot);
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++) {
+		const struct volume *o = vmdisk_is_own(&d->disks[i]) ?
+		    vmdisk_volume(m, v->host, &d->disks[i], NULL) :
+		    NULL;
+
+		if (o != NULL && o != v && pool_of_volume(m, o) == p &&
+		    snapshot_find(m, o, label) != NULL)
+			kb += o->kb;
+	}
+	return kb <= pool_test_room_kb(p);
+}
+
+/* Only a VM can return to what is kept, so no other volume gets more than its
+ * pool keeps anyway. */
+static enum way
+way_of(const struct model *m, const struct volume *v,
+    const struct volume *snapshot)
+{
+	const struct pool *p = pool_of_volume(m, v);
 	const struct vm *vm = vmdisk_user(m, v, NULL);
 
-	diskmove_label(out, m, vm != NULL ? vm->name : v->name, "undone");
-	return out;
+	if (v->backing != NULL)
+		return BY_MIRROR;
+	if (goes_by_clone(m, v, snapshot))
+		return BY_CLONE;
+	if (vm == NULL || p == NULL || pool_access(p) != POOL_DIRECT)
+		return BY_MERGE;
+	if (pool_has_files(p) || p->kind->driver->needs_newest)
+		return BY_RENAME;
+	return has_room_for_copies(m, vm, v, snapshot) ? BY_MERGE_AFTER_COPY :
+							 BY_MERGE;
+}
+
+static struct asidelabel
+undone_label(const struct model *m, const struct volume *v)
+{
+	const struct vm *vm = vmdisk_user(m, v, NULL);
+	char own[DISKMOVE_LABEL];
+	struct asidelabel label;
+
+	if (vm != NULL)
+		return asidelabel_of(vm, ASIDE_ROLLBACK, m);
+	diskmove_label(own, m, v->name, "undone");
+	snprintf(label.name, sizeof label.name, "%.71s", own);
+	snprintf(label.timed, sizeof label.timed, "%s", label.name);
+	return label;
 }
 
 /* A thin pool lists the difference of any two volumes, so its marks stay. On
  * ZFS, a purge would give them an origin with other content. */
-static int
-replace_by_clone(struct task *t, const struct volume *v,
-    const struct volume *snapshot, const struct model *m, struct err *err)
+void
+snapshot_note_successor(struct task *t, const struct volume *v,
+    const struct model *m)
 {
 	const struct vm *vm = vmdisk_user(m, v, NULL);
-	char label[DISKMOVE_LABEL];
 
 	if (vm != NULL && copyindex_on(m, vm, v->host) != NULL) {
 		struct buf *args = volplan_change(t, v, TASKSTEP_COPY_VOLUME,
@@ -172,10 +234,47 @@ replace_by_clone(struct task *t, const struct volume *v,
 
 		copies_put_uuid(args, m, vm);
 	}
-	if (!pool_of_volume(m, v)->kind->rollback_orphans)
+	if (!pool_of_snapshots(m, v)->kind->rollback_orphans)
 		marks_drop(t, v, m);
-	return volplan_replace(t, v, snapshot, undone_label(label, m, v), m,
-	    err);
+}
+
+static int
+replace_by_snapshot(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const char *label, const struct model *m,
+    struct err *err)
+{
+	char aside[DISK_PATH_MAX];
+
+	pool_aside_path(aside, v->path, "deleted", label);
+	if (volplan_set_aside(t, v, aside, m, err) != 0)
+		return -1;
+	return volplan_put_in_place(t, snapshot, v->path, m, err);
+}
+
+/* No VM has used the copy, so the way back leaves it to be removed. */
+static int
+keep_copy(struct task *t, const struct volume *v, const char *label,
+    const struct model *m, struct err *err)
+{
+	const struct new_volume copy = { .pool = pool_of_volume(m, v),
+		.path = v->path,
+		.format = "raw",
+		.kb = v->kb,
+		.from = v,
+		.from_format = "raw",
+		.clone = true };
+	char scratch[DISK_PATH_MAX], aside[DISK_PATH_MAX];
+	struct task_step *s;
+
+	if (volplan_fill(scratch, t, &copy, m, err) != 0)
+		return -1;
+	pool_aside_path(aside, v->path, "deleted", label);
+	s = task_step(t, TASK_SWITCH, TASKSTEP_RENAME, "keep the copy as %s",
+	    str_base_name(aside));
+	STEP_PUT(&s->args, .path = scratch, .to = aside,
+	    .volume.back = scratch);
+	task_recovery(t, TASK_THEN_SETTLE);
+	return 0;
 }
 
 /* A label can be used again while the host with its snapshot is away. */
@@ -197,18 +296,18 @@ check_unique(const struct model *m, const struct volume *v,
 
 /* It runs on the snapshot's host, and needs no peer: see
  * backends/pool/drbd_rollback.c. */
-static int
-write_through_mirror(struct task *t, const struct volume *v,
-    const struct volume *snapshot, const struct model *m, struct err *err)
+int
+snapshot_write_through(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const char *label, const struct model *m,
+    struct err *err)
 {
 	const struct volume *side = pool_volume(m, snapshot->host, v->path);
-	char label[DISKMOVE_LABEL], base[DISK_PATH_MAX], kept[DISK_PATH_MAX];
+	char base[DISK_PATH_MAX], kept[DISK_PATH_MAX];
 
 	if (check_unique(m, v, snapshot, err) != 0 ||
 	    vmdisk_check_side(m, side, err) != 0)
 		return -1;
-	pool_aside_path(kept, pool_snapshot_base(base, side), "deleted",
-	    undone_label(label, m, v));
+	pool_aside_path(kept, pool_snapshot_base(base, side), "deleted", label);
 	STEP_PUT(volplan_change(t, side, TASKSTEP_SNAPSHOT,
 		     "keep the present content of"),
 	    .to = kept);
@@ -220,14 +319,14 @@ write_through_mirror(struct task *t, const struct volume *v,
 	return pool_check_space(pool_of_volume(m, v), 0, err);
 }
 
-void
-snapshot_check_newest(struct task *t, const struct volume *v,
-    const struct volume *snapshot, const struct model *m)
+/* A newer snapshot stops ZFS, also one of another tool. */
+static void
+check_newest(struct task *t, const struct volume *v,
+    const struct volume *snapshot)
 {
 	struct task_step *check;
 
-	if (!pooldriver_of(v->path)->needs_newest ||
-	    goes_by_clone(m, v, snapshot))
+	if (!pooldriver_of(v->path)->needs_newest)
 		return;
 	check = task_step(t, TASK_PREPARE, TASKSTEP_SNAPSHOT_CHECK,
 	    "check that %s is the newest snapshot", snapshot->name);
@@ -240,6 +339,9 @@ int
 snapshot_roll_back(struct task *t, const struct volume *v,
     const struct volume *snapshot, const struct model *m, struct err *err)
 {
+	const enum way way = way_of(m, v, snapshot);
+	const struct asidelabel label = undone_label(m, v);
+
 	if (snapshot_has_overflowed(m, snapshot))
 		return err_set(err, ERR_REFUSED,
 		    "the snapshot %s has overflowed, so LVM cannot roll back "
@@ -253,11 +355,19 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 	    pool_permit(t, m, pool_of_snapshots(m, v), POOL_ALTERS, err) != 0)
 		return -1;
 	task_share(t, &(struct stepargs){ .rewinds = "rollback" });
-	if (v->backing != NULL)
-		return write_through_mirror(t, v, snapshot, m, err);
-	if (goes_by_clone(m, v, snapshot))
-		return replace_by_clone(t, v, snapshot, m, err);
-	snapshot_check_newest(t, v, snapshot, m);
+	if (way == BY_MIRROR)
+		return snapshot_write_through(t, v, snapshot, label.timed, m,
+		    err);
+	if (way == BY_CLONE || way == BY_RENAME) {
+		snapshot_note_successor(t, v, m);
+		return (way == BY_CLONE ? volplan_replace :
+					  replace_by_snapshot)(t, v, snapshot,
+		    label.timed, m, err);
+	}
+	if (way == BY_MERGE_AFTER_COPY &&
+	    keep_copy(t, v, label.timed, m, err) != 0)
+		return -1;
+	check_newest(t, v, snapshot);
 	marks_drop(t, v, m); /* ZFS rolls back only to its newest snapshot */
 	STEP_PUT(volplan_change(t, v, TASKSTEP_ROLLBACK, "roll back"),
 	    .volume.snapshot = snapshot->path);
@@ -268,15 +378,43 @@ const char *
 snapshot_rollback_cost(char out[SNAPSHOT_COST], const struct model *m,
     const struct volume *v, const struct volume *snapshot)
 {
-	char label[DISKMOVE_LABEL];
+	static const char *const effects[] = {
+		[BY_MIRROR] = "The snapshots stay. The present content is kept",
+		[BY_CLONE] = "The snapshots stay. The present content is kept",
+		[BY_RENAME] = "The snapshot is used up. The present content is "
+			      "kept",
+		[BY_MERGE_AFTER_COPY] =
+		    "The snapshot is used up. The whole disk is copied first, "
+		    "and that copy is kept",
+	};
+	const enum way way = way_of(m, v, snapshot);
+	const struct asidelabel label = undone_label(m, v);
 
-	if (v->backing == NULL && !goes_by_clone(m, v, snapshot))
+	if (way == BY_MERGE)
 		return "all changes since the snapshot are lost, and the "
 		       "snapshot is used up.";
 	snprintf(out, SNAPSHOT_COST,
-	    "all changes since the snapshot are undone. The snapshots stay. "
-	    "The present content is kept until: xendeck purge %s",
-	    undone_label(label, m, v));
+	    "all changes since the snapshot are undone. %s until: xendeck "
+	    "purge %s",
+	    effects[way], label.name);
+	return out;
+}
+
+const char *
+snapshot_rollback_loss(char out[SNAPSHOT_COST], const struct model *m,
+    const struct volume *v, const struct volume *snapshot)
+{
+	const struct pool *p = pool_of_volume(m, v);
+
+	if (way_of(m, v, snapshot) != BY_MERGE)
+		return NULL;
+	if (p != NULL && pool_access(p) == POOL_DIRECT)
+		snprintf(out, SNAPSHOT_COST,
+		    "pool %.100s lacks the space to keep the present disks",
+		    p->name);
+	else
+		snprintf(out, SNAPSHOT_COST, "%s cannot keep the present disks",
+		    pooldriver_of(v->path)->title);
 	return out;
 }
 

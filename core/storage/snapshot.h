@@ -34,14 +34,26 @@ const char *
 snapshot_rollback_cost(char out[SNAPSHOT_COST], const struct model *m,
     const struct volume *v, const struct volume *snapshot);
 
+/* Why that rollback of a VM's disk cannot keep its present content, in `out`;
+ * NULL if it can. */
+const char *
+snapshot_rollback_loss(char out[SNAPSHOT_COST], const struct model *m,
+    const struct volume *v, const struct volume *snapshot);
+
+/* The parts of a rollback that serve any return to earlier content. */
+
+/* Gives a mirror the content of a thin volume below one of its sides, and keeps
+ * its present content under that label. */
+int snapshot_write_through(struct task *t, const struct volume *v,
+    const struct volume *snapshot, const char *label, const struct model *m,
+    struct err *err);
+/* Updates the record and the marks of a volume whose name goes to another. */
+void snapshot_note_successor(struct task *t, const struct volume *v,
+    const struct model *m);
+
 /* Adds the step that snapshots a running VM's disks at one instant, with the
  * hooks of its backup rule. The task's arguments name the VM as `vm`, and each
  * disk and its snapshot as `snap_of` and `snap`. */
 void snapshot_add_live(struct task *t, const struct vm *vm);
-
-/* Adds a step that fails if a newer snapshot would stop that rollback, also one
- * of another tool. Only ZFS needs it. */
-void snapshot_check_newest(struct task *t, const struct volume *v,
-    const struct volume *snapshot, const struct model *m);
 
 #endif

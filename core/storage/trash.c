@@ -22,6 +22,7 @@
 #include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
+#include "core/storage/aside.h"
 #include "core/storage/storenews.h"
 
 /* Observers ignore a definition with this suffix. */
@@ -280,7 +281,11 @@ static const char *
 name_before(const struct volume *v, const char *label)
 {
 	char prefix[DISK_PATH_MAX];
+	struct asidename n;
 
+	if (asidename_read(&n, v->name) && n.time[0] != '\0' &&
+	    asidename_is_called(&n, label))
+		return n.disk;
 	pool_aside_path(prefix, "/", "deleted", label);
 	return strncmp(v->name - 1, prefix, strlen(prefix)) == 0 ?
 	    v->name - 1 + strlen(prefix) :
@@ -325,6 +330,30 @@ owner_in(const char *label, const char *word)
 	    0;
 }
 
+/* Whether the label is that of an earlier state, and not of a deleted VM. */
+static bool
+is_earlier_state(const char *label)
+{
+	return owner_in(label, "moved") > 0 || owner_in(label, "lost") > 0 ||
+	    owner_in(label, "undone") > 0 || owner_in(label, "replaced") > 0 ||
+	    owner_in(label, "rewound") > 0;
+}
+
+/* -1 if a VM can return to the volume, which is what the operator wants. */
+static int
+check_not_point(const struct volume *v, const struct model *m, struct err *err)
+{
+	const struct vm *vm = aside_owner(v, m);
+	struct asidename n;
+
+	if (vm == NULL || !asidename_read(&n, v->name))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s is an earlier state of %s. To go back to it, run: xendeck "
+	    "rewind %s --to %s",
+	    n.label, vm->name, vm->name, n.label);
+}
+
 /* The outdated disks would get a definition again, and the names that a
  * failover to this host needs. */
 static int
@@ -341,13 +370,17 @@ check_not_lost(const struct volume *v, const char *path, const struct model *m,
 		return err_set(err, ERR_REFUSED,
 		    "%s is the outdated copy of %s, and must not start again. "
 		    "To read its disks, copy them: see xendeck volume clone "
-		    "--help",
-		    label, owner);
+		    "--help. To go back to it, run: xendeck rewind %s --to %s",
+		    label, owner, owner, label);
+	if ((pool_disk_at(m, v->host, path) != NULL ||
+		marks_check_path(m, v->host, path, NULL, NULL) != 0) &&
+	    check_not_point(v, m, err) != 0)
+		return -1;
 	if (marks_check_path(m, v->host, path, NULL, &why) != 0)
 		return err_set(err, ERR_REFUSED,
 		    "%s. To read %s, copy it: see xendeck volume clone --help",
 		    why.msg, v->name);
-	if (owner_in(label, "moved") > 0 || owner_in(label, "undone") > 0)
+	if (is_earlier_state(label) && n == 0)
 		return 0;
 	return snapaway_check_orphans(m, v->host, path, err);
 }
@@ -519,37 +552,61 @@ trash_remove(struct task *t, struct buf *listed, const struct volume *v,
 	return rc;
 }
 
+/* Whether the volume's former place is free, and that deleted VM had a disk of
+ * its name: beside it, or else on any host of the cluster. */
+static bool
+was_disk_of(const struct volume *v, const char *vm, bool beside,
+    const struct model *m)
+{
+	const char *name = strstr(v->name, "..") + 2;
+	const size_t n = (size_t)(v->name - v->path);
+	char path[DISK_PATH_MAX];
+
+	snprintf(path, sizeof path, "%.*s%s", (int)n, v->path, name);
+	if (is_earlier_state(vm) || pool_volume(m, v->host, path) != NULL)
+		return false;
+	FOR_EACH_KIN (o, inventory_of(m), beside ? v->host : MODEL_NONE, name)
+		if (model_host(m, o->host)->cluster ==
+			model_host(m, v->host)->cluster &&
+		    (!beside || strncmp(o->path, v->path, n) == 0) &&
+		    str_same(name_before(o, vm), name))
+			return true;
+	return false;
+}
+
 /* Whether a move, a failover, a rollback or a restore set it aside for that
- * deleted VM. */
+ * deleted VM. The label may have a name that the VM had before a rename. */
 static bool
 is_remnant(const struct volume *v, const char *vm, const struct model *m)
 {
-	const struct inventory *inv = inventory_of(m);
-	const char *name = strstr(v->name, "..") + 2;
-	char label[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	char label[DISK_PATH_MAX];
 	size_t n = owner_in(pool_aside_label(label, v), "lost");
+	struct asidename own;
 
+	if (asidename_read(&own, v->name) && own.time[0] != '\0') {
+		label[own.vm_length] = '\0';
+		return (asidename_is_for(&own, vm) ||
+			   (was_disk_of(v, vm, true, m) &&
+			       !was_disk_of(v, label, true, m))) &&
+		    aside_owner(v, m) == NULL;
+	}
+	if (fnmatch("replaced.*", v->name, 0) == 0)
+		return was_disk_of(v, vm, false, m);
 	if (n == 0)
 		n = owner_in(label, "moved");
 	if (n == 0)
 		n = owner_in(label, "undone");
-	if (fnmatch("replaced.*", v->name, 0) != 0)
-		return n == strlen(vm) && strncmp(label, vm, n) == 0;
-	if (owner_in(vm, "lost") > 0 || owner_in(vm, "moved") > 0 ||
-	    owner_in(vm, "undone") > 0)
-		return false;
-	snprintf(path, sizeof path, "%.*s%s", (int)(v->name - v->path), v->path,
-	    name);
-	for (const struct volume *o = inv->volumes;
-	     pool_volume(m, v->host, path) == NULL &&
-	     o < inv->volumes + inv->nvolumes;
-	     o++)
-		if (model_host(m, o->host)->cluster ==
-			model_host(m, v->host)->cluster &&
-		    name_before(o, vm) != NULL &&
-		    strcmp(name_before(o, vm), name) == 0)
-			return true;
-	return false;
+	return n == strlen(vm) && strncmp(label, vm, n) == 0;
+}
+
+/* By its whole name, with or without a time, or by that of its point. */
+static bool
+is_named(const struct volume *v, const char *label)
+{
+	struct asidename n;
+
+	return asidename_is_volume(v->name, label) ||
+	    (asidename_read(&n, v->name) && strcmp(n.label, label) == 0);
 }
 
 static bool
@@ -559,7 +616,7 @@ is_meant(const struct volume *v, const char *label, bool undelete,
 	if (label == NULL || name_before(v, label) != NULL)
 		return true;
 	return !undelete &&
-	    (strcmp(v->name, label) == 0 ||
+	    (is_named(v, label) ||
 		(vmdisk_existing(m, model_host(m, v->host)->cluster, label) ==
 			NULL &&
 		    is_remnant(v, label, m)));
@@ -658,6 +715,7 @@ static int
 plan_all(struct plan *p, struct buf *listed, const char *cluster,
     const char *label, bool undelete, const struct model *m, struct err *err)
 {
+	const struct inventory *inv = inventory_of(m);
 	const struct conf *conf = model_conf(m);
 
 	if (cluster != NULL &&
@@ -676,6 +734,10 @@ plan_all(struct plan *p, struct buf *listed, const char *cluster,
 			    "--cluster",
 			    label);
 	}
+	for (size_t i = 0; undelete && p->n == 0 && i < inv->nvolumes; i++)
+		if (is_named(&inv->volumes[i], label) &&
+		    check_not_point(&inv->volumes[i], m, err) != 0)
+			return -1;
 	if (p->n == 0 && label != NULL) {
 		err_set(err, ERR_FAILED, "nothing called '%s' was set aside",
 		    label);
@@ -697,8 +759,7 @@ trash_recover(struct plan *p, struct buf *listed, const char *cluster,
 		return 0;
 	recovered = (uint32_t)p->n - 1;
 	storenews_undelete(p, recovered, p->steps->req.cluster, label, m);
-	if (owner_in(label, "moved") == 0 && owner_in(label, "lost") == 0 &&
-	    owner_in(label, "undone") == 0)
+	if (!is_earlier_state(label))
 		autostart_undelete(p, recovered, m, p->steps->req.cluster,
 		    label);
 	return 0;

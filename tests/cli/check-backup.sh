@@ -47,7 +47,7 @@ lacks alpha/etc/copy.cfg "db-root|$(grep uuid "$tmp/alpha/etc/db.cfg")"
 rm "$tmp"/{raw,alpha/etc}/copy*
 deck 0 c backup restore db --backup "${ids[0]}" --yes
 cmp "$tmp/first" "$tmp/raw/db-root.img" || fail 'not restored'
-cmp "$tmp/second" "$tmp"/raw/replaced.* || unsafe 'the old disk is lost'
+cmp "$tmp/second" "$tmp"/raw/deleted.*-replaced.* || unsafe 'the old disk is lost'
 deck 0 c purge --all --yes
 deck 0 c backup extract db --to "$tmp/image"
 cmp "$tmp/second" "$tmp/image" || fail 'the image differs'

@@ -65,9 +65,14 @@ says err 'type = "zfs"; location = "tank"'
 thin_hosts=alpha configure 'pools = ( { type = "zfs"; location = "tank"; } );'
 deck 0 c snapshot zed before --yes
 at alpha zfs snapshot tank/zed@hourly
-deck 1 c snapshot rollback zed before --stop --yes
-says err 'tank/zed@hourly'
-never_stopped zed
-at alpha zfs destroy tank/zed@hourly
 deck 0 c snapshot rollback zed before --stop --yes
+at alpha 'zfs list -H -d 2 -t snapshot -s name -o name tank' >"$tmp/kept"
+says kept '^tank/deleted.zed-undone.*@hourly$'
+at alpha 'zfs create -s -V 4096K tank/spare'
+deck 0 c volume snapshot spare before --yes
+at alpha zfs snapshot tank/spare@hourly
+deck 1 c volume rollback spare before --yes
+says err 'tank/spare@hourly'
+at alpha zfs destroy tank/spare@hourly
+deck 0 c volume rollback spare before --yes
 exit $bad

@@ -48,7 +48,7 @@ deck 0 no-alpha start db --confirm-down db --yes
 stop_all beta
 rm -r "$tmp"/alpha/{copies,etc/*}
 deck 0 c replicate db --to alpha
-same /dev/alpha/deleted.db-lost..root "$tmp/was/lost/root"
+same /dev/alpha/deleted.db-lost.*Z..root "$tmp/was/lost/root"
 same /dev/{beta/,alpha/replica.db..}root
 
 again 'db was removed by hand'

@@ -92,6 +92,7 @@ deck 0 c volume list --json
 says out '"one-swap.img", "size_kb": 16384, "vm": "one"'
 deck 0 c volume rollback one-swap.img before --yes
 [ "$(stat -c %s "$tmp/raw/one-swap.img")" = 8388608 ] || fail 'not rolled back'
+deck 0 c purge one-undone --yes
 deck 4 c volume delete one-swap.img --yes
 
 # All disks of a VM. One that lacks the snapshot is named, and stays as it is.
@@ -106,6 +107,7 @@ deck 4 c rollback one good
 deck 0 c rollback one good --yes
 cmp "$tmp/root.was" "$tmp/raw/one-root.img" || fail 'the root is not rolled back'
 [ "$(stat -c %s "$tmp/raw/one-swap.img")" = 8388608 ] || fail 'the swap is not rolled back'
+deck 0 c purge one-undone --yes
 deck 0 c volume snapshot one-swap.img part --yes
 deck 0 c rollback one part --dry-run
 says err 'one-root.img has no such snapshot'

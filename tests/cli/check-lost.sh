@@ -134,7 +134,7 @@ deck 0 no-alpha replica choose db --on beta --yes
 deck 0 no-alpha set db --remove-pci 03:00.0 --yes
 deck 0 no-alpha backup restore db --start --confirm-down alpha --yes
 is_back root
-same /dev/beta/replaced.*..root "$tmp/was/newer/root"
+same /dev/beta/deleted.db-replaced.*Z..root "$tmp/was/newer/root"
 
 again 'an old replica, and a newer backup'
 deck 0 c replicate db --to beta

@@ -72,7 +72,7 @@ same /dev/alpha/xdrbd.100 "$tmp/unseen"
 deck 0 c replica choose db --on beta --yes
 is_whole beta
 same /dev/alpha/xdrbd.100 "$tmp/chosen"
-same /dev/alpha/deleted.db-lost..root "$tmp/unseen"
+same /dev/alpha/deleted.db-lost.*Z..root "$tmp/unseen"
 exhaustive || exit 0
 
 round='a comparison that does nothing'
@@ -100,7 +100,7 @@ deck 0 c kill db --yes
 deck 0 c replica choose db --on alpha --yes
 sides_equal root
 same /dev/beta/xdrbd.100 "$tmp/chosen"
-same /dev/beta/deleted.db-lost..root "$tmp/newer"
+same /dev/beta/deleted.db-lost.*Z..root "$tmp/newer"
 
 round='a host with a side does not leave'
 deck 4 c host remove alpha --yes

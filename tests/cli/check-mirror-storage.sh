@@ -48,7 +48,7 @@ stop_db beta
 remember beta second
 deck 0 c snapshot rollback db first --yes
 is_as first
-same /dev/alpha/deleted.db-undone..root "$tmp/was/second/root"
+same /dev/alpha/deleted.db-undone.*Z..root "$tmp/was/second/root"
 drbd_is alpha root 'Secondary/Secondary UpToDate/UpToDate Connected'
 deck 0 c purge db-undone --yes
 

@@ -77,7 +77,7 @@ deck 0 c replicate db
 says out 'sent 64K to the replica of db on beta$'
 deck 0 c replicate web
 says out 'sent 64K to the replica of web on alpha$' # and the block of its lost write is freed
-same /dev/alpha/deleted.web-lost..www /run/was/hosts/alpha/dev/www
+same /dev/alpha/deleted.web-lost.*Z..www /run/was/hosts/alpha/dev/www
 same /dev/{beta/,alpha/replica.web..}www
 lose_journal
 stop_all alpha

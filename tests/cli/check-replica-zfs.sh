@@ -76,7 +76,7 @@ fail_over alpha beta ''
 round='the way back'
 configure "$pools"
 replicate beta alpha '[0-9]+K'
-fail_over beta alpha 'deleted.db-lost..root '
+fail_over beta alpha 'deleted.db-lost.TIME..root '
 
 round='a snapshot waits for its VM'
 configure "$pools"

@@ -116,7 +116,7 @@ scribble /dev/beta/root 3000 16
 guard_until 'Replicated db to alpha .*kept as db-lost'
 deck 0 c history --json
 says out 'sent 4.1M to the replica of db on alpha"'
-same /dev/alpha/deleted.db-lost..root "$tmp/was/lost/root"
+same /dev/alpha/deleted.db-lost.*Z..root "$tmp/was/lost/root"
 same /dev/{beta/,alpha/replica.db..}root
 [ ! -e /dev/alpha/root ] && [ ! -e "$tmp/alpha/etc/db.cfg" ] || fail 'the old copy can start'
 deck 0 c purge db-lost --yes

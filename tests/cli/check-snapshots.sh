@@ -19,7 +19,7 @@ deck 0 c replicate db --to beta
 deck 0 c maintenance alpha on --dry-run
 says out 'snapshots stay on alpha'
 roll_back one
-same /dev/alpha/deleted.db-undone..root "$tmp/was/later/root"
+same /dev/alpha/deleted.db-undone.*Z..root "$tmp/was/later/root"
 deck 0 c snapshot list db
 says out '^db +one +[0-9]+[sm].* alpha +ready +(root,data|data,root)$'
 

@@ -1,11 +1,13 @@
 /* Any bytes as an inventory, whose backup is then restored; as a task's
- * argument; as a notice's key and text; and as an xm guest file. */
+ * argument; as a notice's key and text; as the name of a disk that is set
+ * aside; and as an xm guest file. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
 #include "core/commands/unfinished.h"
+#include "core/model/asidename.h"
 #include "core/model/notice.h"
 #include "core/restore/restore.h"
 #include "core/restore/restoretest.h"
@@ -46,6 +48,27 @@ try_inventory(const struct conf *conf, const char *text, struct buf *out)
 	model_free(m);
 }
 
+/* As a volume's name; and as a VM's, whose label must read back. */
+static void
+try_name(const char *text)
+{
+	char label[ASIDENAME_LABEL], *name;
+	struct asidename n;
+
+	if (asidename_label_length(text) > strlen(text) ||
+	    (asidename_read(&n, text) && !asidename_is_volume(text, text)))
+		abort();
+	if (text[0] == '\0')
+		return;
+	asidename_label(label, text, strlen(text) % 40, ASIDE_REWIND, 2);
+	name = x_asprintf("deleted.%s.20260131T020000Z..root", label);
+	if (!asidename_read(&n, name) || n.cause != ASIDE_REWIND ||
+	    strcmp(n.disk, "root") != 0 || !asidename_is_for(&n, text) ||
+	    !asidename_is_called(&n, label))
+		abort();
+	x_free(name);
+}
+
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
@@ -54,6 +77,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	struct buf out;
 
 	buf_init(&out, INVENTORY_MAX);
+	try_name(text);
 	xmconvert(&out, text, strlen(text), NULL);
 	conf_init(&conf);
 	x_replace(&conf_add_cluster(&conf)->name, "c");

@@ -64,7 +64,7 @@ check "guard turns replication round" guard_says 'Replicated check-local to alph
 check "by the difference" sent_changes alpha
 guard_stop
 check "the old copy cannot start" on alpha "[ ! -e $here/local ] && [ ! -e /etc/xen/check-local.cfg ]"
-check "its lost records are kept" has_records alpha "$here/deleted.check-local-lost..local" "$lost"
+check "its lost records are kept" has_records alpha "\$(echo $here/deleted.check-local-lost.*Z..local)" "$lost"
 check "it fails back live" ends 0 'old disks on beta are its replica' xd migrate check-local --to alpha --yes
 check "and runs once" only_on alpha beta check-local
 check "with every record" records_whole 10.77.0.141 alpha "$here/local"

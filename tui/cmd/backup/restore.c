@@ -16,6 +16,7 @@
 #include "core/restore/restore.h"
 #include "core/storage/backup_repair.h"
 #include "core/xen/windows.h"
+#include "tui/call/going_back.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
@@ -53,14 +54,11 @@ add_restore(struct verb_result *out, const struct vm *vm,
     const struct verb_call *call, const struct model *m, struct err *err)
 {
 	struct buf destroyed = BUF_INIT(TASK_MAX);
-	char label[16];
 	const struct restore_over how = { vm, verb_call_option(call, "--disk"),
-		label, verb_call_flag(call, "--overwrite") ? &destroyed : NULL,
+		verb_call_flag(call, "--overwrite") ? &destroyed : NULL,
 		.is_whole = verb_call_flag(call, "--full") };
 	int rc;
 
-	snprintf(label, sizeof label, "%06x",
-	    (unsigned)(call->seed & 0xffffff));
 	rc = restore_over(&out->plan, &how, m, err);
 	if (destroyed.len > 0)
 		verb_warn(out,
@@ -99,6 +97,37 @@ check_restart(const struct vm *vm, const struct verb_call *call,
 	    why.msg, vm->name);
 }
 
+/* Whether the VM has a volume: as that disk, or for NULL as any. */
+static bool
+has_volume(const struct vm *vm, const char *vdev, const struct model *m)
+{
+	uint32_t host;
+	const struct def *d = vmdisk_any_definition(&host, vm, m, NULL);
+
+	for (size_t i = 0; d != NULL && i < d->ndisks; i++)
+		if ((vdev == NULL || str_same(d->disks[i].vdev, vdev)) &&
+		    vmdisk_is_own(&d->disks[i]) &&
+		    vmdisk_volume(m, host, &d->disks[i], NULL) != NULL)
+			return true;
+	return false;
+}
+
+static void
+warn_how_far(struct verb_result *out, const struct vm *vm,
+    const struct verb_call *call, const struct model *m)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+	char source[BACKUP_LABEL];
+	struct going_back g = { vm->name, "backup", restore_label(source, x, m),
+		backup_id_ms(x->id), .vdev = verb_call_option(call, "--disk") };
+
+	if (verb_call_flag(call, "--overwrite"))
+		g.loss = "--overwrite destroys the present disks";
+	else if (!has_volume(vm, g.vdev, m))
+		g.loss = "there is no present disk to keep";
+	going_back_warn(out, &g, m);
+}
+
 static int
 plan_over(struct verb_result *out, const struct vm *vm,
     const struct revive *how, const struct verb_call *call,
@@ -113,11 +142,7 @@ plan_over(struct verb_result *out, const struct vm *vm,
 
 	if (!mends && check_restart(vm, call, m, err) != 0)
 		return -1;
-	if (!verb_call_flag(call, "--overwrite"))
-		verb_warn(out,
-		    "The present disks of %s are set aside until you purge "
-		    "them.",
-		    vm->name);
+	warn_how_far(out, vm, call, m);
 	if (copies_keep_content(m, vm) != NULL)
 		verb_warn(out, "%s", copies_keep_content(m, vm));
 	snprintf(out->word, sizeof out->word, "%s", vm->name);

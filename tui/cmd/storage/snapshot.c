@@ -12,6 +12,7 @@
 #include "core/storage/trash.h"
 #include "core/xen/windows.h"
 #include "tui/call/choices.h"
+#include "tui/call/going_back.h"
 #include "tui/cmd/storage/snapshot_size.h"
 
 /* A VM's volumes, as its host sees them. */
@@ -266,30 +267,30 @@ roll_back(struct verb_result *out, struct task *t, const struct disks *d,
 }
 
 static void
-check_before_shutdown(struct verb_result *out, const struct disks *d,
-    const char *label, const struct model *m)
+warn_how_far(struct verb_result *out, const struct disks *d, const char *label,
+    const struct model *m)
 {
-	struct task t;
+	struct going_back g = { d->vm->name, "snapshot", label, .ms = -1 };
+	char loss[SNAPSHOT_COST];
 
-	task_init(&t, &out->plan, model_conf(m), d->host);
 	for (size_t i = 0; i < d->n; i++) {
 		const struct volume *s = snapshot_find(m, d->v[i], label);
+		const struct notice *taken = s != NULL ?
+		    notice_find(m, NOTICE_SNAPSHOT, d->vm->cluster, s->name) :
+		    NULL;
 
-		if (s != NULL)
-			snapshot_check_newest(&t, d->v[i], s, m);
+		if (taken != NULL && notice_at_ms(taken) > g.ms)
+			g.ms = notice_at_ms(taken);
+		if (s != NULL && g.loss == NULL)
+			g.loss = snapshot_rollback_loss(loss, m, d->v[i], s);
 	}
-	if (t.n > 0)
-		task_add(&out->plan, &t, "check the snapshots of %s",
-		    d->vm->name);
-	else
-		task_free(&t);
+	going_back_warn(out, &g, m);
 }
 
 static int
 plan_rollback(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	const uint32_t first = (uint32_t)out->plan.n;
 	struct disks d;
 	struct downtime down;
 	struct task t;
@@ -298,11 +299,9 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	if (read_call(&d, call, m, err) != 0 ||
 	    check_label(&d, call->args.v[1], m, err) != 0)
 		return -1;
-	if (d.vm->ncopies > 0)
-		check_before_shutdown(out, &d, call->args.v[1], m);
+	warn_how_far(out, &d, call->args.v[1], m);
 	if (verb_stop_checked(&down, out, call, d.vm, m, err) != 0)
 		return -1;
-	down.first = first;
 	snprintf(out->word, sizeof out->word, "%s", d.vm->name);
 	begin(&t, out, &d, m);
 	t.vm = d.vm->name;
@@ -457,11 +456,11 @@ const struct verb verb_rollback = {
 	.args = "VM LABEL",
 	.options = OPTIONS(OPTION_STOP),
 	.help = "return a VM's disks to a snapshot",
-	.details = "On thin LVM and mirrors, all snapshots stay, and the "
-		   "present disks "
-		   "are set aside until you purge them. On thick LVM, iSCSI, "
-		   "files and ZFS, the snapshot is used up. ZFS returns only "
-		   "to its newest one.",
+	.details = "The present disks are kept until you purge them, and "
+		   "rewind VM --undo brings them back. Thick LVM needs the "
+		   "space for a copy, and iSCSI keeps nothing. On thin LVM and "
+		   "mirrors, all snapshots stay. Elsewhere, the snapshot is "
+		   "used up.",
 	.examples = "snapshot rollback test-mail before-upgrade",
 	.plan = plan_rollback,
 	.changes_vm = true,

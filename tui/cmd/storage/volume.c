@@ -15,6 +15,7 @@
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
 #include "core/xen/windows.h"
+#include "tui/call/going_back.h"
 #include "tui/cmd/storage/snapshot_size.h"
 #include "tui/cmd/storage/volume_find.h"
 
@@ -305,6 +306,22 @@ go_to_origin(struct target *t, const char *label)
 		}
 }
 
+static void
+warn_how_far(struct verb_result *out, const struct target *t,
+    const struct volume *snapshot)
+{
+	const struct notice *taken =
+	    notice_find(t->m, NOTICE_SNAPSHOT, t->vm->cluster, snapshot->name);
+	char label[DISK_PATH_MAX], loss[SNAPSHOT_COST];
+
+	going_back_warn(out,
+	    &(struct going_back){ t->vm->name, "snapshot",
+		pool_aside_label(label, snapshot),
+		taken != NULL ? notice_at_ms(taken) : -1, t->volume->name,
+		snapshot_rollback_loss(loss, t->m, t->volume, snapshot) },
+	    t->m);
+}
+
 static int
 plan_rollback(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -327,6 +344,8 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	insist(out, &t, snapshot_rollback_cost(cost, m, t.volume, snapshot));
 	vm = vmdisk_user(m, t.volume, NULL);
+	if (vm != NULL)
+		warn_how_far(out, &t, snapshot);
 	if (vm != NULL && windows_defines(def_of_vm(m, vm, MODEL_NONE)))
 		verb_warn(out, WINDOWS_GOES_BACK, vm->name);
 	if (vm != NULL && copies_keep_content(m, vm) != NULL)

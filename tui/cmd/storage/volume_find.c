@@ -6,6 +6,7 @@
 
 #include "core/base/suggest.h"
 #include "core/base/units.h"
+#include "core/model/asidename.h"
 #include "core/pools/dependants.h"
 #include "core/storage/trash.h"
 #include "tui/call/choices.h"
@@ -62,7 +63,7 @@ verb_volume_find(const struct verb_call *call, const struct model *m,
 		if (!is_in_scope(v, cluster, host, m))
 			continue;
 		suggest_offer(&near, own);
-		if (strcmp(own, name) != 0)
+		if (!asidename_is_volume(own, name))
 			continue;
 		if (found != NULL) {
 			err_set(err, ERR_USAGE,

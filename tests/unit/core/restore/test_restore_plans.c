@@ -34,7 +34,7 @@ static int
 in_place(const struct plancall *c)
 {
 	const struct restore_over how = { plancall_vm(c),
-		plancall_option(c, "disk"), "label",
+		plancall_option(c, "disk"),
 		plancall_flag(c, "overwrite") ? c->told : NULL,
 		.is_whole = plancall_flag(c, "full") };
 	struct action stop;

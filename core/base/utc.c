@@ -1,0 +1,45 @@
+/* Reads times in UTC. POSIX has no inverse of gmtime. */
+#include "core/base/utc.h"
+
+#include <string.h>
+
+static int
+number_at(const char *digits, size_t n)
+{
+	int value = 0;
+
+	for (size_t i = 0; i < n; i++)
+		value = value * 10 + (digits[i] - '0');
+	return value;
+}
+
+static int64_t
+leap_days_until(int year)
+{
+	return year / 4 - year / 100 + year / 400;
+}
+
+int64_t
+utc_parse_ms(const char *text)
+{
+	static const int before[] = { 0, 31, 59, 90, 120, 151, 181, 212, 243,
+		273, 304, 334 };
+	static const char digits[] = "0123456789";
+	int year, month;
+	int64_t days, minutes;
+
+	if (strspn(text, digits) != 8 || text[8] != 'T' ||
+	    strspn(text + 9, digits) != 6 || text[15] != 'Z')
+		return -1;
+	year = number_at(text, 4);
+	month = number_at(text + 4, 2);
+	if (year < 1970 || month < 1 || month > 12)
+		return -1;
+	days = (year - 1970) * INT64_C(365) +
+	    leap_days_until(month > 2 ? year : year - 1) -
+	    leap_days_until(1969) + before[month - 1] + number_at(text + 6, 2) -
+	    1;
+	minutes =
+	    (days * 24 + number_at(text + 9, 2)) * 60 + number_at(text + 11, 2);
+	return (minutes * 60 + number_at(text + 13, 2)) * 1000;
+}

@@ -1,0 +1,30 @@
+#ifndef TUI_CALL_GOING_BACK_H
+#define TUI_CALL_GOING_BACK_H
+
+#include "core/storage/aside.h"
+#include "tui/call/form_fields.h"
+
+/* The question of each command that takes a VM back in time. */
+
+struct going_back {
+	const char *vm;
+	const char *kind, *name; /* of the point: "backup" and its ID */
+	int64_t ms;              /* its time, by the wall clock; -1: unknown */
+	const char *vdev;        /* the only disk that goes back; or NULL */
+	const char *loss; /* why the present disks are not kept; or NULL */
+};
+
+/* Adds how far it goes back, and how to undo that, to the warning. */
+void going_back_warn(struct verb_result *out, const struct going_back *g,
+    const struct model *m);
+/* Names the backup and its age in the warning, unless going_back_warn has. */
+void going_back_name_backup(struct verb_result *out, const char *id,
+    const struct model *m);
+
+/* Plans the return to that point, with its question. As with verb_stop, a
+ * running VM needs --stop. */
+int going_back_to_aside(struct verb_result *out, const struct verb_call *call,
+    const struct vm *vm, const struct aside_point *point, const struct model *m,
+    struct err *err);
+
+#endif
