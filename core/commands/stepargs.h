@@ -94,9 +94,12 @@ struct backup_args {
 	int64_t sector; /* bytes; 0: not recorded */
 	bool full, unmarked, off;
 	bool read_back; /* the repository may be damaged */
-	bool refilled;  /* a repair and a new backup have preceded this step */
-	bool salvage;   /* a disk may have gaps */
-	bool has_past;  /* the journal knows of an earlier backup there */
+	/* It belongs to a schedule whose verification reads the newest backup,
+	 * and that is enough for an ordinary week. */
+	bool reads_once;
+	bool refilled; /* a repair and a new backup have preceded this step */
+	bool salvage;  /* a disk may have gaps */
+	bool has_past; /* the journal knows of an earlier backup there */
 	STEP_LIST(struct omitted_disk) omitted;
 	STEP_LIST(struct tracked_disk) tracked;
 	struct step_texts untracked, deleted_vms, undeleted_vms;

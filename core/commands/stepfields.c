@@ -107,6 +107,7 @@ const struct stepfield stepfields[] = {
 	FIELD("records", backup.records),
 	FIELD("was_full", backup.was_full),
 	FIELD("can_wait", backup.can_wait),
+	FIELD("reads_once", backup.reads_once),
 	FIELD("def_host", backup.def_host),
 	FIELD("def", backup.def),
 	FIELD("rules", backup.rules),
