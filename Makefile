@@ -283,6 +283,7 @@ endif
 	install -d $(DESTDIR)$(DATADIR)/xendeck/examples
 	rm -f $(DESTDIR)$(DATADIR)/xendeck/source-*.tar.gz
 	install -m 644 $(SOURCE) $(DESTDIR)$(DATADIR)/xendeck/
+	install -m 755 share/server/xendeck-store $(DESTDIR)$(DATADIR)/xendeck/
 	install -m 644 share/examples/* $(DESTDIR)$(DATADIR)/xendeck/examples/
 	install -D -m 644 share/completion/xendeck.zsh $(DESTDIR)$(ZSHDIR)/_xendeck
 	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual share/doc/*.md

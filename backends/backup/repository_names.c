@@ -1,26 +1,16 @@
 /* The names of clusters and VMs as directories of the backup store. */
 #include "backends/backup/repository.h"
+#include "core/model/backupname.h"
 #include "core/storage/backup.h"
 
 #include <dirent.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 const char *
 repository_encode(struct taskrun *t, const char *name)
 {
-	static const char plain[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				    "abcdefghijklmnopqrstuvwxyz0123456789_-";
-	char *out = arena_alloc(&t->mem, 3 * strlen(name) + 1), *end = out;
-
-	for (const char *s = name; *s != '\0'; s++) {
-		if (strchr(plain, *s) != NULL || (*s == '.' && s != name))
-			*end++ = *s;
-		else
-			end += snprintf(end, 4, "%%%02X", (unsigned char)*s);
-	}
-	return out;
+	return backupname_encode(&t->mem, name);
 }
 
 const char *

@@ -231,3 +231,19 @@ backupname_is_chosen(const struct model *m, const char *vm)
 		(str_same(x->repository, vm) &&
 		    backupname_owner(m, x->cluster, vm) == NULL));
 }
+
+const char *
+backupname_encode(struct arena *mem, const char *name)
+{
+	static const char plain[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+				    "abcdefghijklmnopqrstuvwxyz0123456789_-";
+	char *out = arena_alloc(mem, 3 * strlen(name) + 1), *end = out;
+
+	for (const char *s = name; *s != '\0'; s++) {
+		if (strchr(plain, *s) != NULL || (*s == '.' && s != name))
+			*end++ = *s;
+		else
+			end += snprintf(end, 4, "%%%02X", (unsigned char)*s);
+	}
+	return out;
+}

@@ -1,6 +1,7 @@
 #ifndef CORE_BACKUPNAME_H
 #define CORE_BACKUPNAME_H
 
+#include "core/base/arena.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
 
@@ -8,6 +9,8 @@
 
 enum { BACKUPNAME_SIZE = OBS_NAME_MAX + 16 };
 
+/* Any name as one harmless part of a path. */
+const char *backupname_encode(struct arena *mem, const char *name);
 /* The VM's repository. Returns out. */
 const char *backupname_of(char out[BACKUPNAME_SIZE], const struct model *m,
     const struct vm *vm);

@@ -12,6 +12,7 @@
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/model/storestate.h"
+#include "core/restore/storerecipe.h"
 
 #define PROMPT "   $ "
 
@@ -317,6 +318,37 @@ farthest(const struct sheet *s, const struct confstore_list *l)
 	return l->v[0];
 }
 
+/* For stores that an intruder has reached. */
+static void
+put_ways_back(struct buf *out, const struct sheet *s,
+    const struct confstore_list *l)
+{
+	struct confstore_url u;
+
+	if (s->passphrase[0] != '\0')
+		buf_puts(out,
+		    "   If a repository's key was changed or lost, these "
+		    "commands take its copy\n"
+		    "   from the folder .xendeck-keys in the store.\n");
+	for (size_t i = 0; i < l->n; i++) {
+		if (confstore_host(model_conf(s->m), l->v[i]) != CONF_NO_HOST ||
+		    !confstore_read_url(&u, location_of(s, l->v[i])))
+			continue;
+		buf_printf(out,
+		    "   If backups in %s are missing or do not open, go back "
+		    "to a day before the\n"
+		    "   damage, and repeat this step. Hurry: the copies last "
+		    "14 days. As root on\n"
+		    "   %s, run these; a rented store has snapshots instead.\n"
+		    "   # xendeck-store list ",
+		    l->v[i], u.server);
+		storerecipe_put_folder(out, &u);
+		buf_puts(out, "\n   # xendeck-store back ");
+		storerecipe_put_folder(out, &u);
+		buf_puts(out, " DATE\n");
+	}
+}
+
 static void
 put_restore(struct buf *out, const struct sheet *s,
     const struct confstore_list *l)
@@ -328,7 +360,9 @@ put_restore(struct buf *out, const struct sheet *s,
 	    "first read\n"
 	    "   \"After ransomware\" in xendeck's guide recovery.md.\n" PROMPT
 	    "xendeck backup list\n" PROMPT
-	    "xendeck backup restore --all --start\n" PROMPT "xendeck list\n"
+	    "xendeck backup restore --all --start\n" PROMPT "xendeck list\n");
+	put_ways_back(out, s, l);
+	buf_puts(out,
 	    "\n6. Fetch the old settings from a store, before a new backup "
 	    "replaces them.\n" PROMPT
 	    "xendeck backup settings --to old.conf --store");

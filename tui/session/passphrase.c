@@ -105,6 +105,17 @@ tell_encryption(struct verb_result *out, const char *store, bool is_encrypted)
 		    n > 0 ? "\n" : "", store, store);
 }
 
+static void
+tell_recipe(struct verb_result *out)
+{
+	size_t n = strlen(out->preview);
+
+	snprintf(out->preview + n, sizeof out->preview - n,
+	    "%sTo see what the store's server needs, run: xendeck config store "
+	    "main",
+	    n > 0 ? "\n" : "");
+}
+
 int
 passphrase_review(struct verb_result *out, const struct conf *before,
     const struct conf *after, struct err *err)
@@ -124,5 +135,8 @@ passphrase_review(struct verb_result *out, const struct conf *before,
 	for (size_t i = 0; i < all.n; i++)
 		if (is_new_remote(all.v[i], before, after))
 			tell_encryption(out, all.v[i], file != NULL);
+	if (is_new_remote(CONFSTORE_MAIN, before, after) &&
+	    !str_same(before->backup_store, after->backup_store))
+		tell_recipe(out);
 	return 0;
 }

@@ -9,6 +9,7 @@
 #include "core/validate/conf_fence.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/config/settings_options.h"
+#include "tui/cmd/config/store_recipe.h"
 #include "tui/session/passphrase.h"
 #include "tui/session/settings.h"
 
@@ -147,19 +148,24 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 {
 	char entry[CONFKEY_TEXT];
 	struct buf changes = BUF_INIT(BUF_UNLIMITED);
-	bool exists;
+	bool exists, only_shows;
 	int rc;
 
 	if (verb_call_count(call, 1, err) != 0)
 		return -1;
+	snprintf(entry, sizeof entry, "store.%s", call->args.v[0]);
+	verb_settings_changes(&changes, entry, call);
+	only_shows = changes.p[strspn(changes.p, "\n")] == '\0' &&
+	    !verb_call_flag(call, "--encrypt");
 	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL ||
 	    (confstore_is_main(call->args.v[0]) &&
-		verb_call_flag(call, "--encrypt"));
-	if (!exists && !verb_call_flag(call, "--location"))
+		(only_shows || verb_call_flag(call, "--encrypt")));
+	if (!exists && !verb_call_flag(call, "--location")) {
+		buf_free(&changes);
 		return err_set(err, ERR_USAGE,
 		    "--location: needed for the new store '%.64s'",
 		    call->args.v[0]);
-	snprintf(entry, sizeof entry, "store.%s", call->args.v[0]);
+	}
 	out->plan.title = x_asprintf("%s the store %s",
 	    exists ? "change" : "add", call->args.v[0]);
 	out->harmless = !exists || !verb_call_flag(call, "--location");
@@ -175,12 +181,16 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		    "No scheduled backup goes there yet. To use it, run: "
 		    "xendeck protect VM --store main,%s",
 		    call->args.v[0]);
-	verb_settings_changes(&changes, entry, call);
 	rc = verb_call_flag(call, "--encrypt") ?
 	    add_encryption(out, &changes, model_conf(m), err) :
 	    0;
 	if (rc == 0)
 		rc = settings_plan(out, changes.p, 0, m, err);
+	if (rc == 0 && only_shows)
+		store_recipe_review(out, call->args.v[0], m);
+	else if (rc == 0)
+		store_recipe_show(out, verb_call_option(call, "--location"),
+		    model_conf(m));
 	buf_free(&changes);
 	return rc;
 }
@@ -464,7 +474,7 @@ const struct verb verb_config_store = {
 		{ "--keep-monthly", NULL, "N",
 		    "and one for each of N months" }),
 	.help = "add or change a further backup store",
-	.search = "offsite second copy",
+	.search = "offsite second copy append-only ransomware",
 	.examples = "config store attic --location /mnt/attic --at 03:30",
 	.plan = plan_store,
 	.subjects = FOR_CLUSTER | FOR_SETTING,
