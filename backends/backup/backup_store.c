@@ -10,10 +10,12 @@
 #include "backends/backup/backup_changes.h"
 #include "backends/backup/backup_host.h"
 #include "backends/backup/catalog.h"
+#include "backends/backup/keycopy.h"
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/preempt.h"
 #include "backends/backup/repostate.h"
+#include "backends/backup/storelogin.h"
 #include "backends/backup/storeprobe.h"
 #include "backends/backup/storeroom.h"
 #include "backends/pool/bootfile.h"
@@ -111,8 +113,13 @@ open_for_backup(struct repository *r, struct taskrun *t, struct err *err)
 static int
 prepare(struct repository *r, struct err *err)
 {
-	if (repository_prepare(r, err) == 0)
+	struct err later; /* the backup's end tries again, and reports it */
+
+	if (repository_prepare(r, err) == 0) {
+		if (r->archives.n == 0)
+			keycopy_save(r, &later);
 		return 0;
+	}
 	if (r->fault == BORG_LOCKED)
 		puts(PROGRESS_VERDICT " " BACKUPSTATE_LOCKED);
 	if (r->location[0] == '/' && storeprobe_is_full(r->t))
@@ -606,6 +613,25 @@ expect_past(const struct repository *r, const char *id)
 		missing_expect_earlier(r, id);
 }
 
+/* Returns a remark, or "". A login for certain repositories only has no place
+ * for keys, which no alarm could change. */
+static const char *
+secure_key(struct repository *r)
+{
+	struct err why;
+
+	if (keycopy_save(r, &why) != 0) {
+		if (r->fault != BORG_NOT_ALLOWED)
+			printf(PROGRESS_WARNING " %s\n", why.msg);
+		return taskrun_text(r->t, "; %s", why.msg);
+	}
+	if (!keycopy_take_restored(r))
+		return "";
+	puts(PROGRESS_WARNING " the key of its backups had failed, and was "
+			      "replaced by its copy; find out who changed it");
+	return "; its key was replaced by its copy";
+}
+
 /* The backup counts, whatever becomes of the rest. The next one tries again. */
 static void
 finish(struct repository *r, const char *id, const char *manifest)
@@ -636,11 +662,13 @@ finish(struct repository *r, const char *id, const char *manifest)
 	if (r->passphrase[0] != '\0' && !r->archives.encrypted)
 		remark = taskrun_text(t, "%s; its repository is not encrypted",
 		    remark);
+	remark = taskrun_text(t, "%s%s", remark, secure_key(r));
 	if (catalog_update(t, r->nbackups == 1, &why) != 0)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",
 		    remark, why.msg);
 	/* A first backup has many logins already; its pruning measures. */
-	if (r->location[0] == '/' || r->nbackups > 1 || t->args.backup.was_full)
+	if (r->location[0] == '/' || r->nbackups > 1 ||
+	    t->args.backup.was_full || storelogin_is_due(t))
 		storeprobe_report_backup(t);
 	repostate_refresh(r, &why);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",

@@ -13,6 +13,7 @@
 #include <unistd.h>
 #include <utime.h>
 
+#include "backends/backup/keycopy.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/hostshell.h"
 #include "backends/step/files.h"
@@ -383,6 +384,7 @@ static int
 update(struct repository *r, bool first, struct err *err)
 {
 	struct catalog c;
+	struct err ignored;
 
 	read_cached(&c, r, "settings");
 	add_untold(&c, r);
@@ -390,7 +392,10 @@ update(struct repository *r, bool first, struct err *err)
 	if (!first && is_fresh(r) && strcmp(text_of(&c, r->t), c.text) == 0)
 		return 0;
 	expire(r);
-	return prepare(r, err) == 0 ? change(r, apply_backup, err) : -1;
+	if (prepare(r, err) != 0 || change(r, apply_backup, err) != 0)
+		return -1;
+	keycopy_save(r, &ignored); /* the VM's own key reports that store */
+	return 0;
 }
 
 int

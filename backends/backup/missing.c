@@ -12,6 +12,7 @@
 #include "backends/backup/preempt.h"
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
+#include "core/restore/storerecipe.h"
 #include "core/xen/progress.h"
 
 #define RECORD "expected."
@@ -354,33 +355,29 @@ give_up_other_disks(const struct repository *r)
 		unlink(repository_cache_file(r, files.v[i]));
 }
 
-/* By "Rolling back a transaction" in borg's usage notes. */
 static void
 print_way_back(const struct repository *r)
 {
-	const char *id = repository_encode(r->t, r->archives.id);
-	const char *cache = borg_directory(r->t, BORG_CACHE);
-	const char *config = borg_directory(r->t, BORG_CONFIG);
+	struct buf folder = BUF_INIT(BUF_UNLIMITED);
+	struct confstore_url u;
 
-	printf(
-	    "Do not run borg compact: it makes the deletion final.\n"
-	    "If the store is append-only, roll the deletion back:\n"
-	    "1. On its server, lock the intruder out, and copy the "
-	    "repository.\n"
-	    "2. In its file \"transactions\", find the last number before the "
-	    "deletion.\n"
-	    "3. Remove hints.*, index.*, integrity.*, and each data/*/N above "
-	    "that number.\n"
-	    "4. On each machine that uses it, let borg forget the newer "
-	    "state:\n"
-	    "   rm -rf %s/%s\n"
-	    "   rm -f %s/security/%s/manifest-timestamp\n"
-	    "5. Run this command again. The backups made since then are gone.\n"
-	    "To give them up instead: xendeck backup missing %s --store %s "
-	    "--accept\n",
-	    cache != NULL ? cache : "~/.cache/borg", id,
-	    config != NULL ? config : "~/.config/borg", id, r->t->args.vm,
-	    taskrun_store_name(r->t));
+	puts("Do not run borg compact by hand: it makes the deletion final.");
+	if (r->host_borg == NULL &&
+	    confstore_read_url(&u, taskrun_store(r->t))) {
+		storerecipe_put_folder(&folder, &u);
+		printf("If %s keeps dated copies, go back to one within 14 "
+		       "days. As root there:\n"
+		       "   xendeck-store list %s\n"
+		       "   xendeck-store back %s DATE %s\n"
+		       "Otherwise see \"The dated copies\" in "
+		       "internals/cases/backup.md.\n",
+		    u.server, folder.p, folder.p,
+		    r->cache + strlen(taskrun_store_cache(r->t)) + 1);
+	}
+	printf("To give them up: xendeck backup missing %s --store %s "
+	       "--accept\n",
+	    r->t->args.vm, taskrun_store_name(r->t));
+	buf_free(&folder);
 }
 
 static int

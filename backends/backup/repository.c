@@ -16,6 +16,8 @@
 #include "backends/backup/borgcache.h"
 #include "backends/backup/borglock.h"
 #include "backends/backup/commentcache.h"
+#include "backends/backup/keycopy.h"
+#include "backends/backup/rollback.h"
 #include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
@@ -158,6 +160,29 @@ repository_select(struct repository *r, struct taskrun *t, const char *cluster,
 	return 0;
 }
 
+static const char *
+sibling(struct taskrun *t, const char *path, const char *name)
+{
+	return taskrun_text(t, "%.*s/%s", (int)(strrchr(path, '/') - path),
+	    path, name);
+}
+
+struct repository
+repository_beside(const struct repository *r, const char *name)
+{
+	const struct repository other = {
+		.t = r->t,
+		.location = sibling(r->t, r->location, name),
+		.cache = sibling(r->t, r->cache, name),
+		.passphrase = r->passphrase,
+		.host_borg = r->host_borg,
+		.lock = -1,
+	};
+
+	drop_stale_cache(&other);
+	return other;
+}
+
 int
 repository_lock(struct repository *r, bool wait, struct err *err)
 {
@@ -201,7 +226,7 @@ repository_close(struct repository *r)
 }
 
 int
-repository_run(struct repository *r, const char *const *words,
+repository_run_once(struct repository *r, const char *const *words,
     const char *input, struct buf *out, int64_t stall_ms, struct err *err)
 {
 	struct tool borg;
@@ -216,6 +241,30 @@ repository_run(struct repository *r, const char *const *words,
 	if (rc != 0)
 		borg_explain(&borg, &r->fault, err);
 	tool_free(&borg);
+	return rc;
+}
+
+/* A repository can have both faults, and borg reports the key first. */
+int
+repository_run(struct repository *r, const char *const *words,
+    const char *input, struct buf *out, int64_t stall_ms, struct err *err)
+{
+	static const struct {
+		enum borg_fault fault;
+		bool (*mend)(struct repository *r);
+	} cures[] = { { BORG_BAD_KEY, keycopy_restore },
+		{ BORG_ROLLED_BACK, rollback_accept } };
+	int rc = repository_run_once(r, words, input, out, stall_ms, err);
+
+	for (size_t i = 0; i < sizeof cures / sizeof *cures; i++) {
+		if (rc == 0 || r->fault != cures[i].fault)
+			continue;
+		if (cures[i].mend(r))
+			rc = repository_run_once(r, words, input, out, stall_ms,
+			    err);
+		else
+			r->fault = cures[i].fault;
+	}
 	return rc;
 }
 

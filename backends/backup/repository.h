@@ -59,6 +59,9 @@ void repository_share_store(struct taskrun *t);
  */
 int repository_select(struct repository *r, struct taskrun *t,
     const char *cluster, const char *vm, struct err *err);
+/* Another one of r's cluster and store. */
+struct repository
+repository_beside(const struct repository *r, const char *name);
 /* Selects the one of the step's `cluster`, and `repository` or else `vm`. */
 int
 repository_select_own(struct repository *r, struct taskrun *t, struct err *err);
@@ -69,6 +72,9 @@ int repository_lock(struct repository *r, bool wait, struct err *err);
 void repository_close(struct repository *r);
 
 /* Runs borg to its end, and sets r->fault. input and out may be NULL. */
+int repository_run_once(struct repository *r, const char *const *words,
+    const char *input, struct buf *out, int64_t stall_ms, struct err *err);
+/* The same, but it mends a key that fails, and accepts a rollback. */
 int repository_run(struct repository *r, const char *const *words,
     const char *input, struct buf *out, int64_t stall_ms, struct err *err);
 /* Creates the archive of that name, whose one file has the text (or NULL). */

@@ -128,7 +128,8 @@ share_entries(int directory, gid_t group, int depth)
 		return;
 	}
 	while ((e = readdir(dir)) != NULL)
-		if (e->d_name[0] != '.' || strcmp(e->d_name, GROUPDIR_OWN) == 0)
+		if (e->d_name[0] != '.' ||
+		    strncmp(e->d_name, GROUPDIR_OWN, strlen(GROUPDIR_OWN)) == 0)
 			share_entry(fd, e->d_name, group, depth);
 	closedir(dir);
 }

@@ -249,6 +249,16 @@ storestate_host(const struct model *m, uint32_t cluster, const char *store)
 						       MODEL_NONE;
 }
 
+bool
+storestate_is_append_only(const struct model *m, uint32_t cluster,
+    const char *store)
+{
+	const struct storestate s = storestate_of(m, cluster, store);
+
+	return str_same(s.origin, STORESTATE_RESTRICTED) &&
+	    storestate_host(m, cluster, store) == MODEL_NONE;
+}
+
 static bool
 is_within(const char *path, const char *folder)
 {

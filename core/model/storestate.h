@@ -10,7 +10,11 @@
  * The report is "ORIGIN", or "ORIGIN PERCENT FREE-KIB" if space is short. If
  * it was measured and is not short, " ample" follows those figures. Of a
  * folder, ORIGIN is "SERVER:EXPORT" on NFS, and "MACHINE:" on a disk of a host,
- * or of the VM with that UUID. Otherwise it is "-". */
+ * or of the VM with that UUID. Of a server, it is STORESTATE_RESTRICTED if a
+ * probe has shown that. Otherwise it is "-". */
+
+/* The login is append-only, and cannot reach the server's dated copies. */
+#define STORESTATE_RESTRICTED "append-only"
 
 enum { STORESTATE_TEXT = 256 };
 /* borg needs about 550 MB free for any change. */
@@ -52,6 +56,10 @@ storestate_server(const struct conf *conf, const struct confstore_url *u);
 /* The host that takes the store with it when it fails; or MODEL_NONE. */
 uint32_t
 storestate_host(const struct model *m, uint32_t cluster, const char *store);
+/* Whether the store is outside the cluster, and its login is known to be
+ * restricted. That says nothing about other logins, or the dated copies. */
+bool storestate_is_append_only(const struct model *m, uint32_t cluster,
+    const char *store);
 /* Whether the store is on the NFS export of a disk that the VM has on that
  * host. */
 bool storestate_is_beside(const struct model *m, const struct vm *vm,

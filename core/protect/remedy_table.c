@@ -179,9 +179,12 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Mount or repair the backup store, or its login" },
 	[REMEDY_FREE_STORE] = { REMEDY_IS_MANUAL, .words = "backup prune",
 	    .note = "Enlarge the store, or keep fewer backups. An append-only "
-		    "store also needs borg compact on its server" },
+		    "store frees space only as its dated copies expire" },
 	[REMEDY_MAKE_SHEET] = { REMEDY_IS_MANUAL, .words = "backup sheet",
 	    .note = "Print the sheet, and keep it in another building" },
+	[REMEDY_RESTRICT_STORE] = { REMEDY_IS_MANUAL,
+	    .words = "config store main",
+	    .note = "Set a store's server up as that command prints" },
 	[REMEDY_PROTECT_ALL] = { REMEDY_IS_COMMAND, .words = "protect --all" },
 	[REMEDY_SHOW_GAPS] = { REMEDY_IS_REPORT, .words = "protection --gaps" },
 

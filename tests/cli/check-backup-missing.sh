@@ -81,14 +81,11 @@ deck 1 c backup verify
 deck 6 c alarms
 says out "vanished from the store: $id \(kept\), "
 deck 1 c backup missing db
-forget=$(grep '^ *rm ' "$tmp/err")
+says err "xendeck-store back $tmp/store DATE c/db\$"
 rm "$repository"/{hints,index,integrity}.*
 for segment in "$repository"/data/*/*; do
 	[ "${segment##*/}" -le "$good" ] || rm "$segment"
 done
-deck 1 c backup missing db
-says err 'was rolled back'
-sh -ec "$forget"
 deck 0 c backup missing db
 back_up
 deck 0 c alarms
