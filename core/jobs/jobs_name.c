@@ -1,9 +1,11 @@
 /* Notices about a VM are keyed by its name. They follow it to a new name, and
  * those that would mislead about the next VM of its name end with its deletion.
- */
+ * Those about its backups are parked then, as `undelete` may bring it back. */
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupname.h"
@@ -158,6 +160,91 @@ move_of_stores(const struct model *m, const struct request *r, const char *vm,
 	}
 }
 
+/* What becomes of a notice about the backups of a VM that is deleted. */
+enum parking { PARK, UNPARK, DISCARD };
+
+/* A parked notice keeps its text and its time, under "KIND\tNAME". */
+static void
+park_one(const struct model *m, enum parking what, struct notice n,
+    const struct notice_sink *to)
+{
+	const struct notice *live = notice_find(m, n.kind, n.cluster, n.name);
+	const struct notice *parked;
+	char key[NOTICE_KEY];
+
+	snprintf(key, sizeof key, "%s\t%.350s", noticekinds[n.kind].name,
+	    n.name);
+	parked = notice_find(m, NOTICE_PARKED, n.cluster, key);
+	if (what == UNPARK && parked != NULL && live == NULL)
+		to->put(to->arg,
+		    &(struct notice){ n.kind, n.cluster, n.name, parked->text,
+			parked->until_ms });
+	if (what == PARK && live != NULL)
+		to->put(to->arg,
+		    &(struct notice){ NOTICE_PARKED, n.cluster, key, live->text,
+			live->until_ms });
+	else
+		withdraw(m, NOTICE_PARKED, n.cluster, key, to);
+}
+
+/* The findings go with the date, so that no damaged backup comes back as good.
+ */
+static void
+park(const struct model *m, enum parking what, uint32_t cluster, const char *vm,
+    const struct notice_sink *to)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+	char name[NOTICE_KEY];
+
+	for (enum notice_kind k = 0; k < NOTICE_KINDS; k++) {
+		if (k == NOTICE_BACKUP_TESTED || k == NOTICE_VERDICT)
+			park_one(m, what,
+			    (struct notice){ k, cluster, .name = vm }, to);
+		for (size_t i = 0;
+		     noticekinds[k].subject == ABOUT_BACKUPS && i < all.n; i++)
+			park_one(m, what,
+			    (struct notice){ k, cluster,
+				.name = backupstate_name(name, all.v[i], vm) },
+			    to);
+	}
+}
+
+static bool
+deletes(const struct request *r)
+{
+	return r->op == REQ_TASK && r->name != NULL &&
+	    STEP_HAS(r->body, deletes);
+}
+
+/* Whether the step gives a deleted VM its definition back. */
+static bool
+undeletes(const struct request *r)
+{
+	char path[TASK_VALUE];
+
+	return r->name != NULL && taskstep_of(r)->id == TASKSTEP_RENAME &&
+	    globs_match("deleted.*..*.disabled",
+		str_base_name(STEP_NAME(path, r->body, path)));
+}
+
+/* For a step that is done. Only a deletion's first step finds the notices. */
+static void
+follow_parking(const struct job_effect *e, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct request *r = &e->job->steps[e->step].plan.req;
+	char vm[TASK_VALUE];
+
+	if (deletes(r) &&
+	    (e->step == 0 ||
+		!task_is_same(r, &e->job->steps[e->step - 1].plan.req)))
+		park(m, PARK, r->cluster, r->name, to);
+	else if (undeletes(r))
+		park(m, UNPARK, r->cluster, r->name, to);
+	else if (taskstep_of(r)->id == TASKSTEP_FORGET)
+		park(m, DISCARD, r->cluster, STEP_NAME(vm, r->body, vm), to);
+}
+
 /* Of two VMs with one name, the other one keeps the notices. */
 static bool
 renames(const struct request *r, const struct model *m)
@@ -183,11 +270,13 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 
 	if (e->record == RECORD_OUTCOME)
 		note_return(m, s, to);
+	if (e->record == RECORD_OUTCOME && s->result == STEP_DONE)
+		follow_parking(e, m, to);
 	if (e->record != RECORD_OUTCOME || s->result != STEP_DONE ||
 	    r->name == NULL)
 		return;
 	renamed = renames(r, m);
-	deleted = r->op == REQ_TASK && STEP_HAS(r->body, deletes);
+	deleted = deletes(r);
 	if (renamed)
 		to->put(to->arg,
 		    &(struct notice){ NOTICE_RENAMED, r->cluster, r->arg,

@@ -31,7 +31,26 @@ says out '^Renamed db to mail'
 restore_elsewhere mail
 says out 'write .*/mail.cfg'
 
+round='an undelete brings back what is known of the backups'
+deck 0 c delete mail --yes
+deck 0 c undelete mail --yes
+deck 0 c backup sheet
+says out '\bmail\b'
+lacks out 'NO BACKUP KNOWN'
+
 exhaustive || exit 0
+
+round='but a new VM of that name gets none of it'
+deck 0 c delete mail --yes
+new_vm mail
+deck 0 c backup sheet
+says out 'NO BACKUP KNOWN'
+deck 0 c rename mail other --yes
+deck 0 c delete other --yes
+deck 0 c purge other --yes
+deck 0 c undelete mail --yes
+deck 0 c backup sheet
+lacks out 'NO BACKUP KNOWN'
 
 round='delete and undelete, twice without a backup'
 new_vm web
