@@ -9,6 +9,10 @@
 #include "core/base/mem.h"
 #include "core/storage/backup_period.h"
 
+/* Lines of a simulated manifest, which the inventory skips. */
+#define CHANGED "\tsim_changed\t"
+#define SURGE   "\tsim_surge\n"
+
 enum { TIME_TEXT = 32 };
 
 static void
@@ -109,6 +113,17 @@ simbackup_commit(struct simworld *w, const char *draft, struct simbackup_key k,
 	return s;
 }
 
+void
+simbackup_set_change(struct simworld *w, struct simstored *s, int64_t kb,
+    bool is_surge)
+{
+	char *lines =
+	    x_asprintf(CHANGED "%" PRId64 "\n%s", kb, is_surge ? SURGE : "");
+
+	extend(w, s, lines);
+	x_free(lines);
+}
+
 const char *
 simbackup_passed(struct simworld *w, int64_t wall_ms)
 {
@@ -188,6 +203,19 @@ by_vm(const void *x, const void *y)
 	return order != 0 ? order : strcmp(a->store, b->store);
 }
 
+static void
+put_later_fields(struct buf *out, const struct simstored *s)
+{
+	const char *line = strstr(s->text, "\n" CHANGED);
+	const char *changed = line != NULL ? line + strlen("\n" CHANGED) : "";
+
+	buf_printf(out, "\t%s\t%s%s%s\t%s\t%s\t%.*s\n", s->store,
+	    strstr(s->text, "\n\tomitted\t") != NULL ? "partial " : "",
+	    strstr(s->text, "\n" SURGE) != NULL ? "surge " : "",
+	    s->note != NULL ? "kept" : "", s->note != NULL ? s->note : "",
+	    s->verdict, (int)strcspn(changed, "\n"), changed);
+}
+
 void
 simbackup_list(struct buf *out, const struct simworld *w,
     struct simbackup_key k)
@@ -207,10 +235,7 @@ simbackup_list(struct buf *out, const struct simworld *w,
 		    "\tbackup\t%s\t%s\t%s\t%" PRId64 "\t%s\t%s\t%s\t", name,
 		    s->vm, s->name, s->kb, s->consistency, s->verified,
 		    s->tested);
-		buf_printf(out, "\t%s\t%s%s\t%s\t%s\n", s->store,
-		    strstr(s->text, "\n\tomitted\t") != NULL ? "partial " : "",
-		    s->note != NULL ? "kept" : "",
-		    s->note != NULL ? s->note : "", s->verdict);
+		put_later_fields(out, s);
 		if (simbackup_is(s, k) &&
 		    (chosen == NULL || strcmp(chosen->name, s->name) != 0))
 			chosen = s;

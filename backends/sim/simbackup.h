@@ -24,6 +24,10 @@ bool simbackup_add_disk(struct simworld *w, const char *draft, uint32_t host,
 struct simstored *simbackup_commit(struct simworld *w, const char *draft,
     struct simbackup_key k, int64_t wall_ms);
 
+/* How much it has changed since the backup before it. */
+void simbackup_set_change(struct simworld *w, struct simstored *s, int64_t kb,
+    bool is_surge);
+
 /* "ok DATE", for a backup's verified and tested. */
 const char *simbackup_passed(struct simworld *w, int64_t wall_ms);
 

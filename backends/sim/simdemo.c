@@ -43,7 +43,7 @@ static const char *const demo[] = {
 ");\n"
 "stores = ( { name = \"vault\"; location = \"ssh://borg@vault/srv/xen\"; } );\n"
 "backups = (\n"
-"  { match = \"db*\"; at = \"02:30\"; },\n"
+"  { match = \"db*\"; every = \"hourly\"; },\n"
 "  { match = \"mail\"; at = \"02:30\"; test_every = \"daily\";\n"
 "    stores = [ \"main\", \"vault\" ]; },\n"
 "  { match = \"web1\"; at = \"02:30\"; }\n"

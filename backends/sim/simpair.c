@@ -22,7 +22,7 @@ static const char settings[] =
 	HOST("falke", "2") " ); } );\n"
 	"pools = ( { name = \"local\"; type = \"thin\"; location = \"vg0/thin\"; } );\n"
 	"storage = { backup_store = \"ssh://borg@vault.example/srv/xen\"; };\n"
-	"backups = ( { match = \"*\"; at = \"02:30\"; } );\n"
+	"backups = ( { match = \"*\"; every = \"hourly\"; } );\n"
 	"replicas = ( { match = \"*\"; to = [ \"adler\", \"falke\" ];\n"
 	"  every = \"15 min\"; max_loss = \"46 min\"; } );\n"
 	"actions = ( { type = \"mail\"; to = \"admin@example.org\"; } );\n"

@@ -91,7 +91,6 @@ simpair_record(struct simworld *w)
 void
 simpair_notices(struct model *m, int64_t wall_ms)
 {
-	enum { BACKUP_MINUTE = 2 * 60 + 30 };
 	const struct conf *conf = model_conf(m);
 	const int64_t until_ms = wall_ms + NOTICE_LASTING_MS;
 	char name[NOTICE_KEY];
@@ -104,7 +103,7 @@ simpair_notices(struct model *m, int64_t wall_ms)
 		uint32_t peer = simpair_peer(conf_find_host(conf, vm->host));
 
 		simstory_note_backup(m, 0, vm->name,
-		    simstory_moment(wall_ms / 1000, 0, BACKUP_MINUTE) * 1000);
+		    simstory_hourly_ms(wall_ms));
 		if (str_same(vm->name, SIMPAIR_MIRRORED))
 			continue;
 		replication_name(name, conf->hosts[peer].name, vm->name);

@@ -3,22 +3,26 @@
 #include "backends/sim/simpast.h"
 
 #include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "backends/sim/simbackup.h"
 #include "backends/sim/simpair.h"
+#include "backends/sim/simpoints.h"
 #include "backends/sim/simstats.h"
 #include "backends/sim/simstory.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/model/backupstate.h"
 #include "core/xen/diskspec.h"
 
 #define NIGHTLY    "db1 db2 mail web1"
 #define VERDICT    "passed: restored and answered on port 25, in 6 min"
+#define SNAPSHOT   "snap.before-upgrade..test-mail"
 #define AT(h, min) ((h)*60 + (min))
 
-enum { STEP_MS = 41000, SCRATCH_KB = 20 << 20 };
+enum { STEP_MS = 41000, SCRATCH_KB = 20 << 20, HOUR_MS = 3600000 };
 
 struct pastjob {
 	int days, minute; /* before last night, and of that day in UTC */
@@ -98,12 +102,21 @@ is_tested(const struct conf *conf, uint32_t cluster, const char *vm)
 	return confstore_vm_rule(conf, cluster, vm, CONFSTORE_MAIN).test_ms > 0;
 }
 
+static bool
+is_hourly(const struct conf *conf, uint32_t cluster, const char *vm)
+{
+	return confstore_vm_rule(conf, cluster, vm, CONFSTORE_MAIN).every_ms ==
+	    HOUR_MS;
+}
+
 static void
-stock_in(struct simworld *w, const struct simvm *v, const struct pastjob *j,
+stock_in(struct simworld *w, const struct simvm *v, int64_t when,
     const char *store)
 {
 	const struct simhost *h = &w->hosts[v->home];
-	int64_t when = began_ms(j, w->wall_ms);
+	const int64_t last_night = began_ms(jobs, w->wall_ms);
+	const bool is_surge =
+	    simpoints_is_surge(v->conf->name, when, w->wall_ms);
 	char path[DISK_PATH_MAX];
 	struct simstored *s;
 
@@ -115,27 +128,57 @@ stock_in(struct simworld *w, const struct simvm *v, const struct pastjob *j,
 	s = simbackup_commit(w, "past",
 	    (struct simbackup_key){ h->cluster, v->conf->name, store, "" },
 	    when);
-	if (j->days == 0 && store[0] == '\0' &&
+	simbackup_set_change(w, s,
+	    is_surge ? s->kb * 3 / 4 : simpoints_usual_kb(s->vm, when),
+	    is_surge);
+	if (when == last_night && store[0] == '\0' &&
 	    is_tested(w->conf, h->cluster, s->vm)) {
 		s->tested = simbackup_passed(w, when);
 		s->verdict = VERDICT;
 	}
 	if (v->conf->dormant)
 		s->consistency = "stopped";
-	if (j->days > 0)
-		s->verified = simbackup_passed(w, began_ms(jobs, w->wall_ms));
+	if (when < last_night)
+		s->verified = simbackup_passed(w, last_night);
 }
 
 static void
-stock_backup(struct simworld *w, const struct simvm *v, const struct pastjob *j)
+stock_backup(struct simworld *w, const struct simvm *v, int64_t when)
 {
 	const struct confstore_list l = confstore_of(w->conf,
 	    conf_find_backup(w->conf, w->hosts[v->home].cluster,
 		v->conf->name));
 
 	for (size_t i = 0; i < l.n; i++)
-		stock_in(w, v, j,
+		stock_in(w, v, when,
 		    confstore_is_main(l.v[i]) ? "" : simworld_text(w, l.v[i]));
+}
+
+static int
+by_time(const void *x, const void *y)
+{
+	const int64_t *a = x, *b = y;
+
+	return (*a > *b) - (*a < *b);
+}
+
+/* Those of its jobs and of its hourly schedule, the oldest first. */
+static void
+stock_backups(struct simworld *w, const struct simvm *v)
+{
+	int64_t times[SIMPOINTS_MAX + NJOBS];
+	size_t n = 0;
+
+	if (is_hourly(w->conf, w->hosts[v->home].cluster, v->conf->name))
+		n = simpoints_times(times, w->wall_ms);
+	for (const struct pastjob *j = jobs; j < jobs + NJOBS; j++)
+		if (is_backup(j) && has_happened(w->conf, j) &&
+		    globs_match(j->vms, v->conf->name))
+			times[n++] = began_ms(j, w->wall_ms);
+	qsort(times, n, sizeof *times, by_time);
+	for (size_t i = 0; i < n; i++)
+		if (i == 0 || times[i] != times[i - 1])
+			stock_backup(w, v, times[i]);
 }
 
 static void
@@ -158,12 +201,9 @@ void
 simpast_stock(struct simworld *w)
 {
 	uint32_t adler = simworld_host(w, "adler");
-	char vm[GLOBS_WORD];
 
-	for (size_t i = NJOBS; i-- > 0;)
-		for (const char *s = jobs[i].vms; is_backup(&jobs[i]) &&
-		     has_happened(w->conf, &jobs[i]) && globs_word(&s, vm);)
-			stock_backup(w, &w->vms[simworld_vm(w, vm)], &jobs[i]);
+	for (size_t i = 0; i < w->nvms; i++)
+		stock_backups(w, &w->vms[i]);
 	if (w->conf->sim.pair) {
 		simpair_stock(w);
 		return;
@@ -171,7 +211,7 @@ simpast_stock(struct simworld *w)
 	stock_deleted(w, adler);
 	simstore_add_volume(w, adler, "/dev/vgs/scratch", SCRATCH_KB);
 	simstore_snapshot(w, simworld_host(w, "zeisig"), "/dev/ssd/test-mail",
-	    "/dev/ssd/snap.before-upgrade..test-mail");
+	    "/dev/ssd/" SNAPSHOT);
 }
 
 static void
@@ -266,9 +306,12 @@ simpast_jobs(const struct conf *conf, const struct ledger_filter *f,
 }
 
 static void
-note_backup(struct model *m, uint32_t cluster, const char *vm, int64_t ms)
+note_backup(struct model *m, uint32_t cluster, const char *vm, int64_t ms,
+    int64_t now_ms)
 {
-	simstory_note_backup(m, cluster, vm, ms);
+	simstory_note_backup(m, cluster, vm,
+	    is_hourly(model_conf(m), cluster, vm) ? simstory_hourly_ms(now_ms) :
+						    ms);
 	if (is_tested(model_conf(m), cluster, vm))
 		notice_apply(m,
 		    &(struct notice){ NOTICE_VERDICT, cluster, vm, VERDICT,
@@ -310,6 +353,11 @@ simpast_notices(struct model *m, int64_t wall_ms)
 		for (const char *s = j->vms; is_backup(j) &&
 		     has_happened(conf, j) && globs_word(&s, vm);)
 			note_backup(m, host_of(conf, j, vm)->cluster, vm,
-			    began_ms(j, wall_ms));
+			    began_ms(j, wall_ms), wall_ms);
+		if (str_same(j->task, "snapshot") && has_happened(conf, j))
+			notice_apply(m,
+			    &(struct notice){ NOTICE_SNAPSHOT,
+				host_of(conf, j, j->vms)->cluster, SNAPSHOT, "",
+				began_ms(j, wall_ms) + NOTICE_LASTING_MS });
 	}
 }

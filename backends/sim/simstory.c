@@ -22,6 +22,14 @@ simstory_moment(int64_t now, int days, int minute)
 	return (day - days) * STATS_DAY + (int64_t)minute * STATS_MINUTE;
 }
 
+int64_t
+simstory_hourly_ms(int64_t now_ms)
+{
+	const int64_t hour_ms = INT64_C(1000) * STATS_HOUR;
+
+	return now_ms - (now_ms - hour_ms / 2) % hour_ms;
+}
+
 struct simstory
 simstory(const struct conf *conf, int64_t now)
 {

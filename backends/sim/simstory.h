@@ -23,6 +23,8 @@ struct simstory {
 struct simstory simstory(const struct conf *conf, int64_t now);
 /* That minute in UTC, so many days before last night. */
 int64_t simstory_moment(int64_t now, int days, int minute);
+/* The time of the last hourly backup: half past, like the nightly ones. */
+int64_t simstory_hourly_ms(int64_t now_ms);
 /* When that VM did not run; empty if it always did. */
 struct simstory_time
 simstory_downtime(const struct simstory *s, const struct conf_sim_vm *vm);

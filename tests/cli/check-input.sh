@@ -85,8 +85,8 @@ demo 0 backup restore web1 --backup yesterday --as old --dry-run
 says err 20990615T
 demo 0 backup keep web1 '2099-06-15 00:00' --dry-run
 says out 20990614T
-expect 0 --demo=pair backup restore db1 --as old --backup 2099-06-11 --dry-run # that day's was pruned
-says err 'This is backup 209906(0.|10)T'
+expect 0 --demo=pair backup restore db1 --as old --backup 2099-06-07 --dry-run # that day's was pruned
+says err 'This is backup 20990604T'
 demo 0 backup restore web1 --stop --dry-run
 says err 'This is backup 2099061.T.*, [0-9]+ (h|d|min) ago'
 demo 1 backup restore web1 --backup 2098-01-01 --as old

@@ -32,9 +32,9 @@ json 6 '[c["check"] for c in v if c["result"] == "problem"] == ["storage", "capa
 json 6 'o["topic"] == "hosts" and o["count"] == 6 and all(("next" in c) == (c["result"] != "ok") for c in v)' status
 json 6 'o["notifies"] is False' ha status
 json 6 'o["subject"] == o["host"] == "habicht" and o["since_ms"] > 0' alarms
-json 0 'o["is_protected"] is False and o["backup_ok"] is True and o["backup_age_ms"] // 3600000 == 11' protection db1
+json 0 'o["is_protected"] is False and o["backup_ok"] is True and o["backup_age_ms"] // 60000 == 30' protection db1
 json 0 '"backup_age_ms" not in o and "replica_age_ms" not in o' protection wiki
-json 0 'o["date_ms"] % 86400000 == 150 * 60000 and o["failed"] is False' backup list db1
+json 0 'o["date_ms"] % 86400000 == 150 * 60000 and o["failed"] is False' backup list web1
 json 0 'len(v) == 3 and o["ok"] is True and o["time_ms"] > 0' replica list --demo=pair
 json 0 'o["is_mirrored"] and o["is_lossless"] and "resync_percent" not in o' protection mail --demo=pair
 json 0 'not o["is_mirrored"] and not o["is_lossless"]' protection db1 --demo=pair
