@@ -257,7 +257,7 @@ static void
 backups_have_dates(void **state)
 {
 	(void)state;
-	open_with("H");
+	open_with(":backup list web1<Enter>");
 	SHOWS("web1  2024-02-29 02:30");
 	assert_int_equal(backup_id_ms("21000301T235959Z"), 4107628799000);
 	assert_int_equal(backup_id_ms("20241301T000000Z"), -1);
@@ -297,10 +297,10 @@ backups_keep_their_row(void **state)
 	    "\tbackup\tprod\tweb1\t20240228T023000Z\t1024\tcrash\t\t\n" STORAGE;
 
 	(void)state;
-	scene_press(&s, ":web1<Enter>H");
+	scene_press(&s, ":web1<Enter>:backup list *1<Enter>");
 	answer(backups);
-	assert_true(scene_shows_at_cursor(&s, "web1 +1   2024-02-29"));
-	scene_press(&s, "<Right><Down>f<Esc>");
+	assert_true(scene_shows_at_cursor(&s, "web1      2024-02-29"));
+	scene_press(&s, "<Down>f<Esc>");
 	answer(backups);
 	assert_true(scene_shows_at_cursor(&s, "web1      2024-02-28"));
 	scene_press(&s, "<Home>/web1<Enter>");

@@ -424,7 +424,7 @@ EXPECT(after_peak, CURSOR > 500 && CURSOR < 530)
 EXPECT(at_mark, CURSOR == 100)
 EXPECT(failover_planned, s.app.ui.planning.r.failover)
 EXPECT(pools_asked, s.app.fx.inventory.parts == WANT_POOLS)
-EXPECT(backups_asked, s.app.fx.inventory.parts == WANT_BACKUPS)
+EXPECT(backups_asked, s.app.fx.inventory.parts == (WANT_BACKUPS | WANT_POOLS))
 EXPECT(checks_listed, view() == VIEW_LIST &&
     strcmp(s.app.ui.list.call.verb->name, "checks") == 0)
 EXPECT(protection_listed, view() == VIEW_LIST &&

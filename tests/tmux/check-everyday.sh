@@ -139,5 +139,7 @@ job_done 'delete shop'
 is_same "$work/base.img" deleted.shop..shop-root.img
 
 keys H
+wait_for '^.twin '
+keys / twin Enter T
 wait_for 'twin +20[0-9-]{8} [0-9:]{5} +3.0M'
 quit_after_jobs q Q

@@ -15,6 +15,7 @@ struct verb_call {
 	enum listing_format format; /* of --format */
 	bool by_alias;              /* it was called by another name */
 	bool on_screen;             /* its list is for the console */
+	bool on_axis;               /* which can draw it as a timeline */
 	bool one_of_many;        /* several_vms.h made it for one of the VMs */
 	char password[512];      /* that --password asks for; or "" */
 	struct words overridden; /* the options that lost a value */

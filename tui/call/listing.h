@@ -14,6 +14,7 @@
 enum { LISTING_COLUMNS = 16 };
 
 struct space;
+struct track;
 
 struct listing_row {
 	const char *cells[LISTING_COLUMNS];
@@ -32,6 +33,7 @@ struct listing_row {
 	    *remedy; /* the command line that Enter runs instead; or NULL */
 	struct subject about;
 	/* Only for the console. */
+	const struct track *track; /* in a table that has_axis */
 	bool inner; /* it folds into the last row above it that is not */
 	uint8_t styles[LISTING_COLUMNS]; /* enum style */
 	const char *mark; /* two columns before the cells, such as "!!" */
@@ -55,6 +57,7 @@ struct listing {
 	const char *meter; /* the column of per cents that gets a bar */
 	bool folded;       /* the console opens without the inner rows */
 	bool wraps;        /* the console's last column has sentences */
+	bool has_axis;     /* the console draws the rows' tracks beside them */
 	char summary[48];  /* beside the console's titles */
 	const struct listing_key *keys; /* or NULL */
 	const char *opens; /* the command that Enter runs; or NULL */

@@ -10,6 +10,7 @@
 #include "core/model/lost.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/console/app_action.h"
+#include "tui/console/app_axis.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
@@ -227,12 +228,14 @@ name_marked(char *out, size_t size, const struct app *a)
 }
 
 static void
-name_whom(char *out, size_t size, const struct app *a,
+name_whom(char *out, size_t size, struct app *a,
     const struct command_row *row)
 {
 	const struct subject *s = &row->about;
 	const char *stored = s->volume != NULL ? s->volume : s->pool;
 
+	if (app_axis_name(out, size, a))
+		return;
 	if (row->marks)
 		name_marked(out, size, a);
 	else if (s->setting != NULL)
@@ -283,6 +286,16 @@ open_level(struct app *a, enum action_level level)
 }
 
 void
+app_action_menu_open(struct app *a)
+{
+	struct command_row row;
+
+	command_row(a, &row);
+	name_whom(a->ui.whom, sizeof a->ui.whom, a, &row);
+	open_level(a, LEVEL_FIRST);
+}
+
+void
 cmd_vm_actions(struct app *a)
 {
 	struct ui *ui = &a->ui;
@@ -298,8 +311,7 @@ cmd_vm_actions(struct app *a)
 		app_say(a, STYLE_WARN, "This row has no actions.");
 		return;
 	}
-	name_whom(ui->whom, sizeof ui->whom, a, &row);
-	open_level(a, LEVEL_FIRST);
+	app_action_menu_open(a);
 }
 
 /* The first one whose name begins so, else the first that has these words; or
@@ -387,6 +399,8 @@ app_action_choose(struct app *a, size_t i)
 	else if (strcmp(whom, a->ui.whom) != 0)
 		app_say(a, STYLE_WARN, "The selection changed from %s to %s: "
 		    "nothing was done.", a->ui.whom, whom);
+	else if (line->is_for_point)
+		app_axis_choose(a, line);
 	else if (line->verb != NULL)
 		command_choose(a, line->verb);
 	else

@@ -15,5 +15,7 @@ bool app_action_menu_key(struct app *a, uint32_t key);
 
 /* Moves its cursor off a heading, up or down. */
 void app_action_menu_settle(struct app *a, bool up);
+/* Shows the lines that are in ui.actions, for the selected row. */
+void app_action_menu_open(struct app *a);
 
 #endif

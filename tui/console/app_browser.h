@@ -7,7 +7,11 @@
 
 /* Whether it has used the key. b may be NULL. */
 bool app_browser_key(struct app *a, const struct binding *b, uint32_t key);
-/* After the table is filled: selects the directory that it has gone up from. */
-void app_browser_settle(struct sheet_list *s);
+/* Before the table is filled: if a step to another backup has led to a
+ * directory that cannot be listed, asks for its parent and returns true. */
+bool app_browser_climb(struct app *a);
+/* After the table is filled: selects the row that it has come from, or says
+ * that this backup lacks it. */
+void app_browser_settle(struct app *a);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "tui/console/app_axis.h"
 #include "tui/console/app_cmd.h"
 #include "tui/views/listview.h"
 
@@ -81,10 +82,12 @@ long
 app_rows_page(const struct app *a)
 {
 	struct shown s;
+	int rows;
 
 	open_shown(&s, a);
 	listview_close(&s.list);
-	return s.layout.rows.h > 2 ? s.layout.rows.h - 1 : 1;
+	rows = s.layout.rows.h / s.layout.row_h;
+	return rows > 2 ? rows - 1 : 1;
 }
 
 /* --- Folding --- */
@@ -297,6 +300,8 @@ app_rows_click(struct app *a, struct mouse m, bool again)
 		click_title(a, &s.list, m.x);
 	} else if (at < s.list.n) {
 		select_line(a, &s, at);
+		if (app_axis_click(a, &s.layout, m.x))
+			again = false;
 		if (m.x > s.layout.outer.fold_x + 1 || !app_rows_toggle(a)) {
 			opens = again && at == s.list.at;
 			a->clicked = !opens;

@@ -5,6 +5,7 @@
 
 #include "core/base/str.h"
 #include "core/model/services.h"
+#include "tui/console/app_axis.h"
 #include "tui/console/app_browser.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_rows.h"
@@ -46,6 +47,14 @@ void
 cmd_services(struct app *a)
 {
 	command_verb(a, "checks");
+}
+
+/* A screen reader gets the table instead. */
+static bool
+wants_axis(const struct app *a, const struct verb_call *call)
+{
+	return str_same(call->verb->name, "backup list") && call->args.n == 0 &&
+	    !verb_call_flag(call, "--store") && !a->ui.reader;
 }
 
 static bool
@@ -157,6 +166,7 @@ fill_list(struct app *a)
 		return;
 	s->call.alarms = a->alarms;
 	s->call.on_screen = true;
+	s->call.on_axis = wants_axis(a, &s->call);
 	verb_call_list(&s->table, &s->call, a->model);
 	put_newest_backups_first(&s->table);
 	for (size_t i = 0; s->row < old.n && i < s->table.n; i++)
@@ -169,7 +179,7 @@ fill_list(struct app *a)
 	listing_free(&old);
 	select_vm(s);
 	show_marks(&s->table, &a->ui.marks);
-	app_browser_settle(s);
+	app_browser_settle(a);
 	app_rows_settle(a);
 }
 
@@ -221,6 +231,8 @@ static void
 read_list(struct app *a)
 {
 	a->fx.inventory = verb_call_wants(&a->ui.list.call);
+	if (wants_axis(a, &a->ui.list.call))
+		a->fx.inventory.parts |= WANT_POOLS;
 	a->ui.list.waits = true;
 	a->ui.list.stale = false;
 	a->ui.list.jobs = count_jobs(a);
@@ -253,7 +265,9 @@ app_list_open(struct app *a, struct verb_call *call)
 	struct sheet_list *s = &a->ui.list;
 	bool inner =
 	    app_layer(a)->view == VIEW_LIST && s->call.verb->list != NULL;
-	bool deeper = inner && s->call.verb != call->verb;
+	bool deeper = inner &&
+	    (s->call.verb != call->verb ||
+		(s->table.has_axis && !wants_axis(a, call)));
 	struct command_row row;
 
 	command_row(a, &row);
@@ -353,8 +367,8 @@ app_sheet_key(struct app *a, const struct binding *b, uint32_t key)
 		return app_form_key(a, b, key);
 	if (app_layer(a)->view != VIEW_LIST || ui_context(&a->ui) != CTX_OUTPUT)
 		return false;
-	if (app_browser_key(a, b, key) || close_inner(a, b) ||
-	    list_key(a, key) || mark_key(a, key))
+	if (app_browser_key(a, b, key) || app_axis_key(a, b, key) ||
+	    close_inner(a, b) || list_key(a, key) || mark_key(a, key))
 		return true;
 	if (b != NULL && b->cmd != CMD_SIDE_LEFT && b->cmd != CMD_SIDE_RIGHT)
 		return false;
@@ -371,6 +385,8 @@ follow_list(struct app *a)
 	int64_t pause_ms = mono_diff_ms(a->now, s->asked) * REFRESH_PER_READ;
 
 	if (s->waits && !s->stale) {
+		if (app_browser_climb(a))
+			return true;
 		fill_list(a);
 		pause_ms =
 		    pause_ms < REFRESH_MAX_MS ? pause_ms : REFRESH_MAX_MS;

@@ -10,7 +10,7 @@
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_forecast.h"
 #include "tui/session/target.h"
-#include "tui/views/listview.h"
+#include "tui/views/axis.h"
 
 static bool
 means_only(const char *word, const struct vm *vm, const struct model *m)
@@ -162,7 +162,10 @@ command_row(struct app *a, struct command_row *out)
 		out->marks = true;
 	} else if (l->view == VIEW_LIST) {
 		if (list->row < list->table.n)
-			out->about = list->table.rows[list->row].about;
+			out->about = list->table.has_axis ?
+			    axis_subject(&list->table.rows[list->row],
+				&l->list) :
+			    list->table.rows[list->row].about;
 		if (out->about.kind == FOR_VM && out->about.vm != NULL)
 			out->vm = find_vm(out->about.vm, a->model);
 	} else if (l->view == VIEW_FORECAST) {

@@ -207,6 +207,12 @@ command_confirm(struct app *a, struct verb_call *call)
 	begin(a, call, true, false);
 }
 
+void
+command_propose(struct app *a, struct verb_call *call)
+{
+	begin(a, call, true, true);
+}
+
 static void
 call_typed(struct app *a, const struct verb *v, const char *args)
 {

@@ -15,5 +15,7 @@ bool command_verb(struct app *a, const char *line);
 void command_choose(struct app *a, const struct verb *v);
 /* Takes over the call of a plan or list. The plan always asks first. */
 void command_confirm(struct app *a, struct verb_call *call);
+/* The same, but a command that has a form opens that. */
+void command_propose(struct app *a, struct verb_call *call);
 
 #endif

@@ -22,7 +22,8 @@ struct action_line {
 	size_t command; /* by its index */
 	char key[16];   /* does the same without the menu; or "" */
 	enum action_level level;
-	bool opens_more; /* in place of a command */
+	bool opens_more;   /* in place of a command */
+	bool is_for_point; /* on a time axis; `command` is app_axis.c's */
 };
 
 struct action_menu {

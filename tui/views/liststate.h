@@ -22,6 +22,10 @@ struct liststate {
 	uint64_t
 	    toggled[LISTSTATE_TOGGLED]; /* groups that differ from `fold` */
 	size_t ntoggled;
+	/* On a time axis: the chosen point, or 0 for the newest; and its time.
+	 */
+	uint64_t point;
+	int64_t point_ms;
 };
 
 #endif

@@ -74,14 +74,17 @@ void listview_titles(struct listview_columns *out, const struct listview *v,
 
 /* The parts of the body, from the top. One that is not there has no height. */
 struct listview_layout {
-	struct rect rows, rule, detail, note, place;
+	struct rect rows, rule, chart, detail, note, place;
 	struct listview_columns outer, inner;
 	size_t top, end; /* the lines on the screen */
 	bool wraps;      /* a row may take several lines of the screen */
+	int row_h;       /* else each takes so many */
 };
 
 void listview_lay_out(struct listview_layout *out, const struct listview *v,
     struct rect body);
+/* The first of so many lines that the screen shows. */
+size_t listview_first_line(const struct listview *v, size_t lines);
 /* The line at that height of the screen; v->n if none is. */
 size_t listview_line_at(const struct listview *v,
     const struct listview_layout *l, int y);

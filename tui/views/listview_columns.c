@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tui/views/axis.h"
 #include "tui/views/listview.h"
 
 enum {
@@ -12,8 +13,10 @@ enum {
 	WIDE_METER_W = 25,
 	WIDE_FROM = 110, /* on screens of so many columns */
 	SHRINK_TO = 20,
-	READABLE_W = 30, /* of a sentence */
-	STUMP_W = 6,     /* less of a cell says nothing */
+	READABLE_W = 30,   /* of a sentence */
+	STUMP_W = 6,       /* less of a cell says nothing */
+	NAME_LEAST_W = 10, /* beside a time axis */
+	NAME_MOST_W = 32,
 };
 
 static size_t
@@ -122,6 +125,18 @@ place(struct listview_columns *c, int x, int end, int last_w)
 	c->end_x = x - GAP < end ? x - GAP : end;
 }
 
+/* The axis comes first: the last columns go, and then the name is cut. */
+static void
+leave_axis_room(struct listview_columns *c, int room)
+{
+	if (c->v[0].w > NAME_MOST_W)
+		c->v[0].w = NAME_MOST_W;
+	while (c->n > 2 && total_width(c) > room)
+		c->n--;
+	while (c->v[0].w > NAME_LEAST_W && total_width(c) > room)
+		c->v[0].w--;
+}
+
 void
 listview_columns(struct listview_columns *out, const struct listview *v,
     bool inner, int width)
@@ -150,6 +165,8 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 	out->v[0].w += out->count_w;
 	if (t->n > 0)
 		drop_empty(out, t, inner);
+	if (t->has_axis)
+		leave_axis_room(out, width - x - AXIS_LEAST_W);
 	out->is_cut = total_width(out) > width - x;
 	if (out->is_cut && out->n > 1)
 		shrink(out, width - x);

@@ -6,6 +6,7 @@
 
 #include "core/base/str.h"
 #include "core/base/utf8.h"
+#include "tui/views/axis.h"
 #include "tui/views/listview.h"
 #include "tui/widgets/found.h"
 #include "tui/widgets/meter.h"
@@ -45,7 +46,7 @@ row_height(const struct listview_layout *l, const struct listing_row *row)
 	int h;
 
 	if (!l->wraps)
-		return 1;
+		return l->row_h;
 	doc_init_part(&d, last->w, false, 0, 1);
 	doc_text(&d, 0, STYLE_NORMAL, row->cells[last->index]);
 	h = d.y;
@@ -91,8 +92,8 @@ cut_line(struct rect *r, bool wanted)
 }
 
 /* The selected row keeps its line of the screen while others come and go. */
-static size_t
-first_line(const struct listview *v, size_t lines)
+size_t
+listview_first_line(const struct listview *v, size_t lines)
 {
 	const struct liststate *s = v->state;
 	size_t above = s->at > s->top ? s->at - s->top : 0, top;
@@ -121,7 +122,7 @@ divide(struct listview_layout *l, const struct listview *v, struct rect r)
 	if (h > r.h - least) {
 		h = r.h - (pane > 0 ? pane : 1);
 		h = h > 0 ? h : 1;
-		l->top = first_line(v, (size_t)h);
+		l->top = listview_first_line(v, (size_t)h);
 		if (l->top + (size_t)h < v->n)
 			l->end = l->top + (size_t)h;
 	}
@@ -138,7 +139,7 @@ listview_lay_out(struct listview_layout *out, const struct listview *v,
 {
 	const struct listing *t = v->table;
 
-	*out = (struct listview_layout){ .wraps = false };
+	*out = (struct listview_layout){ .row_h = 1 };
 	cut_line(&body, v->f->ui->reader && v->view->rows == NULL);
 	out->place = cut_line(&body, t->place[0] != '\0');
 	if (t->n == 0)
@@ -146,7 +147,10 @@ listview_lay_out(struct listview_layout *out, const struct listview *v,
 	out->note = cut_line(&body, t->note[0] != '\0');
 	listview_columns(&out->outer, v, false, body.w);
 	listview_columns(&out->inner, v, true, body.w);
-	divide(out, v, body);
+	if (t->has_axis)
+		axis_lay_out(out, v, body);
+	else
+		divide(out, v, body);
 }
 
 size_t
@@ -298,14 +302,27 @@ draw_line(struct canvas *c, struct rect r, const struct listview *v,
 	draw_fold(c, r.y, line, &columns, name_end);
 }
 
+/* Beside an axis, the cells have only one line, up to where the track begins.
+ */
+static struct rect
+cells_of(struct rect row, const struct listview *v,
+    const struct listview_layout *l)
+{
+	if (!v->table->has_axis)
+		return row;
+	return (struct rect){ row.x, row.y + axis_baseline(row.h),
+		l->outer.end_x + 1, 1 };
+}
+
 static void
 draw_rows(struct canvas *c, const struct listview *v,
     const struct listview_layout *l)
 {
-	struct rect r = l->rows;
+	struct rect row = l->rows, r;
 
-	for (size_t i = l->top; i < l->end; i++, r.y += r.h) {
-		r.h = row_height(l, v->v[i].row);
+	for (size_t i = l->top; i < l->end; i++, row.y += row.h) {
+		row.h = row_height(l, v->v[i].row);
+		r = cells_of(row, v, l);
 		draw_line(c, r, v, l, &v->v[i]);
 		found_mark(c, r, v->state->search);
 		if (i != v->at)
@@ -338,6 +355,8 @@ draw_rule(struct canvas *c, const struct listview *v,
 		canvas_printf(c, r.x + 1, r.y, room, STYLE_TITLE,
 		    " %zu of %zu rows have \"%s\"; Esc shows all ", v->matches,
 		    v->table->n, v->state->search);
+	else if (v->table->has_axis)
+		axis_draw_legend(c, (struct rect){ r.x + 1, r.y, room, 1 });
 }
 
 /* The rows that are folded into the selected one, under their titles. */
@@ -375,6 +394,11 @@ draw_below(struct canvas *c, const struct listview *v,
 
 	if (l->rule.h == 0)
 		return;
+	if (v->table->has_axis) {
+		draw_rule(c, v, l);
+		axis_draw_detail(c, r, v);
+		return;
+	}
 	doc_init(&d, r.w, c->ascii);
 	if (r.h > 0)
 		listview_put_detail(&d, v, l);
@@ -407,6 +431,8 @@ listview_draw(struct canvas *c, const struct layout *lay, const struct frame *f)
 	listview_lay_out(&l, &v, lay->body);
 	draw_titles(c, lay->titles, &v);
 	draw_rows(c, &v, &l);
+	if (v.table->has_axis && v.table->n > 0)
+		axis_draw(c, lay->titles.y, &v, &l);
 	draw_below(c, &v, &l);
 	if (l.note.h > 0)
 		canvas_text(c, 1, l.note.y, l.note.w - 2, STYLE_WARN,

@@ -3,6 +3,7 @@
 #include "tui/views/offers.h"
 
 #include "core/jobs/otherjobs.h"
+#include "tui/call/track.h"
 #include "tui/table/rows.h"
 #include "tui/term/input.h"
 #include "tui/views/jobsview.h"
@@ -159,6 +160,30 @@ add_fold(struct offers *o, const struct frame *f)
 	listview_close(&v);
 }
 
+/* Two keys that share a label. */
+static void
+add_pair(struct offers *o, const struct frame *f, const char *one,
+    const char *other, const char *label)
+{
+	add(o,
+	    (struct offer){
+		.key = keymap_shown(keymap_named(f->keys, one)), .label = "" });
+	add(o,
+	    (struct offer){ .key = keymap_shown(keymap_named(f->keys, other)),
+		.label = label });
+}
+
+static void
+add_track(struct offers *o, const struct frame *f, const struct track *t)
+{
+	if (t->n > 0) {
+		add_pair(o, f, "side-left", "side-right", "Point");
+		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Go back" });
+	}
+	if (t->can_undo)
+		add(o, (struct offer){ .key = 'u', .label = "Undo" });
+}
+
 static void
 add_list(struct offers *o, const struct frame *f)
 {
@@ -166,13 +191,18 @@ add_list(struct offers *o, const struct frame *f)
 
 	if (s->row < s->table.n && s->table.rows[s->row].remedy != NULL)
 		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Fix" });
+	if (s->row < s->table.n && s->table.has_axis)
+		add_track(o, f, s->table.rows[s->row].track);
 	if (sheet_is_browser(&s->call) || s->table.opens != NULL)
 		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Open" });
 	add_fold(o, f);
 	if (listview_markable(&s->table, s->row) != MODEL_NONE)
 		add(o, (struct offer){ .key = ' ', .label = "Mark" });
-	if (sheet_is_browser(&s->call))
+	if (sheet_is_browser(&s->call)) {
 		add(o, (struct offer){ .key = KEYC_LEFT, .label = "Up" });
+		add_pair(o, f, "list-fold-all", "list-unfold-all",
+		    "Earlier, later");
+	}
 	for (const struct listing_key *k = s->table.keys;
 	     k != NULL && k->key != 0; k++)
 		add(o,

@@ -23,8 +23,15 @@ struct sheet_list {
 	size_t outer_row;
 	struct liststate outer_state;
 	/* Of the file browser. */
-	char left[GUESTPATH_MAX +
-	    2]; /* the directory that it has gone up from */
+	char left[GUESTPATH_MAX + 2]; /* this path's row is selected first */
+	/* What was selected in the backup that it has stepped away from, and
+	 * the directory that it was in; or "". */
+	struct sheet_sought {
+		char file[GUESTPATH_MAX + 2], directory[GUESTPATH_MAX + 2];
+		char found[GUESTPATH_MAX +
+		    2];      /* the nearest row that there is */
+		bool is_new; /* the listing for it has not come yet */
+	} sought;
 };
 
 static inline bool

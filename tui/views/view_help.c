@@ -125,6 +125,14 @@ keys_of_list(struct help *h)
 	if (sheet_is_browser(&list->call)) {
 		entry(h, "Enter", "open a directory, or copy a file out");
 		entry(h, "Left", "to the directory above; also Backspace");
+		key_pair(h, "list-fold-all", "list-unfold-all",
+		    "the same path, one backup earlier or later");
+	}
+	if (list->table.has_axis) {
+		key_pair(h, "side-left", "side-right",
+		    "choose an earlier or a later point");
+		entry(h, "Enter", "its files, a copy of it, or the rewind to it");
+		entry(h, "u", "undo the last rewind, restore or rollback");
 	}
 	for (const struct listing_key *k = list->table.keys;
 	     k != NULL && k->key != 0; k++) {
@@ -133,7 +141,7 @@ keys_of_list(struct help *h)
 		entry(h, (char[]){ k->key, '\0' }, v != NULL ? v->help : k->label);
 	}
 	keys_named(h, (const char *const[]){ "actions", "search", NULL });
-	keys_of_rows(h, true);
+	keys_of_rows(h, !list->table.has_axis && !sheet_is_browser(&list->call));
 	keys_named(h, (const char *const[]){ "command", "close", NULL });
 }
 

@@ -21,6 +21,8 @@ note_of(const struct sheet_list *s)
 		return browser ?
 		    "Opening the backup; this can take a minute ..." :
 		    "Reading ...";
+	if (t->has_axis && t->note[0] == '\0')
+		return "There are no VMs and no backups yet.";
 	if (t->n == 0 && t->note[0] == '\0')
 		return browser ? "This directory is empty." :
 				 "There are none yet.";

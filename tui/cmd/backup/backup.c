@@ -6,6 +6,7 @@
 #include "core/storage/backup.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
+#include "tui/cmd/backup/list_timeline.h"
 #include "tui/cmd/backup/space_preview.h"
 #include "tui/session/target.h"
 
@@ -230,6 +231,16 @@ BACKUP_VERB(prune, "[VM...]", selecting, plan_each, WANT_BACKUPS, FOR_BACKUP,
     NULL, "delete old backups by the retention rules",
     "backup prune --dry-run");
 
+static void
+list_backups(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	if (call->on_axis)
+		verb_backup_timeline(out, call, m);
+	else
+		verb_backup_table(out, call, m);
+}
+
 const struct verb verb_backup_list = {
 	.name = "backup list",
 	.group = GROUP_BACKUP,
@@ -237,7 +248,7 @@ const struct verb verb_backup_list = {
 	.options = selecting,
 	.help = "list the backups",
 	.examples = "backup list 'db*'",
-	.list = verb_backup_table,
+	.list = list_backups,
 	.wants = WANT_BACKUPS,
 	.subjects = FOR_CLUSTER | FOR_VM,
 };

@@ -90,6 +90,19 @@ check_listed(const struct verb_call *call, const struct model *m,
 }
 
 static void
+name_place(struct listing *out, const struct inventory *inv)
+{
+	const struct manifest *x = &inv->manifest;
+	char date[TEXT_MAX];
+
+	text_date(date, backup_id_ms(x->id));
+	snprintf(out->summary, sizeof out->summary, "backup of %.16s",
+	    backup_id_ms(x->id) >= 0 ? date : x->id);
+	snprintf(out->place, sizeof out->place, "%s %s %s", x->vm, x->id,
+	    inv->directory);
+}
+
+static void
 list_files(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
@@ -111,8 +124,7 @@ list_files(struct listing *out, const struct verb_call *call,
 	out->columns = columns;
 	out->on_screen = on_screen;
 	out->keys = keys;
-	snprintf(out->place, sizeof out->place, "%s %s %s", inv->manifest.vm,
-	    inv->manifest.id, inv->directory);
+	name_place(out, inv);
 	for (size_t i = 0; i < inv->nfiles; i++)
 		add_file(out, &inv->files[i], m);
 	if (inv->omitted_files > 0)
