@@ -16,29 +16,8 @@ uuids=yes patience=3600
 mib=${MIB:-256} data_mib=${DATA_MIB:-128} line='' direct=$port
 declare -A small_ms
 
-mock() { rm -f "$tmp/alpha/bin/$1" && install /dev/fd/0 "$tmp/alpha/bin/$1"; } # NAME
-
-# Like the real tools, these cost nothing for a hole.
-mock thin_delta <<'END'
-#!/usr/bin/perl
-print "0.9.0\n" and exit if $ARGV[0] eq "-V";
-my %option = @ARGV;
-my %paths = map { (stat)[1] => $_ } glob "/dev/" . ($ENV{FAKE} =~ s,.*/,,r) . "/*";
-my @disks = map { open my $disk, "<", $paths{$_} or die "no such device\n"; $disk }
-    grep { defined } @option{qw(--dev-id --snap1 --snap2)};
-my %mapped;
-for my $disk (@disks) {
-    for (my $at = 0; $at = sysseek $disk, $at, 3; $at = (int($at / 65536) + 1) * 65536) { $mapped{int $at / 65536} = 1 }
-}
-print "<superblock>\n";
-for my $block (sort { $a <=> $b } keys %mapped) {
-    my ($old, $new) = map { sysseek $_, $block * 65536, 0; sysread $_, my $data, 65536; $data } @disks > 1 ? @disks : ();
-    print qq(<single_mapping origin_block="$block"/>\n) if @disks == 1;
-    print qq(<different begin="$block" length="1"/>\n) if $old ne $new;
-}
-print "</superblock>\n";
-END
-ln -sf thin_delta "$tmp/alpha/bin/thin_dump"
+# shellcheck source=tests/bench/sparse.sh
+. tests/bench/sparse.sh
 mock ssh <<<"#!/bin/sh"$'\n'"exec /usr/bin/ssh -F $tmp/ssh_config \"\$@\""
 install -D "$tmp"/{alpha,admin}/bin/ssh
 PATH=$tmp/admin/bin:$PATH
@@ -123,7 +102,7 @@ part_verify() {
 	measure '  borg extract' borg extract --dry-run "$store/c/db::$archive"
 }
 part_restore() {
-	run 'restore' backup restore db --as copy --on alpha --yes
+	run 'restore' backup restore db --as copy --on alpha --full --yes
 	has_data /dev/alpha/copy-xvda
 }
 part_extract() {
