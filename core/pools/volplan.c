@@ -188,7 +188,7 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 	if (v->for_test &&
 	    (v->pool->kind->keeps_marks || pool_has_files(v->pool)))
 		STEP_PUT(args, .volume.fill_percent = HEADROOM_COPIES);
-	else if (v->base != NULL)
+	else if (v->base != NULL || v->watches_pool)
 		STEP_PUT(args, .volume.fill_percent = HEADROOM_DISKS);
 	if (v->from != NULL) {
 		STEP_PUT(args,

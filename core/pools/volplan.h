@@ -26,7 +26,8 @@ struct new_volume {
 	/* For that disk, one of the two or neither: core/restore/base.h. */
 	const struct volume *base;
 	const char *why_whole;
-	bool for_test; /* it is removed when the task ends */
+	bool watches_pool; /* the free space in `pool` is only an estimate */
+	bool for_test;     /* it is removed when the task ends */
 };
 
 /* Fills it under a scratch name, and gives it its own name last. */

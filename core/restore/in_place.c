@@ -111,10 +111,25 @@ shares_blocks(const struct volume *v, const struct model *m)
 	return false;
 }
 
+/* Whether an earlier state of the disk is set aside in its pool. They may share
+ * blocks by way of a base that is gone, which no listing shows. */
+static bool
+has_earlier_state(const struct replacement *r, const struct model *m)
+{
+	if (r->old == NULL || !r->fresh.pool->kind->keeps_marks)
+		return false;
+	FOR_EACH_KIN (v, inventory_of(m), r->old->host, r->old->name)
+		if (marks_is_kind(v->name, "deleted") &&
+		    pool_of_volume(m, v) == r->fresh.pool)
+			return true;
+	return false;
+}
+
 static int64_t
 freed_kb(const struct replacement *r, const struct model *m)
 {
-	if (r->old == NULL || shares_blocks(r->old, m))
+	if (r->old == NULL || shares_blocks(r->old, m) ||
+	    has_earlier_state(r, m))
 		return 0;
 	return r->fresh.pool->kind->sparse ? r->old->used_kb : r->old->kb;
 }
@@ -191,9 +206,17 @@ replace_disks(struct task *t, const struct replacement *v, size_t n,
 				afterwards.free_kb += freed_kb(&v[k], m);
 		if (how->destroyed == NULL && !how->is_whole)
 			restore_base_use(&fresh, v[i].path, m);
+		fresh.watches_pool =
+		    how->destroyed != NULL && fresh.pool->kind->keeps_marks;
 		fresh.pool = &afterwards;
 		if (volplan_make(t, &fresh, m, &full) == 0)
 			continue;
+		if (has_earlier_state(&v[i], m))
+			return err_set(err, full.kind,
+			    "%s. Earlier disks of %s are set aside there; to "
+			    "see "
+			    "them, run: xendeck purge --all --dry-run",
+			    full.msg, t->vm);
 		if (how->destroyed != NULL || freed_kb(&v[i], m) == 0)
 			return err_set(err, full.kind, "%s", full.msg);
 		return err_set(err, full.kind,
