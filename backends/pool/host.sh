@@ -416,8 +416,8 @@ operate() {
 	cow | snapshot | reflinks) vacant "$2" && drive "$op" "$@" ;;
 	remove) ! exists "$1" || { idle "$1" && drive remove "$1"; } ;;
 	rename) # the other host of a pair may be ahead
-		exists "$1" || ! exists "$2" || exit 0
-		vacant "$2" && idle "$1" && drive rename "$@"
+		lvm_is_new_mark "$@" || { exists "$1" || ! exists "$2" || exit 0; vacant "$2"; }
+		idle "$1" && drive rename "$@"
 		;;
 	clear | may_roll_back | is_unmerged) drive_if_needed "$op" "$@" ;;
 	shrink) idle "$1" && drive shrink "$@" ;;

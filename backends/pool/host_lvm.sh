@@ -91,6 +91,10 @@ lvm_are_plain_marks() {
 	done
 }
 
+# PATH TO: whether an active LV gets a mark's name. That is new, and lvrename itself
+# refuses one that is taken.
+lvm_is_new_mark() { choose_driver "$1" && [ "$driver" = lvm ] && is_mark "$2" && [ -e "$1" ] && [ ! -e "$2" ]; }
+
 # PATH: answers as lvm_look does after its removal. There is no answer unless it is plain.
 lvm_remove_mark() {
 	lvm_are_plain_marks "$1" || return 0
@@ -131,7 +135,11 @@ lvm_create() {
 lvm_cow() { lvm_unarchived "$2" lvcreate -qq -s -kn -n "${2##*/}" "$1"; }
 
 # PATH: asks ahead, so that a paused guest does not wait for the answer.
+# The kernel knows of an active thin volume, and answers much sooner than LVM.
 lvm_prepare_snapshot() {
+	case $(dmsetup table "$1" 2>/dev/null) in
+	'0 '*' thin '*) thin_paths="${thin_paths:-} $1 " && return ;;
+	esac
 	attr=$(lvm_attr "$1") || exit 1
 	case $attr in
 	??????t*) thin_paths="${thin_paths:-} $1 " ;;
