@@ -19,7 +19,7 @@
 
 #define MARK "xendeck-space"
 
-enum { SHORT_PERCENT = 90, DF_MS = 20000 };
+enum { SHORT_PERCENT = 90, ROOMY_PERCENT = 50, DF_MS = 20000 };
 
 enum space { SPACE_KNOWN, SPACE_HIDDEN /* by the login */, SPACE_FAILED };
 
@@ -40,6 +40,8 @@ judge_space(struct storestate *s, int64_t used_kb, int64_t free_kb)
 	    s->percent >=
 		(limit != NULL ? strtol(limit, NULL, 10) : SHORT_PERCENT);
 	s->is_ample = !s->is_short;
+	if (limit != NULL && s->is_ample && s->percent > ROOMY_PERCENT)
+		s->percent = ROOMY_PERCENT; /* or hourly backups would stop */
 }
 
 static enum space

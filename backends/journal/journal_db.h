@@ -16,7 +16,7 @@
 /* How far journal_db_prune has come. It begins with zeroes. */
 struct journal_sweep {
 	int64_t below_id;   /* the next job to look at; 0: the newest */
-	int64_t round_steps, other_steps; /* of the routine that it has seen */
+	int64_t round_steps, hourly_steps, other_steps; /* of the routine that it has seen */
 	bool is_over;
 };
 

@@ -7,7 +7,7 @@
 #include "core/base/str.h"
 
 /* The routine that stays. A step takes about 4 KB. */
-enum { ROUND_STEPS = 500, OTHER_STEPS = 2500 };
+enum { ROUND_STEPS = 500, HOURLY_STEPS = 1000, OTHER_STEPS = 2500 };
 /* The most work in one call. */
 enum { JOBS_READ = 2000, JOBS_DELETED = 400, STEPS_DELETED = 1000 };
 
@@ -60,6 +60,21 @@ delete_jobs(struct journal_db *d, const struct batch *b, struct err *err)
 
 #define STEPS "(SELECT count(*) FROM step WHERE step.job = job.key)"
 
+struct quota {
+	int64_t *seen, most;
+};
+
+/* Each kind of routine has its own, so the frequent ones displace no other. */
+static struct quota
+quota_of(struct journal_sweep *s, const char *kind)
+{
+	if (str_same(kind, ROUTINE_ROUND))
+		return (struct quota){ &s->round_steps, ROUND_STEPS };
+	if (str_same(kind, ROUTINE_HOURLY))
+		return (struct quota){ &s->hourly_steps, HOURLY_STEPS };
+	return (struct quota){ &s->other_steps, OTHER_STEPS };
+}
+
 /* A first failure stays, and so does the success that ends it. */
 static int
 find_old_routine(struct batch *b, struct journal_db *d, struct err *err)
@@ -74,15 +89,14 @@ find_old_routine(struct batch *b, struct journal_db *d, struct err *err)
 
 	for (int n = 0; rc == 1 && n < JOBS_READ && has_room(b) &&
 	     (rc = journal_db_step(d, st, err)) == 1; n++) {
-		bool is_round = str_same(
-		    (const char *)sqlite3_column_text(st, 1), ROUTINE_ROUND);
-		int64_t *seen = is_round ? &s->round_steps : &s->other_steps;
+		const struct quota q =
+		    quota_of(s, (const char *)sqlite3_column_text(st, 1));
 		int64_t steps = sqlite3_column_int64(st, 2);
 
 		s->below_id = sqlite3_column_int64(st, 0);
-		if (steps > 0 && *seen >= (is_round ? ROUND_STEPS : OTHER_STEPS))
+		if (steps > 0 && *q.seen >= q.most)
 			add(b, s->below_id, steps);
-		*seen += steps;
+		*q.seen += steps;
 	}
 	sqlite3_finalize(st);
 	s->is_over = rc == 0 || s->below_id <= 0;

@@ -16,10 +16,10 @@ static const struct selection {
 	const char *kinds; /* a pattern for ROUTINE_KIND; NULL: every job */
 	bool is_wanted;
 } selections[] = {
-	[LEDGER_BUT_ROUNDS] = { ROUTINE_ROUND, false },
+	[LEDGER_BUT_ROUNDS] = { ROUTINE_FREQUENT, false },
 	[LEDGER_BUT_ROUTINE] = { "*", false },
 	[LEDGER_ALL] = { NULL, false },
-	[LEDGER_ONLY_ROUNDS] = { ROUTINE_ROUND, true },
+	[LEDGER_ONLY_ROUNDS] = { ROUTINE_FREQUENT, true },
 	[LEDGER_ONLY_ROUTINE] = { "*", true },
 };
 

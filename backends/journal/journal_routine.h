@@ -5,16 +5,19 @@
  * pruning and the peer's copy all use these. The functions that they call are
  * in journal_steps.c. */
 
-#define ROUTINE_ROUND "round"
+#define ROUTINE_ROUND  "round"
+#define ROUTINE_HOURLY "round of backups"
+/* A pattern for both: there are too many of them for any list. */
+#define ROUTINE_FREQUENT "round*"
 
 /* Of the job with the same title before this one, which is called b. */
 #define ROUTINE_BEFORE(what)                                                   \
 	"(SELECT " what " FROM job b WHERE b.title = job.title"                \
 	" AND b.id < job.id ORDER BY b.id DESC LIMIT 1)"
 
-/* ROUTINE_ROUND, "other", or NULL for a job that guard has not scheduled. The
- * mark is on its first step: core/jobs/purpose.h. Up to 0.3.0, a round had an
- * argument instead, and only its process shows a retry in a full pool. */
+/* One of those two, "other", or NULL for a job that guard has not scheduled.
+ * The mark is on its first step: core/jobs/purpose.h. Up to 0.3.0, a round had
+ * an argument instead, and only its process shows a retry in a full pool. */
 #define ROUTINE_PURPOSE                                                        \
 	"(SELECT coalesce(step_purpose(flags), CASE"                           \
 	" WHEN step_is_round(arg2) AND step_is_scheduled(body)"                \

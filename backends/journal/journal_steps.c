@@ -27,7 +27,9 @@ put_purpose(sqlite3_context *c, int flags)
 {
 	if ((flags & PURPOSES) != 0)
 		sqlite3_result_text(c,
-		    (flags & REQUEST_FOR_ROUND) != 0 ? ROUTINE_ROUND : "other",
+		    (flags & REQUEST_FOR_ROUND) != 0  ? ROUTINE_ROUND :
+			(flags & REQUEST_HOURLY) != 0 ? ROUTINE_HOURLY :
+							"other",
 		    -1, SQLITE_STATIC);
 }
 

@@ -17,6 +17,7 @@
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
+#include "core/model/hourly.h"
 #include "core/model/storestate.h"
 #include "core/base/utf8.h"
 #include "core/model/wanted.h"
@@ -360,7 +361,8 @@ judge_stores(struct alarms *a, const struct model *m, const struct host *h)
 	char why[NOTICE_TEXT];
 
 	for (size_t i = 0; i < all.n; i++)
-		if (storestate_warning(why, m, h->cluster, all.v[i]) != NULL)
+		if (storestate_warning(why, m, h->cluster, all.v[i]) != NULL ||
+		    hourly_warning(why, m, h->cluster, all.v[i]) != NULL)
 			alarms_note(a, &(struct finding){ .kind = ALARM_STORE,
 			    .level = NOTE_WARNING, .host = h, .why = why,
 			    .item = all.v[i], .since = a->now, .value = -1,

@@ -135,6 +135,9 @@ enum request_flag {
 	REQUEST_FOR_TEST_CLEANUP = 1 << 26,
 	REQUEST_FOR_ROUND = 1 << 27,
 	REQUEST_FOR_COMPARISON = 1 << 28, /* of a mirror's sides */
+	/* Beside REQUEST_FOR_BACKUPS. */
+	REQUEST_HOURLY = 1 << 29,
+	REQUEST_YIELDS = 1 << 30, /* its claim, when another job needs that */
 };
 
 #define REQUEST_NO_DOMID UINT32_MAX

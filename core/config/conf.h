@@ -207,6 +207,7 @@ struct conf_backup {
 	int keep_last, keep_hourly, keep_daily, keep_weekly, keep_monthly;
 	char *freeze, *thaw; /* commands, or NULL */
 	bool stop, incremental;
+	bool hourly; /* between the scheduled ones: core/model/hourly.h */
 	int64_t compare_ms, test_ms; /* 0: never */
 	int test_wait_ms;
 	char *stores;  /* "NAME NAME ...", or NULL; see confstore.h */

@@ -539,6 +539,11 @@ static const struct conf_setting backup[] = {
 	{ "at", CONF_TEXT, AT(conf_backup, at), TEXT(64), .doc = "Local time of "
 	    "day, such as 02:30. The interval must then be whole days, and is "
 	    "daily by default; weekly means on Sundays." },
+	{ "hourly", CONF_BOOL, AT(conf_backup, hourly),
+	    .doc = "With an interval of a day or more: also back up each hour, "
+	    "if the VM runs on thin LVM or ZFS, and the store is a directory or "
+	    "on a host, follows this schedule, and is under 80 % full. A rule "
+	    "with its own every or at does not inherit this." },
 	{ "verify_every", CONF_MS, AT(conf_backup, verify_ms),
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .doc = "How often guard or backup run verifies its backups; 0 s: "

@@ -117,11 +117,23 @@ is_whole_days(int64_t ms)
 	return ms > 0 && ms % WINDOW_DAY_MS == 0;
 }
 
-/* A time of day goes only with an interval of whole days. */
+static bool
+takes_schedule(const struct conf_backup *heir)
+{
+	return confinherit_takes(CONF_BACKUP, heir,
+		   conf_find_setting(CONF_BACKUP, "every")) &&
+	    confinherit_takes(CONF_BACKUP, heir,
+		conf_find_setting(CONF_BACKUP, "at"));
+}
+
+/* A time of day goes only with an interval of whole days. A rule with a
+ * schedule of its own gets no hourly backups that it has not asked for. */
 static bool
 suits_backup(const struct conf_setting *s, const struct conf_backup *heir,
     const struct conf_backup *parent)
 {
+	if (strcmp(s->name, "hourly") == 0)
+		return takes_schedule(heir);
 	if (strcmp(s->name, "every") == 0)
 		return heir->at == NULL || is_whole_days(parent->every_ms);
 	return strcmp(s->name, "at") != 0 || is_whole_days(heir->every_ms);

@@ -235,11 +235,12 @@ int
 confstore_keep_hourly(const struct conf_backup *b)
 {
 	enum { HOUR_MS = 3600000 };
-	int64_t step_ms = b->every_ms > HOUR_MS ? b->every_ms : HOUR_MS;
+	int64_t every_ms = b->hourly ? HOUR_MS : b->every_ms;
+	int64_t step_ms = every_ms > HOUR_MS ? every_ms : HOUR_MS;
 
 	if (b->keep_hourly >= 0)
 		return b->keep_hourly;
-	if (b->every_ms == 0 || b->every_ms >= WINDOW_DAY_MS)
+	if (every_ms == 0 || every_ms >= WINDOW_DAY_MS)
 		return 0;
 	return (int)((WINDOW_DAY_MS + step_ms - 1) / step_ms);
 }
@@ -269,6 +270,19 @@ kept(int own, int rule, int usual)
 	return rule > usual ? rule : usual;
 }
 
+/* Whether the settings let that rule's backups to the store be hourly. */
+static bool
+allows_hourly(const struct conf *c, const struct conf_backup *b,
+    const char *store)
+{
+	const struct conf_store *s = confstore_find(c, store);
+
+	return b->every_ms >= WINDOW_DAY_MS && b->incremental && !b->stop &&
+	    (s == NULL || s->every_ms == 0) &&
+	    (!str_begins(confstore_location(c, store), "ssh://") ||
+		confstore_host(c, store) != CONF_NO_HOST);
+}
+
 struct conf_backup
 confstore_rule(const struct conf *c, const struct conf_backup *rule,
     const char *store)
@@ -279,6 +293,7 @@ confstore_rule(const struct conf *c, const struct conf_backup *rule,
 	if (rule == NULL || s != NULL)
 		conf_section_defaults(CONF_BACKUP, &usual);
 	b = rule != NULL ? *rule : usual;
+	b.hourly = b.hourly && allows_hourly(c, &b, store);
 	if (s == NULL)
 		return b;
 	if (b.every_ms > 0 && s->every_ms > 0) {
@@ -286,6 +301,7 @@ confstore_rule(const struct conf *c, const struct conf_backup *rule,
 		b.at = s->at;
 	}
 	usual.every_ms = b.every_ms;
+	usual.hourly = b.hourly;
 	b.keep_last = kept(s->keep_last, b.keep_last, usual.keep_last);
 	b.keep_hourly =
 	    kept(s->keep_hourly, b.keep_hourly, confstore_keep_hourly(&usual));

@@ -3,6 +3,7 @@
 
 #include "core/commands/stepcodec.h"
 #include "core/jobs/released.h"
+#include "core/model/notice.h"
 
 void
 purpose_set(struct plan *p, unsigned purpose)
@@ -22,8 +23,27 @@ purpose_of(const struct job *job)
 }
 
 bool
+purpose_must_yield(const struct job *job, const struct model *m)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct request *r = &job->steps[i].plan.req;
+		const struct notice *n;
+
+		if ((r->flags & REQUEST_YIELDS) == 0)
+			return false;
+		if (r->name == NULL)
+			continue;
+		n = notice_find(m, NOTICE_BACKUP_PAUSED, r->cluster, r->name);
+		return n != NULL && notice_at_ms(n) >= job->made_ms;
+	}
+	return false;
+}
+
+bool
 purpose_is_quiet(const struct request *first, const struct request *last)
 {
+	if ((first->flags & REQUEST_HOURLY) != 0)
+		return true;
 	return (first->flags & last->flags & REQUEST_FOR_ROUND) != 0 &&
 	    STEP_HAS(first->body, replica.routine);
 }

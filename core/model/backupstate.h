@@ -10,6 +10,7 @@
 #define BACKUPSTATE_DAMAGED "failed: the backup is damaged"
 #define BACKUPSTATE_RUINED  "failed: no backup is intact"
 #define BACKUPSTATE_BUSY    "busy"
+#define BACKUPSTATE_YIELDED "yielded" /* guard soon repeats that backup */
 #define BACKUPSTATE_LOCKED  "its backup waits for a lock"
 #define BACKUPSTATE_MISSING "missing: " /* the alarm's text follows */
 

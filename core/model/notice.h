@@ -60,6 +60,9 @@ enum notice_kind {
 	NOTICE_BACKUP_LOCKED,      /* the attempt of that time met a lock */
 	NOTICE_BACKUP_NO_SNAPSHOT, /* or disks that can have no snapshot */
 	NOTICE_BACKUP_DAMAGED,     /* the evidence that calls for a repair */
+	NOTICE_BACKUP_PAUSED,      /* of a VM: another job needs its claim */
+	NOTICE_NOT_HOURLY,         /* of a VM: core/model/hourly.h */
+	NOTICE_HOURLY_ROOM,        /* of a store: likewise */
 	NOTICE_BACKUP_MISSING,     /* the backups that have vanished */
 	NOTICE_STORE,              /* core/model/storestate.h */
 	NOTICE_STORE_ROOM,         /* likewise */
@@ -87,7 +90,7 @@ enum notice_kind {
 	NOTICE_MOVING,    /* of "HOST/VM": a move fills it, in that boot */
 	NOTICE_SURGE,     /* of a VM: core/model/surgestate.h */
 	NOTICE_SURGE_ACK, /* likewise */
-	NOTICE_PARKED, /* of a deleted VM's backups: see jobs_name.c */
+	NOTICE_PARKED,    /* of a deleted VM's backups: see jobs_name.c */
 	NOTICE_KINDS,
 };
 
@@ -124,6 +127,7 @@ enum {
 	NOTICE_AWAITED_MS = 300000, /* for the fence after that deadline */
 	NOTICE_ABSENT_MS = 300000,
 	NOTICE_MOVING_MS = 300000,
+	NOTICE_PAUSED_MS = 300000,
 	NOTICE_STARTING_MS = 900000,
 	NOTICE_POOL_MS = 3600000,
 	NOTICE_RESTARTS_MS = 3600000,

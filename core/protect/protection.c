@@ -6,7 +6,7 @@
 
 #include "core/base/units.h"
 #include "core/config/conf_schema.h"
-#include "core/model/backupstate.h"
+#include "core/model/hourly.h"
 #include "core/model/lost.h"
 
 /* Whether it only lacks a first backup, which guard is about to make. */
@@ -51,6 +51,14 @@ protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
 	return out;
 }
 
+const char *
+protection_backup_schedule(char out[PROTECTION_SCHEDULE],
+    const struct conf_backup *b)
+{
+	return b->hourly ? protection_schedule(out, HOURLY_MS, NULL) :
+			   protection_schedule(out, b->every_ms, b->at);
+}
+
 /* "3 h ago" or "never". Returns out. */
 static const char *
 ago(char out[PROTECTION_SCHEDULE], int64_t ms)
@@ -76,7 +84,7 @@ describe_stores(struct protection *p, const struct conf_backup *rule,
 	buf_init(&text, sizeof p->text - 1);
 	for (size_t i = 0; i < stores.n; i++) {
 		const struct conf_backup b =
-		    confstore_rule(model_conf(m), rule, stores.v[i]);
+		    hourly_rule(m, vm->cluster, vm->name, stores.v[i]);
 
 		buf_puts(&text, i > 0 ? "; " : "");
 		if (i > 0 || !confstore_is_main(stores.v[i]))
@@ -84,7 +92,7 @@ describe_stores(struct protection *p, const struct conf_backup *rule,
 		buf_printf(&text, "%s, %s",
 		    ago(age,
 			backupstate_age_ms(m, NOTICE_BACKUP, vm, stores.v[i])),
-		    protection_schedule(schedule, b.every_ms, b.at));
+		    protection_backup_schedule(schedule, &b));
 	}
 	if (rule != NULL && rule->exclude != NULL && rule->exclude[0] != '\0')
 		buf_printf(&text, "; without %.60s", rule->exclude);

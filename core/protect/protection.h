@@ -30,5 +30,8 @@ unsigned protection_count_gaps(const struct model *m);
 enum { PROTECTION_SCHEDULE = 100 };
 const char *protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
     const char *at);
+/* The same for a rule in one store. */
+const char *protection_backup_schedule(char out[PROTECTION_SCHEDULE],
+    const struct conf_backup *b);
 
 #endif

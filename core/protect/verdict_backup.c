@@ -4,6 +4,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
 #include "core/model/hostneeds.h"
+#include "core/model/hourly.h"
 #include "core/model/lost.h"
 #include "core/model/storestate.h"
 #include "core/protect/verdict_priv.h"
@@ -151,7 +152,7 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 		gap_open(g, GAP_BACKUP_MISSING, MODEL_NONE, missing->text, m);
 	if (damaged != NULL)
 		open_damage(g, damaged, m);
-	if (is_failure(tried))
+	if (is_failure(tried) && !hourly_excuses(tried, m, vm, store))
 		open_failure(g, rule, store, tried, m);
 	if (backupstate_is_bad(verified))
 		gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, verified->text, m);

@@ -20,6 +20,7 @@
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/hostoff.h"
+#include "core/model/hourly.h"
 #include "core/model/notice.h"
 #include "core/model/storestate.h"
 #include "core/model/surgestate.h"
@@ -408,8 +409,7 @@ enum { KEEP_TEXT = 160 };
 static const char *
 keep_of(char keep[KEEP_TEXT], struct backup_set s, const struct model *m)
 {
-	const struct conf_backup c =
-	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
+	const struct conf_backup c = hourly_rule(m, s.cluster, s.vm, s.store);
 
 	snprintf(keep, KEEP_TEXT,
 	    "--keep-last=%d --keep-hourly=%d --keep-daily=%d --keep-weekly=%d "
@@ -471,6 +471,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	backup_put_hosts_off(&t.args, m);
 	put_pool_folders(&t.args, m);
 	STEP_PUT(&t.args, .backup.full = how->full,
+	    .backup.can_wait = how->upkeep && (live || vm->ncopies == 0),
 	    .backup.read_back = backupstate_is_suspect(m, vm, s.store),
 	    .backup.compare_ms =
 		rule_of(t.conf, vm->cluster, vm->name).compare_ms);
@@ -479,8 +480,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	    store != NULL ? store : "")
 		    ->args;
 	STEP_PUT(args, .backup.def_host = model_host(m, def_host)->name,
-	    .backup.def = def->path,
-	    .backup.can_wait = how->upkeep && (live || vm->ncopies == 0));
+	    .backup.def = def->path);
 	if (may_prune_first(vm, s.store, how, m))
 		put_retention(args, s, m);
 	STEP_PUT(&t.args,
@@ -732,8 +732,7 @@ static uint32_t
 add_prune(struct plan *p, struct backup_set s, const char *records,
     const struct model *m)
 {
-	const struct conf_backup c =
-	    confstore_vm_rule(model_conf(m), s.cluster, s.vm, s.store);
+	const struct conf_backup c = hourly_rule(m, s.cluster, s.vm, s.store);
 	char label[BACKUP_LABEL], kept[CONFSTORE_RETENTION];
 	struct task t;
 

@@ -3,12 +3,14 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/config/confstore.h"
 #include "core/model/devreach.h"
+#include "core/model/hourly.h"
 #include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
@@ -192,6 +194,12 @@ protect_read_interval(int64_t *ms, const char *option, const char *text,
 	    "%s: expected hourly, daily, weekly or a time such as 15m", option);
 }
 
+bool
+protect_is_auto(const char *text)
+{
+	return text != NULL && strcasecmp(text, PROTECT_AUTO) == 0;
+}
+
 static int64_t
 fencing_ms(const struct conf_cluster *c)
 {
@@ -239,8 +247,10 @@ protect_put_coverage(struct buf *out, const char *name, const struct pool *pool,
 {
 	const struct conf *conf = model_conf(m);
 	uint32_t cluster = conf->hosts[pool->host].cluster;
-	const struct conf_backup b =
+	struct conf_backup b =
 	    confstore_vm_rule(conf, cluster, name, CONFSTORE_MAIN);
+	const struct confstore_list stores =
+	    confstore_of(conf, conf_find_backup(conf, cluster, name));
 	const struct conf_replica *r = conf_find_replica(conf, cluster, name);
 	char schedule[PROTECTION_SCHEDULE];
 
@@ -249,8 +259,11 @@ protect_put_coverage(struct buf *out, const char *name, const struct pool *pool,
 		    "No backup rule covers %s; see xendeck protect.", name);
 		return;
 	}
+	b.hourly = false;
+	for (size_t i = 0; marks_suit(m, pool) && i < stores.n; i++)
+		b.hourly |= hourly_rule(m, cluster, name, stores.v[i]).hourly;
 	buf_printf(out, "%s will be backed up %s", name,
-	    protection_schedule(schedule, b.every_ms, b.at));
+	    protection_backup_schedule(schedule, &b));
 	if (b.exclude != NULL && b.exclude[0] != '\0')
 		buf_printf(out, " without %.100s", b.exclude);
 	if (r != NULL && marks_suit(m, pool))

@@ -39,6 +39,10 @@ int64_t *protect_promised_kb(const struct model *m);
 /* It leaves *ms alone if the text is NULL. */
 int protect_read_interval(int64_t *ms, const char *option, const char *text,
     struct err *err);
+/* The default of --backup: daily, and hourly too as core/model/hourly.h has it.
+ */
+#define PROTECT_AUTO "auto"
+bool protect_is_auto(const char *text); /* false for NULL */
 /* The interval that a new replica rule gets. It is written into the rule, as a
  * saved rule without one means 15 minutes. */
 #define PROTECT_EVERY "5 min"

@@ -4,17 +4,25 @@
  * Without "at", the interval counts from the last backup. With it, the local
  * calendar is cut into fixed periods that begin at that time of day, and a
  * backup is due if none began in the current one. So a late or a manual backup
- * never moves the next, and any number of missed periods costs one backup. */
+ * never moves the next, and any number of missed periods costs one backup.
+ * Hourly backups have such periods too, which begin at the VM's own minute. */
+#include <string.h>
+
+#include "core/base/hash.h"
 #include "core/base/window.h"
 #include "core/model/notice.h"
 #include "core/model/wanted.h"
 #include "core/storage/backup.h"
+#include "core/storage/hourly_review.h"
 
 enum {
 	MINUTE_MS = 60000,
 	LOCK_RETRY_MS = 10 * MINUTE_MS,
 	REPAIR_RETRY_MS = 2 * MINUTE_MS,
 	STOP_WINDOW_MS = 180 * MINUTE_MS, /* enough for one retry */
+	/* Pruning keeps one backup of each hour, so none should slip into the
+	 * next. */
+	SPREAD_MINUTES = 55,
 	FIRST_SUNDAY = 3, /* in days since 1970; cron's @weekly is Sunday too */
 };
 
@@ -67,7 +75,8 @@ rule_of(const struct vm *vm, const struct conf *conf)
 }
 
 /* A dead host's lock ends within minutes, and an attempt that meets a lock
- * does not touch the VM. So such an attempt is soon forgotten. */
+ * does not touch the VM. So such an attempt is soon forgotten, as is one that
+ * has yielded. */
 static int64_t
 attempt_age_ms(const struct model *m, const struct vm *vm, const char *store)
 {
@@ -83,6 +92,69 @@ attempt_age_ms(const struct model *m, const struct vm *vm, const char *store)
 	return ms;
 }
 
+/* --- Hourly backups --- */
+
+static int64_t
+hour_of(int64_t wall_ms, const struct vm *vm, const struct model *m)
+{
+	window_ahead *ahead = model_conf(m)->ahead_s;
+	uint64_t minute =
+	    hash_more(HASH_START, vm->name, strlen(vm->name)) % SPREAD_MINUTES;
+
+	if (ahead != NULL) /* some zones are off by half an hour */
+		wall_ms += (int64_t)ahead(wall_ms) * 1000 % HOURLY_MS;
+	return (wall_ms - (int64_t)minute * MINUTE_MS) / HOURLY_MS;
+}
+
+/* Whether the VM's next backup there follows the hours. A stopped VM has only
+ * its schedule, once a backup has its last writes. A store that has run short
+ * gets one more, which prunes the hourly ones. */
+static bool
+follows_hours(const struct vm *vm, const char *store, int64_t good_ms,
+    const struct model *m)
+{
+	const struct notice *shortage = hourly_shortage(m, vm->cluster, store);
+
+	if (good_ms == INT64_MAX ||
+	    (vm->ncopies == 0 &&
+		notice_age_ms(m, NOTICE_STOPPED, vm) >= good_ms))
+		return false;
+	return shortage == NULL ||
+	    notice_since_ms(m, notice_at_ms(shortage)) < good_ms;
+}
+
+/* A fault that has outlasted some attempts gets only one an hour. */
+static bool
+is_hour_due(const struct vm *vm, int64_t good_ms, int64_t tried_ms,
+    const struct model *m)
+{
+	int64_t now_ms = model_wall_ms(m);
+
+	return good_ms >= HOURLY_MS / 2 &&
+	    hour_of(now_ms - good_ms, vm, m) < hour_of(now_ms, vm, m) &&
+	    tried_ms >= (good_ms < HOURLY_GRACE_MS ? LOCK_RETRY_MS : HOURLY_MS);
+}
+
+static bool
+is_due_in(const char *store, const struct vm *vm,
+    const struct conf_backup *rule, const struct model *m)
+{
+	const struct conf_backup c = confstore_rule(model_conf(m), rule, store);
+	int64_t good_ms = backupstate_age_ms(m, NOTICE_BACKUP, vm, store);
+	int64_t tried_ms = attempt_age_ms(m, vm, store);
+	bool by_schedule = is_due(&c, good_ms, tried_ms, m), by_hour;
+
+	if (!c.hourly || !follows_hours(vm, store, good_ms, m))
+		return by_schedule;
+	by_hour = is_hour_due(vm, good_ms, tried_ms, m);
+	if (by_hour == by_schedule)
+		return by_hour;
+	return hourly_obstacle(vm, c.exclude, m) == NULL ? by_hour :
+							   by_schedule;
+}
+
+/* --- What is due --- */
+
 struct confstore_list
 backup_due(const struct vm *vm, const struct model *m)
 {
@@ -90,15 +162,9 @@ backup_due(const struct vm *vm, const struct model *m)
 	const struct confstore_list all = confstore_of(model_conf(m), rule);
 	struct confstore_list due = { .n = 0 };
 
-	for (size_t i = 0; rule != NULL && i < all.n; i++) {
-		const struct conf_backup c =
-		    confstore_rule(model_conf(m), rule, all.v[i]);
-
-		if (is_due(&c,
-			backupstate_age_ms(m, NOTICE_BACKUP, vm, all.v[i]),
-			attempt_age_ms(m, vm, all.v[i]), m))
+	for (size_t i = 0; rule != NULL && i < all.n; i++)
+		if (is_due_in(all.v[i], vm, rule, m))
 			due.v[due.n++] = all.v[i];
-	}
 	return due;
 }
 
@@ -165,6 +231,18 @@ awaits_start(const struct vm *vm, const struct model *m)
 	    mono_diff_ms(model_now(m), vm->since) < WINDOW_DAY_MS;
 }
 
+/* Somebody is using the VM's backups, or has needed its claim. A script that
+ * does so all the time must not end the backups. */
+static bool
+is_paused(const struct conf_backup *c, const struct vm *vm, const char *store,
+    const struct model *m)
+{
+	return notice_find(m, NOTICE_BACKUP_PAUSED, vm->cluster, vm->name) !=
+	    NULL &&
+	    backupstate_age_ms(m, NOTICE_BACKUP, vm, store) <
+	    c->every_ms + c->every_ms / 4;
+}
+
 struct confstore_list
 backup_due_in_guard(const struct vm *vm, const struct model *m)
 {
@@ -182,13 +260,14 @@ backup_due_in_guard(const struct vm *vm, const struct model *m)
 		if (c.every_ms > 0 &&
 		    (confstore_has(&planned, store) ||
 			may_be_repaired(&c, vm, store, m)) &&
+		    !is_paused(&c, vm, store, m) &&
 		    backupstate_absent_host(m, vm, store) == NULL) {
 			due.v[due.n++] = store;
 			all_wait &= window_left_ms(&c, vm, m) == 0;
 		}
 	}
 	/* One shutdown serves every store that is due. */
-	if (all_wait || (due.n > 0 && awaits_start(vm, m)))
+	if (all_wait || vm->ncopies > 1 || (due.n > 0 && awaits_start(vm, m)))
 		due.n = 0;
 	return due;
 }

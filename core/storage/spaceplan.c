@@ -15,10 +15,13 @@
 #include "core/pools/vmdisk.h"
 #include "core/protect/replicaduty.h"
 #include "core/storage/backup.h"
+#include "core/storage/hourly_review.h"
 #include "core/storage/protect.h"
 
 /* Backups are not called too large unless they are so at this ratio. */
 enum { BEST_COMPRESSION = 2 };
+/* What a day of hourly points is taken to add to the data, in percent. */
+enum { HOURLY_PERCENT = 10 };
 
 /* A VM's own disks. */
 struct disks {
@@ -220,9 +223,20 @@ least(int64_t a, int64_t b)
 	return a < b ? a : b;
 }
 
+/* Whether the VM gets hourly points in that store, and has none so far. */
+static bool
+lacks_hours(const struct spaceplan *p, const struct vm *vm, const char *store,
+    const struct conf_backup *rule)
+{
+	return rule->hourly &&
+	    hourly_obstacle(vm, rule->exclude, p->m) == NULL &&
+	    (backupstate_notice(p->m, NOTICE_BACKUP, vm, store) == NULL ||
+		!hourly_rule(p->m, vm->cluster, vm->name, store).hourly);
+}
+
 static void
 add_backup(struct spaceplan *p, const struct vm *vm, const char *store,
-    const char *exclude, bool is_asked)
+    const char *exclude, bool adds_hours, bool is_asked)
 {
 	struct spaceplan_store *s = store_of(p, store);
 	struct spaceplan_amount data;
@@ -237,6 +251,11 @@ add_backup(struct spaceplan *p, const struct vm *vm, const char *store,
 		data.least_kb /= BEST_COMPRESSION;
 		add(&s->more, data);
 	}
+	if (adds_hours) {
+		data = disks_of(p->m, vm, exclude).data;
+		s->hourly_kb += data.kb * HOURLY_PERCENT / 100;
+		s->more.kb += data.kb * HOURLY_PERCENT / 100;
+	}
 	/* It takes no more of its pool than its size. */
 	if (s->pool != NULL && pool_is_sparse(s->pool))
 		entry_of(p, s->pool)->more[SPACE_STORE] =
@@ -249,7 +268,15 @@ void
 spaceplan_add_backup(struct spaceplan *p, const struct vm *vm,
     const char *store, const char *exclude)
 {
-	add_backup(p, vm, store, exclude, true);
+	add_backup(p, vm, store, exclude, false, true);
+}
+
+void
+spaceplan_add_schedule(struct spaceplan *p, const struct vm *vm,
+    const char *store, const struct conf_backup *rule)
+{
+	add_backup(p, vm, store, rule->exclude, lacks_hours(p, vm, store, rule),
+	    true);
 }
 
 static void
@@ -259,9 +286,14 @@ add_backup_rule(struct spaceplan *p, const struct vm *vm, bool is_asked)
 	    conf_find_backup(p->conf, vm->cluster, vm->name);
 	const struct confstore_list l = confstore_of(p->conf, rule);
 
-	for (size_t i = 0; rule != NULL && i < l.n; i++)
-		if (confstore_rule(p->conf, rule, l.v[i]).every_ms > 0)
-			add_backup(p, vm, l.v[i], rule->exclude, is_asked);
+	for (size_t i = 0; rule != NULL && i < l.n; i++) {
+		const struct conf_backup b =
+		    confstore_rule(p->conf, rule, l.v[i]);
+
+		if (b.every_ms > 0)
+			add_backup(p, vm, l.v[i], b.exclude,
+			    lacks_hours(p, vm, l.v[i], &b), is_asked);
+	}
 }
 
 void

@@ -23,6 +23,7 @@ struct spaceplan_store {
 	const struct pool *pool;  /* that holds it, on a host; or NULL */
 	int64_t size_kb, used_kb; /* now; a size of 0 is unknown */
 	struct spaceplan_amount more;
+	int64_t hourly_kb; /* the part of that for hourly points; a guess */
 	bool is_asked;
 };
 
@@ -49,6 +50,9 @@ void spaceplan_add_disks(struct spaceplan *p, const struct vm *vm,
     uint32_t host, const char *pool, enum space_part part);
 void spaceplan_add_backup(struct spaceplan *p, const struct vm *vm,
     const char *store, const char *exclude);
+/* The same with the hourly points of a rule, as it is for that store. */
+void spaceplan_add_schedule(struct spaceplan *p, const struct vm *vm,
+    const char *store, const struct conf_backup *rule);
 /* Adds what the rules promise for all VMs. The command asks for that in one
  * cluster, or in CONF_NO_CLUSTER. Call it last. */
 void spaceplan_add_rules(struct spaceplan *p, uint32_t asked_cluster);

@@ -9,10 +9,29 @@ create() { deck 0 c import "$tmp/disk.img" web --setup none --on beta -r 64M --d
 create
 says err 'No backup rule covers web'
 deck 0 c protect --all --yes
-says err 'Back up daily at 02:30 to main'
+says err 'Back up daily at 02:30 to main, and hourly on thin LVM and ZFS. Keep the last 3, 24 hourly, 7 daily'
+says err 'Hourly backups may take'
 says err 'usually loses at most the last 5 min. .* older than 46 min'
 create
-says err 'web will be backed up daily at 02:30, and replicated every 5 min'
+says err 'web will be backed up hourly, and replicated every 5 min'
+
+round='an interval or a time of day is meant as it is given'
+cp "$tmp/c.conf" "$tmp/hourly.conf"
+for given in '--all --backup daily' '--all --at 02:30' 'db --backup daily' 'db --at 02:30'; do
+	# shellcheck disable=SC2086 # its words
+	deck 0 c protect $given --dry-run
+	says err 'Back up (db )?daily at 02:30'
+	lacks err '24 hourly'
+done
+configure 'backups = ( { match = "*"; at = "02:30"; } );'
+cp "$tmp/c.conf" "$tmp/saved.conf"
+deck 0 c protect --all --replica none --yes
+cmp -s "$tmp"/{c,saved}.conf || fail 'a saved rule has changed'
+configure
+deck 0 c protect db --dry-run
+says err 'Back up db hourly. Keep the last 3, 24 hourly'
+cp "$tmp/hourly.conf" "$tmp/c.conf"
+round=
 
 deck 0 c protect --all --every 1m --dry-run
 says err 'the last 1 min. .* older than 46 min'

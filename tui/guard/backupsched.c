@@ -19,10 +19,11 @@
 #include "core/restore/restoretest.h"
 #include "core/storage/backup.h"
 #include "core/storage/backup_live.h"
+#include "core/storage/hourly_review.h"
 #include "core/storage/leftovers.h"
 
 enum { FOR_TESTS = REQUEST_FOR_TEST | REQUEST_FOR_TEST_CLEANUP };
-enum { BACKUPS_MS = 60000, TEST_MS = 20000, DOUBLINGS = 8 };
+enum { BACKUPS_MS = 60000, TEST_MS = 20000, RELIEF_MS = 600000, DOUBLINGS = 8 };
 
 /* --- What is under way --- */
 
@@ -282,6 +283,50 @@ plan_backup(struct plan *p, const struct vm *vm, const char *store,
 	return backup_plan_scheduled(p, vm, how, m, err);
 }
 
+static void
+begin_backups(struct plan *p, const char *kind, const char *store)
+{
+	begin_plan(p,
+	    confstore_is_main(store) ?
+		x_asprintf("%s backups", kind) :
+		x_asprintf("%s backups in %s", kind, store));
+}
+
+static void
+add_backup(struct plan *p, const struct backupsched_io *io, const struct vm *vm,
+    const char *store, const struct verifying *verifying)
+{
+	struct err err;
+
+	if (plan_backup(p, vm, store, verifying, io->guard.model, &err) != 0)
+		note_failure(io, NOTICE_BACKUP_TRIED, vm, store, err.msg);
+}
+
+/* Whether it is routine that nobody wants to read about. A first backup is not.
+ */
+static bool
+is_hourly(const struct vm *vm, const char *store, const struct model *m)
+{
+	return hourly_rule(m, vm->cluster, vm->name, store).hourly &&
+	    backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL &&
+	    hourly_obstacle(vm, backupstate_rule(m, vm).exclude, m) == NULL;
+}
+
+/* That backup claims the VM. In a job of its own, it can be cancelled when an
+ * operator needs the VM. */
+static void
+back_up_stopped(const struct backupsched_io *io, const struct vm *vm,
+    const char *store, const struct verifying *verifying)
+{
+	struct plan p;
+
+	begin_backups(&p, "scheduled", store);
+	add_backup(&p, io, vm, store, verifying);
+	if (!backupsched_is_running(io->guard.jobs))
+		leftovers_add(&p, io->guard.model);
+	apply(io, &p, REQUEST_FOR_BACKUPS | REQUEST_YIELDS);
+}
+
 /* Returns whether any is due. They are made only with the inventory. */
 static bool
 back_up(struct backupsched *d, const struct backupsched_io *io,
@@ -290,25 +335,23 @@ back_up(struct backupsched *d, const struct backupsched_io *io,
 	const struct model *m = io->guard.model;
 	struct turn *queue = x_calloc(model_nvms(m) + 1, sizeof *queue);
 	size_t n = queue_up(queue, io, store);
-	struct err err;
-	struct plan p;
+	struct plan p, hourly;
 
-	begin_plan(&p,
-	    confstore_is_main(store) ?
-		x_strdup("scheduled backups") :
-		x_asprintf("scheduled backups in %s", store));
+	begin_backups(&p, "scheduled", store);
+	begin_backups(&hourly, "hourly", store);
 	for (size_t i = 0; listed && i < n; i++) {
 		const struct vm *vm = queue[i].vm;
 
-		if (awaits_stop_mode(d, vm, store, m))
-			continue;
-		if (plan_backup(&p, vm, store, verifying, m, &err) != 0)
-			note_failure(io, NOTICE_BACKUP_TRIED, vm, store,
-			    err.msg);
+		if (vm->ncopies == 0)
+			back_up_stopped(io, vm, store, verifying);
+		else if (!awaits_stop_mode(d, vm, store, m))
+			add_backup(is_hourly(vm, store, m) ? &hourly : &p, io,
+			    vm, store, verifying);
 	}
 	if (!backupsched_is_running(io->guard.jobs))
-		leftovers_add(&p, m);
+		leftovers_add(p.n > 0 ? &p : &hourly, m);
 	apply(io, &p, REQUEST_FOR_BACKUPS);
+	apply(io, &hourly, REQUEST_FOR_BACKUPS | REQUEST_HOURLY);
 	x_free(queue);
 	return n > 0;
 }
@@ -337,6 +380,38 @@ schedule_backups(struct backupsched *d, const struct backupsched_io *io)
 	if (d->listing_backups)
 		work_inventory(io->work,
 		    &(struct inventory_want){ .parts = WANT_POOLS });
+}
+
+/* Once for each listing, and with a pause, as a removal may keep failing. */
+static void
+relieve_pools(struct backupsched *d, const struct backupsched_io *io)
+{
+	const struct model *m = io->guard.model;
+	struct plan p;
+
+	if (!inventory_of(m)->known || inventory_of(m)->serial == d->relieved ||
+	    !mono_reached(d->relief_due, loop_now()))
+		return;
+	d->relieved = inventory_of(m)->serial;
+	begin_plan(&p,
+	    x_strdup("remove the backups' snapshots from a full pool"));
+	for (uint32_t i = 0; i < model_conf(m)->nclusters; i++)
+		if (may_act(io, i) && !model_conf(m)->clusters[i].read_only)
+			hourly_plan_relief(&p, i, m);
+	if (apply(io, &p, REQUEST_FOR_BACKUPS))
+		d->relief_due = mono_add_ms(loop_now(), RELIEF_MS);
+}
+
+/* Cancels the backups whose claims are in an operator's way. */
+static void
+yield_claims(const struct backupsched_io *io)
+{
+	const struct jobs *jobs = io->guard.jobs;
+
+	for (size_t i = 0; i < jobs_count(jobs); i++)
+		if (!job_over(jobs_at(jobs, i)) &&
+		    purpose_must_yield(jobs_at(jobs, i), io->guard.model))
+			work_cancel(io->work, jobs_at(jobs, i)->id);
 }
 
 /* --- Tests --- */
@@ -483,6 +558,7 @@ backupsched_give_way(struct backupsched *d, const struct backupsched_io *io)
 	size_t before = d->urgent_hosts;
 	struct plan p;
 
+	yield_claims(io);
 	d->urgent_hosts = 0;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		d->urgent_hosts += failover_is_due(model_host(m, i), m) ||
@@ -505,6 +581,7 @@ backupsched_turn(struct backupsched *d, const struct backupsched_io *io)
 {
 	if (work_probing(io->work) > 0)
 		return;
+	relieve_pools(d, io);
 	if (d->listing_backups || mono_reached(d->backups_due, loop_now()))
 		schedule_backups(d, io);
 	else if (d->listing_test ? work_take_aside(io->work) :

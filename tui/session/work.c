@@ -18,12 +18,14 @@
 #include "backends/sim/simpast.h"
 #include "backends/sim/simrun.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/utf8.h"
 #include "core/ha/failover.h"
 #include "core/jobs/outage.h"
 #include "core/jobs/maintenance.h"
 #include "core/jobs/moveback.h"
 #include "core/jobs/oath.h"
+#include "core/jobs/purpose.h"
 #include "core/model/backupstate.h"
 #include "core/model/copyindex.h"
 #include "core/model/decision.h"
@@ -31,6 +33,7 @@
 #include "core/model/mirror.h"
 #include "core/model/poolfill.h"
 #include "core/protect/poolfault.h"
+#include "core/storage/hourly_review.h"
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
@@ -49,6 +52,7 @@ struct work {
 	uint64_t settled; /* generation of the model that maintenance was settled by */
 	uint64_t copies;  /* the hosts' last report of records that the journal has */
 	uint64_t listing; /* serial of the inventory that the journal has */
+	bool met_claim;   /* of a backup that yields, since the last turn */
 	bool backed_up;   /* since the last listing of backups began */
 	struct background_watch watch;
 	struct workwatch around;
@@ -94,11 +98,41 @@ take_news(void *arg, const struct run_news *n)
 		jobs_news(w->jobs, n, loop_now(), loop_wall_ms());
 }
 
+/* Guard then leaves the VM's backups alone for some minutes. */
+static void
+pause_backups(struct work *w, uint32_t cluster, const char *vm)
+{
+	const struct notice n =
+	    notice_now(w->s->model, NOTICE_BACKUP_PAUSED, cluster, vm, "");
+
+	work_notice(w, &n);
+}
+
+/* For the jobs that the journal has yet to admit. */
+static void
+ask_for_claims(struct work *w)
+{
+	for (size_t k = 0; k < jobs_count(w->jobs); k++) {
+		const struct job *job = jobs_at(w->jobs, k);
+		const char *last = NULL;
+
+		for (size_t i = 0; job->state == JOB_NOTING && i < job->nsteps; i++) {
+			const struct request *r = &job->steps[i].plan.req;
+
+			if (r->name == NULL || str_same(r->name, last))
+				continue;
+			pause_backups(w, r->cluster, r->name);
+			last = r->name;
+		}
+	}
+}
+
 static void
 take_written(void *arg, uint64_t seq, const char *error)
 {
 	struct work *w = arg;
 
+	w->met_claim |= str_begins(error, PURPOSE_YIELDING);
 	jobs_written(w->jobs, seq, error, loop_now());
 }
 
@@ -377,6 +411,14 @@ begin(struct work *w, const struct job_effect *e,
 	jobs_not_started(w->jobs, e, why, now);
 }
 
+/* Before the journal is read, a known shortage would seem new. */
+static void
+review_hourly(struct work *w)
+{
+	if (journal_is_read(w->journal))
+		hourly_review(w->s->model, &(struct notice_sink){ put_notice, w });
+}
+
 static void
 configure(struct work *w, const struct job_effect *e)
 {
@@ -397,6 +439,7 @@ configure(struct work *w, const struct job_effect *e)
 	n.what = RUN_ENDED;
 	n.status = rc != 0;
 	take_news(w, &n);
+	review_hourly(w);
 	buf_free(&words);
 }
 
@@ -439,6 +482,7 @@ remember_disks(struct work *w)
 		return;
 	w->listing = inv->serial;
 	poolfill_note(m, &(struct notice_sink){ put_notice, w });
+	review_hourly(w);
 	if (!w->keep)
 		return;
 	backupstate_review_damage(m, &(struct notice_sink){ put_notice, w });
@@ -552,6 +596,9 @@ work_turn(struct work *w, struct mono *deadline)
 	if (w->keep && workwatch_asks(&w->around, &others, w->s->model, deadline))
 		w->around.query = journal_query(w->journal, &others);
 	memory_turn(&w->memory);
+	if (w->met_claim)
+		ask_for_claims(w);
+	w->met_claim = false;
 	remember_disks(w);
 	if (w->keep)
 		copyindex_review(w->s->model, &w->copies,
@@ -760,6 +807,10 @@ work_inventory(struct work *w, const struct inventory_want *want)
 {
 	if ((want->parts & ~(unsigned)WANT_STORES) != WANT_POOLS)
 		w->backed_up = false;
+	for (uint32_t i = 0; (want->parts & WANT_FILES) != 0 && want->vm != NULL &&
+	    i < w->s->conf.nclusters; i++)
+		if (conf_about(&w->s->conf, want->cluster, i))
+			pause_backups(w, i, want->vm);
 	asking_inventory(&w->asking, w->s->model, want, loop_now());
 }
 

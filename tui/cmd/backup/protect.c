@@ -24,6 +24,7 @@
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
+#include "core/storage/hourly_review.h"
 #include "core/storage/protect.h"
 #include "core/xen/windows.h"
 #include "tui/call/choices.h"
@@ -52,6 +53,7 @@ struct protect {
 	struct buf changes;
 	char *stores, *exclude; /* those options, with blanks; or NULL */
 	const char *mode;       /* of --mode; or NULL */
+	bool is_bare;           /* it has no option at all */
 	struct plan trial;      /* shows that the copies can be made */
 	int64_t *promised_kb;
 	struct spaceplan *space;
@@ -211,9 +213,8 @@ explain_backup(const struct protect *p, const struct vm *vm,
 
 	verb_preview(p->out,
 	    "Back up %s %s%s%s. Keep %s ones; delete the others.", vm->name,
-	    protection_schedule(schedule, rule->every_ms, rule->at),
-	    own ? "" : " in ", own ? "" : store,
-	    confstore_retention(kept, rule));
+	    protection_backup_schedule(schedule, rule), own ? "" : " in ",
+	    own ? "" : store, confstore_retention(kept, rule));
 }
 
 /* By the rule as it will be. */
@@ -230,7 +231,7 @@ find_stores(const struct protect *p, struct first *f,
 		    confstore_rule(model_conf(p->m), rule, all.v[i]);
 
 		explain_backup(p, f->vm, &there, all.v[i]);
-		spaceplan_add_backup(p->space, f->vm, all.v[i], rule->exclude);
+		spaceplan_add_schedule(p->space, f->vm, all.v[i], &there);
 		if (there.stop && there.at != NULL && f->vm->ncopies > 0)
 			continue; /* it waits for its hour */
 		if (backupstate_age_ms(p->m, NOTICE_BACKUP, f->vm, all.v[i]) >
@@ -256,17 +257,53 @@ time_of_day(const struct protect *p, const struct vm *vm)
 	return rule != NULL ? rule->at : NULL;
 }
 
+/* Returns the interval that is to be saved; NULL if it stays. An interval or a
+ * time of day is meant as it is given, and so ends the hourly backups. A rule
+ * with either inherits none. */
+static const char *
+set_schedule(struct protect *p, const char *key, struct conf_backup *rule,
+    const struct vm *vm)
+{
+	const struct conf_backup *saved =
+	    conf_find_backup(model_conf(p->m), vm->cluster, vm->name);
+	const char *every = option(p, "--backup");
+	char own[CONFKEY_TEXT];
+
+	rule->hourly = saved != NULL && saved->hourly;
+	if (protect_is_auto(every) || (p->is_bare && rule->every_ms == 0)) {
+		every = "daily";
+		rule->hourly = true;
+		confedit_add(&p->changes, key, "hourly", "true");
+	} else if (rule->hourly &&
+	    (every != NULL || option(p, "--at") != NULL)) {
+		rule->hourly = false;
+		if (protect_key(own, CONF_BACKUP, vm, p->m))
+			confedit_add(&p->changes, key, "hourly", "");
+	}
+	if (every != NULL)
+		confedit_add(&p->changes, key, "every", every);
+	return every;
+}
+
+/* Whether its disks are on thin LVM or ZFS, or are about to move there. */
+static bool
+suits_hours(const struct protect *p, const struct first *f, const char *exclude)
+{
+	return f->move != NULL ||
+	    !str_same(hourly_obstacle(f->vm, exclude, p->m), HOURLY_UNTRACKED);
+}
+
 static int
 set_backup(struct protect *p, struct first *f)
 {
 	struct conf_backup rule = backupstate_rule(p->m, f->vm);
-	const char *at = time_of_day(p, f->vm);
+	const char *at = time_of_day(p, f->vm), *every;
 	bool was_scheduled = rule.every_ms > 0, wanted;
 	char key[CONFKEY_TEXT], time[16];
 
 	protect_key(key, CONF_BACKUP, f->vm, p->m);
-	wanted = pass_on(p, key, "--backup", "every");
-	wanted |= pass_on(p, key, "--at", "at");
+	every = set_schedule(p, key, &rule, f->vm);
+	wanted = pass_on(p, key, "--at", "at") || every != NULL;
 	wanted |= pass_on(p, key, "--store", "stores");
 	wanted |= set_exclusions(p, key, f->vm);
 	wanted |=
@@ -279,7 +316,8 @@ set_backup(struct protect *p, struct first *f)
 	} else if (!wanted) {
 		return 0;
 	}
-	if (read_interval(&rule.every_ms, p, "--backup") != 0)
+	if (protect_read_interval(&rule.every_ms, "--backup", every, p->err) !=
+	    0)
 		return -1;
 	if (rule.every_ms == 0)
 		return err_set(p->err, ERR_USAGE,
@@ -294,6 +332,7 @@ set_backup(struct protect *p, struct first *f)
 	rule.at = at != NULL ? time : NULL;
 	rule.stores = p->stores != NULL ? p->stores : rule.stores;
 	rule.exclude = p->exclude != NULL ? p->exclude : rule.exclude;
+	rule.hourly = rule.hourly && suits_hours(p, f, rule.exclude);
 	find_stores(p, f, &rule);
 	if (explain_extras(p, f->vm) != 0)
 		return -1;
@@ -647,6 +686,17 @@ plan_targets(struct protect *p, const struct targets *t)
 	return rc;
 }
 
+static bool
+is_bare(const struct verb_call *call)
+{
+	for (const struct verb_option *o = call->verb->options; o->name != NULL;
+	     o++)
+		if (o->value != NULL ? verb_call_option(call, o->name) != NULL :
+				       verb_call_flag(call, o->name))
+			return false;
+	return true;
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -661,6 +711,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	buf_init(&p.changes, BUF_UNLIMITED);
 	plan_init(&p.trial);
 	spaceplan_init(&space, m, model_conf(m));
+	p.is_bare = is_bare(call);
 	p.stores = read_list(&p, "--store");
 	p.exclude = read_list(&p, "--exclude");
 	if (rc == 0 && t.n > VMS_MAX)
@@ -687,7 +738,7 @@ const struct verb verb_protect = {
 	.args = "VM...",
 	.options = OPTIONS(
 	    { "--backup", NULL, "INTERVAL",
-		"hourly, daily, weekly or such as 6h; none changes nothing" },
+		"auto, hourly, daily, weekly or such as 6h; none: no change" },
 	    { "--at", NULL, "TIME",
 		"the time of day of a daily or weekly backup (" PROTECT_NIGHT
 		")" },
@@ -723,7 +774,11 @@ const struct verb verb_protect = {
 	.details =
 	    "It saves these choices in a rule for each VM, which follows the "
 	    "general rule in all else, and starts the first copies. "
-	    "Guard keeps them up. By default, it fails over to a replica "
+	    "--backup auto, the default without options, is hourly on thin LVM "
+	    "and ZFS, in a store that is a directory or on a host, and "
+	    "otherwise "
+	    "daily. Guard keeps the copies up. By default, it fails over to a "
+	    "replica "
 	    "of up to 46 minutes, or three long intervals. "
 	    "--mirror needs ha enable and thin LVM, and restarts the VM once.",
 	.search = "nightly replication ha priority retention mirror drbd",

@@ -186,14 +186,20 @@ set_backup(struct cover *c)
 	const struct conf_backup rule =
 	    confstore_vm_rule(c->conf, c->cluster, ALL, CONFSTORE_MAIN);
 	const char *every = option(c, "--backup");
+	const struct conf_backup *saved =
+	    conf_find_backup(c->conf, c->cluster, ALL);
 	int64_t ms = rule.every_ms;
 	char key[CONFKEY_TEXT];
+	bool is_auto;
 
 	if (str_same(every, "none")) {
 		warn_if_given(c, "--at --store --size", "with --backup none");
 		return 0;
 	}
 	if (every == NULL && ms == 0)
+		every = option(c, "--at") != NULL ? "daily" : PROTECT_AUTO;
+	is_auto = protect_is_auto(every);
+	if (is_auto)
 		every = "daily";
 	if (protect_read_interval(&ms, "--backup", every, c->err) != 0)
 		return -1;
@@ -201,6 +207,11 @@ set_backup(struct cover *c)
 	confedit_add(&c->changes, key, "match", ALL);
 	if (every != NULL)
 		confedit_add(&c->changes, key, "every", every);
+	if (is_auto)
+		confedit_add(&c->changes, key, "hourly", "true");
+	else if (saved != NULL && saved->hourly &&
+	    (every != NULL || option(c, "--at") != NULL))
+		confedit_add(&c->changes, key, "hourly", "");
 	if (!pass_on(c, key, "--at", "at") &&
 	    (ms % WINDOW_DAY_MS != 0 || rule.every_ms == 0))
 		confedit_add(&c->changes, key, "at",
@@ -281,8 +292,9 @@ explain_backup(const struct cover *c, const struct conf *after)
 		    confstore_rule(after, rule, l.v[i]);
 
 		verb_preview(c->out,
-		    "Back up %s to %s. Keep %s ones; delete the others.",
+		    "Back up %s to %s%s. Keep %s ones; delete the others.",
 		    protection_schedule(schedule, b.every_ms, b.at), l.v[i],
+		    b.hourly ? ", and hourly on thin LVM and ZFS" : "",
 		    confstore_retention(kept, &b));
 	}
 }
@@ -462,16 +474,15 @@ offer_backup(struct field_offer *out, const struct verb_call *call,
 	uint32_t host, cluster = offer_place(&host, call, m);
 
 	if (cluster != CONF_NO_CLUSTER)
-		verb_protect_offer_interval(out,
-		    confstore_vm_rule(model_conf(m), cluster, ALL,
-			CONFSTORE_MAIN)
-			.every_ms);
+		verb_protect_offer_schedule(out,
+		    conf_find_backup(model_conf(m), cluster, ALL));
 }
 
 static const struct verb_field fields[] = {
 	{ "Cluster", "--cluster", .offer = offer_clusters },
-	{ "Backup", "--backup", .initial = "daily",
-	    .words = "daily|hourly|weekly|none", .offer = offer_backup },
+	{ "Backup", "--backup", .initial = PROTECT_AUTO,
+	    .words = PROTECT_AUTO "|daily|hourly|weekly|none",
+	    .offer = offer_backup },
 	{ "Replica", "--replica", .initial = "auto", .words = "auto|none" },
 	{ "At", "--at", .flags = FIELD_MORE },
 	{ "Every", "--every", .flags = FIELD_MORE },
@@ -490,7 +501,7 @@ const struct verb verb_protect_all = {
 	.options = OPTIONS({ "--cluster", NULL, "NAME",
 			       "the cluster; run the command once for each" },
 	    { "--backup", NULL, "INTERVAL",
-		"hourly, daily (the default) or weekly; none changes nothing" },
+		"auto (default), hourly, daily, weekly; none changes nothing" },
 	    { "--at", NULL, "TIME",
 		"the time of day of a daily or weekly backup (" PROTECT_NIGHT
 		")" },
@@ -503,10 +514,13 @@ const struct verb verb_protect_all = {
 		"the greatest age of a replica (5m)" },
 	    { "--all", NULL, NULL, "protect --all is this command" }),
 	.help = "protect all present and future VMs of a cluster",
-	.details = "It saves one rule for backups and one for replicas. A VM's "
-		   "own rule follows them in all that it does not set. "
-		   "After ha enable, a cluster without a backup store gets one "
-		   "on each of two hosts.",
+	.details =
+	    "It saves one rule for backups and one for replicas. A VM's "
+	    "own rule follows them in all that it does not set. "
+	    "--backup auto is hourly on thin LVM and ZFS, in a store that "
+	    "is a directory or on a host, and otherwise daily. "
+	    "After ha enable, a cluster without a backup store gets one "
+	    "on each of two hosts.",
 	.examples = "protect-all --cluster lab",
 	.plan = plan,
 	.wants = WANT_POOLS | WANT_STORES,

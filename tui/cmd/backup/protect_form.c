@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/window.h"
 #include "core/config/conf_print.h"
 #include "core/model/backupstate.h"
 #include "core/model/devreach.h"
@@ -21,14 +22,22 @@ first_vm(const struct verb_call *call, const struct model *m)
 				  NULL;
 }
 
-void
-verb_protect_offer_interval(struct field_offer *out, int64_t ms)
+static void
+offer_interval(struct field_offer *out, int64_t ms)
 {
 	char text[PROTECTION_SCHEDULE];
 	const char *blank = strchr(protection_schedule(text, ms, NULL), ' ');
 
 	if (ms > 0)
 		field_initial(out, "%s", blank != NULL ? blank + 1 : text);
+}
+
+void
+verb_protect_offer_schedule(struct field_offer *out,
+    const struct conf_backup *rule)
+{
+	if (rule != NULL && !(rule->hourly && rule->every_ms == WINDOW_DAY_MS))
+		offer_interval(out, rule->every_ms);
 }
 
 static void
@@ -38,8 +47,8 @@ offer_backup(struct field_offer *out, const struct verb_call *call,
 	const struct vm *vm = first_vm(call, m);
 
 	if (vm != NULL)
-		verb_protect_offer_interval(out,
-		    backupstate_rule(m, vm).every_ms);
+		verb_protect_offer_schedule(out,
+		    conf_find_backup(model_conf(m), vm->cluster, vm->name));
 }
 
 /* A snapshot keeps a shared disk inactive on the other hosts. */
@@ -123,8 +132,7 @@ offer_test(struct field_offer *out, const struct verb_call *call,
 	const struct vm *vm = first_vm(call, m);
 
 	if (vm != NULL)
-		verb_protect_offer_interval(out,
-		    backupstate_rule(m, vm).test_ms);
+		offer_interval(out, backupstate_rule(m, vm).test_ms);
 }
 
 static void
@@ -146,8 +154,10 @@ offer_stores(struct field_offer *out, const struct verb_call *call,
 
 static const struct verb_field fields[] = {
 	{ "VM", .offer = offer_vms },
-	{ "Backup", "--backup", .flags = FIELD_PROPOSES, .initial = "daily",
-	    .words = "daily|hourly|weekly|none", .offer = offer_backup },
+	{ "Backup", "--backup", .flags = FIELD_PROPOSES,
+	    .initial = PROTECT_AUTO,
+	    .words = PROTECT_AUTO "|daily|hourly|weekly|none",
+	    .offer = offer_backup },
 	{ "At", "--at", .initial = PROTECT_NIGHT, .offer = offer_present },
 	{ "Replica", "--replica", .flags = FIELD_PROPOSES, .initial = "none",
 	    .words = "auto|none", .offer = offer_replica },

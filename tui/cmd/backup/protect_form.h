@@ -7,7 +7,9 @@
 
 extern const struct verb_form verb_protect_form;
 
-/* As the initial value, unless it is 0. */
-void verb_protect_offer_interval(struct field_offer *out, int64_t ms);
+/* As the initial value, unless that is auto or the rule has none. The rule may
+ * be NULL. */
+void verb_protect_offer_schedule(struct field_offer *out,
+    const struct conf_backup *rule);
 
 #endif

@@ -92,6 +92,12 @@ show_store(struct verb_result *out, const struct spaceplan_store *s)
 		verb_preview(out,
 		    "Store %s will get up to %s; its free space is unknown.",
 		    s->name, units_text_kb(used, s->more.kb));
+	if (s->hourly_kb > 0)
+		verb_preview(out,
+		    "Hourly backups may take %s in %s; they stop while it is "
+		    "over %d %% full.",
+		    units_text_kb(used, s->hourly_kb), s->name,
+		    SPACE_TIGHT_PERCENT);
 	if (fit != SPACEPLAN_FITS)
 		verb_warn(out,
 		    "%s: store %s has %s, and should have %s for this. Enlarge "

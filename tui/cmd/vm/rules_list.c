@@ -106,8 +106,8 @@ backup_text(char out[CELL], const struct conf_backup *rule)
 	if (rule == NULL || rule->every_ms == 0)
 		return "";
 	units_text_age(every, rule->every_ms);
-	snprintf(out, CELL, "%s%s%s", every, rule->at != NULL ? " at " : "",
-	    rule->at != NULL ? rule->at : "");
+	snprintf(out, CELL, "%s%s%s%s", every, rule->at != NULL ? " at " : "",
+	    rule->at != NULL ? rule->at : "", rule->hourly ? " +hourly" : "");
 	return out;
 }
 
