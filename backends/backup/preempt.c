@@ -1,6 +1,7 @@
-/* Lets restores and backups preempt background work on a repository. Each side
- * raises a flag, and then looks at the other's. A flag is a read lock on one
- * byte of the repository's cache directory, so it ends with its process. */
+/* Lets restores and backups preempt background work on a repository, and
+ * restores a scheduled backup too. Each side raises a flag, and then looks at
+ * the other's. A flag is a read lock on one byte of the repository's cache
+ * directory, so it ends with its process. */
 #define _GNU_SOURCE
 #include "backends/backup/preempt.h"
 
@@ -16,6 +17,8 @@ enum flag {
 	FLAG_BACKGROUND, /* such work has it */
 	FLAG_BACKUP,     /* one wants to begin */
 	FLAG_VERIFYING,
+	FLAG_READER,    /* somebody waits for data from it */
+	FLAG_SCHEDULED, /* a step of a scheduled backup runs */
 };
 
 enum {
@@ -59,16 +62,18 @@ end_wait(void)
 }
 
 struct claim {
-	bool is_urgent, begins_backup;
+	bool is_urgent, begins_backup, is_reader;
 };
 
-/* Returns whether the background work has left, or the step is cancelled. */
+static const struct claim reader = { .is_urgent = true, .is_reader = true };
+
+/* Returns whether that flag is down, or the step is cancelled. */
 static bool
-await_background(int fd, int64_t ms)
+await_flag(int fd, enum flag flag, int64_t ms)
 {
 	int64_t end_ms = tool_now_ms() + ms;
 
-	while (sees_flag(fd, FLAG_BACKGROUND) && tool_sleep(TICK_MS, NULL) == 0)
+	while (sees_flag(fd, flag) && tool_sleep(TICK_MS, NULL) == 0)
 		if (tool_now_ms() >= end_ms)
 			return false;
 	return true;
@@ -84,10 +89,14 @@ claim(const struct repository *r, struct claim c)
 		return -1;
 	set_flag(fd, FLAG_BACKUP, c.begins_backup);
 	set_flag(fd, FLAG_URGENT, c.is_urgent);
-	if (!await_background(fd, c.is_urgent ? CLAIM_MS : QUIET_MS) &&
+	set_flag(fd, FLAG_READER, c.is_reader);
+	if (c.is_reader)
+		await_flag(fd, FLAG_SCHEDULED, CLAIM_MS);
+	if (!await_flag(fd, FLAG_BACKGROUND,
+		c.is_urgent ? CLAIM_MS : QUIET_MS) &&
 	    !c.is_urgent) {
 		show_wait("a verification or a test", r);
-		await_background(fd, BORG_LONG_MS);
+		await_flag(fd, FLAG_BACKGROUND, BORG_LONG_MS);
 		end_wait();
 	}
 	return fd;
@@ -96,7 +105,7 @@ claim(const struct repository *r, struct claim c)
 int
 preempt_claim(const struct repository *r)
 {
-	return claim(r, (struct claim){ .is_urgent = true });
+	return claim(r, reader);
 }
 
 static int
@@ -109,8 +118,10 @@ open_first(struct repository *r, struct taskrun *t, struct claim c, bool wait,
 		return -1;
 	fd = claim(r, c);
 	rc = repository_lock(r, wait, err);
-	if (rc == 0)
+	if (rc == 0) {
 		set_flag(r->lock, FLAG_URGENT, true);
+		set_flag(r->lock, FLAG_READER, c.is_reader);
+	}
 	spawn_close_fd(&fd);
 	return rc;
 }
@@ -118,8 +129,7 @@ open_first(struct repository *r, struct taskrun *t, struct claim c, bool wait,
 int
 preempt_open(struct repository *r, struct taskrun *t, struct err *err)
 {
-	return open_first(r, t, (struct claim){ .is_urgent = true }, false,
-	    err);
+	return open_first(r, t, reader, false, err);
 }
 
 int
@@ -243,12 +253,79 @@ preempt_is_verifying(struct taskrun *t)
 }
 
 /* borg's own lock may outlast the client, so a listing waits for its end. */
+static void
+await_borg(struct repository *r)
+{
+	struct err ignored;
+
+	repository_run(r,
+	    TOOL_ARGV("list", "--short", "--lock-wait=100", r->location), NULL,
+	    NULL, CLAIM_MS, &ignored);
+}
+
 int
 preempt_yield(int mark, struct repository *r, struct err *err)
 {
-	repository_run(r,
-	    TOOL_ARGV("list", "--short", "--lock-wait=100", r->location), NULL,
-	    NULL, CLAIM_MS, err);
+	await_borg(r);
 	repository_close(r);
 	return await_turn(mark, r, err);
+}
+
+/* --- Scheduled backups --- */
+
+struct scheduled {
+	int mark;
+	bool has_yielded;
+};
+
+static bool
+must_yield(void *arg)
+{
+	struct scheduled *s = arg;
+
+	s->has_yielded |= sees_flag(s->mark, FLAG_READER);
+	return s->has_yielded;
+}
+
+static int
+report_yield(struct taskrun *t, enum taskstep_id id, struct err *err)
+{
+	if (id == TASKSTEP_PRUNE) {
+		printf("the backups of %s are being read, so a later backup "
+		       "prunes them\n",
+		    repository_subject(t));
+		return 0;
+	}
+	puts(PROGRESS_VERDICT " " BACKUPSTATE_YIELDED);
+	return err_set(err, ERR_FAILED,
+	    "somebody is reading the backups of %s, so this one comes later",
+	    repository_subject(t));
+}
+
+/* A commit is short, and all of its backup depends on it. So once it has begun,
+ * the reader waits. */
+int
+preempt_run_step(enum taskstep_id id, taskrun_step *step, struct taskrun *t,
+    struct err *err)
+{
+	struct scheduled s = { .mark = -1 };
+	struct repository r;
+	struct err ignored;
+	int rc = -1;
+
+	/* The step itself reports what is wrong with its repository. */
+	if (!t->args.backup.can_wait || id == TASKSTEP_CHECK_STORES ||
+	    open_mark(&s.mark, &r, t, &ignored) != 0)
+		return step(t, err);
+	set_flag(s.mark, FLAG_SCHEDULED, true);
+	if (!must_yield(&s)) {
+		if (id != TASKSTEP_COMMIT)
+			tool_interrupt_also(must_yield, &s);
+		rc = step(t, err);
+		tool_interrupt_also(NULL, NULL);
+		if (rc != 0 && s.has_yielded)
+			await_borg(&r);
+	}
+	spawn_close_fd(&s.mark);
+	return rc != 0 && s.has_yielded ? report_yield(t, id, err) : rc;
 }

@@ -2,12 +2,15 @@
 #define BACKENDS_PREEMPT_H
 
 #include "backends/backup/repository.h"
+#include "core/commands/taskstep.h"
 
 /* Restores and backups preempt the background work on a repository: a
- * verification or a restore test, which resumes afterwards. */
+ * verification or a restore test, which resumes afterwards. Whoever reads
+ * backups also preempts a scheduled backup, which guard repeats. */
 
-/* Waits until background work has left the repository. It stays away until the
- * caller closes the returned descriptor, which may be -1. */
+/* Waits until background work and scheduled backups have left the repository.
+ * They stay away until the caller closes the returned descriptor, which may be
+ * -1. */
 int preempt_claim(const struct repository *r);
 /* As repository_open, for a restore. */
 int preempt_open(struct repository *r, struct taskrun *t, struct err *err);
@@ -38,5 +41,10 @@ bool preempt_is_backup_due(int mark);
 /* Unlocks the repository, and locks it again once the other jobs are over. End
  * borg first. */
 int preempt_yield(int mark, struct repository *r, struct err *err);
+
+/* Runs any step. One that has the argument can_wait belongs to a scheduled
+ * backup, and ends when somebody wants to read its repository. */
+int preempt_run_step(enum taskstep_id id, taskrun_step *step, struct taskrun *t,
+    struct err *err);
 
 #endif

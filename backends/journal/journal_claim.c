@@ -7,12 +7,14 @@
 #include <time.h>
 
 #include "backends/journal/journal_db.h"
+#include "core/jobs/purpose.h"
 #include "core/planner/goal.h"
 #include "core/base/mem.h"
 
 struct claimant {
 	char *job, *title, *console, *operator, *name;
 	int64_t pid, made_ms;
+	bool yields;
 };
 
 static void
@@ -56,16 +58,19 @@ find_claimant(struct journal_db *d, const char *cluster, const char *name,
 		uuid_format(uuid, u);
 	st = journal_db_prepare(d, err,
 	    "SELECT job.key, job.title, job.console, job.operator,"
-	    " console.pid, job.made_ms, claim.name"
+	    " console.pid, job.made_ms, claim.name,"
+	    " (SELECT flags FROM step WHERE step.job = job.key AND i = 0)"
 	    " FROM claim JOIN job ON job.key = claim.job"
 	    " LEFT JOIN console ON console.key = job.console"
 	    " WHERE claim.cluster = ? AND (claim.name = ? OR claim.uuid = ?)"
 	    " AND job.console <> ? AND job.ended_ms = 0 LIMIT 1", "ssss",
 	    cluster, name, uuid, d->key);
 	rc = st != NULL ? journal_db_step(d, st, err) : -1;
-	if (rc == 1)
+	if (rc == 1) {
 		*c = read_claimant(st,
 		    (const char *)sqlite3_column_text(st, 6));
+		c->yields = (sqlite3_column_int64(st, 7) & REQUEST_YIELDS) != 0;
+	}
 	sqlite3_finalize(st);
 	return rc;
 }
@@ -138,8 +143,9 @@ meet(struct journal_db *d, const struct claimant *c, struct err *err)
 
 	clock_text(since, sizeof since, c->made_ms);
 	if (journal_db_alive(d, c->console))
-		return err_set(err, ERR_REFUSED, "%.100s is locked by %.60s's "
+		return err_set(err, ERR_REFUSED, "%s%.100s is locked by %.60s's "
 		    "xendeck (process %lld): %.200s, since %s",
+		    c->yields ? PURPOSE_YIELDING : "",
 		    c->name, c->operator, (long long)c->pid, c->title, since);
 	if (check_adoptable(d, c->job, &why) == 0)
 		return err_set(err, ERR_REFUSED, "%.100s is still locked: "

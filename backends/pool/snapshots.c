@@ -21,7 +21,7 @@
 #include "core/base/ranges.h"
 #include "core/base/str.h"
 #include "core/config/poolkind.h"
-#include "core/model/notice.h"
+#include "core/model/backupstate.h"
 #include "core/xen/progress.h"
 
 /* A mirrored VM with a failed disk runs on the peer of the host that is read.
@@ -264,17 +264,21 @@ job_of(struct taskrun *t)
 	return t->args.snap.cloned ? "copy" : "backup";
 }
 
-/* The ID of a domain that is gone may be another VM's by now. */
+/* The ID of a domain that is gone may be another VM's by now. A scheduled
+ * backup that reads only changes is simply repeated. */
 static int
 check_domain(struct guest *g, struct taskrun *t, const char *op,
     struct err *err)
 {
 	if (find_domain(g, t, op, err) != 0)
 		return -1;
-	return g->present ?
-	    0 :
-	    err_set(err, ERR_FAILED, "%s restarted or moved during the %s",
-		t->args.vm, job_of(t));
+	if (g->present)
+		return 0;
+	if (t->args.backup.can_wait &&
+	    t->args.backup.tracked.n >= t->args.snap.disks.n)
+		puts(PROGRESS_VERDICT " " BACKUPSTATE_YIELDED);
+	return err_set(err, ERR_FAILED, "%s restarted or moved during the %s",
+	    t->args.vm, job_of(t));
 }
 
 static bool

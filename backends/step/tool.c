@@ -20,8 +20,10 @@ enum { TICK_MS = 200, ERRORS_MAX = 1 << 20, BLOCK = 16384, GRACE_MS = 3000 };
 
 static const char mark[] = TOOL_MARK "\n";
 static volatile sig_atomic_t cancelled;
-static bool (*is_interrupted)(void *arg);
-static void *interrupt_arg;
+static struct interruption {
+	bool (*is_due)(void *arg);
+	void *arg;
+} interruptions[2];
 
 static void
 on_signal(int number)
@@ -45,15 +47,26 @@ tool_catch_signals(void)
 void
 tool_interrupt_when(bool (*is_due)(void *arg), void *arg)
 {
-	is_interrupted = is_due;
-	interrupt_arg = arg;
+	interruptions[0] = (struct interruption){ is_due, arg };
+}
+
+void
+tool_interrupt_also(bool (*is_due)(void *arg), void *arg)
+{
+	interruptions[1] = (struct interruption){ is_due, arg };
+}
+
+static bool
+is_interrupted(const struct interruption *i)
+{
+	return i->is_due != NULL && i->is_due(i->arg);
 }
 
 int
 tool_check_cancel(struct err *err)
 {
-	if (cancelled ||
-	    (is_interrupted != NULL && is_interrupted(interrupt_arg)))
+	if (cancelled || is_interrupted(&interruptions[0]) ||
+	    is_interrupted(&interruptions[1]))
 		return err_set(err, ERR_FAILED, "cancelled");
 	return 0;
 }

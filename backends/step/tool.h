@@ -42,6 +42,8 @@ struct tool {
 void tool_catch_signals(void);
 /* While is_due(arg) holds, the step counts as cancelled too. NULL ends that. */
 void tool_interrupt_when(bool (*is_due)(void *arg), void *arg);
+/* The same for a second cause, which tool_interrupt_when leaves in force. */
+void tool_interrupt_also(bool (*is_due)(void *arg), void *arg);
 /* -1 once the step is cancelled. */
 int tool_check_cancel(struct err *err);
 /* Waits that long; -1 if the step is cancelled meanwhile. */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "backends/backup/preempt.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/hostshell.h"
 #include "backends/ssh/sshbatch.h"
@@ -35,7 +36,7 @@ run(struct taskrun *t, const char *name, struct err *err)
 		return -1;
 	if (code == NULL)
 		return err_set(err, ERR_FAILED, "%s needs a session", name);
-	if (code(t, err) == 0)
+	if (preempt_run_step(step->id, code, t, err) == 0)
 		return 0;
 	if (!step->retried || err->kind == ERR_UNREACHABLE ||
 	    tool_sleep(RETRY_MS, NULL) != 0)

@@ -9,6 +9,7 @@
 #include "core/commands/task.h"
 #include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/purpose.h"
 #include "core/model/backupstate.h"
 #include "core/model/lost.h"
 #include "core/model/noticekind.h"
@@ -101,6 +102,27 @@ put_off(struct notice n, const struct model *m, const struct notice_sink *to)
 	n.kind = NOTICE_BACKUP_TRIED;
 	n.text = was != NULL ? was->text : "";
 	to->put(to->arg, &n);
+}
+
+/* Whether the step has ended for an operator, or for its VM's restart. */
+static bool
+has_yielded(const struct job *job, const struct job_step *s,
+    const struct model *m)
+{
+	return s->result != STEP_DONE &&
+	    (str_same(s->verdict, BACKUPSTATE_YIELDED) ||
+		(job->cancelling && s->verdict == NULL &&
+		    purpose_must_yield(job, m)));
+}
+
+/* That is no failure, and is retried as soon as after a lock. */
+static void
+put_yield(struct notice n, const struct model *m, const struct notice_sink *to)
+{
+	put_off(n, m, to);
+	to->put(to->arg,
+	    &(struct notice){
+		NOTICE_BACKUP_LOCKED, n.cluster, n.name, "", n.until_ms });
 }
 
 /* An attempt that met another job only puts the next one off. */
@@ -249,7 +271,10 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 	if (put_findings(n, s, m, to))
 		return;
 	STEP_NAME(value, args, backup.records);
-	if (strcmp(value, "backup") == 0 ||
+	if (has_yielded(job, s, m)) {
+		if (strcmp(value, "backup") == 0)
+			put_yield(n, m, to);
+	} else if (strcmp(value, "backup") == 0 ||
 	    (strcmp(value, "failure") == 0 && !done)) {
 		put_tried(n, s, m, to);
 		if (done)

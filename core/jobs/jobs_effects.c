@@ -4,7 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/purpose.h"
 #include "core/base/mem.h"
 
 void
@@ -189,6 +191,25 @@ refuse(struct jobs *j, struct jobs_node *n, const char *error,
 	jobs_tell(j, n, 0, NOTE_WARNING, text);
 }
 
+/* Its record is written again until guard has cancelled the backup that has the
+ * claim, or for two minutes. */
+static void
+take_job_error(struct jobs *j, struct jobs_node *n, const char *error,
+    struct mono now)
+{
+	enum { AGAIN_MS = 500, TRIES = 240 };
+	const char *claim = str_after(error, PURPOSE_YIELDING);
+
+	if (claim == NULL || n->job->cancelling || n->writes == TRIES) {
+		refuse(j, n, claim != NULL ? claim : error, now);
+		return;
+	}
+	if (n->writes++ == 0)
+		jobs_tell(j, n, 0, NOTE_INFO,
+		    "waiting for guard to interrupt its backup");
+	n->write_at = mono_add_ms(now, AGAIN_MS);
+}
+
 static void
 written(struct jobs *j, struct jobs_node *n, const struct jobs_write *w,
     const char *error, struct mono now)
@@ -197,9 +218,10 @@ written(struct jobs *j, struct jobs_node *n, const struct jobs_write *w,
 
 	j->generation++;
 	if (w->record == RECORD_JOB && n->job->state == JOB_NOTING) {
-		n->job->state = JOB_RUNNING;
 		if (error != NULL)
-			refuse(j, n, error, now);
+			take_job_error(j, n, error, now);
+		else
+			n->job->state = JOB_RUNNING;
 	} else if (w->record == RECORD_PAUSE) {
 		if (error != NULL)
 			jobs_tell(j, n, 0, NOTE_WARNING, error);

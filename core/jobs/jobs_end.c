@@ -417,7 +417,7 @@ jobs_turn_end(struct jobs *j, struct jobs_node *n, const struct jobs_turn *t)
 
 	if (mono_reached(n->write_at, t->now)) {
 		n->write_at = MONO_NEVER;
-		jobs_write(j, n, 0, RECORD_END);
+		jobs_write(j, n, 0, was == JOB_NOTING ? RECORD_JOB : RECORD_END);
 	}
 	mono_lower(t->deadline, n->write_at);
 	if (was == JOB_NOTING || was == JOB_REFUSED)

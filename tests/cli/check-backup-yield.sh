@@ -1,90 +1,140 @@
 #!/bin/bash
-# tier: all
-# Backups go ahead of a verification, and it still comes to its end.
-thin_hosts=alpha patience=400
+# Guard's backups yield to an operator, and that raises no alarm.
+thin_hosts=alpha
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
-# While $tmp/stall exists, a borg whose words match it writes at most 5 MiB, and hangs.
+# While $tmp/stall exists, the next borg with that word in it keeps the lock and hangs.
 install -D /dev/fd/0 "$tmp/bin/borg" <<END
 #!/bin/bash
-echo "\$*" >>$tmp/calls
 if [[ -e $tmp/stall && \$* = *\$(<$tmp/stall)* ]]; then
-	[[ \$* != *' extract '* ]] || exec $tmp/bin/halting $(command -v borg) "\$@"
-	: >$tmp/stalled
-	while [ -e $tmp/stall ]; do sleep 1; done
+	set -- with-lock $tmp/store/c/db sh -c 'rm $tmp/stall; exec sleep 600'
+fi
+if [[ -e $tmp/hold && \$* = *.xvdb* ]]; then # this one goes on later
+	mv $tmp/hold $tmp/held
+	while [ -e $tmp/held ]; do sleep 0.1; done
 fi
 exec $(command -v borg) "\$@"
 END
-install /dev/fd/0 "$tmp/bin/halting" <<END
-#!/bin/bash
-"\$@" >$tmp/extracted
-head -c 5M $tmp/extracted
-: >$tmp/stalled
-while [ -e $tmp/stall ]; do sleep 1; done
-tail -c +$((5 * 1024 * 1024 + 1)) $tmp/extracted
-END
 PATH=$tmp/bin:$PATH
 
-rule() { configure "backups = ( { match = \"db\"; exclude = [ \"xvdb\" ]; $1 } );"; }
-await_stall() { until_true 400 rm "$tmp/stalled" 2>/dev/null || fail 'no verification'; }
-verify_until() { # PATTERN
+age_backups() { # HOURS
+	python3 -IS -c 'import sqlite3, sys
+with sqlite3.connect(sys.argv[1], timeout=20) as db:
+    db.execute("UPDATE ready SET until_ms = until_ms - ? * 3600000 WHERE until_ms > 0"
+               " AND alarm LIKE ?", (int(sys.argv[2]), "notice\tbackup%"))' \
+	    "$XDG_STATE_HOME/xendeck/journal.db" "$1"
+}
+jobs_so_far() { "$build/xendeck" -c "$tmp/c.conf" history --routine --json 2>/dev/null; }
+start_guard() {
+	earlier=$(jobs_so_far | wc -l)
+	setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/guard" 2>&1 &
+	guard_pid=$!
+}
+stop_guard() {
+	[ -z "${guard_pid:-}" ] || { kill "$guard_pid" && wait "$guard_pid"; }
+	guard_pid=
+}
+# shellcheck disable=SC2317 # the exit trap calls it
+at_end() {
+	stop_guard
+	unserve
+}
+# shellcheck disable=SC2317 # until_true calls it
+has_ended() { # TITLE STATE, since guard's start
+	jobs_so_far | tail -n +$((earlier + 1)) >"$tmp/jobs"
+	grep -qE "\"title\": \"$1\", \"operator\": \"[^\"]*\", \"state\": \"$2\"" "$tmp/jobs"
+}
+await_job() { pause=0.5 until_true ${patience:-120} has_ended "$@" || fail "\"$1\" has not ended as $2"; }
+stall_guard() { # WORD
 	echo "$1" >"$tmp/stall"
-	begin -c "$tmp/c.conf" backup verify db
-	await_stall
-	mv "$tmp/out" "$tmp/verify"
+	start_guard
+	until_true ${patience:-120} test ! -e "$tmp/stall" || fail "guard ran no borg $1: $(<"$tmp/guard")"
+}
+has_no_alarm() {
+	deck 0 c protection db
+	lacks out 'failed|overdue|unknown'
 }
 
-scribble /dev/alpha/root 0 2048
-rule ''
+configure 'backups = ( { match = "db"; at = "02:30"; hourly = true; verify_every = "0 s"; } );'
+scribble /dev/alpha/root 0 512
 deck 0 c backup create db
+cp /dev/alpha/root "$tmp/good"
 
-round='the check of the data never fits between two backups'
-verify_until --verify-data
+round='a restore interrupts an hourly backup'
+scribble /dev/alpha/root 0 2
+age_backups 2
+stall_guard .xvda
+deck 0 c backup restore db --as rescue --yes
+same /dev/alpha/rescue-xvda "$tmp/good"
+await_job 'hourly backups' failed
+says guard 'somebody is reading the backups of db'
+stop_guard
+age_backups 1
+has_no_alarm
+
+round='the next hour is no news'
+start_guard
+await_job 'hourly backups' 'done'
+stop_guard
+lacks guard backup
+deck 0 c history --json
+[ "$(grep -c '"title": "hourly backups"' "$tmp/out")" = 1 ] || fail 'it lists more than the failure'
+deck 0 c backup extract db --disk xvda --to "$tmp/image"
+same "$tmp/image" /dev/alpha/root
+cp /dev/alpha/root "$tmp/good"
+
+round="a restore takes the claim of a stopped VM's backup"
+deck 0 c stop db --yes
+scribble /dev/alpha/root 0 2
+age_backups 25
+stall_guard .xvda
+deck 0 c backup restore db --yes
+same /dev/alpha/root "$tmp/good"
+has_no_alarm
+stop_guard
+
+exhaustive || exit "$bad"
+
+round='so does a start'
+age_backups 1
+stall_guard .xvda
+deck 0 c start db --yes
+await_job 'scheduled backups' cancelled
+has_no_alarm
+stop_guard
+
+configure 'backups = ( { match = "db"; every = "hourly"; verify_every = "0 s"; } );'
+for command in 'reboot db' 'stop db'; do
+	round="$command meets a backup"
+	age_backups 1
+	: >"$tmp/hold"
+	start_guard
+	until_true ${patience:-120} test -e "$tmp/held" || fail 'no backup'
+	# shellcheck disable=SC2086 # its words
+	deck 0 c $command --yes
+	rm "$tmp/held"
+	await_job 'scheduled backups' failed
+	says guard 'restarted or moved'
+	stop_guard
+	deck 0 c protection db
+	lacks out failed
+done
+
+round='a reader ends a pruning'
+deck 0 c start db --yes
 deck 0 c backup create db
-await_stall
-deck 1 c backup verify db
-says err 'another job is verifying'
-deck 0 c backup create db
-ends 0
-says verify 'only by the CRCs in the store'
-says calls 'check.*--repository-only'
+age_backups 1
+stall_guard compact
+deck 0 c backup extract db --disk xvda --to "$tmp/second"
+await_job 'scheduled backups' 'done'
+stop_guard
+has_no_alarm
 
-round='the reading of segments resumes'
-verify_until 'extract*.xvda --list'
-echo nothing >"$tmp/stall"
-deck 0 c backup extract db --to "$tmp/image" --salvage
-ends 0
-says verify 'all backups of db are intact'
-says calls 'exclude=re:/\(0000000\[0-3\]'
-
-round='a disk that is one file makes the third scheduled backup wait'
-rule 'incremental = false;'
-deck 0 c backup create db
-verify_until 'extract*.xvda'
-scheduled() { deck 0 c task check_stores cluster=c vm=db checked_store=main can_wait=yes; }
-for _ in 1 2; do scheduled && await_stall; done
-scheduled &
-until_true 400 grep -q 'waiting: a verification' "$tmp/out" || fail 'it does not wait'
-rm "$tmp/stall"
-wait $!
-ends 0
-says verify 'all backups of db are intact'
-
-round='guard'
-lose_journal
-rule 'every = "1 min";'
-echo --verify-data >"$tmp/stall"
-: >"$tmp/calls"
-begin -c "$tmp/c.conf" guard
-await_stall
-await_stall
-rm "$tmp/stall"
-[ "$(grep -c 'create.*\.manifest' "$tmp/calls")" = 2 ] || fail 'no backup has gone ahead'
-is_verified() { deck 0 c backup list db && grep -q ' ok ' "$tmp/out"; }
-pause=3 until_true 400 is_verified || fail 'the verification does not end'
-deck 0 c history --routine
-lacks out failed
-kill "$pid"
-ends 0
-exit $bad
+round='a full pool loses the bases'
+echo 91 >"$tmp/alpha/used"
+start_guard
+await_job "remove the backups' snapshots from a full pool" 'done'
+stop_guard
+[[ $(volumes alpha) != *xdbase*..root* ]] || fail 'a base is left'
+exit "$bad"
