@@ -30,6 +30,7 @@
 #include "core/storage/backup_live.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/storenews.h"
+#include "core/storage/verifyturn.h"
 
 /* The VM's format for that device; NULL if its definition lacks the disk. */
 static const char *
@@ -438,6 +439,14 @@ may_prune_first(const struct vm *vm, const char *store,
 	return how->upkeep && !backupstate_is_suspect(m, vm, store);
 }
 
+/* Whether the schedule's verification reads a backup as often as the comparison
+ * with the disk would. */
+static bool
+verifies_enough(const struct conf_backup *rule)
+{
+	return rule->verify_ms > 0 && rule->verify_ms <= rule->compare_ms;
+}
+
 static int
 add_task(struct plan *p, const struct vm *vm, struct backup_set s,
     const struct backup_how *how, const struct model *m, struct err *err)
@@ -448,6 +457,8 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	const struct def *def = vmdisk_definition(&def_host, vm, m, err);
 	uint32_t host = vm->ncopies > 0 ? backup_live_host(vm, m) : def_host;
 	const struct vm *owner = backupname_owner(m, vm->cluster, s.repository);
+	const struct conf_backup rule =
+	    rule_of(model_conf(m), vm->cluster, vm->name);
 	char label[BACKUP_LABEL];
 	struct buf *args;
 	struct task t;
@@ -473,8 +484,8 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	STEP_PUT(&t.args, .backup.full = how->full,
 	    .backup.can_wait = how->upkeep && (live || vm->ncopies == 0),
 	    .backup.read_back = backupstate_is_suspect(m, vm, s.store),
-	    .backup.compare_ms =
-		rule_of(t.conf, vm->cluster, vm->name).compare_ms);
+	    .backup.reads_once = how->upkeep && verifies_enough(&rule),
+	    .backup.compare_ms = rule.compare_ms);
 	args = &task_step(&t, TASK_PREPARE, TASKSTEP_OPEN,
 	    "open the backups of %s%s%s", vm->name, store != NULL ? " in " : "",
 	    store != NULL ? store : "")
@@ -610,6 +621,8 @@ add_tasks(struct plan *p, uint32_t *last, const struct vm *vm,
 
 static uint32_t add_prune(struct plan *p, struct backup_set s,
     const char *records, const struct model *m);
+static uint32_t add_verification(struct plan *p, struct backup_set s,
+    bool reads_once, const struct model *m);
 
 /* A verification without a result is repeated after each backup. Pruning does
  * not depend on such a retry, or the store would fill up. */
@@ -620,17 +633,18 @@ add_upkeep(struct plan *p, uint32_t last, const struct vm *vm,
 	int64_t verify_ms = rule_of(model_conf(m), s.cluster, s.vm).verify_ms;
 	const struct notice *verified =
 	    backupstate_notice(m, NOTICE_BACKUP_VERIFIED, vm, s.store);
+	const struct verifyturn turn = { s.repository, s.store, verify_ms };
+	bool reads_once = !backupstate_is_suspect(m, vm, s.store);
 
 	if (verify_ms > 0 && backupstate_why_unknown(verified) != NULL) {
 		plan_after(p, add_prune(p, s, "failure", m), last);
 		last = (uint32_t)p->n - 1;
-		plan_after(p, backup_verify(p, s, m), last);
+		plan_after(p, add_verification(p, s, reads_once, m), last);
 		return;
 	}
-	if (verify_ms > 0 &&
-	    backupstate_age_ms(m, NOTICE_BACKUP_VERIFIED, vm, s.store) >=
-		verify_ms) {
-		plan_after(p, backup_verify(p, s, m), last);
+	if (verifyturn_is_due(turn, model_wall_ms(m),
+		backupstate_age_ms(m, NOTICE_BACKUP_VERIFIED, vm, s.store))) {
+		plan_after(p, add_verification(p, s, reads_once, m), last);
 		last = (uint32_t)p->n - 1;
 	}
 	plan_after(p, add_prune(p, s, "failure", m), last);
@@ -714,18 +728,26 @@ backup_task(struct task *t, const struct plan *p, struct backup_set s,
 	backup_put_set(t, s);
 }
 
-uint32_t
-backup_verify(struct plan *p, struct backup_set s, const struct model *m)
+static uint32_t
+add_verification(struct plan *p, struct backup_set s, bool reads_once,
+    const struct model *m)
 {
 	char label[BACKUP_LABEL];
 	struct task t;
 
 	backup_task(&t, p, s, model_conf(m));
-	STEP_PUT(&t.args, .backup.records = "verify");
+	STEP_PUT(&t.args, .backup.records = "verify",
+	    .backup.reads_once = reads_once);
 	backup_put_hosts_off(&t.args, m);
 	task_step(&t, TASK_FINISH, TASKSTEP_VERIFY, "verify the backups of %s",
 	    backup_label(label, s, t.conf));
 	return task_add(p, &t, "%s", t.steps[0].text);
+}
+
+uint32_t
+backup_verify(struct plan *p, struct backup_set s, const struct model *m)
+{
+	return add_verification(p, s, false, m);
 }
 
 static uint32_t
