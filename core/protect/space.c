@@ -15,6 +15,7 @@
 #include "core/base/units.h"
 #include "core/model/asidename.h"
 #include "core/model/mentions.h"
+#include "core/model/surgestate.h"
 #include "core/model/thinhealth.h"
 #include "core/protect/remedy.h"
 #include "core/xen/diskspec.h"
@@ -200,6 +201,47 @@ purge_name(struct arena *mem, const struct volume *v)
 	return arena_strndup(mem, label, asidename_label_length(v->name));
 }
 
+/* Whether the VM uses the disk NAME of that volume, which is "*..NAME". */
+static bool
+is_copy_for(const char *vm, const struct volume *v, const struct model *m)
+{
+	const char *dots = strstr(v->name, "..");
+	struct mentions_vms users = { .v = NULL };
+	char disk[DISK_PATH_MAX];
+	bool found = false;
+
+	snprintf(disk, sizeof disk, "%.*s%s",
+	    (int)(str_base_name(v->path) - v->path), v->path,
+	    dots != NULL ? dots + 2 : "");
+	mentions_add_users(&users, m, disk);
+	for (size_t i = 0; i < users.n; i++)
+		found |= str_same(users.v[i]->name, vm);
+	x_free(users.v);
+	return found;
+}
+
+/* Whether it may be the last clean state of a VM with a surge. Only disks that
+ * were set aside after its last good backup are known not to be. */
+static bool
+may_precede_surge(const struct volume *v, const struct model *m)
+{
+	struct asidename name;
+	bool is_aside = asidename_read(&name, v->name);
+	struct surgestate s;
+
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_SURGE, n)) != NULL;) {
+		if (n->cluster != model_host(m, v->host)->cluster ||
+		    !surgestate_of(&s, m, n->cluster, n->name) ||
+		    (is_aside && strcmp(name.time, s.id) > 0))
+			continue;
+		if ((is_aside && asidename_is_for(&name, n->name)) ||
+		    is_copy_for(n->name, v, m))
+			return true;
+	}
+	return false;
+}
+
 /* Its kb is 0 if the volume must stay. The next round or backup would only
  * make another mark. */
 static struct freeable
@@ -217,6 +259,8 @@ freeable_of(struct arena *mem, const struct model *m, const struct pool *p,
 	else if (is_shared(p, v))
 		f = (struct freeable){ part, v->path,
 			within(s->kb[SPACE_SNAPSHOTS], v->kb), true };
+	if (f.kb > 0 && may_precede_surge(v, m))
+		f.kb = 0;
 	return f;
 }
 

@@ -31,7 +31,7 @@ cutmove unfinished_read stepcodec stepfields driverdom fallback placerule starto
 alone mirror mirror_side mirrorfault thinhealth
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
 hostoff hoststate bootentry outcome space vmgaps xlwords
-alarm_surge asidename ranges surge surgestate
+alarm_surge asidename ranges surge surgestate utc
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts

@@ -1,6 +1,7 @@
 /* The account of a pool's space, and the advice on freeing some. */
 #include <string.h>
 
+#include "core/model/notice.h"
 #include "core/protect/space.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -96,10 +97,38 @@ a_store_has_no_more_room_than_its_pool(void **state)
 	world_free(&w);
 }
 
+static void
+no_state_from_before_a_surge_is_offered(void **state)
+{
+	char advice[SPACE_ADVICE];
+	const struct pool *p;
+	struct notice n;
+	struct world w;
+
+	(void)state;
+	make_world(&w,
+	    THICK FAT("web", 100, "") FAT("snap.a..web", 140,
+		"web") FAT("deleted.web-undone..web", 130, "")
+		FAT("deleted.web-lost.20260101T000000Z..old", 120, "")
+		    FAT("deleted.web-replaced.20260103T000000Z..web", 60, "")
+			FAT("snap.a..db", 50, "db"));
+	p = inventory_of(w.model)->pools;
+	assert_non_null(strstr(space_freeable(advice, w.model, p),
+	    "snap.a..web"));
+	n = notice_now(w.model, NOTICE_SURGE, 0, "web",
+	    "20260102T000000Z 1767312000 0 0");
+	notice_apply(w.model, &n);
+	assert_string_equal(space_freeable(advice, w.model, p),
+	    "60K set aside (xendeck purge web-replaced), 50K in a snapshot "
+	    "(xendeck volume delete /dev/vg/snap.a..db --on h0)");
+	world_free(&w);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(no_state_from_before_a_surge_is_offered),
 		cmocka_unit_test(the_parts_add_up),
 		cmocka_unit_test(a_store_has_no_more_room_than_its_pool),
 	};
