@@ -13,11 +13,13 @@
 
 #include "backends/backup/backup_feed.h"
 #include "backends/backup/backup_read.h"
+#include "backends/backup/backup_surge.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/volume.h"
 #include "backends/step/files.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/config/confstore.h"
 #include "core/pools/marks.h"
@@ -34,6 +36,8 @@ struct store {
 	struct look snapshot;
 	struct segments segments;
 	struct ranges read;
+	struct ranges written; /* since the last backup, unless all is read */
+	bool reads_all;
 	struct backup_feed feed;
 };
 
@@ -100,7 +104,7 @@ add_growth(struct ranges *changed, struct store *s, int64_t old_bytes,
 static int
 list_changes(struct store *s, struct err *why)
 {
-	struct ranges before, changed;
+	struct ranges before, after, changed, trimmed;
 	struct look base;
 	int64_t old_bytes;
 	int rc;
@@ -120,13 +124,16 @@ list_changes(struct store *s, struct err *why)
 	    !segments_grow(&s->segments, s->snapshot.bytes))
 		return err_set(why, ERR_FAILED, "its size has changed");
 	segments_data(&before, &s->segments);
-	rc = changes_since(&changed, NULL, &before, s->t, s->host, s->path,
+	rc = changes_since(&changed, &after, &before, s->t, s->host, s->path,
 	    s->segments.mark, why);
+	ranges_split(&s->written, &trimmed, &changed, &after);
 	if (rc == 0 && old_bytes != s->snapshot.bytes)
 		rc = add_growth(&changed, s, old_bytes, why);
 	if (rc == 0)
 		segments_cover(&s->read, &s->segments, &changed);
 	ranges_free(&before);
+	ranges_free(&after);
+	ranges_free(&trimmed);
 	ranges_free(&changed);
 	return rc;
 }
@@ -165,6 +172,7 @@ cover_data(struct ranges *r, struct store *s)
 static int
 read_all(struct store *s, const struct err *why, struct err *err)
 {
+	s->reads_all = true;
 	if (segments_newest_s(&s->segments) > s->feed.now_s)
 		s->feed.now_s = segments_newest_s(&s->segments);
 	segments_free(&s->segments);
@@ -315,6 +323,42 @@ find_snapshot(struct store *s, struct err *err)
 	    err_set(err, ERR_FAILED, "the snapshot of %s is missing", disk);
 }
 
+static void
+keep_within(struct ranges *r, const struct ranges *other)
+{
+	struct ranges within, outside;
+
+	ranges_split(&within, &outside, r, other);
+	ranges_free(r);
+	ranges_free(&outside);
+	*r = within;
+}
+
+/* Neither a trim nor a segment of zeros counts as a change. Thin LVM lists
+ * trims among the writes, so it is asked for its data if they could make a
+ * surge. */
+static int
+note_change(struct store *s, struct err *err)
+{
+	enum { LARGE_BYTES = 32 << 20, LARGE_PART = 10 };
+	struct ranges data, mapped = { .disk_bytes = s->snapshot.bytes };
+	int64_t data_bytes, bytes;
+	struct err ignored;
+
+	segments_data(&data, &s->segments);
+	keep_within(&s->written, &data);
+	data_bytes = ranges_bytes(&data);
+	bytes = ranges_bytes(&s->written);
+	if (pooldriver_of(s->path)->chunks && bytes >= LARGE_BYTES &&
+	    bytes >= data_bytes / LARGE_PART &&
+	    add_data(&mapped, s, 0, &ignored) == 0)
+		keep_within(&s->written, &mapped);
+	ranges_free(&data);
+	ranges_free(&mapped);
+	return backup_surge_note(s->t, ranges_bytes(&s->written), data_bytes,
+	    err);
+}
+
 int64_t
 backup_changes_store(struct repository *r, const char *id,
     const char *const *options, struct mover *m, struct err *err)
@@ -333,6 +377,7 @@ backup_changes_store(struct repository *r, const char *id,
 		.segments = &s.segments,
 		.read = &s.read };
 	if (find_snapshot(&s, err) == 0 && store(&s, err) == 0 &&
+	    (s.reads_all || note_change(&s, err) == 0) &&
 	    write_draft(&s, err) == 0) {
 		bytes = s.segments.disk_bytes;
 		segments_sum(m->sum, &s.segments);
@@ -342,6 +387,7 @@ backup_changes_store(struct repository *r, const char *id,
 	}
 	segments_free(&s.segments);
 	ranges_free(&s.read);
+	ranges_free(&s.written);
 	return bytes;
 }
 
@@ -362,9 +408,10 @@ is_for_other_store(struct taskrun *t, const char *mark)
 	    confstore_has(&stores, store);
 }
 
+/* spared: the name of one that stays; or "". */
 static int
 drop_marks(struct taskrun *t, const char *host, const char *disk,
-    struct err *err)
+    const char *spared, struct err *err)
 {
 	struct diskvols s;
 
@@ -373,9 +420,33 @@ drop_marks(struct taskrun *t, const char *host, const char *disk,
 	for (const struct diskvol *v = s.v; v < s.v + s.n; v++)
 		if (marks_is_kind(v->name, MARKS_BACKUP) &&
 		    !is_for_other_store(t, v->name) &&
+		    !str_same(v->name, spared) &&
 		    volume_remove(t, s.host, v->path, NULL, err) != 0)
 			return -1;
 	return 0;
+}
+
+/* Keeps the record of the last base from before a surge, so that the way back
+ * takes neither time nor space. Returns the name of its mark, or "". */
+static const char *
+hold_base(struct repository *r, const struct tracked_disk *d)
+{
+	const char *file = taskrun_text(r->t, "%s.held", record_of(r, d->vdev));
+	const enum backup_surge_hold hold = backup_surge_hold(r);
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct segments s = { .v = NULL };
+	const char *mark = "";
+
+	if (hold == BACKUP_SURGE_NO_HOLD || d->base[0] == '\0')
+		unlink(file);
+	else if (hold == BACKUP_SURGE_HOLDS_LAST)
+		rename(retired_record_of(r, d->vdev), file);
+	if (files_read(&text, file, NULL) == 0 && text.len > 0 &&
+	    segments_read(&s, text.p, NULL) == 0)
+		mark = arena_strdup(&r->t->mem, str_base_name(s.mark));
+	segments_free(&s);
+	buf_free(&text);
+	return mark;
 }
 
 /* `base` is "" if the pool is too full for one. */
@@ -386,7 +457,8 @@ keep(struct repository *r, const struct tracked_disk *d, struct err *err)
 	const char *host = t->args.host;
 	const char *draft = draft_of(t, d->vdev, err);
 
-	if (draft == NULL || drop_marks(t, host, d->path, err) != 0)
+	if (draft == NULL ||
+	    drop_marks(t, host, d->path, hold_base(r, d), err) != 0)
 		return -1;
 	unlink(retired_record_of(r, d->vdev));
 	if (d->base[0] == '\0')
@@ -407,13 +479,13 @@ backup_changes_keep(struct repository *r)
 
 	for (size_t i = 0; i < r->t->args.backup.untracked.n; i++)
 		if (drop_marks(r->t, r->t->args.host,
-			r->t->args.backup.untracked.v[i], &why) != 0)
+			r->t->args.backup.untracked.v[i], "", &why) != 0)
 			remark = taskrun_text(r->t, "; %s", why.msg);
 	for (size_t i = 0; i < r->t->args.replica.dropped.n; i++) {
 		const struct dropped_volume *side =
 		    &r->t->args.replica.dropped.v[i];
 
-		if (drop_marks(r->t, side->host, side->path, &why) != 0)
+		if (drop_marks(r->t, side->host, side->path, "", &why) != 0)
 			remark = taskrun_text(r->t, "; %s", why.msg);
 	}
 	for (size_t i = 0; i < a->tracked.n; i++)

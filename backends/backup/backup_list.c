@@ -6,6 +6,7 @@
 
 #include "backends/backup/backup_browse.h"
 #include "backends/backup/backup_ls.h"
+#include "backends/backup/backup_surge.h"
 #include "backends/backup/backups.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/fileaccess.h"
@@ -16,6 +17,7 @@
 #include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
 #include "core/base/str.h"
+#include "core/model/surge.h"
 #include "core/storage/backup.h"
 #include "core/storage/backup_period.h"
 
@@ -243,17 +245,25 @@ print_chosen(struct choice *c, const char *cluster)
 static void
 print_backups(const struct repository *r, const char *cluster, const char *vm)
 {
+	const bool *held = backup_surge_held(r);
+
 	for (const struct repository_backup *b = r->backups;
 	     b < r->backups + r->nbackups; b++) {
+		struct surge_record change;
+
+		surge_read(&change, b->change);
 		printf("\tbackup\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s", cluster, vm,
 		    b->id, b->kb, b->consistency,
 		    repository_result(r, b->id, "verified"),
 		    repository_result(r, b->id, "tested"),
 		    field_of(r->t, b->vm));
-		printf("\t%s\t%s%s\t%s\t%s\n", taskrun_store_name(r->t),
+		printf("\t%s\t%s%s%s%s\t%s\t%s\t%s\n", taskrun_store_name(r->t),
 		    b->partial ? "partial " : "", b->note != NULL ? "kept" : "",
+		    change.kind == SURGE_FOUND ? " surge" : "",
+		    held[b - r->backups] ? " held" : "",
 		    field_of(r->t, b->note),
-		    repository_result(r, b->id, "verdict"));
+		    repository_result(r, b->id, "verdict"),
+		    change.is_known ? taskrun_decimal(r->t, change.kb) : "");
 	}
 }
 

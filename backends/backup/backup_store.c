@@ -9,6 +9,7 @@
 
 #include "backends/backup/backup_changes.h"
 #include "backends/backup/backup_host.h"
+#include "backends/backup/backup_surge.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/keycopy.h"
 #include "backends/backup/manifest.h"
@@ -595,7 +596,8 @@ write_manifest(struct repository *r, const char *id, const char *text,
 	for (size_t i = 0; i < disks.n; i++)
 		kb += disks.v[i].bytes / 1024;
 	b.kb = taskrun_text(r->t, "%" PRId64, kb);
-	if (repository_create(r, taskrun_text(r->t, "%s.manifest", id),
+	if (backup_surge_judge(&b, r, text, err) != 0 ||
+	    repository_create(r, taskrun_text(r->t, "%s.manifest", id),
 		repository_comment(r->t, &b), text, err) != 0)
 		return -1;
 	/* The backup exists now. Without an index, the next listing asks borg.
@@ -641,6 +643,7 @@ finish(struct repository *r, const char *id, const char *manifest)
 	const struct missing missing = missing_find(r);
 	struct err why;
 
+	remark = taskrun_text(t, "%s%s", backup_surge_report(r), remark);
 	if (missing.n > 0)
 		remark = taskrun_text(t, "; %s%s", missing_report(&missing, r),
 		    remark);

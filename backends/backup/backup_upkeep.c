@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/backup/backup_surge.h"
 #include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/preempt.h"
@@ -248,6 +249,7 @@ choose_pruned(struct repository_names *ids, struct repository *r,
     struct err *err)
 {
 	struct repository_names kept = { 0 };
+	const bool *held = backup_surge_held(r);
 	struct repository good = *r;
 
 	good.backups =
@@ -263,7 +265,7 @@ choose_pruned(struct repository_names *ids, struct repository *r,
 		return -1;
 	repository_add_name(&kept, r->t, repository_last_good(r));
 	for (size_t i = 0; i < r->nbackups; i++)
-		if (r->backups[i].note == NULL &&
+		if (r->backups[i].note == NULL && !held[i] &&
 		    !repository_has_name(&kept, r->backups[i].id))
 			repository_add_name(ids, r->t, r->backups[i].id);
 	return 0;

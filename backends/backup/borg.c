@@ -418,6 +418,36 @@ borg_parse_listing(struct borg_listing *l, struct arena *mem, const char *json,
 	return 0;
 }
 
+/* -1 if it is no plausible size. */
+static int64_t
+size_of(json_object *stats, const char *key)
+{
+	json_object *o = json_object_object_get(stats, key);
+	int64_t n = json_object_get_int64(o);
+
+	return json_object_is_type(o, json_type_int) && n < INT64_C(1) << 50 ?
+	    n :
+	    -1;
+}
+
+/* {"archives": [{"stats": {"compressed_size": 9, "deduplicated_size": 5}}]} */
+int
+borg_parse_usage(struct borg_usage *u, const char *json)
+{
+	json_object *top = json_tokener_parse(json), *stats = NULL;
+	json_object *archives = json_object_object_get(top, "archives");
+
+	if (json_object_is_type(archives, json_type_array))
+		stats =
+		    json_object_object_get(json_object_array_get_idx(archives,
+					       0),
+			"stats");
+	u->bytes = size_of(stats, "compressed_size");
+	u->new_bytes = size_of(stats, "deduplicated_size");
+	json_object_put(top);
+	return u->bytes >= 0 && u->new_bytes >= 0 ? 0 : -1;
+}
+
 int64_t
 borg_progress(const struct buf *log)
 {

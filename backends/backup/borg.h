@@ -45,6 +45,11 @@ struct borg_listing {
 	const char *id; /* of the repository; NULL if it was not listed */
 };
 
+/* An archive's compressed size, and the part that no other archive has. */
+struct borg_usage {
+	int64_t bytes, new_bytes;
+};
+
 /* A chunk that is missing, or that a repair has replaced with zeros. */
 struct borg_gap {
 	char backup[32];   /* its archive's name, up to the dot */
@@ -77,6 +82,9 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err);
 /* Reads the output of `borg list --json`. */
 int borg_parse_listing(struct borg_listing *l, struct arena *mem,
     const char *json, struct err *err);
+/* Reads the output of `borg info --json` about one archive; -1 if it is
+ * malformed. */
+int borg_parse_usage(struct borg_usage *u, const char *json);
 /* The bytes that `borg create --progress` has read so far, by its log. */
 int64_t borg_progress(const struct buf *log);
 /* Takes the next file's status out of the log of `borg create --list`, and

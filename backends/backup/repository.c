@@ -24,6 +24,7 @@
 #include "core/base/str.h"
 
 #define PARTIAL " +partial"
+#define CHANGE  " +change="
 #define KEPT    " +kept="
 
 enum {
@@ -336,33 +337,36 @@ repository_read_manifest(struct repository *r, const char *id, struct buf *out,
 	return rc;
 }
 
-/* From a comment, "KIB CONSISTENCY [EPOCH [VM]] [+partial]". The index adds the
- * note. */
+/* From a comment, "KIB CONSISTENCY [EPOCH [VM]] [+partial] [+change=TEXT]".
+ * The index adds the note. */
 static struct repository_backup
 describe(struct taskrun *t, const char *id, const char *comment)
 {
 	char kb[20] = "0", consistency[32] = "unknown", epoch[10] = "0";
 	char vm[800] = "";
 	const char *kept = strstr(comment, KEPT);
+	const char *change = strstr(comment, CHANGE);
 
+	change = change != NULL ? change + strlen(CHANGE) : "";
 	sscanf(comment, "%19[0-9] %31[a-z] %9[0-9] %799[A-Za-z0-9_.%-]", kb,
 	    consistency, epoch, vm);
 	return (struct repository_backup){ id, arena_strdup(&t->mem, kb),
 		arena_strdup(&t->mem, consistency), strtol(epoch, NULL, 10),
 		arena_strdup(&t->mem, vm), strstr(comment, PARTIAL) != NULL,
-		kept != NULL ? kept + strlen(KEPT) : NULL };
+		kept != NULL ? kept + strlen(KEPT) : NULL,
+		arena_strndup(&t->mem, change, strcspn(change, " \n")) };
 }
 
 const char *
 repository_comment(struct taskrun *t, const struct repository_backup *b)
 {
-	const char *partial = b->partial ? PARTIAL : "";
+	const char *marks = taskrun_text(t, "%s%s%s", b->partial ? PARTIAL : "",
+	    b->change[0] != '\0' ? CHANGE : "", b->change);
 
 	if (b->epoch == 0 && b->vm[0] == '\0')
-		return taskrun_text(t, "%s %s%s", b->kb, b->consistency,
-		    partial);
+		return taskrun_text(t, "%s %s%s", b->kb, b->consistency, marks);
 	return taskrun_text(t, "%s %s %ld%s%s%s", b->kb, b->consistency,
-	    b->epoch, b->vm[0] != '\0' ? " " : "", b->vm, partial);
+	    b->epoch, b->vm[0] != '\0' ? " " : "", b->vm, marks);
 }
 
 long

@@ -17,6 +17,7 @@ struct repository_backup {
 	bool partial;
 	const char
 	    *note; /* encoded, from the archive ID.keep; NULL: it has none */
+	const char *change; /* a text of core/model/surge.h; "": it has none */
 };
 
 struct repository {

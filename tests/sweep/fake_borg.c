@@ -387,6 +387,19 @@ list(struct run *x)
 	return fputs(a->has_gap ? "broken\n" : "healthy\n", x->c->out) < 0;
 }
 
+static int
+info(struct run *x)
+{
+	const struct stored_archive *a = stored_archive(x->r, x->name);
+
+	if (a == NULL)
+		return die(x, "Archive.DoesNotExist");
+	return fprintf(x->c->out,
+		   "{\"archives\": [{\"stats\": {\"compressed_size\": %" PRId64
+		   ", \"deduplicated_size\": %" PRId64 "}}]}\n",
+		   a->data.bytes, a->data.bytes) < 0;
+}
+
 static bool
 is_excluded(const struct run *x, const char *name)
 {
@@ -525,7 +538,7 @@ fake_borg(const struct sweep_call *c)
 	} commands[] = { { "check", check }, { "compact", do_nothing },
 		{ "config", configure }, { "create", create },
 		{ "delete", delete_archives }, { "extract", extract },
-		{ "key", export_key }, { "list", list } };
+		{ "info", info }, { "key", export_key }, { "list", list } };
 	const char *const *w = c->words + 1;
 	struct run x = { .c = c };
 

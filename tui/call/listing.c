@@ -183,13 +183,14 @@ listing_line(struct buf *out, const struct listing *l,
 		const char *text = row != NULL ? row->cells[i] : l->columns[i];
 		int title = (int)strlen(l->columns[i]);
 
+		if (l->shown != 0 && i >= l->shown &&
+		    (!l->shows_last || l->columns[i + 1] != NULL))
+			continue;
 		buf_printf(out, "%*s", gap, "");
 		for (const char *s = text; *s != '\0'; s++)
 			buf_printf(out, "%c",
 			    row != NULL ? *s : toupper((unsigned char)*s));
 		gap = (l->widths[i] > title ? l->widths[i] : title) -
 		    utf8_columns(text) + 2;
-		if (i + 1 == l->shown)
-			break;
 	}
 }

@@ -49,7 +49,8 @@ struct listing_key {
 
 struct listing {
 	const char *const *columns; /* in lower case; ends with NULL */
-	size_t shown; /* further columns are only in JSON; 0: none are */
+	size_t shown;    /* further columns are only in JSON; 0: none are */
+	bool shows_last; /* but the last one is shown too */
 	const char *const
 	    *on_screen;             /* the console's columns; NULL: the same */
 	const char *const *on_wide; /* those of a wide screen; or NULL */

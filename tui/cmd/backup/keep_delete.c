@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/model/surgestate.h"
 #include "core/restore/restore.h"
 #include "core/storage/backup.h"
 #include "tui/cmd/backup/list.h"
@@ -26,6 +27,21 @@ put_newest_left(struct task *t, const struct backup *gone,
 	if (newest_ms < backup_id_ms(gone->id))
 		STEP_PUT(&t->args,
 		    .backup.newest_left_ms = { true, newest_ms });
+}
+
+/* A hold without an alarm, as of a deleted VM, has nothing to acknowledge. */
+static int
+check_unheld(const struct backup *b, const struct model *m, struct err *err)
+{
+	struct surgestate s;
+
+	if (!surgestate_of(&s, m, b->cluster, b->vm) ||
+	    (!b->is_held && strcmp(b->id, s.id) != 0))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "backup %s is the last one before a surge. If that change was "
+	    "intended, first run: xendeck acknowledge surge %s",
+	    b->id, b->vm);
 }
 
 /* It must work without the manifest, which may be the damaged part. */
@@ -52,6 +68,8 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 			    "backup keep %s %s --release",
 			    id, b->note[0] != '\0' ? b->note : "no note", b->vm,
 			    id);
+		if (check_unheld(b, m, err) != 0)
+			return -1;
 		backup_label(label, BACKUP_SET(b), model_conf(m));
 		backup_task(&t, &out->plan, BACKUP_SET(b), model_conf(m));
 		STEP_PUT(&t.args, .backup.id = id);

@@ -14,6 +14,8 @@
 #include "tui/cmd/backup/lost_vm_options.h"
 #include "tui/term/text.h"
 
+enum { MARKS_TEXT = sizeof ",kept,partial,held,surge" };
+
 bool
 verb_backup_is_meant(const struct backup *b, const struct verb_call *call)
 {
@@ -79,11 +81,12 @@ hint_heir(struct listing *out, const struct backup *b,
 }
 
 static const char *
-marks_of(const struct backup *b)
+marks_of(char out[MARKS_TEXT], const struct backup *b)
 {
-	if (b->note != NULL)
-		return b->partial ? "kept,partial" : "kept";
-	return b->partial ? "partial" : "";
+	snprintf(out, MARKS_TEXT, "%s%s%s%s", b->note != NULL ? ",kept" : "",
+	    b->partial ? ",partial" : "", b->is_held ? ",held" : "",
+	    b->is_surge ? ",surge" : "");
+	return out + (out[0] == ',');
 }
 
 static void
@@ -92,16 +95,23 @@ add_later_columns(struct listing *out, const struct backup *b)
 	const char *note = b->note != NULL ? b->note : "";
 	const char *taken =
 	    strcmp(b->consistency, "crash") == 0 ? "live" : b->consistency;
+	char marks[MARKS_TEXT];
 
 	listing_text(out, taken);
 	listing_text(out, b->store);
-	listing_text(out, marks_of(b));
+	listing_text(out, marks_of(marks, b));
 	listing_text(out, note);
 	listing_text(out, b->verdict);
+	if (b->has_change)
+		listing_size(out, b->changed_kb);
+	else
+		listing_number(out, "", "_kb", -1);
 	listing_json_number(out, "date_ms", backup_id_ms(b->id));
 	listing_json_bool(out, "failed", has_failed(b));
 	listing_json_bool(out, "is_partial", b->partial);
 	listing_json_bool(out, "is_kept", b->note != NULL);
+	listing_json_bool(out, "is_surge", b->is_surge);
+	listing_json_bool(out, "is_held", b->is_held);
 	listing_detail(out, "Taken %s%s%s%s. ID: %s\nVerified: %s\nTest: %s",
 	    taken, b->partial ? ", without some disks" : "",
 	    note[0] != '\0' ? ". Kept: " : "", note, b->id,
@@ -126,7 +136,7 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 {
 	static const char *const columns[] = { "cluster", "vm", "backup",
 		"size", "kind", "verified", "tested", "date", "taken", "store",
-		"marks", "note", "verdict", NULL };
+		"marks", "note", "verdict", "changed", NULL };
 	static const char *const on_screen[] = { "cluster", "vm", "date",
 		"size", "store", "marks", "tested", "verified", NULL };
 	static const struct listing_key keys[] = {
@@ -141,12 +151,13 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 		{ .key = 0 },
 	};
 	const struct inventory *inv = inventory_of(m);
-	char date[TEXT_MAX];
+	char date[TEXT_MAX], marks[MARKS_TEXT];
 
 	out->columns = columns;
 	out->on_screen = on_screen + is_one_cluster(inv);
 	out->folded = call->args.n == 0;
 	out->shown = 8;
+	out->shows_last = true;
 	out->keys = keys;
 	for (const struct backup *b = inv->backups;
 	     b < inv->backups + inv->nbackups; b++) {
@@ -173,7 +184,8 @@ verb_backup_table(struct listing *out, const struct verb_call *call,
 		listing_text(out, b->tested);
 		listing_text(out, date_of(date, b));
 		add_later_columns(out, b);
-		if (!confstore_is_main(b->store) || marks_of(b)[0] != '\0')
+		if (!confstore_is_main(b->store) ||
+		    marks_of(marks, b)[0] != '\0')
 			out->shown = 12;
 	}
 }
