@@ -135,11 +135,7 @@ lvm_create() {
 lvm_cow() { lvm_unarchived "$2" lvcreate -qq -s -kn -n "${2##*/}" "$1"; }
 
 # PATH: asks ahead, so that a paused guest does not wait for the answer.
-# The kernel knows of an active thin volume, and answers much sooner than LVM.
 lvm_prepare_snapshot() {
-	case $(dmsetup table "$1" 2>/dev/null) in
-	'0 '*' thin '*) thin_paths="${thin_paths:-} $1 " && return ;;
-	esac
 	attr=$(lvm_attr "$1") || exit 1
 	case $attr in
 	??????t*) thin_paths="${thin_paths:-} $1 " ;;
