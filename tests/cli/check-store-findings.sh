@@ -23,7 +23,7 @@ protection '^db +yes'
 
 round='a restore finds damage'
 scribble "$(find "$repository/data" -type f -size +1M)" 100 1
-deck 1 c backup restore db --as copy --yes
+deck 1 c backup restore db --as copy --full --yes
 protection 'found its backup damaged'
 rm "$cache/damaged" # as on the host that guard moves to
 deck 1 c backup create db
