@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/commands/unfinished.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/model/asidename.h"
 #include "core/model/notice.h"
 #include "core/model/storestate.h"
 
@@ -215,6 +217,34 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 			takes ? model_wall_ms(m) + NOTICE_LASTING_MS : 0 });
 }
 
+/* The name of a set-aside disk has the time of the plan. Its VM may have run
+ * for hours after that, while a backup was read. */
+static void
+put_aside_notice(const struct job_step *s, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct request *r = &s->plan.req;
+	enum taskstep_id id = taskstep_of(r)->id;
+	char gone[TASK_VALUE] = "", made[TASK_VALUE] = "";
+	struct notice n = { NOTICE_SNAPSHOT, model_host(m, r->host)->cluster,
+		.text = "" };
+	struct asidename name;
+
+	if (s->result != STEP_DONE)
+		return;
+	if (id == TASKSTEP_RENAME || id == TASKSTEP_REMOVE)
+		STEP_NAME(gone, r->body, path);
+	if (id == TASKSTEP_RENAME || id == TASKSTEP_SNAPSHOT)
+		STEP_NAME(made, r->body, to);
+	n.name = str_base_name(gone);
+	if (asidename_read(&name, n.name))
+		to->put(to->arg, &n);
+	n.name = str_base_name(made);
+	n.until_ms = model_wall_ms(m) + NOTICE_LASTING_MS;
+	if (asidename_read(&name, n.name) && name.cause != ASIDE_FAILOVER)
+		to->put(to->arg, &n);
+}
+
 static void
 put_store_notice(const struct job_step *s, const struct model *m,
     const struct notice_sink *to)
@@ -242,6 +272,7 @@ jobs_task_notices(const struct job_effect *e, const struct model *m,
 		jobs_backup_result(e->job, e->step, m, to);
 	jobs_backup_progress(e, m, to);
 	put_snapshot_notice(&e->job->steps[e->step], m, to);
+	put_aside_notice(&e->job->steps[e->step], m, to);
 	put_store_notice(&e->job->steps[e->step], m, to);
 }
 

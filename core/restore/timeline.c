@@ -244,6 +244,10 @@ timeline_read(struct timeline *t, const struct model *m, uint32_t cluster,
 	add_backups(t, m);
 	if (t->vm != NULL)
 		add_volumes(t, m);
+	for (uint32_t i = 0; vm == NULL && i < model_nhosts(m); i++)
+		if (model_host(m, i)->cluster ==
+		    cluster) /* it may have the VM */
+			note_host_gap(t, i, inv->host_error[i], m);
 	if (t->n > 0)
 		qsort(t->v, t->n, sizeof *t->v, compare_points);
 }
@@ -320,8 +324,7 @@ timeline_until(const struct timeline *t, int64_t ms, bool only_backups)
 	for (size_t i = 0; i < t->n && c.next == NULL; i++) {
 		const struct timeline_point *p = &t->v[i];
 
-		if (p->ms < 0 ||
-		    (p->aside != NULL && p->aside->cause == ASIDE_FAILOVER) ||
+		if (p->ms < 0 || (p->aside != NULL && !p->aside->is_exact) ||
 		    (only_backups && p->kind != TIMELINE_BACKUP))
 			continue;
 		if (p->ms > ms)

@@ -69,7 +69,8 @@ struct timeline_choice {
 };
 
 /* Finds the last usable point up to that time, inclusive. Only its name chooses
- * a point without a time, or the writes that a failover has lost. */
+ * a point whose time is unknown or inexact, such as the writes that a failover
+ * has lost. */
 struct timeline_choice
 timeline_until(const struct timeline *t, int64_t ms, bool only_backups);
 

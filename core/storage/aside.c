@@ -220,6 +220,19 @@ ask_journal(const struct search *s, struct aside_point *p)
 		p->ms = notice_at_ms(n);
 }
 
+/* The journal may know when the job has set the disks aside. The order stays
+ * that of the names, which no step of the clock can change. */
+static void
+find_end(const struct search *s, struct aside_point *p)
+{
+	const struct notice *n = notice_find(s->m, NOTICE_SNAPSHOT,
+	    s->vm->cluster, p->disks[0].volume->name);
+
+	p->is_exact = n != NULL;
+	if (n != NULL && notice_at_ms(n) > p->ms)
+		p->ms = notice_at_ms(n);
+}
+
 static int
 by_time(const void *x, const void *y)
 {
@@ -246,6 +259,8 @@ aside_list(struct aside_list *l, const struct vm *vm, const struct model *m)
 		ask_journal(&s, &l->v[i]);
 	if (l->n > 1)
 		qsort(l->v, l->n, sizeof *l->v, by_time);
+	for (size_t i = 0; i < l->n; i++)
+		find_end(&s, &l->v[i]);
 }
 
 void

@@ -17,7 +17,8 @@ struct aside_point {
 	const char *time; /* as in its volumes' names; or "" */
 	enum aside_cause cause;
 	int64_t ms; /* when the state ended, by the wall clock; -1: unknown */
-	uint32_t host;      /* the VM's own, unless a disk is only on another */
+	bool is_exact; /* else the state may have lasted longer than that */
+	uint32_t host; /* the VM's own, unless a disk is only on another */
 	bool is_remembered; /* by the journal, as that host is not listed */
 	/* Only those that were set aside, and that the VM still has. */
 	struct aside_disk *disks;
