@@ -456,6 +456,8 @@ restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
 	if (revive_fit(&n->text, &n->told, &fit, n->host, m, err) != 0 ||
 	    finish(p, n, is_itself, how, m, err) != 0)
 		return -1;
+	if (n->is_isolated)
+		return 0;
 	if (!is_itself) { /* its guest still has the original's addresses */
 		newvm_tell(n, "%s",
 		    autostart_instead((char[AUTOSTART_TEXT]){ "" }, m,

@@ -18,7 +18,7 @@ needs=(
 	# a file of the user's
 	'check-config|convert|import|template add|iso add|apply|replay'
 	# a VM, host or job in a state that the demo does not begin with
-	'restore|unpause|repair|host remove|failover|def (--)?copy|sched web1 period=|replica (delete|test)'
+	'restore|unpause|repair|host remove|failover|def (--)?copy|sched web1 period=|replica (delete|test)|rewind.*undo'
 	# a real backup
 	'backup (delete|extract|key|ls|get|settings)'
 	# a receiver, or a running guard

@@ -21,7 +21,7 @@ expect 0 help --all
 says out 'shutdown = stop'
 says out '^  --read-only '
 rare='pacemaker .*|autostart .*|guard.*|record|replay|run|(un)?pause|save|restore|trigger|sysrq|dump-core|sched'
-with_option='(mem|vcpu|disk|nic|cd)-.*|relocate|.*-all'
+with_option='(mem|vcpu|disk|nic|cd)-.*|relocate|rewind-.*|.*-all'
 lost=$(commands | grep -vxFf "$tmp/found" | sed -E "/^($rare|$with_option)$/d")
 [ -z "$lost" ] || fail "in no family: $lost"
 

@@ -44,6 +44,7 @@ static struct {
 	/* A volume's content is the number of the last write that it has. That
 	 * of a snapshot or backup is 0. */
 	int64_t written, replica;
+	int64_t set_aside, undo; /* by the last rewind; if it may return */
 	bool may_rewind;
 	const char *violation;
 	/* The domain that xl migrate has sent, while Xen frees its memory. */
@@ -307,6 +308,13 @@ pair_allow_rewind(void)
 }
 
 void
+pair_allow_undo(void)
+{
+	pair.may_rewind = false;
+	pair.undo = pair.set_aside;
+}
+
+void
 pair_allow_replica(uint32_t host, const char *path)
 {
 	const struct simstored *s = simstore_volume(pair.w, host, path);
@@ -321,9 +329,11 @@ write_disk(void)
 
 	if (disk == NULL)
 		return;
-	if (disk->content == 0 ?
-		!pair.may_rewind :
-		disk->content != pair.written && disk->content != pair.replica)
+	if (disk->content == 0)
+		pair.set_aside = pair.written;
+	if (disk->content == 0 ? !pair.may_rewind :
+				 disk->content != pair.written &&
+		    disk->content != pair.replica && disk->content != pair.undo)
 		violate("the VM runs on data that no plan has named");
 	disk->content = ++pair.written;
 }

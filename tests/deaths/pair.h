@@ -32,6 +32,8 @@ size_t pair_count_domains(void);
 
 /* From now on, the guest may also find the data of a snapshot or backup. */
 void pair_allow_rewind(void);
+/* Instead of that, it may find the data that its last rewind has replaced. */
+void pair_allow_undo(void);
 /* For a step that has promoted that volume: the guest may find its data. */
 void pair_allow_replica(uint32_t host, const char *path);
 /* Whether the guest runs, and its disk has its proper name. */

@@ -52,6 +52,7 @@ static const struct kind {
 	unsigned storages;
 	const char *before;
 	bool rewinds;
+	const char *undoes; /* that command, which follows `before` */
 } kinds[] = {
 	{ "migrate", "migrate VM falke", .storages = ALL },
 	{ "move", "move VM --to falke", .storages = ALL },
@@ -62,11 +63,13 @@ static const struct kind {
 	{ "backup", "backup create VM", .storages = ALL },
 	{ "backup-stop", "backup create VM --mode stop", .storages = ALL },
 	{ "restore", "backup restore VM --stop", ALL, "backup create VM",
-	    true },
+	    .rewinds = true },
 	/* A thick snapshot ties its VM to the host, as the command warns. */
 	{ "snapshot", "snapshot VM now", .storages = LOCAL },
 	{ "rollback", "rollback VM old --stop", LOCAL, "snapshot VM old",
-	    true },
+	    .rewinds = true },
+	{ "undo", "rewind VM --undo", ALL, "backup create VM", true,
+	    "backup restore VM --stop" },
 	{ "rename", "rename VM new", .storages = ALL },
 	{ "set", "set VM --memory 512M --vcpus 1", .storages = ALL },
 	{ "resize", "set VM --grow-disk-by xvda=1G", .storages = ALL },
@@ -243,7 +246,9 @@ start_job(void)
 {
 	pair_picture(picture);
 	has_job = true;
-	if (kind->rewinds)
+	if (kind->undoes != NULL)
+		pair_allow_undo();
+	else if (kind->rewinds)
 		pair_allow_rewind();
 	return start(kind->command);
 }
@@ -472,6 +477,10 @@ prepare(void)
 	    "a look at the hosts");
 	if (kind->before != NULL)
 		succeed(start(kind->before), COMMAND_MS, kind->before);
+	if (kind->undoes != NULL) {
+		pair_allow_rewind();
+		succeed(start(kind->undoes), COMMAND_MS, kind->undoes);
+	}
 }
 
 static bool

@@ -101,16 +101,17 @@ def snapshot(truth, vm, result):
 def go_back(vm, content, result):
     if result.ok:
         vm.unsure = {}
+        vm.before_rewind = vm.content
         vm.acknowledge(content)
     elif may_have_acted(result):
         vm.may_become(content)
 
 
 def rollback(truth, vm, result):
-    past = vm.snapshots.get(result.args[2], {})
+    label = result.option("--to") or result.args[2]
+    past = vm.snapshots.get(label, {})
     content = {vdev: past.get(vdev, records) for vdev, records in vm.content.items()}
     if result.ok:
-        label = result.args[2]
         if "used up" in result.output:
             vm.snapshots.pop(label, None)
         elif past:
@@ -163,7 +164,7 @@ def note_lost_links(truth, result):
 def restore(truth, vm, result):
     if vm.destroyed or result.option("--as"):
         return
-    past = vm.backups[result.option("--backup")]
+    past = vm.backups[result.option("--to") or result.option("--backup")]
     go_back(vm, past, result)
     if may_have_acted(result):
         vm.kib = None
@@ -172,6 +173,17 @@ def restore(truth, vm, result):
         for vdev, records in vm.history[-2 if result.ok else -1].items():
             if vdev not in past:
                 vm.may_become({vdev: records if result.ok else None})
+
+
+def rewind(truth, vm, result):
+    """An undo leaves the disks alone that the rewind has left alone."""
+    if "--undo" in result.args:
+        found = truth.disks_on(vm, vm.home) or {}
+        go_back(vm, {vdev: records if vdev != vm.root and found.get(vdev) == records else vm.before_rewind[vdev]
+                     for vdev, records in vm.content.items()}, result)
+        forget_replicas(truth, vm, result)
+    elif result.option("--to"):
+        (restore if result.option("--to") in vm.backups else rollback)(truth, vm, result)
 
 
 def save(truth, vm, result):
@@ -227,6 +239,7 @@ EFFECTS = {
     "snapshot-delete": snapshot_delete,
     "backup create": backup,
     "backup restore": restore,
+    "rewind": rewind,
     "save": save,
     "clone": clone,
     "delete": delete,

@@ -80,6 +80,10 @@ def backed_up(walk, vm):
     return living(walk, vm) and bool(vm.backups)
 
 
+def has_points(walk, vm):
+    return snapshotted(walk, vm) or backed_up(walk, vm)
+
+
 def has_lost(walk, vm):
     return living(walk, vm) and bool(vm.lost)
 
@@ -229,6 +233,14 @@ def purge_lost(walk, vm):
 def undelete_lost(walk, vm):
     result = walk.xendeck("undelete", f"{vm.name}-lost", "--yes")
     require(not result.ok, "the outdated disks were undeleted beside the current ones")
+
+
+def rewind_and_undo(walk, vm):
+    point = walk.random.choice([*vm.backups, *sorted(vm.snapshots)])
+    was_calm = walk.truth.is_calm(vm) and not walk.world.dead_hosts()
+    result = walk.xendeck("rewind", vm.name, "--to", point, "--yes")
+    if was_calm and result.ok and f"xendeck rewind {vm.name} --undo" in result.output:
+        require(walk.xendeck("rewind", vm.name, "--undo", "--yes").ok, "the promised undo fails")
 
 
 def backup_words(vm):
@@ -500,6 +512,8 @@ OPERATIONS = [
     (0.5, stopped, command("backup create $vm --yes")),
     (2, backed_up, while_stopped("backup restore $vm --backup $backup --yes")),
     (1, backed_up, command("backup restore $vm --backup $backup --stop --yes")),
+    (4, has_points, rewind_and_undo),
+    (1, living, command("rewind $vm")),
     (2, running, must_back_up("--store=vault")),
     (2, backed_up, command("backup keep $vm $backup")),
     (5, backed_up, command("backup test $vm")),

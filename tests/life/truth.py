@@ -34,6 +34,7 @@ class Vm:
     replicas: dict = field(default_factory=dict)  # host: index into history
     snapshots: dict = field(default_factory=dict)  # label: content
     backups: dict = field(default_factory=dict)  # ID: content
+    before_rewind: dict = field(default_factory=dict)  # its content before it last went back
     stored: dict = field(default_factory=dict)  # store: index into history of its newest backup, while that is intact
     archives: dict = field(default_factory=dict)  # store: the repository and ID of that backup
     stored_while_off: set = field(default_factory=set)  # the stores in which that backup is of a stopped VM

@@ -25,6 +25,7 @@ import mirrors
 import oldguests
 import operations
 import prelude
+import rewinds
 import year
 from mirrorworld import MirrorWorld
 from oldworld import OldWorld
@@ -265,7 +266,7 @@ class MirrorWalk(Walk):
 
 def kind_options(options):
     return ["--last-act"] * options.last_act + ["--mirror"] * options.mirror + ["--year"] * options.year \
-        + ["--audit-every", str(options.audit_every)]
+        + ["--rewind"] * options.rewind + ["--audit-every", str(options.audit_every)]
 
 
 def indent(text):
@@ -295,6 +296,8 @@ def walk_here(options):
         walk_class, world_class = OldWalk, OldWorld
     if options.year:
         walk_class, world_class, hosts = year.YearWalk, year.world_of(seed), year.hosts_of(seed)
+    if options.rewind:
+        walk_class, world_class, hosts = rewinds.RewindWalk, World, 2
     walk = walk_class(world_class(options.inside, options.program, same_group=seed % 2 == 1, hosts=hosts), seed, options)
     try:
         walk.run(options.steps)
@@ -351,6 +354,7 @@ def main():
     kind.add_argument("--mirror", action="store_true", help="two hosts with mirrored VMs")
     kind.add_argument("--last-act", action="store_true", help="a short walk that ends in a disaster")
     kind.add_argument("--year", action="store_true", help="guard and its mails through a year of decay")
+    kind.add_argument("--rewind", action="store_true", help="each point of a VM's timeline, byte for byte")
     parser.add_argument("--audit-every", type=int, default=10, metavar="STEPS", help="compare the views and try a remedy")
     parser.add_argument("--jobs", type=int, default=2 * os.cpu_count(), help="seeds side by side")
     parser.add_argument("--program", type=os.path.abspath, default=f"{build}/xendeck")

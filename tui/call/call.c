@@ -367,6 +367,8 @@ verb_call_wants(const struct verb_call *call)
 		.path = has_path ? call->args.v[1] : NULL,
 		.store = verb_call_option(call, "--store") };
 
+	if (subject_is_point(call->verb))
+		want.backup = verb_call_option(call, "--to");
 	if (call->args.n == 1 || has_path || has_id)
 		want.vm = verb_call_stored_vm(call, 0);
 	if (want.vm != NULL && verb_names_takes_list(call->verb) &&
@@ -444,6 +446,8 @@ name_backup(struct verb_result *out, bool asks, const struct verb_call *call,
 	int64_t ms;
 
 	if ((want.parts & (WANT_MANIFEST | WANT_FILES)) == 0 || x->found != 1)
+		return;
+	if (subject_is_point(call->verb)) /* which need not be that backup */
 		return;
 	if ((!asks || (want.parts & WANT_ALL) != 0) &&
 	    (want.backup == NULL || strcmp(want.backup, x->id) == 0))

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/xen/firmware.h"
 #include "tui/call/call.h"
 
@@ -60,6 +61,12 @@ subject_is_operand(const struct verb *v)
 	return subject_operand(&any, v) != NULL;
 }
 
+bool
+subject_is_point(const struct verb *v)
+{
+	return str_same(v->replaces, "rewind") && verb_has_option(v, "--to");
+}
+
 static bool
 add(struct verb_call *call, const char *option, const char *value)
 {
@@ -88,6 +95,8 @@ subject_options(struct verb_call *call, const struct subject *s)
 	add(call,
 	    s->iso != NULL && firmware_is_name(s->iso) ? "--firmware" : "--iso",
 	    s->iso);
-	add(call, "--backup", s->backup);
+	add(call, "--backup", s->kind != FOR_VM ? s->backup : NULL);
 	add(call, "--store", s->store);
+	if (subject_is_point(call->verb))
+		add(call, "--to", s->backup);
 }

@@ -8,7 +8,7 @@ struct subject {
 	unsigned kind; /* of enum verb_subject; 0: nothing */
 	const char *cluster, *host, *vm, *pool, *template;
 	const char *volume; /* its path */
-	const char *backup; /* its ID */
+	const char *backup; /* its ID; with FOR_VM, another point's name */
 	const char *store, *network, *iso;
 	const char *device;  /* HOST/ADDRESS */
 	const char *file;    /* its path in that backup */
@@ -25,8 +25,11 @@ struct verb_call;
 const char *subject_operand(const struct subject *s, const struct verb *v);
 /* Whether any row could supply it; else it names something new. */
 bool subject_is_operand(const struct verb *v);
-/* Adds those of --on, --cluster, --pool, --template, --backup and --store that
- * the command takes, unless the call already says where it applies. */
+/* Whether the command's --to names a point of a timeline. */
+bool subject_is_point(const struct verb *v);
+/* Adds those of --on, --cluster, --pool, --template, --backup, --store and --to
+ * POINT that the command takes, unless the call already says where it applies.
+ */
 void subject_options(struct verb_call *call, const struct subject *s);
 
 #endif

@@ -110,6 +110,8 @@ verb_misuse(const struct verb *v, const char *word)
 		    "; for all VMs, also stopped ones, run: xendeck list vms" },
 		{ "protect", "--interval",
 		    "; use --backup for backups, or --every for the replica" },
+		{ "rewind", "--as --isolated --full --start --yes --dry-run",
+		    "; to go back, add --to POINT or --undo" },
 		{ "snapshot", "create add new take",
 		    "; to take one, run: xendeck snapshot VM LABEL" },
 		{ "update", "--all -a", "; without a HOST, it updates all" },

@@ -212,6 +212,7 @@ static const struct placeholder {
 	{ "ISO", .seen = SEEN_ISOS },
 	{ "KEY", .add = add_keys },
 	{ "NETWORK", .section = CONF_NETWORK },
+	{ "POINT", .add = add_backups },
 	{ "POOL", .seen = SEEN_POOLS },
 	{ "STORE", .add = add_stores },
 	{ "TEMPLATE", .seen = SEEN_TEMPLATES },

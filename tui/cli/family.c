@@ -29,8 +29,8 @@ const struct family families[] = {
 	    .members = "watch" },
 
 	{ "start", "start VMs", .members = "", .heading = "Run VMs" },
-	{ "stop", "shut down VMs cleanly", .members = "kill,cluster stop" },
-	{ "reboot", "reboot VMs", .members = "" },
+	{ "stop", "shut down VMs cleanly; reboot restarts them",
+	    .members = "kill,reboot,cluster stop" },
 	{ "console", "open a VM's text console; vnc opens its screen",
 	    .members = "vnc" },
 	{ "create", "create a VM from a template or an ISO, and start it",
@@ -46,8 +46,10 @@ const struct family families[] = {
 	{ "migrate", "move VMs to another host or pool",
 	    .members = "move,move --pool,preflight" },
 
+	{ "rewind", "take a VM back to an earlier time, or undo that",
+	    .members = "rewind --to,rewind --undo", .heading = "Keep data" },
 	{ "snapshot", "take, list, roll back and delete snapshots",
-	    .members = "", .heading = "Keep data" },
+	    .members = "" },
 	{ "protect", "schedule backups and replicas, and find unprotected VMs",
 	    .members = "protect --all,protection,unprotect,replicate,replica" },
 	{ "backup",

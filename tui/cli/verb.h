@@ -73,6 +73,7 @@ extern const struct verb verb_protect, verb_protect_all, verb_protection,
 extern const struct verb verb_delete, verb_undelete, verb_purge;
 extern const struct verb verb_snapshot, verb_snapshot_list, verb_rollback,
     verb_snapshot_delete;
+extern const struct verb verb_rewind, verb_rewind_to, verb_rewind_undo;
 extern const struct verb verb_task, verb_volume_repair;
 extern const struct verb verb_template_add, verb_template_list,
     verb_template_delete;

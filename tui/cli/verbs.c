@@ -108,6 +108,7 @@ const struct verb *const verbs[] = {
 	&verb_volume_rename, &verb_volume_snapshot, &verb_volume_rollback,
 	&verb_volume_clone, &verb_volume_delete, &verb_volume_repair,
 	&verb_protection, &verb_protect, &verb_protect_all, &verb_unprotect,
+	&verb_rewind, &verb_rewind_to, &verb_rewind_undo,
 	&verb_backup_create, &verb_backup_list, &verb_backup_restore,
 	&verb_backup_ls, &verb_backup_get,
 	&verb_backup_verify, &verb_backup_test, &verb_backup_prune,

@@ -38,6 +38,7 @@ read_restore(struct verb_result *out, struct newvm *n,
 		.cluster = x->cluster,
 		.pool_name = verb_call_option(call, "--pool"),
 		.salvages = verb_call_flag(call, "--salvage"),
+		.is_isolated = verb_call_flag(call, "--isolated"), /* rewind */
 		.seed = call->seed };
 	n->follows_changes = !n->salvages && !verb_call_flag(call, "--full");
 	if (n->salvages)

@@ -77,6 +77,7 @@ as_new(const struct plancall *c)
 		.host = plancall_host(c, "on"),
 		.pool_name = plancall_option(c, "pool"),
 		.salvages = plancall_flag(c, "salvage"),
+		.is_isolated = plancall_flag(c, "isolated"),
 		.follows_changes = !plancall_flag(c, "full"),
 	};
 	struct err obstacle;

@@ -1,0 +1,99 @@
+#!/bin/bash
+# rewind: which point a word means, and what it does when it cannot see all.
+# tests/life/check-rewind.sh compares the bytes of each point.
+thin_hosts=alpha
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+time_of() { sed -E 's/(....)(..)(..)T(..)(..)(..)Z/\1-\2-\3 \4:\5:\6/' <<<"$1"; } # ID
+# shellcheck disable=SC2317 # until_true calls it
+has_passed() { [[ $(date -u +%Y%m%dT%H%M%SZ) > $1 ]]; }
+back_up() { # sets id, which is then in the past
+	scribble /dev/alpha/root 0 1
+	deck 0 c backup create db
+	id=$(backup_id)
+	keep_state alpha "$id"
+	until_true 100 has_passed "$id" || fail 'the clock stands still'
+}
+
+deck 0 c rewind db
+says err 'no point'
+deck 1 c rewind db --undo --yes
+back_up
+first=$id
+back_up
+second=$id
+deck 0 c snapshot db yesterday --yes
+deck 0 c rewind db
+in_order "^$first .* backup" "^$second .* backup" '^yesterday .* snapshot'
+
+round='never a later point'
+deck 1 c rewind db --to 1h --yes
+says err "its oldest is $first"
+deck 0 c rewind db --to "$(time_of "$first")" --yes
+same /dev/alpha/root "$tmp/was/$first/root"
+says err 'some seconds after'
+deck 0 c rewind db --undo --yes
+same /dev/alpha/root "$tmp/was/$second/root"
+
+round='an ID that is gone means no earlier backup'
+deck 1 c rewind db --to "$(date -u +%Y%m%dT%H%M%SZ)" --yes
+
+round='a damaged backup'
+verified=$XDG_STATE_HOME/xendeck/backup-cache/c/db/$second.verified
+echo FAILED >"$verified"
+deck 1 c rewind db --to "$second" --yes
+says err 'is damaged'
+deck 0 c rewind db --to now --store main --dry-run
+says err "$second.* is damaged"
+says err "backup $first"
+rm "$verified"
+
+round='a store that cannot be asked'
+mv "$tmp/store/c/db" "$tmp/away"
+deck 1 c rewind db
+says err 'points may be missing'
+deck 4 c rewind db --to now --yes
+says err 'a backup may be nearer'
+deck 1 c rewind db --to "$first" --yes
+says err 'cannot find a point'
+mv "$tmp/away" "$tmp/store/c/db"
+
+round='an isolated copy'
+echo "vif = [ 'mac=00:16:3e:00:00:01,bridge=xenbr0' ]
+channel = [ 'connection=socket,path=/run/db.sock,name=agent' ]" >>"$tmp/alpha/etc/db.cfg"
+deck 0 c backup create db
+sed -i '/^vif/d; /^channel/d' "$tmp/alpha/etc/db.cfg"
+deck 2 c rewind db --to now --isolated --yes
+deck 2 c rewind db --to now --as db --yes
+deck 2 c rewind db --to yesterday --as check --yes
+deck 0 c rewind db --to now --as check --isolated --yes
+! grep -E '^(vif|channel)' "$tmp/alpha/etc/check.cfg" || unsafe 'the copy is connected'
+deck 0 c list name=check
+says out '^check +alpha +running'
+
+exhaustive || exit $bad
+
+round='a name comes before a time, and a stopped VM starts only if asked'
+deck 0 c kill db --yes
+scribble /dev/alpha/root 0 1
+deck 0 c rewind db --to yesterday --yes
+same /dev/alpha/root "$tmp/was/$second/root"
+lacks out 'start db'
+deck 0 c rewind db --undo --start --yes
+deck 0 c list name=db
+says out '^db +alpha +running'
+
+round='a host that cannot be asked'
+without alpha
+deck 1 no-alpha rewind db
+says out "^$second "
+
+round='a deleted VM'
+deck 0 c kill db --yes
+deck 0 c delete db --yes
+deck 0 c purge db --yes
+deck 1 c rewind db --undo --yes
+deck 0 c rewind db --to "$first" --yes
+same /dev/alpha/db-xvda "$tmp/was/$first/root"
+exit $bad
