@@ -8,15 +8,13 @@
 #include <unistd.h>
 
 #include "backends/backup/fileaccess.h"
-#include "backends/os/argvcopy.h"
+#include "backends/backup/storessh.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
 #include "core/config/confstore.h"
 
 #define BEGIN "xendeck-begin"
 #define END   "xendeck-end"
-
-enum { BROWSE_MS = 60 * 1000, SSH_FAILED = 255 };
 
 static void
 add_states(struct browsed *found, struct taskrun *t, const char *top,
@@ -54,36 +52,6 @@ browse_local(struct browsed *found, struct taskrun *t, const char *top,
 	return 0;
 }
 
-/* Splits as borg does, by Python's shlex: quotes, but no expansions. */
-static char **
-split_command(struct taskrun *t, const char *s)
-{
-	char **argv = argvcopy_new((const char *const[]){ NULL });
-	char *word = arena_alloc(&t->mem, strlen(s) + 1);
-
-	for (s += strspn(s, " \t\n"); *s != '\0'; s += strspn(s, " \t\n")) {
-		char quote = '\0', *end = word;
-
-		for (; *s != '\0' &&
-		     (quote != '\0' || strchr(" \t\n", *s) == NULL);
-		     s++) {
-			if (*s == quote)
-				quote = '\0';
-			else if (quote == '\0' && (*s == '\'' || *s == '"'))
-				quote = *s;
-			else if (*s == '\\' && s[1] != '\0' &&
-			    (quote == '\0' ||
-				(quote == '"' && strchr("\"\\", s[1]) != NULL)))
-				*end++ = *++s;
-			else
-				*end++ = *s;
-		}
-		*end = '\0';
-		argv = argvcopy_add(argv, word);
-	}
-	return argv;
-}
-
 const char *
 backup_browse_folder(struct taskrun *t)
 {
@@ -105,23 +73,7 @@ int
 backup_browse_log_in(struct tool *ssh, struct taskrun *t, const char *command,
     struct err *err)
 {
-	char **argv = split_command(t, borg_rsh());
-	struct confstore_url u;
-	int rc;
-
-	confstore_read_url(&u, taskrun_store(t));
-	if (u.port != 0)
-		argv = argvcopy_add(argvcopy_add(argv, "-p"),
-		    taskrun_decimal(t, u.port));
-	argv = argvcopy_add(argv,
-	    taskrun_text(t, "%s%s%s", u.user, u.user[0] != '\0' ? "@" : "",
-		u.server));
-	argv = argvcopy_add(argv, command);
-	rc = tool_start(ssh, "the backup store is unreachable",
-	    (const char *const *)argv, SPAWN_PIPES, err);
-	ssh->stall_ms = BROWSE_MS;
-	argvcopy_free(argv);
-	return rc;
+	return storessh_start(ssh, taskrun_store(t), command, err);
 }
 
 static void
@@ -175,7 +127,7 @@ browse_remote(struct browsed *found, struct taskrun *t, const char *path,
 		path, path, vms, vms),
 	    err);
 	if (rc == 0 && tool_finish(&ssh, &out, err) != 0 &&
-	    (ssh.status < 0 || ssh.status == SSH_FAILED))
+	    (ssh.status < 0 || ssh.status == TOOL_SSH_FAILED))
 		rc = -1;
 	if (rc == 0 && ssh.errors.len > 0 && is_denial(ssh.errors.p))
 		rc = err_set(err, ERR_FAILED,

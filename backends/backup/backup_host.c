@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/backup/borgversion.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 
@@ -34,9 +35,7 @@ backup_host_is_able(struct repository *r, const struct disk *d, struct err *err)
 	    hostcall(r->t, d->host, TOOL_ARGV("borg_version", d->path), err);
 	if (version == NULL)
 		return -1;
-	/* 1.1 lacks the fixed chunker; 2 has another repository format. */
-	return strncmp(version, "borg 1.", 7) == 0 &&
-	    strtol(version + 7, NULL, 10) >= 2;
+	return borgversion_is_supported(borgversion_parse(version));
 }
 
 static struct pollfd

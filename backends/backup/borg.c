@@ -9,13 +9,13 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
+#include "backends/backup/storessh.h"
 #include "backends/os/argvcopy.h"
-#include "backends/ssh/sshcipher.h"
 #include "backends/step/files.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/segments.h"
-#include "core/base/sshopts.h"
+#include "core/base/str.h"
 
 /* borg ignores the umask that it inherits, and has no variable for --umask. */
 #define SHARED "XENDECK_BORG_SHARED"
@@ -23,32 +23,17 @@
 /* What a log holds: the first message of each kind. */
 struct causes {
 	char error[TOOL_CAUSE], warning[TOOL_CAUSE], ssh[TOOL_CAUSE];
+	char remote[TOOL_CAUSE]; /* the last line of ssh or the server */
 	enum borg_fault fault;
 	bool wrong_passphrase;
 };
 
-const char *
-borg_rsh(void)
-{
-	const char *set = getenv("BORG_RSH");
-
-	if (set != NULL && set[0] != '\0')
-		return set;
-	if (sshcipher_options(NULL)[0] != '\0')
-		return "ssh" SSHOPTS_PATIENT SSHOPTS_AES;
-	return "ssh" SSHOPTS_PATIENT;
-}
-
 void
 borg_set_passphrase(const char *passphrase)
 {
-	char *rsh = x_strdup(borg_rsh());
-
-	setenv("BORG_RSH", rsh, 1);
 	setenv("BORG_PASSPHRASE", passphrase, 1);
 	setenv("BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK", "yes", 1);
 	setenv("BORG_RELOCATED_REPO_ACCESS_IS_OK", "yes", 1);
-	x_free(rsh);
 }
 
 /* As get_cache_dir and get_config_dir in borg's helpers/fs.py. */
@@ -137,10 +122,46 @@ drop_user_settings(void)
 	setenv("BORG_EXIT_CODES", "legacy", 1);
 }
 
+/* Returns the word that names a repository on a server; or NULL. */
+static const char *
+remote_location(const char *const *words)
+{
+	while (*words != NULL && !str_begins(*words, "ssh://"))
+		words++;
+	return *words;
+}
+
+/* BORG_RSH differs by server, so only this borg gets it. Its option --rsh would
+ * be stored in each archive. */
+static int
+start_for(struct tool *tool, const char *const *argv, const char *location,
+    struct err *err)
+{
+	char *users, *ours;
+	int rc;
+
+	if (location == NULL)
+		return tool_start(tool, "borg", argv, SPAWN_PIPES, err);
+	if (storessh_connect(location, err) != 0)
+		return -1;
+	users = x_strdup(getenv("BORG_RSH"));
+	ours = storessh_for_borg(location);
+	setenv("BORG_RSH", ours, 1);
+	rc = tool_start(tool, "borg", argv, SPAWN_PIPES, err);
+	if (users != NULL)
+		setenv("BORG_RSH", users, 1);
+	else
+		unsetenv("BORG_RSH");
+	x_free(users);
+	x_free(ours);
+	return rc;
+}
+
 int
 borg_start(struct tool *tool, const char *remote, const char *const *words,
     struct err *err)
 {
+	const char *location = remote_location(words);
 	char **argv;
 	int rc;
 
@@ -161,8 +182,7 @@ borg_start(struct tool *tool, const char *remote, const char *const *words,
 		argv = argvcopy_add(argv, "--bypass-lock");
 	for (; *words != NULL; words++)
 		argv = argvcopy_add(argv, *words);
-	rc = tool_start(tool, "borg", (const char *const *)argv, SPAWN_PIPES,
-	    err);
+	rc = start_for(tool, (const char *const *)argv, location, err);
 	argvcopy_free(argv);
 	return rc;
 }
@@ -283,6 +303,10 @@ take_message(struct causes *c, json_object *o)
 		    strstr(message, "Permission denied (") != NULL ||
 		    strstr(message, "Host key verification") != NULL)
 			keep_first(c->ssh, message + 8);
+		if (message[8 + strspn(message + 8, " \r\n")] != '\0') {
+			c->remote[0] = '\0';
+			keep_first(c->remote, message + 8);
+		}
 		return;
 	}
 	if (strcmp(text_of(o, "msgid", ""), "PassphraseWrong") == 0)
@@ -374,6 +398,11 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 	else if (c.ssh[0] != '\0')
 		err_set(err, ERR_FAILED, "the backup store is unreachable: %s",
 		    c.ssh);
+	else if (c.remote[0] != '\0' &&
+	    str_begins(c.error, "Connection closed by remote host"))
+		err_set(err, ERR_FAILED,
+		    "borg: Connection closed by remote host, after: %s",
+		    c.remote);
 	else
 		err_set(err, ERR_FAILED, "borg: %s",
 		    c.error[0] != '\0' ? c.error : c.warning);

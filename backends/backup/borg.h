@@ -64,8 +64,6 @@ void borg_set_passphrase(const char *passphrase);
 void borg_set_shared(struct taskrun *t, bool shared);
 /* Where borg keeps that for this user; NULL if HOME is not set. */
 const char *borg_directory(struct taskrun *t, enum borg_directory which);
-/* The command that reaches a remote store, as BORG_RSH has it. */
-const char *borg_rsh(void);
 
 /* Whether that is a local path in which borg cannot even make its lock. */
 bool borg_is_unwritable(const char *location);

@@ -40,8 +40,9 @@ borgversion_ask(struct err *err)
 	long version = -1;
 
 	if (tool_run(TOOL_ARGV("borg", "--version"), NULL, &out, ANSWER_MS,
-		err) == 0 &&
-	    (version = borgversion_parse(out.len > 0 ? out.p : "")) < 0)
+		err) != 0)
+		err_prefix(err, "borg --version fails");
+	else if ((version = borgversion_parse(out.len > 0 ? out.p : "")) < 0)
 		err_set(err, ERR_FAILED, "borg --version prints no version");
 	buf_free(&out);
 	return version;

@@ -20,10 +20,11 @@
 #define SSHOPTS_URGENT    SSHOPTS_BRISK SSHOPTS_CONNECT(8)
 
 /* Only the command, whatever ssh_config says, and no banner. */
-#define SSHOPTS_PLAIN                                                          \
-	" -o StrictHostKeyChecking=yes -o ClearAllForwardings=yes"             \
+#define SSHOPTS_COMMAND_ONLY                                                   \
+	" -o ClearAllForwardings=yes"                                          \
 	" -o ForwardAgent=no -o ForwardX11=no -o RequestTTY=no"                \
 	" -o RemoteCommand=none -o LogLevel=ERROR"
+#define SSHOPTS_PLAIN     " -o StrictHostKeyChecking=yes" SSHOPTS_COMMAND_ONLY
 #define SSHOPTS_KEEP_KEYS " -o UpdateHostKeys=no"
 
 /* OpenSSH's default ciphers, with AES-GCM first. "^" would need OpenSSH 8.1. */
@@ -35,8 +36,10 @@
 /* It becomes the master of a login that outlives it, unless there is one. */
 #define SSHOPTS_SHARED                                                         \
 	" -o ControlMaster=auto -o ControlPersist=150" SSHOPTS_ALIVE(10, 6)
-/* Likewise between two hosts, from one round to the next at 5 minutes. The
- * rest of the socket's name follows. */
+/* It uses that login if there is one, and else makes its own. */
+#define SSHOPTS_JOIN " -o ControlMaster=no"
+/* A shared login between two hosts, from one round to the next at 5 minutes.
+ * The rest of the socket's name follows. */
 #define SSHOPTS_ROUNDS                                                         \
 	" -o ControlMaster=auto -o ControlPersist=400"                         \
 	" -o ControlPath=/run/xendeck-peer."

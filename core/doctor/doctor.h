@@ -47,6 +47,8 @@ void doctor_leftovers(struct doctor *d);
 void doctor_alarms(struct doctor *d, const struct alarms *alarms);
 /* exists: for a program's name, or a pattern of absolute paths. */
 void doctor_tools(struct doctor *d, bool (*exists)(const char *name));
+/* fault: why this machine's borg is unfit; NULL if it is fit. */
+void doctor_borg(struct doctor *d, const char *fault);
 /* missing: why libguestfs cannot work on this machine; NULL if it can. */
 void doctor_libguestfs(struct doctor *d, const char *missing);
 /* The parts of the inventory that the checks need. */

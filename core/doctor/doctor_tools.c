@@ -98,6 +98,19 @@ doctor_tools(struct doctor *d, bool (*exists)(const char *name))
 }
 
 void
+doctor_borg(struct doctor *d, const char *fault)
+{
+	const struct fault unfit = { TOPIC_TOOLS,
+		has_backups(model_conf(d->m)) ? GRADE_PROBLEM : GRADE_HINT,
+		"On this machine, run `apt install borgbackup`, and check that "
+		"`borg --version` finds that one." };
+
+	findings_check(&d->found, fault != NULL, &unfit, "borgbackup",
+	    "Backups need borg 1.2 or a later 1.x, but %s.",
+	    fault != NULL ? fault : "");
+}
+
+void
 doctor_libguestfs(struct doctor *d, const char *missing)
 {
 	static const struct fault absent = { TOPIC_LIBGUESTFS, GRADE_HINT,

@@ -1,9 +1,10 @@
 /* The lines of borg's log that name a file or a gap. A gap has a length, and
- * taking a line leaves the others. */
+ * taking a line leaves the others. The text is also read as a version. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "backends/backup/borg.h"
+#include "backends/backup/borgversion.h"
 #include "core/base/mem.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
@@ -16,6 +17,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	struct borg_gap gap;
 	int64_t segment;
 
+	if (borgversion_parse(text) >= BORGVERSION(1000, 0, 0))
+		abort();
 	buf_puts(&log, text);
 	while (borg_take_listed(&segment, &log))
 		if (segment < -1 || strlen(log.p) != log.len)

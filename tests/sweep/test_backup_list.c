@@ -289,7 +289,7 @@ test_logins_to_a_server(void **state)
 
 	/* Only a folder that has a repository counts, and no hidden one. */
 	setenv("BORG_RSH", "ssh -i 'a b' \"c\\\"d\" e\\ f", 1);
-	backups_answer("ssh -i a b c\"d e f vault *", 0,
+	backups_answer("ssh -i a b c\"d e f -o *ForwardAgent=no * vault *", 0,
 	    FOLDERS("web/config\n.old/config\n/config\nnotes\nx/other\n"), "");
 	backups_watch("borg * list *store/c/[!d]*");
 	assert_true(LIST("index", .vm = "web"));

@@ -10,6 +10,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "backends/backup/borgversion.h"
 #include "backends/backup/fileaccess.h"
 #include "backends/guest/consremote.h"
 #include "backends/guest/vnctunnel.h"
@@ -498,6 +499,12 @@ int
 wiring_check_libguestfs(struct err *err)
 {
 	return appliance_check(err);
+}
+
+int
+wiring_check_borg(struct err *err)
+{
+	return borgversion_check(err);
 }
 
 bool

@@ -217,6 +217,8 @@ void wiring_stay_local(struct wiring *w);
 
 /* -1 and why libguestfs cannot work on this machine. */
 int wiring_check_libguestfs(struct err *err);
+/* -1 and why, unless this machine's borg has a version that xendeck can use. */
+int wiring_check_borg(struct err *err);
 /* Whether this machine has that program, or a file that matches that pattern. */
 bool wiring_has_tool(const char *name);
 

@@ -173,6 +173,8 @@ diagnose(struct session *s, const struct verb_call *call, bool keeps)
 	    wiring_check_libguestfs(&err) != 0 ? err.msg : NULL);
 	if (!s->conf.sim.demo) /* it runs none of them */
 		doctor_tools(&d, wiring_has_tool);
+	if (!s->conf.sim.demo && wiring_has_tool("borg"))
+		doctor_borg(&d, wiring_check_borg(&err) != 0 ? err.msg : NULL);
 	doctor_evidence(&d);
 	rc = report(&d.found, call);
 	doctor_free(&d);

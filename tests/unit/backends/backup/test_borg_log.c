@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "backends/backup/borg.h"
+#include "backends/backup/borgversion.h"
 #include "tests/lib/unit.h"
 
 #define LINE(name, message)                                                    \
@@ -65,6 +66,22 @@ each_wording_of_a_gap_is_found(void **state)
 	assert_false(borg_parse_gap(&gap,
 	    GAP("stdin: Completely healed previously damaged file!")));
 	assert_false(borg_parse_gap(&gap, "Remote: (Byte 1-2, no JSON"));
+}
+
+static void
+versions_are_told_apart(void **state)
+{
+	static const char *const unfit[] = { "borg 1.1.18", "borg 2.0.0b14",
+		"borg", "", "borg 1.99999999999.0", "1.2.4" };
+
+	(void)state;
+	assert_int_equal(borgversion_parse("borg-linux64 1.4.0\n"),
+	    BORGVERSION(1, 4, 0));
+	assert_true(borgversion_is_supported(borgversion_parse("borg 1.2.0")));
+	assert_true(borgversion_is_supported(borgversion_parse("borg 1.10.2")));
+	for (size_t i = 0; i < sizeof unfit / sizeof *unfit; i++)
+		assert_false(
+		    borgversion_is_supported(borgversion_parse(unfit[i])));
 }
 
 #define LOG(level, id, message)                                                \
@@ -132,6 +149,9 @@ static const struct failure {
 	    "is unreachable" },
 	{ REMOTE("Host key verification failed.") CLOSED, 2, BORG_OTHER,
 	    "is unreachable" },
+	{ REMOTE("welcome") REMOTE("sh: borg: not found") REMOTE("\\r")
+		ERROR("ConnectionClosed", "Connection closed by remote host"),
+	    2, BORG_OTHER, "after: sh: borg: not found" },
 	{ LOG("CRITICAL", "", "Got unexpected RPC data format"), 2, BORG_OTHER,
 	    ".bashrc" },
 	{ ERROR("", "Cache is newer than repository"), 2, BORG_ROLLED_BACK,
@@ -184,6 +204,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(listed_files_leave_the_other_lines),
 		cmocka_unit_test(each_wording_of_a_gap_is_found),
+		cmocka_unit_test(versions_are_told_apart),
 		cmocka_unit_test(only_evidence_about_the_data_is_damage),
 		cmocka_unit_test(a_wrong_passphrase_is_no_damage),
 	};

@@ -73,6 +73,17 @@ test_complete_machine(void **state)
 }
 
 static void
+test_an_unfit_borg_is_named(void **state)
+{
+	(void)state;
+	conf_add_backup(&world.conf);
+	doctor_borg(&doctor, NULL);
+	assert_int_equal(doctor.found.worst[TOPIC_TOOLS], GRADE_OK);
+	doctor_borg(&doctor, "borg has version 2.0.0");
+	assert_int_equal(find("borgbackup")->grade, GRADE_PROBLEM);
+}
+
+static void
 test_unused_tools_are_hints(void **state)
 {
 	(void)state;
@@ -137,6 +148,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_complete_machine),
+		TEST(test_an_unfit_borg_is_named),
 		TEST(test_unused_tools_are_hints),
 		TEST(test_configured_tools_are_problems),
 		TEST(test_package_recommends_the_same),
