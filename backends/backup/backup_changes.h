@@ -12,6 +12,9 @@
 int64_t backup_changes_store(struct repository *r, const char *id,
     const char *const *options, struct mover *m, struct err *err);
 
+/* Makes the next backup of that disk read all of it. */
+void backup_changes_forget(const struct repository *r, const char *vdev);
+
 /* Once the backup is complete: makes its snapshots the base of the next one. A
  * failure only costs a full read, so it returns a remark on that, or "". */
 const char *backup_changes_keep(struct repository *r);

@@ -187,12 +187,13 @@ source_new(int64_t bytes, const char *sum, bool skips)
 	return a;
 }
 
-/* Adds the rest of the disk to the checksum. */
+/* Adds the rest of the disk to the checksum, within backup_bandwidth. Zeros
+ * take next to nothing of that. */
 static int
 add_up(struct cksum_state *sum, struct archive_source *a, struct err *err)
 {
 	char *block = x_malloc(MOVER_BLOCK);
-	int64_t offset, shown_ms = 0;
+	int64_t offset, shown_ms = 0, began_ms = tool_now_ms(), fetched = 0;
 	ssize_t n;
 
 	do {
@@ -203,6 +204,10 @@ add_up(struct cksum_state *sum, struct archive_source *a, struct err *err)
 		    &(struct cksum_state){ 0, (uint64_t)offset - sum->bytes });
 		cksum_add(sum, block, (size_t)n);
 		mover_progress(&shown_ms, offset + n, a->source.bytes);
+		fetched += mem_is_zero(block, (size_t)n) ? 0 : n;
+		if (mover_throttle(began_ms, fetched,
+			a->repository.t->conf->backup_kb_s, err) != 0)
+			n = -1;
 	} while (n > 0);
 	x_free(block);
 	return n < 0 ? -1 : 0;

@@ -1,13 +1,17 @@
 /* The step that verifies a repository. borg's check authenticates each chunk
  * once, however many backups share it. Then the newest backup is read against
- * its checksums, and any other only in doubt.
+ * its checksums, and any other only in doubt. Authenticating fetches the whole
+ * repository, so the schedule does that only monthly if it is on a server.
  *
  * Restores pass over a FAILED backup, so only evidence about its data marks it,
  * and never a failure to reach it. */
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
 #include <unistd.h>
 
+#include "backends/backup/backup_changes.h"
 #include "backends/backup/backup_read.h"
 #include "backends/backup/backups.h"
 #include "backends/backup/borg_check.h"
@@ -21,6 +25,8 @@
 /* The cache's file with a line for each backup that has passed, or has gaps
  * that backup repair could not fill. */
 #define SETTLED "settled"
+/* The cache's file with the time at which all data was last fetched. */
+#define FETCHED "fetched"
 
 enum verdict {
 	INTACT, /* it has matched its checksums */
@@ -36,6 +42,7 @@ static const char *const verdict_words[UNKNOWN] = {
 
 enum {
 	NAMED = 5,
+	FETCH_EVERY_S = 27 * 24 * 60 * 60, /* each fourth weekly turn */
 	TURN_HOLD_MS = (BORG_CHECK_TURN_S + 25) * 1000,
 };
 
@@ -53,6 +60,7 @@ struct verifier {
 	struct repository_names with_gaps;
 	bool was_damaged;      /* at the start, or before a repair */
 	bool is_sound;         /* nothing has found damage in the repository */
+	bool fetches_all;      /* or else it leaves the data to the server */
 	bool has_skipped_data; /* borg's check of it was too long */
 	bool has_matched;      /* a backup is INTACT */
 	bool is_rereading;     /* after BORG_UNREADABLE, with no progress yet */
@@ -148,6 +156,11 @@ read_disk(struct verifier *v, const char *id, const struct manifest_entry *d,
 		if (rc == 0 || (p.can_seek && p.sum.bytes > before))
 			note_progress(v);
 	} while (rc != 0 && resume(v, err));
+	/* borg has other data than was read, and later backups would reuse it.
+	 */
+	if (rc != 0 && p.is_second && v->r->fault == BORG_DAMAGED &&
+	    !str_begins(repository_result(v->r, id, "verified"), "FAILED"))
+		backup_changes_forget(v->r, d->vdev);
 	return rc == 0 ? INTACT : judge_failure(v->r);
 }
 
@@ -304,8 +317,34 @@ take_gap(void *arg, const struct borg_gap *gap)
 	repository_add_name(&v->with_gaps, v->r->t, gap->backup);
 }
 
-/* borg cannot resume its check of the data. If that is too long, the check of
- * the files stands in for it, which also reads every chunk. */
+/* Whether to fetch and authenticate every chunk. Only that can end a doubt. A
+ * repository's first backup is all that it has, and is read anyway. */
+static bool
+must_fetch_all(const struct verifier *v)
+{
+	const struct backup_args *args = &v->r->t->args.backup;
+	const char *last = repository_read_cache(v->r, FETCHED);
+	int64_t last_s;
+
+	if (!args->reads_once || v->was_damaged || v->r->location[0] == '/')
+		return true;
+	if (last == NULL)
+		return v->r->nbackups > 1;
+	last_s = strtoll(last, NULL, 10);
+	return last_s > time(NULL) || last_s <= time(NULL) - FETCH_EVERY_S;
+}
+
+/* A check that was too long counts too, or each week would try it again. */
+static void
+note_fetch(const struct verifier *v)
+{
+	if (v->fetches_all || repository_read_cache(v->r, FETCHED) == NULL)
+		repository_write_cache(v->r, FETCHED,
+		    taskrun_decimal(v->r->t, time(NULL)), NULL);
+}
+
+/* borg cannot resume its check of the data. If that is too long or not due, the
+ * check of the files stands in for it, which also reads every chunk. */
 static int
 check_chunks(struct verifier *v, struct err *err)
 {
@@ -313,12 +352,12 @@ check_chunks(struct verifier *v, struct err *err)
 
 	if (v->r->location[0] != '/' && check_files(v, err) != 0)
 		return -1;
-	while (!verify_yield_is_starved(&v->yield))
+	while (v->fetches_all && !verify_yield_is_starved(&v->yield))
 		if (borg_check_data(v->r, gaps, err) == 0)
 			return 0;
 		else if (!resume(v, err))
 			return -1;
-	v->has_skipped_data = true;
+	v->has_skipped_data = v->fetches_all;
 	note_progress(v);
 	if (check_files(v, err) != 0)
 		return -1;
@@ -331,8 +370,16 @@ check_chunks(struct verifier *v, struct err *err)
 static int
 check_repository(struct verifier *v, struct err *err)
 {
-	int rc = check_chunks(v, err);
+	int rc;
 
+	v->fetches_all = must_fetch_all(v);
+	if (v->fetches_all && v->r->location[0] != '/' &&
+	    v->r->t->conf->backup_kb_s > 0)
+		puts("borg check --verify-data fetches the whole repository, "
+		     "and "
+		     "cannot keep to backup_bandwidth");
+	if ((rc = check_chunks(v, err)) == 0)
+		note_fetch(v);
 	note_progress(v);
 	v->is_sound &= rc == 0;
 	if (rc == 0 || v->r->fault == BORG_DAMAGED)
@@ -414,6 +461,10 @@ report(const struct verifier *v, struct err *err)
 		puts("borg check --verify-data did not fit between two "
 		     "backups, so the data of the older backups was checked "
 		     "only by the CRCs in the store");
+	if (!v->fetches_all)
+		puts(
+		    "the server has checked the older backups by its CRCs; all "
+		    "data is fetched once a month");
 	if (v->incurable.n == 0)
 		printf("all backups of %s are intact\n", repository_subject(t));
 	else

@@ -3,12 +3,14 @@
 It writes its own port to FOLDER/line.port, and a line to FOLDER/line.trips for each
 round trip in a row: an answer to something that was sent after the answer before. A stream
 with acknowledgements counts once for each round trip that it lasts, so a busy machine raises the count.
+FOLDER/line.bytes gets the length of each piece of an answer.
 """
 import asyncio
 import sys
 
 port, half, folder = int(sys.argv[1]), int(sys.argv[2]) / 2000, sys.argv[3]
 trips = open(folder + "/line.trips", "a", buffering=1)
+lengths = open(folder + "/line.bytes", "a", buffering=1)
 depth = 0
 
 
@@ -35,6 +37,8 @@ async def carry(reader, writer, asked, is_answer):
             data = await reader.read(1 << 20)
         except OSError:
             data = b""
+        if is_answer:
+            print(len(data), file=lengths)
         queue.put_nowait((clock() + half, asked[0] if is_answer else depth + 1, data))
     await task
 

@@ -263,6 +263,16 @@ test_comparison_finds_a_missed_change(void **state)
 	sweep_pass(5000);
 	BACKUPS_DONE(CHANGES(), "read all of xvda");
 
+	/* A schedule leaves the read to its verification. */
+	for (unsigned reads = 0; reads < 2; reads++) {
+		sweep_pass(5000);
+		backups_watch("borg * extract *xvda*");
+		assert_true(backups_make(BACKUPS_CHANGES,
+		    MORE(.backup.compare_ms = 1000,
+			.backup.reads_once = reads == 0)));
+		assert_int_equal(backups_seen(), reads);
+	}
+
 	/* After the clock was set back, its age is unknown. */
 	sweep_pass(-3600000);
 	backups_answer("sum *", 0, "1 512\n", "");

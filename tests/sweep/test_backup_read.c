@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "backends/step/files.h"
+#include "backends/step/tool.h"
 #include "tests/sweep/backups.h"
 
 #define DISK_OF(n)                                                             \
@@ -256,6 +257,84 @@ test_older_backups_are_read_in_doubt(void **state)
 		forge(i);
 	BACKUPS_REFUSED(verify(), "and 2 more");
 	assert_true(backups_is_marked(0));
+}
+
+#define WEEKLY() BACKUPS_STEP(VERIFY, .backup.reads_once = true)
+
+/* Plays a week, and returns how often its verification has fetched all data. */
+static unsigned
+fetches_in_a_week(void)
+{
+	sweep_pass(INT64_C(6) * 24 * 3600 * 1000);
+	backups_add();
+	backups_watch("borg *--verify-data*");
+	BACKUPS_DONE(WEEKLY(), "all backups of db are intact");
+	return backups_seen();
+}
+
+static void
+test_a_server_is_fetched_monthly(void **state)
+{
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 0);
+	for (unsigned week = 0; week < 6; week++)
+		assert_int_equal(fetches_in_a_week(), week == 4);
+	BACKUPS_SAID("the server has checked the older backups");
+
+	/* By hand, in doubt, and with a date that is unknown. */
+	assert_true(BACKUPS_VERIFY());
+	backups_write_file(BACKUPS_CACHE "/damaged", "");
+	assert_true(WEEKLY());
+	backups_write_file(BACKUPS_CACHE "/fetched", "99999999999");
+	assert_true(WEEKLY());
+	assert_int_equal(unlink(BACKUPS_CACHE "/fetched"), 0);
+	assert_true(WEEKLY());
+	assert_int_equal(backups_seen(), 4);
+
+	backups_start(NULL, 0);
+	assert_int_equal(fetches_in_a_week(), 1);
+}
+
+static void
+test_a_weekly_check_has_three_results(void **state)
+{
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 0);
+	assert_int_equal(fetches_in_a_week(), 0);
+	backups_add();
+	backups_answer("borg * extract *xvda*", 2, "",
+	    BACKUPS_LOG("ERROR", "ConnectionClosed", "lost"));
+	BACKUPS_REFUSED(WEEKLY(), "cannot verify backup");
+	backups_expect_no_blame();
+	assert_true(backups_has_file(BACKUPS_CACHE "/xvda.base"));
+	backups_forget_answers();
+
+	forge(1);
+	BACKUPS_REFUSED(WEEKLY(), "damaged backups of db");
+	assert_true(IS_BAD() && backups_is_marked(1));
+	sweep_pass(5000);
+	BACKUPS_DONE(backups_make(BACKUPS_CHANGES, NULL), "read all of xvda");
+	/* The same finding does not cost another full read. */
+	BACKUPS_REFUSED(WEEKLY(), "damaged backups of db");
+	assert_true(backups_has_file(BACKUPS_CACHE "/xvda.base"));
+
+	backups_start(BACKUPS_REMOTE, 0);
+	assert_int_equal(fetches_in_a_week(), 0);
+	backups_repository()->has_bad_file = true;
+	BACKUPS_REFUSED(WEEKLY(), "the repository needs a repair");
+}
+
+/* The disk has more than 1 MiB in segments with data. */
+static void
+test_the_read_keeps_to_the_bandwidth(void **state)
+{
+	int64_t began_ms;
+
+	(void)state;
+	backups_start("storage = { backup_bandwidth = \"2M\"; };", 1);
+	began_ms = tool_now_ms();
+	assert_true(BACKUPS_VERIFY());
+	assert_true(tool_now_ms() - began_ms >= 500);
 }
 
 static void
@@ -614,6 +693,9 @@ main(void)
 		cmocka_unit_test(test_extraction),
 		cmocka_unit_test(test_each_damage_marks_its_backup),
 		cmocka_unit_test(test_older_backups_are_read_in_doubt),
+		cmocka_unit_test(test_a_server_is_fetched_monthly),
+		cmocka_unit_test(test_a_weekly_check_has_three_results),
+		cmocka_unit_test(test_the_read_keeps_to_the_bandwidth),
 		cmocka_unit_test(test_a_newer_format_is_unknown),
 		cmocka_unit_test(test_damage_beside_the_backups),
 		cmocka_unit_test(test_no_repair_without_a_listing),
