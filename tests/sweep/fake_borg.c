@@ -374,20 +374,6 @@ list_archives(const struct run *x)
 }
 
 static int
-list(struct run *x)
-{
-	const struct stored_archive *a;
-
-	if (x->name == NULL)
-		return list_archives(x);
-	if ((a = stored_archive(x->r, x->name)) == NULL)
-		return die(x, "Archive.DoesNotExist");
-	if (option(x, "{size}") != NULL)
-		return fprintf(x->c->out, "%" PRId64, a->data.bytes) < 0;
-	return fputs(a->has_gap ? "broken\n" : "healthy\n", x->c->out) < 0;
-}
-
-static int
 info(struct run *x)
 {
 	const struct stored_archive *a = stored_archive(x->r, x->name);
@@ -419,6 +405,53 @@ is_excluded(const struct run *x, const char *name)
 	return matches;
 }
 
+/* Only a file of patterns that includes single paths, and excludes the rest. */
+static bool
+is_included(const struct run *x, const char *name)
+{
+	const char *file = option(x, "--patterns-from=");
+	char line[2 * FAKE_PATH], wanted[sizeof line];
+	bool found = false;
+	FILE *in;
+
+	if (file == NULL)
+		return !is_excluded(x, name);
+	if ((in = fopen(file, "re")) == NULL)
+		_exit(ERROR);
+	snprintf(wanted, sizeof wanted, "+ pf:%s\n", name);
+	while (!found && fgets(line, sizeof line, in) != NULL)
+		found = str_same(line, wanted);
+	fclose(in);
+	return found;
+}
+
+static int
+list_files(const struct run *x, const struct stored_archive *a)
+{
+	for (const struct stored_file *f = a->files; f < a->files + a->nfiles;
+	     f++)
+		if (is_included(x, f->name))
+			fprintf(x->c->out, "%" PRId64 " %" PRId64 " %s%c",
+			    f->time_s, f->bytes, f->name, '\0');
+	return 0;
+}
+
+static int
+list(struct run *x)
+{
+	const struct stored_archive *a;
+
+	if (x->name == NULL)
+		return list_archives(x);
+	if ((a = stored_archive(x->r, x->name)) == NULL)
+		return die(x, "Archive.DoesNotExist");
+	if (option(x, "--format={mtime:%s} {size} {path}{NUL}") != NULL)
+		return list_files(x, a);
+	if (option(x, "{size}") != NULL)
+		return fprintf(x->c->out, "%" PRId64, a->data.bytes) < 0;
+	return fputs(a->has_gap ? "broken\n" : "healthy\n", x->c->out) < 0;
+}
+
 static int
 extract(struct run *x)
 {
@@ -430,7 +463,7 @@ extract(struct run *x)
 		return die(x, "IntegrityError");
 	for (const struct stored_file *f = a->files;
 	     option(x, "--stdout") != NULL && f < a->files + a->nfiles; f++) {
-		if (is_excluded(x, f->name))
+		if (!is_included(x, f->name))
 			continue;
 		if (option(x, "--list") != NULL)
 			say(x, "INFO", "borg.output.list", f->name);
