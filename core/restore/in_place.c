@@ -283,21 +283,26 @@ overwrite_device(struct task *t, const struct replacement *r,
 	return 0;
 }
 
-/* No old volume remains to show that this is still the VM's current copy. */
+/* Once the old volume is gone, nothing else shows that this is still the VM's
+ * current copy. Without an overwrite, that holds only if the old one was. */
 static void
-record_volume(struct task *t, const struct vm *vm, const char *path,
-    const struct model *m)
+record_volume(struct task *t, const struct restore_over *how,
+    const struct replacement *r, const struct model *m)
 {
-	const struct hostcopy *c = copyindex_on(m, vm, t->host);
+	const struct hostcopy *c = copyindex_on(m, how->vm, t->host);
+	const char *path = r->path;
+	const char *id =
+	    c != NULL ? copyrecord_value(&c->r.volumes, path) : NULL;
 	struct task_step *s;
 
-	if (c == NULL)
+	if (c == NULL ||
+	    (how->destroyed == NULL &&
+		(r->old == NULL || !str_same(id, r->old->id))))
 		return;
 	s = task_step(t, TASK_FINISH, TASKSTEP_COPY_VOLUME, "record the new %s",
 	    path);
-	STEP_PUT(&s->args, .path = path,
-	    .id = copyrecord_value(&c->r.volumes, path));
-	copies_put_uuid(&s->args, m, vm);
+	STEP_PUT(&s->args, .path = path, .id = id);
+	copies_put_uuid(&s->args, m, how->vm);
 }
 
 static int
@@ -328,8 +333,8 @@ add_disks(struct task *t, const struct def *d, const struct restore_over *how,
 		rc = err_set(err, ERR_FAILED, "the backup has no such disk");
 	if (rc == 0)
 		rc = replace_disks(t, v, n, how, m, err);
-	for (size_t i = 0; rc == 0 && how->destroyed != NULL && i < n; i++)
-		record_volume(t, how->vm, v[i].path, m);
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		record_volume(t, how, &v[i], m);
 	arena_free(&a);
 	return rc;
 }
