@@ -95,7 +95,7 @@ subject_options(struct verb_call *call, const struct subject *s)
 	add(call,
 	    s->iso != NULL && firmware_is_name(s->iso) ? "--firmware" : "--iso",
 	    s->iso);
-	add(call, "--backup", s->kind != FOR_VM ? s->backup : NULL);
+	add(call, "--backup", s->backup);
 	add(call, "--store", s->store);
 	if (subject_is_point(call->verb))
 		add(call, "--to", s->backup);

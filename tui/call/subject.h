@@ -8,7 +8,7 @@ struct subject {
 	unsigned kind; /* of enum verb_subject; 0: nothing */
 	const char *cluster, *host, *vm, *pool, *template;
 	const char *volume; /* its path */
-	const char *backup; /* its ID; with FOR_VM, another point's name */
+	const char *backup; /* its ID, or another point's name */
 	const char *store, *network, *iso;
 	const char *device;  /* HOST/ADDRESS */
 	const char *file;    /* its path in that backup */

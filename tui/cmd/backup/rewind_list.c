@@ -116,7 +116,7 @@ put_row(struct listing *out, const struct timeline *t,
 
 	listing_row(out);
 	listing_about(out,
-	    &(struct subject){ .kind = p->backup != NULL ? FOR_BACKUP : FOR_VM,
+	    &(struct subject){ .kind = FOR_BACKUP,
 		.cluster = cluster,
 		.vm = t->name,
 		.backup = p->name });
@@ -142,6 +142,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "point", "date", "age", "kind",
 		"changed", "place", "marks", "cluster", "vm", NULL };
+	static const char *const on_screen[] = { "date", "age", "kind",
+		"changed", "marks", "point", NULL };
 	static const struct listing_key keys[] = {
 		{ 'r', "Rewind", "rewind-to" },
 		{ 'u', "Undo", "rewind-undo" },
@@ -157,6 +159,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		return;
 	}
 	out->columns = columns;
+	out->on_screen = on_screen;
 	out->shown = 7;
 	out->keys = keys;
 	out->opens = "rewind-to";
