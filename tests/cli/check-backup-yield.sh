@@ -105,7 +105,8 @@ has_no_alarm
 stop_guard
 
 configure 'backups = ( { match = "db"; every = "hourly"; verify_every = "0 s"; } );'
-for command in 'reboot db' 'stop db'; do
+deck 0 c snapshot db before --yes
+for command in 'reboot db' 'snapshot rollback db before --stop' 'stop db'; do
 	round="$command meets a backup"
 	age_backups 1
 	: >"$tmp/hold"
@@ -137,4 +138,18 @@ start_guard
 await_job "remove the backups' snapshots from a full pool" 'done'
 stop_guard
 [[ $(volumes alpha) != *xdbase*..root* ]] || fail 'a base is left'
+
+round='a short store is a warning, and keeps no hours'
+configure 'backups = ( { match = "db"; at = "02:30"; hourly = true; } );'
+echo 10 >"$tmp/alpha/used"
+python3 -IS -c 'import sqlite3, sys
+with sqlite3.connect(sys.argv[1]) as db:
+    db.execute("UPDATE ready SET who = ? WHERE alarm LIKE ?", ("- 80 9999999 ample", "notice\tstore-room%"))' \
+    "$XDG_STATE_HOME/xendeck/journal.db"
+deck 0 c backup run
+deck 6 c alarms
+says out 'hourly backups have stopped'
+deck 0 c backup prune db --dry-run
+lacks out hourly
+says out '7 daily'
 exit "$bad"

@@ -172,6 +172,23 @@ old_routine_goes_and_news_stays(void **state)
 }
 
 static void
+hourly_backups_displace_nothing(void **state)
+{
+	static const struct kind hours = { "hourly backups", "open", "",
+		REQUEST_FOR_BACKUPS | REQUEST_HOURLY };
+
+	(void)state;
+	add("night", 3, &backups, NULL);
+	add("hour", 24 * 365, &hours, NULL);
+	add("missed", 2, &hours, "no");
+	sweep(JOURNAL_DB_MAX_BYTES);
+	lists(LEDGER_BUT_ROUTINE, "missed-1 ");
+	lists(LEDGER_BUT_ROUNDS, "missed-1 night-3 night-2 night-1 ");
+	/* Also the first success, and the first failure. */
+	assert_int_equal(number(&d, "SELECT count(*) FROM job"), 3 + 1000 + 2);
+}
+
+static void
 a_wrong_clock_deletes_no_notice(void **state)
 {
 	(void)state;
@@ -220,6 +237,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(history_shows_only_news),
 		TEST(old_routine_goes_and_news_stays),
+		TEST(hourly_backups_displace_nothing),
 		TEST(a_wrong_clock_deletes_no_notice),
 		TEST(the_peer_gets_the_end_of_a_long_job),
 	};
