@@ -1,12 +1,14 @@
 /* Decides what a backup must read. The record of the last one is removed before
- * borg runs and written after the manifest, so any failure costs a full read.
- * Meanwhile restores have it under another name: see backup_diff.c.
+ * borg runs and written after the manifest, so a failure costs a full read.
+ * Meanwhile restores have it under another name: see backup_diff.c. So has the
+ * next backup, if this one was interrupted and has found nothing wrong.
  */
 #include "backends/backup/backup_changes.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -37,7 +39,7 @@ struct store {
 	struct segments segments;
 	struct ranges read;
 	struct ranges written; /* since the last backup, unless all is read */
-	bool reads_all;
+	bool reads_all, has_fed;
 	struct backup_feed feed;
 };
 
@@ -53,9 +55,37 @@ retired_record_of(const struct repository *r, const char *vdev)
 	return taskrun_text(r->t, "%s.last", record_of(r, vdev));
 }
 
+/* The file that vouches for the retired record. It has the newest time that
+ * borg has seen since. */
+static const char *
+resume_name(const struct repository *r, const char *vdev)
+{
+	return taskrun_text(r->t, "%s.resume", vdev);
+}
+
+static int
+forbid_resume(const struct repository *r, const char *vdev, struct err *err)
+{
+	const char *file = repository_cache_file(r, resume_name(r, vdev));
+
+	if (unlink(file) == 0)
+		return files_sync(r->cache, err);
+	return errno == ENOENT ? 0 : files_fail("remove", file, err);
+}
+
+/* If this fails, the next backup reads all. */
+static void
+allow_resume(const struct store *s)
+{
+	if (!s->reads_all && s->has_fed)
+		repository_write_cache(s->r, resume_name(s->r, s->vdev),
+		    taskrun_decimal(s->t, s->feed.now_s), NULL);
+}
+
 void
 backup_changes_forget(const struct repository *r, const char *vdev)
 {
+	forbid_resume(r, vdev, NULL);
 	if (unlink(record_of(r, vdev)) == 0)
 		files_sync(r->cache, NULL);
 }
@@ -64,9 +94,15 @@ static int
 load_record(struct store *s, struct err *why)
 {
 	const char *file = record_of(s->r, s->vdev);
+	const char *resume =
+	    repository_read_cache(s->r, resume_name(s->r, s->vdev));
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
+	if (resume != NULL && access(file, F_OK) != 0) {
+		file = retired_record_of(s->r, s->vdev);
+		s->feed.now_s = strtoll(resume, NULL, 10);
+	}
 	if (access(file, F_OK) != 0 && errno == ENOENT)
 		return err_set(why, ERR_FAILED,
 		    "this machine has no record of a complete last backup");
@@ -153,6 +189,9 @@ feed(struct store *s, struct err *err)
 
 	last_s = s->feed.now_s > last_s ? s->feed.now_s : last_s;
 	s->feed.now_s = now_s > last_s ? now_s : last_s + 1;
+	if (forbid_resume(s->r, s->vdev, err) != 0)
+		return -1;
+	s->has_fed = true;
 	if (rename(record_of(s->r, s->vdev),
 		retired_record_of(s->r, s->vdev)) == 0 ?
 		files_sync(s->r->cache, err) != 0 :
@@ -395,6 +434,9 @@ backup_changes_store(struct repository *r, const char *id,
 		segments_data(&s.read, &s.segments);
 		m->data_bytes = ranges_bytes(&s.read);
 	}
+	if (r->t->args.backup.can_wait &&
+	    (bytes >= 0 || tool_check_cancel(NULL) != 0))
+		allow_resume(&s);
 	segments_free(&s.segments);
 	ranges_free(&s.read);
 	ranges_free(&s.written);
@@ -471,6 +513,7 @@ keep(struct repository *r, const struct tracked_disk *d, struct err *err)
 	    drop_marks(t, host, d->path, hold_base(r, d), err) != 0)
 		return -1;
 	unlink(retired_record_of(r, d->vdev));
+	unlink(repository_cache_file(r, resume_name(r, d->vdev)));
 	if (d->base[0] == '\0')
 		return err_set(err, ERR_FAILED, "its pool is over 90 %% full");
 	if (volume_rename(t, host, d->snapshot, d->base, NULL, err) != 0)

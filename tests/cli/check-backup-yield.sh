@@ -78,6 +78,7 @@ start_guard
 await_job 'hourly backups' 'done'
 stop_guard
 lacks guard backup
+says jobs 'read the changed 1M of xvda'
 deck 0 c history --json
 [ "$(grep -c '"title": "hourly backups"' "$tmp/out")" = 1 ] || fail 'it lists more than the failure'
 deck 0 c backup extract db --disk xvda --to "$tmp/image"
@@ -106,9 +107,11 @@ stop_guard
 
 configure 'backups = ( { match = "db"; every = "hourly"; verify_every = "0 s"; } );'
 deck 0 c snapshot db before --yes
+blocks=0
 for command in 'reboot db' 'snapshot rollback db before --stop' 'stop db'; do
 	round="$command meets a backup"
 	age_backups 1
+	scribble /dev/alpha/root $((blocks += 300)) 2
 	: >"$tmp/hold"
 	start_guard
 	until_true ${patience:-120} test -e "$tmp/held" || fail 'no backup'
@@ -125,6 +128,8 @@ done
 round='a reader ends a pruning'
 deck 0 c start db --yes
 deck 0 c backup create db
+deck 0 c backup extract db --disk xvda --to "$tmp/resumed"
+same "$tmp/resumed" /dev/alpha/root
 age_backups 1
 stall_guard compact
 deck 0 c backup extract db --disk xvda --to "$tmp/second"
@@ -146,7 +151,10 @@ python3 -IS -c 'import sqlite3, sys
 with sqlite3.connect(sys.argv[1]) as db:
     db.execute("UPDATE ready SET who = ? WHERE alarm LIKE ?", ("- 80 9999999 ample", "notice\tstore-room%"))' \
     "$XDG_STATE_HOME/xendeck/journal.db"
-deck 0 c backup run
+age_backups 2
+start_guard
+await_job '[a-z]* backups' 'done'
+stop_guard
 deck 6 c alarms
 says out 'hourly backups have stopped'
 deck 0 c backup prune db --dry-run
