@@ -194,6 +194,7 @@ no_points_and_unknown_points_differ(void **state)
 	scene_press(&s, ":web2<Enter>H");
 	SHOWS("Reading ...");
 	answer(LISTED);
+	assert_string_equal(s.app.ui.list.table.rows[2].about.vm, "web1");
 	assert_true(scene_shows_at_cursor(&s, "no points yet"));
 	SHOWS("web2 has no backup or snapshot.");
 	scene_press(&s, "d");
@@ -252,6 +253,31 @@ keys_act_on_the_chosen_backup(void **state)
 }
 
 static void
+enter_offers_the_ways_back(void **state)
+{
+	const struct verb_call *asked = &s.app.ui.act.call;
+
+	(void)state;
+	open_at_web1();
+	scene_press(&s, "<Left><Left><Enter>");
+	SHOWS("web1 at 2026-09-21 10:00");
+	assert_true(scene_shows_at_cursor(&s, "Files"));
+	SHOWS_NOT("Undo");
+	scene_press(&s, "isolated<Enter>");
+	assert_form("rewind-to", "--to", TEN);
+	assert_true(verb_call_flag(&s.app.ui.form.form.call, "--isolated"));
+	leave_form();
+	scene_press(&s, "<Enter><Down><Enter>");
+	assert_form("rewind-to", "--as", "web1-copy");
+	assert_false(verb_call_flag(&s.app.ui.form.form.call, "--isolated"));
+	leave_form();
+	scene_press(&s, "<Enter>rewind<Enter>");
+	assert_string_equal(verb_call_option(asked, "--to"), TEN);
+	assert_null(verb_call_option(asked, "--as"));
+	assert_true(s.app.ui.act.insist);
+}
+
+static void
 the_schedule_is_shown_and_changed(void **state)
 {
 	(void)state;
@@ -261,6 +287,21 @@ the_schedule_is_shown_and_changed(void **state)
 	scene_press(&s, "s");
 	assert_form("protect", "--replica", "none");
 	SHOWS("Keep monthly");
+}
+
+static void
+hours_between_the_nights_are_the_schedule(void **state)
+{
+	(void)state;
+	scene_free(&s);
+	scene_init_simulated(&s,
+	    "simulator = { generate = { hosts = 1; vms = 1; }; };\n"
+	    "backups = ( { match = \"*\"; at = \"02:30\"; hourly = true; } );",
+	    5);
+	app_resize(&s.app, 200, 60);
+	scene_press(&s, "H");
+	answer("\tlisted\n");
+	SHOWS("Backed up hourly to main. Keeps the last 3, 24 hourly");
 }
 
 static void
@@ -415,7 +456,9 @@ main(void)
 		SCENE_TEST(a_click_chooses_the_nearest_point, &s),
 		SCENE_TEST(no_points_and_unknown_points_differ, &s),
 		SCENE_TEST(keys_act_on_the_chosen_backup, &s),
+		SCENE_TEST(enter_offers_the_ways_back, &s),
 		SCENE_TEST(the_schedule_is_shown_and_changed, &s),
+		SCENE_TEST(hours_between_the_nights_are_the_schedule, &s),
 		SCENE_TEST(a_vm_that_is_gone_offers_its_restore, &s),
 		SCENE_TEST(an_unreachable_host_proves_no_absence, &s),
 		SCENE_TEST(a_screen_reader_gets_the_table, &s),

@@ -137,8 +137,6 @@ begin_call(struct app *a, struct verb_call *call, const char *command)
 	const struct listing_row *row = selected_row(a);
 	struct err err = { 0 };
 
-	if (verb_match(a->verbs, command, NULL) == NULL)
-		return false;
 	if (verb_call_read(call, verb_match(a->verbs, command, NULL), 0, NULL,
 		&err) != 0) {
 		command_say(a, &err);

@@ -77,20 +77,25 @@ shown_id(const struct sheet_list *s, const struct inventory *inv)
 	    verb_call_option(&s->call, "--backup");
 }
 
-/* The nearest ID on that side, in any of the listed stores; or NULL. IDs sort
- * by time. */
+/* Whether the ID lies on that side of the other one. IDs sort by time. */
+static bool
+is_beyond(const char *id, const char *other, bool earlier)
+{
+	return earlier ? strcmp(id, other) < 0 : strcmp(id, other) > 0;
+}
+
+/* The nearest ID on that side, in any of the listed stores; or NULL. */
 static const char *
 neighbour_of(const char *id, bool earlier, const struct inventory *inv)
 {
 	const struct manifest *x = &inv->manifest;
-	const int side = earlier ? -1 : 1;
 	const char *best = NULL;
 
 	for (const struct backup *b = NULL;
 	     (b = inventory_next_backup(inv, x->vm, b)) != NULL;)
 		if (b->cluster == x->cluster && str_same(b->vm, x->vm) &&
-		    strcmp(b->id, id) * side > 0 &&
-		    (best == NULL || strcmp(b->id, best) * side < 0))
+		    is_beyond(b->id, id, earlier) &&
+		    (best == NULL || is_beyond(best, b->id, earlier)))
 			best = b->id;
 	return best;
 }

@@ -95,7 +95,7 @@ put_volumes(struct doc *d, const struct track_point *p, const char *when)
 	if (p->kind == TRACK_ASIDE)
 		say(d, STYLE_NORMAL,
 		    "The VM had them until a %s replaced them.", p->cause);
-	say(d, STYLE_FAINT, "In the pool on %s, as %s.", p->place, p->name);
+	say(d, STYLE_FAINT, "In the pool on %s. Name: %s", p->place, p->name);
 }
 
 /* The newest point is chosen at first, and may lie well behind a surge. */
@@ -122,7 +122,7 @@ put_point(struct doc *d, const struct track *t, const struct listview *v)
 	} else if (p == NULL) {
 		say(d, STYLE_NORMAL,
 		    "%s has no backup or snapshot. Press n to back it up now, "
-		    "or s to schedule backups.",
+		    "or s to change its schedule.",
 		    t->vm);
 	} else if (p->kind == TRACK_BACKUP) {
 		say(d, STYLE_NORMAL, "Backup of %s.",

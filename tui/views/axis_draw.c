@@ -310,7 +310,7 @@ is_round_hour(const struct axis *a, int slot, const char *label)
 {
 	int hour = (label[0] - '0') * 10 + label[1] - '0';
 
-	return hour % (a->slots[slot].w > 1 ? 3 : 6) == 0;
+	return hour % (a->slots[slot].w > 2 ? 3 : 6) == 0;
 }
 
 /* A label begins above its slot. The oldest slots of the zones come first. */

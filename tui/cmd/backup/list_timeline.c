@@ -9,6 +9,7 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/model/backupstate.h"
+#include "core/model/hourly.h"
 #include "core/model/lost.h"
 #include "core/protect/protection.h"
 #include "core/restore/timeline.h"
@@ -181,9 +182,8 @@ judge_vm(struct track *track, struct arena *mem, const struct timeline *t,
 static const char *
 schedule_of(char out[PROTECTION_SCHEDULE], const struct conf_backup *rule)
 {
-	return rule->every_ms > 0 ?
-	    protection_schedule(out, rule->every_ms, rule->at) :
-	    "none";
+	return rule->every_ms > 0 ? protection_backup_schedule(out, rule) :
+				    "none";
 }
 
 /* The cell has the schedule of its first store, and the detail has all. */
@@ -195,8 +195,8 @@ add_schedule(struct listing *out, const struct vm *vm, const struct model *m)
 	struct buf text = BUF_INIT(TEXT_BYTES);
 
 	for (size_t i = 0; i < stores.n; i++) {
-		const struct conf_backup rule = confstore_vm_rule(model_conf(m),
-		    vm->cluster, vm->name, stores.v[i]);
+		const struct conf_backup rule =
+		    hourly_rule(m, vm->cluster, vm->name, stores.v[i]);
 
 		if (i == 0) {
 			listing_text(out, schedule_of(when, &rule));
@@ -283,9 +283,27 @@ add_row(struct listing *out, const struct timeline *t, const struct model *m)
 	else
 		listing_text(out, "");
 	add_newest(out, track, m);
-	listing_text(out, cluster);
+	listing_text(out, model_conf(m)->nclusters > 1 ? cluster : "");
+	listing_style(out, STYLE_FAINT);
 	add_search_words(out, track);
 	x_free(word);
+}
+
+/* Else a few tracks may lie scattered among many empty rows. */
+static void
+put_empty_rows_last(struct listing *l)
+{
+	struct listing_row *empty = x_calloc(l->n + 1, sizeof *empty);
+	size_t full = 0, n = 0;
+
+	for (size_t i = 0; i < l->n; i++)
+		if (l->rows[i].track->n > 0)
+			l->rows[full++] = l->rows[i];
+		else
+			empty[n++] = l->rows[i];
+	for (size_t i = 0; i < n; i++)
+		l->rows[full + i] = empty[i];
+	x_free(empty);
 }
 
 void
@@ -295,9 +313,9 @@ verb_backup_timeline(struct listing *out, const struct verb_call *call,
 	static const char *const columns[] = { "vm", "state", "schedule",
 		"newest", "cluster", "words", NULL };
 	static const char *const on_screen[] = { "vm", "state", "schedule",
-		NULL };
+		"cluster", NULL };
 	static const char *const on_wide[] = { "vm", "state", "schedule",
-		"newest", NULL };
+		"newest", "cluster", NULL };
 	static const struct listing_key keys[] = {
 		{ 's', "Schedule", "protect" },
 		{ 'n', "New", "backup create" },
@@ -329,5 +347,6 @@ verb_backup_timeline(struct listing *out, const struct verb_call *call,
 		add_row(out, &t, m);
 		timeline_free(&t);
 	}
+	put_empty_rows_last(out);
 	x_free(owners);
 }

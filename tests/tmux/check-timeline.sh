@@ -1,0 +1,56 @@
+#!/bin/bash
+# In the sandbox, the Backups tab rewinds a VM, undoes that, and makes copies.
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+# choose WORD: that line of the chosen point's menu.
+choose() {
+	keys Enter
+	wait_for 'Isolated copy'
+	keys "$1" Enter
+}
+
+# Until the next poll, the VM that a job has just started looks paused.
+ask_undo() {
+	keys u
+	wait_for 'db1 goes back to'
+	shows 'Type db1 to confirm' && return
+	keys Escape
+	wait_gone 'db1 goes back to'
+	return 1
+}
+
+DEADLINE=60
+start 120 40
+run "$xendeck --demo=sandbox"
+wait_for 'hosts 2/2'
+keys 3
+wait_for '>db1 +surge +hourly'
+wait_for 'before the surge: today 09:30'
+keys Left Left Left Left
+wait_for 'Backup of today 09:30'
+
+choose rewind
+wait_for 'db1 goes back to .*09:30'
+wait_for 'Type db1 to confirm'
+keys db1 Enter
+wait_for '>db1 .*○'
+wait_for 'u Undo'
+keys Right Right Right Right Right
+wait_for 'The VM had them until a restore replaced them'
+wait_for 'Name: db1-replaced'
+
+until_true ask_undo || fail 'the undo is refused'
+keys db1 Enter
+wait_for 'Name: db1-rewound'
+
+exhaustive || exit 0
+keys Left
+wait_for 'Backup of today 13:30'
+choose isolated
+wait_for 'As copy +db1-copy'
+wait_for 'db1-copy has no network'
+keys Enter
+wait_for 'y confirms'
+keys y
+wait_for '^ db1-copy '
