@@ -54,7 +54,7 @@ def cases():
 
 def squeeze(text):
     """Without the layout, and without what is drawn by chance or named after the time."""
-    text = re.sub(r"\b[0-9a-f]{6,8}\b|\d{8}[T-]?\d{4,6}Z?|00:16:3e[:0-9a-f]*", "", text.lower())
+    text = re.sub(r"\b[0-9a-f]{6,8}\b|\d{8}[t-]?\d{4,6}z?|00:16:3e[:0-9a-f]*", "", text.lower())
     return re.sub(r"[^a-z0-9/=]", "", text)
 
 
