@@ -245,11 +245,13 @@ is_unreadable_file(const char *message)
 		function);
 }
 
-/* A broken key ends in one of many exceptions, below borg's _load. */
+/* In borg 1.2, a broken key ends in one of many exceptions, below _load. */
 static bool
 is_bad_key(const char *id, const char *message)
 {
-	return globs_match("PassphraseWrong RepoKeyNotFoundError", id) ||
+	return globs_match(
+		   "PassphraseWrong RepoKeyNotFoundError KeyfileInvalidError",
+		   id) ||
 	    strstr(message, "self._load(key_data, passphrase)") != NULL ||
 	    strncmp(message, "encrypted key ", 14) == 0;
 }

@@ -292,13 +292,28 @@ try_stored_keys(struct attempt *a)
 	return opens;
 }
 
+/* A listing has no `cluster`, so the repository's folder decides. */
+static bool
+is_read_only(const struct repository *r)
+{
+	const struct conf *conf = r->t->conf;
+
+	for (size_t i = 0; i < conf->nclusters; i++)
+		if (conf->clusters[i].read_only &&
+		    str_begins(r->cache,
+			taskrun_text(r->t, "%s/%s/", taskrun_store_cache(r->t),
+			    repository_encode(r->t, conf->clusters[i].name))))
+			return true;
+	return conf->read_only;
+}
+
 bool
 keycopy_restore(struct repository *r)
 {
 	struct attempt a = { .r = r, .keys = repository_beside(r, FOLDER) };
 	struct err ignored;
 
-	if (r->passphrase[0] == '\0' || r->t->conf->read_only ||
+	if (r->passphrase[0] == '\0' || is_read_only(r) ||
 	    str_same(name_of(r), FOLDER))
 		return false;
 	/* A key that cannot be read now must not be overwritten. */

@@ -41,7 +41,7 @@ run_on() {
 	extract) run extract --dry-run "$archive" ;;
 	export-tar) run export-tar "$archive" dump ;;
 	diff) run diff "$archive" "${archive##*::}" ;;
-	init) run init -e none "$repository" && run init -e none "$repository"$'.{{x}} \n-' ;;
+	init) run init -e none "$repository" && run init -e none "$repository"$' *\n-' ;;
 	create) run create --comment 1 "$repository::29990101T000000Z.manifest" junk ;;
 	import-tar) run import-tar "$repository::99999999.settings" junk.tar ;;
 	rename) run rename "$archive" gone ;;
@@ -81,6 +81,7 @@ try() { # COMMAND
 	elif restores; then
 		result='restores'
 	else
+		[[ $1 != key* ]] || fail 'the copy of the key is not used'
 		go_back
 		restores || unsafe 'the sheet does not restore the backup'
 		result='restores from the dated copy'
@@ -112,7 +113,7 @@ store=$(fingerprint c) copies=$(fingerprint .copies)
 says err 'not allowed'
 
 try 'key change-passphrase'
-[ "$result" = restores ] || fail 'the copy of the key is not used'
+[ "$result" = restores ] || fail 'nothing was changed'
 try delete
 [ "$result" = 'restores from the dated copy' ] || fail 'nothing was deleted'
 

@@ -122,6 +122,7 @@ static const struct failure {
 	{ ERROR("Archive.DoesNotExist", "gone"), 2, BORG_OTHER, "gone" },
 	{ ERROR("Archive.AlreadyExists", "there"), 2, BORG_EXISTS, "there" },
 	{ ERROR("RepoKeyNotFoundError", "No key"), 2, BORG_BAD_KEY, "No key" },
+	{ ERROR("KeyfileInvalidError", "bad"), 2, BORG_BAD_KEY, "bad" },
 	{ ERROR("PathNotAllowed", "/a"), 2, BORG_NOT_ALLOWED, "/a" },
 	{ TRACEBACK("ValueError: /a is in append-only mode"), 2,
 	    BORG_APPEND_ONLY, "append-only" },
