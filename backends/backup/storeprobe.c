@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "backends/backup/backup_browse.h"
+#include "backends/backup/storelogin.h"
 #include "backends/backup/storemount.h"
 #include "backends/observe/link.h"
 #include "backends/step/files.h"
@@ -68,6 +69,7 @@ measure_remote(struct storestate *s, struct taskrun *t, const char *folder)
 		judge_space(s, strtoll(used_kb, NULL, 10),
 		    strtoll(free_kb, NULL, 10));
 		space = SPACE_KNOWN;
+		storelogin_probe(t, true);
 	}
 	tool_free(&ssh);
 	buf_free(&out);
@@ -176,6 +178,8 @@ print_report(struct storestate s, struct taskrun *t)
 	else if (mount.is_local ||
 	    confstore_location(t->conf, taskrun_store_name(t)) == NULL)
 		origin = own_machine(t);
+	else if (store[0] != '/' && storelogin_is_restricted(t))
+		origin = STORESTATE_RESTRICTED;
 	snprintf(s.origin, sizeof s.origin, "%.255s", origin);
 	printf(PROGRESS_STORE " %s\n", storestate_format(text, &s));
 }
@@ -193,8 +197,16 @@ void
 storeprobe_report_backup(struct taskrun *t)
 {
 	struct storestate s;
+	enum space space = measure(&s, t);
+	bool is_news = false;
 
-	if (measure(&s, t) != SPACE_FAILED || t->args.backup.was_full)
+	if (space != SPACE_KNOWN && taskrun_store(t)[0] != '/') {
+		/* Such a login has never shown figures that this would end. */
+		is_news = storelogin_is_restricted(t);
+		storelogin_probe(t, false);
+		is_news |= storelogin_is_restricted(t);
+	}
+	if (space != SPACE_FAILED || t->args.backup.was_full || is_news)
 		print_report(s, t);
 }
 

@@ -9,6 +9,7 @@
 #include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
+#include "core/model/storestate.h"
 #include "core/model/wanted.h"
 #include "core/planner/breach.h"
 #include "core/planner/fleet_model.h"
@@ -226,6 +227,47 @@ judge_sheet(struct status *s)
 	}
 }
 
+/* Whether the VM has backups, but none in a store that is append-only. */
+static bool
+is_erasable(const struct vm *vm, const struct model *m)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+	bool has_backup = false;
+
+	for (size_t i = 0; i < all.n; i++) {
+		if (backupstate_notice(m, NOTICE_BACKUP, vm, all.v[i]) == NULL)
+			continue;
+		if (storestate_is_append_only(m, vm->cluster, all.v[i]))
+			return false;
+		has_backup = true;
+	}
+	return has_backup;
+}
+
+/* The line has no subject, since scripts take those for unprotected VMs. The
+ * demo has no server to probe. */
+static void
+judge_erasable(struct status *s)
+{
+	const struct vm *first = NULL;
+	char more[32] = "";
+	size_t n = 0;
+
+	FOR_EACH_VM (vm, s->m)
+		if ((vm->defined || vm->ncopies > 0) && is_erasable(vm, s->m) &&
+		    n++ == 0)
+			first = vm;
+	if (first == NULL || model_conf(s->m)->simulated)
+		return;
+	if (n > 1)
+		snprintf(more, sizeof more, " and %zu more", n - 1);
+	status_add(s, GRADE_HINT, "erasable", "", STATUS_REMEDY(RESTRICT_STORE),
+	    "an intruder could erase the backups of %s%s: none is in a store "
+	    "that is known to be append-only",
+	    first->name, more)
+	    ->count = 0;
+}
+
 void
 status_judge_protection(struct status *s)
 {
@@ -264,4 +306,5 @@ status_judge_protection(struct status *s)
 	if (!status_has_line(s))
 		status_add_ok(s, good, "%zu of %zu VMs protected", good, good);
 	judge_sheet(s);
+	judge_erasable(s);
 }

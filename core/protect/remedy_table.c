@@ -184,7 +184,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Print the sheet, and keep it in another building" },
 	[REMEDY_RESTRICT_STORE] = { REMEDY_IS_MANUAL,
 	    .words = "config store main",
-	    .note = "Set a store's server up as that command prints" },
+	    .note = "Restrict the login to a store, as this command shows" },
 	[REMEDY_PROTECT_ALL] = { REMEDY_IS_COMMAND, .words = "protect --all" },
 	[REMEDY_SHOW_GAPS] = { REMEDY_IS_REPORT, .words = "protection --gaps" },
 

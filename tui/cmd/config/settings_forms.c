@@ -188,9 +188,12 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		rc = settings_plan(out, changes.p, 0, m, err);
 	if (rc == 0 && only_shows)
 		store_recipe_review(out, call->args.v[0], m);
-	else if (rc == 0)
-		store_recipe_show(out, verb_call_option(call, "--location"),
-		    model_conf(m));
+	else if (rc == 0 &&
+	    store_recipe_show(out, verb_call_option(call, "--location"),
+		model_conf(m)))
+		verb_preview(out,
+		    "To print this again, run: xendeck config store %s",
+		    call->args.v[0]);
 	buf_free(&changes);
 	return rc;
 }
