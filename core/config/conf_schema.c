@@ -482,7 +482,8 @@ static const struct conf_setting storage[] = {
 	{ "backup_passphrase_file", CONF_PATH, AT(conf, backup_passphrase_file),
 	    TEXT(1023), .doc = "Its first line encrypts new repositories." },
 	{ "backup_bandwidth", CONF_KB, AT(conf, backup_kb_s), .per_second = true,
-	    .max = TIB, .doc = "Limit per second for each backup or restore; 0: none." },
+	    .max = TIB, .doc = "Limit per second for each backup or restore, and "
+	    "for a verification's read of the newest backup; 0: none." },
 	{ "backup_on_host", CONF_BOOL, AT(conf, backup_on_host), .def = 1,
 	    .doc = "Use borg on hosts that have it. They then see the passphrase." },
 	{ "snapshot_percent", CONF_INT, AT(conf, snapshot_percent), .min = 1,
