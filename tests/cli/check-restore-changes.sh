@@ -36,7 +36,7 @@ exhaustive || exit 0
 round='the VM itself'
 deck 0 c backup restore db --backup "$first" --stop --yes
 in_order 'fetched the changed 2\.5M of xvda' 'renamed /dev/alpha/root'
-cmp /dev/alpha/root "$tmp/first" || fail 'the disk differs'
+same /dev/alpha/root "$tmp/first"
 deck 0 c backup create db
 says out 'read the changed 4\.5M of xvda'
 
@@ -44,13 +44,13 @@ round='--full reads nothing from the snapshot'
 scribble /dev/alpha/xdbase.* 0 1
 deck 0 c backup restore db --stop --full --yes
 lacks out 'fetched the changed'
-cmp /dev/alpha/root "$tmp/first" || fail 'the disk differs'
+same /dev/alpha/root "$tmp/first"
 
 round='another machine'
 lose_journal
 deck 0 c backup restore db --stop --yes
 says out 'fetched all of xvda: this machine has no record'
-cmp /dev/alpha/root "$tmp/first" || fail 'the disk differs'
+same /dev/alpha/root "$tmp/first"
 
 round='no snapshot'
 rm /dev/alpha/xdbase.*
