@@ -6,7 +6,9 @@
 #include <string.h>
 #include <time.h>
 
+#include "backends/sim/simpool.h"
 #include "core/base/mem.h"
+#include "core/pools/marks.h"
 #include "core/storage/backup_period.h"
 
 /* Lines of a simulated manifest, which the inventory skips. */
@@ -40,6 +42,18 @@ simbackup_open(struct simworld *w, const char *draft, const struct def *def)
 	buf_free(&lines);
 }
 
+/* The demo has no data, so one snapshot stands for that of each last backup. */
+static void
+keep_base(struct simworld *w, uint32_t host, const char *path)
+{
+	char base[DISK_PATH_MAX];
+
+	pool_aside_path(base, path, MARKS_BACKUP, "00000001");
+	if (simpool_kind(simpool_of(&w->hosts[host], path))->keeps_marks &&
+	    simstore_volume(w, host, base) == NULL)
+		simstore_snapshot(w, host, path, base);
+}
+
 bool
 simbackup_add_disk(struct simworld *w, const char *draft, uint32_t host,
     const char *kind, const char *vdev, const char *path)
@@ -55,6 +69,13 @@ simbackup_add_disk(struct simworld *w, const char *draft, uint32_t host,
 	extend(w, s, line);
 	s->kb += strcmp(kind, "disk") == 0 ? volume->kb : 0;
 	x_free(line);
+	if (strcmp(kind, "disk") != 0)
+		return true;
+	line = x_asprintf("\tsum\t%s\t0 %" PRId64 "\t0\n", vdev,
+	    volume->kb * 1024);
+	extend(w, s, line);
+	x_free(line);
+	keep_base(w, host, path);
 	return true;
 }
 
