@@ -159,8 +159,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_RESTORE_COPY] = { REMEDY_IS_MANUAL, .words = "",
 	    .note = "If that host is lost, run: xendeck backup restore %V --as "
 		    "NAME" },
-	[REMEDY_REWIND] = { REMEDY_IS_MANUAL,
-	    .words = "backup restore %V --backup %I --stop",
+	[REMEDY_REWIND] = { REMEDY_IS_MANUAL, .words = "rewind %Q --to %I",
 	    .note = "If the change was intended, release that backup with: "
 		    "xendeck acknowledge surge %Q. If it was ransomware or a "
 		    "mistake, go back" },

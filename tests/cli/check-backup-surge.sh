@@ -70,7 +70,7 @@ rm "$tmp/alpha/used"
 prune_spares "$good"
 deck 0 c status
 says out "^hint +alarms +db: 97 % of its data"
-says out "Run: xendeck .* $good"
+says out "Run: xendeck rewind db --to $good"
 
 round="an acknowledgement releases it, but not the user's own mark"
 deck 0 c backup keep db "$good"

@@ -107,7 +107,7 @@ it_is_one_mail(void **state)
 	report("db", "1T1Z", held_s);
 	assert_int_equal(r.nmails, 1);
 	expect_mail("db: 70 % of its data (140G) changed after the backup of");
-	expect_mail("xendeck backup restore db --backup 1T1Z");
+	expect_mail("xendeck rewind db --to 1T1Z");
 	expect_mail("xendeck acknowledge surge db");
 
 	report("db", "1T2Z", held_s + 60); /* from another store */
@@ -127,7 +127,7 @@ it_is_one_mail(void **state)
 
 	report("db", "1T3Z", now_s() - HOUR_S);
 	assert_int_equal(r.nmails, 2);
-	expect_mail("xendeck backup restore db --backup 1T3Z");
+	expect_mail("xendeck rewind db --to 1T3Z");
 }
 
 static void
