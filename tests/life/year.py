@@ -7,10 +7,12 @@ from collections import Counter
 from pathlib import Path
 
 import cash
+import friday
 from decay import DECAYS, Decay, Told
 from truth import Violation, require
 from world import Host, Result
-from yearworld import FILE_BYTES, MIB, POOL_MIB, STEP_DAYS, Guest, Mail, Store, StoringWorld, YearWorld, chunks_of
+from yearworld import (FILE_BYTES, HOUR_S, MIB, POOL_MIB, STEP_DAYS, Guest, HourlyWorld, Mail, Store, StoringWorld,
+                       YearWorld, chunks_of)
 
 STEPS = 7  # of the clock, in a year
 FIRST_JOBS_S = 60  # by then, a new guard has begun any backup that it can
@@ -23,7 +25,11 @@ def hosts_of(seed: int) -> int:
 
 
 def world_of(seed: int) -> type[YearWorld]:
-    return StoringWorld if hosts_of(seed) == 2 and seed // 10 % 2 == 1 else YearWorld
+    if seed % 100 == 0:
+        return friday.FridayWorld
+    if hosts_of(seed) == 2 and seed // 10 % 2 == 1:
+        return StoringWorld
+    return HourlyWorld if is_healthy(seed) else YearWorld
 
 
 def is_healthy(seed: int) -> bool:
@@ -65,6 +71,9 @@ class YearWalk:
             self.audited["reports" if mail.is_report else "other mails"] += 1
             self.note(f"#   {mail.subject}", mail.body)
         return self.mails
+
+    def alarm_mails(self) -> list[Mail]:
+        return [mail for mail in self.read_mails() if not mail.is_report]
 
     @property
     def has_mail(self) -> bool:
@@ -169,6 +178,23 @@ class YearWalk:
                 raise
             self.note(f"# tolerated: {violation}")
 
+    def pass_hour(self, seconds: int) -> None:
+        """Steps the clock to there, where only an hourly backup is due. The mails stay in the box."""
+        world = self.world
+        world.stop_guard()
+        self.note(f"# hour {seconds // HOUR_S}")
+        world.set_time(seconds)
+        for guest in self.guests:
+            guest.live(world.day, self.random)
+        world.show_usage()
+        stored = {(store, guest): store.segments(guest) for store in world.backup_stores for guest in self.guests}
+        world.start_guard()
+        world.wait_until(lambda: all(store.segments(guest) != was for (store, guest), was in stored.items())
+                         and not world.has_open_job(), "guard makes no hourly backup")
+        self.note_backups(stored)
+        self.audited["hours"] += 1
+        world.show_usage()
+
     # --- The year ---
 
     def plan(self, steps: int) -> list[list[Decay]]:
@@ -187,9 +213,15 @@ class YearWalk:
         return plan
 
     def run(self, steps: int) -> None:
+        if isinstance(self.world, friday.FridayWorld):
+            friday.run(self)
+            return
         self.step(0, [])
         for news in self.plan(steps):
             self.world.stop_guard()
             self.step(self.world.day + self.random.choice(STEP_DAYS), news)
+            if isinstance(self.world, HourlyWorld):
+                self.pass_hour(self.world.clock + HOUR_S)
+                require(not self.alarm_mails(), "a routine hour has sent a mail")
         cash.cash_promise(self)
         self.world.stop_guard()

@@ -18,7 +18,7 @@ from pathlib import Path
 from truth import require, require_safe
 from world import CHUNK_BYTES, CHUNKS, HERE, PATIENCE_S, Host, World, records, write_record
 
-DAY_S = 86400
+HOUR_S, DAY_S = 3600, 86400
 MIB = 1 << 20
 # Each step of the clock makes one backup and one round due, but neither late.
 STEP_DAYS = range(52, 60)
@@ -119,6 +119,8 @@ class Store:
 
 class YearWorld(World):
     """Its one store is on the admin machine."""
+    pool_mib = POOL_MIB
+    schedule = ""  # further settings of the backup rule
 
     def __init__(self, top: str, program: str, same_group: bool, hosts: int) -> None:
         self.backup_stores: list[Store] = []
@@ -133,7 +135,7 @@ class YearWorld(World):
             shutil.copy(HERE / "bin/year", self.top / name)  # a host's own mounts may hide the sources
         (self.top / "measured").touch()
         for host in self.hosts:
-            (host.top / "pool-kb").write_text(f"{POOL_MIB * 1024}\n")
+            (host.top / "pool-kb").write_text(f"{self.pool_mib * 1024}\n")
 
     def start_borg_server(self) -> None:
         """One that has the clock, and serves the hosts too."""
@@ -168,17 +170,25 @@ class YearWorld(World):
             refresh = "10 s"; stale = "5 min";
             clusters = ( {{ name = "c"; migration = "console"; hosts = ( {hosts} ); {failover * is_pair} }} );
             {stores}
-            backups = ( {{ match = "*"; every = "{BACKUP_DAYS} d"; verify_every = "200 d"; compare_every = "200 d"; {choice} }} );
+            backups = ( {{ match = "*"; every = "{BACKUP_DAYS} d"; verify_every = "200 d"; compare_every = "200 d"; {self.schedule} {choice} }} );
             {replicas * is_pair}
             actions = ( {{ type = "mail"; to = "ops@example.net"; }} );
             alarms = {{ host_cpu = 0; host_down = "10 s"; }};
         """)
 
     def set_day(self, day: int) -> None:
-        self.day = day
-        self.set_clock(day * DAY_S)
+        self.set_time(day * DAY_S)
+
+    def set_time(self, seconds: int) -> None:
+        self.day = seconds // DAY_S
+        self.set_clock(seconds)
         for host in self.hosts:
-            (host.top / "clock").write_text(f"{(day + self.wrong_clocks.get(host, 0)) * DAY_S}\n")
+            (host.top / "clock").write_text(f"{seconds + self.wrong_clocks.get(host, 0) * DAY_S}\n")
+
+    @staticmethod
+    def seconds_until(weekday: int, hour: int) -> int:
+        """From now to that hour in UTC, at least a day ahead. Monday is 0, and 1970 began on a Thursday."""
+        return ((weekday - 3) * DAY_S + hour * HOUR_S - int(time.time()) - DAY_S) % (7 * DAY_S) + DAY_S
 
     # --- Space ---
 
@@ -186,7 +196,7 @@ class YearWorld(World):
         """What the VMs, their replicas, snapshots and backups take of its pool."""
         chunks = set().union(*map(chunks_of, host.volumes()))
         stored = sum(shutil.disk_usage(store.mount).used for store in self.backup_stores if store.host is host)
-        return 100 * (len(chunks) * CHUNK_BYTES + stored) / (POOL_MIB * MIB)
+        return 100 * (len(chunks) * CHUNK_BYTES + stored) / (self.pool_mib * MIB)
 
     def used_percent(self, host: Host) -> float:
         return self.own_percent(host) + self.foreign_percent[host]
@@ -242,6 +252,10 @@ class YearWorld(World):
     def empty_mailbox(self) -> None:
         for path in (self.top / "mail").iterdir():
             path.unlink()
+
+
+class HourlyWorld(YearWorld):
+    schedule = "hourly = true;"
 
 
 class StoringHost(Host):
