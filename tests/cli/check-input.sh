@@ -88,7 +88,8 @@ says out 20990614T
 expect 0 --demo=pair backup restore db1 --as old --backup 2099-06-07 --dry-run # that day's was pruned
 says err 'This is backup 20990604T'
 demo 0 backup restore web1 --stop --dry-run
-says err 'This is backup 2099061.T.*, [0-9]+ (h|d|min) ago'
+says err '^web1 goes back to .*, [0-9]+ (minutes|hours|days) ago \(backup 2099061.T'
+lacks err 'This is backup'
 demo 1 backup restore web1 --backup 2098-01-01 --as old
 says err 'its oldest is 2099'
 demo 1 backup delete web1 --backup yesterday -y

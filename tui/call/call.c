@@ -21,6 +21,7 @@
 #include "tui/call/commas.h"
 #include "tui/call/file_operands.h"
 #include "tui/call/form_fields.h"
+#include "tui/call/going_back.h"
 #include "tui/call/if_needed.h"
 #include "tui/call/name_operands.h"
 #include "tui/call/several_vms.h"
@@ -442,8 +443,6 @@ name_backup(struct verb_result *out, bool asks, const struct verb_call *call,
 {
 	const struct inventory_want want = verb_call_wants(call);
 	const struct manifest *x = &inventory_of(m)->manifest;
-	char date[TEXT_MAX], age[UNITS_TEXT];
-	int64_t ms;
 
 	if ((want.parts & (WANT_MANIFEST | WANT_FILES)) == 0 || x->found != 1)
 		return;
@@ -452,13 +451,7 @@ name_backup(struct verb_result *out, bool asks, const struct verb_call *call,
 	if ((!asks || (want.parts & WANT_ALL) != 0) &&
 	    (want.backup == NULL || strcmp(want.backup, x->id) == 0))
 		return;
-	ms = backup_id_ms(x->id);
-	text_date(date, ms);
-	if (ms > model_wall_ms(m))
-		verb_warn(out, "This is backup %s, from %s.", x->id, date);
-	else
-		verb_warn(out, "This is backup %s, from %s, %s ago.", x->id,
-		    date, units_text_age(age, model_wall_ms(m) - ms));
+	going_back_name_backup(out, x->id, m);
 }
 
 static int

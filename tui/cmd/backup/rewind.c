@@ -35,7 +35,8 @@ backup_option(const struct verb_call *call)
 }
 
 static int
-refuse_word(const struct timeline *t, const char *word, struct err *err)
+refuse_word(const struct timeline *t, const char *word, const struct model *m,
+    struct err *err)
 {
 	const char *gap = t->store_gap != NULL ? t->store_gap : t->host_gap;
 	struct suggest near;
@@ -45,6 +46,15 @@ refuse_word(const struct timeline *t, const char *word, struct err *err)
 		return err_set(err, ERR_FAILED,
 		    "--to: cannot find a point '%.60s' of %s: %s", word,
 		    t->name, gap);
+	/* Disks stay set aside on a host that the VM has left. */
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == t->cluster &&
+		    (gap = inventory_of(m)->host_error[h->id]) != NULL)
+			return err_set(err, ERR_FAILED,
+			    "--to: cannot find a point '%.60s' of %s. It may "
+			    "be "
+			    "on %s, which is not listed: %s",
+			    word, t->name, h->name, gap);
 	suggest_start(&near, word);
 	for (size_t i = 0; i < t->n; i++)
 		suggest_offer(&near, t->v[i].name);
@@ -144,7 +154,7 @@ choose(struct verb_result *out, const struct timeline *t,
 	if (p != NULL)
 		return p;
 	if (!read_time(&when, word, m)) {
-		refuse_word(t, word, err);
+		refuse_word(t, word, m, err);
 		return NULL;
 	}
 	c = timeline_until(t, when.last_ms, option != NULL);
