@@ -50,7 +50,11 @@ deck 0 c snapshot rollback db first --yes
 is_as first
 same /dev/alpha/deleted.db-undone.*Z..root "$tmp/was/second/root"
 drbd_is alpha root 'Secondary/Secondary UpToDate/UpToDate Connected'
-deck 0 c purge db-undone --yes
+for state in second first; do
+	deck 0 c rewind db --undo --yes
+	is_as $state
+done
+for label in db-undone db-rewound db-rewound2; do deck 0 c purge $label --yes; done
 
 round='a rollback that breaks off is taken back'
 start_db alpha
@@ -99,8 +103,14 @@ rm /dev/beta/twin-* "$tmp/beta/etc/twin.cfg"
 round='restore'
 guest_writes beta root 300
 stop_db beta
+remember beta unrestored
 deck 0 c backup restore db --yes
 is_as "$id"
+for state in unrestored "$id"; do
+	deck 0 c rewind db --undo --yes
+	is_as "$state"
+done
+deck 0 c snapshot delete db first --yes # it has come back with its disks
 deck 0 c purge --all --yes
 has_volumes alpha 'xdrbd.102 xdrbd.102.md xdrbd.103 xdrbd.103.md'
 has_volumes beta "$(volumes alpha)"

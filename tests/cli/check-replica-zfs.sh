@@ -105,4 +105,25 @@ same /dev/zvol/beta/replica.db..root "$tmp/one"
 deck 0 c snapshot delete db one --yes
 deck 0 c snapshot rollback db two --stop --yes
 same /dev/zvol/alpha/root "$tmp/two"
+
+round='a rollback keeps the present disk, and its label is free again'
+deck 0 c purge --all --yes
+deck 0 c snapshot delete db two --yes
+stop_all alpha
+for _ in 1 2; do
+	deck 0 c snapshot db again --yes
+	scribble /dev/zvol/alpha/root 16 16
+	deck 0 c replicate db --to beta
+	cp /dev/zvol/alpha/root "$tmp/present"
+	deck 0 c snapshot rollback db again --yes
+	same /dev/zvol/alpha/root "$tmp/two"
+done
+deck 0 c purge db-undone --yes
+deck 0 c replicate db --to beta
+same /dev/zvol/beta/replica.db..root "$tmp/two"
+deck 0 c rewind db --undo --yes
+same /dev/zvol/alpha/root "$tmp/present"
+deck 0 c purge --all --yes
+deck 0 c replicate db --to beta
+same /dev/zvol/beta/replica.db..root "$tmp/present"
 exit $bad

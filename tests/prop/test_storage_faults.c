@@ -30,7 +30,7 @@ extern const struct verb verb_create, verb_clone, verb_import, verb_relocate,
     verb_template_add, verb_template_delete, verb_backup_create,
     verb_backup_restore, verb_backup_test, verb_backup_keep,
     verb_backup_restore_all, verb_backup_verify, verb_backup_prune,
-    verb_backup_extract;
+    verb_backup_extract, verb_rollback, verb_rewind_undo;
 
 enum { DISK_BYTES = 64 * 1024, MIB = 1 << 20, STAMP = 32 };
 enum { STORED = 2 };        /* backups before each job; pruning keeps one */
@@ -45,6 +45,8 @@ enum content {
 	SAVED_DATA,
 	OLD_ROOT,
 	OLD_DATA,
+	PAST_ROOT,
+	PAST_DATA,
 	BASE,
 	SPARE,
 	SNAPSHOT,
@@ -73,6 +75,13 @@ static const struct file initial[] = {
 	{ "image.raw", IMAGE, 0 },
 };
 
+static const struct file past[] = {
+	{ "a/snap.old..db-root.img", SAVED_ROOT, 0 },
+	{ "a/snap.old..db-data.img", SAVED_DATA, 0 },
+	{ "a/replaced.5d06fa..db-root.img", PAST_ROOT, 0 },
+	{ "a/replaced.5d06fa..db-data.img", PAST_DATA, 0 },
+};
+
 enum trait {
 	READS_STORE = 1 << 0,
 	WRITES_STORE = 1 << 1, /* slow: most steps get only one fault */
@@ -80,6 +89,7 @@ enum trait {
 	RUNNING = 1 << 3,
 	THROWAWAY = 1 << 4, /* no guest keeps data on its volumes */
 	LOST = 1 << 5,      /* db has no definition */
+	HAS_PAST = 1 << 6, /* db has a snapshot, and disks that are set aside */
 };
 
 static const struct kind {
@@ -151,6 +161,14 @@ static const struct kind {
 	    .result = { { "a/db-root.img", SAVED_ROOT, 0 },
 		{ "a/db-data.img", SAVED_DATA, 0 } },
 	    .traits = READS_STORE },
+	{ "rollback", &verb_rollback, "db old",
+	    .result = { { "a/db-root.img", SAVED_ROOT, 0 },
+		{ "a/db-data.img", SAVED_DATA, 0 } },
+	    .traits = HAS_PAST },
+	{ "undo", &verb_rewind_undo, "db",
+	    .result = { { "a/db-root.img", PAST_ROOT, 0 },
+		{ "a/db-data.img", PAST_DATA, 0 } },
+	    .traits = HAS_PAST },
 	{ "restore as new", &verb_backup_restore, "db --as new",
 	    .result = { { "a/new-root.img", SAVED_ROOT, 0 },
 		{ "a/new-data.img", SAVED_DATA, 0 },
@@ -239,6 +257,9 @@ furnish(unsigned traits)
 		storagerig_sh(": >running");
 	for (size_t i = 0; i < sizeof initial / sizeof initial[0]; i++)
 		put_disk(initial[i].path, initial[i].content);
+	for (size_t i = 0;
+	     (traits & HAS_PAST) != 0 && i < sizeof past / sizeof past[0]; i++)
+		put_disk(past[i].path, past[i].content);
 	put_definition((traits & LOST) != 0 ? "etc/db.cfg.lost" : "etc/db.cfg",
 	    "db", 1);
 	put_definition("etc/deleted.old..old.cfg.disabled", "old", 2);
@@ -332,6 +353,11 @@ check_nothing_lost(const struct kind *k, unsigned stamps)
 	for (size_t i = 0; i < sizeof initial / sizeof initial[0]; i++)
 		EXPECT((kept & 1U << initial[i].content) != 0,
 		    "the data of %s is lost", initial[i].path);
+	for (size_t i = 0;
+	     (k->traits & HAS_PAST) != 0 && i < sizeof past / sizeof past[0];
+	     i++)
+		EXPECT((kept & 1U << past[i].content) != 0,
+		    "the data of %s is lost", past[i].path);
 	EXPECT(stamps == 0, "what a guest wrote before the repair is lost");
 	EXPECT(count("etc/*db.cfg*") > 0, "the definition of db is lost");
 }
@@ -345,7 +371,8 @@ is_whole(const struct def *d)
 		return true;
 	if (first == BASE)
 		return content_of(d->disks[1].target) == OTHER; /* swap */
-	return (first == ROOT || first == SAVED_ROOT || first == OLD_ROOT) &&
+	return (first == ROOT || first == SAVED_ROOT || first == OLD_ROOT ||
+		   first == PAST_ROOT) &&
 	    content_of(d->disks[1].target) == first + 1;
 }
 

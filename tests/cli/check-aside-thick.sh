@@ -1,0 +1,29 @@
+#!/bin/bash
+# A rollback on thick LVM keeps the present disks if they fit, and else says so.
+# shellcheck source=tests/lib/old.sh
+. "$(dirname "$0")/../lib/old.sh"
+
+group_has() { echo $(($1 << 10)) >"$tmp/alpha/free-kb"; } # MIB
+disk=/dev/alpha/web-disk
+tools_guest alpha web lvm
+deck 0 c snapshot web old --yes
+cp $disk "$tmp/old"
+scribble $disk 0 1
+cp $disk "$tmp/present"
+
+round='without space'
+group_has 20
+deck 0 c snapshot rollback web old --stop --dry-run
+says err 'ago \(snapshot old\)\. This cannot be undone: pool alpha lacks the space'
+
+round='with space'
+group_has 900
+deck 0 c snapshot rollback web old --stop --yes
+same $disk "$tmp/old"
+
+round='the undo needs none'
+group_has 0
+deck 0 c rewind web --undo --stop --yes
+same $disk "$tmp/present"
+has_guests alpha web
+exit "$bad"
