@@ -93,12 +93,13 @@ static bool
 is_own(const struct search *s, const struct volume *v,
     const struct asidename *n)
 {
+	const bool has_its_name = asidename_is_for(n, s->vm->name);
 	const struct vm *user = user_beside(v, n, s->m);
 	char path[DISK_PATH_MAX];
 	bool is_in_place =
 	    user == s->vm || has_path(s, v->host, former_path(path, v, n));
 
-	if (asidename_is_for(n, s->vm->name))
+	if (has_its_name)
 		return is_in_place || user == NULL;
 	return is_in_place && !is_of_deleted(v, n, s->m);
 }
