@@ -152,7 +152,8 @@ judge_store(struct gap *g, const struct conf_backup *rule, const char *store,
 		gap_open(g, GAP_BACKUP_MISSING, MODEL_NONE, missing->text, m);
 	if (damaged != NULL)
 		open_damage(g, damaged, m);
-	if (is_failure(tried) && !hourly_excuses(tried, m, vm, store))
+	if (is_failure(tried) &&
+	    !(is_guard_at_work(m, vm) && hourly_excuses(tried, m, vm, store)))
 		open_failure(g, rule, store, tried, m);
 	if (backupstate_is_bad(verified))
 		gap_open(g, GAP_BACKUP_DAMAGED, MODEL_NONE, verified->text, m);

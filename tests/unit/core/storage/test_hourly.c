@@ -245,6 +245,7 @@ one_missed_hour_is_no_alarm(void **state)
 	back_up("db");
 	for (int minute = 1; minute <= 10 * 60; minute++) {
 		pass(MINUTE_MS);
+		note(NOTICE_GUARD, "", "guard");
 		if (backup_due(site_vm(&s, "db"), s.model).n > 0) {
 			note(NOTICE_BACKUP_TRIED, "db", "it has failed");
 			attempts++;
@@ -256,6 +257,18 @@ one_missed_hour_is_no_alarm(void **state)
 
 	back_up("db");
 	note(NOTICE_BACKUP_TRIED, "db", "its pruning has failed");
+	assert_int_equal(gap_of_db(), GAP_BACKUP_FAILED);
+	site_free(&s);
+}
+
+static void
+without_guard_no_hour_makes_up_for_a_failure(void **state)
+{
+	(void)state;
+	build(THIN_DB RUNS RULE(""));
+	back_up("db");
+	pass(MINUTE_MS);
+	note(NOTICE_BACKUP_TRIED, "db", "it has failed");
 	assert_int_equal(gap_of_db(), GAP_BACKUP_FAILED);
 	site_free(&s);
 }
@@ -381,6 +394,7 @@ main(void)
 		cmocka_unit_test(each_vm_keeps_a_minute_of_its_own),
 		cmocka_unit_test(a_stopped_vm_has_no_hours_and_is_not_overdue),
 		cmocka_unit_test(one_missed_hour_is_no_alarm),
+		cmocka_unit_test(without_guard_no_hour_makes_up_for_a_failure),
 		cmocka_unit_test(browsing_delays_backups_but_not_for_ever),
 		cmocka_unit_test(a_short_store_falls_back_and_rarely_returns),
 		cmocka_unit_test(a_hosts_store_is_short_with_its_pool),
