@@ -37,7 +37,9 @@ take_entry(struct search *s, const char *entry)
 	const char *path =
 	    ranges_number(&bytes, ranges_number(&time_s, entry, ' '), ' ');
 
-	number = path != NULL ? segments_of_file(path) : -1;
+	if (path == NULL)
+		return false;
+	number = segments_of_file(path);
 	if (number < (int64_t)s->listed || number > (int64_t)w->n)
 		return false;
 	if (s->listed == 0)
