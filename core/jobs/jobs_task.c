@@ -12,6 +12,7 @@
 #include "core/model/asidename.h"
 #include "core/model/notice.h"
 #include "core/model/storestate.h"
+#include "core/pools/snaptime.h"
 
 /* Its steps: from first to before end, the recovery from `recovery` on. */
 struct extent {
@@ -202,7 +203,6 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 	bool takes = id == TASKSTEP_SNAPSHOT ||
 	    (id == TASKSTEP_RENAME && STEP_HAS(r->body, volume.is_new));
 	char path[TASK_VALUE] = "";
-	const char *name;
 
 	if (takes)
 		STEP_NAME(path, r->body, to);
@@ -210,11 +210,8 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 		STEP_NAME(path, r->body, volume.snapshot);
 	else if (id == TASKSTEP_REMOVE)
 		STEP_NAME(path, r->body, path);
-	if (s->result == STEP_DONE && (name = strstr(path, "/snap.")) != NULL)
-		to->put(to->arg,
-		    &(struct notice){ NOTICE_SNAPSHOT,
-			model_host(m, r->host)->cluster, name + 1, "",
-			takes ? model_wall_ms(m) + NOTICE_LASTING_MS : 0 });
+	if (s->result == STEP_DONE && str_begins(str_base_name(path), "snap."))
+		snaptime_note(to, m, r->host, path, takes);
 }
 
 /* The name of a set-aside disk has the time of the plan. Its VM may have run

@@ -9,9 +9,9 @@
 #include "core/base/natural.h"
 #include "core/base/str.h"
 #include "core/model/lost.h"
-#include "core/model/notice.h"
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
+#include "core/pools/snaptime.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/snapshot.h"
@@ -126,25 +126,23 @@ snapshot_point(struct timeline *t, const struct volume *s,
 	return p;
 }
 
-/* Only the journal knows when a snapshot was taken. */
 static void
 add_snapshot(struct timeline *t, const struct disks *d, const struct volume *s,
     const struct model *m)
 {
-	const struct notice *taken =
-	    notice_find(m, NOTICE_SNAPSHOT, t->cluster, s->name);
+	const int64_t ms = snaptime_ms(m, s);
 	struct timeline_point *p = snapshot_point(t, s, m);
 
-	if (taken != NULL && notice_at_ms(taken) > p->ms)
-		p->ms = notice_at_ms(taken);
+	if (ms > p->ms)
+		p->ms = ms;
 	if (snapaway_is(m, s))
 		p->obstacle = "on another host";
 	else if (snapshot_has_overflowed(m, s))
 		p->obstacle = "overflowed";
-	p->is_partial = d->has_others;
 	for (size_t i = 0; i < d->n; i++)
-		p->is_partial |= snapshot_find(m, d->v[i], p->name) == NULL &&
+		p->lacks_volume |= snapshot_find(m, d->v[i], p->name) == NULL &&
 		    snapaway_find(m, d->v[i], p->name) == NULL;
+	p->is_partial = p->lacks_volume || d->has_others;
 }
 
 static void
@@ -174,7 +172,8 @@ add_set_aside(struct timeline *t, const struct disks *d, const struct model *m)
 		p->ms = a->ms;
 		p->place = model_host(m, a->host)->name;
 		p->obstacle = a->is_remembered ? "unreachable" : NULL;
-		p->is_partial = a->ndisks < d->n || d->has_others;
+		p->lacks_volume = a->ndisks < d->n;
+		p->is_partial = p->lacks_volume || d->has_others;
 	}
 }
 
@@ -316,6 +315,13 @@ timeline_named(const struct timeline *t, const char *name)
 	return NULL;
 }
 
+/* Whether p would leave a disk as it is now, which the earlier point has. */
+static bool
+has_less(const struct timeline_point *p, const struct timeline_point *earlier)
+{
+	return p->lacks_volume && earlier != NULL && !earlier->lacks_volume;
+}
+
 struct timeline_choice
 timeline_until(const struct timeline *t, int64_t ms, bool only_backups)
 {
@@ -329,7 +335,7 @@ timeline_until(const struct timeline *t, int64_t ms, bool only_backups)
 			continue;
 		if (p->ms > ms)
 			c.next = p->obstacle == NULL ? p : NULL;
-		else if (p->obstacle != NULL)
+		else if (p->obstacle != NULL || has_less(p, c.point))
 			c.skipped = p;
 		else
 			c = (struct timeline_choice){ .point = p };

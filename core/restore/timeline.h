@@ -22,6 +22,7 @@ struct timeline_point {
 	/* Why the VM cannot go back to it, such as "damaged"; or NULL. */
 	const char *obstacle;
 	bool is_partial;                 /* it lacks one of the VM's disks */
+	bool lacks_volume;               /* one in a pool; never of a backup */
 	const struct aside_point *aside; /* only of that kind */
 	/* Only of a backup. The flags are as in struct backup. */
 	const struct backup *backup; /* its best copy */
@@ -64,13 +65,13 @@ timeline_named(const struct timeline *t, const char *name);
 /* What a time means. */
 struct timeline_choice {
 	const struct timeline_point *point;   /* NULL: there is none */
-	const struct timeline_point *skipped; /* a nearer, unusable one */
+	const struct timeline_point *skipped; /* nearer; unusable or partial */
 	const struct timeline_point *next; /* the first usable one after it */
 };
 
 /* Finds the last usable point up to that time, inclusive. Only its name chooses
  * a point whose time is unknown or inexact, such as the writes that a failover
- * has lost. */
+ * has lost. A point that lacks a volume is the last resort. */
 struct timeline_choice
 timeline_until(const struct timeline *t, int64_t ms, bool only_backups);
 

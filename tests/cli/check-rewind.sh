@@ -1,7 +1,6 @@
 #!/bin/bash
 # rewind: which point a word means, and what it does when it cannot see all.
 # tests/life/check-rewind.sh compares the bytes of each point.
-thin_hosts=alpha
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -49,6 +48,29 @@ says err "$second.* is damaged"
 says err "backup $first"
 rm "$verified"
 
+round='a time leaves no disk as it is now, and --full means the store'
+deck 0 c volume snapshot /dev/alpha/data one --yes
+deck 0 c rewind db --to now --dry-run
+says err 'nearer snapshot one.* is partial'
+lacks err 'stays as it is'
+deck 2 c rewind db --to yesterday --full --yes
+deck 0 c rewind db --to now --full --dry-run
+says err "backup $second"
+says err 'snapshots stay with the present disks'
+
+round='a snapshot of that name on another host has its own time'
+guest beta web
+echo "disk = [ '/dev/beta/root,raw,xvda,rw' ]" >>"$tmp/beta/etc/web.cfg"
+truncate -s 1M /dev/beta/root
+date_of() { deck 0 c rewind db --json && grep -o '"date_ms": *[0-9-]*' "$tmp/out" >"$tmp/$1"; }
+date_of before
+deck 0 c snapshot web yesterday --yes
+date_of after
+cmp -s "$tmp/before" "$tmp/after" || unsafe "db's snapshot got the time of web's"
+deck 0 c snapshot delete web yesterday --yes
+date_of after
+cmp -s "$tmp/before" "$tmp/after" || fail "db's snapshot has lost its time"
+
 round='a store that cannot be asked'
 mv "$tmp/store/c/db" "$tmp/away"
 deck 1 c rewind db
@@ -83,6 +105,14 @@ lacks out 'start db'
 deck 0 c rewind db --undo --start --yes
 deck 0 c list name=db
 says out '^db +alpha +running'
+
+round='a disk that is newer than the backup'
+truncate -s 1M /dev/alpha/more
+cp "$tmp/alpha/etc/db.cfg" "$tmp/db.cfg"
+sed -i "s|xvdb,rw'|&, '/dev/alpha/more,raw,xvdc,rw'|" "$tmp/alpha/etc/db.cfg"
+deck 0 c rewind db --to "$first" --dry-run
+says err "xvdc is not part of backup $first, and stays as it is"
+cp "$tmp/db.cfg" "$tmp/alpha/etc/db.cfg"
 
 round='a host that cannot be asked'
 without alpha

@@ -141,6 +141,7 @@ class RewindWalk:
         self.learn("set-aside", present)
 
     def rewind_to(self, point: Point, is_full: bool) -> None:
+        is_full = is_full and point["kind"] == "backup"
         self.go_back(self.states[key_of(point)], "--to", point["point"], *["--full"] * is_full)
         self.audited[f"{point['kind']} points" + " with --full" * is_full] += 1
 

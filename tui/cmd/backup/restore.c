@@ -10,6 +10,8 @@
 #include "core/model/hostbound.h"
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
+#include "core/pools/dependants.h"
+#include "core/pools/snapaway.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
 #include "core/restore/boot_files.h"
@@ -129,6 +131,58 @@ warn_how_far(struct verb_result *out, const struct vm *vm,
 	going_back_warn(out, &g, m);
 }
 
+static bool
+is_saved(const struct manifest *x, const char *vdev)
+{
+	for (size_t i = 0; i < x->ndisks; i++)
+		if (str_same(x->disks[i].vdev, vdev))
+			return true;
+	return false;
+}
+
+static bool
+has_snapshot(const struct volume *v, const struct model *m)
+{
+	for (const struct volume *s = NULL;
+	     (s = dependants_next_snapshot(m, v, s)) != NULL;)
+		if (!snapaway_is(m, s))
+			return true;
+	return false;
+}
+
+/* Names the disks that do not go back, and the fate of the others' snapshots.
+ */
+static void
+warn_of_disks(struct verb_result *out, const struct vm *vm,
+    const struct verb_call *call, const struct model *m)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+	const char *only = verb_call_option(call, "--disk");
+	uint32_t host;
+	const struct def *def = vmdisk_definition(&host, vm, m, NULL);
+	bool moves_snapshots = false;
+
+	for (size_t i = 0; def != NULL && i < def->ndisks; i++) {
+		const struct obs_disk *d = &def->disks[i];
+		const struct volume *v = vmdisk_is_own(d) && !d->readonly ?
+		    vmdisk_volume(m, host, d, NULL) :
+		    NULL;
+
+		if (v == NULL || (only != NULL && !str_same(only, d->vdev)))
+			continue;
+		if (is_saved(x, d->vdev))
+			moves_snapshots |= has_snapshot(v, m);
+		else
+			verb_warn(out,
+			    "%s is not part of backup %s, and stays as it is.",
+			    d->vdev, x->id);
+	}
+	if (moves_snapshots && !verb_call_flag(call, "--overwrite"))
+		verb_warn(out,
+		    "Its snapshots stay with the present disks: an undo "
+		    "brings them back, and a purge destroys them.");
+}
+
 static int
 plan_over(struct verb_result *out, const struct vm *vm,
     const struct revive *how, const struct verb_call *call,
@@ -144,6 +198,7 @@ plan_over(struct verb_result *out, const struct vm *vm,
 	if (!mends && check_restart(vm, call, m, err) != 0)
 		return -1;
 	warn_how_far(out, vm, call, m);
+	warn_of_disks(out, vm, call, m);
 	if (copies_keep_content(m, vm) != NULL)
 		verb_warn(out, "%s", copies_keep_content(m, vm));
 	snprintf(out->word, sizeof out->word, "%s", vm->name);

@@ -28,7 +28,7 @@ static const char *
 backup_option(const struct verb_call *call)
 {
 	for (size_t i = 0; i < call->options.n; i += 2)
-		if (globs_match("--as --disk --on --pool --store",
+		if (globs_match("--as --disk --full --on --pool --store",
 			call->options.v[i]))
 			return call->options.v[i];
 	return NULL;
@@ -105,7 +105,9 @@ explain_choice(struct verb_result *out, const struct timeline *t,
 	if (c->skipped != NULL)
 		verb_warn(out, "The nearer %s %s, from %s, is %s.",
 		    timeline_kind_name(c->skipped->kind), c->skipped->name,
-		    verb_rewind_date(date, c->skipped), c->skipped->obstacle);
+		    verb_rewind_date(date, c->skipped),
+		    c->skipped->obstacle != NULL ? c->skipped->obstacle :
+						   "partial");
 	return 0;
 }
 
@@ -471,8 +473,8 @@ const struct verb verb_rewind_to = {
 		   "later one. A running VM is shut down for the switch, and "
 		   "started again. Its present disks become a point, unless "
 		   "the question says otherwise. Its definition stays as it "
-		   "is. With --as, --disk, --on, --pool or --store, only "
-		   "backups count.",
+		   "is. With --as, --disk, --full, --on, --pool or --store, "
+		   "only backups count.",
 	.search = "ransomware revert",
 	.examples = "rewind web1 --to 2h\n"
 		    "rewind web1 --to yesterday --as web1-check --isolated\n"

@@ -7,6 +7,7 @@
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
+#include "core/pools/snaptime.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
@@ -275,12 +276,9 @@ warn_how_far(struct verb_result *out, const struct disks *d, const char *label,
 
 	for (size_t i = 0; i < d->n; i++) {
 		const struct volume *s = snapshot_find(m, d->v[i], label);
-		const struct notice *taken = s != NULL ?
-		    notice_find(m, NOTICE_SNAPSHOT, d->vm->cluster, s->name) :
-		    NULL;
 
-		if (taken != NULL && notice_at_ms(taken) > g.ms)
-			g.ms = notice_at_ms(taken);
+		if (s != NULL && snaptime_ms(m, s) > g.ms)
+			g.ms = snaptime_ms(m, s);
 		if (s != NULL && g.loss == NULL)
 			g.loss = snapshot_rollback_loss(loss, m, d->v[i], s);
 	}

@@ -7,6 +7,7 @@
 #include "core/model/notice.h"
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
+#include "core/pools/snaptime.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
@@ -110,10 +111,8 @@ put_row(struct listing *out, struct entry *e, const struct entry *end,
     const struct model *m)
 {
 	const struct host *h = model_host(m, e->snapshot->host);
-	const struct notice *taken =
-	    notice_find(m, NOTICE_SNAPSHOT, h->cluster, e->snapshot->name);
-	int64_t age_ms =
-	    taken != NULL ? notice_since_ms(m, notice_at_ms(taken)) : INT64_MAX;
+	const int64_t ms = snaptime_ms(m, e->snapshot);
+	int64_t age_ms = ms >= 0 ? notice_since_ms(m, ms) : INT64_MAX;
 	char label[DISK_PATH_MAX];
 
 	listing_row(out);

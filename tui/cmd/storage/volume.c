@@ -9,6 +9,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
 #include "core/pools/snapaway.h"
+#include "core/pools/snaptime.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 #include "core/storage/leftovers.h"
@@ -310,14 +311,12 @@ static void
 warn_how_far(struct verb_result *out, const struct target *t,
     const struct volume *snapshot)
 {
-	const struct notice *taken =
-	    notice_find(t->m, NOTICE_SNAPSHOT, t->vm->cluster, snapshot->name);
 	char label[DISK_PATH_MAX], loss[SNAPSHOT_COST];
 
 	going_back_warn(out,
 	    &(struct going_back){ t->vm->name, "snapshot",
-		pool_aside_label(label, snapshot),
-		taken != NULL ? notice_at_ms(taken) : -1, t->volume->name,
+		pool_aside_label(label, snapshot), snaptime_ms(t->m, snapshot),
+		t->volume->name,
 		snapshot_rollback_loss(loss, t->m, t->volume, snapshot) },
 	    t->m);
 }
