@@ -28,7 +28,7 @@ offers() {
 conf=share/examples/cluster.conf
 offers 'check-config checks' ch
 offers 'volume' vol
-offers 'reboot record rehearse relocate rename repair replay replica replicate report restore rewind rewind-to rewind-undo' re
+offers 'reboot record rehearse relocate rename repair replay replica replicate report restore rewind' re
 offers '--json' --demo list --js
 offers 'cs1 cs2 cs3' -c $conf info cs
 offers 'cs1 cs2 cs3 db1 erp' --config $conf info ''

@@ -15,6 +15,11 @@ back_up() { # sets id, which is then in the past
 	until_true 100 has_passed "$id" || fail 'the clock stands still'
 }
 
+expect 0 help --all
+lacks out 'rewind-|rewind --to ='
+expect 0 rewind --to --help
+says out '^usage: xendeck rewind --to POINT VM \[--as NAME\]'
+
 deck 0 c rewind db
 says err 'no point'
 deck 1 c rewind db --undo --yes

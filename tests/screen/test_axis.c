@@ -264,11 +264,11 @@ enter_offers_the_ways_back(void **state)
 	assert_true(scene_shows_at_cursor(&s, "Files"));
 	SHOWS_NOT("Undo");
 	scene_press(&s, "isolated<Enter>");
-	assert_form("rewind-to", "--to", TEN);
+	assert_form("rewind --to", "--to", TEN);
 	assert_true(verb_call_flag(&s.app.ui.form.form.call, "--isolated"));
 	leave_form();
 	scene_press(&s, "<Enter><Down><Enter>");
-	assert_form("rewind-to", "--as", "web1-copy");
+	assert_form("rewind --to", "--as", "web1-copy");
 	assert_false(verb_call_flag(&s.app.ui.form.form.call, "--isolated"));
 	leave_form();
 	scene_press(&s, "<Enter>rewind<Enter>");

@@ -10,16 +10,6 @@ choose() {
 	keys "$1" Enter
 }
 
-# Until the next poll, the VM that a job has just started looks paused.
-ask_undo() {
-	keys u
-	wait_for 'db1 goes back to'
-	shows 'Type db1 to confirm' && return
-	keys Escape
-	wait_gone 'db1 goes back to'
-	return 1
-}
-
 DEADLINE=60
 start 120 40
 run "$xendeck --demo=sandbox"
@@ -40,7 +30,8 @@ keys Right Right Right Right Right
 wait_for 'The VM had them until a restore replaced them'
 wait_for 'Name: db1-replaced'
 
-until_true ask_undo || fail 'the undo is refused'
+keys u # the rewind may still be starting db1, which is paused meanwhile
+wait_for 'Type db1 to confirm'
 keys db1 Enter
 wait_for 'Name: db1-rewound'
 

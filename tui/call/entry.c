@@ -89,6 +89,13 @@ verb_is_public(const struct verb *v)
 	return v->help != NULL && verb_in_shell(v);
 }
 
+/* Whether the command has no name of its own, as in "rewind --to". */
+static bool
+ends_with_option(const struct verb *v)
+{
+	return strstr(v->name, " --") != NULL;
+}
+
 static const struct verb *
 match(const struct verb *const *table, const char *line, size_t *length,
     bool shell)
@@ -100,6 +107,8 @@ match(const struct verb *const *table, const char *line, size_t *length,
 		const char *const *alias = (*table)->aliases;
 		size_t n = leads((*table)->name, line);
 
+		if (ends_with_option(*table))
+			continue; /* that may stand anywhere, and has a value */
 		if (n == 0 && (*table)->former != NULL)
 			n = leads((*table)->former, line);
 		while (n == 0 && alias != NULL && *alias != NULL)
@@ -164,7 +173,9 @@ verb_subcommand(const struct verb *v, const char *parent)
 {
 	size_t n = leads(parent, v->name);
 
-	return n > 0 && v->name[n] == ' ' ? v->name + n + 1 : NULL;
+	return n > 0 && v->name[n] == ' ' && !ends_with_option(v) ?
+	    v->name + n + 1 :
+	    NULL;
 }
 
 static const struct verb_option *
@@ -331,11 +342,24 @@ verb_operands(const struct verb *v)
 	return o;
 }
 
+/* What follows the name: the value of an option that ends it, which is the
+ * command's first, and the operands. Returns out. */
+static const char *
+after_name(char out[VERB_USAGE_MAX], const struct verb *v, const char *args)
+{
+	const char *value = ends_with_option(v) ? v->options->value : NULL;
+
+	snprintf(out, VERB_USAGE_MAX, "%s%s%s", value != NULL ? value : "",
+	    value != NULL ? " " : "", args);
+	return out;
+}
+
 void
 verb_describe(char *out, size_t size, const struct verb *v)
 {
-	const char *args = v->line_args != NULL ? v->line_args : v->args;
+	char args[VERB_USAGE_MAX];
 
+	after_name(args, v, v->line_args != NULL ? v->line_args : v->args);
 	snprintf(out, size, "%s%s%s: %s", v->name, args[0] != '\0' ? " " : "",
 	    args, v->help);
 }
@@ -345,8 +369,9 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 {
 	const struct verb_option *o;
 
-	snprintf(out, VERB_USAGE_MAX, "%s", v->args);
-	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
+	after_name(out, v, v->args);
+	for (size_t i = ends_with_option(v); (o = verb_option_at(v, i)) != NULL;
+	     i++) {
 		size_t n = strlen(out);
 		bool required = leads("required:", o->help) > 0;
 

@@ -1,6 +1,8 @@
 /* Prints --help, help --all and the members of a family. */
 #include "tui/cli/overview.h"
 
+#include <string.h>
+
 #include "tui/cli/family.h"
 #include "tui/cli/options.h"
 #include "tui/cli/verb.h"
@@ -62,7 +64,8 @@ overview_print_all(void)
 			printf("    %s = %s\n", *alias, (*v)->name);
 		if ((*v)->former != NULL)
 			printf("    %s = %s\n", (*v)->former, (*v)->name);
-		if ((*v)->replaces != NULL)
+		if ((*v)->replaces != NULL &&
+		    strstr((*v)->name, (*v)->with_option) == NULL)
 			printf("    %s %s = %s\n", (*v)->replaces,
 			    (*v)->with_option, (*v)->name);
 	}

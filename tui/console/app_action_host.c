@@ -78,10 +78,31 @@ app_action_host(struct app *a)
 	a->fx.probe = true;
 }
 
+/* Whether a job is starting the VM that the command would change. That VM is
+ * paused for a moment, so the command would be refused. */
+static bool
+awaits_start(const struct app *a)
+{
+	const struct verb_call *call = &a->ui.act.call;
+	const struct job *job;
+	const struct vm *vm;
+	size_t step;
+
+	if (a->jobs == NULL || call->verb == NULL || !call->verb->changes_vm ||
+	    call->args.n == 0)
+		return false;
+	vm = verb_call_find_vm(call->args.v[0], a->model, NULL);
+	if (vm == NULL || vm->state != VM_PAUSED)
+		return false;
+	job = jobs_of_vm(a->jobs, vm->cluster, &vm->uuid, vm->name, &step);
+	return job != NULL && (job->steps[step].plan.req.op == REQ_START ||
+	    job->steps[step].plan.req.op == REQ_RELEASE);
+}
+
 bool
 app_action_follow(struct app *a)
 {
-	if (a->ui.act.stage != ACT_ASKING || a->probing > 0)
+	if (a->ui.act.stage != ACT_ASKING || a->probing > 0 || awaits_start(a))
 		return false;
 	app_action_ask(a);
 	return true;

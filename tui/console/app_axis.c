@@ -33,13 +33,14 @@ static const struct {
 } ways[WAYS] = {
 	[WAY_FILES] = { "Files", "browse them, and copy some out", "backup ls",
 	    'f' },
-	[WAY_COPY] = { "Copy", "make a new VM of this point", "rewind-to", 0 },
+	[WAY_COPY] = { "Copy", "make a new VM of this point", "rewind --to",
+	    0 },
 	[WAY_ISOLATED] = { "Isolated copy",
-	    "start such a copy, cut off from the network", "rewind-to", 0 },
+	    "start such a copy, cut off from the network", "rewind --to", 0 },
 	[WAY_REWIND] = { "Rewind", "take the VM back to this point",
-	    "rewind-to", 0 },
+	    "rewind --to", 0 },
 	[WAY_UNDO] = { "Undo", "return to the disks that were set aside last",
-	    "rewind-undo", 'u' },
+	    "rewind --undo", 'u' },
 	[WAY_RESTORE] = { "Restore", "bring the VM back from this backup",
 	    "backup restore", 'r' },
 };

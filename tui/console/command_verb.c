@@ -260,6 +260,9 @@ command_verb(struct app *a, const char *line)
 	size_t n;
 	const struct verb *v = verb_match(a->verbs, line, &n);
 
+	if (v != NULL && strcmp(line, v->name) == 0)
+		n = strlen(
+		    line); /* also "rewind --to", which lacks its value */
 	return v != NULL &&
 	    command_call(a, v, line + n + strspn(line + n, " "));
 }

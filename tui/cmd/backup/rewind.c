@@ -448,7 +448,7 @@ static const struct verb_field to_fields[] = {
 	}
 
 const struct verb verb_rewind_to = {
-	.name = "rewind-to",
+	.name = "rewind --to",
 	.replaces = "rewind",
 	.with_option = "--to",
 	.group = GROUP_BACKUP,
@@ -478,7 +478,7 @@ const struct verb verb_rewind_to = {
 	.search = "ransomware revert",
 	.examples = "rewind web1 --to 2h\n"
 		    "rewind web1 --to yesterday --as web1-check --isolated\n"
-		    "rewind-to web1 --to 2d --full",
+		    "rewind web1 --to 2d --full",
 	.plan = plan_to,
 	.changes_vm = true,
 	.wants = WANT_POOLS | WANT_MANIFEST,
@@ -495,20 +495,20 @@ static const struct verb_field undo_fields[] = {
 };
 
 const struct verb verb_rewind_undo = {
-	.name = "rewind-undo",
+	.name = "rewind --undo",
 	.replaces = "rewind",
 	.with_option = "--undo",
 	.group = GROUP_BACKUP,
 	.args = "VM",
-	.options =
-	    OPTIONS({ "--undo", NULL, NULL, "rewind --undo is this command" },
-		OPTION_CLUSTER, OPTION_START, OPTION_HOST_DOWN, OPTION_ANYWAY),
+	.options = OPTIONS({ "--undo", NULL, NULL,
+			       "return to the disks that were set aside last" },
+	    OPTION_CLUSTER, OPTION_START, OPTION_HOST_DOWN, OPTION_ANYWAY),
 	.help = "undo a VM's last rewind, restore or rollback",
 	.details = "The VM returns to the disks that were set aside last, and "
 		   "its present ones are set aside in turn. So a second undo "
 		   "takes the first one back.",
 	.examples = "rewind web1 --undo\n"
-		    "rewind-undo web1 --start",
+		    "rewind web1 --undo --start",
 	.plan = plan_undo,
 	.changes_vm = true,
 	.wants = WANT_POOLS,

@@ -145,8 +145,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const char *const on_screen[] = { "date", "age", "kind",
 		"changed", "marks", "point", NULL };
 	static const struct listing_key keys[] = {
-		{ 'r', "Rewind", "rewind-to" },
-		{ 'u', "Undo", "rewind-undo" },
+		{ 'r', "Rewind", "rewind --to" },
+		{ 'u', "Undo", "rewind --undo" },
 		{ 'f', "Files", "backup ls" },
 		{ .key = 0 },
 	};
@@ -162,7 +162,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	out->on_screen = on_screen;
 	out->shown = 7;
 	out->keys = keys;
-	out->opens = "rewind-to";
+	out->opens = "rewind --to";
 	for (size_t i = 0; i < t.n; i++)
 		put_row(out, &t, &t.v[i], m);
 	if (t.store_gap != NULL || t.host_gap != NULL)
