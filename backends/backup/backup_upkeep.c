@@ -333,7 +333,7 @@ backups_step_prune(struct taskrun *t, struct err *err)
 		    repository_subject(t));
 		return 0;
 	}
-	if (repository_open(&r, t, false, err) != 0 ||
+	if (preempt_open_upkeep(&r, t, err) != 0 ||
 	    repository_refresh(&r, err) != 0 ||
 	    choose_pruned(&ids, &r, err) != 0)
 		goto out;
@@ -363,7 +363,7 @@ backups_step_forget(struct taskrun *t, struct err *err)
 	struct repository r;
 	int rc = -1;
 
-	if (repository_open(&r, t, false, err) == 0 &&
+	if (preempt_open_upkeep(&r, t, err) == 0 &&
 	    repository_refresh(&r, err) == 0)
 		rc = delete_backups(&r, &ids, err);
 	if (rc == 0)
@@ -462,7 +462,7 @@ backups_step_key(struct taskrun *t, struct err *err)
 {
 	const char *file = t->args.file;
 	struct repository r;
-	int rc = repository_open(&r, t, false, err);
+	int rc = preempt_open_upkeep(&r, t, err);
 
 	if (rc == 0)
 		rc = export_key(&r, file, err);

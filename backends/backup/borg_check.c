@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backends/backup/preempt.h"
+
 #define CHECK_OF(location, ...)                                                \
 	TOOL_ARGV("check", "--info", "--show-rc", "--lock-wait=30", location,  \
 	    __VA_ARGS__)
@@ -188,7 +190,7 @@ backups_step_repair(struct taskrun *t, struct err *err)
 	struct repository r;
 	int rc = -1;
 
-	if (repository_open(&r, t, false, err) == 0 &&
+	if (preempt_open_upkeep(&r, t, err) == 0 &&
 	    (repository_refresh_fully(&r, err) == 0 ||
 		r.fault == BORG_DAMAGED || r.fault == BORG_UNREADABLE))
 		rc = repair(&r, err);

@@ -1,6 +1,6 @@
 /* Lets restores and backups preempt background work on a repository, and
- * restores a scheduled backup too. Each side raises a flag, and then looks at
- * the other's. A flag is a read lock on one byte of the repository's cache
+ * an operator a scheduled backup too. Each side raises a flag, and then looks
+ * at the other's. A flag is a read lock on one byte of the repository's cache
  * directory, so it ends with its process. */
 #define _GNU_SOURCE
 #include "backends/backup/preempt.h"
@@ -17,7 +17,7 @@ enum flag {
 	FLAG_BACKGROUND, /* such work has it */
 	FLAG_BACKUP,     /* one wants to begin */
 	FLAG_VERIFYING,
-	FLAG_READER,    /* somebody waits for data from it */
+	FLAG_READER,    /* somebody goes ahead of a scheduled backup */
 	FLAG_SCHEDULED, /* a step of a scheduled backup runs */
 };
 
@@ -136,7 +136,8 @@ int
 preempt_begin_backup(struct repository *r, struct taskrun *t, struct err *err)
 {
 	const struct claim c = { .is_urgent = !t->args.backup.can_wait,
-		.begins_backup = true };
+		.begins_backup = true,
+		.is_reader = !t->args.backup.can_wait };
 
 	return open_first(r, t, c, false, err);
 }
@@ -145,7 +146,29 @@ int
 preempt_continue_backup(struct repository *r, struct taskrun *t,
     struct err *err)
 {
-	return open_first(r, t, (struct claim){ .is_urgent = true }, true, err);
+	const struct claim c = { .is_urgent = true,
+		.is_reader = !t->args.backup.can_wait };
+
+	return open_first(r, t, c, true, err);
+}
+
+int
+preempt_open_upkeep(struct repository *r, struct taskrun *t, struct err *err)
+{
+	int fd, rc;
+
+	if (t->args.backup.can_wait)
+		return repository_open(r, t, false, err);
+	if (repository_select_own(r, t, err) != 0)
+		return -1;
+	fd = open(r->cache, O_RDONLY | O_CLOEXEC);
+	set_flag(fd, FLAG_READER, true);
+	await_flag(fd, FLAG_SCHEDULED, CLAIM_MS);
+	rc = repository_lock(r, false, err);
+	if (rc == 0)
+		set_flag(r->lock, FLAG_READER, true);
+	spawn_close_fd(&fd);
+	return rc;
 }
 
 bool
@@ -291,15 +314,24 @@ static int
 report_yield(struct taskrun *t, enum taskstep_id id, struct err *err)
 {
 	if (id == TASKSTEP_PRUNE) {
-		printf("the backups of %s are being read, so a later backup "
+		printf("the backups of %s are in use, so a later backup "
 		       "prunes them\n",
 		    repository_subject(t));
 		return 0;
 	}
 	puts(PROGRESS_VERDICT " " BACKUPSTATE_YIELDED);
 	return err_set(err, ERR_FAILED,
-	    "somebody is reading the backups of %s, so this one comes later",
+	    "somebody is using the backups of %s, so this one comes later",
 	    repository_subject(t));
+}
+
+/* Only those that use the repository. The others must thaw the VM and remove
+ * its snapshots, all the more after an interruption. */
+static bool
+may_yield(enum taskstep_id id)
+{
+	return id == TASKSTEP_OPEN || id == TASKSTEP_STORE ||
+	    id == TASKSTEP_COMMIT || id == TASKSTEP_PRUNE;
 }
 
 /* A commit is short, and all of its backup depends on it. So once it has begun,
@@ -314,7 +346,7 @@ preempt_run_step(enum taskstep_id id, taskrun_step *step, struct taskrun *t,
 	int rc = -1;
 
 	/* The step itself reports what is wrong with its repository. */
-	if (!t->args.backup.can_wait || id == TASKSTEP_CHECK_STORES ||
+	if (!t->args.backup.can_wait || !may_yield(id) ||
 	    open_mark(&s.mark, &r, t, &ignored) != 0)
 		return step(t, err);
 	set_flag(s.mark, FLAG_SCHEDULED, true);

@@ -5,8 +5,8 @@
 #include "core/commands/taskstep.h"
 
 /* Restores and backups preempt the background work on a repository: a
- * verification or a restore test, which resumes afterwards. Whoever reads
- * backups also preempts a scheduled backup, which guard repeats. */
+ * verification or a restore test, which resumes afterwards. An operator's
+ * job also preempts a scheduled backup, which guard repeats. */
 
 /* Waits until background work and scheduled backups have left the repository.
  * They stay away until the caller closes the returned descriptor, which may be
@@ -21,6 +21,10 @@ preempt_begin_backup(struct repository *r, struct taskrun *t, struct err *err);
 /* The same for its later steps, which wait for the lock of any other job. */
 int preempt_continue_backup(struct repository *r, struct taskrun *t,
     struct err *err);
+/* As repository_open, for any other job. It preempts only a scheduled backup,
+ * unless it is part of one. */
+int
+preempt_open_upkeep(struct repository *r, struct taskrun *t, struct err *err);
 
 /* As repository_open, for background work. In any case, close *mark after the
  * repository. */
@@ -43,7 +47,7 @@ bool preempt_is_backup_due(int mark);
 int preempt_yield(int mark, struct repository *r, struct err *err);
 
 /* Runs any step. One that has the argument can_wait belongs to a scheduled
- * backup, and ends when somebody wants to read its repository. */
+ * backup, and ends when an operator needs its repository. */
 int preempt_run_step(enum taskstep_id id, taskrun_step *step, struct taskrun *t,
     struct err *err);
 

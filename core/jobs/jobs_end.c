@@ -11,7 +11,9 @@
 #include "core/jobs/jobs_priv.h"
 #include "core/jobs/purpose.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/commands/task.h"
+#include "core/model/backupstate.h"
 
 /* --- Steps ------------------------------------------------------------------ */
 
@@ -179,6 +181,15 @@ jobs_turn_ending(struct jobs_at *a, const struct jobs_turn *t)
 
 /* --- Jobs ------------------------------------------------------------------- */
 
+/* Guard repeats its own backup that has yielded, so that is no failure. */
+static bool
+was_interrupted(const struct jobs_node *n, size_t i)
+{
+	return (n->job->cancelling && n->runs[i].cancelled) ||
+	    (purpose_of(n->job) == REQUEST_FOR_BACKUPS &&
+	    str_same(n->job->steps[i].verdict, BACKUPSTATE_YIELDED));
+}
+
 static enum job_state
 state_of(struct jobs *j, struct jobs_node *n)
 {
@@ -192,7 +203,7 @@ state_of(struct jobs *j, struct jobs_node *n)
 		if (!step_counts(s))
 			continue;
 		failed = failed || (s->state == STEP_FAILED &&
-		    !(n->job->cancelling && n->runs[i].cancelled));
+		    !was_interrupted(n, i));
 		broken = broken || s->state == STEP_FAILED;
 		unknown = unknown || s->state == STEP_UNKNOWN;
 		skipped = skipped || s->state == STEP_SKIPPED;

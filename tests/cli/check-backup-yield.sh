@@ -10,7 +10,7 @@ install -D /dev/fd/0 "$tmp/bin/borg" <<END
 if [[ -e $tmp/stall && \$* = *\$(<$tmp/stall)* ]]; then
 	set -- with-lock $tmp/store/c/db sh -c 'rm $tmp/stall; exec sleep 600'
 fi
-if [[ -e $tmp/hold && \$* = *.xvdb* ]]; then # this one goes on later
+if [[ -e $tmp/hold && \$* = *\$(<$tmp/hold)* ]]; then # this one goes on later
 	mv $tmp/hold $tmp/held
 	while [ -e $tmp/held ]; do sleep 0.1; done
 fi
@@ -45,11 +45,11 @@ has_ended() { # TITLE STATE, since guard's start
 	jobs_so_far | tail -n +$((earlier + 1)) >"$tmp/jobs"
 	grep -qE "\"title\": \"$1\", \"operator\": \"[^\"]*\", \"state\": \"$2\"" "$tmp/jobs"
 }
-await_job() { pause=0.5 until_true ${patience:-120} has_ended "$@" || fail "\"$1\" has not ended as $2"; }
+await_job() { pause=0.5 until_true "${patience:-120}" has_ended "$@" || fail "\"$1\" has not ended as $2"; }
 stall_guard() { # WORD
 	echo "$1" >"$tmp/stall"
 	start_guard
-	until_true ${patience:-120} test ! -e "$tmp/stall" || fail "guard ran no borg $1: $(<"$tmp/guard")"
+	until_true "${patience:-120}" test ! -e "$tmp/stall" || fail "guard ran no borg $1: $(<"$tmp/guard")"
 }
 has_no_alarm() {
 	deck 0 c protection db
@@ -65,10 +65,17 @@ round='a restore interrupts an hourly backup'
 scribble /dev/alpha/root 0 2
 age_backups 2
 stall_guard .xvda
-deck 0 c backup restore db --as rescue --yes
+echo 'extract*.manifest' >"$tmp/hold" # the reader outlasts the backup's cleanup
+begin -c "$tmp/c.conf" backup restore db --as rescue --yes
+await_job 'hourly backups' '(failed|cancelled)'
+has_ended 'hourly backups' cancelled || fail 'the history calls it a failure'
+says guard 'somebody is using the backups of db'
+! grep -q 'could not unpause' "$tmp/guard" || unsafe 'the VM may be left frozen'
+[[ $(volumes alpha) != *xdtmp* ]] || fail 'its snapshots are left'
+until_true "${patience:-120}" test -e "$tmp/held" || fail 'no restore'
+rm "$tmp/held"
+ends 0
 same /dev/alpha/rescue-xvda "$tmp/good"
-await_job 'hourly backups' failed
-says guard 'somebody is reading the backups of db'
 stop_guard
 age_backups 1
 has_no_alarm
@@ -80,7 +87,7 @@ stop_guard
 lacks guard backup
 says jobs 'read the changed 1M of xvda'
 deck 0 c history --json
-[ "$(grep -c '"title": "hourly backups"' "$tmp/out")" = 1 ] || fail 'it lists more than the failure'
+[ "$(grep -c '"title": "hourly backups"' "$tmp/out")" = 1 ] || fail 'it lists more than the interruption'
 deck 0 c backup extract db --disk xvda --to "$tmp/image"
 same "$tmp/image" /dev/alpha/root
 cp /dev/alpha/root "$tmp/good"
@@ -112,21 +119,33 @@ for command in 'reboot db' 'snapshot rollback db before --stop' 'stop db'; do
 	round="$command meets a backup"
 	age_backups 1
 	scribble /dev/alpha/root $((blocks += 300)) 2
-	: >"$tmp/hold"
+	echo .xvdb >"$tmp/hold"
 	start_guard
-	until_true ${patience:-120} test -e "$tmp/held" || fail 'no backup'
+	until_true "${patience:-120}" test -e "$tmp/held" || fail 'no backup'
 	# shellcheck disable=SC2086 # its words
 	deck 0 c $command --yes
 	rm "$tmp/held"
-	await_job 'scheduled backups' failed
+	await_job 'scheduled backups' cancelled
 	says guard 'restarted or moved'
 	stop_guard
 	deck 0 c protection db
 	lacks out failed
 done
 
-round='a reader ends a pruning'
 deck 0 c start db --yes
+for command in create 'prune --yes'; do
+	round="backup $command goes ahead"
+	age_backups 1
+	scribble /dev/alpha/root $((blocks += 300)) 2
+	stall_guard .xvda
+	# shellcheck disable=SC2086 # its words
+	deck 0 c backup $command db
+	await_job 'scheduled backups' cancelled
+	stop_guard
+	has_no_alarm
+done
+
+round='a reader ends a pruning'
 deck 0 c backup create db
 deck 0 c backup extract db --disk xvda --to "$tmp/resumed"
 same "$tmp/resumed" /dev/alpha/root
