@@ -179,15 +179,13 @@ backup_surge_report(const struct repository *r)
 {
 	const struct surge_record newest = newest_record(r);
 	const struct surge_point *v;
-	time_t held_s = newest.held_s;
-	char id[32], size[UNITS_TEXT];
+	const int64_t held_s = newest.held_s;
+	char id[SURGE_ID], size[UNITS_TEXT];
 	int64_t kb = 0, percent = 0;
-	struct tm tm = { 0 };
 
 	if (held_s == 0)
 		return "";
-	gmtime_r(&held_s, &tm);
-	strftime(id, sizeof id, "%Y%m%dT%H%M%SZ", &tm);
+	surge_id(id, held_s);
 	v = points_of(r);
 	for (size_t i = 0; percent == 0 && i < r->nbackups; i++) {
 		if (v[i].at_s <= held_s)
@@ -198,8 +196,11 @@ backup_surge_report(const struct repository *r)
 			percent = 100 * kb / v[i].r.data_kb;
 		}
 	}
-	printf(PROGRESS_SURGE " %s %" PRId64 " %" PRId64 " %" PRId64 "\n", id,
-	    newest.held_s, percent > 0 ? kb : 0, percent);
+	printf(PROGRESS_SURGE " %s %" PRId64 " %" PRId64 " %" PRId64, id,
+	    held_s, percent > 0 ? kb : 0, percent);
+	if (newest.nfurther > 0)
+		printf(" %" PRId64, newest.further_s[newest.nfurther - 1]);
+	puts("");
 	return taskrun_text(r->t,
 	    "; %s changed after backup %s, which is kept until: xendeck "
 	    "acknowledge surge %s",
@@ -215,14 +216,17 @@ backup_surge_held(const struct repository *r)
 {
 	const struct backup_args *a = &r->t->args.backup;
 	bool *held = arena_array(&r->t->mem, r->nbackups + 1, sizeof *held);
-	int64_t own_s = newest_record(r).held_s;
+	const struct surge_record own = newest_record(r);
 	const struct surge_point *v;
 
-	if (own_s == 0 && a->held_s == 0)
+	if (own.held_s == 0 && a->held_s == 0)
 		return held;
 	v = points_of(r);
-	if (!surge_is_acked(own_s, a->acked_s, time(NULL)))
-		surge_mark(held, v, r->nbackups, own_s);
+	if (!surge_is_acked(own.held_s, a->acked_s, time(NULL)))
+		surge_mark(held, v, r->nbackups, own.held_s);
+	for (size_t i = 0; i < own.nfurther; i++)
+		if (!surge_is_acked(own.further_s[i], a->acked_s, time(NULL)))
+			surge_mark(held, v, r->nbackups, own.further_s[i]);
 	surge_mark(held, v, r->nbackups, a->held_s);
 	return held;
 }

@@ -28,6 +28,23 @@ describe(char out[NOTICE_TEXT], const struct surgestate *s,
 	return out;
 }
 
+static void
+note(struct alarms *a, const struct vm *vm, const struct surgestate *s,
+    const struct model *m)
+{
+	uint32_t host = vm->host < model_nhosts(m) ? vm->host : vm->def_host;
+	char why[NOTICE_TEXT];
+
+	if (host < model_nhosts(m))
+		alarms_note(a,
+		    &(struct finding){ ALARM_SURGE, TRUTH_YES, NOTE_WARNING,
+			model_host(m, host), vm, describe(why, s, m),
+			.item = s->id, .since = a->now, .value = -1,
+			.limit = -1, .is_urgent = true, .unrelated = true,
+			.seen_ms = s->seen_ms });
+}
+
+/* An upgrade that nobody has acknowledged must not hide a later attack. */
 void
 alarms_judge_surges(struct alarms *a, const struct model *m)
 {
@@ -37,21 +54,17 @@ alarms_judge_surges(struct alarms *a, const struct model *m)
 	     (n = notice_next(m, NOTICE_SURGE, n)) != NULL;) {
 		const struct vm *vm =
 		    model_find_vm(m, n->cluster, &any, n->name);
-		char why[NOTICE_TEXT];
 		struct surgestate s;
-		uint32_t host;
 
 		if (vm == NULL || !surgestate_of(&s, m, n->cluster, n->name))
 			continue;
-		host = vm->host < model_nhosts(m) ? vm->host : vm->def_host;
-		if (host < model_nhosts(m))
-			alarms_note(a,
-			    &(struct finding){ ALARM_SURGE, TRUTH_YES,
-				NOTE_WARNING, model_host(m, host), vm,
-				describe(why, &s, m), .item = s.id,
-				.since = a->now, .value = -1, .limit = -1,
-				.is_urgent = true, .unrelated = true,
-				.seen_ms = s.seen_ms });
+		note(a, vm, &s, m);
+		if (s.further_s == 0)
+			continue;
+		s = (struct surgestate){ .held_s = s.further_s,
+			.seen_ms = s.seen_ms };
+		surge_id(s.id, s.held_s);
+		note(a, vm, &s, m);
 	}
 }
 
@@ -64,7 +77,7 @@ alarm_surge_remedy(const struct alarm *x, const struct vm *vm,
 	struct surgestate s;
 	bool is_back = n != NULL &&
 	    surgestate_of(&s, m, vm->cluster, vm->name) &&
-	    notice_at_ms(n) > s.held_s * 1000;
+	    notice_at_ms(n) > surgestate_latest_s(&s) * 1000;
 
 	return (struct remedy){ is_back ? REMEDY_ACCEPT_SURGE : REMEDY_REWIND,
 		vm, .item = x->item };

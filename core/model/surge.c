@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "core/base/str.h"
 
@@ -17,6 +18,7 @@ enum {
 	LEAST_KB = 64 << 10, /* but at least this */
 	DATA_PART = 5,       /* a surge is at least a fifth of the data */
 	TRACE_PART = 100,    /* and its beginning a hundredth */
+	STEADY_PART = 25,    /* one that lasts, in each backup */
 	TIMES_USUAL = 10,
 	TIMES_BUSY = 3,  /* for a VM that changes much anyway, or after a gap */
 	USUAL_LEAST = 2, /* figures that make a usual */
@@ -53,6 +55,20 @@ add_burst(struct surge_record *r, struct surge_burst b)
 	r->bursts[r->nbursts++] = b;
 }
 
+/* The first point always stays. Of the further ones, the oldest gives way. */
+static void
+add_hold(struct surge_record *r, int64_t at_s)
+{
+	if (r->held_s == 0) {
+		r->held_s = at_s;
+		return;
+	}
+	if (r->nfurther == SURGE_FURTHER)
+		memmove(r->further_s, r->further_s + 1,
+		    --r->nfurther * sizeof at_s);
+	r->further_s[r->nfurther++] = at_s;
+}
+
 void
 surge_read(struct surge_record *r, const char *text)
 {
@@ -70,7 +86,7 @@ surge_read(struct surge_record *r, const char *text)
 		} else if (read_item(v, 0, text, "explained")) {
 			r->kind = SURGE_EXPLAINED;
 		} else if (read_item(v, 1, text, "held")) {
-			r->held_s = v[0];
+			add_hold(r, v[0]);
 		} else if (read_item(v, 2, text, "burst")) {
 			add_burst(r, (struct surge_burst){ v[0], v[1] });
 		}
@@ -90,9 +106,22 @@ surge_put(struct buf *out, const struct surge_record *r)
 		buf_puts(out, r->kind == SURGE_FOUND ? ",surge" : ",explained");
 	if (r->held_s != 0)
 		buf_printf(out, ",held:%" PRId64, r->held_s);
+	for (size_t i = 0; i < r->nfurther; i++)
+		buf_printf(out, ",held:%" PRId64, r->further_s[i]);
 	for (size_t i = 0; i < r->nbursts; i++)
 		buf_printf(out, ",burst:%" PRId64 ":%" PRId64,
 		    r->bursts[i].at_s, r->bursts[i].kb);
+}
+
+const char *
+surge_id(char out[SURGE_ID], int64_t at_s)
+{
+	const time_t when = at_s;
+	struct tm tm = { 0 };
+
+	gmtime_r(&when, &tm);
+	strftime(out, SURGE_ID, "%Y%m%dT%H%M%SZ", &tm);
+	return out;
 }
 
 /* --- What is usual --- */
@@ -169,19 +198,40 @@ is_large(int64_t kb, int64_t data_kb)
 	    kb >= most(LEAST_KB, least(LARGE_KB, data_kb / 2));
 }
 
+/* The sum of those changes, if each may be part of one surge; else 0. It has
+ * filled the whole span of all but the outer two. */
+static int64_t
+run_kb(const struct surge_point *v, size_t first, size_t last)
+{
+	int64_t kb = 0;
+
+	for (size_t i = first; i <= last; i++) {
+		if (!is_raised(v, i, first) ||
+		    (i > first && i < last &&
+			change_kb(v, i) < v[i].r.data_kb / STEADY_PART))
+			return 0;
+		kb += change_kb(v, i);
+	}
+	return kb;
+}
+
 /* Returns the size of the surge that ends with v[last], or 0. It may have begun
- * one backup earlier; *first is where. */
+ * one backup or up to a day earlier; *first is where. A long one must be
+ * larger, since a day of work adds up too. */
 static int64_t
 find_surge(size_t *first, const struct surge_point *v, size_t last)
 {
-	int64_t kb = change_kb(v, last);
+	const int64_t data_kb = v[last].r.data_kb;
+	int64_t kb, recent_kb;
 
-	*first = last;
-	if (last > 1 && is_raised(v, last - 1, last - 1))
-		kb += change_kb(v, --*first);
-	if (!is_raised(v, last, *first) || !is_large(kb, v[last].r.data_kb))
-		return 0;
-	return kb;
+	*first = last > 1 ? last - 1 : last;
+	while (*first > 1 && v[last].at_s - v[*first - 1].at_s < DAY_S)
+		--*first;
+	while ((kb = run_kb(v, *first, last)) == 0 && *first < last)
+		++*first;
+	recent_kb =
+	    *first < last ? change_kb(v, last - 1) + change_kb(v, last) : kb;
+	return is_large(kb >= data_kb / 2 ? kb : recent_kb, data_kb) ? kb : 0;
 }
 
 /* --- What is known of earlier surges --- */
@@ -221,6 +271,10 @@ inherit(struct surge_point *p, const struct surge_point *before,
 	if (was->held_s != 0 &&
 	    !surge_is_acked(was->held_s, news.acked_s, p->at_s))
 		p->r.held_s = was->held_s;
+	for (size_t i = 0; i < was->nfurther; i++)
+		if (was->further_s[i] != p->r.held_s &&
+		    !surge_is_acked(was->further_s[i], news.acked_s, p->at_s))
+			add_hold(&p->r, was->further_s[i]);
 	if (news.reverted_s >= before->at_s && news.reverted_s <= p->at_s) {
 		p->r.kind = SURGE_EXPLAINED;
 		return;
@@ -235,6 +289,7 @@ surge_judge(struct surge_point *v, size_t n, struct surge_news news)
 {
 	struct surge_point *p = &v[n - 1];
 	struct surge_burst burst = { p->at_s, 0 };
+	bool is_new;
 	size_t good;
 
 	p->r.held_s = news.held_s;
@@ -243,16 +298,18 @@ surge_judge(struct surge_point *v, size_t n, struct surge_news news)
 	inherit(p, p - 1, news);
 	if ((burst.kb = find_surge(&good, v, n - 1)) == 0)
 		return;
-	p->r.kind = p->r.held_s == 0 && recurs(&p->r, burst) ? SURGE_EXPLAINED :
-							       SURGE_FOUND;
+	is_new = !recurs(&p->r, burst);
+	p->r.kind = is_new || p->r.held_s != 0 ? SURGE_FOUND : SURGE_EXPLAINED;
 	add_burst(&p->r, burst);
 	for (good--; good > 0 && v[good].is_damaged;)
 		good--;
-	/* Another store may have shown this surge, with more frequent backups.
-	 */
-	if (p->r.kind == SURGE_FOUND && p->r.held_s == 0 &&
-	    !surge_is_acked(v[good].at_s, news.acked_s, p->at_s))
-		p->r.held_s = v[good].at_s;
+	/* The held surge may only go on. Or another store has shown this one,
+	 * with more frequent backups. */
+	if (p->r.held_s != 0 &&
+	    (v[good].r.kind == SURGE_FOUND || v[good].at_s <= p->r.held_s))
+		return;
+	if (is_new && !surge_is_acked(v[good].at_s, news.acked_s, p->at_s))
+		add_hold(&p->r, v[good].at_s);
 }
 
 /* After the clock was set back, later backups have earlier times too. */

@@ -13,10 +13,10 @@
 enum surge_kind {
 	SURGE_NONE,
 	SURGE_FOUND,
-	SURGE_EXPLAINED, /* by a rewind, a failover, or a job that recurs */
+	SURGE_EXPLAINED, /* by a rewind, or a job that recurs */
 };
 
-enum { SURGE_BURSTS = 8 };
+enum { SURGE_BURSTS = 8, SURGE_FURTHER = 4, SURGE_ID = 24 };
 
 /* What a backup says of itself. A zeroed one is that of an earlier release. */
 struct surge_record {
@@ -26,6 +26,8 @@ struct surge_record {
 	enum surge_kind kind;
 	/* Each backup inherits the rest, since pruning deletes the others. */
 	int64_t held_s; /* the last good point before a surge; 0: none */
+	int64_t further_s[SURGE_FURTHER]; /* and before the latest since then */
+	size_t nfurther;
 	struct surge_burst {
 		int64_t at_s, kb;
 	} bursts[SURGE_BURSTS]; /* the surges of the last week, oldest first */
@@ -43,12 +45,15 @@ struct surge_point {
 struct surge_news {
 	int64_t held_s;  /* the last good point of its alarm */
 	int64_t acked_s; /* the surges after earlier points are acknowledged */
-	int64_t reverted_s; /* its last rewind, restore, rollback or failover */
+	int64_t reverted_s; /* its last rewind, restore or rollback */
 };
 
 /* The text is one word. Reading ends at a blank, and skips unknown items. */
 void surge_read(struct surge_record *r, const char *text);
 void surge_put(struct buf *out, const struct surge_record *r);
+
+/* Returns out: the ID of the backup that began then. */
+const char *surge_id(char out[SURGE_ID], int64_t at_s);
 
 /* Completes the record of a new backup, v[n - 1], which has only its figures.
  * The others are the earlier ones, oldest first. */

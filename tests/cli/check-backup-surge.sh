@@ -108,4 +108,12 @@ says out "a surge of .* changed after backup $good"
 back_up --store far
 prune_spares "$good"
 prune_spares "$far" far
+
+round='a further surge holds its point too'
+for _ in 1 2 3; do back_up --store main; done
+further=$id
+scribble /dev/alpha/root 256 17000
+back_up --store main
+prune_spares "$further"
+prune_spares "$good"
 exit $bad

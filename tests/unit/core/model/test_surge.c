@@ -13,11 +13,12 @@ enum { MIB = 1024, HOUR_S = 3600, START_S = 1800000000, POINTS = 64 };
  *	?      one whose change is unknown
  *	20!    it must be a surge, and no other may be
  *	20*    the last backup must hold this one, and no other
+ *	20+    it must also hold this one, from before a further surge
  *	20#    it is damaged
  *	72h    the next one comes that much later instead
  *	500g   the disks grow
  *	ack    the surges so far are acknowledged
- *	back   the VM is rewound, or fails over */
+ *	back   the VM is rewound */
 static const struct story {
 	const char *name;
 	int64_t data_mib;
@@ -48,10 +49,26 @@ static const struct story {
 	{ "only one backup after it", 200000, "? 90 200 back 9000* 140000!" },
 	{ "spread over two", 200000, "? 90 200 150* 25000 25000!" },
 	{ "begun before a backup", 200000, "? 90 200 150* 3000 140000!" },
+	{ "begun two backups earlier", 200000,
+	    "? 90 200 150* 3000 16000 140000!" },
+	{ "a large VM takes hours", 2000000,
+	    "? 90 200 150* 180000 180000 180000 180000 180000 180000!" },
+	{ "even half a day", 200, "? 0 0 0 0* 9 9 9 9 9 9 9 9 9 9 9 9!" },
+	{ "a busy day", 200000, "? 90 200 150 9000 9000 9000 9000 9000 9000" },
+	{ "a busy week", 200000,
+	    "? 24h 90 24h 90 24h 19000 24h 19000 24h 19000 24h 19000 24h 19000 "
+	    "24h 19000" },
 	{ "two that stay small", 200000, "? 90 200 150 15000 15000" },
 	{ "a quiet hour adds nothing", 200000, "? 90 200 150 39990 150" },
 	{ "a damaged backup", 200000, "? 90 200* 150# 140000!" },
 	{ "a further surge", 200000, "? 90 200* 90000! 100 24h 9 90000! 9" },
+	{ "an upgrade that nobody acknowledges", 200000,
+	    "? 90 200* 90000! 900h 9 9+ 90000! 90000! 9" },
+	{ "and a nightly job", 200000,
+	    "? 90 200* 90000! 23h 9 90000! 9h 9+ 90000! 13h 9 90000! 9" },
+	{ "one acknowledgement releases all", 200000,
+	    "? 90 200 90000! 900h 9 9 90000! ack 9" },
+	{ "infected again", 200000, "? 90 200* 90000! back 90000 9+ 90000!" },
 	{ "a rewind keeps the hold", 200000, "? 90 200* 90000! back 90000 9" },
 	{ "acknowledged", 200000, "? 90 200 90000! ack 100" },
 	{ "the next one", 200000, "? 90 200 90000! ack 9 9 9* 90000!" },
@@ -85,6 +102,7 @@ play(const struct story *s)
 	struct surge_point v[POINTS];
 	struct surge_news news = { 0 };
 	int64_t now_s = START_S, hours = 1, size_kb = 0, held_s = 0;
+	int64_t further_s = 0;
 	size_t n = 0;
 
 	for (const char *w = s->words; *w != '\0'; w += strspn(w, " ")) {
@@ -112,10 +130,13 @@ play(const struct story *s)
 			if ((v[n - 1].r.kind == SURGE_FOUND) != (last == '!'))
 				fail_msg("%s: wrong at \"%s\"", s->name, w);
 			held_s = last == '*' ? now_s : held_s;
+			further_s = last == '+' ? now_s : further_s;
 		}
 		w += len;
 	}
-	if (n == 0 || v[n - 1].r.held_s != held_s)
+	if (n == 0 || v[n - 1].r.held_s != held_s ||
+	    v[n - 1].r.nfurther != (further_s != 0) ||
+	    v[n - 1].r.further_s[0] != further_s)
 		fail_msg("%s: it holds the wrong point", s->name);
 }
 

@@ -131,6 +131,67 @@ it_is_one_mail(void **state)
 }
 
 static void
+report_further(int64_t held_s, int64_t further_s)
+{
+	char text[80];
+
+	snprintf(text, sizeof text, "1T1Z %" PRId64 " 0 0 %" PRId64, held_s,
+	    further_s);
+	surgestate_put(r.w.model, 0, "db", text, r.w.wall_ms,
+	    &(struct notice_sink){ apply, NULL });
+	pass_hours(1);
+}
+
+static void
+an_old_alarm_hides_no_attack(void **state)
+{
+	const int64_t held_s = now_s() - HOUR_S;
+	char id[SURGE_ID], command[80];
+	int64_t further_s;
+
+	(void)state;
+	report("db", "1T1Z", held_s);
+	report_further(held_s, now_s() - HOUR_S); /* it goes on after a pause */
+	assert_int_equal(r.nmails, 1);
+	pass_hours(30);
+	further_s = now_s() - HOUR_S;
+	report_further(held_s, further_s);
+	assert_int_equal(r.nmails, 2);
+	snprintf(command, sizeof command, "xendeck rewind db --to %s",
+	    surge_id(id, further_s));
+	expect_mail(command);
+
+	report_further(held_s, further_s + 60); /* from another store */
+	report("db", "1T1Z", held_s);
+	assert_int_equal(held_of("db"), held_s);
+	assert_int_equal(alarms_count(r.alarms).active, 2);
+
+	apply(NULL,
+	    (struct notice[]){
+		notice_now(r.w.model, NOTICE_REWOUND, 0, "db", "restore") });
+	pass_hours(2);
+	report_further(held_s, now_s() - HOUR_S); /* it is infected again */
+	assert_int_equal(r.nmails, 3);
+
+	acknowledge("surge db");
+	incidentrig_pass(&r, 60);
+	assert_int_equal(alarms_count(r.alarms).active, 0);
+	assert_int_equal(r.nmails, 3);
+}
+
+/* Its backup reads everything, so only what is new to the store counts. */
+static void
+a_failover_explains_no_surge(void **state)
+{
+	const struct notice n =
+	    notice_now(r.w.model, NOTICE_PROMOTED, 0, "db", "h0");
+
+	(void)state;
+	apply(NULL, &n);
+	assert_int_equal(surgestate_news(r.w.model, 0, "db").reverted_s, 0);
+}
+
+static void
 only_its_own_acknowledgement_releases_it(void **state)
 {
 	const int64_t held_s = now_s() - HOUR_S;
@@ -156,6 +217,10 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(it_is_one_mail, set_up,
 		    tear_down),
+		cmocka_unit_test_setup_teardown(an_old_alarm_hides_no_attack,
+		    set_up, tear_down),
+		cmocka_unit_test_setup_teardown(a_failover_explains_no_surge,
+		    set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 		    only_its_own_acknowledgement_releases_it, set_up,
 		    tear_down),
