@@ -15,6 +15,7 @@ simulator = { hosts = ( { name = "a"; }, { name = "b"; } );
     vms = ( { name = "db"; host = "a"; }, { name = "old"; host = "b"; },
         { name = "app"; host = "a"; dormant = true; }, { name = "ns"; host = "a"; dormant = true; } ); };
 END
+original=$(<"$tmp/c.conf")
 is() { # KEY VALUE
 	deck 0 c config get "$1"
 	[ "$(<"$tmp/out")" = "$2" ] || fail "not $2"
@@ -41,6 +42,13 @@ is backup.db.stores 'main vault'
 is backup.db.every '1 h'
 is backup.db.at ''
 is backup.db.exclude ''
+
+round='a time of day ends an inherited hourly interval, and the preview says so'
+sed 's/at = "02:30"/every = "hourly"/; /^backups/s/{ match = "old"[^}]*}, //' >"$tmp/hours.conf" <<<"$original"
+deck 0 hours protect db --at 03:00 --yes
+says err 'Back up db daily at 03:00. Keep the last 3, 7 daily'
+deck 0 hours config get backup.db.every
+says out '^1 d$'
 
 round='the start order'
 deck 0 c start app ns --dry-run

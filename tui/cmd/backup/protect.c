@@ -328,6 +328,9 @@ set_backup(struct protect *p, struct first *f)
 		at = rule.every_ms % WINDOW_DAY_MS == 0 ? PROTECT_NIGHT : NULL;
 		confedit_add(&p->changes, key, "at", at);
 	}
+	/* A rule with a time of day inherits no interval of hours. */
+	if (at != NULL && every == NULL && rule.every_ms % WINDOW_DAY_MS != 0)
+		rule.every_ms = WINDOW_DAY_MS;
 	snprintf(time, sizeof time, "%s", at != NULL ? at : "");
 	rule.at = at != NULL ? time : NULL;
 	rule.stores = p->stores != NULL ? p->stores : rule.stores;
