@@ -24,32 +24,15 @@ struct search {
 	const char *folder;
 };
 
-/* Takes one entry, such as
- *
- *	1769824800 1048576 var/lib/xendeck/backup-cache/c/db/xvda/00000007
- *
- * The empty file after the last segment ends the listing. */
 static bool
 take_entry(struct search *s, const char *entry)
 {
-	struct segments *w = &s->wanted;
-	int64_t time_s, bytes, number;
-	const char *path =
-	    ranges_number(&bytes, ranges_number(&time_s, entry, ' '), ' ');
+	const char *path = segments_take_entry(&s->wanted, &s->listed, entry);
 
-	if (path == NULL)
-		return false;
-	number = segments_of_file(path);
-	if (number < (int64_t)s->listed || number > (int64_t)w->n)
-		return false;
-	if (s->listed == 0)
+	if (path != NULL && s->folder == NULL)
 		s->folder = arena_strndup(&s->t->mem, path,
 		    (size_t)(str_base_name(path) - path));
-	s->listed = (size_t)number + 1;
-	if (s->listed > w->n)
-		return bytes == 0;
-	w->v[number] = (struct segment){ .read_s = time_s, .data = true };
-	return bytes == segments_length(w, (size_t)number);
+	return path != NULL;
 }
 
 static int

@@ -75,6 +75,30 @@ segments_of_file(const char *path)
 	return strtoll(name, NULL, 10);
 }
 
+/* An entry has the file's time, size and path:
+ *
+ *	1769824800 1048576 var/lib/xendeck/backup-cache/c/db/xvda/00000007
+ *
+ * The empty file after the last segment ends the listing. */
+const char *
+segments_take_entry(struct segments *s, size_t *listed, const char *entry)
+{
+	int64_t time_s, bytes, number;
+	const char *path =
+	    ranges_number(&bytes, ranges_number(&time_s, entry, ' '), ' ');
+
+	if (path == NULL)
+		return NULL;
+	number = segments_of_file(path);
+	if (number < (int64_t)*listed || number > (int64_t)s->n)
+		return NULL;
+	*listed = (size_t)number + 1;
+	if (*listed > s->n)
+		return bytes == 0 ? path : NULL;
+	s->v[number] = (struct segment){ .read_s = time_s, .data = true };
+	return bytes == segments_length(s, (size_t)number) ? path : NULL;
+}
+
 /* Returns what follows; NULL if `at` is NULL or something else. */
 static const char *
 read_name(char out[SEGMENTS_NAME], const char *at)

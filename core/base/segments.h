@@ -47,6 +47,11 @@ bool segments_grow(struct segments *s, int64_t disk_bytes);
 int64_t segments_bytes_for(int64_t disk_bytes);
 /* The number of the segment with which that file begins; -1 if it has none. */
 int64_t segments_of_file(const char *path);
+/* Takes the next file of an archive's listing, and returns its path; NULL if it
+ * does not fit. `listed` counts the segments up to that file, and begins at 0.
+ */
+const char *
+segments_take_entry(struct segments *s, size_t *listed, const char *entry);
 int64_t segments_length(const struct segments *s, size_t index);
 /* The latest read_s. */
 int64_t segments_newest_s(const struct segments *s);

@@ -1,5 +1,6 @@
 /* The record of a backup's segments. Its checksum is added, so that the fuzzer
- * gets past it. What is accepted can be written and read again. */
+ * gets past it. What is accepted can be written and read again. The same text
+ * is also taken as an archive's listing, with a file on each line. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,6 +28,25 @@ check(const struct segments *s)
 	buf_free(&text);
 }
 
+static void
+list(char *text)
+{
+	struct segments s;
+	size_t listed = 0, before = 0;
+
+	if (segments_init(&s, 2500000, NULL) != 0)
+		abort();
+	for (const char *line = strtok(text, "\n");
+	     line != NULL && segments_take_entry(&s, &listed, line) != NULL;
+	     line = strtok(NULL, "\n")) {
+		if (listed <= before || listed > s.n + 1 ||
+		    (listed <= s.n && !s.v[listed - 1].data))
+			abort();
+		before = listed;
+	}
+	segments_free(&s);
+}
+
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
@@ -42,6 +62,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 	if (segments_read(&s, text.p, NULL) == 0)
 		check(&s);
 	segments_free(&s);
+	list(text.p);
 	buf_free(&text);
 	return 0;
 }
