@@ -113,6 +113,7 @@ static const char *const past[][2] = {
 	{ "replicate ", "Replicated " },
 	{ "restart ", "Restarted " },
 	{ "restore ", "Restored " },
+	{ "rewind ", "Rewound " },
 	{ "roll ", "Rolled " },
 	{ "save ", "Saved " },
 	{ "set ", "Set " },

@@ -242,6 +242,21 @@ put_aside_notice(const struct job_step *s, const struct model *m,
 		to->put(to->arg, &n);
 }
 
+/* What a task has set aside is as new as its last change of a disk, such as a
+ * long merge. An undo knows by that time that no later task has followed. */
+static void
+put_aside_notices(const struct job *job, size_t step, const struct model *m,
+    const struct notice_sink *to)
+{
+	const struct job_step *s = &job->steps[step];
+	size_t first = step;
+
+	if (s->result == STEP_DONE && taskstep_of(&s->plan.req)->replaces_disk)
+		first = extent_of(job, step).first;
+	for (size_t i = first; i <= step; i++)
+		put_aside_notice(&job->steps[i], m, to);
+}
+
 static void
 put_store_notice(const struct job_step *s, const struct model *m,
     const struct notice_sink *to)
@@ -269,7 +284,7 @@ jobs_task_notices(const struct job_effect *e, const struct model *m,
 		jobs_backup_result(e->job, e->step, m, to);
 	jobs_backup_progress(e, m, to);
 	put_snapshot_notice(&e->job->steps[e->step], m, to);
-	put_aside_notice(&e->job->steps[e->step], m, to);
+	put_aside_notices(e->job, e->step, m, to);
 	put_store_notice(&e->job->steps[e->step], m, to);
 }
 

@@ -207,8 +207,7 @@ add_disk(const struct search *s, const struct obs_disk *d)
 static void
 ask_journal(const struct search *s, struct aside_point *p)
 {
-	const struct notice *n =
-	    notice_find(s->m, NOTICE_REWOUND, s->vm->cluster, s->vm->name);
+	const struct notice *n = s->list->rewound;
 
 	if (p->ms >= 0)
 		return;
@@ -250,7 +249,8 @@ aside_list(struct aside_list *l, const struct vm *vm, const struct model *m)
 {
 	struct search s = { l, vm, m, .home = MODEL_NONE };
 
-	*l = (struct aside_list){ .v = NULL };
+	*l = (struct aside_list){ .rewound = notice_find(m, NOTICE_REWOUND,
+				      vm->cluster, vm->name) };
 	s.def = vmdisk_any_definition(&s.home, vm, m, NULL);
 	if (s.def == NULL && vm->def_host < model_nhosts(m))
 		s.def = def_of_vm(m, vm, s.home = vm->def_host);
@@ -270,6 +270,16 @@ aside_list_free(struct aside_list *l)
 	arena_free(&l->mem);
 	x_free(l->v);
 	*l = (struct aside_list){ .v = NULL };
+}
+
+/* Whether a restore or rollback has followed the point. A return to a point
+ * always keeps the disks, so one that has left none has failed, and may be
+ * repeated. */
+static bool
+is_outdated(const struct aside_point *p, const struct notice *rewound)
+{
+	return p->ms >= 0 && rewound != NULL && notice_at_ms(rewound) > p->ms &&
+	    strcmp(rewound->text, aside_cause_name(ASIDE_REWIND)) != 0;
 }
 
 const struct aside_point *
@@ -298,6 +308,13 @@ aside_last(const struct aside_list *l, const struct vm *vm, struct err *err)
 		    "cannot tell which of the %zu earlier states of %s is the "
 		    "last; choose one with --to, from: xendeck rewind %s",
 		    n, vm->name, vm->name);
+		return NULL;
+	} else if (is_outdated(last, l->rewound)) {
+		err_set(err, ERR_FAILED,
+		    "the last %s of %s has left no disks to return to; for the "
+		    "older state %s, run: xendeck rewind %s --to %s",
+		    l->rewound->text, vm->name, last->name, vm->name,
+		    last->name);
 		return NULL;
 	}
 	return last;

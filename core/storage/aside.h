@@ -2,6 +2,7 @@
 #define CORE_STORAGE_ASIDE_H
 
 #include "core/model/asidename.h"
+#include "core/model/notice.h"
 #include "core/pools/pool.h"
 
 /* The earlier states of a VM whose disks are set aside. All of it needs
@@ -29,6 +30,7 @@ struct aside_list {
 	struct arena mem;
 	struct aside_point *v; /* oldest first, after those without a time */
 	size_t n, cap;
+	const struct notice *rewound; /* of its last going back; or NULL */
 };
 
 void

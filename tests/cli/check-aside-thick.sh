@@ -24,6 +24,16 @@ same $disk "$tmp/old"
 round='the undo needs none'
 group_has 0
 deck 0 c rewind web --undo --stop --yes
+says out '^Rewound web to web-undone'
 same $disk "$tmp/present"
 has_guests alpha web
+
+round='what has kept nothing is not undone by an older state'
+group_has 900
+deck 0 c snapshot web new --yes
+group_has 20
+deck 0 c snapshot rollback web new --stop --yes
+deck 1 c rewind web --undo --yes
+says err 'last rollback of web has left no disks.* --to web-rewound'
+same $disk "$tmp/present"
 exit "$bad"
