@@ -244,10 +244,6 @@ put_passphrase(struct buf *out, const struct sheet *s)
 static void
 put_login(struct buf *out, const struct confstore_url *u)
 {
-	char login[CONFSTORE_LOCATION];
-
-	snprintf(login, sizeof login, "%s%s%s", u->user,
-	    u->user[0] != '\0' ? "@" : "", u->server);
 	buf_printf(out,
 	    " is on the server %s.\n"
 	    "   Have your public SSH key added to ~%s/.ssh/authorized_keys "
@@ -257,12 +253,10 @@ put_login(struct buf *out, const struct confstore_url *u)
 	    "   about the server's host key. It works if it ends in silence, "
 	    "or with\n"
 	    "   borg's \"Got connection close before repository was "
-	    "opened\".\n" PROMPT "ssh -n -o PasswordAuthentication=no",
+	    "opened\".\n" PROMPT,
 	    u->server, u->user);
-	if (u->port != 0)
-		buf_printf(out, " -p %ld", u->port);
-	put_word(out, login);
-	buf_puts(out, " borg serve\n");
+	storerecipe_put_trial(out, u);
+	buf_puts(out, "\n");
 }
 
 static void

@@ -2,6 +2,7 @@
  * clusters' folders, since the dated copies lie beside them. */
 #include "core/restore/storerecipe.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/quote.h"
@@ -15,6 +16,12 @@ put_word(struct buf *out, const char *word)
 	quote_argv(out, (const char *const[]){ word, NULL });
 }
 
+static const char *
+user_of(const struct confstore_url *u)
+{
+	return u->user[0] != '\0' ? u->user : "USER";
+}
+
 void
 storerecipe_put_folder(struct buf *out, const struct confstore_url *u)
 {
@@ -22,10 +29,24 @@ storerecipe_put_folder(struct buf *out, const struct confstore_url *u)
 
 	/* To borg, both of these begin at the home directory. */
 	if (str_begins(path, "/./") || str_begins(path, "/~/")) {
-		buf_printf(out, "~%s/", u->user);
+		buf_printf(out, "~%s/", user_of(u));
 		path += strlen("/./");
 	}
 	put_word(out, path);
+}
+
+void
+storerecipe_put_trial(struct buf *out, const struct confstore_url *u)
+{
+	char login[CONFSTORE_LOCATION];
+
+	snprintf(login, sizeof login, "%s%s%s", u->user,
+	    u->user[0] != '\0' ? "@" : "", u->server);
+	buf_puts(out, "ssh -n -o PasswordAuthentication=no ");
+	if (u->port != 0)
+		buf_printf(out, "-p %ld ", u->port);
+	put_word(out, login);
+	buf_puts(out, " borg serve");
 }
 
 /* sshd takes \" for a quote, and cron takes \% for a per cent sign. */
@@ -53,7 +74,7 @@ put_login(struct buf *out, const struct storerecipe *r, const char *folder,
 void
 storerecipe_print(struct buf *out, const struct storerecipe *r)
 {
-	const char *user = r->url.user[0] != '\0' ? r->url.user : "USER";
+	const char *user = user_of(&r->url);
 	struct buf folder = BUF_INIT(BUF_UNLIMITED);
 
 	storerecipe_put_folder(&folder, &r->url);
@@ -82,6 +103,10 @@ storerecipe_print(struct buf *out, const struct storerecipe *r)
 	put_escaped(out, folder.p, '%');
 	buf_puts(out,
 	    "\nOn a rented store, switch its snapshots on instead of step 3: "
-	    "see backup.md.");
+	    "see backup.md.\n"
+	    "4. On each machine of step 2, run this, and accept the server's "
+	    "host key. It works if it ends in silence, or with borg's "
+	    "\"Got connection close\":\n");
+	storerecipe_put_trial(out, &r->url);
 	buf_free(&folder);
 }

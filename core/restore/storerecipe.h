@@ -24,6 +24,8 @@ struct storerecipe {
 
 /* The store's folder on its server, as one word for a shell there. */
 void storerecipe_put_folder(struct buf *out, const struct confstore_url *u);
+/* The command that asks about the server's host key, and tries the login. */
+void storerecipe_put_trial(struct buf *out, const struct confstore_url *u);
 void storerecipe_print(struct buf *out, const struct storerecipe *r);
 
 #endif

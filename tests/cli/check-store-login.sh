@@ -51,7 +51,16 @@ says err 'the backup store is unreachable: .*port 1: Connection refused'
 
 exhaustive || exit 0
 
-round='so does the server'
+round='the recipe makes the server known'
+ssh_config "UserKnownHostsFile $tmp/new-known" 'RemoteCommand none' 'RequestTTY no'
+deck 1 c backup create db
+says err 'Host key verification failed'
+deck 0 c config store main
+printf '#!/bin/sh\necho yes\n' | install /dev/fd/0 "$tmp/agree"
+SSH_ASKPASS=$tmp/agree SSH_ASKPASS_REQUIRE=force sh -c "$(grep '^ssh ' "$tmp/err")" >"$tmp/out" 2>&1
+deck 0 c backup create db
+
+round='the server gives the reason'
 ssh_config
 echo 'echo "the account is suspended" >&2; sleep 1; exit 1' >"$tmp/hook"
 deck 1 c backup create db

@@ -23,6 +23,8 @@ says err 'can erase the store main.*config store vault --location'
 deck 0 c config store vault --location 'ssh://borg@vault.invalid/./a "b" 5%' --dry-run
 grep -qF "path ~borg/'a \\\"b\\\" 5%'/c%20d\" ssh-ed25519 AAAAC3own " "$tmp/err" || fail 'no line for authorized_keys'
 grep -qF "daily ~borg/'a \"b\" 5\\%'" "$tmp/err" || fail 'no line for cron'
+deck 0 c config store vault --location ssh://vault.invalid/./xen --dry-run
+says err 'daily ~USER/xen$'
 
 round='bad input'
 script 2 1 ''
@@ -35,7 +37,7 @@ says err 'is its disk mounted'
 round='a copy has the last complete transaction, and shares only data'
 borg init -e none "$vault/c/db"
 echo one | borg create "$vault/c/db::one" -
-cp "$vault"/c/db/data/0/{1,99}
+cp "$vault"/c/db/data/0/{0,99}
 printf '#!/bin/sh\n' | install /dev/fd/0 "$tmp/server/borg"
 script 0 1 "daily $vault"
 rm "$vault/c/db/data/0/99"
@@ -79,6 +81,26 @@ script 1 15 "daily $vault"
 says err 'cannot copy c/db'
 [ -d "$copy" ] || unsafe 'its oldest copy is gone'
 [ -d "$vault/.copies/2030-01-15/c/"$'-a b\n{x}/data' ] || fail 'the other one has no copy'
+script 0 15 "back $vault 2030-01-15"
+says out '^c/db is not in that copy'
+says out 'Later backups and keep marks are set aside'
+
+round='the server has lost power while it was compacting'
+rm -r "$vault"/c/* "$vault/.copies"
+borg init -e none "$vault/c/db"
+echo kept >"$tmp/kept"
+head -c 99999 /dev/urandom >"$tmp/pruned"
+borg create "$vault/c/db::both" "$tmp/kept" "$tmp/pruned"
+borg create "$vault/c/db::kept" "$tmp/kept"
+borg delete "$vault/c/db::both"
+mkdir "$tmp/index"
+cp "$vault"/c/db/{index,hints,integrity}.* "$tmp/index"
+borg compact "$vault/c/db"
+rm "$vault"/c/db/{index,hints,integrity}.*
+cp "$tmp"/index/* "$vault/c/db"
+script 0 1 "daily $vault"
+script 0 1 "back $vault 2030-01-01"
+[ "$(borg extract --stdout "$vault/c/db::kept")" = kept ] || unsafe 'the copy lacks data'
 
 exhaustive || exit 0
 
