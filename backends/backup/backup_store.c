@@ -264,9 +264,9 @@ sink_finish(struct sink *s, char sum[CKSUM_TEXT], struct err *err)
 	return tool_finish(&a->borg, NULL, err) == 0 ? 0 : sink_failed(a, err);
 }
 
-#define CREATE_OPTIONS(bytes)                                                  \
-	"--lock-wait=30", "--checkpoint-interval=0", "--compression=zstd,1",   \
-	    chunker_for(bytes)
+#define CREATE_OPTIONS(r, bytes)                                               \
+	repository_lock_wait(r), "--checkpoint-interval=0",                    \
+	    "--compression=zstd,1", chunker_for(bytes)
 
 /* Larger chunks keep borg's index small for a large disk. */
 static const char *
@@ -290,7 +290,8 @@ stream(struct repository *r, const struct disk *d, const char *archive,
 
 	if (from != NULL &&
 	    borg_start(&to.borg, r->host_borg,
-		TOOL_ARGV("create", CREATE_OPTIONS(from->bytes), archive, "-"),
+		TOOL_ARGV("create", CREATE_OPTIONS(r, from->bytes), archive,
+		    "-"),
 		err) == 0) {
 		to.borg.stall_ms = BORG_CREATE_MS;
 		mover_widen(to.borg.child.in);
@@ -315,7 +316,7 @@ copy_disk(struct repository *r, const struct disk *d, const char *archive,
 	bytes = disk_size(r->t, d, err);
 	if (bytes < 0 ||
 	    backup_host_store(r, d, bytes, archive,
-		TOOL_ARGV(CREATE_OPTIONS(bytes)), m->sum, err) != 0)
+		TOOL_ARGV(CREATE_OPTIONS(r, bytes)), m->sum, err) != 0)
 		return -1;
 	return bytes;
 }
@@ -431,7 +432,7 @@ store_disk(struct repository *r, struct err *err)
 	archive = repository_archive(r, id, t->args.backup.vdev);
 	if (t->args.backup.base[0] != '\0')
 		bytes = backup_changes_store(r, id,
-		    TOOL_ARGV(CREATE_OPTIONS(t->args.backup.size_kb * 1024)),
+		    TOOL_ARGV(CREATE_OPTIONS(r, t->args.backup.size_kb * 1024)),
 		    &m, err);
 	else
 		bytes = copy_disk(r, &d, archive, &m, err);
@@ -442,11 +443,22 @@ store_disk(struct repository *r, struct err *err)
 	return note_disk(t, bytes, &m, err);
 }
 
+/* A server's daily compaction waits for the lock, and so gets it between two
+ * steps of a backup, which may have taken hours. */
+static int
+continue_backup(struct repository *r, struct taskrun *t, struct err *err)
+{
+	if (preempt_continue_backup(r, t, err) != 0)
+		return -1;
+	r->is_patient = r->location[0] != '/' && r->host_borg == NULL;
+	return 0;
+}
+
 static int
 open_and_store(struct taskrun *t, struct err *err)
 {
 	struct repository r;
-	int rc = preempt_continue_backup(&r, t, err);
+	int rc = continue_backup(&r, t, err);
 
 	if (rc == 0)
 		rc = store_disk(&r, err);
@@ -690,7 +702,7 @@ backups_step_commit(struct taskrun *t, struct err *err)
 	if (id == NULL || snapshots_check(t, err) != 0)
 		return -1;
 	buf_init(&text, MANIFEST_MAX);
-	if (preempt_continue_backup(&r, t, err) != 0 ||
+	if (continue_backup(&r, t, err) != 0 ||
 	    repository_refresh(&r, err) != 0 ||
 	    compose_manifest(&text, &r, id, err) != 0)
 		goto out;

@@ -22,6 +22,7 @@
 #define FOLDER   GROUPDIR_OWN "-keys"
 #define HEAD     "BORG_KEY "
 #define CACHED   "key."
+#define REPLACED "key-replaced"
 #define RESTORED "key-restored"
 
 enum {
@@ -139,6 +140,20 @@ put(struct repository *keys, const struct repository *r, const char *key,
 
 /* --- Saving --- */
 
+/* A new passphrase opens no earlier copy. */
+static bool
+predates_passphrase(const struct stat *copy, const struct conf *conf)
+{
+	struct stat st;
+
+	if (conf->backup_passphrase_file == NULL ||
+	    stat(conf->backup_passphrase_file, &st) != 0)
+		return false;
+	return st.st_ctim.tv_sec != copy->st_mtim.tv_sec ?
+	    st.st_ctim.tv_sec > copy->st_mtim.tv_sec :
+	    st.st_ctim.tv_nsec > copy->st_mtim.tv_nsec;
+}
+
 /* A disk that takes turns at one location has another repository each time. */
 static bool
 is_saved(const struct repository *keys, const struct repository *r)
@@ -149,7 +164,8 @@ is_saved(const struct repository *keys, const struct repository *r)
 	return r->archives.id != NULL &&
 	    str_begins(key, taskrun_text(r->t, HEAD "%s\n", r->archives.id)) &&
 	    stat(repository_cache_file(keys, cached_name(r)), &st) == 0 &&
-	    llabs(time(NULL) - st.st_mtime) < RECHECK_S;
+	    llabs(time(NULL) - st.st_mtime) < RECHECK_S &&
+	    !predates_passphrase(&st, r->t->conf);
 }
 
 static void
@@ -233,7 +249,7 @@ keep_own(struct attempt *a)
 	if (a->own == NULL || a->is_changed)
 		return 0;
 	put(&a->keys, a->r, a->own, &ignored);
-	return repository_write_cache(a->r, "key-replaced", a->own, NULL);
+	return repository_write_cache(a->r, REPLACED, a->own, NULL);
 }
 
 /* Whether the repository opens with that key. borg can only use a key that is
@@ -311,6 +327,8 @@ bool
 keycopy_restore(struct repository *r)
 {
 	struct attempt a = { .r = r, .keys = repository_beside(r, FOLDER) };
+	/* Its passphrase may have been the owner's next one. */
+	const char *replaced = repository_read_cache(r, REPLACED);
 	struct err ignored;
 
 	if (r->passphrase[0] == '\0' || is_read_only(r) ||
@@ -321,7 +339,7 @@ keycopy_restore(struct repository *r)
 	if (a.own == NULL && r->fault != BORG_BAD_KEY)
 		return false;
 	if (try_key(&a, repository_read_cache(&a.keys, cached_name(r))) ||
-	    try_stored_keys(&a)) {
+	    try_key(&a, replaced) || try_stored_keys(&a)) {
 		repository_write_cache(r, RESTORED, "", NULL);
 		expire(&a.keys, cached_name(r));
 		return true;

@@ -6,7 +6,7 @@
 /* Copies of the keys of encrypted repositories. */
 
 /* Follows repository_prepare or repository_refresh. It runs borg only for a new
- * key, and once a month. A failure sets r->fault. */
+ * key or passphrase, and once a month. A failure sets r->fault. */
 int keycopy_save(struct repository *r, struct err *err);
 /* Makes each repository of r's cluster check its copy at its next backup. */
 void keycopy_expire(const struct repository *r);

@@ -245,7 +245,26 @@ repository_run_once(struct repository *r, const char *const *words,
 	return rc;
 }
 
-/* A repository can have both faults, and borg reports the key first. */
+const char *
+repository_lock_wait(const struct repository *r)
+{
+	return r->is_patient ? "--lock-wait=900" : "--lock-wait=30";
+}
+
+static bool
+await_lock(struct repository *r)
+{
+	struct err ignored;
+
+	return r->is_patient &&
+	    repository_run_once(r,
+		TOOL_ARGV("list", "--short", "--last=1",
+		    repository_lock_wait(r), r->location),
+		NULL, NULL, BORG_CREATE_MS, &ignored) == 0;
+}
+
+/* A repository can have all these faults, and borg reports them in this order.
+ */
 int
 repository_run(struct repository *r, const char *const *words,
     const char *input, struct buf *out, int64_t stall_ms, struct err *err)
@@ -253,7 +272,8 @@ repository_run(struct repository *r, const char *const *words,
 	static const struct {
 		enum borg_fault fault;
 		bool (*mend)(struct repository *r);
-	} cures[] = { { BORG_BAD_KEY, keycopy_restore },
+	} cures[] = { { BORG_LOCKED, await_lock },
+		{ BORG_BAD_KEY, keycopy_restore },
 		{ BORG_ROLLED_BACK, rollback_accept } };
 	int rc = repository_run_once(r, words, input, out, stall_ms, err);
 

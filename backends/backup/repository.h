@@ -26,6 +26,7 @@ struct repository {
 	const char *passphrase; /* "": none */
 	const char *host_borg;  /* NULL unless the store is on a host */
 	int lock;
+	bool is_patient;              /* it waits for another machine's borg */
 	enum borg_fault fault;        /* of the last failure */
 	struct borg_listing archives; /* after repository_refresh */
 	struct borg_archive created;  /* since then; its ID is unknown */
@@ -38,6 +39,9 @@ struct repository_names {
 	const char **v; /* sorted, each once */
 	size_t n;
 };
+
+/* borg's option for how long to wait for another machine's borg. */
+const char *repository_lock_wait(const struct repository *r);
 
 /* Any name as one harmless part of a path, and back. */
 const char *repository_encode(struct taskrun *t, const char *name);
