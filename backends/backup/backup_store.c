@@ -443,8 +443,8 @@ store_disk(struct repository *r, struct err *err)
 	return note_disk(t, bytes, &m, err);
 }
 
-/* A server's daily compaction waits for the lock, and so gets it between two
- * steps of a backup, which may have taken hours. */
+/* A server's daily compaction may get the lock between two steps of a backup,
+ * which may have taken hours. */
 static int
 continue_backup(struct repository *r, struct taskrun *t, struct err *err)
 {

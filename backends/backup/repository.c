@@ -251,16 +251,21 @@ repository_lock_wait(const struct repository *r)
 	return r->is_patient ? "--lock-wait=900" : "--lock-wait=30";
 }
 
+/* In short turns, since borg tries only ten times in each. */
 static bool
 await_lock(struct repository *r)
 {
+	enum { TURNS = 30 };
+	const char *const *listing = TOOL_ARGV("list", "--short", "--last=1",
+	    "--lock-wait=30", r->location);
 	struct err ignored;
 
-	return r->is_patient &&
-	    repository_run_once(r,
-		TOOL_ARGV("list", "--short", "--last=1",
-		    repository_lock_wait(r), r->location),
-		NULL, NULL, BORG_CREATE_MS, &ignored) == 0;
+	for (int i = 0; r->is_patient && r->fault == BORG_LOCKED && i < TURNS;
+	     i++)
+		if (repository_run_once(r, listing, NULL, NULL, TOOL_STALL_MS,
+			&ignored) == 0)
+			return true;
+	return false;
 }
 
 /* A repository can have all these faults, and borg reports them in this order.
