@@ -78,6 +78,27 @@ asidename_read(struct asidename *n, const char *name)
 	    n->cause == ASIDE_FAILOVER;
 }
 
+/* Whether a label ends at that place of the text, and its TIME follows. */
+static bool
+has_time_at(const char *text, size_t at)
+{
+	enum aside_cause cause;
+
+	return text[at] == '.' && utc_parse_ms(text + at + 1) >= 0 &&
+	    split_label(&cause, text, at) > 0;
+}
+
+bool
+asidename_same_but_for_time(const char *a, const char *b)
+{
+	size_t i = 0;
+
+	while (a[i] == b[i] && a[i] != '\0')
+		i +=
+		    has_time_at(a, i) && has_time_at(b, i) ? ASIDENAME_TIME : 1;
+	return a[i] == b[i];
+}
+
 /* The VM of a label: its name, of which `length` bytes are used. */
 static void
 put_vm(char out[ASIDENAME_VM + 1], const char *vm, size_t length)

@@ -47,6 +47,9 @@ bool asidename_is_called(const struct asidename *n, const char *label);
  * its TIME, as scripts for 0.4.0 know it. Both may be paths. */
 bool asidename_is_volume(const char *name, const char *typed);
 
+/* Whether two texts differ at most in the TIME of such names. */
+bool asidename_same_but_for_time(const char *a, const char *b);
+
 /* Writes a label, whose VM counts at most `room` in asidename_length. */
 void asidename_label(char out[ASIDENAME_LABEL], const char *vm, size_t room,
     enum aside_cause cause, unsigned number);

@@ -23,6 +23,7 @@ wait_for 'Backup of today 09:30'
 choose rewind
 wait_for 'db1 goes back to .*09:30'
 wait_for 'Type db1 to confirm'
+sleep 2.5 # a person reads the question, whose plan has the time in a name
 keys db1 Enter
 wait_for '>db1 .*○'
 wait_for 'u Undo'

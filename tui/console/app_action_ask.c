@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/asidename.h"
 #include "tui/call/form_fields.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
@@ -149,7 +150,7 @@ is_as_shown(struct app *a)
 	x->commands = NULL;
 	same = act_plan(x, a->model, a->probes) &&
 	    (shown == NULL || x->commands == NULL ? shown == x->commands :
-	    strcmp(shown, x->commands) == 0);
+	    asidename_same_but_for_time(shown, x->commands));
 	x_free(shown);
 	return same;
 }
