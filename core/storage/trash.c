@@ -606,7 +606,7 @@ is_named(const struct volume *v, const char *label)
 	struct asidename n;
 
 	return asidename_is_volume(v->name, label) ||
-	    (asidename_read(&n, v->name) && strcmp(n.label, label) == 0);
+	    (asidename_read(&n, v->name) && str_same(n.label, label));
 }
 
 static bool

@@ -178,7 +178,7 @@ listing_line(struct buf *out, const struct listing *l,
 {
 	int gap = 0;
 
-	for (size_t i = 0; row != NULL ? i < row->n : l->columns[i] != NULL;
+	for (size_t i = 0; l->columns[i] != NULL && (row == NULL || i < row->n);
 	     i++) {
 		const char *text = row != NULL ? row->cells[i] : l->columns[i];
 		int title = (int)strlen(l->columns[i]);
