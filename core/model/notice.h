@@ -91,6 +91,8 @@ enum notice_kind {
 	NOTICE_SURGE,     /* of a VM: core/model/surgestate.h */
 	NOTICE_SURGE_ACK, /* likewise */
 	NOTICE_PARKED,    /* of a deleted VM's backups: see jobs_name.c */
+	NOTICE_BLOCKER,   /* of a host: core/model/blocker.h */
+	NOTICE_VM_PAUSED, /* of a VM: core/model/pausestate.h */
 	NOTICE_KINDS,
 };
 

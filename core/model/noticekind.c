@@ -14,6 +14,7 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_HOLD] = { "hold", ABOUT_CLUSTER, .decision = true },
 
 	[NOTICE_TROUBLE] = { "trouble", ABOUT_HOST, RENEWED, .shared = true },
+	[NOTICE_BLOCKER] = { "blocker", ABOUT_HOST, RENEWED, .shared = true },
 	[NOTICE_FENCED] = { "fenced", ABOUT_HOST, LASTING },
 	[NOTICE_DOWN] = { "down", ABOUT_HOST, LASTING },
 	[NOTICE_DISTRUSTED] = { "distrusted", ABOUT_HOST, LASTING },
@@ -39,6 +40,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_STOPPED] = { "stopped", ABOUT_VM, LASTING, FOLLOWS_VM,
 	    .decision = true },
 	[NOTICE_SAVED] = { "saved", ABOUT_VM, LASTING, ENDS_WITH_VM },
+	[NOTICE_VM_PAUSED] = { "vm-paused", ABOUT_VM, LASTING, ENDS_WITH_VM,
+	    .shared = true },
 	[NOTICE_STOP_DUE] = { "stop-due", ABOUT_VM, NOTICE_DECIDED_MS,
 	    ENDS_WITH_VM },
 	[NOTICE_RESTARTS] = { "restarts", ABOUT_VM, NOTICE_RESTARTS_MS,
