@@ -201,6 +201,67 @@ units_text_kb(char out[UNITS_TEXT], int64_t kb)
 	return out;
 }
 
+void
+units_scaled(char *out, size_t size, int64_t value, const char *letters)
+{
+	int64_t tenths, whole = value;
+
+	if (value < 0) {
+		snprintf(out, size, "-");
+		return;
+	}
+	if (value > INT64_MAX / 64)
+		value = INT64_MAX / 64;
+	tenths = value * 10;
+	while (whole >= 1000 && letters[1] != '\0') {
+		/* A last digit that rounds to 1000 moves on as well. */
+		tenths = (tenths + 512) / 1024;
+		whole = (tenths + 5) / 10;
+		letters++;
+	}
+	if (*letters == ' ')
+		snprintf(out, size, "%" PRId64, whole);
+	else if (tenths < 100)
+		snprintf(out, size, "%" PRId64 ".%" PRId64 "%c",
+		    tenths / 10, tenths % 10, *letters);
+	else if (whole < 1000)
+		snprintf(out, size, "%" PRId64 "%c", whole, *letters);
+	else
+		snprintf(out, size, ">1%c", *letters);
+}
+
+const char *
+units_memory(char out[UNITS_TEXT], int64_t kb)
+{
+	if (kb >= 0 && kb < 1000)
+		snprintf(out, UNITS_TEXT, "%" PRId64 "K", kb);
+	else
+		units_scaled(out, UNITS_TEXT, kb, "KMGTPE");
+	return out;
+}
+
+const char *
+units_memory_exact(char out[UNITS_TEXT], int64_t kb)
+{
+	int64_t shown_kb;
+
+	if (units_parse_kb(&shown_kb, units_memory(out, kb)) == 0 &&
+	    shown_kb != (kb < 1024 ? kb : kb - kb % 1024))
+		snprintf(out, UNITS_TEXT, "%" PRId64 "M", kb / 1024);
+	return out;
+}
+
+void
+units_memory_pair(char a[UNITS_TEXT], int64_t a_kb, char b[UNITS_TEXT],
+    int64_t b_kb)
+{
+	if (strcmp(units_memory(a, a_kb), units_memory(b, b_kb)) != 0 ||
+	    a_kb == b_kb)
+		return;
+	snprintf(a, UNITS_TEXT, "%" PRId64 "M", (a_kb + (a_kb > b_kb ? 1023 : 0)) / 1024);
+	snprintf(b, UNITS_TEXT, "%" PRId64 "M", (b_kb + (b_kb > a_kb ? 1023 : 0)) / 1024);
+}
+
 const char *
 units_text_age(char out[UNITS_TEXT], int64_t ms)
 {

@@ -23,6 +23,17 @@ int units_put_kb(struct buf *out, int64_t kb);
 /* For people, rounded: "512M", "1.5G", "20G". Returns out. */
 enum { UNITS_TEXT = 32 };
 const char *units_text_kb(char out[UNITS_TEXT], int64_t kb);
+/* Memory, as all screens and messages show it. It is rounded to at most 4
+ * columns: "512M", "2.0G", "16G". Unknown (negative) is "-". Returns out. */
+const char *units_memory(char out[UNITS_TEXT], int64_t kb);
+/* The same where that loses nothing, else in whole MiB: "16500M". */
+const char *units_memory_exact(char out[UNITS_TEXT], int64_t kb);
+/* Two amounts that a sentence compares: exact, if they would look alike. */
+void units_memory_pair(char a[UNITS_TEXT], int64_t a_kb, char b[UNITS_TEXT],
+    int64_t b_kb);
+/* In the same form, of any unit. letters names it and the larger ones, with a
+ * blank for a unit without a name: " KMG". */
+void units_scaled(char *out, size_t size, int64_t value, const char *letters);
 /* "48 s", "7 h". */
 const char *units_text_age(char out[UNITS_TEXT], int64_t ms);
 

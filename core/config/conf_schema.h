@@ -45,6 +45,9 @@ struct conf_setting {
 	const char *text;    /* a text's default, or NULL */
 	const struct conf_word *words; /* a duration may have some too */
 	const char *doc;     /* one line for the manual */
+	const char *title;   /* what screens call it: "Backup time" */
+	const char *zero;    /* what screens show for 0: "never"; or NULL */
+	bool percent;        /* CONF_INT: its unit */
 	bool per_second;     /* CONF_KB: it is a rate */
 	bool secret;         /* a text that may hold a password */
 	enum conf_file file;

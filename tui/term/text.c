@@ -8,49 +8,20 @@
 #include <string.h>
 #include <time.h>
 
-/* value * unit[0], in at most 4 columns. */
-static void
-scaled(char out[TEXT_MAX], int64_t value, const char *units)
-{
-	int64_t tenths, whole = value;
-
-	if (value < 0) {
-		snprintf(out, TEXT_MAX, "-");
-		return;
-	}
-	if (value > INT64_MAX / 64)
-		value = INT64_MAX / 64;
-	tenths = value * 10;
-	while (whole >= 1000 && units[1] != '\0') {
-		/* A last digit that rounds to 1000 moves on as well. */
-		tenths = (tenths + 512) / 1024;
-		whole = (tenths + 5) / 10;
-		units++;
-	}
-	if (*units == ' ')
-		snprintf(out, TEXT_MAX, "%" PRId64, whole);
-	else if (tenths < 100)
-		snprintf(out, TEXT_MAX, "%" PRId64 ".%" PRId64 "%c",
-		    tenths / 10, tenths % 10, *units);
-	else if (whole < 1000)
-		snprintf(out, TEXT_MAX, "%" PRId64 "%c", whole, *units);
-	else
-		snprintf(out, TEXT_MAX, ">1%c", *units);
-}
+#include "core/base/units.h"
 
 void
 text_kib(char out[TEXT_MAX], int64_t kib)
 {
-	if (kib >= 0 && kib < 1000)
-		snprintf(out, TEXT_MAX, "%" PRId64 "K", kib);
-	else
-		scaled(out, kib, "KMGTPE");
+	char text[UNITS_TEXT];
+
+	snprintf(out, TEXT_MAX, "%.8s", units_memory(text, kib));
 }
 
 void
 text_rate(char out[TEXT_MAX], int64_t bytes)
 {
-	scaled(out, bytes, " KMGTPE");
+	units_scaled(out, TEXT_MAX, bytes, " KMGTPE");
 }
 
 void
