@@ -111,9 +111,9 @@ judge_answer(struct taskrun *t, const char *host, const char *answer,
 	int64_t size_kb, free_kb, metadata;
 	const char *s = str_after(answer, "system ");
 
-	if (strcmp(answer, "none\n") == 0)
+	if (strcmp(answer, "none") == 0)
 		return 0;
-	if (ranges_number(&free_kb, ranges_number(&size_kb, s, ' '), '\n') !=
+	if (ranges_number(&free_kb, ranges_number(&size_kb, s, ' '), '\0') !=
 	    NULL)
 		return judge_system(t, host, size_kb, free_kb, err);
 	s = ranges_number(&size_kb, str_after(answer, "pool "), ' ');

@@ -250,6 +250,18 @@ hostcall_with(struct taskrun *t, const char *host, const char *const *words,
 }
 
 const char *
+hostcall_once(struct taskrun *t, const char *host, const char *const *words,
+    struct hostcall_how how, struct err *err)
+{
+	struct hostshell *s = hostcall_ask(t, host, words, how, err);
+	const char *answer = NULL;
+
+	if (s != NULL)
+		read_answer(&answer, t, host, s, err);
+	return answer;
+}
+
+const char *
 hostcall(struct taskrun *t, const char *host, const char *const *words,
     struct err *err)
 {

@@ -34,6 +34,11 @@ enum { HOSTCALL_LOCK_MS = 60 * 60 * 1000 };
 const char *hostcall_with(struct taskrun *t, const char *host,
     const char *const *words, struct hostcall_how how, struct err *err);
 
+/* The same for a question that needs no lock. It may be asked while the step
+ * waits for one, and leaves that wait on display. */
+const char *hostcall_once(struct taskrun *t, const char *host,
+    const char *const *words, struct hostcall_how how, struct err *err);
+
 struct hostcall {
 	const char *host;
 	const char *const *words;

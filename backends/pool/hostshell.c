@@ -283,11 +283,13 @@ hostshell_finish(struct hostshell *s, struct err *err)
 		end(s);
 		return -1;
 	}
-	s->state = IDLE;
 	s->lock = NULL;
+	/* Until then it is taken: a wait may run the check of spacewatch.c. */
+	if (s->status != 0)
+		await_complaint(s);
+	s->state = IDLE;
 	if (s->status == 0)
 		return 0;
-	await_complaint(s);
 	if (!s->busy)
 		return tool_report_status(&s->tool, s->status, err);
 	if (err != NULL)

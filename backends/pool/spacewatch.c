@@ -51,17 +51,8 @@ const char *
 spacewatch_ask(struct taskrun *t, const char *host, const char *const *words,
     struct err *err)
 {
-	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
-	const char *answer = NULL;
-	struct tool shell;
-	int rc = hostcall_begin(&shell, t, host, words, SPAWN_PIPES, err);
-
-	shell.stall_ms = ANSWER_MS;
-	if (rc == 0 && tool_finish(&shell, &out, err) == 0)
-		answer = arena_strdup(&t->mem, out.len > 0 ? out.p : "");
-	tool_free(&shell);
-	buf_free(&out);
-	return answer;
+	return hostcall_once(t, host, words,
+	    (struct hostcall_how){ .more_ms = ANSWER_MS - TOOL_STALL_MS }, err);
 }
 
 int

@@ -10,8 +10,8 @@
 int spacewatch_run(struct taskrun *t, taskrun_step *work, taskrun_step *check,
     struct err *err);
 
-/* As hostcall, for such a check: the step's own shell may be in the middle of
- * another answer. */
+/* As hostcall, for such a check, but it waits only a minute. It takes a shell
+ * of the step that is idle, so only one that has died or hung is replaced. */
 const char *spacewatch_ask(struct taskrun *t, const char *host,
     const char *const *words, struct err *err);
 

@@ -48,17 +48,6 @@ through_ssh(const struct conf_host *h, const char *directory,
 /* It is one argument, which Linux limits to 128 KiB. */
 enum { LINE_BYTES = 124 * 1024 };
 
-bool
-sshbatch_fits(const char *lead, const char *const *argv)
-{
-	struct buf line = BUF_INIT(LINE_BYTES);
-	bool fits =
-	    buf_puts(&line, lead) == 0 && quote_for_login(&line, argv) == 0;
-
-	buf_free(&line);
-	return fits;
-}
-
 char **
 sshbatch_argv(const struct conf_host *h, struct sshbatch how,
     const char *const *argv, struct err *err)

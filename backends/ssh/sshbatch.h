@@ -15,8 +15,6 @@ struct sshbatch {
  * argvcopy_free. NULL: the command is too long. */
 char **sshbatch_argv(const struct conf_host *h, struct sshbatch how,
     const char *const *argv, struct err *err);
-/* Whether the command is short enough for that, after this lead. */
-bool sshbatch_fits(const char *lead, const char *const *argv);
 
 /* In place of the directory: a new login, whatever ssh_config says. */
 #define SSHBATCH_UNSHARED "none"

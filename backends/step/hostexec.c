@@ -1,9 +1,11 @@
 /* Commands on hosts. They go through OpenSSH's ssh, apart from the console's
  * own connections. The login's shell prints the opening mark, so the program at
  * the other end may be of any version. */
+#define _GNU_SOURCE /* F_SETPIPE_SZ */
 #include "backends/step/hostexec.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
@@ -15,7 +17,9 @@
 #include "backends/os/argvcopy.h"
 #include "backends/os/sudo.h"
 #include "backends/ssh/sshbatch.h"
-#include "core/base/quote.h"
+#include "core/base/mem.h"
+
+enum { REQUEST_ROOM = 64 * 1024 }; /* as in a pipe of the usual size */
 
 static const struct conf_host *
 find_host(struct hostexec to, struct err *err)
@@ -106,64 +110,54 @@ hostexec_start_with(struct tool *tool, struct hostexec to, const char *options,
 	return rc;
 }
 
-/* As one line, it needs no further shell to decode it after the login. */
-static void
-put_loader(struct buf *out, const struct buf *script, bool as_input)
+/* Writes the script into a pipe that holds all of it, so that no caller waits
+ * for a login. If the shell has ended, the caller's next use of it says why. */
+static int
+send_script(struct tool *tool, const struct buf *script, struct err *err)
 {
-	buf_puts(out, "echo " TOOL_MARK " >&2; eval \"$(");
-	if (as_input) {
-		buf_printf(out,
-		    "dd bs=%zu count=1 iflag=fullblock status=none)\"",
-		    script->len);
-		return;
-	}
-	buf_puts(out, "printf %b '");
-	quote_as_line(out, script->p, "\\0");
-	buf_puts(out, "')\"");
+	ssize_t n;
+	size_t put;
+	int rc;
+
+	fcntl(tool->child.in, F_SETPIPE_SZ, (int)script->len + REQUEST_ROOM);
+	n = write(tool->child.in, script->p, script->len);
+	if (n < 0 && errno == EPIPE)
+		return 0;
+	put = n > 0 ? (size_t)n : 0;
+	/* The recovery after a cancel needs its shell too. */
+	tool->insist = true;
+	rc = tool_write(tool, script->p + put, script->len - put, err);
+	tool->insist = false;
+	if (rc != 0 && err != NULL && tool->status == TOOL_SSH_FAILED)
+		err->kind = ERR_UNREACHABLE;
+	return rc;
 }
 
-static char **
-script_argv(const struct buf *script, bool as_input, const char *const *words)
-{
-	struct buf loader = BUF_INIT(TOOL_OUTPUT_MAX);
-	char **argv;
-
-	put_loader(&loader, script, as_input);
-	argv = join(TOOL_ARGV("sh", "-c", loader.p, "xendeck-host"), words);
-	buf_free(&loader);
-	return argv;
-}
-
-/* The script leads standard input where sudo would log it, or the command line
- * would be too long. That costs a process. A script that is cut short only
- * defines functions. */
+/* The script leads standard input: sudo logs a command line, and Linux limits
+ * its length. dd reads no further than the script. One that is cut short only
+ * defines functions, and lacks the `exit` that skips the loader's complaint. */
 int
 hostexec_script(struct tool *tool, struct hostexec to, const char *const *parts,
     const char *const *words, enum spawn_mode mode, struct err *err)
 {
-	const struct conf_host *h = find_host(to, NULL);
-	bool as_input = h != NULL && may_need_sudo(h);
-	struct buf script;
-	char **argv;
+	struct buf script = BUF_INIT(TOOL_OUTPUT_MAX);
+	char *loader, **argv;
 	int rc;
 
-	buf_init(&script, TOOL_OUTPUT_MAX);
 	for (; *parts != NULL; parts++)
 		buf_puts(&script, *parts);
-	argv = script_argv(&script, as_input, words);
-	if (!as_input &&
-	    !sshbatch_fits(TOOL_OPENING, (const char *const *)argv)) {
-		as_input = true;
-		argvcopy_free(argv);
-		argv = script_argv(&script, as_input, words);
-	}
+	buf_puts(&script, "\nexit\n");
+	loader = x_asprintf("echo " TOOL_MARK " >&2; eval \"$(command -p dd "
+			    "bs=%zu count=1 iflag=fullblock status=none)\"; "
+			    "echo dd could not read the script from standard "
+			    "input >&2; exit 1",
+	    script.len);
+	argv = join(TOOL_ARGV("sh", "-c", loader, "xendeck-host"), words);
 	rc = hostexec_start(tool, to, (const char *const *)argv, mode, err);
-	/* The recovery after a cancel needs its shell too. */
-	tool->insist = true;
-	if (rc == 0 && as_input)
-		rc = tool_write(tool, script.p, script.len, err);
-	tool->insist = false;
+	if (rc == 0)
+		rc = send_script(tool, &script, err);
 	argvcopy_free(argv);
+	x_free(loader);
 	buf_free(&script);
 	return rc;
 }

@@ -6,6 +6,7 @@
 
 #include "backends/config/confread.h"
 #include "backends/pool/hostcall.h"
+#include "backends/pool/spacewatch.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "tests/lib/unit.h"
@@ -27,14 +28,27 @@ put(const char *name, const char *text)
 	    0);
 }
 
+static void
+set_program(const char *name, const char *script)
+{
+	put(name, taskrun_text(&t, "#!/bin/sh\n%s\n", script));
+	assert_int_equal(chmod(path_of(name), 0755), 0);
+}
+
 /* The host's xl is that script. */
 static void
 set_xl(const char *script)
 {
-	put("xl", taskrun_text(&t, "#!/bin/sh\n%s\n", script));
-	assert_int_equal(tool_run(TOOL_ARGV("chmod", "+x", path_of("xl")), NULL,
-			     NULL, 0, NULL),
-	    0);
+	set_program("xl", script);
+}
+
+/* The login to the host "far" is that script. Its command is $line. */
+static void
+set_login(const char *script)
+{
+	hostshell_end_all();
+	set_program("ssh",
+	    taskrun_text(&t, "for line; do :; done\n%s", script));
 }
 
 static const char *
@@ -48,7 +62,8 @@ setup(void **state)
 {
 	static const char text[] =
 	    "clusters = ( { name = \"c\"; hosts = ( { name = \"h\"; "
-	    "transport = \"local\"; sudo = \"no\"; } ); } );";
+	    "transport = \"local\"; sudo = \"no\"; }, { name = \"far\"; "
+	    "sudo = \"no\"; } ); } );";
 	struct conf_errors errors;
 	int rc;
 
@@ -265,6 +280,125 @@ calls_run_at_once_and_fail_apart(void **state)
 	assert_string_equal(calls[2].answer, "met");
 }
 
+static void
+the_script_is_input_whatever_the_login_shell(void **state)
+{
+	static const char *const shells[] = { "sh", "bash", "tcsh", "zsh" };
+
+	(void)state;
+	set_xl("echo paused $2");
+	for (size_t i = 0; i < sizeof shells / sizeof *shells; i++) {
+		if (!tool_exists(shells[i]))
+			continue;
+		set_login(taskrun_text(&t,
+		    "[ ${#line} -lt 1000 ] && exec %s -c \"$line\"",
+		    shells[i]));
+		assert_string_equal(hostcall(&t, "far", TOOL_ARGV("pause", "1"),
+					NULL),
+		    "paused 1");
+	}
+}
+
+static void
+a_script_that_does_not_arrive_whole_has_failed(void **state)
+{
+	static const char *const parts[] = { "f() { :; }\nf\n", NULL };
+	struct tool tool;
+	struct err err;
+
+	(void)state;
+	for (int bytes = 0; bytes <= 11; bytes += 11) {
+		set_login(taskrun_text(&t, "head -c %d | sh -c \"$line\"",
+		    bytes));
+		assert_int_equal(hostexec_script(&tool, HOSTEXEC_OF(&t, "far"),
+				     parts, TOOL_ARGV(NULL), SPAWN_PIPES, &err),
+		    0);
+		assert_int_equal(tool_finish(&tool, NULL, &err), -1);
+		assert_non_null(strstr(err.msg, "could not read the script"));
+		tool_free(&tool);
+	}
+}
+
+/* Hosts that are down would delay one another. */
+static void
+sending_the_script_waits_for_no_login(void **state)
+{
+	struct tool tool;
+	struct err err;
+
+	(void)state;
+	set_login("exec sleep 20");
+	assert_int_equal(hostcall_begin(&tool, &t, "far", TOOL_ARGV("list"),
+			     SPAWN_PIPES, NULL),
+	    0);
+	assert_int_equal(tool.status, -1);
+	tool_free(&tool);
+
+	set_login("echo No route to host >&2; exit 255");
+	assert_null(hostcall(&t, "far", TOOL_ARGV("pause", "1"), &err));
+	assert_string_equal(err.msg, "far: No route to host");
+	assert_int_equal(err.kind, ERR_UNREACHABLE);
+}
+
+static const char *
+watch(const char *word)
+{
+	return spacewatch_ask(&t, "h", TOOL_ARGV("pause", word), NULL);
+}
+
+static void
+the_watch_keeps_one_shell_until_that_dies(void **state)
+{
+	struct hostshell *busy;
+	const char *shell;
+
+	(void)state;
+	hostshell_end_all();
+	set_xl("echo " SHELL_PID "; [ $2 = 1 ] || kill -KILL " SHELL_PID);
+	busy = hostcall_ask(&t, "h", TOOL_ARGV("pause", "1"), HOSTCALL_INSIST,
+	    NULL);
+	shell = watch("1");
+	assert_string_equal(watch("1"), shell);
+	assert_null(watch("2"));
+	assert_string_not_equal(watch("1"), shell);
+	assert_string_not_equal(hostshell_line(busy), shell);
+	assert_int_equal(hostshell_finish(busy, NULL), 0);
+}
+
+static bool
+watch_in_a_wait(void *arg)
+{
+	tool_interrupt_when(NULL, NULL);
+	*(const char **)arg = watch("1");
+	return false;
+}
+
+/* This shell reports its status first, and its cause after the watch's turn. */
+static void
+the_watch_leaves_a_failure_its_cause(void **state)
+{
+	const char *answer = NULL;
+	struct hostshell *s;
+	struct err err;
+
+	(void)state;
+	hostshell_end_all();
+	set_xl(": >${0%/*}/watched; echo enough");
+	s = hostshell_on(HOSTEXEC_OF(&t, "h"),
+	    TOOL_ARGV(taskrun_text(&t,
+		"echo \"$2 1\"; for i in $(seq 400); do [ -e %s ] || sleep "
+		"0.05; done; printf 'the cause\\n%%s\\n' $2 >&2",
+		path_of("watched"))),
+	    &err);
+	hostshell_send(s, TOOL_ARGV("look"), (struct hostcall_how){ 0 });
+	assert_null(hostshell_line(s));
+	tool_interrupt_when(watch_in_a_wait, &answer);
+	assert_int_equal(hostshell_finish(s, &err), -1);
+	assert_string_equal(answer, "enough");
+	assert_string_equal(err.msg, "h: the cause");
+	hostshell_end_all();
+}
+
 /* What a tool gives of that login's output; or its error. */
 static const char *
 after_login(const char *script)
@@ -337,6 +471,12 @@ main(void)
 		cmocka_unit_test(a_host_that_is_off_is_not_asked),
 		cmocka_unit_test(another_volume_of_that_name_is_not_removed),
 		cmocka_unit_test(calls_run_at_once_and_fail_apart),
+		cmocka_unit_test(the_script_is_input_whatever_the_login_shell),
+		cmocka_unit_test(
+		    a_script_that_does_not_arrive_whole_has_failed),
+		cmocka_unit_test(sending_the_script_waits_for_no_login),
+		cmocka_unit_test(the_watch_keeps_one_shell_until_that_dies),
+		cmocka_unit_test(the_watch_leaves_a_failure_its_cause),
 		cmocka_unit_test(only_what_follows_the_first_mark_counts),
 		cmocka_unit_test(a_pipeline_gets_the_data_and_the_status),
 	};
