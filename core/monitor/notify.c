@@ -42,16 +42,20 @@ put_subject(struct buf *out, const char *s)
 	}
 }
 
-static const char *
-sender_of(struct arena *mem, const struct conf_reaction *r)
+const char *
+notify_next_address(char out[NOTIFY_ADDRESS], const char *list)
 {
-	const char *first = r->to + strspn(r->to, ", ");
+	const char *first = list + strspn(list, ", ");
+	size_t n = strcspn(first, ", ");
 
-	if (r->from != NULL)
-		return r->from;
-	if (r->user != NULL && strchr(r->user, '@') != NULL)
-		return r->user;
-	return arena_strndup(mem, first, strcspn(first, ", "));
+	snprintf(out, NOTIFY_ADDRESS, "%.*s", (int)n, first);
+	return first + n + strspn(first + n, ", ");
+}
+
+bool
+notify_is_refusal(const struct conf_reaction *r, const char *output)
+{
+	return r->smtp != NULL && str_begins(output, "undeliverable: ");
 }
 
 /* RFC 5322, 3.3, whatever the locale. */
@@ -74,17 +78,17 @@ static void
 use_smtp(struct checkrun *e, struct buf *in, const struct conf_reaction *r,
     const struct notify_fact *facts, const struct notification *n)
 {
-	const char *sender = sender_of(&e->mem, r);
+	char first[NOTIFY_ADDRESS];
+	const char *user = r->user != NULL ? r->user : "";
+	const char *sender = strchr(user, '@') != NULL ? user : first;
 	uint64_t id = hash_more(HASH_START, r->to, strlen(r->to));
 
+	notify_next_address(first, r->to);
+	if (r->from != NULL)
+		sender = r->from;
 	checkrun_add(e,
-	    (const char *const[]){ "sh", "-c", smtp_sh, "smtp", r->smtp,
-		r->user != NULL ? r->user : "", sender, r->to, NULL });
-	/* One closed mailbox must not silence the others, but a test reports
-	 * it. */
-	if (strcmp(n->event, "test") != 0)
-		checkrun_add(e,
-		    (const char *const[]){ "--mail-rcpt-allowfails", NULL });
+	    (const char *const[]){ "sh", "-c", smtp_sh, "smtp", r->smtp, user,
+		sender, n->address != NULL ? n->address : r->to, NULL });
 	e->secret_file = arena_strdup(&e->mem, r->password_file);
 	e->receipt = "SMTP status 2";
 	for (size_t i = 0; i < NOTIFY_FACTS; i++)

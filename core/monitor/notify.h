@@ -19,9 +19,11 @@ struct notification {
 	const char *body;  /* lines of sentences, the most important first */
 	const char *next;  /* what to do */
 	enum urgency urgency;
+	bool is_state; /* of the whole cluster: it outdates all before it */
+	const char *address; /* for SMTP; NULL: all of the action's */
 };
 
-enum { NOTIFY_MS = 120000 }; /* for one try */
+enum { NOTIFY_MS = 120000 /* for one try */, NOTIFY_ADDRESS = 512 };
 
 /* host: that sends it, or "". The texts are borrowed. */
 struct notification
@@ -30,6 +32,11 @@ notify_test(const struct conf *conf, const char *host, int64_t wall_ms);
 /* Where an action's messages go, without a secret. It may return site. */
 const char *
 notify_target(char site[WEBURL_SITE], const struct conf_reaction *r);
+
+/* Copies the list's first address, and returns the rest. */
+const char *notify_next_address(char out[NOTIFY_ADDRESS], const char *list);
+/* Whether a try that failed with this output must not be repeated. */
+bool notify_is_refusal(const struct conf_reaction *r, const char *output);
 
 /* One try, for mail, webhook and script. */
 struct checkrun *

@@ -1,7 +1,6 @@
-/* A message is in the history from before its first try until it is accepted,
- * so it is delivered at least once. One receiver gets the messages about one
- * alarm in order. They do not wait for those about other alarms: a receiver may
- * reject a single message for ever. */
+/* The notifications that wait, with one entry for each recipient and server. An
+ * entry is in the history from before its first try, so it is delivered at
+ * least once. A recipient gets the messages about one alarm in order. */
 #include "core/monitor/outbox.h"
 
 #include <inttypes.h>
@@ -17,16 +16,16 @@ enum { FIRST_RETRY_MS = 5000, LAST_RETRY_MS = 300000, TROUBLE_AFTER = 5 };
 
 struct message {
 	struct arena mem;
-	struct notification
-	    n; /* its wall_ms is unique, and so the message's id */
-	char reaction[REACTION_ID];
-	const struct conf_reaction *receiver; /* NULL: no longer configured */
-	bool behind;                          /* an older one about its alarm */
+	struct notification n;
+	const char *name; /* in the history: "ACTION/WALL_MS[/ADDRESS]" */
+	const struct conf_reaction *receiver; /* NULL: its action has changed */
+	int64_t run;                          /* the try under way, or 0 */
+	bool behind;                          /* it follows an older one */
 	bool unsure;   /* it has waited, and may no longer be true */
-	bool orphaned; /* that receiver only resembles its own */
-	bool sending;
+	bool replaced; /* it gets no further try */
+	bool refused;  /* it is a warning, until the next one has its answer */
 	unsigned failures;
-	char *error;
+	const char *error;
 	struct mono due;
 	int64_t seen_ms;
 };
@@ -35,7 +34,6 @@ static void
 message_free(struct message *p)
 {
 	arena_free(&p->mem);
-	x_free(p->error);
 	x_free(p);
 }
 
@@ -54,7 +52,8 @@ keep_texts(struct message *p)
 {
 	const char **const texts[] = { &p->n.event, &p->n.level, &p->n.kind,
 		&p->n.cluster, &p->n.subject, &p->n.host, &p->n.check,
-		&p->n.item, &p->n.text, &p->n.title, &p->n.body, &p->n.next };
+		&p->n.item, &p->n.text, &p->n.title, &p->n.body, &p->n.next,
+		&p->n.address, &p->name, &p->error };
 	struct arena mem = { NULL };
 
 	for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
@@ -63,49 +62,54 @@ keep_texts(struct message *p)
 	p->mem = mem;
 }
 
-static struct message *
-message_new(const struct notification *n, const char *reaction,
-    const struct conf_reaction *receiver)
+/* Whether the older one still waits, and is about the same thing. */
+static bool
+continues(const struct notification *n, const struct message *older)
 {
-	struct message *p = x_calloc(1, sizeof *p);
+	const struct notification *old = &older->n;
 
-	p->n = *n;
-	keep_texts(p);
-	memcpy(p->reaction, reaction, REACTION_ID - 1);
-	p->receiver = receiver;
-	return p;
+	if (older->refused || !str_same(n->cluster, old->cluster))
+		return false;
+	if (n->is_state || old->is_state)
+		return n->is_state && !str_same(old->event, NOTIFY_REPORT);
+	return str_same(n->subject, old->subject) &&
+	    str_same(n->kind, old->kind) && str_same(n->check, old->check) &&
+	    str_same(n->item, old->item);
 }
 
 static bool
-has_same_subject(const struct notification *a, const struct notification *b)
+has_same_recipient(const struct message *a, const struct message *b)
 {
-	return strcmp(a->subject, b->subject) == 0 &&
-	    strcmp(a->kind, b->kind) == 0 && strcmp(a->check, b->check) == 0 &&
-	    strcmp(a->item, b->item) == 0 &&
-	    strcmp(a->cluster, b->cluster) == 0;
-}
-
-static bool
-is_same_alarm(const struct message *a, const struct message *b)
-{
-	return a->receiver == b->receiver && has_same_subject(&a->n, &b->n);
+	return a->receiver == b->receiver &&
+	    str_same(a->n.address, b->n.address);
 }
 
 bool
 outbox_has(const struct outbox *o, const struct notification *n)
 {
 	for (size_t i = 0; i < o->n; i++)
-		if (has_same_subject(&o->v[i]->n, n))
+		if (continues(n, o->v[i]))
 			return true;
 	return false;
 }
 
-/* The newest of the first n that is about p's alarm, or NULL. */
+bool
+outbox_has_state(const struct outbox *o, const struct conf_reaction *r,
+    const char *cluster)
+{
+	for (size_t i = 0; i < o->n; i++)
+		if (o->v[i]->receiver == r && o->v[i]->n.is_state &&
+		    !o->v[i]->refused && str_same(o->v[i]->n.cluster, cluster))
+			return true;
+	return false;
+}
+
+/* The newest of the first n that p follows, or NULL. */
 static struct message *
 before(const struct outbox *o, size_t n, const struct message *p)
 {
 	while (n-- > 0)
-		if (is_same_alarm(o->v[n], p))
+		if (has_same_recipient(p, o->v[n]) && continues(&p->n, o->v[n]))
 			return o->v[n];
 	return NULL;
 }
@@ -115,16 +119,15 @@ static void
 record(const struct outbox *o, struct message *p, const char *state)
 {
 	const struct notification *n = &p->n;
-	char name[REACTION_ID + 24], data[SPAN_TEXT_MAX];
+	char data[SPAN_TEXT_MAX];
 
 	if (p->seen_ms < model_wall_ms(o->model))
 		p->seen_ms = model_wall_ms(o->model);
-	snprintf(name, sizeof name, "%s/%" PRId64, p->reaction, n->wall_ms);
 	snprintf(data, sizeof data, "%s %s %s %s %s %s", n->event, n->level,
 	    n->kind, n->host, n->check, n->item);
 	o->history.put(o->history.arg,
-	    &(struct span){ "notification", n->cluster, n->subject, name, state,
-		n->text, data, n->wall_ms, p->seen_ms });
+	    &(struct span){ "notification", n->cluster, n->subject, p->name,
+		state, n->text, data, n->wall_ms, p->seen_ms });
 }
 
 static void
@@ -136,11 +139,7 @@ finish(struct outbox *o, size_t at, const char *state)
 	memmove(&o->v[at], &o->v[at + 1],
 	    (--o->n - at) * sizeof(struct message *));
 	for (size_t i = at; i < o->n; i++)
-		if (is_same_alarm(o->v[i], p)) {
-			o->v[i]->behind = p->behind;
-			o->v[i]->unsure = o->review != NULL;
-			break;
-		}
+		o->v[i]->behind &= !continues(&o->v[i]->n, p);
 	message_free(p);
 }
 
@@ -151,214 +150,290 @@ drop(struct outbox *o, size_t at, const char *why)
 	finish(o, at, "dropped");
 }
 
-/* The history returns messages in the order of their last try. */
-static void
-insert(struct outbox *o, struct message *p)
+/* Adds a copy. The history returns messages in the order of their last try. */
+static struct message *
+insert(struct outbox *o, const struct message *draft)
 {
+	struct message *p = x_calloc(1, sizeof *p);
+	char text[SPAN_TEXT_MAX];
 	size_t at = o->n;
 
-	o->v = x_grow(o->v, o->n++, &o->cap, sizeof(struct message *));
-	for (; at > 0 && o->v[at - 1]->n.wall_ms > p->n.wall_ms; at--) {
-		o->v[at] = o->v[at - 1];
-		o->v[at]->behind |= is_same_alarm(o->v[at], p);
+	*p = *draft;
+	p->mem = (struct arena){ NULL };
+	if (p->refused) {
+		snprintf(text, sizeof text,
+		    "the last mail to %s was refused for good", p->n.address);
+		p->error = text;
 	}
+	keep_texts(p);
+	o->v = x_grow(o->v, o->n++, &o->cap, sizeof(struct message *));
+	for (; at > 0 && o->v[at - 1]->n.wall_ms > p->n.wall_ms; at--)
+		o->v[at] = o->v[at - 1];
 	o->v[at] = p;
-	p->behind = before(o, at, p) != NULL;
 	if (o->last_ms < p->n.wall_ms)
 		o->last_ms = p->n.wall_ms;
+	return p;
 }
 
+/* The "repeat" of an alarm adds nothing to its message that is still failing.
+ * Nor does its news, for a mail that is reworded before its next try. */
+static bool
+is_redundant(const struct message *p, const struct message *last)
+{
+	if ((last->failures == 0 && !last->behind) ||
+	    strcmp(last->n.event, p->n.event) != 0 ||
+	    strcmp(last->n.level, p->n.level) != 0)
+		return last->n.wall_ms == p->n.wall_ms;
+	return (last->unsure && p->receiver->type == REACT_MAIL) ||
+	    (str_same(last->n.title, p->n.title) &&
+		last->n.urgency == p->n.urgency);
+}
+
+/* A state or a report replaces those that wait. It inherits their failures, or
+ * each new message would end the warning about them. */
 static void
-note_first(struct outbox *o, const struct span *s)
+add_entry(struct outbox *o, struct message p)
+{
+	bool replaces = p.n.is_state || str_same(p.n.event, NOTIFY_REPORT);
+	const struct message *last = before(o, o->n, &p);
+
+	if (!replaces && last != NULL && is_redundant(&p, last))
+		return;
+	for (size_t i = 0; replaces && i < o->n; i++)
+		if (has_same_recipient(&p, o->v[i]) &&
+		    continues(&p.n, o->v[i])) {
+			o->v[i]->replaced = true;
+			p.failures = o->v[i]->failures;
+			p.error = o->v[i]->error;
+		}
+	record(o, insert(o, &p), "pending");
+}
+
+/* Adds an entry for each address. A local sendmail has such a queue itself. */
+static void
+add_entries(struct outbox *o, const struct conf_reaction *r,
+    const struct notification *n, bool unsure)
+{
+	const char *list = r->smtp != NULL ? r->to : "";
+	char id[REACTION_ID], name[SPAN_TEXT_MAX], address[NOTIFY_ADDRESS];
+	struct message p = { .n = *n, name, r, .unsure = unsure };
+
+	reaction_id(id, r);
+	p.n.address = address;
+	do {
+		list = notify_next_address(address, list);
+		snprintf(name, sizeof name, "%s/%" PRId64 "%s%s", id,
+		    n->wall_ms, r->smtp != NULL ? "/" : "", address);
+		add_entry(o, p);
+	} while (*list != '\0');
+}
+
+void
+outbox_recall(struct outbox *o, const struct span *s)
 {
 	const struct conf *conf = model_conf(o->model);
+	struct message p = { .n = { .cluster = s->cluster,
+				 .subject = s->subject,
+				 .text = s->text,
+				 .wall_ms = s->since_ms },
+		s->name,
+		.unsure = o->review != NULL,
+		.refused = str_same(s->state, "refused"),
+		.seen_ms = s->seen_ms };
+	char data[SPAN_TEXT_MAX], *rest = data;
+	const char *slash = strchr(s->name, '/');
 
+	if (!span_is(s, "notification") || slash == NULL || s->since_ms == 0)
+		return;
 	if (o->first_ms == NULL)
 		o->first_ms =
 		    x_calloc(conf->nreactions + 1, sizeof *o->first_ms);
-	for (size_t i = 0; i < conf->nreactions; i++)
-		if ((o->first_ms[i] == 0 || s->since_ms < o->first_ms[i]) &&
-		    reaction_is_target(&conf->reactions[i], s->name))
+	for (size_t i = 0; i < conf->nreactions; i++) {
+		unsigned like = reaction_likeness(&conf->reactions[i], s->name);
+
+		if (like == LIKE_ALL && p.receiver == NULL)
+			p.receiver = &conf->reactions[i];
+		if (like >= LIKE_TARGET &&
+		    (o->first_ms[i] == 0 || s->since_ms < o->first_ms[i]))
 			o->first_ms[i] = s->since_ms;
+	}
+	if (str_same(s->state, "sent") && o->sent_ms < s->seen_ms)
+		o->sent_ms = s->seen_ms;
+	if (!str_same(s->state, "pending") && !p.refused)
+		return;
+	snprintf(data, sizeof data, "%s", s->data);
+	p.n.event = str_cut_word(&rest);
+	p.n.level = str_cut_word(&rest);
+	p.n.kind = str_cut_word(&rest);
+	p.n.host = str_cut_word(&rest);
+	p.n.check = str_cut_word(&rest);
+	p.n.item = rest;
+	slash = strchr(slash + 1, '/');
+	p.n.address = slash != NULL ? slash + 1 : "";
+	insert(o, &p);
 }
 
-/* A corrected address inherits what the wrong one missed. A receiver that was
- * there all along has had its own messages. */
-static void
-disinherit(struct outbox *o)
+/* Returns the action that most resembles the message's own, or NULL. A
+ * corrected address inherits, but one that was there all along has had its own
+ * copy. */
+static const struct conf_reaction *
+heir_of(const struct outbox *o, const struct message *p)
 {
 	enum { SAME_EVENT_MS = 1000 };
+	const struct conf *conf = model_conf(o->model);
+	const struct conf_reaction *heir = NULL;
+	unsigned best = 0;
 
-	for (size_t i = 0; o->first_ms != NULL && i < o->n; i++) {
-		struct message *p = o->v[i];
-		int64_t ms;
+	for (size_t i = 0; i < conf->nreactions; i++) {
+		unsigned like = reaction_likeness(&conf->reactions[i], p->name);
 
-		if (p->receiver == NULL ||
-		    reaction_is_target(p->receiver, p->reaction))
-			continue;
-		ms = o->first_ms[p->receiver - model_conf(o->model)->reactions];
-		p->orphaned = ms != 0 && ms <= p->n.wall_ms + SAME_EVENT_MS;
+		if (like > best &&
+		    (like >= LIKE_TARGET || o->first_ms[i] == 0 ||
+			o->first_ms[i] > p->n.wall_ms + SAME_EVENT_MS)) {
+			best = like;
+			heir = &conf->reactions[i];
+		}
+	}
+	return heir;
+}
+
+/* Readdresses the recalled messages whose action has changed. Those of version
+ * 0.4.0 named no server, and so count as such. */
+static void
+readdress(struct outbox *o)
+{
+	for (size_t i = 0; o->first_ms != NULL && i < o->n;) {
+		const struct message *p = o->v[i];
+		const struct conf_reaction *heir;
+
+		if (p->receiver != NULL) {
+			i++;
+		} else if ((heir = heir_of(o, p)) != NULL) {
+			add_entries(o, heir, &p->n, p->unsure);
+			finish(o, i, "replaced");
+		} else {
+			drop(o, i, "its action is no longer configured");
+		}
 	}
 	x_free(o->first_ms);
 	o->first_ms = NULL;
 }
 
 void
-outbox_recall(struct outbox *o, const struct span *s)
-{
-	struct notification n = { .cluster = s->cluster,
-		.subject = s->subject,
-		.text = s->text,
-		.wall_ms = s->since_ms };
-	char data[SPAN_TEXT_MAX], *rest = data;
-	struct message *p;
-
-	if (!span_is(s, "notification") || strlen(s->name) < REACTION_ID ||
-	    s->since_ms == 0)
-		return;
-	note_first(o, s);
-	if (strcmp(s->state, "pending") != 0)
-		return;
-	snprintf(data, sizeof data, "%s", s->data);
-	n.event = str_cut_word(&rest);
-	n.level = str_cut_word(&rest);
-	n.kind = str_cut_word(&rest);
-	n.host = str_cut_word(&rest);
-	n.check = str_cut_word(&rest);
-	n.item = rest;
-	p = message_new(&n, s->name,
-	    reaction_receiver(model_conf(o->model), s->name));
-	p->seen_ms = s->seen_ms;
-	p->unsure = o->review != NULL;
-	insert(o, p);
-}
-
-/* The "repeat" of an alarm adds nothing to its message that is still failing.
- * Nor does its news, for a mail that is reworded before its next try. Nor does
- * a second weekly report. */
-static bool
-is_redundant(const struct outbox *o, const struct message *p)
-{
-	const struct message *last = before(o, o->n, p);
-
-	if (last != NULL && strcmp(p->n.event, NOTIFY_REPORT) == 0)
-		return true;
-	if (last == NULL || (last->failures == 0 && !last->behind) ||
-	    strcmp(last->n.event, p->n.event) != 0 ||
-	    strcmp(last->n.level, p->n.level) != 0)
-		return false;
-	if (last->unsure && p->receiver != NULL &&
-	    p->receiver->type == REACT_MAIL)
-		return true;
-	return str_same(last->n.title, p->n.title) &&
-	    last->n.urgency == p->n.urgency;
-}
-
-void
 outbox_add(struct outbox *o, const struct conf_reaction *r,
     const struct notification *n)
 {
-	char id[REACTION_ID];
-	struct message *p;
+	struct notification unique = *n;
 
-	reaction_id(id, r);
-	p = message_new(n, id, reaction_receiver(model_conf(o->model), id));
-	if (is_redundant(o, p)) {
-		message_free(p);
-		return;
-	}
-	if (o->n >= OUTBOX_MAX)
+	readdress(o);
+	if (unique.wall_ms <= o->last_ms)
+		unique.wall_ms = o->last_ms + 1;
+	add_entries(o, r, &unique, false);
+	while (o->n > OUTBOX_MAX)
 		drop(o, 0, "too many notifications are waiting");
-	if (p->n.wall_ms <= o->last_ms)
-		p->n.wall_ms = o->last_ms + 1;
-	insert(o, p);
-	record(o, p, "pending");
 }
 
-static void
-send_message(const struct outbox *o, struct message *p)
-{
-	struct checkrun *e = notify_new_run(p->receiver, &p->n);
-
-	e->message = p->n.wall_ms;
-	p->sending = true;
-	o->send(o->history.arg, e);
-}
-
-static void
-review(struct outbox *o, size_t at)
+/* Sends that entry if it is due and true. Returns whether it is still there. */
+static bool
+serve(struct outbox *o, size_t at)
 {
 	struct message *p = o->v[at];
-	enum outbox_truth truth =
-	    o->review(o->history.arg, p->receiver, &p->n, &p->mem);
+	enum outbox_truth truth = OUTBOX_TRUE;
 
-	keep_texts(p);
-	p->unsure = truth == OUTBOX_UNSURE;
-	if (truth == OUTBOX_OUTDATED)
+	if (p->run == 0 && p->replaced) {
+		finish(o, at, "replaced");
+		return false;
+	}
+	if (p->run != 0 || p->refused || p->behind ||
+	    !mono_reached(p->due, model_now(o->model)))
+		return true;
+	if (before(o, at, p) != NULL) {
+		p->behind = true;
+		p->unsure = o->review != NULL;
+		return true;
+	}
+	if (p->unsure) {
+		truth = o->review(o->history.arg, p->receiver, &p->n, &p->mem);
+		keep_texts(p);
+	}
+	if (truth == OUTBOX_TRUE) {
+		struct checkrun *e = notify_new_run(p->receiver, &p->n);
+
+		e->message = p->run = ++o->runs;
+		p->unsure = false;
+		o->send(o->history.arg, e);
+	} else if (truth == OUTBOX_OUTDATED) {
 		drop(o, at, "it is out of date");
-}
-
-static bool
-is_due(const struct outbox *o, const struct message *p)
-{
-	return !p->behind && !p->sending &&
-	    mono_reached(p->due, model_now(o->model));
+	}
+	return truth != OUTBOX_OUTDATED;
 }
 
 void
 outbox_turn(struct outbox *o)
 {
-	disinherit(o);
-	for (size_t i = o->n; i-- > 0;)
-		if (o->v[i]->receiver == NULL || o->v[i]->orphaned)
-			drop(o, i, "its action is no longer configured");
-		else if (o->v[i]->unsure && is_due(o, o->v[i]))
-			review(o, i);
-	for (size_t i = 0; i < o->n; i++)
-		if (!o->v[i]->unsure && is_due(o, o->v[i]))
-			send_message(o, o->v[i]);
+	readdress(o);
+	for (size_t i = 0; i < o->n;)
+		i += serve(o, i);
 }
 
-static int64_t
-retry_ms(unsigned failures)
+static void
+retry_later(struct outbox *o, struct message *p, const char *error)
 {
+	char text[SPAN_TEXT_MAX];
 	int64_t ms = FIRST_RETRY_MS;
 
-	while (--failures > 0 && ms < LAST_RETRY_MS)
+	for (unsigned i = 0; i < p->failures && ms < LAST_RETRY_MS; i++)
 		ms *= 2;
-	return ms < LAST_RETRY_MS ? ms : LAST_RETRY_MS;
+	p->failures++;
+	p->due = mono_add_ms(model_now(o->model),
+	    ms < LAST_RETRY_MS ? ms : LAST_RETRY_MS);
+	p->unsure = o->review != NULL;
+	snprintf(text, sizeof text, "a notification by %s keeps failing: %s",
+	    conf_word_of(conf_reaction_types, p->receiver->type), error);
+	p->error = text;
+	keep_texts(p);
+	record(o, p, "pending"); /* renewed, so that history_keep spares it */
 }
 
 void
 outbox_result(struct outbox *o, int64_t message, const char *error)
 {
-	struct message *p;
+	struct message *p, warning;
 	size_t at = 0;
 
-	while (at < o->n &&
-	    (o->v[at]->n.wall_ms != message || !o->v[at]->sending))
+	while (at < o->n && o->v[at]->run != message)
 		at++;
 	if (at == o->n)
 		return;
-	if (error == NULL) {
-		finish(o, at, "sent");
+	p = o->v[at];
+	p->run = 0;
+	if (error != NULL && !notify_is_refusal(p->receiver, error)) {
+		retry_later(o, p, error);
 		return;
 	}
-	p = o->v[at];
-	p->sending = false;
-	p->unsure = o->review != NULL;
-	p->due = mono_add_ms(model_now(o->model), retry_ms(++p->failures));
-	x_free(p->error);
-	p->error = x_asprintf("a notification by %s keeps failing: %s",
-	    conf_word_of(conf_reaction_types, p->receiver->type), error);
-	record(o, p, "pending"); /* renewed, so that history_keep spares it */
+	for (size_t i = 0; i < o->n; i++)
+		o->v[i]->replaced |=
+		    o->v[i]->refused && has_same_recipient(p, o->v[i]);
+	if (error == NULL) {
+		o->sent_ms = model_wall_ms(o->model);
+	} else {
+		warning = *p;
+		warning.refused = true;
+		warning.replaced = false;
+		insert(o, &warning);
+	}
+	finish(o, at, error == NULL ? "sent" : "refused");
 }
 
 const char *
-outbox_trouble(const struct outbox *o)
+outbox_trouble(const struct outbox *o, bool is_strict)
 {
-	for (size_t i = 0; i < o->n; i++)
-		if (o->v[i]->failures >= TROUBLE_AFTER)
-			return o->v[i]->error;
+	for (size_t i = 0; i < o->n; i++) {
+		const struct message *p = o->v[i];
+
+		if (p->refused ? is_strict || p->n.wall_ms > o->sent_ms :
+				 p->failures >= TROUBLE_AFTER)
+			return p->error;
+	}
 	return "";
 }

@@ -23,7 +23,8 @@ struct outbox {
 
 	struct message **v; /* the oldest first */
 	size_t n, cap;
-	int64_t last_ms;
+	int64_t last_ms, runs;
+	int64_t sent_ms;   /* when a message was last accepted */
 	int64_t *first_ms; /* by action: its oldest recalled message; or NULL */
 };
 
@@ -36,11 +37,15 @@ void outbox_add(struct outbox *o, const struct conf_reaction *r,
     const struct notification *n);
 /* Whether a message about the same alarm is waiting. */
 bool outbox_has(const struct outbox *o, const struct notification *n);
+/* Whether the cluster's state waits for a recipient of that action. */
+bool outbox_has_state(const struct outbox *o, const struct conf_reaction *r,
+    const char *cluster);
 /* Sends what is due. */
 void outbox_turn(struct outbox *o);
 /* For the run with that message. error NULL: it was accepted. */
 void outbox_result(struct outbox *o, int64_t message, const char *error);
-/* Why a message has failed for about a minute, or "". */
-const char *outbox_trouble(const struct outbox *o);
+/* Why a message has failed for about a minute or was refused, or "". Unless
+ * is_strict, a refusal counts only while nobody else has accepted a message. */
+const char *outbox_trouble(const struct outbox *o, bool is_strict);
 
 #endif

@@ -9,7 +9,7 @@
 #include "core/base/mem.h"
 #include "core/config/conf_schema.h"
 
-enum { SUM_DIGITS = 8, RULE_AT = SUM_DIGITS + 1 };
+enum { SUM_DIGITS = 8, RULE_AT = 9, SERVER_AT = 17 };
 
 static const char *
 or_empty(const char *s)
@@ -26,42 +26,34 @@ reaction_id(char out[REACTION_ID], const struct conf_reaction *r)
 	char *rule = x_asprintf("%s\n%s\n%s\n%s\n%s\n%d\n%d", type,
 	    or_empty(r->alarms), or_empty(r->match), or_empty(r->checks),
 	    or_empty(r->cluster), r->after_ms, r->repeat_ms);
+	char *server = x_asprintf("%s\n%s\n%s", or_empty(r->smtp),
+	    or_empty(r->user), or_empty(r->from));
 
-	snprintf(out, REACTION_ID, "%08" PRIx32 ".%08" PRIx32,
-	    cksum(target, strlen(target)), cksum(rule, strlen(rule)));
+	snprintf(out, REACTION_ID, "%08" PRIx32 ".%08" PRIx32 ".%08" PRIx32,
+	    cksum(target, strlen(target)), cksum(rule, strlen(rule)),
+	    cksum(server, strlen(server)));
+	if (r->smtp == NULL)
+		out[SERVER_AT] = '\0';
 	x_free(target);
 	x_free(rule);
+	x_free(server);
 }
 
-static const struct conf_reaction *
-find(const struct conf *conf, const char id[REACTION_ID], size_t at)
+unsigned
+reaction_likeness(const struct conf_reaction *r, const char *name)
 {
-	char own[REACTION_ID];
+	char own[REACTION_ID] = "", id[REACTION_ID] = "";
+	unsigned like = 0;
 
-	for (size_t i = 0; i < conf->nreactions; i++) {
-		const struct conf_reaction *r = &conf->reactions[i];
-
-		reaction_id(own, r);
-		if (r->type > REACT_BALANCE && r->type != REACT_POPUP &&
-		    memcmp(own + at, id + at, SUM_DIGITS) == 0)
-			return r;
-	}
-	return NULL;
-}
-
-const struct conf_reaction *
-reaction_receiver(const struct conf *conf, const char id[REACTION_ID])
-{
-	const struct conf_reaction *r = find(conf, id, 0);
-
-	return r != NULL ? r : find(conf, id, RULE_AT);
-}
-
-bool
-reaction_is_target(const struct conf_reaction *r, const char id[REACTION_ID])
-{
-	char own[REACTION_ID];
-
+	if (r->type <= REACT_BALANCE || r->type == REACT_POPUP)
+		return 0;
 	reaction_id(own, r);
-	return memcmp(own, id, SUM_DIGITS) == 0;
+	snprintf(id, sizeof id, "%.*s", (int)strcspn(name, "/"), name);
+	if (memcmp(own, id, SUM_DIGITS) == 0)
+		like |= LIKE_TARGET;
+	if (memcmp(own + RULE_AT, id + RULE_AT, SUM_DIGITS) == 0)
+		like |= LIKE_RULE;
+	if (like != 0 && strcmp(own + SERVER_AT, id + SERVER_AT) == 0)
+		like |= LIKE_SERVER;
+	return like;
 }

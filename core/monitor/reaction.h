@@ -5,18 +5,16 @@
 
 /* Names an action in the history, wherever it stands in the configuration. */
 
-enum { REACTION_ID = 18 };
+enum { REACTION_ID = 27 };
 
-/* "TARGET.RULE": checksums of where it delivers to, and of when it runs. So no
- * URL, which may hold a token, reaches the history. */
+/* "TARGET.RULE[.SERVER]": checksums of where it delivers to, of when it runs,
+ * and of its SMTP account. So no URL, which may hold a token, is stored. */
 void reaction_id(char out[REACTION_ID], const struct conf_reaction *r);
 
-/* The notification with that target. Failing that, the one with that rule: its
- * address has been corrected. NULL if there is neither. */
-const struct conf_reaction *
-reaction_receiver(const struct conf *conf, const char id[REACTION_ID]);
-/* Whether the id has this action's own address. */
-bool
-reaction_is_target(const struct conf_reaction *r, const char id[REACTION_ID]);
+enum { LIKE_RULE = 1, LIKE_SERVER = 2, LIKE_TARGET = 4, LIKE_ALL = 7 };
+
+/* Returns which parts of the ID before name's slash are this notification's. A
+ * server alone does not count. */
+unsigned reaction_likeness(const struct conf_reaction *r, const char *name);
 
 #endif

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Sends a mail with curl: URL USER SENDER RECIPIENTS [OPTION...]. USER may be empty.
-# If it is not, the password is the first line of the input. The message follows.
-# Prints one line on standard error, with the reason of a server that refuses.
+# Sends a mail with curl: URL USER SENDER RECIPIENTS. USER may be empty. If it is not,
+# the password is the first line of the input. The message follows. Prints one line on
+# standard error, which begins with "undeliverable: " if the mail is refused for good.
 url=$1 user=$2 sender=$3 recipients=$4
 login=
 shift 4
@@ -43,15 +43,20 @@ END
 }
 
 # Only the dialogue has the server's reason. What curl sent has the password, and is dropped.
+# A 5xx before RCPT is about the set-up, as 530 is. 552 for a recipient means 452 (RFC 5321).
 send "$@" 2>&1 | LC_ALL=C awk '
 { sub(/\r$/, "") }
-/^< [45][0-9][0-9]/ { reason = goes_on ? reason " " substr($0, 7) : substr($0, 3); goes_on = /^< ...-/ }
+/^> (RCPT|DATA|QUIT)/ { stage = $2; to = stage == "RCPT" ? " for " substr($3, 4) : "" }
+/^< [45][0-9][0-9]/ && stage != "QUIT" {
+	reason = goes_on ? reason " " substr($0, 7) : substr($0, 3); goes_on = /^< ...-/; about = to
+	is_final = stage != "" && reason ~ /^5/ && reason !~ (to != "" ? "^(530|552)" : "^530")
+}
 /^SMTP status / { status = $0 }
 /^curl: |curl: .*not found$/ && error == "" { error = $0 }
 $1 == "exit" { code = $2 }
 END {
 	if (code == "0") { print status; exit 0 }
-	if (reason != "") printf "the server answered \"%.250s\"; ", reason
+	if (reason != "") printf "%sthe server answered \"%.250s\"%s; ", is_final ? "undeliverable: " : "", reason, about
 	print error != "" ? error : "curl exited with " code
 	exit 1
 }' >&2

@@ -20,9 +20,9 @@ struct receiver {
 	const char *urls; /* patterns */
 	struct notify_style style;
 	const char *key; /* the JSON member for the message; NULL: no JSON */
-	void (*put_members)(struct buf *json,
-	    const struct post *p); /* or NULL */
-	const char *query;         /* is added to the URL; or NULL */
+	const char *members; /* further ones, which are constant */
+	const char *query;   /* is added to the URL; or NULL */
+	void (*put_members)(struct buf *json, const struct post *p);
 };
 
 /* The same escapes serve JSON and curl's configuration. */
@@ -66,20 +66,6 @@ put_title(struct buf *json, const struct post *p)
 }
 
 static void
-put_slack(struct buf *json, const struct post *p)
-{
-	(void)p;
-	buf_puts(json, ", \"mrkdwn\": false");
-}
-
-static void
-put_discord(struct buf *json, const struct post *p)
-{
-	(void)p;
-	buf_puts(json, ", \"allowed_mentions\": {\"parse\": []}");
-}
-
-static void
 put_gotify(struct buf *json, const struct post *p)
 {
 	put_title(json, p);
@@ -120,22 +106,25 @@ put_teams(struct buf *json, const struct post *p)
 /* clang-format off */
 static const struct receiver receivers[] = {
 	{ "JSON", "*[?&]tpl=* *[?&]template=*",
-	    { 8000, 0, false }, "message", put_title, NULL },
+	    { 8000, 0, false }, "message", .put_members = put_title },
 	{ "Slack", "*://hooks.slack.com/services/*",
-	    { 4000, MARKUP_ENTITIES, true }, "text", put_slack, NULL },
+	    { 4000, MARKUP_ENTITIES, true }, "text", .members = "\"mrkdwn\": false" },
 	{ "Mattermost", "*/hooks/??????????????????????????",
 	    { 8000, MARKUP_ENTITIES | MARKUP_MARKDOWN | MARKUP_MENTIONS, true },
-	    "text", NULL, NULL },
+	    .key = "text" },
 	{ "Discord as Slack", "*/api*/webhooks/[0-9]*/*/slack */api*/webhooks/[0-9]*/*/slack[?]*",
-	    { 2000, MARKUP_ENTITIES | MARKUP_MENTIONS, true }, "text", NULL, NULL },
+	    { 2000, MARKUP_ENTITIES | MARKUP_MENTIONS, true }, .key = "text" },
 	{ "Discord", "*/api*/webhooks/[0-9]*/*",
-	    { 2000, MARKUP_MARKDOWN, true }, "content", put_discord, "wait=true" },
+	    { 2000, MARKUP_MARKDOWN, true }, "content",
+	    "\"allowed_mentions\": {\"parse\": []}", .query = "wait=true" },
 	{ "Teams", "*/workflows/*/triggers/manual/paths/invoke*",
-	    { 4000, 0, true }, "message", put_teams, NULL },
+	    { 4000, 0, true }, "message", .put_members = put_teams },
 	{ "Gotify", "*/message[?]token=*",
-	    { 8000, 0, false }, "message", put_gotify, NULL },
+	    { 8000, 0, false }, "message", .put_members = put_gotify },
+	{ "Telegram", "*/bot*/sendMessage[?]*",
+	    { 4000, 0, true }, .key = "text" },
 	{ "ntfy", "*://ntfy.* *://*@ntfy.*",
-	    { 4000, 0, false }, NULL, NULL, NULL },
+	    { 4000, 0, false }, .key = NULL },
 	{ .name = NULL },
 };
 /* clang-format on */
@@ -208,6 +197,8 @@ put_json(struct buf *out, const struct receiver *r, const struct post *p,
 		if (strcmp(facts[i].name, r->key) != 0)
 			put_member(&json, facts[i].name, facts[i].value);
 	put_member(&json, r->key, p->message);
+	if (r->members != NULL)
+		buf_printf(&json, ", %s", r->members);
 	if (r->put_members != NULL)
 		r->put_members(&json, p);
 	buf_puts(&json, "}");

@@ -32,13 +32,14 @@ is_refused() { # REGEX
 
 password=wrong add_mail 1 ops@example.net "$starttls"
 is_refused 'Login denied'
+lacks err undeliverable
 add_mail 1 ops@example.net "$plain"
 is_refused 'STARTTLS'
 if exhaustive; then
 	add_mail 0 ops@example.net "$starttls" --dry-run
 	is_refused 'send a test mail'
 	add_mail 1 spam@example.net "$starttls"
-	is_refused '554-rejected as spam'
+	is_refused 'undeliverable: .*554-rejected as spam'
 	touch "$tmp/distrust"
 	add_mail 1 ops@example.net "$starttls"
 	is_refused 'certificate'
@@ -89,7 +90,7 @@ deck 0 c settings
 says out '^action +2 +webhook at 127.0.0.1:[0-9]+$'
 
 round='guard, after one mailbox was closed'
-touch "$tmp/closed-ops@example.net"
+echo '550 no such user' >"$tmp/reply-ops@example.net"
 deck 1 c notify --test
 says out 'answered "550 no such user".*RCPT failed: 550'
 : >"$tmp/hooks"

@@ -1,4 +1,4 @@
-/* Any lines as the history that guard recalls. The outbox must become empty. */
+/* Any lines as the history that guard recalls. Only refusals may stay. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -46,7 +46,7 @@ drain(struct outbox *o)
 			outbox_result(o, sent.v[i], NULL);
 		sent.n = 0;
 	}
-	if (o->n != 0)
+	if (o->n != 0 && outbox_trouble(o, true)[0] == '\0')
 		abort();
 }
 

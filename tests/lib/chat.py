@@ -33,13 +33,19 @@ def teams(body):
     return "\n".join(run["text"] for block in card["content"]["body"] for run in block["inlines"])
 
 
+def telegram(body):
+    assert len(body["text"]) <= 4096 and "parse_mode" not in body, "Bad Request"
+    return body["text"]
+
+
 def gotify(body):
     assert isinstance(body["priority"], int), "priority"
     return body["title"] + "\n" + body["message"]
 
 
 SERVICES = {"/services/T/B/x": slack, "/hooks/" + "k" * 26: mattermost, "/api/webhooks/1/x?wait=true": discord,
-            "/workflows/1/triggers/manual/paths/invoke?sig=x": teams, "/message?token=x": gotify}
+            "/workflows/1/triggers/manual/paths/invoke?sig=x": teams, "/message?token=x": gotify,
+            "/bot1:x/sendMessage?chat_id=2": telegram}
 
 
 class Handler(http.server.BaseHTTPRequestHandler):

@@ -3,8 +3,8 @@
 
 It reads smtp.pem and smtp-password there, and appends each mail to inbox. smtp-ports
 gets four ports: with STARTTLS, with TLS from the start, without TLS, and of a relay
-that offers STARTTLS. The file closed-ADDRESS makes them reject that recipient.
-ehlo gets the name that the last client gave.
+that offers STARTTLS. The file reply-ADDRESS has their answer to that recipient.
+asked gets each recipient, and ehlo the name that the last client gave.
 """
 import asyncio
 import logging
@@ -26,8 +26,10 @@ def authenticate(server, session, envelope, mechanism, given):
 class Inbox:
     async def handle_RCPT(self, server, session, envelope, address, options):
         (folder / "ehlo").write_text(session.host_name + "\n")
-        if (folder / f"closed-{address}").exists():
-            return "550 no such user"
+        with open(folder / "asked", "a", encoding="utf-8") as log:
+            print(address, file=log)
+        if (reply := folder / f"reply-{address}").exists():
+            return reply.read_text().strip()
         envelope.rcpt_tos.append(address)
         return "250 OK"
 

@@ -130,7 +130,7 @@ send_heartbeat(struct monitoring *o)
 	const struct conf *conf = &o->s->conf;
 	bool is_well = !o->stands_in &&
 	    alarms_count(o->alarms).loud[NOTE_ALARM] == 0 &&
-	    outbox_trouble(&o->outbox)[0] == '\0';
+	    outbox_trouble(&o->outbox, false)[0] == '\0';
 
 	if (!is_well || checkrunner_count(o->heartbeats) > 0)
 		return;
@@ -302,7 +302,7 @@ monitoring_turn(struct monitoring *o)
 		return;
 	o->begin = MONO_ZERO;
 	if (trouble[0] == '\0')
-		trouble = outbox_trouble(&o->outbox);
+		trouble = outbox_trouble(&o->outbox, true);
 	services_apply(s->model, &(struct span){ "trouble", .text = trouble });
 	if (!s->conf.simulated)
 		checker_turn(&o->checker);

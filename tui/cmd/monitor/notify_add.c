@@ -350,9 +350,9 @@ const struct verb verb_notify_add = {
 		   "login needs TLS, and its default port is 587. The password "
 		   "goes into a private file beside the configuration. "
 		   "A webhook may belong to Slack, Mattermost, Discord, Teams, "
-		   "Gotify or ntfy.",
+		   "Telegram, Gotify or ntfy.",
 	.search = "mail email smtp webhook heartbeat alert alarms chat slack "
-		  "mattermost discord teams gotify ntfy",
+		  "mattermost discord teams telegram gotify ntfy",
 	.examples =
 	    "notify add --mail ops@example.net --smtp smtp.example.net\n"
 	    "notify add --webhook https://chat.example.net/hooks/xen",
