@@ -353,7 +353,10 @@ serve(struct outbox *o, size_t at)
 		return true;
 	}
 	if (p->unsure) {
+		const char *address = p->n.address;
+
 		truth = o->review(o->history.arg, p->receiver, &p->n, &p->mem);
+		p->n.address = address;
 		keep_texts(p);
 	}
 	if (truth == OUTBOX_TRUE) {

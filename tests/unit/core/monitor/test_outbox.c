@@ -363,6 +363,32 @@ a_state_replaces_all_that_waits_but_the_report(void **state)
 	assert_int_equal(tries_after(600000), 0);
 }
 
+static enum outbox_truth
+render_anew(void *arg, const struct conf_reaction *r, struct notification *n,
+    struct arena *mem)
+{
+	(void)arg;
+	(void)r;
+	(void)mem;
+	*n = (struct notification){ "alarm", "alarm", "vm-down", "c0", "db", "",
+		"", "", "newer", n->wall_ms, .is_state = true };
+	return OUTBOX_TRUE;
+}
+
+static void
+a_rewritten_message_keeps_its_recipient(void **state)
+{
+	(void)state;
+	box.review = render_anew;
+	use_smtp(0, "relay", "a@x b@x");
+	add_for_all("alarm", "older", true);
+	assert_int_equal(tries_after(0), 2);
+	answer("relay b@x", DEFERRED);
+	assert_int_equal(tries_after(5000), 1);
+	assert_non_null(strstr(mail, "text: newer\n"));
+	assert_string_equal(routes[0].route, "relay b@x");
+}
+
 /* Its entries named neither the server nor an address. */
 static void
 sends_what_version_0_4_left(void **state)
@@ -401,6 +427,7 @@ main(void)
 		TEST(a_refusal_is_a_warning_until_a_mail_arrives),
 		TEST(a_corrected_action_gets_what_was_refused_or_waits),
 		TEST(a_state_replaces_all_that_waits_but_the_report),
+		TEST(a_rewritten_message_keeps_its_recipient),
 		TEST(sends_what_version_0_4_left),
 	};
 
