@@ -5,6 +5,7 @@
  * borg's record of used nonces stays. */
 #include "backends/backup/rollback.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -61,7 +62,7 @@ rollback_accept(struct repository *r)
 	struct taskrun *t = r->t;
 	const char *cache = borg_directory(t, BORG_CACHE);
 	const char *config = borg_directory(t, BORG_CONFIG);
-	const char *security = getenv("BORG_SECURITY_DIR"), *id;
+	const char *security = getenv("BORG_SECURITY_DIR"), *id, *stamp;
 
 	if (cache == NULL || config == NULL)
 		return false;
@@ -72,7 +73,10 @@ rollback_accept(struct repository *r)
 	    strspn(id, "0123456789abcdef") != ID_DIGITS)
 		return false;
 	keycopy_expire(r); /* the newest copies may be gone too */
-	unlink(taskrun_text(t, "%s/%s/manifest-timestamp", security, id));
+	/* Without that file, borg would not notice a loss of encryption. */
+	stamp = taskrun_text(t, "%s/%s/manifest-timestamp", security, id);
+	if (truncate(stamp, 0) != 0 && errno != ENOENT)
+		return false;
 	return files_remove_tree(taskrun_text(t, "%s/%s", cache, id), NULL) ==
 	    0;
 }
