@@ -18,8 +18,9 @@ purpose_of(const struct job *job)
 	unsigned purpose =
 	    job->nsteps > 0 ? job->steps->plan.req.flags & PURPOSES : 0;
 
-	return purpose == 0 && job->adopted ? released_purpose(job->title) :
-					      purpose;
+	if (purpose == 0 && job->adopted && job->title != NULL)
+		return released_purpose(job->title);
+	return purpose;
 }
 
 bool
