@@ -535,6 +535,7 @@ static int
 plan_rename(struct plan *p, const struct action *a, const struct vm *vm,
     const struct model *m, struct err *err)
 {
+	bool titled = p->title != NULL;
 	size_t before = p->n;
 
 	if (vm->conflict == CONFLICT_NONE &&
@@ -547,10 +548,12 @@ plan_rename(struct plan *p, const struct action *a, const struct vm *vm,
 		plan_cut(p, before);
 		return -1;
 	}
-	if (p->title == NULL)
-		p->title = x_asprintf("rename %s to %s%s%s", vm->name, a->arg,
-		    vm->ncopies > 0 ? " on " : "", vm->ncopies > 0 ?
-		    model_host(m, p->steps[before].req.host)->name : "");
+	if (titled)
+		return 0;
+	x_free(p->title); /* that of a task among its steps */
+	p->title = x_asprintf("rename %s to %s%s%s", vm->name, a->arg,
+	    vm->ncopies > 0 ? " on " : "", vm->ncopies > 0 ?
+	    model_host(m, p->steps[before].req.host)->name : "");
 	return 0;
 }
 

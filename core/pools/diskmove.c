@@ -765,8 +765,12 @@ add_round(struct plan *p, const struct diskmove *h, struct err *err)
 		.to = h->to,
 		.pool = diskmove_replica_pool(h)->name,
 		.kb_s = limit_kb_s(h) };
+	bool titled = p->title != NULL;
+	int rc = replicate_plan(p, &r, h->m, err);
 
-	return replicate_plan(p, &r, h->m, err);
+	if (!titled) /* the move gives it */
+		x_replace(&p->title, NULL);
+	return rc;
 }
 
 /* The console plans again before it acts, and must get the same token. */
