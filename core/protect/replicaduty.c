@@ -128,6 +128,9 @@ replicaduty_wants(const struct model *m, const struct vm *vm, uint32_t host)
 		return false;
 	if (is_outdated(m, vm, host))
 		return true;
+	/* A VM that has never run is copied from the host that defines it. */
+	if (origin >= model_nhosts(m) && host == vm->def_host)
+		return false;
 	if (rule == NULL)
 		return false;
 	return globs_match(rule->to, model_host(m, host)->name) ||
