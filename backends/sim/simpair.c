@@ -4,6 +4,7 @@
 
 #include "backends/config/confread.h"
 #include "core/base/mem.h"
+#include "core/storage/protect.h"
 
 /* A BMC loses power with its host, so a pulled plug needs the PDU. */
 /* clang-format off */
@@ -24,7 +25,7 @@ static const char settings[] =
 	"storage = { backup_store = \"ssh://borg@vault.example/srv/xen\"; };\n"
 	"backups = ( { match = \"*\"; every = \"hourly\"; } );\n"
 	"replicas = ( { match = \"*\"; to = [ \"adler\", \"falke\" ];\n"
-	"  every = \"15 min\"; max_loss = \"46 min\"; } );\n"
+	"  every = \"" PROTECT_EVERY "\"; max_loss = \"46 min\"; } );\n"
 	"actions = ( { type = \"mail\"; to = \"admin@example.org\"; } );\n"
 	"simulator = {\n"
 	"  seed = 42;\n"

@@ -65,6 +65,13 @@ load(struct change *c, const char *host)
 	return copyrecord_read(&r, &c->mem, &text) > 0 ? r : blank(c);
 }
 
+/* As replica_path: a replica's volumes keep their label through a rename. */
+static const char *
+label_of(const struct copyrecord *r, const char *vm)
+{
+	return r->label[0] != '\0' ? r->label : vm;
+}
+
 static void
 save(struct change *c, const char *host, const struct copyrecord *r)
 {
@@ -127,6 +134,7 @@ replicate(struct change *c)
 	const struct replica_args *a = &c->args->replica;
 	const struct move_args def = stepcodec_read(&c->mem, a->record).move;
 	struct copyrecord here = load(c, c->host), there = load(c, target);
+	const char *label;
 
 	if (here.role != COPYRECORD_CURRENT) {
 		lineage_merge(&here.lineage, &there.lineage);
@@ -140,8 +148,9 @@ replicate(struct change *c)
 		copyrecord_add(&here.volumes, &c->mem, a->disks.v[i].volume);
 	save(c, c->host, &here);
 
+	label = label_of(&there, c->args->vm);
 	there = replica_of(c, &here, c->host, target);
-	there.label = c->args->vm;
+	there.label = label;
 	for (size_t i = 0; i < a->disks.n; i++)
 		copyrecord_add(&there.disks, &c->mem, a->disks.v[i].name);
 	there.def_path = def.def_path;
@@ -202,7 +211,7 @@ step_down(struct change *c, enum copyrecord_role role, const char *successor)
 	r.role = role;
 	r.source = successor;
 	r.moved = false;
-	r.label = r.vm;
+	r.label = label_of(&r, r.vm);
 	save(c, c->host, &r);
 }
 
@@ -327,6 +336,17 @@ simrecord_step(struct simworld *w, uint32_t host, enum taskstep_id id,
 }
 
 void
+simrecord_replica_path(char out[DISK_PATH_MAX], struct simworld *w,
+    uint32_t host, const struct stepargs *args, const char *disk)
+{
+	struct change c = { w, w->hosts[host].conf->name, args, { NULL } };
+	const struct copyrecord r = load(&c, c.host);
+
+	marks_replica_path(out, disk, label_of(&r, args->vm));
+	arena_free(&c.mem);
+}
+
+void
 simrecord_complete_promotion(struct buf *args, struct simworld *w,
     uint32_t host)
 {
@@ -338,6 +358,6 @@ simrecord_complete_promotion(struct buf *args, struct simworld *w,
 	if (r.mark[0] != '\0')
 		STEP_PUT(args, .disks = { r.disks.v, r.disks.n },
 		    .move.def_path = given.replica.def_file,
-		    .move.def_text = r.def_text, .name = r.label);
+		    .move.def_text = r.def_text);
 	arena_free(&c.mem);
 }

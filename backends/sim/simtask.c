@@ -12,7 +12,6 @@
 #include "backends/sim/simupdate.h"
 #include "core/base/str.h"
 #include "core/commands/taskstep.h"
-#include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/storage/backup.h"
 #include "core/xen/progress.h"
@@ -518,7 +517,7 @@ replicate(const struct simtask *t)
 
 		if (s == NULL)
 			return missing(t, path);
-		marks_replica_path(copy, name, t->args.vm);
+		simrecord_replica_path(copy, t->w, to, &t->args, name);
 		if (simstore_volume(t->w, to, copy) == NULL)
 			simstore_add_volume(t->w, to, copy, s->kb);
 		if (simstore_volume(t->w, to, copy) == NULL)
@@ -543,8 +542,7 @@ change_role(const struct simtask *t)
 		const char *aside = t->args.replica.outdated.v[i].aside;
 		struct simstored *s;
 
-		marks_replica_path(copy, path,
-		    *t->args.name != '\0' ? t->args.name : t->args.vm);
+		simrecord_replica_path(copy, t->w, t->host, &t->args, path);
 		if (aside[0] != '\0')
 			simstore_snapshot(t->w, t->host, path, aside);
 		s = simstore_volume(t->w, t->host, promotes ? copy : path);
@@ -603,7 +601,7 @@ begin_mirror(const struct simtask *t)
 		const struct switched_disk *d = &t->args.mirror.disks.v[i];
 		struct simstored *copy;
 
-		marks_replica_path(path, d->twin, t->args.vm);
+		simrecord_replica_path(path, t->w, peer, &t->args, d->twin);
 		if ((copy = simstore_volume(t->w, peer, path)) == NULL)
 			return missing(t, path);
 		copy->kind = STORED_GONE;
