@@ -19,9 +19,10 @@ struct hardware_change {
 	const char *description; /* "": none */
 	const char *boot;        /* xl's letters, such as "dc" */
 	int64_t add_kb;          /* a new disk, */
-	const char *pool; /* in this pool rather than beside its others */
-	const char *grow; /* a disk by its device or volume name; "": its
-			   * only one */
+	const char *add_as; /* as this device rather than the next free one, */
+	const char *pool;   /* in this pool rather than beside its others */
+	const char *grow;   /* a disk by its device or volume name; "": its
+			     * only one */
 	int64_t grow_kb;
 	bool grow_by;            /* grow_kb is added to its size */
 	const char *remove_disk; /* as grow */
@@ -30,6 +31,9 @@ struct hardware_change {
 	const char *add_pci, *remove_pci; /* for pci_read */
 	const char *add_nic;    /* a network, a bridge, or a vif's settings */
 	const char *remove_nic; /* a MAC address or number */
+	/* A device that is to be added may be there, and one that is to be
+	 * removed may be missing. */
+	bool if_needed;
 };
 
 /* The caller provides the buffers. */

@@ -1,4 +1,5 @@
 /* Adds, grows and removes a VM's disks. */
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -52,7 +53,35 @@ hardware_detach(struct hardware *h, enum action_kind kind, const char *device,
 
 /* --- Disks ---------------------------------------------------------------- */
 
-/* By its device, its path or its volume's name; "" means the only one. */
+/* By its device, its path or its volume's name. */
+static bool
+is_disk_called(const struct obs_disk *d, const char *name)
+{
+	const char *target = d->target != NULL ? d->target : d->vdev;
+	const char *slash = strrchr(target, '/');
+
+	return vdev_same(name, d->vdev) || strcmp(name, target) == 0 ||
+	    (slash != NULL && strcmp(name, slash + 1) == 0);
+}
+
+static bool
+has_disk(const struct hardware *h, const char *name)
+{
+	for (size_t i = 0; i < h->d->ndisks; i++)
+		if (is_disk_called(&h->d->disks[i], name))
+			return true;
+	return false;
+}
+
+static bool
+removes_disk(const struct hardware *h)
+{
+	const char *name = h->c->remove_disk;
+
+	return name != NULL && (!h->c->if_needed || has_disk(h, name));
+}
+
+/* "" means the only one. */
 static const struct obs_disk *
 find_disk(const struct hardware *h, const char *name, struct err *err)
 {
@@ -62,15 +91,11 @@ find_disk(const struct hardware *h, const char *name, struct err *err)
 
 	for (size_t i = 0; i < h->d->ndisks; i++) {
 		const struct obs_disk *d = &h->d->disks[i];
-		const char *target = d->target != NULL ? d->target : d->vdev;
-		const char *slash = strrchr(target, '/');
 
 		snprintf(all + strlen(all), sizeof all - strlen(all), "%s%s",
 		    i > 0 ? ", " : "", d->vdev);
-		if (*name == '\0' ?
-			!d->readonly && d->target != NULL :
-			vdev_same(name, d->vdev) || strcmp(name, target) == 0 ||
-			    (slash != NULL && strcmp(name, slash + 1) == 0)) {
+		if (*name == '\0' ? !d->readonly && d->target != NULL :
+				    is_disk_called(d, name)) {
 			found = d;
 			n++;
 		}
@@ -128,6 +153,24 @@ warn_excluded(struct hardware *h, const char *spec)
 }
 
 static int
+take_device(char out[5], const bool used[26], const struct hardware *h,
+    struct err *err)
+{
+	const char *name = h->c->add_as;
+
+	if (fnmatch("xvd[a-z]", name, 0) != 0)
+		return err_set(err, ERR_USAGE,
+		    "--add-disk: expected a device from xvda to xvdz, not "
+		    "'%.60s'",
+		    name);
+	if (used[vdev_disk(name)])
+		return err_set(err, ERR_REFUSED, "%s already has a disk %s",
+		    h->vm->name, name);
+	memcpy(out, name, 5);
+	return 0;
+}
+
+static int
 free_device(char out[5], const struct hardware *h, struct err *err)
 {
 	bool used[26] = { false };
@@ -141,6 +184,8 @@ free_device(char out[5], const struct hardware *h, struct err *err)
 		if (d != NULL && model_host(h->m, i)->cluster == h->vm->cluster)
 			mark_letters(used, d->disks, d->ndisks);
 	}
+	if (h->c->add_as != NULL)
+		return take_device(out, used, h, err);
 	for (int i = 0; i < 26; i++)
 		if (!used[i]) {
 			memcpy(out,
@@ -253,6 +298,9 @@ add_disk(struct hardware *h, struct err *err)
 	char vdev[5], size[UNITS_TEXT];
 	struct buf spec = BUF_INIT(BUF_UNLIMITED);
 
+	if (h->c->if_needed && h->c->add_as != NULL &&
+	    has_disk(h, h->c->add_as))
+		return 0;
 	if (pool == NULL && name == NULL)
 		err_set(err, ERR_FAILED,
 		    "%s has no storage pool; see xendeck volume list",
@@ -356,9 +404,8 @@ remove_disk(struct hardware *h, struct err *err)
 int
 hardware_set_aside(struct hardware *h, struct err *err)
 {
-	const struct obs_disk *d = h->c->remove_disk != NULL ?
-	    find_disk(h, h->c->remove_disk, err) :
-	    NULL;
+	const struct obs_disk *d =
+	    removes_disk(h) ? find_disk(h, h->c->remove_disk, err) : NULL;
 	const struct volume *v;
 	char aside[DISK_PATH_MAX], label[DISK_PATH_MAX];
 	struct task task;
@@ -412,5 +459,5 @@ hardware_devices(struct hardware *h, struct err *err)
 	    (c->remove_nic != NULL && hardware_remove_nic(h, err) != 0) ||
 	    (c->add_nic != NULL && hardware_add_nic(h, err) != 0))
 		return -1;
-	return c->remove_disk != NULL ? remove_disk(h, err) : 0;
+	return removes_disk(h) ? remove_disk(h, err) : 0;
 }

@@ -145,53 +145,6 @@ check_nic_keys(const char *spec, struct err *err)
 	return 0;
 }
 
-/* It always gets a MAC address, which names it on every host. */
-int
-hardware_add_nic(struct hardware *h, struct err *err)
-{
-	const char *given = h->c->add_nic;
-	char mac[NEWVM_MAC], spec[OBS_TEXT_MAX + 40];
-	struct obs_nic nic = { .mac = NULL };
-	struct prng random;
-	struct action a;
-
-	if (*given == '\0' ||
-	    given[strspn(given,
-		ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.:=,/@-")] != '\0')
-		return err_set(err, ERR_USAGE,
-		    "'%.100s' is not a bridge, or settings such as "
-		    "bridge=xenbr0,ip=192.0.2.7",
-		    given);
-	def_read_nic(&nic, &h->mem, given);
-	if (nic.mac != NULL &&
-	    !netspec_read_mac((char[NETSPEC_MAC]){ "" }, nic.mac))
-		return err_set(err, ERR_USAGE, "'%.100s' is not a MAC address",
-		    nic.mac);
-	if (nic.mac != NULL &&
-	    newvm_check_address(h->m, h->vm->cluster, nic.mac, err) != 0)
-		return -1;
-	if (expand_network(&given, h, nic.ip, err) != 0)
-		return -1;
-	prng_init(&random, h->p->seed);
-	newvm_draw_mac(mac, &random, h->m);
-	snprintf(spec, sizeof spec, "%s%s%s%s%s", nic.mac == NULL ? "mac=" : "",
-	    nic.mac == NULL ? mac : "", nic.mac == NULL ? "," : "",
-	    given[strcspn(given, "=,")] != '=' ? "bridge=" : "", given);
-	if (check_nic_keys(spec, err) != 0 ||
-	    apply_vlan(spec, sizeof spec, h, err) != 0)
-		return -1;
-	def_read_nic(&nic, &h->mem, spec);
-	xlpatch_put(&h->patch, "vif", spec);
-	action_init(&a, ACTION_NIC_ATTACH, h->vm->id);
-	a.arg = spec;
-	a.probed = true;
-	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
-	    hardware_live(h, &a));
-	if (vifspec_is_tagged(&nic))
-		return prepare_vlan(h, &nic, err);
-	return probe_bridge(h, nic.bridge, err);
-}
-
 /* The running NIC that the definition's has become; or NULL. Without a MAC
  * address only its position tells, while the two lists agree. */
 static const struct obs_nic *
@@ -225,6 +178,67 @@ is_nic_called(const struct hardware *h, size_t index, const char *name)
 	    (nic->mac != NULL && strcasecmp(name, nic->mac) == 0);
 }
 
+/* The index of that MAC address or number; else the number of NICs. */
+static size_t
+find_nic(const struct hardware *h, const char *name)
+{
+	size_t i = 0;
+
+	while (i < h->d->nnics && !is_nic_called(h, i, name))
+		i++;
+	return i;
+}
+
+/* It always gets a MAC address, which names it on every host. */
+int
+hardware_add_nic(struct hardware *h, struct err *err)
+{
+	const char *given = h->c->add_nic;
+	char mac[NEWVM_MAC], spec[OBS_TEXT_MAX + 40];
+	struct obs_nic nic = { .mac = NULL };
+	struct prng random;
+	struct action a;
+
+	if (*given == '\0' ||
+	    given[strspn(given,
+		ARGV_LOWER ARGV_UPPER ARGV_DIGITS "_.:=,/@-")] != '\0')
+		return err_set(err, ERR_USAGE,
+		    "'%.100s' is not a bridge, or settings such as "
+		    "bridge=xenbr0,ip=192.0.2.7",
+		    given);
+	def_read_nic(&nic, &h->mem, given);
+	if (nic.mac != NULL &&
+	    !netspec_read_mac((char[NETSPEC_MAC]){ "" }, nic.mac))
+		return err_set(err, ERR_USAGE, "'%.100s' is not a MAC address",
+		    nic.mac);
+	if (nic.mac != NULL && h->c->if_needed &&
+	    find_nic(h, nic.mac) < h->d->nnics)
+		return 0;
+	if (nic.mac != NULL &&
+	    newvm_check_address(h->m, h->vm->cluster, nic.mac, err) != 0)
+		return -1;
+	if (expand_network(&given, h, nic.ip, err) != 0)
+		return -1;
+	prng_init(&random, h->p->seed);
+	newvm_draw_mac(mac, &random, h->m);
+	snprintf(spec, sizeof spec, "%s%s%s%s%s", nic.mac == NULL ? "mac=" : "",
+	    nic.mac == NULL ? mac : "", nic.mac == NULL ? "," : "",
+	    given[strcspn(given, "=,")] != '=' ? "bridge=" : "", given);
+	if (check_nic_keys(spec, err) != 0 ||
+	    apply_vlan(spec, sizeof spec, h, err) != 0)
+		return -1;
+	def_read_nic(&nic, &h->mem, spec);
+	xlpatch_put(&h->patch, "vif", spec);
+	action_init(&a, ACTION_NIC_ATTACH, h->vm->id);
+	a.arg = spec;
+	a.probed = true;
+	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
+	    hardware_live(h, &a));
+	if (vifspec_is_tagged(&nic))
+		return prepare_vlan(h, &nic, err);
+	return probe_bridge(h, nic.bridge, err);
+}
+
 /* Without a MAC address it has no name, so all hosts get this host's list. */
 static void
 drop_nic(struct hardware *h, size_t index)
@@ -247,10 +261,10 @@ int
 hardware_remove_nic(struct hardware *h, struct err *err)
 {
 	const struct obs_nic *running;
-	size_t i = 0;
+	size_t i = find_nic(h, h->c->remove_nic);
 
-	while (i < h->d->nnics && !is_nic_called(h, i, h->c->remove_nic))
-		i++;
+	if (i == h->d->nnics && h->c->if_needed)
+		return 0;
 	if (i == h->d->nnics)
 		return err_set(err, ERR_USAGE,
 		    "%s has no NIC '%.100s'; its definition has %zu, counted "

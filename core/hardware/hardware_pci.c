@@ -135,6 +135,8 @@ remove_device(struct hardware *h, struct err *err)
 
 	if (read_place(&at, h, h->c->remove_pci, err) != 0)
 		return -1;
+	if (h->c->if_needed && !pci_is_in(h->d, at.address))
+		return 0;
 	if (!names_alone(h->d, at.address))
 		return err_set(err, ERR_USAGE,
 		    "the definition of %s does not list %s", h->vm->name,

@@ -10,6 +10,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/base/units.h"
 #include "core/base/utf8.h"
@@ -166,6 +167,9 @@ read_option(struct verb_call *call, const char *word, const char *next,
 			hint, sizeof hint));
 	if (o->value == NULL && equals != NULL)
 		return err_set(err, ERR_USAGE, "%s takes no value", o->name);
+	/* As a value, it would let the command act. */
+	if (equals == NULL && str_same(next, "--dry-run"))
+		value = NULL;
 	if (o->value != NULL && value == NULL)
 		return err_set(err, ERR_USAGE, "missing %s after %s", o->value,
 		    o->name);
@@ -254,7 +258,7 @@ verb_call_read(struct verb_call *call, const struct verb *v, int argc,
 			return -1;
 		i += took;
 	}
-	return read_format(call, err);
+	return if_needed_check(call, err) == 0 ? read_format(call, err) : -1;
 }
 
 int

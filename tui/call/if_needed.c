@@ -1,35 +1,133 @@
-/* Decides what --if-needed takes as done. Other commands need no row here, as
- * they succeed when repeated, or do new work each time. */
+/* Decides what --if-needed takes as done, and where it cannot be true.
+ * tests/cli/check-twice.sh runs each command twice. */
 #include "tui/call/if_needed.h"
 
 #include <fnmatch.h>
+#include <string.h>
+#include <strings.h>
 
+#include "core/base/str.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
 #include "core/model/unread.h"
+#include "core/xen/defread.h"
+#include "core/xen/diskspec.h"
+#include "core/xen/vdev.h"
+
+static bool
+has_vm(const char *name, const struct model *m)
+{
+	char hint[400];
+
+	return target_count(m, name, hint, sizeof hint) == 1;
+}
+
+static bool
+has_volume(const char *name, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nvolumes; i++)
+		if (strcmp(inv->volumes[i].name, name) == 0)
+			return true;
+	return false;
+}
 
 static const struct {
 	const char *commands; /* a pattern */
 	enum err_reason done;
+	/* What the last operand must name as well; or NULL. */
+	bool (*has_result)(const char *name, const struct model *m);
 } excuses[] = {
-	{ "create", BECAUSE_MADE_BEFORE },
-	{ "clone", BECAUSE_MADE_BEFORE },
-	{ "import", BECAUSE_MADE_BEFORE },
-	{ "backup restore", BECAUSE_MADE_BEFORE },
-	{ "*snapshot", BECAUSE_MADE_BEFORE },
-	{ "* add", BECAUSE_MADE_BEFORE },
-	{ "volume create", BECAUSE_EXISTS },
-	{ "volume clone", BECAUSE_EXISTS },
-	{ "delete", BECAUSE_ABSENT },
-	{ "* delete", BECAUSE_ABSENT },
-	{ "purge", BECAUSE_ABSENT },
-	{ "config unset", BECAUSE_ABSENT },
+	{ "create", BECAUSE_MADE_BEFORE, NULL },
+	{ "clone", BECAUSE_MADE_BEFORE, NULL },
+	{ "import", BECAUSE_MADE_BEFORE, NULL },
+	{ "backup restore", BECAUSE_MADE_BEFORE, NULL },
+	{ "rewind --to", BECAUSE_MADE_BEFORE, NULL },
+	{ "protect", BECAUSE_MADE_BEFORE, NULL },
+	{ "*snapshot", BECAUSE_MADE_BEFORE, NULL },
+	{ "* add", BECAUSE_MADE_BEFORE, NULL },
+	{ "volume create", BECAUSE_EXISTS, NULL },
+	{ "volume clone", BECAUSE_EXISTS, NULL },
+	{ "delete", BECAUSE_ABSENT, NULL },
+	{ "* delete", BECAUSE_ABSENT, NULL },
+	{ "purge", BECAUSE_ABSENT, NULL },
+	{ "config unset", BECAUSE_ABSENT, NULL },
+	{ "undelete", BECAUSE_ABSENT, has_vm },
+	{ "volume rename", BECAUSE_ABSENT, has_volume },
+};
+
+/* Changes whose result depends on the state that they find. */
+static const struct {
+	const char *command;
+	const char *option;  /* NULL: the operands after the first */
+	const char *pattern; /* of its value */
+	bool is_required;    /* else the pattern is forbidden */
+	const char *instead;
+} relatives[] = {
+	{ "set", "--add-disk", "*=*", true,
+	    "name the disk, as in --add-disk xvdb=20G" },
+	{ "set", "--add-nic", "*mac=*", true,
+	    "name the NIC, as in --add-nic xenbr0,mac=00:16:3e:00:00:07" },
+	{ "set", "--remove-nic", "*:*", true, "give the NIC's MAC address" },
+	{ "set", "--grow-disk-by", "*", false,
+	    "give the new size, as in --grow-disk xvda=40G" },
+	{ "set", "--grow-disk", "*+*", false,
+	    "give the new size, as in --grow-disk xvda=40G" },
+	{ "set", "--grow-disk", "*by *", false,
+	    "give the new size, as in --grow-disk xvda=40G" },
+	{ "nic-attach", NULL, "*mac=*", true,
+	    "name the NIC, as in bridge=xenbr0,mac=00:16:3e:00:00:07" },
+	{ "nic-detach", NULL, "*:*", true, "give the NIC's MAC address" },
+	{ "volume resize", NULL, "+*", false, "give the new size" },
+	{ "rewind --undo", "--undo", "*", false,
+	    "a second undo takes back the first, so leave --if-needed out" },
 };
 
 static bool
-is_accounted_for(const struct model *m, const struct host *h)
+has_operand_like(const struct verb_call *call, const char *pattern)
 {
-	return h->health == HOST_LIVE || notice_host_is_down(m, h);
+	for (size_t i = 1; i < call->args.n; i++)
+		if (fnmatch(pattern, call->args.v[i], 0) == 0)
+			return true;
+	return false;
+}
+
+int
+if_needed_check(const struct verb_call *call, struct err *err)
+{
+	if (!verb_call_flag(call, "--if-needed"))
+		return 0;
+	for (size_t i = 0; i < sizeof relatives / sizeof *relatives; i++) {
+		const char *option = relatives[i].option, *value;
+		bool matches;
+
+		if (strcmp(relatives[i].command, call->verb->name) != 0)
+			continue;
+		if (option == NULL)
+			matches = has_operand_like(call, relatives[i].pattern);
+		else if ((value = verb_call_option(call, option)) != NULL)
+			matches = fnmatch(relatives[i].pattern, value, 0) == 0;
+		else
+			continue;
+		if (matches != relatives[i].is_required)
+			return err_set(err, ERR_USAGE,
+			    "--if-needed cannot tell whether that change was "
+			    "made before; %s",
+			    relatives[i].instead);
+	}
+	return 0;
+}
+
+/* Whether each host of its cluster answers, or is off. */
+static bool
+is_all_seen(const struct vm *vm, const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->health != HOST_LIVE &&
+		    !notice_host_is_down(m, h))
+			return false;
+	return true;
 }
 
 /* Even a host that is off may have the thing on its disks. */
@@ -59,7 +157,9 @@ if_needed_excuses(const struct verb_call *call, const struct err *err,
 	for (size_t i = 0; i < sizeof excuses / sizeof *excuses; i++)
 		if (excuses[i].done == err->reason &&
 		    fnmatch(excuses[i].commands, call->verb->name, 0) == 0)
-			return true;
+			return excuses[i].has_result == NULL ||
+			    excuses[i]
+				.has_result(call->args.v[call->args.n - 1], m);
 	return false;
 }
 
@@ -70,10 +170,7 @@ is_stopped(const struct action *a, const struct vm *vm, const struct model *m)
 	struct plan p;
 	bool has_work;
 
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == vm->cluster && !is_accounted_for(m, h))
-			return false;
-	if (vm->state != VM_DORMANT)
+	if (!is_all_seen(vm, m) || vm->state != VM_DORMANT)
 		return false;
 	plan_init(&p);
 	has_work = action_plan(&p, a, m, NULL) == 0;
@@ -106,4 +203,70 @@ if_needed_is_so(const struct action *a, const struct model *m)
 	return (kind == ACTION_START || kind == ACTION_UNPAUSE ||
 		   kind == ACTION_RESTORE) &&
 	    is_in_state(vm, VM_RUNNING, a->host, m);
+}
+
+static const struct obs_disk *
+find_disk(const struct obs_dom *dom, const char *vdev)
+{
+	for (size_t i = 0; i < dom->ndisks; i++)
+		if (vdev_same(dom->disks[i].vdev, vdev))
+			return &dom->disks[i];
+	return NULL;
+}
+
+static bool
+has_disk(const struct obs_dom *dom, const char *spec, struct arena *mem)
+{
+	const struct obs_disk *found;
+	struct obs_disk disk;
+
+	diskspec_read(&disk, mem, spec);
+	found = find_disk(dom, disk.vdev);
+	return found != NULL && disk.target != NULL &&
+	    str_same(found->target, disk.target) &&
+	    found->readonly == disk.readonly;
+}
+
+static bool
+has_mac(const struct obs_dom *dom, const char *mac)
+{
+	for (size_t i = 0; mac != NULL && i < dom->nnics; i++)
+		if (dom->nics[i].mac != NULL &&
+		    strcasecmp(dom->nics[i].mac, mac) == 0)
+			return true;
+	return false;
+}
+
+static bool
+has_nic(const struct obs_dom *dom, const char *spec, struct arena *mem)
+{
+	struct obs_nic nic = { .mac = NULL };
+
+	def_read_nic(&nic, mem, spec);
+	return has_mac(dom, nic.mac);
+}
+
+bool
+if_needed_has_device(const struct action *a, const char *text,
+    const struct model *m)
+{
+	const struct vm *vm = model_vm(m, a->vm);
+	const struct obs_dom *dom = &vm->detail;
+	struct arena mem = { NULL };
+	bool is_so = false;
+
+	/* A domain is listed before its devices are. */
+	if (text == NULL || dom->ndisks == 0 ||
+	    !is_in_state(vm, vm->state, a->host, m))
+		return false;
+	if (a->kind == ACTION_DISK_ATTACH)
+		is_so = has_disk(dom, text, &mem);
+	else if (a->kind == ACTION_DISK_DETACH)
+		is_so = vdev_disk(text) >= 0 && find_disk(dom, text) == NULL;
+	else if (a->kind == ACTION_NIC_ATTACH)
+		is_so = has_nic(dom, text, &mem);
+	else if (a->kind == ACTION_NIC_DETACH)
+		is_so = !has_mac(dom, text);
+	arena_free(&mem);
+	return is_so;
 }

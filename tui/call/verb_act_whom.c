@@ -140,11 +140,16 @@ check_oath(const struct verb_act_args *a, const struct targets *t,
 }
 
 static bool
-is_needed(struct action a, uint32_t id, const struct model *m, struct buf *notes)
+is_needed(struct action a, uint32_t id, const char *text, const struct model *m,
+    struct buf *notes)
 {
 	const struct vm *vm = model_vm(m, id);
 
 	a.vm = id;
+	if (if_needed_has_device(&a, text, m)) {
+		buf_printf(notes, "the devices of %s need no change\n", vm->name);
+		return false;
+	}
 	if (!if_needed_is_so(&a, m))
 		return true;
 	if (vm->ncopies == 0)
@@ -184,7 +189,7 @@ verb_act_order(struct order *o, struct verb_act_args *a, const struct model *m,
 	else if (is_renamed(a, m, err))
 		rc = 0;
 	for (size_t i = 0; rc == 0 && i < t.n; i++)
-		if (!a->if_needed || is_needed(*action, t.v[i], m, notes))
+		if (!a->if_needed || is_needed(*action, t.v[i], a->text, m, notes))
 			order_add(o, t.v[i], action->host);
 	targets_free(&t);
 	return rc;

@@ -676,10 +676,13 @@ plan_targets(struct protect *p, const struct targets *t)
 			.replica = MODEL_NONE };
 		rc = set_rules(p, &v[i]);
 	}
-	if (rc == 0 && p->out->preview[0] == '\0' && p->out->warning[0] == '\0')
-		rc = err_set(p->err, ERR_USAGE,
+	if (rc == 0 && p->out->preview[0] == '\0' &&
+	    p->out->warning[0] == '\0') {
+		err_set(p->err, ERR_USAGE,
 		    "nothing to change; try --backup daily or --replica auto, "
 		    "or end them with xendeck unprotect");
+		rc = err_because(p->err, BECAUSE_MADE_BEFORE);
+	}
 	if (rc == 0) {
 		warn_of_idle_options(p, v, t->n);
 		verb_preview_space(p->out, p->space, CONF_NO_CLUSTER);

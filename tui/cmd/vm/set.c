@@ -18,7 +18,8 @@ static const struct verb_option options[] = {
 	    "up to which it can grow while it runs" },
 	{ "--vcpus", "-c", "N", "the number of vCPUs" },
 	{ "--max-vcpus", NULL, "N", "how many it can get while it runs" },
-	{ "--add-disk", NULL, "SIZE", "create an empty disk, such as 20G" },
+	{ "--add-disk", NULL, "[DISK=]SIZE",
+	    "create an empty disk, such as 20G or xvdb=20G" },
 	{ "--pool", NULL, "NAME",
 	    "the new disk's pool; default: the first disk's" },
 	{ "--grow-disk", NULL, "[DISK=][+]SIZE",
@@ -144,6 +145,23 @@ read_growth(struct hardware_change *c, char disk[OBS_TEXT_MAX + 1],
 	return verb_read_size(&c->grow_kb, option, size, false, err);
 }
 
+/* "20G" or "xvdb=20G". */
+static int
+read_new_disk(struct hardware_change *c, char disk[OBS_TEXT_MAX + 1],
+    const struct verb_call *call, struct err *err)
+{
+	const char *text = verb_call_option(call, "--add-disk");
+	const char *equals = text != NULL ? strchr(text, '=') : NULL;
+
+	if (equals != NULL) {
+		snprintf(disk, OBS_TEXT_MAX + 1, "%.*s", (int)(equals - text),
+		    text);
+		c->add_as = disk;
+		text = equals + 1;
+	}
+	return verb_read_size(&c->add_kb, "--add-disk", text, false, err);
+}
+
 /* The last one would win, and the other disk or NIC be forgotten silently. */
 static int
 check_once(const struct verb_call *call, struct err *err)
@@ -167,8 +185,6 @@ read_numbers(struct hardware_change *c, const struct verb_call *call,
 		verb_call_option(call, "--memory"), true, err) != 0 ||
 	    verb_read_size(&c->maxmem_kb, "--max-memory",
 		verb_call_option(call, "--max-memory"), true, err) != 0 ||
-	    verb_read_size(&c->add_kb, "--add-disk",
-		verb_call_option(call, "--add-disk"), false, err) != 0 ||
 	    verb_call_number(&c->vcpus, call, "--vcpus", VCPUS_MAX, err) != 0 ||
 	    verb_call_number(&c->vcpus_max, call, "--max-vcpus", VCPUS_MAX,
 		err) != 0)
@@ -236,7 +252,8 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 {
 	const char *order = verb_call_option(call, "--boot");
 	const char *type = verb_call_option(call, "--type");
-	char disk[OBS_TEXT_MAX + 1], boot[BOOT_DEVICES + 1];
+	char disk[OBS_TEXT_MAX + 1], new_disk[OBS_TEXT_MAX + 1];
+	char boot[BOOT_DEVICES + 1];
 	struct hardware_change c = { .boot = order != NULL ? boot : NULL,
 		.description = verb_call_option(call, "--description"),
 		.pool = verb_call_option(call, "--pool"),
@@ -245,7 +262,8 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 		.add_pci = verb_call_option(call, "--add-pci"),
 		.remove_pci = verb_call_option(call, "--remove-pci"),
 		.add_nic = verb_call_option(call, "--add-nic"),
-		.remove_nic = verb_call_option(call, "--remove-nic") };
+		.remove_nic = verb_call_option(call, "--remove-nic"),
+		.if_needed = verb_call_flag(call, "--if-needed") };
 	struct hardware_result r = { .doubtful = false };
 	struct arena mem = { NULL };
 	struct firmware firmware;
@@ -254,6 +272,7 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 	if (read_numbers(&c, call, err) != 0 ||
 	    (order != NULL && read_boot(boot, order, err) != 0) ||
 	    (type != NULL && read_type(&c.type, type, err) != 0) ||
+	    read_new_disk(&c, new_disk, call, err) != 0 ||
 	    read_growth(&c, disk, call, err) != 0)
 		return -1;
 	if (c.pool != NULL && c.add_kb == 0)

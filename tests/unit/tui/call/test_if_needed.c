@@ -1,12 +1,16 @@
-/* --if-needed takes nothing as absent that a host has failed to list. */
+/* --if-needed takes nothing as absent that a host has failed to list, and is
+ * tried on every command. */
+#include <stdio.h>
 #include <string.h>
 
+#include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/model/unread.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 #include "tui/call/if_needed.h"
+#include "tui/cli/verb.h"
 
 static bool
 is_absent(const char *setup, const char *inventory)
@@ -43,11 +47,62 @@ test_only_whole_listings_prove_an_absence(void **state)
 	    "h0\tunlisted\t/srv/nfs\tit hangs\nh0\tlisted\n\tlisted\n"));
 }
 
+/* They need real hosts, a real backup, or files that the sandbox lacks. */
+static const char not_in_sandbox[] =
+    ", apply, autostart enable, backup extract, backup get, backup key, "
+    "backup settings, cluster stop, def copy, repair, fence verify, ha "
+    "disable, ha enable, ha sync, host add, "
+    "host remove, pacemaker apply, pacemaker cleanup, pacemaker clear, "
+    "pacemaker manage, pacemaker move, pacemaker unmanage, pci release, "
+    "replica choose, trust,";
+
+static bool
+has_line(const char *script, const char *command)
+{
+	static const char *const kinds[] = { "same", "again", "refused",
+		"once 1", "once 4" };
+	const char *option = strstr(command, " --");
+	int n = (int)(option != NULL ? (size_t)(option - command) :
+				       strlen(command));
+	char line[100];
+
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+		const char *at;
+
+		snprintf(line, sizeof line, "\n%s %.*s", kinds[i], n, command);
+		for (at = script; (at = strstr(at, line)) != NULL; at++)
+			if (strchr(" \n", at[strlen(line)]) != NULL)
+				return true;
+	}
+	return false;
+}
+
+static void
+test_every_command_runs_twice(void **state)
+{
+	struct buf script = BUF_INIT(BUF_UNLIMITED);
+	char listed[100];
+
+	(void)state;
+	assert_int_equal(files_read(&script, "tests/cli/check-twice.sh", NULL),
+	    0);
+	for (const struct verb *const *v = verbs; *v != NULL; v++) {
+		if (!verb_is_public(*v) || !verb_has_option(*v, "--if-needed"))
+			continue;
+		snprintf(listed, sizeof listed, ", %s,", (*v)->name);
+		if (!has_line(script.p, (*v)->name) &&
+		    strstr(not_in_sandbox, listed) == NULL)
+			fail_msg("check-twice.sh lacks %s", (*v)->name);
+	}
+	buf_free(&script);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_only_whole_listings_prove_an_absence),
+		cmocka_unit_test(test_every_command_runs_twice),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
