@@ -333,7 +333,7 @@ int
 create_plan(struct plan *p, struct newvm *n, const struct create *c,
     const struct model *m, struct err *err)
 {
-	if (newvm_begin(n, p, m, err) != 0 || create_check(n, c, err) != 0)
+	if (newvm_begin(n, p, m, err) != 0 || create_check(n, c, m, err) != 0)
 		return -1;
 	if (c->iso == NULL && !is(c->setup, "none"))
 		newvm_supply_dns(n, edits_root(c), m);

@@ -43,7 +43,8 @@ int create_plan(struct plan *p, struct newvm *n, const struct create *c,
 
 /* For create_plan, after newvm_begin: refuses the options that cannot take
  * effect, and adds to n->told what the operator may not expect. */
-int create_check(struct newvm *n, const struct create *c, struct err *err);
+int create_check(struct newvm *n, const struct create *c, const struct model *m,
+    struct err *err);
 
 /* Whether its copy of the image gets a BIOS boot loader. */
 bool create_adds_loader(const struct create *c);

@@ -472,14 +472,17 @@ tell_access(struct newvm *n, const struct create *c)
 }
 
 int
-create_check(struct newvm *n, const struct create *c, struct err *err)
+create_check(struct newvm *n, const struct create *c, const struct model *m,
+    struct err *err)
 {
 	if (check_setup(n, c, err) != 0)
 		return -1;
 	tell_identity(n, c);
 	tell_boot(n, c);
 	tell_windows(n, c);
-	tell_access(n, c);
+	/* Nobody logs in to the guests of the sandbox. */
+	if (!model_conf(m)->sim.sandbox)
+		tell_access(n, c);
 	tell_template(n, c);
 	for (size_t i = 0; i < c->facts->nnotes; i++)
 		newvm_tell(n, "%s", c->facts->notes[i]);
