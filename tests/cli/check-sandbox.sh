@@ -18,7 +18,7 @@ shows() { # VM HOST [CODE]
 round="the README's commands"
 while read -ra words; do
 	[ "${words[0]}" = list ] || words+=(--yes)
-	XENDECK_SIM_SPEED=10 box 0 "${words[@]}"
+	XENDECK_SIM_SPEED=1 box 0 "${words[@]}"
 	lacks err '^xendeck: |[Ww]arning'
 done < <(sed -n 's/^ *xendeck --demo=sandbox \([a-z][^#]*\).*/\1/p' README)
 shows web5 falke 5
