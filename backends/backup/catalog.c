@@ -479,8 +479,8 @@ catalog_step_record(struct taskrun *t, struct err *err)
 	if (rc == 0)
 		return 0;
 	return err_set(err, ERR_FAILED,
-	    "%.250s. Any backup there catches up: xendeck backup create %s "
-	    "--store %s",
+	    "%.250s. The next backup to this store updates its records; to do "
+	    "that now, run: xendeck backup create %s --store %s",
 	    why.msg, t->args.name[0] != '\0' ? t->args.name : "VM",
 	    taskrun_store_name(t));
 }

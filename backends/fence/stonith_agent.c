@@ -234,7 +234,8 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 		case FENCEWAIT_IS_OFF: return 0;
 		case FENCEWAIT_IS_MEMBER:
 			return err_set(err, ERR_REFUSED,
-			    "Corosync reaches %s, so it keeps its power",
+			    "Corosync reaches %s, so it is alive and was not "
+			    "powered off",
 			    a->call->host);
 		case FENCEWAIT_BLOCKED: return explain_block(a, &p, err);
 		}

@@ -46,9 +46,10 @@ replica_check_pair(const struct record *source, const struct record *target,
 	if (source->found && from->role != COPYRECORD_CURRENT &&
 	    from->role != COPYRECORD_GONE)
 		return err_set(err, ERR_FAILED,
-		    "%s records that its copy of %s is not the current one. If "
-		    "it is, run: xendeck replica choose %s --on %s",
-		    source->host, vm, vm, source->host);
+		    "the copy of %s on %s is not the current one, by that "
+		    "host's record. If %s does have the newest data, run: "
+		    "xendeck replica choose %s --on %s",
+		    vm, source->host, source->host, vm, source->host);
 	if (!source->found && to->mark[0] != '\0')
 		return err_set(err, ERR_FAILED,
 		    "%s has lost its record of %s, so its disks may not be "

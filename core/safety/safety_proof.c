@@ -348,10 +348,10 @@ safety_could_restart(const struct model *m, const struct vm *vm,
 		    restart_gap(&q, h, from) : NULL;
 
 		if (gap != NULL)
-			return err_set(err, ERR_REFUSED, "%.100s %s: after "
-			    "shutdown %.100s would stay off, because xendeck "
-			    "cannot verify that it runs nowhere else",
-			    h->name, gap, vm->name);
+			return err_set(err, ERR_REFUSED, "%.100s could not start "
+			    "again after its shutdown: %.100s %s, so xendeck "
+			    "cannot rule out a second copy there",
+			    vm->name, h->name, gap);
 	}
 	return 0;
 }

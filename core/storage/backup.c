@@ -665,7 +665,10 @@ backup_plan(struct plan *p, const struct vm *vm, struct backup_how how,
 	if (how.stores.n == 0)
 		how.stores = backupstate_stores(m, vm);
 	if (before + how.stores.n * 2 * MANIFEST_DISKS > LEDGER_STEPS_MAX)
-		return err_set(err, ERR_FAILED, "this job has too many steps");
+		return err_set(err, ERR_FAILED,
+		    "too many VMs for one backup job; back up %s and the VMs "
+		    "after it with a second command",
+		    vm->name);
 	if (vm->ncopies > 1)
 		return err_set(err, ERR_REFUSED,
 		    "%s is migrating, or runs twice", vm->name);

@@ -165,8 +165,8 @@ revive_prove(struct plan *p, const struct revive *how, uint32_t cluster,
 	x_free(proofs);
 	if (p->n > first && pacemaker_is_declared(m, cluster))
 		return err_set(err, ERR_REFUSED,
-		    "Pacemaker fences this cluster; repeat this without "
-		    "--start");
+		    "--start needs a host fenced, and only Pacemaker fences in "
+		    "this cluster; run the command again without --start");
 	for (uint32_t i = first, n = (uint32_t)p->n; i < n; i++)
 		if (request_proves_off(&p->steps[i].req))
 			witness_add_steps(p, i, m);

@@ -17,7 +17,7 @@
 void
 app_action_say_early(struct app *a)
 {
-	app_say(a, STYLE_WARN, "That key came before the question, and was ignored.");
+	app_say(a, STYLE_WARN, "Ignored a key that was typed early. Read, then answer.");
 }
 
 /* What is typed ahead is about a plan that nobody has seen. */

@@ -39,8 +39,8 @@ follow(struct console *c)
 		break;
 	case SETTINGS_RESTART:
 		app_say(&c->app, STYLE_WARN,
-		    !can_restart ? "The demo cannot take that change over: it "
-				   "would need a new simulation." :
+		    !can_restart ? "This change has no effect in the demo, "
+				   "which cannot reconnect to its hosts." :
 				   "The settings have changed. The console "
 				   "reconnects once no job or dialog is open.");
 		break;

@@ -732,8 +732,8 @@ silence_shuts_nothing_down(void **state)
 	plan_init(&p);
 	assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), -1);
 	assert_int_equal(err.kind, ERR_REFUSED);
-	assert_non_null(strstr(err.msg, "h2 cannot be reached: after shutdown "
-	    "web1 would stay off"));
+	assert_non_null(strstr(err.msg, "web1 could not start again after its "
+	    "shutdown: h2 cannot be reached"));
 	s.a.sworn = true;
 	assert_int_equal(migrate_plan(&p, &s.a, s.w.model, &err), 0);
 	for (size_t i = 0; i < p.n; i++)
