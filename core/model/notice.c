@@ -9,6 +9,7 @@
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "core/config/confmanual.h"
+#include "core/model/hostoff.h"
 #include "core/model/model_priv.h"
 #include "core/model/noticekind.h"
 
@@ -358,6 +359,18 @@ is_guarded(const struct conf_cluster *c)
 	return c->on_host_down == ON_AUTO && c->ha != HA_BY_PACEMAKER;
 }
 
+/* Whether at most one host of the cluster is on. */
+static bool
+is_alone(const struct model *m, uint32_t cluster)
+{
+	unsigned on = 0;
+
+	FOR_EACH_HOST (h, m)
+		on += h->cluster == cluster && h->health != HOST_DOWN &&
+		    !hostoff_is(m, h);
+	return on < 2;
+}
+
 const char *
 notice_unarmed(const struct model *m, uint32_t cluster)
 {
@@ -367,7 +380,12 @@ notice_unarmed(const struct model *m, uint32_t cluster)
 		return NULL;
 	if (guard == NULL)
 		return "guard is not running";
-	return guard->text[0] != '\0' ? guard->text : NULL;
+	if (guard->text[0] != '\0')
+		return guard->text;
+	/* The sandbox's shell has no guard to report this. */
+	return m->conf->sim.sandbox && is_alone(m, cluster) ?
+	    "no other host can take over" :
+	    NULL;
 }
 
 /* HA_UNUSED has a reason only in the manual mode of `ha enable`. */

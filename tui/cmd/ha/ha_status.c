@@ -202,6 +202,8 @@ print_status(struct session *s, const struct verb_call *call)
 	struct mono next = MONO_NEVER;
 	int rc = 0;
 
+	if (s->conf.sim.sandbox) /* no guard has looked at its hosts */
+		session_await(s, NEED_DEFS);
 	model_tick(s->model, loop_now(), loop_wall_ms(), &next);
 	verb_doubt_guard(s);
 	for (uint32_t i = 0; i < s->conf.nclusters; i++) {
