@@ -933,7 +933,7 @@ static const struct conf_setting group[] = {
 	    .title = "VMs",
 	    .doc = "Its VMs, by name or pattern; ? stands for a space." },
 	{ "keep", CONF_WORD, true, AT(conf_group, keep), .words = keeps,
-	    .title = "Keep its VMs",
+	    .title = "Placement",
 	    .doc = "Whether to keep them on different hosts or on one." },
 	{ "hard", CONF_BOOL, AT(conf_group, hard),
 	    .title = "Strict rule",

@@ -5,7 +5,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/weburl.h"
-#include "core/config/conf_print.h"
+#include "core/config/conf_shown.h"
 #include "core/config/confedit.h"
 #include "core/model/unmatched.h"
 #include "tui/call/form_fields.h"
@@ -29,15 +29,30 @@ value_of(char out[CONF_PRINT_VALUE], const struct confkey *k, const void *entry)
 	    &usual);
 }
 
+/* The console's table also has the setting's title, and its value in words. */
+static bool
+has_titles(const struct listing *out)
+{
+	return out->on_screen != NULL;
+}
+
 static void
 add_row(struct listing *out, const struct confkey *k, const void *entry)
 {
 	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
 	char *masked = weburl_mask(value_of(value, k, entry));
+	const char *text = out->one_value ? value : masked;
 
+	if (has_titles(out) && (!conf_is_text(k->setting) || text[0] == '\0'))
+		text = conf_shown(value, k->setting, entry);
 	listing_row(out);
 	listing_text(out, confkey_text(key, k));
-	listing_text(out, out->one_value ? value : masked);
+	listing_style(out, STYLE_FAINT);
+	listing_text(out, text);
+	if (conf_print_is_default(k->setting, entry))
+		listing_style(out, STYLE_FAINT);
+	if (has_titles(out))
+		listing_text(out, k->setting->title);
 	x_free(masked);
 	listing_detail(out, "%s", k->setting->doc);
 	listing_about(out,
@@ -91,19 +106,24 @@ static void
 list(struct listing *out, const struct verb_call *call, const struct model *m)
 {
 	static const char *const columns[] = { "key", "value", NULL };
+	static const char *const titled[] = { "key", "value", "setting", NULL };
+	static const char *const on_screen[] = { "setting", "value", "key",
+		NULL };
 	static const struct listing_key keys[] = {
 		{ 'd', "Remove", "config unset" }, { .key = 0 }
 	};
 	struct err err;
 
+	out->on_screen = call->on_screen ? on_screen : NULL;
 	if (call->args.n == 0) {
 		add_all(out, model_conf(m), verb_call_flag(call, "--all"));
 	} else if (verb_call_operands(call, &err) != 0 ||
 	    add_named(out, call->args.v[0], model_conf(m), &err) != 0) {
 		snprintf(out->note, sizeof out->note, "%s", err.msg);
+		out->on_screen = NULL;
 		return;
 	}
-	out->columns = columns;
+	out->columns = call->on_screen ? titled : columns;
 	out->keys = keys;
 	out->opens = "config set";
 }

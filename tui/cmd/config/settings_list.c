@@ -5,7 +5,7 @@
 
 #include "core/base/str.h"
 #include "core/base/weburl.h"
-#include "core/config/conf_print.h"
+#include "core/config/conf_shown.h"
 #include "core/config/confkey.h"
 #include "core/config/confmanual.h"
 #include "core/config/confnet.h"
@@ -156,14 +156,7 @@ add_monitoring(struct listing *out, const struct conf *conf)
 
 /* --- Only in the console --- */
 
-/* An overview shows no text that may hold a password. */
-static const char *
-public_value(char out[CONF_PRINT_VALUE], const struct conf_setting *s,
-    const void *entry)
-{
-	conf_print_value(out, s, entry);
-	return s->secret && out[0] != '\0' ? "(hidden)" : out;
-}
+enum { VALUE_COLUMN = 2 };
 
 /* Appends the settings that differ from their defaults, but for its name. */
 static void
@@ -177,9 +170,8 @@ put_settings(struct buf *out, const struct confkind *kind, const void *entry,
 	     s->name != NULL; s++)
 		if ((s->required || !conf_print_is_default(s, entry)) &&
 		    !str_same(s->name, kind->named_by))
-			buf_printf(out, "%s%s = %s",
-			    out->len > 0 ? between : "", s->name,
-			    public_value(value, s, entry));
+			buf_printf(out, "%s%s: %s", out->len > 0 ? between : "",
+			    s->title, conf_shown(value, s, entry));
 	if (out->len == 0)
 		buf_puts(out, "all settings have their defaults");
 }
@@ -194,7 +186,8 @@ add_details(struct listing *out, const struct conf *conf)
 		const void *entry;
 		struct confkey k;
 
-		if (confkey_parse(&k, row->about.setting, NULL) != 0 ||
+		if (row->about.setting == NULL ||
+		    confkey_parse(&k, row->about.setting, NULL) != 0 ||
 		    k.setting != NULL ||
 		    (entry = confkey_entry(&k, conf)) == NULL)
 			continue;
@@ -221,6 +214,8 @@ add_inner_row(struct listing *out, const char *kind, const char *name,
 	listing_style(out, STYLE_FAINT);
 	listing_text(out, name);
 	listing_text(out, text);
+	listing_text(out, key);
+	listing_style(out, STYLE_FAINT);
 	listing_about(out, &(struct subject){ FOR_SETTING, .setting = key });
 }
 
@@ -237,8 +232,9 @@ add_rules(struct listing *out, enum conf_section_id section,
 	     (entry = confkey_entry_at(&k, conf, kind, i)) != NULL; i++) {
 		struct buf text = BUF_INIT(BUF_UNLIMITED);
 
-		put_settings(&text, kind, entry, ", ");
-		add_inner_row(out, kind->word, k.name, text.p,
+		put_settings(&text, kind, entry, "; ");
+		add_inner_row(out, kind->word,
+		    str_same(k.name, "*") ? "all VMs" : k.name, text.p,
 		    confkey_text(key, &k));
 		buf_free(&text);
 	}
@@ -253,12 +249,12 @@ add_globals(struct listing *out, const char *word, enum conf_section_id section,
 
 	for (k.setting = conf_sections[section].settings;
 	     k.setting->name != NULL; k.setting++) {
-		add_inner_row(out, word, k.setting->name,
-		    public_value(value, k.setting, conf),
-		    confkey_text(key, &k));
+		add_inner_row(out, word, k.setting->title,
+		    conf_shown(value, k.setting, conf), confkey_text(key, &k));
 		if (conf_print_is_default(k.setting, conf))
-			listing_style(out, STYLE_FAINT);
-		listing_detail(out, "%s", k.setting->doc);
+			out->rows[out->n - 1].styles[VALUE_COLUMN] =
+			    STYLE_FAINT;
+		listing_detail(out, "%s\nKey: %s", k.setting->doc, key);
 		out->rows[out->n - 1].opens = "config set";
 	}
 }
@@ -266,13 +262,19 @@ add_globals(struct listing *out, const char *word, enum conf_section_id section,
 static void
 add_for_screen(struct listing *out, const struct conf *conf)
 {
-	add_details(out, conf);
+	/* A search also finds the keys of the file. */
+	static const char *const with_key[] = { "kind", "name", "settings",
+		"key", NULL };
+
+	out->on_screen = out->columns;
+	out->columns = with_key;
 	if (conf->nvms + conf->ngroups + conf->nbackups + conf->nreplicas > 0)
 		add_heading(out, "Rules", "rules");
 	add_rules(out, CONF_VM, conf);
 	add_rules(out, CONF_GROUP, conf);
 	add_rules(out, CONF_BACKUP, conf);
 	add_rules(out, CONF_REPLICA, conf);
+	add_details(out, conf);
 	add_heading(out, "Global settings", NULL);
 	add_globals(out, "global", CONF_TOP, conf);
 	add_globals(out, "alarms", CONF_ALARMS, conf);
