@@ -293,8 +293,8 @@ check_memory(const struct action *a, const struct vm *vm,
 	/* Before the details come, the limit is that of the last mem-set. */
 	if (vm->detail.type != VM_TYPE_UNKNOWN && c->maxmem_kb > 0 &&
 	    a->value > c->maxmem_kb)
-		return err_set(err, ERR_FAILED, "%.100s was started with %s at "
-		    "most", vm->name, units_text_kb(most,
+		return err_set(err, ERR_FAILED, "%.100s was started with a "
+		    "maximum of %s of memory", vm->name, units_memory_exact(most,
 		    c->maxmem_kb / 2048 * 2048)); /* without libxl's 1 MiB of slack */
 	return 0;
 }
@@ -310,8 +310,8 @@ check_vcpus(const struct action *a, const struct vm *vm,
 		return err_set(err, ERR_USAGE, "%.100s has no vCPU %lld: it "
 		    "has 0 to %d", vm->name, (long long)a->value,
 		    (int)c->vcpus_max - 1);
-	return err_set(err, ERR_FAILED, "%.100s was started with %d vCPUs at "
-	    "most", vm->name, (int)c->vcpus_max);
+	return err_set(err, ERR_FAILED, "%.100s was started with a maximum of "
+	    "%d vCPUs", vm->name, (int)c->vcpus_max);
 }
 
 /* --- Requests ------------------------------------------------------------- */

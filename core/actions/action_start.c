@@ -34,20 +34,6 @@
 
 /* --- Memory --------------------------------------------------------------- */
 
-/* "512 MiB", "7.5 GiB". */
-static const char *
-size_text(char out[32], int64_t kb)
-{
-	int64_t mib = kb > 0 ? kb / 1024 : 0;
-
-	if (mib < 10 * 1024 && mib % 1024 != 0)
-		snprintf(out, 32, "%lld MiB", (long long)mib);
-	else
-		snprintf(out, 32, "%lld.%lld GiB", (long long)(mib / 1024),
-		    (long long)(mib % 1024 * 10 / 1024));
-	return out;
-}
-
 int64_t
 action_taken_kb(const struct request *r, const struct model *m)
 {
@@ -93,13 +79,13 @@ action_has_room(const struct plan *p, const struct vm *vm, uint32_t host,
     int64_t kb, const struct model *m, struct err *err)
 {
 	int64_t room = room_kb(p, host, m);
-	char need[32], have[32];
+	char need[UNITS_TEXT], have[UNITS_TEXT];
 
 	if (kb <= 0 || room < 0 || kb <= room)
 		return 0;
+	units_memory_pair(need, kb, have, room);
 	return err_set(err, ERR_FAILED, "%.100s needs %s more on %.100s, which "
-	    "has %s free", vm->name, size_text(need, kb),
-	    model_host(m, host)->name, size_text(have, room));
+	    "has %s free", vm->name, need, model_host(m, host)->name, have);
 }
 
 /* --- Definitions ---------------------------------------------------------- */

@@ -138,8 +138,8 @@ check_size(const struct model *m, const struct vm *vm, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "%s would come back with only %s of its %s of memory. Keep "
 		    "it with xendeck set --memory, or return it with mem-set",
-		    vm->name, units_text_kb(then, d->mem_kb),
-		    units_text_kb(now, c->mem_kb));
+		    vm->name, units_memory_exact(then, d->mem_kb),
+		    units_memory_exact(now, c->mem_kb));
 	if (c->vcpus > d->vcpus)
 		return err_set(err, ERR_REFUSED,
 		    "%s would come back with only %d of its %d vCPUs. Keep "

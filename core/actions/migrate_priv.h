@@ -41,9 +41,6 @@ const struct def *migrate_def_taken(const struct passage *p);
 char *migrate_def_there(const struct passage *p);
 /* "VG/LV" of a path like /dev/VG/LV; false: it is no such path. */
 bool migrate_volume(char *out, size_t size, const char *path);
-/* 1536 MiB: "1.5 GiB". */
-enum { MIGRATE_SIZE = 32 };
-const char *migrate_size(char out[MIGRATE_SIZE], int64_t kb);
 
 /* Adds a step on that host, about that domain of the VM or, copy NULL, about
  * none; returns its index. */

@@ -3,6 +3,7 @@
  * free is not counted: nobody waits for it. */
 #include <stdio.h>
 
+#include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/actions/migrate_priv.h"
 #include "core/model/room.h"
@@ -48,7 +49,7 @@ migrate_judge_memory(struct migrate_target *t, const struct passage *p)
 	int64_t reserve = model_conf(p->m)->hosts[p->to->id].reserve_kb;
 	int64_t taken = taken_kb(p), left, need;
 	const struct def *d = migrate_def_on(p, p->to->id);
-	char a[MIGRATE_SIZE], b[MIGRATE_SIZE], c[MIGRATE_SIZE];
+	char a[UNITS_TEXT], b[UNITS_TEXT], c[UNITS_TEXT];
 	char reserved[80] = "", before[80] = "";
 
 	if (!room_left_kb(&left, p->m, p->to) || p->copy->mem_kb < 0) {
@@ -64,11 +65,11 @@ migrate_judge_memory(struct migrate_target *t, const struct passage *p)
 		return;
 	if (reserve > 0)
 		snprintf(reserved, sizeof reserved, ", %s of it reserved",
-		    migrate_size(c, reserve));
+		    units_memory(c, reserve));
 	if (taken > 0)
 		snprintf(before, sizeof before, ", %s of it for earlier "
-		    "migrations", migrate_size(c, taken));
+		    "migrations", units_memory(c, taken));
+	units_memory_pair(a, need, b, left + reserve > 0 ? left + reserve : 0);
 	migrate_say(t, MIGRATE_BLOCKS, "memory", "%s needs %s, and %s has %s "
-	    "free%s%s.", p->vm->name, migrate_size(a, need), p->to->name,
-	    migrate_size(b, left + reserve), reserved, before);
+	    "free%s%s.", p->vm->name, a, p->to->name, b, reserved, before);
 }

@@ -143,20 +143,6 @@ migrate_volume(char *out, size_t size, const char *path)
 	return true;
 }
 
-const char *
-migrate_size(char out[MIGRATE_SIZE], int64_t kb)
-{
-	if (kb < 0)
-		kb = 0;
-	if (kb < INT64_C(10) * 1024 * 1024)
-		snprintf(out, MIGRATE_SIZE, "%lld MiB", (long long)(kb / 1024));
-	else
-		snprintf(out, MIGRATE_SIZE, "%lld.%lld GiB",
-		    (long long)(kb / 1048576),
-		    (long long)(kb % 1048576 * 10 / 1048576));
-	return out;
-}
-
 struct migrate_reason *
 migrate_say(struct migrate_target *t, enum migrate_weight weight,
     const char *code, const char *fmt, ...)
@@ -249,7 +235,7 @@ praise(struct migrate_target *t, const struct passage *p)
 	if (home)
 		n += snprintf(text + n, sizeof text - (size_t)n, "its home; ");
 	n += snprintf(text + n, sizeof text - (size_t)n, "%s free afterwards",
-	    units_text_kb(size, t->score * 1024));
+	    units_memory(size, t->score * 1024));
 	if (alike > 0)
 		snprintf(text + n, sizeof text - (size_t)n, "; already runs %u "
 		    "%.*s VM%s", alike, (int)stem(p->vm->name), p->vm->name,

@@ -40,16 +40,16 @@ sizing_memory(struct buf *told, const struct model *m, uint32_t cluster,
 	int64_t most = largest_of(m, cluster).kb;
 	char size[UNITS_TEXT], other[UNITS_TEXT];
 
-	units_text_kb(size, kb);
+	units_memory_exact(size, kb);
 	if (kb < LEAST_KB)
 		return err_set(err, ERR_USAGE,
 		    "%s of memory is too little for any guest; did you mean "
 		    "%s?",
-		    size, units_text_kb(other, kb * 1024));
+		    size, units_memory_exact(other, kb * 1024));
 	if (most > 0 && kb > most)
 		return err_set(err, ERR_USAGE,
 		    "%s of memory is more than the largest host has (%s)", size,
-		    units_text_kb(other, most));
+		    units_memory_exact(other, most));
 	if (kb < LINUX_KB && told != NULL)
 		buf_printf(told, "Warning: Linux does not run in %s.\n", size);
 	return 0;

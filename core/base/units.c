@@ -233,7 +233,9 @@ units_scaled(char *out, size_t size, int64_t value, const char *letters)
 const char *
 units_memory(char out[UNITS_TEXT], int64_t kb)
 {
-	if (kb >= 0 && kb < 1000)
+	if (kb == 0) /* "0K" reads as OK */
+		snprintf(out, UNITS_TEXT, "0M");
+	else if (kb > 0 && kb < 1000)
 		snprintf(out, UNITS_TEXT, "%" PRId64 "K", kb);
 	else
 		units_scaled(out, UNITS_TEXT, kb, "KMGTPE");

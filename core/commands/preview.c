@@ -35,7 +35,7 @@ describe_definition(char out[PREVIEW_WORDS], const struct request *r)
 	def_read(&d, &mem, text, strlen(text));
 	if (d.mem_kb > 0 && d.vcpus > 0)
 		snprintf(out, PREVIEW_WORDS, "write %s: %s memory, %d vCPU%s",
-		    r->arg, units_text_kb(size, d.mem_kb), (int)d.vcpus,
+		    r->arg, units_memory_exact(size, d.mem_kb), (int)d.vcpus,
 		    d.vcpus == 1 ? "" : "s");
 	else
 		snprintf(out, PREVIEW_WORDS, "write %s", r->arg);

@@ -7,6 +7,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/units.h"
 
 /* How the sentence goes on after the verb. */
 enum tail { TAIL_VM, TAIL_VM_ARG, TAIL_ARG_VM, TAIL_ARG, TAIL_NUMBER,
@@ -176,10 +177,12 @@ request_proves_off(const struct request *r)
 static void
 put_value(char *out, size_t size, const struct request *r)
 {
+	char memory[UNITS_TEXT];
+
 	if (r->value < 0)
 		snprintf(out, size, "?");
 	else if (ops[r->op].tail == TAIL_MEMORY)
-		snprintf(out, size, "%lld MiB", (long long)r->value / 1024);
+		snprintf(out, size, "%s", units_memory_exact(memory, r->value));
 	else
 		snprintf(out, size, "%lld", (long long)r->value);
 }

@@ -199,7 +199,7 @@ newvm_check_limits(const struct newvm *n, struct err *err)
 	if (n->maxmem_kb > 0 && n->maxmem_kb < n->mem_kb)
 		return err_set(err, ERR_USAGE,
 		    "--max-memory: expected at least its memory, %s",
-		    units_text_kb(size, n->mem_kb));
+		    units_memory_exact(size, n->mem_kb));
 	if (n->vcpus_max > 0 && n->vcpus_max < n->vcpus)
 		return err_set(err, ERR_USAGE,
 		    "--max-vcpus: expected at least its %d vCPUs", n->vcpus);

@@ -165,8 +165,8 @@ newvm_check_memory(const struct newvm *n, const struct plan *p,
 	    (n->moved != NULL && vm_copy_on(n->moved, n->host) != NULL))
 		return 0;
 	return err_set(why, ERR_FAILED, "it needs %s of memory, %s is free",
-	    units_text_kb(needed, n->mem_kb),
-	    units_text_kb(left, room > 0 ? room : 0));
+	    units_memory(needed, n->mem_kb),
+	    units_memory(left, room > 0 ? room : 0));
 }
 
 int

@@ -70,7 +70,7 @@ check_dom0(struct doctor *d, const struct host *h)
 		findings_check(&d->found, true, &small, h->name,
 		    "The dom0 of %s has %s of memory, which is little for "
 		    "borg and libguestfs.",
-		    h->name, units_text_kb(size, h->dom0.mem_kb));
+		    h->name, units_memory(size, h->dom0.mem_kb));
 }
 
 static void

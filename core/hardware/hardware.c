@@ -71,7 +71,7 @@ amount_text(char out[UNITS_TEXT], const struct amount *a, int64_t n)
 	if (n < 0)
 		return "unset";
 	if (a->kind == ACTION_MEMORY)
-		return units_text_kb(out, n);
+		return units_memory_exact(out, n);
 	snprintf(out, UNITS_TEXT, "%" PRId64, n);
 	return out;
 }

@@ -237,7 +237,7 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 			    "apply the dom0_mem of GRUB's settings");
 		else
 			snprintf(out, TASK_VALUE, "limit dom0 to %s of memory",
-			    units_text_kb(text, s->goal.dom0_kb));
+			    units_memory_exact(text, s->goal.dom0_kb));
 		break;
 	case PROVISION_MICROCODE:
 		snprintf(out, TASK_VALUE, "let Xen load microcode updates%s",

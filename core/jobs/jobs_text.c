@@ -64,7 +64,7 @@ add_done(char *out, const struct jobs_at *a, const char *what)
 			add(out, "%c", *what);
 }
 
-/* "set the memory of web1 to 512 MiB on alpha" */
+/* "set the memory of web1 to 512M on alpha" */
 static void
 add_what(char *out, const struct jobs_at *a)
 {

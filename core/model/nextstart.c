@@ -24,7 +24,7 @@ put_maxima(struct buf *out, const struct def *d, const struct vm_copy *c,
 	    d->maxmem_kb > d->mem_kb &&
 	    d->maxmem_kb - NEXTSTART_OVERHEAD_KB > c->maxmem_kb)
 		buf_printf(out, "%smemory up to %s", comma(out),
-		    units_text_kb(size, d->maxmem_kb));
+		    units_memory_exact(size, d->maxmem_kb));
 	if (c->vcpus_max > 0 && d->vcpus_max > d->vcpus &&
 	    d->vcpus_max > c->vcpus_max)
 		buf_printf(out, "%svCPUs up to %d", comma(out), d->vcpus_max);
@@ -74,8 +74,8 @@ nextstart_put(struct buf *out, const struct vm *vm, const struct model *m)
 	if (d->mem_kb > 0 && c->mem_kb > 0 &&
 	    llabs(d->mem_kb - c->mem_kb) > NEXTSTART_OVERHEAD_KB)
 		buf_printf(out, "memory %s -> %s",
-		    units_text_kb(now, c->mem_kb),
-		    units_text_kb(then, d->mem_kb));
+		    units_memory_exact(now, c->mem_kb),
+		    units_memory_exact(then, d->mem_kb));
 	if (d->vcpus > 0 && c->vcpus > 0 && d->vcpus != c->vcpus)
 		buf_printf(out, "%svCPUs %d -> %d", comma(out), c->vcpus,
 		    d->vcpus);

@@ -7,7 +7,7 @@
 /* Video memory and firmware make a domain differ from its definition. */
 enum { NEXTSTART_OVERHEAD_KB = 32 << 10 };
 
-/* "memory 4 GiB -> 8 GiB at the next start", into an empty buffer. It stays
+/* "memory 4.0G -> 8.0G at the next start", into an empty buffer. It stays
  * empty if the VM runs as it is defined. */
 void nextstart_put(struct buf *out, const struct vm *vm, const struct model *m);
 

@@ -3,39 +3,15 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/units.h"
 #include "core/config/ready.h"
 #include "core/planner/reorg.h"
 #include "core/base/words.h"
 
-enum { SIZE = 24 };
-
-/* "12.5 GiB", "768 MiB"; rounded down, for it is about what fits. */
 static const char *
-size(char out[SIZE], int64_t kb)
+size(char out[UNITS_TEXT], int64_t kb)
 {
-	int64_t mib = kb > 0 ? kb / 1024 : 0;
-
-	if (mib < 1024)
-		snprintf(out, SIZE, "%lld MiB", (long long)mib);
-	else if (mib % 1024 * 10 / 1024 == 0)
-		snprintf(out, SIZE, "%lld GiB", (long long)(mib / 1024));
-	else
-		snprintf(out, SIZE, "%lld.%lld GiB", (long long)(mib / 1024),
-		    (long long)(mib % 1024 * 10 / 1024));
-	return out;
-}
-
-/* What is needed, and what there is of it; to the MiB where they would else look
- * alike. */
-static void
-need_and_have(char need[SIZE], char have[SIZE], const struct left *l)
-{
-	size(need, l->need_kb);
-	size(have, l->number);
-	if (strcmp(need, have) != 0)
-		return;
-	snprintf(need, SIZE, "%lld MiB", (long long)(l->need_kb + 1023) / 1024);
-	snprintf(have, SIZE, "%lld MiB", (long long)l->number / 1024);
+	return units_memory(out, kb > 0 ? kb : 0);
 }
 
 static const char *
@@ -74,7 +50,7 @@ reorg_move_why(char *out, size_t n, const struct move *v,
     const struct fleet *f)
 {
 	const struct fleet_vm *vm = &f->vms[v->vm];
-	char why[300] = "", room[SIZE], cold[160], copy[240] = "";
+	char why[300] = "", room[UNITS_TEXT], cold[160], copy[240] = "";
 	char caveat[200] = "";
 
 	switch (v->why) {
@@ -237,11 +213,12 @@ reorg_left_why(char *out, size_t n, const struct left *l,
 {
 	const struct fleet_vm *vm = &f->vms[l->vm];
 	const struct fleet_refusal *no = fleet_refusal(vm, l->host);
-	char need[SIZE], have[SIZE];
+	char need[UNITS_TEXT], have[UNITS_TEXT];
 
 	switch (l->why) {
 	case LEFT_MEMORY:
-		need_and_have(need, have, l);
+		units_memory_pair(need, l->need_kb, have,
+		    l->number > 0 ? l->number : 0);
 		snprintf(out, n, "needs %s, and %s, %s, has %s", need,
 		    host_name(f, l->host), l->home ? "its home" :
 		    skips_a_host(l, f) ? "its best possible host" :
@@ -416,7 +393,7 @@ reorg_hosts_text(struct buf *out, const struct reorg *r,
     const struct fleet *f)
 {
 	struct reorg_level *v = reorg_levels(r, f);
-	char a[SIZE], b[SIZE], all[SIZE], stay[REORG_STAY];
+	char a[UNITS_TEXT], b[UNITS_TEXT], all[UNITS_TEXT], stay[REORG_STAY];
 	int rc = 0;
 
 	for (size_t i = 0; i < f->nhosts && rc == 0; i++)

@@ -154,7 +154,8 @@ put_vm(struct buf *out, const struct sheet *s, const struct vm *vm,
 
 	buf_printf(out, "   %s:", vm->name);
 	if (d != NULL)
-		buf_printf(out, " %s memory;", units_text_kb(size, d->mem_kb));
+		buf_printf(out, " %s memory;",
+		    units_memory_exact(size, d->mem_kb));
 	for (size_t i = 0; d != NULL && i < d->nnics; i++)
 		if (d->nics[i].bridge != NULL)
 			buf_printf(out, " bridge %s;", d->nics[i].bridge);

@@ -98,7 +98,7 @@ says err 'expected SIZE'
 deck 1 two mem-set web1 9GiB
 says err 'needs .* more on a'
 deck 1 two vcpu-set web1 64
-says err 'vCPUs at most'
+says err 'a maximum of [0-9]+ vCPUs'
 deck 1 two unpause web1
 says err 'not paused'
 deck 2 two rename web1 77
@@ -130,7 +130,7 @@ says out '"hosts": \[ \{ "host": "b", "can": true, "sure": true, "merit": '
 deck 0 two preflight web1 --cold
 deck 4 two preflight fat
 says out '^b: no$'
-says out 'no: fat needs .* MiB, and b has .* MiB free'
+says out 'no: fat needs [0-9.]+[MG], and b has [0-9.]+[MG] free'
 deck 4 two preflight fat --json
 says out '"host": "b", "can": false'
 says out '"weight": "blocks", "code": "memory"'
@@ -147,10 +147,10 @@ deck 2 two preflight web1 --to c
 says err 'another cluster'
 deck 2 two preflight web1 --to nohost
 deck 4 two migrate fat --yes
-says err 'fat: fat needs .* MiB'
+says err 'fat: fat needs [0-9.]+[MG]'
 says err '^b: no$'
 deck 4 two migrate fat --to b --dry-run
-says err 'fat cannot go to b: fat needs .* MiB'
+says err 'fat cannot go to b: fat needs [0-9.]+[MG]'
 one_sentence
 deck 4 tight move v1 v2 --to b --dry-run
 says err 'v2 cannot go to b: v2 needs .* of it for earlier migrations'
@@ -176,7 +176,7 @@ simulator = {
 };
 X
 deck 4 silent move mail --to b --yes
-says err 'c cannot be reached: after shutdown mail would stay off'
+says err 'mail could not start again after its shutdown: c cannot be reached'
 says err 'runs nowhere else, then add --confirm-down mail'
 
 # --- What is shown changes nothing

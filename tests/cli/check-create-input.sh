@@ -28,7 +28,7 @@ No backup rule covers new; see xendeck protect.' ] || fail 'a warning'
 try 0 "${new[@]}" --verbose -i DHCP
 says out "'address=dhcp'"
 
-refused 2 '--memory: 1M of memory is too little' "${new[@]}" -r 1
+refused 2 '--memory: 1\.0M of memory is too little' "${new[@]}" -r 1
 refused 2 '--vcpus: 500 vCPUs are too many' "${new[@]}" -c 500
 refused 2 '--disk: .*20' "${new[@]}" -f 20
 refused 2 '--address: 192.0.2.255 is the broadcast address' "${new[@]}" -i 192.0.2.255/24

@@ -56,7 +56,7 @@ if exhaustive; then
 	ask 4 yes -c "$tmp/c.conf" host add alpha "${disk[@]}"
 	says out 'Type /dev/sdb to confirm'
 	add 0 alpha --pool auto --dry-run
-	in_order 'install xen-system' 'limit dom0 to 4G' 'vg0/pool of 90G' 'eth0 to the bridge xenbr0' 'reboot into Xen'
+	in_order 'install xen-system' 'limit dom0 to 4\.0G' 'vg0/pool of 90G' 'eth0 to the bridge xenbr0' 'reboot into Xen'
 	if [ "$(changes)" != 0 ] || [ -e "$tmp/c.conf" ]; then fail 'something has changed'; fi
 fi
 
@@ -95,7 +95,7 @@ add 0 alpha beta --pool vg0
 says err 'Nothing to do'
 if exhaustive; then
 	add 1 alpha --dom0-memory 6G
-	says err 'Skipped, as alpha is not in maintenance: limit dom0 to 6G'
+	says err 'Skipped, as alpha is not in maintenance: limit dom0 to 6\.0G'
 fi
 
 if ! exhaustive; then

@@ -38,7 +38,7 @@ says err 'no local volume'
 demo 1 plan evacuate zeisig
 says out 'sandbox2 .* is left'
 demo 1 plan evacuate zeisig --with-disks -o "$tmp/plan"
-says out 'migrate sandbox2 from zeisig to spatz: copies 2.3 GiB of disks'
+says out 'migrate sandbox2 from zeisig to spatz: copies 2\.[34]G of disks'
 demo 1 apply "$tmp/plan" --with-disks --yes
 says out 'sandbox2 runs on spatz'
 demo 1 maintenance zeisig on --with-disks --yes

@@ -150,7 +150,7 @@ says err '"db" may not run on its home "cs1"'
 old='{ name = "old"; host = "cs2"; memory = "90 GiB"; dormant = true; }'
 but huge "s/{ name = \"mail\"/$old, &/"
 deck 1 huge plan place old
-says out 'old .* needs 9[0-9.]* GiB, and cs[123], the host with most free, has'
+says out 'old .* needs 9[0-9.]*G, and cs[123], the host with most free, has'
 
 # Simulated VMs are known by name before; but not one that gets its name later.
 conf cs1 '{ at = "900 s"; what = "rename"; vm = "web"; to = "www"; }' |

@@ -44,8 +44,10 @@ round='the fence has stored what ran on the other host'
 box 0 fence falke off --yes
 box 0 failover falke --yes
 says out '^mail runs on adler'
-says out 'falke: 6 GiB of 28 GiB in use'
+says out 'falke: 6\.0G of 28G in use'
 lacks err 'restore|unknown whether'
+box 6 ha status
+says out 'HA not armed: no other host can take over'
 exhaustive || exit 0
 box 0 --reset
 

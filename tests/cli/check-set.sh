@@ -10,12 +10,12 @@ at_end() { unserve; }
 demo() { expect "$1" --demo set "${@:2}"; }
 
 demo 0 web1 -r 8192 --add-disk 20G --add-nic xenbr0
-says err '^memory: 4G -> 8G, at the next start \(web1 was started with 4G at most\)$'
+says err '^memory: 4\.0G -> 8\.0G, at the next start \(web1 was started with a maximum of 4\.0G of memory\)$'
 says err '^disk xvdb: add /dev/vgs/web1-xvdb \(20G\), now$'
 says err '^NIC: add mac=00:16:3e:[0-9a-f:]{8},bridge=xenbr0, now$'
 says err 'xendeck reboot .* --cold'
 demo 4 web1 --memory 2G
-says err '^memory: 4G -> 2G, now$'
+says err '^memory: 4\.0G -> 2\.0G, now$'
 demo 0 web1 --memory 1G --add-nic xenbr0,ip=192.0.2.9 --dry-run
 says err '^Warning: web1 loses more than half'
 says err '^NIC: add mac=.*,bridge=xenbr0,ip=192.0.2.9'
@@ -32,9 +32,9 @@ while IFS='|' read -r words why; do
 	demo 2 web1 $words --dry-run
 	says err "$why"
 done <<'END'
---memory 2|2M of memory is too little.*2G
+--memory 2|2\.0M of memory is too little.*2\.0G
 --memory 9T|more than the largest host
---memory 8G --max-memory 4G|above the maximum of 4G
+--memory 8G --max-memory 4G|above the maximum of 4\.0G
 --vcpus 500|500 vCPUs are too many
 --add-disk 20|--add-disk
 --add-disk 1G --add-disk 2G|given twice
@@ -52,7 +52,7 @@ demo 4 win-ad1 --type pvh --dry-run
 says err 'only PV and PVH guests'
 expect 2 --demo mem-set web1 2 --dry-run
 expect 1 --demo mem-set web1 8G --dry-run
-says err '4G at most'
+says err 'maximum of 4\.0G'
 expect 2 --demo disk-attach web1 20G --dry-run
 says err 'set VM --add-disk 20G'
 expect 1 --demo evacuate adler --without web1 --dry-run

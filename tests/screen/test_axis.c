@@ -131,7 +131,7 @@ left_and_right_choose_a_point(void **state)
 	scene_press(&s, "<Right>");
 	SHOWS("This is the newest point of web1.");
 	scene_press(&s, "<Left>");
-	SHOWS("Surge: 6G changed");
+	SHOWS("Surge: 6.0G changed");
 	scene_press(&s, "h");
 	SHOWS("It is kept until you");
 	assert_string_equal(chosen(), TEN);

@@ -198,7 +198,7 @@ enter_goes_to_the_wrong_field(void **state)
 	SHOWS(">Name");
 	scene_press(&s, "new<Enter>");
 	SHOWS(">Memory");
-	SHOWS("Memory: 1M of memory");
+	SHOWS("Memory: 1.0M of memory");
 	assert_int_equal(s.app.ui.act.stage, ACT_NONE);
 	scene_press(&s, "<^U><Down>");
 	SHOWS("Memory       1G");

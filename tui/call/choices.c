@@ -77,7 +77,7 @@ offer_hosts(struct field_offer *out, const struct verb_call *call,
 			field_choice(out, h->name, "in maintenance");
 		else
 			field_choice(out, h->name, "%s of memory free",
-			    units_text_kb(size, kb > 0 ? kb : 0));
+			    units_memory(size, kb > 0 ? kb : 0));
 	}
 }
 

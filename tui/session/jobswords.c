@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/units.h"
 #include "core/commands/taskstep.h"
 #include "core/model/model.h"
 #include "core/planner/goal.h"
@@ -101,14 +102,13 @@ void
 step_words(char *out, size_t size, const struct job_step *s)
 {
 	const char *name = step_state_name(s->state);
-	char round[24] = "", rate[32] = "";
+	char round[24] = "", rate[32] = "", speed[UNITS_TEXT];
 
 	if (s->round > 0)
 		snprintf(round, sizeof round, ", round %d", s->round);
 	if (s->kb_s > 0)
-		snprintf(rate, sizeof rate, ", %lld.%d MiB/s",
-		    (long long)s->kb_s / 1024, (int)(s->kb_s % 1024 * 10 /
-		    1024));
+		snprintf(rate, sizeof rate, ", %.8s/s",
+		    units_memory(speed, s->kb_s));
 	if (s->state == STEP_RUNNING && s->progress_pm >= 0)
 		snprintf(out, size, "%s %d %%%s%s", name, s->progress_pm / 10,
 		    round, rate);

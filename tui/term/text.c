@@ -97,15 +97,6 @@ text_part(char out[TEXT_MAX], int64_t used_kib, int64_t total_kib)
 	snprintf(out, TEXT_MAX, "%.8s of %.8s", used, total);
 }
 
-void
-text_mib(char out[TEXT_MAX], int64_t kib)
-{
-	if (kib < 0)
-		snprintf(out, TEXT_MAX, "unknown");
-	else
-		snprintf(out, TEXT_MAX, "%" PRId64 " MiB", kib / 1024);
-}
-
 static bool
 local(struct tm *tm, int64_t wall_ms)
 {

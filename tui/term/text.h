@@ -9,7 +9,7 @@
 
 enum { TEXT_MAX = 24 };
 
-/* 4 columns: "512M", "2.0G", " 16G", "999G", "1.5T". */
+/* At most 4 columns, as units_memory(): "512M", "2.0G", "16G". */
 void text_kib(char out[TEXT_MAX], int64_t kib);
 /* 4 columns: "0", "812", "1.2K", " 45M"; bytes per second. */
 void text_rate(char out[TEXT_MAX], int64_t bytes);
@@ -23,8 +23,6 @@ void text_uptime(char out[TEXT_MAX], int64_t s);
 void text_of(char out[TEXT_MAX], int64_t used_kib, int64_t total_kib);
 /* The same in words: "155G of 272G". */
 void text_part(char out[TEXT_MAX], int64_t used_kib, int64_t total_kib);
-/* 1536 MiB exactly: "1536 MiB"; for details. */
-void text_mib(char out[TEXT_MAX], int64_t kib);
 
 /* Seconds by which local time is ahead of UTC then. */
 int32_t text_ahead_s(int64_t wall_ms);

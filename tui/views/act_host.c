@@ -70,8 +70,8 @@ common_target(const struct order *o, const struct host *h, const struct model *m
 	t.merit = x_asprintf("%s%s%s free; they need %s",
 	    host_kept_empty(h) ? "in maintenance; " : "",
 	    t.unruly ? "breaks a rule; " : "",
-	    units_text_kb(left, left_kb > 0 ? left_kb : 0),
-	    units_text_kb(needed, kb));
+	    units_memory(left, left_kb > 0 ? left_kb : 0),
+	    units_memory(needed, kb));
 	return t;
 }
 

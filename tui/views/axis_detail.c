@@ -40,7 +40,7 @@ put_change(struct doc *d, const struct track_point *p)
 	char size[UNITS_TEXT] = "Much";
 
 	if (p->changed_kb >= 0)
-		units_text_kb(size, p->changed_kb);
+		units_memory(size, p->changed_kb);
 	if (p->is_surge)
 		say(d, STYLE_HIGH, "Surge: %s changed, far more than usual.",
 		    size);
@@ -74,7 +74,7 @@ put_facts(struct doc *d, const struct track_point *p)
 	char size[UNITS_TEXT];
 
 	say(d, STYLE_FAINT, "Taken %s; %s in %s. ID: %s", p->taken,
-	    units_text_kb(size, p->kb), p->place, p->name);
+	    units_memory(size, p->kb), p->place, p->name);
 	say(d, STYLE_FAINT, "Verified: %s. Test: %s",
 	    p->verified[0] != '\0' ? p->verified : "never",
 	    p->tested[0] != '\0' ? p->tested : "none");

@@ -206,7 +206,7 @@ draw_bars(struct canvas *c, struct rect r, const struct axis *a,
 		    shades);
 		if (b->is_surge[slot] && b->kb[slot] >= 0 && r.h > 2)
 			canvas_right(c, a->x, r.y, bar.x - a->x - 1, STYLE_HIGH,
-			    units_text_kb(size, b->kb[slot]));
+			    units_memory(size, b->kb[slot]));
 	}
 }
 

@@ -128,7 +128,7 @@ number_line(struct buf *out, const char *key, int64_t v, const char *unit)
 	if (json_number(out, key, memory ? "_kb" : "", v) || v < 0)
 		return;
 	if (memory && isatty(STDOUT_FILENO))
-		line(out, key, "%s", v > 0 ? units_text_kb(size, v) : "0");
+		line(out, key, "%s", v > 0 ? units_memory(size, v) : "0");
 	else if (strcmp(unit, " B/s") == 0 && v >= 1024 && isatty(STDOUT_FILENO))
 		line(out, key, "%sB/s", units_text_kb(size, v / 1024));
 	else

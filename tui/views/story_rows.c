@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "core/base/str.h"
+#include "core/base/units.h"
 #include "core/commands/preview.h"
 #include "tui/term/text.h"
 
@@ -67,6 +68,7 @@ note_running(char out[NOTE_MAX], const struct job_step *s, bool is_aim,
     const struct frame *f)
 {
 	char step[PREVIEW_WORDS] = "", time[TEXT_MAX];
+	char rate[UNITS_TEXT];
 	int pm = s->state == STEP_RUNNING ? s->progress_pm : 0;
 
 	if (s->plan.req.op == REQ_READY)
@@ -78,8 +80,8 @@ note_running(char out[NOTE_MAX], const struct job_step *s, bool is_aim,
 	else if (s->round > 1)
 		snprintf(step, sizeof step, "round %d", s->round);
 	else if (s->kb_s > 0)
-		snprintf(step, sizeof step, "%lld MiB/s",
-		    (long long)s->kb_s / 1024);
+		snprintf(step, sizeof step, "%s/s",
+		    units_memory(rate, s->kb_s));
 	if (pm > 0 && pm < 1000) {
 		snprintf(out, NOTE_MAX, "%2d %%  %s", pm / 10, step);
 		return pm;

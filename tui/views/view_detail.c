@@ -254,30 +254,30 @@ host_use(struct doc *d, const struct frame *f, const struct host *h)
 	char all[TEXT_MAX], left[TEXT_MAX], claimed[TEXT_MAX];
 
 	doc_title(d, "Use");
-	text_mib(left, o->free_kb);
+	text_kib(left, o->free_kb);
 	if (o->mem_kb > 0 && o->free_kb >= 0) {
 		text_part(all, host_used_kb(h), o->mem_kb);
 		doc_factf(d, "Memory", "%s used, free %s", all, left);
 	} else {
-		text_mib(all, o->mem_kb);
+		text_kib(all, o->mem_kb);
 		doc_factf(d, "Memory", "%s, free %s", all, left);
 	}
 	if (room_reclaimable_kb(f->model, h) > 0) {
-		text_mib(left, room_reclaimable_kb(f->model, h));
+		text_kib(left, room_reclaimable_kb(f->model, h));
 		doc_factf(d, "Autoballoon", "%s more can come from dom0", left);
 	}
 	if (model_defs(f->model, h->id) != NULL)
 		doc_fact(d, "Unreadable", STYLE_WARN,
 		    model_defs(f->model, h->id)->note);
 	if (o->claimed_kb > 0) {
-		text_mib(claimed, o->claimed_kb);
+		text_kib(claimed, o->claimed_kb);
 		doc_factf(d, "Claimed", "%s by VMs being built", claimed);
 	}
-	text_mib(all, h->doms_kb);
+	text_kib(all, h->doms_kb);
 	if (h->nsworn == 0) /* else they are gone from these figures */
 		doc_factf(d, "VMs", "%u domains with %s and %u vCPUs; %u in "
 		    "the tree", h->ncopies, all, s->vcpus, s->vms);
-	text_mib(all, h->dom0.mem_kb);
+	text_kib(all, h->dom0.mem_kb);
 	text_percent(left, h->dom0_cpu_pm > 0 && h->dom0.vcpus > 0 ?
 	    h->dom0_cpu_pm / h->dom0.vcpus : h->dom0_cpu_pm);
 	doc_factf(d, "dom0", "%s, %d vCPUs, CPU %s%%", all, h->dom0.vcpus,

@@ -213,8 +213,8 @@ copy_figures(struct doc *d, const struct vm_copy *c)
 		    (int)(c->cpu_pm % 1000 / 10));
 	doc_factf(d, "vCPUs", "%d of %d%s", c->vcpus,
 	    c->vcpus_max > 0 ? c->vcpus_max : c->vcpus, a);
-	text_mib(a, c->mem_kb);
-	text_mib(b, c->maxmem_kb);
+	text_kib(a, c->mem_kb);
+	text_kib(b, c->maxmem_kb);
 	doc_factf(d, "Memory", "%s, at most %s", a,
 	    c->maxmem_kb == INT64_MAX ? "without limit" : b);
 	text_rate(a, c->net_rx);
@@ -308,7 +308,7 @@ definition(struct doc *d, const struct frame *f, const struct vm *vm)
 	if (vm->def_path != NULL)
 		doc_factf(d, "File", "%s on %s", vm->def_path,
 		    host_name(f, vm->def_host));
-	text_mib(mem, vm->def_mem_kb);
+	text_kib(mem, vm->def_mem_kb);
 	doc_fact(d, "Memory", STYLE_NORMAL, mem);
 	if (vm->def_vcpus >= 0)
 		doc_factf(d, "vCPUs", "%d", vm->def_vcpus);

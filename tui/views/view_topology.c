@@ -45,8 +45,8 @@ node(struct doc *d, const struct obs_node *n)
 	int y = d->y;
 
 	snprintf(label, sizeof label, "Node %d", n->id);
-	text_mib(all, n->mem_kb);
-	text_mib(left, n->free_kb);
+	text_kib(all, n->mem_kb);
+	text_kib(left, n->free_kb);
 	doc_factf(d, label, "%s, free %s, CPUs %s", all, left,
 	    n->cpus != NULL ? n->cpus : "none");
 	if (d->c.w >= BAR_FROM && d->y == y + 1 && n->mem_kb > 0 &&

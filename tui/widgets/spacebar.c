@@ -58,8 +58,7 @@ put_legend(struct doc *d, const struct space *s)
 		if (s->kb[i] == 0)
 			continue;
 		snprintf(text, sizeof text, " %s %s%s", space_part_names[i],
-		    s->is_estimate[i] ? "~" : "",
-		    units_text_kb(size, s->kb[i]));
+		    s->is_estimate[i] ? "~" : "", units_memory(size, s->kb[i]));
 		w = 1 + (int)strlen(text);
 		if (x > 0 && x + w > d->c.w) {
 			d->y++;

@@ -36,9 +36,9 @@ sum_up(struct verb_result *out, const struct newvm *n, const struct model *m)
 	    "Create %s on %s in %s: %s, %d vCPU%s, %zu disk%s in %s%s%s.",
 	    n->name, model_host(m, n->host)->name,
 	    model_conf(m)->clusters[n->cluster].name,
-	    units_text_kb(memory, d.mem_kb), d.vcpus, d.vcpus != 1 ? "s" : "",
-	    d.ndisks, d.ndisks != 1 ? "s" : "", n->pool->name,
-	    has_volume(n, "swap") ? "; one is swap" : "",
+	    units_memory_exact(memory, d.mem_kb), d.vcpus,
+	    d.vcpus != 1 ? "s" : "", d.ndisks, d.ndisks != 1 ? "s" : "",
+	    n->pool->name, has_volume(n, "swap") ? "; one is swap" : "",
 	    has_volume(n, "seed") ? "; one holds its first-boot settings" : "");
 	arena_free(&mem);
 }

@@ -8,6 +8,7 @@
 #include "core/actions/defplan.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
+#include "core/base/units.h"
 #include "core/commands/preview.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/aftermath.h"
@@ -205,6 +206,7 @@ show_progress(struct verb_act_tell *t, const struct job *job, int64_t now_s)
 		return;
 	for (size_t i = 0; i < job->nsteps; i++) {
 		const struct job_step *s = &job->steps[i];
+		char rate[UNITS_TEXT];
 
 		if (s->state != STEP_RUNNING || s->progress_pm < 0)
 			continue;
@@ -215,8 +217,7 @@ show_progress(struct verb_act_tell *t, const struct job *job, int64_t now_s)
 		if (s->round > 0)
 			fprintf(stderr, " (round %d)", s->round);
 		if (s->kb_s > 0)
-			fprintf(stderr, ", %lld MiB/s",
-			    (long long)s->kb_s / 1024);
+			fprintf(stderr, ", %s/s", units_memory(rate, s->kb_s));
 		if (s->left_s > 0)
 			fprintf(stderr, ", %lld s left", (long long)s->left_s);
 		t->shown = true;

@@ -103,9 +103,9 @@ test_domain(void **state)
 	a = make(&w, ACTION_MEMORY, "web1", "512MiB");
 	check(&w, &a, "h0: xl mem-set 5 524288k\n");
 	a = make(&w, ACTION_MEMORY, "web1", "2GiB");
-	check_bad(&w, &a, ERR_FAILED, "started with 1G at most");
+	check_bad(&w, &a, ERR_FAILED, "a maximum of 1.0G of memory");
 	a = make(&w, ACTION_MEMORY, "web1", "2");
-	check_bad(&w, &a, ERR_USAGE, "did you mean 2G?");
+	check_bad(&w, &a, ERR_USAGE, "did you mean 2.0G?");
 	a = make(&w, ACTION_PIN, "web1", "1 0-3");
 	check(&w, &a, "h0: xl vcpu-pin 5 1 0-3\n");
 	a = make(&w, ACTION_PIN, "web1", "0-3");
@@ -119,11 +119,11 @@ test_domain(void **state)
 	a = make(&w, ACTION_UNPAUSE, "web1", NULL);
 	check_bad(&w, &a, ERR_FAILED, "not paused");
 	a = make(&w, ACTION_VCPUS, "web1", "3");
-	check_bad(&w, &a, ERR_FAILED, "with 2 vCPUs at most");
+	check_bad(&w, &a, ERR_FAILED, "a maximum of 2 vCPUs");
 	a = make(&w, ACTION_PIN, "web1", "2 all");
 	check_bad(&w, &a, ERR_USAGE, "has no vCPU 2");
 	a = make(&w, ACTION_MEMORY, "web1", "40GiB");
-	check_bad(&w, &a, ERR_FAILED, "web1 needs 39.0 GiB more on h0");
+	check_bad(&w, &a, ERR_FAILED, "web1 needs 39G more on h0");
 	world_free(&w);
 }
 
@@ -377,10 +377,10 @@ test_start(void **state)
 	w.conf.hosts[1].reserve_kb = 512 * 1024;
 	world_send(&w, 1);
 	a = make(&w, ACTION_START, "db1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "db1 needs 1032 MiB more on h1, which "
-	    "has 512 MiB free; h2 has capacity (--on h2)");
+	check_bad(&w, &a, ERR_FAILED, "db1 needs 1.0G more on h1, which "
+	    "has 512M free; h2 has capacity (--on h2)");
 	world_link(&w, 2, LINK_DOWN, "no route");
-	check_bad(&w, &a, ERR_FAILED, "on h1, which has 512 MiB free");
+	check_bad(&w, &a, ERR_FAILED, "on h1, which has 512M free");
 	w.obs[1].host.free_kb = 9 * 1024 * 1024;
 	world_send(&w, 1);
 	check_bad(&w, &a, ERR_REFUSED, "h2 cannot be reached");
@@ -518,7 +518,7 @@ test_room_together(void **state)
 	assert_int_equal(action_plan(&p, &a, w.model, &err), 0);
 	a = make(&w, ACTION_START, "db2", NULL);
 	assert_int_equal(action_plan(&p, &a, w.model, &err), -1);
-	assert_non_null(strstr(err.msg, "which has 504 MiB free"));
+	assert_non_null(strstr(err.msg, "which has 504M free"));
 	assert_int_equal(p.n, 2);
 	assert_string_equal(p.title, "start db1 on h1");
 	plan_free(&p);

@@ -360,7 +360,7 @@ test_reboot_names_what_is_pending(void **state)
 	const struct def hvm = { .type = VM_TYPE_HVM };
 
 	(void)state;
-	assert_true(reboot_warns((struct def){ .maxmem_kb = 2 * GIB }, 1, "up to 2G"));
+	assert_true(reboot_warns((struct def){ .maxmem_kb = 2 * GIB }, 1, "up to 2.0G"));
 	assert_true(reboot_warns((struct def){ .vcpus_max = 4 }, 1, "vCPUs up to 4"));
 	assert_true(reboot_warns(hvm, 1, "boot order"));
 	assert_false(reboot_warns(hvm, -1, "--cold"));

@@ -11,6 +11,7 @@ test_memory_is_rounded(void **state)
 
 	(void)state;
 	assert_string_equal(units_memory(out, -1), "-");
+	assert_string_equal(units_memory(out, 0), "0M");
 	assert_string_equal(units_memory(out, MIB(512)), "512M");
 	assert_string_equal(units_memory(out, MIB(1023)), "1.0G");
 	assert_string_equal(units_memory(out, MIB(4096)), "4.0G");

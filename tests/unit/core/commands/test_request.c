@@ -51,7 +51,7 @@ test_text(void **state)
 	check_text(REQ_START, "/etc/xen/web1.cfg", -1, "start web1");
 	check_text(REQ_MIGRATE, "beta", -1, "migrate web1 to beta");
 	check_text(REQ_MEM_SET, NULL, 2097152,
-	    "set the memory of web1 to 2048 MiB");
+	    "set the memory of web1 to 2.0G");
 	check_text(REQ_VCPU_SET, NULL, 4, "set the vCPUs of web1 to 4");
 	check_text(REQ_VCPU_SET, NULL, -1, "set the vCPUs of web1 to ?");
 	check_text(REQ_SCHED, NULL, 512, "set the weight of web1 to 512");

@@ -19,7 +19,7 @@ static const struct host_case {
 	{ "dom0_mem=4G", { UCODE }, 4, 32, 100, "Xen does not load them" },
 	{ "ucode=scan", { UCODE }, 4, 32, 100, NULL },
 	{ "dom0_mem=4G", { NULL }, 4, 32, 4000, NULL },
-	{ "", { NULL }, 2, 16, 100, "has 2G of memory" },
+	{ "", { NULL }, 2, 16, 100, "has 2.0G of memory" },
 	{ "", { NULL }, 2, 8, 100, NULL },
 	{ "", { HOOKS }, 3, 16, 4000, "metadata of the pool vg0/pool" },
 	{ "", { HOOKS }, 3, 16, 100, NULL },

@@ -124,7 +124,7 @@ a_step_tells_its_rate(void **state)
 
 	(void)state;
 	step_words(text, sizeof text, &s);
-	assert_string_equal(text, "running 74 %, round 1, 38.5 MiB/s");
+	assert_string_equal(text, "running 74 %, round 1, 39M/s");
 }
 
 int
