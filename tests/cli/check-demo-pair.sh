@@ -14,7 +14,11 @@ says out '^ok +capacity'
 says out '^ok +guard'
 pair 0 ha status
 lacks out 'nobody|ha enable'
+ask 0 '' --demo=pair forecast
+says out '^IF IT FAILS +RESTART +DELAYED +STAY DOWN +OTHERS STOPPED +FIRST DOWN'
 pair 0 outlook
+says out '^IF IT DIES       RESTART  WAIT  LOST STOPPED  FIRST LOST$'
+says out '^adler                  2     0     0       0  -$'
 says out '^db1 would start on falke from its replica'
 says out '^mail is mirrored, and would lose nothing'
 pair 0 protection

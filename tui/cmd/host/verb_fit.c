@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/model/hoststate.h"
 #include "core/protect/protection.h"
@@ -198,23 +199,43 @@ const struct verb verb_fit = {
 
 /* --- outlook ---------------------------------------------------------------------- */
 
+/* Scripts read the first form of the table, and people the second. */
+static const struct table_form {
+	const char *titles;
+	int widths[4];
+} table_forms[] = {
+	{ "IF IT DIES       RESTART  WAIT  LOST STOPPED  FIRST LOST\n",
+	    { 7, 5, 5, 7 } },
+	{ "IF IT FAILS      RESTART  DELAYED  STAY DOWN  OTHERS STOPPED  FIRST DOWN\n",
+	    { 7, 8, 10, 15 } },
+};
+
+static const struct table_form *
+table_form(void)
+{
+	return &table_forms[isatty(STDOUT_FILENO) == 1];
+}
+
 static void
 tell_host(const struct fleet *f, uint32_t i, const struct outlook *o,
     bool json, bool unknown, bool is_off)
 {
 	const char *first = o->first != FLEET_NONE ? f->vms[o->first].name :
 	    NULL;
+	const int *w = table_form()->widths;
 
 	if (!json && survive_is_lost(&f->hosts[i])) {
-		printf("%-16s %7s %5s %5s %7s  %s\n", f->hosts[i].name,
-		    "-", "-", "-", "-", is_off ? "it is off" :
+		printf("%-16s %*s %*s %*s %*s  %s\n", f->hosts[i].name,
+		    w[0], "-", w[1], "-", w[2], "-", w[3], "-",
+		    is_off ? "it is off" :
 		    unknown ? "it is unreachable, and its "
 		    "VMs are unknown" : "it is down");
 		return;
 	}
 	if (!json) {
-		printf("%-16s %7u %5u %5u %7u  %s%s\n", f->hosts[i].name,
-		    o->restart, o->wait, o->lost, o->stopped, first != NULL ?
+		printf("%-16s %*u %*u %*u %*u  %s%s\n", f->hosts[i].name,
+		    w[0], o->restart, w[1], o->wait, w[2], o->lost,
+		    w[3], o->stopped, first != NULL ?
 		    first : "-", o->rough && o->lost > 0 ? " (a guess)" : "");
 		return;
 	}
@@ -314,8 +335,7 @@ outlook(struct fleet *f, const struct args *a, const struct model *m)
 
 	worst = outlook_each(f, v, false);
 	survive_any(&s, f, failures);
-	printf(a->json ? "{ \"hosts\": [" : "IF IT DIES       RESTART  WAIT  "
-	    "LOST STOPPED  FIRST LOST\n");
+	fputs(a->json ? "{ \"hosts\": [" : table_form()->titles, stdout);
 	for (uint32_t i = 0; i < f->nhosts; i++) {
 		tell_host(f, i, &v[i], a->json, is_unknown(f, i, m),
 		    f->hosts[i].id < model_nhosts(m) &&
