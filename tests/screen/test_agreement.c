@@ -69,9 +69,9 @@ a_plan_counts_memory_as_the_tree_does(void **state)
 	scene_define_all(&s);
 	scene_pass(&s, 2, 0xf);
 	text_kib(all, model_host(s.model, ALPHA)->facts.mem_kb);
-	snprintf(want, sizeof want, " of %s", all + strspn(all, " "));
+	snprintf(want, sizeof want, "/%s │", all);
 	scene_command(&s, "plan evacuate alpha", want);
-	LACKS("-> 0K");
+	LACKS(" 0M/");
 }
 
 int

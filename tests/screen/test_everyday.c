@@ -145,9 +145,11 @@ settings_have_rules_and_globals(void **state)
 	x_replace(&s.conf.heartbeat, "https://example.org/token");
 	scene_press(&s, "8");
 	app_sheet_follow(&s.app);
-	assert_true(scene_shows(&s, "forbidden_hosts = h3"));
-	assert_true(scene_shows(&s, "vms = ns1 ns2, keep = apart"));
-	scene_press(&s, "/heartbeat<Enter>");
+	assert_true(scene_shows(&s, "Forbidden hosts: h3"));
+	assert_true(scene_shows(&s, "VMs: ns1 ns2; Placement: apart"));
+	scene_press(&s, "/host_cpu_for<Enter>");
+	assert_true(scene_shows(&s, "Host CPU alarm after"));
+	scene_press(&s, "<Esc>/heartbeat<Enter>");
 	assert_true(scene_shows(&s, "(hidden)"));
 	assert_false(scene_shows(&s, "token"));
 	scene_press(&s, "<Esc>/refresh<Enter><Enter>");
@@ -184,9 +186,14 @@ plan_counts_no_reserve_as_used(void **state)
 {
 	(void)state;
 	simulate_rules();
-	scene_command(&s, "plan evacuate h4", "5.0G -> 4.0G of");
-	s.conf.hosts[3].reserve_kb = 2 << 20;
-	scene_command(&s, "plan evacuate h4", "5.0G -> 4.0G of");
+	for (int64_t kb = 0; kb <= 2 << 20; kb += 2 << 20) {
+		s.conf.hosts[3].reserve_kb = kb;
+		app_resize(&s.app, 80, 15);
+		scene_command(&s, "plan evacuate h4", "5.0G -> 4.0G of");
+		app_resize(&s.app, 160, 45);
+		assert_true(scene_shows(&s, " 5.0G/"));
+		assert_true(scene_shows(&s, " 4.0G/"));
+	}
 }
 
 static void

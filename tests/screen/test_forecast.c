@@ -47,14 +47,44 @@ static void
 it_opens_on_the_worst_host(void **state)
 {
 	(void)state;
-	SHOWS("[a 1 down]");
+	SHOWS("[If a fails] 1 down");
 	SHOWS("If a fails: 1 VM stays down, 1 is stopped, 1 restarts");
-	SHOWS("G of 16G");
-	assert_false(scene_shows(&s, "G of 64G"));
 	assert_true(scene_shows_at_cursor(&s, "big   stays down"));
-	SHOWS("needs 24 GiB");
+	SHOWS("needs 24G");
 	SHOWS("preempted by db");
 	SHOWS("db    restarts    b   nothing");
+	app_resize(&s.app, 70, 20);
+	SHOWS("[a 1 down]");
+	SHOWS("G of 16G");
+	assert_false(scene_shows(&s, "G of 64G"));
+}
+
+static void
+all_hosts_show_where_they_fit(void **state)
+{
+	(void)state;
+	SHOWS("1 stays down: big");
+	SHOWS("1 is stopped: test");
+	SHOWS("G/16G");
+	SHOWS("If b fails ok");
+	SHOWS("1 restarts: test");
+	SHOWS("G/64G");
+	scene_press(&s, "iadd new 64GiB 16<Enter>");
+	SHOWS("2 restart: db, big");
+	assert_false(scene_shows(&s, "stays down"));
+}
+
+static void
+a_larger_screen_gets_the_other_plans(void **state)
+{
+	(void)state;
+	app_resize(&s.app, 60, 15);
+	assert_false(s.app.ui.forecast.cases[1].is_ready);
+	app_resize(&s.app, 160, 45);
+	SHOWS("Computing the plan");
+	scene_serve(&s);
+	SHOWS("1 restarts: test");
+	SHOWS("CPU of big");
 }
 
 static void
@@ -138,6 +168,8 @@ main(void)
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 	const struct CMUnitTest tests[] = {
 		TEST(it_opens_on_the_worst_host),
+		TEST(all_hosts_show_where_they_fit),
+		TEST(a_larger_screen_gets_the_other_plans),
 		TEST(keys_choose_the_host),
 		TEST(enter_opens_the_remedy),
 		TEST(commands_mean_the_selected_vm),

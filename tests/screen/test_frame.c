@@ -51,11 +51,19 @@ all_tabs_fit_into_80_columns(void **state)
 	for (char key[] = "1"; key[0] < '1' + TABS; key[0]++) {
 		scene_press(&s, key);
 		for (int i = 0; i < TABS; i++) {
+			int after = '1' + i - key[0];
 			char name[32];
 
-			snprintf(name, sizeof name, "%s%d %s%s",
-			    key[0] == '1' + i ? "[" : "", i + 1, tabs[i].title,
-			    key[0] == '1' + i ? "]" : "");
+			/* Two columns part each tab from the one before it. */
+			if (after == 0)
+				snprintf(name, sizeof name, "[%d %s]", i + 1,
+				    tabs[i].title);
+			else
+				snprintf(name, sizeof name, "%s%d%s",
+				    i == 0         ? "" :
+					after == 1 ? "] " :
+						     "  ",
+				    i + 1, tabs[i].title);
 			assert_true(scene_shows(&s, name));
 		}
 	}
@@ -73,7 +81,7 @@ configured_keys_win_over_tabs(void **state)
 	keymap_init(&s.app.keys, &s.conf);
 	scene_press(&s, "2");
 	assert_true(s.app.ui.flat);
-	assert_false(scene_shows(&s, "2 Storage"));
+	assert_false(scene_shows(&s, "2Storage"));
 }
 
 static void

@@ -156,9 +156,25 @@ spare_room_shows_the_folded_rows(void **state)
 		app_resize(&s.app, 80, h);
 		for (const char *p = look(); (p = strstr(p, " <")) != NULL; p++)
 			shown++;
+		shown -= scene_shows(&s, "┌ <0>"); /* the box's title */
 		SHOWS("<1>");
 		assert_int_equal(shown + sum_after("and "), 30);
 	}
+}
+
+static void
+groups_unfold_if_all_rows_fit(void **state)
+{
+	(void)state;
+	open_table(30, 10, "");
+	SHOWS_NOT("<29>");
+	app_resize(&s.app, 160, 45);
+	SHOWS("<29>");
+	scene_press(&s, "<Left>");
+	SHOWS("<0> +9");
+	app_resize(&s.app, 80, 24);
+	SHOWS("<0> +9");
+	SHOWS("<11>");
 }
 
 static void
@@ -304,6 +320,7 @@ main(void)
 		SCENE_TEST(no_row_is_hidden_without_a_count, &s),
 		SCENE_TEST(spare_room_shows_the_row_in_full, &s),
 		SCENE_TEST(spare_room_shows_the_folded_rows, &s),
+		SCENE_TEST(groups_unfold_if_all_rows_fit, &s),
 		SCENE_TEST(sorting_keeps_groups_together, &s),
 		SCENE_TEST(search_reaches_folded_rows, &s),
 		SCENE_TEST(hidden_rows_are_not_acted_on, &s),

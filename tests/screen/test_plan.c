@@ -256,7 +256,7 @@ reason_is_told_to_its_end(void **state)
 {
 	(void)state;
 	scene_press(&s, ":plan evacuate alpha<Enter>");
-	assert_true(scene_shows(&s, "shadow paging; leaves 26.6 GiB free"));
+	assert_true(scene_shows(&s, "shadow paging; leaves 27G free"));
 }
 
 /* Where there is room for few hosts, it says that there are more. */
@@ -578,7 +578,7 @@ keys_wait_for_the_plan(void **state)
 	app_key(&s.app, ' ');
 	app_key(&s.app, KEYC_ENTER);
 	app_key(&s.app, 'y');
-	assert_true(scene_shows(&s, "came before the question"));
+	assert_true(scene_shows(&s, "key that was typed early"));
 	s.app.fx.solve = true;
 	scene_serve(&s);
 	assert_int_equal(s.app.ui.planning.r.nedits, 1);

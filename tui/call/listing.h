@@ -38,6 +38,8 @@ struct listing_row {
 	uint8_t styles[LISTING_COLUMNS]; /* enum style */
 	const char *mark; /* two columns before the cells, such as "!!" */
 	enum style mark_style;
+	/* Spare room has the graphs of this VM, else host: its id plus 1. */
+	uint32_t graphed_vm, graphed_host;
 	uint64_t id; /* the cursor follows it, in a view's own table */
 };
 
@@ -46,6 +48,14 @@ struct listing_key {
 	char key; /* 0 ends the table */
 	const char *label, *command;
 };
+
+/* A box above the console's rows: how many of them have something. */
+struct listing_tally {
+	const char *title; /* NULL ends the table */
+	size_t good;
+};
+
+enum { LISTING_TALLIES = 2 };
 
 struct listing {
 	const char *const *columns; /* in lower case; ends with NULL */
@@ -56,10 +66,12 @@ struct listing {
 	const char *const *on_wide; /* those of a wide screen; or NULL */
 	const char *const *of_groups; /* of rows that are not inner; or NULL */
 	const char *meter; /* the column of per cents that gets a bar */
-	bool folded;       /* the console opens without the inner rows */
+	bool folded;       /* the console shows inner rows only if all fit */
 	bool wraps;        /* the console's last column has sentences */
 	bool has_axis;     /* the console draws the rows' tracks beside them */
 	char summary[48];  /* beside the console's titles */
+	struct listing_tally tallies[LISTING_TALLIES];
+	bool is_of_disks;               /* so its rows get only that graph */
 	const struct listing_key *keys; /* or NULL */
 	const char *opens; /* the command that Enter runs; or NULL */
 	bool one_value;    /* as text, the shell prints only the last cell */

@@ -52,7 +52,7 @@ app_init(struct app *a, const struct model *m,
 		    why, sizeof why);
 	a->ui.columns = a->ui.columns_default;
 	a->w = 80;
-	a->h = 24;
+	a->h = a->ui.screen_h = 24;
 	app_remake(a);
 }
 
@@ -68,7 +68,7 @@ app_free(struct app *a)
 	keymap_free(&a->keys);
 	act_close(&a->ui.act);
 	planning_close(&a->ui.planning);
-	replan_free(&a->ui.forecast.r);
+	app_forecast_free(a);
 	form_free(&a->ui.form.form);
 	verb_call_free(&a->ui.list.call);
 	verb_call_free(&a->ui.list.outer);
@@ -292,7 +292,7 @@ void
 app_resize(struct app *a, int w, int h)
 {
 	a->w = w;
-	a->h = h;
+	a->h = a->ui.screen_h = h;
 	app_vmconsole_resize(a);
 	app_forecast_measure(a);
 	app_wall_tick(a);

@@ -1,10 +1,11 @@
-/* Opens the forecast, keeps it current, and handles its keys. Its plan is
+/* Opens the forecast, keeps it current, and handles its keys. Each plan is
  * solved in ui.planning like any other, and then moves to ui.forecast, where
  * nothing can apply it. */
 #include "tui/console/app_forecast.h"
 
 #include <stdio.h>
 
+#include "core/base/mem.h"
 #include "core/planner/prospect.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_cmd.h"
@@ -28,29 +29,51 @@ is_shown(struct app *a)
 /* --- The plan --- */
 
 static void
-finish(struct app *a, const char *error)
+forget(struct forecast_case *s)
+{
+	replan_free(&s->r);
+	*s = (struct forecast_case){ .is_ready = false };
+}
+
+void
+app_forecast_free(struct app *a)
 {
 	struct forecast *s = &a->ui.forecast;
-	int64_t pause_ms = mono_diff_ms(a->now, s->asked) * RENEW_PER_PLAN;
 
+	while (s->ncases > 0)
+		forget(&s->cases[--s->ncases]);
+	x_free(s->cases);
+	s->cases = NULL;
+}
+
+static void
+finish(struct app *a, const char *error)
+{
+	const struct forecast *all = &a->ui.forecast;
+	struct forecast_case *s = &all->cases[all->solved];
+	int64_t pause_ms = mono_diff_ms(a->now, all->asked) * RENEW_PER_PLAN;
+
+	if (all->shows_all)
+		pause_ms *= (int64_t)all->ncases;
 	planning_close(&a->ui.planning);
 	s->is_ready = error[0] == '\0';
 	snprintf(s->error, sizeof s->error, "%s", error);
 	s->due = mono_add_ms(a->now, pause_ms > RENEW_MS ? pause_ms : RENEW_MS);
 }
 
-void
-app_forecast_renew(struct app *a)
+static void
+solve(struct app *a, uint32_t host)
 {
 	struct planning *p = &a->ui.planning;
-	const struct host *h = model_host(a->model, a->ui.forecast.host);
-	const char *const words[] = { goal_infos[REORG_DOWN].word, h->name };
+	const char *const words[] = { goal_infos[REORG_DOWN].word,
+		model_host(a->model, host)->name };
 	struct goal g = { .names = NULL };
 	struct err err = { 0 };
 
 	if (a->ui.time.mode != TIME_NOW)
 		return;
 	planning_close(p);
+	a->ui.forecast.solved = host;
 	a->ui.forecast.asked = a->now;
 	p->r.supposed = a->ui.supposed;
 	if (goal_parse(&g, words, 2, &err) == 0 &&
@@ -64,22 +87,50 @@ app_forecast_renew(struct app *a)
 }
 
 void
+app_forecast_renew(struct app *a)
+{
+	struct forecast *s = &a->ui.forecast;
+
+	for (size_t i = 0; i < s->ncases; i++)
+		s->cases[i].due = MONO_ZERO;
+	solve(a, s->host);
+}
+
+void
 app_forecast_came(struct app *a, const struct reorg *r)
 {
 	struct replan *solved = &a->ui.planning.r;
+	struct forecast *s = &a->ui.forecast;
 
 	if (r == NULL) {
 		finish(a, "Cannot start a process to compute the plan.");
 		return;
 	}
 	solved->reorg = *r;
-	replan_free(&a->ui.forecast.r);
-	a->ui.forecast.r = *solved;
+	replan_free(&s->cases[s->solved].r);
+	s->cases[s->solved].r = *solved;
 	*solved = (struct replan){ .cluster = 0 };
 	finish(a, "");
+	if (s->solved != s->host)
+		return;
 	if (is_shown(a))
 		app_rows_settle(a);
 	reader_touch(a, false);
+}
+
+/* The shown host whose plan is due longest, the chosen one first; or
+ * MODEL_NONE. */
+static uint32_t
+next_due(const struct app *a)
+{
+	const struct forecast *s = &a->ui.forecast;
+	uint32_t host = s->host;
+
+	for (uint32_t i = 0; s->shows_all && i < s->ncases; i++)
+		if (forecast_has_host(a->model, i) &&
+		    !mono_reached(s->cases[host].due, s->cases[i].due))
+			host = i;
+	return mono_reached(s->cases[host].due, a->now) ? host : MODEL_NONE;
 }
 
 /* A menu or a dialog is about a row, and may use ui.planning. */
@@ -88,19 +139,26 @@ app_forecast_follow(struct app *a)
 {
 	if (ui_context(&a->ui) != CTX_FORECAST || a->ui.time.mode != TIME_NOW ||
 	    a->ui.planning.state == PLANNING_FORECASTS ||
-	    !mono_reached(a->ui.forecast.due, a->now))
+	    next_due(a) == MODEL_NONE)
 		return false;
-	app_forecast_renew(a);
+	solve(a, next_due(a));
 	return true;
 }
 
+/* A plan that is not shown is not renewed, and so is dropped. */
 void
 app_forecast_measure(struct app *a)
 {
 	const struct frame f = app_frame(a);
+	struct forecast *s = &a->ui.forecast;
 
-	if (is_shown(a))
-		a->ui.forecast.head_h = forecast_head_height(&f, a->w, a->h);
+	if (!is_shown(a))
+		return;
+	s->head_h = forecast_head_height(&f, a->w, a->h);
+	s->shows_all = forecast_head_shows_all(&f, a->w, a->h);
+	for (size_t i = 0; !s->shows_all && i < s->ncases; i++)
+		if (i != s->host)
+			forget(&s->cases[i]);
 }
 
 /* --- The host --- */
@@ -112,13 +170,10 @@ app_forecast_choose(struct app *a, uint32_t host)
 	struct liststate *list = &app_layer(a)->list;
 
 	s->host = host;
-	s->is_ready = false;
-	s->error[0] = '\0';
-	s->due = MONO_ZERO;
 	list->sel = 0;
 	list->at = list->top = 0;
 	app_forecast_measure(a);
-	app_forecast_renew(a);
+	solve(a, host);
 }
 
 /* Goes round the hosts in steps of that size. False if none qualifies. */
@@ -208,6 +263,10 @@ open_view(struct app *a, const char *name)
 		if (a->ui.layer[i].view == VIEW_PLAN ||
 		    a->ui.layer[i].view == VIEW_FORECAST)
 			a->ui.nlayers = i;
+	app_forecast_free(a);
+	a->ui.forecast.ncases = model_nhosts(a->model);
+	a->ui.forecast.cases =
+	    x_calloc(a->ui.forecast.ncases, sizeof *a->ui.forecast.cases);
 	app_push(a, VIEW_FORECAST, a->ui.sel);
 	app_forecast_choose(a, host);
 	if (row.vm != NULL)

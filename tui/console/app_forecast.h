@@ -20,6 +20,8 @@ void app_forecast_came(struct app *a, const struct reorg *r);
 /* Keeps the height of its head true. */
 void app_forecast_measure(struct app *a);
 
+void app_forecast_free(struct app *a);
+
 void cmd_forecast_next(struct app *a);
 void cmd_forecast_prev(struct app *a);
 void cmd_forecast_trouble(struct app *a);

@@ -258,7 +258,7 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 		click_tab(a, l, m.x);
 	else if (app_layer(a)->view == VIEW_FORM)
 		app_form_click(a, m.x, m.y);
-	else if (rect_has(l->head, m.x, m.y))
+	else if (ctx == CTX_FORECAST && rect_has(l->head, m.x, m.y))
 		click_head(a, l, m);
 	else if (listview_is(app_layer(a)->view))
 		click_list(a, m, again);

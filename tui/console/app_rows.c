@@ -18,9 +18,11 @@ struct shown {
 static void
 open_shown(struct shown *s, const struct app *a)
 {
+	const struct layout screen = app_layout(a);
+
 	s->f = app_frame(a);
 	listview_open(&s->list, &s->f);
-	listview_lay_out(&s->layout, &s->list, app_layout(a).body);
+	listview_lay_out(&s->layout, &s->list, &screen);
 }
 
 /* --- The selection --- */
@@ -110,6 +112,19 @@ toggle(struct liststate *s, uint64_t group)
 	s->toggled[s->ntoggled++] = group;
 }
 
+/* Ends the choice by the screen's height, which would invert the toggled. */
+static void
+toggle_group(struct app *a, uint64_t group)
+{
+	struct liststate *s = &app_layer(a)->list;
+
+	if (s->fold == FOLD_AS_LISTED && app_layer(a)->view == VIEW_LIST)
+		s->fold = layout_unfolds(&a->ui.list.table, &a->ui) ?
+		    FOLD_NONE :
+		    FOLD_ALL;
+	toggle(s, group);
+}
+
 void
 app_rows_reveal(struct app *a)
 {
@@ -117,7 +132,7 @@ app_rows_reveal(struct app *a)
 
 	open_shown(&s, a);
 	if (s.list.is_folded_away)
-		toggle(&app_layer(a)->list, s.list.v[s.list.at].group);
+		toggle_group(a, s.list.v[s.list.at].group);
 	listview_close(&s.list);
 	app_rows_settle(a);
 }
@@ -157,7 +172,7 @@ set_open(struct app *a, bool open)
 	if (line.group == 0) {
 		app_say(a, STYLE_STATUS, "This row has no rows inside it.");
 	} else if (is_open != open && may_fold(a)) {
-		toggle(&app_layer(a)->list, line.group);
+		toggle_group(a, line.group);
 		app_rows_settle(a);
 	}
 }

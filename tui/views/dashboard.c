@@ -10,6 +10,7 @@
 #include "tui/table/graph_recorded.h"
 #include "tui/table/tile.h"
 #include "tui/views/story_incident.h"
+#include "tui/widgets/box.h"
 #include "tui/widgets/meter.h"
 
 /* --- Tiles --- */
@@ -21,18 +22,13 @@ static struct rect
 draw_tile_frame(struct canvas *c, struct rect r, const struct item *it)
 {
 	struct cell_text state = { .s = "" };
-	int x = r.x + 1, end = r.x + r.w - 1;
 
 	column_state(it, &state);
 	if (state.style == STYLE_ALARM)
 		state.style = STYLE_HIGH;
-	canvas_box(c, r, state.style == STYLE_HIGH ? STYLE_HIGH : STYLE_RULE,
-	    NULL);
-	x += canvas_printf(c, x, r.y, end - x - utf8_columns(state.s) - 1,
-	    STYLE_HOST, " %s ", it->host->name);
-	x += canvas_text(c, x, r.y, end - x, state.style, state.s);
-	canvas_put(c, x++, r.y, STYLE_NORMAL, ' ');
-	return (struct rect){ x, r.y, end - x, 1 };
+	return box_draw(c, r,
+	    &(struct box){ it->host->name, state.s, state.style,
+		state.style == STYLE_HIGH ? STYLE_HIGH : STYLE_RULE });
 }
 
 static void
@@ -42,10 +38,10 @@ draw_uptime(struct canvas *c, struct rect edge, const struct item *it)
 	char up[TEXT_MAX], text[64];
 
 	text_age(up, up_s >= 0 && up_s < INT32_MAX ? up_s * 1000 : -1);
-	snprintf(text, sizeof text, " %u VM%s, up %s ", it->sum->running,
+	snprintf(text, sizeof text, "%u VM%s, up %s", it->sum->running,
 	    it->sum->running == 1 ? "" : "s", up);
-	if (!it->stale && utf8_columns(text) <= edge.w)
-		canvas_right(c, edge.x, edge.y, edge.w, STYLE_FAINT, text);
+	if (!it->stale)
+		box_note(c, edge, STYLE_FAINT, text);
 }
 
 static void
@@ -55,10 +51,9 @@ draw_proof(struct canvas *c, struct rect edge, const struct frame *f,
 	char when[TEXT_MAX], text[TEXT_MAX + 16];
 
 	text_when(when, i->found_ms, f->wall_ms);
-	snprintf(text, sizeof text, " %s %s ",
+	snprintf(text, sizeof text, "%s %s",
 	    i->confirmed ? "confirmed" : "fenced", when);
-	if (utf8_columns(text) <= edge.w)
-		canvas_right(c, edge.x, edge.y, edge.w, STYLE_NORMAL, text);
+	box_note(c, edge, STYLE_NORMAL, text);
 }
 
 static void
@@ -158,7 +153,7 @@ draw_tile(struct canvas *c, struct rect r, const struct frame *f,
 {
 	const struct row row = { .id = { ROW_HOST, h->id, h->id } };
 	struct item it = row_item(f, &row);
-	struct rect in = { r.x + 2, r.y + 1, r.w - 4, r.h - 2 };
+	struct rect in = box_inside(r);
 	int plot_h = in.h - TILE_METERS;
 	struct recorded_loads room;
 	enum style style;
@@ -340,9 +335,8 @@ sum_cluster(struct graph g[GRAPHS], struct total *t, const struct model *m,
 /* A row without figures of its own shows those of its host, and a host that is
  * down those of its cluster. */
 static struct row_id
-graphed(const struct frame *f)
+graphed(const struct frame *f, struct row_id id)
 {
-	struct row_id id = f->ui->sel;
 	const struct vm *vm =
 	    id.kind == ROW_VM ? model_vm(f->model, id.id) : NULL;
 	const struct host *h;
@@ -391,16 +385,18 @@ stack_graphs(struct canvas *c, struct rect r, const struct graph *g, size_t n,
 }
 
 static void
-draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
+draw_graphs(struct canvas *c, struct rect r, const struct frame *f,
+    struct row_id id, enum dashboard_graphs which)
 {
-	const struct row row = { .id = graphed(f) };
+	const struct row row = { .id = graphed(f, id) };
+	const size_t first = which == DASHBOARD_DISK ? GRAPH_DISK : GRAPH_CPU;
 	struct item it = row_item(f, &row);
 	const struct host *h = it.host;
 	struct total total = { .mem_kb = 0 };
 	struct recorded_loads room;
 	struct graph g[GRAPHS];
 	const char *name = NULL;
-	char label[OBS_NAME_MAX + 8];
+	char label[OBS_NAME_MAX + 16];
 	size_t n = GRAPHS;
 
 	if (row.id.kind == ROW_CLUSTER) {
@@ -424,13 +420,29 @@ draw_graphs(struct canvas *c, struct rect r, const struct frame *f)
 		g[i].style = STYLE_STALE;
 	for (size_t i = 0; i < n; i++)
 		g[i].failure_age_ms = failure_age_ms(f, h->cluster);
-	snprintf(label, sizeof label, "CPU of %s",
+	snprintf(label, sizeof label, "%s of %s", g[first].label,
 	    name != NULL ? name : "the VM");
-	g[GRAPH_CPU].label = label;
-	if (r.x > 0)
+	g[first].label = label;
+	if (which == DASHBOARD_DISK)
+		graph_draw(c, r, &g[first], &h->when, f->now);
+	else if (r.x > 0)
 		stack_graphs(c, r, g, n, &h->when, f->now);
 	else
 		graph_grid(c, r, g, n, &h->when, f->now);
+}
+
+void
+dashboard_graphs(struct canvas *c, struct rect r, const struct frame *f,
+    uint32_t vm, uint32_t host, enum dashboard_graphs which)
+{
+	const struct vm *v = vm != MODEL_NONE ? model_vm(f->model, vm) : NULL;
+
+	if (v != NULL)
+		draw_graphs(c, r, f, (struct row_id){ ROW_VM, vm, v->host },
+		    which);
+	else if (host < model_nhosts(f->model))
+		draw_graphs(c, r, f, (struct row_id){ ROW_HOST, host, host },
+		    which);
 }
 
 void
@@ -450,5 +462,5 @@ dashboard_draw(struct canvas *c, const struct layout *l, const struct frame *f)
 	if (l->meters.h > 0)
 		draw_host_lines(c, l->meters, f);
 	if (l->graphs.h > 0 && f->rows->n > 0)
-		draw_graphs(c, l->graphs, f);
+		draw_graphs(c, l->graphs, f, f->ui->sel, DASHBOARD_ALL);
 }

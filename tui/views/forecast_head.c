@@ -1,5 +1,6 @@
 /* The head of the forecast: a title, the hosts to choose from, the result for
- * the chosen one, and the memory of the hosts that would survive it. */
+ * the chosen one, and the memory of the hosts that would survive it. Where they
+ * fit, all hosts get a box with their result and their survivors. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -10,6 +11,7 @@
 #include "tui/views/forecast.h"
 #include "tui/views/planview.h"
 #include "tui/views/view.h"
+#include "tui/widgets/box.h"
 
 enum {
 	NAME_MOST = 16,
@@ -18,6 +20,10 @@ enum {
 	HOSTS_FROM_H = 12,
 	TITLE_FROM_H = 18,
 	AIRY_FROM_H = 30,
+	BOX_W = 38,
+	BOX_BARS = 4,    /* survivors in a box, at most */
+	BOX_RESULTS = 2, /* lines, at least */
+	LIST_H = 13,     /* that boxes leave of the screen, at least */
 };
 
 bool
@@ -52,6 +58,8 @@ struct grid {
 
 struct head {
 	struct grid hosts, bars;
+	struct box_grid boxes;
+	int box_h, box_bars; /* box_h 0: there are no boxes */
 	int result_y, h;
 	int name_w;
 	int offered; /* hosts, */
@@ -73,6 +81,43 @@ grid_for(int cells, int cell_w, int w, int most_lines)
 	return (struct grid){ .across = across,
 		.down = least((cells + across - 1) / across, most_lines),
 		.w = least(cell_w, w) };
+}
+
+static int
+most_peers(const struct model *m)
+{
+	int most = 0, n = 0;
+
+	FOR_EACH_HOST (h, m) {
+		n = h->id > 0 &&
+			model_host(m, h->id - 1)->cluster == h->cluster ?
+		    n + 1 :
+		    0;
+		if (n > most && forecast_has_host(m, h->id))
+			most = n;
+	}
+	return most;
+}
+
+/* For all hosts or none. They leave the list a third of the screen. */
+static void
+lay_out_boxes(struct head *l, const struct frame *f, int w, int h)
+{
+	const int lines = least(h - LIST_H, h * 3 / 5),
+		  peers = most_peers(f->model);
+	int inside;
+
+	l->boxes = box_grid_for(l->offered, BOX_W, w);
+	inside = lines / l->boxes.down - 2;
+	if (f->ui->reader || w < BOX_W ||
+	    inside < BOX_RESULTS + least(peers, 2))
+		return;
+	l->box_bars = least(least(peers, BOX_BARS), inside - BOX_RESULTS);
+	l->box_h =
+	    2 + least(inside, l->box_bars + BOX_RESULTS + (h >= AIRY_FROM_H));
+	l->hosts.y = 1;
+	l->result_y = 1 + l->boxes.down * l->box_h;
+	l->h = l->result_y + 1;
 }
 
 /* It does not depend on the plan, so the list stands still while that is
@@ -105,6 +150,8 @@ lay_out(const struct frame *f, int w, int h)
 	l.h = l.bars.y + l.bars.down + gap;
 	page = l.hosts.across * l.hosts.down;
 	l.first = page > 0 ? l.at - l.at % page : 0;
+	if (l.offered > 0)
+		lay_out_boxes(&l, f, w, h);
 	return l;
 }
 
@@ -112,6 +159,12 @@ int
 forecast_head_height(const struct frame *f, int w, int h)
 {
 	return lay_out(f, w, h).h;
+}
+
+bool
+forecast_head_shows_all(const struct frame *f, int w, int h)
+{
+	return lay_out(f, w, h).box_h > 0;
 }
 
 /* It has no size if the grid has no such cell. */
@@ -124,15 +177,25 @@ cell_of(const struct grid *g, struct rect head, int i)
 		head.y + g->y + i / g->across, g->w, 1 };
 }
 
+/* Of the offered host i; it has no size if that is on another page. */
+static struct rect
+place_of(const struct head *l, struct rect head, int i)
+{
+	if (l->box_h == 0)
+		return cell_of(&l->hosts, head, i - l->first);
+	head.y += l->hosts.y;
+	return box_place(head, l->boxes.across, l->box_h, i);
+}
+
 uint32_t
 forecast_host_at(const struct frame *f, struct rect r, int h, int x, int y)
 {
 	const struct head l = lay_out(f, r.w, h);
-	int i = -l.first;
+	int i = 0;
 
 	FOR_EACH_HOST (host, f->model)
 		if (forecast_has_host(f->model, host->id) &&
-		    rect_has(cell_of(&l.hosts, r, i++), x, y))
+		    rect_has(place_of(&l, r, i++), x, y))
 			return host->id;
 	return MODEL_NONE;
 }
@@ -182,43 +245,38 @@ draw_title(struct canvas *c, struct rect r, const struct frame *f)
 	canvas_right(c, r.x + x, r.y, r.w - x - 1, STYLE_COLUMNS, verdict);
 }
 
+static enum style
+style_of(const struct prospect *p)
+{
+	if (!p->known)
+		return STYLE_FAINT;
+	return p->out.lost > 0 ? STYLE_WARN :
+	    p->out.wait > 0    ? STYLE_MID :
+				 STYLE_GOOD;
+}
+
+static const char *
+word_of(char out[PROSPECT_WORD], const struct prospect *p)
+{
+	prospect_word(out, p);
+	return p->known ? out : "-";
+}
+
 static void
 draw_host(struct canvas *c, struct rect r, const struct frame *f,
     const struct host *h, int name_w)
 {
 	const struct prospect *p = prospect_of(f, h->id);
-	enum style style = p->out.lost > 0 ? STYLE_WARN :
-	    p->out.wait > 0                ? STYLE_MID :
-					     STYLE_GOOD;
 	char word[PROSPECT_WORD];
 	int x = r.x + 1;
 
-	prospect_word(word, p);
 	x += canvas_text(c, x, r.y, name_w, STYLE_HOST, h->name) + 1;
-	x += canvas_text(c, x, r.y, WORD_W, p->known ? style : STYLE_FAINT,
-	    p->known ? word : "-");
+	x += canvas_text(c, x, r.y, WORD_W, style_of(p), word_of(word, p));
 	if (h->id != f->ui->forecast.host)
 		return;
 	canvas_put(c, r.x, r.y, STYLE_TAB, '[');
 	canvas_put(c, x, r.y, STYLE_TAB, ']');
 	canvas_restyle(c, (struct rect){ r.x, r.y, x - r.x, 1 }, 0, STYLE_TAB);
-}
-
-static void
-draw_hosts(struct canvas *c, struct rect r, const struct head *l,
-    const struct frame *f)
-{
-	int i = -l->first;
-
-	FOR_EACH_HOST (h, f->model) {
-		struct rect cell;
-
-		if (!forecast_has_host(f->model, h->id))
-			continue;
-		cell = cell_of(&l->hosts, r, i++);
-		if (cell.w > 0)
-			draw_host(c, cell, f, h, l->name_w);
-	}
 }
 
 /* --- The result --- */
@@ -232,7 +290,7 @@ draw_result(struct canvas *c, struct rect r, const struct head *l,
 	int x = r.x + 1, end = r.x + r.w;
 	enum style style;
 
-	if (l->offered > l->hosts.across * l->hosts.down) {
+	if (l->box_h == 0 && l->offered > l->hosts.across * l->hosts.down) {
 		end -= snprintf(text, sizeof text, " %d/%d ", l->at + 1,
 		    l->offered);
 		canvas_right(c, r.x, r.y, r.w, STYLE_LABEL, text);
@@ -274,14 +332,14 @@ compare_survivors(const void *p, const void *q)
 	return (a->host > b->host) - (a->host < b->host);
 }
 
-static void
-draw_survivors(struct canvas *c, struct rect r, const struct grid *g,
-    const struct replan *plan)
+/* Returns how many; *out is to be freed. */
+static int
+find_survivors(struct survivor **out, const struct replan *plan)
 {
 	const struct fleet *fleet = &plan->fleet;
 	struct reorg_level *levels = reorg_levels(&plan->reorg, fleet);
 	struct survivor *v = x_calloc(fleet->nhosts + 1, sizeof *v);
-	int n = 0, cells = g->across * g->down, shown;
+	int n = 0;
 
 	for (uint32_t i = 0; i < fleet->nhosts; i++)
 		if (!reorg_names_host(&plan->want, i) &&
@@ -290,7 +348,18 @@ draw_survivors(struct canvas *c, struct rect r, const struct grid *g,
 			v[n++] =
 			    (struct survivor){ &fleet->hosts[i], levels[i] };
 	qsort(v, (size_t)n, sizeof *v, compare_survivors);
-	shown = n > cells && cells > 1 ? cells - 1 : least(n, cells);
+	x_free(levels);
+	*out = v;
+	return n;
+}
+
+static void
+draw_survivors(struct canvas *c, struct rect r, const struct grid *g,
+    const struct replan *plan)
+{
+	struct survivor *v;
+	int n = find_survivors(&v, plan), cells = g->across * g->down;
+	int shown = n > cells && cells > 1 ? cells - 1 : least(n, cells);
 	/* Of many hosts, the untouched ones matter only if a VM finds no place.
 	 */
 	while (n > cells && plan->reorg.nleft == 0 && shown > 0 &&
@@ -302,7 +371,81 @@ draw_survivors(struct canvas *c, struct rect r, const struct grid *g,
 	if (shown < least(n, cells))
 		plan_draw_more_hosts(c, cell_of(g, r, shown), n - shown);
 	x_free(v);
-	x_free(levels);
+}
+
+/* --- A box for each host --- */
+
+/* Returns how many found no line. */
+static int
+draw_bars(struct canvas *c, struct rect r, const struct replan *plan,
+    int name_w)
+{
+	struct survivor *v;
+	int n = find_survivors(&v, plan);
+
+	for (int i = 0; i < n && i < r.h; i++)
+		plan_draw_gain(c, (struct rect){ r.x, r.y + i, r.w, 1 }, name_w,
+		    v[i].host, v[i].level);
+	x_free(v);
+	return n - least(n, r.h);
+}
+
+static void
+draw_box(struct canvas *c, struct rect r, const struct head *l,
+    const struct frame *f, const struct host *h)
+{
+	const struct replan *plan = forecast_plan_of(f, h->id);
+	const struct prospect *p = prospect_of(f, h->id);
+	const bool is_chosen = h->id == f->ui->forecast.host;
+	struct rect in = box_inside(r), edge;
+	char title[OBS_NAME_MAX + 16], word[PROSPECT_WORD], more[32];
+	int hidden;
+
+	snprintf(title, sizeof title,
+	    is_chosen ? "[If %s fails]" : "If %s fails", h->name);
+	edge = box_draw(c, r,
+	    &(struct box){ title, word_of(word, p), style_of(p),
+		is_chosen ? STYLE_BOX : STYLE_RULE });
+	if (is_chosen)
+		canvas_text(c, r.x + 2, r.y,
+		    edge.x - r.x - 4 - utf8_columns(word_of(word, p)),
+		    STYLE_TAB, title);
+	if (plan == NULL) {
+		canvas_text(c, in.x, in.y, in.w, STYLE_FAINT,
+		    forecast_why_none(f, h->id));
+		return;
+	}
+	if (forecast_is_manual(plan, f->model))
+		box_note(c, edge, STYLE_MID, "by hand");
+	in.h -= l->box_bars;
+	forecast_draw_results(c, in, plan, f->model);
+	hidden =
+	    draw_bars(c, (struct rect){ in.x, in.y + in.h, in.w, l->box_bars },
+		plan, least(l->name_w, in.w / 4));
+	snprintf(more, sizeof more, "%d more host%s", hidden,
+	    hidden == 1 ? "" : "s");
+	if (hidden > 0)
+		box_note(c, (struct rect){ r.x + 1, r.y + r.h - 1, r.w - 2, 1 },
+		    STYLE_FAINT, more);
+}
+
+static void
+draw_hosts(struct canvas *c, struct rect r, const struct head *l,
+    const struct frame *f)
+{
+	int i = 0;
+
+	FOR_EACH_HOST (h, f->model) {
+		struct rect place;
+
+		if (!forecast_has_host(f->model, h->id))
+			continue;
+		place = place_of(l, r, i++);
+		if (l->box_h > 0)
+			draw_box(c, place, l, f, h);
+		else if (place.w > 0)
+			draw_host(c, place, f, h, l->name_w);
+	}
 }
 
 void
@@ -315,7 +458,7 @@ forecast_head_draw(struct canvas *c, struct rect r, const struct frame *f)
 		draw_title(c, r, f);
 	draw_hosts(c, r, &l, f);
 	draw_result(c, (struct rect){ r.x, r.y + l.result_y, r.w, 1 }, &l, f);
-	if (forecast_plan(f) != NULL)
+	if (l.box_h == 0 && forecast_plan(f) != NULL)
 		draw_survivors(c, r, &l.bars, forecast_plan(f));
 	c->clip = old;
 }

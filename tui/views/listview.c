@@ -139,8 +139,9 @@ static bool
 is_open(const struct listview *v, uint64_t group)
 {
 	const struct liststate *s = v->state;
-	bool open = s->fold == FOLD_AS_LISTED ? !v->table->folded :
-						s->fold == FOLD_NONE;
+	bool open = s->fold == FOLD_AS_LISTED ?
+	    layout_unfolds(v->table, v->f->ui) :
+	    s->fold == FOLD_NONE;
 
 	if (s->search[0] != '\0')
 		return true;

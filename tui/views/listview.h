@@ -78,11 +78,13 @@ struct listview_layout {
 	struct listview_columns outer, inner;
 	size_t top, end; /* the lines on the screen */
 	bool wraps;      /* a row may take several lines of the screen */
+	bool has_head;   /* boxes are above it */
+	bool is_boxed;   /* the rule is the upper edge of a box */
 	int row_h;       /* else each takes so many */
 };
 
 void listview_lay_out(struct listview_layout *out, const struct listview *v,
-    struct rect body);
+    const struct layout *screen);
 /* The first of so many lines that the screen shows. */
 size_t listview_first_line(const struct listview *v, size_t lines);
 /* The line at that height of the screen; v->n if none is. */

@@ -125,6 +125,24 @@ place(struct listview_columns *c, int x, int end, int last_w)
 	c->end_x = x - GAP < end ? x - GAP : end;
 }
 
+/* Columns that shrank for one which then found no place get that room back. */
+static void
+fit(struct listview_columns *c, int x, int end, int last_w)
+{
+	struct listview_columns natural = *c;
+
+	if (c->is_cut && c->n > 1)
+		shrink(c, end - x);
+	place(c, x, end, last_w);
+	if (c->n == natural.n || c->n < 2)
+		return;
+	natural.n = c->n;
+	shrink(&natural, end - x);
+	place(&natural, x, end, STUMP_W);
+	if (natural.n == c->n)
+		*c = natural;
+}
+
 /* The axis comes first: the last columns go, and then the name is cut. */
 static void
 leave_axis_room(struct listview_columns *c, int room)
@@ -168,9 +186,7 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 	if (t->has_axis)
 		leave_axis_room(out, width - x - AXIS_LEAST_W);
 	out->is_cut = total_width(out) > width - x;
-	if (out->is_cut && out->n > 1)
-		shrink(out, width - x);
-	place(out, x, width,
+	fit(out, x, width,
 	    t->on_screen != NULL && t->n > 0 && t->rows[0].detail != NULL ?
 		SHRINK_TO :
 		STUMP_W);

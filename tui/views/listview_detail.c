@@ -96,7 +96,7 @@ listview_put_detail(struct doc *d, const struct listview *v,
 		doc_text(d, 0, STYLE_NORMAL, row->heading);
 	if (row->heading == NULL && !l->wraps)
 		put_cut_cells(d, v->table, row, c);
-	if (row->space != NULL)
+	if (row->space != NULL && !l->has_head)
 		spacebar_put(d, row->space);
 	doc_lines(d, 0, STYLE_NORMAL, row->detail);
 	if (v->view->explain != NULL)

@@ -7,8 +7,11 @@
 #include "core/base/str.h"
 #include "core/base/utf8.h"
 #include "tui/views/axis.h"
+#include "tui/views/dashboard.h"
 #include "tui/views/listview.h"
+#include "tui/widgets/box.h"
 #include "tui/widgets/found.h"
+#include "tui/widgets/listhead.h"
 #include "tui/widgets/meter.h"
 
 enum {
@@ -20,6 +23,8 @@ enum {
 	DESCENDING = 0x25bc,
 	SMALL_PANE_H = 3, /* with its rule */
 	PANE_H = 5,
+	DETAIL_LEAST_H = 3,  /* in its box, so the graphs mostly stand still */
+	SPARE_FOR_BOX_H = 8, /* on a low screen */
 	WRAP_FROM_W = 20,
 	PERCENT_W = 4,
 };
@@ -77,6 +82,7 @@ pane_height(const struct listview *v, const struct listview_layout *l, int h)
 		want = h / 5 > PANE_H ? h / 5 : PANE_H;
 	else if (l->outer.is_cut || l->inner.is_cut)
 		want = SMALL_PANE_H;
+	want += want > 0 && l->is_boxed;
 	if (want > h / 2 - 1)
 		want = h / 2 - 1;
 	return want > 1 ? want : 0;
@@ -130,16 +136,26 @@ divide(struct listview_layout *l, const struct listview *v, struct rect r)
 	l->rule = (struct rect){ r.x, r.y + h, r.w, h < r.h };
 	l->detail = (struct rect){ r.x + 1, r.y + h + 1, r.w - 2,
 		h < r.h ? r.h - h - 1 : 0 };
+	l->is_boxed =
+	    l->detail.h >= (l->is_boxed ? SMALL_PANE_H : SPARE_FOR_BOX_H) &&
+	    !v->f->ui->reader;
+	if (l->is_boxed)
+		l->detail =
+		    box_inside((struct rect){ r.x, l->rule.y, r.w, r.h - h });
 }
 
 /* A screen reader has no key bar, so a command's keys take the last line. */
 void
 listview_lay_out(struct listview_layout *out, const struct listview *v,
-    struct rect body)
+    const struct layout *screen)
 {
 	const struct listing *t = v->table;
+	struct rect body = screen->body;
 
-	*out = (struct listview_layout){ .row_h = 1 };
+	*out = (struct listview_layout){ .row_h = 1,
+		.has_head = screen->head.h > 0,
+		.is_boxed = v->f->ui->screen_h >= BOX_FROM_H &&
+		    !v->f->ui->reader && !t->has_axis };
 	cut_line(&body, v->f->ui->reader && v->view->rows == NULL);
 	out->place = cut_line(&body, t->place[0] != '\0');
 	if (t->n == 0)
@@ -343,7 +359,6 @@ draw_rule(struct canvas *c, const struct listview *v,
 	char above[40] = "", below[40] = "", counts[90];
 	int room = r.w - 2;
 
-	canvas_fill(c, r, STYLE_RULE, RULE);
 	if (l->top > 0)
 		snprintf(above, sizeof above, " ▲ %zu more ", l->top);
 	if (l->end < v->n)
@@ -385,6 +400,52 @@ draw_members(struct canvas *c, struct rect r, const struct listview *v,
 	}
 }
 
+/* What the selected row's box is called. */
+static const char *
+name_of(const struct listview *v, const struct listview_layout *l)
+{
+	const struct listing_row *row = listview_selected(v);
+
+	if (v->state->search[0] != '\0')
+		return NULL;
+	if (row->heading != NULL)
+		return row->heading;
+	if (row->about.setting != NULL)
+		return row->about.setting;
+	return row->about.kind != 0 || row->graphed_vm > 0 ?
+	    row->cells[columns_of(l, row)->v[0].index] :
+	    "Details";
+}
+
+/* Draws the box for so many lines of details, and below it the row's graphs,
+ * if it has any and they fit. Returns the inside of the box. */
+static struct rect
+draw_box(struct canvas *c, const struct listview *v,
+    const struct listview_layout *l, int lines)
+{
+	const struct listview_line *line = &v->v[v->at];
+	const struct listing_row *row = line->row;
+	struct rect box = { l->rule.x, l->rule.y, l->rule.w, l->detail.h + 2 };
+	int h = lines +
+	    (line->members > 0 && !line->is_open ? (int)line->members + 2 : 0);
+
+	h = 2 + (h > DETAIL_LEAST_H ? h : DETAIL_LEAST_H);
+	if (row->graphed_vm + row->graphed_host > 0 &&
+	    box.h - h >= DASHBOARD_GRAPHS_H) {
+		dashboard_graphs(c,
+		    (struct rect){ box.x, box.y + h, box.w, box.h - h }, v->f,
+		    row->graphed_vm - 1, row->graphed_host - 1,
+		    v->table->is_of_disks ? DASHBOARD_DISK : DASHBOARD_ALL);
+		box.h = h;
+	}
+	if (name_of(v, l) != NULL)
+		box_draw(c, box,
+		    &(struct box){ name_of(v, l), .edge = STYLE_RULE });
+	else
+		canvas_box(c, box, STYLE_RULE, NULL);
+	return box_inside(box);
+}
+
 static void
 draw_below(struct canvas *c, const struct listview *v,
     const struct listview_layout *l)
@@ -395,6 +456,7 @@ draw_below(struct canvas *c, const struct listview *v,
 	if (l->rule.h == 0)
 		return;
 	if (v->table->has_axis) {
+		canvas_fill(c, l->rule, STYLE_RULE, RULE);
 		draw_rule(c, v, l);
 		axis_draw_detail(c, r, v);
 		return;
@@ -402,8 +464,12 @@ draw_below(struct canvas *c, const struct listview *v,
 	doc_init(&d, r.w, c->ascii);
 	if (r.h > 0)
 		listview_put_detail(&d, v, l);
-	if (d.y > 0 || l->end - l->top < v->n || v->state->search[0] != '\0')
-		draw_rule(c, v, l);
+	if (l->is_boxed && v->n > 0 && d.y > 0)
+		r = draw_box(c, v, l, d.y);
+	else if (d.y > 0 || l->end - l->top < v->n ||
+	    v->state->search[0] != '\0')
+		canvas_fill(c, l->rule, STYLE_RULE, RULE);
+	draw_rule(c, v, l);
 	canvas_blit(c, r, &d.c, 0);
 	if (d.y > r.h) {
 		char more[40];
@@ -412,10 +478,14 @@ draw_below(struct canvas *c, const struct listview *v,
 		    d.y - r.h == 1 ? "" : "s");
 		canvas_right(c, r.x, r.y + r.h - 1, r.w, STYLE_FAINT, more);
 	} else if (d.y > 0) {
+		struct rect old = canvas_clip(c,
+		    (struct rect){ r.x, r.y, r.w + !l->is_boxed, r.h });
+
 		draw_members(c,
 		    (struct rect){
 			l->rows.x, r.y + d.y + 1, l->rows.w, r.h - d.y - 1 },
 		    v, l);
+		c->clip = old;
 	}
 	doc_free(&d);
 }
@@ -428,7 +498,9 @@ listview_draw(struct canvas *c, const struct layout *lay, const struct frame *f)
 	bool has_rows;
 
 	listview_open(&v, f);
-	listview_lay_out(&l, &v, lay->body);
+	listview_lay_out(&l, &v, lay);
+	if (v.view->rows == NULL)
+		listhead_draw(c, lay->head, v.table, listview_selected(&v));
 	draw_titles(c, lay->titles, &v);
 	draw_rows(c, &v, &l);
 	if (v.table->has_axis && v.table->n > 0)

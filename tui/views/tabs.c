@@ -24,6 +24,7 @@ struct strip {
 	char key[TABS][16];
 	int w[TABS]; /* 0: it has no room */
 	int x;       /* of the first one */
+	bool is_tight;
 	char tail[64];
 };
 
@@ -58,15 +59,17 @@ tabs_current(const struct ui *ui)
 	return tabs;
 }
 
-/* Neighbours share a blank, and the line loses one at an end. Then tabs are
- * left out, until no columns are lacking. */
+/* The other tabs lose the blank behind their keys, so that two stay between
+ * tabs, and the line loses one at an end. Then tabs are left out, until no
+ * columns are lacking. */
 static void
 squeeze(struct strip *s, const struct tab *current, int lacking)
 {
 	bool is_last = current == &tabs[TABS - 1];
 
+	s->is_tight = true;
 	for (int i = 0; i < TABS; i++)
-		s->w[i]--;
+		s->w[i] -= &tabs[i] != current;
 	s->x = is_last ? -1 : 0;
 	lacking -= TABS;
 	if (lacking > 0 && s->tail[0] == '\0') {
@@ -106,7 +109,6 @@ measure(struct strip *s, const struct frame *f, int room)
 		squeeze(s, current, -room);
 }
 
-/* The current one is drawn last, as its brackets may take shared blanks. */
 void
 tabs_draw(struct canvas *c, struct rect r, const struct frame *f)
 {
@@ -125,8 +127,8 @@ tabs_draw(struct canvas *c, struct rect r, const struct frame *f)
 			continue;
 		key_w =
 		    canvas_text(c, x + 1, r.y, s.w[i], STYLE_LABEL, s.key[i]);
-		canvas_text(c, x + key_w + 2, r.y, s.w[i], STYLE_FAINT,
-		    tabs[i].title);
+		canvas_text(c, x + key_w + 2 - s.is_tight, r.y, s.w[i],
+		    STYLE_FAINT, tabs[i].title);
 	}
 	canvas_text(c, x, r.y, r.x + r.w - x, STYLE_TITLE, s.tail);
 	canvas_printf(c, current_x, r.y, r.w, STYLE_TAB, "[%s %s]",

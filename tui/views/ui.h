@@ -168,6 +168,7 @@ struct ui {
 	struct supposed supposed; /* for plans and prospects */
 	struct planning planning; /* a reorganisation that is looked at */
 
+	int screen_h; /* lists unfold by it */
 	struct forecast forecast;
 	struct statsview stats;
 	struct sheet_list list;

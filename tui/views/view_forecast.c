@@ -41,11 +41,20 @@ struct fate {
 };
 
 const struct replan *
+forecast_plan_of(const struct frame *f, uint32_t host)
+{
+	const struct forecast *s = &f->ui->forecast;
+
+	return host < s->ncases && s->cases[host].is_ready &&
+		f->ui->time.mode == TIME_NOW ?
+	    &s->cases[host].r :
+	    NULL;
+}
+
+const struct replan *
 forecast_plan(const struct frame *f)
 {
-	return f->ui->forecast.is_ready && f->ui->time.mode == TIME_NOW ?
-	    &f->ui->forecast.r :
-	    NULL;
+	return forecast_plan_of(f, f->ui->forecast.host);
 }
 
 /* One for each VM of the fleet; to be freed. */
@@ -167,32 +176,39 @@ replica_of(const struct fate *x)
 	    NULL;
 }
 
-static void
-add_loss(struct listing *out, const struct fate *x, const struct replan *r,
-    const struct model *m)
+/* The time whose writes the VM loses: 0 for none, INT64_MAX if that is unknown,
+ * and -1 if it does not restart. */
+static int64_t
+loss_ms(const struct fate *x, const struct replan *r, const struct model *m)
 {
 	const struct vm *vm = model_vm(m, x->vm->id);
-	char age[UNITS_TEXT], text[UNITS_TEXT + 16];
 	struct replica replica;
-	int64_t ms = INT64_MAX;
+	int64_t ms;
 
-	if (x->result != RESULT_RESTARTS || vm == NULL) {
+	if (x->result != RESULT_RESTARTS || vm == NULL)
+		return -1;
+	if (replica_of(x) == NULL)
+		return x->vm->lossless || !mirror_has(m, vm) ? 0 : INT64_MAX;
+	if (!replication_find(&replica, m, vm, r->fleet.hosts[x->move->to].id))
+		return INT64_MAX;
+	ms = replication_loss_ms(m, &replica);
+	return ms > 0 ? ms : 1;
+}
+
+static void
+add_loss(struct listing *out, int64_t ms)
+{
+	char age[UNITS_TEXT], text[UNITS_TEXT + 16] = "unknown";
+
+	if (ms < 0) {
 		listing_text(out, "");
 		return;
 	}
-	if (replica_of(x) == NULL && (x->vm->lossless || !mirror_has(m, vm))) {
-		listing_number(out, "nothing", "_ms", 0);
-		return;
-	}
-	if (replica_of(x) != NULL &&
-	    replication_find(&replica, m, vm, r->fleet.hosts[x->move->to].id))
-		ms = replication_loss_ms(m, &replica);
-	if (ms == INT64_MAX)
-		snprintf(text, sizeof text, "unknown");
-	else
+	if (ms > 0 && ms < INT64_MAX)
 		snprintf(text, sizeof text, "last %s", units_text_age(age, ms));
-	listing_number(out, text, "_ms", (double)ms);
-	listing_style(out, STYLE_MID);
+	listing_number(out, ms > 0 ? text : "nothing", "_ms", (double)ms);
+	if (ms > 0)
+		listing_style(out, STYLE_MID);
 }
 
 static void
@@ -224,6 +240,7 @@ add_row(struct listing *out, const struct fate *x, const struct replan *r,
 
 	listing_row(out);
 	out->rows[out->n - 1].id = (uint64_t)x->vm->id + 1;
+	out->rows[out->n - 1].graphed_vm = x->vm->id + 1;
 	listing_text(out, x->vm->name);
 	listing_text(out, results[x->result].one);
 	listing_style(out, results[x->result].style);
@@ -231,7 +248,7 @@ add_row(struct listing *out, const struct fate *x, const struct replan *r,
 	listing_style(out, STYLE_HOST);
 	listing_size(out, x->vm->start_kb);
 	listing_integer(out, x->vm->priority);
-	add_loss(out, x, r, m);
+	add_loss(out, loss_ms(x, r, m));
 	add_note(out, x, r, m);
 }
 
@@ -268,6 +285,69 @@ rows(struct listing *out, const struct frame *f)
 	for (size_t i = 0; i < r->fleet.nvms; i++)
 		if (all[i].result != RESULT_UNTOUCHED)
 			add_row(out, &all[i], r, f->model);
+	x_free(all);
+}
+
+/* Of n fates with one result: "2 restart  db1, web1". */
+static void
+draw_result(struct canvas *c, struct rect r, const struct fate *v, size_t n)
+{
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
+	int w = 1 +
+	    canvas_printf(c, r.x, r.y, r.w, results[v->result].style,
+		"%zu %s:", n,
+		n == 1 ? results[v->result].one : results[v->result].many);
+
+	for (size_t i = 0; i < n && names.len < 4 * (size_t)r.w; i++)
+		buf_printf(&names, "%s%s", i > 0 ? ", " : "", v[i].vm->name);
+	canvas_text(c, r.x + w, r.y, r.w - w, STYLE_NORMAL, names.p);
+	buf_free(&names);
+}
+
+static void
+draw_loss(struct canvas *c, struct rect r, int64_t ms)
+{
+	char age[UNITS_TEXT];
+
+	if (ms == 0)
+		canvas_text(c, r.x, r.y, r.w, STYLE_FAINT,
+		    "No writes are lost");
+	else if (ms == INT64_MAX)
+		canvas_text(c, r.x, r.y, r.w, STYLE_MID,
+		    "The loss of writes is unknown");
+	else if (ms > 0)
+		canvas_printf(c, r.x, r.y, r.w, STYLE_MID,
+		    "Up to %s of writes are lost", units_text_age(age, ms));
+}
+
+/* The worst comes first, as r may have too few lines. */
+void
+forecast_draw_results(struct canvas *c, struct rect r,
+    const struct replan *plan, const struct model *m)
+{
+	const size_t n = plan->fleet.nvms;
+	const int top = r.y, end = r.y + r.h;
+	struct fate *all = fates_of(plan);
+	int64_t most_ms = -1;
+	size_t first = 0;
+
+	qsort(all, n, sizeof *all, compare_fates);
+	for (size_t i = 0;
+	     i < n && all[i].result != RESULT_UNTOUCHED && r.y < end; i++) {
+		int64_t ms = loss_ms(&all[i], plan, m);
+
+		most_ms = ms > most_ms ? ms : most_ms;
+		if (i + 1 < n && all[i + 1].result == all[i].result)
+			continue;
+		draw_result(c, r, all + first, i + 1 - first);
+		first = i + 1;
+		r.y++;
+	}
+	if (r.y == top)
+		canvas_text(c, r.x, r.y, r.w, STYLE_FAINT, "No VM runs there");
+	else if (r.y < end &&
+	    (most_ms > 0 || all[0].result != RESULT_STAYS_DOWN))
+		draw_loss(c, r, most_ms);
 	x_free(all);
 }
 
@@ -372,19 +452,22 @@ explain(struct doc *d, const struct frame *f, uint64_t id)
 	buf_free(&text);
 }
 
-static const char *
-why_empty(const struct frame *f)
+const char *
+forecast_why_none(const struct frame *f, uint32_t host)
 {
+	const struct forecast_case *s = &f->ui->forecast.cases[host];
+
 	if (f->ui->time.mode != TIME_NOW)
 		return "There is no forecast for the past.";
-	if (f->ui->forecast.error[0] != '\0')
-		return f->ui->forecast.error;
-	return f->ui->forecast.is_ready ? "" : "Computing the plan ...";
+	if (s->error[0] != '\0')
+		return s->error;
+	return s->is_ready ? "" : "Computing the plan ...";
 }
 
 static void
 draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
+	const struct forecast *s = &f->ui->forecast;
 	struct doc d;
 
 	forecast_head_draw(c, l->head, f);
@@ -392,8 +475,8 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 		return;
 	doc_init(&d, l->body.w, c->ascii);
 	doc_text(&d, 1,
-	    f->ui->forecast.error[0] != '\0' ? STYLE_WARN : STYLE_FAINT,
-	    why_empty(f));
+	    s->cases[s->host].error[0] != '\0' ? STYLE_WARN : STYLE_FAINT,
+	    forecast_why_none(f, s->host));
 	canvas_blit(c, l->body, &d.c, 0);
 	doc_free(&d);
 }

@@ -10,8 +10,10 @@
 #include "core/model/hoststate.h"
 #include "core/model/notice.h"
 #include "tui/term/text.h"
+#include "tui/views/dashboard.h"
 #include "tui/views/planview.h"
 #include "tui/views/view.h"
+#include "tui/widgets/box.h"
 #include "tui/widgets/doc.h"
 #include "tui/widgets/meter.h"
 
@@ -31,28 +33,16 @@ plan_draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
     struct reorg_level l, const struct plan_mark *mark)
 {
 	int bar = (r.w - NAME_W - 28) / 2;
-	char a[TEXT_MAX], b[TEXT_MAX], all[TEXT_MAX], stay[REORG_STAY];
+	char a[TEXT_MAX], b[TEXT_MAX], all[TEXT_MAX];
 	int64_t all_kb = h->mem_kb + h->own_kb;
 	int x = r.x + 2 + NAME_W;
 
 	if (bar > 24)
 		bar = 24;
 	canvas_text(c, r.x + 2, r.y, NAME_W - 1, STYLE_HOST, h->name);
-	if (h->use == FLEET_EMPTY && l.before_kb == l.after_kb) {
-		reorg_stay_text(stay, &l);
-		canvas_text(c, x, r.y, r.w - NAME_W - 2, l.vms > 0 ?
-		    STYLE_WARN : STYLE_FAINT, l.vms > 0 ? stay :
-		    mark->set && mark->host == h->id ?
-		    "is empty, and then stays empty for maintenance" :
-		    "kept empty for maintenance");
+	if (plan_draw_reason(c, (struct rect){ x, r.y, r.x + r.w - x, 1 }, h, l,
+	    mark))
 		return;
-	}
-	if (h->silent && h->cpus == 0) { /* its size is unknown */
-		text_kib(a, l.before_kb);
-		canvas_printf(c, x, r.y, r.x + r.w - x, STYLE_NORMAL,
-		    "its VMs had %s", a + strspn(a, " "));
-		return;
-	}
 	l.before_kb += h->own_kb - h->idle_kb;
 	l.after_kb += h->own_kb - h->idle_kb;
 	if (bar > 3) {
@@ -67,13 +57,6 @@ plan_draw_host(struct canvas *c, struct rect r, const struct fleet_host *h,
 	canvas_printf(c, x, r.y, r.x + r.w - x, STYLE_NORMAL,
 	    "%s -> %s of %s", a + strspn(a, " "),
 	    b + strspn(b, " "), all + strspn(all, " "));
-}
-
-/* What changes there, or why nothing does. */
-static bool
-is_shown(const struct fleet_host *h, struct reorg_level l)
-{
-	return l.before_kb != l.after_kb || h->use == FLEET_EMPTY;
 }
 
 /* So many lines of it at most: a third, or what steps and reasons leave. */
@@ -96,17 +79,17 @@ plan_draw_more_hosts(struct canvas *c, struct rect r, int n)
 
 /* c NULL: they are only counted. Returns the lines used. */
 static int
-draw_hosts(struct canvas *c, struct rect r, const struct planning *p)
+draw_host_lines(struct canvas *c, struct rect r, const struct planning *p)
 {
 	const struct fleet *f = &p->r.fleet;
 	struct reorg_level *v = reorg_levels(&p->r.reorg, f);
 	int all = 0, n = 0, most = hosts_most(p, r), named;
 
 	for (size_t i = 0; i < f->nhosts; i++)
-		all += is_shown(&f->hosts[i], v[i]);
+		all += plan_shows_host(&f->hosts[i], v[i]);
 	named = all > most && most > 1 ? most - 1 : most;
 	for (size_t i = 0; i < f->nhosts && n < named; i++) {
-		if (!is_shown(&f->hosts[i], v[i]))
+		if (!plan_shows_host(&f->hosts[i], v[i]))
 			continue;
 		if (c != NULL)
 			plan_draw_host(c, (struct rect){ r.x, r.y + n, r.w, 1 },
@@ -123,6 +106,16 @@ draw_hosts(struct canvas *c, struct rect r, const struct planning *p)
 	return n > 0 ? n + 1 : 0;
 }
 
+static int
+boxes_height(const struct planning *p, struct rect r)
+{
+	enum { REASONS_H = 3 }; /* more lines that boxes leave to those */
+
+	if (planning_count(p) == p->nstays) /* a sentence has their place */
+		return 0;
+	return plan_boxes_height(&p->r, r.w, hosts_most(p, r) - REASONS_H);
+}
+
 /* --- Steps ---------------------------------------------------------------------- */
 
 static const char *const words[] = {
@@ -131,6 +124,30 @@ static const char *const words[] = {
 };
 
 enum { TIMES_W = 70 }; /* columns; on fewer only the selected one's are told */
+
+/* Of the bars that show when each step runs; 0 if the screen is too narrow. */
+static int
+timeline_width(int w)
+{
+	enum { FROM_W = 140 };
+
+	return w >= FROM_W ? w / 5 : 0;
+}
+
+static void
+draw_timeline(struct canvas *c, struct rect r, const struct reorg *all,
+    const struct move *m)
+{
+	int64_t end_ms = 1;
+	int from;
+
+	for (size_t i = 0; i < all->n; i++)
+		if (end_ms < all->v[i].end_ms)
+			end_ms = all->v[i].end_ms;
+	from = (int)(m->begin_ms * (r.w - 1) / end_ms);
+	meter_bar(c, r, STYLE_BUSY, m->end_ms > 0 ? m->end_ms : 1, end_ms);
+	meter_bar(c, (struct rect){ r.x, r.y, from, 1 }, STYLE_BUSY, 0, 1);
+}
 
 /* How long it takes, and what it waits for; returns the columns used. */
 static int
@@ -214,6 +231,10 @@ draw_move(struct canvas *c, struct rect r, const struct replan *p, size_t i,
 	canvas_text(c, x + 14, r.y, vm, STYLE_NORMAL, f->vms[m->vm].name);
 	canvas_text(c, x + 15 + vm, r.y, host, STYLE_HOST, where);
 	x += 16 + vm + host;
+	if (timeline_width(r.w) > 0)
+		draw_timeline(c, (struct rect){ x, r.y, timeline_width(r.w), 1 },
+		    &p->reorg, m);
+	x += timeline_width(r.w);
 	if (r.w >= TIMES_W)
 		x += draw_when(c, x, r.y, r.x + r.w - x, m);
 	reorg_gate_text(why, sizeof why, m, f);
@@ -224,6 +245,19 @@ draw_move(struct canvas *c, struct rect r, const struct replan *p, size_t i,
 	shorten_reason(why, r.x + r.w - x);
 	if (x < r.x + r.w)
 		canvas_text(c, x, r.y, r.x + r.w - x, STYLE_FAINT, why);
+}
+
+/* Above the columns of draw_move(). */
+static void
+draw_columns(struct canvas *c, struct rect r, const struct replan *p, int host)
+{
+	int timeline = timeline_width(r.w);
+
+	canvas_fill(c, r, STYLE_COLUMNS, ' ');
+	canvas_printf(c, r.x + 5, r.y, r.w - 5, STYLE_COLUMNS,
+	    "%-10s%-*s%-*s%-*s%sREASON", "STEP", name_width(p, r.w) + 1, "VM",
+	    host + 1, "HOSTS", timeline, timeline > 0 ? "WHEN" : "",
+	    r.w >= TIMES_W ? " TAKES  " : "");
 }
 
 static void
@@ -340,8 +374,10 @@ struct rect
 plan_steps(const struct planning *p, struct rect body)
 {
 	struct rect r = below_changes(p, body);
-	int used = draw_hosts(NULL, r, p);
+	int used = boxes_height(p, r);
 
+	/* The columns' titles are below the boxes. */
+	used = used > 0 ? used + 1 : draw_host_lines(NULL, r, p);
 	r.y += used;
 	r.h -= used + detail_least(body.h);
 	return r;
@@ -421,6 +457,35 @@ draw_detail(struct canvas *c, struct rect r, const struct planning *p,
 	doc_free(&d);
 }
 
+/* The same in a box below the steps, and the VM's graphs in the rest of r. */
+static void
+draw_detail_box(struct canvas *c, struct rect r, const struct frame *f,
+    struct planning_line l)
+{
+	enum { LEAST_H = 4 };
+	const struct planning *p = &f->ui->planning;
+	const struct vm *vm = model_vm(f->model, l.vm);
+	struct rect box = r;
+	char text[1200];
+	struct doc d;
+	int h;
+
+	detail_text(text, sizeof text, p, l);
+	doc_init(&d, box_inside(r).w, c->ascii);
+	doc_text(&d, 0, STYLE_NORMAL, text);
+	put_other_reasons(&d, r.h - 2, p);
+	h = d.y + 2 > LEAST_H ? d.y + 2 : LEAST_H;
+	if (vm != NULL && r.h - h >= DASHBOARD_GRAPHS_H) {
+		box.h = h;
+		dashboard_graphs(c, (struct rect){ r.x, r.y + h, r.w, r.h - h },
+		    f, vm->id, MODEL_NONE, DASHBOARD_ALL);
+	}
+	box_draw(c, box, &(struct box){ vm != NULL ? vm->name : "?",
+		.edge = STYLE_RULE });
+	canvas_blit(c, box_inside(box), &d.c, 0);
+	doc_free(&d);
+}
+
 /* What the steps leave. */
 static struct rect
 below_steps(struct rect body, struct rect steps, size_t shown)
@@ -436,8 +501,9 @@ below_steps(struct rect body, struct rect steps, size_t shown)
 static void
 draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
+	enum { DETAIL_BOX_H = 7 };
 	const struct planning *p = &f->ui->planning;
-	struct rect r = l->body, steps;
+	struct rect r = l->body, steps, below;
 	size_t n = planning_count(p), at = planning_row(p);
 	size_t top = p->top > 0 ? (size_t)p->top : 0;
 	int host, above = evidence_height(p, r);
@@ -461,12 +527,21 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 		    "Nothing to do: the goal is already met.");
 	if (p->changed[0] != '\0')
 		canvas_text(c, r.x + 1, r.y + above, r.w - 2, STYLE_WARN, p->changed);
-	draw_hosts(c, below_changes(p, r), p);
 	steps = plan_steps(p, r);
 	host = where_width(&p->r, r.w);
-	if (n > 0 && detail_least(r.h) > 0)
-		draw_detail(c, below_steps(r, steps, n - top), p,
-		    planning_line(p, at));
+	if (boxes_height(p, below_changes(p, r)) == 0) {
+		draw_host_lines(c, below_changes(p, r), p);
+	} else {
+		plan_boxes_draw(c, below_changes(p, r), &p->r);
+		if (p->r.reorg.n > 0)
+			draw_columns(c, (struct rect){ r.x, steps.y - 1, r.w, 1 },
+			    &p->r, host);
+	}
+	below = below_steps(r, steps, n - top);
+	if (n > 0 && below.h >= DETAIL_BOX_H)
+		draw_detail_box(c, below, f, planning_line(p, at));
+	else if (n > 0 && detail_least(r.h) > 0)
+		draw_detail(c, below, p, planning_line(p, at));
 	for (int i = 0; i < steps.h && top + (size_t)i < n; i++) {
 		struct rect line = { r.x, steps.y + i, r.w, 1 };
 

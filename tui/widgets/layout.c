@@ -5,6 +5,9 @@
  * of these. */
 #include "tui/widgets/layout.h"
 
+#include "tui/widgets/box.h"
+#include "tui/widgets/listhead.h"
+
 enum {
 	FRAME_H = 4,      /* header, tabs, status line and key bar */
 	TABS_FROM_H = 10, /* lower screens have neither tabs nor guide */
@@ -147,11 +150,7 @@ cut_tiles(struct layout *l, struct rect *list, const struct home_facts *home)
 struct rect
 layout_tile(const struct layout *l, int host)
 {
-	struct rect all = l->tiles;
-	int column = host % l->across, x = all.w * column / l->across;
-
-	return (struct rect){ all.x + x, all.y + host / l->across * l->tile_h,
-		all.w * (column + 1) / l->across - x, l->tile_h };
+	return box_place(l->tiles, l->across, l->tile_h, host);
 }
 
 bool
@@ -225,13 +224,49 @@ has_guide(const struct ui *ui, int h)
 	    view != VIEW_DETAIL;
 }
 
-/* Above the titles of the forecast's list. */
+/* The lines for a list's rows and its head. */
+static int
+list_lines(const struct ui *ui)
+{
+	/* The frame, and the keys, the guide and the titles. */
+	enum { AROUND_H = FRAME_H + 3, DETAILS_H = 4 };
+
+	return ui->screen_h - AROUND_H - DETAILS_H;
+}
+
+bool
+layout_unfolds(const struct listing *t, const struct ui *ui)
+{
+	return !t->folded ||
+	    (list_lines(ui) > 0 && t->n <= (size_t)list_lines(ui));
+}
+
+/* The rows come first, but a long list on a high screen can spare some lines.
+ * What the operator folds does not count, as that would move the list. */
+static int
+lines_for_head(const struct listing *t, const struct ui *ui)
+{
+	bool unfolds = layout_unfolds(t, ui);
+	int spare = list_lines(ui);
+	int least = ui->screen_h >= BOX_FROM_H && !(t->folded && unfolds) ?
+	    spare / 5 : 0;
+
+	for (size_t i = 0; i < t->n && spare > least; i++)
+		spare -= unfolds || !t->rows[i].inner;
+	return spare;
+}
+
+/* Above the titles of a list. */
 static void
 cut_head(struct layout *l, const struct ui *ui)
 {
-	int h = ui->forecast.head_h;
+	enum view_id view = ui->layer[ui->nlayers - 1].view;
+	int h = view == VIEW_FORECAST ? ui->forecast.head_h : 0;
 
-	if (ui->layer[ui->nlayers - 1].view != VIEW_FORECAST || h >= l->body.h)
+	if (view == VIEW_LIST && !ui->reader)
+		h = listhead_height(&ui->list.table, l->body.w,
+		    lines_for_head(&ui->list.table, ui));
+	if (h == 0 || h >= l->body.h)
 		return;
 	l->head = (struct rect){ l->titles.x, l->titles.y, l->titles.w, h };
 	l->titles.y += h;

@@ -23,7 +23,7 @@ struct layout {
 	int across, tile_h;   /* so many in a line, and so high each */
 	struct rect meters;   /* or a line for each, beside the tree */
 	bool side_due;        /* a wider screen would have them there */
-	struct rect head;     /* of the forecast */
+	struct rect head;     /* of a list or the forecast */
 	struct rect titles;   /* of the columns, or of a view that is text */
 	struct rect body;     /* its rows; below the titles, as wide */
 	struct rect graphs;   /* home: of the selected row */
@@ -39,6 +39,8 @@ void layout_home(struct layout *l, const struct ui *ui, int w, int h);
 struct rect layout_tile(const struct layout *l, int host);
 /* Whether so many rows leave room for a line of tiles. */
 bool layout_is_roomy(size_t rows, int h);
+/* Whether a list shows its inner rows until the operator folds them. */
+bool layout_unfolds(const struct listing *t, const struct ui *ui);
 /* The most lines that home gives to its story. */
 int layout_story_lines(int h);
 

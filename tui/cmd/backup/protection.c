@@ -24,6 +24,7 @@
 /* --- protection --- */
 
 enum { BOTH = 2 * REMEDY_TEXT + 40 };
+enum { TALLY_BACKUP, TALLY_FAILOVER };
 
 /* Those that are not empty. Returns out. */
 static const char *
@@ -148,6 +149,9 @@ add_row(struct listing *out, struct remedy_checks *checks, const struct vm *vm,
 	listing_json_bool(out, "is_mirrored",
 	    mirror_of(&mirror, m, vm) != MIRROR_NONE);
 	listing_json_number(out, "resync_percent", mirror.resync_percent);
+	out->rows[out->n - 1].graphed_vm = vm->ncopies > 0 ? vm->id + 1 : 0;
+	out->tallies[TALLY_BACKUP].good += backup.p.cause.kind == GAP_NONE;
+	out->tallies[TALLY_FAILOVER].good += failover.p.cause.kind == GAP_NONE;
 	add_ages(out, vm, m);
 	add_gaps(out, &backup, &failover, m);
 	listing_detail(out, "Backup: %s\nFailover: %s\nTested: %s",
@@ -202,7 +206,9 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		return;
 	}
 	*out = (struct listing){ columns, .shown = 6, .on_screen = on_screen,
-		.keys = keys, .opens = "protect" };
+		.keys = keys, .opens = "protect",
+		.tallies = { [TALLY_BACKUP] = { "Backed up" },
+		    [TALLY_FAILOVER] = { "Fail over" } } };
 	FOR_EACH_VM (vm, m) {
 		if (!is_meant(vm, call, m))
 			continue;

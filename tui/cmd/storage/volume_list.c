@@ -93,10 +93,11 @@ put_pool(struct listing *out, const struct pool *p, bool on_screen,
 	listing_number(out, full, "_days", (double)days);
 	*account = space_of(m, p);
 	out->rows[out->n - 1].space = account;
+	out->rows[out->n - 1].graphed_host = p->host + 1;
 	listing_detail(out,
 	    "%s/%s has %s of %s used, %s free%s%s. Type %s, on %s%s.",
-	    about.cluster, p->name, use, units_text_kb(size, p->size_kb),
-	    units_text_kb(left, p->free_kb), days >= 0 ? ", " : "", full, type,
+	    about.cluster, p->name, use, units_memory(size, p->size_kb),
+	    units_memory(left, p->free_kb), days >= 0 ? ", " : "", full, type,
 	    hosts.len > 0 ? hosts.p : "",
 	    percent >= SPACE_TIGHT_PERCENT ? space_advice(advice, m, p) : "");
 	buf_free(&hosts);
@@ -125,6 +126,16 @@ user_of(const struct volume *v, const struct model *m)
 }
 
 static void
+set_graphed(struct listing_row *row, const struct volume *v,
+    const struct model *m)
+{
+	const struct vm *vm = vmdisk_user(m, v, NULL);
+
+	row->graphed_vm = vm != NULL ? vm->id + 1 : 0;
+	row->graphed_host = v->host + 1;
+}
+
+static void
 list_pool(struct listing *out, const struct pool *p, bool on_screen,
     const struct model *m)
 {
@@ -140,6 +151,8 @@ list_pool(struct listing *out, const struct pool *p, bool on_screen,
 		about.volume = v->path;
 		listing_row(out);
 		out->rows[out->n - 1].inner = true;
+		if (on_screen)
+			set_graphed(&out->rows[out->n - 1], v, m);
 		listing_detail(out, "%s", v->path);
 		listing_about(out, &about);
 		listing_text(out, model_host(m, p->host)->name);
@@ -267,6 +280,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	out->on_screen = on_screen;
 	out->of_groups = of_pools;
 	out->meter = "use";
+	out->is_of_disks = true;
 	out->folded = call->args.n == 0;
 	for (size_t i = 0; i < inv->npools; i++)
 		if (pool_is_first(m, &inv->pools[i]))

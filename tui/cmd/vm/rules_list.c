@@ -9,6 +9,7 @@
 #include "core/base/natural.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
+#include "core/config/conf_shown.h"
 #include "core/model/mirror.h"
 #include "core/model/startorder.h"
 #include "core/planner/breach.h"
@@ -31,6 +32,7 @@ struct lister {
 	const struct conf *conf;
 	struct fleet fleet; /* of one cluster */
 	size_t mends;
+	bool on_screen;
 };
 
 /* --- Placement --- */
@@ -98,16 +100,22 @@ add_partners(struct lister *l, const struct fleet_vm *x, const struct vm *vm,
 
 /* --- Backups and replicas --- */
 
+/* Screens have the words of the settings, such as "daily". */
 static const char *
-backup_text(char out[CELL], const struct conf_backup *rule)
+backup_text(char out[CELL], const struct conf_backup *rule, bool on_screen)
 {
-	char every[UNITS_TEXT];
+	char every[CONF_PRINT_VALUE];
 
 	if (rule == NULL || rule->every_ms == 0)
 		return "";
-	units_text_age(every, rule->every_ms);
-	snprintf(out, CELL, "%s%s%s%s", every, rule->at != NULL ? " at " : "",
-	    rule->at != NULL ? rule->at : "", rule->hourly ? " +hourly" : "");
+	if (on_screen)
+		conf_shown(every, conf_find_setting(CONF_BACKUP, "every"),
+		    rule);
+	else
+		units_text_age(every, rule->every_ms);
+	snprintf(out, CELL, "%.32s%s%s%s", every,
+	    rule->at != NULL ? " at " : "", rule->at != NULL ? rule->at : "",
+	    rule->hourly ? " +hourly" : "");
 	return out;
 }
 
@@ -193,17 +201,17 @@ add_copies(struct lister *l, struct buf *detail, const struct vm *vm)
 	const struct conf_replica *r =
 	    conf_find_replica(l->conf, vm->cluster, vm->name);
 	char cell[CELL];
-	const char *text = backup_text(cell, b);
+	const char *text = backup_text(cell, b, l->on_screen);
 
 	listing_text(l->out, text);
 	if (b != NULL && text[0] != '\0') {
-		buf_printf(detail, "\nBackup every %s", text);
+		buf_printf(detail, "\nBackups: %s", text);
 		put_entry(detail, b->match, b->file, b->line);
 	}
 	text = replica_text(cell, r, vm, l->m);
 	listing_text(l->out, text);
 	if (r != NULL && text == cell) {
-		buf_printf(detail, "\nReplica every %s", text);
+		buf_printf(detail, "\nReplica: every %s", text);
 		put_entry(detail, r->match, r->file, r->line);
 	}
 }
@@ -274,6 +282,7 @@ add_row(struct lister *l, const struct breach *b)
 	listing_row(out);
 	out->rows[out->n - 1].id =
 	    (uint64_t)vm->id + 1; /* so it can be marked */
+	out->rows[out->n - 1].graphed_vm = vm->ncopies > 0 ? vm->id + 1 : 0;
 	listing_text(out, name);
 	listing_text(out, breach_word(b->kind));
 	add_rank(out, x->priority);
@@ -359,7 +368,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ .key = 0 },
 	};
 	const char *only = verb_call_option(call, "--cluster");
-	struct lister l = { out, m, .conf = model_conf(m) };
+	struct lister l = { out, m, .conf = model_conf(m),
+		.on_screen = call->on_screen };
 
 	*out = (struct listing){ columns, .shown = 13, .on_screen = on_screen,
 		.keys = keys, .opens = "config vm" };
