@@ -14,7 +14,7 @@
 #include "backends/pool/hostcall.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"
-#include "core/hosts/hastack.h"
+#include "core/hosts/hacib.h"
 
 enum {
 	RETRY_MS = 3000,
@@ -139,6 +139,39 @@ configure(struct taskrun *t, struct err *err)
 	return call(t, TOOL_ARGV("ha_configure", t->args.server.cib), "", err);
 }
 
+/* Deletes what others have added to the CIB, and checks that it is gone. */
+static int
+delete_drift(struct taskrun *t, struct err *err)
+{
+	const char *const *query = TOOL_ARGV("ha_drift", hacib_drift);
+	const char *drift = servercall(t, t->args.host, query, err);
+
+	if (drift == NULL || drift[0] == '\0')
+		return drift != NULL ? 0 : -1;
+	if (call(t, TOOL_ARGV("ha_delete_drift", hacib_drift), "", err) != 0 ||
+	    (drift = servercall(t, t->args.host, query, err)) == NULL)
+		return -1;
+	if (drift[0] != '\0')
+		return err_set(err, ERR_FAILED,
+		    "Pacemaker has kept the setting %.200s; see cibadmin -Q",
+		    drift);
+	return 0;
+}
+
+/* All hosts have joined, so ending a maintenance-mode gets none fenced. */
+static int
+reset(struct taskrun *t, struct err *err)
+{
+	size_t n;
+
+	if (delete_drift(t, err) != 0 || configure(t, err) != 0)
+		return -1;
+	for (const char *const *node = nodes_of(t, &n); *node != NULL; node++)
+		if (call(t, TOOL_ARGV("ha_wake", *node), "", err) != 0)
+			return -1;
+	return 0;
+}
+
 /* Guard changes to a new program by itself, once no job runs. */
 static const char *
 await_upgrade(struct taskrun *t, const char *host, struct err *err)
@@ -166,7 +199,7 @@ start_guard(struct taskrun *t, struct err *err)
 	const char *host, *remark;
 	size_t n;
 
-	if (configure(t, err) != 0 ||
+	if (reset(t, err) != 0 ||
 	    (host = await(t, "ha_locate", NULL,
 		 "guard did not start; see journalctl -u xendeck-ha-guard on "
 		 "the hosts",

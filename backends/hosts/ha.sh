@@ -125,6 +125,7 @@ ha_join() {
 	esac
 	# Debian enables sbd at installation, and Pacemaker then needs it to start.
 	! systemctl -q is-enabled sbd 2>/dev/null || systemctl disable sbd
+	systemctl unmask corosync pacemaker
 	systemctl daemon-reload
 	systemctl start corosync
 }
@@ -171,6 +172,25 @@ ha_forget_node() {
 
 ha_joined() { timeout 60 cibadmin -Q -o status | grep -c '<node_state .* join="member"' || :; }
 ha_configure() { cibadmin --modify --allow-create -o configuration --xml-text "$1"; }
+
+# XPATH. Prints the ID of the first match; status 105 means that there is none.
+ha_drift() {
+	found=$(timeout 60 cibadmin -Q --xpath "$1" 2>/dev/null) || [ $? = 105 ] || die 'cibadmin cannot read the CIB'
+	printf '%s\n' "$found" | sed -n '/ id="/ { s/.* id="\([^"]*\)".*/\1/p; q; }'
+}
+
+ha_delete_drift() { timeout 60 cibadmin --delete-all --force --xpath "$1"; } # XPATH
+
+# NODE. What lasts until its reboot belongs to Pacemaker's daemons, and not to the CIB.
+ha_wake() {
+	for name in standby maintenance; do
+		timeout 60 crm_attribute --node "$1" --name $name --lifetime reboot --delete
+	done
+	for resource in xd-.power xd-.guard; do
+		timeout 120 crm_resource --cleanup --resource=$resource --node="$1"
+	done
+}
+
 ha_agent_token() { timeout 60 cibadmin -Q -o resources | sed -n 's/.* name="token" value="\([0-9]*\)ms".*/\1/p'; }
 ha_locate() { timeout 60 crm_resource --resource=xd-.guard --locate -Q; }
 

@@ -12,6 +12,28 @@
 
 enum { DEVICES_S = 900 }; /* for a host's fence devices to cut its power */
 
+#define OURS         "(@id='" PACEMAKER_GUARD "' or @id='" PACEMAKER_POWER "')"
+#define NAMED(names) "contains(' " names " ', concat(' ', @name, ' '))"
+#define PROPERTIES                                                             \
+	"maintenance-mode stop-all-resources is-managed-default "              \
+	"symmetric-cluster no-quorum-policy enable-startup-probes "            \
+	"node-health-strategy startup-fencing stonith-enabled "                \
+	"fencing-enabled stonith-action fencing-action stonith-max-attempts "  \
+	"fencing-max-attempts"
+
+/* Our own pairs have the IDs of pair(). Other resources, and properties that
+ * only tune Pacemaker, stay. */
+/* clang-format off */
+const char hacib_drift[] =
+    "//crm_config//nvpair[" NAMED(PROPERTIES) " and @id!=concat('xd-.', @name)]"
+    "|//nodes//nvpair[" NAMED("standby maintenance") "]"
+    "|//rsc_defaults//nvpair[" NAMED("target-role is-managed maintenance") "]"
+    "|//primitive[" OURS "]/*/nvpair[@id!=concat(../../@id, '.', @name)]"
+    "|//primitive[" OURS "]//op[@enabled]"
+    "|//constraints/*[descendant-or-self::*/@*"
+	"[.='" PACEMAKER_GUARD "' or .='" PACEMAKER_POWER "']]";
+/* clang-format on */
+
 static void __attribute__((format(printf, 4, 5)))
 pair(struct buf *out, const char *id, const char *name, const char *fmt, ...)
 {

@@ -7,6 +7,10 @@
 void hacib_write(struct buf *out, const struct hastack *h);
 void hacib_write_idle(struct buf *out);
 
+/* An XPath of all that others may have added to the CIB, and that keeps
+ * Pacemaker from fencing or from running guard. A merge removes none of it. */
+extern const char hacib_drift[];
+
 /* The turns in which the hosts of a split cluster may cut the power. */
 enum hacib_turns {
 	HACIB_NO_TURNS,   /* more than two hosts */

@@ -89,6 +89,29 @@ for fault in "${faults[@]}"; do
 	keeps_turns_apart alpha beta
 done
 
+round='it undoes what others have done to Pacemaker, and keeps their tuning'
+tamper() { CIB_file=$tmp/cib.xml "/usr/sbin/$1" "${@:2}" >/dev/null 2>&1 || fail "$* fails"; }
+tamper crm_attribute --name maintenance-mode --update true
+tamper crm_attribute --name stonith-enabled --update false
+tamper crm_attribute --name pe-input-series-max --update 77
+tamper crm_attribute --type nodes --node beta --name standby --update on
+tamper cibadmin --modify --allow-create -o configuration --xml-text '<configuration><rsc_defaults><meta_attributes id="d">
+    <nvpair id="d-1" name="is-managed" value="false"/></meta_attributes></rsc_defaults></configuration>'
+tamper crm_resource -r xd-.guard --meta -p target-role -v Stopped
+tamper crm_resource -r xd-.power --ban --node alpha
+if exhaustive; then
+	# shellcheck disable=SC2016 # the mock expands them
+	printf '#!/bin/sh\n[ "$1" = --delete-all ] || exec %s "$@"\n' "$tmp/cibadmin" | install /dev/fd/0 "$tmp/deaf"
+	ln -s "$PWD/tests/fixtures/bin/stack" "$tmp/cibadmin"
+	ln -sf "$tmp/deaf" "$bin/cibadmin"
+	deck 1 c ha enable --yes
+	says err 'Pacemaker has kept the setting [^ ]+; see'
+	ln -sf "$PWD/tests/fixtures/bin/stack" "$bin/cibadmin"
+fi
+deck 0 c ha enable --yes
+lacks cib.xml 'maintenance-mode|standby|is-managed|target-role|cli-ban|stonith-enabled" value="false'
+says cib.xml 'pe-input-series-max'
+
 round='a second run keeps the settings of the hosts, and refills an empty one'
 deck 0 c config set cluster.c.restart_limit 7 --yes
 deck 0 c config set cluster.c.fence_delay 30s --yes

@@ -11,7 +11,7 @@ at_end() {
 }
 
 bin=$tmp/alpha/bin # in every host's PATH
-for tool in dpkg dpkg-query apt-get uname getent ip ping systemctl systemd-run crm_node crm_resource crm_mon \
+for tool in dpkg dpkg-query apt-get uname getent ip ping systemctl systemd-run crm_node crm_resource crm_attribute crm_mon \
     cibadmin stonith_admin corosync-cfgtool corosync-cmapctl corosync-quorumtool fence_mock; do
 	ln -sf "$PWD/tests/fixtures/bin/stack" "$bin/$tool"
 done
