@@ -543,6 +543,8 @@ report_hosts(struct guard *g)
 			guard_say(s->trouble, "%s", g->failure);
 			lost++;
 		}
+		guard_publish(g, NOTICE_BLOCKER, h->name,
+		    blocker_code(s->blocker));
 		guard_publish(g, NOTICE_TROUBLE, h->name,
 		    s->trouble[0] != '\0' ? s->trouble : NULL);
 	}

@@ -3,6 +3,7 @@
 
 #include "core/guard/guard.h"
 #include "core/ha/failover.h"
+#include "core/model/blocker.h"
 
 /* For how long a move has been worth making, and when to try it next. */
 struct guard_wait {
@@ -28,6 +29,7 @@ struct guard_host {
 	bool sick;                  /* hostfault_is_sick(), in this turn */
 	bool awaited;               /* only its grace delays its fence, now */
 	bool owed_power;            /* by power_on_after_fence */
+	enum blocker blocker;       /* the code of trouble or unfit */
 	char trouble[NOTICE_TEXT];  /* found in this turn */
 	char unfit[NOTICE_TEXT];    /* why it would not be failed over */
 	char unsynced[NOTICE_TEXT]; /* why it lacks guard's state */

@@ -203,6 +203,30 @@ judge_successors(char why[NOTICE_TEXT], const struct guard *g)
 	}
 }
 
+/* Of a reachable host. remedy_for_unarmed() finds the other faults itself. */
+static enum blocker
+blocker_of_live(const struct guard *g, const struct host *h,
+    const struct testimony *t)
+{
+	const struct probe_answer *p = guard_power_of(g, h);
+
+	if (g->hosts[h->id].unsynced[0] != '\0')
+		return BLOCKER_SYNC;
+	if (confmanual_host(model_conf(g->m), h->id) || !guard_has_device(g, h))
+		return BLOCKER_NONE;
+	if (g->hosts[h->id].twin != NULL || guard_is_distrusted(g, h) ||
+	    (g->live > 1 && fencing_obstacle(g->m, h) != NULL) ||
+	    !deviceowner_may_cut(g->m, h) ||
+	    deviceowner_switching_of(g->m, h) == SWITCHING_FAILS ||
+	    (p != NULL && p->said != PROBE_NO &&
+		(p->said == PROBE_CANNOT || p->text[0] != '\0')))
+		return BLOCKER_DEVICE;
+	if (g->live > 1 && !t->works && t->failure != NULL)
+		return BLOCKER_PING;
+	return is_rate_limited(g, h, model_wall_ms(g->m)) ? BLOCKER_LIMIT :
+							    BLOCKER_NONE;
+}
+
 /* Sets why this reachable host would not be failed over if it died now. */
 static void
 judge_live(struct guard *g, const struct host *h)
@@ -218,6 +242,7 @@ judge_live(struct guard *g, const struct host *h)
 	if (g->conf->ha == HA_ON_HOSTS)
 		judge_successors(s->unfit, g);
 	obstacle(s->unfit, g, h, &t);
+	s->blocker = blocker_of_live(g, h, &t);
 	if (!has_quorum(g->live - 1, g->voters))
 		guard_say(s->unfit, "guard would lose quorum with %s", h->name);
 	if (confmanual_host(model_conf(g->m), h->id))
@@ -268,6 +293,7 @@ say_booting(char why[NOTICE_TEXT], const struct guard *g, const struct host *h)
 	    "it may be booting (boot_grace); if it hangs, %s, which %s",
 	    advise(way, g, h), cost.p);
 	buf_free(&cost);
+	g->hosts[h->id].blocker = BLOCKER_BOOT;
 	g->hosts[h->id].awaited = !g->halting &&
 	    (guard_is_halted(g) ||
 		notice_find(g->m, NOTICE_HOLD, g->cluster, "") == NULL);
@@ -293,11 +319,11 @@ is_waking(const struct guard *g, const struct host *h)
 	    !mono_reached(s->waking, g->now) && !mono_reached(s->grace, g->now);
 }
 
-/* During boot_grace, guard still acts as soon as the host is proven off.
- * core/alarms/urgency.c knows these reasons by their words. */
+/* During boot_grace, guard still acts as soon as the host is proven off. */
 static void
 say_waiting(char why[NOTICE_TEXT], const struct guard *g, const struct host *h)
 {
+	g->hosts[h->id].blocker = BLOCKER_PROOF;
 	if (awaits_device(g, h))
 		guard_say(why, "waiting for its fence device to answer");
 	else if (guard_is_off(g, h))
@@ -514,6 +540,7 @@ guard_judge_hosts(struct guard *g)
 	for (uint32_t i = g->first; i < g->end; i++) {
 		g->hosts[i].trouble[0] = g->hosts[i].unfit[0] = '\0';
 		g->hosts[i].awaited = false;
+		g->hosts[i].blocker = BLOCKER_NONE;
 		g->proofs[i] = PROOF_NEEDLESS;
 		guard_follow_host(g, model_host(g->m, i));
 		expect_defs(g, model_host(g->m, i));
