@@ -9,6 +9,7 @@
 #include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
+#include "core/model/pausestate.h"
 #include "core/model/storestate.h"
 #include "core/model/wanted.h"
 #include "core/planner/breach.h"
@@ -63,7 +64,8 @@ is_left_paused(const struct model *m, const struct vm *vm)
 {
 	struct wanted w;
 
-	return wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED) ||
+	return pausestate_is_overdue(m, vm) ||
+	    wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED) ||
 	    (wanted_find(&w, m, vm) && w.state == WANTED_LOST);
 }
 

@@ -8,6 +8,7 @@
 #include "core/guard/guard_priv.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
+#include "core/model/pausestate.h"
 #include "core/model/unread.h"
 #include "core/model/wanted.h"
 
@@ -211,6 +212,8 @@ guard_follow_vm(struct guard *g, const struct vm *vm)
 	struct wanted w;
 
 	s->seen = true;
+	pausestate_follow(g->m, vm,
+	    &(struct notice_sink){ g->io.notice, g->io.arg });
 	if (vm->ncopies == 0) {
 		if (wanted_find(&w, g->m, vm))
 			follow_end(g, vm->name, vm, &w);
