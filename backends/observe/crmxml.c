@@ -87,11 +87,11 @@ put_node(struct buf *out, const xmlNode *e)
 	if (has(e, "unclean", "true"))
 		state = PACEMAKER_UNCLEAN;
 	else if (has(e, "standby", "true"))
-		state = "ok standby";
+		state = PACEMAKER_STANDBY;
 	else if (!has(e, "online", "true"))
 		state = "warning offline";
 	else if (has(e, "maintenance", "true"))
-		state = "ok maintenance";
+		state = PACEMAKER_MAINTENANCE;
 	buf_printf(out, "crm-node\t%s\t%s\ncrm-status\tnode %s\t%s\n",
 	    get(e, "name"), get(e, "id"), get(e, "name"), state);
 }

@@ -550,6 +550,15 @@ health_reserve() { # ROOT
 	fi
 }
 
+# ROOT. Pacemaker's unit starts Corosync, unless that is masked.
+health_ha_units() {
+	item=$1/etc/systemd/system
+	[ -e "$1/etc/xendeck/ha/.revision" ] && [ -d "$item" ] || return 0
+	if [ ! -L "$item/multi-user.target.wants/pacemaker.service" ] || [ -L "$item/pacemaker.service" ] || [ -L "$item/corosync.service" ]; then
+		row 'HA at boot' warning 'Pacemaker or Corosync is disabled, and would not start after a reboot'
+	fi
+}
+
 # ROOT. A folder's owner can write to it, unless its file system is read-only.
 health_read_only() {
 	for item in /var/lib /var/log /etc; do
@@ -666,6 +675,7 @@ health() {
 		read -r item <"${HEALTH_ROOT:-}/proc/sys/kernel/random/boot_id" && printf 'crm\tboot\t%s\n' "$item"
 	fi
 	health_reserve "${HEALTH_ROOT:-}"
+	health_ha_units "${HEALTH_ROOT:-}"
 	[ -n "$read_only" ] || health_read_only "${HEALTH_ROOT:-}"
 	health_uplinks "${HEALTH_ROOT:-}"
 	health_volumes

@@ -172,7 +172,7 @@ add(struct alarms *a, const struct finding *f)
 	x->service = f->service;
 	x_replace(&x->item, f->item);
 	x->cluster = f->service != NULL ? f->service->cluster : f->host->cluster;
-	set_since(a, x, f->since);
+	set_since(a, x, f->since.ns != 0 ? f->since : a->now);
 	x->ended = x->off = x->silenced_until = MONO_NEVER;
 	x->last = x->worst = x->limit = -1;
 	a->live = x_grow(a->live, a->nlive, &a->live_cap,
@@ -218,7 +218,8 @@ describe_incident(struct alarm *x, const struct incident *i)
 static void
 describe(struct alarm *x, const struct finding *f)
 {
-	x->level = f->level;
+	x->level = f->level != NOTE_INFO ? f->level : alarm_infos[f->kind].level;
+	x->blocker = f->blocker;
 	x->unrelated = f->unrelated;
 	x->is_urgent = f->is_urgent;
 	x->seen_ms = f->seen_ms;
@@ -227,6 +228,10 @@ describe(struct alarm *x, const struct finding *f)
 		x->loss = f->gap->loss;
 		x->good_ms = f->gap->good_ms;
 		x->of_failover = f->gap->of_failover;
+	}
+	if (f->health != NULL) {
+		x->health = *f->health;
+		x->health.name = x->item + (f->health->name - f->item);
 	}
 	x->vm = f->vm != NULL ? f->vm->id : MODEL_NONE;
 	if (f->host == NULL) {
@@ -270,7 +275,7 @@ alarms_note(struct alarms *a, const struct finding *f)
 	/* What was never told needs proof all the time until it is. */
 	x->seen = f->truth == TRUTH_YES ||
 	    (f->truth == TRUTH_UNKNOWN && x->state == ALARM_ACTIVE && x->on);
-	if (f->truth != TRUTH_UNKNOWN)
+	if (f->truth != TRUTH_UNKNOWN && alarm_has_percent(f->kind))
 		take_value(x, f);
 	if (f->kind == ALARM_PROTECTION)
 		x->wait = x->state == ALARM_PENDING &&

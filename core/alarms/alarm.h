@@ -7,8 +7,10 @@
 
 #include "core/alarms/incident.h"
 #include "core/base/err.h"
+#include "core/model/blocker.h"
 #include "core/model/model.h"
 #include "core/model/services.h"
+#include "core/protect/healthitem.h"
 #include "core/protect/vmgaps.h"
 
 /* What is wrong, as episodes: each has a beginning, perhaps an end, and what an
@@ -23,6 +25,7 @@ enum alarm_kind {
 	ALARM_VM_MISSING,   /* it ran, was watched, and is nowhere any more */
 	ALARM_VM_LOST,      /* core/model/lost.h */
 	ALARM_VM_DOWN,      /* it should run, and guard does not say why not */
+	ALARM_VM_PAUSED,    /* core/model/pausestate.h */
 	ALARM_HOST_DOWN,    /* no figures, for whatever reason, for too long */
 	ALARM_HOST_REFUSED, /* its link waits for the operator */
 	ALARM_VM_MAYBE,     /* may run twice: one of the hosts is silent */
@@ -48,6 +51,35 @@ enum alarm_kind {
 	ALARM_SURGE,        /* core/model/surgestate.h */
 	ALARM_NKINDS,
 };
+
+/* When a kind is worth getting up for; urgency.c has the exceptions. */
+enum alarm_urgency {
+	URGENT_BY_LEVEL,     /* "Act now" at NOTE_ALARM */
+	URGENT_AS_DOWN,      /* "Act now", as its VM is down */
+	URGENT_NEVER,        /* it has stopped no VM */
+	URGENT_FOR_FAILOVER, /* by level, but "Today" if VMs lack a failover */
+	URGENT_AFTER_REPAIR, /* likewise, once a repair has had its time */
+};
+
+enum { ALARM_AT_ONCE = -1 };
+
+/* A row of alarm_table.c. */
+struct alarm_info {
+	const char *name;      /* for scripts: "host-down" */
+	const char *word;      /* in few big words: "RUNS TWICE" */
+	const char *sentence;  /* a pattern of phrase.h, with %N, %P and %W */
+	const char *meaning;   /* for the console, without commands */
+	enum note_level level; /* unless its finding has another */
+	enum remedy_id remedy; /* where no better one is known */
+	enum alarm_urgency urgency;
+	int hold_s;       /* it must last so long, and for min_duration */
+	bool has_percent; /* its figure is %W */
+	bool may_follow;  /* an absent host can cause it */
+	bool is_hint;     /* `status` does not count it as a problem */
+	bool only_informs; /* no action restarts or moves a VM for it */
+};
+
+extern const struct alarm_info alarm_infos[ALARM_NKINDS];
 
 enum alarm_cause {
 	CAUSE_OWN,
@@ -87,6 +119,8 @@ struct alarm {
 	/* ALARM_SERVICE: which. Of another machine, host is MODEL_NONE too. */
 	const struct service *service;
 	char *item;           /* of a health alarm: "drbd r0"; else NULL */
+	struct health_item health; /* that item, parsed; else zeros */
+	enum blocker blocker; /* of ALARM_HA_TROUBLE */
 	/* Of a gap, as in struct vmgap; else GAP_NONE and zeros. */
 	enum gap_kind gap;
 	enum vmgap_loss loss;
@@ -257,7 +291,6 @@ bool alarm_has_percent(enum alarm_kind k);
 
 /* What is wrong: "alpha does not answer", with the figure. */
 void alarm_sentence(const struct alarm *x, char *out, size_t size);
-/* In few big words: "DOWN", "RUNS TWICE". */
 const char *alarm_word(enum alarm_kind k);
 
 #endif

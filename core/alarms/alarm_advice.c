@@ -12,29 +12,8 @@
 #include "core/model/slowboot.h"
 #include "core/model/wanted.h"
 #include "core/protect/autostart_fault.h"
-#include "core/protect/mirrorfault.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/verdict.h"
-
-/* Where nothing better is known. */
-static const enum remedy_id defaults[ALARM_NKINDS] = {
-	[ALARM_VM_TWICE] = REMEDY_PAUSE_COPY,
-	[ALARM_VM_MAYBE] = REMEDY_SHOW_VM,
-	[ALARM_HOST_MEMORY] = REMEDY_BALANCE,
-	[ALARM_HOST_CPU] = REMEDY_BALANCE,
-	[ALARM_VM_CPU] = REMEDY_SHOW_VM,
-	[ALARM_VM_NAME] = REMEDY_DOCTOR,
-	[ALARM_VM_AUTOSTART] = REMEDY_DISABLE_AUTOSTART,
-	[ALARM_HA_TROUBLE] = REMEDY_SHOW_HA,
-	[ALARM_HA_HOLD] = REMEDY_RESUME_HA,
-	[ALARM_UNFINISHED] = REMEDY_DOCTOR,
-	[ALARM_MONITORING] = REMEDY_SHOW_GUARD,
-	[ALARM_PROTECTION] = REMEDY_SHOW_GAPS,
-	[ALARM_STORE] = REMEDY_FREE_STORE,
-	[ALARM_SERVICE] = REMEDY_SHOW_CHECKS,
-	[ALARM_HEALTH] = REMEDY_SHOW_HEALTH,
-	[ALARM_DEGRADED] = REMEDY_SHOW_HEALTH,
-};
 
 static struct remedy
 for_down(const struct model *m, uint32_t cluster, const char *name)
@@ -42,7 +21,7 @@ for_down(const struct model *m, uint32_t cluster, const char *name)
 	const struct vm *vm = incident_model_vm(m, cluster, name);
 
 	if (vm == NULL)
-		return (struct remedy){ .id = REMEDY_DOCTOR };
+		return (struct remedy){ REMEDY_REVIVE_VM, .item = name };
 	if (vm->ncopies == 0 || vm->state == VM_CRASHED ||
 	    vm->state == VM_SHUTDOWN || model_vm_stale(m, vm) ||
 	    poolfault_host(m, vm) != MODEL_NONE)
@@ -129,7 +108,7 @@ alarm_lost_host(const struct alarm *x, const struct model *m)
 	const struct host *h = NULL;
 
 	if (x->kind == ALARM_HA_UNARMED)
-		h = remedy_for_unarmed(m, x->cluster).host;
+		h = remedy_for_no_guard(m, x->cluster).host;
 	else if (x->kind == ALARM_HOST_DOWN ||
 	    (x->kind == ALARM_HA_TROUBLE && x->item == NULL))
 		h = model_host(m, x->host);
@@ -147,16 +126,28 @@ for_lost_host(const struct host *h, const struct model *m)
 	return remedy_for_host(m, h);
 }
 
+/* The remedy in the kind's row. One about a VM needs that VM. */
+static struct remedy
+of_kind(const struct alarm *x, const struct model *m)
+{
+	const char *down = alarm_down_vm(x);
+	const struct remedy r = { alarm_infos[x->kind].remedy,
+		model_vm(m, x->vm),
+		x->host != MODEL_NONE ? model_host(m, x->host) : NULL,
+		down != NULL ? down : x->name };
+
+	if (x->vm != MODEL_NONE && r.vm == NULL && down == NULL)
+		return (struct remedy){ .id = REMEDY_NONE };
+	return r;
+}
+
 static struct remedy
 for_host(const struct alarm *x, const struct host *h, const struct model *m)
 {
 	const struct notice *job;
-	struct remedy r;
 
-	if ((x->kind == ALARM_HEALTH || x->kind == ALARM_DEGRADED) &&
-	    x->item != NULL &&
-	    (r = mirrorfault_remedy(m, h->id, x->item)).id != REMEDY_NONE)
-		return r;
+	if (x->health.name != NULL)
+		return healthitem_remedy(m, h, &x->health);
 	if (x->kind == ALARM_HA_UNARMED)
 		return remedy_for_unarmed(m, x->cluster);
 	if (alarm_lost_host(x, m) != NULL)
@@ -164,13 +155,15 @@ for_host(const struct alarm *x, const struct host *h, const struct model *m)
 	if (x->kind == ALARM_HOST_DOWN || x->kind == ALARM_HOST_REFUSED ||
 	    x->kind == ALARM_MAINTENANCE)
 		return remedy_for_host(m, h);
+	if (x->kind == ALARM_HA_TROUBLE)
+		return remedy_for_blocker(x->blocker, h);
 	if (alarm_is_about_lost_jobs(x))
 		return (struct remedy){ .id = REMEDY_REPEAT_JOBS };
 	if (x->kind == ALARM_UNFINISHED &&
 	    (job = notice_find(m, NOTICE_UNFINISHED, x->cluster, x->item)) !=
 		NULL)
 		return for_unfinished(job, h, m);
-	return (struct remedy){ defaults[x->kind], .host = h };
+	return of_kind(x, m);
 }
 
 /* Returns false if the gap is no problem now. */
@@ -182,24 +175,21 @@ for_gap(struct remedy *r, const struct alarm *x, const struct vm *vm,
 
 	vmgaps_of(&all, m, vm);
 	for (const struct vmgap *g = all.v; g < all.v + all.n; g++)
-		if (alarm_of_gap[g->alarm] == x->kind && !g->is_routine &&
+		if (alarm_of_gap[g->alarm] == x->kind &&
 		    strcmp(g->item, x->item != NULL ? x->item : "") == 0) {
 			*r = g->gap.remedy;
-			return true;
+			return r->id != REMEDY_NONE;
 		}
 	return false;
 }
 
-struct remedy
-alarm_remedy(const struct alarms *a, const struct alarm *x,
-    const struct model *m)
+static struct remedy
+choose(const struct alarms *a, const struct alarm *x, const struct model *m)
 {
 	const struct incident *i = alarms_incident_of(a, x);
 	const struct vm *vm = model_vm(m, x->vm);
 	struct remedy r;
 
-	if (x->state == ALARM_ENDED || !x->on)
-		return (struct remedy){ .id = REMEDY_NONE };
 	if (x->gap != GAP_NONE && vm != NULL && for_gap(&r, x, vm, m))
 		return r;
 	if (x->kind == ALARM_SURGE && vm != NULL)
@@ -212,12 +202,28 @@ alarm_remedy(const struct alarms *a, const struct alarm *x,
 		return for_down(m, x->cluster, alarm_down_vm(x));
 	if (i != NULL && !alarm_is_about_lost_jobs(x))
 		return incident_remedy(i, m);
-	if (x->service != NULL)
-		return (struct remedy){ .id = defaults[x->kind] };
-	if (x->vm == MODEL_NONE)
+	if (x->vm == MODEL_NONE && x->service == NULL)
 		return for_host(x, model_host(m, x->host), m);
-	return (struct remedy){ vm != NULL ? defaults[x->kind] : REMEDY_NONE,
-		vm, .host = model_host(m, x->host) };
+	return of_kind(x, m);
+}
+
+/* A report is enough only while nobody has to act. */
+struct remedy
+alarm_remedy(const struct alarms *a, const struct alarm *x,
+    const struct model *m)
+{
+	struct remedy r = { .id = REMEDY_NONE };
+	enum urgency u;
+
+	if (x->state == ALARM_ENDED || !x->on ||
+	    remedy_is_step((r = choose(a, x, m)).id) || alarm_is_past(x))
+		return r;
+	u = urgency_of(a, x, m);
+	if (u != URGENCY_TODAY && u != URGENCY_ACT_NOW)
+		return r;
+	if (r.id == REMEDY_SHOW_HOST)
+		return (struct remedy){ REMEDY_CHECK_HOST, .host = r.host };
+	return of_kind(x, m);
 }
 
 /* --- What an incident means --- */

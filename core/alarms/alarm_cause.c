@@ -1,8 +1,6 @@
 /* Which alarms only follow from an incident or from an absent host. Each cause
  * has an alarm of its own or a time limit, so no fault stays silent for ever.
  */
-#include <ctype.h>
-
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
 #include "core/base/mem.h"
@@ -33,10 +31,9 @@ alarms_judge_incidents(struct alarms *a, const struct model *m)
 	for (size_t k = 0; k < a->incidents.n; k++) {
 		const struct incident *i = &a->incidents.v[k];
 		uint32_t host = conf_find_host(a->conf, i->vms->from);
-		struct finding f = { ALARM_INCIDENT, TRUTH_YES,
-			i->repaired ? NOTE_WARNING : NOTE_ALARM,
+		struct finding f = { ALARM_INCIDENT,
+			.level = i->repaired ? NOTE_WARNING : NOTE_ALARM,
 			.why = incident_title(title, i, m), .item = i->id,
-			.since = a->now, .value = -1, .limit = -1,
 			.incident = i };
 
 		FOR_EACH_HOST (h, m)
@@ -82,31 +79,20 @@ alarms_have_settled(const struct alarms *a, const struct notice *lost_jobs)
 
 /* --- Symptoms --- */
 
-/* The names of health items are released, as alarm scripts match them. */
-static bool
-is_about_quorum(const struct alarm *x)
-{
-	return str_same(x->item, "Pacemaker cluster");
-}
-
 static bool
 is_about_peer(const struct alarm *x)
 {
 	if (x->kind == ALARM_HEALTH)
-		return str_begins(x->item, "Pacemaker node ") ||
-		    is_about_quorum(x);
-	return str_begins(x->item, "Pacemaker") ||
-	    str_begins(x->item, "corosync link ") ||
-	    str_begins(x->item, "drbd ");
+		return x->health.kind == HEALTH_NODE ||
+		    x->health.kind == HEALTH_QUORUM;
+	return x->health.needs_peer;
 }
 
 bool
 alarm_may_follow(const struct alarm *x)
 {
-	if (x->kind == ALARM_HEALTH || x->kind == ALARM_DEGRADED)
-		return is_about_peer(x) || str_begins(x->item, HOSTFAULT_ITEM);
-	return x->kind == ALARM_HA_UNARMED || x->kind == ALARM_BACKUP ||
-	    x->kind == ALARM_REPLICA || x->kind == ALARM_PROTECTION;
+	return alarm_infos[x->kind].may_follow || is_about_peer(x) ||
+	    x->health.kind == HEALTH_UPLINK;
 }
 
 static bool
@@ -142,36 +128,9 @@ is_mirror_with(const struct alarm *x, const struct host *h,
 	uint32_t peer = MODEL_NONE;
 
 	while (mirror_next_side(&s, m, x->host))
-		if (str_same(s.name, str_after(x->item, "drbd ")))
+		if (str_same(s.name, x->health.name))
 			peer = mirror_peer(m, x->host, s.path);
 	return peer == MODEL_NONE || peer == h->id;
-}
-
-/* Whether the item has that name as a word: "fence-xen1" has xen1, and "node
- * xen10" has not. */
-static bool
-has_word(const char *item, const char *name)
-{
-	size_t n = strlen(name);
-
-	for (const char *at = item; (at = strstr(at, name)) != NULL; at++)
-		if ((at == item || !isalnum((unsigned char)at[-1])) &&
-		    !isalnum((unsigned char)at[n]))
-			return true;
-	return false;
-}
-
-/* Whether the item is about that host. Of xen and xen-b, the longer name wins.
- */
-static bool
-names_host(const char *item, const struct host *h, const struct model *m)
-{
-	FOR_EACH_HOST (other, m)
-		if (strlen(other->name) > strlen(h->name) &&
-		    has_word(other->name, h->name) &&
-		    has_word(item, other->name))
-			return false;
-	return has_word(item, h->name);
 }
 
 /* A Corosync link has one row for all peers, and any may be the other end of a
@@ -184,12 +143,12 @@ needs_host(const struct alarms *a, const struct alarm *x, const struct host *h,
 		return !x->unrelated;
 	if (x->host == h->id || is_young(a, x))
 		return true;
-	if (is_about_quorum(x))
+	if (x->health.kind == HEALTH_QUORUM)
 		return h->health != HOST_LIVE;
-	if (str_begins(x->item, "drbd "))
+	if (x->health.kind == HEALTH_DRBD)
 		return is_mirror_with(x, h, m);
-	return str_begins(x->item, "corosync") ||
-	    str_begins(x->item, HOSTFAULT_ITEM) || names_host(x->item, h, m);
+	return x->health.kind == HEALTH_COROSYNC_LINK ||
+	    x->health.kind == HEALTH_UPLINK || x->health.host == h->id;
 }
 
 /* Whether this host, which is away or just back, explains the alarm. */
@@ -213,8 +172,7 @@ is_symptom(const struct alarms *a, const struct alarm *x, const struct host *h,
 const char *
 alarm_down_vm(const struct alarm *x)
 {
-	if (x->kind == ALARM_VM_CRASHED || x->kind == ALARM_VM_MISSING ||
-	    x->kind == ALARM_VM_LOST || x->kind == ALARM_VM_DOWN)
+	if (alarm_infos[x->kind].urgency == URGENT_AS_DOWN)
 		return x->name;
 	return x->kind == ALARM_HA_TROUBLE ? x->item : NULL;
 }
@@ -247,10 +205,8 @@ follows_uplink(const struct alarm *x, const struct incident *i,
 		return false;
 	if (x->kind == ALARM_HA_UNARMED)
 		return notice_find(m, NOTICE_GUARD, x->cluster, "") != NULL;
-	if (x->kind != ALARM_HEALTH && x->kind != ALARM_DEGRADED)
-		return false;
-	return str_begins(x->item, "corosync link ") ||
-	    (str_begins(x->item, HOSTFAULT_ITEM) &&
+	return x->health.kind == HEALTH_COROSYNC_LINK ||
+	    (x->health.kind == HEALTH_UPLINK &&
 		str_same(model_host(m, x->host)->name, i->subject));
 }
 
@@ -268,7 +224,8 @@ follows_pool(const struct alarm *x, const struct incident *i,
 	if (i->acked_by != NULL && x->since_wall_ms > i->acked_ms)
 		return false; /* no reminder would mention it */
 	if (x->kind == ALARM_HEALTH || x->kind == ALARM_DEGRADED)
-		return x->host == host && poolfault_is_item(m, host, x->item);
+		return x->host == host &&
+		    poolfault_is_item(m, host, &x->health);
 	if (vm == NULL || !alarm_may_follow(x))
 		return false;
 	return poolfault_host(m, vm) == host ||
@@ -371,8 +328,7 @@ alarms_doubt_uplink(const struct alarms *a, const struct model *m,
 {
 	for (struct health_row r = { NULL };
 	     health_next(&r, m, host, HEALTH_OF_HOST);)
-		if (r.level == NOTE_WARNING &&
-		    str_begins(r.fact->key, HOSTFAULT_ITEM) &&
+		if (r.level == NOTE_WARNING && r.about.kind == HEALTH_UPLINK &&
 		    !has_lasted(a, host, r.fact->key))
 			return true;
 	return false;

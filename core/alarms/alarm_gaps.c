@@ -36,11 +36,9 @@ note_gap(struct alarms *a, const struct vmgap *x, const struct model *m)
 	char why[NOTICE_TEXT];
 
 	alarms_note(a,
-	    &(struct finding){ alarm_of_gap[x->alarm], TRUTH_YES,
-		x->alarm == GAP_ALARM_DOWN ? NOTE_ALARM : NOTE_WARNING,
-		model_host(m, vm->host), vm, describe(why, x, m),
-		.item = x->item[0] != '\0' ? x->item : NULL, .since = a->now,
-		.value = -1, .limit = -1, .gap = x,
+	    &(struct finding){ alarm_of_gap[x->alarm], model_host(m, vm->host),
+		vm, describe(why, x, m),
+		.item = x->item[0] != '\0' ? x->item : NULL, .gap = x,
 		.is_urgent = gap_infos[x->gap.kind].urgency == GAP_ACT_NOW &&
 		    !x->is_routine,
 		.patience_ms = x->is_routine ? VERDICT_STUCK_MS : 0,

@@ -16,6 +16,7 @@
 #include "core/model/model_twin.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
+#include "core/model/pausestate.h"
 #include "core/model/room.h"
 #include "core/model/hourly.h"
 #include "core/model/storestate.h"
@@ -59,13 +60,12 @@ compare(const struct alarm *x, struct limit l, int64_t value)
 
 /* --- Hosts ------------------------------------------------------------------- */
 
+/* vm and why may be NULL. */
 static void
-note(struct alarms *a, enum alarm_kind kind, enum note_level level,
-    const struct host *h, const struct vm *vm, bool is)
+note(struct alarms *a, enum alarm_kind kind, const struct host *h,
+    const struct vm *vm, const char *why)
 {
-	alarms_note(a, &(struct finding){ .kind = kind, .level = level,
-	    .host = h, .vm = vm, .since = a->now, .value = -1, .limit = -1,
-	    .truth = is ? TRUTH_YES : TRUTH_NO });
+	alarms_note(a, &(struct finding){ kind, h, vm, .why = why });
 }
 
 static void
@@ -75,8 +75,7 @@ note_figure(struct alarms *a, enum alarm_kind kind, const struct host *h,
 	const struct alarm *x = alarms_live(a, kind, h->id,
 	    vm != NULL ? vm->id : MODEL_NONE);
 
-	alarms_note(a, &(struct finding){ .kind = kind, .level = NOTE_WARNING,
-	    .host = h, .vm = vm, .since = a->now, .value = value,
+	alarms_note(a, &(struct finding){ kind, h, vm, .value = value,
 	    .limit = l.limit, .truth = compare(x, l, value) });
 }
 
@@ -111,15 +110,14 @@ judge_host(struct alarms *a, const struct model *m, const struct host *h)
 	    h->trouble_since.ns != MONO_NEVER.ns && c->host_down_ms > 0 &&
 	    !host_rests(h);
 
-	alarms_note(a, &(struct finding){ .kind = ALARM_HOST_DOWN,
-	    .level = NOTE_ALARM, .host = h, .since = h->seen ? h->last :
-	    h->trouble_since, .value = -1, .limit = -1,
-	    .why = hoststate_reason(m, h), .is_off = hostoff_is(m, h),
-	    .truth = down ? TRUTH_YES : TRUTH_NO });
-	note(a, ALARM_HOST_REFUSED, NOTE_ALARM, h, NULL,
-	    h->health == HOST_REFUSED);
-	note(a, ALARM_MAINTENANCE, NOTE_WARNING, h, NULL, host_kept_empty(h) &&
-	    model_wall_ms(m) - h->kept_ms >= FORGOTTEN_MS);
+	if (down)
+		alarms_note(a, &(struct finding){ ALARM_HOST_DOWN, h,
+		    .since = h->seen ? h->last : h->trouble_since,
+		    .why = hoststate_reason(m, h), .is_off = hostoff_is(m, h) });
+	if (h->health == HOST_REFUSED)
+		note(a, ALARM_HOST_REFUSED, h, NULL, NULL);
+	if (host_kept_empty(h) && model_wall_ms(m) - h->kept_ms >= FORGOTTEN_MS)
+		note(a, ALARM_MAINTENANCE, h, NULL, NULL);
 	note_figure(a, ALARM_HOST_MEMORY, h, NULL,
 	    choose_limit(own->memory_alarm, c->host_memory,
 	    c->host_memory_clear), memory_pm(m, h));
@@ -177,10 +175,8 @@ judge_copies(struct alarms *a, const struct model *m, const struct host *h,
 	char where[400];
 
 	model_places(where, sizeof where, m, vm);
-	alarms_note(a, &(struct finding){ .kind = vm->conflict ==
-	    CONFLICT_UUID ? ALARM_VM_TWICE : ALARM_VM_MAYBE,
-	    .level = NOTE_ALARM, .host = h, .vm = vm, .why = where,
-	    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
+	note(a, vm->conflict == CONFLICT_UUID ? ALARM_VM_TWICE : ALARM_VM_MAYBE,
+	    h, vm, where);
 }
 
 /* Of most VMs there is nothing to say, and there may be many: only what is true
@@ -197,15 +193,14 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	if (vm->conflict == CONFLICT_UUID || vm->conflict == CONFLICT_MAYBE)
 		judge_copies(a, m, h, vm);
 	else if (vm->conflict == CONFLICT_NAME)
-		note(a, ALARM_VM_NAME, NOTE_WARNING, h, vm, true);
+		note(a, ALARM_VM_NAME, h, vm, NULL);
 	if (vm_has_crashed(vm) && !is_ignored(vm) && crash_of(&crash, m, vm))
-		note(a, ALARM_VM_CRASHED, NOTE_ALARM, model_host(m, crash.host), vm,
-		    true);
+		note(a, ALARM_VM_CRASHED, model_host(m, crash.host), vm, NULL);
 	if (vm->state == VM_GONE && is_watched(vm) && !vm->end.shut_down)
-		alarms_note(a, &(struct finding){ .kind = ALARM_VM_MISSING,
-		    .level = NOTE_ALARM, .host = h, .vm = vm,
-		    .since = vm->gone_since, .value = -1, .limit = -1,
-		    .truth = TRUTH_YES });
+		alarms_note(a, &(struct finding){ ALARM_VM_MISSING, h, vm,
+		    .since = vm->gone_since });
+	if (pausestate_is_overdue(m, vm))
+		note(a, ALARM_VM_PAUSED, h, vm, NULL);
 	judge_vm_cpu(a, h, vm);
 }
 
@@ -225,8 +220,7 @@ judge_autostart(struct alarms *a, const struct model *m, uint32_t cluster,
 	    .level = NOTE_WARNING, .vm = vm,
 	    .host = model_host(m, vm->host != MODEL_NONE ? vm->host : vm->def_host),
 	    .item = autostart_fault_infos[f].name,
-	    .why = autostart_fault_infos[f].text, .since = a->now, .value = -1,
-	    .limit = -1, .truth = TRUTH_YES });
+	    .why = autostart_fault_infos[f].text });
 }
 
 /* It stands for all autostart entries of that VM; NULL: it has none. */
@@ -265,10 +259,7 @@ judge_boot(struct alarms *a, const struct model *m, const struct host *h,
 			judge_autostart(a, m, h->cluster, f->key);
 		if (vm != NULL && vm->ncopies > 0 && vm_copy_on(vm, h->id) == NULL &&
 		    model_outdated_twin(m, vm) == MODEL_NONE)
-			alarms_note(a, &(struct finding){ .kind = ALARM_VM_AUTOSTART,
-			    .level = NOTE_ALARM, .host = model_host(m, vm->host),
-			    .vm = vm, .why = h->name, .since = a->now, .value = -1,
-			    .limit = -1, .truth = TRUTH_YES });
+			note(a, ALARM_VM_AUTOSTART, model_host(m, vm->host), vm, h->name);
 	}
 }
 
@@ -280,7 +271,7 @@ struct health_judge {
 
 /* Whether the fault is that of a pool in which guests' writes are about to fail. */
 static bool
-is_pool_at_its_end(const struct health_judge *j, const char *item)
+is_pool_at_its_end(const struct health_judge *j, const struct health_item *item)
 {
 	const struct pool *p = space_pool_of_fault(j->m, j->host->id, item);
 
@@ -294,10 +285,9 @@ judge_fault(void *arg, const struct health_fault *f)
 {
 	const struct health_judge *j = arg;
 
-	alarms_note(j->alarms, &(struct finding){ .kind = f->level == NOTE_ALARM ?
-	    ALARM_HEALTH : ALARM_DEGRADED, .level = f->level, .host = j->host,
-	    .item = f->item, .why = f->text, .since = j->alarms->now, .value = -1,
-	    .limit = -1, .is_urgent = is_pool_at_its_end(j, f->item),
+	alarms_note(j->alarms, &(struct finding){ f->level == NOTE_ALARM ?
+	    ALARM_HEALTH : ALARM_DEGRADED, j->host, .item = f->item, .why = f->text,
+	    .health = &f->about, .is_urgent = is_pool_at_its_end(j, &f->about),
 	    .truth = j->host->health == HOST_LIVE ? TRUTH_YES : TRUTH_UNKNOWN });
 }
 
@@ -311,15 +301,6 @@ keep_unknown_rows(struct alarms *a, const struct model *m, const struct host *h,
 		    strcmp(r.word, "unknown") == 0; k++)
 			alarms_note(a, &(struct finding){ .kind = k, .host = h,
 			    .item = r.fact->key, .truth = TRUTH_UNKNOWN });
-}
-
-static void
-note_text(struct alarms *a, enum alarm_kind kind, enum note_level level,
-    const struct host *h, const char *why)
-{
-	alarms_note(a, &(struct finding){ .kind = kind, .level = level,
-	    .host = h, .why = why, .since = a->now, .value = -1, .limit = -1,
-	    .truth = TRUTH_YES });
 }
 
 /* On the cluster's first host. A hold hides nothing else that is wrong. */
@@ -337,20 +318,20 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 		    "state does not reach %s",
 		    pacemaker_guard_elsewhere(m, h->cluster)->name,
 		    a->conf->hosts[conf_self(a->conf)].name);
-		note_text(a, ALARM_HA_UNARMED, NOTE_WARNING, h, why);
+		note(a, ALARM_HA_UNARMED, h, NULL, why);
 	} else if (unarmed != NULL) {
 		/* Pacemaker would have started one: VMs may be waiting. */
 		bool stuck = c->ha == HA_ON_HOSTS &&
 		    notice_find(m, NOTICE_GUARD, h->cluster, "") == NULL;
 
-		snprintf(why, sizeof why, "HA not armed: %s%s", unarmed,
-		    stuck ? "; see xendeck ha status" : "");
-		note_text(a, ALARM_HA_UNARMED, stuck ? NOTE_ALARM : NOTE_WARNING, h, why);
+		snprintf(why, sizeof why, "HA not armed: %s", unarmed);
+		alarms_note(a, &(struct finding){ ALARM_HA_UNARMED, h, .why = why,
+		    .level = stuck ? NOTE_ALARM : NOTE_WARNING });
 	}
 	if (hold != NULL) {
 		snprintf(why, sizeof why, "HA of %s is on hold, by %s", c->name,
 		    hold->text);
-		note_text(a, ALARM_HA_HOLD, NOTE_WARNING, h, why);
+		note(a, ALARM_HA_HOLD, h, NULL, why);
 	}
 }
 
@@ -363,10 +344,8 @@ judge_stores(struct alarms *a, const struct model *m, const struct host *h)
 	for (size_t i = 0; i < all.n; i++)
 		if (storestate_warning(why, m, h->cluster, all.v[i]) != NULL ||
 		    hourly_warning(why, m, h->cluster, all.v[i]) != NULL)
-			alarms_note(a, &(struct finding){ .kind = ALARM_STORE,
-			    .level = NOTE_WARNING, .host = h, .why = why,
-			    .item = all.v[i], .since = a->now, .value = -1,
-			    .limit = -1, .truth = TRUTH_YES });
+			alarms_note(a, &(struct finding){ ALARM_STORE, h, .why = why,
+			    .item = all.v[i] });
 }
 
 static void
@@ -381,9 +360,8 @@ judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
 		    (kind == NOTICE_LOST_JOBS && alarms_have_settled(a, n)))
 			continue;
 		utf8_clean(why, sizeof why, n->text, strcspn(n->text, "\n"));
-		alarms_note(a, &(struct finding){ .kind = ALARM_UNFINISHED,
-		    .level = NOTE_ALARM, .host = h, .why = why, .item = n->name,
-		    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
+		alarms_note(a, &(struct finding){ ALARM_UNFINISHED, h, .why = why,
+		    .item = n->name });
 	}
 }
 
@@ -404,10 +382,8 @@ judge_left_down(struct alarms *a, const struct model *m, const struct host *firs
 		    n.cluster, n.name)) && w.host != MODEL_NONE)
 			h = model_host(m, w.host);
 		if (vm == NULL || vm->state != VM_RUNNING || model_vm_stale(m, vm))
-			alarms_note(a, &(struct finding){ .kind = ALARM_HA_TROUBLE,
-			    .level = NOTE_ALARM, .host = h, .why = n.text,
-			    .item = n.name, .since = a->now, .value = -1,
-			    .limit = -1, .truth = TRUTH_YES });
+			alarms_note(a, &(struct finding){ ALARM_HA_TROUBLE, h,
+			    .why = n.text, .item = n.name });
 	}
 }
 
@@ -424,7 +400,8 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 		judge_stores(a, m, h);
 	}
 	if (n != NULL)
-		note_text(a, ALARM_HA_TROUBLE, NOTE_ALARM, h, n->text);
+		alarms_note(a, &(struct finding){ ALARM_HA_TROUBLE, h, .why = n->text,
+		    .blocker = blocker_of(m, h) });
 }
 
 /* --- Those that are missing ----------------------------------------------------- */
@@ -465,9 +442,7 @@ judge_lost(struct alarms *a, const struct model *m, const struct vm *vm)
 	if (host_rests(h) || is_ignored(vm) || (vm->ncopies > 0 && c != NULL &&
 	    devreach_of(m, vm, c->host, NULL) == DEVREACH_REPLICA))
 		return;
-	alarms_note(a, &(struct finding){ .kind = ALARM_VM_LOST,
-	    .level = NOTE_ALARM, .host = h, .vm = vm, .why = lost_ways(ways, m, vm),
-	    .since = a->now, .value = -1, .limit = -1, .truth = TRUTH_YES });
+	note(a, ALARM_VM_LOST, h, vm, lost_ways(ways, m, vm));
 }
 
 void
@@ -503,57 +478,17 @@ int64_t
 alarms_hold_ms(const struct alarms *a, enum alarm_kind kind)
 {
 	const struct conf_alarms *c = &a->conf->alarms;
-	int64_t hold = 0;
+	int64_t hold = c->min_duration_ms > 0 ? alarm_infos[kind].hold_s * 1000 : 0;
 
-	switch (kind) {
-	case ALARM_VM_TWICE:
-	case ALARM_INCIDENT:
-	case ALARM_VM_CRASHED:
-	case ALARM_VM_MISSING:
-	case ALARM_HOST_REFUSED:
-	case ALARM_SURGE:
-	case ALARM_SERVICE: /* its retries were the delay */
-	case ALARM_NKINDS:
+	if (alarm_infos[kind].hold_s == ALARM_AT_ONCE)
 		return 0;
-	case ALARM_HOST_DOWN:
+	if (kind == ALARM_HOST_DOWN)
 		return c->host_down_ms;
-	case ALARM_HOST_MEMORY:
+	if (kind == ALARM_HOST_MEMORY)
 		hold = c->host_memory_for_ms;
-		break;
-	case ALARM_HOST_CPU:
+	else if (kind == ALARM_HOST_CPU)
 		hold = c->host_cpu_for_ms;
-		break;
-	case ALARM_VM_CPU:
+	else if (kind == ALARM_VM_CPU)
 		hold = c->vm_cpu_for_ms;
-		break;
-	case ALARM_VM_AUTOSTART:
-		/* Entries are polled only every 10 s. */
-		hold = c->min_duration_ms > 0 ? 15000 : 0;
-		break;
-	case ALARM_VM_LOST:
-		/* A rename or a deletion looks like that until its last step. */
-		hold = c->min_duration_ms > 0 ? 60000 : 0;
-		break;
-	case ALARM_VM_DOWN:
-	case ALARM_PROTECTION:
-		/* Routine work opens such gaps for a while. */
-		hold = c->min_duration_ms > 0 ? 180000 : 0;
-		break;
-	case ALARM_MAINTENANCE:
-	case ALARM_MONITORING:
-	case ALARM_HEALTH:
-	case ALARM_DEGRADED:
-	case ALARM_BACKUP:
-	case ALARM_STORE:
-	case ALARM_REPLICA:
-	case ALARM_SNAPSHOT:
-	case ALARM_HA_UNARMED:
-	case ALARM_HA_TROUBLE:
-	case ALARM_HA_HOLD:
-	case ALARM_UNFINISHED:
-	case ALARM_VM_MAYBE:
-	case ALARM_VM_NAME:
-		break;
-	}
 	return hold > c->min_duration_ms ? hold : c->min_duration_ms;
 }

@@ -112,28 +112,18 @@ alarms_take_record(struct alarms *a, struct alarm_record *r)
 	return true;
 }
 
-/* An incident's is a notice, as it holds for more than a day. */
 static void
-put_incident_ack(struct alarms *a, const struct alarm *x, int64_t until_ms)
+put_notice(struct alarms *a, const struct alarm *x, enum notice_kind kind,
+    const char *name, int64_t until_ms)
 {
 	char key[NOTICE_KEY];
 
-	notice_key(key, a->conf, &(struct notice){ NOTICE_INCIDENT_ACK, x->cluster,
-	    .name = x->item });
+	notice_key(key, a->conf, &(struct notice){ kind, x->cluster, .name = name });
 	put(a, key, until_ms);
 }
 
-/* So is a surge's, which pruning must know of. */
-static void
-put_surge_ack(struct alarms *a, const struct alarm *x, int64_t until_ms)
-{
-	char key[NOTICE_KEY];
-
-	notice_key(key, a->conf, &(struct notice){ NOTICE_SURGE_ACK, x->cluster,
-	    .name = x->name });
-	put(a, key, until_ms);
-}
-
+/* An incident's is a notice, as it holds for more than a day. So is a surge's,
+ * which pruning must know of. */
 void
 alarms_keep_ack(struct alarms *a, const struct alarm *x)
 {
@@ -141,17 +131,16 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 
 	name_of(a, x, acked, what);
 	if (x->kind == ALARM_INCIDENT)
-		put_incident_ack(a, x, x->acked_wall_ms + NOTICE_LASTING_MS);
+		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item,
+		    x->acked_wall_ms + NOTICE_LASTING_MS);
 	else if (x->kind == ALARM_SURGE)
-		put_surge_ack(a, x, x->seen_ms + NOTICE_LASTING_MS);
+		put_notice(a, x, NOTICE_SURGE_ACK, x->name,
+		    x->seen_ms + NOTICE_LASTING_MS);
 	else
 		put(a, what, x->acked_wall_ms + kept_ms(x->kind));
 	/* That is only news, so nothing else would end it. */
-	if (alarm_is_about_lost_jobs(x)) {
-		notice_key(what, a->conf, &(struct notice){ NOTICE_LOST_JOBS,
-		    x->cluster, .name = "" });
-		put(a, what, 0);
-	}
+	if (alarm_is_about_lost_jobs(x))
+		put_notice(a, x, NOTICE_LOST_JOBS, "", 0);
 }
 
 void
@@ -165,9 +154,9 @@ alarms_keep_unack(struct alarms *a, const struct alarm *x)
 	if (at < a->nkept)
 		forget(a, at);
 	if (x->kind == ALARM_INCIDENT)
-		put_incident_ack(a, x, 0);
+		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item, 0);
 	else if (x->kind == ALARM_SURGE)
-		put_surge_ack(a, x, 0);
+		put_notice(a, x, NOTICE_SURGE_ACK, x->name, 0);
 	else
 		put(a, what, ALARM_TAKEN_BACK);
 }

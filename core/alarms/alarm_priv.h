@@ -38,29 +38,32 @@ struct alarms {
 };
 
 enum alarm_truth {
-	TRUTH_NO,
 	TRUTH_YES,
+	TRUTH_NO,
 	TRUTH_UNKNOWN, /* nothing new: what is told goes on */
 };
 
-/* What is known of one possible alarm at this moment. */
+/* What is known of one possible alarm at this moment. With zeros, it has just
+ * become true, at the level of its kind. */
 struct finding {
 	enum alarm_kind kind;
-	enum alarm_truth truth;
-	enum note_level level;
 	const struct host *host;
 	const struct vm *vm; /* or NULL */
 	const char *why;     /* or NULL */
 	const struct service *service; /* or NULL; with one, host may be NULL */
 	const char *item;    /* NULL unless a subject has several of the kind */
+	enum alarm_truth truth;
+	enum note_level level;
 	struct mono since;
-	int64_t value, limit;
+	int64_t value, limit; /* of a kind that has a percentage */
+	const struct health_item *health; /* of that item; or NULL */
 	const struct incident *incident; /* of ALARM_INCIDENT */
 	bool unrelated;
 	int64_t patience_ms; /* it is routine work for so long */
 	const struct vmgap *gap; /* or NULL */
 	bool is_urgent;
 	bool is_off;
+	enum blocker blocker;
 	int64_t seen_ms;
 };
 

@@ -15,9 +15,6 @@ judge(struct alarms *a, const struct model *m, const struct service *s)
 		.vm = service_vm(m, s),
 		.service = s,
 		.why = text,
-		.since = a->now,
-		.value = -1,
-		.limit = -1,
 		.truth = TRUTH_UNKNOWN };
 	const char *why;
 
@@ -54,12 +51,6 @@ alarms_judge_services(struct alarms *a, const struct model *m)
 	}
 	if (why != NULL)
 		alarms_note(a,
-		    &(struct finding){ .kind = ALARM_MONITORING,
-			.level = NOTE_WARNING,
-			.host = model_host(m, 0),
-			.why = why,
-			.since = a->now,
-			.value = -1,
-			.limit = -1,
-			.truth = TRUTH_YES });
+		    &(struct finding){
+			ALARM_MONITORING, model_host(m, 0), .why = why });
 }

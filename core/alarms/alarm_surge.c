@@ -37,11 +37,9 @@ note(struct alarms *a, const struct vm *vm, const struct surgestate *s,
 
 	if (host < model_nhosts(m))
 		alarms_note(a,
-		    &(struct finding){ ALARM_SURGE, TRUTH_YES, NOTE_WARNING,
-			model_host(m, host), vm, describe(why, s, m),
-			.item = s->id, .since = a->now, .value = -1,
-			.limit = -1, .is_urgent = true, .unrelated = true,
-			.seen_ms = s->seen_ms });
+		    &(struct finding){ ALARM_SURGE, model_host(m, host), vm,
+			describe(why, s, m), .item = s->id, .is_urgent = true,
+			.unrelated = true, .seen_ms = s->seen_ms });
 }
 
 /* An upgrade that nobody has acknowledged must not hide a later attack. */

@@ -3,12 +3,9 @@
  * backup or a failover that it was promised. */
 #include "core/alarms/urgency.h"
 
-#include <string.h>
-
 #include "core/alarms/alarm_advice.h"
 #include "core/alarms/alarm_priv.h"
 #include "core/alarms/incident_priv.h"
-#include "core/base/str.h"
 #include "core/model/slowboot.h"
 #include "core/model/wanted.h"
 
@@ -68,15 +65,6 @@ guard_fails_over(const struct model *m, uint32_t cluster)
 	    notice_find(m, NOTICE_HOLD, cluster, "") == NULL;
 }
 
-/* Whether guard's reason not to fence a host is one that passes by itself. The
- * words are those of say_waiting() in core/guard/host_failure.c. */
-static bool
-is_wait(const char *reason)
-{
-	return strstr(reason, "waiting for ") != NULL ||
-	    slowboot_is_reason(reason);
-}
-
 static bool
 has_guard_given_up(const struct host *h, const struct model *m)
 {
@@ -89,7 +77,7 @@ has_guard_given_up(const struct host *h, const struct model *m)
 			NULL)
 			return true;
 	return h->trouble != LINK_UNEXPLAINED ||
-	    (trouble != NULL && !is_wait(trouble->text));
+	    (trouble != NULL && !blocker_passes(blocker_of(m, h)));
 }
 
 /* Whether a VM should run on that host, which nobody sees. */
@@ -152,8 +140,7 @@ of_outage(const struct alarms *a, const struct alarm *x, const struct model *m)
 		return URGENCY_ACT_NOW;
 	if (x->kind == ALARM_HOST_REFUSED)
 		return of_refusal(model_host(m, x->host), m);
-	/* These have stopped no VM. */
-	if (x->kind == ALARM_HA_TROUBLE || x->kind == ALARM_UNFINISHED)
+	if (alarm_infos[x->kind].urgency == URGENT_NEVER)
 		return URGENCY_NO_HURRY;
 	return x->level == NOTE_ALARM ? URGENCY_ACT_NOW : URGENCY_NO_HURRY;
 }
@@ -163,13 +150,14 @@ of_outage(const struct alarms *a, const struct alarm *x, const struct model *m)
 static bool
 ends_failover(const struct alarm *x, const struct model *m)
 {
-	if (x->kind == ALARM_HA_HOLD || x->kind == ALARM_HOST_DOWN ||
-	    (x->kind == ALARM_INCIDENT && !alarm_is_past(x)))
-		return notice_since_ms(m, x->since_wall_ms) >= REPAIR_MS;
-	if (x->kind == ALARM_HA_UNARMED)
+	enum alarm_urgency urgency = alarm_infos[x->kind].urgency;
+
+	if (urgency == URGENT_AFTER_REPAIR)
+		return !alarm_is_past(x) &&
+		    notice_since_ms(m, x->since_wall_ms) >= REPAIR_MS;
+	if (urgency == URGENT_FOR_FAILOVER)
 		return alarm_lost_host(x, m) == NULL;
-	return x->kind == ALARM_MAINTENANCE ||
-	    (x->kind == ALARM_DEGRADED && str_begins(x->item, "drbd "));
+	return x->kind == ALARM_DEGRADED && x->health.kind == HEALTH_DRBD;
 }
 
 enum vmgap_loss

@@ -43,15 +43,6 @@ keep_own(const struct alarm **v, size_t n, size_t *folded)
 	return kept;
 }
 
-/* One poll cannot tell a busy moment from an overload, and a surge may be an
- * upgrade. */
-static bool
-is_only_hint(const struct alarm *x)
-{
-	return x->kind == ALARM_HOST_CPU || x->kind == ALARM_VM_CPU ||
-	    x->kind == ALARM_SURGE;
-}
-
 void
 status_judge_alarms(struct status *s)
 {
@@ -70,7 +61,9 @@ status_judge_alarms(struct status *s)
 		const struct remedy r = alarm_remedy(s->alarms, v[i], s->m);
 
 		alarm_sentence(v[i], text, sizeof text);
-		status_add(s, is_only_hint(v[i]) ? GRADE_HINT : GRADE_PROBLEM,
+		status_add(s,
+		    alarm_infos[v[i]->kind].is_hint ? GRADE_HINT :
+						      GRADE_PROBLEM,
 		    alarm_kind_name(v[i]->kind),
 		    v[i]->name != NULL ? v[i]->name : "",
 		    r.id != REMEDY_NONE ? r : STATUS_REMEDY(SHOW_ALARMS), "%s",

@@ -160,7 +160,7 @@ is_private(const struct model *m, uint32_t host, const struct obs_disk *d)
 	if (id.real[0] == '/' && strncmp(id.real, "/dev/", 5) != 0)
 		return id.nfs == NULL && id.cluster_fs == NULL;
 	return pooldriver_of(id.name)->exclusive ||
-	    thinhealth_count(m, host, id.name, "*") > 0;
+	    thinhealth_count(m, host, id.name).all > 0;
 }
 
 static bool

@@ -144,7 +144,7 @@ is_local(const struct model *m, const struct vm *vm, const struct diskid *id)
 
 	return (record != NULL && copyrecord_has(&record->r.disks, id->name)) ||
 	    pooldriver_of(id->name)->exclusive ||
-	    thinhealth_count(m, id->host->id, id->name, "*") > 0 ||
+	    thinhealth_count(m, id->host->id, id->name).all > 0 ||
 	    declares_thin_pool(model_conf(m), id) || was_thin(m, id);
 }
 
@@ -675,13 +675,11 @@ is_pool_full(const struct model *m, const struct vm *vm, uint32_t host,
     const char *path)
 {
 	struct diskid id;
-	size_t full;
+	struct thincount thin;
 
 	diskid_of(&id, m, host, &(struct obs_disk){ .target = path });
-	full = thinhealth_count(m, host, id.name, THINHEALTH_FULL);
-	return full > 0 &&
-	    (doubts_count(m, vm) ||
-		full == thinhealth_count(m, host, id.name, "*"));
+	thin = thinhealth_count(m, host, id.name);
+	return thin.full > 0 && (doubts_count(m, vm) || thin.full == thin.all);
 }
 
 /* "full" or "suspended"; or NULL. */

@@ -274,7 +274,7 @@ mirror_lacks_space(const struct model *m, const struct vm *vm, uint32_t host)
 
 	for (size_t at = 0; mirror_next_disk(path, d, &at);)
 		if (mirror_side(&s, m, host, path) && s.below != NULL &&
-		    thinhealth_count(m, host, s.below, THINHEALTH_FULL) > 0)
+		    thinhealth_count(m, host, s.below).full > 0)
 			return true;
 	return false;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/str.h"
 #include "core/model/notice.h"
 #include "core/xen/hostsetup.h"
 #include "core/xen/lastknown.h"
@@ -305,17 +306,15 @@ check_rows(const struct model *m, uint32_t host, struct err *err)
 		    "Pacemaker has no quorum on %s; if the other hosts run, "
 		    "allow UDP ports 5405 and 5406 between them",
 		    name);
-	if (strcmp(state, "ok standby") == 0)
-		return err_set(err, ERR_FAILED,
-		    "%s is in Pacemaker's standby; to end that, run there: "
-		    "crm_standby --delete",
+	if (strcmp(state, PACEMAKER_STANDBY) == 0)
+		return err_set(err, ERR_FAILED, "%s is in Pacemaker's standby",
 		    name);
-	if (strcmp(state, "ok maintenance") == 0)
+	if (fact(m, host, "crm-status", "maintenance-mode") != NULL)
 		return err_set(err, ERR_FAILED,
-		    "%s is in Pacemaker's maintenance mode; to end that, run "
-		    "there: crm_attribute --node %s --name maintenance "
-		    "--delete",
-		    name, name);
+		    "Pacemaker is in maintenance-mode");
+	if (strcmp(state, PACEMAKER_MAINTENANCE) == 0)
+		return err_set(err, ERR_FAILED,
+		    "%s is in Pacemaker's maintenance mode", name);
 	if (strcmp(state, PACEMAKER_ONLINE) != 0)
 		return err_set(err, ERR_FAILED, "Pacemaker's state of %s is%s",
 		    name, state + strcspn(state, " "));
@@ -332,9 +331,28 @@ check_rows(const struct model *m, uint32_t host, struct err *err)
 		    f)) != NULL)
 		if (strstr(f->key, "cli-ban-" PACEMAKER_GUARD) != NULL)
 			return err_set(err, ERR_FAILED,
-			    "guard is banned from a host; run crm_resource "
-			    "--clear -r " PACEMAKER_GUARD);
+			    "guard is banned from a host");
 	return 0;
+}
+
+const char *
+pacemaker_undo(const struct model *m, uint32_t host)
+{
+	const char *state = node_state(m, host, host);
+
+	if (model_setup(m, host)->text != NULL && !pacemaker_runs(m, host))
+		return "systemctl enable --now corosync pacemaker";
+	if (fact(m, host, "crm-status", "maintenance-mode") != NULL)
+		return "crm_attribute --name maintenance-mode --delete";
+	if (str_same(state, PACEMAKER_STANDBY))
+		return "crm_standby --delete";
+	if (str_same(state, PACEMAKER_MAINTENANCE))
+		return "crm_attribute --node $(crm_node -n) --name maintenance "
+		       "--delete";
+	if (fact(m, host, "crm-unmanaged", PACEMAKER_GUARD) != NULL)
+		return "crm_resource -r " PACEMAKER_GUARD
+		       " --meta -d is-managed";
+	return NULL;
 }
 
 int

@@ -51,6 +51,11 @@ pacemaker_check_guard(const struct model *m, uint32_t host, struct err *err);
 int
 pacemaker_check_armed(const struct model *m, uint32_t host, struct err *err);
 
+/* The shell command that undoes a change which keeps that host from running
+ * guard; NULL if none is known. `ha enable` undoes all, but needs every host.
+ */
+const char *pacemaker_undo(const struct model *m, uint32_t host);
+
 /* Whether a host is silent that may have run guard, which has not spoken since.
  * A copy of guard's last promise then means nothing. */
 bool pacemaker_may_have_lost_guard(const struct model *m);
@@ -65,7 +70,9 @@ enum pacemaker_view {
 enum pacemaker_view pacemaker_view_of(const struct model *m, uint32_t host);
 
 /* The values of a node's row, which crmxml.c writes. */
-#define PACEMAKER_ONLINE  "ok online"
-#define PACEMAKER_UNCLEAN "critical lost and not yet fenced"
+#define PACEMAKER_ONLINE      "ok online"
+#define PACEMAKER_STANDBY     "ok standby"
+#define PACEMAKER_MAINTENANCE "ok maintenance"
+#define PACEMAKER_UNCLEAN     "critical lost and not yet fenced"
 
 #endif

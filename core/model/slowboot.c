@@ -2,8 +2,6 @@
  * cut would lose the writes of VMs that have shut down cleanly. */
 #include "core/model/slowboot.h"
 
-#include <string.h>
-
 #include "core/base/window.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
@@ -43,13 +41,6 @@ slowboot_left_ms(const struct model *m, const struct host *h)
 	int64_t ms = n != NULL ? notice_at_ms(n) - model_wall_ms(m) : 0;
 
 	return ms > 0 ? ms : 0;
-}
-
-/* The words are those of say_booting() in core/guard/host_failure.c. */
-bool
-slowboot_is_reason(const char *trouble)
-{
-	return trouble != NULL && strstr(trouble, "(boot_grace)") != NULL;
 }
 
 /* The host's last report may be from before or after its guests' shutdown. */

@@ -13,9 +13,6 @@ bool slowboot_is_awaited(const struct model *m, const struct host *h);
 /* The rest of that wait; 0 without one. */
 int64_t slowboot_left_ms(const struct model *m, const struct host *h);
 
-/* Whether that wait is guard's reason in this text of NOTICE_TROUBLE. */
-bool slowboot_is_reason(const char *trouble);
-
 /* Whether the VM ran on that host, and should run again. */
 bool slowboot_had_vm(const struct model *m, const struct host *h,
     const struct vm *vm);

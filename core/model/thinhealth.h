@@ -6,12 +6,23 @@
 /* The health rows of the thin pools in a volume's group. Its path does not tell
  * which of them it is in. */
 
-#define THINHEALTH_FULL "*data?100?%* *out_of_data_space *,?ro *Fail"
+struct thinhealth {
+	int data_percent, metadata_percent;
+	bool is_full;      /* it takes no writes that need a new block */
+	bool needs_repair; /* its metadata is read-only */
+	bool has_failed;
+};
 
-/* Whether the item, such as "thin vg-pool", is one of them. */
-bool thinhealth_is_of(const char *item, const char *path);
-/* How many of them on that host match one of the patterns. */
-size_t thinhealth_count(const struct model *m, uint32_t host, const char *path,
-    const char *patterns);
+struct thincount {
+	size_t all, full, failed;
+};
+
+/* Reads the text of a pool's row. */
+struct thinhealth thinhealth_parse(const char *text);
+/* Whether that pool, such as "vg-pool", is one of them. */
+bool thinhealth_is_of(const char *name, const char *path);
+/* Counts them on that host. */
+struct thincount
+thinhealth_count(const struct model *m, uint32_t host, const char *path);
 
 #endif

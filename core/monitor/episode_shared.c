@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
-#include "core/model/slowboot.h"
 #include "core/monitor/episode.h"
 
 /* Whether one run of that action stands for both alarms. A script or a restart
@@ -60,7 +59,7 @@ bool
 episode_repeats_boot_wait(const struct escalation *e, const struct alarm *x)
 {
 	if (x->kind != ALARM_HA_TROUBLE || x->item != NULL ||
-	    (!slowboot_is_reason(x->why) &&
+	    (x->blocker != BLOCKER_BOOT &&
 		!episode_host_is_awaited(alarm_lost_host(x, e->model),
 		    e->model)))
 		return false;

@@ -13,20 +13,11 @@
 
 enum { RENEW_MS = 60000, UPDATE_MS = 30000 };
 
-/* A pattern such as "vm-*" must not restart a VM for these. */
-static bool
-only_informs(enum alarm_kind kind)
-{
-	return kind == ALARM_INCIDENT || kind == ALARM_VM_DOWN ||
-	    kind == ALARM_PROTECTION || kind == ALARM_MAINTENANCE ||
-	    kind == ALARM_SURGE;
-}
-
 static bool
 applies(const struct conf *conf, const struct conf_reaction *r,
     const struct episode *p)
 {
-	if (r->type <= REACT_BALANCE && only_informs(p->kind))
+	if (r->type <= REACT_BALANCE && alarm_infos[p->kind].only_informs)
 		return false;
 	return (p->severe || r->warnings) &&
 	    conf_about(conf, r->cluster, p->cluster) &&
@@ -416,7 +407,7 @@ has_recovered(const struct model *m, const struct episode *p)
 	if (p->kind == ALARM_SERVICE)
 		return p->service != NULL && p->service->state == SERVICE_OK;
 	if (p->kind == ALARM_VM_DOWN || p->kind == ALARM_VM_MISSING ||
-	    p->kind == ALARM_VM_CRASHED)
+	    p->kind == ALARM_VM_CRASHED || p->kind == ALARM_VM_PAUSED)
 		return vm != NULL && vm_runs(vm);
 	if (p->loss == VMGAP_FAILOVER && p->is_gap)
 		return vm != NULL && vm_runs(vm) && !lacks_failover(m, vm);

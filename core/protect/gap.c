@@ -168,7 +168,7 @@ gap_text(char out[NOTICE_TEXT], const struct gap *g, const struct model *m)
 {
 	char command[REMEDY_TEXT];
 	const struct phrase p = { m, g->vm, g->host, g->remedy.item, g->why,
-		remedy_command(command, &g->remedy, m) };
+		.command = remedy_command(command, &g->remedy, m) };
 
 	return phrase_text(out, NOTICE_TEXT, gap_infos[g->kind].sentence, &p);
 }

@@ -39,16 +39,27 @@ health_next(struct health_row *row, const struct model *m, uint32_t host,
 	while (f != NULL && is_foreign_share(m, host, f));
 	if (f == NULL)
 		return false;
-	*row = (struct health_row){ f, NOTE_WARNING, "warning", f->value };
+	*row =
+	    (struct health_row){ f, NOTE_WARNING, "warning", .text = f->value };
 	for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
 		const char *word = states[i].word;
 		size_t n = strlen(word);
 
 		if (strncmp(f->value, word, n) == 0 && f->value[n] == ' ')
 			*row = (struct health_row){ f, states[i].level, word,
-				f->value + n + 1 };
+				.text = f->value + n + 1 };
 	}
+	row->about = healthitem_parse(m, host, f->key, row->text);
 	return true;
+}
+
+void
+health_warn(const struct model *m, uint32_t host, const char *item,
+    const char *text, health_found *found, void *arg)
+{
+	found(arg,
+	    &(struct health_fault){ NOTE_WARNING, item, text,
+		healthitem_parse(m, host, item, "") });
 }
 
 /* Rows may share a key, as two iSCSI sessions to one target do. They are sorted
@@ -74,9 +85,11 @@ find_faults(const struct model *m, uint32_t host, const char *kind,
 		    n > 1 ? number : "");
 		buf_clear(&detail);
 		buf_printf(&detail, "%s%s: ", prefix, r.fact->key);
-		mirrorfault_explain(&detail, m, host, r.fact->key, r.text);
+		mirrorfault_explain(&detail, m, host, &r.about, r.text);
 		snprintf(text, sizeof text, "%s", detail.p);
-		found(arg, &(struct health_fault){ r.level, item, text });
+		found(arg,
+		    &(struct health_fault){ r.level, item, text,
+			healthitem_parse(m, host, item, r.text) });
 	}
 	buf_free(&detail);
 }
@@ -96,8 +109,7 @@ find_overdue(const struct model *m, uint32_t host, health_found *found,
 		    "%.60s: no answer for over %d minutes, so its health rows "
 		    "are old",
 		    f->key, LASTKNOWN_MINUTES);
-		found(arg,
-		    &(struct health_fault){ NOTE_WARNING, f->key, text });
+		health_warn(m, host, f->key, text, found, arg);
 	}
 }
 
@@ -113,7 +125,7 @@ static void
 advise(void *arg, const struct health_fault *f)
 {
 	const struct adviser *a = arg;
-	const struct pool *p = space_pool_of_fault(a->m, a->host, f->item);
+	const struct pool *p = space_pool_of_fault(a->m, a->host, &f->about);
 	char advice[SPACE_ADVICE], text[2 * SPACE_ADVICE];
 	struct health_fault advised = *f;
 
@@ -145,8 +157,6 @@ void
 health_faults(const struct model *m, uint32_t host, health_found *found,
     void *arg)
 {
-	static const struct health_fault stopped = { NOTE_WARNING, "Pacemaker",
-		"Pacemaker is not running" };
 	uint32_t cluster = model_host(m, host)->cluster;
 	bool runs = pacemaker_runs(m, host);
 	struct adviser adviser = { m, host, found, arg };
@@ -160,7 +170,8 @@ health_faults(const struct model *m, uint32_t host, health_found *found,
 		    arg);
 	if (!runs && pacemaker_is_declared(m, cluster) &&
 	    model_defs(m, host) != NULL)
-		found(arg, &stopped);
+		health_warn(m, host, "Pacemaker", "Pacemaker is not running",
+		    found, arg);
 }
 
 bool

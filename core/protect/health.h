@@ -3,6 +3,7 @@
 
 #include "core/base/err.h"
 #include "core/model/model.h"
+#include "core/protect/healthitem.h"
 #include "core/xen/hostsetup.h"
 
 /* Storage, network and Pacemaker state, as rows of a host's set-up. */
@@ -16,6 +17,7 @@ struct health_row {
 	enum note_level level;
 	const char *word; /* "ok", "unknown", "warning" or "critical" */
 	const char *text;
+	struct health_item about; /* but not of Pacemaker's rows */
 };
 
 /* Steps through the rows of that kind; begin with a zeroed row. Of the shares,
@@ -28,10 +30,14 @@ struct health_fault {
 	enum note_level level;
 	const char *item; /* "drbd r0", "Pacemaker node beta" */
 	const char *text; /* with the item */
+	struct health_item about;
 };
 
 typedef void health_found(void *arg, const struct health_fault *f);
 
+/* Passes on one that no row of the host reports. */
+void health_warn(const struct model *m, uint32_t host, const char *item,
+    const char *text, health_found *found, void *arg);
 /* Passes on each fault of the host. Pacemaker's rows count on one host of the
  * cluster. */
 void health_faults(const struct model *m, uint32_t host, health_found *found,

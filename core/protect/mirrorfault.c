@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 
-#include "core/base/str.h"
 #include "core/model/alone.h"
 #include "core/model/notice.h"
 #include "core/model/thinhealth.h"
@@ -140,27 +139,28 @@ explain_side(struct buf *out, const struct subject *s, const char *text,
 }
 
 static bool
-holds_mirror(const struct model *m, uint32_t host, const char *item)
+holds_mirror(const struct model *m, uint32_t host,
+    const struct health_item *item)
 {
 	for (struct mirror_side s = { 0 }; mirror_next_side(&s, m, host);)
-		if (s.below != NULL && thinhealth_is_of(item, s.below))
+		if (s.below != NULL && thinhealth_is_of(item->name, s.below))
 			return true;
 	return false;
 }
 
 static struct remedy
-explain(struct buf *out, const struct model *m, uint32_t host, const char *item,
-    const char *text)
+explain(struct buf *out, const struct model *m, uint32_t host,
+    const struct health_item *item, const char *text)
 {
-	const char *name = str_after(item, "drbd ");
 	struct subject s;
-	bool ours = name != NULL && find_subject(&s, m, host, name);
+	bool ours =
+	    item->kind == HEALTH_DRBD && find_subject(&s, m, host, item->name);
 
 	if (ours && s.own.awaits_fence && !s.own.other_handler)
 		return explain_frozen(out, &s, m);
 	if (ours && s.vm != NULL)
 		return explain_side(out, &s, text, m);
-	if (name == NULL && holds_mirror(m, host, item))
+	if (item->kind == HEALTH_THIN && holds_mirror(m, host, item))
 		buf_printf(out,
 		    "%s. A full pool stalls its mirrored VMs, and then loses "
 		    "its copy of them; extend it with lvextend",
@@ -172,7 +172,7 @@ explain(struct buf *out, const struct model *m, uint32_t host, const char *item,
 
 void
 mirrorfault_explain(struct buf *out, const struct model *m, uint32_t host,
-    const char *item, const char *text)
+    const struct health_item *item, const char *text)
 {
 	const struct remedy r = explain(out, m, host, item, text);
 	char way[REMEDY_TEXT];
@@ -183,7 +183,8 @@ mirrorfault_explain(struct buf *out, const struct model *m, uint32_t host,
 }
 
 struct remedy
-mirrorfault_remedy(const struct model *m, uint32_t host, const char *item)
+mirrorfault_remedy(const struct model *m, uint32_t host,
+    const struct health_item *item)
 {
 	struct buf unused = BUF_INIT(BUF_UNLIMITED);
 	const struct remedy r = explain(&unused, m, host, item, "");

@@ -48,6 +48,19 @@ put_label(struct buf *out, const char *volume)
 	    end != NULL ? (size_t)(end - label) : strlen(label));
 }
 
+/* The device mapper calls vg-1/pool "vg--1-pool". */
+static void
+put_volume(struct buf *out, const char *mapped)
+{
+	for (; *mapped != '\0'; mapped++)
+		if (mapped[0] != '-')
+			buf_add(out, mapped, 1);
+		else if (mapped[1] == '-')
+			buf_add(out, mapped++, 1);
+		else
+			buf_puts(out, "/");
+}
+
 static void
 put_value(struct buf *out, char letter, const struct phrase *p)
 {
@@ -60,6 +73,9 @@ put_value(struct buf *out, char letter, const struct phrase *p)
 	case 'C': buf_puts(out, cluster_of(p)); break;
 	case 'I': buf_puts(out, p->item); break;
 	case 'L': put_label(out, p->item); break;
+	case 'T': put_volume(out, p->item); break;
+	case 'N': buf_puts(out, p->name); break;
+	case 'P': buf_puts(out, p->place); break;
 	case 'W': buf_puts(out, p->why); break;
 	case 'R': buf_puts(out, p->command); break;
 	default: buf_add(out, &letter, 1); break;

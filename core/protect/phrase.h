@@ -12,9 +12,11 @@ struct phrase {
 	const struct vm *vm;
 	/* %A is "off" or "unreachable". */
 	const struct host *host; /* %H; %C is its cluster, or else the VM's */
-	const char *item;        /* %I; %L is the label of that snapshot */
-	const char *why;         /* %W */
-	const char *command;     /* %R */
+	/* %L is the label of that snapshot, and %T that thin pool as VG/LV. */
+	const char *item;         /* %I */
+	const char *why;          /* %W */
+	const char *command;      /* %R */
+	const char *name, *place; /* %N and %P: an alarm's subject and host */
 };
 
 /* Appends the first len bytes of the pattern. */

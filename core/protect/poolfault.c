@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -16,9 +15,6 @@
 #include "core/model/thinhealth.h"
 #include "core/model/wanted.h"
 
-#define THIN_FAILED   "*Fail *Error"
-#define ZFS_FAILED    "*SUSPENDED* *FAULTED* *UNAVAIL*"
-#define REPLICAS_ITEM "pool of replicas"
 #define POOLLESS                                                               \
 	"no-pool\t" /* and a copy's first disk: a line of NOTICE_DISKS */
 
@@ -85,8 +81,8 @@ is_missing(const struct model *m, const struct vm *vm, const struct diskid *id)
 static bool
 has_failed(const struct model *m, const struct diskid *id)
 {
-	size_t failed =
-	    thinhealth_count(m, id->host->id, id->name, THIN_FAILED);
+	const struct thincount thin =
+	    thinhealth_count(m, id->host->id, id->name);
 	const struct hostsetup *setup = model_setup(m, id->host->id);
 	char item[DISK_PATH_MAX];
 	const char *row;
@@ -94,11 +90,10 @@ has_failed(const struct model *m, const struct diskid *id)
 	if (zfs_item(item, id->name))
 		return (row = hostsetup_get(setup, HEALTH_OF_HOST, item)) !=
 		    NULL &&
-		    globs_match(ZFS_FAILED, row);
+		    healthitem_parse(m, id->host->id, item, row).has_failed;
 	if (hostsetup_get(setup, "dead", id->real) != NULL)
 		return true;
-	return failed > 0 &&
-	    failed == thinhealth_count(m, id->host->id, id->name, "*");
+	return thin.failed > 0 && thin.failed == thin.all;
 }
 
 static bool
@@ -276,15 +271,14 @@ void
 poolfault_find_missing(const struct model *m, uint32_t host,
     health_found *found, void *arg)
 {
-	static const struct health_fault missing = { NOTE_WARNING,
-		REPLICAS_ITEM,
-		"the pool of its replicas is missing or inactive; check its "
-		"disks, then see vgs or zpool import" };
 	const struct hostcopy *c;
 
 	for (size_t at = 0; (c = copyindex_next_on(m, host, &at)) != NULL;)
 		if (c->r.role == COPYRECORD_REPLICA && is_poolless(m, c)) {
-			found(arg, &missing);
+			health_warn(m, host, "pool of replicas",
+			    "the pool of its replicas is missing or inactive; "
+			    "check its disks, then see vgs or zpool import",
+			    found, arg);
 			return;
 		}
 }
@@ -319,24 +313,12 @@ has_dead_disk(const struct model *m, uint32_t host)
 	return false;
 }
 
-static bool
-is_failed_pool(const struct health_row *r)
-{
-	if (str_begins(r->fact->key, "thin "))
-		return globs_match(THIN_FAILED, r->text);
-	return str_begins(r->fact->key, "zfs ") &&
-	    globs_match(ZFS_FAILED, r->text);
-}
-
 bool
-poolfault_is_item(const struct model *m, uint32_t host, const char *item)
+poolfault_is_item(const struct model *m, uint32_t host,
+    const struct health_item *item)
 {
-	for (struct health_row r = { NULL };
-	     health_next(&r, m, host, HEALTH_OF_HOST);)
-		if (str_same(r.fact->key, item) && is_failed_pool(&r))
-			return true;
-	return str_same(item, REPLICAS_ITEM) ||
-	    (str_begins(item, "device ") && has_dead_disk(m, host));
+	return item->has_failed || item->kind == HEALTH_REPLICA_POOL ||
+	    (item->kind == HEALTH_DEVICE && has_dead_disk(m, host));
 }
 
 bool
@@ -346,7 +328,7 @@ poolfault_is_on(const struct model *m, uint32_t host)
 		return false;
 	for (struct health_row r = { NULL };
 	     health_next(&r, m, host, HEALTH_OF_HOST);)
-		if (is_failed_pool(&r))
+		if (r.about.has_failed)
 			return true;
 	return has_dead_disk(m, host) || lacks_pool_of_replica(m, host);
 }
@@ -374,6 +356,6 @@ poolfault_find_full(const struct model *m, uint32_t host, health_found *found,
 		snprintf(item, sizeof item, "space %s", p->name);
 		snprintf(text, sizeof text, "pool %s is %.0f %% full", p->name,
 		    100 - 100 * (double)p->free_kb / (double)p->size_kb);
-		found(arg, &(struct health_fault){ NOTE_WARNING, item, text });
+		health_warn(m, host, item, text, found, arg);
 	}
 }

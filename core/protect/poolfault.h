@@ -28,7 +28,8 @@ void poolfault_find_missing(const struct model *m, uint32_t host,
     health_found *found, void *arg);
 /* Whether that health item of the host says that a pool has failed or is
  * missing. */
-bool poolfault_is_item(const struct model *m, uint32_t host, const char *item);
+bool poolfault_is_item(const struct model *m, uint32_t host,
+    const struct health_item *item);
 /* Passes on the pools that the inventory shows to be 90 % full. A thin pool has
  * a health row for that. */
 void poolfault_find_full(const struct model *m, uint32_t host,

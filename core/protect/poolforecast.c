@@ -92,6 +92,6 @@ poolforecast_faults(const struct model *m, uint32_t host, health_found *found,
 		snprintf(item, sizeof item, "pool %s", n->name + len + 1);
 		snprintf(text, sizeof text, "%s will be %s at the present rate",
 		    item, poolforecast_text(when, span_number(n->text)));
-		found(arg, &(struct health_fault){ NOTE_WARNING, item, text });
+		health_warn(m, host, item, text, found, arg);
 	}
 }

@@ -18,6 +18,13 @@
 #include "core/protect/phrase.h"
 #include "core/protect/verdict_priv.h"
 
+bool
+remedy_is_step(enum remedy_id id)
+{
+	return remedy_infos[id].kind == REMEDY_IS_COMMAND ||
+	    remedy_infos[id].kind == REMEDY_IS_MANUAL;
+}
+
 struct vm
 remedy_named_vm(char copy[OBS_NAME_MAX + 1], uint32_t cluster, const char *name)
 {
@@ -56,15 +63,19 @@ confirms(const struct remedy *r, const struct host *h, const struct model *m)
 	    notice_is_down_as(m, h, NOTICE_CONFIRMED);
 }
 
+static bool
+is_start(const struct remedy *r)
+{
+	return r->vm != NULL &&
+	    (r->id == REMEDY_START || r->id == REMEDY_START_ALL ||
+		r->id == REMEDY_START_CRASHED);
+}
+
 /* The host that a start must name, as the usual one cannot; or MODEL_NONE. */
 static uint32_t
 other_host(const struct remedy *r, const struct model *m, struct err *why)
 {
-	bool is_start = r->id == REMEDY_START || r->id == REMEDY_START_ALL ||
-	    r->id == REMEDY_START_CRASHED;
-
-	return is_start && r->vm != NULL ? fallback_host(m, r->vm, why) :
-					   MODEL_NONE;
+	return is_start(r) ? fallback_host(m, r->vm, why) : MODEL_NONE;
 }
 
 /* Takes the VM's memory from what is left on the host, if that suffices.
@@ -307,8 +318,32 @@ remedy_caution(char out[REMEDY_TEXT], const struct remedy *r,
 	return out;
 }
 
+static bool
+lacks_memory(const struct vm *vm, const struct model *m)
+{
+	uint32_t host = fallback_own_host(m, vm);
+	int64_t left_kb;
+
+	return host != MODEL_NONE &&
+	    room_left_kb(&left_kb, m, model_host(m, host)) &&
+	    left_kb < fallback_memory_kb(m, vm);
+}
+
+/* What a person must do before the planner takes the command. Most other
+ * refusals end with their own cure. */
 static const char *
-obstacle_of(char out[REMEDY_TEXT], const char *line, const struct model *m)
+task_for(const struct remedy *r, const struct err *why, const struct model *m)
+{
+	if (why->kind == ERR_UNREACHABLE)
+		return "Bring the unreachable host back";
+	if (is_start(r) && lacks_memory(r->vm, m))
+		return "Stop or shrink other VMs, or add memory";
+	return "Correct this first";
+}
+
+static const char *
+obstacle_of(char out[REMEDY_TEXT], const char *line, const struct remedy *r,
+    const struct model *m)
 {
 	const char *confirmation = strstr(line, " --confirm-down");
 	size_t len =
@@ -317,8 +352,9 @@ obstacle_of(char out[REMEDY_TEXT], const char *line, const struct model *m)
 
 	out[0] = '\0';
 	if (len > 0 && dryrun_check(m, line, &why) != 0)
-		snprintf(out, REMEDY_TEXT, "Remove what blocks \"%.*s\": %.*s",
-		    (int)len, line, (int)strcspn(why.msg, "\n"), why.msg);
+		snprintf(out, REMEDY_TEXT, "%s: %.*s. Then run: xendeck %.*s",
+		    task_for(r, &why, m), (int)strcspn(why.msg, "\n"), why.msg,
+		    (int)len, line);
 	return out;
 }
 
@@ -332,7 +368,7 @@ remedy_obstacle(char out[REMEDY_TEXT], const struct remedy *r,
 
 	if (info->kind == REMEDY_IS_COMMAND || info->confirms_host)
 		remedy_command(line, r, m);
-	return obstacle_of(out, line, m);
+	return obstacle_of(out, line, r, m);
 }
 
 const char *

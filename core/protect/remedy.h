@@ -2,6 +2,7 @@
 #define CORE_REMEDY_H
 
 #include "core/base/err.h"
+#include "core/model/blocker.h"
 #include "core/model/model.h"
 
 /* What to do about a problem. remedy_table.c has the words of each. */
@@ -43,6 +44,11 @@ enum remedy_id {
 	REMEDY_GUARD_AUTOSTART,
 	REMEDY_SHOW_VM,
 	REMEDY_LEAVE_OUTDATED,
+	REMEDY_REVIVE_VM,
+	REMEDY_END_DOUBT,
+	REMEDY_READ_DEFINITION,
+	REMEDY_END_STALL,
+	REMEDY_REPAIR_SERVICE,
 
 	/* Copies of disks */
 	REMEDY_CHOOSE,
@@ -74,6 +80,10 @@ enum remedy_id {
 	REMEDY_RECONNECT_OR_CONFIRM,
 	REMEDY_REPLACE_DISK,
 	REMEDY_DELETE_SNAPSHOT,
+	REMEDY_END_SNAPSHOTS,
+	REMEDY_READ_COPY,
+	REMEDY_REPAIR_MIRROR,
+	REMEDY_FENCE_MIRROR,
 
 	/* Backups */
 	REMEDY_SCHEDULE,
@@ -103,6 +113,12 @@ enum remedy_id {
 	REMEDY_SHOW_HOST,
 	REMEDY_CHECK_HOST,
 	REMEDY_CHECK_LOGIN,
+	REMEDY_CORRECT_LOGIN,
+	REMEDY_REJOIN,
+	REMEDY_REPAIR_XL,
+	REMEDY_ADD_PEER,
+	REMEDY_COMPLETE_HOST,
+	REMEDY_END_AUTOSTARTS,
 	REMEDY_REVIVE_HOST,
 	REMEDY_BOOT_XEN,
 	REMEDY_RENEW_LOGINS,
@@ -133,6 +149,28 @@ enum remedy_id {
 	REMEDY_SHOW_HEALTH,
 	REMEDY_DOCTOR,
 
+	/* Health items */
+	REMEDY_REPAIR_PART,
+	REMEDY_REPAIR_QUERY,
+	REMEDY_REPAIR_DRBD,
+	REMEDY_EXTEND_THIN,
+	REMEDY_EXTEND_METADATA,
+	REMEDY_REPAIR_THIN,
+	REMEDY_REPAIR_ZFS,
+	REMEDY_EXTEND_SNAPSHOT,
+	REMEDY_EMPTY_HOST,
+	REMEDY_EMPTY_WITH_DISKS,
+	REMEDY_SAVE_AND_SWAP,
+	REMEDY_SWAP_DISK,
+	REMEDY_REPAIR_RAID,
+	REMEDY_REPAIR_SAN,
+	REMEDY_REPAIR_SHARE,
+	REMEDY_FREE_DISK,
+	REMEDY_REBOOT_BY_HAND,
+	REMEDY_SET_TIME,
+	REMEDY_SHARE_FILE,
+	REMEDY_LOG_IN_AS_ROOT,
+
 	/* HA and alarms */
 	REMEDY_ADD_FENCE,
 	REMEDY_ADD_PDU,
@@ -142,13 +180,22 @@ enum remedy_id {
 	REMEDY_RESUME_HA,
 	REMEDY_RESUME_CLUSTER,
 	REMEDY_RUN_GUARD,
-	REMEDY_SHOW_HA,
+	REMEDY_RESTART_GUARD,
+	REMEDY_REPAIR_HA,
+	REMEDY_UNDO_DRIFT,
+	REMEDY_REPAIR_PACEMAKER,
+	REMEDY_FENCE_FOR_PACEMAKER,
+	REMEDY_MANAGE,
+	REMEDY_SHARE_DISKS,
+	REMEDY_CHECK_DEVICE,
+	REMEDY_ALLOW_PING,
+	REMEDY_AWAIT_LIMIT,
+	REMEDY_SYNC_HOSTS,
 	REMEDY_SHOW_GUARD,
 	REMEDY_SHOW_PACEMAKER,
 	REMEDY_ACKNOWLEDGE,
 	REMEDY_REPEAT_JOBS,
 	REMEDY_SHOW_ALARMS,
-	REMEDY_SHOW_CHECKS,
 	REMEDY_SHOW_HISTORY,
 	REMEDY_ADD_RECEIVER,
 	REMEDY_ADD_OUTSIDE_RECEIVER,
@@ -180,6 +227,9 @@ struct remedy {
 	const struct host *host;
 	const char *item;
 };
+
+/* Whether it changes something, by a command or by a person's hands. */
+bool remedy_is_step(enum remedy_id id);
 
 /* A stand-in for a VM that the model may lack. It keeps its name in copy. */
 struct vm remedy_named_vm(char copy[OBS_NAME_MAX + 1], uint32_t cluster,
@@ -264,6 +314,15 @@ struct remedy remedy_for_lost_disk(const struct model *m, const struct vm *vm);
 bool remedy_leaves_pool(const struct model *m, const struct vm *vm,
     uint32_t from, uint32_t to);
 
+/* For a cluster that lacks its guard because of a host; else REMEDY_NONE. */
+struct remedy remedy_for_no_guard(const struct model *m, uint32_t cluster);
+/* For a fault of Pacemaker or Corosync that this host reports. */
+struct remedy remedy_for_pacemaker(const struct model *m, const struct host *h);
+/* For a host whose system disk is full or read-only. */
+struct remedy
+remedy_for_system_disk(const struct model *m, const struct host *h);
+/* For a reachable host with that blocker. */
+struct remedy remedy_for_blocker(enum blocker b, const struct host *h);
 /* For a cluster whose HA is not armed. */
 struct remedy remedy_for_unarmed(const struct model *m, uint32_t cluster);
 

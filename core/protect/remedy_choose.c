@@ -60,7 +60,7 @@ way_back(const struct model *m, const struct host *h)
 	if (h->health == HOST_REFUSED)
 		return has_ha && h->trouble == LINK_UNEXPLAINED ?
 		    REMEDY_RENEW_LOGINS :
-		    REMEDY_DOCTOR;
+		    REMEDY_CORRECT_LOGIN;
 	if (h->health == HOST_WAITING)
 		return REMEDY_DOCTOR;
 	if (notice_is_booting(m, h))
@@ -71,7 +71,7 @@ way_back(const struct model *m, const struct host *h)
 		return REMEDY_REPAIR_HOST;
 	if (h->trouble == LINK_NO_REPORT)
 		return has_survivor(m, h->cluster) ? REMEDY_REVIVE_HOST :
-						     REMEDY_SHOW_HOST;
+						     REMEDY_REPAIR_XL;
 	return is_up(m, h) ? REMEDY_CHECK_LOGIN : REMEDY_CHECK_HOST;
 }
 
@@ -205,9 +205,9 @@ remedy_for_stranded(const struct model *m, const struct host *h)
 	if (is_up(m, h) || !has_survivor(m, h->cluster))
 		return remedy_for_host(m, h);
 	if (is_in_minority(m, h->cluster))
-		return (struct remedy){ REMEDY_SHOW_HA, .host = h };
+		return (struct remedy){ REMEDY_REJOIN, .host = h };
 	if (pacemaker_is_declared(m, h->cluster))
-		return (struct remedy){ REMEDY_SHOW_PACEMAKER, .host = h };
+		return (struct remedy){ REMEDY_FENCE_FOR_PACEMAKER, .host = h };
 	if (closed != NULL && !remedy_lacks_guard(m, h->cluster))
 		return (struct remedy){ REMEDY_OPEN_SURVIVOR, .host = closed };
 	return remedy_for_unproven(m, h);
@@ -288,7 +288,7 @@ for_lost(const struct model *m, const struct vm *vm)
 		return (struct remedy){ REMEDY_RESTORE, .vm = vm };
 	if (own->health != HOST_LIVE)
 		return remedy_for_host(m, own);
-	return (struct remedy){ REMEDY_DOCTOR, .vm = vm };
+	return (struct remedy){ REMEDY_REVIVE_VM, vm, .item = vm->name };
 }
 
 /* An entry for xendomains does not show that such a VM should run. */
@@ -410,7 +410,7 @@ for_stopped(const struct model *m, const struct vm *vm)
 	if (current_arrival(m, vm) != NULL)
 		return (struct remedy){ REMEDY_REPAIR, .vm = vm };
 	if (doubt != MODEL_NONE && model_host(m, doubt)->health == HOST_LIVE)
-		return (struct remedy){ REMEDY_DOCTOR, .vm = vm };
+		return (struct remedy){ REMEDY_READ_COPY, .vm = vm };
 	if (alone_find(&alone, m, vm))
 		return (struct remedy){ REMEDY_CONFIRM_PEER, vm,
 			.host = model_host(m, alone.peer) };
@@ -461,26 +461,4 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 	    poolfault_lacks_volume(m, vm) && lost_has_way_back(m, vm))
 		return remedy_for_lost_disk(m, vm);
 	return r;
-}
-
-/* Under `ha enable`, Pacemaker starts guard, and `ha status` shows why it does
- * not. */
-struct remedy
-remedy_for_unarmed(const struct model *m, uint32_t cluster)
-{
-	bool lacks_service =
-	    model_conf(m)->clusters[cluster].ha != HA_ON_HOSTS &&
-	    notice_find(m, NOTICE_GUARD, cluster, "") == NULL;
-
-	if (remedy_lacks_guard(m, cluster) &&
-	    pacemaker_guard_elsewhere(m, cluster) != NULL)
-		return (struct remedy){ REMEDY_CHECK_LOGIN,
-			.host = model_host(m, conf_self(model_conf(m))) };
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && remedy_lacks_guard(m, cluster) &&
-		    h->health != HOST_WAITING &&
-		    remedy_needs_confirmation(m, h))
-			return remedy_for_stranded(m, h);
-	return (struct remedy){ .id = lacks_service ? REMEDY_RUN_GUARD :
-						      REMEDY_SHOW_HA };
 }

@@ -45,6 +45,20 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_SHOW_VM] = { REMEDY_IS_REPORT, .words = "info %Q" },
 	[REMEDY_LEAVE_OUTDATED] = { REMEDY_IS_MANUAL, .words = "stop %Q",
 	    .note = "Stop %V, and start it on %H" },
+	[REMEDY_REVIVE_VM] = { REMEDY_IS_MANUAL, .words = "", .form = "doctor",
+	    .note = "Give %I its definition and its disks on a reachable host, "
+		    "and start it" },
+	[REMEDY_END_DOUBT] = { REMEDY_IS_MANUAL, .words = "", .form = "info %Q",
+	    .note = "Make sure that the unreachable host is off, or stop the "
+		    "copy of %V on %H" },
+	[REMEDY_READ_DEFINITION] = { REMEDY_IS_MANUAL, .words = "doctor",
+	    .note = "Make the definition of %V readable on %O" },
+	[REMEDY_END_STALL] = { REMEDY_IS_MANUAL, .words = "", .form = "jobs",
+	    .note = "Repair what holds up the copy or the move of %V, or "
+		    "cancel that job" },
+	[REMEDY_REPAIR_SERVICE] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "checks",
+	    .note = "Repair the service on %I, or correct its check" },
 
 	[REMEDY_CHOOSE] = { REMEDY_IS_COMMAND,
 	    .words = "replica choose %Q --on %H --start",
@@ -128,6 +142,16 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 		    "maintenance %H on. Then run: xendeck replicate %Q" },
 	[REMEDY_DELETE_SNAPSHOT] = { REMEDY_IS_COMMAND,
 	    .words = "snapshot delete %Q %L" },
+	[REMEDY_END_SNAPSHOTS] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "snapshot list %Q", .note = "Delete the snapshots of %V" },
+	[REMEDY_READ_COPY] = { REMEDY_IS_MANUAL, .words = "doctor",
+	    .note = "Repair the pool and the record of the copy of %V that is "
+		    "in doubt" },
+	[REMEDY_REPAIR_MIRROR] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "alarms",
+	    .note = "Repair the disks and the link of the mirror of %V" },
+	[REMEDY_FENCE_MIRROR] = { REMEDY_IS_MANUAL, .words = "doctor",
+	    .note = "Set up fencing for the DRBD resource of %V" },
 
 	[REMEDY_SCHEDULE] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --backup daily" },
@@ -193,6 +217,20 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_CHECK_LOGIN] = { REMEDY_IS_MANUAL, .words = "doctor",
 	    .note = "%H is up, but SSH does not reach it: check its name in "
 		    "DNS, its network and sshd" },
+	[REMEDY_CORRECT_LOGIN] = { REMEDY_IS_MANUAL, .words = "doctor",
+	    .note = "Correct the login to %H, or its host key" },
+	[REMEDY_REJOIN] = { REMEDY_IS_MANUAL, .words = "", .form = "ha status",
+	    .note = "This machine reaches too few hosts: check its network. If "
+		    "the others are off, power %H on" },
+	[REMEDY_REPAIR_XL] = { REMEDY_IS_MANUAL, .words = "", .form = "info %H",
+	    .note = "%H is up: repair what keeps it from listing its VMs" },
+	[REMEDY_ADD_PEER] = { REMEDY_IS_MANUAL, .words = "", .form = "doctor",
+	    .note = "Bring another host back, or add one" },
+	[REMEDY_COMPLETE_HOST] = { REMEDY_IS_MANUAL, .words = "doctor",
+	    .note = "Give %H what %V lacks there" },
+	[REMEDY_END_AUTOSTARTS] = { REMEDY_IS_MANUAL, .words = "doctor",
+	    .note = "On %H, empty /etc/xen/auto, and clear XENDOMAINS_SAVE in "
+		    "/etc/default/xendomains" },
 	[REMEDY_REVIVE_HOST] = { REMEDY_IS_MANUAL, .words = "info %H",
 	    .note = "%H is up: repair what keeps it from listing its VMs. If "
 		    "they are down, xendeck failover %H restarts them "
@@ -238,13 +276,14 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .words = "plan balance --cluster %C" },
 	[REMEDY_ADD_BRIDGE] = { REMEDY_IS_MANUAL, .words = "doctor",
 	    .note = "Set up the network of %V on %H" },
-	[REMEDY_REPAIR_UPLINK] = { REMEDY_IS_MANUAL, .words = "health",
+	[REMEDY_REPAIR_UPLINK] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
 	    .note = "Check the network cables and the switch ports of %H" },
 	[REMEDY_LEAVE_HOST] = { REMEDY_IS_MANUAL,
 	    .words = "evacuate %H --with-disks",
 	    .note = "Repair %H, or move its VMs away" },
-	[REMEDY_REPAIR_POOL] = { REMEDY_IS_MANUAL, .words = "health",
-	    .note = "Extend or repair the pool on %H" },
+	[REMEDY_REPAIR_POOL] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health", .note = "Extend or repair the pool on %H" },
 	[REMEDY_FREE_POOL] = { REMEDY_IS_MANUAL, .words = "volume list",
 	    .note = "Extend the pool on %H, or delete volumes" },
 	[REMEDY_REPAIR_VOLUMES] = { REMEDY_IS_COMMAND,
@@ -254,6 +293,72 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_SHOW_VOLUMES] = { REMEDY_IS_REPORT, .words = "volume list" },
 	[REMEDY_SHOW_HEALTH] = { REMEDY_IS_REPORT, .words = "health" },
 	[REMEDY_DOCTOR] = { REMEDY_IS_REPORT, .words = "doctor" },
+
+	[REMEDY_REPAIR_PART] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health", .note = "Repair %I on %H" },
+	[REMEDY_REPAIR_QUERY] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "On %H, repair what makes the query \"%I\" fail or hang; "
+		    "dmesg may show that" },
+	[REMEDY_REPAIR_DRBD] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "Repair the disks and the link of DRBD %I on %H, unless a "
+		    "resync is under way" },
+	[REMEDY_EXTEND_THIN] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "Delete volumes on %H, or enlarge its volume group and run "
+		    "there: lvextend -l +50%%FREE %T" },
+	[REMEDY_EXTEND_METADATA] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "On %H, run: lvextend --poolmetadatasize +256M %T" },
+	[REMEDY_REPAIR_THIN] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "On %H, check the disks of the pool. Then stop its VMs, "
+		    "deactivate it, and run: lvconvert --repair %T" },
+	[REMEDY_REPAIR_ZFS] = { REMEDY_IS_MANUAL, .words = "", .form = "health",
+	    .note = "On %H, replace or reconnect the disks that zpool status "
+		    "%I marks" },
+	[REMEDY_EXTEND_SNAPSHOT] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "On %H, extend the snapshot %I, or delete it" },
+	[REMEDY_EMPTY_HOST] = { REMEDY_IS_COMMAND, .words = "maintenance %H on",
+	    .note = "That moves its VMs away while the disk can be read; then "
+		    "replace %I" },
+	[REMEDY_EMPTY_WITH_DISKS] = { REMEDY_IS_MANUAL,
+	    .words = "evacuate %H --with-disks",
+	    .note = "Empty %H while its disk %I can be read, and then replace "
+		    "that" },
+	[REMEDY_SAVE_AND_SWAP] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "Back up the VMs of %H while its disk %I can be read, and "
+		    "then replace that" },
+	[REMEDY_SWAP_DISK] = { REMEDY_IS_MANUAL, .words = "", .form = "health",
+	    .note = "Replace the disk %I of %H" },
+	[REMEDY_REPAIR_RAID] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "Replace the failed disk of %I on %H, and add it with "
+		    "mdadm" },
+	[REMEDY_REPAIR_SAN] = { REMEDY_IS_MANUAL, .words = "", .form = "health",
+	    .note = "Check the storage server of %H, and the cables and "
+		    "switches to it" },
+	[REMEDY_REPAIR_SHARE] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "Repair or enlarge the share on its server, and mount %I "
+		    "on %H" },
+	[REMEDY_FREE_DISK] = { REMEDY_IS_MANUAL, .words = "", .form = "health",
+	    .note = "Free space on the system disk of %H" },
+	[REMEDY_REBOOT_BY_HAND] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health",
+	    .note = "Shut the VMs of %H down with xl, reboot it, and check its "
+		    "system disk" },
+	[REMEDY_SET_TIME] = { REMEDY_IS_MANUAL, .words = "", .form = "health",
+	    .note =
+		"Give %H and %I the same time and time zone with timedatectl" },
+	[REMEDY_SHARE_FILE] = { REMEDY_IS_MANUAL, .words = "", .form = "health",
+	    .note = "Put the file of %I into /etc/xendeck/ha, and correct that "
+		    "setting" },
+	[REMEDY_LOG_IN_AS_ROOT] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "health", .note = "Let xendeck log in to %H as root" },
 
 	[REMEDY_ADD_FENCE] = { REMEDY_IS_MANUAL,
 	    .words = "fence add %H --agent fence_ipmilan --ip ADDRESS "
@@ -271,7 +376,42 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .words = "ha resume %I" },
 	[REMEDY_RUN_GUARD] = { REMEDY_IS_MANUAL, .words = "guard status",
 	    .note = "Start guard: systemctl enable --now xendeck-guard" },
-	[REMEDY_SHOW_HA] = { REMEDY_IS_REPORT, .words = "ha status" },
+	[REMEDY_RESTART_GUARD] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "guard status",
+	    .note = "Give guard these settings, and run: systemctl restart "
+		    "xendeck-guard" },
+	[REMEDY_REPAIR_HA] = { REMEDY_IS_COMMAND, .words = "ha enable",
+	    .note = "That repairs the set-up of Pacemaker and Corosync, and "
+		    "stops no VM" },
+	[REMEDY_UNDO_DRIFT] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "ha status", .note = "On %H, run: %I" },
+	[REMEDY_REPAIR_PACEMAKER] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "pacemaker status",
+	    .note = "Correct that in Pacemaker, with crm or pcs on %H" },
+	[REMEDY_FENCE_FOR_PACEMAKER] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "pacemaker status",
+	    .note = "Pacemaker restarts the VMs of %H once it has fenced that "
+		    "host: repair its fence device, or bring it back" },
+	[REMEDY_MANAGE] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "pacemaker status",
+	    .note = "Make %V a managed resource of Pacemaker" },
+	[REMEDY_SHARE_DISKS] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "pacemaker status",
+	    .note = "Move %V to shared storage, or mirror its disks" },
+	[REMEDY_CHECK_DEVICE] = { REMEDY_IS_MANUAL, .words = "fence %H status",
+	    .note = "Check the cable, the address and the login of the fence "
+		    "device of %H" },
+	[REMEDY_ALLOW_PING] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "ha status",
+	    .note = "Let the other hosts ping %H: check its firewall and its "
+		    "name in DNS" },
+	[REMEDY_AWAIT_LIMIT] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "ha status",
+	    .note = "Wait for fence_interval to pass, or raise max_fences" },
+	[REMEDY_SYNC_HOSTS] = { REMEDY_IS_MANUAL, .words = "ha enable",
+	    .note = "If the hosts differ in their settings, choose the right "
+		    "ones with: xendeck ha sync HOST. Otherwise, renew their "
+		    "logins and programs" },
 	[REMEDY_SHOW_GUARD] = { REMEDY_IS_REPORT, .words = "guard status" },
 	[REMEDY_SHOW_PACEMAKER] = { REMEDY_IS_REPORT,
 	    .words = "pacemaker status" },
@@ -280,7 +420,6 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .words = "acknowledge job-unfinished",
 	    .note = "Repeat those jobs if you still need them" },
 	[REMEDY_SHOW_ALARMS] = { REMEDY_IS_REPORT, .words = "alarms" },
-	[REMEDY_SHOW_CHECKS] = { REMEDY_IS_REPORT, .words = "checks" },
 	[REMEDY_SHOW_HISTORY] = { REMEDY_IS_REPORT, .words = "history" },
 	[REMEDY_ADD_RECEIVER] = { REMEDY_IS_MANUAL,
 	    .words = "notify add --mail ADDRESS", .form = "notify add" },

@@ -349,25 +349,24 @@ space_advice(char out[SPACE_ADVICE], const struct model *m,
 
 /* A health row also reports faults that have nothing to do with space. */
 static bool
-is_fault_of(const char *item, const struct pool *p)
+is_fault_of(const struct health_item *item, const struct pool *p)
 {
-	const char *zfs = str_after(item, "zfs ");
 	char folder[DISK_PATH_MAX], zvols[DISK_PATH_MAX];
 
-	if (str_same(str_after(item, "space "), p->name) ||
-	    str_same(str_after(item, "pool "), p->name))
-		return true;
+	if (item->kind == HEALTH_POOL_SPACE)
+		return str_same(item->name, p->name);
 	if (p->free_kb > p->size_kb / 100 * (101 - SPACE_TIGHT_PERCENT))
 		return false;
 	snprintf(folder, sizeof folder, "%s/", p->directory);
-	if (zfs == NULL)
-		return p->kind->nested && thinhealth_is_of(item, folder);
-	snprintf(zvols, sizeof zvols, "/dev/zvol/%s/", zfs);
-	return str_begins(folder, zvols);
+	if (item->kind == HEALTH_THIN)
+		return p->kind->nested && thinhealth_is_of(item->name, folder);
+	snprintf(zvols, sizeof zvols, "/dev/zvol/%s/", item->name);
+	return item->kind == HEALTH_ZFS && str_begins(folder, zvols);
 }
 
 const struct pool *
-space_pool_of_fault(const struct model *m, uint32_t host, const char *item)
+space_pool_of_fault(const struct model *m, uint32_t host,
+    const struct health_item *item)
 {
 	const struct inventory *inv = inventory_of(m);
 

@@ -2,6 +2,7 @@
 #define CORE_SPACE_H
 
 #include "core/model/inventory.h"
+#include "core/protect/healthitem.h"
 
 /* The account of space: what takes a pool's space now, by the inventory.
  * core/storage/spaceplan.h adds what the rules are yet to copy there. */
@@ -52,9 +53,8 @@ const char *space_freeable(char out[SPACE_ADVICE], const struct model *m,
 /* The same as the end of a message: "; to free space: ...", or "". */
 const char *space_advice(char out[SPACE_ADVICE], const struct model *m,
     const struct pool *p);
-/* The filling pool that a host's fault is about, by its item: "thin vg0-pool",
- * "zfs tank", "space NAME" or "pool NAME". NULL if there is none. */
-const struct pool *
-space_pool_of_fault(const struct model *m, uint32_t host, const char *item);
+/* The filling pool that a host's fault is about; or NULL. */
+const struct pool *space_pool_of_fault(const struct model *m, uint32_t host,
+    const struct health_item *item);
 
 #endif

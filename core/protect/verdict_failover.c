@@ -284,9 +284,9 @@ judge_guard(struct gap *g, const struct model *m)
 		gap_open(g, GAP_NO_GUARD, MODEL_NONE, NULL, m);
 	else if (state > HA_ARMED &&
 	    gap_open(g, GAP_HA_UNARMED, MODEL_NONE, text, m))
-		g->remedy.id = state == HA_HOLD ?
-		    REMEDY_RESUME_HA :
-		    remedy_for_unarmed(m, vm->cluster).id;
+		g->remedy = state == HA_HOLD ?
+		    (struct remedy){ REMEDY_RESUME_HA, .vm = vm } :
+		    remedy_for_unarmed(m, vm->cluster);
 }
 
 static void

@@ -32,7 +32,7 @@ deck 1 c plan down alpha
 says out 'shop.*has a snapshot'
 deck 0 c protection shop
 # These hosts have no pool, so the remedy would be refused.
-says out 'a snapshot ties it to its host. Remove what blocks "snapshot delete shop v1.2": .*no storage pool'
+says out 'a snapshot ties it to its host. Correct this first: .*no storage pool.*Then run: xendeck snapshot delete shop v1.2'
 "$build/xendeck" -c "$tmp/c.conf" alarms >"$tmp/out"
 says out 'shop.*its snapshot v1.2 blocks migration and failover'
 

@@ -55,7 +55,7 @@ deck 6 c status
 says out 'Next: xendeck start db$'
 sed -i 's/name = "c";/& read_only = true;/' "$tmp/c.conf"
 deck 6 c status
-says out 'Next: Remove what blocks "start db"'
+in_order 'Next: Correct this first: .*read-only' 'Then run: xendeck start db'
 
 round=metrics
 expect 0 --demo=pair metrics

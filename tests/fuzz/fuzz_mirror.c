@@ -1,4 +1,4 @@
-/* Any bytes as a host's report of its DRBD sides. */
+/* Any bytes as a host's report of its DRBD sides and its health. */
 #include <stdint.h>
 #include <stdlib.h>
 
@@ -11,8 +11,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 static void
 check_fault(void *arg, const struct health_fault *f)
 {
-	(void)arg;
-	if (f->text[0] == '\0')
+	const struct model *m = arg;
+	const struct remedy r =
+	    healthitem_remedy(m, model_host(m, 0), &f->about);
+	char text[REMEDY_TEXT];
+
+	if (f->text[0] == '\0' || remedy_text(text, &r, "", m)[0] == '\0')
 		abort();
 }
 
@@ -35,7 +39,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 		if (++sides > n || s.resync_percent > 100 ||
 		    s.out_of_sync_kb < 0)
 			abort();
-	health_faults(m, 0, check_fault, NULL);
+	health_faults(m, 0, check_fault, m);
 	model_free(m);
 	defs_unref(defs);
 	conf_free(&conf);

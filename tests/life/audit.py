@@ -46,7 +46,7 @@ def try_remedy(walk, views):
 
     A backup that stops its VM needs all hosts, and status then says what blocks it.
     """
-    blocked = re.findall(r'Remove what blocks "(backup create \w+)"', str([row.get("note") for row in views.status]))
+    blocked = re.findall(r'Then run: xendeck (backup create \w+)', str([row.get("note") for row in views.status]))
     waiting = [f"xendeck {command}" for command in blocked if walk.world.dead_hosts()]
     problems = [problem for problem in verdicts.status_problems(views) or verdicts.protection_gaps(views)
                 if not problem.command.startswith("xendeck backup restore") and problem.command not in waiting]

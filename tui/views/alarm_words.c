@@ -10,61 +10,6 @@
 #include "tui/views/keymap.h"
 #include "tui/term/text.h"
 
-/* What an alarm means. Commands come only from its remedy. */
-static const char *const meanings[ALARM_NKINDS] = {
-	[ALARM_VM_TWICE] = "Two domains write to the same disks, and each "
-	    "second makes it worse. Pause one at once. Then check which of them "
-	    "has the right data, and kill the other. Check its file systems "
-	    "before it is used again.",
-	[ALARM_VM_MAYBE] = "Check by other means, such as its management "
-	    "board, whether the unreachable host is still up. If it is, cut "
-	    "its power, or kill the reachable domain.",
-	[ALARM_VM_CRASHED] = "Its console may show why it crashed. It cannot "
-	    "start while its old domain still holds memory.",
-	[ALARM_VM_DOWN] = "If it should stay down, stop it.",
-	[ALARM_VM_MISSING] = "If it was shut down on purpose, acknowledge "
-	    "this. It cannot start for as long as it may run on an unreachable "
-	    "host.",
-	[ALARM_VM_LOST] = "Its disks went with a host that is off, removed or "
-	    "reinstalled. Its actions menu begins with the ways back. If you no "
-	    "longer need it, delete it.",
-	[ALARM_HOST_DOWN] = "Its VMs may still run. Check by other means, such "
-	    "as its management board, whether it is up.",
-	[ALARM_HOST_REFUSED] = "There is no automatic retry. Fix the cause, "
-	    "then reconnect from the host's actions menu.",
-	[ALARM_HOST_MEMORY] = "It may have no memory for more VMs.",
-	[ALARM_HOST_CPU] = "Its VMs compete for CPU time.",
-	[ALARM_VM_CPU] = "It may need more vCPUs, or have a runaway process: "
-	    "check its console.",
-	[ALARM_VM_AUTOSTART] = "Two copies destroy its disks, so act before that "
-	    "host reboots. If the host is off, boot it without Xen and remove "
-	    "the entry from /etc/xen/auto.",
-	[ALARM_HA_UNARMED] = "A host that fails now may not be failed over.",
-	[ALARM_HA_TROUBLE] = "Guard keeps trying until the cause is removed.",
-	[ALARM_HA_HOLD] = "Guard fences, restarts and backs up nothing during a hold.",
-	[ALARM_UNFINISHED] = "A job has broken off, and could not clean up.",
-	[ALARM_STORE] = "Backups fail once the store is full. Each backup and "
-	    "each pruning measures its space again.",
-	[ALARM_MONITORING] = "Check guard, its receivers and the history "
-	    "database. Guard buffers its records while the database is down.",
-	[ALARM_SERVICE] = "Acknowledge the alarm to stop its escalation.",
-	[ALARM_HEALTH] = "Nothing repairs this by itself. The host's details show "
-	    "every item.",
-	[ALARM_DEGRADED] = "Wait for a rebuild to end, or replace the failed part: one "
-	    "more fault may stop VMs. Extend a pool that fills up.",
-	[ALARM_BACKUP] = "The alarm ends when the job that failed or is overdue "
-	    "succeeds.",
-	[ALARM_INCIDENT] = "It stays listed until you acknowledge it.",
-	[ALARM_PROTECTION] = "It would not survive all that it was set up for.",
-	[ALARM_MAINTENANCE] = "No VM can fail over to it.",
-	[ALARM_SNAPSHOT] = "The snapshot ties the VM to its host.",
-	[ALARM_SURGE] = "Ransomware looks like this, and so does an upgrade. "
-	    "Acknowledging it lets pruning delete the last backup from before.",
-	[ALARM_REPLICA] = "A failover would lose more than planned.",
-	[ALARM_VM_NAME] = "Commands that use the name may hit the wrong VM. "
-	    "Rename one of them.",
-};
-
 static const char failed_over[] = "Its VMs run elsewhere because it was "
     "confirmed down. If it is still up, they run twice: if in doubt, cut its "
     "power.";
@@ -86,14 +31,15 @@ meaning_of(const struct alarm *x, const struct model *m)
 	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL)
 		return "Exactly one host, or guard, should start a VM at boot.";
 	if (h == NULL)
-		return meanings[x->kind];
+		return alarm_infos[x->kind].meaning;
 	if (notice_is_down_as(m, h, NOTICE_OFF))
 		return h->ncopies > 0 ? off_with_vms : off;
 	if (h->ncopies == 0 && notice_is_booting(m, h))
 		return "It was powered on, and is booting.";
 	if (h->ncopies == 0 && notice_fenced_ms(m, h) != 0)
 		return fenced;
-	return h->nsworn > 0 && h->ncopies == 0 ? failed_over : meanings[x->kind];
+	return h->nsworn > 0 && h->ncopies == 0 ? failed_over :
+	    alarm_infos[x->kind].meaning;
 }
 
 static void

@@ -18,7 +18,7 @@ def find(referee, tried):
     """The next command that an alarm names for a VM that is down, or None."""
     for guest in referee.missing():
         for text in referee.alarms_about(guest):
-            if "see xendeck ha status" in text:
+            if "HA not armed" in text:
                 text += " " + deck("ha", "status", quiet=True).output
             for command in commands_in(text, referee.hosts + referee.guests):
                 if command not in tried:

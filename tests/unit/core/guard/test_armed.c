@@ -169,7 +169,8 @@ standby_has_its_cure(void **state)
 		      "crm-status\tnode h0\tok standby\n",
 	    1);
 	assert_int_equal(pacemaker_check_armed(w.model, 0, &err), -1);
-	assert_non_null(strstr(err.msg, "crm_standby --delete"));
+	assert_non_null(strstr(err.msg, "standby"));
+	assert_string_equal(pacemaker_undo(w.model, 0), "crm_standby --delete");
 }
 
 static void

@@ -263,10 +263,77 @@ its_alarm_stands_beside_that_of_its_host(void **state)
 	alarms_free(a);
 }
 
+/* Returns whether the VM has its alarm after so many minutes. */
+static bool
+is_paused_after(int minutes)
+{
+	struct alarms *a;
+	bool is_raised;
+
+	while (minutes-- > 0) {
+		w.wall_ms += 60000;
+		world_pass(&w, 60000);
+		world_send(&w, 0);
+		g->now = w.now;
+		guard_watch_vms(g);
+	}
+	w.conf.alarms.min_duration_ms = 0;
+	a = alarms_new(&w.conf);
+	alarms_update(a, w.model, w.now, w.wall_ms,
+	    &(struct mono){ INT64_MAX });
+	is_raised = alarms_count_kind(a, ALARM_VM_PAUSED).loud[NOTE_ALARM] == 1;
+	alarms_free(a);
+	return is_raised;
+}
+
+/* As on another host, with a copy of the journal. */
+static void
+replace_guard(void)
+{
+	struct model *m = model_new(&w.conf);
+
+	for (enum notice_kind k = 0; k < NOTICE_KINDS; k++)
+		for (const struct notice *n = NULL;
+		     (n = notice_next(w.model, k, n)) != NULL;)
+			notice_apply(m, n);
+	guard_free(g);
+	model_free(w.model);
+	w.model = m;
+	g = guard_new(0,
+	    &(struct guard_io){
+		m, jobs, &probes, .ask = ask, .notice = notice });
+}
+
+static void
+a_pause_of_an_hour_is_an_alarm(void **state)
+{
+	struct obs_dom *web = world_dom(&w, 0, 7, 7, "web");
+
+	(void)state;
+	web->flags = DOM_PAUSED;
+	assert_false(is_paused_after(70)); /* as after start --paused */
+	web->flags = 0;
+	assert_false(is_paused_after(1));
+	web->flags = DOM_PAUSED;
+	assert_false(is_paused_after(50));
+	web->flags = 0;
+	assert_false(is_paused_after(1));
+	web->flags = DOM_PAUSED;
+	assert_false(is_paused_after(50));
+	replace_guard();
+	assert_false(is_paused_after(5));
+	assert_true(is_paused_after(10));
+	web->flags = 0;
+	assert_false(is_paused_after(1));
+	assert_null(notice_find(w.model, NOTICE_VM_PAUSED, 0, "web"));
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_pause_of_an_hour_is_an_alarm,
+		    begin, end),
 		cmocka_unit_test_setup_teardown(
 		    an_incoming_domain_goes_only_if_its_source_has_died, begin,
 		    end),

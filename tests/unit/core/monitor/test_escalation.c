@@ -1,6 +1,8 @@
-/* When an alarm that has never ended is sent again. */
+/* Which actions run for an alarm, and when one that has never ended is sent
+ * again. */
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "tests/lib/incidentrig.h"
 #include "tests/lib/unit.h"
 
@@ -33,11 +35,31 @@ each_loss_of_guard_is_sent(void **state)
 	incidentrig_close(&r);
 }
 
+/* Its memory would be lost. */
+static void
+a_pattern_restarts_no_paused_vm(void **state)
+{
+	static struct incidentrig r;
+	struct conf_reaction *restart;
+
+	(void)state;
+	incidentrig_open(&r);
+	restart = &r.w.conf.reactions[1];
+	restart->type = REACT_RESTART_VM;
+	restart->alarms = x_strdup("vm-*");
+	r.w.obs[0].doms[DB].flags = DOM_PAUSED;
+	incidentrig_pass(&r, 3700);
+	assert_non_null(strstr(r.mails.p, "Next: xendeck unpause db"));
+	assert_null(strstr(r.scripts.p, "vm-paused"));
+	incidentrig_close(&r);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_loss_of_guard_is_sent),
+		cmocka_unit_test(a_pattern_restarts_no_paused_vm),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

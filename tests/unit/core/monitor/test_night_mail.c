@@ -132,9 +132,11 @@ a_guard_that_only_waits_wakes_nobody(void **state)
 	(void)state;
 	give_h0_a_bmc();
 	incidentrig_cut(&r, 0);
+	NOTICE(BLOCKER, "h0", "boot");
 	NOTICE(TROUBLE, "h0",
 	    "h0 is not fenced: it may be booting (boot_grace)");
 	PASS(60);
+	NOTICE(BLOCKER, "h0", "proof");
 	NOTICE(TROUBLE, "h0",
 	    "h0 is not fenced: waiting for its fence device to answer");
 	PASS(60);
@@ -154,6 +156,7 @@ await_boot_of_h0(int seconds)
 	n = notice_now(r.w.model, NOTICE_AWAITED, 0, "h0", "");
 	n.until_ms += 19 * 60000;
 	notice_apply(r.w.model, &n);
+	NOTICE(BLOCKER, "h0", "boot");
 	NOTICE(TROUBLE, "h0",
 	    "h0 is not fenced: it may be booting (boot_grace)");
 }
@@ -182,6 +185,7 @@ a_slow_boot_is_explained_once(void **state)
 	PASS(5 * 60);
 	expect("Stand by: db and web wait for h0, which may be booting", 1);
 	NOTICE(AWAITED, "h0", NULL);
+	NOTICE(BLOCKER, "h0", NULL);
 	NOTICE(TROUBLE, "h0", "h0 is not fenced: its fence device fails");
 	PASS(60);
 	assert_non_null(strstr(r.mails.p, "its fence device fails"));
@@ -469,7 +473,9 @@ each_try_asks_the_planner(void **state)
 	dryrun_install(r.w.model, refuse);
 	r.mail_fails = false;
 	PASS(60);
-	expect("Next: Remove what blocks \"failover h0\": no way", 1);
+	expect(
+	    "Next: Correct this first: no way. Then run: xendeck failover h0",
+	    1);
 	expect("--confirm-down", 0);
 }
 
