@@ -10,6 +10,7 @@
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/monitor/digest.h"
 #include "core/protect/hostfault.h"
 
 /* On a new host, checks must first fail again, with all their retries. */
@@ -32,6 +33,7 @@ escalation_free(struct escalation *e)
 	for (size_t i = 0; i < e->n; i++)
 		episode_free(e->v[i]);
 	x_free(e->v);
+	x_free(e->digests);
 }
 
 struct episode *
@@ -74,15 +76,9 @@ episode_name(char out[SPAN_TEXT_MAX], const struct episode *p)
 	    p->detail[0] != '\0' ? "/" : "", p->detail);
 }
 
-/* A number that changes, such as a replica's age, is no new reason. */
 bool
-episode_add_reason(struct episode *p, const char *text)
+episode_add_reason(struct episode *p, uint64_t hash)
 {
-	uint64_t hash = HASH_START;
-
-	for (const char *s = text; *s != '\0'; s++)
-		if (*s < '0' || *s > '9')
-			hash = hash_more(hash, s, 1);
 	for (size_t i = 0; i < p->nreasons; i++)
 		if (p->reasons[i] == hash)
 			return false;
@@ -132,9 +128,8 @@ episode_record(const struct escalation *e, struct episode *p)
 	put_span(e, p, &e->history);
 }
 
-/* A local mail queue accepts a message even then. */
-static bool
-is_cut_off(const struct model *m)
+bool
+episode_is_cut_off(const struct model *m)
 {
 	uint32_t self = conf_self(model_conf(m));
 
@@ -154,7 +149,8 @@ episode_share(const struct escalation *e, struct episode *p)
 
 	if (e->journal.put == NULL ||
 	    (p->open &&
-		(outbox_has(e->outbox, &about) || is_cut_off(e->model))))
+		(outbox_has(e->outbox, &about) ||
+		    episode_is_cut_off(e->model))))
 		return;
 	p->unshared = false;
 	snprintf(name, sizeof name, "%s/%016" PRIx64, about.kind,
@@ -221,6 +217,14 @@ episode_match_alarm(const struct escalation *e, struct episode *p,
 	p->unshared |= p->told_ms != 0;
 }
 
+void
+episode_await(const struct escalation *e, struct episode *p)
+{
+	p->grace_ms = model_wall_ms(e->model) +
+	    alarms_hold_ms(e->alarms, p->kind) +
+	    (p->inherited && p->kind == ALARM_SERVICE ? RECHECK_MS : RECALL_MS);
+}
+
 static void
 recall(struct escalation *e, const struct span *s, bool inherited)
 {
@@ -229,6 +233,7 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 	enum alarm_kind kind = alarm_kind_named(s->name, n);
 	struct episode *p;
 
+	digest_recall(e, s);
 	if (!span_is(s, "alarm") || strcmp(s->data, "ended") == 0 ||
 	    kind == ALARM_NKINDS || cluster == CONF_NO_CLUSTER ||
 	    !conf_about(model_conf(e->model), e->cluster, cluster))
@@ -238,7 +243,6 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 	if (inherited && p->open && p->seen_ms >= s->seen_ms)
 		return;
 	x_replace(&p->text, s->text);
-	episode_add_reason(p, p->text);
 	read_data(p, s->data);
 	p->open = true;
 	p->inherited = inherited;
@@ -246,12 +250,18 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 	p->severe = strcmp(s->state, "alarm") == 0;
 	p->since_ms = s->since_ms;
 	p->seen_ms = s->seen_ms;
+	p->shape = openlist_shape(p->text, p->subject, NULL);
+	episode_add_reason(p, p->shape);
+	p->is_recalled = p->done_ms[AUDIENCE_INCIDENTS] > 0;
+	if (p->is_recalled)
+		p->told = (struct episode_mark){ p->sent_stage != STAGE_OVER,
+			p->severe,
+			p->urgent_ms != 0 ? URGENCY_ACT_NOW : URGENCY_NONE,
+			p->shape };
 	/* Version 0.2.0 did not record that. */
-	if (p->told_ms == 0 && p->done_ms[AUDIENCE_INCIDENTS] > 0)
+	if (p->is_recalled && p->told_ms == 0)
 		p->told_ms = p->urgent_ms = s->seen_ms;
-	p->grace_ms = model_wall_ms(e->model) +
-	    alarms_hold_ms(e->alarms, kind) +
-	    (inherited && kind == ALARM_SERVICE ? RECHECK_MS : RECALL_MS);
+	episode_await(e, p);
 }
 
 /* An earlier release put no store between the VM and the cause. */
@@ -278,7 +288,9 @@ episode_adopt(struct escalation *e, struct episode *p, const char *text)
 	p->open = p->unshared = true;
 	p->since_ms = old->since_ms;
 	p->told_ms = old->told_ms;
-	old->open = false;
+	p->told = old->told;
+	p->is_recalled = old->is_recalled;
+	old->open = old->told.is_open = false;
 	episode_record(e, old);
 	episode_share(e, old);
 }
@@ -311,9 +323,12 @@ escalation_take_over(struct escalation *e, const struct host *self)
 
 	if (last != NULL && strcmp(last->text, self->name) != 0)
 		e->handover_ms = notice_at_ms(last);
+	if (e->digests != NULL &&
+	    e->digests[self->cluster].recalled_ms < e->handover_ms)
+		e->digests[self->cluster].is_owed = false;
 	for (size_t i = 0; i < e->n; i++)
 		if (e->v[i]->open && e->v[i]->seen_ms < e->handover_ms) {
-			e->v[i]->open = false;
+			e->v[i]->open = e->v[i]->told.is_open = false;
 			episode_record(e, e->v[i]);
 		}
 	while (notice_step(e->model, &n))

@@ -2,6 +2,7 @@
 #define XENDECK_EPISODE_H
 
 #include "core/alarms/urgency.h"
+#include "core/model/openlist.h"
 #include "core/monitor/escalation.h"
 #include "core/protect/remedy.h"
 
@@ -20,11 +21,24 @@ enum stage {
 	STAGES
 };
 
-enum reminder {
-	REMINDER_NONE,
-	REMINDER_NEAR, /* it may go early, with one that is due */
-	REMINDER_DUE,
-	REMINDER_CHANGED, /* it has become urgent, or has a new next step */
+/* In the message about its cluster. The highest one leads it. */
+enum standing {
+	STANDING_UNLISTED, /* it only follows from something else */
+	STANDING_COMING,   /* its cause may yet show */
+	STANDING_ENDED,
+	STANDING_PAST,      /* an incident that is over */
+	STANDING_UNCHECKED, /* an earlier guard has told it */
+	STANDING_FADING,    /* it ends, unless it recurs soon */
+	STANDING_FOLLOWS,   /* it was told before it had such a cause */
+	STANDING_KNOWN,     /* acknowledged or silenced */
+	STANDING_LOUD,
+};
+
+/* What that message says of an alarm; zero for nothing. */
+struct episode_mark {
+	bool is_open, severe;
+	enum urgency urgency;
+	uint64_t facts; /* a hash */
 };
 
 enum { EPISODE_REASONS = 8, EPISODE_TOGETHER_MS = 15000 };
@@ -34,11 +48,7 @@ struct episode_action {
 	/* By its limit, or as another alarm's run stands for it. No recovery is
 	 * due then. */
 	bool is_withheld;
-	/* Of the messages about lost protection; a time may be 0. */
-	bool is_owed;          /* the next one is due for this alarm */
-	int64_t listed_ms;     /* when one last named it, */
-	uint64_t listed_cause; /* and with which cause */
-	int64_t led_ms;        /* when one last began with it */
+	enum { NEWS_NONE, NEWS_CHANGED, NEWS_NEW } news; /* not yet accepted */
 };
 
 struct episode {
@@ -48,8 +58,10 @@ struct episode {
 	char *sent;   /* the text of its last message; or NULL */
 	char *detail; /* its check or its item, or "" */
 	const struct service *service;
-	uint64_t alarm; /* its ID; 0: this guard has only recalled it */
-	bool open, met, severe;
+	uint64_t alarm;        /* its ID; 0: this guard has only recalled it */
+	const struct alarm *x; /* in this turn; or NULL */
+	bool open, severe;
+	bool has_recovered;     /* once it has ended */
 	bool in_incident;       /* when it was last seen */
 	bool inherited;         /* from the guard of another host */
 	bool ended_for_scripts; /* their last run was its all-clear */
@@ -76,16 +88,17 @@ struct episode {
 	    calm_ack_ms; /* of an acknowledgement that covers no "Act now" */
 	int64_t ack_ms;  /* of its alarm's own acknowledgement; or 0 */
 	char acked_by[ALARM_BY];
-	enum reminder reminder; /* in this turn */
-	uint64_t
-	    bundle; /* equal for those whose last messages were one; or 0 */
 	/* When its alarm was last true. */
 	bool is_gap;
 	enum urgency urgency;
 	enum vmgap_loss loss;
-	uint64_t cause;         /* a hash */
-	bool has_lost_failover; /* after a lesser loss */
-	bool ends_others;       /* its recovery also stands for theirs */
+	uint64_t shape; /* of its text; see openlist.h */
+	/* For the digest. */
+	enum standing standing;
+	struct episode_mark now, told;
+	bool has_changed, is_recalled;
+	uint64_t step, told_step; /* hashes; 0: any that it has */
+	struct mono step_due;
 	struct episode_action actions[];
 };
 
@@ -97,23 +110,30 @@ void episode_free(struct episode *p);
 void episode_name(char out[SPAN_TEXT_MAX], const struct episode *p);
 /* Writes it to the history. */
 void episode_record(const struct escalation *e, struct episode *p);
+/* Whether guard's host lacks its uplink. A local mail queue accepts a message
+ * even then. */
+bool episode_is_cut_off(const struct model *m);
 /* Writes it to the journal, or withdraws it there if it is not open. */
 void episode_share(const struct escalation *e, struct episode *p);
 /* For a new one: takes over what an earlier release has recorded of that alarm
  * without its item. */
 void episode_adopt(struct escalation *e, struct episode *p, const char *text);
+/* Gives the alarm of a recalled episode time to be raised again. */
+void episode_await(const struct escalation *e, struct episode *p);
 /* Gives the alarm of a recalled episode its age and its acknowledgement back.
  * Of any other, it records the acknowledgement for the next guard. */
 void episode_match_alarm(const struct escalation *e, struct episode *p,
     const struct alarm *x);
-/* False if it has had that text, or too many. */
-bool episode_add_reason(struct episode *p, const char *text);
+/* False if it has had that one, or too many. */
+bool episode_add_reason(struct episode *p, uint64_t hash);
 
 /* episode_news.c: whether the incident is worth a message now. If so, it counts
  * as sent. */
 bool episode_take_news(const struct escalation *e, struct episode *p,
     const struct incident *i);
 
+/* Returns a hash of why its VMs are down, and of what else waits for it. */
+uint64_t episode_reasons(const struct escalation *e, const struct incident *i);
 /* Whether its host has failed again, but had no VM this time. */
 bool episode_is_empty_relapse(const struct incident *i);
 
@@ -121,6 +141,9 @@ bool episode_is_empty_relapse(const struct incident *i);
 bool episode_is_mail_or_webhook(const struct conf_reaction *r);
 bool episode_is_for_people(const struct conf_reaction *r);
 bool episode_gets_reminders(const struct conf_reaction *r);
+/* Whether it is silenced, or covered by an acknowledgement. */
+bool episode_is_known(const struct escalation *e, const struct episode *p,
+    const struct alarm *x);
 /* Whether the alarm's message will be repeated. */
 bool episode_repeats(const struct escalation *e, const struct episode *p,
     const struct alarm *x);
@@ -130,21 +153,27 @@ bool episode_outgrows_ack(const struct escalation *e, const struct episode *p,
 /* Notes an acknowledgement for as long as its alarm is not urgent. */
 void episode_note_ack(const struct escalation *e, struct episode *p,
     const struct alarm *x);
-enum reminder episode_needs_reminder(const struct escalation *e,
-    struct episode *p, const struct alarm *x);
+/* Whether it has become urgent, or has a new next step. */
+bool episode_needs_update(const struct escalation *e, struct episode *p,
+    const struct alarm *x);
+/* Whether a reminder is due. urgent_ms is 0 unless it says "Act now". */
+bool episode_is_overdue(const struct model *m, int64_t told_ms,
+    int64_t since_ms, int64_t urgent_ms);
 /* Notes that the alarm was sent to those who get reminders. */
 void episode_note_told(const struct escalation *e, struct episode *p,
     const struct alarm *x);
-/* Sends the reminders that are due. A receiver gets one message for each
- * cluster and urgency. */
-void episode_send_reminders(struct escalation *e);
+/* To those that get no digest: one message for each cluster and urgency. */
+void episode_send_reminders(const struct escalation *e);
 
-/* escalation.c: returns the episode's alarm, if that action gets its reminders;
- * else NULL. */
-const struct alarm *episode_reminds(const struct escalation *e,
-    const struct conf_reaction *r, const struct episode *p);
-
-/* Likewise: whether a run of that action has been due for it. */
+/* escalation.c: whether that action is to hear of its alarm as it is now. */
+bool episode_concerns(const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *p);
+/* Whether it is true now, and not only by a stale or excused check. */
+bool episode_is_current(const struct model *m, const struct alarm *x);
+/* Whether it has waited long enough for a cause, and has none. */
+bool episode_stands_alone(const struct escalation *e, const struct episode *p,
+    const struct alarm *x);
+/* Whether a run of that action has been due for it. */
 bool episode_was_due(const struct conf *conf, const struct conf_reaction *r,
     const struct episode *p);
 
@@ -158,30 +187,11 @@ episode_repeats_boot_wait(const struct escalation *e, const struct alarm *x);
 bool episode_hand_over(const struct escalation *e, size_t action,
     const struct episode *p);
 
-/* episode_loss.c */
-void episode_note_loss(const struct escalation *e, struct episode *p,
-    const struct alarm *x);
-/* Whether it is an alarm about lost protection. */
+/* episode_loss.c: whether it is an alarm about lost protection. */
 bool episode_is_loss(const struct episode *p);
-/* Whether that action gets it in the cluster's message about lost protection.
- */
-bool episode_is_bundled(const struct conf_reaction *r, const struct episode *p);
-/* Sends that message to the action with this index. */
-void episode_send_bundled(const struct escalation *e, size_t action,
-    struct episode *p, bool is_reminder);
-void episode_send_owed(const struct escalation *e);
-/* Returns an open episode whose recovery can stand for this one's; or NULL. */
-struct episode *
-episode_heir(const struct escalation *e, const struct episode *p);
-/* These append the words of that message. The body marks the kinds of alarm
- * that it names. */
+/* Appends "7 VMs have had no failover since 16:15", and then its cause. */
 void episode_loss_title(struct buf *out, const struct escalation *e,
-    const struct episode *p);
-void episode_loss_body(struct buf *out, bool kinds[ALARM_NKINDS],
-    const struct escalation *e, const struct episode *p);
-/* Appends "7 VMs have had no failover since 16:15", for an absent host. */
-void episode_loss_lead(struct buf *out, const struct escalation *e,
-    const struct episode *p);
+    const struct episode *p, const char *cause);
 
 /* episode_host.c: whether VMs still wait for its boot. h may be NULL. */
 bool episode_host_is_awaited(const struct host *h, const struct model *m);
@@ -202,11 +212,16 @@ episode_incident(const struct escalation *e, const struct episode *p);
 /* Which alarm it is about, without any text. */
 struct notification episode_facts(const struct escalation *e,
     const struct episode *p, const char *event);
-/* Notes that a message to that action has named it. */
-void episode_note_sent(const struct escalation *e,
-    const struct conf_reaction *r, struct episode *p, const struct alarm *x);
-/* Runs the action. x is NULL for the end. */
+/* Sets the texts of n, as things are now. */
+void episode_compose(struct notification *n, struct arena *mem,
+    const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *p, bool starts_all);
+struct openlist_row episode_row(const struct episode *p, struct arena *mem);
+/* Appends how the reminders end, also for these other kinds. */
+void episode_put_outlook(struct buf *body, const struct escalation *e,
+    const struct episode *p, const bool kinds[ALARM_NKINDS]);
+/* Runs the action. A receiver of digests only counts as told. */
 void episode_react(const struct escalation *e, const struct conf_reaction *r,
-    struct episode *p, const char *event, const struct alarm *x);
+    struct episode *p, const char *event, bool is_reminder);
 
 #endif

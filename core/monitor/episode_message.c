@@ -6,7 +6,7 @@
 
 #include "core/alarms/alarm_advice.h"
 #include "core/base/mem.h"
-#include "core/monitor/episode.h"
+#include "core/monitor/digest.h"
 
 /* A filter may let an alarm pass, but not the one that it follows from. */
 enum audience
@@ -53,19 +53,40 @@ without_advice(struct arena *mem, const char *text)
 	return text;
 }
 
-/* Only guard's host records an acknowledgement. kinds: of the other alarms that
- * the message stands for. */
-static void
-put_outlook(struct buf *body, enum urgency urgency, const struct escalation *e,
-    const struct episode *p, const struct alarm *x,
-    const bool kinds[ALARM_NKINDS])
+static const char *
+last_text(const struct episode *p)
 {
+	return p->sent != NULL ? p->sent : p->text;
+}
+
+/* Whether one message to that action stands for all VMs with this loss. */
+static bool
+shares_losses(const struct conf_reaction *r, const struct episode *p)
+{
+	return episode_is_loss(p) && episode_is_for_people(r) &&
+	    episode_audience(r) == AUDIENCE_INCIDENTS;
+}
+
+struct openlist_row
+episode_row(const struct episode *p, struct arena *mem)
+{
+	return (struct openlist_row){ without_advice(mem, p->text), p->subject,
+		p->shape, p->since_ms,
+		.acked_by = p->ack_ms != 0 ? p->acked_by : NULL };
+}
+
+/* Only guard's host records an acknowledgement. */
+void
+episode_put_outlook(struct buf *body, const struct escalation *e,
+    const struct episode *p, const bool kinds[ALARM_NKINDS])
+{
+	const struct alarm *x = p->x;
 	struct remedy stop = { REMEDY_ACKNOWLEDGE,
 		.item = x->kind == ALARM_INCIDENT ? x->name :
 						    alarm_kind_name(x->kind) };
 	char command[REMEDY_TEXT];
 
-	if (urgency == URGENCY_STAND_BY) {
+	if (p->urgency == URGENCY_STAND_BY) {
 		buf_puts(body,
 		    "\nGuard is working on it. Another message follows if it "
 		    "needs you.\n");
@@ -87,49 +108,11 @@ put_outlook(struct buf *body, enum urgency urgency, const struct escalation *e,
 	}
 }
 
-/* Appends the other alarms of a reminder, and returns their number. */
-static size_t
-put_bundle(struct buf *body, struct arena *mem, const struct escalation *e,
-    const struct conf_reaction *r, const struct episode *p)
-{
-	enum { NAMED = 30 };
-	size_t n = 0;
-
-	for (size_t k = 0; p->bundle != 0 && k < e->n; k++) {
-		const struct episode *q = e->v[k];
-
-		if (q == p || q->bundle != p->bundle ||
-		    episode_reminds(e, r, q) == NULL)
-			continue;
-		if (n++ == 0)
-			buf_puts(body,
-			    "\nAlso still active, as xendeck alarms shows:\n");
-		if (n <= NAMED)
-			buf_printf(body, "- %s\n",
-			    without_advice(mem, q->text));
-	}
-	if (n > NAMED)
-		buf_printf(body, "- and %zu more\n", n - NAMED);
-	return n;
-}
-
-/* Puts the consequence of a host's long absence before its title. */
-static void
-lead_with_loss(struct buf *title, struct arena *mem, const struct escalation *e,
-    const struct episode *p)
-{
-	const char *rest = arena_strdup(mem, title->p);
-
-	buf_clear(title);
-	episode_loss_lead(title, e, p);
-	buf_printf(title, ". %s", rest);
-}
-
-/* Sets its urgency, title, body and next step. */
+/* Sets its urgency, title, body and next step. x is NULL for an end. */
 static void
 add_words(struct notification *n, struct arena *mem, const struct escalation *e,
     const struct conf_reaction *r, const struct episode *p,
-    const struct alarm *x)
+    const struct alarm *x, bool starts_all)
 {
 	const struct model *m = e->model;
 	const struct incident *i = episode_incident(e, p);
@@ -137,8 +120,6 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 	struct buf title = BUF_INIT(BUF_UNLIMITED),
 		   body = BUF_INIT(BUF_UNLIMITED);
 	struct remedy remedy = { .id = REMEDY_NONE };
-	bool is_bundled = x != NULL && episode_is_bundled(r, p);
-	bool kinds[ALARM_NKINDS] = { false };
 	char text[REMEDY_TEXT];
 
 	n->urgency = x != NULL ? urgency_of(e->alarms, x, m) : URGENCY_NONE;
@@ -146,45 +127,30 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 		buf_puts(&title, incident_title(text, i, m));
 		incident_report(&body, i, e->alarms, m);
 		remedy = incident_remedy(i, m);
-	} else if (is_bundled) {
-		episode_loss_title(&title, e, p);
-		episode_loss_body(&body, kinds, e, p);
-		remedy = alarm_remedy(e->alarms, x, m);
 	} else if (x != NULL) {
 		buf_printf(&body, "%s\n", p->text);
 		remedy = alarm_remedy(e->alarms, x, m);
-	} else if (p->sent != NULL && strcmp(n->event, "recovery") == 0) {
+	} else if (strcmp(n->event, "recovery") == 0) {
 		buf_printf(&body,
-		    "This alarm is over, and needs no action:\n%s\n%s",
-		    without_advice(mem, p->sent),
-		    p->ends_others ? "So are the others like it.\n" : "");
+		    "This alarm is over, and needs no action:\n%s\n",
+		    without_advice(mem, last_text(p)));
 	}
 	if (lost != NULL) {
 		episode_host_title(&title, lost, &remedy, m);
 		episode_host_body(&body, lost, &remedy, e);
 	}
-	if (n->urgency == URGENCY_TODAY && title.len > 0 && !is_bundled)
-		lead_with_loss(&title, mem, e, p);
-	if (x != NULL && episode_gets_reminders(r)) {
-		size_t others =
-		    is_bundled ? 0 : put_bundle(&body, mem, e, r, p);
+	if (x != NULL &&
+	    (title.len > 0 ? n->urgency == URGENCY_TODAY :
+			     shares_losses(r, p))) {
+		const char *cause = arena_strdup(mem, title.p);
 
-		if (others > 0) {
-			const char *first = title.len > 0 ?
-			    arena_strdup(mem, title.p) :
-			    without_advice(mem, p->text);
-
-			if (remedy.id == REMEDY_START)
-				remedy.id = REMEDY_START_ALL;
-			buf_clear(&title);
-			buf_printf(&title,
-			    "%zu alarms still need you, such as: %s",
-			    others + 1, first);
-		}
-		put_outlook(&body, n->urgency, e, p, x, kinds);
-		if (n->urgency == URGENCY_STAND_BY)
-			remedy.id = REMEDY_NONE;
+		buf_clear(&title);
+		episode_loss_title(&title, e, p, cause);
 	}
+	if (remedy.id == REMEDY_START && starts_all)
+		remedy.id = REMEDY_START_ALL;
+	if (n->urgency == URGENCY_STAND_BY && episode_gets_reminders(r))
+		remedy.id = REMEDY_NONE;
 	n->title = arena_strdup(mem, title.p);
 	n->body =
 	    body.len > 0 ? arena_strndup(mem, body.p, body.len - 1) : NULL;
@@ -237,41 +203,71 @@ put_names(struct buf *out, const struct incident *i)
 		buf_printf(out, " and %zu more", i->nvms - NAMES);
 }
 
-/* Sets all its texts, as things are now. */
-static void
-compose(struct notification *n, struct arena *mem, const struct escalation *e,
-    const struct conf_reaction *r, const struct episode *p,
-    const struct alarm *x)
+void
+episode_compose(struct notification *n, struct arena *mem,
+    const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *p, bool starts_all)
 {
+	bool raises = strcmp(n->event, "alarm") == 0;
+	const struct alarm *x = raises ? p->x : NULL;
 	const struct incident *i = episode_incident(e, p);
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 
-	add_words(n, mem, e, r, p, x);
+	add_words(n, mem, e, r, p, x, starts_all);
 	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS &&
 	    !episode_is_for_people(r))
 		add_siblings(n, mem, e, p);
-	buf_printf(&text, "[%s] ",
-	    strcmp(n->event, "alarm") == 0 ? n->level : n->event);
+	buf_printf(&text, "[%s] ", raises ? n->level : n->event);
 	if (i != NULL) {
 		buf_puts(&text, n->title);
 		put_names(&text, i);
-	} else if (x != NULL) {
+	} else if (raises) {
 		buf_puts(&text, p->text);
 	} else {
 		buf_printf(&text, "was: %s",
-		    r->type == REACT_MAIL ? without_advice(mem, p->sent) :
-					    p->sent);
+		    r->type == REACT_MAIL ? without_advice(mem, last_text(p)) :
+					    last_text(p));
 	}
 	n->text = arena_strdup(mem, text.p);
 	buf_free(&text);
 }
 
-void
-episode_note_sent(const struct escalation *e, const struct conf_reaction *r,
+/* The message about one alarm. A person's may stand for others too. */
+static void
+compose(struct notification *n, struct arena *mem, const struct escalation *e,
+    const struct conf_reaction *r, const struct episode *p, bool is_reminder)
+{
+	struct openlist others = { "Also open", .is_long = true };
+	struct buf body = BUF_INIT(BUF_UNLIMITED);
+	bool kinds[ALARM_NKINDS] = { false };
+
+	episode_compose(n, mem, e, r, p, false);
+	if (p->x == NULL || strcmp(n->event, "alarm") != 0)
+		return;
+	for (size_t k = 0; (is_reminder || shares_losses(r, p)) && k < e->n;
+	     k++) {
+		const struct episode *q = e->v[k];
+
+		if (q == p || q->cluster != p->cluster ||
+		    !episode_concerns(e, r, q) || !episode_repeats(e, q, q->x))
+			continue;
+		openlist_add(&others, episode_row(q, mem));
+		kinds[q->kind] = q->kind != ALARM_INCIDENT;
+	}
+	buf_printf(&body, "%s\n", n->body);
+	openlist_finish(&body, &others, e->model);
+	if (episode_gets_reminders(r))
+		episode_put_outlook(&body, e, p, kinds);
+	n->body = arena_strndup(mem, body.p, body.len - 1);
+	buf_free(&body);
+}
+
+static void
+note_sent(const struct escalation *e, const struct conf_reaction *r,
     struct episode *p, const struct alarm *x)
 {
 	x_replace(&p->sent, p->text);
-	if (x != NULL && episode_audience(r) == AUDIENCE_INCIDENTS)
+	if (episode_audience(r) == AUDIENCE_INCIDENTS)
 		p->told_boot_wait =
 		    episode_host_is_awaited(alarm_lost_host(x, e->model),
 			e->model);
@@ -280,25 +276,25 @@ episode_note_sent(const struct escalation *e, const struct conf_reaction *r,
 		episode_note_told(e, p, x);
 	if (r->type == REACT_SCRIPT)
 		p->ended_for_scripts = false;
-	p->unshared = true;
 }
 
 /* A script knows a VM's gaps of one kind as one alarm, which has no item. */
 void
 episode_react(const struct escalation *e, const struct conf_reaction *r,
-    struct episode *p, const char *event, const struct alarm *x)
+    struct episode *p, const char *event, bool is_reminder)
 {
+	const struct alarm *x = strcmp(event, "alarm") == 0 ? p->x : NULL;
 	struct notification n = episode_facts(e, p, event);
 	struct arena mem = { NULL };
 
-	if (p->sent == NULL)
-		x_replace(&p->sent, p->text);
-	compose(&n, &mem, e, r, p, x);
+	p->unshared = true;
 	if (x != NULL)
-		episode_note_sent(e, r, p, x);
+		note_sent(e, r, p, x);
+	if (digest_is_for(r))
+		return;
+	compose(&n, &mem, e, r, p, is_reminder);
 	if (r->type == REACT_SCRIPT && p->is_gap)
 		n.item = "";
-	p->unshared = true;
 	e->react(e->history.arg, r, &n, x);
 	arena_free(&mem);
 }
@@ -350,13 +346,15 @@ escalation_review(struct escalation *e, const struct conf_reaction *r,
 
 	if (is_recalled && n->wall_ms < e->handover_ms)
 		return OUTBOX_OUTDATED;
+	if (digest_is_for(r) && strcmp(n->event, NOTIFY_REPORT) != 0)
+		return digest_review(e, r, n, mem);
 	if (kind == ALARM_NKINDS)
 		return OUTBOX_TRUE;
 	p = episode_obtain(e, kind,
 	    conf_find_cluster(model_conf(e->model), n->cluster), n->subject,
 	    kind == ALARM_SERVICE ? n->check : n->item);
 	i = episode_incident(e, p);
-	x = p->alarm != 0 ? alarms_find(e->alarms, p->alarm) : NULL;
+	x = p->x;
 	if (is_superseded(n, r, i, x))
 		return OUTBOX_OUTDATED;
 	if (raises && p->open && (x == NULL || !x->on) &&
@@ -365,7 +363,7 @@ escalation_review(struct escalation *e, const struct conf_reaction *r,
 	if (raises && x != NULL && !x->on && r->type == REACT_MAIL)
 		return OUTBOX_UNSURE;
 	if (i != NULL || (raises && x != NULL))
-		compose(n, mem, e, r, p, raises ? x : NULL);
+		compose(n, mem, e, r, p, false);
 	else if (raises && !p->open)
 		put_in_past(n, mem, r);
 	if (r->type != REACT_MAIL)

@@ -1,5 +1,6 @@
-/* When an incident is worth a message. A message waits for the result, and for
- * an all-clear that is near. But the first one waits three minutes at most. */
+/* When an incident is worth a message to those that get no digest. A message
+ * waits for the result, and for an all-clear that is near. But the first one
+ * waits three minutes at most. */
 #include <string.h>
 
 #include "core/monitor/episode.h"
@@ -22,13 +23,12 @@ stage_of(const struct incident *i)
 	return i->fates[FATE_DOWN] > 0 ? STAGE_SOME_DOWN : STAGE_ALL_RUN;
 }
 
-/* Returns whether they are new. Later sentences have the ages of copies. */
-static bool
-add_reasons(const struct escalation *e, struct episode *p,
-    const struct incident *i)
+/* Later sentences have the ages of copies. */
+uint64_t
+episode_reasons(const struct escalation *e, const struct incident *i)
 {
 	struct buf all = BUF_INIT(BUF_UNLIMITED);
-	bool is_new;
+	uint64_t hash;
 
 	buf_puts(&all, alarms_backups_wait(e->alarms, i) ? "backups" : "");
 	for (size_t k = 0; k < i->nvms && i->kind != INCIDENT_CRASH; k++) {
@@ -37,9 +37,20 @@ add_reasons(const struct escalation *e, struct episode *p,
 		buf_add(&all, why,
 		    end != NULL ? (size_t)(end - why) : strlen(why));
 	}
-	is_new = episode_add_reason(p, all.p) && p->has_reasons;
-	p->has_reasons = true;
+	hash = openlist_shape(all.p, NULL, NULL);
 	buf_free(&all);
+	return hash;
+}
+
+/* Returns whether they are new. */
+static bool
+add_reasons(const struct escalation *e, struct episode *p,
+    const struct incident *i)
+{
+	bool is_new =
+	    episode_add_reason(p, episode_reasons(e, i)) && p->has_reasons;
+
+	p->has_reasons = true;
 	return is_new;
 }
 

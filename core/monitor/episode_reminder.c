@@ -60,6 +60,14 @@ episode_outgrows_ack(const struct escalation *e, const struct episode *p,
 	    is_urgent(e, x);
 }
 
+bool
+episode_is_known(const struct escalation *e, const struct episode *p,
+    const struct alarm *x)
+{
+	return x->silenced ||
+	    (ack_ms(e, x) != 0 && !episode_outgrows_ack(e, p, x));
+}
+
 void
 episode_note_ack(const struct escalation *e, struct episode *p,
     const struct alarm *x)
@@ -82,8 +90,7 @@ episode_repeats(const struct escalation *e, const struct episode *p,
 {
 	const struct host *lost = alarm_lost_host(x, e->model);
 
-	if (!x->on || x->silenced || x->kind == ALARM_SURGE ||
-	    (ack_ms(e, x) != 0 && !episode_outgrows_ack(e, p, x)))
+	if (!x->on || x->kind == ALARM_SURGE || episode_is_known(e, p, x))
 		return false;
 	if (lost != NULL && x->kind != ALARM_HOST_DOWN &&
 	    !notice_host_is_down(e->model, lost) &&
@@ -98,6 +105,7 @@ episode_note_told(const struct escalation *e, struct episode *p,
     const struct alarm *x)
 {
 	p->told_ms = model_wall_ms(e->model);
+	p->unshared = true;
 	p->advised[alarm_remedy(e->alarms, x, e->model).id] = true;
 	if (!is_urgent(e, x))
 		p->urgent_ms = 0;
@@ -117,117 +125,76 @@ has_new_step(const struct escalation *e, struct episode *p,
 	return !p->advised[id] && remedy_infos[id].kind != REMEDY_IS_REPORT;
 }
 
-static int64_t
-pause_ms(int64_t lasted_ms, int64_t first_ms, int64_t longest_ms)
-{
-	int64_t ms = first_ms + (lasted_ms > 0 ? lasted_ms : 0);
-
-	return ms < longest_ms ? ms : longest_ms;
-}
-
 /* A change must last: the operator may be half way through the last step. */
-enum reminder
-episode_needs_reminder(const struct escalation *e, struct episode *p,
+bool
+episode_needs_update(const struct escalation *e, struct episode *p,
     const struct alarm *x)
 {
 	const struct mono now = model_now(e->model);
-	int64_t quiet_ms = notice_since_ms(e->model, p->told_ms);
-	int64_t wait_ms = pause_ms(p->told_ms - p->since_ms, DAY_MS, WEEK_MS);
-	enum urgency urgency;
 
-	if (p->told_ms == 0 || !episode_repeats(e, p, x)) {
-		p->unchanged = now;
-		return REMINDER_NONE;
-	}
-	urgency = urgency_of(e->alarms, x, e->model);
-	if (urgency != URGENCY_ACT_NOW ||
+	if (p->told_ms == 0 || p->urgency != URGENCY_ACT_NOW ||
+	    !episode_repeats(e, p, x) ||
 	    (p->urgent_ms != 0 && !has_new_step(e, p, x)))
 		p->unchanged = now;
-	if (mono_diff_ms(now, p->unchanged) >= CHANGE_MS)
-		return REMINDER_CHANGED;
-	if (urgency == URGENCY_ACT_NOW && p->urgent_ms != 0)
-		wait_ms =
-		    pause_ms(p->told_ms - p->urgent_ms, URGENT_MS, DAY_MS);
-	if (quiet_ms >= wait_ms)
-		return REMINDER_DUE;
-	return quiet_ms >= wait_ms / 2 ? REMINDER_NEAR : REMINDER_NONE;
+	return mono_diff_ms(now, p->unchanged) >= CHANGE_MS;
 }
 
-/* --- Bundles --- */
+bool
+episode_is_overdue(const struct model *m, int64_t told_ms, int64_t since_ms,
+    int64_t urgent_ms)
+{
+	int64_t lasted_ms = told_ms - (urgent_ms != 0 ? urgent_ms : since_ms);
+	int64_t quiet_ms = notice_since_ms(m, told_ms);
+
+	return quiet_ms >= (urgent_ms != 0 ? DAY_MS : WEEK_MS) ||
+	    quiet_ms >= (urgent_ms != 0 ? URGENT_MS : DAY_MS) +
+		(lasted_ms > 0 ? lasted_ms : 0);
+}
 
 static bool
-has_receiver(const struct escalation *e, const struct episode *p)
+is_reminded_with(const struct escalation *e, const struct episode *p,
+    const struct episode *due)
 {
-	const struct conf *conf = model_conf(e->model);
-
-	for (size_t i = 0; i < conf->nreactions; i++)
-		if (episode_reminds(e, &conf->reactions[i], p) != NULL)
-			return true;
-	return false;
+	return p->x != NULL && p->told_ms != 0 && p->cluster == due->cluster &&
+	    (p->urgency == URGENCY_ACT_NOW) ==
+	    (due->urgency == URGENCY_ACT_NOW) &&
+	    episode_repeats(e, p, p->x);
 }
 
+/* The first episode is of the kind that matters most, and lists the others. */
 static void
-add_to_bundle(const struct escalation *e, struct episode *p)
+remind(const struct escalation *e, const struct conf_reaction *r,
+    const struct episode *due)
 {
-	p->reminder = REMINDER_NONE;
-	p->bundle = e->bundles;
-	p->unshared = true;
-	episode_note_told(e, p, alarms_find(e->alarms, p->alarm));
-	episode_record(e, p);
-}
-
-/* Begins a bundle with a reminder that is due, and adds those that are near. */
-static void
-gather(struct escalation *e, struct episode *due)
-{
-	e->bundles++;
-	add_to_bundle(e, due);
-	if (!has_receiver(e, due))
-		return;
-	for (size_t k = 0; k < e->n; k++) {
-		struct episode *p = e->v[k];
-
-		if (p->reminder != REMINDER_NONE &&
-		    p->cluster == due->cluster &&
-		    episode_is_loss(p) == episode_is_loss(due) &&
-		    is_urgent(e, alarms_find(e->alarms, p->alarm)) ==
-			(due->urgent_ms != 0))
-			add_to_bundle(e, p);
-	}
-}
-
-/* The first episode is of the kind that matters most, and names the others. */
-static void
-send_bundle(const struct escalation *e, size_t action)
-{
-	const struct conf_reaction *r =
-	    &model_conf(e->model)->reactions[action];
-
-	for (size_t k = 0; k < e->n; k++) {
-		struct episode *p = e->v[k];
-		const struct alarm *x =
-		    p->bundle == e->bundles ? episode_reminds(e, r, p) : NULL;
-
-		if (x == NULL)
-			continue;
-		if (episode_is_bundled(r, p))
-			episode_send_bundled(e, action, p, true);
-		else
-			episode_react(e, r, p, "alarm", x);
-		return;
-	}
+	for (size_t k = 0; k < e->n; k++)
+		if (is_reminded_with(e, e->v[k], due) &&
+		    episode_was_due(model_conf(e->model), r, e->v[k]) &&
+		    episode_concerns(e, r, e->v[k])) {
+			episode_react(e, r, e->v[k], "alarm", true);
+			return;
+		}
 }
 
 void
-episode_send_reminders(struct escalation *e)
+episode_send_reminders(const struct escalation *e)
 {
 	const struct conf *conf = model_conf(e->model);
 
 	for (size_t k = 0; k < e->n; k++) {
-		if (e->v[k]->reminder != REMINDER_DUE)
+		const struct episode *due = e->v[k];
+
+		if (!episode_is_overdue(e->model, due->told_ms, due->since_ms,
+			due->urgency == URGENCY_ACT_NOW ? due->urgent_ms : 0) ||
+		    !is_reminded_with(e, due, due) ||
+		    (due->urgency == URGENCY_ACT_NOW && due->urgent_ms == 0))
 			continue;
-		gather(e, e->v[k]);
 		for (size_t i = 0; i < conf->nreactions; i++)
-			send_bundle(e, i);
+			if (episode_gets_reminders(&conf->reactions[i]))
+				remind(e, &conf->reactions[i], due);
+		for (size_t n = 0; n < e->n; n++)
+			if (is_reminded_with(e, e->v[n], due)) {
+				episode_note_told(e, e->v[n], e->v[n]->x);
+				episode_record(e, e->v[n]);
+			}
 	}
 }

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
-#include "core/monitor/episode.h"
+#include "core/monitor/digest.h"
 
 /* Whether one run of that action stands for both alarms. A script or a restart
  * cannot tell whether two gaps of a VM have one cause, so it runs for the first
@@ -13,8 +13,12 @@ share_a_run(const struct conf_reaction *r, const struct episode *p,
     const struct episode *q)
 {
 	if (p == q || !q->open || q->kind != p->kind ||
-	    q->cluster != p->cluster || episode_is_for_people(r))
+	    q->cluster != p->cluster)
 		return false;
+	if (episode_is_for_people(r))
+		return episode_audience(r) == AUDIENCE_INCIDENTS &&
+		    !digest_is_for(r) && episode_is_loss(p) &&
+		    p->shape == q->shape;
 	if (episode_audience(r) == AUDIENCE_INCIDENTS &&
 	    episode_is_sibling(p, q))
 		return true;
@@ -79,13 +83,11 @@ episode_hand_over(const struct escalation *e, size_t action,
 {
 	const struct conf_reaction *r =
 	    &model_conf(e->model)->reactions[action];
-	struct episode *q =
-	    episode_is_bundled(r, p) ? episode_heir(e, p) : partner_of(e, r, p);
+	struct episode *q = partner_of(e, r, p);
 
 	if (q == NULL ||
-	    (!episode_is_bundled(r, p) && strcmp(p->subject, q->subject) != 0))
+	    (!episode_is_for_people(r) && strcmp(p->subject, q->subject) != 0))
 		return false;
 	q->actions[action].is_withheld = false;
-	q->ends_others |= episode_is_bundled(r, p);
 	return true;
 }

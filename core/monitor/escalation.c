@@ -8,7 +8,7 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
-#include "core/monitor/episode.h"
+#include "core/monitor/digest.h"
 #include "core/protect/health.h"
 
 enum { RENEW_MS = 60000, UPDATE_MS = 30000 };
@@ -94,27 +94,43 @@ patience_ms(const struct conf *conf, const struct alarm *x)
 	return alarm_may_follow(x) ? SYMPTOM_MS : 0;
 }
 
+bool
+episode_is_current(const struct model *m, const struct alarm *x)
+{
+	const char *why;
+
+	return x->on &&
+	    (x->service == NULL ||
+		(service_fails(x->service->state) &&
+		    !service_is_stale(m, x->service) &&
+		    service_excuse(m, x->service, &why) == SERVICE_OK));
+}
+
+bool
+episode_stands_alone(const struct escalation *e, const struct episode *p,
+    const struct alarm *x)
+{
+	return x->cause == CAUSE_OWN && !episode_repeats_boot_wait(e, x) &&
+	    notice_since_ms(e->model, p->since_ms) >=
+	    patience_ms(model_conf(e->model), x);
+}
+
 static bool
 is_for(const struct escalation *e, const struct conf_reaction *r,
     const struct episode *p, const struct alarm *x)
 {
 	return episode_audience(r) == AUDIENCE_ALARMS ||
-	    (x->cause == CAUSE_OWN && !episode_repeats_boot_wait(e, x) &&
-		notice_since_ms(e->model, p->since_ms) >=
-		    patience_ms(model_conf(e->model), x));
+	    episode_stands_alone(e, p, x);
 }
 
-const struct alarm *
-episode_reminds(const struct escalation *e, const struct conf_reaction *r,
+bool
+episode_concerns(const struct escalation *e, const struct conf_reaction *r,
     const struct episode *p)
 {
-	const struct conf *conf = model_conf(e->model);
-	const struct alarm *x = alarms_find(e->alarms, p->alarm);
-
-	if (x == NULL || !episode_gets_reminders(r) ||
-	    !has_notified(conf, (size_t)(r - conf->reactions), p))
-		return NULL;
-	return is_for(e, r, p, x) && episode_repeats(e, p, x) ? x : NULL;
+	return p->x != NULL && episode_is_current(e->model, p->x) &&
+	    applies(model_conf(e->model), r, p) &&
+	    (episode_audience(r) == AUDIENCE_ALARMS ||
+		p->x->cause == CAUSE_OWN);
 }
 
 enum update { UPDATE_NEWS, UPDATE_FOR_PEOPLE };
@@ -125,20 +141,6 @@ wants(const struct conf_reaction *r, enum update update)
 	return update == UPDATE_NEWS || episode_is_mail_or_webhook(r);
 }
 
-/* Lost protection waits for the cluster's message, unless that has named it. */
-static void
-deliver(const struct escalation *e, size_t action, struct episode *p,
-    const struct alarm *x, bool is_first_run)
-{
-	const struct conf_reaction *r =
-	    &model_conf(e->model)->reactions[action];
-
-	if (!episode_is_bundled(r, p))
-		episode_react(e, r, p, "alarm", x);
-	else if (!is_first_run || p->actions[action].listed_ms == 0)
-		p->actions[action].is_owed = true;
-}
-
 /* To those that have had the alarm. */
 static void
 send_update(const struct escalation *e, struct episode *p,
@@ -146,13 +148,12 @@ send_update(const struct escalation *e, struct episode *p,
 {
 	const struct conf *conf = model_conf(e->model);
 
-	p->bundle = 0;
 	for (size_t i = 0; i < conf->nreactions; i++) {
 		const struct conf_reaction *r = &conf->reactions[i];
 
 		if (wants(r, update) && has_notified(conf, i, p) &&
 		    is_for(e, r, p, x) && within_limit(e, r, p))
-			deliver(e, i, p, x, false);
+			episode_react(e, r, p, "alarm", false);
 	}
 }
 
@@ -175,7 +176,7 @@ send_end(const struct escalation *e, struct episode *p, const char *event,
 			continue;
 		if (has_notified(conf, i, p) && !episode_hand_over(e, i, p) &&
 		    r->recovery && !is_needless)
-			episode_react(e, r, p, event, NULL);
+			episode_react(e, r, p, event, false);
 	}
 }
 
@@ -188,25 +189,11 @@ send_new_reason(const struct escalation *e, struct episode *p,
 	const struct mono now = model_now(e->model);
 
 	if (p->nreasons == 0 || !mono_reached(p->next_reason, now) ||
-	    !episode_add_reason(p, p->text))
+	    !episode_add_reason(p, p->shape))
 		return;
 	p->next_reason = mono_add_ms(now, UPDATE_MS);
 	episode_record(e, p);
 	send_update(e, p, x, UPDATE_NEWS);
-}
-
-static void
-remind(const struct escalation *e, struct episode *p, const struct alarm *x)
-{
-	enum reminder reminder = episode_needs_reminder(e, p, x);
-
-	if (reminder != REMINDER_CHANGED) {
-		p->reminder = reminder;
-		return;
-	}
-	episode_note_told(e, p, x);
-	send_update(e, p, x, UPDATE_FOR_PEOPLE);
-	episode_record(e, p);
 }
 
 static int64_t
@@ -244,10 +231,10 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 		if (allowed || is_first_run)
 			p->actions[i].is_withheld = !allowed;
 		if (allowed)
-			deliver(e, i, p, x, is_first_run);
+			episode_react(e, r, p, "alarm", false);
 	}
 	if (is_first) {
-		episode_add_reason(p, p->text);
+		episode_add_reason(p, p->shape);
 		p->next_reason = mono_add_ms(model_now(e->model), UPDATE_MS);
 	}
 	if (memcmp(was, p->done_ms, sizeof was) != 0)
@@ -292,18 +279,6 @@ escalate_incident(const struct escalation *e, struct episode *p,
 
 /* --- Each turn --- */
 
-static bool
-is_current(const struct model *m, const struct alarm *x)
-{
-	const char *why;
-
-	return x->on &&
-	    (x->service == NULL ||
-		(service_fails(x->service->state) &&
-		    !service_is_stale(m, x->service) &&
-		    service_excuse(m, x->service, &why) == SERVICE_OK));
-}
-
 /* An episode stays severe. But HA is unarmed for as long as a peer is away, and
  * each loss of guard in that time may leave all VMs down. */
 static bool
@@ -322,6 +297,7 @@ follow(struct escalation *e, const struct alarm *x)
 	    x->service != NULL ? x->service->check->name : item);
 	int64_t now = model_wall_ms(e->model);
 	char sentence[700], text[sizeof sentence];
+	uint64_t shape;
 
 	alarm_sentence(x, sentence, sizeof sentence);
 	utf8_clean(text, sizeof text, sentence, strlen(sentence));
@@ -343,29 +319,38 @@ follow(struct escalation *e, const struct alarm *x)
 		p->written_ms = 0;
 		p->nreasons = 0;
 		p->told_ms = p->urgent_ms = 0;
-		p->bundle = 0;
 	}
-	p->open = p->met = true;
+	p->open = true;
 	p->grace_ms = 0;
 	p->alarm = x->id;
+	p->x = x;
 	p->in_incident = x->cause == CAUSE_INCIDENT;
 	p->service = x->service;
 	x_replace(&p->text, text);
 	x_replace(&p->host,
 	    x->host != MODEL_NONE ? model_host(e->model, x->host)->name : "");
 	p->is_gap = x->gap != GAP_NONE;
-	if (x->on)
-		episode_note_loss(e, p, x);
+	shape = openlist_shape(text, x->name, p->is_gap ? x->item : NULL);
+	p->unshared |=
+	    p->told.is_open && x->service == NULL && shape != p->shape;
+	p->shape = shape;
+	if (x->on) {
+		p->urgency = urgency_of(e->alarms, x, e->model);
+		p->loss = urgency_loss(e->alarms, x, e->model);
+	}
 	episode_note_ack(e, p, x);
 	if (episode_incident(e, p) != NULL) {
 		escalate_incident(e, p, x, episode_incident(e, p));
-	} else if (!x->silenced && is_current(e->model, x)) {
+	} else if (!x->silenced && episode_is_current(e->model, x)) {
 		if (p->kind == ALARM_HA_TROUBLE && !x->acked)
 			send_new_reason(e, p, x);
 		escalate_by_age(e, p, x);
 	}
-	if (is_current(e->model, x))
-		remind(e, p, x);
+	if (episode_is_current(e->model, x) && episode_needs_update(e, p, x)) {
+		episode_note_told(e, p, x);
+		send_update(e, p, x, UPDATE_FOR_PEOPLE);
+		episode_record(e, p);
+	}
 	if (p->unshared)
 		episode_share(e, p);
 	if (now - p->written_ms >= RENEW_MS)
@@ -409,7 +394,8 @@ has_recovered(const struct model *m, const struct episode *p)
 	if (p->kind == ALARM_VM_DOWN || p->kind == ALARM_VM_MISSING ||
 	    p->kind == ALARM_VM_CRASHED || p->kind == ALARM_VM_PAUSED)
 		return vm != NULL && vm_runs(vm);
-	if (p->loss == VMGAP_FAILOVER && p->is_gap)
+	if (p->alarm == 0 ? p->kind == ALARM_PROTECTION :
+			    p->loss == VMGAP_FAILOVER && p->is_gap)
 		return vm != NULL && vm_runs(vm) && !lacks_failover(m, vm);
 	if (host == CONF_NO_HOST)
 		return true;
@@ -418,46 +404,86 @@ has_recovered(const struct model *m, const struct episode *p)
 	return model_host(m, host)->health == HOST_LIVE && !fault.found;
 }
 
-/* A stand-in cannot see all alarms of the guard that it stands in for. */
+/* Whether this guard cannot tell if a recalled alarm still holds. A stand-in
+ * cannot see all alarms of the guard that it stands in for. */
+static bool
+cannot_check(const struct escalation *e, const struct episode *p)
+{
+	bool of_peer = p->kind == ALARM_PROTECTION || p->kind == ALARM_REPLICA;
+	bool of_host = p->kind == ALARM_HEALTH || p->kind == ALARM_DEGRADED ||
+	    p->kind == ALARM_SERVICE;
+
+	FOR_EACH_HOST (h, e->model)
+		if (h->cluster == p->cluster && h->health != HOST_LIVE &&
+		    (of_peer || (of_host && strcmp(h->name, p->subject) == 0)))
+			return true;
+	return p->inherited && e->journal.put == NULL;
+}
+
 static void
 finish(const struct escalation *e, struct episode *p)
 {
 	p->open = false;
+	p->has_recovered = has_recovered(e->model, p);
 	episode_record(e, p);
 	episode_share(e, p);
 	if (p->sent_stage != STAGE_OVER &&
 	    !(p->inherited && e->journal.put == NULL))
-		send_end(e, p,
-		    has_recovered(e->model, p) ? "recovery" : "ended",
+		send_end(e, p, p->has_recovered ? "recovery" : "ended",
 		    p->in_incident);
+}
+
+/* One that has ended stays until people know that. */
+static bool
+is_needed(const struct escalation *e, const struct episode *p)
+{
+	for (size_t i = 0; i < model_conf(e->model)->nreactions; i++)
+		if (p->actions[i].news != NEWS_NONE)
+			return true;
+	return p->open || p->has_changed;
+}
+
+static bool
+is_followed(const struct escalation *e, const struct alarm *x)
+{
+	return x != NULL && x->state == ALARM_ACTIVE && x->name != NULL &&
+	    conf_about(model_conf(e->model), e->cluster, x->cluster);
 }
 
 void
 escalation_turn(struct escalation *e)
 {
+	const struct conf *conf = model_conf(e->model);
 	const struct alarm *v[ALARMS_LIVE_MAX];
 	size_t n = alarms_list(e->alarms, v, ALARMS_LIVE_MAX), kept = 0;
-	int64_t now = model_wall_ms(e->model);
 
+	/* First for all, as one alarm's message may list the others. */
+	for (size_t i = 0; i < e->n; i++) {
+		const struct alarm *x = alarms_find(e->alarms, e->v[i]->alarm);
+
+		e->v[i]->x = is_followed(e, x) ? x : NULL;
+	}
 	for (size_t i = 0; i < n; i++)
-		if (v[i]->state == ALARM_ACTIVE && v[i]->name != NULL &&
-		    conf_about(model_conf(e->model), e->cluster, v[i]->cluster))
+		if (is_followed(e, v[i]))
 			follow(e, v[i]);
-	episode_send_owed(e);
 	episode_send_reminders(e);
-	/* An episode that ends looks at the others, so none is freed yet. */
-	for (size_t i = 0; i < e->n; i++)
-		if (e->v[i]->open && !e->v[i]->met && now >= e->v[i]->grace_ms)
-			finish(e, e->v[i]);
 	for (size_t i = 0; i < e->n; i++) {
 		struct episode *p = e->v[i];
 
-		p->met = false;
-		p->reminder = REMINDER_NONE;
-		if (p->open)
-			e->v[kept++] = p;
-		else
-			episode_free(p);
+		if (!p->open || p->x != NULL)
+			continue;
+		if (p->alarm == 0 && cannot_check(e, p))
+			episode_await(e, p);
+		else if (model_wall_ms(e->model) >= p->grace_ms)
+			finish(e, p);
 	}
+	for (uint32_t i = 0; i < conf->nclusters; i++)
+		if (conf_about(conf, e->cluster, i))
+			digest_turn(e, i);
+	for (size_t i = 0; i < e->n; i++)
+		if (is_needed(e, e->v[i]))
+			e->v[kept++] = e->v[i];
+		else
+			episode_free(e->v[i]);
 	e->n = kept;
 }

@@ -13,16 +13,16 @@ struct escalation {
 	const char *cluster; /* NULL: all */
 	struct quotas *quotas;
 	struct span_sink history;
-	/* Gets history.arg. x is NULL once the alarm has ended. */
+	/* Gets history.arg. x is NULL for an end, and for a digest. */
 	void (*react)(void *arg, const struct conf_reaction *r,
 	    const struct notification *n, const struct alarm *x);
-	/* Both only for a guard that can move, and writes the journal. */
+	/* Only for a guard that can move, and writes the journal. */
 	struct notice_sink journal;
 	const struct outbox *outbox;
 
 	struct episode **v; /* sorted */
 	size_t n, cap;
-	uint64_t bundles; /* of reminders, so far */
+	struct digest *digests; /* by cluster; or NULL */
 	int64_t
 	    handover_ms; /* another host's guard has taken over what is older */
 };

@@ -11,27 +11,34 @@ deck 1 c notify --test
 says out 'webhook .*failed: HTTP status 301'
 
 round='a relay that is down'
-tool sendmail "[ -e $tmp/relay ] || { echo no relay; exit 75; }; cat >>$tmp/mail"
+tool sendmail "cat >$tmp/try.\$\$; [ -e $tmp/relay ] || { echo no relay; exit 75; }
+    cat $tmp/try.\$\$ >>$tmp/\$(sed -n 's/^To: //p' $tmp/try.\$\$)"
+events_of() { sed -n 's/^event: //p' "$tmp/$1" | xargs; } # RECIPIENT
 configure "checks = ( $(plugin app flag) );
-    actions = ( { type = \"mail\"; to = \"ops\"; }, { $webhook limit = 1; }, { type = \"script\"; command = \"true\"; } );"
+    actions = ( { type = \"mail\"; to = \"ops\"; }, { type = \"mail\"; to = \"each\"; messages = \"per-alarm\"; },
+    { $webhook limit = 1; }, { type = \"script\"; command = \"true\"; } );"
 flag_is 2
 guard_start
 soon counts 1 hooks '^alarm web'
 soon grep -q 'mail for web: failed: .*no relay' "$tmp/history"
+soon grep -rqx --include='try.*' 'To: ops' "$tmp"
 flag_is 0
 soon counts 1 hooks '^recovery web'
 guard_stop
 touch "$tmp/relay"
 deck 0 c notify --test
-counts 1 mail '^event' || fail "the test has sent guard's mail"
+[ "$(events_of ops) $(events_of each)" = 'test test' ] || fail "the test has sent guard's mail"
 guard_start
-soon counts 1 mail '^event: recovery'
-[ "$(sed -n 's/^event: //p' "$tmp/mail" | xargs)" = 'test alarm recovery' ] || fail "wrong mails: $(<"$tmp/mail")"
-! grep -F '(null)' "$tmp/mail" || fail 'the late all-clear has no text'
+soon counts 1 ops '^event: recovery'
+soon counts 1 each '^event: recovery'
+[ "$(events_of ops)" = 'test recovery' ] || fail "not the present state alone: $(<"$tmp/ops")"
+[ "$(events_of each)" = 'test alarm recovery' ] || fail "wrong mails: $(<"$tmp/each")"
+! grep -F '(null)' "$tmp"/{ops,each} || fail 'the late all-clear has no text'
 
 round='the limit'
 flag_is 2
-soon counts 2 mail '^event: alarm'
+soon counts 1 ops '^event: alarm'
+soon counts 2 each '^event: alarm'
 guard_stop
 counts 1 hooks '^alarm web' || fail 'the restart has reset the limit'
 

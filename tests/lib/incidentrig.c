@@ -1,6 +1,8 @@
 /* A pair of hosts for the tests of incidents: see incidentrig.h. */
 #include "tests/lib/incidentrig.h"
 
+#include <string.h>
+
 #include "core/alarms/incident_review.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -186,6 +188,17 @@ incidentrig_start(struct incidentrig *r, unsigned vm, uint32_t host)
 
 	model_swear(r->w.model, 1 - host, name, r->w.wall_ms);
 	world_dom(&r->w, host, vm, vm, name);
+}
+
+const char *
+incidentrig_newest(const struct incidentrig *r)
+{
+	const char *newest = "";
+
+	for (const char *at = r->mails.p; (at = strstr(at, "Subject:")) != NULL;
+	     at++)
+		newest = at;
+	return newest;
 }
 
 void

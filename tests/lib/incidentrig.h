@@ -36,6 +36,8 @@ void incidentrig_notice(struct incidentrig *r, enum notice_kind kind,
 void incidentrig_cut(struct incidentrig *r, uint32_t host);
 void
 incidentrig_boot(struct incidentrig *r, uint32_t host, const char *boot_id);
+/* Returns the last of the mails, from its subject on; or "". */
+const char *incidentrig_newest(const struct incidentrig *r);
 void incidentrig_start(struct incidentrig *r, unsigned vm, uint32_t host);
 
 #endif

@@ -232,8 +232,9 @@ monitoring_open(struct monitoring *o)
 
 	o->checker = (struct checker){ s->model, o->cluster, { put_span, o },
 		.run = run_check };
-	o->escalation = (struct escalation){ s->model, o->alarms, o->cluster,
-		&o->quotas, { put_span, o }, .react = react };
+	o->escalation =
+	    (struct escalation){ s->model, o->alarms, o->cluster, &o->quotas,
+		    { put_span, o }, .react = react, .outbox = &o->outbox };
 	o->sampler = (struct sampler){ s->model, o->cluster,
 		.history = { put_span, o } };
 	o->quotas = (struct quotas){ .history = { put_span, o } };
@@ -274,7 +275,6 @@ monitoring_take_over(struct monitoring *o, struct notice_sink journal)
 	if (self == CONF_NO_HOST)
 		return;
 	o->escalation.journal = journal;
-	o->escalation.outbox = &o->outbox;
 	escalation_take_over(&o->escalation, model_host(o->s->model, self));
 }
 

@@ -166,7 +166,7 @@ only_their_number_ends_old_incidents(void **state)
 }
 
 static void
-a_failover_is_two_mails(void **state)
+a_failover_is_one_mail_and_its_repair_two(void **state)
 {
 	(void)state;
 	lose_h0();
@@ -182,7 +182,9 @@ a_failover_is_two_mails(void **state)
 	has(&r.scripts, "alarm ha-not-armed");
 	assert_int_equal(loud(ALARM_HA_UNARMED), 0);
 	repair_h0();
-	mailed(2, "kept on h0 as db-lost");
+	has(&r.mails,
+	    "[warning] xendeck c0: No hurry: h0 failed at 08:01 and is back");
+	mailed(3, "kept on h0 as db-lost");
 	has(&r.scripts, "recovery host-down");
 	assert_int_equal(loud(ALARM_INCIDENT), 0);
 	assert_int_equal(alarms_count(r.alarms).active, 1);
@@ -192,7 +194,7 @@ a_failover_is_two_mails(void **state)
 	assert_int_equal(alarms_count(r.alarms).active, 0);
 	r.w.wall_ms += 86400000;
 	PASS(10);
-	mailed(2, "no other alarm");
+	mailed(3, "no other alarm");
 	/* The clock alone deletes no record. */
 	assert_non_null(notice_next(r.w.model, NOTICE_INCIDENT_VM, NULL));
 	assert_int_equal(alarms_count(r.alarms).active, 0);
@@ -226,11 +228,11 @@ a_vm_that_stays_down_is_not_hidden(void **state)
 	has(&r.mails, "cannot start web: no memory");
 	assert_int_equal(loud(ALARM_HA_TROUBLE), 1);
 	repair_h0();
-	mailed(1, "");
+	mailed(2, "and is back; web is down");
 	NOTICE(LEFT_DOWN, "web", NULL);
 	incidentrig_start(&r, WEB, 0);
 	PASS(60);
-	mailed(2, "web restarted on h0");
+	mailed(3, "web restarted on h0");
 }
 
 static void
@@ -314,7 +316,7 @@ a_host_that_fails_again_is_news(void **state)
 	PASS(15);
 	incidentrig_cut(&r, 0);
 	PASS(700);
-	mailed(2, "kind: host-down");
+	mailed(3, "New\n- h0 is unreachable");
 }
 
 static void
@@ -485,7 +487,7 @@ maintenance_is_quiet_for_a_day(void **state)
 	PASS(600);
 	mailed(0, "");
 	r.w.wall_ms += 86400000;
-	PASS(10);
+	PASS(20);
 	mailed(1, "Next: xendeck maintenance h1 off");
 }
 
@@ -527,12 +529,12 @@ an_old_outbox_sends_nothing_untrue(void **state)
 	(void)state;
 	r.mail_fails = true;
 	NOTICE(HOLD, "", "ops");
-	PASS(10);
+	PASS(20);
 	NOTICE(HOLD, "", NULL);
 	r.mail_fails = false;
 	incidentrig_restart(&r, 1);
 	PASS(100);
-	mailed(2, "Late, and no longer active: HA of c0 is on hold");
+	mailed(1, "[recovery] xendeck c0: was: HA of c0 is on hold");
 }
 
 static void
@@ -632,7 +634,7 @@ int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(a_failover_is_two_mails),
+		TEST(a_failover_is_one_mail_and_its_repair_two),
 		TEST(no_older_disk_is_denied),
 		TEST(only_their_number_ends_old_incidents),
 		TEST(an_all_clear_admits_a_vm_that_waits_for_its_start),

@@ -29,7 +29,8 @@ each_loss_of_guard_is_sent(void **state)
 	for (int i = 0; i < 2; i++) {
 		assert_int_equal(mails_after_restart(&r, NULL), 1);
 		assert_int_equal(mails_after_restart(&r, NULL), 0);
-		assert_int_equal(mails_after_restart(&r, "h0 is away"), 0);
+		assert_int_equal(mails_after_restart(&r, "h0 is away"), 1);
+		assert_non_null(strstr(incidentrig_newest(&r), "Today: "));
 	}
 	assert_non_null(strstr(r.mails.p, "guard is not running"));
 	incidentrig_close(&r);

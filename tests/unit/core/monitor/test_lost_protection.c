@@ -78,8 +78,8 @@ static void
 pass_days(int days)
 {
 	for (int hours = 0; hours < days * 24; hours += 6) {
-		r.w.wall_ms += DAY_MS / 4 - 1000;
-		PASS(1);
+		r.w.wall_ms += DAY_MS / 4 - 10000;
+		PASS(10);
 	}
 }
 
@@ -166,7 +166,7 @@ strike(const struct fault *f)
 		incidentrig_cut(&r, 1);
 	else
 		note(f->kind, f->name, f->text);
-	PASS(200);
+	PASS(210);
 }
 
 static void
@@ -210,14 +210,14 @@ half_a_year_without_backups(void **state)
 	expect(&r.mails, "Subject:", 1);
 	expect(&r.mails,
 	    "[warning] xendeck c0: Today: 2 VMs have had no new backup since "
-	    "08:01. db: the store",
+	    "08:01. web: the store",
 	    1);
 	pass_days(90);
 	incidentrig_restart(&r, 0);
 	PASS(100);
 	pass_days(90);
 	assert_in_range(r.nmails, 25, 32);
-	expect(&r.mails, "since 15 January (", 2 * (r.nmails - 1));
+	expect(&r.mails, "since 15 January (", r.nmails - 1);
 	expect(&r.scripts, "alarm backup", 2);
 	assert_int_equal(alarms_count(r.alarms).loud[NOTE_ALARM], 0);
 
@@ -228,19 +228,19 @@ half_a_year_without_backups(void **state)
 }
 
 static void
-a_known_cause_waits_and_ends_once(void **state)
+a_recovery_waits_for_the_last_vm(void **state)
 {
 	(void)state;
 	note(NOTICE_BACKUP_TRIED, "db", "no space");
 	PASS(200);
 	note(NOTICE_BACKUP_TRIED, "web", "no space");
 	PASS(200);
-	expect(&r.mails, "Subject:", 1);
-	r.w.wall_ms += 3600000;
-	PASS(2);
+	expect(&r.mails, "Subject:", 2);
 	expect(&r.mails, "Today: 2 VMs", 1);
 	note(NOTICE_BACKUP_TRIED, "db", "");
 	PASS(200);
+	expect(&r.mails, "Over\n- db: no space\n\nStill open: web: no space",
+	    1);
 	note(NOTICE_BACKUP_TRIED, "web", "");
 	PASS(200);
 	expect(&r.mails, "Subject: [recovery]", 1);
@@ -394,7 +394,7 @@ each_failing_store_is_named(void **state)
 	PASS(100);
 	r.w.conf.stores = NULL;
 	r.w.conf.nstores = 0;
-	assert_non_null(strstr(r.mails.p, "- db: in store on-h0: no space\n"));
+	assert_non_null(strstr(r.mails.p, "\ndb: in store on-h0: no space\n"));
 	assert_non_null(strstr(r.mails.p, "- db: in store on-h1: no space\n"));
 }
 
@@ -492,7 +492,7 @@ main(void)
 		TEST(no_gap_hides_another),
 		TEST(a_known_fault_hides_no_later_one),
 		TEST(half_a_year_without_backups),
-		TEST(a_known_cause_waits_and_ends_once),
+		TEST(a_recovery_waits_for_the_last_vm),
 		TEST(a_script_runs_once_for_the_gaps_of_one_kind),
 		TEST(a_finding_outlasts_the_absence_of_a_host),
 		TEST(a_forgotten_hold_is_lost_protection),

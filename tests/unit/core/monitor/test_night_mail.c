@@ -325,9 +325,9 @@ reminders_share_one_mail(void **state)
 	buf_clear(&r.mails);
 	pass_minutes(4 * HOUR, 1);
 	expect("Subject:", 4);
-	expect("Act now: 2 alarms still need you", 4);
-	expect("\n- web", 4);
-	expect("Next: xendeck start db web\n", 4);
+	expect("Act now: 2 VMs are down. web", 4);
+	expect(": db: it is down", 4);
+	expect("Next: xendeck start web db\n", 4);
 }
 
 static void
@@ -390,7 +390,9 @@ and_wakes_nobody_without_an_incident(void **state)
 	stop_with_local_disk(DB, "db");
 	lose_h0();
 	PASS(300);
-	expect("No hurry: web is lost", 1);
+	expect("No hurry: 2 VMs are down", 0);
+	expect("No hurry: db is lost", 1);
+	expect("- web is lost", 1);
 	expect("Act now", 0);
 }
 
@@ -418,7 +420,8 @@ an_unseen_vm_is_not_taken_as_stopped(void **state)
 	NOTICE(RAN, "shop", "h0");
 	NOTICE(BACKUP, "shop", "");
 	PASS(300);
-	expect("Act now: shop is lost", 1);
+	assert_non_null(strstr(incidentrig_newest(&r),
+	    "Act now: shop is lost"));
 }
 
 static void
@@ -497,7 +500,7 @@ a_flapping_host_is_one_story(void **state)
 	incidentrig_boot(&r, 0, "last");
 	PASS(700);
 	assert_int_equal(alarms_incidents(r.alarms)->n, 1);
-	expect("Subject:", 5);
+	expect("Subject:", 11);
 	expect("[recovery] xendeck c0: h0 failed 6 times", 1);
 	expect("h0 keeps failing", 1);
 	run = strstr(r.scripts.p, "recovery incident");

@@ -74,8 +74,38 @@ the_pool_is_told_once_its_vms_run(void **state)
 
 	world_undom(&r.w, 0, DB);
 	incidentrig_start(&r, DB, 1);
-	pass(60, c->disk, c->facts, "");
+	pass(20, c->disk, c->facts, "");
+	assert_int_equal(r.nmails, 2);
 	expect_mail(c->item, true);
+	assert_non_null(strstr(incidentrig_newest(&r), "db restarted on h1"));
+}
+
+static void
+a_disk_that_gets_worse_ends_nothing(void **state)
+{
+	(void)state;
+	r.w.conf.alarms.min_duration_ms = 60000;
+	pass(100, thin.disk, "health\tsmart sda\twarning 8 pending\n", "");
+	pass(90, thin.disk, "health\tsmart sda\tcritical FAILED\n", "");
+	assert_int_equal(r.nmails, 2);
+	assert_non_null(strstr(incidentrig_newest(&r),
+	    "Act now: h0: smart sda"));
+	assert_null(strstr(incidentrig_newest(&r), "pending"));
+}
+
+static void
+a_new_guard_remembers_the_disk_of_a_dead_host(void **state)
+{
+	(void)state;
+	pass(100, thin.disk, "health\tsmart sda\tcritical FAILED\n", "");
+	incidentrig_cut(&r, 0);
+	report(0, thin.disk, "");
+	incidentrig_restart(&r, 1);
+	incidentrig_pass(&r, 600);
+	assert_null(strstr(r.scripts.p, "was: h0: smart"));
+	assert_non_null(strstr(incidentrig_newest(&r),
+	    "Not checked again\n- "));
+	assert_non_null(strstr(incidentrig_newest(&r), "smart sda: FAILED"));
 }
 
 static void
@@ -170,6 +200,8 @@ main(void)
 		POOL(thin),
 		POOL(zfs),
 		POOL(thick),
+		TEST(a_disk_that_gets_worse_ends_nothing),
+		TEST(a_new_guard_remembers_the_disk_of_a_dead_host),
 		TEST(other_faults_are_not_hidden),
 		TEST(a_failed_backup_waits_too),
 		TEST(an_acknowledgement_hides_no_later_pool),

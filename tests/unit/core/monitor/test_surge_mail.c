@@ -22,8 +22,8 @@ static void
 pass_hours(int hours)
 {
 	for (int i = 0; i < hours; i++) {
-		r.w.wall_ms += (HOUR_S - 2) * INT64_C(1000);
-		incidentrig_pass(&r, 2);
+		r.w.wall_ms += (HOUR_S - 20) * INT64_C(1000);
+		incidentrig_pass(&r, 20);
 	}
 }
 
