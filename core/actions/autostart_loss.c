@@ -14,6 +14,7 @@ autostart_instead(char out[AUTOSTART_TEXT], const struct model *m,
     uint32_t cluster, const char *name)
 {
 	static const char run_guard[] = "systemctl enable --now xendeck-guard";
+	const struct conf_vm *rule = conf_find_vm(model_conf(m), cluster, name);
 	bool guarded = autostart_has_guard(m, cluster);
 
 	if (pacemaker_is_declared(m, cluster))
@@ -30,7 +31,10 @@ autostart_instead(char out[AUTOSTART_TEXT], const struct model *m,
 		    "Nothing starts %s at boot until you run: %s", name,
 		    run_guard);
 	else
-		snprintf(out, AUTOSTART_TEXT, "Guard starts %s at boot", name);
+		snprintf(out, AUTOSTART_TEXT, "Guard starts %s at boot%s", name,
+		    rule != NULL && rule->autostart == TRI_YES ?
+			"" :
+			", if it was running before");
 	return out;
 }
 

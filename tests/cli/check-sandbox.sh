@@ -59,6 +59,7 @@ says err 'starts afresh'
 round='backups, settings and moves'
 box 0 backup create db2 --yes
 box 0 backup restore db2 --as db3 --yes
+says err 'Guard starts db3 at boot, if it was running before'
 box 0 info db3
 box 0 protect db1 --backup hourly --yes
 says err 'guard runs only while the console is open'
