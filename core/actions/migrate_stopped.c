@@ -119,8 +119,8 @@ judge_shared_disks(struct migrate_target *t, const struct passage *p)
 	} else if (migrate_may_move_disks(p->a, p->m, p->to->id)) {
 		SAY(BLOCKS, "not-running",
 		    "%s is not running, and has no local volume on %s. Other "
-		    "disks move with --pool POOL, or: xendeck relocate %s --to "
-		    "%s.",
+		    "disks move with --pool POOL, as in: xendeck move %s --to "
+		    "%s --pool POOL",
 		    name, p->from->name, name, to);
 	} else if (fallback_check_needs(p->m, p->vm, p->to->id, &why) != 0) {
 		SAY(BLOCKS, "disk", "%s. To copy its disks, add --with-disks.",

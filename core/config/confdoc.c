@@ -142,7 +142,7 @@ confdoc_scan(struct confdoc *d, struct err *err)
 	add_token(d, '}', 0, strlen(d->files[0].text), 0);
 	if (!pair_brackets(d))
 		return err_set(err, ERR_CONF,
-		    "%s has a syntax error; run: xendeck check-config",
+		    "%s has a syntax error; run: xendeck config check",
 		    d->files[0].path);
 	return 0;
 }

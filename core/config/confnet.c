@@ -16,8 +16,7 @@ confnet_find(const struct conf *c, const char *name, struct err *err)
 		if (strcmp(c->networks[i].name, name) == 0)
 			return &c->networks[i];
 	err_set(err, ERR_USAGE,
-	    "no network is called '%.60s'; xendeck config network adds one",
-	    name);
+	    "no network is called '%.60s'; xendeck network add adds one", name);
 	return NULL;
 }
 

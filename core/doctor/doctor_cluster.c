@@ -90,7 +90,7 @@ check_capacity(struct doctor *d, uint32_t cluster, const char *name)
 {
 	static const struct fault full = {
 		TOPIC_CAPACITY, GRADE_PROBLEM,
-		"Run `xendeck outlook --cluster %s`. Replicate local disks, "
+		"Run `xendeck forecast --cluster %s`. Replicate local disks, "
 		"add memory, mark VMs expendable, or lower tolerate_failures."
 	};
 	struct fleet f = { .hosts = NULL };

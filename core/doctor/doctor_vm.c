@@ -316,7 +316,7 @@ check_backup(struct doctor *d, const struct vm *vm)
 		"--backup daily` adds one." };
 	static const struct fault near = { TOPIC_BACKUPS, GRADE_HINT,
 		"`xendeck protection` names them. Add a store on another "
-		"machine with `xendeck config store`." };
+		"machine with `xendeck store add`." };
 	const struct conf *conf = model_conf(d->m);
 	const char *cluster = conf->clusters[vm->cluster].name;
 	char why[NOTICE_TEXT], text[2 * NOTICE_TEXT];

@@ -358,7 +358,7 @@ put_incidents(struct buf *out, const struct weekly *w)
 			    units_text_age(age, ms));
 	}
 	if (n > MOST_INCIDENTS)
-		buf_printf(out, "- and %zu more: xendeck alarms history\n",
+		buf_printf(out, "- and %zu more: xendeck alarm history\n",
 		    n - MOST_INCIDENTS);
 	if (w->unread != NULL)
 		buf_printf(out, "- some may be missing: %s\n", w->unread);

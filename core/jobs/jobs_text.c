@@ -267,7 +267,7 @@ jobs_text_failed(char *out, const struct jobs_at *a, const struct model *m)
 	/* libxl keeps a device whose hotplug script has failed. */
 	if ((r->op == REQ_NIC_ATTACH || r->op == REQ_DISK_ATTACH) &&
 	    strstr(a->r->said.words, "/scripts/") != NULL)
-		add(out, ". If xendeck info lists that device, remove it with "
+		add(out, ". If xendeck show lists that device, remove it with "
 		    "xendeck %s-detach, or the next reboot fails",
 		    r->op == REQ_NIC_ATTACH ? "nic" : "disk");
 	/* That nothing is left elsewhere has been seen. */

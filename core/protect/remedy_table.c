@@ -41,14 +41,14 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_ENABLE_AUTOSTART] = { REMEDY_IS_COMMAND,
 	    .words = "autostart enable %Q" },
 	[REMEDY_GUARD_AUTOSTART] = { REMEDY_IS_COMMAND,
-	    .words = "config vm %Q --autostart yes" },
-	[REMEDY_SHOW_VM] = { REMEDY_IS_REPORT, .words = "info %Q" },
+	    .words = "rule set %Q --autostart yes" },
+	[REMEDY_SHOW_VM] = { REMEDY_IS_REPORT, .words = "show %Q" },
 	[REMEDY_LEAVE_OUTDATED] = { REMEDY_IS_MANUAL, .words = "stop %Q",
 	    .note = "Stop %V, and start it on %H" },
 	[REMEDY_REVIVE_VM] = { REMEDY_IS_MANUAL, .words = "", .form = "doctor",
 	    .note = "Give %I its definition and its disks on a reachable host, "
 		    "and start it" },
-	[REMEDY_END_DOUBT] = { REMEDY_IS_MANUAL, .words = "", .form = "info %Q",
+	[REMEDY_END_DOUBT] = { REMEDY_IS_MANUAL, .words = "", .form = "show %Q",
 	    .note = "Make sure that the unreachable host is off, or stop the "
 		    "copy of %V on %H" },
 	[REMEDY_READ_DEFINITION] = { REMEDY_IS_MANUAL, .words = "doctor",
@@ -206,13 +206,13 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_MAKE_SHEET] = { REMEDY_IS_MANUAL, .words = "backup sheet",
 	    .note = "Print the sheet, and keep it in another building" },
 	[REMEDY_RESTRICT_STORE] = { REMEDY_IS_MANUAL,
-	    .words = "config store main",
+	    .words = "store recipe main",
 	    .note = "Restrict the login to a store, as this command shows" },
 	[REMEDY_PROTECT_ALL] = { REMEDY_IS_COMMAND, .words = "protect --all" },
 	[REMEDY_SHOW_GAPS] = { REMEDY_IS_REPORT, .words = "protection --gaps" },
 
-	[REMEDY_SHOW_HOST] = { REMEDY_IS_REPORT, .words = "info %H" },
-	[REMEDY_CHECK_HOST] = { REMEDY_IS_MANUAL, .words = "info %H",
+	[REMEDY_SHOW_HOST] = { REMEDY_IS_REPORT, .words = "host show %H" },
+	[REMEDY_CHECK_HOST] = { REMEDY_IS_MANUAL, .words = "host show %H",
 	    .note = "Check the power and the network of %H" },
 	[REMEDY_CHECK_LOGIN] = { REMEDY_IS_MANUAL, .words = "doctor",
 	    .note = "%H is up, but SSH does not reach it: check its name in "
@@ -222,7 +222,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_REJOIN] = { REMEDY_IS_MANUAL, .words = "", .form = "ha status",
 	    .note = "This machine reaches too few hosts: check its network. If "
 		    "the others are off, power %H on" },
-	[REMEDY_REPAIR_XL] = { REMEDY_IS_MANUAL, .words = "", .form = "info %H",
+	[REMEDY_REPAIR_XL] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "host show %H",
 	    .note = "%H is up: repair what keeps it from listing its VMs" },
 	[REMEDY_ADD_PEER] = { REMEDY_IS_MANUAL, .words = "", .form = "doctor",
 	    .note = "Bring another host back, or add one" },
@@ -231,7 +232,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_END_AUTOSTARTS] = { REMEDY_IS_MANUAL, .words = "doctor",
 	    .note = "On %H, empty /etc/xen/auto, and clear XENDOMAINS_SAVE in "
 		    "/etc/default/xendomains" },
-	[REMEDY_REVIVE_HOST] = { REMEDY_IS_MANUAL, .words = "info %H",
+	[REMEDY_REVIVE_HOST] = { REMEDY_IS_MANUAL, .words = "host show %H",
 	    .note = "%H is up: repair what keeps it from listing its VMs. If "
 		    "they are down, xendeck failover %H restarts them "
 		    "elsewhere" },
@@ -368,7 +369,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_ADD_PDU] = { REMEDY_IS_MANUAL, .words = "fence add --help",
 	    .form = "fence add %H", .note = "Connect %H to a switched PDU" },
 	[REMEDY_AUTOMATE] = { REMEDY_IS_COMMAND,
-	    .words = "config cluster %C --on-host-down auto" },
+	    .words = "cluster set %C --on-host-down auto" },
 	[REMEDY_ENABLE_HA] = { REMEDY_IS_MANUAL, .words = "ha enable" },
 	[REMEDY_UPGRADE_HA] = { REMEDY_IS_COMMAND, .words = "ha enable" },
 	[REMEDY_RESUME_HA] = { REMEDY_IS_COMMAND, .words = "ha resume" },

@@ -294,7 +294,7 @@ put_store(struct buf *out, const struct sheet *s, const char *store)
 	if (confstore_is_main(store)) {
 		buf_puts(out, PROMPT "xendeck config set storage.backup_store");
 	} else {
-		buf_puts(out, PROMPT "xendeck config store");
+		buf_puts(out, PROMPT "xendeck store add");
 		put_word(out, store);
 		buf_puts(out, " --location");
 	}

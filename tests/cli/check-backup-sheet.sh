@@ -20,7 +20,7 @@ round='a remote store'
 look
 lacks out sheet
 deck 0 c config set storage.backup_store "$url" --yes
-says err 'will not be encrypted.*xendeck config store main --encrypt'
+says err 'will not be encrypted.*xendeck store set main --encrypt'
 deck 0 c protect --all --dry-run
 says err 'will not be encrypted'
 deck 4 c config set storage.backup_passphrase_file nowhere --yes

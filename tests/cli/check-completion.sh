@@ -26,9 +26,9 @@ offers() {
 }
 
 conf=share/examples/cluster.conf
-offers 'check-config checks' ch
+offers 'check checks' ch
 offers 'volume' vol
-offers 'reboot record rehearse relocate rename repair replay replica replicate report restore rewind' re
+offers 'reboot record rehearse rename repair replay replica replicate report restore rewind' re
 offers '--json' --demo list --js
 offers 'cs1 cs2 cs3' -c $conf info cs
 offers 'cs1 cs2 cs3 db1 erp' --config $conf info ''
@@ -55,7 +55,11 @@ offers 'daily hourly weekly' protect db1 --backup ''
 offers 'hvm pv pvh' create new --type ''
 offers '--pool' move db1 --po
 offers 'update' host up
-offers 'storage' help stor
+offers 'store' help stor
+offers 'remove resize' disk re
+offers 'db1 erp' -c $conf disk add ''
+offers 'db1 erp' -c $conf vm restart ''
+offers 'cs1 cs2 cs3' -c $conf host show ''
 offers 'berlin lab' --demo config cluster ''
 offers 'debian12' --demo create new -t debian12
 offers 'debian-13-netinst.iso' --demo create new --iso deb

@@ -74,7 +74,7 @@ deck 0 moved config host a --reserve 2G
 ! grep -q 'old address' "$tmp/out" "$tmp/err" || fail 'it warns without a new address'
 deck 0 moved config host a --address 192.0.2.2
 cat "$tmp/err" >>"$tmp/out"
-says out 'run: xendeck config store on-a --location ssh://root@192.0.2.2/srv/xendeck-backups/store$'
+says out 'run: xendeck store set on-a --location ssh://root@192.0.2.2/srv/xendeck-backups/store$'
 
 round='bad input loses nothing'
 leaves_it 3 config set storage.backup_bandwidth '10 mb/s'

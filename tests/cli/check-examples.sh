@@ -16,7 +16,7 @@ needs=(
 	# real hosts
 	'init|host add|ha (enable|disable|sync)|fence verify|cluster stop|trust|autostart|pacemaker|run'
 	# a file of the user's
-	'check-config|convert|import|template add|iso add|apply|replay'
+	'config check|convert|import|template add|iso add|apply|replay'
 	# a VM, host or job in a state that the demo does not begin with
 	'restore|unpause|repair|host remove|failover|def (--)?copy|sched web1 period=|replica (delete|test)|rewind.*undo'
 	# a real backup
@@ -43,7 +43,7 @@ run() { # ARGUMENTS
 		yes=$wanted
 	done
 	case $code:$1 in
-	0:* | 6:alarms* | 6:doctor* | 6:outlook* | 6:status* | 6:ha\ status* | 1:*--nagios) ;;
+	0:* | 6:alarms* | 6:doctor* | 6:forecast* | 6:status* | 6:ha\ status* | 1:*--nagios) ;;
 	1:evacuate*--without*) says out 'you skipped it' ;;
 	*) fail "exit code $code" ;;
 	esac
@@ -52,7 +52,7 @@ run() { # ARGUMENTS
 round=--help
 xendeck help --all | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?) .*/\1/p' > "$tmp/commands"
 # make check takes only the commands that no other check of it runs: see tests/reach.
-only_here='(cd|disk|nic|vcpu)-[a-z]+|dump-core|pci release|sched|sysrq|trigger|volume (create|delete|rename)'
+only_here='(disk|nic) (attach|detach)|cd (insert|eject)|vcpu-[a-z]+|dump-core|pci release|sched|sysrq|trigger|volume (create|delete|rename)'
 exhaustive || sed -i -E "/^($only_here)\$/!d" "$tmp/commands"
 while read -r command; do
 	# shellcheck disable=SC2086

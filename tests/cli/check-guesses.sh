@@ -1,5 +1,5 @@
 #!/bin/bash
-# What people type from other tools' habits works if it only reads.
+# What people type from other tools' habits works.
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
@@ -14,7 +14,28 @@ dominfo web1|^net-sent
 host list|^habicht
 log|back up 4 VMs
 version|^xendeck [0-9]
+vms show web1|^net-sent
+node inspect adler|^host +adler
+fence device ls|^fence +adler
+pool show vgs|vgs
+forecast adler --cluster berlin|^If adler fails, VMs that restart: 6;
+vm disk add web1 10G --dry-run|web1-
+snapshot create db1 s1 --dry-run|snapshot /dev/vgs/db1
 END
+expect 1 --demo pool show nowhere
+says err "no pool is called 'nowhere'"
+
+round='a VM whose name is a verb keeps its released commands'
+echo 'simulator = { hosts = ( { name = "h"; } ); vms = ( { name = "ls"; host = "h"; },
+{ name = "create"; host = "h"; }, { name = "web"; host = "h"; } ); };' >"$tmp/c.conf"
+for vm in ls create; do
+	deck 0 c snapshot $vm web --dry-run
+	says out "snapshot (/dev/vgs/|the disks of )$vm "
+done
+sed -i 's/"ls"/"db"/' "$tmp/c.conf"
+deck 0 c snapshot ls web
+says out '^VM '
+round=
 exhaustive || exit 0
 
 for growth in '--grow-disk-by|10G' '--grow-disk-by|xvda=10G' '--grow-disk-by|+10G' '--grow-disk|by 10G' '--grow-disk|xvda by 10G'; do

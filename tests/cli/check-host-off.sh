@@ -10,7 +10,7 @@
 examples() {
 	local command flags
 	"$build/xendeck" help --all | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?) .*/\1/p' |
-	    grep -vE '^(console|edit|guard|record|rehearse|top|vnc|wall|watch|init|trust|host add|ha enable|fence add|notify|run|checks add)' |
+	    grep -vE '^(console|edit|guard|record|rehearse|top|vnc|wall|watch|init|trust|host add|ha enable|fence add|notify|run|check add)' |
 	    while read -r command; do
 		# shellcheck disable=SC2086 # one or two words
 		"$build/xendeck" $command --help >"$tmp/help"

@@ -10,12 +10,11 @@ wrong() { # REGEX ARGS...
 	lacks err 'usage:|.{161}'
 }
 
-wrong "option '--ram'; did you mean \"--memory\"" create web9 --ram 1G
-wrong 'did you mean "--address"' create web9 --ip=192.0.2.1/24
+wrong "option '--size'; did you mean \"--disk\"" create web9 --size 1G
+wrong 'did you mean "--address"' create web9 --adress=192.0.2.1/24
 wrong 'did you mean "--dry-run"' shutdown web1 --dry
 wrong 'did you mean "--without"' evacuate adler --witout db1
-wrong "unknown option '--all' \(xendeck backup create --help\)" backup create --all
-wrong 'did you mean "volume create"' volume crate data 1G
+wrong "unknown option '--all' \(xendeck backup create --help\)" backup create web1 --all
 wrong 'did you mean "backup prune"' prune
 wrong "unknown command 'sort'" sort cpu
 wrong "^xendeck: create: --type needs one of .*, not 'kvm'" create -t debian12 web9 --type kvm
@@ -25,15 +24,12 @@ wrong 'missing HOST after --to' migrate web1 --to
 wrong 'missing VM ' run ssh
 wrong "unexpected argument 'b'" dmesg a b
 wrong 'did you mean "--dry-run"' stop web1 -n
-wrong 'did you mean "set"' resize web1
-wrong 'did you mean "delete"' rm web1
-wrong 'did you mean "storage"' storge
+wrong 'missing SIZE' disk resize web1
+wrong 'did you mean "store"' storge
 wrong 'xendeck backup restore web1' restore web1
 wrong 'xendeck unprotect' protect mail --backup none
-wrong 'did you mean "protect --backup"' backup schedule web1 daily
-wrong 'did you mean "config vm --help"' rule add apart db1 db2
 wrong 'or --every for the replica' protect web1 --interval 10s
-wrong 'without a HOST, it updates all' host update --all
+wrong 'without a HOST, it updates all' host update adler --all
 wrong "expected one VM, but 'http' follows" checks add web1 http
 wrong 'is longer than' info "$(printf %09000d 0)"
 
@@ -45,13 +41,17 @@ expect 1 --demo snapshot rollbak db1 x
 says err 'did you mean "snapshot rollback"'
 expect 1 --demo snapshot lsit db1
 says err 'did you mean "snapshot list"'
-expect 1 --demo snapshot create db1 x
-says err 'run: xendeck snapshot VM LABEL'
+expect 2 --demo volume crate data 1G
+says err 'did you mean "volume create"'
+says err '^The verbs of volume: list, '
 wrong 'did you mean "adler"' maintenance adlr on
 expect 4 --demo backup restore web1
 says err '^xendeck: web1 is running .*--stop'
 
 expect 0 --demo create -t debian12 web9 --type PVH --dry-run
+expect 0 --demo create -t debian12 web9 --ram 1G --ip=192.0.2.9/24 --dry-run
+expect 0 --demo backup schedule web1 weekly --dry-run
+expect 0 --demo rule add apart web1 db2 --dry-run
 expect 0 --demo migrate web1 --to=falke -l --dry-run
 
 # A required option has no brackets.

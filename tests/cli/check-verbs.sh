@@ -6,12 +6,12 @@
 expect 0 --version
 says out '^xendeck [0-9]+\.[0-9]+'
 expect 0 help --all
-says out 'check-config'
+says out 'config check'
 expect 2 --bogus
 expect 2 lst
 says err 'did you mean'
-expect 2 halt web1
-says err "unknown command 'halt'; did you mean \"stop\"\?"
+expect 2 sotp web1
+says err "unknown command 'sotp'; did you mean \"stop\"\?"
 expect 2 --demo
 says err 'needs a terminal'
 

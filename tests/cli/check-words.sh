@@ -38,6 +38,20 @@ recovers='xendeck (failover|fence|repair|replicate|replica choose|unpause) %[.0-
 c_strings core/model | grep -E "$recovers" > /dev/null || fail 'the pattern finds nothing'
 ! c_strings --exclude-dir=model core tui | grep -E "$recovers" || fail 'expected remedy_refuse or remedy_clause'
 
+name='advice has the spelling that the help shows'
+# The exceptions are sentences about xendeck itself.
+{
+	grep -rh --include='*.sh' xendeck core backends | cat - "$tmp/strings" |
+	    grep -oP '(xendeck |[ `]:)\K[a-z-]+( [a-z-]+)?'
+	grep -oP '\.words = "\K[a-z-]+( [a-z-]+)?' core/protect/remedy_table.c
+} | sort -u | grep -vE '^(logs|shows) ' > "$tmp/mentions"
+grep -qx 'store add' "$tmp/mentions" || fail 'none found'
+while read -ra words; do
+	shown=$("$build/xendeck" help "${words[@]}" 2>&1 | grep -oP '^usage: xendeck\K( [a-z][a-z-]*)+' || :)
+	[[ " ${words[*]} " == "$shown "* ]] || echo "${words[*]} ->$shown"
+done < "$tmp/mentions" > "$tmp/out"
+silent out
+
 name='the explanations of alarms name no command'
 ! grep -E '[" ](:[a-z]|xendeck)' tui/views/alarm_words.c || fail 'expected a remedy instead'
 

@@ -27,9 +27,8 @@ class Program:
         page, conf = (re.sub(r"\\&|\\(?=-)", "", (build / "man" / name).read_text())
                       for name in ("xendeck.1", "xendeck.conf.5"))
         commands, options = self.help("help", "--all").split("\nOptions:")
-        self.commands = {line[2:21].strip() for line in commands.splitlines()
+        self.commands = {line[2:21].partition(" -")[0].strip() for line in commands.splitlines()
                          if re.match("  [a-z]", line)}
-        self.commands.update(re.findall(r"(?m)^Alias: (.+)", page))
         self.first_words = {name.split()[0] for name in self.commands}
         self.first_words.update(re.findall(r"(?m)^  ([a-z]+) ", self.help()))
         self.global_options = set(re.findall(OPTION, options))

@@ -287,8 +287,8 @@ static void
 says_what_was_meant(void **state)
 {
 	(void)state;
-	answers("restart web1", "did you mean \"reboot\"?");
-	answers("halt web1", "did you mean \"stop\"?"); /* not "help" */
+	answers("rebot web1", "did you mean \"reboot\"?");
+	answers("sotp web1", "did you mean \"stop\"?");
 	run("evacuate alhpa");
 	assert_string_equal(s.app.ui.msg, "There is no host 'alhpa'; did you "
 	    "mean \"alpha\"?");

@@ -7,7 +7,6 @@
 
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
-#include "tui/call/synonyms.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_row.h"
@@ -345,8 +344,18 @@ near_misses(void **state)
 	(void)state;
 	scene_command(&s, "volume crate x", "did you mean \"volume create\"?");
 	scene_command(&s, "prune", "did you mean \"backup prune\"?");
-	scene_press(&s, ":template<Enter>");
-	assert_true(scene_shows(&s, "template delete"));
+	scene_command(&s, "template frob", "template: list, show, add, delete");
+}
+
+static void
+noun_and_verb_work_on_the_line(void **state)
+{
+	(void)state;
+	scene_command(&s, "vm stop web1", "Shuts web1 on alpha down");
+	scene_command(&s, "vms restart web1", "web1");
+	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_REBOOT);
+	scene_command(&s, "host drain beta", "Plan: evacuate beta");
+	scene_command(&s, "disk add web1", "missing SIZE");
 }
 
 static void
@@ -391,32 +400,6 @@ every_command_keeps_the_contract_for_scripts(void **state)
 	}
 }
 
-static void
-a_guess_runs_only_what_reads(void **state)
-{
-	static const char *const guesses[] = { "backups", "dominfo", "drain",
-		"halt", "hosts", "log", "logs", "ls", "new", "pools",
-		"poweroff", "remove", "resize", "restart", "revert", "rm",
-		"show", "snapshots", "upgrade", "uptime", "vms" };
-
-	(void)state;
-	for (size_t i = 0; i < sizeof guesses / sizeof *guesses; i++) {
-		char first[32], second[32] = "";
-		struct words line = { 0 };
-		const struct verb *meant;
-		size_t used;
-
-		sscanf(verb_synonym(guesses[i]), "%31s %31s", first, second);
-		meant = verb_match_words(s.app.verbs,
-		    (const char *const[]){ first, second }, 2, &used);
-		words_append(&line, guesses[i]);
-		verb_guess(&line, 0);
-		assert_int_equal(strcmp(line.v[0], guesses[i]) == 0,
-		    verb_has_option(meant, "--yes"));
-		words_free(&line);
-	}
-}
-
 int
 main(void)
 {
@@ -424,7 +407,6 @@ main(void)
 		SCENE_TEST(every_command_works_on_the_line, &s),
 		SCENE_TEST(every_command_is_in_a_menu, &s),
 		SCENE_TEST(every_command_keeps_the_contract_for_scripts, &s),
-		SCENE_TEST(a_guess_runs_only_what_reads, &s),
 		SCENE_TEST(menu_of_a_vm_has_the_everyday, &s),
 		SCENE_TEST(menu_is_grouped_and_filtered, &s),
 		SCENE_TEST(first_screen_has_the_most_used, &s),
@@ -439,6 +421,7 @@ main(void)
 		SCENE_TEST(dry_runs_can_be_verbose, &s),
 		SCENE_TEST(new_and_released_spellings, &s),
 		SCENE_TEST(near_misses, &s),
+		SCENE_TEST(noun_and_verb_work_on_the_line, &s),
 		SCENE_TEST(a_host_has_a_shell, &s),
 	};
 

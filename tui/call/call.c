@@ -25,30 +25,10 @@
 #include "tui/call/going_back.h"
 #include "tui/call/if_needed.h"
 #include "tui/call/name_operands.h"
+#include "tui/call/row_filter.h"
 #include "tui/call/several_vms.h"
-#include "tui/call/synonyms.h"
 #include "tui/session/target.h"
 #include "tui/term/text.h"
-
-static const struct verb_option *
-find_option(const struct verb *v, const char *name)
-{
-	/* In the shell, it is an option of the program. */
-	static const struct verb_option verbose = { .name = "--verbose" };
-	const struct verb_option *o;
-
-	if (strcmp(name, "--sworn") == 0)
-		name = "--confirm-down";
-	if (strcmp(name, "-y") == 0)
-		name = "--yes";
-	if (strcmp(name, verbose.name) == 0)
-		return &verbose;
-	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
-		if (strcmp(o->name, name) == 0 ||
-		    (o->alias != NULL && strcmp(o->alias, name) == 0))
-			break;
-	return o;
-}
 
 static char **
 find_value(const struct verb_call *call, const char *name)
@@ -156,7 +136,7 @@ read_option(struct verb_call *call, const char *word, const char *next,
 	char name[100], hint[128];
 
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
-	o = find_option(call->verb, name);
+	o = verb_find_option(call->verb, name);
 	if (o == NULL && verb_misuse(call->verb, name)[0] != '\0')
 		return err_set(err, ERR_USAGE, "unknown option '%s'%s", name,
 		    verb_misuse(call->verb, name));
@@ -212,7 +192,7 @@ check_word(const struct verb *v, const char *word, struct err *err)
 static int
 read_format(struct verb_call *call, struct err *err)
 {
-	const struct verb_option *o = find_option(call->verb, "--format");
+	const struct verb_option *o = verb_find_option(call->verb, "--format");
 	const char *name = NULL;
 
 	if (o != NULL &&
@@ -268,9 +248,8 @@ verb_call_operands(const struct verb_call *call, struct err *err)
 	const char *missing = call->verb->args;
 
 	if (call->args.n > o.n && !o.many)
-		return err_set(err, ERR_USAGE, "unexpected argument '%.100s'%s",
-		    call->args.v[o.n],
-		    verb_misuse(call->verb, call->args.v[o.n]));
+		return err_set(err, ERR_USAGE, "unexpected argument '%.100s'",
+		    call->args.v[o.n]);
 	if (call->args.n >= o.least)
 		return 0;
 	for (size_t i = 0; i < call->args.n; i++)
@@ -414,6 +393,7 @@ list_named(struct listing *out, const struct verb_call *call,
 	}
 	split.args = verb_names_operands(call, m);
 	call->verb->list(out, &split, m);
+	row_filter_apply(out, call);
 	if (out->note[0] == '\0' && verb_names_check(&split, m, &err) != 0)
 		snprintf(out->note, sizeof out->note, "%s", err.msg);
 	words_free(&split.args);

@@ -1,9 +1,10 @@
 /* Finds commands in a table and describes them. */
 #include "tui/call/entry.h"
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "tui/call/file_operands.h"
-#include "tui/call/synonyms.h"
+#include "tui/call/row_filter.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -273,23 +274,88 @@ verb_has_option(const struct verb *v, const char *name)
 	return false;
 }
 
-const char *
-verb_nearest_option(const struct verb *v, const char *word)
+static const struct verb_option *
+own_option(const struct verb *v, const char *name)
 {
+	const struct verb_option *o;
+
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
+		if (strcmp(o->name, name) == 0 || str_same(o->alias, name))
+			break;
+	return o;
+}
+
+const struct verb_option *
+verb_find_option(const struct verb *v, const char *word)
+{
+	/* Earlier names, and those of other tools. */
 	static const struct {
-		const char *name, *here;
-	} others[] = {
-		{ "--ram", "--memory" },
+		const char *words, *name;
+	} same[] = {
+		{ "--sworn", "--confirm-down" },
+		{ "-y", "--yes" },
+		{ "--ram --mem", "--memory" },
 		{ "--maxmem", "--max-memory" },
 		{ "--ip", "--address" },
 		{ "--gw", "--gateway" },
-		{ "--cpus", "--vcpus" },
-		{ "--cores", "--vcpus" },
-		{ "--size", "--disk" },
+		{ "--cpu --cpus --cores --vcpu", "--vcpus" },
 		{ "--storage", "--pool" },
-		{ "--target", "--to" },
-		{ "--host", "--to" },
-		{ "--host", "--on" },
+		{ "--storage", "--store" },
+		{ "--target --host --node", "--to" },
+		{ "--target --host --node", "--on" },
+		{ "--online", "--live" },
+		{ "--with-local-disks", "--with-disks" },
+		{ "--name", "--as" },
+		{ "--force", "--hard" },
+		{ "--apart", "--apart-from" },
+		{ "--together", "--together-with" },
+	};
+	/* In the shell, it is an option of the program. */
+	static const struct verb_option verbose = { .name = "--verbose" };
+	const struct verb_option *o;
+	char name[100];
+
+	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
+	if (strcmp(name, verbose.name) == 0)
+		return &verbose;
+	o = own_option(v, name);
+	for (size_t i = 0; o == NULL && i < sizeof same / sizeof *same; i++)
+		if (globs_match(same[i].words, name) &&
+		    (o = own_option(v, same[i].name)) != NULL &&
+		    strcmp(o->name, "--to") == 0 &&
+		    strcmp(o->value, "HOST") != 0)
+			o = NULL; /* that is a file or a time */
+	return o != NULL || v->list == NULL ? o : row_filter_option(name);
+}
+
+const char *
+verb_misuse(const struct verb *v, const char *option)
+{
+	static const struct {
+		const char *command, *options, *advice;
+	} misuses[] = {
+		{ "protect", "--interval",
+		    "; use --backup for backups, or --every for the replica" },
+		{ "rewind", "--as --isolated --full --start --yes --dry-run",
+		    "; to go back, add --to POINT or --undo" },
+		{ "update", "--all -a", "; without a HOST, it updates all" },
+	};
+
+	for (size_t i = 0; i < sizeof misuses / sizeof *misuses; i++)
+		if (strcmp(misuses[i].command, v->name) == 0 &&
+		    globs_match(misuses[i].options, option))
+			return misuses[i].advice;
+	return "";
+}
+
+const char *
+verb_nearest_option(const struct verb *v, const char *word)
+{
+	/* These may mean something else elsewhere. */
+	static const struct {
+		const char *name, *here;
+	} others[] = {
+		{ "--size", "--disk" },
 		{ "--csv", "--format" },
 		{ "-n", "--dry-run" },
 	};
@@ -342,12 +408,21 @@ verb_operands(const struct verb *v)
 	return o;
 }
 
-/* What follows the name: the value of an option that ends it, which is the
- * command's first, and the operands. Returns out. */
+/* The option that ends its name; or NULL. */
+static const struct verb_option *
+naming_option(const struct verb *v)
+{
+	return ends_with_option(v) ? own_option(v, strrchr(v->name, ' ') + 1) :
+				     NULL;
+}
+
+/* What follows the name: the value of that option, and the operands. Returns
+ * out. */
 static const char *
 after_name(char out[VERB_USAGE_MAX], const struct verb *v, const char *args)
 {
-	const char *value = ends_with_option(v) ? v->options->value : NULL;
+	const struct verb_option *o = naming_option(v);
+	const char *value = o != NULL ? o->value : NULL;
 
 	snprintf(out, VERB_USAGE_MAX, "%s%s%s", value != NULL ? value : "",
 	    value != NULL ? " " : "", args);
@@ -370,8 +445,7 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 	const struct verb_option *o;
 
 	after_name(out, v, v->args);
-	for (size_t i = ends_with_option(v); (o = verb_option_at(v, i)) != NULL;
-	     i++) {
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
 		size_t n = strlen(out);
 		bool required = leads("required:", o->help) > 0;
 
@@ -379,47 +453,12 @@ verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
 		if (o == format_options(v) || o == repeat_options(v) ||
 		    o == file_options(v->files))
 			break;
+		if (o == naming_option(v))
+			continue;
 		snprintf(out + n, VERB_USAGE_MAX - n,
 		    required ? "%s%s%s%s" : "%s[%s%s%s]", n > 0 ? " " : "",
 		    o->name, o->value != NULL ? " " : "",
 		    o->value != NULL ? o->value : "");
 	}
 	return out;
-}
-
-static bool
-is_parent(const struct verb *const *table, const char *word)
-{
-	while (*table != NULL && verb_subcommand(*table, word) == NULL)
-		table++;
-	return *table != NULL;
-}
-
-const char *
-verb_nearest(const struct verb *const *table,
-    bool (*test)(const struct verb *v), const char *word, const char *next)
-{
-	bool may_lack_parent = !is_parent(table, word);
-	const char *meant;
-	struct suggest one, two;
-	char both[128];
-
-	snprintf(both, sizeof both, "%s %.*s", word, (int)strcspn(next, " "),
-	    next);
-	meant = verb_synonym(both);
-	suggest_start(&one, word);
-	suggest_start(&two, both);
-	for (; meant == NULL && *table != NULL; table++) {
-		const char *name = (*table)->name, *sub = strchr(name, ' ');
-
-		if (!test(*table))
-			continue;
-		if (may_lack_parent && sub != NULL &&
-		    strcmp(sub + 1, word) == 0)
-			meant = name; /* its parent was left out */
-		suggest_offer(sub != NULL ? &two : &one, name);
-	}
-	if (meant != NULL)
-		return meant;
-	return two.best != NULL && two.distance <= 2 ? two.best : one.best;
 }

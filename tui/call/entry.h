@@ -197,15 +197,17 @@ const struct verb *verb_match_words(const struct verb *const *table,
     const char *const *words, size_t n, size_t *used);
 /* "list" if v is "backup list" and parent is "backup"; else NULL. */
 const char *verb_subcommand(const struct verb *v, const char *parent);
-/* The name that comes closest to an unknown command, among those that pass the
- * test; or NULL. next is the word after it, or "". */
-const char *verb_nearest(const struct verb *const *table,
-    bool (*test)(const struct verb *v), const char *word, const char *next);
 
 /* Its own options, then those of its kind; NULL after the last. */
 const struct verb_option *verb_option_at(const struct verb *v, size_t i);
 bool verb_has_option(const struct verb *v, const char *name);
 
+/* The option that a word names, with or without "=VALUE"; or NULL. */
+const struct verb_option *
+verb_find_option(const struct verb *v, const char *word);
+/* For an option that v does not take, but a like command of another tool does:
+ * the end of the error, with what to use instead. Else "". */
+const char *verb_misuse(const struct verb *v, const char *option);
 /* The option that comes closest to an unknown one; or NULL. */
 const char *verb_nearest_option(const struct verb *v, const char *word);
 

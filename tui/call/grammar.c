@@ -1,10 +1,13 @@
 /* Looks words up in the grammar's tables, and spells their rows. */
 #include "tui/call/grammar.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
+#include "core/base/suggest.h"
 #include "tui/call/commas.h"
 
 static bool
@@ -54,6 +57,79 @@ grammar_phrase(const struct noun *n, const char *verb)
 			p = own_phrase(n, word);
 	}
 	return p;
+}
+
+const struct phrase *
+grammar_lone_phrase(const char *verb)
+{
+	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
+		const struct phrase *p = grammar_phrase(n, verb);
+
+		if (p != NULL &&
+		    (n == grammar_noun("vm") || str_same(p->shown, p->verb)))
+			return p;
+	}
+	return NULL;
+}
+
+bool
+grammar_is_same_verb(const char *a, const char *b)
+{
+	for (const char *const *same = grammar_same_verbs; *same != NULL;
+	     same++)
+		if (globs_match(*same, a) && globs_match(*same, b))
+			return true;
+	return strcmp(a, b) == 0;
+}
+
+/* Whether the noun has an earlier row for the same action. */
+static bool
+is_repeated(const struct phrase *p)
+{
+	for (const struct phrase *q = grammar_phrases; q < p; q++)
+		if (strcmp(q->noun, p->noun) == 0 &&
+		    (strcmp(q->verb, p->verb) == 0 ||
+			(p->title == NULL && strcmp(q->means, p->means) == 0)))
+			return true;
+	return false;
+}
+
+/* The verbs that any noun may have come first. */
+void
+grammar_verbs(struct words *out, const struct noun *n)
+{
+	static const char common[] = "list show create add delete remove set";
+	const struct phrase *p;
+	char word[GLOBS_WORD];
+
+	for (const char *rest = common; globs_word(&rest, word);)
+		if (own_phrase(n, word) != NULL)
+			words_append(out, word);
+	for (p = grammar_phrases; p->noun != NULL; p++)
+		if (strcmp(p->noun, n->name) == 0 && !is_repeated(p) &&
+		    !globs_match(common, p->verb) &&
+		    strchr(p->verb, ' ') == NULL &&
+		    (p->shown == NULL || strstr(p->shown, " --") == NULL))
+			words_append(out, p->verb);
+}
+
+const char *
+grammar_nearest(char out[GRAMMAR_TEXT], const char *word)
+{
+	struct suggest s;
+
+	suggest_start(&s, word);
+	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
+		if (p->title != NULL && strcmp(p->verb, word) == 0)
+			return grammar_shown(out, p); /* it needs its noun */
+		if (p->shown != NULL && strchr(p->shown, ' ') == NULL)
+			suggest_offer(&s, p->shown);
+		suggest_offer(&s, p->noun);
+	}
+	if (s.best == NULL)
+		return NULL;
+	snprintf(out, GRAMMAR_TEXT, "%s", s.best);
+	return out;
 }
 
 const char *
@@ -135,4 +211,69 @@ grammar_name(char out[GRAMMAR_TEXT], const struct verb *v)
 		return grammar_shown(out, p);
 	snprintf(out, GRAMMAR_TEXT, "%s", v->name);
 	return out;
+}
+
+/* "list vms" has the operands of `list` after its first. */
+static void
+put_remaining_operands(char out[GRAMMAR_TEXT], const struct phrase *p,
+    const struct verb *v)
+{
+	const char *rest = v->args + verb_word_length(v->args);
+
+	if (strstr(p->means, " --") == NULL)
+		snprintf(out, GRAMMAR_TEXT, "%s", rest + strspn(rest, " "));
+}
+
+const struct verb *
+grammar_entry(struct grammar_entry *out, const struct phrase *p,
+    const struct verb *v)
+{
+	out->verb = *v;
+	if (p == NULL)
+		return &out->verb;
+	out->verb.name = grammar_shown(out->name, p);
+	if (p->examples != NULL) {
+		snprintf(out->help, sizeof out->help, "%c%s",
+		    tolower((unsigned char)p->title[0]), p->title + 1);
+		out->verb.help = out->help;
+		out->verb.examples = p->examples;
+	}
+	if (strcmp(p->means, v->name) == 0)
+		return &out->verb;
+	out->verb.args = grammar_operands(out->args, p);
+	if (out->args[0] == '\0')
+		put_remaining_operands(out->args, p, v);
+	out->verb.details = out->verb.line_args = NULL;
+	out->verb.several = false;
+	if (v->plan != NULL) { /* its own options make other changes */
+		out->verb.options = NULL;
+		out->verb.files = NULL;
+	}
+	return &out->verb;
+}
+
+const struct verb *
+grammar_match(struct grammar_entry *out, const struct verb *const *table,
+    const char *line, size_t *length)
+{
+	const struct verb *v = verb_match(table, line, length);
+	char first[GLOBS_WORD] = "", second[GLOBS_WORD] = "";
+	size_t one = strcspn(line, " ");
+	const struct phrase *p = NULL;
+	const char *rest = line;
+	const struct noun *n;
+
+	globs_word(&rest, first);
+	globs_word(&rest, second);
+	if ((n = grammar_noun(first)) != NULL && *length <= one)
+		p = grammar_phrase(n, second);
+	if (p != NULL) {
+		one += strspn(line + one, " ");
+		*length = one + strcspn(line + one, " ");
+	} else if (v == NULL && (p = grammar_lone_phrase(first)) != NULL) {
+		*length = one;
+	}
+	if (p == NULL || (v = grammar_command(table, p)) == NULL)
+		return v;
+	return grammar_entry(out, p, v);
 }

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/model/notice.h"
+#include "tui/call/grammar_read.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/session/preflight.h"
 
@@ -34,20 +35,24 @@ int
 remedycall_read(struct verb_call *call, const struct verb *const *table,
     const char *line, struct err *err)
 {
-	size_t n = 0;
-	const struct verb *v = verb_match(table, line, &n);
-	struct words words = { 0 };
+	struct words typed = { 0 };
+	const struct verb *v;
+	struct grammar_reading r;
+	size_t used;
 	int rc;
 
 	*call = (struct verb_call){ .verb = NULL };
-	if (v == NULL) {
-		err_set(err, ERR_USAGE, "unknown command: %.100s", line);
-		return -1;
-	}
-	unquote(&words, line + n + strspn(line + n, " "));
-	rc = verb_call_read(call, v, (int)words.n, words.v, err);
-	words_free(&words);
-	return rc;
+	unquote(&typed, line);
+	rc = grammar_read(&r, table, &typed, false, err);
+	v = grammar_read_command(&r, table, &used);
+	if (rc == 0 && v != NULL)
+		rc = verb_call_read(call, v, (int)(r.line.n - used),
+		    r.line.v + used, err);
+	else if (rc == 0)
+		rc = err_set(err, ERR_USAGE, "unknown command: %.100s", line);
+	grammar_read_free(&r);
+	words_free(&typed);
+	return v != NULL ? rc : -1;
 }
 
 /* The command itself finds that file in the journal's jobs. */

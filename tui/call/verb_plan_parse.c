@@ -92,7 +92,7 @@ begin(struct planning *p, struct goal *g, const struct verb_call *call,
 		    why.msg);
 	if (live != NULL)
 		return err_set(err, ERR_REFUSED, "%s is up; to empty it, use "
-		    "xendeck evacuate %s. xendeck outlook previews its failure",
+		    "xendeck evacuate %s. xendeck forecast previews its failure",
 		    live->name, live->name);
 	p->state = PLANNING_WAITS;
 	return 0;

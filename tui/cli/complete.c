@@ -10,8 +10,8 @@
 #include "core/base/str.h"
 #include "core/planner/goal.h"
 #include "core/create/create.h"
+#include "tui/call/grammar_read.h"
 #include "tui/cli/complete_value.h"
-#include "tui/cli/family.h"
 #include "tui/cli/options.h"
 
 static void
@@ -22,39 +22,18 @@ offer(struct completion *c, const char *usage)
 
 /* --- Commands --- */
 
-/* The rare ones come in once a letter is typed. */
+/* The verbs that need no noun come in once a letter is typed. */
 static void
 offer_commands(struct completion *c)
 {
 	offer(c, "help");
-	for (const struct family *f = families; f->name != NULL; f++)
-		offer(c, f->name);
+	for (const struct noun *n = grammar_nouns; n->name != NULL; n++)
+		offer(c, n->name);
 	if (c->begun[0] == '\0')
 		return;
-	for (const struct verb *const *v = verbs; *v != NULL; v++) {
-		const char *const *alias = (*v)->aliases;
-
-		if (!verb_is_public(*v))
-			continue;
-		complete_value(c, (*v)->name, strcspn((*v)->name, " "));
-		for (; alias != NULL && *alias != NULL; alias++)
-			complete_value(c, *alias, strcspn(*alias, " "));
-	}
-}
-
-static void
-offer_subcommands(struct completion *c, const char *parent)
-{
-	for (const struct verb *const *v = verbs; *v != NULL; v++) {
-		const char *const *alias = (*v)->aliases;
-		size_t n = strlen(parent);
-
-		if (verb_is_public(*v) && verb_subcommand(*v, parent) != NULL)
-			offer(c, verb_subcommand(*v, parent));
-		for (; alias != NULL && *alias != NULL; alias++)
-			if (strncmp(*alias, parent, n) == 0 && (*alias)[n] == ' ')
-				offer(c, *alias + n);
-	}
+	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
+		if (p->shown != NULL)
+			complete_value(c, p->shown, strcspn(p->shown, " "));
 }
 
 /* --- Options --- */
@@ -204,11 +183,42 @@ offer_argument(struct completion *c, const struct verb *v,
 		offer_commands(c);
 }
 
+/* The words are those before the cursor's, from the command on. */
+static void
+offer_in_command(struct completion *c, const struct words *typed)
+{
+	const char *const *words = (const char *const *)typed->v;
+	const struct phrase *p = NULL;
+	struct grammar_entry entry;
+	const struct verb *v;
+	struct grammar_reading r;
+	size_t used;
+
+	grammar_read(&r, verbs, typed, false, NULL);
+	v = grammar_read_command(&r, verbs, &used);
+	if (r.noun != NULL && r.verb[0] == '\0' &&
+	    grammar_noun(words[typed->n - 1]) != NULL)
+		grammar_verbs(&c->found, r.noun);
+	else if (r.noun != NULL)
+		p = grammar_phrase(r.noun, r.verb);
+	if (p != NULL && strpbrk(p->means, GRAMMAR_CAPITALS) != NULL) {
+		for (used = 1; strcmp(words[used - 1], r.verb) != 0; used++)
+			continue;
+		v = grammar_entry(&entry, p, grammar_command(verbs, p));
+		offer_argument(c, v, words + used, typed->n - used);
+	} else if (v != NULL && (r.phrase == NULL || r.verb[0] != '\0' ||
+	    r.noun == NULL || c->begun[0] == '-')) {
+		offer_argument(c, v, (const char *const *)r.line.v + used,
+		    r.line.n - used);
+	}
+	grammar_read_free(&r);
+}
+
 static void
 offer_after(struct completion *c, const char *const *words, size_t n)
 {
-	const struct verb *v;
-	size_t i = 0, used;
+	struct words typed = { 0 };
+	size_t i = 0;
 
 	while (i < n && (words[i][0] == '-' || strcmp(words[i], "help") == 0))
 		i += value_after(NULL, words[i]) != NULL ? 2 : 1;
@@ -216,11 +226,10 @@ offer_after(struct completion *c, const char *const *words, size_t n)
 		offer_argument(c, NULL, words, n);
 		return;
 	}
-	if (i + 1 == n)
-		offer_subcommands(c, words[i]);
-	v = verb_match_words(verbs, words + i, n - i, &used);
-	if (v != NULL)
-		offer_argument(c, v, words + i + used, n - i - used);
+	for (; i < n; i++)
+		words_append(&typed, words[i]);
+	offer_in_command(c, &typed);
+	words_free(&typed);
 }
 
 void

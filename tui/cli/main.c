@@ -10,8 +10,7 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
-#include "tui/call/synonyms.h"
-#include "tui/cli/family.h"
+#include "tui/call/grammar_read.h"
 #include "tui/cli/forward.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/sandbox.h"
@@ -22,42 +21,44 @@
 #include "tui/cli/verb.h"
 #include "tui/term/loop.h"
 
-static const struct verb *
-find_verb(int argc, char **argv, size_t *used)
-{
-	return verb_match_words(verbs, (const char *const *)argv, (size_t)argc,
-	    used);
-}
+/* The command line, as it was typed and as the grammar reads it. */
+struct invocation {
+	struct words options; /* those before the command */
+	struct words typed;   /* the rest, without a leading "help" */
+	struct grammar_reading reading;
+	struct err misread;      /* why the grammar rejects it; or none */
+	const struct verb *verb; /* or NULL */
+	size_t used;             /* the words of its name */
+};
 
 static int
-unknown_verb(int argc, char **argv)
+unknown_command(const struct invocation *q)
 {
-	const char *next = argc > 1 ? argv[1] : "";
-	struct suggest s = {
-		.best = verb_nearest(verbs, verb_is_public, argv[0], next)
-	};
-	bool two = argc > 1 && s.best != NULL && strchr(s.best, ' ') != NULL;
-	char text[128];
+	const struct noun *noun = q->reading.noun;
+	char meant[GRAMMAR_TEXT], text[128];
 
-	if (!two && overview_print_family(stderr, argv[0]))
-		return ERR_USAGE;
-	if (s.best == NULL) {
-		suggest_start(&s, argv[0]);
-		for (const struct family *f = families; f->name != NULL; f++)
-			suggest_offer(&s, f->name);
+	if (q->misread.kind == ERR_NONE) {
+		struct suggest s = { .best = grammar_nearest(meant, q->typed.v[0]) };
+
+		fprintf(stderr, "xendeck: unknown command '%.100s'%s (xendeck "
+		    "--help)\n", q->typed.v[0], suggest_text(&s, text, sizeof text));
+	} else if (q->reading.phrase != NULL) {
+		fprintf(stderr, "xendeck: %s (xendeck %s %s --help)\n",
+		    q->misread.msg, q->reading.phrase->noun, q->reading.phrase->verb);
+	} else {
+		verb_fail(&q->misread);
+		overview_print_verbs(stderr, noun);
 	}
-	fprintf(stderr, "xendeck: unknown command '%.100s%s%.100s'%s (xendeck "
-	    "--help)\n", argv[0], two ? " " : "", two ? next : "",
-	    suggest_text(&s, text, sizeof text));
 	return ERR_USAGE;
 }
 
-/* The name of a family, typed alone, is a question that needs no host. */
+/* A command's name alone is a question that needs no host. */
 static int
-missing_operands(const struct verb *v)
+missing_operands(const struct invocation *q)
 {
-	verb_usage(v, "missing %s", v->args);
-	overview_print_family(stderr, v->name);
+	verb_usage(q->verb, "missing %s", q->verb->args);
+	if (q->reading.noun != NULL)
+		overview_print_verbs(stderr, q->reading.noun);
 	return ERR_USAGE;
 }
 
@@ -82,24 +83,37 @@ finish(int rc)
 	return rc != 0 ? rc : ERR_FAILED;
 }
 
-/* xendeck help VERB, VERB --help, --help VERB. */
-static int
-help_about(int argc, char **argv)
+/* The row whose help is wanted, before any operand decides among its like. */
+static const struct phrase *
+asked_phrase(const struct grammar_reading *r)
 {
-	size_t used;
-	const struct verb *v = find_verb(argc, argv, &used);
+	const struct phrase *p = r->noun != NULL ? grammar_phrase(r->noun, r->verb) : NULL;
 
-	if (argc > 0 && strcmp(argv[0], "--all") == 0) {
+	return p != NULL ? p : r->phrase;
+}
+
+/* xendeck help COMMAND, COMMAND --help, --help COMMAND. */
+static int
+help_about(const struct invocation *q)
+{
+	const struct grammar_reading *r = &q->reading;
+	const struct phrase *p = asked_phrase(r);
+	const struct verb *v = q->verb;
+	bool is_bare_noun = r->noun != NULL && r->verb[0] == '\0';
+
+	if (p != NULL &&
+	    (v == NULL || (p->title != NULL && v->replaces == NULL)))
+		v = grammar_command(verbs, p);
+	if (q->typed.n > 0 && strcmp(q->typed.v[0], "--all") == 0)
 		overview_print_all();
-		return finish(0);
-	}
-	if (argc > 0 && v == NULL)
-		return overview_print_family(stdout, argv[0]) ? finish(0) :
-		    unknown_verb(argc, argv);
-	if (v != NULL && v->help != NULL)
-		verb_print_help(v);
-	else
+	else if (is_bare_noun && r->phrase != NULL)
+		overview_print_noun(r->noun);
+	else if (v != NULL && v->help != NULL)
+		verb_print_help(v, p);
+	else if (v != NULL || q->typed.n == 0 || q->typed.v[0][0] == '-')
 		overview_print();
+	else
+		return unknown_command(q);
 	return finish(0);
 }
 
@@ -205,35 +219,67 @@ enter_sandbox(struct verb_ctx *ctx, const struct verb *v)
 	return err.kind != ERR_NONE ? verb_fail(&err) : 0;
 }
 
+/* Takes the program's options out of the words of a command. Returns how many
+ * are left, or -1. The caller frees *argv, which borrows the words. */
 static int
-run(const struct words *line, int argc, char **argv)
+take_options(char ***argv, struct verb_ctx *ctx, const struct verb *v,
+    const struct words *words)
 {
 	static const struct verb unknown;
-	static char console[] = "console";
-	static struct output streams[2];
-	char *no_verb[] = { console, NULL };
-	struct verb_ctx ctx = { 0 };
-	const struct verb *v;
-	size_t used = 1;
-	int first, rc, n = 0;
 
-	set_locale();
-	signal(SIGPIPE, SIG_IGN);
-	signal(SIGXFSZ, SIG_IGN); /* a write tells, too */
-	first = options_parse(&ctx, argc, argv);
-	v = first >= 0 ? find_verb(argc - first, argv + first, &used) : NULL;
-	output_start(streams, v != NULL && v->exact);
-	if (first >= 0)
-		n = argc - first;
-	if (n > 0 && (v == NULL || !v->raw))
-		n = options_take(&ctx, v != NULL ? v : &unknown, n, argv + first);
-	if (first < 0 || n < 0)
-		return verb_alarms_cannot_start(ERR_USAGE, argc, argv);
-	if (n > 0 && strcmp(argv[first], "help") == 0)
-		return help_about(n - 1, argv + first + 1);
-	if (ctx.show != SHOW_NOTHING) {
-		if (ctx.show == SHOW_HELP)
-			return help_about(n, argv + first);
+	*argv = x_calloc(words->n + 1, sizeof **argv);
+	for (size_t i = 0; i < words->n; i++)
+		(*argv)[i] = words->v[i];
+	if (words->n == 0 || (v != NULL && v->raw))
+		return (int)words->n;
+	return options_take(ctx, v != NULL ? v : &unknown, (int)words->n, *argv);
+}
+
+/* Guard's host may be older than the grammar, so it gets the command's own
+ * name. But only that host can tell whether a rival wins. */
+static int
+forward(const struct invocation *q, const struct verb *v, struct verb_ctx ctx,
+    int argc, char **argv)
+{
+	const struct grammar_reading *r = &q->reading;
+	const struct words *command = r->rival.n > 0 ? &q->typed : &r->line;
+	struct verb_rival rival = { .name = r->verb };
+	struct verb_ctx ignored = { 0 };
+	struct words line = { 0 };
+	char **all = NULL;
+	size_t used;
+	int rc;
+
+	for (size_t i = 0; i < q->options.n; i++)
+		words_append(&line, q->options.v[i]);
+	for (size_t i = 0; i < command->n; i++)
+		words_append(&line, command->v[i]);
+	rival.verb = verb_match_words(verbs, (const char *const *)r->rival.v,
+	    r->rival.n, &used);
+	if (rival.verb != NULL &&
+	    (rc = take_options(&all, &ignored, rival.verb, &r->rival)) > 0) {
+		rival.argc = rc + 1 - (int)used;
+		rival.argv = all + used - 1;
+		ctx.rival = &rival;
+	}
+	rc = forward_command(v, ctx, &line, argc, argv, dispatch);
+	x_free(all);
+	words_free(&line);
+	return rc;
+}
+
+/* The n words are the command's, without the program's options. */
+static int
+run(const struct invocation *q, struct verb_ctx ctx, int n, char **words)
+{
+	static char console[] = "console";
+	char *no_verb[] = { console, NULL };
+	const struct verb *v = q->verb;
+	int rc;
+
+	if (ctx.show == SHOW_HELP)
+		return help_about(q);
+	if (ctx.show == SHOW_VERSION || (n == 1 && strcmp(words[0], "version") == 0)) {
 		printf("xendeck " XENDECK_VERSION "\n");
 		return finish(0);
 	}
@@ -246,48 +292,58 @@ run(const struct words *line, int argc, char **argv)
 		return finish(0);
 	}
 	if (n == 0)
-		return forward_command(&verb_console, ctx, line, 1, no_verb,
-		    dispatch);
-	if (strcmp(argv[first], verb_ha_files.name) == 0)
-		return forward_command(&verb_ha_files, ctx, line, n, argv + first,
-		    dispatch);
+		return forward(q, &verb_console, ctx, 1, no_verb);
+	if (strcmp(words[0], verb_ha_files.name) == 0)
+		return forward(q, &verb_ha_files, ctx, n, words);
 	if (v == NULL)
-		return verb_alarms_cannot_start(unknown_verb(n, argv + first),
-		    argc, argv);
-	if (n == 1 && family_find(v->name) != NULL && verb_operands(v).least > 0)
-		return missing_operands(v);
-	return finish(forward_command(v, ctx, line, n + 1 - (int)used,
-	    argv + first + used - 1, dispatch));
+		return verb_alarms_cannot_start(unknown_command(q), n, words);
+	if (n == 1 && q->reading.rival.n == 0 && (v->plan != NULL || v->list != NULL) &&
+	    verb_operands(v).least > 0)
+		return missing_operands(q);
+	return finish(forward(q, v, ctx, n + 1 - (int)q->used, words + q->used - 1));
 }
 
-/* Where the command begins. Wrong options are reported later. */
-static size_t
-find_command(const struct words *line)
+/* first is the command's place in argv. */
+static void
+read_request(struct invocation *q, struct verb_ctx *ctx, int first, int argc, char **argv)
 {
-	size_t i = 0;
-
-	while (i < line->n && line->v[i][0] == '-')
-		i += globs_match("-c --config -H --hosts --timeout --theme",
-		    line->v[i]) ? 2 : 1;
-	return i;
+	for (int i = 1; i < first; i++)
+		words_append(&q->options, argv[i]);
+	if (first < argc && strcmp(argv[first], "help") == 0) {
+		ctx->show = SHOW_HELP;
+		first++;
+	}
+	for (int i = first; i < argc; i++)
+		words_append(&q->typed, argv[i]);
+	if (grammar_read(&q->reading, verbs, &q->typed, false, &q->misread) == 0)
+		q->verb = grammar_read_command(&q->reading, verbs, &q->used);
 }
 
 int
 main(int argc, char **argv)
 {
-	struct words line = { 0 };
-	char **args;
-	int rc;
+	static struct output streams[2];
+	struct invocation q = { .verb = NULL };
+	struct verb_ctx ctx = { 0 };
+	char **words = NULL;
+	int first, n = -1, rc;
 
-	for (int i = 1; i < argc; i++)
-		words_append(&line, argv[i]);
-	verb_guess(&line, find_command(&line));
-	args = x_calloc(line.n + 2, sizeof *args);
-	args[0] = argv[0];
-	for (size_t i = 0; i < line.n; i++)
-		args[i + 1] = line.v[i];
-	rc = run(&line, (int)line.n + 1, args);
-	x_free(args);
-	words_free(&line);
+	set_locale();
+	signal(SIGPIPE, SIG_IGN);
+	signal(SIGXFSZ, SIG_IGN); /* a write tells, too */
+	if ((first = options_parse(&ctx, argc, argv)) >= 0)
+		read_request(&q, &ctx, first, argc, argv);
+	output_start(streams, q.verb != NULL && q.verb->exact);
+	if (first >= 0)
+		n = take_options(&words, &ctx, q.verb,
+		    q.verb != NULL ? &q.reading.line : &q.typed);
+	if (n >= 0)
+		rc = run(&q, ctx, n, words);
+	else
+		rc = verb_alarms_cannot_start(ERR_USAGE, argc, argv);
+	x_free(words);
+	grammar_read_free(&q.reading);
+	words_free(&q.typed);
+	words_free(&q.options);
 	return rc;
 }

@@ -14,7 +14,7 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "tui/views/keymap.h"
-#include "tui/cli/family.h"
+#include "tui/call/grammar.h"
 #include "tui/cli/options.h"
 #include "tui/table/table.h"
 #include "tui/cli/verb.h"
@@ -175,68 +175,73 @@ put_commands(struct buf *out)
 /* --- Verbs ------------------------------------------------------------------------ */
 
 static void
-put_families(struct buf *out)
+put_same_verbs(struct buf *out)
 {
-	buf_puts(out, ".Bl -tag -width maintenance -compact\n");
-	for (const struct family *f = families; f->name != NULL; f++) {
-		put_item(out, f->name);
-		put_line(out, f->help);
+	for (const char *const *same = grammar_same_verbs; *same != NULL; same++) {
+		put_text(out, *same);
+		buf_puts(out, same[1] != NULL ? ";\n" : ".\n");
 	}
-	put_end(out);
 }
 
 static void
 put_variants(struct buf *out, const struct verb *v)
 {
-	char text[200];
+	char text[200], name[GRAMMAR_TEXT];
 
 	for (const struct verb *const *other = verbs; *other != NULL; other++) {
 		if (!str_same((*other)->replaces, v->name))
 			continue;
-		snprintf(text, sizeof text, "%s %s: %s; see %s", v->name,
-		    (*other)->with_option, (*other)->help, (*other)->name);
+		snprintf(text, sizeof text, "%s: %s; see %s", (*other)->with_option,
+		    (*other)->help, grammar_name(name, *other));
 		buf_puts(out, ".Pp\n");
 		put_line(out, text);
 	}
 }
 
 static void
+put_action(struct buf *out, const struct verb *v)
+{
+	char tag[2 * VERB_USAGE_MAX], usage[VERB_USAGE_MAX];
+	const struct verb_option *o;
+
+	snprintf(tag, sizeof tag, "%s %s", v->name, verb_synopsis(usage, v));
+	put_item(out, tag);
+	put_line(out, v->help);
+	if (!verb_in_console(v))
+		put_line(out, "(only in the shell)");
+	if (v->details != NULL) {
+		buf_puts(out, ".Pp\n");
+		put_line(out, v->details);
+	}
+	for (size_t k = 0; (o = verb_option_at(v, k)) != NULL; k++) {
+		buf_puts(out, ".Pp\n");
+		snprintf(tag, sizeof tag, "%s: %s", o->name, o->help);
+		put_line(out, tag);
+	}
+	put_variants(out, v);
+}
+
+static void
 put_verbs(struct buf *out)
 {
-	put_list(out);
-	for (size_t i = 0; verbs[i] != NULL; i++) {
-		char tag[2 * VERB_USAGE_MAX], usage[VERB_USAGE_MAX];
-		const char *const *alias = verbs[i]->aliases;
-		const struct verb_option *o;
+	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
+		bool has_list = false;
 
-		if (!verb_is_public(verbs[i]))
-			continue;
-		snprintf(tag, sizeof tag, "%s %s", verbs[i]->name,
-		    verb_synopsis(usage, verbs[i]));
-		put_item(out, tag);
-		put_line(out, verbs[i]->help);
-		if (!verb_in_console(verbs[i]))
-			put_line(out, "(only in the shell)");
-		if (verbs[i]->details != NULL) {
-			buf_puts(out, ".Pp\n");
-			put_line(out, verbs[i]->details);
+		for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
+			struct grammar_entry e;
+
+			if (p->title == NULL || strcmp(p->noun, n->name) != 0)
+				continue;
+			if (!has_list) {
+				put_heading(out, n->name);
+				put_list(out);
+			}
+			has_list = true;
+			put_action(out, grammar_entry(&e, p, grammar_command(verbs, p)));
 		}
-		for (size_t k = 0; (o = verb_option_at(verbs[i], k)) != NULL; k++) {
-			buf_puts(out, ".Pp\n");
-			snprintf(tag, sizeof tag, "%s: %s", o->name, o->help);
-			put_line(out, tag);
-		}
-		put_variants(out, verbs[i]);
-		if (verbs[i]->former != NULL) {
-			buf_puts(out, ".Pp\nAlso accepted: ");
-			put_line(out, verbs[i]->former);
-		}
-		for (; alias != NULL && *alias != NULL; alias++) {
-			buf_puts(out, ".Pp\nAlias: ");
-			put_line(out, *alias);
-		}
+		if (has_list)
+			put_end(out);
 	}
-	put_end(out);
 }
 
 static void
@@ -422,7 +427,7 @@ static const struct {
 	{ "FIELDS", put_fields },
 	{ "COMMANDS", put_commands },
 	{ "OPTIONS", put_options },
-	{ "FAMILIES", put_families },
+	{ "SAME_VERBS", put_same_verbs },
 	{ "VERBS", put_verbs },
 	{ "SETTINGS", put_settings },
 };

@@ -1,96 +1,173 @@
-/* Prints --help, help --all and the members of a family. */
+/* Prints --help, help --all and the actions of a noun. */
 #include "tui/cli/overview.h"
 
+#include <limits.h>
 #include <string.h>
 
-#include "tui/cli/family.h"
 #include "tui/cli/options.h"
 #include "tui/cli/verb.h"
 #include "tui/term/words.h"
 
+enum { WIDTH = 80, VERBS_COLUMN = 13 };
+
 static const char usage[] =
-    "usage: xendeck [OPTIONS] [COMMAND ...]\n"
+    "usage: xendeck [OPTIONS] [NOUN] [VERB] [ARGUMENTS]\n"
     "Manages clusters of plain Xen hosts. Without a command, it opens the "
     "console.\n"
-    "To begin, try: xendeck --demo=pair, or xendeck -H root@HOST";
+    "To begin, try: xendeck --demo=pair, or xendeck -H root@HOST\n"
+    "A noun alone lists. \"vm\" may be left out, and verbs like failover "
+    "need no noun.";
 
 static const char exit_codes[] =
     "Exit codes: 0 ok, 1 failed, 2 usage, 3 configuration, 4 refused by a "
     "safety\n"
     "rule, 5 host unreachable, 6 problems found, 7 result unknown.";
 
+/* --- Verbs --- */
+
+/* It ends with "..." if they need more lines than that. */
 static void
-print_command(FILE *out, const char *name, const struct verb *v)
+print_list(FILE *out, const struct words *list, int column, int lines)
 {
-	fprintf(out, "  %-18s %s\n", name, v->help);
+	for (size_t i = 0; i < list->n; i++) {
+		int room = lines == 1 ? WIDTH - (int)strlen(" ...") : WIDTH;
+		bool fits = column + (int)strlen(list->v[i]) + 2 <= room;
+
+		if (!fits && lines-- == 1) {
+			fputs(" ...", out);
+			break;
+		}
+		if (!fits)
+			column = fprintf(out, "\n%*s", VERBS_COLUMN, "") - 1;
+		column += fprintf(out, " %s%s", list->v[i],
+		    i + 1 < list->n ? "," : "");
+	}
+	fputc('\n', out);
+}
+
+static void
+print_verbs(FILE *out, const struct noun *n, int column, int lines)
+{
+	struct words list = { 0 };
+
+	grammar_verbs(&list, n);
+	print_list(out, &list, column, lines);
+	words_free(&list);
+}
+
+void
+overview_print_verbs(FILE *out, const struct noun *n)
+{
+	print_verbs(out, n, fprintf(out, "The verbs of %s:", n->name), INT_MAX);
+}
+
+static void
+print_rare_nouns(void)
+{
+	struct words list = { 0 };
+
+	for (const struct noun *n = grammar_nouns; n->name != NULL; n++)
+		if (n->is_rare)
+			words_append(&list, n->name);
+	print_list(stdout, &list, printf("Further nouns:"), 2);
+	words_free(&list);
 }
 
 void
 overview_print(void)
 {
 	puts(usage);
-	for (const struct family *f = families; f->name != NULL; f++) {
-		if (f->heading != NULL)
-			printf("\n%s:\n", f->heading);
-		printf("  %-12s %s\n", f->name, f->help);
+	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
+		if (n->heading != NULL)
+			printf("\n%s:\n", n->heading);
+		if (!n->is_rare)
+			print_verbs(stdout, n,
+			    printf("  %-*s", VERBS_COLUMN - 2, n->name), 2);
 	}
-	puts("\nOptions: -c FILE names the configuration; --read-only refuses "
+	print_rare_nouns();
+	puts("Options: -c FILE names the configuration; --read-only refuses "
 	     "every action.\n"
 	     "Actions take --dry-run and --yes; lists take --format json|csv.");
 	puts(exit_codes);
-	puts("xendeck COMMAND --help  shows its options, examples and "
-	     "related commands\n"
+	puts("xendeck NOUN --help     says what its verbs do; a command has "
+	     "--help too\n"
 	     "xendeck help --all      lists all commands and global options\n"
 	     "xendeck help completion shows how to set up Tab completion");
+}
+
+/* --- Actions --- */
+
+static void
+print_action(const struct phrase *p)
+{
+	struct grammar_entry e;
+	const struct verb *v = grammar_entry(&e, p, grammar_command(verbs, p));
+
+	printf("  %-18s %s\n", v->name, v->help);
+}
+
+static void
+print_own_actions(const struct noun *n)
+{
+	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
+		if (p->title != NULL && strcmp(p->noun, n->name) == 0)
+			print_action(p);
+}
+
+static bool
+has_row_for(const struct noun *n, const struct verb *v)
+{
+	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
+		if (strcmp(p->noun, n->name) == 0 && p->title == NULL &&
+		    grammar_command(verbs, p) == v)
+			return true;
+	return false;
+}
+
+/* Also those of other nouns that its further names stand for. */
+void
+overview_print_actions(const struct noun *n)
+{
+	print_own_actions(n);
+	for (const struct verb *const *v = verbs; *v != NULL; v++) {
+		const struct phrase *p = grammar_phrase_of(*v);
+
+		if (p != NULL && strcmp(p->noun, n->name) != 0 &&
+		    has_row_for(n, *v))
+			print_action(p);
+	}
+}
+
+void
+overview_print_noun(const struct noun *n)
+{
+	printf("usage: xendeck %s VERB [ARGUMENTS]\n", n->name);
+	overview_print_verbs(stdout, n);
+	puts("\nCommands, each with its own --help:");
+	overview_print_actions(n);
+}
+
+static bool
+has_own_actions(const struct noun *n)
+{
+	const struct phrase *p = grammar_phrases;
+
+	while (p->noun != NULL &&
+	    (p->title == NULL || strcmp(p->noun, n->name) != 0))
+		p++;
+	return p->noun != NULL;
 }
 
 void
 overview_print_all(void)
 {
 	puts(usage);
-	for (unsigned group = 0; group < GROUP_COUNT; group++) {
-		printf("\n%s:\n", verb_group_titles[group]);
-		for (const struct verb *const *v = verbs; *v != NULL; v++)
-			if (verb_is_public(*v) && (*v)->group == group)
-				print_command(stdout, (*v)->name, *v);
-	}
-	puts("\nOther spellings:");
-	for (const struct verb *const *v = verbs; *v != NULL; v++) {
-		const char *const *alias = (*v)->aliases;
-
-		if (!verb_is_public(*v))
-			continue;
-		for (; alias != NULL && *alias != NULL; alias++)
-			printf("    %s = %s\n", *alias, (*v)->name);
-		if ((*v)->former != NULL)
-			printf("    %s = %s\n", (*v)->former, (*v)->name);
-		if ((*v)->replaces != NULL &&
-		    strstr((*v)->name, (*v)->with_option) == NULL)
-			printf("    %s %s = %s\n", (*v)->replaces,
-			    (*v)->with_option, (*v)->name);
+	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
+		if (has_own_actions(n))
+			printf("\n%s:\n", n->name);
+		print_own_actions(n);
 	}
 	puts("\nOptions:");
 	options_print(stdout);
 	printf("\n%s\n", exit_codes);
-}
-
-bool
-overview_print_family(FILE *out, const char *name)
-{
-	struct words members = { 0 };
-
-	family_members(&members, name);
-	if (members.n == 0)
-		return false;
-	if (verb_match(verbs, name, NULL) != NULL)
-		fputs("\nRelated commands:\n", out);
-	else
-		fputs("usage: xendeck COMMAND [--help], with one of these "
-		      "commands:\n\n",
-		    out);
-	for (size_t i = 0; i < members.n; i++)
-		print_command(out, members.v[i],
-		    verb_match(verbs, members.v[i], NULL));
-	words_free(&members);
-	return true;
 }

@@ -1,14 +1,19 @@
 #ifndef TUI_OVERVIEW_H
 #define TUI_OVERVIEW_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
-/* The help that is about more than one command. */
+#include "tui/call/grammar.h"
 
+/* --help: the nouns and their everyday verbs, on one screen. */
 void overview_print(void);
+/* help --all: every action, and the program's options. */
 void overview_print_all(void);
-/* Lists the members of a family; false if that name has none. */
-bool overview_print_family(FILE *out, const char *name);
+/* NOUN --help. */
+void overview_print_noun(const struct noun *n);
+/* The noun's actions, one to a line. */
+void overview_print_actions(const struct noun *n);
+/* The noun's verbs, after an error. */
+void overview_print_verbs(FILE *out, const struct noun *n);
 
 #endif

@@ -11,10 +11,20 @@
 #include "tui/call/call.h"
 #include "tui/guard/daemon.h"
 
+struct phrase;
+
 /* One verb, one file, one entry in verbs.c. A verb returns its exit code, which
  * is an enum err_kind; the last is for hosts that could not be reached. */
 
 enum show { SHOW_NOTHING, SHOW_VERSION, SHOW_HELP };
+
+/* A released reading of the line, which wins if something has that name. */
+struct verb_rival {
+	const char *name;
+	const struct verb *verb;
+	int argc;
+	char **argv;
+};
 
 /* The options on the command line that are no verb's. */
 struct verb_ctx {
@@ -32,6 +42,7 @@ struct verb_ctx {
 	const char *theme; /* or NULL */
 	void (*report)(const struct conf_errors *e); /* as in conf_source */
 	enum show show;        /* instead of doing anything */
+	const struct verb_rival *rival; /* or NULL */
 };
 
 /* Whether jobs and notices go into a journal that outlives the process. */
@@ -130,7 +141,8 @@ int verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
     char **argv);
 
 /* For people who ask how it is used, on stdout. */
-void verb_print_help(const struct verb *v);
+/* asked is the row by which it was named, or NULL. */
+void verb_print_help(const struct verb *command, const struct phrase *asked);
 /* Continues a line that has reached this column, within 80, and ends it. */
 void verb_print_wrapped(const char *s, int column, int indent);
 /* On a terminal, offers to trust each host key that is unknown. */

@@ -11,6 +11,7 @@
 #include "core/planner/prospect.h"
 #include "tui/call/call.h"
 #include "tui/call/file_operands.h"
+#include "tui/call/grammar_read.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_order.h"
 #include "tui/cmd/vm/verb_act.h"
@@ -19,6 +20,9 @@
 #include "tui/session/preflight.h"
 #include "tui/term/password.h"
 #include "tui/term/signals.h"
+
+/* Not an exit code: the line has the meaning of its rival. */
+enum { RIVAL_WINS = -1 };
 
 static int
 apply(const struct verb_call *call, struct session *s, bool demo)
@@ -174,6 +178,41 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 	return 0;
 }
 
+static bool
+rival_names_vms(const struct verb_ctx *ctx)
+{
+	return ctx->rival != NULL &&
+	    strstr(ctx->rival->verb->args, "VM") != NULL;
+}
+
+static bool
+rival_wins(const struct verb_ctx *ctx, const struct session *s)
+{
+	return ctx->rival != NULL &&
+	    grammar_read_is_name(ctx->rival->name, s->model);
+}
+
+/* For a command that opens its session by itself. Returns 0 if it may run. */
+static int
+check_rival(const struct verb_ctx *ctx)
+{
+	struct session s;
+	int rc;
+
+	if (ctx->rival == NULL)
+		return 0;
+	if ((rc = verb_session(ctx, &s, false)) != 0)
+		return rc;
+	s.brief = s.calm = true;
+	if (rival_names_vms(ctx))
+		session_await(&s, NEED_DEFS);
+	else
+		wiring_stay_local(&s.wiring);
+	rc = rival_wins(ctx, &s) ? RIVAL_WINS : 0;
+	session_close(&s);
+	return rc;
+}
+
 /* A VM's definition says which backups are its own. But a command that only
  * reads those of a VM that has kept its name must not wait for dead hosts. */
 static int
@@ -183,6 +222,8 @@ open_for(struct session *s, const struct verb_ctx *ctx,
 	const struct inventory_want want = verb_call_wants(call);
 	int rc;
 
+	if (rival_names_vms(ctx))
+		return open_and_list(s, ctx, call, true);
 	if (want.parts == 0 || (want.parts & WANT_POOLS) != 0)
 		return open_and_list(s, ctx, call, !call->verb->offline);
 	if ((want.parts & (WANT_BACKUPS | WANT_MANIFEST | WANT_FILES)) == 0)
@@ -206,7 +247,9 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 
 	if (rc != 0)
 		return rc;
-	if (call->verb->list != NULL) {
+	if (rival_wins(ctx, &s)) {
+		rc = RIVAL_WINS;
+	} else if (call->verb->list != NULL) {
 		if (call->verb == &verb_checks)
 			historyin_read(s.model);
 		if (call->verb == &verb_protection)
@@ -230,14 +273,17 @@ static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	const struct verb *v = call->verb;
+	int rc;
 
+	if (v->run == NULL && v->report == NULL && v->action == NULL)
+		return plan_and_apply(ctx, call);
+	if ((rc = check_rival(ctx)) != 0)
+		return rc;
 	if (v->run != NULL)
 		return v->run(ctx, call);
 	if (v->report != NULL)
 		return session_verb(ctx, call, report);
-	if (v->action != NULL)
-		return verb_act_main(ctx, call);
-	return plan_and_apply(ctx, call);
+	return verb_act_main(ctx, call);
 }
 
 static void
@@ -265,8 +311,8 @@ say_forgotten(void)
 	    stderr);
 }
 
-int
-verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
+static int
+read_and_run(const struct verb *v, const struct verb_ctx *ctx, int argc,
     char **argv)
 {
 	/* The others have forms that their usage does not show. */
@@ -292,4 +338,18 @@ verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 	}
 	verb_call_free(&call);
 	return rc;
+}
+
+int
+verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
+    char **argv)
+{
+	const struct verb_rival *rival = ctx->rival;
+	struct verb_ctx alone = *ctx;
+	int rc = read_and_run(v, ctx, argc, argv);
+
+	if (rival == NULL || rc != RIVAL_WINS)
+		return rc;
+	alone.rival = NULL;
+	return read_and_run(rival->verb, &alone, rival->argc, rival->argv);
 }

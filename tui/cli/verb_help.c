@@ -72,9 +72,28 @@ print_examples(const char *s)
 	}
 }
 
-void
-verb_print_help(const struct verb *v)
+/* A command whose name is a noun stands for all of that noun's. */
+static void
+print_relatives(const struct verb *v, const struct phrase *p)
 {
+	const struct noun *n = grammar_noun(v->name);
+
+	if (n != NULL) {
+		puts("\nRelated commands:");
+		overview_print_actions(n);
+	} else if (p != NULL) {
+		printf("\nFor related commands, run: xendeck %s --help", p->noun);
+	}
+}
+
+void
+verb_print_help(const struct verb *command, const struct phrase *asked)
+{
+	bool is_it = asked != NULL && asked->title != NULL &&
+	    grammar_command(verbs, asked) == command;
+	const struct phrase *p = is_it ? asked : grammar_phrase_of(command);
+	struct grammar_entry entry;
+	const struct verb *v = grammar_entry(&entry, p, command);
 	char usage[VERB_USAGE_MAX];
 
 	verb_print_wrapped(verb_synopsis(usage, v), printf("usage: xendeck %s", v->name),
@@ -82,12 +101,10 @@ verb_print_help(const struct verb *v)
 	printf("\n%c%s.\n", toupper((unsigned char)v->help[0]), v->help + 1);
 	if (v->details != NULL)
 		verb_print_wrapped(v->details, 0, 0);
-	for (const char *const *a = v->aliases; a != NULL && *a != NULL; a++)
-		printf("Alias: %s\n", *a);
 	print_options(v);
 	print_variants(v);
 	if (v->examples != NULL)
 		print_examples(v->examples);
-	overview_print_family(stdout, v->name);
+	print_relatives(command, p);
 	puts("\nSee xendeck help --all for global options, and xendeck(1) for more.");
 }

@@ -8,8 +8,7 @@
 #include "core/actions/migrate.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
-#include "tui/call/synonyms.h"
-#include "tui/cli/family.h"
+#include "tui/call/grammar.h"
 #include "tui/cli/verb.h"
 #include "tui/cmd/vm/verb_act.h"
 #include "tui/session/order_consent.h"
@@ -123,17 +122,17 @@ unknown_operand(const struct order *o)
 	return strcmp(o->refusals, unknown) == 0 ? word : NULL;
 }
 
-/* The subcommand that the word resembles; or NULL. */
+/* The verb that the word resembles, if the command's name is a noun; or NULL.
+ */
 static const char *
-meant_subcommand(const struct order *o, const char *word)
+meant_verb(const struct order *o, const char *word)
 {
-	const char *sub;
 	struct suggest s;
 
 	suggest_start(&s, word);
-	for (const struct verb *const *v = verbs; *v != NULL; v++)
-		if ((sub = verb_subcommand(*v, o->call->verb->name)) != NULL)
-			suggest_offer(&s, sub);
+	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
+		if (strcmp(p->noun, o->call->verb->name) == 0)
+			suggest_offer(&s, p->verb);
 	return s.best;
 }
 
@@ -144,9 +143,7 @@ print_refusal_of_call(const struct order *o)
 {
 	const char *text = o->refusals, *colon = strstr(text, ": ");
 	const char *word = unknown_operand(o);
-	const char *meant = word != NULL ? meant_subcommand(o, word) : NULL;
-	const char *advice =
-	    word != NULL ? verb_misuse(o->call->verb, word) : "";
+	const char *meant = word != NULL ? meant_verb(o, word) : NULL;
 	char option[32] = "";
 
 	if (colon != NULL && o->refused == ERR_REFUSED)
@@ -156,11 +153,11 @@ print_refusal_of_call(const struct order *o)
 	    !verb_call_flag(o->call, option))
 		fprintf(stderr, "xendeck: %s (%s)\n", text + strlen(option) + 2,
 		    option);
-	else if (meant != NULL && advice[0] == '\0')
+	else if (meant != NULL)
 		fprintf(stderr, "xendeck: %s; did you mean \"%s %s\"?\n", text,
 		    o->call->verb->name, meant);
 	else
-		fprintf(stderr, "xendeck: %s%s\n", text, advice);
+		fprintf(stderr, "xendeck: %s\n", text);
 }
 
 static int
@@ -231,14 +228,14 @@ verb_order_warn(const struct order *o, const struct session *s)
 int
 verb_order_check_terminal(const struct verb *v)
 {
-	char name[FAMILY_NAME];
+	char name[GRAMMAR_TEXT];
 
 	if (isatty(STDIN_FILENO))
 		return 0;
 	fprintf(stderr,
 	    "xendeck: %s: no terminal to confirm on: add --yes, or "
 	    "--dry-run to see what it would do\n",
-	    family_spelling(name, v));
+	    grammar_name(name, v));
 	return ERR_REFUSED;
 }
 

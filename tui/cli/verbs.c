@@ -16,7 +16,7 @@
 #include "tui/call/remedycall.h"
 #include "tui/session/session.h"
 #include "tui/term/style.h"
-#include "tui/cli/family.h"
+#include "tui/call/grammar.h"
 #include "tui/cli/verb.h"
 #include "tui/session/wiring.h"
 #include "tui/cmd/ha/cluster_start.h"
@@ -138,10 +138,10 @@ const struct verb *const verbs[] = {
 int
 verb_usage(const struct verb *v, const char *fmt, ...)
 {
-	char name[FAMILY_NAME];
+	char name[GRAMMAR_TEXT];
 	va_list ap;
 
-	fprintf(stderr, "xendeck: %s: ", family_spelling(name, v));
+	fprintf(stderr, "xendeck: %s: ", grammar_name(name, v));
 	va_start(ap, fmt);
 	vfprintf(stderr, fmt, ap);
 	va_end(ap);

@@ -3,7 +3,7 @@
 
 #include "tui/console/app.h"
 
-/* `:outlook`. A site, --if and the formats for scripts get the shell's report.
+/* `:forecast`. A site, --if and the formats for scripts get the shell's report.
  */
 void app_forecast(struct app *a, const char *args);
 void app_forecast_choose(struct app *a, uint32_t host);

@@ -176,7 +176,7 @@ offer_power(struct app *a)
 
 	if (h == NULL) {
 		app_say(a, STYLE_STATUS, "No host needs a failover or a failback. "
-		    ":outlook previews a failure.");
+		    ":forecast previews a failure.");
 		return;
 	}
 	snprintf(line, sizeof line, "fence %s on", h->name);

@@ -9,9 +9,11 @@
 
 #include "core/base/suggest.h"
 #include "core/base/uuid.h"
+#include "tui/call/grammar.h"
 #include "tui/console/app_action_whom.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_act.h"
+#include "tui/console/command_grammar.h"
 #include "tui/console/command_verb.h"
 #include "tui/session/target.h"
 
@@ -158,19 +160,14 @@ command_is_key(const struct app *a, const struct binding *b)
 static void
 unknown(struct app *a, const char *name, const char *line)
 {
-	const char *near = verb_nearest(a->verbs, verb_in_console, name,
-	    skip_blanks(line + strlen(name)));
-	char hint[400] = "";
+	char meant[GRAMMAR_TEXT], hint[400] = "";
+	const char *near = grammar_nearest(meant, name);
 	struct suggest s;
 
 	suggest_start(&s, name);
 	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if (verb_subcommand(*v, line) != NULL) { /* offer them */
-			snprintf(hint, sizeof hint, "%.100s ", name);
-			app_command_line(a, hint);
-			app_edit(a, CMD_EDIT_COMPLETE);
-			return;
-		}
+		if (!verb_in_shell(*v))
+			suggest_offer(&s, (*v)->name);
 	for (size_t i = 0; i < a->keys.n; i++)
 		if (command_is_key(a, &a->keys.v[i]))
 			suggest_offer(&s, a->keys.v[i].name);
@@ -245,6 +242,19 @@ find_command(struct app *a, const char *text, const char **args)
 	return command_is_key(a, keymap_named(&a->keys, text)) ? NULL : v;
 }
 
+/* Whether the whole line is a command, a key or a name, and so needs no
+ * grammar. */
+static bool
+is_known_word(const struct app *a, const char *text)
+{
+	struct row_id id;
+
+	return (verb_match(a->verbs, unalias(text), NULL) != NULL &&
+	    strchr(text, ' ') == NULL) ||
+	    command_is_key(a, keymap_named(&a->keys, unalias(text))) ||
+	    name_find(a->model, text, &id);
+}
+
 void
 command_run(struct app *a, const char *line)
 {
@@ -257,7 +267,8 @@ command_run(struct app *a, const char *line)
 	snprintf(text, sizeof text, "%s", skip_blanks(line));
 	for (size_t n = strlen(text); n > 0 && text[n - 1] == ' '; n--)
 		text[n - 1] = '\0';
-	if (text[0] == '\0')
+	if (text[0] == '\0' ||
+	    (!is_known_word(a, text) && !command_grammar(a, text)))
 		return;
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(text, " "), text);
 	v = find_command(a, text, &args);

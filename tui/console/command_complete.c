@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "tui/call/grammar.h"
 #include "tui/console/command.h"
 #include "tui/console/command_words.h"
 #include "tui/table/table.h"
@@ -200,8 +201,15 @@ offer_commands(const struct app *a, const char *prefix, size_t n,
     struct words *out)
 {
 	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if (verb_in_console(*v))
+		if (!verb_in_shell(*v))
 			words_offer(out, prefix, n, (*v)->name);
+	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
+		const struct verb *v = grammar_command(a->verbs, p);
+		char name[GRAMMAR_TEXT];
+
+		if (p->title != NULL && v != NULL && verb_in_console(v))
+			words_offer(out, prefix, n, grammar_shown(name, p));
+	}
 	for (size_t i = 0; i < a->keys.n; i++)
 		if (command_is_key(a, &a->keys.v[i]))
 			words_offer(out, prefix, n, a->keys.v[i].name);
@@ -212,7 +220,9 @@ command_complete(void *arg, const char *text, size_t at, struct words *out)
 {
 	const struct app *a = arg;
 	size_t from = strspn(text, " "), after;
-	const struct verb *v = verb_match(a->verbs, text + from, &after);
+	struct grammar_entry entry;
+	const struct verb *v =
+	    grammar_match(&entry, a->verbs, text + from, &after);
 	bool named = v != NULL && verb_in_console(v) && at > from + after;
 
 	after += from;

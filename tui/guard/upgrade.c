@@ -97,7 +97,7 @@ reject(struct upgrade *u, const char *why)
 {
 	snprintf(u->trouble, sizeof u->trouble,
 	    "guard keeps its program, as the new %.150s %.80s. Run xendeck "
-	    "check-config there, or install xendeck again",
+	    "config check there, or install xendeck again",
 	    u->path, why);
 	spawn_end(&u->test);
 	u->passed = false;

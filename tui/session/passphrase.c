@@ -101,7 +101,7 @@ tell_encryption(struct verb_result *out, const char *store, bool is_encrypted)
 		    "%sThe backups in the store %s will not be encrypted, so "
 		    "its server can read them. "
 		    "To encrypt them, run before the first backup: xendeck "
-		    "config store %s --encrypt",
+		    "store set %s --encrypt",
 		    n > 0 ? "\n" : "", store, store);
 }
 
@@ -111,7 +111,7 @@ tell_recipe(struct verb_result *out)
 	size_t n = strlen(out->preview);
 
 	snprintf(out->preview + n, sizeof out->preview - n,
-	    "%sTo see what the store's server needs, run: xendeck config store "
+	    "%sTo see what the store's server needs, run: xendeck store recipe "
 	    "main",
 	    n > 0 ? "\n" : "");
 }

@@ -227,7 +227,7 @@ warn_of_left_stores(struct verb_result *out, const struct conf *was,
 			continue;
 		line = x_asprintf(
 		    "The store %s keeps the old address of %s. Afterwards, "
-		    "run: xendeck config store %s --location %s\n",
+		    "run: xendeck store set %s --location %s\n",
 		    store, is->hosts[host].name, store,
 		    confstore_host_location(location, is, host));
 		append_lines(out->warning, sizeof out->warning, line);

@@ -104,7 +104,7 @@ put_retention(struct buf *out, const struct review *r,
 		buf_printf(out,
 		    "For %s, %s has no effect in the store %s, "
 		    "which keeps %s ones. To change that for all its VMs, "
-		    "run: xendeck config store %s%s\n",
+		    "run: xendeck store set %s%s\n",
 		    rule->match, settings.p, store->name,
 		    confstore_retention(kept, &there), store->name, options.p);
 	buf_free(&settings);
@@ -140,8 +140,8 @@ put_schedule(struct buf *out, const struct review *r,
 		return false;
 	buf_printf(out,
 	    "The schedule for %s has no effect in the store %s, which has its "
-	    "own: %s. To remove that for all its VMs, run: xendeck config "
-	    "store %s --every '' --at ''\n",
+	    "own: %s. To remove that for all its VMs, run: xendeck store "
+	    "set %s --every '' --at ''\n",
 	    rule->match, store->name,
 	    protection_schedule(schedule, store->every_ms, store->at),
 	    store->name);

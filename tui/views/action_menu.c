@@ -5,7 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "tui/call/synonyms.h"
+#include "core/base/globs.h"
+#include "tui/call/grammar.h"
 #include "tui/term/words.h"
 
 enum match {
@@ -53,13 +54,28 @@ begins_a_word(const char *text, const char *filter)
 	return false;
 }
 
+static bool
+answers_to(const struct verb *v, const char *filter)
+{
+	const struct phrase *p = grammar_phrase_of(v);
+	char word[GLOBS_WORD];
+
+	for (const char *const *same = grammar_same_verbs;
+	     p != NULL && *same != NULL; same++)
+		for (const char *rest = *same; globs_word(&rest, word);)
+			if (begins_with(word, filter) &&
+			    grammar_lone_phrase(word) == p)
+				return true;
+	return false;
+}
+
 static enum match
 match(const struct action_line *line, const char *filter)
 {
 	const struct verb *v = line->verb;
 	const char *search = v != NULL && v->search != NULL ? v->search : "";
 	bool prefix = begins_with(line->name, filter);
-	bool synonym = v != NULL && verb_answers_to(v, filter);
+	bool synonym = v != NULL && answers_to(v, filter);
 	char text[400];
 
 	if (line->help == NULL || line->opens_more)

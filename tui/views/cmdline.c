@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "tui/call/grammar.h"
 #include "tui/widgets/doc.h"
 #include "tui/views/view.h"
 
@@ -13,7 +14,9 @@ enum { SHOWN_MAX = 10 };
 static void
 hint(char *text, size_t size, const struct frame *f)
 {
-	const struct verb *v = verb_match(f->verbs, f->ui->line.text, NULL);
+	struct grammar_entry entry;
+	size_t length;
+	const struct verb *v = grammar_match(&entry, f->verbs, f->ui->line.text, &length);
 	const struct binding *b = keymap_named(f->keys, f->ui->line.text);
 
 	text[0] = '\0';

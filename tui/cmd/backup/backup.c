@@ -55,7 +55,7 @@ read_store(struct confstore_list *l, const struct verb_call *call,
 		return -1;
 	if (confstore_is_location(l->v[0]))
 		return err_set(err, ERR_USAGE,
-		    "--store: first give it a name, with xendeck config store");
+		    "--store: first give it a name, with xendeck store add");
 	return 0;
 }
 

@@ -756,7 +756,7 @@ const struct verb verb_protect = {
 	    { "--keep-weekly", NULL, "N", "and one for each of N weeks" },
 	    { "--keep-monthly", NULL, "N", "and one for each of N months" },
 	    { "--store", NULL, "STORE,...",
-		"where the backups go; config store adds one beside main" },
+		"where the backups go; store add puts one beside main" },
 	    { "--exclude", NULL, "DISK,...",
 		"leave out disks, such as xvdb or *-swap; or nothing" },
 	    { "--test", NULL, "INTERVAL",
@@ -775,7 +775,7 @@ const struct verb verb_protect = {
 	    { "--priority", NULL, "1-9",
 		"which VM gets memory first after a failure; 1 is highest" },
 	    { "--all", NULL, NULL,
-		"all present and future VMs: see protect-all" }),
+		"all present and future VMs: see protect --all --help" }),
 	.help = "schedule backups and a replica for VMs",
 	.details =
 	    "It saves these choices in a rule for each VM, which follows the "

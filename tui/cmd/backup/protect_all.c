@@ -148,7 +148,7 @@ add_host_stores(struct cover *c, struct buf *names)
 		verb_warn(c->out,
 		    "Stores on the hosts do not replace a copy elsewhere: a "
 		    "fire or an "
-		    "intruder takes both. Add one with xendeck config store.");
+		    "intruder takes both. Add one with xendeck store add.");
 	buf_printf(names, "%s %s", s[0].name, s[1].name);
 	return 0;
 }
@@ -521,7 +521,7 @@ const struct verb verb_protect_all = {
 	    "is a directory or on a host, and otherwise daily. "
 	    "After ha enable, a cluster without a backup store gets one "
 	    "on each of two hosts.",
-	.examples = "protect-all --cluster lab",
+	.examples = "protect --all --cluster lab",
 	.plan = plan,
 	.wants = WANT_POOLS | WANT_STORES,
 	.subjects = FOR_CLUSTER,

@@ -123,7 +123,7 @@ const struct verb verb_backup_restore_all = {
 	.details = "The most important VMs come first. It skips those that "
 		   "exist, so run it again to continue.",
 	.search = "disaster recovery",
-	.examples = "backup restore-all --store vault --start",
+	.examples = "backup restore --all --store vault --start",
 	.plan = plan_all,
 	.wants = WANT_POOLS | WANT_MANIFEST | WANT_ALL,
 	.subjects = FOR_CLUSTER,

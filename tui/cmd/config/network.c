@@ -106,8 +106,8 @@ const struct verb verb_config_network = {
 	.help = "add or change a named network for VMs",
 	.search = "subnet vlan routed nat",
 	.examples =
-	    "config network dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1\n"
-	    "config network inner --type nat --subnet 10.8.0.0/24",
+	    "network add dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1\n"
+	    "network add inner --type nat --subnet 10.8.0.0/24",
 	.plan = plan,
 	.subjects = FOR_CLUSTER | FOR_SETTING,
 	.rare = true,

@@ -192,7 +192,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	    store_recipe_show(out, verb_call_option(call, "--location"),
 		model_conf(m)))
 		verb_preview(out,
-		    "To print this again, run: xendeck config store %s",
+		    "To print this again, run: xendeck store recipe %s",
 		    call->args.v[0]);
 	buf_free(&changes);
 	return rc;
@@ -387,7 +387,7 @@ const struct verb verb_config_cluster = {
 		"let plans copy local disks" }),
 	.help = "switch automatic failover and other cluster settings",
 	.search = "ha high availability",
-	.examples = "config cluster berlin --on-host-down auto",
+	.examples = "cluster set berlin --on-host-down auto",
 	.plan = plan_cluster,
 	.subjects = FOR_CLUSTER,
 	.fields = &(const struct verb_form){ "Cluster settings", cluster_fields,
@@ -410,8 +410,8 @@ const struct verb verb_config_host = {
 		"memory that is never planned for VMs" },
 	    { "--cluster", NULL, "NAME", "the cluster of a new host" }),
 	.help = "change a host's settings, or add a host",
-	.examples = "config host adler --reserve 4G\n"
-		    "config host eule --cluster berlin --address 10.0.0.5",
+	.examples = "host set adler --reserve 4G\n"
+		    "host set eule --cluster berlin --address 10.0.0.5",
 	.plan = plan_host,
 	.subjects = FOR_CLUSTER | FOR_HOST,
 	.fields =
@@ -478,7 +478,7 @@ const struct verb verb_config_store = {
 		    "and one for each of N months" }),
 	.help = "add or change a further backup store",
 	.search = "offsite second copy append-only ransomware",
-	.examples = "config store attic --location /mnt/attic --at 03:30",
+	.examples = "store add attic --location /mnt/attic --at 03:30",
 	.plan = plan_store,
 	.subjects = FOR_CLUSTER | FOR_SETTING,
 	.rare = true,

@@ -1,4 +1,4 @@
-/* The recipe for a store's server, in the preview of config store. It asks no
+/* The recipe for a store's server, in the preview of store recipe. It asks no
  * host: under ha enable the command runs on one, which has its own public key,
  * and its peers' in authorized_keys. */
 #include "tui/cmd/config/store_recipe.h"
@@ -157,8 +157,8 @@ store_recipe_review(struct verb_result *out, const char *store,
 		return;
 	verb_preview(out,
 	    "The machine that makes the backups can erase the store %s. For a "
-	    "store that it cannot erase, run: xendeck config store %s",
-	    store,
+	    "store that it cannot erase, run: xendeck store %s %s",
+	    store, remote != NULL ? "recipe" : "add",
 	    remote != NULL ? remote :
 			     "vault --location ssh://borg@SERVER/srv/xen");
 }

@@ -65,8 +65,8 @@ const struct verb verb_check_config = {
 	.options = OPTIONS(OPTION_JSON,
 	    { "-v", NULL, NULL, "print the configuration with all defaults" }),
 	.help = "report all errors in the configuration",
-	.examples = "check-config\n"
-	    "check-config -v new.conf",
+	.examples = "config check\n"
+	    "config check -v new.conf",
 	.group = GROUP_SETUP,
 	.run = run,
 	.exact = true,

@@ -64,7 +64,7 @@ choose_cluster(struct newhosts *h, const char *name, struct err *err)
 	if (conf->clusters[h->cluster].role == ROLE_STORAGE)
 		return err_set(err, ERR_USAGE,
 		    "a storage server needs no Xen; add it with: xendeck "
-		    "config host");
+		    "host set");
 	return safety_writable(conf, h->cluster, err);
 }
 

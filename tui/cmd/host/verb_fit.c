@@ -390,6 +390,13 @@ tell_site(const struct fleet *f, const struct reorg *r, const struct args *a)
 	puts(a->json ? "] }" : "");
 }
 
+/* Whether the name is that of the host, or of its site. */
+static bool
+is_part_of(const struct conf *conf, uint32_t host, const char *name)
+{
+	return conf_is_at(conf, host, name) || conf_find_host(conf, name) == host;
+}
+
 /* The plan for all hosts of the site failing at once. */
 static int
 outlook_site(struct fleet *f, const struct args *a, const struct model *m)
@@ -400,7 +407,7 @@ outlook_site(struct fleet *f, const struct args *a, const struct model *m)
 	struct reorg r;
 
 	for (uint32_t i = 0; i < f->nhosts; i++)
-		if (conf_is_at(model_conf(m), f->hosts[i].id, a->call->args.v[0])) {
+		if (is_part_of(model_conf(m), f->hosts[i].id, a->call->args.v[0])) {
 			f->hosts[i].use = FLEET_DOWN;
 			hosts[want.nhosts++] = i;
 		}
@@ -471,9 +478,9 @@ outlook_body(struct session *s, const struct verb_call *call)
 	if (call->args.n == 0)
 		return each_cluster(&a, s, outlook);
 	for (uint32_t i = 0; i < s->conf.nhosts; i++)
-		if (conf_is_at(&s->conf, i, call->args.v[0]))
+		if (is_part_of(&s->conf, i, call->args.v[0]))
 			return each_cluster(&a, s, outlook_site);
-	return verb_usage(&verb_outlook, "no host has the site '%.64s'", call->args.v[0]);
+	return verb_usage(&verb_outlook, "no host has the name or site '%.64s'", call->args.v[0]);
 }
 
 const struct verb verb_outlook = {
@@ -482,11 +489,12 @@ const struct verb verb_outlook = {
 	.args = "[SITE]",
 	.options = OPTIONS(OPTION_CLUSTER, OPTION_IF, OPTION_JSON, OPTION_FORMAT),
 	.help = "predict the effect of each host's failure",
-	.details = "Covers every cluster, unless you name one. Exits with 6 "
+	.details = "Covers every cluster, unless you name one. SITE can also "
+	    "be a host. Exits with 6 "
 	    "if a VM that is not expendable could not restart, and "
 	    "with 5 if the VMs of an unreachable host are unknown.",
-	.examples = "outlook\n"
-	    "outlook --cluster berlin --if 'add milan 128GiB 32'",
+	.examples = "forecast\n"
+	    "forecast --cluster berlin --if 'add milan 128GiB 32'",
 	.group = GROUP_HA,
 	.subjects = FOR_CLUSTER | FOR_HOST,
 	.report = outlook_body,

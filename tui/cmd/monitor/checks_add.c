@@ -212,8 +212,8 @@ const struct verb verb_checks_add = {
 	.details = "Guard runs the check. `settings` lists its number N, and "
 		   "`config unset check.N` removes it.",
 	.search = "check service monitor port tcp http ping",
-	.examples = "checks add web1 --tcp 443\n"
-		    "checks add web1 --http /health",
+	.examples = "check add web1 --tcp 443\n"
+		    "check add web1 --http /health",
 	.plan = plan,
 	.subjects = FOR_VM,
 	.fields =

@@ -51,8 +51,8 @@ const struct verb verb_info = {
 	.options = OPTIONS(OPTION_JSON),
 	.help = "show the details of a host or VM",
 	.details = "A VM can also be named by its UUID.",
-	.examples = "info adler\n"
-	    "info db1 --json",
+	.examples = "show web1\n"
+	    "show db1 --json",
 	.run = run,
 	.subjects = FOR_VM | FOR_HOST,
 	.open = command_info,

@@ -288,8 +288,7 @@ const struct verb verb_list = {
 	    { "--wide", NULL, NULL, "add the VMs' addresses, as on a terminal" },
 	    OPTION_FORMAT, OPTION_TIMEOUT),
 	.help = "list hosts or VMs with their current metrics",
-	.examples = "list hosts\n"
-	    "list --format csv\n"
+	.examples = "list --format csv\n"
 	    "list 'state:running cpu>50'",
 	.run = run,
 	.open = command_list,

@@ -62,8 +62,7 @@ const struct verb verb_relocate = {
 	.replaces = "move",
 	.with_option = "--pool",
 	.args = "VM",
-	.examples = "move test-web --to zeisig --pool local\n"
-		    "relocate test-web --to zeisig --pool local",
+	.examples = "move test-web --to zeisig --pool local",
 	.options = options,
 	.help = "move a VM and its disks to another pool or cluster",
 	.plan = plan,

@@ -436,7 +436,7 @@ const struct verb verb_snapshot = {
 		   "on its host. The files of a running VM need reflinks. "
 		   "A mirror's snapshot is on one host, and usable from both. "
 		   "A thick DRBD pool has no snapshots.",
-	.examples = "snapshot web4 before-upgrade",
+	.examples = "snapshot create web4 before-upgrade",
 	.plan = plan_snapshot,
 	.several = true,
 	.changes_vm = true,

@@ -293,7 +293,7 @@ offer_clone_name(struct field_offer *out, const struct verb_call *call,
 #define NAME_HELP "letters and digits, with . _ or - between them"
 #define MORE_LIST (FIELD_MORE | FIELD_LIST)
 #define ADDRESS \
-	{ "Network", "--network", "a named network; config network adds one", \
+	{ "Network", "--network", "a named network; network add makes one", \
 	    FIELD_LIST, .offer = offer_networks }, \
 	{ "Address", "--address", .flags = FIELD_LIST, .offer = offer_address }
 #define HARDWARE \

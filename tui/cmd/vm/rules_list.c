@@ -401,7 +401,7 @@ const struct verb verb_rules = {
 	.help = "list each VM's rules, and the moves that mend broken ones",
 	.details = "It shows the priority, start order, placement, backup and "
 		   "replica rules, and the entry of the configuration that "
-		   "matches. `config vm` and `protect` change them.",
+		   "matches. `rule set` and `protect` change them.",
 	.search = "placement affinity",
 	.examples = "rules\n"
 		    "rules --broken",

@@ -394,7 +394,7 @@ tell_forecast(struct rules_change *r, const struct conf *rules)
 	if (d.skipped > 0)
 		verb_preview(r->out,
 		    "The failures of %zu hosts were not compared. Afterwards, "
-		    "run: xendeck outlook",
+		    "run: xendeck forecast",
 		    d.skipped);
 	else if (d.harmful.len + d.other.len == 0)
 		verb_preview(r->out,
@@ -540,8 +540,8 @@ const struct verb verb_config_vm = {
 	    "--together-with also take " RULES_EACH_OTHER ".",
 	.search = "priority order boot apart together affinity home allowed "
 		  "rule rules",
-	.examples = "config vm web1 --autostart yes --apart-from web2\n"
-		    "config vm 'db*' --priority 1 --apart-from each-other",
+	.examples = "rule set web1 --autostart yes --apart-from web2\n"
+		    "rule set 'db*' --priority 1 --apart-from each-other",
 	.plan = plan,
 	.changes_vm = true,
 	.subjects = FOR_VM,

@@ -328,7 +328,7 @@ maintenance_is_quiet_until_the_replica_stays_old(void **state)
 	set_host(1, NULL);
 	pass(3600);
 	note(NOTICE_REPLICA_TRIED, "h1/db", REPLICADUTY_MISSED);
-	expect(GAP_NO_PEER, GAP_IS_PASSING, "info h1");
+	expect(GAP_NO_PEER, GAP_IS_PASSING, "host show h1");
 	r.since_ms = 0;
 	model_maintain(w.model, &r);
 	set_host(1, REPLICA BRIDGE);
@@ -497,7 +497,7 @@ no_failover_is_advised_of_a_host_that_corosync_sees(void **state)
 		w.obs[1].host.free_kb = 8 << 20;
 		pass(1);
 		expect(GAP_STRANDED, GAP_IS_PROBLEM,
-		    t == LINK_NO_XEN ? "failover h0" : "info h0");
+		    t == LINK_NO_XEN ? "failover h0" : "host show h0");
 	}
 }
 
@@ -526,7 +526,7 @@ a_survivor_chooses_its_copy_only_with_proof(void **state)
 	(void)state;
 	set_host(1, NULL);
 	reboot_h0();
-	expect(GAP_DOWN, GAP_IS_PROBLEM, "info h1");
+	expect(GAP_DOWN, GAP_IS_PROBLEM, "host show h1");
 	note(NOTICE_DOWN, "h1", NOTICE_OFF);
 	expect(GAP_DOWN, GAP_IS_PROBLEM, "replica choose db --on h0 --start");
 }

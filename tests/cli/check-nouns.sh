@@ -1,37 +1,36 @@
 #!/bin/bash
-# The help fits one screen, and leads from there to the other commands.
+# The help fits one screen, and leads from its nouns to every command. Both
+# spellings of a command do the same.
 # tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
-commands() { sed -nE 's/^  ([a-z][a-z-]*( [a-z][a-z-]+)?) .*/\1/p' "$tmp/out"; }
-
 expect 0 --help
 [ "$(wc -l <"$tmp/out")" -le 50 ] || fail 'more than 50 lines'
 lacks out '.{81}'
-in_order '^  status ' '^  wall ' '^  stop ' '^  failback ' 'help --all' 'help completion'
-commands >"$tmp/found"
-for family in $(commands); do
-	expect 0 "$family" --help
+in_order '^  vm .*list, show, create' '^  backup ' '^  host .*list' 'help --all' 'help completion'
+nouns=$(sed -nE 's/^  ([a-z]+)  .*/\1/p; /^Further nouns:/,/^Options/{/^Options/d; s/.*://; s/,//gp}' "$tmp/out")
+for noun in $nouns; do
+	expect 0 "$noun" --help
 	lacks out '.{81}'
-	commands >>"$tmp/found"
+	cat "$tmp/out" >>"$tmp/found"
 done
 
 expect 0 help --all
-says out 'shutdown = stop'
 says out '^  --read-only '
-rare='pacemaker .*|autostart .*|guard.*|record|replay|run|(un)?pause|save|restore|trigger|sysrq|dump-core|sched'
-with_option='(mem|vcpu|disk|nic|cd)-.*|relocate|rewind-.*|.*-all'
-lost=$(commands | grep -vxFf "$tmp/found" | sed -E "/^($rare|$with_option)$/d")
-[ -z "$lost" ] || fail "in no family: $lost"
+lacks out 'shutdown|check-config'
+lost=$(grep '^  [a-z]' "$tmp/out" | grep -vxFf "$tmp/found" || :)
+[ -z "$lost" ] || fail "under no noun: $lost"
 
-# A family answers without a configuration.
-expect 2 storage
-says err '^  iso add '
+# A noun answers without a configuration.
+expect 2 iso frobnicate
+says err '^The verbs of iso: list, show, add, delete, copy'
 expect 2 host reboot
-says err '^  update '
+says err ' update, '
 expect 2 snapshot
-says err '^  snapshot rollback '
+says err ' rollback'
+expect 2 disk add web1
+says err 'missing SIZE \(xendeck disk add --help\)'
 expect 0 backup -h
 in_order '^  backup create ' '^  backup test ' '^  backup verify '
 expect 0 notify --help
@@ -47,6 +46,8 @@ alike() { # NEW OLD
 	cmp "$tmp/out" "$tmp/old" || fail "differs from $2"
 }
 export XENDECK_SIM_QUIET=1
+alike 'vm halt web1' 'shutdown web1'
+alike 'host maintenance on adler' 'maintenance adler on'
 alike 'stop web1' 'shutdown web1'
 alike 'failback adler' 'return adler'
 alike 'host fence adler on' 'fence adler on'
