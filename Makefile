@@ -265,8 +265,8 @@ install: all
 	install -d $(DESTDIR)$(BINDIR)
 	install -m 755 $(B)/xendeck $(DESTDIR)$(BINDIR)/xendeck
 	install -m 755 $(B)/xendeck-watch $(DESTDIR)$(BINDIR)/xendeck-watch
+	install -D -m 755 backends/fence/fence_plug.sh $(DESTDIR)$(SBINDIR)/fence_plug
 ifeq ($(HAVE_XEN),yes)
-	install -d $(DESTDIR)$(SBINDIR)
 	install -m 755 $(B)/xendeck-agent $(DESTDIR)$(SBINDIR)/xendeck-agent
 endif
 	install -d $(DESTDIR)$(MANDIR)/man1 $(DESTDIR)$(MANDIR)/man5 \
@@ -294,7 +294,7 @@ endif
 
 uninstall:
 	rm -f $(DESTDIR)$(BINDIR)/xendeck $(DESTDIR)$(BINDIR)/xendeck-watch
-	rm -f $(DESTDIR)$(SBINDIR)/xendeck-agent
+	rm -f $(DESTDIR)$(SBINDIR)/xendeck-agent $(DESTDIR)$(SBINDIR)/fence_plug
 	for page in $(notdir $(MAN)); do \
 	    rm -f $(DESTDIR)$(MANDIR)/man$${page##*.}/$$page; done
 	rm -f $(DESTDIR)$(DATADIR)/bash-completion/completions/xendeck

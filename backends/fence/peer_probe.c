@@ -221,12 +221,35 @@ peer_probe_power(const struct conf *conf, uint32_t host, struct err *err)
 	return power_of(run_devices(conf, host, "quick", NULL, err));
 }
 
+/* Another device's "on" would hide the error of this one. */
+static int
+test_alone(const struct conf *all, uint32_t host, struct conf_fence *device,
+    struct err *err)
+{
+	struct conf conf = *all;
+	int status;
+
+	conf.hosts = x_calloc(all->nhosts, sizeof *conf.hosts);
+	memcpy(conf.hosts, all->hosts, all->nhosts * sizeof *conf.hosts);
+	conf.hosts[host].fences = device;
+	conf.hosts[host].nfences = 1;
+	status = run_devices(&conf, host, "quick", NULL, err);
+	x_free(conf.hosts);
+	return status == EXIT_POWER_ON ? 0 : -1;
+}
+
 int
 peer_probe_test(const struct conf *conf, uint32_t host, struct buf *remarks,
     struct err *err)
 {
-	int status = run_script(conf, host, "quick", NULL, remarks, err);
+	const struct conf_host *h = &conf->hosts[host];
+	int status;
 
+	for (size_t i = 0; h->nfences > 1 && i < h->nfences; i++)
+		if (conf_fence_is_plug(&h->fences[i]) &&
+		    test_alone(conf, host, &h->fences[i], err) != 0)
+			return -1;
+	status = run_script(conf, host, "quick", NULL, remarks, err);
 	return status == EXIT_POWER_ON ? 0 : -1;
 }
 

@@ -37,7 +37,8 @@ peer_probe_power(const struct conf *conf, uint32_t host, struct err *err);
 /* The same after an order to cut it, which no device gets after that time. */
 enum fence_power peer_probe_cut(const struct conf *conf, uint32_t host,
     int64_t within_ms, struct err *err);
-/* -1 unless they report it on. Appends a line if they are slow. */
+/* -1 unless they report it on, and so does each smart plug. Appends a line if
+ * they have a caveat. */
 int peer_probe_test(const struct conf *conf, uint32_t host, struct buf *remarks,
     struct err *err);
 int

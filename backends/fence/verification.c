@@ -302,8 +302,8 @@ power_cycle(struct trial *x, int64_t cut_ms, struct err *err)
 		return err_set(err, ERR_FAILED,
 		    "it did not boot within %d minutes (boot_grace); if it is "
 		    "off, switch it on by hand. The device may be another "
-		    "machine's, or its firmware may leave it off when the "
-		    "mains return",
+		    "machine's, a second power supply may lack its outlet, or "
+		    "the firmware may leave it off when the mains return",
 		    (int)(boot_ms / 60000));
 	return rc < 0 ? -1 : 0;
 }

@@ -1,5 +1,5 @@
 /* The files that `ha enable` installs on a host. ha_retire in ha.sh removes
- * them again. */
+ * them again, apart from fence_plug: the saved devices still need that. */
 #include "backends/hasetup/systemd_units.h"
 
 #include <string.h>
@@ -7,8 +7,8 @@
 #include "backends/hosts/servercall.h"
 #include "backends/step/tool.h"
 
-extern const char fence_peer_sh[], fence_xendeck_sh[], no_data_sh[],
-    ocf_guard_sh[];
+extern const char fence_peer_sh[], fence_plug_sh[], fence_xendeck_sh[],
+    no_data_sh[], ocf_guard_sh[];
 
 #define UNITS "/etc/systemd/system/"
 
@@ -149,6 +149,8 @@ systemd_units_install(struct taskrun *t, struct err *err)
 		if (put(t, units[i].path, "644", units[i].text, err) != 0)
 			return -1;
 	if (systemd_units_install_drbd(t, err) != 0 ||
+	    put_agent(t, "/usr/local/sbin/fence_plug", fence_plug_sh, err) !=
+		0 ||
 	    put_agent(t, "/usr/sbin/fence_xendeck", fence_xendeck_sh, err) != 0)
 		return -1;
 	return put_agent(t, "/usr/lib/ocf/resource.d/xendeck/guard",

@@ -136,12 +136,9 @@ command_fence(struct argv *w)
 		return err_set(w->err, ERR_UNREACHABLE,
 		    "%s has no reachable peer to run its fence agent", h->name);
 	add_fence_script(w);
-	for (size_t i = 0; i < h->nfences; i++) {
-		const struct conf_fence *f = &h->fences[i];
-
-		add_device(w, f, f->level != 0 ? f->level : (int64_t)i + 1,
-		    f->timeout_ms);
-	}
+	for (size_t i = 0; i < h->nfences; i++)
+		add_device(w, &h->fences[i], conf_fence_level(h, i),
+		    h->fences[i].timeout_ms);
 	if (has_moving_guard(w) && w->r->to < w->conf->nhosts &&
 	    globs_match("off own", w->r->arg))
 		add_own_devices(w, &w->conf->hosts[w->r->to]);

@@ -7,14 +7,14 @@
 # Six arguments follow per device:
 # LEVEL AGENT SECONDS OPTIONS PASSWORD-FILE SECRETS-FILE.
 # off, cut and quick succeed only if the power is off; the last two exit with 10 if it is on,
-# and then print a second line if a device is slow.
+# and then print a second line if a device has a caveat.
 # Level 0 belongs to the host that runs this. If that reports off, own exits with 11, and
 # so does off, unless its target is off already.
 # Secrets pass only through shell builtins and pipes.
 set -f
-PATH=$PATH:/usr/sbin:/sbin
+PATH=$PATH:/usr/sbin:/sbin:/usr/local/sbin
 export PYTHONWARNINGS=ignore
-action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited='' slot_clear='' slow=''
+action=$1 peer=$2 sbd_mode=${3%% *} errors='' powered='' remark='' waited='' slot_clear='' caveat=''
 # shellcheck disable=SC2034 # for fence_sbd.sh
 watched=${3#"$sbd_mode"}
 # shellcheck disable=SC2034
@@ -39,6 +39,7 @@ known_cause() {
 	kind=${1##*/} login='store a new password with xendeck fence add'
 	case $kind in fence_ipmilan* | fence_idrac | fence_ilo[345] | fence_imm) kind=ipmi ;; esac
 	case $kind:$out in
+	fence_plug:?*) echo "${out##*"$N"}" ;; # it names the cause itself, and no secret
 	*ProxyError*) echo 'the proxy in https_proxy fails; add the device to no_proxy' ;;
 	*CERTIFICATE_VERIFY_FAILED*) echo 'its certificate is not trusted, as is usual from the factory; install a trusted one, or accept any with the option ssl_insecure=1' ;;
 	*SSLError*) echo 'the TLS handshake fails; check the option ipport, or update its firmware' ;;
@@ -83,17 +84,19 @@ agent_failed() { # AGENT OPTIONS
 # that long for a BMC that ignores its question about ciphers.
 note_slow() {
 	[ "$3" -ge 7 ] || return 0
-	slow="$1 took $3 s, so in a pair the fence of a hung host can take 5 minutes"
+	caveat="$1 took $3 s, so in a pair the fence of a hung host can take 5 minutes"
 	case ${1##*/}:$2 in
 	*cipher=* | *systems_uri=*) ;;
-	fence_ipmilan* | fence_idrac:* | fence_ilo[345]:* | fence_imm:*) slow="$slow; try the option cipher=3" ;;
-	fence_redfish:*) slow="$slow; the option systems_uri saves two requests" ;;
+	fence_ipmilan* | fence_idrac:* | fence_ilo[345]:* | fence_imm:*) caveat="$caveat; try the option cipher=3" ;;
+	fence_redfish:*) caveat="$caveat; the option systems_uri saves two requests" ;;
 	esac
 }
 
 # run_agent ACTION DEVICE: for status, succeeds only if the power is off.
 run_agent() {
-	command -v "$3" >/dev/null || fail "$3 is not installed (package fence-agents, or one that it recommends)" || return
+	source='package fence-agents, or one that it recommends'
+	[ "${3##*/}" != fence_plug ] || source="it comes with xendeck's package, make install and ha enable"
+	command -v "$3" >/dev/null || fail "$3 is not installed ($source)" || return
 	secrets=
 	[ -z "$6" ] || secrets=password=$(head -n 1 "$6" 2>&-) || fail "cannot read $6" || return
 	[ -z "$7" ] || secrets=$secrets$N$(cat "$7" 2>&-) || fail "cannot read $7" || return
@@ -121,6 +124,7 @@ run_agent() {
 	status:2:) fail "$3: exit status 2 without an answer, such as \"Status: OFF\"" ;;
 	status:0:*)
 		note_slow "$3" "$5" $(($(date +%s) - began))
+		case ${3##*/}:$answer in fence_plug:*'Note: '*) caveat=${answer##*Note: } ;; esac
 		powered=yes
 		return 1
 		;;
@@ -271,10 +275,10 @@ test:off)
 	;;
 *:off) printf 'power is off%s\n' "${errors:+ ($errors)}" ;;
 quick:on | cut:on)
-	printf 'the power is still on%s\n' "${errors:+ ($errors)}${slow:+$N$slow}"
+	printf 'the power is still on%s\n' "${errors:+ ($errors)}${caveat:+$N$caveat}"
 	exit 10
 	;;
-status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}${slow:+, but $slow}" ;;
+status:on | status:maybe | test:on | test:maybe) printf 'power is on%s\n' "${errors:+ ($errors)}${caveat:+, but $caveat}" ;;
 verify:maybe)
 	printf 'it is not proven off; fence it too, or make sure that it is off and use --confirm-down%s\n' "${errors:+ ($errors)}"
 	exit 1

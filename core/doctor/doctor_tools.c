@@ -2,6 +2,8 @@
  * Debian package recommends or suggests the same ones. */
 #include "core/doctor/doctor.h"
 
+#include "core/validate/conf_fence.h"
+
 #define PYTHON    "/usr/lib/python3/dist-packages/"
 #define APPLIANCE "/usr/lib/*/guestfs/supermin.d/"
 
@@ -22,6 +24,9 @@ uses_curl(const struct conf *conf)
 	for (size_t i = 0; i < conf->nreactions; i++)
 		if (conf->reactions[i].type == REACT_WEBHOOK ||
 		    conf->reactions[i].smtp != NULL)
+			return true;
+	for (size_t i = 0; i < conf->nhosts; i++)
+		if (conf_fence_count_plugs(&conf->hosts[i]) > 0)
 			return true;
 	return conf->heartbeat != NULL;
 }
@@ -65,7 +70,7 @@ static const struct need needs[] = {
 	{ "genisoimage", "genisoimage", .purpose = "cloud-init data" },
 	{ "libguestfs's XFS support", "libguestfs-xfs", "guests with XFS",
 	    .file = APPLIANCE "packages-xfs", .beside = APPLIANCE "packages" },
-	{ "curl", "curl", "downloads and notifications",
+	{ "curl", "curl", "downloads, notifications and smart plugs",
 	    .is_required = uses_curl },
 	{ "ping", "iputils-ping", "ping checks", .is_required = has_pings },
 	{ "check_tcp", "monitoring-plugins-basic", "plugin checks",

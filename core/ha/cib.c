@@ -339,16 +339,21 @@ put_levels(struct writer *w, uint32_t host)
 	const struct conf_host *h = &w->conf->hosts[host];
 
 	for (size_t i = 0; i < h->nfences; i++) {
-		int level = h->fences[i].level;
+		const int level = conf_fence_level(h, i);
+		size_t first = 0;
 
+		while (conf_fence_level(h, first) != level)
+			first++;
+		if (first < i)
+			continue;
 		put(w,
 		    "  <fencing-level id='%s.-level' target='%s' index='%d' "
 		    "devices='%s",
-		    fence_id(w, h, i), node_of(w, host),
-		    level != 0 ? level : (int)i + 1, fence_id(w, h, i));
-		while (level != 0 && i + 1 < h->nfences &&
-		    h->fences[i + 1].level == level)
-			put(w, ",%s", fence_id(w, h, ++i));
+		    fence_id(w, h, i), node_of(w, host), level,
+		    fence_id(w, h, i));
+		for (size_t k = i + 1; k < h->nfences; k++)
+			if (conf_fence_level(h, k) == level)
+				put(w, ",%s", fence_id(w, h, k));
 		put(w, "'/>\n");
 	}
 }

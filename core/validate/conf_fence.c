@@ -5,6 +5,7 @@
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
@@ -124,6 +125,64 @@ conf_fence_option(char word[GLOBS_WORD], const struct conf_fence *f,
 		if (globs_match(patterns, word))
 			return word + strcspn(word, "=") + 1;
 	return NULL;
+}
+
+const char *
+conf_fence_agent(const char *word)
+{
+	static const char *const agents[][2] = {
+		{ "ipmi", "fence_ipmilan" },
+		{ "redfish", "fence_redfish" },
+		{ "plug", CONF_FENCE_PLUG },
+	};
+
+	for (size_t i = 0; i < sizeof agents / sizeof *agents; i++)
+		if (strcasecmp(word, agents[i][0]) == 0)
+			return agents[i][1];
+	return word;
+}
+
+bool
+conf_fence_is_plug(const struct conf_fence *f)
+{
+	return globs_match(CONF_FENCE_PLUG " */" CONF_FENCE_PLUG, f->agent);
+}
+
+size_t
+conf_fence_count_plugs(const struct conf_host *h)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < h->nfences; i++)
+		n += conf_fence_is_plug(&h->fences[i]);
+	return n;
+}
+
+static int
+written_level(const struct conf_host *h, size_t i)
+{
+	return h->fences[i].level != 0 ? h->fences[i].level : (int)i + 1;
+}
+
+int
+conf_fence_level(const struct conf_host *h, size_t i)
+{
+	const int own = written_level(h, i);
+	char word[GLOBS_WORD];
+	bool has_outlet = false;
+	int last = own;
+
+	if (conf_fence_count_plugs(h) == 0)
+		return own;
+	for (size_t k = 0; k < h->nfences; k++) {
+		if (!conf_fence_is_plug(&h->fences[k]) &&
+		    conf_fence_option(word, &h->fences[k], CONF_FENCE_OUTLET) ==
+			NULL)
+			continue;
+		has_outlet |= written_level(h, k) == own;
+		last = written_level(h, k);
+	}
+	return has_outlet ? last : own;
 }
 
 bool

@@ -20,9 +20,19 @@ size_t conf_fence_find(const struct conf_host *h, const char *agent,
 
 #define CONF_FENCE_USER    "username=* login=*"
 #define CONF_FENCE_ADDRESS "ip=* ipaddr=*"
+#define CONF_FENCE_OUTLET  "plug=* port=*"
 /* The value of the option that matches a pattern "KEY=*"; or NULL. */
 const char *conf_fence_option(char word[GLOBS_WORD], const struct conf_fence *f,
     const char *patterns);
+
+#define CONF_FENCE_PLUG "fence_plug"
+/* The agent for "ipmi", "redfish" or "plug"; any other word as it is. */
+const char *conf_fence_agent(const char *word);
+bool conf_fence_is_plug(const struct conf_fence *f);
+size_t conf_fence_count_plugs(const struct conf_host *h);
+/* The level of its i-th device, from 1. A host with a smart plug has all its
+ * outlets in one level, as each may feed a power supply. */
+int conf_fence_level(const struct conf_host *h, size_t i);
 
 /* Whether its agents run on another host of its cluster. */
 bool conf_fence_on_peer(const struct conf_host *h);

@@ -48,8 +48,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "libarchive or zlib outside unarchive.c, ovmf.c and guestinitrd.c"
 	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
 	    complain "libvterm outside tui/term/emulator.c"
-	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal|borg)[a-z_]*\.[ch]:' |
-	    complain "json-c outside backends/wire*, xljson, journal* and borg.c"
+	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal|borg|plug)[a-z_]*\.[ch]:' |
+	    complain "json-c outside backends/wire*, xljson, journal*, borg.c and plug*"
 	inc 'libnbd' core backends tui | grep -v '^backends/pool/disk_nbd\.c:' |
 	    complain "libnbd outside disk_nbd.c"
 	# Pacemaker's agent and the detached probe are fixed scripts.

@@ -13,6 +13,7 @@
 #include "core/commands/request.h"
 #include "core/ha/fencing.h"
 #include "core/storage/backup_period.h"
+#include "core/validate/conf_fence.h"
 #include "tui/term/loop.h"
 #include "tui/term/moment.h"
 
@@ -23,6 +24,7 @@ enum {
 	SOURCE_MS = 24 * 60 * 60 * 1000, /* to unpack a source */
 	SLOW_MS = 4000, /* a power query that fails so late has timed out */
 	REPEAT_MS = 30000, /* it is repeated for so long */
+	PLUG_REPEAT_MS = 120000, /* for a plug, whose Wi-Fi may drop out */
 	ARGV = 8 + PROBE_QUESTIONS_MAX,
 };
 
@@ -382,8 +384,12 @@ end(struct asking *q, struct asked *a, struct mono now)
 	struct asked was = *a;
 
 	if (a->about != REQUEST_NO_HOST && deserves_repeat(q, a, now)) {
+		bool has_plug = conf_fence_count_plugs(
+		    &model_conf(a->hosts)->hosts[a->about]) > 0;
+
 		drop(q, a);
-		mono_lower(&was.repeat_until, mono_add_ms(now, REPEAT_MS));
+		mono_lower(&was.repeat_until,
+		    mono_add_ms(now, has_plug ? PLUG_REPEAT_MS : REPEAT_MS));
 		ask_power(q, was.hosts, was.about, was.repeat_until, now);
 	} else {
 		take_answers(q, a, now);

@@ -11,6 +11,7 @@
 #include "backends/fence/drbd_resume.h"
 #include "backends/fence/peer_files.h"
 #include "backends/fence/peer_probe.h"
+#include "backends/fence/plug_agent.h"
 #include "backends/fence/stonith_agent.h"
 #include "backends/fence/verification.h"
 #include "backends/ha/disk_reserve.h"
@@ -183,6 +184,12 @@ void
 hanode_keep_reserve(void)
 {
 	disk_reserve_keep();
+}
+
+int
+hanode_run_plug_agent(struct err *err)
+{
+	return plug_agent_run(err);
 }
 
 int

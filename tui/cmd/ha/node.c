@@ -178,6 +178,16 @@ keep_reserve(struct node *n)
 }
 
 static int
+switch_plug(struct node *n)
+{
+	if (n->words[1] != NULL)
+		return err_set(&n->err, ERR_USAGE,
+		    "fence_plug reads its options from standard input, as "
+		    "lines such as action=status and ip=ADDRESS");
+	return hanode_run_plug_agent(&n->err);
+}
+
+static int
 guard(struct node *n)
 {
 	if (hanode_take_over(&n->conf, &n->err) != 0)
@@ -308,6 +318,7 @@ static const struct operation {
 	{ "reserve", 0, NEEDS_NOTHING, keep_reserve },
 	{ "serve", 1, NEEDS_NOTHING, serve },
 	{ "images", 0, NEEDS_NOTHING, serve_images },
+	{ "plug", 0, NEEDS_NOTHING, switch_plug },
 	{ "release", 0, NEEDS_SETTINGS, release },
 	{ "check", 0, NEEDS_HA, check },
 	{ "prepare", 0, NEEDS_HA, prepare },

@@ -91,6 +91,25 @@ only_lasting_silence_counts(void **state)
 	assert_int_equal(q.n, 0);
 }
 
+/* Each query gives up after 8 s. */
+static void
+a_plug_may_lose_its_wifi_for_a_minute(void **state)
+{
+	struct conf_fence *f = w.conf.hosts[0].fences;
+	int seconds = 0;
+
+	(void)state;
+	x_free(f->agent);
+	f->agent = x_strdup("fence_plug");
+	answer(ON, 1);
+	while (seconds < 600 && answer(FAILED, 8) == PROBE_YES)
+		seconds += 8;
+	assert_in_range(seconds, 90, 180);
+	/* An unsafe setting is a quick answer. */
+	answer(ON, 1);
+	assert_int_equal(answer(FAILED, 1), PROBE_CANNOT);
+}
+
 static void
 other_answers_count_at_once(void **state)
 {
@@ -112,6 +131,8 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(only_lasting_silence_counts,
 		    begin, end),
+		cmocka_unit_test_setup_teardown(
+		    a_plug_may_lose_its_wifi_for_a_minute, begin, end),
 		cmocka_unit_test_setup_teardown(other_answers_count_at_once,
 		    begin, end),
 	};
