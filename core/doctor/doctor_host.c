@@ -12,6 +12,7 @@
 #include "core/doctor/doctor_hardware.h"
 #include "core/doctor/doctor_host_tools.h"
 #include "core/ha/deviceowner.h"
+#include "core/ha/mains.h"
 #include "core/model/bootentry.h"
 #include "core/model/bridge.h"
 #include "core/model/hoststate.h"
@@ -401,10 +402,27 @@ check_device_owner(struct doctor *d, const struct host *h)
 		    h->name);
 }
 
+static void
+check_device_agent(struct doctor *d, const struct host *h)
+{
+	static const struct fault powerless = { TOPIC_FENCING, GRADE_PROBLEM,
+		"Add a BMC, PDU or smart plug with `xendeck fence add %s`, and "
+		"remove this device." };
+	const struct conf_fence *f =
+	    mains_powerless_device(&model_conf(d->m)->hosts[h->id]);
+
+	if (f != NULL)
+		findings_check(&d->found, true, &powerless, h->name,
+		    "%s cuts no power, so a failover of %s can run its VMs "
+		    "twice.",
+		    f->agent, h->name);
+}
+
 void
 doctor_host(struct doctor *d, const struct host *h)
 {
 	check_fencing(d, h);
+	check_device_agent(d, h);
 	check_device_owner(d, h);
 	if (!check_link(d, h))
 		return;

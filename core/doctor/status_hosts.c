@@ -121,7 +121,22 @@ judge_mains(struct status *s)
 			status_join(&hosts, h->name,
 			    (struct remedy){ REMEDY_ADD_PDU, .host = h });
 	status_add_group(s, GRADE_HINT, "no-pdu",
-	    "no PDU, so failover is manual after a power loss of", &hosts);
+	    "no PDU or plug, so failover is manual after a power loss of",
+	    &hosts);
+}
+
+static void
+judge_agents(struct status *s)
+{
+	struct status_group hosts = { .n = 0 };
+
+	FOR_EACH_HOST (h, s->m)
+		if (mains_powerless_device(&model_conf(s->m)->hosts[h->id]) !=
+		    NULL)
+			status_join(&hosts, h->name, STATUS_REMEDY(DOCTOR));
+	status_add_group(s, GRADE_HINT, "powerless-fence",
+	    "the fence agent cuts no power, so a failover is unsafe for",
+	    &hosts);
 }
 
 static void
@@ -223,6 +238,7 @@ status_judge_ha(struct status *s)
 		    STATUS_REMEDY(UPGRADE_HA),
 		    "an older xendeck set HA up, so it needs an upgrade");
 	judge_autostart(s);
+	judge_agents(s);
 	judge_devices(s);
 	judge_mains(s);
 	status_add_group(s, GRADE_HINT, "manual", "failover is manual",

@@ -11,6 +11,7 @@
 #include "core/commands/task.h"
 #include "core/config/conf_schema.h"
 #include "core/ha/deviceowner.h"
+#include "core/ha/mains.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/validate/conf_fence.h"
@@ -189,6 +190,16 @@ check_testable(uint32_t host, const struct conf_host *c,
 	return 0;
 }
 
+/* A saved device may still get a new login. */
+static int
+check_agent(const struct conf_host *was, const struct conf_fence *f,
+    struct err *err)
+{
+	if (conf_fence_find(was, f->agent, f->options) < was->nfences)
+		return 0;
+	return mains_check_agent(f->agent, err);
+}
+
 int
 fencing_plan_tests(struct plan *p, const struct conf *after,
     const struct model *m, struct err *err)
@@ -200,7 +211,9 @@ fencing_plan_tests(struct plan *p, const struct conf *after,
 		for (size_t k = 0; k < c->nfences; k++) {
 			if (has_device(model_conf(m), host, &c->fences[k]))
 				continue;
-			if (check_testable(host, c, after, m, err) != 0)
+			if (check_testable(host, c, after, m, err) != 0 ||
+			    check_agent(&model_conf(m)->hosts[host],
+				&c->fences[k], err) != 0)
 				return -1;
 			add_test(p, host, c, &c->fences[k], m);
 		}

@@ -7,6 +7,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/commands/task.h"
+#include "core/ha/mains.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
 #include "core/protect/own_relay.h"
@@ -182,6 +183,18 @@ warn_of_manual(struct buf *out, const char *host)
 }
 
 static void
+warn_of_agent(struct buf *out, const struct conf_host *host)
+{
+	const struct conf_fence *f = mains_powerless_device(host);
+
+	if (f != NULL)
+		buf_printf(out,
+		    "%s cuts no power, so a failover of %s can run its VMs "
+		    "twice.\n",
+		    f->agent, host->name);
+}
+
+static void
 warn_of_fencing(struct haplan *h)
 {
 	size_t fenceable = count_fenceable(h);
@@ -189,6 +202,8 @@ warn_of_fencing(struct haplan *h)
 	for (size_t i = 0; i < h->stack.n; i++)
 		if (!has_device(h, i))
 			warn_of_manual(&h->warnings, name_of(h, i));
+		else
+			warn_of_agent(&h->warnings, hastack_host(&h->stack, i));
 	if (fenceable < h->stack.n)
 		buf_puts(&h->warnings,
 		    "Mirrored VMs on the surviving host stall until then. "

@@ -9,6 +9,7 @@
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/health.h"
+#include "core/validate/conf_fence.h"
 #include "core/xen/lastknown.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -211,6 +212,50 @@ a_pdu_outlives_the_mains(void **state)
 }
 
 static void
+each_agent_is_taken_for_what_it_switches(void **state)
+{
+	char outlets[][24] = { "fence_lindypdu", "fence_shelly_gen2",
+		"fence_cdu", "fence_plug" };
+	char others[][24] = { "fence_ifmib", "/sbin/fence_scsi",
+		"fence_kdump" };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof outlets / sizeof *outlets; i++) {
+		struct conf_fence f = { .agent = outlets[i] };
+		struct conf_host h = { .fences = &f, .nfences = 1 };
+
+		assert_true(mains_is_outlet(&f));
+		assert_false(mains_loss_needs_operator(&h));
+		assert_null(mains_powerless_device(&h));
+	}
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+		assert_int_equal(mains_check_agent(others[i], NULL), -1);
+}
+
+static void
+a_plug_joins_the_other_outlets(void **state)
+{
+	char bmc[] = "fence_ipmilan", pdu[] = "fence_apc",
+	     plug[] = "fence_plug";
+	char outlet[] = "plug=3";
+	struct conf_fence devices[] = { { .agent = pdu, .options = outlet },
+		{ .agent = bmc }, { .agent = pdu, .options = outlet } };
+	struct conf_host h = { .fences = devices, .nfences = 3 };
+
+	(void)state;
+	assert_int_equal(conf_fence_level(&h, 0), 1);
+	devices[2] = (struct conf_fence){ .agent = plug };
+	assert_int_equal(conf_fence_level(&h, 0), 3);
+	assert_int_equal(conf_fence_level(&h, 1), 2);
+	assert_int_equal(conf_fence_level(&h, 2), 3);
+	/* A written level is never split. */
+	devices[0].level = devices[1].level = 1;
+	devices[2].level = 5;
+	assert_int_equal(conf_fence_level(&h, 0), 5);
+	assert_int_equal(conf_fence_level(&h, 1), 5);
+}
+
+static void
 ignore_host(void *arg, uint32_t host)
 {
 	(void)arg;
@@ -371,6 +416,8 @@ main(void)
 		cmocka_unit_test_setup_teardown(guard_outlives_a_clock_step,
 		    begin, end),
 		cmocka_unit_test(a_pdu_outlives_the_mains),
+		cmocka_unit_test(each_agent_is_taken_for_what_it_switches),
+		cmocka_unit_test(a_plug_joins_the_other_outlets),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
