@@ -56,8 +56,8 @@ check_on_hosts(struct doctor *d, uint32_t cluster, const char *name)
 	static const struct fault folder = { TOPIC_BACKUPS, GRADE_HINT,
 		"Mount it from another machine on every host, or use ssh://." };
 	static const struct fault one_device = { TOPIC_FENCING, GRADE_HINT,
-		"If it is a BMC, add a PDU with `xendeck fence add %s --agent "
-		"AGENT`." };
+		"If it is a BMC, add a PDU or a smart plug with `xendeck fence "
+		"add %s --agent AGENT`." };
 	const struct conf *conf = model_conf(d->m);
 	const char *local = local_store(conf);
 

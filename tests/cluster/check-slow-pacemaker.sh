@@ -10,7 +10,7 @@ boot alpha beta
 vm web alpha
 enable_ha
 must has_guard alpha
-status_says 'loses its mains needs a PDU' || fail 'the status is silent about the limit of a BMC'
+status_says 'dead power supply needs a PDU' || fail 'the status is silent about the limit of a BMC'
 
 say 'Pacemaker is stopped'
 must on beta systemctl stop pacemaker

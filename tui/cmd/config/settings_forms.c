@@ -2,8 +2,10 @@
  * Their options are named after the settings that they change. */
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/config/confedit.h"
 #include "core/config/confstore.h"
 #include "core/validate/conf_fence.h"
@@ -240,11 +242,24 @@ keep_other_options(struct buf *all, const char *old)
 	}
 }
 
+static void
+preview_plug(struct verb_result *out, const struct conf_host *h)
+{
+	if (conf_fence_count_plugs(h) == 0)
+		verb_preview(out, "A second power supply needs its own plug.");
+	else
+		verb_preview(out,
+		    "%s has a plug already. A fence needs all its plugs to "
+		    "report off.",
+		    h->name);
+}
+
 static int
 plan_fence(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	const char *agent = verb_call_option(call, "--agent"), *place = "admin";
+	const char *word = verb_call_option(call, "--agent"), *place = "admin";
+	const char *agent = word != NULL ? conf_fence_agent(word) : NULL;
 	const struct conf *conf = model_conf(m);
 	bool has_password = call->password[0] != '\0';
 	char entry[CONFKEY_TEXT];
@@ -260,18 +275,25 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	if (agent == NULL)
 		return err_set(err, ERR_USAGE,
-		    "--agent: expected a fence agent, such as fence_ipmilan");
+		    "--agent: expected ipmi, redfish, plug or a fence agent, "
+		    "such as fence_apc");
 	if (has_password &&
 	    (strcmp(place, "peer") == 0 ||
 		verb_call_flag(call, "--password-file")))
 		return err_set(err, ERR_USAGE,
 		    "--password: not with a password file, which an agent on a "
 		    "peer needs");
+	if (str_same(agent, CONF_FENCE_PLUG) && !verb_call_flag(call, "--ip") &&
+	    !verb_call_flag(call, "--option"))
+		return err_set(err, ERR_USAGE,
+		    "--ip: expected the plug's address");
 	rc = put_agent_options(&options, call, err);
 	at = conf_fence_find(&conf->hosts[host], agent, options.p);
 	if (at < conf->hosts[host].nfences)
 		keep_other_options(&options,
 		    conf->hosts[host].fences[at].options);
+	if (strcasecmp(word, "ipmi") == 0)
+		keep_other_options(&options, "lanplus=1");
 	out->plan.title = x_asprintf(at < conf->hosts[host].nfences ?
 		"replace a fence device of %s" :
 		"add a fence device to %s",
@@ -281,8 +303,12 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 	    "Ask %s for the power of %s, and save the device if it reports on. "
 	    "Nothing is switched.",
 	    agent, call->args.v[0]);
+	if (str_same(agent, CONF_FENCE_PLUG) && at == conf->hosts[host].nfences)
+		preview_plug(out, &conf->hosts[host]);
 	snprintf(entry, sizeof entry, "fence.%s/%zu", call->args.v[0], at + 1);
 	verb_settings_changes(&changes, entry, call);
+	if (agent != word)
+		confedit_add(&changes, entry, "agent", agent);
 	if (has_password)
 		confedit_add(&changes, entry, "password_file",
 		    settings_plan_password(&out->plan, "fence", call->password,
@@ -351,16 +377,16 @@ static const struct verb_field store_fields[] = {
 static const struct verb_field fence_fields[] = {
 	{ "Host", .offer = offer_all_hosts },
 	{ "Agent", "--agent", .flags = FIELD_PROPOSES | FIELD_REQUIRED,
-	    .initial = "fence_ipmilan",
-	    .words = "fence_ipmilan|fence_redfish|fence_apc|fence_sbd" },
+	    .initial = "ipmi",
+	    .words = "ipmi|redfish|plug|fence_apc|fence_sbd" },
 	{ "Address", .option = "--ip" },
-	{ "User", .option = "--username" },
+	{ "User", "--username", "the account on the device; a plug needs none",
+	    .flags = 0 },
 	{ "Password", "--password", "it goes into a private file",
 	    .flags = FIELD_SECRET },
 	{ "Outlet", .option = "--plug" },
 	{ "Options", "--option",
-	    "lanplus=1 for IPMI; ssl_insecure=1 trusts any certificate",
-	    .flags = 0 },
+	    "for Redfish, ssl_insecure=1 trusts any certificate", .flags = 0 },
 	{ "Runs on", "--run-on", .flags = FIELD_MORE, .initial = "admin",
 	    .words = "admin|peer" },
 	{ "Level", "--level", .flags = FIELD_MORE },
@@ -425,7 +451,7 @@ const struct verb verb_fence_add = {
 	.args = "HOST",
 	.options =
 	    OPTIONS({ "--agent", NULL, "PROGRAM",
-			"required: the fence agent, such as fence_ipmilan" },
+			"required: ipmi, redfish, plug, or a fence agent" },
 		{ "--ip", NULL, "ADDRESS", "the device's address" },
 		{ "--username", NULL, "NAME", "the account on the device" },
 		{ "--password", NULL, NULL,
@@ -435,7 +461,7 @@ const struct verb verb_fence_add = {
 		{ "--plug", NULL, "NAME",
 		    "the host's outlet, on a device with several" },
 		{ "--option", NULL, "KEY=VALUE",
-		    "more options of the agent, such as lanplus=1" },
+		    "more options of the agent, such as cipher=3" },
 		{ "--run-on", NULL, "admin|peer",
 		    "on this machine, or on another host" },
 		{ "--level", NULL, "NUMBER",
@@ -446,12 +472,14 @@ const struct verb verb_fence_add = {
 	.details =
 	    "The host must be up, and the device must report that. The "
 	    "password goes into a private file beside the configuration. A "
-	    "device that the host has already gets the new login. For IPMI, "
-	    "use fence_ipmilan with the option lanplus=1. For Redfish, use "
-	    "fence_redfish; the option ssl_insecure=1 accepts any certificate, "
-	    "such as the factory's.",
-	.search = "stonith ipmi redfish bmc idrac ilo",
-	.examples = "fence add adler --agent fence_apc --ip 10.0.9.1 --plug 3",
+	    "device that the host has already gets the new login. With "
+	    "redfish, the option ssl_insecure=1 accepts any certificate, such "
+	    "as the factory's. A plug is a Shelly or has Tasmota, and needs "
+	    "only --ip and --password; add one for each power supply.",
+	.search =
+	    "stonith ipmi redfish bmc idrac ilo pdu smart plug shelly tasmota",
+	.examples = "fence add adler --agent fence_apc --ip 10.0.9.1 --plug 3\n"
+		    "fence add adler --agent plug --ip 10.0.9.7 --password",
 	.plan = plan_fence,
 	.subjects = FOR_HOST,
 	.fields = &(const struct verb_form){ "Add a fence device", fence_fields,

@@ -8,7 +8,10 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/config/confedit.h"
+#include "core/ha/mains.h"
+#include "core/validate/conf_fence.h"
 #include "tui/session/settings.h"
 #include "tui/term/password.h"
 
@@ -49,26 +52,29 @@ struct device {
 	char agent[ANSWER], user[ANSWER];
 };
 
-/* Expands the short answers "ipmi" and "redfish". */
+/* Expands the short answers. */
 static int
 ask_agent(char out[ANSWER], const char *host, struct err *err)
 {
+	const char *agent;
+
 	fprintf(stderr,
-	    "Which BMC or PDU switches the power of %s? Answer one of:\n"
+	    "Which device switches the power of %s? Answer one of:\n"
 	    "  ipmi       a BMC with IPMI over LAN switched on "
 	    "(fence_ipmilan)\n"
 	    "  redfish    a BMC over HTTPS, such as a recent iDRAC or iLO "
 	    "(fence_redfish)\n"
+	    "  plug       a smart plug: a Shelly, or one with Tasmota "
+	    "(fence_plug)\n"
 	    "  fence_...  another fence agent, such as fence_apc for a PDU\n"
 	    "  none       you confirm each failover of %s yourself\n",
 	    host, host);
 	if (ask_word(out, "Agent", err) != 0)
 		return -1;
-	if (strcasecmp(out, "ipmi") == 0)
-		snprintf(out, ANSWER, "fence_ipmilan");
-	else if (strcasecmp(out, "redfish") == 0)
-		snprintf(out, ANSWER, "fence_redfish");
-	return 0;
+	agent = conf_fence_agent(out);
+	if (agent != out)
+		snprintf(out, ANSWER, "%s", agent);
+	return mains_check_agent(out, err);
 }
 
 /* Sets the option that accepts any certificate, if the user agrees. */
@@ -119,35 +125,106 @@ ask_device(struct device *d, struct buf *changes, const char *entry,
 	return 0;
 }
 
+static void
+add_password(struct askfences *a, struct buf *changes, const char *entry,
+    const char *password)
+{
+	char *file =
+	    settings_password_file(a->conf, "fence", a->seed + a->files.n);
+
+	confedit_add(changes, entry, "password_file", file);
+	words_add(&a->files, file);
+	words_add(&a->passwords, password);
+	x_free(file);
+}
+
+/* A plug comes from the factory without a password. */
+static int
+ask_plug(struct askfences *a, struct buf *changes, const char *entry,
+    const char *address, struct err *err)
+{
+	char password[ANSWER], *options = x_asprintf("ip=%s", address);
+
+	confedit_add(changes, entry, "agent", CONF_FENCE_PLUG);
+	confedit_add(changes, entry, "options", options);
+	x_free(options);
+	if (password_read(password, sizeof password, err) == 0)
+		add_password(a, changes, entry, password);
+	else if (password[0] != '\0' || feof(stdin))
+		return -1;
+	else
+		fprintf(stderr,
+		    "Without a password, any machine that reaches %s can cut "
+		    "the power.\n",
+		    address);
+	return 0;
+}
+
+static int
+ask_plugs(struct askfences *a, struct buf *changes, const char *host,
+    struct err *err)
+{
+	char answer[ANSWER] = "", address[GLOBS_WORD], entry[CONFKEY_TEXT];
+	const char *rest = answer;
+	int n = 0;
+
+	fputs("Two power supplies need two plugs: give both addresses, with a "
+	      "space between.\n",
+	    stderr);
+	if (ask(answer, "Address", err) != 0)
+		return -1;
+	if (answer[strspn(answer, " ")] == '\0' || strchr(answer, ',') != NULL)
+		return err_set(err, ERR_USAGE,
+		    "Address: expected one for each plug, with spaces between");
+	while (globs_word(&rest, address)) {
+		if (strchr(answer, ' ') != NULL)
+			fprintf(stderr, "The plug %s:\n", address);
+		snprintf(entry, sizeof entry, "fence.%s/%d", host, ++n);
+		if (ask_plug(a, changes, entry, address, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+static int
+ask_host(struct askfences *a, struct device *d, struct buf *changes,
+    const char *host, struct err *err)
+{
+	char entry[CONFKEY_TEXT], password[ANSWER];
+
+	if (ask_agent(d->agent, host, err) != 0)
+		return -1;
+	if (str_same(d->agent, "none")) {
+		a->has_none = true;
+		return 0;
+	}
+	if (str_same(d->agent, CONF_FENCE_PLUG))
+		return ask_plugs(a, changes, host, err);
+	snprintf(entry, sizeof entry, "fence.%s/1", host);
+	if (ask_device(d, changes, entry, err) != 0 ||
+	    password_read(password, sizeof password, err) != 0)
+		return -1;
+	add_password(a, changes, entry, password);
+	return 0;
+}
+
 int
 askfences_ask(struct askfences *a, struct buf *changes, const struct hastack *h,
     uint64_t seed, struct err *err)
 {
 	struct device d = { "fence_ipmilan", "" };
 
+	a->conf = h->conf;
+	a->seed = seed;
 	for (size_t i = 0; i < h->n; i++) {
 		const char *name = hastack_host(h, i)->name;
-		char entry[CONFKEY_TEXT], password[ANSWER], *file;
 
 		if (hastack_host(h, i)->nfences > 0 ||
 		    (a->known != NULL &&
 			conf_find_host(a->known, name) != CONF_NO_HOST))
 			continue;
-		if (ask_agent(d.agent, name, err) != 0)
+		if (ask_host(a, &d, changes, name, err) != 0)
 			return -1;
-		if (strcmp(d.agent, "none") == 0) {
-			a->has_none = true;
-			continue;
-		}
-		snprintf(entry, sizeof entry, "fence.%s/1", name);
-		if (ask_device(&d, changes, entry, err) != 0 ||
-		    password_read(password, sizeof password, err) != 0)
-			return -1;
-		file = settings_password_file(h->conf, "fence", seed + i);
-		confedit_add(changes, entry, "password_file", file);
-		words_add(&a->files, file);
-		words_add(&a->passwords, password);
-		x_free(file);
 	}
 	return 0;
 }

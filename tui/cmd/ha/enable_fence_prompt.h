@@ -10,6 +10,8 @@
 struct askfences {
 	const struct conf *known; /* its hosts are skipped; or NULL */
 	struct words files, passwords;
+	const struct conf *conf; /* these two name the files */
+	uint64_t seed;
 	bool has_none; /* "none" was the answer for some host */
 };
 

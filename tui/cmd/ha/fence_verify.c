@@ -85,7 +85,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 		    h->name);
 		verb_warn(out,
 		    "A wrong outlet cuts another machine. Swapped ones leave "
-		    "both hosts off, until you use the PDU's own panel.");
+		    "both hosts off, until you switch them on by hand.");
 	}
 	snprintf(out->word, sizeof out->word, "%s", h->name);
 	return 0;
@@ -105,7 +105,7 @@ const struct verb verb_fence_verify = {
 		   "moves its VMs back. A BMC must report the shutdown. An "
 		   "outlet is cut, so no VM may run on any host. It needs ha "
 		   "enable. After a failure, the host stays in maintenance.",
-	.search = "unverified swapped bmc pdu outlet",
+	.search = "unverified swapped bmc pdu plug outlet",
 	.examples = "fence verify adler --dry-run",
 	.plan = plan,
 	.wants = WANT_POOLS,

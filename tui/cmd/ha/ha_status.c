@@ -262,8 +262,8 @@ print_mains(const struct session *s)
 			    h->name);
 	}
 	if (n > 0)
-		puts(":\n    a host that loses its mains needs a PDU, or one "
-		     "confirmation that it is off");
+		puts(":\n    a dead power supply needs a PDU, a smart plug or "
+		     "your confirmation");
 }
 
 static void
