@@ -50,7 +50,7 @@ def strike(walk: "YearWalk", guest: Guest) -> None:
             host.boot()
     for other in walk.world.hosts:
         (other.top / "refuses").unlink(missing_ok=True)
-    walk.world.set_day(walk.world.day)
+    walk.world.set_time(walk.world.clock)
 
 
 def commands_in(text: str) -> list[list[str]]:
@@ -60,7 +60,7 @@ def commands_in(text: str) -> list[list[str]]:
 
 
 def calls_for_action(mail: Mail) -> bool:
-    return "Act now" in mail.subject and bool(commands_in(mail.body.partition("Next:")[2]))
+    return mail.is_urgent and bool(commands_in(mail.step))
 
 
 def follow(walk: "YearWalk", guest: Guest, advice: str) -> None:
@@ -95,8 +95,8 @@ def cash_promise(walk: "YearWalk") -> None:
 
     if not copies:
         require(promised is None, f"the report said that all is well, but {guest.name} has no copy")
-        world.wait_until(lambda: any("Act now" in mail.subject for mail in news()), f"no mail says that {guest.name} is down",
-                         pause_s)
+        world.wait_until(lambda: any(mail.is_urgent for mail in news()), f"no mail says that {guest.name} is down", pause_s)
+        walk.check_newest_mail(has_cure=False)
         walk.note(f"# {guest.name} is lost, as the mails had warned")
         return
     world.wait_until(lambda: running_disk(walk, guest) or any(map(calls_for_action, news())),
@@ -105,10 +105,12 @@ def cash_promise(walk: "YearWalk") -> None:
     if not is_automatic:
         require(promised is None or len(world.live_hosts()) == len(world.hosts),
                 f"the report said that all is well, but {guest.name} has not failed over")
-        follow(walk, guest, next(filter(calls_for_action, news())).body)
+        walk.check_newest_mail()
+        follow(walk, guest, walk.newest.body)
     day = guest.day_of(running_disk(walk, guest))
     walk.note(f"# {guest.name} runs again {'by itself ' * is_automatic}with the data of day {day}")
     require_safe(promised is None or day >= promised, f"the report had promised data of day {promised} or later")
     require_safe(day == max(copies) or (is_automatic and world.day - day <= MAX_LOSS_DAYS),
                  f"{guest.name} has the data of day {day}, but a copy of day {max(copies)} exists")
+    walk.check_newest_mail()
     walk.audited["failovers" if is_automatic else "recoveries"] += 1

@@ -14,6 +14,8 @@ from world import Host, Result
 from yearworld import (FILE_BYTES, HOUR_S, MIB, POOL_MIB, STEP_DAYS, Guest, HourlyWorld, Mail, Store, StoringWorld,
                        YearWorld, chunks_of)
 
+import newest_mail
+
 STEPS = 7  # of the clock, in a year
 FIRST_JOBS_S = 60  # by then, a new guard has begun any backup that it can
 RESERVE_PERCENT, FULL_PERCENT = 90, 95
@@ -48,6 +50,7 @@ class YearWalk:
         self.causes: dict[Decay, str] = {}  # all that has decayed, in words
         self.backed_up: dict[tuple[Store, Guest], int] = {}  # the day of the newest backup that is there
         self.mails: list[Mail] = []  # since the last step of the clock
+        self.newest: Mail | None = None  # but for the reports
         self.audited: Counter[str] = Counter()
         self.log: list[str] = []
         self.last: Result | None = None
@@ -68,12 +71,22 @@ class YearWalk:
     def read_mails(self) -> list[Mail]:
         for mail in self.world.mails()[len(self.mails):]:
             self.mails.append(mail)
+            self.newest = self.newest if mail.is_report else mail
             self.audited["reports" if mail.is_report else "other mails"] += 1
             self.note(f"#   {mail.subject}", mail.body)
         return self.mails
 
     def alarm_mails(self) -> list[Mail]:
         return [mail for mail in self.read_mails() if not mail.is_report]
+
+    def check_newest_mail(self, has_cure: bool = True) -> None:
+        def newest() -> Mail | None:
+            self.read_mails()
+            return self.newest
+
+        complaint = newest_mail.complaint(lambda *args: self.world.xendeck(args), newest, self.world.raised, has_cure=has_cure)
+        require(not complaint, f"{complaint}Guard's log:\n{self.world.guard_log()}")
+        self.audited["agreements"] += 1
 
     @property
     def has_mail(self) -> bool:
@@ -127,8 +140,6 @@ class YearWalk:
         require(len(reports) == (self.has_mail and self.world.day > 0), f"{len(reports)} reports have come")
         for report in reports:
             require(f"of {len(self.guests)} VM" in report.subject, f"the report miscounts the VMs: {report.subject}")
-        for mail in self.mails:
-            require(not re.search(r"\b(is|are) (down|lost)\b", mail.subject), f"all VMs run, but a mail says: {mail.subject}")
         is_well = any("All is well" in report.subject for report in reports)
         if all(decay.told == Told.NEVER for decay in self.causes):
             require(self.mails == reports, "a healthy cluster has sent more than its report")
@@ -162,6 +173,7 @@ class YearWalk:
             guest.live(day, self.random)
         world.set_day(day)
         world.show_usage()
+        self.read_mails()
         world.empty_mailbox()
         self.mails = []
         stored = {(store, guest): store.segments(guest) for store in world.backup_stores for guest in self.guests}
@@ -170,6 +182,8 @@ class YearWalk:
         if self.verbose:
             print(world.guard_log(), end="")
         self.check_mails(news)
+        if self.has_mail:
+            self.check_newest_mail()
         self.note_backups(stored)
         try:
             self.check_space(usage)
@@ -224,4 +238,7 @@ class YearWalk:
                 self.pass_hour(self.world.clock + HOUR_S)
                 require(not self.alarm_mails(), "a routine hour has sent a mail")
         cash.cash_promise(self)
+        if steps == STEPS and all(cash.running_disk(self, guest) for guest in self.guests):
+            time.sleep(newest_mail.STEADY_S)  # for a late mail
+            self.check_newest_mail()
         self.world.stop_guard()

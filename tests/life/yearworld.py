@@ -4,10 +4,10 @@ Guard runs on the admin machine, and restarts after each step of the clock.
 """
 import os
 import random
-import re
 import shutil
 import sqlite3
 import subprocess
+import sys
 import time
 import uuid
 from collections.abc import Callable
@@ -18,6 +18,9 @@ from pathlib import Path
 from truth import require, require_safe
 from world import CHUNK_BYTES, CHUNKS, HERE, PATIENCE_S, Host, World, records, write_record
 
+sys.path.append(str(HERE.parent / "lib"))
+from newest_mail import Mail
+
 HOUR_S, DAY_S = 3600, 86400
 MIB = 1 << 20
 # Each step of the clock makes one backup and one round due, but neither late.
@@ -26,25 +29,6 @@ BACKUP_DAYS, ROUND_DAYS, MAX_LOSS_DAYS = 50, 30, 80
 # The first MiB of a disk has its records. The rest takes files that come and go.
 DISK_MIB, FILE_BYTES, POOL_MIB = 4, MIB // 2, 32
 HOST_STORE = "/srv/xendeck-backups/store"
-
-
-@dataclass
-class Mail:
-    subject: str
-    body: str
-
-    @property
-    def is_report(self) -> bool:
-        return self.subject.startswith("[report]")
-
-    @property
-    def warns(self) -> bool:
-        return self.subject.startswith(("[alarm]", "[warning]"))
-
-    @staticmethod
-    def read(path: Path) -> "Mail":
-        head, _, rest = path.read_text().partition("\n\n")
-        return Mail(re.findall(r"^Subject: (.*)", head, re.MULTILINE)[0], rest.partition("\n-- \n")[0])
 
 
 class Guest:
@@ -130,6 +114,7 @@ class YearWorld(World):
         self.foreign_percent = dict.fromkeys(self.hosts, 0.0)  # of each pool, which others have filled
         self.guard: subprocess.Popen | None = None
         (self.top / "mail").mkdir()
+        (self.top / "alarms").touch()
         self.create_stores()
         for name in ("admin-bin/sendmail", "admin-bin/fence_mock", "host-bin/ping"):
             shutil.copy(HERE / "bin/year", self.top / name)  # a host's own mounts may hide the sources
@@ -172,7 +157,8 @@ class YearWorld(World):
             {stores}
             backups = ( {{ match = "*"; every = "{BACKUP_DAYS} d"; verify_every = "200 d"; compare_every = "200 d"; {self.schedule} {choice} }} );
             {replicas * is_pair}
-            actions = ( {{ type = "mail"; to = "ops@example.net"; }} );
+            actions = ( {{ type = "mail"; to = "ops@example.net"; }},
+                {{ type = "script"; command = "echo $XENDECK_EVENT $XENDECK_KIND $XENDECK_SUBJECT >>{self.top}/alarms"; }} );
             alarms = {{ host_cpu = 0; host_down = "10 s"; }};
         """)
 
@@ -247,7 +233,13 @@ class YearWorld(World):
         return "begin: scheduled backups" in self.guard_log() and self.has_open_job()
 
     def mails(self) -> list[Mail]:
-        return [Mail.read(path) for path in sorted((self.top / "mail").glob("[0-9]*"))]
+        return [Mail(path.read_bytes()) for path in sorted((self.top / "mail").glob("[0-9]*"))]
+
+    def raised(self) -> list[tuple[str, str]]:
+        """The kind and subject of each alarm that a script has had, but not its end."""
+        lines = map(str.split, (self.top / "alarms").read_text().splitlines())
+        last = {(kind, subject): event for event, kind, subject in lines}
+        return [key for key, event in last.items() if event == "alarm"]
 
     def empty_mailbox(self) -> None:
         for path in (self.top / "mail").iterdir():

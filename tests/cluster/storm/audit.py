@@ -1,23 +1,14 @@
 """Holds the storm to the rules of tests/lib/verdicts.py. Guard works meanwhile, so only a complaint that lasts counts."""
-import sys
 import time
-from functools import partial
-from pathlib import Path
 
 from guest import RUNNING
 from rig import deck, require, say
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "lib"))
 import verdicts
+from newest_mail import LASTING_S
 
 AGREE_S = 120
-LASTING_S = 360  # longer than any alarm's delay
 MOST_REMEDIES = 3
-
-
-def read(referee, *words):
-    """On guard's host, as the logins from the laptop would cost more than the view."""
-    return deck(*words, machine=referee.guard_host() or "laptop", quiet=True)
 
 
 def require_soon(seconds, rule, views):
@@ -37,9 +28,10 @@ def compare_views(referee):
         delivered = {(kind, subject.split("/")[0]) for kind, subject in list(referee.delivered)}
         return verdicts.silent_problems(views, [alarm for alarm in views.alarms if (alarm["kind"], alarm["subject"]) in delivered])
 
-    views = require_soon(AGREE_S, verdicts.disagreements, verdicts.Views(partial(read, referee)))
+    views = require_soon(AGREE_S, verdicts.disagreements, verdicts.Views(referee.read))
     views = require_soon(LASTING_S, silent_problems, views)
     say("  the views agree, and each problem has an alarm")
+    referee.inbox.check()
     return views
 
 
@@ -52,7 +44,7 @@ def try_remedy(referee, problem):
     for guest in referee.guests:
         if problem.command.startswith("xendeck start ") and str(guest) in problem.command.split()[2:]:
             guest.wanted, guest.unseen = RUNNING, False
-    require_soon(AGREE_S, failures, verdicts.Views(partial(read, referee)))
+    require_soon(AGREE_S, failures, verdicts.Views(referee.read))
 
 
 def run(referee):

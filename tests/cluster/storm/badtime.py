@@ -6,12 +6,12 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from events import await_replicas, command, migration, start
-from mail import NOTICES_S
 from referee import SETTLE_S
 from rig import call, deck, require, wait_for
 from survivor import DECIDES_S, peer_of
 
 NUMBERS = itertools.count(3)  # of further VMs
+RELAY_BOOTS_S = 45
 RETRIES_S = 100  # of the other mails that have waited
 
 
@@ -140,8 +140,8 @@ def relay_dies(referee, guest):
             with host.without_bmc():
                 require(wait_for(SETTLE_S, lambda: inbox.has_refused_call), "no mail tries to wake the operator")
             referee.night.follow(most=0)
-            time.sleep(NOTICES_S)  # the relay boots
-        require(wait_for(SETTLE_S, lambda: inbox.newest), "the mails that have waited are lost")
+            time.sleep(RELAY_BOOTS_S)
+        require(wait_for(SETTLE_S, lambda: inbox.unread), "the mails that have waited are lost")
         time.sleep(RETRIES_S)
 
 

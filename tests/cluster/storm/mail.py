@@ -1,63 +1,12 @@
-"""The storm's mail server, which checks that each mail is true when it arrives."""
-import email
-import email.policy
-import math
-import re
-import shlex
+"""The storm's mail server, and its use of the rule in tests/lib/newest_mail.py."""
 import time
 from contextlib import contextmanager
 
 from rig import deck, require, say
 
+import newest_mail
+
 RELAY = "192.0.2.254"
-NOTICES_S = 45  # guard may take so long to learn of a change
-
-
-class Mail:
-    def __init__(self, content):
-        message = email.message_from_bytes(content, policy=email.policy.default)
-        self.subject = str(message["subject"])
-        self.body = re.split(r"^-- ?$", message.get_content().replace("\r", ""), flags=re.M)[0]
-        self.step = " ".join(self.body.partition("\nNext: ")[2].split("\n\n")[0].split())
-        found = re.search(r"(?:^|Run )xendeck ([^(]+)", self.step)
-        self.command = shlex.split(found[1]) if found else []
-        found = re.search(r"afterwards run: xendeck ([^).]+)", self.step)
-        self.next_command = shlex.split(found[1]) if found else []
-        self.is_urgent = ": Act now: " in self.subject
-        self.is_about_past = bool(re.search(r": was: |no longer active", self.subject))
-        self.is_done = False
-
-    def __str__(self):
-        return f"{self.subject}\n{self.body}".strip().replace("\n", "\n\t\t")
-
-    def says(self, pattern):
-        return not self.is_about_past and re.search(pattern, f"{self.subject}\n{self.body}", re.M)
-
-
-def statements(referee):
-    """Yields a pattern for each thing that a mail can say, and whether it is true now."""
-    hosts, missing = referee.hosts, referee.missing()
-    # A host with a fault of its own cannot tell that from a fault of the others.
-    is_dazed = any(host.is_on() and +host.faults for host in hosts)
-    lacks_host = not all(host.is_connected() for host in hosts)
-    are_down = [guest for guest in referee.guests if not guest.domain or guest.has_lost_disk]
-    for guest in referee.guests:
-        yield rf"\b{guest} is down|cannot start {guest}\b", guest in are_down
-        yield rf"\b{guest}\b[\w, ]* cannot restart until", guest in are_down or is_dazed
-        for host in hosts:
-            yield rf"\b{guest} (restarted|recovered) on {host}\b", host in guest.hosts
-            yield (rf"\b{host} had [\w, ]*\b{guest}\b[\w, ]*, which may still run",
-                   guest in are_down or guest.last.host is host or is_dazed)
-    for host in hosts:
-        is_lost = is_dazed or not host.takes_logins()
-        yield rf"\b{host} is unreachable", is_lost
-        yield rf"xendeck failover {host}\b", is_lost and (is_dazed or are_down or not referee.has_proof(host))
-        yield rf"^{host} failed .* that it is off|xendeck fence {host} on", is_lost
-        yield rf"\b{host} failed [^;]* and is back", host.is_on()
-    yield r"\d VMs are down", len(are_down) > 1
-    yield r"all (VMs )?run again", not missing
-    yield r"guard is not running", is_dazed or not referee.guard_host()
-    yield r"The incident is over, and no other alarm", not missing and not lacks_host
 
 
 class Inbox:
@@ -65,9 +14,9 @@ class Inbox:
         self.referee = referee
         self.has_relay = True
         self.has_refused_call = False
+        self.is_behind = False  # guard waits for its next try
         self.newest = None
-        self.lies = []
-        self.last_true = {}  # a time for each statement
+        self.unread = None  # the newest, until the operator has obeyed it or a fault has outdated it
 
     def open(self):
         from aiosmtpd.controller import Controller  # only a rig needs it
@@ -78,23 +27,48 @@ class Inbox:
 
     @contextmanager
     def without_relay(self):
-        self.has_relay, self.has_refused_call, self.newest = False, False, None
+        self.has_relay, self.has_refused_call, self.unread = False, False, None
         yield
         self.has_relay = True
 
     async def handle_DATA(self, _server, _session, envelope):
-        mail = Mail(envelope.content)
+        mail = newest_mail.Mail(envelope.content)
+        self.is_behind = not self.has_relay
         if not self.has_relay:
             say(f"  the relay is down for: {mail.subject}")
             self.has_refused_call |= mail.is_urgent
             return "451 the relay is down"
-        say(f"  mail: {mail}")
-        self.lies += [f'"{said[0]}" is untrue in the mail {mail.subject}' for pattern, when in self.last_true.items()
-                      if time.monotonic() - when > NOTICES_S and (said := mail.says(pattern))]
-        self.newest = mail
+        say(f"  mail: {mail}".replace("\n", "\n\t\t"))
+        if not mail.is_report:
+            self.newest = self.unread = mail
         return "250 OK"
 
+    def circumstances(self):
+        """What the storm has done to the cluster; None while no mail can arrive."""
+        guard = self.referee.guard_host()
+        if not guard or not guard.is_connected() or not self.has_relay or self.is_behind:
+            return None
+        return guard, self.referee.domains(), [(host.boot(), +host.faults) for host in self.referee.hosts]
+
     def check(self):
-        self.last_true = {pattern: time.monotonic() if is_true else self.last_true.get(pattern, -math.inf)
-                          for pattern, is_true in statements(self.referee)}
-        require(not self.lies, "; ".join(self.lies))
+        """Returns when the rule holds, or the circumstances change."""
+        before = self.circumstances()
+
+        def is_disturbed():
+            return not before or self.circumstances() != before
+
+        complaint = newest_mail.complaint(self.referee.read, lambda: self.newest, lambda: list(self.referee.delivered), is_disturbed)
+        require(not complaint, complaint)
+        if not is_disturbed():
+            say("  the newest mail agrees with status")
+
+    def watch(self):
+        """Checks once in each steady time, and again after each mail in it."""
+        state, since, checked = None, 0, None
+        while True:
+            time.sleep(2)
+            if (now := self.circumstances()) != state:
+                state, since = now, time.monotonic()
+            elif time.monotonic() - since > newest_mail.STEADY_S and checked != (since, self.newest):
+                checked = since, self.newest
+                self.check()

@@ -1,5 +1,6 @@
 """The night operator, who does what the newest mail says, as printed, and nothing else."""
 import re
+import shlex
 import time
 
 from rig import deck, require, say, wait_for
@@ -18,21 +19,17 @@ class Night:
     def begin(self):
         if not self.is_on:
             say("  it is night")
-            self.inbox.newest = None
+            self.inbox.unread = None
         self.is_on = True
 
-    def task(self):
-        """Returns the newest mail, unless the operator has already done what it says."""
-        mail = self.inbox.newest
-        return mail if mail and not mail.is_done else None
-
     def is_called(self):
-        mail = self.task()
+        mail = self.inbox.unread
         return mail and mail.is_urgent
 
     def obey(self, mail):
         """The command's question is answered with yes."""
-        mail.is_done = True
+        if self.inbox.unread is mail:
+            self.inbox.unread = None
         line = " ".join(mail.command)
         require(line, f"a mail wakes the operator, but has no command: {mail.subject}")
         for host in self.referee.hosts:
@@ -45,8 +42,8 @@ class Night:
         say(f"  the newest mail advises: xendeck {line}")
         asks = "--yes" in deck(*mail.command, "--help", quiet=True).output
         require(deck(*mail.command, *["--yes"] * asks).ok, f"the command of a mail fails: xendeck {line}")
-        if mail.next_command and line.startswith("replica choose "):
-            require(deck(*mail.next_command, "--yes").ok, f"the restore of a mail fails after: xendeck {line}")
+        if (restore := re.search(r"afterwards run: xendeck ([^).]+)", mail.step)) and line.startswith("replica choose "):
+            require(deck(*shlex.split(restore[1]), "--yes").ok, f"the restore of a mail fails after: xendeck {line}")
 
     def follow(self, most=MOST_COMMANDS):
         """Returns when all wanted VMs run. Only "Act now" wakes the operator."""
@@ -56,29 +53,24 @@ class Night:
             is_awake = wait_for(PATIENCE_S, lambda: not missing() or (done < most and self.is_called()))
             require(is_awake, f"after {done} commands from mails, {', '.join(map(str, missing()))} stayed down")
             if not wait_for(WAKES_S, lambda: not missing()) and self.is_called():
-                self.obey(self.task())
+                self.obey(self.inbox.unread)
                 done += 1
-
-    def await_calm(self):
-        """All wanted VMs run, so a call that the operator has not answered must be taken back."""
-        if not wait_for(PATIENCE_S, lambda: not self.is_called()):
-            require(False, f"all VMs run, but the newest mail still is: {self.inbox.newest.subject}")
 
     def power_on(self, host):
         """The host has been repaired. The mail with the failover's result says how to switch it on."""
         def says_how():
-            mail = self.task()
+            mail = self.inbox.unread
             return mail and mail.command == ["fence", host.name, "on"]
 
         if wait_for(2 * WAKES_S, says_how):
-            self.obey(self.task())
+            self.obey(self.inbox.unread)
             require(host.is_on(), f"the command of a mail leaves {host} off")
 
     def end(self):
-        """The cluster has settled. Only an all-clear is sure to be newer than the end of the faults."""
+        """The cluster has settled."""
         if self.is_on:
-            self.await_calm()
-            mail = self.task()
+            self.inbox.check()
+            mail = self.inbox.unread
             if mail and mail.command[:1] == ["acknowledge"]:
                 self.obey(mail)
         self.is_on = False

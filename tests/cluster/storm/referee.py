@@ -34,6 +34,10 @@ class Referee:
     def guard_host(self):
         return next((host for host in self.hosts if host.has_guard()), None)
 
+    def read(self, *words):
+        """On guard's host, as the logins from the laptop would cost more than the view."""
+        return deck(*words, machine=self.guard_host() or "laptop", quiet=True)
+
     def has_proof(self, host):
         """Whether guard can tell without a person that the host is off."""
         return not host.is_on() and self.guard_host() and host.has_bmc()
@@ -48,7 +52,6 @@ class Referee:
             self.check_copies()
             self.check_fences()
             self.check_alarms()
-            self.inbox.check()
             time.sleep(LOOK_S)
 
     def check_copies(self):
@@ -96,7 +99,7 @@ class Referee:
     def forget_advice(self):
         """A further fault has outdated it."""
         self.alarms.clear()
-        self.inbox.newest = None
+        self.inbox.unread = None
 
     def has_incident(self, host):
         return any(kind == "incident" and subject.startswith(f"{host}/") for kind, subject in list(self.alarms))

@@ -2,12 +2,15 @@
 import errno
 import os
 import subprocess
+import sys
 import tempfile
 import threading
 import time
 from collections import Counter, namedtuple
 from contextlib import contextmanager
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lib"))  # for the rules that the life test shares
 
 R = Path("/run/rig")
 CALL = Path(__file__).resolve().parent.parent / "bin/call"

@@ -97,6 +97,7 @@ class Walk:
         threading.Thread(target=self.referee.watch, daemon=True).start()
         self.referee.settle()
         self.referee.inbox.open()
+        threading.Thread(target=self.referee.inbox.watch, daemon=True).start()
         events.await_replicas(self.referee)
         is_night = True
         while self.count < self.options.events:
