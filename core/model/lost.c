@@ -133,11 +133,22 @@ host_in_the_way(const struct model *m, const struct vm *vm)
 	return replica != NULL ? replica->host : lost_outdated_host(m, vm);
 }
 
+/* One whose time lies ahead has no known age, but exists. */
+static bool
+has_backup(const struct model *m, const struct vm *vm)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+
+	for (size_t i = 0; i < all.n; i++)
+		if (backupstate_notice(m, NOTICE_BACKUP, vm, all.v[i]) != NULL)
+			return true;
+	return false;
+}
+
 bool
 lost_has_way_back(const struct model *m, const struct vm *vm)
 {
-	return lost_replica(m, vm) != NULL ||
-	    backupstate_newest_ms(m, vm) != INT64_MAX;
+	return lost_replica(m, vm) != NULL || has_backup(m, vm);
 }
 
 /* A VM that still runs needs its copies only once its host has failed. */
@@ -340,13 +351,12 @@ const char *
 lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm)
 {
 	const struct hostcopy *c = lost_replica(m, vm);
-	int64_t backup_ms = backupstate_newest_ms(m, vm);
 	bool is_newer = c != NULL && !lost_prefers_backup(m, vm, c);
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 
 	if (is_newer)
 		put_replica(&text, m, vm, c);
-	if (backup_ms != INT64_MAX)
+	if (has_backup(m, vm))
 		put_backup(&text, m, vm);
 	if (c != NULL && !is_newer)
 		put_replica(&text, m, vm, c);

@@ -4,7 +4,6 @@
 
 #include "core/base/str.h"
 #include "core/model/alone.h"
-#include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -284,7 +283,7 @@ for_lost(const struct model *m, const struct vm *vm)
 			.host = model_host(m, c->host) };
 	if (c != NULL)
 		return for_replica(m, vm, c);
-	if (backupstate_newest_ms(m, vm) != INT64_MAX)
+	if (lost_has_way_back(m, vm))
 		return (struct remedy){ REMEDY_RESTORE, .vm = vm };
 	if (own->health != HOST_LIVE)
 		return remedy_for_host(m, own);

@@ -425,6 +425,18 @@ an_unseen_vm_is_not_taken_as_stopped(void **state)
 }
 
 static void
+a_backup_from_the_future_is_a_way_back(void **state)
+{
+	(void)state;
+	NOTICE(GUARD, "", NULL);
+	NOTICE(BACKUP, "shop", "");
+	r.w.wall_ms -= 3600000;
+	PASS(300);
+	expect("Act now: shop is lost. Backup, of unknown age", 1);
+	expect("Next: xendeck backup restore shop --start", 1);
+}
+
+static void
 a_survivor_must_leave_maintenance(void **state)
 {
 	(void)state;
@@ -585,6 +597,7 @@ main(void)
 		TEST(and_wakes_nobody_without_an_incident),
 		TEST(the_incident_names_a_stopped_vm),
 		TEST(an_unseen_vm_is_not_taken_as_stopped),
+		TEST(a_backup_from_the_future_is_a_way_back),
 		TEST(a_survivor_must_leave_maintenance),
 		TEST(a_waiting_mail_follows_the_result),
 		TEST(each_try_asks_the_planner),
