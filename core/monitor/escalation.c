@@ -8,6 +8,7 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/model/lost.h"
 #include "core/monitor/digest.h"
 #include "core/protect/health.h"
 
@@ -379,8 +380,8 @@ lacks_failover(const struct model *m, const struct vm *vm)
 	return all.lacks_failover;
 }
 
-/* An alarm also ends when its subject is no longer watched, or when its health
- * item fails at another level. */
+/* An alarm also ends when its subject is lost or no longer watched, or when its
+ * health item fails at another level. */
 static bool
 has_recovered(const struct model *m, const struct episode *p)
 {
@@ -398,7 +399,7 @@ has_recovered(const struct model *m, const struct episode *p)
 			    p->loss == VMGAP_FAILOVER && p->is_gap)
 		return vm != NULL && vm_runs(vm) && !lacks_failover(m, vm);
 	if (host == CONF_NO_HOST)
-		return true;
+		return lost_find(m, p->cluster, p->subject) == NULL;
 	if (p->kind == ALARM_HEALTH || p->kind == ALARM_DEGRADED)
 		health_faults(m, host, match_fault, &fault);
 	return model_host(m, host)->health == HOST_LIVE && !fault.found;

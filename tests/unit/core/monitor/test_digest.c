@@ -106,6 +106,21 @@ a_recovery_means_that_nothing_is_open(void **state)
 }
 
 static void
+a_failed_backup_is_not_over_when_its_vm_is_lost(void **state)
+{
+	(void)state;
+	fail_backup();
+	incidentrig_cut(&r, 0);
+	for (uint32_t host = 0; host < 2; host++)
+		world_undef(&r.w, host, "db");
+	incidentrig_boot(&r, 0, "second");
+	PASS(300);
+	assert_non_null(strstr(r.mails.p,
+	    "No longer watched, or changed\n- db: no space"));
+	assert_null(strstr(r.mails.p, "Over\n- db: no space"));
+}
+
+static void
 an_older_problem_hides_no_incident(void **state)
 {
 	(void)state;
@@ -362,6 +377,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_recovery_means_that_nothing_is_open),
+		TEST(a_failed_backup_is_not_over_when_its_vm_is_lost),
 		TEST(an_older_problem_hides_no_incident),
 		TEST(what_somebody_knows_is_listed_but_sends_nothing),
 		TEST(a_gap_outlasts_the_death_of_guards_host),
