@@ -323,6 +323,9 @@ put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
 		    x->state == ALARM_ACTIVE && x->on &&
 		    x->kind != ALARM_INCIDENT && !alarm_is_about_lost_jobs(x);
 	}
+	for (size_t k = 0; k < a->incidents.n; k++)
+		others += a->incidents.v[k].cluster == i->cluster &&
+		    a->incidents.v[k].over_ms == 0;
 	/* A VM that waits for its start has no alarm yet. */
 	FOR_EACH_VM (vm, m)
 		down += vm->cluster == i->cluster && wanted_is_missing(m, vm);

@@ -21,17 +21,20 @@ struct draft {
 	size_t down[ALARM_NKINDS]; /* VMs */
 };
 
-/* An incident's report ends with a line for each VM. These come last, as a long
- * message loses its end. */
+/* An incident's report ends with a line for each VM. If they are many, they
+ * come last, as a long message loses its end. */
 static void
 put_story(struct buf *out, struct draft *d, const char *story)
 {
+	enum { SHORT = 500 };
 	const char *vms = strstr(story, "\n\n");
 
-	buf_printf(out, "%.*s\n",
-	    (int)(vms != NULL ? (size_t)(vms - story) : strlen(story)), story);
-	if (vms != NULL)
-		buf_printf(&d->details, "%s\n", vms + 1);
+	if (vms == NULL || strlen(vms) < SHORT) {
+		buf_printf(out, "%s\n", story);
+		return;
+	}
+	buf_printf(out, "%.*s\n", (int)(vms - story), story);
+	buf_printf(&d->details, "%s\n", vms + 1);
 }
 
 static void
@@ -45,7 +48,6 @@ add_incident(struct draft *d, const struct episode *p, const struct incident *i)
 	    arena_strndup(d->mem, story.p, story.len - 1));
 	if (d->incident == NULL || p->since_ms > d->incident->since_ms)
 		d->incident = p;
-	d->severe |= p->actions[d->action].news == NEWS_NEW;
 	buf_free(&story);
 }
 
@@ -90,6 +92,8 @@ add(struct draft *d, const struct episode *p, bool is_lead)
 		d->kinds[p->kind] |=
 		    i == NULL && episode_repeats(d->e, p, p->x);
 	}
+	/* An incident's first message is an alarm, even if it is over. */
+	d->severe |= i != NULL && p->actions[d->action].news == NEWS_NEW;
 	d->has_unlisted |= p->open && p->standing <= STANDING_COMING;
 	if (p->standing == STANDING_KNOWN)
 		list = KNOWN;
@@ -143,7 +147,7 @@ lead_with(struct draft *d, const struct conf_reaction *r,
 	return n;
 }
 
-/* An incident that nobody was told of is an alarm, although it is over. */
+/* The message if nothing is open. It has the facts of what has ended. */
 static struct notification
 all_clear(const struct draft *d, const struct conf_reaction *r,
     uint32_t cluster)

@@ -252,6 +252,27 @@ a_step_that_is_half_done_sends_nothing(void **state)
 	newest(1, "No hurry: h0 failed at 08:01; 2 VMs restarted on h1");
 }
 
+static void
+an_all_clear_admits_another_incident(void **state)
+{
+	(void)state;
+	incidentrig_cut(&r, 0);
+	NOTICE(DOWN, "h0", NOTICE_OFF);
+	PASS(2);
+	incidentrig_start(&r, DB, 1);
+	incidentrig_start(&r, WEB, 1);
+	PASS(100);
+	incidentrig_cut(&r, 1);
+	incidentrig_boot(&r, 1, "second");
+	PASS(5);
+	incidentrig_start(&r, DB, 1);
+	incidentrig_start(&r, WEB, 1);
+	PASS(100);
+	newest(r.nmails, "[alarm] xendeck c0: No hurry: h0 failed");
+	newest(r.nmails, "The incident is over, but ");
+	newest(r.nmails, "lost no writes.\n\nStill open: h0 failed");
+}
+
 /* Version 0.4.0 has written the notices of the alarms, but none for the digest.
  */
 static void
@@ -386,6 +407,7 @@ main(void)
 		TEST(a_replaced_mail_loses_no_news),
 		TEST(nor_does_the_next_guard),
 		TEST(a_step_that_is_half_done_sends_nothing),
+		TEST(an_all_clear_admits_another_incident),
 		TEST(an_upgrade_sends_nothing_until_the_reminder),
 		TEST(flapping_thins_out_and_never_rests_on_an_all_clear),
 		TEST(a_storm_that_is_never_steady_is_sent),
