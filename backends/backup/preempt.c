@@ -258,7 +258,7 @@ preempt_open_verification(int *mark, struct repository *r, struct taskrun *t,
 		return lock_last(*mark, r, err);
 	puts(PROGRESS_VERDICT " " BACKUPSTATE_BUSY);
 	return err_set(err, ERR_FAILED,
-	    "another job is verifying the backups of %s; see xendeck jobs",
+	    "another job is verifying the backups of %s; see xendeck history",
 	    repository_subject(t));
 }
 

@@ -97,8 +97,8 @@ judge_local_disks(struct migrate_target *t, const struct passage *p)
 	else if (host != p->from->id || !passage_takes_stopped(p))
 		SAY(BLOCKS, "not-running",
 		    "%s is not running, and not all its disks are local "
-		    "volumes of %s. They move with --pool POOL, or: xendeck "
-		    "relocate %s --to %s.",
+		    "volumes of %s. They move with --pool POOL, as in: xendeck "
+		    "move %s --to %s --pool POOL",
 		    p->vm->name, p->from->name, p->vm->name, p->to->name);
 	else if (p->starts && check_proof(p, &why) != 0)
 		SAY(BLOCKS, "proof", "%s.", why.msg);

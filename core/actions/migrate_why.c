@@ -163,7 +163,7 @@ judge_definition(struct migrate_target *t, const struct passage *p)
 	if (!p->live && there != NULL && known != there &&
 	    def_is_another(there, p->vm)) {
 		SAY(BLOCKS, "definition", "%s on %s has a different UUID from "
-		    "%s: copy its definition there (def --copy), or rename one "
+		    "%s: copy its definition there (def copy), or rename one "
 		    "if they are two VMs.", there->path, p->to->name,
 		    p->vm->name);
 	} else if (there != NULL && p->moves_disks) {

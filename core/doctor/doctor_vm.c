@@ -174,7 +174,7 @@ static void
 check_definitions(struct doctor *d, const struct vm *vm)
 {
 	static const struct fault differs = { TOPIC_DEFINITIONS, GRADE_PROBLEM,
-		"Run `xendeck def --diff %s`, then `xendeck def --copy %s "
+		"Run `xendeck def --diff %s`, then `xendeck def copy %s "
 		"--from HOST --to HOST`." };
 	struct def_place *v = x_calloc(model_nhosts(d->m), sizeof *v);
 	size_t n = def_spread(v, model_nhosts(d->m), d->m, vm);

@@ -93,7 +93,7 @@ lists_other_disks(const struct def *own, const struct def *there,
 		return false;
 	err_set(why, ERR_REFUSED,
 	    "its definition on %.64s %s %.200s; replace that definition with "
-	    "def --copy",
+	    "def copy",
 	    host, extra != NULL ? "has the other disk" : "lacks the disk",
 	    (extra != NULL ? extra : lacking)->target);
 	return true;

@@ -35,6 +35,20 @@ done
 sed -i 's/"ls"/"db"/' "$tmp/c.conf"
 deck 0 c snapshot ls web
 says out '^VM '
+
+round='an entry of the settings has the common verbs'
+chmod 600 "$tmp/c.conf"
+for noun in network store; do
+	[ $noun = store ] && option=(--location /mnt/spare) || option=(--bridge spare)
+	deck 0 c $noun create extra "${option[@]}" --yes
+	deck 0 c ${noun}s
+	says out ' extra '
+	lacks out '^host '
+	deck 0 c $noun show extra
+	says out 'spare'
+	deck 0 c $noun rm extra --yes
+	deck 1 c $noun show extra
+done
 round=
 exhaustive || exit 0
 

@@ -39,12 +39,12 @@ c_strings core/model | grep -E "$recovers" > /dev/null || fail 'the pattern find
 ! c_strings --exclude-dir=model core tui | grep -E "$recovers" || fail 'expected remedy_refuse or remedy_clause'
 
 name='advice has the spelling that the help shows'
-# The exceptions are sentences about xendeck itself.
+# The exceptions are sentences about xendeck itself, and a set of nftables.
 {
 	grep -rh --include='*.sh' xendeck core backends | cat - "$tmp/strings" |
 	    grep -oP '(xendeck |[ `]:)\K[a-z-]+( [a-z-]+)?'
 	grep -oP '\.words = "\K[a-z-]+( [a-z-]+)?' core/protect/remedy_table.c
-} | sort -u | grep -vE '^(logs|shows) ' > "$tmp/mentions"
+} | sort -u | grep -vE '^(logs?|has) |^guests$' > "$tmp/mentions"
 grep -qx 'store add' "$tmp/mentions" || fail 'none found'
 while read -ra words; do
 	shown=$("$build/xendeck" help "${words[@]}" 2>&1 | grep -oP '^usage: xendeck\K( [a-z][a-z-]*)+' || :)

@@ -201,7 +201,8 @@ offer_commands(const struct app *a, const char *prefix, size_t n,
     struct words *out)
 {
 	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if (!verb_in_shell(*v))
+		if (!verb_in_shell(*v) ||
+		    (verb_in_console(*v) && grammar_phrase_of(*v) == NULL))
 			words_offer(out, prefix, n, (*v)->name);
 	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
 		const struct verb *v = grammar_command(a->verbs, p);
