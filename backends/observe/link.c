@@ -325,9 +325,11 @@ on_down(struct link *l)
 
 	memcpy(why, l->why, sizeof why);
 	l->trouble = LINK_UNEXPLAINED;
-	/* The preferred way may do better, or explain it as usual. */
+	/* The preferred way may do better, or explain it as usual. It has further
+	 * keys to offer only beside a configured one: those of ssh-agent. */
 	if (l->shared && l->down_fault != FAULT_UNREACHABLE &&
-	    l->down_fault != FAULT_LOST) {
+	    l->down_fault != FAULT_LOST &&
+	    (l->down_fault != FAULT_AUTH || l->conf->key != NULL)) {
 		close_all(l);
 		l->retry = l->now;
 		return;

@@ -21,7 +21,6 @@ static const struct {
 } known[] = {
 	/* The first that is found counts. */
 	{ "HOST IDENTIFICATION HAS CHANGED", FAULT_HOSTKEY_CHANGED },
-	{ "REVOKED HOST KEY", FAULT_HOSTKEY_CHANGED },
 	{ "host key is known for", FAULT_HOSTKEY_UNKNOWN },
 	{ "Host key verification failed", FAULT_HOSTKEY_UNKNOWN },
 	{ "Bad configuration option", FAULT_SETUP },
@@ -31,6 +30,25 @@ static const struct {
 	{ "unix_listener", FAULT_SETUP },
 	{ "Permission denied", FAULT_AUTH },
 	{ "Too many authentication failures", FAULT_AUTH },
+};
+
+/* Causes that ssh names before its last line. They outrank those above. */
+static const struct cause {
+	const char *words;
+	const char *beside; /* they count only with these; or NULL */
+	enum link_fault fault;
+	const char *advice;
+} causes[] = {
+	{ "is marked as revoked", NULL, FAULT_HOSTKEY_CHANGED,
+	    "do not connect before you know why" },
+	{ "revoked by file", NULL, FAULT_HOSTKEY_CHANGED,
+	    "do not connect before you know why" },
+	{ "in revoked keys file", NULL, FAULT_SETUP,
+	    "repair the file of RevokedHostKeys" },
+	{ "Certificate invalid", "host key is known for", FAULT_HOSTKEY_UNKNOWN,
+	    "renew the host's certificate" },
+	{ "are too open", "Permission denied", FAULT_AUTH,
+	    "run chmod 600 on that key" },
 };
 
 /* The last line that says anything. */
@@ -137,13 +155,37 @@ openssh_is_refusal(const char *text, size_t n)
 	return n >= sizeof words - 1 && memcmp(text, words, sizeof words - 1) == 0;
 }
 
+static const struct cause *
+explain_cause(const char *host, const char *text, struct err *err)
+{
+	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
+		const struct cause *c = &causes[i];
+		const char *p = strstr(text, c->words);
+		char line[300];
+
+		if (p == NULL ||
+		    (c->beside != NULL && strstr(text, c->beside) == NULL))
+			continue;
+		while (p > text && p[-1] != '\n')
+			p--;
+		utf8_clean(line, sizeof line, p, strcspn(p, "\r\n"));
+		err_set(err, ERR_FAILED, "ssh does not log in to %s (%s): %s",
+		    host, line, c->advice);
+		return c;
+	}
+	return NULL;
+}
+
 enum link_fault
 openssh_fault(const char *host, const char *text, bool was_up,
     const char *stored, struct err *err)
 {
 	enum link_fault fault = was_up ? FAULT_LOST : FAULT_UNREACHABLE;
+	const struct cause *c = was_up ? NULL : explain_cause(host, text, err);
 	char line[256];
 
+	if (c != NULL)
+		return c->fault;
 	last_line(line, sizeof line, text);
 	for (size_t i = 0; !was_up && i < sizeof known / sizeof *known; i++)
 		if (strstr(text, known[i].words) != NULL) {
@@ -161,7 +203,8 @@ openssh_fault(const char *host, const char *text, bool was_up,
 	else if (fault == FAULT_AUTH)
 		err_set(err, ERR_FAILED,
 		    "%s accepts none of our keys (%s): add one to its "
-		    "authorized_keys, or set `key`", host, line);
+		    "authorized_keys, set `key`, or load an encrypted key with "
+		    "ssh-add", host, line);
 	else if (fault == FAULT_SETUP)
 		err_set(err, ERR_FAILED, "ssh to %s cannot start here: %s",
 		    host, line);

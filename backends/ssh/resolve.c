@@ -152,6 +152,8 @@ take(struct resolve *r, const char *field, const char *value)
 		to->port = (int)strtol(value, NULL, 10);
 	else if (strcmp(field, "identities_only") == 0)
 		to->identities_only = true;
+	else if (strcmp(field, "has_choice") == 0)
+		to->has_choice = true;
 	else if (strcmp(field, "key_configured") == 0)
 		to->key_configured = true;
 	else if (strncmp(field, "key", 3) == 0)

@@ -40,7 +40,9 @@ struct resolved {
 	bool key_configured; /* keys[0] is the configuration's own */
 	struct resolved_key *keys;
 	size_t nkeys, keys_cap;
-	char *incapable;   /* an option that only OpenSSH's ssh knows; NULL */
+	/* ssh is there to take over, so libssh2 must do just what it would. */
+	bool has_choice;
+	char *incapable;   /* a sentence on why libssh2 must not try; NULL */
 };
 
 struct resolve;

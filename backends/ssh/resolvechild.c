@@ -18,6 +18,7 @@
 #include "backends/ssh/resolve.h"
 #include "backends/os/spawn.h"
 #include "backends/ssh/sshask.h"
+#include "backends/ssh/sshmemo.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
@@ -29,6 +30,9 @@ struct job {
 	struct sshoptions opt;
 	struct buf out;
 	char *known_path; /* being collected */
+	size_t nfound;    /* lines of known_hosts */
+	bool has_choice;
+	struct err incapable; /* the first reason; its kind is 0 without one */
 };
 
 static void
@@ -39,6 +43,89 @@ put(struct job *j, const char *field, const char *value)
 		return;
 	buf_add(&j->out, field, strlen(field) + 1);
 	buf_add(&j->out, value, strlen(value) + 1);
+}
+
+/* --- What is left to ssh -------------------------------------------------- */
+
+static void
+need_ssh(struct job *j, const char *what, const char *name)
+{
+	if (j->incapable.kind == ERR_NONE)
+		err_set(&j->incapable, ERR_FAILED,
+		    "libssh2 cannot honour %s %s for %s%s", what, name,
+		    j->host->name, j->host->transport == TRANSPORT_LIBSSH2 ?
+		    ": remove its setting `transport`" : "");
+}
+
+/* For what libssh2 may ignore if the configuration insists on it. */
+static void
+prefer_ssh(struct job *j, const char *what, const char *name)
+{
+	if (j->has_choice)
+		need_ssh(j, what, name);
+}
+
+/* Debian's ssh_config enables GSSAPI, which does nothing without a ticket. */
+static bool
+may_have_ticket(void)
+{
+	char cache[64];
+
+	snprintf(cache, sizeof cache, "/tmp/krb5cc_%u", (unsigned)getuid());
+	return getenv("KRB5CCNAME") != NULL || getenv("KRB5_CONFIG") != NULL ||
+	    access("/etc/krb5.conf", F_OK) == 0 || access(cache, F_OK) == 0;
+}
+
+static void
+judge_options(struct job *j)
+{
+	if (j->opt.incapable != NULL)
+		need_ssh(j, "ssh_config's", j->opt.incapable);
+	if (j->opt.skipped != NULL)
+		prefer_ssh(j, "ssh_config's", j->opt.skipped);
+	if (j->opt.gssapi && may_have_ticket())
+		prefer_ssh(j, "ssh_config's", "gssapiauthentication");
+}
+
+/* Whether it is a private key of a known kind, and the one that ssh would offer
+ * from its .pub file, if it has one. */
+static bool
+is_plain_key(const char *text, const char *pub)
+{
+	struct sshkey_file f, half = { 0 };
+	bool plain = sshkey_parse_file(&f, text) == 0 &&
+	    f.kind != SSHKEY_UNKNOWN;
+
+	if (plain && f.blob != NULL && pub != NULL &&
+	    sshkey_parse_pub(&half, pub) == 0)
+		plain = half.nblob == f.nblob &&
+		    memcmp(half.blob, f.blob, f.nblob) == 0;
+	sshkey_file_free(&f);
+	sshkey_file_free(&half);
+	return plain;
+}
+
+/* sshauth.c judges the kinds of keys, together with those of ssh-agent. */
+static void
+judge_key(struct job *j, const char *path, const char *text, const char *pub)
+{
+	char *cert = x_asprintf("%s-cert.pub", path);
+	struct stat st;
+
+	if (access(cert, F_OK) == 0)
+		prefer_ssh(j, "the certificate", cert);
+	cert[strlen(cert) - strlen(".pub")] = '\0';
+	if (access(cert, F_OK) == 0)
+		prefer_ssh(j, "the certificate", cert);
+	x_free(cert);
+	if (text == NULL)
+		return;
+	if (!is_plain_key(text, pub))
+		prefer_ssh(j, "the key file", path);
+	/* ssh ignores such a key. */
+	if (stat(path, &st) == 0 && st.st_uid == getuid() &&
+	    (st.st_mode & (S_IRWXG | S_IRWXO)) != 0)
+		prefer_ssh(j, "the open permissions of", path);
 }
 
 /* --- Addresses ------------------------------------------------------------ */
@@ -83,7 +170,31 @@ found_known(void *arg, int line, const char *text)
 	char *value = x_asprintf("%s:%d\t%s", j->known_path, line, text);
 
 	put(j, "known", value);
+	j->nfound++;
 	x_free(value);
+}
+
+static void
+found_portless(void *arg, int line, const char *text)
+{
+	struct job *j = arg;
+
+	(void)line;
+	(void)text;
+	prefer_ssh(j, "the entry without a port in", j->known_path);
+}
+
+/* ssh falls back on the host's name alone. */
+static void
+judge_portless(struct job *j)
+{
+	char *name = sshhost_name(j->opt.hostname, 22, j->opt.alias);
+
+	for (size_t i = 0; i < j->opt.nknown; i++) {
+		j->known_path = j->opt.known[i];
+		sshhost_collect(j->known_path, name, found_portless, j);
+	}
+	x_free(name);
 }
 
 static void
@@ -103,6 +214,11 @@ collect_known(struct job *j)
 	}
 	if (file != NULL)
 		put(j, "known_file", file);
+	if (j->nfound == 0)
+		judge_portless(j);
+	if (j->has_choice &&
+	    sshmemo_get(name, j->incapable.msg, sizeof j->incapable.msg))
+		j->incapable.kind = ERR_FAILED;
 	x_free(name);
 }
 
@@ -147,6 +263,7 @@ put_key(struct job *j, const char *path)
 		put(j, "key.text", text);
 	if (pub != NULL)
 		put(j, "key.pub", pub);
+	judge_key(j, path, text, pub);
 	x_free(pub_path);
 	x_free(text);
 	x_free(pub);
@@ -164,7 +281,8 @@ put_keys(struct job *j)
 		if (text == NULL)
 			why = x_asprintf("cannot read the key %s of %s: %s",
 			    key, j->host->name, strerror(errno));
-		else if (sshkey_parse_file(&f, text) != 0)
+		else if (sshkey_parse_file(&f, text) != 0 &&
+		    !(j->has_choice && sshkey_parse_pub(&f, text) == 0))
 			why = x_asprintf("%s, the key of %s, is not a private "
 					 "key file in an ssh-keygen format",
 			    key, j->host->name);
@@ -200,11 +318,14 @@ work(struct job *j)
 	put(j, "hostname", j->opt.hostname);
 	snprintf(port, sizeof port, "%d", j->opt.port);
 	put(j, "port", port);
-	if (j->opt.incapable != NULL)
-		put(j, "incapable", j->opt.incapable);
+	j->has_choice = j->host->transport != TRANSPORT_LIBSSH2 &&
+	    spawn_which("ssh");
+	if (j->has_choice)
+		put(j, "has_choice", "");
+	judge_options(j);
 	if (j->opt.proxy != NULL)
 		put(j, "proxy", j->opt.proxy);
-	else if (look_up(j) != 0)
+	else if (j->incapable.kind == ERR_NONE && look_up(j) != 0)
 		return;
 	if (j->opt.agent != NULL)
 		put(j, "agent", j->opt.agent);
@@ -213,6 +334,8 @@ work(struct job *j)
 	collect_known(j);
 	if (put_keys(j) != 0)
 		return;
+	if (j->incapable.kind != ERR_NONE)
+		put(j, "incapable", j->incapable.msg);
 	buf_add(&j->out, "end\0", sizeof "end\0");
 }
 

@@ -10,17 +10,17 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/ssh/sshhonour.h"
+#include "backends/ssh/sshmemo.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
-/* How long a state may take, and what ends it. Looking a name up has a limit of its
- * own (resolve.c). */
+/* How long a state may take, and what ends it. Looking a name up and listing
+ * ssh-agent's keys have limits of their own (resolve.c, sshagent.c). */
 static const struct {
 	int ms;
 	const char *end;
 } limits[SSH_DOWN + 1] = {
-	/* A slower agent answers while the connection is made. */
-	[SSH_LISTING_KEYS] = { 500, NULL },
 	[SSH_CONNECTING] = { 10000, "a connection was made" },
 	[SSH_HANDSHAKE] = { 15000, "SSH's handshake was done" },
 	/* Somebody may have to confirm a key's use. */
@@ -29,22 +29,15 @@ static const struct {
 
 enum { SLOW_HANDSHAKE_MS = 30000 }; /* more, once the server has spoken */
 
-/* CTR and plain HMAC is the best that 1.10 has: no CBC, no SHA-1. 1.11 takes
- * the names it knows from the front. */
 static const struct {
 	int method;
 	const char *names;
 } preferences[] = {
-	{ LIBSSH2_METHOD_KEX,
-	    "curve25519-sha256,curve25519-sha256@libssh.org,"
-	    "ecdh-sha2-nistp256,ecdh-sha2-nistp384,ecdh-sha2-nistp521,"
-	    /* The larger groups take libssh2 long enough to be felt at the
-	     * keyboard; a server that wants nothing else gets ssh. */
-	    "diffie-hellman-group14-sha256" },
-	{ LIBSSH2_METHOD_CRYPT_CS, "aes256-ctr,aes128-ctr" },
-	{ LIBSSH2_METHOD_CRYPT_SC, "aes256-ctr,aes128-ctr" },
-	{ LIBSSH2_METHOD_MAC_CS, "hmac-sha2-256,hmac-sha2-512" },
-	{ LIBSSH2_METHOD_MAC_SC, "hmac-sha2-256,hmac-sha2-512" },
+	{ LIBSSH2_METHOD_KEX, SSHHONOUR_KEX },
+	{ LIBSSH2_METHOD_CRYPT_CS, SSHHONOUR_CIPHERS },
+	{ LIBSSH2_METHOD_CRYPT_SC, SSHHONOUR_CIPHERS },
+	{ LIBSSH2_METHOD_MAC_CS, SSHHONOUR_MACS },
+	{ LIBSSH2_METHOD_MAC_SC, SSHHONOUR_MACS },
 };
 
 static struct ssh *
@@ -74,6 +67,8 @@ ssh_open(const struct conf_host *host, const struct transport_cb *cb,
 static bool
 go_down(struct ssh *s, enum link_fault fault, const struct err *err)
 {
+	if (fault == FAULT_INCAPABLE && s->link.connected && s->r->has_choice)
+		sshmemo_put(s->r->known_as, err->msg);
 	s->state = SSH_DOWN;
 	s->deadline = MONO_NEVER;
 	sshlink_close(&s->link);
@@ -102,11 +97,12 @@ step_resolve(struct ssh *s, const struct pollset *ps, struct mono now)
 	if (s->r->failed)
 		return go_down(s, s->r->fault, &s->r->err);
 	if (s->r->incapable != NULL) {
-		err_set(&err, ERR_FAILED,
-		    "ssh_config sets %s for %s, which libssh2 cannot honour",
-		    s->r->incapable, s->name);
+		err_set(&err, ERR_FAILED, "%s", s->r->incapable);
 		return go_down(s, FAULT_INCAPABLE, &err);
 	}
+	if (s->r->has_choice &&
+	    sshhost_check_plain(s->r->known, s->r->nknown, s->name, &err) != 0)
+		return go_down(s, FAULT_INCAPABLE, &err);
 	s->auth = sshauth_new(&s->link, s->r, s->name, now);
 	return enter(s, SSH_LISTING_KEYS, now);
 }
@@ -121,7 +117,7 @@ step_keys(struct ssh *s, struct mono now)
 	/* Connect to an unknown host anyway, to show the user its host key. */
 	if (rc < 0 && s->r->nknown > 0)
 		return go_down(s, FAULT_INCAPABLE, &err);
-	if (rc == 0 && !mono_reached(s->deadline, now))
+	if (rc == 0)
 		return false;
 	enter(s, SSH_CONNECTING, now);
 	sshlink_start(&s->link, s->r, now, s->deadline);

@@ -56,6 +56,8 @@ ask_ssh(struct buf *out, const struct conf_host *host, struct err *err)
 	sshargs_init(&a);
 	sshargs_add(&a, "-G", NULL);
 	sshargs_route(&a, host);
+	if (host->key != NULL) /* it replaces the default files */
+		sshargs_add(&a, "-i", host->key);
 	sshargs_address(&a, host);
 	rc = spawn_exec(&s, a.v, SPAWN_PIPES, err);
 	sshargs_free(&a);
@@ -93,11 +95,14 @@ have_ssh_config(const struct conf_host *host, const char *home)
 }
 
 /* OpenSSH's defaults, in its own words. */
-static const char defaults[] = "identityfile ~/.ssh/id_ed25519\n"
-			       "identityfile ~/.ssh/id_ecdsa\n"
-			       "identityfile ~/.ssh/id_rsa\n"
-			       "userknownhostsfile ~/.ssh/known_hosts\n"
-			       "globalknownhostsfile /etc/ssh/ssh_known_hosts\n";
+static const char default_keys[] = "identityfile ~/.ssh/id_rsa\n"
+				   "identityfile ~/.ssh/id_ecdsa\n"
+				   "identityfile ~/.ssh/id_ecdsa_sk\n"
+				   "identityfile ~/.ssh/id_ed25519\n"
+				   "identityfile ~/.ssh/id_ed25519_sk\n";
+static const char defaults[] =
+    "userknownhostsfile ~/.ssh/known_hosts ~/.ssh/known_hosts2\n"
+    "globalknownhostsfile /etc/ssh/ssh_known_hosts /etc/ssh/ssh_known_hosts2\n";
 
 int
 sshask_options(struct sshoptions *o, const struct conf_host *host,
@@ -125,7 +130,8 @@ sshask_options(struct sshoptions *o, const struct conf_host *host,
 		if (ask_ssh(&text, host, err) != 0)
 			goto out;
 	} else
-		buf_puts(&text, defaults);
+		buf_printf(&text, "%s%s", defaults,
+		    host->key == NULL ? default_keys : "");
 	rc = sshoptions_parse(o, host, text.p, home, user, err);
 out:
 	buf_free(&text);

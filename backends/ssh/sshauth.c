@@ -1,8 +1,8 @@
 /* The candidates are put in order once all of them are known, and each is tried
  * until the host takes one. Keys that libssh2 cannot use (RSA before 1.11:
- * SHA-1 only; certificates, FIDO tokens) are passed over but remembered: if
- * nothing else helps, OpenSSH's ssh may. Every try counts against the server's
- * MaxAuthTries, so no key is tried twice. */
+ * SHA-1 only; certificates, FIDO tokens) leave the login to ssh, or are passed
+ * over if there is no choice. Every try counts against the server's
+ * MaxAuthTries, so the order is ssh's, and no key is tried twice. */
 #include "backends/ssh/sshauth.h"
 
 #include <assert.h>
@@ -28,7 +28,7 @@ struct sshauth {
 	struct sshagent *agent; /* NULL: none */
 	struct mono now;
 	char methods[128];      /* what the host would accept */
-	bool listed, built;
+	bool listed;
 	bool asked;             /* the agent is signing */
 	struct candidate *cands;
 	size_t ncands, cap, at;
@@ -63,8 +63,7 @@ sshauth_free(struct sshauth *a)
 bool
 sshauth_waits(const struct sshauth *a)
 {
-	return a->listed && (!a->built || a->asked) && a->agent != NULL &&
-	    sshagent_state(a->agent) == SSHAGENT_WAITING;
+	return a->asked && sshagent_state(a->agent) == SSHAGENT_WAITING;
 }
 
 void
@@ -164,57 +163,50 @@ add_file(struct sshauth *a, const struct resolved_key *key)
 }
 
 static void
-add_agents(struct sshauth *a)
+add_agent_key(struct sshauth *a, const struct sshagent_key *key)
 {
-	const struct sshagent_key *keys;
+	enum sshkey_kind kind = SSHKEY_UNKNOWN;
 	char type[80];
-	size_t n;
 
-	if (a->agent == NULL)
+	if (sshkey_type(key->blob, key->nblob, type, sizeof type) == 0)
+		kind = sshkey_kind_of_type(type);
+	/* Beside a configured key, ssh would not offer it either. */
+	if (kind != SSHKEY_GOOD && a->r->key_configured)
 		return;
-	keys = sshagent_keys(a->agent, &n);
-	for (size_t i = 0; i < n; i++) {
-		bool wanted = !a->r->identities_only;
-
-		for (size_t k = 0; k < a->r->nkeys; k++)
-			wanted = wanted ||
-			    same_blob(keys[i].blob, keys[i].nblob,
-				a->r->keys[k].file.blob,
-				a->r->keys[k].file.nblob);
-		if (wanted &&
-		    sshkey_type(keys[i].blob, keys[i].nblob, type,
-			sizeof type) == 0 &&
-		    usable(a, sshkey_kind_of_type(type), true))
-			add(a, (struct candidate){ .agent = &keys[i] });
-	}
+	if (usable(a, kind, true))
+		add(a, (struct candidate){ .agent = key });
 }
 
-/* False while ssh-agent has not listed its keys. */
-static bool
-build(struct sshauth *a)
+/* Those that a file names come first. */
+static void
+add_agents(struct sshauth *a)
 {
-	if (a->built)
-		return true;
-	if (a->agent != NULL && sshagent_state(a->agent) == SSHAGENT_WAITING)
-		return false;
-	a->built = true;
-	if (a->r->key_configured && a->r->nkeys > 0)
-		add_file(a, &a->r->keys[0]);
-	add_agents(a);
-	for (size_t i = a->r->key_configured; i < a->r->nkeys; i++)
-		add_file(a, &a->r->keys[i]);
-	return true;
+	size_t n;
+	const struct sshagent_key *keys = sshagent_keys(a->agent, &n);
+
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = 0; k < a->r->nkeys; k++)
+			if (in_agent(a, &a->r->keys[k].file) == &keys[i])
+				add_file(a, &a->r->keys[k]);
+	for (size_t i = 0; i < n && !a->r->identities_only; i++)
+		add_agent_key(a, &keys[i]);
 }
 
 int
 sshauth_check_keys(struct sshauth *a, struct err *err)
 {
-	if (!build(a))
+	if (a->agent != NULL && sshagent_state(a->agent) == SSHAGENT_WAITING)
 		return 0;
-	if (a->ncands > 0 || a->unusable == NULL)
+	if (a->r->key_configured && a->r->nkeys > 0)
+		add_file(a, &a->r->keys[0]);
+	if (a->agent != NULL)
+		add_agents(a);
+	for (size_t i = a->r->key_configured; i < a->r->nkeys; i++)
+		add_file(a, &a->r->keys[i]);
+	if (a->unusable == NULL || (a->ncands > 0 && !a->r->has_choice))
 		return 1;
 	return err_set(err, ERR_FAILED,
-	    "libssh2 %s cannot use %s, and there is no other key for %s",
+	    "libssh2 %s cannot use %s, which ssh would offer to %s",
 	    libssh2_version(0), a->unusable, a->host);
 }
 
@@ -223,16 +215,11 @@ sshauth_check_keys(struct sshauth *a, struct err *err)
 static int
 report_method(const struct sshauth *a, enum link_fault *fault, struct err *err)
 {
-	bool other = strstr(a->methods, "gssapi") != NULL ||
-	    strstr(a->methods, "hostbased") != NULL;
-
-	*fault = other ? FAULT_INCAPABLE : FAULT_AUTH;
+	*fault = FAULT_AUTH;
 	return err_set(err, ERR_FAILED,
-	    "%s authenticates %s only by %s, %s",
-	    a->host, a->r->user, a->methods,
-	    other ? "which libssh2 cannot do"
-		  : "but xendeck cannot log in interactively: allow public "
-		  "keys there");
+	    "%s authenticates %s only by %s, but xendeck cannot log in that "
+	    "way: allow public keys there",
+	    a->host, a->r->user, a->methods);
 }
 
 static void
@@ -256,13 +243,12 @@ report_refused(const struct sshauth *a, enum link_fault *fault,
 
 	if (strstr(a->methods, "publickey") == NULL)
 		return report_method(a, fault, err);
-	if (a->unusable != NULL || strstr(a->methods, "gssapi") != NULL) {
+	if (a->unusable != NULL) {
 		*fault = FAULT_INCAPABLE;
 		return err_set(err, ERR_FAILED,
 		    "%s rejected %s with every key that libssh2 %s can use; it "
 		    "cannot use %s",
-		    a->host, a->r->user, libssh2_version(0),
-		    a->unusable != NULL ? a->unusable : "GSSAPI");
+		    a->host, a->r->user, libssh2_version(0), a->unusable);
 	}
 	*fault = FAULT_AUTH;
 	if (a->encrypted != NULL)
@@ -306,6 +292,9 @@ static LIBSSH2_USERAUTH_PUBLICKEY_SIGN_FUNC(sign)
 	if (sshagent_state(a->agent) == SSHAGENT_WAITING)
 		return LIBSSH2_ERROR_EAGAIN;
 	a->asked = false;
+	/* The list of keys does not show what `ssh-add -h` has restricted. */
+	if (sshagent_state(a->agent) == SSHAGENT_REFUSED)
+		a->unusable = "keys that ssh-agent restricts";
 	if (sshagent_state(a->agent) != SSHAGENT_SIGNED)
 		return -1;
 	bytes = sshagent_signature(a->agent, &n);
@@ -395,8 +384,6 @@ sshauth_step(struct sshauth *a, LIBSSH2_SESSION *session, struct mono now,
 		return rc < 0 ? report_broken(a, fault, err) : rc;
 	if (sshauth_waits(a) && is_broken(a))
 		return report_gone(a, fault, err);
-	if (!build(a))
-		return 0;
 	for (; a->at < a->ncands; a->at++) {
 		a->asked = a->asked && a->cands[a->at].agent != NULL;
 		rc = try_one(a, &a->cands[a->at]);

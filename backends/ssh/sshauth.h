@@ -10,7 +10,7 @@
 #include "core/base/err.h"
 
 /* Proves to the host who we are, with keys only: the configured file first,
- * then ssh-agent's, then ssh_config's files. */
+ * then in ssh's order. */
 struct sshauth;
 
 /* All arguments are borrowed for its life. Never NULL. */
@@ -18,14 +18,14 @@ struct sshauth *sshauth_new(const struct sshlink *link,
     const struct resolved *r, const char *host, struct mono now);
 void sshauth_free(struct sshauth *a);
 
-/* Nothing the host says is of interest until ssh-agent has answered. */
+/* Nothing the host says is of interest until ssh-agent has signed. */
 bool sshauth_waits(const struct sshauth *a);
 void sshauth_prepoll(struct sshauth *a, struct pollset *ps,
     struct mono *deadline);
 void sshauth_postpoll(struct sshauth *a, const struct pollset *ps,
     struct mono now);
-/* It needs no connection. 1: a login is worth trying; 0: ssh-agent has not answered;
- * -1: only ssh can use the keys. */
+/* It needs no connection. 1: sshauth_step may follow; 0: ssh-agent has not
+ * answered; -1: the keys call for ssh. */
 int sshauth_check_keys(struct sshauth *a, struct err *err);
 /* 1 accepted, 0 not yet, -1: *fault and why. */
 int sshauth_step(struct sshauth *a, LIBSSH2_SESSION *session, struct mono now,

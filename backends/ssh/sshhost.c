@@ -252,6 +252,35 @@ sshhost_prefs(struct buf *out, const struct sshhost_line *lines, size_t n,
 }
 
 static bool
+is_verifiable(const char *type)
+{
+	for (size_t i = 0; i < NALGORITHMS; i++)
+		if (strcmp(algorithms[i][0], type) == 0)
+			return usable(i);
+	return false;
+}
+
+/* ssh asks for a certificate first, which either marker may concern. Then both
+ * ask for Ed25519, so it is no matter what else ssh has stored beside that. */
+int
+sshhost_check_plain(const struct sshhost_line *lines, size_t n,
+    const char *host, struct err *err)
+{
+	for (const struct sshhost_line *l = lines; l < lines + n; l++) {
+		if (l->marker != SSHHOST_PLAIN)
+			return err_set(err, ERR_FAILED,
+			    "libssh2 cannot honour %s in %s for %s",
+			    l->marker == SSHHOST_CA ? "@cert-authority" :
+			    "@revoked", l->where, host);
+		if (!is_verifiable(l->type) && !stored(lines, n, "ssh-ed25519"))
+			return err_set(err, ERR_FAILED,
+			    "libssh2 cannot verify the %s host key of %s (%s)",
+			    l->type, host, l->where);
+	}
+	return 0;
+}
+
+static bool
 same(const struct sshhost_line *l, const uint8_t *blob, size_t n)
 {
 	return l->nblob == n && memcmp(l->blob, blob, n) == 0;

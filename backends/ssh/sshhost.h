@@ -42,6 +42,10 @@ void sshhost_line_free(struct sshhost_line *l);
 int sshhost_prefs(struct buf *out, const struct sshhost_line *lines, size_t n,
     const char *host, struct err *err);
 
+/* -1 and why if ssh might judge the host otherwise by those lines. */
+int sshhost_check_plain(const struct sshhost_line *lines, size_t n,
+    const char *host, struct err *err);
+
 /* 0: it is the stored key. Otherwise -1, *fault and the sentence. host is what
  * the operator calls it, name what known_hosts does. */
 int sshhost_check(const struct sshhost_line *lines, size_t n, const char *host,

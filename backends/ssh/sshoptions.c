@@ -9,6 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "backends/ssh/sshhonour.h"
 #include "core/base/quote.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
@@ -72,9 +73,10 @@ expand_variable(struct buf *out, const char *s)
 	return n + 3;
 }
 
-/* Owned, or NULL when there is a token that only ssh knows. */
+/* The option's value, owned. NULL, and the option is left to ssh, when it has a
+ * token or a ~USER that only ssh knows. */
 static char *
-expand(const struct names *ns, const char *s)
+expand(const struct names *ns, const char *option, const char *s)
 {
 	struct buf out = BUF_INIT(8192);
 	size_t used;
@@ -82,7 +84,8 @@ expand(const struct names *ns, const char *s)
 	if (strncmp(s, "~/", 2) == 0) {
 		buf_puts(&out, ns->home);
 		s++;
-	}
+	} else if (*s == '~')
+		goto fail;
 	while (*s != '\0') {
 		if (*s == '%' && s[1] != '\0') {
 			if (expand_token(&out, ns, s[1]) != 0)
@@ -98,6 +101,7 @@ expand(const struct names *ns, const char *s)
 	}
 	return out.p != NULL ? out.p : x_strdup("");
 fail:
+	x_replace(&ns->o->incapable, option);
 	buf_free(&out);
 	return NULL;
 }
@@ -154,10 +158,8 @@ find_way(struct names *ns, struct err *err)
 		return jump_command(ns->o, ns->host, ns->jump, err);
 	if (ns->command == NULL || strcasecmp(ns->command, "none") == 0)
 		return 0;
-	line = expand(ns, ns->command);
-	if (line == NULL)
-		x_replace(&ns->o->incapable, "ProxyCommand");
-	else
+	line = expand(ns, "proxycommand", ns->command);
+	if (line != NULL)
 		ns->o->proxy = x_asprintf("exec %s", line);
 	x_free(line);
 	return 0;
@@ -175,7 +177,7 @@ find_agent(struct names *ns)
 	else if (*s == '$' && s[1] != '{')
 		ns->o->agent = x_strdup(getenv(s + 1));
 	else
-		ns->o->agent = expand(ns, s);
+		ns->o->agent = expand(ns, "identityagent", s);
 	if (ns->o->agent != NULL && *ns->o->agent == '\0') {
 		x_free(ns->o->agent);
 		ns->o->agent = NULL;
@@ -185,7 +187,7 @@ find_agent(struct names *ns)
 /* --- ssh -G --------------------------------------------------------------- */
 
 static void
-add_known(struct names *ns, char *list)
+add_known(struct names *ns, const char *option, char *list)
 {
 	struct sshoptions *o = ns->o;
 	char *save = NULL;
@@ -194,25 +196,25 @@ add_known(struct names *ns, char *list)
 		return;
 	for (char *s = strtok_r(list, " ", &save); s != NULL;
 	     s = strtok_r(NULL, " ", &save)) {
-		char *path = strcmp(s, "none") != 0 ? expand(ns, s) : NULL;
+		char *path = strcmp(s, "none") != 0 ? expand(ns, option, s) : NULL;
 
-		if (path != NULL)
-			add(&o->known, &o->nknown, &o->known_cap, path);
+		if (path == NULL)
+			continue;
+		/* Perhaps the rest of a name with a blank: ssh -G quotes none. */
+		if (*path != '/')
+			x_replace(&o->skipped, option);
+		add(&o->known, &o->nknown, &o->known_cap, path);
 	}
 }
 
 static void
-take_incapable(struct sshoptions *o, const char *key, const char *value)
+take_unhonoured(struct sshoptions *o, const char *key, const char *value)
 {
-	static const char *const options[] = { "BindAddress", "BindInterface",
-		"CertificateFile", "KnownHostsCommand", "PKCS11Provider",
-		"ProxyUseFdpass" };
-
-	if (strcasecmp(value, "none") == 0 || strcasecmp(value, "no") == 0)
-		return;
-	for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-		if (strcasecmp(key, options[i]) == 0)
-			x_replace(&o->incapable, options[i]);
+	switch (sshhonour_setting(key, value)) {
+	case SSHHONOUR_FULLY: break;
+	case SSHHONOUR_SKIPS: x_replace(&o->skipped, key); break;
+	case SSHHONOUR_NOT: x_replace(&o->incapable, key); break;
+	}
 }
 
 /* What other values are expanded with. */
@@ -235,8 +237,9 @@ take_basic(struct names *ns, const char *key, const char *value)
 		o->family = strcmp(value, "inet") == 0 ? AF_INET
 		    : strcmp(value, "inet6") == 0      ? AF_INET6
 						       : AF_UNSPEC;
-	else
-		take_incapable(o, key, value);
+	else if (strcmp(key, "gssapiauthentication") == 0)
+		o->gssapi = strcmp(value, "no") != 0;
+	take_unhonoured(o, key, value);
 }
 
 static void
@@ -247,12 +250,12 @@ take_expanded(struct names *ns, const char *key, char *value)
 
 	if (strcmp(key, "identityfile") == 0 &&
 	    strcasecmp(value, "none") != 0) {
-		path = expand(ns, value);
+		path = expand(ns, key, value);
 		if (path != NULL)
 			add(&o->keys, &o->nkeys, &o->keys_cap, path);
 	} else if (strcmp(key, "userknownhostsfile") == 0 ||
 	    strcmp(key, "globalknownhostsfile") == 0)
-		add_known(ns, value);
+		add_known(ns, key, value);
 	else if (strcmp(key, "identityagent") == 0)
 		x_replace(&ns->agent, value);
 	else if (strcmp(key, "proxyjump") == 0)
@@ -325,5 +328,6 @@ sshoptions_free(struct sshoptions *o)
 	x_free(o->proxy);
 	x_free(o->agent);
 	x_free(o->incapable);
+	x_free(o->skipped);
 	*o = (struct sshoptions){ 0 };
 }

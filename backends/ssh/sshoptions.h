@@ -21,7 +21,9 @@ struct sshoptions {
 	size_t nknown, known_cap;
 	char **keys;       /* IdentityFile; they need not exist */
 	size_t nkeys, keys_cap;
-	char *incapable;   /* the option that libssh2 cannot honour */
+	bool gssapi;
+	char *incapable;   /* an option that libssh2 cannot honour */
+	char *skipped;     /* one that it can do without: see sshhonour.h */
 };
 
 /* Fills an empty struct from what `ssh -G` printed; home and user are of this

@@ -1,7 +1,8 @@
 /* Fetching is an ordinary connection that stops where it finds the key unknown,
- * so names, jump hosts and files are those of later connections. A host that
- * libssh2 cannot talk to is asked by ssh, which writes what it sees into a file
- * in a private directory; the judgement is ours in both cases. */
+ * so names, jump hosts and files are those of later connections. Where that is
+ * left to ssh, ssh first tries the login, since it may trust the host on other
+ * grounds, such as a certificate. If it does not know the host, a second run
+ * writes the key into a file in a private directory. */
 #define _DEFAULT_SOURCE
 #include "backends/ssh/trust.h"
 
@@ -18,6 +19,7 @@
 #include "backends/ssh/sshkey.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 enum { SSH_MS = 25000, TEXT_MAX = 16 * 1024, REAP_MS = 50 };
 
@@ -34,7 +36,8 @@ struct trust {
 	/* The way by ssh. */
 	struct spawn ssh;
 	struct buf text;
-	char *dir, *file;
+	char *dir, *file, *log;
+	bool is_fetching;    /* the second run */
 	struct mono deadline;
 	size_t slot;
 };
@@ -103,7 +106,8 @@ judge(struct trust *t, const uint8_t *blob, size_t n)
 		t->state = TRUST_KNOWN;
 		return;
 	}
-	if (fault != FAULT_HOSTKEY_UNKNOWN) {
+	/* INCAPABLE: an authority is known, but ssh has had no certificate. */
+	if (fault != FAULT_HOSTKEY_UNKNOWN && fault != FAULT_INCAPABLE) {
 		t->state = TRUST_FAILED;
 		return;
 	}
@@ -130,32 +134,8 @@ fail_here(struct trust *t)
 	    t->host->name, strerror(errno));
 }
 
-/* "rsa-sha2-512" for a stored "ssh-rsa": keys and signatures have names of
- * their own (RFC 8332). */
-static const char *
-algorithms_of(const char *type)
-{
-	return strcmp(type, "ssh-rsa") == 0 ?
-	    "rsa-sha2-512,rsa-sha2-256,ssh-rsa" : type;
-}
-
-/* A server with several keys is to show the one that is stored, as it would to
- * ssh itself: "^" puts those in front. NULL: nothing is stored. */
-static char *
-wanted_algorithms(const struct resolved *r)
-{
-	struct buf b = BUF_INIT(TEXT_MAX);
-
-	for (size_t i = 0; r != NULL && i < r->nknown; i++)
-		if (r->known[i].marker == SSHHOST_PLAIN)
-			buf_printf(&b, "%s%s", b.len == 0 ?
-			    "HostKeyAlgorithms=^" : ",",
-			    algorithms_of(r->known[i].type));
-	return b.p;
-}
-
 static int
-make_file(struct trust *t)
+make_dir(struct trust *t)
 {
 	char template[] = "/tmp/xendeck-XXXXXX";
 
@@ -163,33 +143,104 @@ make_file(struct trust *t)
 		return -1;
 	t->dir = x_strdup(template);
 	t->file = x_asprintf("%s/known_hosts", t->dir);
+	t->log = x_asprintf("%s/log", t->dir);
 	return 0;
 }
 
+/* It frees the arguments. */
 static void
-start_ssh(struct trust *t, struct mono now)
+run_ssh(struct trust *t, struct sshargs *a, struct mono now)
 {
-	char *wanted = wanted_algorithms(t->r);
+	spawn_end(&t->ssh);
+	buf_clear(&t->text);
+	t->deadline = mono_add_ms(now, SSH_MS);
+	if (spawn_exec(&t->ssh, a->v, SPAWN_QUIET, &t->err) != 0)
+		t->state = TRUST_FAILED;
+	sshargs_free(a);
+}
+
+/* Its log has nothing from the server or from the ssh of a jump host. */
+static void
+start_login(struct trust *t, struct mono now)
+{
 	struct sshargs a;
 
 	t->wants_ssh = false;
-	if (make_file(t) != 0) {
-		x_free(wanted);
+	if (make_dir(t) != 0) {
 		fail_here(t);
 		return;
 	}
 	sshargs_init(&a);
+	sshargs_add(&a, "-E", t->log);
+	sshargs_add_words(&a, "-N -T -o LogLevel=DEBUG1 -o FingerprintHash=sha256"
+	    SSHOPTS_UNSHARED SSHOPTS_MASTER);
+	sshargs_host(&a, t->host);
+	run_ssh(t, &a, now);
+}
+
+static void
+start_fetch(struct trust *t, struct mono now)
+{
+	struct sshargs a;
+
+	t->is_fetching = true;
+	sshargs_init(&a);
 	sshargs_add_words(&a, "-N -T" SSHOPTS_FETCH_KEY);
 	sshargs_add_owned(&a, "-o",
 	    sshargs_path("UserKnownHostsFile", t->file));
-	if (wanted != NULL)
-		sshargs_add_owned(&a, "-o", wanted);
 	sshargs_route(&a, t->host);
 	sshargs_address(&a, t->host);
-	t->deadline = mono_add_ms(now, SSH_MS);
-	if (spawn_exec(&t->ssh, a.v, SPAWN_QUIET, &t->err) != 0)
+	run_ssh(t, &a, now);
+}
+
+/* Takes the host's key from the log, and adds ssh's complaints to the text if
+ * it has ended. Returns whether it has logged in.
+ *
+ *	debug1: Server host key: ssh-ed25519 SHA256:Wq1...
+ *	debug1: Server host certificate: TYPE SHA256:Wq1..., serial 0 ID "a" ...
+ *	Authenticated to 10.0.0.1 ([10.0.0.1]:22) using "publickey". */
+static bool
+read_log(struct trust *t, bool ended)
+{
+	FILE *f = fopen(t->log, "re");
+	bool logged_in = false;
+	char *line = NULL;
+	size_t cap = 0;
+
+	if (f == NULL)
+		return false;
+	while (getline(&line, &cap, f) >= 0)
+		if (str_begins(line, "debug"))
+			sscanf(line, "debug1: Server host %*s %79s %63[^, \r\n]",
+			    t->type, t->fingerprint);
+		else if (str_begins(line, "Authenticated to "))
+			logged_in = true;
+		else if (ended)
+			buf_puts(&t->text, line);
+	free(line);
+	fclose(f);
+	return logged_in;
+}
+
+static void
+judge_refusal(struct trust *t, struct mono now)
+{
+	char where[OPENSSH_WHERE], stored[SSHKEY_FINGERPRINT] = "?";
+	/* Otherwise it is about the way there, such as a jump host. */
+	bool has_key = t->fingerprint[0] != '\0';
+	enum link_fault fault;
+
+	if (openssh_stored_where(where, t->text.p))
+		openssh_stored(stored, where);
+	fault = openssh_fault(t->host->name, t->text.p, false, stored, &t->err);
+	if (has_key && fault == FAULT_HOSTKEY_UNKNOWN)
+		start_fetch(t, now);
+	else if (has_key && fault == FAULT_AUTH)
+		t->state = TRUST_KNOWN;
+	else {
 		t->state = TRUST_FAILED;
-	sshargs_free(&a);
+		t->err.kind = ERR_FAILED;
+	}
 }
 
 static void
@@ -221,6 +272,7 @@ step_ssh(struct trust *t, struct mono now)
 	char bytes[4096];
 	ssize_t n;
 	int status;
+	bool ended = spawn_reap(&t->ssh, &status);
 
 	while (t->ssh.out >= 0 &&
 	    ((n = read(t->ssh.out, bytes, sizeof bytes)) >= 0)) {
@@ -229,8 +281,13 @@ step_ssh(struct trust *t, struct mono now)
 		else
 			buf_add(&t->text, bytes, (size_t)n);
 	}
-	if (spawn_reap(&t->ssh, &status))
+	if (!t->is_fetching && read_log(t, ended)) {
+		t->state = TRUST_KNOWN;
+		spawn_end(&t->ssh);
+	} else if (ended && t->is_fetching)
 		read_file(t);
+	else if (ended)
+		judge_refusal(t, now);
 	else if (mono_reached(t->deadline, now)) {
 		errno = ETIMEDOUT;
 		fail_here(t);
@@ -273,7 +330,7 @@ trust_postpoll(struct trust *t, const struct pollset *ps, struct mono now)
 	if (t->state == TRUST_KNOWN && blob != NULL)
 		describe(t, blob, n);
 	if (t->wants_ssh)
-		start_ssh(t, now);
+		start_login(t, now);
 	else if (t->state == TRUST_BUSY && t->err.kind != ERR_NONE &&
 	    blob != NULL)
 		judge(t, blob, n);
@@ -310,14 +367,16 @@ trust_free(struct trust *t)
 	if (t == NULL)
 		return;
 	spawn_end(&t->ssh);
-	if (t->file != NULL)
+	if (t->dir != NULL) {
 		unlink(t->file);
-	if (t->dir != NULL)
+		unlink(t->log);
 		rmdir(t->dir);
+	}
 	t->link->ops->close(t->link);
 	buf_free(&t->text);
 	x_free(t->blob);
 	x_free(t->dir);
 	x_free(t->file);
+	x_free(t->log);
 	x_free(t);
 }

@@ -12,7 +12,7 @@
 enum trust_state {
 	TRUST_BUSY,
 	TRUST_FOUND,  /* trust_key is there, trust_add may be called */
-	TRUST_KNOWN,  /* trust_key is there, and stored already */
+	TRUST_KNOWN,  /* trust_key is there, and stored or certified */
 	TRUST_FAILED, /* trust_err says why; a changed key is never added */
 };
 

@@ -37,7 +37,7 @@ alarm_table blocker healthitem pausestate remedy_ha
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts
 shellfollow shellobs shellpace shellrun shellscript shellslow shelltools spawn ssh
-sshagent sshargs sshask sshauth sshchan sshcipher sshhost sshkey sshlink sshoptions
+sshagent sshargs sshask sshauth sshchan sshcipher sshhonour sshhost sshkey sshlink sshmemo sshoptions
 sysparse tcp wire wire_apply wire_dec wire_defget wire_fields wire_json xentop xljson xlparse
 xltopo xsparse argvcopy logins
 

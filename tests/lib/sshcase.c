@@ -57,7 +57,7 @@ sshcase_host(struct sshcase *c, const struct sshd *server)
 
 	return (struct conf_host){ .name = name, .address = address,
 		.port = server->port, .key = c->key, .known_hosts = c->known,
-		.ssh_config = c->config };
+		.ssh_config = c->config, .transport = TRANSPORT_LIBSSH2 };
 }
 
 void

@@ -16,6 +16,7 @@
 #include <cmocka.h>
 #include <libssh2.h>
 
+#include "backends/ssh/ssh.h"
 #include "core/base/mem.h"
 #include "tests/lib/file.h"
 #include "tests/lib/sshcase.h"
@@ -346,14 +347,14 @@ test_agent_silent(void **state)
 	x_free(path);
 }
 
-/* The host goes away while the agent is asked: the loop neither spins nor waits
+/* The host goes away while the agent is to sign: the loop neither spins nor waits
  * for the agent. */
 static void
 test_agent_silent_host_gone(void **state)
 {
-	struct sockaddr_un un = { .sun_family = AF_UNIX };
-	char *path = sshd_path(&the.dir, "silent2.sock"), *lines;
-	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0), turns;
+	struct agent a;
+	char *lines;
+	int turns;
 	struct conf_host h;
 	struct mono start;
 	struct drive d;
@@ -362,14 +363,16 @@ test_agent_silent_host_gone(void **state)
 	(void)state;
 	sshcase_start(&the, &s, "goes", "");
 	h = sshcase_host_of(&the, &s);
-	snprintf(un.sun_path, sizeof un.sun_path, "%s", path);
-	assert_int_equal(bind(fd, (struct sockaddr *)&un, sizeof un), 0);
-	assert_int_equal(listen(fd, 5), 0);
+	agent_start(&a);
+	agent_add(&a, "id_ed25519");
 	h.key = NULL;
-	lines = x_asprintf("IdentityFile none\nIdentityAgent %s", path);
+	lines = x_asprintf("IdentityFile none\nIdentityAgent %s", a.path);
 	h.ssh_config = config(lines);
 	drive_open(&d, &transport_libssh2, &h);
-	/* Until it is quiet: the agent is waited for, for 4 s. */
+	while (!d.down && ((struct ssh *)(void *)d.t)->state < SSH_CONNECTING)
+		drive_turn(&d, 1000);
+	kill((pid_t)a.pid, SIGSTOP);
+	/* Until it is quiet: the agent is waited for. */
 	do {
 		start = drive_now();
 		assert_true(d.turns < 1000);
@@ -383,9 +386,8 @@ test_agent_silent_host_gone(void **state)
 	assert_non_null(strstr(d.reason, "while ssh-agent"));
 	drive_close(&d);
 	sshd_stop(&s);
-	close(fd);
-	remove(path);
-	x_free(path);
+	kill((pid_t)a.pid, SIGCONT);
+	agent_stop(&a);
 	x_free(h.ssh_config);
 	x_free(h.known_hosts);
 	x_free(lines);

@@ -200,7 +200,7 @@ test_bad_ssh_config(void **state)
 		    NULL);
 	sshd_write(h.ssh_config, "Host *\n  PKCS11Provider /x.so\n");
 	sshcase_down(&transport_libssh2, &h, FAULT_INCAPABLE,
-	    "PKCS11Provider", NULL);
+	    "pkcs11provider", NULL);
 	x_free(h.ssh_config);
 }
 

@@ -15,6 +15,7 @@
 #include "backends/ssh/sshkey.h"
 #include "backends/ssh/sshoptions.h"
 #include "core/base/mem.h"
+#include "tests/lib/fixture.h"
 
 static void
 test_base64(void **state)
@@ -277,7 +278,7 @@ test_options(void **state)
 	parse_options(&o, &h,
 	    "user root\nhostname 10.0.0.1\nport 2222\nidentitiesonly yes\n"
 	    "identityfile ~/.ssh/%n-%r\nidentityfile none\n"
-	    "identityfile /keys/%Z\nidentityagent none\n"
+	    "identityagent none\n"
 	    "globalknownhostsfile /etc/ssh/ssh_known_hosts\n"
 	    "userknownhostsfile ~/.ssh/known_hosts /k/%k\n"
 	    "proxycommand nc -x gate %h %p 100%%\nproxyusefdpass no\n");
@@ -317,7 +318,11 @@ test_options_incapable(void **state)
 {
 	static const char *const lines[] = { "certificatefile /x",
 		"pkcs11provider /x.so", "bindaddress 10.0.0.1",
-		"proxyusefdpass yes", "proxycommand x %T" };
+		"proxyusefdpass yes", "proxycommand x %T",
+		"identityfile /keys/%Z", "identityfile ~op/key",
+		"revokedhostkeys /x", "requiredrsasize 3072",
+		"ciphers aes256-ctr", "ciphers aes256-ctr,aes128-ctr-x",
+		"futureoption no", "futureoption none", "por 22" };
 	static char name[] = "alpha";
 	struct conf_host h = { .name = name, .address = name };
 	struct sshoptions o;
@@ -328,6 +333,34 @@ test_options_incapable(void **state)
 		assert_non_null(o.incapable);
 		sshoptions_free(&o);
 	}
+}
+
+/* The output of `ssh -G` with Debian's own ssh_config. */
+static void
+test_options_stock(void **state)
+{
+	static const char *const files[] = { "ssh/debian-12.out",
+		"ssh/debian-13.out" };
+	static char name[] = "alpha";
+	struct conf_host h = { .name = name, .address = name };
+	struct sshoptions o;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+		struct buf text = fixture_load(files[i]);
+
+		parse_options(&o, &h, text.p);
+		if (o.incapable != NULL || o.skipped != NULL)
+			fail_msg("%s: %s", files[i],
+			    o.incapable != NULL ? o.incapable : o.skipped);
+		assert_true(o.gssapi);
+		sshoptions_free(&o);
+		buf_free(&text);
+	}
+	parse_options(&o, &h, "compression yes");
+	assert_null(o.incapable);
+	assert_string_equal(o.skipped, "compression");
+	sshoptions_free(&o);
 }
 
 /* --- What ssh says -------------------------------------------------------- */
@@ -388,6 +421,7 @@ main(void)
 		cmocka_unit_test(test_options),
 		cmocka_unit_test(test_options_jump),
 		cmocka_unit_test(test_options_incapable),
+		cmocka_unit_test(test_options_stock),
 		cmocka_unit_test(test_ssh_says),
 	};
 

@@ -1,0 +1,123 @@
+/* The settings of ssh_config under which the libssh2 transport does what the
+ * OpenSSH transport would. Any other is left to ssh, also one that is newer
+ * than these lists. `ssh -G` prints most settings even at their defaults. */
+#include "backends/ssh/sshhonour.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <string.h>
+#include <strings.h>
+
+#define SIGNATURES                                                             \
+	"ssh-ed25519,ecdsa-sha2-nistp256,ecdsa-sha2-nistp384,"                 \
+	"ecdsa-sha2-nistp521,rsa-sha2-512,rsa-sha2-256"
+
+static const char *const any_value[] = {
+	/* sshoptions.c reads these, or ssh has applied them to what it read. */
+	"AddressFamily,CanonicalDomains,CanonicalizeFallbackLocal,"
+	"CanonicalizeMaxDots,CanonicalizePermittedCNAMEs,GlobalKnownHostsFile,"
+	"GSSAPIAuthentication,Host,HostKeyAlias,Hostname,IdentitiesOnly,"
+	"IdentityAgent,IdentityFile,IgnoreUnknown,Port,ProxyCommand,ProxyJump,"
+	"Tag,User,UserKnownHostsFile",
+	/* xendeck overrides these for ssh too: see sshopts.h. */
+	"BatchMode,ClearAllForwardings,ConnectionAttempts,ConnectTimeout,"
+	"ControlMaster,ControlPath,ControlPersist,EscapeChar,ForwardAgent,"
+	"ForwardX11,LogLevel,PermitLocalCommand,RemoteCommand,RequestTTY,"
+	"ServerAliveCountMax,ServerAliveInterval,StrictHostKeyChecking,"
+	"UpdateHostKeys",
+	/* Its logins have no forwardings, */
+	"DynamicForward,ExitOnForwardFailure,ForwardX11Timeout,"
+	"ForwardX11Trusted,GatewayPorts,LocalForward,PermitRemoteOpen,"
+	"RemoteForward,StreamLocalBindMask,StreamLocalBindUnlink,Tunnel,"
+	"TunnelDevice,XAuthLocation",
+	/* no user to ask or to tell, */
+	"EnableEscapeCommandline,FingerprintHash,HashKnownHosts,"
+	"KbdInteractiveAuthentication,KbdInteractiveDevices,LogVerbose,"
+	"NumberOfPasswordPrompts,ObscureKeystrokeTiming,PasswordAuthentication,"
+	"SyslogFacility,VisualHostKey,WarnWeakCrypto",
+	/* and only the sessions that xendeck opens. */
+	"ForkAfterAuthentication,LocalCommand,SendEnv,SessionType,StdinNull",
+	/* These are details of something that selects ssh itself. */
+	"CASignatureAlgorithms,EnableSSHKeysign,GSSAPIDelegateCredentials,"
+	"GSSAPIKexAlgorithms,GSSAPIRenewalForcesRekey,GSSAPITrustDns,"
+	"HostbasedAcceptedAlgorithms,SecurityKeyProvider",
+	/* Debian 11's names for two of all those. */
+	"ChallengeResponseAuthentication,HostbasedKeyTypes",
+};
+
+/* The value must be one of these. */
+static const struct {
+	const char *name, *values;
+	enum sshhonour otherwise;
+} defaults[] = {
+	{ "AddKeysToAgent", "false", SSHHONOUR_SKIPS },
+	{ "CanonicalizeHostname", "false", SSHHONOUR_SKIPS },
+	{ "ChannelTimeout", "none", SSHHONOUR_SKIPS },
+	{ "CheckHostIP", "no", SSHHONOUR_SKIPS },
+	{ "Compression", "no", SSHHONOUR_SKIPS },
+	{ "GSSAPIKeyExchange", "no", SSHHONOUR_SKIPS },
+	{ "HostbasedAuthentication", "no", SSHHONOUR_SKIPS },
+	{ "IPQoS", "lowdelay throughput,af21 cs1,ef cs1,ef none",
+	    SSHHONOUR_SKIPS },
+	{ "NoHostAuthenticationForLocalhost", "no", SSHHONOUR_SKIPS },
+	{ "ProxyUseFdpass", "no", SSHHONOUR_NOT },
+	{ "PubkeyAuthentication", "true,yes", SSHHONOUR_NOT },
+	{ "RekeyLimit", "0 0", SSHHONOUR_SKIPS },
+	{ "RequiredRSASize", "1024", SSHHONOUR_NOT },
+	{ "TCPKeepAlive", "yes", SSHHONOUR_SKIPS },
+	{ "VerifyHostKeyDNS", "false", SSHHONOUR_SKIPS },
+};
+
+/* The value must allow all that libssh2 may use. */
+static const struct {
+	const char *name, *used;
+} lists[] = {
+	{ "Ciphers", SSHHONOUR_CIPHERS },
+	{ "HostKeyAlgorithms", SIGNATURES },
+	{ "KexAlgorithms", SSHHONOUR_KEX },
+	{ "MACs", SSHHONOUR_MACS },
+	{ "PreferredAuthentications", "publickey" },
+	{ "PubkeyAcceptedAlgorithms", SIGNATURES },
+	{ "PubkeyAcceptedKeyTypes", SIGNATURES },
+};
+
+/* Whether a list with commas has the first n bytes of the word as an item. */
+static bool
+has(const char *list, const char *word, size_t n)
+{
+	for (size_t len; *list != '\0'; list += len + (list[len] == ',')) {
+		len = strcspn(list, ",");
+		if (len == n && strncasecmp(list, word, n) == 0)
+			return true;
+	}
+	return false;
+}
+
+static bool
+has_all(const char *list, const char *words)
+{
+	for (size_t n; *words != '\0'; words += n + (words[n] == ',')) {
+		n = strcspn(words, ",");
+		if (!has(list, words, n))
+			return false;
+	}
+	return true;
+}
+
+enum sshhonour
+sshhonour_setting(const char *name, const char *value)
+{
+	for (size_t i = 0; i < sizeof any_value / sizeof *any_value; i++)
+		if (has(any_value[i], name, strlen(name)))
+			return SSHHONOUR_FULLY;
+	for (size_t i = 0; i < sizeof defaults / sizeof *defaults; i++)
+		if (strcasecmp(name, defaults[i].name) == 0)
+			return has(defaults[i].values, value, strlen(value)) ?
+			    SSHHONOUR_FULLY :
+			    defaults[i].otherwise;
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+		if (strcasecmp(name, lists[i].name) == 0 &&
+		    has_all(value, lists[i].used))
+			return SSHHONOUR_FULLY;
+	return SSHHONOUR_NOT;
+}
