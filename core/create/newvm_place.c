@@ -164,9 +164,9 @@ newvm_check_memory(const struct newvm *n, const struct plan *p,
 	if (room >= n->mem_kb ||
 	    (n->moved != NULL && vm_copy_on(n->moved, n->host) != NULL))
 		return 0;
+	units_memory_pair(needed, n->mem_kb, left, room > 0 ? room : 0);
 	return err_set(why, ERR_FAILED, "it needs %s of memory, %s is free",
-	    units_memory(needed, n->mem_kb),
-	    units_memory(left, room > 0 ? room : 0));
+	    needed, left);
 }
 
 int

@@ -65,11 +65,11 @@ check_memory(const struct restoretest *t, const struct def *d,
 	int64_t kb = room_needed_kb(d->type, mem_kb, mem_kb, d->vcpus_max);
 	char needed[UNITS_TEXT], left[UNITS_TEXT];
 
-	units_memory(needed, mem_kb);
+	units_memory_pair(needed, mem_kb, left, room_of(h, m));
 	if (room_of(h, m) < kb)
 		return err_set(err, ERR_FAILED,
 		    "the copy needs %s of memory, and %s has %s free", needed,
-		    h->name, units_memory(left, room_of(h, m)));
+		    h->name, left);
 	if (!t->force && hinders_failover(h, kb, m))
 		return err_set(err, ERR_REFUSED,
 		    "the copy would take %s of memory on %s, which a failover "

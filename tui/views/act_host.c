@@ -67,11 +67,10 @@ common_target(const struct order *o, const struct host *h, const struct model *m
 		return t;
 	}
 	t.unruly = breaks_rule(o, h->id, m);
+	units_memory_pair(left, left_kb > 0 ? left_kb : 0, needed, kb);
 	t.merit = x_asprintf("%s%s%s free; they need %s",
 	    host_kept_empty(h) ? "in maintenance; " : "",
-	    t.unruly ? "breaks a rule; " : "",
-	    units_memory(left, left_kb > 0 ? left_kb : 0),
-	    units_memory(needed, kb));
+	    t.unruly ? "breaks a rule; " : "", left, needed);
 	return t;
 }
 
