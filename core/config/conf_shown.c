@@ -45,7 +45,8 @@ conf_shown(char out[CONF_PRINT_VALUE], const struct conf_setting *s,
     const void *at)
 {
 	if (conf_print_value(out, s, at)[0] == '\0')
-		snprintf(out, CONF_PRINT_VALUE, "default");
+		snprintf(out, CONF_PRINT_VALUE, "%s",
+		    conf_is_text(s) ? "not set" : "default");
 	else if (s->secret)
 		snprintf(out, CONF_PRINT_VALUE, "(hidden)");
 	else if (!conf_is_text(s))

@@ -155,9 +155,26 @@ leave_axis_room(struct listview_columns *c, int room)
 		c->v[0].w--;
 }
 
-void
-listview_columns(struct listview_columns *out, const struct listview *v,
-    bool inner, int width)
+/* Widens the first column of inner rows, so that the second one stands below
+ * the same column of their groups, as a volume's size below its pool's. */
+static void
+align(struct listview_columns *c, const struct listview_columns *groups,
+    int width)
+{
+	for (size_t k = 1; c->n > 1 && k < groups->n; k++) {
+		int shift = groups->v[k].x - c->v[1].x;
+
+		if (groups->v[k].index != c->v[1].index || shift <= 0 ||
+		    c->end_x + shift > width)
+			continue;
+		c->v[0].w += shift;
+		place(c, c->v[0].x, width, STUMP_W);
+	}
+}
+
+static void
+choose(struct listview_columns *out, const struct listview *v, bool inner,
+    int width)
 {
 	const struct listing *t = v->table;
 	const char *const *names = names_of(t, inner, width);
@@ -190,6 +207,19 @@ listview_columns(struct listview_columns *out, const struct listview *v,
 	    t->on_screen != NULL && t->n > 0 && t->rows[0].detail != NULL ?
 		SHRINK_TO :
 		STUMP_W);
+}
+
+void
+listview_columns(struct listview_columns *out, const struct listview *v,
+    bool inner, int width)
+{
+	struct listview_columns groups;
+
+	choose(out, v, inner, width);
+	if (!inner || v->table->of_groups == NULL)
+		return;
+	choose(&groups, v, false, width);
+	align(out, &groups, width);
 }
 
 void
