@@ -82,6 +82,8 @@ with_output() { # PAGE
 		if [[ $line == '    $ xendeck --demo'[\ =]* ]]; then
 			name=${line#*\$ } below=yes
 			printf '%s\n' "$line"
+			# The guide explains the headings that a terminal gets.
+			[[ $name != *' forecast '* ]] || name="TERM=dumb script -qec '$name' /dev/null | tr -d '\r'"
 			timeout 60 bash -o pipefail -c "$name" > "$tmp/out" 2>&1 < /dev/null
 			code=$?
 			[[ $code = 0 || $code:$name =~ ^'6:xendeck --demo '(doctor|status|ha status) ]] ||
