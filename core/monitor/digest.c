@@ -138,6 +138,9 @@ facts_of(const struct escalation *e, const struct episode *p)
 static void
 adopt(struct episode *p)
 {
+	/* Its all-clear was sent. */
+	if (p->standing == STANDING_PAST && !p->told.is_open)
+		p->told = p->now;
 	if (p->kind == ALARM_INCIDENT ?
 		p->told.facts == p->shape || !p->told.is_open :
 		!has_reason(p))

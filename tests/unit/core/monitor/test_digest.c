@@ -273,6 +273,17 @@ an_all_clear_admits_another_incident(void **state)
 	newest(r.nmails, "lost no writes.\n\nStill open: h0 failed");
 }
 
+static void
+the_next_guard_repeats_no_all_clear(void **state)
+{
+	(void)state;
+	reboot_h0();
+	newest(1, "The incident is over");
+	incidentrig_restart(&r, 0);
+	PASS(200);
+	newest(1, "");
+}
+
 /* Version 0.4.0 has written the notices of the alarms, but none for the digest.
  */
 static void
@@ -408,6 +419,7 @@ main(void)
 		TEST(nor_does_the_next_guard),
 		TEST(a_step_that_is_half_done_sends_nothing),
 		TEST(an_all_clear_admits_another_incident),
+		TEST(the_next_guard_repeats_no_all_clear),
 		TEST(an_upgrade_sends_nothing_until_the_reminder),
 		TEST(flapping_thins_out_and_never_rests_on_an_all_clear),
 		TEST(a_storm_that_is_never_steady_is_sent),
