@@ -25,8 +25,10 @@ lost=$(grep '^  [a-z]' "$tmp/out" | grep -vxFf "$tmp/found" || :)
 # A noun answers without a configuration.
 expect 2 iso frobnicate
 says err '^The verbs of iso: list, show, add, delete, copy'
-expect 2 host reboot
+expect 2 host stop
 says err ' update, '
+expect 2 backup frobnicate
+says err '^The verbs of backup: '
 expect 2 snapshot
 says err ' rollback'
 expect 2 disk add web1

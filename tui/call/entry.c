@@ -336,6 +336,8 @@ verb_misuse(const struct verb *v, const char *option)
 	} misuses[] = {
 		{ "protect", "--interval",
 		    "; use --backup for backups, or --every for the replica" },
+		{ "restore", "--as --backup --stop --store --disk --file",
+		    "; for a backup, run: xendeck backup restore" },
 		{ "rewind", "--as --isolated --full --start --yes --dry-run",
 		    "; to go back, add --to POINT or --undo" },
 		{ "update", "--all -a", "; without a HOST, it updates all" },

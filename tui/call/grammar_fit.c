@@ -141,6 +141,10 @@ fill_slots(struct arguments *a, struct err *err)
 			return err_set(err, ERR_USAGE, "missing %s", s->name);
 		s->value = a->operands.v[next++];
 	}
+	/* A script's unset variable must not select the command's default. */
+	for (const struct slot *s = a->slots; s < a->slots + a->nslots; s++)
+		if (s->value != NULL && s->value[0] == '\0')
+			return err_set(err, ERR_USAGE, "missing %s", s->name);
 	if (next == a->operands.n)
 		return 0;
 	if (a->strange_with_value != NULL)
@@ -193,12 +197,10 @@ put_line(struct words *out, const struct arguments *a, const char *means,
 	while (globs_word(&means, word)) {
 		struct buf text = BUF_INIT(BUF_UNLIMITED);
 		bool is_option = word[word[0] == '['] == '-';
-		const struct slot *first = s;
 
 		s = put_word(&text, word, s);
-		if (text.len > 0 || (s != first && first->value != NULL))
-			words_append(is_option ? &options : &operands,
-			    text.len > 0 ? text.p : "");
+		if (text.len > 0)
+			words_append(is_option ? &options : &operands, text.p);
 		has_dash |= !is_option && text.len > 0 && text.p[0] == '-';
 		buf_free(&text);
 	}

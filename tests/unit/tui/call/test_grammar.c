@@ -290,6 +290,11 @@ arguments_find_their_places(void **state)
 		{ "logs db1", "history db1" },
 		{ "status db1", "info db1" },
 		{ "backups db1", "backup list db1" },
+		{ "replica set db1 --interval 1m", "protect db1 --every=1m" },
+		{ "replica set db1 --pool p", "protect db1 --pool p" },
+		{ "backup restore db1 --file /f", "backup get db1 /f" },
+		{ "backup restore db1 1", "backup restore db1 --backup=1" },
+		{ "node restart adler", "update adler --run=true" },
 	};
 
 	(void)state;
@@ -298,6 +303,21 @@ arguments_find_their_places(void **state)
 
 		assert_int_equal(r.rc, 0);
 		assert_string_equal(r.line, cases[i][1]);
+	}
+}
+
+/* As from a script's unset variable. It must not select a default. */
+static void
+an_empty_operand_is_missing(void **state)
+{
+	static const char *const lines[] = { "backup restore db1 --id=",
+		"disk resize db1 9G --disk=", "host reboot --host=" };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		struct result r = read_line(lines[i]);
+
+		assert_true(r.rc != 0 || strcmp(r.line, lines[i]) == 0);
 	}
 }
 
@@ -326,6 +346,7 @@ main(void)
 		cmocka_unit_test(every_action_has_one_spelling),
 		cmocka_unit_test(examples_have_the_shown_spelling),
 		cmocka_unit_test(arguments_find_their_places),
+		cmocka_unit_test(an_empty_operand_is_missing),
 		cmocka_unit_test(a_released_reading_stays_as_the_rival),
 	};
 
