@@ -147,6 +147,20 @@ no_such_verb(const struct noun *n, const char *verb, struct err *err)
 	return -1;
 }
 
+/* "backup web1" is "vm backup web1", if a VM has that name. */
+static void
+offer_vm_verb(struct grammar_reading *out, const struct fit_context *c,
+    struct rest r)
+{
+	struct fit f = { .phrase = NULL };
+
+	try_rows(&f, c, grammar_lone_phrase(out->noun->name), r);
+	if (f.has_operands && f.strange == 0)
+		out->rival = f.line;
+	else
+		words_free(&f.line);
+}
+
 /* Whether the first noun can be skipped, as in "vm disk add". */
 static bool
 has_inner_noun(const struct noun *outer, struct rest r)
@@ -189,6 +203,7 @@ read_noun_verb(struct grammar_reading *out, const struct fit_context *c,
 		rc = take_fit(out, &older, err);
 	} else if (newer.command == NULL) {
 		rc = no_such_verb(out->noun, r.v[0], err);
+		offer_vm_verb(out, c, r);
 	} else {
 		rc = take_fit(out, &newer, err);
 		if (older.has_operands) {

@@ -11,8 +11,9 @@ struct grammar_reading {
 	struct words line;
 	const struct noun *noun;     /* that was typed; or NULL */
 	const struct phrase *phrase; /* that gave the line; or NULL */
-	/* A released reading that fits too, as "snapshot ls x" does. It wins if
-	 * the verb is also a name. Or it is empty. */
+	/* A reading that takes the verb for a name, as in "snapshot ls x" and
+	 * "backup web1". It wins if something has that name, also over an
+	 * error. Or it is empty. */
 	struct words rival;
 	char verb[GRAMMAR_TEXT]; /* the word after the noun; or "" */
 };

@@ -29,6 +29,7 @@ struct invocation {
 	struct err misread;      /* why the grammar rejects it; or none */
 	const struct verb *verb; /* or NULL */
 	size_t used;             /* the words of its name */
+	bool needs_name; /* the command holds if the misread verb is a name */
 };
 
 static int
@@ -242,7 +243,8 @@ forward(const struct invocation *q, const struct verb *v, struct verb_ctx ctx,
     int argc, char **argv)
 {
 	const struct grammar_reading *r = &q->reading;
-	const struct words *command = r->rival.n > 0 ? &q->typed : &r->line;
+	const struct words *command = 
+	    r->rival.n > 0 || q->needs_name ? &q->typed : &r->line;
 	struct verb_rival rival = { .name = r->verb };
 	struct verb_ctx ignored = { 0 };
 	struct words line = { 0 };
@@ -261,11 +263,13 @@ forward(const struct invocation *q, const struct verb *v, struct verb_ctx ctx,
 		rival.argc = rc + 1 - (int)used;
 		rival.argv = all + used - 1;
 		ctx.rival = &rival;
+	} else if (q->needs_name) {
+		ctx.rival = &rival;
 	}
 	rc = forward_command(v, ctx, &line, argc, argv, dispatch);
 	x_free(all);
 	words_free(&line);
-	return rc;
+	return rc == VERB_RIVAL_WINS ? unknown_command(q) : rc;
 }
 
 /* The n words are the command's, without the program's options. */
@@ -277,6 +281,9 @@ run(const struct invocation *q, struct verb_ctx ctx, int n, char **words)
 	const struct verb *v = q->verb;
 	int rc;
 
+	if (q->needs_name &&
+	    (ctx.show == SHOW_HELP || (ctx.hosts == NULL && lacks_conf(v, &ctx))))
+		return unknown_command(q);
 	if (ctx.show == SHOW_HELP)
 		return help_about(q);
 	if (ctx.show == SHOW_VERSION || (n == 1 && strcmp(words[0], "version") == 0)) {
@@ -315,8 +322,13 @@ read_request(struct invocation *q, struct verb_ctx *ctx, int first, int argc, ch
 	}
 	for (int i = first; i < argc; i++)
 		words_append(&q->typed, argv[i]);
-	if (grammar_read(&q->reading, verbs, &q->typed, false, &q->misread) == 0)
-		q->verb = grammar_read_command(&q->reading, verbs, &q->used);
+	if (grammar_read(&q->reading, verbs, &q->typed, false, &q->misread) != 0) {
+		if (q->reading.rival.n == 0)
+			return;
+		grammar_read_yield(&q->reading);
+		q->needs_name = true;
+	}
+	q->verb = grammar_read_command(&q->reading, verbs, &q->used);
 }
 
 int

@@ -18,9 +18,14 @@ struct phrase;
 
 enum show { SHOW_NOTHING, SHOW_VERSION, SHOW_HELP };
 
-/* A released reading of the line, which wins if something has that name. */
+/* Not an exit code: the line has the meaning of its rival. */
+enum { VERB_RIVAL_WINS = -1 };
+
+/* Another reading of the line, which wins if something has that name. */
 struct verb_rival {
 	const char *name;
+	/* NULL: that reading is an error, which wins if nothing has the name.
+	 * verb_dispatch then returns VERB_RIVAL_WINS. */
 	const struct verb *verb;
 	int argc;
 	char **argv;

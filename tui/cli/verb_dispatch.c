@@ -21,9 +21,6 @@
 #include "tui/term/password.h"
 #include "tui/term/signals.h"
 
-/* Not an exit code: the line has the meaning of its rival. */
-enum { RIVAL_WINS = -1 };
-
 static int
 apply(const struct verb_call *call, struct session *s, bool demo)
 {
@@ -181,15 +178,19 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 static bool
 rival_names_vms(const struct verb_ctx *ctx)
 {
-	return ctx->rival != NULL &&
-	    strstr(ctx->rival->verb->args, "VM") != NULL;
+	const struct verb_rival *r = ctx->rival;
+
+	return r != NULL &&
+	    (r->verb == NULL || strstr(r->verb->args, "VM") != NULL ||
+		(r->verb == &verb_list && strcmp(r->argv[1], "vms") == 0));
 }
 
 static bool
 rival_wins(const struct verb_ctx *ctx, const struct session *s)
 {
 	return ctx->rival != NULL &&
-	    grammar_read_is_name(ctx->rival->name, s->model);
+	    grammar_read_is_name(ctx->rival->name, s->model) ==
+	    (ctx->rival->verb != NULL);
 }
 
 /* For a command that opens its session by itself. Returns 0 if it may run. */
@@ -208,7 +209,7 @@ check_rival(const struct verb_ctx *ctx)
 		session_await(&s, NEED_DEFS);
 	else
 		wiring_stay_local(&s.wiring);
-	rc = rival_wins(ctx, &s) ? RIVAL_WINS : 0;
+	rc = rival_wins(ctx, &s) ? VERB_RIVAL_WINS : 0;
 	session_close(&s);
 	return rc;
 }
@@ -248,7 +249,7 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (rc != 0)
 		return rc;
 	if (rival_wins(ctx, &s)) {
-		rc = RIVAL_WINS;
+		rc = VERB_RIVAL_WINS;
 	} else if (call->verb->list != NULL) {
 		if (call->verb == &verb_checks)
 			historyin_read(s.model);
@@ -321,8 +322,11 @@ read_and_run(const struct verb *v, const struct verb_ctx *ctx, int argc,
 	struct err err = { 0 };
 	int rc;
 
-	if (verb_call_read(&call, v, argc - 1, argv + 1, &err) != 0 ||
-	    (counted && verb_call_operands(&call, &err) != 0) ||
+	rc = verb_call_read(&call, v, argc - 1, argv + 1, &err);
+	if (rc == 0 && counted && (rc = verb_call_operands(&call, &err)) != 0 &&
+	    check_rival(ctx) == VERB_RIVAL_WINS) {
+		rc = VERB_RIVAL_WINS;
+	} else if (rc != 0 ||
 	    (verb_call_flag(&call, "--password") &&
 		password_read(call.password, sizeof call.password, &err) !=
 		    0)) {
@@ -348,7 +352,7 @@ verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
 	struct verb_ctx alone = *ctx;
 	int rc = read_and_run(v, ctx, argc, argv);
 
-	if (rival == NULL || rc != RIVAL_WINS)
+	if (rival == NULL || rival->verb == NULL || rc != VERB_RIVAL_WINS)
 		return rc;
 	alone.rival = NULL;
 	return read_and_run(rival->verb, &alone, rival->argc, rival->argv);

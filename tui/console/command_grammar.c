@@ -103,8 +103,10 @@ command_grammar(struct app *a, char line[LINEEDIT_MAX])
 	command_cut(&typed, a->model, line);
 	is_valid =
 	    grammar_read(&r, a->verbs, &typed, takes_row(a, &typed), &err) == 0;
-	if (r.rival.n > 0 && grammar_read_is_name(r.verb, a->model))
+	if (r.rival.n > 0 && grammar_read_is_name(r.verb, a->model)) {
 		grammar_read_yield(&r);
+		is_valid = true;
+	}
 	if (!is_valid && r.phrase == NULL)
 		say_verbs(a, r.noun, &err);
 	else if (!is_valid)
