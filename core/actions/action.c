@@ -14,6 +14,7 @@
 #include "core/actions/cutmove.h"
 #include "core/actions/repair.h"
 #include "core/actions/sizing.h"
+#include "core/base/nextcommand.h"
 #include "core/base/units.h"
 #include "core/commands/command.h"
 #include "core/commands/probe.h"
@@ -235,6 +236,14 @@ action_request(struct request *r, enum request_op op, const struct vm *vm,
 	r->boot_id = x_strdup(boot);
 }
 
+static int
+refuse_paused(struct err *err, const char *name, const char *what)
+{
+	err_set(err, ERR_FAILED, "%.100s is paused and cannot %s unpause it first",
+	    name, what);
+	return nextcommand_add(err, "unpause", name);
+}
+
 /* --- What is in the way, beyond the rules --------------------------------- */
 
 static int
@@ -250,27 +259,28 @@ check_state(const struct action *a, const struct vm *vm,
 	if ((c->flags & DOM_DYING) != 0)
 		return err_set(err, ERR_FAILED, "%.100s is being torn down",
 		    n);
-	if ((c->flags & DOM_SHUTDOWN) != 0 && c->reason == REASON_SUSPEND)
-		return err_set(err, ERR_FAILED, "%.100s is suspended: wait if "
+	if ((c->flags & DOM_SHUTDOWN) != 0 && c->reason == REASON_SUSPEND) {
+		err_set(err, ERR_FAILED, "%.100s is suspended: wait if "
 		    "it is being saved or migrated, otherwise repair it",
 		    n);
-	if ((c->flags & DOM_SHUTDOWN) != 0)
-		return err_set(err, ERR_FAILED, "%.100s %s, but its domain "
-		    "still exists: kill it", n, vm->state == VM_CRASHED ?
+		return nextcommand_add(err, "repair", n);
+	}
+	if ((c->flags & DOM_SHUTDOWN) != 0) {
+		err_set(err, ERR_FAILED, "%.100s %s, but its domain "
+		    "still exists; kill it", n, vm->state == VM_CRASHED ?
 		    "has crashed" : "has shut down");
+		return nextcommand_add(err, "kill", n);
+	}
 	/* It could not hear it: xl would wait a minute for nothing. */
 	if (paused && (a->kind == ACTION_SHUTDOWN || a->kind == ACTION_REBOOT))
-		return err_set(err, ERR_FAILED, "%.100s is paused and cannot "
-		    "handle a shutdown request: unpause it, or kill it", n);
+		return refuse_paused(err, n, "handle a shutdown request; kill it, or");
 	/* Xen itself suspends an HVM guest that has no PV drivers. */
 	if (paused && a->kind == ACTION_SAVE &&
 	    (c->type != VM_TYPE_HVM || c->pv_reboot))
-		return err_set(err, ERR_FAILED, "%.100s is paused and cannot "
-		    "handle a request to suspend: unpause it first", n);
+		return refuse_paused(err, n, "handle a request to suspend;");
 	/* xl would fail, and the guest would lose the disk when it is unpaused. */
 	if (paused && a->kind == ACTION_DISK_DETACH)
-		return err_set(err, ERR_FAILED, "%.100s is paused and cannot "
-		    "release a disk: unpause it first", n);
+		return refuse_paused(err, n, "release a disk;");
 	if (paused && a->kind == ACTION_PAUSE)
 		return err_set(err, ERR_FAILED, "%.100s is already paused", n);
 	if (!paused && a->kind == ACTION_UNPAUSE)

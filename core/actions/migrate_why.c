@@ -8,6 +8,7 @@
 #include "core/actions/migrate_priv.h"
 #include "core/actions/placement.h"
 #include "core/actions/repair.h"
+#include "core/base/nextcommand.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -46,10 +47,15 @@ judge_state(struct migrate_target *t, const struct passage *p)
 		    name, (flags & DOM_DYING) != 0 ? "is being torn down" :
 		    p->copy->reason == REASON_CRASH ? "has crashed" :
 		    "is shutting down");
-	else if ((flags & DOM_PAUSED) != 0)
-		SAY(BLOCKS, "paused", "%s is paused, and a paused guest cannot "
-		    "be asked to %s: unpause it first.", name, p->live ?
+	else if ((flags & DOM_PAUSED) != 0) {
+		struct err why;
+
+		err_set(&why, ERR_REFUSED, "%s is paused, and a paused guest cannot "
+		    "be asked to %s; unpause it first", name, p->live ?
 		    "suspend" : "shut down");
+		nextcommand_add(&why, "unpause", name);
+		SAY(BLOCKS, "paused", "%s", why.msg);
+	}
 }
 
 static void

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/nextcommand.h"
 #include "core/base/str.h"
 #include "core/model/bridge.h"
 #include "core/pools/vmdisk.h"
@@ -67,11 +68,13 @@ survey_disks(struct cloning *k, uint32_t host, struct err *err)
 		    vmdisk_check_side(k->m, v, err) != 0)
 			return -1;
 		k->n->pool = pool_of_snapshots(k->m, v);
-		if (k->live && pool_access(k->n->pool) != POOL_DIRECT)
-			return err_set(err, ERR_REFUSED,
+		if (k->live && pool_access(k->n->pool) != POOL_DIRECT) {
+			err_set(err, ERR_REFUSED,
 			    "%s is running, and on DRBD or iSCSI only a "
 			    "stopped VM can be cloned; shut it down first",
 			    k->c->origin->name);
+			return nextcommand_add(err, "stop", k->c->origin->name);
+		}
 		if (vmdisk_is_seed(d))
 			k->seed = d;
 	}

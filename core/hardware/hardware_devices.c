@@ -5,6 +5,7 @@
 
 #include "core/actions/connect.h"
 #include "core/base/mem.h"
+#include "core/base/nextcommand.h"
 #include "core/base/units.h"
 #include "core/config/confrename.h"
 #include "core/create/newvm.h"
@@ -347,11 +348,13 @@ grow_disk(struct hardware *h, struct err *err)
 		return err_set(err, ERR_USAGE,
 		    "%s has %s already; to add to that, write +%s", d->vdev,
 		    was, units_text_kb(now, kb));
-	if (pool_has_files(pool) && h->vm->ncopies > 0)
-		return err_set(err, ERR_REFUSED,
+	if (pool_has_files(pool) && h->vm->ncopies > 0) {
+		err_set(err, ERR_REFUSED,
 		    "%s is a file, which cannot grow while %s runs; shut it "
 		    "down first",
 		    v->path, h->vm->name);
+		return nextcommand_add(err, "stop", h->vm->name);
+	}
 	task_init(&task, h->p, model_conf(h->m), h->host);
 	task.vm = h->vm->ncopies == 0 ? h->vm->name : NULL;
 	rc = pool_permit(&task, h->m, pool, POOL_ALTERS, err);

@@ -7,6 +7,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/base/nextcommand.h"
 #include "core/base/str.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
@@ -182,10 +183,12 @@ vmdisk_check_stopped(const struct vm *vm, const struct model *m,
     struct err *err)
 {
 	if (vm->ncopies > 0 ||
-	    host_makes_again(model_host(m, vm->host), vm->name))
-		return err_set(err, ERR_REFUSED,
+	    host_makes_again(model_host(m, vm->host), vm->name)) {
+		err_set(err, ERR_REFUSED,
 		    "%s is running on %s; shut it down first", vm->name,
 		    model_host(m, vm->host)->name);
+		return nextcommand_add(err, "stop", vm->name);
+	}
 	return has_disks_to_itself(vm, m) ?
 	    0 :
 	    pool_check_hosts(m, vm->cluster, err);

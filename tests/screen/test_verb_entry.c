@@ -57,6 +57,7 @@ line_confirms_then_runs(void **state)
 	(void)state;
 	s.app.verbs = table;
 	scene_command(&s, "ice freeze web1 --reason=heat", "Reason: heat");
+	app_key(&s.app, 'd');
 	assert_true(scene_shows(&s, "xl pause"));
 	assert_null(s.app.fx.plan);
 	app_key(&s.app, 'y');

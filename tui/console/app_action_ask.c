@@ -12,6 +12,7 @@
 #include "tui/call/form_fields.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_way_out.h"
 
 #define CHANGED "The state has changed: review it again."
 
@@ -131,7 +132,7 @@ app_action_ask(struct app *a)
 	x->agreed = false;
 	x->order.action.asked_ms = a->wall_ms;
 	if (!act_plan(x, a->model, a->probes))
-		x->stage = ACT_REFUSED;
+		app_way_out_offer(a);
 	else if (x->dry)
 		app_action_dry(a);
 	else

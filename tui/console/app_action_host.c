@@ -5,6 +5,7 @@
 
 #include "tui/console/app_action_ask.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_way_out.h"
 
 /* The best one, until the operator selects another. */
 static void
@@ -102,6 +103,8 @@ awaits_start(const struct app *a)
 bool
 app_action_follow(struct app *a)
 {
+	if (app_way_out_follow(a))
+		return true;
 	if (a->ui.act.stage != ACT_ASKING || a->probing > 0 || awaits_start(a))
 		return false;
 	app_action_ask(a);
@@ -120,6 +123,21 @@ take_selected(struct app *a)
 		return false;
 	}
 	x->order.action.to = x->to;
+	return true;
+}
+
+/* Whether the VM cannot go to the selected one, but the refusal has a remedy. */
+static bool
+take_refused(struct app *a)
+{
+	struct act *x = &a->ui.act;
+	char why[600];
+
+	if (act_host_can(x, a->model, a->probes, why, sizeof why) ||
+	    !app_way_out_exists(a, why, NULL))
+		return false;
+	x->order.action.to = x->to;
+	x->insist = true;
 	return true;
 }
 
@@ -145,7 +163,9 @@ cmd_act_choose(struct app *a)
 {
 	struct act *x = &a->ui.act;
 
-	if (x->stage == ACT_HOST && take_selected(a))
+	if (x->stage == ACT_REFUSED)
+		app_way_out_take(a);
+	else if (x->stage == ACT_HOST && (take_refused(a) || take_selected(a)))
 		x->stage = ACT_ASKING; /* what it depends on may still be on its way */
 }
 

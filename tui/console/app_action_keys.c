@@ -25,8 +25,8 @@ bool
 app_action_holds_key(struct app *a, uint32_t key)
 {
 	bool holds = (a->ui.act.stage == ACT_ASKING ||
-	    a->ui.act.stage == ACT_LOOK) && key != KEYC_ESC &&
-	    ui_context(&a->ui) == CTX_ACT;
+	    a->ui.act.stage == ACT_LOOK || a->ui.act.stage == ACT_WAITING) &&
+	    key != KEYC_ESC && ui_context(&a->ui) == CTX_ACT;
 
 	if (holds)
 		app_action_say_early(a);

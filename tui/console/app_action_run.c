@@ -8,6 +8,7 @@
 #include "core/commands/preview.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_form.h"
+#include "tui/console/app_way_out.h"
 
 static void
 close_box(struct app *a)
@@ -28,8 +29,9 @@ app_carry_out(struct app *a, struct plan *p)
 void
 app_action_run(struct app *a)
 {
-	struct act *x = &a->ui.act;
+	struct act *x = &a->ui.act, *then = x->then;
 
+	x->then = NULL;
 	if (x->order.built.installs[0] != '\0') {
 		strcpy(a->installing, x->order.built.installs);
 		a->awaiting = true;
@@ -45,6 +47,8 @@ app_action_run(struct app *a)
 	if (x->order.planning != NULL && x->order.n > 0)
 		cmd_jobs(a);
 	close_box(a);
+	if (then != NULL)
+		app_way_out_wait(a, then);
 }
 
 void
@@ -85,7 +89,12 @@ app_action_leave(struct app *a)
 {
 	if (a->ui.act.stage == ACT_NONE)
 		return false;
+	if (a->ui.act.stage == ACT_WAITING)
+		app_say(a, STYLE_STATUS, "\"%.100s\" continues. Nothing else was done.",
+		    a->ui.act.way.text);
+	else
+		app_say(a, STYLE_STATUS, "Nothing %swas done.",
+		    a->ui.act.job != 0 ? "else " : "");
 	close_box(a);
-	app_say(a, STYLE_STATUS, "Nothing was done.");
 	return true;
 }

@@ -10,6 +10,7 @@
 #include "tui/call/choices.h"
 #include "tui/console/app_action_ask.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_way_out.h"
 #include "tui/term/input.h"
 
 /* Defaults and the preview follow the hosts, which change under a form. */
@@ -309,6 +310,8 @@ accept(struct app *a, bool dry)
 		go_to_field(a, form_missing(&s->form));
 	else if (s->wrong < s->form.n)
 		go_to_field(a, s->wrong);
+	else if (app_way_out_exists(a, s->notice, NULL))
+		submit(a, dry); /* the box offers the remedy */
 }
 
 /* Only Tab completes: a new name may be the start of an old one. */

@@ -80,6 +80,10 @@ begin(struct console *c, const struct plan *p)
 		return;
 	}
 	id = work_add(c->o->work, p);
+	if (c->app.ui.act.stage == ACT_WAITING) {
+		c->app.ui.act.job = id;
+		return;
+	}
 	if (p->goal != NULL && app_layer(&c->app)->view == VIEW_JOBS) {
 		app_job_watch(&c->app, id);
 		return;
@@ -252,10 +256,13 @@ console_work_turn(struct console *c, struct mono *deadline)
 	}
 	/* A plan that needs no question is no key's effect. */
 	c->app.fx.plan = NULL;
+	c->app.fx.probe = false;
 	if (app_action_follow(&c->app) || app_sheet_follow(&c->app)) {
 		if (c->app.fx.plan != NULL)
 			begin(c, c->app.fx.plan);
 		read_inventory(c);
+		if (c->app.fx.probe)
+			order_ask(&c->app.ui.act.order, c->o->work, c->app.model);
 		mono_lower(deadline, loop_now());
 		c->dirty = true;
 	}

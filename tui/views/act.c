@@ -11,6 +11,9 @@ enum { TEXT_BYTES = 1 << 20 };
 void
 act_close(struct act *x)
 {
+	if (x->then != NULL)
+		act_close(x->then);
+	x_free(x->then);
 	order_free(&x->order);
 	verb_call_free(&x->call);
 	x_free(x->commands);

@@ -10,6 +10,7 @@
 #include "core/commands/plan.h"
 #include "core/planner/admission.h"
 #include "tui/call/call.h"
+#include "tui/call/way_out.h"
 #include "tui/session/order_consent.h"
 #include "tui/term/canvas.h"
 #include "tui/widgets/lineedit.h"
@@ -27,6 +28,7 @@ enum act_stage {
 	ACT_ASK,     /* y does it */
 	ACT_CONFIRM, /* a word must be typed */
 	ACT_REFUSED, /* nothing can be done: why */
+	ACT_WAITING, /* for the job that removes the cause of that */
 };
 
 struct act {
@@ -50,6 +52,9 @@ struct act {
 	char word[OBS_NAME_MAX + 1]; /* ACT_CONFIRM: that must be typed */
 	int top;                    /* first line shown */
 	uint32_t to;                /* ACT_HOST: the selected one */
+	struct way_out way;         /* ACT_REFUSED: the remedy that is offered */
+	struct act *then;           /* the refused one, if this is its remedy */
+	uint64_t job;               /* ACT_WAITING: the remedy's */
 };
 
 struct frame;

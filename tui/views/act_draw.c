@@ -307,14 +307,14 @@ is_fully_told(enum action_kind kind)
 	    kind == ACTION_MOVE;
 }
 
-/* The steps wait behind a key, unless only they say what happens, or name all
- * the data that is destroyed. */
+/* The steps wait behind a key, unless only they say what an action does, or name
+ * the data that a command destroys. */
 static bool
 shows_steps(const struct act *x)
 {
 	const struct verb_result *r = &x->order.built;
 	bool are_needed = x->call.verb != NULL ?
-	    words_of(r)[0] == '\0' || r->word[0] != '\0' :
+	    r->word[0] != '\0' && r->warning[0] == '\0' :
 	    x->order.planning == NULL && (x->order.nplanned > LOSSES_MOST ||
 	    !is_fully_told(x->order.action.kind));
 
@@ -328,6 +328,13 @@ put_words(struct doc *d, const struct act *x)
 	const struct verb_result *r = &x->order.built;
 	char brief[sizeof r->preview];
 
+	if (x->call.verb != NULL && words_of(r)[0] == '\0' && r->warning[0] == '\0' &&
+	    x->order.plan.title != NULL) {
+		snprintf(brief, sizeof brief, "%s.", x->order.plan.title);
+		brief[0] = (char)toupper((unsigned char)brief[0]);
+		doc_text(d, 0, STYLE_NORMAL, brief);
+		return;
+	}
 	if (words_of(r) != r->preview || shows_steps(x)) {
 		doc_lines(d, 0, STYLE_NORMAL, words_of(r));
 		return;
@@ -347,6 +354,14 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 	if (x->stage == ACT_TYPE) {
 		build_type(d, x, f);
 		return x->top;
+	}
+	if (x->stage == ACT_WAITING) {
+		char text[sizeof x->way.text + 80];
+
+		snprintf(text, sizeof text, "Waiting for the end of \"%s\". The "
+		    "question follows then.", x->way.text);
+		doc_text(d, 0, STYLE_NORMAL, text);
+		return 0;
 	}
 	if (x->stage == ACT_ASKING)
 		doc_text(d, 0, STYLE_FAINT, "Checking prerequisites on the "
@@ -417,6 +432,21 @@ add_key(char *out, size_t size, const struct frame *f, const char *name,
 	    keymap_first(key, f->keys, name), what);
 }
 
+/* Returns out. The refusal has the whole command. */
+static const char *
+way_words(char *out, size_t size, const struct way_out *way)
+{
+	enum { SHOWN = 24 };
+
+	if (way->kind == WAY_OUT_OPTION)
+		snprintf(out, size, "adds %.40s", way->text);
+	else if (strlen(way->text) > SHOWN)
+		snprintf(out, size, "previews that command");
+	else
+		snprintf(out, size, "previews \"%.*s\"", SHOWN, way->text);
+	return out;
+}
+
 static void
 question(char *out, size_t size, const struct frame *f)
 {
@@ -447,6 +477,8 @@ question(char *out, size_t size, const struct frame *f)
 			    "hides the steps" : "shows the steps");
 		break;
 	case ACT_REFUSED:
+		if (x->way.kind != WAY_OUT_NONE)
+			add_key(out, size, f, "there", way_words(why, sizeof why, &x->way));
 		if (x->order.may_confirm_down)
 			add_key(out, size, f, "confirm-down", x->order.planning != NULL ?
 			    x->order.planning->r.goal.n > 1 ?
@@ -471,6 +503,7 @@ question(char *out, size_t size, const struct frame *f)
 		break;
 	case ACT_ASKING:
 	case ACT_LOOK:
+	case ACT_WAITING:
 		break;
 	case ACT_NONE:
 		return;

@@ -263,7 +263,7 @@ const struct binding keymap_defaults[] = {
 	    "Confirm",
 	    false },
 	{ { KEYC_ENTER }, CMD_ACT_CHOOSE, CTX_ACT, "there",
-	    "choose that host", "Choose", false },
+	    "choose that host; after a refusal, preview its remedy", "Choose", false },
 	{ { 'c' }, CMD_ACT_CARRY, CTX_ACT, "via-console",
 	    "migration: switch between ssh and relay through this console",
 	    NULL,

@@ -258,7 +258,8 @@ applies(const struct frame *f, enum command cmd)
 	if (cmd == CMD_ACT_YES)
 		return x->stage == ACT_ASK;
 	if (cmd == CMD_ACT_CHOOSE)
-		return can_go_there(f);
+		return can_go_there(f) ||
+		    (x->stage == ACT_REFUSED && x->way.kind != WAY_OUT_NONE);
 	if (cmd == CMD_ACT_DRY)
 		return x->commands != NULL || can_go_there(f);
 	if (cmd == CMD_ACT_SWEAR)
@@ -286,6 +287,8 @@ label_of(const struct frame *f, const struct binding *b)
 		return NULL;
 	if (b->cmd == CMD_ACT_COLD && action->kind == ACTION_REBOOT)
 		return action->cold ? "Warm" : "Cold";
+	if (b->cmd == CMD_ACT_CHOOSE && f->ui->act.stage == ACT_REFUSED)
+		return "Fix";
 	if (b->cmd == CMD_SEARCH && (ui_context(f->ui) & CTX_ROWS) != 0)
 		return "Filter";
 	if (b->cmd == CMD_FORECAST_REMEDY && !has_remedy(f))

@@ -107,6 +107,13 @@ plan_create(struct verb_result *out, const struct verb_call *call,
 		}
 		if (how.stop && vm->ncopies > 0)
 			out->harmless = false;
+		if (t.n == 1 && vm->ncopies > 0)
+			verb_preview(out,
+			    how.stop ?
+				"%s is shut down for the backup, and started "
+				"again." :
+				"%s keeps running while it is backed up.",
+			    vm->name);
 		count_first_backups(&space, vm, how.stores);
 	}
 	verb_preview_first_copies(out, &space, call);

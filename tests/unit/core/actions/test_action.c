@@ -277,11 +277,11 @@ test_paused(void **state)
 	w.obs[0].doms[1].flags = DOM_PAUSED;
 	world_send(&w, 0);
 	a = make(&w, ACTION_SHUTDOWN, "web1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "unpause it, or kill it");
+	check_bad(&w, &a, ERR_FAILED, "kill it, or unpause it first: xendeck unpause ");
 	a = make(&w, ACTION_SAVE, "web1", NULL);
-	check_bad(&w, &a, ERR_FAILED, "request to suspend: unpause it");
+	check_bad(&w, &a, ERR_FAILED, "request to suspend; unpause it");
 	a = make(&w, ACTION_DISK_DETACH, "web1", "xvda");
-	check_bad(&w, &a, ERR_FAILED, "release a disk: unpause it");
+	check_bad(&w, &a, ERR_FAILED, "release a disk; unpause it");
 	a = make(&w, ACTION_PAUSE, "web1", NULL);
 	check_bad(&w, &a, ERR_FAILED, "already paused");
 	a = make(&w, ACTION_UNPAUSE, "web1", NULL);
