@@ -82,7 +82,7 @@ rules_lead_to_the_form(void **state)
 	scene_press(&s, ":prod<Enter>xrules<Enter>");
 	app_sheet_follow(&s.app);
 	assert_true(scene_shows(&s, "PRIORITY"));
-	scene_press(&s, "e");
+	scene_press(&s, "r");
 	assert_true(scene_shows(&s, "Start and placement"));
 }
 
@@ -201,13 +201,13 @@ rules_of_several_vms(void **state)
 {
 	(void)state;
 	simulate_rules();
-	open_list_at("9", "e<Up>web");
+	open_list_at("9", "r<Up>web");
 	assert_true(scene_shows(&s, "VM           web "));
 	scene_press(&s, "<Down><Up>,ns2");
 	assert_true(scene_shows(&s, "VM           web,ns2"));
 	scene_press(&s, "<Esc>  ");
 	assert_true(scene_shows(&s, "*  ns2"));
-	scene_press(&s, "e");
+	scene_press(&s, "r");
 	assert_true(scene_shows(&s, "Apart from   each-other"));
 	scene_press(&s, "<Esc>xstop<Enter>");
 	assert_int_equal(s.app.ui.act.order.n, 2);

@@ -79,7 +79,7 @@ marks_behind_the_filter_are_refused(void **state)
 static void
 marks_behind_a_tabs_filter_are_refused(void **state)
 {
-	static const char *const keys[] = { "e", ":stop<Enter>",
+	static const char *const keys[] = { "r", ":stop<Enter>",
 		":protect<Enter>", ":unprotect --backup<Enter>" };
 
 	(void)state;

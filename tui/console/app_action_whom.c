@@ -9,7 +9,6 @@
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "tui/console/app_cmd.h"
-#include "tui/console/app_forecast.h"
 #include "tui/console/command_row.h"
 
 /* A row says where the VM is. Where it starts is another matter when that host does not
@@ -29,32 +28,10 @@ add_row(struct app *a, struct act *x, uint32_t vm, uint32_t host)
 
 /* --- The cursor ------------------------------------------------------------------- */
 
-/* What it is on, or the open view is about. */
-static struct row_id
-at_hand(struct app *a)
-{
-	const struct layer *l = app_layer(a);
-	const struct row *row = app_selected(a);
-	struct command_row listed;
-
-	if (l->view == VIEW_LIST) {
-		command_row(a, &listed);
-		if (listed.vm != NULL)
-			return (struct row_id){ ROW_VM, listed.vm->id, MODEL_NONE };
-		row = NULL; /* the tree's selection is not on the screen */
-	}
-	if (l->view == VIEW_FORECAST)
-		return app_forecast_row(a);
-	if (l->view == VIEW_DETAIL)
-		return l->about;
-	return row != NULL ? row->id :
-	    (struct row_id){ ROW_CLUSTER, 0, MODEL_NONE };
-}
-
 static void
 add_selected(struct app *a, struct act *x)
 {
-	struct row_id id = at_hand(a);
+	struct row_id id = command_row_id(a);
 
 	if (id.kind == ROW_VM)
 		add_row(a, x, id.id, id.host);
@@ -110,7 +87,7 @@ tell_many_apart(struct act *x, const struct vm *under, size_t hidden)
 static void
 tell_apart(struct app *a, struct act *x)
 {
-	struct row_id id = at_hand(a);
+	struct row_id id = command_row_id(a);
 	size_t shown = rows_marked(&a->rows, &a->ui.marks);
 	size_t hidden = x->order.n > shown ? x->order.n - shown : 0;
 	const struct vm *under = id.kind == ROW_VM &&
@@ -128,7 +105,7 @@ tell_apart(struct app *a, struct act *x)
 bool
 app_action_whom_any(struct app *a)
 {
-	return command_row_has_marks(a) || at_hand(a).kind == ROW_VM;
+	return command_row_has_marks(a) || command_row_id(a).kind == ROW_VM;
 }
 
 bool

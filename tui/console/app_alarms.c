@@ -242,6 +242,17 @@ row_of(const struct model *m, const struct alarm *x)
 	return id;
 }
 
+bool
+app_alarms_row(struct app *a, struct row_id *id)
+{
+	const struct alarm *x = selected(a);
+
+	if (x == NULL || x->host == MODEL_NONE)
+		return false;
+	*id = row_of(a->model, x);
+	return true;
+}
+
 void
 cmd_alarm_go(struct app *a)
 {

@@ -16,20 +16,9 @@
 #include "tui/views/view.h"
 
 static const struct vm *
-vm_meant(const struct app *a)
-{
-	const struct layer *l = &a->ui.layer[a->ui.nlayers - 1];
-	const struct row *row = app_selected(a);
-	struct row_id id = l->view == VIEW_DETAIL ? l->about :
-	    row != NULL ? row->id : (struct row_id){ .kind = ROW_HOST };
-
-	return id.kind == ROW_VM ? model_vm(a->model, id.id) : NULL;
-}
-
-static const struct vm *
 vm_wanted(struct app *a)
 {
-	const struct vm *vm = vm_meant(a);
+	const struct vm *vm = model_vm(a->model, app_vm_meant(a));
 
 	if (vm == NULL)
 		app_say(a, STYLE_WARN, "Select a VM to see its definition.");

@@ -91,8 +91,8 @@ cmd_history(struct app *a)
 	else if (l->view == VIEW_LIST)
 		want(a, row.about.vm != NULL ? row.about.vm : "",
 		    row.about.job != NULL ? row.about.job : "");
-	else if (l->view == VIEW_DETAIL)
-		want(a, name_of(a, l->about), "");
+	else if (l->view == VIEW_DETAIL || l->view == VIEW_FORECAST)
+		want(a, name_of(a, command_row_id(a)), "");
 	else if (app_home_top(a) && a->rows.n > 0)
 		want(a, name_of(a, a->ui.sel), "");
 	else

@@ -11,6 +11,7 @@
 #include "tui/console/app_search.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/app_stats.h"
+#include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
 #include "tui/table/table.h"
 #include "tui/views/menu.h"
@@ -85,6 +86,8 @@ choose(struct app *a)
 		app_leave_choose(a, at);
 	} else if (kind == MENU_GOALS && at == menu_ngoals(&a->ui)) {
 		cmd_suppose(a);
+	} else if (kind == MENU_GOALS && at > menu_ngoals(&a->ui)) {
+		command_choose(a, verb_match(a->verbs, "outlook", NULL));
 	} else if (kind == MENU_GOALS) {
 		app_goal_choose(a, at);
 	} else if (kind == MENU_PLACES) {
@@ -382,16 +385,33 @@ open_tab(struct app *a, const struct tab *t)
 		commands[t->opens](a);
 }
 
-/* Home's letters for the tabs work wherever they have no other meaning. Esc
- * leads back from there, except from a list, of which only one can be open. */
 static void
-open_by_letter(struct app *a, uint32_t key)
+say_unbound(struct app *a, uint32_t key)
 {
+	const struct binding *b = keymap_named(&a->keys, "actions");
+	bool has_actions = (b->contexts & (unsigned)ui_context(&a->ui)) != 0;
+	char name[16], palette[KEYMAP_NAME];
+
+	input_key_name(name, key);
+	app_say(a, STYLE_STATUS, "%s does nothing here. Press %s to search all "
+	    "commands.", name,
+	    keymap_first(palette, &a->keys, has_actions ? "actions" : "command"));
+}
+
+/* Home's letters for the tabs and for a VM work wherever they have no other
+ * meaning. Esc leads back from a tab, except from a list, of which only one can be
+ * open. */
+static void
+use_home_key(struct app *a, uint32_t key)
+{
+	const struct binding *b = keymap_find(&a->keys, CTX_HOME, key, false);
 	const struct tab *t = tabs_of_letter(&a->keys, key);
 
-	if (t == NULL)
-		return;
-	if (t->view == VIEW_LIST)
+	if (keymap_is_of_vm(b) && command_row_shows_vm(a))
+		commands[b->cmd](a);
+	else if (t == NULL)
+		say_unbound(a, key);
+	else if (t->view == VIEW_LIST)
 		open_tab(a, t);
 	else
 		commands[t->opens](a);
@@ -457,7 +477,7 @@ app_key(struct app *a, uint32_t key)
 		app_type(a, key);
 	else if (ctx == CTX_MENU && key != 0)
 		choose_letter(a, key);
-	else if (ctx & CTX_VIEW)
-		open_by_letter(a, key);
+	else if ((ctx & CTX_VIEW) != 0 && key != 0 && key != KEYC_ENTER)
+		use_home_key(a, key);
 	reader_touch(a, true);
 }

@@ -280,9 +280,15 @@ void
 cmd_right(struct app *a)
 {
 	const struct row *row = app_selected(a);
+	char key[KEYMAP_NAME];
 
-	if (!set_fold(a, false) && row != NULL && row->folds && row->open)
+	if (set_fold(a, false) || row == NULL)
+		return;
+	if (row->folds && row->open)
 		app_move(a, 1);
+	else
+		app_say(a, STYLE_STATUS, "Nothing to unfold here. Press %s to search "
+		    "all commands.", keymap_first(key, &a->keys, "actions"));
 }
 
 /* On a VM, the host that it is inside of is folded. */

@@ -5,7 +5,7 @@
 
 #include "core/safety/safety.h"
 #include "tui/console/app_cmd.h"
-#include "tui/console/app_forecast.h"
+#include "tui/console/command_row.h"
 #include "tui/views/view.h"
 
 enum { WHEEL_LINES = 3, HEAD = 1 };
@@ -70,13 +70,8 @@ app_vm_at_hand(struct app *a, uint32_t id, const char *what, bool are_any)
 uint32_t
 app_vm_meant(struct app *a)
 {
-	const struct layer *l = app_layer(a);
-	struct row_id id = l->view == VIEW_DETAIL ? l->about : a->ui.sel;
+	struct row_id id = command_row_id(a);
 
-	if (l->view == VIEW_FORECAST)
-		id = app_forecast_row(a);
-	else if (l->view != VIEW_DETAIL && a->rows.n == 0)
-		return MODEL_NONE;
 	return id.kind == ROW_VM ? id.id : MODEL_NONE;
 }
 
@@ -98,8 +93,7 @@ app_vmconsole(struct app *a, uint32_t id)
 void
 cmd_vmconsole(struct app *a)
 {
-	const struct layer *l = app_layer(a);
-	struct row_id id = l->view == VIEW_DETAIL ? l->about : a->ui.sel;
+	struct row_id id = command_row_id(a);
 	uint32_t host = app_host_meant(a);
 
 	if ((id.kind == ROW_HOST || id.kind == ROW_DOM0) && host != MODEL_NONE)

@@ -7,6 +7,7 @@
 #include "core/base/str.h"
 #include "core/model/lost.h"
 #include "core/pools/dependants.h"
+#include "tui/console/app_alarms.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_forecast.h"
 #include "tui/session/target.h"
@@ -171,6 +172,8 @@ command_row(struct app *a, struct command_row *out)
 	} else if (l->view == VIEW_FORECAST) {
 		id = app_forecast_row(a);
 		tree_row(a->model, id, app_host_of(a, id), out);
+	} else if (l->view == VIEW_ALARMS && app_alarms_row(a, &id)) {
+		tree_row(a->model, id, app_host_of(a, id), out);
 	} else if (app_home_top(a) && marks->n > 0 &&
 	    !(marks->n == 1 && id.kind == ROW_VM && marks_has(marks, id.id))) {
 		out->about.kind = FOR_VM;
@@ -178,6 +181,60 @@ command_row(struct app *a, struct command_row *out)
 	} else if (l->view == VIEW_DETAIL || a->rows.n > 0) {
 		tree_row(a->model, id, app_host_of(a, id), out);
 	}
+}
+
+/* A VM's backups and its points in time are that VM's rows too. */
+static struct row_id
+listed_id(struct app *a)
+{
+	const struct sheet_list *list = &a->ui.list;
+	const struct subject *s = list->row < list->table.n ?
+	    &list->table.rows[list->row].about :
+	    NULL;
+	const struct vm *vm = NULL;
+	char word[OBS_NAME_MAX + 200];
+
+	if (s != NULL && s->vm != NULL &&
+	    (s->kind & (FOR_VM | FOR_BACKUP)) != 0) {
+		snprintf(word, sizeof word, "%s/%s",
+		    s->cluster != NULL ? s->cluster : "", s->vm);
+		vm = find_vm(s->cluster != NULL && strchr(s->vm, '/') == NULL ?
+			word :
+			s->vm,
+		    a->model);
+	}
+	return vm != NULL ? (struct row_id){ ROW_VM, vm->id, MODEL_NONE } :
+			    (struct row_id){ ROW_CLUSTER, 0, MODEL_NONE };
+}
+
+struct row_id
+command_row_id(struct app *a)
+{
+	const struct layer *l = app_layer(a);
+	const struct row *row = app_selected(a);
+	struct row_id id = { ROW_CLUSTER, 0, MODEL_NONE };
+
+	if (l->view == VIEW_LIST)
+		return listed_id(a);
+	if (l->view == VIEW_FORECAST)
+		return app_forecast_row(a);
+	if (l->view == VIEW_DETAIL)
+		return l->about;
+	if (l->view == VIEW_ALARMS && app_alarms_row(a, &id))
+		return id;
+	return row != NULL ? row->id : id;
+}
+
+bool
+command_row_shows_vm(struct app *a)
+{
+	enum view_id view = app_layer(a)->view;
+	struct row_id id;
+
+	if (view == VIEW_ALARMS)
+		return app_alarms_row(a, &id) && id.kind == ROW_VM;
+	return (view == VIEW_LIST || view == VIEW_FORECAST) &&
+	    command_row_id(a).kind == ROW_VM;
 }
 
 bool

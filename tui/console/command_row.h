@@ -26,4 +26,10 @@ bool command_row_has_marks(struct app *a);
  * tells the operator so. */
 bool command_row_refuses_marks(struct app *a);
 
+/* The row that the cursor is on, or that the open view is about, whatever is
+ * marked. In a list, any row but a VM's counts as a cluster's. */
+struct row_id command_row_id(struct app *a);
+/* Whether the cursor of a list, the forecast or the alarms is on a VM. */
+bool command_row_shows_vm(struct app *a);
+
 #endif

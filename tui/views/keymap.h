@@ -152,6 +152,15 @@ keymap_is_of_rows(const struct binding *b)
 	    b->cmd <= CMD_ROWS_UNFOLD_ALL;
 }
 
+/* Whether it does something with the selected VM, on any screen that has one. */
+static inline bool
+keymap_is_of_vm(const struct binding *b)
+{
+	return b != NULL && ((b->cmd >= CMD_VNC && b->cmd <= CMD_EDIT_DEF) ||
+	    b->cmd == CMD_VMCONSOLE || b->cmd == CMD_BACK_UP ||
+	    b->cmd == CMD_HISTORY);
+}
+
 /* The binding of that name, or NULL. */
 const struct binding *keymap_named(const struct keymap *m, const char *name);
 

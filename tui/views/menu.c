@@ -114,7 +114,7 @@ menu_count(const struct ui *ui)
 	case MENU_LEAVE:
 		return ui->menu_jobs ? menu_nleaves : 2;
 	case MENU_GOALS:
-		return menu_ngoals(ui) + 1; /* and what if */
+		return menu_ngoals(ui) + 2; /* and what if, and the forecast */
 	case MENU_PLACES:
 		return ui->planning.r.fleet.nhosts + 1;
 	case MENU_CANCEL:
@@ -146,8 +146,9 @@ menu_letter(const struct ui *ui, size_t i)
 		return edits[menu_edited(ui, i)].letter;
 	if (ui->menu != MENU_GOALS)
 		return 0;
-	return i == menu_ngoals(ui) ? 'i' :
-	    (uint32_t)goal_letters[menu_goal(ui, i)];
+	if (i >= menu_ngoals(ui))
+		return i == menu_ngoals(ui) ? 'i' : 'f';
+	return (uint32_t)goal_letters[menu_goal(ui, i)];
 }
 
 static const char *
@@ -257,9 +258,9 @@ draw_goal(struct canvas *c, struct rect r, const struct frame *f, size_t i)
 	enum reorg_goal goal;
 	const char *name;
 
-	if (i == menu_ngoals(f->ui)) {
-		canvas_text(c, r.x, r.y, r.w, STYLE_NORMAL,
-		    "try a what-if scenario ...");
+	if (i >= menu_ngoals(f->ui)) {
+		canvas_text(c, r.x, r.y, r.w, STYLE_NORMAL, i == menu_ngoals(f->ui) ?
+		    "try a what-if scenario ..." : "forecast: what if a host fails?");
 		return;
 	}
 	goal = menu_goal(f->ui, i);

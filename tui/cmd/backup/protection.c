@@ -192,7 +192,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const struct listing_key keys[] = { { 'p', "Protect",
 						       "protect" },
 		{ 'a', "Protect all", "protect-all" },
-		{ 'u', "Unprotect", "unprotect" },
+		{ 'U', "Unprotect", "unprotect" },
 		{ 'o', "If a host fails", "outlook" },
 		{ 's', "Settings", "settings" }, { .key = 0 } };
 	static const char *const on_screen[] = { "vm", "protected", "backup",

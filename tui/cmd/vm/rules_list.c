@@ -362,7 +362,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		"priority", "order", "home", "allowed", "apart", "together",
 		"entry", "backup", "replica", NULL };
 	static const struct listing_key keys[] = {
-		{ 'e', "Edit rules", "config vm" },
+		{ 'r', "Edit rules", "config vm" },
 		{ 'p', "Backup and replica", "protect" },
 		{ 'o', "If a host fails", "outlook" },
 		{ .key = 0 },
