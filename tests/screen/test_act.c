@@ -200,9 +200,9 @@ menu_takes_what_is_typed(void **state)
 	scene_press(&s, ":web1<Enter>xsave<Enter>");
 	assert_int_equal(stage(), ACT_TYPE);
 	assert_true(scene_shows(&s, "Save web1"));
-	scene_press(&s, "<Esc>xQQ<Enter>"); /* Q quits elsewhere */
+	scene_press(&s, "<Esc>xQQ"); /* Q quits elsewhere */
 	assert_false(s.app.fx.quit);
-	assert_true(scene_shows(&s, "No action matches"));
+	assert_true(scene_shows(&s, "Nothing matches"));
 	scene_press(&s, "<BkSp><BkSp><Down><Enter>");
 	assert_true(scene_shows(&s, "Shut down web1"));
 }

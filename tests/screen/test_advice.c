@@ -156,9 +156,9 @@ letters_choose(void **state)
 	scene_press(&s, "<Esc>:beta<Enter>Pd");
 	assert_true(scene_shows(&s, "Plan: fail over beta"));
 	scene_press(&s, "<Esc>:web1<Enter>x");
-	assert_int_equal(s.app.ui.menu, MENU_ACTIONS);
+	assert_true(s.app.ui.palette.is_open);
 	scene_press(&s, "<Esc> :beta<Enter>x"); /* what is marked comes first */
-	assert_int_equal(s.app.ui.menu, MENU_ACTIONS);
+	assert_true(s.app.ui.palette.is_open);
 }
 
 static void

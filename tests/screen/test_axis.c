@@ -261,7 +261,7 @@ enter_offers_the_ways_back(void **state)
 	open_at_web1();
 	scene_press(&s, "<Left><Left><Enter>");
 	SHOWS("web1 at 2026-09-21 10:00");
-	assert_true(scene_shows_at_cursor(&s, "Files"));
+	SHOWS("> f Files");
 	SHOWS_NOT("Undo");
 	scene_press(&s, "isolated<Enter>");
 	assert_form("rewind --to", "--to", TEN);

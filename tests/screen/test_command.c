@@ -39,6 +39,16 @@ answers(const char *line, const char *want)
 		    s.app.ui.msg, want);
 }
 
+/* The same for a line that has hits, once Up has left them. */
+static void
+answers_as_typed(const char *line, const char *want)
+{
+	scene_press(&s, "x");
+	scene_type(&s, line);
+	scene_press(&s, "<Up><Enter>");
+	assert_non_null(strstr(s.app.ui.msg, want));
+}
+
 static enum view_id
 view(void)
 {
@@ -160,9 +170,9 @@ names_of_keys(void **state)
 	run("redraw");
 	assert_true(s.app.fx.repaint);
 	answers("tree now", "tree takes no arguments");
-	answers("choose", "is not a command"); /* a menu's */
-	answers("edit-left", "is not a command");
-	answers("faults", "is not a command"); /* the demo's */
+	answers_as_typed("choose", "is not a command"); /* a menu's */
+	answers_as_typed("edit-left", "is not a command");
+	answers_as_typed("faults", "is not a command"); /* the demo's */
 	run("q");
 	assert_true(s.app.fx.quit);
 }
@@ -292,10 +302,10 @@ says_what_was_meant(void **state)
 	run("evacuate alhpa");
 	assert_string_equal(s.app.ui.msg, "There is no host 'alhpa'; did you "
 	    "mean \"alpha\"?");
-	answers("pausee", "is not a command, host or VM; did you mean "
+	answers_as_typed("pausee", "is not a command, host or VM; did you mean "
 	    "\"pause\"?");
-	answers("db-primry", "did you mean \"db-primary\"?");
-	answers("what is this", "Tab shows all");
+	answers_as_typed("db-primry", "did you mean \"db-primary\"?");
+	answers_as_typed("what is this", "Tab shows all");
 	run("   ");
 	assert_string_equal(s.app.ui.msg, "");
 }
@@ -387,8 +397,8 @@ any_line(void **state)
 			memset(line + k, 'x', sizeof line - k);
 			line[n > k ? n : k] = '\0';
 			scene_press(&s, ":");
-			scene_type(&s, line);
-			scene_press(&s, "<Tab>");
+			lineedit_set(&s.app.ui.line, line);
+			scene_press(&s, "x<Tab>");
 			assert_true(scene_shows(&s, ":"));
 			scene_press(&s, "<Enter>");
 			scene_press(&s, "<Esc><Esc>");

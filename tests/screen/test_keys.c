@@ -388,7 +388,7 @@ EXPECT(begins_pause, s.app.ui.act.order.action.kind == ACTION_PAUSE &&
     s.app.ui.act.stage == ACT_CONFIRM)
 EXPECT(begins_migrate, s.app.ui.act.order.action.kind == ACTION_MIGRATE &&
     s.app.ui.act.stage != ACT_NONE)
-EXPECT(actions_menu, s.app.ui.menu == MENU_ACTIONS && s.app.ui.actions.n > 5)
+EXPECT(actions_menu, s.app.ui.palette.nhits > 5)
 EXPECT(form_open, view() == VIEW_FORM)
 EXPECT(does_it, s.app.ui.act.stage == ACT_NONE && s.app.fx.plan != NULL &&
     s.app.fx.plan->n == 1)

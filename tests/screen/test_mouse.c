@@ -162,9 +162,13 @@ key_bar_is_pressed(void **state)
 {
 	(void)state;
 	click("Actions");
-	assert_int_equal(s.app.ui.menu, MENU_ACTIONS);
+	assert_true(s.app.ui.palette.is_open);
 	click("Cancel");
-	assert_int_equal(s.app.ui.menu, MENU_NONE);
+	assert_false(s.app.ui.palette.is_open);
+	click("Actions");
+	click("Show whether all is well");
+	assert_int_equal(view(), VIEW_LIST);
+	click("Close");
 	click("Help");
 	assert_int_equal(view(), VIEW_HELP);
 	click("Close");

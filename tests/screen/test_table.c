@@ -69,14 +69,16 @@ every_command_is_in_a_menu(void **state)
 static void
 assert_offered(const char *const *names)
 {
-	const struct action_menu *m = &s.app.ui.actions;
+	const struct palette *p = &s.app.ui.palette;
 
 	for (; *names != NULL; names++) {
-		size_t i = 0;
+		const struct palette_entry *e;
+		long i = 0;
 
-		while (i < m->n && strcmp(m->all[i].name, *names) != 0)
+		while ((e = palette_hit(p, i)) != NULL &&
+		    strcmp(e->verb->name, *names) != 0)
 			i++;
-		if (i == m->n)
+		if (e == NULL)
 			fail_msg("%s lacks %s", s.app.ui.whom, *names);
 	}
 }
@@ -95,7 +97,7 @@ static void
 first_screen_has_the_most_used(void **state)
 {
 	static const char *const rows[] = { " console ", " stop ", " migrate ",
-		" snapshot ", " backup create ", " protect ", " set ",
+		" snapshot create ", " backup create ", " protect ", " set ",
 		" clone ", " delete " };
 
 	(void)state;
@@ -109,82 +111,16 @@ first_screen_has_the_most_used(void **state)
 }
 
 static void
-everyday_words_find_set(void **state)
-{
-	static const char *const words[] = { "mem", "memory", "ram", "disk",
-		"add disk", "resize", "cpu", "nic", "hardware" };
-
-	(void)state;
-	scene_press(&s, ":old-mail<Enter>x");
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-		snprintf(s.app.ui.actions.filter,
-		    sizeof s.app.ui.actions.filter, "%s", words[i]);
-		action_menu_filter(&s.app.ui.actions);
-		assert_string_equal(action_menu_at(&s.app.ui.actions, 0)->name,
-		    "set");
-	}
-}
-
-static void
-menu_is_grouped_and_filtered(void **state)
+typing_narrows_the_list(void **state)
 {
 	(void)state;
 	scene_press(&s, ":web1<Enter>x");
-	assert_true(scene_shows(&s, "Type to filter"));
-	assert_true(scene_shows(&s, "More ..."));
 	assert_false(scene_shows(&s, " kill "));
-	scene_press(&s, "<End><Enter>");
-	assert_true(scene_shows(&s, " kill "));
-	scene_press(&s, "<Esc>");
-	assert_true(scene_shows(&s, "More ..."));
-	scene_press(&s, "<End><Enter>");
-	assert_false(scene_shows(&s, "sysrq"));
-	for (size_t i = 0; i < 2 * s.app.ui.actions.n; i++) {
-		scene_press(&s, i < s.app.ui.actions.n ? "<Down>" : "<Up>");
-		assert_non_null(
-		    action_menu_at(&s.app.ui.actions, s.app.ui.menu_at)->help);
-	}
 	scene_press(&s, "power cut");
-	assert_true(scene_shows(&s, "Filter: power cut"));
-	assert_int_equal(s.app.ui.actions.nshown, 1);
+	assert_true(scene_shows(&s, "> K Power a VM off"));
 	scene_press(&s, "<Enter>");
 	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_KILL);
 	assert_null(s.app.fx.plan);
-}
-
-static void
-synonyms_come_first(void **state)
-{
-	static const struct {
-		const char *row, *word, *meant;
-	} cases[] = {
-		{ "web1", "stop", "stop" },
-		{ "web1", "shut", "stop" },
-		{ "web1", "poweroff", "stop" },
-		{ "web1", "restart", "reboot" },
-		{ "web1", "test", "backup test" },
-		{ "web1", "restore", "backup restore" },
-		{ "old-mail", "stop", "stop" },
-		{ "old-mail", "remove", "delete" },
-		{ "old-mail", "apart", "config vm" },
-		{ "old-mail", "boot", "config vm" },
-		{ "web1", "check", "checks add" },
-		{ "web1", "mail", "notify add" },
-		{ "prod", "mail", "notify add" },
-		{ "beta", "drain", "evacuate" },
-	};
-	char keys[80];
-
-	(void)state;
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		snprintf(keys, sizeof keys, "<Esc>:%s<Enter>x", cases[i].row);
-		scene_press(&s, keys);
-		assert_true(scene_shows(&s, "More ..."));
-		scene_type(&s, cases[i].word);
-		assert_int_not_equal(s.app.ui.actions.nshown, 0);
-		assert_string_equal(action_menu_at(&s.app.ui.actions, 0)->name,
-		    cases[i].meant);
-	}
 }
 
 static void
@@ -343,7 +279,9 @@ near_misses(void **state)
 {
 	(void)state;
 	scene_command(&s, "volume crate x", "did you mean \"volume create\"?");
-	scene_command(&s, "prune", "did you mean \"backup prune\"?");
+	scene_press(&s, ":prune");
+	assert_true(scene_shows(&s, ">   Prune old backups"));
+	scene_press(&s, "<Esc>");
 	scene_command(&s, "template frob", "template: list, show, add, delete");
 }
 
@@ -409,10 +347,8 @@ main(void)
 		SCENE_TEST(every_command_is_in_a_menu, &s),
 		SCENE_TEST(every_command_keeps_the_contract_for_scripts, &s),
 		SCENE_TEST(menu_of_a_vm_has_the_everyday, &s),
-		SCENE_TEST(menu_is_grouped_and_filtered, &s),
+		SCENE_TEST(typing_narrows_the_list, &s),
 		SCENE_TEST(first_screen_has_the_most_used, &s),
-		SCENE_TEST(everyday_words_find_set, &s),
-		SCENE_TEST(synonyms_come_first, &s),
 		SCENE_TEST(rows_supply_arguments, &s),
 		SCENE_TEST(namesakes_are_told_apart, &s),
 		SCENE_TEST(what_a_row_supplied_is_confirmed, &s),

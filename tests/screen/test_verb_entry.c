@@ -85,7 +85,7 @@ menu_and_completion(void **state)
 	s.app.verbs = table;
 	scene_press(&s, ":ice f<Tab>");
 	assert_true(scene_shows(&s, ":ice freeze"));
-	scene_press(&s, "<Esc>:web1<Enter>x<End><Enter>");
+	scene_press(&s, "<Esc>:web1<Enter>x");
 	assert_true(scene_shows(&s, "freeze a VM"));
 	scene_press(&s, "<Enter>--rea<Tab>");
 	assert_true(scene_shows(&s, ":ice freeze web1 --reason"));

@@ -231,7 +231,7 @@ by_name_and_by_menu(void **state)
 	scene_find(&s, ALPHA, "web1")->vnc_port = 5900;
 	scene_pass(&s, 1, 0xf);
 	scene_go_to(&s, "web1");
-	scene_press(&s, "xscreen in");
+	scene_press(&s, "xscreen");
 	assert_true(scene_shows(&s, "open a VM's screen in a VNC viewer"));
 	scene_press(&s, "<Enter>");
 	assert_string_equal(f.want.name, "web1");

@@ -11,7 +11,9 @@
 
 static struct scene s;
 
-#define LISTED "alpha\tlisted\nbeta\tlisted\ngamma\tlisted\ndelta\tlisted\n\tlisted\n"
+#define LISTED                                                                 \
+	"alpha\tlisted\nbeta\tlisted\ngamma\tlisted\ndelta\tlisted\n\tlisted"  \
+	"\n"
 #define SHOWS(text) assert_true(scene_shows(&s, text))
 
 static void

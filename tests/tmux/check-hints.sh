@@ -15,7 +15,8 @@ wait_for 'Send alarms'
 leave 'Send alarms'
 
 keys :web1 Enter x vnc
-wait_for 'vnc .*Enter says why'
+wait_for '> . Open the screen with VNC'
+wait_for 'Enter says why'
 keys Enter
 wait_for 'no VNC server: with .edit web1'
 

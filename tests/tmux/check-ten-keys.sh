@@ -59,7 +59,7 @@ value 443
 confirm 'port 443 is open'
 leave 'web1 +tcp-443 +ok'
 
-press x b o o t Enter
+press x a u t o Enter
 wait_for 'Start and placement'
 press Right
 confirm 'Guard starts web1 at boot'
@@ -67,8 +67,7 @@ keys ':open web1' Enter PageDown
 leave 'Autostart +by guard'
 
 press x a p a r t Enter
-wait_for 'Autostart +yes'
-press Tab
+wait_for '^>Apart from'
 value db1
 confirm 'web1 and db1 both run on adler'
 keys ':open web1' Enter PageDown

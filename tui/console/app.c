@@ -78,6 +78,7 @@ app_free(struct app *a)
 	verb_call_free(&a->past_call);
 	plan_free(&a->maintaining.plan);
 	lineedit_free(&a->ui.line);
+	palette_free(&a->ui.palette);
 	words_free(&a->history);
 	vmpast_free(&a->past);
 	x_free(a->ui.stats.timeline);

@@ -181,6 +181,15 @@ app_action(struct app *a, enum action_kind kind)
 }
 
 void
+app_action_preview(struct app *a, enum action_kind kind)
+{
+	struct order o = { .v = NULL };
+
+	action_init(&o.action, kind, MODEL_NONE);
+	app_action_said(a, &o, &(struct verb_act_args){ .kind = kind, .insist = true });
+}
+
+void
 app_action_plan(struct app *a)
 {
 	struct planning *p = &a->ui.planning;

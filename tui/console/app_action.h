@@ -17,6 +17,8 @@ bool app_can_act(struct app *a);
 
 /* On what is selected or marked. */
 void app_action(struct app *a, enum action_kind kind);
+/* The same, but it asks even before a harmless one. */
+void app_action_preview(struct app *a, enum action_kind kind);
 
 /* As a command line says it. It takes the order over; one without targets is for
  * what is selected or marked. */

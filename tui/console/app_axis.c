@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "tui/call/choices.h"
-#include "tui/console/app_action_menu.h"
 #include "tui/console/app_cmd.h"
+#include "tui/console/app_palette.h"
 #include "tui/console/command_verb.h"
 #include "tui/console/command_words.h"
 #include "tui/term/text.h"
@@ -28,7 +28,7 @@ enum way {
 };
 
 static const struct {
-	const char *name, *help, *command;
+	const char *title, *help, *command;
 	char key;
 } ways[WAYS] = {
 	[WAY_FILES] = { "Files", "browse them, and copy some out", "backup ls",
@@ -250,9 +250,9 @@ take_way(struct app *a, enum way way)
 }
 
 void
-app_axis_choose(struct app *a, const struct action_line *line)
+app_axis_choose(struct app *a, size_t way)
 {
-	take_way(a, (enum way)line->command);
+	take_way(a, (enum way)way);
 }
 
 static bool
@@ -272,16 +272,16 @@ open_menu(struct app *a)
 	const struct track *t = selected_row(a)->track;
 	const struct track_point *p = chosen_point(a);
 
-	a->ui.actions = (struct action_menu){ .n = 0 };
 	for (enum way way = 0; way < WAYS; way++)
 		if (is_open(way, t, p))
-			action_menu_add(&a->ui.actions, NULL,
-			    &(struct action_line){ .name = ways[way].name,
+			palette_add(&a->ui.palette,
+			    &(struct palette_entry){ .kind = PALETTE_POINT,
+				.title = ways[way].title,
+				.form = ways[way].command,
 				.help = ways[way].help,
-				.command = way,
 				.key = { ways[way].key },
-				.is_for_point = true });
-	app_action_menu_open(a);
+				.number = way });
+	app_palette_open(a);
 }
 
 /* --- Keys --- */

@@ -78,7 +78,7 @@ cmd_sort_menu(struct app *a)
 {
 	a->ui.menu = MENU_SORT;
 	a->ui.menu_at = a->ui.sort;
-	a->ui.actions.filter[0] = '\0';
+	a->ui.menu_typed[0] = '\0';
 }
 
 /* --- Filter ------------------------------------------------------------------------ */

@@ -277,6 +277,17 @@ app_form_open(struct app *a, const struct verb_call *call)
 }
 
 void
+app_form_go_to_option(struct app *a, const char *text)
+{
+	const struct form *f = &a->ui.form.form;
+	char option[FORM_VALUE];
+
+	snprintf(option, sizeof option, "%.*s", (int)strcspn(text, "= "), text);
+	if (f->values[0].entered && form_field_of(f, option) < f->n)
+		go_to_field(a, form_field_of(f, option));
+}
+
+void
 app_form_close(struct app *a)
 {
 	a->ui.form.editing = false;

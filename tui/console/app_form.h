@@ -5,6 +5,9 @@
 
 /* Opens the command's form, with the call's arguments and options filled in. */
 void app_form_open(struct app *a, const struct verb_call *call);
+/* Selects the field of the option that the text begins with, unless the form
+ * still lacks its subject. */
+void app_form_go_to_option(struct app *a, const char *text);
 void app_form_close(struct app *a);
 /* The line editor's text has changed. */
 void app_form_typed(struct app *a);

@@ -3,13 +3,14 @@
 #include <string.h>
 
 #include "tui/console/app_action_keys.h"
-#include "tui/console/app_action_menu.h"
 #include "tui/console/app_action_whom.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_forecast.h"
+#include "tui/console/app_palette.h"
 #include "tui/console/app_rows.h"
 #include "tui/console/app_search.h"
 #include "tui/console/app_sheet.h"
+#include "tui/console/app_sort_menu.h"
 #include "tui/console/app_stats.h"
 #include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
@@ -98,8 +99,6 @@ choose(struct app *a)
 		app_cancel_choose(a, at);
 	} else if (kind == MENU_ACK_ALL) {
 		app_ack_all_choose(a, at);
-	} else if (kind == MENU_ACTIONS) {
-		app_action_choose(a, at);
 	} else if (kind == MENU_FAULT) {
 		a->fx.control = true;
 		a->fx.host = a->ui.menu_host;
@@ -468,9 +467,13 @@ app_key(struct app *a, uint32_t key)
 	if (app_layout(a).small && !works_unseen(b))
 		return;
 	if (app_plan_holds_key(a, key) || app_action_holds_key(a, key) ||
-	    app_action_menu_key(a, key) || app_sheet_key(a, b, key) ||
+	    app_sort_menu_key(a, key) || app_sheet_key(a, b, key) ||
 	    app_alarm_details_key(a, key))
 		return;
+	if (app_palette_key(a, b, key)) {
+		reader_touch(a, true);
+		return;
+	}
 	if (b != NULL)
 		app_run(a, b->cmd);
 	else if (ctx & CTX_LINE)

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/query/query.h"
+#include "tui/console/app_palette.h"
 #include "tui/console/app_search.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/command.h"
@@ -106,17 +107,12 @@ app_command_line(struct app *a, const char *text)
 }
 
 void
-cmd_command(struct app *a)
-{
-	app_command_line(a, "");
-}
-
-void
 app_line_close(struct app *a)
 {
 	a->ui.filter_typing = a->ui.searching = a->ui.command_typing = false;
 	a->ui.filter_is_old = false;
 	lineedit_free(&a->ui.line);
+	palette_free(&a->ui.palette);
 }
 
 void
@@ -129,6 +125,8 @@ cmd_accept(struct app *a)
 		app_action_accept(a);
 		return;
 	}
+	if (app_palette_choose(a))
+		return;
 	snprintf(text, sizeof text, "%s", a->ui.line.text);
 	app_line_close(a);
 	if (search) {
@@ -159,6 +157,8 @@ static void
 typed(struct app *a, bool changed)
 {
 	a->ui.filter_is_old = false;
+	if (changed)
+		app_palette_typed(a);
 	if (changed && a->ui.searching)
 		app_search(a, a->ui.line.text);
 	else if (changed && a->ui.filter_typing)

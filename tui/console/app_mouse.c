@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tui/console/app_forecast.h"
+#include "tui/console/app_palette.h"
 #include "tui/console/app_rows.h"
 #include "tui/console/app_sheet.h"
 #include "tui/views/menu.h"
@@ -189,15 +190,6 @@ click_tab(struct app *a, const struct layout *l, int x)
 		act(a, t->binding);
 }
 
-static void
-preview(struct app *a, enum action_kind kind)
-{
-	struct order o = { .v = NULL };
-
-	action_init(&o.action, kind, MODEL_NONE);
-	app_action_said(a, &o, &(struct verb_act_args){ .kind = kind, .insist = true });
-}
-
 /* The bar changes under the pointer. So a click on an action always shows its
  * preview, and a double click does not answer that. */
 static void
@@ -212,11 +204,11 @@ click_key(struct app *a, uint32_t key)
 	if (is_double && (ctx & (CTX_BOX | CTX_ACT_LINE)) != 0 && cmd != CMD_BACK)
 		return;
 	if (cmd == CMD_VM_START)
-		preview(a, ACTION_START);
+		app_action_preview(a, ACTION_START);
 	else if (cmd == CMD_VM_SHUTDOWN)
-		preview(a, ACTION_SHUTDOWN);
+		app_action_preview(a, ACTION_SHUTDOWN);
 	else if (cmd == CMD_VM_REBOOT)
-		preview(a, ACTION_REBOOT);
+		app_action_preview(a, ACTION_REBOOT);
 	else if (key != KEYC_NONE)
 		app_key(a, key);
 }
@@ -235,6 +227,22 @@ click_found(struct app *a, const struct layout *l, struct mouse m)
 	return true;
 }
 
+/* Outside of it, it goes away, unless something was typed. */
+static void
+click_palette(struct app *a, const struct layout *l, struct mouse m)
+{
+	long first;
+	struct rect box = palette_box(&a->ui.palette, l->main, &first);
+
+	if (!rect_has(box, m.x, m.y)) {
+		if (a->ui.line.len == 0)
+			app_line_close(a);
+	} else if (m.y > box.y && m.y < box.y + box.h - 1) {
+		a->ui.palette.at = first + m.y - box.y - 1;
+		app_palette_choose(a);
+	}
+}
+
 static void
 press(struct app *a, const struct layout *l, struct mouse m, bool again)
 {
@@ -245,8 +253,13 @@ press(struct app *a, const struct layout *l, struct mouse m, bool again)
 		click_key(a, keybar_at(l->keys, &f, m.x, m.y));
 		return;
 	}
-	if (click_found(a, l, m) || ctx == CTX_COMMAND)
+	if (click_found(a, l, m))
 		return;
+	if (ctx == CTX_COMMAND) {
+		if (a->ui.palette.is_open && a->ui.line.found.n < 2)
+			click_palette(a, l, m);
+		return;
+	}
 	/* What an action needs is answered, or left by its keys. */
 	if (a->ui.act.stage != ACT_NONE)
 		return;
@@ -283,6 +296,8 @@ app_mouse(struct app *a, struct mouse m)
 	/* The reader's screen is older than the rows, and laid out in lines. */
 	if (m.what == MOUSE_PRESS && !a->ui.reader)
 		press(a, &l, m, again);
+	else if (m.what != MOUSE_PRESS && a->ui.palette.is_open)
+		app_palette_move(a, m.what == MOUSE_UP ? -WHEEL_ROWS : WHEEL_ROWS);
 	else if (m.what != MOUSE_PRESS && !a->ui.command_typing)
 		app_move(a, m.what == MOUSE_UP ? -WHEEL_ROWS : WHEEL_ROWS);
 	reader_touch(a, true);

@@ -1,7 +1,6 @@
 /* Commands that move the selection, scroll a view, fold and unfold. */
 #include "core/alarms/alarm.h"
 #include "tui/console/app_action_keys.h"
-#include "tui/console/app_action_menu.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_rows.h"
 #include "tui/console/app_stats.h"
@@ -61,7 +60,6 @@ app_move(struct app *a, long by)
 		a->ui.menu_at = (size_t)at;
 	else
 		app_select(a, (size_t)at);
-	app_action_menu_settle(a, by < 0);
 }
 
 /* So far that the rest of a table is there after a key or two, and near enough

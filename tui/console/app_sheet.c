@@ -408,15 +408,16 @@ app_sheet_follow(struct app *a)
 {
 	enum view_id view = app_layer(a)->view;
 	bool asks = a->ui.act.stage != ACT_NONE;
+	bool has_menu = a->ui.menu != MENU_NONE || a->ui.palette.is_open;
 
 	a->ui.list.stale |= asks || view == VIEW_FORM;
 	/* The time for which it is hidden must not count as a slow listing. */
 	a->ui.list.stale |= a->ui.list.waits &&
 	    !sheet_is_browser(&a->ui.list.call) &&
-	    (view != VIEW_LIST || a->ui.menu != MENU_NONE);
+	    (view != VIEW_LIST || has_menu);
 	if (a->probing > 0 || asks)
 		return false;
 	if (view == VIEW_FORM)
 		return app_form_follow(a);
-	return view == VIEW_LIST && a->ui.menu == MENU_NONE && follow_list(a);
+	return view == VIEW_LIST && !has_menu && follow_list(a);
 }

@@ -242,10 +242,8 @@ find_command(struct app *a, const char *text, const char **args)
 	return command_is_key(a, keymap_named(&a->keys, text)) ? NULL : v;
 }
 
-/* Whether the whole line is a command, a key or a name, and so needs no
- * grammar. */
-static bool
-is_known_word(const struct app *a, const char *text)
+bool
+command_is_known(const struct app *a, const char *text)
 {
 	struct row_id id;
 
@@ -268,7 +266,7 @@ command_run(struct app *a, const char *line)
 	for (size_t n = strlen(text); n > 0 && text[n - 1] == ' '; n--)
 		text[n - 1] = '\0';
 	if (text[0] == '\0' ||
-	    (!is_known_word(a, text) && !command_grammar(a, text)))
+	    (!command_is_known(a, text) && !command_grammar(a, text)))
 		return;
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(text, " "), text);
 	v = find_command(a, text, &args);

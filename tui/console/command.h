@@ -15,6 +15,9 @@
 /* Carries out a line. */
 void command_run(struct app *a, const char *line);
 
+/* Whether the whole line is a command, a key or a name, and so needs no grammar. */
+bool command_is_known(const struct app *a, const char *text);
+
 /* Whether the line takes that key action: none that edits a line or is a menu's.
  * b may be NULL. */
 bool command_is_key(const struct app *a, const struct binding *b);

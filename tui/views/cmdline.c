@@ -23,8 +23,12 @@ hint(char *text, size_t size, const struct frame *f)
 	if (f->ui->msg[0] != '\0')
 		snprintf(text, size, "%s", f->ui->msg);
 	else if (f->ui->line.len == 0)
-		snprintf(text, size, "Tab completes, Up recalls, the "
-		    "name of a host or VM goes there");
+		snprintf(text, size, "Type to find any command, VM, screen or setting");
+	else if (palette_hit(&f->ui->palette, f->ui->palette.at) != NULL)
+		return;
+	else if (v == NULL && b == NULL && f->ui->palette.is_open &&
+	    f->ui->palette.nhits == 0)
+		snprintf(text, size, "Nothing matches");
 	else if (v != NULL && !verb_in_shell(v) && v->details != NULL)
 		snprintf(text, size, "%s %s: %s", v->name, v->args, v->details);
 	else if (v != NULL && verb_in_console(v))
@@ -118,6 +122,10 @@ cmdline_draw_found(struct canvas *c, struct rect r, const struct frame *f)
 	size_t first;
 
 	r = cmdline_found_box(f->ui, r, &first);
+	if (r.h == 0 && f->ui->palette.nhits > 0) {
+		palette_draw(c, above, &f->ui->palette, f->ui->whom);
+		return;
+	}
 	if (r.h == 0) {
 		draw_hint_above(c, above, f);
 		return;

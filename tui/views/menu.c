@@ -109,8 +109,6 @@ menu_count(const struct ui *ui)
 		return alarms_nsilences;
 	case MENU_FILTERS:
 		return ui->saved.n;
-	case MENU_ACTIONS:
-		return ui->actions.nshown;
 	case MENU_LEAVE:
 		return ui->menu_jobs ? menu_nleaves : 2;
 	case MENU_GOALS:
@@ -182,8 +180,8 @@ menu_title(char *out, size_t size, const struct frame *f)
 {
 	if (f->ui->menu == MENU_SORT)
 		snprintf(out, size, "Sort by%s%s",
-		    f->ui->actions.filter[0] != '\0' ? ": " : "",
-		    f->ui->actions.filter);
+		    f->ui->menu_typed[0] != '\0' ? ": " : "",
+		    f->ui->menu_typed);
 	else if (f->ui->menu == MENU_FILTERS)
 		snprintf(out, size, "Filters and VM counts");
 	else if (f->ui->menu == MENU_COPY)
@@ -202,8 +200,6 @@ menu_title(char *out, size_t size, const struct frame *f)
 		snprintf(out, size, "Plan");
 	else if (f->ui->menu == MENU_PLACES)
 		snprintf(out, size, "Target host");
-	else if (f->ui->menu == MENU_ACTIONS)
-		snprintf(out, size, "%.250s: actions", f->ui->whom);
 	else if (f->ui->menu == MENU_SILENCE)
 		snprintf(out, size, "Silence for");
 	else
@@ -211,7 +207,7 @@ menu_title(char *out, size_t size, const struct frame *f)
 		    model_host(f->model, f->ui->menu_host)->name);
 }
 
-enum { WIDTH = 34, WIDTH_LEAVE = 42, WIDTH_GOALS = 52, WIDTH_FILTERS = 64, WIDTH_ACTIONS = 82,
+enum { WIDTH = 34, WIDTH_LEAVE = 42, WIDTH_GOALS = 52, WIDTH_FILTERS = 64,
 	NAME_W = 20, LETTER_W = 2 };
 
 /* Name, how many, and what it asks. */
@@ -298,8 +294,6 @@ draw_entry(struct canvas *c, struct rect r, const struct frame *f, size_t i)
 	if (ui->menu == MENU_FILTERS)
 		draw_filter(c, r, &ui->saved.v[i], strcmp(ui->filter_text,
 		    ui->saved.v[i].query) == 0);
-	else if (ui->menu == MENU_ACTIONS)
-		action_menu_draw(c, r, action_menu_at(&ui->actions, i));
 	else if (ui->menu == MENU_GOALS)
 		draw_goal(c, r, f, i);
 	else if (ui->menu == MENU_PLACES)
@@ -317,14 +311,11 @@ menu_box(const struct ui *ui, struct rect r, int *first)
 {
 	int n = (int)menu_count(ui), at = (int)ui->menu_at;
 	struct rect box = { r.x, r.y, ui->menu == MENU_FILTERS ? WIDTH_FILTERS :
-		ui->menu == MENU_ACTIONS ? WIDTH_ACTIONS :
 		ui->menu == MENU_LEAVE || ui->menu == MENU_EDITED ?
 		WIDTH_LEAVE :
 		ui->menu == MENU_GOALS || ui->menu == MENU_CANCEL ?
 		WIDTH_GOALS : WIDTH, n + 2 };
 
-	if (ui->menu == MENU_ACTIONS) /* it keeps its size under a filter */
-		box.h = (int)action_menu_height(&ui->actions) + 2;
 	if (box.h > r.h)
 		box.h = r.h;
 	if (box.w > r.w - 4)
@@ -352,8 +343,6 @@ menu_draw(struct canvas *c, struct rect r, const struct frame *f)
 		return;
 	menu_title(title, sizeof title, f);
 	canvas_box(c, box, STYLE_BOX, title);
-	if (ui->menu == MENU_ACTIONS)
-		action_menu_draw_filter(c, box, &ui->actions);
 	if (n > box.h - 2) {
 		snprintf(title, sizeof title, " %d-%d/%d ", first + 1,
 		    first + box.h - 2, n);

@@ -273,6 +273,8 @@ applies(const struct frame *f, enum command cmd)
 	if (cmd == CMD_JOB_CANCEL || cmd == CMD_JOB_PAUSE ||
 	    cmd == CMD_JOB_GO_ON)
 		return can_steer_job(f);
+	if (cmd == CMD_EDIT_OLDER)
+		return !f->ui->palette.is_open || f->ui->palette.prefers_typed;
 	if (cmd == CMD_CREATE)
 		return can_act(f);
 	return cmd != CMD_XENLOG || f->ui->time.mode == TIME_NOW;

@@ -14,9 +14,9 @@
 #include "tui/table/saved.h"
 #include "tui/term/style.h"
 #include "tui/views/act.h"
-#include "tui/views/action_menu.h"
 #include "tui/views/forecast.h"
 #include "tui/views/liststate.h"
+#include "tui/views/palette.h"
 #include "tui/views/sheet.h"
 #include "tui/views/statsview.h"
 #include "tui/widgets/lineedit.h"
@@ -60,7 +60,7 @@ struct layer {
 };
 
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
-	MENU_FILTERS, MENU_COPY, MENU_ACTIONS, MENU_LEAVE, MENU_GOALS,
+	MENU_FILTERS, MENU_COPY, MENU_LEAVE, MENU_GOALS,
 	MENU_PLACES, MENU_CANCEL, MENU_ACK_ALL,
 	MENU_EDITED };
 
@@ -150,6 +150,7 @@ struct ui {
 
 	enum menu_kind menu;
 	size_t menu_at;
+	char menu_typed[32]; /* MENU_SORT: to select a column */
 	uint32_t menu_host; /* that the menu is about, of faults and goals */
 	uint32_t menu_cluster; /* of goals and places */
 	uint64_t menu_alarm; /* that is to be silenced; or the newest of
@@ -161,8 +162,8 @@ struct ui {
 	bool menu_writes;    /* and can be written */
 
 	struct act act;  /* an action on its way */
-	struct action_menu actions;
-	char whom[OBS_NAME_MAX + 40]; /* what they are for */
+	struct palette palette; /* above the command line */
+	char whom[OBS_NAME_MAX + 40]; /* the row that it was opened on */
 	char help_search[80]; /* words that the help's lines must have */
 
 	struct supposed supposed; /* for plans and prospects */

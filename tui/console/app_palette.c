@@ -1,0 +1,357 @@
+/* The palette: the command line, with the hits for its text above it. Enter
+ * takes the selected hit, or else runs the line as it was typed. */
+#include "tui/console/app_palette.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/globs.h"
+#include "core/base/str.h"
+#include "tui/call/verb_act_parse.h"
+#include "tui/console/app_action.h"
+#include "tui/console/app_action_whom.h"
+#include "tui/console/app_axis.h"
+#include "tui/console/app_cmd.h"
+#include "tui/console/app_form.h"
+#include "tui/console/app_palette_fill.h"
+#include "tui/console/command.h"
+#include "tui/console/command_row.h"
+#include "tui/console/command_verb.h"
+#include "tui/console/command_words.h"
+#include "tui/console/setting.h"
+#include "tui/term/input.h"
+#include "tui/views/palette_search.h"
+
+/* --- What it is about --- */
+
+static void
+name_marked(char *out, size_t size, const struct app *a)
+{
+	snprintf(out, size, "%zu marked VMs", a->ui.marks.n);
+	FOR_EACH_VM (vm, a->model)
+		if (a->ui.marks.n == 1 && marks_has(&a->ui.marks, vm->id))
+			snprintf(out, size, "%s, which is marked", vm->name);
+}
+
+static const char *
+name_subject(const struct subject *s)
+{
+	const char *const names[] = { s->setting,
+		s->kind == FOR_FILE ? s->file : NULL, s->volume, s->pool,
+		s->template, s->vm, s->host, s->cluster };
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (names[i] != NULL)
+			return names[i];
+	return "No row";
+}
+
+static void
+name_whom(char *out, size_t size, struct app *a)
+{
+	struct command_row row;
+	const struct subject *s = &row.about;
+
+	if (app_axis_name(out, size, a))
+		return;
+	command_row(a, &row);
+	if (row.marks)
+		name_marked(out, size, a);
+	else if (s->kind == FOR_BACKUP)
+		snprintf(out, size, "backup %s of %s", s->backup, s->vm);
+	else if ((s->volume != NULL || s->pool != NULL) && s->host != NULL)
+		snprintf(out, size, "%s on %s", name_subject(s), s->host);
+	else
+		snprintf(out, size, "%s", name_subject(s));
+}
+
+/* --- A search, or a command? --- */
+
+/* Whether it has an option, a number, a pattern or a path. */
+static bool
+has_syntax(const char *text)
+{
+	return text[0] == '-' || strstr(text, " -") != NULL ||
+	    strpbrk(text, "0123456789*?[/") != NULL;
+}
+
+static bool
+has_name(const struct app *a, const char *text)
+{
+	char word[GLOBS_WORD];
+	struct row_id id;
+
+	while (globs_word(&text, word))
+		if (name_find(a->model, word, &id))
+			return true;
+	return false;
+}
+
+/* Whether the operands are free text, as those of `find` are. */
+static bool
+takes_any_words(const struct verb *v, const char *args)
+{
+	if (strcmp(v->name, "set") == 0)
+		return setting_is_meant(args);
+	return !verb_in_shell(v) && v->open != NULL && v->args[0] != '\0';
+}
+
+/* Whether Enter takes the first hit. args is NULL unless the text begins with a
+ * command: "delete snapshot" is a search, but "delete nobody" is not. */
+static bool
+is_search(const struct app *a, const char *text, const char *args)
+{
+	const struct palette *p = &a->ui.palette;
+
+	if (text[0] == '\0')
+		return !p->prefers_typed;
+	if (p->prefers_typed &&
+	    (command_is_known(a, text) || str_same(args, "")))
+		return false;
+	if (args == NULL || args[0] == '\0')
+		return !p->is_partial ||
+		    (!p->prefers_typed && !has_syntax(text) &&
+			!has_name(a, text));
+	return !p->is_partial && !p->hits[0].is_weak &&
+	    !(p->prefers_typed && (p->is_corrected || has_name(a, args)));
+}
+
+void
+app_palette_typed(struct app *a)
+{
+	const struct lineedit *l = &a->ui.line;
+	struct palette *p = &a->ui.palette;
+	struct grammar_entry entry;
+	char text[LINEEDIT_MAX];
+	const struct verb *v;
+	const char *args;
+	size_t n = 0;
+
+	if (!p->is_open)
+		return;
+	snprintf(text, sizeof text, "%s", l->text + strspn(l->text, " "));
+	for (size_t end = strlen(text); end > 0 && text[end - 1] == ' '; end--)
+		text[end - 1] = '\0';
+	v = grammar_match(&entry, a->verbs, text, &n);
+	args = v != NULL ? text + n + strspn(text + n, " ") : NULL;
+	p->at = PALETTE_NONE;
+	p->nhits = 0;
+	if (v != NULL && args[0] != '\0' &&
+	    (takes_any_words(v, args) || has_syntax(args)))
+		return;
+	palette_search(p, text);
+	if (p->nhits > 0 && l->history_at == a->history.n &&
+	    is_search(a, text, args))
+		p->at = 0;
+	else if (p->is_partial && v != NULL)
+		p->nhits = 0; /* the command's usage takes their place */
+}
+
+/* --- Opening and selecting --- */
+
+void
+app_palette_open(struct app *a)
+{
+	name_whom(a->ui.whom, sizeof a->ui.whom, a);
+	app_command_line(a, "");
+	a->ui.palette.is_open = true;
+	app_palette_typed(a);
+}
+
+static void
+open_all(struct app *a, bool prefers_typed)
+{
+	app_line_close(a);
+	app_palette_fill(a);
+	a->ui.palette.prefers_typed = prefers_typed;
+	app_palette_open(a);
+}
+
+void
+cmd_vm_actions(struct app *a)
+{
+	open_all(a, false);
+}
+
+void
+cmd_command(struct app *a)
+{
+	open_all(a, true);
+}
+
+void
+app_palette_move(struct app *a, long by)
+{
+	struct palette *p = &a->ui.palette;
+	long last = (long)p->nhits - 1;
+
+	if (last < 0 || (p->at == PALETTE_NONE && by < 0))
+		return;
+	p->at = p->at + by > last ? last : p->at + by;
+	if (p->at < 0)
+		p->at = 0;
+}
+
+/* Above the first hit is the line as it was typed, and after `:` the history.
+ */
+static bool
+go_up(struct app *a)
+{
+	struct palette *p = &a->ui.palette;
+
+	if (p->at > 0)
+		p->at--;
+	else if (p->prefers_typed || a->ui.line.len > 0)
+		p->at = PALETTE_NONE;
+	return p->at != PALETTE_NONE || !p->prefers_typed;
+}
+
+bool
+app_palette_key(struct app *a, const struct binding *b, uint32_t key)
+{
+	struct palette *p = &a->ui.palette;
+	enum command cmd = b != NULL ? b->cmd : CMD_NONE;
+	long first, page = palette_box(p, app_layout(a).main, &first).h - 2;
+
+	if (!p->is_open || a->ui.line.found.n > 1)
+		return false;
+	if (cmd == CMD_EDIT_OLDER)
+		return go_up(a);
+	if (cmd == CMD_EDIT_NEWER && a->ui.line.history_at == a->history.n)
+		app_palette_move(a, 1);
+	else if (key == KEYC_PGUP || key == KEYC_PGDN)
+		app_palette_move(a, key == KEYC_PGUP ? -page : page);
+	else
+		return false;
+	return true;
+}
+
+/* --- Choosing --- */
+
+static void
+ask_for_operands(struct app *a, const struct palette_entry *e)
+{
+	char line[GRAMMAR_TEXT + 1];
+
+	snprintf(line, sizeof line, "%s ",
+	    e->form != NULL ? e->form : e->verb->name);
+	app_command_line(a, line);
+}
+
+/* Whether it has no form, and needs a name that the selected row lacks. */
+static bool
+lacks_subject(struct app *a, const struct verb *v)
+{
+	struct command_row row;
+
+	command_row(a, &row);
+	if (v->action != NULL)
+		return !app_action_whom_any(a);
+	if (v->fields != NULL || (v->subjects & row.about.kind) != 0)
+		return false;
+	return verb_operands(v).least > 0 ||
+	    (v->key != NULL && verb_operands(v).n > 0);
+}
+
+static void
+open_field(struct app *a, const struct verb *v, const char *option)
+{
+	command_choose(a, v);
+	if (option != NULL && app_layer(a)->view == VIEW_FORM)
+		app_form_go_to_option(a, option);
+}
+
+static void
+choose_use(struct app *a, const struct palette_entry *e)
+{
+	char operands[GRAMMAR_TEXT];
+
+	if (e->verb->fields != NULL)
+		open_field(a, e->verb, strstr(e->phrase->means, "--"));
+	else if (grammar_operands(operands, e->phrase)[0] != '\0')
+		ask_for_operands(a, e);
+	else
+		command_run(a, e->phrase->means);
+}
+
+/* An action that was only guessed asks first, even if it is harmless. */
+static void
+choose_command(struct app *a, const struct palette_entry *e, bool is_guess)
+{
+	const struct verb *v = e->verb;
+
+	if (e->standing == STANDING_SHELL)
+		app_say(a, STYLE_WARN, "Run that in a shell: xendeck %s",
+		    e->form);
+	else if (e->phrase != NULL && strcmp(e->phrase->means, v->name) != 0)
+		choose_use(a, e);
+	else if (v->list == NULL && lacks_subject(a, v))
+		ask_for_operands(a, e);
+	else if (v->action != NULL && is_guess)
+		app_action_preview(a, verb_act_kind(v));
+	else
+		open_field(a, v, e->argument);
+}
+
+static void
+choose_setting(struct app *a, const char *key)
+{
+	struct verb_call call;
+	struct err err;
+
+	if (verb_call_read(&call, verb_match(a->verbs, "config set", NULL), 0,
+		NULL, &err) != 0) {
+		command_say(a, &err);
+		verb_call_free(&call);
+		return;
+	}
+	words_append(&call.args, key);
+	command_propose(a, &call);
+}
+
+static void
+choose_entry(struct app *a, const struct palette_entry *e, bool is_guess)
+{
+	struct row_id id = { .id = (uint32_t)e->number, .host = MODEL_NONE };
+
+	switch (e->kind) {
+	case PALETTE_COMMAND: choose_command(a, e, is_guess); return;
+	case PALETTE_KEY:
+		app_act(a, keymap_named(&a->keys, e->argument));
+		return;
+	case PALETTE_SETTING: choose_setting(a, e->argument); return;
+	case PALETTE_OWN: app_lend(a, e->title); return;
+	case PALETTE_POINT: app_axis_choose(a, e->number); return;
+	case PALETTE_VM:
+		id.kind = ROW_VM;
+		id.host = app_host_of(a, id);
+		break;
+	case PALETTE_HOST: id.kind = ROW_HOST; break;
+	case PALETTE_CLUSTER: id.kind = ROW_CLUSTER; break;
+	}
+	app_reveal(a, id);
+}
+
+/* A row may vanish under the palette, and another one is selected then. */
+bool
+app_palette_choose(struct app *a)
+{
+	struct palette p = a->ui.palette;
+	const struct palette_entry *e = palette_hit(&p, p.at);
+	char whom[sizeof a->ui.whom];
+
+	if (e == NULL)
+		return false;
+	a->ui.palette = (struct palette){ .at = PALETTE_NONE };
+	app_line_close(a);
+	name_whom(whom, sizeof whom, a);
+	if (e->kind < PALETTE_VM && strcmp(whom, a->ui.whom) != 0)
+		app_say(a, STYLE_WARN,
+		    "The selection changed from %s to %s: nothing was done.",
+		    a->ui.whom, whom);
+	else
+		choose_entry(a, e,
+		    p.is_corrected || p.is_partial || p.prefers_typed);
+	palette_free(&p);
+	return true;
+}
