@@ -604,6 +604,7 @@ start(struct monkey *m)
 	m->tape = tape_open(&m->s.conf, m->s.now, m->s.wall_ms, NULL);
 	m->s.tee = (struct event_sink){ tape_add, m->tape };
 	travel_init(&m->travel, &m->s.app, m->s.model, NULL);
+	m->travel.alarms = m->s.alarms;
 	m->travel.tape = m->tape;
 	m->jobs = jobs_new(&m->s.conf, "monkey");
 	m->s.app.jobs = m->jobs;
