@@ -270,7 +270,7 @@ test_a_store_that_is_gone(void **state)
 	BACKUPS_DONE(LIST_ALL(), "has vanished");
 	BACKUPS_SAID("\tnewest\tc\tdb\tmain\t-1\n");
 	assert_false(is_listed(0));
-	BACKUPS_REFUSED(RENAME("db", "mail"), "catches up");
+	BACKUPS_REFUSED(RENAME("db", "mail"), "updates its records");
 	assert_false(backups_has_file("state/backups"));
 
 	assert_int_equal(mkdir("state/backups", 0700), 0);
@@ -339,7 +339,7 @@ test_a_rename_outlasts_the_absence_of_the_store(void **state)
 	(void)state;
 	backups_start(NULL, 1);
 	stored_repository("*/.xendeck")->is_locked = true;
-	BACKUPS_REFUSED(RENAME("db", "mail"), "catches up");
+	BACKUPS_REFUSED(RENAME("db", "mail"), "updates its records");
 	assert_true(CHOOSE("mail") && is_chosen(0));
 	BACKUPS_DONE(backups_make(BACKUPS_STREAM, MORE(.vm = "web")),
 	    "restore --all may miss VMs");

@@ -39,7 +39,7 @@ wait_for 'its disks. Run :protect sandbox2'
 shows 'sandbox2 +no +never +never +none' || fail 'sandbox2 is not unprotected'
 keys p
 wait_for 'Replicate sandbox2 to spatz'
-confirm 'Back up sandbox2 daily at 02:30'
+confirm 'Back up sandbox2 hourly'
 wait_for 'sandbox2 +no +[0-9]+ s ago +never +to spatz, manual'
 
 keys s
@@ -50,7 +50,8 @@ keys fence_apc Tab 10.0.9.1 Tab admin Tab s3cret Tab 3
 wait_for 'Password +\*{6}( |$)'
 wait_for 'Outlet +3'
 confirm 'save the device if it reports'
-wait_for 'zeisig/2 +fence_apc ip=10.0.9.1 username=admin plug=3'
+wait_for 'zeisig/2 +fence_apc'
+wait_for 'Agent options: ip=10.0.9.1 username=admin plug=3'
 
 keys / 'cluster lab' Enter Enter
 wait_for 'Cluster settings'
