@@ -6,6 +6,7 @@
  *   PulseTime1   {"PulseTime1":{"Set":0,"Remaining":0}}
  *   Timers       {"Timers":"ON","Timer1":{"Enable":0,"Output":1,"Action":0}...}
  *   Rule1        {"Rule1":{"State":"OFF","Rules":"",...}}
+ *   SetOption85  {"SetOption85":"OFF"}
  *   TimedPower   {"TimedPower":"Empty"}
  *   MaxPower1    {"MaxPower":0}, or {"MaxPower1":0}
  *   a command that its build lacks   {"Command":"Unknown"}
@@ -248,7 +249,8 @@ check_timers(struct plug *p, struct err *err)
 	return 0;
 }
 
-/* A rule or a script may do anything. Older releases answer {"Rule1":"OFF"}. */
+/* A rule or a script may do anything, and with SetOption85 the plug follows the
+ * others of its device group. Older releases answer {"Rule1":"OFF"}. */
 static int
 check_program(struct plug *p, const char *command, struct err *err)
 {
@@ -284,7 +286,7 @@ static int
 check(struct plug *p, struct err *err)
 {
 	static const char *const programs[] = { "Rule1", "Rule2", "Rule3",
-		"Script" };
+		"Script", "SetOption85" };
 
 	if (check_start(p, err) != 0 || check_pulse(p, err) != 0 ||
 	    check_timers(p, err) != 0)

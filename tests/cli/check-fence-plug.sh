@@ -115,6 +115,7 @@ refuses '{"old": true, "Timer": {"5": {"Arm": 1, "Action": 2}}}' 'enter Timer5 0
 refuses '{"Rule": {"3": [1, "ON Power1#State=0 DO Power1 1 ENDON"]}}' 'enter Rule3 0'
 refuses '{"old": true, "Rule": {"1": [1, "ON System#Boot DO Power 1 ENDON"]}}' 'enter Rule1 0'
 refuses '{"lacks": ["Rule"], "Script": 1}' 'enter Script 0'
+refuses '{"SetOption85": 1}' 'enter SetOption85 0'
 refuses '{"MaxPower": 900}' 'enter MaxPower1 0'
 refuses '{"esp32": true, "MaxEnergy": 900}' 'enter MaxEnergy1 0'
 refuses '{"texts": ["ON", "OFF"], "Rule": {"2": [1, "ON x DO y ENDON"]}}' 'enter Rule2 0'
@@ -122,7 +123,7 @@ accepts '{"SetOption3": 0, "texts": ["0", "1"], "Rule": {"1": [0, "ON x DO y END
 fence 0 off
 given settings '{"SetOption3": 0, "texts": ["ON", "OFF"]}'
 fence 1 verify
-accepts '{"texts": ["ON", "OFF"], "esp32": true, "SetOption128": 0}'
+accepts '{"texts": ["ON", "OFF"], "esp32": true, "SetOption128": 1}'
 accepts '{"old": true, "lacks": ["Script", "TimedPower", "MaxPower", "MaxEnergy"]}'
 accepts '{"Timers": 0, "Timer": {"1": {"Enable": 1, "Action": 1}}, "Rule": {"1": [0, "ON x DO y ENDON"], "2": [1, ""]}}'
 accepts '{"outlets": 2, "PowerLock": "01", "PulseTime": {"1": 9}, "Timer": {"1": {"Enable": 1, "Action": 1}}}' plug=2

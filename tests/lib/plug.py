@@ -160,8 +160,8 @@ class Tasmota(Plug):
     # "old" is the shape of release 8, and "esp32" numbers the limits. "lacks" lists commands.
     SETTINGS = {"outlets": 1, "texts": ["OFF", "ON"], "PowerOnState": 3, "SaveData": 1, "SaveState": 1,
                 "PowerLock": "0", "PulseTime": {}, "TimedPower": "Empty", "Timers": 1, "Timer": {}, "Rule": {},
-                "Script": 0, "MaxPower": 0, "MaxEnergy": 0, "SetOption3": 1, "SetOption128": 1, "old": False,
-                "esp32": False, "lacks": ["Script"]}
+                "Script": 0, "MaxPower": 0, "MaxEnergy": 0, "SetOption3": 1, "SetOption85": 0, "SetOption128": 0,
+                "old": False, "esp32": False, "lacks": ["Script"]}
 
     def text(self, on):
         return self.settings["texts"][bool(on)]
@@ -213,6 +213,7 @@ class Tasmota(Plug):
             "TimedPower": {"TimedPower": self.settings["TimedPower"]},
             "Timers": self.timers(),
             "Rule": self.rule(n),
+            "SetOption": {f"SetOption{n}": self.text(self.settings.get(f"SetOption{n}"))},
             "Script": {"Script": self.text(self.settings["Script"]), "Free": 1024},
             **{limit: {limit + (str(n) if self.settings["esp32"] else ""): self.settings[limit]}
                for limit in ("MaxPower", "MaxEnergy")},
