@@ -372,6 +372,9 @@ check_fencing(struct doctor *d, const struct host *h)
 		findings_check(&d->found, true, &broken, h->name,
 		    "Cannot read the power state of %s: %s", h->name,
 		    a != NULL ? a->text : "timed out");
+	} else if (a->said == PROBE_YES && a->text[0] != '\0') {
+		findings_check(&d->found, true, &broken, h->name,
+		    "A fence device of %s fails: %s", h->name, a->text);
 	} else {
 		findings_check(&d->found,
 		    a->said == PROBE_NO && h->health == HOST_LIVE, &broken,

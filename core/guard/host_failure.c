@@ -18,6 +18,7 @@
 #include "core/protect/health.h"
 #include "core/protect/hostfault.h"
 #include "core/protect/remedy.h"
+#include "core/validate/conf_fence.h"
 
 /* Returns the clause that advises a failover of the host. */
 static const char *
@@ -254,7 +255,9 @@ judge_live(struct guard *g, const struct host *h)
 		    h->name);
 	if (p == NULL || p->said == PROBE_NO)
 		guard_say(s->unfit, "checking the fence devices");
-	else if (p->said == PROBE_CANNOT)
+	else if (p->said == PROBE_CANNOT ||
+	    (p->text[0] != '\0' &&
+		conf_fence_needs_all(&model_conf(g->m)->hosts[h->id])))
 		guard_say(s->unfit, "cannot fence %s: %s", h->name, p->text);
 	else if (p->text[0] != '\0')
 		guard_say(s->trouble, "a fence device of %s fails: %s", h->name,

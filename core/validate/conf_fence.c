@@ -186,6 +186,15 @@ conf_fence_level(const struct conf_host *h, size_t i)
 }
 
 bool
+conf_fence_needs_all(const struct conf_host *h)
+{
+	for (size_t i = 1; i < h->nfences; i++)
+		if (conf_fence_level(h, i) != conf_fence_level(h, 0))
+			return false;
+	return h->nfences > 1;
+}
+
+bool
 conf_fence_on_peer(const struct conf_host *h)
 {
 	return h->nfences > 0 && h->fences[0].run_on == RUN_ON_PEER;

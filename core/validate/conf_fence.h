@@ -33,6 +33,8 @@ size_t conf_fence_count_plugs(const struct conf_host *h);
 /* The level of its i-th device, from 1. A host with a smart plug has all its
  * outlets in one level, as each may feed a power supply. */
 int conf_fence_level(const struct conf_host *h, size_t i);
+/* Whether it has several devices, and cannot be fenced if one of them fails. */
+bool conf_fence_needs_all(const struct conf_host *h);
 
 /* Whether its agents run on another host of its cluster. */
 bool conf_fence_on_peer(const struct conf_host *h);
