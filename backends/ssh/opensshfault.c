@@ -13,6 +13,7 @@
 
 #include "backends/ssh/sshhost.h"
 #include "backends/ssh/sshkey.h"
+#include "core/base/str.h"
 #include "core/base/utf8.h"
 
 static const struct {
@@ -153,6 +154,22 @@ openssh_is_refusal(const char *text, size_t n)
 	    "request failed: Session open refused by peer";
 
 	return n >= sizeof words - 1 && memcmp(text, words, sizeof words - 1) == 0;
+}
+
+/*	debug1: Server host key: ssh-ed25519 SHA256:Wq1...
+ *	debug1: Server host certificate: TYPE SHA256:Wq1..., serial 0 ID "a" ...
+ *	Authenticated to 10.0.0.1 ([10.0.0.1]:22) using "publickey". */
+bool
+openssh_read_log(struct openssh_log *log, const char *line)
+{
+	if (str_begins(line, "debug"))
+		sscanf(line, "debug1: Server host %*s %79[a-z0-9@.-] "
+		    "%63[A-Za-z0-9+/:]", log->type, log->fingerprint);
+	else if (str_begins(line, "Authenticated to "))
+		log->logged_in = true;
+	else
+		return true;
+	return false;
 }
 
 static const struct cause *

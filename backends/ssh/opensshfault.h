@@ -23,6 +23,15 @@ bool openssh_stored_where(char out[OPENSSH_WHERE], const char *text);
  * which may lie on a server that is away: not for the loop. */
 void openssh_stored(char out[SSHKEY_FINGERPRINT], const char *where);
 
+/* What the log of `ssh -o LogLevel=DEBUG1` has shown so far. */
+struct openssh_log {
+	char type[80], fingerprint[SSHKEY_FINGERPRINT]; /* of the host's key */
+	bool logged_in;
+};
+
+/* Takes the next line of that log. Returns whether it is a complaint. */
+bool openssh_read_log(struct openssh_log *log, const char *line);
+
 /* Whether ssh's stderr begins by saying that the server gave it no session. */
 bool openssh_is_refusal(const char *text, size_t n);
 

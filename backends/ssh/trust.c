@@ -19,7 +19,6 @@
 #include "backends/ssh/sshkey.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
-#include "core/base/str.h"
 
 enum { SSH_MS = 25000, TEXT_MAX = 16 * 1024, REAP_MS = 50 };
 
@@ -159,7 +158,7 @@ run_ssh(struct trust *t, struct sshargs *a, struct mono now)
 	sshargs_free(a);
 }
 
-/* Its log has nothing from the server or from the ssh of a jump host. */
+/* Its log has no banner, and nothing from the ssh of a jump host. */
 static void
 start_login(struct trust *t, struct mono now)
 {
@@ -194,32 +193,25 @@ start_fetch(struct trust *t, struct mono now)
 }
 
 /* Takes the host's key from the log, and adds ssh's complaints to the text if
- * it has ended. Returns whether it has logged in.
- *
- *	debug1: Server host key: ssh-ed25519 SHA256:Wq1...
- *	debug1: Server host certificate: TYPE SHA256:Wq1..., serial 0 ID "a" ...
- *	Authenticated to 10.0.0.1 ([10.0.0.1]:22) using "publickey". */
+ * it has ended. Returns whether it has logged in. */
 static bool
 read_log(struct trust *t, bool ended)
 {
 	FILE *f = fopen(t->log, "re");
-	bool logged_in = false;
+	struct openssh_log log = { 0 };
 	char *line = NULL;
 	size_t cap = 0;
 
 	if (f == NULL)
 		return false;
 	while (getline(&line, &cap, f) >= 0)
-		if (str_begins(line, "debug"))
-			sscanf(line, "debug1: Server host %*s %79s %63[^, \r\n]",
-			    t->type, t->fingerprint);
-		else if (str_begins(line, "Authenticated to "))
-			logged_in = true;
-		else if (ended)
+		if (openssh_read_log(&log, line) && ended)
 			buf_puts(&t->text, line);
 	free(line);
 	fclose(f);
-	return logged_in;
+	snprintf(t->type, sizeof t->type, "%s", log.type);
+	snprintf(t->fingerprint, sizeof t->fingerprint, "%s", log.fingerprint);
+	return log.logged_in;
 }
 
 static void
@@ -233,6 +225,10 @@ judge_refusal(struct trust *t, struct mono now)
 	if (openssh_stored_where(where, t->text.p))
 		openssh_stored(stored, where);
 	fault = openssh_fault(t->host->name, t->text.p, false, stored, &t->err);
+	if (!has_key && fault == FAULT_HOSTKEY_UNKNOWN)
+		err_set(&t->err, ERR_FAILED,
+		    "the key of %s's jump host is not in known_hosts: first "
+		    "log in there with ssh", t->host->name);
 	if (has_key && fault == FAULT_HOSTKEY_UNKNOWN)
 		start_fetch(t, now);
 	else if (has_key && fault == FAULT_AUTH)

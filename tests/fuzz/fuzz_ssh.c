@@ -1,5 +1,5 @@
 /* Texts that OpenSSH's files and programs give us: key files, known_hosts
- * lines, `ssh -G`, ssh's complaints. The first byte chooses. */
+ * lines, `ssh -G`, ssh's complaints and its log. The first byte chooses. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -58,6 +58,28 @@ fuzz_options(const char *text)
 	sshoptions_free(&o);
 }
 
+static void
+must_be_word(const char *text)
+{
+	for (; *text != '\0'; text++)
+		if (*text <= ' ' || *text > '~')
+			abort();
+}
+
+/* `trust` prints the type and the fingerprint. */
+static void
+fuzz_log(char *text)
+{
+	struct openssh_log log = { 0 };
+	char *rest = NULL;
+
+	for (char *line = strtok_r(text, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest))
+		openssh_read_log(&log, line);
+	must_be_word(log.type);
+	must_be_word(log.fingerprint);
+}
+
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
@@ -75,6 +97,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 		if (openssh_stored_where(where, text))
 			openssh_stored(stored, where);
 		openssh_fault("h", text, false, stored, &err);
+		fuzz_log(text);
 		break;
 	}
 	x_free(text);
