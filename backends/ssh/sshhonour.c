@@ -48,25 +48,28 @@ static const char *const any_value[] = {
 /* The value must be one of these. */
 static const struct {
 	const char *name, *values;
-	enum sshhonour otherwise;
 } defaults[] = {
-	{ "AddKeysToAgent", "false", SSHHONOUR_SKIPS },
-	{ "CanonicalizeHostname", "false", SSHHONOUR_SKIPS },
-	{ "ChannelTimeout", "none", SSHHONOUR_SKIPS },
-	{ "CheckHostIP", "no", SSHHONOUR_SKIPS },
-	{ "Compression", "no", SSHHONOUR_SKIPS },
-	{ "GSSAPIKeyExchange", "no", SSHHONOUR_SKIPS },
-	{ "HostbasedAuthentication", "no", SSHHONOUR_SKIPS },
-	{ "IPQoS", "lowdelay throughput,af21 cs1,ef cs1,ef none",
-	    SSHHONOUR_SKIPS },
-	{ "NoHostAuthenticationForLocalhost", "no", SSHHONOUR_SKIPS },
-	{ "ProxyUseFdpass", "no", SSHHONOUR_NOT },
-	{ "PubkeyAuthentication", "true,yes", SSHHONOUR_NOT },
-	{ "RekeyLimit", "0 0", SSHHONOUR_SKIPS },
-	{ "RequiredRSASize", "1024", SSHHONOUR_NOT },
-	{ "TCPKeepAlive", "yes", SSHHONOUR_SKIPS },
-	{ "VerifyHostKeyDNS", "false", SSHHONOUR_SKIPS },
+	{ "AddKeysToAgent", "false" },
+	{ "CanonicalizeHostname", "false" },
+	{ "ChannelTimeout", "none" },
+	{ "CheckHostIP", "no" },
+	{ "Compression", "no" },
+	{ "GSSAPIKeyExchange", "no" },
+	{ "HostbasedAuthentication", "no" },
+	{ "IPQoS", "lowdelay throughput,af21 cs1,ef cs1,ef none" },
+	{ "NoHostAuthenticationForLocalhost", "no" },
+	{ "ProxyUseFdpass", "no" },
+	{ "PubkeyAuthentication", "true,yes" },
+	{ "RekeyLimit", "0 0" },
+	{ "RequiredRSASize", "1024" },
+	{ "TCPKeepAlive", "yes" },
+	{ "VerifyHostKeyDNS", "false" },
 };
+
+/* Even a forced libssh2 must not ignore these. */
+static const char essential[] =
+    "BindAddress,BindInterface,CertificateFile,KnownHostsCommand,"
+    "PKCS11Provider,ProxyUseFdpass,RevokedHostKeys";
 
 /* The value must allow all that libssh2 may use. */
 static const struct {
@@ -111,13 +114,15 @@ sshhonour_setting(const char *name, const char *value)
 		if (has(any_value[i], name, strlen(name)))
 			return SSHHONOUR_FULLY;
 	for (size_t i = 0; i < sizeof defaults / sizeof *defaults; i++)
-		if (strcasecmp(name, defaults[i].name) == 0)
-			return has(defaults[i].values, value, strlen(value)) ?
-			    SSHHONOUR_FULLY :
-			    defaults[i].otherwise;
+		if (strcasecmp(name, defaults[i].name) == 0 &&
+		    has(defaults[i].values, value, strlen(value)))
+			return SSHHONOUR_FULLY;
 	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
 		if (strcasecmp(name, lists[i].name) == 0 &&
 		    has_all(value, lists[i].used))
 			return SSHHONOUR_FULLY;
-	return SSHHONOUR_NOT;
+	if (has(essential, name, strlen(name)) &&
+	    strcasecmp(value, "none") != 0)
+		return SSHHONOUR_NOT;
+	return SSHHONOUR_SKIPS;
 }

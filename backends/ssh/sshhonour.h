@@ -12,7 +12,7 @@
 
 enum sshhonour {
 	SSHHONOUR_FULLY,
-	SSHHONOUR_SKIPS, /* if it must, it can safely do without */
+	SSHHONOUR_SKIPS, /* where it is forced, it does without */
 	SSHHONOUR_NOT,
 };
 

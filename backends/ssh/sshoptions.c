@@ -101,7 +101,7 @@ expand(const struct names *ns, const char *option, const char *s)
 	}
 	return out.p != NULL ? out.p : x_strdup("");
 fail:
-	x_replace(&ns->o->incapable, option);
+	x_replace(&ns->o->skipped, option);
 	buf_free(&out);
 	return NULL;
 }
@@ -159,7 +159,9 @@ find_way(struct names *ns, struct err *err)
 	if (ns->command == NULL || strcasecmp(ns->command, "none") == 0)
 		return 0;
 	line = expand(ns, "proxycommand", ns->command);
-	if (line != NULL)
+	if (line == NULL)
+		x_replace(&ns->o->incapable, "proxycommand");
+	else
 		ns->o->proxy = x_asprintf("exec %s", line);
 	x_free(line);
 	return 0;

@@ -156,10 +156,11 @@ refuses 'not a listed principal'
 deck 4 c trust alpha
 lacks out 'already trusted'
 
-# A forced libssh2 does without tuning and further keys, but ignores no revocation.
+# A forced libssh2 does without other settings and further keys, but ignores no revocation.
 begin_row 'libssh2 is forced'
 settings='transport = "libssh2";'
-config 'Compression yes'
+config 'Compression yes' 'SetEnv A=b' 'MACs hmac-sha2-512'
+identities %C good
 start_agent rsa
 logs_in libssh2
 config "RevokedHostKeys $tmp/host.pub"
@@ -383,6 +384,11 @@ server "HostCertificate $tmp/host-cert.pub"
 known cert-authority:ca
 logs_in openssh
 trusts host
+
+begin_row 'an unknown jump host, by way of ssh'
+config 'Host alpha' 'ProxyJump gate' 'Compression yes' 'Host gate' 'HostKeyAlias gate'
+set_up
+does_not_trust 'jump host.*log in there with ssh'
 
 for setting in 'Compression yes' 'BindAddress 127.0.0.1' 'Ciphers aes256-gcm@openssh.com' 'SetEnv A=b' \
     'MACs hmac-sha2-512-etm@openssh.com' 'KexAlgorithms ecdh-sha2-nistp384' 'RekeyLimit 1M' 'CheckHostIP yes'; do

@@ -319,8 +319,9 @@ test_options_incapable(void **state)
 	static const char *const lines[] = { "certificatefile /x",
 		"pkcs11provider /x.so", "bindaddress 10.0.0.1",
 		"proxyusefdpass yes", "proxycommand x %T",
-		"identityfile /keys/%Z", "identityfile ~op/key",
-		"revokedhostkeys /x", "requiredrsasize 3072",
+		"revokedhostkeys /x" };
+	static const char *const skipped[] = { "identityfile /keys/%Z",
+		"identityfile ~op/key", "requiredrsasize 3072",
 		"ciphers aes256-ctr", "ciphers aes256-ctr,aes128-ctr-x",
 		"futureoption no", "futureoption none", "por 22" };
 	static char name[] = "alpha";
@@ -331,6 +332,12 @@ test_options_incapable(void **state)
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
 		parse_options(&o, &h, lines[i]);
 		assert_non_null(o.incapable);
+		sshoptions_free(&o);
+	}
+	for (size_t i = 0; i < sizeof skipped / sizeof *skipped; i++) {
+		parse_options(&o, &h, skipped[i]);
+		assert_null(o.incapable);
+		assert_non_null(o.skipped);
 		sshoptions_free(&o);
 	}
 }
