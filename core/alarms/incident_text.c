@@ -351,16 +351,17 @@ put_losses(struct buf *out, const struct incident *i, const struct model *m)
 	if (lost != NULL)
 		buf_printf(out,
 		    "A VM that restarts from its replica lacks the later "
-		    "writes. They are only on the old disks of %s. When that "
-		    "host is back, xendeck sets them aside for you.\n",
+		    "writes. They are only on the old disks of %s. When those "
+		    "are back, xendeck sets them aside for you.\n",
 		    lost->from);
 	if (kept != NULL)
 		buf_printf(out,
-		    "The lost writes on %s are not merged back. "
+		    "The lost writes are kept on %s, but not merged back. "
 		    "Those of %s are in the volumes whose names begin with "
-		    "deleted.%s: see xendeck volume list. To get a copy that a "
-		    "VM can read, run xendeck volume clone VOLUME rescued --on "
-		    "%s. To free the space, run xendeck purge %s.\n",
+		    "deleted.%s: see xendeck volume list.\n"
+		    "If you need them, copy such a VOLUME for a VM to read: "
+		    "xendeck volume clone VOLUME rescued --on %s\n"
+		    "If not, delete them for good: xendeck purge %s\n",
 		    kept->from, kept->name, kept->kept, kept->from, kept->kept);
 }
 

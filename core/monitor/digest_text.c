@@ -1,5 +1,6 @@
 /* The words of the message about a cluster's state: the worst that is open,
  * what has changed, what else is open, and the one next step. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
@@ -165,6 +166,16 @@ all_clear(const struct draft *d, const struct conf_reaction *r,
 	if (p == d->ended && !p->has_recovered)
 		n.event = "ended";
 	episode_compose(&n, d->mem, d->e, r, p, false);
+	if (p == d->incident &&
+	    incident_remedy(episode_incident(d->e, p), m).id ==
+		REMEDY_ACKNOWLEDGE) {
+		char next[REMEDY_TEXT];
+
+		snprintf(next, sizeof next,
+		    "%s (That only takes the incident off the list of alarms)",
+		    n.next);
+		n.next = arena_strdup(d->mem, next);
+	}
 	return n;
 }
 
