@@ -49,6 +49,10 @@ struct episode_action {
 	 * due then. */
 	bool is_withheld;
 	enum { NEWS_NONE, NEWS_CHANGED, NEWS_NEW } news; /* not yet accepted */
+	/* Of lost protection; see episode_bundle.c. */
+	bool is_owed;
+	int64_t listed_ms, led_ms; /* its last messages; or 0 */
+	enum vmgap_loss listed_loss;
 };
 
 struct episode {
@@ -193,6 +197,14 @@ bool episode_is_loss(const struct episode *p);
 void episode_loss_title(struct buf *out, const struct escalation *e,
     const struct episode *p, const char *cause);
 
+/* episode_bundle.c: whether one message to that action stands for all VMs that
+ * have lost protection. */
+bool episode_is_bundled(const struct conf_reaction *r, const struct episode *p);
+/* Runs the action for an alarm, or leaves that to episode_send_bundles(). */
+void episode_deliver(const struct escalation *e, size_t action,
+    struct episode *p, bool is_first_run);
+void episode_send_bundles(const struct escalation *e, size_t action);
+
 /* episode_host.c: whether VMs still wait for its boot. h may be NULL. */
 bool episode_host_is_awaited(const struct host *h, const struct model *m);
 /* These append the words for an unreachable host. */
@@ -220,6 +232,9 @@ struct openlist_row episode_row(const struct episode *p, struct arena *mem);
 /* Appends how the reminders end, also for these other kinds. */
 void episode_put_outlook(struct buf *body, const struct escalation *e,
     const struct episode *p, const bool kinds[ALARM_NKINDS]);
+/* Notes that a message to that action has had its alarm. */
+void episode_note_sent(const struct escalation *e,
+    const struct conf_reaction *r, struct episode *p);
 /* Runs the action. A receiver of digests only counts as told. */
 void episode_react(const struct escalation *e, const struct conf_reaction *r,
     struct episode *p, const char *event, bool is_reminder);

@@ -59,14 +59,6 @@ last_text(const struct episode *p)
 	return p->sent != NULL ? p->sent : p->text;
 }
 
-/* Whether one message to that action stands for all VMs with this loss. */
-static bool
-shares_losses(const struct conf_reaction *r, const struct episode *p)
-{
-	return episode_is_loss(p) && episode_is_for_people(r) &&
-	    episode_audience(r) == AUDIENCE_INCIDENTS;
-}
-
 struct openlist_row
 episode_row(const struct episode *p, struct arena *mem)
 {
@@ -141,7 +133,7 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 	}
 	if (x != NULL &&
 	    (title.len > 0 ? n->urgency == URGENCY_TODAY :
-			     shares_losses(r, p))) {
+			     episode_is_bundled(r, p))) {
 		const char *cause = arena_strdup(mem, title.p);
 
 		buf_clear(&title);
@@ -240,12 +232,13 @@ compose(struct notification *n, struct arena *mem, const struct escalation *e,
 	struct openlist others = { "Also open", .is_long = true };
 	struct buf body = BUF_INIT(BUF_UNLIMITED);
 	bool kinds[ALARM_NKINDS] = { false };
+	size_t count = 1;
 
-	episode_compose(n, mem, e, r, p, false);
+	episode_compose(n, mem, e, r, p, is_reminder);
 	if (p->x == NULL || strcmp(n->event, "alarm") != 0)
 		return;
-	for (size_t k = 0; (is_reminder || shares_losses(r, p)) && k < e->n;
-	     k++) {
+	for (size_t k = 0;
+	     (is_reminder || episode_is_bundled(r, p)) && k < e->n; k++) {
 		const struct episode *q = e->v[k];
 
 		if (q == p || q->cluster != p->cluster ||
@@ -253,6 +246,16 @@ compose(struct notification *n, struct arena *mem, const struct escalation *e,
 			continue;
 		openlist_add(&others, episode_row(q, mem));
 		kinds[q->kind] = q->kind != ALARM_INCIDENT;
+		count++;
+	}
+	if (count > 1 && !episode_is_bundled(r, p)) {
+		char *title =
+		    x_asprintf("%zu alarms still need you, such as: %s", count,
+			n->title != NULL ? n->title :
+					   without_advice(mem, p->text));
+
+		n->title = arena_strdup(mem, title);
+		x_free(title);
 	}
 	buf_printf(&body, "%s\n", n->body);
 	openlist_finish(&body, &others, e->model);
@@ -262,10 +265,12 @@ compose(struct notification *n, struct arena *mem, const struct escalation *e,
 	buf_free(&body);
 }
 
-static void
-note_sent(const struct escalation *e, const struct conf_reaction *r,
-    struct episode *p, const struct alarm *x)
+void
+episode_note_sent(const struct escalation *e, const struct conf_reaction *r,
+    struct episode *p)
 {
+	const struct alarm *x = p->x;
+
 	x_replace(&p->sent, p->text);
 	if (episode_audience(r) == AUDIENCE_INCIDENTS)
 		p->told_boot_wait =
@@ -289,7 +294,7 @@ episode_react(const struct escalation *e, const struct conf_reaction *r,
 
 	p->unshared = true;
 	if (x != NULL)
-		note_sent(e, r, p, x);
+		episode_note_sent(e, r, p);
 	if (digest_is_for(r))
 		return;
 	compose(&n, &mem, e, r, p, is_reminder);

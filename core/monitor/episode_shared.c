@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
-#include "core/monitor/digest.h"
+#include "core/monitor/episode.h"
 
 /* Whether one run of that action stands for both alarms. A script or a restart
  * cannot tell whether two gaps of a VM have one cause, so it runs for the first
@@ -16,9 +16,7 @@ share_a_run(const struct conf_reaction *r, const struct episode *p,
 	    q->cluster != p->cluster)
 		return false;
 	if (episode_is_for_people(r))
-		return episode_audience(r) == AUDIENCE_INCIDENTS &&
-		    !digest_is_for(r) && episode_is_loss(p) &&
-		    p->shape == q->shape;
+		return episode_is_bundled(r, p) && p->shape == q->shape;
 	if (episode_audience(r) == AUDIENCE_INCIDENTS &&
 	    episode_is_sibling(p, q))
 		return true;
@@ -52,7 +50,7 @@ episode_is_covered(const struct escalation *e, const struct conf_reaction *r,
 {
 	const struct episode *q = partner_of(e, r, p);
 
-	return q != NULL &&
+	return q != NULL && !episode_is_for_people(r) &&
 	    (is_first_run || q->since_ms < p->since_ms ||
 		(q->since_ms == p->since_ms && q->alarm < p->alarm));
 }

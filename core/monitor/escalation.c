@@ -154,7 +154,7 @@ send_update(const struct escalation *e, struct episode *p,
 
 		if (wants(r, update) && has_notified(conf, i, p) &&
 		    is_for(e, r, p, x) && within_limit(e, r, p))
-			episode_react(e, r, p, "alarm", false);
+			episode_deliver(e, i, p, false);
 	}
 }
 
@@ -232,7 +232,7 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 		if (allowed || is_first_run)
 			p->actions[i].is_withheld = !allowed;
 		if (allowed)
-			episode_react(e, r, p, "alarm", false);
+			episode_deliver(e, i, p, is_first_run);
 	}
 	if (is_first) {
 		episode_add_reason(p, p->shape);
@@ -467,6 +467,8 @@ escalation_turn(struct escalation *e)
 	for (size_t i = 0; i < n; i++)
 		if (is_followed(e, v[i]))
 			follow(e, v[i]);
+	for (size_t i = 0; i < conf->nreactions; i++)
+		episode_send_bundles(e, i);
 	episode_send_reminders(e);
 	for (size_t i = 0; i < e->n; i++) {
 		struct episode *p = e->v[i];
