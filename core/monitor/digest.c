@@ -21,6 +21,7 @@ enum {
 	MINUTE_MS = 60000,
 	HOUR_MS = 60 * MINUTE_MS,
 	FREE_REPEATS = 4,
+	CALM_MINUTES = 10,
 };
 
 bool
@@ -276,6 +277,7 @@ struct survey {
 	const struct episode
 	    *urgent; /* it has turned into "Act now"; or NULL */
 	bool has_coming;
+	bool has_new_twin; /* seconds of that can damage a VM's disks */
 };
 
 static void
@@ -284,6 +286,13 @@ add_change(struct survey *s, uint64_t hash, int64_t settling_ms)
 	s->state = mix(s->state, hash);
 	if (settling_ms > s->settling_ms)
 		s->settling_ms = settling_ms;
+}
+
+/* A tool may word one fault differently for each VM. */
+static uint64_t
+cause_of(const struct episode *p)
+{
+	return p->is_gap ? mix(mix(HASH_START, p->kind), p->loss) : p->shape;
 }
 
 static struct survey
@@ -302,11 +311,13 @@ survey_of(const struct escalation *e, uint32_t cluster)
 			    settling_ms(e, p));
 			if (has_turned_urgent(p))
 				s.urgent = p;
+			s.has_new_twin |=
+			    p->kind == ALARM_VM_TWICE && has_turned_urgent(p);
 		}
 		s.has_coming |= p->standing == STANDING_COMING;
 		if (!p->now.is_open)
 			continue;
-		s.gist |= UINT64_C(1) << (p->shape >> 58);
+		s.gist |= UINT64_C(1) << (cause_of(p) >> 58);
 		if (is_worse(p, s.lead))
 			s.lead = p;
 		if (p->standing == STANDING_LOUD && is_worse(p, s.nagger) &&
@@ -336,6 +347,16 @@ is_repeat(const struct digest *d, const struct survey *s)
 	return false;
 }
 
+/* Whether good news has outlasted the flapping: a minute for each relapse. */
+static bool
+has_calmed(const struct model *m, const struct digest *d)
+{
+	unsigned minutes = 1 + (d->repeats - FREE_REPEATS) / 2;
+
+	return mono_diff_ms(model_now(m), d->steady) / MINUTE_MS >=
+	    (minutes < CALM_MINUTES ? minutes : CALM_MINUTES);
+}
+
 /* Repeats thin out, but a turn for the worse never waits. */
 static bool
 must_pause(const struct model *m, const struct digest *d,
@@ -344,7 +365,8 @@ must_pause(const struct model *m, const struct digest *d,
 	int64_t ms = MINUTE_MS;
 
 	if (d->repeats < FREE_REPEATS || !is_repeat(d, s) ||
-	    rank_of(s->lead) > d->rank)
+	    rank_of(s->lead) > d->rank ||
+	    (rank_of(s->lead) < d->rank && has_calmed(m, d)))
 		return false;
 	for (unsigned n = FREE_REPEATS; n < d->repeats && s->urgent == NULL;
 	     n++)
@@ -377,6 +399,8 @@ is_steady(const struct model *m, struct digest *d, const struct survey *s)
 		d->latest = mono_add_ms(now, LATEST_MS);
 	if (s->urgent != NULL)
 		mono_lower(&d->latest, mono_add_ms(now, SLOW_MS));
+	if (s->has_new_twin)
+		d->latest = now;
 	if (d->state != s->state)
 		d->steady = now;
 	d->state = s->state;
@@ -553,10 +577,13 @@ digest_turn(struct escalation *e, uint32_t cluster)
 	is_overdue = needs_reminder(m, d, s.nagger);
 	if (d->is_owed)
 		add_change(&s, 1, 0);
-	if (is_steady(m, d, &s))
+	if (is_steady(m, d, &s)) {
 		is_due = d->is_owed || is_overdue || !must_pause(m, d, &s);
-	else
+		/* What follows a pause must become steady too. */
+		d->latest = mono_add_ms(model_now(m), LATEST_MS);
+	} else {
 		is_due = is_overdue && s.state == 0;
+	}
 	if (is_due)
 		tell(e, cluster, d, &s);
 	is_owed = forget_delivered(e, cluster) || d->state != 0 ||

@@ -402,6 +402,128 @@ a_delayed_receiver_gets_one_mail_for_a_cause(void **state)
 	newest(2, "[recovery]");
 }
 
+/* The backups of 30 VMs fail, each with other words. */
+static void
+fail_in_turn(int seconds_apart)
+{
+	char name[16], why[32];
+
+	x_replace(&r.w.conf.backups[0].match, "vm*");
+	conf_index(&r.w.conf);
+	for (int i = 0; i < 30; i++) {
+		snprintf(name, sizeof name, "vm%d", i);
+		snprintf(why, sizeof why, "chunk %c%c is missing", 'a' + i / 6,
+		    'a' + i % 6);
+		world_def(&r.w, 0, name);
+		NOTICE(BACKUP_TRIED, name, why);
+		NOTICE(BACKUP, name, "");
+		PASS(seconds_apart);
+	}
+	PASS(100);
+}
+
+static void
+many_causes_are_no_flood(void **state)
+{
+	for (int limit = 0; limit <= 10; limit += 10) {
+		r.w.conf.reactions[0].limit = limit;
+		fail_in_turn(60);
+		assert_in_range(r.nmails, 4, limit == 0 ? 8 : 4);
+		r.w.wall_ms += 3600000;
+		PASS(10);
+		assert_non_null(strstr(incidentrig_newest(&r),
+		    "Today: 30 VMs"));
+		tear_down(state);
+		set_up(state);
+	}
+}
+
+static void
+a_repeat_is_one_mail_for_all_causes(void **state)
+{
+	(void)state;
+	r.w.conf.reactions[0].repeat_ms = 7200000;
+	fail_in_turn(0);
+	newest(1, "Today: 30 VMs");
+	r.w.wall_ms += 7200000;
+	PASS(100);
+	newest(2, "Today: 30 VMs");
+}
+
+static void
+a_known_cause_hides_no_further_vm(void **state)
+{
+	(void)state;
+	r.w.conf.reactions[0].limit = 10;
+	x_replace(&r.w.conf.backups[0].match, "*");
+	conf_index(&r.w.conf);
+	NOTICE(BACKUP, "web", "");
+	NOTICE(BACKUP_MISSING, "db", "have vanished");
+	PASS(70);
+	newest(1, "Act now: db: ");
+	acknowledge("backup");
+	NOTICE(BACKUP_MISSING, "web", "have vanished");
+	PASS(70);
+	r.w.wall_ms += 3600000;
+	PASS(10);
+	newest(2, "Act now: web: ");
+}
+
+static void
+flap(int times, int calm_seconds)
+{
+	while (times-- > 0) {
+		NOTICE(HOLD, "", "ops");
+		PASS(30);
+		NOTICE(HOLD, "", NULL);
+		PASS(calm_seconds);
+	}
+}
+
+static void
+good_news_waits_only_until_the_flapping_has_stopped(void **state)
+{
+	(void)state;
+	flap(4, 150);
+	newest(8, "[recovery]");
+	flap(100, 150);
+	assert_in_range(r.nmails, 9, 30);
+	PASS(470);
+	newest(r.nmails, "[recovery]");
+}
+
+static void
+an_all_clear_says_what_its_step_is_for(void **state)
+{
+	(void)state;
+	reboot_h0();
+	newest(1, "Next: xendeck acknowledge h0 (That only takes the incident");
+}
+
+static void
+a_filtered_reminder_stands_for_all_vms(void **state)
+{
+	(void)state;
+	r.w.conf.reactions[0].alarms = x_strdup("vm-down");
+	world_undom(&r.w, 0, DB);
+	world_undom(&r.w, 0, WEB);
+	PASS(1200);
+	newest(3, "Act now: 2 alarms still need you, such as: db");
+	newest(3, "Next: xendeck start db web\n");
+}
+
+static void
+a_vm_that_runs_twice_for_seconds_is_told(void **state)
+{
+	(void)state;
+	world_dom(&r.w, 1, DB, DB, "db");
+	PASS(6);
+	world_undom(&r.w, 1, DB);
+	PASS(100);
+	assert_non_null(strstr(r.scripts.p, "alarm vm-twice"));
+	assert_non_null(strstr(r.mails.p, "Act now: db RUNS TWICE"));
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int
@@ -426,6 +548,13 @@ main(void)
 		TEST(a_filtered_receiver_keeps_its_own_messages),
 		TEST(and_its_late_ones),
 		TEST(a_delayed_receiver_gets_one_mail_for_a_cause),
+		TEST(many_causes_are_no_flood),
+		TEST(a_repeat_is_one_mail_for_all_causes),
+		TEST(a_known_cause_hides_no_further_vm),
+		TEST(good_news_waits_only_until_the_flapping_has_stopped),
+		TEST(an_all_clear_says_what_its_step_is_for),
+		TEST(a_filtered_reminder_stands_for_all_vms),
+		TEST(a_vm_that_runs_twice_for_seconds_is_told),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

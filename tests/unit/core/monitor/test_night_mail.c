@@ -512,12 +512,27 @@ a_flapping_host_is_one_story(void **state)
 	incidentrig_boot(&r, 0, "last");
 	PASS(700);
 	assert_int_equal(alarms_incidents(r.alarms)->n, 1);
-	expect("Subject:", 11);
+	expect("Subject:", 13);
 	expect("[recovery] xendeck c0: h0 failed 6 times", 1);
 	expect("h0 keeps failing", 1);
 	run = strstr(r.scripts.p, "recovery incident");
 	assert_non_null(run);
 	assert_null(strstr(strchr(run, '\n'), " incident "));
+}
+
+static void
+and_thins_out_over_hours(void **state)
+{
+	(void)state;
+	lose_h0();
+	restart_vms();
+	for (int i = 0; i < 60; i++) {
+		incidentrig_boot(&r, 0, i % 2 == 0 ? "b" : "c");
+		PASS(120);
+		lose_h0();
+		PASS(120);
+	}
+	assert_in_range(r.nmails, 13, 25);
 }
 
 static void
@@ -602,6 +617,7 @@ main(void)
 		TEST(a_waiting_mail_follows_the_result),
 		TEST(each_try_asks_the_planner),
 		TEST(a_flapping_host_is_one_story),
+		TEST(and_thins_out_over_hours),
 		TEST(a_relapse_that_hits_a_vm_is_news),
 		TEST(broken_jobs_belong_to_the_incident),
 		TEST(or_end_with_an_acknowledgement),

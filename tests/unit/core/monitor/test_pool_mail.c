@@ -81,6 +81,23 @@ the_pool_is_told_once_its_vms_run(void **state)
 }
 
 static void
+an_emptied_host_gets_its_next_step(void **state)
+{
+	static const char failed[] = "health\tsmart sda\tcritical FAILED\n";
+
+	(void)state;
+	pass(100, thin.disk, failed, "");
+	expect_mail("xendeck evacuate h0", true);
+	world_undom(&r.w, 0, DB);
+	world_undom(&r.w, 0, WEB);
+	incidentrig_start(&r, DB, 1);
+	incidentrig_start(&r, WEB, 1);
+	pass(40, thin.disk, failed, "");
+	assert_int_equal(r.nmails, 2);
+	expect_mail("Next: Replace the disk sda of h0", true);
+}
+
+static void
 a_disk_that_gets_worse_ends_nothing(void **state)
 {
 	(void)state;
@@ -200,6 +217,7 @@ main(void)
 		POOL(thin),
 		POOL(zfs),
 		POOL(thick),
+		TEST(an_emptied_host_gets_its_next_step),
 		TEST(a_disk_that_gets_worse_ends_nothing),
 		TEST(a_new_guard_remembers_the_disk_of_a_dead_host),
 		TEST(other_faults_are_not_hidden),
