@@ -293,6 +293,8 @@ noun_and_verb_work_on_the_line(void **state)
 	scene_command(&s, "vms restart web1", "web1");
 	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_REBOOT);
 	scene_command(&s, "host drain beta", "Plan: evacuate beta");
+	scene_press(&s, "<Esc>:web1<Enter>");
+	scene_command(&s, "rule delete", "missing VM");
 	scene_command(&s, "backup frobnicate", "The verbs of backup");
 	scene_command(&s, "disk add web1", "missing SIZE");
 }

@@ -225,7 +225,8 @@ fill_phrase(struct fit *f, const struct fit_context *c, char *const *words,
 	sort_arguments(&a, f->command, words, n);
 	f->strange = a.strange;
 	if (c->has_row && a.operands.n < count_required(&a) &&
-	    strcmp(a.slots[0].name, "VM") == 0)
+	    strcmp(a.slots[0].name, "VM") == 0 &&
+	    strstr(f->phrase->means, " VM") != NULL) /* and not "vm.VM" */
 		a.slots[0].is_optional = true;
 	f->has_operands = fill_slots(&a, &f->err) == 0;
 	if (f->has_operands)
