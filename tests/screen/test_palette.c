@@ -203,6 +203,10 @@ rows_screens_and_settings_are_found(void **state)
 	    "cluster.prod.fence_delay");
 	scene_press(&s, "<Esc>xalerts<Enter>");
 	assert_int_equal(app_layer(&s.app)->view, VIEW_ALARMS);
+	open_on("web1");
+	scene_press(&s, "logs");
+	assert_string_equal(palette_hit(&s.app.ui.palette, 1)->title,
+	    "Go to the Log");
 }
 
 static void
@@ -247,6 +251,20 @@ a_command_with_operands_runs_as_typed(void **state)
 			fail_msg("\"%s\" selects %s", lines[i],
 			    selected()->title);
 	}
+}
+
+static void
+a_vm_may_be_called_like_a_word(void **state)
+{
+	(void)state;
+	scene_find(&s, ALPHA, "web2")->name = "guest";
+	scene_pass(&s, 2, 0xf);
+	open_on("web1");
+	scene_press(&s, "kill guest");
+	assert_null(selected());
+	scene_press(&s, "<Enter>");
+	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_KILL);
+	SHOWS("guest on alpha");
 }
 
 static void
@@ -355,6 +373,7 @@ main(void)
 		SCENE_TEST(a_use_opens_its_field, &s),
 		SCENE_TEST(what_the_row_lacks_is_asked_for, &s),
 		SCENE_TEST(a_command_with_operands_runs_as_typed, &s),
+		SCENE_TEST(a_vm_may_be_called_like_a_word, &s),
 		SCENE_TEST(a_guess_asks_first, &s),
 		SCENE_TEST(after_the_colon_an_exact_name_wins, &s),
 		SCENE_TEST(the_tables_name_what_exists, &s),

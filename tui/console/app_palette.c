@@ -112,8 +112,8 @@ is_search(const struct app *a, const char *text, const char *args)
 		return !p->is_partial ||
 		    (!p->prefers_typed && !has_syntax(text) &&
 			!has_name(a, text));
-	return !p->is_partial && !p->hits[0].is_weak &&
-	    !(p->prefers_typed && (p->is_corrected || has_name(a, args)));
+	return !p->is_partial && !p->hits[0].is_weak && !has_name(a, args) &&
+	    !(p->prefers_typed && p->is_corrected);
 }
 
 void

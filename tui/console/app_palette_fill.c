@@ -366,7 +366,8 @@ add_keys(struct filling *f)
 			.key = { letter_of(f, b) },
 			.argument = k->binding });
 		palette_search_by(f->p, e, FOUND_BY_CALLING, k->callings);
-		palette_search_by(f->p, e, FOUND_BY_WORDS, "show");
+		palette_search_by(f->p, e, FOUND_BY_WORDS,
+		    str_begins(k->binding, "tab-") ? "show list" : "show");
 	}
 }
 
