@@ -119,15 +119,21 @@ void
 cmd_accept(struct app *a)
 {
 	bool command = a->ui.command_typing, search = a->ui.searching;
+	const struct palette *p = &a->ui.palette;
 	char text[LINEEDIT_MAX];
 
 	if (a->ui.act.stage != ACT_NONE) {
 		app_action_accept(a);
 		return;
 	}
+	snprintf(text, sizeof text, "%s", a->ui.line.text);
+	/* What was typed after `:` is remembered, also if it selects a hit. */
+	if (command && (p->prefers_typed || palette_hit(p, p->at) == NULL)) {
+		lineedit_remember(&a->history, text, HISTFILE_MAX);
+		a->history_ran++;
+	}
 	if (app_palette_choose(a))
 		return;
-	snprintf(text, sizeof text, "%s", a->ui.line.text);
 	app_line_close(a);
 	if (search) {
 		if (!listview_is(app_layer(a)->view)) /* for its answer */
@@ -138,8 +144,6 @@ cmd_accept(struct app *a)
 		app_filter_set(a, text);
 		return;
 	}
-	lineedit_remember(&a->history, text, HISTFILE_MAX);
-	a->history_ran++;
 	command_run(a, text);
 }
 
