@@ -40,8 +40,11 @@ for report in 'alarms history' stats checks 'backup list web1' 'replica list' 's
 	says err "is called 'wbe1'"
 done
 demo 0 alarms history berlin
-demo 1 health habicht
-says err "unexpected argument 'habicht'"
+demo 0 health habicht
+says out '^habicht '
+lacks out '^adler '
+demo 1 health wbe1
+says err "is called 'wbe1'"
 demo 0 list state:stopped
 says out '^erp-archive '
 demo 2 list state:xyzzy
