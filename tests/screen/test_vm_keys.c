@@ -145,15 +145,6 @@ every_tab_with_its_row_has_them(void **state)
 		with_rows += compare_keys(key) > 0;
 	}
 	assert_true(with_rows >= 3);
-	{
-		struct canvas c;
-		struct buf b = BUF_INIT(BUF_UNLIMITED);
-		open_at_web1(":alpha<Enter>Pf");
-		canvas_init(&c, 80, 24);
-		app_draw(&s.app, &c);
-		canvas_dump(&c, &b);
-		print_error("%s", b.p);
-	} // DBG
 	assert_true(compare_keys(":alpha<Enter>Pf") >= 10);
 }
 

@@ -42,7 +42,7 @@ def cases():
         text = shell(*command.split(), "--help").stdout
         if "[--dry-run]" not in text or command in NOT_PLANNED:
             continue
-        examples = [[word for word in shlex.split(COMPLETED.get(line, line)) if word not in ("--dry-run", "--yes")]
+        examples = [[word for word in shlex.split(COMPLETED.get(line, line)) if word not in ("--dry-run", "--yes", "--password")]
                     for line in re.findall(r"^  xendeck (.*)", text.split("Examples:")[1], re.M)]
         yield from examples
         for option, value in re.findall(r"\[(--[a-z0-9-]+)(?: (\S+))?\]", text.split("\n\n")[0]):
