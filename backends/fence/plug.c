@@ -2,6 +2,7 @@
  * reads each request from its standard input, as it may hold the password. */
 #include "backends/fence/plug.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -136,6 +137,22 @@ const char *
 plug_text(json_object *o, const char *key)
 {
 	return json_object_get_string(plug_member(o, key, json_type_string));
+}
+
+bool
+plug_parse_mac(char out[PLUG_MAC], const char *text)
+{
+	size_t n = 0;
+
+	for (; text != NULL && *text != '\0'; text++) {
+		if (*text == ':')
+			continue;
+		if (n == PLUG_MAC - 1 || !isxdigit((unsigned char)*text))
+			return false;
+		out[n++] = (char)toupper((unsigned char)*text);
+	}
+	out[n] = '\0';
+	return n == PLUG_MAC - 1;
 }
 
 int

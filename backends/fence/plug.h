@@ -11,19 +11,21 @@
 /* A smart plug's local HTTP interface. No error quotes the password, or any
  * text of the plug's. */
 
-enum { PLUG_ONLY_OUTLET = -1 };
+enum { PLUG_ONLY_OUTLET = -1, PLUG_MAC = sizeof "AABBCCDDEEFF" };
 
 struct plug {
 	const char *address; /* as in a URL, with any port */
 	const char *user, *password;
 	int outlet;          /* as the plug numbers them */
 	int64_t patience_ms; /* a silent or busy plug is asked again so long */
+	const char *pinned;  /* the MAC address that it must have; or NULL */
 	/* Runs curl with that configuration: plug_run_curl, except in tests. */
 	int (*send)(struct buf *out, const char *request, struct err *err);
 
 	bool forgets_state;     /* it stays off after its own loss of power */
 	json_object *answers;   /* owns every answer */
 	json_object *status;    /* from the last read */
+	char mac[PLUG_MAC];     /* likewise */
 	const char *power_word; /* a Tasmota's word for that state */
 };
 
@@ -31,7 +33,8 @@ struct plug {
 struct plug_kind {
 	/* 1 if the plug has this firmware, else 0. It sends no password. */
 	int (*detect)(struct plug *p, struct err *err);
-	/* 1 if the outlet is on, else 0. It comes before the others. */
+	/* 1 if the outlet is on, else 0. It sets p->mac, and comes before the
+	 * others. */
 	int (*read)(struct plug *p, struct err *err);
 	/* Fails if a setting could switch the outlet, and names that. */
 	int (*check)(struct plug *p, struct err *err);
@@ -59,6 +62,10 @@ void plug_free(struct plug *p);
 json_object *plug_member(json_object *o, const char *key, json_type type);
 /* The same for a string. */
 const char *plug_text(json_object *o, const char *key);
+
+/* Whether the text, or NULL, is a MAC address. out gets it without colons, in
+ * upper case. */
+bool plug_parse_mac(char out[PLUG_MAC], const char *text);
 
 /* Sets p->outlet, if the plug has that outlet. It has n, from the first. */
 int plug_choose_outlet(struct plug *p, int first, int n, struct err *err);

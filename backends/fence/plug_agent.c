@@ -1,6 +1,7 @@
 /* fence_plug: a fence agent for smart plugs, by the protocol of ClusterLabs'
  * FenceAgentAPI.md. It reports "off" only if it has read that from the plug,
- * and no setting there could switch the host on again. */
+ * and no setting there could switch the host on again. An address can pass to
+ * another plug, so each read also compares the plug's MAC address. */
 #include "backends/fence/plug_agent.h"
 
 #include <stdio.h>
@@ -24,6 +25,8 @@ static const char metadata[] =
     "</longdesc>\n"
     "<parameters>\n"
     "<parameter name=\"ip\" required=\"1\"><content type=\"string\"/>"
+    "</parameter>\n"
+    "<parameter name=\"mac\" required=\"1\"><content type=\"string\"/>"
     "</parameter>\n"
     "<parameter name=\"ipport\"><content type=\"integer\"/></parameter>\n"
     "<parameter name=\"username\"><content type=\"string\" "
@@ -59,18 +62,43 @@ detect(struct plug *p, struct err *err)
 	return NULL;
 }
 
+/* As kind->read, but it fails unless the pinned plug has answered. */
+static int
+read_pinned(struct plug *p, const struct plug_kind *kind, struct err *err)
+{
+	const int is_on = kind->read(p, err);
+	char pinned[PLUG_MAC];
+
+	if (is_on < 0)
+		return -1;
+	if (!plug_parse_mac(pinned, p->pinned))
+		return err_set(err, ERR_REFUSED,
+		    "the plug is not pinned; if it is the right one, repeat "
+		    "xendeck fence add with --option mac=%s",
+		    p->mac);
+	if (!str_same(pinned, p->mac))
+		return err_set(err, ERR_REFUSED,
+		    "another plug has this address; give it back to %s. If you "
+		    "have replaced that, repeat xendeck fence add with "
+		    "--option mac=%s, then run xendeck fence verify HOST",
+		    pinned, p->mac);
+	return is_on;
+}
+
 static int
 switch_to(struct plug *p, const struct plug_kind *kind, bool on,
     struct err *err)
 {
-	if (kind->set(p, on, err) != 0)
+	/* The check of the settings may have taken a while. */
+	if ((!on && read_pinned(p, kind, err) < 0) ||
+	    kind->set(p, on, err) != 0)
 		return -1;
 	for (int i = 0; i < READ_BACKS; i++) {
 		int is_on;
 
 		if (i > 0 && p->patience_ms > 0)
 			tool_sleep(READ_BACK_MS, NULL);
-		if ((is_on = kind->read(p, err)) < 0)
+		if ((is_on = read_pinned(p, kind, err)) < 0)
 			return -1;
 		if (is_on == on)
 			return 0;
@@ -89,7 +117,15 @@ plug_agent_act(struct buf *out, struct plug *p, const char *action,
 	const struct plug_kind *kind = detect(p, err);
 	int is_on;
 
-	if (kind == NULL || (is_on = kind->read(p, err)) < 0)
+	if (kind == NULL)
+		return -1;
+	if (str_same(action, "identify")) {
+		if (kind->read(p, err) < 0)
+			return -1;
+		buf_printf(out, "mac=%s\n", p->mac);
+		return 0;
+	}
+	if ((is_on = read_pinned(p, kind, err)) < 0)
 		return -1;
 	/* No setting may keep the operator from powering a host on. */
 	if (!on && kind->check(p, err) != 0)
@@ -110,7 +146,18 @@ plug_agent_act(struct buf *out, struct plug *p, const char *action,
 
 /* --- Options --- */
 
-enum option { ACTION, IP, PORT, USER, PASSWORD, SCRIPT, OUTLET, TIMEOUT, END };
+enum option {
+	ACTION,
+	IP,
+	PORT,
+	MAC,
+	USER,
+	PASSWORD,
+	SCRIPT,
+	OUTLET,
+	TIMEOUT,
+	END
+};
 
 /* The values point into the input. */
 static int
@@ -119,6 +166,7 @@ read_options(const char *values[END], char *input, struct err *err)
 	static const char *const keys[END] = { [ACTION] = "action",
 		[IP] = "ip ipaddr",
 		[PORT] = "ipport",
+		[MAC] = "mac",
 		[USER] = "username login",
 		[PASSWORD] = "password passwd",
 		[SCRIPT] = "password_script",
@@ -200,6 +248,7 @@ act(struct buf *out, const char *const values[END], struct err *err)
 		   password = BUF_INIT(INPUT_MAX);
 	struct plug p = { .user = values[USER],
 		.outlet = PLUG_ONLY_OUTLET,
+		.pinned = values[MAC],
 		.send = plug_run_curl };
 	int seconds = 8, rc = -1;
 
@@ -221,6 +270,18 @@ act(struct buf *out, const char *const values[END], struct err *err)
 }
 
 int
+plug_agent_identify(struct buf *out, const char *address, const char *password,
+    struct err *err)
+{
+	const char *const values[END] = { [ACTION] = "identify",
+		[IP] = address,
+		[USER] = "admin",
+		[PASSWORD] = password };
+
+	return act(out, values, err);
+}
+
+int
 plug_agent_run(struct err *err)
 {
 	const char *values[END] = { [ACTION] = "", [USER] = "admin" };
@@ -239,9 +300,10 @@ plug_agent_run(struct err *err)
 		fputs(metadata, stdout);
 		return 0;
 	}
-	if (!globs_match("on off status monitor", values[ACTION]))
+	if (!globs_match("on off status monitor identify", values[ACTION]))
 		return err_set(err, ERR_USAGE,
-		    "action: expected on, off, status, monitor or metadata");
+		    "action: expected on, off, status, monitor, identify or "
+		    "metadata");
 	rc = act(&out, values, err);
 	if (out.len > 0)
 		fputs(out.p, stdout);

@@ -4,6 +4,7 @@
  *
  *   /shelly            {"id":"shellyplusplugs-aabbccddeeff","gen":2,...}
  *   Shelly.GetStatus   {"switch:0":{"id":0,"output":true,...},
+ *                       "sys":{"mac":"AABBCCDDEEFF",...},
  *                       "script:1":{"id":1,"running":false},...}
  *   Shelly.GetConfig   {"switch:0":{"initial_state":"on","auto_on":false,...},
  *                       "script:1":{"id":1,"enable":false},...}
@@ -106,7 +107,7 @@ detect(struct plug *p, struct err *err)
 static int
 read_output(struct plug *p, struct err *err)
 {
-	json_object *output;
+	json_object *output, *sys;
 	int n = 0;
 
 	if ((p->status = call(p, "Shelly.GetStatus", err)) == NULL)
@@ -117,7 +118,8 @@ read_output(struct plug *p, struct err *err)
 		return -1;
 	output = plug_member(switch_of(p->status, p->outlet), "output",
 	    json_type_boolean);
-	if (output == NULL)
+	sys = plug_member(p->status, "sys", json_type_object);
+	if (output == NULL || !plug_parse_mac(p->mac, plug_text(sys, "mac")))
 		return plug_is_garbled("Shelly.GetStatus", err);
 	return json_object_get_boolean(output) ? 1 : 0;
 }

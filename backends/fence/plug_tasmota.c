@@ -3,6 +3,7 @@
  *
  *   Status 11    {"StatusSTS":{"POWER":"ON",...}}, or POWER1, POWER2...
  *   Status       {"Status":{"Power":"1","PowerLock":"0","PowerOnState":3,...}}
+ *   Status 5     {"StatusNET":{"Mac":"AA:BB:CC:DD:EE:FF",...}}
  *   PulseTime1   {"PulseTime1":{"Set":0,"Remaining":0}}
  *   Timers       {"Timers":"ON","Timer1":{"Enable":0,"Output":1,"Action":0}...}
  *   Rule1        {"Rule1":{"State":"OFF","Rules":"",...}}
@@ -142,13 +143,26 @@ find_outlet(struct plug *p, struct err *err)
 }
 
 static int
+read_mac(struct plug *p, struct err *err)
+{
+	json_object *answer = run(p, "Status+5", err);
+	json_object *net = plug_member(answer, "StatusNET", json_type_object);
+
+	if (answer == NULL)
+		return -1;
+	if (!plug_parse_mac(p->mac, plug_text(net, "Mac")))
+		return plug_is_garbled("Status 5", err);
+	return 0;
+}
+
+static int
 read_power(struct plug *p, struct err *err)
 {
 	json_object *answer;
 	int is_on;
 
 	if (find_outlet(p, err) != 0 ||
-	    (answer = run(p, "Status", err)) == NULL)
+	    (answer = run(p, "Status", err)) == NULL || read_mac(p, err) != 0)
 		return -1;
 	p->status = plug_member(answer, "Status", json_type_object);
 	is_on = bit_of(p, "Power");

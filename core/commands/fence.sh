@@ -120,7 +120,7 @@ run_agent() {
 	# works prints its answer and no error, or the standard line.
 	[ "$1:$rc" != status:2 ] || [ -z "$answer" ] || [ -n "$complaint" ] || return 0
 	case $1:$rc:$out in
-	status:2:*'Status: OFF'* | on:0:* | off:0:*) ;;
+	status:2:*'Status: OFF'* | on:0:* | off:0:* | identify:0:*) ;;
 	status:2:) fail "$3: exit status 2 without an answer, such as \"Status: OFF\"" ;;
 	status:0:*)
 		note_slow "$3" "$5" $(($(date +%s) - began))
@@ -132,7 +132,15 @@ run_agent() {
 	esac
 }
 
+# The test of a new plug prints the option that pins it, for tui/session/settings.c.
 call() {
+	case "$action:${3##*/}: $5 " in
+	test:fence_plug:*' mac=auto '*)
+		run_agent identify "$2" "$3" "$4" "$5" "$6" "$7" || return
+		echo "the plug has $answer"
+		set -- "$1" "$2" "$3" "$4" "$5 $answer" "$6" "$7"
+		;;
+	esac
 	if [ "${3##*/}" = fence_sbd ] && [ "$sbd_mode" != pacemaker ]; then
 		sbd_call "$@"
 	else

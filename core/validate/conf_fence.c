@@ -56,6 +56,7 @@ check_options(const struct conf_fence *f, struct conf_errors *errs)
 
 /* Options that select no outlet or machine. */
 #define TIMING "delay=* *_timeout=* *_wait=*"
+#define PIN    "mac=*"
 #define LOGIN  CONF_FENCE_USER " lanplus=* cipher=* privlvl=* auth=* ssl*=*"
 
 /* Whether b has each option of a, apart from the ignored ones. */
@@ -82,8 +83,8 @@ has_device(const struct conf_host *h, const struct conf_fence *f)
 	     o++)
 		if (str_same(f->agent, o->agent) &&
 		    str_same(f->secrets_file, o->secrets_file) &&
-		    has_options(f->options, o->options, TIMING) &&
-		    has_options(o->options, f->options, TIMING))
+		    has_options(f->options, o->options, TIMING " " PIN) &&
+		    has_options(o->options, f->options, TIMING " " PIN))
 			return true;
 	return false;
 }
@@ -110,8 +111,9 @@ conf_fence_find(const struct conf_host *h, const char *agent,
 		const struct conf_fence *f = &h->fences[i];
 
 		if (str_same(f->agent, agent) && f->secrets_file == NULL &&
-		    has_options(f->options, options, TIMING " " LOGIN) &&
-		    has_options(options, f->options, TIMING " " LOGIN))
+		    has_options(f->options, options,
+			TIMING " " LOGIN " " PIN) &&
+		    has_options(options, f->options, TIMING " " LOGIN " " PIN))
 			return i;
 	}
 	return h->nfences;

@@ -13,8 +13,8 @@ void conf_fence_check(const struct conf_host *h, struct conf_errors *errs);
 const struct conf_host *
 conf_fence_twin(const struct conf *c, const struct conf_host *h);
 
-/* The index of its device that differs from this one at most in the login;
- * otherwise h->nfences. */
+/* The index of its device that differs from this one at most in the login,
+ * or in the MAC address that pins a plug; otherwise h->nfences. */
 size_t conf_fence_find(const struct conf_host *h, const char *agent,
     const char *options);
 
@@ -26,6 +26,8 @@ const char *conf_fence_option(char word[GLOBS_WORD], const struct conf_fence *f,
     const char *patterns);
 
 #define CONF_FENCE_PLUG "fence_plug"
+/* The option of a new plug, until its test has read its MAC address. */
+#define CONF_FENCE_UNPINNED "mac=auto"
 /* The agent for "ipmi", "redfish" or "plug"; any other word as it is. */
 const char *conf_fence_agent(const char *word);
 bool conf_fence_is_plug(const struct conf_fence *f);

@@ -19,7 +19,7 @@ export http_proxy=http://$other no_proxy=''
 fence() { # CODE ACTION [OPTIONS]
 	local got=0
 	name="$plug: $* $(cat "$tmp/$plug"/{settings,fault} 2>/dev/null || :)"
-	sh core/commands/fence.sh "$2" '' '' 1 fence_plug 60 "ip=$(address_of "$plug") login_timeout=0 ${3:-}" \
+	sh core/commands/fence.sh "$2" '' '' 1 fence_plug 60 "ip=$(address_of "$plug") mac=$(mac_of "$plug") login_timeout=0 ${3:-}" \
 	    "$tmp/password" '' >"$tmp/out" 2>"$tmp/err" || got=$?
 	case $2:$1:$got in off:1:0 | verify:1:0) unsafe 'the host counts as off' ;; esac
 	[ $got = "$1" ] || fail "exit code $got"
@@ -53,6 +53,19 @@ for plug in shelly tasmota; do
 	! is_on || unsafe 'the outlet is on'
 	fence 0 on
 	is_on || fail 'the outlet is off'
+
+	# Another plug has the address, or none is pinned.
+	for pin in 'AABBCCDDEEFF another plug.*--option mac=' 'auto not pinned.*fence add'; do
+		reset
+		for action in off on; do fence 1 $action "mac=${pin%% *}"; done
+		lacks $plug/requests 'Switch.Set|cmnd=Power'
+		fence 0 tell "mac=${pin%% *}"
+		says out "power:cannot.*${pin#* }"
+		refuses '{}' "${pin#* }" "mac=${pin%% *}"
+	done
+	accepts '{}' mac=auto
+	says out "mac=$(mac_of $plug)"
+	accepts '{}' "mac=$(mac_of $plug | sed 's/../\L&:/g; s/:$//')"
 
 	given fault stuck
 	fence 1 off
@@ -140,7 +153,7 @@ fence 10 quick
 says out 'stays off after a power cut.*restore_last'
 
 round='two power supplies, in a configuration without levels'
-plug_entry() { echo "{ agent = \"fence_plug\"; options = [ \"ip=$(address_of "$1")\", \"login_timeout=0\" ]; password_file = \"$tmp/password\"; }"; } # NAME
+plug_entry() { echo "{ agent = \"fence_plug\"; options = [ \"ip=$(address_of "$1")\", \"mac=$(mac_of "$1")\", \"login_timeout=0\" ]; password_file = \"$tmp/password\"; }"; } # NAME
 chmod 600 "$tmp/password"
 echo "clusters = ( { name = \"c\"; hosts = ( { name = \"h\"; transport = \"openssh\"; address = \"127.0.0.1\"; port = ${other#*:};
     fence = ( $(plug_entry shelly), $(plug_entry tasmota) ); } ); } );" >"$tmp/c.conf"
@@ -177,14 +190,16 @@ reset
 agent 1 action=status "ip=$(address_of shelly)"
 says err 'needs a password'
 rm "$tmp/shelly/password"
-agent 0 action=status ipaddr=127.0.0.1 "ipport=$(<"$tmp/shelly/port")"
+agent 1 action=off "ip=$(address_of shelly)"
+says err 'not pinned'
+agent 0 action=status ipaddr=127.0.0.1 "ipport=$(<"$tmp/shelly/port")" "mac=$(mac_of shelly)"
 says out '^Status: ON$'
 
 round='as Pacemaker calls it'
 agent 0 action=metadata
 python3 -c 'import sys, xml.dom.minidom; xml.dom.minidom.parse(sys.argv[1])' "$tmp/out" || fail 'invalid XML'
-agent 0 action=monitor nodename=h pcmk_host_list=h "ip=$(address_of tasmota)" "password_script=head -n1 $tmp/password"
-agent 2 action=status "ip=$(address_of tasmota)" "password=$secret"
+agent 0 action=monitor nodename=h pcmk_host_list=h "ip=$(address_of tasmota)" "mac=$(mac_of tasmota)" "password_script=head -n1 $tmp/password"
+agent 2 action=status "ip=$(address_of tasmota)" "mac=$(mac_of tasmota)" "password=$secret"
 says out '^Status: OFF$'
 
 round='bad input'

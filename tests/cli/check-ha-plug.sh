@@ -37,6 +37,17 @@ is_unchanged || unsafe 'it was saved'
 rm "$tmp/a/settings"
 add_plug 0
 says c.conf 'agent = "fence_plug"'
+says c.conf "mac=$(mac_of a)"
+
+round='another plug at that address'
+echo 0123456789AB >"$tmp/a/mac"
+deck 1 c fence alpha off --yes
+[ ! -e "$tmp/a/off-0" ] || unsafe 'it was cut'
+cat "$tmp"/{out,err} >"$tmp/said"
+says said 'another plug.*--option mac=0123456789AB.*fence verify HOST'
+add_plug 1
+deck 0 c fence add alpha --agent plug --ip "$(address_of a)" --option mac=0123456789AB --yes
+says c.conf mac=0123456789AB
 
 round='ha enable, with two power supplies'
 # The hosts have only the agent that ha enable installs.
@@ -51,6 +62,7 @@ rm "$tmp/b1/settings"
 enable_plugs 0
 says out 'Without a password, any machine'
 says out 'device of beta is unverified'
+for plug in a b1 b2; do grep -q "mac=$(mac_of $plug)" "$(settings alpha)" || unsafe "$plug is not pinned"; done
 [ "$(grep -o fence_plug "$(settings alpha)" | wc -l)" = 3 ] || fail 'a plug is missing'
 ! grep -rqs s3cr3t "$tmp"/{c.conf,cib.xml,state,*/state,*/acts} || fail 'the password has leaked'
 exhaustive || exit $bad

@@ -24,7 +24,7 @@ start_plug left shelly
 start_plug right shelly
 echo '{"switch": {"auto_on": true}}' >"$tmp/right/settings"
 
-plug() { echo "{ agent = \"fence_plug\"; options = [ \"ip=$(address_of "$1")\" ]; }"; } # NAME
+plug() { echo "{ agent = \"fence_plug\"; options = [ \"ip=$(address_of "$1")\", \"mac=$(mac_of "$1")\" ]; }"; } # NAME
 configure() { # DEVICES of alpha
 	echo "clusters = ( { name = \"c\"; on_host_down = \"auto\"; hosts = (
 	    $(host_more="fence = ( $1 );" hosts alpha), $(hosts beta) ); } );" >"$tmp/c.conf"
@@ -33,7 +33,7 @@ configure() { # DEVICES of alpha
 # shellcheck disable=SC2317 # until_true calls it
 has_forecast() {
 	"$build/xendeck" -c "$tmp/c.conf" guard status >"$tmp/status" 2>&1 || :
-	grep -qE 'if alpha fails: .*(would restart|auto_on)' "$tmp/status"
+	grep -qE 'if alpha fails: .*(would restart|auto_on|another plug)' "$tmp/status"
 }
 ask_guard() {
 	rm -rf "$tmp/state"
@@ -55,4 +55,12 @@ ask_guard
 says status 'if alpha fails: web would restart'
 deck 6 c doctor
 says out 'fence device of alpha fails: fence_plug'
+
+round='another plug takes the address'
+configure "$(plug left)"
+echo 0123456789AB >"$tmp/left/mac"
+ask_guard
+says status 'if alpha fails: no failover: cannot fence alpha: .*another plug'
+deck 6 c doctor
+says out 'another plug has this address'
 exit $bad

@@ -29,7 +29,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
 	char *text = x_strndup((const char *)data, n);
 	struct plug p = { "plug", "admin", "secret", PLUG_ONLY_OUTLET,
-		.send = answer };
+		.pinned = "AABBCCDDEEFF", .send = answer };
 	struct buf out = BUF_INIT(BUF_UNLIMITED);
 	struct err err = { 0 };
 	int rc;

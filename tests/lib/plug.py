@@ -9,7 +9,8 @@ the sender, whenever the first outlet switches. Each request reads these optiona
     fault       silent, hang, busy (for one request), garbled, stuck (it takes orders without
                 switching), or last-order (it switches, and is then silent)
 
-It writes its port to FOLDER/port, and each request with its login to FOLDER/requests."""
+It writes its port to FOLDER/port, and each request with its login to FOLDER/requests.
+Another text in its FOLDER/mac makes it another plug."""
 import hashlib
 import http.server
 import json
@@ -109,13 +110,14 @@ class Shelly(Plug):
 
     def info(self):
         if self.settings["gen"] == 1:
-            return {"type": "SHPLG-S", "mac": "AABBCCDDEEFF", "auth": False, "fw": "20230913-113421/v1.14.0"}
-        return {"name": None, "id": self.NAME, "mac": "AABBCCDDEEFF", "model": "SNPL-00112EU",
+            return {"type": "SHPLG-S", "mac": read("mac"), "auth": False, "fw": "20230913-113421/v1.14.0"}
+        return {"name": None, "id": self.NAME, "mac": read("mac"), "model": "SNPL-00112EU",
                 "gen": self.settings["gen"], "ver": "1.1.0", "app": "PlusPlugS", "auth_en": bool(read("password")),
                 "auth_domain": self.NAME if read("password") else None}
 
     def components(self, of_switch, script_keys):
-        return ({"ble": {}, "sys": {}, "plugs_ui": {}} | {f"switch:{n}": {"id": n} | of_switch(n) for n in self.outlets} |
+        return ({"ble": {}, "sys": {"mac": read("mac")}, "plugs_ui": {}} |
+                {f"switch:{n}": {"id": n} | of_switch(n) for n in self.outlets} |
                 {f"script:{s['id']}": {key: s[key] for key in script_keys} for s in self.settings["scripts"]})
 
     def config_of(self, _):
@@ -185,6 +187,8 @@ class Tasmota(Plug):
         return {f"Rule{n}": {"State": self.text(on)} | rest}
 
     def status(self, value):
+        if value == "5":
+            return {"StatusNET": {"Hostname": "tasmota", "Mac": ":".join(re.findall("..", read("mac")))}}
         if value == "11":
             return {"StatusSTS": {"Uptime": "1T02:33:26", "Heap": 25} |
                     {key: text for n in self.outlets for key, text in self.power(n).items()} | {"Wifi": {"RSSI": 90}}}
@@ -231,6 +235,7 @@ class Tasmota(Plug):
 
 
 FOLDER.mkdir(exist_ok=True)
+(FOLDER / "mac").write_text(sha256(str(FOLDER))[:12].upper())
 server = http.server.ThreadingHTTPServer((ADDRESS, int(PORT)), {"shelly": Shelly, "tasmota": Tasmota}[KIND])
 (FOLDER / "port").write_text(f"{server.server_port}\n")
 server.serve_forever()

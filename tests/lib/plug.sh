@@ -12,6 +12,7 @@ start_plug() { # NAME KIND
 }
 stop_plugs() { kill "${plug_pids[@]}"; }
 address_of() { echo "127.0.0.1:$(<"$tmp/$1/port")"; } # NAME
+mac_of() { cat "$tmp/$1/mac"; } # NAME
 
 # As make install would.
 install -D backends/fence/fence_plug.sh "$tmp/prefix/sbin/fence_plug"

@@ -193,6 +193,13 @@ hanode_run_plug_agent(struct err *err)
 }
 
 int
+hanode_identify_plug(struct buf *out, const char *address, const char *password,
+    struct err *err)
+{
+	return plug_agent_identify(out, address, password, err);
+}
+
+int
 hanode_fence_peer(const struct conf *conf, const char *resource,
     struct err *err)
 {

@@ -51,6 +51,9 @@ int hanode_restore_quorum(const struct conf *conf, struct err *err);
 void hanode_keep_reserve(void);
 /* As in backends/fence/plug_agent.h. */
 int hanode_run_plug_agent(struct err *err);
+/* As plug_agent_identify. */
+int hanode_identify_plug(struct buf *out, const char *address,
+    const char *password, struct err *err);
 /* As in backends/fence/drbd_handler.h and backends/fence/drbd_resume.h. The
  * first returns the verdict, or -1. */
 int hanode_fence_peer(const struct conf *conf, const char *resource,

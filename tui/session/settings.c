@@ -27,6 +27,7 @@
 #include "core/hosts/hastack.h"
 #include "core/hosts/leaving.h"
 #include "core/model/backupstate.h"
+#include "core/validate/conf_fence.h"
 #include "tui/session/harevision.h"
 #include "tui/session/passphrase.h"
 #include "tui/session/settings_files.h"
@@ -422,25 +423,52 @@ settings_begin(const struct plan *p, const struct conf *conf, struct err *err)
 	return confwrite_secret(p->password_file, p->password, err);
 }
 
+/* The job's changes; to be freed. If it has tested one new plug, that gets the
+ * MAC address which the test has printed. An unpinned plug fences nothing. */
+static char *
+pin_plug(const struct job *job, const char *changes)
+{
+	const char *gap = strstr(changes, CONF_FENCE_UNPINNED), *rest;
+
+	if (gap == NULL)
+		return x_strdup(changes);
+	rest = gap + strlen(CONF_FENCE_UNPINNED);
+	for (size_t i = 0;
+	     i < job->nsteps && strstr(rest, CONF_FENCE_UNPINNED) == NULL;
+	     i++) {
+		const struct job_step *s = &job->steps[i];
+		const char *pin =
+		    s->words != NULL ? strstr(s->words, "mac=") : NULL;
+
+		if (s->plan.req.op == REQ_FENCE && pin != NULL)
+			return x_asprintf("%.*s%.*s%s", (int)(gap - changes),
+			    changes, (int)strlen("mac=AABBCCDDEEFF"), pin,
+			    rest);
+	}
+	return x_strdup(changes);
+}
+
 static int
 save(struct buf *lines, const struct job_effect *e, struct jobs *jobs,
     struct session *s, const struct notice_sink *to, struct err *err)
 {
 	const struct request *r = &e->job->steps[e->step].plan.req;
 	struct confdraft d;
-	int rc = confwrite_draft(&d, &s->conf, r->arg2, r->body, err);
+	char *changes = pin_plug(e->job, r->body);
+	int rc = confwrite_draft(&d, &s->conf, r->arg2, changes, err);
 
 	/* A VM may have started on a leaving host since the plan was made. */
 	if (rc == 0 && d.obstacle.kind == ERR_NONE)
 		rc = check_hosts_kept(&d.conf, s->model, err);
 	if (rc == 0)
-		rc = confwrite_save(&s->conf, r->arg2, r->body, lines, err);
+		rc = confwrite_save(&s->conf, r->arg2, changes, lines, err);
 	if (rc == 0)
 		backupstate_review_rules(s->model, &d.conf, to);
 	/* The last steps of host remove must still reach that host. */
 	if (rc == 0 && d.conf.nhosts >= s->conf.nhosts)
 		jobs_keep_settings(jobs, e->job->id, &d.conf);
 	confwrite_free(&d);
+	x_free(changes);
 	return rc;
 }
 

@@ -294,6 +294,8 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 		    conf->hosts[host].fences[at].options);
 	if (strcasecmp(word, "ipmi") == 0)
 		keep_other_options(&options, "lanplus=1");
+	if (globs_match(CONF_FENCE_PLUG " */" CONF_FENCE_PLUG, agent))
+		keep_other_options(&options, CONF_FENCE_UNPINNED);
 	out->plan.title = x_asprintf(at < conf->hosts[host].nfences ?
 		"replace a fence device of %s" :
 		"add a fence device to %s",

@@ -12,6 +12,7 @@
 #include "core/config/confedit.h"
 #include "core/ha/mains.h"
 #include "core/validate/conf_fence.h"
+#include "tui/session/hanode.h"
 #include "tui/session/settings.h"
 #include "tui/term/password.h"
 
@@ -138,16 +139,35 @@ add_password(struct askfences *a, struct buf *changes, const char *entry,
 	x_free(file);
 }
 
+static int
+add_pinned_plug(struct buf *changes, const char *entry, const char *address,
+    const char *password, struct err *err)
+{
+	struct buf options = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	buf_printf(&options, "ip=%s ", address);
+	if ((rc = hanode_identify_plug(&options, address, password, err)) ==
+	    0) {
+		options.p[strcspn(options.p, "\n")] = '\0';
+		confedit_add(changes, entry, "options", options.p);
+	} else {
+		fputs("This machine must reach the plug once, to read its MAC "
+		      "address. If only the hosts can, run this on one.\n",
+		    stderr);
+	}
+	buf_free(&options);
+	return rc;
+}
+
 /* A plug comes from the factory without a password. */
 static int
 ask_plug(struct askfences *a, struct buf *changes, const char *entry,
     const char *address, struct err *err)
 {
-	char password[ANSWER], *options = x_asprintf("ip=%s", address);
+	char password[ANSWER];
 
 	confedit_add(changes, entry, "agent", CONF_FENCE_PLUG);
-	confedit_add(changes, entry, "options", options);
-	x_free(options);
 	if (password_read(password, sizeof password, err) == 0)
 		add_password(a, changes, entry, password);
 	else if (password[0] != '\0' || feof(stdin))
@@ -157,7 +177,7 @@ ask_plug(struct askfences *a, struct buf *changes, const char *entry,
 		    "Without a password, any machine that reaches %s can cut "
 		    "the power.\n",
 		    address);
-	return 0;
+	return add_pinned_plug(changes, entry, address, password, err);
 }
 
 static int
