@@ -244,6 +244,8 @@ grammar_fit_command(const struct fit_context *c, char *const *words, size_t n)
 	struct verb_operands o;
 	size_t used;
 
+	if (n == 0)
+		return f;
 	for (size_t i = 0; i < n; i++)
 		words_append(&f.line, words[i]);
 	f.command =

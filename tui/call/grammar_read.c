@@ -105,6 +105,8 @@ take_fit(struct grammar_reading *out, struct fit *f, struct err *err)
 	f->line = (struct words){ 0 };
 	if (f->err.kind == ERR_NONE)
 		return 0;
+	if (f->phrase == NULL)
+		return err_set(err, ERR_USAGE, "%s", f->err.msg);
 	return err_set(err, ERR_USAGE, "%s %s: %s", f->phrase->noun,
 	    f->phrase->verb, f->err.msg);
 }
