@@ -178,16 +178,23 @@ grammar_words(struct words *out, const struct phrase *p)
 				words_append(out, word);
 }
 
+void
+grammar_meaning(struct words *out, const struct phrase *p)
+{
+	char word[GLOBS_WORD];
+
+	for (const char *rest = p->means; globs_word(&rest, word);)
+		words_append(out, word);
+}
+
 const struct verb *
 grammar_command(const struct verb *const *table, const struct phrase *p)
 {
 	struct words line = { 0 };
-	char word[GLOBS_WORD];
 	const struct verb *v;
 	size_t used;
 
-	for (const char *rest = p->means; globs_word(&rest, word);)
-		words_append(&line, word);
+	grammar_meaning(&line, p);
 	v = verb_match_words(table, (const char *const *)line.v, line.n, &used);
 	words_free(&line);
 	return v;

@@ -70,6 +70,8 @@ void grammar_words(struct words *out, const struct phrase *p);
 /* The shell's command that it stands for; NULL if the table lacks it. */
 const struct verb *
 grammar_command(const struct verb *const *table, const struct phrase *p);
+/* Appends the words of the command line that the row stands for. */
+void grammar_meaning(struct words *out, const struct phrase *p);
 
 /* The titled row that is that command and no more; or NULL. */
 const struct phrase *grammar_phrase_of(const struct verb *v);

@@ -268,7 +268,6 @@ grammar_fit_phrase(const struct fit_context *c, const struct phrase *p,
 {
 	struct fit f = { p, .command = grammar_command(c->table, p) };
 	struct words line = { 0 };
-	char word[GLOBS_WORD];
 
 	if (f.command == NULL)
 		return f;
@@ -276,8 +275,7 @@ grammar_fit_phrase(const struct fit_context *c, const struct phrase *p,
 		fill_phrase(&f, c, words, n);
 		return f;
 	}
-	for (const char *rest = p->means; globs_word(&rest, word);)
-		words_append(&line, word);
+	grammar_meaning(&line, p);
 	for (size_t i = 0; i < n; i++)
 		words_append(&line, words[i]);
 	f = grammar_fit_command(c, line.v, line.n);

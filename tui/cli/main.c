@@ -84,7 +84,7 @@ finish(int rc)
 	return rc != 0 ? rc : ERR_FAILED;
 }
 
-/* The row whose help is wanted, before any operand decides among its like. */
+/* The first row with the typed noun and verb, whatever the operands are. */
 static const struct phrase *
 asked_phrase(const struct grammar_reading *r)
 {
