@@ -1,0 +1,37 @@
+/* Puts a list of names into words. */
+#include "core/base/words.h"
+
+#include <stdio.h>
+
+#include "core/base/buf.h"
+
+void
+words_add(struct words_list *list, const char *name)
+{
+	if (list->n < WORDS_MOST)
+		list->first[list->n] = name;
+	list->n++;
+}
+
+void
+words_put(struct buf *out, const struct words_list *list)
+{
+	const size_t named = words_named(list->n);
+
+	for (size_t i = 0; i < named; i++)
+		buf_printf(out, "%s%s", words_between(i, list->n),
+		    list->first[i]);
+	if (named < list->n)
+		buf_printf(out, " and %zu more", list->n - named);
+}
+
+const char *
+words_text(char *out, size_t size, const struct words_list *list)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	words_put(&text, list);
+	snprintf(out, size, "%s", text.len > 0 ? text.p : "");
+	buf_free(&text);
+	return out;
+}
