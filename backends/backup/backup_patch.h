@@ -3,7 +3,7 @@
 
 #include "backends/step/taskrun.h"
 
-/* A restore that follows the changes: share/doc/internals/storage.md. */
+/* A restore that follows the changes: share/doc/internals/backups.md. */
 
 enum backup_patch_result {
 	BACKUP_PATCH_DONE,

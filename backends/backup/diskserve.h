@@ -6,7 +6,7 @@
 #include "backends/os/spawn.h"
 
 /* A process that serves a disk of a mounted archive over NBD, read-only. The
- * disk is one file or numbered segments: share/doc/internals/storage.md. */
+ * disk is one file or numbered segments: share/doc/internals/backups.md. */
 
 /* Listens at that path before it returns. End it with spawn_end. */
 int diskserve_start(struct spawn *server, const char *socket_path,

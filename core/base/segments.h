@@ -8,7 +8,7 @@
 #include "core/base/ranges.h"
 
 /* A disk of a backup as equal pieces, of which the next backup reads only those
- * that have changed: share/doc/internals/storage.md. */
+ * that have changed: share/doc/internals/backups.md. */
 
 enum { SEGMENTS_NAME = 512, SEGMENTS_MAX = 1 << 24 };
 
