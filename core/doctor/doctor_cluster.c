@@ -148,6 +148,9 @@ doctor_alarms(struct doctor *d, const struct alarms *alarms)
 {
 	static const struct fault mute = { TOPIC_ALARMS, GRADE_HINT,
 		"Run `xendeck notify add --mail ADDRESS`." };
+	static const struct fault too_many = { TOPIC_ALARMS, GRADE_PROBLEM,
+		"Mend the others, and run `xendeck doctor` again." };
+	const size_t untold = alarms_count(alarms).untold;
 	const struct alarm *v[ALARMS_LIVE_MAX];
 	size_t n = alarms_list(alarms, v, ALARMS_LIVE_MAX);
 	char text[600];
@@ -161,6 +164,8 @@ doctor_alarms(struct doctor *d, const struct alarms *alarms)
 			    alarm_remedy(alarms, v[i], d->m), v[i]->name, "%s",
 			    text);
 	}
+	findings_check(&d->found, untold > 0, &too_many, "alarms",
+	    "Further alarms are not listed: %zu.", untold);
 	if (own_relay_warning(text, model_conf(d->m), d->m))
 		doctor_fix_add(d, TOPIC_ALARMS, GRADE_HINT,
 		    (struct remedy){ .id = REMEDY_ADD_OUTSIDE_RECEIVER },

@@ -150,6 +150,9 @@ put_all(struct session *s, const struct verb_call *call)
 			put_json(&s->conf, v[i]);
 		else
 			put_text(v[i]);
+	if (alarms_count(a).untold > 0)
+		fprintf(stderr, "xendeck: further alarms are not listed: %zu\n",
+		    alarms_count(a).untold);
 	alarms_free(a);
 	return n;
 }
