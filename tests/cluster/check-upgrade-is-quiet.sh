@@ -1,7 +1,8 @@
 #!/bin/bash
-# 0.3.0 sets a pair up as its README says, with mail. Some of the VMs cannot be backed
-# up. One ha enable must upgrade it, restart no VM, and send no mail for each VM or
-# store. The old replicas and stores must go on, and the pair must then fail over.
+# 0.4.0, or the commit in $1, sets a pair up as its README says, with mail. Some of the VMs
+# cannot be backed up. One ha enable must upgrade it, restart no VM, send no mail for each VM
+# or store, and prune nothing that the old version kept. The old replicas and stores must go
+# on. The pair must then fail over, and rewind to a backup from before the upgrade.
 # shellcheck source=tests/cluster/rig.sh disable=SC2317
 . "$(dirname "$0")/rig.sh"
 # shellcheck source=tests/cluster/lib/release.sh
@@ -15,7 +16,7 @@ are_protected() { [ "$(deck protection | grep -cE '^(db|web|mail) +yes')" = 3 ];
 all_run_on_beta() { [ "$(vms_of beta | wc -l)" = ${#vms[@]} ]; }
 backups_of() { deck backup list "$1" --store on-beta | grep -oE '[0-9]{8}T[0-9]{6}Z'; } # VM
 
-find_release 77b178fe
+find_release "${1:-883ca9c2}"
 conf_more='alarms = { host_cpu = 0; };'
 RIG_PROGRAM=$released boot alpha beta
 for host in alpha beta; do echo $((8 * 1024 * 1024)) >$R/xen/$host/pool-kb; done
@@ -28,7 +29,15 @@ use_mail
 must deck protect --all --yes
 pause=20 must wait_for 900 are_protected
 old_backup=$(backups_of db)
-say "0.3.0 has sent $(count_mails) mails"
+must cp $R/alpha/vg0/db $R/db.first
+must on beta env BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes BORG_BASE_DIR=/tmp/age \
+    python3 - /srv/xendeck-backups/store/c/db 250 <"$project/tests/bench/age.py"
+pause=20 must wait_for 400 deck backup prune db --yes
+backups_of db | sort >$R/kept
+kept_on=$(date -u +%F)
+[ "$(wc -l <$R/kept)" -gt 10 ] || fail 'the old version has kept no old backups'
+[ "$(wc -l <$R/kept)" -lt 100 ] || fail 'the old version has not pruned'
+say "the old version has sent $(count_mails) mails"
 rm -f "$inbox"/*
 
 say upgrade
@@ -47,7 +56,11 @@ must cp $R/alpha/vg0/db $R/db.expected
 pause=20 must wait_for 400 deck replicate db --yes
 pause=20 must wait_for 400 deck backup verify db --store on-beta
 pause=20 must wait_for 400 deck backup create db
-backups_of db | grep -x "$old_backup" || unsafe 'the backup of 0.3.0 has gone'
+pause=20 must wait_for 400 deck backup prune db --yes
+backups_of db | sort | comm -13 - $R/kept >$R/gone
+grep -x "$old_backup" $R/gone && unsafe 'the backup from before the upgrade has gone'
+# After midnight, the old version would also have pruned the oldest day.
+[ ! -s $R/gone ] || [ "$(date -u +%F)" != "$kept_on" ] || unsafe "it has pruned $(xargs <$R/gone)"
 sleep 300 # new alarms wait for their delay, and for each other
 deck status
 expect_mails 1 upgrade
@@ -62,4 +75,11 @@ wait_for 400 all_run_on_beta || fail 'no failover'
 cmp $R/db.expected $R/beta/vg0/db || unsafe 'db has other data'
 wait_for 200 mailed 'restarted' || fail 'no mail reports the failover'
 expect_mails 2 failover
+
+say rewind
+pause=20 must wait_for 400 deck rewind db --to "$old_backup" --yes
+cmp $R/db.first $R/beta/vg0/db || unsafe 'db lacks the data from before the upgrade'
+runs_only db beta || fail 'db does not run after its rewind'
+pause=20 must wait_for 400 deck rewind db --undo --yes
+cmp $R/db.expected $R/beta/vg0/db || unsafe 'the undo has not brought the later data back'
 finish
