@@ -10,7 +10,7 @@ fits_the_screen() {
 	[ "$(wc -L <"$tmp/both")" -le 80 ] || fail 'too wide'
 }
 
-read -ra example < <(sed -n 's/^ *xendeck --demo=sandbox \(create .*\) --on .*/\1/p' README | head -n 1)
+read -ra example < <(sed -n 's/^ *\$ xendeck --demo=sandbox \(create .*\) --on .*/\1/p' README | head -n 1)
 for cluster in lab berlin; do
 	expect 0 --demo "${example[@]}" --cluster $cluster --dry-run
 	fits_the_screen

@@ -15,14 +15,22 @@ shows() { # VM HOST [CODE]
 	says out "^$1 +$2 +running"
 }
 
-round="the README's commands"
-while read -ra words; do
-	[ "${words[0]}" = list ] || words+=(--yes)
-	XENDECK_SIM_SPEED=1 box 0 "${words[@]}"
-	lacks err '^xendeck: |[Ww]arning'
-done < <(sed -n 's/^ *xendeck --demo=sandbox \([a-z][^#]*\).*/\1/p' README)
+without_times() { sed -E 's/[0-9]{8}T[0-9]{6}Z/ID/g; s/[0-9]+ s\b/TIME/g'; }
+
+round="the README's commands, and the lines of output below them"
+while read -r line; do
+	if [[ $line == '$ xendeck --demo=sandbox '* ]]; then
+		read -ra words <<<"${line%%#*}"
+		XENDECK_SIM_SPEED=1 box 0 "${words[@]:3}" --yes
+		lacks err '^xendeck: |[Ww]arning'
+	else
+		cat "$tmp"/{out,err} | without_times | grep -xF "$(without_times <<<"$line")" >/dev/null ||
+		    fail "expected the line: $line"
+	fi
+done < <(sed -n '/^    \$ xendeck --demo=sandbox /,/^$/{/./p}' README)
 shows web5 falke 5
 shows db1 falke 5
+shows web1 falke 5
 
 round='the way back'
 box 0 fence adler on --yes

@@ -56,7 +56,7 @@ name='the explanations of alarms name no command'
 ! grep -E '[" ](:[a-z]|xendeck)' tui/views/alarm_words.c || fail 'expected a remedy instead'
 
 name='screens and documentation'
-plain README share/doc/*.md share/doc/internals/{fencing,guests,benchmarks,cases/*}.md \
+plain README share/doc/*.md share/doc/internals/{fencing,guests,benchmarks}.md \
     share/{man,examples,completion} tests/screen/{golden,wall}
 
 expect 0 help --all
