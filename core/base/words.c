@@ -6,7 +6,7 @@
 #include "core/base/buf.h"
 
 void
-words_add(struct words_list *list, const char *name)
+words_list_add(struct words_list *list, const char *name)
 {
 	if (list->n < WORDS_MOST)
 		list->first[list->n] = name;

@@ -15,7 +15,7 @@ struct words_list {
 	const char *first[WORDS_MOST];
 };
 
-void words_add(struct words_list *list, const char *name);
+void words_list_add(struct words_list *list, const char *name);
 /* Appends "alpha, beta and gamma", or "alpha, beta, gamma and 2 more". */
 void words_put(struct buf *out, const struct words_list *list);
 /* Writes the same into out, cut to its size, and returns out. */

@@ -15,7 +15,7 @@ a_long_list_ends_with_a_count(void **state)
 	(void)state;
 	assert_string_equal(words_text(text, sizeof text, &list), "");
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-		words_add(&list, names[i]);
+		words_list_add(&list, names[i]);
 		assert_string_equal(words_text(text, sizeof text, &list),
 		    texts[i]);
 	}
