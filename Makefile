@@ -288,7 +288,6 @@ endif
 	install -D -m 644 share/completion/xendeck.zsh $(DESTDIR)$(ZSHDIR)/_xendeck
 	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual share/doc/*.md
 	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual/internals share/doc/internals/*.md
-	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual/internals/cases share/doc/internals/cases/*.md
 	install -D -m 644 -t $(DESTDIR)$(DOCDIR)/manual/pictures share/doc/pictures/*.svg
 	ln -sfn $(DATADIR)/xendeck/examples $(DESTDIR)$(DOCDIR)/examples
 
