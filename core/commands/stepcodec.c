@@ -1,4 +1,4 @@
-/* Reads and writes struct stepargs by the table in stepfields.c. Families may
+/* Reads and writes struct stepargs by stepargs_table.h. Families may
  * share a key, so a line fills every member that has its key. */
 #include "core/commands/stepcodec.h"
 
@@ -64,8 +64,11 @@ write_fields(struct buf *out, const struct stepfield *f, const char *base,
 		case STEPFIELD_LIST:
 			memcpy(&list, member, sizeof list);
 			for (size_t i = 0; i < list.n; i++)
-				write_fields(out, f->item,
+				write_fields(out, f->inner,
 				    list.v + i * f->item_size, true);
+			break;
+		case STEPFIELD_FAMILY:
+			write_fields(out, f->inner, member, false);
 			break;
 		}
 	}
@@ -122,7 +125,8 @@ read_value(void *member, enum stepfield_type type, const char *value)
 	case STEPFIELD_FLAG:
 		*(bool *)member = strcmp(value, "yes") == 0;
 		return *(bool *)member || value[0] == '\0';
-	case STEPFIELD_LIST: break;
+	case STEPFIELD_LIST:
+	case STEPFIELD_FAMILY: break;
 	}
 	return false;
 }
@@ -144,7 +148,7 @@ read_member(char *base, const struct stepfield *f, struct line *v, size_t n)
 			    read_value(base + f->offset, f->type, v[n].value);
 }
 
-/* An item has the lines from its key to that of the next one. */
+/* An item has the lines from its first key to that of the next one. */
 static void
 read_list(char *base, const struct stepfield *f, struct line *v, size_t n,
     struct arena *mem)
@@ -153,18 +157,31 @@ read_list(char *base, const struct stepfield *f, struct line *v, size_t n,
 	char *item;
 
 	for (size_t i = 0; i < n; i++)
-		list.n += has_key(&v[i], f->key);
+		list.n += has_key(&v[i], f->inner->key);
 	list.v = arena_array(mem, list.n, f->item_size);
 	memcpy(base + f->offset, &list, sizeof list);
 	item = list.v + list.n * f->item_size;
 	for (size_t i = n, end = n; i-- > 0;) {
-		if (!has_key(&v[i], f->key))
+		if (!has_key(&v[i], f->inner->key))
 			continue;
 		item -= f->item_size;
-		for (const struct stepfield *g = f->item; g->key != NULL; g++)
+		for (const struct stepfield *g = f->inner; g->key != NULL; g++)
 			read_member(item, g, v + i, end - i);
 		end = i;
 	}
+}
+
+static void
+read_fields(char *base, const struct stepfield *f, struct line *v, size_t n,
+    struct arena *mem)
+{
+	for (; f->key != NULL; f++)
+		if (f->type == STEPFIELD_FAMILY)
+			read_fields(base + f->offset, f->inner, v, n, mem);
+		else if (f->type == STEPFIELD_LIST)
+			read_list(base, f, v, n, mem);
+		else
+			read_member(base, f, v, n);
 }
 
 static size_t
@@ -196,11 +213,7 @@ stepcodec_read(struct arena *mem, const char *lines)
 	struct line *v;
 	size_t n = split(&v, a.lines, mem);
 
-	for (const struct stepfield *f = stepfields; f->key != NULL; f++)
-		if (f->type == STEPFIELD_LIST)
-			read_list((char *)&a, f, v, n, mem);
-		else
-			read_member((char *)&a, f, v, n);
+	read_fields((char *)&a, stepfields, v, n, mem);
 	while (n-- > 0)
 		if (!v[n].taken)
 			a.bad_key = v[n].key;
@@ -229,14 +242,15 @@ find_value(const char *lines, const char *key)
 	return lines != NULL ? lines + n + 1 : "";
 }
 
+/* The key of the member at that offset; for a list, its items' first key. */
 static const char *
-key_of(size_t member)
+key_of(const struct stepfield *f, size_t member)
 {
-	const struct stepfield *f = stepfields;
-
-	while (f->key != NULL && f->offset != member)
+	while (f[1].key != NULL && f[1].offset <= member)
 		f++;
-	assert(f->key != NULL);
+	if (f->inner != NULL)
+		return key_of(f->inner, member - f->offset);
+	assert(f->offset == member);
 	return f->key;
 }
 
@@ -249,19 +263,19 @@ stepcodec_has_key(const char *lines, const char *key)
 bool
 stepcodec_has(const char *lines, size_t member)
 {
-	return stepcodec_has_key(lines, key_of(member));
+	return stepcodec_has_key(lines, key_of(stepfields, member));
 }
 
 int64_t
 stepcodec_number(const char *lines, size_t member)
 {
-	return strtoll(find_value(lines, key_of(member)), NULL, 10);
+	return strtoll(find_value(lines, key_of(stepfields, member)), NULL, 10);
 }
 
 const char *
 stepcodec_name(char out[TASK_VALUE], const char *lines, size_t member)
 {
-	const char *value = find_value(lines, key_of(member));
+	const char *value = find_value(lines, key_of(stepfields, member));
 
 	return unescape(out, strcspn(value, "\n") < TASK_VALUE ? value : "");
 }

@@ -1,300 +1,33 @@
-/* The key of each member of struct stepargs. Journals and the hosts' records
- * hold these keys, so they never change. A member's C type decides its form. */
+/* Makes an array NAME_fields for each struct of stepargs_table.h. */
 #include "core/commands/stepfields.h"
 
 #include "core/commands/stepargs.h"
 
 /* clang-format off */
-#define MEMBER(name, of, member) { \
-	.key = name, \
-	.offset = offsetof(struct of, member), \
-	.type = _Generic(((struct of *)NULL)->member, \
-	    const char *: STEPFIELD_TEXT, \
-	    int64_t: STEPFIELD_NUMBER, \
-	    struct step_optional: STEPFIELD_OPTIONAL, \
-	    bool: STEPFIELD_FLAG) }
-#define FIELD(name, member) MEMBER(name, stepargs, member)
-/* The key is that of an item's first member, which is a text. */
-#define LIST(name, member, ...) { \
-	name, STEPFIELD_LIST, offsetof(struct stepargs, member), \
-	sizeof *((struct stepargs *)NULL)->member.v, \
-	(const struct stepfield[]){ { .key = name }, __VA_ARGS__, { NULL } } }
-#define TEXTS(name, member) LIST(name, member, { NULL })
-#define PAIRS(name, second, member) \
-	LIST(name, member, MEMBER(second, path_pair, to))
+#define VALUE(of, member, name, kind) \
+	{ .key = name, .type = kind, .offset = offsetof(struct of, member) },
+#define ITEMS(of, member, size, fields) \
+	{ "", STEPFIELD_LIST, offsetof(struct of, member), size, fields },
+#define FIELDS(...) ((const struct stepfield[]){ __VA_ARGS__ { NULL } })
+
+#define STRUCT(name)              static const struct stepfield name##_fields[] = {
+#define END_STRUCT                { NULL } };
+#define TEXT(of, member, key)     VALUE(of, member, key, STEPFIELD_TEXT)
+#define NUMBER(of, member, key)   VALUE(of, member, key, STEPFIELD_NUMBER)
+#define OPTIONAL(of, member, key) VALUE(of, member, key, STEPFIELD_OPTIONAL)
+#define FLAG(of, member, key)     VALUE(of, member, key, STEPFIELD_FLAG)
+#define TEXTS(of, member, name) \
+	ITEMS(of, member, sizeof(const char *), \
+	    FIELDS({ .key = name, .type = STEPFIELD_TEXT },))
+#define PAIRS(of, member, key, to_key) \
+	ITEMS(of, member, sizeof(struct path_pair), \
+	    FIELDS(TEXT(path_pair, from, key) TEXT(path_pair, to, to_key)))
+#define LIST(of, member, item) \
+	ITEMS(of, member, sizeof(struct item), item##_fields)
+#define FAMILY(of, member, family) \
+	{ "", STEPFIELD_FAMILY, offsetof(struct of, member), 0, family##_fields },
+#define UNSTORED(of, member)
 /* clang-format on */
+#include "core/commands/stepargs_table.h"
 
-const struct stepfield stepfields[] = {
-	FIELD("token", token),
-	FIELD("host", host),
-	FIELD("title", title),
-	FIELD("about", about),
-	FIELD("subject", subject),
-	FIELD("deletes", deletes),
-	FIELD("rewinds", rewinds),
-	FIELD("attended", attended),
-	FIELD("new_hosts", new_hosts),
-	FIELD("new_file", new_file),
-	FIELD("cluster", cluster),
-	FIELD("vm", vm),
-	FIELD("name", name),
-	FIELD("part", part),
-	FIELD("file", file),
-	FIELD("source", source),
-	FIELD("target", target),
-	FIELD("peer", peer),
-	FIELD("path", path),
-	FIELD("format", format),
-	FIELD("id", id),
-	FIELD("to", to),
-	FIELD("domid", domid),
-	FIELD("kb", kb),
-	TEXTS("disk", disks),
-	TEXTS("peer", peers),
-
-	FIELD("thin", volume.thin),
-	FIELD("back", volume.back),
-	FIELD("snapshot", volume.snapshot),
-	FIELD("pool", volume.pool),
-	FIELD("needs", volume.needs_kb),
-	FIELD("grow_kb", volume.grow_kb),
-	FIELD("room", volume.room_kb),
-	FIELD("fill_percent", volume.fill_percent),
-	FIELD("from_host", volume.from_host),
-	FIELD("from_path", volume.from_path),
-	FIELD("from_format", volume.from_format),
-	FIELD("template", volume.template_name),
-	FIELD("template_id", volume.template_id),
-	FIELD("on_host", volume.on_host),
-	FIELD("new", volume.is_new),
-	FIELD("shared", volume.shared),
-	FIELD("shrink", volume.shrink),
-	TEXTS("peers", volume.sharers),
-	TEXTS("layer", volume.layers),
-
-	FIELD("kind", image.kind),
-	FIELD("checksum", image.checksum),
-	FIELD("iso_host", image.iso_host),
-	FIELD("disk", image.disk),
-	LIST("path", image.disks, MEMBER("format", image_disk, format)),
-	FIELD("setup", image.setup),
-	FIELD("type", image.type),
-	FIELD("uuid", image.uuid),
-	FIELD("key", image.key),
-	FIELD("user_data", image.user_data),
-	FIELD("swap", image.swap),
-	FIELD("vdevs", image.vdevs),
-	FIELD("optional", image.optional),
-	FIELD("loader", image.loader),
-	TEXTS("mac", image.macs),
-	FIELD("address", image.address),
-	FIELD("gateway", image.gateway),
-	FIELD("dns", image.dns),
-	FIELD("default_dns", image.default_dns),
-
-	PAIRS("snap_of", "snap", snap.disks),
-	TEXTS("assumed_raw", snap.assumed_raw),
-	TEXTS("idle", snap.idle),
-	FIELD("freeze", snap.freeze),
-	FIELD("thaw", snap.thaw),
-	FIELD("snap_percent", snap.percent),
-	FIELD("pause", snap.pause),
-	FIELD("cloned", snap.cloned),
-
-	FIELD("store", backup.store),
-	FIELD("repository", backup.repository),
-	FIELD("backup", backup.id),
-	FIELD("records", backup.records),
-	FIELD("was_full", backup.was_full),
-	FIELD("can_wait", backup.can_wait),
-	FIELD("reads_once", backup.reads_once),
-	FIELD("def_host", backup.def_host),
-	FIELD("def", backup.def),
-	FIELD("rules", backup.rules),
-	FIELD("autostart", backup.autostart),
-	FIELD("consistency", backup.consistency),
-	FIELD("vdev", backup.vdev),
-	FIELD("origin", backup.origin),
-	FIELD("base", backup.base),
-	FIELD("sum", backup.sum),
-	FIELD("size", backup.size_kb),
-	FIELD("bytes", backup.bytes),
-	FIELD("sector", backup.sector),
-	FIELD("compare_ms", backup.compare_ms),
-	FIELD("full", backup.full),
-	FIELD("read_back", backup.read_back),
-	FIELD("refilled", backup.refilled),
-	FIELD("salvage", backup.salvage),
-	FIELD("has_past", backup.has_past),
-	FIELD("unmarked", backup.unmarked),
-	FIELD("off", backup.off),
-	LIST("omit", backup.omitted, MEMBER("omit_path", omitted_disk, path),
-	    MEMBER("omit_format", omitted_disk, format)),
-	LIST("keep", backup.tracked, MEMBER("keep_of", tracked_disk, path),
-	    MEMBER("keep_from", tracked_disk, snapshot),
-	    MEMBER("keep_as", tracked_disk, base)),
-	TEXTS("untrack", backup.untracked),
-	TEXTS("deleted_vm", backup.deleted_vms),
-	TEXTS("undeleted_vm", backup.undeleted_vms),
-	PAIRS("renamed_vm", "renamed_vm_to", backup.renamed),
-	FIELD("planned_ms", backup.planned_ms),
-	FIELD("latest_ms", backup.latest_ms),
-	TEXTS("checked_store", backup.checked_stores),
-	PAIRS("pruned_store", "pruned_store_keep", backup.retentions),
-	TEXTS("pool_folder", backup.pool_folders),
-	TEXTS("host_off", backup.hosts_off),
-	FIELD("keep", backup.keep),
-	FIELD("owner", backup.owner),
-	FIELD("note", backup.note),
-	FIELD("held_s", backup.held_s),
-	FIELD("acked_s", backup.acked_s),
-	FIELD("reverted_s", backup.reverted_s),
-	FIELD("stage", backup.stage),
-	FIELD("release", backup.release),
-	FIELD("newest_left_ms", backup.newest_left_ms),
-	FIELD("stall_ms", backup.stall_ms),
-
-	LIST("list_host", list.hosts, MEMBER("places", listed_host, places)),
-	FIELD("backups", list.backups),
-	FIELD("store_sizes", list.store_sizes),
-	FIELD("only_store", list.only_store),
-	FIELD("clusters", list.clusters),
-	LIST("in", list.repositories,
-	    MEMBER("repository", listed_repository, name)),
-
-	FIELD("test_vm", test.vm),
-	FIELD("text", test.text),
-	FIELD("reported_ip", test.reported_ip),
-	FIELD("gateways", test.gateways),
-	FIELD("seconds", test.seconds),
-	FIELD("nics", test.nics),
-	TEXTS("ip", test.ips),
-	TEXTS("leftover", test.leftovers),
-	PAIRS("clone_of", "clone_as", test.clones),
-	PAIRS("test_scratch", "test_disk", test.disks),
-
-	/* A moved disk, by its stored name. A mirror's disks are "side". */
-	LIST("mirror", move.disks, MEMBER("disk_id", moved_disk, id),
-	    MEMBER("disk_kb", moved_disk, kb),
-	    MEMBER("disk_scratch", moved_disk, scratch),
-	    MEMBER("disk_tracked", moved_disk, tracked),
-	    MEMBER("disk_room", moved_disk, room_kb),
-	    MEMBER("disk_attached", moved_disk, attached),
-	    MEMBER("disk_name", moved_disk, name),
-	    MEMBER("disk_aside", moved_disk, aside)),
-	FIELD("label", move.label),
-	FIELD("login", move.login),
-	FIELD("kb_s", move.kb_s),
-	FIELD("attached", move.attached),
-	FIELD("max_downtime_ms", move.max_downtime_ms),
-	FIELD("paused", move.paused),
-	FIELD("compare", move.compare),
-	FIELD("def_text", move.def_text),
-	FIELD("def_path", move.def_path),
-	FIELD("def_old", move.def_old),
-	FIELD("def_old_text", move.def_old_text),
-	FIELD("def_aside", move.def_aside),
-
-	FIELD("replica_on", replica.host),
-	FIELD("replica_ms", replica.ms),
-	FIELD("verify_ms", replica.verify_ms),
-	FIELD("record", replica.record),
-	LIST("disk", replica.disks, MEMBER("disk_name", replicated_disk, name),
-	    MEMBER("disk_thin", replicated_disk, thin),
-	    MEMBER("disk_room", replicated_disk, room_kb),
-	    MEMBER("disk_volume", replicated_disk, volume),
-	    MEMBER("disk_here", replicated_disk, here),
-	    MEMBER("disk_there", replicated_disk, there)),
-	FIELD("zeroed", replica.zeroed),
-	FIELD("swollen", replica.swollen),
-	FIELD("scheduled", replica.scheduled),
-	FIELD("first_copy", replica.first),
-	FIELD("small_copy", replica.small),
-	FIELD("routine", replica.routine),
-	FIELD("outdates", replica.outdates),
-	FIELD("patch", replica.patch),
-	FIELD("def_file", replica.def_file),
-	LIST("disk", replica.outdated, MEMBER("disk_id", outdated_disk, id),
-	    MEMBER("disk_aside", outdated_disk, aside)),
-	PAIRS("snapshot", "snapshot_aside", replica.snapshots),
-	LIST("drop_on", replica.dropped, MEMBER("drop", dropped_volume, path)),
-	TEXTS("peer_of", replica.peer_of),
-	FIELD("cause", replica.cause),
-	FIELD("ends", replica.ends),
-	FIELD("volumes_only", replica.volumes_only),
-
-	LIST("side", mirror.disks, MEMBER("side_id", switched_disk, id),
-	    MEMBER("side_pool", switched_disk, pool),
-	    MEMBER("side_twin", switched_disk, twin),
-	    MEMBER("side_twin_pool", switched_disk, twin_pool),
-	    MEMBER("side_kb", switched_disk, kb)),
-	FIELD("twin_def", mirror.twin_def),
-	FIELD("ends_mirror", mirror.ends),
-
-	FIELD("copy_uuid", copy.uuid),
-	FIELD("generation", copy.generation),
-	FIELD("generation_token", copy.generation_token),
-	FIELD("source_generation", copy.source_generation),
-	FIELD("boot_id", copy.boot_id),
-	FIELD("newest_mark", copy.newest_mark),
-	FIELD("successor", copy.successor),
-	FIELD("new_name", copy.new_name),
-	FIELD("new_uuid", copy.new_uuid),
-	TEXTS("overrules", copy.overrules),
-
-	FIELD("dom0_kb", server.dom0_kb),
-	FIELD("pool_kb", server.pool_kb),
-	FIELD("bridge", server.bridge),
-	FIELD("group", server.group),
-	FIELD("pool_name", server.pool_name),
-	FIELD("device", server.device),
-	FIELD("change", server.change),
-	FIELD("forwarding", server.forwarding),
-	FIELD("packages", server.packages),
-	FIELD("cib", server.cib),
-	FIELD("corosync", server.corosync),
-	FIELD("only", server.only),
-	TEXTS("down", server.down),
-
-	FIELD("command", update.command),
-	FIELD("hostname", update.hostname),
-	FIELD("mark", update.mark),
-	FIELD("stuck", update.stuck),
-	FIELD("own_vm", update.own_vm),
-	FIELD("with_disks", update.with_disks),
-	FIELD("cold", update.cold),
-	TEXTS("update", update.hosts),
-	TEXTS("bridge", update.bridges),
-	TEXTS("expected_pool", update.pools),
-	TEXTS("word", update.words),
-
-	FIELD("agent", fence.agent),
-	FIELD("seconds", fence.seconds),
-	FIELD("options", fence.options),
-	FIELD("password_file", fence.password_file),
-	FIELD("secrets_file", fence.secrets_file),
-
-	FIELD("url", notify.url),
-	FIELD("smtp", notify.smtp),
-	FIELD("sender", notify.sender),
-	FIELD("smtp_user", notify.user),
-	FIELD("password_file", notify.password_file),
-	FIELD("heartbeat", notify.heartbeat),
-
-	LIST("on", recovery.renames, MEMBER("from", renamed_volume, from),
-	    MEMBER("to", renamed_volume, to),
-	    MEMBER("back", renamed_volume, back)),
-	TEXTS("forward", recovery.forward),
-	TEXTS("scratch", recovery.scratch),
-	TEXTS("proven_off", recovery.off),
-	FIELD("scratch_path", recovery.scratch_path),
-	FIELD("defined_on", recovery.defined_on),
-	FIELD("definition", recovery.definition),
-	FIELD("draft", recovery.draft),
-	FIELD("repair", recovery.repair),
-	LIST("step", recovery.pending, MEMBER("on", pending_step, host),
-	    MEMBER("text", pending_step, text),
-	    MEMBER("holds", pending_step, holds),
-	    MEMBER("body", pending_step, body)),
-	{ NULL },
-};
+const struct stepfield *const stepfields = stepargs_fields;

@@ -11,16 +11,17 @@ enum stepfield_type {
 	STEPFIELD_OPTIONAL,
 	STEPFIELD_FLAG,
 	STEPFIELD_LIST,
+	STEPFIELD_FAMILY,
 };
 
 struct stepfield {
-	const char *key; /* NULL ends a table. A list's key begins each item */
+	const char *key; /* NULL ends a table; "" for a list or a family */
 	enum stepfield_type type;
 	size_t offset;
 	size_t item_size;
-	const struct stepfield *item;
+	const struct stepfield *inner; /* of an item, or of the family */
 };
 
-extern const struct stepfield stepfields[];
+extern const struct stepfield *const stepfields;
 
 #endif

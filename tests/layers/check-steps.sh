@@ -2,7 +2,7 @@
 # The keys and names of steps are strings only in their tables.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-keys=$(grep -oE '"[a-z0-9_]+"' core/commands/stepfields.c | tr -d '"' | sort -u | paste -sd '|')
+keys=$(grep -oE '"[a-z0-9_]+"' core/commands/stepargs_table.h | tr -d '"' | sort -u | paste -sd '|')
 names=$(tr -d '\n' <core/commands/taskstep_table.h | grep -oE 'STEP\([A-Za-z_, ]+"[a-z_]+"' | cut -d '"' -f 2 | paste -sd '|')
 bad=0
 

@@ -167,10 +167,11 @@ add_disk(struct task *t, size_t i)
 {
 	const struct fake_file *f = guest_disk("alpha", i);
 	struct moved_disk d = { guest_path("alpha", i),
-		guest_text("lv-%u", f->id), aside_on("beta", i),
-		f->bytes / 1024, way.more.kb > 0 ? way.more.kb : MIB,
-		!way.untracked, way.live ? guest_path("alpha", i) : "",
-		guest_path("beta", i), aside_on("alpha", i) };
+		guest_text("lv-%u", f->id), f->bytes / 1024,
+		aside_on("beta", i), !way.untracked,
+		way.more.kb > 0 ? way.more.kb : MIB,
+		way.live ? guest_path("alpha", i) : "", guest_path("beta", i),
+		aside_on("alpha", i) };
 
 	if (!way.to_replica) {
 		d.scratch =

@@ -67,7 +67,7 @@ test_items_are_written_as_released(void **state)
 	(void)state;
 	buf_init(&out, TASK_MAX);
 	STEP_PUT(&out, .title = "a\\\nb",
-	    .move.disks = ONE_ITEM(moved_disk, "/a", "id", "/s", .kb = 4));
+	    .move.disks = ONE_ITEM(moved_disk, "/a", "id", 4, .scratch = "/s"));
 	assert_string_equal(out.p,
 	    "title=a\\\\\\nb\nmirror=/a\ndisk_id=id\ndisk_kb=4\ndisk_scratch=/"
 	    "s\ndisk_tracked=\ndisk_room=0\n");
@@ -78,7 +78,7 @@ static bool
 is_known(const struct stepfield *f, const char *key)
 {
 	for (; f != NULL && f->key != NULL; f++)
-		if (strcmp(f->key, key) == 0 || is_known(f->item, key))
+		if (strcmp(f->key, key) == 0 || is_known(f->inner, key))
 			return true;
 	return false;
 }
@@ -128,6 +128,25 @@ test_required_and_released_keys_have_fields(void **state)
 	    "copy_uuid new_uuid deleted_vm undeleted_vm");
 }
 
+static void
+expect_rising_offsets(const struct stepfield *f)
+{
+	for (; f != NULL && f->key != NULL; f++) {
+		if (f[1].key != NULL && f[1].offset <= f->offset)
+			fail_msg("%s or %s has another struct's offset", f->key,
+			    f[1].key);
+		expect_rising_offsets(f->inner);
+	}
+}
+
+/* A row that was copied from another struct may still name that one. */
+static void
+test_rows_are_in_the_order_of_their_members(void **state)
+{
+	(void)state;
+	expect_rising_offsets(stepfields);
+}
+
 int
 main(void)
 {
@@ -136,6 +155,7 @@ main(void)
 		cmocka_unit_test(test_items_keep_their_own_values),
 		cmocka_unit_test(test_items_are_written_as_released),
 		cmocka_unit_test(test_required_and_released_keys_have_fields),
+		cmocka_unit_test(test_rows_are_in_the_order_of_their_members),
 	};
 	int failed = cmocka_run_group_tests(tests, NULL, NULL);
 
