@@ -1,5 +1,6 @@
-/* Collects the host's set-up by reading files, as the agent executes nothing.
- * backends/observe/hostsetup.sh is the agentless twin. */
+/* Collects the host's set-up, as backends/observe/hostsetup.sh does without an
+ * agent. It starts no process, so a changed definition is sent at once with the
+ * facts of its disks, and the copy records never wait for a health poll. */
 #include "backends/agent/setupfacts.h"
 
 #include <errno.h>
@@ -173,24 +174,29 @@ put_snapshots(struct buf *out, const char *root)
 	x_free(pattern);
 }
 
-/* Also lists the mount points in folders, each ended by "/\n". */
+/* Also lists mount points, each ended by "/\n": those of NFS, and in `remote`
+ * all whose server may hang. */
 static void
-put_mounts(struct buf *out, struct buf *folders, const char *root)
+put_mounts(struct buf *out, struct buf *nfs, struct buf *remote,
+    const char *root)
 {
 	FILE *f = open_in(root, "/proc/mounts");
 	const struct mntent *e;
 
 	if (f == NULL)
 		return;
-	while ((e = getmntent(f)) != NULL)
-		if (strcmp(e->mnt_type, "nfs") == 0 ||
-		    strcmp(e->mnt_type, "nfs4") == 0) {
+	while ((e = getmntent(f)) != NULL) {
+		if (globs_match("nfs* cifs smb3 autofs fuse* ceph gfs2 ocfs2",
+			e->mnt_type))
+			buf_printf(remote, "%s/\n", e->mnt_dir);
+		if (globs_match("nfs nfs4", e->mnt_type)) {
 			fact(out, "nfs", e->mnt_dir, e->mnt_fsname);
-			buf_printf(folders, "%s/\n", e->mnt_dir);
+			buf_printf(nfs, "%s/\n", e->mnt_dir);
 		} else if (globs_match("ceph fuse.glusterfs gfs2 ocfs2",
 			       e->mnt_type)) {
 			fact(out, "clusterfs", e->mnt_dir, e->mnt_type);
 		}
+	}
 	fclose(f);
 }
 
@@ -317,22 +323,6 @@ put_copies(struct buf *out, const char *root)
 	x_free(pattern);
 }
 
-/* As put_mounts lists them: those whose server may hang. */
-static void
-list_remote(struct buf *folders, const char *root)
-{
-	FILE *f = open_in(root, "/proc/mounts");
-	const struct mntent *e;
-
-	if (f == NULL)
-		return;
-	while ((e = getmntent(f)) != NULL)
-		if (globs_match("nfs* cifs smb3 autofs fuse* ceph gfs2 ocfs2",
-			e->mnt_type))
-			buf_printf(folders, "%s/\n", e->mnt_dir);
-	fclose(f);
-}
-
 /* Looks for the path in each line that has this prefix. */
 static void
 put_needs(struct buf *out, struct sharegate *gate, const struct buf *remote,
@@ -375,7 +365,7 @@ setupfacts_put(struct buf *out, struct sharegate *gate, const char *root,
 	static const char *const keys[] = { "autoballoon", "vif.default.script",
 		"vif.default.bridge" };
 	char value[PATH_MAX], script[DISK_PATH_MAX];
-	struct buf nfs, remote;
+	struct buf nfs = BUF_INIT(out->max), remote = BUF_INIT(out->max);
 	char *facts;
 
 	setupfacts_folder(value, root, "XENDOMAINS_AUTO", "/etc/xen/auto");
@@ -396,11 +386,8 @@ setupfacts_put(struct buf *out, struct sharegate *gate, const char *root,
 	put_links(out, root);
 	put_vlan_script(out, root);
 	put_snapshots(out, root);
-	buf_init(&nfs, out->max);
-	put_mounts(out, &nfs, root);
+	put_mounts(out, &nfs, &remote, root);
 	put_neighbours(out, root);
-	buf_init(&remote, out->max);
-	list_remote(&remote, root);
 	put_needs(out, gate, &remote, paths, "?");
 	setting(value, root, "/etc/xen/xl.conf", "vif.default.script");
 	if (needs_script(script, value))
