@@ -16,12 +16,12 @@ static const char migrate_ssh[] = "ssh" SSHOPTS_MIGRATE;
 extern const char memory_file_sh[];
 
 /* Without a domain there. */
-int
-command_start(struct argv *w)
+static int
+make_domain(struct argv *w, const char *verb, const char *file_kind)
 {
-	if (argv_check_path(w, "definition", w->r->arg) != 0)
+	if (argv_check_path(w, file_kind, w->r->arg) != 0)
 		return -1;
-	argv_add_xl(w, "create");
+	argv_add_xl(w, verb);
 	if ((w->r->flags & REQUEST_PAUSED) != 0)
 		argv_add(w, "-p");
 	argv_add(w, w->r->arg);
@@ -29,15 +29,15 @@ command_start(struct argv *w)
 }
 
 int
+command_start(struct argv *w)
+{
+	return make_domain(w, "create", "definition");
+}
+
+int
 command_restore(struct argv *w)
 {
-	if (argv_check_path(w, "saved state", w->r->arg) != 0)
-		return -1;
-	argv_add_xl(w, "restore");
-	if ((w->r->flags & REQUEST_PAUSED) != 0)
-		argv_add(w, "-p");
-	argv_add(w, w->r->arg);
-	return 0;
+	return make_domain(w, "restore", "saved state");
 }
 
 /* What is only said to the domain. */

@@ -10,6 +10,7 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "core/commands/taskstep.h"
 #include "core/xen/defread.h"
 
@@ -36,7 +37,7 @@ describe_definition(char out[PREVIEW_WORDS], const struct request *r)
 	if (d.mem_kb > 0 && d.vcpus > 0)
 		snprintf(out, PREVIEW_WORDS, "write %s: %s memory, %d vCPU%s",
 		    r->arg, units_memory_exact(size, d.mem_kb), (int)d.vcpus,
-		    d.vcpus == 1 ? "" : "s");
+		    words_plural((size_t)d.vcpus));
 	else
 		snprintf(out, PREVIEW_WORDS, "write %s", r->arg);
 	arena_free(&mem);
