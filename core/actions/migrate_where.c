@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/words.h"
 #include "core/model/defdiff.h"
 #include "core/xen/defs.h"
 #include "core/base/mem.h"
@@ -239,7 +240,7 @@ praise(struct migrate_target *t, const struct passage *p)
 	if (alike > 0)
 		snprintf(text + n, sizeof text - (size_t)n, "; already runs %u "
 		    "%.*s VM%s", alike, (int)stem(p->vm->name), p->vm->name,
-		    alike == 1 ? "" : "s");
+		    words_plural(alike));
 	t->merit = x_strdup(text);
 	t->score += (home ? HOME_SCORE : 0) - alike * LIKE_SCORE -
 	    (t->discouraged ? GROUP_SCORE : 0) -

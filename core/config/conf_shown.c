@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/units.h"
+#include "core/base/words.h"
 
 enum { DAY_MS = 24 * 3600 * 1000 };
 
@@ -37,7 +38,8 @@ show_number(char out[CONF_PRINT_VALUE], const struct conf_setting *s,
 		snprintf(out + end, CONF_PRINT_VALUE - end, "%%");
 	else if (s->type == CONF_MS && value % DAY_MS == 0)
 		snprintf(out, CONF_PRINT_VALUE, "%d day%s",
-		    (int)(value / DAY_MS), value == DAY_MS ? "" : "s");
+		    (int)(value / DAY_MS),
+		    words_plural((size_t)(value / DAY_MS)));
 }
 
 const char *

@@ -92,15 +92,14 @@ status_add_group(struct status *s, enum grade grade, const char *kind,
     const char *state, struct status_group *g)
 {
 	struct buf text = BUF_INIT(STATUS_TEXT), all = BUF_INIT(BUF_UNLIMITED);
-	size_t named = words_named(g->n);
+	struct words_list names = { 0 };
 
 	if (g->n == 0)
 		return;
 	buf_printf(&text, "%s: ", state);
-	for (size_t i = 0; i < named; i++)
-		buf_printf(&text, "%s%s", words_between(i, g->n), g->names[i]);
-	if (named < g->n)
-		buf_printf(&text, " and %zu more", g->n - named);
+	for (size_t i = 0; i < g->n; i++)
+		words_list_add(&names, g->names[i]);
+	words_put(&text, &names);
 	if (g->detail != NULL && g->n > 1)
 		buf_printf(&text, " (%s: %s)", g->names[0], g->detail);
 	else if (g->detail != NULL)

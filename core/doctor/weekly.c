@@ -12,6 +12,7 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/window.h"
+#include "core/base/words.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
 #include "core/model/storestate.h"
@@ -152,12 +153,6 @@ count_vms(const struct model *m)
 	return t;
 }
 
-static const char *
-plural(size_t n)
-{
-	return n == 1 ? "" : "s";
-}
-
 static void
 put_copies(struct buf *out, const char *kind, const struct copies *c,
     const struct tally *t)
@@ -169,7 +164,7 @@ put_copies(struct buf *out, const char *kind, const struct copies *c,
 		    t->unseen > 0 ? "unknown" : "none");
 	else
 		buf_printf(out, "- %s: %zu of %zu VM%s, at worst %s old (%s)\n",
-		    kind, c->n, t->vms, plural(t->vms),
+		    kind, c->n, t->vms, words_plural(t->vms),
 		    units_text_age(age, c->worst_ms), c->worst);
 }
 
@@ -199,7 +194,7 @@ put_protection(struct buf *out, const struct tally *t, const struct status *s)
 	if (t->unseen > 0)
 		buf_printf(out,
 		    "- Not checked: %zu VM%s that no host reports\n", t->unseen,
-		    plural(t->unseen));
+		    words_plural(t->unseen));
 	put_copies(out, "Backups", &t->backups, t);
 	if (model_nhosts(s->m) > 1)
 		put_copies(out, "Replicas", &t->replicas, t);
@@ -274,7 +269,7 @@ put_pools(struct buf *out, const struct model *m)
 		put_pool(out, v[i], m);
 	if (n > MOST_POOLS)
 		buf_printf(out, "- %zu more pool%s, none of them fuller\n",
-		    n - MOST_POOLS, plural(n - MOST_POOLS));
+		    n - MOST_POOLS, words_plural(n - MOST_POOLS));
 	if (n == 0)
 		buf_puts(out, "- Pools: none is listed\n");
 	x_free(v);
@@ -420,7 +415,8 @@ put_verdict(struct buf *out, size_t problems, const struct tally *t,
     const struct status *s)
 {
 	if (problems > 0)
-		buf_printf(out, "%zu problem%s", problems, plural(problems));
+		buf_printf(out, "%zu problem%s", problems,
+		    words_plural(problems));
 	else if (s->count[GRADE_UNKNOWN] > 0)
 		buf_puts(out, "State unknown");
 	else if (t->protected_vms < t->vms)
@@ -429,7 +425,7 @@ put_verdict(struct buf *out, size_t problems, const struct tally *t,
 		buf_puts(out, "All is well");
 	buf_printf(out, ", %s%zu of %zu VM%s protected",
 	    problems == 0 && t->protected_vms < t->vms ? "but " : "",
-	    t->protected_vms, t->vms, plural(t->vms));
+	    t->protected_vms, t->vms, words_plural(t->vms));
 }
 
 void

@@ -6,7 +6,7 @@
 #include "core/base/words.h"
 #include "core/planner/goal.h"
 
-enum { NAMED_MAX = 4, TEXT_BYTES = 4096 };
+enum { TEXT_BYTES = 4096 };
 
 static uint32_t
 target_of(const struct request *r)
@@ -70,25 +70,21 @@ put_host(struct buf *out, const struct jobs *j, const struct job *job,
     uint32_t host, const struct model *m)
 {
 	const struct request *coming = arrivals_under_way(j, host);
-	const char *names[NAMED_MAX];
-	size_t n = 0;
+	struct words_list names = { 0 };
 
 	FOR_EACH_VM (vm, m)
-		if (is_unplanned(job, vm, host, m) && n++ < NAMED_MAX)
-			names[n - 1] = vm->name;
-	if (n == 0 && coming == NULL)
+		if (is_unplanned(job, vm, host, m))
+			words_list_add(&names, vm->name);
+	if (names.n == 0 && coming == NULL)
 		return;
 	buf_puts(out, out->len > 0 ? "; " : "");
-	if (n == 0) {
+	if (names.n == 0) {
 		buf_printf(out, "%.60s is on its way to %s", coming->name,
 		    model_host(m, host)->name);
 		return;
 	}
 	buf_printf(out, "%s is not empty: it has ", model_host(m, host)->name);
-	for (size_t i = 0; i < words_named(n); i++)
-		buf_printf(out, "%s%.60s", words_between(i, n), names[i]);
-	if (words_named(n) < n)
-		buf_printf(out, " and %zu more", n - words_named(n));
+	words_put(out, &names);
 }
 
 char *

@@ -40,36 +40,9 @@ fate_of(const struct job *job, size_t step)
 	    did[REQ_SHUTDOWN] ? STOPPED : FATES;
 }
 
-/* The first names of as many VMs. */
-struct named {
-	const char *v[4];
-	size_t n;
-};
-
-static void
-name(struct named *l, const char *vm)
-{
-	if (l->n < sizeof l->v / sizeof l->v[0])
-		l->v[l->n] = vm;
-	l->n++;
-}
-
-static void
-put_names(char *out, size_t size, const struct named *l)
-{
-	size_t named = words_named(l->n), n = 0;
-
-	out[0] = '\0';
-	for (size_t i = 0; i < named && n < size; i++)
-		n += (size_t)snprintf(out + n, size - n, "%s%.60s",
-		    words_between(i, l->n), l->v[i]);
-	if (l->n > named && n < size)
-		snprintf(out + n, size - n, " and %zu more", l->n - named);
-}
-
 /* "2 failed (db1 and web1)": the outcome tells of one alone what went wrong. */
 static size_t
-put_fate(char *out, size_t size, enum fate fate, const struct named *vms,
+put_fate(char *out, size_t size, enum fate fate, const struct words_list *vms,
     bool first)
 {
 	static const char *const words[FATES] = { "migrated", "restarted",
@@ -79,7 +52,7 @@ put_fate(char *out, size_t size, enum fate fate, const struct named *vms,
 	char names[200];
 
 	if (vms->n > 1 && (fate == FAILED || fate == UNKNOWN) && n < size) {
-		put_names(names, sizeof names, vms);
+		words_text(names, sizeof names, vms);
 		n += (size_t)snprintf(out + n, size - n, " (%s)", names);
 	}
 	return n;
@@ -89,7 +62,7 @@ void
 job_sum(char *out, size_t size, const struct job *job)
 {
 	char took[REORG_TIME], expected[REORG_TIME];
-	struct named vms[FATES + 1] = { { .n = 0 } };
+	struct words_list vms[FATES + 1] = { { .n = 0 } };
 	size_t kinds = 0, told = 0, n = 0;
 
 	out[0] = '\0';
@@ -98,7 +71,7 @@ job_sum(char *out, size_t size, const struct job *job)
 	for (size_t i = 0; i < job->nsteps; i++) /* a wait is for several VMs */
 		if (job->steps[i].plan.req.name != NULL &&
 		    step_counts(&job->steps[i]))
-			name(&vms[fate_of(job, i)],
+			words_list_add(&vms[fate_of(job, i)],
 			    job->steps[i].plan.req.name);
 	for (size_t i = 0; i < FATES; i++)
 		kinds += vms[i].n > 0;
@@ -174,12 +147,12 @@ size_t
 job_left_off(char *names, size_t size, const struct job *job,
     const struct model *m)
 {
-	struct named off = { .n = 0 };
+	struct words_list off = { .n = 0 };
 
 	for (size_t i = 0; i < job->nsteps; i++)
 		if (is_left_off(job, i, m))
-			name(&off, job->steps[i].plan.req.name);
-	put_names(names, size, &off);
+			words_list_add(&off, job->steps[i].plan.req.name);
+	words_text(names, size, &off);
 	return off.n;
 }
 
@@ -193,12 +166,12 @@ step_killed(const struct job_step *s)
 size_t
 job_killed(char *names, size_t size, const struct job *job)
 {
-	struct named killed = { .n = 0 };
+	struct words_list killed = { .n = 0 };
 
 	for (size_t i = 0; i < job->nsteps; i++)
 		if (step_killed(&job->steps[i]))
-			name(&killed, job->steps[i].plan.req.name);
-	put_names(names, size, &killed);
+			words_list_add(&killed, job->steps[i].plan.req.name);
+	words_text(names, size, &killed);
 	return killed.n;
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/words.h"
 #include "core/model/defdiff.h"
 #include "core/model/mentions.h"
 #include "core/xen/needs.h"
@@ -76,7 +77,7 @@ driverdom_say_clients(char out[DRIVERDOM_TEXT], const struct model *m,
 		return false;
 	if (n > 1)
 		snprintf(more, sizeof more, " and %zu more VM%s", n - 1,
-		    n > 2 ? "s" : "");
+		    words_plural(n - 1));
 	snprintf(out, DRIVERDOM_TEXT, "%.64s is the driver domain of %.64s%s",
 	    vm->name, first->name, more);
 	return true;

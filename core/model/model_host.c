@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "core/model/model_priv.h"
 
 /* --- Its figures ---------------------------------------------------------- */
@@ -144,7 +145,7 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 	push_history(h);
 	if (first)
 		model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: found %u VM%s",
-		    h->name, h->ncopies, h->ncopies == 1 ? "" : "s");
+		    h->name, h->ncopies, words_plural(h->ncopies));
 }
 
 /* --- Before it began ------------------------------------------------------ */
@@ -225,6 +226,6 @@ model_recall(struct model *m, uint32_t host, const struct last_word *w)
 	model_sum_host(node);
 	model_recall_defs(m, host, w->defs, w->ndefs);
 	model_logf(m, NOTE_INFO, h->id, MODEL_NONE, "%s: had %u VM%s when last "
-	    "seen, %s ago", h->name, h->ncopies, h->ncopies == 1 ? "" :
-	    "s", model_took(took, ago));
+	    "seen, %s ago", h->name, h->ncopies, words_plural(h->ncopies),
+	    model_took(took, ago));
 }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/words.h"
 #include "core/model/current.h"
 #include "core/model/move_window.h"
 #include "core/model/replication.h"
@@ -235,7 +236,7 @@ advice_text(char *out, size_t size, const struct advice *a,
     const struct model *m)
 {
 	const struct host *h = model_host(m, a->host);
-	const char *s = a->vms == 1 ? "" : "s";
+	const char *s = words_plural(a->vms);
 	bool later = a->later[0] != '\0';
 
 	if (a->goal == REORG_DOWN)

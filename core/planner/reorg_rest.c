@@ -29,15 +29,15 @@ static void
 put_names(struct buf *out, const struct fleet *f, const uint32_t *vms, size_t n,
     const char *one, const char *many, const char *host)
 {
-	size_t named = words_named(n);
+	struct words_list names = { 0 };
 
-	for (size_t i = 0; i < named; i++)
-		buf_printf(out, "%s%.100s", i > 0 ? words_between(i, n) :
-		    out->len > 0 ? "; " : "", f->vms[vms[i]].name);
-	if (named < n)
-		buf_printf(out, " and %zu more", n - named);
-	if (n > 0)
-		buf_printf(out, " %s%s", n == 1 ? one : many, host);
+	if (n == 0)
+		return;
+	for (size_t i = 0; i < n; i++)
+		words_list_add(&names, f->vms[vms[i]].name);
+	buf_puts(out, out->len > 0 ? "; " : "");
+	words_put(out, &names);
+	buf_printf(out, " %s%s", n == 1 ? one : many, host);
 }
 
 /* What another job takes off the host may still fail to arrive. */

@@ -347,8 +347,8 @@ reorg_brief(char *out, size_t size, const struct reorg *r)
 		snprintf(out, size, r->nleft > 0 ? "nothing can be done now" :
 		    "nothing to do");
 	else
-		snprintf(out, size, "%zu step%s%s, %s", r->n, r->n == 1 ? "" :
-		    "s", cut, reorg_time_text(time, r->ms));
+		snprintf(out, size, "%zu step%s%s, %s", r->n,
+		    words_plural(r->n), cut, reorg_time_text(time, r->ms));
 }
 
 struct reorg_level *

@@ -96,19 +96,18 @@ struct failure {
 static void
 put_clause(struct buf *out, const struct failure *x, enum change change)
 {
-	size_t n = x->count[change], named = words_named(n), k = 0;
+	const size_t n = x->count[change];
+	struct words_list names = { 0 };
 	const char *to = "other hosts than before";
 
-	for (size_t i = 0; k < named; i++) {
+	for (size_t i = 0; names.n < n; i++) {
 		if (compare(x->was[i], x->is[i]) != change)
 			continue;
-		buf_printf(out, "%s%s", words_between(k++, n),
-		    x->f->vms[i].name);
+		words_list_add(&names, x->f->vms[i].name);
 		if (n == 1 && x->is[i].to != FLEET_NONE)
 			to = x->f->hosts[x->is[i].to].name;
 	}
-	if (named < n)
-		buf_printf(out, " and %zu more", n - named);
+	words_put(out, &names);
 	buf_printf(out, " %s", phrases[change]);
 	if (change == OTHER_HOST)
 		buf_printf(out, " %s", to);

@@ -3,10 +3,9 @@
  */
 #include "core/storage/confirmed.h"
 
+#include "core/base/words.h"
 #include "core/model/alone.h"
 #include "core/pools/keep.h"
-
-enum { NAMED = 3 };
 
 static void
 warn_of_replicas(struct buf *told, const struct replan *r,
@@ -35,7 +34,7 @@ int
 confirmed_add_choices(struct plan *p, struct buf *told, const struct replan *r,
     const enum proof *proofs, const struct model *m, struct err *err)
 {
-	size_t n = 0;
+	struct words_list kept = { 0 };
 
 	FOR_EACH_VM (vm, m) {
 		struct alone a;
@@ -48,17 +47,15 @@ confirmed_add_choices(struct plan *p, struct buf *told, const struct replan *r,
 			return -1;
 		for (uint32_t i = 0; p->steps[i].req.op == REQ_FENCE; i++)
 			plan_after(p, (uint32_t)p->n - 1, i);
-		if (n++ < NAMED)
-			buf_printf(told, "%s%.64s",
-			    n > 1 ? ", " : "Keep the present disks of ",
-			    vm->name);
+		words_list_add(&kept, vm->name);
 	}
-	if (n > NAMED)
-		buf_printf(told, " and %zu more", n - NAMED);
-	if (n > 0)
+	if (kept.n > 0) {
+		buf_puts(told, "Keep the present disks of ");
+		words_put(told, &kept);
 		buf_puts(told,
 		    ", as you confirm that the absent host has stayed off. "
 		    "Guard can then start the VMs that should run.");
+	}
 	warn_of_replicas(told, r, m);
 	return 0;
 }

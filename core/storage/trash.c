@@ -8,6 +8,7 @@
 #include "core/actions/autostart.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/words.h"
 #include "core/commands/unfinished.h"
 #include "core/model/crash.h"
 #include "core/model/defdiff.h"
@@ -493,7 +494,7 @@ remove_with_foreign(struct task *t, struct buf *listed, const struct volume *v,
 		n++;
 	if (n > 0)
 		snprintf(verb, sizeof verb, "remove %zu ZFS snapshot%s and", n,
-		    n > 1 ? "s" : "");
+		    words_plural(n));
 	args = volplan_change(t, v, TASKSTEP_REMOVE, verb);
 	buf_printf(listed, "\n  %s on %s", v->path,
 	    model_host(m, v->host)->name);

@@ -11,6 +11,7 @@
 #include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/base/window.h"
+#include "core/base/words.h"
 #include "core/config/conf_schema.h"
 #include "core/query/query.h"
 #include "core/validate/conf_fence.h"
@@ -88,8 +89,8 @@ check_clusters(const struct check *k)
 			conf_errors_add(k->errs, cl->file, cl->line, "cluster "
 			    "\"%s\" cannot tolerate %d failure%s: it has %d "
 			    "host%s", cl->name, cl->tolerate_failures,
-			    cl->tolerate_failures == 1 ? "" : "s", hosts[i],
-			    hosts[i] == 1 ? "" : "s");
+			    words_plural((size_t)cl->tolerate_failures), hosts[i],
+			    words_plural((size_t)hosts[i]));
 		if (cl->migration_ssh != NULL &&
 		    !conf_ssh_options(cl->migration_ssh))
 			conf_errors_add(k->errs, cl->file, cl->line,

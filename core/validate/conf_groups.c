@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/words.h"
 #include "core/validate/conf_rules.h"
 #include "core/base/mem.h"
 #include "core/config/reach.h"
@@ -379,7 +380,7 @@ check_apart(struct work *w, const struct conf_group *g, const uint32_t *v,
 		SAY(w->k, g, "group \"%s\" cannot be apart: it has %zu VMs, and "
 		    "cluster \"%s\" (%s:%d) has %zu host%s", g->name, n,
 		    cl->name, cl->file, cl->line, hosts,
-		    hosts == 1 ? "" : "s");
+		    words_plural(hosts));
 	else if (check_homes(w, g, v, n))
 		check_seats(w, g, v, n);
 }
