@@ -219,7 +219,7 @@ visit(struct peer *p, const char *templates)
 	if (p->trouble.kind != ERR_UNREACHABLE)
 		synchronise(p,
 		    &(struct image_folder){
-			IMAGE_FOLDER_ISOS, iso_directory(conf) });
+			IMAGE_FOLDER_ISOS, conf_iso_directory(conf) });
 	if (p->broke)
 		p->retry_ms = tool_now_ms() + BROKEN_MS;
 }

@@ -7,13 +7,8 @@
 #include "core/actions/action_priv.h"
 #include "core/actions/defplan.h"
 #include "core/base/mem.h"
+#include "core/model/defdiff.h"
 #include "core/safety/safety.h"
-
-static const struct def *
-def_on(const struct model *m, const struct vm *vm, uint32_t host)
-{
-	return defs_find(model_defs(m, host), &vm->uuid, vm->name);
-}
 
 const struct def *
 action_known(const struct model *m, const struct vm *vm)
@@ -25,7 +20,7 @@ action_known(const struct model *m, const struct vm *vm)
 
 		if (h->cluster != vm->cluster || model_defs(m, h->id) == NULL)
 			continue;
-		d = def_on(m, vm, h->id);
+		d = def_of_vm(m, vm, h->id);
 		if (d != NULL && h->health == HOST_LIVE)
 			return NULL;
 		if (d == NULL || (found != NULL && h->id != vm->def_host))

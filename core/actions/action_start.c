@@ -122,17 +122,11 @@ look_at(uint32_t host, const struct vm *vm, const struct model *m)
 }
 
 static bool
-is_live(uint32_t host, const struct model *m)
-{
-	return model_host(m, host)->health == HOST_LIVE;
-}
-
-static bool
 could_take(struct place at, const struct plan *p, const struct model *m)
 {
 	int64_t room;
 
-	if (at.path == NULL || !is_live(at.host, m) ||
+	if (at.path == NULL || !model_host_live(m, at.host) ||
 	    host_kept_empty(model_host(m, at.host)))
 		return false;
 	room = room_kb(p, at.host, m);
@@ -185,7 +179,8 @@ find_roomy(const struct plan *p, const struct vm *vm, const struct model *m)
 	uint32_t best = MODEL_NONE;
 
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (model_host(m, i)->cluster == vm->cluster && is_live(i, m) &&
+		if (model_host(m, i)->cluster == vm->cluster &&
+		    model_host_live(m, i) &&
 		    !placement_objects(NULL, 0, m, vm, i, p) &&
 		    !host_kept_empty(model_host(m, i)) &&
 		    is_better(i, best, p, vm, m))
@@ -255,7 +250,7 @@ where_it_belongs(const struct vm *vm, const struct model *m, bool kept)
 		    h >= model_nhosts(m) ||
 		    model_host(m, h)->cluster != vm->cluster)
 			continue;
-		if (is_live(h, m) && look_at(h, vm, m).path != NULL &&
+		if (model_host_live(m, h) && look_at(h, vm, m).path != NULL &&
 		    current_check_confirmed(m, vm, h, NULL) == 0 &&
 		    hostbound_check(m, def_of_vm(m, vm, MODEL_NONE), h, NULL) == 0 &&
 		    host_kept_empty(model_host(m, h)) == kept)
@@ -378,7 +373,8 @@ wants_replica(struct replica *r, const struct action *a, const struct vm *vm,
     uint32_t host, const struct model *m)
 {
 	return a->kind == ACTION_START && a->sworn &&
-	    replication_find(r, m, vm, host) && !is_live(r->source, m) &&
+	    replication_find(r, m, vm, host) &&
+	    !model_host_live(m, r->source) &&
 	    devreach_of(m, vm, host, NULL) == DEVREACH_REPLICA;
 }
 
@@ -397,7 +393,7 @@ host_with_copy(const struct action *a, const struct vm *vm,
 		if (i != origin && def_of_vm(m, vm, i) != NULL &&
 		    devreach_of(m, vm, i, NULL) == DEVREACH_SAME)
 			return MODEL_NONE; /* its disks are shared */
-	if (!is_live(origin, m) && a->kind == ACTION_START &&
+	if (!model_host_live(m, origin) && a->kind == ACTION_START &&
 	    replication_newest(&r, m, vm))
 		return r.host;
 	return origin == current_holder(m, vm) ? origin : MODEL_NONE;
@@ -420,13 +416,13 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 	if (host == MODEL_NONE && known != NULL)
 		host = find_roomy(p, vm, m);
 	if (host == MODEL_NONE)
-		return vm->defined && !is_live(vm->def_host, m) ?
+		return vm->defined && !model_host_live(m, vm->def_host) ?
 		    unreachable(vm, vm->def_host, m, err) :
 		    no_definition(vm->host, vm, m, err);
 	if (model_host(m, host)->cluster != vm->cluster)
 		return err_set(err, ERR_REFUSED, "%.100s is not in the same "
 		    "cluster as %.100s", model_host(m, host)->name, vm->name);
-	if (!is_live(host, m))
+	if (!model_host_live(m, host))
 		return unreachable(vm, host, m, err);
 	if (a->host == MODEL_NONE &&
 	    placement_objects(more, sizeof more, m, vm, host, p))

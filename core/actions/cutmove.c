@@ -13,20 +13,12 @@
 
 /* --- Which host is lost --- */
 
-static bool
-is_unreachable(const struct model *m, uint32_t host)
-{
-	return host < model_nhosts(m) &&
-	    (model_host(m, host)->health == HOST_DOWN ||
-		model_host(m, host)->health == HOST_STALE);
-}
-
 /* The VM's domain on an unreachable host, as last reported; or NULL. */
 static const struct vm_copy *
 find_lost_domain(const struct model *m, const struct vm *vm)
 {
 	for (size_t i = 0; i < vm->ncopies; i++)
-		if (is_unreachable(m, vm->copies[i].host))
+		if (model_host_silent(m, vm->copies[i].host))
 			return &vm->copies[i];
 	return NULL;
 }
@@ -36,7 +28,7 @@ static uint32_t
 find_unobserved(const struct model *m, uint32_t cluster)
 {
 	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && is_unreachable(m, h->id) &&
+		if (h->cluster == cluster && model_host_silent(m, h->id) &&
 		    (!h->seen || h->recalled))
 			return h->id;
 	return MODEL_NONE;
@@ -56,7 +48,7 @@ find_last_host(const struct model *m, const struct vm *vm)
 		host = conf_find_host(model_conf(m), ran->text);
 	else if (wanted_find(&w, m, vm))
 		host = w.host;
-	return is_unreachable(m, host) ? host : MODEL_NONE;
+	return model_host_silent(m, host) ? host : MODEL_NONE;
 }
 
 /* Whether the host on which the VM last ran has rebooted since. */
@@ -165,7 +157,7 @@ find_arrival(struct cutmove *c, const struct model *m)
 	if (target == NULL || target->r.role != COPYRECORD_REPLICA)
 		return;
 	source = conf_find_host(model_conf(m), target->r.source);
-	if (!is_unreachable(m, source)) {
+	if (!model_host_silent(m, source)) {
 		c->has_arrival = has_source_rebooted(m, c->vm);
 		return;
 	}
@@ -201,7 +193,7 @@ cutmove_has_lost(const struct model *m, const struct host *h)
 {
 	struct cutmove c;
 
-	if (!is_unreachable(m, h->id))
+	if (!model_host_silent(m, h->id))
 		return false;
 	FOR_EACH_VM (vm, m)
 		if (vm->cluster == h->cluster && cutmove_of(&c, m, vm) &&

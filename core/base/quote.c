@@ -87,3 +87,15 @@ quote_for_login(struct buf *out, const char *const argv[])
 	buf_free(&line);
 	return buf_puts(out, "'");
 }
+
+void
+quote_double(struct buf *out, const char *s, size_t n)
+{
+	buf_puts(out, "\"");
+	for (size_t i = 0; i < n; i++) {
+		if (s[i] == '"' || s[i] == '\\')
+			buf_puts(out, "\\");
+		buf_add(out, &s[i], 1);
+	}
+	buf_puts(out, "\"");
+}

@@ -16,6 +16,10 @@ int quote_argv(struct buf *out, const char *const argv[]);
  * `lead` and three octal digits. */
 int quote_as_line(struct buf *out, const char *text, const char *lead);
 
+/* Appends n bytes in double quotes, with a backslash before each quote and
+ * backslash: for the configuration and for queries, not for a shell. */
+void quote_double(struct buf *out, const char *s, size_t n);
+
 /* As quote_argv, for a login shell, which may be csh: there a newline or '!' does not
  * survive single quotes. */
 int quote_for_login(struct buf *out, const char *const argv[]);

@@ -3,6 +3,7 @@
 
 #include <stdbool.h>
 #include <string.h>
+#include <strings.h>
 
 /* NULL is the same only as NULL. */
 static inline bool
@@ -53,6 +54,20 @@ str_cut_word(char **rest)
 	if (**rest != '\0')
 		*(*rest)++ = '\0';
 	return word;
+}
+
+/* After the last word, the text's end. */
+static inline const char *
+str_next_word(const char *word)
+{
+	word += strcspn(word, " ");
+	return word + (*word == ' ');
+}
+
+static inline bool
+str_begins_in_any_case(const char *text, const char *prefix)
+{
+	return strncasecmp(text, prefix, strlen(prefix)) == 0;
 }
 
 /* For qsort, of an array of strings. */

@@ -418,3 +418,19 @@ conf_notifies(const struct conf *c)
 			return true;
 	return false;
 }
+
+const char *
+conf_iso_directory(const struct conf *c)
+{
+	return c->isos != NULL ? c->isos : CONF_ISOS;
+}
+
+size_t
+conf_cluster_size(const struct conf *c, uint32_t cluster)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < c->nhosts; i++)
+		n += c->hosts[i].cluster == cluster;
+	return n;
+}

@@ -556,9 +556,13 @@ void conf_swap_console(struct conf *a, struct conf *b);
 uint32_t conf_find_host(const struct conf *c, const char *name);
 /* The same for clusters: CONF_NO_CLUSTER. */
 uint32_t conf_find_cluster(const struct conf *c, const char *name);
+/* How many hosts the cluster has. */
+size_t conf_cluster_size(const struct conf *c, uint32_t cluster);
 /* For an end of the sentence that there is no such host: suggest_text. */
 const char *conf_suggest_host(const struct conf *c, const char *name,
     char *text, size_t size);
+/* Where each host keeps ISOs and copies of boot files. */
+const char *conf_iso_directory(const struct conf *c);
 /* False if sudo is switched off, or the login is known to be root. Otherwise the
  * host decides, as ~/.ssh/config may name any user: see backends/os/sudo.h. */
 bool conf_may_need_sudo(const struct conf_host *h);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/quote.h"
 #include "core/config/conf_schema.h"
 #include "core/config/confinherit.h"
 #include "core/base/units.h"
@@ -20,22 +21,10 @@ put_indent(struct buf *out, int depth)
 		buf_puts(out, "\t");
 }
 
-static void
-put_quoted(struct buf *out, const char *s, size_t n)
-{
-	buf_puts(out, "\"");
-	for (size_t i = 0; i < n; i++) {
-		if (s[i] == '"' || s[i] == '\\')
-			buf_puts(out, "\\");
-		buf_add(out, &s[i], 1);
-	}
-	buf_puts(out, "\"");
-}
-
 void
 conf_print_string(struct buf *out, const char *s)
 {
-	put_quoted(out, s, strlen(s));
+	quote_double(out, s, strlen(s));
 }
 
 /* "a b" as [ "a", "b" ]. */
@@ -49,7 +38,7 @@ conf_print_words(struct buf *out, const char *s)
 		size_t n = strcspn(s, " ");
 
 		buf_puts(out, between);
-		put_quoted(out, s, n);
+		quote_double(out, s, n);
 		between = ", ";
 		s += n;
 	}

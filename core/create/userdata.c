@@ -6,16 +6,13 @@
 #include <string.h>
 #include <strings.h>
 
-static bool
-begins(const char *text, const char *start)
-{
-	return strncasecmp(text, start, strlen(start)) == 0;
-}
+#include "core/base/str.h"
 
 bool
 userdata_is_mime(const char *text)
 {
-	return begins(text, "Content-Type:") || begins(text, "MIME-Version:");
+	return str_begins_in_any_case(text, "Content-Type:") ||
+	    str_begins_in_any_case(text, "MIME-Version:");
 }
 
 int
@@ -29,7 +26,7 @@ userdata_check(const char *data, size_t n, struct err *err)
 		return err_set(err, ERR_USAGE,
 		    "--user-data: the file is larger than 1 MiB");
 	for (size_t i = 0; n > 0 && i < sizeof starts / sizeof starts[0]; i++)
-		known |= begins(data, starts[i]);
+		known |= str_begins_in_any_case(data, starts[i]);
 	if (!known || strlen(data) != n)
 		return err_set(err, ERR_USAGE,
 		    "--user-data: expected text that begins with "

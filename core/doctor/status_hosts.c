@@ -60,11 +60,8 @@ status_judge_hosts(struct status *s)
 static bool
 can_fail_over(const struct conf *conf, uint32_t cluster)
 {
-	size_t hosts = 0;
-
-	for (size_t i = 0; i < conf->nhosts; i++)
-		hosts += conf->hosts[i].cluster == cluster;
-	return hosts > 1 && conf->clusters[cluster].role == ROLE_XEN;
+	return conf_cluster_size(conf, cluster) > 1 &&
+	    conf->clusters[cluster].role == ROLE_XEN;
 }
 
 static bool

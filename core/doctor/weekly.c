@@ -213,18 +213,11 @@ used_share(const struct pool *p)
 	return 1 - (double)p->free_kb / (double)p->size_kb;
 }
 
-/* A volume group is full by design if a thin pool takes its space. */
 static bool
 is_shown(const struct pool *p, const struct model *m)
 {
-	const struct inventory *inv = inventory_of(m);
-
-	for (size_t i = 0; p->thin[0] == '\0' && i < inv->npools; i++)
-		if (inv->pools[i].host == p->host &&
-		    inv->pools[i].thin[0] != '\0' &&
-		    str_same(inv->pools[i].directory, p->directory))
-			return false;
-	return p->size_kb > 0 && p->free_kb >= 0 && pool_is_first(m, p) &&
+	return !inventory_holds_thin_pool(inventory_of(m), p) &&
+	    p->size_kb > 0 && p->free_kb >= 0 && pool_is_first(m, p) &&
 	    !pool_is_mirror(p);
 }
 

@@ -5,6 +5,7 @@
 #include "core/commands/task.h"
 #include "core/model/bootentry.h"
 #include "core/model/current.h"
+#include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
@@ -33,14 +34,6 @@ has_side(const struct host *h, const struct vm *vm, const struct model *m)
 }
 
 static bool
-defines(uint32_t host, const struct vm *vm, const struct model *m)
-{
-	const struct defs *defs = model_defs(m, host);
-
-	return defs != NULL && defs_find(defs, &vm->uuid, vm->name) != NULL;
-}
-
-static bool
 can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
 {
 	const struct hostcopy *top = current_newest(m, vm);
@@ -54,10 +47,11 @@ can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
 		return true;
 	if (current_holder(m, vm) == h->id)
 		return false;
-	if (!defines(h->id, vm, m))
+	if (def_of_vm(m, vm, h->id) == NULL)
 		return true;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (is_peer(model_host(m, i), h) && defines(i, vm, m) &&
+		if (is_peer(model_host(m, i), h) &&
+		    def_of_vm(m, vm, i) != NULL &&
 		    (i == origin || devreach_is_safe(m, vm, i, NULL)))
 			return true;
 	return false;

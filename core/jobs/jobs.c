@@ -379,7 +379,7 @@ watch_starts(struct jobs_node *n, const struct jobs_turn *t, bool slept)
 		if (r->op != REQ_START || s->state == STEP_DONE)
 			continue;
 		vm = model_vm_alike(t->m, r->cluster, &r->uuid, r->name);
-		if (slept || !jobs_host_live(t->m, r->host) ||
+		if (slept || !model_host_live(t->m, r->host) ||
 		    (vm != NULL && vm->ncopies > 0 &&
 		    (s->began_ms == 0 || vm_main(vm)->ran)))
 			s->doubted = t->now;

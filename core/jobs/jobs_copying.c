@@ -52,7 +52,7 @@ jobs_watch_copying(struct jobs_at *a, const struct jobs_turn *t)
 	c->suspended = source != NULL && (source->flags & DOM_SHUTDOWN) != 0;
 	if (source == NULL || target == NULL || target->role != COPY_INCOMING ||
 	    source->mem_kb <= 0 || target->mem_kb <= 0 || a->r->said.pm >= 0 ||
-	    !jobs_host_live(t->m, r->host) || !jobs_host_live(t->m, r->to))
+	    !model_host_live(t->m, r->host) || !model_host_live(t->m, r->to))
 		return;
 	measure(a, source, target, t->now);
 	ahead_ms = mono_diff_ms(t->now, target->last) + MARGIN_MS;

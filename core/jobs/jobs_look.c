@@ -15,7 +15,7 @@ jobs_looked(const struct model *m, uint32_t host, struct mono since)
 {
 	const struct host *h;
 
-	if (!jobs_host_live(m, host))
+	if (!model_host_live(m, host))
 		return false;
 	h = model_host(m, host);
 	return h->looked.ns != MONO_ZERO.ns ? mono_before(since, h->looked) :

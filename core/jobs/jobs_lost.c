@@ -10,18 +10,12 @@
 #include "core/jobs/outage.h"
 #include "core/model/wanted.h"
 
-static bool
-is_live(const struct model *m, uint32_t host)
-{
-	return model_host(m, host)->health == HOST_LIVE;
-}
-
 /* An unreachable host, if possible that of the request; or MODEL_NONE. Any such
  * host holds up a start. */
 static uint32_t
 find_lost_host(const struct model *m, const struct request *r)
 {
-	if (!is_live(m, r->host))
+	if (!model_host_live(m, r->host))
 		return r->host;
 	FOR_EACH_HOST (h, m)
 		if (h->cluster == r->cluster && h->health != HOST_LIVE &&
@@ -107,7 +101,7 @@ is_settled(const struct job *job, const struct request *r,
 	if (stop != NULL && str_same(stop->text, NOTICE_BY_OPERATOR) &&
 	    notice_at_ms(stop) > job->ended_ms)
 		return true;
-	return vm != NULL && vm_is_up(vm) && is_live(m, vm->host);
+	return vm != NULL && vm_is_up(vm) && model_host_live(m, vm->host);
 }
 
 static void
@@ -121,7 +115,7 @@ note_outage(const struct job *job, size_t shutdown, const struct model *m,
 
 	if (up->cluster != down->cluster || up->host >= model_nhosts(m))
 		return;
-	lost = find_lost_host(m, is_live(m, up->host) ? down : up);
+	lost = find_lost_host(m, model_host_live(m, up->host) ? down : up);
 	if (lost != MODEL_NONE && !is_half_rewound(job, shutdown, start))
 		put_record(WANTED_LOST, down, lost, m, to);
 	else if (is_stopped_as(m, down, NOTICE_INTERRUPTED) &&
@@ -140,9 +134,9 @@ has_lost_domain(const struct job_step *s, const struct model *m)
 	if (s->state != STEP_UNKNOWN && s->state != STEP_FAILED)
 		return false;
 	if (r->op == REQ_REBOOT)
-		return s->state == STEP_UNKNOWN && !is_live(m, r->host);
+		return s->state == STEP_UNKNOWN && !model_host_live(m, r->host);
 	if (r->op != REQ_MIGRATE || s->run_id[0] == '\0' ||
-	    r->to >= model_nhosts(m) || is_live(m, r->to))
+	    r->to >= model_nhosts(m) || model_host_live(m, r->to))
 		return false;
 	vm = model_vm_alike(m, r->cluster, &r->uuid, r->name);
 	return vm == NULL || vm_copy_on(vm, r->host) == NULL;
@@ -166,7 +160,7 @@ has_lost_start(const struct job *job, const struct job_step *s,
 	const struct request *r = &s->plan.req;
 
 	return r->op == REQ_START && s->state != STEP_DONE &&
-	    job->goal == NULL && !is_live(m, r->host) &&
+	    job->goal == NULL && !model_host_live(m, r->host) &&
 	    is_stopped_as(m, r, NOTICE_INTERRUPTED) && !has_shutdown(job);
 }
 
@@ -179,7 +173,7 @@ forget_running(const struct model *m, const struct notice_sink *to)
 	if (notice_next(m, NOTICE_WANTED, NULL) == NULL)
 		return;
 	FOR_EACH_VM (vm, m)
-		if (vm_is_up(vm) && is_live(m, vm->host) &&
+		if (vm_is_up(vm) && model_host_live(m, vm->host) &&
 		    notice_find(m, NOTICE_GUARD_FILE, vm->cluster, "") ==
 			NULL &&
 		    wanted_find(&w, m, vm) &&

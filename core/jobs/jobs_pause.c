@@ -126,7 +126,7 @@ jobs_is_held_up(const struct jobs_at *a, const struct model *m)
 		return false;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (model_host(m, i)->cluster == r->cluster &&
-		    (!jobs_host_live(m, i) || (i != r->host &&
+		    (!model_host_live(m, i) || (i != r->host &&
 		    safety_is_booting(m, model_host(m, i)))))
 			return true;
 	return false;

@@ -356,7 +356,6 @@ enum jobs_sight jobs_see(const struct model *m, const struct request *r,
 bool jobs_reboot_failed(char why[CRASH_CAUSE], const struct model *m,
     const struct request *r);
 bool jobs_sees(enum request_op op); /* whether it has a look at all */
-bool jobs_host_live(const struct model *m, uint32_t host);
 /* Whether a live host has it, other than what a RELEASE is about. */
 bool jobs_is_there(const struct model *m, const struct request *r);
 /* The VM's only plain domain on that host, or NULL. */

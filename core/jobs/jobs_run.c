@@ -127,7 +127,7 @@ jobs_keep_asking(struct jobs_at *a, const struct jobs_turn *t)
 {
 	uint32_t host = a->s->plan.req.host;
 
-	if (!request_is_local(&a->s->plan.req) && !jobs_host_live(t->m, host))
+	if (!request_is_local(&a->s->plan.req) && !model_host_live(t->m, host))
 		return;
 	if (was_rebooted(a, t->m)) {
 		a->r->gone = true;

@@ -113,10 +113,10 @@ jobs_may_cancel(const struct jobs_at *a)
 static bool
 has_spoken(const struct model *m, const struct request *r, struct mono after)
 {
-	if (!jobs_host_live(m, r->host) ||
+	if (!model_host_live(m, r->host) ||
 	    !mono_before(after, model_host(m, r->host)->last))
 		return false;
-	return r->op != REQ_MIGRATE || (jobs_host_live(m, r->to) &&
+	return r->op != REQ_MIGRATE || (model_host_live(m, r->to) &&
 	    mono_before(after, model_host(m, r->to)->last));
 }
 
@@ -236,8 +236,8 @@ may_wait_on(struct jobs_at *a, const struct jobs_turn *t)
 {
 	const struct request *r = &a->s->plan.req;
 
-	if (shows_by_status(a) || (jobs_host_live(t->m, r->host) &&
-	    (r->op != REQ_MIGRATE || jobs_host_live(t->m, r->to))))
+	if (shows_by_status(a) || (model_host_live(t->m, r->host) &&
+	    (r->op != REQ_MIGRATE || model_host_live(t->m, r->to))))
 		return false;
 	if (mono_diff_ms(t->now, a->s->since) >= JOBS_UNHEARD_MS)
 		return false;

@@ -12,12 +12,6 @@
 
 /* --- Domains ---------------------------------------------------------------- */
 
-static bool
-is_up(const struct vm_copy *c)
-{
-	return (c->flags & (DOM_SHUTDOWN | DOM_DYING)) == 0;
-}
-
 /* Whether it has crashed: if its domain is kept, it will not do anything more. */
 static bool
 has_crashed(const struct vm_copy *c)
@@ -101,17 +95,10 @@ count_copies(const struct model *m, const struct request *r, uint32_t host)
 }
 
 bool
-jobs_host_live(const struct model *m, uint32_t host)
-{
-	return host < model_nhosts(m) &&
-	    model_host(m, host)->health == HOST_LIVE;
-}
-
-bool
 jobs_is_there(const struct model *m, const struct request *r)
 {
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (jobs_host_live(m, i) && (i != r->host ||
+		if (model_host_live(m, i) && (i != r->host ||
 		    r->op != REQ_RELEASE) && count_copies(m, r, i) > 0)
 			return true;
 	return false;
@@ -137,8 +124,8 @@ see_start(const struct model *m, const struct request *r, struct mono began)
 		if (stranger)
 			continue;
 		n++;
-		if (c->role == COPY_PLAIN && c->name != NULL && is_up(c) &&
-		    ((c->flags & DOM_PAUSED) != 0) == paused)
+		if (c->role == COPY_PLAIN && c->name != NULL &&
+		    copy_is_alive(c) && ((c->flags & DOM_PAUSED) != 0) == paused)
 			return SIGHT_YES;
 	}
 	return n == 0 ? SIGHT_NO : SIGHT_NOT_YET;
@@ -171,7 +158,7 @@ see_shutdown(const struct model *m, const struct request *r,
 	if (c == NULL || ((c->flags & DOM_SHUTDOWN) != 0 &&
 	    c->reason == REASON_POWEROFF))
 		return SIGHT_YES;
-	return is_up(c) || has_crashed(c) ? SIGHT_NO : SIGHT_NOT_YET;
+	return copy_is_alive(c) || has_crashed(c) ? SIGHT_NO : SIGHT_NOT_YET;
 }
 
 static enum jobs_sight
@@ -183,11 +170,12 @@ see_reboot(const struct model *m, const struct request *r, struct mono began)
 
 	(void)began;
 	while ((c = next_copy(m, r, r->host, false, &i, &k)) != NULL) {
-		if (c->domid != r->domid && c->role == COPY_PLAIN && is_up(c) &&
+		if (c->domid != r->domid && c->role == COPY_PLAIN &&
+		    copy_is_alive(c) &&
 		    c->ran) /* it is listed as paused while xl builds it */
 			return SIGHT_YES;
 		old = old || (c->domid == r->domid &&
-		    (is_up(c) || has_crashed(c)));
+		    (copy_is_alive(c) || has_crashed(c)));
 	}
 	return old ? SIGHT_NO : SIGHT_NOT_YET;
 }
@@ -243,7 +231,7 @@ see_pause(const struct model *m, const struct request *r, struct mono began)
 
 	(void)began;
 	/* A guest that has ended may have done so because it was let run. */
-	if (c != NULL && !is_up(c))
+	if (c != NULL && !copy_is_alive(c))
 		return SIGHT_NOT_YET;
 	return c != NULL && ((c->flags & DOM_PAUSED) != 0) == want ?
 	    SIGHT_YES : SIGHT_NO;
@@ -303,13 +291,13 @@ see_migrate(const struct model *m, const struct request *r,
 	(void)began;
 	if (here == 0 && there == 1) {
 		c = jobs_copy_on(m, r, r->to, &uuid);
-		return c != NULL && is_up(c) && (paused ||
+		return c != NULL && copy_is_alive(c) && (paused ||
 		    (c->flags & DOM_PAUSED) == 0) ? SIGHT_YES :
 		    SIGHT_NOT_YET;
 	}
 	if (here == 1 && there == 0) {
 		c = jobs_copy_on(m, r, r->host, &uuid);
-		return c != NULL && is_up(c) && c->domid == r->domid ?
+		return c != NULL && copy_is_alive(c) && c->domid == r->domid ?
 		    SIGHT_NO : SIGHT_NOT_YET;
 	}
 	return SIGHT_NOT_YET;
@@ -321,11 +309,11 @@ jobs_sight_sent(const struct model *m, const struct request *r)
 	const struct vm_copy *old = find_domain(m, r), *new;
 	struct uuid uuid;
 
-	if (old == NULL || !old->spent || !jobs_host_live(m, r->host) ||
-	    !jobs_host_live(m, r->to))
+	if (old == NULL || !old->spent || !model_host_live(m, r->host) ||
+	    !model_host_live(m, r->to))
 		return false;
 	new = jobs_copy_on(m, r, r->to, &uuid);
-	return new != NULL && is_up(new);
+	return new != NULL && copy_is_alive(new);
 }
 
 int64_t
@@ -403,7 +391,7 @@ put_host(char *out, size_t size, const struct model *m,
 	const struct vm_copy *c;
 	size_t i = 0, k = 0, n = 0, len;
 
-	if (!jobs_host_live(m, host))
+	if (!model_host_live(m, host))
 		return (size_t)snprintf(out, size, "%s is not reporting",
 		    name);
 	len = (size_t)snprintf(out, size, "%s shows it", name);

@@ -65,7 +65,7 @@ judge(struct jobs_at *a, size_t start, const struct jobs_turn *t)
 	enum trial_state state;
 
 	/* A job that was taken over may not have heard from that host yet. */
-	if (!trial->passed && !jobs_host_live(t->m, r->host))
+	if (!trial->passed && !model_host_live(t->m, r->host))
 		state = TRIAL_OPEN;
 	else if (trial->passed)
 		state = check_again(r, vm, t->m);

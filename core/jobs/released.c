@@ -5,21 +5,16 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-
-static bool
-begins(const char *text, const char *lead)
-{
-	return strncmp(text, lead, strlen(lead)) == 0;
-}
+#include "core/base/str.h"
 
 unsigned
 released_purpose(const char *title)
 {
-	if (begins(title, "scheduled backups"))
+	if (str_begins(title, "scheduled backups"))
 		return REQUEST_FOR_BACKUPS;
-	if (begins(title, "scheduled restore test of"))
+	if (str_begins(title, "scheduled restore test of"))
 		return REQUEST_FOR_TEST;
-	return begins(title, "scheduled restore test") ?
+	return str_begins(title, "scheduled restore test") ?
 	    REQUEST_FOR_TEST_CLEANUP :
 	    0;
 }

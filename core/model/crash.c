@@ -157,23 +157,16 @@ was_stopped_since(const struct model *m, const struct vm *vm, int64_t ms)
 
 /* --- Reboots: "TIME waits LINES", or "ended" without xl's monitor --- */
 
-static const char *
-after_word(const char *s)
-{
-	s += strcspn(s, " ");
-	return s + (*s == ' ');
-}
-
 static bool
 has_monitor(const struct logged *l)
 {
-	return str_begins(after_word(l->fact->value), "waits");
+	return str_begins(str_next_word(l->fact->value), "waits");
 }
 
 static const char *
 lines_of(const struct logged *l)
 {
-	return after_word(after_word(l->fact->value));
+	return str_next_word(str_next_word(l->fact->value));
 }
 
 static int64_t
@@ -414,7 +407,7 @@ crash_arrival_name(const struct model *m, const struct vm *vm)
 	struct logged l = find_latest(m, vm, "ran");
 
 	return l.fact != NULL && vm_copy_on(vm, l.host) != NULL &&
-		str_same(after_word(l.fact->value), "incoming") ?
+		str_same(str_next_word(l.fact->value), "incoming") ?
 	    l.fact->key :
 	    NULL;
 }

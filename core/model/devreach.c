@@ -487,14 +487,6 @@ lacks_disk(const struct model *m, const struct vm *vm, uint32_t from,
 	return is_local(m, vm, &id) || doubts_count(m, vm);
 }
 
-static bool
-has_failed(const struct model *m, uint32_t host)
-{
-	return host < model_nhosts(m) &&
-	    (model_host(m, host)->health == HOST_DOWN ||
-		model_host(m, host)->health == HOST_STALE);
-}
-
 /* Whether a missing need rules the host out. A failover leaves a CD out, and a
  * guest without forwarding at least runs. */
 static bool
@@ -506,7 +498,7 @@ is_vital(const struct hostneed *n, const struct vm *vm, uint32_t from)
 		return doubts_count(n->m, vm) &&
 		    hostneeds_judge(n, from, NULL) != NEED_MISSING;
 	if (needs_is_worth_trying(&n->need))
-		return !has_failed(n->m, from);
+		return !model_host_silent(n->m, from);
 	return n->need.kind != NEED_CD;
 }
 
@@ -593,7 +585,7 @@ lacks_need(const struct model *m, const struct vm *vm, uint32_t from,
 bool
 devreach_is_orphaned(const struct model *m, const struct vm *vm)
 {
-	return has_failed(m, devreach_origin(m, vm));
+	return model_host_silent(m, devreach_origin(m, vm));
 }
 
 bool
@@ -604,7 +596,7 @@ devreach_is_last_resort(const struct model *m, const struct vm *vm,
 	const struct def *d;
 	struct hostneed n;
 
-	if (from == host || !has_failed(m, from))
+	if (from == host || !model_host_silent(m, from))
 		return false;
 	if ((d = hostneeds_def(m, vm, host)) == NULL)
 		d = def_of_vm(m, vm, from);

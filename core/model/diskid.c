@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/model/hostshare.h"
 
 static bool
@@ -106,12 +107,6 @@ contains(const char *whole, const char *id)
 	    (skip(&id, "-part") && id[strspn(id, "0123456789")] == '\0');
 }
 
-static bool
-starts(const char *s, const char *prefix)
-{
-	return skip(&s, prefix);
-}
-
 /* --- Files on two hosts --- */
 
 static bool
@@ -138,7 +133,7 @@ is_export_of(const struct conf *conf, const char *source, const struct host *h)
 		const char *rest = source + (source[0] == '[');
 
 		if (names[i] != NULL && skip(&rest, names[i]) &&
-		    (starts(rest, ":/") || starts(rest, "]:/")))
+		    (str_begins(rest, ":/") || str_begins(rest, "]:/")))
 			return true;
 	}
 	return false;
@@ -187,10 +182,10 @@ enum disk_match
 diskid_match(const struct conf *conf, const struct diskid *a,
     const struct diskid *b)
 {
-	bool drbd = starts(a->real, "/dev/drbd");
+	bool drbd = str_begins(a->real, "/dev/drbd");
 	/* Kernel names such as /dev/dm-3 mean nothing on another host. */
 	bool real_counts =
-	    a->host == b->host || drbd || !starts(a->real, "/dev/");
+	    a->host == b->host || drbd || !str_begins(a->real, "/dev/");
 
 	if (contains(a->id, b->id) || contains(b->id, a->id) ||
 	    is_same_export(conf, a, b))
@@ -202,9 +197,9 @@ diskid_match(const struct conf *conf, const struct diskid *a,
 		return DISK_DIFFERENT;
 	if (a->host == b->host || drbd)
 		return DISK_SAME;
-	if (starts(a->id, "LVM-") && starts(b->id, "LVM-"))
+	if (str_begins(a->id, "LVM-") && str_begins(b->id, "LVM-"))
 		return DISK_DIFFERENT;
-	return !starts(a->real, "/dev/") && is_shared_path(conf, a, b) ?
+	return !str_begins(a->real, "/dev/") && is_shared_path(conf, a, b) ?
 	    DISK_SAME :
 	    DISK_SAME_PATH;
 }

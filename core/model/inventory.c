@@ -695,3 +695,23 @@ inventory_of(const struct model *m)
 {
 	return &m->inventory;
 }
+
+bool
+inventory_holds_thin_pool(const struct inventory *inv, const struct pool *p)
+{
+	for (size_t i = 0; p->thin[0] == '\0' && i < inv->npools; i++)
+		if (inv->pools[i].host == p->host &&
+		    inv->pools[i].thin[0] != '\0' &&
+		    str_same(inv->pools[i].directory, p->directory))
+			return true;
+	return false;
+}
+
+const char *
+inventory_path_as(char out[DISK_PATH_MAX], const struct volume *v,
+    const char *name)
+{
+	snprintf(out, DISK_PATH_MAX, "%.*s%s", (int)(v->name - v->path),
+	    v->path, name);
+	return out;
+}

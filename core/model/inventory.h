@@ -7,6 +7,7 @@
 #include "core/config/poolkind.h"
 #include "core/model/model.h"
 #include "core/model/sourceinfo.h"
+#include "core/xen/diskspec.h"
 
 /* Pools, volumes, templates and backups, as the task "list" last printed them.
  * share/doc/internals/storage.md has the format. Hosts are not polled for this.
@@ -278,6 +279,13 @@ void inventory_add_mirrors(struct inventory *inv, const struct conf *conf);
 /* The thin pool that holds this side of a mirror; NULL for other volumes. */
 const struct pool *
 inventory_below(const struct inventory *inv, const struct volume *v);
+/* Whether a thin pool takes this volume group's space, which is then meant to
+ * be full. */
+bool
+inventory_holds_thin_pool(const struct inventory *inv, const struct pool *p);
+/* The path that the volume would have under that name. Returns out. */
+const char *inventory_path_as(char out[DISK_PATH_MAX], const struct volume *v,
+    const char *name);
 /* By path alone, whatever their hosts. */
 bool inventory_is_in(const struct volume *v, const struct pool *p);
 

@@ -23,13 +23,6 @@ mirror_data_name(enum mirror_data d)
 	return data_names[d];
 }
 
-static const char *
-next_word(const char *s)
-{
-	s += strcspn(s, " ");
-	return s + (*s == ' ');
-}
-
 static bool
 is_word(const char *s, const char *word)
 {
@@ -42,7 +35,7 @@ static bool
 has_word(const char *words, const char *word)
 {
 	while (*words != '\0' && !is_word(words, word))
-		words = next_word(words);
+		words = str_next_word(words);
 	return *words != '\0';
 }
 
@@ -50,7 +43,7 @@ has_word(const char *words, const char *word)
 static const char *
 value_of(const char *words, const char *key)
 {
-	for (; *words != '\0'; words = next_word(words))
+	for (; *words != '\0'; words = str_next_word(words))
 		if (str_begins(words, key))
 			return words + strlen(key);
 	return "";
@@ -126,8 +119,8 @@ mirror_side(struct mirror_side *s, const struct model *m, uint32_t host,
 		.name = str_base_name(f->key),
 		.fresh = model_has_fresh_defs(m, host),
 		.primary = is_word(f->value, "Primary"),
-		.disk = data_of(next_word(f->value)),
-		.link = link_of(next_word(next_word(f->value))),
+		.disk = data_of(str_next_word(f->value)),
+		.link = link_of(str_next_word(str_next_word(f->value))),
 		.below = hostsetup_get(setup, "drbd-below", path) };
 	read_details(s, details != NULL ? details : "");
 	return true;

@@ -324,6 +324,10 @@ const struct defs *model_defs(const struct model *m, uint32_t host);
  * come long after its first figures. */
 bool model_has_fresh_defs(const struct model *m, uint32_t host);
 const struct host *model_host(const struct model *m, uint32_t id);
+/* These two are false of an id that is no host's, such as MODEL_NONE. A host is
+ * silent if it is down or stale: not if it is awaited or refuses. */
+bool model_host_live(const struct model *m, uint32_t host);
+bool model_host_silent(const struct model *m, uint32_t host);
 
 /* VMs in no particular order: i from 0 to model_nvms - 1. */
 size_t model_nvms(const struct model *m);
@@ -364,6 +368,13 @@ host_kept_empty(const struct host *h)
 /* From the rules, else from its definition; 0 or NULL: none. */
 int vm_priority(const struct vm *vm);
 const char *vm_description(const struct vm *vm);
+
+/* Whether the domain has neither shut down nor is dying. It may be paused. */
+static inline bool
+copy_is_alive(const struct vm_copy *c)
+{
+	return (c->flags & (DOM_SHUTDOWN | DOM_DYING)) == 0;
+}
 
 /* The main copy, or NULL: dormant or gone. */
 const struct vm_copy *vm_main(const struct vm *vm);

@@ -229,3 +229,18 @@ model_recall(struct model *m, uint32_t host, const struct last_word *w)
 	    "seen, %s ago", h->name, h->ncopies, words_plural(h->ncopies),
 	    model_took(took, ago));
 }
+
+bool
+model_host_live(const struct model *m, uint32_t host)
+{
+	return host < model_nhosts(m) &&
+	    model_host(m, host)->health == HOST_LIVE;
+}
+
+bool
+model_host_silent(const struct model *m, uint32_t host)
+{
+	return host < model_nhosts(m) &&
+	    (model_host(m, host)->health == HOST_DOWN ||
+		model_host(m, host)->health == HOST_STALE);
+}

@@ -22,12 +22,6 @@ model_set_state(struct model *m, struct vm *vm, enum vm_state s)
 	vm->since = m->now;
 }
 
-static bool
-is_live(const struct vm_copy *c)
-{
-	return (c->flags & (DOM_SHUTDOWN | DOM_DYING)) == 0;
-}
-
 static const struct host *
 host_of(const struct model *m, const struct vm_copy *c)
 {
@@ -43,8 +37,8 @@ is_better(const struct model *m, const struct vm_copy *a,
 	bool la = host_of(m, a)->health == HOST_LIVE;
 	bool lb = host_of(m, b)->health == HOST_LIVE;
 
-	if (is_live(a) != is_live(b))
-		return is_live(a);
+	if (copy_is_alive(a) != copy_is_alive(b))
+		return copy_is_alive(a);
 	if (a->role != b->role)
 		return a->role == COPY_PLAIN || b->role == COPY_INCOMING;
 	if (la != lb)
@@ -90,7 +84,7 @@ judge_pair(const struct model *m, const struct vm_copy *a,
 static bool
 is_contender(const struct vm_copy *c)
 {
-	return is_live(c) && !c->sworn &&
+	return copy_is_alive(c) && !c->sworn &&
 	    (c->role == COPY_PLAIN || (c->flags & DOM_PAUSED) == 0);
 }
 
@@ -150,7 +144,7 @@ static bool
 has_live_copy(const struct vm *vm)
 {
 	for (size_t i = 0; i < vm->ncopies; i++)
-		if (is_live(&vm->copies[i]) && !vm->copies[i].sworn)
+		if (copy_is_alive(&vm->copies[i]) && !vm->copies[i].sworn)
 			return true;
 	return false;
 }
@@ -316,7 +310,7 @@ find_unsettled(const struct model *m, const struct vm *vm)
 	for (size_t i = 0; i < vm->ncopies; i++) {
 		const struct vm_copy *c = &vm->copies[i];
 
-		if (c != main && is_live(c) && is_live(main) &&
+		if (c != main && copy_is_alive(c) && copy_is_alive(main) &&
 		    c->role == COPY_PLAIN && main->role == COPY_PLAIN &&
 		    judge_pair(m, main, c) == CONFLICT_NONE)
 			return c;

@@ -9,18 +9,6 @@
 #include "core/model/inventory.h"
 #include "core/model/noticekind.h"
 
-/* A volume group is meant to be full if a thin pool takes its space. */
-static bool
-holds_thin_pool(const struct inventory *inv, const struct pool *p)
-{
-	for (size_t i = 0; p->thin[0] == '\0' && i < inv->npools; i++)
-		if (inv->pools[i].host == p->host &&
-		    inv->pools[i].thin[0] != '\0' &&
-		    strcmp(inv->pools[i].directory, p->directory) == 0)
-			return true;
-	return false;
-}
-
 static bool
 has_volumes(const struct inventory *inv, const struct pool *p)
 {
@@ -51,7 +39,7 @@ from_inventory(struct poolfill *out, const struct inventory *inv, uint32_t host)
 		double rank;
 
 		if (p->host != host || p->below != NULL || p->size_kb <= 0 ||
-		    p->free_kb < 0 || holds_thin_pool(inv, p))
+		    p->free_kb < 0 || inventory_holds_thin_pool(inv, p))
 			continue;
 		rank = (is_only_pool(inv, p) || has_volumes(inv, p) ? 3 : 1) -
 		    (double)p->free_kb / (double)p->size_kb;

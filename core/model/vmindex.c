@@ -4,17 +4,8 @@
 
 #include <string.h>
 
+#include "core/base/hash.h"
 #include "core/base/mem.h"
-
-static uint64_t
-mix(uint64_t h, const void *data, size_t n)
-{
-	const unsigned char *p = data;
-
-	for (size_t i = 0; i < n; i++) /* FNV-1a */
-		h = (h ^ p[i]) * 0x100000001b3u;
-	return h;
-}
 
 static size_t
 hash_id(const struct vmindex *x, uint32_t id)
@@ -26,7 +17,7 @@ hash_id(const struct vmindex *x, uint32_t id)
 static size_t
 hash_uuid(const struct vmindex *x, uint32_t cluster, const struct uuid *uuid)
 {
-	uint64_t h = mix(0xcbf29ce484222325u ^ cluster, uuid->b, sizeof uuid->b);
+	uint64_t h = hash_more(HASH_START ^ cluster, uuid->b, sizeof uuid->b);
 
 	return (size_t)(h ^ h >> 32) & (x->nbuckets - 1);
 }
@@ -34,7 +25,7 @@ hash_uuid(const struct vmindex *x, uint32_t cluster, const struct uuid *uuid)
 static size_t
 hash_name(const struct vmindex *x, uint32_t cluster, const char *name)
 {
-	uint64_t h = mix(0xcbf29ce484222325u ^ cluster, name, strlen(name));
+	uint64_t h = hash_more(HASH_START ^ cluster, name, strlen(name));
 
 	return (size_t)(h ^ h >> 32) & (x->nbuckets - 1);
 }

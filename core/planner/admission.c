@@ -185,13 +185,10 @@ takes_room(const struct plan *p)
 static bool
 wants_room(const struct conf *conf, uint32_t cluster)
 {
-	size_t hosts = 0;
-
 	if (cluster >= conf->nclusters)
 		return false;
-	for (size_t i = 0; i < conf->nhosts; i++)
-		hosts += conf->hosts[i].cluster == cluster;
-	return hosts > 1 && conf->clusters[cluster].tolerate_failures != 0;
+	return conf_cluster_size(conf, cluster) > 1 &&
+	    conf->clusters[cluster].tolerate_failures != 0;
 }
 
 void

@@ -11,12 +11,6 @@
 #include "core/xen/firmware.h"
 #include "core/xen/xlpatch.h"
 
-static const char *
-directory(const struct conf *conf)
-{
-	return conf->isos != NULL ? conf->isos : CONF_ISOS;
-}
-
 const char *
 bootcopy_path(char out[DISK_PATH_MAX], const struct conf *conf,
     const char *original, const char *sum)
@@ -25,19 +19,20 @@ bootcopy_path(char out[DISK_PATH_MAX], const struct conf *conf,
 	unsigned long crc = strtoul(sum, &bytes, 10);
 
 	if (firmware_is_name(str_base_name(original))) {
-		snprintf(out, DISK_PATH_MAX, "%s/%s", directory(conf),
+		snprintf(out, DISK_PATH_MAX, "%s/%s", conf_iso_directory(conf),
 		    str_base_name(original));
 		return out;
 	}
-	snprintf(out, DISK_PATH_MAX, "%s/boot/%lx-%lx/%s", directory(conf), crc,
-	    strtoul(bytes, NULL, 10), str_base_name(original));
+	snprintf(out, DISK_PATH_MAX, "%s/boot/%lx-%lx/%s",
+	    conf_iso_directory(conf), crc, strtoul(bytes, NULL, 10),
+	    str_base_name(original));
 	return out;
 }
 
 bool
 bootcopy_is(const struct conf *conf, const char *path)
 {
-	const char *rest = str_after(path, directory(conf));
+	const char *rest = str_after(path, conf_iso_directory(conf));
 
 	return str_begins(rest, "/boot/") ||
 	    (str_begins(rest, "/") && firmware_is_name(rest + 1));

@@ -37,8 +37,7 @@ marks_disk_path(char out[DISK_PATH_MAX], const struct volume *v)
 {
 	const char *name = marks_disk_name(v->name);
 
-	snprintf(out, DISK_PATH_MAX, "%.*s%s", (int)(v->name - v->path),
-	    v->path, name);
+	inventory_path_as(out, v, name);
 	return name[0] != '\0';
 }
 

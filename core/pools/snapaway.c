@@ -26,9 +26,7 @@ disk_name(const struct volume *s)
 static const char *
 disk_path(char out[DISK_PATH_MAX], const struct volume *s)
 {
-	snprintf(out, DISK_PATH_MAX, "%.*s%s", (int)(s->name - s->path),
-	    s->path, disk_name(s));
-	return out;
+	return inventory_path_as(out, s, disk_name(s));
 }
 
 static const char *

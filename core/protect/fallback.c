@@ -19,9 +19,7 @@
 static bool
 defines(const struct model *m, const struct vm *vm, uint32_t host)
 {
-	return host < model_nhosts(m) &&
-	    model_host(m, host)->health == HOST_LIVE &&
-	    def_of_vm(m, vm, host) != NULL;
+	return model_host_live(m, host) && def_of_vm(m, vm, host) != NULL;
 }
 
 uint32_t

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/base/quote.h"
 #include "core/query/query_priv.h"
 #include "core/base/suggest.h"
 
@@ -43,18 +44,6 @@ put_regex(struct buf *b, const struct query_token *v)
 }
 
 static void
-put_quoted(struct buf *b, const struct query_token *v)
-{
-	buf_puts(b, "\"");
-	for (size_t i = 0; i < v->n; i++) {
-		if (v->s[i] == '"' || v->s[i] == '\\')
-			buf_puts(b, "\\");
-		buf_add(b, v->s + i, 1);
-	}
-	buf_puts(b, "\"");
-}
-
-static void
 set_source(struct query_term *t, enum query_op op, const struct query_token *v)
 {
 	struct buf b = BUF_INIT(4096);
@@ -66,7 +55,7 @@ set_source(struct query_term *t, enum query_op op, const struct query_token *v)
 	else if (t->field >= FIELD_TYPE || t->find.how == TEXTFIND_GLOB)
 		buf_add(&b, v->s, v->n);
 	else
-		put_quoted(&b, v);
+		quote_double(&b, v->s, v->n);
 	t->source = x_strdup(b.p);
 	buf_free(&b);
 }

@@ -37,23 +37,13 @@ aside_cause_name(enum aside_cause cause)
 	return names[cause];
 }
 
-/* The path that the volume had. */
-static const char *
-former_path(char out[DISK_PATH_MAX], const struct volume *v,
-    const struct asidename *n)
-{
-	snprintf(out, DISK_PATH_MAX, "%.*s%s", (int)(v->name - v->path),
-	    v->path, n->disk);
-	return out;
-}
-
 static const struct vm *
 user_beside(const struct volume *v, const struct asidename *n,
     const struct model *m)
 {
 	char path[DISK_PATH_MAX];
 	const struct volume *disk =
-	    pool_disk_at(m, v->host, former_path(path, v, n));
+	    pool_disk_at(m, v->host, inventory_path_as(path, v, n->disk));
 
 	return disk != NULL ? vmdisk_user(m, disk, NULL) : NULL;
 }
@@ -96,8 +86,8 @@ is_own(const struct search *s, const struct volume *v,
 	const bool has_its_name = asidename_is_for(n, s->vm->name);
 	const struct vm *user = user_beside(v, n, s->m);
 	char path[DISK_PATH_MAX];
-	bool is_in_place =
-	    user == s->vm || has_path(s, v->host, former_path(path, v, n));
+	bool is_in_place = user == s->vm ||
+	    has_path(s, v->host, inventory_path_as(path, v, n->disk));
 
 	if (has_its_name)
 		return is_in_place || user == NULL;
@@ -343,7 +333,7 @@ replicated_beside(const struct volume *v, const struct asidename *n,
 	char path[DISK_PATH_MAX];
 	const struct hostcopy *c;
 
-	former_path(path, v, n);
+	inventory_path_as(path, v, n->disk);
 	for (size_t at = 0; (c = copyindex_next_on(m, v->host, &at)) != NULL;)
 		if (copyrecord_has(&c->r.disks, path))
 			return copyindex_owner(m, c);

@@ -10,12 +10,6 @@
 
 enum { NAME_LONGEST = 120 };
 
-const char *
-iso_directory(const struct conf *conf)
-{
-	return conf->isos != NULL ? conf->isos : CONF_ISOS;
-}
-
 int
 iso_check_name(const char *name, struct err *err)
 {
@@ -35,7 +29,7 @@ iso_path(char out[DISK_PATH_MAX], const struct conf *conf, const char *name)
 	if (name[0] == '/')
 		snprintf(out, DISK_PATH_MAX, "%s", name);
 	else
-		snprintf(out, DISK_PATH_MAX, "%s/%s", iso_directory(conf),
+		snprintf(out, DISK_PATH_MAX, "%s/%s", conf_iso_directory(conf),
 		    name);
 	return out;
 }

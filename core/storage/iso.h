@@ -12,7 +12,6 @@
  * a CD can move and fail over. This needs the inventory with WANT_ISOS.
  * UEFI firmware lies there too: see core/xen/firmware.h. */
 
-const char *iso_directory(const struct conf *conf);
 int iso_check_name(const char *name, struct err *err);
 
 /* Where a host has it. An absolute path stays as it is. Returns out. */

@@ -89,7 +89,7 @@ put_host(struct task *t, const struct model *m, const struct host *h,
 			put_files(&images, &places, conf, h->id,
 			    vm->detail.disks, vm->detail.ndisks);
 	if ((parts & WANT_ISOS) != 0 && !conf_is_server(conf, h->id))
-		buf_printf(&places, "isos:%s\n", iso_directory(conf));
+		buf_printf(&places, "isos:%s\n", conf_iso_directory(conf));
 	if ((parts & WANT_SOURCE) != 0 && !conf_is_server(conf, h->id))
 		buf_puts(&places, "resolvers:\n");
 	if ((parts & WANT_PCI) != 0 && !conf_is_server(conf, h->id))

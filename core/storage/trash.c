@@ -409,8 +409,7 @@ recover(struct task *t, struct buf *listed, const struct volume *v,
 {
 	char path[DISK_PATH_MAX];
 
-	snprintf(path, sizeof path, "%.*s%s", (int)(v->name - v->path), v->path,
-	    name_before(v, label));
+	inventory_path_as(path, v, name_before(v, label));
 	if (fnmatch("*.disabled", path, 0) == 0) {
 		if (is_name_taken(label, model_host(m, v->host)->cluster, m))
 			return err_set(err, ERR_REFUSED,

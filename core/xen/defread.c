@@ -8,18 +8,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/str.h"
 #include "core/xen/diskspec.h"
 #include "core/xen/needs.h"
 #include "core/xen/xlaccept.h"
 #include "core/xen/xlcfg.h"
 
 enum { SPEC_MAX = OBS_TEXT_MAX + 1 };
-
-static bool
-starts(const char *s, const char *with)
-{
-	return strncasecmp(s, with, strlen(with)) == 0;
-}
 
 static char *
 trim(char *s)
@@ -143,7 +138,7 @@ is_pinned(const struct xlcfg *c)
 	bool usb = false;
 
 	for (size_t i = 0; s != NULL && i < s->n; i++)
-		usb |= starts(s->v[i], "host:");
+		usb |= str_begins_in_any_case(s->v[i], "host:");
 	return usb || has_any(c, "pci") || has_any(c, "usbdev") ||
 	    has_any(c, "dtdev") || has_any(c, "iomem") ||
 	    has_any(c, "ioports") || has_any(c, "irqs") ||

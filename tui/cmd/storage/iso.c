@@ -41,7 +41,7 @@ spread(struct verb_result *out, struct task *t, const char *name,
 	else if (skipped != NULL)
 		verb_warn(out, ISO_SKIPPED, skipped, name);
 	verb_preview(out, "Each host gets %s in %s.", name,
-	    iso_directory(model_conf(m)));
+	    conf_iso_directory(model_conf(m)));
 	task_add(&out->plan, t, "copy %s to the hosts", name);
 	out->harmless = true;
 }
