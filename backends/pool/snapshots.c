@@ -338,12 +338,6 @@ take_locked(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
 	return rc;
 }
 
-static int
-by_path(const void *a, const void *b)
-{
-	return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 /* The pools are locked in one order, so that two jobs cannot block each other.
  */
 int
@@ -363,7 +357,7 @@ snapshots_take(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
 	for (size_t i = 0; i < n; i++)
 		pools[i] = arena_strndup(&t->mem, pairs[2 * i],
 		    (size_t)(strrchr(pairs[2 * i], '/') + 1 - pairs[2 * i]));
-	qsort(pools, n, sizeof *pools, by_path);
+	qsort(pools, n, sizeof *pools, str_compare);
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		if (i == 0 || strcmp(pools[i], pools[i - 1]) != 0) {
 			locks[held] = POOLLOCK_NONE;

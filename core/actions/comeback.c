@@ -385,7 +385,7 @@ ask_definition(struct plan *p, const struct model *m, const struct vm *vm,
 
 	p->steps[first].req.body = x_strdup(d->text);
 	/* PROBE_DISK would object to the snapshots of a device in use. */
-	for (size_t i = 0; i < d->ndisks && !driverdom_serves_disks(d); i++)
+	for (size_t i = 0; i < d->ndisks && !driverdom_serves(d, "disk"); i++)
 		if (is_new_disk(m, vm, host, &d->disks[i]))
 			ask_disk(&lines, &d->disks[i]);
 	ask_needs(&lines, m, d, host);
@@ -439,7 +439,7 @@ comeback_ask_disks(struct plan *p, const struct model *m, const struct vm *vm,
 	for (size_t i = 0; i < d->ndisks; i++)
 		if (!d->disks[i].readonly)
 			ask_disk(&lines, &d->disks[i]);
-	asks = lines.len > 0 && !driverdom_serves_disks(d);
+	asks = lines.len > 0 && !driverdom_serves(d, "disk");
 	if (asks)
 		migrate_step(p, m, vm, REQ_PROBE, host, NULL, lines.p,
 		    "check the VM's disks");

@@ -70,6 +70,28 @@ str_begins_in_any_case(const char *text, const char *prefix)
 	return strncasecmp(text, prefix, strlen(prefix)) == 0;
 }
 
+/* Whether the text before `at` ends with that lead, in any case. */
+static inline bool
+str_follows(const char *text, const char *at, const char *lead)
+{
+	size_t n = strlen(lead);
+
+	return (size_t)(at - text) >= n && strncasecmp(at - n, lead, n) == 0;
+}
+
+/* What follows the key and the mark, as in " key = value"; NULL if the text
+ * begins with others. */
+static inline const char *
+str_value_of(const char *text, const char *key, char mark)
+{
+	const char *s = str_after(text + strspn(text, " \t"), key);
+
+	if (s == NULL)
+		return NULL;
+	s += strspn(s, " \t");
+	return *s == mark ? s + 1 + strspn(s + 1, " \t") : NULL;
+}
+
 /* For qsort, of an array of strings. */
 static inline int
 str_compare(const void *a, const void *b)

@@ -24,16 +24,6 @@ weburl_site(char out[WEBURL_SITE], const char *url)
 	return out;
 }
 
-/* Whether the text before that "://" ends with the scheme. */
-static bool
-has_scheme(const char *text, const char *colon, const char *scheme)
-{
-	size_t n = strlen(scheme);
-
-	return (size_t)(colon - text) >= n &&
-	    strncasecmp(colon - n, scheme, n) == 0;
-}
-
 /* The URL's length up to one of `ends` that has no backslash before it. */
 static size_t
 length_of(const char *s, const char *ends)
@@ -82,13 +72,13 @@ skip_password(char *url, const char *ends)
 static const char *
 put_masked(struct buf *out, const char *text, const char *colon)
 {
-	bool is_web =
-	    has_scheme(text, colon, "http") || has_scheme(text, colon, "https");
-	bool is_libpq = has_scheme(text, colon, "postgres") ||
-	    has_scheme(text, colon, "postgresql");
+	bool is_web = str_follows(text, colon, "http") ||
+	    str_follows(text, colon, "https");
+	bool is_libpq = str_follows(text, colon, "postgres") ||
+	    str_follows(text, colon, "postgresql");
 	const char *start = colon + strlen("://"), *host;
-	bool is_quoted = has_scheme(text, colon, "\"postgres") ||
-	    has_scheme(text, colon, "\"postgresql");
+	bool is_quoted = str_follows(text, colon, "\"postgres") ||
+	    str_follows(text, colon, "\"postgresql");
 	/* libpq also takes blanks and quotes in a password. */
 	size_t n = length_of(start,
 	    !is_libpq     ? " \t\r\n\"" :

@@ -26,15 +26,6 @@ static const char *const agent_paths[AGENT_PATHS] = { "/usr/sbin/xendeck-agent",
 	"/usr/local/sbin/xendeck-agent" };
 
 static bool
-has_peers(const struct model *m, const struct host *h)
-{
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (i != h->id && model_host(m, i)->cluster == h->cluster)
-			return true;
-	return false;
-}
-
-static bool
 logs_in(const struct model *m, const struct host *from, const struct host *to)
 {
 	return to != from && to->cluster == from->cluster &&
@@ -297,7 +288,7 @@ check_xendomains(struct doctor *d, const struct host *h)
 		    "%s %s, so guard does not fail it over.", h->name, hazard);
 	else
 		findings_check(&d->found,
-		    has_peers(d->m, h) &&
+		    conf_cluster_size(model_conf(d->m), h->cluster) > 1 &&
 			hostsetup_get(model_setup(d->m, h->id), "boot", NULL) !=
 			    NULL,
 		    &boots, h->name,
@@ -357,7 +348,8 @@ check_fencing(struct doctor *d, const struct host *h)
 	    conf_fence_twin(conf, &conf->hosts[h->id]);
 
 	if (model_conf(d->m)->hosts[h->id].nfences == 0) {
-		if (has_peers(d->m, h) && !confmanual_host(conf, h->id))
+		if (conf_cluster_size(conf, h->cluster) > 1 &&
+		    !confmanual_host(conf, h->id))
 			findings_check(&d->found, true, &none, h->name,
 			    "%s has no fence device; failover needs "
 			    "you to make sure that it is off, and "

@@ -39,15 +39,6 @@ device_fault(const struct host *h, const struct model *m)
 	return fencing_obstacle(m, h);
 }
 
-static bool
-is_named(const struct host *h, const struct goal *goal)
-{
-	for (size_t i = 0; goal != NULL && i < goal->n; i++)
-		if (strcmp(goal->names[i], h->name) == 0)
-			return true;
-	return false;
-}
-
 /* Even an empty host keeps its DRBD peers from writing, until it is proven off.
  */
 static bool
@@ -68,11 +59,11 @@ failover_proof(const struct host *h, const struct goal *goal,
 {
 	if (h->health == HOST_LIVE ||
 	    (host_rests_empty(h) &&
-		!(is_named(h, goal) && holds_up_mirror(h, m))))
+		!(goal_has_name(goal, h->name) && holds_up_mirror(h, m))))
 		return PROOF_NEEDLESS;
 	if (device_fault(h, m) != NULL)
 		return PROOF_MISSING;
-	return is_named(h, goal) ? PROOF_FENCE : PROOF_VERIFY;
+	return goal_has_name(goal, h->name) ? PROOF_FENCE : PROOF_VERIFY;
 }
 
 enum proof *

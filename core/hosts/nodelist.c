@@ -9,18 +9,6 @@
 
 enum { ID_MAX = 65000 }; /* knet's IDs have 16 bits */
 
-/* What follows the word and the mark; NULL if the line has others. */
-static const char *
-after(const char *line, const char *word, char mark)
-{
-	line += strspn(line, " \t");
-	if (strncmp(line, word, strlen(word)) != 0)
-		return NULL;
-	line += strlen(word);
-	line += strspn(line, " \t");
-	return *line == mark ? line + 1 + strspn(line + 1, " \t") : NULL;
-}
-
 static void
 read_word(char out[HASTACK_NAME_MAX + 1], const char *value)
 {
@@ -33,16 +21,17 @@ static int
 read_node(struct nodelist_node *node, const char *text, const char *line)
 {
 	node->from = (size_t)(line - text);
-	for (; after(line, "", '}') == NULL; line = str_next_line(line)) {
-		const char *id = after(line, "nodeid", ':');
+	for (; str_value_of(line, "", '}') == NULL;
+	     line = str_next_line(line)) {
+		const char *id = str_value_of(line, "nodeid", ':');
 
 		if (*line == '\0')
 			return -1;
 		if (id != NULL)
 			node->id = strtol(id, NULL, 10);
-		read_word(node->name, after(line, "name", ':'));
-		read_word(node->first, after(line, "ring0_addr", ':'));
-		read_word(node->second, after(line, "ring1_addr", ':'));
+		read_word(node->name, str_value_of(line, "name", ':'));
+		read_word(node->first, str_value_of(line, "ring0_addr", ':'));
+		read_word(node->second, str_value_of(line, "ring1_addr", ':'));
 	}
 	node->to = (size_t)(str_next_line(line) - text);
 	return node->name[0] != '\0' && node->id > 0 && node->id < ID_MAX ? 0 :
@@ -56,14 +45,14 @@ nodelist_read(struct nodelist *l, const char *text)
 
 	memset(l, 0, sizeof *l);
 	while (*line != '\0') {
-		const char *digit = after(line, "two_node", ':');
-		const char *token = after(line, "token", ':');
+		const char *digit = str_value_of(line, "two_node", ':');
+		const char *token = str_value_of(line, "token", ':');
 
 		if (token != NULL)
 			l->token_ms = strtol(token, NULL, 10);
 		if (digit != NULL && (*digit == '0' || *digit == '1'))
 			l->two_node = (size_t)(digit - text);
-		if (after(line, "node", '{') == NULL) {
+		if (str_value_of(line, "node", '{') == NULL) {
 			line = str_next_line(line);
 			continue;
 		}

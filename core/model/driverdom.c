@@ -108,11 +108,11 @@ driverdom_check_running(const struct model *m, const struct def *d,
 }
 
 bool
-driverdom_serves_disks(const struct def *d)
+driverdom_serves(const struct def *d, const char *key)
 {
 	for (size_t i = 0; i < d->nneeds; i++)
 		if (d->needs[i].kind == NEED_BACKEND &&
-		    str_same(d->needs[i].key, "disk"))
+		    str_same(d->needs[i].key, key))
 			return true;
 	return false;
 }

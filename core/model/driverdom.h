@@ -26,7 +26,8 @@ bool driverdom_say_clients(char out[DRIVERDOM_TEXT], const struct model *m,
 int driverdom_check_running(const struct model *m, const struct def *d,
     uint32_t host, struct err *err);
 
-/* Whether a driver domain serves a disk, which dom0 then does not see. */
-bool driverdom_serves_disks(const struct def *d);
+/* Whether a driver domain serves a "disk" or a "vif". dom0 then sees neither
+ * that disk, nor the bridges and scripts. */
+bool driverdom_serves(const struct def *d, const char *key);
 
 #endif

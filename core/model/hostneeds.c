@@ -13,6 +13,7 @@
 #include "core/model/copyindex.h"
 #include "core/model/defdiff.h"
 #include "core/model/diskid.h"
+#include "core/model/driverdom.h"
 #include "core/model/pacemaker.h"
 #include "core/xen/vifspec.h"
 #include "core/xen/xlpatch.h"
@@ -35,17 +36,6 @@ yield(struct hostneed *n, enum need_kind kind, const char *key,
 {
 	n->need = (struct need){ kind, key, name };
 	return true;
-}
-
-/* dom0 sees neither the bridges nor the scripts of a driver domain. */
-static bool
-has_network_domain(const struct def *d)
-{
-	for (size_t i = 0; i < d->nneeds; i++)
-		if (d->needs[i].kind == NEED_BACKEND &&
-		    str_same(d->needs[i].key, "vif"))
-			return true;
-	return false;
 }
 
 static bool
@@ -90,7 +80,7 @@ hostneeds_next(struct hostneed *n)
 		return false;
 	while ((i = n->next++) < 2 * d->nnics) {
 		n->nic = &d->nics[i / 2];
-		if (!has_network_domain(d) &&
+		if (!driverdom_serves(d, "vif") &&
 		    (i % 2 == 0 ? yield_network(n) : yield_script(n)))
 			return true;
 	}

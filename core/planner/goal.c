@@ -70,10 +70,10 @@ check_count(const struct goal *g, struct err *err)
 	return 0;
 }
 
-static bool
-has_name(const struct goal *g, const char *name)
+bool
+goal_has_name(const struct goal *g, const char *name)
 {
-	for (size_t i = 0; i < g->n; i++)
+	for (size_t i = 0; g != NULL && i < g->n; i++)
 		if (strcmp(g->names[i], name) == 0)
 			return true;
 	return false;
@@ -95,7 +95,7 @@ goal_parse(struct goal *g, const char *const *words, size_t n,
 	g->names = x_calloc(n, sizeof *g->names);
 	/* A host that is named twice is meant once. */
 	for (size_t i = 1; i < n; i++)
-		if (!has_name(g, words[i]))
+		if (!goal_has_name(g, words[i]))
 			g->names[g->n++] = x_strdup(words[i]);
 	return check_count(g, err);
 }
@@ -197,7 +197,7 @@ goal_meets(const struct goal *a, const struct goal *b)
 	if (a->kind != b->kind)
 		return false;
 	for (size_t i = 0; i < a->n; i++)
-		if (has_name(b, a->names[i]))
+		if (goal_has_name(b, a->names[i]))
 			return true;
 	return a->n == 0;
 }
@@ -327,10 +327,10 @@ goal_expand_sites(struct goal *g, const struct conf *conf, const char *cluster)
 			    !conf_about(conf, cluster, h->cluster))
 				continue;
 			site = true;
-			if (!has_name(g, h->name))
+			if (!goal_has_name(g, h->name))
 				g->names[g->n++] = x_strdup(h->name);
 		}
-		if (!site && !has_name(g, was.names[i]))
+		if (!site && !goal_has_name(g, was.names[i]))
 			g->names[g->n++] = x_strdup(was.names[i]);
 	}
 	goal_free(&was);

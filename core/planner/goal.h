@@ -48,6 +48,8 @@ void goal_drop(struct goal *g);
 char *goal_words(const struct goal *g);
 struct goal *goal_read(const char *words);
 
+/* False for a goal of NULL. */
+bool goal_has_name(const struct goal *g, const char *name);
 /* "cs1 and cs2". */
 void goal_names(char *out, size_t size, const struct goal *g);
 /* "evacuate cs1 and cs2". */

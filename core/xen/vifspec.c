@@ -6,25 +6,13 @@
 #include "core/base/globs.h"
 #include "core/base/str.h"
 
-/* The value of "KEY=VALUE" at the start of a specification; or NULL. */
-static const char *
-value_of(const char *s, const char *key)
-{
-	s += strspn(s, " \t");
-	if (strncmp(s, key, strlen(key)) != 0)
-		return NULL;
-	s += strlen(key);
-	s += strspn(s, " \t");
-	return *s == '=' ? s + 1 + strspn(s + 1, " \t") : NULL;
-}
-
 bool
 vifspec_get(char out[OBS_TEXT_MAX + 1], const char *spec, const char *key)
 {
 	out[0] = '\0';
 	for (const char *s = spec, *at; s != NULL; s = strchr(s, ',')) {
 		s += *s == ',';
-		if ((at = value_of(s, key)) != NULL)
+		if ((at = str_value_of(s, key, '=')) != NULL)
 			snprintf(out, OBS_TEXT_MAX + 1, "%.*s",
 			    (int)strcspn(at, ", "), at);
 	}
@@ -38,7 +26,7 @@ vifspec_put_others(struct buf *out, const char *spec, const char *const *keys)
 		int n = (int)strcspn(spec, ",");
 		const char *const *key = keys;
 
-		while (*key != NULL && value_of(spec, *key) == NULL)
+		while (*key != NULL && str_value_of(spec, *key, '=') == NULL)
 			key++;
 		if (*key == NULL && n > 0)
 			buf_printf(out, "%s%.*s", out->len > 0 ? "," : "", n,

@@ -18,14 +18,6 @@
 #define PROGRAM  "xendeck "
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
-static bool
-follows(const char *text, const char *at, const char *lead)
-{
-	size_t n = strlen(lead);
-
-	return (size_t)(at - text) >= n && strncasecmp(at - n, lead, n) == 0;
-}
-
 /* Up to the end of its clause; -1 if that is inside quotes. */
 static int
 command_length(const char *s)
@@ -109,14 +101,14 @@ way_out_find(struct way_out *out, const char *text, const struct verb *refused,
 	out->kind = WAY_OUT_NONE;
 	for (const char *s = text;
 	     out->kind == WAY_OUT_NONE && *s != '\0' && *s != '\n'; s++) {
-		is_first |= follows(text, s, " first");
+		is_first |= str_follows(text, s, " first");
 		if (str_begins(s, PROGRAM) &&
-		    (follows(text, s, ": ") || follows(text, s, "`") ||
-			follows(text, s, "run ")))
+		    (str_follows(text, s, ": ") || str_follows(text, s, "`") ||
+			str_follows(text, s, "run ")))
 			out->kind = read_command(out, s + strlen(PROGRAM),
 			    is_first, table);
 		else if (str_begins(s, "--") &&
-		    (s == text || follows(text, s, "add ")))
+		    (s == text || str_follows(text, s, "add ")))
 			out->kind = read_flag(out, s, refused);
 	}
 }
