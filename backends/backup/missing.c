@@ -369,8 +369,7 @@ print_way_back(const struct repository *r)
 		       "days. As root there:\n"
 		       "   xendeck-store list %s\n"
 		       "   xendeck-store back %s DATE %s\n"
-		       "Otherwise see \"The dated copies\" in "
-		       "internals/cases/backup.md.\n",
+		       "Otherwise see \"Backups that vanish\" in backup.md.\n",
 		    u.server, folder.p, folder.p,
 		    r->cache + strlen(taskrun_store_cache(r->t)) + 1);
 	}
