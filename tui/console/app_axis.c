@@ -69,27 +69,25 @@ chosen_point(struct app *a)
 bool
 app_axis_name(char *out, size_t size, struct app *a)
 {
+	const struct listing_row *row = selected_row(a);
 	const struct track_point *p = chosen_point(a);
 	char date[TEXT_MAX];
 
-	if (p == NULL)
+	if (row == NULL || p == NULL)
 		return false;
 	text_date(date, p->ms);
 	if (p->ms >= 0)
-		snprintf(out, size, "%s at %.16s", selected_row(a)->about.vm,
-		    date);
+		snprintf(out, size, "%s at %.16s", row->about.vm, date);
 	else
-		snprintf(out, size, "%s at %s", selected_row(a)->about.vm,
-		    p->name);
+		snprintf(out, size, "%s at %s", row->about.vm, p->name);
 	return true;
 }
 
 /* --- Choosing a point --- */
 
 static void
-step(struct app *a, bool back)
+step(struct app *a, const struct track *t, bool back)
 {
-	const struct track *t = selected_row(a)->track;
 	const struct track_point *p = chosen_point(a);
 
 	if (p == NULL)
@@ -106,14 +104,15 @@ step(struct app *a, bool back)
 bool
 app_axis_click(struct app *a, const struct listview_layout *l, int x)
 {
+	const struct listing_row *row = selected_row(a);
 	const struct track_point *was = chosen_point(a), *best = was;
 	const struct track *t;
 	struct axis axis;
 
 	axis_make(&axis, l, a->wall_ms);
-	if (was == NULL || x < axis.x)
+	if (row == NULL || was == NULL || x < axis.x)
 		return false;
-	t = selected_row(a)->track;
+	t = row->track;
 	for (size_t i = t->n; i-- > 0;)
 		if (abs(axis_column(&axis, &t->v[i]) - x) <
 		    abs(axis_column(&axis, best) - x))
@@ -188,14 +187,15 @@ open_files(struct app *a, const struct track_point *p)
 }
 
 static void
-open_copy(struct app *a, const struct track_point *p, bool isolated)
+open_copy(struct app *a, const struct track *t, const struct track_point *p,
+    bool isolated)
 {
 	struct field_offer name = { .n = 0 };
 	struct verb_call call;
 
 	if (!begin_call(a, &call, ways[WAY_COPY].command))
 		return;
-	offer_copy_name(&name, selected_row(a)->track->vm, a->model);
+	offer_copy_name(&name, t->vm, a->model);
 	add_option(&call, "--to", p->name);
 	add_option(&call, "--as", name.initial);
 	if (isolated)
@@ -226,7 +226,7 @@ is_shadowed(const struct track *t, const struct track_point *p)
 }
 
 static void
-take_way(struct app *a, enum way way)
+take_way(struct app *a, const struct track *t, enum way way)
 {
 	const struct track_point *p = chosen_point(a);
 
@@ -235,8 +235,8 @@ take_way(struct app *a, enum way way)
 	if (way == WAY_FILES)
 		open_files(a, p);
 	else if (way == WAY_COPY || way == WAY_ISOLATED)
-		open_copy(a, p, way == WAY_ISOLATED);
-	else if (way == WAY_REWIND && is_shadowed(selected_row(a)->track, p))
+		open_copy(a, t, p, way == WAY_ISOLATED);
+	else if (way == WAY_REWIND && is_shadowed(t, p))
 		app_say(a, STYLE_WARN,
 		    "Cannot choose this point: a later one is called %s too.",
 		    p->name);
@@ -252,7 +252,10 @@ take_way(struct app *a, enum way way)
 void
 app_axis_choose(struct app *a, size_t way)
 {
-	take_way(a, (enum way)way);
+	const struct listing_row *row = selected_row(a);
+
+	if (row != NULL)
+		take_way(a, row->track, (enum way)way);
 }
 
 static bool
@@ -267,9 +270,8 @@ is_open(enum way way, const struct track *t, const struct track_point *p)
 
 /* What changes nothing comes first, so a second Enter is harmless. */
 static void
-open_menu(struct app *a)
+open_menu(struct app *a, const struct track *t)
 {
-	const struct track *t = selected_row(a)->track;
 	const struct track_point *p = chosen_point(a);
 
 	for (enum way way = 0; way < WAYS; way++)
@@ -288,10 +290,8 @@ open_menu(struct app *a)
 
 /* Whether it has used the key, which is about the VM. */
 static bool
-vm_key(struct app *a, uint32_t key)
+vm_key(struct app *a, const struct track *t, uint32_t key)
 {
-	const struct track *t = selected_row(a)->track;
-
 	if (key == 'T')
 		open_for_vm(a, "backup list");
 	else if ((key == 's' || key == 'n') && !t->exists)
@@ -310,12 +310,12 @@ vm_key(struct app *a, uint32_t key)
 /* The same for a key that is about the point. The list runs the other commands
  * for a backup. */
 static bool
-point_key(struct app *a, uint32_t key)
+point_key(struct app *a, const struct track *t, uint32_t key)
 {
 	const struct track_point *p = chosen_point(a);
 
 	if (key == KEYC_ENTER)
-		open_menu(a);
+		open_menu(a, t);
 	else if (key == 0 || key >= 0x7f ||
 	    strchr(BACKUP_KEYS, (int)key) == NULL)
 		return false;
@@ -325,7 +325,7 @@ point_key(struct app *a, uint32_t key)
 			"none is listed for this VM" :
 			"this point is none. Enter shows what it offers");
 	else if (key == 'f')
-		take_way(a, WAY_FILES);
+		take_way(a, t, WAY_FILES);
 	else
 		return false;
 	return true;
@@ -334,10 +334,13 @@ point_key(struct app *a, uint32_t key)
 bool
 app_axis_key(struct app *a, const struct binding *b, uint32_t key)
 {
-	if (selected_row(a) == NULL)
+	const struct listing_row *row = selected_row(a);
+
+	if (row == NULL)
 		return false;
 	if (b == NULL || (b->cmd != CMD_SIDE_LEFT && b->cmd != CMD_SIDE_RIGHT))
-		return vm_key(a, key) || point_key(a, key);
-	step(a, b->cmd == CMD_SIDE_LEFT);
+		return vm_key(a, row->track, key) ||
+		    point_key(a, row->track, key);
+	step(a, row->track, b->cmd == CMD_SIDE_LEFT);
 	return true;
 }

@@ -123,10 +123,12 @@ palette_draw(struct canvas *c, struct rect r, const struct palette *p,
 		    STYLE_BOX, " %s ", footer(p));
 	for (int i = 0; i < box.h - 2; i++) {
 		struct rect line = { box.x + 1, box.y + 1 + i, box.w - 2, 1 };
+		const struct palette_entry *e = palette_hit(p, first + i);
 
+		if (e == NULL)
+			break;
 		draw_entry(c,
-		    (struct rect){ line.x + 1, line.y, line.w - 2, 1 },
-		    palette_hit(p, first + i));
+		    (struct rect){ line.x + 1, line.y, line.w - 2, 1 }, e);
 		if (first + i == p->at)
 			canvas_select(c, line);
 	}
