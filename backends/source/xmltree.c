@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "backends/os/library.h"
+#include "core/base/items.h"
 
 #define CALLS(X)                                                               \
 	X(xmlCtxtReadMemory)                                                   \
@@ -159,12 +160,8 @@ first_named(const struct xmltree *x, const char *name, size_t n)
 const struct xmltree *
 xmltree_find(const struct xmltree *x, const char *path)
 {
-	while (x != NULL && *path != '\0') {
-		size_t n = strcspn(path, "/");
-
-		x = first_named(x->child, path, n);
-		path += n + (path[n] == '/');
-	}
+	for (; x != NULL && *path != '\0'; path = items_next(path, "/"))
+		x = first_named(x->child, path, strcspn(path, "/"));
 	return x;
 }
 

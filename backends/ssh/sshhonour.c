@@ -8,6 +8,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/items.h"
+
 #define SIGNATURES                                                             \
 	"ssh-ed25519,ecdsa-sha2-nistp256,ecdsa-sha2-nistp384,"                 \
 	"ecdsa-sha2-nistp521,rsa-sha2-512,rsa-sha2-256"
@@ -84,26 +86,12 @@ static const struct {
 	{ "PubkeyAcceptedKeyTypes", SIGNATURES },
 };
 
-/* Whether a list with commas has the first n bytes of the word as an item. */
-static bool
-has(const char *list, const char *word, size_t n)
-{
-	for (size_t len; *list != '\0'; list += len + (list[len] == ',')) {
-		len = strcspn(list, ",");
-		if (len == n && strncasecmp(list, word, n) == 0)
-			return true;
-	}
-	return false;
-}
-
 static bool
 has_all(const char *list, const char *words)
 {
-	for (size_t n; *words != '\0'; words += n + (words[n] == ',')) {
-		n = strcspn(words, ",");
-		if (!has(list, words, n))
+	for (; *words != '\0'; words = items_next(words, ","))
+		if (!items_has(list, ",", words, strcspn(words, ",")))
 			return false;
-	}
 	return true;
 }
 
@@ -111,17 +99,17 @@ enum sshhonour
 sshhonour_setting(const char *name, const char *value)
 {
 	for (size_t i = 0; i < sizeof any_value / sizeof *any_value; i++)
-		if (has(any_value[i], name, strlen(name)))
+		if (items_has(any_value[i], ",", name, strlen(name)))
 			return SSHHONOUR_FULLY;
 	for (size_t i = 0; i < sizeof defaults / sizeof *defaults; i++)
 		if (strcasecmp(name, defaults[i].name) == 0 &&
-		    has(defaults[i].values, value, strlen(value)))
+		    items_has(defaults[i].values, ",", value, strlen(value)))
 			return SSHHONOUR_FULLY;
 	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
 		if (strcasecmp(name, lists[i].name) == 0 &&
 		    has_all(value, lists[i].used))
 			return SSHHONOUR_FULLY;
-	if (has(essential, name, strlen(name)) &&
+	if (items_has(essential, ",", name, strlen(name)) &&
 	    strcasecmp(value, "none") != 0)
 		return SSHHONOUR_NOT;
 	return SSHHONOUR_SKIPS;

@@ -9,6 +9,7 @@
 #include <sys/random.h>
 
 #include "core/base/globs.h"
+#include "core/base/items.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/suggest.h"
@@ -697,13 +698,8 @@ verb_call_choice(const char **out, const struct verb_call *call,
 	for (char *c = text; *c != '\0'; c++)
 		*c = (char)tolower((unsigned char)*c);
 	*out = text;
-	for (const char *s = choices; *s != '\0'; s += strspn(s, "|")) {
-		size_t n = strcspn(s, "|");
-
-		if (strlen(text) == n && strncmp(s, text, n) == 0)
-			return 0;
-		s += n;
-	}
+	if (items_has(choices, "|", text, strlen(text)))
+		return 0;
 	return err_set(err, ERR_USAGE, "%s needs one of %s, not '%.40s'", name,
 	    choices, text);
 }

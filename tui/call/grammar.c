@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/items.h"
 #include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "tui/call/commas.h"
@@ -23,13 +24,10 @@ grammar_noun(const char *word)
 	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
 		if (is_form_of(n->name, strlen(n->name), word))
 			return n;
-		for (const char *s = n->others; s != NULL && *s != '\0';) {
-			size_t length = strcspn(s, ",");
-
-			if (is_form_of(s, length, word))
+		for (const char *s = n->others; s != NULL && *s != '\0';
+		     s = items_next(s, ","))
+			if (is_form_of(s, strcspn(s, ","), word))
 				return n;
-			s += length + (s[length] == ',');
-		}
 	}
 	return NULL;
 }

@@ -3,10 +3,10 @@
 #include "tui/call/grammar_fit.h"
 
 #include <string.h>
-#include <strings.h>
 
 #include "core/base/buf.h"
 #include "core/base/globs.h"
+#include "core/base/items.h"
 
 enum { SLOTS = 4 };
 
@@ -52,15 +52,9 @@ slot_of_option(struct arguments *a, const char *option)
 	if (strncmp(option, "--", 2) != 0)
 		return NULL;
 	for (struct slot *s = a->slots; s < a->slots + a->nslots; s++)
-		for (const char *name = s->name;
-		     *name != '\0' && s->value == NULL;) {
-			size_t length = strcspn(name, "|");
-
-			if (length == n - 2 &&
-			    strncasecmp(name, option + 2, length) == 0)
-				return s;
-			name += length + (name[length] == '|');
-		}
+		if (s->value == NULL &&
+		    items_has(s->name, "|", option + 2, n - 2))
+			return s;
 	return NULL;
 }
 
