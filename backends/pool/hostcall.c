@@ -7,6 +7,7 @@
 
 #include "backends/os/argvcopy.h"
 #include "backends/step/stepwait.h"
+#include "core/base/items.h"
 #include "core/base/quote.h"
 #include "core/config/poolkind.h"
 
@@ -44,18 +45,22 @@ find_line(struct step_texts lines, const char *path)
 	return NULL;
 }
 
+void
+hostcall_split(const char **fields, size_t n, struct taskrun *t,
+    const char *line)
+{
+	for (size_t i = 0; i < n; i++, line = items_next(line, "\t"))
+		fields[i] = arena_strndup(&t->mem, line, strcspn(line, "\t"));
+}
+
 bool
 hostcall_layer(const char *fields[HOSTCALL_FIELDS], struct taskrun *t,
     const char *path)
 {
 	const char *line = find_line(t->args.volume.layers, path);
 
-	for (size_t i = 0; line != NULL && i < HOSTCALL_FIELDS; i++) {
-		size_t n = strcspn(line, "\t");
-
-		fields[i] = arena_strndup(&t->mem, line, n);
-		line += n + (line[n] == '\t');
-	}
+	if (line != NULL)
+		hostcall_split(fields, HOSTCALL_FIELDS, t, line);
 	return line != NULL;
 }
 

@@ -71,4 +71,8 @@ const char *const *hostcall_words(struct taskrun *t, const char *text);
  * call to such a host fails at once. */
 bool hostcall_is_off(const struct taskrun *t, const char *host);
 
+/* Copies the first n fields of an answer with tabs; a missing one is "". */
+void hostcall_split(const char **fields, size_t n, struct taskrun *t,
+    const char *line);
+
 #endif

@@ -29,12 +29,7 @@ read_look(struct look *out, struct taskrun *t, const char *host,
 		return -1;
 	if (is(s, "absent"))
 		return 0;
-	for (size_t i = 0; i < LOOK_FIELDS; i++) {
-		size_t n = strcspn(s, "\t");
-
-		f[i] = arena_strndup(&t->mem, s, n);
-		s += n + (s[n] == '\t');
-	}
+	hostcall_split(f, LOOK_FIELDS, t, s);
 	if (!is(f[0], "present"))
 		return err_set(err, ERR_FAILED,
 		    "%s did not report whether %s exists", host, path);

@@ -30,12 +30,7 @@ look(struct device *d)
 
 	if (s == NULL)
 		return -1;
-	for (size_t i = 0; i < FIELDS; i++) {
-		size_t n = strcspn(s, "\t");
-
-		d->seen[i] = arena_strndup(&d->t->mem, s, n);
-		s += n + (s[n] == '\t');
-	}
+	hostcall_split(d->seen, FIELDS, d->t, s);
 	if (!has(d, ID, d->t->args.id))
 		return err_set(d->err, ERR_FAILED,
 		    "%s is gone, or is another device now", d->address);
