@@ -1,7 +1,7 @@
 /* Copies a file or directory out of a backup. The guest chooses every name and
  * link. So all is created anew, by one name relative to a directory that we
  * have just made, and no link is ever followed. */
-#define _GNU_SOURCE /* renameat2, syncfs */
+#define _GNU_SOURCE /* syncfs */
 
 #include <errno.h>
 #include <fcntl.h>
@@ -267,18 +267,6 @@ get_into(struct getter *g, const char *stage, const char *name, struct err *err)
 	return rc;
 }
 
-/* NFS knows no RENAME_NOREPLACE. */
-static int
-publish(const char *from, const char *to, struct err *err)
-{
-	struct stat st;
-
-	if (renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE) == 0 ||
-	    (errno == EINVAL && lstat(to, &st) != 0 && rename(from, to) == 0))
-		return 0;
-	return files_fail("create", to, err);
-}
-
 static int
 report(const struct getter *g, const char *shown, struct err *err)
 {
@@ -339,7 +327,8 @@ backups_step_get(struct taskrun *t, struct err *err)
 	}
 	repository_close(&r);
 	if (rc != 0 ||
-	    publish(backup_tree_join(&t->mem, stage, name), result, err) != 0 ||
+	    files_publish(backup_tree_join(&t->mem, stage, name), result, false,
+		err) != 0 ||
 	    files_sync(g.to, err) != 0)
 		return -1;
 	return report(&g, shown, err);

@@ -1,4 +1,5 @@
 /* Files on the admin machine. */
+#define _GNU_SOURCE /* renameat2 */
 #include "backends/step/files.h"
 
 #include <dirent.h>
@@ -39,6 +40,19 @@ files_read(struct buf *out, const char *path, struct err *err)
 	}
 	close(fd);
 	return rc;
+}
+
+/* NFS knows no RENAME_NOREPLACE. */
+int
+files_publish(const char *from, const char *to, bool replaces, struct err *err)
+{
+	struct stat st;
+
+	if (renameat2(AT_FDCWD, from, AT_FDCWD, to,
+		replaces ? 0 : RENAME_NOREPLACE) == 0 ||
+	    (errno == EINVAL && lstat(to, &st) != 0 && rename(from, to) == 0))
+		return 0;
+	return files_fail("create", to, err);
 }
 
 int

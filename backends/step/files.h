@@ -19,6 +19,9 @@ int files_write(const char *path, const void *data, size_t n, struct err *err);
 /* The same with what `put` writes, which need not fit into memory. */
 int files_write_with(const char *path, void (*put)(FILE *out, const void *arg),
     const void *arg, struct err *err);
+/* Renames a finished file or tree. Unless it replaces, `to` must be absent. */
+int
+files_publish(const char *from, const char *to, bool replaces, struct err *err);
 int files_sync(const char *path, struct err *err); /* a file or directory */
 int files_make_directories(const char *path, struct err *err);
 /* Follows no link and stays in one file system. What is absent is fine. */

@@ -1,9 +1,8 @@
 /* Both ends derive a slot from the typed name, so the command line travels
  * unchanged, and a name in a form finds its file too. */
-#define _GNU_SOURCE /* renameat2, syncfs */
+#define _GNU_SOURCE /* syncfs */
 #include "tui/session/hopfiles.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -210,19 +209,6 @@ sync_tree(const char *directory, struct err *err)
 	return rc;
 }
 
-/* NFS knows no RENAME_NOREPLACE. */
-static int
-publish(const char *from, const char *to, bool replaces, struct err *err)
-{
-	struct stat st;
-
-	if (renameat2(AT_FDCWD, from, AT_FDCWD, to,
-		replaces ? 0 : RENAME_NOREPLACE) == 0 ||
-	    (errno == EINVAL && lstat(to, &st) != 0 && rename(from, to) == 0))
-		return 0;
-	return files_fail("create", to, err);
-}
-
 int
 hopfiles_fetch(struct hopfiles *f, const char *path, enum hopfiles_result kind,
     struct err *err)
@@ -245,8 +231,8 @@ hopfiles_fetch(struct hopfiles *f, const char *path, enum hopfiles_result kind,
 	if (rc == 0 && kind == HOPFILES_TREE)
 		rc = sync_tree(stage, err);
 	if (rc == 0)
-		rc = publish(taskrun_text(&f->run, "%s/%s", stage, name), path,
-		    kind == HOPFILES_REPLACE, err);
+		rc = files_publish(taskrun_text(&f->run, "%s/%s", stage, name),
+		    path, kind == HOPFILES_REPLACE, err);
 	files_remove_tree(stage, NULL);
 	return end_progress(f, rc == 0 ? files_sync(parent, err) : rc);
 }
