@@ -276,6 +276,13 @@ last_value(const struct verb_call *call, const char *name)
 	return value != NULL ? *value : NULL;
 }
 
+void
+verb_call_add(struct verb_call *call, const char *name, const char *value)
+{
+	words_add(&call->options, name);
+	words_add(&call->options, value);
+}
+
 const char *
 verb_call_option(const struct verb_call *call, const char *name)
 {

@@ -30,6 +30,8 @@ int verb_call_read(struct verb_call *call, const struct verb *v, int argc,
 /* -1 if it has fewer or more operands than the command's usage allows. */
 int verb_call_operands(const struct verb_call *call, struct err *err);
 void verb_call_free(struct verb_call *call);
+/* Adds an option; a flag's value is "". */
+void verb_call_add(struct verb_call *call, const char *name, const char *value);
 
 /* The option's last value, "" for a flag, or NULL if it was not given. A list,
  * whose value word ends in ",...", has all its values, with commas. */

@@ -30,13 +30,6 @@ is_flag(const struct form *f, size_t field)
 }
 
 static void
-add_option(struct verb_call *call, const char *name, const char *value)
-{
-	words_add(&call->options, name);
-	words_add(&call->options, value);
-}
-
-static void
 take_option(struct form *f, const char *name, const char *value)
 {
 	size_t i = form_field_of(f, name);
@@ -49,14 +42,14 @@ take_option(struct form *f, const char *name, const char *value)
 			value) < (int)sizeof list)
 			form_enter(f, i, list);
 		else
-			add_option(&f->fixed, name, value);
+			verb_call_add(&f->fixed, name, value);
 	} else if (i < f->n &&
 	    (!f->values[i].entered || f->fields[i].others == NULL)) {
 		form_enter(f, i, is_flag(f, i) ? "yes" : value);
 		snprintf(f->values[i].option, sizeof f->values[i].option, "%s",
 		    name);
 	} else {
-		add_option(&f->fixed, name, value);
+		verb_call_add(&f->fixed, name, value);
 	}
 }
 
@@ -149,9 +142,9 @@ form_call(struct verb_call *out, const struct form *f)
 			char list[FORM_VALUE + sizeof "none,"];
 
 			snprintf(list, sizeof list, "none,%s", v->text);
-			add_option(out, f->fields[i].option, list);
+			verb_call_add(out, f->fields[i].option, list);
 		} else if (v->given) {
-			add_option(out, option_for(&f->fields[i], v),
+			verb_call_add(out, option_for(&f->fields[i], v),
 			    is_flag(f, i) ? "" : v->text);
 		}
 	}

@@ -73,8 +73,7 @@ add(struct verb_call *call, const char *option, const char *value)
 	if (value == NULL || !verb_has_option(call->verb, option) ||
 	    verb_call_option(call, option) != NULL)
 		return false;
-	words_add(&call->options, option);
-	words_add(&call->options, value);
+	verb_call_add(call, option, value);
 	return true;
 }
 

@@ -123,13 +123,6 @@ app_axis_click(struct app *a, const struct listview_layout *l, int x)
 
 /* --- Commands --- */
 
-static void
-add_option(struct verb_call *call, const char *name, const char *value)
-{
-	words_add(&call->options, name);
-	words_add(&call->options, value);
-}
-
 /* For the selected VM. False if it has said why not. */
 static bool
 begin_call(struct app *a, struct verb_call *call, const char *command)
@@ -165,7 +158,7 @@ open_schedule(struct app *a)
 
 	if (!begin_call(a, &call, "protect"))
 		return;
-	add_option(&call, "--replica", "none");
+	verb_call_add(&call, "--replica", "none");
 	command_propose(a, &call);
 	if (app_layer(a)->view == VIEW_FORM)
 		a->ui.form.more = true;
@@ -180,9 +173,9 @@ open_files(struct app *a, const struct track_point *p)
 
 	if (!begin_call(a, &call, ways[WAY_FILES].command))
 		return;
-	add_option(&call, "--backup", p->name);
+	verb_call_add(&call, "--backup", p->name);
 	if (p->bad_in != NULL)
-		add_option(&call, "--store", p->store);
+		verb_call_add(&call, "--store", p->store);
 	command_confirm(a, &call);
 }
 
@@ -196,10 +189,10 @@ open_copy(struct app *a, const struct track *t, const struct track_point *p,
 	if (!begin_call(a, &call, ways[WAY_COPY].command))
 		return;
 	offer_copy_name(&name, t->vm, a->model);
-	add_option(&call, "--to", p->name);
-	add_option(&call, "--as", name.initial);
+	verb_call_add(&call, "--to", p->name);
+	verb_call_add(&call, "--as", name.initial);
 	if (isolated)
-		add_option(&call, "--isolated", "");
+		verb_call_add(&call, "--isolated", "");
 	command_propose(a, &call);
 }
 
@@ -210,7 +203,7 @@ ask_rewind(struct app *a, enum way way, const char *option, const char *value)
 
 	if (!begin_call(a, &call, ways[way].command))
 		return;
-	add_option(&call, option, value);
+	verb_call_add(&call, option, value);
 	command_confirm(a, &call);
 }
 

@@ -60,8 +60,7 @@ open_row(struct app *a)
 		return;
 	}
 	if (verb_call_option(&s->call, "--backup") == NULL) {
-		words_add(&s->call.options, "--backup");
-		words_add(&s->call.options, row->backup);
+		verb_call_add(&s->call, "--backup", row->backup);
 	}
 	go_to(a, row->file);
 }

@@ -25,6 +25,12 @@ struct rect {
 	int x, y, w, h;
 };
 
+static inline int
+clamp(int v, int least, int most)
+{
+	return v < least ? least : v > most ? most : v;
+}
+
 struct canvas {
 	int w, h;
 	struct cell *cell; /* h rows of w */

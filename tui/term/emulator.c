@@ -212,12 +212,6 @@ on_output(const char *s, size_t n, void *arg)
 
 /* --- Life ------------------------------------------------------------------------ */
 
-static int
-within(int v, int least, int most)
-{
-	return v < least ? least : v > most ? most : v;
-}
-
 struct emulator *
 emulator_new(int w, int h)
 {
@@ -229,8 +223,8 @@ emulator_new(int w, int h)
 	};
 	struct emulator *e = x_calloc(1, sizeof *e);
 
-	e->w = within(w, 2, EMULATOR_W_MAX);
-	e->h = within(h, 2, EMULATOR_H_MAX);
+	e->w = clamp(w, 2, EMULATOR_W_MAX);
+	e->h = clamp(h, 2, EMULATOR_H_MAX);
 	buf_init(&e->out, EMULATOR_OUT_MAX);
 	e->vt = vterm_new(e->h, e->w);
 	vterm_set_utf8(e->vt, 1);
@@ -261,8 +255,8 @@ emulator_resize(struct emulator *e, int w, int h)
 	char sane[64];
 	int n;
 
-	w = within(w, 2, EMULATOR_W_MAX);
-	h = within(h, 2, EMULATOR_H_MAX);
+	w = clamp(w, 2, EMULATOR_W_MAX);
+	h = clamp(h, 2, EMULATOR_H_MAX);
 	if (w == e->w && h == e->h)
 		return;
 	e->w = w;
@@ -272,8 +266,8 @@ emulator_resize(struct emulator *e, int w, int h)
 	/* The library may leave the cursor, the one that is kept and the lines
 	 * that scroll outside, where there are no cells. */
 	n = snprintf(sane, sizeof sane, "\030\033[?6l\033[?69l\033[r"
-	    "\033[%d;%dH\0337", within(e->cursor.row, 0, h - 1) + 1,
-	    within(e->cursor.col, 0, w - 1) + 1);
+	    "\033[%d;%dH\0337", clamp(e->cursor.row, 0, h - 1) + 1,
+	    clamp(e->cursor.col, 0, w - 1) + 1);
 	vterm_input_write(e->vt, sane, (size_t)n);
 	vterm_state_get_cursorpos(vterm_obtain_state(e->vt), &e->cursor);
 	e->changes++;
@@ -595,7 +589,7 @@ emulator_draw(const struct emulator *e, struct canvas *c, struct rect r,
 
 	top = top > 0 && e->h > r.h ? top : 0;
 	left = left > 0 && e->w > r.w ? left : 0;
-	line = within(e->npast + top - back, 0, e->npast + e->h);
+	line = clamp(e->npast + top - back, 0, e->npast + e->h);
 	for (int i = 0; i < r.h; i++)
 		draw_line(e, c, r, r.y + i, line + i, left);
 	x = r.x + e->cursor.col - left;

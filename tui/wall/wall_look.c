@@ -242,12 +242,6 @@ wall_view_free(struct wall_view *v)
 
 /* --- Where it goes ---------------------------------------------------------------- */
 
-static int
-between(int v, int least, int most)
-{
-	return v < least ? least : v > most ? most : v;
-}
-
 static struct rect
 cut_above(struct rect *r, int h)
 {
@@ -295,10 +289,10 @@ wall_lay_out(struct wall_layout *l, const struct wall *w)
 	l->header = cut_above(&r, 1);
 	l->footer = cut_below(&r, 1);
 	l->headline = cut_above(&r, headline_height(w));
-	l->news = cut_below(&r, w->h >= 24 ? between(w->h / 9, 4, 14) :
-	    between(w->h / 7, 1, 2));
+	l->news = cut_below(&r, w->h >= 24 ? clamp(w->h / 9, 4, 14) :
+	    clamp(w->h / 7, 1, 2));
 	if (n > 1 && w->h >= 20)
-		l->clusters = cut_above(&r, between(n, 1, w->h / 8));
+		l->clusters = cut_above(&r, clamp(n, 1, w->h / 8));
 	l->tiles = r;
 }
 

@@ -34,12 +34,6 @@ rect_has(struct rect r, int x, int y)
 	return x >= r.x && x - r.x < r.w && y >= r.y && y - r.y < r.h;
 }
 
-static int
-between(int v, int least, int most)
-{
-	return v < least ? least : v > most ? most : v;
-}
-
 bool
 layout_details_fit(int w, int h)
 {
@@ -74,11 +68,11 @@ cut_details(struct layout *l, struct rect *list, int screen_w)
 	int w;
 
 	if (screen_w < LAYOUT_BESIDE_W) {
-		l->details = cut_below(list, between(list->h * 2 / 5,
+		l->details = cut_below(list, clamp(list->h * 2 / 5,
 		    DETAILS_MIN_H, DETAILS_MAX_H));
 		return;
 	}
-	w = between(screen_w * 2 / 5, DETAILS_MIN_W, DETAILS_MAX_W);
+	w = clamp(screen_w * 2 / 5, DETAILS_MIN_W, DETAILS_MAX_W);
 	list->w -= w;
 	l->details = (struct rect){ list->x + list->w, list->y, w, list->h };
 }
@@ -114,9 +108,9 @@ needs_side(const struct rect *list, const struct ui *ui)
 static void
 cut_side(struct layout *l, struct rect *list, int hosts)
 {
-	int w = between(list->w * 3 / 10, 0, SIDE_MAX_W);
+	int w = clamp(list->w * 3 / 10, 0, SIDE_MAX_W);
 
-	w = between(w, 0, list->w - LAYOUT_TREE_W);
+	w = clamp(w, 0, list->w - LAYOUT_TREE_W);
 	list->w -= w;
 	l->graphs = (struct rect){ list->x + list->w, list->y, w, list->h };
 	if (hosts * TILE_H <= list->h / 2) {
@@ -124,7 +118,7 @@ cut_side(struct layout *l, struct rect *list, int hosts)
 		l->tile_h = TILE_H;
 		l->tiles = cut_above(&l->graphs, hosts * TILE_H);
 	} else {
-		l->meters = cut_above(&l->graphs, between(hosts + 2, 0, list->h / 2));
+		l->meters = cut_above(&l->graphs, clamp(hosts + 2, 0, list->h / 2));
 	}
 }
 
@@ -138,7 +132,7 @@ cut_tiles(struct layout *l, struct rect *list, const struct home_facts *home)
 	/* They never take the graphs that a narrower screen has. */
 	if (down == 0 || spare < (home->hosts > 2 ? GRAPHS_H : 0))
 		return;
-	plot = between((spare - 2 * GRAPHS_H) / 3 / down, 0, TILE_PLOT_H);
+	plot = clamp((spare - 2 * GRAPHS_H) / 3 / down, 0, TILE_PLOT_H);
 	l->across = (home->hosts + down - 1) / down;
 	l->tile_h = TILE_H + (home->hosts > 1 && plot >= TILE_PLOT_H / 2 ? plot : 0);
 	if (l->tile_h < home->incident_h &&
@@ -162,13 +156,13 @@ layout_is_roomy(size_t rows, int h)
 int
 layout_story_lines(int h)
 {
-	return between((h + 4) / 6, 2, 12);
+	return clamp((h + 4) / 6, 2, 12);
 }
 
 static void
 divide_home(struct layout *l, struct rect *list, const struct ui *ui, int h)
 {
-	int w = list->w, events_h = 2 + between(h / 10, 2, 8), spare;
+	int w = list->w, events_h = 2 + clamp(h / 10, 2, 8), spare;
 
 	if (ui->home.story > 0)
 		l->story = cut_above(list, ui->home.story);
