@@ -8,6 +8,7 @@
 #include "core/base/segments.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
+#include "core/base/words.h"
 
 enum { GAPS_SHOWN = 20 };
 
@@ -57,7 +58,7 @@ report_gaps(const struct repository *r, const struct ranges *gaps,
 	if ((rc = print_gaps(r, lines.p, err)) == 0)
 		printf("%s of backup %s has %zu gap%s, with %s of zeros; check "
 		       "its file systems before you use it\n",
-		    a->vdev, a->id, gaps->n, gaps->n == 1 ? "" : "s",
+		    a->vdev, a->id, gaps->n, words_plural(gaps->n),
 		    units_text_kb(size, (ranges_bytes(gaps) + 1023) / 1024));
 	buf_free(&lines);
 	return rc;

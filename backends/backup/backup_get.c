@@ -19,6 +19,7 @@
 #include "core/base/guestpath.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/base/words.h"
 #include "core/model/backupstate.h"
 #include "core/xen/progress.h"
 
@@ -285,7 +286,7 @@ report(const struct getter *g, const char *shown, struct err *err)
 		    shown, g->files, g->missed);
 	printf("wrote %s on %s: %zu file%s, %s", shown,
 	    self != CONF_NO_HOST ? conf->hosts[self].name : "the admin machine",
-	    g->files, g->files == 1 ? "" : "s",
+	    g->files, words_plural(g->files),
 	    units_text_kb(size, (g->bytes + 1023) / 1024));
 	if (g->special > 0)
 		printf("; left out: %zu devices, pipes or sockets", g->special);

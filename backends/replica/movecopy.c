@@ -17,6 +17,7 @@
 #include "backends/replica/replica.h"
 #include "core/base/headroom.h"
 #include "core/base/units.h"
+#include "core/base/words.h"
 #include "core/config/poolkind.h"
 
 enum {
@@ -489,7 +490,7 @@ movecopy_step_precopy(struct taskrun *t, struct err *err)
 	if (rc == 0)
 		printf("copied %s to %s in %" PRId64 " round%s\n",
 		    units_text_kb(size, m.written / 1024), m.target, m.rounds,
-		    m.rounds == 1 ? "" : "s");
+		    words_plural((size_t)m.rounds));
 	movecopy_close(&m);
 	return rc;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/prng.h"
+#include "core/base/words.h"
 
 enum { COMMAND_MS = 60 }; /* that any xl needs to get going */
 
@@ -43,7 +44,7 @@ simxl_wants(struct simproc *p, size_t n)
 	if (simxl_nargs(p) >= n)
 		return true;
 	simproc_fail(p, SIMXL_EXIT_USAGE, "'xl %s' requires at least %zu "
-	    "argument%s.\n\n", p->args[-1], n, n == 1 ? "" : "s");
+	    "argument%s.\n\n", p->args[-1], n, words_plural(n));
 	return false;
 }
 

@@ -9,6 +9,7 @@
 #include "backends/wire/wire.h"
 #include "backends/wire/wire_int.h"
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 
 enum { END_ROOM = 8 * 1024 }; /* for what comes after the files */
 
@@ -106,7 +107,7 @@ wire_defs_end(struct wire_out *w, const char *note, size_t left)
 	}
 	snprintf(text, sizeof text, "%s%s%zu definition%s skipped: total size "
 	    "too large", note != NULL ? note : "", note != NULL ? "; " : "",
-	    left, left == 1 ? "" : "s");
+	    left, words_plural(left));
 	wire_str(w, "note", text, OBS_TEXT_MAX);
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/quote.h"
+#include "core/base/words.h"
 #include "core/model/defdiff.h"
 #include "core/pools/copies.h"
 #include "core/storage/aside_return.h"
@@ -30,7 +31,7 @@ put_age(char *out, size_t size, int64_t s)
 	while (units[i].s > 1 && s < 2 * units[i].s)
 		i++;
 	snprintf(out, size, ", %" PRId64 " %s%s ago", s / units[i].s,
-	    units[i].name, s == 1 ? "" : "s");
+	    units[i].name, words_plural((size_t)s));
 }
 
 /* "14:00, 3 hours ago", with the date unless it is today's. Returns out. */

@@ -4,6 +4,7 @@
 
 #include "core/alarms/alarm_advice.h"
 #include "core/base/buf.h"
+#include "core/base/words.h"
 #include "tui/console/app_alarms.h"
 #include "tui/console/app_rows.h"
 #include "tui/console/app_sheet.h"
@@ -195,7 +196,7 @@ app_ack_all_choose(struct app *a, size_t choice)
 	}
 	n = alarms_ack_all(a->alarms, by(a), a->now, a->wall_ms);
 	app_say(a, STYLE_STATUS, "%zu alarm%s acknowledged.", n,
-	    n == 1 ? "" : "s");
+	    words_plural(n));
 	selected(a);
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "tui/term/clip.h"
 #include "tui/views/copy.h"
 
@@ -51,7 +52,7 @@ copy_marked(struct app *a)
 	} else {
 		copy(a, &text);
 		app_say(a, STYLE_STATUS, "Copied the name%s of %zu marked "
-		    "VM%s.", n == 1 ? "" : "s", n, n == 1 ? "" : "s");
+		    "VM%s.", words_plural(n), n, words_plural(n));
 	}
 	buf_free(&text);
 }

@@ -2,6 +2,8 @@
  * what he does not see. */
 #include "tui/console/app_cmd.h"
 
+#include "core/base/words.h"
+
 /* The rows that a row stands for: itself, or the VMs shown inside it. */
 static size_t
 end_of(const struct app *a, size_t at)
@@ -140,7 +142,7 @@ cmd_unmark_all(struct app *a)
 		app_say(a, STYLE_STATUS, "Nothing is marked.");
 	else
 		app_say(a, STYLE_STATUS, "%zu mark%s cleared.", n,
-		    n == 1 ? "" : "s");
+		    words_plural(n));
 	remade(a);
 }
 
@@ -151,7 +153,7 @@ app_marks_follow(struct app *a)
 
 	if (gone > 0)
 		app_say(a, STYLE_WARN, "%zu marked VM%s %s gone; %zu %s still "
-		    "marked.", gone, gone == 1 ? "" : "s",
+		    "marked.", gone, words_plural(gone),
 		    gone == 1 ? "is" : "are", a->ui.marks.n,
 		    a->ui.marks.n == 1 ? "is" : "are");
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/str.h"
+#include "core/base/words.h"
 #include "core/model/lost.h"
 #include "core/pools/dependants.h"
 #include "tui/console/app_alarms.h"
@@ -145,7 +146,7 @@ command_row_refuses_marks(struct app *a)
 		app_say(a, STYLE_WARN,
 		    "Nothing was done: the filter hides %zu marked VM%s. Esc "
 		    "clears the filter.",
-		    hidden, hidden == 1 ? "" : "s");
+		    hidden, words_plural(hidden));
 	return hidden > 0;
 }
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "core/base/suggest.h"
+#include "core/base/words.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_search.h"
 #include "tui/console/command.h"
@@ -111,7 +112,7 @@ show_list(struct app *a, bool hosts, const char *text)
 	    filter.query);
 	filter_free(&filter);
 	snprintf(title, sizeof title, "%zu %s%s%s%.160s", found,
-	    hosts ? "host" : "VM", found == 1 ? "" : "s",
+	    hosts ? "host" : "VM", words_plural(found),
 	    text[0] != '\0' ? ": " : "", text);
 	app_output(a, title, &out, false);
 	buf_free(&out);

@@ -12,6 +12,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "tui/console/app.h"
 #include "tui/widgets/layout.h"
 #include "tui/views/menu.h"
@@ -141,7 +142,7 @@ home_words(struct canvas *c, const struct layout *l, const struct frame *f)
 	    "%s%s%s%s%s, %zu line%s%s%s",
 	    f->title != NULL ? f->title : "xendeck",
 	    f->read_only ? ", read-only" : "", now ? "" : ", ", moment,
-	    trouble, rows->n, rows->n == 1 ? "" : "s",
+	    trouble, rows->n, words_plural(rows->n),
 	    f->ui->filter.n > 0 ? ", filter " : "",
 	    f->ui->filter.n > 0 ? f->ui->filter_text : "");
 	c->cursor_y = l->body.y < c->h ? l->body.y : 0;

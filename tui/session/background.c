@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "core/base/words.h"
 #include "tui/session/settings.h"
 
 /* Nothing but system calls: it has been forked. */
@@ -49,7 +50,7 @@ background_carry_on(const struct conf *conf, size_t njobs, bool strays)
 	if (pid > 0)
 		fprintf(stderr, "xendeck: %zu job%s%s%s in the background; "
 		    "'xendeck history' shows %s\n", njobs,
-		    njobs == 1 ? "" : "s", whose, njobs == 1 ? " runs" : " run",
+		    words_plural(njobs), whose, njobs == 1 ? " runs" : " run",
 		    njobs == 1 ? "it" : "them");
 	else
 		fprintf(stderr, "xendeck: cannot start a process for the "

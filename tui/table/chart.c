@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/words.h"
+
 enum {
 	MARGIN = 7, /* for the scale */
 	AXIS = 0x2500,
@@ -147,7 +149,7 @@ put_caption(struct doc *d, const struct chart *c, enum stats_metric k)
 	if (is_vm_cpu && c->width >= 80)
 		snprintf(scale, sizeof scale,
 		    per_vcpu ? "; a vCPU is 100" : "; of %d vCPU%s", c->vcpus,
-		    c->vcpus == 1 ? "" : "s");
+		    words_plural((size_t)c->vcpus));
 	canvas_printf(&d->c, 0, d->y, LABEL, STYLE_TITLE, "%c%s",
 	    k == c->selected ? '>' : ' ', per_vcpu ? "CPU%" : m->label);
 	date_of(when, timeline_time(t, timeline_peak(t, k, r)));

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm.h"
+#include "core/base/words.h"
 #include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/poolfill.h"
@@ -162,7 +163,7 @@ host_words(struct words_out *o, const struct item *it, bool figures)
 		say(o, ", needs a reboot");
 	say_alarm(o, it);
 	if (it->sum != NULL)
-		say(o, ", %u VM%s", it->sum->vms, it->sum->vms == 1 ? "" : "s");
+		say(o, ", %u VM%s", it->sum->vms, words_plural(it->sum->vms));
 	if (!figures || !h->seen || h->health != HOST_LIVE)
 		return;
 	if (h->facts.cpus > 0 && h->cpu_pm >= 0)

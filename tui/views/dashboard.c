@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "tui/table/columns.h"
 #include "tui/table/fates.h"
 #include "tui/table/graph_recorded.h"
@@ -39,7 +40,7 @@ draw_uptime(struct canvas *c, struct rect edge, const struct item *it)
 
 	text_age(up, up_s >= 0 && up_s < INT32_MAX ? up_s * 1000 : -1);
 	snprintf(text, sizeof text, "%u VM%s, up %s", it->sum->running,
-	    it->sum->running == 1 ? "" : "s", up);
+	    words_plural(it->sum->running), up);
 	if (!it->stale)
 		box_note(c, edge, STYLE_FAINT, text);
 }

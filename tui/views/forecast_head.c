@@ -6,6 +6,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "core/model/notice.h"
 #include "core/planner/prospect.h"
 #include "tui/views/forecast.h"
@@ -423,7 +424,7 @@ draw_box(struct canvas *c, struct rect r, const struct head *l,
 	    draw_bars(c, (struct rect){ in.x, in.y + in.h, in.w, l->box_bars },
 		plan, least(l->name_w, in.w / 4));
 	snprintf(more, sizeof more, "%d more host%s", hidden,
-	    hidden == 1 ? "" : "s");
+	    words_plural((size_t)hidden));
 	if (hidden > 0)
 		box_note(c, (struct rect){ r.x + 1, r.y + r.h - 1, r.w - 2, 1 },
 		    STYLE_FAINT, more);

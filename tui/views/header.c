@@ -6,6 +6,7 @@
 
 #include "core/alarms/alarm.h"
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "core/jobs/jobs.h"
 #include "core/model/notice.h"
 #include "core/planner/prospect.h"
@@ -315,7 +316,7 @@ jobs_text(char *out, size_t size, const struct frame *f)
 	out[0] = '\0';
 	if (n > 0)
 		snprintf(out, size, "%s%zu job%s", f->ui->leaving ?
-		    "quitting after " : "", n, n == 1 ? "" : "s");
+		    "quitting after " : "", n, words_plural(n));
 	else if (paused > 0) /* not to be forgotten */
 		snprintf(out, size, "%zu paused", paused);
 }
@@ -473,7 +474,7 @@ filter_line(struct canvas *c, struct rect r, const struct frame *f)
 	}
 	used += canvas_printf(c, r.x + used + 2, r.y, r.w - used - 3,
 	    STYLE_INPUT, "%zu VM%s", f->rows->matches,
-	    f->rows->matches == 1 ? "" : "s");
+	    words_plural(f->rows->matches));
 	if (ui->msg[0] != '\0')
 		canvas_printf(c, r.x + used + 2, r.y, r.w - used - 3,
 		    ui->msg_style, "; %s", ui->msg);

@@ -6,6 +6,7 @@
 
 #include "core/base/str.h"
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "tui/views/axis.h"
 #include "tui/views/dashboard.h"
 #include "tui/views/listview.h"
@@ -475,7 +476,7 @@ draw_below(struct canvas *c, const struct listview *v,
 		char more[40];
 
 		snprintf(more, sizeof more, " … +%d line%s", d.y - r.h,
-		    d.y - r.h == 1 ? "" : "s");
+		    words_plural((size_t)(d.y - r.h)));
 		canvas_right(c, r.x, r.y + r.h - 1, r.w, STYLE_FAINT, more);
 	} else if (d.y > 0) {
 		struct rect old = canvas_clip(c,

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "tui/term/text.h"
 #include "tui/views/planview.h"
 #include "tui/widgets/box.h"
@@ -103,8 +104,7 @@ draw_box(struct canvas *c, struct rect r, const struct replan *p, uint32_t host,
 	edge = box_draw(c, r,
 	    &(struct box){ h->name, h->silent ? "unreachable" : NULL,
 		STYLE_WARN, STYLE_RULE });
-	snprintf(note, sizeof note, "then %u VM%s", l.vms,
-	    l.vms == 1 ? "" : "s");
+	snprintf(note, sizeof note, "then %u VM%s", l.vms, words_plural(l.vms));
 	box_note(c, edge, STYLE_FAINT, note);
 	line.h = 1;
 	if (plan_draw_reason(c, line, h, l, &p->mark))

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "core/jobs/job_tell.h"
 #include "core/planner/goal.h"
 #include "tui/table/fates.h"
@@ -56,7 +57,7 @@ put_headline(struct doc *d, const struct frame *f, const struct job *job,
 	job_words(state, sizeof state, job);
 	text_uptime(time, (end_ms - job->made_ms) / 1000);
 	snprintf(count, sizeof count, "%zu of %zu VM%s, %s", rows->vms_done,
-	    rows->vms, rows->vms == 1 ? "" : "s", time);
+	    rows->vms, words_plural(rows->vms), time);
 	canvas_right(&d->c, 0, y, end, STYLE_NORMAL, count);
 	end -= utf8_columns(count) + 2;
 	x += 2 + canvas_text(&d->c, x, y, end - x, job_style(job), state);
@@ -161,7 +162,7 @@ draw_host(struct canvas *c, struct rect r, const struct frame *f,
 	char count[40];
 
 	snprintf(count, sizeof count, " %u VM%s ", f->rows->host[h->id].running,
-	    f->rows->host[h->id].running == 1 ? "" : "s");
+	    words_plural(f->rows->host[h->id].running));
 	canvas_box(c, (struct rect){ r.x, r.y, r.w, TILE_H }, STYLE_RULE, NULL);
 	canvas_printf(c, r.x + 1, r.y, r.w / 2, STYLE_HOST, " %s ", h->name);
 	canvas_right(c, r.x, r.y, r.w - 1, STYLE_NORMAL, count);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm.h"
+#include "core/base/words.h"
 #include "core/jobs/maintenance.h"
 #include "core/model/crash.h"
 #include "core/model/room.h"
@@ -303,7 +304,7 @@ host_state(struct doc *d, const struct frame *f, const struct host *h)
 
 	text_uptime(up, h->facts.uptime_s);
 	snprintf(text, sizeof text, "live, up %s, runs %u VM%s", up, n,
-	    n == 1 ? "" : "s");
+	    words_plural(n));
 	doc_fact(d, "State", STYLE_GOOD, text);
 }
 

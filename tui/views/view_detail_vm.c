@@ -6,6 +6,7 @@
 
 #include "core/base/buf.h"
 #include "core/base/globs.h"
+#include "core/base/words.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/hoststate.h"
@@ -114,7 +115,7 @@ state(struct doc *d, const struct frame *f, const struct vm *vm)
 	text_kib(mem, kb);
 	if (vcpus > 0 && kb > 0)
 		snprintf(size, sizeof size, ", with %d vCPU%s and %s", vcpus,
-		    vcpus == 1 ? "" : "s", mem + strspn(mem, " "));
+		    words_plural((size_t)vcpus), mem + strspn(mem, " "));
 	snprintf(text, sizeof text, "%s on %s%s", vm_has_crashed(vm) ? "crashed" :
 	    fates_is_stopped(f->model, vm) ? "stopped" :
 	    vm_state_word(vm->state), host_name(f, vm->host), size);
@@ -232,7 +233,7 @@ screen(struct doc *d, const struct vncview *v)
 	if (v != NULL)
 		doc_factf(d, "Screen", "open at 127.0.0.1:%d, %zu "
 		    "viewer%s", v->vnc->port, v->vnc->viewers,
-		    v->vnc->viewers == 1 ? "" : "s");
+		    words_plural(v->vnc->viewers));
 }
 
 static void

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "core/ha/failover.h"
 #include "core/model/bootentry.h"
 #include "core/model/hoststate.h"
@@ -74,7 +75,7 @@ void
 plan_draw_more_hosts(struct canvas *c, struct rect r, int n)
 {
 	canvas_printf(c, r.x + 2, r.y, r.w - 2, STYLE_FAINT, "and %d more "
-	    "host%s", n, n == 1 ? "" : "s");
+	    "host%s", n, words_plural((size_t)n));
 }
 
 /* c NULL: they are only counted. Returns the lines used. */

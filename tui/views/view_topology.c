@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/words.h"
 #include "tui/table/columns.h"
 #include "tui/term/text.h"
 #include "tui/views/view.h"
@@ -18,8 +19,8 @@ processors(struct doc *d, const struct obs_host *o)
 		return;
 	doc_factf(d, "Sockets", "%d, %s%d core%s of %d thread%s", o->sockets,
 	    o->sockets == 1 ? "" : "each ", o->cores_per_socket,
-	    o->cores_per_socket == 1 ? "" : "s", threads > 0 ? threads : 1,
-	    threads > 1 ? "s" : "");
+	    words_plural((size_t)o->cores_per_socket),
+	    threads > 0 ? threads : 1, threads > 1 ? "s" : "");
 }
 
 /* How much of a node is taken, in eighths of a cell. */
@@ -63,7 +64,7 @@ pool(struct doc *d, const struct obs_pool *p)
 
 	if (p->doms >= 0)
 		snprintf(doms, sizeof doms, ", %d domain%s", p->doms,
-		    p->doms == 1 ? "" : "s");
+		    words_plural((size_t)p->doms));
 	doc_factf(d, "Pool", "%s: CPUs %s, %s%s",
 	    p->name != NULL ? p->name : "(unnamed)",
 	    p->cpus != NULL ? p->cpus : "none",

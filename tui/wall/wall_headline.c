@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
+#include "core/base/words.h"
 #include "core/protect/verdict.h"
 #include "tui/table/fates.h"
 #include "tui/wall/wall_int.h"
@@ -20,12 +21,6 @@ struct headline {
 	char service[64];         /* whether the outage is over; or "" */
 };
 
-static const char *
-plural(size_t n)
-{
-	return n == 1 ? "" : "s";
-}
-
 static void
 count_fates(struct headline *h, const size_t fates[FATES])
 {
@@ -35,17 +30,17 @@ count_fates(struct headline *h, const size_t fates[FATES])
 	if (down > 0 && up > 0)
 		snprintf(h->detail, sizeof h->detail,
 		    "%zu VM%s down, %zu restarted", down + due,
-		    plural(down + due), up);
+		    words_plural(down + due), up);
 	else if (down > 0)
 		snprintf(h->detail, sizeof h->detail, "%zu VM%s down",
-		    down + due, plural(down + due));
+		    down + due, words_plural(down + due));
 	else if (due > 0)
 		snprintf(h->detail, sizeof h->detail,
 		    "%zu of %zu VM%s restarted", up, up + due,
-		    plural(up + due));
+		    words_plural(up + due));
 	else
 		snprintf(h->detail, sizeof h->detail, "%zu VM%s restarted", up,
-		    plural(up));
+		    words_plural(up));
 }
 
 static void
@@ -57,7 +52,7 @@ tell_alarm(struct headline *h, const struct alarm *x, size_t nloud)
 		snprintf(h->text, sizeof h->text, "%s %s", x->name, h->brief);
 	else
 		snprintf(h->text, sizeof h->text, "%zu warning%s", nloud,
-		    plural(nloud));
+		    words_plural(nloud));
 	alarm_sentence(x, h->detail, sizeof h->detail);
 }
 
@@ -102,7 +97,7 @@ tell_dead(struct headline *h, const struct wall_view *v, bool calm)
 		unsure += hit - fates[FATE_RUNNING] - fates[FATE_STOPPED];
 	if (unsure > 0)
 		snprintf(h->detail, sizeof h->detail, "%zu VM%s unreachable",
-		    unsure, plural(unsure));
+		    unsure, words_plural(unsure));
 	else if (hit > 0)
 		count_fates(h, fates);
 	return true;
@@ -162,7 +157,7 @@ tell_calm(struct headline *h, const struct wall *w, const struct wall_view *v)
 	if (late > 0) {
 		text = "WAITING";
 		snprintf(h->detail, sizeof h->detail, "no data from %u host%s",
-		    late, plural(late));
+		    late, words_plural(late));
 	} else if (v->all.crashed > 0) {
 		text = "VM CRASHED";
 	} else if (w->journal == ONLOOK_BLIND) {
@@ -214,8 +209,8 @@ choose(struct headline *h, const struct wall *w, const struct wall_view *v)
 	const struct alarm *worst = v->nloud > 0 ? v->alarms[0] : NULL;
 
 	snprintf(h->detail, sizeof h->detail, "%u VM%s up on %u host%s",
-	    v->all.running, plural(v->all.running), v->all.live,
-	    plural(v->all.live));
+	    v->all.running, words_plural(v->all.running), v->all.live,
+	    words_plural(v->all.live));
 	/* Only two writers on one disk are worse than a dead host. */
 	for (size_t k = 0; k < v->nloud; k++)
 		if (v->alarms[k]->kind == ALARM_VM_TWICE) {

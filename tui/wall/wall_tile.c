@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/words.h"
 #include "core/model/poolfill.h"
 #include "core/base/utf8.h"
 #include "tui/table/fates.h"
@@ -88,7 +89,7 @@ static void
 vms_text(char *out, size_t size, const struct wall_sum *s)
 {
 	size_t n = (size_t)snprintf(out, size, "%u VM%s", s->running,
-	    s->running == 1 ? "" : "s");
+	    words_plural(s->running));
 
 	if (s->unsure > 0 && n < size)
 		n += (size_t)snprintf(out + n, size - n, " +%u?", s->unsure);
@@ -333,7 +334,7 @@ draw_dead(struct pen *p, const struct wall *w, const struct wall_host *h)
 		draw_timeline(p, w, h->incident);
 	} else {
 		snprintf(text, sizeof text, "%u VM%s unreachable", h->sum.unsure,
-		    h->sum.unsure == 1 ? "" : "s");
+		    words_plural(h->sum.unsure));
 		if (h->sum.unsure > 0)
 			draw_wrapped(p, 1, STYLE_NORMAL, text);
 		if (worst_text(text, sizeof text, w, h, &style))

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "core/protect/verdict.h"
 #include "tui/table/fates.h"
 #include "tui/term/text.h"
@@ -93,7 +94,7 @@ draw_titles(struct canvas *c, int x, int y, int w, size_t n)
 {
 	if (n > 0)
 		canvas_printf(c, x, y, w, STYLE_LABEL, "%zu VM%s", n,
-		    n == 1 ? "" : "s");
+		    words_plural(n));
 	if (w < FULL_W) {
 		canvas_right(c, x, y, w, STYLE_LABEL, "CPU");
 		return;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "core/storage/backup.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
@@ -195,8 +196,7 @@ plan_each(struct verb_result *out, const struct verb_call *call,
 	if (out->plan.n > 1) {
 		x_free(out->plan.title);
 		out->plan.title = x_asprintf("%s the backups of %zu VM%s",
-		    out->harmless ? "verify" : "prune", vms,
-		    vms > 1 ? "s" : "");
+		    out->harmless ? "verify" : "prune", vms, words_plural(vms));
 	}
 	if (inv->error != NULL &&
 	    (call->args.n != 1 || model_conf(m)->nstores > 0)) {

@@ -1,5 +1,6 @@
 /* The commands for a total loss: backup restore --all, and backup settings. */
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "core/restore/whole_cluster.h"
 #include "core/storage/backup.h"
 #include "tui/call/choices.h"
@@ -51,7 +52,7 @@ plan_all(struct verb_result *out, const struct verb_call *call,
 	n = rebuild_plan(&out->plan, &r, m);
 	words_free(&without);
 	x_free(out->plan.title);
-	out->plan.title = x_asprintf("restore %zu VM%s", n, n == 1 ? "" : "s");
+	out->plan.title = x_asprintf("restore %zu VM%s", n, words_plural(n));
 	out->explains = true;
 	if (n > 0)
 		verb_warn(out,

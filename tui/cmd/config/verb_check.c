@@ -4,6 +4,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/weburl.h"
+#include "core/base/words.h"
 #include "core/config/conf_print.h"
 #include "tui/cli/verb.h"
 #include "tui/term/jsonout.h"
@@ -52,8 +53,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		jsonout_close();
 	} else if (rc == 0) {
 		printf("%zu cluster%s, %zu host%s: no errors\n",
-		    conf.nclusters, conf.nclusters == 1 ? "" : "s",
-		    conf.nhosts, conf.nhosts == 1 ? "" : "s");
+		    conf.nclusters, words_plural(conf.nclusters),
+		    conf.nhosts, words_plural(conf.nhosts));
 	}
 	conf_free(&conf);
 	return rc;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "core/hosts/update.h"
 #include "core/planner/fleet_model.h"
 #include "tui/call/form_fields.h"
@@ -103,7 +104,7 @@ warn_of_stuck(struct verb_result *out, const struct update *u, uint32_t cluster,
 	}
 	if (n > 0)
 		verb_warn(out, "For %zu such VM%s, use --cold or --stuck.", n,
-		    n > 1 ? "s" : "");
+		    words_plural(n));
 	fleet_free(&f);
 }
 

@@ -11,6 +11,7 @@
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/words.h"
 #include "core/hosts/update.h"
 #include "core/model/pacemaker.h"
 #include "tui/cmd/host/update_moves.h"
@@ -383,7 +384,7 @@ step_report(struct update_step *u)
 		else if (failed)
 			printf("%sfailed: %s, which %s with %u VM%s",
 			    done > 0 ? "; " : "", name, state_of(u->host),
-			    u->host->ncopies, u->host->ncopies == 1 ? "" : "s");
+			    u->host->ncopies, words_plural(u->host->ncopies));
 		else
 			printf("%s%s",
 			    waiting++ > 0 ? ", " : "; untouched: ", name);

@@ -138,8 +138,9 @@ tell_fit(const struct fit *f, const char *size, int32_t vcpus,
 	};
 
 	printf("%u more VM%s of %s and %d vCPU%s fit%s in %s (limit: %s).\n",
-	    f->n, f->n == 1 ? "" : "s", size, (int)vcpus,
-	    vcpus == 1 ? "" : "s", f->n == 1 ? "s" : "", cluster, lacks[f->limit]);
+	    f->n, words_plural(f->n), size, (int)vcpus,
+	    words_plural((size_t)vcpus), f->n == 1 ? "s" : "",
+	    cluster, lacks[f->limit]);
 	if (failures > 0 && !f->safe_now)
 		printf("It is not N+%u even without them.\n", failures);
 	else if (failures > 0)

@@ -5,6 +5,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/base/words.h"
 #include "core/config/confstore.h"
 #include "core/create/clone.h"
 #include "core/storage/protect.h"
@@ -37,7 +38,7 @@ sum_up(struct verb_result *out, const struct newvm *n, const struct model *m)
 	    n->name, model_host(m, n->host)->name,
 	    model_conf(m)->clusters[n->cluster].name,
 	    units_memory_exact(memory, d.mem_kb), d.vcpus,
-	    d.vcpus != 1 ? "s" : "", d.ndisks, d.ndisks != 1 ? "s" : "",
+	    words_plural((size_t)d.vcpus), d.ndisks, words_plural(d.ndisks),
 	    n->pool->name, has_volume(n, "swap") ? "; one is swap" : "",
 	    has_volume(n, "seed") ? "; one holds its first-boot settings" : "");
 	arena_free(&mem);
