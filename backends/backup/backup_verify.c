@@ -19,6 +19,7 @@
 #include "backends/backup/verify_yield.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
+#include "core/base/words.h"
 #include "core/model/backupstate.h"
 #include "core/xen/progress.h"
 
@@ -41,15 +42,9 @@ static const char *const verdict_words[UNKNOWN] = {
 };
 
 enum {
-	NAMED = 5,
+	IDS_TEXT = 256,
 	FETCH_EVERY_S = 27 * 24 * 60 * 60, /* each fourth weekly turn */
 	TURN_HOLD_MS = (BORG_CHECK_TURN_S + 25) * 1000,
-};
-
-/* Backups for a message, which names the first few. */
-struct tally {
-	const char *ids;
-	size_t n;
 };
 
 struct verifier {
@@ -66,7 +61,7 @@ struct verifier {
 	bool is_rereading;     /* after BORG_UNREADABLE, with no progress yet */
 	const char *was_settled;
 	struct buf settled;
-	struct tally damaged, incurable;
+	struct words_list damaged, incurable;
 	size_t intact, deleted;
 	struct repository later; /* as listed after the last deletion */
 };
@@ -225,13 +220,6 @@ judge_backup(struct verifier *v, const char *id, struct err *err)
 	return verdict;
 }
 
-static void
-count(struct tally *tally, struct taskrun *t, const char *id)
-{
-	if (tally->n++ < NAMED)
-		tally->ids = taskrun_text(t, "%s %s", tally->ids, id);
-}
-
 /* Whether xendeck has deleted that backup since the listing at the start. One
  * that is gone without a record stays unknown, and the retry reports it. */
 static bool
@@ -272,10 +260,10 @@ verify_backup(struct verifier *v, const char *id, struct err *err)
 		buf_puts(&v->settled, line_of(v->r, id, verdict));
 	} else if (t->args.backup.refilled ||
 	    settled_verdict(v, id) == DAMAGED) {
-		count(&v->incurable, t, id);
+		words_list_add(&v->incurable, id);
 		buf_puts(&v->settled, line_of(v->r, id, verdict));
 	} else if (!missing_has(&v->missing, id)) {
-		count(&v->damaged, t, id);
+		words_list_add(&v->damaged, id);
 		return repository_mark_damaged(v->r, id, err);
 	}
 	return repository_record(v->r, id, "verified", verdict != DAMAGED, err);
@@ -388,14 +376,6 @@ check_repository(struct verifier *v, struct err *err)
 	    repository_subject(v->r->t));
 }
 
-static const char *
-text_of(const struct tally *tally, struct taskrun *t)
-{
-	if (tally->n <= NAMED)
-		return tally->ids;
-	return taskrun_text(t, "%s and %zu more", tally->ids, tally->n - NAMED);
-}
-
 static void
 note_damage(const struct repository *r)
 {
@@ -407,6 +387,7 @@ static int
 report_damage(const struct verifier *v, struct err *err)
 {
 	struct taskrun *t = v->r->t;
+	char ids[IDS_TEXT];
 
 	if (v->missing.n > 0) {
 		err_set(err, ERR_FAILED,
@@ -429,16 +410,17 @@ report_damage(const struct verifier *v, struct err *err)
 	if (v->is_sound)
 		puts("To read one with its gaps, add --salvage to backup "
 		     "extract or backup restore --as.");
-	return err_set(err, ERR_FAILED, "damaged backups of %s:%s",
+	return err_set(err, ERR_FAILED, "damaged backups of %s: %s",
 	    repository_subject(t),
-	    v->damaged.n > 0 ? text_of(&v->damaged, t) :
-			       " none, but the repository needs a repair");
+	    v->damaged.n > 0 ? words_text(ids, sizeof ids, &v->damaged) :
+			       "none, but the repository needs a repair");
 }
 
 static int
 report(const struct verifier *v, struct err *err)
 {
 	struct taskrun *t = v->r->t;
+	char ids[IDS_TEXT];
 
 	if (v->is_sound && v->damaged.n + v->incurable.n > 0)
 		puts("If borg 1.2.4 or older has left gaps, a newer borg "
@@ -469,10 +451,10 @@ report(const struct verifier *v, struct err *err)
 		printf("all backups of %s are intact\n", repository_subject(t));
 	else
 		printf("%zu of the %zu backups of %s are intact; the repair "
-		       "has left gaps in%s, "
+		       "has left gaps in %s, "
 		       "which only --salvage can read\n",
 		    v->intact, v->r->nbackups, repository_subject(t),
-		    text_of(&v->incurable, t));
+		    words_text(ids, sizeof ids, &v->incurable));
 	return 0;
 }
 
@@ -549,11 +531,9 @@ int
 backups_step_verify(struct taskrun *t, struct err *err)
 {
 	struct repository r;
-	struct verifier v = { .r = &r,
-		.is_sound = true,
-		.settled = BUF_INIT(BUF_UNLIMITED),
-		.damaged.ids = "",
-		.incurable.ids = "" };
+	struct verifier v = {
+		.r = &r, .is_sound = true, .settled = BUF_INIT(BUF_UNLIMITED)
+	};
 	int rc = verify_yield_open(&v.yield, &r, t, err);
 
 	if (rc == 0)

@@ -255,7 +255,7 @@ test_older_backups_are_read_in_doubt(void **state)
 	backups_start(NULL, 7);
 	for (int i = 0; i < 7; i++)
 		forge(i);
-	BACKUPS_REFUSED(verify(), "and 2 more");
+	BACKUPS_REFUSED(verify(), "and 4 more");
 	assert_true(backups_is_marked(0));
 }
 
