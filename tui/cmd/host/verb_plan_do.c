@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "core/model/bootentry.h"
 #include "core/planner/planfile.h"
 #include "core/planner/reorg_plan.h"
@@ -185,25 +186,21 @@ verb_plan_tell(const struct verb_plan *v)
 
 /* --- Carrying out -------------------------------------------------------------------- */
 
-/* "web1 and 2 more would be shut down and FATE", or nothing. */
+/* "web1 and web2 would be shut down and FATE", or nothing. */
 static void
 put_cut_off(struct buf *out, const struct replan *r, enum move_kind kind,
     const char *fate)
 {
-	const struct move *first = NULL;
-	size_t n = 0;
+	struct words_list vms = { 0 };
 
-	for (size_t i = r->reorg.n; i-- > 0;)
-		if (r->reorg.v[i].kind == kind) {
-			first = &r->reorg.v[i];
-			n++;
-		}
-	if (n == 0)
+	for (size_t i = 0; i < r->reorg.n; i++)
+		if (r->reorg.v[i].kind == kind)
+			words_list_add(&vms,
+			    r->fleet.vms[r->reorg.v[i].vm].name);
+	if (vms.n == 0)
 		return;
-	buf_printf(out, "%s%s", out->len > 0 ? ", and " : "",
-	    r->fleet.vms[first->vm].name);
-	if (n > 1)
-		buf_printf(out, " and %zu more", n - 1);
+	buf_puts(out, out->len > 0 ? ", and " : "");
+	words_put(out, &vms);
 	buf_printf(out, " would be shut down and %s", fate);
 }
 
@@ -214,7 +211,7 @@ static int
 check_cold(const struct verb_plan *a)
 {
 	const struct replan *r = &a->planning.r;
-	struct buf who = BUF_INIT(1024);
+	struct buf who = BUF_INIT(BUF_UNLIMITED);
 	int rc = 0;
 
 	if (a->planning.cold || !verb_has_option(a->verb, "--cold"))
