@@ -5,8 +5,8 @@
 
 #include "core/base/mem.h"
 
-static size_t
-count(const char *const argv[])
+size_t
+argvcopy_count(const char *const argv[])
 {
 	size_t n = 0;
 
@@ -18,7 +18,7 @@ count(const char *const argv[])
 char **
 argvcopy_new(const char *const argv[])
 {
-	size_t n = count(argv);
+	size_t n = argvcopy_count(argv);
 	char **copy = x_calloc(n + 1, sizeof *copy);
 
 	for (size_t i = 0; i < n; i++)
@@ -29,7 +29,7 @@ argvcopy_new(const char *const argv[])
 char **
 argvcopy_add(char **argv, const char *word)
 {
-	size_t n = count((const char *const *)argv);
+	size_t n = argvcopy_count((const char *const *)argv);
 
 	argv = x_reallocarray(argv, n + 2, sizeof *argv);
 	argv[n] = x_strdup(word);

@@ -29,20 +29,10 @@ hostpair_is_carried(struct taskrun *t)
 	return !is_one_host(t) && t->args.move.login[0] == '\0';
 }
 
-static size_t
-count(const char *const *words)
-{
-	size_t n = 0;
-
-	while (words[n] != NULL)
-		n++;
-	return n;
-}
-
 const char *const *
 hostpair_join(struct taskrun *t, const char *const *a, const char *const *b)
 {
-	size_t first = count(a), second = count(b);
+	size_t first = argvcopy_count(a), second = argvcopy_count(b);
 	const char **all =
 	    arena_array(&t->mem, first + second + 1, sizeof *all);
 
