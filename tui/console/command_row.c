@@ -75,20 +75,6 @@ tree_row(const struct model *m, struct row_id id, uint32_t host,
 		out->about.cluster = conf->clusters[cluster].name;
 }
 
-/* NULL unless the word names exactly one. */
-static const struct vm *
-find_vm(const char *word, const struct model *m)
-{
-	struct targets t = { 0 };
-	const struct vm *vm = NULL;
-	bool many;
-
-	if (targets_add(&t, m, word, &many, NULL) == 0 && t.n == 1)
-		vm = model_vm(m, t.v[0]);
-	targets_free(&t);
-	return vm;
-}
-
 bool
 command_row_has_marks(struct app *a)
 {
@@ -169,7 +155,8 @@ command_row(struct app *a, struct command_row *out)
 				&l->list) :
 			    list->table.rows[list->row].about;
 		if (out->about.kind == FOR_VM && out->about.vm != NULL)
-			out->vm = find_vm(out->about.vm, a->model);
+			out->vm =
+			    verb_call_find_vm(out->about.vm, a->model, NULL);
 	} else if (l->view == VIEW_FORECAST) {
 		id = app_forecast_row(a);
 		tree_row(a->model, id, app_host_of(a, id), out);
@@ -199,10 +186,11 @@ listed_id(struct app *a)
 	    (s->kind & (FOR_VM | FOR_BACKUP)) != 0) {
 		snprintf(word, sizeof word, "%s/%s",
 		    s->cluster != NULL ? s->cluster : "", s->vm);
-		vm = find_vm(s->cluster != NULL && strchr(s->vm, '/') == NULL ?
+		vm = verb_call_find_vm(s->cluster != NULL &&
+			    strchr(s->vm, '/') == NULL ?
 			word :
 			s->vm,
-		    a->model);
+		    a->model, NULL);
 	}
 	return vm != NULL ? (struct row_id){ ROW_VM, vm->id, MODEL_NONE } :
 			    (struct row_id){ ROW_CLUSTER, 0, MODEL_NONE };
