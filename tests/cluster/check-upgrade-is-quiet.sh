@@ -34,7 +34,6 @@ must on beta env BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes BORG_BASE_DIR=/t
     python3 - /srv/xendeck-backups/store/c/db 250 <"$project/tests/bench/age.py"
 pause=20 must wait_for 400 deck backup prune db --yes
 backups_of db | sort >$R/kept
-kept_on=$(date -u +%F)
 [ "$(wc -l <$R/kept)" -gt 10 ] || fail 'the old version has kept no old backups'
 [ "$(wc -l <$R/kept)" -lt 100 ] || fail 'the old version has not pruned'
 say "the old version has sent $(count_mails) mails"
@@ -51,16 +50,16 @@ for host in alpha beta; do
 done
 must wait_slowly 200 is_armed
 pause=20 must wait_for 400 are_protected
+pause=20 must wait_for 400 deck backup prune db --yes
+backups_of db | sort >$R/left
+# With the night's backup, the old version would have pruned one too.
+[ -n "$(comm -13 $R/kept $R/left)" ] || diff $R/kept $R/left || unsafe 'it prunes more than the old version'
 must dd if=/dev/urandom of=$R/alpha/vg0/db bs=64K count=1 conv=notrunc status=none
 must cp $R/alpha/vg0/db $R/db.expected
 pause=20 must wait_for 400 deck replicate db --yes
 pause=20 must wait_for 400 deck backup verify db --store on-beta
 pause=20 must wait_for 400 deck backup create db
-pause=20 must wait_for 400 deck backup prune db --yes
-backups_of db | sort | comm -13 - $R/kept >$R/gone
-grep -x "$old_backup" $R/gone && unsafe 'the backup from before the upgrade has gone'
-# After midnight, the old version would also have pruned the oldest day.
-[ ! -s $R/gone ] || [ "$(date -u +%F)" != "$kept_on" ] || unsafe "it has pruned $(xargs <$R/gone)"
+backups_of db | grep -x "$old_backup" || unsafe 'the backup from before the upgrade has gone'
 sleep 300 # new alarms wait for their delay, and for each other
 deck status
 expect_mails 1 upgrade
