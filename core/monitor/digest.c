@@ -98,12 +98,12 @@ standing_of(const struct escalation *e, const struct episode *p)
 	if (!p->now.is_open && !p->told.is_open) {
 		if (!episode_is_current(e->model, x))
 			return STANDING_UNLISTED;
-		if (!episode_stands_alone(e, p, x))
+		if (!episode_stands_alone(e, p))
 			return STANDING_COMING;
 	}
 	if (!x->on)
 		return STANDING_FADING;
-	return episode_is_known(e, p, x) ? STANDING_KNOWN : STANDING_LOUD;
+	return episode_is_known(e, p) ? STANDING_KNOWN : STANDING_LOUD;
 }
 
 /* Other texts may change with each check, and so are no news. */
@@ -321,7 +321,7 @@ survey_of(const struct escalation *e, uint32_t cluster)
 		if (is_worse(p, s.lead))
 			s.lead = p;
 		if (p->standing == STANDING_LOUD && is_worse(p, s.nagger) &&
-		    episode_repeats(e, p, p->x))
+		    episode_repeats(e, p))
 			s.nagger = p;
 	}
 	if (has_new_step(e, s.lead))

@@ -90,8 +90,7 @@ add(struct draft *d, const struct episode *p, bool is_lead)
 		d->severe |= p->now.severe;
 		d->down[p->kind] += alarm_down_vm(p->x) != NULL &&
 		    p->now.urgency == URGENCY_ACT_NOW;
-		d->kinds[p->kind] |=
-		    i == NULL && episode_repeats(d->e, p, p->x);
+		d->kinds[p->kind] |= i == NULL && episode_repeats(d->e, p);
 	}
 	/* An incident's first message is an alarm, even if it is over. */
 	d->severe |= i != NULL && p->actions[d->action].news == NEWS_NEW;

@@ -141,31 +141,25 @@ uint64_t episode_reasons(const struct escalation *e, const struct incident *i);
 /* Whether its host has failed again, but had no VM this time. */
 bool episode_is_empty_relapse(const struct incident *i);
 
-/* episode_reminder.c */
+/* episode_reminder.c. An episode that is passed must have its alarm, x. */
 bool episode_is_mail_or_webhook(const struct conf_reaction *r);
 bool episode_is_for_people(const struct conf_reaction *r);
 bool episode_gets_reminders(const struct conf_reaction *r);
 /* Whether it is silenced, or covered by an acknowledgement. */
-bool episode_is_known(const struct escalation *e, const struct episode *p,
-    const struct alarm *x);
+bool episode_is_known(const struct escalation *e, const struct episode *p);
 /* Whether the alarm's message will be repeated. */
-bool episode_repeats(const struct escalation *e, const struct episode *p,
-    const struct alarm *x);
+bool episode_repeats(const struct escalation *e, const struct episode *p);
 /* Returns whether the alarm has become urgent since it was acknowledged. */
-bool episode_outgrows_ack(const struct escalation *e, const struct episode *p,
-    const struct alarm *x);
+bool episode_outgrows_ack(const struct escalation *e, const struct episode *p);
 /* Notes an acknowledgement for as long as its alarm is not urgent. */
-void episode_note_ack(const struct escalation *e, struct episode *p,
-    const struct alarm *x);
+void episode_note_ack(const struct escalation *e, struct episode *p);
 /* Whether it has become urgent, or has a new next step. */
-bool episode_needs_update(const struct escalation *e, struct episode *p,
-    const struct alarm *x);
+bool episode_needs_update(const struct escalation *e, struct episode *p);
 /* Whether a reminder is due. urgent_ms is 0 unless it says "Act now". */
 bool episode_is_overdue(const struct model *m, int64_t told_ms,
     int64_t since_ms, int64_t urgent_ms);
 /* Notes that the alarm was sent to those who get reminders. */
-void episode_note_told(const struct escalation *e, struct episode *p,
-    const struct alarm *x);
+void episode_note_told(const struct escalation *e, struct episode *p);
 /* To those that get no digest: one message for each cluster and urgency. */
 void episode_send_reminders(const struct escalation *e);
 
@@ -175,8 +169,7 @@ bool episode_concerns(const struct escalation *e, const struct conf_reaction *r,
 /* Whether it is true now, and not only by a stale or excused check. */
 bool episode_is_current(const struct model *m, const struct alarm *x);
 /* Whether it has waited long enough for a cause, and has none. */
-bool episode_stands_alone(const struct escalation *e, const struct episode *p,
-    const struct alarm *x);
+bool episode_stands_alone(const struct escalation *e, const struct episode *p);
 /* Whether a run of that action has been due for it. */
 bool episode_was_due(const struct conf *conf, const struct conf_reaction *r,
     const struct episode *p);

@@ -29,7 +29,7 @@ is_listed(const struct escalation *e, const struct conf_reaction *r,
     const struct episode *p)
 {
 	return episode_is_loss(p) && episode_concerns(e, r, p) &&
-	    !episode_is_known(e, p, p->x);
+	    !episode_is_known(e, p);
 }
 
 /* A gap that was told is news again once it costs the failover. */

@@ -45,7 +45,7 @@ goes_with(const struct escalation *e, const struct episode *p,
 	    (q->x->cause == CAUSE_OWN || q->told.is_open) &&
 	    episode_is_loss(q) && q->cluster == p->cluster &&
 	    q->loss == p->loss && q->urgency == p->urgency &&
-	    !episode_is_known(e, q, q->x);
+	    !episode_is_known(e, q);
 }
 
 static bool

@@ -84,8 +84,7 @@ episode_put_outlook(struct buf *body, const struct escalation *e,
 		    "needs you.\n");
 		return;
 	}
-	if (!episode_repeats(e, p, x) ||
-	    remedy_lacks_guard(e->model, x->cluster))
+	if (!episode_repeats(e, p) || remedy_lacks_guard(e->model, x->cluster))
 		return;
 	buf_printf(body, "\nTo stop reminders%s: xendeck %s\n",
 	    x->kind == ALARM_INCIDENT ?
@@ -242,7 +241,7 @@ compose(struct notification *n, struct arena *mem, const struct escalation *e,
 		const struct episode *q = e->v[k];
 
 		if (q == p || q->cluster != p->cluster ||
-		    !episode_concerns(e, r, q) || !episode_repeats(e, q, q->x))
+		    !episode_concerns(e, r, q) || !episode_repeats(e, q))
 			continue;
 		openlist_add(&others, episode_row(q, mem));
 		kinds[q->kind] = q->kind != ALARM_INCIDENT;
@@ -269,16 +268,14 @@ void
 episode_note_sent(const struct escalation *e, const struct conf_reaction *r,
     struct episode *p)
 {
-	const struct alarm *x = p->x;
-
 	x_replace(&p->sent, p->text);
 	if (episode_audience(r) == AUDIENCE_INCIDENTS)
 		p->told_boot_wait =
-		    episode_host_is_awaited(alarm_lost_host(x, e->model),
+		    episode_host_is_awaited(alarm_lost_host(p->x, e->model),
 			e->model);
 	if (episode_gets_reminders(r) ||
 	    (p->told_ms == 0 && episode_is_mail_or_webhook(r)))
-		episode_note_told(e, p, x);
+		episode_note_told(e, p);
 	if (r->type == REACT_SCRIPT)
 		p->ended_for_scripts = false;
 }

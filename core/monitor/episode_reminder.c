@@ -34,12 +34,6 @@ episode_gets_reminders(const struct conf_reaction *r)
 	return episode_is_for_people(r) && r->repeat_ms == 0 && r->limit == 0;
 }
 
-static bool
-is_urgent(const struct escalation *e, const struct alarm *x)
-{
-	return urgency_of(e->alarms, x, e->model) == URGENCY_ACT_NOW;
-}
-
 /* Returns when the alarm or its incident was last acknowledged; or 0. */
 static int64_t
 ack_ms(const struct escalation *e, const struct alarm *x)
@@ -53,28 +47,26 @@ ack_ms(const struct escalation *e, const struct alarm *x)
 }
 
 bool
-episode_outgrows_ack(const struct escalation *e, const struct episode *p,
-    const struct alarm *x)
+episode_outgrows_ack(const struct escalation *e, const struct episode *p)
 {
-	return p->calm_ack_ms != 0 && p->calm_ack_ms == ack_ms(e, x) &&
-	    is_urgent(e, x);
+	return p->calm_ack_ms != 0 && p->calm_ack_ms == ack_ms(e, p->x) &&
+	    p->urgency == URGENCY_ACT_NOW;
 }
 
 bool
-episode_is_known(const struct escalation *e, const struct episode *p,
-    const struct alarm *x)
+episode_is_known(const struct escalation *e, const struct episode *p)
 {
-	return x->silenced ||
-	    (ack_ms(e, x) != 0 && !episode_outgrows_ack(e, p, x));
+	return p->x->silenced ||
+	    (ack_ms(e, p->x) != 0 && !episode_outgrows_ack(e, p));
 }
 
 void
-episode_note_ack(const struct escalation *e, struct episode *p,
-    const struct alarm *x)
+episode_note_ack(const struct escalation *e, struct episode *p)
 {
-	int64_t ms = ack_ms(e, x);
+	int64_t ms = ack_ms(e, p->x);
 
-	if (ms == 0 || ms == p->calm_ack_ms || !x->on || is_urgent(e, x))
+	if (ms == 0 || ms == p->calm_ack_ms || !p->x->on ||
+	    p->urgency == URGENCY_ACT_NOW)
 		return;
 	p->calm_ack_ms = ms;
 	p->urgent_ms = 0;
@@ -85,29 +77,26 @@ episode_note_ack(const struct escalation *e, struct episode *p,
 /* Of the alarms about one unreachable host, only host-down is repeated. A surge
  * is sent once: its backup stays kept, and the weekly report lists it. */
 bool
-episode_repeats(const struct escalation *e, const struct episode *p,
-    const struct alarm *x)
+episode_repeats(const struct escalation *e, const struct episode *p)
 {
-	const struct host *lost = alarm_lost_host(x, e->model);
+	const struct host *lost = alarm_lost_host(p->x, e->model);
 
-	if (!x->on || x->kind == ALARM_SURGE || episode_is_known(e, p, x))
+	if (!p->x->on || p->kind == ALARM_SURGE || episode_is_known(e, p))
 		return false;
-	if (lost != NULL && x->kind != ALARM_HOST_DOWN &&
+	if (lost != NULL && p->kind != ALARM_HOST_DOWN &&
 	    !notice_host_is_down(e->model, lost) &&
 	    model_conf(e->model)->alarms.host_down_ms > 0)
 		return false;
-	return x->level == NOTE_ALARM ||
-	    urgency_of(e->alarms, x, e->model) >= URGENCY_TODAY;
+	return p->x->level == NOTE_ALARM || p->urgency >= URGENCY_TODAY;
 }
 
 void
-episode_note_told(const struct escalation *e, struct episode *p,
-    const struct alarm *x)
+episode_note_told(const struct escalation *e, struct episode *p)
 {
 	p->told_ms = model_wall_ms(e->model);
 	p->unshared = true;
-	p->advised[alarm_remedy(e->alarms, x, e->model).id] = true;
-	if (!is_urgent(e, x))
+	p->advised[alarm_remedy(e->alarms, p->x, e->model).id] = true;
+	if (p->urgency != URGENCY_ACT_NOW)
 		p->urgent_ms = 0;
 	else if (p->urgent_ms == 0)
 		p->urgent_ms = p->told_ms;
@@ -115,10 +104,9 @@ episode_note_told(const struct escalation *e, struct episode *p,
 
 /* A new guard takes the first step that it finds for the one that was sent. */
 static bool
-has_new_step(const struct escalation *e, struct episode *p,
-    const struct alarm *x)
+has_new_step(const struct escalation *e, struct episode *p)
 {
-	enum remedy_id id = alarm_remedy(e->alarms, x, e->model).id;
+	enum remedy_id id = alarm_remedy(e->alarms, p->x, e->model).id;
 
 	if (memchr(p->advised, true, sizeof p->advised) == NULL)
 		p->advised[id] = true;
@@ -127,14 +115,13 @@ has_new_step(const struct escalation *e, struct episode *p,
 
 /* A change must last: the operator may be half way through the last step. */
 bool
-episode_needs_update(const struct escalation *e, struct episode *p,
-    const struct alarm *x)
+episode_needs_update(const struct escalation *e, struct episode *p)
 {
 	const struct mono now = model_now(e->model);
 
 	if (p->told_ms == 0 || p->urgency != URGENCY_ACT_NOW ||
-	    !episode_repeats(e, p, x) ||
-	    (p->urgent_ms != 0 && !has_new_step(e, p, x)))
+	    !episode_repeats(e, p) ||
+	    (p->urgent_ms != 0 && !has_new_step(e, p)))
 		p->unchanged = now;
 	return mono_diff_ms(now, p->unchanged) >= CHANGE_MS;
 }
@@ -158,7 +145,7 @@ is_reminded_with(const struct escalation *e, const struct episode *p,
 	return p->x != NULL && p->told_ms != 0 && p->cluster == due->cluster &&
 	    (p->urgency == URGENCY_ACT_NOW) ==
 	    (due->urgency == URGENCY_ACT_NOW) &&
-	    episode_repeats(e, p, p->x);
+	    episode_repeats(e, p);
 }
 
 /* The first episode is of the kind that matters most, and lists the others. */
@@ -193,7 +180,7 @@ episode_send_reminders(const struct escalation *e)
 				remind(e, &conf->reactions[i], due);
 		for (size_t n = 0; n < e->n; n++)
 			if (is_reminded_with(e, e->v[n], due)) {
-				episode_note_told(e, e->v[n], e->v[n]->x);
+				episode_note_told(e, e->v[n]);
 				episode_record(e, e->v[n]);
 			}
 	}

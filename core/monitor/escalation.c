@@ -108,20 +108,20 @@ episode_is_current(const struct model *m, const struct alarm *x)
 }
 
 bool
-episode_stands_alone(const struct escalation *e, const struct episode *p,
-    const struct alarm *x)
+episode_stands_alone(const struct escalation *e, const struct episode *p)
 {
-	return x->cause == CAUSE_OWN && !episode_repeats_boot_wait(e, x) &&
+	return p->x->cause == CAUSE_OWN &&
+	    !episode_repeats_boot_wait(e, p->x) &&
 	    notice_since_ms(e->model, p->since_ms) >=
-	    patience_ms(model_conf(e->model), x);
+	    patience_ms(model_conf(e->model), p->x);
 }
 
 static bool
 is_for(const struct escalation *e, const struct conf_reaction *r,
-    const struct episode *p, const struct alarm *x)
+    const struct episode *p)
 {
 	return episode_audience(r) == AUDIENCE_ALARMS ||
-	    episode_stands_alone(e, p, x);
+	    episode_stands_alone(e, p);
 }
 
 bool
@@ -144,8 +144,7 @@ wants(const struct conf_reaction *r, enum update update)
 
 /* To those that have had the alarm. */
 static void
-send_update(const struct escalation *e, struct episode *p,
-    const struct alarm *x, enum update update)
+send_update(const struct escalation *e, struct episode *p, enum update update)
 {
 	const struct conf *conf = model_conf(e->model);
 
@@ -153,7 +152,7 @@ send_update(const struct escalation *e, struct episode *p,
 		const struct conf_reaction *r = &conf->reactions[i];
 
 		if (wants(r, update) && has_notified(conf, i, p) &&
-		    is_for(e, r, p, x) && within_limit(e, r, p))
+		    is_for(e, r, p) && within_limit(e, r, p))
 			episode_deliver(e, i, p, false);
 	}
 }
@@ -184,8 +183,7 @@ send_end(const struct escalation *e, struct episode *p, const char *event,
 /* The first reason is often one that passes, such as "it may be booting". The
  * later one names the command that the operator must run. */
 static void
-send_new_reason(const struct escalation *e, struct episode *p,
-    const struct alarm *x)
+send_new_reason(const struct escalation *e, struct episode *p)
 {
 	const struct mono now = model_now(e->model);
 
@@ -194,7 +192,7 @@ send_new_reason(const struct escalation *e, struct episode *p,
 		return;
 	p->next_reason = mono_add_ms(now, UPDATE_MS);
 	episode_record(e, p);
-	send_update(e, p, x, UPDATE_NEWS);
+	send_update(e, p, UPDATE_NEWS);
 }
 
 static int64_t
@@ -205,8 +203,8 @@ age_of(const struct escalation *e, const struct episode *p)
 
 /* Does the runs below that age. */
 static void
-escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
-    int64_t age, enum update update)
+escalate(const struct escalation *e, struct episode *p, int64_t age,
+    enum update update)
 {
 	const struct conf *conf = model_conf(e->model);
 	int64_t was[AUDIENCES];
@@ -220,9 +218,9 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 
 		/* A check that is broken or only warns restarts nothing. */
 		if (runs_before(r, age) <= runs_before(r, done) ||
-		    !applies(conf, r, p) || !is_for(e, r, p, x) ||
-		    (r->type <= REACT_BALANCE && x->kind == ALARM_SERVICE &&
-			x->level != NOTE_ALARM))
+		    !applies(conf, r, p) || !is_for(e, r, p) ||
+		    (r->type <= REACT_BALANCE && p->kind == ALARM_SERVICE &&
+			p->x->level != NOTE_ALARM))
 			continue;
 		p->done_ms[episode_audience(r)] = age;
 		is_first |= done == 0;
@@ -244,38 +242,37 @@ escalate(const struct escalation *e, struct episode *p, const struct alarm *x,
 
 /* For scripts and restarts, an acknowledgement holds whatever follows. */
 static void
-escalate_by_age(const struct escalation *e, struct episode *p,
-    const struct alarm *x)
+escalate_by_age(const struct escalation *e, struct episode *p)
 {
-	if (!x->acked)
-		escalate(e, p, x, age_of(e, p), UPDATE_NEWS);
-	else if (episode_outgrows_ack(e, p, x))
-		escalate(e, p, x, age_of(e, p), UPDATE_FOR_PEOPLE);
+	if (!p->x->acked)
+		escalate(e, p, age_of(e, p), UPDATE_NEWS);
+	else if (episode_outgrows_ack(e, p))
+		escalate(e, p, age_of(e, p), UPDATE_FOR_PEOPLE);
 }
 
 /* Its result is sent even if somebody has acknowledged its beginning. */
 static void
 escalate_incident(const struct escalation *e, struct episode *p,
-    const struct alarm *x, const struct incident *i)
+    const struct incident *i)
 {
 	bool is_first = p->sent_stage == STAGE_NONE;
 
 	if (episode_take_news(e, p, i)) {
 		if (is_first)
-			escalate(e, p, x, 1, UPDATE_NEWS);
+			escalate(e, p, 1, UPDATE_NEWS);
 		if (p->sent_stage == STAGE_OVER) {
 			send_end(e, p, "recovery", is_first);
 			p->ended_for_scripts = true;
 		} else if (!is_first) {
-			send_update(e, p, x,
+			send_update(e, p,
 			    episode_is_empty_relapse(i) ? UPDATE_FOR_PEOPLE :
 							  UPDATE_NEWS);
 		}
 		episode_record(e, p);
 	}
 	if (p->sent_stage != STAGE_NONE && p->sent_stage != STAGE_OVER &&
-	    !x->silenced && !i->repaired)
-		escalate_by_age(e, p, x);
+	    !p->x->silenced && !i->repaired)
+		escalate_by_age(e, p);
 }
 
 /* --- Each turn --- */
@@ -339,17 +336,17 @@ follow(struct escalation *e, const struct alarm *x)
 		p->urgency = urgency_of(e->alarms, x, e->model);
 		p->loss = urgency_loss(e->alarms, x, e->model);
 	}
-	episode_note_ack(e, p, x);
+	episode_note_ack(e, p);
 	if (episode_incident(e, p) != NULL) {
-		escalate_incident(e, p, x, episode_incident(e, p));
+		escalate_incident(e, p, episode_incident(e, p));
 	} else if (!x->silenced && episode_is_current(e->model, x)) {
 		if (p->kind == ALARM_HA_TROUBLE && !x->acked)
-			send_new_reason(e, p, x);
-		escalate_by_age(e, p, x);
+			send_new_reason(e, p);
+		escalate_by_age(e, p);
 	}
-	if (episode_is_current(e->model, x) && episode_needs_update(e, p, x)) {
-		episode_note_told(e, p, x);
-		send_update(e, p, x, UPDATE_FOR_PEOPLE);
+	if (episode_is_current(e->model, x) && episode_needs_update(e, p)) {
+		episode_note_told(e, p);
+		send_update(e, p, UPDATE_FOR_PEOPLE);
 		episode_record(e, p);
 	}
 	if (p->unshared)
