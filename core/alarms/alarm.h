@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <time.h>
 
 #include "core/alarms/incident.h"
 #include "core/base/err.h"
@@ -292,5 +293,8 @@ bool alarm_has_percent(enum alarm_kind k);
 /* What is wrong: "alpha does not answer", with the figure. */
 void alarm_sentence(const struct alarm *x, char *out, size_t size);
 const char *alarm_word(enum alarm_kind k);
+
+/* That moment by the wall clock, in the time zone of the messages. */
+struct tm alarm_local_time(const struct model *m, int64_t wall_ms);
 
 #endif

@@ -5,20 +5,15 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/base/units.h"
-#include "core/base/window.h"
 #include "core/model/surgestate.h"
 
 static const char *
 describe(char out[NOTICE_TEXT], const struct surgestate *s,
     const struct model *m)
 {
-	window_ahead *ahead = model_conf(m)->ahead_s;
-	time_t local =
-	    s->held_s + (ahead != NULL ? ahead(s->held_s * 1000) : 0);
+	const struct tm tm = alarm_local_time(m, s->held_s * 1000);
 	char when[40], size[UNITS_TEXT], what[80] = "far more than usual";
-	struct tm tm = { 0 };
 
-	gmtime_r(&local, &tm);
 	strftime(when, sizeof when, "%a %F %H:%M", &tm);
 	if (s->kb > 0)
 		snprintf(what, sizeof what, "%" PRId64 " %% of its data (%s)",

@@ -76,3 +76,14 @@ alarm_sentence(const struct alarm *x, char *out, size_t size)
 		snprintf(out + strlen(out), size - strlen(out),
 		    ", limit %" PRId64 " %%", x->limit / 10);
 }
+
+struct tm
+alarm_local_time(const struct model *m, int64_t wall_ms)
+{
+	const struct conf *conf = model_conf(m);
+	time_t s = wall_ms / 1000 + (conf->ahead_s != NULL ? conf->ahead_s(wall_ms) : 0);
+	struct tm tm = { 0 };
+
+	gmtime_r(&s, &tm);
+	return tm;
+}

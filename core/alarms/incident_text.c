@@ -7,28 +7,17 @@
 #include "core/base/units.h"
 #include "core/base/utf8.h"
 
-enum { MOMENT = 48, DAY_S = 86400 };
-
-static time_t
-local_s(const struct model *m, int64_t ms)
-{
-	const struct conf *conf = model_conf(m);
-
-	return (time_t)(ms / 1000 +
-	    (conf->ahead_s != NULL ? conf->ahead_s(ms) : 0));
-}
+enum { MOMENT = 48 };
 
 /* "02:44" or "02:44:10". Another day than today adds " on 2026-03-01". */
 static const char *
 moment(char out[MOMENT], const struct model *m, int64_t ms, bool exact)
 {
-	time_t s = local_s(m, ms);
-	struct tm tm = { 0 };
-	size_t n;
+	const struct tm tm = alarm_local_time(m, ms);
+	const struct tm today = alarm_local_time(m, model_wall_ms(m));
+	size_t n = strftime(out, MOMENT, exact ? "%H:%M:%S" : "%H:%M", &tm);
 
-	gmtime_r(&s, &tm);
-	n = strftime(out, MOMENT, exact ? "%H:%M:%S" : "%H:%M", &tm);
-	if (s / DAY_S != local_s(m, model_wall_ms(m)) / DAY_S)
+	if (tm.tm_yday != today.tm_yday || tm.tm_year != today.tm_year)
 		strftime(out + n, MOMENT - n, " on %Y-%m-%d", &tm);
 	return out;
 }

@@ -88,23 +88,18 @@ tally_of(const struct escalation *e, const struct episode *p)
 static void
 put_since(struct buf *out, int64_t wall_ms, const struct model *m)
 {
-	static const char *const months[] = { "January", "February", "March",
-		"April", "May", "June", "July", "August", "September",
-		"October", "November", "December" };
-	const struct conf *conf = model_conf(m);
-	const time_t local = (time_t)(wall_ms / 1000 +
-	    (conf->ahead_s != NULL ? conf->ahead_s(wall_ms) : 0));
+	const struct tm tm = alarm_local_time(m, wall_ms);
 	int64_t age_ms = notice_since_ms(m, wall_ms);
-	char age[UNITS_TEXT];
-	struct tm tm;
+	char month[16], age[UNITS_TEXT];
 
-	if (age_ms == INT64_MAX || gmtime_r(&local, &tm) == NULL)
+	strftime(month, sizeof month, "%B", &tm);
+	if (age_ms == INT64_MAX)
 		buf_puts(out, "for an unknown time");
 	else if (age_ms < DAY_MS / 2)
 		buf_printf(out, "since %02d:%02d", tm.tm_hour, tm.tm_min);
 	else
-		buf_printf(out, "since %d %s (%s)", tm.tm_mday,
-		    months[tm.tm_mon], units_text_age(age, age_ms));
+		buf_printf(out, "since %d %s (%s)", tm.tm_mday, month,
+		    units_text_age(age, age_ms));
 }
 
 /* Appends "7 VMs have had no failover since 16:15". */
