@@ -252,14 +252,7 @@ put_followers(struct buf *out, const struct incident *i, const struct alarms *a)
 		buf_printf(out,
 		    "Backups of %zu VM%s fail or are overdue until the "
 		    "repair.\n",
-		    n[ALARM_BACKUP], n[ALARM_BACKUP] == 1 ? "" : "s");
-}
-
-static bool
-is_stopped_follower(const struct alarm *x, const struct incident *i)
-{
-	return x->kind == ALARM_VM_LOST && x->on && alarm_follows(x, i) &&
-	    incident_vm(i, x->name) == NULL;
+		    n[ALARM_BACKUP], words_plural(n[ALARM_BACKUP]));
 }
 
 /* These VMs get no message of their own, and whoever reinstalls the host must
@@ -268,20 +261,20 @@ static void
 put_stopped_vms(struct buf *out, const struct incident *i,
     const struct alarms *a)
 {
-	size_t n = 0, named = 0;
+	struct words_list vms = { 0 };
 
-	for (size_t k = 0; k < a->nlive; k++)
-		n += is_stopped_follower(a->live[k], i);
-	if (n == 0)
+	for (size_t k = 0; k < a->nlive; k++) {
+		const struct alarm *x = a->live[k];
+
+		if (x->kind == ALARM_VM_LOST && x->on && alarm_follows(x, i) &&
+		    incident_vm(i, x->name) == NULL)
+			words_list_add(&vms, x->name);
+	}
+	if (vms.n == 0)
 		return;
 	buf_printf(out, "%s also has the disks of the stopped VM%s ",
-	    i->subject, n == 1 ? "" : "s");
-	for (size_t k = 0; k < a->nlive && named < words_named(n); k++)
-		if (is_stopped_follower(a->live[k], i))
-			buf_printf(out, "%s%s", words_between(named++, n),
-			    a->live[k]->name);
-	if (named < n)
-		buf_printf(out, " and %zu more", n - named);
+	    i->subject, words_plural(vms.n));
+	words_put(out, &vms);
 	buf_puts(out, ". Before you replace its disks, see xendeck alarms.\n");
 }
 
@@ -367,6 +360,6 @@ incident_report(struct buf *out, const struct incident *i,
 	}
 	if (i->nvms > 1) {
 		buf_puts(out, "\n");
-		incident_list_vms(out, i, m);
+		incident_list_vms(out, i, i->nvms, m);
 	}
 }

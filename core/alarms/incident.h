@@ -138,8 +138,8 @@ void incident_summary(struct buf *out, const struct incident *i,
 /* Shorter: the title, and the few VMs that it hit hardest. */
 void incident_story(struct buf *out, const struct incident *i,
     const struct model *m);
-/* Appends a line for each VM, those that are down first. */
-void incident_list_vms(struct buf *out, const struct incident *i,
+/* Appends a line for each of at most so many VMs, those that are down first. */
+void incident_list_vms(struct buf *out, const struct incident *i, size_t most,
     const struct model *m);
 
 #endif

@@ -380,8 +380,8 @@ rank_of(const struct incident_vm *v)
 	return (unsigned)v->fate * LOSSES + ranks[v->loss];
 }
 
-static void
-put_vms(struct buf *out, const struct incident *i, size_t most,
+void
+incident_list_vms(struct buf *out, const struct incident *i, size_t most,
     const struct model *m)
 {
 	char text[INCIDENT_TEXT];
@@ -395,13 +395,6 @@ put_vms(struct buf *out, const struct incident *i, size_t most,
 }
 
 void
-incident_list_vms(struct buf *out, const struct incident *i,
-    const struct model *m)
-{
-	put_vms(out, i, i->nvms, m);
-}
-
-void
 incident_story(struct buf *out, const struct incident *i, const struct model *m)
 {
 	enum { FEW = 3 };
@@ -410,7 +403,7 @@ incident_story(struct buf *out, const struct incident *i, const struct model *m)
 	buf_printf(out, "%s.\n",
 	    i->nvms > 1 ? incident_title(text, i, m) :
 			  incident_event(text, i, m));
-	put_vms(out, i, FEW, m);
+	incident_list_vms(out, i, FEW, m);
 	if (i->nvms > FEW)
 		buf_puts(out, "xendeck alarms --incidents lists all VMs.\n");
 }

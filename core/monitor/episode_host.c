@@ -165,5 +165,5 @@ episode_host_body(struct buf *out, const struct host *h, const struct remedy *r,
 	if (backups > 0)
 		buf_printf(out,
 		    "Backups of %zu VM%s wait for an absent host.\n", backups,
-		    backups == 1 ? "" : "s");
+		    words_plural(backups));
 }

@@ -5,6 +5,7 @@
 
 #include "core/base/str.h"
 #include "core/base/units.h"
+#include "core/base/words.h"
 #include "core/monitor/episode.h"
 
 enum { DAY_MS = 86400000 };
@@ -120,7 +121,7 @@ put_consequence(struct buf *out, const struct tally *t, enum vmgap_loss loss,
 	if (t->name != NULL)
 		buf_puts(out, t->name);
 	else
-		buf_printf(out, "%zu VM%s", t->vms, t->vms == 1 ? "" : "s");
+		buf_printf(out, "%zu VM%s", t->vms, words_plural(t->vms));
 	if (urgency == URGENCY_ACT_NOW) {
 		buf_puts(out, " may lose data");
 		return;
