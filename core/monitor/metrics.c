@@ -131,6 +131,21 @@ put_host(struct buf *out, size_t k, const struct conf *conf,
 		    values[k]);
 }
 
+/* host NULL: the family has no such label. */
+static void
+put_vm_sample(struct buf *out, const struct family *f, const struct model *m,
+    const struct vm *vm, const char *host, double value)
+{
+	char uuid[UUID_STR];
+
+	uuid_format(uuid, &vm->uuid);
+	put_sample(out, f,
+	    (const char *const[]){ "cluster",
+		model_conf(m)->clusters[vm->cluster].name, "vm", vm->name,
+		"uuid", uuid, host != NULL ? "host" : NULL, host, NULL },
+	    value);
+}
+
 static double
 vm_value(size_t k, const struct vm *vm, const struct vm_copy *c)
 {
@@ -148,17 +163,10 @@ put_vm(struct buf *out, size_t k, const struct model *m, const struct vm *vm)
 	const struct vm_copy *c = vm_main(vm);
 	bool current = c != NULL && !model_vm_stale(m, vm);
 	double value = current ? vm_value(k, vm, c) : 0;
-	char uuid[UUID_STR];
 
-	if (vm->name == NULL || value < 0 || (!current && k > 0))
-		return;
-	uuid_format(uuid, &vm->uuid);
-	put_sample(out, &vm_families[k],
-	    (const char *const[]){ "cluster",
-		model_conf(m)->clusters[vm->cluster].name, "vm", vm->name,
-		"uuid", uuid, "host",
-		c != NULL ? model_host(m, c->host)->name : "", NULL },
-	    value);
+	if (vm->name != NULL && value >= 0 && (current || k == 0))
+		put_vm_sample(out, &vm_families[k], m, vm,
+		    c != NULL ? model_host(m, c->host)->name : "", value);
 }
 
 /* The families are the age of a copy, and whether it is late or missing. */
@@ -166,7 +174,6 @@ static void
 put_copies(struct buf *out, const struct family families[2],
     enum gap_alarm alarm, const struct model *m)
 {
-	char uuid[UUID_STR];
 	struct gap g;
 
 	for (size_t k = 0; k < 2; k++) {
@@ -179,14 +186,9 @@ put_copies(struct buf *out, const struct family families[2],
 			    (verdict_alarm(&g, alarm, m, vm) ||
 				g.level == GAP_IS_PASSING);
 
-			if (ms == INT64_MAX && !late)
-				continue;
-			uuid_format(uuid, &vm->uuid);
-			put_sample(out, &families[k],
-			    (const char *const[]){ "cluster",
-				model_conf(m)->clusters[vm->cluster].name, "vm",
-				vm->name, "uuid", uuid, NULL },
-			    k == 0 ? (double)ms / 1e3 : late);
+			if (ms != INT64_MAX || late)
+				put_vm_sample(out, &families[k], m, vm, NULL,
+				    k == 0 ? (double)ms / 1e3 : late);
 		}
 	}
 }
@@ -227,18 +229,12 @@ put_protection(struct buf *out, const struct model *m)
 {
 	static const struct family family = { "vm_protected",
 		"Whether it has a current backup and automatic failover." };
-	char uuid[UUID_STR];
 
 	put_head(out, &family);
-	FOR_EACH_VM (vm, m) {
-		uuid_format(uuid, &vm->uuid);
+	FOR_EACH_VM (vm, m)
 		if (vm->defined || vm->ncopies > 0)
-			put_sample(out, &family,
-			    (const char *const[]){ "cluster",
-				model_conf(m)->clusters[vm->cluster].name, "vm",
-				vm->name, "uuid", uuid, NULL },
+			put_vm_sample(out, &family, m, vm, NULL,
 			    !protection_has_gap(m, vm));
-	}
 }
 
 /* Prometheus rejects a whole file that has a series twice. */
