@@ -316,7 +316,6 @@ find_crash(struct incident_review *r, const struct vm *vm)
 
 	if (!has_crashed(&c, r, vm) ||
 	    model_host(m, c.host)->health != HOST_LIVE ||
-	    (vm->conf != NULL && vm->conf->watch == TRI_NO) ||
 	    incident_model_vm(m, r->cluster, vm->name) != vm)
 		return;
 	i = incidents_last(&r->all, INCIDENT_CRASH, r->cluster, vm->name);
@@ -372,8 +371,7 @@ find_lost_pool(struct incident_review *r, const struct vm *vm)
 	const struct host *h;
 	uint32_t host;
 
-	if ((vm->conf != NULL && vm->conf->watch == TRI_NO) ||
-	    (host = verdict_failed_pool(m, vm)) == MODEL_NONE ||
+	if ((host = verdict_failed_pool(m, vm)) == MODEL_NONE ||
 	    is_down_in_incident(r, vm->name))
 		return;
 	h = model_host(m, host);
@@ -388,8 +386,7 @@ find_fault(struct incident_review *r, const struct vm *vm,
 	const struct host *h;
 	struct incident_vm *v;
 
-	if (!hostfault_hits(r->model, vm, incident_fault(kind)) ||
-	    (vm->conf != NULL && vm->conf->watch == TRI_NO))
+	if (!hostfault_hits(r->model, vm, incident_fault(kind)))
 		return;
 	if (r->alarms != NULL &&
 	    alarms_doubt_uplink(r->alarms, r->model, vm->host))
@@ -411,7 +408,8 @@ find_all(struct incident_review *r)
 	if (r->only_failures)
 		return;
 	FOR_EACH_VM (vm, r->model)
-		if (vm->cluster == r->cluster) {
+		if (vm->cluster == r->cluster &&
+		    (vm->conf == NULL || vm->conf->watch != TRI_NO)) {
 			find_crash(r, vm);
 			find_lost_pool(r, vm);
 			find_fault(r, vm, INCIDENT_UPLINK);
