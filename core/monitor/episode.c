@@ -21,7 +21,6 @@ episode_free(struct episode *p)
 {
 	x_free(p->subject);
 	x_free(p->detail);
-	x_free(p->host);
 	x_free(p->text);
 	x_free(p->sent);
 	x_free(p);
@@ -61,9 +60,8 @@ episode_obtain(struct escalation *e, enum alarm_kind kind, uint32_t cluster,
 	}
 	p = x_calloc(1,
 	    sizeof *p + model_conf(e->model)->nreactions * sizeof *p->actions);
-	*p = (struct episode){ kind, cluster, x_strdup(subject),
-		.host = x_strdup(""), .detail = x_strdup(detail),
-		.unchanged = model_now(e->model) };
+	*p = (struct episode){ kind, cluster, x_strdup(subject), .host = "",
+		.detail = x_strdup(detail), .unchanged = model_now(e->model) };
 	e->v = x_grow(e->v, e->n, &e->cap, size);
 	memmove(&e->v[low + 1], &e->v[low], (e->n++ - low) * size);
 	return e->v[low] = p;
@@ -94,8 +92,6 @@ static void
 put_span(const struct escalation *e, const struct episode *p,
     const struct span_sink *to)
 {
-	int64_t all = p->done_ms[AUDIENCE_ALARMS],
-		some = p->done_ms[AUDIENCE_INCIDENTS];
 	char ack[24 + ALARM_BY] = "";
 	char name[SPAN_TEXT_MAX], data[160 + sizeof ack];
 
@@ -105,15 +101,13 @@ put_span(const struct escalation *e, const struct episode *p,
 		    p->acked_by);
 	if (!p->open)
 		snprintf(data, sizeof data, "ended");
-	else if (all == some && p->sent_stage == STAGE_NONE &&
-	    p->told_ms == 0 && p->calm_ack_ms == 0 && p->ack_ms == 0)
-		snprintf(data, sizeof data, "%" PRId64, all);
 	else
 		snprintf(data, sizeof data,
 		    "%" PRId64 " %" PRId64 " %d %zu %u %" PRId64 " %" PRId64
 		    " %" PRId64 "%s",
-		    all, some, (int)p->sent_stage, p->sent_down, p->sent_count,
-		    p->told_ms, p->urgent_ms, p->calm_ack_ms, ack);
+		    p->done_ms[AUDIENCE_ALARMS], p->done_ms[AUDIENCE_INCIDENTS],
+		    (int)p->sent_stage, p->sent_down, p->sent_count, p->told_ms,
+		    p->urgent_ms, p->calm_ack_ms, ack);
 	to->put(to->arg,
 	    &(struct span){ "alarm",
 		model_conf(e->model)->clusters[p->cluster].name, p->subject,

@@ -58,9 +58,10 @@ struct episode_action {
 struct episode {
 	enum alarm_kind kind;
 	uint32_t cluster;
-	char *subject, *host, *text;
-	char *sent;   /* the text of its last message; or NULL */
-	char *detail; /* its check or its item, or "" */
+	char *subject, *text;
+	const char *host; /* the configuration's name, or "" */
+	char *sent;       /* the text of its last message; or NULL */
+	char *detail;     /* its check or its item, or "" */
 	const struct service *service;
 	uint64_t alarm;        /* its ID; 0: this guard has only recalled it */
 	const struct alarm *x; /* in this turn; or NULL */

@@ -325,8 +325,8 @@ follow(struct escalation *e, const struct alarm *x)
 	p->in_incident = x->cause == CAUSE_INCIDENT;
 	p->service = x->service;
 	x_replace(&p->text, text);
-	x_replace(&p->host,
-	    x->host != MODEL_NONE ? model_host(e->model, x->host)->name : "");
+	p->host =
+	    x->host != MODEL_NONE ? model_host(e->model, x->host)->name : "";
 	p->is_gap = x->gap != GAP_NONE;
 	shape = openlist_shape(text, x->name, p->is_gap ? x->item : NULL);
 	p->unshared |=
