@@ -28,11 +28,14 @@ guard_start
 soon has_mail ops
 soon has_mail both
 soon counts 2 asked late@
+soon counts 1 history 'undeliverable: .*no such user.*gone@example.net'
+soon counts 1 history 'undeliverable: .*as spam'
 rm "$tmp"/reply-*
 soon has_mail late
 soon has_mail many
 for name in gone spam ops both; do
 	counts 1 asked "^$name@" || fail "$name was tried again"
 done
-soon counts 1 history 'warning: the last mail to gone@example.net was refused'
+# The tries run side by side, and the one warning names the address that was refused first.
+soon counts 1 history 'warning: the last mail to (gone|spam)@example.net was refused'
 exit $bad
