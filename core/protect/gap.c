@@ -73,10 +73,7 @@ gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
 	    (doubt = current_doubt(m, vm)) != MODEL_NONE &&
 	    model_host(m, doubt)->health != HOST_LIVE)
 		g.remedy = remedy_for_host(m, model_host(m, doubt));
-	if ((g.remedy.id == REMEDY_ADD_REPLICA ||
-		g.remedy.id == REMEDY_REPLICATE) &&
-	    remedy_needs_move(m, vm))
-		g.remedy.id = REMEDY_MOVE_FOR_REPLICA;
+	g.remedy = remedy_for_disks(m, g.remedy);
 	if (gap_infos[kind].needs_host && h != NULL)
 		blame_host(&g, m);
 	return g;

@@ -72,6 +72,9 @@ enum remedy_id {
 	REMEDY_SET_CLOCK,
 	REMEDY_ADD_REPLICA,
 	REMEDY_MOVE_FOR_REPLICA,
+	REMEDY_END_ROUNDS,
+	REMEDY_END_COPIES,
+	REMEDY_COPY_DEFINITION,
 	REMEDY_SET_MAX_LOSS,
 	REMEDY_MIRROR,
 	REMEDY_END_MIRROR,
@@ -289,9 +292,9 @@ const char *remedy_kind_name(const struct remedy *r);
 
 /* Whether a failover needs the operator's word that this host is off. */
 bool remedy_needs_confirmation(const struct model *m, const struct host *h);
-/* Whether the inventory shows that the VM can get a replica only after a move
- * into another pool of its host. */
-bool remedy_needs_move(const struct model *m, const struct vm *vm);
+/* Returns r, unless it asks for a replica that the VM's disks rule out. Local
+ * disks must then move first, and shared ones end their replication. */
+struct remedy remedy_for_disks(const struct model *m, struct remedy r);
 /* Whether Pacemaker should run the cluster's guard, and does not. */
 bool remedy_lacks_guard(const struct model *m, uint32_t cluster);
 

@@ -20,6 +20,7 @@
 #include "core/protect/fallback.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
+#include "core/protect/replicaduty.h"
 #include "core/protect/verdict.h"
 
 static bool
@@ -159,8 +160,10 @@ is_in_plain_pool(const struct inventory *inv, const struct volume *v)
 	return false;
 }
 
-bool
-remedy_needs_move(const struct model *m, const struct vm *vm)
+/* Whether the inventory shows that the VM can get a replica only after a move
+ * into another pool of its host. */
+static bool
+needs_move(const struct model *m, const struct vm *vm)
 {
 	const struct inventory *inv = inventory_of(m);
 	uint32_t host = vm->ncopies > 0 ? vm->host : vm->def_host;
@@ -178,6 +181,51 @@ remedy_needs_move(const struct model *m, const struct vm *vm)
 				return !mirror_has(m, vm);
 	}
 	return false;
+}
+
+static bool
+has_had_copies(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    replicaduty_has_had(m, vm, h->id))
+			return true;
+	return current_newest(m, vm) != NULL;
+}
+
+/* The rule for all VMs lapses with the records. Without a rule or a record, the
+ * disks are shared but of no use to a failover, as its host serves them. */
+static struct remedy
+for_shared_disks(const struct model *m, const struct vm *vm)
+{
+	const struct conf_replica *rule =
+	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
+	uint32_t behind = replicaduty_host_behind(m, vm);
+
+	if (rule != NULL && strcmp(rule->match, "*") != 0)
+		return (struct remedy){ REMEDY_END_ROUNDS, .vm = vm };
+	if (behind != MODEL_NONE)
+		return (struct remedy){ REMEDY_COPY_DEFINITION, vm,
+			model_host(m, behind),
+			model_host(m, replicaduty_source(m, vm))->name };
+	if (has_had_copies(m, vm))
+		return (struct remedy){ REMEDY_END_COPIES, .vm = vm };
+	return (struct remedy){ REMEDY_EXEMPT, .vm = vm };
+}
+
+struct remedy
+remedy_for_disks(const struct model *m, struct remedy r)
+{
+	bool copies = r.id == REMEDY_ADD_REPLICA || r.id == REMEDY_REPLICATE;
+
+	if (!copies && r.id != REMEDY_REPLICATE_TO &&
+	    r.id != REMEDY_SET_MAX_LOSS)
+		return r;
+	if (replicaduty_is_obsolete(m, r.vm))
+		return for_shared_disks(m, r.vm);
+	if (copies && needs_move(m, r.vm))
+		r.id = REMEDY_MOVE_FOR_REPLICA;
+	return r;
 }
 
 /* Returns a live host if all of those are in maintenance; else NULL. */

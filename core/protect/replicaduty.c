@@ -26,16 +26,22 @@ enum {
 	EARLY_MS = 30000,
 };
 
+uint32_t
+replicaduty_source(const struct model *m, const struct vm *vm)
+{
+	uint32_t origin = devreach_origin(m, vm);
+
+	return origin < model_nhosts(m) ? origin : vm->def_host;
+}
+
 bool
 replicaduty_is_needless(const struct vm *vm, const struct model *m)
 {
-	uint32_t from = devreach_origin(m, vm);
+	uint32_t from = replicaduty_source(m, vm);
 	struct devreach_scan scan;
 
 	if (mirror_has(m, vm))
 		return true;
-	if (from >= model_nhosts(m))
-		from = vm->def_host;
 	devreach_scan_begin(&scan, m, vm, false);
 	for (uint32_t i = 0; from < model_nhosts(m) && i < model_nhosts(m); i++)
 		if (i != from && model_host(m, i)->cluster == vm->cluster &&
@@ -43,6 +49,38 @@ replicaduty_is_needless(const struct vm *vm, const struct model *m)
 		    devreach_is_shared(m, vm, from, i))
 			return true;
 	return false;
+}
+
+/* A disk that a record lists is local, even if shared_paths covers it. */
+bool
+replicaduty_is_obsolete(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *top = current_newest(m, vm);
+	uint32_t from = replicaduty_source(m, vm);
+	const struct def *d;
+
+	if (vm->ncopies > 1 || mirror_has(m, vm) ||
+	    !replicaduty_is_needless(vm, m) ||
+	    current_check_superseded(m, vm, from, NULL) != 0)
+		return false;
+	d = def_of_vm(m, vm, from);
+	return d != NULL &&
+	    (top == NULL || top->r.role == COPYRECORD_GONE ||
+		!copyindex_has_disk_of(top, d));
+}
+
+uint32_t
+replicaduty_host_behind(const struct model *m, const struct vm *vm)
+{
+	uint32_t from = replicaduty_source(m, vm);
+
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster &&
+		    def_of_vm(m, vm, h->id) != NULL &&
+		    current_successor(m, vm, h->id) != MODEL_NONE &&
+		    !devreach_is_shared(m, vm, from, h->id))
+			return h->id;
+	return MODEL_NONE;
 }
 
 /* No rule is for a mirrored VM. That for all VMs also skips those that have no

@@ -66,8 +66,16 @@ const char *replicaduty_trouble(char out[NOTICE_TEXT], const struct model *m,
 /* Whether any VM has a replica, or should have one. */
 bool replicaduty_any(const struct model *m);
 
+/* The host that has its disks, or else defines it; or no host's index. */
+uint32_t replicaduty_source(const struct model *m, const struct vm *vm);
 /* Whether another host has all of its disks. */
 bool replicaduty_is_needless(const struct vm *vm, const struct model *m);
+/* Whether that is so without a mirror, and any records are of former disks. A
+ * move to shared storage leaves such records if it is interrupted. */
+bool replicaduty_is_obsolete(const struct model *m, const struct vm *vm);
+/* For such a VM: a host that defines it on outdated disks, and so needs the
+ * records still; or MODEL_NONE. */
+uint32_t replicaduty_host_behind(const struct model *m, const struct vm *vm);
 
 /* Any other host neither has a copy of the VM, nor is to get one. */
 struct hostfilter replicaduty_hosts(const struct model *m, const struct vm *vm);

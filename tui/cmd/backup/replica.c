@@ -9,6 +9,7 @@
 #include "core/base/units.h"
 #include "core/mirror/heal.h"
 #include "core/model/devreach.h"
+#include "core/pools/copies.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/replicaduty.h"
@@ -377,10 +378,21 @@ const struct verb verb_replica_list = {
 
 /* --- replica delete --- */
 
+/* Its disks are shared now, so all records go, as at the end of that move. */
+static void
+add_end(struct plan *p, struct buf *listed, const struct vm *vm,
+    const struct model *m)
+{
+	size_t first = p->n;
+
+	copies_plan_end(p, listed, m, vm);
+	plan_chain(p, first);
+}
+
 /* The replica of the VM of that name, and those of its deleted namesakes. */
 static bool
 add_deletions(struct plan *p, struct buf *listed, const char *name,
-    const struct host *h, const struct model *m)
+    const struct host *h, bool on_all_hosts, const struct model *m)
 {
 	const struct vm *vm = vmdisk_existing(m, h->cluster, name);
 	char text[OBS_NAME_MAX + 1];
@@ -398,6 +410,12 @@ add_deletions(struct plan *p, struct buf *listed, const char *name,
 	}
 	if (vm == NULL && any)
 		return true;
+	if (vm != NULL && on_all_hosts && replicaduty_is_obsolete(m, vm) &&
+	    replicaduty_host_behind(m, vm) == MODEL_NONE) {
+		if (h->id == replicaduty_source(m, vm))
+			add_end(p, listed, vm, m);
+		return any;
+	}
 	snprintf(text, sizeof text, "%s", name);
 	subject.uuid = (struct uuid){ { 0 } };
 	return replicate_plan_deletion(p, listed, vm != NULL ? vm : &subject,
@@ -424,7 +442,8 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		if ((on != MODEL_NONE && h->id != on) ||
 		    !conf_about(model_conf(m),
 			verb_call_option(call, "--cluster"), h->cluster) ||
-		    !add_deletions(&out->plan, &listed, name, h, m))
+		    !add_deletions(&out->plan, &listed, name, h,
+			on == MODEL_NONE, m))
 			continue;
 		if (inventory_of(m)->host_error[h->id] != NULL)
 			verb_warn(out,

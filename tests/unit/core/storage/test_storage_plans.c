@@ -7,6 +7,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/storestate.h"
 #include "core/protect/protection.h"
+#include "core/protect/replicaduty.h"
 #include "core/storage/backup_repair.h"
 #include "core/storage/confirmed.h"
 #include "core/storage/iso.h"
@@ -373,6 +374,19 @@ advise(const struct plancall *c)
 	    gap_infos[p.cause.kind].name, p.fix);
 }
 
+/* What the alarm of its replicas says. */
+static int
+advise_replica(const struct plancall *c)
+{
+	char fix[REMEDY_TEXT];
+	struct gap g;
+
+	gap_init(&g, plancall_vm(c));
+	replicaduty_judge(&g, c->m, MODEL_NONE);
+	return buf_printf(c->told, "gap \"%s\", fix \"%s\"",
+	    gap_infos[g.kind].name, remedy_command(fix, &g.remedy, c->m));
+}
+
 static int
 read_interval(const struct plancall *c)
 {
@@ -453,6 +467,7 @@ static const struct plancommand commands[] = {
 	{ "confirm", confirm },
 	{ "choose", choose_host },
 	{ "advise", advise },
+	{ "advise-replica", advise_replica },
 	{ "interval", read_interval },
 	{ "rule", name_rule },
 	{ "foretell", foretell },
