@@ -13,7 +13,6 @@ chmod +x "$tmp"/kvm/*
 PATH=$tmp/kvm:$PATH
 unset LIBGUESTFS_BACKEND_SETTINGS
 
-tm() { tmux -S "$tmp/tmux" -f /dev/null "$@"; }
 # shellcheck disable=SC2317 # the exit trap calls it
 at_end() { tm kill-server 2>/dev/null; unserve; }
 shows() { tm capture-pane -p | grep -qE -- "$1"; }

@@ -4,18 +4,13 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
 for h in alpha beta; do
 	world $h
 	mkdir -p "$tmp/$h/root/sys/class/net/"{lo,xenbr0/bridge}
 done
 mkdir -p "$tmp/alpha/root/sys/class/net/br1/bridge"
-# Each host gets its own /sys.
-# shellcheck disable=SC2016
-printf '#!/bin/sh\nLINKS_ROOT=$FAKE/root exec /bin/sh "$@"\n' >"$tmp/alpha/bin/sh"
-chmod +x "$tmp/alpha/bin/sh"
+own_links
 for vm in shop idle; do
 	guest alpha $vm
 	echo "vif = [ 'bridge=br1' ]" >>"$tmp/alpha/etc/$vm.cfg"

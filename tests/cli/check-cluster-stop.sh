@@ -4,8 +4,6 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
 acts_are() { # WHAT VM...
 	[ "$(awk -v what="$1" '$2 == "end" && $3 == what { print $4 }' "$tmp/alpha/acts" | uniq | xargs)" = "${*:2}" ] ||

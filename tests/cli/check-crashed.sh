@@ -6,8 +6,6 @@ uuids=yes
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
 ended() { # HOST NAME SECONDS REASON...: xl's log of one domain for each reason
 	local log=$tmp/$1/root/var/log/xen/xl-$2.log reason

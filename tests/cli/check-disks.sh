@@ -124,8 +124,7 @@ ends 137
 touch "$tmp/go"
 until_true 60 test -e "$tmp/alpha/etc/late.cfg" || fail 'nobody went on with it'
 rm "$tmp/alpha/bin/mv"
-has_ended() { ! pgrep -f "$tmp/c.conf carry-on" >/dev/null; }
-pause=0.4 until_true 60 has_ended || fail 'the background process stays'
+pause=0.4 until_true 60 nobody_carries_on || fail 'the background process stays'
 
 round='logins'
 logins() { grep -c 'Accepted publickey' "$tmp/sshd.log"; }

@@ -4,8 +4,6 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
 uuid=0b1f3c52-7a41-4e0c-9d55-2f6f1f0e8a11
 root=$tmp/root

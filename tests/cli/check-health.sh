@@ -5,8 +5,6 @@ export LOGINS=real # a key is restricted on the way
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 captured=tests/fixtures/health
 
 drbd() { cp "$captured/drbd-$1" "$tmp/alpha/drbdsetup" && cp "$captured/drbd-$2" "$tmp/beta/drbdsetup"; }

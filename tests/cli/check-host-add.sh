@@ -166,19 +166,18 @@ for h in alpha beta gamma; do
 done
 
 round='from the console'
-screen() { tmux -S "$tmp/tmux" -f /dev/null "$@"; }
 # shellcheck disable=SC2317
-shows() { screen capture-pane -p >"$tmp/out" && grep -qE -- "$1" "$tmp/out"; }
+shows() { tm capture-pane -p >"$tmp/out" && grep -qE -- "$1" "$tmp/out"; }
 after() { # REGEX KEY...
 	pause=0.4 until_true 300 shows "$1" || fail "the screen lacks: $1"
-	screen send-keys "${@:2}"
+	tm send-keys "${@:2}"
 }
-screen new-session -d -x 80 -y 24 "$build/xendeck" -c "$tmp/c.conf"
+tm new-session -d -x 80 -y 24 "$build/xendeck" -c "$tmp/c.conf"
 after 'hosts 1/1' '$'
 after 'h Add host' h
 after ':host add' beta Enter
 after 'Type yes to confirm' yes Enter
 after 'hosts 2/2' q
 holds alpha/root/root/.ssh/authorized_keys xendeck-peer=beta
-screen kill-server 2>/dev/null || : # it ends with the console
+tm kill-server 2>/dev/null || : # it ends with the console
 exit $bad

@@ -5,10 +5,7 @@ uuids=yes
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
-tm() { tmux -S "$tmp/tmux" -f /dev/null "$@"; }
 shows() { tm capture-pane -p | grep -qE -- "$1"; }
 refused() { # ARGS...
 	deck 4 c "$@"

@@ -116,8 +116,7 @@ is_back root
 
 again 'a replica on a host that is not prepared for its VLAN'
 mkdir -p "$tmp"/{alpha,beta}/root/sys/class/net/xenbr0/bridge
-# shellcheck disable=SC2016 # each host has its own
-printf '#!/bin/sh\nLINKS_ROOT=$FAKE/root exec /bin/sh "$@"\n' | install /dev/fd/0 "$tmp/alpha/bin/sh"
+own_links
 echo 'vif = [ "bridge=xenbr0.10,script=vif-xendeck-vlan,backend=0" ]' >>"$tmp/alpha/etc/db.cfg"
 deck 0 c replicate db --to beta
 kill_alpha

@@ -15,9 +15,8 @@ if [ "$EUID" = 0 ]; then
 fi
 pg() { (cd / && "${as[@]}" "$bin/pg_ctl" -s -D "$tmp/pg/data" -l "$tmp/pg/log" "$@"); }
 pg_start() { pg start -o "-h '' -F -k $tmp/pg"; }
-screen() { tmux -S "$tmp/tmux" -f /dev/null "$@"; }
-shows() { screen capture-pane -p -t "$1" | tee "$tmp/out" | grep -qE -- "$2"; }
-at_end() { screen kill-server; monitor_done; pg stop -m immediate; }
+shows() { tm capture-pane -p -t "$1" | tee "$tmp/out" | grep -qE -- "$2"; }
+at_end() { tm kill-server; monitor_done; pg stop -m immediate; }
 pg init -o '-N -A trust -U xendeck -E UTF8'
 pg_start
 
@@ -27,13 +26,13 @@ configure "history = \"postgresql:///postgres?host=$tmp/pg&user=xendeck\";
     actions = ( { $webhook checks = [ \"app\" ]; repeat = \"1 s\"; }, { type = \"popup\"; checks = [ \"app\" ]; } );"
 guard_start
 # Another state directory stands for another machine.
-screen new -d -s console "XDG_STATE_HOME=$tmp/other exec $build/xendeck -c $tmp/c.conf"
-screen new -d -s wall "XDG_STATE_HOME=$tmp/third exec $build/xendeck-watch -c $tmp/c.conf"
+tm new -d -s console "XDG_STATE_HOME=$tmp/other exec $build/xendeck -c $tmp/c.conf"
+tm new -d -s wall "XDG_STATE_HOME=$tmp/third exec $build/xendeck-watch -c $tmp/c.conf"
 soon shows console ' app +ok'
 flag_is 2
 soon shows wall 'web: app is critical'
 soon shows console 'Notifications from guard'
-screen send-keys -t console q a a
+tm send-keys -t console q a a
 soon shows wall "$(id -un): web: app"
 quiet() { local n; n=$(wc -l <"$tmp/hooks"); ! until_true 3 counts $((n + 1)) hooks . && counts "$n" hooks .; }
 soon quiet

@@ -7,8 +7,6 @@ uuids=yes
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
 for h in alpha beta; do world $h; done
 for vm in plain web idle; do guest alpha $vm; done

@@ -169,7 +169,6 @@ story_sleeper() {
 	rm "$trip/calls"
 	judge
 }
-nobody_carries_on() { ! pgrep -f "$tmp/c.conf carry-on" >/dev/null; }
 story_abandoned() { # nobody takes the job over
 	story_reboot && freeze_at_start alpha
 	kill -KILL "$(pgrep -P "$pid" -f carry-on)" "$pid"

@@ -4,8 +4,6 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
 demo() { expect "$1" --demo set "${@:2}"; }
 

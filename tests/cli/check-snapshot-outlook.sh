@@ -5,14 +5,9 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 
 for h in alpha beta; do world $h; done
-# Each host gets its own /dev.
-# shellcheck disable=SC2016
-printf '#!/bin/sh\nLINKS_ROOT=$FAKE/root exec /bin/sh "$@"\n' >"$tmp/alpha/bin/sh"
-chmod +x "$tmp/alpha/bin/sh"
+own_links
 guest alpha shop
 echo "disk = [ '/dev/san/shop,raw,xvda,rw' ]" >>"$tmp/alpha/etc/shop.cfg"
 runs alpha shop

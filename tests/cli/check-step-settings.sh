@@ -57,8 +57,6 @@ deck 0 c protect db --backup daily --keep-last 17 --yes
 deck 0 c backup settings --store "$tmp/store" --to "$tmp/stored.conf"
 says stored.conf 'keep_last = 17'
 
-# shellcheck disable=SC2317 # until_true calls it
-has_ended() { ! pgrep -f "$tmp/c.conf carry-on" >/dev/null; }
 for edit in 'mosue = false;' 'read_only = true;'; do
 	round="a command is killed after $edit"
 	configure
@@ -71,7 +69,7 @@ for edit in 'mosue = false;' 'read_only = true;'; do
 	kill -9 -- "-$pid"
 	ends 137
 	touch "$tmp/go"
-	pause=0.4 until_true 120 has_ended || fail 'the background process stays'
+	pause=0.4 until_true 120 nobody_carries_on || fail 'the background process stays'
 	is_recovered
 done
 exit $bad

@@ -8,7 +8,6 @@ export LOGINS=mock
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 . tests/lib/dom0.sh
-at_end() { unserve; }
 program() { printf '#!/bin/sh\n%s\n' "$2" | install /dev/stdin "$1"; } # FILE COMMANDS
 
 world alpha

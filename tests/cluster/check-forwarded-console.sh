@@ -4,8 +4,6 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
-screen() { tmux -S "$R/tmux" "$@"; }
-shows() { screen capture-pane -p | grep -E -- "$1"; }
 await() { wait_for "$1" shows "$2" || fail "the screen lacks '$2': $(screen capture-pane -p)"; } # SECONDS REGEX
 has_console() { on "$1" pgrep -xf xendeck; }                                                   # HOST
 has_done() { grep -s " end $1 " "$R"/xen/*/acts; }                                             # XL-COMMAND
@@ -22,7 +20,7 @@ enable_ha
 vm web "$guard"
 must on laptop ssh-keygen -q -t ecdsa -N '' -f .ssh/id_ecdsa
 must on laptop rm -f .ssh/id_ed25519.pub
-screen -f /dev/null new -d -x 110 -y 30 nsenter --all --target "$(init_of laptop)" "${confined[@]}" \
+screen new -d -x 110 -y 30 nsenter --all --target "$(init_of laptop)" "${confined[@]}" \
     env HOME=/root TERM=xterm LANG=C.UTF-8 script -qc xendeck /dev/null
 await 100 'hosts 2/2'
 

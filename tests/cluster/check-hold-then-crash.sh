@@ -5,9 +5,6 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
-knows_hold() { # HOST
-	[ "$(count_rows "$1" "ready WHERE alarm GLOB 'notice?hold?*' AND until_ms")" -gt 0 ]
-}
 signal_copies() { # SIGNAL
 	# shellcheck disable=SC2046 # the children of guard that talk to beta
 	must on alpha kill "-$1" $(on alpha ps -e -o ppid= -o args= | awk '$2 ~ /ssh$/ && /ha-node.*serve/ { print $1 }')

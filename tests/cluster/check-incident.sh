@@ -6,8 +6,6 @@
 # shellcheck source=tests/cluster/lib/mail.sh
 . "$rig/lib/mail.sh"
 
-screen() { tmux -S "$R/tmux" "$@"; }
-shows() { screen capture-pane -p | grep -E -- "$1"; }
 await() { # SECONDS REGEX
 	wait_for "$1" shows "$2" || fail "the screen lacks '$2'"
 	screen capture-pane -p
@@ -25,7 +23,7 @@ for name in web{01..10}; do vm "$name" alpha; done
 must deck protect 'db*' --replica auto --yes
 pause=20 must wait_for 900 have_replicas
 must wait_slowly 300 is_calm
-screen -f /dev/null new -d -x 120 -y 40 nsenter --all --target "$(init_of laptop)" "${confined[@]}" \
+screen new -d -x 120 -y 40 nsenter --all --target "$(init_of laptop)" "${confined[@]}" \
     env HOME=/root TERM=xterm LANG=C.UTF-8 script -qc xendeck /dev/null
 await 100 'HA armed'
 expect_mails 0 'new VMs'

@@ -4,8 +4,6 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
-knows_hold() { [ "$(count_rows "$1" "ready WHERE alarm GLOB 'notice?hold?*' AND until_ms")" -gt 0 ]; }
-
 cluster_more='boot_grace = "30 s";'
 boot alpha beta
 vm web alpha

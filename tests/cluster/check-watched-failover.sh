@@ -4,11 +4,10 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
-screen() { tmux -S "$R/tmux" -f /dev/null "$@"; }
-shows() { screen capture-pane -pt "$1:" | grep -E -- "$2"; } # NAME REGEX
+session_shows() { screen capture-pane -pt "$1:" | grep -E -- "$2"; } # NAME REGEX
 
 await() { # NAME REGEX
-	wait_for 200 shows "$@" || fail "the $1 lacks '$2': $(screen capture-pane -pt "$1:")"
+	wait_for 200 session_shows "$@" || fail "the $1 lacks '$2': $(screen capture-pane -pt "$1:")"
 }
 
 open_screen() { # NAME COMMAND

@@ -5,8 +5,6 @@
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
 
-screen() { tmux -S "$R/tmux" "$@"; }
-shows() { screen capture-pane -p | grep -E -- "$1"; }
 await() { # REGEX
 	wait_for 200 shows "$1" || fail "the screen lacks '$1'"
 	screen capture-pane -p
@@ -44,7 +42,7 @@ power_off alpha
 wait_for 400 grep 'alpha.*unreachable' $R/xen/alarms.tsv || fail 'no message'
 cat $R/xen/alarms.tsv
 ! runs db || fail 'db started without a confirmation'
-screen -f /dev/null new -d -x 80 -y 24 nsenter --all --target "$(init_of laptop)" "${confined[@]}" \
+screen new -d -x 80 -y 24 nsenter --all --target "$(init_of laptop)" "${confined[@]}" \
     env HOME=/root TERM=xterm LANG=C.UTF-8 script -qc xendeck /dev/null
 await 'alpha is down with'
 screen send-keys O

@@ -6,15 +6,9 @@
 
 #include "core/xen/defs.h"
 #include "core/base/utf8.h"
+#include "tests/lib/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
-
-static void
-require(int truth)
-{
-	if (!truth)
-		abort();
-}
 
 static void
 check_text(const char *s, size_t max)

@@ -7,15 +7,9 @@
 
 #include "backends/journal/journal_frame.h"
 #include "core/base/mem.h"
+#include "tests/lib/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
-
-static void
-require(int truth)
-{
-	if (!truth)
-		abort();
-}
 
 /* What jobs_adopt relies on. */
 static void

@@ -9,15 +9,9 @@
 #include "tui/console/app.h"
 #include "tui/console/uistate.h"
 #include "tui/table/table.h"
+#include "tests/lib/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
-
-static void
-require(int truth)
-{
-	if (!truth)
-		abort();
-}
 
 struct world {
 	struct conf conf;

@@ -8,15 +8,9 @@
 #include "backends/observe/xlparse.h"
 #include "backends/observe/xltopo.h"
 #include "core/base/utf8.h"
+#include "tests/lib/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
-
-static void
-require(int truth)
-{
-	if (!truth)
-		abort();
-}
 
 static void
 check_text(const char *s, size_t max)

@@ -161,6 +161,15 @@ unserve() {
 	wait "$last" 2>/dev/null || true
 	sshd=
 }
+# shellcheck disable=SC2317 # the exit trap of verbs.sh calls it
+at_end() { unserve; }
+
+# Each host looks for its links in a /sys and a /dev of its own, in WORLD/root.
+own_links() {
+	# shellcheck disable=SC2016 # for the host's shell
+	printf '#!/bin/sh\nLINKS_ROOT=$FAKE/root exec /bin/sh "$@"\n' >"$tmp/alpha/bin/sh"
+	chmod +x "$tmp/alpha/bin/sh"
+}
 
 # hosts WORLD...: them in the configuration, of one cluster
 hosts() {

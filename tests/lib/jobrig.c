@@ -45,6 +45,23 @@ jobrig_free(struct jobrig *g)
 	world_free(&g->w);
 }
 
+int
+jobrig_setup(void **state)
+{
+	static struct jobrig g;
+
+	jobrig_init(&g);
+	*state = &g;
+	return 0;
+}
+
+int
+jobrig_teardown(void **state)
+{
+	jobrig_free(*state);
+	return 0;
+}
+
 void
 jobrig_request(struct request *r, enum request_op op, uint32_t host,
     unsigned vm, uint32_t domid)

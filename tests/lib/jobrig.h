@@ -31,6 +31,9 @@ void jobrig_init(struct jobrig *g);
 /* Up to three. */
 void jobrig_init_hosts(struct jobrig *g, uint32_t hosts);
 void jobrig_free(struct jobrig *g);
+/* For cmocka, whose state is the rig. */
+int jobrig_setup(void **state);
+int jobrig_teardown(void **state);
 
 /* A request about VM web<vm>; domid: REQUEST_NO_DOMID for none. */
 void jobrig_request(struct request *r, enum request_op op, uint32_t host,

@@ -4,12 +4,7 @@
 #include <stdio.h>
 
 #include "core/alarms/incident_review.h"
-
-static void
-put(void *model, const struct notice *n)
-{
-	notice_apply(model, n);
-}
+#include "tests/lib/world.h"
 
 void
 scene_notice(struct scene *s, enum notice_kind kind, const char *name,
@@ -24,7 +19,7 @@ static void
 review(struct scene *s)
 {
 	incident_review(&(struct incident_review){
-	    s->model, 0, .to = { put, s->model } });
+	    s->model, 0, .to = { world_put_in_model, s->model } });
 	scene_pass(s, 2, SCENE_SURVIVORS);
 }
 

@@ -3,8 +3,6 @@
 # this machine's ssh knows them by their names.
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 patience=600
 
 plain_server() { # NAME ADDRESS

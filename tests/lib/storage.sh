@@ -3,8 +3,6 @@
 # pools of real files. All tools but Xen's are the real ones.
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 PATH=$PATH:/usr/sbin:/sbin
 
 world alpha

@@ -500,15 +500,9 @@ crash(struct storagerig *g, struct flight *f, const struct plan *p)
 }
 
 static void
-put_notice(void *model, const struct notice *n)
-{
-	notice_apply(model, n);
-}
-
-static void
 take(struct storagerig *g, struct flight *f, const struct job_effect *e)
 {
-	const struct notice_sink sink = { put_notice, g->w.model };
+	const struct notice_sink sink = { world_put_in_model, g->w.model };
 
 	if (e->type == JOB_WRITE) {
 		const struct job_step *s = &e->job->steps[e->step];

@@ -12,8 +12,6 @@ isolate "$0" "$@"
 . "$(dirname "${BASH_SOURCE[0]}")/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 PATH=$PATH:/usr/sbin:/sbin
 
 set -e

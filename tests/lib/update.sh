@@ -3,8 +3,6 @@
 # logs and marks. Their reboot changes a file.
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-# shellcheck disable=SC2317 # the exit trap calls it
-at_end() { unserve; }
 boot_id=$tmp/root/proc/sys/kernel/random/boot_id
 
 cluster() { # alpha [WORLD...]

@@ -134,3 +134,6 @@ until_true() {
 		sleep "${pause:-$usual_pause}"
 	done
 }
+
+nobody_carries_on() { ! pgrep -f "$tmp/c.conf carry-on" >/dev/null; }
+tm() { tmux -S "$tmp/tmux" -f /dev/null "$@"; } # a terminal of the check's own

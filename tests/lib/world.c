@@ -117,11 +117,10 @@ world_undef(struct world *w, uint32_t host, const char *name)
 	defset_drop(&w->defs[host], name);
 }
 
+/* Takes the reference. */
 static void
-send_defs(struct world *w, uint32_t host)
+send_defs(struct world *w, uint32_t host, const struct defs *d)
 {
-	const struct defs *d = defset_read(&w->defs[host]);
-
 	model_apply(w->model, &(struct event){
 		.type = EVENT_DEFS,
 		.host = host,
@@ -151,9 +150,28 @@ world_send(struct world *w, uint32_t host)
 	obs_copy(&copy, &w->obs[host]);
 	obs_normalise(&copy);
 	if (!w->hold_defs)
-		send_defs(w, host);
+		send_defs(w, host, defset_read(&w->defs[host]));
 	model_apply(w->model, &e);
 	obs_free(&copy);
+}
+
+void
+world_report(struct world *w, uint32_t host, const struct def_file *files,
+    size_t n)
+{
+	send_defs(w, host, defs_read(NULL, files, n, NULL));
+}
+
+void
+world_put_notice(void *world, const struct notice *n)
+{
+	notice_apply(((struct world *)world)->model, n);
+}
+
+void
+world_put_in_model(void *model, const struct notice *n)
+{
+	notice_apply(model, n);
 }
 
 void

@@ -3,7 +3,9 @@
 
 #include "core/config/conf.h"
 #include "core/model/model.h"
+#include "core/model/notice.h"
 #include "core/base/mono.h"
+#include "core/xen/defs.h"
 #include "core/xen/obs.h"
 #include "tests/lib/defset.h"
 
@@ -34,10 +36,17 @@ void world_undef(struct world *w, uint32_t host, const char *name);
 
 /* Sends the host's observation; its clock has moved by 1 ns. */
 void world_send(struct world *w, uint32_t host);
+/* Sends these files in place of its definitions. HOSTSETUP_PATH has its facts. */
+void world_report(struct world *w, uint32_t host, const struct def_file *files,
+    size_t n);
 void world_link(struct world *w, uint32_t host, enum link_state state,
     const char *reason);
 /* Time passes for everybody. */
 void world_pass(struct world *w, int64_t ms);
+
+/* For a notice_sink without a journal: a notice reaches the model at once. */
+void world_put_notice(void *world, const struct notice *n);
+void world_put_in_model(void *model, const struct notice *n);
 
 struct uuid world_uuid(unsigned n);
 

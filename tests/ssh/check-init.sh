@@ -5,7 +5,6 @@ export LOGINS=real
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-at_end() { unserve; }
 
 world a
 guest a web

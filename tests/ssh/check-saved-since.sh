@@ -8,7 +8,6 @@ uuids=yes
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
 sshd=
-at_end() { unserve; }
 
 world h1
 for vm in web1 web2 web3; do

@@ -8,7 +8,6 @@ uuids=yes
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
 sshd=
-at_end() { unserve; }
 
 for h in h1 h2; do world $h; done
 for vm in web1 web2; do guest h1 $vm; done

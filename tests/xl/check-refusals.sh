@@ -6,7 +6,6 @@ export LOGINS=mock
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-at_end() { unserve; }
 
 world alpha
 echo 0 >"$tmp/alpha/slow.stop"

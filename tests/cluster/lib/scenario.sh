@@ -110,6 +110,13 @@ count_rows() { # HOST 'TABLE [WHERE ...]'
 	on "$1" sqlite3 -readonly /var/lib/xendeck/journal.db "SELECT count(*) FROM $2"
 }
 
+knows_hold() { # HOST
+	[ "$(count_rows "$1" "ready WHERE alarm GLOB 'notice?hold?*' AND until_ms")" -gt 0 ]
+}
+
+screen() { tmux -S "$R/tmux" -f /dev/null "$@"; } # for a console on the laptop
+shows() { screen capture-pane -p | grep -E -- "$1"; } # REGEX
+
 knows_all_hosts() { [ "$(count_rows "$1" heard)" = ${#hosts[@]} ]; } # HOST
 
 wins() { # WINNER LOSER

@@ -32,16 +32,9 @@ begin(const char *facts0, const char *facts1)
 			{ HOSTSETUP_PATH, facts, strlen(facts), -1 },
 			{ PATH, text, strlen(text), -1 },
 		};
-		const struct defs *d = defs_read(NULL, files, 2 - i, NULL);
 
 		world_send(&w, i);
-		model_apply(w.model,
-		    &(struct event){ .type = EVENT_DEFS,
-			.host = i,
-			.at = w.now,
-			.wall_ms = w.wall_ms,
-			.u.defs = d });
-		defs_unref(d);
+		world_report(&w, i, files, 2 - i);
 	}
 	world_pass(&w, 10);
 	return model_find_vm(w.model, 0, &(struct uuid){ { 0 } }, "web");

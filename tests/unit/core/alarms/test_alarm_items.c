@@ -36,14 +36,11 @@ static void
 poll_with(const char *setup)
 {
 	const struct def_file f = { HOSTSETUP_PATH, setup, strlen(setup), -1 };
-	const struct defs *d = defs_read(NULL, &f, 1, NULL);
 	struct mono next = MONO_NEVER;
 
 	world_pass(&w, 1000);
 	world_send(&w, 0);
-	model_apply(w.model,
-	    &(struct event){ .type = EVENT_DEFS, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, 0, &f, 1);
 	alarms_update(a, w.model, w.now, model_wall_ms(w.model), &next);
 }
 

@@ -75,7 +75,6 @@ report(uint32_t host)
 	    one_in(3) ? "xl.conf\tvif.default.bridge\tbr2\n" : "\n";
 	struct def_file files[VMS + 1] = { { HOSTSETUP_PATH, setup,
 	    strlen(setup), -1 } };
-	const struct defs *d;
 	size_t n = 1;
 
 	for (const struct guest *g = guests; g < guests + VMS; g++)
@@ -84,11 +83,7 @@ report(uint32_t host)
 				strlen(g->definition), -1 };
 	world_link(&w, host, LINK_LIVE, NULL);
 	world_send(&w, host);
-	d = defs_read(NULL, files, n, NULL);
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, files, n);
 }
 
 static void

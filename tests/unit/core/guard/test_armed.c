@@ -292,18 +292,12 @@ a_new_guard_says_to_wait(void **state)
 }
 
 static void
-put_notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static void
 guard_outlives_a_clock_step(void **state)
 {
 	static const int64_t days[] = { 100, 200, 150 };
 	struct guard *g = guard_new(0,
-	    &(struct guard_io){ .model = w.model, .notice = put_notice });
+	    &(struct guard_io){
+		.model = w.model, .notice = world_put_notice, .arg = &w });
 
 	(void)state;
 	g->has_turned = true;

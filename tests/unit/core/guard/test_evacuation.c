@@ -32,13 +32,6 @@ static struct guard *g;
 static const char *disk; /* of web's definition */
 
 static void
-notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static void
 report(uint32_t host, const char *facts)
 {
 	static const char inner[] = "name='inner'\nvif=['bridge=br2']\n";
@@ -52,16 +45,9 @@ report(uint32_t host, const char *facts)
 		{ "/etc/xen/inner.cfg", inner, sizeof inner - 1, -1 },
 		{ "/etc/xen/web.cfg", web, (size_t)n, -1 },
 	};
-	const struct defs *d = defs_read(NULL, files, 3, NULL);
 
 	world_send(&w, host);
-	model_apply(w.model,
-	    &(struct event){ .type = EVENT_DEFS,
-		.host = host,
-		.at = w.now,
-		.wall_ms = w.wall_ms,
-		.u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, files, 3);
 }
 
 /* Only web may ever move, and only live. */
@@ -95,7 +81,7 @@ pass(int seconds, const char *h0, const char *h1)
 		report(0, h0);
 		report(1, h1);
 		incident_review(&(struct incident_review){
-		    w.model, 0, .to = { notice, NULL } });
+		    w.model, 0, .to = { world_put_notice, &w } });
 		alarms_update(alarms, w.model, w.now, w.wall_ms,
 		    &(struct mono){ 0 });
 		g->now = w.now;
@@ -141,8 +127,8 @@ begin(void **state)
 	jobs = jobs_new(&w.conf, "key");
 	alarms = alarms_new(&w.conf);
 	g = guard_new(0,
-	    &(struct guard_io){
-		w.model, jobs, &probes, alarms, .notice = notice });
+	    &(struct guard_io){ w.model, jobs, &probes, alarms,
+		.notice = world_put_notice, .arg = &w });
 	return 0;
 }
 

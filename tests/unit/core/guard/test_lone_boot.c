@@ -49,13 +49,6 @@ ask_power(void *arg, uint32_t host)
 }
 
 static void
-notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static void
 answer(uint32_t host, const char *what, const char *said, const char *arg)
 {
 	char *line = x_asprintf("xendeck-probe:%s:%s\t%s\t\n", what, said, arg);
@@ -83,15 +76,11 @@ report(uint32_t host, const char *boot_id)
 		file("/etc/xen/db.cfg", DEF("db", "/dev/v/db")),
 		file("/etc/xen/web.cfg", DEF("web", "/dev/v/web")),
 	};
-	const struct defs *d = defs_read(NULL, files, host == 0 ? 4 : 2, NULL);
 
 	w.obs[host].host.boot_id = boot_id;
 	world_link(&w, host, LINK_LIVE, NULL);
 	world_send(&w, host);
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, files, host == 0 ? 4 : 2);
 }
 
 /* A minute passes with these boot IDs. NULL: that host is absent. */
@@ -145,7 +134,8 @@ set_up(void **state)
 		.probes = &probes,
 		.ask = ask,
 		.ask_power = ask_power,
-		.notice = notice });
+		.notice = world_put_notice,
+		.arg = &w });
 	run("first", "other");
 	return 0;
 }

@@ -29,13 +29,6 @@ ask_power(void *arg, uint32_t host)
 }
 
 static void
-notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static void
 answer(uint32_t host, const char *what, const char *said, const char *arg)
 {
 	char line[100];
@@ -105,7 +98,8 @@ begin(uint32_t nhosts)
 		.probes = &probes,
 		.ask = ask,
 		.ask_power = ask_power,
-		.notice = notice });
+		.notice = world_put_notice,
+		.arg = &w });
 	turn(0);
 	assert_string_equal(g->unarmed, "");
 }
@@ -374,12 +368,8 @@ static void
 report_setup(uint32_t host, const char *rows)
 {
 	const struct def_file file = { HOSTSETUP_PATH, rows, strlen(rows), -1 };
-	const struct defs *d = defs_read(NULL, &file, 1, NULL);
 
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, &file, 1);
 }
 
 static void

@@ -30,13 +30,6 @@ ask(void *arg, uint32_t host, const char *lines)
 	    1);
 }
 
-static void
-notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
 /* Returns whether guard would start a VM after two minutes. */
 static bool
 settle(void)
@@ -62,7 +55,7 @@ record(const char *boot_id)
 	snprintf(x.boot_id, sizeof x.boot_id, "%s",
 	    boot_id != NULL ? boot_id : wanted_boot_id(model_host(w.model, 0)));
 	wanted_put(&x, w.model, 0, "web",
-	    &(struct notice_sink){ notice, NULL });
+	    &(struct notice_sink){ world_put_notice, &w });
 }
 
 static bool
@@ -78,23 +71,19 @@ static int
 begin(void **state)
 {
 	static const char web[] = "name='web'\nmemory=1024\n";
-	const struct defs *d = defs_read(NULL,
-	    &(struct def_file){ "/etc/xen/web.cfg", web, strlen(web), -1 }, 1,
-	    NULL);
 
 	(void)state;
 	world_init(&w, 1, 1);
 	w.hold_defs = true;
 	w.conf.clusters[0].on_host_down = ON_AUTO;
 	world_send(&w, 0);
-	model_apply(w.model,
-	    &(struct event){ .type = EVENT_DEFS, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, 0,
+	    &(struct def_file){ "/etc/xen/web.cfg", web, strlen(web), -1 }, 1);
 	probes_init(&probes);
 	jobs = jobs_new(&w.conf, "key");
 	g = guard_new(0,
-	    &(struct guard_io){
-		w.model, jobs, &probes, .ask = ask, .notice = notice });
+	    &(struct guard_io){ w.model, jobs, &probes, .ask = ask,
+		.notice = world_put_notice, .arg = &w });
 	said = NULL;
 	return 0;
 }
@@ -172,7 +161,8 @@ a_refused_login_does_not_mean_that_a_vm_is_down(void **state)
 	struct wanted x = { WANTED_RUNNING, 8, .boot_id = "boot", .host = 0 };
 
 	(void)state;
-	wanted_put(&x, w.model, 0, "db", &(struct notice_sink){ notice, NULL });
+	wanted_put(&x, w.model, 0, "db",
+	    &(struct notice_sink){ world_put_notice, &w });
 	world_link(&w, 0, LINK_REFUSED, "it accepts none of our keys");
 	for (int i = 0; i < 60; i++) {
 		world_pass(&w, 2000);
@@ -300,8 +290,8 @@ replace_guard(void)
 	model_free(w.model);
 	w.model = m;
 	g = guard_new(0,
-	    &(struct guard_io){
-		m, jobs, &probes, .ask = ask, .notice = notice });
+	    &(struct guard_io){ m, jobs, &probes, .ask = ask,
+		.notice = world_put_notice, .arg = &w });
 }
 
 static void

@@ -21,13 +21,6 @@ setup(void **state)
 	return 0;
 }
 
-static int
-teardown(void **state)
-{
-	jobrig_free(*state);
-	return 0;
-}
-
 static void
 evacuate_h1(struct goal *goal)
 {
@@ -174,7 +167,7 @@ test_later_start_goes_ahead(void **state)
 	    STEP_RUNNING);
 }
 
-#define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
+#define TEST(f) cmocka_unit_test_setup_teardown(f, setup, jobrig_teardown)
 
 int
 main(void)

@@ -58,12 +58,6 @@ static const struct {
 };
 
 static void
-apply(void *model, const struct notice *n)
-{
-	notice_apply(model, n);
-}
-
-static void
 note(struct model *m, enum notice_kind kind, const char *text)
 {
 	const struct notice n = notice_now(m, kind, 0, "db", text);
@@ -91,7 +85,8 @@ end_check(struct model *m, bool is_test, bool is_done, const char *verdict)
 	step.plan.req = (struct request){
 		.op = REQ_TASK, .arg2 = is_test ? boot : verify, .body = args.p
 	};
-	jobs_backup_result(&job, 0, m, &(struct notice_sink){ apply, m });
+	jobs_backup_result(&job, 0, m,
+	    &(struct notice_sink){ world_put_in_model, m });
 	buf_free(&args);
 }
 

@@ -12,23 +12,6 @@
 #include "core/base/mem.h"
 #include "tests/lib/jobrig.h"
 
-static int
-setup(void **state)
-{
-	static struct jobrig g;
-
-	jobrig_init(&g);
-	*state = &g;
-	return 0;
-}
-
-static int
-teardown(void **state)
-{
-	jobrig_free(*state);
-	return 0;
-}
-
 static const struct job_step *
 step(struct jobrig *g, uint64_t id, size_t i)
 {
@@ -2506,7 +2489,7 @@ test_bounded(void **state)
 	assert_null(jobs_find(g->jobs, 100));
 }
 
-#define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
+#define TEST(f) cmocka_unit_test_setup_teardown(f, jobrig_setup, jobrig_teardown)
 
 int
 main(void)

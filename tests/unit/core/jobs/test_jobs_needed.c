@@ -14,23 +14,6 @@
 
 enum { MIN = 60 * 1000 };
 
-static int
-setup(void **state)
-{
-	static struct jobrig g;
-
-	jobrig_init(&g);
-	*state = &g;
-	return 0;
-}
-
-static int
-teardown(void **state)
-{
-	jobrig_free(*state);
-	return 0;
-}
-
 static const struct job_step *
 step(struct jobrig *g, uint64_t id, size_t i)
 {
@@ -591,7 +574,7 @@ test_stopped_unheard_yesterday(void **state)
 	assert_int_equal(step(g, id, 2)->state, STEP_SKIPPED);
 }
 
-#define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
+#define TEST(f) cmocka_unit_test_setup_teardown(f, jobrig_setup, jobrig_teardown)
 
 int
 main(void)

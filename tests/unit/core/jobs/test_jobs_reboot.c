@@ -22,19 +22,15 @@ report_log(int age_s, const char *rest)
 {
 	static const char web[] = "name='web1'\nmemory=1024\n";
 	long long at = (long long)(model_wall_ms(g.w.model) / 1000 - age_s);
-	const struct defs *d;
 	char facts[600];
 
 	snprintf(facts, sizeof facts,
 	    "ran\tweb1\t%lld\nrebooting\tweb1\t%lld %s\n", at, at, rest);
-	d = defs_read(NULL,
+	world_report(&g.w, 0,
 	    (const struct def_file[]){
 		{ "/etc/xen/web1.cfg", web, strlen(web), -1 },
 		{ HOSTSETUP_PATH, facts, strlen(facts), -1 } },
-	    2, NULL);
-	model_apply(g.w.model,
-	    &(struct event){ .type = EVENT_DEFS, .at = g.w.now, .u.defs = d });
-	defs_unref(d);
+	    2);
 	jobrig_pass(&g, 2000);
 }
 

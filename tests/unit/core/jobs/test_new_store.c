@@ -6,12 +6,6 @@
 #include "tests/lib/world.h"
 
 static void
-apply(void *model, const struct notice *n)
-{
-	notice_apply(model, n);
-}
-
-static void
 note(struct model *m, enum notice_kind kind, const char *name)
 {
 	const struct notice n = notice_now(m, kind, 0, name, "");
@@ -28,7 +22,8 @@ create_store(struct model *m, const char *name)
 
 	STEP_PUT(&args, .backup.records = "empty", .backup.store = name);
 	step.plan.req.body = args.p;
-	jobs_backup_result(&job, 0, m, &(struct notice_sink){ apply, m });
+	jobs_backup_result(&job, 0, m,
+	    &(struct notice_sink){ world_put_in_model, m });
 	buf_free(&args);
 }
 

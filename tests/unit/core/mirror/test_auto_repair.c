@@ -36,13 +36,6 @@ apply(void *arg, const struct plan *p)
 }
 
 static void
-notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static void
 report(uint32_t host, const char *facts)
 {
 	const char *def =
@@ -51,22 +44,20 @@ report(uint32_t host, const char *facts)
 		{ HOSTSETUP_PATH, facts, strlen(facts), -1 },
 		{ "/etc/xen/db.cfg", def, strlen(def), -1 },
 	};
-	const struct defs *d = defs_read(NULL, files, 2, NULL);
 
 	world_send(&w, host);
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, files, 2);
 }
 
 /* A long time passes in larger turns. */
 static void
 pass(int seconds, const char *on_h0, const char *on_h1)
 {
-	const struct guard_io io = {
-		.model = w.model, .jobs = jobs, .apply = apply, .notice = notice
-	};
+	const struct guard_io io = { .model = w.model,
+		.jobs = jobs,
+		.apply = apply,
+		.notice = world_put_notice,
+		.arg = &w };
 	int turn_s = seconds > HOUR_S ? 10 * MINUTE_S : 5;
 
 	for (; seconds > 0; seconds -= turn_s) {
@@ -264,9 +255,11 @@ no_repair_without_ha(void **state)
 static void
 a_repair_waits_for_a_fresh_listing(void **state)
 {
-	const struct guard_io io = {
-		.model = w.model, .jobs = jobs, .apply = apply, .notice = notice
-	};
+	const struct guard_io io = { .model = w.model,
+		.jobs = jobs,
+		.apply = apply,
+		.notice = world_put_notice,
+		.arg = &w };
 
 	(void)state;
 	pass(5, WRITER, PARTED);

@@ -40,12 +40,8 @@ report(uint32_t host, const char *setup)
 		{ HOSTSETUP_PATH, setup, strlen(setup), -1 },
 	};
 	size_t first = setup == original || setup == promoted ? 0 : 1;
-	const struct defs *d = defs_read(NULL, files + first, 2 - first, NULL);
 
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, files + first, 2 - first);
 	world_pass(&w, 1);
 }
 
@@ -177,14 +173,10 @@ a_host_that_has_lost_its_record_may_be_newer(void **state)
 		{ "/etc/xen/db.cfg", def, strlen(def), -1 },
 		{ HOSTSETUP_PATH, none, strlen(none), -1 },
 	};
-	const struct defs *d = defs_read(NULL, files, 2, NULL);
 
 	(void)state;
 	world_send(&w, 1);
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = 1, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, 1, files, 2);
 	expect(REQ_START, "has lost its record");
 }
 

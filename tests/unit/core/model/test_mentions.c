@@ -72,19 +72,14 @@ change_files(uint32_t host)
 		ANY(names), ANY(disks).target,
 		below(3) == 0 ? "kernel='/boot/k'\n" : "");
 	struct buf setup = BUF_INIT(HOSTSETUP_MAX);
-	const struct defs *d;
 
 	buf_printf(&setup, "%scopies\tlisted\tyes\n", ANY(records));
 	for (size_t i = 0; i < COUNT(facts); i++)
 		buf_puts(&setup, below(3) == 0 ? facts[i] : "");
-	d = defs_read(NULL,
+	world_report(&w, host,
 	    (struct def_file[]){ { HOSTSETUP_PATH, setup.p, setup.len, -1 },
 		{ "/etc/xen/a.cfg", def, strlen(def), -1 } },
-	    2, NULL);
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	    2);
 	buf_free(&setup);
 	x_free(def);
 }

@@ -20,19 +20,12 @@ static struct world w;
 static const struct host *h0;
 
 static void
-put(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static void
 note(enum notice_kind kind, const char *name, const char *text, int64_t ms)
 {
 	struct notice n = notice_now(w.model, kind, 0, name, text);
 
 	n.until_ms += ms;
-	put(NULL, &n);
+	notice_apply(w.model, &n);
 }
 
 static void
@@ -48,12 +41,8 @@ static void
 report(uint32_t host, const char *path, const char *text)
 {
 	const struct def_file file = { path, text, strlen(text), -1 };
-	const struct defs *d = defs_read(NULL, &file, 1, NULL);
 
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, &file, 1);
 }
 
 static void
@@ -148,7 +137,8 @@ a_vm_that_was_seen_to_shut_down_waits_too(void **state)
 	world_send(&w, 0);
 	lose_h0();
 	assert_false(slowboot_delays_vms(w.model, h0));
-	wanted_put(&lost, w.model, 0, "db", &(struct notice_sink){ put, NULL });
+	wanted_put(&lost, w.model, 0, "db",
+	    &(struct notice_sink){ world_put_notice, &w });
 	assert_true(slowboot_delays_vms(w.model, h0));
 	note(NOTICE_DOWN, "h0", NOTICE_OFF, 0);
 	assert_false(slowboot_delays_vms(w.model, h0));

@@ -8,12 +8,6 @@
 #include "tests/lib/world.h"
 
 static void
-apply(void *model, const struct notice *n)
-{
-	notice_apply(model, n);
-}
-
-static void
 define_db_on_nfs(struct world *w)
 {
 	static const char setup[] =
@@ -23,11 +17,8 @@ define_db_on_nfs(struct world *w)
 	const struct def_file files[] = { { HOSTSETUP_PATH, setup,
 					      strlen(setup), -1 },
 		{ "/etc/xen/db.cfg", db, strlen(db), -1 } };
-	const struct defs *d = defs_read(NULL, files, 2, NULL);
 
-	model_apply(w->model,
-	    &(struct event){ .type = EVENT_DEFS, .at = w->now, .u.defs = d });
-	defs_unref(d);
+	world_report(w, 0, files, 2);
 }
 
 static void
@@ -70,7 +61,7 @@ a_store_is_traced_to_its_host_or_share(void **state)
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		x_replace(&w.conf.backup_store, cases[i].location);
 		storestate_put(w.model, 0, CONFSTORE_MAIN, cases[i].report,
-		    &(struct notice_sink){ apply, w.model });
+		    &(struct notice_sink){ world_put_in_model, w.model });
 		if (storestate_host(w.model, 0, CONFSTORE_MAIN) !=
 			cases[i].host ||
 		    storestate_is_beside(w.model, db, 0, CONFSTORE_MAIN) !=

@@ -47,13 +47,8 @@ report(uint32_t host, const char *facts, const char *disks)
 		{ HOSTSETUP_PATH, setup, strlen(setup), -1 },
 		{ "/etc/xen/db.cfg", def, strlen(def), -1 },
 	};
-	const struct defs *d =
-	    defs_read(NULL, files, disks != NULL ? 2 : 1, NULL);
 
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, files, disks != NULL ? 2 : 1);
 	x_free(def);
 	x_free(setup);
 }

@@ -14,13 +14,6 @@ static const char settings[] =
 static struct world w;
 
 static void
-put_notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static void
 pass_a_minute(void)
 {
 	w.now = mono_add_ms(w.now, 60000);
@@ -63,7 +56,7 @@ minutes_after(const char *answer)
 	int minutes = 0;
 
 	replicaduty_note_attempt(w.model, db, 1,
-	    &(struct notice_sink){ put_notice, NULL });
+	    &(struct notice_sink){ world_put_notice, &w });
 	notice_apply(w.model, &tried);
 	for (; minutes < 100 && !replicaduty_is_due(w.model, db, 1); minutes++)
 		pass_a_minute();

@@ -57,14 +57,7 @@ note(enum notice_kind kind, const char *name, const char *text)
 	notice_apply(w.model, &n);
 }
 
-static void
-put_notice(void *arg, const struct notice *n)
-{
-	(void)arg;
-	notice_apply(w.model, n);
-}
-
-static const struct notice_sink journal = { put_notice, NULL };
+static const struct notice_sink journal = { world_put_notice, &w };
 
 static void
 apply(uint32_t host, struct event e)

@@ -119,7 +119,6 @@ send_files(uint32_t host)
 	struct def_file files[COUNT(names) + 1];
 	struct buf setup = BUF_INIT(HOSTSETUP_MAX);
 	char *texts[COUNT(names)];
-	const struct defs *d;
 
 	buf_puts(&setup, "link\tlo\tother\n");
 	for (size_t i = 0; i < COUNT(facts); i++)
@@ -134,11 +133,7 @@ send_files(uint32_t host)
 		files[i + 1] = (struct def_file){ names[i], texts[i],
 			strlen(texts[i]), -1 };
 	}
-	d = defs_read(NULL, files, COUNT(files), NULL);
-	model_apply(w.model,
-	    &(struct event){
-		.type = EVENT_DEFS, .host = host, .at = w.now, .u.defs = d });
-	defs_unref(d);
+	world_report(&w, host, files, COUNT(files));
 	buf_free(&setup);
 	for (size_t i = 0; i < COUNT(names); i++)
 		x_free(texts[i]);

@@ -10,6 +10,7 @@
 #include "core/storage/spaceplan.h"
 #include "tests/lib/site.h"
 #include "tests/lib/unit.h"
+#include "tests/lib/world.h"
 
 #define THIN_DB                                                                \
 	"h0 pool thin vg/pool 100G 50G\n"                                      \
@@ -31,15 +32,10 @@ static struct site s;
 static int64_t now_ms;
 
 static void
-put(void *model, const struct notice *n)
-{
-	notice_apply(model, n);
-}
-
-static void
 review(void)
 {
-	hourly_review(s.model, &(struct notice_sink){ put, s.model });
+	hourly_review(s.model,
+	    &(struct notice_sink){ world_put_in_model, s.model });
 }
 
 static void
@@ -297,7 +293,7 @@ fill_store(int percent)
 
 	snprintf(report, sizeof report, "- %d 99999999 ample", percent);
 	storestate_put(s.model, 0, CONFSTORE_MAIN, report,
-	    &(struct notice_sink){ put, s.model });
+	    &(struct notice_sink){ world_put_in_model, s.model });
 	review();
 }
 

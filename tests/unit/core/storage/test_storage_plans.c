@@ -19,6 +19,7 @@
 #include "core/storage/trash.h"
 #include "tests/lib/plantable.h"
 #include "tests/lib/unit.h"
+#include "tests/lib/world.h"
 
 /* Returns rc. After a refusal, the steps so far are dropped, as commands do. */
 static int
@@ -346,19 +347,14 @@ choose_host(const struct plancall *c)
 	return buf_printf(c->told, "to %s", model_host(c->m, host)->name);
 }
 
-static void
-take_notice(void *m, const struct notice *n)
-{
-	notice_apply(m, n);
-}
-
 /* What `protection` says after the inventory's checks of stores. */
 static int
 advise(const struct plancall *c)
 {
 	struct protection p;
 
-	storestate_review(c->m, &(struct notice_sink){ take_notice, c->m });
+	storestate_review(c->m,
+	    &(struct notice_sink){ world_put_in_model, c->m });
 	if (plancall_flag(c, "backed-up")) {
 		struct notice n =
 		    notice_now(c->m, NOTICE_BACKUP, 0, c->line.words[0], "");
