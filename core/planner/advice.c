@@ -104,11 +104,15 @@ count_movable(struct advice *a, const struct model *m, const struct host *h,
 	return tally_end(&t, a);
 }
 
-/* Whether the host has only the disks that the VM left in a failover. */
+/* Whether the host has only the disks that the VM left in a failover. They are
+ * recorded as a replica before the round that makes them one. */
 static bool
 lacks_replica(const struct model *m, const struct vm *vm, const struct host *h)
 {
-	return current_successor(m, vm, h->id) != MODEL_NONE &&
+	const struct hostcopy *c = copyindex_on(m, vm, h->id);
+
+	return (current_successor(m, vm, h->id) != MODEL_NONE ||
+	    (c != NULL && c->r.role == COPYRECORD_REPLICA)) &&
 	    !replication_find(&(struct replica){ 0 }, m, vm, h->id);
 }
 
@@ -197,9 +201,10 @@ advice_about(struct advice *a, const struct model *m, uint32_t host,
 {
 	const struct host *h = model_host(m, host);
 	const struct conf_cluster *c = &model_conf(m)->clusters[h->cluster];
-	uint32_t n, early;
+	uint32_t n;
 
 	a->host = host;
+	a->early = 0;
 	a->later[0] = '\0';
 	if (!has_neighbour(m, h))
 		return false;
@@ -212,8 +217,8 @@ advice_about(struct advice *a, const struct model *m, uint32_t host,
 	if (h->health != HOST_LIVE || host_kept_empty(h))
 		return false;
 	if (h->facts.uptime_s >= 0 && h->facts.uptime_s < BACK_S) {
-		n = count_astray(a, &early, m, h);
-		if (n == 0 && early > 0)
+		n = count_astray(a, &a->early, m, h);
+		if (n == 0 && a->early > 0)
 			return false;
 		if (n > 0)
 			return c->on_host_back != ON_NOTHING &&

@@ -18,6 +18,7 @@ struct advice {
 	int reaction;    /* enum conf_on: the rule behind it */
 	uint32_t host;   /* of the model */
 	uint32_t vms;    /* that it is about; 0: the whole cluster */
+	uint32_t early;  /* further ones, that must first be replicated */
 	const char *why; /* "is down" */
 	char later[WINDOW_TEXT]; /* none of them may be moved before that time; "":
 	                          * some may now, and vms is those */

@@ -7,7 +7,6 @@
 #include "core/ha/failover.h"
 #include "core/jobs/jobs.h"
 #include "core/model/notice.h"
-#include "core/protect/verdict.h"
 #include "tui/table/fates.h"
 #include "tui/views/view.h"
 
@@ -52,25 +51,11 @@ has_plan_running(const struct jobs *jobs)
 }
 
 static bool
-has_outdated_disks(const struct model *m)
-{
-	FOR_EACH_VM (vm, m) {
-		struct vm_verdict v;
-
-		verdict_of(&v, m, vm);
-		if (v.failover.kind == GAP_OUTDATED)
-			return true;
-	}
-	return false;
-}
-
-static bool
 can_fail_back(const struct app *a)
 {
 	struct advice offer;
 
-	return !has_outdated_disks(a->model) &&
-	    advise_offer(&offer, a->model, a->jobs);
+	return advise_offer(&offer, a->model, a->jobs) && offer.early == 0;
 }
 
 static enum guide_stage

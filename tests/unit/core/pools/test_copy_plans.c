@@ -5,6 +5,7 @@
 #include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"
+#include "core/planner/advice.h"
 #include "core/pools/copies.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/generation.h"
@@ -183,6 +184,14 @@ copies(const struct plancall *c)
 	    advice != NULL ? advice : "");
 }
 
+static int
+fail_back(const struct plancall *c)
+{
+	bool waits = advice_awaits_replicas(c->m, plancall_host(c, "to"));
+
+	return buf_puts(c->told, waits ? "it waits" : "it may begin");
+}
+
 static const struct plancommand commands[] = {
 	{ "replicate", replicate },
 	{ "promote", promote },
@@ -195,6 +204,7 @@ static const struct plancommand commands[] = {
 	{ "give-up", give_up },
 	{ "settle", settle },
 	{ "copies", copies },
+	{ "fail-back", fail_back },
 	{ NULL },
 };
 
