@@ -137,7 +137,11 @@ __wrap_poll(struct pollfd *v, nfds_t n, int ms)
 {
 	int ready;
 
-	if (getpid() != owner || ms < 0)
+	/* A child's timeout would end in real time, and so depend on the load.
+	 */
+	if (getpid() != owner)
+		return __real_poll(v, n, n > 0 && ms > 0 ? -1 : ms);
+	if (ms < 0)
 		return __real_poll(v, n, ms);
 	await_children();
 	ready = __real_poll(v, n, 0);
