@@ -45,6 +45,8 @@ says out "\"backup\": \"$id\".*\"is_surge\": true"
 has_volumes alpha 'data root xdbase..root xdbase..root'
 deck 4 c backup delete db --backup "$good" --yes
 says err 'last one before a surge'
+deck 0 c rewind db --to "$id" --dry-run
+says err "may hold a surge of changes. The last backup before that is $good"
 
 round='the hold is in the store'
 mv "$XDG_STATE_HOME" "$tmp/first-state"

@@ -20,6 +20,16 @@ lacks out 'rewind-|rewind --to ='
 expect 0 rewind --to --help
 says out '^usage: xendeck rewind --to POINT VM \[--as NAME\]'
 
+round='a surge that somebody has acknowledged'
+expect 0 --demo=pair rewind db1
+surge=$(awk '$NF == "surge" { print $1 }' "$tmp/out")
+clean=$(awk '$NF == "surge" { print last } { last = $1 }' "$tmp/out")
+expect 0 --demo=pair rewind db1 --to "$surge" --dry-run
+says err "may hold a surge of changes. The last backup before that is $clean"
+expect 0 --demo=pair rewind db1 --to "$clean" --dry-run
+lacks err surge
+
+round=
 deck 0 c rewind db
 says err 'no point'
 deck 1 c rewind db --undo --yes
