@@ -57,7 +57,7 @@ deck 1 c backup create db
 says err 'Host key verification failed'
 deck 0 c config store main
 printf '#!/bin/sh\necho yes\n' | install /dev/fd/0 "$tmp/agree"
-SSH_ASKPASS=$tmp/agree SSH_ASKPASS_REQUIRE=force sh -c "$(grep '^ssh ' "$tmp/err")" >"$tmp/out" 2>&1
+SSH_ASKPASS=$tmp/agree SSH_ASKPASS_REQUIRE=force sh -c "$(grep '^ssh ' "$tmp/out")" >"$tmp/err" 2>&1
 deck 0 c backup create db
 
 round='the server gives the reason'

@@ -19,7 +19,10 @@ mkdir "$tmp/.ssh"
 echo 'ssh-ed25519 AAAAC3own me@here' >"$tmp/.ssh/id_ed25519.pub"
 echo 'clusters = ( { name = "c d"; hosts = ( { name = "alpha"; address = "127.0.0.1"; port = 1; } ); } );' >"$tmp/c.conf"
 deck 0 c config store main
-says err 'can erase the store main.*store add vault --location'
+says out 'can erase the store main.*store add vault --location'
+silent err
+deck 0 c store recipe main --json
+lacks out erase
 deck 0 c config store vault --location 'ssh://borg@vault.invalid/./a "b" 5%' --dry-run
 grep -qF "path ~borg/'a \\\"b\\\" 5%'/c%20d\" ssh-ed25519 AAAAC3own " "$tmp/err" || fail 'no line for authorized_keys'
 grep -qF "daily ~borg/'a \"b\" 5\\%'" "$tmp/err" || fail 'no line for cron'

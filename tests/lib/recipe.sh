@@ -34,8 +34,8 @@ follow_recipe() { # SETTINGS of the rule
 	deck 0 c config set storage.backup_store "$url" --yes
 	deck 0 c config store main --encrypt --yes
 	deck 0 c config store main
-	forced=$(sed -n 's/^restrict,command="\(.*\)" .*/\1/p' "$tmp/err")
-	cron=$(sed -n 's|^[0-9 *]* root /usr/local/sbin/||p' "$tmp/err")
+	forced=$(sed -n 's/^restrict,command="\(.*\)" .*/\1/p' "$tmp/out")
+	cron=$(sed -n 's|^[0-9 *]* root /usr/local/sbin/||p' "$tmp/out")
 	force "exec $forced"
 	mkdir "$vault"
 	passphrase=$(cat "$tmp"/backup-*.password)

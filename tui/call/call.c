@@ -508,7 +508,8 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 		rc = plan_one(out, call, m, err);
 	if (rc == 0 && (parts_of(call) & WANT_POOLS) != 0)
 		leftovers_add(&out->plan, m);
-	if (rc == 0 && out->plan.n == 0 && out->warning[0] == '\0')
+	if (rc == 0 && out->plan.n == 0 && out->warning[0] == '\0' &&
+	    !out->is_answer)
 		strcpy(out->warning, "Nothing to do.");
 	if (rc != 0)
 		plan_free(&out->plan);

@@ -210,11 +210,13 @@ verb_order_plan(struct order *o, const struct verb *v, struct session *s)
 bool
 verb_order_warn(const struct order *o, const struct session *s)
 {
+	const bool is_output =
+	    o->built.is_answer && !verb_call_flag(o->call, "--json");
 	struct buf lines = BUF_INIT(ACTION_WARNINGS_MAX);
 	bool any;
 
 	if (o->built.explains && o->built.preview[0] != '\0')
-		fprintf(stderr, "%s\n", o->built.preview);
+		fprintf(is_output ? stdout : stderr, "%s\n", o->built.preview);
 	order_warnings(&lines, o, s->model);
 	any = lines.len > 0;
 	if (any && o->call != NULL)

@@ -30,6 +30,7 @@ struct verb_result {
 	bool incomplete;            /* the warning says what it leaves out */
 	char summary[512]; /* one sentence before the question; or "" */
 	bool explains;     /* the preview is always shown, not only in a form */
+	bool is_answer;    /* the preview is all that was asked for */
 	bool harmless;     /* it needs no confirmation */
 	bool reads_source; /* that of the inventory; also set after a refusal */
 	char installs[OBS_NAME_MAX + 1]; /* its screen is offered then; or "" */

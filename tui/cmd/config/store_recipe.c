@@ -153,6 +153,7 @@ store_recipe_review(struct verb_result *out, const char *store,
 	const struct conf *conf = model_conf(m);
 	const char *remote = remote_store(conf);
 
+	out->is_answer = true;
 	if (store_recipe_show(out, confstore_location(conf, store), conf))
 		return;
 	verb_preview(out,
