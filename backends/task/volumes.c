@@ -241,7 +241,7 @@ restore_changes(struct taskrun *t, struct err *err)
 	if ((written = recall_written(t, err)) < 0 ||
 	    note_written(t, written + bytes, err) != 0)
 		return -1;
-	printf("fetched the changed %s of %s (%s)\n",
+	printf("fetched the changed %s of %s (%s); its pool had the rest\n",
 	    units_text_kb(size, bytes / 1024), t->args.backup.vdev,
 	    units_text_kb(all, t->args.backup.bytes / 1024));
 	return 0;
