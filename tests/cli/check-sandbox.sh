@@ -57,6 +57,16 @@ lacks err 'restore|unknown whether'
 box 6 ha status
 says out 'HA not armed: no other host can take over'
 exhaustive || exit 0
+
+for round in getting-started rewind; do
+	box 0 --reset
+	while read -ra words; do
+		[[ ${words[*]} =~ ^(--reset|rewind\ web1)$ ]] || words+=(--yes)
+		box 0 "${words[@]}"
+	done < <(sed -n 's/^    xendeck --demo=sandbox //p' "share/doc/$round.md")
+done
+
+round='a world that is cut short'
 box 0 --reset
 
 box 0 stop db2 --yes
