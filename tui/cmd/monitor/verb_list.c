@@ -219,6 +219,16 @@ list_text(const struct session *s, const struct args *a)
 
 /* --- The verb ------------------------------------------------------------- */
 
+/* For the hosts that answer, but whose `xl info` has failed. */
+static void
+complain_of_blanks(const struct session *s)
+{
+	FOR_EACH_HOST (h, s->model)
+		if (h->health == HOST_LIVE && h->facts.xen_version == NULL &&
+		    h->note != NULL)
+			fprintf(stderr, "xendeck: %s: %s\n", h->name, h->note);
+}
+
 static int
 parse_args(struct args *a, const struct verb_call *call)
 {
@@ -268,6 +278,8 @@ list_session(struct session *s, const struct verb_call *call)
 		    !session_has_heard(s, i, NEED_DEFS))
 			fprintf(stderr, "xendeck: %s has not sent its guest files, so "
 			    "its stopped VMs are not listed\n", s->conf.hosts[i].name);
+	if (a.hosts)
+		complain_of_blanks(s);
 	missing = session_complain(s);
 	if ((rc == ERR_NONE || !a.json) && missing != 0)
 		rc = ERR_UNREACHABLE;
