@@ -93,15 +93,19 @@ PATH=$tmp/path:$PATH "$tmp/alone/xendeck" -c "$tmp/a b.conf" --mono --ascii \
     watch --page 5 > "$tmp/out" 2> "$tmp/err"
 says out "^args: -c $tmp/a b.conf --ascii --theme mono --page 5$"
 
-round='more alarms than xendeck follows'
+exhaustive || exit $bad
+
+round='more alarms than xendeck follows: one for each VM and store'
 cat > "$tmp/many.conf" <<CONF
-simulator = { generate = { clusters = 1; hosts = 100; vms = 2500; }; };
-backups = ( { match = "*"; every = "1 h"; } );
-storage = { backup_store = "$tmp/store"; };
+simulator = { generate = { clusters = 1; hosts = 20; vms = 520; }; };
+backups = ( { match = "*"; every = "1 h"; stores = [ "a", "b", "c", "d" ]; } );
+stores = (
+	{ name = "a"; location = "$tmp/a"; }, { name = "b"; location = "$tmp/b"; },
+	{ name = "c"; location = "$tmp/c"; }, { name = "d"; location = "$tmp/d"; } );
 CONF
 deck 6 many alarms
 [ "$(wc -l < "$tmp/out")" = 2000 ] || fail 'expected 2000 alarms'
-says err 'further alarms are not listed: [1-9]'
+says err 'further alarms are not listed: [1-9][0-9]'
 deck 6 many doctor
-says out 'Further alarms are not listed: [1-9]'
+says out 'Further alarms are not listed: [1-9][0-9]'
 exit $bad
