@@ -44,7 +44,7 @@ struct actor {
 
 struct child {
 	pid_t pid;
-	int stat; /* its file in /proc */
+	int stat, syscall; /* its files in /proc */
 };
 
 static struct actor actors[ACTORS];
@@ -112,20 +112,27 @@ lockstep_say(const char *fmt, ...)
 
 /* --- Child processes of the commands --- */
 
+static int
+open_proc(pid_t pid, const char *name)
+{
+	char path[40];
+
+	snprintf(path, sizeof path, "/proc/%ld/%s", (long)pid, name);
+	return open(path, O_RDONLY | O_CLOEXEC);
+}
+
 pid_t
 __wrap_fork(void)
 {
 	pid_t pid = __real_fork();
-	char path[40];
 
 	is_child |= pid == 0;
 	if (pid <= 0 || current == 0)
 		return pid;
 	if (nchildren == CHILDREN)
 		errx(1, "too many child processes");
-	snprintf(path, sizeof path, "/proc/%ld/stat", (long)pid);
-	children[nchildren++] =
-	    (struct child){ pid, open(path, O_RDONLY | O_CLOEXEC) };
+	children[nchildren++] = (struct child){ pid, open_proc(pid, "stat"),
+		open_proc(pid, "syscall") };
 	return pid;
 }
 
@@ -142,6 +149,16 @@ state_of(const struct child *c)
 	return name_end[2];
 }
 
+/* A process has the state S already while poll still looks at its descriptors,
+ * and may lose its core then. This file waits until it really sleeps. */
+static bool
+is_still_running(const struct child *c)
+{
+	char first;
+
+	return pread(c->syscall, &first, 1, 0) == 1 && first == 'r';
+}
+
 static void
 await_children(void)
 {
@@ -150,8 +167,9 @@ await_children(void)
 
 		if (state == 'Z') {
 			close(children[i].stat);
+			close(children[i].syscall);
 			children[i] = children[--nchildren];
-		} else if (state == 'S') {
+		} else if (state == 'S' && !is_still_running(&children[i])) {
 			i++;
 		} else {
 			usleep(NAP_US);
