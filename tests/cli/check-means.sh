@@ -13,6 +13,8 @@ commands=(
 	'reboot web --cold' 'grown'
 	'protect web --backup daily --mode stop' ''
 	'backup restore web --stop' ''
+	'rewind web --to 1s' ''
+	'rewind web --undo' ''
 	'move web --pool alpha/pool' ''
 	'relocate web --to beta --pool beta/pool' ''
 	'migrate web --to beta --with-disks --cold' ''
@@ -43,6 +45,10 @@ done
 echo 1048576 >"$tmp/alpha/pool-kb"
 at alpha 'export DISK_SIZE=4M; xen-create-image web lvm "type = \"pvh\"" && xen-create-image mail lvm && xen-create-image net lvm'
 rm "$tmp"/alpha/auto/*
+if exhaustive; then # a backup, and disks that are set aside
+	deck 0 c backup create web --yes
+	deck 0 c backup restore web --yes
+fi
 at alpha 'xl create -q etc/web.cfg && xl create -q etc/mail.cfg'
 cp "$tmp"/alpha/etc/{web,mail}.cfg "$tmp"
 
@@ -101,10 +107,9 @@ if exhaustive; then
 		case $verb in
 		evacuate | failback | maintenance | balance | plan | preflight) ;; # they plan moves
 		'fence verify') ;;                                      # it empties a host, as maintenance does
-		*) [[ " ${commands[*]} ${with_snapshot[*]}" == *" $verb "* ]] || fail 'it has none' ;;
+		*) [[ " ${commands[*]} ${with_snapshot[*]}" == *" ${verb/ --/ web --} "* ]] || fail 'it has none' ;;
 		esac
 	done < <("$build/xendeck" help --all | sed -nE 's/^  ([a-z][a-z-]*( [a-z-]+)?)  .*/\1/p')
-	deck 0 c backup create web --yes
 	cross_all
 	deck 0 c snapshot web old --yes
 	commands=("${with_snapshot[@]}")
