@@ -31,7 +31,7 @@ install_server() { # HOST
 	echo 'deb http://127.0.0.1:9/ trixie main' >"$root/etc/apt/sources.list.d/vendor.list" # it is down
 	echo 'DEB_BUILD_OPTIONS=noopt' >>"$root/etc/environment" # a third of the time
 	# Debian 13 has Xen 4.20. The real agent needs a hypervisor, so this one makes xendeck use xl.
-	sed -i 's/^\(\txen_minor *:\) 17/\1 20/; s/^\(\txen_version *:\) 4\.17/\1 4.20/' "$root/opt/mock/dom0"
+	sed -i 's/^\(xen_minor *:\) 17/\1 20/; s/^\(xen_version *:\) 4\.17/\1 4.20/' "$root/opt/mock/dom0"
 	printf '#!/bin/sh\nexit 4\n' | install /dev/stdin "$root/usr/local/bin/xendeck-agent"
 }
 
