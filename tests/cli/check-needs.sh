@@ -129,6 +129,7 @@ deck 0 c replicate db
 deck 0 c protection
 says out 'alpha lacks its kernel'
 stop_all alpha
+lose_journal # on a slow machine, one of those commands has stored what alpha ran
 deck 1 no-alpha failover alpha --confirm-down alpha --dry-run
 says err 'unknown whether web ran on alpha'
 says out 'leaves out the missing CD'
