@@ -6,6 +6,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/crash.h"
 #include "core/model/lost.h"
+#include "core/model/slowboot.h"
 #include "core/model/wanted.h"
 #include "core/protect/hostfault.h"
 #include "core/protect/poolfault.h"
@@ -100,7 +101,17 @@ judge_snapshot(struct gap *g, const struct model *m)
 		g->remedy.item = volume;
 }
 
-/* Guard has its own alarm for a VM that it leaves down. */
+static bool
+waits_for_a_boot(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (slowboot_is_awaited(m, h) && slowboot_had_vm(m, h, vm))
+			return true;
+	return false;
+}
+
+/* Guard has its own alarm for a VM that it leaves down, and the alarm of a host
+ * that may be booting names the VMs that wait for it. */
 static bool
 is_down_unreported(struct gap *g, const struct model *m, const struct vm *vm)
 {
@@ -109,7 +120,8 @@ is_down_unreported(struct gap *g, const struct model *m, const struct vm *vm)
 		return false;
 	verdict_run(g, m, vm);
 	return gap_infos[g->kind].alarm == GAP_ALARM_DOWN &&
-	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) == NULL;
+	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) == NULL &&
+	    (g->kind != GAP_DOWN || !waits_for_a_boot(m, vm));
 }
 
 bool

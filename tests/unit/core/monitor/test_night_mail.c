@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/model/dryrun.h"
+#include "core/model/wanted.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/incidentrig.h"
 #include "tests/lib/unit.h"
@@ -175,6 +176,27 @@ a_slow_boot_is_explained_and_wakes_nobody(void **state)
 	expect("Act now", 0);
 	PASS(5 * 60);
 	expect("Act now", 1);
+}
+
+static void
+nor_does_a_vm_that_was_seen_to_shut_down(void **state)
+{
+	const struct uuid id = world_uuid(DB);
+	const struct wanted lost = wanted_now(r.w.model,
+	    model_vm_alike(r.w.model, 0, &id, "db"), WANTED_LOST);
+
+	(void)state;
+	world_undom(&r.w, 0, DB);
+	wanted_put(&lost, r.w.model, 0, "db",
+	    &(struct notice_sink){ world_put_notice, &r.w });
+	PASS(30);
+	await_boot_of_h0(15);
+	PASS(18 * 60);
+	expect("Stand by: db and web wait for h0, which may be booting", 1);
+	expect("Act now", 0);
+	PASS(12 * 60);
+	assert_non_null(strstr(r.mails.p, "Act now"));
+	assert_non_null(strstr(r.scripts.p, "db: it is down, but should run"));
 }
 
 static void
@@ -598,6 +620,7 @@ main(void)
 		TEST(so_does_a_host_that_took_guard_along),
 		TEST(a_guard_that_only_waits_wakes_nobody),
 		TEST(a_slow_boot_is_explained_and_wakes_nobody),
+		TEST(nor_does_a_vm_that_was_seen_to_shut_down),
 		TEST(a_slow_boot_is_explained_once),
 		TEST(the_end_of_a_slow_boot_wakes_nobody),
 		TEST(standing_by_has_a_limit),
