@@ -31,11 +31,11 @@ pause=20 must wait_for 900 are_protected
 old_backup=$(backups_of db)
 must cp $R/alpha/vg0/db $R/db.first
 must on beta env BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK=yes BORG_BASE_DIR=/tmp/age \
-    python3 - /srv/xendeck-backups/store/c/db 250 <"$project/tests/bench/age.py"
+    python3 - /srv/xendeck-backups/store/c/db 45 <"$project/tests/bench/age.py"
 pause=20 must wait_for 400 deck backup prune db --yes
 backups_of db | sort >$R/kept
 [ "$(wc -l <$R/kept)" -gt 10 ] || fail 'the old version has kept no old backups'
-[ "$(wc -l <$R/kept)" -lt 100 ] || fail 'the old version has not pruned'
+[ "$(wc -l <$R/kept)" -lt 30 ] || fail 'the old version has not pruned'
 say "the old version has sent $(count_mails) mails"
 rm -f "$inbox"/*
 
