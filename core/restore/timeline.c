@@ -186,6 +186,16 @@ note_host_gap(struct timeline *t, uint32_t host, const char *why,
 		    " is not listed: ", why);
 }
 
+/* For a VM that may be on any host of its cluster. */
+static void
+note_all_host_gaps(struct timeline *t, const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == t->cluster)
+			note_host_gap(t, h->id,
+			    inventory_of(m)->host_error[h->id], m);
+}
+
 static void
 add_volumes(struct timeline *t, const struct model *m)
 {
@@ -195,8 +205,10 @@ add_volumes(struct timeline *t, const struct model *m)
 	char path[DISK_PATH_MAX];
 	struct disks d;
 
-	if (def == NULL)
+	if (def == NULL) {
+		note_all_host_gaps(t, m);
 		return;
+	}
 	if (t->vm->ncopies > 0)
 		host = t->vm->host;
 	note_host_gap(t, host, inv->host_error[host], m);
@@ -243,10 +255,8 @@ timeline_read(struct timeline *t, const struct model *m, uint32_t cluster,
 	add_backups(t, m);
 	if (t->vm != NULL)
 		add_volumes(t, m);
-	for (uint32_t i = 0; vm == NULL && i < model_nhosts(m); i++)
-		if (model_host(m, i)->cluster ==
-		    cluster) /* it may have the VM */
-			note_host_gap(t, i, inv->host_error[i], m);
+	else if (vm == NULL)
+		note_all_host_gaps(t, m);
 	if (t->n > 0)
 		qsort(t->v, t->n, sizeof *t->v, compare_points);
 }
