@@ -241,6 +241,18 @@ is_torn_on(const struct model *m, const struct vm *vm, const struct host *h)
 	    r.record->r.ms < w.since_ms;
 }
 
+/* A job's record has no domain. It names the host whose loss has held the start
+ * up, and that need not have the VM's disks. */
+static bool
+has_disks_elsewhere(const struct model *m, const struct vm *vm,
+    const struct wanted *w)
+{
+	uint32_t origin = devreach_origin(m, vm);
+
+	return w->domid == 0 && origin < model_nhosts(m) &&
+	    !devreach_is_shared(m, vm, origin, w->host);
+}
+
 /* Whether the VM should run, and ran there last. The host's last report lacks
  * it if it came too early, or during the host's shutdown. */
 static bool
@@ -253,7 +265,7 @@ is_wanted_on(const struct model *m, const struct vm *vm, const struct host *h)
 	    (vm->conf == NULL || vm->conf->autostart != TRI_NO) &&
 	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&
 	    (vm->seen_on == MODEL_NONE || vm->seen_on == h->id) &&
-	    !has_moved_on(m, vm, h);
+	    !has_moved_on(m, vm, h) && !has_disks_elsewhere(m, vm, &w);
 }
 
 static void

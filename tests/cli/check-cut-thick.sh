@@ -2,11 +2,13 @@
 # beta dies while web's thick volumes get their names there, and one failover follows.
 # Each trial is a command, and has a pair of its own. With "-lost", the journal is lost
 # before beta returns. With "-source", alpha dies while it sets its volumes aside.
+# With "-seen", the move has lasted long enough to store beta's report, and its observer
+# misses beta before its step does.
 # shellcheck source=tests/lib/need.sh
 . "$(dirname "$0")/../lib/need.sh"
 if [ $# = 0 ]; then
 	trials=(move)
-	! exhaustive || trials+=(move-lost move-source migrate)
+	! exhaustive || trials+=(move-lost move-source move-seen migrate migrate-seen)
 	need mountns
 	for trial in "${trials[@]}"; do "$0" "$trial" || exit 1; done
 	exit 0
@@ -17,6 +19,9 @@ IFS=- read -r verb variant <<<"$1"
 [ "$variant" = source ] && victim=alpha || victim=beta
 round=$1
 
+processes_of() { grep -lsxz "FAKE=$tmp/$1" /proc/[0-9]*/environ | cut -d / -f 3; } # HOST
+end_processes() { xargs -r kill -KILL 2>/dev/null || true; }
+
 tools_guest alpha web lvm "type = 'pvh'"
 scribble /dev/alpha/web-disk 0 4
 cp /dev/alpha/web-disk "$tmp/written"
@@ -25,13 +30,18 @@ install /dev/fd/0 "$tmp/alpha/bin/lvrename" <<-END
 	#!/bin/sh
 	$tmp/lvrename "\$@" || exit
 	[ "\$FAKE" = $tmp/$victim ] && [ ! -e $tmp/held ] || exit 0
-	: >$tmp/held
+	ps -o sid= \$\$ >$tmp/held
 	sleep 600
 END
 begin -c "$tmp/c.conf" "$verb" web --to beta --with-disks --yes
 until_true 120 test -e "$tmp/held" || fail 'the move has not reached its phase'
+[ "$variant" != seen ] || until_true 120 has_reports || fail 'no report is stored'
 rm "$tmp/$victim/power"
-grep -lsxz "FAKE=$tmp/$victim" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
+if [ "$variant" = seen ]; then
+	processes_of beta | grep -vxF "$(pgrep -s $(($(<"$tmp/held"))))" | end_processes
+	sleep 5
+fi
+processes_of "$victim" | end_processes
 stop_all "$victim"
 if [ "$verb" = migrate ]; then ends 7; else ends 1; fi
 
