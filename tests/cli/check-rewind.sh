@@ -25,7 +25,8 @@ expect 0 --demo=pair rewind db1
 surge=$(awk '$NF == "surge" { print $1 }' "$tmp/out")
 clean=$(awk '$NF == "surge" { print last } { last = $1 }' "$tmp/out")
 expect 0 --demo=pair rewind db1 --to "$surge" --dry-run
-says err "may hold a surge of changes. The last backup before that is $clean"
+says err 'holds a surge of changes, which may have begun some backups earlier'
+lacks err 'last backup before'
 expect 0 --demo=pair rewind db1 --to "$clean" --dry-run
 lacks err surge
 

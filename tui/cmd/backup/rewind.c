@@ -169,34 +169,26 @@ choose(struct verb_result *out, const struct timeline *t,
 	return explain_choice(out, t, &c, err) == 0 ? c.point : NULL;
 }
 
-/* The last backup before a surge that this point may hold; or NULL. Once a
- * surge is acknowledged, only its own backup counts. */
-static const struct timeline_point *
-before_surge(const struct timeline *t, const struct timeline_point *p)
-{
-	const struct timeline_point *last = NULL;
-
-	for (const struct timeline_point *q = t->v; q < p; q++) {
-		if (q->is_held)
-			return q;
-		if (q->kind == TIMELINE_BACKUP && !q->is_surge)
-			last = q;
-	}
-	return p->is_surge ? last : NULL;
-}
-
+/* Only the hold shows where a surge began, and its acknowledgement ends that.
+ */
 static void
 warn_of_surge(struct verb_result *out, const struct timeline *t,
     const struct timeline_point *p)
 {
-	const struct timeline_point *clean = before_surge(t, p);
 	char date[TEXT_MAX];
 
-	if (clean != NULL)
+	for (const struct timeline_point *held = t->v; held < p; held++)
+		if (held->is_held) {
+			verb_warn(out,
+			    "Warning: this point may hold a surge of changes. "
+			    "The last backup before that is %s, from %s.",
+			    held->name, verb_rewind_date(date, held));
+			return;
+		}
+	if (p->is_surge)
 		verb_warn(out,
-		    "Warning: this point may hold a surge of changes. The last "
-		    "backup before that is %s, from %s.",
-		    clean->name, verb_rewind_date(date, clean));
+		    "Warning: this point holds a surge of changes, which may "
+		    "have begun some backups earlier.");
 }
 
 /* --- The plan --- */
