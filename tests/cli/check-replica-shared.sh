@@ -24,7 +24,16 @@ says out 'xendeck unprotect db --replica'
 deck 0 c unprotect db --replica --yes
 deck 6 c alarms
 says out 'xendeck replica delete db'
+mv "$tmp"/{alpha/bin/,}lvs
+install /dev/fd/0 "$tmp/alpha/bin/lvs" <<-END
+	#!/bin/sh
+	[ "\$FAKE" != $tmp/alpha ] && exec $tmp/lvs "\$@"
+END
+deck 0 c replica delete db --dry-run
+says err 'alpha .* keeps its volumes'
+mv "$tmp"/{,alpha/bin/}lvs
 deck 0 c replica delete db --yes
+lacks err 'keeps its volumes'
 deck 0 c alarms
 same /dev/beta/root "$tmp/nas/db.img"
 [ -e /dev/alpha/root ] || unsafe 'the outdated disk is gone'

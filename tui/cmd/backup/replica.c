@@ -389,6 +389,16 @@ add_end(struct plan *p, struct buf *listed, const struct vm *vm,
 	plan_chain(p, first);
 }
 
+/* add_end() speaks only of the hosts that do not answer at all. */
+static bool
+keeps_unlisted_copy(const struct model *m, const struct vm *vm,
+    const struct host *h)
+{
+	return h->health == HOST_LIVE && h->id != replicaduty_source(m, vm) &&
+	    inventory_of(m)->host_error[h->id] != NULL &&
+	    copyindex_on(m, vm, h->id) != NULL;
+}
+
 /* The replica of the VM of that name, and those of its deleted namesakes. */
 static bool
 add_deletions(struct plan *p, struct buf *listed, const char *name,
@@ -414,7 +424,7 @@ add_deletions(struct plan *p, struct buf *listed, const char *name,
 	    replicaduty_host_behind(m, vm) == MODEL_NONE) {
 		if (h->id == replicaduty_source(m, vm))
 			add_end(p, listed, vm, m);
-		return any;
+		return any || keeps_unlisted_copy(m, vm, h);
 	}
 	snprintf(text, sizeof text, "%s", name);
 	subject.uuid = (struct uuid){ { 0 } };
