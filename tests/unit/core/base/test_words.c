@@ -1,6 +1,8 @@
 /* Lists in sentences. */
 #include "tests/lib/unit.h"
 
+#include <string.h>
+
 #include "core/base/words.h"
 
 static void
@@ -22,11 +24,26 @@ a_long_list_ends_with_a_count(void **state)
 	assert_string_equal(words_text(text, 5, &list), "a, b");
 }
 
+static void
+long_names_leave_room_for_the_count(void **state)
+{
+	struct words_list list = { 0 };
+	char name[101] = "", text[200];
+
+	(void)state;
+	memset(name, 'x', sizeof name - 1);
+	for (int i = 0; i < 5; i++)
+		words_list_add(&list, name);
+	assert_non_null(strstr(words_text(text, sizeof text, &list),
+	    "x and 2 more"));
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_long_list_ends_with_a_count),
+		cmocka_unit_test(long_names_leave_room_for_the_count),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
