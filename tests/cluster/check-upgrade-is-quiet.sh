@@ -52,8 +52,9 @@ must wait_slowly 200 is_armed
 pause=20 must wait_for 400 are_protected
 pause=20 must wait_for 400 deck backup prune db --yes
 backups_of db | sort >$R/left
-# With the night's backup, the old version would have pruned one too.
-[ -n "$(comm -13 $R/kept $R/left)" ] || diff $R/kept $R/left || unsafe 'it prunes more than the old version'
+# For each new backup, the old version would have pruned one too.
+[ "$(comm -23 $R/kept $R/left | wc -l)" -le "$(comm -13 $R/kept $R/left | wc -l)" ] ||
+    unsafe "it prunes more than the old version: $(diff $R/kept $R/left)"
 must dd if=/dev/urandom of=$R/alpha/vg0/db bs=64K count=1 conv=notrunc status=none
 must cp $R/alpha/vg0/db $R/db.expected
 pause=20 must wait_for 400 deck replicate db --yes
