@@ -47,7 +47,7 @@ void
 status_judge_alarms(struct status *s)
 {
 	const struct alarm *v[ALARMS_LIVE_MAX];
-	size_t n, shown, folded = 0;
+	size_t n, shown, more, folded = 0;
 	char text[STATUS_TEXT];
 
 	if (s->alarms == NULL)
@@ -69,10 +69,11 @@ status_judge_alarms(struct status *s)
 		    r.id != REMEDY_NONE ? r : STATUS_REMEDY(SHOW_ALARMS), "%s",
 		    text);
 	}
-	if (n > shown)
+	more = n - shown + alarms_count(s->alarms).untold;
+	if (more > 0)
 		status_add(s, GRADE_PROBLEM, "more", "",
-		    STATUS_REMEDY(SHOW_ALARMS), "%zu more", n - shown)
-		    ->count = n - shown;
+		    STATUS_REMEDY(SHOW_ALARMS), "%zu more", more)
+		    ->count = more;
 	if (folded > 0)
 		status_add(s, GRADE_HINT, "folded", "",
 		    STATUS_REMEDY(SHOW_ALARMS),

@@ -106,6 +106,9 @@ CONF
 deck 6 many alarms
 [ "$(wc -l < "$tmp/out")" = 2000 ] || fail 'expected 2000 alarms'
 says err 'further alarms are not listed: [1-9][0-9]'
+untold=$(sed -n 's/.*further alarms are not listed: //p' "$tmp/err")
+deck 6 many status
+says out " $((2000 - 3 + untold)) more"
 deck 6 many doctor
 says out 'Further alarms are not listed: [1-9][0-9]'
 exit $bad
