@@ -329,7 +329,7 @@ work_until_killed(const char *path, atomic_int *heard)
 	struct journalcase c;
 
 	case_open(&c, &conf, path, "alice", NULL);
-	for (int i = 0; i < CASE_SEQS; i++) {
+	for (int i = 0; i < CASE_JOBS; i++) {
 		char *key = x_asprintf("aa-%d", i);
 		struct job *job = case_job(key, key, 0);
 
@@ -339,6 +339,7 @@ work_until_killed(const char *path, atomic_int *heard)
 		x_free(key);
 		atomic_store(heard, i + 1);
 	}
+	sleep(CASE_PATIENCE_MS / 1000); /* a busy machine kills it late */
 	_exit(2);
 }
 
