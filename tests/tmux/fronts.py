@@ -124,6 +124,8 @@ class Console:
         if "nothing was done" in said:  # only the console offers to go on without the refused VMs
             refused = [squeeze(line)[:20] for line in said[:-1] if "is skipped" not in line]
             return self.until(lambda screen: all(line in squeeze(screen) for line in refused))
+        if not said and words[0] not in GOALS:  # an answer, such as a store's recipe
+            said = result.stdout.splitlines()[:1]
         said = [squeeze(line)[:20] for line in said + re.findall(r", cluster \w+: (.*)", result.stdout)]
         return self.until(lambda screen: not steps(screen) and any(line and line in squeeze(screen) for line in said))
 

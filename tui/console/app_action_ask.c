@@ -127,16 +127,18 @@ void
 app_action_ask(struct app *a)
 {
 	struct act *x = &a->ui.act;
+	bool can;
 
 	x->top = 0;
 	x->agreed = false;
 	x->order.action.asked_ms = a->wall_ms;
-	if (!act_plan(x, a->model, a->probes))
-		app_way_out_offer(a);
-	else if (x->dry)
+	can = act_plan(x, a->model, a->probes);
+	if (can ? x->dry : x->order.built.is_answer)
 		app_action_dry(a);
-	else
+	else if (can)
 		look(a);
+	else
+		app_way_out_offer(a);
 }
 
 /* --- The answer ------------------------------------------------------------------- */

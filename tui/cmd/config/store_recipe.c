@@ -154,6 +154,8 @@ store_recipe_review(struct verb_result *out, const char *store,
 	const char *remote = remote_store(conf);
 
 	out->is_answer = true;
+	x_free(out->plan.title);
+	out->plan.title = x_asprintf("what the store %s needs", store);
 	if (store_recipe_show(out, confstore_location(conf, store), conf))
 		return;
 	verb_preview(out,
