@@ -34,7 +34,7 @@ enum {
 struct actor {
 	struct command_run run;
 	char line[256];
-	sem_t turn;
+	sem_t turn, begun;
 	/* What it waits for. */
 	struct pollfd *fds;
 	nfds_t nfds;
@@ -53,7 +53,8 @@ static struct child children[CHILDREN];
 static size_t nchildren;
 static int64_t before_begin;
 static int64_t *now_ms = &before_begin; /* shared with the children */
-static bool is_child;
+static bool is_child, has_ending;
+static pthread_t ending; /* that of the command that has just ended */
 static void (*on_tick)(void);
 
 int __real_poll(struct pollfd *v, nfds_t n, int ms);
@@ -227,10 +228,21 @@ find_ready(void)
 }
 
 static void
+await_post(sem_t *s)
+{
+	while (sem_wait(s) != 0)
+		continue;
+}
+
+/* A thread that begins or ends uses the allocator. The sanitizer's lock on that
+ * would stay taken in a child that is forked meanwhile. */
+static void
 await_turn(struct actor *a)
 {
-	while (sem_wait(&a->turn) != 0)
-		continue;
+	await_post(&a->turn);
+	if (has_ending && pthread_join(ending, NULL) != 0)
+		errx(1, "cannot end a thread");
+	has_ending = false;
 }
 
 static void
@@ -291,6 +303,7 @@ act(void *arg)
 	struct actor *a = arg;
 	char *words;
 
+	sem_post(&a->begun);
 	await_turn(a);
 	words = x_strdup(a->line);
 	lockstep_say("$ xendeck %s", a->line);
@@ -298,6 +311,8 @@ act(void *arg)
 	a->run.over = true;
 	lockstep_say("exit code %d of %s", a->run.status, a->line);
 	x_free(words);
+	ending = pthread_self();
+	has_ending = true;
 	pass_turn();
 	return NULL;
 }
@@ -313,8 +328,9 @@ lockstep_command(const char *fmt, ...)
 	*a = (struct actor){ .until_ms = *now_ms };
 	FORMAT_ARGS(a->line, fmt);
 	sem_init(&a->turn, 0, 0);
+	sem_init(&a->begun, 0, 0);
 	if (pthread_create(&thread, NULL, act, a) != 0)
 		errx(1, "cannot start a thread");
-	pthread_detach(thread);
+	await_post(&a->begun);
 	return &a->run;
 }
