@@ -356,10 +356,10 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STAT
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $| $(LIBS)
 
 # Several commands in one process, with a virtual clock and the same simulated hosts.
-DEATHS      = $(patsubst %.c,$(B)/%,$(wildcard tests/deaths/test_*.c))
+DEATH_PROGS = $(patsubst %.c,$(B)/%,$(wildcard tests/deaths/test_*.c))
 DEATHS_WRAP = clock_gettime time poll fork jobs_take \
               sandbox_keep sim_resume simpast_stock simpool_attach simtask_run simworld_observe
-$(DEATHS): $(call objs,$(wildcard tests/deaths/*.c)) $(TEST_LIB) $(ARCHIVES)
+$(DEATH_PROGS): $(call objs,$(wildcard tests/deaths/*.c)) $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(DEATHS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
@@ -452,7 +452,7 @@ storm:
 	+@$(SUBMAKE) $(B)/xendeck
 	@XENDECK_BUILD=$(B) tests/cluster/storm/run.py $(STORM)
 
-CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATHS) $(SWEEPS) $(FENCES)
+CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATH_PROGS) $(SWEEPS) $(FENCES)
 # ssh/check-slow-line.sh runs bench_term.
 check-build: all $(B)/tests/bench/bench_term $(firstword $(CAMERAS)) $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
     p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) \
