@@ -24,6 +24,7 @@ settings() { # REPLICA-SETTINGS [CLUSTER-SETTINGS]
 	configure "vms = ( { match = \"db\"; autostart = \"yes\"; } );
 	    replicas = ( { match = \"db\"; to = [ \"beta\" ]; every = \"1 h\"; $1 } );"
 	sed -i "s/name = \"c\";/& ${2:-}/" "$tmp/c.conf"
+	sed -i 's|backup_store =|isos = "/run/own/isos"; &|' "$tmp/c.conf" # for the kernel's copy
 }
 
 rm "$tmp/alpha/pool-kb"
