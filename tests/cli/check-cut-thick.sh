@@ -31,7 +31,7 @@ install /dev/fd/0 "$tmp/alpha/bin/lvrename" <<-END
 	$tmp/lvrename "\$@" || exit
 	[ "\$FAKE" = $tmp/$victim ] && [ ! -e $tmp/held ] || exit 0
 	ps -o sid= \$\$ >$tmp/held
-	sleep 600
+	exec sleep 600
 END
 begin -c "$tmp/c.conf" "$verb" web --to beta --with-disks --yes
 until_true 120 test -e "$tmp/held" || fail 'the move has not reached its phase'
