@@ -20,6 +20,7 @@ static const char *const words[ASIDE_CAUSES] = {
 	[ASIDE_ROLLBACK] = "-undone",
 	[ASIDE_REWIND] = "-rewound",
 	[ASIDE_FAILOVER] = "-lost",
+	[ASIDE_DIFFERENCE] = "-differed",
 };
 
 /* The length of VM in a label of that length; 0 if it has another form. */

@@ -19,6 +19,9 @@ enum aside_cause {
 	ASIDE_ROLLBACK, /* "undone" */
 	ASIDE_REWIND,   /* "rewound": a return to another such state */
 	ASIDE_FAILOVER, /* "lost": also from replica choose */
+	/* "differed": the other copy, when a comparison found a difference that
+	 * no write explains. It lies on the host of the replica or mirror. */
+	ASIDE_DIFFERENCE,
 	ASIDE_CAUSES,
 };
 

@@ -32,6 +32,7 @@ aside_cause_name(enum aside_cause cause)
 		[ASIDE_ROLLBACK] = "rollback",
 		[ASIDE_REWIND] = "rewind",
 		[ASIDE_FAILOVER] = "failover",
+		[ASIDE_DIFFERENCE] = "comparison",
 	};
 
 	return names[cause];
@@ -279,7 +280,8 @@ aside_last(const struct aside_list *l, const struct vm *vm, struct err *err)
 	size_t n = 0;
 
 	for (size_t i = 0; i < l->n; i++) {
-		if (l->v[i].cause == ASIDE_FAILOVER)
+		if (l->v[i].cause == ASIDE_FAILOVER ||
+		    l->v[i].cause == ASIDE_DIFFERENCE)
 			continue;
 		n++;
 		/* A name with a time is from a later release than any other. */
