@@ -3,6 +3,7 @@
 #include "backends/fence/plug.h"
 
 #include <ctype.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -137,6 +138,17 @@ const char *
 plug_text(json_object *o, const char *key)
 {
 	return json_object_get_string(plug_member(o, key, json_type_string));
+}
+
+/* A meter that is wired the other way round reads below zero. */
+bool
+plug_add_load(struct plug *p, json_object *reading)
+{
+	const double watts = json_object_get_double(reading);
+
+	p->watts += watts < 0 ? -watts : watts;
+	return reading == NULL || json_object_is_type(reading, json_type_int) ||
+	    (json_object_is_type(reading, json_type_double) && isfinite(watts));
 }
 
 bool

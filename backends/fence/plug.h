@@ -26,15 +26,17 @@ struct plug {
 	json_object *answers;   /* owns every answer */
 	json_object *status;    /* from the last read */
 	char mac[PLUG_MAC];     /* likewise */
+	double watts;           /* likewise, if it is off; 0 without a meter */
 	const char *power_word; /* a Tasmota's word for that state */
+	int outlets;            /* how many a Tasmota has */
 };
 
 /* One firmware. Each function returns -1 if it has no valid answer. */
 struct plug_kind {
 	/* 1 if the plug has this firmware, else 0. It sends no password. */
 	int (*detect)(struct plug *p, struct err *err);
-	/* 1 if the outlet is on, else 0. It sets p->mac, and comes before the
-	 * others. */
+	/* 1 if the outlet was ordered on, else 0. It sets p->mac and p->watts,
+	 * and comes before the others. */
 	int (*read)(struct plug *p, struct err *err);
 	/* Fails if a setting could switch the outlet, and names that. */
 	int (*check)(struct plug *p, struct err *err);
@@ -62,6 +64,10 @@ void plug_free(struct plug *p);
 json_object *plug_member(json_object *o, const char *key, json_type type);
 /* The same for a string. */
 const char *plug_text(json_object *o, const char *key);
+
+/* Adds a meter's reading to p->watts. NULL stands for no meter. False if the
+ * reading is not a number. */
+bool plug_add_load(struct plug *p, json_object *reading);
 
 /* Whether the text, or NULL, is a MAC address. out gets it without colons, in
  * upper case. */

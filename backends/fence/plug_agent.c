@@ -1,7 +1,8 @@
 /* fence_plug: a fence agent for smart plugs, by the protocol of ClusterLabs'
  * FenceAgentAPI.md. It reports "off" only if it has read that from the plug,
- * and no setting there could switch the host on again. An address can pass to
- * another plug, so each read also compares the plug's MAC address. */
+ * its meter shows no load, and no setting there could switch the host on again.
+ * An address can pass to another plug, so each read also compares the plug's
+ * MAC address. */
 #include "backends/fence/plug_agent.h"
 
 #include <stdio.h>
@@ -15,6 +16,14 @@
 
 enum { EXIT_OFF = 2, INPUT_MAX = 16384, ADDRESS_MAX = 255, SCRIPT_MS = 10000 };
 enum { READ_BACKS = 3, READ_BACK_MS = 500 };
+/* A meter that counts pulses keeps its last reading for up to 10 s. */
+enum { METER_LAG_MS = 12000, METER_POLL_MS = 1500 };
+/* An open relay passes nothing, so more than a meter's noise rules out "off".
+ * Up to STANDBY_WATTS, that may be a small host, or the BMC of one that is off.
+ * The state is then unknown, so that the BMC's own "off" still counts. */
+enum { NOISE_WATTS = 1, STANDBY_WATTS = 30 };
+
+#define STUCK "is switched off, but measures %.1f W, so its relay may be stuck"
 
 /* Pacemaker would pass the node's name in an advertised "plug". */
 static const char metadata[] =
@@ -66,10 +75,11 @@ detect(struct plug *p, struct err *err)
 static int
 read_pinned(struct plug *p, const struct plug_kind *kind, struct err *err)
 {
-	const int is_on = kind->read(p, err);
 	char pinned[PLUG_MAC];
+	int is_on;
 
-	if (is_on < 0)
+	p->watts = 0;
+	if ((is_on = kind->read(p, err)) < 0)
 		return -1;
 	if (!plug_parse_mac(pinned, p->pinned))
 		return err_set(err, ERR_REFUSED,
@@ -83,6 +93,36 @@ read_pinned(struct plug *p, const struct plug_kind *kind, struct err *err)
 		    "--option mac=%s, then run xendeck fence verify HOST",
 		    pinned, p->mac);
 	return is_on;
+}
+
+static int
+refuse_load(const struct plug *p, struct err *err)
+{
+	return err_set(err, ERR_FAILED,
+	    "the plug " STUCK "; unplug the host, and replace the plug",
+	    p->watts);
+}
+
+/* Waits for the meter to follow the relay. */
+static int
+await_no_load(struct plug *p, const struct plug_kind *kind, struct err *err)
+{
+	const int64_t end = tool_now_ms() + METER_LAG_MS;
+
+	while (p->watts > NOISE_WATTS) {
+		int is_on;
+
+		if (p->patience_ms == 0 || tool_now_ms() >= end)
+			return refuse_load(p, err);
+		tool_sleep(METER_POLL_MS, NULL);
+		if ((is_on = read_pinned(p, kind, err)) < 0)
+			return -1;
+		if (is_on)
+			return err_set(err, ERR_FAILED,
+			    "the plug was switched on again; see its web "
+			    "interface");
+	}
+	return 0;
 }
 
 static int
@@ -101,12 +141,23 @@ switch_to(struct plug *p, const struct plug_kind *kind, bool on,
 		if ((is_on = read_pinned(p, kind, err)) < 0)
 			return -1;
 		if (is_on == on)
-			return 0;
+			return on ? 0 : await_no_load(p, kind, err);
 	}
 	return err_set(err, ERR_FAILED,
 	    "the plug has taken the order, but is still %s; see its web "
 	    "interface",
 	    on ? "off" : "on");
+}
+
+/* The status of an outlet that is switched off, but has a load. */
+static int
+report_load(struct buf *out, const struct plug *p, struct err *err)
+{
+	if (p->watts <= STANDBY_WATTS)
+		return refuse_load(p, err);
+	buf_printf(out, "Status: ON\nNote: the plug %s " STUCK "\n", p->address,
+	    p->watts);
+	return 0;
 }
 
 int
@@ -136,6 +187,8 @@ plug_agent_act(struct buf *out, struct plug *p, const char *action,
 		buf_printf(out, "Success: Powered %s\n", on ? "ON" : "OFF");
 		return 0;
 	}
+	if (!is_on && p->watts > NOISE_WATTS)
+		return report_load(out, p, err);
 	buf_printf(out, "Status: %s\n", is_on ? "ON" : "OFF");
 	if (is_on && p->forgets_state)
 		buf_printf(out,

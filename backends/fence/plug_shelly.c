@@ -3,7 +3,7 @@
  * for all components at once. The answers look like these:
  *
  *   /shelly            {"id":"shellyplusplugs-aabbccddeeff","gen":2,...}
- *   Shelly.GetStatus   {"switch:0":{"id":0,"output":true,...},
+ *   Shelly.GetStatus   {"switch:0":{"id":0,"output":true,"apower":8.9,...},
  *                       "sys":{"mac":"AABBCCDDEEFF",...},
  *                       "script:1":{"id":1,"running":false},...}
  *   Shelly.GetConfig   {"switch:0":{"initial_state":"on","auto_on":false,...},
@@ -107,7 +107,7 @@ detect(struct plug *p, struct err *err)
 static int
 read_output(struct plug *p, struct err *err)
 {
-	json_object *output, *sys;
+	json_object *outlet, *output, *sys;
 	int n = 0;
 
 	if ((p->status = call(p, "Shelly.GetStatus", err)) == NULL)
@@ -116,10 +116,11 @@ read_output(struct plug *p, struct err *err)
 		n++;
 	if (plug_choose_outlet(p, 0, n, err) != 0)
 		return -1;
-	output = plug_member(switch_of(p->status, p->outlet), "output",
-	    json_type_boolean);
+	outlet = switch_of(p->status, p->outlet);
+	output = plug_member(outlet, "output", json_type_boolean);
 	sys = plug_member(p->status, "sys", json_type_object);
-	if (output == NULL || !plug_parse_mac(p->mac, plug_text(sys, "mac")))
+	if (output == NULL || !plug_parse_mac(p->mac, plug_text(sys, "mac")) ||
+	    !plug_add_load(p, json_object_object_get(outlet, "apower")))
 		return plug_is_garbled("Shelly.GetStatus", err);
 	return json_object_get_boolean(output) ? 1 : 0;
 }

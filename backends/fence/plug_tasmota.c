@@ -4,6 +4,7 @@
  *   Status 11    {"StatusSTS":{"POWER":"ON",...}}, or POWER1, POWER2...
  *   Status       {"Status":{"Power":"1","PowerLock":"0","PowerOnState":3,...}}
  *   Status 5     {"StatusNET":{"Mac":"AA:BB:CC:DD:EE:FF",...}}
+ *   Status 10    {"StatusSNS":{"ENERGY":{"Power":85,...}}}, or "Power":[85,0]
  *   PulseTime1   {"PulseTime1":{"Set":0,"Remaining":0}}
  *   Timers       {"Timers":"ON","Timer1":{"Enable":0,"Output":1,"Action":0}...}
  *   Rule1        {"Rule1":{"State":"OFF","Rules":"",...}}
@@ -138,6 +139,7 @@ find_outlet(struct plug *p, struct err *err)
 		n++;
 	if (plug_choose_outlet(p, 1, n, err) != 0)
 		return -1;
+	p->outlets = n;
 	p->power_word = power_text(state, p->outlet);
 	return 0;
 }
@@ -155,6 +157,50 @@ read_mac(struct plug *p, struct err *err)
 	return 0;
 }
 
+static bool
+are_all_off(const struct plug *p)
+{
+	const char *bits =
+	    json_object_get_string(json_object_object_get(p->status, "Power"));
+
+	return strspn(bits, "0") == strlen(bits);
+}
+
+/* A meter that several outlets share counts only while all of them are off. */
+static bool
+add_load(struct plug *p, json_object *power)
+{
+	bool valid = true;
+	size_t n;
+
+	if (!json_object_is_type(power, json_type_array))
+		return !are_all_off(p) || plug_add_load(p, power);
+	n = json_object_array_length(power);
+	for (size_t i = 0; i < n; i++)
+		if (n == (size_t)p->outlets ? i + 1 == (size_t)p->outlet :
+					      are_all_off(p))
+			valid &= plug_add_load(p,
+			    json_object_array_get_idx(power, i));
+	return valid;
+}
+
+static int
+read_meter(struct plug *p, struct err *err)
+{
+	json_object *answer = run(p, "Status+10", err), *power = NULL;
+	json_object *sensors =
+	    plug_member(answer, "StatusSNS", json_type_object);
+
+	if (answer == NULL)
+		return -1;
+	json_object_object_get_ex(plug_member(sensors, "ENERGY",
+				      json_type_object),
+	    "Power", &power);
+	if (sensors == NULL || !add_load(p, power))
+		return plug_is_garbled("Status 10", err);
+	return 0;
+}
+
 static int
 read_power(struct plug *p, struct err *err)
 {
@@ -162,11 +208,14 @@ read_power(struct plug *p, struct err *err)
 	int is_on;
 
 	if (find_outlet(p, err) != 0 ||
-	    (answer = run(p, "Status", err)) == NULL || read_mac(p, err) != 0)
+	    (answer = run(p, "Status", err)) == NULL)
 		return -1;
 	p->status = plug_member(answer, "Status", json_type_object);
-	is_on = bit_of(p, "Power");
-	return is_on >= 0 ? is_on : plug_is_garbled("Status", err);
+	if ((is_on = bit_of(p, "Power")) < 0)
+		return plug_is_garbled("Status", err);
+	if ((!is_on && read_meter(p, err) != 0) || read_mac(p, err) != 0)
+		return -1;
+	return is_on;
 }
 
 /* A restart restores the saved state, whatever PowerOnState says. Older
@@ -313,11 +362,15 @@ check(struct plug *p, struct err *err)
 	return check_limit(p, "MaxEnergy", err);
 }
 
+/* Without SetOption21, the meter reads 0 whenever the relays are ordered off
+ * (Energy200ms in xdrv_03_energy.ino). The option changes nothing else. */
 static int
 set(struct plug *p, bool on, struct err *err)
 {
 	char command[NAME];
 
+	if (!on && run(p, "SetOption21+1", err) == NULL)
+		return -1;
 	snprintf(command, sizeof command, "Power%d+%d", p->outlet, on);
 	return run(p, command, err) != NULL ? 0 : -1;
 }

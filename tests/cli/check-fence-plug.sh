@@ -25,7 +25,7 @@ fence() { # CODE ACTION [OPTIONS]
 	[ $got = "$1" ] || fail "exit code $got"
 	! grep -q s3cr3t "$tmp"/{out,err,argv} || fail 'the password has leaked'
 }
-reset() { rm -f "$tmp/$plug"/{settings,fault,off-*,requests}; }
+reset() { rm -f "$tmp/$plug"/{settings,fault,watts,off-*,requests,SetOption21}; }
 given() { reset && echo "$2" >"$tmp/$plug/$1"; } # FILE TEXT
 is_on() { ! compgen -G "$tmp/$plug/off-*" >/dev/null; }
 
@@ -70,6 +70,30 @@ for plug in shelly tasmota; do
 	given fault stuck
 	fence 1 off
 	says out 'has taken the order, but is still on'
+	round='a welded relay'
+	given watts '[85.2]'
+	fence 1 off
+	says out 'switched off, but measures 85.2 W'
+	fence 1 verify
+	fence 0 tell
+	says out power:yes
+	round='a load that shows only later, and may be that of a BMC'
+	given watts '[0.4]'
+	fence 0 off
+	echo '[-6]' >"$tmp/$plug/watts"
+	fence 1 verify
+	fence 0 tell
+	says out 'power:cannot.*6.0 W'
+	echo '["?"]' >"$tmp/$plug/watts"
+	fence 1 verify
+	round='each outlet has its meter'
+	given settings '{"outlets": 2}'
+	echo '[85, 0]' >"$tmp/$plug/watts"
+	[ $plug = shelly ] && first=0 || first=1
+	fence 0 off plug=$((first + 1))
+	fence 1 off plug=$first
+	round=''
+
 	given fault last-order
 	fence 1 off
 	says out 'does not answer'
@@ -117,7 +141,30 @@ accepts "$(job true Shelly.Update 0)" plug=0
 accepts "$(hook true http://monitor.example/ping)"
 accepts '{"gen": 4, "scripts": [{"id": 3, "enable": false, "running": false}]}'
 
+round='a meter that lags'
+given watts '[85]'
+(until ! is_on; do sleep 0.1; done; sleep 0.5; rm "$tmp/$plug/watts") &
+fence 0 off login_timeout=1
+round='the BMC of a host that is off draws from a welded relay'
+printf '#!/bin/sh\necho "Status: OFF"; exit 2\n' | install /dev/fd/0 "$tmp/bmc"
+behind_bmc() { # WATTS
+	echo "[$1]" >"$tmp/$plug/watts"
+	sh core/commands/fence.sh verify '' '' 1 "$tmp/bmc" 60 '' '' '' \
+	    2 fence_plug 60 "ip=$(address_of $plug) mac=$(mac_of $plug)" "$tmp/password" '' >"$tmp/out"
+}
+behind_bmc 12 || fail 'the host cannot be fenced'
+! behind_bmc 85 || unsafe 'the host counts as off'
+
 plug=tasmota
+round='one meter for all outlets'
+given settings '{"outlets": 2}'
+echo 85 >"$tmp/$plug/watts"
+fence 0 off plug=1
+fence 1 off plug=2
+round='no meter'
+given settings '{"lacks": ["ENERGY"]}'
+fence 0 off
+round=''
 for state in 1 2 4 5; do refuses "{\"PowerOnState\": $state}" 'enter PowerOnState 3'; done
 refuses '{"SaveData": 0}' 'enter SaveData 1'
 refuses '{"outlets": 2, "PowerLock": "10"}' 'enter PowerLock2 0' plug=2

@@ -6,6 +6,7 @@ the sender, whenever the first outlet switches. Each request reads these optiona
     password    of the user admin
     settings    a JSON object that changes the firmware's SETTINGS below
     off-N       outlet N is off
+    watts       a JSON list of the outlets' loads, whatever their relays were told; or one meter's number
     fault       silent, hang, busy (for one request), garbled, stuck (it takes orders without
                 switching), or last-order (it switches, and is then silent)
 
@@ -56,6 +57,9 @@ class Plug(http.server.BaseHTTPRequestHandler):
 
     def is_on(self, outlet):
         return not (FOLDER / f"off-{outlet}").exists()
+
+    def watts(self):
+        return json.loads(read("watts") or "null") or [81.5 * self.is_on(n) for n in self.outlets]
 
     def switch(self, outlet, on):
         if read("fault") == "stuck":
@@ -126,7 +130,7 @@ class Shelly(Plug):
                 "autorecover_voltage_errors": False, "current_limit": 12.0} | self.settings["switch"]
 
     def status_of(self, n):
-        return {"source": "init", "output": self.is_on(n), "apower": 81.5 * self.is_on(n),
+        return {"source": "init", "output": self.is_on(n), "apower": self.watts()[n],
                 "voltage": 227.9} | self.settings["status"]
 
     def set(self, query):
@@ -186,9 +190,19 @@ class Tasmota(Plug):
             return {f"Rule{n}": self.text(on)} | rest
         return {f"Rule{n}": {"State": self.text(on)} | rest}
 
+    def energy(self):
+        watts = self.watts()
+        if not any(map(self.is_on, self.outlets)) and not (FOLDER / "SetOption21").exists():
+            watts = 0
+        if isinstance(watts, list) and len(watts) == 1:
+            watts = watts[0]
+        return {} if "ENERGY" in self.settings["lacks"] else {"ENERGY": {"Total": 0.007, "Power": watts}}
+
     def status(self, value):
         if value == "5":
             return {"StatusNET": {"Hostname": "tasmota", "Mac": ":".join(re.findall("..", read("mac")))}}
+        if value == "10":
+            return {"StatusSNS": {"Time": "2027-01-05T12:00:00"} | self.energy()}
         if value == "11":
             return {"StatusSTS": {"Uptime": "1T02:33:26", "Heap": 25} |
                     {key: text for n in self.outlets for key, text in self.power(n).items()} | {"Wifi": {"RSSI": 90}}}
@@ -209,7 +223,10 @@ class Tasmota(Plug):
             return self.power(n)
         if name == "Status":
             return self.status(value)
-        assert not value, "only Power may change anything"
+        if line == "SetOption21 1":
+            (FOLDER / "SetOption21").touch()
+            return {"SetOption21": self.text(1)}
+        assert not value, "nothing else may be changed"
         return {
             "Power": {"Command": "Error"},
             "StateText": {f"StateText{i}": t for i, t in enumerate([*self.settings["texts"], "TOGGLE", "HOLD"], 1)},
