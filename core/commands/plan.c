@@ -35,6 +35,7 @@ plan_free(struct plan *p)
 	x_free(p->password_file);
 	x_free(p->password);
 	goal_drop(p->goal);
+	risks_free(&p->risks);
 	plan_init(p);
 }
 
@@ -58,6 +59,8 @@ plan_copy(struct plan *to, const struct plan *from)
 	to->title = x_strdup(from->title);
 	to->goal = goal_copy(from->goal);
 	to->mark = from->mark;
+	risks_merge(&to->risks, &from->risks);
+	to->risks.allowed = from->risks.allowed;
 	to->seed = from->seed;
 	to->ms = from->ms;
 	to->partly = from->partly;
@@ -110,6 +113,7 @@ plan_append(struct plan *p, struct plan *part)
 {
 	uint32_t first = (uint32_t)p->n;
 
+	risks_merge(&p->risks, &part->risks);
 	for (size_t k = 0; k < part->n; k++) {
 		struct step *s = &part->steps[k];
 		uint32_t step = plan_add(p, &s->req, s->why);

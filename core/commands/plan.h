@@ -7,6 +7,7 @@
 #include "core/base/buf.h"
 #include "core/config/conf.h"
 #include "core/commands/request.h"
+#include "core/commands/risk.h"
 
 /* A plan: steps in an order, each a request with why it is there and which
  * steps must be done before it. It is data; core/jobs/jobs.h carries it out, and a
@@ -45,6 +46,7 @@ struct plan {
 	int64_t ms;       /* that it takes, an estimate; 0: none */
 	bool partly;      /* its goal is not reached with that: the title says so */
 	struct plan_mark mark;
+	struct risks risks; /* no job has them, and so no journal */
 	/* A file to create before the first step, and its text; or NULL. No job has
 	 * them, and so no journal. */
 	char *password_file, *password;
@@ -53,7 +55,7 @@ struct plan {
 
 void plan_init(struct plan *p);
 void plan_free(struct plan *p);
-/* Takes back all steps but the first n. */
+/* Takes back all steps but the first n. Its risks stay. */
 void plan_cut(struct plan *p, size_t n);
 void plan_copy(struct plan *to, const struct plan *from);
 
@@ -62,8 +64,8 @@ void plan_copy(struct plan *to, const struct plan *from);
 uint32_t plan_add(struct plan *p, struct request *r, const char *why);
 void plan_after(struct plan *p, uint32_t step, uint32_t before);
 void plan_behind(struct plan *p, uint32_t step, uint32_t before);
-/* Adds the steps of part, which keep their order among themselves. It takes
- * their requests over; the caller still frees part. */
+/* Adds the steps of part, which keep their order among themselves, and its risks.
+ * It takes their requests over; the caller still frees part. */
 void plan_append(struct plan *p, struct plan *part);
 /* No later step begins unless the first n are all done. */
 void plan_require(struct plan *p, size_t n);

@@ -129,6 +129,7 @@ enum request_flag {
 	                            * autostart-off: as its enabled entry */
 	REQUEST_HIDDEN = 1 << 17,  /* def-write: the old file gets a hidden name,
 	                            * or xendomains would start it too */
+	REQUEST_EXPENDABLE = 1 << 18, /* task: see task_mark_expendable */
 	/* The purpose of its job, on each step: see core/jobs/purpose.h. */
 	REQUEST_FOR_BACKUPS = 1 << 24,
 	REQUEST_FOR_TEST = 1 << 25,

@@ -41,6 +41,7 @@ task_free(struct task *t)
 	}
 	x_free(t->steps);
 	buf_free(&t->args);
+	risks_free(&t->risks);
 	t->steps = NULL;
 	t->n = t->cap = 0;
 }
@@ -72,6 +73,12 @@ task_step(struct task *t, enum task_phase phase, enum taskstep_id id,
 		.text = x_strdup(text) };
 	buf_init(&s->args, UNLIMITED);
 	return s;
+}
+
+void
+task_mark_expendable(struct task *t)
+{
+	t->steps[t->n - 1].is_expendable = true;
 }
 
 void
@@ -180,7 +187,8 @@ add_step(struct plan *p, const struct task *t, struct task_step *s,
 	r.cluster = t->cluster;
 	r.value = t->token;
 	r.flags = (recovers ? REQUEST_RECOVERY : 0) |
-	    (s->phase == TASK_THEN_CLEAN ? REQUEST_ALWAYS : 0);
+	    (s->phase == TASK_THEN_CLEAN ? REQUEST_ALWAYS : 0) |
+	    (s->is_expendable ? REQUEST_EXPENDABLE : 0);
 	if (recovers ? renames && s->phase == TASK_THEN_SETTLE : !has_joined(t))
 		r.name = x_strdup(t->vm);
 	r.arg = x_strdup(s->text);
@@ -219,6 +227,7 @@ task_add(struct plan *p, struct task *t, const char *fmt, ...)
 		}
 	buf_free(&ways);
 	plan_chain(p, first);
+	risks_merge(&p->risks, &t->risks);
 	task_free(t);
 	return (uint32_t)p->n - 1;
 }
@@ -240,6 +249,27 @@ task_name_subject(struct plan *p, const char *vm)
 		buf_free(&args);
 		return;
 	}
+}
+
+int
+task_check_harm(const struct plan *p, struct err *err)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+		const enum risk harm = taskstep_of(r)->harm;
+
+		if (harm != RISK_NONE && (r->flags & REQUEST_EXPENDABLE) == 0 &&
+		    (p->risks.allowed & RISK_BIT(harm)) == 0 &&
+		    p->risks.why[harm] == NULL)
+			return err_set(err, ERR_REFUSED,
+			    "the step \"%.200s\" cannot be undone, and its "
+			    "plan "
+			    "has not declared that. This is a fault of "
+			    "xendeck; "
+			    "please report it",
+			    r->arg);
+	}
+	return 0;
 }
 
 bool

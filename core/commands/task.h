@@ -32,6 +32,7 @@ struct task_step {
 	uint32_t host;
 	char *text;
 	struct buf args;
+	bool is_expendable;
 	struct request joined; /* from task_join; else its op is REQ_NONE */
 };
 
@@ -45,6 +46,7 @@ struct task {
 	struct buf args; /* of every step */
 	struct task_step *steps;
 	size_t n, cap;
+	struct risks risks; /* task_add passes them on to the plan */
 };
 
 void task_init(struct task *t, const struct plan *p, const struct conf *conf,
@@ -57,6 +59,10 @@ void task_share(struct task *t, const struct stepargs *one);
 struct task_step *
 task_step(struct task *t, enum task_phase phase, enum taskstep_id id,
     const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+/* Says that the step added last does no harm, although its row has one. It
+ * destroys nothing here, or only what is kept elsewhere, is past its retention,
+ * or is our own bookkeeping. */
+void task_mark_expendable(struct task *t);
 /* Adds the VM's shutdown or migration to the phase TASK_MOVE, and takes it
  * over. */
 void task_join(struct task *t, struct request *r);
@@ -71,6 +77,9 @@ uint32_t task_add(struct plan *p, struct task *t, const char *fmt, ...)
 
 /* Makes the plan part of that VM's history, if it has a task. */
 void task_name_subject(struct plan *p, const char *vm);
+
+/* -1 if a step does a harm that the plan neither allows nor declares. */
+int task_check_harm(const struct plan *p, struct err *err);
 
 /* Whether two requests are steps of one task. */
 bool task_is_same(const struct request *a, const struct request *b);

@@ -7,7 +7,8 @@
 
 const struct taskstep tasksteps[TASKSTEPS] = {
 	{ "", "", .id = TASKSTEP_NONE },
-#define SESSION_STEP(x, ...)   { __VA_ARGS__, .id = TASKSTEP_##x },
+#define SESSION_STEP(x, name, keys, ...)                                       \
+	{ name, keys, RISK_##__VA_ARGS__, .id = TASKSTEP_##x },
 #define STEP(x, function, ...) SESSION_STEP(x, __VA_ARGS__)
 #include "core/commands/taskstep_table.h"
 };

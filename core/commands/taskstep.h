@@ -3,6 +3,7 @@
 
 #include "core/base/err.h"
 #include "core/commands/request.h"
+#include "core/commands/risk.h"
 #include "core/commands/stepcodec.h"
 
 /* The steps of tasks. taskstep_table.h has a row for each. */
@@ -18,6 +19,7 @@ enum taskstep_id {
 struct taskstep {
 	const char *name;
 	const char *keys; /* that must have a value, between blanks */
+	enum risk harm;   /* that it does for good */
 	const char *tool; /* for the preview, if it is always the same */
 	enum taskstep_id id;
 	bool slow;          /* so its beginning is announced */

@@ -234,6 +234,9 @@ plan_clone(struct plan *p, struct newvm *n, const struct def *d, uint32_t from,
 	last = (uint32_t)p->n - 1;
 	trash_end_replication(p, &n->told, vm, m);
 	plan_chain(p, last);
+	/* The new disks and the old ones both have newer data. */
+	for (size_t i = last + 1; i < p->n; i++)
+		p->steps[i].req.flags |= REQUEST_EXPENDABLE;
 	carry_autostart(p, first, n, from, m);
 	return 0;
 }

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/commands/task.h"
 #include "core/config/conf_print.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/base/mem.h"
@@ -190,19 +191,38 @@ add(struct jobs *j, struct job *job, struct mono now)
 	return n;
 }
 
+/* An adopted job is not judged again: it was, or it is older than this rule. */
+static int
+check_risks(const struct plan *p, struct err *err)
+{
+	const unsigned open = p->n > 0 ? risks_open(&p->risks) : 0;
+
+	for (enum risk kind = 0; kind < RISK_KINDS; kind++)
+		if ((open & RISK_BIT(kind)) != 0)
+			return err_set(err, ERR_REFUSED,
+			    "nobody has accepted this risk: %.*s",
+			    (int)strcspn(p->risks.why[kind], "\n"),
+			    p->risks.why[kind]);
+	return task_check_harm(p, err);
+}
+
 uint64_t
 jobs_add(struct jobs *j, const struct plan *p, const char *operator,
     struct mono now, int64_t wall_ms)
 {
 	char key[KEY_MAX + 24];
 	struct jobs_node *n;
+	struct err err;
 
 	snprintf(key, sizeof key, "%s-%llu", j->key,
 	    (unsigned long long)j->next_id);
 	n = add(j, job_new(key, p, operator, wall_ms), now);
 	jobs_date_backups(n->job);
 	n->job->state = JOB_NOTING;
-	jobs_write(j, n, 0, RECORD_JOB);
+	if (check_risks(p, &err) != 0)
+		jobs_refuse(j, n, err.msg, now);
+	else
+		jobs_write(j, n, 0, RECORD_JOB);
 	return n->job->id;
 }
 

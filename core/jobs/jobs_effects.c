@@ -170,9 +170,8 @@ jobs_take(struct jobs *j, struct job_effect *e)
 
 /* --- The journal's word ----------------------------------------------------- */
 
-/* Nothing has happened, and nothing will. */
-static void
-refuse(struct jobs *j, struct jobs_node *n, const char *error,
+void
+jobs_refuse(struct jobs *j, struct jobs_node *n, const char *error,
     struct mono now)
 {
 	char text[JOBS_TEXT];
@@ -201,7 +200,7 @@ take_job_error(struct jobs *j, struct jobs_node *n, const char *error,
 	const char *claim = str_after(error, PURPOSE_YIELDING);
 
 	if (claim == NULL || n->job->cancelling || n->writes == TRIES) {
-		refuse(j, n, claim != NULL ? claim : error, now);
+		jobs_refuse(j, n, claim != NULL ? claim : error, now);
 		return;
 	}
 	if (n->writes++ == 0)

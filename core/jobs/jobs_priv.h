@@ -186,6 +186,9 @@ const char *jobs_host_name(const struct jobs *j, uint32_t host);
 void jobs_effects_free(struct jobs *j);
 void jobs_write(struct jobs *j, const struct jobs_node *n, size_t step,
     enum job_record record);
+/* Ends a job of which nothing has happened, and nothing will. */
+void jobs_refuse(struct jobs *j, struct jobs_node *n, const char *error,
+    struct mono now);
 void jobs_do(struct jobs_at *a, enum job_effect_type type);
 /* Whether something about it is still to be done, or on its way into the journal. */
 bool jobs_has_effects(const struct jobs *j, const struct jobs_node *n);

@@ -113,8 +113,10 @@ drop_on_host(struct task *t, const struct volume *v, const struct model *m)
 		    pool_volume(m, d->host, d->path) :
 		    NULL;
 
-		if (mark != NULL && marks_is_kept(mark->name))
-			volplan_change(t, mark, TASKSTEP_REMOVE, "remove");
+		if (mark == NULL || !marks_is_kept(mark->name))
+			continue;
+		volplan_change(t, mark, TASKSTEP_REMOVE, "remove");
+		task_mark_expendable(t);
 	}
 }
 

@@ -205,6 +205,7 @@ add_relief(struct plan *p, const struct round *r, const struct pool *full)
 	task_step(&t, TASK_FINISH, TASKSTEP_REPLICA_DROP,
 	    "replicate %s (this round only frees space in pool %s)",
 	    r->h.vm->name, full->name);
+	task_mark_expendable(&t);
 	task_add(p, &t, "replicate %s to %s", r->h.vm->name,
 	    name_of(r, r->h.to));
 }

@@ -470,6 +470,8 @@ volplan_resize(struct task *t, const struct volume *v, int64_t kb,
 		    v->name);
 	args = volplan_change(t, v, TASKSTEP_RESIZE,
 	    kb < v->kb ? "shrink" : "grow");
+	if (kb >= v->kb)
+		task_mark_expendable(t);
 	STEP_PUT(args, .kb = kb, .format = format, .volume.shrink = kb < v->kb);
 	if (check_sides(m, v, err) != 0)
 		return -1;

@@ -769,6 +769,7 @@ add_prune(struct plan *p, struct backup_set s, const char *records,
 	task_step(&t, TASK_FINISH, TASKSTEP_PRUNE,
 	    "prune the backups of %s to %s", backup_label(label, s, t.conf),
 	    confstore_retention(kept, &c));
+	task_mark_expendable(&t);
 	return task_add(p, &t, "%s", t.steps[0].text);
 }
 

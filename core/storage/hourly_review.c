@@ -225,6 +225,7 @@ hourly_plan_relief(struct plan *p, uint32_t cluster, const struct model *m)
 			continue;
 		task_init(&t, p, model_conf(m), v->host);
 		volplan_change(&t, v, TASKSTEP_REMOVE, "remove");
+		task_mark_expendable(&t);
 		task_add(p, &t, "%s", t.steps[0].text);
 	}
 }

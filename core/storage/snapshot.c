@@ -314,6 +314,7 @@ snapshot_write_through(struct task *t, const struct volume *v,
 	STEP_PUT(volplan_change(t, side, TASKSTEP_ROLLBACK, "roll back"),
 	    .volume.snapshot = snapshot->path, .volume.back = kept,
 	    .volume.room_kb = { true, pool_room_kb(pool_of_volume(m, v)) });
+	task_mark_expendable(t);
 	task_recovery(t, TASK_THEN_SETTLE);
 	task_recovery(t, TASK_THEN_CLEAN);
 	return pool_check_space(pool_of_volume(m, v), 0, err);
@@ -371,6 +372,13 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 	marks_drop(t, v, m); /* ZFS rolls back only to its newest snapshot */
 	STEP_PUT(volplan_change(t, v, TASKSTEP_ROLLBACK, "roll back"),
 	    .volume.snapshot = snapshot->path);
+	if (way == BY_MERGE_AFTER_COPY)
+		task_mark_expendable(t);
+	else
+		risks_add(&t->risks, RISK_LOSS,
+		    "the present content of %s cannot be kept, and is "
+		    "destroyed",
+		    v->path);
 	return 0;
 }
 

@@ -537,9 +537,11 @@ turn(struct storagerig *g, struct flight *f)
 enum job_state
 storagerig_run(struct storagerig *g, const struct plan *p, struct fault fault)
 {
-	struct flight f = { .id = jobs_add(g->jobs, p, "alice", g->w.now, 1),
-		.fault = fault };
+	struct plan accepted = *p;
+	struct flight f = { .fault = fault };
 
+	accepted.risks.allowed = RISK_BIT(RISK_LOSS);
+	f.id = jobs_add(g->jobs, &accepted, "alice", g->w.now, 1);
 	for (size_t i = 0; i < STORAGERIG_STEPS; i++)
 		g->calls[i] = -1;
 	for (int n = 0; n < TURNS_MAX && !job_over(jobs_find(g->jobs, f.id));

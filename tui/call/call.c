@@ -490,6 +490,18 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 	return rc;
 }
 
+unsigned
+verb_call_allowed(const struct verb_call *call)
+{
+	unsigned allowed = call->verb->promises;
+
+	for (enum risk kind = 0; kind < RISK_KINDS; kind++)
+		if (risk_infos[kind].option != NULL &&
+		    verb_call_flag(call, risk_infos[kind].option))
+			allowed |= RISK_BIT(kind);
+	return allowed;
+}
+
 int
 verb_call_plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -521,6 +533,7 @@ verb_call_order(struct order *o, const struct verb_call *call)
 {
 	o->call = call;
 	o->build = verb_call_plan;
+	o->allowed = verb_call_allowed(call);
 }
 
 bool

@@ -42,6 +42,9 @@ bool verb_call_flag(const struct verb_call *call, const char *name);
 const char *
 verb_call_value(const struct verb_call *call, const char *name, size_t i);
 
+/* The bits of the risks that its command promises or its options accept. */
+unsigned verb_call_allowed(const struct verb_call *call);
+
 /* Runs the plan builder. A plan that touches a read-only cluster is refused.
  * After 0 the caller frees out->plan. */
 int verb_call_plan(struct verb_result *out, const struct verb_call *call,

@@ -83,6 +83,8 @@ struct verb_file {
 #define OPTION_TIMEOUT { "--timeout", NULL, "TIME", "how long to wait for the hosts" }
 #define OPTION_HOST_DOWN { "--confirm-down", NULL, "HOST", "confirm that this host is " \
 	"powered off. If it is not, its VMs' disks will be corrupted" }
+#define OPTION_OVERWRITE { "--overwrite", NULL, NULL, "destroy present disks that cannot be kept; there is no undo" }
+#define OPTION_UNVERIFIED { "--unverified", NULL, NULL, "let an unverified fence device cut the power" }
 /* A table of options, for an entry's initialiser. */
 #define OPTIONS(...) ((const struct verb_option[]){ __VA_ARGS__, { .name = NULL } })
 #define FILES(...) ((const struct verb_file[]){ __VA_ARGS__, { .kind = FILE_NONE } })
@@ -138,6 +140,7 @@ struct verb {
 	 * takes --yes and --dry-run. */
 	int (*plan)(struct verb_result *out, const struct verb_call *call,
 	    const struct model *m, struct err *err);
+	unsigned promises; /* the bits of the risks that its name accepts */
 	/* With plan, after the shell's --dry-run: runs the checks that its
 	 * steps would run on the hosts, and prints the result. Or NULL. */
 	void (*forecast)(const struct plan *p, struct session *s);

@@ -101,6 +101,7 @@ verb_act_read(struct verb_act_args *a, const struct verb_call *call,
 		.other_disk = verb_call_flag(call, "--other-disk"),
 		.carried = verb_call_flag(call, "--via-console"),
 		.json = verb_call_flag(call, "--json"),
+		.allowed = verb_call_allowed(call),
 		.if_needed = verb_call_flag(call, "--if-needed"),
 	};
 	if (verb_call_time(&a->timeout_ms, call, "--timeout", err) != 0 ||

@@ -15,7 +15,8 @@ struct verb_act_args {
 	int64_t timeout_ms;        /* 0: as long as it takes */
 	bool yes, dry_run, hard, paused, other_disk, carried, json, verbose;
 	bool with_disks, cold, if_needed;
-	bool insist; /* the console asks, even if it is harmless */
+	bool insist;      /* the console asks, even if it is harmless */
+	unsigned allowed; /* as struct order has it */
 	const char *pool;
 	int64_t kb_s, pause_ms;
 };

@@ -182,6 +182,7 @@ verb_act_order(struct order *o, struct verb_act_args *a, const struct model *m,
 	take_host(a, m, notes);
 	action_init(action, a->kind, MODEL_NONE);
 	verb_act_options(action, a);
+	o->allowed = a->allowed;
 	if (find_host(&action->host, a->on, m, err) == 0 &&
 	    find_host(&action->to, a->to, m, err) == 0 &&
 	    find_vms(&t, a, action->host, action->to, m, notes, err) == 0)

@@ -62,6 +62,7 @@ verb_plan_options(struct planning *p, const struct verb_call *call,
 	p->r.with_disks = verb_call_flag(call, "--with-disks");
 	p->yes = verb_call_flag(call, "--yes");
 	p->cold = verb_call_flag(call, "--cold");
+	p->allowed = verb_call_allowed(call);
 	p->dry = verb_call_flag(call, "--dry-run");
 	for (size_t i = 0; (word = verb_call_value(call, "--if", i)) != NULL; i++)
 		if (supposed_add(&p->r.supposed, FLEET_NONE, word, err) != 0)

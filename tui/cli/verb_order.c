@@ -227,6 +227,35 @@ verb_order_warn(const struct order *o, const struct session *s)
 	return any;
 }
 
+static void
+print_way_to_accept(const struct risk_info *risk, const struct verb *v)
+{
+	fputs("xendeck: nothing was done. To accept that risk, ", stderr);
+	if (risk->option == NULL)
+		fprintf(stderr, "%s\n", risk->instead);
+	else if (verb_has_option(v, risk->option))
+		fprintf(stderr, "add %s\n", risk->option);
+	else
+		fputs("run this at a terminal, without --yes\n", stderr);
+}
+
+int
+verb_order_check_risks(const struct order *o, const struct verb *v, bool yes,
+    bool dry)
+{
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
+
+	order_risks(&lines, o);
+	fputs(lines.len > 0 ? lines.p : "", stderr);
+	buf_free(&lines);
+	if (!order_is_risky(o) || (!yes && (dry || isatty(STDIN_FILENO))))
+		return 0;
+	for (enum risk kind = 0; kind < RISK_KINDS; kind++)
+		if ((risks_open(&o->plan.risks) & RISK_BIT(kind)) != 0)
+			print_way_to_accept(&risk_infos[kind], v);
+	return ERR_REFUSED;
+}
+
 int
 verb_order_check_terminal(const struct verb *v)
 {
@@ -311,8 +340,7 @@ print_stakes(const struct order *o, const struct session *s)
 }
 
 int
-verb_order_confirm(const struct order *o, const struct verb *v,
-    struct session *s)
+verb_order_confirm(struct order *o, const struct verb *v, struct session *s)
 {
 	char word[ORDER_WORD];
 	int rc = verb_order_check_terminal(v);
@@ -323,25 +351,34 @@ verb_order_confirm(const struct order *o, const struct verb *v,
 	if (word[0] == '\0')
 		strcpy(word, "yes");
 	print_stakes(o, s);
-	fprintf(stderr, "Type %s to %s: ", word,
-	    o->plan.n > 0 ? "confirm" : "mark it anyway");
-	if ((rc = read_word(word)) == 0)
-		session_refresh(s);
-	return rc;
+	if (order_is_risky(o))
+		fprintf(stderr, "Type \"%s\" to accept the risk: ", word);
+	else
+		fprintf(stderr, "Type %s to %s: ", word,
+		    o->plan.n > 0 ? "confirm" : "mark it anyway");
+	if ((rc = read_word(word)) != 0)
+		return rc;
+	order_accept(o);
+	session_refresh(s);
+	return 0;
 }
 
 static int
 confirm(struct order *o, const struct verb_call *call, struct session *s)
 {
 	bool yes = verb_call_flag(call, "--yes");
+	bool dry = verb_call_flag(call, "--dry-run");
 	struct err err = { 0 };
 	int rc;
 
 	if (wiring_check_access(&s->conf, &o->plan, true, &err) != 0)
 		return verb_fail(&err);
 	verb_order_warn(o, s);
-	if (o->plan.n == 0 || verb_call_flag(call, "--dry-run"))
+	if (o->plan.n == 0)
 		return 0;
+	o->plan.risks.allowed |= verb_call_allowed(call);
+	if ((rc = verb_order_check_risks(o, call->verb, yes, dry)) != 0 || dry)
+		return rc;
 	rc = verb_order_admit(o, s, yes);
 	if (rc != 0 || yes || order_is_harmless(o, s->model))
 		return rc;

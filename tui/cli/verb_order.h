@@ -14,12 +14,16 @@ struct verb_act_end;
 int verb_order_plan(struct order *o, const struct verb *v, struct session *s);
 /* Prints its warnings, and returns whether there are any. */
 bool verb_order_warn(const struct order *o, const struct session *s);
+/* Prints its risks. It refuses one that no option has accepted, unless the
+ * operator can still be asked, or it is a dry run without --yes. */
+int verb_order_check_risks(const struct order *o, const struct verb *v,
+    bool yes, bool dry);
 /* Reports the spare capacity that it takes; a strict cluster asks about that.
  */
 int verb_order_admit(struct order *o, const struct session *s, bool yes);
 /* Shows it, and reads the word that confirms it. */
-int verb_order_confirm(const struct order *o, const struct verb *v,
-    struct session *s);
+int
+verb_order_confirm(struct order *o, const struct verb *v, struct session *s);
 int verb_order_check_terminal(const struct verb *v);
 /* All of that for the planned order of a call, and then its job. end may be
  * NULL. */

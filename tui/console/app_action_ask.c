@@ -36,7 +36,7 @@ is_harmless(const struct order *o, const struct model *m)
 static bool
 is_question(const struct act *x, const struct model *m)
 {
-	if (x->insist)
+	if (x->insist || order_is_risky(&x->order))
 		return true;
 	if (x->yes && x->order.refusals == NULL)
 		return false;
@@ -84,6 +84,8 @@ admitted(struct app *a)
 	admission_mark(&x->order.plan, &x->order.admission, a->model);
 	same = set_terms(x, a->model);
 	x->agreed = false;
+	if (again && same)
+		order_accept(&x->order);
 	if ((again && same) || !is_question(x, a->model)) {
 		if (x->order.admission.why[0] != '\0' && !again)
 			app_say(a, STYLE_WARN, "%s", x->order.admission.why);

@@ -50,6 +50,7 @@ order_reorganise(struct order *o, const struct planning *p)
 {
 	action_init(&o->action, ACTION_MIGRATE, MODEL_NONE);
 	o->planning = p;
+	o->allowed = p->allowed;
 	for (size_t i = 0; i < p->r.reorg.n; i++)
 		order_add(o, p->r.fleet.vms[p->r.reorg.v[i].vm].id, MODEL_NONE);
 }
@@ -354,6 +355,9 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		plan_goal(o, m, probes);
 	else
 		plan_actions(o, m, probes);
+	if (o->plan.n == 0)
+		risks_free(&o->plan.risks);
+	o->plan.risks.allowed = o->allowed;
 	return order_can(o);
 }
 

@@ -67,6 +67,9 @@ struct order {
 	int (*build)(struct verb_result *out, const struct verb_call *call,
 	    const struct model *m, struct err *err);
 	bool unattended; /* nobody can confirm it, so it offers no extras */
+	/* The bits of the risks that its command promises or its options
+	 * accept. */
+	unsigned allowed;
 
 	/* --- The answer of order_plan --- */
 	struct plan plan; /* for all targets that are not refused */

@@ -14,6 +14,8 @@ order_is_harmless(const struct order *o, const struct model *m)
 	struct action one;
 	char rest[80];
 
+	if (order_is_risky(o))
+		return false;
 	if (o->call != NULL)
 		return o->built.harmless;
 	if (o->planning != NULL) {
@@ -41,6 +43,28 @@ order_warnings(struct buf *out, const struct order *o, const struct model *m)
 			action_warnings(out, &a, m);
 		}
 	autostart_warn(out, &o->plan, m);
+}
+
+void
+order_risks(struct buf *out, const struct order *o)
+{
+	for (enum risk kind = 0; kind < RISK_KINDS; kind++)
+		for (const char *s = o->plan.risks.why[kind];
+		     s != NULL && *s != '\0'; s += strcspn(s, "\n") + 1)
+			buf_printf(out, "Risk: %.*s.\n", (int)strcspn(s, "\n"),
+			    s);
+}
+
+bool
+order_is_risky(const struct order *o)
+{
+	return risks_open(&o->plan.risks) != 0;
+}
+
+void
+order_accept(struct order *o)
+{
+	o->plan.risks.allowed |= risks_open(&o->plan.risks);
 }
 
 /* To be freed. */
@@ -119,8 +143,8 @@ action_word(char out[ORDER_WORD], const struct order *o, const struct model *m)
 	x_free(v);
 }
 
-void
-order_word(char out[ORDER_WORD], const struct order *o, const struct model *m)
+static void
+plain_word(char out[ORDER_WORD], const struct order *o, const struct model *m)
 {
 	out[0] = '\0';
 	if (o->planning != NULL)
@@ -131,4 +155,21 @@ order_word(char out[ORDER_WORD], const struct order *o, const struct model *m)
 		memcpy(out, o->built.word, ORDER_WORD);
 	else if (!o->built.harmless)
 		consent_plan_word(out, ORDER_WORD, &o->plan, model_conf(m));
+}
+
+void
+order_word(char out[ORDER_WORD], const struct order *o, const struct model *m)
+{
+	struct buf words = BUF_INIT(BUF_UNLIMITED);
+
+	plain_word(out, o, m);
+	for (enum risk kind = 0; kind < RISK_KINDS; kind++)
+		if ((risks_open(&o->plan.risks) & RISK_BIT(kind)) != 0)
+			buf_printf(&words, "%s%s", words.len > 0 ? " " : "",
+			    risk_infos[kind].word);
+	if (words.len > 0 && out[0] != '\0')
+		buf_printf(&words, " %s", out);
+	if (words.len > 0)
+		snprintf(out, ORDER_WORD, "%s", words.p);
+	buf_free(&words);
 }

@@ -13,7 +13,14 @@ bool order_is_harmless(const struct order *o, const struct model *m);
 /* Appends a line for each thing to know beforehand, although it is allowed. */
 void
 order_warnings(struct buf *out, const struct order *o, const struct model *m);
-/* What the operator must type; "" if yes is enough. */
+/* Appends a sentence for each risk of its plan, accepted or not. */
+void order_risks(struct buf *out, const struct order *o);
+/* Whether it has a risk that only the typed word can accept now. */
+bool order_is_risky(const struct order *o);
+/* To be called once the operator has typed the word. */
+void order_accept(struct order *o);
+/* What the operator must type; "" if yes is enough. It begins with the words of
+ * the risks that no option has accepted. */
 void
 order_word(char out[ORDER_WORD], const struct order *o, const struct model *m);
 /* The production cluster in which it interrupts VMs or hosts; or NULL. */

@@ -40,6 +40,7 @@ struct planning {
 	size_t nahead;
 	bool yes;         /* it was said beforehand that it is wanted; */
 	bool cold;        /* even when VMs are shut down for it */
+	unsigned allowed; /* as struct order has it */
 	/* What has changed since, so that it cannot be carried out; "":
 	 * nothing. As of that model, looked at then. */
 	char changed[200];

@@ -343,6 +343,17 @@ put_words(struct doc *d, const struct act *x)
 	doc_lines(d, 0, STYLE_NORMAL, brief);
 }
 
+static void
+put_risks(struct doc *d, const struct order *o)
+{
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
+
+	order_risks(&lines, o);
+	if (lines.len > 0)
+		doc_lines(d, 0, STYLE_ALARM, lines.p);
+	buf_free(&lines);
+}
+
 /* Returns a line that must be seen. */
 static int
 build(struct doc *d, const struct act *x, const struct frame *f)
@@ -366,6 +377,7 @@ build(struct doc *d, const struct act *x, const struct frame *f)
 	if (x->stage == ACT_ASKING)
 		doc_text(d, 0, STYLE_FAINT, "Checking prerequisites on the "
 		    "hosts ...");
+	put_risks(d, &x->order);
 	if (x->call.verb != NULL)
 		sheet_put_warning(d, x->order.built.warning, x->order.built.remark);
 	else if (x->order.planning != NULL && order_can(&x->order))
@@ -462,7 +474,9 @@ question(char *out, size_t size, const struct frame *f)
 		    i->arg_label : i->args);
 		return;
 	case ACT_CONFIRM:
-		snprintf(out, size, x->order.planning != NULL && x->order.action.sworn ?
+		snprintf(out, size, order_is_risky(&x->order) ?
+		    "Type \"%s\" to accept the risk: " :
+		    x->order.planning != NULL && x->order.action.sworn ?
 		    strchr(x->word, ' ') != NULL ?
 		    "Type %s to confirm that they are powered off: " :
 		    "Type %s to confirm that it is powered off: " :

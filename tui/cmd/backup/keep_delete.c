@@ -168,6 +168,7 @@ const struct verb verb_backup_delete = {
 	.help = "delete one backup",
 	.examples = "backup delete web1 --backup ID",
 	.plan = plan_delete,
+	.promises = RISK_BIT(RISK_LOSS),
 	.wants = WANT_BACKUPS,
 	.subjects = FOR_BACKUP,
 	.fields = &verb_backup_delete_form,

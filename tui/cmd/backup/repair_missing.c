@@ -173,6 +173,7 @@ const struct verb verb_backup_repair = {
 		   "with --salvage.",
 	.examples = "backup repair web1",
 	.plan = plan_repair,
+	.promises = RISK_BIT(RISK_LOSS),
 	.wants = WANT_POOLS | WANT_BACKUPS,
 	.subjects = FOR_BACKUP,
 };

@@ -492,6 +492,7 @@ const struct verb verb_replica_delete = {
 	.help = "delete the replicas of a VM",
 	.examples = "replica delete sandbox2 --on spatz",
 	.plan = plan_delete,
+	.promises = RISK_BIT(RISK_LOSS),
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = offer_fits_replicated,

@@ -316,7 +316,7 @@ describe(struct order *o, const struct stopping *x)
 }
 
 static int
-confirm_and_stop(struct stopping *x, const struct order *o)
+confirm_and_stop(struct stopping *x, struct order *o)
 {
 	int lock, rc;
 

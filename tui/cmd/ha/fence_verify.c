@@ -108,6 +108,7 @@ const struct verb verb_fence_verify = {
 	.search = "unverified swapped bmc pdu plug outlet",
 	.examples = "fence verify adler --dry-run",
 	.plan = plan,
+	.promises = RISK_BIT(RISK_UNVERIFIED),
 	.wants = WANT_POOLS,
 	.subjects = FOR_HOST,
 	.rare = true,

@@ -264,8 +264,10 @@ verb_plan_ask(struct verb_plan *v)
 	int rc;
 
 	warn_of_autostart(v);
-	if (v->planning.dry || (p->n == 0 && !p->mark.set))
-		return 0;
+	rc = verb_order_check_risks(&v->order, v->verb, v->planning.yes,
+	    v->planning.dry);
+	if (rc != 0 || v->planning.dry || (p->n == 0 && !p->mark.set))
+		return rc;
 	if (!v->planning.r.failover &&
 	    (rc = verb_order_admit(&v->order, v->s, v->planning.yes)) != 0)
 		return rc;

@@ -245,6 +245,7 @@ const struct verb verb_iso_delete = {
 	.help = "delete an ISO from all hosts",
 	.examples = "iso delete debian-13-netinst.iso",
 	.plan = plan_delete,
+	.promises = RISK_BIT(RISK_LOSS),
 	.wants = WANT_POOLS | WANT_ISOS,
 	.subjects = FOR_ISO,
 };

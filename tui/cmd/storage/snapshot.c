@@ -452,13 +452,13 @@ const struct verb verb_rollback = {
 	.former = "rollback",
 	.group = GROUP_STORAGE,
 	.args = "VM LABEL",
-	.options = OPTIONS(OPTION_STOP),
+	.options = OPTIONS(OPTION_STOP, OPTION_OVERWRITE),
 	.help = "return a VM's disks to a snapshot",
 	.details = "The present disks are kept until you purge them, and "
 		   "rewind VM --undo brings them back. Thick LVM needs the "
-		   "space for a copy, and iSCSI keeps nothing. On thin LVM and "
-		   "mirrors, all snapshots stay. Elsewhere, the snapshot is "
-		   "used up.",
+		   "space for a copy. Without it, and on iSCSI, the rollback "
+		   "needs --overwrite. On thin LVM and mirrors, all snapshots "
+		   "stay. Elsewhere, the snapshot is used up.",
 	.examples = "snapshot rollback test-mail before-upgrade",
 	.plan = plan_rollback,
 	.changes_vm = true,
@@ -477,6 +477,7 @@ const struct verb verb_snapshot_delete = {
 	.help = "delete a snapshot of a VM",
 	.examples = "snapshot delete test-mail before-upgrade",
 	.plan = plan_delete,
+	.promises = RISK_BIT(RISK_LOSS),
 	.several = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,

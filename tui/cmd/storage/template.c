@@ -359,6 +359,7 @@ const struct verb verb_template_delete = {
 	.help = "delete a template; its VMs do not need it",
 	.examples = "template delete debian12",
 	.plan = plan_delete,
+	.promises = RISK_BIT(RISK_LOSS),
 	.wants = WANT_TEMPLATES | WANT_POOLS,
 	.subjects = FOR_TEMPLATE,
 };

@@ -426,13 +426,21 @@ static const struct verb_option resizing[] = {
 	{ .name = NULL },
 };
 
-#define VERB(word, usage, table, kinds, form, text, example)                   \
+static const struct verb_option rolling_back[] = {
+	OPTION_OVERWRITE,
+	{ "--cluster", NULL, "NAME", "the volume's cluster" },
+	{ "--on", NULL, "HOST", "the volume's host" },
+	{ .name = NULL },
+};
+
+/* The example may be followed by further members. */
+#define VERB(word, usage, table, kinds, form, text, ...)                       \
 	const struct verb verb_volume_##word = { .name = "volume " #word,      \
 		.group = GROUP_STORAGE,                                        \
 		.args = (usage),                                               \
 		.options = (table),                                            \
 		.help = (text),                                                \
-		.examples = (example),                                         \
+		.examples = __VA_ARGS__,                                       \
 		.plan = plan_##word,                                           \
 		.wants = WANT_POOLS,                                           \
 		.subjects = (kinds),                                           \
@@ -442,18 +450,19 @@ VERB(create, "NAME SIZE", placing, FOR_POOL | FOR_VOLUME,
     &verb_volume_create_form, "create an empty volume",
     "volume create web1-logs 20G");
 VERB(resize, "VOLUME [+]SIZE", resizing, FOR_VOLUME, &verb_volume_resize_form,
-    "grow or shrink a volume", "volume resize web1 +10G");
+    "grow or shrink a volume", "volume resize web1 +10G",
+    .promises = RISK_BIT(RISK_LOSS));
 VERB(rename, "VOLUME NAME", resizing + 1, FOR_VOLUME, &verb_volume_rename_form,
     "rename a volume that no VM uses", "volume rename scratch archive");
 VERB(snapshot, "VOLUME LABEL", resizing + 1, FOR_VOLUME,
     &verb_volume_snapshot_form, "take a snapshot of a volume",
     "volume snapshot test-mail before-test");
-VERB(rollback, "VOLUME LABEL", resizing + 1, FOR_VOLUME,
+VERB(rollback, "VOLUME LABEL", rolling_back, FOR_VOLUME,
     &verb_volume_rollback_form, "return a volume to its snapshot",
     "volume rollback test-mail before-upgrade");
 VERB(delete, "VOLUME", resizing + 1, FOR_VOLUME, NULL,
     "delete a volume recoverably, or remove a snapshot",
-    "volume delete scratch");
+    "volume delete scratch", .promises = RISK_BIT(RISK_LOSS));
 VERB(repair, "", NULL, FOR_POOL, NULL, "recover from unfinished storage jobs",
     "volume repair --dry-run");
 

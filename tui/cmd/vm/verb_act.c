@@ -96,7 +96,8 @@ plan_and_confirm(struct order *o, const struct verb_act_args *a,
 		return rc;
 	asks = verb_order_warn(o, s) && a->kind == ACTION_RENAME &&
 	    isatty(STDIN_FILENO);
-	if (a->dry_run || (rc = verb_order_admit(o, s, a->yes)) != 0)
+	if ((rc = verb_order_check_risks(o, v, a->yes, a->dry_run)) != 0 ||
+	    a->dry_run || (rc = verb_order_admit(o, s, a->yes)) != 0)
 		return rc;
 	if (a->yes || (!asks && order_is_harmless(o, s->model)))
 		return 0;
