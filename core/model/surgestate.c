@@ -59,6 +59,12 @@ surgestate_latest_s(const struct surgestate *s)
 	return s->further_s > s->held_s ? s->further_s : s->held_s;
 }
 
+int64_t
+surgestate_until_s(const struct surgestate *s)
+{
+	return surgestate_latest_s(s) + 3600;
+}
+
 struct surge_news
 surgestate_news(const struct model *m, uint32_t cluster, const char *vm)
 {

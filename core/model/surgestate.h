@@ -23,6 +23,8 @@ bool surgestate_of(struct surgestate *s, const struct model *m,
     uint32_t cluster, const char *vm);
 /* The last good point before its latest surge. */
 int64_t surgestate_latest_s(const struct surgestate *s);
+/* When its latest surge was found. */
+int64_t surgestate_until_s(const struct surgestate *s);
 /* What a step needs to know. */
 struct surge_news
 surgestate_news(const struct model *m, uint32_t cluster, const char *vm);

@@ -1,0 +1,37 @@
+/* The holds on a VM's backups, by the journal. Each cause has a function that
+ * returns up to when it holds them, or 0. */
+#include "core/model/hold.h"
+
+#include "core/model/surgestate.h"
+
+/* An attack on one VM may have reached the others without a surge of theirs. */
+static int64_t
+by_surges(const struct model *m, uint32_t cluster, const char *vm)
+{
+	int64_t until_s = 0;
+	struct surgestate s;
+
+	(void)vm;
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_SURGE, n)) != NULL;)
+		if (n->cluster == cluster &&
+		    surgestate_of(&s, m, cluster, n->name) &&
+		    surgestate_until_s(&s) > until_s)
+			until_s = surgestate_until_s(&s);
+	return until_s;
+}
+
+int64_t
+hold_until_s(const struct model *m, uint32_t cluster, const char *vm)
+{
+	static int64_t (*const causes[])(const struct model *, uint32_t,
+	    const char *) = { by_surges };
+	int64_t until_s = 0;
+
+	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
+		const int64_t s = causes[i](m, cluster, vm);
+
+		until_s = s > until_s ? s : until_s;
+	}
+	return until_s;
+}
