@@ -363,9 +363,10 @@ $(DEATH_PROGS): $(call objs,$(wildcard tests/deaths/*.c)) $(TEST_LIB) $(ARCHIVES
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(DEATHS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
-# Steps with a fault at each outside call. tests/sweep/calls.c names what it wraps.
+# Steps with a fault at each outside call. tests/sweep/calls.c and clock.c name what they wrap.
 SWEEPS     = $(patsubst %.c,$(B)/%,$(wildcard tests/sweep/test_*.c))
-SWEEP_WRAP = $(shell sed -n 's/^WRAP(\(.*\));/\1/p' tests/sweep/calls.c) $(if $(COVERAGE),_exit execv)
+SWEEP_WRAP = $(shell sed -n 's/^WRAP(\(.*\));/\1/p' tests/sweep/calls.c tests/sweep/clock.c) \
+             $(if $(COVERAGE),_exit execv)
 $(B)/tests/sweep.a: $(call objs,$(filter-out tests/sweep/test_%,$(wildcard tests/sweep/*.c)))
 $(SWEEPS): $(B)/%: $(B)/%.o $(B)/tests/sweep.a $(filter %/flush.o,$(REACH)) $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)

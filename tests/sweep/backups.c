@@ -3,7 +3,6 @@
 #define _GNU_SOURCE
 #include "tests/sweep/backups.h"
 
-#include <endian.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
@@ -31,61 +30,6 @@ static struct {
 
 /* --- Fakes --- */
 
-static void
-put_frame(FILE *out, char letter, int64_t at, int64_t bytes, uint32_t bits)
-{
-	const uint64_t range[] = { htobe64((uint64_t)at),
-		htobe64((uint64_t)bytes) };
-
-	bits = htobe32(bits);
-	fputc(letter, out);
-	fwrite(range, sizeof range, 1, out);
-	fwrite(&bits, sizeof bits, 1, out);
-}
-
-static void
-send_range(FILE *out, const struct fake_file *f, int64_t at, int64_t bytes)
-{
-	static char block[FAKE_CHUNK];
-	int first = (int)(at / FAKE_CHUNK), n = (int)(bytes / FAKE_CHUNK);
-	uint32_t zeros = 0;
-
-	for (int i = 0; i < n; i++)
-		zeros |= (uint32_t)fake_is_zeros(f, first + i) << i;
-	put_frame(out, 'z', at, bytes, zeros);
-	for (int i = first; i < first + n; i++) {
-		if (fake_is_zeros(f, i))
-			continue;
-		fake_read(f, (int64_t)i * FAKE_CHUNK, block, sizeof block);
-		fwrite(block, sizeof block, 1, out);
-	}
-}
-
-/* The sender of copy.pl. */
-static int
-send_ranges(const struct sweep_call *c)
-{
-	const struct fake_file *f = NULL;
-	char line[2 * FAKE_PATH], *rest;
-
-	while (fgets(line, sizeof line, c->in) != NULL) {
-		int64_t at = strtoll(line + 1, &rest, 10);
-		int64_t bytes = strtoll(rest, &rest, 10);
-
-		rest[strcspn(rest, "\n")] = '\0';
-		if (line[0] == 'd')
-			f = fake_find(c->host, rest + 1);
-		if (f == NULL || f->invalid)
-			return fake_die(c, "cannot read the disk");
-		if (line[0] == 'd')
-			put_frame(c->out, 'd', 0, bytes, 0);
-		else
-			send_range(c->out, f, at, bytes);
-		fflush(c->out);
-	}
-	return 0;
-}
-
 static int
 run(const struct sweep_call *c)
 {
@@ -108,7 +52,7 @@ run(const struct sweep_call *c)
 		return fake_borg(c);
 	if (strcmp(c->words[0], "read_into_borg") == 0)
 		return fake_borg_on_host(c);
-	return strcmp(c->words[0], "env") == 0 ? send_ranges(c) : fake_run(c);
+	return fake_run(c);
 }
 
 const struct sweep_fake backups_fakes[] = {

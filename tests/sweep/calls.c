@@ -4,14 +4,12 @@
 #define _GNU_SOURCE
 #include <execinfo.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/os/argvcopy.h"
@@ -22,10 +20,6 @@
 #include "core/base/mem.h"
 #include "tests/sweep/fake.h"
 #include "tests/sweep/trial.h"
-
-#define WRAP(name)                                                             \
-	__typeof__(name) real_##name __asm__("__real_" #name);                 \
-	__typeof__(name) my_##name __asm__("__wrap_" #name)
 
 WRAP(hostshell_on);
 WRAP(hostshell_send);
@@ -54,9 +48,6 @@ WRAP(files_lock);
 WRAP(files_try_lock);
 WRAP(unlink);
 WRAP(fsync);
-WRAP(poll);
-WRAP(clock_gettime);
-WRAP(time);
 
 #define SEPARATOR "\037" /* before each word of a line for a fake host */
 #define GARBAGE   "Welcome to Debian 12\n"
@@ -689,7 +680,7 @@ my_fsync(int fd)
 	return 0;
 }
 
-/* --- Signals and time --- */
+/* --- Signals --- */
 
 /* SIGTERM must still end the test. */
 void
@@ -703,40 +694,4 @@ my_tool_interrupt_when(bool (*is_due)(void *arg), void *arg)
 {
 	step.is_interrupted = is_due;
 	step.arg = arg;
-}
-
-/* A sleep only moves the clocks. A short one waits for a child, and is real. */
-int
-my_poll(struct pollfd *fds, nfds_t n, int ms)
-{
-	enum { SHORT_MS = 10, NAP_NS = 200 * 1000 };
-
-	if (n > 0)
-		return real_poll(fds, n, ms);
-	if (ms <= SHORT_MS)
-		return nanosleep(&(struct timespec){ 0, NAP_NS }, NULL);
-	sweep_pass(ms);
-	return 0;
-}
-
-int
-my_clock_gettime(clockid_t clock, struct timespec *now)
-{
-	int rc = real_clock_gettime(clock, now);
-	int64_t ns = now->tv_nsec + trial->ahead_ms % 1000 * 1000000;
-
-	now->tv_sec += trial->ahead_ms / 1000 + ns / 1000000000;
-	now->tv_nsec = ns % 1000000000;
-	return rc;
-}
-
-time_t
-my_time(time_t *out)
-{
-	struct timespec now;
-
-	my_clock_gettime(CLOCK_REALTIME, &now);
-	if (out != NULL)
-		*out = now.tv_sec;
-	return now.tv_sec;
 }

@@ -1,4 +1,4 @@
-/* The fake hosts' files. A chunk never changes once it is written, so a trial
+/* The fake hosts' files. A content never changes once it is written, so a trial
  * needs only the tables back. */
 #include "tests/sweep/fake.h"
 
@@ -9,20 +9,19 @@
 
 #include "core/base/hash.h"
 
-enum { POOL_CHUNKS = 8192, WORDS = FAKE_CHUNK / 8 };
+enum { WORDS = FAKE_CHUNK / 8 };
 
 /* The first is all zeros. */
-static struct chunk {
-	uint64_t hash;
+static struct content {
 	uint64_t data[WORDS];
-} * chunks;
+} * contents;
 
 struct fake_world *fake;
 
 void
 fake_init(void *(*map_shared)(size_t bytes))
 {
-	chunks = map_shared(POOL_CHUNKS * sizeof *chunks);
+	contents = map_shared(FAKE_CONTENTS * sizeof *contents);
 }
 
 void
@@ -31,7 +30,7 @@ fake_reset(void)
 	static const char *const names[] = { "alpha", "beta", "gamma" };
 
 	fake = sweep_shared(sizeof *fake);
-	fake->nchunks = 1;
+	fake->nchunks = fake->ncontents = 1;
 	for (size_t i = 0; i < FAKE_HOSTS; i++)
 		fake->hosts[i] =
 		    (struct fake_host){ names[i], .sector = 512, .fill = 1 };
@@ -150,35 +149,66 @@ fake_remove(struct fake_file *f)
 /* --- Contents --- */
 
 static uint16_t
-new_chunk(void)
+take_place(unsigned *used, unsigned places)
 {
-	unsigned i = __atomic_fetch_add(&fake->nchunks, 1, __ATOMIC_RELAXED);
+	unsigned i = __atomic_fetch_add(used, 1, __ATOMIC_RELAXED);
 
-	if (i >= POOL_CHUNKS)
+	if (i >= places)
 		abort();
 	return (uint16_t)i;
 }
 
-/* The hash of zeros is 0. */
 static uint16_t
-seal_chunk(uint16_t i)
+new_chunk(uint16_t content)
 {
-	chunks[i].hash = memcmp(chunks[i].data, chunks->data, FAKE_CHUNK) == 0 ?
-	    0 :
-	    XXH3_64bits(chunks[i].data, FAKE_CHUNK);
+	uint16_t i = take_place(&fake->nchunks, FAKE_POOL);
+
+	fake->content_of[i] = content;
+	return i;
+}
+
+/* Another process finds a content by its hash, so that is set last. */
+static uint16_t
+content_with(const struct content *bytes)
+{
+	uint64_t hash;
+	uint16_t i;
+
+	if (memcmp(bytes, contents, sizeof *bytes) == 0)
+		return 0;
+	hash = XXH3_64bits(bytes, sizeof *bytes);
+	for (i = 1; i < fake->ncontents; i++)
+		if (fake->hashes[i] == hash)
+			return i;
+	i = take_place(&fake->ncontents, FAKE_CONTENTS);
+	contents[i] = *bytes;
+	__atomic_store_n(&fake->hashes[i], hash, __ATOMIC_RELEASE);
 	return i;
 }
 
 /* Every word differs from that of any other scribble. */
 static uint16_t
-scribbled_chunk(void)
+scribbled_content(void)
 {
-	uint16_t i = new_chunk();
+	uint16_t i = take_place(&fake->ncontents, FAKE_CONTENTS);
 
 	for (uint64_t k = 0; k < WORDS; k++)
-		chunks[i].data[k] =
+		contents[i].data[k] =
 		    (k << 16 | i) * UINT64_C(0x9e3779b97f4a7c15);
-	return seal_chunk(i);
+	fake->hashes[i] = XXH3_64bits(&contents[i], sizeof *contents);
+	return i;
+}
+
+static uint16_t
+scribbled_chunk(void)
+{
+	return new_chunk(scribbled_content());
+}
+
+static uint16_t
+content_at(const struct fake_file *f, int64_t chunk)
+{
+	return fake->content_of[f->chunks[chunk]];
 }
 
 static bool
@@ -200,7 +230,8 @@ void
 fake_read(const struct fake_file *f, int64_t at, void *data, size_t n)
 {
 	for (size_t part; n > 0; n -= part, at += (int64_t)part) {
-		const struct chunk *c = &chunks[f->chunks[at / FAKE_CHUNK]];
+		const struct content *c =
+		    &contents[content_at(f, at / FAKE_CHUNK)];
 		size_t skip = (size_t)(at % FAKE_CHUNK);
 
 		part = n < FAKE_CHUNK - skip ? n : FAKE_CHUNK - skip;
@@ -214,12 +245,12 @@ fake_write(struct fake_file *f, int64_t at, const void *data, size_t n)
 {
 	for (size_t part; n > 0; n -= part, at += (int64_t)part) {
 		size_t skip = (size_t)(at % FAKE_CHUNK);
-		uint16_t i = new_chunk();
+		struct content c = contents[content_at(f, at / FAKE_CHUNK)];
 
 		part = n < FAKE_CHUNK - skip ? n : FAKE_CHUNK - skip;
-		chunks[i] = chunks[f->chunks[at / FAKE_CHUNK]];
-		memcpy((char *)chunks[i].data + skip, data, part);
-		map_chunk(f, (int)(at / FAKE_CHUNK), seal_chunk(i));
+		memcpy((char *)c.data + skip, data, part);
+		map_chunk(f, (int)(at / FAKE_CHUNK),
+		    new_chunk(content_with(&c)));
 		data = (const char *)data + part;
 	}
 }
@@ -241,19 +272,30 @@ fake_discard(struct fake_file *f, int first, int n)
 			f->chunks[i] = 0;
 }
 
+void
+fake_decay(const struct fake_file *f, int chunk)
+{
+	if (f->chunks[chunk] == 0)
+		abort();
+	fake->content_of[f->chunks[chunk]] = scribbled_content();
+}
+
+uint64_t
+fake_chunk_hash(const struct fake_file *f, int chunk)
+{
+	return fake->hashes[content_at(f, chunk)];
+}
+
 bool
 fake_is_zeros(const struct fake_file *f, int chunk)
 {
-	return chunks[f->chunks[chunk]].hash == 0;
+	return content_at(f, chunk) == 0;
 }
 
 void
 fake_copy_chunk(struct fake_file *to, const struct fake_file *from, int chunk)
 {
-	uint16_t i = new_chunk();
-
-	chunks[i] = chunks[from->chunks[chunk]];
-	map_chunk(to, chunk, i);
+	map_chunk(to, chunk, new_chunk(content_at(from, chunk)));
 }
 
 uint64_t
@@ -264,8 +306,8 @@ fake_hash(const struct fake_file *f, int64_t at, int64_t bytes)
 	if (f == NULL)
 		return 0;
 	for (int64_t end = at + bytes; at < end; at += FAKE_CHUNK)
-		hash = hash_more(hash, &chunks[f->chunks[at / FAKE_CHUNK]].hash,
-		    sizeof hash);
+		hash = hash_more(hash,
+		    &fake->hashes[content_at(f, at / FAKE_CHUNK)], sizeof hash);
 	return hash;
 }
 
@@ -294,5 +336,5 @@ fake_text(const char *host, const char *path)
 {
 	const struct fake_file *f = fake_find(host, path);
 
-	return f != NULL ? (const char *)chunks[f->chunks[0]].data : NULL;
+	return f != NULL ? (const char *)contents[content_at(f, 0)].data : NULL;
 }

@@ -11,6 +11,8 @@
 enum {
 	FAKE_CHUNK = 64 << 10,
 	FAKE_CHUNKS = 256, /* of a file */
+	FAKE_POOL = 32768, /* chunks that were ever mapped */
+	FAKE_CONTENTS = 8192,
 	FAKE_FILES = 96,
 	FAKE_DOMAINS = 4,
 	FAKE_HOSTS = 3,
@@ -48,7 +50,9 @@ struct fake_host {
 struct fake_world {
 	struct fake_host hosts[FAKE_HOSTS];
 	struct fake_file files[FAKE_FILES];
-	unsigned ids, nchunks;
+	unsigned ids, nchunks, ncontents;
+	uint16_t content_of[FAKE_POOL]; /* chunks with equal bytes share one */
+	uint64_t hashes[FAKE_CONTENTS];
 };
 
 extern struct fake_world *fake;
@@ -91,6 +95,10 @@ void fake_write(struct fake_file *f, int64_t at, const void *data, size_t n);
 /* These two count in chunks. No two scribbles are alike. */
 void fake_scribble(struct fake_file *f, int first, int n);
 void fake_discard(struct fake_file *f, int first, int n);
+/* The chunk changes beneath its pool: in all files that share it, and with no
+ * change in their tables. It must be no hole. */
+void fake_decay(const struct fake_file *f, int chunk);
+uint64_t fake_chunk_hash(const struct fake_file *f, int chunk); /* zeros: 0 */
 bool fake_is_zeros(const struct fake_file *f, int chunk);
 /* Gives that chunk the content that it has in the other file. */
 void

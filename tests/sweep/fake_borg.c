@@ -5,6 +5,7 @@
 #include <fnmatch.h>
 #include <inttypes.h>
 #include <regex.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -40,11 +41,21 @@ fake_borg_init(void)
 	all = sweep_shared(sizeof *all);
 }
 
+/* Without its unused archives. */
+static void
+copy_repository(struct stored_repository *to,
+    const struct stored_repository *from)
+{
+	memcpy(to, from,
+	    offsetof(struct stored_repository, archives) +
+		from->n * sizeof *from->archives);
+}
+
 static void
 finish_change(void)
 {
 	if (all->redone != NULL)
-		*all->redone = all->redo;
+		copy_repository(all->redone, &all->redo);
 	all->redone = NULL;
 }
 
@@ -239,6 +250,18 @@ find_cached(const struct stored_archive *cache, const char *path,
 	return NULL;
 }
 
+/* Only the last file may end within a chunk. */
+static void
+append_cached(struct stored_archive *a, const struct stored_archive *cache,
+    const struct stored_file *old)
+{
+	for (int64_t at = 0; at < old->bytes; at += FAKE_CHUNK)
+		a->data.chunks[(a->data.bytes + at) / FAKE_CHUNK] =
+		    cache->data.chunks[(old->at + at) / FAKE_CHUNK];
+	a->data.bytes += old->bytes;
+	a->files[a->nfiles - 1].bytes = old->bytes;
+}
+
 /* A file whose size and time are cached is not read. */
 static void
 add_path(struct stored_archive *a, const struct run *x, const char *path)
@@ -254,12 +277,9 @@ add_path(struct stored_archive *a, const struct run *x, const char *path)
 	fprintf(x->c->err, "{\"type\": \"file_status\", \"status\": \"%c\"}\n",
 	    old != NULL ? 'U' : 'A');
 	fflush(x->c->err);
-	for (int64_t at = 0; old != NULL && at < old->bytes; at += FAKE_CHUNK) {
-		fake_read(&x->r->cached.data, old->at + at, block,
-		    part_of(old->bytes - at));
-		append(a, part_of(old->bytes - at));
-	}
-	if (old == NULL)
+	if (old != NULL)
+		append_cached(a, &x->r->cached, old);
+	else
 		append_stream(a, in);
 	fclose(in);
 }
@@ -276,7 +296,7 @@ store(const struct run *x, struct stored_archive *a)
 	snprintf(a->name, sizeof a->name, "%s", x->name);
 	snprintf(a->comment, sizeof a->comment, "%s", comment_of(x));
 	a->id = ++all->ids;
-	all->redo = *x->r;
+	copy_repository(&all->redo, x->r);
 	all->redo.archives[all->redo.n++] = *a;
 	if (option(x, "--paths-from-stdin") != NULL)
 		all->redo.cached = *a;
@@ -314,7 +334,7 @@ delete_archives(struct run *x)
 	}
 	EXPECT(x->name != NULL || x->location[1] != NULL,
 	    "the whole repository is deleted");
-	all->redo = *x->r;
+	copy_repository(&all->redo, x->r);
 	if (x->name != NULL)
 		stored_delete(&all->redo, x->name);
 	for (const char *const *w = x->location + 1; *w != NULL; w++)

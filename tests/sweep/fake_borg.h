@@ -6,12 +6,14 @@
 /* A borg in memory, with the output of borg 1.2.4 for the commands that the
  * steps use. Each change is one transaction. The stories run the real one. */
 
-enum {
-	STORED_REPOSITORIES = 6,
-	STORED_ARCHIVES = 20,
-	STORED_FILES = 8,
-	STORED_TEXT = 1024,
-};
+/* Each trial of a sweep copies all of it, so only tests/baddays has room for
+ * weeks of backups. */
+#ifdef STORED_LARGE
+enum { STORED_REPOSITORIES = 10, STORED_ARCHIVES = 200, STORED_TEXT = 4096 };
+#else
+enum { STORED_REPOSITORIES = 6, STORED_ARCHIVES = 20, STORED_TEXT = 1024 };
+#endif
+enum { STORED_FILES = 8 };
 
 struct stored_file {
 	char name[FAKE_PATH];
@@ -38,9 +40,9 @@ struct stored_repository {
 	bool is_append_only; /* it refuses to repair its files */
 	bool hides_log;      /* as a wrapper of borg may */
 	char reserve[16];
+	struct stored_archive cached; /* the files cache */
 	size_t n;
 	struct stored_archive archives[STORED_ARCHIVES];
-	struct stored_archive cached; /* the files cache */
 };
 
 void fake_borg_init(void); /* in each set_up */

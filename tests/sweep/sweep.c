@@ -208,6 +208,14 @@ begin_job(void)
 	rig.status = 0;
 }
 
+int
+sweep_run_step(char *name, char *body)
+{
+	begin_job();
+	trial->logged = 0;
+	return rig.status = run_step(name, body);
+}
+
 /* After a recovery step has failed, the later ones wait for the repair. */
 bool
 sweep_plan(const struct plan *p)

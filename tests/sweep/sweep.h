@@ -98,6 +98,8 @@ sweep_step(enum taskstep_id id, const char *host, const struct stepargs *args);
 #define SWEEP_FUNCTION(function, ...)                                          \
 	sweep_function(function, &(struct stepargs){ __VA_ARGS__ })
 bool sweep_function(taskrun_step *function, const struct stepargs *args);
+/* One step for a real job engine. Returns its exit status. */
+int sweep_run_step(char *name, char *body);
 /* Whether a step of the last task has printed that, as its result or error. */
 bool sweep_said(const char *text);
 const char *sweep_output(void);

@@ -5,6 +5,11 @@
 
 /* What sweep.c and the wrappers in calls.c share. */
 
+/* Declares my_NAME, which the linker puts before NAME, and real_NAME. */
+#define WRAP(name)                                                             \
+	__typeof__(name) real_##name __asm__("__real_" #name);                 \
+	__typeof__(name) my_##name __asm__("__wrap_" #name)
+
 enum { TRIAL_SITES = 1024, TRIAL_LOG = 256 << 10, TRIAL_NAME = 64 };
 
 /* A call with the chain of functions that leads to it. */
