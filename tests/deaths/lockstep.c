@@ -18,6 +18,8 @@
 
 #include "core/base/format.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
+#include "tui/call/grammar_read.h"
 #include "tui/cli/verb.h"
 
 enum {
@@ -53,7 +55,7 @@ static struct child children[CHILDREN];
 static size_t nchildren;
 static int64_t before_begin;
 static int64_t *now_ms = &before_begin; /* shared with the children */
-static bool is_child, has_ending;
+static bool is_child, is_held, has_ending;
 static pthread_t ending; /* that of the command that has just ended */
 static void (*on_tick)(void);
 
@@ -128,7 +130,7 @@ __wrap_fork(void)
 	pid_t pid = __real_fork();
 
 	is_child |= pid == 0;
-	if (pid <= 0 || current == 0)
+	if (pid <= 0 || current == 0 || is_held)
 		return pid;
 	if (nchildren == CHILDREN)
 		errx(1, "too many child processes");
@@ -252,11 +254,39 @@ pass_turn(void)
 	sem_post(&actors[current].turn);
 }
 
+void
+lockstep_hold(void)
+{
+	is_held = true;
+}
+
+void
+lockstep_release(void)
+{
+	is_held = false;
+}
+
+/* A short sleep waits for a child. */
+static int
+poll_while_held(struct pollfd *v, nfds_t n, int ms)
+{
+	enum { SHORT_MS = 10 };
+
+	if (n > 0)
+		return __real_poll(v, n, ms);
+	if (ms <= SHORT_MS)
+		return usleep(NAP_US);
+	*now_ms += ms;
+	return 0;
+}
+
 int
 __wrap_poll(struct pollfd *v, nfds_t n, int ms)
 {
 	struct actor *a = &actors[current];
 
+	if (is_held)
+		return poll_while_held(v, n, ms);
 	if (is_child)
 		return poll_in_child(v, n);
 	a->fds = v;
@@ -277,6 +307,14 @@ lockstep_await(const bool *flag, int64_t ms)
 	return *flag;
 }
 
+void
+lockstep_skip(int64_t ms)
+{
+	nactors = 1;
+	*now_ms += ms;
+	on_tick();
+}
+
 /* --- Commands --- */
 
 static int
@@ -285,16 +323,25 @@ dispatch(char *line)
 	const struct verb_ctx ctx = {
 		.demo = true, .pair = true, .sandbox = true
 	};
+	struct words typed = { 0 };
+	struct grammar_reading r;
 	const struct verb *v;
-	char *argv[WORDS];
-	size_t argc = 0, used = 1;
+	char *argv[WORDS + 1] = { NULL };
+	size_t used;
+	int status;
 
-	while ((argv[argc] = strtok_r(line, " ", &line)) != NULL)
-		argc++;
-	v = verb_match_words(verbs, (const char *const *)argv, argc, &used);
-	if (v == NULL)
-		errx(1, "there is no command %s", argv[0]);
-	return verb_dispatch(v, &ctx, (int)(argc + 1 - used), argv + used - 1);
+	while (*line != '\0')
+		words_append(&typed, str_cut_word(&line));
+	if (grammar_read(&r, verbs, &typed, false, &(struct err){ 0 }) != 0 ||
+	    (v = grammar_read_command(&r, verbs, &used)) == NULL ||
+	    r.line.n > WORDS)
+		errx(1, "there is no such command");
+	memcpy(argv, r.line.v, r.line.n * sizeof *argv);
+	status =
+	    verb_dispatch(v, &ctx, (int)(r.line.n + 1 - used), argv + used - 1);
+	grammar_read_free(&r);
+	words_free(&typed);
+	return status;
 }
 
 static void *

@@ -17,11 +17,18 @@ struct command_run {
  * time has passed. */
 void lockstep_begin(void (*tick)(void));
 
-/* Starts `xendeck --demo=sandbox WORDS`. The result is never freed. */
+/* Starts `xendeck --demo=sandbox WORDS`. */
 const struct command_run *
 lockstep_command(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 /* Lets the commands run until *flag is set, for at most so long. Returns it. */
 bool lockstep_await(const bool *flag, int64_t ms);
+/* While no command runs: lets that time pass at once, and frees their results.
+ */
+void lockstep_skip(int64_t ms);
+/* Between these two, the running command keeps its turn, as it does work of
+ * another process. Its polls are real, and a sleep takes no time. */
+void lockstep_hold(void);
+void lockstep_release(void);
 /* Prints a line with the time. */
 void lockstep_say(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 
