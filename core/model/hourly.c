@@ -38,6 +38,21 @@ hourly_rule(const struct model *m, uint32_t cluster, const char *vm,
 	return b;
 }
 
+/* By the settings alone, whatever stops its hourly backups now. */
+int
+hourly_promised_hours(const struct conf *conf, uint32_t cluster, const char *vm,
+    const char *store)
+{
+	const struct conf_backup *rule = conf_find_backup(conf, cluster, vm);
+	const struct conf_store *s = confstore_find(conf, store);
+	struct conf_backup b = confstore_rule(conf, rule, store);
+
+	if ((s != NULL ? s->keep_hourly : b.keep_hourly) >= 0)
+		return -1;
+	b.keep_hourly = -1;
+	return confstore_keep_hourly(&b) > 0 ? 24 : 0;
+}
+
 const char *
 hourly_warning(char out[NOTICE_TEXT], const struct model *m, uint32_t cluster,
     const char *store)
@@ -47,7 +62,7 @@ hourly_warning(char out[NOTICE_TEXT], const struct model *m, uint32_t cluster,
 	snprintf(out, NOTICE_TEXT,
 	    "the backup store %.40s or its pool has reached 80 %%, so its "
 	    "hourly "
-	    "backups have stopped and are pruned; the scheduled ones go on",
+	    "backups have stopped; the scheduled ones go on",
 	    store);
 	return out;
 }

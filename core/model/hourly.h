@@ -16,12 +16,16 @@ enum { HOURLY_GRACE_MS = HOURLY_MS * 5 / 2 };
 #define HOURLY_UNTRACKED "untracked" /* a disk is not on thin LVM or ZFS */
 #define HOURLY_POOL_FULL "pool-full" /* its pool has no space for a base */
 
-/* NOTICE_HOURLY_ROOM has one of these, and then the least days of its pause. */
-#define HOURLY_SHORT "short "
-#define HOURLY_AMPLE "ample "
+/* The text of NOTICE_HOURLY_ROOM begins with this. 0.5.0 wrote others too. */
+#define HOURLY_SHORT "short"
 
 /* As confstore_vm_rule, but `hourly` and the retention are those in force. */
 struct conf_backup hourly_rule(const struct model *m, uint32_t cluster,
+    const char *vm, const char *store);
+
+/* For how many hours the schedule keeps each hour's backup by default; -1 if
+ * the operator has set keep_hourly, which then decides alone. */
+int hourly_promised_hours(const struct conf *conf, uint32_t cluster,
     const char *vm, const char *store);
 
 /* The store's notice, if it is too full for hourly backups; else NULL. */

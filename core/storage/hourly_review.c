@@ -1,15 +1,7 @@
-/* Finds out where hourly backups are cheap, and where they still fit.
- *
- * Pruning the hourly points frees the very space that ended them. So a store
- * must be clearly emptier before they return, and the pause doubles each time
- * that it fills up again soon. */
+/* Finds out where hourly backups are cheap, and where they still fit. */
 #include "core/storage/hourly_review.h"
 
-#include <stdio.h>
-#include <stdlib.h>
-
 #include "core/base/str.h"
-#include "core/base/window.h"
 #include "core/model/storestate.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
@@ -17,13 +9,7 @@
 #include "core/protect/space.h"
 #include "core/storage/backup.h"
 
-enum {
-	RETURN_PERCENT = 70,
-	PAUSE_DAYS_MAX = 64,
-	SETTLED_DAYS =
-	    30, /* without a shortage; the next pause is a day again */
-	BASE_MARGIN_PERCENT = 5,
-};
+enum { RETURN_PERCENT = 70, BASE_MARGIN_PERCENT = 5 };
 
 /* --- A VM's disks --- */
 
@@ -105,52 +91,22 @@ pool_percent(const struct model *m, const char *store)
 	return 0;
 }
 
-static long
-pause_days(const struct notice *n)
-{
-	long days = strtol(n->text + strcspn(n->text, " "), NULL, 10);
-
-	return days >= 1 && days <= PAUSE_DAYS_MAX ? days : 1;
-}
-
-static bool
-is_older(const struct notice *n, long days, const struct model *m)
-{
-	return notice_since_ms(m, notice_at_ms(n)) >= days * WINDOW_DAY_MS;
-}
-
-static long
-next_pause_days(const struct notice *was, const struct model *m)
-{
-	if (was == NULL || is_older(was, SETTLED_DAYS, m))
-		return 1;
-	return pause_days(was) * 2 < PAUSE_DAYS_MAX ? pause_days(was) * 2 :
-						      PAUSE_DAYS_MAX;
-}
-
+/* A store must be clearly emptier before hourly backups return. */
 static void
 review_store(uint32_t cluster, const char *store, const struct model *m,
     const struct notice_sink *to)
 {
 	struct notice n = { NOTICE_HOURLY_ROOM, cluster, store, .text = NULL };
-	const struct notice *was = notice_find(m, n.kind, cluster, store);
-	bool was_short = hourly_shortage(m, cluster, store) != NULL;
+	const struct notice *was = hourly_shortage(m, cluster, store);
 	int64_t pool = pool_percent(m, store), most;
 	struct storestate s = { .percent = 0 };
-	char text[32];
 
 	storestate_room(&s, m, store);
 	most = s.percent > pool ? s.percent : pool;
-	if (!was_short && most >= SPACE_TIGHT_PERCENT)
-		snprintf(text, sizeof text, HOURLY_SHORT "%ld",
-		    next_pause_days(was, m));
-	else if (was_short && pool >= 0 && most < RETURN_PERCENT &&
-	    is_older(was, pause_days(was), m))
-		snprintf(text, sizeof text, HOURLY_AMPLE "%ld",
-		    pause_days(was));
-	else
+	if (was != NULL && (pool < 0 || most >= RETURN_PERCENT))
 		return;
-	n.text = text;
+	if (most >= SPACE_TIGHT_PERCENT)
+		n.text = HOURLY_SHORT;
 	notice_keep(m, n, to);
 }
 

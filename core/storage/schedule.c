@@ -107,20 +107,14 @@ hour_of(int64_t wall_ms, const struct vm *vm, const struct model *m)
 }
 
 /* Whether the VM's next backup there follows the hours. A stopped VM has only
- * its schedule, once a backup has its last writes. A store that has run short
- * gets one more, which prunes the hourly ones. */
+ * its schedule, once a backup has its last writes. */
 static bool
 follows_hours(const struct vm *vm, const char *store, int64_t good_ms,
     const struct model *m)
 {
-	const struct notice *shortage = hourly_shortage(m, vm->cluster, store);
-
-	if (good_ms == INT64_MAX ||
-	    (vm->ncopies == 0 &&
-		notice_age_ms(m, NOTICE_STOPPED, vm) >= good_ms))
-		return false;
-	return shortage == NULL ||
-	    notice_since_ms(m, notice_at_ms(shortage)) < good_ms;
+	return good_ms != INT64_MAX &&
+	    hourly_shortage(m, vm->cluster, store) == NULL &&
+	    (vm->ncopies > 0 || notice_age_ms(m, NOTICE_STOPPED, vm) < good_ms);
 }
 
 /* A fault that has outlasted some attempts gets only one an hour. */

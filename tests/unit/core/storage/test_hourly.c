@@ -297,12 +297,10 @@ fill_store(int percent)
 	review();
 }
 
-/* The store is at 60 % without hourly points, and at 80 % with them. */
 static void
-a_short_store_falls_back_and_rarely_returns(void **state)
+a_short_store_only_stops_its_hours(void **state)
 {
 	char text[NOTICE_TEXT];
-	int shortages = 1;
 
 	(void)state;
 	build(THIN_DB RUNS RULE(""));
@@ -312,17 +310,19 @@ a_short_store_falls_back_and_rarely_returns(void **state)
 	assert_true(rule_in("main").hourly);
 	fill_store(80);
 	assert_false(rule_in("main").hourly);
-	assert_int_equal(kept_hours("main"), 0);
+	assert_int_equal(hourly_promised_hours(&s.conf, 0, "db", "main"), 24);
 	assert_non_null(hourly_warning(text, s.model, 0, "main"));
-	assert_int_equal(count_backups(2), 1); /* it prunes them */
 	assert_int_equal(count_backups(48), 2);
 	fill_store(70);
 	assert_false(rule_in("main").hourly);
-	for (int day = 0; day < 365; day++, pass(WINDOW_DAY_MS)) {
-		shortages += rule_in("main").hourly;
-		fill_store(rule_in("main").hourly ? 80 : 60);
-	}
-	assert_in_range(shortages, 6, 12);
+	fill_store(69);
+	assert_true(rule_in("main").hourly);
+
+	note(NOTICE_HOURLY_ROOM, "main", "short 64"); /* of 0.5.0 */
+	fill_store(75);
+	assert_false(rule_in("main").hourly);
+	fill_store(69);
+	assert_true(rule_in("main").hourly);
 	site_free(&s);
 }
 
@@ -392,7 +392,7 @@ main(void)
 		cmocka_unit_test(one_missed_hour_is_no_alarm),
 		cmocka_unit_test(without_guard_no_hour_makes_up_for_a_failure),
 		cmocka_unit_test(browsing_delays_backups_but_not_for_ever),
-		cmocka_unit_test(a_short_store_falls_back_and_rarely_returns),
+		cmocka_unit_test(a_short_store_only_stops_its_hours),
 		cmocka_unit_test(a_hosts_store_is_short_with_its_pool),
 		cmocka_unit_test(the_account_has_the_hourly_points),
 		cmocka_unit_test(only_a_full_pool_loses_only_its_bases),
