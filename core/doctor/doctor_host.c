@@ -379,8 +379,8 @@ check_fencing(struct doctor *d, const struct host *h)
 static void
 check_device_owner(struct doctor *d, const struct host *h)
 {
-	static const struct fault unverified = { TOPIC_FENCING, GRADE_HINT,
-		"Plan a shutdown of %s, and see `xendeck help fence verify`." };
+	static const struct fault unverified = { TOPIC_FENCING, GRADE_PROBLEM,
+		"Plan a shutdown of %s, and run `xendeck ha enable` at a terminal." };
 	static const struct fault untried = { TOPIC_FENCING, GRADE_HINT,
 		"Plan a shutdown of %s, and see `xendeck help fence verify`." };
 
