@@ -79,6 +79,8 @@ unpause(struct taskrun *t, struct err *err)
 		return -1;
 	if (paused == NULL)
 		return 0;
+	if (t->args.replica.follows) /* only the note has its domain */
+		t->args.domid = strtoll(paused, NULL, 10);
 	if (find_domain(&g, t, "resume", err) != 0)
 		return -1;
 	if (g.present && g.paused)
@@ -223,7 +225,7 @@ take_all(int64_t *paused_ms, struct taskrun *t, const char *const *pairs,
 	const char *answer;
 	bool served = strcmp(guest_host(t), host) != 0;
 
-	if (pause && taskrun_note(t, "paused", "", err) != 0)
+	if (pause && taskrun_note(t, "paused", domid, err) != 0)
 		return -1;
 	for (const char *const *path = pairs; *path != NULL; path += 2)
 		served |= iscsi_vm(t, *path) != NULL;

@@ -103,7 +103,9 @@ turn_round(struct record *source, const struct movecopy *m,
 	struct taskrun *t = m->t;
 	struct copyrecord *r = &source->r;
 	bool marked = replica->mark[0] != '\0';
+	struct copyrecord judged = *replica;
 
+	copyrecord_heed_rewinds(&judged, r);
 	copyrecord_init(r, r->vm, &r->uuid);
 	record_identify(source);
 	r->source = m->target;
@@ -121,6 +123,9 @@ turn_round(struct record *source, const struct movecopy *m,
 		r->spares.n = 0;
 		r->lineage = replica->lineage;
 		r->mark = replica->mark;
+		r->rewinds = replica->rewinds;
+		r->rejected = judged.rejected;
+		r->rejected_for = judged.rejected_for;
 		copy_date(source, target);
 		r->running = replica->running;
 		r->def_path = t->args.move.def_old;

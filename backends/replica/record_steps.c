@@ -5,6 +5,7 @@
 
 #include "backends/pool/volume.h"
 #include "backends/replica/record.h"
+#include "backends/replica/replica.h"
 #include "backends/replica/replica_boot.h"
 #include "backends/step/taskrun.h"
 #include "core/pools/replica_def.h"
@@ -123,6 +124,23 @@ record_step_volume(struct taskrun *t, struct err *err)
 	    taskrun_text(t, "%s\t%s", path, old));
 	copyrecord_add(&x.r.volumes, &t->mem,
 	    taskrun_text(t, "%s\t%s", path, v.id));
+	return record_write(&x, err);
+}
+
+/* A round that is under way may be sending the rejected data. The claim keeps
+ * it from completing, and so from clearing the rejection. */
+int
+record_step_reject(struct taskrun *t, struct err *err)
+{
+	struct record x;
+
+	if (record_read(&x, t, t->args.host, err) != 0)
+		return -1;
+	if (!x.found)
+		return 0;
+	copyrecord_go_back(&x.r, t->args.rewinds, t->args.rewinds_to);
+	if (x.r.role == COPYRECORD_REPLICA && replica_open_round(&x)[0] != '\0')
+		return replica_claim(&x, "round", err);
 	return record_write(&x, err);
 }
 

@@ -9,6 +9,7 @@
 
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
+#include "backends/pool/guests.h"
 #include "backends/pool/rangecopy.h"
 #include "backends/pool/sectors.h"
 #include "backends/pool/snapshots.h"
@@ -27,7 +28,8 @@ enum { CHECK_MS = 15000 };
 struct round_disk {
 	struct replica_disk r;
 	const char *thin;
-	int64_t room; /* bytes that its pool on the target may take */
+	const char *volume; /* for the record: its path and identity; or "" */
+	int64_t room;       /* bytes that its pool on the target may take */
 	const char *mark, *twin; /* the new marks: here and there */
 	struct ranges ranges, data;
 	enum rangecopy_mode mode; /* for those ranges */
@@ -65,12 +67,37 @@ survey(struct round *r, struct err *err)
 		struct round_disk *d = &r->v[r->n++];
 
 		d->thin = given->thin;
+		d->volume = given->volume;
 		d->room = given->room_kb * 1024;
 		if (!replica_survey_as_planned(&d->r, &r->there, given) &&
 		    replica_survey(&d->r, &r->there, given->path, given->name,
 			err) != 0)
 			return -1;
 	}
+	return 0;
+}
+
+/* Finds out what the plan could not know, as its earlier steps have given the
+ * VM other volumes, and may have started it. */
+static int
+look_again(struct round *r, struct err *err)
+{
+	struct taskrun *t = r->t;
+	struct guest g;
+	struct look v;
+
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		const char *path = d->r.here.disk;
+
+		if (volume_look(&v, t, r->source, path, "raw", err) != 0)
+			return -1;
+		d->volume =
+		    v.present ? taskrun_text(t, "%s\t%s", path, v.id) : "";
+	}
+	if (guests_look(&g, t, r->source, t->args.vm, err) != 0)
+		return -1;
+	t->args.domid = g.present ? strtoll(g.domid, NULL, 10) : 0;
+	t->args.snap.pause = g.present && r->n > 1;
 	return 0;
 }
 
@@ -93,8 +120,8 @@ announce(struct round *r, struct err *err)
 {
 	struct copyrecord *here = &r->here.r, *there = &r->there.r;
 	struct arena *mem = &r->t->mem;
-	const struct replicated_disk *given = r->t->args.replica.disks.v;
 
+	copyrecord_heed_rewinds(there, here);
 	if (here->role != COPYRECORD_CURRENT) {
 		lineage_merge(&here->lineage, &there->lineage);
 		record_raise(&r->here);
@@ -105,8 +132,8 @@ announce(struct round *r, struct err *err)
 	copyrecord_drop(&here->overruled, mem, r->target);
 	here->disks.n = here->volumes.n = 0;
 	for (size_t i = 0; i < r->n; i++)
-		if (given[i].volume[0] != '\0')
-			copyrecord_add(&here->volumes, mem, given[i].volume);
+		if (r->v[i].volume[0] != '\0')
+			copyrecord_add(&here->volumes, mem, r->v[i].volume);
 	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
 		copyrecord_add(&here->disks, mem, d->r.here.disk);
 		if (!copyrecord_has(&there->disks, d->r.there.disk))
@@ -520,6 +547,8 @@ commit(struct round *r, struct err *err)
 	there->lineage = r->here.r.lineage;
 	there->source = r->source;
 	there->mark = r->time;
+	there->rewinds = r->here.r.rewinds;
+	there->rejected = there->rejected_for = "";
 	record_date(&r->there, r->ms, r->ahead_ms);
 	there->running = r->t->args.domid != 0;
 	there->writer = "";
@@ -614,6 +643,7 @@ run_round(struct round *r, struct err *err)
 	char size[UNITS_TEXT];
 
 	if (survey(r, err) != 0 ||
+	    (r->t->args.replica.follows && look_again(r, err) != 0) ||
 	    record_read_clock(&r->ahead_ms, &r->there, err) != 0 ||
 	    announce(r, err) != 0)
 		return -1;

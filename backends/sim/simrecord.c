@@ -119,7 +119,11 @@ replica_of(struct change *c, const struct copyrecord *current,
 	strftime(mark, sizeof mark, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
 	r.mark = arena_strdup(&c->mem, mark);
 	r.ms = simworld_wall_ms(c->w);
-	r.running = c->args->domid != 0;
+	r.running = c->args->domid != 0 ||
+	    (c->args->replica.follows &&
+		simdom_named(&c->w->hosts[simworld_host(c->w, source)],
+		    c->args->vm) != NULL);
+	r.rewinds = current->rewinds;
 	r.label = r.vm;
 	r.source = source;
 	r.lineage = current->lineage;
@@ -145,7 +149,9 @@ replicate(struct change *c)
 	here.disks = list_of(c, c->args->disks);
 	here.volumes.n = 0;
 	for (size_t i = 0; i < a->disks.n; i++)
-		copyrecord_add(&here.volumes, &c->mem, a->disks.v[i].volume);
+		if (!a->follows)
+			copyrecord_add(&here.volumes, &c->mem,
+			    a->disks.v[i].volume);
 	save(c, c->host, &here);
 
 	label = label_of(&there, c->args->vm);
@@ -244,6 +250,16 @@ update(struct change *c)
 }
 
 static void
+reject(struct change *c)
+{
+	struct copyrecord r = load(c, c->host);
+
+	copyrecord_go_back(&r, c->args->rewinds, c->args->rewinds_to);
+	if (find(c, c->host) != NULL)
+		save(c, c->host, &r);
+}
+
+static void
 retire(struct change *c)
 {
 	struct copyrecord r = load(c, c->host);
@@ -316,6 +332,7 @@ static void (*const steps[])(struct change *) = {
 	[TASKSTEP_COPY_CLAIM] = claim,
 	[TASKSTEP_COPY_OUTDATE] = outdate,
 	[TASKSTEP_COPY_UPDATE] = update,
+	[TASKSTEP_COPY_REJECT] = reject,
 	[TASKSTEP_COPY_RETIRE] = retire,
 };
 

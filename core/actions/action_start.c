@@ -378,6 +378,19 @@ wants_replica(struct replica *r, const struct action *a, const struct vm *vm,
 	    devreach_of(m, vm, host, NULL) == DEVREACH_REPLICA;
 }
 
+static int
+check_accepted(const struct replica *r, const struct vm *vm,
+    const struct model *m, struct err *err)
+{
+	struct err why;
+
+	if (replication_check_accepted(m, vm, r, &why) == 0)
+		return 0;
+	return err_set(err, ERR_REFUSED, "cannot start %.64s: %.200s. To take "
+	    "that replica all the same, run: xendeck replica choose %.64s --on "
+	    "%.64s --start --rejected", vm->name, why.msg, vm->name, model_host(m, r->host)->name);
+}
+
 /* Where its disks are current, else where its newest replica is. */
 static uint32_t
 host_with_copy(const struct action *a, const struct vm *vm,
@@ -430,6 +443,8 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 		    "can start %.100s. %s Override them with --on HOST",
 		    vm->name, more);
 	if (wants_replica(&at->replica, a, vm, host, m)) {
+		if (check_accepted(&at->replica, vm, m, err) != 0)
+			return -1;
 		at->host = host;
 		at->promotes = true;
 		at->kb = needed_kb(at->replica.record != NULL ?

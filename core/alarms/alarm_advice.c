@@ -65,12 +65,34 @@ is_stuck(const struct incident *i, const struct model *m)
 	return notice_since_ms(m, i->found_ms) >= URGENCY_PATIENCE_MS;
 }
 
+/* For the first of its VMs that has the data which a rewind had rejected.
+ * Whoever acknowledges the incident accepts that data. */
+static struct remedy
+for_undone(const struct incident *i, const struct model *m)
+{
+	for (size_t k = 0; i->acked_by == NULL && k < i->nvms; k++) {
+		const char *name = i->vms[k].name;
+		const struct notice *n =
+		    notice_find(m, NOTICE_UNDONE, i->cluster, name);
+		const struct vm *vm = n != NULL && incident_precedes(i, n, m) ?
+		    incident_model_vm(m, i->cluster, name) :
+		    NULL;
+
+		if (vm != NULL)
+			return remedy_for_undone(vm, n);
+	}
+	return (struct remedy){ .id = REMEDY_NONE };
+}
+
 struct remedy
 incident_remedy(const struct incident *i, const struct model *m)
 {
 	const struct host *absent = incident_absentee(i, m);
 	const struct host *sick = incident_sick_host(i, m);
+	const struct remedy again = for_undone(i, m);
 
+	if (again.id != REMEDY_NONE && i->fates[FATE_DOWN] == 0)
+		return again;
 	if (i->repaired)
 		return (struct remedy){
 			i->acked_by == NULL ? REMEDY_ACKNOWLEDGE : REMEDY_NONE,

@@ -10,6 +10,7 @@
 #include "core/model/crash.h"
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
+#include "core/model/vmrule.h"
 #include "core/model/wanted.h"
 #include "core/protect/verdict.h"
 
@@ -71,7 +72,10 @@ static void
 add_vm(struct incident_review *r, struct incident *i, const char *name,
     const struct host *h)
 {
-	if (notice_find(r->model, NOTICE_STOPPED, r->cluster, name) == NULL)
+	const struct vm *vm = incident_model_vm(r->model, r->cluster, name);
+
+	if (notice_find(r->model, NOTICE_STOPPED, r->cluster, name) == NULL &&
+	    (vm == NULL || !vmrule_is_disposable(model_conf(r->model), vm)))
 		incident_add_vm(i, &r->all.mem, name, h->name);
 }
 

@@ -1,7 +1,8 @@
-/* Reads times in UTC. POSIX has no inverse of gmtime. */
+/* Reads and writes times in UTC. POSIX has no inverse of gmtime. */
 #include "core/base/utc.h"
 
 #include <string.h>
+#include <time.h>
 
 static int
 number_at(const char *digits, size_t n)
@@ -42,4 +43,16 @@ utc_parse_ms(const char *text)
 	minutes =
 	    (days * 24 + number_at(text + 9, 2)) * 60 + number_at(text + 11, 2);
 	return (minutes * 60 + number_at(text + 13, 2)) * 1000;
+}
+
+const char *
+utc_text(char out[UTC_TEXT], int64_t ms)
+{
+	const time_t when = (time_t)(ms / 1000);
+	struct tm tm;
+
+	if (ms < 0 || gmtime_r(&when, &tm) == NULL ||
+	    strftime(out, UTC_TEXT, "%Y-%m-%dT%H:%M:%SZ", &tm) == 0)
+		out[0] = '\0';
+	return out;
 }

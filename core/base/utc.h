@@ -7,4 +7,9 @@
  * names have it: 20260131T020000Z. -1 for any other text. */
 int64_t utc_parse_ms(const char *text);
 
+/* Writes "2026-01-31T02:00:00Z", which commands accept as a time, and which
+ * sorts as text. It is "" for a negative time. Returns out. */
+enum { UTC_TEXT = 32 };
+const char *utc_text(char out[UTC_TEXT], int64_t ms);
+
 #endif

@@ -156,6 +156,10 @@ STRUCT(backup_args)
 	NUMBER(backup_args, acked_s, "acked_s") /* as in struct surge_news */
 	/* reverted_s: as in struct surge_news */
 	NUMBER(backup_args, reverted_s, "reverted_s")
+	NUMBER(backup_args, restored_s, "restored_s") /* likewise */
+	NUMBER(backup_args, hold_s, "hold_s") /* core/model/hold.h */
+	NUMBER(backup_args, promised_hours, "promised_hours")
+	FLAG(backup_args, manual, "manual") /* no schedule makes it */
 	TEXT(backup_args, stage, "stage")
 	FLAG(backup_args, release, "release")
 	OPTIONAL(backup_args, newest_left_ms, "newest_left_ms")
@@ -268,6 +272,10 @@ STRUCT(replica_args)
 	FLAG(replica_args, small, "small_copy")
 	/* routine: guard's, and the round before it went well */
 	FLAG(replica_args, routine, "routine")
+	/* follows: its job replaces the disks and may start the VM first */
+	FLAG(replica_args, follows, "follows")
+	/* undoes: a promotion's replica lacks that "restore" or "rollback" */
+	TEXT(replica_args, undoes, "undoes")
 	TEXT(replica_args, outdates, "outdates") /* of a promotion */
 	TEXT(replica_args, patch, "patch") /* of a promotion */
 	TEXT(replica_args, def_file, "def_file") /* of a promotion */
@@ -403,6 +411,8 @@ STRUCT(stepargs)
 	FLAG(stepargs, deletes, "deletes") /* that VM */
 	/* rewinds: its disks, by a "restore" or "rollback" */
 	TEXT(stepargs, rewinds, "rewinds")
+	/* rewinds_to: the time of that point, as utc_text has it; or none */
+	TEXT(stepargs, rewinds_to, "rewinds_to")
 	/* attended: the step is skipped if the job has lain unattended */
 	FLAG(stepargs, attended, "attended")
 	/* new_hosts: changes of settings that are not saved yet */

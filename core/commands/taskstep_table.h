@@ -141,6 +141,8 @@ STEP(COPY_UPDATE, record_step_update, "copy_update", "host about new_name",
     NONE, .urgent = true)
 STEP(COPY_VOLUME, record_step_volume, "copy_volume", "host about path", NONE,
     .minor = true)
+STEP(COPY_REJECT, record_step_reject, "copy_reject", "token host about rewinds",
+    NONE, .retried = true, .urgent = true, .minor = true)
 STEP(COPY_RETIRE, record_step_retire, "copy_retire", "host about", NONE)
 STEP(COPY_SETTLE, recovery_step_arrival, "copy_settle", "host about", NONE)
 

@@ -336,8 +336,10 @@ check_backup(struct doctor *d, const struct vm *vm)
 		    vm->name, "%s", text);
 	}
 	findings_check(&d->found,
-	    conf_find_backup(conf, vm->cluster, vm->name) == NULL, &none,
-	    cluster, "Cluster %s has VMs without a backup rule.", cluster);
+	    !vm->is_isolated &&
+		conf_find_backup(conf, vm->cluster, vm->name) == NULL,
+	    &none, cluster, "Cluster %s has VMs without a backup rule.",
+	    cluster);
 	verdict_backup(&g, d->m, vm);
 	findings_check(&d->found,
 	    g.kind == GAP_STORE_AT_HOME || g.kind == GAP_STORE_BESIDE, &near,

@@ -17,6 +17,7 @@
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/slowboot.h"
+#include "core/model/vmrule.h"
 #include "core/model/wanted.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
@@ -142,7 +143,7 @@ judge(const struct guard *g, const struct vm *vm)
 	struct wanted w;
 	bool recorded = wanted_find(&w, g->m, vm);
 
-	if (is_stopped(g, vm))
+	if (is_stopped(g, vm) || vmrule_is_disposable(model_conf(g->m), vm))
 		return NOT_WANTED;
 	if (wanted_is_stopped_as(g->m, vm, NOTICE_INTERRUPTED))
 		return LEFT_BY_JOB;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/defpending.h"
 #include "core/pools/generation.h"
@@ -33,6 +34,15 @@ put(const struct news *x, enum notice_kind kind, const char *host,
 	    &(struct notice){ kind, x->step->plan.req.cluster, name,
 		text != NULL ? text : "",
 		text != NULL ? ms + NOTICE_LASTING_MS : 0 });
+}
+
+static void
+put_of_vm(const struct news *x, enum notice_kind kind, const char *text)
+{
+	const struct notice n = notice_now(x->m, kind,
+	    x->step->plan.req.cluster, x->args.about, text);
+
+	x->to->put(x->to->arg, &n);
 }
 
 /* Else the journal must stand in for its records. */
@@ -175,6 +185,8 @@ put_success(struct news *x, const struct model *m)
 		if (!has_records(x, x->host))
 			put(x, NOTICE_OUTDATED, x->args.replica.outdates,
 			    x->host, began_ms);
+		if (x->args.replica.undoes[0] != '\0')
+			put_of_vm(x, NOTICE_UNDONE, x->args.rewinds_to);
 		put_origin(x, x->host);
 		withdraw_replica(x);
 	} else if (x->id == TASKSTEP_MIRROR_SWITCH ||
@@ -199,14 +211,31 @@ put_start(struct news *x, const struct model *m)
 	withdraw(x, NOTICE_OUTDATED, model_host(m, r->host)->name);
 }
 
+/* Whether the task has replaced all disks with that step. Until then, a failure
+ * takes it back, and the replica is still the VM's best copy. */
+static bool
+completes_switch(const struct job *job, size_t step)
+{
+	const struct request *r = &job->steps[step].plan.req;
+
+	for (size_t i = step + 1; i < job->nsteps; i++)
+		if (task_is_same(&job->steps[i].plan.req, r) &&
+		    taskstep_of(&job->steps[i].plan.req)->replaces_disk)
+			return false;
+	return taskstep_of(r)->replaces_disk;
+}
+
 static void
 put_rewind(const struct news *x)
 {
-	const struct notice n = notice_now(x->m, NOTICE_REWOUND,
-	    x->step->plan.req.cluster, x->args.about, x->args.rewinds);
-
-	if (n.name[0] != '\0' && n.text[0] != '\0')
-		x->to->put(x->to->arg, &n);
+	if (x->args.about[0] == '\0' || x->args.rewinds[0] == '\0')
+		return;
+	put_of_vm(x, NOTICE_REWOUND, x->args.rewinds);
+	put_of_vm(x, NOTICE_REWOUND_TO, x->args.rewinds_to);
+	notice_keep(x->m,
+	    (struct notice){ NOTICE_UNDONE, x->step->plan.req.cluster,
+		x->args.about, NULL, 0 },
+	    x->to);
 }
 
 /* A new VM of the same name must not inherit this one's notices. */
@@ -286,7 +315,7 @@ jobs_replica_notices(const struct job_effect *e, const struct model *m,
 	if (done && e->record == RECORD_OUTCOME && tasksteps[x.id].raises)
 		cache_generation(&x, r->op == REQ_MIGRATE ? r->to : r->host);
 	if (done && e->record == RECORD_OUTCOME &&
-	    tasksteps[x.id].replaces_disk)
+	    completes_switch(e->job, e->step))
 		put_rewind(&x);
 	if (x.id == TASKSTEP_PRECOPY ?
 		e->record == RECORD_INTENT || done :

@@ -50,6 +50,9 @@ static const struct field {
 	{ "copy\toverruled\t", SHAPE_LIST, AT(overruled) },
 	{ "copy\tdisk\t", SHAPE_LIST, AT(disks) },
 	{ "copy\tvolume\t", SHAPE_LIST, AT(volumes) },
+	{ "copy\trewinds\t", SHAPE_NUMBER, AT(rewinds) },
+	{ "copy\trejected\t", SHAPE_WORD, AT(rejected) },
+	{ "copy\trejected-for\t", SHAPE_WORD, AT(rejected_for) },
 	{ "copy\tlabel\t", SHAPE_WORD, AT(label) },
 	{ "copy\tspare\t", SHAPE_LIST, AT(spares) },
 	{ "copy\tmark\t", SHAPE_WORD, AT(mark) },
@@ -76,6 +79,28 @@ copyrecord_init(struct copyrecord *r, const char *vm, const struct uuid *uuid)
 		if (f->shape == SHAPE_WORD || f->shape == SHAPE_LINES)
 			*(const char **)(void *)((char *)r + f->offset) = "";
 	r->vm = vm;
+}
+
+/* --- Going back in time --- */
+
+void
+copyrecord_heed_rewinds(struct copyrecord *replica,
+    const struct copyrecord *current)
+{
+	if (replica->mark[0] != '\0' && replica->rejected[0] == '\0' &&
+	    replica->rewinds < current->rewinds)
+		replica->rejected = "rewind";
+}
+
+void
+copyrecord_go_back(struct copyrecord *r, const char *cause, const char *point)
+{
+	if (r->role == COPYRECORD_CURRENT) {
+		r->rewinds++;
+	} else if (r->role == COPYRECORD_REPLICA) {
+		r->rejected = cause;
+		r->rejected_for = point;
+	}
 }
 
 /* --- Lists --- */

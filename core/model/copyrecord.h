@@ -41,8 +41,15 @@ struct copyrecord {
 	struct copyrecord_list disks; /* the paths that the VM uses here */
 	/* "PATH\tIDENTITY" of those that the last round has read. */
 	struct copyrecord_list volumes;
+	/* How often the VM had gone back in time when the copy had this data.
+	 */
+	int64_t rewinds;
 	/* Of a replica. */
-	const char *label;             /* the VM's name in its volumes' names */
+	const char
+	    *rejected; /* the "restore" or the like that it lacks; or "" */
+	const char
+	    *rejected_for; /* the time of that point, by utc_text; or "" */
+	const char *label; /* the VM's name in its volumes' names */
 	struct copyrecord_list spares; /* as disks, but not part of it */
 	const char *mark;  /* the TIME of its marks; "": it is not complete */
 	int64_t ms;        /* it has all writes until then, by the wall clock */
@@ -73,6 +80,14 @@ int copyrecord_write(struct buf *out, const struct copyrecord *r);
 
 /* Sets def_text and def_shown. */
 void copyrecord_define(struct copyrecord *r, struct arena *a, const char *text);
+
+/* Marks a complete replica as rejected, if the current copy has gone back since
+ * its last round. Its host may have been away at that time. */
+void copyrecord_heed_rewinds(struct copyrecord *replica,
+    const struct copyrecord *current);
+/* Takes into a copy's record that the VM has gone back to that point. */
+void
+copyrecord_go_back(struct copyrecord *r, const char *cause, const char *point);
 
 bool copyrecord_has(const struct copyrecord_list *l, const char *value);
 /* Borrows the value, unless the list has it or is full. */

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
@@ -111,6 +112,22 @@ lost_replica(const struct model *m, const struct vm *vm)
 	return best.record;
 }
 
+static struct rejection
+rejection_of(const struct model *m, const struct vm *vm,
+    const struct hostcopy *c)
+{
+	if (c == NULL)
+		return (struct rejection){ NULL, "" };
+	return replication_rejection(m, vm,
+	    &(struct replica){ c->host, .ms = c->r.ms, .record = c });
+}
+
+struct rejection
+lost_rejection(const struct model *m, const struct vm *vm)
+{
+	return rejection_of(m, vm, lost_replica(m, vm));
+}
+
 uint32_t
 lost_outdated_host(const struct model *m, const struct vm *vm)
 {
@@ -196,7 +213,8 @@ lost_prefers_backup(const struct model *m, const struct vm *vm,
 	int64_t ms = lost_backup_ms(m, vm);
 
 	return ms != INT64_MAX &&
-	    (replica == NULL || model_wall_ms(m) - ms > replica->r.ms);
+	    (replica == NULL || model_wall_ms(m) - ms > replica->r.ms ||
+		rejection_of(m, vm, replica).cause != NULL);
 }
 
 bool
@@ -217,7 +235,7 @@ lost_needs_backup(const struct model *m, const struct vm *vm)
 	const struct hostcopy *c = lost_replica(m, vm);
 
 	return c != NULL && lost_prefers_backup(m, vm, c) &&
-	    (rule == NULL ||
+	    (rule == NULL || rejection_of(m, vm, c).cause != NULL ||
 		notice_since_ms(m, c->r.ms) - lost_backup_ms(m, vm) >
 		    rule->every_ms);
 }
@@ -244,9 +262,15 @@ lost_put_ages(struct buf *out, const struct model *m, const struct vm *vm,
 	};
 	bool has_both = replica != NULL && ages[1] != INT64_MAX;
 	size_t first = lost_prefers_backup(m, vm, replica);
+	const char *lacked = rejection_of(m, vm, replica).cause;
 
 	if (replica == NULL && ages[1] == INT64_MAX)
 		return;
+	if (lacked != NULL) {
+		buf_printf(out, "The replica of %s lacks its %s", vm->name,
+		    lacked);
+		return;
+	}
 	buf_printf(out, "The %s of %s%s ", nouns[first], vm->name,
 	    has_both ? "," : " is");
 	put_age(out, ages[first]);
@@ -278,10 +302,27 @@ put_start(struct buf *out, const struct model *m, const struct vm *vm)
 			buf_printf(out, " --confirm-down %s", h->name);
 }
 
+/* Whether its replica is rejected, and its newest backup may have the same
+ * data.
+ */
+static bool
+must_rewind(const struct model *m, const struct vm *vm)
+{
+	return lost_rejection(m, vm).cause != NULL &&
+	    (notice_age_ms(m, NOTICE_REWOUND, vm) == INT64_MAX ||
+		lost_backup_ms(m, vm) >= notice_age_ms(m, NOTICE_REWOUND, vm));
+}
+
 void
 lost_put_restore(struct buf *out, const struct model *m, const struct vm *vm)
 {
-	buf_printf(out, "xendeck backup restore %s", vm->name);
+	const char *point = lost_rejection(m, vm).point;
+
+	if (must_rewind(m, vm))
+		buf_printf(out, "xendeck rewind %s --to %s", vm->name,
+		    point[0] != '\0' ? point : "POINT");
+	else
+		buf_printf(out, "xendeck backup restore %s", vm->name);
 	if (model_conf(m)->nclusters > 1)
 		buf_printf(out, " --cluster %s",
 		    model_conf(m)->clusters[vm->cluster].name);
@@ -314,11 +355,17 @@ static void
 put_replica(struct buf *out, const struct model *m, const struct vm *vm,
     const struct hostcopy *c)
 {
+	const char *lacked = rejection_of(m, vm, c).cause;
+
 	buf_puts(out, out->len > 0 ? ". Replica, " : "Replica, ");
 	put_age(out, notice_since_ms(m, c->r.ms));
+	if (lacked != NULL)
+		buf_printf(out, ", which undoes its %s", lacked);
 	put_caution(out, m, vm);
 	put_choice(out, m, vm, c->host);
 	put_start(out, m, vm);
+	if (lacked != NULL)
+		buf_puts(out, " --rejected");
 }
 
 /* A restore over the chosen copy sets that aside, and so keeps both. */
@@ -341,7 +388,12 @@ put_backup(struct buf *out, const struct model *m, const struct vm *vm)
 	int64_t ms = lost_backup_ms(m, vm);
 
 	buf_puts(out, out->len > 0 ? ". Backup, " : "Backup, ");
-	put_age(out, ms != INT64_MAX ? ms : backupstate_newest_ms(m, vm));
+	if (must_rewind(m, vm))
+		buf_printf(out, "to repeat its %s",
+		    lost_rejection(m, vm).cause);
+	else
+		put_age(out,
+		    ms != INT64_MAX ? ms : backupstate_newest_ms(m, vm));
 	buf_puts(out, backup_fault(m, vm));
 	put_caution(out, m, vm);
 	lost_put_way_to_backup(out, m, vm);
@@ -351,12 +403,14 @@ const char *
 lost_ways(char out[LOST_TEXT], const struct model *m, const struct vm *vm)
 {
 	const struct hostcopy *c = lost_replica(m, vm);
-	bool is_newer = c != NULL && !lost_prefers_backup(m, vm, c);
+	const char *lacked = rejection_of(m, vm, c).cause;
+	bool is_newer =
+	    c != NULL && lacked == NULL && !lost_prefers_backup(m, vm, c);
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 
 	if (is_newer)
 		put_replica(&text, m, vm, c);
-	if (has_backup(m, vm))
+	if (has_backup(m, vm) || str_same(lacked, "restore"))
 		put_backup(&text, m, vm);
 	if (c != NULL && !is_newer)
 		put_replica(&text, m, vm, c);

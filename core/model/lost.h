@@ -2,7 +2,7 @@
 #define CORE_LOST_H
 
 #include "core/base/buf.h"
-#include "core/model/copyindex.h"
+#include "core/model/replication.h"
 
 /* A VM is lost if its disks have gone with a host that is proven off, was
  * removed, or was reinstalled. */
@@ -29,6 +29,8 @@ bool lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
 
 /* Its newest complete replica on a reachable host; or NULL. */
 const struct hostcopy *lost_replica(const struct model *m, const struct vm *vm);
+/* The way back in time that this replica lacks. */
+struct rejection lost_rejection(const struct model *m, const struct vm *vm);
 /* A reachable host that still has its disks from before a failover; or
  * MODEL_NONE. */
 uint32_t lost_outdated_host(const struct model *m, const struct vm *vm);
@@ -36,14 +38,14 @@ bool lost_has_way_back(const struct model *m, const struct vm *vm);
 /* The age of its newest backup that is within reach, has failed no check, and
  * is on no host that still has its domain; else INT64_MAX. */
 int64_t lost_backup_ms(const struct model *m, const struct vm *vm);
-/* Whether that backup is newer than the replica, which may be NULL. This
- * decides from which copy a VM should come back. */
+/* Whether that backup is newer than the replica, which may be NULL or rejected.
+ * This decides from which copy a VM should come back. */
 bool lost_prefers_backup(const struct model *m, const struct vm *vm,
     const struct hostcopy *replica);
 /* Whether it has a replica, and such a backup. */
 bool lost_has_newer_backup(const struct model *m, const struct vm *vm);
-/* Whether that backup is newer by more than one round. No advice then starts
- * the replica. */
+/* Whether that backup is newer by more than one round, or the replica is
+ * rejected. No advice then starts the replica. */
 bool lost_needs_backup(const struct model *m, const struct vm *vm);
 /* Appends "The backup of db, 5 min old, is newer than its replica, 9 d old",
  * the reverse, or the age of its only copy; nothing if it has none. */

@@ -198,6 +198,7 @@ struct vm {
 	bool new_uuid;          /* with each start: some definition names none */
 	bool pinned;            /* its definition gives it a PCI or USB device
 	                         * of the host */
+	bool is_isolated;       /* by its definition: see vmrule.h */
 	int64_t def_mem_kb, def_maxmem_kb;
 	int32_t def_vcpus;
 	enum vm_type def_type;

@@ -93,6 +93,7 @@ define(const struct model *m, struct vm *vm, const struct def *d, uint32_t host)
 		return;
 	vm->defined = true;
 	vm->pinned = d->pinned;
+	vm->is_isolated = d->is_isolated;
 	vm->def_mem_kb = d->mem_kb;
 	vm->def_maxmem_kb = d->maxmem_kb;
 	vm->def_vcpus = d->vcpus;

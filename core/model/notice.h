@@ -85,7 +85,9 @@ enum notice_kind {
 	NOTICE_OUTLIVED,  /* of "HOST/BOOT_ID": HOST, off in that peer's boot */
 	NOTICE_UNLINKED, /* of a VM: the autostart entry that a job took away */
 	NOTICE_REWOUND,  /* of a VM: "restore" or "rollback", its last one */
-	NOTICE_VERIFIED, /* of a host: its devices are its own; see below */
+	NOTICE_REWOUND_TO, /* of a VM: the time of that point, by utc_text */
+	NOTICE_UNDONE,     /* the same or "", once a replica has undone that */
+	NOTICE_VERIFIED,   /* of a host: its devices are its own; see below */
 	NOTICE_SAVED, /* of a VM: the file that its last stop has saved it to */
 	NOTICE_MOVING,    /* of "HOST/VM": a move fills it, in that boot */
 	NOTICE_SURGE,     /* of a VM: core/model/surgestate.h */

@@ -117,6 +117,61 @@ replication_noted_successor(const struct model *m, const struct vm *vm,
 	return host_in(m, replication_notice(m, NOTICE_OUTDATED, vm, host));
 }
 
+/* Whether the journal's last going back is later than the replica. One
+ * journal's times are of one clock, but a record's may be of another. */
+static bool
+lacks_noted_rewind(const struct model *m, const struct vm *vm,
+    const struct replica *r, const struct notice *rewound)
+{
+	const struct notice *round =
+	    replication_notice(m, NOTICE_REPLICATED, vm, r->host);
+
+	return rewound != NULL && notice_at_ms(rewound) > r->ms &&
+	    notice_since_ms(m, notice_at_ms(rewound)) != INT64_MAX &&
+	    (round == NULL || notice_at_ms(round) < notice_at_ms(rewound));
+}
+
+/* Any of three witnesses will do: the replica's record, the current copy's, and
+ * the journal. A host that was away has missed the first. */
+struct rejection
+replication_rejection(const struct model *m, const struct vm *vm,
+    const struct replica *r)
+{
+	const struct notice *rewound =
+	    notice_find(m, NOTICE_REWOUND, vm->cluster, vm->name);
+	const struct hostcopy *top = current_newest(m, vm);
+	struct copyrecord own = { .rejected = "", .rejected_for = "" };
+
+	if (lacks_noted_rewind(m, vm, r, rewound)) {
+		const struct notice *point =
+		    notice_find(m, NOTICE_REWOUND_TO, vm->cluster, vm->name);
+
+		return (struct rejection){ rewound->text,
+			point != NULL ? point->text : "" };
+	}
+	if (r->record != NULL)
+		own = r->record->r;
+	if (r->record != NULL && top != NULL &&
+	    top->r.role == COPYRECORD_CURRENT)
+		copyrecord_heed_rewinds(&own, &top->r);
+	return (struct rejection){
+		own.rejected[0] != '\0' ? own.rejected : NULL, own.rejected_for
+	};
+}
+
+int
+replication_check_accepted(const struct model *m, const struct vm *vm,
+    const struct replica *r, struct err *err)
+{
+	const char *cause = replication_rejection(m, vm, r).cause;
+
+	if (cause == NULL)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "a start from its replica on %.64s would undo its %.16s",
+	    model_host(m, r->host)->name, cause);
+}
+
 /* An unreachable host may go on writing until it is proven off. */
 int64_t
 replication_loss_ms(const struct model *m, const struct replica *r)

@@ -34,6 +34,19 @@ bool replication_newest(struct replica *r, const struct model *m,
 uint32_t replication_noted_successor(const struct model *m, const struct vm *vm,
     uint32_t host);
 
+/* A way back in time that a replica lacks. No failover uses such a replica, as
+ * it has the data that the operator has rejected. */
+struct rejection {
+	const char *cause; /* "restore", "rollback" or "rewind"; NULL: none */
+	const char *point; /* its time, by utc_text; "": unknown */
+};
+
+struct rejection replication_rejection(const struct model *m,
+    const struct vm *vm, const struct replica *r);
+/* -1 if the replica is rejected, with the reason. */
+int replication_check_accepted(const struct model *m, const struct vm *vm,
+    const struct replica *r, struct err *err);
+
 /* How much a start from the replica would lose; INT64_MAX: unknown. */
 int64_t replication_loss_ms(const struct model *m, const struct replica *r);
 /* "its replica of 14:02:10", in local time. The second adds ", 48 s old". */

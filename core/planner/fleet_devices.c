@@ -31,7 +31,9 @@ note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		    arena_array(&f->mem, f->nhosts, sizeof *x->replicas);
 	replication_put_age(age, m, &r);
 	buf_puts(&text, age);
-	if (r.record != NULL && lost_prefers_backup(m, vm, r.record))
+	if (replication_check_accepted(m, vm, &r, NULL) != 0)
+		buf_puts(&text, " (rejected)");
+	else if (r.record != NULL && lost_prefers_backup(m, vm, r.record))
 		buf_printf(&text, " (its backup is newer: %s old)",
 		    units_text_age(backup, lost_backup_ms(m, vm)));
 	if (absent != MODEL_NONE)
@@ -139,6 +141,19 @@ prefer_bootable(struct fleet *f, struct fleet_vm *x, const struct model *m)
 	x->nprefer = n;
 }
 
+/* -1 if the host has a replica that only a person may choose. */
+static int
+check_accepted(const struct model *m, const struct vm *vm, uint32_t host,
+    struct err *why)
+{
+	struct replica r;
+
+	return replication_find(&r, m, vm, host) ?
+	    replication_check_accepted(m, vm, &r, why) :
+	    0;
+}
+
+/* A forecast counts a rejected replica, as the verdict has a gap for that. */
 static void
 narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
     enum devreach tolerated, bool forecast)
@@ -167,6 +182,13 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 			reach = devreach_scan_of(&scan, host, NULL);
 		if (reach == DEVREACH_REPLICA && tolerated == reach)
 			note_replica(f, x, m, i);
+		if (reach == DEVREACH_REPLICA && tolerated == reach &&
+		    !forecast && check_accepted(m, vm, host, &why) != 0) {
+			if (x->replicas != NULL)
+				x->replicas[i] = NULL;
+			refuser = host;
+			continue;
+		}
 		if (reach <= tolerated && tolerated == DEVREACH_REPLICA &&
 		    (!scan.has_strangers ||
 			hostfilter_passes(&scan.known, host)))
@@ -185,7 +207,8 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 	x->allowed = bits;
 	if (elsewhere)
 		return;
-	devreach_scan_of(&scan, refuser, &why);
+	if (why.msg[0] == '\0')
+		devreach_scan_of(&scan, refuser, &why);
 	x->claimed = arena_strdup(&f->mem, why.msg);
 }
 

@@ -13,6 +13,7 @@
 #include "core/model/move_window.h"
 #include "core/config/reach.h"
 #include "core/config/ready.h"
+#include "core/model/vmrule.h"
 #include "core/protect/mirrorfault.h"
 #include "core/protect/verdict.h"
 #include "core/protect/drbdside.h"
@@ -226,6 +227,9 @@ is_wanted(const struct model *m, const struct vm *vm)
 	enum tristate start = vm->conf != NULL ? vm->conf->autostart : TRI_AUTO;
 	const struct vm_copy *c = vm_main(vm);
 
+	if (vmrule_is_disposable(model_conf(m), vm) &&
+	    (c == NULL || model_vm_stale(m, vm)))
+		return false;
 	if (start == TRI_YES || is_returning(vm))
 		return true;
 	if (c == NULL)

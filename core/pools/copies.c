@@ -13,7 +13,6 @@
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/mentions.h"
-#include "core/model/pacemaker.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
@@ -565,15 +564,6 @@ copies_keep_content(const struct model *m, const struct vm *vm)
 {
 	struct replica r;
 
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (is_beside(m, vm, i) && replication_find(&r, m, vm, i))
-			return replicaduty_wants(m, vm, i) &&
-				(pacemaker_has_guard(m, vm->cluster) ||
-				    notice_find(m, NOTICE_GUARD, vm->cluster,
-					"") != NULL) ?
-			    "Guard updates its replica next. A failover before "
-			    "that undoes this." :
-			    "Update its replica next, with xendeck replicate. "
-			    "A failover before that undoes this.";
-	return NULL;
+	return replication_newest(&r, m, vm) ? "Its replica is updated next." :
+					       NULL;
 }

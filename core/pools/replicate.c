@@ -41,9 +41,10 @@ enum { SMALL_COPY_KB = 16 << 20 };
 struct round {
 	const struct model *m;
 	struct conf_replica rule;
-	bool scheduled;
+	bool scheduled, follows;
 	struct diskmove h;
 	const struct def *def;
+	const struct def *next_def; /* that the replica gets */
 	/* The target's own disks of the VM, which become the replica. */
 	const struct volume *outdated[OBS_DEVICES_MAX];
 	size_t noutdated;
@@ -661,6 +662,7 @@ room_kb(const struct round *r, const struct pool *p)
 static int
 put_record(struct buf *args, const struct round *r, struct err *err)
 {
+	const struct def *d = r->next_def != NULL ? r->next_def : r->def;
 	const struct def *there = def_of_vm(r->m, r->h.vm, r->h.to);
 	char *path = copies_definition_path(r->m, r->h.vm, r->h.to,
 	    there != NULL ? there->path : r->def->path);
@@ -668,9 +670,9 @@ put_record(struct buf *args, const struct round *r, struct err *err)
 	int rc = 0;
 
 	/* The round keeps the last good definition in place of a faulty one. */
-	if (r->def->fault != NULL)
-		diskmove_put_record(args, &r->h, r->h.from, r->def->text, path);
-	else if ((rc = diskmove_definition(&text, &r->h, r->def, err)) == 0)
+	if (d->fault != NULL)
+		diskmove_put_record(args, &r->h, r->h.from, d->text, path);
+	else if ((rc = diskmove_definition(&text, &r->h, d, err)) == 0)
 		diskmove_put_record(args, &r->h, r->h.from, text.p, path);
 	buf_free(&text);
 	x_free(path);
@@ -803,10 +805,12 @@ add_round(struct plan *p, const struct round *r, struct err *err)
 	    .replica.verify_ms = r->rule.verify_ms);
 	replicate_put_subject(&t.args, r->m, r->h.to, vm);
 	copies_put_known(&t.args, r->m, vm, r->h.from);
-	if (vm->ncopies > 0)
-		STEP_PUT(&t.args, .domid = vm_main(vm)->domid);
-	if (vm->ncopies > 0 && r->h.n > 1) {
-		STEP_PUT(&t.args, .snap.pause = true);
+	if (r->follows)
+		STEP_PUT(&t.args, .replica.follows = true);
+	else if (vm->ncopies > 0)
+		STEP_PUT(&t.args, .domid = vm_main(vm)->domid,
+		    .snap.pause = r->h.n > 1);
+	if ((r->follows || vm->ncopies > 0) && r->h.n > 1) {
 		task_recovery(&t, TASK_THEN_RESUME);
 		task_recovery(&t, TASK_THEN_CLEAN);
 	}
@@ -851,6 +855,8 @@ replicate_plan(struct plan *p, const struct replicate *want,
 	else
 		conf_section_defaults(CONF_REPLICA, &r.rule);
 	r.scheduled = want->scheduled;
+	r.follows = want->follows;
+	r.next_def = want->def;
 	r.h.pool = want->pool != NULL ? want->pool : r.rule.pool;
 	r.rule.kb_s = want->kb_s > 0 ? want->kb_s : r.rule.kb_s;
 	r.rule.verify_ms = want->verify ? 1 : r.rule.verify_ms;

@@ -14,6 +14,9 @@ struct replicate {
 	int64_t kb_s;     /* 0: the rule's limit */
 	bool verify;      /* it compares the disks in full */
 	bool scheduled;   /* guard asks for it, and not a person */
+	/* Earlier steps of its plan replace the disks, and may start the VM. */
+	bool follows;
+	const struct def *def; /* that they write; or NULL */
 };
 
 /* Adds one round; it needs the inventory. Outdated disks on the target become

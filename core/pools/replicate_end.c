@@ -38,6 +38,7 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	const char *source = r->source != MODEL_NONE ?
 	    model_host(m, r->source)->name :
 	    r->record->r.source;
+	const struct rejection lacked = replication_rejection(m, vm, r);
 	char which[REPLICATION_TEXT], *file;
 	struct task t;
 
@@ -48,6 +49,10 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	STEP_PUT(&t.args, .replica.outdates = source,
 	    .copy.overrules = ONE_TEXT(source), .source = host, .target = host,
 	    .replica.ms = r->ms);
+	if (lacked.cause != NULL)
+		STEP_PUT(&t.args, .replica.undoes = lacked.cause,
+		    .rewinds_to =
+			lacked.point[0] != '\0' ? lacked.point : NULL);
 	buf_puts(&t.args, r->lines);
 	if (r->record != NULL)
 		snprintf(path, TASK_VALUE, "%s", r->record->r.def_path);

@@ -20,6 +20,7 @@ enum gap_kind {
 
 	/* Backups */
 	GAP_NO_SCHEDULE,
+	GAP_ISOLATED, /* also of its failover */
 	GAP_STORE_MISSING,
 	GAP_STORE_LOST,
 	GAP_STORE_FAILED,

@@ -8,6 +8,7 @@
 #include "core/config/conf_schema.h"
 #include "core/model/hourly.h"
 #include "core/model/lost.h"
+#include "core/model/vmrule.h"
 
 /* Whether it only lacks a first backup, which guard is about to make. */
 static bool
@@ -130,8 +131,7 @@ protection_backup(struct protection *p, const struct model *m,
 	*p = (struct protection){ .brief = "" };
 	verdict_backup(&p->cause, m, vm);
 	ago(p->brief, backupstate_newest_ms(m, vm));
-	describe_stores(p,
-	    conf_find_backup(model_conf(m), vm->cluster, vm->name), m, vm);
+	describe_stores(p, vmrule_backup(model_conf(m), vm), m, vm);
 	describe_gap(p, m);
 	remedy = gap_infos[p->cause.kind].remedy;
 	len = strlen(p->gap);

@@ -226,8 +226,9 @@ put_rest(struct buf *out, const struct remedy *r, const struct vm *vm,
     const struct model *m)
 {
 	buf_puts(out,
-	    leads_to_backup(r) ? ", so afterwards run: " :
-				 "; to use it, afterwards run: ");
+	    leads_to_backup(r) || lost_rejection(m, vm).cause != NULL ?
+		", so afterwards run: " :
+		"; to use it, afterwards run: ");
 	if (r->id == REMEDY_KILL_TO_RESTORE)
 		lost_put_way_to_backup(out, m, vm);
 	else
@@ -282,7 +283,10 @@ note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
 	if (remedy_infos[r->id].revives && !is_brief) {
 		put_copies(&text, r, m);
 	} else if (leads_to_backup(r)) {
-		buf_puts(&text, "Its backup is newer");
+		buf_puts(&text,
+		    lost_rejection(m, r->vm).cause != NULL ?
+			"Its replica has the rejected data" :
+			"Its backup is newer");
 		put_rest(&text, r, r->vm, m);
 	}
 	utf8_clean(out, REMEDY_TEXT, text.p, text.len);

@@ -3,7 +3,7 @@
 
 #include "core/base/err.h"
 #include "core/model/blocker.h"
-#include "core/model/model.h"
+#include "core/model/notice.h"
 
 /* What to do about a problem. remedy_table.c has the words of each. */
 
@@ -54,6 +54,7 @@ enum remedy_id {
 	REMEDY_CHOOSE,
 	REMEDY_CHOOSE_REPLICA,
 	REMEDY_CHOOSE_TO_RESTORE,
+	REMEDY_CHOOSE_REJECTED,
 	REMEDY_CHOOSE_SIDE,
 	REMEDY_CHOOSE_ONLY,
 	REMEDY_CHOOSE_ALL,
@@ -101,6 +102,8 @@ enum remedy_id {
 	REMEDY_RESTORE,
 	REMEDY_RESTORE_COPY,
 	REMEDY_REWIND,
+	REMEDY_REWIND_AGAIN,
+	REMEDY_LIST_POINTS,
 	REMEDY_ACCEPT_SURGE,
 	REMEDY_EXCLUDE,
 	REMEDY_EDIT_EXCLUDE,
@@ -311,6 +314,9 @@ struct remedy remedy_for_stranded(const struct model *m, const struct host *h);
 struct remedy remedy_for_down(const struct model *m, const struct vm *vm);
 /* For a stopped VM whose volume is gone from a sound pool. */
 struct remedy remedy_for_lost_disk(const struct model *m, const struct vm *vm);
+
+/* For a VM with that NOTICE_UNDONE: how it goes back again. */
+struct remedy remedy_for_undone(const struct vm *vm, const struct notice *n);
 
 /* Whether the VM should run, but has lost its pool on one host, and has its
  * newest replica on the other. */

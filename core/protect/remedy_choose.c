@@ -299,15 +299,25 @@ for_failover(const struct model *m, const struct vm *vm)
 	return r;
 }
 
+static bool
+is_rejected(const struct model *m, const struct vm *vm)
+{
+	return lost_rejection(m, vm).cause != NULL;
+}
+
 /* A restore needs the replica out of its way, and then sets it aside. */
 static struct remedy
 for_replica(const struct model *m, const struct vm *vm,
     const struct hostcopy *c)
 {
-	return (struct remedy){ lost_needs_backup(m, vm) ?
-		    REMEDY_CHOOSE_TO_RESTORE :
-		    REMEDY_CHOOSE_REPLICA,
-		vm, .host = model_host(m, c->host) };
+	struct remedy r = { REMEDY_CHOOSE_REPLICA, vm,
+		.host = model_host(m, c->host) };
+
+	if (lost_needs_backup(m, vm))
+		r.id = REMEDY_CHOOSE_TO_RESTORE;
+	else if (is_rejected(m, vm))
+		r.id = REMEDY_CHOOSE_REJECTED;
+	return r;
 }
 
 struct remedy
@@ -318,6 +328,14 @@ remedy_for_lost_disk(const struct model *m, const struct vm *vm)
 	if (c == NULL || lost_needs_backup(m, vm))
 		return (struct remedy){ REMEDY_RESTORE, .vm = vm };
 	return for_replica(m, vm, c);
+}
+
+struct remedy
+remedy_for_undone(const struct vm *vm, const struct notice *n)
+{
+	return (struct remedy){ n->text[0] != '\0' ? REMEDY_REWIND_AGAIN :
+						     REMEDY_LIST_POINTS,
+		vm, .item = n->text };
 }
 
 static struct remedy
@@ -354,7 +372,8 @@ remedy_leaves_pool(const struct model *m, const struct vm *vm, uint32_t from,
 
 	return from != MODEL_NONE && from != to &&
 	    verdict_failed_pool(m, vm) == from && !is_shut_down(m, vm) &&
-	    (c = lost_replica(m, vm)) != NULL && c->host == to;
+	    (c = lost_replica(m, vm)) != NULL && c->host == to &&
+	    !is_rejected(m, vm);
 }
 
 /* Whether one command suits it and others. That starts all their replicas. */
@@ -391,6 +410,8 @@ for_failed_pool(const struct model *m, const struct vm *vm, uint32_t host)
 		return for_replica(m, vm, c);
 	if (lost_needs_backup(m, vm))
 		return (struct remedy){ REMEDY_KILL_TO_RESTORE, .vm = vm };
+	if (is_rejected(m, vm))
+		return for_replica(m, vm, c);
 	return (struct remedy){ REMEDY_LEAVE_POOL, vm,
 		.host = model_host(m, c->host) };
 }
@@ -489,7 +510,7 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 	struct remedy r;
 	uint32_t failed;
 
-	if (lost_is(m, vm) && lost_needs_backup(m, vm))
+	if (lost_is(m, vm) && (lost_needs_backup(m, vm) || is_rejected(m, vm)))
 		return for_lost(m, vm);
 	if (is_stranded && (r = for_failover(m, vm)).id != REMEDY_NONE)
 		return r;

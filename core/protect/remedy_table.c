@@ -72,6 +72,13 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .confirms_down = true, .revives = true },
 	[REMEDY_CHOOSE_TO_RESTORE] = { REMEDY_IS_COMMAND,
 	    .words = "replica choose %Q --on %H", .revives = true },
+	[REMEDY_CHOOSE_REJECTED] = { REMEDY_IS_MANUAL,
+	    .words = "replica choose %Q --on %H --start --rejected",
+	    .note =
+		"%V has gone back to an earlier point, which only its disks "
+		"on %O have. Bring those back if you can. Its replica has "
+		"the rejected data; to start that all the same, choose it",
+	    .confirms_down = true },
 	[REMEDY_CHOOSE_SIDE] = { REMEDY_IS_COMMAND,
 	    .words = "replica choose %Q --on %H",
 	    .note = "That gives up any newer writes on the other side; then "
@@ -195,6 +202,15 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "If the change was intended, release that backup with: "
 		    "xendeck acknowledge surge %Q. If it was ransomware or a "
 		    "mistake, go back" },
+	[REMEDY_REWIND_AGAIN] = { REMEDY_IS_COMMAND,
+	    .words = "rewind %Q --to %I --start",
+	    .note = "That takes %V back again, as its replica had the rejected "
+		    "data",
+	    .confirms_down = true },
+	[REMEDY_LIST_POINTS] = { REMEDY_IS_MANUAL, .words = "rewind %Q",
+	    .note =
+		"%V has the data that was rejected, so choose a point to go "
+		"back to" },
 	[REMEDY_ACCEPT_SURGE] = { REMEDY_IS_MANUAL,
 	    .words = "acknowledge surge %Q",
 	    .note = "Check that the data of %V is good again" },

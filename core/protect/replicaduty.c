@@ -12,6 +12,7 @@
 #include "core/model/devreach.h"
 #include "core/model/mirror.h"
 #include "core/model/model_twin.h"
+#include "core/model/vmrule.h"
 #include "core/protect/mirrorfault.h"
 #include "core/protect/poolfault.h"
 
@@ -88,8 +89,7 @@ replicaduty_host_behind(const struct model *m, const struct vm *vm)
 static const struct conf_replica *
 rule_of(const struct model *m, const struct vm *vm)
 {
-	const struct conf_replica *rule =
-	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
+	const struct conf_replica *rule = vmrule_replica(model_conf(m), vm);
 
 	if (rule == NULL || mirror_has(m, vm))
 		return NULL;
@@ -134,8 +134,7 @@ struct hostfilter
 replicaduty_hosts(const struct model *m, const struct vm *vm)
 {
 	const struct conf *conf = model_conf(m);
-	const struct conf_replica *rule =
-	    conf_find_replica(conf, vm->cluster, vm->name);
+	const struct conf_replica *rule = vmrule_replica(conf, vm);
 	const struct hostcopy *top = current_newest(m, vm);
 	struct hostfilter f = mentions_of_vm(m, vm);
 	char word[GLOBS_WORD], peer[COPYRECORD_HOST];
@@ -185,6 +184,21 @@ rewind_after(const struct model *m, const struct vm *vm, int64_t ms)
 	    notice_find(m, NOTICE_REWOUND, vm->cluster, vm->name);
 
 	return age_of(m, n) != INT64_MAX && notice_at_ms(n) > ms ? n : NULL;
+}
+
+/* The "restore" or the like that the host's replica lacks; or NULL. Its record
+ * counts, unless the journal knows a later round. */
+static const char *
+lacked_rewind(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	struct replica r = { host, .ms = replicaduty_time_ms(m, vm, host) };
+	struct replica found;
+
+	if (r.ms == 0)
+		return NULL;
+	if (replication_find(&found, m, vm, host) && found.ms >= r.ms)
+		r = found;
+	return replication_rejection(m, vm, &r).cause;
 }
 
 /* The first of the failures in a row that have the last one's answer; NULL if
@@ -270,6 +284,7 @@ replicaduty_is_routine(const struct model *m, const struct vm *vm,
 
 	return tried != NULL && tried->text[0] == '\0' &&
 	    rewind_after(m, vm, notice_at_ms(tried)) == NULL &&
+	    lacked_rewind(m, vm, host) == NULL &&
 	    replicaduty_age_ms(m, vm, host) != INT64_MAX;
 }
 
@@ -451,17 +466,16 @@ replicaduty_judge_rewind(struct gap *g, const struct model *m, uint32_t host)
 	const struct vm *vm = g->vm;
 	const struct notice *tried =
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host);
-	int64_t ms = replicaduty_time_ms(m, vm, host);
-	const struct notice *n = ms > 0 ? rewind_after(m, vm, ms) : NULL;
+	const char *cause = lacked_rewind(m, vm, host);
 	bool is_routine;
 
-	if (n == NULL)
+	if (cause == NULL)
 		return false;
 	is_routine = has_guard(m, vm) && replicaduty_wants(m, vm, host) &&
 	    (tried == NULL || tried->text[0] == '\0' || was_missed(tried));
 	if (!gap_expect(g, GAP_REWOUND, host, is_routine, m))
 		return false;
-	snprintf(g->why, sizeof g->why, "%s", n->text);
+	snprintf(g->why, sizeof g->why, "%s", cause);
 	return true;
 }
 

@@ -7,6 +7,7 @@
 #include "core/model/crash.h"
 #include "core/model/lost.h"
 #include "core/model/slowboot.h"
+#include "core/model/vmrule.h"
 #include "core/model/wanted.h"
 #include "core/protect/hostfault.h"
 #include "core/protect/poolfault.h"
@@ -17,6 +18,8 @@
 bool
 verdict_should_run(const struct model *m, const struct vm *vm)
 {
+	if (vmrule_is_disposable(model_conf(m), vm))
+		return vm_runs(vm) && !model_vm_stale(m, vm);
 	if (vm_runs(vm) || wanted_is_missing(m, vm) ||
 	    bootentry_has_failed(m, vm) || crash_lingers(m, vm))
 		return true;

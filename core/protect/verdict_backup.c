@@ -7,12 +7,13 @@
 #include "core/model/hourly.h"
 #include "core/model/lost.h"
 #include "core/model/storestate.h"
+#include "core/model/vmrule.h"
 #include "core/protect/verdict_priv.h"
 
 static const struct conf_backup *
 rule_of(const struct model *m, const struct vm *vm)
 {
-	return conf_find_backup(model_conf(m), vm->cluster, vm->name);
+	return vmrule_backup(model_conf(m), vm);
 }
 
 bool
@@ -411,7 +412,9 @@ verdict_backup_gaps(struct gap *g, const struct model *m)
 	judge_mounts(g, &stores, m);
 	if (rule == NULL || rule->every_ms == 0) {
 		if (!judge_restart(g, false, m)) {
-			gap_open(g, GAP_NO_SCHEDULE, MODEL_NONE, NULL, m);
+			gap_open(g,
+			    vm->is_isolated ? GAP_ISOLATED : GAP_NO_SCHEDULE,
+			    MODEL_NONE, NULL, m);
 			g->level = GAP_IS_UNASKED;
 		}
 	} else {

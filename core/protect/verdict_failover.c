@@ -6,6 +6,7 @@
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
 #include "core/model/pacemaker.h"
+#include "core/model/vmrule.h"
 #include "core/protect/drbdside.h"
 #include "core/protect/mirrorfault.h"
 #include "core/protect/replicaduty.h"
@@ -161,8 +162,7 @@ explain_no_disks(struct gap *g, const struct peers *peers,
 			peers->why.msg :
 			"the host of its mirror is not available",
 		    m);
-	else if (conf_find_replica(model_conf(m), vm->cluster, vm->name) ==
-	    NULL)
+	else if (vmrule_replica(model_conf(m), vm) == NULL)
 		gap_open(g, GAP_LOCAL_DISKS, absent, NULL, m);
 	else
 		replicaduty_judge(g, m, MODEL_NONE);
@@ -253,8 +253,7 @@ judge_replica(struct gap *g, const struct verdict_refuge *r,
     const struct model *m)
 {
 	const struct vm *vm = g->vm;
-	const struct conf_replica *rule =
-	    conf_find_replica(model_conf(m), vm->cluster, vm->name);
+	const struct conf_replica *rule = vmrule_replica(model_conf(m), vm);
 	int64_t delay_ms = model_conf(m)->clusters[vm->cluster].fence_delay_ms;
 
 	if (rule == NULL)
@@ -302,12 +301,12 @@ judge_refuge(struct gap *g, struct verdict_refuge *r, const struct model *m)
 		judge_replica(g, r, m);
 	}
 	judge_guard(g, m);
+	if (r->from_replica)
+		replicaduty_judge_rewind(g, m, r->host);
 	if (g->kind != GAP_NONE || confmanual_host(model_conf(m), g->vm->host))
 		r->way = FAILOVER_MANUAL;
 	else
 		r->way = FAILOVER_AUTOMATIC;
-	if (r->from_replica)
-		replicaduty_judge_rewind(g, m, r->host);
 	gap_init(&test, g->vm);
 	test.search = g->search;
 	if (r->from_replica && replicaduty_judge_test(&test, m, r->host))
@@ -362,6 +361,13 @@ open_down(struct gap *g, enum gap_kind kind, const struct model *m)
 }
 
 static void
+open_isolated(struct gap *g, const struct model *m)
+{
+	if (gap_open(g, GAP_ISOLATED, MODEL_NONE, NULL, m))
+		g->remedy.id = REMEDY_ADD_REPLICA;
+}
+
+static void
 judge_stopped(struct gap *g, struct verdict_refuge *r, const struct model *m)
 {
 	const struct vm *vm = g->vm;
@@ -390,6 +396,8 @@ judge_running(struct gap *g, struct verdict_refuge *r, const struct model *m)
 	survey(&peers, m, vm, MODEL_NONE);
 	if (peers.count == 0)
 		r->way = FAILOVER_ONE_HOST;
+	else if (vmrule_is_disposable(model_conf(m), vm))
+		open_isolated(g, m);
 	else if (model_host(m, vm->host)->health == HOST_DOWN)
 		open_down(g, GAP_STRANDED, m);
 	else if (libvirt_manages(m, vm))
@@ -432,8 +440,10 @@ has_ha(const struct conf_cluster *c)
 bool
 verdict_expects_failover(const struct model *m, const struct vm *vm)
 {
+	if (vmrule_is_disposable(model_conf(m), vm))
+		return false;
 	return has_ha(&model_conf(m)->clusters[vm->cluster]) ||
-	    conf_find_replica(model_conf(m), vm->cluster, vm->name) != NULL;
+	    vmrule_replica(model_conf(m), vm) != NULL;
 }
 
 static bool
@@ -454,7 +464,7 @@ is_promised(const struct gap *g, const struct verdict_refuge *r,
 	const struct conf_cluster *c = &model_conf(m)->clusters[g->vm->cluster];
 
 	if (g->kind == GAP_LOST)
-		return true;
+		return !vmrule_is_disposable(model_conf(m), g->vm);
 	if (!verdict_expects_failover(m, g->vm) || g->kind == GAP_NO_MAX_LOSS ||
 	    (g->kind == GAP_MIRROR_UNFENCED && c->ha != HA_ON_HOSTS))
 		return false;

@@ -150,7 +150,8 @@ restoretest_isolate(struct buf *text, struct buf *args, uint32_t id,
 }
 
 /* A test moves its NICs into a namespace at its only start. This copy may
- * reboot, move, or be started with plain xl, so it has none. */
+ * reboot, move, or be started with plain xl, so it has none. Its mark keeps
+ * the rules for all VMs away: core/model/vmrule.h. */
 int
 restoretest_confine(struct buf *text, const char *name, struct err *err)
 {
@@ -164,7 +165,8 @@ restoretest_confine(struct buf *text, const char *name, struct err *err)
 		put_unsets(&patch, &was, lasting);
 		if (d.type == VM_TYPE_HVM)
 			xlpatch_text(&patch, "serial", "pty");
-		rc = patch.len > 0 ? xlpatch_apply(text, patch.p, err) : 0;
+		xlpatch_number(&patch, DEF_ISOLATED, 1);
+		rc = xlpatch_apply(text, patch.p, err);
 	}
 	buf_free(&patch);
 	arena_free(&a);

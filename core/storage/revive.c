@@ -265,6 +265,27 @@ fit_replica(struct buf *text, struct buf *told, const struct revive *how,
 	return revive_fit(text, told, how, host, m, err);
 }
 
+/* The choice alone starts nothing, and is the first step of going back again.
+ */
+static void
+tell_rejection(struct plan *p, struct buf *told, const struct revive *how,
+    const struct replica *r, const struct vm *vm, const struct model *m)
+{
+	const struct rejection lacked = replication_rejection(m, vm, r);
+
+	if (lacked.cause == NULL)
+		return;
+	if (how->start)
+		risks_add(&p->risks, RISK_REJECTED,
+		    "%s would start on the data that its %s has rejected",
+		    vm->name, lacked.cause);
+	buf_printf(told,
+	    "\nThis undoes its %s%s%s: the replica has the data that "
+	    "was rejected.",
+	    lacked.cause, lacked.point[0] != '\0' ? " to the point of " : "",
+	    lacked.point);
+}
+
 int
 revive_replica(struct plan *p, struct buf *told, const struct revive *how,
     const struct vm *vm, const struct hostcopy *c, const struct model *m,
@@ -287,6 +308,7 @@ revive_replica(struct plan *p, struct buf *told, const struct revive *how,
 	replication_put_time(which, m, &r);
 	buf_printf(told, "%s goes on from %s on %s, without its later writes.",
 	    vm->name, which, model_host(m, c->host)->name);
+	tell_rejection(p, told, how, &r, vm, m);
 	if (autostart_is_lost(p, m, vm, c->host))
 		buf_printf(told, "\n%s",
 		    autostart_instead(instead, m, vm->cluster, vm->name));

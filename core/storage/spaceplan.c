@@ -11,6 +11,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/copyindex.h"
 #include "core/model/devreach.h"
+#include "core/model/vmrule.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/replicaduty.h"
@@ -152,8 +153,7 @@ spaceplan_add_disks(struct spaceplan *p, const struct vm *vm, uint32_t host,
 static void
 add_replica_rule(struct spaceplan *p, const struct vm *vm, bool is_asked)
 {
-	const struct conf_replica *rule =
-	    conf_find_replica(p->conf, vm->cluster, vm->name);
+	const struct conf_replica *rule = vmrule_replica(p->conf, vm);
 	uint32_t origin;
 
 	if (rule == NULL || !marks_suit(p->m, disks_of(p->m, vm, NULL).pool) ||
@@ -282,8 +282,7 @@ spaceplan_add_schedule(struct spaceplan *p, const struct vm *vm,
 static void
 add_backup_rule(struct spaceplan *p, const struct vm *vm, bool is_asked)
 {
-	const struct conf_backup *rule =
-	    conf_find_backup(p->conf, vm->cluster, vm->name);
+	const struct conf_backup *rule = vmrule_backup(p->conf, vm);
 	const struct confstore_list l = confstore_of(p->conf, rule);
 
 	for (size_t i = 0; rule != NULL && i < l.n; i++) {

@@ -213,6 +213,7 @@ def_read(struct def *d, struct arena *a, const char *text, size_t len)
 		d->maxmem_kb = d->mem_kb;
 	read_disks(d, a, xlcfg_find(&c, "disk"));
 	read_nics(d, a, xlcfg_find(&c, "vif"));
+	d->is_isolated = xlcfg_number(&c, DEF_ISOLATED) == 1 && d->nnics == 0;
 	d->pinned = is_pinned(&c);
 	read_pci(d, &c);
 	s = xlcfg_string(&c, "xendeck_priority");

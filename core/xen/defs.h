@@ -28,6 +28,8 @@ enum {
 #define DEF_BACKUPS "xendeck_backups"
 /* And the one that names the host whose PCI devices it has. */
 #define DEF_PCI_HOST "xendeck_pci_host"
+/* And the mark of a copy that is only there to be looked at. */
+#define DEF_ISOLATED "xendeck_isolated"
 
 /* As a source has read it. */
 struct def_file {
@@ -59,6 +61,7 @@ struct def {
 	int priority;         /* xendeck_priority; 0: none */
 	const char *description; /* xendeck_description; or NULL */
 	const char *backups;  /* DEF_BACKUPS; or NULL */
+	bool is_isolated;     /* has DEF_ISOLATED, and still no NIC */
 	bool pooled;          /* names a CPU pool */
 	struct need *needs;   /* core/xen/needs.h */
 	size_t nneeds;

@@ -639,6 +639,24 @@ test_repair(void **state)
 	    s);
 }
 
+/* In a shared folder, the old definition lies aside, and the one in its place
+ * is the target's. The guest may have run there before that host went off. */
+static void
+test_shared_definition(void **state)
+{
+	const char *own;
+
+	(void)state;
+	start((struct way){ .no_recovery = true, .fails = "define" },
+	    (struct sweep){ .set_up = set_up_half_a_move });
+	own = fake_text("alpha", ASIDE_DEFINITION);
+	assert_non_null(own);
+	fake_put_text("alpha", GUEST_DEFINITION, guest_definition("beta"));
+	assert_int_equal(count_names("alpha"), 0);
+	continue_move(TASKSTEP_SETTLE, "beta");
+	assert_int_equal(count_names("alpha"), 0);
+}
+
 /* The repair comes long after the move. */
 static void
 test_late_repair(void **state)
@@ -1085,6 +1103,7 @@ main(void)
 		cmocka_unit_test(test_order_too_late),
 		cmocka_unit_test(test_console_dies),
 		cmocka_unit_test(test_repair),
+		cmocka_unit_test(test_shared_definition),
 		cmocka_unit_test(test_late_repair),
 		cmocka_unit_test(test_return),
 		cmocka_unit_test(test_return_refused),

@@ -532,6 +532,84 @@ test_replaced_volume(void **state)
 	    guest_text("lv-%u", guest_disk("alpha", 0)->id));
 }
 
+/* --- Going back in time --- */
+
+#define POINT "2026-01-31T02:00:00Z"
+
+static bool
+go_back_on(const char *host)
+{
+	return STEP_ON(COPY_REJECT, host, .rewinds = "restore",
+	    .rewinds_to = POINT);
+}
+
+static bool
+follow(void)
+{
+	return replicas_round("alpha", "beta",
+	    &(struct stepargs){ .replica.follows = true });
+}
+
+/* beta was away, so only alpha's record knows. */
+static void
+set_up_missed_rewind(void)
+{
+	replicas_set_up();
+	promised = replicas_failover_state("beta");
+	assert_true(go_back_on("alpha"));
+}
+
+static void
+check_rejection(bool done)
+{
+	const struct copyrecord own = replicas_record("alpha");
+	struct copyrecord r = replicas_record("beta");
+	const bool is_old = replicas_failover_state("beta") == promised;
+
+	EXPECT(!is_old || r.writer[0] == '\0' || r.rejected[0] != '\0',
+	    "the round has not told the replica's host");
+	copyrecord_heed_rewinds(&r, &own);
+	EXPECT(is_old == (r.rejected[0] != '\0'), "the rejection is wrong");
+	EXPECT(!done || !is_old, "the replica is old");
+}
+
+static void
+finish_rejection(bool done)
+{
+	EXPECT(done || follow(), "the repetition fails");
+	check_rejection(true);
+	EXPECT(str_same(recorded_id(),
+		   guest_text("lv-%u", guest_disk("alpha", 0)->id)),
+	    "the record lacks the new volume");
+	EXPECT(replicas_record("beta").running, "the record lacks the start");
+}
+
+static void
+test_round_ends_rejection(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .faults = SWEEP_BIT(SWEEP_FAIL),
+	    .set_up = set_up_missed_rewind,
+	    .run = follow,
+	    .check = check_rejection,
+	    .finish = finish_rejection });
+}
+
+static void
+test_rejection(void **state)
+{
+	(void)state;
+	start(set_up_broken_round);
+	assert_true(go_back_on("beta") && go_back_on("gamma"));
+	assert_int_equal(fake_count("gamma", "*"), 0);
+	assert_string_equal(replicas_record("beta").rejected, "restore");
+	assert_string_equal(replicas_record("beta").rejected_for, POINT);
+	/* A round that was under way can no longer complete. */
+	assert_string_not_equal(replicas_record("beta").writer, "round beef");
+	assert_true(promote());
+	assert_string_equal(replicas_record("beta").rejected, "");
+}
+
 static bool
 redefine_and_retire(void)
 {
@@ -598,6 +676,8 @@ main(void)
 		cmocka_unit_test(test_choice),
 		cmocka_unit_test(test_choice_refused),
 		cmocka_unit_test(test_replaced_volume),
+		cmocka_unit_test(test_round_ends_rejection),
+		cmocka_unit_test(test_rejection),
 		cmocka_unit_test(test_retirement),
 	};
 

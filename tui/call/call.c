@@ -17,6 +17,7 @@
 #include "core/base/utf8.h"
 #include "core/commands/unfinished.h"
 #include "core/model/libvirt.h"
+#include "core/pools/rejection.h"
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
 #include "core/storage/leftovers.h"
@@ -446,6 +447,17 @@ name_backup(struct verb_result *out, bool asks, const struct verb_call *call,
 	going_back_name_backup(out, x->id, m);
 }
 
+static void
+end_ways_back(struct verb_result *out, const struct model *m)
+{
+	struct buf told = BUF_INIT(BUF_UNLIMITED);
+
+	rejection_plan(&out->plan, &told, m);
+	if (told.len > 0)
+		verb_warn(out, "%.*s", (int)told.len - 1, told.p);
+	buf_free(&told);
+}
+
 static int
 plan_one(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -473,6 +485,8 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 	}
 	name_backup(out, rc == 0 && !out->harmless, call, m);
 	verb_files_warn(out, rc, call, err);
+	if (rc == 0)
+		end_ways_back(out, m);
 	for (size_t i = 0; rc == 0 && i < out->plan.n; i++) {
 		const struct request *r = &out->plan.steps[i].req;
 

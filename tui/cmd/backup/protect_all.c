@@ -11,6 +11,7 @@
 #include "core/base/window.h"
 #include "core/config/confedit.h"
 #include "core/hosts/hoststore.h"
+#include "core/model/vmrule.h"
 #include "core/protect/protection.h"
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
@@ -340,6 +341,8 @@ exception_of(const struct cover *c, const struct conf *after,
 	const struct conf_backup *own =
 	    conf_find_backup(after, c->cluster, vm->name);
 
+	if (vm->is_isolated && vmrule_backup(after, vm) == NULL)
+		return "is an isolated copy, so the rules for all VMs skip it";
 	if (own != NULL && own->every_ms == 0 &&
 	    own != conf_find_backup(after, c->cluster, ALL) &&
 	    !confedit_touches(c->changes.p, "every"))

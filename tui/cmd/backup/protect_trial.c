@@ -7,6 +7,7 @@
 
 #include "core/actions/comeback.h"
 #include "core/base/units.h"
+#include "core/model/vmrule.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/backup.h"
 #include "core/storage/backup_live.h"
@@ -158,8 +159,7 @@ verb_protect_try_all(struct verb_result *out, uint32_t cluster,
 	size_t failing = 0, limited = 0;
 
 	FOR_EACH_VM (vm, m) {
-		const struct conf_backup *rule =
-		    conf_find_backup(after, cluster, vm->name);
+		const struct conf_backup *rule = vmrule_backup(after, vm);
 		char price[PRICE_TEXT];
 		struct backup_live l;
 		struct err why, refusal;

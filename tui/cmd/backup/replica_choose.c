@@ -116,7 +116,10 @@ plan_promotion(struct verb_result *out, const struct revive *how,
 		buf_clear(&told);
 		lost_put_ages(&told, m, vm, c);
 		if (lost_prefers_backup(m, vm, c)) {
-			buf_puts(&told, "; to use it, afterwards run: ");
+			buf_printf(&told, "; to %s, afterwards run: ",
+			    lost_rejection(m, vm).cause != NULL ?
+				"go back again" :
+				"use it");
 			lost_put_restore(&told, m, vm);
 		}
 		verb_warn(out, "%s.", told.p);
@@ -503,6 +506,8 @@ const struct verb verb_replica_choose = {
 	.options = OPTIONS({ "--on", NULL, "HOST",
 			       "required: the host that has that copy" },
 	    OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN,
+	    { "--rejected", NULL, NULL,
+		"start a replica although that undoes a rewind" },
 	    { "--all", NULL, NULL,
 		"also the other VMs that wait for that peer or pool" }),
 	.help = "choose which copy of a VM's disks is the current one",

@@ -4,7 +4,6 @@
 
 #include "core/base/globs.h"
 #include "core/model/defdiff.h"
-#include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/snaptime.h"
@@ -306,8 +305,6 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	if (d.vm->ncopies > 0 && d.n > 1)
 		check_after_shutdown(&t, &d, call->args.v[1], m);
 	rc = roll_back(out, &t, &d, call->args.v[1], m, err);
-	if (copies_keep_content(m, d.vm) != NULL)
-		verb_warn(out, "%s", copies_keep_content(m, d.vm));
 	if (windows_defines(def_of_vm(m, d.vm, d.host)))
 		verb_warn(out, WINDOWS_GOES_BACK, d.vm->name);
 	task_add(&out->plan, &t, "roll back %s to %s", d.vm->name,

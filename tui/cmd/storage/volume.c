@@ -5,7 +5,6 @@
 #include "core/base/units.h"
 #include "core/model/defdiff.h"
 #include "core/model/unread.h"
-#include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
 #include "core/pools/snapaway.h"
@@ -347,8 +346,6 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 		warn_how_far(out, &t, snapshot);
 	if (vm != NULL && windows_defines(def_of_vm(m, vm, MODEL_NONE)))
 		verb_warn(out, WINDOWS_GOES_BACK, vm->name);
-	if (vm != NULL && copies_keep_content(m, vm) != NULL)
-		verb_warn(out, "%s", copies_keep_content(m, vm));
 	begin_task(&task, out, &t);
 	return finish(snapshot_roll_back(&task, t.volume, snapshot, m, err),
 	    &task, out, "roll back", t.volume->path);

@@ -23,7 +23,8 @@ replicate(const struct plancall *c)
 {
 	const struct replicate r = { plancall_vm(c), plancall_host(c, "to"),
 		plancall_option(c, "pool"), plancall_kb(c, "rate"),
-		plancall_flag(c, "verify"), plancall_flag(c, "scheduled") };
+		plancall_flag(c, "verify"),
+		.scheduled = plancall_flag(c, "scheduled") };
 
 	return replicate_plan(c->plan, &r, c->m, c->err);
 }
@@ -177,11 +178,8 @@ settle(const struct plancall *c)
 static int
 copies(const struct plancall *c)
 {
-	const char *advice = copies_keep_content(c->m, plancall_vm(c));
-
-	return buf_printf(c->told, "%s\n%s",
-	    copies_are_several(c->m, plancall_vm(c)) ? "several" : "one",
-	    advice != NULL ? advice : "");
+	return buf_puts(c->told,
+	    copies_are_several(c->m, plancall_vm(c)) ? "several" : "one");
 }
 
 static int
