@@ -5,6 +5,7 @@
 
 #include "core/commands/probe.h"
 #include "core/xen/defname.h"
+#include "core/xen/defs.h"
 
 extern const char def_check_sh[];
 
@@ -12,21 +13,20 @@ extern const char def_check_sh[];
  * read before it was edited; "-": there must be none; "": whatever it is. Of a
  * link the file behind it is written. The same text once more changes nothing;
  * else the file that was there stays as FILE.~N~, the highest N being the
- * latest, as cp --backup=numbered has it. $3 goes before that name. */
+ * latest, as cp --backup=numbered has it. $3 goes before that name. A new
+ * file is private, as its source may be. With $4, so is one that is replaced. */
 static const char write_script[] =
 	"f=$(readlink -f -- \"$1\") && [ -n \"$f\" ] || exit 1\n"
 	"case $2 in\n"
 	"''|-) ;;\n"
 	"*) [ -e \"$f\" ] || { echo \"$f is not there any more\" >&2; exit 3; }\n"
 	"esac\n"
-	"umask 022\n"
 	"t=$(mktemp \"$f.XXXXXX\") || exit 1\n"
 	"trap 'rm -f \"$t\"' EXIT\n"
 	"trap 'exit 1' HUP INT TERM\n"
 	"if [ -e \"$f\" ]; then\n"
 	"	cp -p -- \"$f\" \"$t\" || exit 1\n"
-	"else\n"
-	"	chmod 644 \"$t\" || exit 1\n"
+	"	[ -z \"${4:-}\" ] || chmod go= \"$t\" || exit 1\n"
 	"fi\n"
 	"cat >\"$t\" || exit 1\n"
 	"sync \"$t\" || sync\n"
@@ -74,16 +74,32 @@ check_def_path(const struct argv *w)
 	return 0;
 }
 
+static bool
+has_password(const char *text)
+{
+	struct buf shown = BUF_INIT(BUF_UNLIMITED);
+	bool has = def_redact(&shown, text, strlen(text)) != 0 ||
+	    (shown.len > 0 && strcmp(shown.p, text) != 0);
+
+	buf_free(&shown);
+	return has;
+}
+
 int
 command_def_write(struct argv *w)
 {
+	const bool is_hidden = (w->r->flags & REQUEST_HIDDEN) != 0;
+	const bool is_private = w->r->body != NULL && has_password(w->r->body);
+
 	if (check_def_path(w) != 0)
 		return -1;
 	argv_add_script(w, write_script);
 	argv_add(w, w->r->arg);
 	argv_add(w, w->r->arg2 != NULL ? w->r->arg2 : "");
-	if ((w->r->flags & REQUEST_HIDDEN) != 0)
-		argv_add(w, ".");
+	if (is_hidden || is_private)
+		argv_add(w, is_hidden ? "." : "");
+	if (is_private)
+		argv_add(w, "private");
 	return 0;
 }
 

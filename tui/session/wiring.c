@@ -3,6 +3,7 @@
 #include "tui/session/wiring.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <libgen.h>
 #include <linux/magic.h>
 #include <stdio.h>
@@ -166,8 +167,9 @@ open_file(const char *path)
 	int fd;
 
 	if (strcmp(path, "-") != 0)
-		return fopen(path, "wx");
-	fd = dup(STDOUT_FILENO);
+		fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	else
+		fd = dup(STDOUT_FILENO);
 	return fd >= 0 ? fdopen(fd, "w") : NULL;
 }
 
