@@ -17,6 +17,8 @@
 #include "backends/config/conftext.h"
 #include "backends/os/groupdir.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
+#include "core/base/weburl.h"
 
 enum { LOCK_TRIES = 100, LOCK_MS = 20 };
 
@@ -191,6 +193,33 @@ replace(const char *path, const char *text, const struct stat *like,
 	return rc;
 }
 
+int
+confwrite_replace(const char *path, const char *text, struct err *err)
+{
+	char real[PATH_MAX];
+	struct stat st;
+
+	if (realpath(path, real) == NULL || stat(real, &st) != 0)
+		return fail(path, err);
+	return replace(real, text, &st, err);
+}
+
+/* Only new lines count, since a comment may have had a URL all along. */
+bool
+confwrite_has_secret(const struct confdoc_file *f)
+{
+	bool has = false;
+
+	for (const char *s = f->text; !has && *s != '\0';
+	     s = str_next_line(s)) {
+		char *line = x_strndup(s, strcspn(s, "\n"));
+
+		has = strstr(f->before, line) == NULL && weburl_hide(&line);
+		x_free(line);
+	}
+	return has;
+}
+
 /* A symbolic link stays one. */
 static int
 write_file(const struct confdoc_file *f, const char *suffix, const char *text,
@@ -204,6 +233,8 @@ write_file(const struct confdoc_file *f, const char *suffix, const char *text,
 		return 0;
 	if (realpath(f->path, real) == NULL || stat(real, &st) != 0)
 		return fail(f->path, err);
+	if (confwrite_has_secret(f))
+		st.st_mode &= ~(mode_t)S_IRWXO;
 	path = x_asprintf("%s%s", real, suffix);
 	rc = replace(path, text, &st, err);
 	x_free(path);

@@ -80,7 +80,7 @@ says ehlo '\.' # an address, unless the kernel's name is a full one
 chmod 644 "$tmp/c.conf"
 counts 1 c.conf 'type = "mail"' || fail 'it was added twice'
 deck 0 c notify add --webhook "http://127.0.0.1:$port/token" --heartbeat "http://127.0.0.1:$port/beat"
-grep -q 'chmod o-r' "$tmp"/{out,err} || fail 'all can read the URL, without a warning'
+[ "$(stat -c %a "$tmp/c.conf")" = 640 ] || fail 'all users can read the URL'
 deck 0 c history --json
 says out "url=http://127.0.0.1:$port/\.\.\."
 lacks out '/token|/beat'

@@ -8,14 +8,15 @@ hides() { # CODE ARGS...
 	! grep -r hunter2 "$tmp"/{out,err,state} || fail 'the secret is out'
 }
 mkdir -p "$tmp/state"
-chmod 644 "$tmp/c.conf"
 
 for setting in 'heartbeat http://127.0.0.1:1/hunter2' 'backup.db.freeze curl ftp://me:hunter2@127.0.0.1:1/' \
     'history postgresql://me:hunter2@127.0.0.1:1/xen'; do
 	key=${setting%% *} url=${setting#* }
+	chmod 644 "$tmp/c.conf"
 	hides 0 config set "$key" "$url" --dry-run --verbose
-	says err 'chmod o-r'
+	says err 'only the owner and the group'
 	hides 0 config set "$key" "$url" --json
+	[ "$(stat -c %a "$tmp"/c.conf{,.old} | sort -u)" = 640 ] || fail 'all users can read the URL'
 	deck 0 c config get "$key"
 	[ "$(<"$tmp/out")" = "$url" ] || fail 'a script does not get the value'
 done

@@ -248,33 +248,21 @@ warn_of_ignored(struct verb_result *out, const char *changes,
 	buf_free(&lines);
 }
 
-static bool
-has_secret_url(const char *changes)
-{
-	char *copy = x_strdup(changes);
-	bool has = weburl_hide(&copy);
-
-	x_free(copy);
-	return has;
-}
-
-/* The mode is the owner's choice: other operators may need to read the file. */
 static void
-warn_of_open_files(struct verb_result *out, const struct confdoc *d)
+tell_private_files(struct verb_result *out, const struct confdoc *d)
 {
 	for (size_t i = 0; i < d->nfiles; i++) {
 		const struct confdoc_file *f = &d->files[i];
-		char real[PATH_MAX], *line;
 		struct stat st;
+		char *line;
 
-		if (strcmp(f->before, f->text) == 0 ||
-		    realpath(f->path, real) == NULL || stat(real, &st) != 0 ||
+		if (!confwrite_has_secret(f) || stat(f->path, &st) != 0 ||
 		    (st.st_mode & S_IROTH) == 0)
 			continue;
 		line = x_asprintf(
-		    "The URL is a password, and all users can read the "
-		    "settings. Afterwards, run: chmod o-r %s %s.old\n",
-		    real, real);
+		    "The URL is a password, so only the owner and the group of "
+		    "%s will be able to read that file.\n",
+		    f->path);
 		append_lines(out->warning, sizeof out->warning, line);
 		x_free(line);
 	}
@@ -343,8 +331,7 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 	} else if (lines.len > 0 &&
 	    (rc = fencing_plan_tests(&out->plan, &d.conf, m, err)) == 0) {
 		preview_lines(out, lines.p);
-		if (has_secret_url(changes))
-			warn_of_open_files(out, &d.doc);
+		tell_private_files(out, &d.doc);
 		if (out->harmless)
 			warn_of_risks(out, changes);
 		warn_of_manual(out, conf, &d.conf);
