@@ -9,6 +9,7 @@
 
 #include "backends/backup/fileaccess.h"
 #include "backends/backup/storessh.h"
+#include "backends/backup/successor.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
 #include "core/config/confstore.h"
@@ -29,6 +30,18 @@ add_states(struct browsed *found, struct taskrun *t, const char *top,
 			    taskrun_text(t, "%s/%s", vm, files.v[i]));
 }
 
+/* A successor counts as its VM's repository. */
+static void
+add_folder(struct browsed *found, struct taskrun *t, const char *folder)
+{
+	const char *suffix = strstr(folder, SUCCESSOR_SUFFIX);
+
+	if (str_same(suffix, SUCCESSOR_SUFFIX) && suffix > folder)
+		folder =
+		    arena_strndup(&t->mem, folder, (size_t)(suffix - folder));
+	repository_add_name(&found->vms, t, folder);
+}
+
 /* A directory that this user may not enter counts as a repository. */
 static int
 browse_local(struct browsed *found, struct taskrun *t, const char *top,
@@ -46,9 +59,9 @@ browse_local(struct browsed *found, struct taskrun *t, const char *top,
 		if (access(taskrun_text(t, "%s/%s/config", top, all.v[i]),
 			F_OK) == 0 ||
 		    (errno == EACCES && strcmp(all.v[i], "lost+found") != 0))
-			repository_add_name(&found->vms, t, all.v[i]);
-	for (size_t i = 0; i < found->vms.n; i++)
-		add_states(found, t, top, found->vms.v[i]);
+			add_folder(found, t, all.v[i]);
+	for (size_t i = 0; i < all.n; i++)
+		add_states(found, t, top, all.v[i]);
 	return 0;
 }
 
@@ -96,7 +109,7 @@ take_answer(struct browsed *found, struct taskrun *t, char *text)
 		    strcmp(slash, "/config") != 0)
 			continue;
 		*slash = '\0';
-		repository_add_name(&found->vms, t, line);
+		add_folder(found, t, line);
 	}
 }
 
@@ -155,10 +168,11 @@ backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
 	    "*", err);
 }
 
-const char *
-backup_browse_state(const struct browsed *found, const char *vm)
+/* Returns "" if that folder has no state, and NULL if it has several. */
+static const char *
+state_of(const struct browsed *found, const char *vm)
 {
-	const char *state = NULL;
+	const char *state = "";
 	size_t n = strlen(vm), count = 0;
 
 	for (size_t i = 0; i < found->states.n; i++)
@@ -167,7 +181,20 @@ backup_browse_state(const struct browsed *found, const char *vm)
 			state = found->states.v[i];
 			count++;
 		}
-	return count == 1 ? state : NULL;
+	return count <= 1 ? state : NULL;
+}
+
+const char *
+backup_browse_state(const struct browsed *found, struct taskrun *t,
+    const char *vm)
+{
+	const char *first = state_of(found, vm);
+	const char *next =
+	    state_of(found, taskrun_text(t, "%s" SUCCESSOR_SUFFIX, vm));
+
+	if (first == NULL || next == NULL || (*first == '\0' && *next == '\0'))
+		return NULL;
+	return taskrun_text(t, "%s%s", first, next);
 }
 
 /* Its location ends with CLUSTER/VM, whose encoding leaves a shell nothing to
@@ -176,18 +203,22 @@ const char *
 backup_browse_state_of(const struct repository *r)
 {
 	struct taskrun *t = r->t;
-	const char *vm = str_base_name(r->location);
+	const char *vm = str_base_name(r->home);
+	const bool has_successor = !str_same(r->location, r->home);
 	const char *top =
-	    arena_strndup(&t->mem, r->location, (size_t)(vm - 1 - r->location));
+	    arena_strndup(&t->mem, r->home, (size_t)(vm - 1 - r->home));
 	const char *folder = backup_browse_folder(t);
 	struct browsed found = { 0 };
 	struct err ignored;
 
+	if (top[0] == '/' && has_successor)
+		add_states(&found, t, top, str_base_name(r->location));
 	if (top[0] == '/')
 		add_states(&found, t, top, vm);
 	else if (folder != NULL)
 		browse_remote(&found, t,
-		    taskrun_text(t, "%s%s", folder, str_base_name(top)), vm,
+		    taskrun_text(t, "%s%s", folder, str_base_name(top)),
+		    taskrun_text(t, "%s%s", vm, has_successor ? "*" : ""),
 		    &ignored);
-	return backup_browse_state(&found, vm);
+	return backup_browse_state(&found, t, vm);
 }

@@ -15,7 +15,8 @@ int backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
     struct err *err);
 /* A text that changes with each of borg's transactions; NULL if it is unknown.
  */
-const char *backup_browse_state(const struct browsed *found, const char *vm);
+const char *backup_browse_state(const struct browsed *found, struct taskrun *t,
+    const char *vm);
 /* Asks the store for that text of one repository. */
 const char *backup_browse_state_of(const struct repository *r);
 

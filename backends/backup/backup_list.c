@@ -170,7 +170,7 @@ cache_will_do(struct repository *r, const struct store *s, const char *cluster,
 		return false;
 	if (!s->lists_all)
 		return true;
-	if (repostate_matches(r, backup_browse_state(&s->seen, name))) {
+	if (repostate_matches(r, backup_browse_state(&s->seen, r->t, name))) {
 		print_newest(r, cluster, name);
 		return true;
 	}
@@ -187,7 +187,7 @@ static bool
 find_index(struct repository *r, struct store *s, const char *cluster,
     const char *name, bool afresh)
 {
-	const char *state = backup_browse_state(&s->seen, name);
+	const char *state = backup_browse_state(&s->seen, r->t, name);
 	struct err err;
 
 	if (check_readable(r, &err) != 0) {

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "backends/backup/diskserve.h"
+#include "backends/backup/successor.h"
 #include "backends/os/library.h"
 #include "backends/step/files.h"
 
@@ -65,7 +66,9 @@ mount_archives(struct backup_mount *m, const char *id, struct err *err)
 	if (borg_start(&m->borg, m->repository->host_borg,
 		TOOL_ARGV("mount", "--foreground", "-o",
 		    "auto_unmount,ignore_permissions", "--glob-archives",
-		    taskrun_text(t, "%s.*", id), m->repository->location,
+		    taskrun_text(t, "%s.*", id),
+		    successor_locate(m->repository,
+			taskrun_text(t, "%s.manifest", id)),
 		    mount_point(m)),
 		err) != 0)
 		return -1;

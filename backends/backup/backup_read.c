@@ -225,6 +225,7 @@ compare(struct backup_read_progress *p, struct repository *r, const char *id,
 
 	a->repository = (struct repository){ .t = r->t,
 		.location = r->location,
+		.earlier = r->earlier,
 		.host_borg = r->host_borg,
 		.lock = -1 };
 	a->got = (int64_t)p->sum.bytes;

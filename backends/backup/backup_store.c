@@ -674,9 +674,12 @@ finish(struct repository *r, const char *id, const char *manifest)
 			    " its last backup lacks the %s\n",
 			    what);
 	}
-	if (r->passphrase[0] != '\0' && !r->archives.encrypted)
-		remark = taskrun_text(t, "%s; its repository is not encrypted",
-		    remark);
+	if (r->passphrase[0] != '\0' && !r->archives.encrypted &&
+	    confstore_encrypts(t->conf, taskrun_store_name(t)) != TRI_NO)
+		remark = taskrun_text(t,
+		    "%s; its repository is not encrypted; run: xendeck store "
+		    "set %s --encrypt",
+		    remark, taskrun_store_name(t));
 	remark = taskrun_text(t, "%s%s", remark, secure_key(r));
 	if (catalog_update(t, r->nbackups == 1, &why) != 0)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",

@@ -10,6 +10,7 @@
 #include <time.h>
 
 #include "backends/backup/manifest.h"
+#include "backends/backup/successor.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/model/surge.h"
@@ -120,7 +121,11 @@ measure(struct surge_record *sum, bool *is_whole, struct repository *r,
 			return -1;
 		if (ranges_number(&u.bytes,
 			ranges_number(&u.new_bytes, note, ' '), '\0') == NULL) {
-			sum->is_known = ask_borg(&u, r, id, vdev) == 0;
+			/* All data is new to a repository that has just begun.
+			 */
+			sum->is_known = !successor_is_earlier(r,
+					    r->backups[r->nbackups - 1].id) &&
+			    ask_borg(&u, r, id, vdev) == 0;
 			*is_whole &= !has_orphan(r, id, vdev);
 		}
 		sum->kb += u.new_bytes / 1024;

@@ -15,7 +15,7 @@
 #include "backends/backup/repository.h"
 #include "backends/backup/repostate.h"
 #include "backends/backup/storeprobe.h"
-#include "backends/os/argvcopy.h"
+#include "backends/backup/successor.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
 #include "core/storage/backup.h"
@@ -55,16 +55,11 @@ static int
 delete_archives(struct repository *r, const struct repository_names *names,
     struct err *err)
 {
-	char **words = argvcopy_new(TOOL_ARGV("delete", r->location));
 	int rc;
 
 	/* The names that backup ls has cached must not outlive their backup. */
 	unlink(repository_cache_file(r, "files"));
-	for (size_t i = 0; i < names->n; i++)
-		words = argvcopy_add(words, names->v[i]);
-	rc = repository_run(r, (const char *const *)words, NULL, NULL,
-	    BORG_LONG_MS, err);
-	argvcopy_free(words);
+	rc = successor_delete(r, names, err);
 	if (rc != 0) /* it may list what is gone */
 		unlink(repository_cache_file(r, "index"));
 	return rc;
@@ -75,8 +70,7 @@ delete_archives(struct repository *r, const struct repository_names *names,
 static int
 compact_and_list(struct repository *r, struct err *err)
 {
-	int rc = repository_run(r, TOOL_ARGV("compact", r->location), NULL,
-	    NULL, BORG_LONG_MS, err);
+	int rc = successor_run(r, TOOL_ARGV("compact"), err);
 	const enum borg_fault fault = r->fault;
 	struct err later;
 
@@ -139,9 +133,12 @@ static int
 configure_reserve(struct repository *r, const char *value, struct buf *out,
     struct err *err)
 {
+	if (value != NULL)
+		return successor_run(r,
+		    TOOL_ARGV("config", "additional_free_space", value), err);
 	return repository_run(r,
-	    TOOL_ARGV("config", r->location, "additional_free_space", value),
-	    NULL, out, TOOL_STALL_MS, err);
+	    TOOL_ARGV("config", r->location, "additional_free_space"), NULL,
+	    out, TOOL_STALL_MS, err);
 }
 
 /* Even deleting needs free space, which is what the reserve is for. */

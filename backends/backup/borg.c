@@ -114,11 +114,12 @@ reads_without_lock(const char *const *words)
 /* These would move borg's log, change its exit codes or its JSON, or give a new
  * repository another passphrase: see "Environment Variables" in borg(1). */
 static void
-drop_user_settings(void)
+drop_user_settings(const char *const *words)
 {
 	unsetenv("BORG_LOGGING_CONF");
 	unsetenv("BORG_JSON_INDENT");
-	unsetenv("BORG_NEW_PASSPHRASE");
+	if (!str_same(words[0], "key"))
+		unsetenv(BORG_NEXT_PASSPHRASE);
 	setenv("BORG_EXIT_CODES", "legacy", 1);
 }
 
@@ -168,7 +169,7 @@ borg_start(struct tool *tool, const char *remote, const char *const *words,
 	*tool = TOOL_NONE;
 	if (tool_need("borg", "borgbackup", err) != 0)
 		return -1;
-	drop_user_settings();
+	drop_user_settings(words);
 	/* Loading FUSE's modules takes a quarter of borg's start. */
 	setenv("BORG_FUSE_IMPL",
 	    strcmp(words[0], "mount") == 0 ? "pyfuse3,llfuse" : "none", 1);
@@ -323,16 +324,21 @@ take_message(struct causes *c, json_object *o)
 		keep_first(c->error, message);
 }
 
+int
+borg_ask_for_passphrase(struct err *err)
+{
+	return err_set(err, ERR_FAILED,
+	    "the backups are encrypted; name the file with their passphrase: "
+	    "xendeck config set storage.backup_passphrase_file FILE");
+}
+
 static void
 explain_passphrase(struct err *err)
 {
 	const char *used = getenv("BORG_PASSPHRASE");
 
 	if (used == NULL || used[0] == '\0')
-		err_set(err, ERR_FAILED,
-		    "the backups are encrypted; name the file with their "
-		    "passphrase: "
-		    "xendeck config set storage.backup_passphrase_file FILE");
+		borg_ask_for_passphrase(err);
 	else
 		err_set(err, ERR_FAILED,
 		    "the passphrase in storage.backup_passphrase_file does not "

@@ -57,6 +57,11 @@ struct borg_gap {
 	struct range part; /* of that file */
 };
 
+/* The variable from which borg key change-passphrase gets the new one. */
+#define BORG_NEXT_PASSPHRASE "BORG_NEW_PASSPHRASE"
+
+/* Sets the error for encrypted backups without a passphrase. Returns -1. */
+int borg_ask_for_passphrase(struct err *err);
 /* Sets this process's environment for borg. "": no passphrase. */
 void borg_set_passphrase(const char *passphrase);
 /* Whether borg opens its new files to their group from now on. If so, this

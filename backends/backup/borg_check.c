@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "backends/backup/preempt.h"
+#include "backends/backup/successor.h"
 
 #define CHECK_OF(location, ...)                                                \
 	TOOL_ARGV("check", "--info", "--show-rc", "--lock-wait=30", location,  \
@@ -122,7 +123,12 @@ borg_check_turn(struct borg_check_files *files, struct repository *r,
 	const int64_t due_ms =
 	    tool_now_ms() + (int64_t)BORG_CHECK_TURN_S * 1000;
 	struct findings f = { 0 };
-	int rc = run_borg(&f, r, CHECK(r, "--repository-only", limit), err);
+	const bool is_earlier =
+	    r->earlier.location != NULL && !files->has_passed_earlier;
+	int rc = run_borg(&f, r,
+	    CHECK_OF(is_earlier ? r->earlier.location : r->location,
+		"--repository-only", limit),
+	    err);
 
 	if (f.has_damage)
 		rc = report_damage(r, err);
@@ -133,17 +139,28 @@ borg_check_turn(struct borg_check_files *files, struct repository *r,
 		files->unheard = 0;
 	else if (f.has_seen_last_file || tool_now_ms() < due_ms)
 		*files = (struct borg_check_files){ .is_done = files->is_whole,
-			.is_whole = true };
+			.is_whole = true,
+			.has_passed_earlier = !is_earlier };
 	else if (++files->unheard == UNHEARD_TURNS_MAX)
 		return report_no_result(err);
+	if (files->is_done && is_earlier)
+		*files =
+		    (struct borg_check_files){ .has_passed_earlier = true };
 	return 0;
+}
+
+static int
+check_archives(struct repository *r, const void *gaps, struct err *err)
+{
+	return borg_check_archive(r, r->location,
+	    *(const struct borg_check_gaps *)gaps, err);
 }
 
 int
 borg_check_archives(struct repository *r, struct borg_check_gaps gaps,
     struct err *err)
 {
-	return borg_check_archive(r, r->location, gaps, err);
+	return successor_each(r, check_archives, &gaps, err);
 }
 
 int
@@ -154,23 +171,33 @@ borg_check_archive(struct repository *r, const char *archive,
 }
 
 /* To check the files, borg must be able to write. */
-int
-borg_check_data(struct repository *r, struct borg_check_gaps gaps,
-    struct err *err)
+static int
+check_data(struct repository *r, const void *arg, struct err *err)
 {
+	const struct borg_check_gaps gaps =
+	    *(const struct borg_check_gaps *)arg;
+
 	if (r->location[0] == '/' && !borg_is_unwritable(r->location))
 		return check(r, CHECK(r, "--verify-data"), gaps, err);
 	return check(r, CHECK(r, "--archives-only", "--verify-data"), gaps,
 	    err);
 }
 
+int
+borg_check_data(struct repository *r, struct borg_check_gaps gaps,
+    struct err *err)
+{
+	return successor_each(r, check_data, &gaps, err);
+}
+
 /* An append-only server refuses to rewrite its files, but the archives can be
  * repaired all the same. */
 static int
-repair(struct repository *r, struct err *err)
+repair(struct repository *r, const void *unused, struct err *err)
 {
 	struct findings f = { 0 };
 
+	(void)unused;
 	setenv("BORG_CHECK_I_KNOW_WHAT_I_AM_DOING", "YES", 1);
 	if (r->t->args.backup.refilled)
 		return run(&f, r, CHECK(r, "--repair", "--archives-only"), err);
@@ -193,7 +220,7 @@ backups_step_repair(struct taskrun *t, struct err *err)
 	if (preempt_open_upkeep(&r, t, err) == 0 &&
 	    (repository_refresh_fully(&r, err) == 0 ||
 		r.fault == BORG_DAMAGED || r.fault == BORG_UNREADABLE))
-		rc = repair(&r, err);
+		rc = successor_each(&r, repair, NULL, err);
 	if (rc == 0)
 		printf("borg has finished its %s repair of %s\n",
 		    t->args.backup.refilled ? "second" : "first", r.location);

@@ -13,6 +13,7 @@ struct borg_check_files {
 	bool is_done;
 	bool is_whole; /* no file before the present one was left out */
 	int unheard;   /* long turns in a row that have reported nothing */
+	bool has_passed_earlier; /* see successor.h */
 };
 
 /* Gets the gaps that a repair has left. They are no failure. */

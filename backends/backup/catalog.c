@@ -14,6 +14,7 @@
 #include <utime.h>
 
 #include "backends/backup/keycopy.h"
+#include "backends/backup/successor.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/hostshell.h"
 #include "backends/step/files.h"
@@ -261,20 +262,24 @@ catalog_recall(struct catalog *c, struct taskrun *t, const char *cluster)
 	add_untold(c, &r);
 }
 
-/* Archives are numbered from 1, as the clock may be wrong. */
+/* Archives are numbered from 1, as the clock may be wrong. A server can forge
+ * unencrypted ones, so a successor's count first. */
 static long
 newest_number(const struct repository *r)
 {
-	long newest = 0;
+	long newest = 0, earlier = 0;
 
 	for (size_t i = 0; i < r->archives.n; i++) {
 		const char *name = r->archives.v[i].name;
+		long *most = str_same(successor_locate(r, name), r->location) ?
+		    &newest :
+		    &earlier;
 
 		if (strspn(name, "0123456789") == 8 &&
-		    strtol(name, NULL, 10) > newest)
-			newest = strtol(name, NULL, 10);
+		    strtol(name, NULL, 10) > *most)
+			*most = strtol(name, NULL, 10);
 	}
-	return newest;
+	return newest > 0 ? newest : earlier;
 }
 
 static const char *
@@ -363,7 +368,9 @@ change(struct repository *r, void (*apply)(struct catalog *, struct taskrun *),
 	if (strcmp(text, stored) != 0 &&
 	    repository_run(r,
 		TOOL_ARGV("create", "--lock-wait=30",
-		    archive_of(r, newest_number(r) + 1), "-"),
+		    taskrun_text(r->t, "%s::%08ld.settings", r->location,
+			newest_number(r) + 1),
+		    "-"),
 		text, NULL, TOOL_STALL_MS, err) != 0)
 		return -1;
 	read_cached(&untold, r, "untold");
@@ -437,7 +444,8 @@ record(struct taskrun *t, struct err *err)
 		repository_write_cache(&r, "untold", text_of(&untold, t), NULL);
 	}
 	if (repository_lock(&r, true, err) == 0 &&
-	    repository_refresh(&r, err) == 0)
+	    repository_refresh(&r, err) == 0 &&
+	    repository_encrypt(&r, err) == 0)
 		rc = change(&r, apply_command, err);
 	else if (r.fault == BORG_ABSENT)
 		err_set(err, ERR_FAILED, "%s is missing", r.location);

@@ -11,7 +11,12 @@
 #include "core/base/globs.h"
 #include "core/base/str.h"
 
-#define FILE_NAME "comments"
+/* A successor has a file of its own. */
+static const char *
+file_of(const struct repository *r)
+{
+	return taskrun_text(r->t, "comments%s", r->location + strlen(r->home));
+}
 
 /* Whether xendeck reads the comment of that archive. */
 static bool
@@ -31,7 +36,7 @@ by_id(const void *x, const void *y)
 bool
 commentcache_exists(const struct repository *r)
 {
-	return access(repository_cache_file(r, FILE_NAME), F_OK) == 0;
+	return access(repository_cache_file(r, file_of(r)), F_OK) == 0;
 }
 
 void
@@ -57,7 +62,7 @@ commentcache_fill_from(struct repository *r, const struct borg_listing *known)
 static struct borg_listing
 load(const struct repository *r)
 {
-	char *text = repository_read_cache(r, FILE_NAME), *end;
+	char *text = repository_read_cache(r, file_of(r)), *end;
 	struct borg_listing cached = { .n = 0 };
 	size_t lines = 1;
 
@@ -119,6 +124,6 @@ commentcache_save(const struct repository *r)
 			    repository_encode(r->t, a->id),
 			    repository_encode(r->t, a->comment));
 	}
-	repository_write_cache(r, FILE_NAME, text.len > 0 ? text.p : "", NULL);
+	repository_write_cache(r, file_of(r), text.len > 0 ? text.p : "", NULL);
 	buf_free(&text);
 }

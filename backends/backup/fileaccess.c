@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/backup/passfile.h"
 #include "backends/backup/repository.h"
 #include "backends/os/groupdir.h"
 #include "core/base/quote.h"
@@ -159,7 +160,7 @@ check_backup(struct taskrun *t, bool stores, struct err *err)
 {
 	const char *store = taskrun_store(t);
 
-	if (check_secret(t, t->conf->backup_passphrase_file, err) != 0 ||
+	if (check_secret(t, passfile_path(&t->mem, t->conf), err) != 0 ||
 	    check_of_vm(t, taskrun_store_cache(t), 1, err) != 0)
 		return -1;
 	for (enum borg_directory d = 0; stores && d < BORG_DIRECTORIES; d++) {

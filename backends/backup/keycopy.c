@@ -15,6 +15,8 @@
 #include <unistd.h>
 #include <utime.h>
 
+#include "backends/backup/passfile.h"
+#include "backends/backup/rekey.h"
 #include "backends/os/groupdir.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
@@ -24,6 +26,7 @@
 #define CACHED   "key."
 #define REPLACED "key-replaced"
 #define RESTORED "key-restored"
+#define OUTDATED "key-outdated" /* its copies have an earlier passphrase */
 
 enum {
 	KEY_MAX = 8192, /* borg's have about 600 bytes */
@@ -138,20 +141,81 @@ put(struct repository *keys, const struct repository *r, const char *key,
 	return create(keys, archive, key, err);
 }
 
+/* Appends the archives' names, the oldest first. */
+static int
+list_copies(struct buf *names, struct repository *keys, struct err *err)
+{
+	buf_puts(names, "");
+	return repository_run(keys,
+	    TOOL_ARGV("list", "--bypass-lock", "--short", keys->location), NULL,
+	    names, TOOL_STALL_MS, err);
+}
+
+/* Returns the archive in that line of the list, if it is a key of r; or NULL.
+ */
+static const char *
+copy_in(const char *line, const struct repository *keys,
+    const struct repository *r)
+{
+	const char *hash =
+	    str_after(line, taskrun_text(r->t, "%s.", name_of(r)));
+
+	if (hash == NULL || strspn(hash, "0123456789abcdef") != HASH_DIGITS ||
+	    hash[HASH_DIGITS] != '\n')
+		return NULL;
+	return repository_archive(keys, name_of(r),
+	    arena_strndup(&r->t->mem, hash, HASH_DIGITS));
+}
+
+/* Deletes the copies that an earlier passphrase opens. */
+static int
+drop_others(struct repository *keys, const struct repository *r,
+    const char *key, struct err *err)
+{
+	struct buf names = BUF_INIT(TOOL_OUTPUT_MAX);
+	int rc = list_copies(&names, keys, err);
+
+	for (const char *s = names.p; rc == 0 && *s != '\0';
+	     s = str_next_line(s)) {
+		const char *copy = copy_in(s, keys, r);
+
+		if (copy != NULL && !str_same(copy, archive_of(keys, r, key)))
+			rc = repository_run(keys,
+			    TOOL_ARGV("delete", "--lock-wait=30", copy), NULL,
+			    NULL, TOOL_STALL_MS, err);
+	}
+	buf_free(&names);
+	if (rc != 0 ||
+	    repository_run(keys,
+		TOOL_ARGV("compact", "--lock-wait=30", "--threshold=0",
+		    keys->location),
+		NULL, NULL, TOOL_STALL_MS, err) != 0)
+		return -1;
+	unlink(repository_cache_file(r, REPLACED));
+	unlink(repository_cache_file(r, OUTDATED));
+	return 0;
+}
+
 /* --- Saving --- */
 
 /* A new passphrase opens no earlier copy. */
 static bool
-predates_passphrase(const struct stat *copy, const struct conf *conf)
+predates_passphrase(const struct stat *copy, struct taskrun *t)
 {
+	const char *file = passfile_path(&t->mem, t->conf);
 	struct stat st;
 
-	if (conf->backup_passphrase_file == NULL ||
-	    stat(conf->backup_passphrase_file, &st) != 0)
+	if (file == NULL || stat(file, &st) != 0)
 		return false;
 	return st.st_ctim.tv_sec != copy->st_mtim.tv_sec ?
 	    st.st_ctim.tv_sec > copy->st_mtim.tv_sec :
 	    st.st_ctim.tv_nsec > copy->st_mtim.tv_nsec;
+}
+
+static bool
+is_outdated(const struct repository *r)
+{
+	return access(repository_cache_file(r, OUTDATED), F_OK) == 0;
 }
 
 /* A disk that takes turns at one location has another repository each time. */
@@ -161,11 +225,11 @@ is_saved(const struct repository *keys, const struct repository *r)
 	const char *key = repository_read_cache(keys, cached_name(r));
 	struct stat st;
 
-	return r->archives.id != NULL &&
+	return r->archives.id != NULL && !is_outdated(r) &&
 	    str_begins(key, taskrun_text(r->t, HEAD "%s\n", r->archives.id)) &&
 	    stat(repository_cache_file(keys, cached_name(r)), &st) == 0 &&
 	    llabs(time(NULL) - st.st_mtime) < RECHECK_S &&
-	    !predates_passphrase(&st, r->t->conf);
+	    !predates_passphrase(&st, r->t);
 }
 
 static void
@@ -184,6 +248,8 @@ save(struct repository *keys, struct repository *r, struct err *err)
 	if (key == NULL || repository_lock(keys, true, err) != 0)
 		return -1;
 	rc = put(keys, r, key, err);
+	if (rc == 0 && is_outdated(r))
+		rc = drop_others(keys, r, key, err);
 	if (repository_write_cache(keys, "location",
 		taskrun_text(r->t, "%s\n", keys->location), NULL) != 0 ||
 	    repository_write_cache(keys, file, key, NULL) != 0 || rc != 0)
@@ -206,6 +272,12 @@ keycopy_save(struct repository *r, struct err *err)
 		return 0;
 	r->fault = keys.fault;
 	return err_prefix(err, "its key has no copy in the store");
+}
+
+int
+keycopy_outdate(const struct repository *r, struct err *err)
+{
+	return repository_write_cache(r, OUTDATED, "", err);
 }
 
 void
@@ -271,56 +343,31 @@ try_key(struct attempt *a, const char *key)
 		   TOOL_ARGV("list", "--bypass-lock", "--short", "--last=1",
 		       r->location),
 		   NULL, NULL, TOOL_STALL_MS, &ignored) == 0 ||
-	    r->fault == BORG_ROLLED_BACK;
+	    r->fault == BORG_ROLLED_BACK || rekey_mend(r);
 }
 
 /* borg lists the oldest first, which is the one from the repository's start. */
 static bool
 try_stored_keys(struct attempt *a)
 {
-	struct taskrun *t = a->r->t;
 	struct buf names = BUF_INIT(TOOL_OUTPUT_MAX);
-	const char *lead = taskrun_text(t, "%s.", name_of(a->r));
 	struct err ignored;
 	bool opens = false;
 	size_t n = 0;
 
-	if (repository_run(&a->keys,
-		TOOL_ARGV("list", "--bypass-lock", "--short", a->keys.location),
-		NULL, &names, TOOL_STALL_MS, &ignored) != 0)
+	if (list_copies(&names, &a->keys, &ignored) != 0)
 		buf_clear(&names);
 	for (const char *s = names.len > 0 ? names.p : "";
 	     !opens && n < MOST_COPIES && *s != '\0'; s = str_next_line(s)) {
-		const char *hash = str_after(s, lead);
+		const char *copy = copy_in(s, &a->keys, a->r);
 
-		if (hash == NULL ||
-		    strspn(hash, "0123456789abcdef") != HASH_DIGITS ||
-		    hash[HASH_DIGITS] != '\n')
+		if (copy == NULL)
 			continue;
 		n++;
-		opens = try_key(a,
-		    fetch(&a->keys,
-			repository_archive(&a->keys, name_of(a->r),
-			    arena_strndup(&t->mem, hash, HASH_DIGITS)),
-			&ignored));
+		opens = try_key(a, fetch(&a->keys, copy, &ignored));
 	}
 	buf_free(&names);
 	return opens;
-}
-
-/* A listing has no `cluster`, so the repository's folder decides. */
-static bool
-is_read_only(const struct repository *r)
-{
-	const struct conf *conf = r->t->conf;
-
-	for (size_t i = 0; i < conf->nclusters; i++)
-		if (conf->clusters[i].read_only &&
-		    str_begins(r->cache,
-			taskrun_text(r->t, "%s/%s/", taskrun_store_cache(r->t),
-			    repository_encode(r->t, conf->clusters[i].name))))
-			return true;
-	return conf->read_only;
 }
 
 bool
@@ -331,7 +378,7 @@ keycopy_restore(struct repository *r)
 	const char *replaced = repository_read_cache(r, REPLACED);
 	struct err ignored;
 
-	if (r->passphrase[0] == '\0' || is_read_only(r) ||
+	if (r->passphrase[0] == '\0' || repository_is_read_only(r) ||
 	    str_same(name_of(r), FOLDER))
 		return false;
 	/* A key that cannot be read now must not be overwritten. */

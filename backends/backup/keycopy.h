@@ -8,6 +8,8 @@
 /* Follows repository_prepare or repository_refresh. It runs borg only for a new
  * key or passphrase, and once a month. A failure sets r->fault. */
 int keycopy_save(struct repository *r, struct err *err);
+/* The next keycopy_save deletes the copies of r's other keys. */
+int keycopy_outdate(const struct repository *r, struct err *err);
 /* Makes each repository of r's cluster check its copy at its next backup. */
 void keycopy_expire(const struct repository *r);
 /* After BORG_BAD_KEY: whether a copy that the passphrase opens has replaced the

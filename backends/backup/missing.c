@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "backends/backup/preempt.h"
+#include "backends/backup/successor.h"
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
 #include "core/restore/storerecipe.h"
@@ -23,10 +24,17 @@ enum { NAMED_IN_ALARM = 2, NAMED_IN_REPORT = 24 };
 /* --- The records --- */
 
 static const char *
+file_of(const struct repository *r, const char *kind, const char *id)
+{
+	return taskrun_text(r->t, "%s%.16s", kind, repository_encode(r->t, id));
+}
+
+/* A successor goes on with the record of the repository before it. */
+static const char *
 own_file(const struct repository *r, const char *kind)
 {
-	return taskrun_text(r->t, "%s%.16s", kind,
-	    repository_encode(r->t, r->archives.id));
+	return file_of(r, kind,
+	    r->earlier.id != NULL ? r->earlier.id : r->archives.id);
 }
 
 /* Returns the files of that kind about the location's other repositories. */
@@ -156,11 +164,17 @@ text_of(const struct expected *e, struct taskrun *t, size_t most)
 	return text;
 }
 
+/* A successor gets a copy, since the repository before it may vanish. */
 static int
 save(const struct expected *e, const struct repository *r, struct err *err)
 {
-	return repository_write_cache(r, own_file(r, RECORD),
-	    text_of(e, r->t, SIZE_MAX), err);
+	const char *text = text_of(e, r->t, SIZE_MAX);
+
+	if (r->earlier.id != NULL &&
+	    repository_write_cache(r, file_of(r, RECORD, r->archives.id), text,
+		err) != 0)
+		return -1;
+	return repository_write_cache(r, own_file(r, RECORD), text, err);
 }
 
 int
@@ -358,6 +372,7 @@ give_up_other_disks(const struct repository *r)
 static void
 print_way_back(const struct repository *r)
 {
+	const char *name = r->cache + strlen(taskrun_store_cache(r->t)) + 1;
 	struct buf folder = BUF_INIT(BUF_UNLIMITED);
 	struct confstore_url u;
 
@@ -368,10 +383,14 @@ print_way_back(const struct repository *r)
 		printf("If %s keeps dated copies, go back to one within 14 "
 		       "days. As root there:\n"
 		       "   xendeck-store list %s\n"
-		       "   xendeck-store back %s DATE %s\n"
-		       "Otherwise see \"Backups that vanish\" in backup.md.\n",
-		    u.server, folder.p, folder.p,
-		    r->cache + strlen(taskrun_store_cache(r->t)) + 1);
+		       "   xendeck-store back %s DATE %s\n",
+		    u.server, folder.p, folder.p, name);
+		if (successor_is_known(r))
+			printf(
+			    "   xendeck-store back %s DATE %s" SUCCESSOR_SUFFIX
+			    "\n",
+			    folder.p, name);
+		puts("Otherwise see \"Backups that vanish\" in backup.md.");
 	}
 	printf("To give them up: xendeck backup missing %s --store %s "
 	       "--accept\n",

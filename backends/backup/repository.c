@@ -17,11 +17,15 @@
 #include "backends/backup/borglock.h"
 #include "backends/backup/commentcache.h"
 #include "backends/backup/keycopy.h"
+#include "backends/backup/rekey.h"
 #include "backends/backup/rollback.h"
+#include "backends/backup/storecrypt.h"
 #include "backends/backup/storemount.h"
+#include "backends/backup/successor.h"
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
+#include "core/config/confstore.h"
 
 #define PARTIAL " +partial"
 #define CHANGE  " +change="
@@ -101,7 +105,7 @@ drop_stale_cache(const struct repository *r)
 	const char *was =
 	    read_line(r->t, repository_cache_file(r, "location"), NULL);
 
-	if (was != NULL && strcmp(was, r->location) != 0)
+	if (was != NULL && strcmp(was, r->home) != 0)
 		drop_cache(r);
 }
 
@@ -115,7 +119,9 @@ share(const struct repository *r, const char *cluster, const char *vm)
 	groupdir_share(store, cluster, REPOSITORY_LEVELS + 1);
 	groupdir_share(taskrun_text(r->t, "%s/%s", store, cluster), vm,
 	    REPOSITORY_LEVELS);
-	groupdir_share(r->location, NULL, REPOSITORY_LEVELS - 1);
+	groupdir_share(r->home, NULL, REPOSITORY_LEVELS - 1);
+	groupdir_share(taskrun_text(r->t, "%s" SUCCESSOR_SUFFIX, r->home), NULL,
+	    REPOSITORY_LEVELS - 1);
 	borg_set_shared(r->t, groupdir_is_shared(store));
 }
 
@@ -130,34 +136,29 @@ int
 repository_select(struct repository *r, struct taskrun *t, const char *cluster,
     const char *vm, struct err *err)
 {
-	const char *file = t->conf->backup_passphrase_file;
-	const char *store = taskrun_store(t);
-	int n = (int)strlen(store);
+	const char *home = repository_path(t, cluster, vm);
 
-	while (n > 0 && store[n - 1] == '/')
-		n--;
 	*r = (struct repository){
 		.t = t,
-		.location =
-		    taskrun_text(t, "%.*s/%s/%s", n, store, cluster, vm),
+		.home = home,
+		.location = home,
 		.cache = taskrun_text(t, "%s/%s/%s", taskrun_store_cache(t),
 		    cluster, vm),
-		.passphrase = file != NULL ? read_line(t, file, err) : "",
+		.passphrase = "",
 		.host_borg = borglock_host_borg(t),
 		.lock = -1,
 	};
-	if (store[0] == '\0')
+	if (taskrun_store(t)[0] == '\0')
 		return err_set(err, ERR_FAILED,
 		    "the store %s is no longer configured",
 		    taskrun_store_name(t));
-	if (r->passphrase == NULL)
+	if (rekey_recall(r, err) != 0)
 		return -1;
-	if (file != NULL && r->passphrase[0] == '\0')
-		return err_set(err, ERR_FAILED, "%s is empty", file);
 	borg_set_passphrase(r->passphrase);
 	borglock_sign(t);
 	share(r, cluster, vm);
 	drop_stale_cache(r);
+	successor_recall(r);
 	return 0;
 }
 
@@ -173,7 +174,8 @@ repository_beside(const struct repository *r, const char *name)
 {
 	const struct repository other = {
 		.t = r->t,
-		.location = sibling(r->t, r->location, name),
+		.home = sibling(r->t, r->home, name),
+		.location = sibling(r->t, r->home, name),
 		.cache = sibling(r->t, r->cache, name),
 		.passphrase = r->passphrase,
 		.host_borg = r->host_borg,
@@ -231,8 +233,11 @@ repository_run_once(struct repository *r, const char *const *words,
     const char *input, struct buf *out, int64_t stall_ms, struct err *err)
 {
 	struct tool borg;
-	int rc = borg_start(&borg, r->host_borg, words, err);
+	int rc;
 
+	if (r->passphrase != NULL)
+		borg_set_passphrase(r->passphrase);
+	rc = borg_start(&borg, r->host_borg, words, err);
 	r->fault = BORG_OTHER;
 	borg.stall_ms = r->t->args.backup.stall_ms != 0 ?
 	    r->t->args.backup.stall_ms :
@@ -277,7 +282,7 @@ repository_run(struct repository *r, const char *const *words,
 	static const struct {
 		enum borg_fault fault;
 		bool (*mend)(struct repository *r);
-	} cures[] = { { BORG_LOCKED, await_lock },
+	} cures[] = { { BORG_LOCKED, await_lock }, { BORG_BAD_KEY, rekey_mend },
 		{ BORG_BAD_KEY, keycopy_restore },
 		{ BORG_ROLLED_BACK, rollback_accept } };
 	int rc = repository_run_once(r, words, input, out, stall_ms, err);
@@ -310,7 +315,9 @@ repository_create(struct repository *r, const char *name, const char *comment,
 const char *
 repository_archive(const struct repository *r, const char *id, const char *part)
 {
-	return taskrun_text(r->t, "%s::%s.%s", r->location, id, part);
+	const char *name = taskrun_text(r->t, "%s.%s", id, part);
+
+	return taskrun_text(r->t, "%s::%s", successor_locate(r, name), name);
 }
 
 static const struct borg_archive *
@@ -445,7 +452,7 @@ save_index(const struct repository *r, struct err *err)
 {
 	struct buf b = BUF_INIT(CACHE_FILE_MAX);
 	int rc = repository_write_cache(r, "location",
-	    taskrun_text(r->t, "%s\n", r->location), err);
+	    taskrun_text(r->t, "%s\n", r->home), err);
 
 	unlink(repository_cache_file(r, "state")); /* see repostate.c */
 	if (rc == 0 && r->archives.encrypted)
@@ -470,11 +477,13 @@ repository_add(struct repository *r, struct repository_backup b,
 	return save_index(r, err);
 }
 
-/* An archive whose comment could not be read keeps its cached one. */
+/* An archive whose comment could not be read keeps its cached one. A server can
+ * forge unencrypted backups, so those count as older than encrypted ones. */
 static void
 index_archives(struct repository *r)
 {
 	struct repository old = *r;
+	size_t earlier = 0;
 
 	repository_load(&old);
 	r->backups =
@@ -494,8 +503,11 @@ index_archives(struct repository *r)
 				b = old.backups[j];
 		b.note = note_of(r, b.id);
 		r->backups[r->nbackups++] = b;
+		earlier += successor_is_earlier(r, b.id);
 	}
-	qsort(r->backups, r->nbackups, sizeof *r->backups, by_age);
+	qsort(r->backups, earlier, sizeof *r->backups, by_age);
+	qsort(r->backups + earlier, r->nbackups - earlier, sizeof *r->backups,
+	    by_age);
 }
 
 /* last: how many of the newest; 0: all. */
@@ -566,7 +578,7 @@ repository_is_known(const struct repository *r)
 
 /* In a folder, a comment costs far less than a second start of borg. */
 static int
-refresh(struct repository *r, bool trusts_cache, struct err *err)
+list_location(struct repository *r, bool trusts_cache, struct err *err)
 {
 	bool is_remote = r->location[0] != '/';
 	int rc = is_remote && trusts_cache && commentcache_exists(r) ?
@@ -578,6 +590,27 @@ refresh(struct repository *r, bool trusts_cache, struct err *err)
 	/* One damaged archive must not hide the others. */
 	if (rc != 0 && r->fault == BORG_DAMAGED)
 		rc = list_archives(r, "{archive}", err);
+	return rc;
+}
+
+static int
+list_with_cache(struct repository *r, struct err *err)
+{
+	return list_location(r, true, err);
+}
+
+static int
+list_without_cache(struct repository *r, struct err *err)
+{
+	return list_location(r, false, err);
+}
+
+static int
+refresh(struct repository *r, bool trusts_cache, struct err *err)
+{
+	int rc = successor_list(r,
+	    trusts_cache ? list_with_cache : list_without_cache, err);
+
 	if (rc != 0 && r->fault == BORG_ABSENT && repository_is_known(r))
 		return err_set(err, ERR_FAILED,
 		    "the repository %s has vanished; mount the backup store, "
@@ -674,13 +707,29 @@ reserve_space(const struct repository *r, struct err *err)
 	return files_write(path, text, strlen(text), err);
 }
 
+/* option: a further one, or NULL. */
+static int
+init(struct repository *r, const char *option, struct err *err)
+{
+	const int encrypts = storecrypt_choose(r, err);
+
+	r->archives = (struct borg_listing){ .encrypted = encrypts > 0 };
+	r->fault = BORG_OTHER;
+	if (encrypts < 0 ||
+	    repository_run(r,
+		TOOL_ARGV("init", "-e", encrypts > 0 ? "repokey" : "none",
+		    r->location, option),
+		NULL, NULL, TOOL_STALL_MS, err) != 0)
+		return -1;
+	return r->location[0] == '/' ? reserve_space(r, err) : 0;
+}
+
 /* The cluster's folder exists only while the volume is mounted. So no backup
  * lands on the system disk, and a repository that has vanished is lost. */
 static int
-init_on_host(struct repository *r, const char *mode, struct err *err)
+init_on_host(struct repository *r, struct err *err)
 {
-	if (repository_run(r, TOOL_ARGV("init", "-e", mode, r->location), NULL,
-		NULL, TOOL_STALL_MS, err) == 0) {
+	if (init(r, NULL, err) == 0) {
 		drop_cache(r);
 		return 0;
 	}
@@ -693,7 +742,7 @@ init_on_host(struct repository *r, const char *mode, struct err *err)
 }
 
 static int
-init_elsewhere(struct repository *r, const char *mode, struct err *err)
+init_elsewhere(struct repository *r, struct err *err)
 {
 	const char *store = taskrun_store(r->t);
 
@@ -706,35 +755,78 @@ init_elsewhere(struct repository *r, const char *mode, struct err *err)
 	    (store[0] == '/' && taskrun_make_store(r->t, store, err) != 0))
 		return -1;
 	borg_set_shared(r->t, groupdir_is_shared(store));
-	return repository_run(r,
-	    TOOL_ARGV("init", "--make-parent-dirs", "-e", mode, r->location),
-	    NULL, NULL, TOOL_STALL_MS, err);
+	return init(r, "--make-parent-dirs", err);
 }
 
 static int
 create(struct repository *r, struct err *err)
 {
-	bool encrypt = r->passphrase[0] != '\0';
-	const char *mode = encrypt ? "repokey" : "none";
-	int rc = r->host_borg != NULL ? init_on_host(r, mode, err) :
-					init_elsewhere(r, mode, err);
+	int rc;
 
+	successor_forget(r);
+	rc = r->host_borg != NULL ? init_on_host(r, err) :
+				    init_elsewhere(r, err);
 	if (rc != 0)
-		return -1;
-	if (r->location[0] == '/' && reserve_space(r, err) != 0)
 		return -1;
 	/* It may be on a further disk that takes turns, and lacks no backup. */
 	if (r->host_borg == NULL &&
 	    repository_write_cache(r, "new", "", err) != 0)
 		return -1;
-	r->archives = (struct borg_listing){ .encrypted = encrypt };
 	index_archives(r);
 	return save_index(r, err);
+}
+
+static int
+begin_successor(struct repository *r, struct err *err)
+{
+	struct repository next = *r;
+
+	next.location = taskrun_text(r->t, "%s" SUCCESSOR_SUFFIX, r->home);
+	if (init(&next, "--make-parent-dirs", err) != 0 &&
+	    next.fault != BORG_EXISTS) {
+		r->fault = next.fault;
+		return err_prefix(err, "cannot begin an encrypted repository");
+	}
+	r->passphrase = next.passphrase;
+	if (repository_refresh(r, err) != 0)
+		return -1;
+	return r->archives.encrypted ?
+	    0 :
+	    err_set(err, ERR_FAILED, "borg did not create %s", next.location);
+}
+
+/* A successor that was there is lost, or on another disk that takes turns. */
+int
+repository_encrypt(struct repository *r, struct err *err)
+{
+	const enum tristate wish =
+	    confstore_encrypts(r->t->conf, taskrun_store_name(r->t));
+	const bool had_successor = successor_is_known(r);
+
+	if (!r->archives.encrypted && !had_successor &&
+	    r->passphrase[0] != '\0' &&
+	    repository_read_cache(r, "encrypted") != NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s is no longer encrypted; move it away and remove %s to "
+		    "start an encrypted one",
+		    r->location, r->cache);
+	if (!r->archives.encrypted &&
+	    (wish == TRI_YES || (wish == TRI_AUTO && had_successor)) &&
+	    begin_successor(r, err) != 0)
+		return -1;
+	if (str_same(r->location, r->home))
+		successor_forget(r);
+	if (had_successor && !r->archives.encrypted)
+		unlink(repository_cache_file(r, "encrypted"));
+	successor_mark(r);
+	return 0;
 }
 
 int
 repository_prepare(struct repository *r, struct err *err)
 {
+	struct err later; /* an earlier passphrase opens it meanwhile */
+
 	if (r->host_borg == NULL && r->location[0] == '/' &&
 	    storemount_check(taskrun_store(r->t), err) != 0)
 		return -1;
@@ -748,14 +840,8 @@ repository_prepare(struct repository *r, struct err *err)
 		    "the backup store %s is read-only or full; mount it for "
 		    "writing, or free some space",
 		    taskrun_store(r->t));
-	/* One that is older than the passphrase goes on as it is. */
-	if (r->passphrase[0] != '\0' && !r->archives.encrypted &&
-	    repository_read_cache(r, "encrypted") != NULL)
-		return err_set(err, ERR_FAILED,
-		    "%s is no longer encrypted; move it away and remove %s to "
-		    "start an encrypted one",
-		    r->location, r->cache);
-	return 0;
+	rekey_catch_up(r, &later);
+	return repository_encrypt(r, err);
 }
 
 int

@@ -20,9 +20,19 @@ struct repository_backup {
 	const char *change; /* a text of core/model/surge.h; "": it has none */
 };
 
+/* The unencrypted repository that an encrypted one succeeds: successor.h. */
+struct repository_earlier {
+	const char *location; /* NULL: there is none */
+	const char *names;    /* of its archives, each between newlines */
+	const char *id;       /* after repository_refresh */
+};
+
 struct repository {
 	struct taskrun *t;
-	const char *location, *cache;
+	const char *home;     /* STORE/CLUSTER/VM */
+	const char *location; /* of new archives: home, or its successor */
+	struct repository_earlier earlier;
+	const char *cache;
 	const char *passphrase; /* "": none */
 	const char *host_borg;  /* NULL unless the store is on a host */
 	int lock;
@@ -60,6 +70,11 @@ const char *repository_subject(struct taskrun *t);
 /* Opens the default store to the group, if the journal is shared. */
 void repository_share_store(struct taskrun *t);
 
+/* STORE/CLUSTER/VM in the step's store, from encoded names. */
+const char *
+repository_path(struct taskrun *t, const char *cluster, const char *vm);
+/* Whether its cluster is read-only. */
+bool repository_is_read_only(const struct repository *r);
 /* Takes encoded names, and no lock. Drops what is cached about another store.
  */
 int repository_select(struct repository *r, struct taskrun *t,
@@ -101,6 +116,9 @@ int repository_refresh_fully(struct repository *r, struct err *err);
 /* As repository_refresh, but creates a repository that has never existed, or
  * that a host's store has lost. */
 int repository_prepare(struct repository *r, struct err *err);
+/* After repository_refresh, under the lock: begins an encrypted successor if
+ * the store's setting asks for one. repository_prepare does that too. */
+int repository_encrypt(struct repository *r, struct err *err);
 /* Reads the cached index; false if there is none. */
 bool repository_load(struct repository *r);
 /* The epoch that makes a backup with that ID the newest. */

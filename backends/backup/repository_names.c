@@ -1,5 +1,6 @@
 /* The names of clusters and VMs as directories of the backup store. */
 #include "backends/backup/repository.h"
+#include "core/base/str.h"
 #include "core/model/backupname.h"
 #include "core/storage/backup.h"
 
@@ -75,6 +76,32 @@ repository_has_name(const struct repository_names *names, const char *name)
 		if (strcmp(names->v[i], name) == 0)
 			return true;
 	return false;
+}
+
+const char *
+repository_path(struct taskrun *t, const char *cluster, const char *vm)
+{
+	const char *store = taskrun_store(t);
+	int n = (int)strlen(store);
+
+	while (n > 0 && store[n - 1] == '/')
+		n--;
+	return taskrun_text(t, "%.*s/%s/%s", n, store, cluster, vm);
+}
+
+/* A listing has no `cluster`, so the repository's folder decides. */
+bool
+repository_is_read_only(const struct repository *r)
+{
+	const struct conf *conf = r->t->conf;
+
+	for (size_t i = 0; i < conf->nclusters; i++)
+		if (conf->clusters[i].read_only &&
+		    str_begins(r->cache,
+			taskrun_text(r->t, "%s/%s/", taskrun_store_cache(r->t),
+			    repository_encode(r->t, conf->clusters[i].name))))
+			return true;
+	return conf->read_only;
 }
 
 const char *

@@ -70,15 +70,35 @@ find_mount(char out[PATH_MAX], const char *table, const char *store,
 	endmntent(f);
 }
 
-/* A later line of the table covers the earlier ones. */
+/* From "nas:/srv", "[fd00::1]:/srv", "me@nas:srv" or "//nas/srv". */
+static void
+take_server(struct storemount *out, const char *source)
+{
+	const char *s = source + strspn(source, "/");
+	size_t n = strcspn(s, "@:/");
+
+	if (s[n] == '@')
+		s += n + 1;
+	n = *s == '[' ? strcspn(++s, "]") : strcspn(s, ":/");
+	snprintf(out->server, sizeof out->server, "%.*s", (int)n, s);
+}
+
 void
 storemount_find(struct storemount *out, const char *store)
 {
-	FILE *f = setmntent("/proc/self/mounts", "re");
 	char real[PATH_MAX];
 
-	*out = (struct storemount){ .is_local = true };
 	resolve(real, store);
+	storemount_find_as_written(out, real);
+}
+
+/* A later line of the table covers the earlier ones. */
+void
+storemount_find_as_written(struct storemount *out, const char *real)
+{
+	FILE *f = setmntent("/proc/self/mounts", "re");
+
+	*out = (struct storemount){ .is_local = true };
 	for (struct mntent *e; f != NULL && (e = getmntent(f)) != NULL;) {
 		if (!is_within(real, e->mnt_dir))
 			continue;
@@ -87,6 +107,10 @@ storemount_find(struct storemount *out, const char *store)
 			    "ext? xfs btrfs zfs f2fs jfs *fat ntfs* fuseblk",
 			    e->mnt_type)
 		};
+		if (globs_match("nfs nfs4 cifs smb3 *ceph* fuse.sshfs "
+				"fuse.glusterfs fuse.rclone fuse.s3fs",
+			e->mnt_type))
+			take_server(out, e->mnt_fsname);
 		if (globs_match("nfs nfs4", e->mnt_type))
 			snprintf(out->export, sizeof out->export,
 			    "%.255s%.255s", e->mnt_fsname,

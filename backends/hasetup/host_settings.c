@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/backup/passfile.h"
 #include "backends/config/confwrite.h"
 #include "backends/hasync/peer_link.h"
 #include "backends/step/files.h"
@@ -119,10 +120,14 @@ static int
 translate(struct config_files *f, struct conf *conf, struct taskrun *t,
     struct err *err)
 {
-	int rc = move_secret(f, &conf->backup_passphrase_file,
-	    "backup.passphrase", err);
 	struct buf text = BUF_INIT(CONFIG_FILES_BYTES);
+	int rc;
 
+	if (conf->backup_passphrase_file == NULL)
+		x_replace(&conf->backup_passphrase_file,
+		    passfile_path(&t->mem, t->conf));
+	rc = move_secret(f, &conf->backup_passphrase_file, "backup.passphrase",
+	    err);
 	for (struct conf_host *h = conf->hosts;
 	     rc == 0 && h < conf->hosts + conf->nhosts; h++)
 		rc = host_settings_translate_host(f, h,

@@ -235,6 +235,7 @@ struct conf_store {
 	int64_t every_ms; /* 0: the schedule is the rule's */
 	char *at;
 	int keep_last, keep_hourly, keep_daily, keep_weekly, keep_monthly;
+	enum tristate encrypt;
 	char *file;
 	int line;
 };
@@ -469,7 +470,8 @@ struct conf {
 	char *weekly_report;     /* core/monitor/weekly_time.h */
 	char *templates, *backup_store; /* NULL: beside the journal */
 	char *isos;                     /* on the hosts; NULL: CONF_ISOS */
-	char *backup_passphrase_file;   /* NULL: no encryption */
+	char *backup_passphrase_file;   /* NULL: backends/backup/passfile.h */
+	enum tristate backup_encrypt;   /* of the main store */
 	int64_t backup_kb_s;
 	bool backup_on_host;
 	int snapshot_percent;

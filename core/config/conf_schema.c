@@ -589,7 +589,12 @@ static const struct conf_setting storage[] = {
 	{ "backup_passphrase_file", CONF_PATH, AT(conf, backup_passphrase_file),
 	    TEXT(1023),
 	    .title = "Backup passphrase file",
-	    .doc = "Its first line encrypts new repositories." },
+	    .doc = "Its first line is the passphrase of all stores; default: "
+	    "backup.passphrase beside this file, if that exists." },
+	{ "backup_encrypt", CONF_WORD, AT(conf, backup_encrypt),
+	    .words = tristates, .def = TRI_AUTO,
+	    .title = "Encrypt the main store",
+	    .doc = "As encrypt of a further store." },
 	{ "backup_bandwidth", CONF_KB, AT(conf, backup_kb_s), .per_second = true,
 	    .max = TIB,
 	    .title = "Backup speed limit", .zero = "no limit",
@@ -744,6 +749,12 @@ static const struct conf_setting store[] = {
 	{ "location", CONF_TEXT, true, AT(conf_store, location), TEXT(1023),
 	    .title = "Location",
 	    .doc = "An absolute directory, or ssh://USER@HOST/PATH." },
+	{ "encrypt", CONF_WORD, AT(conf_store, encrypt), .words = tristates,
+	    .def = TRI_AUTO,
+	    .title = "Encrypt",
+	    .doc = "yes: encrypt every new backup. no: encrypt no new "
+	    "repository. auto: encrypt new repositories if there is a "
+	    "passphrase, or if the store is new and on another machine." },
 	{ "every", CONF_MS, AT(conf_store, every_ms), .max = INT64_C(3660) * DAY,
 	    .words = conf_intervals,
 	    .title = "Backup interval", .zero = "as the VM's rule",

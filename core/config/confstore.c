@@ -154,6 +154,16 @@ confstore_location(const struct conf *c, const char *store)
 	return confstore_is_location(store) ? store : NULL;
 }
 
+enum tristate
+confstore_encrypts(const struct conf *c, const char *store)
+{
+	const struct conf_store *s = confstore_find(c, store);
+
+	if (confstore_is_main(store))
+		return c->backup_encrypt;
+	return s != NULL ? s->encrypt : TRI_AUTO;
+}
+
 /* But for slashes at the end. */
 static bool
 is_same_place(const char *a, const char *b)

@@ -39,6 +39,8 @@ bool confstore_is_location(const char *text);
 const struct conf_store *confstore_find(const struct conf *c, const char *name);
 /* NULL for an unknown name, and for a main store beside the journal. */
 const char *confstore_location(const struct conf *c, const char *store);
+/* Its setting encrypt. */
+enum tristate confstore_encrypts(const struct conf *c, const char *store);
 /* The store that a user means by that name or location; or NULL and why. */
 const char *
 confstore_resolve(const struct conf *c, const char *text, struct err *err);

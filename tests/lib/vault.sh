@@ -13,7 +13,7 @@ shift
 sh -c "\$* ${1:-}" | tee -a $tmp/wire
 END
 	export BORG_RSH=$tmp/rsh
-	sed -i "s|backup_store = \"/|backup_store = \"ssh://vault/|" "$tmp/c.conf"
+	sed -i "s|backup_store = \"/|backup_encrypt = \"no\"; backup_store = \"ssh://vault/|" "$tmp/c.conf"
 }
 
 # BLOCK: damages the stored copy of that random block of db's root disk.

@@ -9,7 +9,9 @@
 
 #define BACKUPS_CACHE  "state/backup-cache/c/db"
 #define BACKUPS_KERNEL "/boot/db-kernel"
-#define BACKUPS_REMOTE "storage = { backup_store = \"ssh://vault/store\"; };"
+#define BACKUPS_REMOTE                                                         \
+	"storage = { backup_store = \"ssh://vault/store\"; backup_encrypt = "  \
+	"\"no\"; };"
 #define BACKUPS_KEEP(last)                                                     \
 	"--keep-last=" #last " --keep-daily=0 --keep-weekly=0 "                \
 	"--keep-monthly=0"

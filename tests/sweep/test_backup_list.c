@@ -22,7 +22,8 @@
 	    .backup.renamed = ONE_ITEM(path_pair, repository, name))
 #define TWO_STORES                                                             \
 	"storage = { backup_store = \"%s/near\"; }; stores = ( { name = "      \
-	"\"far\"; location = \"ssh://borg@vault:22/./far\"; } );"
+	"\"far\"; location = \"ssh://borg@vault:22/./far\"; encrypt = "        \
+	"\"no\"; } );"
 #define FOLDERS(lines) "banner\nxendeck-begin\n" lines "xendeck-end\n"
 
 static bool

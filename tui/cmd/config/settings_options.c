@@ -29,7 +29,7 @@ verb_settings_changes(struct buf *changes, const char *entry,
 	     o++) {
 		const char *value = verb_call_option(call, o->name);
 
-		if (value != NULL &&
+		if (value != NULL && o->value != NULL &&
 		    confkey_parse(&k, key_of(key, entry, o->name), NULL) == 0 &&
 		    k.setting != NULL)
 			confedit_add(changes, key, NULL,
