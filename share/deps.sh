@@ -16,7 +16,7 @@ set -eu
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
 libssl-dev libjson-c-dev libsqlite3-dev libvterm-dev libxen-dev libpq-dev
 libxml2-dev libnbd-dev libarchive-dev zlib1g-dev libxxhash-dev openssh-client"
-tests="libcmocka-dev openssh-server tmux procps iproute2 mount
+tests="libcmocka-dev openssh-server tmux procps iproute2 nftables mount
 bsdutils groff-base python3 tcsh zsh strace"
 # What create and backup drive.
 tests="$tests borgbackup qemu-utils genisoimage e2fsprogs fakeroot fdisk"
