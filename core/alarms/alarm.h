@@ -50,6 +50,7 @@ enum alarm_kind {
 	ALARM_PROTECTION,   /* a VM has lost what was set up for it */
 	ALARM_MAINTENANCE,  /* has lasted for a day */
 	ALARM_SURGE,        /* core/model/surgestate.h */
+	ALARM_DIFFERENCE,   /* core/model/difference.h */
 	ALARM_NKINDS,
 };
 
@@ -127,7 +128,7 @@ struct alarm {
 	enum vmgap_loss loss;
 	int64_t good_ms;
 	bool of_failover;
-	int64_t seen_ms;      /* of a surge, as in struct surgestate */
+	int64_t seen_ms;      /* of a surge or difference: its ack's date */
 	bool is_urgent;       /* data goes unless somebody acts, at any level */
 	enum alarm_cause cause;
 	char *incident;       /* the ID of CAUSE_INCIDENT; else NULL */
@@ -252,7 +253,7 @@ const struct incident *alarms_incident_of(const struct alarms *a,
  * alarm ends. False when there is nothing to acknowledge. */
 bool alarms_ack(struct alarms *a, uint64_t id, const char *by, struct mono now,
     int64_t wall_ms);
-/* All but surges: acknowledging one gives up its last good backup. */
+/* All but surges and differences: acknowledging those gives up backups. */
 size_t alarms_ack_all(struct alarms *a, const char *by, struct mono now,
     int64_t wall_ms);
 /* The incidents of that host, VM or cluster, all for "", or else the alarms of

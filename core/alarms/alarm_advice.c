@@ -216,6 +216,8 @@ choose(const struct alarms *a, const struct alarm *x, const struct model *m)
 		return r;
 	if (x->kind == ALARM_SURGE && vm != NULL)
 		return alarm_surge_remedy(x, vm, m);
+	if (x->kind == ALARM_DIFFERENCE && vm != NULL)
+		return alarm_difference_remedy(x, vm, m);
 	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL && vm != NULL) {
 		autostart_fault_of(&r, m, vm);
 		return r;

@@ -468,6 +468,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 		judge_lost(a, m, lost);
 	alarms_judge_gaps(a, m);
 	alarms_judge_surges(a, m);
+	alarms_judge_differences(a, m);
 	alarms_judge_services(a, m);
 	for (size_t i = 0; i < a->nlive; i++)
 		if (a->live[i]->kind == ALARM_VM_MISSING)

@@ -122,8 +122,8 @@ put_notice(struct alarms *a, const struct alarm *x, enum notice_kind kind,
 	put(a, key, until_ms);
 }
 
-/* An incident's is a notice, as it holds for more than a day. So is a surge's,
- * which pruning must know of. */
+/* An incident's is a notice, as it holds for more than a day. So are those of a
+ * surge and a difference, which pruning must know of. */
 void
 alarms_keep_ack(struct alarms *a, const struct alarm *x)
 {
@@ -135,6 +135,9 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 		    x->acked_wall_ms + NOTICE_LASTING_MS);
 	else if (x->kind == ALARM_SURGE)
 		put_notice(a, x, NOTICE_SURGE_ACK, x->name,
+		    x->seen_ms + NOTICE_LASTING_MS);
+	else if (x->kind == ALARM_DIFFERENCE)
+		put_notice(a, x, NOTICE_DIFFERENCE_ACK, x->name,
 		    x->seen_ms + NOTICE_LASTING_MS);
 	else
 		put(a, what, x->acked_wall_ms + kept_ms(x->kind));
@@ -157,6 +160,8 @@ alarms_keep_unack(struct alarms *a, const struct alarm *x)
 		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item, 0);
 	else if (x->kind == ALARM_SURGE)
 		put_notice(a, x, NOTICE_SURGE_ACK, x->name, 0);
+	else if (x->kind == ALARM_DIFFERENCE)
+		put_notice(a, x, NOTICE_DIFFERENCE_ACK, x->name, 0);
 	else
 		put(a, what, ALARM_TAKEN_BACK);
 }

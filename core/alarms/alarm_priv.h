@@ -103,6 +103,10 @@ void alarms_find_cause(const struct alarms *a, struct alarm *x,
 void alarms_judge_surges(struct alarms *a, const struct model *m);
 struct remedy alarm_surge_remedy(const struct alarm *x, const struct vm *vm,
     const struct model *m);
+/* alarm_difference.c */
+void alarms_judge_differences(struct alarms *a, const struct model *m);
+struct remedy alarm_difference_remedy(const struct alarm *x,
+    const struct vm *vm, const struct model *m);
 /* alarm_services.c */
 void alarms_judge_services(struct alarms *a, const struct model *m);
 

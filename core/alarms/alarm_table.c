@@ -131,4 +131,10 @@ const struct alarm_info alarm_infos[ALARM_NKINDS] = {
 	    "it lets pruning delete the last backup from before.",
 	    NOTE_WARNING, REMEDY_REWIND, .hold_s = ALARM_AT_ONCE,
 	    .only_informs = true, .is_hint = true },
+	[ALARM_DIFFERENCE] = { "difference", "DATA DIFFERS", "%N: %W",
+	    "Two copies of a disk differed without a write, so one is damaged. "
+	    "Both are kept. Acknowledging it lets pruning delete the backups "
+	    "from before.",
+	    NOTE_WARNING, REMEDY_ACCEPT_DIFFERENCE, .hold_s = ALARM_AT_ONCE,
+	    .only_informs = true },
 };

@@ -298,6 +298,12 @@ alarms_resume(struct alarms *a, uint64_t id, int64_t since_wall_ms,
 	snprintf(x->acked_by, sizeof x->acked_by, "%s", by);
 }
 
+static bool
+holds_backups(const struct alarm *x)
+{
+	return x->kind == ALARM_SURGE || x->kind == ALARM_DIFFERENCE;
+}
+
 size_t
 alarms_ack_all(struct alarms *a, const char *by, struct mono now,
     int64_t wall_ms)
@@ -306,7 +312,7 @@ alarms_ack_all(struct alarms *a, const char *by, struct mono now,
 
 	for (size_t i = a->nlive; i-- > 0;)
 		if (a->live[i]->state == ALARM_ACTIVE && !a->live[i]->acked &&
-		    a->live[i]->kind != ALARM_SURGE) {
+		    !holds_backups(a->live[i])) {
 			ack(a, i, by, now, wall_ms);
 			n++;
 		}
@@ -349,7 +355,7 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 		const struct incident *of = alarms_incident_of(a, x);
 
 		/* A repeat renews it, for an alarm that has become urgent since. */
-		if (x->state != ALARM_ACTIVE || (x->kind == ALARM_SURGE && !x->on) ||
+		if (x->state != ALARM_ACTIVE || (holds_backups(x) && !x->on) ||
 		    (x->acked && (name[0] == '\0' || alarm_is_past(x))) ||
 		    x->kind != (known ? ALARM_INCIDENT : kind) ||
 		    (!known && !is_about(a, x, subject)) ||
@@ -359,6 +365,10 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 		if (x->kind == ALARM_SURGE)
 			buf_printf(done, "Acknowledged the surge of %s. Pruning "
 			    "may now delete backup %s.\n", x->name, x->item);
+		else if (x->kind == ALARM_DIFFERENCE)
+			buf_printf(done, "Acknowledged: %s.\nPruning may now delete "
+			    "the backups from before that. A copy that was set aside "
+			    "stays until you purge it.\n", text);
 		else
 			buf_printf(done, "Acknowledged: %s.\n", text);
 		ack(a, i, by, a->now, a->wall_ms);

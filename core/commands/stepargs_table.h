@@ -158,6 +158,10 @@ STRUCT(backup_args)
 	NUMBER(backup_args, reverted_s, "reverted_s")
 	NUMBER(backup_args, restored_s, "restored_s") /* likewise */
 	NUMBER(backup_args, hold_s, "hold_s") /* core/model/hold.h */
+	/* These three: as in struct difference_news */
+	NUMBER(backup_args, differed_held_s, "differed_held_s")
+	NUMBER(backup_args, differed_s, "differed_s")
+	NUMBER(backup_args, differed_acked_s, "differed_acked_s")
 	NUMBER(backup_args, promised_hours, "promised_hours")
 	FLAG(backup_args, manual, "manual") /* no schedule makes it */
 	TEXT(backup_args, stage, "stage")

@@ -48,6 +48,7 @@ free_step(struct job_step *s)
 	x_free(s->warning);
 	x_free(s->store);
 	x_free(s->surge);
+	x_free(s->difference);
 	x_free(s->awaits);
 }
 

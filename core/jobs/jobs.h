@@ -56,6 +56,7 @@ struct job_step {
 	char *outcome;         /* one sentence when it is over; or NULL */
 	char *store;           /* its report of a backup store; or NULL */
 	char *surge;           /* likewise, of a surge */
+	char *difference;      /* and of a difference between two copies */
 	char *verdict, *warning; /* fields of its result, as in progress.h; or
 	                        * NULL. They are stored as notices. */
 	char *awaits;          /* WAITING: why it has not begun for a while;

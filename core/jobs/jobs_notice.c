@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/commands/taskstep.h"
+#include "core/jobs/jobs_difference.h"
 #include "core/jobs/jobs_mirror.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/defpending.h"
@@ -164,6 +165,7 @@ jobs_notices_of(const struct job_effect *e, const struct model *m,
 	jobs_name_notices(e, m, to);
 	jobs_replica_notices(e, m, to);
 	jobs_mirror_notices(e, m, to);
+	jobs_difference_notices(e, m, to);
 	if (r->op == REQ_FENCE)
 		put_down_notice(n, e, m, to);
 	if (r->op == REQ_TASK)

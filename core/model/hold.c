@@ -2,6 +2,7 @@
  * returns up to when it holds them, or 0. */
 #include "core/model/hold.h"
 
+#include "core/model/difference.h"
 #include "core/model/surgestate.h"
 
 /* An attack on one VM may have reached the others without a surge of theirs. */
@@ -21,11 +22,17 @@ by_surges(const struct model *m, uint32_t cluster, const char *vm)
 	return until_s;
 }
 
+static int64_t
+by_differences(const struct model *m, uint32_t cluster, const char *vm)
+{
+	return difference_news(m, cluster, vm).held_s;
+}
+
 int64_t
 hold_until_s(const struct model *m, uint32_t cluster, const char *vm)
 {
 	static int64_t (*const causes[])(const struct model *, uint32_t,
-	    const char *) = { by_surges };
+	    const char *) = { by_surges, by_differences };
 	int64_t until_s = 0;
 
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {

@@ -95,6 +95,10 @@ enum notice_kind {
 	NOTICE_PARKED,    /* of a deleted VM's backups: see jobs_name.c */
 	NOTICE_BLOCKER,   /* of a host: core/model/blocker.h */
 	NOTICE_VM_PAUSED, /* of a VM: core/model/pausestate.h */
+	/* Of a VM: core/model/difference.h. */
+	NOTICE_DIFFERENCE,
+	NOTICE_DIFFERENCE_LATEST,
+	NOTICE_DIFFERENCE_ACK,
 	NOTICE_KINDS,
 };
 

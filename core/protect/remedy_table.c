@@ -214,6 +214,15 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_ACCEPT_SURGE] = { REMEDY_IS_MANUAL,
 	    .words = "acknowledge surge %Q",
 	    .note = "Check that the data of %V is good again" },
+	[REMEDY_OTHER_VERSION] = { REMEDY_IS_MANUAL,
+	    .words = "rewind %Q --to %I",
+	    .note = "Check the host's disks, and the files of %V. If those are "
+		    "good, run: xendeck acknowledge difference %Q. Otherwise "
+		    "go back, which keeps the present disks too" },
+	[REMEDY_ACCEPT_DIFFERENCE] = { REMEDY_IS_MANUAL,
+	    .words = "acknowledge difference %Q",
+	    .note = "Check the host's disks, and that the files of %V are "
+		    "good" },
 	[REMEDY_EXCLUDE] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --exclude %I" },
 	[REMEDY_EDIT_EXCLUDE] = { REMEDY_IS_MANUAL, .words = "",
@@ -427,6 +436,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_CHECK_DEVICE] = { REMEDY_IS_MANUAL, .words = "fence %H status",
 	    .note = "Check the cable, the address and the login of the fence "
 		    "device of %H" },
+	[REMEDY_VERIFY_DEVICE] = { REMEDY_IS_MANUAL, .words = "ha enable",
+	    .note = "At a terminal, that tests the fence device of %H, which "
+		    "shuts %H down" },
 	[REMEDY_ALLOW_PING] = { REMEDY_IS_MANUAL, .words = "",
 	    .form = "ha status",
 	    .note = "Let the other hosts ping %H: check its firewall and its "

@@ -14,6 +14,7 @@
 #include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/model/asidename.h"
+#include "core/model/difference.h"
 #include "core/model/mentions.h"
 #include "core/model/surgestate.h"
 #include "core/model/thinhealth.h"
@@ -220,6 +221,17 @@ is_copy_for(const char *vm, const struct volume *v, const struct model *m)
 	return found;
 }
 
+/* Whether it may be the good version of a difference that is still open. */
+static bool
+may_be_good_version(const struct volume *v, const struct model *m)
+{
+	struct asidename name;
+
+	return asidename_read(&name, v->name) &&
+	    name.cause == ASIDE_DIFFERENCE &&
+	    difference_is_open_in(m, model_host(m, v->host)->cluster);
+}
+
 /* Whether it may be the last clean state of a VM with a surge. Only disks that
  * were set aside after its last good backup are known not to be. */
 static bool
@@ -259,7 +271,7 @@ freeable_of(struct arena *mem, const struct model *m, const struct pool *p,
 	else if (is_shared(p, v))
 		f = (struct freeable){ part, v->path,
 			within(s->kb[SPACE_SNAPSHOTS], v->kb), true };
-	if (f.kb > 0 && may_precede_surge(v, m))
+	if (f.kb > 0 && (may_precede_surge(v, m) || may_be_good_version(v, m)))
 		f.kb = 0;
 	return f;
 }

@@ -19,6 +19,7 @@
 #include "core/jobs/ledger.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
+#include "core/model/difference.h"
 #include "core/model/hostoff.h"
 #include "core/model/hourly.h"
 #include "core/model/notice.h"
@@ -354,6 +355,17 @@ has_past(const struct vm *vm, const char *store, const struct model *m)
 }
 
 static void
+put_difference_news(struct buf *args, struct backup_set s,
+    const struct model *m)
+{
+	const struct difference_news news = difference_news(m, s.cluster, s.vm);
+
+	STEP_PUT(args, .backup.differed_held_s = news.held_s,
+	    .backup.differed_s = news.latest_s,
+	    .backup.differed_acked_s = news.acked_s);
+}
+
+static void
 put_surge_news(struct buf *args, uint32_t cluster, const char *vm,
     const struct model *m)
 {
@@ -427,6 +439,7 @@ put_retention(struct buf *args, struct backup_set s, const struct model *m)
 
 	put_owner(args, s, m);
 	put_surge_news(args, s.cluster, s.vm, m);
+	put_difference_news(args, s, m);
 	STEP_PUT(args, .backup.keep = keep_of(keep, s, m));
 }
 
@@ -481,6 +494,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	backup_put_set(&t, s);
 	backup_put_hosts_off(&t.args, m);
 	put_pool_folders(&t.args, m);
+	put_difference_news(&t.args, s, m);
 	STEP_PUT(&t.args, .backup.full = how->full,
 	    .backup.can_wait = how->upkeep && (live || vm->ncopies == 0),
 	    .backup.read_back = backupstate_is_suspect(m, vm, s.store),
@@ -556,6 +570,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 	    .backup.latest_ms = how->latest_ms, .backup.can_wait = how->upkeep);
 	put_owner(&t.args, s, m);
 	put_surge_news(&t.args, s.cluster, s.vm, m);
+	put_difference_news(&t.args, s, m);
 	for (size_t i = 0; i < stores->n; i++) {
 		struct backup_set each = s;
 

@@ -17,6 +17,7 @@ enum {
 #define PROGRESS_WARNING "xendeck-warning:"
 #define PROGRESS_STORE "xendeck-store:"
 #define PROGRESS_SURGE "xendeck-surge:"
+#define PROGRESS_DIFFERENCE "xendeck-difference:"
 
 struct progress {
 	int pm;         /* per mille of this round; -1: unknown */
@@ -31,6 +32,7 @@ struct progress {
 	char warning[PROGRESS_LINE]; /* why a whole backup needs an alarm; or "" */
 	char store[PROGRESS_LINE]; /* core/model/storestate.h; or "" */
 	char surge[PROGRESS_LINE]; /* core/model/surgestate.h; or "" */
+	char difference[PROGRESS_LINE]; /* core/model/difference.h; or "" */
 	char line[PROGRESS_LINE];
 	size_t nline;
 	char words[PROGRESS_WORDS + 1]; /* whole lines of clean text */

@@ -50,11 +50,12 @@ const struct verb verb_acknowledge = {
 	    "NAME limits it to the incidents of one host, VM or "
 	    "cluster. If NAME is a kind of alarm, such as "
 	    "job-unfinished, those alarms send no more reminders. "
-	    "VM limits that to one VM. Acknowledging a surge lets pruning "
-	    "delete the last backup from before it.",
+	    "VM limits that to one VM. Acknowledging a surge or a "
+	    "difference lets pruning delete the backups from before it.",
 	.examples = "acknowledge\n"
 		    "acknowledge job-unfinished\n"
-		    "acknowledge surge db1",
+		    "acknowledge surge db1\n"
+		    "acknowledge difference db1",
 	.run = run,
 	.subjects = FOR_CLUSTER,
 	.rare = true,
