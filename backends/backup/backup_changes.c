@@ -6,13 +6,14 @@
 #include "backends/backup/backup_changes.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/backup/backup_compare.h"
+#include "backends/backup/backup_difference.h"
 #include "backends/backup/backup_feed.h"
 #include "backends/backup/backup_read.h"
 #include "backends/backup/backup_surge.h"
@@ -25,11 +26,6 @@
 #include "core/base/units.h"
 #include "core/config/confstore.h"
 #include "core/pools/marks.h"
-
-enum {
-	SUM_GRAIN = 16 << 20, /* each range costs the host a process */
-	SUM_RANGES = 1024,    /* in one request */
-};
 
 struct store {
 	struct repository *r;
@@ -144,24 +140,37 @@ add_growth(struct ranges *changed, struct store *s, int64_t old_bytes,
 	return add_data(changed, s, old_bytes, err);
 }
 
+/* Fails unless the host has that record's base, and it can be trusted. */
+static int
+check_base(const struct store *s, const struct segments *record,
+    struct err *why)
+{
+	struct look base;
+
+	if (!backup_difference_trusts(s->t, record))
+		return err_set(why, ERR_FAILED,
+		    "a comparison has found a difference since the last one");
+	if (volume_look(&base, s->t, s->host, record->mark, "raw", why) != 0)
+		return -1;
+	if (!base.present || !base.valid ||
+	    strcmp(base.id, record->mark_id) != 0)
+		return err_set(why, ERR_FAILED,
+		    "%s lacks the snapshot of the last backup", s->host);
+	return 0;
+}
+
 static int
 list_changes(struct store *s, struct err *why)
 {
 	struct ranges before, after, changed, trimmed;
-	struct look base;
 	int64_t old_bytes;
 	int rc;
 
 	if (s->t->args.backup.full)
 		return err_set(why, ERR_FAILED, "--full was given");
 	if (load_record(s, why) != 0 ||
-	    volume_look(&base, s->t, s->host, s->segments.mark, "raw", why) !=
-		0)
+	    check_base(s, &s->segments, why) != 0)
 		return -1;
-	if (!base.present || !base.valid ||
-	    strcmp(base.id, s->segments.mark_id) != 0)
-		return err_set(why, ERR_FAILED,
-		    "%s lacks the snapshot of the last backup", s->host);
 	old_bytes = s->segments.disk_bytes;
 	if (old_bytes != s->snapshot.bytes &&
 	    !segments_grow(&s->segments, s->snapshot.bytes))
@@ -215,6 +224,59 @@ cover_data(struct ranges *r, struct store *s)
 	ranges_widen(r, s->segments.bytes);
 }
 
+/* Sets `differing` to the segments that have another CRC than in the last
+ * record, although the pool lists no write to them. */
+static int
+list_unexplained(struct ranges *differing, struct store *s,
+    const struct segments *last, struct err *err)
+{
+	struct ranges other = { .disk_bytes = last->disk_bytes };
+	struct ranges before, changed = { .v = NULL }, written;
+	int rc = -1;
+
+	for (size_t i = 0; i < last->n; i++)
+		if (last->v[i].crc != s->segments.v[i].crc)
+			ranges_append(&other, (int64_t)i * last->bytes,
+			    last->bytes);
+	segments_data(&before, last);
+	if (other.n > 0 && check_base(s, last, err) == 0 &&
+	    (rc = changes_since(&changed, NULL, &before, s->t, s->host, s->path,
+		 last->mark, err)) == 0) {
+		ranges_widen(&changed, last->bytes);
+		ranges_split(&written, differing, &other, &changed);
+		ranges_free(&written);
+	}
+	ranges_free(&other);
+	ranges_free(&before);
+	ranges_free(&changed);
+	return rc;
+}
+
+/* Reading everything, as after a failed backup, is a comparison too. Else it
+ * would store decay in silence, and no later comparison could find that. */
+static int
+compare_with_last(struct store *s, struct err *err)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct ranges differing = { .v = NULL };
+	struct segments last = { .v = NULL };
+	struct err unknown;
+	int rc = 0;
+
+	if (files_read(&text, retired_record_of(s->r, s->vdev), NULL) == 0 &&
+	    text.len > 0 && segments_read(&last, text.p, NULL) == 0 &&
+	    last.disk_bytes == s->segments.disk_bytes &&
+	    list_unexplained(&differing, s, &last, &unknown) == 0 &&
+	    differing.n > 0)
+		rc = err_set(err, ERR_FAILED, "%s",
+		    backup_difference_found(s->r, DIFFERENCE_BACKUP,
+			&differing));
+	ranges_free(&differing);
+	segments_free(&last);
+	buf_free(&text);
+	return rc;
+}
+
 static int
 read_all(struct store *s, const struct err *why, struct err *err)
 {
@@ -233,50 +295,10 @@ read_all(struct store *s, const struct err *why, struct err *err)
 	ranges_append(&s->read, 0, 1); /* segment 0 always has a file */
 	cover_data(&s->read, s);
 	s->segments.whole_s = time(NULL);
-	if (feed(s, err) != 0)
+	if (feed(s, err) != 0 || compare_with_last(s, err) != 0)
 		return -1;
 	printf("read all of %s: %s\n", s->vdev, why->msg);
 	return 0;
-}
-
-static int
-report_difference(const struct store *s, struct err *err)
-{
-	time_t since = s->segments.whole_s;
-	char date[32];
-	struct tm tm;
-
-	strftime(date, sizeof date, "%Y-%m-%d", gmtime_r(&since, &tm));
-	return err_set(err, ERR_FAILED,
-	    "the backup of %s differs from the disk, and so may those "
-	    "since %s; run the backup again, which reads all of it",
-	    s->vdev, date);
-}
-
-/* Has the host read up to SUM_RANGES ranges, for their checksum. */
-static int
-compare_ranges(struct store *s, const struct range *v, size_t n,
-    struct err *err)
-{
-	const char *words[2 + SUM_RANGES + 1] = { "sum", s->path };
-	struct cksum_state stored = { 0 };
-	char ours[CKSUM_TEXT];
-	const char *theirs;
-
-	for (size_t i = 0; i < n && i < SUM_RANGES; i++) {
-		words[2 + i] = taskrun_text(s->t, "%" PRId64 ":%" PRId64,
-		    v[i].offset, v[i].bytes);
-		segments_add_sum(&stored, &s->segments, v[i]);
-	}
-	cksum_format(ours, &stored);
-	theirs = hostcall_with(s->t, s->host, words,
-	    (struct hostcall_how){ .bytes = (int64_t)stored.bytes }, err);
-	if (theirs == NULL)
-		return -1;
-	if (strcmp(theirs + strcspn(theirs, " "), strchr(ours, ' ')) != 0)
-		return err_set(err, ERR_FAILED, "%s could not read all of %s",
-		    s->host, s->vdev);
-	return strcmp(theirs, ours) == 0 ? 0 : report_difference(s, err);
 }
 
 /* Both are read, each on its own machine, wherever either has data. With
@@ -286,15 +308,20 @@ compare(struct store *s, struct err *err)
 {
 	struct manifest_entry entry = { .bytes = s->segments.disk_bytes };
 	struct backup_read_progress progress = { 0 };
-	struct ranges data;
-	int rc = 0;
+	const struct disk snapshot = { s->host, s->path, "raw" };
+	struct ranges data, differing;
+	int rc;
 
 	segments_data(&data, &s->segments);
 	cover_data(&data, s);
-	ranges_widen(&data, SUM_GRAIN);
-	for (size_t i = 0; rc == 0 && i < data.n; i += SUM_RANGES)
-		rc = compare_ranges(s, data.v + i, data.n - i, err);
+	rc = backup_compare(&differing, s->t, &snapshot, &s->segments, &data,
+	    err);
+	if (differing.n > 0)
+		rc = err_set(err, ERR_FAILED, "%s",
+		    backup_difference_found(s->r, DIFFERENCE_BACKUP,
+			&differing));
 	ranges_free(&data);
+	ranges_free(&differing);
 	if (rc != 0)
 		return -1;
 	s->segments.whole_s = time(NULL);

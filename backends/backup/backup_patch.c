@@ -1,13 +1,16 @@
-/* Restores a disk from a clone of a base and the segments that differ. The rest
- * of the clone is not read: its recorded CRCs, joined with those of the fetched
- * segments, must give the checksum of the manifest. The repository stays locked
- * throughout, so no backup replaces the base or its record. */
+/* Restores a disk from a clone of a base and the segments that differ. The host
+ * reads the rest of the clone against the base's CRCs. Those, joined with the
+ * CRCs of the fetched segments, must give the checksum of the manifest. The
+ * repository stays locked throughout, so no backup replaces the base or its
+ * record. */
 #include "backends/backup/backup_patch.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "backends/backup/backup_compare.h"
 #include "backends/backup/backup_diff.h"
+#include "backends/backup/backup_difference.h"
 #include "backends/backup/preempt.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
@@ -15,6 +18,7 @@
 #include "backends/pool/volume.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
+#include "core/config/poolkind.h"
 
 enum { CHECK_MS = 5000 };
 
@@ -63,6 +67,79 @@ clone_base(const struct patch *p, struct err *why)
 		return err_set(why, ERR_FAILED, "%s did not clone %s", a->host,
 		    base.path);
 	return 0;
+}
+
+static void
+take_away(struct ranges *r, const struct ranges *other)
+{
+	struct ranges within, outside;
+
+	ranges_split(&within, &outside, r, other);
+	ranges_free(r);
+	ranges_free(&within);
+	*r = outside;
+}
+
+/* Lists where the record or the pool has data; in doubt, everywhere. ZFS reads
+ * all data to list it, which pays only for a disk that is mostly empty. */
+static void
+list_data(struct ranges *data, const struct patch *p)
+{
+	enum { SPARSE_SHARE = 16 };
+	const struct stepargs *a = &p->t->args;
+	struct ranges mapped = { .v = NULL };
+	struct err ignored;
+
+	segments_data(data, &p->diff.base);
+	if ((!pooldriver_of(a->path)->chunks &&
+		ranges_bytes(data) > data->disk_bytes / SPARSE_SHARE) ||
+	    changes_data(&mapped, p->t, a->host, a->path, &ignored) != 0 ||
+	    mapped.disk_bytes != data->disk_bytes) {
+		ranges_free(&mapped);
+		ranges_whole(&mapped, data->disk_bytes);
+	}
+	ranges_unite(data, &mapped);
+	ranges_free(&mapped);
+}
+
+/* Adds the segments that have gone bad to those that are replaced anyway. */
+static void
+replace_too(struct backup_diff *d, struct ranges *bad)
+{
+	struct ranges data, filled, empty;
+
+	take_away(bad, &d->fetch);
+	take_away(bad, &d->clear);
+	segments_data(&data, &d->base);
+	ranges_split(&filled, &empty, bad, &data);
+	ranges_unite(&d->fetch, &filled);
+	ranges_unite(&d->clear, &empty);
+	ranges_free(&data);
+	ranges_free(&filled);
+	ranges_free(&empty);
+}
+
+/* Has the host read all of the clone that is to stay. */
+static int
+check_clone(struct patch *p, struct err *why)
+{
+	const struct disk clone = { p->t->args.host, p->t->args.path, "raw" };
+	struct ranges kept, bad;
+	int rc;
+
+	list_data(&kept, p);
+	take_away(&kept, &p->diff.fetch);
+	take_away(&kept, &p->diff.clear);
+	rc = backup_compare(&bad, p->t, &clone, &p->diff.base, &kept, why);
+	if (bad.n > 0) {
+		printf("warning: %s\n",
+		    backup_difference_found(&p->repository, DIFFERENCE_BASE,
+			&bad));
+		replace_too(&p->diff, &bad);
+	}
+	ranges_free(&kept);
+	ranges_free(&bad);
+	return rc;
 }
 
 /* borg looks these up in a table, however many they are: see borg help
@@ -209,8 +286,7 @@ apply(struct patch *p, struct err *why)
 {
 	const struct disk d = { p->t->args.host, p->t->args.path, "raw" };
 
-	if (clone_base(p, why) != 0 ||
-	    (p->clone = disk_sink(p->t, &d, why)) == NULL ||
+	if ((p->clone = disk_sink(p->t, &d, why)) == NULL ||
 	    fetch(p, why) != 0 || clear(p, why) != 0)
 		return -1;
 	return prove(p, why);
@@ -227,6 +303,12 @@ backup_patch(int64_t *bytes, struct taskrun *t,
 	if (preempt_open(&p.repository, t, err) != 0)
 		goto out;
 	if (backup_diff_find(&p.diff, &p.repository, err) != 0) {
+		result = BACKUP_PATCH_DOUBT;
+		goto out;
+	}
+	if (check_room(t, ranges_bytes(&p.diff.fetch), err) != 0)
+		goto out;
+	if (clone_base(&p, err) != 0 || check_clone(&p, err) != 0) {
 		result = BACKUP_PATCH_DOUBT;
 		goto out;
 	}

@@ -36,9 +36,15 @@ data_tee() {
 # If a reader fails, it has the wrong length.
 data_sum() {
 	[ $# -gt 1 ] || { data_bytes "$1" | cksum; return; }
-	path=$1
+	path=$1 read_size=8M # two readers may share a hard disk
 	shift
-	for range; do data_bytes "$path" "${range%:*}" "${range#*:}"; done | cksum
+	for range; do data_bytes "$path" "${range%:*}" "${range#*:}"; done | wide_cksum
+}
+
+# The usual pipe of 64 KiB would halve the speed of an SSD.
+wide_cksum() {
+	command -v perl >/dev/null || { cksum; return; }
+	perl -e 'my $F_SETPIPE_SZ = 1031; fcntl STDIN, $F_SETPIPE_SZ, 1 << 20; exec "cksum"'
 }
 
 # Ubuntu's dd is that of uutils, whose direct reads fail on most disks up to 0.8 at
@@ -49,7 +55,7 @@ data_bytes() { # PATH [OFFSET LENGTH]
 	if is_drbd "$1"; then
 		drbd_read "$1"
 	elif [ -b "$1" ]; then # dom0's cache does not see what guests write
-		direct_dd if="$1" bs=1M iflag=direct,skip_bytes,count_bytes ${2:+skip="$2" count="$3"} status=none
+		direct_dd if="$1" bs="${read_size:-1M}" iflag=direct,skip_bytes,count_bytes ${2:+skip="$2" count="$3"} status=none
 	elif [ $# = 3 ]; then
 		dd if="$1" bs=1M iflag=skip_bytes,count_bytes skip="$2" count="$3" status=none
 	else

@@ -276,7 +276,7 @@ test_comparison_finds_a_missed_change(void **state)
 	/* After the clock was set back, its age is unknown. */
 	sweep_pass(-3600000);
 	backups_answer("sum *", 0, "1 512\n", "");
-	BACKUPS_REFUSED(make_compared(), "alpha could not read all of xvda");
+	BACKUPS_REFUSED(make_compared(), "alpha could not read all of /dev/");
 }
 
 static void

@@ -6,6 +6,7 @@
 
 #include "backends/step/files.h"
 #include "core/base/prng.h"
+#include "core/xen/progress.h"
 #include "tests/lib/need.h"
 #include "tests/sweep/backups.h"
 
@@ -176,6 +177,63 @@ test_wrong_sum(void **state)
 	    .run = restore,
 	    .check = check,
 	    .finish = finish_whole });
+}
+
+/* --- Decay --- */
+
+/* Segment 0 decays in the base, which shares it with the backups. */
+static void
+set_up_decay(void)
+{
+	set_up();
+	fake_decay(BASE(), 0);
+	was->disk = fake_digest(backups_disk());
+	was->base = fake_digest(BASE());
+}
+
+static void
+finish_decay(bool done)
+{
+	(void)done;
+	EXPECT(fake_count("alpha", "*/xdtmp.*") == 0, "a clone is left");
+	RESTORES(0, "fetched ");
+}
+
+static void
+test_decay(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .fakes = backups_fakes,
+	    .trusted = "idle changes",
+	    .steps = "copy",
+	    .set_up = set_up_decay,
+	    .run = restore,
+	    .check = check,
+	    .finish = finish_decay });
+}
+
+static void
+test_a_decayed_base_is_reported_and_retired(void **state)
+{
+	(void)state;
+	start(set_up_decay);
+	RESTORES(0, "fetched the changed 1.1M of xvda");
+	BACKUPS_SAID(PROGRESS_DIFFERENCE);
+	BACKUPS_SAID("on alpha damaged within 1M at offset 0 MiB");
+	RESTORES(0, "fetched all of xvda");
+	sweep_pass(5000);
+	BACKUPS_DONE(backups_make(BACKUPS_CHANGES, NULL), "read all of xvda");
+}
+
+/* The record has only zeros there, so nothing can be fetched. */
+static void
+test_data_in_a_hole_of_the_base(void **state)
+{
+	(void)state;
+	start(set_up);
+	fake_scribble(BASE(), 2 * BACKUPS_SEGMENT + 1, 1);
+	RESTORES(0, "fetched the changed 128K of xvda");
+	BACKUPS_SAID("at offset 2 MiB");
 }
 
 /* --- Doubts --- */
@@ -366,6 +424,16 @@ change_disk(struct prng *random)
 }
 
 static void
+decay_somewhere(struct prng *random)
+{
+	const int chunks = (int)(BASE()->bytes / FAKE_CHUNK);
+
+	for (int i = 0; i < chunks; i++)
+		if (BASE()->chunks[i] != 0 && prng_below(random, 2) == 0)
+			fake_decay(BASE(), i);
+}
+
+static void
 test_each_backup_comes_back(void **state)
 {
 	unsigned followed = 0;
@@ -381,9 +449,11 @@ test_each_backup_comes_back(void **state)
 			back_up(BACKUPS_CHANGES);
 		}
 		for (int i = 0; i < POINTS; i++) {
+			if (i == POINTS - 1)
+				decay_somewhere(&random);
 			EXPECT(restore_within(i, ROOM_KB) && is_restored(i),
 			    "seed %u: backup %d differs", seed, i);
-			EXPECT(!sweep_said("checksum"),
+			EXPECT(!sweep_said("this backup's checksum"),
 			    "seed %u: backup %d has a wrong sum", seed, i);
 			followed += sweep_said("fetched the changed");
 		}
@@ -397,6 +467,9 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_changes),
 		cmocka_unit_test(test_wrong_sum),
+		cmocka_unit_test(test_decay),
+		cmocka_unit_test(test_a_decayed_base_is_reported_and_retired),
+		cmocka_unit_test(test_data_in_a_hole_of_the_base),
 		cmocka_unit_test(test_each_doubt_restores_everything),
 		cmocka_unit_test(test_a_bad_backup_is_still_refused),
 		cmocka_unit_test(test_only_the_changes_need_space),
