@@ -28,6 +28,16 @@ mirror_load() { # PATH up|attach
 
 mirror_compare() { drbd_setup "$1" verify "$2"; } # PATH OPTION
 
+# PATH: "SECTOR SECTORS;" for the first places in which its last comparison found a
+# difference. DRBD logs "drbd100: Out of sync: start=4096, size=8 (sectors)".
+mirror_differences() {
+	minor=$(drbdadm sh-minor "${1##*/}")
+	dmesg | awk -F '[=, ]+' -v lead="drbd$minor: " '!index($0, lead) { next }
+	    /-> VerifyS/ { list = ""; n = 0 }
+	    /Out of sync: start=/ && n++ < 256 { list = list $(NF - 3) " " $(NF - 1) ";" }
+	    END { print list }'
+}
+
 # On the Primary, which then sends the blocks that a comparison has marked.
 mirror_resend() {
 	if drbdsetup show "${1##*/}" | grep -Eq 'allow-two-primaries([[:space:]]+yes)?;'; then

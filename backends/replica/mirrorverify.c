@@ -1,8 +1,10 @@
-/* Compares the sides of a mirror. A page that the guest changes while it is
- * being written differs harmlessly, so only a second difference is a fault. */
+/* Compares the sides of a mirror, and sets the Secondary's aside before the
+ * Primary's data replaces it. A page that the guest changes while it is being
+ * written differs harmlessly, so only a second difference fails the step. */
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "backends/replica/differed.h"
 #include "backends/replica/mirrorside.h"
 #include "core/base/str.h"
 
@@ -79,22 +81,103 @@ compare(struct mirrorside *s, struct err *err)
 	return 0;
 }
 
+/* --- A difference --- */
+
+/* Sets the volume below a side, and the path that its disk would have there. */
+static int
+find_below(struct differed_side *out, const struct mirrorside *s,
+    const char *path, struct err *err)
+{
+	const char *lv =
+	    hostcall(s->t, s->host, TOOL_ARGV("drbd_below", path), err);
+
+	if (lv == NULL)
+		return -1;
+	if (!str_begins(lv, "/dev/"))
+		return err_set(err, ERR_FAILED,
+		    "%s did not report the volume below %s", s->host, path);
+	*out = (struct differed_side){ lv,
+		taskrun_text(s->t, "%.*s%s", (int)(str_base_name(lv) - lv), lv,
+		    str_base_name(path)) };
+	return 0;
+}
+
+/* Only the kernel's log has the places, and it may have lost some. */
+static void
+list_places(struct ranges *out, const struct mirrorside *compared)
+{
+	enum { SECTOR = 512, PAGE = 4096 };
+	const int64_t sectors = mirrorside_number(compared, "size:") * 2;
+	struct err ignored;
+	const char *at = hostcall(compared->t, compared->host,
+	    TOOL_ARGV("mirror_differences", compared->path), &ignored);
+	int64_t first, n;
+
+	*out = (struct ranges){ .disk_bytes = sectors * SECTOR };
+	while ((at = ranges_number(&n, ranges_number(&first, at, ' '), ';')) !=
+		NULL &&
+	    first < sectors && n <= sectors) {
+		struct range r = { first * SECTOR, n * SECTOR };
+
+		ranges_unite(out, &(struct ranges){ .v = &r, .n = 1 });
+	}
+	ranges_widen(out, PAGE);
+}
+
+/* Reports the difference, and sets all disks of `other` aside. */
+static int
+keep_other(const struct mirrorside *primary, const struct mirrorside *other,
+    const struct mirrorside *compared, int64_t kb, struct err *err)
+{
+	struct taskrun *t = primary->t;
+	struct differed x = { t, DIFFERENCE_MIRROR, primary->host, other->host,
+		arena_array(&t->mem, t->args.disks.n, sizeof *x.v),
+		t->args.disks.n, .kb = kb };
+	struct ranges places;
+	int rc = 0;
+
+	list_places(&places, compared);
+	for (size_t i = 0; rc == 0 && i < x.n; i++) {
+		const char *path = t->args.disks.v[i];
+
+		if (str_same(path, compared->path))
+			x.v[i].ranges = &places;
+		if (find_below(&x.v[i].own, primary, path, err) != 0 ||
+		    find_below(&x.v[i].other, other, path, err) != 0)
+			rc = -1;
+	}
+	if (rc == 0 && (rc = differed_keep(&x, err)) == 0)
+		printf("warning: %s\n", x.sentence);
+	ranges_free(&places);
+	return rc;
+}
+
 /* The VM may have moved since the comparison began. */
 static int
-repair(struct mirrorside sides[2], struct err *err)
+repair(struct mirrorside sides[2], bool *is_kept, struct err *err)
 {
+	const int64_t kb = mirrorside_number(sides, "out-of-sync:");
 	int64_t read_kb = 0;
 
-	for (struct mirrorside *s = sides; s < sides + 2; s++) {
+	for (size_t i = 0; i < 2; i++) {
+		struct mirrorside *s = &sides[i];
+
 		if (mirrorside_look(s, err) != 0)
 			return -1;
 		if (!mirrorside_is(s, "role:Primary"))
 			continue;
+		if (!*is_kept &&
+		    keep_other(s, &sides[1 - i], sides, kb, err) != 0)
+			return -1;
+		*is_kept = true;
 		if (mirrorside_run(s, "mirror_resend", NULL, err) != 0 ||
 		    mirrorside_await_peer(s, err) != 0)
 			return -1;
 		return follow(s, &read_kb, err);
 	}
+	/* DRBD resends the marked blocks at its next connection. */
+	if (!*is_kept && keep_other(&sides[1], sides, sides, kb, err) != 0)
+		return -1;
 	return err_set(err, ERR_FAILED,
 	    "the sides of %s differ, and neither is in use. Start the VM, then "
 	    "run: xendeck replicate %s --verify",
@@ -103,7 +186,7 @@ repair(struct mirrorside sides[2], struct err *err)
 
 /* Returns the KiB that differed; or -1. */
 static int64_t
-equalize(struct taskrun *t, const char *path, struct err *err)
+equalize(struct taskrun *t, const char *path, bool *is_kept, struct err *err)
 {
 	struct mirrorside sides[2] = { { t, t->args.peer, path, "" },
 		{ t, t->args.host, path, "" } };
@@ -112,7 +195,7 @@ equalize(struct taskrun *t, const char *path, struct err *err)
 	if (compare(sides, err) != 0)
 		return -1;
 	kb = mirrorside_number(sides, "out-of-sync:");
-	return kb == 0 || repair(sides, err) == 0 ? kb : -1;
+	return kb == 0 || repair(sides, is_kept, err) == 0 ? kb : -1;
 }
 
 int
@@ -120,14 +203,15 @@ mirrorverify_step(struct taskrun *t, struct err *err)
 {
 	const char *faulty = NULL;
 	int64_t repaired_kb = 0;
+	bool is_kept = false;
 
 	for (size_t i = 0; i < t->args.disks.n; i++) {
 		const char *path = t->args.disks.v[i];
-		int64_t kb = equalize(t, path, err);
+		int64_t kb = equalize(t, path, &is_kept, err);
 
 		if (kb > 0) {
 			repaired_kb += kb;
-			kb = equalize(t, path, err);
+			kb = equalize(t, path, &is_kept, err);
 		}
 		if (kb < 0)
 			return -1;

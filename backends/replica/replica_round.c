@@ -14,6 +14,7 @@
 #include "backends/pool/sectors.h"
 #include "backends/pool/snapshots.h"
 #include "backends/pool/volume.h"
+#include "backends/replica/differed.h"
 #include "backends/replica/replica.h"
 #include "backends/replica/replica_boot.h"
 #include "backends/step/taskrun.h"
@@ -33,6 +34,7 @@ struct round_disk {
 	const char *mark, *twin; /* the new marks: here and there */
 	struct ranges ranges, data;
 	enum rangecopy_mode mode; /* for those ranges */
+	bool differs;             /* there, by the comparison */
 };
 
 struct round {
@@ -47,7 +49,8 @@ struct round {
 	char time[MARKS_TIME];
 	struct rangecopy copy;
 	int64_t checked_ms, paused_ms;
-	int64_t sent, repaired; /* bytes */
+	int64_t sent; /* bytes */
+	struct err difference; /* the result, if the comparison has found one */
 };
 
 static int
@@ -437,7 +440,7 @@ check_part(bool *agree, bool *is_whole, struct ranges *compared,
 }
 
 /* Sets the disk's ranges to what is left to do. After one difference, the whole
- * disk is compared and repaired. Otherwise the zeros of the compared part are
+ * disk is compared for its repair. Otherwise the zeros of the compared part are
  * freed, if the replica is swollen or that part is the whole disk. */
 static int
 verify_disk(struct round *r, struct round_disk *d, struct err *err)
@@ -454,7 +457,7 @@ verify_disk(struct round *r, struct round_disk *d, struct err *err)
 		if (changes_compare(&d->ranges, r->t, r->source, d->mark,
 			r->target, d->r.copy, err) != 0)
 			return -1;
-		r->repaired += ranges_bytes(&d->ranges);
+		d->differs = d->ranges.n > 0;
 	} else if (is_relief(r)) {
 		ranges_free(&d->ranges);
 		ranges_whole(&d->ranges, bytes);
@@ -464,12 +467,43 @@ verify_disk(struct round *r, struct round_disk *d, struct err *err)
 	return 0;
 }
 
+/* Sets the replica aside. If that fails, the round goes on without the repair,
+ * so that the replica stays current, and keeps its version. */
+static void
+keep_replica(struct round *r)
+{
+	struct differed x = { r->t, DIFFERENCE_REPLICA, r->source, r->target,
+		arena_array(&r->t->mem, r->n, sizeof *x.v), .n = r->n };
+
+	for (size_t i = 0; i < r->n; i++) {
+		const struct round_disk *d = &r->v[i];
+
+		x.v[i] = (struct differed_disk){ { d->mark, d->r.here.disk },
+			{ d->r.copy, d->r.there.disk },
+			d->differs ? &d->ranges : NULL };
+	}
+	if (differed_keep(&x, &r->difference) == 0) {
+		err_set(&r->difference, ERR_FAILED,
+		    "%s, and the replica now equals the disk", x.sentence);
+		return;
+	}
+	r->difference.kind = ERR_FAILED;
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
+		d->ranges.n = 0;
+}
+
 static int
 verify(struct round *r, struct err *err)
 {
-	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
+	bool differs = false;
+
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
 		if (verify_disk(r, d, err) != 0)
 			return -1;
+		differs |= d->differs;
+	}
+	if (differs)
+		keep_replica(r);
 	return send_ranges(r, err);
 }
 
@@ -640,8 +674,6 @@ report(const struct round *r)
 static int
 run_round(struct round *r, struct err *err)
 {
-	char size[UNITS_TEXT];
-
 	if (survey(r, err) != 0 ||
 	    (r->t->args.replica.follows && look_again(r, err) != 0) ||
 	    record_read_clock(&r->ahead_ms, &r->there, err) != 0 ||
@@ -656,11 +688,10 @@ run_round(struct round *r, struct err *err)
 	}
 	if (seal(r, err) != 0 || commit(r, err) != 0 || sweep(r, err) != 0)
 		return -1;
-	if (r->repaired > 0)
-		return err_set(err, ERR_FAILED,
-		    "its replica on %s differed within %s, and is repaired; "
-		    "check the disks of both hosts",
-		    r->target, units_text_kb(size, r->repaired / 1024));
+	if (r->difference.kind != ERR_NONE) {
+		*err = r->difference;
+		return -1;
+	}
 	report(r);
 	return 0;
 }

@@ -14,7 +14,7 @@ round='data that only the replica has'
 : >"$tmp/blind"
 scribble /dev/beta/replica.db..root $((200 * 256)) 1
 deck 1 c replicate db --to beta --verify
-says err 'differed within 4M, and is repaired'
+says err 'differed within 4M at offset 200 MiB'
 says reads "skip=$((192 << 20)) count=$((16 << 20))"
 lacks reads "count=$((256 << 20))"
 same /dev/{alpha/,beta/replica.db..}root

@@ -58,10 +58,12 @@ says out 'db +alpha +beta .* ok'
 scribble /dev/alpha/root 2000 1
 : >"$tmp/blind"
 deck 1 c replicate db --verify
-says err 'differed within 4M, and is repaired'
+says err 'differed within 4M .* kept as db-differed'
 rm "$tmp/blind"
 same /dev/{alpha/,beta/replica.db..}root
 deck 6 c alarms
+deck 0 c purge db-differed --yes
+deck 0 c acknowledge difference db
 
 scribble /dev/alpha/root 16 16
 deck 0 c replicate db

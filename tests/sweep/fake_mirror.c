@@ -428,6 +428,19 @@ compare(const struct sweep_call *c)
 }
 
 static int
+differences(const struct sweep_call *c)
+{
+	enum { SECTORS = FAKE_CHUNK / 512 };
+	const struct fake_file *a = fake_side_lv("alpha", place_of(c).disk);
+	const struct fake_file *b = fake_side_lv("beta", place_of(c).disk);
+
+	for (int i = 0; i < a->bytes / FAKE_CHUNK; i++)
+		if (fake_chunk_hash(a, i) != fake_chunk_hash(b, i))
+			fprintf(c->out, "%d %d;", i * SECTORS, SECTORS);
+	return fputs("\n", c->out) < 0;
+}
+
+static int
 resend(const struct sweep_call *c)
 {
 	resync(place_of(c).disk, str_same(c->host, "beta"));
@@ -454,6 +467,7 @@ const struct sweep_fake fake_mirror_ops[] = {
 	{ "mirror_compare", compare },
 	{ "mirror_covers", covers },
 	{ "mirror_definition", definition },
+	{ "mirror_differences", differences },
 	{ "mirror_disks", disks },
 	{ "mirror_force", force },
 	{ "mirror_hold", hold },

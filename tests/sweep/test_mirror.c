@@ -819,6 +819,8 @@ verify(void)
 	return ON_BOTH(MIRROR_VERIFY, "alpha", .peer = "beta");
 }
 
+static uint64_t other_version;
+
 static void
 set_up_difference(void)
 {
@@ -826,7 +828,21 @@ set_up_difference(void)
 	for (size_t i = 0; i < GUEST_DISKS; i++)
 		fake_side("alpha", i)->primary = true;
 	fake_scribble(fake_side_lv("beta", 1), 2, 1);
+	other_version = fake_digest(fake_side_lv("beta", 1));
 	note_data();
+}
+
+static void
+check_verify(bool done)
+{
+	const struct fake_file *kept =
+	    fake_match("beta", "*/deleted.db-differed*..data");
+
+	check_mended(done);
+	EXPECT(fake_digest(fake_side_lv("beta", 1)) == other_version ||
+		(fake_digest(kept) == other_version &&
+		    fake_match("beta", "*/deleted.db-differed*..root") != NULL),
+	    "the other side's version is lost");
 }
 
 static void
@@ -836,7 +852,7 @@ finish_verify(bool done)
 	for (size_t i = 0; i < GUEST_DISKS; i++)
 		fake_side("beta", i)->replication = NULL;
 	EXPECT(verify(), "the repetition fails");
-	check_mended(true);
+	check_verify(true);
 }
 
 static void
@@ -845,7 +861,7 @@ test_verify(void **state)
 	(void)state;
 	sweep_mirror((struct sweep){ .set_up = set_up_difference,
 	    .run = verify,
-	    .check = check_mended,
+	    .check = check_verify,
 	    .finish = finish_verify });
 }
 
@@ -862,7 +878,9 @@ test_verify_in_trouble(void **state)
 	EXPECT_REFUSED(verify(), "ended early");
 	fake_mirror->ends_early = false;
 	fake_side("alpha", 1)->primary = false;
-	EXPECT_REFUSED(verify(), "neither is in use");
+	EXPECT_KEPT("*/xdrbd.*", verify(), "neither is in use");
+	assert_true(sweep_said("within 64K at offset 128 KiB"));
+	assert_int_equal(fake_count("beta", "*-differed.*"), GUEST_DISKS);
 	fake_side("alpha", 1)->primary = true;
 	fake_mirror->rots = true;
 	EXPECT_KEPT("/dev/alpha/*", verify(), "differed again");

@@ -5,6 +5,7 @@
 #include "backends/step/files.h"
 #include "core/base/headroom.h"
 #include "core/base/str.h"
+#include "core/model/difference.h"
 #include "core/xen/progress.h"
 #include "tests/sweep/replicas.h"
 
@@ -12,6 +13,7 @@ enum { MIB = 1 << 20, MIB_CHUNKS = MIB / FAKE_CHUNK, ROOM_KB = 1 << 20 };
 
 #define ROUND(...)                                                             \
 	replicas_round("alpha", "beta", &(struct stepargs){ __VA_ARGS__ })
+#define KEPT "*/deleted.db-differed*"
 /* For a variant whose calls are mostly those of another scenario. */
 #define FEW_FAULTS (SWEEP_BIT(SWEEP_FAIL) | SWEEP_BIT(SWEEP_LIE))
 
@@ -223,7 +225,7 @@ round_with_comparison(void)
 static void
 check_repair(bool done)
 {
-	EXPECT(!(done || sweep_said("is repaired")) ||
+	EXPECT(!(done || sweep_said("now equals the disk")) ||
 		replicas_failover_state("beta") >= wanted,
 	    "the replica is not repaired");
 }
@@ -234,6 +236,8 @@ finish_repair(bool done)
 	(void)done;
 	sweep_pass(1000);
 	round_with_comparison();
+	while (fake_match("beta", KEPT) != NULL)
+		fake_remove(fake_match("beta", KEPT));
 	replicas_expect_round("alpha", "beta");
 }
 
@@ -248,6 +252,97 @@ test_repair(void **state)
 	    .fails = true,
 	    .faults = FEW_FAULTS,
 	    .read_ms = 20000 });
+}
+
+/* --- Decay beneath the VM's own disk --- */
+
+enum { DECAYED = 20 }; /* a chunk of root that the guest leaves alone */
+
+static uint64_t good_chunk;
+
+static void
+decay_root(void)
+{
+	good_chunk = fake_chunk_hash(guest_disk("alpha", 0), DECAYED);
+	fake_decay(guest_disk("alpha", 0), DECAYED);
+	guest_note_state("alpha");
+	sweep_pass(1000);
+}
+
+static void
+set_up_decayed(void)
+{
+	replicas_set_up_disks();
+	resize_root("alpha", 2 * MIB_CHUNKS);
+	fake_scribble(guest_disk("alpha", 0), DECAYED, 1);
+	guest_note_state("alpha");
+	replicas_expect_round("alpha", "beta");
+	decay_root();
+}
+
+static bool
+has_good_chunk(const char *pattern)
+{
+	const struct fake_file *f = fake_match("beta", pattern);
+
+	return f != NULL && fake_chunk_hash(f, DECAYED) == good_chunk;
+}
+
+static void
+check_both_versions(bool done)
+{
+	EXPECT(!done, "the round has not noticed");
+	EXPECT(has_good_chunk("*/replica.db..root") ||
+		has_good_chunk("*/deleted.db-differed.*..root"),
+	    "the good version is lost");
+	EXPECT(has_good_chunk("*/replica.db..root") ||
+		(fake_count("beta", KEPT) >= GUEST_DISKS &&
+		    sweep_said(PROGRESS_DIFFERENCE)),
+	    "it has repaired without a whole point, or in silence");
+}
+
+static void
+finish_both_versions(bool done)
+{
+	(void)done;
+	sweep_pass(1000);
+	round_with_comparison();
+	EXPECT(has_good_chunk("*/deleted.db-differed.*..root") ||
+		has_good_chunk("*/deleted.db-differed2.*..root"),
+	    "no point has the good version");
+	EXPECT(!has_good_chunk("*/replica.db..root"), "it is never repaired");
+}
+
+static void
+test_decay_keeps_both_versions(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .set_up = set_up_decayed,
+	    .run = round_with_comparison,
+	    .check = check_both_versions,
+	    .finish = finish_both_versions,
+	    .fails = true });
+}
+
+/* No copy gives way to a later one, as any may be the only good one. */
+static void
+test_copies_of_differences_are_bounded(void **state)
+{
+	(void)state;
+	start(set_up_decayed);
+	for (int i = 0; i < DIFFERENCE_KEPT; i++) {
+		assert_false(round_with_comparison());
+		assert_true(sweep_said("now equals the disk"));
+		decay_root();
+	}
+	guest_write("alpha");
+	assert_false(round_with_comparison());
+	assert_true(sweep_said("That is not repaired"));
+	assert_int_equal(fake_count("beta", KEPT),
+	    DIFFERENCE_KEPT * GUEST_DISKS);
+	assert_true(has_good_chunk("*/replica.db..root"));
+	assert_int_equal(fake_digest(replicas_copy("beta", 1)),
+	    fake_digest(guest_disk("alpha", 1)));
 }
 
 /* --- Whose copy is newer --- */
@@ -849,6 +944,8 @@ main(void)
 		cmocka_unit_test(test_after_broken_round),
 		cmocka_unit_test(test_grown_disk),
 		cmocka_unit_test(test_repair),
+		cmocka_unit_test(test_decay_keeps_both_versions),
+		cmocka_unit_test(test_copies_of_differences_are_bounded),
 		cmocka_unit_test(test_roles),
 		cmocka_unit_test(test_what_a_round_records),
 		cmocka_unit_test(test_damaged_record),

@@ -96,8 +96,9 @@ add_mirror(struct verb_result *out, const struct replicate *r,
 		    "it is mirrored, so --to, --pool and --bandwidth do not "
 		    "apply");
 	} else if (r->verify) {
-		preview = "Compare the sides of its mirror, and repair "
-			  "differences from the side in use.";
+		preview = "Compare the sides of its mirror. If they differ, set "
+			  "the other side aside, and repair it from the side "
+			  "in use.";
 		rc = mirrorheal_plan_verify(&out->plan, r->vm, m, err);
 	} else if (mirrorheal_is_needed(r->vm, m)) {
 		rc = mirrorheal_plan(&out->plan, r->vm, m, err);

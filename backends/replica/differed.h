@@ -1,0 +1,34 @@
+#ifndef BACKENDS_REPLICA_DIFFERED_H
+#define BACKENDS_REPLICA_DIFFERED_H
+
+#include "backends/step/taskrun.h"
+#include "core/model/difference.h"
+
+/* A replica or a mirror that differs from its VM's disks, although no write
+ * explains that. */
+
+struct differed_side {
+	const char *volume; /* that has the data */
+	const char *disk;   /* the path that the VM's disk has or would have */
+};
+
+struct differed_disk {
+	struct differed_side own, other;
+	const struct ranges *ranges; /* in which they differ; NULL: nowhere */
+};
+
+struct differed {
+	struct taskrun *t;
+	enum difference_kind kind;
+	const char *host, *peer; /* of the VM's own disks, and of the others */
+	struct differed_disk *v; /* all of them */
+	size_t n;
+	int64_t kb;           /* that differ, if the ranges may lack some */
+	const char *sentence; /* the result, also after a failure */
+};
+
+/* Reports the difference, which raises its alarm, and sets the peer's volumes
+ * aside as a point. After -1, nothing may be repaired. */
+int differed_keep(struct differed *x, struct err *err);
+
+#endif
