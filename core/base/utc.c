@@ -1,6 +1,7 @@
 /* Reads and writes times in UTC. POSIX has no inverse of gmtime. */
 #include "core/base/utc.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -55,4 +56,18 @@ utc_text(char out[UTC_TEXT], int64_t ms)
 	    strftime(out, UTC_TEXT, "%Y-%m-%dT%H:%M:%SZ", &tm) == 0)
 		out[0] = '\0';
 	return out;
+}
+
+int64_t
+utc_text_ms(const char *text)
+{
+	char plain[UTC_TEXT], again[UTC_TEXT];
+	int64_t ms;
+
+	if (strlen(text) != strlen("2026-01-31T02:00:00Z"))
+		return -1;
+	snprintf(plain, sizeof plain, "%.4s%.2s%.5s%.2s%.3s", text, text + 5,
+	    text + 8, text + 14, text + 17);
+	ms = utc_parse_ms(plain);
+	return strcmp(utc_text(again, ms), text) == 0 ? ms : -1;
 }

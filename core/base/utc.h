@@ -11,5 +11,7 @@ int64_t utc_parse_ms(const char *text);
  * sorts as text. It is "" for a negative time. Returns out. */
 enum { UTC_TEXT = 32 };
 const char *utc_text(char out[UTC_TEXT], int64_t ms);
+/* The inverse of utc_text; -1 for any other text. */
+int64_t utc_text_ms(const char *text);
 
 #endif

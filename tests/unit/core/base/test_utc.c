@@ -1,0 +1,38 @@
+/* Times in UTC, as text. */
+#include "core/base/utc.h"
+#include "tests/lib/unit.h"
+
+static void
+a_written_time_reads_back(void **state)
+{
+	const int64_t step_ms = INT64_C(1000) * (9 * 86400 + 3671);
+	char text[UTC_TEXT];
+
+	(void)state;
+	assert_string_equal(utc_text(text, utc_parse_ms("20260131T020304Z")),
+	    "2026-01-31T02:03:04Z");
+	for (int64_t ms = 0; ms < 6000 * step_ms; ms += step_ms)
+		assert_int_equal(utc_text_ms(utc_text(text, ms)), ms);
+}
+
+static void
+other_text_is_no_time(void **state)
+{
+	(void)state;
+	assert_int_equal(utc_text_ms(""), -1);
+	assert_int_equal(utc_text_ms("20260131T020304Z"), -1);
+	assert_int_equal(utc_text_ms("2026-02-31T02:03:04Z"), -1);
+	assert_int_equal(utc_text_ms("2026/01/31T02:03:04Z"), -1);
+	assert_int_equal(utc_text_ms("2026-01-31T02:03:04Z "), -1);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_written_time_reads_back),
+		cmocka_unit_test(other_text_is_no_time),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
