@@ -3,6 +3,7 @@
 
 #include "core/base/str.h"
 #include "core/model/storestate.h"
+#include "core/model/vmrule.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
@@ -146,8 +147,7 @@ hourly_review(const struct model *m, const struct notice_sink *to)
 					all.v[i], .text = NULL },
 				    to);
 	FOR_EACH_VM (vm, m) {
-		const struct conf_backup *rule =
-		    conf_find_backup(conf, vm->cluster, vm->name);
+		const struct conf_backup *rule = vmrule_backup(conf, vm);
 
 		if (rule != NULL && rule->hourly)
 			notice_keep(m,

@@ -11,6 +11,7 @@
 #include "core/base/hash.h"
 #include "core/base/window.h"
 #include "core/model/notice.h"
+#include "core/model/vmrule.h"
 #include "core/model/wanted.h"
 #include "core/storage/backup.h"
 #include "core/storage/hourly_review.h"
@@ -69,9 +70,8 @@ is_due(const struct conf_backup *c, int64_t good_ms, int64_t tried_ms,
 static const struct conf_backup *
 rule_of(const struct vm *vm, const struct conf *conf)
 {
-	return conf->clusters[vm->cluster].read_only ?
-	    NULL :
-	    conf_find_backup(conf, vm->cluster, vm->name);
+	return conf->clusters[vm->cluster].read_only ? NULL :
+						       vmrule_backup(conf, vm);
 }
 
 /* A dead host's lock ends within minutes, and an attempt that meets a lock

@@ -10,6 +10,7 @@
 #include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
+#include "core/model/vmrule.h"
 #include "core/protect/protection.h"
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
@@ -333,11 +334,10 @@ plan(struct verb_result *out, const struct verb_call *call,
 static bool
 has_rule(const struct vm *vm, const struct model *m)
 {
-	const struct conf_backup *rule =
-	    conf_find_backup(model_conf(m), vm->cluster, vm->name);
+	const struct conf_backup *rule = vmrule_backup(model_conf(m), vm);
 
 	return (rule != NULL && rule->every_ms > 0) || mirror_has(m, vm) ||
-	    conf_find_replica(model_conf(m), vm->cluster, vm->name) != NULL;
+	    vmrule_replica(model_conf(m), vm) != NULL;
 }
 
 static const struct verb_field fields[] = {

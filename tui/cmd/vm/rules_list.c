@@ -12,6 +12,7 @@
 #include "core/config/conf_shown.h"
 #include "core/model/mirror.h"
 #include "core/model/startorder.h"
+#include "core/model/vmrule.h"
 #include "core/planner/breach.h"
 #include "core/planner/fleet_model.h"
 #include "core/storage/protect.h"
@@ -196,10 +197,8 @@ put_groups(struct buf *out, const struct lister *l, const struct fleet_vm *x)
 static void
 add_copies(struct lister *l, struct buf *detail, const struct vm *vm)
 {
-	const struct conf_backup *b =
-	    conf_find_backup(l->conf, vm->cluster, vm->name);
-	const struct conf_replica *r =
-	    conf_find_replica(l->conf, vm->cluster, vm->name);
+	const struct conf_backup *b = vmrule_backup(l->conf, vm);
+	const struct conf_replica *r = vmrule_replica(l->conf, vm);
 	char cell[CELL];
 	const char *text = backup_text(cell, b, l->on_screen);
 
