@@ -11,10 +11,11 @@
 #include "core/model/replication.h"
 #include "core/protect/fallback.h"
 
-/* A replica serves a start after a failure, but no move that makes room. */
-static void
+/* A replica serves a start after a failure, but no move that makes room. -1 if
+ * it is rejected, as only a person may choose such a replica. */
+static int
 note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
-    uint32_t host)
+    uint32_t host, struct err *why)
 {
 	const struct vm *vm = model_vm(m, x->id);
 	char age[REPLICATION_TEXT], backup[UNITS_TEXT];
@@ -25,15 +26,15 @@ note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
 	x->live = x->cold = false;
 	x->stuck = "its disks are local";
 	if (!replication_find(&r, m, vm, f->hosts[host].id))
-		return;
+		return 0;
+	if (replication_check_accepted(m, vm, &r, why) != 0)
+		return -1;
 	if (x->replicas == NULL)
 		x->replicas =
 		    arena_array(&f->mem, f->nhosts, sizeof *x->replicas);
 	replication_put_age(age, m, &r);
 	buf_puts(&text, age);
-	if (replication_check_accepted(m, vm, &r, NULL) != 0)
-		buf_puts(&text, " (rejected)");
-	else if (r.record != NULL && lost_prefers_backup(m, vm, r.record))
+	if (r.record != NULL && lost_prefers_backup(m, vm, r.record))
 		buf_printf(&text, " (its backup is newer: %s old)",
 		    units_text_age(backup, lost_backup_ms(m, vm)));
 	if (absent != MODEL_NONE)
@@ -41,6 +42,7 @@ note_replica(struct fleet *f, struct fleet_vm *x, const struct model *m,
 		    model_host(m, absent)->name);
 	x->replicas[host] = arena_strdup(&f->mem, text.p);
 	buf_free(&text);
+	return 0;
 }
 
 static void
@@ -141,19 +143,6 @@ prefer_bootable(struct fleet *f, struct fleet_vm *x, const struct model *m)
 	x->nprefer = n;
 }
 
-/* -1 if the host has a replica that only a person may choose. */
-static int
-check_accepted(const struct model *m, const struct vm *vm, uint32_t host,
-    struct err *why)
-{
-	struct replica r;
-
-	return replication_find(&r, m, vm, host) ?
-	    replication_check_accepted(m, vm, &r, why) :
-	    0;
-}
-
-/* A forecast counts a rejected replica, as the verdict has a gap for that. */
 static void
 narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
     enum devreach tolerated, bool forecast)
@@ -180,12 +169,8 @@ narrow(struct fleet *f, struct fleet_vm *x, const struct model *m,
 			reach = DEVREACH_UNKNOWN;
 		else
 			reach = devreach_scan_of(&scan, host, NULL);
-		if (reach == DEVREACH_REPLICA && tolerated == reach)
-			note_replica(f, x, m, i);
 		if (reach == DEVREACH_REPLICA && tolerated == reach &&
-		    !forecast && check_accepted(m, vm, host, &why) != 0) {
-			if (x->replicas != NULL)
-				x->replicas[i] = NULL;
+		    note_replica(f, x, m, i, &why) != 0) {
 			refuser = host;
 			continue;
 		}

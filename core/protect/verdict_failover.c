@@ -179,12 +179,14 @@ explain_no_disks(struct gap *g, const struct peers *peers,
 
 /* Another host has its disks, so the planner knows what is in the way. */
 static void
-explain_no_place(struct gap *g, const struct model *m)
+explain_no_place(struct gap *g, uint32_t able, const struct model *m)
 {
 	const struct vm *vm = g->vm;
 	const struct conf_vm *rule = vm->conf;
 	uint32_t absent = absent_peer(m, vm, DEVREACH_REPLICA);
 
+	if (replicaduty_judge_rewind(g, m, able))
+		return;
 	if (vm->refuge.obstacle == REFUGE_HOSTS && rule != NULL &&
 	    (rule->allowed_hosts != NULL || rule->forbidden_hosts != NULL))
 		gap_open(g, GAP_PINNED, absent,
@@ -213,7 +215,7 @@ explain_no_host(struct gap *g, const struct peers *peers,
 	else if (peers->able != MODEL_NONE && model_defs(m, vm->host) == NULL)
 		gap_open(g, GAP_UNREAD, MODEL_NONE, NULL, m);
 	else if (peers->able != MODEL_NONE)
-		explain_no_place(g, m);
+		explain_no_place(g, peers->able, m);
 	else if (peers->incomplete != MODEL_NONE)
 		explain_incomplete(g, peers->incomplete, m);
 	else if (snapshot != NULL &&
