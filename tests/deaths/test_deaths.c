@@ -121,6 +121,7 @@ static enum storage storage;
 static bool has_job, has_died, ended_early;
 static unsigned open_swaps; /* steps that replace a disk, and are not done */
 static bool has_left_mirror;
+static bool is_rejected; /* the replica, until the round after a way back */
 static char *top;
 static int report; /* the test's own output */
 
@@ -176,9 +177,19 @@ pass_moment(const char *what, const char *detail)
 	pair_cut_power(trial.victim);
 }
 
-static void
-follow_step(const struct job_step *s, enum job_record record)
+static bool
+has_replaced_all(const struct job *job, size_t step)
 {
+	for (size_t i = step + 1; i < job->nsteps; i++)
+		if (taskstep_of(&job->steps[i].plan.req)->replaces_disk)
+			return false;
+	return taskstep_of(&job->steps[step].plan.req)->replaces_disk;
+}
+
+static void
+follow_step(const struct job *job, size_t step, enum job_record record)
+{
+	const struct job_step *s = &job->steps[step];
 	const struct taskstep *task = taskstep_of(&s->plan.req);
 	char text[160];
 
@@ -187,6 +198,8 @@ follow_step(const struct job_step *s, enum job_record record)
 		return;
 	open_swaps -= task->replaces_disk;
 	has_left_mirror |= task->id == TASKSTEP_MIRROR_END;
+	is_rejected |= has_job && kind->rewinds && has_replaced_all(job, step);
+	is_rejected &= task->id != TASKSTEP_REPLICATE;
 	request_text(text, sizeof text, &s->plan.req);
 	pass_moment("done: ", text);
 }
@@ -202,7 +215,7 @@ __wrap_jobs_take(struct jobs *j, struct job_effect *e)
 		pass_moment("planned", "");
 	else if (e->type == JOB_WRITE &&
 	    (e->record == RECORD_INTENT || e->record == RECORD_OUTCOME))
-		follow_step(&e->job->steps[e->step], e->record);
+		follow_step(e->job, e->step, e->record);
 	return true;
 }
 
@@ -287,6 +300,18 @@ cannot_run(void)
 		(kind->rewinds && storage != REPLICATED && open_swaps > 0));
 }
 
+/* Returns the command by which a person takes a rejected replica. */
+static const struct command_run *
+insist(const struct command_run *failover)
+{
+	expect(lockstep_await(&failover->over, OUTAGE_MS) &&
+		failover->status != 0 && pair_running() == NULL,
+	    "the failover does not refuse the rejected replica");
+	return lockstep_command("replica choose %s --on falke --start "
+				"--rejected --confirm-down adler --yes",
+	    pair_vm());
+}
+
 static void
 run_trial(void)
 {
@@ -304,6 +329,8 @@ run_trial(void)
 		    "the failover does not refuse the VM");
 		return;
 	}
+	if (is_rejected && storage == REPLICATED && trial.victim == ADLER)
+		failover = insist(failover);
 	succeed(failover, OUTAGE_MS, "the failover");
 	expect(lockstep_await(&job->over, OUTAGE_MS), "the job does not end");
 	expect(pair_running() != NULL || !must_run(), "the VM does not run");
