@@ -225,17 +225,40 @@ completes_switch(const struct job *job, size_t step)
 	return taskstep_of(r)->replaces_disk;
 }
 
-static void
-put_rewind(const struct news *x)
+/* Whether the step gives the VM disks that need not come from its present ones.
+ */
+static bool
+chooses_other_disks(const struct news *x)
 {
-	if (x->args.about[0] == '\0' || x->args.rewinds[0] == '\0')
-		return;
-	put_of_vm(x, NOTICE_REWOUND, x->args.rewinds);
-	put_of_vm(x, NOTICE_REWOUND_TO, x->args.rewinds_to);
+	return (x->id == TASKSTEP_COPY_CLAIM && x->args.disks.n > 0) ||
+	    x->id == TASKSTEP_MIRROR_FORCE ||
+	    x->id == TASKSTEP_MIRROR_DISCARD ||
+	    (tasksteps[x->id].replaces_disk && x->args.backup.id[0] != '\0' &&
+		x->args.rewinds[0] == '\0');
+}
+
+static void
+withdraw_of_vm(const struct news *x, enum notice_kind kind)
+{
+	const char *vm = x->args.about;
+
 	notice_keep(x->m,
-	    (struct notice){ NOTICE_UNDONE, x->step->plan.req.cluster,
-		x->args.about, NULL, 0 },
+	    (struct notice){ kind, x->step->plan.req.cluster, vm, NULL, 0 },
 	    x->to);
+}
+
+/* Keeps the notices true that say from which point the VM's disks have come. */
+static void
+follow_rewind(const struct news *x, const struct job_effect *e)
+{
+	if (x->args.rewinds[0] != '\0' && completes_switch(e->job, e->step)) {
+		put_of_vm(x, NOTICE_REWOUND, x->args.rewinds);
+		put_of_vm(x, NOTICE_REWOUND_TO, x->args.rewinds_to);
+		withdraw_of_vm(x, NOTICE_UNDONE);
+	} else if (chooses_other_disks(x)) {
+		withdraw_of_vm(x, NOTICE_REWOUND_TO);
+		withdraw_of_vm(x, NOTICE_UNDONE);
+	}
 }
 
 /* A new VM of the same name must not inherit this one's notices. */
@@ -314,9 +337,8 @@ jobs_replica_notices(const struct job_effect *e, const struct model *m,
 		put_deletion(&x, m);
 	if (done && e->record == RECORD_OUTCOME && tasksteps[x.id].raises)
 		cache_generation(&x, r->op == REQ_MIGRATE ? r->to : r->host);
-	if (done && e->record == RECORD_OUTCOME &&
-	    completes_switch(e->job, e->step))
-		put_rewind(&x);
+	if (done && e->record == RECORD_OUTCOME && x.args.about[0] != '\0')
+		follow_rewind(&x, e);
 	if (x.id == TASKSTEP_PRECOPY ?
 		e->record == RECORD_INTENT || done :
 		x.id == TASKSTEP_CLEAN && x.args.move.disks.n > 0)

@@ -3,8 +3,11 @@
 
 #include <string.h>
 
+#include "core/base/utc.h"
 #include "core/base/utf8.h"
+#include "core/model/backupstate.h"
 #include "core/model/hoststate.h"
+#include "core/model/storestate.h"
 
 static const char *
 cluster_of(const struct phrase *p)
@@ -61,6 +64,20 @@ put_volume(struct buf *out, const char *mapped)
 			buf_puts(out, "/");
 }
 
+/* An ID is of one store, which may be down by the time that somebody reads the
+ * advice. A time reaches every store. */
+static void
+put_point(struct buf *out, const struct phrase *p)
+{
+	const struct confstore_list stores = backupstate_stores(p->m, p->vm);
+	const int64_t ms = utc_parse_ms(p->item);
+	const bool has_one_way = stores.n == 1 &&
+	    storestate_host(p->m, p->vm->cluster, stores.v[0]) == MODEL_NONE;
+	char time[UTC_TEXT];
+
+	buf_puts(out, ms < 0 || has_one_way ? p->item : utc_text(time, ms));
+}
+
 static void
 put_value(struct buf *out, char letter, const struct phrase *p)
 {
@@ -73,6 +90,7 @@ put_value(struct buf *out, char letter, const struct phrase *p)
 	case 'C': buf_puts(out, cluster_of(p)); break;
 	case 'I': buf_puts(out, p->item); break;
 	case 'L': put_label(out, p->item); break;
+	case 'B': put_point(out, p); break;
 	case 'T': put_volume(out, p->item); break;
 	case 'N': buf_puts(out, p->name); break;
 	case 'P': buf_puts(out, p->place); break;

@@ -12,7 +12,8 @@ struct phrase {
 	const struct vm *vm;
 	/* %A is "off" or "unreachable". */
 	const struct host *host; /* %H; %C is its cluster, or else the VM's */
-	/* %L is the label of that snapshot, and %T that thin pool as VG/LV. */
+	/* %L is the label of that snapshot, and %T that thin pool as VG/LV.
+	 * %B is that backup of the VM, for `rewind --to`. */
 	const char *item;         /* %I */
 	const char *why;          /* %W */
 	const char *command;      /* %R */

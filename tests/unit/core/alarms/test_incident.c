@@ -138,10 +138,12 @@ a_failover_reports_the_restore_that_it_undoes(void **state)
 	(void)state;
 	NOTICE(REWOUND, "db", "restore");
 	lose_h0();
+	NOTICE(UNDONE, "db", "2023-12-31T02:00:00Z");
 	incidentrig_start(&r, WEB, 1);
 	PASS(60);
 	mailed(1, "db lost a restore or rollback");
 	has(&r.mails, "The failover has undone its last restore");
+	has(&r.mails, "xendeck rewind db --to 2023-12-31T02:00:00Z --start");
 }
 
 static void

@@ -1,10 +1,14 @@
 /* The round after a way back in time, what a failover does before that round,
- * and the rules for an isolated copy. The cases are in rejection.txt. */
+ * the advice for a surge, and the rules for an isolated copy. The cases are in
+ * rejection.txt. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/actions/downtime.h"
+#include "core/alarms/alarm_priv.h"
 #include "core/config/reach.h"
 #include "core/model/lost.h"
+#include "core/model/surge.h"
 #include "core/model/vmrule.h"
 #include "core/planner/fleet_model.h"
 #include "core/pools/rejection.h"
@@ -100,6 +104,19 @@ advise(const struct plancall *c)
 	    lost_ways(ways, c->m, plancall_vm(c)));
 }
 
+/* The step of a surge whose last good backup has that ID. */
+static int
+advise_rewind(const struct plancall *c)
+{
+	char id[SURGE_ID], text[REMEDY_TEXT];
+	struct remedy r;
+
+	snprintf(id, sizeof id, "%s", plancall_option(c, "good"));
+	r = alarm_surge_remedy(&(struct alarm){ .item = id }, plancall_vm(c),
+	    c->m);
+	return buf_puts(c->told, remedy_sentence(text, &r, "xendeck ", c->m));
+}
+
 static void
 put_gap(const struct plancall *c, const struct gap *g)
 {
@@ -147,6 +164,7 @@ static const struct plancommand commands[] = {
 	{ "start", start },
 	{ "choose", choose },
 	{ "advice", advise },
+	{ "surge", advise_rewind },
 	{ "gap", judge },
 	{ "protection", protection },
 	{ NULL },
