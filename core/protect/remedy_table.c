@@ -198,12 +198,12 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_RESTORE_COPY] = { REMEDY_IS_MANUAL, .words = "",
 	    .note = "If that host is lost, run: xendeck backup restore %V --as "
 		    "NAME" },
-	[REMEDY_REWIND] = { REMEDY_IS_MANUAL, .words = "rewind %Q --to %I",
+	[REMEDY_REWIND] = { REMEDY_IS_MANUAL, .words = "rewind %Q --to %B",
 	    .note = "If the change was intended, release that backup with: "
 		    "xendeck acknowledge surge %Q. If it was ransomware or a "
 		    "mistake, go back" },
 	[REMEDY_REWIND_AGAIN] = { REMEDY_IS_COMMAND,
-	    .words = "rewind %Q --to %I --start",
+	    .words = "rewind %Q --to %B --start",
 	    .note = "That takes %V back again, as its replica had the rejected "
 		    "data",
 	    .confirms_down = true },
