@@ -159,6 +159,21 @@ print_ruined(const struct repository *r, const char *cluster, const char *name)
 	    taskrun_store_name(r->t));
 }
 
+/* Returns how many backups are missing. */
+static size_t
+print_vanished(const struct repository *r, const char *cluster,
+    const char *name)
+{
+	const struct missing gone = missing_find(r);
+
+	for (size_t i = 0; i < gone.n; i++)
+		if (!str_begins(gone.v[i].id, EXPECTED_BEFORE))
+			printf("\tvanished\t%s\t%s\t%s\t%s\n", cluster,
+			    field_of(r->t, name), taskrun_store_name(r->t),
+			    gone.v[i].id);
+	return gone.n;
+}
+
 /* Loads the cached index, and returns whether it can be shown. The job that has
  * recorded its state may have met another machine's deletions. */
 static bool
@@ -197,7 +212,7 @@ find_index(struct repository *r, struct store *s, const char *cluster,
 	if (!afresh && cache_will_do(r, s, cluster, name))
 		return true;
 	if (repository_refresh(r, &err) == 0) {
-		if (missing_find(r).n > 0 && r->nbackups == 0)
+		if (print_vanished(r, cluster, name) > 0 && r->nbackups == 0)
 			print_ruined(r, cluster, name);
 		else
 			repostate_save(r, state);

@@ -336,6 +336,15 @@ folders_of_deleted() {
 	[ ! -e "$1" ] || sed 's/#.*//' -- "$@" | grep -o "/[^,'\"]*/" | sed '\,^/dev/,d; s,/*$,,'
 }
 
+# FOLDER: each line of its deleted definitions, without passwords.
+list_formers() {
+	for former in "$1"/deleted.*.disabled; do
+		[ ! -f "$former" ] || former=$former awk '
+		    /^[ \t]*(#|[a-z_]*passw[a-z]*[ \t]*=)/ { next }
+		    { gsub(/passw[a-z]*=[^,"\047]*/, "passwd="); print "former\t" ENVIRON["former"] "\t" $0 }' <"$former" || :
+	done
+}
+
 unlisted() { printf 'unlisted\t%s\t%s\n' "$1" "$2"; } # FOLDER WHY
 
 # FOLDER: whether it can be listed. Only one that does not exist is left out in silence.
@@ -376,6 +385,7 @@ list() {
 			orphaned=$orphaned$(folders_of_deleted "${pool#*:}")$newline
 			file_volumes_if_any "${pool#*:}" 'deleted.*.disabled'
 			file_volumes_if_any "${pool#*:}" '*.~[0-9]*~'
+			list_formers "${pool#*:}"
 			;;
 		isos:*) ! can_list "${pool#*:}" || iso_list "${pool#*:}" ;;
 		pci:) pci_list ;;

@@ -1,5 +1,6 @@
 /* A replica becomes a VM's disk, an outdated disk becomes a replica, or a
- * replica goes. Each of these steps can be repeated after a failure. */
+ * replica is set aside or goes. Each of these steps can be repeated after a
+ * failure. */
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 #include "backends/replica/handover.h"
 #include "backends/replica/replica.h"
 #include "backends/step/taskrun.h"
+#include "core/base/str.h"
 #include "core/pools/replica_def.h"
 #include "core/storage/backup.h"
 #include "core/xen/xlpatch.h"
@@ -397,6 +399,104 @@ replica_step_demote(struct taskrun *t, struct err *err)
 	return replica_with_lock(t, demote, err);
 }
 
+/* --- The replica of a deleted VM --- */
+
+static const char *
+kept_path(struct taskrun *t, const char *path)
+{
+	char aside[DISK_PATH_MAX];
+
+	pool_aside_path(aside, path, "deleted", t->args.move.label);
+	return arena_strdup(&t->mem, aside);
+}
+
+/* Gives the disks that a broken attempt has set aside their names back. */
+static int
+take_back(const struct record *x, struct err *err)
+{
+	struct look kept;
+
+	for (size_t i = 0; i < x->r.disks.n; i++) {
+		const char *path = kept_path(x->t, x->r.disks.v[i]);
+
+		if (volume_look(&kept, x->t, x->host, path, "raw", err) != 0 ||
+		    (kept.present &&
+			volume_rename(x->t, x->host, path,
+			    replica_path(x, x->r.disks.v[i]), NULL, err) != 0))
+			return -1;
+	}
+	return 0;
+}
+
+/* Renames all of its disks, or none: half a replica is of use to nobody. */
+static int
+rename_copies(const struct record *x, struct err *err)
+{
+	struct err ignored;
+
+	for (size_t i = 0; i < x->r.disks.n; i++)
+		if (volume_rename(x->t, x->host,
+			replica_path(x, x->r.disks.v[i]),
+			kept_path(x->t, x->r.disks.v[i]), NULL, err) != 0) {
+			take_back(x, &ignored);
+			return -1;
+		}
+	return 0;
+}
+
+/* Sets aside the disks and the definition that a promotion would give the VM.
+ * The record loses its mark once they are safe. */
+static int
+keep_complete(struct taskrun *t, struct err *err)
+{
+	struct promotion p = { .t = t, .host = t->args.replica.host };
+	struct diskvols s;
+
+	if (record_read(&p.x, t, p.host, err) != 0)
+		return -1;
+	if (p.x.r.mark[0] != '\0' || t->args.disks.n > 0) {
+		if (take_back(&p.x, err) != 0 || find_replica(&p, err) != 0 ||
+		    rewind_copies(&p, err) != 0 ||
+		    handover_define(t, p.host,
+			taskrun_text(t, "%s.disabled",
+			    kept_path(t, p.x.r.def_path)),
+			p.x.r.def_text, err) != 0 ||
+		    rename_copies(&p.x, err) != 0)
+			return -1;
+		p.x.r.mark = "";
+		if (record_write(&p.x, err) != 0)
+			return -1;
+	}
+	for (size_t i = 0; i < p.x.r.disks.n; i++)
+		if (diskvols_read(&s, t, p.host, p.x.r.disks.v[i], err) != 0 ||
+		    diskvols_sweep(&s, t, MARKS_ROUND, NULL, NULL, err) != 0)
+			return -1;
+	return 0;
+}
+
+/* A volume that is no part of a complete round keeps the name of a replica, so
+ * that nothing takes it for a state of the VM. */
+static int
+keep_replica(struct taskrun *t, struct err *err)
+{
+	const struct dropped_volume *v = t->args.replica.dropped.v;
+	struct look now;
+
+	if (t->args.replica.ms > 0 && keep_complete(t, err) != 0)
+		return -1;
+	for (size_t i = 0; i < t->args.replica.dropped.n; i++) {
+		if (!marks_is_kind(str_base_name(v[i].path), MARKS_REPLICA))
+			continue;
+		if (volume_look(&now, t, v[i].host, v[i].path, "raw", err) !=
+			0 ||
+		    (now.present &&
+			volume_rename(t, v[i].host, v[i].path,
+			    kept_path(t, v[i].path), NULL, err) != 0))
+			return -1;
+	}
+	return 0;
+}
+
 /* --- Removal --- */
 
 static int
@@ -444,12 +544,15 @@ drop(struct taskrun *t, struct err *err)
 {
 	const char *host = t->args.replica.host;
 	bool recorded = !t->args.replica.volumes_only;
+	bool keeps = t->args.move.label[0] != '\0';
 	struct record x = { .found = false };
 
 	if (t->args.replica.cause[0] != '\0')
 		return drop_listed(t, err) != 0 ?
 		    -1 :
 		    err_set(err, ERR_FAILED, "%s", t->args.replica.cause);
+	if (keeps && keep_replica(t, err) != 0)
+		return -1;
 	if (recorded &&
 	    (record_read(&x, t, host, err) != 0 || begin_drop(&x, err) != 0))
 		return -1;
@@ -458,7 +561,8 @@ drop(struct taskrun *t, struct err *err)
 		(record_remove(&x, err) != 0 ||
 		    forget_peer(t, host, err) != 0)))
 		return -1;
-	printf("the replica of %s on %s is deleted\n", t->args.vm, host);
+	printf("the replica of %s on %s is %s\n", t->args.vm, host,
+	    keeps ? "set aside" : "deleted");
 	return 0;
 }
 

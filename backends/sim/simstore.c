@@ -8,6 +8,7 @@
 
 #include "backends/sim/simpast.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/xen/diskspec.h"
 
 enum {
@@ -243,6 +244,16 @@ list_devices(struct buf *out, const char *host)
 		buf_printf(out, "%s\tpci\t%s\n", host, lines[i]);
 }
 
+static void
+list_file(struct buf *out, const char *host, const struct simstored *s)
+{
+	buf_printf(out, "%s\tvolume\t%s\t0\n", host, s->name);
+	for (const char *line = s->text; line != NULL && *line != '\0';
+	     line = str_next_line(line))
+		buf_printf(out, "%s\tformer\t%s\t%.*s\n", host, s->name,
+		    (int)strcspn(line, "\n"), line);
+}
+
 void
 simstore_list_host(struct buf *out, struct simworld *w, uint32_t host)
 {
@@ -254,8 +265,7 @@ simstore_list_host(struct buf *out, struct simworld *w, uint32_t host)
 	for (size_t i = 0; i < w->nstored; i++)
 		if (w->stored[i].kind == STORED_FILE &&
 		    w->stored[i].where == host)
-			buf_printf(out, "%s\tvolume\t%s\t0\n", h->conf->name,
-			    w->stored[i].name);
+			list_file(out, h->conf->name, &w->stored[i]);
 	for (size_t i = 0; i < w->nstored; i++)
 		if (w->stored[i].kind == STORED_ISO &&
 		    w->stored[i].where == host)

@@ -12,6 +12,7 @@
 #include "backends/sim/simupdate.h"
 #include "core/base/str.h"
 #include "core/commands/taskstep.h"
+#include "core/pools/marks.h"
 #include "core/pools/replicate.h"
 #include "core/storage/backup.h"
 #include "core/xen/progress.h"
@@ -554,11 +555,28 @@ change_role(const struct simtask *t)
 	return 0;
 }
 
+/* A simulated replica has no marks, and always equals its last round. */
+static void
+keep_replica(const struct simtask *t, const char *path)
+{
+	struct simstored *s = volume_at(t, path);
+	char disk[DISK_PATH_MAX], aside[DISK_PATH_MAX];
+
+	snprintf(disk, sizeof disk, "%.*s%s", (int)(str_base_name(path) - path),
+	    path, marks_disk_name(str_base_name(path)));
+	pool_aside_path(aside, disk, "deleted", t->args.move.label);
+	if (s != NULL)
+		s->name = simworld_text(t->w, aside);
+}
+
 static int
 drop_replica(const struct simtask *t)
 {
 	for (size_t i = 0; i < t->args.replica.dropped.n; i++)
-		remove_volume(t, t->args.replica.dropped.v[i].path);
+		if (t->args.move.label[0] != '\0')
+			keep_replica(t, t->args.replica.dropped.v[i].path);
+		else
+			remove_volume(t, t->args.replica.dropped.v[i].path);
 	if (*t->args.replica.cause == '\0')
 		return 0;
 	buf_printf(t->out, "%s\n", t->args.replica.cause);

@@ -275,32 +275,19 @@ autostart_link_new(struct plan *p, const struct model *m, uint32_t host,
 	return false;
 }
 
-void
+bool
 autostart_undelete(struct plan *p, uint32_t after, const struct model *m,
-    uint32_t cluster, const char *name)
+    uint32_t host, const char *name, const char *path)
 {
-	const struct inventory *inv = inventory_of(m);
-	const struct vm vm = { .cluster = cluster, .name = x_strdup(name) };
-	char prefix[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	const struct vm vm = { .cluster = model_host(m, host)->cluster,
+		.name = x_strdup(name) };
+	const bool links = autostart_allows_links(m, host) &&
+	    link_again(p, m, &vm, host, path);
 
-	pool_aside_path(prefix, "/", "deleted", name);
-	for (size_t i = 0; i < inv->nvolumes; i++) {
-		const struct volume *v = &inv->volumes[i];
-		const char *file = str_after(v->name, prefix + 1);
-
-		if (file == NULL || !globs_match("*" DISABLED, file) ||
-		    model_host(m, v->host)->cluster != cluster ||
-		    !autostart_allows_links(m, v->host))
-			continue;
-		snprintf(path, sizeof path, "%.*s%.*s",
-		    (int)(v->name - v->path), v->path,
-		    (int)(strlen(file) - strlen(DISABLED)), file);
-		if (link_again(p, m, &vm, v->host, path)) {
-			plan_after(p, (uint32_t)p->n - 1, after);
-			break;
-		}
-	}
+	if (links)
+		plan_after(p, (uint32_t)p->n - 1, after);
 	x_free(vm.name);
+	return links;
 }
 
 /* --- Entries that are files --- */

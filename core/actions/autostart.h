@@ -51,9 +51,10 @@ void autostart_restore(struct plan *p, struct buf *told, const struct model *m,
  * Returns whether it has added that step. */
 bool autostart_link_new(struct plan *p, const struct model *m, uint32_t host,
     const char *name);
-/* After the step that recovers a deleted VM's definitions. */
-void autostart_undelete(struct plan *p, uint32_t after, const struct model *m,
-    uint32_t cluster, const char *name);
+/* After the step that recovers a deleted VM's definition to that path. Returns
+ * whether it has added a step. */
+bool autostart_undelete(struct plan *p, uint32_t after, const struct model *m,
+    uint32_t host, const char *name, const char *path);
 
 /* What starts a VM that has no entry, as a sentence without its full stop. */
 enum { AUTOSTART_TEXT = 4 * OBS_NAME_MAX + 160 };

@@ -44,15 +44,25 @@ check_set_aside(struct doctor *d, const struct volume *v)
 	    pool_aside_label(label, v) :
 	    v->name;
 	const struct vm *vm = aside_owner(v, d->m);
+	const struct former *f = former_with_label(d->m, v->host, name);
 	struct asidename n;
 
-	if (vm != NULL && asidename_read(&n, v->name))
+	if (f != NULL && asidename_is_deleted(&f->name) &&
+	    vmdisk_existing(d->m, model_host(d->m, v->host)->cluster,
+		f->def.name) == NULL)
+		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT,
+		    purge(f->def.name), f->def.name,
+		    "%s is set aside. `xendeck undelete %s` brings it back.",
+		    f->def.name, f->def.name);
+	else if (vm != NULL && former_read_name(&n, d->m, v))
 		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name),
 		    name,
 		    "%s is set aside. It is %s before a %s, and `xendeck "
 		    "rewind %s --to %s` goes back to it.",
-		    name, vm->name, aside_cause_name(n.cause), vm->name,
-		    n.label);
+		    name, vm->name,
+		    aside_cause_name(n.cause == ASIDE_REPLICA ? ASIDE_DELETE :
+								n.cause),
+		    vm->name, n.label);
 	else
 		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name),
 		    name, "%s is set aside.", name);

@@ -21,6 +21,9 @@ static const char *const words[ASIDE_CAUSES] = {
 	[ASIDE_REWIND] = "-rewound",
 	[ASIDE_FAILOVER] = "-lost",
 	[ASIDE_DIFFERENCE] = "-differed",
+	[ASIDE_DELETE] = "-deleted",
+	[ASIDE_REPLICA] = "-replica",
+	[ASIDE_MOVE] = "-moved",
 };
 
 /* The length of VM in a label of that length; 0 if it has another form. */
@@ -76,7 +79,7 @@ asidename_read(struct asidename *n, const char *name)
 	memcpy(n->label, label, length);
 	/* Else it is a deleted VM whose name ends with one of the new words. */
 	return n->time[0] != '\0' || n->cause == ASIDE_ROLLBACK ||
-	    n->cause == ASIDE_FAILOVER;
+	    n->cause == ASIDE_FAILOVER || n->cause == ASIDE_MOVE;
 }
 
 /* Whether a label ends at that place of the text, and its TIME follows. */
@@ -130,6 +133,12 @@ asidename_is_for(const struct asidename *n, const char *vm)
 }
 
 bool
+asidename_is_deleted(const struct asidename *n)
+{
+	return n->cause == ASIDE_DELETE || n->cause == ASIDE_REPLICA;
+}
+
+bool
 asidename_is_called(const struct asidename *n, const char *label)
 {
 	const char *rest = n->label + n->vm_length;
@@ -158,7 +167,9 @@ asidename_is_volume(const char *name, const char *typed)
 	    (end = strstr(label, "..")) == NULL)
 		return false;
 	snprintf(cut, sizeof cut, "%.*s", (int)(end - label), label);
-	return asidename_is_called(&own, cut) && strcmp(end + 2, own.disk) == 0;
+	return strcmp(end + 2, own.disk) == 0 &&
+	    (asidename_is_called(&own, cut) ||
+		(own.cause == ASIDE_DELETE && asidename_is_for(&own, cut)));
 }
 
 size_t

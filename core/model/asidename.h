@@ -7,6 +7,8 @@
 /* The names of the volumes that hold an earlier state of a VM's disk NAME:
  *
  *	deleted.VM-WORD[N].TIME..NAME
+ *	deleted.VM-moved[N]..NAME     up to 0.5.0
+ *	deleted.VM..NAME              up to 0.5.0: see core/model/former.h
  *	deleted.VM-undone[N]..NAME    up to 0.4.0, as is VM-lost
  *	replaced.XXXXXX..NAME         up to 0.4.0, from a restore
  *
@@ -22,6 +24,10 @@ enum aside_cause {
 	/* "differed": the other copy, when a comparison found a difference that
 	 * no write explains. It lies on the host of the replica or mirror. */
 	ASIDE_DIFFERENCE,
+	ASIDE_DELETE,  /* "deleted" */
+	ASIDE_REPLICA, /* "replica": that of a deleted VM, as of its last round
+			*/
+	ASIDE_MOVE,    /* "moved": to another pool or host */
 	ASIDE_CAUSES,
 };
 
@@ -43,6 +49,8 @@ struct asidename {
 bool asidename_read(struct asidename *n, const char *name);
 /* Whether its label was made for a VM of that name. */
 bool asidename_is_for(const struct asidename *n, const char *vm);
+/* Whether `delete` has set it aside. */
+bool asidename_is_deleted(const struct asidename *n);
 /* Whether that is its label, or would be if VM were not cut. */
 bool asidename_is_called(const struct asidename *n, const char *label);
 

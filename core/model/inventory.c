@@ -10,6 +10,7 @@
 #include "core/config/confstore.h"
 #include "core/model/backupname.h"
 #include "core/model/diskid.h"
+#include "core/model/former.h"
 #include "core/model/hoststate.h"
 #include "core/model/model_priv.h"
 #include "core/model/notice.h"
@@ -347,6 +348,10 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 	else if (strcmp(kind, "ruined") == 0 && cluster != CONF_NO_CLUSTER)
 		inv->ruined[inv->nruined++] =
 		    (struct ruined_repository){ cluster, f[1], store_of(f[2]) };
+	else if (strcmp(kind, "vanished") == 0 && cluster != CONF_NO_CLUSTER)
+		inv->vanished[inv->nvanished++] =
+		    (struct vanished_backup){ cluster, f[1], store_of(f[2]),
+			    f[3] };
 	else if (strcmp(kind, "chosen") == 0 && cluster != CONF_NO_CLUSTER)
 		*x = (struct manifest){ .found = x->found + 1,
 			.cluster = cluster,
@@ -637,6 +642,8 @@ inventory_read(struct model *m, const char *text, size_t len)
 	inv->checks = room_for(&inv->mem, copy, "checked", sizeof *inv->checks);
 	inv->newest = room_for(&inv->mem, copy, "newest", sizeof *inv->newest);
 	inv->ruined = room_for(&inv->mem, copy, "ruined", sizeof *inv->ruined);
+	inv->vanished =
+	    room_for(&inv->mem, copy, "vanished", sizeof *inv->vanished);
 	inv->isos = room_for(&inv->mem, copy, "iso", sizeof *inv->isos);
 	inv->resolvers =
 	    room_for(&inv->mem, copy, "resolver", sizeof *inv->resolvers);
@@ -650,6 +657,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	for (uint32_t i = 0; i < m->nhosts; i++)
 		inv->host_error[i] =
 		    why_unlisted(&inv->mem, m, model_host(m, i));
+	former_read_all(inv, m->conf, copy);
 	buf_init(&definition, INVENTORY_MAX);
 	buf_init(&undo_logs, INVENTORY_MAX);
 	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;

@@ -142,6 +142,12 @@ struct ruined_repository {
 	const char *repository, *store;
 };
 
+/* A backup that its store should have, as xendeck has not deleted it. */
+struct vanished_backup {
+	uint32_t cluster;
+	const char *repository, *store, *id;
+};
+
 /* The contents of a backup that was asked for. */
 struct manifest {
 	unsigned found; /* in so many clusters */
@@ -203,6 +209,10 @@ struct inventory {
 	size_t nnewest;
 	struct ruined_repository *ruined;
 	size_t nruined;
+	struct vanished_backup *vanished;
+	size_t nvanished;
+	struct former *formers; /* core/model/former.h */
+	size_t nformers;
 	struct iso *isos;
 	size_t nisos;
 	struct resolver *resolvers;
@@ -227,7 +237,7 @@ struct inventory {
 	const char *undo_logs;
 	struct update_fact *update_facts;
 	size_t nupdate_facts;
-	struct nameindex volumes_by_stem, volumes_by_label;
+	struct nameindex volumes_by_stem, volumes_by_label, formers_by_key;
 	struct nameindex dependencies_by_stem, backups_by_name;
 	uint64_t serial; /* counts the listings */
 	int64_t read_ms; /* when it came, by the wall clock */

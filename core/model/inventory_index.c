@@ -54,6 +54,7 @@ inventory_free(struct inventory *inv)
 {
 	nameindex_free(&inv->volumes_by_stem);
 	nameindex_free(&inv->volumes_by_label);
+	nameindex_free(&inv->formers_by_key);
 	nameindex_free(&inv->dependencies_by_stem);
 	nameindex_free(&inv->backups_by_name);
 	arena_free(&inv->mem);

@@ -11,7 +11,9 @@
 #include "core/base/utc.h"
 #include "core/model/notice.h"
 #include "core/model/promoted.h"
+#include "core/model/replication.h"
 #include "core/pools/dependants.h"
+#include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
 
 enum {
@@ -45,8 +47,13 @@ static void
 add_demands(struct demands *d, const struct volume *v, const char *disk,
     enum aside_cause cause)
 {
+	char time[MARKS_TIME];
 	struct asidename n;
 
+	/* A deleted VM's disks are newer than its replicas. */
+	if (cause == ASIDE_DELETE &&
+	    utc_parse_ms(marks_time(time, v->name)) > d->newest_ms)
+		d->newest_ms = utc_parse_ms(time);
 	if (asidename_read(&n, v->name)) {
 		if ((n.cause == ASIDE_FAILOVER) == (cause == ASIDE_FAILOVER) &&
 		    utc_parse_ms(n.time) > d->newest_ms)
@@ -56,6 +63,10 @@ add_demands(struct demands *d, const struct volume *v, const char *disk,
 		strcmp(strstr(v->name, "..") + 2, disk) == 0)) {
 		if (mapped_length(v) > d->longest)
 			d->longest = mapped_length(v);
+	} else if (cause == ASIDE_REPLICA &&
+	    marks_is_kind(v->name, MARKS_REPLICA) &&
+	    mapped_length(v) > d->longest) {
+		d->longest = mapped_length(v);
 	}
 }
 
@@ -126,6 +137,40 @@ asidelabel_failover_ms(const struct vm *vm, const struct model *m)
 	    -1;
 }
 
+/* With the first free number, after passing over `skips` free ones. */
+static struct asidelabel
+make_label(const struct vm *vm, enum aside_cause cause, int64_t ms,
+    unsigned skips, const struct demands *d, const struct model *m)
+{
+	char time[ASIDENAME_TIME] = "19700101T000000Z";
+	struct asidelabel label;
+	unsigned number = 1;
+	struct tm tm;
+
+	if (gmtime_r(&(time_t){ ms / 1000 }, &tm) != NULL &&
+	    tm.tm_year + 1900 <= 9999)
+		strftime(time, sizeof time, "%Y%m%dT%H%M%SZ", &tm);
+	while (is_taken(vm, cause, number, m) || skips-- > 0)
+		number++;
+	asidename_label(label.name, vm->name, room_for_vm(d), cause, number);
+	snprintf(label.timed, sizeof label.timed, "%s.%s", label.name, time);
+	return label;
+}
+
+struct asidelabel
+asidelabel_of_replica(const struct vm *vm, uint32_t host,
+    enum aside_cause cause, int64_t ms, const struct model *m)
+{
+	const struct demands d = demands_of(vm, ASIDE_REPLICA, m);
+	struct replica r;
+	unsigned before = 0;
+
+	for (uint32_t i = 0; i < host; i++)
+		before += model_host(m, i)->cluster == vm->cluster &&
+		    replication_find(&r, m, vm, i);
+	return make_label(vm, cause, ms, before, &d, m);
+}
+
 struct asidelabel
 asidelabel_of(const struct vm *vm, enum aside_cause cause,
     const struct model *m)
@@ -133,21 +178,10 @@ asidelabel_of(const struct vm *vm, enum aside_cause cause,
 	const struct demands d = demands_of(vm, cause, m);
 	int64_t ms =
 	    cause == ASIDE_FAILOVER ? asidelabel_failover_ms(vm, m) : -1;
-	char time[ASIDENAME_TIME] = "19700101T000000Z";
-	struct asidelabel label;
-	unsigned number = 1;
-	struct tm tm;
 
 	if (ms < 0)
 		ms = model_wall_ms(m);
 	if (ms < d.newest_ms + 1000 && d.newest_ms >= 0)
 		ms = d.newest_ms + 1000;
-	if (gmtime_r(&(time_t){ ms / 1000 }, &tm) != NULL &&
-	    tm.tm_year + 1900 <= 9999)
-		strftime(time, sizeof time, "%Y%m%dT%H%M%SZ", &tm);
-	while (is_taken(vm, cause, number, m))
-		number++;
-	asidename_label(label.name, vm->name, room_for_vm(&d), cause, number);
-	snprintf(label.timed, sizeof label.timed, "%s.%s", label.name, time);
-	return label;
+	return make_label(vm, cause, ms, 0, &d, m);
 }

@@ -15,6 +15,11 @@ struct asidelabel {
 struct asidelabel asidelabel_of(const struct vm *vm, enum aside_cause cause,
     const struct model *m);
 
+/* For the replica of a deleted VM on that host, whose last round had that time.
+ * Each host gets its own. */
+struct asidelabel asidelabel_of_replica(const struct vm *vm, uint32_t host,
+    enum aside_cause cause, int64_t ms, const struct model *m);
+
 /* When the journal last saw the VM fail over to a replica; or -1. */
 int64_t asidelabel_failover_ms(const struct vm *vm, const struct model *m);
 

@@ -478,9 +478,9 @@ add_retirement(struct plan *p, const struct model *m, const struct vm *vm,
 	task_add(p, &t, "%s", t.steps[0].text);
 }
 
-void
-copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
-    const struct vm *vm)
+static void
+plan_end(struct plan *p, struct buf *listed, const struct model *m,
+    const struct vm *vm, bool keeps)
 {
 	const struct hostcopy *top = current_newest(m, vm);
 	uint32_t keeper = top != NULL ? current_holder_by(m, top) : MODEL_NONE;
@@ -489,8 +489,13 @@ copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		if (i == keeper || !is_beside(m, vm, i))
 			continue;
-		if (model_host(m, i)->health == HOST_LIVE) {
-			replicate_plan_deletion(p, listed, vm, i, true, m);
+		if (model_host(m, i)->health == HOST_LIVE &&
+		    inventory_of(m)->host_error[i] == NULL) {
+			if (keeps)
+				replicate_plan_keeping(p, listed, vm, i, m);
+			else
+				replicate_plan_deletion(p, listed, vm, i, true,
+				    m);
 		} else if (is_peer(m, vm, i)) {
 			STEP_PUT(&peers, .peers = ONE_TEXT(name_of(m, i)));
 			buf_printf(listed,
@@ -504,6 +509,20 @@ copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
 			      top->r.role != COPYRECORD_GONE))
 		add_retirement(p, m, vm, keeper, &peers);
 	buf_free(&peers);
+}
+
+void
+copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
+    const struct vm *vm)
+{
+	plan_end(p, listed, m, vm, false);
+}
+
+void
+copies_plan_set_aside(struct plan *p, struct buf *listed, const struct model *m,
+    const struct vm *vm)
+{
+	plan_end(p, listed, m, vm, true);
 }
 
 int
@@ -557,13 +576,4 @@ copies_plan_settle(struct plan *p, const struct model *m, const struct vm *vm)
 	    name_of(m, c->host));
 	task_add(p, &t, "repair the storage of %s", vm->name);
 	return true;
-}
-
-const char *
-copies_keep_content(const struct model *m, const struct vm *vm)
-{
-	struct replica r;
-
-	return replication_newest(&r, m, vm) ? "Its replica is updated next." :
-					       NULL;
 }

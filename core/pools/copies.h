@@ -55,12 +55,15 @@ void copies_plan_update(struct plan *p, struct buf *told, const struct model *m,
 int copies_check_rename(const struct model *m, const struct vm *vm,
     struct err *err);
 
-/* For a VM that is deleted or leaves its pool, and need not exist any more:
+/* For a VM that is purged or leaves its pool, and need not exist any more:
  * adds the tasks that delete its replicas and records. The plan must have set
  * its outdated disks aside. `listed` gets a line for each volume, and for each
  * host that keeps its copy. */
 void copies_plan_end(struct plan *p, struct buf *listed, const struct model *m,
     const struct vm *vm);
+/* The same for a VM that is deleted, whose replicas are only set aside. */
+void copies_plan_set_aside(struct plan *p, struct buf *listed,
+    const struct model *m, const struct vm *vm);
 
 /* Adds the task that records a lost VM as deleted. It touches no disk. */
 int copies_plan_give_up(struct plan *p, const struct model *m,
@@ -70,9 +73,5 @@ int copies_plan_give_up(struct plan *p, const struct model *m,
  * shows. False: there is none. */
 bool
 copies_plan_settle(struct plan *p, const struct model *m, const struct vm *vm);
-
-/* For a change to the disks' content: a sentence about the replicas; or NULL if
- * there are none. */
-const char *copies_keep_content(const struct model *m, const struct vm *vm);
 
 #endif

@@ -16,6 +16,7 @@
 #include "core/model/defpending.h"
 #include "core/model/hostshare.h"
 #include "core/model/pacemaker.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
@@ -640,7 +641,6 @@ diskmove_definition(struct buf *out, const struct diskmove *h,
 
 /* --- The task --- */
 
-/* Each move leaves its own copy behind, until that is purged. */
 void
 diskmove_label(char out[DISKMOVE_LABEL], const struct model *m, const char *vm,
     const char *word)
@@ -788,7 +788,8 @@ diskmove_plan(struct plan *p, const struct diskmove *h, struct request *move,
     const char *text, const char *path, struct err *err)
 {
 	const struct def *old = def_of_vm(h->m, h->vm, h->from);
-	char label[DISKMOVE_LABEL], what[PRECOPY_TEXT];
+	const struct asidelabel label = asidelabel_of(h->vm, ASIDE_MOVE, h->m);
+	char what[PRECOPY_TEXT];
 	struct task t;
 	size_t first = p->n;
 	uint32_t last;
@@ -803,16 +804,15 @@ diskmove_plan(struct plan *p, const struct diskmove *h, struct request *move,
 	t.vm = h->vm->name;
 	copies_put_uuid(&t.args, h->m, h->vm);
 	copies_put_raise(&t.args, h->m, h->vm, h->to);
-	diskmove_label(label, h->m, h->vm->name, "moved");
 	for (const struct diskmove_disk *d = h->v; d < h->v + h->n; d++)
-		if (add_volume(&t, h, d, label, err) != 0) {
+		if (add_volume(&t, h, d, label.timed, err) != 0) {
 			task_free(&t);
 			request_free(move);
 			return -1;
 		}
-	STEP_PUT(&t.args, .move.label = label, .move.login = h->login,
+	STEP_PUT(&t.args, .move.label = label.name, .move.login = h->login,
 	    .move.kb_s = limit_kb_s(h));
-	diskmove_put_definition(&t.args, old, label, text, path);
+	diskmove_put_definition(&t.args, old, label.timed, text, path);
 	STEP_PUT(&t.args, .move.def_old_text = old != NULL ? old->text : NULL);
 	if (h->replica_ms > 0)
 		put_turnaround(&t, h, old);

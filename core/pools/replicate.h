@@ -35,6 +35,9 @@ void replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
  * False: nothing is known of one. */
 bool replicate_plan_deletion(struct plan *p, struct buf *listed,
     const struct vm *vm, uint32_t host, bool ends, const struct model *m);
+/* As that with `ends`, but it sets the replica aside, as a point of the VM. */
+void replicate_plan_keeping(struct plan *p, struct buf *listed,
+    const struct vm *vm, uint32_t host, const struct model *m);
 
 /* Whether a round must first make the host's own disks of the VM a replica. */
 bool replicate_must_demote(const struct model *m, const struct vm *vm,

@@ -1,4 +1,5 @@
-/* The two ends of a replica: its promotion in a failover, and its deletion. */
+/* The two ends of a replica: its promotion in a failover, and its deletion.
+ * That of a deleted VM is only set aside. */
 #include "core/pools/replicate.h"
 
 #include <stdio.h>
@@ -10,6 +11,7 @@
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/marks.h"
 #include "core/xen/windows.h"
@@ -110,8 +112,10 @@ drop(struct task *t, struct buf *listed, const struct volume *v)
 	STEP_PUT(&t->args,
 	    .replica.dropped = ONE_ITEM(dropped_volume,
 		t->conf->hosts[v->host].name, v->path));
-	buf_printf(listed, "\n  %s on %s", v->path,
-	    t->conf->hosts[v->host].name);
+	/* Of a replica that is set aside, the marks are not worth a line. */
+	if (!STEP_HAS(t->args.p, move.label) || !marks_is_kept(v->name))
+		buf_printf(listed, "\n  %s on %s", v->path,
+		    t->conf->hosts[v->host].name);
 }
 
 /* Those beside the replica, and their counterparts on other hosts. */
@@ -220,10 +224,55 @@ put_namers(struct task *t, const struct vm *vm, const struct model *m)
 	return any;
 }
 
-bool
-replicate_plan_deletion(struct plan *p, struct buf *listed, const struct vm *vm,
-    uint32_t host, bool ends, const struct model *m)
+/* Whether the host has all that a promotion of the replica would need. */
+static bool
+is_complete(const struct replica *r, const struct model *m)
 {
+	const struct copyrecord *own = r->record != NULL ? &r->record->r : NULL;
+	char time[MARKS_TIME], copy[DISK_PATH_MAX];
+
+	for (size_t i = 0; own != NULL && i < own->disks.n; i++) {
+		const char *disk = own->disks.v[i];
+		bool has_mark = false;
+
+		FOR_EACH_KIN (v, inventory_of(m), r->host, disk)
+			has_mark |=
+			    strcmp(marks_time(time, v->name), own->mark) == 0;
+		marks_replica_path(copy, disk, own->label);
+		if (!has_mark || pool_volume(m, r->host, copy) == NULL ||
+		    pool_volume(m, r->host, disk) != NULL)
+			return false;
+	}
+	return own == NULL || own->role == COPYRECORD_REPLICA;
+}
+
+/* The arguments that set the replica aside. One that lacks a rewind has the
+ * state that the operator went back from, and is named so. */
+static void
+put_keeping(struct task *t, const struct vm *vm, const struct model *m)
+{
+	const char *host = model_host(m, t->host)->name;
+	struct replica r;
+	const bool is_state =
+	    replication_find(&r, m, vm, t->host) && is_complete(&r, m);
+	const bool is_rejected =
+	    is_state && replication_rejection(m, vm, &r).cause != NULL;
+	const struct asidelabel label = asidelabel_of_replica(vm, t->host,
+	    is_rejected ? ASIDE_REWIND : ASIDE_REPLICA,
+	    is_state ? r.ms : model_wall_ms(m), m);
+
+	STEP_PUT(&t->args, .move.label = label.timed);
+	if (!is_state)
+		return;
+	STEP_PUT(&t->args, .replica.ms = r.ms, .source = host, .target = host);
+	buf_puts(&t->args, r.lines);
+}
+
+static bool
+plan_end(struct plan *p, struct buf *listed, const struct vm *vm, uint32_t host,
+    bool ends, bool keeps, const struct model *m)
+{
+	const char *verb = keeps ? "set aside" : "delete";
 	const struct hostcopy *c = copyindex_on(m, vm, host);
 	bool demotes = replicate_must_demote(m, vm, host);
 	bool has_own =
@@ -236,6 +285,8 @@ replicate_plan_deletion(struct plan *p, struct buf *listed, const struct vm *vm,
 	replicate_put_subject(&t.args, m, host, vm);
 	STEP_PUT(&t.args, .replica.ends = ends,
 	    .replica.volumes_only = is_away || (has_own && !ends));
+	if (keeps)
+		put_keeping(&t, vm, m);
 	known = put_namers(&t, vm, m) || c != NULL ||
 	    replication_notice(m, NOTICE_REPLICA_TRIED, vm, host) != NULL;
 	known &= ends || (!has_own && host != devreach_origin(m, vm));
@@ -248,9 +299,25 @@ replicate_plan_deletion(struct plan *p, struct buf *listed, const struct vm *vm,
 			drop_counterparts(&t, listed, vm, m);
 	}
 	task_step(&t, TASK_FINISH, TASKSTEP_REPLICA_DROP,
-	    "delete the replica of %s, and its snapshots on the source",
-	    vm->name);
-	task_add(p, &t, "delete the replica of %s on %s", vm->name,
+	    "%s the replica of %s, and %sits snapshots on the source", verb,
+	    vm->name, keeps ? "delete " : "");
+	if (keeps)
+		task_mark_expendable(&t);
+	task_add(p, &t, "%s the replica of %s on %s", verb, vm->name,
 	    model_host(m, host)->name);
 	return true;
+}
+
+bool
+replicate_plan_deletion(struct plan *p, struct buf *listed, const struct vm *vm,
+    uint32_t host, bool ends, const struct model *m)
+{
+	return plan_end(p, listed, vm, host, ends, false, m);
+}
+
+void
+replicate_plan_keeping(struct plan *p, struct buf *listed, const struct vm *vm,
+    uint32_t host, const struct model *m)
+{
+	plan_end(p, listed, vm, host, true, true, m);
 }

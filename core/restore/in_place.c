@@ -8,6 +8,7 @@
 
 #include "core/actions/defplan.h"
 #include "core/base/str.h"
+#include "core/base/utc.h"
 #include "core/commands/unfinished.h"
 #include "core/model/mirror.h"
 #include "core/pools/asidelabel.h"
@@ -20,6 +21,7 @@
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
 #include "core/storage/aside_boot.h"
+#include "core/storage/backup.h"
 #include "core/storage/trash.h"
 #include "core/xen/defread.h"
 
@@ -64,8 +66,7 @@ find_replacement(struct replacement *r, struct task *t, const struct def *now,
 
 	if (d == NULL)
 		return err_set(err, ERR_FAILED,
-		    "%s has no disk %s now; use --disk or --as", t->vm,
-		    saved->vdev);
+		    "%s has no disk %s now; use --as", t->vm, saved->vdev);
 	if (find_device(r->path, t, d, saved, m, err) != 0)
 		return -1;
 	r->old = pool_volume(m, t->host, r->path);
@@ -319,8 +320,9 @@ add_disks(struct task *t, const struct def *d, const struct restore_over *how,
 
 	def_read(&was, &a, x->definition, strlen(x->definition));
 	for (size_t i = 0; rc == 0 && i < x->ndisks; i++) {
-		if (how->vdev != NULL &&
-		    strcmp(how->vdev, x->disks[i].vdev) != 0)
+		if (how->vdev != NULL ?
+			strcmp(how->vdev, x->disks[i].vdev) != 0 :
+			restore_disk_of(d, x->disks[i].vdev) == NULL)
 			continue;
 		any = true;
 		rc = find_replacement(&v[n], t, d, &was, &x->disks[i], m, err);
@@ -329,8 +331,11 @@ add_disks(struct task *t, const struct def *d, const struct restore_over *how,
 		else
 			n++;
 	}
-	if (!any)
+	if (!any && how->vdev != NULL)
 		rc = err_set(err, ERR_FAILED, "the backup has no such disk");
+	else if (!any)
+		rc = err_set(err, ERR_FAILED,
+		    "%s has none of the backup's disks now; use --as", t->vm);
 	if (rc == 0)
 		rc = replace_disks(t, v, n, how, m, err);
 	for (size_t i = 0; rc == 0 && i < n; i++)
@@ -413,7 +418,7 @@ restore_over(struct plan *p, const struct restore_over *how,
 	uint32_t host, last;
 	const struct def *d = vmdisk_definition(&host, vm, m, err);
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
-	char source[BACKUP_LABEL];
+	char source[BACKUP_LABEL], time[UTC_TEXT];
 	bool stops = p->n > 0;
 	struct task t;
 	int rc = 0;
@@ -424,6 +429,8 @@ restore_over(struct plan *p, const struct restore_over *how,
 	t.vm = vm->name;
 	restore_put_source(&t, x);
 	STEP_PUT(&t.args, .rewinds = "restore");
+	if (how->vdev == NULL)
+		STEP_PUT(&t.args, .rewinds_to = utc_text(time, backup_id_ms(x->id)));
 	if (stops)
 		join_shutdown(&t, p);
 	if (stops && how->destroyed != NULL)

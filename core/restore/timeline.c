@@ -89,19 +89,25 @@ add_backups(struct timeline *t, const struct model *m)
 struct disks {
 	const struct volume *v[OBS_DEVICES_MAX];
 	size_t n;
-	bool has_others; /* that are in no pool */
+	size_t nwritable; /* with those that are gone from their pool */
+	bool has_others;  /* that are in no pool */
 };
 
 static void
 find_disks(struct disks *d, const struct def *def, uint32_t host,
     const struct model *m)
 {
-	d->n = 0;
+	char path[DISK_PATH_MAX];
+
+	d->n = d->nwritable = 0;
 	d->has_others = false;
 	for (size_t i = 0; i < def->ndisks && d->n < OBS_DEVICES_MAX; i++) {
 		if (def->disks[i].target == NULL || def->disks[i].readonly)
 			continue;
 		d->v[d->n] = vmdisk_volume(m, host, &def->disks[i], NULL);
+		d->nwritable += d->v[d->n] != NULL ||
+		    (vmdisk_path(path, &def->disks[i], NULL) == 0 &&
+			pool_has_directory(m, host, path));
 		if (d->v[d->n] != NULL)
 			d->n++;
 		else
@@ -159,10 +165,20 @@ add_snapshots(struct timeline *t, const struct disks *d, const struct model *m)
 	}
 }
 
+static const char *
+obstacle_of(const struct timeline *t, const struct aside_point *a)
+{
+	if (a->is_remembered)
+		return "unreachable";
+	if (t->vm == NULL && a->former == NULL)
+		return "usable after undelete";
+	return a->lacks_disk && a->ndisks == 0 ? "without disks" : NULL;
+}
+
+/* d has the disks of the VM; none if it is deleted. */
 static void
 add_set_aside(struct timeline *t, const struct disks *d, const struct model *m)
 {
-	aside_list(&t->aside, t->vm, m);
 	for (size_t i = 0; i < t->aside.n; i++) {
 		const struct aside_point *a = &t->aside.v[i];
 		struct timeline_point *p =
@@ -171,8 +187,8 @@ add_set_aside(struct timeline *t, const struct disks *d, const struct model *m)
 		p->aside = a;
 		p->ms = a->ms;
 		p->place = model_host(m, a->host)->name;
-		p->obstacle = a->is_remembered ? "unreachable" : NULL;
-		p->lacks_volume = a->ndisks < d->n;
+		p->obstacle = obstacle_of(t, a);
+		p->lacks_volume = a->lacks_disk || a->ndisks < d->nwritable;
 		p->is_partial = p->lacks_volume || d->has_others;
 	}
 }
@@ -221,8 +237,18 @@ add_volumes(struct timeline *t, const struct model *m)
 		note_host_gap(t, host, u != NULL ? u->why : NULL, m);
 	}
 	find_disks(&d, def, host, m);
+	t->has_disks = d.n > 0 || t->vm->ncopies > 0;
 	add_snapshots(t, &d, m);
+	aside_list(&t->aside, t->vm, m);
 	add_set_aside(t, &d, m);
+}
+
+/* For a VM that is deleted or lost. */
+static void
+add_deleted(struct timeline *t, const struct model *m)
+{
+	aside_list_deleted(&t->aside, t->cluster, t->name, m);
+	add_set_aside(t, &(struct disks){ .n = 0 }, m);
 }
 
 static int
@@ -255,7 +281,9 @@ timeline_read(struct timeline *t, const struct model *m, uint32_t cluster,
 	add_backups(t, m);
 	if (t->vm != NULL)
 		add_volumes(t, m);
-	else if (vm == NULL)
+	else
+		add_deleted(t, m);
+	if (vm == NULL)
 		note_all_host_gaps(t, m);
 	if (t->n > 0)
 		qsort(t->v, t->n, sizeof *t->v, compare_points);
@@ -285,7 +313,8 @@ timeline_owners(size_t *n, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 	struct timeline_owner *v =
-	    x_calloc(model_nvms(m) + inv->nbackups + 1, sizeof *v);
+	    x_calloc(model_nvms(m) + inv->nbackups + inv->nformers + 1,
+		sizeof *v);
 	size_t all = 0;
 
 	FOR_EACH_VM (vm, m)
@@ -298,6 +327,12 @@ timeline_owners(size_t *n, const struct model *m)
 		all += all == 0 || v[all - 1].cluster != v[all].cluster ||
 		    strcmp(v[all - 1].name, v[all].name) != 0;
 	}
+	for (const struct former *f = inv->formers;
+	     f < inv->formers + inv->nformers; f++)
+		if (f->name.cause == ASIDE_DELETE)
+			v[all++] = (struct timeline_owner){
+				model_host(m, f->host)->cluster, f->def.name
+			};
 	qsort(v, all, sizeof *v, compare_owners);
 	*n = 0;
 	for (size_t i = 0; i < all; i++)
@@ -332,6 +367,15 @@ has_less(const struct timeline_point *p, const struct timeline_point *earlier)
 	return p->lacks_volume && earlier != NULL && !earlier->lacks_volume;
 }
 
+void
+timeline_offer(struct timeline_choice *c, const struct timeline_point *p)
+{
+	if (p->obstacle != NULL || has_less(p, c->point))
+		c->skipped = p;
+	else
+		*c = (struct timeline_choice){ .point = p };
+}
+
 struct timeline_choice
 timeline_until(const struct timeline *t, int64_t ms, bool only_backups)
 {
@@ -345,10 +389,8 @@ timeline_until(const struct timeline *t, int64_t ms, bool only_backups)
 			continue;
 		if (p->ms > ms)
 			c.next = p->obstacle == NULL ? p : NULL;
-		else if (p->obstacle != NULL || has_less(p, c.point))
-			c.skipped = p;
 		else
-			c = (struct timeline_choice){ .point = p };
+			timeline_offer(&c, p);
 	}
 	return c;
 }

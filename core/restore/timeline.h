@@ -10,7 +10,7 @@
 enum timeline_kind {
 	TIMELINE_BACKUP,
 	TIMELINE_SNAPSHOT,
-	TIMELINE_ASIDE, /* disks that a restore, rollback or failover left */
+	TIMELINE_ASIDE, /* disks that are set aside: core/storage/aside.h */
 };
 
 struct timeline_point {
@@ -34,6 +34,7 @@ struct timeline {
 	uint32_t cluster;
 	const char *name;
 	const struct vm *vm; /* NULL: it is lost or deleted */
+	bool has_disks;      /* it exists, and not all its volumes are gone */
 	/* The oldest first. Those without a time come before all others. */
 	struct timeline_point *v;
 	size_t n, cap;
@@ -48,8 +49,8 @@ void timeline_read(struct timeline *t, const struct model *m, uint32_t cluster,
     const char *name);
 void timeline_free(struct timeline *t);
 
-/* Every VM that exists or has a backup, by cluster and name. The caller frees
- * the array with x_free. */
+/* Every VM that exists, has a backup or is set aside, by cluster and name. The
+ * caller frees the array with x_free. */
 struct timeline_owner {
 	uint32_t cluster;
 	const char *name;
@@ -68,6 +69,9 @@ struct timeline_choice {
 	const struct timeline_point *skipped; /* nearer; unusable or partial */
 	const struct timeline_point *next; /* the first usable one after it */
 };
+
+/* Takes a point that is newer than all offered so far, if it is usable. */
+void timeline_offer(struct timeline_choice *c, const struct timeline_point *p);
 
 /* Finds the last usable point up to that time, inclusive. Only its name chooses
  * a point whose time is unknown or inexact, such as the writes that a failover

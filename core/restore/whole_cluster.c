@@ -14,6 +14,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
 #include "core/restore/restore.h"
+#include "core/restore/wayback.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defread.h"
 #include "core/xen/windows.h"
@@ -149,10 +150,33 @@ excuse_of(const struct builder *b, const struct candidate *c,
 		    "it exists, but is stopped; see xendeck start" :
 		    "it exists";
 	if (was_deleted(c->x, b->m))
-		return "it was deleted";
+		return former_next(b->m, c->x->cluster, c->x->vm, NULL) !=
+			NULL ?
+		    "it was deleted; see xendeck undelete" :
+		    "it was deleted";
 	if (has_newer_twin(b, c, v))
 		return "a newer backup has its UUID";
 	return NULL;
+}
+
+/* -1 unless a backup is the VM's newest point. */
+static int
+check_point(const struct manifest *x, const struct model *m, struct err *err)
+{
+	struct timeline_choice c;
+	struct timeline t;
+	int rc;
+
+	timeline_read(&t, m, x->cluster, x->vm);
+	rc = wayback_newest(&c, &t, false, m, err);
+	if (rc == 0 && c.point != NULL && c.point->aside != NULL)
+		rc = err_set(err, ERR_REFUSED,
+		    "its disks are set aside as %s, and are newer than its "
+		    "backup. Skip it with --without, or run: xendeck undelete "
+		    "%s",
+		    c.point->name, x->vm);
+	timeline_free(&t);
+	return rc;
 }
 
 /* -1 if the operator has to decide. */
@@ -172,7 +196,8 @@ check(const struct candidate *c, const struct model *m, struct err *err)
 		    "another VM has its name. Skip it with --without, or run: "
 		    "xendeck backup restore %s --as NAME",
 		    c->x->vm);
-	if (restore_check_newest(c->x, m, err) != 0)
+	if (restore_check_newest(c->x, m, err) != 0 ||
+	    check_point(c->x, m, err) != 0)
 		return -1;
 	if (storenews_is_deleted(c->x, m) ||
 	    (lost != NULL && !uuid_is_nil(&lost->uuid) &&
@@ -190,6 +215,24 @@ tell(const struct builder *b, char *text, bool lost)
 {
 	b->r->tell(b->r->arg, text, lost);
 	x_free(text);
+}
+
+static void
+tell_surge(const struct builder *b, const struct manifest *x)
+{
+	const struct timeline_point *p, *held;
+	struct timeline t;
+
+	timeline_read(&t, b->m, x->cluster, x->vm);
+	if ((p = timeline_named(&t, x->id)) != NULL &&
+	    (held = wayback_before_surge(&t, p)) != NULL)
+		tell(b,
+		    x_asprintf("Warning: that backup of %s may hold a surge of "
+			       "changes, as from ransomware. For the last one "
+			       "before that, run: xendeck rewind %s --to %s",
+			x->vm, x->vm, held->name),
+		    false);
+	timeline_free(&t);
 }
 
 /* Returns its host; or MODEL_NONE and why, and the plan is as it was. */
@@ -266,6 +309,7 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 		x->nomitted > 0 ? ", which is partial" : "",
 		runs && b->r->how.start ? ", and start it" : ""),
 	    false);
+	tell_surge(b, x);
 	if (windows_is_guest(x->definition))
 		tell(b, x_asprintf(WINDOWS_GOES_BACK, x->vm), false);
 	if (restore_has_failed_test(x, b->m))

@@ -1,6 +1,7 @@
 /* Lists the earlier states of a VM whose disks are set aside. The hosts'
  * volumes are the only record: core/model/asidename.h has their names. A volume
- * belongs to the VM whose disk it lies beside, so a rename changes nothing. */
+ * belongs to the VM whose definition was set aside with it, or else to the one
+ * whose disk it lies beside. So a rename changes nothing. */
 #include "core/storage/aside.h"
 
 #include <stdio.h>
@@ -33,6 +34,9 @@ aside_cause_name(enum aside_cause cause)
 		[ASIDE_REWIND] = "rewind",
 		[ASIDE_FAILOVER] = "failover",
 		[ASIDE_DIFFERENCE] = "comparison",
+		[ASIDE_DELETE] = "deletion",
+		[ASIDE_REPLICA] = "replica",
+		[ASIDE_MOVE] = "move",
 	};
 
 	return names[cause];
@@ -70,13 +74,20 @@ is_of_deleted(const struct volume *v, const struct asidename *n,
     const struct model *m)
 {
 	char label[DISK_PATH_MAX];
+	struct asidename other;
 
-	FOR_EACH_KIN (o, inventory_of(m), MODEL_NONE, n->disk)
-		if (str_begins(o->name, "deleted.") &&
-		    model_host(m, o->host)->cluster ==
-			model_host(m, v->host)->cluster &&
-		    asidename_is_for(n, pool_aside_label(label, o)))
+	FOR_EACH_KIN (o, inventory_of(m), MODEL_NONE, n->disk) {
+		if (!str_begins(o->name, "deleted.") ||
+		    model_host(m, o->host)->cluster !=
+			model_host(m, v->host)->cluster)
+			continue;
+		pool_aside_label(label, o);
+		if (asidename_read(&other, o->name) &&
+		    asidename_is_deleted(&other))
+			label[other.vm_length] = '\0';
+		if (asidename_is_for(n, label))
 			return true;
+	}
 	return false;
 }
 
@@ -157,48 +168,98 @@ is_listed_elsewhere(const struct search *s, const struct volume *v)
 	return false;
 }
 
+/* The VM's definitions that are set aside: the next one, or the first. */
+static const struct former *
+next_former(const struct search *s, const struct former *f)
+{
+	char uuid[UUID_STR];
+
+	uuid_format(uuid, &s->def->uuid);
+	do
+		f = former_next(s->m, s->vm->cluster,
+		    uuid_is_nil(&s->def->uuid) ? s->def->name : uuid, f);
+	while (f != NULL && !former_is_of(f, s->def));
+	return f;
+}
+
+static bool
+has_entry(const struct aside_list *l, const struct volume *v)
+{
+	for (size_t i = 0; i < l->n; i++)
+		for (size_t k = 0; k < l->v[i].ndisks; k++)
+			if (l->v[i].disks[k].volume == v)
+				return true;
+	return false;
+}
+
+/* The disk d, now or in a former definition, has a volume called `disk`. */
 static void
 consider(const struct search *s, const struct volume *v, bool is_remembered,
-    const char *vdev, const char *disk)
+    const struct obs_disk *d, const char *disk)
 {
+	const struct obs_disk *was = NULL;
+	const struct former *f;
 	struct aside_point *p;
 	struct asidename n;
 
-	if (!asidename_read(&n, v->name) || strcmp(n.disk, disk) != 0 ||
+	if (!former_read_name(&n, s->m, v) || strcmp(n.disk, disk) != 0 ||
 	    model_host(s->m, v->host)->cluster != s->vm->cluster ||
 	    (is_remembered ? is_listed_elsewhere(s, v) : is_repeated(s, v)) ||
-	    !is_own(s, v, &n))
+	    has_entry(s->list, v))
 		return;
-	p = point_for(s, &n, vdev);
-	p->disks[p->ndisks++] = (struct aside_disk){ vdev, v };
+	if ((f = former_with_label(s->m, v->host, n.label)) != NULL)
+		was = former_disk(f, disk);
+	if (was != NULL ?
+		!former_is_of(f, s->def) || !str_same(was->vdev, d->vdev) :
+		!is_own(s, v, &n))
+		return;
+	p = point_for(s, &n, d->vdev);
+	p->disks[p->ndisks++] =
+	    (struct aside_disk){ d->vdev, v, was != NULL ? was->format : NULL };
 	p->is_remembered |= is_remembered;
 	if (v->host != s->home)
 		p->host = v->host;
 }
 
 static void
-add_disk(const struct search *s, const struct obs_disk *d)
+add_states(const struct search *s, const struct obs_disk *d)
 {
 	const struct inventory *inv = inventory_of(s->m);
 	char path[DISK_PATH_MAX];
 	const char *name;
 
-	if (!vmdisk_is_own(d) || d->vdev == NULL ||
-	    vmdisk_path(path, d, NULL) != 0)
+	if (!vmdisk_is_own(d) || vmdisk_path(path, d, NULL) != 0)
 		return;
 	name = str_base_name(path);
 	FOR_EACH_KIN (v, inv, MODEL_NONE, name)
-		consider(s, v, false, d->vdev, name);
+		consider(s, v, false, d, name);
 	for (size_t i = 0; i < inv->nremembered; i++)
-		consider(s, &inv->remembered[i], true, d->vdev, name);
+		consider(s, &inv->remembered[i], true, d, name);
 }
 
-/* The journal has the time of the VM's last restore, rollback and failover. A
- * name without a time gets that, if it is the only one of its cause. */
+/* A restore or a move may have given the disk's volume another name. */
+static void
+add_disk(const struct search *s, const struct obs_disk *d)
+{
+	if (!vmdisk_is_own(d) || d->vdev == NULL)
+		return;
+	add_states(s, d);
+	for (const struct former *f = NULL; (f = next_former(s, f)) != NULL;)
+		for (size_t i = 0; i < f->def.ndisks; i++)
+			if (str_same(f->def.disks[i].vdev, d->vdev))
+				add_states(s, &f->def.disks[i]);
+}
+
+/* The journal has the time of the VM's last restore, rollback, failover and
+ * deletion. A name without a time gets that, if it is the only one of its
+ * cause.
+ */
 static void
 ask_journal(const struct search *s, struct aside_point *p)
 {
 	const struct notice *n = s->list->rewound;
+	const struct notice *deleted =
+	    notice_find(s->m, NOTICE_DELETED, s->vm->cluster, s->vm->name);
 
 	if (p->ms >= 0)
 		return;
@@ -207,6 +268,8 @@ ask_journal(const struct search *s, struct aside_point *p)
 			return;
 	if (p->cause == ASIDE_FAILOVER)
 		p->ms = asidelabel_failover_ms(s->vm, s->m);
+	else if (p->cause == ASIDE_DELETE && deleted != NULL)
+		p->ms = notice_at_ms(deleted);
 	else if (n != NULL && strcmp(n->text, aside_cause_name(p->cause)) == 0)
 		p->ms = notice_at_ms(n);
 }
@@ -216,9 +279,16 @@ ask_journal(const struct search *s, struct aside_point *p)
 static void
 find_end(const struct search *s, struct aside_point *p)
 {
-	const struct notice *n = notice_find(s->m, NOTICE_SNAPSHOT,
-	    s->vm->cluster, p->disks[0].volume->name);
+	const struct notice *n;
 
+	/* A VM is stopped before it is deleted, and a round has its own time.
+	 */
+	if (p->cause == ASIDE_DELETE || p->cause == ASIDE_REPLICA) {
+		p->is_exact = true;
+		return;
+	}
+	n = notice_find(s->m, NOTICE_SNAPSHOT, s->vm->cluster,
+	    p->disks[0].volume->name);
 	p->is_exact = n != NULL;
 	if (n != NULL && notice_at_ms(n) > p->ms)
 		p->ms = notice_at_ms(n);
@@ -236,6 +306,22 @@ by_time(const void *x, const void *y)
 }
 
 void
+aside_list_order(struct aside_list *l, uint32_t cluster, const char *name,
+    const struct model *m)
+{
+	const struct vm vm = { .cluster = cluster,
+		.name = arena_strdup(&l->mem, name) };
+	const struct search s = { l, &vm, .m = m };
+
+	for (size_t i = 0; i < l->n; i++)
+		ask_journal(&s, &l->v[i]);
+	if (l->n > 1)
+		qsort(l->v, l->n, sizeof *l->v, by_time);
+	for (size_t i = 0; i < l->n; i++)
+		find_end(&s, &l->v[i]);
+}
+
+void
 aside_list(struct aside_list *l, const struct vm *vm, const struct model *m)
 {
 	struct search s = { l, vm, m, .home = MODEL_NONE };
@@ -247,12 +333,7 @@ aside_list(struct aside_list *l, const struct vm *vm, const struct model *m)
 		s.def = def_of_vm(m, vm, s.home = vm->def_host);
 	for (size_t i = 0; s.def != NULL && i < s.def->ndisks; i++)
 		add_disk(&s, &s.def->disks[i]);
-	for (size_t i = 0; i < l->n; i++)
-		ask_journal(&s, &l->v[i]);
-	if (l->n > 1)
-		qsort(l->v, l->n, sizeof *l->v, by_time);
-	for (size_t i = 0; i < l->n; i++)
-		find_end(&s, &l->v[i]);
+	aside_list_order(l, vm->cluster, vm->name, m);
 }
 
 void
@@ -281,7 +362,9 @@ aside_last(const struct aside_list *l, const struct vm *vm, struct err *err)
 
 	for (size_t i = 0; i < l->n; i++) {
 		if (l->v[i].cause == ASIDE_FAILOVER ||
-		    l->v[i].cause == ASIDE_DIFFERENCE)
+		    l->v[i].cause == ASIDE_DIFFERENCE ||
+		    l->v[i].cause == ASIDE_REPLICA ||
+		    l->v[i].cause == ASIDE_MOVE)
 			continue;
 		n++;
 		/* A name with a time is from a later release than any other. */
@@ -347,10 +430,16 @@ aside_owner(const struct volume *v, const struct model *m)
 {
 	char name[ASIDENAME_LABEL];
 	struct asidename n;
+	const struct former *f;
 	const struct vm *vm;
 
-	if (!asidename_read(&n, v->name))
+	if (!former_read_name(&n, m, v))
 		return NULL;
+	if ((f = former_with_label(m, v->host, n.label)) != NULL &&
+	    (vm = model_find_vm(m, model_host(m, v->host)->cluster,
+		 &f->def.uuid, f->def.name)) != NULL &&
+	    has_volume(vm, v, m))
+		return vm;
 	snprintf(name, sizeof name, "%.*s", (int)n.vm_length, n.label);
 	if ((vm = user_beside(v, &n, m)) == NULL &&
 	    (vm = replicated_beside(v, &n, m)) == NULL)

@@ -1,7 +1,7 @@
 #ifndef CORE_STORAGE_ASIDE_H
 #define CORE_STORAGE_ASIDE_H
 
-#include "core/model/asidename.h"
+#include "core/model/former.h"
 #include "core/model/notice.h"
 #include "core/pools/pool.h"
 
@@ -11,6 +11,7 @@
 struct aside_disk {
 	const char *vdev;
 	const struct volume *volume;
+	const char *format; /* by its former definition; or NULL */
 };
 
 struct aside_point {
@@ -24,6 +25,10 @@ struct aside_point {
 	/* Only those that were set aside, and that the VM still has. */
 	struct aside_disk *disks;
 	size_t ndisks;
+	/* Only for a deleted VM. Without a definition, the point can be used
+	 * once the VM is back, and lists just one disk. */
+	const struct former *former;
+	bool lacks_disk; /* one of that definition is gone */
 };
 
 struct aside_list {
@@ -35,15 +40,22 @@ struct aside_list {
 
 void
 aside_list(struct aside_list *l, const struct vm *vm, const struct model *m);
+/* The same for a VM that no longer exists. */
+void aside_list_deleted(struct aside_list *l, uint32_t cluster,
+    const char *name, const struct model *m);
+/* For both: completes the times from the journal, and sorts the list. */
+void aside_list_order(struct aside_list *l, uint32_t cluster, const char *name,
+    const struct model *m);
 void aside_list_free(struct aside_list *l);
 
-/* What the last restore, rollback or rewind has set aside; or NULL and why. */
+/* What the last restore, rollback or rewind has set aside, or the deletion that
+ * a restore has followed; or NULL and why. */
 const struct aside_point *
 aside_last(const struct aside_list *l, const struct vm *vm, struct err *err);
 /* The VM that can return to the volume; or NULL. */
 const struct vm *aside_owner(const struct volume *v, const struct model *m);
 
-/* "restore", "rollback", "rewind" or "failover". */
+/* Such as "restore", "failover" or "deletion". */
 const char *aside_cause_name(enum aside_cause cause);
 
 #endif

@@ -12,6 +12,7 @@
 #include "core/actions/defplan.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
+#include "core/base/utc.h"
 #include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
@@ -39,14 +40,15 @@ struct swap {
 	const struct pool *pool;
 	const struct volume *present; /* NULL: it is gone */
 	const struct volume *earlier;
+	const char *format; /* of that; NULL: unknown */
 };
 
-static const struct volume *
+static const struct aside_disk *
 earlier_of(const struct aside_point *point, const struct obs_disk *d)
 {
 	for (size_t i = 0; i < point->ndisks; i++)
 		if (str_same(point->disks[i].vdev, d->vdev))
-			return point->disks[i].volume;
+			return &point->disks[i];
 	return NULL;
 }
 
@@ -54,9 +56,12 @@ static int
 find_swap(struct swap *s, const struct turn *x, const struct obs_disk *d,
     struct err *err)
 {
+	const struct aside_disk *was = earlier_of(x->point, d);
 	const struct vm *other;
 
-	*s = (struct swap){ .disk = d, .earlier = earlier_of(x->point, d) };
+	*s = (struct swap){
+		.disk = d, .earlier = was->volume, .format = was->format
+	};
 	if (vmdisk_path(s->path, d, err) != 0)
 		return -1;
 	s->present = pool_volume(x->m, x->task.host, s->path);
@@ -116,6 +121,7 @@ is_beside(const struct swap *s, uint32_t host)
 	size_t n = (size_t)(s->earlier->name - s->earlier->path);
 
 	return s->earlier->host == host &&
+	    (s->format == NULL || str_same(s->format, s->disk->format)) &&
 	    strncmp(s->earlier->path, s->path, n) == 0 &&
 	    s->path + n == str_base_name(s->path);
 }
@@ -186,8 +192,18 @@ rename_earlier(struct turn *x, const struct swap *s, struct err *err)
 	return volplan_put_in_place(&x->task, s->earlier, s->path, x->m, err);
 }
 
-/* The definition gives the format only of a volume that is of its disk's kind.
+/* The present definition gives the format only of a volume of its disk's kind.
  */
+static const char *
+earlier_format(const struct swap *s)
+{
+	if (s->format != NULL)
+		return s->format;
+	return vmdisk_is_file(s->path) && vmdisk_is_file(s->earlier->path) ?
+	    s->disk->format :
+	    vmdisk_format_by_name(s->earlier->path);
+}
+
 static int
 copy_earlier(struct turn *x, const struct swap *s, struct err *err)
 {
@@ -197,9 +213,7 @@ copy_earlier(struct turn *x, const struct swap *s, struct err *err)
 		.format = vmdisk_copy_format(s->path, s->disk->format),
 		.kb = s->earlier->kb,
 		.from = s->earlier,
-		.from_format = vmdisk_copy_format(from,
-		    vmdisk_is_file(s->path) ? s->disk->format :
-					      vmdisk_format_by_name(from)) };
+		.from_format = vmdisk_copy_format(from, earlier_format(s)) };
 	char size[UNITS_TEXT];
 
 	buf_printf(x->told, "%s (%s) is copied from %s while %s is stopped.\n",
@@ -238,7 +252,9 @@ tell_detached(const struct turn *x)
 	     v < inv->volumes + inv->nvolumes; v++) {
 		bool is_used = false;
 
-		if (v->host != x->point->host || !asidename_read(&n, v->name) ||
+		if (v->host != x->point->host ||
+		    !former_read_name(&n, x->m, v) ||
+		    strstr(n.disk, "..") != NULL ||
 		    strcmp(n.label, x->point->name) != 0 ||
 		    strcmp(n.time, x->point->time) != 0 ||
 		    pool_of_volume(x->m, v) == NULL)
@@ -326,6 +342,7 @@ int
 aside_return(struct plan *p, struct buf *told, const struct vm *vm,
     const struct aside_point *point, const struct model *m, struct err *err)
 {
+	char time[UTC_TEXT];
 	uint32_t host, last;
 	struct turn x = { .vm = vm,
 		.def = vmdisk_definition(&host, vm, m, err),
@@ -338,7 +355,8 @@ aside_return(struct plan *p, struct buf *told, const struct vm *vm,
 		return -1;
 	task_init(&x.task, p, model_conf(m), host);
 	x.task.vm = vm->name;
-	STEP_PUT(&x.task.args, .rewinds = aside_cause_name(ASIDE_REWIND));
+	STEP_PUT(&x.task.args, .rewinds = aside_cause_name(ASIDE_REWIND),
+	    .rewinds_to = point->ms >= 0 ? utc_text(time, point->ms) : NULL);
 	if (add_disks(&x, err) != 0) {
 		task_free(&x.task);
 		return -1;

@@ -12,8 +12,11 @@
 #include "core/commands/unfinished.h"
 #include "core/model/crash.h"
 #include "core/model/defdiff.h"
+#include "core/model/former.h"
+#include "core/model/lost.h"
 #include "core/model/pacemaker.h"
 #include "core/model/unread.h"
+#include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/dependants.h"
 #include "core/pools/diskmove.h"
@@ -25,6 +28,9 @@
 #include "core/pools/volplan.h"
 #include "core/storage/aside.h"
 #include "core/storage/storenews.h"
+
+/* For each volume of the inventory. */
+enum fate { FATE_STAYS, FATE_CHOSEN, FATE_GOES };
 
 /* Observers ignore a definition with this suffix. */
 static const char disabled[] = ".disabled";
@@ -65,7 +71,7 @@ delete_disk(struct task *t, struct buf *listed, const struct vm *vm,
 
 	if (v == NULL || other != NULL) {
 		buf_printf(listed, "\n  not %s, which is %s%s", d->target,
-		    v == NULL ? "in no pool" : "also used by ",
+		    v == NULL ? "missing or in no pool" : "also used by ",
 		    other != NULL ? other->name : "");
 		return 0;
 	}
@@ -125,7 +131,8 @@ delete_definitions(struct task *t, struct buf *listed, const struct vm *vm,
 
 		if (h->cluster != vm->cluster)
 			continue;
-		if (h->link != LINK_LIVE)
+		if (h->link != LINK_LIVE ||
+		    inventory_of(m)->host_error[i] != NULL)
 			buf_printf(listed,
 			    "\n  not a definition on %s, which is unreachable",
 			    h->name);
@@ -213,19 +220,70 @@ trash_end_replication(struct plan *p, struct buf *listed, const struct vm *vm,
 	buf_free(&replicas);
 }
 
+/* Without a listing, its disks would stay in use by no VM. */
+static int
+check_listed(const struct vm *vm, const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	char path[DISK_PATH_MAX];
+	uint32_t host;
+	const struct def *d = vmdisk_any_definition(&host, vm, m, NULL);
+	const char *why = d != NULL ? inv->host_error[host] : NULL;
+
+	for (size_t i = 0; d != NULL && why == NULL && i < d->ndisks; i++) {
+		const struct unlisted *u = vmdisk_is_own(&d->disks[i]) &&
+			vmdisk_path(path, &d->disks[i], NULL) == 0 ?
+		    inventory_unlisted(inv, host, path) :
+		    NULL;
+
+		why = u != NULL ? u->why : NULL;
+	}
+	if (why == NULL)
+		return 0;
+	return err_set(err, ERR_UNREACHABLE,
+	    "cannot list the disks of %s on %s: %s; see xendeck doctor",
+	    vm->name, model_host(m, host)->name, why);
+}
+
+/* A replica that stays where it is becomes no point, and doctor would advise to
+ * purge it. */
+static int
+check_last_copy(const struct vm *vm, const struct model *m, struct err *err)
+{
+	uint32_t host;
+	const struct def *d = vmdisk_any_definition(&host, vm, m, NULL);
+	const struct hostcopy *c = d != NULL ? copyindex_on(m, vm, host) : NULL;
+	bool lacks_disk = false;
+
+	for (size_t i = 0; c != NULL && i < c->r.disks.n; i++)
+		lacks_disk |= pool_volume(m, host, c->r.disks.v[i]) == NULL;
+	FOR_EACH_HOST (h, m)
+		if (lacks_disk && inventory_of(m)->host_error[h->id] != NULL &&
+		    copyrecord_peer(&c->r, h->name) != NULL)
+			return err_set(err, ERR_UNREACHABLE,
+			    "%s has lost a disk, and its replica on %s, which "
+			    "is unreachable, may be the only copy. To give "
+			    "that "
+			    "up, run: xendeck replica delete %s --on %s",
+			    vm->name, h->name, vm->name, h->name);
+	return 0;
+}
+
 int
 trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
     const struct model *m, struct err *err)
 {
+	const struct asidelabel label = asidelabel_of(vm, ASIDE_DELETE, m);
 	uint32_t deleted;
 
 	if ((!is_only_outdated(vm, m) &&
 		vmdisk_check_stopped(vm, m, err) != 0) ||
 	    pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0 ||
-	    set_aside(p, listed, vm, true, vm->name, m, err) != 0)
+	    check_listed(vm, m, err) != 0 || check_last_copy(vm, m, err) != 0 ||
+	    set_aside(p, listed, vm, true, label.timed, m, err) != 0)
 		return -1;
 	deleted = (uint32_t)p->n - 1;
-	trash_end_replication(p, listed, vm, m);
+	copies_plan_set_aside(p, listed, m, vm);
 	plan_chain(p, 0);
 	if (deleted < p->n)
 		storenews_delete(p, deleted, vm, m);
@@ -236,12 +294,11 @@ int
 trash_moved_definitions(struct plan *p, const struct vm *vm,
     const struct model *m, struct err *err)
 {
-	char label[DISKMOVE_LABEL];
+	const struct asidelabel label = asidelabel_of(vm, ASIDE_MOVE, m);
 	struct buf unlisted = BUF_INIT(TASK_MAX);
 	int rc;
 
-	diskmove_label(label, m, vm->name, "moved");
-	rc = set_aside(p, &unlisted, vm, false, label, m, err);
+	rc = set_aside(p, &unlisted, vm, false, label.timed, m, err);
 	buf_free(&unlisted);
 	return rc;
 }
@@ -250,10 +307,10 @@ int
 trash_moved_disk(struct task *t, const struct vm *vm, const struct volume *v,
     const struct model *m, struct err *err)
 {
-	char label[DISKMOVE_LABEL], aside[DISK_PATH_MAX];
+	const struct asidelabel label = asidelabel_of(vm, ASIDE_MOVE, m);
+	char aside[DISK_PATH_MAX];
 
-	diskmove_label(label, m, vm->name, "moved");
-	pool_aside_path(aside, v->path, "deleted", label);
+	pool_aside_path(aside, v->path, "deleted", label.timed);
 	if (pool_permit(t, m, pool_of_volume(m, v), POOL_ALTERS, err) != 0)
 		return -1;
 	return volplan_rename(t, NULL, v, aside, m, err);
@@ -291,6 +348,18 @@ name_before(const struct volume *v, const char *label)
 	return strncmp(v->name - 1, prefix, strlen(prefix)) == 0 ?
 	    v->name - 1 + strlen(prefix) :
 	    NULL;
+}
+
+/* The same if any deletion of a VM of that name has set it aside. */
+static const char *
+name_before_deletion(const struct volume *v, const char *vm)
+{
+	struct asidename n;
+
+	if (asidename_read(&n, v->name) && asidename_is_deleted(&n) &&
+	    asidename_is_for(&n, vm))
+		return n.disk;
+	return name_before(v, vm);
 }
 
 /* Of a shared pool's volumes, only those of its first host count. */
@@ -340,6 +409,15 @@ is_earlier_state(const char *label)
 	    owner_in(label, "rewound") > 0;
 }
 
+/* The VM of that name, unless its disks have gone with its host; or NULL. */
+static const struct vm *
+living(const struct model *m, uint32_t cluster, const char *name)
+{
+	const struct vm *vm = vmdisk_existing(m, cluster, name);
+
+	return vm != NULL && !lost_is(m, vm) ? vm : NULL;
+}
+
 /* -1 if a VM can return to the volume, which is what the operator wants. */
 static int
 check_not_point(const struct volume *v, const struct model *m, struct err *err)
@@ -347,7 +425,7 @@ check_not_point(const struct volume *v, const struct model *m, struct err *err)
 	const struct vm *vm = aside_owner(v, m);
 	struct asidename n;
 
-	if (vm == NULL || !asidename_read(&n, v->name))
+	if (vm == NULL || !former_read_name(&n, m, v))
 		return 0;
 	return err_set(err, ERR_REFUSED,
 	    "%s is an earlier state of %s. To go back to it, run: xendeck "
@@ -366,8 +444,7 @@ check_not_lost(const struct volume *v, const char *path, const struct model *m,
 	size_t n = owner_in(pool_aside_label(label, v), "lost");
 
 	snprintf(owner, sizeof owner, "%.*s", (int)n, label);
-	if (n > 0 &&
-	    vmdisk_existing(m, model_host(m, v->host)->cluster, owner) != NULL)
+	if (n > 0 && living(m, model_host(m, v->host)->cluster, owner) != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s is the outdated copy of %s, and must not start again. "
 		    "To read its disks, copy them: see xendeck volume clone "
@@ -390,7 +467,7 @@ check_not_lost(const struct volume *v, const char *path, const struct model *m,
 static bool
 is_name_taken(const char *name, uint32_t cluster, const struct model *m)
 {
-	const struct vm *vm = vmdisk_existing(m, cluster, name);
+	const struct vm *vm = living(m, cluster, name);
 	const struct def *d;
 	uint32_t host;
 
@@ -403,21 +480,94 @@ is_name_taken(const char *name, uint32_t cluster, const struct model *m)
 	    vmdisk_volume(m, host, vmdisk_root(d), NULL) != NULL;
 }
 
+/* The VM that a label brings back: by its definition, else by the label itself.
+ * An earlier state of a VM that exists counts as another. Returns out. */
+static const char *
+vm_of(char out[DISK_PATH_MAX], uint32_t cluster, const char *label,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	struct asidename n;
+
+	snprintf(out, DISK_PATH_MAX, "%s", label);
+	for (const struct former *f = NULL;
+	     (f = former_next(m, cluster, label, f)) != NULL;)
+		if (strcmp(f->name.label, label) == 0 &&
+		    (asidename_is_deleted(&f->name) ||
+			living(m, cluster, f->def.name) == NULL)) {
+			snprintf(out, DISK_PATH_MAX, "%s", f->def.name);
+			return out;
+		}
+	for (size_t i = 0; i < inv->nvolumes; i++)
+		if (asidename_read(&n, inv->volumes[i].name) &&
+		    asidename_is_deleted(&n) && strcmp(n.label, label) == 0)
+			out[n.vm_length] = '\0';
+	return out;
+}
+
+/* A rename leaves the other VM's files and volumes as they are called. */
+static int
+refuse_taken(const struct volume *v, const char *path, const char *vm,
+    const char *label, const struct model *m, struct err *err)
+{
+	if (defs_at_path(model_defs(m, v->host), path) == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "another VM is called %s now; first run: xendeck rename %s "
+		    "NAME",
+		    vm, vm);
+	return err_set(err, ERR_REFUSED,
+	    "another VM is called %s now, and has its file. Set that one aside "
+	    "with xendeck delete %s, and then run: xendeck undelete %s",
+	    vm, vm, label);
+}
+
+/* Strips the suffix, and returns whether the path is that of a definition. */
+static bool
+enable(char *path)
+{
+	if (fnmatch("*.disabled", path, 0) != 0)
+		return false;
+	path[strlen(path) - strlen(disabled)] = '\0';
+	return true;
+}
+
+static int
+check_name_free(const enum fate *fates, uint32_t cluster, const char *label,
+    const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	char vm[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	const struct volume *file = NULL;
+
+	if (!is_name_taken(vm_of(vm, cluster, label, m), cluster, m))
+		return 0;
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++) {
+		if (fates[v - inv->volumes] != FATE_CHOSEN)
+			continue;
+		if (fnmatch("*.disabled", v->name, 0) == 0)
+			file = v;
+		else if (check_not_point(v, m, err) != 0)
+			return -1;
+	}
+	if (file == NULL)
+		return 0;
+	inventory_path_as(path, file, name_before(file, label));
+	enable(path);
+	return refuse_taken(file, path, vm, label, m, err);
+}
+
 static int
 recover(struct task *t, struct buf *listed, const struct volume *v,
     const char *label, const struct model *m, struct err *err)
 {
 	char path[DISK_PATH_MAX];
 
+	/* It was no part of a complete round. */
+	if (marks_is_kind(name_before(v, label), MARKS_REPLICA))
+		return 0;
 	inventory_path_as(path, v, name_before(v, label));
-	if (fnmatch("*.disabled", path, 0) == 0) {
-		if (is_name_taken(label, model_host(m, v->host)->cluster, m))
-			return err_set(err, ERR_REFUSED,
-			    "another VM is called %s now; first run: "
-			    "xendeck rename %s NAME",
-			    label, label);
-		path[strlen(path) - strlen(disabled)] = '\0';
-	}
+	enable(path);
 	if (snapaway_is_displaced(m, v->host, path)) {
 		buf_printf(listed,
 		    "\n  not %s on %s, as another disk has its name now",
@@ -428,9 +578,6 @@ recover(struct task *t, struct buf *listed, const struct volume *v,
 		return -1;
 	return volplan_rename(t, listed, v, path, m, err);
 }
-
-/* For each volume of the inventory. */
-enum fate { FATE_STAYS, FATE_CHOSEN, FATE_GOES };
 
 /* Whether the volume is "FILE.~N~", and its host no longer has FILE. */
 static bool
@@ -569,7 +716,7 @@ was_disk_of(const struct volume *v, const char *vm, bool beside,
 		if (model_host(m, o->host)->cluster ==
 			model_host(m, v->host)->cluster &&
 		    (!beside || strncmp(o->path, v->path, n) == 0) &&
-		    str_same(name_before(o, vm), name))
+		    str_same(name_before_deletion(o, vm), name))
 			return true;
 	return false;
 }
@@ -584,6 +731,8 @@ is_remnant(const struct volume *v, const char *vm, const struct model *m)
 	struct asidename own;
 
 	if (asidename_read(&own, v->name) && own.time[0] != '\0') {
+		if (asidename_is_deleted(&own)) /* a VM of its own */
+			return false;
 		label[own.vm_length] = '\0';
 		return (asidename_is_for(&own, vm) ||
 			   (was_disk_of(v, vm, true, m) &&
@@ -616,7 +765,7 @@ is_meant(const struct volume *v, const char *label, bool undelete,
 	if (label == NULL || name_before(v, label) != NULL)
 		return true;
 	return !undelete &&
-	    (is_named(v, label) ||
+	    (is_named(v, label) || name_before_deletion(v, label) != NULL ||
 		(vmdisk_existing(m, model_host(m, v->host)->cluster, label) ==
 			NULL &&
 		    is_remnant(v, label, m)));
@@ -678,6 +827,7 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 	const struct inventory *inv = inventory_of(m);
 	enum fate *fates = x_calloc(inv->nvolumes + 1, sizeof *fates);
 	struct task t = { .conf = NULL };
+	char vm[DISK_PATH_MAX];
 	int rc = 0;
 
 	for (size_t i = 0; i < inv->nvolumes; i++) {
@@ -690,6 +840,8 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 		if (t.conf == NULL)
 			task_init(&t, p, model_conf(m), v->host);
 	}
+	if (undelete)
+		rc = check_name_free(fates, cluster, label, m, err);
 	for (size_t i = 0; rc == 0 && i < inv->nvolumes; i++) {
 		const struct volume *v = &inv->volumes[i];
 
@@ -698,16 +850,74 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 			    recover(&t, listed, v, label, m, err) :
 			    add_removal(&t, listed, fates, v, m, err);
 	}
-	t.vm = undelete && vmdisk_existing(m, cluster, label) == NULL ? label :
-									NULL;
+	if (undelete &&
+	    vmdisk_existing(m, cluster, vm_of(vm, cluster, label, m)) == NULL)
+		t.vm = vm;
 	if (rc == 0 && t.n > 0)
 		task_add(p, &t, "%s %s", undelete ? "recover" : "purge",
-		    label != NULL ? label : "all that was set aside");
+		    t.vm != NULL      ? t.vm :
+			label != NULL ? label :
+					"all that was set aside");
 	if (rc == 0 && !undelete)
 		purge_orphans(p, listed, cluster, label, m);
 	task_free(&t);
 	x_free(fates);
 	return rc;
+}
+
+/* Whether the journal or a record shows that the host has some of it. */
+static bool
+may_keep(const struct host *h, const char *label, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct hostcopy *c;
+
+	for (const struct volume *v = inv->remembered;
+	     v < inv->remembered + inv->nremembered; v++)
+		if (v->host == h->id && trash_holds(v) &&
+		    is_meant(v, label, false, m))
+			return true;
+	for (size_t at = 0; (c = copyindex_next(m, NULL, &at)) != NULL;)
+		if (model_host(m, c->host)->cluster == h->cluster &&
+		    (label != NULL ? strcmp(c->r.vm, label) == 0 :
+				     c->r.role == COPYRECORD_GONE) &&
+		    copyindex_owner(m, c) == NULL &&
+		    (c->host == h->id ?
+			    c->r.role != COPYRECORD_GONE :
+			    copyrecord_peer(&c->r, h->name) != NULL))
+			return true;
+	return false;
+}
+
+/* Whether a VM that is meant has been deleted from a pool that has replicas.
+ * Only the replica's own host knows of one that is set aside. */
+static bool
+may_have_replicas(uint32_t cluster, const char *label, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	struct asidename n;
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++)
+		if (model_host(m, v->host)->cluster == cluster &&
+		    asidename_read(&n, v->name) && asidename_is_deleted(&n) &&
+		    (label == NULL || asidename_is_for(&n, label)) &&
+		    marks_suit(m, pool_of_volume(m, v)))
+			return true;
+	return false;
+}
+
+const struct host *
+trash_unlisted_host(const char *cluster, const char *label,
+    const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (conf_about(model_conf(m), cluster, h->cluster) &&
+		    inventory_of(m)->host_error[h->id] != NULL &&
+		    (may_keep(h, label, m) ||
+			may_have_replicas(h->cluster, label, m)))
+			return h;
+	return NULL;
 }
 
 /* A name is unique only within a cluster. */
@@ -717,6 +927,7 @@ plan_all(struct plan *p, struct buf *listed, const char *cluster,
 {
 	const struct inventory *inv = inventory_of(m);
 	const struct conf *conf = model_conf(m);
+	const struct host *away;
 
 	if (cluster != NULL &&
 	    conf_find_cluster(conf, cluster) == CONF_NO_CLUSTER)
@@ -738,6 +949,12 @@ plan_all(struct plan *p, struct buf *listed, const char *cluster,
 		if (is_named(&inv->volumes[i], label) &&
 		    check_not_point(&inv->volumes[i], m, err) != 0)
 			return -1;
+	if (p->n == 0 && label != NULL &&
+	    (away = trash_unlisted_host(cluster, label, m)) != NULL)
+		return err_set(err, ERR_UNREACHABLE,
+		    "what is left of '%s' may be on %s, which is not listed: "
+		    "%s",
+		    label, away->name, inv->host_error[away->id]);
 	if (p->n == 0 && label != NULL) {
 		err_set(err, ERR_FAILED, "nothing called '%s' was set aside",
 		    label);
@@ -747,21 +964,86 @@ plan_all(struct plan *p, struct buf *listed, const char *cluster,
 	return 0;
 }
 
+/* The label itself, unless only a deletion of such a VM has one. */
+static const char *
+resolve(struct asidename *last, const char *cluster, const char *label,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	struct asidename n;
+
+	*last = (struct asidename){ .time = "" };
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++) {
+		if (!trash_holds(v) ||
+		    !conf_about(model_conf(m), cluster,
+			model_host(m, v->host)->cluster))
+			continue;
+		if (name_before(v, label) != NULL)
+			return label;
+		if (asidename_read(&n, v->name) && n.cause == ASIDE_DELETE &&
+		    asidename_is_for(&n, label) &&
+		    strcmp(n.time, last->time) > 0)
+			*last = n;
+	}
+	return last->time[0] != '\0' ? last->label : label;
+}
+
+static void
+link_again(struct plan *p, uint32_t after, uint32_t cluster, const char *vm,
+    const char *label, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	char path[DISK_PATH_MAX];
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++) {
+		if (!is_set_aside(v, cluster, m) ||
+		    name_before(v, label) == NULL)
+			continue;
+		inventory_path_as(path, v, name_before(v, label));
+		if (enable(path) &&
+		    autostart_undelete(p, after, m, v->host, vm, path))
+			return;
+	}
+}
+
+/* A lost VM's host may return with its newer disks. */
+static void
+outdate_lost(struct plan *p, uint32_t after, const char *label,
+    const struct model *m)
+{
+	const struct former *f =
+	    former_with_label(m, p->steps->req.host, label);
+	const size_t claim = p->n;
+
+	if (f == NULL ||
+	    lost_find(m, p->steps->req.cluster, f->def.name) == NULL)
+		return;
+	copies_plan_restored(p, m, &f->def, p->steps->req.host);
+	if (claim < p->n)
+		plan_after(p, (uint32_t)claim, after);
+}
+
 int
 trash_recover(struct plan *p, struct buf *listed, const char *cluster,
     const char *label, const struct model *m, struct err *err)
 {
-	uint32_t recovered;
+	char vm[DISK_PATH_MAX];
+	struct asidename last;
+	uint32_t recovered, at;
 
+	label = resolve(&last, cluster, label, m);
 	if (plan_all(p, listed, cluster, label, true, m, err) != 0)
 		return -1;
-	if (vmdisk_existing(m, p->steps->req.cluster, label) != NULL)
+	at = p->steps->req.cluster;
+	if (living(m, at, vm_of(vm, at, label, m)) != NULL)
 		return 0;
 	recovered = (uint32_t)p->n - 1;
-	storenews_undelete(p, recovered, p->steps->req.cluster, label, m);
+	outdate_lost(p, recovered, label, m);
+	storenews_undelete(p, recovered, at, vm, m);
 	if (!is_earlier_state(label))
-		autostart_undelete(p, recovered, m, p->steps->req.cluster,
-		    label);
+		link_again(p, recovered, at, vm, label, m);
 	return 0;
 }
 

@@ -5,17 +5,23 @@
 #include "core/pools/pool.h"
 
 /* Deleting only renames: a VM's volumes and definitions become
- * "deleted.VM..NAME" until they are purged. Each plan appends the paths that it
- * touches to `listed`. */
+ * "deleted.VM-deleted.TIME..NAME" until they are purged. Each plan appends the
+ * paths that it touches to `listed`. */
 
 int trash_delete(struct plan *p, struct buf *listed, const struct vm *vm,
     const struct model *m, struct err *err);
-/* cluster NULL: whichever has that label. */
+/* cluster NULL: whichever has that label. If nothing has, a VM's name means its
+ * last deletion. */
 int trash_recover(struct plan *p, struct buf *listed, const char *cluster,
     const char *label, const struct model *m, struct err *err);
 /* label NULL: everything that was set aside. */
 int trash_purge(struct plan *p, struct buf *listed, const char *cluster,
     const char *label, const struct model *m, struct err *err);
+
+/* A host that is not listed, and may have some of what that purge means; or
+ * NULL. */
+const struct host *trash_unlisted_host(const char *cluster, const char *label,
+    const struct model *m);
 
 /* Destroys a volume of the inventory, and its snapshots. */
 int trash_remove(struct task *t, struct buf *listed, const struct volume *v,

@@ -66,7 +66,7 @@ cp "$tmp/data" "$tmp/raw/db-root.img"
 vm db "'$tmp/raw/db-root.img,raw,xvda,rw'"
 deck 0 c volume snapshot db-root.img a --yes
 deck 0 c delete db --yes
-pool_has raw 'deleted.db..db-root.img snap.a..deleted.db..db-root.img'
+pool_has raw 'deleted.db-deleted.TIME..db-root.img snap.a..deleted.db-deleted.TIME..db-root.img'
 deck 0 c undelete db
 pool_has raw 'db-root.img snap.a..db-root.img'
 

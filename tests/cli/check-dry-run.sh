@@ -54,5 +54,5 @@ stop_all alpha
 deck 0 c set db web4 --vcpus 2 -y
 for vm in db web4; do says alpha/etc/$vm.cfg '^vcpus = 2'; done
 deck 0 c delete db web4 -y
-has_volumes alpha "deleted.db..data deleted.db..root deleted.web4..web4"
+has_volumes alpha "deleted.db-deleted.TIME..data deleted.db-deleted.TIME..root deleted.web4-deleted.TIME..web4"
 exit $bad

@@ -45,8 +45,8 @@ deck 4 c backup restore web --overwrite --yes
 says err 'ZFS snapshots of another tool, such as tank/web-disk@daily'
 deck 0 c delete web --yes
 deck 0 c purge web --dry-run
-for snapshot in daily weekly; do says err "its ZFS snapshot deleted.web..web-disk@$snapshot"; done
-says out 'remove 2 ZFS snapshots and /dev/zvol/tank/deleted.web..web-disk'
+for snapshot in daily weekly; do says err "its ZFS snapshot deleted.web-deleted.[0-9TZ]*..web-disk@$snapshot"; done
+says out 'remove 2 ZFS snapshots and /dev/zvol/tank/deleted.web-deleted.[0-9TZ]*..web-disk'
 deck 0 c purge web --yes
 has_volumes zvol/tank '*'
 exit "$bad"

@@ -135,7 +135,7 @@ stop_db beta
 
 round='delete and undelete'
 deck 0 c delete db --yes
-drbd_is beta deleted.db..root 'Secondary/Secondary UpToDate/UpToDate Connected'
+drbd_is beta "$(grep -om 1 'deleted\.db-deleted\.[0-9TZ]*\.\.root' "$tmp/out")" 'Secondary/Secondary UpToDate/UpToDate Connected'
 deck 0 c undelete db --yes
 deck 0 c snapshot rollback db small --yes
 truncate -s 8M "$tmp/was/$id/data"

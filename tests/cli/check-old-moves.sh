@@ -67,7 +67,7 @@ round='thick to thin'
 deck 0 c move web --to beta --with-disks --dry-run
 says out 'to pool beta/pool'
 deck 0 c move web --pool alpha/pool --yes
-has_volumes alpha 'deleted.web-moved..web-disk deleted.web-moved..web-swap web-disk web-swap'
+has_volumes alpha 'deleted.web-moved.TIME..web-disk deleted.web-moved.TIME..web-swap web-disk web-swap'
 deck 4 c move web --pool alpha/pool --yes
 says err 'no volume outside'
 

@@ -165,7 +165,7 @@ story_sleeper() {
 	kill -CONT "$pid"
 	ends 1
 	says err 'has changed since the move'
-	has_volumes alpha 'deleted.web-moved..web-disk'
+	has_volumes alpha 'deleted.web-moved.TIME..web-disk'
 	rm "$trip/calls"
 	judge
 }

@@ -32,7 +32,7 @@ in_order 'copy .* and verify' 'renamed .*web.cfg' 'web runs on beta' 'renamed .*
 [ "$(domains alpha)" = '' ] && [ ! -e "$tmp/alpha/etc/web.cfg" ] || fail 'the source can still run it'
 grep -qF "'$tmp/qcow/web-root.qcow2,qcow2,xvda,rw'" "$tmp/beta/etc/web.cfg" || fail "$(cat "$tmp/beta/etc/web.cfg")"
 qemu-img compare -q "$tmp/data" "$tmp/qcow/web-root.qcow2" || fail 'the copy differs'
-pool_has raw deleted.web-moved..web-root.img
+pool_has raw deleted.web-moved.TIME..web-root.img
 deck 0 c purge web-moved --yes
 pool_has raw '*'
 

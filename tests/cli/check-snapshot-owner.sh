@@ -28,7 +28,7 @@ round='a volume that was made by hand'
 new_vm alpha other
 owns_none c other
 deck 0 c delete other --yes
-has_volumes alpha 'deleted.other..root snap.one..data snap.one..root'
+has_volumes alpha 'deleted.other-deleted.TIME..root snap.one..data snap.one..root'
 deck 0 c purge other --yes
 
 round='its VM is unreachable'
@@ -55,7 +55,7 @@ stop_all beta
 deck 0 c delete db --yes
 deck 0 c move other --to alpha --with-disks --yes
 deck 0 c undelete db --yes
-[ -e /dev/alpha/deleted.db..snap.one..root ] || fail "alpha has $(volumes alpha)"
+volumes alpha | grep -qF deleted.db-deleted.TIME..snap.one..root || fail "alpha has $(volumes alpha)"
 owns_none c other
 deck 0 c snapshot list db
 says out '^db +one .* VM is away +data$'

@@ -80,7 +80,7 @@ deck 0 c snapshot delete db two --yes
 has_volumes alpha 'snap.one..data snap.one..root'
 stop_all beta
 deck 0 c delete db --yes
-has_volumes alpha 'deleted.db..snap.one..data deleted.db..snap.one..root'
+has_volumes alpha 'deleted.db-deleted.TIME..snap.one..data deleted.db-deleted.TIME..snap.one..root'
 deck 0 c undelete db --yes
 deck 0 c start db --yes
 deck 0 c move db --to alpha --with-disks --yes

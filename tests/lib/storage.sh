@@ -23,5 +23,5 @@ configure() { # MORE-SETTINGS
 configure ''
 
 pool_has() { # POOL NAMES
-	[ "$(cd "$tmp/$1" && echo *)" = "$2" ] || fail "$1 has $(ls "$tmp/$1")"
+	[ "$(cd "$tmp/$1" && echo * | sed -E 's/[0-9]{8}T[0-9]{6}Z/TIME/g')" = "$2" ] || fail "$1 has $(ls "$tmp/$1")"
 }

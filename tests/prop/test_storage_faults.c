@@ -122,7 +122,7 @@ static const struct kind {
 	{ "delete", &verb_delete, "db",
 	    .result = { { "a/db-root.img", ABSENT, 0 },
 		{ "a/db-data.img", ABSENT, 0 }, { "etc/db.cfg", ABSENT, 0 },
-		{ "etc/deleted.db..db.cfg.disabled", OTHER, 0 } } },
+		{ "etc/deleted.db-deleted.*..db.cfg.disabled", OTHER, 0 } } },
 	{ "undelete", &verb_undelete, "old",
 	    .result = { { "a/old-root.img", OLD_ROOT, 0 },
 		{ "a/old-data.img", OLD_DATA, 0 },
@@ -413,8 +413,13 @@ check_result(const struct kind *k)
 	for (const struct file *f = k->result;
 	     f < k->result + 4 && f->path != NULL; f++) {
 		struct stat st;
+		glob_t found = { 0 };
+		enum content content;
 
-		EXPECT(content_of(f->path) == f->content &&
+		glob(f->path, GLOB_NOCHECK, NULL, &found);
+		content = content_of(found.gl_pathv[0]);
+		globfree(&found);
+		EXPECT(content == f->content &&
 			(f->bytes == 0 ||
 			    (stat(f->path, &st) == 0 &&
 				st.st_size == f->bytes)),

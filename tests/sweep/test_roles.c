@@ -434,6 +434,62 @@ test_drop(void **state)
 	    .finish = finish_drop });
 }
 
+#define KEPT "deleted.db-replica.20260131T020000Z.."
+
+static bool
+keep(void)
+{
+	return STEP_ON(REPLICA_DROP, "beta", .replica.host = "beta",
+	    .replica.peer_of = ONE_TEXT("alpha"), .replica.ms = 1,
+	    .source = "beta", .target = "beta",
+	    .move.label = "db-replica.20260131T020000Z",
+	    .replica.dropped =
+		ONE_ITEM(dropped_volume, "beta", "/dev/beta/replica.db..new"));
+}
+
+static void
+set_up_keeping(void)
+{
+	set_up_death();
+	fake_scribble(replicas_copy("beta", 0), 0, 2);
+	fake_create("beta", "/dev/beta/replica.db..new", MIB);
+	SET_RECORD("beta", writer, "round beef");
+}
+
+static void
+check_keeping(bool done)
+{
+	EXPECT(guest_state_of("beta", KEPT) == promised ||
+		(!done && guest_state_of("beta", "xdrep.*..") == promised),
+	    "the last round is lost");
+	EXPECT(fake_count("beta", "*replica.db..new") == 1,
+	    "a volume of the replica is destroyed");
+	if (!done)
+		return;
+	EXPECT(str_same(fake_text("beta", "/etc/xen/" KEPT "db.cfg.disabled"),
+		   guest_definition("beta")),
+	    "the definition is wrong");
+	EXPECT(fake_count("beta", "*") == fake_count("beta", "*/" KEPT "*"),
+	    "something is left that a purge would miss");
+}
+
+static void
+finish_keeping(bool done)
+{
+	EXPECT(done || keep(), "the repetition fails");
+	check_keeping(true);
+}
+
+static void
+test_keeping(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .set_up = set_up_keeping,
+	    .run = keep,
+	    .check = check_keeping,
+	    .finish = finish_keeping });
+}
+
 static void
 test_drop_refused(void **state)
 {
@@ -672,6 +728,7 @@ main(void)
 		cmocka_unit_test(test_late_demotion),
 		cmocka_unit_test(test_demotion_of_half_a_promotion),
 		cmocka_unit_test(test_drop),
+		cmocka_unit_test(test_keeping),
 		cmocka_unit_test(test_drop_refused),
 		cmocka_unit_test(test_choice),
 		cmocka_unit_test(test_choice_refused),

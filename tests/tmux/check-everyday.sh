@@ -136,7 +136,7 @@ act shop delete
 confirm shop
 job_done 'delete shop'
 [ ! -e "$work/alpha/etc/shop.cfg" ] || fail 'shop is still defined'
-is_same "$work/base.img" deleted.shop..shop-root.img
+is_same "$work/base.img" "$(basename "$work"/raw/deleted.shop-deleted.*..shop-root.img)"
 
 keys H
 wait_for '^.twin '

@@ -10,8 +10,10 @@
 #include "core/base/words.h"
 #include "core/model/defdiff.h"
 #include "core/pools/copies.h"
+#include "core/restore/wayback.h"
 #include "core/storage/aside_return.h"
 #include "core/storage/backup.h"
+#include "core/storage/trash.h"
 #include "core/xen/windows.h"
 #include "tui/term/text.h"
 
@@ -93,6 +95,77 @@ going_back_name_backup(struct verb_result *out, const char *id,
 		    when_of(when, backup_id_ms(id), m));
 }
 
+void
+going_back_name_surge(struct verb_result *out, const struct timeline *t,
+    const struct timeline_point *p, const struct model *m)
+{
+	const struct timeline_point *held = wayback_before_surge(t, p);
+	char when[WHEN_TEXT];
+
+	if (held != NULL)
+		verb_warn(out,
+		    "Warning: this point may hold a surge of changes. The last "
+		    "backup before that is %s, from %s.",
+		    held->name, when_of(when, held->ms, m));
+	else if (p->is_surge)
+		verb_warn(out,
+		    "Warning: this point holds a surge of changes, which may "
+		    "have begun some backups earlier.");
+}
+
+void
+going_back_name_skipped(struct verb_result *out, const struct timeline *t,
+    const struct timeline_choice *c, const struct model *m)
+{
+	const struct timeline_point *p = c->skipped;
+	char when[WHEN_TEXT];
+
+	if (p == NULL)
+		return;
+	if (p->obstacle != NULL)
+		verb_warn(out, "The newer %s %s, from %s, is %s.",
+		    timeline_kind_name(p->kind), p->name,
+		    when_of(when, p->ms, m), p->obstacle);
+	else
+		verb_warn(out,
+		    "%s has a newer%s point, from %s. To take that, run: "
+		    "xendeck rewind %s --to %s",
+		    t->name, p->lacks_volume ? ", partial" : "",
+		    when_of(when, p->ms, m), t->name, p->name);
+}
+
+int
+going_back_to_deleted(struct verb_result *out, const struct timeline *t,
+    const struct timeline_point *p, const struct model *m, struct err *err)
+{
+	struct buf listed = BUF_INIT(TASK_MAX);
+	char when[WHEN_TEXT] = "an unknown time";
+	int rc;
+
+	if (p->aside->former == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s has no definition of %s; first run: xendeck undelete "
+		    "%s",
+		    p->name, t->name, t->name);
+	if (p->obstacle != NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s is %s; choose another point from: xendeck rewind %s",
+		    p->name, p->obstacle, t->name);
+	rc = trash_recover(&out->plan, &listed,
+	    model_conf(m)->clusters[t->cluster].name, p->name, m, err);
+	if (p->ms >= 0)
+		when_of(when, p->ms, m);
+	if (rc == 0)
+		verb_warn(out,
+		    "%s comes back on %s as it was at %s (%s)%s. This "
+		    "recovers:%.850s",
+		    t->name, p->place, when, p->name,
+		    p->lacks_volume ? ", but lacks a disk" : "", listed.p);
+	buf_free(&listed);
+	out->harmless = true;
+	return rc;
+}
+
 int
 going_back_to_aside(struct verb_result *out, const struct verb_call *call,
     const struct vm *vm, const struct aside_point *point, const struct model *m,
@@ -114,8 +187,6 @@ going_back_to_aside(struct verb_result *out, const struct verb_call *call,
 	buf_free(&told);
 	if (rc != 0)
 		return -1;
-	if (copies_keep_content(m, vm) != NULL)
-		verb_warn(out, "%s", copies_keep_content(m, vm));
 	if (windows_defines(def_of_vm(m, vm, MODEL_NONE)))
 		verb_warn(out, WINDOWS_GOES_BACK, vm->name);
 	snprintf(out->word, sizeof out->word, "%s", vm->name);

@@ -1,7 +1,7 @@
 #ifndef TUI_CALL_GOING_BACK_H
 #define TUI_CALL_GOING_BACK_H
 
-#include "core/storage/aside.h"
+#include "core/restore/timeline.h"
 #include "tui/call/form_fields.h"
 
 /* The question of each command that takes a VM back in time. */
@@ -21,6 +21,17 @@ void going_back_warn(struct verb_result *out, const struct going_back *g,
 void going_back_name_backup(struct verb_result *out, const char *id,
     const struct model *m);
 
+/* Warns if the point may hold a surge, and names the last backup before that.
+ */
+void going_back_name_surge(struct verb_result *out, const struct timeline *t,
+    const struct timeline_point *p, const struct model *m);
+/* Names the newer point that a choice has passed over, if there is one. */
+void going_back_name_skipped(struct verb_result *out, const struct timeline *t,
+    const struct timeline_choice *c, const struct model *m);
+
+/* Plans the recovery of a deleted VM from a point whose disks are set aside. */
+int going_back_to_deleted(struct verb_result *out, const struct timeline *t,
+    const struct timeline_point *p, const struct model *m, struct err *err);
 /* Plans the return to that point, with its question. As with verb_stop, a
  * running VM needs --stop. */
 int going_back_to_aside(struct verb_result *out, const struct verb_call *call,

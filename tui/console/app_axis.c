@@ -41,7 +41,7 @@ static const struct {
 	    "rewind --to", 0 },
 	[WAY_UNDO] = { "Undo", "return to the disks that were set aside last",
 	    "rewind --undo", 'u' },
-	[WAY_RESTORE] = { "Restore", "bring the VM back from this backup",
+	[WAY_RESTORE] = { "Restore", "bring the VM back from this point",
 	    "backup restore", 'r' },
 };
 
@@ -235,6 +235,8 @@ take_way(struct app *a, const struct track *t, enum way way)
 		    p->name);
 	else if (way == WAY_REWIND)
 		ask_rewind(a, way, "--to", p->name);
+	else if (way == WAY_RESTORE && p->kind != TRACK_BACKUP)
+		ask_rewind(a, WAY_REWIND, "--to", p->name);
 	else if (way == WAY_UNDO)
 		ask_rewind(a, way, "--undo", "");
 	else
@@ -312,6 +314,9 @@ point_key(struct app *a, const struct track *t, uint32_t key)
 	else if (key == 0 || key >= 0x7f ||
 	    strchr(BACKUP_KEYS, (int)key) == NULL)
 		return false;
+	else if (key == 'r' && !t->exists && p != NULL &&
+	    p->kind != TRACK_BACKUP)
+		take_way(a, t, WAY_RESTORE);
 	else if (p == NULL || p->kind != TRACK_BACKUP)
 		app_say(a, STYLE_WARN, "That key needs a backup, and %s.",
 		    p == NULL ?

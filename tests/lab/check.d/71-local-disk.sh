@@ -21,5 +21,5 @@ check "it migrates" ends 0 'purge check-local-moved' xd migrate check-local --to
 check "it runs once" only_on beta alpha check-local
 check "with every record" records_whole 10.77.0.141 beta /dev/vgb/local
 check "its definition has followed" on beta 'grep /dev/vgb/local, /etc/xen/check-local.cfg'
-check "the old disk is set aside" on alpha '[ ! -e /dev/vga/local ] && [ ! -e /etc/xen/check-local.cfg ] && lvs vga/deleted.check-local-moved..local'
+check "the old disk is set aside" on alpha '[ ! -e /dev/vga/local ] && [ ! -e /etc/xen/check-local.cfg ] && lvs vga | grep -q "deleted.check-local-moved.*\.\.local"'
 check "no snapshot is left" leaves_nothing xdtmp

@@ -55,7 +55,7 @@ drop_guest beta check-hvm
 check "a PV guest writes" writer_start alpha check-warm 10.77.0.144 pv /dev/vgl/warm
 eventually 60 has_written 10.77.0.144
 check "it moves with a shutdown" ends 0 'check-warm runs on beta' xd move check-warm --to beta --with-disks --yes
-check "its last record is the source's" [ "$(on alpha cksum '</dev/vgl/deleted.check-warm-moved..warm')" = "$(on beta cksum '</dev/vgl/warm')" ]
+check "its last record is the source's" [ "$(on alpha 'cat /dev/vgl/deleted.check-warm-moved.*..warm | cksum')" = "$(on beta cksum '</dev/vgl/warm')" ]
 check "it writes on" writer_resume beta check-warm 10.77.0.144
 eventually 60 has_written 10.77.0.144
 check "it moves to another pool" ends 0 'check-warm runs on beta' xd move check-warm --pool tank --yes

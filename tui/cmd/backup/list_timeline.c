@@ -134,8 +134,9 @@ judge_absent_vm(struct track *track, const struct timeline *t,
 		    "The VM was lost with its host. Press r to restore it.";
 		return "lost";
 	}
-	if (lost_was_deleted(m, t->cluster, t->name, 0)) {
-		track->warning = "The VM was deleted. Press r to restore it.";
+	if (t->aside.n > 0 || lost_was_deleted(m, t->cluster, t->name, 0)) {
+		track->warning = "The VM was deleted. Press r to bring it back "
+				 "from the chosen point.";
 		return "deleted";
 	}
 	FOR_EACH_HOST (h, m)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/actions/comeback.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/hostbound.h"
@@ -16,12 +17,14 @@
 #include "core/protect/remedy.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
+#include "core/restore/wayback.h"
 #include "core/storage/backup_repair.h"
 #include "core/xen/windows.h"
 #include "tui/call/going_back.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
+#include "tui/cmd/backup/rewind.h"
 #include "tui/cmd/vm/create_check.h"
 
 static const struct manifest *
@@ -141,6 +144,16 @@ is_saved(const struct manifest *x, const char *vdev)
 }
 
 static bool
+has_disk(const struct def *d, const char *vdev)
+{
+	for (size_t i = 0; i < d->ndisks; i++)
+		if (str_same(d->disks[i].vdev, vdev) &&
+		    d->disks[i].target != NULL)
+			return true;
+	return false;
+}
+
+static bool
 has_snapshot(const struct volume *v, const struct model *m)
 {
 	for (const struct volume *s = NULL;
@@ -177,6 +190,12 @@ warn_of_disks(struct verb_result *out, const struct vm *vm,
 			    "%s is not part of backup %s, and stays as it is.",
 			    d->vdev, x->id);
 	}
+	for (size_t i = 0; def != NULL && only == NULL && i < x->ndisks; i++)
+		if (!has_disk(def, x->disks[i].vdev))
+			verb_warn(out,
+			    "%s no longer has the disk %s, so that is not "
+			    "restored.",
+			    vm->name, x->disks[i].vdev);
 	if (moves_snapshots && !verb_call_flag(call, "--overwrite"))
 		verb_warn(out,
 		    "Its snapshots stay with the present disks: an undo "
@@ -199,8 +218,6 @@ plan_over(struct verb_result *out, const struct vm *vm,
 		return -1;
 	warn_how_far(out, vm, call, m);
 	warn_of_disks(out, vm, call, m);
-	if (copies_keep_content(m, vm) != NULL)
-		verb_warn(out, "%s", copies_keep_content(m, vm));
 	snprintf(out->word, sizeof out->word, "%s", vm->name);
 	if ((mends ? verb_stop : verb_stop_checked)(&down, out, call, vm, m,
 		err) != 0 ||
@@ -276,8 +293,20 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
 	return 0;
 }
 
+static void
+name_surge(struct verb_result *out, const struct manifest *x,
+    const struct model *m)
+{
+	struct timeline t;
+
+	timeline_read(&t, m, x->cluster, x->vm);
+	if (timeline_named(&t, x->id) != NULL)
+		going_back_name_surge(out, &t, timeline_named(&t, x->id), m);
+	timeline_free(&t);
+}
+
 static int
-plan_restore(struct verb_result *out, const struct verb_call *call,
+plan_backup(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const char *as = verb_call_option(call, "--as");
@@ -293,6 +322,7 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_USAGE,
 		    "--salvage restores only a copy; add --as with another "
 		    "name");
+	name_surge(out, x, m);
 	if (windows_is_guest(x->definition))
 		verb_warn(out, WINDOWS_GOES_BACK, x->vm);
 	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
@@ -317,6 +347,57 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 	n.name = as != NULL ? as : x->vm;
 	rc = plan_new(out, &n, x, &how, m, err);
 	newvm_free(&n);
+	return rc;
+}
+
+/* The options that only a backup can follow must not choose an older state. */
+static int
+take_set_aside(struct verb_result *out, const struct timeline *t,
+    const struct timeline_point *p, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	for (size_t i = 0; i < call->options.n; i += 2)
+		if (globs_match("--disk --full --on --overwrite --pool "
+				"--salvage --store --without-missing",
+			call->options.v[i]))
+			return err_set(err, ERR_REFUSED,
+			    "%s needs a backup, but the newest point of %s is "
+			    "%s. Name a backup with --backup, or run: xendeck "
+			    "rewind %s --to %s",
+			    call->options.v[i], t->name, p->name, t->name,
+			    p->name);
+	return verb_rewind_go(out, t, p, call, m, err);
+}
+
+/* The listing has read the manifest of the newest usable backup. */
+static int
+plan_newest(struct verb_result *out, const struct timeline *t,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct timeline_choice c;
+
+	if (wayback_newest(&c, t, verb_call_option(call, "--as") != NULL, m,
+		err) != 0)
+		return -1;
+	going_back_name_skipped(out, t, &c, m);
+	if (c.point != NULL && c.point->kind != TIMELINE_BACKUP)
+		return take_set_aside(out, t, c.point, call, m, err);
+	return plan_backup(out, call, m, err);
+}
+
+static int
+plan_restore(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct timeline t = { .v = NULL };
+	int rc;
+
+	if (verb_call_option(call, "--backup") == NULL &&
+	    verb_rewind_read(&t, call, m, NULL) == 0)
+		rc = plan_newest(out, &t, call, m, err);
+	else
+		rc = plan_backup(out, call, m, err);
+	timeline_free(&t);
 	return rc;
 }
 

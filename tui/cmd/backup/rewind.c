@@ -11,6 +11,7 @@
 #include "core/base/suggest.h"
 #include "core/config/confstore.h"
 #include "core/pools/vmdisk.h"
+#include "core/restore/wayback.h"
 #include "core/storage/backup.h"
 #include "tui/call/choices.h"
 #include "tui/call/going_back.h"
@@ -165,30 +166,10 @@ choose(struct verb_result *out, const struct timeline *t,
 		    option != NULL ? "backup" : "point", err);
 		return NULL;
 	}
+	if (wayback_check_vanished(t, c.point, when.last_ms, m, err) != 0)
+		return NULL;
 	warn_if_close(out, c.point, when.last_ms);
 	return explain_choice(out, t, &c, err) == 0 ? c.point : NULL;
-}
-
-/* Only the hold shows where a surge began, and its acknowledgement ends that.
- */
-static void
-warn_of_surge(struct verb_result *out, const struct timeline *t,
-    const struct timeline_point *p)
-{
-	char date[TEXT_MAX];
-
-	for (const struct timeline_point *held = t->v; held < p; held++)
-		if (held->is_held) {
-			verb_warn(out,
-			    "Warning: this point may hold a surge of changes. "
-			    "The last backup before that is %s, from %s.",
-			    held->name, verb_rewind_date(date, held));
-			return;
-		}
-	if (p->is_surge)
-		verb_warn(out,
-		    "Warning: this point holds a surge of changes, which may "
-		    "have begun some backups earlier.");
 }
 
 /* --- The plan --- */
@@ -233,28 +214,13 @@ check_manifest(const struct timeline *t, const struct timeline_point *p,
 	    p->name, p->name, p->backup->store);
 }
 
-static void
-explain_copy(struct verb_result *out, const char *name,
-    const struct timeline *t, const struct model *m)
-{
-	const struct conf *conf = model_conf(m);
-
-	verb_warn(out,
-	    "%s has no network, and no device of its host. To look at it, run: "
-	    "xendeck console %s",
-	    name, name);
-	if (conf_find_backup(conf, t->cluster, name) != NULL)
-		verb_warn(out,
-		    "A backup rule matches %s, so delete it when you are done.",
-		    name);
-}
-
 static int
 restore_backup(struct verb_result *out, const struct timeline *t,
     const struct timeline_point *p, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const bool isolates = verb_call_flag(call, "--isolated");
+	const char *copy = verb_call_option(call, "--as");
 	struct verb_call other;
 	int rc;
 
@@ -272,7 +238,10 @@ restore_backup(struct verb_result *out, const struct timeline *t,
 	if (rc == 0)
 		going_back_name_backup(out, p->name, m);
 	if (rc == 0 && isolates)
-		explain_copy(out, verb_call_option(call, "--as"), t, m);
+		verb_warn(out,
+		    "%s has no network, and no device of its host. To look at "
+		    "it, run: xendeck console %s",
+		    copy, copy);
 	verb_call_free(&other);
 	return rc;
 }
@@ -334,13 +303,32 @@ start_stopped(struct verb_result *out, const struct vm *vm,
 }
 
 static int
-go_back(struct verb_result *out, const struct timeline *t,
+undelete(struct verb_result *out, const struct timeline *t,
     const struct timeline_point *p, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	warn_of_surge(out, t, p);
+	struct revive how;
+
+	if (verb_revive_read(&how, call, m, err) != 0 ||
+	    going_back_to_deleted(out, t, p, m, err) != 0)
+		return -1;
+	if (!how.start)
+		return 0;
+	out->harmless = false;
+	return revive_start(&out->plan, &how, &p->aside->former->def,
+	    p->aside->former->host, m, err);
+}
+
+int
+verb_rewind_go(struct verb_result *out, const struct timeline *t,
+    const struct timeline_point *p, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
 	if (p->kind == TIMELINE_BACKUP)
 		return restore_backup(out, t, p, call, m, err);
+	going_back_name_surge(out, t, p, m);
+	if (t->vm == NULL)
+		return undelete(out, t, p, call, m, err);
 	if (p->aside != NULL ?
 		return_to_aside(out, t, p->aside, call, m, err) != 0 :
 		roll_back(out, t, p, call, m, err) != 0)
@@ -377,7 +365,7 @@ plan_to(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	if (verb_rewind_read(&t, call, m, err) == 0 &&
 	    (p = choose(out, &t, call, m, err)) != NULL)
-		rc = go_back(out, &t, p, call, m, err);
+		rc = verb_rewind_go(out, &t, p, call, m, err);
 	timeline_free(&t);
 	return rc;
 }
@@ -390,7 +378,7 @@ undo(struct verb_result *out, const struct timeline *t,
 
 	if (t->vm == NULL)
 		return err_set(err, ERR_FAILED,
-		    "%s is lost or deleted; to see its backups, run: xendeck "
+		    "%s is lost or deleted; to see its points, run: xendeck "
 		    "rewind %s",
 		    t->name, t->name);
 	if (t->host_gap != NULL)

@@ -10,6 +10,10 @@
 /* Reads the timeline of the VM that the call names. Free it even after -1. */
 int verb_rewind_read(struct timeline *t, const struct verb_call *call,
     const struct model *m, struct err *err);
+/* Plans the way to that point, whatever its kind, with the call's options. */
+int verb_rewind_go(struct verb_result *out, const struct timeline *t,
+    const struct timeline_point *p, const struct verb_call *call,
+    const struct model *m, struct err *err);
 /* In local time, to the minute; "" if it is unknown. Returns out. */
 const char *
 verb_rewind_date(char out[TEXT_MAX], const struct timeline_point *p);

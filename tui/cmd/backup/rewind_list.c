@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/model/notice.h"
+#include "core/restore/wayback.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/rewind.h"
 
@@ -171,6 +172,9 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		    t.store_gap != NULL ? t.store_gap : "",
 		    t.store_gap != NULL && t.host_gap != NULL ? "; " : "",
 		    t.host_gap != NULL ? t.host_gap : "");
+	else if (t.n > 0 &&
+	    wayback_check_vanished(&t, &t.v[t.n - 1], INT64_MAX, m, &err) != 0)
+		snprintf(out->note, sizeof out->note, "%s", err.msg);
 	else if (t.n == 0)
 		snprintf(out->hint, sizeof out->hint,
 		    "this VM has no point to go back to; see xendeck protect");
@@ -184,7 +188,8 @@ const struct verb verb_rewind = {
 	.options = OPTIONS(OPTION_CLUSTER, OPTION_STORE),
 	.help = "list the points in time that a VM can go back to",
 	.details = "They are its backups, its snapshots, and the disks that a "
-		   "restore, a rollback, a rewind or a failover has set aside. "
+		   "restore, a rewind, a failover, a move or a deletion has "
+		   "set aside. "
 		   "CHANGED is what the VM wrote since the backup before; it "
 		   "is empty if that is unknown. It exits with 1 if a store or "
 		   "the VM's host cannot be asked.",

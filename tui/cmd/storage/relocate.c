@@ -4,7 +4,7 @@
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/create/relocate.h"
-#include "core/pools/diskmove.h"
+#include "core/pools/asidelabel.h"
 #include "tui/call/call.h"
 
 static int
@@ -13,7 +13,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 {
 	struct newvm n = { .moved = verb_call_vm(call, m, err),
 		.pool_name = verb_call_option(call, "--pool") };
-	char rule[300] = "", label[DISKMOVE_LABEL];
+	char rule[300] = "";
+	struct asidelabel label;
 	int rc;
 
 	if (n.moved == NULL ||
@@ -36,12 +37,12 @@ plan(struct verb_result *out, const struct verb_call *call,
 	out->plan.title = x_asprintf("move %s to pool %s on %s", n.moved->name,
 	    n.pool_name, model_host(m, n.host)->name);
 	rc = relocate_plan(&out->plan, &n, m, err);
-	diskmove_label(label, m, n.moved->name, "moved");
+	label = asidelabel_of(n.moved, ASIDE_MOVE, m);
 	snprintf(out->warning, sizeof out->warning,
 	    "%s is down while %s copied. The old disks are kept "
 	    "until: xendeck purge %s%s%s%s%.500s",
 	    n.moved->name, n.warm ? "the last changes are" : "its disks are",
-	    label, rule[0] != '\0' ? "\n" : "", rule,
+	    label.name, rule[0] != '\0' ? "\n" : "", rule,
 	    n.told.len > 0 ? "\n" : "", n.told.len > 0 ? n.told.p : "");
 	newvm_free(&n);
 	return rc;

@@ -4,16 +4,19 @@
 
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
+#include "core/restore/wayback.h"
 #include "core/storage/storenews.h"
 #include "core/storage/trash.h"
 #include "tui/call/choices.h"
+#include "tui/call/going_back.h"
 #include "tui/cmd/backup/lost_vm_options.h"
+#include "tui/cmd/backup/rewind.h"
 
 /* Frees the list. One that is too long to show says so. */
 static void
 warn(struct verb_result *out, const char *lead, struct buf *listed)
 {
-	enum { SHOWN = 850 };
+	enum { SHOWN = sizeof out->warning - 1024 };
 
 	if (listed->len > 0)
 		snprintf(out->warning, sizeof out->warning, "%s%.*s%s", lead,
@@ -72,18 +75,80 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 }
 
 static int
-plan_undelete(struct verb_result *out, const struct verb_call *call,
+recover_label(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	struct buf listed = BUF_INIT(TASK_MAX);
-	int rc = verb_call_count(call, 1, err);
+	int rc = trash_recover(&out->plan, &listed,
+	    verb_call_option(call, "--cluster"), call->args.v[0], m, err);
 
 	if (rc == 0)
-		rc = trash_recover(&out->plan, &listed,
-		    verb_call_option(call, "--cluster"), call->args.v[0], m,
-		    err);
-	warn(out, "This recovers:", &listed);
-	out->harmless = true;
+		warn(out, "This recovers:", &listed);
+	else
+		buf_free(&listed);
+	out->harmless = rc == 0;
+	return rc;
+}
+
+/* A VM of that name exists: it was restored, or a host missed its deletion. */
+static int
+undelete_beside(struct verb_result *out, const struct timeline *t,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	const struct timeline_point *p = wayback_deletion(t);
+
+	if (recover_label(out, call, m, err) == 0)
+		return 0;
+	if (p == NULL)
+		return -1;
+	plan_cut(&out->plan, 0);
+	return verb_rewind_go(out, t, p, call, m, err);
+}
+
+/* A deleted volume of that name comes before a purged VM's backup. So do
+ * deleted disks whose time is unknown. */
+static int
+undelete_vm(struct verb_result *out, const struct timeline *t,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct timeline_choice c;
+	const int rc = wayback_newest(&c, t, false, m, err);
+
+	if (inventory_has_label(inventory_of(m), t->name) &&
+	    (rc != 0 || timeline_named(t, t->name) == NULL) &&
+	    (c.point == NULL || c.point->aside == NULL))
+		return recover_label(out, call, m, err);
+	if (rc != 0)
+		return -1;
+	if (c.point == NULL && c.skipped != NULL && c.skipped->aside != NULL)
+		return err_set(err, ERR_FAILED,
+		    "%s has no usable point. To recover what is left of it, "
+		    "run: xendeck undelete %s",
+		    t->name, c.skipped->name);
+	if (c.point == NULL ||
+	    (c.point->aside == NULL &&
+		lost_find(m, t->cluster, t->name) != NULL))
+		return recover_label(out, call, m, err);
+	going_back_name_skipped(out, t, &c, m);
+	return verb_rewind_go(out, t, c.point, call, m, err);
+}
+
+static int
+plan_undelete(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct timeline t;
+	int rc;
+
+	if (verb_call_count(call, 1, err) != 0)
+		return -1;
+	if (verb_rewind_read(&t, call, m, NULL) != 0)
+		rc = recover_label(out, call, m, err);
+	else if (t.vm != NULL)
+		rc = undelete_beside(out, &t, call, m, err);
+	else
+		rc = undelete_vm(out, &t, call, m, err);
+	timeline_free(&t);
 	return rc;
 }
 
@@ -93,6 +158,7 @@ plan_purge(struct verb_result *out, const struct verb_call *call,
 {
 	bool all = verb_call_option(call, "--all") != NULL;
 	struct buf listed = BUF_INIT(TASK_MAX);
+	const struct host *away;
 	int rc;
 
 	if (call->args.n != !all)
@@ -101,6 +167,15 @@ plan_purge(struct verb_result *out, const struct verb_call *call,
 	    verb_call_option(call, "--cluster"), all ? NULL : call->args.v[0],
 	    m, err);
 	warn(out, "This destroys permanently:", &listed);
+	away = trash_unlisted_host(verb_call_option(call, "--cluster"),
+	    all ? NULL : call->args.v[0], m);
+	if (rc == 0 && away != NULL) {
+		verb_warn(out,
+		    "%s may keep a part, as it is not listed: %s. Repeat this "
+		    "when it is back.",
+		    away->name, inventory_of(m)->host_error[away->id]);
+		out->incomplete = true;
+	}
 	snprintf(out->word, sizeof out->word, "%s",
 	    all ? "purge" : call->args.v[0]);
 	return rc;
@@ -114,13 +189,25 @@ const struct verb verb_delete = {
 	.details = "VM can be several names or a pattern.",
 	.examples = "delete web4",
 	.plan = plan_delete,
-	.promises = RISK_BIT(RISK_LOSS),
 	.several = true,
 	.changes_vm = true,
 	.wants = WANT_POOLS,
 	.subjects = FOR_VM,
 	.fits = can_delete,
 };
+
+/* A deleted VM goes by its own name. Returns out. */
+static const char *
+name_to_offer(char out[DISK_PATH_MAX], const struct volume *v,
+    const struct model *m)
+{
+	const struct former *f =
+	    former_with_label(m, v->host, pool_aside_label(out, v));
+
+	if (f != NULL && asidename_is_deleted(&f->name))
+		snprintf(out, DISK_PATH_MAX, "%s", f->def.name);
+	return out;
+}
 
 static void
 offer_deleted(struct field_offer *out, const struct verb_call *call,
@@ -137,7 +224,7 @@ offer_deleted(struct field_offer *out, const struct verb_call *call,
 		    conf_about(model_conf(m),
 			verb_call_option(call, "--cluster"),
 			model_host(m, v->host)->cluster))
-			field_choice(out, pool_aside_label(label, v), "%s",
+			field_choice(out, name_to_offer(label, v, m), "%s",
 			    v->name);
 }
 
@@ -159,9 +246,13 @@ const struct verb verb_undelete = {
 	.args = "NAME",
 	.options = purge_options + 1,
 	.help = "recover a deleted VM or volume",
+	.details = "A VM comes back from its newest usable point: its deleted "
+		   "disks, else its replica or a backup. If it was restored "
+		   "meanwhile, it gets its deleted disks back. `xendeck rewind "
+		   "VM` lists the points.",
 	.examples = "undelete web0",
 	.plan = plan_undelete,
-	.wants = WANT_POOLS,
+	.wants = WANT_POOLS | WANT_MANIFEST,
 	.subjects = FOR_CLUSTER | FOR_POOL | FOR_VOLUME,
 	.fields =
 	    &(const struct verb_form){ "Undelete", .fields = deleted_fields },

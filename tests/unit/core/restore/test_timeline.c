@@ -1,6 +1,6 @@
 /* The timeline of a VM, by the table beside this file. */
 #include "core/base/mem.h"
-#include "core/restore/timeline.h"
+#include "core/restore/wayback.h"
 #include "core/storage/backup.h"
 #include "tests/lib/plantable.h"
 #include "tests/lib/unit.h"
@@ -59,6 +59,28 @@ until(const struct plancall *c)
 }
 
 static int
+newest(const struct plancall *c)
+{
+	const struct timeline_point *held;
+	struct timeline_choice choice;
+	struct timeline t;
+	int rc;
+
+	timeline_read(&t, c->m, 0, c->line.words[0]);
+	rc = wayback_newest(&choice, &t, plancall_flag(c, "backups"), c->m,
+	    c->err);
+	if (rc == 0)
+		buf_printf(c->told, "%s, skipping %s",
+		    choice.point != NULL ? choice.point->name : "none",
+		    choice.skipped != NULL ? choice.skipped->name : "none");
+	if (rc == 0 && choice.point != NULL &&
+	    (held = wayback_before_surge(&t, choice.point)) != NULL)
+		buf_printf(c->told, ", in a surge after %s", held->name);
+	timeline_free(&t);
+	return rc;
+}
+
+static int
 owners(const struct plancall *c)
 {
 	size_t n;
@@ -73,6 +95,7 @@ owners(const struct plancall *c)
 static const struct plancommand commands[] = {
 	{ "points", points },
 	{ "until", until },
+	{ "newest", newest },
 	{ "owners", owners },
 	{ NULL },
 };

@@ -1,0 +1,154 @@
+/* Chooses the point that a VM comes back from, among those of its timeline. */
+#include "core/restore/wayback.h"
+
+#include <string.h>
+
+#include "core/base/str.h"
+#include "core/model/hostoff.h"
+#include "core/model/lost.h"
+#include "core/storage/backup.h"
+
+static bool
+has_cause(const struct timeline_point *p, enum aside_cause cause)
+{
+	return p != NULL && p->aside != NULL && p->aside->cause == cause;
+}
+
+/* Whether nobody has gone back from that state, and its time is known. */
+static bool
+is_accepted(const struct timeline_point *p)
+{
+	return p->ms >= 0 &&
+	    (p->aside == NULL || has_cause(p, ASIDE_DELETE) ||
+		has_cause(p, ASIDE_REPLICA) || has_cause(p, ASIDE_MOVE));
+}
+
+static bool
+has_repository(const struct timeline *t, const char *repository)
+{
+	bool any = false;
+
+	for (size_t i = 0; i < t->n; i++) {
+		if (t->v[i].backup == NULL)
+			continue;
+		if (strcmp(t->v[i].backup->repository, repository) == 0)
+			return true;
+		any = true;
+	}
+	return !any && strcmp(t->name, repository) == 0;
+}
+
+int
+wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
+    int64_t until_ms, const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+	const struct vanished_backup *last = NULL;
+
+	for (const struct vanished_backup *b = inv->vanished;
+	     b < inv->vanished + inv->nvanished; b++)
+		if (b->cluster == t->cluster && backup_id_ms(b->id) > p->ms &&
+		    backup_id_ms(b->id) <= until_ms &&
+		    (last == NULL || strcmp(b->id, last->id) > 0) &&
+		    has_repository(t, b->repository))
+			last = b;
+	if (last == NULL)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "backup %s of %s has vanished from the store %s; see xendeck "
+	    "backup missing %s. To take the older point, run: xendeck rewind "
+	    "%s "
+	    "--to %s",
+	    last->id, t->name, last->store, t->name, t->name, p->name);
+}
+
+/* A deletion by 0.5.0 has no time, unless this journal has seen it. */
+static int
+take_undated(struct timeline_choice *c, const struct timeline *t,
+    struct err *err)
+{
+	const struct timeline_point *p = timeline_named(t, t->name);
+
+	if (!has_cause(p, ASIDE_DELETE) || p->ms >= 0 || p->obstacle != NULL ||
+	    has_cause(c->point, ASIDE_DELETE))
+		return 0;
+	if (c->point != NULL && c->point->kind == TIMELINE_BACKUP)
+		return err_set(err, ERR_REFUSED,
+		    "the deleted disks of %s have no time, and may be newer "
+		    "than its backup. Take those with xendeck undelete %s, or "
+		    "run: xendeck rewind %s --to %s",
+		    t->name, t->name, t->name, c->point->name);
+	c->point = p;
+	return 0;
+}
+
+/* Only a listing shows where the disks of a deleted VM are. */
+static int
+check_hosts(const struct timeline *t, const struct timeline_point *p,
+    const struct model *m, struct err *err)
+{
+	if (t->vm != NULL || t->host_gap == NULL ||
+	    has_cause(p, ASIDE_DELETE) ||
+	    !lost_was_deleted(m, t->cluster, t->name, p->ms))
+		return 0;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == t->cluster && !hostoff_is(m, h) &&
+		    inventory_of(m)->host_error[h->id] != NULL)
+			return err_set(err, ERR_UNREACHABLE,
+			    "the deleted disks of %s may be on %s, which is "
+			    "not listed: %.120s. To take the older point, run: "
+			    "xendeck rewind %s --to %s",
+			    t->name, h->name,
+			    inventory_of(m)->host_error[h->id], t->name,
+			    p->name);
+	return 0;
+}
+
+int
+wayback_newest(struct timeline_choice *c, const struct timeline *t,
+    bool only_backups, const struct model *m, struct err *err)
+{
+	const struct vm *lost = lost_find(m, t->cluster, t->name);
+
+	/* The replica of a lost VM is newer than all that is set aside. */
+	only_backups |=
+	    t->has_disks || (lost != NULL && lost_replica(m, lost) != NULL);
+	*c = (struct timeline_choice){ .point = NULL };
+	for (size_t i = 0; i < t->n; i++) {
+		const struct timeline_point *p = &t->v[i];
+
+		if (!is_accepted(p))
+			continue;
+		if (!only_backups || p->kind == TIMELINE_BACKUP)
+			timeline_offer(c, p);
+		else if (p->obstacle == NULL)
+			c->skipped = p;
+	}
+	if (!only_backups && take_undated(c, t, err) != 0)
+		return -1;
+	if (c->point == NULL)
+		return 0;
+	if (!only_backups && check_hosts(t, c->point, m, err) != 0)
+		return -1;
+	return wayback_check_vanished(t, c->point, INT64_MAX, m, err);
+}
+
+/* Only the hold shows where a surge began, and its acknowledgement ends that.
+ */
+const struct timeline_point *
+wayback_before_surge(const struct timeline *t, const struct timeline_point *p)
+{
+	for (const struct timeline_point *held = t->v; held < p; held++)
+		if (held->is_held)
+			return held;
+	return NULL;
+}
+
+const struct timeline_point *
+wayback_deletion(const struct timeline *t)
+{
+	for (size_t i = t->n; t->vm != NULL && i-- > 0;)
+		if (has_cause(&t->v[i], ASIDE_DELETE))
+			return &t->v[i];
+	return NULL;
+}

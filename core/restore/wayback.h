@@ -1,0 +1,34 @@
+#ifndef CORE_RESTORE_WAYBACK_H
+#define CORE_RESTORE_WAYBACK_H
+
+#include "core/restore/timeline.h"
+
+/* Chooses the point for a command that names none. Every way back, and all
+ * advice about one, asks here. */
+
+/* The newest usable point, and a newer one that was passed over. The point is
+ * NULL if there is none. Returns -1 if a person must choose: a newer backup has
+ * vanished, or a newer state may be on a host that is not listed.
+ *
+ * A VM that has its disks goes back to a backup, the only kind of point that is
+ * verified and shares no block with them. For any other VM, the disks that a
+ * deletion or a move has left, and its replicas, count too. Only its name
+ * chooses a state that somebody has gone back from. */
+int wayback_newest(struct timeline_choice *c, const struct timeline *t,
+    bool only_backups, const struct model *m, struct err *err);
+
+/* -1 if a backup has vanished that is newer than the point, and not newer than
+ * until_ms. */
+int
+wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
+    int64_t until_ms, const struct model *m, struct err *err);
+
+/* The last backup before an open surge that the point may hold; or NULL. */
+const struct timeline_point *
+wayback_before_surge(const struct timeline *t, const struct timeline_point *p);
+
+/* The last deletion of a VM that exists again, if it has left disks; or NULL.
+ */
+const struct timeline_point *wayback_deletion(const struct timeline *t);
+
+#endif
