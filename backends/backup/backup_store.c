@@ -8,7 +8,9 @@
 #include <unistd.h>
 
 #include "backends/backup/backup_changes.h"
+#include "backends/backup/backup_difference.h"
 #include "backends/backup/backup_host.h"
+#include "backends/backup/backup_prune.h"
 #include "backends/backup/backup_surge.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/keycopy.h"
@@ -128,6 +130,19 @@ prepare(struct repository *r, struct err *err)
 	return storeprobe_report_failure(r->t, err);
 }
 
+/* Begins the error with what the attempt has cost. */
+static int
+refuse_for_room(struct taskrun *t, struct err *err)
+{
+	const char *news = NULL;
+	struct repository r;
+	struct err ignored;
+
+	if (repository_select_own(&r, t, &ignored) == 0)
+		news = backup_prune_take_news(&r);
+	return news != NULL ? err_prefix(err, "%s", news) : -1;
+}
+
 /* A scheduled backup prunes at its end, which it would never reach in a full
  * store. That later step reports any error of the pruning. */
 static int
@@ -140,8 +155,10 @@ make_room(struct taskrun *t, struct err *err)
 	if (t->args.backup.keep[0] == '\0' || (rc != 0 && !is_in_reserve))
 		return rc;
 	if (is_in_reserve || t->args.backup.was_full || storeprobe_is_full(t))
-		backups_step_prune(t, &ignored);
-	return is_in_reserve ? storeroom_check(t, err) : 0;
+		backup_prune_for_room(t, &ignored);
+	if (is_in_reserve && storeroom_check(t, err) != 0)
+		return refuse_for_room(t, err);
+	return 0;
 }
 
 static const char *
@@ -653,9 +670,15 @@ finish(struct repository *r, const char *id, const char *manifest)
 	struct taskrun *t = r->t;
 	const char *remark = backup_changes_keep(r);
 	const struct missing missing = missing_find(r);
+	const char *early = backup_prune_take_news(r);
 	struct err why;
 
 	remark = taskrun_text(t, "%s%s", backup_surge_report(r), remark);
+	remark = taskrun_text(t, "%s%s", backup_difference_settle(r), remark);
+	if (early != NULL) {
+		printf(PROGRESS_WARNING " %s\n", early);
+		remark = taskrun_text(t, "%s; %s", remark, early);
+	}
 	if (missing.n > 0)
 		remark = taskrun_text(t, "; %s%s", missing_report(&missing, r),
 		    remark);

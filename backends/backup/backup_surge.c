@@ -11,9 +11,10 @@
 
 #include "backends/backup/manifest.h"
 #include "backends/backup/successor.h"
+#include "backends/step/files.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
-#include "core/model/surge.h"
+#include "core/model/surgestate.h"
 #include "core/storage/backup.h"
 #include "core/xen/progress.h"
 
@@ -23,16 +24,16 @@ point_of(const struct repository *r, const struct repository_backup *b)
 	struct surge_point p = { backup_id_ms(b->id) / 1000,
 		.is_damaged =
 		    str_begins(repository_result(r, b->id, "verified"),
-			"FAILED") };
+			"FAILED"),
+		.is_kept = b->note != NULL };
 
 	ranges_number(&p.size_kb, b->kb, '\0');
 	surge_read(&p.r, b->change);
 	return p;
 }
 
-/* There is a place for one more. */
-static struct surge_point *
-points_of(const struct repository *r)
+struct surge_point *
+backup_surge_points(const struct repository *r)
 {
 	struct surge_point *v =
 	    arena_array(&r->t->mem, r->nbackups + 1, sizeof *v);
@@ -40,16 +41,6 @@ points_of(const struct repository *r)
 	for (size_t i = 0; i < r->nbackups; i++)
 		v[i] = point_of(r, &r->backups[i]);
 	return v;
-}
-
-static struct surge_record
-newest_record(const struct repository *r)
-{
-	struct surge_record newest;
-
-	surge_read(&newest,
-	    r->nbackups > 0 ? r->backups[r->nbackups - 1].change : "");
-	return newest;
 }
 
 /* --- The figures --- */
@@ -105,10 +96,57 @@ ask_borg(struct borg_usage *u, struct repository *r, const char *id,
 	return rc;
 }
 
+/* Returns how much data that disk has which the backup `base` lacks; -1 if that
+ * is unknown. borg compares the IDs of their chunks, and reads no data. */
+static int64_t
+written_since(struct repository *r, const char *base, const char *id,
+    const char *vdev)
+{
+	enum { DIFF_MAX = 64 << 20 };
+	struct buf out = BUF_INIT(DIFF_MAX);
+	struct err ignored;
+	int64_t sum = -1;
+
+	if (!successor_is_earlier(r, base) &&
+	    repository_run(r,
+		TOOL_ARGV("diff", "--json-lines", "--same-chunker-params",
+		    repository_archive(r, base, vdev),
+		    taskrun_text(r->t, "%s.%s", id, vdev)),
+		NULL, &out, BORG_CREATE_MS, &ignored) == 0 &&
+	    buf_check(&out, "the difference", &ignored) == 0)
+		sum = 0;
+	for (const char *s = out.len > 0 ? out.p : ""; sum >= 0 && *s != '\0';
+	     s = str_next_line(s)) {
+		const int64_t bytes = borg_parse_written(s);
+
+		sum = bytes >= 0 ? sum + bytes : -1;
+	}
+	buf_free(&out);
+	return sum;
+}
+
+/* Reads the pool's figures from that note, if they will do. They are since the
+ * last backup, so they include whatever a way back to `base` has undone. */
+static bool
+take_note(struct borg_usage *u, const char *note, struct repository *r,
+    const char *base, const char *id, const char *vdev)
+{
+	int64_t bytes;
+
+	if (ranges_number(&u->bytes, ranges_number(&u->new_bytes, note, ' '),
+		'\0') == NULL)
+		return false;
+	if (str_same(base, r->backups[r->nbackups - 1].id))
+		return true;
+	bytes = written_since(r, base, id, vdev);
+	u->new_bytes = bytes < u->new_bytes ? bytes : u->new_bytes;
+	return bytes >= 0;
+}
+
 /* Sums up the disks. *is_whole is false if the change may be larger. */
 static int
 measure(struct surge_record *sum, bool *is_whole, struct repository *r,
-    const char *id, struct err *err)
+    const char *base, const char *id, struct err *err)
 {
 	struct taskrun *t = r->t;
 
@@ -119,13 +157,13 @@ measure(struct surge_record *sum, bool *is_whole, struct repository *r,
 
 		if (taskrun_recall(t, note_of(t, vdev), &note, err) != 0)
 			return -1;
-		if (ranges_number(&u.bytes,
-			ranges_number(&u.new_bytes, note, ' '), '\0') == NULL) {
+		if (!take_note(&u, note, r, base, id, vdev)) {
 			/* All data is new to a repository that has just begun.
 			 */
 			sum->is_known = !successor_is_earlier(r,
 					    r->backups[r->nbackups - 1].id) &&
 			    ask_borg(&u, r, id, vdev) == 0;
+			sum->packed++;
 			*is_whole &= !has_orphan(r, id, vdev);
 		}
 		sum->kb += u.new_bytes / 1024;
@@ -156,14 +194,18 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
     const char *manifest, struct err *err)
 {
 	const struct backup_args *a = &r->t->args.backup;
-	const struct surge_news news = { a->held_s, a->acked_s, a->reverted_s };
-	struct surge_point *v = points_of(r), *p = &v[r->nbackups];
+	const struct surge_news news = { a->held_s, a->acked_s, a->reverted_s,
+		a->restored_s };
+	struct surge_point *v = backup_surge_points(r), *p = &v[r->nbackups];
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	bool is_whole = true;
 
 	b->change = "";
 	*p = point_of(r, b);
-	if (r->nbackups > 0 && measure(&p->r, &is_whole, r, b->id, err) != 0)
+	if (r->nbackups > 0 &&
+	    measure(&p->r, &is_whole, r,
+		r->backups[surge_base(v, r->nbackups + 1, news)].id, b->id,
+		err) != 0)
 		return -1;
 	surge_judge(v, r->nbackups + 1, news);
 	if (p->r.kind == SURGE_FOUND ? is_first_of_vm(r, manifest) :
@@ -171,6 +213,8 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 		*p = point_of(r, b);
 		surge_judge(v, r->nbackups + 1, news);
 	}
+	p->r.hours = a->promised_hours;
+	p->r.is_manual = a->manual;
 	surge_put(&text, &p->r);
 	b->change = arena_strdup(&r->t->mem, text.p);
 	buf_free(&text);
@@ -179,67 +223,88 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 
 /* --- The hold --- */
 
+static bool
+find_open(struct surgestate *s, const struct repository *r,
+    const struct surge_point *v)
+{
+	return surgestate_of_points(s, v, r->nbackups,
+	    r->t->args.backup.acked_s, time(NULL));
+}
+
+/* It has the time of the latest surge that this machine has found in the
+ * cluster, for the jobs that were planned before. */
+static const char *
+found_file(struct taskrun *t)
+{
+	return taskrun_text(t, "%s/surge-found.%s", t->state,
+	    repository_encode(t, t->args.cluster));
+}
+
 const char *
 backup_surge_report(const struct repository *r)
 {
-	const struct surge_record newest = newest_record(r);
-	const struct surge_point *v;
-	const int64_t held_s = newest.held_s;
-	char id[SURGE_ID], size[UNITS_TEXT];
-	int64_t kb = 0, percent = 0;
+	const struct surge_point *v = backup_surge_points(r);
+	struct buf report = BUF_INIT(BUF_UNLIMITED);
+	const char *what = "far more than usual", *found;
+	char size[UNITS_TEXT], id[SURGE_ID];
+	struct surgestate s;
 
-	if (held_s == 0)
+	if (!find_open(&s, r, v))
 		return "";
-	surge_id(id, held_s);
-	v = points_of(r);
-	for (size_t i = 0; percent == 0 && i < r->nbackups; i++) {
-		if (v[i].at_s <= held_s)
-			continue;
-		kb += v[i].r.kb;
-		if (v[i].r.kind == SURGE_FOUND && v[i].r.data_kb > 0) {
-			kb = kb < v[i].r.data_kb ? kb : v[i].r.data_kb;
-			percent = 100 * kb / v[i].r.data_kb;
-		}
-	}
-	printf(PROGRESS_SURGE " %s %" PRId64 " %" PRId64 " %" PRId64, id,
-	    held_s, percent > 0 ? kb : 0, percent);
-	if (newest.nfurther > 0)
-		printf(" %" PRId64, newest.further_s[newest.nfurther - 1]);
-	puts("");
+	surgestate_print(&report, &s);
+	printf(PROGRESS_SURGE " %s\n", report.p);
+	buf_free(&report);
+	found = taskrun_decimal(r->t, s.found_s);
+	if (s.found_s == v[r->nbackups - 1].at_s)
+		files_write(found_file(r->t), found, strlen(found), NULL);
+	if (s.kb > 0)
+		what = taskrun_text(r->t, "a surge of %s",
+		    units_text_kb(size, s.kb));
 	return taskrun_text(r->t,
 	    "; %s changed after backup %s, which is kept until: xendeck "
-	    "acknowledge surge %s",
-	    percent > 0 ?
-		taskrun_text(r->t, "a surge of %s", units_text_kb(size, kb)) :
-		"far more than usual",
-	    id, r->t->args.vm);
+	    "acknowledge surge %s%s",
+	    what, s.id, r->t->args.vm,
+	    s.nholds > 1 ?
+		taskrun_text(r->t, "; a further surge came after backup %s",
+		    surge_id(id, s.holds[s.nholds - 1].good_s)) :
+		"");
+}
+
+int64_t
+backup_surge_just_found_s(struct taskrun *t)
+{
+	enum { JOB_S = 3 * 3600 };
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	int64_t found_s = 0;
+
+	if (files_read(&text, found_file(t), NULL) == 0 && text.len > 0)
+		ranges_number(&found_s, text.p, '\0');
+	buf_free(&text);
+	return llabs(time(NULL) - found_s) < JOB_S ? found_s : 0;
 }
 
 /* The step's own point counts too: another store may have shown the surge. */
 const bool *
 backup_surge_held(const struct repository *r)
 {
-	const struct backup_args *a = &r->t->args.backup;
 	bool *held = arena_array(&r->t->mem, r->nbackups + 1, sizeof *held);
-	const struct surge_record own = newest_record(r);
-	const struct surge_point *v;
+	const struct surge_point *v = backup_surge_points(r);
+	struct surgestate s;
 
-	if (own.held_s == 0 && a->held_s == 0)
-		return held;
-	v = points_of(r);
-	if (!surge_is_acked(own.held_s, a->acked_s, time(NULL)))
-		surge_mark(held, v, r->nbackups, own.held_s);
-	for (size_t i = 0; i < own.nfurther; i++)
-		if (!surge_is_acked(own.further_s[i], a->acked_s, time(NULL)))
-			surge_mark(held, v, r->nbackups, own.further_s[i]);
-	surge_mark(held, v, r->nbackups, a->held_s);
+	find_open(&s, r, v);
+	for (size_t i = 0; i < s.nholds; i++)
+		surgestate_mark(held, v, r->nbackups, s.holds[i].good_s);
+	if (s.nholds == 0 || s.holds[0].at_s != r->t->args.backup.held_s)
+		surgestate_mark(held, v, r->nbackups, r->t->args.backup.held_s);
 	return held;
 }
 
 enum backup_surge_hold
 backup_surge_hold(const struct repository *r)
 {
-	if (r->nbackups < 2 || newest_record(r).held_s == 0)
+	struct surgestate s;
+
+	if (r->nbackups < 2 || !find_open(&s, r, backup_surge_points(r)))
 		return BACKUP_SURGE_NO_HOLD;
 	return backup_surge_held(r)[r->nbackups - 2] ?
 	    BACKUP_SURGE_HOLDS_LAST :

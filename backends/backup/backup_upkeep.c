@@ -1,24 +1,19 @@
 /* The steps that delete or keep backups, and the one that exports a
  * repository's key.
  */
+#include "backends/backup/backup_upkeep.h"
+
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
-#include "backends/backup/backup_surge.h"
-#include "backends/backup/manifest.h"
 #include "backends/backup/missing.h"
 #include "backends/backup/preempt.h"
-#include "backends/backup/repository.h"
 #include "backends/backup/repostate.h"
 #include "backends/backup/storeprobe.h"
 #include "backends/backup/successor.h"
 #include "backends/step/files.h"
-#include "core/base/str.h"
-#include "core/storage/backup.h"
 
 /* The ID of an archive that is named like ours; otherwise NULL. */
 static const char *
@@ -142,8 +137,8 @@ configure_reserve(struct repository *r, const char *value, struct buf *out,
 }
 
 /* Even deleting needs free space, which is what the reserve is for. */
-static int
-delete_backups(struct repository *r, const struct repository_names *ids,
+int
+backup_upkeep_delete(struct repository *r, const struct repository_names *ids,
     struct err *err)
 {
 	int rc = delete_and_compact(r, ids, err);
@@ -165,192 +160,6 @@ delete_backups(struct repository *r, const struct repository_names *ids,
 	return rc;
 }
 
-enum rule {
-	KEEP_LAST,
-	KEEP_HOURLY,
-	KEEP_DAILY,
-	KEEP_WEEKLY,
-	KEEP_MONTHLY,
-	KEEP_RULES
-};
-enum { PERIOD = 32 };
-
-static void
-name_period(char out[PERIOD], enum rule rule, const struct tm *tm)
-{
-	if (rule == KEEP_LAST)
-		strftime(out, PERIOD, "%F %T %z", tm);
-	else if (rule == KEEP_HOURLY)
-		strftime(out, PERIOD, "%F %H %z", tm);
-	else if (rule == KEEP_DAILY)
-		strftime(out, PERIOD, "%F", tm);
-	else if (rule == KEEP_WEEKLY)
-		strftime(out, PERIOD, "%G-%V", tm);
-	else
-		strftime(out, PERIOD, "%Y-%m", tm);
-}
-
-/* A rule of borg-prune(1): it keeps the newest backup of each period, until it
- * has kept that many which no earlier rule keeps, or else the oldest too. borg
- * cannot do this itself, because it orders archives by the clock. */
-static void
-apply_rule(bool *kept, const struct repository *r, enum rule rule, long count)
-{
-	char period[PERIOD] = "", last[PERIOD] = "";
-
-	for (size_t i = r->nbackups; count > 0 && i-- > 0;) {
-		time_t when = (time_t)(backup_id_ms(r->backups[i].id) / 1000);
-		struct tm tm;
-
-		name_period(period, rule, localtime_r(&when, &tm));
-		if (!kept[i] && (i == 0 || strcmp(period, last) != 0)) {
-			kept[i] = true;
-			count--;
-		}
-		memcpy(last, period, sizeof last);
-	}
-}
-
-/* Adds the backups that the retention keeps. */
-static int
-apply_rules(struct repository_names *ids, const struct repository *r,
-    struct err *err)
-{
-	static const char *const options[KEEP_RULES] = { "--keep-last=",
-		"--keep-hourly=", "--keep-daily=", "--keep-weekly=",
-		"--keep-monthly=" };
-	bool *kept = arena_array(&r->t->mem, r->nbackups + 1, sizeof *kept);
-
-	tzset();
-	for (enum rule i = 0; i < KEEP_RULES; i++) {
-		const char *at = strstr(r->t->args.backup.keep, options[i]);
-
-		if (at == NULL && i == KEEP_HOURLY) /* a job of 0.2.0 */
-			continue;
-		if (at == NULL)
-			return err_set(err, ERR_USAGE, "missing %s",
-			    options[i]);
-		apply_rule(kept, r, i,
-		    strtol(at + strlen(options[i]), NULL, 10));
-	}
-	for (size_t i = 0; i < r->nbackups; i++)
-		if (kept[i])
-			repository_add_name(ids, r->t, r->backups[i].id);
-	return 0;
-}
-
-/* The last good backup always stays. A damaged one may yet be healed, so it
- * keeps its place, but it takes none from a good one. */
-static int
-choose_pruned(struct repository_names *ids, struct repository *r,
-    struct err *err)
-{
-	struct repository_names kept = { 0 };
-	const bool *held = backup_surge_held(r);
-	struct repository good = *r;
-
-	good.backups =
-	    arena_array(&r->t->mem, r->nbackups + 1, sizeof *good.backups);
-	good.nbackups = 0;
-	for (size_t i = 0; i < r->nbackups; i++)
-		if (!str_begins(repository_result(r, r->backups[i].id,
-				    "verified"),
-			"FAILED"))
-			good.backups[good.nbackups++] = r->backups[i];
-	if (apply_rules(&kept, r, err) != 0 ||
-	    apply_rules(&kept, &good, err) != 0)
-		return -1;
-	repository_add_name(&kept, r->t, repository_last_good(r));
-	for (size_t i = 0; i < r->nbackups; i++)
-		if (r->backups[i].note == NULL && !held[i] &&
-		    !repository_has_name(&kept, r->backups[i].id))
-			repository_add_name(ids, r->t, r->backups[i].id);
-	return 0;
-}
-
-/* *own stays as it is if the manifest is damaged. */
-static int
-check_owner(bool *own, struct repository *r, const char *id,
-    const struct uuid *owner, struct err *err)
-{
-	struct buf text = BUF_INIT(MANIFEST_MAX);
-	int rc;
-
-	rc = repository_read_manifest(r, id, &text, err);
-	if (rc == 0) {
-		struct uuid uuid = manifest_uuid(text.len > 0 ? text.p : "");
-
-		*own = uuid_cmp(&uuid, owner) == 0;
-	}
-	buf_free(&text);
-	return rc == 0 || r->fault == BORG_DAMAGED ? 0 : -1;
-}
-
-/* Takes the backups of other VMs of that name out of the list. While the last
- * good backup is one of those, the rules have counted the wrong ones, and all
- * stay. */
-static int
-spare_foreign(struct repository_names *ids, struct repository *r,
-    struct err *err)
-{
-	const char *good = repository_last_good(r);
-	bool current = true;
-	struct uuid owner;
-	size_t n = 0;
-
-	if (ids->n == 0 || uuid_parse(&owner, r->t->args.backup.owner) != 0)
-		return 0;
-	if (good[0] != '\0' && check_owner(&current, r, good, &owner, err) != 0)
-		return -1;
-	for (size_t i = 0; current && i < ids->n; i++) {
-		bool own = true;
-
-		if (check_owner(&own, r, ids->v[i], &owner, err) != 0)
-			return -1;
-		if (own)
-			ids->v[n++] = ids->v[i];
-	}
-	ids->n = n;
-	return 0;
-}
-
-int
-backups_step_prune(struct taskrun *t, struct err *err)
-{
-	struct repository_names ids = { 0 };
-	struct repository r;
-	size_t expired;
-	int rc = -1;
-
-	/* It may have yielded to this job's backup, and still needs the others.
-	 */
-	if (t->args.backup.can_wait && preempt_is_verifying(t)) {
-		printf("the backups of %s are being verified, so a later "
-		       "backup prunes them\n",
-		    repository_subject(t));
-		return 0;
-	}
-	if (preempt_open_upkeep(&r, t, err) != 0 ||
-	    repository_refresh(&r, err) != 0 ||
-	    choose_pruned(&ids, &r, err) != 0)
-		goto out;
-	expired = ids.n;
-	if (spare_foreign(&ids, &r, err) != 0 ||
-	    delete_backups(&r, &ids, err) != 0)
-		goto out;
-	storeprobe_report(t);
-	printf("pruned %zu of the backups of %s", ids.n, repository_subject(t));
-	if (expired > ids.n)
-		printf("; kept %zu, because another VM had that name: use "
-		       "backup delete",
-		    expired - ids.n);
-	puts("");
-	rc = 0;
-out:
-	repository_close(&r);
-	return rc;
-}
-
 /* A backup that is gone already is fine: the step may be repeated. */
 int
 backups_step_forget(struct taskrun *t, struct err *err)
@@ -362,7 +171,7 @@ backups_step_forget(struct taskrun *t, struct err *err)
 
 	if (preempt_open_upkeep(&r, t, err) == 0 &&
 	    repository_refresh(&r, err) == 0)
-		rc = delete_backups(&r, &ids, err);
+		rc = backup_upkeep_delete(&r, &ids, err);
 	if (rc == 0)
 		storeprobe_report(t);
 	if (rc == 0)

@@ -485,6 +485,33 @@ borg_parse_usage(struct borg_usage *u, const char *json)
 	return u->bytes >= 0 && u->new_bytes >= 0 ? 0 : -1;
 }
 
+/* {"changes": [{"added": 9, "removed": 9, "type": "modified"}], "path": "d/03"}
+ * {"changes": [{"size": 1048576, "type": "added"}], "path": "d/04"} */
+int64_t
+borg_parse_written(const char *line)
+{
+	json_object *top = json_tokener_parse(line);
+	json_object *changes = json_object_object_get(top, "changes");
+	const char *name = str_base_name(text_of(top, "path", ""));
+	int64_t bytes = json_object_is_type(changes, json_type_array) ? 0 : -1;
+
+	for (size_t i = 0; bytes == 0 && i < json_object_array_length(changes);
+	     i++) {
+		json_object *change = json_object_array_get_idx(changes, i);
+
+		if (str_same(text_of(change, "type", ""), "modified"))
+			bytes = size_of(change, "added");
+		else if (str_same(text_of(change, "type", ""), "added"))
+			bytes = name[strspn(name, "0")] == '\0' ?
+			    -1 :
+			    size_of(change, "size");
+	}
+	if (strstr(name, "." SEGMENTS_ZEROS) != NULL)
+		bytes = 0;
+	json_object_put(top);
+	return bytes;
+}
+
 int64_t
 borg_progress(const struct buf *log)
 {

@@ -88,6 +88,9 @@ int borg_parse_listing(struct borg_listing *l, struct arena *mem,
 /* Reads the output of `borg info --json` about one archive; -1 if it is
  * malformed. */
 int borg_parse_usage(struct borg_usage *u, const char *json);
+/* Returns the new data in a line of `borg diff --json-lines`; -1 if it is
+ * malformed, or segment 0 is new: the archives then have no path in common. */
+int64_t borg_parse_written(const char *line);
 /* The bytes that `borg create --progress` has read so far, by its log. */
 int64_t borg_progress(const struct buf *log);
 /* Takes the next file's status out of the log of `borg create --list`, and

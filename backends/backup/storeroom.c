@@ -143,15 +143,13 @@ check_host(struct taskrun *t, uint32_t host, const char *const *question,
 	return judge_answer(t, name, answer, err);
 }
 
-int
-storeroom_check(struct taskrun *t, struct err *err)
+static int
+check_store(struct taskrun *t, struct err *err)
 {
 	uint32_t host = confstore_host(t->conf, taskrun_store_name(t));
 	struct confstore_url url;
 	const char **question;
 
-	if (borgcache_check(t, err) != 0)
-		return -1;
 	if (host != CONF_NO_HOST)
 		return check_host(t, host,
 		    TOOL_ARGV("volume_space", HOSTSTORE_VOLUME), err);
@@ -164,4 +162,18 @@ storeroom_check(struct taskrun *t, struct err *err)
 	question[0] = "folder_space";
 	question[1] = url.path;
 	return check_host(t, host, question, err);
+}
+
+int
+storeroom_check(struct taskrun *t, struct err *err)
+{
+	return borgcache_check(t, err) != 0 ? -1 : check_store(t, err);
+}
+
+bool
+storeroom_is_in_reserve(struct taskrun *t)
+{
+	struct err why = { 0 };
+
+	return check_store(t, &why) != 0 && why.reason == BECAUSE_IN_RESERVE;
 }

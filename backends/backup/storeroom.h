@@ -7,5 +7,7 @@
  * a system disk that has reached its reserve, or if the store's host cannot
  * tell. The reason of the first is BECAUSE_IN_RESERVE. */
 int storeroom_check(struct taskrun *t, struct err *err);
+/* Whether that is known to hold for the store itself. */
+bool storeroom_is_in_reserve(struct taskrun *t);
 
 #endif

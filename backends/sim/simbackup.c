@@ -14,6 +14,7 @@
 /* Lines of a simulated manifest, which the inventory skips. */
 #define CHANGED "\tsim_changed\t"
 #define SURGE   "\tsim_surge\n"
+#define RECORD  "\tsim_record\t"
 
 enum { TIME_TEXT = 32 };
 
@@ -155,61 +156,53 @@ simbackup_passed(struct simworld *w, int64_t wall_ms)
 	return simworld_text(w, text);
 }
 
-enum rule {
-	KEEP_LAST,
-	KEEP_HOURLY,
-	KEEP_DAILY,
-	KEEP_WEEKLY,
-	KEEP_MONTHLY,
-	KEEP_RULES
-};
-
-/* The period of that rule into which the backup falls. */
-static int64_t
-period(const struct simstored *s, enum rule rule)
+static struct surge_point
+point_of(const struct simstored *s)
 {
-	enum { MONDAY = 4 }; /* 1970-01-05 */
-	int64_t day = s->made_ms / SIM_DAY_MS;
-	struct tm tm = utc(s->made_ms);
+	const char *line = strstr(s->text, "\n" RECORD);
+	struct surge_point p = { s->made_ms / 1000,
+		.is_kept = s->note != NULL };
 
-	if (rule == KEEP_MONTHLY)
-		return tm.tm_year * 12 + tm.tm_mon;
-	if (rule == KEEP_WEEKLY)
-		return (day - MONDAY) / 7;
-	if (rule == KEEP_HOURLY)
-		return day * 24 + tm.tm_hour;
-	return rule == KEEP_DAILY ? day : s->made_ms;
+	if (line != NULL)
+		surge_read(&p.r, line + strlen("\n" RECORD));
+	return p;
 }
 
-/* Each rule keeps the newest backup of a period. One that an earlier rule keeps
- * does not count for it. */
-size_t
-simbackup_prune(struct simworld *w, struct simbackup_key k, const char *keep)
+/* A blank ends the record. */
+void
+simbackup_promise(struct simworld *w, struct simstored *s,
+    const struct surge_record *r)
 {
-	int64_t last[KEEP_RULES] = { 0 };
-	long left[KEEP_RULES] = { 0 };
-	size_t removed = 0;
+	struct buf line = BUF_INIT(BUF_UNLIMITED);
 
-	for (enum rule r = 0; r < KEEP_RULES && (keep = strchr(keep, '=')); r++)
-		left[r] = strtol(++keep, NULL, 10);
-	for (size_t i = w->nstored; i-- > 0;) {
-		struct simstored *s = &w->stored[i];
-		bool kept = false;
+	buf_puts(&line, RECORD);
+	surge_put(&line, r);
+	buf_puts(&line, " \n");
+	extend(w, s, line.p);
+	buf_free(&line);
+}
 
-		if (!simbackup_is(s, k))
-			continue;
-		for (enum rule r = 0; r < KEEP_RULES; r++) {
-			if (!kept && left[r] > 0 && period(s, r) != last[r]) {
-				left[r]--;
-				kept = true;
-			}
-			last[r] = period(s, r);
-		}
-		if (!kept && s->note == NULL) {
-			s->kind = STORED_GONE;
+size_t
+simbackup_prune(struct simworld *w, struct simbackup_key k,
+    const struct retention *r)
+{
+	struct surge_point *v = x_calloc(w->nstored + 1, sizeof *v);
+	enum retention_worth *worth = x_calloc(w->nstored + 1, sizeof *worth);
+	size_t n = 0, removed = 0;
+
+	for (size_t i = 0; i < w->nstored; i++)
+		if (simbackup_is(&w->stored[i], k))
+			v[n++] = point_of(&w->stored[i]);
+	retention_judge(worth, v, n, r);
+	n = 0;
+	for (size_t i = 0; i < w->nstored; i++)
+		if (simbackup_is(&w->stored[i], k) &&
+		    worth[n++] == RETENTION_EXPIRED) {
+			w->stored[i].kind = STORED_GONE;
 			removed++;
 		}
-	}
+	x_free(v);
+	x_free(worth);
 	return removed;
 }
 

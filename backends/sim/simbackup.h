@@ -2,6 +2,7 @@
 #define BACKENDS_SIMBACKUP_H
 
 #include "backends/sim/simstore.h"
+#include "core/model/retention.h"
 
 /* Simulated backups. Each has a real manifest, and no data. */
 
@@ -33,10 +34,12 @@ const char *simbackup_passed(struct simworld *w, int64_t wall_ms);
 
 bool simbackup_is(const struct simstored *s, struct simbackup_key k);
 
-/* keep: borg's --keep-last, -hourly, -daily, -weekly and -monthly. Returns how
- * many were removed. */
-size_t
-simbackup_prune(struct simworld *w, struct simbackup_key k, const char *keep);
+/* Records how long it is to be kept. */
+void simbackup_promise(struct simworld *w, struct simstored *s,
+    const struct surge_record *r);
+/* Returns how many were removed. */
+size_t simbackup_prune(struct simworld *w, struct simbackup_key k,
+    const struct retention *r);
 
 /* Appends the cluster's part of the inventory, and the manifest of the newest
  * backup that simbackup_is finds; for a vm of NULL, that of each VM. */

@@ -296,6 +296,9 @@ commit(const struct simtask *t)
 	if (s == NULL)
 		return missing(t, t->args.token);
 	s->consistency = simworld_text(t->w, t->args.backup.consistency);
+	simbackup_promise(t->w, s,
+	    &(struct surge_record){ .is_manual = t->args.backup.manual,
+		.hours = t->args.backup.promised_hours });
 	buf_printf(t->out, "backup %s of %s is stored (consistency: %s)\n",
 	    s->name, subject(t), s->consistency);
 	return 0;
@@ -365,8 +368,16 @@ miss_nothing(const struct simtask *t)
 static int
 prune(const struct simtask *t)
 {
-	size_t n = simbackup_prune(t->w, key_of(t), t->args.backup.keep);
+	struct retention rule;
+	struct err err;
+	size_t n;
 
+	if (retention_read(&rule, t->args.backup.keep, &err) != 0) {
+		buf_printf(t->out, "%s\n", err.msg);
+		return 1;
+	}
+	rule.hold_s = t->args.backup.hold_s;
+	n = simbackup_prune(t->w, key_of(t), &rule);
 	if (n > 0)
 		buf_printf(t->out, "pruned %zu of the backups of %s\n", n,
 		    subject(t));

@@ -133,9 +133,9 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 	if (x->kind == ALARM_INCIDENT)
 		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item,
 		    x->acked_wall_ms + NOTICE_LASTING_MS);
-	else if (x->kind == ALARM_SURGE)
+	else if (x->kind == ALARM_SURGE && alarm_surge_acked_ms(a, x) >= x->seen_ms)
 		put_notice(a, x, NOTICE_SURGE_ACK, x->name,
-		    x->seen_ms + NOTICE_LASTING_MS);
+		    alarm_surge_acked_ms(a, x) + NOTICE_LASTING_MS);
 	else if (x->kind == ALARM_DIFFERENCE)
 		put_notice(a, x, NOTICE_DIFFERENCE_ACK, x->name,
 		    x->seen_ms + NOTICE_LASTING_MS);
@@ -158,7 +158,7 @@ alarms_keep_unack(struct alarms *a, const struct alarm *x)
 		forget(a, at);
 	if (x->kind == ALARM_INCIDENT)
 		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item, 0);
-	else if (x->kind == ALARM_SURGE)
+	else if (x->kind == ALARM_SURGE && alarm_surge_is_oldest(a, x))
 		put_notice(a, x, NOTICE_SURGE_ACK, x->name, 0);
 	else if (x->kind == ALARM_DIFFERENCE)
 		put_notice(a, x, NOTICE_DIFFERENCE_ACK, x->name, 0);

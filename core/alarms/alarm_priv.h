@@ -101,6 +101,14 @@ void alarms_find_cause(const struct alarms *a, struct alarm *x,
     const struct model *m);
 /* alarm_surge.c */
 void alarms_judge_surges(struct alarms *a, const struct model *m);
+/* Whether that VM has no earlier open surge. */
+bool alarm_surge_is_oldest(const struct alarms *a, const struct alarm *x);
+/* Returns the date for its VM's NOTICE_SURGE_ACK, which covers no surge that is
+ * unacknowledged, and so no later one either; 0 if it covers none. */
+int64_t alarm_surge_acked_ms(const struct alarms *a, const struct alarm *x);
+/* Says what its acknowledgement has released. */
+void alarm_surge_put_acked(struct buf *done, const struct alarms *a,
+    const struct alarm *x);
 struct remedy alarm_surge_remedy(const struct alarm *x, const struct vm *vm,
     const struct model *m);
 /* alarm_difference.c */

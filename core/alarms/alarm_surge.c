@@ -1,6 +1,9 @@
-/* The alarm of a surge. Its item is the last good backup. */
+/* The alarm of a surge. Its item is the last good backup. After a way back, two
+ * surges may share that, so the backup before the surge and a "+" come first.
+ */
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #include "core/alarms/alarm_priv.h"
@@ -11,14 +14,14 @@
 #include "core/model/surgestate.h"
 
 static const char *
-describe(char out[NOTICE_TEXT], const struct surgestate *s,
+describe(char out[NOTICE_TEXT], const struct surgestate *s, size_t i,
     const struct model *m)
 {
-	const struct tm tm = alarm_local_time(m, s->held_s * 1000);
+	const struct tm tm = alarm_local_time(m, s->holds[i].good_s * 1000);
 	char when[40], size[UNITS_TEXT], what[80] = "far more than usual";
 
 	strftime(when, sizeof when, "%a %F %H:%M", &tm);
-	if (s->kb > 0)
+	if (i == 0 && s->kb > 0)
 		snprintf(what, sizeof what, "%" PRId64 " %% of its data (%s)",
 		    s->percent, units_text_kb(size, s->kb));
 	snprintf(out, NOTICE_TEXT,
@@ -28,16 +31,23 @@ describe(char out[NOTICE_TEXT], const struct surgestate *s,
 
 static void
 note(struct alarms *a, const struct vm *vm, const struct surgestate *s,
-    const struct model *m)
+    size_t i, const struct model *m)
 {
 	uint32_t host = vm->host < model_nhosts(m) ? vm->host : vm->def_host;
-	char why[NOTICE_TEXT];
+	const struct surgestate_hold *h = &s->holds[i];
+	const bool is_after_way_back = h->good_s != h->at_s;
+	char why[NOTICE_TEXT], item[2 * SURGE_ID], at[SURGE_ID], good[SURGE_ID];
 
+	snprintf(item, sizeof item, "%s%s%s",
+	    is_after_way_back ? surge_id(at, h->at_s) : "",
+	    is_after_way_back ? "+" : "",
+	    i == 0 ? s->id : surge_id(good, h->good_s));
 	if (host < model_nhosts(m))
 		alarms_note(a,
 		    &(struct finding){ ALARM_SURGE, model_host(m, host), vm,
-			describe(why, s, m), .item = s->id, .is_urgent = true,
-			.unrelated = true, .seen_ms = s->seen_ms });
+			describe(why, s, i, m), .item = item, .is_urgent = true,
+			.unrelated = true,
+			.seen_ms = surgestate_ack_ms(s, i) });
 }
 
 /* An upgrade that nobody has acknowledged must not hide a later attack. */
@@ -54,14 +64,88 @@ alarms_judge_surges(struct alarms *a, const struct model *m)
 
 		if (vm == NULL || !surgestate_of(&s, m, n->cluster, n->name))
 			continue;
-		note(a, vm, &s, m);
-		if (s.further_s == 0)
-			continue;
-		s = (struct surgestate){ .held_s = s.further_s,
-			.seen_ms = s.seen_ms };
-		surge_id(s.id, s.held_s);
-		note(a, vm, &s, m);
+		for (size_t i = 0; i < s.nholds; i++)
+			note(a, vm, &s, i, m);
 	}
+}
+
+/* Returns the ID of its last good backup. */
+static const char *
+good_backup(const struct alarm *x)
+{
+	const char *plus = strchr(x->item, '+');
+
+	return plus != NULL ? plus + 1 : x->item;
+}
+
+/* --- Acknowledgements --- */
+
+static bool
+is_sibling(const struct alarm *y, const struct alarm *x)
+{
+	return y->kind == ALARM_SURGE && y->on && y->cluster == x->cluster &&
+	    strcmp(y->name, x->name) == 0;
+}
+
+/* Returns the VM's oldest surge that is not acknowledged; or NULL. */
+static const struct alarm *
+first_open(const struct alarms *a, const struct alarm *x)
+{
+	const struct alarm *first = NULL;
+
+	for (size_t i = 0; i < a->nlive; i++) {
+		const struct alarm *y = a->live[i];
+
+		if (is_sibling(y, x) && !y->acked &&
+		    (first == NULL || y->seen_ms < first->seen_ms))
+			first = y;
+	}
+	return first;
+}
+
+int64_t
+alarm_surge_acked_ms(const struct alarms *a, const struct alarm *x)
+{
+	const struct alarm *open = first_open(a, x);
+	int64_t ms = 0;
+
+	for (size_t i = 0; i < a->nlive; i++) {
+		const struct alarm *y = a->live[i];
+
+		if (is_sibling(y, x) && y->seen_ms > ms &&
+		    (open == NULL || y->seen_ms < open->seen_ms))
+			ms = y->seen_ms;
+	}
+	return ms;
+}
+
+bool
+alarm_surge_is_oldest(const struct alarms *a, const struct alarm *x)
+{
+	for (size_t i = 0; i < a->nlive; i++)
+		if (is_sibling(a->live[i], x) &&
+		    a->live[i]->seen_ms < x->seen_ms)
+			return false;
+	return true;
+}
+
+void
+alarm_surge_put_acked(struct buf *done, const struct alarms *a,
+    const struct alarm *x)
+{
+	const struct alarm *next = first_open(a, x);
+
+	buf_printf(done, "Acknowledged the surge of %s. ", x->name);
+	if (next == NULL)
+		buf_printf(done,
+		    "Pruning may now delete backup %s and the earlier ones.\n",
+		    good_backup(x));
+	else
+		buf_printf(done,
+		    "A further surge came after backup %s, so the backups stay "
+		    "held. If that change was intended too, or is undone, run "
+		    "again: xendeck acknowledge surge %s\n",
+		    good_backup(next), x->name);
 }
 
 /* The VM's notice of that kind, if it is newer than its latest surge. */
@@ -73,7 +157,7 @@ since_surge(enum notice_kind kind, const struct vm *vm, const struct model *m)
 
 	if (n == NULL || !surgestate_of(&s, m, vm->cluster, vm->name))
 		return NULL;
-	return notice_at_ms(n) > surgestate_latest_s(&s) * 1000 ? n : NULL;
+	return notice_at_ms(n) > surgestate_until_s(&s) * 1000 ? n : NULL;
 }
 
 /* Whether the notice names a point that is no later than that backup. */
@@ -131,10 +215,12 @@ alarm_surge_remedy(const struct alarm *x, const struct vm *vm,
 	if (is_rejected && (lost_is(m, vm) || model_vm_stale(m, vm)))
 		return remedy_for_down(m, vm);
 	if (undone != NULL ||
-	    !names_good_point(since_surge(NOTICE_REWOUND_TO, vm, m), x->item))
-		return for_going_back(x->item, undone, vm, m);
+	    !names_good_point(since_surge(NOTICE_REWOUND_TO, vm, m),
+		good_backup(x)))
+		return for_going_back(good_backup(x), undone, vm, m);
 	if (is_rejected)
 		return remedy_for_replica(m, vm,
 		    model_host(m, lost_replica(m, vm)->host));
-	return (struct remedy){ REMEDY_ACCEPT_SURGE, vm, .item = x->item };
+	return (struct remedy){ REMEDY_ACCEPT_SURGE, vm,
+		.item = good_backup(x) };
 }

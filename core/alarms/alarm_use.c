@@ -361,11 +361,16 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 		    (!known && !is_about(a, x, subject)) ||
 		    (known && (of == NULL || !is_incident_of(of, name))))
 			continue;
+		/* The operator may not have seen the later ones. */
+		if (x->kind == ALARM_SURGE) {
+			if (!alarm_surge_is_oldest(a, x))
+				continue;
+			ack(a, i, by, a->now, a->wall_ms);
+			alarm_surge_put_acked(done, a, x);
+			continue;
+		}
 		alarm_sentence(x, text, sizeof text);
-		if (x->kind == ALARM_SURGE)
-			buf_printf(done, "Acknowledged the surge of %s. Pruning "
-			    "may now delete backup %s.\n", x->name, x->item);
-		else if (x->kind == ALARM_DIFFERENCE)
+		if (x->kind == ALARM_DIFFERENCE)
 			buf_printf(done, "Acknowledged: %s.\nPruning may now delete "
 			    "the backups from before that. A copy that was set aside "
 			    "stays until you purge it.\n", text);

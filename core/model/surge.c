@@ -1,15 +1,6 @@
-/* The judge of surges, and the text of a backup's record. That is a list such
- * as
- * "change:524288:1048576:3600,surge,held:1799150400,burst:1799154000:524288".
- */
+/* The judge of surges. It decides which change is worth a mail. Whatever it
+ * decides, core/model/retention.h keeps the backups from before that change. */
 #include "core/model/surge.h"
-
-#include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
-#include <time.h>
-
-#include "core/base/str.h"
 
 enum { HOUR_S = 3600, DAY_S = 24 * HOUR_S };
 
@@ -26,103 +17,6 @@ enum {
 	RECURS_S = 8 * DAY_S,
 	RECURS_SLACK_S = 2 * HOUR_S, /* for summer time, and a late backup */
 };
-
-/* --- The text --- */
-
-/* Whether the item has that name, and then exactly n numbers. */
-static bool
-read_item(int64_t *v, size_t n, const char *item, const char *name)
-{
-	enum { DIGITS_MAX = 13 }; /* so that no product overflows */
-	const char *at = str_after(item, name);
-
-	for (size_t i = 0; at != NULL && i < n; i++) {
-		size_t digits = *at == ':' ? strspn(at + 1, "0123456789") : 0;
-
-		if (digits == 0 || digits > DIGITS_MAX)
-			return false;
-		v[i] = strtoll(at + 1, NULL, 10);
-		at += 1 + digits;
-	}
-	return at != NULL && strcspn(at, ", ") == 0;
-}
-
-static void
-add_burst(struct surge_record *r, struct surge_burst b)
-{
-	if (r->nbursts == SURGE_BURSTS)
-		memmove(r->bursts, r->bursts + 1, --r->nbursts * sizeof b);
-	r->bursts[r->nbursts++] = b;
-}
-
-/* The first point always stays. Of the further ones, the oldest gives way. */
-static void
-add_hold(struct surge_record *r, int64_t at_s)
-{
-	if (r->held_s == 0) {
-		r->held_s = at_s;
-		return;
-	}
-	if (r->nfurther == SURGE_FURTHER)
-		memmove(r->further_s, r->further_s + 1,
-		    --r->nfurther * sizeof at_s);
-	r->further_s[r->nfurther++] = at_s;
-}
-
-void
-surge_read(struct surge_record *r, const char *text)
-{
-	int64_t v[3];
-
-	*r = (struct surge_record){ .is_known = false };
-	do {
-		if (read_item(v, 3, text, "change")) {
-			r->is_known = true;
-			r->kb = v[0];
-			r->data_kb = v[1];
-			r->span_s = v[2];
-		} else if (read_item(v, 0, text, "surge")) {
-			r->kind = SURGE_FOUND;
-		} else if (read_item(v, 0, text, "explained")) {
-			r->kind = SURGE_EXPLAINED;
-		} else if (read_item(v, 1, text, "held")) {
-			add_hold(r, v[0]);
-		} else if (read_item(v, 2, text, "burst")) {
-			add_burst(r, (struct surge_burst){ v[0], v[1] });
-		}
-		text += strcspn(text, ", ");
-	} while (*text++ == ',');
-}
-
-void
-surge_put(struct buf *out, const struct surge_record *r)
-{
-	if (r->is_known)
-		buf_printf(out, "change:%" PRId64 ":%" PRId64 ":%" PRId64,
-		    r->kb, r->data_kb, r->span_s);
-	else
-		buf_puts(out, "unknown");
-	if (r->kind != SURGE_NONE)
-		buf_puts(out, r->kind == SURGE_FOUND ? ",surge" : ",explained");
-	if (r->held_s != 0)
-		buf_printf(out, ",held:%" PRId64, r->held_s);
-	for (size_t i = 0; i < r->nfurther; i++)
-		buf_printf(out, ",held:%" PRId64, r->further_s[i]);
-	for (size_t i = 0; i < r->nbursts; i++)
-		buf_printf(out, ",burst:%" PRId64 ":%" PRId64,
-		    r->bursts[i].at_s, r->bursts[i].kb);
-}
-
-const char *
-surge_id(char out[SURGE_ID], int64_t at_s)
-{
-	const time_t when = at_s;
-	struct tm tm = { 0 };
-
-	gmtime_r(&when, &tm);
-	strftime(out, SURGE_ID, "%Y%m%dT%H%M%SZ", &tm);
-	return out;
-}
 
 /* --- What is usual --- */
 
@@ -142,6 +36,13 @@ static bool
 is_plain(const struct surge_record *r)
 {
 	return r->is_known && r->kind == SURGE_NONE;
+}
+
+/* The VM's data, as it was before any fall that its change includes. */
+static int64_t
+data_kb_of(const struct surge_record *r)
+{
+	return most(r->data_kb, r->kb);
 }
 
 /* The change of v[i], less what its disks have grown. */
@@ -188,7 +89,7 @@ is_raised(const struct surge_point *v, size_t i, size_t nusual)
 	const struct surge_record *r = &v[i].r;
 
 	return is_plain(r) && change_kb(v, i) >= r->data_kb / TRACE_PART &&
-	    is_unusual(v, nusual, change_kb(v, i), r->span_s, r->data_kb);
+	    is_unusual(v, nusual, change_kb(v, i), r->span_s, data_kb_of(r));
 }
 
 static bool
@@ -221,7 +122,7 @@ run_kb(const struct surge_point *v, size_t first, size_t last)
 static int64_t
 find_surge(size_t *first, const struct surge_point *v, size_t last)
 {
-	const int64_t data_kb = v[last].r.data_kb;
+	const int64_t data_kb = data_kb_of(&v[last].r);
 	int64_t kb, recent_kb;
 
 	*first = last > 1 ? last - 1 : last;
@@ -268,63 +169,88 @@ inherit(struct surge_point *p, const struct surge_point *before,
 	const struct surge_record *was = &before->r;
 
 	p->r.span_s = most(0, p->at_s - before->at_s);
-	if (was->held_s != 0 &&
-	    !surge_is_acked(was->held_s, news.acked_s, p->at_s))
-		p->r.held_s = was->held_s;
-	for (size_t i = 0; i < was->nfurther; i++)
-		if (was->further_s[i] != p->r.held_s &&
-		    !surge_is_acked(was->further_s[i], news.acked_s, p->at_s))
-			add_hold(&p->r, was->further_s[i]);
-	if (news.reverted_s >= before->at_s && news.reverted_s <= p->at_s) {
-		p->r.kind = SURGE_EXPLAINED;
-		return;
-	}
-	for (size_t i = 0; i < was->nbursts; i++)
+	for (size_t i = 0; i < was->nholds; i++)
+		if (!surge_is_acked(was->holds_s[i], news.acked_s, p->at_s))
+			surge_add_hold(&p->r, was->holds_s[i]);
+	for (size_t i = 0; p->r.back_s == 0 && i < was->nbursts; i++)
 		if (p->at_s - was->bursts[i].at_s <= RECURS_S)
-			add_burst(&p->r, was->bursts[i]);
+			surge_add_burst(&p->r, was->bursts[i]);
+}
+
+/* How much data has gone, beyond what the disks have shrunk. */
+static int64_t
+fall_kb(const struct surge_point *p, const struct surge_point *before)
+{
+	if (!p->r.is_known || p->r.packed > before->r.packed)
+		return 0;
+	return most(0,
+	    before->r.data_kb - p->r.data_kb -
+		most(0, before->size_kb - p->size_kb));
+}
+
+/* Whether v[i] goes on with a burst of the backup before it. */
+static bool
+goes_on(const struct surge_point *v, size_t i)
+{
+	return i > 0 && v[i - 1].r.kind != SURGE_NONE && v[i].r.back_s == 0 &&
+	    v[i].r.span_s <= RECURS_SLACK_S;
+}
+
+static bool
+has_gone_back(const struct surge_point *v, size_t n, struct surge_news news)
+{
+	return news.reverted_s >= v[n - 2].at_s &&
+	    news.reverted_s <= v[n - 1].at_s;
+}
+
+/* 0.5.0 did not record the point. It had advised the held one. */
+size_t
+surge_base(const struct surge_point *v, size_t n, struct surge_news news)
+{
+	const int64_t to_s =
+	    news.restored_s != 0 ? news.restored_s : news.held_s;
+	size_t i = n - 2;
+
+	while (has_gone_back(v, n, news) && to_s != 0 && i > 0 &&
+	    v[i].at_s > to_s)
+		i--;
+	return i;
 }
 
 void
 surge_judge(struct surge_point *v, size_t n, struct surge_news news)
 {
 	struct surge_point *p = &v[n - 1];
+	struct surge_record *r = &p->r;
 	struct surge_burst burst = { p->at_s, 0 };
-	bool is_new;
-	size_t good;
+	size_t first, good;
 
-	p->r.held_s = news.held_s;
-	if (n == 1)
-		return;
-	inherit(p, p - 1, news);
-	if ((burst.kb = find_surge(&good, v, n - 1)) == 0)
-		return;
-	is_new = !recurs(&p->r, burst);
-	p->r.kind = is_new || p->r.held_s != 0 ? SURGE_FOUND : SURGE_EXPLAINED;
-	add_burst(&p->r, burst);
-	for (good--; good > 0 && v[good].is_damaged;)
-		good--;
-	/* The held surge may only go on. Or another store has shown this one,
-	 * with more frequent backups. */
-	if (p->r.held_s != 0 &&
-	    (v[good].r.kind == SURGE_FOUND || v[good].at_s <= p->r.held_s))
-		return;
-	if (is_new && !surge_is_acked(v[good].at_s, news.acked_s, p->at_s))
-		add_hold(&p->r, v[good].at_s);
-}
-
-/* After the clock was set back, later backups have earlier times too. */
-void
-surge_mark(bool *held, const struct surge_point *v, size_t n, int64_t held_s)
-{
-	size_t end = 0;
-
-	for (size_t i = 0; i < n; i++)
-		if (v[i].at_s <= held_s &&
-		    (end == 0 || v[end - 1].at_s != held_s))
-			end = i + 1;
-	while (held_s != 0 && end-- > 0) {
-		held[end] = true;
-		if (!v[end].is_damaged)
-			break;
+	if (n > 1) {
+		good = surge_base(v, n, news);
+		r->back_s = has_gone_back(v, n, news) ? v[good].at_s : 0;
+		r->kb += fall_kb(p, &v[good]);
+		inherit(p, p - 1, news);
 	}
+	if (r->nholds == 0)
+		surge_add_hold(r, news.held_s);
+	if (n == 1 || (burst.kb = find_surge(&first, v, n - 1)) == 0)
+		return;
+	/* A job's amount is excused once, and not in each of its hours. */
+	if (goes_on(v, first) && r->nbursts > 0)
+		burst.kb += r->bursts[r->nbursts - 1].kb;
+	r->is_excused = recurs(r, burst);
+	r->kind =
+	    r->is_excused && r->nholds == 0 ? SURGE_EXPLAINED : SURGE_FOUND;
+	surge_add_burst(r, burst);
+	while (first > 1 && goes_on(v, first) && v[first - 1].r.is_excused)
+		first--;
+	for (good = first - 1; good > 0 && v[good].is_damaged;)
+		good--;
+	/* An open surge may only go on, or another store has shown this one. */
+	r->is_excused |= surge_is_acked(v[good].at_s, news.acked_s, p->at_s) ||
+	    (r->nholds > 0 &&
+		(goes_on(v, first) ||
+		    v[good].at_s <= r->holds_s[r->nholds - 1]));
+	if (!r->is_excused)
+		surge_add_hold(r, v[good].at_s);
 }

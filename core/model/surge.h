@@ -13,10 +13,10 @@
 enum surge_kind {
 	SURGE_NONE,
 	SURGE_FOUND,
-	SURGE_EXPLAINED, /* by a rewind, or a job that recurs */
+	SURGE_EXPLAINED, /* by a job that recurs */
 };
 
-enum { SURGE_BURSTS = 8, SURGE_FURTHER = 4, SURGE_ID = 24 };
+enum { SURGE_BURSTS = 8, SURGE_HOLDS = 5, SURGE_ID = 24 };
 
 /* What a backup says of itself. A zeroed one is that of an earlier release. */
 struct surge_record {
@@ -24,10 +24,14 @@ struct surge_record {
 	int64_t kb, data_kb; /* that changed; that the VM has */
 	int64_t span_s;      /* since the backup before it */
 	enum surge_kind kind;
+	int64_t packed;  /* disks whose figures are borg's, and so compressed */
+	bool is_excused; /* it is a burst that has no hold of its own */
+	bool is_manual;  /* no schedule has made it */
+	int64_t hours;   /* for which its schedule has promised to keep it */
+	int64_t back_s;  /* the backup that its VM has gone back to; or 0 */
 	/* Each backup inherits the rest, since pruning deletes the others. */
-	int64_t held_s; /* the last good point before a surge; 0: none */
-	int64_t further_s[SURGE_FURTHER]; /* and before the latest since then */
-	size_t nfurther;
+	int64_t holds_s[SURGE_HOLDS]; /* the backup before each open surge */
+	size_t nholds;
 	struct surge_burst {
 		int64_t at_s, kb;
 	} bursts[SURGE_BURSTS]; /* the surges of the last week, oldest first */
@@ -39,6 +43,7 @@ struct surge_point {
 	int64_t at_s, size_kb; /* of its disks */
 	bool is_damaged;
 	struct surge_record r;
+	bool is_kept; /* by backup keep */
 };
 
 /* What the journal knows of a VM. Each is 0 if there is none. */
@@ -46,11 +51,16 @@ struct surge_news {
 	int64_t held_s;  /* the last good point of its alarm */
 	int64_t acked_s; /* the surges after earlier points are acknowledged */
 	int64_t reverted_s; /* its last rewind, restore or rollback */
+	int64_t restored_s; /* the time of the point that it has got then */
 };
 
 /* The text is one word. Reading ends at a blank, and skips unknown items. */
 void surge_read(struct surge_record *r, const char *text);
 void surge_put(struct buf *out, const struct surge_record *r);
+
+/* In a full list, the oldest gives way, but never the first hold. */
+void surge_add_burst(struct surge_record *r, struct surge_burst b);
+void surge_add_hold(struct surge_record *r, int64_t at_s);
 
 /* Returns out: the ID of the backup that began then. */
 const char *surge_id(char out[SURGE_ID], int64_t at_s);
@@ -59,11 +69,12 @@ const char *surge_id(char out[SURGE_ID], int64_t at_s);
  * The others are the earlier ones, oldest first. */
 void surge_judge(struct surge_point *v, size_t n, struct surge_news news);
 
+/* Returns the index of the backup against which to measure v[n - 1]: the one
+ * before it, or the last one up to the point that the VM has gone back to. */
+size_t
+surge_base(const struct surge_point *v, size_t n, struct surge_news news);
+
 /* Whether an acknowledgement covers the surge that followed that point. */
 bool surge_is_acked(int64_t held_s, int64_t acked_s, int64_t now_s);
-/* Sets held[i] for the backups that stand for that point in this repository:
- * the last one up to then, and earlier ones until one is not damaged. */
-void
-surge_mark(bool *held, const struct surge_point *v, size_t n, int64_t held_s);
 
 #endif

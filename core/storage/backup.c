@@ -20,6 +20,7 @@
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/difference.h"
+#include "core/model/hold.h"
 #include "core/model/hostoff.h"
 #include "core/model/hourly.h"
 #include "core/model/notice.h"
@@ -373,14 +374,18 @@ put_surge_news(struct buf *args, uint32_t cluster, const char *vm,
 
 	STEP_PUT(args, .backup.held_s = news.held_s,
 	    .backup.acked_s = news.acked_s,
-	    .backup.reverted_s = news.reverted_s);
+	    .backup.reverted_s = news.reverted_s,
+	    .backup.restored_s = news.restored_s,
+	    .backup.hold_s = hold_until_s(m, cluster, vm));
 }
 
 static void
 add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
-    const struct model *m)
+    bool is_scheduled, const struct model *m)
 {
 	bool frozen = rule_of(t->conf, vm->cluster, vm->name).freeze != NULL;
+	const int hours =
+	    hourly_promised_hours(t->conf, vm->cluster, vm->name, store);
 	struct buf rules,
 	    *args = &task_step(t, TASK_FINISH, TASKSTEP_COMMIT,
 		"complete the backup of %s", vm->name)
@@ -396,7 +401,8 @@ add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
 	    .backup.autostart =
 		hostsetup_get(model_setup(m, t->host), "boot", vm->name),
 	    .backup.has_past = has_past(vm, store, m),
-	    .backup.off = vm->ncopies == 0);
+	    .backup.off = vm->ncopies == 0, .backup.manual = !is_scheduled,
+	    .backup.promised_hours = hours > 0 ? hours : 0);
 	put_surge_news(args, vm->cluster, vm->name, m);
 	storenews_put_all(args, vm->cluster, store, m);
 	buf_free(&rules);
@@ -418,17 +424,24 @@ put_owner(struct buf *args, struct backup_set s, const struct model *m)
 
 enum { KEEP_TEXT = 160 };
 
-/* Returns keep: the retention as the step "prune" takes it. */
+/* Returns keep: the retention as retention_read takes it. Without
+ * --keep-within, each backup has only the hours that it was promised. */
 static const char *
 keep_of(char keep[KEEP_TEXT], struct backup_set s, const struct model *m)
 {
 	const struct conf_backup c = hourly_rule(m, s.cluster, s.vm, s.store);
+	const int hours =
+	    hourly_promised_hours(model_conf(m), s.cluster, s.vm, s.store);
+	char within[32] = "";
 
+	if (hours != 0)
+		snprintf(within, sizeof within, " --keep-within=%dH",
+		    hours > 0 ? hours : 0);
 	snprintf(keep, KEEP_TEXT,
 	    "--keep-last=%d --keep-hourly=%d --keep-daily=%d --keep-weekly=%d "
-	    "--keep-monthly=%d",
+	    "--keep-monthly=%d%s",
 	    c.keep_last, confstore_keep_hourly(&c), c.keep_daily, c.keep_weekly,
-	    c.keep_monthly);
+	    c.keep_monthly, within);
 	return keep;
 }
 
@@ -514,7 +527,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	rc = put_disks(&t, vm, def, live, how->exclude, m, err);
 	if (rc == 0 && live)
 		rc = add_snapshots(&t, vm, how->exclude, m, err);
-	add_commit(&t, vm, s.store, live, m);
+	add_commit(&t, vm, s.store, live, how->upkeep, m);
 	task_recovery(&t, TASK_THEN_CLEAN);
 	task_add(p, &t, "back up %s", backup_label(label, s, t.conf));
 	return rc;

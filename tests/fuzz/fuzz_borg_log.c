@@ -19,6 +19,8 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 
 	if (borgversion_parse(text) >= BORGVERSION(1000, 0, 0))
 		abort();
+	if (borg_parse_written(text) < -1)
+		abort();
 	buf_puts(&log, text);
 	while (borg_take_listed(&segment, &log))
 		if (segment < -1 || strlen(log.p) != log.len)

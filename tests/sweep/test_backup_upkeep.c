@@ -5,6 +5,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "core/storage/backup.h"
 #include "tests/sweep/backups.h"
 
 #define PRUNE(rules) BACKUPS_STEP(PRUNE, .backup.keep = rules)
@@ -231,6 +232,63 @@ test_the_last_one_made_is_the_newest(void **state)
 	assert_string_equal(backups_left(), "--x");
 }
 
+static int64_t
+seconds_of(int number)
+{
+	return backup_id_ms(backups_id(number)) / 1000;
+}
+
+/* No record of this repository knows of it. A job of 0.5.0 has only held_s. */
+static void
+test_a_surge_elsewhere_holds_the_backups_before_it(void **state)
+{
+	(void)state;
+	backups_start(NULL, 5);
+	assert_true(BACKUPS_STEP(PRUNE, .backup.keep = BACKUPS_KEEP(1),
+	    .backup.hold_s = seconds_of(2) + 60));
+	assert_string_equal(backups_left(), "xxx-x");
+	assert_true(BACKUPS_STEP(PRUNE, .backup.keep = BACKUPS_KEEP(1),
+	    .backup.held_s = seconds_of(1) + 60));
+	assert_string_equal(backups_left(), "xx--x");
+}
+
+static void
+test_a_surge_since_the_plan_holds_them_too(void **state)
+{
+	(void)state;
+	backups_start(NULL, 2);
+	backups_write_file("state/surge-found.c",
+	    guest_text("%lld", (long long)seconds_of(1)));
+	assert_true(BACKUPS_STEP(PRUNE, .backup.keep = BACKUPS_KEEP(1),
+	    .backup.can_wait = true));
+	assert_string_equal(backups_left(), "xx");
+	backups_add();
+	assert_true(BACKUPS_STEP(PRUNE, .backup.keep = BACKUPS_KEEP(1),
+	    .backup.can_wait = true));
+	assert_string_equal(backups_left(), "--x");
+}
+
+static void
+test_a_backup_carries_its_promise(void **state)
+{
+	static const struct stepargs kinds[] = {
+		{ .backup.promised_hours = 24 }, { .backup.manual = true },
+		{ .vm = NULL }, { .vm = NULL }, { .vm = NULL }
+	};
+
+	(void)state;
+	backups_start(NULL, 0);
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+		sweep_pass(HOUR_MS);
+		assert_true(backups_make(BACKUPS_STREAM, &kinds[i]));
+	}
+	assert_true(PRUNE(
+	    "--keep-last=1 --keep-daily=2 --keep-weekly=0 --keep-monthly=0"));
+	assert_memory_equal(backups_left(), "xx", 2);
+	assert_true(PRUNE(BACKUPS_KEEP(1)));
+	assert_string_equal(backups_left(), "x---x");
+}
+
 static void
 test_foreign_archives_stay(void **state)
 {
@@ -396,6 +454,10 @@ main(void)
 		cmocka_unit_test(test_new_note),
 		cmocka_unit_test(test_each_rule),
 		cmocka_unit_test(test_the_last_one_made_is_the_newest),
+		cmocka_unit_test(
+		    test_a_surge_elsewhere_holds_the_backups_before_it),
+		cmocka_unit_test(test_a_surge_since_the_plan_holds_them_too),
+		cmocka_unit_test(test_a_backup_carries_its_promise),
 		cmocka_unit_test(test_foreign_archives_stay),
 		cmocka_unit_test(test_nothing_goes_while_backups_are_missing),
 		cmocka_unit_test(test_another_machine_learns_of_them),

@@ -46,12 +46,12 @@ const struct verb verb_acknowledge = {
 	.name = "acknowledge",
 	.args = "[NAME] [VM]",
 	.help = "acknowledge incidents, so that they are no longer shown",
-	.details =
-	    "NAME limits it to the incidents of one host, VM or "
-	    "cluster. If NAME is a kind of alarm, such as "
-	    "job-unfinished, those alarms send no more reminders. "
-	    "VM limits that to one VM. Acknowledging a surge or a "
-	    "difference lets pruning delete the backups from before it.",
+	.details = "NAME limits it to the incidents of one host, VM or "
+		   "cluster. If NAME is a kind of alarm, such as "
+		   "job-unfinished, those alarms send no more reminders. "
+		   "VM limits that to one VM. Acknowledging a surge or a "
+		   "difference lets pruning delete the backups from before it. "
+		   "Of several surges of a VM, it takes only the oldest.",
 	.examples = "acknowledge\n"
 		    "acknowledge job-unfinished\n"
 		    "acknowledge surge db1\n"

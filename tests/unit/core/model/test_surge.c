@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "core/model/surge.h"
+#include "core/model/surgestate.h"
 #include "tests/lib/unit.h"
 
 enum { MIB = 1024, HOUR_S = 3600, START_S = 1800000000, POINTS = 64 };
@@ -16,9 +16,10 @@ enum { MIB = 1024, HOUR_S = 3600, START_S = 1800000000, POINTS = 64 };
  *	20+    it must also hold this one, from before a further surge
  *	20#    it is damaged
  *	72h    the next one comes that much later instead
+ *	500d   the VM has only that much data from now on
  *	500g   the disks grow
  *	ack    the surges so far are acknowledged
- *	back   the VM is rewound */
+ *	back   the VM is rewound; the next change is since that point */
 static const struct story {
 	const char *name;
 	int64_t data_mib;
@@ -45,8 +46,12 @@ static const struct story {
 	{ "from daily to hourly", 200000, "? 24h 5000 24h 5000 45000" },
 	{ "growth", 200000, "? 90 200 150 100000g 90000 100" },
 	{ "a little growth", 200000, "? 90 200 150* 1000g 140000!" },
-	{ "a rewind", 200000, "? 90 200 150 back 140000 100" },
-	{ "only one backup after it", 200000, "? 90 200 back 9000* 140000!" },
+	{ "a rewind", 200000, "? 90 200 150 back 140 100" },
+	{ "an attack after it", 200000, "? 90 200 150* back 140000! 100" },
+	{ "a fall of the data", 200000, "? 90 200 150* 90000d 0!" },
+	{ "a wiped disk", 200000, "? 90 200 150* 0d 0!" },
+	{ "a small fall", 200000, "? 90 200 150 190000d 0" },
+	{ "begun right after it", 200000, "? 90 200* back 9000 140000!" },
 	{ "spread over two", 200000, "? 90 200 150* 25000 25000!" },
 	{ "begun before a backup", 200000, "? 90 200 150* 3000 140000!" },
 	{ "begun two backups earlier", 200000,
@@ -68,8 +73,13 @@ static const struct story {
 	    "? 90 200* 90000! 23h 9 90000! 9h 9+ 90000! 13h 9 90000! 9" },
 	{ "one acknowledgement releases all", 200000,
 	    "? 90 200 90000! 900h 9 9 90000! ack 9" },
-	{ "infected again", 200000, "? 90 200* 90000! back 90000 9+ 90000!" },
-	{ "a rewind keeps the hold", 200000, "? 90 200* 90000! back 90000 9" },
+	{ "infected again", 200000, "? 90 200* 90000! back 90 9+ 90000!" },
+	{ "at once", 200000, "? 90 200* 90000!+ back 90000!" },
+	{ "a second surge that day", 200000, "? 90 200* 90000! 9+ 90000!" },
+	{ "a job of two hours", 200000,
+	    "? 90 200 60000! 60000! ack 22h 9 60000 60000 9" },
+	{ "twice the job", 200000, "? 90 200 90000! ack 22h 9* 90000 90000!" },
+	{ "a rewind keeps the hold", 200000, "? 90 200* 90000! back 90 9" },
 	{ "acknowledged", 200000, "? 90 200 90000! ack 100" },
 	{ "the next one", 200000, "? 90 200 90000! ack 9 9 9* 90000!" },
 	{ "a weekly job", 200000,
@@ -81,7 +91,7 @@ static const struct story {
 	{ "an upgrade, a month later", 200000,
 	    "? 90 200 90000! ack 671h 9* 90000!" },
 	{ "the same attack again", 200000,
-	    "? 90 200 90000! back ack 90000 22h 9* 90000!" },
+	    "? 90 200 90000! back ack 90 22h 9* 90000!" },
 };
 
 /* As a later backup reads it. */
@@ -102,7 +112,7 @@ play(const struct story *s)
 	struct surge_point v[POINTS];
 	struct surge_news news = { 0 };
 	int64_t now_s = START_S, hours = 1, size_kb = 0, held_s = 0;
-	int64_t further_s = 0;
+	int64_t further_s = 0, data_kb = s->data_mib * MIB;
 	size_t n = 0;
 
 	for (const char *w = s->words; *w != '\0'; w += strspn(w, " ")) {
@@ -116,6 +126,8 @@ play(const struct story *s)
 			news.reverted_s = now_s + 1;
 		} else if (last == 'h') {
 			hours = number;
+		} else if (last == 'd') {
+			data_kb = number * MIB;
 		} else if (last == 'g') {
 			size_kb += number * MIB;
 		} else {
@@ -123,20 +135,20 @@ play(const struct story *s)
 			hours = 1;
 			v[n++] =
 			    (struct surge_point){ now_s, size_kb, last == '#',
-				    { *w != '?', number * MIB,
-					.data_kb = s->data_mib * MIB } };
+				    .r = { *w != '?', number * MIB,
+					.data_kb = data_kb } };
 			surge_judge(v, n, news);
 			store(&v[n - 1].r);
-			if ((v[n - 1].r.kind == SURGE_FOUND) != (last == '!'))
+			if ((v[n - 1].r.kind == SURGE_FOUND) !=
+			    (memchr(w, '!', len) != NULL))
 				fail_msg("%s: wrong at \"%s\"", s->name, w);
 			held_s = last == '*' ? now_s : held_s;
 			further_s = last == '+' ? now_s : further_s;
 		}
 		w += len;
 	}
-	if (n == 0 || v[n - 1].r.held_s != held_s ||
-	    v[n - 1].r.nfurther != (further_s != 0) ||
-	    v[n - 1].r.further_s[0] != further_s)
+	if (n == 0 || v[n - 1].r.holds_s[0] != held_s ||
+	    v[n - 1].r.nholds > 2 || v[n - 1].r.holds_s[1] != further_s)
 		fail_msg("%s: it holds the wrong point", s->name);
 }
 
@@ -160,7 +172,8 @@ held_elsewhere(struct surge_news news)
 			    .span_s = i < 3 ? 24 * HOUR_S : 0 } };
 	surge_judge(v, 4, news);
 	assert_int_equal(v[3].r.kind, SURGE_FOUND);
-	return v[3].r.held_s;
+	assert_int_equal(v[3].r.is_excused, v[3].r.holds_s[0] != v[2].at_s);
+	return v[3].r.holds_s[0];
 }
 
 static void
@@ -202,11 +215,32 @@ the_last_good_backup_up_to_then_is_held(void **state)
 		bool held[6] = { false };
 		char text[7] = "";
 
-		surge_mark(held, v, 6, rows[i].held_s);
+		surgestate_mark(held, v, 6, rows[i].held_s);
 		for (size_t k = 0; k < 6; k++)
 			text[k] = held[k] ? 'x' : '.';
 		assert_string_equal(text, rows[i].held);
 	}
+}
+
+static void
+a_surge_after_a_rewind_names_the_restored_point(void **state)
+{
+	static const char *const texts[] = { "unknown", "change:1:100:9",
+		"change:90:100:9,surge,held:20",
+		"change:80:100:9,surge,back:10,held:20,held:30" };
+	struct buf report = BUF_INIT(BUF_UNLIMITED);
+	struct surge_point v[4];
+	struct surgestate s;
+
+	(void)state;
+	for (size_t i = 0; i < 4; i++) {
+		v[i] = (struct surge_point){ .at_s = 10 * (int64_t)(i + 1) };
+		surge_read(&v[i].r, texts[i]);
+	}
+	assert_true(surgestate_of_points(&s, v, 4, 0, 50));
+	surgestate_print(&report, &s);
+	assert_string_equal(report.p, "19700101T000020Z 20 90 90 30=10 /40");
+	buf_free(&report);
 }
 
 static void
@@ -233,6 +267,8 @@ main(void)
 		cmocka_unit_test(each_story_has_its_surges),
 		cmocka_unit_test(two_stores_have_one_surge),
 		cmocka_unit_test(the_last_good_backup_up_to_then_is_held),
+		cmocka_unit_test(
+		    a_surge_after_a_rewind_names_the_restored_point),
 		cmocka_unit_test(a_malformed_figure_is_unknown),
 	};
 

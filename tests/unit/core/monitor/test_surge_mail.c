@@ -3,6 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/alarms/alarm_priv.h"
+#include "core/base/utc.h"
+#include "core/model/hold.h"
 #include "core/model/surgestate.h"
 #include "tests/lib/incidentrig.h"
 #include "tests/lib/unit.h"
@@ -151,9 +154,8 @@ an_old_alarm_hides_no_attack(void **state)
 
 	(void)state;
 	report("db", "1T1Z", held_s);
-	report_further(held_s, now_s() - HOUR_S); /* it goes on after a pause */
 	assert_int_equal(r.nmails, 1);
-	pass_hours(30);
+	pass_hours(2);
 	further_s = now_s() - HOUR_S;
 	report_further(held_s, further_s);
 	assert_int_equal(r.nmails, 2);
@@ -174,9 +176,103 @@ an_old_alarm_hides_no_attack(void **state)
 	assert_int_equal(r.nmails, 3);
 
 	acknowledge("surge db");
+	assert_int_equal(held_of("db"), further_s);
+	acknowledge("surge db");
+	assert_int_not_equal(held_of("db"), 0);
+	acknowledge("surge db");
 	incidentrig_pass(&r, 60);
 	assert_int_equal(alarms_count(r.alarms).active, 0);
-	assert_int_equal(r.nmails, 3);
+	assert_int_equal(r.nmails, 5); /* two of them say what is still open */
+}
+
+static void
+an_attack_on_the_restored_point_is_a_new_mail(void **state)
+{
+	const int64_t good_s = now_s() - HOUR_S, found_s = now_s();
+	char id[SURGE_ID], time[UTC_TEXT], text[120];
+
+	(void)state;
+	report("db", surge_id(id, good_s), good_s);
+	incidentrig_notice(&r, NOTICE_REWOUND_TO, "db",
+	    utc_text(time, good_s * 1000));
+	pass_hours(1);
+	buf_free(&r.mails);
+	buf_init(&r.mails, BUF_UNLIMITED);
+	snprintf(text, sizeof text,
+	    "%s %" PRId64 " 0 0 %" PRId64 "=%" PRId64 " /%" PRId64, id, good_s,
+	    found_s, good_s, now_s());
+	surgestate_put(r.w.model, 0, "db", text, r.w.wall_ms,
+	    &(struct notice_sink){ apply, NULL });
+	pass_hours(1);
+	assert_int_equal(r.nmails, 2);
+	snprintf(text, sizeof text, "Run xendeck rewind db --to %s", id);
+	expect_mail(text);
+}
+
+static void
+acknowledge_one(const char *item)
+{
+	uint64_t id = 0;
+
+	for (size_t i = 0; i < r.alarms->nlive; i++)
+		if (r.alarms->live[i]->kind == ALARM_SURGE &&
+		    strcmp(r.alarms->live[i]->item, item) == 0)
+			id = r.alarms->live[i]->id;
+	assert_true(alarms_ack(r.alarms, id, "ops", r.w.now, r.w.wall_ms));
+	write_records();
+}
+
+static void
+one_alarm_releases_no_other(void **state)
+{
+	const int64_t first_s = now_s() - HOUR_S;
+	int64_t later_s[2];
+	char id[SURGE_ID];
+
+	(void)state;
+	report("db", "1T1Z", first_s);
+	for (size_t i = 0; i < 2; i++) {
+		pass_hours(2);
+		later_s[i] = now_s() - HOUR_S;
+		report_further(first_s, later_s[i]);
+	}
+	assert_int_equal(alarms_count(r.alarms).active, 3);
+	acknowledge_one(surge_id(id, later_s[1]));
+	assert_int_equal(held_of("db"), first_s);
+	acknowledge_one("1T1Z");
+	assert_int_equal(held_of("db"), later_s[0]);
+	acknowledge_one(surge_id(id, later_s[0]));
+	assert_int_equal(held_of("db"), 0);
+}
+
+static void
+it_holds_every_vm_until_it_was_found(void **state)
+{
+	const int64_t found_s = now_s();
+	char text[80];
+
+	(void)state;
+	snprintf(text, sizeof text, "1T1Z %" PRId64 " 0 0 /%" PRId64,
+	    found_s - INT64_C(9) * HOUR_S, found_s);
+	surgestate_put(r.w.model, 0, "db", text, r.w.wall_ms,
+	    &(struct notice_sink){ apply, NULL });
+	pass_hours(50);
+	assert_int_equal(hold_until_s(r.w.model, 0, "web"), found_s);
+	assert_int_equal(hold_until_s(r.w.model, 1, "web"), 0);
+	acknowledge("surge db");
+	assert_int_equal(hold_until_s(r.w.model, 0, "web"), 0);
+}
+
+static void
+the_notice_of_0_5_0_stays_open(void **state)
+{
+	const struct notice n =
+	    notice_now(r.w.model, NOTICE_SURGE, 0, "db", "1T1Z 5000 9 70 0");
+
+	(void)state;
+	apply(NULL, &n);
+	assert_int_equal(held_of("db"), 5000);
+	assert_int_equal(hold_until_s(r.w.model, 0, "db"), 5000 + HOUR_S);
 }
 
 /* Its backup reads everything, so only what is new to the store counts. */
@@ -218,6 +314,15 @@ main(void)
 		cmocka_unit_test_setup_teardown(it_is_one_mail, set_up,
 		    tear_down),
 		cmocka_unit_test_setup_teardown(an_old_alarm_hides_no_attack,
+		    set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+		    an_attack_on_the_restored_point_is_a_new_mail, set_up,
+		    tear_down),
+		cmocka_unit_test_setup_teardown(one_alarm_releases_no_other,
+		    set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+		    it_holds_every_vm_until_it_was_found, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(the_notice_of_0_5_0_stays_open,
 		    set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_failover_explains_no_surge,
 		    set_up, tear_down),

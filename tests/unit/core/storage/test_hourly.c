@@ -297,6 +297,40 @@ fill_store(int percent)
 	review();
 }
 
+/* Expects that text among the arguments of a step of db's backup. */
+static void
+expect_planned(bool is_scheduled, const char *text)
+{
+	const struct backup_how how = { .upkeep = is_scheduled };
+	bool is_found = false;
+	struct plan p;
+
+	plan_init(&p);
+	assert_int_equal(backup_plan(&p, site_vm(&s, "db"), how, s.model, NULL),
+	    0);
+	for (size_t i = 0; i < p.n; i++)
+		is_found |= p.steps[i].req.body != NULL &&
+		    strstr(p.steps[i].req.body, text) != NULL;
+	plan_free(&p);
+	if (!is_found)
+		fail_msg("no step has %s", text);
+}
+
+static void
+the_steps_know_the_promises_and_holds(void **state)
+{
+	(void)state;
+	build(THIN_DB RUNS RULE(""));
+	expect_planned(false, "manual=yes\n");
+	expect_planned(true, "promised_hours=24\n");
+	fill_store(85);
+	expect_planned(true, " --keep-within=24H\n");
+	note(NOTICE_SURGE, "web", "1T1Z 5000 9 70 /7000");
+	expect_planned(true, "hold_s=7000\n");
+	note(NOTICE_REWOUND_TO, "db", "1970-01-01T01:00:00Z");
+	expect_planned(true, "restored_s=3600\n");
+}
+
 static void
 a_short_store_only_stops_its_hours(void **state)
 {
@@ -392,6 +426,7 @@ main(void)
 		cmocka_unit_test(one_missed_hour_is_no_alarm),
 		cmocka_unit_test(without_guard_no_hour_makes_up_for_a_failure),
 		cmocka_unit_test(browsing_delays_backups_but_not_for_ever),
+		cmocka_unit_test(the_steps_know_the_promises_and_holds),
 		cmocka_unit_test(a_short_store_only_stops_its_hours),
 		cmocka_unit_test(a_hosts_store_is_short_with_its_pool),
 		cmocka_unit_test(the_account_has_the_hourly_points),

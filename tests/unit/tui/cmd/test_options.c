@@ -364,7 +364,8 @@ test_config_store(void **state)
 #define KEEPS(last, hourly, daily, weekly, monthly)                            \
 	"\nkeep=--keep-last=" #last " --keep-hourly=" #hourly                  \
 	" --keep-daily=" #daily " --keep-weekly=" #weekly                      \
-	" --keep-monthly=" #monthly "\n"
+	" --keep-monthly=" #monthly
+#define BY_COUNT " --keep-within=0H\n"
 #define LONG                                                                   \
 	"keep_last = 5; keep_hourly = 48; keep_daily = 14; keep_weekly = 8; "  \
 	"keep_monthly = 24; "
@@ -376,29 +377,30 @@ static void
 test_what_a_store_keeps(void **state)
 {
 	static const char *const rows[][3] = {
-		{ "the defaults", STORES("") RULE(""), KEEPS(3, 0, 7, 4, 6) },
-		{ "no rule", STORES(""), KEEPS(3, 0, 7, 4, 6) },
+		{ "the defaults", STORES("") RULE(""),
+		    KEEPS(3, 0, 7, 4, 6) "\n" },
+		{ "no rule", STORES(""), KEEPS(3, 0, 7, 4, 6) "\n" },
 		{ "a longer rule", STORES("") RULE(LONG),
-		    KEEPS(5, 48, 14, 8, 24) },
+		    KEEPS(5, 48, 14, 8, 24) "\n" },
 		{ "a shorter rule, which 0.4.0 ignored", STORES("") RULE(SHORT),
-		    KEEPS(3, 0, 7, 4, 6) },
+		    KEEPS(3, 0, 7, 4, 6) "\n" },
 		{ "the same in an hourly store",
 		    STORES("every = \"hourly\";") RULE(SHORT),
-		    KEEPS(3, 24, 7, 4, 6) },
+		    KEEPS(3, 24, 7, 4, 6) " --keep-within=24H\n" },
 		{ "a shorter store", STORES(SHORT) RULE(LONG),
-		    KEEPS(1, 0, 0, 0, 0) },
+		    KEEPS(1, 0, 0, 0, 0) BY_COUNT },
 		{ "a longer store", STORES(LONG) RULE(SHORT),
-		    KEEPS(5, 48, 14, 8, 24) },
+		    KEEPS(5, 48, 14, 8, 24) BY_COUNT },
 		{ "a store that sets a default",
 		    STORES("keep_monthly = 6;") RULE(LONG),
-		    KEEPS(5, 48, 14, 8, 6) },
+		    KEEPS(5, 48, 14, 8, 6) "\n" },
 		{ "a rule that inherits through another heir",
 		    STORES("") "conf backups = ( "
 			       "{ match = \"db\"; inherit = true; }, "
 			       "{ match = \"d*\"; inherit = true; "
 			       "keep_daily = 9; }, "
 			       "{ match = \"*\"; " LONG " } );",
-		    KEEPS(5, 48, 9, 8, 24) },
+		    KEEPS(5, 48, 9, 8, 24) "\n" },
 	};
 
 	(void)state;

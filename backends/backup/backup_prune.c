@@ -1,0 +1,229 @@
+/* Prunes a repository as core/model/retention.h says. Whatever goes before its
+ * time is counted in the cache, until a backup has reported that. */
+#include "backends/backup/backup_prune.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "backends/backup/backup_difference.h"
+#include "backends/backup/backup_surge.h"
+#include "backends/backup/backup_upkeep.h"
+#include "backends/backup/manifest.h"
+#include "backends/backup/preempt.h"
+#include "backends/backup/storeprobe.h"
+#include "backends/backup/storeroom.h"
+#include "core/base/str.h"
+#include "core/model/retention.h"
+
+#define EARLY_FILE "early"
+
+/* Returns the worth of each backup; NULL and why. A job of 0.5.0 has only
+ * held_s. */
+static enum retention_worth *
+judge(const struct repository *r, bool is_scheduled, struct err *err)
+{
+	const struct backup_args *a = &r->t->args.backup;
+	const int64_t holds_s[] = { a->hold_s, a->held_s,
+		backup_difference_held_s(r),
+		is_scheduled ? backup_surge_just_found_s(r->t) : 0 };
+	enum retention_worth *worth =
+	    arena_array(&r->t->mem, r->nbackups + 1, sizeof *worth);
+	const char *last_good = repository_last_good(r);
+	struct retention rule;
+
+	if (retention_read(&rule, a->keep, err) != 0)
+		return NULL;
+	for (size_t i = 0; i < sizeof holds_s / sizeof *holds_s; i++)
+		if (holds_s[i] > rule.hold_s)
+			rule.hold_s = holds_s[i];
+	rule.acked_s = a->acked_s;
+	rule.now_s = time(NULL);
+	rule.calendar = localtime_r;
+	tzset();
+	retention_judge(worth, backup_surge_points(r), r->nbackups, &rule);
+	/* Also if one reading of a verification's result has failed. */
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (str_same(r->backups[i].id, last_good))
+			worth[i] = RETENTION_FIRM;
+	return worth;
+}
+
+static struct repository_names
+expired_ids(const struct repository *r, const enum retention_worth *worth)
+{
+	struct repository_names ids = { 0 };
+
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (worth[i] == RETENTION_EXPIRED)
+			repository_add_name(&ids, r->t, r->backups[i].id);
+	return ids;
+}
+
+/* *own stays as it is if the manifest is damaged. */
+static int
+check_owner(bool *own, struct repository *r, const char *id,
+    const struct uuid *owner, struct err *err)
+{
+	struct buf text = BUF_INIT(MANIFEST_MAX);
+	int rc;
+
+	rc = repository_read_manifest(r, id, &text, err);
+	if (rc == 0) {
+		struct uuid uuid = manifest_uuid(text.len > 0 ? text.p : "");
+
+		*own = uuid_cmp(&uuid, owner) == 0;
+	}
+	buf_free(&text);
+	return rc == 0 || r->fault == BORG_DAMAGED ? 0 : -1;
+}
+
+/* Takes the backups of other VMs of that name out of the list. While the last
+ * good backup is one of those, the rules have counted the wrong ones, and all
+ * stay. */
+static int
+spare_foreign(struct repository_names *ids, struct repository *r,
+    struct err *err)
+{
+	const char *good = repository_last_good(r);
+	bool current = true;
+	struct uuid owner;
+	size_t n = 0;
+
+	if (ids->n == 0 || uuid_parse(&owner, r->t->args.backup.owner) != 0)
+		return 0;
+	if (good[0] != '\0' && check_owner(&current, r, good, &owner, err) != 0)
+		return -1;
+	for (size_t i = 0; current && i < ids->n; i++) {
+		bool own = true;
+
+		if (check_owner(&own, r, ids->v[i], &owner, err) != 0)
+			return -1;
+		if (own)
+			ids->v[n++] = ids->v[i];
+	}
+	ids->n = n;
+	return 0;
+}
+
+static int
+prune(struct repository *r, bool is_scheduled, struct err *err)
+{
+	const enum retention_worth *worth = judge(r, is_scheduled, err);
+	struct repository_names ids;
+	size_t expired;
+
+	if (worth == NULL)
+		return -1;
+	ids = expired_ids(r, worth);
+	expired = ids.n;
+	if (spare_foreign(&ids, r, err) != 0 ||
+	    backup_upkeep_delete(r, &ids, err) != 0)
+		return -1;
+	storeprobe_report(r->t);
+	printf("pruned %zu of the backups of %s", ids.n,
+	    repository_subject(r->t));
+	if (expired > ids.n)
+		printf("; kept %zu, because another VM had that name: use "
+		       "backup delete",
+		    expired - ids.n);
+	puts("");
+	return 0;
+}
+
+/* --- At the reserve --- */
+
+static long
+count_early(const struct repository *r)
+{
+	const char *text = repository_read_cache(r, EARLY_FILE);
+
+	return text != NULL ? strtol(text, NULL, 10) : 0;
+}
+
+/* Returns how many backups it has deleted; -1 and why. */
+static long
+give_up_some(struct repository *r, struct err *err)
+{
+	enum retention_worth *worth = judge(r, true, err);
+	struct repository_names ids;
+
+	if (worth == NULL)
+		return -1;
+	retention_give_up(worth, r->nbackups);
+	ids = expired_ids(r, worth);
+	if (spare_foreign(&ids, r, err) != 0)
+		return -1;
+	if (ids.n == 0)
+		return 0;
+	if (backup_upkeep_delete(r, &ids, err) != 0)
+		return -1;
+	repository_write_cache(r, EARLY_FILE,
+	    taskrun_decimal(r->t, count_early(r) + (long)ids.n), NULL);
+	printf("to free space, deleted %zu of the hourly backups of %s early, "
+	       "up to %s\n",
+	    ids.n, repository_subject(r->t), ids.v[ids.n - 1]);
+	return (long)ids.n;
+}
+
+static int
+give_up(struct repository *r, struct err *err)
+{
+	long n = 1;
+
+	while (n > 0 &&
+	    (storeroom_is_in_reserve(r->t) || storeprobe_is_full(r->t)))
+		n = give_up_some(r, err);
+	return n < 0 ? -1 : 0;
+}
+
+const char *
+backup_prune_take_news(const struct repository *r)
+{
+	const long n = count_early(r);
+
+	if (n <= 0)
+		return NULL;
+	unlink(repository_cache_file(r, EARLY_FILE));
+	return taskrun_text(r->t,
+	    "the store %s had no space left, so pruning has deleted %ld of the "
+	    "older hourly backups of %s early",
+	    taskrun_store_name(r->t), n, r->t->args.vm);
+}
+
+/* --- The steps --- */
+
+static int
+run(struct taskrun *t, bool needs_room, struct err *err)
+{
+	struct repository r;
+	int rc = -1;
+
+	/* It may have yielded to this job's backup, and still needs the others.
+	 */
+	if (t->args.backup.can_wait && preempt_is_verifying(t)) {
+		printf("the backups of %s are being verified, so a later "
+		       "backup prunes them\n",
+		    repository_subject(t));
+		return 0;
+	}
+	if (preempt_open_upkeep(&r, t, err) == 0 &&
+	    repository_refresh(&r, err) == 0 &&
+	    prune(&r, needs_room || t->args.backup.can_wait, err) == 0)
+		rc = needs_room ? give_up(&r, err) : 0;
+	repository_close(&r);
+	return rc;
+}
+
+int
+backups_step_prune(struct taskrun *t, struct err *err)
+{
+	return run(t, false, err);
+}
+
+int
+backup_prune_for_room(struct taskrun *t, struct err *err)
+{
+	return run(t, true, err);
+}

@@ -1,0 +1,15 @@
+#ifndef BACKENDS_BACKUP_PRUNE_H
+#define BACKENDS_BACKUP_PRUNE_H
+
+#include "backends/backup/repository.h"
+
+/* Prunes the step's repository. While its store is then full or in the reserve,
+ * it deletes further backups, as far as core/model/retention.h gives them up.
+ */
+int backup_prune_for_room(struct taskrun *t, struct err *err);
+
+/* Returns a sentence about the backups that this has deleted early since the
+ * last call; NULL if there are none. */
+const char *backup_prune_take_news(const struct repository *r);
+
+#endif

@@ -1,0 +1,171 @@
+/* Which backups pruning keeps, and which it gives up first. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/model/retention.h"
+#include "tests/lib/unit.h"
+
+enum { HOUR_S = 3600, MONDAY_S = 1799625600, POINTS = 400 };
+
+#define KEEP(last, hourly, daily)                                              \
+	"--keep-last=" #last " --keep-hourly=" #hourly " --keep-daily=" #daily \
+	" --keep-weekly=0 --keep-monthly=0"
+
+/* Each backup is its hour since Monday, with its record after a colon. A "#"
+ * marks it as damaged, and a "k" as kept. The worths are ".shHF". */
+static const struct row {
+	const char *name, *keep, *backups, *worths;
+	int64_t hold_hour, acked_hour;
+} rows[] = {
+	{ "the last", KEEP(2, 0, 0), "1 2 3 4", "..FF", 0, 0 },
+	{ "the newest stays", KEEP(0, 0, 0), "1 2", ".F", 0, 0 },
+	{ "days", KEEP(1, 0, 1), "1 2 25 26 49", "...FF", 0, 0 },
+	{ "a kept one", KEEP(1, 0, 0), "1k 2 3", "F.F", 0, 0 },
+	{ "damage takes no place", KEEP(2, 0, 0), "1 2 3 4#", ".FFF", 0, 0 },
+	{ "the latest hours are firm", KEEP(1, 24, 0), "1 2 3 15", "hhFF", 0,
+	    0 },
+	{ "as is the last of a day", KEEP(1, 24, 0), "22 23 47", "hFF", 0, 0 },
+	{ "hourly backups have stopped", KEEP(1, 0, 0),
+	    "1:hours:24 3:hours:24 4:hours:24 26", ".hFF", 0, 0 },
+	{ "those of 0.5.0", KEEP(1, 0, 0) " --keep-within=24H", "1 3 4 26",
+	    ".hFF", 0, 0 },
+	{ "the operator wants none", KEEP(1, 0, 0) " --keep-within=0H",
+	    "1:hours:24 2", ".F", 0, 0 },
+	{ "a person's backup", KEEP(1, 0, 1),
+	    "1:manual 25:manual 26 27 49:manual 50 51", ".F.FF.F", 0, 0 },
+	{ "no daily ones", KEEP(1, 0, 0), "1:manual 2", ".F", 0, 0 },
+	{ "another VM's or store's surge", KEEP(1, 0, 0), "1 2 3 4 5", "HHH.F",
+	    3, 0 },
+	{ "the clock was set back", KEEP(1, 0, 0), "90 2 3 4", "HH.F", 2, 0 },
+	{ "its own, as 0.5.0 wrote it", KEEP(1, 0, 0),
+	    "1 2 3:surge 4 5:held:1799632800", "HHH.F", 0, 0 },
+	{ "acknowledged", KEEP(1, 0, 0), "1 2 3:surge 4 5:held:1799632800",
+	    "....F", 0, 3 },
+	{ "only the first of two", KEEP(1, 0, 0),
+	    "2 3:surge 4 5:surge 6 7:held:1799632800,held:1799640000", "HHHH.F",
+	    0, 4 },
+	{ "an excused burst", KEEP(1, 0, 0), "1 10 29 30:excused 31 198",
+	    ".sFF.F", 0, 0 },
+	{ "a week later", KEEP(1, 0, 0), "1 10 29 30:excused 31 199", ".....F",
+	    0, 0 },
+};
+
+static size_t
+read_backups(struct surge_point *v, const char *w)
+{
+	size_t n = 0;
+
+	for (; *w != '\0'; w += strcspn(w, " "), w += *w == ' ', n++) {
+		char *rest;
+
+		v[n] = (struct surge_point){ .at_s = MONDAY_S +
+			    strtoll(w, &rest, 10) * HOUR_S };
+		v[n].is_damaged = *rest == '#';
+		v[n].is_kept = *rest == 'k';
+		surge_read(&v[n].r, *rest == ':' ? rest + 1 : "");
+	}
+	return n;
+}
+
+static int64_t
+time_of(int64_t hour)
+{
+	return hour != 0 ? MONDAY_S + hour * HOUR_S : 0;
+}
+
+static const char *
+text_of(const enum retention_worth *worth, size_t n)
+{
+	static char text[POINTS];
+
+	for (size_t i = 0; i < n; i++)
+		text[i] = ".shHF"[worth[i]];
+	text[n] = '\0';
+	return text;
+}
+
+static void
+each_backup_has_its_worth(void **state)
+{
+	static struct surge_point v[POINTS];
+	enum retention_worth worth[POINTS];
+	struct retention r;
+
+	(void)state;
+	for (const struct row *x = rows; x < rows + sizeof rows / sizeof *rows;
+	     x++) {
+		const size_t n = read_backups(v, x->backups);
+
+		assert_int_equal(retention_read(&r, x->keep, NULL), 0);
+		r.hold_s = time_of(x->hold_hour);
+		r.acked_s = time_of(x->acked_hour);
+		r.now_s = v[n - 1].at_s;
+		retention_judge(worth, v, n, &r);
+		if (strcmp(text_of(worth, n), x->worths) != 0)
+			fail_msg("%s: %s", x->name, text_of(worth, n));
+	}
+}
+
+static void
+the_reserve_takes_the_least_valuable_first(void **state)
+{
+	static const char *const rounds[] = { "Hh..shF", "Hh...hF", "H....hF",
+		"H.....F" };
+	enum retention_worth worth[] = { RETENTION_HELD, RETENTION_HOUR,
+		RETENTION_SPARE, RETENTION_SPARE, RETENTION_SPARE,
+		RETENTION_HOUR, RETENTION_FIRM };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof rounds / sizeof *rounds; i++) {
+		assert_true(retention_give_up(worth, 7) > 0);
+		assert_string_equal(text_of(worth, 7), rounds[i]);
+	}
+	assert_int_equal(retention_give_up(worth, 7), 0);
+}
+
+/* A job rewrites 30 % each night, and its first surge is acknowledged. Pruning
+ * follows every seventh backup. */
+static void
+a_year_with_a_nightly_job_is_bounded(void **state)
+{
+	enum { DATA_KB = 100 << 20, MOST = 9 * 24 + 17 };
+	static struct surge_point v[POINTS];
+	struct retention r = { { 3, 24, 7, 4, 6 }, .within_hours = -1 };
+	enum retention_worth worth[POINTS];
+	size_t n = 0, surges = 0;
+
+	(void)state;
+	for (int64_t hour = 3; hour < INT64_C(365) * 24; hour++) {
+		size_t left = 0;
+
+		r.now_s = time_of(hour);
+		v[n++] = (struct surge_point){ r.now_s,
+			.r = { true, hour % 24 == 2 ? DATA_KB / 10 * 3 : 9000,
+			    DATA_KB, .hours = 24 } };
+		surge_judge(v, n, (struct surge_news){ .acked_s = r.acked_s });
+		if (v[n - 1].r.kind == SURGE_FOUND && surges++ == 0)
+			r.acked_s = r.now_s;
+		if (hour % 7 != 0)
+			continue;
+		retention_judge(worth, v, n, &r);
+		for (size_t i = 0; i < n; i++)
+			if (worth[i] != RETENTION_EXPIRED)
+				v[left++] = v[i];
+		n = left;
+		assert_true(n <= MOST);
+	}
+	assert_int_equal(surges, 1);
+	assert_true(n > (size_t)7 * 24);
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_backup_has_its_worth),
+		cmocka_unit_test(the_reserve_takes_the_least_valuable_first),
+		cmocka_unit_test(a_year_with_a_nightly_job_is_bounded),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
