@@ -2,10 +2,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/base/utf8.h"
 #include "core/model/surgestate.h"
 #include "core/restore/restore.h"
 #include "core/storage/backup.h"
+#include "core/storage/backup_copies.h"
 #include "tui/cmd/backup/list.h"
 
 enum { NOTE_MAX = 200 };
@@ -135,7 +137,62 @@ add_pin(struct verb_result *out, const struct backup *b,
 	out->harmless = !release;
 }
 
-/* In each store that has the ID. A damaged backup can be released too. */
+/* Whether that store's list has a backup in b's repository, with that ID unless
+ * it is NULL. */
+static bool
+is_listed(const struct backup *b, const char *store, const char *id,
+    const struct inventory *inv)
+{
+	for (const struct backup *x = inv->backups;
+	     x < inv->backups + inv->nbackups; x++)
+		if (x->cluster == b->cluster && str_same(x->store, store) &&
+		    str_same(x->repository, b->repository) &&
+		    (id == NULL || str_same(x->id, id)))
+			return true;
+	return false;
+}
+
+/* The stores that lack b's ID. A copy that is kept already keeps its note,
+ * unless that is b's too. */
+static int
+add_other_stores(struct verb_result *out, const struct backup *b,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	const struct confstore_list all = confstore_all(conf),
+				    own = confstore_of(conf,
+					conf_find_backup(conf, b->cluster,
+					    b->vm));
+	const bool release = verb_call_flag(call, "--release");
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < all.n; i++) {
+		const char *store = all.v[i];
+		const struct backup *copy = release ?
+		    backup_copy_to_release(inv, b, store) :
+		    backup_copy_to_keep(inv, b, store);
+
+		if (is_listed(b, store, b->id, inv))
+			continue;
+		if (inv->error != NULL && confstore_has(&own, store) &&
+		    !is_listed(b, store, NULL, inv))
+			return err_set(err, ERR_FAILED,
+			    "cannot reach the backups of %s in every store: "
+			    "%s. To change the mark in one, add --store %s",
+			    b->vm, inv->error, b->store);
+		if (copy != NULL &&
+		    (release || copy->note == NULL ||
+			str_same(copy->note, b->note)))
+			add_pin(out, copy, call, m);
+		else if (copy == NULL && !release && confstore_has(&own, store))
+			verb_warn(out,
+			    "The store %s has no backup of %s from that time.",
+			    store, b->vm);
+	}
+	return 0;
+}
+
+/* A damaged backup can be released too. */
 static int
 plan_keep(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -143,6 +200,7 @@ plan_keep(struct verb_result *out, const struct verb_call *call,
 	const struct inventory *inv = inventory_of(m);
 	const struct inventory_want want = verb_call_wants(call);
 	const char *id = want.backup;
+	const struct backup *first = NULL;
 
 	if (verb_call_operands(call, err) != 0 || check_note(call, err) != 0)
 		return -1;
@@ -153,9 +211,14 @@ plan_keep(struct verb_result *out, const struct verb_call *call,
 	}
 	for (const struct backup *b = inv->backups;
 	     b < inv->backups + inv->nbackups; b++)
-		if (strcmp(b->vm, want.vm) == 0 && strcmp(b->id, id) == 0)
+		if (strcmp(b->vm, want.vm) == 0 && strcmp(b->id, id) == 0) {
 			add_pin(out, b, call, m);
-	return out->plan.n > 0 ? 0 : backup_refuse_unknown(m, want.vm, id, err);
+			first = first != NULL ? first : b;
+		}
+	if (first == NULL)
+		return backup_refuse_unknown(m, want.vm, id, err);
+	return want.store != NULL ? 0 :
+				    add_other_stores(out, first, call, m, err);
 }
 
 const struct verb verb_backup_delete = {
@@ -183,8 +246,9 @@ const struct verb verb_backup_keep = {
 	    { "--backup", NULL, "ID", "the same as ID; by default the newest" },
 	    OPTION_CLUSTER, OPTION_STORE),
 	.help = "keep a backup from pruning and deletion",
-	.details =
-	    "The mark is in the store, so it holds for every admin machine.",
+	.details = "Each other store of the VM keeps its backup of that time "
+		   "too, unless you add --store. The mark is in the store, so "
+		   "it holds for every admin machine.",
 	.search = "pin protected",
 	.examples = "backup keep web1 --note 'before the upgrade'",
 	.plan = plan_keep,
