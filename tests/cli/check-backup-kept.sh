@@ -13,6 +13,11 @@ first=$(backup_id)
 owner=00000000-0000-0000-0000-000000000001
 stop_all alpha
 echo "uuid = \"$owner\"" >>"$tmp/alpha/etc/db.cfg"
+deck 4 c backup restore db --yes
+says err "Risk: backup $first is of another VM"
+says err 'name that backup by its ID'
+deck 4 c rewind db --to now --yes
+deck 0 c backup restore db --backup "$first" --yes --dry-run
 deck 0 c backup create db
 second=$(backup_id)
 deck 0 c backup create db

@@ -458,6 +458,18 @@ end_ways_back(struct verb_result *out, const struct model *m)
 	buf_free(&told);
 }
 
+/* Whoever gives a backup's ID means that one, whichever VM it was made of. */
+static void
+accept_named_backup(struct plan *p, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct manifest *x = &inventory_of(m)->manifest;
+	const char *named = verb_call_wants(call).backup;
+
+	if (named != NULL && x->found > 0 && strcmp(named, x->id) == 0)
+		p->risks.allowed |= RISK_BIT(RISK_FOREIGN);
+}
+
 static int
 plan_one(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -484,6 +496,7 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 		return 0;
 	}
 	name_backup(out, rc == 0 && !out->harmless, call, m);
+	accept_named_backup(&out->plan, call, m);
 	verb_files_warn(out, rc, call, err);
 	if (rc == 0)
 		end_ways_back(out, m);

@@ -357,7 +357,7 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		plan_actions(o, m, probes);
 	if (o->plan.n == 0)
 		risks_free(&o->plan.risks);
-	o->plan.risks.allowed = o->allowed;
+	o->plan.risks.allowed |= o->allowed;
 	return order_can(o);
 }
 

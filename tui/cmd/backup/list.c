@@ -32,9 +32,9 @@ verb_backup_warn(struct verb_result *out, const struct model *m)
 	const struct manifest *x = &inventory_of(m)->manifest;
 
 	if (restore_is_foreign(m))
-		verb_warn(out,
-		    "Warning: backup %s is of another VM that was called %s: "
-		    "its UUID differs.",
+		risks_add(&out->plan.risks, RISK_FOREIGN,
+		    "backup %s is of another VM that was called %s: its UUID "
+		    "or MAC address differs",
 		    x->id, x->vm);
 	if (restore_has_failed_test(x, m))
 		verb_warn(out,
