@@ -263,10 +263,8 @@ task_check_harm(const struct plan *p, struct err *err)
 		    p->risks.why[harm] == NULL)
 			return err_set(err, ERR_REFUSED,
 			    "the step \"%.200s\" cannot be undone, and its "
-			    "plan "
-			    "has not declared that. This is a fault of "
-			    "xendeck; "
-			    "please report it",
+			    "plan has not declared that. This is a fault of "
+			    "xendeck; please report it",
 			    r->arg);
 	}
 	return 0;

@@ -71,8 +71,8 @@ says kept '^tank/deleted.zed-undone.*@hourly$'
 at alpha 'zfs create -s -V 4096K tank/spare'
 deck 0 c volume snapshot spare before --yes
 at alpha zfs snapshot tank/spare@hourly
-deck 1 c volume rollback spare before --yes
+deck 1 c volume rollback spare before --overwrite --yes
 says err 'tank/spare@hourly'
 at alpha zfs destroy tank/spare@hourly
-deck 0 c volume rollback spare before --yes
+deck 0 c volume rollback spare before --overwrite --yes
 exit $bad

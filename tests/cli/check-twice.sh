@@ -89,7 +89,7 @@ same volume snapshot extra old
 same volume clone extra more
 same volume rename more most
 same volume delete most
-again volume rollback extra old
+again volume rollback extra old --overwrite
 same volume repair
 same pause web1
 same unpause web1

@@ -40,7 +40,7 @@ check "a snapshot is taken" ends 0 . xd volume snapshot new-wiz-root a --yes
 check "it blocks migration" ends 4 snapshot xd migrate new-wiz --to beta --yes
 check "a running VM is not rolled back" ends 4 'is running' xd volume rollback new-wiz-root a --yes
 xd kill new-wiz --yes >/dev/null
-check "a stopped one is" ends 0 . xd volume rollback new-wiz-root a --yes
+check "a stopped one is" ends 0 . xd volume rollback new-wiz-root a --overwrite --yes
 check "and beta has the volume again" on beta test -b /dev/vgs/new-wiz-root
 check "it is cloned" ends 0 'new-twin runs on beta' xd clone new-wiz new-twin -i 10.77.0.135/24 --on beta --yes
 check "and starts beside the clone" ends 0 'runs on alpha' xd start new-wiz --on alpha --yes
