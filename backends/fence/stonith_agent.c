@@ -41,7 +41,7 @@ awaits_verification(const struct agent *a)
 	const struct conf_host *h = &a->conf->hosts[a->host];
 
 	return a->conf->clusters[h->cluster].fence_verified_only &&
-	    bmc_identity_recall(h) != DEVICE_VERIFIED;
+	    h->nfences > 0 && bmc_identity_recall(h) != DEVICE_VERIFIED;
 }
 
 static int

@@ -311,6 +311,9 @@ ha_purge() {
 	done
 }
 
+# The state of what ha_take_over has begun, such as "active" or "inactive".
+ha_take_over_state() { systemctl show -P ActiveState xendeck-update; }
+
 # update|remove|verify WORD...: what this host runs once it has guard. A guest's
 # processes must outlive the unit.
 ha_take_over() {

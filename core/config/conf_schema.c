@@ -404,8 +404,8 @@ static const struct conf_setting cluster[] = {
 	{ "fence_verified_only", CONF_BOOL, AT(conf_cluster,
 	    fence_verified_only),
 	    .title = "Verified fence devices only",
-	    .doc = "After ha enable, a fence device cuts "
-	    "no power by itself until it is verified." },
+	    .doc = "A fence device cuts no power until it is verified. "
+	    "ha enable switches this on for a new cluster." },
 	{ "restart_limit", CONF_INT, AT(conf_cluster, restart_limit), .min = 1,
 	    .max = 100, .def = 3,
 	    .title = "Restarts per VM and hour",

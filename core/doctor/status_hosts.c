@@ -143,10 +143,11 @@ judge_devices(struct status *s)
 
 	FOR_EACH_HOST (h, s->m)
 		if (deviceowner_of(s->m, h) == DEVICE_UNVERIFIED)
-			status_join(&hosts, h->name, STATUS_REMEDY(DOCTOR));
+			status_join(&hosts, h->name,
+			    (struct remedy){ REMEDY_VERIFY_DEVICE, .host = h });
 		else if (deviceowner_is_only_identified(s->m, h))
 			status_join(&untried, h->name, STATUS_REMEDY(DOCTOR));
-	status_add_group(s, GRADE_HINT, "unverified-fence",
+	status_add_group(s, GRADE_PROBLEM, "unverified-fence",
 	    "unverified fence device of", &hosts);
 	status_add_group(s, GRADE_HINT, "untried-fence",
 	    "never switched: the identified fence device of", &untried);

@@ -140,7 +140,7 @@ obstacle(char why[NOTICE_TEXT], const struct guard *g, const struct host *h,
 	else if (guard_has_device(g, h) && !deviceowner_may_cut(g->m, h))
 		guard_say(why,
 		    "the fence device of %s is unverified, so it may not cut "
-		    "the power (fence_verified_only)",
+		    "the power",
 		    h->name);
 	else if (hazard != NULL)
 		guard_say(why, "%s %s; see xendeck doctor", h->name, hazard);
@@ -217,11 +217,12 @@ blocker_of_live(const struct guard *g, const struct host *h,
 		return BLOCKER_NONE;
 	if (g->hosts[h->id].twin != NULL || guard_is_distrusted(g, h) ||
 	    (g->live > 1 && fencing_obstacle(g->m, h) != NULL) ||
-	    !deviceowner_may_cut(g->m, h) ||
 	    deviceowner_switching_of(g->m, h) == SWITCHING_FAILS ||
 	    (p != NULL && p->said != PROBE_NO &&
 		(p->said == PROBE_CANNOT || p->text[0] != '\0')))
 		return BLOCKER_DEVICE;
+	if (!deviceowner_may_cut(g->m, h))
+		return BLOCKER_UNVERIFIED;
 	if (g->live > 1 && !t->works && t->failure != NULL)
 		return BLOCKER_PING;
 	return is_rate_limited(g, h, model_wall_ms(g->m)) ? BLOCKER_LIMIT :

@@ -7,6 +7,7 @@
 #include "core/base/globs.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
+#include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/protect/health.h"
 
@@ -145,7 +146,14 @@ deviceowner_is_only_identified(const struct model *m, const struct host *h)
 bool
 deviceowner_may_cut(const struct model *m, const struct host *h)
 {
-	return !model_conf(m)->clusters[h->cluster].fence_verified_only ||
-	    !pacemaker_has_guard(m, h->cluster) ||
-	    deviceowner_of(m, h) == DEVICE_VERIFIED;
+	const enum deviceowner owner = deviceowner_of(m, h);
+
+	if (!model_conf(m)->clusters[h->cluster].fence_verified_only ||
+	    !pacemaker_has_guard(m, h->cluster))
+		return true;
+	/* Its peers are away, or have just booted. */
+	if (owner == DEVICE_UNASKED)
+		return notice_find(m, NOTICE_VERIFIED, h->cluster, h->name) !=
+		    NULL;
+	return owner == DEVICE_VERIFIED;
 }

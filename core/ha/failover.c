@@ -7,6 +7,7 @@
 #include "core/actions/cutmove.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/ha/deviceowner.h"
 #include "core/ha/fencing.h"
 #include "core/ha/witness.h"
 #include "core/model/devreach.h"
@@ -63,6 +64,8 @@ failover_proof(const struct host *h, const struct goal *goal,
 		return PROOF_NEEDLESS;
 	if (device_fault(h, m) != NULL)
 		return PROOF_MISSING;
+	if (notice_is_down(m, h) && !deviceowner_may_cut(m, h))
+		return PROOF_VERIFY;
 	return goal_has_name(goal, h->name) ? PROOF_FENCE : PROOF_VERIFY;
 }
 
@@ -124,6 +127,11 @@ failover_add_fence(struct plan *p, const struct host *h, const char *action,
 	r.flags = flags;
 	fencing_prepare(&r, m);
 	plan_add(p, &r, why);
+	if (strcmp(action, "off") == 0 && !deviceowner_may_cut(m, h))
+		risks_add(&p->risks, RISK_UNVERIFIED,
+		    "the fence device of %s is unverified, and could cut the "
+		    "power of another host",
+		    h->name);
 }
 
 int

@@ -7,6 +7,7 @@ static const char *const codes[BLOCKERS] = {
 	[BLOCKER_BOOT] = "boot",
 	[BLOCKER_PROOF] = "proof",
 	[BLOCKER_DEVICE] = "device",
+	[BLOCKER_UNVERIFIED] = "unverified",
 	[BLOCKER_PING] = "ping",
 	[BLOCKER_LIMIT] = "limit",
 	[BLOCKER_SYNC] = "sync",

@@ -11,9 +11,10 @@ enum blocker {
 	BLOCKER_BOOT,   /* the host may be booting */
 	BLOCKER_PROOF,  /* Pacemaker, a device or a witness has yet to answer */
 	BLOCKER_DEVICE, /* its fence device fails, or cannot be trusted */
-	BLOCKER_PING,   /* no other host can ping it */
-	BLOCKER_LIMIT,  /* max_fences */
-	BLOCKER_SYNC,   /* it lacks guard's state or program */
+	BLOCKER_UNVERIFIED, /* its fence device may not cut yet */
+	BLOCKER_PING,       /* no other host can ping it */
+	BLOCKER_LIMIT,      /* max_fences */
+	BLOCKER_SYNC,       /* it lacks guard's state or program */
 	BLOCKERS,
 };
 

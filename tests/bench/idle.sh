@@ -19,6 +19,7 @@ for i in {1..49}; do
 	guest "$h" "vm$i"
 	runs "$h" "vm$i"
 done
+trust_devices
 enable_ha 0
 start_guard alpha
 for h in alpha beta; do start_unit $h watch; done

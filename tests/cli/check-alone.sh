@@ -30,6 +30,7 @@ deck 0 c snapshot delete db probe --yes
 round='nobody saw which host went first'
 mkdir /dev/store # it must be on another file system than the journal
 echo 'storage = { backup_store = "/dev/store"; };' >>"$tmp/c.conf"
+trust_devices
 enable_ha 0
 power_off beta
 reboot_alpha

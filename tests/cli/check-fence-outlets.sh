@@ -54,7 +54,10 @@ if exhaustive; then
 	for n in 1 2 3 4; do
 		pause=1 until_true 400 has_asked $n || break
 		questions | tail -n 1 | sed 's/Verify/& y/' | cut -d ' ' -f 2
-	done | timeout 900 script -qefc "$build/xendeck -c $tmp/c.conf ha enable" /dev/null >"$tmp/out" || fail 'it has failed'
+	done | timeout 900 script -qefc "$build/xendeck -c $tmp/c.conf ha enable" /dev/null >"$tmp/out"
+	# The mock of systemd-run only records the test that alpha hands over.
+	says out 'test of the fence device of alpha has failed'
+	says out 'HA is not armed until'
 	says out 'Type beta to confirm'
 	says $report 'device of beta.ok verified'
 	says beta/acts 'ha-node verify alpha --yes'

@@ -26,6 +26,7 @@ thaws() {
 	drbd_is alpha root "$alone"
 }
 
+trust_devices
 enable_ha 0
 mirror_db
 

@@ -6,16 +6,26 @@
 mkdir -p "$tmp"/{alpha,beta}/root/run
 report=alpha/root/run/xendeck-ready
 
-round='the operator declines, and takes the proposal'
-ask 0 "$(printf '%s\n' fence_mock alpha admin '' secret-alpha '' beta '' '' secret-beta yes n)"$'\n' -c "$tmp/c.conf" ha enable
-says out 'may it cut the power by itself'
+round='--yes arms no unverified device'
+enable_ha 0
+says out 'HA is not armed until'
 on alpha 6 ha status
 says out 'device of beta is unverified'
 touch "$tmp/beta/cut"
 on alpha 1 ha-node fence beta
 says err 'may not cut'
+on alpha 4 fence beta off --yes
+says err 'add --unverified'
+on alpha 0 fence beta off --yes --unverified --dry-run
+says err '^Risk: the fence device of beta is unverified'
 [ ! -e "$tmp/beta/off" ] || unsafe 'an unverified device has cut'
 rm "$tmp/beta/cut"
+
+if exhaustive; then
+	round='the operator declines the test'
+	ask 0 $'yes\nn' -c "$tmp/c.conf" ha enable
+	says out 'HA is not armed until'
+fi
 
 round='a BMC'
 on alpha 0 fence verify beta --yes
@@ -79,9 +89,17 @@ says $report 'device of beta.critical'
 [ ! -e "$tmp/beta/off" ] || fail 'beta stays off'
 
 round='an outlet, while a VM runs'
-sed -i 's/"ip=beta"/&, "plug=2"/; s/fence_verified_only = true/fence_verified_only = false/' "$(settings alpha)"
+sed -i 's/"ip=beta"/&, "plug=2"/; s/fence_verified_only = true;//' "$(settings alpha)"
 on alpha 4 fence verify beta --yes
 says err 'Shut all VMs down first'
+
+round='a pair that 0.5.0 has armed lacks that setting'
+on alpha 0 ha-node ready
+on alpha 0 fence beta off --yes --dry-run
+install -D "$tmp/$report" "$tmp/health/run/xendeck-reserve/facts" # as a host's daemon does
+deck 6 c status
+in_order '^problem .*unverified fence device of.*beta' 'Run: xendeck ha enable'
+rm -r "$tmp/health/run"
 
 # A new boot ID stands for alpha's loss of power.
 cut_itself() {

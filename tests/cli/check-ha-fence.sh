@@ -9,6 +9,7 @@ replace_tool() { # NAME SCRIPT
 }
 agent() { on alpha "$1" ha-node agent beta 1s alpha 192.0.2.254; } # CODE
 
+trust_devices
 enable_ha 0
 deck 0 c config set cluster.c.boot_grace 0s --yes
 # shellcheck disable=SC2016

@@ -23,6 +23,7 @@ for h in $thin_hosts; do
 	echo dom0_mem=1024M >"$tmp/$h/commandline"
 	answers+=(fence_mock "$h" admin '' "secret-$h")
 done
+trust_devices
 ask 0 "$(printf '%s\n' "${answers[@]}")" -c "$tmp/c.conf" ha enable --yes
 start_guard alpha
 cp "$tmp/cib.xml" "$tmp/three.xml"

@@ -13,6 +13,7 @@ mkdir -p "$tmp/alpha/root/run"
 echo '192.0.2.1 alpha # not beta' | tee "$tmp/own-names" >"$tmp/$names"
 
 round='names outlast DNS, and only ha enable changes them'
+trust_devices
 enable_ha 0
 says out 'fence device of beta is unverified'
 says $names '^192.0.2.9 beta # xendeck'

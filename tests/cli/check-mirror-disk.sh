@@ -34,6 +34,7 @@ deck 4 c migrate db --to alpha --yes
 exhaustive || exit 0
 
 round='ha enable updates the resources'
+trust_devices
 enable_ha 0
 for h in alpha beta; do
 	at $h 'drbdsetup show root && drbdadm dump root | grep handlers' >"$tmp/out"

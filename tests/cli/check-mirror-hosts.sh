@@ -12,6 +12,7 @@ settings_of() { at "$1" 'drbdsetup show all && cat /etc/drbd.d/*.res' >"$tmp/out
 timeouts_of() { sed 's/#.*//' "$tmp/$1/root/etc/drbd.d/global_common.conf" | grep -o 'timeout[^;]*' | sort | xargs >"$tmp/out"; }
 upgrade() { deck "$1" c protect db --mirror --yes && cat "$tmp/out" >>"$tmp/err"; } # CODE
 
+trust_devices
 enable_ha 0
 says alpha/root/etc/systemd/system/drbd.service.d/xendeck-ha.conf 'timeout .*drbd start'
 

@@ -86,6 +86,7 @@ is_primary_on beta
 
 round='guard, with the real handler'
 handler_answers alpha
+trust_devices
 enable_ha 0
 start_guard alpha
 status_says 'db .mirrored, loses nothing'

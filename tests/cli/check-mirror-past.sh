@@ -16,6 +16,7 @@ keep_state alpha plain
 deck 0 c snapshot db plain --yes
 deck 0 c backup create db --yes
 plain=$(backup_id)
+trust_devices
 enable_ha 0
 
 round='the conversion'

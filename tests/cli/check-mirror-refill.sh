@@ -29,6 +29,7 @@ reinstall_beta
 limit=$tmp/beta/root/sys/block/xdrbd.100/queue/discard_max_bytes
 mkdir -p "${limit%/*}"
 echo $((16 << 30)) >"$limit"
+trust_devices
 enable_ha 0
 deck 0 c guard hold --force
 start_guard alpha

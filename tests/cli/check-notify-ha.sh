@@ -14,6 +14,7 @@ ln -sf "$tmp/bin/curl" "$bin/curl"
 greet
 
 add_mail 0 first@example.net "$starttls"
+trust_devices
 enable_ha 0
 same "$tmp/smtp-password" "$(settings beta mail-1.password)"
 

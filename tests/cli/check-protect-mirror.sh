@@ -26,6 +26,7 @@ says out 'mail gets no replica when its mirror ends'
 round='refusals'
 deck 4 c protect db --mirror --yes
 says err 'xendeck ha enable'
+trust_devices
 enable_ha 0
 deck 2 c protect db --mirror --every 5m --yes
 says err 'leave out --every'

@@ -22,6 +22,7 @@ story_mirror() {
 	guest alpha web
 	echo 'disk = [ "/dev/alpha/web-disk,raw,xvda,rw" ]' >>"$tmp/alpha/etc/web.cfg"
 	at alpha xl create etc/web.cfg
+	trust_devices
 	enable_ha 0
 	command='protect web --mirror'
 }

@@ -28,7 +28,7 @@ prepare_site
 RIG_IMAGE=$newer install_host alpha
 install_host beta
 RIG_IMAGE=$newer layer=$R/alpha/root add_libconfig
-configure_xendeck
+cluster_more='fence_verified_only = false;' configure_xendeck
 set +e
 for host in alpha beta; do
 	power_on $host

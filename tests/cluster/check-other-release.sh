@@ -65,6 +65,7 @@ on alpha test -e /var/cache/xendeck-build/work && fail 'the root of the build is
 vm web alpha
 must answer 'ha enable --yes' < <(printf '%s\n' fence_rig $gateway admin plug=alpha secret '' $gateway '' plug=beta secret)
 grep 'throwaway root' $R/said && fail 'ha enable has built the packages again'
+pass_devices
 for host in alpha beta; do
 	must wait_for 300 knows_all_hosts $host
 	[ "$(on $host sh -c 'command -v xendeck')" = /usr/bin/xendeck ] || fail "$host does not run the package"

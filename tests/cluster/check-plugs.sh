@@ -28,7 +28,7 @@ switch_on() { # HOST
 	: >$R/fences
 }
 
-links=1 bmcs=no cluster_more='fence_check = "20 s";'
+links=1 bmcs=no cluster_more='fence_check = "20 s"; fence_verified_only = false;'
 boot alpha beta
 start_plug alpha shelly
 start_plug beta tasmota

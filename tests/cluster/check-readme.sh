@@ -1,7 +1,7 @@
 #!/bin/bash
 # The README's story on two servers that xendeck does not know: host add with a pool,
-# ha enable and protect --all. Guard's host then loses its power, and the VM fails over
-# with its data. After the repair, failback returns it with what it has written since.
+# ha enable with its test of the outlets, and protect --all. Guard's host then loses its power,
+# and the VM fails over with its data. After the repair, failback returns it with what it has written since.
 # shellcheck source=tests/cluster/rig.sh disable=SC2317
 . "$(dirname "$0")/rig.sh"
 # shellcheck source=tests/cluster/lib/members.sh
@@ -31,6 +31,20 @@ give_group() { # HOST
 	done
 }
 
+# Types the fence devices, and then what each question asks for, until the command has ended.
+type_answers() {
+	local asked=0 questions
+	printf '%s\n' fence_rig $gateway admin plug=alpha secret '' $gateway '' plug=beta secret
+	until [ -e $R/enabled ]; do
+		mapfile -t questions < <(grep -soE 'Type [a-z0-9]+ to confirm|Verify now' $R/said)
+		if [ ${#questions[@]} -gt $asked ]; then
+			cut -d ' ' -f 2 <<<"${questions[asked]/Verify now/Type y}"
+			asked=$((asked + 1))
+		fi
+		sleep 1
+	done
+}
+
 must prepare_site
 for host in alpha beta; do
 	new_server $host
@@ -43,7 +57,14 @@ for host in alpha beta; do
 done
 vm db alpha thin
 must cp $R/alpha/vg0/db $R/db.expected
-must answer 'ha enable --yes' < <(printf '%s\n' fence_rig $gateway admin plug=alpha secret '' $gateway '' plug=beta secret)
+rm $R/said
+must answer 'ha enable' < <(type_answers)
+touch $R/enabled
+must grep -q 'All fence devices are verified' $R/said
+[ ! -s $R/victims ] || unsafe 'the test has cut a running host'
+must runs_only db alpha
+must wait_slowly 400 is_armed
+must on alpha xendeck ha-node take-guard
 await_armed
 must deck protect --all --yes
 pause=10 must wait_for 400 is_protected
@@ -60,7 +81,7 @@ say repair
 must deck fence alpha on --yes
 must wait_slowly 400 status_says 'beta fails: db .*would restart'
 runs_only db beta || unsafe 'db does not run on beta alone'
-[ "$(starts_of db)" = 2 ] || fail 'db was not restarted exactly once'
+[ "$(starts_of db)" = 3 ] || fail 'db was not restarted once for the test, and once by the failover'
 
 say failback
 must deck failback alpha --yes

@@ -6,6 +6,7 @@
 # shellcheck source=tests/cluster/lib/ipmi.sh
 . "$rig/lib/ipmi.sh"
 
+cluster_more='fence_verified_only = false;'
 boot alpha beta
 vm db alpha
 vm web beta

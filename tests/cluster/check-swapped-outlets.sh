@@ -7,6 +7,7 @@
 swap() { on "$1" sed -i 's/plug=alpha/plug=x/; s/plug=beta/plug=alpha/; s/plug=x/plug=beta/' "$2/xendeck.conf"; } # MACHINE FOLDER
 is_verified() { is_armed >$R/status && ! grep unverified $R/status; }
 
+cluster_more='fence_verified_only = false;'
 boot alpha beta
 vm web alpha
 must swap laptop .config/xendeck

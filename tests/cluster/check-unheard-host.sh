@@ -7,6 +7,7 @@
 boot alpha beta
 vm web alpha
 must deck ha enable --yes
+pass_devices
 must wait_for 300 is_armed
 knows_all_hosts beta || fail 'HA is armed before the standby has the reports'
 must has_guard alpha

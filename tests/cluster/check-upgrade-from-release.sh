@@ -12,6 +12,8 @@ find_release "${1:-f95c8ac8}"
 
 # shellcheck disable=SC2317 # wait_for calls it
 all_run() { runs web && runs mail && runs db; }
+# shellcheck disable=SC2317 # wait_slowly calls it
+names_unverified() { grep '^problem .*unverified fence device' <(deck status); }
 asks_for_upgrade() { deck ha status 2>&1 | grep 'To upgrade it, run: xendeck ha enable'; }
 
 RIG_PROGRAM=$released boot alpha beta
@@ -33,6 +35,7 @@ for host in alpha beta; do
 	wait_for 120 on $host grep 'fence device' /run/xendeck-reserve/facts || fail "$host does not check its peer"
 done
 must wait_slowly 200 is_armed
+wait_slowly 120 names_unverified || fail 'the status hides the unverified devices'
 asks_for_upgrade && fail 'the status still asks for the upgrade'
 
 for name in web mail db; do

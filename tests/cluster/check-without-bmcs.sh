@@ -16,6 +16,7 @@ settle() {
 	must find_guard
 }
 
+cluster_more='fence_verified_only = false;'
 boot alpha beta
 vm db alpha thin
 vm web beta

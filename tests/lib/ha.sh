@@ -64,6 +64,9 @@ enable_ha() { # CODE [PASSWORD-OF-BETA OPTION...]
 	ask "$1" "$(printf '%s\n' fence_mock alpha admin '' secret-alpha '' beta '' '' "${2:-secret-beta}")" -c "$tmp/c.conf" ha enable --yes "${@:3}"
 }
 
+# Before enable_ha, for a pair that is armed at once. The mock has no identity.
+trust_devices() { sed -i 's/name = "c";/& fence_verified_only = false;/' "$tmp/c.conf"; }
+
 on() { # HOST CODE ARGS...: as deck
 	local got
 	name="on $1: ${*:3}"

@@ -9,6 +9,7 @@ both_have() { until_true 120 grep -qs "$1" "$(settings alpha)" && until_true 120
 runs_on() { [ "$(domains "$1")" = 'db -b----,' ]; }
 pacemaker_fences() { ssh -n "$1" stonith_admin --fence="$2" 2>"$tmp/err"; } # FROM HOST
 
+trust_devices
 enable_ha 0
 start_guard alpha
 scribble /dev/alpha/root 0 16

@@ -165,6 +165,7 @@ try_all() {
 
 # Each command fails early, and leaves its steps in the journal.
 stop_all alpha
+trust_devices
 enable_ha 0
 cut_link
 deck 1 c protect db --mirror --yes

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/config/confwrite.h"
 #include "backends/hasetup/host_list.h"
 #include "backends/hasync/forward_command.h"
 #include "core/base/mem.h"
@@ -47,6 +48,38 @@ hahosts_keep_fence_delay(struct buf *changes, const struct conf_cluster *c,
 	    theirs->clusters[i].fence_delay_ms);
 	confedit_add(changes, entry, "fence_delay", value);
 	x_free(entry);
+}
+
+/* Whether the files have the key, so that its removal would change them. */
+static bool
+is_written(const char *key, const struct conf *conf)
+{
+	struct buf removal = BUF_INIT(BUF_UNLIMITED);
+	struct err ignored;
+	struct confdraft d;
+	bool found = false;
+
+	confedit_add(&removal, key, NULL, NULL);
+	if (confwrite_draft(&d, conf, conf->stamp, removal.p, &ignored) == 0)
+		for (size_t i = 0; i < d.doc.nfiles; i++)
+			found |= strcmp(d.doc.files[i].before,
+				     d.doc.files[i].text) != 0;
+	confwrite_free(&d);
+	buf_free(&removal);
+	return found;
+}
+
+bool
+hahosts_restrict_fencing(struct buf *changes, const struct conf_cluster *c,
+    const struct conf *conf)
+{
+	char *key = x_asprintf("cluster.%s.fence_verified_only", c->name);
+	const bool adds = !c->fence_verified_only && !is_written(key, conf);
+
+	if (adds)
+		confedit_add(changes, key, NULL, "true");
+	x_free(key);
+	return adds || c->fence_verified_only;
 }
 
 int

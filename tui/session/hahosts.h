@@ -19,6 +19,11 @@ int hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
 void hahosts_keep_fence_delay(struct buf *changes, const struct conf_cluster *c,
     const struct conf *theirs);
 
+/* Adds the change that switches fence_verified_only on, unless the user's file
+ * has switched it off. Returns whether it is on then. */
+bool hahosts_restrict_fencing(struct buf *changes, const struct conf_cluster *c,
+    const struct conf *conf);
+
 /* Gets the hosts' configuration, although conf does not know of their HA. */
 int
 hahosts_fetch(struct conf *theirs, const struct conf *conf, struct err *err);

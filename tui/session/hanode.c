@@ -1,6 +1,7 @@
 /* Connects commands and guard to backends/ha. */
 #include "tui/session/hanode.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -367,6 +368,52 @@ hanode_list_unverified(struct words *names, const struct conf *conf,
 		words_append(names, last);
 	arena_free(&mem);
 	return rc;
+}
+
+/* A peer that does not answer may be busy. */
+static bool
+may_run_hand_over(const struct conf *conf, const char *host)
+{
+	struct arena mem = { NULL };
+	bool runs = false;
+
+	for (uint32_t i = 0; !runs && i < conf->nhosts; i++) {
+		struct err ignored = { 0 };
+		const char *state;
+
+		if (conf_is_server(conf, i) ||
+		    strcmp(conf->hosts[i].name, host) == 0)
+			continue;
+		state = servercall_with(&mem, HOSTEXEC_AT(conf, i),
+		    TOOL_ARGV("ha_take_over_state"), NULL, 0, &ignored);
+		runs =
+		    state == NULL || globs_match("active *activating", state);
+	}
+	arena_free(&mem);
+	return runs;
+}
+
+int
+hanode_await_hand_over(const struct conf *conf, const char *host,
+    struct err *err)
+{
+	enum { POLL_MS = 10000, LIMIT_MINUTES = 90 };
+	const int64_t end = tool_now_ms() + LIMIT_MINUTES * INT64_C(60000);
+
+	for (bool told = false; may_run_hand_over(conf, host); told = true) {
+		if (tool_now_ms() >= end)
+			return err_set(err, ERR_UNKNOWN,
+			    "the test of %s has not ended within %d minutes; "
+			    "see journalctl -u xendeck-update on the other "
+			    "hosts",
+			    host, LIMIT_MINUTES);
+		if (!told)
+			fprintf(stderr, "Waiting for the test of %s ...\n",
+			    host);
+		if (tool_sleep(POLL_MS, err) != 0)
+			return -1;
+	}
+	return 0;
 }
 
 /* --- In guard --- */

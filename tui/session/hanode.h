@@ -113,5 +113,9 @@ int hanode_note_test(const struct conf_host *h, const char *result,
 /* From any machine: appends the hosts with such devices, guard's host last. */
 int hanode_list_unverified(struct words *names, const struct conf *conf,
     struct err *err);
+/* From any machine: waits until no peer runs a command that this host has
+ * handed over. */
+int hanode_await_hand_over(const struct conf *conf, const char *host,
+    struct err *err);
 
 #endif

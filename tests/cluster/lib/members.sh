@@ -33,7 +33,8 @@ answer() { # COMMAND, with input
 add_host() { # MACHINE SERVER [AGENT]
 	say "on $1: xendeck host add $2"
 	printf '%s\n' "${3:-fence_rig}" "$gateway" admin "plug=$2" secret |
-	    on "$1" timeout 900 script -qec "xendeck host add root@$net.$(<"$R/$2/number") --bridge none --yes" /dev/null
+	    on "$1" timeout 900 script -qec "xendeck host add root@$net.$(<"$R/$2/number") --bridge none --yes" /dev/null &&
+	    pass_devices
 }
 
 # Corosync and Pacemaker must both have exactly these nodes, as ID:NAME. Until it

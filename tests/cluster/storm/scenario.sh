@@ -31,5 +31,6 @@ vm web alpha
 vm dns "${hosts[-1]}"
 [ "$naming" = addresses ] || use_dns
 must deck ha enable ${bmcs:+--manual} --yes
+pass_devices
 /usr/bin/python3 -Bu "$rig/storm/walk.py" --timers "$3" "${@:6}" || exit 1
 finish

@@ -35,7 +35,7 @@ answer() {
 	'All other options'*:) word="lanplus=1 cipher=3 ipport=900$(host_number "$host")" ;;
 	Password*:) word=labonly ;;
 	*'[y/N]') word=y ;;
-	'Verify now?'*) word=n ;; # the power cuts below test the fence devices
+	'Verify now?'*) word=y ;;
 	*Type*'to confirm:') word=${last##*Type } word=${word%% *} ;;
 	*) return 1 ;;
 	esac
@@ -45,7 +45,7 @@ answer() {
 
 typed() {
 	tmux -L "$screen" respawn-pane -k "$1; echo exit code \$?; cat" \; clear-history
-	says '^exit code 0' eventually 2400 answer
+	says '^exit code 0' eventually 5400 answer
 }
 
 # As on an admin machine with the hosts' release, so that they get copies of its programs.
@@ -153,7 +153,16 @@ for line in "${lines[@]}"; do
 		pair_settings
 		for h in alpha beta; do check "$h has its agent" ends 0 '^stats +libxenstat$' xd info $h; done
 		;;
-	*import*) echo 0 >"$tmp/seen-$address"; check "the guest writes" writer_resume alpha web1 $address ;;
+	*'ha enable')
+		check "it has verified both fence devices" grep -q 'All fence devices are verified' <(tmux -L "$screen" capture-pane -pJ -S -)
+		ssh_forget alpha
+		ssh_forget beta
+		check "the guest runs again" soon guest_runs alpha web1
+		check "HA is armed" status_says 'HA armed'
+		check "guard returns to the guest's host" on alpha xendeck ha-node take-guard
+		echo 0 >"$tmp/seen-$address"
+		check "the guest writes" writer_resume alpha web1 $address
+		;;
 	*'protect --all') check "the guest would fail over" is_protected alpha ;;
 	*protection) pause=60 check "and is protected" eventually 2400 spaced says '^web1 +yes' xd protection ;;
 	esac

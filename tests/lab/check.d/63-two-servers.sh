@@ -89,6 +89,9 @@ check "a guest writes to a local disk" writer_start alpha check-local $address p
 on alpha sync # its definition must survive a power cut
 
 check "HA is enabled, with a warning" ends 0 'could not restart elsewhere: check-local' xd ha enable --yes
+# Check 62 runs the test itself, which boots each host.
+check "the fence device of beta counts as verified" on alpha xendeck ha-node tested beta right
+check "and that of alpha" on beta xendeck ha-node tested alpha right
 check "the guest gets a replica" ends 0 . xd protect '*' --replica auto --every 10m --max-loss 2h --yes
 check "and is protected" is_protected alpha
 

@@ -27,7 +27,9 @@ struct switching {
 	struct conf theirs; /* the hosts' settings */
 	bool saves;         /* the draft, on this machine */
 	bool unsaved;       /* the user must paste the settings */
+	bool restricts;     /* it sets fence_verified_only */
 	struct askfences fences;
+	struct verify_guests guests;
 	struct program_options supply;
 	struct buf changes;
 	struct arena mem;
@@ -99,6 +101,26 @@ align(struct switching *w, struct conf *conf)
 	return rc;
 }
 
+/* Whether the hosts are to get settings that may not lack fence_verified_only.
+ * Those of a cluster that an earlier release has set up stay without it, so
+ * that an upgrade disarms nothing. */
+static bool
+needs_restriction(const struct switching *w)
+{
+	const uint32_t theirs = conf_ha_cluster(&w->theirs);
+
+	if (!w->on || w->adopts)
+		return false;
+	if (!w->ha.was_enabled ||
+	    (w->ha.replace && theirs != CONF_NO_CLUSTER &&
+		w->theirs.clusters[theirs].fence_verified_only))
+		return true;
+	for (size_t i = 0; i < w->ha.stack.n; i++)
+		if (server_has(&w->ha.stack.nodes[i], "stack", "versions"))
+			return false;
+	return true;
+}
+
 static int
 draft(struct switching *w, struct conf *conf)
 {
@@ -136,6 +158,8 @@ draft(struct switching *w, struct conf *conf)
 	w->ha.manual |= w->fences.has_none;
 	if (w->on != w->ha.was_enabled)
 		verb_ha_switch(&w->changes, c, w->on);
+	w->restricts = needs_restriction(w) &&
+	    hahosts_restrict_fencing(&w->changes, c, conf);
 	w->saves = w->changes.len > 0;
 	if (w->on && !w->ha.replace)
 		hahosts_keep_fence_delay(&w->changes, c, &w->theirs);
@@ -208,9 +232,18 @@ apply(struct switching *w, const struct verb_ctx *ctx, struct conf *conf)
 	else if (rc == 0 && o.built.incomplete)
 		rc = ERR_FAILED;
 	w->unsaved = o.built.incomplete;
+	if (rc == 0 && w->on)
+		enable_verify_find_guests(&w->guests, s.model);
 	order_free(&o);
 	session_close(&s);
 	return rc;
+}
+
+static bool
+can_ask(const struct verb_call *call)
+{
+	return isatty(STDIN_FILENO) && !verb_call_flag(call, "--yes") &&
+	    !verb_call_flag(call, "--json");
 }
 
 static int
@@ -239,10 +272,11 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	if (done && (w.ha.replace || w.saves))
 		forward_note_settings(ctx);
 	askfences_free(&w.fences, done || w.unsaved || (on_host && rc != 0));
-	if (done && w.on && !w.ha.was_enabled && !w.adopts &&
-	    isatty(STDIN_FILENO) && !verb_call_flag(call, "--yes") &&
-	    !verb_call_flag(call, "--json"))
-		rc = enable_verify_prompt(ctx);
+	if (done && w.on && can_ask(call))
+		rc = enable_verify_prompt(ctx, &w.guests);
+	else if (done && w.restricts)
+		enable_verify_remind(ctx);
+	words_free(&w.guests.names);
 	program_options_free(&w.supply);
 	buf_free(&w.ha.warnings);
 	buf_free(&w.changes);
@@ -290,14 +324,13 @@ const struct verb verb_ha_enable = {
 	.help = "let the hosts fail over without another machine",
 	.details =
 	    "Sets up Corosync and Pacemaker, which fence a lost host and run "
-	    "guard on a surviving one. It asks for missing fence devices, and "
-	    "tests them. A host without one needs --manual, and fails over "
-	    "only "
-	    "when you confirm that it is off. Run ha enable again after a "
-	    "failure, for a reinstalled host, "
-	    "or to install a new xendeck and agent. Where this machine's "
-	    "programs "
-	    "do not run, a host builds them.",
+	    "guard on a surviving one. It asks for missing fence devices. HA "
+	    "is armed once each device is verified; at a terminal, it leads "
+	    "through that test. A host without a device needs --manual, and "
+	    "fails over only when you confirm that it is off. Run ha enable "
+	    "again after a failure, for a reinstalled host, or to install a "
+	    "new xendeck and agent. Where this machine's programs do not run, "
+	    "a host builds them.",
 	.search = "high availability corosync cluster",
 	.examples = "ha enable\nha enable --manual",
 	.run = run,

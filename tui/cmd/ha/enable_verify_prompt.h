@@ -3,8 +3,20 @@
 
 #include "tui/cli/verb.h"
 
-/* Offers to verify the fence devices that the hosts could not identify. If one
- * stays unverified, asks whether it may cut by itself. Returns an exit code. */
-int enable_verify_prompt(const struct verb_ctx *ctx);
+/* The VMs that must be shut down while an outlet is tested. */
+struct verify_guests {
+	struct words names;
+	struct err obstacle; /* why one would not come back; or ERR_NONE */
+};
+
+void
+enable_verify_find_guests(struct verify_guests *out, const struct model *m);
+
+/* Leads through the test of the fence devices that the hosts could not
+ * identify, and waits for its end. Returns an exit code. */
+int
+enable_verify_prompt(const struct verb_ctx *ctx, const struct verify_guests *g);
+/* For a new cluster, when nobody can be asked: names those devices. */
+void enable_verify_remind(const struct verb_ctx *ctx);
 
 #endif

@@ -226,6 +226,7 @@ const struct verb verb_fence = {
 	.aliases = (const char *const[]){ "host fence", NULL },
 	.group = GROUP_HA,
 	.args = "HOST [status|off|on]",
+	.options = OPTIONS(OPTION_UNVERIFIED),
 	.help = "check or switch a host's power",
 	.examples = "fence adler status",
 	.plan = plan_fence,

@@ -4,6 +4,7 @@
 #include "core/base/mem.h"
 #include "core/guard/guard_priv.h"
 #include "core/ha/deviceowner.h"
+#include "core/ha/failover.h"
 #include "core/ha/fencing.h"
 #include "core/ha/mains.h"
 #include "core/model/notice.h"
@@ -383,10 +384,46 @@ an_identity_is_no_proof_of_switching(void **state)
 	assert_true(deviceowner_may_cut(w.model, h));
 }
 
+static bool
+cut_is_risky(const char *action)
+{
+	struct plan p;
+	bool is_risky;
+
+	plan_init(&p);
+	failover_add_fence(&p, model_host(w.model, 1), action, 0, NULL,
+	    w.model);
+	is_risky = risks_open(&p.risks) == RISK_BIT(RISK_UNVERIFIED);
+	plan_free(&p);
+	return is_risky;
+}
+
+static void
+a_cut_through_an_unverified_device_is_a_risk(void **state)
+{
+	(void)state;
+	for (enum deviceowner o = DEVICE_UNASKED; o <= DEVICE_SUSPECT; o++) {
+		struct buf rows = BUF_INIT(HOSTSETUP_MAX);
+
+		buf_puts(&rows, GOOD);
+		deviceowner_put_row(&rows, "h1", o, SWITCHING_UNTRIED);
+		report(rows.p, 1);
+		buf_free(&rows);
+		w.conf.clusters[0].fence_verified_only = true;
+		assert_int_equal(cut_is_risky("off"), o != DEVICE_VERIFIED);
+		assert_false(cut_is_risky("verify"));
+		/* As an earlier release has set the pair up. */
+		w.conf.clusters[0].fence_verified_only = false;
+		assert_false(cut_is_risky("off"));
+	}
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+		    a_cut_through_an_unverified_device_is_a_risk, begin, end),
 		cmocka_unit_test_setup_teardown(
 		    an_identity_is_no_proof_of_switching, begin, end),
 		cmocka_unit_test_setup_teardown(busy_is_no_fault_and_no_proof,
