@@ -118,6 +118,7 @@ put_places(struct buf *out, const struct difference *d)
 		    d->places - DIFFERENCE_OFFSETS);
 }
 
+/* Backups are read on the VM's host, so they are weaker witnesses for it. */
 static void
 put_hosts(struct buf *out, const struct difference *d)
 {
@@ -129,8 +130,10 @@ put_hosts(struct buf *out, const struct difference *d)
 	put_places(out, d);
 	if (d->bad != DIFFERENCE_EITHER)
 		buf_printf(out,
-		    ". A backup agrees with %s, so the data on %s has gone bad",
-		    is_host ? d->peer : d->host, is_host ? d->host : d->peer);
+		    ". A backup agrees with %s, so the data on %s has gone "
+		    "bad%s",
+		    is_host ? d->peer : d->host, is_host ? d->host : d->peer,
+		    is_host ? "" : ", unless that backup has the damage too");
 	else
 		buf_printf(out, ". Either %s or %s has damaged that data%s",
 		    d->host, d->peer,
