@@ -199,10 +199,40 @@ a_wrong_passphrase_is_no_damage(void **state)
 	}
 }
 
+/* As borg 1.2.4 prints them, less the times. */
+static void
+a_difference_counts_only_new_data(void **state)
+{
+#define DIFF(change, name)                                                     \
+	"{\"changes\": [{" change                                              \
+	"}, {\"type\": \"mtime\"}], \"path\": \"s/" name "\"}\n"
+#define FILE_IS(type) "\"size\": 1048576, \"type\": \"" type "\""
+	static const struct {
+		const char *line;
+		int64_t bytes;
+	} rows[] = {
+		{ DIFF("\"added\": 9, \"removed\": 5, \"type\": \"modified\"",
+		      "00000000") "{}",
+		    9 },
+		{ DIFF(FILE_IS("added"), "00000002"), 1048576 },
+		{ DIFF(FILE_IS("added"), "00000003.zeros"), 0 },
+		{ DIFF(FILE_IS("removed"), "00000003"), 0 },
+		{ DIFF(FILE_IS("added"), "00000000"), -1 },
+		{ DIFF("\"type\": \"modified\"", "00000001"), -1 },
+		{ "{\"changes\": [", -1 },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+		assert_int_equal(borg_parse_written(rows[i].line),
+		    rows[i].bytes);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_difference_counts_only_new_data),
 		cmocka_unit_test(listed_files_leave_the_other_lines),
 		cmocka_unit_test(each_wording_of_a_gap_is_found),
 		cmocka_unit_test(versions_are_told_apart),
