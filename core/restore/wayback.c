@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/base/str.h"
-#include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/storage/backup.h"
 
@@ -82,17 +81,29 @@ take_undated(struct timeline_choice *c, const struct timeline *t,
 	return 0;
 }
 
+/* Whether the hosts or the journal show a deletion after that point. */
+static bool
+was_deleted(const struct timeline *t, const struct timeline_point *p,
+    const struct model *m)
+{
+	for (const struct timeline_point *later = p; later < t->v + t->n;
+	     later++)
+		if (has_cause(later, ASIDE_DELETE) ||
+		    has_cause(later, ASIDE_REPLICA))
+			return true;
+	return lost_was_deleted(m, t->cluster, t->name, p->ms);
+}
+
 /* Only a listing shows where the disks of a deleted VM are. */
 static int
 check_hosts(const struct timeline *t, const struct timeline_point *p,
     const struct model *m, struct err *err)
 {
 	if (t->vm != NULL || t->host_gap == NULL ||
-	    has_cause(p, ASIDE_DELETE) ||
-	    !lost_was_deleted(m, t->cluster, t->name, p->ms))
+	    has_cause(p, ASIDE_DELETE) || !was_deleted(t, p, m))
 		return 0;
 	FOR_EACH_HOST (h, m)
-		if (h->cluster == t->cluster && !hostoff_is(m, h) &&
+		if (h->cluster == t->cluster &&
 		    inventory_of(m)->host_error[h->id] != NULL)
 			return err_set(err, ERR_UNREACHABLE,
 			    "the deleted disks of %s may be on %s, which is "
@@ -141,14 +152,5 @@ wayback_before_surge(const struct timeline *t, const struct timeline_point *p)
 	for (const struct timeline_point *held = t->v; held < p; held++)
 		if (held->is_held)
 			return held;
-	return NULL;
-}
-
-const struct timeline_point *
-wayback_deletion(const struct timeline *t)
-{
-	for (size_t i = t->n; t->vm != NULL && i-- > 0;)
-		if (has_cause(&t->v[i], ASIDE_DELETE))
-			return &t->v[i];
 	return NULL;
 }

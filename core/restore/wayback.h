@@ -27,8 +27,4 @@ wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
 const struct timeline_point *
 wayback_before_surge(const struct timeline *t, const struct timeline_point *p);
 
-/* The last deletion of a VM that exists again, if it has left disks; or NULL.
- */
-const struct timeline_point *wayback_deletion(const struct timeline *t);
-
 #endif

@@ -25,7 +25,9 @@ round='they stay within reach after a restore of that backup'
 deck 0 c delete db --yes
 deck 0 c backup restore db --backup "$id" --on alpha --yes
 same "$(disk_on alpha)" "$tmp/stored"
-deck 0 c undelete db --yes
+deck 4 c undelete db --yes
+says err 'run: xendeck rewind db --to db-deleted$'
+deck 0 c rewind db --to db-deleted --yes
 same "$(disk_on alpha)" "$tmp/newest"
 
 round='the replica is the only copy'

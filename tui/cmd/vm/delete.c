@@ -90,21 +90,6 @@ recover_label(struct verb_result *out, const struct verb_call *call,
 	return rc;
 }
 
-/* A VM of that name exists: it was restored, or a host missed its deletion. */
-static int
-undelete_beside(struct verb_result *out, const struct timeline *t,
-    const struct verb_call *call, const struct model *m, struct err *err)
-{
-	const struct timeline_point *p = wayback_deletion(t);
-
-	if (recover_label(out, call, m, err) == 0)
-		return 0;
-	if (p == NULL)
-		return -1;
-	plan_cut(&out->plan, 0);
-	return verb_rewind_go(out, t, p, call, m, err);
-}
-
 /* A deleted volume of that name comes before a purged VM's backup. So do
  * deleted disks whose time is unknown. */
 static int
@@ -120,6 +105,9 @@ undelete_vm(struct verb_result *out, const struct timeline *t,
 		return recover_label(out, call, m, err);
 	if (rc != 0)
 		return -1;
+	if (c.point == NULL && c.skipped != NULL && t->host_gap != NULL)
+		return err_set(err, ERR_UNREACHABLE,
+		    "cannot find the disks of %s: %s", t->name, t->host_gap);
 	if (c.point == NULL && c.skipped != NULL && c.skipped->aside != NULL)
 		return err_set(err, ERR_FAILED,
 		    "%s has no usable point. To recover what is left of it, "
@@ -142,10 +130,8 @@ plan_undelete(struct verb_result *out, const struct verb_call *call,
 
 	if (verb_call_count(call, 1, err) != 0)
 		return -1;
-	if (verb_rewind_read(&t, call, m, NULL) != 0)
+	if (verb_rewind_read(&t, call, m, NULL) != 0 || t.vm != NULL)
 		rc = recover_label(out, call, m, err);
-	else if (t.vm != NULL)
-		rc = undelete_beside(out, &t, call, m, err);
 	else
 		rc = undelete_vm(out, &t, call, m, err);
 	timeline_free(&t);
@@ -186,7 +172,9 @@ const struct verb verb_delete = {
 	.group = GROUP_STORAGE,
 	.args = "VM",
 	.help = "delete a stopped VM and its disks, recoverably",
-	.details = "VM can be several names or a pattern.",
+	.details =
+	    "Its disks, definitions and replicas are set aside until you "
+	    "purge or undelete it. VM can be several names or a pattern.",
 	.examples = "delete web4",
 	.plan = plan_delete,
 	.several = true,
@@ -247,9 +235,8 @@ const struct verb verb_undelete = {
 	.options = purge_options + 1,
 	.help = "recover a deleted VM or volume",
 	.details = "A VM comes back from its newest usable point: its deleted "
-		   "disks, else its replica or a backup. If it was restored "
-		   "meanwhile, it gets its deleted disks back. `xendeck rewind "
-		   "VM` lists the points.",
+		   "disks, else its replica or a backup. `xendeck rewind VM` "
+		   "lists the points, and can take any other.",
 	.examples = "undelete web0",
 	.plan = plan_undelete,
 	.wants = WANT_POOLS | WANT_MANIFEST,
@@ -264,6 +251,11 @@ const struct verb verb_purge = {
 	.args = "[NAME]",
 	.options = purge_options,
 	.help = "permanently destroy a deleted VM or volume",
+	.details =
+	    "The name of a VM means all that its deletions have set aside, "
+	    "with its replicas. The name of a point means only that "
+	    "point. It exits with 1 if a host that may keep a part "
+	    "cannot be asked.",
 	.examples = "purge web0",
 	.plan = plan_purge,
 	.promises = RISK_BIT(RISK_LOSS),
