@@ -19,6 +19,7 @@ has_volumes beta 'deleted.db-replica.TIME..data deleted.db-replica.TIME..root'
 deck 0 c rewind db
 in_order "^$id " '^db-replica ' '^db-deleted '
 deck 0 c backup restore db --yes
+lacks err "$id"
 same "$(disk_on alpha)" "$tmp/newest"
 
 round='they stay within reach after a restore of that backup'

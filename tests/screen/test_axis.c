@@ -319,6 +319,24 @@ a_vm_that_is_gone_offers_its_restore(void **state)
 	    "backup restore");
 }
 
+#define DELETED "deleted.old-deleted." TEN ".."
+
+static void
+a_deleted_vm_comes_back_from_its_disks(void **state)
+{
+	(void)state;
+	scene_press(&s, "H");
+	answer(POINTS
+	    "alpha\tvolume\t/dev/vg0/" DELETED "root\t1024\n"
+	    "alpha\tformer\t/etc/xen/" DELETED "old.cfg.disabled\t"
+	    "name = 'old'; disk = [ '/dev/vg0/root,raw,xvda,w' ]\n" END);
+	scene_press(&s, "/old<Enter>");
+	assert_true(scene_shows_at_cursor(&s, "deleted"));
+	scene_press(&s, "r");
+	assert_string_equal(verb_call_option(&s.app.ui.act.call, "--to"),
+	    "old-deleted");
+}
+
 static void
 an_unreachable_host_proves_no_absence(void **state)
 {
@@ -460,6 +478,7 @@ main(void)
 		SCENE_TEST(the_schedule_is_shown_and_changed, &s),
 		SCENE_TEST(hours_between_the_nights_are_the_schedule, &s),
 		SCENE_TEST(a_vm_that_is_gone_offers_its_restore, &s),
+		SCENE_TEST(a_deleted_vm_comes_back_from_its_disks, &s),
 		SCENE_TEST(an_unreachable_host_proves_no_absence, &s),
 		SCENE_TEST(a_screen_reader_gets_the_table, &s),
 		SCENE_TEST(the_selected_row_shows_at_every_size, &s),

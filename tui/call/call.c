@@ -428,6 +428,18 @@ verb_call_list(struct listing *out, const struct verb_call *call,
 		list_named(out, call, m);
 }
 
+/* Whether the plan has steps, and none of them uses a backup. A restore may
+ * have chosen another kind of point. */
+static bool
+lacks_backup(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_TASK &&
+		    STEP_HAS(p->steps[i].req.body, backup.id))
+			return false;
+	return p->n > 0;
+}
+
 /* The backup that a day or time has turned out to mean, or that a question is
  * about. */
 static void
@@ -440,6 +452,8 @@ name_backup(struct verb_result *out, bool asks, const struct verb_call *call,
 	if ((want.parts & (WANT_MANIFEST | WANT_FILES)) == 0 || x->found != 1)
 		return;
 	if (subject_is_point(call->verb)) /* which need not be that backup */
+		return;
+	if (lacks_backup(&out->plan))
 		return;
 	if ((!asks || (want.parts & WANT_ALL) != 0) &&
 	    (want.backup == NULL || strcmp(want.backup, x->id) == 0))
