@@ -30,7 +30,7 @@ struct patch {
 	struct sink *clone;
 	char *data; /* one segment */
 	struct cksum_state written;
-	int64_t total, began_ms, shown_ms, checked_ms;
+	int64_t total, damaged, began_ms, shown_ms, checked_ms;
 };
 
 /* Where a pool does not zero its chunks, a write to a part of one may uncover
@@ -132,9 +132,9 @@ check_clone(struct patch *p, struct err *why)
 	take_away(&kept, &p->diff.clear);
 	rc = backup_compare(&bad, p->t, &clone, &p->diff.base, &kept, why);
 	if (bad.n > 0) {
-		printf("warning: %s\n",
-		    backup_difference_found(&p->repository, DIFFERENCE_BASE,
-			&bad));
+		puts(backup_difference_found(&p->repository, DIFFERENCE_BASE,
+		    &bad));
+		p->damaged = ranges_bytes(&bad);
 		replace_too(&p->diff, &bad);
 	}
 	ranges_free(&kept);
@@ -293,7 +293,7 @@ apply(struct patch *p, struct err *why)
 }
 
 enum backup_patch_result
-backup_patch(int64_t *bytes, struct taskrun *t,
+backup_patch(struct backup_patch_bytes *bytes, struct taskrun *t,
     int (*check_room)(struct taskrun *t, int64_t bytes, struct err *err),
     struct err *err)
 {
@@ -312,7 +312,8 @@ backup_patch(int64_t *bytes, struct taskrun *t,
 		result = BACKUP_PATCH_DOUBT;
 		goto out;
 	}
-	*bytes = p.total = ranges_bytes(&p.diff.fetch);
+	p.total = ranges_bytes(&p.diff.fetch);
+	*bytes = (struct backup_patch_bytes){ p.total, p.damaged };
 	if (check_room(t, p.total, err) == 0)
 		result = apply(&p, err) == 0 ? BACKUP_PATCH_DONE :
 					       BACKUP_PATCH_DOUBT;

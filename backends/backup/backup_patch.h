@@ -11,10 +11,16 @@ enum backup_patch_result {
 	BACKUP_PATCH_FAILED, /* that would fail too */
 };
 
+struct backup_patch_bytes {
+	int64_t written;
+	int64_t damaged; /* of the base, by its CRCs */
+};
+
 /* Creates the step's volume as a clone of a base, and turns it into the disk
  * `vdev` of `backup`. check_room is asked before that, with the bytes that will
- * be written. *bytes gets them too. Unless it is done, err has the cause. */
-enum backup_patch_result backup_patch(int64_t *bytes, struct taskrun *t,
+ * be written. Unless it is done, err has the cause. */
+enum backup_patch_result
+backup_patch(struct backup_patch_bytes *bytes, struct taskrun *t,
     int (*check_room)(struct taskrun *t, int64_t bytes, struct err *err),
     struct err *err);
 

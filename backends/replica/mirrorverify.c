@@ -147,7 +147,7 @@ keep_other(const struct mirrorside *primary, const struct mirrorside *other,
 			rc = -1;
 	}
 	if (rc == 0 && (rc = differed_keep(&x, err)) == 0)
-		printf("warning: %s\n", x.sentence);
+		puts(x.sentence);
 	ranges_free(&places);
 	return rc;
 }
@@ -227,6 +227,8 @@ mirrorverify_step(struct taskrun *t, struct err *err)
 		    faulty, t->args.vm, t->args.host, t->args.peer);
 	if (repaired_kb > 0)
 		printf("repaired %" PRId64 " KiB; ", repaired_kb);
-	puts("both sides are equal");
+	printf("both sides are equal%s\n",
+	    is_kept ? ". The other version is set aside: see xendeck alarms" :
+		      "");
 	return 0;
 }

@@ -227,7 +227,8 @@ static int
 restore_changes(struct taskrun *t, struct err *err)
 {
 	char size[UNITS_TEXT], all[UNITS_TEXT];
-	int64_t bytes = 0, written;
+	struct backup_patch_bytes bytes = { 0 };
+	int64_t written;
 	struct err why;
 	enum backup_patch_result result =
 	    backup_patch(&bytes, t, check_room, &why);
@@ -239,11 +240,16 @@ restore_changes(struct taskrun *t, struct err *err)
 		return -1;
 	}
 	if ((written = recall_written(t, err)) < 0 ||
-	    note_written(t, written + bytes, err) != 0)
+	    note_written(t, written + bytes.written, err) != 0)
 		return -1;
-	printf("fetched the changed %s of %s (%s); its pool had the rest\n",
-	    units_text_kb(size, bytes / 1024), t->args.backup.vdev,
+	printf("fetched the changed %s of %s (%s); its pool had the rest",
+	    units_text_kb(size, bytes.written / 1024), t->args.backup.vdev,
 	    units_text_kb(all, t->args.backup.bytes / 1024));
+	if (bytes.damaged > 0)
+		printf(". That replaces %s which was damaged in the pool, so "
+		       "check the disks of %s",
+		    units_text_kb(size, bytes.damaged / 1024), t->args.host);
+	puts("");
 	return 0;
 }
 

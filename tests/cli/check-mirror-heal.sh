@@ -33,9 +33,14 @@ is_whole alpha
 
 round='a silent difference'
 scribble /dev/beta/xdrbd.100 64 1
+cp /dev/beta/xdrbd.100 "$tmp/other"
 deck 0 c replicate db --verify --yes
 says out 'repaired [0-9]+ KiB; both sides are equal'
 same /dev/beta/xdrbd.100 "$tmp/in-use"
+same /dev/beta/deleted.db-differed.*Z..root "$tmp/other"
+prints 'difference +db: root on alpha and its mirror on beta' alarms || fail 'no alarm'
+deck 0 c acknowledge difference db
+deck 0 c purge db-differed --yes
 
 round='alpha writes alone, and dies'
 handler_answers alpha 4
