@@ -131,6 +131,12 @@ survey_vlans() {
 	    "$root/etc/xen" "${COPIES_DIR:-$root/var/lib/xendeck-copies}" || fact vlan wanted yes
 }
 
+survey_filter() { # KIND PATTERN
+	[ ! -x "${FILTER_ROOT:-}/etc/xen/scripts/vif-$1-filtered" ] || fact filter "$1" yes
+	! grep -qsRE --include='*.cfg' --include='*.public' "vif-($2)-(filtered|trunk)" \
+	    "$root/etc/xen" "${COPIES_DIR:-$root/var/lib/xendeck-copies}" || fact filtered "$1" yes
+}
+
 survey() { # DEVICE or ""
 	[ -w "$root/etc" ] || die 'the login is not root; give the host as root@HOST, or as USER@HOST for sudo'
 	interfaces=/dev/null
@@ -146,6 +152,8 @@ survey() { # DEVICE or ""
 	survey_uplink
 	survey_forwarding
 	survey_vlans
+	survey_filter bridge '[a-z-]+'
+	survey_filter nat 'nat|route'
 	echo surveyed
 	cat "$interfaces"
 }

@@ -220,6 +220,7 @@ look_for() {
 	case $sought in *"$N$1$N"*) return 0 ;; esac
 	sought=$sought$1$N
 	case $1 in
+	/etc/xen/scripts/*-filtered | /etc/xen/scripts/*-trunk) [ -e "${FILTER_ROOT:-}$1" ] ;;
 	/boot/* | /dev/* | /etc/xen/scripts/* | /usr/* | /vmlinuz | /initrd.img) [ -e "$1" ] ;;
 	*)
 		[ -z "$hung" ] && ! is_out_of_reach "$1" || return 0

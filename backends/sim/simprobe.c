@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/xen/diskspec.h"
+#include "core/xen/vifspec.h"
 
 enum { PROBE_MS = 500, LVCHANGE_MS = 250, EXIT_LVM = 5 };
 
@@ -166,7 +167,8 @@ file(struct question *q)
 	if (simhost_file(h, q->arg) != NULL || strstr(q->arg, "/grub-xen/") != NULL ||
 	    strstr(q->arg, ".iso") != NULL ||
 	    strcmp(q->arg, "/etc/xen/scripts/block-drbd") == 0 ||
-	    defs_at_path(h->defs, q->arg) != NULL)
+	    str_begins(q->arg, "/etc/xen/scripts/xendeck-filter.") ||
+	    vifspec_is_wrapper(q->arg) || defs_at_path(h->defs, q->arg) != NULL)
 		say(q, "yes", "");
 	else
 		say(q, "no", "is not a readable file");

@@ -12,6 +12,7 @@
 #include "core/actions/comeback.h"
 #include "core/actions/crm.h"
 #include "core/actions/cutmove.h"
+#include "core/actions/nicfilter.h"
 #include "core/actions/repair.h"
 #include "core/actions/sizing.h"
 #include "core/base/nextcommand.h"
@@ -452,14 +453,20 @@ action_add(struct plan *p, struct request *r, const char *why,
 /* xl keeps a NIC that it could not connect, and the next reboot fails on it.
  * An Open vSwitch bridge has its VLAN after a dot, and is no interface. */
 static void
-probe_network(struct plan *p, const struct request *attach)
+prepare_network(struct plan *p, struct request *attach, const struct model *m)
 {
+	struct buf spec = BUF_INIT(BUF_UNLIMITED);
 	struct buf line = BUF_INIT(PROBE_ARG_MAX);
 	struct obs_nic nic = { .mac = NULL };
 	struct arena mem = { NULL };
 	struct request r;
 
+	if (buf_puts(&spec, attach->arg) == 0 && spec.len > 0 &&
+	    nicfilter_add(&spec, m, attach->host))
+		x_replace(&attach->arg, spec.p);
+	buf_free(&spec);
 	def_read_nic(&nic, &mem, attach->arg);
+	nicfilter_prepare_cluster(p, &nic, 1, m, attach->host);
 	if (vifspec_is_tagged(&nic))
 		probe_line(&line, PROBE_VLAN, nic.bridge, NULL);
 	else if (nic.bridge != NULL && strchr(nic.bridge, '.') == NULL)
@@ -499,7 +506,7 @@ plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
 		return -1;
 	}
 	if (r.op == REQ_NIC_ATTACH && r.arg != NULL && !a->probed)
-		probe_network(p, &r);
+		prepare_network(p, &r, m);
 	if (action_add(p, &r, NULL, m, err) != 0) {
 		plan_cut(p, first);
 		return -1;

@@ -13,6 +13,7 @@
 #include "core/actions/crm.h"
 #include "core/actions/cutmove.h"
 #include "core/actions/defplan.h"
+#include "core/actions/nicfilter.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
@@ -562,6 +563,14 @@ ends_maintenance(const struct vm *vm, uint32_t host, const struct model *m)
 	return false;
 }
 
+static void
+prepare_nics(struct plan *p, const struct def *d, uint32_t host,
+    const struct model *m)
+{
+	if (d != NULL)
+		nicfilter_prepare_start(p, d->nics, d->nnics, m, host);
+}
+
 /* The definition and the disks that the start needs on its host. */
 static int
 prepare(struct plan *p, struct request *r, const struct action *a,
@@ -570,6 +579,7 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 {
 	struct arena mem = { NULL };
 	char path[TASK_VALUE];
+	const struct def *d;
 
 	if (at->promotes) {
 		replicate_plan_promotion(p, path, &at->replica, NULL, vm, m);
@@ -591,8 +601,10 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 	autostart_disable_others(p, m, vm, at->host);
 	if (r->op == REQ_START && ends_maintenance(vm, at->host, m))
 		autostart_enable(p, m, vm, at->host);
-	connect_for_start(p, r, at->known != NULL ? at->known :
-	    defpending_def(&mem, m, vm, at->host), m);
+	d = at->known != NULL ? at->known : defpending_def(&mem, m, vm, at->host);
+	prepare_nics(p, at->promotes ? hostneeds_def(m, vm, at->host) : d, at->host,
+	    m);
+	connect_for_start(p, r, d, m);
 	arena_free(&mem);
 	return 0;
 }

@@ -15,6 +15,7 @@
 #include "core/actions/crm.h"
 #include "core/actions/defplan.h"
 #include "core/actions/migrate_priv.h"
+#include "core/actions/nicfilter.h"
 #include "core/actions/repair.h"
 #include "core/base/mem.h"
 #include "core/pools/copies.h"
@@ -187,7 +188,7 @@ choose(uint32_t *to, const struct action *a, const struct model *m,
 /* --- What both begin with ------------------------------------------------------ */
 
 struct opening {
-	uint32_t steps[LVS_MAX + 5]; /* that what follows waits for */
+	uint32_t steps[LVS_MAX + 6]; /* that what follows waits for */
 	size_t n;
 	char *lvs[LVS_MAX];          /* that are activated there */
 	size_t nlvs;
@@ -288,6 +289,23 @@ checks_login(const struct passage *g)
 	return g->moves_disks || (g->live && (a == NULL || a->said != PROBE_YES));
 }
 
+/* A running guest may have a NIC that its definition lacks, or the reverse. */
+static void
+prepare_nics(struct opening *o, struct plan *p, const struct passage *g)
+{
+	const struct obs_dom *running = passage_devices(g);
+	const struct def *d = migrate_def_on(g, g->from->id);
+	const size_t first = p->n;
+
+	if (d != NULL)
+		nicfilter_prepare_start(p, d->nics, d->nnics, g->m, g->to->id);
+	if (running != NULL && p->n == first)
+		nicfilter_prepare_start(p, running->nics, running->nnics, g->m,
+		    g->to->id);
+	if (p->n > first)
+		o->steps[o->n++] = (uint32_t)p->n - 1;
+}
+
 static int
 open_plan(struct opening *o, struct plan *p, const struct passage *g,
     struct err *err)
@@ -301,6 +319,7 @@ open_plan(struct opening *o, struct plan *p, const struct passage *g,
 	connect_for_arrival(p, g->vm, g->to->id, passage_devices(g), g->m);
 	if (p->n > step)
 		o->steps[o->n++] = (uint32_t)p->n - 1;
+	prepare_nics(o, p, g);
 	wake_volumes(o, p, g);
 	rc = want_there(&out, g, err);
 	if (rc == 0 && out.len > 0) {

@@ -8,6 +8,7 @@
 #include "core/actions/needprobe.h"
 #include "core/base/str.h"
 #include "core/model/bridge.h"
+#include "core/xen/vifspec.h"
 
 #define SAY(weight, code, ...)                                                 \
 	migrate_say(t, MIGRATE_##weight, code, __VA_ARGS__)
@@ -215,6 +216,8 @@ code_of(const struct need *n)
 		[NEED_PRIMARY] = "disk",
 	};
 
+	if (n->kind == NEED_SCRIPT && vifspec_is_wrapper(n->path))
+		return "filter";
 	return codes[n->kind] != NULL ? codes[n->kind] : "setting";
 }
 
@@ -273,7 +276,7 @@ judge_need(struct migrate_target *t, const struct passage *p,
 
 	if (n->need.kind == NEED_ACCEPTANCE)
 		is_asked = a != NULL && a->said != PROBE_CANNOT;
-	if (needs_is_file(&n->need))
+	if (needs_is_file(&n->need) && !vifspec_is_wrapper(n->need.path))
 		judge_file(t, p, &n->need, a);
 	else if (is_asked)
 		judge_answer(t, p, n, a);

@@ -321,7 +321,8 @@ for q; do
 	vlan) vlan "$arg" ;;
 	dual) dual "$arg" ;;
 	tool) tool "$arg" ;;
-	file) if [ -r "$arg" ] && { [ -f "$arg" ] || [ "${arg%/}" != "$arg" ]; }; then say yes ''
+	file) case $arg in /etc/xen/scripts/*-filtered | /etc/xen/scripts/*-trunk | /etc/xen/scripts/xendeck-filter.*) file=${FILTER_ROOT:-}$arg ;; *) file=$arg ;; esac
+	    if [ -r "$file" ] && { [ -f "$file" ] || [ "${arg%/}" != "$arg" ]; }; then say yes ''
 	    elif [ "${arg%/*}" = /usr/lib/grub-xen ]; then say no 'is missing; install the package grub-xen-host'
 	    else say no 'is not a readable file'; fi ;;
 	unused) if ping -c 1 -w 1 "$arg" >/dev/null 2>&1; then say no 'this address is in use'

@@ -341,6 +341,10 @@ STRUCT(server_args)
 	TEXT(server_args, corosync, "corosync")
 	TEXT(server_args, only, "only") /* one of root's SSH files */
 	TEXTS(server_args, down, "down")
+	/* For the rules of routed and NAT guests; see filtersetup.sh. */
+	TEXT(server_args, kept_apart, "kept_apart")
+	TEXT(server_args, allowed, "allowed_ranges")
+	TEXT(server_args, stamp, "rules_stamp")
 END_STRUCT
 
 STRUCT(update_args)

@@ -164,6 +164,7 @@ struct conf_vm {
 	                           * priority is >= 7 */
 	enum tristate autostart; /* is to run; auto: while it does, and when its
 	                          * host went down under it */
+	enum tristate domain_controller; /* core/model/controller.h */
 	int start_order;   /* 1 first .. 9 */
 	char *ready;       /* when those of a later order may start: a word of
 	                    * core/config/ready.h; NULL: when it runs */
@@ -226,6 +227,7 @@ struct conf_network {
 	enum network_type type;
 	int vlan;
 	char *subnet, *range, *gateway, *dns, *hosts;
+	bool trunk, reach_hosts;
 	char *file;
 	int line;
 };

@@ -807,6 +807,13 @@ static const struct conf_setting network[] = {
 	{ "only_on", CONF_LIST, AT(conf_network, hosts), TEXT(4000),
 	    .title = "Only on these hosts",
 	    .doc = "For routed and nat: the hosts on which its addresses work." },
+	{ "trunk", CONF_BOOL, AT(conf_network, trunk),
+	    .title = "Trunk",
+	    .doc = "Its new NICs may send and receive VLAN tags." },
+	{ "reach_hosts", CONF_BOOL, AT(conf_network, reach_hosts),
+	    .title = "May reach the hosts",
+	    .doc = "For routed and nat: the guests in its range may reach the "
+	    "hosts and fence devices." },
 	{ .name = NULL },
 };
 
@@ -900,6 +907,11 @@ static const struct conf_setting vm[] = {
 	    .doc = "yes: guard starts it at boot and after a "
 	    "crash; no: only a failover restarts it; auto: it starts if it "
 	    "ran until its host went down." },
+	{ "domain_controller", CONF_WORD, AT(conf_vm, domain_controller),
+	    .words = tristates, .def = TRI_AUTO,
+	    .title = "Domain controller",
+	    .doc = "Whether it is one of several domain controllers, which guard "
+	    "never fails over to a replica; auto: a Windows guest may be one." },
 	{ "start_order", CONF_INT, AT(conf_vm, start_order), .min = 1,
 	    .max = 9, .def = 5,
 	    .title = "Start order",

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/nicfilter.h"
 #include "core/base/str.h"
 #include "core/network/vlan.h"
 #include "core/pools/templatecache.h"
@@ -44,6 +45,12 @@ put_nics(struct newvm *n, const struct model *m, struct err *err)
 		if ((rc = vlan_rewrite(&spec, m, n->host, err)) != 0)
 			break;
 		newvm_put_addresses(&spec, &n->net.nics[i]);
+		nicfilter_add(&spec, m, n->host);
+		if (nicfilter_state(spec.p, m, n->host) == NICFILTER_IMPOSSIBLE)
+			newvm_tell(n,
+			    "NIC %d has your own script, so xendeck does not "
+			    "filter it.",
+			    (int)i + 1);
 		buf_puts(&n->text, i > 0 ? ", " : " ");
 		xledit_quote(&n->text, spec.p);
 	}

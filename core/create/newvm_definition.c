@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/nicfilter.h"
 #include "core/create/newvm.h"
 #include "core/model/bridge.h"
 #include "core/model/defedit.h"
@@ -185,7 +186,12 @@ put_vif(struct buf *out, struct newvm *n, size_t i, const char *spec,
 	put_vifname(out, spec, old_vm, n->name);
 	if (known)
 		newvm_put_addresses(out, &n->net.nics[i]);
-	return vlan_rewrite(out, m, n->host, err);
+	if (vlan_rewrite(out, m, n->host, err) != 0)
+		return -1;
+	/* A restored VM is the one that it was. */
+	if (!n->restores)
+		nicfilter_add(out, m, n->host);
+	return 0;
 }
 
 /* Item i of that list of the text. An empty `spec` has no bytes yet. */

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/nicfilter.h"
 #include "core/base/globs.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
@@ -282,4 +283,7 @@ newvm_put_link(struct buf *spec, const struct newvm *n, int i,
 		    bridge != NULL ? bridge : "xenbr0");
 	if (nic->vlan > 0)
 		buf_printf(spec, ",vlan=%d", nic->vlan);
+	if (nic->network != NULL && nic->network->trunk &&
+	    nicfilter_state(spec->p, m, n->host) == NICFILTER_MISSING)
+		nicfilter_set(spec, false, m, n->host);
 }

@@ -5,6 +5,7 @@
 #include "core/config/confstore.h"
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_fix.h"
+#include "core/doctor/doctor_nics.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
@@ -112,6 +113,7 @@ doctor_cluster(struct doctor *d, uint32_t cluster)
 	const char *name = model_conf(d->m)->clusters[cluster].name;
 
 	check_guard(d, cluster, name);
+	doctor_nics(d, cluster);
 	if (pacemaker_has_guard(d->m, cluster))
 		check_on_hosts(d, cluster, name);
 	if (is_complete(d->m, cluster))

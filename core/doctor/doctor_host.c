@@ -11,6 +11,7 @@
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_hardware.h"
 #include "core/doctor/doctor_host_tools.h"
+#include "core/doctor/doctor_nics.h"
 #include "core/ha/deviceowner.h"
 #include "core/ha/mains.h"
 #include "core/model/bootentry.h"
@@ -65,6 +66,7 @@ doctor_ask_host(struct buf *lines, const struct model *m, const struct host *h)
 	probe_line(&lines[h->id], PROBE_CPU, "-", NULL);
 	doctor_host_tools_ask(&lines[h->id]);
 	doctor_hardware_ask(&lines[h->id]);
+	doctor_nics_ask(&lines[h->id], m, h->id);
 	for (enum network_type t = NETWORK_ROUTED; t <= NETWORK_NAT; t++)
 		if (forwarding_needed(m, h, t) != NULL)
 			probe_line(&lines[h->id], PROBE_FORWARDS,
@@ -380,7 +382,8 @@ static void
 check_device_owner(struct doctor *d, const struct host *h)
 {
 	static const struct fault unverified = { TOPIC_FENCING, GRADE_PROBLEM,
-		"Plan a shutdown of %s, and run `xendeck ha enable` at a terminal." };
+		"Plan a shutdown of %s, and run `xendeck ha enable` at a "
+		"terminal." };
 	static const struct fault untried = { TOPIC_FENCING, GRADE_HINT,
 		"Plan a shutdown of %s, and see `xendeck help fence verify`." };
 
@@ -431,6 +434,7 @@ doctor_host(struct doctor *d, const struct host *h)
 	doctor_hardware(d, h);
 	check_forwarding(d, h, NETWORK_ROUTED);
 	check_forwarding(d, h, NETWORK_NAT);
+	doctor_nics_host(d, h);
 	for (uint32_t i = 0; i < model_nhosts(d->m); i++)
 		if (logs_in(d->m, h, model_host(d->m, i)))
 			check_trust(d, h, model_host(d->m, i));

@@ -31,6 +31,8 @@ struct hardware_change {
 	const char *add_pci, *remove_pci; /* for pci_read */
 	const char *add_nic;    /* a network, a bridge, or a vif's settings */
 	const char *remove_nic; /* a MAC address or number */
+	const char *filter_nic; /* the same, or "all" that lack the filter */
+	const char *trunk_nic;  /* may use VLAN tags */
 	/* A device that is to be added may be there, and one that is to be
 	 * removed may be missing. */
 	bool if_needed;

@@ -459,6 +459,7 @@ hardware_devices(struct hardware *h, struct err *err)
 	if ((c->grow != NULL && grow_disk(h, err) != 0) ||
 	    (c->add_kb > 0 && add_disk(h, err) != 0) ||
 	    (c->cd != NULL && hardware_change_cd(h, err) != 0) ||
+	    hardware_filter_nics(h, err) != 0 ||
 	    (c->remove_nic != NULL && hardware_remove_nic(h, err) != 0) ||
 	    (c->add_nic != NULL && hardware_add_nic(h, err) != 0))
 		return -1;

@@ -3,12 +3,15 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/actions/nicfilter.h"
+#include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/commands/argv.h"
 #include "core/commands/probe.h"
 #include "core/config/confnet.h"
 #include "core/create/newvm.h"
 #include "core/hardware/hardware_priv.h"
+#include "core/model/bridge.h"
 #include "core/network/netspec.h"
 #include "core/network/vlan.h"
 #include "core/xen/defread.h"
@@ -27,21 +30,14 @@ probe_bridge(struct hardware *h, const char *bridge, struct err *err)
 }
 
 static int
-prepare_vlan(struct hardware *h, const struct obs_nic *nic, struct err *err)
-{
-	vlan_prepare_cluster(&h->checks, nic, 1, h->m, h->host);
-	return hardware_probe(h, PROBE_VLAN, nic->bridge, "the VLAN must work",
-	    err);
-}
-
-static int
-apply_vlan(char *spec, size_t size, const struct hardware *h, struct err *err)
+apply_script(char *spec, size_t size, const struct hardware *h, struct err *err)
 {
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
 	buf_puts(&text, spec);
 	rc = vlan_rewrite(&text, h->m, h->host, err);
+	nicfilter_add(&text, h->m, h->host);
 	if (rc == 0 && text.len >= size)
 		rc = err_set(err, ERR_USAGE, "--add-nic: it is too long");
 	snprintf(spec, size, "%s", text.p);
@@ -225,7 +221,7 @@ hardware_add_nic(struct hardware *h, struct err *err)
 	    nic.mac == NULL ? mac : "", nic.mac == NULL ? "," : "",
 	    given[strcspn(given, "=,")] != '=' ? "bridge=" : "", given);
 	if (check_nic_keys(spec, err) != 0 ||
-	    apply_vlan(spec, sizeof spec, h, err) != 0)
+	    apply_script(spec, sizeof spec, h, err) != 0)
 		return -1;
 	def_read_nic(&nic, &h->mem, spec);
 	xlpatch_put(&h->patch, "vif", spec);
@@ -234,9 +230,19 @@ hardware_add_nic(struct hardware *h, struct err *err)
 	a.probed = true;
 	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
 	    hardware_live(h, &a));
+	vlan_prepare_cluster(&h->checks, &nic, 1, h->m, h->host);
 	if (vifspec_is_tagged(&nic))
-		return prepare_vlan(h, &nic, err);
+		return hardware_probe(h, PROBE_VLAN, nic.bridge,
+		    "the VLAN must work", err);
 	return probe_bridge(h, nic.bridge, err);
+}
+
+static int
+refuse_name(const struct hardware *h, const char *name, struct err *err)
+{
+	return err_set(err, ERR_USAGE,
+	    "%s has no NIC '%.100s'; its definition has %zu, counted from 0",
+	    h->vm->name, name, h->d->nnics);
 }
 
 /* Without a MAC address it has no name, so all hosts get this host's list. */
@@ -266,10 +272,7 @@ hardware_remove_nic(struct hardware *h, struct err *err)
 	if (i == h->d->nnics && h->c->if_needed)
 		return 0;
 	if (i == h->d->nnics)
-		return err_set(err, ERR_USAGE,
-		    "%s has no NIC '%.100s'; its definition has %zu, counted "
-		    "from 0",
-		    h->vm->name, h->c->remove_nic, h->d->nnics);
+		return refuse_name(h, h->c->remove_nic, err);
 	running = running_nic(h, i);
 	if (running != NULL &&
 	    hardware_detach(h, ACTION_NIC_DETACH, running->mac, err) != 0)
@@ -279,4 +282,83 @@ hardware_remove_nic(struct hardware *h, struct err *err)
 	    running != NULL ? ", now" : hardware_later(h));
 	h->out->doubtful = true;
 	return 0;
+}
+
+/* Puts the NIC's new vif into `text`, and reads it into `nic`. */
+static int
+refilter(struct buf *text, struct obs_nic *nic, struct hardware *h, size_t i,
+    struct err *err)
+{
+	const bool on = h->c->filter_nic != NULL;
+	const bool all = str_same(h->c->filter_nic, "all");
+	struct buf spec = BUF_INIT(BUF_UNLIMITED),
+		   quoted = BUF_INIT(BUF_UNLIMITED);
+	enum nicfilter_state state;
+	struct xlcfg c;
+	int rc = 0;
+
+	xlcfg_locate(&c, &h->mem, text->p, text->len);
+	buf_printf(&spec, "%s", xlcfg_find(&c, "vif")->v[i]);
+	state = nicfilter_state(spec.p, h->m, h->host);
+	if (state == NICFILTER_IMPOSSIBLE && !all) {
+		rc = err_set(err, ERR_REFUSED,
+		    "xendeck cannot filter NIC %zu, which "
+		    "has " NICFILTER_OBSTACLES,
+		    i);
+	} else if (!on &&
+	    bridge_type(h->m, h->host, &h->d->nics[i]) != NETWORK_BRIDGE) {
+		rc = err_set(err, ERR_REFUSED,
+		    "NIC %zu is on no bridge, so it cannot be a trunk. To let "
+		    "it reach the hosts, run: xendeck network set NETWORK "
+		    "--reach-hosts yes",
+		    i);
+	} else if (state == NICFILTER_MISSING ||
+	    (!all && on != (state == NICFILTER_ON))) {
+		nicfilter_set(&spec, on, h->m, h->host);
+		xledit_quote(&quoted, spec.p);
+		if (xledit_item(text, &c, "vif", i, quoted.p) != 0)
+			rc = err_set(err, ERR_FAILED, "cannot change NIC %zu",
+			    i);
+		buf_printf(&h->out->told, "NIC %zu: %s%s\n", i,
+		    on ? "filter it" : "make it a trunk", hardware_later(h));
+		h->out->doubtful = true;
+	}
+	def_read_nic(nic, &h->mem, spec.p);
+	buf_free(&quoted);
+	buf_free(&spec);
+	return rc;
+}
+
+/* The hosts are prepared for a NIC that has its filter already, too. */
+int
+hardware_filter_nics(struct hardware *h, struct err *err)
+{
+	const struct hardware_change *c = h->c;
+	const char *name = c->filter_nic != NULL ? c->filter_nic : c->trunk_nic;
+	const bool all = str_same(c->filter_nic, "all");
+	struct buf text = BUF_INIT(DEFS_FILE_MAX);
+	struct obs_nic *nics;
+	size_t n = 0;
+	int rc = 0;
+
+	if (name == NULL)
+		return 0;
+	if (c->remove_nic != NULL ||
+	    (name != c->trunk_nic && c->trunk_nic != NULL))
+		return err_set(err, ERR_USAGE,
+		    "run set once for each of --filter-nic, --trunk-nic and "
+		    "--remove-nic");
+	if (!all && find_nic(h, name) == h->d->nnics)
+		return refuse_name(h, name, err);
+	nics = arena_array(&h->mem, h->d->nnics, sizeof *nics);
+	buf_puts(&text, h->d->text);
+	for (size_t i = 0; rc == 0 && i < h->d->nnics; i++)
+		if (all || is_nic_called(h, i, name)) {
+			nics[n] = (struct obs_nic){ .mac = NULL };
+			rc = refilter(&text, &nics[n++], h, i, err);
+		}
+	xlpatch_diff(&h->patch, h->d->text, text.p);
+	nicfilter_prepare_cluster(&h->checks, nics, n, h->m, h->host);
+	buf_free(&text);
+	return rc;
 }

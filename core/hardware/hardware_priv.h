@@ -47,6 +47,7 @@ int hardware_probe(struct hardware *h, enum probe_ask ask, const char *arg,
 
 int hardware_add_nic(struct hardware *h, struct err *err);
 int hardware_remove_nic(struct hardware *h, struct err *err);
+int hardware_filter_nics(struct hardware *h, struct err *err);
 
 int hardware_change_cd(struct hardware *h, struct err *err);
 

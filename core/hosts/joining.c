@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/nicfilter.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
@@ -368,6 +369,19 @@ warn_of_server(const struct builder *b, const struct member *x)
 
 /* --- Steps --- */
 
+/* Whether the server lacks the filter of that kind, which a member needs. */
+static bool
+lacks_filter(const struct builder *b, const struct member *x, const char *kind)
+{
+	if (server_has(&x->server, "filter", kind))
+		return false;
+	for (size_t i = 0; i < b->j->n; i++)
+		if (server_has(&b->j->members[i].server, "filter", kind) ||
+		    server_has(&b->j->members[i].server, "filtered", kind))
+			return true;
+	return false;
+}
+
 static bool
 uses_vlans(const struct builder *b)
 {
@@ -454,6 +468,9 @@ add_server(struct builder *b, struct member *x)
 			add_part(b, &t, x, part);
 	if (uses_vlans(b) && !server_has(&x->server, "vlan", "script"))
 		vlan_prepare_host(&t, x->host);
+	if (lacks_filter(b, x, "bridge") || lacks_filter(b, x, "nat"))
+		nicfilter_prepare_host(&t, x->host, lacks_filter(b, x, "nat"),
+		    b->m);
 	warn_of_server(b, x);
 	cpumatch_warn(b->j, x, b->m);
 	if (b->nobstacles > 0 || t.n == 0) {

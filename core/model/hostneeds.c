@@ -63,6 +63,24 @@ yield_script(struct hostneed *n)
 	    yield(n, NEED_SCRIPT, "vif", n->name);
 }
 
+/* A start or a migration installs the filter of a bridged NIC where it is
+ * missing, but Pacemaker does not. The other filters take a package. */
+static bool
+yield_filter(struct hostneed *n)
+{
+	const uint32_t cluster = model_host(n->m, n->host)->cluster;
+
+	return vifspec_is_wrapper(n->nic->script) &&
+	    (bridge_type(n->m, n->host, n->nic) != NETWORK_BRIDGE ||
+		pacemaker_is_declared(n->m, cluster)) &&
+	    needs_script(n->name, n->nic->script) &&
+	    yield(n, NEED_SCRIPT, "vif", n->name);
+}
+
+static bool (*const nic_needs[])(struct hostneed *) = { yield_network,
+	yield_script, yield_filter };
+enum { NIC_NEEDS = sizeof nic_needs / sizeof *nic_needs };
+
 static bool
 is_left_to_pacemaker(const struct hostneed *n, const struct need *need)
 {
@@ -78,14 +96,13 @@ hostneeds_next(struct hostneed *n)
 
 	if (d == NULL)
 		return false;
-	while ((i = n->next++) < 2 * d->nnics) {
-		n->nic = &d->nics[i / 2];
-		if (!driverdom_serves(d, "vif") &&
-		    (i % 2 == 0 ? yield_network(n) : yield_script(n)))
+	while ((i = n->next++) < NIC_NEEDS * d->nnics) {
+		n->nic = &d->nics[i / NIC_NEEDS];
+		if (!driverdom_serves(d, "vif") && nic_needs[i % NIC_NEEDS](n))
 			return true;
 	}
 	n->nic = NULL;
-	i -= 2 * d->nnics;
+	i -= NIC_NEEDS * d->nnics;
 	for (; i < d->nneeds && is_left_to_pacemaker(n, &d->needs[i]); i++)
 		n->next++;
 	if (i < d->nneeds) {
@@ -263,6 +280,14 @@ hostneeds_explain(struct err *why, const struct hostneed *n, uint32_t host,
 		return err_set(why, ERR_REFUSED,
 		    "%.64s is not prepared for VLANs (xendeck host add %.64s)",
 		    name, name);
+	if (need->kind == NEED_SCRIPT && vifspec_is_wrapper(need->path))
+		return err_set(why, ERR_REFUSED,
+		    "%.64s is not prepared to filter NICs (xendeck host add "
+		    "%.64s%s)",
+		    name, name,
+		    bridge_type(n->m, host, n->nic) != NETWORK_BRIDGE ?
+			" --forwarding" :
+			"");
 	if (need->kind == NEED_VLAN || need->kind == NEED_FORWARDING)
 		return err_set(why, ERR_REFUSED, "on %.64s, %.200s", name,
 		    detail);

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "core/actions/nicfilter.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -100,8 +101,10 @@ vlan_rewrite(struct buf *spec, const struct model *m, uint32_t host,
 		    script);
 	vifspec_put_others(&new, spec->p,
 	    (const char *[]){ "bridge", "vlan", ovs ? NULL : "script", NULL });
-	buf_printf(&new, "%sbridge=%s.%s%s", new.len > 0 ? "," : "", bridge,
-	    tag, ovs ? "" : ",script=" VIFSPEC_VLAN_SCRIPT);
+	buf_printf(&new, "%sbridge=%s.%s", new.len > 0 ? "," : "", bridge, tag);
+	if (!ovs)
+		buf_printf(&new, ",script=" VIFSPEC_VLAN_SCRIPT "%s",
+		    vifspec_suffix(script));
 	buf_free(spec);
 	*spec = new;
 	return 0;
@@ -149,6 +152,7 @@ vlan_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
 	bool titled = p->title != NULL;
 	struct task t;
 
+	nicfilter_prepare_cluster(p, nics, n, m, host);
 	if (!any_tagged(nics, n))
 		return;
 	task_init(&t, p, model_conf(m), host);

@@ -50,6 +50,10 @@ check_type(const struct conf_network *n)
 {
 	struct confnet_span span;
 
+	if (n->trunk && (n->type != NETWORK_BRIDGE || n->vlan > 0))
+		return "\"trunk\" is for a bridge without a \"vlan\"";
+	if (n->reach_hosts && n->type == NETWORK_BRIDGE)
+		return "\"reach_hosts\" is for the types routed and nat";
 	if (n->type == NETWORK_BRIDGE)
 		return n->hosts != NULL ?
 		    "\"only_on\" is for the types routed and nat" :

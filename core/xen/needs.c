@@ -351,7 +351,7 @@ void
 needs_each_line(const struct def *d, void (*put)(void *arg, const char *line),
     void *arg)
 {
-	char line[NEEDS_LINE], name[DISK_PATH_MAX];
+	char line[NEEDS_LINE], name[DISK_PATH_MAX], plain[OBS_TEXT_MAX + 1];
 
 	for (size_t i = 0; i < d->nneeds; i++)
 		if (needs_line(line, &d->needs[i]))
@@ -362,9 +362,11 @@ needs_each_line(const struct def *d, void (*put)(void *arg, const char *line),
 
 		if (!needs_script(name, script))
 			continue;
-		if (globs_match("vif-route vif-nat", str_base_name(script)))
-			n = (struct need){ NEED_FORWARDING, "vif",
-				str_base_name(script) };
+		if (vifspec_is_wrapper(script) && needs_line(line, &n))
+			put(arg, line);
+		if (globs_match("vif-route vif-nat",
+			vifspec_plain_script(plain, script)))
+			n = (struct need){ NEED_FORWARDING, "vif", plain };
 		else if (vifspec_is_known_script(script))
 			continue;
 		if (needs_line(line, &n))

@@ -2,8 +2,8 @@
 #include "core/xen/vifspec.h"
 
 #include <stdio.h>
+#include <string.h>
 
-#include "core/base/globs.h"
 #include "core/base/str.h"
 
 bool
@@ -35,20 +35,63 @@ vifspec_put_others(struct buf *out, const char *spec, const char *const *keys)
 	}
 }
 
+static const char *const known_scripts[] = { "vif-bridge", "vif-openvswitch",
+	"vif-route", "vif-nat", VIFSPEC_VLAN_SCRIPT, NULL };
+
+/* What follows the name of a known script; or NULL. */
+static const char *
+rest_of(const char *script)
+{
+	const char *name = str_base_name(script);
+
+	for (size_t i = 0; known_scripts[i] != NULL; i++)
+		if (str_begins(name, known_scripts[i]))
+			return name + strlen(known_scripts[i]);
+	return NULL;
+}
+
+const char *
+vifspec_suffix(const char *script)
+{
+	const char *rest = script != NULL ? rest_of(script) : NULL;
+
+	if (str_same(rest, VIFSPEC_FILTERED))
+		return VIFSPEC_FILTERED;
+	return str_same(rest, VIFSPEC_TRUNK) ? VIFSPEC_TRUNK : "";
+}
+
+bool
+vifspec_is_filtered(const char *script)
+{
+	return str_same(vifspec_suffix(script), VIFSPEC_FILTERED);
+}
+
+bool
+vifspec_is_wrapper(const char *script)
+{
+	return vifspec_suffix(script)[0] != '\0';
+}
+
+const char *
+vifspec_plain_script(char out[OBS_TEXT_MAX + 1], const char *script)
+{
+	snprintf(out, OBS_TEXT_MAX + 1, "%s", str_base_name(script));
+	out[strlen(out) - strlen(vifspec_suffix(out))] = '\0';
+	return out;
+}
+
 bool
 vifspec_is_tagged(const struct obs_nic *nic)
 {
 	return nic->script != NULL && nic->bridge != NULL &&
-	    str_same(str_base_name(nic->script), VIFSPEC_VLAN_SCRIPT);
+	    str_begins(str_base_name(nic->script), VIFSPEC_VLAN_SCRIPT) &&
+	    vifspec_is_known_script(nic->script);
 }
 
 bool
 vifspec_is_known_script(const char *script)
 {
-	static const char known[] =
-	    "vif-bridge vif-openvswitch vif-route vif-nat " VIFSPEC_VLAN_SCRIPT;
-
-	return globs_match(known, str_base_name(script));
+	return str_same(rest_of(script), "") || vifspec_is_wrapper(script);
 }
 
 bool

@@ -14,6 +14,12 @@
 #define VIFSPEC_VLAN_PATH   "/etc/xen/scripts/" VIFSPEC_VLAN_SCRIPT
 #define VIFSPEC_VLAN_BRIDGE "xdbr"
 
+/* backends/hosts/vif_filter.sh on a host: one of these follows the name of the
+ * script that it runs. A trunk has a name of its own, as any old definition may
+ * name Xen's script. */
+#define VIFSPEC_FILTERED "-filtered"
+#define VIFSPEC_TRUNK    "-trunk"
+
 /* The key's last value. False, and "", if it has none. */
 bool vifspec_get(char out[OBS_TEXT_MAX + 1], const char *spec, const char *key);
 
@@ -22,7 +28,16 @@ bool vifspec_get(char out[OBS_TEXT_MAX + 1], const char *spec, const char *key);
 void
 vifspec_put_others(struct buf *out, const char *spec, const char *const *keys);
 
-/* Whether it has that script, and so "BRIDGE.TAG" as its bridge. */
+/* VIFSPEC_FILTERED, VIFSPEC_TRUNK or "". The script may be NULL. */
+const char *vifspec_suffix(const char *script);
+/* Whether it has the first of those, and whether it has either. */
+bool vifspec_is_filtered(const char *script);
+bool vifspec_is_wrapper(const char *script);
+/* The name of the script, or of the one that the filter runs. Returns out. */
+const char *
+vifspec_plain_script(char out[OBS_TEXT_MAX + 1], const char *script);
+
+/* Whether it has the script for VLANs, and so "BRIDGE.TAG" as its bridge. */
 bool vifspec_is_tagged(const struct obs_nic *nic);
 /* Whether it is a script of Xen or xendeck. None of those reads "vlan=". */
 bool vifspec_is_known_script(const char *script);

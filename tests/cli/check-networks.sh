@@ -26,7 +26,7 @@ round=bridge
 everywhere old "vif = [ 'ip=192.0.2.3' ]"
 create 0 one --network office --on alpha --no-start
 says err 'nobody can log in'
-says alpha/etc/one.cfg 'bridge=br7,ip=192.0.2.4"'
+says alpha/etc/one.cfg 'bridge=br7,ip=192.0.2.4,script=vif-bridge-filtered"'
 debugfs -R 'cat /etc/network/interfaces' "$tmp/raw/one-root.img" >"$tmp/inside" 2>&1
 for line in 'address 192.0.2.4/24' 'gateway 192.0.2.1' '192.0.2.2 192.0.2.53'; do says inside "$line"; done
 create 4 two --network office
@@ -57,7 +57,7 @@ silent out
 
 round=routed
 create 0 two --network public
-says beta/etc/two.cfg 'script=vif-route,ip=198.51.100.'
+says beta/etc/two.cfg 'ip=198.51.100.[0-9]+,script=vif-route-filtered'
 deck 0 c shutdown two --yes
 deck 0 c clone two twin --count 2 --no-start --yes
 [ "$(for vm in two twin1 twin2; do address_of $vm; done | sort -u | grep -c =198.51.100)" = 3 ] || fail 'no three addresses'
@@ -81,6 +81,6 @@ says inside 'address 198.51.100.15/32'
 round=nat
 deck 0 c set old --add-nic inner,ip=10.8.0.5
 says err '10.8.0.5/24 in inner, gateway 10.8.0.132'
-says beta/etc/old.cfg 'script=vif-nat,ip=10.8.0.5'
+says beta/etc/old.cfg 'ip=10.8.0.5,script=vif-nat-filtered'
 deck 4 c set mail --add-nic inner,ip=10.8.0.5
 exit $bad

@@ -10,7 +10,7 @@ demo() { expect "$1" --demo set "${@:2}"; }
 demo 0 web1 -r 8192 --add-disk 20G --add-nic xenbr0
 says err '^memory: 4\.0G -> 8\.0G, at the next start \(web1 was started with a maximum of 4\.0G of memory\)$'
 says err '^disk xvdb: add /dev/vgs/web1-xvdb \(20G\), now$'
-says err '^NIC: add mac=00:16:3e:[0-9a-f:]{8},bridge=xenbr0, now$'
+says err '^NIC: add mac=00:16:3e:[0-9a-f:]{8},bridge=xenbr0,script=vif-bridge-filtered, now$'
 says err 'xendeck reboot .* --cold'
 demo 4 web1 --memory 2G
 says err '^memory: 4\.0G -> 2\.0G, now$'

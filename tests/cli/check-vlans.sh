@@ -34,10 +34,10 @@ tagged web xenbr0.20
 deck 0 c shutdown web --yes
 deck 0 c clone web twin --bridge br1 --on alpha --no-start --yes
 tagged twin br1.20
-sed -i 's/\.20,script=vif-xendeck-vlan/,vlan=30/' "$tmp"/*/etc/web.cfg
+sed -i 's/\.20,script=vif-xendeck-vlan-filtered/,vlan=30/' "$tmp"/*/etc/web.cfg
 deck 0 c clone web heir --on alpha --no-start --yes
 tagged heir xenbr0.30
-sed -i 's|br1\.20,script=vif-xendeck-vlan|xenbr0,vlan=10p/20|' "$tmp"/*/etc/twin.cfg
+sed -i 's|br1\.20,script=vif-xendeck-vlan-filtered|xenbr0,vlan=10p/20|' "$tmp"/*/etc/twin.cfg
 deck 2 c clone twin trunk --on alpha --no-start --yes
 says err 'a NIC can be in one VLAN'
 
@@ -47,7 +47,7 @@ tagged heir xenbr0.40
 deck 0 c set heir --add-nic xenbr0.50
 tagged heir xenbr0.50
 deck 0 c set heir --add-nic br7,vlan=60,script=vif-openvswitch
-says alpha/etc/heir.cfg 'script=vif-openvswitch,bridge=br7.60"'
+says alpha/etc/heir.cfg 'bridge=br7.60,script=vif-openvswitch-filtered"'
 deck 0 c set heir --add-nic xenbr0.61,script=vif-bridge-own
 says alpha/etc/heir.cfg 'bridge=xenbr0.61,script=vif-bridge-own"'
 for wrong in vlan=0 vlan=4095 vlan=10p/20 vlan=10,script=vif-route; do

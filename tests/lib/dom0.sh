@@ -66,7 +66,7 @@ serve_mock() {
 		root=
 		[ ! -d root ] || root=UPDATE_ROOT=\$1/root
 		exec setsid -w env -i --default-signal HOME="\$1" USER=$(id -un) FAKE="\$1" \\
-		    COPIES_DIR="\$1/copies" GATE_ROOT="\$1/gates" LIBVIRT_ROOT="\$1" \$root MOCK_HOSTS="$tmp" \\
+		    COPIES_DIR="\$1/copies" GATE_ROOT="\$1/gates" FILTER_ROOT="\$1/filter" LIBVIRT_ROOT="\$1" \$root MOCK_HOSTS="$tmp" \\
 		    PATH="$tmp/$1/bin:$PATH" ${serve_env:-HEALTH_ROOT=/nonexistent} sh -c "\$2"
 	X
 	ln -sf "$PWD/tests/fixtures/bin/ssh" "$tmp/mock"
@@ -90,7 +90,7 @@ serve_sshd() {
 	for w; do
 		[ -e "$tmp/$w/key" ] || ssh-keygen -q -t ed25519 -N '' -f "$tmp/$w/key"
 		[ ! -d "$tmp/$w/root" ] || printf 'environment="UPDATE_ROOT=%s",' "$tmp/$w/root"
-		printf 'environment="%s",' "LIBVIRT_ROOT=$tmp/$w" "GATE_ROOT=$tmp/$w/gates"
+		printf 'environment="%s",' "LIBVIRT_ROOT=$tmp/$w" "GATE_ROOT=$tmp/$w/gates" "FILTER_ROOT=$tmp/$w/filter"
 		echo "environment=\"FAKE=$tmp/$w\",environment=\"COPIES_DIR=$tmp/$w/copies\" $(cat "$tmp/$w/key.pub")"
 	done > "$tmp/authorized"
 	[ "$(id -u)" != 0 ] || mkdir -p /run/sshd
@@ -101,7 +101,7 @@ serve_sshd() {
 			HostKey $tmp/host
 			KexAlgorithms curve25519-sha256
 			AuthorizedKeysFile $tmp/authorized
-			PermitUserEnvironment FAKE,COPIES_DIR,GATE_ROOT,UPDATE_ROOT,LIBVIRT_ROOT
+			PermitUserEnvironment FAKE,COPIES_DIR,GATE_ROOT,FILTER_ROOT,UPDATE_ROOT,LIBVIRT_ROOT
 			StrictModes no
 			PidFile none
 			UsePAM no

@@ -47,7 +47,7 @@ start_sshd() { # LINE of sshd_config...
 		printf '%s\n' "$@" "$other_paths" "ListenAddress 127.0.0.1:$port" "AuthorizedKeysFile $tmp/authorized" \
 		    'StrictModes no' 'PidFile none' 'UsePAM no' 'LogLevel VERBOSE' 'PasswordAuthentication no' \
 		    'KbdInteractiveAuthentication no' \
-		    "SetEnv PATH=$tmp/alpha/bin:$PATH SHLVL=5 FAKE=$tmp/alpha COPIES_DIR=$tmp/alpha/copies HEALTH_ROOT=/nonexistent" \
+		    "SetEnv PATH=$tmp/alpha/bin:$PATH SHLVL=5 FAKE=$tmp/alpha COPIES_DIR=$tmp/alpha/copies FILTER_ROOT=$tmp/alpha/filter HEALTH_ROOT=/nonexistent" \
 		    >"$tmp/sshd_config"
 		: >"$tmp/sshd.log"
 		"$sshd_program" -D -e -f "$tmp/sshd_config" 2>>"$tmp/sshd.log" &

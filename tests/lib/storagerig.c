@@ -262,6 +262,7 @@ enter_step(struct storagerig *g, const char *output, struct fault f)
 	set_variable("RIG_CALL", x_asprintf("%u", f.call));
 	set_variable("RIG_STEP", x_asprintf("%d", (int)getpid()));
 	set_variable("GATE_ROOT", x_asprintf("%s/gates", g->host));
+	set_variable("FILTER_ROOT", x_asprintf("%s/filter", g->host));
 	set_variable("LOCKS_DIR", x_asprintf("%s/locks", g->top));
 	setenv("RIG_FAULT", storagerig_fault_name(f.kind), 1);
 	alarm(HANG_S);

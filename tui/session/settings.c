@@ -15,6 +15,7 @@
 #include "backends/config/confread.h"
 #include "backends/config/confwrite.h"
 #include "backends/os/memfile.h"
+#include "core/actions/nicfilter.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/weburl.h"
@@ -336,6 +337,7 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 			warn_of_risks(out, changes);
 		warn_of_manual(out, conf, &d.conf);
 		warn_of_left_stores(out, conf, &d.conf);
+		nicfilter_follow(&out->plan, &d.conf, m);
 		add_step(&out->plan, changes, host, conf);
 	}
 	buf_free(&lines);

@@ -81,6 +81,10 @@ static const struct verb_option options[] = {
 	    "the default route; for routed, a host's address" },
 	{ "--dns", NULL, "IP,...", "name servers" },
 	{ "--only-on", NULL, "HOST,...", "where routed or NAT addresses work" },
+	{ "--trunk", NULL, "yes|no",
+	    "its guests may use VLAN tags themselves" },
+	{ "--reach-hosts", NULL, "yes|no",
+	    "routed or NAT guests may reach hosts and BMCs" },
 	{ .name = NULL },
 };
 
@@ -95,6 +99,8 @@ static const struct verb_field fields[] = {
 	{ "Gateway", "--gateway", SETTING },
 	{ "DNS", "--dns", SETTING },
 	{ "Only on", "--only-on", SETTING },
+	{ "Trunk", "--trunk", SETTING },
+	{ "Reach hosts", "--reach-hosts", SETTING },
 	{ .label = NULL },
 };
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/nicfilter.h"
 #include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 #include "core/hosts/provision.h"
@@ -132,6 +133,8 @@ static int
 plan_rest(struct verb_result *out, const struct joining *j, struct newnodes *n,
     const struct model *m, struct err *err)
 {
+	if (j->draft != NULL)
+		nicfilter_renew(&out->plan, model_conf(m), m);
 	if (n->any) {
 		n->ha.stack.conf = model_conf(m);
 		buf_init(&n->ha.warnings, sizeof out->warning);

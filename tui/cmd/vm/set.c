@@ -32,6 +32,10 @@ static const struct verb_option options[] = {
 	{ "--add-nic", NULL, "BRIDGE",
 	    "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
 	{ "--remove-nic", NULL, "MAC|NUMBER", "NICs are numbered from 0" },
+	{ "--filter-nic", NULL, "all|NUMBER",
+	    "keep it out of VLANs; if routed, away from the hosts" },
+	{ "--trunk-nic", NULL, "MAC|NUMBER",
+	    "let the guest use VLAN tags itself" },
 	{ "--add-pci", NULL, "[HOST/]ADDRESS",
 	    "a device from pci list; it ties the VM to that host" },
 	{ "--remove-pci", NULL, "ADDRESS", "the device goes back to its host" },
@@ -263,6 +267,8 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 		.remove_pci = verb_call_option(call, "--remove-pci"),
 		.add_nic = verb_call_option(call, "--add-nic"),
 		.remove_nic = verb_call_option(call, "--remove-nic"),
+		.filter_nic = verb_call_option(call, "--filter-nic"),
+		.trunk_nic = verb_call_option(call, "--trunk-nic"),
 		.if_needed = verb_call_flag(call, "--if-needed") };
 	struct hardware_result r = { .doubtful = false };
 	struct arena mem = { NULL };

@@ -165,8 +165,10 @@ takes_several_disks_and_nics(void **state)
 	    "\"/dev/san/new-xvdd,raw,xvdd,rw\", "
 	    "\"/dev/san/new-xvde,raw,xvde,rw\" ]");
 	has(result.preview,
-	    "\"mac=00:16:3e:00:00:01,bridge=a,ip=192.0.2.5 2001:db8::5\"");
-	has(result.preview, "bridge=b,ip=10.0.0.5\"");
+	    "\"mac=00:16:3e:00:00:01,bridge=a,ip=192.0.2.5 2001:db8::5,"
+	    "script=vif-bridge-filtered\"");
+	has(result.preview,
+	    "bridge=b,ip=10.0.0.5,script=vif-bridge-filtered\"");
 	has(result.preview, "maxmem = 2048\nvcpus = 1\nmaxvcpus = 2\n");
 	has(all.p, "swap=xvdc\n");
 	has(all.p, "source=plain\nkind=template\ndisk=1\n");
@@ -370,8 +372,9 @@ clone_is_a_new_machine(void **state)
 	has(all.p, "swap=xvdb\n");
 	has(result.warning, "only if cloud-init is still enabled in web1");
 	has(result.preview,
-	    ",model=e1000,vifname=web2.0,ip=192.0.2.7\", \"mac=");
-	has(result.preview, ",bridge=dmz\" ]");
+	    ",model=e1000,vifname=web2.0,ip=192.0.2.7,"
+	    "script=vif-bridge-filtered\", \"mac=");
+	has(result.preview, ",bridge=dmz,script=vif-bridge-filtered\" ]");
 	has(result.preview, "memory = 1024\nserial = \"pty\"\n");
 	lacks(result.preview, "00:16:3e:00:00:01");
 	has(result.warning, "the same \"pci\" as web1");
