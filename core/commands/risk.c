@@ -13,6 +13,7 @@ const struct risk_info risk_infos[RISK_KINDS] = {
 	[RISK_PLAINTEXT] = { "unencrypted", .option = "--no-encrypt" },
 	[RISK_EXPOSED] = { "exposed", .option = "--shared-link" },
 	[RISK_REJECTED] = { "rejected", .option = "--rejected" },
+	[RISK_CONTROLLER] = { "controller", .option = "--old-controller" },
 };
 
 static void

@@ -15,6 +15,7 @@ enum risk {
 	RISK_PLAINTEXT,  /* a copy is not encrypted, although its source is */
 	RISK_EXPOSED,    /* guests could read a disk's traffic */
 	RISK_REJECTED,   /* it starts disks that a rewind has rejected */
+	RISK_CONTROLLER, /* it may take a domain controller back in time */
 	RISK_KINDS,
 };
 

@@ -10,6 +10,7 @@
 #include "core/guard/lone_boot.h"
 #include "core/model/alone.h"
 #include "core/model/bootentry.h"
+#include "core/model/controller.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
 #include "core/planner/advice.h"
@@ -234,6 +235,8 @@ replica_objection(const struct guard *g, const struct vm *vm,
 
 	if (rule == NULL || rule->max_loss_ms <= 0)
 		return "has no max_loss";
+	if (controller_of(g->m, vm, r->host) != TRI_NO)
+		return "may be that of a domain controller";
 	if (replication_loss_ms(g->m, r) > rule->max_loss_ms)
 		return "exceeds max_loss";
 	if (alone_may_be_behind(g->m, r))

@@ -56,8 +56,4 @@ void replicate_put_subject(struct buf *args, const struct model *m,
 /* Whether the request is such a step, and for which VM. */
 bool replicate_vm_of(char vm[TASK_VALUE], const struct request *r);
 
-/* Appends a line if the plan promotes the replicas of Windows guests. */
-void replicate_warn_windows(struct buf *out, const struct plan *p,
-    const struct model *m);
-
 #endif

@@ -14,7 +14,6 @@
 #include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
 #include "core/pools/marks.h"
-#include "core/xen/windows.h"
 
 static void
 put_pending(struct buf *args, const struct model *m, const struct vm *vm,
@@ -69,41 +68,6 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 	    "give %s the disks of %s; its later writes are lost", vm->name,
 	    which);
 	task_add(p, &t, "promote the replica of %s on %s", vm->name, host);
-}
-
-/* The VM whose replica the request promotes, if it is a Windows; else NULL. */
-static const struct vm *
-promoted_windows(const struct request *r, const struct model *m)
-{
-	char name[TASK_VALUE];
-	const struct vm *vm;
-
-	if (taskstep_of(r)->id != TASKSTEP_PROMOTE)
-		return NULL;
-	STEP_NAME(name, r->body, vm);
-	vm = model_find_vm(m, model_host(m, r->host)->cluster, &r->uuid, name);
-	if (vm != NULL &&
-	    (windows_defines(hostneeds_def(m, vm, r->host)) ||
-		windows_defines(def_of_vm(m, vm, MODEL_NONE))))
-		return vm;
-	return NULL;
-}
-
-void
-replicate_warn_windows(struct buf *out, const struct plan *p,
-    const struct model *m)
-{
-	const char *who = NULL;
-
-	for (size_t i = 0; i < p->n; i++) {
-		const struct vm *vm = promoted_windows(&p->steps[i].req, m);
-
-		if (vm != NULL)
-			who = who == NULL ? vm->name : "a Windows guest";
-	}
-	if (who != NULL)
-		buf_printf(out, "%s" WINDOWS_GOES_BACK,
-		    out->len > 0 ? "\n" : "", who);
 }
 
 static void

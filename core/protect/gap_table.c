@@ -156,6 +156,13 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	[GAP_NO_MAX_LOSS] = { "no-max-loss", "manual",
 	    "guard uses no replica without max_loss", REMEDY_SET_MAX_LOSS,
 	    .alarm = GAP_ALARM_PROTECTION },
+	[GAP_UNANSWERED] = { "maybe-controller", "manual",
+	    "guard uses no replica of a Windows guest that may be a domain "
+	    "controller",
+	    REMEDY_ANSWER_CONTROLLER, .alarm = GAP_ALARM_PROTECTION },
+	[GAP_CONTROLLER] = { "controller", "manual",
+	    "guard uses no replica of a domain controller", REMEDY_MIRROR,
+	    .alarm = GAP_ALARM_PROTECTION },
 	[GAP_NO_TARGET] = { "no-target", "no replica",
 	    "its entry in replicas names no host but its own",
 	    REMEDY_ADD_REPLICA, .alarm = GAP_ALARM_REPLICA, .is_stage = true },

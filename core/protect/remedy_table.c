@@ -141,6 +141,10 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Its definition on %H still has its former disks" },
 	[REMEDY_SET_MAX_LOSS] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --max-loss auto" },
+	[REMEDY_ANSWER_CONTROLLER] = { REMEDY_IS_MANUAL,
+	    .words = "rule set %Q --domain-controller no",
+	    .note = "If %V is one of several domain controllers, answer yes "
+		    "instead, and mirror it. Otherwise, say that it is none" },
 	[REMEDY_MIRROR] = { REMEDY_IS_COMMAND, .words = "protect %Q --mirror" },
 	[REMEDY_END_MIRROR] = { REMEDY_IS_COMMAND,
 	    .words = "unprotect %Q --mirror", .confirms_down = true },

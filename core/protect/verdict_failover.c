@@ -1,5 +1,6 @@
 /* The verdict on a VM's failover: where it would restart, or why nowhere. */
 #include "core/config/confmanual.h"
+#include "core/model/controller.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
@@ -257,14 +258,19 @@ judge_replica(struct gap *g, const struct verdict_refuge *r,
 	const struct vm *vm = g->vm;
 	const struct conf_replica *rule = vmrule_replica(model_conf(m), vm);
 	int64_t delay_ms = model_conf(m)->clusters[vm->cluster].fence_delay_ms;
+	const enum tristate controller = controller_of(m, vm, r->host);
 
 	if (rule == NULL)
 		gap_open(g, GAP_NO_ROUNDS, r->host, NULL, m);
 	else if (rule->max_loss_ms == 0)
 		gap_open(g, GAP_NO_MAX_LOSS, r->host, NULL, m);
+	else if (controller == TRI_YES)
+		gap_open(g, GAP_CONTROLLER, r->host, NULL, m);
 	else if (r->loss_ms > rule->max_loss_ms - delay_ms)
 		gap_expect(g, GAP_REPLICA_TOO_OLD, r->host,
 		    replicaduty_is_catching_up(m, vm, r->host), m);
+	if (rule != NULL && rule->max_loss_ms > 0 && controller == TRI_AUTO)
+		gap_open(g, GAP_UNANSWERED, r->host, NULL, m);
 }
 
 static void
@@ -468,6 +474,7 @@ is_promised(const struct gap *g, const struct verdict_refuge *r,
 	if (g->kind == GAP_LOST)
 		return !vmrule_is_disposable(model_conf(m), g->vm);
 	if (!verdict_expects_failover(m, g->vm) || g->kind == GAP_NO_MAX_LOSS ||
+	    g->kind == GAP_CONTROLLER ||
 	    (g->kind == GAP_MIRROR_UNFENCED && c->ha != HA_ON_HOSTS))
 		return false;
 	if (!has_ha(c))

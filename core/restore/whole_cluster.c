@@ -15,9 +15,9 @@
 #include "core/protect/remedy.h"
 #include "core/restore/restore.h"
 #include "core/restore/wayback.h"
+#include "core/safety/controller_risk.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defread.h"
-#include "core/xen/windows.h"
 
 enum { USUAL_PRIORITY = 5 };
 
@@ -310,8 +310,10 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 		runs && b->r->how.start ? ", and start it" : ""),
 	    false);
 	tell_surge(b, x);
-	if (windows_is_guest(x->definition))
-		tell(b, x_asprintf(WINDOWS_GOES_BACK, x->vm), false);
+	controller_risk_declare(&b->plan->risks,
+	    controller_named(b->m, model_host(b->m, host)->cluster, x->vm,
+		x->definition),
+	    x->vm);
 	if (restore_has_failed_test(x, b->m))
 		tell(b,
 		    x_asprintf("Warning: that backup of %s has failed its "

@@ -13,20 +13,28 @@ windows_is_installer(const char *iso)
 	    str_base_name(iso));
 }
 
+/* Whether the setting has a value other than 0 or the empty list. */
+static bool
+is_set(const struct xlcfg *c, const char *key)
+{
+	const struct xlcfg_setting *s = xlcfg_find(c, key);
+
+	return s != NULL && s->n > 0 && xlcfg_number(c, key) != 0;
+}
+
 bool
 windows_is_guest(const char *definition)
 {
-	const struct xlcfg_setting *viridian;
 	struct arena a = { NULL };
 	struct xlcfg c;
 	bool is;
 
-	if (definition == NULL || strstr(definition, "viridian") == NULL)
+	if (definition == NULL ||
+	    (strstr(definition, "viridian") == NULL &&
+		strstr(definition, "ms_vm_genid") == NULL))
 		return false;
 	xlcfg_read(&c, &a, definition, strlen(definition));
-	viridian = xlcfg_find(&c, "viridian");
-	is = viridian != NULL && viridian->n > 0 &&
-	    xlcfg_number(&c, "viridian") != 0;
+	is = is_set(&c, "viridian") || is_set(&c, "ms_vm_genid");
 	arena_free(&a);
 	return is;
 }

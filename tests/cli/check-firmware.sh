@@ -69,8 +69,9 @@ deck 0 c backup create win --yes
 rm "$stored"
 deck 4 c reboot two --cold --yes
 says err 'lacks its firmware'
-deck 0 c backup restore win --yes
+deck 4 c backup restore win --yes
 says err 'domain controllers'
+deck 0 c backup restore win --old-controller --yes
 cmp "$tmp/OVMF.fd" "$stored"
 says alpha/etc/win.cfg "$stored"
 deck 0 c backup restore win --as copy --dry-run

@@ -98,9 +98,10 @@ keep_state alpha lost
 
 rm "$tmp"/alpha/doms/*
 deck 4 down start db --on beta
-deck 0 down failover alpha --confirm-down alpha --yes
+deck 4 down failover alpha --confirm-down alpha --yes
+says err 'Risk: if db is one of several domain controllers'
+deck 0 down failover alpha --confirm-down alpha --old-controller --yes
 says out 'start db on beta: starts from its replica of [0-9:]{8}, [0-9]+ s old'
-says out 'if db is one of several domain controllers'
 for disk in root data; do same "/dev/beta/$disk" "$tmp/was/replicated/$disk"; done
 says beta/etc/db.cfg '/dev/beta/root.*/dev/beta/data'
 [ "$(domains beta)" = 'db -b----,' ] || fail "beta has $(domains beta)"

@@ -33,7 +33,7 @@ lastknown noticekind wanted poolforecast stats timeline timelines statsread stat
 hostoff hoststate bootentry outcome space vmgaps xlwords
 alarm_difference difference difference_state vmrule
 alarm_surge asidename ranges surge surgestate utc
-alarm_table blocker healthitem pausestate remedy_ha slowboot
+alarm_table blocker controller former surge_record windows healthitem pausestate remedy_ha slowboot
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts

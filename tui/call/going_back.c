@@ -11,10 +11,10 @@
 #include "core/model/defdiff.h"
 #include "core/pools/copies.h"
 #include "core/restore/wayback.h"
+#include "core/safety/controller_risk.h"
 #include "core/storage/aside_return.h"
 #include "core/storage/backup.h"
 #include "core/storage/trash.h"
-#include "core/xen/windows.h"
 #include "tui/term/text.h"
 
 enum { WHEN_TEXT = TEXT_MAX + 48 };
@@ -187,8 +187,8 @@ going_back_to_aside(struct verb_result *out, const struct verb_call *call,
 	buf_free(&told);
 	if (rc != 0)
 		return -1;
-	if (windows_defines(def_of_vm(m, vm, MODEL_NONE)))
-		verb_warn(out, WINDOWS_GOES_BACK, vm->name);
+	controller_risk_declare(&out->plan.risks,
+	    controller_of(m, vm, MODEL_NONE), vm->name);
 	snprintf(out->word, sizeof out->word, "%s", vm->name);
 	return verb_restart(&down, out, m, err);
 }

@@ -12,6 +12,7 @@
 #include "core/hosts/packages.h"
 #include "core/planner/reorg_plan.h"
 #include "core/pools/replicate.h"
+#include "core/safety/controller_risk.h"
 #include "core/storage/confirmed.h"
 #include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
@@ -151,19 +152,6 @@ confirmation_helps(struct action a, const struct model *m)
 	return helps;
 }
 
-static void
-warn_of_windows(struct order *o, const struct model *m)
-{
-	struct buf text = BUF_INIT(BUF_UNLIMITED);
-
-	buf_puts(&text, o->built.warning);
-	replicate_warn_windows(&text, &o->plan, m);
-	if (text.len > 0)
-		snprintf(o->built.warning, sizeof o->built.warning, "%s",
-		    text.p);
-	buf_free(&text);
-}
-
 /* As many as can be done. */
 static void
 plan_actions(struct order *o, const struct model *m,
@@ -195,7 +183,6 @@ plan_actions(struct order *o, const struct model *m,
 		order_rename_rules(o, m);
 	if (o->action.kind == ACTION_START) {
 		o->built.warning[0] = '\0';
-		warn_of_windows(o, m);
 	}
 	x_free(errs);
 	x_free(v);
@@ -277,8 +264,6 @@ plan_failover(struct order *o, const struct model *m,
 	rc = failover_plan(&o->plan, r, proofs, m, probes, err);
 	if (rc == 0)
 		rc = confirmed_add_choices(&o->plan, &told, r, proofs, m, err);
-	if (rc == 0)
-		replicate_warn_windows(&told, &o->plan, m);
 	snprintf(o->built.summary, sizeof o->built.summary, "%s",
 	    told.len > 0 ? told.p : "");
 	buf_free(&told);
@@ -323,7 +308,6 @@ plan_call(struct order *o, const struct model *m)
 
 	if (o->build(&o->built, o->call, m, &err) == 0) {
 		o->plan = o->built.plan;
-		warn_of_windows(o, m);
 		packages_offer(&o->plan, &k, m);
 	} else {
 		if (o->built.reads_source)
@@ -355,6 +339,7 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		plan_goal(o, m, probes);
 	else
 		plan_actions(o, m, probes);
+	controller_risk_of_promotions(&o->plan, m);
 	if (o->plan.n == 0)
 		risks_free(&o->plan.risks);
 	o->plan.risks.allowed |= o->allowed;

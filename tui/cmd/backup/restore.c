@@ -18,8 +18,8 @@
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
 #include "core/restore/wayback.h"
+#include "core/safety/controller_risk.h"
 #include "core/storage/backup_repair.h"
-#include "core/xen/windows.h"
 #include "tui/call/going_back.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
@@ -323,8 +323,10 @@ plan_backup(struct verb_result *out, const struct verb_call *call,
 		    "--salvage restores only a copy; add --as with another "
 		    "name");
 	name_surge(out, x, m);
-	if (windows_is_guest(x->definition))
-		verb_warn(out, WINDOWS_GOES_BACK, x->vm);
+	if (!n.is_isolated)
+		controller_risk_declare(&out->plan.risks,
+		    controller_named(m, n.cluster, x->vm, x->definition),
+		    x->vm);
 	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
 	if (vm != NULL && !lost_is(m, vm)) {
 		if (check_over(vm, &n, &how, m, err) != 0)
@@ -469,6 +471,7 @@ static const struct verb_option restoring[] = {
 	OPTION_START,
 	OPTION_WITHOUT_MISSING,
 	OPTION_HOST_DOWN,
+	OPTION_CONTROLLER,
 	{ .name = NULL },
 };
 static const struct verb_option exporting[] = {

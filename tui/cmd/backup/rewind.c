@@ -460,7 +460,7 @@ const struct verb verb_rewind_to = {
 		{ "--on", NULL, "HOST", "for a copy or a lost VM" },
 		{ "--pool", NULL, "NAME", "likewise" }, OPTION_CLUSTER,
 		OPTION_STORE, OPTION_START, OPTION_WITHOUT_MISSING,
-		OPTION_HOST_DOWN, OPTION_ANYWAY),
+		OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_ANYWAY),
 	.help = "take a VM back to an earlier point in time",
 	.details = "A time means the last usable point up to then, and never a "
 		   "later one. A running VM is shut down for the switch, and "
@@ -495,7 +495,8 @@ const struct verb verb_rewind_undo = {
 	.args = "VM",
 	.options = OPTIONS({ "--undo", NULL, NULL,
 			       "return to the disks that were set aside last" },
-	    OPTION_CLUSTER, OPTION_START, OPTION_HOST_DOWN, OPTION_ANYWAY),
+	    OPTION_CLUSTER, OPTION_START, OPTION_HOST_DOWN, OPTION_CONTROLLER,
+	    OPTION_ANYWAY),
 	.help = "undo a VM's last rewind, restore or rollback",
 	.details = "The VM returns to the disks that were set aside last, and "
 		   "its present ones are set aside in turn. So a second undo "

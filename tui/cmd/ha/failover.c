@@ -187,7 +187,8 @@ const struct verb verb_failover = {
 	.group = GROUP_HA,
 	.args = "HOST...|SITE",
 	.options = OPTIONS(OPTION_CLUSTER, OPTION_YES, OPTION_DRY_RUN,
-	    OPTION_JSON, OPTION_HOST_DOWN, OPTION_UNVERIFIED, OPTION_WITHOUT),
+	    OPTION_JSON, OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_UNVERIFIED,
+	    OPTION_WITHOUT),
 	.help = "fence hosts and start their VMs elsewhere",
 	.examples = "failover adler --dry-run\n"
 		    "failover adler --confirm-down adler",

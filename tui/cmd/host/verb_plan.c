@@ -330,7 +330,7 @@ VERB(plan, "plan", "GOAL [NAME...]",
     .examples = "plan down adler\nplan balance --cluster berlin -o sunday.plan");
 VERB(apply, "apply", "FILE",
     .options = OPTIONS(OPTION_YES, OPTION_DRY_RUN, OPTION_JSON,
-	OPTION_HOST_DOWN, OPTION_WITHOUT, OPTION_WITH_DISKS),
+	OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_WITHOUT, OPTION_WITH_DISKS),
     .files = FILES({ FILE_TEXT, .operand = 0 }),
     .help = "apply a plan saved with plan -o",
     .spawn = SPAWN_TERMINAL,

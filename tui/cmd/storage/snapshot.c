@@ -8,9 +8,9 @@
 #include "core/pools/snapaway.h"
 #include "core/pools/snaptime.h"
 #include "core/pools/vmdisk.h"
+#include "core/safety/controller_risk.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
-#include "core/xen/windows.h"
 #include "tui/call/choices.h"
 #include "tui/call/going_back.h"
 #include "tui/cmd/storage/snapshot_size.h"
@@ -305,8 +305,8 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	if (d.vm->ncopies > 0 && d.n > 1)
 		check_after_shutdown(&t, &d, call->args.v[1], m);
 	rc = roll_back(out, &t, &d, call->args.v[1], m, err);
-	if (windows_defines(def_of_vm(m, d.vm, d.host)))
-		verb_warn(out, WINDOWS_GOES_BACK, d.vm->name);
+	controller_risk_declare(&t.risks, controller_of(m, d.vm, d.host),
+	    d.vm->name);
 	task_add(&out->plan, &t, "roll back %s to %s", d.vm->name,
 	    call->args.v[1]);
 	return rc != 0 ? rc : verb_restart(&down, out, m, err);
@@ -449,7 +449,7 @@ const struct verb verb_rollback = {
 	.former = "rollback",
 	.group = GROUP_STORAGE,
 	.args = "VM LABEL",
-	.options = OPTIONS(OPTION_STOP, OPTION_OVERWRITE),
+	.options = OPTIONS(OPTION_STOP, OPTION_OVERWRITE, OPTION_CONTROLLER),
 	.help = "return a VM's disks to a snapshot",
 	.details = "The present disks are kept until you purge them, and "
 		   "rewind VM --undo brings them back. Thick LVM needs the "

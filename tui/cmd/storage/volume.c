@@ -11,10 +11,10 @@
 #include "core/pools/snaptime.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
+#include "core/safety/controller_risk.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
-#include "core/xen/windows.h"
 #include "tui/call/going_back.h"
 #include "tui/cmd/storage/snapshot_size.h"
 #include "tui/cmd/storage/volume_find.h"
@@ -344,8 +344,9 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	vm = vmdisk_user(m, t.volume, NULL);
 	if (vm != NULL)
 		warn_how_far(out, &t, snapshot);
-	if (vm != NULL && windows_defines(def_of_vm(m, vm, MODEL_NONE)))
-		verb_warn(out, WINDOWS_GOES_BACK, vm->name);
+	if (vm != NULL)
+		controller_risk_declare(&out->plan.risks,
+		    controller_of(m, vm, MODEL_NONE), vm->name);
 	begin_task(&task, out, &t);
 	return finish(snapshot_roll_back(&task, t.volume, snapshot, m, err),
 	    &task, out, "roll back", t.volume->path);
@@ -425,6 +426,7 @@ static const struct verb_option resizing[] = {
 
 static const struct verb_option rolling_back[] = {
 	OPTION_OVERWRITE,
+	OPTION_CONTROLLER,
 	{ "--cluster", NULL, "NAME", "the volume's cluster" },
 	{ "--on", NULL, "HOST", "the volume's host" },
 	{ .name = NULL },

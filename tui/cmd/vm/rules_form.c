@@ -37,6 +37,9 @@ value_of(const char *option, const struct vm *vm)
 		text = digits[c->start_order];
 	else if (str_same(option, "--autostart") && c->autostart != TRI_AUTO)
 		text = c->autostart == TRI_YES ? "yes" : "no";
+	else if (str_same(option, "--domain-controller") &&
+	    c->domain_controller != TRI_AUTO)
+		text = c->domain_controller == TRI_YES ? "yes" : "no";
 	else if (str_same(option, "--home"))
 		text = c->home;
 	else if (str_same(option, "--allowed-hosts"))
@@ -73,6 +76,16 @@ offer_autostart(struct field_offer *out, const struct verb_call *call,
 	field_choice(out, "auto", "if it ran until its host went down");
 	field_choice(out, "yes", "at boot, and after a crash");
 	field_choice(out, "no", "only in a failover");
+	offer_present(out, call, m);
+}
+
+static void
+offer_controller(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	field_choice(out, "auto", "a Windows guest may be one");
+	field_choice(out, "yes", "only a person takes it back in time");
+	field_choice(out, "no", "or the only one; it can fail over");
 	offer_present(out, call, m);
 }
 
@@ -162,6 +175,9 @@ static const struct verb_field fields[] = {
 	{ "Never on", "--forbidden-hosts",
 	    "the hosts that it may not run on, with commas; or none",
 	    .flags = FIELD_LIST, .initial = "none", .offer = offer_places },
+	{ "Controller", "--domain-controller",
+	    "whether it is one of several domain controllers", FIELD_MORE,
+	    .initial = "auto", .offer = offer_controller },
 	{ .label = NULL },
 };
 

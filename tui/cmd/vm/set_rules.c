@@ -233,6 +233,31 @@ set_priority(struct rules_change *r, struct err *err)
 	return 0;
 }
 
+static int
+set_controller(struct rules_change *r, struct err *err)
+{
+	const char *value = NULL;
+
+	if (verb_call_choice(&value, r->call, "--domain-controller",
+		"yes|auto|no", err) != 0)
+		return -1;
+	if (value == NULL)
+		return 0;
+	put_setting(r, "domain_controller", value);
+	if (str_same(value, "no"))
+		verb_preview(r->out,
+		    "%s is no domain controller, or the only one of its "
+		    "domain. Guard may fail it over to a replica.",
+		    r->subject);
+	else
+		verb_preview(r->out,
+		    "Only a person can take %s back to a replica or backup%s.",
+		    r->subject,
+		    str_same(value, "auto") ? ", if it is a Windows guest" :
+					      "");
+	return 0;
+}
+
 /* --- Where it runs --- */
 
 /* Whether the value is that word, or empty, and no host's name. */
@@ -429,7 +454,7 @@ plan_rules(struct rules_change *r, struct err *err)
 	if (set_autostart(r, err) != 0 || set_start_order(r, err) != 0 ||
 	    set_home(r, err) != 0 || set_hosts(r, &host_lists[0], err) != 0 ||
 	    set_hosts(r, &host_lists[1], err) != 0 ||
-	    rules_groups_change(r, err) != 0)
+	    set_controller(r, err) != 0 || rules_groups_change(r, err) != 0)
 		return -1;
 	return r->changes.len > 0 ? save(r, err) : 0;
 }

@@ -12,7 +12,8 @@
 	{ "--together-with", NULL, "VM,...", "keep it on one host with these; or none" }, \
 	{ "--home", NULL, "HOST", "where it normally runs; or none" }, \
 	{ "--allowed-hosts", NULL, "HOST,...", "the only hosts that it may run on; or all" }, \
-	{ "--forbidden-hosts", NULL, "HOST,...", "the hosts that it may not run on; or none" }
+	{ "--forbidden-hosts", NULL, "HOST,...", "the hosts that it may not run on; or none" }, \
+	{ "--domain-controller", NULL, "yes|auto|no", "no lets guard use the replica of a Windows guest" }
 /* clang-format on */
 
 bool verb_set_is_rule(const char *option);

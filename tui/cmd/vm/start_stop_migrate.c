@@ -27,7 +27,7 @@ const struct verb verb_acts[ACTION_COUNT] = {
 		{ "--other-disk", NULL, NULL,
 		    "start it even if its disk there is another volume than "
 		    "the one it last used" },
-		OPTION_WITH_DISKS, DOWN),
+		OPTION_WITH_DISKS, DOWN, OPTION_CONTROLLER),
 	    .key = "start", .help = "start VMs",
 	    .details =
 		"A VM starts on its home host, or on the host given with --on. "

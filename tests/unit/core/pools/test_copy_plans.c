@@ -13,6 +13,7 @@
 #include "core/pools/replica_def.h"
 #include "core/pools/replicate.h"
 #include "core/pools/snapaway.h"
+#include "core/safety/controller_risk.h"
 #include "tests/lib/plantable.h"
 #include "tests/lib/unit.h"
 
@@ -42,7 +43,10 @@ promote(const struct plancall *c)
 
 	assert_true(replication_find(&r, c->m, vm, plancall_host(c, "on")));
 	replicate_plan_promotion(c->plan, path, &r, NULL, vm, c->m);
-	replicate_warn_windows(c->told, c->plan, c->m);
+	controller_risk_of_promotions(c->plan, c->m);
+	if (c->plan->risks.why[RISK_CONTROLLER] != NULL)
+		buf_printf(c->told, "risk: %s",
+		    c->plan->risks.why[RISK_CONTROLLER]);
 	if (plancall_flag(c, "record")) {
 		record = r.record->r;
 		args = stepcodec_read(&a, c->plan->steps->req.body);

@@ -116,6 +116,9 @@ rebuild(const struct plancall *c)
 	n = rebuild_plan(c->plan, &r, c->m);
 	if (before > 0 && c->plan->n == before)
 		plan_cut(c->plan, 0);
+	if (c->plan->risks.why[RISK_CONTROLLER] != NULL)
+		buf_printf(c->told, "risk: %s",
+		    c->plan->risks.why[RISK_CONTROLLER]);
 	x_free(without);
 	return n > 0 ? 0 : err_set(c->err, ERR_FAILED, "nothing is restored");
 }

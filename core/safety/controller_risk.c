@@ -1,0 +1,42 @@
+/* Declares the risk of taking a domain controller back in time. */
+#include "core/safety/controller_risk.h"
+
+#include "core/commands/stepcodec.h"
+#include "core/commands/taskstep.h"
+
+void
+controller_risk_declare(struct risks *out, enum tristate is, const char *name)
+{
+	if (is == TRI_YES)
+		risks_add(out, RISK_CONTROLLER,
+		    "%.64s is one of several domain controllers, so its older "
+		    "disks can break Active Directory's replication (USN "
+		    "rollback)",
+		    name);
+	else if (is == TRI_AUTO)
+		risks_add(out, RISK_CONTROLLER,
+		    "if %.64s is one of several domain controllers, its older "
+		    "disks can break Active Directory's replication (USN "
+		    "rollback). If it is not, run: xendeck rule set %.64s "
+		    "--domain-controller no",
+		    name, name);
+}
+
+void
+controller_risk_of_promotions(struct plan *p, const struct model *m)
+{
+	char name[TASK_VALUE];
+
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+		const struct vm *vm;
+
+		if (taskstep_of(r)->id != TASKSTEP_PROMOTE)
+			continue;
+		vm = model_find_vm(m, model_host(m, r->host)->cluster, &r->uuid,
+		    STEP_NAME(name, r->body, vm));
+		if (vm != NULL)
+			controller_risk_declare(&p->risks,
+			    controller_of(m, vm, r->host), vm->name);
+	}
+}
