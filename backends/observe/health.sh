@@ -366,6 +366,24 @@ health_uplinks() { # ROOT
 	done
 }
 
+# ROOT: the IPv4 routes, which the kernel prints in hex, with the lowest byte first.
+# A VLAN device on a bridge, or on a bridge's uplink, is reported as BRIDGE.TAG.
+health_subnets() {
+	while read -r port target _ _ _ _ _ mask _; do
+		case $port:$mask in Iface:* | vif[0-9]* | *:) continue ;; esac
+		for item in "$1/sys/class/net/$port"/lower_*/bridge "$1/sys/class/net/$port"/lower_*/upper_*/bridge; do
+			[ -d "$item" ] && [ ! -d "$1/sys/class/net/$port/bridge" ] || continue
+			item=${item%/*}
+			item=${item##*/}
+			port=${item#*_}.${port##*[!0-9]}
+			break
+		done
+		printf 'subnet\t%d.%d.%d.%d/%d.%d.%d.%d\t%s\n' \
+		    $((0x$target & 255)) $((0x$target >> 8 & 255)) $((0x$target >> 16 & 255)) $((0x$target >> 24)) \
+		    $((0x$mask & 255)) $((0x$mask >> 8 & 255)) $((0x$mask >> 16 & 255)) $((0x$mask >> 24)) "$port"
+	done <"$1/proc/net/route"
+}
+
 # SYSFS-FOLDER DISK: reports a mapped device that needs that dead disk, and those above it.
 # Multipath and LVM's RAID can do without one.
 dead_volume() {
@@ -678,6 +696,7 @@ health() {
 	health_ha_units "${HEALTH_ROOT:-}"
 	[ -n "$read_only" ] || health_read_only "${HEALTH_ROOT:-}"
 	health_uplinks "${HEALTH_ROOT:-}"
+	[ ! -d "$sys/class/net" ] || health_subnets "${HEALTH_ROOT:-}"
 	health_volumes
 	health_groups "${HEALTH_ROOT:-}"
 	health_libvirt "${LIBVIRT_ROOT:-}/run/libvirt/libxl" running

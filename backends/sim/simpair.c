@@ -9,7 +9,7 @@
 /* A BMC loses power with its host, so a pulled plug needs the PDU. */
 /* clang-format off */
 #define HOST(name, n) \
-	"  { name = \"" name "\"; fence = (\n" \
+	"  { name = \"" name "\"; migration_address = \"10.9.0." n "\"; fence = (\n" \
 	"    { agent = \"fence_ipmilan\"; options = [ \"ip=bmc" n ".example\" ]; },\n" \
 	"    { agent = \"fence_apc\";\n" \
 	"      options = [ \"ip=pdu.example\", \"plug=" n "\" ]; } ); }"

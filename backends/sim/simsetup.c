@@ -129,6 +129,8 @@ simsetup_refresh(struct simworld *w, uint32_t host)
 	if (!w->conf->sim.demo)
 		return;
 	buf_puts(&text, "listed\tdrbd\tyes\nxl.conf\tautoballoon\toff\n");
+	if (w->conf->sim.pair)
+		buf_puts(&text, "subnet\t10.9.0.0/255.255.255.252\teno3\n");
 	for (size_t i = 0; i < sizeof hardware / sizeof hardware[0]; i++)
 		if (globs_match(hardware[i].hosts, h->conf->name) &&
 		    !(w->conf->sim.pair && strcmp(hardware[i].item, SAN) == 0))

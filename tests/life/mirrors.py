@@ -80,7 +80,7 @@ def switch(verb):
     """It may be refused, but without a fault it must not fail half way."""
     def run(walk, vm):
         ran, is_safe = running(walk, vm), walk.truth.is_calm(vm) and not walk.world.dead_hosts()
-        result = walk.xendeck(verb, vm.name, "--mirror", "--yes")
+        result = walk.xendeck(verb, vm.name, "--mirror", "--yes", *["--shared-link"] * (verb == "protect"))
         require(result.status not in (1, 7) or not is_safe, f"{verb} --mirror fails for {vm.name}")
         if result.ok:
             require(vm.mirrored == (verb == "protect"), f"{verb} --mirror has not changed the disks of {vm.name}")
@@ -272,7 +272,7 @@ def end(walk):
 
 OPERATIONS = operations.OPERATIONS + [
     (40, convertible, switch("protect")),
-    (25, convertible, breaking("protect $vm --mirror --yes", changes=40)),
+    (25, convertible, breaking("protect $vm --mirror --shared-link --yes", changes=40)),
     (1, mirrored, switch("protect")),
     (5, mirrored, switch("unprotect")),
     (5, mirrored, breaking("unprotect $vm --mirror --yes", changes=8)),

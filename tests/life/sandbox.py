@@ -223,7 +223,7 @@ STEPS = [
     (2, command("replicate $vm --to $other", "replicate")),
     (1, command("replica delete $vm", "delete")),
     (1, command("protect $vm", "protect")),
-    (1, command("protect $vm --mirror", "protect|mirror")),
+    (1, command("protect $vm --mirror --shared-link", "protect|mirror")),
     (1, command("unprotect $vm --mirror", "unprotect|end the mirror")),
     (1, command("undelete $deleted", "recover", "$deleted .*")),
     (1, command("purge $deleted", "purge")),

@@ -109,7 +109,7 @@ case_mirror() {
 	local host=alpha peer=beta
 	guest_runs alpha web1 || host=beta peer=alpha
 
-	following_writer check "the guest gets a mirror" ends_when_free . protect web1 --mirror --yes
+	following_writer check "the guest gets a mirror" ends_when_free . protect web1 --mirror --shared-link --yes
 	disk=$(on $host drbdadm sh-dev web1-xvdb)
 	restarts_on $host
 	check "it would lose nothing" loses_nothing

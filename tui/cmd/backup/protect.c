@@ -14,6 +14,7 @@
 #include "core/config/confedit.h"
 #include "core/config/confinherit.h"
 #include "core/create/relocate.h"
+#include "core/model/controller.h"
 #include "core/model/defdiff.h"
 #include "core/model/libvirt.h"
 #include "core/model/mirror.h"
@@ -26,7 +27,6 @@
 #include "core/storage/backup.h"
 #include "core/storage/hourly_review.h"
 #include "core/storage/protect.h"
-#include "core/xen/windows.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/protect_form.h"
 #include "tui/cmd/backup/protect_mirror.h"
@@ -607,12 +607,12 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 		    autostart_replica_hazard(hazard, p->m, v[i].vm))
 			verb_warn(p->out, "%s", hazard);
 		if (v[i].replica != MODEL_NONE &&
-		    windows_defines(def_of_vm(p->m, v[i].vm, MODEL_NONE)))
+		    controller_of(p->m, v[i].vm, MODEL_NONE) != TRI_NO)
 			verb_warn(p->out,
-			    "If %s is a domain controller, use --mirror: a "
-			    "failover to a replica can break Active "
-			    "Directory's replication.",
-			    v[i].vm->name);
+			    "If %s is a domain controller, use --mirror. Guard "
+			    "uses its replica only after: xendeck rule set %s "
+			    "--domain-controller no",
+			    v[i].vm->name, v[i].vm->name);
 		if (guarded &&
 		    (v[i].backup.stores.n > 0 || option(p, "--test") != NULL ||
 			v[i].replica != MODEL_NONE ||
@@ -654,6 +654,11 @@ warn_of_idle_options(const struct protect *p, const struct first *v, size_t n)
 		verb_warn(p->out,
 		    "--move has no effect: it only moves disks that are on "
 		    "thick LVM or in files, and only with --replica.");
+	if (verb_call_flag(p->call, "--shared-link") &&
+	    p->out->plan.risks.why[RISK_EXPOSED] == NULL)
+		verb_warn(p->out,
+		    "--shared-link has no effect: no new mirror crosses a "
+		    "bridge with guests.");
 	for (const struct verb_option *o = p->call->verb->options;
 	     o->name != NULL; o++)
 		if (verb_call_option(p->call, o->name) != NULL &&
@@ -769,6 +774,8 @@ const struct verb verb_protect = {
 		"the writes that an automatic failover may lose" },
 	    { "--mirror", NULL, NULL,
 		"send every write there at once, so that none is lost" },
+	    { "--shared-link", NULL, NULL,
+		"let the mirror cross a bridge with guests, unencrypted" },
 	    { "--pool", NULL, "NAME", "the pool for the replica or mirror" },
 	    { "--move", NULL, NULL,
 		"first move disks from thick LVM or files into a thin pool" },

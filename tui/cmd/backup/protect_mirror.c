@@ -33,7 +33,6 @@ explain_price(struct verb_result *out, const char *vm, const char *peer)
 	verb_preview(out,
 	    "A switch outage stalls it too, unless the hosts have a direct "
 	    "cable.");
-	verb_preview(out, "The mirror's traffic is not encrypted.");
 }
 
 static void

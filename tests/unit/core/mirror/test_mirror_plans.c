@@ -1,7 +1,10 @@
 /* The planners of core/mirror, by the tables beside this file. */
+#include <string.h>
+
 #include "core/mirror/choose_side.h"
 #include "core/mirror/convert.h"
 #include "core/mirror/heal.h"
+#include "core/mirror/link.h"
 #include "tests/lib/plantable.h"
 #include "tests/lib/unit.h"
 
@@ -23,6 +26,19 @@ convert(const struct plancall *c)
 	if (mirrorplan_check_settled(r.vm, c->m, c->err) != 0)
 		return -1;
 	return mirrorplan_convert(c->plan, &r, c->m, c->err);
+}
+
+static int
+judge_link(const struct plancall *c)
+{
+	const struct vm *vm = plancall_vm(c);
+	const char *why;
+
+	mirrorlink_declare(&c->plan->risks, vm, vm->def_host,
+	    plancall_host(c, "to"), c->m);
+	if ((why = c->plan->risks.why[RISK_EXPOSED]) == NULL)
+		return buf_puts(c->told, "no risk");
+	return buf_printf(c->told, "%.*s", (int)strcspn(why, "."), why);
 }
 
 static int
@@ -78,6 +94,7 @@ verify(const struct plancall *c)
 
 static const struct plancommand commands[] = {
 	{ "convert", convert },
+	{ "link", judge_link },
 	{ "upgrade", upgrade },
 	{ "end", end },
 	{ "choose", choose },
@@ -88,6 +105,7 @@ static const struct plancommand commands[] = {
 };
 
 PLANTABLE(conversions, "tests/unit/core/mirror/convert.txt", commands)
+PLANTABLE(links, "tests/unit/core/mirror/link.txt", commands)
 PLANTABLE(repairs, "tests/unit/core/mirror/heal.txt", commands)
 
 int
@@ -95,6 +113,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(conversions),
+		cmocka_unit_test(links),
 		cmocka_unit_test(repairs),
 	};
 

@@ -307,7 +307,8 @@ check_values(size_t site, const char *base, const struct outcome *without,
 }
 
 /* Adds each option to each of those command lines, which end with NULL. The
- * options in `aside` choose a command or its subject, or are its default. */
+ * options in `aside` choose a command or its subject, are its default, or
+ * accept a risk. */
 static void
 check_command(const struct verb *v, const char *aside, const char *const *bases)
 {
@@ -337,7 +338,7 @@ static void
 test_protect(void **state)
 {
 	(void)state;
-	check_command(&verb_protect, "--all",
+	check_command(&verb_protect, "--all --shared-link",
 	    (const char *[]){ "protect db --priority 3",
 		"protect db --replica h1", "protect db --mirror", NULL });
 }

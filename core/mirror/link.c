@@ -1,0 +1,96 @@
+/* Judges the network link of a new mirror. DRBD 8.4 encrypts nothing, so a
+ * guest on the same bridge could divert and read the disk's data. A host sends
+ * that to its peer's migration address. */
+#include "core/mirror/link.h"
+
+#include <string.h>
+
+#include "core/base/str.h"
+#include "core/config/confnet.h"
+#include "core/model/bridge.h"
+#include "core/xen/vifspec.h"
+
+/* The interface of the host's narrowest route to the peer. NULL if the host
+ * reports no routes, or the peer's address is a name. */
+static const char *
+interface_to(const struct model *m, uint32_t host, uint32_t peer)
+{
+	const char *rest, *found = NULL;
+	const struct setup_fact *f = NULL;
+	uint32_t address, subnet, mask, best = 0;
+
+	rest = confnet_read(&address,
+	    conf_migration_address(&model_conf(m)->hosts[peer]));
+	if (!str_same(rest, ""))
+		return NULL;
+	while ((f = hostsetup_next(model_setup(m, host), "subnet", NULL, f)) !=
+	    NULL)
+		if ((rest = confnet_read(&subnet, f->key)) != NULL &&
+		    *rest == '/' && confnet_read(&mask, rest + 1) != NULL &&
+		    (address & mask) == subnet &&
+		    (found == NULL || mask > best)) {
+			found = f->value;
+			best = mask;
+		}
+	return found;
+}
+
+/* `link` is a bridge, BRIDGE.TAG, another interface, or NULL for any. A guest
+ * in a VLAN sees only that, and one with a filter no VLAN at all. */
+static bool
+shares(const char *link, const char *bridge, const struct obs_nic *nic)
+{
+	if (link == NULL)
+		return true;
+	if (vifspec_is_tagged(nic))
+		return str_same(link, nic->bridge);
+	return str_same(link, bridge) || str_same(link, nic->bridge) ||
+	    (str_begins(link, bridge) && link[strlen(bridge)] == '.' &&
+		!vifspec_is_filtered(nic->script));
+}
+
+/* Any VM of the cluster may come to run on the host. */
+static bool
+find_guests(char bridge[DISK_PATH_MAX], const char *link, uint32_t host,
+    const struct model *m)
+{
+	FOR_EACH_HOST (h, m) {
+		const struct defs *defs = model_defs(m, h->id);
+
+		if (defs == NULL || h->cluster != model_host(m, host)->cluster)
+			continue;
+		for (size_t i = 0; i < defs->n; i++)
+			for (size_t k = 0; k < defs->v[i]->nnics; k++)
+				if (bridge_name(bridge, m, host,
+					&defs->v[i]->nics[k]) &&
+				    shares(link, bridge, &defs->v[i]->nics[k]))
+					return true;
+	}
+	return false;
+}
+
+static bool
+declare_from(struct risks *out, const struct vm *vm, uint32_t host,
+    uint32_t peer, const struct model *m)
+{
+	const char *link = interface_to(m, host, peer);
+	char bridge[DISK_PATH_MAX];
+
+	if (!find_guests(bridge, link, host, m))
+		return false;
+	risks_add(out, RISK_EXPOSED,
+	    "the mirror of %.64s is not encrypted, and %s cross %.20s on "
+	    "%.64s, whose guests could read it. To avoid that, set each host's "
+	    "migration_address to its IP address on a link without guests",
+	    vm->name, link != NULL ? "would" : "may", bridge,
+	    model_host(m, host)->name);
+	return true;
+}
+
+void
+mirrorlink_declare(struct risks *out, const struct vm *vm, uint32_t host,
+    uint32_t peer, const struct model *m)
+{
+	if (!declare_from(out, vm, host, peer, m))
+		declare_from(out, vm, peer, host, m);
+}
