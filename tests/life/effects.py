@@ -22,6 +22,10 @@ def may_have_acted(result):
 
 def replicate(truth, vm, result):
     vm.could_fail_over |= may_have_acted(result) and "--backup" not in result.args
+    follow_round(truth, vm, result)
+
+
+def follow_round(truth, vm, result):
     for name in re.findall(r"sent .* to the replica of \S+ on (\w+)", result.output):
         host = truth.world.host(name)
         if vm.rivals or vm.unsure:
@@ -98,11 +102,18 @@ def snapshot(truth, vm, result):
     vm.snapshots[label] = vm.content
 
 
-def go_back(vm, content, result):
+def go_back(truth, vm, content, result):
+    """A replica counts again once the round at its end has brought it these disks."""
+    had_replicas = [host for host in vm.replicas if host.up and truth.is_calm(vm)]
+    if may_have_acted(result):
+        vm.replicas = {}
     if result.ok:
         vm.unsure = {}
         vm.before_rewind = vm.content
         vm.acknowledge(content)
+        for host in had_replicas:
+            require(re.search(rf"replicate {vm.name} to {host.name}|replica on {host.name} cannot be updated", result.output),
+                    f"it has tried no round to {host.name}")
     elif may_have_acted(result):
         vm.may_become(content)
 
@@ -121,7 +132,8 @@ def rollback(truth, vm, result):
         for vdev in content:
             if vdev != vm.root and found.get(vdev) == vm.content[vdev]:
                 content[vdev] = vm.content[vdev]
-    go_back(vm, content, result)
+    go_back(truth, vm, content, result)
+    follow_round(truth, vm, result)
 
 
 def snapshot_delete(truth, vm, result):
@@ -165,23 +177,23 @@ def restore(truth, vm, result):
     if vm.destroyed or result.option("--as"):
         return
     past = vm.backups[result.option("--to") or result.option("--backup")]
-    go_back(vm, past, result)
+    go_back(truth, vm, past, result)
     if may_have_acted(result):
         vm.kib = None
-        vm.replicas = {}
         # Disks that were added since may stay or go.
         for vdev, records in vm.history[-2 if result.ok else -1].items():
             if vdev not in past:
                 vm.may_become({vdev: records if result.ok else None})
+    follow_round(truth, vm, result)
 
 
 def rewind(truth, vm, result):
     """An undo leaves the disks alone that the rewind has left alone."""
     if "--undo" in result.args:
         found = truth.disks_on(vm, vm.home) or {}
-        go_back(vm, {vdev: records if vdev != vm.root and found.get(vdev) == records else vm.before_rewind[vdev]
-                     for vdev, records in vm.content.items()}, result)
-        forget_replicas(truth, vm, result)
+        go_back(truth, vm, {vdev: records if vdev != vm.root and found.get(vdev) == records else vm.before_rewind[vdev]
+                            for vdev, records in vm.content.items()}, result)
+        follow_round(truth, vm, result)
     elif result.option("--to"):
         (restore if result.option("--to") in vm.backups else rollback)(truth, vm, result)
 

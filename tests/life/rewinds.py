@@ -138,6 +138,8 @@ class RewindWalk:
         self.xendeck("rewind", VM, *options, "--yes")
         self.expect(wanted)
         self.before = present
+        if self.replica is not None:
+            self.replica = wanted  # by the round at its end
         self.learn("set-aside", present)
 
     def rewind_to(self, point: Point, is_full: bool) -> None:
