@@ -125,22 +125,18 @@ written_since(struct repository *r, const char *base, const char *id,
 	return sum;
 }
 
-/* Reads the pool's figures from that note, if they will do. They are since the
- * last backup, so they include whatever a way back to `base` has undone. */
+/* Reads the pool's figures from that note, if they will do. Its change is since
+ * the last backup, so after a way back borg compares with `base` instead. */
 static bool
 take_note(struct borg_usage *u, const char *note, struct repository *r,
     const char *base, const char *id, const char *vdev)
 {
-	int64_t bytes;
-
 	if (ranges_number(&u->bytes, ranges_number(&u->new_bytes, note, ' '),
 		'\0') == NULL)
 		return false;
-	if (str_same(base, r->backups[r->nbackups - 1].id))
-		return true;
-	bytes = written_since(r, base, id, vdev);
-	u->new_bytes = bytes < u->new_bytes ? bytes : u->new_bytes;
-	return bytes >= 0;
+	if (!str_same(base, r->backups[r->nbackups - 1].id))
+		u->new_bytes = written_since(r, base, id, vdev);
+	return u->new_bytes >= 0;
 }
 
 /* Sums up the disks. *is_whole is false if the change may be larger. */
