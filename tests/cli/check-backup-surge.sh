@@ -57,9 +57,9 @@ mv "$tmp/first-state" "$XDG_STATE_HOME"
 round='the way back is short, and no surge'
 deck 0 c backup restore db --backup "$good" --yes
 same /dev/alpha/root "$tmp/good"
-exhaustive || exit $bad
 back_up
-listed "$id" '"is_surge": false'
+listed "$id" '"changed_kb": 0,.*"is_surge": false'
+exhaustive || exit $bad
 deck 0 c backup list db
 says out 'MARKS +NOTE +CHANGED$'
 
@@ -118,4 +118,24 @@ scribble /dev/alpha/root 256 17000
 back_up --store main
 prune_spares "$further"
 prune_spares "$good"
+
+round='an acknowledgement releases one surge'
+deck 0 c acknowledge surge db
+says out "further surge.*xendeck acknowledge surge db"
+prune_spares "$further"
+
+round='a second attack after the way back'
+rm -r "$tmp/store" "$tmp/far" "$tmp/.cache/borg" "$XDG_STATE_HOME"
+rule
+for block in 0 16 32; do
+	scribble /dev/alpha/root $block 16
+	back_up
+done
+good=$id
+rewrite encrypted
+back_up
+deck 0 c rewind db --to "$good" --yes
+rewrite encrypted
+back_up
+says out "a further surge came after backup $good"
 exit $bad
