@@ -134,12 +134,13 @@ take_note(struct borg_usage *u, const char *note, struct repository *r,
 	if (ranges_number(&u->bytes, ranges_number(&u->new_bytes, note, ' '),
 		'\0') == NULL)
 		return false;
-	if (!str_same(base, r->backups[r->nbackups - 1].id))
+	if (base != NULL)
 		u->new_bytes = written_since(r, base, id, vdev);
 	return u->new_bytes >= 0;
 }
 
-/* Sums up the disks. *is_whole is false if the change may be larger. */
+/* Sums up the disks. base is NULL unless the VM has gone back to that backup.
+ * *is_whole is false if the change may be larger. */
 static int
 measure(struct surge_record *sum, bool *is_whole, struct repository *r,
     const char *base, const char *id, struct err *err)
@@ -194,14 +195,15 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 		a->restored_s };
 	struct surge_point *v = backup_surge_points(r), *p = &v[r->nbackups];
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	const char *base = NULL;
 	bool is_whole = true;
 
 	b->change = "";
 	*p = point_of(r, b);
+	if (r->nbackups > 0 && surge_has_gone_back(v, r->nbackups + 1, news))
+		base = r->backups[surge_base(v, r->nbackups + 1, news)].id;
 	if (r->nbackups > 0 &&
-	    measure(&p->r, &is_whole, r,
-		r->backups[surge_base(v, r->nbackups + 1, news)].id, b->id,
-		err) != 0)
+	    measure(&p->r, &is_whole, r, base, b->id, err) != 0)
 		return -1;
 	surge_judge(v, r->nbackups + 1, news);
 	if (p->r.kind == SURGE_FOUND ? is_first_of_vm(r, manifest) :

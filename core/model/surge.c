@@ -196,8 +196,9 @@ goes_on(const struct surge_point *v, size_t i)
 	    v[i].r.span_s <= RECURS_SLACK_S;
 }
 
-static bool
-has_gone_back(const struct surge_point *v, size_t n, struct surge_news news)
+bool
+surge_has_gone_back(const struct surge_point *v, size_t n,
+    struct surge_news news)
 {
 	return news.reverted_s >= v[n - 2].at_s &&
 	    news.reverted_s <= v[n - 1].at_s;
@@ -211,7 +212,7 @@ surge_base(const struct surge_point *v, size_t n, struct surge_news news)
 	    news.restored_s != 0 ? news.restored_s : news.held_s;
 	size_t i = n - 2;
 
-	while (has_gone_back(v, n, news) && to_s != 0 && i > 0 &&
+	while (surge_has_gone_back(v, n, news) && to_s != 0 && i > 0 &&
 	    v[i].at_s > to_s)
 		i--;
 	return i;
@@ -227,7 +228,7 @@ surge_judge(struct surge_point *v, size_t n, struct surge_news news)
 
 	if (n > 1) {
 		good = surge_base(v, n, news);
-		r->back_s = has_gone_back(v, n, news) ? v[good].at_s : 0;
+		r->back_s = surge_has_gone_back(v, n, news) ? v[good].at_s : 0;
 		r->kb += fall_kb(p, &v[good]);
 		inherit(p, p - 1, news);
 	}

@@ -69,6 +69,9 @@ const char *surge_id(char out[SURGE_ID], int64_t at_s);
  * The others are the earlier ones, oldest first. */
 void surge_judge(struct surge_point *v, size_t n, struct surge_news news);
 
+/* Whether the VM has gone back between the last two of n > 1 backups. */
+bool surge_has_gone_back(const struct surge_point *v, size_t n,
+    struct surge_news news);
 /* Returns the index of the backup against which to measure v[n - 1]: the one
  * before it, or the last one up to the point that the VM has gone back to. */
 size_t
