@@ -79,6 +79,18 @@ ends_period(const struct entry *e, size_t n, size_t i, enum retention_rule rule)
 	return i + 1 == n || e[i].periods[rule] != e[i + 1].periods[rule];
 }
 
+/* Whether no later backup of its period is a scheduled one. A person's backup
+ * takes no promise from the one before it, which may be the last good one. */
+static bool
+ends_schedule(const struct entry *e, size_t n, size_t i,
+    enum retention_rule rule)
+{
+	while (!ends_period(e, n, i, rule))
+		if (!e[++i].p->r.is_manual)
+			return false;
+	return true;
+}
+
 static int64_t
 age_s(const struct entry *e, size_t n, size_t i)
 {
@@ -118,7 +130,8 @@ apply_count(struct entry *e, size_t n, enum retention_rule rule, long count)
 	return i;
 }
 
-/* A person's backup stays as long as the daily one of its day. */
+/* A person's backup stays as long as the daily one of its day, and so does the
+ * scheduled one whose place it has taken. */
 static void
 keep_manual(const struct entry *e, size_t n, size_t oldest_daily)
 {
@@ -127,7 +140,8 @@ keep_manual(const struct entry *e, size_t n, size_t oldest_daily)
 	while (i > 0 && i < n && !ends_period(e, n, i - 1, RETENTION_DAILY))
 		i--;
 	for (; i < n; i++)
-		if (e[i].p->r.is_manual)
+		if (e[i].p->r.is_manual ||
+		    ends_schedule(e, n, i, RETENTION_DAILY))
 			*e[i].worth = RETENTION_FIRM;
 }
 
@@ -146,7 +160,7 @@ apply_rules(struct entry *e, size_t n, const struct retention *r)
 		    r->within_hours >= 0 ? r->within_hours : e[i].p->r.hours;
 
 		if (age_s(e, n, i) / HOUR_S < hours &&
-		    ends_period(e, n, i, RETENTION_HOURLY))
+		    ends_schedule(e, n, i, RETENTION_HOURLY))
 			raise_to(e[i].worth, worth_of_hour(e, n, i));
 	}
 }

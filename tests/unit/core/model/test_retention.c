@@ -33,6 +33,8 @@ static const struct row {
 	    "1:hours:24 2", ".F", 0, 0 },
 	{ "a person's backup", KEEP(1, 0, 1),
 	    "1:manual 25:manual 26 27 49:manual 50 51", ".F.FF.F", 0, 0 },
+	{ "it takes no daily one's place", KEEP(1, 0, 1), "1 2 12:manual 26",
+	    ".FFF", 0, 0 },
 	{ "no daily ones", KEEP(1, 0, 0), "1:manual 2", ".F", 0, 0 },
 	{ "another VM's or store's surge", KEEP(1, 0, 0), "1 2 3 4 5", "HHH.F",
 	    3, 0 },
@@ -107,6 +109,21 @@ each_backup_has_its_worth(void **state)
 }
 
 static void
+a_manual_backup_takes_no_hour(void **state)
+{
+	struct surge_point v[4];
+	enum retention_worth worth[4];
+	struct retention r;
+
+	(void)state;
+	read_backups(v, "0 1:hours:24 1:manual 2");
+	v[2].at_s += 120;
+	assert_int_equal(retention_read(&r, KEEP(1, 24, 0), NULL), 0);
+	retention_judge(worth, v, 4, &r);
+	assert_int_equal(worth[1], RETENTION_FIRM);
+}
+
+static void
 the_reserve_takes_the_least_valuable_first(void **state)
 {
 	static const char *const rounds[] = { "Hh..shF", "Hh...hF", "H....hF",
@@ -163,6 +180,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_backup_has_its_worth),
+		cmocka_unit_test(a_manual_backup_takes_no_hour),
 		cmocka_unit_test(the_reserve_takes_the_least_valuable_first),
 		cmocka_unit_test(a_year_with_a_nightly_job_is_bounded),
 	};
