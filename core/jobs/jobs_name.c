@@ -1,6 +1,6 @@
 /* Notices about a VM are keyed by its name. They follow it to a new name, and
  * those that would mislead about the next VM of its name end with its deletion.
- * Those about its backups are parked then, as `undelete` may bring it back. */
+ * Those about its data are parked then, as `undelete` may bring it back. */
 #include <stdio.h>
 #include <string.h>
 
@@ -209,6 +209,20 @@ park(const struct model *m, enum parking what, uint32_t cluster, const char *vm,
 	}
 }
 
+/* Only an acknowledgement ends these. The last one decides their advice. */
+static void
+park_alarms(const struct model *m, enum parking what, uint32_t cluster,
+    const char *vm, const struct notice_sink *to)
+{
+	static const enum notice_kind kinds[] = { NOTICE_SURGE,
+		NOTICE_DIFFERENCE, NOTICE_DIFFERENCE_LATEST,
+		NOTICE_REWOUND_TO };
+
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+		park_one(m, what,
+		    (struct notice){ kinds[i], cluster, .name = vm }, to);
+}
+
 static bool
 deletes(const struct request *r)
 {
@@ -227,6 +241,14 @@ undeletes(const struct request *r)
 		str_base_name(STEP_NAME(path, r->body, path)));
 }
 
+/* Whether the step tells a store that a deleted VM is back, from any point. */
+static bool
+tells_return(const struct request *r)
+{
+	return taskstep_of(r)->id == TASKSTEP_CATALOG &&
+	    STEP_HAS(r->body, backup.undeleted_vms) && STEP_HAS(r->body, name);
+}
+
 /* For a step that is done. Only a deletion's first step finds the notices. */
 static void
 follow_parking(const struct job_effect *e, const struct model *m,
@@ -237,12 +259,18 @@ follow_parking(const struct job_effect *e, const struct model *m,
 
 	if (deletes(r) &&
 	    (e->step == 0 ||
-		!task_is_same(r, &e->job->steps[e->step - 1].plan.req)))
+		!task_is_same(r, &e->job->steps[e->step - 1].plan.req))) {
 		park(m, PARK, r->cluster, r->name, to);
-	else if (undeletes(r))
+		park_alarms(m, PARK, r->cluster, r->name, to);
+	} else if (undeletes(r)) {
 		park(m, UNPARK, r->cluster, r->name, to);
-	else if (taskstep_of(r)->id == TASKSTEP_FORGET)
+		park_alarms(m, UNPARK, r->cluster, r->name, to);
+	} else if (tells_return(r)) {
+		park_alarms(m, UNPARK, r->cluster, STEP_NAME(vm, r->body, name),
+		    to);
+	} else if (taskstep_of(r)->id == TASKSTEP_FORGET) {
 		park(m, DISCARD, r->cluster, STEP_NAME(vm, r->body, vm), to);
+	}
 }
 
 /* Of two VMs with one name, the other one keeps the notices. */

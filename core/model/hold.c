@@ -2,6 +2,8 @@
  * returns up to when it holds them, or 0. */
 #include "core/model/hold.h"
 
+#include "core/base/str.h"
+#include "core/base/window.h"
 #include "core/model/difference.h"
 #include "core/model/surgestate.h"
 
@@ -22,6 +24,30 @@ by_surges(const struct model *m, uint32_t cluster, const char *vm)
 	return until_s;
 }
 
+/* Deleting the infected VM does not clean the others. Nobody can acknowledge
+ * its surge then, so that ends a week after its last backup. */
+static int64_t
+by_deleted_vms(const struct model *m, uint32_t cluster, const char *vm)
+{
+	const int64_t week_ms = INT64_C(7) * WINDOW_DAY_MS;
+	int64_t until_s = 0;
+	struct surgestate s;
+
+	(void)vm;
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_PARKED, n)) != NULL;) {
+		const struct notice surge = { NOTICE_SURGE, n->cluster,
+			str_after(n->name, "surge\t"), n->text, n->until_ms };
+
+		if (n->cluster == cluster && surge.name != NULL &&
+		    surgestate_of_notice(&s, m, &surge) &&
+		    model_wall_ms(m) - s.seen_ms < week_ms &&
+		    surgestate_until_s(&s) > until_s)
+			until_s = surgestate_until_s(&s);
+	}
+	return until_s;
+}
+
 static int64_t
 by_differences(const struct model *m, uint32_t cluster, const char *vm)
 {
@@ -32,7 +58,7 @@ int64_t
 hold_until_s(const struct model *m, uint32_t cluster, const char *vm)
 {
 	static int64_t (*const causes[])(const struct model *, uint32_t,
-	    const char *) = { by_surges, by_differences };
+	    const char *) = { by_surges, by_deleted_vms, by_differences };
 	int64_t until_s = 0;
 
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {

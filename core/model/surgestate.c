@@ -208,15 +208,21 @@ surgestate_of_points(struct surgestate *s, const struct surge_point *v,
 /* --- In the journal --- */
 
 bool
-surgestate_of(struct surgestate *s, const struct model *m, uint32_t cluster,
-    const char *vm)
+surgestate_of_notice(struct surgestate *s, const struct model *m,
+    const struct notice *n)
 {
-	const struct notice *n = notice_find(m, NOTICE_SURGE, cluster, vm);
-
-	if (n == NULL || !is_open(s, n->text, m, cluster, vm))
+	if (n == NULL || !is_open(s, n->text, m, n->cluster, n->name))
 		return false;
 	s->seen_ms = notice_at_ms(n);
 	return true;
+}
+
+bool
+surgestate_of(struct surgestate *s, const struct model *m, uint32_t cluster,
+    const char *vm)
+{
+	return surgestate_of_notice(s, m,
+	    notice_find(m, NOTICE_SURGE, cluster, vm));
 }
 
 struct surge_news

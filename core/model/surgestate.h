@@ -30,6 +30,9 @@ struct surgestate {
 /* Whether that VM has a surge that nobody has acknowledged. */
 bool surgestate_of(struct surgestate *s, const struct model *m,
     uint32_t cluster, const char *vm);
+/* The same by that NOTICE_SURGE, which may be NULL. */
+bool surgestate_of_notice(struct surgestate *s, const struct model *m,
+    const struct notice *n);
 /* The last backup before its latest surge. */
 int64_t surgestate_latest_s(const struct surgestate *s);
 /* When its latest surge was found. */
