@@ -10,6 +10,7 @@
 #include "core/model/unread.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
+#include "core/protect/space.h"
 #include "core/storage/aside.h"
 #include "core/storage/trash.h"
 
@@ -47,6 +48,8 @@ check_set_aside(struct doctor *d, const struct volume *v)
 	const struct former *f = former_with_label(d->m, v->host, name);
 	struct asidename n;
 
+	if (space_may_be_last_good(v, d->m))
+		return;
 	if (f != NULL && asidename_is_deleted(&f->name) &&
 	    vmdisk_existing(d->m, model_host(d->m, v->host)->cluster,
 		f->def.name) == NULL)

@@ -254,6 +254,12 @@ may_precede_surge(const struct volume *v, const struct model *m)
 	return false;
 }
 
+bool
+space_may_be_last_good(const struct volume *v, const struct model *m)
+{
+	return may_precede_surge(v, m) || may_be_good_version(v, m);
+}
+
 /* Its kb is 0 if the volume must stay. The next round or backup would only
  * make another mark. */
 static struct freeable
@@ -271,7 +277,7 @@ freeable_of(struct arena *mem, const struct model *m, const struct pool *p,
 	else if (is_shared(p, v))
 		f = (struct freeable){ part, v->path,
 			within(s->kb[SPACE_SNAPSHOTS], v->kb), true };
-	if (f.kb > 0 && (may_precede_surge(v, m) || may_be_good_version(v, m)))
+	if (f.kb > 0 && space_may_be_last_good(v, m))
 		f.kb = 0;
 	return f;
 }

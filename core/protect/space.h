@@ -44,6 +44,10 @@ int64_t space_data_kb(const struct pool *p, const struct volume *v);
  * It skips the empty parts. */
 void space_put_parts(struct buf *out, const struct space *s);
 
+/* Whether that snapshot or set-aside disk may be the good state of a VM whose
+ * surge or difference is open. No advice frees it. */
+bool space_may_be_last_good(const struct volume *v, const struct model *m);
+
 enum { SPACE_ADVICE = 320 };
 /* What could be freed in the pool, the largest first, each with its command:
  * "500G set aside (xendeck purge web-lost), ...". Returns out, which is "" if

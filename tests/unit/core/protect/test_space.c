@@ -1,6 +1,8 @@
 /* The account of a pool's space, and the advice on freeing some. */
 #include <string.h>
 
+#include "core/doctor/doctor.h"
+#include "core/model/difference.h"
 #include "core/model/notice.h"
 #include "core/protect/space.h"
 #include "tests/lib/unit.h"
@@ -124,11 +126,49 @@ no_state_from_before_a_surge_is_offered(void **state)
 	world_free(&w);
 }
 
+static void
+apply(void *model, const struct notice *n)
+{
+	notice_apply(model, n);
+}
+
+static size_t
+count_leftovers(const struct model *m)
+{
+	struct doctor d = { .m = m };
+	size_t n;
+
+	doctor_leftovers(&d);
+	n = d.found.n;
+	findings_free(&d.found);
+	return n;
+}
+
+static void
+doctor_purges_no_side_of_an_open_difference(void **state)
+{
+	struct world w;
+	size_t before;
+
+	(void)state;
+	make_world(&w,
+	    THICK FAT("web", 100, "")
+		FAT("deleted.web-differed.20260103T000000Z..web", 60, ""));
+	before = count_leftovers(w.model);
+	difference_put(w.model, 0, "web",
+	    difference_new(DIFFERENCE_REPLICA, model_wall_ms(w.model) / 1000,
+		"web", "h0", "h1"),
+	    &(struct notice_sink){ apply, w.model });
+	assert_int_equal(count_leftovers(w.model), before - 1);
+	world_free(&w);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_state_from_before_a_surge_is_offered),
+		cmocka_unit_test(doctor_purges_no_side_of_an_open_difference),
 		cmocka_unit_test(the_parts_add_up),
 		cmocka_unit_test(a_store_has_no_more_room_than_its_pool),
 	};
