@@ -372,6 +372,19 @@ $(SWEEPS): $(B)/%: $(B)/%.o $(B)/tests/sweep.a $(filter %/flush.o,$(REACH)) $(TE
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(SWEEP_WRAP:%=-Wl,--wrap=%) -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
+# The commands of tests/deaths with the steps of tests/sweep, and larger stores.
+BADDAYS_PROG = $(B)/tests/baddays/test_baddays
+BADDAYS_WRAP = $(SWEEP_WRAP) fork hostpair_is_carried sandbox_keep sim_resume simtask_run \
+               spawn_leave spawn_reap surge_judge tool_start
+$(B)/tests/baddays/%.o: QUICK = -DSTORED_LARGE
+$(B)/tests/baddays/fake_borg.o: tests/sweep/fake_borg.c | $$(@D)/
+	@$(info $()  CC    $<)
+	@$(CC) $(ALL_CFLAGS) $(EXTRA) -MMD -MP -c -o $@ $<
+$(BADDAYS_PROG): $(call objs,$(wildcard tests/baddays/*.c) tests/baddays/fake_borg.c tests/deaths/lockstep.c) \
+    $(B)/tests/sweep.a $(filter %/flush.o,$(REACH)) $(TEST_LIB) $(ARCHIVES)
+	@$(info $()  LD    $@)
+	@$(CC) $(ALL_LDFLAGS) $(BADDAYS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+
 # backends/fence in a world of its own. tests/fence/calls.c names what it wraps.
 FENCES     = $(patsubst %.c,$(B)/%,$(wildcard tests/fence/test_*.c))
 FENCE_WRAP = $(shell sed -n 's/^WRAP(\(.*\));/\1/p' tests/fence/calls.c) syslog __syslog_chk \
@@ -453,7 +466,7 @@ storm:
 	+@$(SUBMAKE) $(B)/xendeck
 	@XENDECK_BUILD=$(B) tests/cluster/storm/run.py $(STORM)
 
-CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATH_PROGS) $(SWEEPS) $(FENCES)
+CHECK_PROGS = $(TEST_PROGS) $(FUZZ_PROGS) $(DEATH_PROGS) $(SWEEPS) $(BADDAYS_PROG) $(FENCES)
 # ssh/check-slow-line.sh runs bench_term.
 check-build: all $(B)/tests/bench/bench_term $(firstword $(CAMERAS)) $(if $(ONLY),$(foreach w,$(ONLY),$(foreach \
     p,$(CHECK_PROGS),$(if $(findstring $w,$p),$p))),$(CHECK_PROGS) \

@@ -401,8 +401,8 @@ save_file(const char *path, const struct stat *st, int type, struct FTW *at)
 	return S_ISREG(st->st_mode) ? files_read(&f->data, path, NULL) : 0;
 }
 
-static void
-save_world(void)
+void
+trial_save_world(void)
 {
 	assert_int_equal(nftw(".", save_file, 16, FTW_PHYS), 0);
 	saved.shared =
@@ -461,8 +461,8 @@ load_file(const struct saved_file *f)
 	}
 }
 
-static void
-load_world(void)
+void
+trial_load_world(void)
 {
 	assert_int_equal(nftw(".", remove_file, 16, FTW_PHYS | FTW_DEPTH), 0);
 	for (size_t i = 0; i < saved.nfiles; i++)
@@ -523,7 +523,7 @@ sweep_start(const struct sweep *s)
 	trial->scenario = s;
 	begin_trial(SWEEP_NONE, &(struct site){ .name = "the set-up" }, 0);
 	forget_world();
-	load_world();
+	trial_load_world();
 	assert_int_equal(mkdir("state", 0700), 0);
 	configure(s->settings);
 	fake_reset();
@@ -547,7 +547,7 @@ run_trial(enum sweep_fault fault, const struct site *site, unsigned call)
 	const struct sweep *s = trial->scenario;
 	bool done;
 
-	load_world();
+	trial_load_world();
 	begin_trial(fault, site, call);
 	trial->armed = true;
 	done = s->run();
@@ -593,7 +593,7 @@ sweep_run(const struct sweep *s)
 	size_t n;
 
 	sweep_start(s);
-	save_world();
+	trial_save_world();
 	run_trial(SWEEP_NONE, &(struct site){ .name = "any call" }, 0);
 	n = trial->nsites;
 	memcpy(sites, trial->sites, n * sizeof *sites);

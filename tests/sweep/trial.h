@@ -44,6 +44,10 @@ extern struct trial *trial;
 
 void trial_log(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 
+/* The working directory and sweep_shared, with which each trial begins. */
+void trial_save_world(void);
+void trial_load_world(void);
+
 /* Between these two, this process runs a step. Ending it ends its children. */
 void calls_begin_step(const char *name);
 void calls_end_step(void);
