@@ -216,7 +216,10 @@ class RewindWalk:
             self.rewind_to(left[-1], False)
             if left[-1]["kind"] == "backup":
                 self.rewind_to(left[-1], True)
+        self.write()
+        self.replicate()
         self.undo()
+        self.fail_over()  # which must not bring the rejected data back
 
     def run(self, steps: int) -> None:
         weights = {self.trim: 2, self.grow: 1, self.back_up: 4, self.snapshot: 2, self.rewind: 4, self.copy: 1,
