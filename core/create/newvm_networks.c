@@ -2,13 +2,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/actions/nicfilter.h"
 #include "core/base/globs.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
 #include "core/config/confnet.h"
 #include "core/create/newvm.h"
 #include "core/model/bridge.h"
+#include "core/xen/vifspec.h"
 
 static bool
 suits(const struct conf_network *net, uint32_t address)
@@ -253,6 +253,19 @@ newvm_nic_warning(const struct newvm *n, int i)
 	       "Xen's PV drivers.";
 }
 
+/* An administrator's own default script gets no filter anyway. */
+static void
+put_trunk(struct buf *spec, const char *usual)
+{
+	char plain[OBS_TEXT_MAX + 1];
+
+	if (usual == NULL)
+		usual = confnet_script(NETWORK_BRIDGE);
+	if (vifspec_is_known_script(usual))
+		buf_printf(spec, ",script=%s" VIFSPEC_TRUNK,
+		    vifspec_plain_script(plain, usual));
+}
+
 void
 newvm_put_link(struct buf *spec, const struct newvm *n, int i,
     const struct model *m)
@@ -275,7 +288,10 @@ newvm_put_link(struct buf *spec, const struct newvm *n, int i,
 	    bridge_type(m, n->host, &(struct obs_nic){ .script = NULL }) !=
 		NETWORK_BRIDGE) {
 		script = confnet_script(NETWORK_BRIDGE);
-		buf_printf(spec, ",script=%s", script);
+		buf_printf(spec, ",script=%s%s", script,
+		    nic->network->trunk ? VIFSPEC_TRUNK : "");
+	} else if (nic->network != NULL && nic->network->trunk) {
+		put_trunk(spec, script);
 	}
 	if (script == NULL || ovs || strstr(script, "bridge") != NULL ||
 	    nic->bridge != NULL)
@@ -283,7 +299,4 @@ newvm_put_link(struct buf *spec, const struct newvm *n, int i,
 		    bridge != NULL ? bridge : "xenbr0");
 	if (nic->vlan > 0)
 		buf_printf(spec, ",vlan=%d", nic->vlan);
-	if (nic->network != NULL && nic->network->trunk &&
-	    nicfilter_state(spec->p, m, n->host) == NICFILTER_MISSING)
-		nicfilter_set(spec, false, m, n->host);
 }

@@ -42,15 +42,19 @@ deck 0 c start shop --on alpha
 deck 0 c migrate shop --to beta --yes
 [ -x "$tmp/beta/$scripts/vif-bridge-filtered" ] || fail 'beta has no filter'
 
-exhaustive || exit 0
-
-deck 1 c start old --on beta
-says err 'beta is not prepared to filter NICs .xendeck host add beta --forwarding'
 deck 6 c doctor --json
 says out 'beta does not keep its routed and NAT guests'
 deck 0 c nic filter old --yes
 deck 6 c doctor --json
 lacks out 'does not keep'
+
+round='a peer that could not filter a NAT guest'
+deck 0 c start old --on alpha
+rm "$tmp/beta/$scripts/vif-nat-filtered"
+deck 4 c migrate old --to beta --dry-run
+says err 'beta is not prepared to filter NICs .xendeck host add beta --forwarding'
+
+exhaustive || exit 0
 
 round='a network that may reach the hosts'
 deck 0 c network set inner --reach-hosts yes
