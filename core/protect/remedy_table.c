@@ -441,8 +441,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Check the cable, the address and the login of the fence "
 		    "device of %H" },
 	[REMEDY_VERIFY_DEVICE] = { REMEDY_IS_MANUAL, .words = "ha enable",
-	    .note = "At a terminal, that tests the fence device of %H, which "
-		    "shuts %H down" },
+	    .note = "Test the fence device of %H at a terminal, which shuts %H "
+		    "down once" },
 	[REMEDY_ALLOW_PING] = { REMEDY_IS_MANUAL, .words = "",
 	    .form = "ha status",
 	    .note = "Let the other hosts ping %H: check its firewall and its "
