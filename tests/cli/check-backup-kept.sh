@@ -18,6 +18,7 @@ says err "Risk: backup $first is of another VM"
 says err 'name that backup by its ID'
 deck 4 c rewind db --to now --yes
 deck 0 c backup restore db --backup "$first" --yes --dry-run
+deck 0 c rewind db --to "$first" --yes --dry-run
 deck 0 c backup create db
 second=$(backup_id)
 deck 0 c backup create db

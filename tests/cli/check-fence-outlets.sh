@@ -54,7 +54,8 @@ if exhaustive; then
 	for n in 1 2 3 4; do
 		pause=1 until_true 400 has_asked $n || break
 		questions | tail -n 1 | sed 's/Verify/& y/' | cut -d ' ' -f 2
-	done | timeout 900 script -qefc "$build/xendeck -c $tmp/c.conf ha enable" /dev/null >"$tmp/out"
+	done | timeout 900 script -qefc "$build/xendeck -c $tmp/c.conf ha enable" /dev/null >"$tmp/out" &&
+	    fail 'it has passed without the test of alpha'
 	# The mock of systemd-run only records the test that alpha hands over.
 	says out 'test of the fence device of alpha has failed'
 	says out 'HA is not armed until'
