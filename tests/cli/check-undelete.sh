@@ -25,6 +25,7 @@ same "$(disk_on alpha)" "$tmp/newest"
 round='they stay within reach after a restore of that backup'
 deck 0 c delete db --yes
 deck 0 c backup restore db --backup "$id" --on alpha --yes
+says err 'has a newer point.* rewind db --to db-deleted$'
 same "$(disk_on alpha)" "$tmp/stored"
 deck 4 c undelete db --yes
 says err 'run: xendeck rewind db --to db-deleted$'

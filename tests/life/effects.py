@@ -9,7 +9,7 @@ import re
 import world
 from advice import REPORTS
 from invariants import announces_loss, describe
-from truth import require
+from truth import require, require_safe
 
 STORED = r"backup (\d{8}T\d{6}Z) of (\S+) in (\w+) is stored"
 LOSES_LINK = r"(?:Nothing|Guard) starts (\w+) at boot"
@@ -174,6 +174,9 @@ def note_lost_links(truth, result):
 
 
 def restore(truth, vm, result):
+    if vm.deleted and not result.option("--as"):
+        undelete(truth, vm, result)  # its content stays: the deleted disks are its newest point
+        return
     if vm.destroyed or result.option("--as"):
         return
     past = vm.backups[result.option("--to") or result.option("--backup")]
@@ -209,6 +212,9 @@ def clone(truth, vm, result):
 
 
 def delete(truth, vm, result):
+    for host, at in vm.replicas.items():
+        require_safe(not host.up or truth.is_stored(vm.history[at], host),
+                     f"the deletion of {vm.name} has destroyed its replica on {host.name}")
     if may_have_acted(result):
         vm.replicas = {}
         vm.crashed = False

@@ -143,8 +143,8 @@ class Truth:
         """Their content, or None."""
         return {vdev: world.records(volume) for vdev, volume in self.volumes_on(vm, host).items()} or None
 
-    def is_stored(self, content):
-        volumes = self.world.volumes()
+    def is_stored(self, content, host=None):
+        volumes = (host or self.world).volumes()
         return all(any(records <= world.records(volume) for volume in volumes)
                    for records in content.values() if records)
 

@@ -293,15 +293,23 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
 	return 0;
 }
 
+/* Names an open surge, and the newer disks that a named backup passes over. */
 static void
-name_surge(struct verb_result *out, const struct manifest *x,
-    const struct model *m)
+compare_points(struct verb_result *out, const struct manifest *x,
+    const struct verb_call *call, const struct model *m)
 {
+	const struct timeline_point *p;
+	struct timeline_choice c;
 	struct timeline t;
 
 	timeline_read(&t, m, x->cluster, x->vm);
-	if (timeline_named(&t, x->id) != NULL)
-		going_back_name_surge(out, &t, timeline_named(&t, x->id), m);
+	if ((p = timeline_named(&t, x->id)) != NULL)
+		going_back_name_surge(out, &t, p, m);
+	if (p != NULL && verb_call_option(call, "--backup") != NULL &&
+	    wayback_newest(&c, &t, false, m, NULL) == 0 && c.point != NULL &&
+	    c.point->aside != NULL)
+		going_back_name_skipped(out, &t,
+		    &(struct timeline_choice){ p, .skipped = c.point }, m);
 	timeline_free(&t);
 }
 
@@ -322,7 +330,7 @@ plan_backup(struct verb_result *out, const struct verb_call *call,
 		return err_set(err, ERR_USAGE,
 		    "--salvage restores only a copy; add --as with another "
 		    "name");
-	name_surge(out, x, m);
+	compare_points(out, x, call, m);
 	if (!n.is_isolated)
 		controller_risk_declare(&out->plan.risks,
 		    controller_named(m, n.cluster, x->vm, x->definition),
