@@ -147,26 +147,13 @@ handover_has_left(bool *left, struct movecopy *m, struct err *err)
 		m->source, t->args.about);
 }
 
-const char *
-handover_mode(const char *text)
-{
-	struct buf shown;
-	bool is_public;
-
-	buf_init(&shown, TOOL_OUTPUT_MAX);
-	is_public = def_redact(&shown, text, strlen(text)) == 0 &&
-	    shown.len > 0 && strcmp(shown.p, text) == 0;
-	buf_free(&shown);
-	return is_public ? "644" : "600";
-}
-
 int
 handover_define(struct taskrun *t, const char *host, const char *path,
     const char *text, struct err *err)
 {
 	const char *answer = hostcall_with(t, host,
 	    TOOL_ARGV("define", path, taskrun_text(t, "%zu", strlen(text)),
-		handover_mode(text)),
+		HANDOVER_MODE),
 	    (struct hostcall_how){ .input = text, .insist = true }, err);
 
 	if (answer == NULL)

@@ -19,8 +19,8 @@ int handover_move_definition(struct taskrun *t, struct err *err);
 /* The text is not empty. An older file is kept beside it. */
 int handover_define(struct taskrun *t, const char *host, const char *path,
     const char *text, struct err *err);
-/* Of a definition's file, for chmod: passwords are for root alone. */
-const char *handover_mode(const char *text);
+/* Of a definition's file, for chmod. Its source may be private. */
+#define HANDOVER_MODE "600"
 /* What has become of the source's disks, for the step's last line. */
 const char *handover_fate(const struct movecopy *m);
 

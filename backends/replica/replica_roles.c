@@ -233,7 +233,7 @@ take_over(struct promotion *p, struct record *current, struct err *err)
 		return -1;
 	words = TOOL_ARGV("promote", p->x.file, p->x.text, claim.file,
 	    claim.text, current->file, current->text, claim.r.def_path,
-	    handover_mode(claim.r.def_text), claim.r.def_text);
+	    HANDOVER_MODE, claim.r.def_text);
 	for (const struct diskvols *s = p->v; s < p->v + p->x.r.disks.n; s++)
 		if (diskvols_find(s, s->disk) == NULL)
 			words = hostpair_join(p->t, words,

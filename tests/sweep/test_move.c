@@ -899,14 +899,6 @@ test_target_dies(void **state)
 }
 
 static void
-test_mode_of_definition(void **state)
-{
-	(void)state;
-	assert_string_equal(handover_mode("name = \"db\"\n"), "644");
-	assert_string_equal(handover_mode("vncpasswd = \"secret\"\n"), "600");
-}
-
-static void
 take_name(void)
 {
 	fake_create("beta", "/dev/beta/data", MIB);
@@ -1111,7 +1103,6 @@ main(void)
 		cmocka_unit_test(test_other_jobs_meanwhile),
 		cmocka_unit_test(test_guest_starts_again),
 		cmocka_unit_test(test_target_dies),
-		cmocka_unit_test(test_mode_of_definition),
 		cmocka_unit_test(test_volumes_meanwhile),
 		cmocka_unit_test(test_limits),
 		cmocka_unit_test(test_last_copy_too_slow),
