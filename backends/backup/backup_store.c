@@ -422,13 +422,17 @@ note_disk(struct taskrun *t, int64_t bytes, const struct mover *m,
 	    taskrun_text(t, "%" PRId64 "\t%s", bytes, origin), err);
 }
 
-/* The same for its line "sector". */
+/* The same for its lines "encrypted" and "sector". */
 static int
 note_sector(struct taskrun *t, const struct disk *d, struct err *err)
 {
 	int64_t bytes = sectors_of(t, d, err);
 
-	if (bytes < 0)
+	if (bytes < 0 ||
+	    (t->args.volume.encrypted &&
+		taskrun_note(t,
+		    taskrun_text(t, "backup encrypted %s", t->args.backup.vdev),
+		    "yes", err) != 0))
 		return -1;
 	return taskrun_note(t,
 	    taskrun_text(t, "backup sector %s", t->args.backup.vdev),
@@ -552,6 +556,22 @@ put_disks(struct buf *b, const struct repository *r, const char *id,
 }
 
 static int
+put_encrypted(struct buf *b, struct taskrun *t, struct err *err)
+{
+	for (size_t i = 0; i < t->args.disks.n; i++) {
+		const char *vdev = t->args.disks.v[i], *note;
+
+		if (taskrun_recall(t,
+			taskrun_text(t, "backup encrypted %s", vdev), &note,
+			err) != 0)
+			return -1;
+		if (note != NULL)
+			buf_printf(b, "encrypted\t%s\tyes\n", vdev);
+	}
+	return 0;
+}
+
+static int
 put_needs(struct buf *b, const struct repository *r, const char *id,
     struct err *err)
 {
@@ -601,6 +621,7 @@ compose_manifest(struct buf *b, const struct repository *r, const char *id,
 	if (put_needs(b, r, id, err) != 0 ||
 	    put_disks(b, r, id, "disk", err) != 0 ||
 	    put_disks(b, r, id, "sector", err) != 0 ||
+	    put_encrypted(b, r->t, err) != 0 ||
 	    put_disks(b, r, id, "sum", err) != 0)
 		return -1;
 	return buf_check(b, "the manifest", err);
@@ -697,12 +718,6 @@ finish(struct repository *r, const char *id, const char *manifest)
 			    " its last backup lacks the %s\n",
 			    what);
 	}
-	if (r->passphrase[0] != '\0' && !r->archives.encrypted &&
-	    confstore_encrypts(t->conf, taskrun_store_name(t)) != TRI_NO)
-		remark = taskrun_text(t,
-		    "%s; its repository is not encrypted; run: xendeck store "
-		    "set %s --encrypt",
-		    remark, taskrun_store_name(t));
 	remark = taskrun_text(t, "%s%s", remark, secure_key(r));
 	if (catalog_update(t, r->nbackups == 1, &why) != 0)
 		remark = taskrun_text(t, "%s; the settings are not stored: %s",

@@ -366,7 +366,7 @@ can_list() {
 list() {
 	raw_files=$newline # definitions call these raw, whatever their names say
 	met=$newline orphaned=
-	! command -v vgs >/dev/null || { lvm_list; drbd_list_mirrors; }
+	! command -v vgs >/dev/null || { lvm_list; drbd_list_mirrors; crypt_list_groups; }
 	while IFS= read -r pool; do
 		case $pool in
 		dir:* | qcow2:*)
@@ -374,11 +374,15 @@ list() {
 			is_new_folder disks "${pool#*:}" || :
 			if lines=$(file_list "${pool%%:*}" "${pool#*:}" 2>&1); then
 				printf '%s\n' "$lines"
+				crypt_list_pool "${pool%%:*}" "${pool#*:}"
 			else
 				unlisted "${pool#*:}" "${lines##*"$newline"}"
 			fi
 			;;
-		zfs:* | drbd:* | iscsi:*) "${pool%%:*}_list" "${pool#*:}" ;;
+		zfs:* | drbd:* | iscsi:*)
+			"${pool%%:*}_list" "${pool#*:}"
+			crypt_list_pool "${pool%%:*}" "${pool#*:}"
+			;;
 		definitions:*)
 			can_list "${pool#*:}" || continue
 			is_new_folder definitions "${pool#*:}" || continue

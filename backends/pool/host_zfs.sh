@@ -27,7 +27,8 @@ zfs_may_roll_back() {
 	[ -z "$newer" ] || die "ZFS rolls back only to its newest snapshot; first remove the newer ones, with xendeck snapshot delete or zfs destroy: $newer"
 }
 
-zfs_create() { # PATH KIB BLOCK-SIZE
+zfs_create() { # PATH KIB BLOCK-SIZE [FORMAT [ZVOL whose key it takes]]
+	[ -z "${5:-}" ] || { zfs_create_like "$1" "$2" "$3" "$5"; return; }
 	block=${3#-}
 	zfs create -s ${block:+-b "$block"} -V "$2K" "$(dataset "$1")" && await_device "$1"
 }

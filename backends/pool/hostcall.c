@@ -16,13 +16,14 @@ extern const char connect_sh[], host_drbd_sh[], host_iscsi_sh[], host_lvm_sh[],
     host_lvm_changes_sh[], host_lvm_stamp_sh[], host_move_sh[],
     host_record_sh[], host_update_sh[], host_lock_sh[], host_test_sh[],
     host_heal_sh[], host_iso_sh[], host_pci_sh[], host_store_sh[], needs_sh[],
-    sharemounts_sh[], host_sh[];
+    host_crypt_sh[], sharemounts_sh[], host_sh[];
 
 static const char *const drivers[] = { connect_sh, host_drbd_sh, host_iscsi_sh,
 	host_lvm_sh, host_mirror_sh, host_lvm_changes_sh, host_lvm_stamp_sh,
 	host_file_sh, host_zfs_sh, host_data_sh, host_move_sh, host_record_sh,
 	host_update_sh, host_lock_sh, host_test_sh, host_heal_sh, host_iso_sh,
-	host_pci_sh, host_store_sh, needs_sh, sharemounts_sh, host_sh, NULL };
+	host_pci_sh, host_store_sh, host_crypt_sh, needs_sh, sharemounts_sh,
+	host_sh, NULL };
 
 enum { RETRY_MS = 1000 };
 

@@ -85,7 +85,9 @@ volumes_step_create(struct taskrun *t, struct err *err)
 	how.bytes = kb * 1024;
 	if (volume_change(t, d.host,
 		TOOL_ARGV("create", d.path, taskrun_text(t, "%" PRId64, kb),
-		    t->args.volume.thin, d.format),
+		    t->args.volume.thin, d.format,
+		    t->args.volume.like[0] != '\0' ? t->args.volume.like :
+						     NULL),
 		how, err) != 0 ||
 	    look_at(&v, t, &d, "", err) != 0)
 		return -1;

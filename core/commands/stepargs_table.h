@@ -30,6 +30,8 @@ STRUCT(volume_args)
 	TEXT(volume_args, from_format, "from_format")
 	TEXT(volume_args, template_name, "template")
 	TEXT(volume_args, template_id, "template_id")
+	TEXT(volume_args, like, "like") /* the zvol whose key it takes */
+	FLAG(volume_args, encrypted, "encrypted")
 	FLAG(volume_args, on_host, "on_host")
 	FLAG(volume_args, is_new, "new")
 	FLAG(volume_args, shared, "shared")

@@ -168,6 +168,14 @@ take_sector(struct manifest *x, const char *const *f)
 }
 
 static void
+take_encryption(struct manifest *x, const char *const *f)
+{
+	for (size_t i = 0; i < x->ndisks; i++)
+		if (strcmp(x->disks[i].vdev, f[0]) == 0)
+			x->disks[i].encrypted = strcmp(f[1], "yes") == 0;
+}
+
+static void
 take_sum(struct manifest *x, const char *const *f)
 {
 	for (size_t i = 0; i < x->ndisks; i++)
@@ -184,6 +192,15 @@ take_directory(struct inventory *inv, const char *const *f)
 	inv->omitted_files = number(f[1]);
 }
 
+/* That line follows those of its pools. */
+static void
+mark_encrypted(struct inventory *inv, uint32_t host, const char *directory)
+{
+	for (struct pool *p = inv->pools; p < inv->pools + inv->npools; p++)
+		if (p->host == host && strcmp(p->directory, directory) == 0)
+			p->encrypted = true;
+}
+
 static void
 take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
     const char *kind, const char *const *f)
@@ -192,6 +209,8 @@ take_host_line(struct inventory *inv, const struct conf *conf, uint32_t host,
 		add_pool(inv, conf, host, f);
 	else if (strcmp(kind, "volume") == 0 && f[0][0] == '/')
 		inv->volumes[inv->nvolumes++] = volume_of(host, f);
+	else if (strcmp(kind, "encrypted") == 0)
+		mark_encrypted(inv, host, f[0]);
 	else if (strcmp(kind, "mirror") == 0)
 		add_side(inv, host, f);
 	else if (strcmp(kind, "iso") == 0 && strchr(f[1], '/') == NULL)
@@ -311,6 +330,8 @@ take_manifest_line(struct manifest *x, const char *kind, const char *const *f)
 		take_sum(x, f);
 	else if (strcmp(kind, "sector") == 0)
 		take_sector(x, f);
+	else if (strcmp(kind, "encrypted") == 0)
+		take_encryption(x, f);
 	else if (strcmp(kind, "boot") == 0)
 		take_boot_file(x, f);
 	else

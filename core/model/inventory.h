@@ -164,6 +164,7 @@ struct manifest {
 		const char *sum;    /* of cksum(1); NULL in older backups */
 		int64_t data_bytes; /* not zeros; 0: unknown */
 		int64_t sector;     /* its logical size; 0: unknown */
+		bool encrypted;     /* was its volume */
 	} disks[MANIFEST_DISKS], omitted[MANIFEST_DISKS];
 	struct manifest_disk boot[3]; /* named by needs_noun, without a path */
 	size_t ndisks, nomitted, nboot;

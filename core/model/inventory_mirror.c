@@ -67,6 +67,7 @@ join(struct pool *a, struct pool *b, struct arena *mem)
 	buf_free(&both);
 	a->size_kb = b->size_kb = joint.size_kb;
 	a->free_kb = b->free_kb = joint.free_kb;
+	a->encrypted = b->encrypted = a->encrypted && b->encrypted;
 	a->unzeroed = b->unzeroed = a->unzeroed || b->unzeroed;
 	if (a->metadata_percent < b->metadata_percent)
 		a->metadata_percent = b->metadata_percent;

@@ -318,14 +318,9 @@ pool_layout(const struct pool *p, const struct volume *from)
 const char *
 pool_losses(const struct pool *p, const struct volume *from)
 {
-	bool open = from != NULL && from->encrypted && !p->encrypted;
-	bool sparse = from != NULL && from->reserved && p->kind->sparse;
-
-	if (open && sparse)
-		return ", without its encryption and its reserved space";
-	if (open)
-		return ", without its encryption";
-	return sparse ? ", without its reserved space" : "";
+	return from != NULL && from->reserved && p->kind->sparse ?
+	    ", without its reserved space" :
+	    "";
 }
 
 int

@@ -22,6 +22,7 @@
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/mirrordrop.h"
+#include "core/pools/privacy.h"
 #include "core/pools/sectorsize.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/thinadvice.h"
@@ -41,7 +42,7 @@ enum { SMALL_COPY_KB = 16 << 20 };
 struct round {
 	const struct model *m;
 	struct conf_replica rule;
-	bool scheduled, follows;
+	bool scheduled, follows, may_risk;
 	struct diskmove h;
 	const struct def *def;
 	const struct def *next_def; /* that the replica gets */
@@ -751,18 +752,40 @@ put_disks(struct buf *args, const struct round *r)
 	    .volume.fill_percent = r->is_relief ? HEADROOM_RELIEF : 0);
 }
 
-/* Those of a new replica; a lost encryption matters most. */
+/* Those of a new replica. */
 static const char *
 losses_of(const struct round *r)
 {
 	const char *text = "";
 
 	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
-		if (d->replica == NULL &&
-		    (text[0] == '\0' ||
-			(d->volume->encrypted && !d->to->encrypted)))
+		if (d->replica == NULL && text[0] == '\0')
 			text = pool_losses(d->to, d->volume);
 	return text;
+}
+
+/* A replica that exists was accepted, or is older than this rule. */
+static int
+check_privacy(struct plan *p, const struct round *r, struct err *err)
+{
+	const char *host = name_of(r, r->h.to);
+
+	for (const struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++) {
+		if (d->replica != NULL || d->to->encrypted ||
+		    outdated_as(r, d->volume->name) != NULL ||
+		    !privacy_is_encrypted(r->m, d->volume))
+			continue;
+		if (!r->may_risk)
+			return err_set(err, ERR_REFUSED,
+			    "%s is encrypted, but the pool %s is not. Encrypt "
+			    "that pool, or run: xendeck replicate %s --to %s "
+			    "--no-encrypt",
+			    d->volume->name, d->to->name, r->h.vm->name, host);
+		risks_add(&p->risks, RISK_PLAINTEXT,
+		    "%s would lose its encryption in the pool %s on %s",
+		    d->volume->name, d->to->name, host);
+	}
+	return 0;
 }
 
 /* Several disks are marked during a pause, as for a backup. */
@@ -834,7 +857,9 @@ plan_round(struct plan *p, struct round *r, struct err *err)
 	for (struct diskmove_disk *d = r->h.v; d < r->h.v + r->h.n; d++)
 		if (place_disk(r, d, err) != 0)
 			return -1;
-	return check_reserve(r, err) != 0 ? -1 : add_round(p, r, err);
+	if (check_reserve(r, err) != 0 || check_privacy(p, r, err) != 0)
+		return -1;
+	return add_round(p, r, err);
 }
 
 int
@@ -856,6 +881,7 @@ replicate_plan(struct plan *p, const struct replicate *want,
 		conf_section_defaults(CONF_REPLICA, &r.rule);
 	r.scheduled = want->scheduled;
 	r.follows = want->follows;
+	r.may_risk = want->may_risk;
 	r.next_def = want->def;
 	r.h.pool = want->pool != NULL ? want->pool : r.rule.pool;
 	r.rule.kb_s = want->kb_s > 0 ? want->kb_s : r.rule.kb_s;

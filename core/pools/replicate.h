@@ -14,6 +14,7 @@ struct replicate {
 	int64_t kb_s;     /* 0: the rule's limit */
 	bool verify;      /* it compares the disks in full */
 	bool scheduled;   /* guard asks for it, and not a person */
+	bool may_risk;    /* a person sees its risks, and can accept them */
 	/* Earlier steps of its plan replace the disks, and may start the VM. */
 	bool follows;
 	const struct def *def; /* that they write; or NULL */

@@ -12,6 +12,7 @@
 #include "core/pools/dependants.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
+#include "core/pools/privacy.h"
 #include "core/pools/snapaway.h"
 #include "core/pools/snapsize.h"
 #include "core/pools/templatecache.h"
@@ -211,6 +212,20 @@ add_copy(struct task *t, const struct new_volume *v, const char *scratch,
 	}
 }
 
+/* Completes the task's last step, which may create the volume. */
+static void
+put_traits(struct task *t, const struct new_volume *v, const struct model *m)
+{
+	const struct volume *like = privacy_key_source(v, m);
+	const struct volume *model =
+	    v->replaces != NULL ? v->replaces : v->from;
+
+	STEP_PUT(&t->steps[t->n - 1].args,
+	    .volume.thin = pool_layout(v->pool, like != NULL ? like : model),
+	    .volume.like = like != NULL ? like->path : NULL);
+	privacy_check(t, v, m);
+}
+
 static int
 add_create(struct task *t, const struct new_volume *v, const char *scratch,
     const struct model *m, struct err *err)
@@ -219,14 +234,16 @@ add_create(struct task *t, const struct new_volume *v, const char *scratch,
 	struct buf *args;
 
 	args = &task_step(t, TASK_PREPARE, TASKSTEP_CREATE,
-	    "allocate %s%s%s in pool %s%s",
+	    "allocate %s%s%s in pool %s%s%s",
 	    size_of(v) > 0 ? units_text_kb(size, size_of(v)) : "",
 	    size_of(v) > 0 ? " for " : "", str_base_name(v->path),
-	    v->pool->name, pool_losses(v->pool, v->from))
+	    v->pool->name,
+	    privacy_key_source(v, m) != NULL ? ", encrypted as before" : "",
+	    pool_losses(v->pool, v->from))
 		    ->args;
 	STEP_PUT(args, .path = scratch, .format = v->format, .kb = v->kb,
-	    .volume.thin = pool_layout(v->pool, v->from),
 	    .file = str_base_name(scratch));
+	put_traits(t, v, m);
 	return claim(t, v->pool, needed_kb(v), m, err);
 }
 
@@ -285,8 +302,8 @@ add_patched_clone(struct task *t, const struct new_volume *v,
 {
 	add_copy(t, v, scratch, m);
 	STEP_PUT(&t->steps[t->n - 1].args, .backup.base = v->base->path,
-	    .backup.size_kb = needed_kb(v), .kb = v->kb,
-	    .volume.thin = pool_layout(v->pool, v->from));
+	    .backup.size_kb = needed_kb(v), .kb = v->kb);
+	put_traits(t, v, m);
 	return pool_check_space(v->pool, 0, err);
 }
 

@@ -21,6 +21,9 @@ struct new_volume {
 	const struct volume *from;
 	const char *from_format;
 	bool clone;
+	/* The disk whose place it takes, or that `saved` was made of; or NULL.
+	 * It gets that disk's encryption and block size. */
+	const struct volume *replaces;
 	bool warm; /* `from` is in use: see core/pools/precopy.h */
 	const struct manifest_disk *saved; /* a disk of a backup */
 	/* For that disk, one of the two or neither: core/restore/base.h. */

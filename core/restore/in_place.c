@@ -73,6 +73,7 @@ find_replacement(struct replacement *r, struct task *t, const struct def *now,
 	r->fresh = restore_volume_for(saved,
 	    verbatim ? "raw" : vmdisk_copy_format(r->path, d->format));
 	r->fresh.path = r->path;
+	r->fresh.replaces = r->old;
 	r->fresh.pool = restore_home_of(m, t->host, r->path, saved);
 	if (strcmp(verbatim ? was->format : r->fresh.format, d->format) != 0)
 		return err_set(err, ERR_FAILED,
@@ -366,7 +367,7 @@ supply_omitted(struct task *t, const struct obs_disk *d,
 }
 
 /* Puts off the steps so far until the VM is down. Each copy is rehearsed
- * before. */
+ * before. A zvol can take a key only while the old one exists. */
 static void
 verify_first(struct task *t)
 {
@@ -377,6 +378,8 @@ verify_first(struct task *t)
 		const char *args = s->args.p;
 
 		if (s->id != TASKSTEP_DEVICE_CHECK &&
+		    (s->id != TASKSTEP_CREATE ||
+			!STEP_HAS(args, volume.like)) &&
 		    (s->phase == TASK_PREPARE || s->id == TASKSTEP_REMOVE))
 			s->phase = TASK_MOVE;
 		if ((s->id != TASKSTEP_COPY && s->id != TASKSTEP_OVERWRITE) ||
@@ -430,7 +433,8 @@ restore_over(struct plan *p, const struct restore_over *how,
 	restore_put_source(&t, x);
 	STEP_PUT(&t.args, .rewinds = "restore");
 	if (how->vdev == NULL)
-		STEP_PUT(&t.args, .rewinds_to = utc_text(time, backup_id_ms(x->id)));
+		STEP_PUT(&t.args,
+		    .rewinds_to = utc_text(time, backup_id_ms(x->id)));
 	if (stops)
 		join_shutdown(&t, p);
 	if (stops && how->destroyed != NULL)

@@ -239,7 +239,7 @@ add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
 	    d != NULL && !omitted && restore_is_verbatim(saved, d->format);
 	char name[DISK_PATH_MAX], path[DISK_PATH_MAX];
 	struct new_volume v;
-	const char *format;
+	const char *format, *present;
 
 	if (was != NULL && was != n->pool) {
 		n->pool = was;
@@ -256,8 +256,11 @@ add_disk(struct newvm *n, const struct manifest *x, const struct def *def,
 		      restore_volume_for(saved, verbatim ? "raw" : format);
 	v.for_test = n->for_test;
 	v.pool = n->pool;
+	present = present_path(path, x, saved, m);
+	if (!omitted)
+		v.replaces = pool_volume(m, n->host, present);
 	if (n->follows_changes)
-		restore_base_use(&v, present_path(path, x, saved, m), m);
+		restore_base_use(&v, present, m);
 	newvm_disk_name(name, n, def->name, saved->path, saved->vdev);
 	if (newvm_disk(path, n, name, format, v, m, err) != 0)
 		return -1;

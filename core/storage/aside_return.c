@@ -213,6 +213,7 @@ copy_earlier(struct turn *x, const struct swap *s, struct err *err)
 		.format = vmdisk_copy_format(s->path, s->disk->format),
 		.kb = s->earlier->kb,
 		.from = s->earlier,
+		.replaces = pool_volume(x->m, s->pool->host, s->path),
 		.from_format = vmdisk_copy_format(from, earlier_format(s)) };
 	char size[UNITS_TEXT];
 

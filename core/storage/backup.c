@@ -27,6 +27,7 @@
 #include "core/model/storestate.h"
 #include "core/model/surgestate.h"
 #include "core/pools/marks.h"
+#include "core/pools/privacy.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
 #include "core/storage/backup_live.h"
@@ -110,7 +111,8 @@ add_store(struct task *t, const char *path, const struct model *m)
 	args = &task_step(t, TASK_SWITCH, TASKSTEP_STORE, "store %s (%s)", path,
 	    units_text_kb(size, v->kb))
 		    ->args;
-	STEP_PUT(args, .backup.size_kb = v->kb);
+	STEP_PUT(args, .backup.size_kb = v->kb,
+	    .volume.encrypted = privacy_is_encrypted(m, v));
 	return args;
 }
 

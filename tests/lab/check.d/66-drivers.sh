@@ -31,7 +31,7 @@ lab guest beta check-two --type pvh --memory 88 --no-start \
     --extra "disk = [ '/dev/zvol/tank/one,raw,xvda,rw', '/dev/zvol/tank/two,raw,xvdb,rw' ]"
 scribble beta /dev/zvol/tank/one 0
 check "the preview names what the copy of a thick, encrypted zvol lacks" \
-    ends 0 'without its encryption and its reserved space' xd replicate check-two --to alpha --dry-run
+    ends 0 'without its reserved space' xd replicate check-two --to alpha --dry-run
 check "it is replicated" round
 check "from snapshots of one instant" in_one_instant
 

@@ -43,7 +43,8 @@ struct first {
 	struct backup_how backup; /* without stores: none */
 	uint32_t replica;         /* or MODEL_NONE */
 	const struct pool *move;  /* its disks go there instead; or NULL */
-	bool mirrored;            /* the plan changes its disks */
+	bool is_risky; /* its first replica, which guard would refuse */
+	bool mirrored; /* the plan changes its disks */
 };
 
 struct protect {
@@ -354,7 +355,9 @@ set_backup(struct protect *p, struct first *f)
 static int
 find_host(struct protect *p, struct first *f)
 {
-	struct replicate r = { .vm = f->vm, .pool = option(p, "--pool") };
+	struct replicate r = {
+		.vm = f->vm, .pool = option(p, "--pool"), .may_risk = true
+	};
 	const char *name = option(p, "--replica");
 
 	f->move = protect_better_pool(f->vm, p->m);
@@ -386,8 +389,13 @@ find_host(struct protect *p, struct first *f)
 	if (f->move != NULL)
 		spaceplan_add_disks(p->space, f->vm, f->move->host,
 		    f->move->name, SPACE_VMS);
-	return f->move != NULL ? 0 :
-				 replicate_plan(&p->trial, &r, p->m, p->err);
+	if (f->move != NULL)
+		return 0;
+	risks_free(&p->trial.risks);
+	if (replicate_plan(&p->trial, &r, p->m, p->err) != 0)
+		return -1;
+	f->is_risky = risks_open(&p->trial.risks) != 0;
+	return 0;
 }
 
 static int
@@ -514,7 +522,9 @@ set_replica(struct protect *p, struct first *f)
 static int
 add_mirror(struct protect *p, struct first *f)
 {
-	struct replicate r = { .vm = f->vm, .pool = option(p, "--pool") };
+	struct replicate r = {
+		.vm = f->vm, .pool = option(p, "--pool"), .may_risk = true
+	};
 
 	if (option(p, "--every") != NULL || option(p, "--max-loss") != NULL)
 		return err_set(p->err, ERR_USAGE,
@@ -574,7 +584,7 @@ static int
 add_copies(const struct protect *p, const struct first *f)
 {
 	const struct replicate r = { f->vm, f->replica,
-		.pool = option(p, "--pool") };
+		.pool = option(p, "--pool"), .may_risk = true };
 	struct plan *plan = &p->out->plan;
 	uint32_t backup;
 
@@ -632,9 +642,9 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 		return 0;
 	}
 	saved = plan->n;
-	for (size_t i = 0; !guarded && i < n; i++)
-		if (v[i].move == NULL && !v[i].mirrored &&
-		    add_copies(p, &v[i]) != 0)
+	for (size_t i = 0; i < n; i++)
+		if ((!guarded || v[i].is_risky) && v[i].move == NULL &&
+		    !v[i].mirrored && add_copies(p, &v[i]) != 0)
 			return -1;
 	for (size_t i = saved; saved > 0 && i < plan->n; i++)
 		if (plan->steps[i].nafter == 0)
@@ -772,6 +782,7 @@ const struct verb verb_protect = {
 		"the greatest age of the replica (5m)" },
 	    { "--max-loss", NULL, "TIME|auto|manual",
 		"the writes that an automatic failover may lose" },
+	    OPTION_NO_ENCRYPT,
 	    { "--mirror", NULL, NULL,
 		"send every write there at once, so that none is lost" },
 	    { "--shared-link", NULL, NULL,

@@ -96,9 +96,10 @@ add_mirror(struct verb_result *out, const struct replicate *r,
 		    "it is mirrored, so --to, --pool and --bandwidth do not "
 		    "apply");
 	} else if (r->verify) {
-		preview = "Compare the sides of its mirror. If they differ, set "
-			  "the other side aside, and repair it from the side "
-			  "in use.";
+		preview =
+		    "Compare the sides of its mirror. If they differ, set "
+		    "the other side aside, and repair it from the side "
+		    "in use.";
 		rc = mirrorheal_plan_verify(&out->plan, r->vm, m, err);
 	} else if (mirrorheal_is_needed(r->vm, m)) {
 		rc = mirrorheal_plan(&out->plan, r->vm, m, err);
@@ -126,7 +127,8 @@ read_options(struct replicate *r, const struct verb_call *call,
 	const char *bandwidth = verb_call_option(call, "--bandwidth");
 
 	*r = (struct replicate){ .pool = verb_call_option(call, "--pool"),
-		.verify = verb_call_flag(call, "--verify") };
+		.verify = verb_call_flag(call, "--verify"),
+		.may_risk = true };
 	if (call->args.n == 0)
 		return err_set(err, ERR_USAGE, "expected VMs or patterns");
 	if (bandwidth != NULL &&
@@ -206,7 +208,8 @@ const struct verb verb_replicate = {
 			       "by default all hosts with its replica" },
 	    { "--pool", NULL, "NAME", "the pool for a new replica" },
 	    { "--bandwidth", NULL, "SIZE", "the limit per second" },
-	    { "--verify", NULL, NULL, "compare the replica with the disks" }),
+	    { "--verify", NULL, NULL, "compare the replica with the disks" },
+	    OPTION_NO_ENCRYPT),
 	.help = "copy a VM's changes to a replica on another host, once",
 	.details = "For local disks on thin LVM or ZFS. To keep the replica "
 		   "current, use protect. For a mirrored VM, it brings back a "

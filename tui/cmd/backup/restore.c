@@ -476,6 +476,7 @@ static const struct verb_option restoring[] = {
 	SALVAGE,
 	WHICH,
 	WHERE,
+	OPTION_NO_ENCRYPT,
 	OPTION_START,
 	OPTION_WITHOUT_MISSING,
 	OPTION_HOST_DOWN,

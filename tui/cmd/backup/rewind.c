@@ -459,8 +459,9 @@ const struct verb verb_rewind_to = {
 		{ "--disk", NULL, "VDEV", "only this disk, such as xvda" },
 		{ "--on", NULL, "HOST", "for a copy or a lost VM" },
 		{ "--pool", NULL, "NAME", "likewise" }, OPTION_CLUSTER,
-		OPTION_STORE, OPTION_START, OPTION_WITHOUT_MISSING,
-		OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_ANYWAY),
+		OPTION_STORE, OPTION_NO_ENCRYPT, OPTION_START,
+		OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN, OPTION_CONTROLLER,
+		OPTION_ANYWAY),
 	.help = "take a VM back to an earlier point in time",
 	.details = "A time means the last usable point up to then, and never a "
 		   "later one. A running VM is shut down for the switch, and "

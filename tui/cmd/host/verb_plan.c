@@ -337,7 +337,7 @@ VERB(apply, "apply", "FILE",
     .examples = "apply sunday.plan\napply down.plan --confirm-down adler");
 VERB(evacuate, "evacuate", "HOST...",
     .options = OPTIONS(OPTION_YES, OPTION_COLD, OPTION_DRY_RUN, OPTION_JSON,
-	OPTION_WITHOUT, OPTION_WITH_DISKS),
+	OPTION_WITHOUT, OPTION_WITH_DISKS, OPTION_NO_ENCRYPT),
     .help = "move all VMs off hosts",
     .subjects = FOR_HOST, .goal = verb_plan_read,
     .examples = "evacuate adler --without db1");

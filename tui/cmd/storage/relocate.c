@@ -52,6 +52,7 @@ static const struct verb_option options[] = {
 	{ "--to", NULL, "HOST", "a host of any cluster; else the VM's own" },
 	{ "--pool", NULL, "NAME",
 	    "the pool there; else the one with most space" },
+	OPTION_NO_ENCRYPT,
 	{ "--with-disks", NULL, NULL, "ignored: it always copies the disks" },
 	{ "--cold", NULL, NULL, "ignored: it always stops the VM" },
 	{ .name = NULL },
