@@ -84,8 +84,8 @@ storecrypt_has_plain(struct taskrun *t)
 	return recall_past(t).has_plain;
 }
 
-/* A machine that has not used the store learns it from the catalog. Call it
- * only without a passphrase. */
+/* A machine that has not used the store learns it from the catalog. It fails if
+ * the passphrase is not that store's. */
 static int
 find_past(struct past *p, const struct repository *r, struct err *err)
 {
@@ -95,15 +95,18 @@ find_past(struct past *p, const struct repository *r, struct err *err)
 	if (p->has_plain || p->has_encrypted)
 		return 0;
 	catalog = repository_beside(r, GROUPDIR_OWN);
-	if (repository_refresh(&catalog, err) == 0)
+	if (repository_refresh(&catalog, err) == 0) {
 		*p = (struct past){ !catalog.archives.encrypted,
 			catalog.archives.encrypted };
-	else if (catalog.fault == BORG_BAD_KEY)
-		p->has_encrypted = true;
-	else if (catalog.fault != BORG_ABSENT &&
-	    catalog.fault != BORG_NOT_ALLOWED)
-		return -1;
-	return 0;
+		return 0;
+	}
+	p->has_encrypted = catalog.fault == BORG_BAD_KEY;
+	if (r->passphrase[0] != '\0')
+		return p->has_encrypted ? -1 : 0;
+	return p->has_encrypted || catalog.fault == BORG_ABSENT ||
+		catalog.fault == BORG_NOT_ALLOWED ?
+	    0 :
+	    -1;
 }
 
 static int
@@ -139,11 +142,12 @@ storecrypt_choose(struct repository *r, struct err *err)
 	if (p.path == NULL && wish == TRI_AUTO &&
 	    !is_away(t->conf, store, storemount_find))
 		return 0;
-	if (p.path == NULL && find_past(&past, r, err) != 0)
+	if ((p.path == NULL || r->home[0] != '/') &&
+	    find_past(&past, r, err) != 0)
 		return -1;
 	if (past.has_encrypted && passfile_path(&t->mem, t->conf) == NULL)
 		return borg_ask_for_passphrase(err);
-	if (past.has_plain && wish == TRI_AUTO)
+	if (p.path == NULL && past.has_plain && wish == TRI_AUTO)
 		return 0;
 	if (p.path == NULL && create_passphrase(&p, t, err) != 0)
 		return -1;

@@ -103,6 +103,9 @@ STEP(PIN, backups_step_pin, "pin", "vm backup", NONE, .here = true,
     .opens_store = true)
 STEP(CATALOG, catalog_step_record, "catalog", "cluster vm", NONE, .here = true,
     .urgent = true, .minor = true, .tool = "borg create ...")
+STEP(NEW_PASSPHRASE, rekey_step_renew, "new_passphrase", "", NONE, .here = true)
+STEP(REKEY, rekey_step_store, "rekey", "cluster", NONE, .slow = true,
+    .here = true, .minor = true, .tool = "borg key change-passphrase ...")
 STEP(GET_SETTINGS, catalog_step_get_settings, "get_settings", "cluster file",
     NONE, .here = true, .tool = "borg extract --stdout ...")
 

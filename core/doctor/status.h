@@ -4,6 +4,7 @@
 #include "core/alarms/alarm.h"
 #include "core/base/arena.h"
 #include "core/base/err.h"
+#include "core/config/confstore.h"
 #include "core/doctor/findings.h"
 #include "core/protect/remedy.h"
 
@@ -41,6 +42,8 @@ struct status {
 	const struct model *m;
 	const struct alarms *alarms; /* NULL: they are unknown */
 	const char *passphrase;      /* as in struct sheet */
+	/* Stores on other machines that get unencrypted backups unasked. */
+	struct confstore_list exposed;
 	bool has_journal;
 	bool has_old_ha;   /* it needs another ha enable */
 	bool is_monitored; /* a guard runs, if only with --monitor-only */

@@ -206,11 +206,15 @@ status_judge_vms(struct status *s)
 
 /* --- Whether they are protected --- */
 
-/* One command makes the sheets of all clusters. The demo could not keep one. */
+/* One command makes the sheets of all clusters. The demo could not keep one. A
+ * fire that takes the only copy of a passphrase takes all backups. */
 static void
 judge_sheet(struct status *s)
 {
 	const struct conf *conf = model_conf(s->m);
+	const bool is_encrypted = s->passphrase != NULL ?
+	    s->passphrase[0] != '\0' :
+	    conf->backup_passphrase_file != NULL;
 
 	for (uint32_t i = 0; !conf->simulated && i < conf->nclusters; i++) {
 		enum sheet_state state = sheet_state(&(struct sheet){
@@ -218,14 +222,32 @@ judge_sheet(struct status *s)
 
 		if (state == SHEET_NEEDLESS || state == SHEET_CURRENT)
 			continue;
-		status_add(s, GRADE_HINT, "no-sheet", "",
-		    STATUS_REMEDY(MAKE_SHEET), "%s",
-		    state == SHEET_MISSING ?
-			"no emergency sheet says how to restore after a fire" :
+		status_add(s, is_encrypted ? GRADE_PROBLEM : GRADE_HINT,
+		    "no-sheet", "", STATUS_REMEDY(MAKE_SHEET), "%s",
+		    state == SHEET_OUTDATED ?
 			"a store or the passphrase has changed since the last "
-			"emergency sheet")
+			"emergency sheet" :
+			is_encrypted ?
+			"no emergency sheet has the passphrase, so a fire "
+			"would make the backups unreadable" :
+			"no emergency sheet says how to restore after a fire")
 		    ->count = 0;
 		return;
+	}
+}
+
+static void
+judge_exposed(struct status *s)
+{
+	for (size_t i = 0; i < s->exposed.n; i++) {
+		const char *store = s->exposed.v[i];
+
+		status_add(s, GRADE_PROBLEM, "unencrypted", "",
+		    (struct remedy){ REMEDY_ENCRYPT_STORE, .item = store },
+		    "the store %s gets unencrypted backups, so the server of "
+		    "%s can read the disks",
+		    store, confstore_location(model_conf(s->m), store))
+		    ->count = 0;
 	}
 }
 
@@ -307,6 +329,7 @@ status_judge_protection(struct status *s)
 		status_add_doubts(s);
 	if (!status_has_line(s))
 		status_add_ok(s, good, "%zu of %zu VMs protected", good, good);
+	judge_exposed(s);
 	judge_sheet(s);
 	judge_erasable(s);
 }

@@ -62,6 +62,17 @@ sheet_stamp(char out[NOTICE_TEXT], const struct sheet *s)
 	return out;
 }
 
+static bool
+encrypts_a_store(const struct conf *conf)
+{
+	const struct confstore_list l = confstore_all(conf);
+
+	for (size_t i = 0; i < l.n; i++)
+		if (confstore_encrypts(conf, l.v[i]) == TRI_YES)
+			return true;
+	return false;
+}
+
 enum sheet_state
 sheet_state(const struct sheet *s)
 {
@@ -73,6 +84,8 @@ sheet_state(const struct sheet *s)
 		return str_begins(n->text, sheet_stamp(stamp, s)) ?
 		    SHEET_CURRENT :
 		    SHEET_OUTDATED;
+	if (encrypts_a_store(model_conf(s->m)))
+		return SHEET_MISSING;
 	FOR_EACH_VM (vm, s->m)
 		if (vm->cluster == s->cluster &&
 		    (backupstate_rule(s->m, vm).every_ms > 0 ||

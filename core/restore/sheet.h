@@ -28,7 +28,8 @@ void sheet_print(struct buf *out, const struct sheet *s);
 /* The text of NOTICE_SHEET for the present stores and passphrase. Returns out.
  */
 const char *sheet_stamp(char out[NOTICE_TEXT], const struct sheet *s);
-/* It is needless while the cluster has no backup. */
+/* It is needless while the cluster has no backup, and no store is set to be
+ * encrypted. */
 enum sheet_state sheet_state(const struct sheet *s);
 
 #endif

@@ -33,7 +33,7 @@ store_at() { # PORT
 rule() { # [MORE]
 	configure "backups = ( { match = \"db\"; every = \"1 s\"; keep_last = $backups; keep_hourly = 0;
 	    keep_daily = 0; keep_weekly = 0; keep_monthly = 0; ${1:-} } );"
-	sed -i 's|backup_store = "/|backup_store = "ssh://vault/|' "$tmp/c.conf"
+	sed -i 's|backup_store = "/|backup_encrypt = "no"; backup_store = "ssh://vault/|' "$tmp/c.conf"
 }
 trips() { wc -l <"$tmp/line.trips"; }
 fetched_kib() { awk '{ n += $1 } END { print int(n / 1024) }' "$tmp/line.bytes"; }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The offer to encrypt, the emergency sheet, its hint, and a restore by its commands.
+# The passphrase of a new server, the emergency sheet, its place in status, and a restore by its commands.
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -20,22 +20,22 @@ round='a remote store'
 look
 lacks out sheet
 deck 0 c config set storage.backup_store "$url" --yes
-says err 'will not be encrypted.*xendeck store set main --encrypt'
-deck 0 c protect --all --dry-run
-says err 'will not be encrypted'
+says err 'main will be encrypted'
+says err 'nobody can restore.*backup sheet'
+look
+says out '^problem +protection +no emergency sheet has the passphrase'
 deck 4 c config set storage.backup_passphrase_file nowhere --yes
 says err 'cannot read the passphrase'
-deck 0 c config store main --encrypt --yes
-deck 0 c config store attic --location ssh://attic.invalid/xen --encrypt --dry-run
+deck 0 c config store attic --location ssh://attic.invalid/xen --dry-run
 says err 'attic will be encrypted'
-says err 'The passphrase in .* stays'
+lacks err passphrase_file
 file=$(echo "$tmp"/backup-*.password)
 passphrase=$(<"$file")
 
 round='the sheet'
 deck 0 c config set backup.db.every daily
 look
-says out '^hint +protection +no emergency sheet'
+says out '^problem +protection +no emergency sheet'
 deck 1 c backup sheet --to "$tmp/c.conf"
 deck 2 c backup sheet --passphrase-at ''
 look

@@ -90,15 +90,15 @@ mount -o remount,size=2G /run/store
 round='a late passphrase'
 install -m 600 /dev/fd/0 "$tmp/pw" <<<example
 deck 0 c config set storage.backup_passphrase_file "$tmp/pw" --yes
-says err 'Unencrypted repositories stay so'
+says err 'Encrypt each new backup in the store main'
 deck 0 c backup create db
-says out 'its repository is not encrypted'
+grep -q '^key = ' "$repository+encrypted/config" || fail 'the new backup is not encrypted'
+rm -r "$repository+encrypted"
 
 round='a plain repository in place of an encrypted one'
 mv "$repository" /run/plain
 rm -r "$XDG_STATE_HOME/xendeck/backup-cache/c/db"
 deck 0 c backup create db
-lacks out 'not encrypted'
 rm -r "$repository"
 mv /run/plain "$repository"
 deck 1 c backup create db

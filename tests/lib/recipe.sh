@@ -32,7 +32,6 @@ run_cron() { on_day "$1" "$cron" || fail "the script fails on day $1"; }
 follow_recipe() { # SETTINGS of the rule
 	configure "backups = ( { match = \"db\"; every = \"daily\"; exclude = [ \"xvdb\" ]; $1 } );"
 	deck 0 c config set storage.backup_store "$url" --yes
-	deck 0 c config store main --encrypt --yes
 	deck 0 c config store main
 	forced=$(sed -n 's/^restrict,command="\(.*\)" .*/\1/p' "$tmp/out")
 	cron=$(sed -n 's|^[0-9 *]* root /usr/local/sbin/||p' "$tmp/out")

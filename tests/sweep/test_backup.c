@@ -535,7 +535,7 @@ test_encryption(void **state)
 	BACKUPS_REFUSED(CHANGES(), "is no longer encrypted");
 	assert_int_equal(backups_repository()->n, 2);
 	unlink(BACKUPS_CACHE "/encrypted");
-	BACKUPS_DONE(CHANGES(), "its repository is not encrypted");
+	BACKUPS_DONE(CHANGES(), "is stored");
 }
 
 static void

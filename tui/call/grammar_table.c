@@ -240,6 +240,7 @@ const struct phrase grammar_phrases[] = {
 	BOTH("backup", "missing", "List the backups that have vanished"),
 	BOTH("backup", "extract", "Extract a disk image from a backup"),
 	BOTH("backup", "key", "Export the encryption key"),
+	BOTH("backup", "rekey", "Change the backups' passphrase"),
 	BOTH("backup", "settings", "Fetch the settings from a store"),
 	ALSO("backup", "show", "backup list VM [--named=backup=ID]"),
 	ALSO("backup", "ls", "backup list"),

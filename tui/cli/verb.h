@@ -77,7 +77,7 @@ extern const struct verb verb_backup_create, verb_backup_run, verb_backup_list,
     verb_backup_verify, verb_backup_prune, verb_backup_delete,
     verb_backup_keep, verb_backup_restore_all, verb_backup_settings,
     verb_replica_test, verb_config_store, verb_config_network;
-extern const struct verb verb_backup_sheet;
+extern const struct verb verb_backup_sheet, verb_backup_rekey;
 extern const struct verb verb_create, verb_clone, verb_import, verb_convert;
 extern const struct verb verb_set, verb_pci_list, verb_pci_release;
 extern const struct verb verb_iso_add, verb_iso_copy, verb_iso_list,

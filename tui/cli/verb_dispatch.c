@@ -14,15 +14,18 @@
 #include "tui/call/grammar_read.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_order.h"
+#include "tui/cmd/backup/sheet.h"
 #include "tui/cmd/vm/verb_act.h"
 #include "tui/session/historyin.h"
 #include "tui/session/known.h"
+#include "tui/session/passphrase.h"
 #include "tui/session/preflight.h"
 #include "tui/term/password.h"
 #include "tui/term/signals.h"
 
 static int
-apply(const struct verb_call *call, struct session *s, bool demo)
+apply(bool *needs_sheet, const struct verb_call *call, struct session *s,
+    bool demo)
 {
 	struct order o = { .v = NULL };
 	int rc;
@@ -45,6 +48,9 @@ apply(const struct verb_call *call, struct session *s, bool demo)
 		    "for its serial port)\n",
 		    o.built.installs);
 	}
+	for (size_t i = 0; rc == 0 && i < o.plan.n; i++)
+		*needs_sheet |=
+		    passphrase_outdates_sheet(&o.plan.steps[i].req, &s->conf);
 	if (rc == 0 && o.built.incomplete)
 		rc = ERR_FAILED;
 	order_free(&o);
@@ -243,6 +249,7 @@ open_for(struct session *s, const struct verb_ctx *ctx,
 static int
 plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 {
+	bool needs_sheet = false;
 	struct session s;
 	int rc = open_for(&s, ctx, call);
 
@@ -257,9 +264,11 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 			prospects_note_now(s.model);
 		rc = print_listing(&s, call);
 	} else {
-		rc = apply(call, &s, !verb_keeps(ctx));
+		rc = apply(&needs_sheet, call, &s, !verb_keeps(ctx));
 	}
 	session_close(&s);
+	if (needs_sheet && !ctx->demo && !verb_call_flag(call, "--dry-run"))
+		verb_sheet_offer(ctx, call);
 	return rc;
 }
 

@@ -115,7 +115,7 @@ const struct verb *const verbs[] = {
 	&verb_backup_repair, &verb_backup_missing,
 	&verb_backup_delete, &verb_backup_extract, &verb_backup_key,
 	&verb_backup_keep, &verb_backup_restore_all, &verb_backup_settings,
-	&verb_backup_sheet,
+	&verb_backup_sheet, &verb_backup_rekey,
 	&verb_backup_run,
 	&verb_replicate, &verb_replica_list, &verb_replica_test, &verb_replica_delete,
 	&verb_replica_choose,

@@ -10,6 +10,7 @@
 #include "tui/term/output.h"
 #include "tui/views/jobsview.h"
 #include "tui/views/view.h"
+#include "tui/session/passphrase.h"
 
 enum { PLAN_BYTES = 256 * 1024 * 1024 };
 
@@ -32,6 +33,16 @@ take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
 }
 
 static void
+offer_sheet(struct app *a, const struct job *job)
+{
+	for (size_t i = 0; i < job->nsteps; i++)
+		if (passphrase_outdates_sheet(&job->steps[i].plan.req,
+		    model_conf(a->model)))
+			app_say(a, STYLE_STATUS,
+			    "Done. Now print the passphrase with :backup sheet");
+}
+
+static void
 take_word(void *arg, enum note_level level, const struct job *job,
     size_t step, const char *text)
 {
@@ -39,8 +50,10 @@ take_word(void *arg, enum note_level level, const struct job *job,
 
 	(void)step;
 	app_job_told(&c->app, level, text);
-	if (job != NULL && job->state == JOB_DONE)
+	if (job != NULL && job->state == JOB_DONE) {
 		app_offer_installer(&c->app, job);
+		offer_sheet(&c->app, job);
+	}
 	c->dirty = true;
 	if (level >= NOTE_WARNING && model_conf(c->app.model)->alarms.bell)
 		term_bell(c->term);

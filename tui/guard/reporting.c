@@ -25,6 +25,7 @@ reporting_compose(struct notification *n, struct arena *mem,
 	struct err err;
 
 	status.passphrase = passphrase;
+	status.exposed = passphrase_exposed_stores(status.m);
 	status.has_old_ha = harevision_advice(conf) != NULL;
 	status_judge(&status);
 	if (historyin_read_alarms(conf,

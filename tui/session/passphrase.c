@@ -1,119 +1,180 @@
-/* Reads and creates the passphrase of the backups. */
+/* Reads the passphrase of the backups, and makes encryption a part of each
+ * change of settings that calls for it. */
 #include "tui/session/passphrase.h"
 
-#include <errno.h>
+#include <libgen.h>
 #include <stdio.h>
-#include <sys/random.h>
 
+#include "backends/backup/passfile.h"
+#include "backends/backup/storecrypt.h"
+#include "backends/hasync/config_files.h"
+#include "core/base/format.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/commands/taskstep.h"
 #include "core/config/confedit.h"
-#include "core/config/confstore.h"
+#include "core/config/confkey.h"
+#include "core/model/backupstate.h"
 #include "tui/session/settings.h"
-
-enum { PASSPHRASE_MAX = 16384 };
+#include "tui/session/wiring.h"
 
 char *
 passphrase_read(const struct conf *conf, struct err *err)
 {
-	const char *file = conf->backup_passphrase_file;
-	char line[PASSPHRASE_MAX + 2];
-	size_t n = 0;
-	FILE *f;
+	struct arena mem = { NULL };
+	struct passfile p;
+	char *text = NULL;
+	struct err why;
 
-	if (file == NULL || conf->simulated)
-		return x_strdup(file != NULL ? "only-a-demo" : "");
-	if ((f = fopen(file, "re")) == NULL) {
-		err_set(err, ERR_REFUSED,
-		    "cannot read the passphrase in %.300s: %s", file,
-		    strerror(errno));
-		return NULL;
-	}
-	if (fgets(line, sizeof line, f) != NULL)
-		n = strcspn(line, "\n");
-	fclose(f);
-	if (n > 0 && n <= PASSPHRASE_MAX)
-		return x_strndup(line, n);
-	err_set(err, ERR_REFUSED,
-	    "expected a passphrase of 1 to %d bytes in the first line of "
-	    "%.300s",
-	    PASSPHRASE_MAX, file);
-	return NULL;
+	if (conf->simulated)
+		return x_strdup(conf->backup_passphrase_file != NULL ?
+			"only-a-demo" :
+			"");
+	if (passfile_read(&p, &mem, conf, &why) == 0)
+		text = x_strdup(p.v[0]);
+	else
+		err_set(err, ERR_REFUSED, "cannot read the passphrase: %s",
+		    why.msg);
+	arena_free(&mem);
+	return text;
 }
 
-/* 150 bits, without the characters that look alike on paper. */
-int
-passphrase_plan_new(struct plan *p, struct buf *changes,
-    const struct conf *conf, struct err *err)
+static bool
+exists(const struct conf *conf)
 {
-	static const char letters[] = "abcdefghijkmnpqrstuvwxyz23456789";
-	char text[] = "xxxxx-xxxxx-xxxxx-xxxxx-xxxxx-xxxxx";
-	unsigned char bits[sizeof text];
+	struct arena mem = { NULL };
+	const bool found = passfile_path(&mem, conf) != NULL;
 
-	if (getrandom(bits, sizeof bits, 0) != (ssize_t)sizeof bits)
-		return err_set(err, ERR_FAILED,
-		    "cannot create a passphrase: %s", strerror(errno));
-	for (size_t i = 0; text[i] != '\0'; i++)
-		if (text[i] != '-')
-			text[i] = letters[bits[i] % (sizeof letters - 1)];
-	confedit_add(changes, "storage", "backup_passphrase_file",
-	    settings_plan_password(p, "backup", text, conf));
+	arena_free(&mem);
+	return found;
+}
+
+int
+passphrase_check_change(const struct conf *conf, struct err *err)
+{
+	const char *file = conf->backup_passphrase_file;
+	char *passphrase = passphrase_read(conf, err);
+	const bool is_set = passphrase != NULL && passphrase[0] != '\0';
+
+	if (passphrase == NULL)
+		return -1;
+	x_free(passphrase);
+	if (!is_set)
+		return err_set(err, ERR_REFUSED,
+		    "the backups have no passphrase; to encrypt them, run: "
+		    "xendeck store set STORE --encrypt");
+	if (!conf->simulated && conf_self(conf) != CONF_NO_HOST &&
+	    conf_ha_cluster(conf) != CONF_NO_CLUSTER && file != NULL &&
+	    !config_files_has_path(conf, file))
+		return err_set(err, ERR_REFUSED,
+		    "the other hosts would not get the new passphrase; first "
+		    "move %.300s into " CONF_HA_FOLDER ", and name it there",
+		    file);
 	return 0;
 }
 
-static bool
-is_in_a_rule(const struct conf *conf, const char *store)
-{
-	for (size_t i = 0; i < conf->nbackups; i++) {
-		const struct confstore_list l =
-		    confstore_of(conf, &conf->backups[i]);
+/* --- Changes of settings --- */
 
-		if (confstore_has(&l, store))
-			return true;
-	}
-	return false;
+/* Appends a line to a preview or a warning, which have the same size. */
+__attribute__((format(printf, 2, 3))) static void
+tell(char (*lines)[sizeof((struct verb_result *)0)->preview], const char *fmt,
+    ...)
+{
+	const size_t n = strlen(*lines);
+	char text[400];
+
+	FORMAT_ARGS(text, fmt);
+	snprintf(*lines + n, sizeof *lines - n, "%s%s", n > 0 ? "\n" : "",
+	    text);
+}
+
+void
+passphrase_put_choice(struct buf *changes, const char *store, bool yes)
+{
+	char key[CONFKEY_TEXT] = "storage.backup_encrypt";
+
+	if (!confstore_is_main(store))
+		snprintf(key, sizeof key, "store.%s.encrypt", store);
+	confedit_add(changes, key, NULL, yes ? "yes" : "no");
 }
 
 static bool
-is_new_remote(const char *store, const struct conf *before,
+goes_away(const char *store, const struct conf *before,
     const struct conf *after)
 {
-	const char *location = confstore_location(after, store);
+	return !str_same(confstore_location(after, store),
+		   confstore_location(before, store)) &&
+	    storecrypt_is_away(after, store);
+}
 
-	return str_begins(location, "ssh://") &&
-	    confstore_host(after, store) == CONF_NO_HOST &&
-	    (!str_same(location, confstore_location(before, store)) ||
-		(is_in_a_rule(after, store) && !is_in_a_rule(before, store)));
+/* If this fails, or the plan has another password, the first backup creates the
+ * passphrase. */
+static void
+plan_passphrase(struct plan *p, struct buf *changes, const struct conf *conf)
+{
+	char text[PASSFILE_RANDOM];
+
+	if (p->password == NULL && passfile_generate(text, NULL) == 0)
+		confedit_add(changes, "storage", "backup_passphrase_file",
+		    settings_plan_password(p, "backup", text, conf));
+}
+
+/* Whoever names a first passphrase expects the next backups to use it. A second
+ * one would lock the existing backups away. */
+void
+passphrase_complete(struct verb_result *out, struct buf *changes,
+    const struct conf *before, const struct conf *after)
+{
+	const struct confstore_list all = confstore_all(after);
+	const bool names_first = exists(after) && !exists(before);
+	bool is_needed = false;
+
+	for (size_t i = 0; i < all.n; i++) {
+		const char *store = all.v[i];
+		const enum tristate wish = confstore_encrypts(after, store);
+
+		if (wish == TRI_AUTO &&
+		    (names_first || goes_away(store, before, after))) {
+			passphrase_put_choice(changes, store, true);
+			is_needed = true;
+		} else if (wish == TRI_YES) {
+			is_needed |= confstore_encrypts(before, store) != wish;
+		}
+	}
+	if (is_needed && !exists(after))
+		plan_passphrase(&out->plan, changes, before);
 }
 
 static void
-tell_encryption(struct verb_result *out, const char *store, bool is_encrypted)
+tell_store(struct verb_result *out, const char *store,
+    const struct conf *before, const struct conf *after)
 {
-	char *text = is_encrypted ? out->preview : out->warning;
-	size_t n = strlen(text);
+	const enum tristate wish = confstore_encrypts(after, store);
+	const bool is_new =
+	    !confstore_is_main(store) && confstore_find(before, store) == NULL;
+	const bool is_empty = is_new ||
+	    !str_same(confstore_location(after, store),
+		confstore_location(before, store));
 
-	if (is_encrypted)
-		snprintf(text + n, sizeof out->preview - n,
-		    "%sNew repositories in the store %s will be encrypted.",
-		    n > 0 ? "\n" : "", store);
-	else
-		snprintf(text + n, sizeof out->warning - n,
-		    "%sThe backups in the store %s will not be encrypted, so "
-		    "its server can read them. "
-		    "To encrypt them, run before the first backup: xendeck "
-		    "store set %s --encrypt",
-		    n > 0 ? "\n" : "", store, store);
-}
-
-static void
-tell_recipe(struct verb_result *out)
-{
-	size_t n = strlen(out->preview);
-
-	snprintf(out->preview + n, sizeof out->preview - n,
-	    "%sTo see what the store's server needs, run: xendeck store recipe "
-	    "main",
-	    n > 0 ? "\n" : "");
+	if (wish == confstore_encrypts(before, store) && !is_empty)
+		return;
+	if (wish == TRI_YES && is_empty)
+		tell(&out->preview,
+		    "The backups in the store %s will be encrypted.", store);
+	else if (wish == TRI_YES)
+		tell(&out->preview,
+		    "Encrypt each new backup in the store %s. A VM with "
+		    "unencrypted backups there is stored in full once more, "
+		    "and those stay readable until they are pruned.",
+		    store);
+	else if (wish == TRI_NO && storecrypt_is_away(after, store))
+		tell(&out->preview,
+		    "The server of the store %s can read the backups that are "
+		    "not encrypted.",
+		    store);
+	if (wish == TRI_NO && !is_empty && exists(after))
+		tell(&out->preview, "Encrypted repositories there stay so.");
 }
 
 int
@@ -122,10 +183,11 @@ passphrase_review(struct verb_result *out, const struct conf *before,
 {
 	const struct confstore_list all = confstore_all(after);
 	const char *file = after->backup_passphrase_file;
+	const bool is_planned =
+	    file != NULL && str_same(file, out->plan.password_file);
 
-	if (!before->simulated &&
-	    !str_same(file, before->backup_passphrase_file) &&
-	    !str_same(file, out->plan.password_file)) {
+	if (!before->simulated && !is_planned &&
+	    !str_same(file, before->backup_passphrase_file)) {
 		char *passphrase = passphrase_read(after, err);
 
 		if (passphrase == NULL)
@@ -133,10 +195,74 @@ passphrase_review(struct verb_result *out, const struct conf *before,
 		x_free(passphrase);
 	}
 	for (size_t i = 0; i < all.n; i++)
-		if (is_new_remote(all.v[i], before, after))
-			tell_encryption(out, all.v[i], file != NULL);
-	if (is_new_remote(CONFSTORE_MAIN, before, after) &&
-	    !str_same(before->backup_store, after->backup_store))
-		tell_recipe(out);
+		tell_store(out, all.v[i], before, after);
+	if (is_planned && !exists(before))
+		tell(&out->warning, PASSPHRASE_ADVICE);
+	if (str_begins(after->backup_store, "ssh://") &&
+	    goes_away(CONFSTORE_MAIN, before, after))
+		tell(&out->preview,
+		    "To see what the store's server needs, run: xendeck store "
+		    "recipe main");
 	return 0;
+}
+
+/* --- What is left to do --- */
+
+bool
+passphrase_outdates_sheet(const struct request *r, const struct conf *conf)
+{
+	if (r->op != REQ_CONFIGURE || r->body == NULL)
+		return taskstep_of(r)->id == TASKSTEP_NEW_PASSPHRASE;
+	if (strstr(r->body, "encrypt\tyes\n") != NULL)
+		return true;
+	for (const char *s = r->body; *s != '\0'; s = str_next_line(s)) {
+		char *key = x_strndup(s, strcspn(s, "\t\n"));
+		const bool is_place =
+		    globs_match("store.*.location storage.backup_store", key);
+
+		x_free(key);
+		if (is_place)
+			return exists(conf);
+	}
+	return false;
+}
+
+static bool
+has_backups(const struct model *m, const char *store)
+{
+	FOR_EACH_VM (vm, m)
+		if (backupstate_notice(m, NOTICE_BACKUP, vm, store) != NULL)
+			return true;
+	return false;
+}
+
+/* Only this machine's cache shows the repositories that are older than the
+ * passphrase. */
+static bool
+has_plain_cached(const struct conf *conf, const char *store)
+{
+	char *journal = wiring_journal_path(conf, NULL);
+	struct taskrun t = { conf, journal != NULL ? dirname(journal) : NULL,
+		.args.backup.store = store };
+	const bool has = journal != NULL && storecrypt_has_plain(&t);
+
+	arena_free(&t.mem);
+	x_free(journal);
+	return has;
+}
+
+struct confstore_list
+passphrase_exposed_stores(const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	const struct confstore_list all = confstore_all(conf);
+	struct confstore_list found = { .n = 0 };
+
+	for (size_t i = 0; !conf->simulated && i < all.n; i++)
+		if (confstore_encrypts(conf, all.v[i]) == TRI_AUTO &&
+		    storecrypt_is_away(conf, all.v[i]) &&
+		    ((!exists(conf) && has_backups(m, all.v[i])) ||
+			has_plain_cached(conf, all.v[i])))
+			found.v[found.n++] = all.v[i];
+	return found;
 }

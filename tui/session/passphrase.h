@@ -1,18 +1,35 @@
 #ifndef TUI_PASSPHRASE_H
 #define TUI_PASSPHRASE_H
 
+#include "core/config/confstore.h"
 #include "tui/session/order.h"
 
 /* The passphrase of the backups, as the commands see it. */
 
+#define PASSPHRASE_ADVICE                                                      \
+	"Without the passphrase, nobody can restore. Next, print it with: "    \
+	"xendeck backup sheet"
+
 /* To be freed; "" if none is set. NULL and why if it is unreadable or empty. */
 char *passphrase_read(const struct conf *conf, struct err *err);
-/* Gives the plan a random passphrase, and appends the change that names it. */
-int passphrase_plan_new(struct plan *p, struct buf *changes,
-    const struct conf *conf, struct err *err);
-/* For a change of settings: says whether each new remote store will be
- * encrypted. -1: it names a passphrase that cannot be read. */
+/* -1 if there is none to change, or if other hosts would not get the new one.
+ */
+int passphrase_check_change(const struct conf *conf, struct err *err);
+/* Appends the change of that store's setting encrypt. */
+void passphrase_put_choice(struct buf *changes, const char *store, bool yes);
+/* For a change of settings: appends the changes that encrypt the stores which
+ * need that, and gives the plan a passphrase if there is none. */
+void passphrase_complete(struct verb_result *out, struct buf *changes,
+    const struct conf *before, const struct conf *after);
+/* For the completed change: says what becomes of each store's encryption. -1:
+ * it names a passphrase that cannot be read. */
 int passphrase_review(struct verb_result *out, const struct conf *before,
     const struct conf *after, struct err *err);
+/* Whether encrypted backups need a new emergency sheet after that request. */
+bool
+passphrase_outdates_sheet(const struct request *r, const struct conf *conf);
+/* The stores on other machines that get unencrypted backups, although nobody
+ * has chosen that. */
+struct confstore_list passphrase_exposed_stores(const struct model *m);
 
 #endif

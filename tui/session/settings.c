@@ -169,9 +169,7 @@ warn_of_risks(struct verb_result *out, const char *changes)
 		    "The data of an excluded disk is in no new backup.\n" },
 		{ "*passphrase*",
 		    "Encrypted backups open only with the passphrase that they "
-		    "were made with.\n"
-		    "Unencrypted repositories stay so, also for new "
-		    "backups.\n" },
+		    "were made with.\n" },
 		{ "read_only",
 		    "Guard does not act where read_only is set, and only an "
 		    "editor can remove it.\n" },
@@ -291,6 +289,7 @@ draft_with_files(struct confdraft *d, struct verb_result *out,
 		return -1;
 	if (settings_files_adopt(out, changes, conf, &d->conf, err) != 0)
 		return -1;
+	passphrase_complete(out, changes, conf, &d->conf);
 	settings_rules_spell_out(changes, conf, &d->conf);
 	if (changes->len == typed)
 		return 0;
@@ -334,7 +333,7 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 		preview_lines(out, lines.p);
 		tell_private_files(out, &d.doc);
 		if (out->harmless)
-			warn_of_risks(out, changes);
+			warn_of_risks(out, typed != NULL ? typed : "");
 		warn_of_manual(out, conf, &d.conf);
 		warn_of_left_stores(out, conf, &d.conf);
 		nicfilter_follow(&out->plan, &d.conf, m);

@@ -122,6 +122,7 @@ const struct palette_calling palette_callings[] = {
 	CALLED("backup prune", "prune, cleanup, garbage collection, gc"),
 	CALLED("backup restore-all", "disaster recovery"),
 	CALLED("backup extract", "export disk, export image, download backup"),
+	CALLED("backup rekey", "change passphrase, new passphrase"),
 	CALLED("backup key", "encryption, encryption key"),
 	CALLED("replica replicate", "replica, sync, sync now"),
 	CALLED("protection protect", "schedule, backup schedule, change backup schedule, backup job, "

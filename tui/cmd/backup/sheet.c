@@ -1,5 +1,7 @@
 /* backup sheet: prints or saves the emergency sheet, and notes that it exists.
  * It is no job, because the journal would then hold the passphrase. */
+#include "tui/cmd/backup/sheet.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <libgen.h>
@@ -109,13 +111,14 @@ try_backups(struct session *s)
 	return inventory_of(s->model)->error;
 }
 
+/* Without a call, it is the offered one. That tries no store, since a new
+ * store's server is not set up yet. */
 static int
 make(struct session *s, const struct verb_call *call)
 {
+	const char *path = call != NULL ? verb_call_option(call, "--to") : NULL;
 	char machine[256] = "", *passphrase, *store;
-	struct sheet sheet = { s->model,
-		.kept_at = verb_call_option(call, "--passphrase-at"),
-		.machine = machine };
+	struct sheet sheet = { s->model, .machine = machine };
 	struct err err;
 	int rc;
 
@@ -126,8 +129,11 @@ make(struct session *s, const struct verb_call *call)
 	gethostname(machine, sizeof machine - 1);
 	session_await(s, NEED_DEFS);
 	known_recall_hosts(s);
-	sheet.fault = try_backups(s);
-	rc = give_out(sheet, verb_call_option(call, "--to"), &err);
+	if (call != NULL) {
+		sheet.kept_at = verb_call_option(call, "--passphrase-at");
+		sheet.fault = try_backups(s);
+	}
+	rc = give_out(sheet, path, &err);
 	if (rc == 0 && sheet.fault != NULL)
 		rc = err_set(&err, ERR_FAILED,
 		    "keep any earlier sheet, because not all backups could be "
@@ -138,6 +144,23 @@ make(struct session *s, const struct verb_call *call)
 	x_free(passphrase);
 	x_free(store);
 	return rc == 0 ? 0 : verb_fail(&err);
+}
+
+void
+verb_sheet_offer(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	char answer[16];
+
+	if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO) ||
+	    verb_call_flag(call, "--yes") || verb_call_flag(call, "--json"))
+		return;
+	fflush(stdout);
+	fputs("Show the emergency sheet now, to print it? [Y/n] ", stderr);
+	if (fgets(answer, sizeof answer, stdin) != NULL &&
+	    strchr("yY\n", answer[0]) != NULL)
+		session_verb(ctx, NULL, make);
+	else
+		fputs("To print it later, run: xendeck backup sheet\n", stderr);
 }
 
 static int

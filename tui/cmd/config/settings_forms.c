@@ -112,24 +112,6 @@ plan_host(struct verb_result *out, const struct verb_call *call,
 
 /* --- config store --- */
 
-/* A second passphrase would lock the existing backups away. */
-static int
-add_encryption(struct verb_result *out, struct buf *changes,
-    const struct conf *conf, struct err *err)
-{
-	if (conf->backup_passphrase_file != NULL) {
-		verb_preview(out, "The passphrase in %s stays.",
-		    conf->backup_passphrase_file);
-		return 0;
-	}
-	verb_preview(out,
-	    "Create a passphrase for the new repositories of all stores.");
-	verb_warn(out,
-	    "Without the passphrase, nobody can restore. Next, print it with: "
-	    "xendeck backup sheet");
-	return passphrase_plan_new(&out->plan, changes, conf, err);
-}
-
 static bool
 has_scheduled_backups(const struct conf *conf, const char *store)
 {
@@ -148,6 +130,8 @@ static int
 plan_store(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
+	const bool encrypts = verb_call_flag(call, "--encrypt");
+	const bool declines = verb_call_flag(call, "--no-encrypt");
 	char entry[CONFKEY_TEXT];
 	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	bool exists, only_shows;
@@ -155,13 +139,18 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 
 	if (verb_call_count(call, 1, err) != 0)
 		return -1;
+	if (encrypts && declines)
+		return err_set(err, ERR_USAGE,
+		    "--no-encrypt: not together with --encrypt");
 	snprintf(entry, sizeof entry, "store.%s", call->args.v[0]);
 	verb_settings_changes(&changes, entry, call);
-	only_shows = changes.p[strspn(changes.p, "\n")] == '\0' &&
-	    !verb_call_flag(call, "--encrypt");
+	only_shows = changes.p[strspn(changes.p, "\n")] == '\0';
 	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL ||
-	    (confstore_is_main(call->args.v[0]) &&
-		(only_shows || verb_call_flag(call, "--encrypt")));
+	    (confstore_is_main(call->args.v[0]) && only_shows);
+	if (encrypts || declines) {
+		passphrase_put_choice(&changes, call->args.v[0], encrypts);
+		only_shows = false;
+	}
 	if (!exists && !verb_call_flag(call, "--location")) {
 		buf_free(&changes);
 		return err_set(err, ERR_USAGE,
@@ -183,11 +172,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		    "No scheduled backup goes there yet. To use it, run: "
 		    "xendeck protect VM --store main,%s",
 		    call->args.v[0]);
-	rc = verb_call_flag(call, "--encrypt") ?
-	    add_encryption(out, &changes, model_conf(m), err) :
-	    0;
-	if (rc == 0)
-		rc = settings_plan(out, changes.p, 0, m, err);
+	rc = settings_plan(out, changes.p, 0, m, err);
 	if (rc == 0 && only_shows)
 		store_recipe_review(out, call->args.v[0], m);
 	else if (rc == 0 &&
@@ -366,6 +351,7 @@ static const struct verb_field store_fields[] = {
 	{ "Store", .help = "a new name adds a store" },
 	{ "Location", "--location", SETTING },
 	{ "Encrypt", .option = "--encrypt" },
+	{ "No encryption", .option = "--no-encrypt", .flags = FIELD_MORE },
 	{ "Every", "--every", SETTING },
 	{ "At", "--at", SETTING },
 	{ "Keep last", "--keep-last", SETTING },
@@ -496,7 +482,9 @@ const struct verb verb_config_store = {
 	    OPTIONS({ "--location", NULL, "DIR|URL",
 			"an absolute directory, or ssh://USER@HOST/PATH" },
 		{ "--encrypt", NULL, NULL,
-		    "create a passphrase for all stores, unless there is one" },
+		    "encrypt each new backup; the default on another machine" },
+		{ "--no-encrypt", NULL, NULL,
+		    "let the store's machine read the backups" },
 		{ "--every", NULL, "INTERVAL",
 		    "such as daily; 0 s: as each VM's rule says" },
 		{ "--at", NULL, "TIME", "the time of day, such as 03:30" },

@@ -62,6 +62,7 @@ judge(struct status *s)
 	s->has_old_ha = harevision_advice(conf) != NULL;
 	s->is_monitored = !conf->simulated && guardlock_all_held(conf);
 	s->passphrase = passphrase = passphrase_read(conf, NULL);
+	s->exposed = passphrase_exposed_stores(s->m);
 	status_judge(s);
 	s->passphrase = NULL;
 	x_free(passphrase);

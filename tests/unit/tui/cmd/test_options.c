@@ -94,7 +94,6 @@ static const struct {
 	{ "--replica --pool", "which is mirrored already" },
 	{ "--pool", "counts only for a new replica" },
 	{ "--exclude", "Leave out no disk" },
-	{ "--encrypt", "The passphrase in /p stays" },
 	{ "--location --every --at --keep-*",
 	    "No scheduled backup goes there" },
 };
@@ -172,6 +171,7 @@ put_future(struct buf *out, struct site *s)
 	plan_free(&p);
 	if (vm->conf != NULL && vm->conf->priority == 2)
 		buf_puts(out, "priority 2\n");
+	buf_printf(out, "encrypt %d\n", confstore_encrypts(&s->conf, "vault"));
 	put_schedule(out, s, vm);
 }
 
@@ -338,7 +338,7 @@ static void
 test_protect(void **state)
 {
 	(void)state;
-	check_command(&verb_protect, "--all --shared-link",
+	check_command(&verb_protect, "--no-encrypt --all --shared-link",
 	    (const char *[]){ "protect db --priority 3",
 		"protect db --replica h1", "protect db --mirror", NULL });
 }

@@ -1,0 +1,35 @@
+#!/bin/bash
+# store add encrypts a store on another machine, and offers the emergency sheet.
+# shellcheck source=tests/lib/thin.sh
+thin_hosts=alpha
+. "$(dirname "$0")/../lib/thin.sh"
+
+export BORG_RSH=false
+look() { "$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || [ $? = 6 ]; }
+adds_at_terminal() { # STORE ANSWER
+	script -qec "$build/xendeck -c $tmp/c.conf store add $1 --location ssh://vault.invalid/$1" /dev/null <<<"$2" >"$tmp/out" ||
+	    fail 'store add fails'
+	says out 'Show the emergency sheet now'
+}
+
+round='no passphrase is needed'
+deck 0 c store add usb --location "$tmp/usb"
+deck 0 c store add open --location ssh://vault.invalid/open --no-encrypt
+says err 'server of the store open can read'
+! grep -q 'passphrase\|"yes"' "$tmp/c.conf" || fail 'it has a passphrase'
+
+round='the sheet is declined'
+adds_at_terminal one n
+deck 0 c config get store.one.encrypt
+grep -qx yes "$tmp/out" || unsafe 'the store is not encrypted'
+look
+says out '^problem +protection +no emergency sheet'
+
+round='the sheet is shown'
+passphrase=$(cat "$tmp"/backup-*.password)
+adds_at_terminal two ''
+says out "Passphrase: +$passphrase"
+says out 'vault.invalid/two \(two\)'
+look
+lacks out sheet
+exit $bad
