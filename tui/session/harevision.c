@@ -71,7 +71,8 @@ harevision_check(const struct conf *conf, const char *changes, struct err *err)
 	    "*.max_pause action.*.smtp action.*.from action.*.user "
 	    "action.*.password_file";
 	static const char since_0_2_0[] =
-	    "*.hourly *.keep_hourly *.inherit weekly_report action.*.report";
+	    "*.hourly *.keep_hourly *.inherit weekly_report action.*.report "
+	    "*encrypt *.trunk *.reach_hosts *.domain_controller";
 	char *lines = x_strdup(changes), *rest = lines, *key;
 	int rc = 0;
 
