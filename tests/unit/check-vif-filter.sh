@@ -27,7 +27,7 @@ program $scripts/vif-bridge '[ "$1" = online ] || vif=$INTERFACE; ip link set "$
 program $scripts/vif-route 'ip link set "$vif" up && ip address add 192.0.2.1 dev "$vif" && ip route add "$ip" dev "$vif"'
 program $scripts/vif-nat 'ip link set "$vif" up && ip address add "${ip%.*}.$((${ip##*.} + 127))" dev "$vif" &&
 	ip route add "$ip" dev "$vif" && command=$1 vif_ip=$ip && . "${0%/*}/vif-post.d/xendeck.hook"'
-[ -z "${XEN_SCRIPTS:-}" ] || cp "$XEN_SCRIPTS"/* $scripts
+[ -z "${XEN_SCRIPTS:-}" ] || { cp "$XEN_SCRIPTS"/* $scripts && mount -t tmpfs none /var/log && mkdir /var/log/xen; }
 install -D backends/hosts/vif_hook.sh $scripts/vif-post.d/xendeck.hook
 set_up() { # NAMES [ALLOWED]
 	sh backends/hosts/filtersetup.sh "$(<backends/hosts/vif_filter.sh)" "/etc/xen/scripts/${needed:-vif-bridge-filtered}" \
