@@ -8,7 +8,7 @@ address=10.77.0.150
 cleanup() {
 	xendeck_done
 	for h in alpha beta; do
-		on $h 'ip netns delete dmz; rm -f /etc/xen/scripts/vif-xendeck-vlan; cd /sys/class/net
+		on $h 'ip netns delete dmz; cd /etc/xen/scripts && rm -f vif-xendeck-vlan *-filtered *-trunk xendeck-filter; cd /sys/class/net
 		    for link in eth0.20 xdup* xdbr*; do ip link delete $link; done' 2>/dev/null || true
 	done
 	[ "${CPUS:-}" != unlike ] || { on alpha sync; lab power alpha off; lab up alpha; }
@@ -43,8 +43,14 @@ dom0_is_deaf() {
 	    [ "$before" = "$(on "$1" "$count")" ] && not says ' xd' on "$1" ip -o address
 }
 
+# HOST DEVICES: all that match have the filter, in both directions.
+are_filtered() {
+	on "$1" "cd /sys/class/net && for nic in $2; do for way in ingress egress; do
+	    tc filter show dev \$nic \$way | grep -q bytecode || exit 1; done; done"
+}
+
 start_paused() { # HOST TAG TYPE
-	lab guest "$1" check-emu --type "$3" --no-start --extra "vif = [ 'bridge=xenbr0.$2,script=vif-xendeck-vlan' ]" &&
+	lab guest "$1" check-emu --type "$3" --no-start --extra "vif = [ 'bridge=xenbr0.$2,script=vif-xendeck-vlan-filtered' ]" &&
 	    on "$1" xl create -p /etc/xen/check-emu.cfg
 }
 
@@ -66,7 +72,10 @@ check "it reaches the VLAN, and not the untagged network" reaches_only_the_vlan 
 check "its frames are tagged" arrives_tagged beta
 check "dom0 takes no packet from it" dom0_is_deaf alpha
 
-check "it migrates" xd migrate check-dmz --to beta --yes
+check "its NIC is filtered" are_filtered alpha 'vif*'
+on beta 'rm /etc/xen/scripts/*-filtered'
+check "it migrates, to a host that lacks the filter" xd migrate check-dmz --to beta --yes
+check "it is filtered there too" are_filtered beta 'vif*'
 check "its frames are still tagged" arrives_tagged alpha
 check "it still reaches only the VLAN" reaches_only_the_vlan beta
 sed 's/^/# /' "$tmp/frames"
@@ -75,6 +84,7 @@ on alpha ip link add link eth0 name eth0.20 type vlan id 20
 check "a VLAN that cannot work stops the start" says 'eth0.20 keeps VLAN 20' start_paused alpha 20 pv
 check "an HVM guest starts" start_paused alpha 10 hvm
 check "its emulated NIC is in the VLAN" says 'vif[0-9.]+-emu.* master xdbr[0-9a-f]+\.10 ' on alpha ip -o link
+check "both of its NICs are filtered" are_filtered alpha 'vif*-emu vif*[0-9]'
 check "no guest is on the hosts' bridge" not says vif on alpha ls /sys/class/net/xenbr0/brif
 drop_guest alpha check-emu
 
