@@ -233,8 +233,7 @@ static void
 keys_act_on_the_chosen_backup(void **state)
 {
 	static const char *const keys[][2] = { { "r", "backup restore" },
-		{ "t", "backup test" }, { "K", "backup keep" },
-		{ "d", "backup delete" } };
+		{ "t", "backup test" }, { "d", "backup delete" } };
 
 	(void)state;
 	open_at_web1();
@@ -247,6 +246,10 @@ keys_act_on_the_chosen_backup(void **state)
 		    "vault");
 		leave_form();
 	}
+	scene_press(&s, "K"); /* it marks every store */
+	assert_form("backup keep", "--backup", SUNDAY);
+	assert_null(verb_call_option(&s.app.ui.form.form.call, "--store"));
+	leave_form();
 	scene_press(&s, "f");
 	assert_string_equal(s.app.fx.inventory.backup, SUNDAY);
 	assert_string_equal(s.app.fx.inventory.store, "vault");

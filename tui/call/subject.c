@@ -95,7 +95,9 @@ subject_options(struct verb_call *call, const struct subject *s)
 	    s->iso != NULL && firmware_is_name(s->iso) ? "--firmware" : "--iso",
 	    s->iso);
 	add(call, "--backup", s->backup);
-	add(call, "--store", s->store);
+	/* A backup is kept in every store, whichever copy is selected. */
+	if (!str_same(call->verb->name, "backup keep"))
+		add(call, "--store", s->store);
 	if (subject_is_point(call->verb))
 		add(call, "--to", s->backup);
 }
