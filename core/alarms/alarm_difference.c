@@ -32,8 +32,7 @@ note(struct alarms *a, const struct vm *vm, const struct difference_state *s,
 		alarms_note(a,
 		    &(struct finding){ ALARM_DIFFERENCE, model_host(m, host),
 			vm, i > 0 ? why : text, .item = item_of(item, &s->v[i]),
-			.unrelated = true,
-			.seen_ms = s->v[s->n - 1].at_s * 1000 });
+			.unrelated = true, .seen_ms = s->v[i].at_s * 1000 });
 }
 
 void

@@ -122,6 +122,12 @@ put_notice(struct alarms *a, const struct alarm *x, enum notice_kind kind,
 	put(a, key, until_ms);
 }
 
+static enum notice_kind
+ack_of_hold(const struct alarm *x)
+{
+	return x->kind == ALARM_SURGE ? NOTICE_SURGE_ACK : NOTICE_DIFFERENCE_ACK;
+}
+
 /* An incident's is a notice, as it holds for more than a day. So are those of a
  * surge and a difference, which pruning must know of. */
 void
@@ -133,12 +139,9 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 	if (x->kind == ALARM_INCIDENT)
 		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item,
 		    x->acked_wall_ms + NOTICE_LASTING_MS);
-	else if (x->kind == ALARM_SURGE && alarm_surge_acked_ms(a, x) >= x->seen_ms)
-		put_notice(a, x, NOTICE_SURGE_ACK, x->name,
-		    alarm_surge_acked_ms(a, x) + NOTICE_LASTING_MS);
-	else if (x->kind == ALARM_DIFFERENCE)
-		put_notice(a, x, NOTICE_DIFFERENCE_ACK, x->name,
-		    x->seen_ms + NOTICE_LASTING_MS);
+	else if (alarm_holds_backups(x) && alarm_hold_acked_ms(a, x) >= x->seen_ms)
+		put_notice(a, x, ack_of_hold(x), x->name,
+		    alarm_hold_acked_ms(a, x) + NOTICE_LASTING_MS);
 	else
 		put(a, what, x->acked_wall_ms + kept_ms(x->kind));
 	/* That is only news, so nothing else would end it. */
@@ -158,10 +161,8 @@ alarms_keep_unack(struct alarms *a, const struct alarm *x)
 		forget(a, at);
 	if (x->kind == ALARM_INCIDENT)
 		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item, 0);
-	else if (x->kind == ALARM_SURGE && alarm_surge_is_oldest(a, x))
-		put_notice(a, x, NOTICE_SURGE_ACK, x->name, 0);
-	else if (x->kind == ALARM_DIFFERENCE)
-		put_notice(a, x, NOTICE_DIFFERENCE_ACK, x->name, 0);
+	else if (alarm_holds_backups(x) && alarm_hold_is_oldest(a, x))
+		put_notice(a, x, ack_of_hold(x), x->name, 0);
 	else
 		put(a, what, ALARM_TAKEN_BACK);
 }

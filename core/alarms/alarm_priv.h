@@ -99,13 +99,18 @@ void alarms_judge_incidents(struct alarms *a, const struct model *m);
 bool alarm_can_await_host(const struct alarm *x, const struct model *m);
 void alarms_find_cause(const struct alarms *a, struct alarm *x,
     const struct model *m);
+/* alarm_hold.c. These look at the alarms of x's kind and VM. */
+bool alarm_holds_backups(const struct alarm *x);
+/* Whether none is earlier. */
+bool alarm_hold_is_oldest(const struct alarms *a, const struct alarm *x);
+/* Returns the oldest that is not acknowledged; or NULL. */
+const struct alarm *alarm_hold_first_open(const struct alarms *a,
+    const struct alarm *x);
+/* Returns the date for the journal's acknowledgement, which covers none that is
+ * unacknowledged, and so no later one either; 0 if it covers none. */
+int64_t alarm_hold_acked_ms(const struct alarms *a, const struct alarm *x);
 /* alarm_surge.c */
 void alarms_judge_surges(struct alarms *a, const struct model *m);
-/* Whether that VM has no earlier open surge. */
-bool alarm_surge_is_oldest(const struct alarms *a, const struct alarm *x);
-/* Returns the date for its VM's NOTICE_SURGE_ACK, which covers no surge that is
- * unacknowledged, and so no later one either; 0 if it covers none. */
-int64_t alarm_surge_acked_ms(const struct alarms *a, const struct alarm *x);
 /* Says what its acknowledgement has released. */
 void alarm_surge_put_acked(struct buf *done, const struct alarms *a,
     const struct alarm *x);

@@ -78,62 +78,11 @@ good_backup(const struct alarm *x)
 	return plus != NULL ? plus + 1 : x->item;
 }
 
-/* --- Acknowledgements --- */
-
-static bool
-is_sibling(const struct alarm *y, const struct alarm *x)
-{
-	return y->kind == ALARM_SURGE && y->on && y->cluster == x->cluster &&
-	    strcmp(y->name, x->name) == 0;
-}
-
-/* Returns the VM's oldest surge that is not acknowledged; or NULL. */
-static const struct alarm *
-first_open(const struct alarms *a, const struct alarm *x)
-{
-	const struct alarm *first = NULL;
-
-	for (size_t i = 0; i < a->nlive; i++) {
-		const struct alarm *y = a->live[i];
-
-		if (is_sibling(y, x) && !y->acked &&
-		    (first == NULL || y->seen_ms < first->seen_ms))
-			first = y;
-	}
-	return first;
-}
-
-int64_t
-alarm_surge_acked_ms(const struct alarms *a, const struct alarm *x)
-{
-	const struct alarm *open = first_open(a, x);
-	int64_t ms = 0;
-
-	for (size_t i = 0; i < a->nlive; i++) {
-		const struct alarm *y = a->live[i];
-
-		if (is_sibling(y, x) && y->seen_ms > ms &&
-		    (open == NULL || y->seen_ms < open->seen_ms))
-			ms = y->seen_ms;
-	}
-	return ms;
-}
-
-bool
-alarm_surge_is_oldest(const struct alarms *a, const struct alarm *x)
-{
-	for (size_t i = 0; i < a->nlive; i++)
-		if (is_sibling(a->live[i], x) &&
-		    a->live[i]->seen_ms < x->seen_ms)
-			return false;
-	return true;
-}
-
 void
 alarm_surge_put_acked(struct buf *done, const struct alarms *a,
     const struct alarm *x)
 {
-	const struct alarm *next = first_open(a, x);
+	const struct alarm *next = alarm_hold_first_open(a, x);
 
 	buf_printf(done, "Acknowledged the surge of %s. ", x->name);
 	if (next == NULL)

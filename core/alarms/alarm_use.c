@@ -298,12 +298,6 @@ alarms_resume(struct alarms *a, uint64_t id, int64_t since_wall_ms,
 	snprintf(x->acked_by, sizeof x->acked_by, "%s", by);
 }
 
-static bool
-holds_backups(const struct alarm *x)
-{
-	return x->kind == ALARM_SURGE || x->kind == ALARM_DIFFERENCE;
-}
-
 size_t
 alarms_ack_all(struct alarms *a, const char *by, struct mono now,
     int64_t wall_ms)
@@ -312,7 +306,7 @@ alarms_ack_all(struct alarms *a, const char *by, struct mono now,
 
 	for (size_t i = a->nlive; i-- > 0;)
 		if (a->live[i]->state == ALARM_ACTIVE && !a->live[i]->acked &&
-		    !holds_backups(a->live[i])) {
+		    !alarm_holds_backups(a->live[i])) {
 			ack(a, i, by, now, wall_ms);
 			n++;
 		}
@@ -355,7 +349,7 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 		const struct incident *of = alarms_incident_of(a, x);
 
 		/* A repeat renews it, for an alarm that has become urgent since. */
-		if (x->state != ALARM_ACTIVE || (holds_backups(x) && !x->on) ||
+		if (x->state != ALARM_ACTIVE || (alarm_holds_backups(x) && !x->on) ||
 		    (x->acked && (name[0] == '\0' || alarm_is_past(x))) ||
 		    x->kind != (known ? ALARM_INCIDENT : kind) ||
 		    (!known && !is_about(a, x, subject)) ||
@@ -363,7 +357,7 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 			continue;
 		/* The operator may not have seen the later ones. */
 		if (x->kind == ALARM_SURGE) {
-			if (!alarm_surge_is_oldest(a, x))
+			if (!alarm_hold_is_oldest(a, x))
 				continue;
 			ack(a, i, by, a->now, a->wall_ms);
 			alarm_surge_put_acked(done, a, x);

@@ -91,6 +91,14 @@ difference_news(const struct model *m, uint32_t cluster, const char *vm)
 	return (struct difference_news){ s.held_s, s.v[s.n - 1].at_s, acked };
 }
 
+/* Two hosts may differ every week, and have both versions themselves. */
+static bool
+extends_hold(const struct difference *d, const struct difference_state *s)
+{
+	return s->count < DIFFERENCE_KEPT ||
+	    (d->kind != DIFFERENCE_REPLICA && d->kind != DIFFERENCE_MIRROR);
+}
+
 /* A new one is dated after all others, whatever the clock says, so that no
  * earlier acknowledgement covers it. */
 void
@@ -118,7 +126,7 @@ difference_put(const struct model *m, uint32_t cluster, const char *vm,
 		    &(struct entry){ 1, s.held_s, s.v[0] }, to);
 	write_entry(NOTICE_DIFFERENCE_LATEST, cluster, vm,
 	    &(struct entry){
-		s.count + 1, s.count < DIFFERENCE_KEPT ? d.at_s : s.held_s, d },
+		s.count + 1, extends_hold(&d, &s) ? d.at_s : s.held_s, d },
 	    to);
 }
 

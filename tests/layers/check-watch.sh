@@ -31,7 +31,7 @@ cutmove unfinished_read stepcodec stepfields driverdom fallback placerule starto
 alone mirror mirror_side mirrorfault thinhealth
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
 hostoff hoststate bootentry outcome space vmgaps xlwords
-alarm_difference difference difference_state vmrule
+alarm_difference alarm_hold difference difference_state vmrule
 alarm_surge asidename ranges surge surgestate utc
 alarm_table blocker controller former surge_record windows healthitem pausestate remedy_ha slowboot
 

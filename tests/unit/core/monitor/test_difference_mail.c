@@ -1,7 +1,9 @@
 /* The alarm of a difference, and its hold, last until somebody acknowledges
  * what they were shown. */
+#include <stdlib.h>
 #include <string.h>
 
+#include "core/alarms/alarm_priv.h"
 #include "core/model/difference.h"
 #include "core/model/hold.h"
 #include "tests/lib/incidentrig.h"
@@ -153,6 +155,36 @@ an_acknowledgement_covers_no_later_one(void **state)
 	expect_open(1, second_s + 1);
 }
 
+/* As the console does. */
+static void
+acknowledge_one(int64_t at_s)
+{
+	uint64_t id = 0;
+
+	for (size_t i = 0; i < r.alarms->nlive; i++)
+		if (r.alarms->live[i]->kind == ALARM_DIFFERENCE &&
+		    strtoll(r.alarms->live[i]->item, NULL, 10) == at_s)
+			id = r.alarms->live[i]->id;
+	assert_true(alarms_ack(r.alarms, id, "ops", r.w.now, r.w.wall_ms));
+	write_records();
+}
+
+static void
+one_alarm_releases_no_other(void **state)
+{
+	(void)state;
+	for (int first = 0; first < 2; first++) {
+		int64_t at_s[2];
+
+		at_s[0] = report_now();
+		at_s[1] = report_now();
+		acknowledge_one(at_s[first]);
+		assert_int_equal(hold_until_s(r.w.model, 0, "db"), at_s[1]);
+		acknowledge_one(at_s[1 - first]);
+		expect_open(0, 0);
+	}
+}
+
 /* Else a mirror that differs every week would fill the store. */
 static void
 the_hold_has_a_bound(void **state)
@@ -163,6 +195,10 @@ the_hold_has_a_bound(void **state)
 	for (int i = 0; i < DIFFERENCE_KEPT; i++)
 		held_s = report_now();
 	report_now();
+	assert_int_equal(hold_until_s(r.w.model, 0, "db"), held_s);
+
+	/* Nothing but the backups has the other version of this one. */
+	held_s = report(DIFFERENCE_BACKUP, DIFFERENCE_EITHER, now_s());
 	assert_int_equal(hold_until_s(r.w.model, 0, "db"), held_s);
 	acknowledge("difference db");
 	expect_open(0, 0);
@@ -198,6 +234,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(only_its_own_acknowledgement_ends_it),
 		TEST(an_acknowledgement_covers_no_later_one),
+		TEST(one_alarm_releases_no_other),
 		TEST(the_hold_has_a_bound),
 		TEST(a_bad_copy_is_never_advised),
 		TEST(a_purged_copy_is_not_advised),
