@@ -288,8 +288,23 @@ differed_keep(struct differed *x, struct err *err)
 		rc = set_aside(&d, x, &s, err);
 		d.bad = is_complete ? find_bad_side(x, &s) : DIFFERENCE_EITHER;
 	}
+	x->found = d;
 	x->sentence = backup_difference_report(x->t, &d);
 	return rc == 0 ?
 	    0 :
 	    err_prefix(err, "%s. That is not repaired", x->sentence);
+}
+
+void
+differed_add(struct differed *x, const struct difference *first)
+{
+	struct err unknown;
+	struct survey s;
+
+	x->found = *first;
+	x->found.kb += x->kb;
+	if (difference_of(x).kb < x->kb || survey(&s, x, &unknown) != 0 ||
+	    find_bad_side(x, &s) != first->bad)
+		x->found.bad = DIFFERENCE_EITHER;
+	x->sentence = backup_difference_report(x->t, &x->found);
 }

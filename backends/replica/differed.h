@@ -23,12 +23,17 @@ struct differed {
 	const char *host, *peer; /* of the VM's own disks, and of the others */
 	struct differed_disk *v; /* all of them */
 	size_t n;
-	int64_t kb;           /* that differ, if the ranges may lack some */
-	const char *sentence; /* the result, also after a failure */
+	int64_t kb; /* that differ, if the ranges may lack some */
+	/* The results, also after a failure. */
+	struct difference found;
+	const char *sentence;
 };
 
 /* Reports the difference, which raises its alarm, and sets the peer's volumes
  * aside as a point. After -1, nothing may be repaired. */
 int differed_keep(struct differed *x, struct err *err);
+/* Adds a further disk's difference to the report of `first`, whose point has
+ * that disk too. The alarm takes only a step's last report. */
+void differed_add(struct differed *x, const struct difference *first);
 
 #endif

@@ -83,6 +83,13 @@ compare(struct mirrorside *s, struct err *err)
 
 /* --- A difference --- */
 
+/* What the step has set aside. */
+struct kept {
+	const char *host; /* NULL: nothing */
+	const char *path; /* the last disk that it has reported */
+	struct difference d;
+};
+
 /* Sets the volume below a side, and the path that its disk would have there. */
 static int
 find_below(struct differed_side *out, const struct mirrorside *s,
@@ -124,18 +131,23 @@ list_places(struct ranges *out, const struct mirrorside *compared)
 	ranges_widen(out, PAGE);
 }
 
-/* Reports the difference, and sets all disks of `other` aside. */
+/* Reports each disk's first difference, and sets all disks of `other` aside
+ * once. */
 static int
-keep_other(const struct mirrorside *primary, const struct mirrorside *other,
-    const struct mirrorside *compared, int64_t kb, struct err *err)
+keep_other(struct kept *k, const struct mirrorside *primary,
+    const struct mirrorside *other, const struct mirrorside *compared,
+    int64_t kb, struct err *err)
 {
 	struct taskrun *t = primary->t;
 	struct differed x = { t, DIFFERENCE_MIRROR, primary->host, other->host,
 		arena_array(&t->mem, t->args.disks.n, sizeof *x.v),
 		t->args.disks.n, .kb = kb };
+	const bool is_kept = str_same(k->host, other->host);
 	struct ranges places;
 	int rc = 0;
 
+	if (is_kept && str_same(k->path, compared->path))
+		return 0;
 	list_places(&places, compared);
 	for (size_t i = 0; rc == 0 && i < x.n; i++) {
 		const char *path = t->args.disks.v[i];
@@ -146,15 +158,21 @@ keep_other(const struct mirrorside *primary, const struct mirrorside *other,
 		    find_below(&x.v[i].other, other, path, err) != 0)
 			rc = -1;
 	}
-	if (rc == 0 && (rc = differed_keep(&x, err)) == 0)
+	if (rc == 0 && is_kept)
+		differed_add(&x, &k->d);
+	else if (rc == 0)
+		rc = differed_keep(&x, err);
+	if (rc == 0) {
+		*k = (struct kept){ other->host, compared->path, x.found };
 		puts(x.sentence);
+	}
 	ranges_free(&places);
 	return rc;
 }
 
 /* The VM may have moved since the comparison began. */
 static int
-repair(struct mirrorside sides[2], bool *is_kept, struct err *err)
+repair(struct mirrorside sides[2], struct kept *k, struct err *err)
 {
 	const int64_t kb = mirrorside_number(sides, "out-of-sync:");
 	int64_t read_kb = 0;
@@ -166,17 +184,14 @@ repair(struct mirrorside sides[2], bool *is_kept, struct err *err)
 			return -1;
 		if (!mirrorside_is(s, "role:Primary"))
 			continue;
-		if (!*is_kept &&
-		    keep_other(s, &sides[1 - i], sides, kb, err) != 0)
-			return -1;
-		*is_kept = true;
-		if (mirrorside_run(s, "mirror_resend", NULL, err) != 0 ||
+		if (keep_other(k, s, &sides[1 - i], sides, kb, err) != 0 ||
+		    mirrorside_run(s, "mirror_resend", NULL, err) != 0 ||
 		    mirrorside_await_peer(s, err) != 0)
 			return -1;
 		return follow(s, &read_kb, err);
 	}
 	/* DRBD resends the marked blocks at its next connection. */
-	if (!*is_kept && keep_other(&sides[1], sides, sides, kb, err) != 0)
+	if (keep_other(k, &sides[1], sides, sides, kb, err) != 0)
 		return -1;
 	return err_set(err, ERR_FAILED,
 	    "the sides of %s differ, and neither is in use. Start the VM, then "
@@ -186,7 +201,7 @@ repair(struct mirrorside sides[2], bool *is_kept, struct err *err)
 
 /* Returns the KiB that differed; or -1. */
 static int64_t
-equalize(struct taskrun *t, const char *path, bool *is_kept, struct err *err)
+equalize(struct taskrun *t, const char *path, struct kept *k, struct err *err)
 {
 	struct mirrorside sides[2] = { { t, t->args.peer, path, "" },
 		{ t, t->args.host, path, "" } };
@@ -195,7 +210,7 @@ equalize(struct taskrun *t, const char *path, bool *is_kept, struct err *err)
 	if (compare(sides, err) != 0)
 		return -1;
 	kb = mirrorside_number(sides, "out-of-sync:");
-	return kb == 0 || repair(sides, is_kept, err) == 0 ? kb : -1;
+	return kb == 0 || repair(sides, k, err) == 0 ? kb : -1;
 }
 
 int
@@ -203,15 +218,15 @@ mirrorverify_step(struct taskrun *t, struct err *err)
 {
 	const char *faulty = NULL;
 	int64_t repaired_kb = 0;
-	bool is_kept = false;
+	struct kept kept = { .host = NULL };
 
 	for (size_t i = 0; i < t->args.disks.n; i++) {
 		const char *path = t->args.disks.v[i];
-		int64_t kb = equalize(t, path, &is_kept, err);
+		int64_t kb = equalize(t, path, &kept, err);
 
 		if (kb > 0) {
 			repaired_kb += kb;
-			kb = equalize(t, path, &is_kept, err);
+			kb = equalize(t, path, &kept, err);
 		}
 		if (kb < 0)
 			return -1;
@@ -228,7 +243,8 @@ mirrorverify_step(struct taskrun *t, struct err *err)
 	if (repaired_kb > 0)
 		printf("repaired %" PRId64 " KiB; ", repaired_kb);
 	printf("both sides are equal%s\n",
-	    is_kept ? ". The other version is set aside: see xendeck alarms" :
-		      "");
+	    kept.host != NULL ?
+		". The other version is set aside: see xendeck alarms" :
+		"");
 	return 0;
 }

@@ -865,6 +865,19 @@ test_verify(void **state)
 	    .finish = finish_verify });
 }
 
+/* The alarm takes the step's last report. */
+static void
+test_verify_reports_each_disk(void **state)
+{
+	(void)state;
+	start(set_up_difference);
+	fake_scribble(fake_side_lv("beta", 0), 2, 1);
+	assert_true(verify());
+	assert_true(sweep_said("within 128K"));
+	assert_int_equal(fake_count("beta", "*-differed*"), GUEST_DISKS);
+	check_verify(true);
+}
+
 static void
 test_verify_in_trouble(void **state)
 {
@@ -908,6 +921,7 @@ main(void)
 		cmocka_unit_test(test_return_in_trouble),
 		cmocka_unit_test(test_fill),
 		cmocka_unit_test(test_verify),
+		cmocka_unit_test(test_verify_reports_each_disk),
 		cmocka_unit_test(test_verify_in_trouble),
 	};
 
