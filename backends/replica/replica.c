@@ -559,6 +559,38 @@ replica_lacks(struct ranges *out, struct ranges *data, struct taskrun *t,
 	    d->copy, err);
 }
 
+/* Only a source that cannot be read is an error, so the second comparison has
+ * the other one. */
+int
+replica_unexplained(struct ranges *out, struct taskrun *t,
+    const struct replica_disk *d, const struct ranges *sent, struct err *err)
+{
+	enum { GRAIN = 64 << 20 }; /* each range takes a round trip */
+	const struct diskvol *here = d->base_here, *there = d->base_there;
+	struct ranges parts = { .disk_bytes = here->bytes < there->bytes ?
+		    here->bytes :
+		    there->bytes };
+	struct ranges all = { .v = NULL };
+	bool agree = true;
+	struct err why;
+	int rc = 0;
+
+	*out = parts;
+	ranges_unite(&parts, sent);
+	ranges_widen(&parts, GRAIN);
+	for (size_t i = 0; rc == 0 && agree && i < parts.n; i++)
+		rc = changes_agree(&agree, t, d->here.host, here->path,
+		    d->there.host, there->path, parts.v[i], &why);
+	if (rc == 0 && !agree)
+		rc = changes_compare(&all, t, d->there.host, there->path,
+		    d->here.host, here->path, &why);
+	if (rc == 0)
+		ranges_unite(out, &all);
+	ranges_free(&parts);
+	ranges_free(&all);
+	return rc == 0 || may_compare(&why, err) ? 0 : -1;
+}
+
 int
 replica_strays(struct ranges *out, struct taskrun *t, const char *host,
     const char *copy, const struct diskvol *mark, struct err *err)

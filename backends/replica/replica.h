@@ -70,6 +70,11 @@ int replica_prepare(struct replica_disk *d, struct taskrun *t, const char *thin,
  * ranges_free for both in any case. */
 int replica_lacks(struct ranges *out, struct ranges *data, struct taskrun *t,
     struct replica_disk *d, const char *mark, struct err *err);
+/* Where the disk's two base marks differ, if they do within `sent`. They were
+ * equal when they were taken, so no write explains that. It is empty if either
+ * cannot be read. Call ranges_free in any case. */
+int replica_unexplained(struct ranges *out, struct taskrun *t,
+    const struct replica_disk *d, const struct ranges *sent, struct err *err);
 /* The ranges in which the replica may differ from that mark of its own. */
 int replica_strays(struct ranges *out, struct taskrun *t, const char *host,
     const char *copy, const struct diskvol *mark, struct err *err);

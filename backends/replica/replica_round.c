@@ -33,8 +33,9 @@ struct round_disk {
 	int64_t room;       /* bytes that its pool on the target may take */
 	const char *mark, *twin; /* the new marks: here and there */
 	struct ranges ranges, data;
-	enum rangecopy_mode mode; /* for those ranges */
-	bool differs;             /* there, by the comparison */
+	enum rangecopy_mode mode;  /* for those ranges */
+	bool differs;              /* there, by the comparison */
+	struct ranges unexplained; /* between its base marks */
 };
 
 struct round {
@@ -49,7 +50,7 @@ struct round {
 	char time[MARKS_TIME];
 	struct rangecopy copy;
 	int64_t checked_ms, paused_ms;
-	int64_t sent; /* bytes */
+	int64_t sent;          /* bytes */
 	struct err difference; /* the result, if the comparison has found one */
 };
 
@@ -401,7 +402,8 @@ compare_data(bool *agree, struct ranges *compared, struct round *r,
 }
 
 /* Compares the blocks that the hand has passed since the last round, and adds
- * them to `compared`. *is_whole: it has gone round the disk. */
+ * them to `compared`. *is_whole: it has gone round the disk. So it does for a
+ * relief, which frees the replica's data wherever the disk has zeros. */
 static int
 check_part(bool *agree, bool *is_whole, struct ranges *compared,
     struct round *r, const struct round_disk *d, struct err *err)
@@ -419,7 +421,7 @@ check_part(bool *agree, bool *is_whole, struct ranges *compared,
 	if (before_ms == 0) /* the replica has had no record */
 		before_ms =
 		    backup_id_ms(marks_time(time, d->r.base_here->name));
-	if (llabs(r->ms - before_ms) < verify_ms) {
+	if (!is_relief(r) && llabs(r->ms - before_ms) < verify_ms) {
 		at = hand_at(before_ms, blocks, verify_ms);
 		left = hand_at(r->ms, blocks, verify_ms) - at;
 		at %= blocks;
@@ -467,31 +469,68 @@ verify_disk(struct round *r, struct round_disk *d, struct err *err)
 	return 0;
 }
 
-/* Sets the replica aside. If that fails, the round goes on without the repair,
- * so that the replica stays current, and keeps its version. */
-static void
-keep_replica(struct round *r)
+static struct differed_disk
+as_compared(const struct round_disk *d)
+{
+	return (struct differed_disk){ { d->mark, d->r.here.disk },
+		{ d->r.copy, d->r.there.disk },
+		d->differs ? &d->ranges : NULL };
+}
+
+static struct differed_disk
+as_of_last_round(const struct round_disk *d)
+{
+	struct differed_disk x = as_compared(d);
+
+	if (d->r.base_here != NULL) {
+		x.own.volume = d->r.base_here->path;
+		x.other.volume = d->r.base_there->path;
+	}
+	x.ranges = d->unexplained.n > 0 ? &d->unexplained : NULL;
+	return x;
+}
+
+/* Sets that state of the replica aside, and the round's result either way. */
+static int
+keep_replica(struct round *r,
+    struct differed_disk (*state)(const struct round_disk *))
 {
 	struct differed x = { r->t, DIFFERENCE_REPLICA, r->source, r->target,
 		arena_array(&r->t->mem, r->n, sizeof *x.v), .n = r->n };
 
-	for (size_t i = 0; i < r->n; i++) {
-		const struct round_disk *d = &r->v[i];
-
-		x.v[i] = (struct differed_disk){ { d->mark, d->r.here.disk },
-			{ d->r.copy, d->r.there.disk },
-			d->differs ? &d->ranges : NULL };
+	for (size_t i = 0; i < r->n; i++)
+		x.v[i] = state(&r->v[i]);
+	if (differed_keep(&x, &r->difference) != 0) {
+		r->difference.kind = ERR_FAILED;
+		return -1;
 	}
-	if (differed_keep(&x, &r->difference) == 0) {
-		err_set(&r->difference, ERR_FAILED,
-		    "%s, and the replica now equals the disk", x.sentence);
-		return;
-	}
-	r->difference.kind = ERR_FAILED;
-	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
-		d->ranges.n = 0;
+	err_set(&r->difference, ERR_FAILED,
+	    "%s, and the replica now equals the disk", x.sentence);
+	return 0;
 }
 
+/* Without a list of changes, a round sends whatever differs, written or not. It
+ * cannot send only the writes, so it fails if it cannot keep the rest. */
+static int
+check_doubts(struct round *r, struct err *err)
+{
+	bool differs = false;
+
+	for (struct round_disk *d = r->v; d < r->v + r->n; d++) {
+		if (d->r.doubt != NULL && d->r.base_here != NULL &&
+		    replica_unexplained(&d->unexplained, r->t, &d->r,
+			&d->ranges, err) != 0)
+			return -1;
+		differs |= d->unexplained.n > 0;
+	}
+	if (!differs || keep_replica(r, as_of_last_round) == 0)
+		return 0;
+	*err = r->difference;
+	return -1;
+}
+
+/* If the replica cannot be set aside, the round goes on without the repair, so
+ * that the replica stays current, and keeps its version. */
 static int
 verify(struct round *r, struct err *err)
 {
@@ -502,8 +541,8 @@ verify(struct round *r, struct err *err)
 			return -1;
 		differs |= d->differs;
 	}
-	if (differs)
-		keep_replica(r);
+	if (differs && keep_replica(r, as_compared) != 0)
+		return 0;
 	return send_ranges(r, err);
 }
 
@@ -537,7 +576,8 @@ copy_changes(struct round *r, struct err *err)
 	for (struct round_disk *d = r->v; d < r->v + r->n; d++)
 		if (list_ranges(r, d, err) != 0)
 			return -1;
-	if (is_relief(r) && check_relief(r, err) != 0)
+	if ((is_relief(r) && check_relief(r, err) != 0) ||
+	    check_doubts(r, err) != 0)
 		return -1;
 	return send_ranges(r, err) != 0 ? -1 : verify(r, err);
 }
@@ -708,6 +748,7 @@ replica_step_round(struct taskrun *t, struct err *err)
 	for (size_t i = 0; i < r.n; i++) {
 		ranges_free(&r.v[i].ranges);
 		ranges_free(&r.v[i].data);
+		ranges_free(&r.v[i].unexplained);
 	}
 	spawn_close_fd(&lock);
 	return rc;

@@ -324,6 +324,33 @@ test_decay_keeps_both_versions(void **state)
 	    .fails = true });
 }
 
+static int
+refuse_list(const struct sweep_call *c)
+{
+	return fake_die(c, "the metadata is busy");
+}
+
+/* The round then sends whatever differs, written or not. */
+static void
+test_decay_without_a_list(void **state)
+{
+	static const struct sweep_fake fakes[] = { { "changes", refuse_list },
+		{ NULL, NULL } };
+	static struct sweep s;
+
+	(void)state;
+	s = (struct sweep){ .set_up = set_up_decayed };
+	sweep_start(&s);
+	s.fakes = fakes;
+	guest_write("alpha");
+	check_both_versions(round_to_beta());
+	assert_int_equal(replicas_failover_state("beta"), guest_newest_state());
+	guest_write("alpha");
+	sweep_pass(1000);
+	assert_true(round_to_beta());
+	assert_true(sweep_said("compared all"));
+}
+
 /* No copy gives way to a later one, as any may be the only good one. */
 static void
 test_copies_of_differences_are_bounded(void **state)
@@ -759,6 +786,22 @@ test_room(void **state)
 	check_round(true);
 }
 
+/* Zeros may be all that a decayed block has left. */
+static void
+test_relief_frees_no_difference(void **state)
+{
+	uint64_t version;
+
+	(void)state;
+	start(set_up_later);
+	rot(0, 6);
+	version = fake_chunk_hash(replicas_copy("beta", 0), 6);
+	assert_false(ROUND(.volume.fill_percent = HEADROOM_RELIEF,
+	    .replica.verify_ms = INT64_C(1) << 50));
+	assert_int_equal(fake_chunk_hash(fake_match("beta", KEPT "..root"), 6),
+	    version);
+}
+
 static void
 test_pool_fills_up(void **state)
 {
@@ -945,6 +988,7 @@ main(void)
 		cmocka_unit_test(test_grown_disk),
 		cmocka_unit_test(test_repair),
 		cmocka_unit_test(test_decay_keeps_both_versions),
+		cmocka_unit_test(test_decay_without_a_list),
 		cmocka_unit_test(test_copies_of_differences_are_bounded),
 		cmocka_unit_test(test_roles),
 		cmocka_unit_test(test_what_a_round_records),
@@ -964,6 +1008,7 @@ main(void)
 		cmocka_unit_test(test_unzeroed_pool),
 		cmocka_unit_test(test_holes_on_zfs),
 		cmocka_unit_test(test_room),
+		cmocka_unit_test(test_relief_frees_no_difference),
 		cmocka_unit_test(test_pool_fills_up),
 		cmocka_unit_test(test_partial_comparisons),
 		cmocka_unit_test(test_outdated_listing),
