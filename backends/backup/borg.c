@@ -490,7 +490,9 @@ borg_parse_usage(struct borg_usage *u, const char *json)
 int64_t
 borg_parse_written(const char *line)
 {
-	json_object *top = json_tokener_parse(line);
+	/* json-c would measure all further lines. */
+	char *text = x_strndup(line, strcspn(line, "\n"));
+	json_object *top = json_tokener_parse(text);
 	json_object *changes = json_object_object_get(top, "changes");
 	const char *name = str_base_name(text_of(top, "path", ""));
 	int64_t bytes = json_object_is_type(changes, json_type_array) ? 0 : -1;
@@ -509,6 +511,7 @@ borg_parse_written(const char *line)
 	if (strstr(name, "." SEGMENTS_ZEROS) != NULL)
 		bytes = 0;
 	json_object_put(top);
+	x_free(text);
 	return bytes;
 }
 
