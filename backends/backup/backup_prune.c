@@ -25,7 +25,7 @@ static enum retention_worth *
 judge(const struct repository *r, bool is_scheduled, struct err *err)
 {
 	const struct backup_args *a = &r->t->args.backup;
-	const int64_t holds_s[] = { a->hold_s, a->held_s,
+	const int64_t holds_s[] = { backup_surge_until_s(r), a->held_s,
 		backup_difference_held_s(r),
 		is_scheduled ? backup_surge_just_found_s(r->t) : 0 };
 	enum retention_worth *worth =

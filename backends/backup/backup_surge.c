@@ -43,6 +43,17 @@ backup_surge_points(const struct repository *r)
 	return v;
 }
 
+int64_t
+backup_surge_until_s(const struct repository *r)
+{
+	const struct backup_args *a = &r->t->args.backup;
+	struct surge_record newest = { .until_s = 0 };
+
+	if (!a->has_past && r->nbackups > 0)
+		surge_read(&newest, r->backups[r->nbackups - 1].change);
+	return newest.until_s > a->hold_s ? newest.until_s : a->hold_s;
+}
+
 /* --- The figures --- */
 
 static const char *
@@ -213,6 +224,7 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 	}
 	p->r.hours = a->promised_hours;
 	p->r.is_manual = a->manual;
+	p->r.until_s = backup_surge_until_s(r);
 	surge_put(&text, &p->r);
 	b->change = arena_strdup(&r->t->mem, text.p);
 	buf_free(&text);
@@ -229,8 +241,8 @@ find_open(struct surgestate *s, const struct repository *r,
 	    r->t->args.backup.acked_s, time(NULL));
 }
 
-/* It has the time of the latest surge that this machine has found in the
- * cluster, for the jobs that were planned before. */
+/* It has the time at which this machine has last found a surge in the cluster,
+ * for the jobs that were planned before. That backup may have taken hours. */
 static const char *
 found_file(struct taskrun *t)
 {
@@ -252,7 +264,7 @@ backup_surge_report(const struct repository *r)
 	surgestate_print(&report, &s);
 	printf(PROGRESS_SURGE " %s\n", report.p);
 	buf_free(&report);
-	found = taskrun_decimal(r->t, s.found_s);
+	found = taskrun_decimal(r->t, time(NULL));
 	if (s.found_s == v[r->nbackups - 1].at_s)
 		files_write(found_file(r->t), found, strlen(found), NULL);
 	if (s.kb > 0)

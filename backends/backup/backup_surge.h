@@ -21,6 +21,10 @@ int backup_surge_judge(struct repository_backup *b, struct repository *r,
 /* Reports the point that the newest backup holds, which raises the alarm.
  * Returns a remark for the operator, or "". */
 const char *backup_surge_report(const struct repository *r);
+/* Returns up to when the journal holds the backups. One that has never seen the
+ * repository may not know of another VM's surge, so the newest backup counts.
+ */
+int64_t backup_surge_until_s(const struct repository *r);
 /* When this machine has found a surge in the step's cluster, if that is so
  * recent that the step's plan may not know of it; else 0. */
 int64_t backup_surge_just_found_s(struct taskrun *t);

@@ -29,6 +29,7 @@ struct surge_record {
 	bool is_manual;  /* no schedule has made it */
 	int64_t hours;   /* for which its schedule has promised to keep it */
 	int64_t back_s;  /* the backup that its VM has gone back to; or 0 */
+	int64_t until_s; /* the journal held the backups up to then; or 0 */
 	/* Each backup inherits the rest, since pruning deletes the others. */
 	int64_t holds_s[SURGE_HOLDS]; /* the backup before each open surge */
 	size_t nholds;

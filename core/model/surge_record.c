@@ -68,6 +68,8 @@ surge_read(struct surge_record *r, const char *text)
 			r->hours = v[0];
 		} else if (read_item(v, 1, text, "back")) {
 			r->back_s = v[0];
+		} else if (read_item(v, 1, text, "until")) {
+			r->until_s = v[0];
 		} else if (read_item(v, 1, text, "held")) {
 			surge_add_hold(r, v[0]);
 		} else if (read_item(v, 2, text, "burst")) {
@@ -95,6 +97,8 @@ surge_put(struct buf *out, const struct surge_record *r)
 		buf_printf(out, ",hours:%" PRId64, r->hours);
 	if (r->back_s != 0)
 		buf_printf(out, ",back:%" PRId64, r->back_s);
+	if (r->until_s != 0)
+		buf_printf(out, ",until:%" PRId64, r->until_s);
 	for (size_t i = 0; i < r->nholds; i++)
 		buf_printf(out, ",held:%" PRId64, r->holds_s[i]);
 	for (size_t i = 0; i < r->nbursts; i++)

@@ -410,7 +410,8 @@ add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
 	buf_free(&rules);
 }
 
-/* The repository may also hold backups of a deleted VM of the same name. */
+/* The repository may also hold backups of a deleted VM of the same name. The
+ * journal has forgotten a deleted VM, so that says nothing about its past. */
 static void
 put_owner(struct buf *args, struct backup_set s, const struct model *m)
 {
@@ -418,6 +419,8 @@ put_owner(struct buf *args, struct backup_set s, const struct model *m)
 	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
 	char uuid[UUID_STR];
 
+	STEP_PUT(args,
+	    .backup.has_past = vm == NULL || has_past(vm, s.store, m));
 	if (d == NULL)
 		return;
 	uuid_format(uuid, &d->uuid);

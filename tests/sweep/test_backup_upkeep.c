@@ -252,6 +252,24 @@ test_a_surge_elsewhere_holds_the_backups_before_it(void **state)
 	assert_string_equal(backups_left(), "xx--x");
 }
 
+/* It learns of the other VM's surge only from that VM's next backup. */
+static void
+test_a_new_journal_keeps_the_hold(void **state)
+{
+	(void)state;
+	backups_start(NULL, 2);
+	sweep_pass(HOUR_MS);
+	assert_true(backups_make(BACKUPS_CHANGES,
+	    &(struct stepargs){
+		.backup.has_past = true, .backup.hold_s = seconds_of(1) }));
+	backups_add();
+	assert_true(PRUNE(BACKUPS_KEEP(1)));
+	assert_string_equal(backups_left(), "xx-x");
+	assert_true(BACKUPS_STEP(PRUNE, .backup.keep = BACKUPS_KEEP(1),
+	    .backup.has_past = true));
+	assert_string_equal(backups_left(), "---x");
+}
+
 static void
 test_a_surge_since_the_plan_holds_them_too(void **state)
 {
@@ -456,6 +474,7 @@ main(void)
 		cmocka_unit_test(test_the_last_one_made_is_the_newest),
 		cmocka_unit_test(
 		    test_a_surge_elsewhere_holds_the_backups_before_it),
+		cmocka_unit_test(test_a_new_journal_keeps_the_hold),
 		cmocka_unit_test(test_a_surge_since_the_plan_holds_them_too),
 		cmocka_unit_test(test_a_backup_carries_its_promise),
 		cmocka_unit_test(test_foreign_archives_stay),
