@@ -81,7 +81,7 @@ has_said(const char *word)
 static void
 heed_output(void)
 {
-	const bool differs = has_said("differ");
+	const bool differs = has_said(" differed ") || has_said(" differs ");
 
 	if (!differs && !has_said("surge"))
 		return;

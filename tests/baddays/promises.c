@@ -267,22 +267,39 @@ review_asides(bool is_purge)
 	}
 }
 
-/* Counts the chunks of the VM's state that no volume has as they were written.
- */
-static int
-count_lost_chunks(int vm)
+/* A bit for each chunk of the VM's state that some volume has as it was
+ * written. */
+static uint64_t
+intact_chunks(int vm)
 {
 	const struct image *written = &truth_of(vm)->image;
-	int lost = 0;
+	uint64_t bits = 0;
 
-	for (int k = 0; k < IMAGE_CHUNKS; k++) {
-		bool exists = false;
+	FOR_EACH_COPY (f, vm)
+		for (int k = 0; k < IMAGE_CHUNKS; k++)
+			if (fake_chunk_hash(f, k) == written->chunks[k])
+				bits |= UINT64_C(1) << k;
+	return bits;
+}
 
-		FOR_EACH_COPY (f, vm)
-			exists |= fake_chunk_hash(f, k) == written->chunks[k];
-		lost += !exists;
-	}
-	return lost;
+/* The same for those that have decayed beneath its disk, and that no write
+ * explains: the disk shares them with the snapshot of its last round. */
+static uint64_t
+unexplained_chunks(int vm)
+{
+	const struct fake_file *disk = site_disk(vm), *mark = NULL;
+	char pattern[FAKE_PATH];
+	uint64_t bits = 0;
+
+	snprintf(pattern, sizeof pattern, SITE_POOL "xdrep.*..%s",
+	    site_vms[vm]);
+	if (disk != NULL)
+		mark = fake_match(disk->host, pattern);
+	for (int k = 0; mark != NULL && k < IMAGE_CHUNKS; k++)
+		if (disk->chunks[k] == mark->chunks[k] &&
+		    fake_chunk_hash(disk, k) != truth_of(vm)->image.chunks[k])
+			bits |= UINT64_C(1) << k;
+	return bits;
 }
 
 /* --- Commands --- */
@@ -291,25 +308,24 @@ int
 promises_run(const char *fmt, ...)
 {
 	const struct fake_file *disks[SITE_VMS];
-	int lost[SITE_VMS], status;
+	uint64_t good[SITE_VMS];
 	char line[256];
 	bool is_purge;
+	int status;
 
 	FORMAT_ARGS(line, fmt);
 	is_purge = str_begins(line, "purge ");
 	FOR_EACH_SITE_VM (vm) {
 		disks[vm] = site_disk(vm);
-		lost[vm] = count_lost_chunks(vm);
+		good[vm] = unexplained_chunks(vm) & intact_chunks(vm);
 	}
 	status = site_run(line);
 	FOR_EACH_SITE_VM (vm) {
-		const bool has_lost = count_lost_chunks(vm) > lost[vm];
-
 		review_backups(vm, str_begins(line, "backup create "));
 		/* Going back rejects the replica, whatever it has. */
-		if (!is_purge && site_disk(vm) == disks[vm] &&
-		    (has_lost || truth_is_sick(vm)))
-			tally_check(TALLY_BLOCK, !has_lost,
+		if (good[vm] != 0 && !is_purge && site_disk(vm) == disks[vm])
+			tally_check(TALLY_BLOCK,
+			    (good[vm] & ~intact_chunks(vm)) == 0,
 			    "the last good version of a block of %s is "
 			    "overwritten",
 			    site_vms[vm]);
