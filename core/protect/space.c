@@ -221,15 +221,25 @@ is_copy_for(const char *vm, const struct volume *v, const struct model *m)
 	return found;
 }
 
-/* Whether it may be the good version of a difference that is still open. */
+/* Whether it may be the good version of a difference that is still open. Any
+ * earlier disks of that VM may be, as a backup's difference sets none aside. */
 static bool
 may_be_good_version(const struct volume *v, const struct model *m)
 {
+	const uint32_t cluster = model_host(m, v->host)->cluster;
+	struct difference_state s;
 	struct asidename name;
 
-	return asidename_read(&name, v->name) &&
-	    name.cause == ASIDE_DIFFERENCE &&
-	    difference_is_open_in(m, model_host(m, v->host)->cluster);
+	if (!asidename_read(&name, v->name))
+		return false;
+	if (name.cause == ASIDE_DIFFERENCE)
+		return difference_is_open_in(m, cluster);
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_DIFFERENCE, n)) != NULL;)
+		if (n->cluster == cluster && asidename_is_for(&name, n->name) &&
+		    difference_state_of(&s, m, cluster, n->name))
+			return true;
+	return false;
 }
 
 /* Whether it may be the last clean state of a VM with a surge. Only disks that

@@ -153,13 +153,15 @@ doctor_purges_no_side_of_an_open_difference(void **state)
 	(void)state;
 	make_world(&w,
 	    THICK FAT("web", 100, "")
-		FAT("deleted.web-differed.20260103T000000Z..web", 60, ""));
+		FAT("deleted.web-differed.20260103T000000Z..web", 60, "")
+		    FAT("deleted.web-lost.20260102T000000Z..web", 60, "")
+			FAT("deleted.db-lost.20260102T000000Z..db", 60, ""));
 	before = count_leftovers(w.model);
 	difference_put(w.model, 0, "web",
 	    difference_new(DIFFERENCE_REPLICA, model_wall_ms(w.model) / 1000,
 		"web", "h0", "h1"),
 	    &(struct notice_sink){ apply, w.model });
-	assert_int_equal(count_leftovers(w.model), before - 1);
+	assert_int_equal(count_leftovers(w.model), before - 2);
 	world_free(&w);
 }
 
