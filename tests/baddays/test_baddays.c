@@ -12,6 +12,7 @@
 #include <sched.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -20,7 +21,7 @@
 #include "tests/baddays/tally.h"
 #include "tests/lib/need.h"
 
-enum { SAMPLE = 5, LONG_SAMPLE = 20, CRASH_BYTES = 4000 };
+enum { SAMPLE = 5, LONG_SAMPLE = 20, SEED_CPU_S = 60, CRASH_BYTES = 4000 };
 
 /* The exit codes of this test's processes. Any other is a crash. */
 enum { PASSED, FAILED = 2 };
@@ -55,6 +56,8 @@ play(unsigned seed)
 	const pid_t pid = fork();
 
 	if (pid == 0) {
+		setrlimit(RLIMIT_CPU,
+		    &(struct rlimit){ SEED_CPU_S, SEED_CPU_S });
 		site_resume();
 		days_play(seed);
 		fflush(stdout);

@@ -395,12 +395,15 @@ my_hostpair_line(struct taskrun *t, const char *host, const char *const *argv,
 static _Noreturn void
 be_program(struct sweep_call c, enum sweep_fault fault, const int fds[3])
 {
+	sigset_t none;
 	int status;
 
 	step.name = NULL;
 	setsid();
 	for (int sig = 1; sig < NSIG; sig++)
 		signal(sig, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
 	for (int i = 0; i < 3; i++)
 		dup2(fds[i], i);
 	syscall(SYS_close_range, 3, ~0U, 0);
@@ -419,6 +422,7 @@ start_fake(struct spawn *s, const struct sweep_call *c, enum sweep_fault fault,
     enum spawn_mode mode)
 {
 	int in[2], out[2], err[2];
+	sigset_t all, was;
 
 	if ((mode == SPAWN_SOCKET ?
 		    socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in) :
@@ -426,10 +430,13 @@ start_fake(struct spawn *s, const struct sweep_call *c, enum sweep_fault fault,
 	    pipe2(out, O_CLOEXEC) != 0 || pipe2(err, O_CLOEXEC) != 0)
 		abort();
 	fflush(NULL);
+	sigfillset(&all); /* until the child has dropped our handlers */
+	sigprocmask(SIG_SETMASK, &all, &was);
 	if ((s->pid = fork()) == 0)
 		be_program(*c, fault,
 		    (int[]){ in[0], mode == SPAWN_SOCKET ? in[0] : out[1],
 			mode == SPAWN_QUIET ? out[1] : err[1] });
+	sigprocmask(SIG_SETMASK, &was, NULL);
 	*s = (struct spawn){ s->pid, (int)syscall(SYS_pidfd_open, s->pid, 0),
 		in[1], out[0], err[0] };
 	close(in[0]);
