@@ -7,7 +7,6 @@
 
 #include "core/base/str.h"
 #include "core/base/suggest.h"
-#include "core/base/utc.h"
 #include "core/model/defdiff.h"
 #include "core/pools/asidelabel.h"
 #include "core/pools/copies.h"
@@ -15,7 +14,6 @@
 #include "core/pools/diskmove.h"
 #include "core/pools/marks.h"
 #include "core/pools/snapaway.h"
-#include "core/pools/snaptime.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
@@ -344,7 +342,6 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 {
 	const enum way way = way_of(m, v, snapshot);
 	const struct asidelabel label = undone_label(m, v);
-	char time[UTC_TEXT];
 
 	if (snapshot_has_overflowed(m, snapshot))
 		return err_set(err, ERR_REFUSED,
@@ -359,9 +356,6 @@ snapshot_roll_back(struct task *t, const struct volume *v,
 	    pool_permit(t, m, pool_of_snapshots(m, v), POOL_ALTERS, err) != 0)
 		return -1;
 	task_share(t, &(struct stepargs){ .rewinds = "rollback" });
-	if (!STEP_HAS(t->args.p, rewinds_to))
-		STEP_PUT(&t->args,
-		    .rewinds_to = utc_text(time, snaptime_ms(m, snapshot)));
 	if (way == BY_MIRROR)
 		return snapshot_write_through(t, v, snapshot, label.timed, m,
 		    err);

@@ -90,7 +90,7 @@ says out 'xendeck purge db-lost'
 
 round='rollback and rename'
 deck 0 c rollback db alone --dry-run
-says out 'replicate db to beta'
+says out 'replicate db to alpha'
 deck 0 c rename db orders --yes
 lose_journal
 deck 0 c replica list

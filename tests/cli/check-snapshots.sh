@@ -19,14 +19,11 @@ deck 0 c replicate db --to beta
 deck 0 c maintenance alpha on --dry-run
 says out 'snapshots stay on alpha'
 roll_back one
+says out 'sent 128K to the replica of db on beta$'
+same /dev/{alpha/,beta/replica.db..}root
 same /dev/alpha/deleted.db-undone.*Z..root "$tmp/was/later/root"
 deck 0 c snapshot list db
 says out '^db +one +[0-9]+[sm].* alpha +ready +(root,data|data,root)$'
-
-round='the replica follows'
-deck 0 c replicate db --to beta
-says out 'sent 128K to the replica of db on beta$'
-same /dev/{alpha/,beta/replica.db..}root
 
 round='a second snapshot'
 write alpha two

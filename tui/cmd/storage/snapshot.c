@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/utc.h"
 #include "core/model/defdiff.h"
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
@@ -266,6 +267,23 @@ roll_back(struct verb_result *out, struct task *t, const struct disks *d,
 	return 0;
 }
 
+/* Only a snapshot of all its disks is a point of the VM. The advice of a surge
+ * relies on that. */
+static void
+put_point(struct task *t, const struct disks *d, const char *label,
+    const struct model *m)
+{
+	const struct volume *s = NULL;
+	char time[UTC_TEXT];
+
+	for (size_t i = 0; i < d->n; i++)
+		if ((s = snapshot_find(m, d->v[i], label)) == NULL)
+			return;
+	if (s != NULL)
+		STEP_PUT(&t->args,
+		    .rewinds_to = utc_text(time, snaptime_ms(m, s)));
+}
+
 static void
 warn_how_far(struct verb_result *out, const struct disks *d, const char *label,
     const struct model *m)
@@ -302,6 +320,7 @@ plan_rollback(struct verb_result *out, const struct verb_call *call,
 	snprintf(out->word, sizeof out->word, "%s", d.vm->name);
 	begin(&t, out, &d, m);
 	t.vm = d.vm->name;
+	put_point(&t, &d, call->args.v[1], m);
 	if (d.vm->ncopies > 0 && d.n > 1)
 		check_after_shutdown(&t, &d, call->args.v[1], m);
 	rc = roll_back(out, &t, &d, call->args.v[1], m, err);
