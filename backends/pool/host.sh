@@ -345,7 +345,12 @@ list_formers() {
 	done
 }
 
-unlisted() { printf 'unlisted\t%s\t%s\n' "$1" "$2"; } # FOLDER WHY
+# FOLDER WHY: once for each folder.
+unlisted() {
+	case $refused in *"$newline$1$newline"*) return ;; esac
+	refused=$refused$1$newline
+	printf 'unlisted\t%s\t%s\n' "$1" "$2"
+}
 
 # FOLDER: whether it can be listed. Only one that does not exist is left out in silence.
 can_list() {
@@ -365,7 +370,7 @@ can_list() {
 # whose names do not tell their format.
 list() {
 	raw_files=$newline # definitions call these raw, whatever their names say
-	met=$newline orphaned=
+	met=$newline refused=$newline orphaned=
 	! command -v vgs >/dev/null || { lvm_list; drbd_list_mirrors; crypt_list_groups; }
 	while IFS= read -r pool; do
 		case $pool in
@@ -399,7 +404,7 @@ list() {
 		esac </dev/null
 	done
 	printf %s "$orphaned" | while IFS= read -r folder; do
-		if [ -n "$folder" ] && ! share_blocks "$folder" && is_new_folder disks "$folder" && is_new_folder definitions "$folder"; then
+		if [ -n "$folder" ] && can_list "$folder" && is_new_folder disks "$folder" && is_new_folder definitions "$folder"; then
 			file_volumes_if_any "$folder" '[!.]*..*'
 		fi
 	done || exit 1

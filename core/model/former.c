@@ -10,6 +10,7 @@
 #include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/base/utf8.h"
+#include "core/xen/defidentity.h"
 #include "core/xen/defread.h"
 
 #define KIND     "\tformer\t"
@@ -159,8 +160,10 @@ former_with_label(const struct model *m, uint32_t host, const char *label)
 bool
 former_is_of(const struct former *f, const struct def *d)
 {
-	return uuid_cmp(&f->def.uuid, &d->uuid) == 0 &&
-	    (!uuid_is_nil(&d->uuid) || strcmp(f->def.name, d->name) == 0);
+	if (!uuid_is_nil(&f->def.uuid) || !uuid_is_nil(&d->uuid))
+		return uuid_cmp(&f->def.uuid, &d->uuid) == 0;
+	return strcmp(f->def.name, d->name) == 0 &&
+	    !(asidename_is_deleted(&f->name) && def_is_other_vm(&f->def, d));
 }
 
 const struct obs_disk *
@@ -185,4 +188,35 @@ former_read_name(struct asidename *n, const struct model *m,
 	return asidename_read(n, v->name) ||
 	    (read_plain_name(n, v->name) &&
 		former_with_label(m, v->host, n->label) != NULL);
+}
+
+/* Whether any host lists that disk under its label, as on a shared folder. */
+static bool
+is_listed(const struct former *f, const char *disk, const struct model *m)
+{
+	struct asidename n;
+
+	FOR_EACH_KIN (v, inventory_of(m), MODEL_NONE, disk)
+		if (former_read_name(&n, m, v) && strcmp(n.disk, disk) == 0 &&
+		    strcmp(n.label, f->name.label) == 0)
+			return true;
+	return false;
+}
+
+const struct unlisted *
+former_unlisted(const struct former *f, const struct model *m)
+{
+	char target[DISK_PATH_MAX], path[DISK_PATH_MAX];
+	const struct unlisted *u;
+
+	for (const struct obs_disk *d = f->def.disks;
+	     d < f->def.disks + f->def.ndisks; d++) {
+		if (d->readonly || !diskspec_path(target, d))
+			continue;
+		diskspec_canonical(path, target);
+		u = inventory_unlisted(inventory_of(m), f->host, path);
+		if (u != NULL && !is_listed(f, str_base_name(path), m))
+			return u;
+	}
+	return NULL;
 }

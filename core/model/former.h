@@ -26,10 +26,14 @@ const struct former *former_next(const struct model *m, uint32_t cluster,
 /* One with that label, preferably on that host; or NULL. */
 const struct former *
 former_with_label(const struct model *m, uint32_t host, const char *label);
-/* Whether both define one VM: by their UUID, or without any, by their name. */
+/* Whether both define one VM: by their UUID, or without any, by their name. A
+ * deletion has freed the name, so then the MAC addresses must agree too. */
 bool former_is_of(const struct former *f, const struct def *d);
 /* Its disk whose volume had that name; or NULL. */
 const struct obs_disk *former_disk(const struct former *f, const char *name);
+/* A folder that may hide one of its disks; or NULL. */
+const struct unlisted *
+former_unlisted(const struct former *f, const struct model *m);
 
 /* As asidename_read. It also knows "deleted.VM..NAME", from a deletion by 0.5.0
  * or earlier, which only its definition tells from a deleted volume. */

@@ -9,6 +9,7 @@
 
 #include "core/base/str.h"
 #include "core/base/utc.h"
+#include "core/model/former.h"
 #include "core/model/notice.h"
 #include "core/model/promoted.h"
 #include "core/model/replication.h"
@@ -110,7 +111,8 @@ has_label(const struct volume *v, size_t n, const char *label)
 	return false;
 }
 
-/* With the VM's whole name, as an earlier label may be cut elsewhere. */
+/* With the VM's whole name, as an earlier label may be cut elsewhere. Commands
+ * take a VM's name as a label too, and db-replica is a likely one. */
 static bool
 is_taken(const struct vm *vm, enum aside_cause cause, unsigned number,
     const struct model *m)
@@ -120,6 +122,8 @@ is_taken(const struct vm *vm, enum aside_cause cause, unsigned number,
 
 	asidename_label(label, vm->name, SIZE_MAX, cause, number);
 	return inventory_has_label(inv, label) ||
+	    vmdisk_existing(m, vm->cluster, label) != NULL ||
+	    former_next(m, vm->cluster, label, NULL) != NULL ||
 	    has_label(inv->volumes, inv->nvolumes, label) ||
 	    has_label(inv->remembered, inv->nremembered, label);
 }

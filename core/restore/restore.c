@@ -2,7 +2,6 @@
 #include "core/restore/restore.h"
 
 #include <string.h>
-#include <strings.h>
 
 #include "core/actions/autostart.h"
 #include "core/base/mem.h"
@@ -19,6 +18,7 @@
 #include "core/restore/restoretest.h"
 #include "core/storage/backup_repair.h"
 #include "core/storage/storenews.h"
+#include "core/xen/defidentity.h"
 #include "core/xen/defread.h"
 
 const struct manifest *
@@ -39,30 +39,6 @@ restore_manifest(const struct model *m, const char *vm, const char *id,
 	return NULL;
 }
 
-static bool
-has_mac(const struct def *d, const char *mac)
-{
-	for (size_t i = 0; i < d->nnics; i++)
-		if (d->nics[i].mac != NULL && d->nics[i].mac[0] != '\0' &&
-		    (mac == NULL || strcasecmp(d->nics[i].mac, mac) == 0))
-			return true;
-	return false;
-}
-
-/* Without two UUIDs, the MAC addresses decide, which xen-tools makes at random.
- */
-static bool
-are_different_vms(const struct def *a, const struct def *b)
-{
-	if ((!uuid_is_nil(&a->uuid) && !uuid_is_nil(&b->uuid)) ||
-	    !has_mac(a, NULL) || !has_mac(b, NULL))
-		return uuid_cmp(&a->uuid, &b->uuid) != 0;
-	for (size_t i = 0; i < a->nnics; i++)
-		if (a->nics[i].mac != NULL && has_mac(b, a->nics[i].mac))
-			return false;
-	return true;
-}
-
 bool
 restore_is_foreign(const struct model *m)
 {
@@ -73,7 +49,7 @@ restore_is_foreign(const struct model *m)
 	struct def was;
 	bool foreign = d != NULL &&
 	    def_read(&was, &a, x->definition, strlen(x->definition)) &&
-	    are_different_vms(&was, d);
+	    def_is_other_vm(&was, d);
 
 	arena_free(&a);
 	return foreign;

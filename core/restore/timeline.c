@@ -166,9 +166,11 @@ add_snapshots(struct timeline *t, const struct disks *d, const struct model *m)
 }
 
 static const char *
-obstacle_of(const struct timeline *t, const struct aside_point *a)
+obstacle_of(const struct timeline *t, const struct aside_point *a,
+    const struct model *m)
 {
-	if (a->is_remembered)
+	if (a->is_remembered ||
+	    (a->former != NULL && former_unlisted(a->former, m) != NULL))
 		return "unreachable";
 	if (t->vm == NULL && a->former == NULL)
 		return "usable after undelete";
@@ -187,7 +189,7 @@ add_set_aside(struct timeline *t, const struct disks *d, const struct model *m)
 		p->aside = a;
 		p->ms = a->ms;
 		p->place = model_host(m, a->host)->name;
-		p->obstacle = obstacle_of(t, a);
+		p->obstacle = obstacle_of(t, a, m);
 		p->lacks_volume = a->lacks_disk || a->ndisks < d->nwritable;
 		p->is_partial = p->lacks_volume || d->has_others;
 	}

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "core/base/str.h"
+#include "core/model/current.h"
 #include "core/model/lost.h"
+#include "core/pools/copies.h"
 #include "core/storage/backup.h"
 
 static bool
@@ -61,6 +63,27 @@ wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
 	    last->id, t->name, last->store, t->name, t->name, p->name);
 }
 
+int
+wayback_check_replica(const struct timeline *t, const struct timeline_point *p,
+    int64_t until_ms, const struct model *m, struct err *err)
+{
+	const struct hostcopy *c = t->vm != NULL && t->host_gap == NULL ?
+	    lost_replica(m, t->vm) :
+	    NULL;
+	const uint32_t home = c != NULL ? current_holder(m, t->vm) : MODEL_NONE;
+
+	if (home == MODEL_NONE || c->r.ms < p->ms || c->r.ms > until_ms ||
+	    lost_rejection(m, t->vm).cause != NULL ||
+	    copies_check_volumes(m, t->vm, home, NULL) == 0)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s has lost a disk, and its replica is newer than %s. To take the "
+	    "replica, run: xendeck replica choose %s --on %s. To take the "
+	    "older point, run: xendeck rewind %s --to %s",
+	    t->name, p->name, t->name, model_host(m, c->host)->name, t->name,
+	    p->name);
+}
+
 /* A deletion by 0.5.0 has no time, unless this journal has seen it. */
 static int
 take_undated(struct timeline_choice *c, const struct timeline *t,
@@ -115,15 +138,35 @@ check_hosts(const struct timeline *t, const struct timeline_point *p,
 	return 0;
 }
 
+static int
+check_folders(const struct timeline *t, const struct timeline_point *p,
+    const struct model *m, struct err *err)
+{
+	const struct unlisted *u;
+
+	for (const struct timeline_point *later = p + 1; later < t->v + t->n;
+	     later++)
+		if (has_cause(later, ASIDE_DELETE) &&
+		    later->aside->former != NULL &&
+		    (u = former_unlisted(later->aside->former, m)) != NULL)
+			return err_set(err, ERR_UNREACHABLE,
+			    "the deleted disks of %s may be in %s on %s, which "
+			    "is not listed: %.80s. To take the older point, "
+			    "run: xendeck rewind %s --to %s",
+			    t->name, u->folder, later->place, u->why, t->name,
+			    p->name);
+	return 0;
+}
+
 int
 wayback_newest(struct timeline_choice *c, const struct timeline *t,
-    bool only_backups, const struct model *m, struct err *err)
+    bool for_copy, const struct model *m, struct err *err)
 {
 	const struct vm *lost = lost_find(m, t->cluster, t->name);
-
 	/* The replica of a lost VM is newer than all that is set aside. */
-	only_backups |=
-	    t->has_disks || (lost != NULL && lost_replica(m, lost) != NULL);
+	const bool only_backups = for_copy || t->has_disks ||
+	    (lost != NULL && lost_replica(m, lost) != NULL);
+
 	*c = (struct timeline_choice){ .point = NULL };
 	for (size_t i = 0; i < t->n; i++) {
 		const struct timeline_point *p = &t->v[i];
@@ -139,7 +182,12 @@ wayback_newest(struct timeline_choice *c, const struct timeline *t,
 		return -1;
 	if (c->point == NULL)
 		return 0;
-	if (!only_backups && check_hosts(t, c->point, m, err) != 0)
+	if (!only_backups &&
+	    (check_hosts(t, c->point, m, err) != 0 ||
+		check_folders(t, c->point, m, err) != 0))
+		return -1;
+	if (!for_copy &&
+	    wayback_check_replica(t, c->point, INT64_MAX, m, err) != 0)
 		return -1;
 	return wayback_check_vanished(t, c->point, INT64_MAX, m, err);
 }

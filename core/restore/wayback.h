@@ -8,19 +8,26 @@
 
 /* The newest usable point, and a newer one that was passed over. The point is
  * NULL if there is none. Returns -1 if a person must choose: a newer backup has
- * vanished, or a newer state may be on a host that is not listed.
+ * vanished, a newer state may be where nothing is listed, or the replica of a
+ * lost disk is newer.
  *
  * A VM that has its disks goes back to a backup, the only kind of point that is
  * verified and shares no block with them. For any other VM, the disks that a
  * deletion or a move has left, and its replicas, count too. Only its name
- * chooses a state that somebody has gone back from. */
+ * chooses a state that somebody has gone back from. A copy needs a backup. */
 int wayback_newest(struct timeline_choice *c, const struct timeline *t,
-    bool only_backups, const struct model *m, struct err *err);
+    bool for_copy, const struct model *m, struct err *err);
 
 /* -1 if a backup has vanished that is newer than the point, and not newer than
  * until_ms. */
 int
 wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
+    int64_t until_ms, const struct model *m, struct err *err);
+
+/* The same for the replica of a VM that has lost a disk. Going back would
+ * reject the only copy of its later writes. */
+int
+wayback_check_replica(const struct timeline *t, const struct timeline_point *p,
     int64_t until_ms, const struct model *m, struct err *err);
 
 /* The last backup before an open surge that the point may hold; or NULL. */

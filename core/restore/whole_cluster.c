@@ -172,8 +172,8 @@ check_point(const struct manifest *x, const struct model *m, struct err *err)
 	if (rc == 0 && c.point != NULL && c.point->aside != NULL)
 		rc = err_set(err, ERR_REFUSED,
 		    "its disks are set aside as %s, and are newer than its "
-		    "backup. Skip it with --without, or run: xendeck undelete "
-		    "%s",
+		    "backup. Skip it with --without, or run: xendeck backup "
+		    "restore %s",
 		    c.point->name, x->vm);
 	timeline_free(&t);
 	return rc;

@@ -21,6 +21,20 @@ find_kept(struct asidename *n, const struct former *f, const char *disk,
 	return NULL;
 }
 
+/* Whether the settings have its ZFS pool, which the host may have lost. */
+static bool
+is_declared_zvol(const char *path, uint32_t host, const struct conf *conf)
+{
+	const char *dataset = str_after(path, "/dev/zvol/");
+
+	for (size_t i = 0; dataset != NULL && i < conf->npools; i++)
+		if (inventory_lists(conf, &conf->pools[i], host) &&
+		    str_after(dataset, conf->pools[i].location) ==
+			strrchr(path, '/'))
+			return true;
+	return false;
+}
+
 /* Whether a listing would show the disk if it existed. A device in no pool was
  * never set aside, and is still where it was. */
 static bool
@@ -30,7 +44,9 @@ is_missing(const char *path, uint32_t host, const struct model *m)
 	    !globs_match("/dev/*/*/* /dev/mapper/* /dev/md/*", path);
 
 	return pool_volume(m, host, path) == NULL &&
-	    (is_lv || pool_has_directory(m, host, path));
+	    (is_lv || vmdisk_is_file(path) ||
+		is_declared_zvol(path, host, model_conf(m)) ||
+		pool_has_directory(m, host, path));
 }
 
 /* Whether a replica of that disk is set aside, so that it was in a pool. */

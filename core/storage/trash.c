@@ -820,6 +820,23 @@ purge_orphans(struct plan *p, struct buf *listed, uint32_t cluster,
 	}
 }
 
+/* Without its definition, nothing would tell whose those disks are. */
+static int
+check_disks_listed(const struct volume *v, const struct model *m,
+    struct err *err)
+{
+	char label[DISK_PATH_MAX];
+	const struct former *f =
+	    former_with_label(m, v->host, pool_aside_label(label, v));
+	const struct unlisted *u = f != NULL ? former_unlisted(f, m) : NULL;
+
+	if (u == NULL)
+		return 0;
+	return err_set(err, ERR_UNREACHABLE,
+	    "the disks of %s may be in %s on %s, which is not listed: %s",
+	    label, u->folder, model_host(m, u->host)->name, u->why);
+}
+
 static int
 plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
     const char *label, bool undelete, const struct model *m, struct err *err)
@@ -837,10 +854,12 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 		    !is_meant(v, label, undelete, m))
 			continue;
 		fates[i] = FATE_CHOSEN;
+		if (rc == 0)
+			rc = check_disks_listed(v, m, err);
 		if (t.conf == NULL)
 			task_init(&t, p, model_conf(m), v->host);
 	}
-	if (undelete)
+	if (rc == 0 && undelete)
 		rc = check_name_free(fates, cluster, label, m, err);
 	for (size_t i = 0; rc == 0 && i < inv->nvolumes; i++) {
 		const struct volume *v = &inv->volumes[i];

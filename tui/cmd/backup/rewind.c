@@ -168,6 +168,9 @@ choose(struct verb_result *out, const struct timeline *t,
 	}
 	if (wayback_check_vanished(t, c.point, when.last_ms, m, err) != 0)
 		return NULL;
+	if (verb_call_option(call, "--as") == NULL &&
+	    wayback_check_replica(t, c.point, when.last_ms, m, err) != 0)
+		return NULL;
 	warn_if_close(out, c.point, when.last_ms);
 	return explain_choice(out, t, &c, err) == 0 ? c.point : NULL;
 }
@@ -383,8 +386,10 @@ undo(struct verb_result *out, const struct timeline *t,
 		    t->name, t->name);
 	if (t->host_gap != NULL)
 		return err_set(err, ERR_UNREACHABLE, "%s", t->host_gap);
-	if ((p = aside_last(&t->aside, t->vm, err)) == NULL ||
-	    return_to_aside(out, t, p, call, m, err) != 0)
+	if ((p = aside_last(&t->aside, t->vm, err)) == NULL)
+		return -1;
+	going_back_name_surge(out, t, timeline_named(t, p->name), m);
+	if (return_to_aside(out, t, p, call, m, err) != 0)
 		return -1;
 	return start_stopped(out, t->vm, call, m, err);
 }
