@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2154
 # The records of a host's copies: share/doc/internals/replication.md. Beside each
-# record, FILE.public has the lines that observers report. Tests set COPIES_DIR.
+# record, FILE.public has the lines that observers report. Only its group may read it too,
+# since a kernel's arguments may hold a token. Tests set COPIES_DIR.
 
 records=${COPIES_DIR:-/var/lib/xendeck-copies}
 
@@ -58,7 +59,7 @@ record_install() { # STAGED-FILE...: in that order
 
 record_republish() { # FILE TEXT
 	record_lock "$1" "$2"
-	record_stage "$1.public" "$public" 022
+	record_stage "$1.public" "$public" 027
 	record_install ".staged/$1.public"
 }
 
@@ -66,7 +67,7 @@ record_put() { # FILE TEXT NEW-FILE NEW-TEXT
 	record_lock "$1" "$2"
 	record_filter "$4"
 	record_stage "$3" "$4" 077
-	record_stage "$3.public" "$public" 022
+	record_stage "$3.public" "$public" 027
 	record_install ".staged/$3" ".staged/$3.public"
 	[ "$1" = "$3" ] || rm -f -- "$1.public" "$1"
 	sync .

@@ -8,7 +8,8 @@ without beta
 echo "vncpasswd = 'hunter2'" >>"$tmp/alpha/etc/db.cfg"
 scribble /dev/alpha/root 0 16
 deck 0 c replicate db --to beta
-! grep -r hunter2 "$tmp"/*/copies/*.public || fail 'every user can read a password'
+! grep -r hunter2 "$tmp"/*/copies/*.public || fail 'observers get a password'
+[ -z "$(find "$tmp"/*/copies -type f -perm /007)" ] || fail 'every user can read the definition'
 XDG_STATE_HOME=$tmp/second deck 0 c replicate db
 deck 0 c set db --memory 512M --yes
 scribble /dev/alpha/root 16 16
