@@ -51,14 +51,15 @@ passfile_path(struct arena *mem, const struct conf *conf)
 	return found;
 }
 
-static void
-parse(struct passfile *p, struct arena *mem, const char *text)
+void
+passfile_parse(struct passfile *p, struct arena *mem, const char *text)
 {
 	size_t lines = 1;
 
 	for (const char *s = text; *s != '\0'; s++)
 		lines += *s == '\n';
 	p->v = arena_array(mem, lines, sizeof *p->v);
+	p->n = 0;
 	p->v[p->n++] = arena_strndup(mem, text, strcspn(text, "\n"));
 	for (const char *s = str_next_line(text); *s != '\0';
 	     s = str_next_line(s)) {
@@ -81,7 +82,7 @@ passfile_read(struct passfile *p, struct arena *mem, const struct conf *conf,
 	*p = (struct passfile){ .path = passfile_path(mem, conf) };
 	if (p->path != NULL && files_read(&text, p->path, &why) != 0)
 		rc = err_set(err, ERR_FAILED, "no passphrase: %s", why.msg);
-	parse(p, mem, rc == 0 && text.len > 0 ? text.p : "");
+	passfile_parse(p, mem, rc == 0 && text.len > 0 ? text.p : "");
 	buf_free(&text);
 	if (rc != 0 || p->path == NULL)
 		return rc;
@@ -95,6 +96,24 @@ passfile_read(struct passfile *p, struct arena *mem, const struct conf *conf,
 		    "of %.300s",
 		    PASSPHRASE_MAX, p->path);
 	return 0;
+}
+
+static bool
+has(const struct passfile *p, const char *passphrase)
+{
+	for (size_t i = 0; i < p->n; i++)
+		if (str_same(p->v[i], passphrase))
+			return true;
+	return false;
+}
+
+bool
+passfile_covers(const struct passfile *p, const struct passfile *other)
+{
+	for (size_t i = 0; i < other->n; i++)
+		if (!has(p, other->v[i]))
+			return false;
+	return true;
 }
 
 /* 150 bits, without the characters that look alike on paper. */

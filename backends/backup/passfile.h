@@ -23,6 +23,10 @@ const char *passfile_path(struct arena *mem, const struct conf *conf);
 /* Fails if the file is unreadable or has no passphrase. */
 int passfile_read(struct passfile *p, struct arena *mem,
     const struct conf *conf, struct err *err);
+/* Sets p->v and p->n from a file's text. */
+void passfile_parse(struct passfile *p, struct arena *mem, const char *text);
+/* Whether p has each passphrase of the other. */
+bool passfile_covers(const struct passfile *p, const struct passfile *other);
 int passfile_generate(char out[PASSFILE_RANDOM], struct err *err);
 /* Creates the default file with a random passphrase, unless it exists. */
 int passfile_create(const struct conf *conf, struct err *err);

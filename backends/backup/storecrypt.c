@@ -1,7 +1,9 @@
 /* Decides whether a new repository is encrypted. A store's setting `encrypt`
- * decides. Without it, a repository is encrypted if there is a passphrase, or
- * if its store is on another machine. Only a store that holds unencrypted
- * backups already goes on so, and status names it. */
+ * decides. Without it, a repository is encrypted if there is a passphrase, if
+ * a disk of its VM is encrypted, or if its store is on another machine. Only
+ * such a store that holds unencrypted backups already goes on so, and status
+ * names it.
+ */
 #include "backends/backup/storecrypt.h"
 
 #include <stdio.h>
@@ -84,6 +86,12 @@ storecrypt_has_plain(struct taskrun *t)
 	return recall_past(t).has_plain;
 }
 
+bool
+storecrypt_has_encrypted(struct taskrun *t)
+{
+	return recall_past(t).has_encrypted;
+}
+
 /* A machine that has not used the store learns it from the catalog. It fails if
  * the passphrase is not that store's. */
 static int
@@ -132,6 +140,7 @@ storecrypt_choose(struct repository *r, struct err *err)
 	struct taskrun *t = r->t;
 	const char *store = taskrun_store_name(t);
 	const enum tristate wish = confstore_encrypts(t->conf, store);
+	const bool is_needed = wish == TRI_YES || t->args.volume.encrypted;
 	struct past past = { false, false };
 	struct passfile p;
 
@@ -139,7 +148,7 @@ storecrypt_choose(struct repository *r, struct err *err)
 		return 0;
 	if (passfile_read(&p, &t->mem, t->conf, err) != 0)
 		return -1;
-	if (p.path == NULL && wish == TRI_AUTO &&
+	if (p.path == NULL && !is_needed &&
 	    !is_away(t->conf, store, storemount_find))
 		return 0;
 	if ((p.path == NULL || r->home[0] != '/') &&
@@ -147,7 +156,7 @@ storecrypt_choose(struct repository *r, struct err *err)
 		return -1;
 	if (past.has_encrypted && passfile_path(&t->mem, t->conf) == NULL)
 		return borg_ask_for_passphrase(err);
-	if (p.path == NULL && past.has_plain && wish == TRI_AUTO)
+	if (p.path == NULL && past.has_plain && !is_needed)
 		return 0;
 	if (p.path == NULL && create_passphrase(&p, t, err) != 0)
 		return -1;

@@ -11,6 +11,7 @@ bool storecrypt_is_away(const struct conf *conf, const char *store);
 /* Whether this machine has seen an unencrypted repository in the step's store.
  */
 bool storecrypt_has_plain(struct taskrun *t);
+bool storecrypt_has_encrypted(struct taskrun *t); /* likewise */
 /* Returns 1 if the new repository r must be encrypted, 0 if not, or -1. After
  * 1, r has the present passphrase, which this creates if there is none. */
 int storecrypt_choose(struct repository *r, struct err *err);

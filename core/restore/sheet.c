@@ -14,7 +14,8 @@
 #include "core/model/storestate.h"
 #include "core/restore/storerecipe.h"
 
-#define PROMPT "   $ "
+#define PROMPT  "   $ "
+#define EARLIER "earlier: " /* as in backends/backup/passfile.c */
 
 /* --- What it covers --- */
 
@@ -229,6 +230,41 @@ put_hosts(struct buf *out, const struct sheet *s)
 	buf_puts(out, "\n");
 }
 
+/* A command that prints that line, and can be typed from paper. */
+static void
+put_printf(struct buf *out, const char *lead, const char *text)
+{
+	buf_printf(out, "printf '%%b\\n' '%s", lead);
+	for (const char *c = text; *c != '\0'; c++)
+		if (*c < ' ' || *c > '~' || *c == '\'' || *c == '\\')
+			buf_printf(out, "\\0%03o", (unsigned char)*c);
+		else
+			buf_add(out, c, 1);
+	buf_puts(out, "'");
+}
+
+/* A dated copy, or a disk on a shelf, has missed the change. */
+static void
+put_earlier(struct buf *out, const struct sheet *s)
+{
+	if (s->nearlier == 0)
+		return;
+	buf_puts(out,
+	    "   Add the earlier passphrases, which old copies of a store may "
+	    "need.\n");
+	if (s->kept_at != NULL) {
+		buf_puts(out,
+		    "   Each is a line \"" EARLIER "PASSPHRASE\" at the end of "
+		    "~/backup.pw.\n");
+		return;
+	}
+	for (size_t i = 0; i < s->nearlier; i++) {
+		buf_puts(out, PROMPT);
+		put_printf(out, EARLIER, s->earlier[i]);
+		buf_puts(out, " >>~/backup.pw\n");
+	}
+}
+
 static void
 put_passphrase(struct buf *out, const struct sheet *s)
 {
@@ -242,16 +278,13 @@ put_passphrase(struct buf *out, const struct sheet *s)
 		    " Type it after the first command, and press "
 		    "Enter.\n" PROMPT "(umask 077; head -n 1");
 	} else {
-		buf_puts(out, "\n" PROMPT "(umask 077; printf '%b\\n' '");
-		for (const char *c = s->passphrase; *c != '\0'; c++)
-			if (*c < ' ' || *c > '~' || *c == '\'' || *c == '\\')
-				buf_printf(out, "\\0%03o", (unsigned char)*c);
-			else
-				buf_add(out, c, 1);
-		buf_puts(out, "'");
+		buf_puts(out, "\n" PROMPT "(umask 077; ");
+		put_printf(out, "", s->passphrase);
 	}
+	buf_puts(out, " >~/backup.pw)\n");
+	put_earlier(out, s);
 	buf_puts(out,
-	    " >~/backup.pw)\n" PROMPT
+	    PROMPT
 	    "xendeck config set storage.backup_passphrase_file ~/backup.pw\n");
 }
 

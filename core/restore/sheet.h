@@ -15,6 +15,8 @@ struct sheet {
 	const char *fault;   /* why a backup cannot be read with it; or NULL */
 	const char *machine; /* the name of the admin machine */
 	const char *default_store; /* the folder beside the journal */
+	const char *const *earlier; /* the passphrases before the present one */
+	size_t nearlier;
 };
 
 enum sheet_state {

@@ -346,6 +346,26 @@ put_disks(struct task *t, const struct vm *vm, const struct def *def, bool live,
 	    err_set(err, ERR_FAILED, "%s has %zu writable disks", vm->name, n);
 }
 
+/* For a step that may begin a repository. */
+static void
+put_encryption(struct buf *args, const struct vm *vm, const struct model *m)
+{
+	uint32_t def_host;
+	const struct def *def = vmdisk_any_definition(&def_host, vm, m, NULL);
+	bool any = false;
+
+	for (size_t i = 0; def != NULL && i < count_attached(vm) + def->ndisks;
+	     i++) {
+		const struct obs_disk *d = disk_at(vm, def, i);
+		const uint32_t host =
+		    vm->ncopies > 0 ? backup_live_host(vm, m) : def_host;
+
+		any |= d != NULL &&
+		    privacy_is_encrypted(m, vmdisk_volume(m, host, d, NULL));
+	}
+	STEP_PUT(args, .volume.encrypted = any);
+}
+
 /* Whether the journal knows of a backup in that store's present place. */
 static bool
 has_past(const struct vm *vm, const char *store, const struct model *m)
@@ -524,6 +544,7 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 		    ->args;
 	STEP_PUT(args, .backup.def_host = model_host(m, def_host)->name,
 	    .backup.def = def->path);
+	put_encryption(args, vm, m);
 	if (may_prune_first(vm, s.store, how, m))
 		put_retention(args, s, m);
 	STEP_PUT(&t.args,
@@ -600,6 +621,7 @@ add_shutdown(struct downtime *down, struct plan *p, const struct vm *vm,
 			    .backup.retentions = ONE_ITEM(path_pair, each.store,
 				keep_of(keep, each, m)));
 	}
+	put_encryption(&t.args, vm, m);
 	task_step(&t, TASK_PREPARE, TASKSTEP_CHECK_STORES,
 	    "check the backup store of %s", vm->name);
 	add_disk_checks(&t, vm, how->exclude, m);

@@ -102,6 +102,7 @@ sed -i 's/^version = 9/version = 1/' "$catalog"
 deck 0 c backup create shop --store vault
 rm -r /dev/alpha/* "$tmp"/alpha/{etc,doms}/* "$tmp"/{state,.cache,none}
 configure ''
+deck 0 c config set storage.backup_passphrase_file "$tmp"/backup-*.password --yes
 deck 0 c backup settings --store "$url" --to "$tmp/old.conf"
 says old.conf 'name = "vault"'
 lacks old.conf hunter2

@@ -29,6 +29,7 @@ configure 'pools = ( { type = "zfs"; location = "tank"; } );'
 scribble $disk 0 4
 cp $disk "$tmp/was"
 deck 0 c backup create db
+grep -q '^key = ' "$tmp/store/c/db/config" || unsafe 'the backup of an encrypted disk is not encrypted'
 
 round='a key in a file'
 restores

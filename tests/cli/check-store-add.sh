@@ -18,6 +18,14 @@ deck 0 c store add open --location ssh://vault.invalid/open --no-encrypt
 says err 'server of the store open can read'
 ! grep -q 'passphrase\|"yes"' "$tmp/c.conf" || fail 'it has a passphrase'
 
+round='without a location, main stands for all stores'
+deck 0 c store set main --encrypt --dry-run
+lacks err 'store usb'
+deck 0 c config unset storage.backup_store --yes
+deck 0 c store set main --encrypt --dry-run
+says err 'Encrypt each new backup in the store usb'
+lacks err 'store open'
+
 round='the sheet is declined'
 adds_at_terminal one n
 deck 0 c config get store.one.encrypt

@@ -73,10 +73,22 @@ round='a store that is down gets the passphrase later'
 BORG_RSH=false deck 1 c backup rekey --yes
 says err 'old passphrase may still open'
 opens "$now" db+encrypted || unsafe 'the key has changed'
+BORG_RSH=false "$build/xendeck" -c "$tmp/c.conf" backup sheet >"$tmp/out" 2>"$tmp/err" || says out 'KEEP ANY EARLIER SHEET'
+sed -n '/printf/s/^ *\$ //p' "$tmp/out" | HOME=$tmp sh
+cmp -s "$tmp/backup.pw" "$file" || unsafe 'the new sheet does not open that store'
 deck 0 c backup create db
 opens "$(head -n 1 "$file")" db+encrypted || fail 'the key has the old passphrase'
 
+round='a passphrase of your own locks no backup away'
+printf mine >"$tmp/own"
+deck 4 c config set storage.backup_passphrase_file "$tmp/own" --yes
+sed -n 's/.* run: \(.*\)FILE$/\1own/p' "$tmp/err" | (cd "$tmp" && sh)
+deck 0 c config set storage.backup_passphrase_file "$tmp/own" --yes
+
 exhaustive || exit 0
+
+deck 0 c backup create db
+opens mine db+encrypted || fail 'the key has the old passphrase'
 
 round='a verification reads both repositories'
 deck 0 c backup verify db

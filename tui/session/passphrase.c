@@ -19,25 +19,60 @@
 #include "tui/session/settings.h"
 #include "tui/session/wiring.h"
 
+static int
+read_all(struct passfile *p, struct arena *mem, const struct conf *conf,
+    struct err *err)
+{
+	struct err why;
+
+	if (conf->simulated)
+		passfile_parse(p, mem,
+		    conf->backup_passphrase_file != NULL ? "only-a-demo" : "");
+	else if (passfile_read(p, mem, conf, &why) != 0)
+		return err_set(err, ERR_REFUSED,
+		    "cannot read the passphrase: %s", why.msg);
+	return 0;
+}
+
 char *
 passphrase_read(const struct conf *conf, struct err *err)
 {
 	struct arena mem = { NULL };
 	struct passfile p;
-	char *text = NULL;
-	struct err why;
+	char *text =
+	    read_all(&p, &mem, conf, err) == 0 ? x_strdup(p.v[0]) : NULL;
 
-	if (conf->simulated)
-		return x_strdup(conf->backup_passphrase_file != NULL ?
-			"only-a-demo" :
-			"");
-	if (passfile_read(&p, &mem, conf, &why) == 0)
-		text = x_strdup(p.v[0]);
-	else
-		err_set(err, ERR_REFUSED, "cannot read the passphrase: %s",
-		    why.msg);
 	arena_free(&mem);
 	return text;
+}
+
+int
+passphrase_give_sheet(struct sheet *s, struct arena *mem,
+    const struct conf *conf, struct err *err)
+{
+	struct passfile p;
+
+	if (read_all(&p, mem, conf, err) != 0)
+		return -1;
+	s->passphrase = p.v[0];
+	s->earlier = p.v + 1;
+	s->nearlier = p.n - 1;
+	return 0;
+}
+
+/* Asks this machine's cache of that store. */
+static bool
+cache_shows(bool (*has)(struct taskrun *t), const struct conf *conf,
+    const char *store)
+{
+	char *journal = wiring_journal_path(conf, NULL);
+	struct taskrun t = { conf, journal != NULL ? dirname(journal) : NULL,
+		.args.backup.store = store };
+	const bool shows = journal != NULL && has(&t);
+
+	arena_free(&t.mem);
+	x_free(journal);
+	return shows;
 }
 
 static bool
@@ -120,14 +155,26 @@ plan_passphrase(struct plan *p, struct buf *changes, const struct conf *conf)
 		    settings_plan_password(p, "backup", text, conf));
 }
 
-/* Whoever names a first passphrase expects the next backups to use it. A second
- * one would lock the existing backups away. */
+/* Whoever names a first passphrase expects the next backups to use it. So does
+ * one who encrypts main while that has no location: under ha enable, the
+ * backups are then in the hosts' stores. */
+static bool
+is_meant_for_all(const struct conf *before, const struct conf *after)
+{
+	if (exists(after) && !exists(before))
+		return true;
+	return after->backup_store == NULL &&
+	    after->backup_encrypt == TRI_YES &&
+	    before->backup_encrypt != TRI_YES;
+}
+
+/* A second passphrase would lock the existing backups away. */
 void
 passphrase_complete(struct verb_result *out, struct buf *changes,
     const struct conf *before, const struct conf *after)
 {
 	const struct confstore_list all = confstore_all(after);
-	const bool names_first = exists(after) && !exists(before);
+	const bool is_for_all = is_meant_for_all(before, after);
 	bool is_needed = false;
 
 	for (size_t i = 0; i < all.n; i++) {
@@ -135,7 +182,7 @@ passphrase_complete(struct verb_result *out, struct buf *changes,
 		const enum tristate wish = confstore_encrypts(after, store);
 
 		if (wish == TRI_AUTO &&
-		    (names_first || goes_away(store, before, after))) {
+		    (is_for_all || goes_away(store, before, after))) {
 			passphrase_put_choice(changes, store, true);
 			is_needed = true;
 		} else if (wish == TRI_YES) {
@@ -177,6 +224,43 @@ tell_store(struct verb_result *out, const char *store,
 		tell(&out->preview, "Encrypted repositories there stay so.");
 }
 
+static bool
+has_encrypted_backups(const struct conf *conf)
+{
+	const struct confstore_list all = confstore_all(conf);
+
+	for (size_t i = 0; i < all.n; i++)
+		if (cache_shows(storecrypt_has_encrypted, conf, all.v[i]))
+			return true;
+	return false;
+}
+
+/* For a change that names another file. `planned` is that file's text, if the
+ * plan is yet to write it. A present file that is lost may be replaced. */
+static int
+check_file(const char *planned, const struct conf *before,
+    const struct conf *after, struct err *err)
+{
+	struct arena mem = { NULL };
+	struct passfile old, new;
+	int rc = 0;
+
+	if (planned != NULL)
+		passfile_parse(&new, &mem, planned);
+	else
+		rc = read_all(&new, &mem, after, err);
+	if (rc == 0 && new.v[0][0] != '\0' &&
+	    passfile_read(&old, &mem, before, NULL) == 0 && old.path != NULL &&
+	    !passfile_covers(&new, &old) && has_encrypted_backups(before))
+		rc = err_set(err, ERR_REFUSED,
+		    "the new file would not open the existing backups. To add "
+		    "their passphrase to it, run: (echo; sed '1s/^/earlier: /' "
+		    "'%.250s') >>FILE",
+		    old.path);
+	arena_free(&mem);
+	return rc;
+}
+
 int
 passphrase_review(struct verb_result *out, const struct conf *before,
     const struct conf *after, struct err *err)
@@ -186,14 +270,11 @@ passphrase_review(struct verb_result *out, const struct conf *before,
 	const bool is_planned =
 	    file != NULL && str_same(file, out->plan.password_file);
 
-	if (!before->simulated && !is_planned &&
-	    !str_same(file, before->backup_passphrase_file)) {
-		char *passphrase = passphrase_read(after, err);
-
-		if (passphrase == NULL)
-			return -1;
-		x_free(passphrase);
-	}
+	if (!before->simulated &&
+	    !str_same(file, before->backup_passphrase_file) &&
+	    check_file(is_planned ? out->plan.password : NULL, before, after,
+		err) != 0)
+		return -1;
 	for (size_t i = 0; i < all.n; i++)
 		tell_store(out, all.v[i], before, after);
 	if (is_planned && !exists(before))
@@ -238,19 +319,6 @@ has_backups(const struct model *m, const char *store)
 
 /* Only this machine's cache shows the repositories that are older than the
  * passphrase. */
-static bool
-has_plain_cached(const struct conf *conf, const char *store)
-{
-	char *journal = wiring_journal_path(conf, NULL);
-	struct taskrun t = { conf, journal != NULL ? dirname(journal) : NULL,
-		.args.backup.store = store };
-	const bool has = journal != NULL && storecrypt_has_plain(&t);
-
-	arena_free(&t.mem);
-	x_free(journal);
-	return has;
-}
-
 struct confstore_list
 passphrase_exposed_stores(const struct model *m)
 {
@@ -262,7 +330,7 @@ passphrase_exposed_stores(const struct model *m)
 		if (confstore_encrypts(conf, all.v[i]) == TRI_AUTO &&
 		    storecrypt_is_away(conf, all.v[i]) &&
 		    ((!exists(conf) && has_backups(m, all.v[i])) ||
-			has_plain_cached(conf, all.v[i])))
+			cache_shows(storecrypt_has_plain, conf, all.v[i])))
 			found.v[found.n++] = all.v[i];
 	return found;
 }

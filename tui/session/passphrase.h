@@ -2,6 +2,7 @@
 #define TUI_PASSPHRASE_H
 
 #include "core/config/confstore.h"
+#include "core/restore/sheet.h"
 #include "tui/session/order.h"
 
 /* The passphrase of the backups, as the commands see it. */
@@ -12,6 +13,10 @@
 
 /* To be freed; "" if none is set. NULL and why if it is unreadable or empty. */
 char *passphrase_read(const struct conf *conf, struct err *err);
+/* Gives the sheet the present passphrase and the earlier ones. It fails as
+ * passphrase_read does. */
+int passphrase_give_sheet(struct sheet *s, struct arena *mem,
+    const struct conf *conf, struct err *err);
 /* -1 if there is none to change, or if other hosts would not get the new one.
  */
 int passphrase_check_change(const struct conf *conf, struct err *err);
@@ -22,7 +27,8 @@ void passphrase_put_choice(struct buf *changes, const char *store, bool yes);
 void passphrase_complete(struct verb_result *out, struct buf *changes,
     const struct conf *before, const struct conf *after);
 /* For the completed change: says what becomes of each store's encryption. -1:
- * it names a passphrase that cannot be read. */
+ * it names a passphrase that cannot be read, or that would lock backups away.
+ */
 int passphrase_review(struct verb_result *out, const struct conf *before,
     const struct conf *after, struct err *err);
 /* Whether encrypted backups need a new emergency sheet after that request. */

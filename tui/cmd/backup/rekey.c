@@ -58,8 +58,8 @@ plan_rekey(struct verb_result *out, const struct verb_call *call,
 	x_free(out->plan.title);
 	out->plan.title = x_strdup("change the passphrase of the backups");
 	verb_preview(out,
-	    "Replace the passphrase with a random one, in every store. The "
-	    "old emergency sheet then opens no backup.");
+	    "Replace the passphrase with a random one, in every store. That "
+	    "calls for a new emergency sheet.");
 	verb_warn(out, PASSPHRASE_ADVICE);
 	return 0;
 }

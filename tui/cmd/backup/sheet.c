@@ -117,14 +117,16 @@ static int
 make(struct session *s, const struct verb_call *call)
 {
 	const char *path = call != NULL ? verb_call_option(call, "--to") : NULL;
-	char machine[256] = "", *passphrase, *store;
+	char machine[256] = "", *store;
 	struct sheet sheet = { s->model, .machine = machine };
+	struct arena mem = { NULL };
 	struct err err;
 	int rc;
 
-	if ((sheet.passphrase = passphrase = passphrase_read(&s->conf, &err)) ==
-	    NULL)
+	if (passphrase_give_sheet(&sheet, &mem, &s->conf, &err) != 0) {
+		arena_free(&mem);
 		return verb_fail(&err);
+	}
 	sheet.default_store = store = default_store(&s->conf);
 	gethostname(machine, sizeof machine - 1);
 	session_await(s, NEED_DEFS);
@@ -141,7 +143,7 @@ make(struct session *s, const struct verb_call *call)
 		    sheet.fault);
 	if (rc == 0)
 		rc = record(sheet, s, &err);
-	x_free(passphrase);
+	arena_free(&mem);
 	x_free(store);
 	return rc == 0 ? 0 : verb_fail(&err);
 }

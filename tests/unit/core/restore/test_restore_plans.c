@@ -187,7 +187,7 @@ sheet(const struct plancall *c)
 		siteline_unescape(&a,
 		    siteline_option(&c->line, "passphrase", "")),
 		plancall_option(c, "kept-at"), plancall_option(c, "fault"),
-		"admin", "/var/lib/xendeck/backups" };
+		"admin", .default_store = "/var/lib/xendeck/backups" };
 
 	sheet_print(&text, &s);
 	for (char *rest = text.p, *line;
