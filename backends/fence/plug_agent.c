@@ -23,6 +23,7 @@ enum { METER_LAG_MS = 12000, METER_POLL_MS = 1500 };
  * The state is then unknown, so that the BMC's own "off" still counts. */
 enum { NOISE_WATTS = 1, STANDBY_WATTS = 30 };
 
+/* core/commands/fence.sh knows these words. */
 #define STUCK "is switched off, but measures %.1f W, so its relay may be stuck"
 
 /* Pacemaker would pass the node's name in an advertised "plug". */

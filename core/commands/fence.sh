@@ -263,6 +263,8 @@ else
 	off) [ -z "$powered" ] || state=maybe ;;
 	unknown) [ -z "$slot_clear" ] || state=maybe ;;
 	esac
+	# So is a small load on a plug that is switched off. It ends guard's earlier proof.
+	case $action:$state:$errors in tell:unknown:*'switched off, but measures'*) state=maybe ;; esac
 fi
 
 if [ -n "$swapped" ] && [ $state != off ]; then

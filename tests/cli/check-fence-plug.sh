@@ -83,7 +83,8 @@ for plug in shelly tasmota; do
 	echo '[-6]' >"$tmp/$plug/watts"
 	fence 1 verify
 	fence 0 tell
-	says out 'power:cannot.*6.0 W'
+	says out 'power:maybe.*6.0 W' # which ends guard's proof
+	fence 1 status
 	echo '["?"]' >"$tmp/$plug/watts"
 	fence 1 verify
 	round='each outlet has its meter'
