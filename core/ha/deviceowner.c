@@ -148,9 +148,11 @@ deviceowner_may_cut(const struct model *m, const struct host *h)
 {
 	const enum deviceowner owner = deviceowner_of(m, h);
 
-	if (!model_conf(m)->clusters[h->cluster].fence_verified_only ||
-	    !pacemaker_has_guard(m, h->cluster))
+	if (!model_conf(m)->clusters[h->cluster].fence_verified_only)
 		return true;
+	/* Only hosts with guard know whether a device has changed. */
+	if (!pacemaker_has_guard(m, h->cluster))
+		return false;
 	/* Its peers are away, or have just booted. */
 	if (owner == DEVICE_UNASKED)
 		return notice_find(m, NOTICE_VERIFIED, h->cluster, h->name) !=

@@ -416,6 +416,11 @@ a_cut_through_an_unverified_device_is_a_risk(void **state)
 		w.conf.clusters[0].fence_verified_only = false;
 		assert_false(cut_is_risky("off"));
 	}
+	/* After ha disable, nobody reports on the device. */
+	w.conf.clusters[0].ha = HA_BY_XENDECK;
+	assert_false(cut_is_risky("off"));
+	w.conf.clusters[0].fence_verified_only = true;
+	assert_true(cut_is_risky("off"));
 }
 
 int
