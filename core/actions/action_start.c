@@ -27,6 +27,7 @@
 #include "core/model/hostbound.h"
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
+#include "core/safety/controller_risk.h"
 #include "core/safety/safety.h"
 #include "core/safety/safety_starts.h"
 #include "core/xen/defname.h"
@@ -595,8 +596,10 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 			    "start" : "restore", vm->name, model_host(m, at->host)->name);
 		if (copies_plan_claim(p, m, vm, at->host, err) != 0)
 			return -1;
-		if (a->other_disk)
+		if (a->other_disk) {
 			copies_plan_outdate(p, m, vm, at->host);
+			controller_risk_of_outdated(&p->risks, m, vm, at->host);
+		}
 	}
 	autostart_disable_others(p, m, vm, at->host);
 	if (r->op == REQ_START && ends_maintenance(vm, at->host, m))

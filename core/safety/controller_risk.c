@@ -3,6 +3,7 @@
 
 #include "core/commands/stepcodec.h"
 #include "core/commands/taskstep.h"
+#include "core/model/current.h"
 
 void
 controller_risk_declare(struct risks *out, enum tristate is, const char *name)
@@ -23,7 +24,26 @@ controller_risk_declare(struct risks *out, enum tristate is, const char *name)
 }
 
 void
-controller_risk_of_promotions(struct plan *p, const struct model *m)
+controller_risk_of_outdated(struct risks *out, const struct model *m,
+    const struct vm *vm, uint32_t host)
+{
+	if (current_successor(m, vm, host) != MODEL_NONE)
+		controller_risk_declare(out, controller_of(m, vm, host),
+		    vm->name);
+}
+
+/* Whether the VM goes on from a copy that may lack its last writes. */
+static bool
+chooses_copy(const struct request *r)
+{
+	const enum taskstep_id id = taskstep_of(r)->id;
+
+	return id == TASKSTEP_PROMOTE || id == TASKSTEP_MIRROR_FORCE ||
+	    id == TASKSTEP_MIRROR_DISCARD;
+}
+
+void
+controller_risk_of_steps(struct plan *p, const struct model *m)
 {
 	char name[TASK_VALUE];
 
@@ -31,7 +51,7 @@ controller_risk_of_promotions(struct plan *p, const struct model *m)
 		const struct request *r = &p->steps[i].req;
 		const struct vm *vm;
 
-		if (taskstep_of(r)->id != TASKSTEP_PROMOTE)
+		if (!chooses_copy(r))
 			continue;
 		vm = model_find_vm(m, model_host(m, r->host)->cluster, &r->uuid,
 		    STEP_NAME(name, r->body, vm));

@@ -9,7 +9,12 @@
 void
 controller_risk_declare(struct risks *out, enum tristate is, const char *name);
 
-/* The same for each replica that an operator's plan promotes. */
-void controller_risk_of_promotions(struct plan *p, const struct model *m);
+/* The same if the VM's disks on that host are outdated. */
+void controller_risk_of_outdated(struct risks *out, const struct model *m,
+    const struct vm *vm, uint32_t host);
+
+/* The same for each replica that an operator's plan promotes, and for each side
+ * of a mirror that it chooses. */
+void controller_risk_of_steps(struct plan *p, const struct model *m);
 
 #endif

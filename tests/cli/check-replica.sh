@@ -100,6 +100,7 @@ rm "$tmp"/alpha/doms/*
 deck 4 down start db --on beta
 deck 4 down failover alpha --confirm-down alpha --yes
 says err 'Risk: if db is one of several domain controllers'
+says err 'add --without VM'
 deck 0 down failover alpha --confirm-down alpha --old-controller --yes
 says out 'start db on beta: starts from its replica of [0-9:]{8}, [0-9]+ s old'
 for disk in root data; do same "/dev/beta/$disk" "$tmp/was/replicated/$disk"; done

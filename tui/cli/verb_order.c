@@ -237,6 +237,12 @@ print_way_to_accept(const struct risk_info *risk, const struct verb *v)
 		fprintf(stderr, "add %s\n", risk->option);
 	else
 		fputs("run this at a terminal, without --yes\n", stderr);
+	if (risk == &risk_infos[RISK_CONTROLLER] &&
+	    verb_has_option(v, "--without"))
+		fputs(
+		    "xendeck: to go on with the other VMs only, add --without "
+		    "VM\n",
+		    stderr);
 }
 
 int

@@ -339,7 +339,7 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		plan_goal(o, m, probes);
 	else
 		plan_actions(o, m, probes);
-	controller_risk_of_promotions(&o->plan, m);
+	controller_risk_of_steps(&o->plan, m);
 	if (o->plan.n == 0)
 		risks_free(&o->plan.risks);
 	o->plan.risks.allowed |= o->allowed;

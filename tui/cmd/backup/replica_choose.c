@@ -15,6 +15,7 @@
 #include "core/pools/keep.h"
 #include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
+#include "core/safety/controller_risk.h"
 #include "core/safety/safety.h"
 #include "tui/call/choices.h"
 #include "tui/call/several_vms.h"
@@ -257,6 +258,7 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 	if ((replica != NULL ? plan_promotion(out, &how, vm, replica, m, err) :
 			       plan_claim(out, &how, vm, on, m, err)) != 0)
 		return -1;
+	controller_risk_of_outdated(&out->plan.risks, m, vm, on);
 	if (lost_is(m, vm))
 		verb_revive_warn(out, vm, m);
 	verb_warn(out,

@@ -1,10 +1,13 @@
 /* Whether guard fails a guest over to its replica, and what its verdict says,
  * by its definition and the operator's answer about domain controllers. */
 #include <stdio.h>
+#include <string.h>
 
 #include "core/guard/guard_priv.h"
 #include "core/planner/prospect.h"
+#include "core/pools/keep.h"
 #include "core/protect/verdict.h"
+#include "core/safety/controller_risk.h"
 #include "tests/lib/site.h"
 #include "tests/lib/unit.h"
 
@@ -102,11 +105,60 @@ only_the_answer_no_lets_a_windows_go_back(void **state)
 	}
 }
 
+static void
+a_forced_side_of_a_mirror_may_be_older(void **state)
+{
+	char text[sizeof description + 100];
+	struct site s;
+	struct plan p;
+	struct task t;
+
+	(void)state;
+	snprintf(text, sizeof text, description, "yes", "viridian = 1");
+	strcat(text, "h0 is off\n");
+	site_build(&s, text);
+	plan_init(&p);
+	task_init(&t, &p, &s.conf, site_host(&s, "h1"));
+	STEP_PUT(&t.args, .vm = "db", .disks = ONE_TEXT("/dev/drbd0"));
+	keep_add_force(&t, site_vm(&s, "db"));
+	task_add(&p, &t, "choose");
+	controller_risk_of_steps(&p, s.model);
+	assert_int_equal(risks_open(&p.risks), RISK_BIT(RISK_CONTROLLER));
+	plan_free(&p);
+	site_free(&s);
+}
+
+static void
+a_start_on_outdated_disks_goes_back(void **state)
+{
+	struct action a;
+	struct site s;
+	struct plan p;
+
+	(void)state;
+	site_build(&s,
+	    "h0,h1 vm db " DISK " ; viridian = 1\n"
+	    "h0 record db current generation=2~0000000b "
+	    "disk=/dev/vg0/db-root\n"
+	    "h1 record db outdated generation=1~0000000a successor=h0 "
+	    "disk=/dev/vg0/db-root\n");
+	plan_init(&p);
+	action_init(&a, ACTION_START, site_vm(&s, "db")->id);
+	a.host = site_host(&s, "h1");
+	a.other_disk = true;
+	assert_int_equal(action_plan(&p, &a, s.model, NULL), 0);
+	assert_int_equal(risks_open(&p.risks), RISK_BIT(RISK_CONTROLLER));
+	plan_free(&p);
+	site_free(&s);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_the_answer_no_lets_a_windows_go_back),
+		cmocka_unit_test(a_forced_side_of_a_mirror_may_be_older),
+		cmocka_unit_test(a_start_on_outdated_disks_goes_back),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -43,7 +43,7 @@ promote(const struct plancall *c)
 
 	assert_true(replication_find(&r, c->m, vm, plancall_host(c, "on")));
 	replicate_plan_promotion(c->plan, path, &r, NULL, vm, c->m);
-	controller_risk_of_promotions(c->plan, c->m);
+	controller_risk_of_steps(c->plan, c->m);
 	if (c->plan->risks.why[RISK_CONTROLLER] != NULL)
 		buf_printf(c->told, "risk: %s",
 		    c->plan->risks.why[RISK_CONTROLLER]);
