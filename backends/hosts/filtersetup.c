@@ -4,7 +4,9 @@
 
 #include "backends/step/hostexec.h"
 #include "backends/step/taskrun.h"
+#include "core/actions/nicfilter.h"
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/commands/stepcodec.h"
 
 extern const char filtersetup_sh[], vif_filter_sh[];
@@ -48,6 +50,17 @@ add_addresses(struct buf *names, struct taskrun *t, const char *host)
 	buf_free(&out);
 }
 
+static bool
+is_installed(struct taskrun *t)
+{
+	struct buf out = BUF_INIT(ANSWER_MAX);
+	const int rc = run(&out, t, t->args.host,
+	    "[ -x \"${FILTER_ROOT:-}$1\" ]", TOOL_ARGV(t->args.path), NULL);
+
+	buf_free(&out);
+	return rc == 0;
+}
+
 int
 filtersetup_step(struct taskrun *t, struct err *err)
 {
@@ -55,6 +68,9 @@ filtersetup_step(struct taskrun *t, struct err *err)
 	struct buf out = BUF_INIT(ANSWER_MAX), names = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
+	/* A failover must wait neither for DNS nor for space on the disk. */
+	if (str_same(t->args.part, NICFILTER_IF_MISSING) && is_installed(t))
+		return 0;
 	buf_puts(&names, a->kept_apart);
 	for (size_t i = 0; a->kept_apart[0] != '\0' && i < t->conf->nhosts; i++)
 		add_addresses(&names, t, t->conf->hosts[i].name);

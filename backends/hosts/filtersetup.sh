@@ -72,7 +72,6 @@ follow_firewall() {
 
 print_script() { printf '%s\n' '#!/bin/bash' '# Written by xendeck.' "$text"; }
 
-# A failover may run this on a host whose disk is full, so it writes only what differs.
 if ! print_script | cmp -s - "$script"; then
 	mkdir -p "$folder"
 	print_script >"$draft"
@@ -81,7 +80,7 @@ if ! print_script | cmp -s - "$script"; then
 fi
 link trunk vif-bridge vif-openvswitch vif-xendeck-vlan
 if runs_xen && ! why=$(unshare --net "$script" check 2>&1); then
-	why="it needs tc, and the kernel's modules sch_ingress and cls_bpf ($why)"
+	why="it needs tc from the package iproute2, and the kernel's modules sch_ingress and cls_bpf ($why). A trunk needs no filter; see xendeck help nic trunk"
 else
 	link filtered vif-bridge vif-openvswitch vif-xendeck-vlan
 	why='it needs the package nftables; run xendeck host add for it, with --forwarding'

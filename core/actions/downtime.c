@@ -2,6 +2,7 @@
 #include "core/actions/downtime.h"
 
 #include "core/actions/connect.h"
+#include "core/actions/nicfilter.h"
 #include "core/base/mem.h"
 #include "core/model/defdiff.h"
 #include "core/model/mirror.h"
@@ -29,8 +30,12 @@ static int
 add_shutdown(struct downtime *d, struct plan *p, const struct model *m,
     struct err *err)
 {
+	const struct def *def = def_of_vm(m, d->vm, d->vm->host);
 	struct action a;
 
+	if (def != NULL)
+		nicfilter_prepare_start(p, def->nics, def->nnics, m,
+		    d->vm->host);
 	action_init(&a, ACTION_SHUTDOWN, d->vm->id);
 	if (check_sides(d->vm, m, err) != 0 || action_plan(p, &a, m, err) != 0)
 		return -1;

@@ -19,20 +19,27 @@
 
 /* --- Definitions --- */
 
-/* The rules for routed guests know only IPv4. */
+#define SCRIPTS "/etc/xen/scripts/"
+
+/* The filter runs the script in Xen's folder. The rules for routed guests know
+ * only IPv4. */
 static bool
 is_possible(const char *spec, const struct obs_nic *nic, const struct model *m,
     uint32_t host)
 {
+	const char *script = bridge_script(m, host, nic);
 	char value[OBS_TEXT_MAX + 1];
 
+	if (strchr(script, '/') != NULL &&
+	    !str_same(str_after(script, SCRIPTS), str_base_name(script)))
+		return false;
 	if (vifspec_get(value, spec, "backend") &&
 	    !globs_match("0 Domain-0", value))
 		return false;
 	if (bridge_type(m, host, nic) != NETWORK_BRIDGE &&
 	    vifspec_get(value, spec, "ip") && strchr(value, ':') != NULL)
 		return false;
-	return vifspec_is_known_script(bridge_script(m, host, nic));
+	return vifspec_is_known_script(script);
 }
 
 /* Open vSwitch has a form of its own for that: BRIDGE:TAG:TAG. */
@@ -168,13 +175,13 @@ nicfilter_stamp(char out[NICFILTER_STAMP], const struct conf *conf)
 	hash = hash_more(HASH_START, words.p, words.len);
 	buf_free(&words);
 	snprintf(out, NICFILTER_STAMP,
-	    "/etc/xen/scripts/xendeck-filter.%016" PRIx64 ".stamp", hash);
+	    SCRIPTS "xendeck-filter.%016" PRIx64 ".stamp", hash);
 	return out;
 }
 
 /* --- Hosts --- */
 
-#define BRIDGE_FILTER "/etc/xen/scripts/vif-bridge" VIFSPEC_FILTERED
+#define BRIDGE_FILTER SCRIPTS "vif-bridge" VIFSPEC_FILTERED
 
 static bool
 is_peer(const struct host *h, uint32_t cluster, const struct model *m)
@@ -278,14 +285,14 @@ nicfilter_prepare_start(struct plan *p, const struct obs_nic *nics, size_t n,
 	task_init(&t, p, model_conf(m), host);
 	add_step(&t, host, path, lacking == DEMAND_RULES ? model_conf(m) : NULL,
 	    m);
+	STEP_PUT(&t.args, .part = NICFILTER_IF_MISSING);
 	add_task(p, &t);
 }
 
-/* A host's addresses may have changed, so the rules are always written. A peer
- * need not be able to forward. */
-void
-nicfilter_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
-    const struct model *m, uint32_t host)
+/* A peer need not be able to forward. */
+static void
+prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
+    bool renews, const struct model *m, uint32_t host)
 {
 	char path[DISK_PATH_MAX];
 	enum demand lacking;
@@ -295,7 +302,7 @@ nicfilter_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
 	FOR_EACH_HOST (h, m) {
 		if (!is_peer(h, t.cluster, m))
 			continue;
-		lacking = find_lacking(path, nics, n, true, m, h->id);
+		lacking = find_lacking(path, nics, n, renews, m, h->id);
 		if (lacking == DEMAND_RULES)
 			add_step(&t, h->id,
 			    h->id == host ? path : BRIDGE_FILTER, model_conf(m),
@@ -304,6 +311,21 @@ nicfilter_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
 			add_step(&t, h->id, path, NULL, m);
 	}
 	add_task(p, &t);
+}
+
+/* A host's addresses may have changed, so the rules are always written. */
+void
+nicfilter_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
+    const struct model *m, uint32_t host)
+{
+	prepare_cluster(p, nics, n, true, m, host);
+}
+
+void
+nicfilter_prepare_return(struct plan *p, const struct obs_nic *nics, size_t n,
+    const struct model *m, uint32_t host)
+{
+	prepare_cluster(p, nics, n, false, m, host);
 }
 
 static void

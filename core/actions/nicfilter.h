@@ -36,7 +36,13 @@ void nicfilter_prepare_host(struct task *t, uint32_t host, bool forwarding,
 /* Adds it for that host and its reachable peers, if a NIC needs it. */
 void nicfilter_prepare_cluster(struct plan *p, const struct obs_nic *nics,
     size_t n, const struct model *m, uint32_t host);
-/* Adds at most one step, for the host on which a guest is about to run. */
+/* The same for a VM that is restored or moved. It leaves alone the hosts that
+ * have the filter, as the VM may be fleeing from the broken disk of one. */
+void nicfilter_prepare_return(struct plan *p, const struct obs_nic *nics,
+    size_t n, const struct model *m, uint32_t host);
+/* The `part` of a step that changes nothing if the host has the script. */
+#define NICFILTER_IF_MISSING "missing"
+/* Adds at most one such step, for the host on which a guest is about to run. */
 void nicfilter_prepare_start(struct plan *p, const struct obs_nic *nics,
     size_t n, const struct model *m, uint32_t host);
 

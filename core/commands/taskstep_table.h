@@ -180,7 +180,8 @@ STEP(FENCE_RESTORE, verification_step_restore, "fence_restore", "token peer",
 STEP(HOST_SETUP, serversetup_step, "host_setup", "host part", NONE,
     .slow = true, .attended = true)
 STEP(VLAN_SETUP, vlansetup_step, "vlan_setup", "host", NONE)
-STEP(FILTER_SETUP, filtersetup_step, "filter_setup", "host path", NONE)
+STEP(FILTER_SETUP, filtersetup_step, "filter_setup", "host path", NONE,
+    .urgent = true)
 STEP(HOST_TRUST, peering_step_trust, "host_trust", "host peer", NONE,
     .slow = true, .attended = true)
 STEP(HOST_REVOKE, peering_step_revoke, "host_revoke", "host peer", NONE)

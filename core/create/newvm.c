@@ -10,6 +10,7 @@
 #include "core/actions/connect.h"
 #include "core/actions/defplan.h"
 #include "core/actions/needprobe.h"
+#include "core/actions/nicfilter.h"
 #include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -586,6 +587,10 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 		arena_free(&a);
 		return -1;
 	}
+	if (n->restores || n->moved != NULL)
+		nicfilter_prepare_return(p, d.nics, d.nnics, m, n->host);
+	else
+		nicfilter_prepare_cluster(p, d.nics, d.nnics, m, n->host);
 	vlan_prepare_cluster(p, d.nics, d.nnics, m, n->host);
 	if (!n->restores)
 		add_checks(p, n, &d, m);

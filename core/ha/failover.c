@@ -7,6 +7,7 @@
 #include "core/actions/cutmove.h"
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/commands/taskstep.h"
 #include "core/ha/deviceowner.h"
 #include "core/ha/fencing.h"
 #include "core/ha/witness.h"
@@ -299,12 +300,24 @@ failover_plan_pinged(struct plan *p, const struct replan *r,
 	return add_moves(p, r, m, probes, err);
 }
 
-/* xl itself failed; a refusal by the safety rules would hold on any host. */
-static bool
-is_failed_start(const struct job_step *s)
+/* For a start that its host has let down, returns the step that failed: xl
+ * itself, or the filter of its NICs. Else NULL, as a refusal by the safety
+ * rules would hold on any host. */
+static const struct job_step *
+failure_of_start(const struct job *job, const struct job_step *s)
 {
-	return s->plan.req.op == REQ_START && s->state == STEP_FAILED &&
-	    s->status > 0;
+	if (s->plan.req.op != REQ_START)
+		return NULL;
+	if (s->state == STEP_FAILED && s->status > 0)
+		return s;
+	for (size_t i = 0; i < s->plan.nafter; i++) {
+		const struct job_step *before = &job->steps[s->plan.after[i]];
+
+		if (before->state == STEP_FAILED &&
+		    taskstep_of(&before->plan.req)->id == TASKSTEP_FILTER_SETUP)
+			return before;
+	}
+	return NULL;
 }
 
 /* A VM's failed starts on one host in the last hour. */
@@ -328,10 +341,12 @@ failures_of(const struct jobs *jobs, const struct vm *vm, uint32_t host,
 			continue;
 		for (size_t i = 0; i < job->nsteps; i++) {
 			const struct job_step *s = &job->steps[i];
+			const struct job_step *why = failure_of_start(job, s);
 
-			if (is_failed_start(s) && s->plan.req.host == host &&
+			if (why != NULL && s->plan.req.host == host &&
 			    strcmp(s->plan.req.name, vm->name) == 0)
-				f = (struct failures){ s, age_ms, f.count + 1 };
+				f = (struct failures){ why, age_ms,
+					f.count + 1 };
 		}
 	}
 	return f;
@@ -412,7 +427,7 @@ failover_retry(struct plan *p, const struct job *job, const struct jobs *jobs,
 	for (size_t i = 0; i < job->nsteps; i++) {
 		const struct job_step *s = &job->steps[i];
 
-		if (is_failed_start(s) &&
+		if (failure_of_start(job, s) != NULL &&
 		    (s->plan.req.flags & REQUEST_RETRY) != 0)
 			start_elsewhere(p, &s->plan.req, jobs, m);
 	}

@@ -230,6 +230,7 @@ hardware_add_nic(struct hardware *h, struct err *err)
 	a.probed = true;
 	buf_printf(&h->out->told, "NIC: add %s%s\n", spec,
 	    hardware_live(h, &a));
+	nicfilter_prepare_cluster(&h->checks, &nic, 1, h->m, h->host);
 	vlan_prepare_cluster(&h->checks, &nic, 1, h->m, h->host);
 	if (vifspec_is_tagged(&nic))
 		return hardware_probe(h, PROBE_VLAN, nic.bridge,

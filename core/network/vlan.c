@@ -3,7 +3,6 @@
 
 #include <stdlib.h>
 
-#include "core/actions/nicfilter.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -152,7 +151,6 @@ vlan_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
 	bool titled = p->title != NULL;
 	struct task t;
 
-	nicfilter_prepare_cluster(p, nics, n, m, host);
 	if (!any_tagged(nics, n))
 		return;
 	task_init(&t, p, model_conf(m), host);

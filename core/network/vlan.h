@@ -18,7 +18,7 @@ int vlan_rewrite(struct buf *spec, const struct model *m, uint32_t host,
 /* Adds the script's installation to the task. */
 void vlan_prepare_host(struct task *t, uint32_t host);
 /* Adds it for that host and its reachable peers, if one of the NICs needs it.
- * It does the same for their filter. */
+ */
 void vlan_prepare_cluster(struct plan *p, const struct obs_nic *nics, size_t n,
     const struct model *m, uint32_t host);
 

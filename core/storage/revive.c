@@ -6,6 +6,7 @@
 
 #include "core/actions/autostart.h"
 #include "core/actions/connect.h"
+#include "core/actions/nicfilter.h"
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/ha/witness.h"
@@ -316,6 +317,7 @@ revive_replica(struct plan *p, struct buf *told, const struct revive *how,
 	if (fit_replica(&text, told, how, vm, c->host, m, err) != 0)
 		goto out;
 	def_read(&d, &a, text.p, text.len);
+	nicfilter_prepare_start(p, d.nics, d.nnics, m, c->host);
 	vlan_prepare_cluster(p, d.nics, d.nnics, m, c->host);
 	if (how->start && revive_prove(p, how, vm->cluster, m, err) != 0)
 		goto out;

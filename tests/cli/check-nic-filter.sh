@@ -48,6 +48,16 @@ deck 0 c nic filter old --yes
 deck 6 c doctor --json
 lacks out 'does not keep'
 
+round='a host that has the filter, but no definition that names it'
+deck 0 c stop shop --yes
+rm "$tmp/alpha/etc/shop.cfg"
+sed -i 's/vif-bridge-filtered/vif-bridge/' "$tmp/alpha/etc/old.cfg"
+echo '# an earlier release' >>"$tmp/alpha/$scripts/xendeck-filter"
+deck 0 c start shop --on alpha
+says out 'install the filter'
+says alpha/$scripts/xendeck-filter 'an earlier release'
+sed -i 's/vif-bridge/&-filtered/' "$tmp/alpha/etc/old.cfg"
+
 round='a peer that could not filter a NAT guest'
 deck 0 c start old --on alpha
 rm "$tmp/beta/$scripts/vif-nat-filtered"

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/action.h"
 #include "core/guard/guard_priv.h"
 #include "core/planner/prospect.h"
 #include "core/pools/keep.h"
