@@ -74,7 +74,11 @@ changed_rule(const struct change *c, enum conf_section_id section,
     const char *name, const char *other)
 {
 	const void *rule = general_rule(c, section, name);
+	const struct confrename r = { c->conf, c->cluster, c->from,
+		.to = c->to };
 
+	if (confrename_carries(&r, section))
+		return NULL;
 	return rule != general_rule(c, section, other) ? rule : NULL;
 }
 

@@ -1,13 +1,16 @@
 /* An entry that names a VM follows its rename. One that matches it by a pattern
- * is about names, and stays. A namesake keeps what it has. */
+ * is about names, and stays, but the VM loses no protection by leaving it. A
+ * namesake keeps what it has. */
 #include "core/config/confrename.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/config/conf_print.h"
 #include "core/config/confinherit.h"
+#include "core/config/confstore.h"
 
 bool
 confrename_is_named(const char *patterns, const char *name)
@@ -30,22 +33,99 @@ stays(const struct confrename *r, bool has_cluster)
 	return r->twin || (r->from_elsewhere && !has_cluster);
 }
 
-/* `hiding` is the rule that the new name has so far, or NULL. */
+static bool
+keeps_fewer(const struct conf_backup *was, const struct conf_backup *is)
+{
+	return is->keep_last < was->keep_last ||
+	    confstore_keep_hourly(is) < confstore_keep_hourly(was) ||
+	    is->keep_daily < was->keep_daily ||
+	    is->keep_weekly < was->keep_weekly ||
+	    is->keep_monthly < was->keep_monthly;
+}
+
+/* An interval of 0 means never. */
+static bool
+is_rarer(int64_t was_ms, int64_t is_ms)
+{
+	return was_ms > 0 && (is_ms == 0 || is_ms > was_ms);
+}
+
+/* Each rule may be NULL, for the defaults. */
+static bool
+backs_up_less(const struct conf *c, const struct conf_backup *old_rule,
+    const struct conf_backup *new_rule)
+{
+	const struct confstore_list had = confstore_of(c, old_rule);
+	const struct confstore_list has = confstore_of(c, new_rule);
+	const struct conf_backup was =
+	    confstore_rule(c, old_rule, CONFSTORE_MAIN);
+	const struct conf_backup is =
+	    confstore_rule(c, new_rule, CONFSTORE_MAIN);
+
+	for (size_t i = 0; i < had.n; i++)
+		if (!confstore_has(&has, had.v[i]))
+			return true;
+	if (is.exclude != NULL && !str_same(is.exclude, was.exclude))
+		return true;
+	if ((was.stop && !is.stop) || (was.freeze != NULL && is.freeze == NULL))
+		return true;
+	return is_rarer(was.every_ms, is.every_ms) || keeps_fewer(&was, &is);
+}
+
+static bool
+replicates_less(const struct conf *c, const struct conf_replica *was,
+    const struct conf_replica *is)
+{
+	if (was == NULL || conf_is_exemption(c, was))
+		return false;
+	return is == NULL || conf_is_exemption(c, is) ||
+	    is_rarer(was->every_ms, is->every_ms) ||
+	    (was->max_loss_ms > 0 && is->max_loss_ms == 0);
+}
+
+static bool
+names_controller(const struct conf_vm *rule)
+{
+	return rule != NULL && rule->domain_controller == TRI_YES;
+}
+
+bool
+confrename_carries(const struct confrename *r, enum conf_section_id section)
+{
+	struct confkey k;
+	const void *is = confkey_rule(&k, r->conf, section, r->cluster, r->to);
+	const void *was =
+	    confkey_rule(&k, r->conf, section, r->cluster, r->from);
+
+	if (was != NULL && confrename_is_named(k.name, r->from))
+		was = confinherit_parent(r->conf, section, was);
+	if (was == NULL || was == is || r->isolated)
+		return false;
+	if (section == CONF_BACKUP)
+		return backs_up_less(r->conf, was, is);
+	if (section == CONF_REPLICA)
+		return replicates_less(r->conf, was, is);
+	return names_controller(was) && !names_controller(is);
+}
+
+/* `hiding` is the rule that the new name has so far, or NULL. A whole copy has
+ * the inherited settings too, and inherits none. */
 static void
 copy_rule(struct buf *changes, const struct confkey *to, const void *rule,
-    const void *hiding)
+    const void *hiding, bool is_whole)
 {
 	enum conf_section_id section = to->kind->section;
 	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
 
 	confedit_add(changes, confkey_text(key, to), "match", to->name);
 	confedit_add(changes, key, CONFINHERIT,
-	    confinherit_is_heir(section, rule) ? "true" : NULL);
+	    !is_whole && confinherit_is_heir(section, rule) ? "true" : NULL);
 	for (const struct conf_setting *s = conf_sections[section].settings;
 	     s->name != NULL; s++) {
 		if (!confinherit_applies(section, s))
 			continue;
-		if (conf_print_is_own(section, s, rule))
+		if (is_whole ? !conf_print_is_default(s, rule) :
+			       conf_print_is_own(section, s, rule))
 			confedit_add(changes, key, s->name,
 			    conf_print_value(value, s, rule));
 		else if (hiding != NULL &&
@@ -64,16 +144,19 @@ follow_rule(struct buf *changes, const struct confrename *r,
 	    confkey_rule(&from, r->conf, section, r->cluster, r->from);
 	const char *hiding =
 	    confkey_rule(&first, r->conf, section, r->cluster, r->to);
+	const bool is_own =
+	    rule != NULL && confrename_is_named(from.name, r->from);
+	const bool carries = confrename_carries(r, section);
 	char key[CONFKEY_TEXT];
 	bool kept;
 
-	if (rule == NULL || !confrename_is_named(from.name, r->from))
+	if (!is_own && !carries)
 		return;
-	kept = stays(r, from.cluster[0] != '\0');
+	kept = !is_own || stays(r, from.cluster[0] != '\0');
 	confkey_text(key, &from);
 	to = (struct confkey){ .kind = from.kind };
 	confkey_escape(to.name, r->to);
-	if (!kept && !r->to_elsewhere &&
+	if (!kept && !carries && !r->to_elsewhere &&
 	    (hiding == NULL ||
 		(hiding > rule && strcmp(first.name, to.name) != 0))) {
 		confedit_add(changes, key, "match", to.name);
@@ -83,7 +166,7 @@ follow_rule(struct buf *changes, const struct confrename *r,
 	    (hiding != NULL && first.cluster[0] != '\0'))
 		snprintf(to.cluster, sizeof to.cluster, "%s",
 		    r->conf->clusters[r->cluster].name);
-	copy_rule(changes, &to, rule, hiding);
+	copy_rule(changes, &to, rule, hiding, carries);
 	if (!kept)
 		confedit_add(changes, key, NULL, NULL);
 }

@@ -9,10 +9,15 @@ struct confrename {
 	const char *from, *to;
 	bool twin; /* another VM of its cluster keeps the old name */
 	bool from_elsewhere, to_elsewhere; /* another cluster has such a VM */
+	bool isolated; /* no pattern protects it: core/model/vmrule.h */
 };
 
 /* Whether that rule's match, or a word of that list, is just this name. */
 bool confrename_is_named(const char *patterns, const char *name);
+/* Whether the patterns of that section would protect the VM less under its new
+ * name. It then gets a rule of its own, with all of its present settings. */
+bool
+confrename_carries(const struct confrename *r, enum conf_section_id section);
 /* Adds the changes by which the entries that name a VM follow its rename. */
 void confrename_put(struct buf *changes, const struct confrename *r);
 

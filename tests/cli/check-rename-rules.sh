@@ -27,6 +27,35 @@ setting check.1.vms orders
 deck 0 c protection orders
 lacks out 'no backup schedule'
 
+round='a VM that leaves a pattern keeps what protects it'
+cp "$tmp/c.conf" "$tmp/named.conf"
+configure 'vms = ( { match = "o*"; domain_controller = "yes"; } );
+    replicas = ( { match = "o*"; to = [ "beta" ]; max_loss = "46 min"; } );
+    backups = ( { match = "o*"; inherit = true; keep_monthly = 24; },
+        { match = "t*"; keep_monthly = 1; }, { match = "*"; every = "daily"; } );'
+deck 0 c rename orders tmp --yes
+lacks err 'no longer applies|will apply'
+setting backup.tmp.keep_monthly 24
+setting replica.tmp.to beta
+setting vm.tmp.domain_controller yes
+setting 'backup.o*.keep_monthly' 24
+deck 0 c protection tmp
+lacks out 'no backup schedule'
+
+round='so does an heir, and a better rule is taken'
+configure 'backups = ( { match = "tmp"; inherit = true; keep_last = 9; },
+        { match = "t*"; every = "daily"; } );'
+deck 0 c rename tmp web9 --yes
+lacks c.conf '"tmp"'
+setting backup.web9.keep_last 9
+deck 0 c protection web9
+lacks out 'no backup schedule'
+configure 'backups = ( { match = "w*"; every = "daily"; }, { match = "o*"; every = "6h"; } );'
+deck 0 c rename web9 orders --yes
+says err 'rule "o\*".* will apply'
+lacks c.conf '"orders"'
+cp "$tmp/named.conf" "$tmp/c.conf"
+
 exhaustive || exit 0
 
 round='a stopped VM, and a rule that is left from a deleted one'

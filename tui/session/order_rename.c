@@ -45,6 +45,7 @@ order_rename_rules(struct order *o, const struct model *m)
 	const struct vm *vm = model_vm(m, o->v->vm);
 	const struct confrename r = { model_conf(m), vm->cluster, vm->name,
 		o->action.arg, .twin = vm->conflict == CONFLICT_NAME,
+		.isolated = vm->is_isolated,
 		.from_elsewhere = protect_has_namesake(vm, m),
 		.to_elsewhere =
 		    protect_is_name_elsewhere(o->action.arg, vm->cluster, m) };

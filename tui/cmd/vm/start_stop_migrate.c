@@ -64,9 +64,9 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	    .examples = "restore web1"),
 	ROW(ACTION_RENAME, "rename", GROUP_VM, "VM NEW-NAME", .rare = true,
 	    .help = "rename a VM",
-	    .details = "It keeps its backups and history. Rules of the "
-		       "configuration match by name: it lists those that "
-		       "stop or start to apply, and then asks on a terminal.",
+	    .details = "It keeps its backups, its history and its protection. "
+		       "It lists the other rules that stop or start to match, "
+		       "and then asks on a terminal.",
 	    .examples = "rename web1 www1"),
 	ROW(ACTION_MEMORY, "mem-set", GROUP_DEVICES, "VM SIZE", .rare = true,
 	    .help = "set a VM's memory, until it stops",
