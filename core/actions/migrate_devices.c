@@ -95,6 +95,27 @@ judge_file(struct migrate_target *t, const struct passage *p,
 		    path, advice(p, false));
 }
 
+/* Two disks of the same name are often just each host's own. */
+static void
+judge_unidentified(struct migrate_target *t, const struct passage *p,
+    const struct obs_disk *d, const char *path, bool is_present)
+{
+	const struct conf_cluster *c =
+	    &model_conf(p->m)->clusters[p->vm->cluster];
+
+	if (globs_match(c->shared_paths, path))
+		return;
+	if (is_present && !d->readonly)
+		SAY(BLOCKS, "not-shared",
+		    "Cannot verify that %s is the same volume on %s and %s. If "
+		    "it is, list it in shared_paths.",
+		    path, p->from->name, p->to->name);
+	else
+		SAY(WARNS, "not-shared",
+		    "Not checked: whether %s is the same volume on %s and %s.",
+		    path, p->from->name, p->to->name);
+}
+
 static void
 judge_volume(struct migrate_target *t, const struct passage *p,
     const struct obs_disk *d, const char *path, const struct probe_answer *here,
@@ -119,9 +140,8 @@ judge_volume(struct migrate_target *t, const struct passage *p,
 		    "The volume %s is not active on %s: it is activated there.",
 		    lv, p->to->name);
 	else if (a[0] == '\0' || b[0] == '\0')
-		SAY(WARNS, "not-shared",
-		    "Not checked: whether %s is the same volume on %s and %s.",
-		    path, p->from->name, p->to->name);
+		judge_unidentified(t, p, d, path,
+		    p->from != p->to && there->said == PROBE_YES);
 }
 
 static bool

@@ -268,6 +268,12 @@ CASE(disk_of_unknown_identity)
 	for (uint32_t i = 0; i < 3; i++)
 		say(s, i, "disk:yes\t- /dev/vg/web1\tblock 1024 ");
 }
+CASE(disk_of_unknown_identity_is_declared)
+{
+	s->w.conf.clusters[0].shared_paths = x_strdup("/dev/vg/*");
+	for (uint32_t i = 0; i < 3; i++)
+		say(s, i, "disk:yes\t- /dev/vg/web1\tblock 1024 ");
+}
 CASE(bridge_absent_on_h1)
 {
 	say(s, 1, "bridge:no\txenbr0\tthere is no such bridge");
@@ -373,7 +379,8 @@ static const struct {
 	C(source_has_a_snapshot), C(source_is_out_of_sync), C(disk_inactive_on_h1),
 	C(cold_disk_inactive_on_h1), C(disk_is_another_on_h1),
 	C(inactive_disk_is_another_on_h1), C(disk_is_a_local_file),
-	C(disk_of_unknown_identity), C(bridge_absent_on_h1),
+	C(disk_of_unknown_identity), C(disk_of_unknown_identity_is_declared),
+	C(bridge_absent_on_h1),
 	C(xen_is_older_on_h1), C(processors_differ_on_h1),
 	C(cold_processors_differ_on_h1), C(h1_has_no_hvm),
 	C(pv_without_shadow), C(pv_shadow_on_the_source_only), C(cold_pv),
