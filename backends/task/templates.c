@@ -99,6 +99,8 @@ best_setup(const struct guestlook *look)
 {
 	if (look->cloud_init)
 		return "cloud-init";
+	if (strcmp(look->system, "windows") == 0)
+		return "windows";
 	if (*look->uneditable == '\0' && look->own_network) {
 		puts("The guest does not run cloud-init, so the template's "
 		     "setup is debian.");

@@ -168,6 +168,7 @@ take_image(struct create *c, struct newvm *n, const struct model *m,
 static void
 take_installer(struct create *c)
 {
+	c->windows = c->setup == NULL && windows_is_installer(c->iso);
 	if (c->setup == NULL)
 		c->setup = "none";
 	if (c->type == NULL)
@@ -341,11 +342,10 @@ tell_windows(struct newvm *n, const struct create *c)
 		    "Warning: with --max-memory, Windows crashes unless it has "
 		    "Xen's PV drivers. Install them first, and then use "
 		    "xendeck set.");
-	if (!c->windows && c->iso != NULL && windows_is_installer(c->iso))
+	if (c->windows && c->iso != NULL && !str_same(c->setup, "windows"))
 		newvm_tell(n,
-		    "Warning: for Windows, add --setup windows. It sets "
-		    "viridian and localtime, without which Windows can crash "
-		    "under load and shows the wrong time.");
+		    "By the name of its ISO, it gets the settings for Windows. "
+		    "For another system, add --setup none.");
 }
 
 static void

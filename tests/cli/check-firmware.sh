@@ -27,8 +27,18 @@ says alpha/etc/win.cfg uefi-noxen-
 deck 0 c set win --firmware none --yes
 lacks alpha/etc/win.cfg bios
 
-deck 0 c "${new[@]}" two -f 4M --dry-run
-says err 'add --setup windows'
+deck 0 c "${new[@]}" guessed -f 4M
+says alpha/etc/guessed.cfg '^viridian = 1'
+deck 0 c "${new[@]}" other -f 4M --setup none
+lacks alpha/etc/other.cfg viridian
+rm "$tmp"/alpha/etc/{guessed,other}.cfg
+# blkid knows Windows' encrypted volumes by their first sector.
+printf '\xeb\x52\x90-FVE-FS-' >"$tmp/windows.img"
+truncate -s 4M "$tmp/windows.img"
+deck 0 c template add sealed "$tmp/windows.img"
+deck 0 c create -t sealed --on alpha --no-start desk
+says alpha/etc/desk.cfg '^viridian = 1'
+rm "$tmp/alpha/etc/desk.cfg"
 deck 0 c "${new[@]}" two --setup windows -f 4M,4M,4M,4M -r 1G --max-memory 2G --dry-run
 says err 'only xvda to xvdd'
 says err 'Windows crashes'
