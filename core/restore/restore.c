@@ -442,6 +442,29 @@ judge_start(struct newvm *n, const struct plan *p, bool is_asked,
 	return is_asked;
 }
 
+/* Inside, a copy has the addresses of its original. */
+static int
+check_beside_original(const struct newvm *n, const struct manifest *x,
+    const struct model *m, struct err *err)
+{
+	struct arena a = { NULL };
+	const struct vm *original;
+	struct def saved;
+	bool collides;
+
+	def_read(&saved, &a, x->definition, strlen(x->definition));
+	original = model_find_vm(m, n->cluster, &saved.uuid, x->vm);
+	collides = saved.nnics > 0 && original != NULL &&
+	    original->ncopies > 0 && !lost_is(m, original);
+	arena_free(&a);
+	if (!collides)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "%s would start with the address of %s, which is running; leave "
+	    "out --start, or use xendeck rewind with --as and --isolated",
+	    n->name, original->name);
+}
+
 int
 restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
     const struct revive *how, struct err *obstacle, const struct model *m,
@@ -457,6 +480,9 @@ restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
 	if (restore_prepare(n, x, p, m, err) != 0)
 		return -1;
 	fit.start = n->start = judge_start(n, p, how->start, obstacle, m);
+	if (n->start && !is_itself && !n->is_isolated &&
+	    check_beside_original(n, x, m, err) != 0)
+		return -1;
 	if (revive_fit(&n->text, &n->told, &fit, n->host, m, err) != 0 ||
 	    finish(p, n, is_itself, how, m, err) != 0)
 		return -1;

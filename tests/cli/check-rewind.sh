@@ -20,6 +20,12 @@ lacks out 'rewind-|rewind --to ='
 expect 0 rewind --to --help
 says out '^usage: xendeck rewind --to POINT VM \[--as NAME\]'
 
+round='a copy does not start with the address of its running original'
+expect 4 --demo=pair rewind web1 --to 2h --as copy --start --yes
+says err 'address of web1, which is running.*--isolated'
+expect 4 --demo=pair backup restore web1 --as copy --start --yes
+expect 0 --demo=pair rewind web1 --to 2h --as copy --isolated --start --dry-run
+
 round='a surge that somebody has acknowledged'
 expect 0 --demo=pair rewind db1
 surge=$(awk '$NF == "surge" { print $1 }' "$tmp/out")
