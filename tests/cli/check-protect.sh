@@ -54,9 +54,10 @@ add_fence 0 alpha 1 --dry-run --yes
 lacks c.conf fence
 [ -z "$(find "$tmp" -name '*.password')" ] || fail 'a password is left'
 add_fence 0 alpha 1
-add_fence 0 alpha 1 --option power_wait=9
-add_fence 0 alpha 1
+add_fence 0 alpha 1 --option power_wait=9 --option ssl_insecure=1
+add_fence 0 alpha 1 --option ssl_insecure=0
 says c.conf 'power_wait=9'
+lacks c.conf ssl_insecure
 [ "$(grep -o 'plug=1' "$tmp/c.conf" | wc -l)" = 1 ] || fail 'a new login has added a device'
 add_fence 4 beta 1
 add_fence 0 beta 2

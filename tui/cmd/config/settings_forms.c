@@ -227,6 +227,24 @@ keep_other_options(struct buf *all, const char *old)
 	}
 }
 
+/* fence_redfish accepts any certificate if it gets ssl_insecure at all. */
+static void
+drop_false_insecure(struct buf *all)
+{
+	struct buf was = *all;
+	const char *rest = was.p;
+	char option[GLOBS_WORD];
+
+	buf_init(all, BUF_UNLIMITED);
+	while (globs_word(&rest, option))
+		if (!globs_match("ssl[_-]insecure=0 ssl[_-]insecure=[Nn][Oo] "
+				 "ssl[_-]insecure=[Oo][Ff]* "
+				 "ssl[_-]insecure=[Ff]*",
+			option))
+			buf_printf(all, "%s ", option);
+	buf_free(&was);
+}
+
 static void
 preview_plug(struct verb_result *out, const struct conf_host *h)
 {
@@ -281,6 +299,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 		keep_other_options(&options, "lanplus=1");
 	if (globs_match(CONF_FENCE_PLUG " */" CONF_FENCE_PLUG, agent))
 		keep_other_options(&options, CONF_FENCE_UNPINNED);
+	drop_false_insecure(&options);
 	out->plan.title = x_asprintf(at < conf->hosts[host].nfences ?
 		"replace a fence device of %s" :
 		"add a fence device to %s",
