@@ -471,7 +471,7 @@ const struct verb verb_rewind_to = {
 	.details = "A time means the last usable point up to then, and never a "
 		   "later one. A running VM is shut down for the switch, and "
 		   "started again. Its present disks become a point, unless "
-		   "the question says otherwise. Its definition stays as it "
+		   "you add --overwrite. Its definition stays as it "
 		   "is. With --as, --disk, --full, --on, --pool or --store, "
 		   "only backups count.",
 	.search = "ransomware revert",
