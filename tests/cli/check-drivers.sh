@@ -33,7 +33,7 @@ mock tgt tgtadm tgt-admin
 mock host xenstore-ls xl ip
 PATH=$tmp/bin:$PATH
 # In the order of start_drivers in hostcall.c.
-script=$(cat core/commands/connect.sh backends/observe/sharemounts.sh backends/pool/host{_{drbd,iscsi,lvm,lvm_changes,lvm_stamp,file,zfs,data,move,record,update,lock},}.sh)
+script=$(cat core/commands/connect.sh backends/observe/sharemounts.sh backends/pool/host{_{crypt,drbd,iscsi,lvm,lvm_changes,lvm_stamp,file,zfs,data,move,record,update,lock},}.sh)
 set +e
 
 t=$'\t' small=4096 large=8192 # KiB

@@ -80,7 +80,8 @@ static const struct kind {
 	{ "shutdown", "shutdown VM", .storages = ALL },
 	{ "save", "save VM", .storages = ALL },
 	{ "resume", "restore VM", LOCAL, .before = "save VM" },
-	{ "mirror", "protect VM --mirror", .storages = ON(REPLICATED) },
+	{ "mirror", "protect VM --mirror --shared-link",
+	    .storages = ON(REPLICATED) },
 	{ "unmirror", "unprotect VM --mirror", .storages = ON(MIRRORED) },
 };
 

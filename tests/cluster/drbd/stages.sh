@@ -28,7 +28,7 @@ stage_armed() {
 
 stage_mirrored() {
 	reach armed
-	must deck protect db --mirror --yes
+	must deck protect db --mirror --shared-link --yes
 	must goes_on_writing alpha
 	must wait_slowly 300 in_sync
 }
