@@ -368,7 +368,8 @@ static void
 start_elsewhere(struct plan *p, const struct request *failed,
     const struct jobs *jobs, const struct model *m)
 {
-	const struct vm *vm =
+	const struct vm *vm = uuid_is_nil(&failed->uuid) ?
+	    model_find_vm(m, failed->cluster, &failed->uuid, failed->name) :
 	    model_vm_alike(m, failed->cluster, &failed->uuid, failed->name);
 	size_t first = p->n;
 
