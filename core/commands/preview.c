@@ -172,8 +172,11 @@ is_twin(const struct draft *d, const struct step *s)
 {
 	const struct request *a = &d->step->req, *b = &s->req;
 
+	if (a->op != b->op || a->host == b->host || d->last_host == b->host)
+		return false;
+	if (taskstep_of(b)->id == TASKSTEP_FILTER_SETUP)
+		return taskstep_of(a)->id == TASKSTEP_FILTER_SETUP;
 	return (b->op == REQ_DEF_CHECK || b->op == REQ_DEF_WRITE) &&
-	    a->op == b->op && a->host != b->host && d->last_host != b->host &&
 	    str_same(a->arg, b->arg) && str_same(a->body, b->body) &&
 	    str_same(d->step->why, s->why);
 }
