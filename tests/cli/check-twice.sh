@@ -60,6 +60,7 @@ refused nic-attach web1 bridge=xenbr0
 refused nic-detach web1 0
 refused volume resize web1 +1G
 refused rewind web1 --undo
+refused backup rekey
 same set web1 --add-disk xvdc=1G --add-nic xenbr0,mac=$mac
 state > "$tmp/out"
 says out 'web1-xvdc,.*xvdc'

@@ -82,6 +82,8 @@ static const struct {
 	{ "volume resize", NULL, "+*", false, "give the new size" },
 	{ "rewind --undo", "--undo", "*", false,
 	    "a second undo takes back the first, so leave --if-needed out" },
+	{ "backup rekey", "--if-needed", "*", false,
+	    "each run makes a new passphrase, so leave --if-needed out" },
 };
 
 static bool
