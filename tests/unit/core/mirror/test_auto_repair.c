@@ -182,7 +182,7 @@ add_job(const char *vm, bool is_task)
 	if (is_task) {
 		task_init(&t, &p, &w.conf, 0);
 		STEP_PUT(&t.args, .vm = vm);
-		task_step(&t, TASK_FINISH, TASKSTEP_RESIZE, "grow its disk");
+		task_step(&t, TASK_FINISH, TASKSTEP_SNAPSHOT, "snapshot it");
 		task_add(&p, &t, "change %s", vm);
 	} else {
 		request_init(&r, REQ_SHUTDOWN);
