@@ -27,6 +27,7 @@
 #include "core/model/hostbound.h"
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
+#include "core/protect/remedy.h"
 #include "core/safety/controller_risk.h"
 #include "core/safety/safety.h"
 #include "core/safety/safety_starts.h"
@@ -388,9 +389,9 @@ check_accepted(const struct replica *r, const struct vm *vm,
 
 	if (replication_check_accepted(m, vm, r, &why) == 0)
 		return 0;
-	return err_set(err, ERR_REFUSED, "cannot start %.64s: %.200s. To take "
-	    "that replica all the same, run: xendeck replica choose %.64s --on "
-	    "%.64s --start --rejected", vm->name, why.msg, vm->name, model_host(m, r->host)->name);
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_TAKE_REJECTED, vm, .host = model_host(m, r->host) },
+	    m, "cannot start %s: %s;", vm->name, why.msg);
 }
 
 /* Where its disks are current, else where its newest replica is. */

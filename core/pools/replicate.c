@@ -776,11 +776,11 @@ check_privacy(struct plan *p, const struct round *r, struct err *err)
 		    !privacy_is_encrypted(r->m, d->volume))
 			continue;
 		if (!r->may_risk)
-			return err_set(err, ERR_REFUSED,
-			    "%s is encrypted, but the pool %s is not. Encrypt "
-			    "that pool, or run: xendeck replicate %s --to %s "
-			    "--no-encrypt",
-			    d->volume->name, d->to->name, r->h.vm->name, host);
+			return remedy_refuse(err,
+			    (struct remedy){ REMEDY_REPLICATE_PLAIN, r->h.vm,
+				.host = model_host(r->m, r->h.to) },
+			    r->m, "%s is encrypted, but the pool %s is not;",
+			    d->volume->name, d->to->name);
 		risks_add(&p->risks, RISK_PLAINTEXT,
 		    "%s would lose its encryption in the pool %s on %s",
 		    d->volume->name, d->to->name, host);

@@ -79,6 +79,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 		"on %O have. Bring those back if you can. Its replica has "
 		"the rejected data; to start that all the same, choose it",
 	    .confirms_down = true },
+	[REMEDY_TAKE_REJECTED] = { REMEDY_IS_MANUAL,
+	    .words = "replica choose %Q --on %H --start --rejected",
+	    .note = "To take that replica all the same, choose it" },
 	[REMEDY_CHOOSE_SIDE] = { REMEDY_IS_COMMAND,
 	    .words = "replica choose %Q --on %H",
 	    .note = "That gives up any newer writes on the other side; then "
@@ -114,6 +117,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .plans_quickly = true },
 	[REMEDY_REPLICATE_TO] = { REMEDY_IS_COMMAND,
 	    .words = "replicate %Q --to %H", .plans_quickly = true },
+	[REMEDY_REPLICATE_PLAIN] = { REMEDY_IS_MANUAL,
+	    .words = "replicate %Q --to %H --no-encrypt",
+	    .note = "Encrypt that pool, or accept a replica in the clear" },
 	[REMEDY_COMPLETE_REPLICA] = { REMEDY_IS_COMMAND,
 	    .words = "replicate %Q",
 	    .note = "That brings its volumes and its own boot files. Install "

@@ -7,6 +7,7 @@
 #include "core/model/current.h"
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
+#include "core/protect/remedy.h"
 #include "core/storage/backup.h"
 
 static bool
@@ -76,12 +77,13 @@ wayback_check_replica(const struct timeline *t, const struct timeline_point *p,
 	    lost_rejection(m, t->vm).cause != NULL ||
 	    copies_check_volumes(m, t->vm, home, NULL) == 0)
 		return 0;
-	return err_set(err, ERR_REFUSED,
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_CHOOSE_REPLICA, t->vm,
+		.host = model_host(m, c->host) },
+	    m,
 	    "%s has lost a disk, and its replica is newer than %s. To take the "
-	    "replica, run: xendeck replica choose %s --on %s. To take the "
-	    "older point, run: xendeck rewind %s --to %s",
-	    t->name, p->name, t->name, model_host(m, c->host)->name, t->name,
-	    p->name);
+	    "older point, run: xendeck rewind %s --to %s. To take the replica,",
+	    t->name, p->name, t->name, p->name);
 }
 
 /* A deletion by 0.5.0 has no time, unless this journal has seen it. */
