@@ -168,8 +168,7 @@ list_changes(struct store *s, struct err *why)
 
 	if (s->t->args.backup.full)
 		return err_set(why, ERR_FAILED, "--full was given");
-	if (load_record(s, why) != 0 ||
-	    check_base(s, &s->segments, why) != 0)
+	if (load_record(s, why) != 0 || check_base(s, &s->segments, why) != 0)
 		return -1;
 	old_bytes = s->segments.disk_bytes;
 	if (old_bytes != s->snapshot.bytes &&

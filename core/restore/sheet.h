@@ -14,7 +14,7 @@ struct sheet {
 	const char *kept_at; /* it stands in for the passphrase; or NULL */
 	const char *fault;   /* why a backup cannot be read with it; or NULL */
 	const char *machine; /* the name of the admin machine */
-	const char *default_store; /* the folder beside the journal */
+	const char *default_store;  /* the folder beside the journal */
 	const char *const *earlier; /* the passphrases before the present one */
 	size_t nearlier;
 };

@@ -78,8 +78,8 @@ wayback_check_replica(const struct timeline *t, const struct timeline_point *p,
 	    copies_check_volumes(m, t->vm, home, NULL) == 0)
 		return 0;
 	return remedy_refuse(err,
-	    (struct remedy){ REMEDY_CHOOSE_REPLICA, t->vm,
-		.host = model_host(m, c->host) },
+	    (struct remedy){
+		REMEDY_CHOOSE_REPLICA, t->vm, .host = model_host(m, c->host) },
 	    m,
 	    "%s has lost a disk, and its replica is newer than %s. To take the "
 	    "older point, run: xendeck rewind %s --to %s. To take the replica,",
