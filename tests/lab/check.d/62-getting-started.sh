@@ -35,7 +35,7 @@ answer() {
 	'All other options'*:) word="lanplus=1 cipher=3 ipport=900$(host_number "$host")" ;;
 	Password*:) word=labonly ;;
 	*'[y/N]') word=y ;;
-	'Verify now?'*) word=y ;;
+	'Verify now? [Y/n]') word=y ;;
 	*Type*'to confirm:') word=${last##*Type } word=${word%% *} ;;
 	*) return 1 ;;
 	esac
