@@ -94,7 +94,8 @@ CFLAGS_BACKENDS := $(call pkg_cflags,$(PKGS_BACKENDS) $(PKGS_LOADED))
 CFLAGS_TUI      := $(call pkg_cflags,$(PKGS_TUI))
 LIBS            := $(call pkg_libs,$(PKGS_BACKENDS) $(PKGS_TUI)) -lm
 
-ALL_CFLAGS = -std=c11 -D_POSIX_C_SOURCE=200809L -D_XOPEN_SOURCE=700 -I. \
+# C23, by the name that GCC 12 knows too: hosts with Debian 12 build this source.
+ALL_CFLAGS = -std=c2x -D_POSIX_C_SOURCE=200809L -D_XOPEN_SOURCE=700 -I. \
              -DXENDECK_VERSION='"$(VERSION)"' \
              -DXENDECK_SYSCONFDIR='"$(SYSCONFDIR)"' \
              -DXENDECK_DATADIR='"$(DATADIR)"' \
@@ -205,7 +206,7 @@ $(B)/xendeck-agent: $(call objs,$(AGENT) $(AGENT_SHARED)) $(B)/core.a
 $(B)/backends/agent/%.o: EXTRA = $(subst -I,-isystem ,$(call pkg_cflags,$(PKGS_AGENT))) \
     -DXENDECK_XEN_BUILT='"$(basename $(shell $(PKG_CONFIG) --modversion xenlight 2>/dev/null))"'
 # xenctrl.h wants GNU C.
-$(B)/backends/agent/ctrl.o: EXTRA += -std=gnu11
+$(B)/backends/agent/ctrl.o: EXTRA += -std=gnu2x
 $(B)/backends/%.o: EXTRA = $(CFLAGS_BACKENDS)
 $(B)/tui/%.o: EXTRA = $(CFLAGS_TUI)
 # cmocka does not tell the compiler that its assertions do not return. Most tests

@@ -41,7 +41,7 @@ case $* in build | deb | 'build deb' | 'deb build') tests= ;; esac
 for extra; do
 	case $extra in
 	build) ;;
-	lint) tests="$tests git clang-format clang-tidy shellcheck" ;;
+	lint) tests="$tests git clang-format clang-tidy shellcheck gcc-12|" ;;
 	lab) tests="$tests git qemu-system-x86 mmdebstrap cpio e2fsprogs xz-utils
 	    lz4 zstd util-linux socat openipmi ipmitool libelf-dev guestfish ovmf mtools
 	    dnsmasq-base ccache grub-efi-amd64-bin" ;;

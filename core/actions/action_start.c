@@ -278,7 +278,7 @@ preferred(const struct plan *p, const struct vm *vm, const struct model *m)
 }
 
 static int
-unreachable(const struct vm *vm, uint32_t host, const struct model *m,
+refuse_silent_host(const struct vm *vm, uint32_t host, const struct model *m,
     struct err *err)
 {
 	const struct host *h = model_host(m, host);
@@ -433,13 +433,13 @@ choose(struct place *at, const struct plan *p, const struct action *a,
 		host = find_roomy(p, vm, m);
 	if (host == MODEL_NONE)
 		return vm->defined && !model_host_live(m, vm->def_host) ?
-		    unreachable(vm, vm->def_host, m, err) :
+		    refuse_silent_host(vm, vm->def_host, m, err) :
 		    no_definition(vm->host, vm, m, err);
 	if (model_host(m, host)->cluster != vm->cluster)
 		return err_set(err, ERR_REFUSED, "%.100s is not in the same "
 		    "cluster as %.100s", model_host(m, host)->name, vm->name);
 	if (!model_host_live(m, host))
-		return unreachable(vm, host, m, err);
+		return refuse_silent_host(vm, host, m, err);
 	if (a->host == MODEL_NONE &&
 	    placement_objects(more, sizeof more, m, vm, host, p))
 		return err_set(err, ERR_REFUSED, "no host that the rules allow "

@@ -113,7 +113,7 @@ make_plan(struct verb_plan *v)
 
 /* A silent host cannot be emptied, and nothing can come back to it. */
 static int
-unreachable(const struct host *h, bool on)
+tell_silent_host(const struct host *h, bool on)
 {
 	fprintf(stderr, "xendeck: %s is unreachable (%s): %s\n", h->name,
 	    host_health_name(h->health), on ? "it is now in "
@@ -142,7 +142,7 @@ mark_and_move(struct verb_plan *v, bool live)
 	if (!mark->empty && !v->json)
 		tell(s, mark->host);
 	rc = live ? verb_plan_apply(v) :
-	    unreachable(model_host(s->model, mark->host), mark->empty);
+	    tell_silent_host(model_host(s->model, mark->host), mark->empty);
 	if (mark->empty && !v->json) {
 		session_refresh(s);
 		tell(s, mark->host);
@@ -166,7 +166,7 @@ change(struct verb_plan *v, const struct host *h)
 	unmoved = live ? make_plan(v) : 0;
 	if (v->planning.dry) {
 		verb_plan_apply(v);
-		return live ? unmoved : unreachable(h, on);
+		return live ? unmoved : tell_silent_host(h, on);
 	}
 	rc = mark_and_move(v, live);
 	return rc != 0 ? rc : unmoved;
