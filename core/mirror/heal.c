@@ -121,7 +121,7 @@ mirrorheal_is_needed(const struct vm *vm, const struct model *m)
 
 /* The thin pool with most space on that host; for MODEL_NONE, on any other. */
 static const struct pool *
-roomiest(const struct healing *h, uint32_t host)
+roomiest(const struct healing *h, uint32_t host, bool only_encrypted)
 {
 	const struct inventory *inv = inventory_of(h->m);
 	const struct pool *best = NULL;
@@ -133,6 +133,7 @@ roomiest(const struct healing *h, uint32_t host)
 					  p->host != h->host) &&
 		    model_host(h->m, p->host)->cluster == h->vm->cluster &&
 		    p->thin[0] != '\0' && marks_suit(h->m, p) && !p->unzeroed &&
+		    (p->encrypted || !only_encrypted) &&
 		    (best == NULL || p->free_kb > best->free_kb))
 			best = p;
 	}
@@ -143,7 +144,7 @@ roomiest(const struct healing *h, uint32_t host)
 static uint32_t
 choose_peer(const struct healing *h)
 {
-	const struct pool *p = roomiest(h, MODEL_NONE);
+	const struct pool *p = roomiest(h, MODEL_NONE, false);
 	char path[DISK_PATH_MAX];
 
 	for (size_t at = 0; mirror_next_disk(path, h->def, &at);)
@@ -174,12 +175,14 @@ place(char out[DISK_PATH_MAX], struct healing *h, const struct volume *v,
 {
 	const struct pool *p = pool_of_volume(h->m, v);
 	const struct pool *below = pool_below(h->m, v);
+	const bool is_encrypted = below != NULL && below->encrypted;
 
 	if (p != NULL && p->declared != NULL) {
 		snprintf(out, DISK_PATH_MAX, "%s", p->declared->location);
 		return 0;
 	}
-	if ((p = roomiest(h, to)) == NULL)
+	if ((p = roomiest(h, to, is_encrypted)) == NULL &&
+	    (p = roomiest(h, to, false)) == NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s has no thin pool that zeroes its chunks. On a new "
 		    "disk, "
@@ -188,6 +191,10 @@ place(char out[DISK_PATH_MAX], struct healing *h, const struct volume *v,
 		    name_of(h, to), name_of(h, to));
 	if (below != NULL && sectorsize_check(h->m, below, p, err) != 0)
 		return -1;
+	if (is_encrypted && !p->encrypted)
+		risks_add(&h->task.risks, RISK_PLAINTEXT,
+		    "%s would lose its encryption in the pool %s on %s",
+		    v->name, p->name, name_of(h, to));
 	snprintf(out, DISK_PATH_MAX, "%s/%s", str_base_name(p->directory),
 	    p->thin);
 	h->filled_kb += v->used_kb;

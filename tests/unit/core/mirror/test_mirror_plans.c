@@ -77,7 +77,12 @@ heal(const struct plancall *c)
 {
 	if (!mirrorheal_is_needed(plancall_vm(c), c->m))
 		return err_set(c->err, ERR_REFUSED, "it is left alone");
-	return mirrorheal_plan(c->plan, plancall_vm(c), c->m, c->err);
+	if (mirrorheal_plan(c->plan, plancall_vm(c), c->m, c->err) != 0)
+		return -1;
+	if (c->plan->risks.why[RISK_PLAINTEXT] != NULL)
+		buf_printf(c->told, "risk: %s",
+		    c->plan->risks.why[RISK_PLAINTEXT]);
+	return 0;
 }
 
 static int
