@@ -802,6 +802,7 @@ repository_encrypt(struct repository *r, struct err *err)
 	const enum tristate wish =
 	    confstore_encrypts(r->t->conf, taskrun_store_name(r->t));
 	const bool had_successor = successor_is_known(r);
+	const bool is_needed = had_successor || r->t->args.volume.encrypted;
 
 	if (!r->archives.encrypted && !had_successor &&
 	    r->passphrase[0] != '\0' &&
@@ -811,7 +812,7 @@ repository_encrypt(struct repository *r, struct err *err)
 		    "start an encrypted one",
 		    r->location, r->cache);
 	if (!r->archives.encrypted &&
-	    (wish == TRI_YES || (wish == TRI_AUTO && had_successor)) &&
+	    (wish == TRI_YES || (wish == TRI_AUTO && is_needed)) &&
 	    begin_successor(r, err) != 0)
 		return -1;
 	if (str_same(r->location, r->home))

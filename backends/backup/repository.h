@@ -117,7 +117,8 @@ int repository_refresh_fully(struct repository *r, struct err *err);
  * that a host's store has lost. */
 int repository_prepare(struct repository *r, struct err *err);
 /* After repository_refresh, under the lock: begins an encrypted successor if
- * the store's setting asks for one. repository_prepare does that too. */
+ * the store's setting or an encrypted disk asks for one. repository_prepare
+ * does that too. */
 int repository_encrypt(struct repository *r, struct err *err);
 /* Reads the cached index; false if there is none. */
 bool repository_load(struct repository *r);

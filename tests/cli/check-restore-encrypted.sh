@@ -22,14 +22,16 @@ restores() { # OPTION...
 }
 
 zfs create -s -b 65536 -V 1024K tank/root
-echo aes-256-gcm >"$tmp/alpha/tank/root/encryption"
 stop_all alpha
 sed -i "s|^disk.*|disk = [ '$disk,raw,xvda,rw' ]|" "$tmp/alpha/etc/db.cfg"
 configure 'pools = ( { type = "zfs"; location = "tank"; } );'
 scribble $disk 0 4
 cp $disk "$tmp/was"
 deck 0 c backup create db
-grep -q '^key = ' "$tmp/store/c/db/config" || unsafe 'the backup of an encrypted disk is not encrypted'
+round='the disk is encrypted after its first backup'
+echo aes-256-gcm >"$tmp/alpha/tank/root/encryption"
+deck 0 c backup create db
+grep -rq --include=config '^key = ' "$tmp/store/c" || unsafe 'the backup of an encrypted disk is not encrypted'
 
 round='a key in a file'
 restores
