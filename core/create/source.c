@@ -428,20 +428,35 @@ tell_nics(struct newvm *n, const struct create *c)
 {
 	const struct sourceinfo *s = c->facts;
 
-	for (size_t i = 0; i < s->nnics && i < NETSPEC_NICS; i++) {
+	for (size_t i = 0; i < s->nnics && i < NETSPEC_NICS; i++)
 		if (!c->new_macs && s->nics[i].mac[0] != '\0' &&
 		    n->nics[i].mac == NULL)
 			newvm_tell(n,
 			    "NIC %zu gets a new MAC address, because another "
 			    "VM has %s.",
 			    i + 1, s->nics[i].mac);
-		if (i > 0 && n->nics[i].bridge == NULL &&
-		    n->nics[i].network == NULL)
-			newvm_tell(n,
-			    "Warning: NIC %zu (network \"%.40s\") is on the "
-			    "default bridge; give --bridge for each NIC.",
-			    i + 1, s->nics[i].network);
+}
+
+/* The default bridge must not join networks that an export kept apart. */
+static int
+check_networks(const struct newvm *n, const struct create *c, struct err *err)
+{
+	const struct sourceinfo *s = c->facts;
+	const char *first = s->nics[0].network, *other = NULL;
+	bool all_chosen = true;
+
+	for (size_t i = 0; i < s->nnics && i < NETSPEC_NICS; i++) {
+		if (strcmp(s->nics[i].network, first) != 0)
+			other = s->nics[i].network;
+		if (n->nics[i].bridge == NULL && n->nics[i].network == NULL)
+			all_chosen = false;
 	}
+	if (other == NULL || all_chosen)
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "its NICs were in different networks, such as \"%.40s\" and "
+	    "\"%.40s\". Name a bridge for each, as in --bridge xenbr0,xenbr1",
+	    first, other);
 }
 
 bool
@@ -475,7 +490,7 @@ int
 create_check(struct newvm *n, const struct create *c, const struct model *m,
     struct err *err)
 {
-	if (check_setup(n, c, err) != 0)
+	if (check_setup(n, c, err) != 0 || check_networks(n, c, err) != 0)
 		return -1;
 	tell_identity(n, c);
 	tell_boot(n, c);

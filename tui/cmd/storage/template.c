@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/create/create.h"
 #include "core/pools/dependants.h"
+#include "core/pools/privacy.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
 #include "tui/call/choices.h"
@@ -20,6 +21,10 @@ put_disk(struct task *t, const struct obs_disk *d, const struct model *m,
 
 	if (vmdisk_device(path, m, t->host, d, err) != 0)
 		return -1;
+	if (privacy_is_encrypted(m, pool_volume(m, t->host, path)))
+		risks_add(&t->risks, RISK_PLAINTEXT,
+		    "%s would lose its encryption in the template's file",
+		    path);
 	pool_route(t, m, t->host, path);
 	STEP_PUT(&t->args,
 	    .image.disks = ONE_ITEM(image_disk, path,
@@ -300,6 +305,7 @@ static const struct verb_option options[] = {
 	{ "--debootstrap", NULL, "SUITE", "install this Debian release" },
 	{ "--vm", NULL, "VM", "copy the root disk of a stopped VM" },
 	{ "--all-disks", NULL, NULL, "and its other disks" },
+	OPTION_NO_ENCRYPT,
 	OPTION_CHECKSUM,
 	{ "--type", NULL, "TYPE", CREATE_TYPES "; by default what boots it" },
 	{ "--setup", NULL, "KIND", CREATE_SETUPS },

@@ -11,7 +11,7 @@
 #include "tui/call/call.h"
 
 extern const struct verb verb_create, verb_import, verb_clone,
-    verb_template_delete, verb_volume_resize;
+    verb_template_add, verb_template_delete, verb_volume_resize;
 
 enum { GIB = 1 << 20, WORDS = 40 };
 
@@ -233,12 +233,14 @@ import_follows_the_source(void **state)
 	sourceinfo_add_nic(&s, "00:50:56:00:00:01", "LAN");
 	sourceinfo_add_nic(&s, "00:50:56:00:00:02", "DMZ");
 	list_source(&s);
-	plans(&verb_import, "README old --pool san");
+	refuses(&verb_import, "README old --pool san", "\"LAN\" and \"DMZ\"");
+	refuses(&verb_import, "README old --pool san --bridge a", "for each");
+	plans(&verb_import, "README old --pool san --bridge a,b");
 	has(result.preview, "type = \"hvm\"\nmemory = 2048\nvcpus = 2\n");
 	has(result.preview, "\"mac=00:50:56:00:00:02,");
-	has(result.warning, "NIC 2 (network \"DMZ\") is on the default bridge");
 	has(all.p, "old-xvdb\nformat=raw\nkb=1049600\n");
-	plans(&verb_import, "README old --pool san --mac new --type pvh");
+	plans(&verb_import,
+	    "README old --pool san --bridge a,b --mac new --type pvh");
 	lacks(result.preview, "00:50:56");
 	has(result.warning, "not boot as pvh, but as hvm: its kernel has no");
 	refuses(&verb_import, "README old -f 512M", "at least 1024M");
@@ -256,7 +258,7 @@ import_follows_the_source(void **state)
 	s.lacks_driver = true;
 	list_source(&s);
 	refuses(&verb_import, "README old --type hvm", "add --setup none");
-	plans(&verb_import, "README old --pool san --setup none");
+	plans(&verb_import, "README old --pool san --bridge a,b --setup none");
 }
 
 static void
@@ -361,6 +363,22 @@ new_vm_counts_for_admission(void **state)
 	"'/dev/san/web1-swap,raw,xvdb,rw'"
 
 static void
+template_of_an_encrypted_disk_is_a_risk(void **state)
+{
+	static const char encrypted[] = STORAGE "h0\tencrypted\t/dev/san\n"
+						"h1\tencrypted\t/dev/san\n";
+
+	(void)state;
+	define(WEB1 " ]\n");
+	plans(&verb_template_add, "new --vm web1");
+	assert_int_equal(risks_open(&result.plan.risks), 0);
+	inventory_read(w.model, encrypted, strlen(encrypted));
+	plans(&verb_template_add, "new --vm web1");
+	assert_int_equal(risks_open(&result.plan.risks),
+	    RISK_BIT(RISK_PLAINTEXT));
+}
+
+static void
 clone_is_a_new_machine(void **state)
 {
 	(void)state;
@@ -455,6 +473,7 @@ main(void)
 		TEST(template_is_kept_in_a_thin_pool),
 		TEST(planner_chooses_the_host),
 		TEST(new_vm_counts_for_admission),
+		TEST(template_of_an_encrypted_disk_is_a_risk),
 		TEST(clone_is_a_new_machine),
 		TEST(running_vm_is_cloned_from_snapshots),
 		cmocka_unit_test(root_disk_is_found),
