@@ -253,7 +253,7 @@ const struct verb verb_config_set = {
 	    "entries, keeps comments, checks the result, and keeps the old "
 	    "file as FILE.old. A new host's key is host.CLUSTER/NAME.SETTING.",
 	.examples =
-	    "config set cluster.berlin.on_host_down auto\n"
+	    "config set cluster.berlin.on_host_back auto\n"
 	    "config set 'backup.test-*.every' weekly 'backup.test-*.at' 03:00",
 	.plan = plan_set,
 	.subjects = FOR_SETTING,

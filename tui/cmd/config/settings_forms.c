@@ -35,6 +35,21 @@ explain_failover(struct verb_result *out, uint32_t cluster,
 	verb_warn_unguarded(out, cluster, m);
 }
 
+/* Only hosts that run guard can verify each other's devices. */
+static void
+trust_devices(struct verb_result *out, struct buf *changes, const char *entry,
+    const struct conf_cluster *c)
+{
+	if (c->ha != HA_BY_XENDECK ||
+	    (c->on_host_down == ON_AUTO && !c->fence_verified_only))
+		return;
+	risks_add(&out->plan.risks, RISK_UNVERIFIED,
+	    "only ha enable verifies fence devices, so guard could cut the "
+	    "power of the wrong host");
+	if (c->fence_verified_only)
+		confedit_add(changes, entry, "fence_verified_only", NULL);
+}
+
 static int
 plan_cluster(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -54,13 +69,15 @@ plan_cluster(struct verb_result *out, const struct verb_call *call,
 		    call->args.v[0]);
 	while (host + 1 < conf->nhosts && conf->hosts[host].cluster != cluster)
 		host++;
-	if (failover != NULL && strcmp(failover, "auto") == 0)
-		explain_failover(out, cluster, m);
 	out->plan.title =
 	    x_asprintf("change the settings of %s", call->args.v[0]);
 	out->harmless = true;
 	snprintf(entry, sizeof entry, "cluster.%s", call->args.v[0]);
 	verb_settings_changes(&changes, entry, call);
+	if (str_same(failover, "auto")) {
+		explain_failover(out, cluster, m);
+		trust_devices(out, &changes, entry, &conf->clusters[cluster]);
+	}
 	rc = settings_plan(out, changes.p, host, m, err);
 	buf_free(&changes);
 	return rc;
@@ -417,7 +434,8 @@ const struct verb verb_config_cluster = {
 	    { "--production", NULL, "true|false",
 		"confirm interruptions by typing a name" },
 	    { "--move-disks", NULL, "true|false",
-		"let plans copy local disks" }),
+		"let plans copy local disks" },
+	    OPTION_UNVERIFIED),
 	.help = "switch automatic failover and other cluster settings",
 	.search = "ha high availability",
 	.examples = "cluster set berlin --on-host-down auto",
