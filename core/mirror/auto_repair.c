@@ -12,6 +12,7 @@
 #include "core/jobs/purpose.h"
 #include "core/mirror/heal.h"
 #include "core/model/current.h"
+#include "core/protect/remedy.h"
 
 enum {
 	SETTLE_MS = 20000,
@@ -132,6 +133,21 @@ repair_is_due(const struct turn *t)
 	    mono_reached(t->own->retry, t->now);
 }
 
+/* Only a person accepts a risk. */
+static int
+plan_repair(struct plan *p, const struct turn *t, struct err *why)
+{
+	const char *risk;
+
+	if (mirrorheal_plan(p, t->vm, t->io->model, why) != 0)
+		return -1;
+	if ((risk = p->risks.why[RISK_PLAINTEXT]) == NULL)
+		return 0;
+	return remedy_refuse(why,
+	    (struct remedy){ REMEDY_REFILL_PLAIN, .vm = t->vm }, t->io->model,
+	    "%.*s;", (int)strcspn(risk, "\n"), risk);
+}
+
 static void
 repair(const struct turn *t)
 {
@@ -142,7 +158,7 @@ repair(const struct turn *t)
 	begin_plan(&p, t);
 	if (mono_reached(mono_add_ms(own->retry, DAY_MS), t->now))
 		own->repairs = 0;
-	if (mirrorheal_plan(&p, t->vm, t->io->model, &why) != 0) {
+	if (plan_repair(&p, t, &why) != 0) {
 		err_prefix(&why, "cannot repair its mirror");
 		note(t, NOTICE_MIRROR_TRIED, why.msg);
 		own->retry = mono_add_ms(t->now, RETRY_MS);

@@ -140,12 +140,27 @@ roomiest(const struct healing *h, uint32_t host, bool only_encrypted)
 	return best;
 }
 
+/* The pool for the other side of that volume, which may be NULL. */
+static const struct pool *
+best_pool(const struct healing *h, uint32_t host, const struct volume *v)
+{
+	const struct pool *below = v != NULL ? pool_below(h->m, v) : NULL;
+	const struct pool *p =
+	    roomiest(h, host, below != NULL && below->encrypted);
+
+	return p != NULL ? p : roomiest(h, host, false);
+}
+
 /* Among more than two hosts, if none reports a side. */
 static uint32_t
 choose_peer(const struct healing *h)
 {
-	const struct pool *p = roomiest(h, MODEL_NONE, false);
+	const struct pool *p = NULL;
 	char path[DISK_PATH_MAX];
+	size_t first = 0;
+
+	if (mirror_next_disk(path, h->def, &first))
+		p = best_pool(h, MODEL_NONE, pool_volume(h->m, h->host, path));
 
 	for (size_t at = 0; mirror_next_disk(path, h->def, &at);)
 		FOR_EACH_HOST (other, h->m)
@@ -168,6 +183,27 @@ check_room(const struct healing *h, const struct pool *p, int64_t kb,
 	    p->name, name_of(h, p->host), pool_cure(cure, p));
 }
 
+static bool
+is_group_encrypted(const struct healing *h, uint32_t host, const char *group)
+{
+	const struct inventory *inv = inventory_of(h->m);
+
+	for (size_t i = 0; i < inv->npools; i++)
+		if (inv->pools[i].host == host && inv->pools[i].encrypted &&
+		    str_same(str_base_name(inv->pools[i].directory), group))
+			return true;
+	return false;
+}
+
+static void
+risk_plaintext(struct healing *h, const struct volume *v, const char *pool,
+    uint32_t to)
+{
+	risks_add(&h->task.risks, RISK_PLAINTEXT,
+	    "%s would lose its encryption in the pool %s on %s", v->name, pool,
+	    name_of(h, to));
+}
+
 /* "GROUP/THIN-POOL", or the group of a declared DRBD pool. */
 static int
 place(char out[DISK_PATH_MAX], struct healing *h, const struct volume *v,
@@ -175,14 +211,15 @@ place(char out[DISK_PATH_MAX], struct healing *h, const struct volume *v,
 {
 	const struct pool *p = pool_of_volume(h->m, v);
 	const struct pool *below = pool_below(h->m, v);
-	const bool is_encrypted = below != NULL && below->encrypted;
 
 	if (p != NULL && p->declared != NULL) {
 		snprintf(out, DISK_PATH_MAX, "%s", p->declared->location);
+		if (is_group_encrypted(h, v->host, out) &&
+		    !is_group_encrypted(h, to, out))
+			risk_plaintext(h, v, out, to);
 		return 0;
 	}
-	if ((p = roomiest(h, to, is_encrypted)) == NULL &&
-	    (p = roomiest(h, to, false)) == NULL)
+	if ((p = best_pool(h, to, v)) == NULL)
 		return err_set(err, ERR_REFUSED,
 		    "%s has no thin pool that zeroes its chunks. On a new "
 		    "disk, "
@@ -191,10 +228,8 @@ place(char out[DISK_PATH_MAX], struct healing *h, const struct volume *v,
 		    name_of(h, to), name_of(h, to));
 	if (below != NULL && sectorsize_check(h->m, below, p, err) != 0)
 		return -1;
-	if (is_encrypted && !p->encrypted)
-		risks_add(&h->task.risks, RISK_PLAINTEXT,
-		    "%s would lose its encryption in the pool %s on %s",
-		    v->name, p->name, name_of(h, to));
+	if (below != NULL && below->encrypted && !p->encrypted)
+		risk_plaintext(h, v, p->name, to);
 	snprintf(out, DISK_PATH_MAX, "%s/%s", str_base_name(p->directory),
 	    p->thin);
 	h->filled_kb += v->used_kb;

@@ -175,6 +175,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_REPAIR_MIRROR] = { REMEDY_IS_MANUAL, .words = "",
 	    .form = "alarms",
 	    .note = "Repair the disks and the link of the mirror of %V" },
+	[REMEDY_REFILL_PLAIN] = { REMEDY_IS_MANUAL,
+	    .words = "replicate %Q --no-encrypt",
+	    .note = "Put that pool on LUKS, or accept a side in the clear" },
 	[REMEDY_FENCE_MIRROR] = { REMEDY_IS_MANUAL, .words = "doctor",
 	    .note = "Set up fencing for the DRBD resource of %V" },
 
