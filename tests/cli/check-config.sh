@@ -145,6 +145,7 @@ sed 's/name = "c";/& on_host_down = "auto";/' "$tmp/real.conf" >"$tmp/other.conf
 is_seen() { deck 6 other guard status && ! grep -q 'guard is not running' "$tmp/out"; }
 pause=0.4 until_true 60 is_seen || fail 'the journal has no sign of guard'
 says out 'guard runs without on_host_down'
+deck 4 c config set cluster.c.on_host_down auto --yes
 deck 4 c config cluster c --on-host-down auto --yes
 says err 'could cut the power of the wrong host'
 deck 0 c config cluster c --on-host-down auto --unverified

@@ -297,6 +297,32 @@ draft_with_files(struct confdraft *d, struct verb_result *out,
 	return confwrite_draft(d, conf, conf->stamp, changes->p, err);
 }
 
+/* Only hosts that run guard can verify each other's fence devices. */
+static bool
+cuts_unverified(const struct conf_cluster *c)
+{
+	return c->ha == HA_BY_XENDECK && c->on_host_down == ON_AUTO &&
+	    !c->fence_verified_only;
+}
+
+static void
+declare_unverified(struct plan *p, const struct conf *was,
+    const struct conf *is)
+{
+	for (size_t i = 0; i < is->nclusters; i++) {
+		const uint32_t old =
+		    conf_find_cluster(was, is->clusters[i].name);
+
+		if (cuts_unverified(&is->clusters[i]) &&
+		    (old == CONF_NO_CLUSTER ||
+			!cuts_unverified(&was->clusters[old])))
+			risks_add(&p->risks, RISK_UNVERIFIED,
+			    "only ha enable verifies fence devices, so guard "
+			    "could cut the power of the wrong host in %s",
+			    is->clusters[i].name);
+	}
+}
+
 static int
 plan_changes(struct verb_result *out, const char *typed, uint32_t host,
     bool keeps_nodes, const struct model *m, struct err *err)
@@ -334,6 +360,7 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 		tell_private_files(out, &d.doc);
 		if (out->harmless)
 			warn_of_risks(out, typed != NULL ? typed : "");
+		declare_unverified(&out->plan, conf, &d.conf);
 		warn_of_manual(out, conf, &d.conf);
 		warn_of_left_stores(out, conf, &d.conf);
 		nicfilter_follow(&out->plan, &d.conf, m);

@@ -246,6 +246,7 @@ const struct verb verb_config_set = {
 	.name = "config set",
 	.group = GROUP_SETUP,
 	.args = "KEY VALUE...",
+	.options = OPTIONS(OPTION_UNVERIFIED),
 	.help = "change settings in the configuration file",
 	.details =
 	    "More pairs of key and value may follow. A list takes commas or "

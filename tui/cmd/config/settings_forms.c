@@ -35,21 +35,6 @@ explain_failover(struct verb_result *out, uint32_t cluster,
 	verb_warn_unguarded(out, cluster, m);
 }
 
-/* Only hosts that run guard can verify each other's devices. */
-static void
-trust_devices(struct verb_result *out, struct buf *changes, const char *entry,
-    const struct conf_cluster *c)
-{
-	if (c->ha != HA_BY_XENDECK ||
-	    (c->on_host_down == ON_AUTO && !c->fence_verified_only))
-		return;
-	risks_add(&out->plan.risks, RISK_UNVERIFIED,
-	    "only ha enable verifies fence devices, so guard could cut the "
-	    "power of the wrong host");
-	if (c->fence_verified_only)
-		confedit_add(changes, entry, "fence_verified_only", NULL);
-}
-
 static int
 plan_cluster(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -74,10 +59,13 @@ plan_cluster(struct verb_result *out, const struct verb_call *call,
 	out->harmless = true;
 	snprintf(entry, sizeof entry, "cluster.%s", call->args.v[0]);
 	verb_settings_changes(&changes, entry, call);
-	if (str_same(failover, "auto")) {
+	if (str_same(failover, "auto"))
 		explain_failover(out, cluster, m);
-		trust_devices(out, &changes, entry, &conf->clusters[cluster]);
-	}
+	/* Without guard on the hosts, that rule would let no device cut. */
+	if (str_same(failover, "auto") &&
+	    conf->clusters[cluster].ha == HA_BY_XENDECK &&
+	    conf->clusters[cluster].fence_verified_only)
+		confedit_add(&changes, entry, "fence_verified_only", NULL);
 	rc = settings_plan(out, changes.p, host, m, err);
 	buf_free(&changes);
 	return rc;
