@@ -16,7 +16,7 @@ write newest
 round='a restore does not pass over the replica of a lost disk'
 mv /dev/alpha/root /dev/root
 deck 4 c backup restore db --yes
-says err 'has lost a disk.* replica choose db --on beta\.'
+says err 'has lost a disk.* replica choose db --on beta '
 mv /dev/root /dev/alpha/root
 
 round='a restore takes the deleted disks, which are newer than the backup'
