@@ -27,6 +27,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/crash.h"
 #include "core/model/wanted.h"
+#include "core/pools/privacy.h"
 #include "core/xen/defread.h"
 #include "core/xen/vifspec.h"
 
@@ -434,6 +435,12 @@ fill(struct request *r, const struct action *a, const struct vm *vm,
 		r->arg[strcspn(r->arg, " ")] = '\0'; /* the device alone */
 }
 
+bool
+action_writes_memory(const struct action *a)
+{
+	return a->kind == ACTION_SAVE || a->kind == ACTION_DUMP_CORE;
+}
+
 int
 action_add(struct plan *p, struct request *r, const char *why,
     const struct model *m, struct err *err)
@@ -507,6 +514,8 @@ plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
 	}
 	if (r.op == REQ_NIC_ATTACH && r.arg != NULL && !a->probed)
 		prepare_network(p, &r, m);
+	if (action_writes_memory(a))
+		privacy_check_memory(&p->risks, vm, c->host, r.arg, m);
 	if (action_add(p, &r, NULL, m, err) != 0) {
 		plan_cut(p, first);
 		return -1;

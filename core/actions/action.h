@@ -128,4 +128,7 @@ enum { ACTION_WARNINGS_MAX = 1 << 20 };
 void action_warnings(struct buf *out, const struct action *a,
     const struct model *m);
 
+/* Whether it writes the VM's memory to a file. Its plan needs the inventory. */
+bool action_writes_memory(const struct action *a);
+
 #endif

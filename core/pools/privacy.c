@@ -4,6 +4,7 @@
 #include "core/pools/privacy.h"
 
 #include "core/base/str.h"
+#include "core/pools/vmdisk.h"
 
 bool
 privacy_is_encrypted(const struct model *m, const struct volume *v)
@@ -41,4 +42,22 @@ privacy_check(struct task *t, const struct new_volume *v, const struct model *m)
 		    "%s would lose its encryption in the pool %s on %s",
 		    str_base_name(v->path), v->pool->name,
 		    model_host(m, v->pool->host)->name);
+}
+
+/* The memory has the disks' cached blocks. */
+void
+privacy_check_memory(struct risks *r, const struct vm *vm, uint32_t host,
+    const char *path, const struct model *m)
+{
+	const struct pool *p = path != NULL ? pool_of(m, host, path) : NULL;
+
+	if (p != NULL && p->encrypted)
+		return;
+	for (size_t i = 0; i < vm->detail.ndisks; i++)
+		if (privacy_is_encrypted(m,
+			vmdisk_volume(m, host, &vm->detail.disks[i], NULL)))
+			risks_add(r, RISK_PLAINTEXT,
+			    "%s has an encrypted disk, but the file with its "
+			    "memory would lie in no encrypted pool",
+			    vm->name);
 }

@@ -136,7 +136,7 @@ remedycall_check(const struct verb *const *table, const char *line,
 	else if (rc == 0 && can_plan(&call, m))
 		verb_call_order(&o, &call);
 	if (rc == 0 && (o.n > 0 || o.call != NULL) &&
-	    (inventory_of(m)->known || !preflight_start_lists(&o, m)) &&
+	    (inventory_of(m)->known || !preflight_lists(&o, m)) &&
 	    !order_plan(&o, m, NULL) && o.refusals != NULL)
 		rc = err_set(err, o.refused, "%s", o.refusals);
 	order_free(&o);

@@ -191,12 +191,13 @@ verb_order_plan(struct order *o, const struct verb *v, struct session *s)
 	struct work *asked = NULL;
 	struct err err = { 0 };
 
-	if (order_has_questions(o) || preflight_start_lists(o, s->model)) {
+	if (order_has_questions(o) || preflight_lists(o, s->model)) {
 		if ((asked = work_open(s, false, NULL, &err)) == NULL)
 			return verb_fail(&err);
 		order_ask(o, asked, s->model);
 		preflight_wait(asked, s);
-		if (o->planning == NULL && o->action.kind != ACTION_START &&
+		if (o->planning == NULL && !preflight_lists(o, s->model) &&
+		    o->action.kind != ACTION_START &&
 		    o->action.to == MODEL_NONE)
 			explain_choices(o, s->model, work_probes(asked));
 	}

@@ -114,6 +114,17 @@ may_act(struct app *a)
 
 /* --- Beginning it ----------------------------------------------------------------- */
 
+void
+app_action_list_and_ask(struct app *a)
+{
+	if (preflight_lists(&a->ui.act.order, a->model)) {
+		a->ui.act.stage = ACT_ASKING;
+		a->fx.probe = true;
+	} else {
+		app_action_ask(a);
+	}
+}
+
 /* From what it is done to, to what has to be said about it. */
 static void
 begin(struct app *a, const char *arg)
@@ -127,12 +138,7 @@ begin(struct app *a, const char *arg)
 	case ARG_NONE:
 		if (x->order.action.kind == ACTION_START)
 			app_action_saves_tell(a);
-		if (preflight_start_lists(&x->order, a->model)) {
-			x->stage = ACT_ASKING;
-			a->fx.probe = true;
-		} else {
-			app_action_ask(a);
-		}
+		app_action_list_and_ask(a);
 		break;
 	case ARG_HOST:
 		app_action_host(a);

@@ -7,6 +7,8 @@ struct app;
 
 /* All is known that its plan wants: makes it, and asks, where that is wanted. */
 void app_action_ask(struct app *a);
+/* The same, after listing the storage if the plan needs that. */
+void app_action_list_and_ask(struct app *a);
 /* The answer is yes. */
 void app_action_agreed(struct app *a);
 

@@ -50,7 +50,7 @@ app_action_type_done(struct app *a)
 		return;
 	}
 	lineedit_free(&a->ui.line);
-	app_action_ask(a);
+	app_action_list_and_ask(a);
 }
 
 void

@@ -39,6 +39,8 @@ needs_inventory(const struct action *a, const struct model *m)
 {
 	const struct vm *vm = model_vm(m, a->vm);
 
+	if (action_writes_memory(a))
+		return true;
 	if (a->kind == ACTION_START)
 		return migrate_start_moves_disks(a, m, a->host);
 	for (uint32_t i = 0; vm != NULL && i < model_nhosts(m); i++)
@@ -49,8 +51,10 @@ needs_inventory(const struct action *a, const struct model *m)
 }
 
 bool
-preflight_start_lists(const struct order *o, const struct model *m)
+preflight_lists(const struct order *o, const struct model *m)
 {
+	if (action_writes_memory(&o->action))
+		return true;
 	for (size_t i = 0; o->action.kind == ACTION_START && i < o->n; i++) {
 		const struct action a = order_action(o, i, NULL);
 

@@ -11,8 +11,9 @@
 
 struct order;
 
-/* Whether it is a start that moves disks, and so needs the hosts' storage listed. */
-bool preflight_start_lists(const struct order *o, const struct model *m);
+/* Whether it needs the hosts' storage listed, although it is no move: as a start
+ * that moves disks, or a save. */
+bool preflight_lists(const struct order *o, const struct model *m);
 
 /* All questions that these actions want to be asked: of where each VM is, and
  * of its `to` or, MODEL_NONE, of every other host of its cluster. Each host is

@@ -6,6 +6,7 @@
 #include "core/base/words.h"
 #include "core/hosts/update.h"
 #include "core/planner/fleet_model.h"
+#include "core/pools/privacy.h"
 #include "tui/call/form_fields.h"
 #include "tui/cmd/host/update_moves.h"
 
@@ -108,6 +109,15 @@ warn_of_stuck(struct verb_result *out, const struct update *u, uint32_t cluster,
 	fleet_free(&f);
 }
 
+/* Only the job finds out which VMs cannot move. */
+static void
+declare_saves(struct plan *p, const struct update *u, const struct model *m)
+{
+	FOR_EACH_VM (vm, m)
+		if (vm->ncopies > 0 && u->chosen[vm->host])
+			privacy_check_memory(&p->risks, vm, vm->host, NULL, m);
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -123,6 +133,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 	}
 	if (rc == 0)
 		describe(out, &u, m);
+	if (rc == 0 && out->plan.n > 0 && strcmp(u.stuck, "save") == 0)
+		declare_saves(&out->plan, &u, m);
 	if (rc == 0 && out->plan.n > 0 && u.command != NULL &&
 	    strcmp(u.stuck, "block") != 0)
 		verb_warn(out,
@@ -161,7 +173,8 @@ const struct verb verb_update = {
 	    { "--cold", NULL, NULL,
 		"move VMs that cannot migrate live, with a shutdown" },
 	    { "--stuck", NULL, "block|shutdown|save",
-		"what to do about VMs that cannot move; default: block" }),
+		"what to do about VMs that cannot move; default: block" },
+	    OPTION_NO_ENCRYPT),
 	.help = "update and reboot hosts, one at a time",
 	.details = "It empties a host, runs the command, reboots it, and moves "
 		   "its VMs back. Without hosts it takes the whole cluster.",

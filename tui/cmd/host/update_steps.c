@@ -178,6 +178,7 @@ stop_the_rest(struct update_step *u, const struct goal *evacuation)
 	checks = p.n;
 	mass_plan(&p, v, n, m, errs);
 	plan_require(&p, checks);
+	p.risks.allowed |= RISK_BIT(RISK_PLAINTEXT); /* the update has asked */
 	p.goal = goal_copy(evacuation);
 	/* xendomains would boot them, and their saved states would be lost. */
 	for (size_t i = 0; i < n; i++)

@@ -194,6 +194,21 @@ fail_back(const struct plancall *c)
 	return buf_puts(c->told, waits ? "it waits" : "it may begin");
 }
 
+static int
+save(const struct plancall *c)
+{
+	struct action a;
+
+	action_init(&a, ACTION_SAVE, plancall_vm(c)->id);
+	a.arg = plancall_option(c, "to");
+	if (action_plan(c->plan, &a, c->m, c->err) != 0)
+		return -1;
+	if (c->plan->risks.why[RISK_PLAINTEXT] != NULL)
+		buf_printf(c->told, "risk: %s",
+		    c->plan->risks.why[RISK_PLAINTEXT]);
+	return 0;
+}
+
 static const struct plancommand commands[] = {
 	{ "replicate", replicate },
 	{ "promote", promote },
@@ -207,6 +222,7 @@ static const struct plancommand commands[] = {
 	{ "settle", settle },
 	{ "copies", copies },
 	{ "fail-back", fail_back },
+	{ "save", save },
 	{ NULL },
 };
 
