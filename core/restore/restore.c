@@ -309,6 +309,24 @@ check_beside_copy(const struct newvm *n, const struct model *m, struct err *err)
 	    is_outdated ? "outdated disks" : "a replica", n->name);
 }
 
+/* The restored VM's next round would overwrite it. */
+static int
+check_newer_replica(const struct newvm *n, const struct manifest *x,
+    const struct model *m, struct err *err)
+{
+	const struct hostcopy *c =
+	    n->lost != NULL ? lost_replica(m, n->lost) : NULL;
+
+	if (c == NULL || c->r.ms < backup_id_ms(x->id) ||
+	    lost_rejection(m, n->lost).cause != NULL)
+		return 0;
+	return remedy_refuse(err,
+	    (struct remedy){ REMEDY_CHOOSE_ONLY, .vm = n->lost,
+		.host = model_host(m, c->host) },
+	    m, "the replica of %s is newer than backup %s; to keep it, first",
+	    n->name, x->id);
+}
+
 int
 restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
     const struct model *m, struct err *err)
@@ -337,6 +355,7 @@ restore_prepare(struct newvm *n, const struct manifest *x, const struct plan *p,
 		n->mem_kb = d.mem_kb;
 		if (check_complete(&d, x, err) == 0 &&
 		    newvm_begin(n, p, m, err) == 0 &&
+		    check_newer_replica(n, x, m, err) == 0 &&
 		    check_beside_copy(n, m, err) == 0)
 			rc = copy_text(n, x, &d, &a, m, err);
 	}

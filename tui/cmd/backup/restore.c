@@ -282,7 +282,8 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
 		out->harmless &= !model_vm_stale(m, n->lost);
 		if (lost_replica(m, n->lost) != NULL) {
 			verb_warn(out,
-			    "The next round may overwrite its replica.");
+			    "The next round replaces its replica, which is "
+			    "older or rejected.");
 			out->harmless = false;
 		}
 	}
