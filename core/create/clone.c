@@ -9,6 +9,7 @@
 #include "core/base/nextcommand.h"
 #include "core/base/str.h"
 #include "core/model/bridge.h"
+#include "core/pools/privacy.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/snapshot.h"
 #include "core/xen/xlcfg.h"
@@ -185,6 +186,12 @@ choose_edit(struct cloning *k, struct err *err)
 	if (why != NULL)
 		return keep_identity(k, why, err);
 	k->edited = vmdisk_root(k->def);
+	if (privacy_is_encrypted(k->m,
+		vmdisk_volume(k->m, k->n->task.host, k->edited, NULL)))
+		risks_add(&k->n->task.risks, RISK_PLAINTEXT,
+		    "the encrypted disk %s would pass through a plain file on "
+		    "this machine",
+		    k->edited->vdev);
 	newvm_tell(k->n,
 	    "Its disk %s is read to this machine. If that has a Linux root, "
 	    "the clone gets its own name, machine ID and SSH host keys%s. "
@@ -256,8 +263,8 @@ inherit_routes(struct cloning *k)
 static void
 tell_shared(const struct cloning *k)
 {
-	static const char *const keys[] = { "pci", "usbdev", "spiceport",
-		"spicetls_port", "channel", "vtpm", "p9" };
+	static const char *const keys[] = { "pci", "spiceport",
+		"spicetls_port" };
 
 	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
 		const struct xlcfg_setting *s =

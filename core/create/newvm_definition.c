@@ -239,6 +239,21 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 	return rc;
 }
 
+/* Through these, xl would let the copy write to what is the original's. */
+static void
+drop_shared(struct buf *patch, struct newvm *n, const struct xlcfg *was)
+{
+	static const char *const keys[] = { "p9", "vtpm", "usbdev", "channel" };
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		if (xlcfg_find(was, keys[i]) == NULL)
+			continue;
+		xlpatch_text(patch, keys[i], NULL);
+		newvm_tell(n, "The copy does not get the setting \"%s\".",
+		    keys[i]);
+	}
+}
+
 /* Xen then picks a free VNC display. A serial port on a file or socket becomes
  * one on a terminal. */
 static int
@@ -258,6 +273,7 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 		xlpatch_text(&patch, DEF_PCI_HOST, NULL);
 		newvm_tell(n, "The copy does not get the PCI devices.");
 	}
+	drop_shared(&patch, n, was);
 	if (serial != NULL && strpbrk(serial, ":/") != NULL)
 		xlpatch_text(&patch, "serial", "pty");
 	rc = xlpatch_apply(&n->text, patch.p, err);

@@ -254,6 +254,7 @@ static const struct verb_option options[] = {
 	{ "--on", NULL, "HOST", "by default the planner chooses" },
 	{ "--count", NULL, "N", "so many clones, numbered from 1" },
 	{ "--keep-identity", NULL, NULL, "change nothing inside a clone" },
+	OPTION_NO_ENCRYPT,
 	{ "--no-start", NULL, NULL, "leave it stopped" },
 	{ .name = NULL },
 };
@@ -274,7 +275,8 @@ names_file(const struct verb_call *call)
 static int
 check_options(const struct verb_call *call, bool clones, struct err *err)
 {
-	static const char *const of_clones[] = { "--count", "--keep-identity" };
+	static const char *const of_clones[] = { "--count", "--keep-identity",
+		"--no-encrypt" };
 
 	for (size_t i = 0; i < sizeof of_clones / sizeof of_clones[0]; i++)
 		if (!clones && verb_call_flag(call, of_clones[i]))

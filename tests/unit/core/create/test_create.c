@@ -363,7 +363,7 @@ new_vm_counts_for_admission(void **state)
 	"'/dev/san/web1-swap,raw,xvdb,rw'"
 
 static void
-template_of_an_encrypted_disk_is_a_risk(void **state)
+plain_file_of_an_encrypted_disk_is_a_risk(void **state)
 {
 	static const char encrypted[] = STORAGE "h0\tencrypted\t/dev/san\n"
 						"h1\tencrypted\t/dev/san\n";
@@ -376,6 +376,21 @@ template_of_an_encrypted_disk_is_a_risk(void **state)
 	plans(&verb_template_add, "new --vm web1");
 	assert_int_equal(risks_open(&result.plan.risks),
 	    RISK_BIT(RISK_PLAINTEXT));
+	plans(&verb_clone, "web1 web2");
+	assert_int_equal(risks_open(&result.plan.risks),
+	    RISK_BIT(RISK_PLAINTEXT));
+	plans(&verb_clone, "web1 web2 --keep-identity --no-start");
+	assert_int_equal(risks_open(&result.plan.risks), 0);
+}
+
+static void
+clone_gets_no_folder_of_its_original(void **state)
+{
+	(void)state;
+	define(WEB1 " ]\np9 = [ 'tag=www,path=/srv/www' ]\n");
+	plans(&verb_clone, "web1 web2");
+	lacks(result.preview, "/srv/www");
+	has(result.warning, "does not get the setting \"p9\"");
 }
 
 static void
@@ -473,7 +488,8 @@ main(void)
 		TEST(template_is_kept_in_a_thin_pool),
 		TEST(planner_chooses_the_host),
 		TEST(new_vm_counts_for_admission),
-		TEST(template_of_an_encrypted_disk_is_a_risk),
+		TEST(plain_file_of_an_encrypted_disk_is_a_risk),
+		TEST(clone_gets_no_folder_of_its_original),
 		TEST(clone_is_a_new_machine),
 		TEST(running_vm_is_cloned_from_snapshots),
 		cmocka_unit_test(root_disk_is_found),
