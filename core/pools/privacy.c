@@ -49,10 +49,17 @@ void
 privacy_check_memory(struct risks *r, const struct vm *vm, uint32_t host,
     const char *path, const struct model *m)
 {
-	const struct pool *p = path != NULL ? pool_of(m, host, path) : NULL;
+	const struct inventory *inv = inventory_of(m);
+	const struct pool *p =
+	    str_begins(path, "/") ? pool_of(m, host, path) : NULL;
 
 	if (p != NULL && p->encrypted)
 		return;
+	if (inv->known && inv->host_error[host] != NULL)
+		risks_add(r, RISK_PLAINTEXT,
+		    "%s cannot list its storage, so %s may have an encrypted "
+		    "disk, whose data would reach a plain file",
+		    model_host(m, host)->name, vm->name);
 	for (size_t i = 0; i < vm->detail.ndisks; i++)
 		if (privacy_is_encrypted(m,
 			vmdisk_volume(m, host, &vm->detail.disks[i], NULL)))

@@ -85,7 +85,7 @@ struct verb_file {
 	"powered off. If it is not, its VMs' disks will be corrupted" }
 #define OPTION_OVERWRITE { "--overwrite", NULL, NULL, "destroy present disks that cannot be kept; there is no undo" }
 #define OPTION_CONTROLLER { "--old-controller", NULL, NULL, "take a domain controller back in time, which can break its domain" }
-#define OPTION_NO_ENCRYPT { "--no-encrypt", NULL, NULL, "let a copy of an encrypted disk be unencrypted" }
+#define OPTION_NO_ENCRYPT { "--no-encrypt", NULL, NULL, "let a copy of encrypted data be unencrypted" }
 #define OPTION_UNVERIFIED { "--unverified", NULL, NULL, "let an unverified fence device cut the power" }
 /* A table of options, for an entry's initialiser. */
 #define OPTIONS(...) ((const struct verb_option[]){ __VA_ARGS__, { .name = NULL } })

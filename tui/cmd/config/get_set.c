@@ -266,6 +266,7 @@ const struct verb verb_config_unset = {
 	.name = "config unset",
 	.group = GROUP_SETUP,
 	.args = "KEY",
+	.options = OPTIONS(OPTION_UNVERIFIED),
 	.help = "remove a setting or an entry from the file",
 	.examples = "config unset host.adler.reserve\n"
 		    "config unset fence.adler",
