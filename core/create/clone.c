@@ -263,15 +263,13 @@ inherit_routes(struct cloning *k)
 static void
 tell_shared(const struct cloning *k)
 {
-	static const char *const keys[] = { "pci", "spiceport",
-		"spicetls_port" };
+	static const char *const keys[] = { "spiceport", "spicetls_port" };
 
 	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
 		const struct xlcfg_setting *s =
 		    xlcfg_find(&k->settings, keys[i]);
 
-		if (s != NULL && s->n > 0 &&
-		    (strcmp(keys[i], "pci") != 0 || k->def->pci_host == NULL))
+		if (s != NULL && s->n > 0)
 			newvm_tell(k->n,
 			    "Warning: it has the same \"%s\" as %s; edit that "
 			    "before both run.",

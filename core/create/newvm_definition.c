@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/actions/nicfilter.h"
+#include "core/base/str.h"
 #include "core/create/newvm.h"
 #include "core/model/bridge.h"
 #include "core/model/defedit.h"
@@ -239,14 +240,28 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 	return rc;
 }
 
+static bool
+is_shared(const struct xlcfg *was, const char *key)
+{
+	const struct xlcfg_setting *s = xlcfg_find(was, key);
+
+	if (s == NULL || strcmp(key, "usbdevice") != 0)
+		return s != NULL && s->n > 0;
+	for (size_t i = 0; i < s->n; i++)
+		if (str_begins_in_any_case(s->v[i], "host:"))
+			return true;
+	return false;
+}
+
 /* Through these, xl would let the copy write to what is the original's. */
 static void
 drop_shared(struct buf *patch, struct newvm *n, const struct xlcfg *was)
 {
-	static const char *const keys[] = { "p9", "vtpm", "usbdev", "channel" };
+	static const char *const keys[] = { "pci", "usbdev", "usbdevice",
+		"dtdev", "iomem", "ioports", "irqs", "p9", "vtpm", "channel" };
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-		if (xlcfg_find(was, keys[i]) == NULL)
+		if (!is_shared(was, keys[i]))
 			continue;
 		xlpatch_text(patch, keys[i], NULL);
 		newvm_tell(n, "The copy does not get the setting \"%s\".",
@@ -268,11 +283,7 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 	xlpatch_text(&patch, SNAPAWAY_SETTING, NULL);
 	xlpatch_text(&patch, "vncdisplay", NULL);
 	xlpatch_text(&patch, "vncunused", NULL);
-	if (xlcfg_find(was, DEF_PCI_HOST) != NULL) {
-		xlpatch_text(&patch, "pci", NULL);
-		xlpatch_text(&patch, DEF_PCI_HOST, NULL);
-		newvm_tell(n, "The copy does not get the PCI devices.");
-	}
+	xlpatch_text(&patch, DEF_PCI_HOST, NULL);
 	drop_shared(&patch, n, was);
 	if (serial != NULL && strpbrk(serial, ":/") != NULL)
 		xlpatch_text(&patch, "serial", "pty");

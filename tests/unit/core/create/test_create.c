@@ -387,8 +387,10 @@ static void
 clone_gets_no_folder_of_its_original(void **state)
 {
 	(void)state;
-	define(WEB1 " ]\np9 = [ 'tag=www,path=/srv/www' ]\n");
+	define(WEB1 " ]\np9 = [ 'tag=www,path=/srv/www' ]\n"
+		    "usbdevice = [ 'tablet', 'host:1.2' ]\n");
 	plans(&verb_clone, "web1 web2");
+	lacks(result.preview, "host:1.2");
 	lacks(result.preview, "/srv/www");
 	has(result.warning, "does not get the setting \"p9\"");
 }
@@ -410,7 +412,7 @@ clone_is_a_new_machine(void **state)
 	has(result.preview, ",bridge=dmz,script=vif-bridge-filtered\" ]");
 	has(result.preview, "memory = 1024\nserial = \"pty\"\n");
 	lacks(result.preview, "00:16:3e:00:00:01");
-	has(result.warning, "the same \"pci\" as web1");
+	lacks(result.preview, "01:00.0");
 	plans(&verb_clone, "web1 web2 -i 198.51.100.7/24");
 	lacks(all.p, "192.0.2.1");
 	has(result.warning, "no IPv4 gateway is known");
