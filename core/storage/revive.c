@@ -287,6 +287,21 @@ tell_rejection(struct plan *p, struct buf *told, const struct revive *how,
 	    lacked.point);
 }
 
+/* The next round overwrites the other replicas. */
+static void
+declare_newer(struct plan *p, const struct replica *chosen, const struct vm *vm,
+    const struct model *m)
+{
+	const struct hostcopy *newest = lost_replica(m, vm);
+
+	if (newest != NULL && newest->r.ms > chosen->ms &&
+	    lost_rejection(m, vm).cause == NULL)
+		risks_add(&p->risks, RISK_LOSS,
+		    "%s has a newer replica of %s, which the next round would "
+		    "overwrite",
+		    model_host(m, newest->host)->name, vm->name);
+}
+
 int
 revive_replica(struct plan *p, struct buf *told, const struct revive *how,
     const struct vm *vm, const struct hostcopy *c, const struct model *m,
@@ -310,6 +325,7 @@ revive_replica(struct plan *p, struct buf *told, const struct revive *how,
 	buf_printf(told, "%s goes on from %s on %s, without its later writes.",
 	    vm->name, which, model_host(m, c->host)->name);
 	tell_rejection(p, told, how, &r, vm, m);
+	declare_newer(p, &r, vm, m);
 	if (autostart_is_lost(p, m, vm, c->host))
 		buf_printf(told, "\n%s",
 		    autostart_instead(instead, m, vm->cluster, vm->name));

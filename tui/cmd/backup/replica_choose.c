@@ -511,6 +511,8 @@ const struct verb verb_replica_choose = {
 	    OPTION_CONTROLLER,
 	    { "--rejected", NULL, NULL,
 		"start a replica although that undoes a rewind" },
+	    { "--overwrite", NULL, NULL,
+		"give up a newer replica on another host" },
 	    { "--all", NULL, NULL,
 		"also the other VMs that wait for that peer or pool" }),
 	.help = "choose which copy of a VM's disks is the current one",

@@ -81,16 +81,21 @@ choose(const struct plancall *c)
 {
 	const struct vm *vm = plancall_vm(c);
 	const struct revive how = { .start = plancall_flag(c, "start") };
+	const uint32_t on = plancall_host(c, "on");
+	const char *why;
 	int rc = revive_replica(c->plan, c->told, &how, vm,
-	    lost_replica(c->m, vm), c->m, c->err);
+	    on != MODEL_NONE ? copyindex_on(c->m, vm, on) :
+			       lost_replica(c->m, vm),
+	    c->m, c->err);
 
 	if (rc != 0 || risks_open(&c->plan->risks) == 0)
 		return rc;
 	plan_cut(c->plan, 0);
 	buf_clear(c->told);
-	return err_set(c->err, ERR_REFUSED, "%.*s",
-	    (int)strcspn(c->plan->risks.why[RISK_REJECTED], "\n"),
-	    c->plan->risks.why[RISK_REJECTED]);
+	if ((why = c->plan->risks.why[RISK_REJECTED]) == NULL)
+		why = c->plan->risks.why[RISK_LOSS];
+	return err_set(c->err, ERR_REFUSED, "%.*s", (int)strcspn(why, "\n"),
+	    why);
 }
 
 static int
