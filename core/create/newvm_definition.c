@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/actions/nicfilter.h"
-#include "core/base/str.h"
+#include "core/base/globs.h"
 #include "core/create/newvm.h"
 #include "core/model/bridge.h"
 #include "core/model/defedit.h"
@@ -241,14 +241,12 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 }
 
 static bool
-is_shared(const struct xlcfg *was, const char *key)
+has_item(const struct xlcfg *c, const char *key, const char *pattern)
 {
-	const struct xlcfg_setting *s = xlcfg_find(was, key);
+	const struct xlcfg_setting *s = xlcfg_find(c, key);
 
-	if (s == NULL || strcmp(key, "usbdevice") != 0)
-		return s != NULL && s->n > 0;
-	for (size_t i = 0; i < s->n; i++)
-		if (str_begins_in_any_case(s->v[i], "host:"))
+	for (size_t i = 0; s != NULL && i < s->n; i++)
+		if (globs_match(pattern, s->v[i]))
 			return true;
 	return false;
 }
@@ -257,15 +255,22 @@ is_shared(const struct xlcfg *was, const char *key)
 static void
 drop_shared(struct buf *patch, struct newvm *n, const struct xlcfg *was)
 {
-	static const char *const keys[] = { "pci", "usbdev", "usbdevice",
-		"dtdev", "iomem", "ioports", "irqs", "p9", "vtpm", "channel" };
+	static const char *const keys[] = { "pci", "usbdev", "dtdev", "iomem",
+		"ioports", "irqs", "p9", "virtio", "vtpm", "channel",
+		"device_model_args", "device_model_args_hvm",
+		"device_model_args_pv" };
 
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-		if (!is_shared(was, keys[i]))
+		if (!has_item(was, keys[i], "*"))
 			continue;
 		xlpatch_text(patch, keys[i], NULL);
 		newvm_tell(n, "The copy does not get the setting \"%s\".",
 		    keys[i]);
+	}
+	if (has_item(was, "usbdevice", "[Hh][Oo][Ss][Tt]:*")) {
+		xlpatch_text(patch, "usbdevice",
+		    has_item(was, "usbdevice", "tablet") ? "tablet" : NULL);
+		newvm_tell(n, "The copy does not get the host's USB devices.");
 	}
 }
 
@@ -274,7 +279,6 @@ drop_shared(struct buf *patch, struct newvm *n, const struct xlcfg *was)
 static int
 renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 {
-	const char *serial = xlcfg_string(was, "serial");
 	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
@@ -285,7 +289,7 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 	xlpatch_text(&patch, "vncunused", NULL);
 	xlpatch_text(&patch, DEF_PCI_HOST, NULL);
 	drop_shared(&patch, n, was);
-	if (serial != NULL && strpbrk(serial, ":/") != NULL)
+	if (has_item(was, "serial", "*[:/]*"))
 		xlpatch_text(&patch, "serial", "pty");
 	rc = xlpatch_apply(&n->text, patch.p, err);
 	buf_free(&patch);
