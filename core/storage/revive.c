@@ -287,19 +287,36 @@ tell_rejection(struct plan *p, struct buf *told, const struct revive *how,
 	    lacked.point);
 }
 
-/* The next round overwrites the other replicas. */
-static void
-declare_newer(struct plan *p, const struct replica *chosen, const struct vm *vm,
+/* Whether only that replica has some writes, which the copy on that host lacks.
+ * The disks of a reachable source would be set aside. */
+static bool
+has_later_writes(const struct copyrecord *replica, const struct vm *vm,
+    uint32_t host, const struct model *m)
+{
+	const struct hostcopy *own = copyindex_on(m, vm, host);
+	const uint32_t source = conf_find_host(model_conf(m), replica->source);
+
+	if (own != NULL && own->r.mark[0] != '\0')
+		return replica->ms > own->r.ms;
+	if (source == host ||
+	    (source != CONF_NO_HOST && model_host_live(m, source)))
+		return false;
+	return own == NULL ||
+	    own->r.lineage.generation <= replica->lineage.generation;
+}
+
+void
+revive_declare_newer(struct plan *p, const struct vm *vm, uint32_t host,
     const struct model *m)
 {
-	const struct hostcopy *newest = lost_replica(m, vm);
+	const struct hostcopy *c = lost_replica(m, vm);
 
-	if (newest != NULL && newest->r.ms > chosen->ms &&
-	    lost_rejection(m, vm).cause == NULL)
+	if (c != NULL && lost_rejection(m, vm).cause == NULL &&
+	    has_later_writes(&c->r, vm, host, m))
 		risks_add(&p->risks, RISK_LOSS,
 		    "%s has a newer replica of %s, which the next round would "
 		    "overwrite",
-		    model_host(m, newest->host)->name, vm->name);
+		    model_host(m, c->host)->name, vm->name);
 }
 
 int
@@ -325,7 +342,7 @@ revive_replica(struct plan *p, struct buf *told, const struct revive *how,
 	buf_printf(told, "%s goes on from %s on %s, without its later writes.",
 	    vm->name, which, model_host(m, c->host)->name);
 	tell_rejection(p, told, how, &r, vm, m);
-	declare_newer(p, &r, vm, m);
+	revive_declare_newer(p, vm, c->host, m);
 	if (autostart_is_lost(p, m, vm, c->host))
 		buf_printf(told, "\n%s",
 		    autostart_instead(instead, m, vm->cluster, vm->name));

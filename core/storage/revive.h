@@ -41,4 +41,9 @@ int revive_replica(struct plan *p, struct buf *told, const struct revive *how,
     const struct vm *vm, const struct hostcopy *c, const struct model *m,
     struct err *err);
 
+/* Declares the risk if choosing the copy on that host gives up a newer replica.
+ */
+void revive_declare_newer(struct plan *p, const struct vm *vm, uint32_t host,
+    const struct model *m);
+
 #endif

@@ -160,6 +160,7 @@ plan_claim(struct verb_result *out, const struct revive *how,
 	if (copies_plan_claim(&out->plan, m, vm, host, err) != 0)
 		return -1;
 	copies_plan_outdate(&out->plan, m, vm, host);
+	revive_declare_newer(&out->plan, vm, host, m);
 	verb_warn(out, "%s goes on from its disks on %s.", vm->name,
 	    model_host(m, host)->name);
 	if (!how->start)

@@ -77,6 +77,18 @@ start(const struct plancall *c)
 }
 
 static int
+claim(const struct plancall *c)
+{
+	const char *why;
+
+	revive_declare_newer(c->plan, plancall_vm(c), plancall_host(c, "on"),
+	    c->m);
+	why = c->plan->risks.why[RISK_LOSS];
+	buf_puts(c->told, why != NULL ? why : "no risk");
+	return 0;
+}
+
+static int
 choose(const struct plancall *c)
 {
 	const struct vm *vm = plancall_vm(c);
@@ -168,6 +180,7 @@ static const struct plancommand commands[] = {
 	{ "failover", fail_over },
 	{ "start", start },
 	{ "choose", choose },
+	{ "claim", claim },
 	{ "advice", advise },
 	{ "surge", advise_rewind },
 	{ "gap", judge },
