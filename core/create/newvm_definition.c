@@ -221,6 +221,7 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 {
 	const struct xlcfg_setting *vif = xlcfg_find(was, "vif");
 	const struct xlcfg_setting *vfb = xlcfg_find(was, "vfb");
+	const struct xlcfg_setting *serial = xlcfg_find(was, "serial");
 	struct buf spec = BUF_INIT(BUF_UNLIMITED);
 	int rc = 0;
 
@@ -236,6 +237,12 @@ renew_devices(struct newvm *n, const struct xlcfg *was, const char *old_vm,
 		    (const char *[]){ "vncdisplay", "vncunused", NULL });
 		rc = replace_item(n, "vfb", i, &spec, err);
 	}
+	buf_clear(&spec);
+	buf_puts(&spec, "pty");
+	for (size_t i = 0;
+	     rc == 0 && serial != NULL && serial->list && i < serial->n; i++)
+		if (strpbrk(serial->v[i], ":/") != NULL)
+			rc = replace_item(n, "serial", i, &spec, err);
 	buf_free(&spec);
 	return rc;
 }
@@ -279,6 +286,7 @@ drop_shared(struct buf *patch, struct newvm *n, const struct xlcfg *was)
 static int
 renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 {
+	const char *serial = xlcfg_string(was, "serial");
 	struct buf patch = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
@@ -289,7 +297,7 @@ renew_settings(struct newvm *n, const struct xlcfg *was, struct err *err)
 	xlpatch_text(&patch, "vncunused", NULL);
 	xlpatch_text(&patch, DEF_PCI_HOST, NULL);
 	drop_shared(&patch, n, was);
-	if (has_item(was, "serial", "*[:/]*"))
+	if (serial != NULL && strpbrk(serial, ":/") != NULL)
 		xlpatch_text(&patch, "serial", "pty");
 	rc = xlpatch_apply(&n->text, patch.p, err);
 	buf_free(&patch);

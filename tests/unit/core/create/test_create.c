@@ -389,10 +389,11 @@ clone_gets_no_folder_of_its_original(void **state)
 	(void)state;
 	define(WEB1 " ]\np9 = [ 'tag=www,path=/srv/www' ]\n"
 		    "usbdevice = [ 'tablet', 'host:1.2' ]\n"
-		    "serial = [ 'file:/srv/www/log' ]\n"
+		    "serial = [ 'null', 'file:/srv/www/log' ]\n"
 		    "device_model_args = [ '-drive', 'file=/srv/www/disk' ]\n");
 	plans(&verb_clone, "web1 web2");
 	lacks(result.preview, "host:1.2");
+	has(result.preview, "'null', \"pty\"");
 	has(result.preview, "usbdevice = \"tablet\"");
 	lacks(result.preview, "/srv/www");
 	has(result.warning, "does not get the setting \"p9\"");
