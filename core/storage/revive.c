@@ -20,6 +20,7 @@
 #include "core/network/vlan.h"
 #include "core/pools/copies.h"
 #include "core/pools/replicate.h"
+#include "core/protect/poolfault.h"
 #include "core/protect/remedy.h"
 #include "core/xen/defread.h"
 #include "core/xen/xledit.h"
@@ -287,8 +288,20 @@ tell_rejection(struct plan *p, struct buf *told, const struct revive *how,
 	    lacked.point);
 }
 
+/* Whether a round could set the VM's current disks aside there. */
+static bool
+keeps_disks(uint32_t host, const struct vm *vm, const struct model *m)
+{
+	const struct volume *disks[OBS_DEVICES_MAX];
+
+	return host != CONF_NO_HOST && model_host_live(m, host) &&
+	    replicate_own_disks(disks, m, vm, host) > 0 &&
+	    current_holder(m, vm) == host && poolfault_host(m, vm) != host &&
+	    copies_check_volumes(m, vm, host, NULL) == 0;
+}
+
 /* Whether only that replica has some writes, which the copy on that host lacks.
- * The disks of a reachable source would be set aside. */
+ */
 static bool
 has_later_writes(const struct copyrecord *replica, const struct vm *vm,
     uint32_t host, const struct model *m)
@@ -298,8 +311,7 @@ has_later_writes(const struct copyrecord *replica, const struct vm *vm,
 
 	if (own != NULL && own->r.mark[0] != '\0')
 		return replica->ms > own->r.ms;
-	if (source == host ||
-	    (source != CONF_NO_HOST && model_host_live(m, source)))
+	if (source == host || keeps_disks(source, vm, m))
 		return false;
 	return own == NULL ||
 	    own->r.lineage.generation <= replica->lineage.generation;

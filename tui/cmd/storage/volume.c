@@ -471,9 +471,10 @@ const struct verb verb_volume_clone = {
 	.args = "VOLUME NAME",
 	.options = resizing + 1,
 	.help = "copy a volume",
-	.details = "To read the writes that a failover lost, copy the disk "
-		   "that was set aside as deleted.VM-lost..DISK, and attach "
-		   "the copy to a VM.",
+	.details =
+	    "To read the writes that a failover lost, copy the disk "
+	    "that was set aside as deleted.VM-lost.TIME..DISK, and attach "
+	    "the copy to a VM.",
 	.examples = "volume clone scratch scratch2",
 	.plan = plan_clone,
 	.wants = WANT_POOLS,
