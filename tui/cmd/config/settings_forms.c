@@ -131,6 +131,26 @@ has_scheduled_backups(const struct conf *conf, const char *store)
 	return false;
 }
 
+/* --store replaces a rule's list, so the advice repeats the stores in use. */
+static void
+advise_use(struct verb_result *out, const char *store, const struct conf *conf)
+{
+	const struct confstore_list all = confstore_all(conf);
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
+
+	for (size_t i = 0; i < all.n; i++)
+		if (has_scheduled_backups(conf, all.v[i]))
+			buf_printf(&names, "%s,", all.v[i]);
+	if (names.len == 0 &&
+	    (conf_ha_cluster(conf) == CONF_NO_CLUSTER ||
+		confstore_location(conf, CONFSTORE_MAIN) != NULL))
+		buf_puts(&names, CONFSTORE_MAIN ",");
+	buf_puts(&names, store);
+	verb_preview(out, "To use it, run: xendeck protect VM --store %s",
+	    names.p);
+	buf_free(&names);
+}
+
 static int
 plan_store(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -167,16 +187,13 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	out->harmless = !exists || !verb_call_flag(call, "--location");
 	if (!out->harmless)
 		verb_warn(out, "xendeck moves no backups to the new location.");
-	if (!exists)
-		verb_preview(out,
-		    "To use it, run: xendeck protect VM --store main,%s",
-		    call->args.v[0]);
-	else if (!confstore_is_main(call->args.v[0]) &&
-	    !has_scheduled_backups(model_conf(m), call->args.v[0]))
-		verb_preview(out,
-		    "No scheduled backup goes there yet. To use it, run: "
-		    "xendeck protect VM --store main,%s",
-		    call->args.v[0]);
+	if (!confstore_is_main(call->args.v[0]) &&
+	    !has_scheduled_backups(model_conf(m), call->args.v[0])) {
+		if (exists)
+			verb_preview(out,
+			    "No scheduled backup goes there yet.");
+		advise_use(out, call->args.v[0], model_conf(m));
+	}
 	rc = settings_plan(out, changes.p, 0, m, err);
 	if (rc == 0 && only_shows)
 		store_recipe_review(out, call->args.v[0], m);
