@@ -130,6 +130,8 @@ enum request_flag {
 	REQUEST_HIDDEN = 1 << 17,  /* def-write: the old file gets a hidden name,
 	                            * or xendomains would start it too */
 	REQUEST_EXPENDABLE = 1 << 18, /* task: see task_mark_expendable */
+	REQUEST_NEW_VM = 1 << 19,  /* def-write: no other VM may have its IP
+	                            * addresses */
 	/* The purpose of its job, on each step: see core/jobs/purpose.h. */
 	REQUEST_FOR_BACKUPS = 1 << 24,
 	REQUEST_FOR_TEST = 1 << 25,

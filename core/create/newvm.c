@@ -12,6 +12,7 @@
 #include "core/actions/needprobe.h"
 #include "core/actions/nicfilter.h"
 #include "core/base/format.h"
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
@@ -90,6 +91,34 @@ newvm_check_address(const struct model *m, uint32_t cluster,
 	return vm == NULL ? 0 :
 			    err_set(err, ERR_REFUSED, "%s is the address of %s",
 				address, vm->name);
+}
+
+int
+newvm_check_unclaimed(const struct model *m, const struct request *r,
+    struct err *err)
+{
+	struct arena a = { NULL };
+	char address[GLOBS_WORD];
+	struct def d;
+	int rc = 0;
+
+	def_read(&d, &a, r->body, strlen(r->body));
+	for (size_t i = 0; i < d.nnics; i++) {
+		const char *list = d.nics[i].ip;
+
+		while (list != NULL && globs_word(&list, address)) {
+			const struct vm *vm;
+
+			address[strcspn(address, "/")] = '\0';
+			vm = owner_of(m, r->cluster, address);
+			if (vm != NULL && strcmp(vm->name, d.name) != 0)
+				rc = err_set(err, ERR_REFUSED,
+				    "%s has become the address of %s meanwhile",
+				    address, vm->name);
+		}
+	}
+	arena_free(&a);
+	return rc;
 }
 
 void
@@ -393,6 +422,8 @@ write_definition(struct plan *p, const struct newvm *n, const struct vm *vm,
 		n->text.p, err) != 0)
 		return -1;
 	x_replace(&p->steps[p->n - 1].req.arg2, "-");
+	if (!n->restores && n->moved == NULL)
+		p->steps[p->n - 1].req.flags |= REQUEST_NEW_VM;
 	return 0;
 }
 

@@ -5,6 +5,7 @@
 #include "core/base/mem.h"
 #include "core/planner/admission.h"
 #include "core/pools/vmdisk.h"
+#include "core/safety/safety.h"
 #include "core/xen/defread.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -400,6 +401,21 @@ clone_gets_no_folder_of_its_original(void **state)
 }
 
 static void
+address_is_checked_again_before_the_write(void **state)
+{
+	const struct step *s;
+
+	(void)state;
+	plans(&verb_create, "-t cloud new --pool san -i 192.0.2.6/24");
+	for (s = result.plan.steps; s->req.op != REQ_DEF_WRITE; s++)
+		;
+	assert_int_equal(safety_check(w.model, &s->req, MONO_ZERO, &err), 0);
+	define(WEB1 " ]\n");
+	assert_int_equal(safety_check(w.model, &s->req, MONO_ZERO, &err), -1);
+	has(err.msg, "192.0.2.6 has become the address of web1");
+}
+
+static void
 clone_is_a_new_machine(void **state)
 {
 	(void)state;
@@ -496,6 +512,7 @@ main(void)
 		TEST(new_vm_counts_for_admission),
 		TEST(plain_file_of_an_encrypted_disk_is_a_risk),
 		TEST(clone_gets_no_folder_of_its_original),
+		TEST(address_is_checked_again_before_the_write),
 		TEST(clone_is_a_new_machine),
 		TEST(running_vm_is_cloned_from_snapshots),
 		cmocka_unit_test(root_disk_is_found),
