@@ -6,7 +6,9 @@
 #include <strings.h>
 
 #include "core/actions/placement.h"
+#include "core/base/items.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/config/confstore.h"
 #include "core/model/devreach.h"
@@ -272,4 +274,28 @@ protect_put_coverage(struct buf *out, const char *name, const struct pool *pool,
 	else if (pool_count_hosts(m, pool) == 1)
 		buf_puts(out, ", but not replicated");
 	buf_puts(out, ".");
+}
+
+int
+protect_check_stores(const struct conf *conf, const struct conf_backup *rule,
+    const char *given, struct err *err)
+{
+	const struct confstore_list was = confstore_of(conf, rule);
+
+	for (size_t i = 0; given != NULL && rule->every_ms > 0 && i < was.n;
+	     i++) {
+		const char *store = was.v[i];
+
+		if (items_has(given, ", ", store, strlen(store)) ||
+		    (confstore_is_main(store) &&
+			!str_begins(confstore_location(conf, store), "ssh://")))
+			continue;
+		return err_set(err, ERR_REFUSED,
+		    "--store: that would end the backups to %s, so name it "
+		    "too. "
+		    "To end them, change the rule's stores with xendeck config "
+		    "set",
+		    store);
+	}
+	return 0;
 }

@@ -23,6 +23,8 @@ deck 0 c config store vault --location "$url" --at 03:30 --keep-last 1 --keep-da
 deck 0 c protect db --backup hourly --store main,vault --yes
 says err 'Back up db daily at 03:30 in vault. Keep the last 1,'
 first=$(backup_id)
+deck 4 c protect db --store main --yes
+says err 'would end the backups to vault'
 
 round='each store reads its own changes'
 scribble /dev/alpha/root 0 1

@@ -49,7 +49,7 @@ says out 'vanished from on-beta: all before' # only protect --all tells the jour
 deck 0 c backup missing db --store on-beta --accept --yes
 
 round='it is removed'
-deck 0 c protect --all --store main,on-beta --yes
+deck 0 c config set 'backup.*.stores' main,on-beta --yes
 deck 0 c config set backup.db.stores on-beta --yes
 deck 3 c host remove beta --dry-run
 says err "config set 'replica.\*.to'"

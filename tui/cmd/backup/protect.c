@@ -302,6 +302,9 @@ set_backup(struct protect *p, struct first *f)
 	bool was_scheduled = rule.every_ms > 0, wanted;
 	char key[CONFKEY_TEXT], time[16];
 
+	if (protect_check_stores(model_conf(p->m), &rule, option(p, "--store"),
+		p->err) != 0)
+		return -1;
 	protect_key(key, CONF_BACKUP, f->vm, p->m);
 	every = set_schedule(p, key, &rule, f->vm);
 	wanted = pass_on(p, key, "--at", "at") || every != NULL;
@@ -771,7 +774,7 @@ const struct verb verb_protect = {
 	    { "--keep-weekly", NULL, "N", "and one for each of N weeks" },
 	    { "--keep-monthly", NULL, "N", "and one for each of N months" },
 	    { "--store", NULL, "STORE,...",
-		"where the backups go; store add puts one beside main" },
+		"all the stores that get its backups" },
 	    { "--exclude", NULL, "DISK,...",
 		"leave out disks, such as xvdb or *-swap; or nothing" },
 	    { "--test", NULL, "INTERVAL",

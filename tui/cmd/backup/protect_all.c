@@ -163,6 +163,8 @@ set_stores(struct cover *c, const char *key, const struct conf_backup *rule)
 	bool on_hosts = false;
 	int rc = 0;
 
+	if (protect_check_stores(c->conf, rule, given, c->err) != 0)
+		return -1;
 	if (given != NULL && given[0] != '\0')
 		buf_puts(&names, given);
 	for (size_t i = 0; given == NULL && i < l.n; i++)
@@ -508,7 +510,8 @@ const struct verb verb_protect_all = {
 	    { "--at", NULL, "TIME",
 		"the time of day of a daily or weekly backup (" PROTECT_NIGHT
 		")" },
-	    { "--store", NULL, "STORE,...", "where the backups go" },
+	    { "--store", NULL, "STORE,...",
+		"all the stores that get the backups" },
 	    { "--size", NULL, "SIZE",
 		"of a new store on each host (enough for the VMs' data)" },
 	    { "--replica", NULL, "auto|none",

@@ -131,16 +131,17 @@ has_scheduled_backups(const struct conf *conf, const char *store)
 	return false;
 }
 
-/* --store replaces a rule's list, so the advice repeats the stores in use. */
+/* --store replaces a rule's list, so the advice repeats that for all VMs. */
 static void
 advise_use(struct verb_result *out, const char *store, const struct conf *conf)
 {
-	const struct confstore_list all = confstore_all(conf);
+	const struct conf_backup rule =
+	    confstore_vm_rule(conf, 0, "*", CONFSTORE_MAIN);
+	const struct confstore_list now = confstore_of(conf, &rule);
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
-	for (size_t i = 0; i < all.n; i++)
-		if (has_scheduled_backups(conf, all.v[i]))
-			buf_printf(&names, "%s,", all.v[i]);
+	for (size_t i = 0; rule.every_ms > 0 && i < now.n; i++)
+		buf_printf(&names, "%s,", now.v[i]);
 	if (names.len == 0 &&
 	    (conf_ha_cluster(conf) == CONF_NO_CLUSTER ||
 		confstore_location(conf, CONFSTORE_MAIN) != NULL))
