@@ -413,8 +413,9 @@ put_restore(struct buf *out, const struct sheet *s,
 	    "old.conf has settings\n"
 	    "   that begin with keep_, first copy its \"backups\" and "
 	    "\"stores\" into the new\n"
-	    "   configuration. If it has none, the defaults are those of the "
-	    "old site.\n" PROMPT
+	    "   configuration, without the lost stores. If it has none, the "
+	    "defaults are\n"
+	    "   those of the old site.\n" PROMPT
 	    "xendeck protect --all --replica none --store");
 	put_word(out, farthest(s, l));
 	buf_puts(out,

@@ -8,7 +8,6 @@
 #include "core/actions/placement.h"
 #include "core/base/items.h"
 #include "core/base/mem.h"
-#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/config/confstore.h"
 #include "core/model/devreach.h"
@@ -288,7 +287,7 @@ protect_check_stores(const struct conf *conf, const struct conf_backup *rule,
 
 		if (items_has(given, ", ", store, strlen(store)) ||
 		    (confstore_is_main(store) &&
-			!str_begins(confstore_location(conf, store), "ssh://")))
+			confstore_location(conf, store) == NULL))
 			continue;
 		return err_set(err, ERR_REFUSED,
 		    "--store: that would end the backups to %s, so name it "

@@ -59,8 +59,8 @@ void protect_put_loss(struct buf *out, const struct conf_replica *rule);
 void protect_put_coverage(struct buf *out, const char *name,
     const struct pool *pool, const struct model *m);
 
-/* Refuses a list for --store, or NULL, that lacks a store of that rule. Only a
- * main store on this machine may be left out. */
+/* Refuses a list for --store, or NULL, that lacks a store of that rule. Only
+ * the default folder may be left out. */
 int protect_check_stores(const struct conf *conf,
     const struct conf_backup *rule, const char *given, struct err *err);
 

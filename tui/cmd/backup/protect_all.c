@@ -17,7 +17,6 @@
 #include "core/safety/safety.h"
 #include "core/storage/protect.h"
 #include "tui/call/choices.h"
-#include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/protect_form.h"
 #include "tui/cmd/backup/protect_trial.h"
 #include "tui/cmd/backup/space_preview.h"
@@ -483,6 +482,19 @@ offer_backup(struct field_offer *out, const struct verb_call *call,
 		    conf_find_backup(model_conf(m), cluster, ALL));
 }
 
+static void
+offer_stores(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	uint32_t host, cluster = offer_place(&host, call, m);
+	struct conf_backup rule = { .stores = NULL };
+
+	if (cluster != CONF_NO_CLUSTER)
+		rule = confstore_vm_rule(model_conf(m), cluster, ALL,
+		    CONFSTORE_MAIN);
+	verb_protect_offer_stores(out, &rule, call, m);
+}
+
 static const struct verb_field fields[] = {
 	{ "Cluster", "--cluster", .offer = offer_clusters },
 	{ "Backup", "--backup", .initial = PROTECT_AUTO,
@@ -491,8 +503,7 @@ static const struct verb_field fields[] = {
 	{ "Replica", "--replica", .initial = "auto", .words = "auto|none" },
 	{ "At", "--at", .flags = FIELD_MORE },
 	{ "Every", "--every", .flags = FIELD_MORE },
-	{ "Stores", "--store", .flags = FIELD_MORE,
-	    .offer = verb_backup_offer_stores },
+	{ "Stores", "--store", .flags = FIELD_MORE, .offer = offer_stores },
 	{ "Store size", "--size", .flags = FIELD_MORE },
 	{ .label = NULL },
 };

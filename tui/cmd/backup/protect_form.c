@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/base/window.h"
 #include "core/config/conf_print.h"
 #include "core/model/backupstate.h"
@@ -135,21 +136,43 @@ offer_test(struct field_offer *out, const struct verb_call *call,
 		offer_interval(out, backupstate_rule(m, vm).test_ms);
 }
 
+void
+verb_protect_offer_stores(struct field_offer *out,
+    const struct conf_backup *rule, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	const struct confstore_list now = confstore_of(conf, rule);
+	struct buf present = BUF_INIT(BUF_UNLIMITED);
+
+	for (size_t i = 0; i < now.n; i++)
+		buf_printf(&present, "%s,", now.v[i]);
+	for (size_t i = 0; i < conf->nstores; i++) {
+		char *more =
+		    x_asprintf("%s%s", present.p, conf->stores[i].name);
+
+		if (!confstore_has(&now, conf->stores[i].name))
+			field_choice(out, more,
+			    now.n == 1 ? "two copies" : "one more copy");
+		x_free(more);
+	}
+	if (rule->every_ms == 0)
+		verb_backup_offer_stores(out, call, m);
+	buf_free(&present);
+}
+
 static void
 offer_stores(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
 	const struct vm *vm = first_vm(call, m);
-	char both[64];
+	struct conf_backup rule = { .stores = NULL };
 
-	for (size_t i = 0; i < model_conf(m)->nstores; i++) {
-		snprintf(both, sizeof both, CONFSTORE_MAIN ",%s",
-		    model_conf(m)->stores[i].name);
-		field_choice(out, both, "two copies");
-	}
-	verb_backup_offer_stores(out, call, m);
-	if (vm != NULL && backupstate_rule(m, vm).stores != NULL)
-		field_initial(out, "%s", backupstate_rule(m, vm).stores);
+	if (vm != NULL)
+		rule = backupstate_rule(m, vm);
+	verb_protect_offer_stores(out, &rule, call, m);
+	if (rule.stores != NULL)
+		field_initial(out, "%s", rule.stores);
 }
 
 static const struct verb_field fields[] = {

@@ -12,4 +12,9 @@ extern const struct verb_form verb_protect_form;
 void verb_protect_offer_schedule(struct field_offer *out,
     const struct conf_backup *rule);
 
+/* The lists that --store may give to that rule. */
+void verb_protect_offer_stores(struct field_offer *out,
+    const struct conf_backup *rule, const struct verb_call *call,
+    const struct model *m);
+
 #endif

@@ -131,17 +131,22 @@ has_scheduled_backups(const struct conf *conf, const char *store)
 	return false;
 }
 
-/* --store replaces a rule's list, so the advice repeats that for all VMs. */
+/* --store names all stores, so the advice repeats those of the rule for all
+ * VMs, or else all in use. */
 static void
 advise_use(struct verb_result *out, const char *store, const struct conf *conf)
 {
 	const struct conf_backup rule =
 	    confstore_vm_rule(conf, 0, "*", CONFSTORE_MAIN);
-	const struct confstore_list now = confstore_of(conf, &rule);
+	const struct confstore_list l =
+	    conf->nclusters == 1 && rule.every_ms > 0 ?
+	    confstore_of(conf, &rule) :
+	    confstore_all(conf);
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
-	for (size_t i = 0; rule.every_ms > 0 && i < now.n; i++)
-		buf_printf(&names, "%s,", now.v[i]);
+	for (size_t i = 0; i < l.n; i++)
+		if (has_scheduled_backups(conf, l.v[i]))
+			buf_printf(&names, "%s,", l.v[i]);
 	if (names.len == 0 &&
 	    (conf_ha_cluster(conf) == CONF_NO_CLUSTER ||
 		confstore_location(conf, CONFSTORE_MAIN) != NULL))
