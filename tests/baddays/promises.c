@@ -244,20 +244,24 @@ promises_return(int vm, const struct state *s)
 }
 
 static bool
-has_volume(const struct state *s)
+has_volume(const struct state *s, bool is_aside)
 {
 	FOR_EACH_SITE_VM (vm)
 		FOR_EACH_COPY (f, vm)
-			if (image_same(image_as_written(image_of(f)), s->image))
+			if ((!is_aside ||
+				strstr(f->path, "/deleted.") != NULL) &&
+			    image_same(image_as_written(image_of(f)), s->image))
 				return true;
 	return false;
 }
 
+/* A purge ends the promise, even if an old replica has the same bytes. */
 static void
 review_asides(bool is_purge)
 {
 	for (size_t i = 0; i < nasides; i++) {
-		const bool exists = asides[i] != NULL && has_volume(asides[i]);
+		const bool exists =
+		    asides[i] != NULL && has_volume(asides[i], is_purge);
 
 		if (asides[i] != NULL && !is_purge)
 			tally_check(TALLY_ASIDE, exists,
