@@ -1,6 +1,7 @@
 /* Sets a VM aside, recovers it, or purges it. */
 #include "core/storage/trash.h"
 
+#include <assert.h>
 #include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
@@ -1052,6 +1053,7 @@ trash_recover(struct plan *p, struct buf *listed, const char *cluster,
 	struct asidename last;
 	uint32_t recovered, at;
 
+	assert(label != NULL);
 	label = resolve(&last, cluster, label, m);
 	if (plan_all(p, listed, cluster, label, true, m, err) != 0)
 		return -1;

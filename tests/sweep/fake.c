@@ -177,9 +177,9 @@ content_with(const struct content *bytes)
 	if (memcmp(bytes, contents, sizeof *bytes) == 0)
 		return 0;
 	hash = XXH3_64bits(bytes, sizeof *bytes);
-	for (i = 1; i < fake->ncontents; i++)
-		if (fake->hashes[i] == hash)
-			return i;
+	for (unsigned k = 1; k < fake->ncontents; k++)
+		if (fake->hashes[k] == hash)
+			return (uint16_t)k;
 	i = take_place(&fake->ncontents, FAKE_CONTENTS);
 	contents[i] = *bytes;
 	__atomic_store_n(&fake->hashes[i], hash, __ATOMIC_RELEASE);
