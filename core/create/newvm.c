@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "core/actions/action.h"
 #include "core/actions/connect.h"
@@ -12,7 +11,6 @@
 #include "core/actions/needprobe.h"
 #include "core/actions/nicfilter.h"
 #include "core/base/format.h"
-#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
@@ -24,6 +22,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
 #include "core/model/hostbound.h"
+#include "core/model/nicowner.h"
 #include "core/model/notice.h"
 #include "core/model/room.h"
 #include "core/network/vlan.h"
@@ -40,85 +39,15 @@
 #include "core/xen/vifspec.h"
 #include "core/xen/xlpatch.h"
 
-/* A vif's ip= is a list, whose addresses may have a prefix length. */
-static bool
-has_address(const char *list, const char *address)
-{
-	while (list != NULL && *list != '\0') {
-		size_t n = strcspn(list, " /");
-
-		if (n == strlen(address) && strncasecmp(list, address, n) == 0)
-			return true;
-		list += strcspn(list, " ");
-		list += strspn(list, " ");
-	}
-	return false;
-}
-
-static bool
-has_nic(const struct obs_nic *v, size_t n, const char *address)
-{
-	for (size_t i = 0; i < n; i++)
-		if (has_address(v[i].mac, address) ||
-		    has_address(v[i].ip, address))
-			return true;
-	return false;
-}
-
-/* Of a MAC or IP address; CONF_NO_CLUSTER: in any cluster. */
-static const struct vm *
-owner_of(const struct model *m, uint32_t cluster, const char *address)
-{
-	FOR_EACH_VM (vm, m) {
-		const struct def *d = def_of_vm(m, vm, MODEL_NONE);
-
-		if (cluster != CONF_NO_CLUSTER && vm->cluster != cluster)
-			continue;
-		if ((vm->ncopies > 0 &&
-			has_nic(vm->detail.nics, vm->detail.nnics, address)) ||
-		    (d != NULL && has_nic(d->nics, d->nnics, address)))
-			return vm;
-	}
-	return NULL;
-}
-
 int
 newvm_check_address(const struct model *m, uint32_t cluster,
     const char *address, struct err *err)
 {
-	const struct vm *vm = owner_of(m, cluster, address);
+	const struct vm *vm = nicowner_of(m, cluster, address);
 
 	return vm == NULL ? 0 :
 			    err_set(err, ERR_REFUSED, "%s is the address of %s",
 				address, vm->name);
-}
-
-int
-newvm_check_unclaimed(const struct model *m, const struct request *r,
-    struct err *err)
-{
-	struct arena a = { NULL };
-	char address[GLOBS_WORD];
-	struct def d;
-	int rc = 0;
-
-	def_read(&d, &a, r->body, strlen(r->body));
-	for (size_t i = 0; i < d.nnics; i++) {
-		const char *list = d.nics[i].ip;
-
-		while (list != NULL && globs_word(&list, address)) {
-			const struct vm *vm;
-
-			address[strcspn(address, "/")] = '\0';
-			vm = owner_of(m, r->cluster, address);
-			if (vm != NULL && strcmp(vm->name, d.name) != 0)
-				rc = err_set(err, ERR_REFUSED,
-				    "%s has become the address of %s meanwhile",
-				    address, vm->name);
-		}
-	}
-	arena_free(&a);
-	return rc;
 }
 
 void
@@ -129,7 +58,7 @@ newvm_draw_mac(char out[NEWVM_MAC], struct prng *random, const struct model *m)
 
 		snprintf(out, NEWVM_MAC, "00:16:3e:%02x:%02x:%02x",
 		    x >> 16 & 255, x >> 8 & 255, x & 255);
-	} while (owner_of(m, CONF_NO_CLUSTER, out) != NULL);
+	} while (nicowner_of(m, CONF_NO_CLUSTER, out) != NULL);
 }
 
 static void

@@ -162,9 +162,4 @@ void newvm_autostart(struct plan *p, struct newvm *n, const struct model *m);
 /* After its disks: says so if they have left the original's mirror. */
 void newvm_tell_unmirrored(struct newvm *n, const struct def *original);
 
-/* For a def-write with REQUEST_NEW_VM. Another job may have given one of its
- * addresses away while the disks were made. */
-int newvm_check_unclaimed(const struct model *m, const struct request *r,
-    struct err *err);
-
 #endif

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "core/commands/taskstep.h"
-#include "core/create/newvm.h"
 #include "core/model/current.h"
 #include "core/model/lost.h"
 #include "core/protect/drbdside.h"
@@ -469,7 +468,7 @@ safety_check(const struct model *m, const struct request *r,
 			return err_set(err, ERR_REFUSED, "%.100s is running", r->name);
 	}
 	if (r->op == REQ_DEF_WRITE && (r->flags & REQUEST_NEW_VM) != 0 &&
-	    newvm_check_unclaimed(m, r, err) != 0)
+	    safety_check_addresses(m, r, err) != 0)
 		return -1;
 	if (request_is_local(r) && r->op != REQ_MIGRATE)
 		return (r->flags & REQUEST_DEAD) != 0 ? check_fence(m, h, err) : 0;

@@ -86,4 +86,8 @@ int safety_refuse_attach(const struct model *m, const struct request *r,
  * never runs again and can stay until its host reboots. */
 struct sighting safety_find_for(const struct question *q, const struct request *r);
 
+/* For a def-write with REQUEST_NEW_VM. */
+int safety_check_addresses(const struct model *m, const struct request *r,
+    struct err *err);
+
 #endif
