@@ -1,5 +1,5 @@
-/* A new VM's addresses were free when it was planned. Another job may have given
- * one away while its disks were made. */
+/* A new VM's addresses were free when it was planned. Another job may have
+ * given one away while its disks were made. */
 #include <string.h>
 
 #include "core/base/globs.h"
