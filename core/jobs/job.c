@@ -31,6 +31,7 @@ job_new(const char *key, const struct plan *p, const char *operator,
 			.round = -1,
 			.deadline = MONO_NEVER,
 		};
+	risks_free(&copy.risks);
 	x_free(copy.steps);
 	return job;
 }
