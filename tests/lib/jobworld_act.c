@@ -49,7 +49,7 @@ plan_action(struct jobworld *w, struct plan *p, const struct vm *vm,
 		return false;
 	probes_init(&probes);
 	if (kind == ACTION_MIGRATE || kind == ACTION_MOVE)
-		answers_take(&probes, &a, w->d->m, false, w->now);
+		answers_take(&probes, &a, w->d->m, true, w->now);
 	a.probes = &probes;
 	rc = action_plan(p, &a, w->d->m, &err);
 	probes_free(&probes);
