@@ -329,6 +329,7 @@ the_steps_know_the_promises_and_holds(void **state)
 	expect_planned(true, "hold_s=7000\n");
 	note(NOTICE_REWOUND_TO, "db", "1970-01-01T01:00:00Z");
 	expect_planned(true, "restored_s=3600\n");
+	site_free(&s);
 }
 
 static void
