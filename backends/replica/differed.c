@@ -10,18 +10,12 @@
 #include "backends/backup/backup_compare.h"
 #include "backends/backup/backup_difference.h"
 #include "backends/pool/diskvols.h"
-#include "backends/pool/volume.h"
+#include "backends/pool/hostcall.h"
 #include "core/base/str.h"
 #include "core/model/asidename.h"
 #include "core/pools/marks.h"
 
-enum {
-	JUDGED_BYTES = 64 << 20, /* more would take too many questions */
-	/* The device mapper's limit for GROUP-VOLUME, less LVM's "-real". */
-	MAPPED_MAX = 127 - (sizeof "-real" - 1),
-	LABEL_MAX = 63, /* of pool_aside_path */
-	BESIDE_VM = sizeof "--differed999" - 1 + ASIDENAME_TIME,
-};
+enum { JUDGED_BYTES = 64 << 20 }; /* more would take too many questions */
 
 /* What both hosts have beside the disks. */
 struct survey {
@@ -179,76 +173,25 @@ find_bad_side(const struct differed *x, const struct survey *s)
 
 /* --- The point --- */
 
-/* How much of the VM's name fits into the names of the new volumes. */
-static size_t
-room_for_vm(const struct differed *x)
-{
-	size_t room = LABEL_MAX - BESIDE_VM;
-
-	for (size_t i = 0; i < x->n; i++) {
-		const char *disk = x->v[i].other.disk;
-		size_t used = asidename_length(disk + strlen("/dev/")) +
-		    strlen("deleted...") + BESIDE_VM;
-
-		if (used + room > MAPPED_MAX)
-			room = used < MAPPED_MAX ? MAPPED_MAX - used : 0;
-	}
-	return room;
-}
-
-static const char *
-kept_path(const struct differed *x, size_t i, const char *label, time_t at)
-{
-	char path[DISK_PATH_MAX], when[ASIDENAME_TIME];
-	struct tm tm;
-
-	strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&at, &tm));
-	pool_aside_path(path, x->v[i].other.disk, "deleted",
-	    taskrun_text(x->t, "%s.%s", label, when));
-	return arena_strdup(&x->t->mem, path);
-}
-
-/* The snapshot of a thick LV gets room for all of it. */
-static int
-keep_volume(const struct differed *x, const char *volume, const char *kept,
-    struct err *err)
-{
-	struct look v;
-
-	if (volume_change(x->t, x->peer,
-		TOOL_ARGV("snapshot", volume, kept, "100"), HOSTCALL_INSIST,
-		err) != 0 ||
-	    volume_look(&v, x->t, x->peer, kept, "raw", err) != 0)
-		return -1;
-	return v.present && v.valid ?
-	    0 :
-	    err_set(err, ERR_FAILED, "%s did not create %s", x->peer, kept);
-}
-
-/* Half a point is taken back, as its origins still have all of it. */
 static int
 set_aside(struct difference *d, const struct differed *x,
     const struct survey *s, struct err *err)
 {
-	char label[ASIDENAME_LABEL];
+	struct asidecopy copy = { x->t, x->peer, ASIDE_DIFFERENCE,
+		s->number + 1, d->at_s,
+		arena_array(&x->t->mem, x->n, sizeof *copy.v), x->n };
+	const char *label;
 
 	if (s->kept >= DIFFERENCE_KEPT)
 		return err_set(err, ERR_FAILED,
 		    "%d earlier copies are set aside; purge those that you no "
 		    "longer need, from: xendeck rewind %s",
 		    s->kept, x->t->args.vm);
-	asidename_label(label, x->t->args.vm, room_for_vm(x), ASIDE_DIFFERENCE,
-	    s->number + 1);
-	for (size_t i = 0; i < x->n; i++) {
-		if (keep_volume(x, x->v[i].other.volume,
-			kept_path(x, i, label, d->at_s), err) == 0)
-			continue;
-		for (size_t k = 0; k <= i; k++)
-			volume_remove(x->t, x->peer,
-			    kept_path(x, k, label, d->at_s), NULL, NULL);
+	for (size_t i = 0; i < x->n; i++)
+		copy.v[i] = x->v[i].other;
+	if ((label = asidecopy_keep(&copy, err)) == NULL)
 		return -1;
-	}
-	d->point = arena_strdup(&x->t->mem, label);
+	d->point = label;
 	return 0;
 }
 

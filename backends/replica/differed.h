@@ -1,19 +1,15 @@
 #ifndef BACKENDS_REPLICA_DIFFERED_H
 #define BACKENDS_REPLICA_DIFFERED_H
 
+#include "backends/replica/asidecopy.h"
 #include "backends/step/taskrun.h"
 #include "core/model/difference.h"
 
 /* A replica or a mirror that differs from its VM's disks, although no write
  * explains that. */
 
-struct differed_side {
-	const char *volume; /* that has the data */
-	const char *disk;   /* the path that the VM's disk has or would have */
-};
-
 struct differed_disk {
-	struct differed_side own, other;
+	struct asidecopy_disk own, other;
 	const struct ranges *ranges; /* in which they differ; NULL: nowhere */
 };
 

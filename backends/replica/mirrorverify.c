@@ -92,7 +92,7 @@ struct kept {
 
 /* Sets the volume below a side, and the path that its disk would have there. */
 static int
-find_below(struct differed_side *out, const struct mirrorside *s,
+find_below(struct asidecopy_disk *out, const struct mirrorside *s,
     const char *path, struct err *err)
 {
 	const char *lv =
@@ -103,7 +103,7 @@ find_below(struct differed_side *out, const struct mirrorside *s,
 	if (!str_begins(lv, "/dev/"))
 		return err_set(err, ERR_FAILED,
 		    "%s did not report the volume below %s", s->host, path);
-	*out = (struct differed_side){ lv,
+	*out = (struct asidecopy_disk){ lv,
 		taskrun_text(s->t, "%.*s%s", (int)(str_base_name(lv) - lv), lv,
 		    str_base_name(path)) };
 	return 0;

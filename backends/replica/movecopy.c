@@ -232,7 +232,8 @@ claim_replica(struct movecopy *m, struct err *err)
 		return replica_check_claim(&target, "move", err);
 	if (record_read(&source, m->t, m->source, err) != 0 ||
 	    record_read(&target, m->t, m->target, err) != 0 ||
-	    replica_check_pair(&source, &target, err) != 0)
+	    replica_check_pair(&source, &target, err) != 0 ||
+	    replica_keep_newer(&source, &target, err) != 0)
 		return -1;
 	return replica_claim(&target, "move", err);
 }

@@ -12,7 +12,9 @@
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/volume.h"
+#include "backends/replica/asidecopy.h"
 #include "backends/step/files.h"
+#include "core/base/utc.h"
 #include "core/config/poolkind.h"
 
 enum { RESEND_BYTES = 64 << 20, RESEND_SHARE = 20 };
@@ -75,6 +77,50 @@ replica_check_pair(const struct record *source, const struct record *target,
 		return err_set(err, ERR_FAILED,
 		    "the copy of %s on %s is newer than its disks on %s", vm,
 		    target->host, source->host);
+	return 0;
+}
+
+static bool
+has_later_writes(const struct record *source, const struct record *target)
+{
+	return source->r.promoted[0] != '\0' &&
+	    strcmp(target->r.mark, source->r.promoted) > 0 &&
+	    strcmp(target->r.source, source->host) != 0 &&
+	    lineage_outdates(&source->r.lineage, &target->r.lineage);
+}
+
+/* The label's number is that of the failover's generation. */
+int
+replica_keep_newer(const struct record *source, const struct record *target,
+    struct err *err)
+{
+	const struct copyrecord *r = &target->r;
+	struct asidecopy x = { target->t, target->host, ASIDE_FAILOVER,
+		(unsigned)r->lineage.generation + 1, .n = 0 };
+	const char *label;
+
+	if (!has_later_writes(source, target))
+		return 0;
+	x.at = utc_parse_ms(r->mark) / 1000;
+	x.v = arena_array(&x.t->mem, r->disks.n + 1, sizeof *x.v);
+	for (size_t i = 0; i < r->disks.n; i++) {
+		const struct diskvol *mark;
+		struct diskvols s;
+
+		if (diskvols_read(&s, x.t, x.host, r->disks.v[i], err) != 0)
+			return -1;
+		if ((mark = diskvols_round(&s, r->mark, NULL)) != NULL)
+			x.v[x.n++] =
+			    (struct asidecopy_disk){ mark->path, s.disk };
+	}
+	if (x.n == 0)
+		return 0;
+	if ((label = asidecopy_keep(&x, err)) == NULL)
+		return err_prefix(err,
+		    "cannot keep the newer replica of %s on %s", r->vm, x.host);
+	printf("the replica on %s had later writes than the one that %s failed "
+	       "over to; it is kept as %s\n",
+	    x.host, r->vm, label);
 	return 0;
 }
 

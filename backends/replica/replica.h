@@ -32,6 +32,11 @@ int replica_set_snapshots_aside(struct taskrun *t, const char *host,
 /* -1 unless the source's copy may be written over the target's. */
 int replica_check_pair(const struct record *source, const struct record *target,
     struct err *err);
+/* Call it before a write to the target's replica. It sets that aside as a point
+ * if a failover has taken an older one, since it may have the only later
+ * writes. */
+int replica_keep_newer(const struct record *source, const struct record *target,
+    struct err *err);
 /* The token of a round that may have left processes on the host; or "". */
 const char *replica_open_round(const struct record *x);
 /* Makes this task, a "round" or a "move", the writer of the replica. */

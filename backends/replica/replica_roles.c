@@ -270,6 +270,7 @@ replica_step_promote(struct taskrun *t, struct err *err)
 	current = p.x;
 	record_raise(&current);
 	current.r.source = t->args.replica.outdates;
+	current.r.promoted = p.x.r.mark;
 	copyrecord_set_peer(&current.r, &t->mem, current.r.source,
 	    t->args.copy.boot_id);
 	if (take_over(&p, &current, err) != 0)

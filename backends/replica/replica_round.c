@@ -62,7 +62,8 @@ survey(struct round *r, struct err *err)
 
 	if (record_read_both(&r->here, &r->there, t, r->source, r->target,
 		err) != 0 ||
-	    replica_check_pair(&r->here, &r->there, err) != 0)
+	    replica_check_pair(&r->here, &r->there, err) != 0 ||
+	    replica_keep_newer(&r->here, &r->there, err) != 0)
 		return -1;
 	r->v = arena_array(&t->mem, n + 1, sizeof *r->v);
 	while (r->n < n) {

@@ -51,6 +51,7 @@ static const struct field {
 	{ "copy\tdisk\t", SHAPE_LIST, AT(disks) },
 	{ "copy\tvolume\t", SHAPE_LIST, AT(volumes) },
 	{ "copy\trewinds\t", SHAPE_NUMBER, AT(rewinds) },
+	{ "copy\tpromoted\t", SHAPE_WORD, AT(promoted) },
 	{ "copy\trejected\t", SHAPE_WORD, AT(rejected) },
 	{ "copy\trejected-for\t", SHAPE_WORD, AT(rejected_for) },
 	{ "copy\tlabel\t", SHAPE_WORD, AT(label) },

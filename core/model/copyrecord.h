@@ -44,6 +44,9 @@ struct copyrecord {
 	/* How often the VM had gone back in time when the copy had this data.
 	 */
 	int64_t rewinds;
+	/* The mark of the replica that a promotion has made this copy; or "".
+	 */
+	const char *promoted;
 	/* Of a replica. */
 	const char
 	    *rejected; /* the "restore" or the like that it lacks; or "" */

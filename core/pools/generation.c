@@ -46,6 +46,8 @@ generation_raise(struct copyrecord *r, struct arena *a, const char *host,
 	r->disks = was.disks;
 	r->overruled = was.overruled;
 	r->rewinds = was.rewinds;
+	if (was.role == COPYRECORD_CURRENT)
+		r->promoted = was.promoted;
 	raise_lineage(&r->lineage, args, token);
 	for (size_t i = 0; i < args->peers.n; i++)
 		copyrecord_set_peer(r, a, args->peers.v[i], boot_id);

@@ -554,6 +554,67 @@ test_two_replicas(void **state)
 	    guest_newest_state());
 }
 
+static int later_state;
+
+/* alpha has died, and beta has taken over with the older of two replicas. */
+static void
+set_up_older_replica(void)
+{
+	replicas_set_up();
+	guest_write("alpha");
+	assert_true(replicas_round("alpha", "gamma",
+	    &(struct stepargs){
+		.copy.newest_mark = replicas_record("beta").mark }));
+	later_state = guest_newest_state();
+	guest_stop("alpha");
+	assert_true(replicas_promote("beta", NULL));
+}
+
+static bool
+round_to_gamma(void)
+{
+	return replicas_round("beta", "gamma", NULL);
+}
+
+static void
+check_later_writes(bool done)
+{
+	EXPECT(guest_state_of("gamma", "deleted.db-lost2.*..") == later_state ||
+		(!done && replicas_failover_state("gamma") == later_state),
+	    "the later writes are lost");
+}
+
+static void
+finish_later_writes(bool done)
+{
+	(void)done;
+	EXPECT(round_to_gamma() && round_to_gamma(), "a later round fails");
+	check_later_writes(true);
+	EXPECT(fake_count("gamma", "*/deleted.*") == GUEST_DISKS,
+	    "gamma has kept more than one point");
+}
+
+static void
+test_newer_replica_is_kept(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .set_up = set_up_older_replica,
+	    .faults = FEW_FAULTS | SWEEP_BIT(SWEEP_KILL),
+	    .run = round_to_gamma,
+	    .check = check_later_writes,
+	    .finish = finish_later_writes });
+}
+
+static void
+test_older_replica_is_overwritten(void **state)
+{
+	(void)state;
+	start(set_up_older_replica);
+	SET_RECORD("beta", promoted, "29990101T000000Z");
+	assert_true(round_to_gamma());
+	assert_int_equal(fake_count("gamma", "*/deleted.*"), 0);
+}
+
 /* --- What changes during a round --- */
 
 static void
@@ -998,6 +1059,8 @@ main(void)
 		cmocka_unit_test(test_two_first_rounds),
 		cmocka_unit_test(test_spare_without_copy),
 		cmocka_unit_test(test_two_replicas),
+		cmocka_unit_test(test_newer_replica_is_kept),
+		cmocka_unit_test(test_older_replica_is_overwritten),
 		cmocka_unit_test(test_guest_starts),
 		cmocka_unit_test(test_disk_grows),
 		cmocka_unit_test(test_definition_changes),
