@@ -196,7 +196,7 @@ verb_order_plan(struct order *o, const struct verb *v, struct session *s)
 			return verb_fail(&err);
 		order_ask(o, asked, s->model);
 		preflight_wait(asked, s);
-		if (o->planning == NULL && !preflight_lists(o, s->model) &&
+		if (o->planning == NULL && !action_writes_memory(&o->action) &&
 		    o->action.kind != ACTION_START &&
 		    o->action.to == MODEL_NONE)
 			explain_choices(o, s->model, work_probes(asked));
