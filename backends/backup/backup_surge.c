@@ -14,6 +14,7 @@
 #include "backends/step/files.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
+#include "core/model/retention.h"
 #include "core/model/surgestate.h"
 #include "core/storage/backup.h"
 #include "core/xen/progress.h"
@@ -207,6 +208,7 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 	struct surge_point *v = backup_surge_points(r), *p = &v[r->nbackups];
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	const char *base = NULL;
+	struct retention rule;
 	bool is_whole = true;
 
 	b->change = "";
@@ -223,6 +225,8 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 		surge_judge(v, r->nbackups + 1, news);
 	}
 	p->r.hours = a->promised_hours;
+	if (retention_read(&rule, a->keep, NULL) == 0)
+		retention_promise(&p->r, &rule);
 	p->r.is_manual = a->manual;
 	p->r.until_s = backup_surge_until_s(r);
 	surge_put(&text, &p->r);

@@ -2,10 +2,13 @@
  * promise takes a place from the counts. */
 #include "core/model/retention.h"
 
+#include <assert.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/config/conf_schema.h"
 #include "core/model/surgestate.h"
 
 enum { HOUR_S = 3600, DAY_S = 24 * HOUR_S };
@@ -46,6 +49,27 @@ retention_read(struct retention *r, const char *keep, struct err *err)
 			    options[i]);
 	}
 	return 0;
+}
+
+/* The hours have a promise of their own. */
+static long
+default_count(enum retention_rule rule)
+{
+	struct conf_backup b = { .match = NULL };
+
+	conf_section_defaults(CONF_BACKUP, &b);
+	return (const long[RETENTION_RULES]){ b.keep_last, LONG_MAX,
+		b.keep_daily, b.keep_weekly, b.keep_monthly }[rule];
+}
+
+void
+retention_promise(struct surge_record *record, const struct retention *r)
+{
+	static_assert((int)SURGE_COUNTS == (int)RETENTION_RULES, "one each");
+
+	for (enum retention_rule i = 0; i < RETENTION_RULES; i++)
+		record->counts[i] =
+		    r->counts[i] > default_count(i) ? r->counts[i] : 0;
 }
 
 static void
@@ -208,9 +232,9 @@ keep_held(enum retention_worth *worth, const struct surge_point *v, size_t n,
 
 /* A damaged backup may yet be healed, so it keeps its place. But it takes none
  * from a good one, so the rules are applied again without the damaged ones. */
-void
-retention_judge(enum retention_worth *worth, const struct surge_point *v,
-    size_t n, const struct retention *r)
+static void
+judge_by(enum retention_worth *worth, const struct surge_point *v, size_t n,
+    const struct retention *r)
 {
 	struct entry *e = x_calloc(n + 1, sizeof *e);
 	size_t ngood = 0;
@@ -232,6 +256,38 @@ retention_judge(enum retention_worth *worth, const struct surge_point *v,
 		*e[ngood - 1].worth = RETENTION_FIRM;
 	keep_held(worth, v, n, r);
 	x_free(e);
+}
+
+/* Judges the newest backup that has a promise, and those before it, by that. */
+static void
+keep_promised(enum retention_worth *worth, const struct surge_point *v,
+    size_t n, const struct retention *r)
+{
+	struct retention promised = *r;
+	enum retention_worth *longer;
+	size_t covered = n;
+
+	while (covered > 0 && !surge_has_counts(&v[covered - 1].r))
+		covered--;
+	if (covered == 0)
+		return;
+	for (enum retention_rule i = 0; i < RETENTION_RULES; i++)
+		if (r->counts[i] == default_count(i) &&
+		    v[covered - 1].r.counts[i] > r->counts[i])
+			promised.counts[i] = (long)v[covered - 1].r.counts[i];
+	longer = x_calloc(n, sizeof *longer);
+	judge_by(longer, v, n, &promised);
+	for (size_t i = 0; i < covered; i++)
+		raise_to(&worth[i], longer[i]);
+	x_free(longer);
+}
+
+void
+retention_judge(enum retention_worth *worth, const struct surge_point *v,
+    size_t n, const struct retention *r)
+{
+	judge_by(worth, v, n, r);
+	keep_promised(worth, v, n, r);
 }
 
 size_t

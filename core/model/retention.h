@@ -39,6 +39,11 @@ enum retention_worth {
 /* Reads a step's `keep`: "--keep-last=3 --keep-hourly=24 ...". */
 int retention_read(struct retention *r, const char *keep, struct err *err);
 
+/* Writes into a new backup's record the counts that exceed their defaults. They
+ * go on holding for it and all earlier backups if the settings fall back to the
+ * defaults, as they do after a total loss. Any other count replaces them. */
+void retention_promise(struct surge_record *record, const struct retention *r);
+
 /* Sets worth[i] for each of the backups, which come oldest first. Ages count
  * from the newest one, so nothing expires while backups fail. */
 void retention_judge(enum retention_worth *worth, const struct surge_point *v,

@@ -16,7 +16,7 @@ enum surge_kind {
 	SURGE_EXPLAINED, /* by a job that recurs */
 };
 
-enum { SURGE_BURSTS = 8, SURGE_HOLDS = 5, SURGE_ID = 24 };
+enum { SURGE_BURSTS = 8, SURGE_HOLDS = 5, SURGE_ID = 24, SURGE_COUNTS = 5 };
 
 /* What a backup says of itself. A zeroed one is that of an earlier release. */
 struct surge_record {
@@ -28,6 +28,9 @@ struct surge_record {
 	bool is_excused; /* it is a burst that has no hold of its own */
 	bool is_manual;  /* no schedule has made it */
 	int64_t hours;   /* for which its schedule has promised to keep it */
+	/* Those of its retention that exceeded the default, else 0: see
+	 * core/model/retention.h. */
+	int64_t counts[SURGE_COUNTS];
 	int64_t back_s;  /* the backup that its VM has gone back to; or 0 */
 	int64_t until_s; /* the journal held the backups up to then; or 0 */
 	/* Each backup inherits the rest, since pruning deletes the others. */
@@ -58,6 +61,7 @@ struct surge_news {
 /* The text is one word. Reading ends at a blank, and skips unknown items. */
 void surge_read(struct surge_record *r, const char *text);
 void surge_put(struct buf *out, const struct surge_record *r);
+bool surge_has_counts(const struct surge_record *r);
 
 /* In a full list, the oldest gives way, but never the first hold. */
 void surge_add_burst(struct surge_record *r, struct surge_burst b);

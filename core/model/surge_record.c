@@ -44,10 +44,19 @@ surge_add_hold(struct surge_record *r, int64_t at_s)
 		r->holds_s[r->nholds++] = at_s;
 }
 
+bool
+surge_has_counts(const struct surge_record *r)
+{
+	for (size_t i = 0; i < SURGE_COUNTS; i++)
+		if (r->counts[i] != 0)
+			return true;
+	return false;
+}
+
 void
 surge_read(struct surge_record *r, const char *text)
 {
-	int64_t v[3];
+	int64_t v[SURGE_COUNTS];
 
 	*r = (struct surge_record){ .is_known = false };
 	do {
@@ -66,6 +75,8 @@ surge_read(struct surge_record *r, const char *text)
 			r->packed = v[0];
 		} else if (read_item(v, 1, text, "hours")) {
 			r->hours = v[0];
+		} else if (read_item(v, SURGE_COUNTS, text, "keep")) {
+			memcpy(r->counts, v, sizeof r->counts);
 		} else if (read_item(v, 1, text, "back")) {
 			r->back_s = v[0];
 		} else if (read_item(v, 1, text, "until")) {
@@ -95,6 +106,9 @@ surge_put(struct buf *out, const struct surge_record *r)
 		buf_printf(out, ",packed:%" PRId64, r->packed);
 	if (r->hours != 0)
 		buf_printf(out, ",hours:%" PRId64, r->hours);
+	for (size_t i = 0; surge_has_counts(r) && i < SURGE_COUNTS; i++)
+		buf_printf(out, "%s:%" PRId64, i == 0 ? ",keep" : "",
+		    r->counts[i]);
 	if (r->back_s != 0)
 		buf_printf(out, ",back:%" PRId64, r->back_s);
 	if (r->until_s != 0)

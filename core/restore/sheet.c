@@ -409,13 +409,10 @@ put_restore(struct buf *out, const struct sheet *s,
 	    "xendeck backup settings --to old.conf --store");
 	put_word(out, farthest(s, l));
 	buf_puts(out,
-	    "\n\n7. Resume the backups. A schedule deletes old ones. If "
-	    "old.conf has settings\n"
-	    "   that begin with keep_, first copy its \"backups\" and "
-	    "\"stores\" into the new\n"
-	    "   configuration, without the lost stores. If it has none, the "
-	    "defaults are\n"
-	    "   those of the old site.\n" PROMPT
+	    "\n\n7. Resume the backups. The old ones stay for as long as was "
+	    "promised. For\n"
+	    "   new ones, old.conf has the old site's schedules and "
+	    "retention.\n" PROMPT
 	    "xendeck protect --all --replica none --store");
 	put_word(out, farthest(s, l));
 	buf_puts(out,

@@ -401,52 +401,6 @@ put_surge_news(struct buf *args, uint32_t cluster, const char *vm,
 	    .backup.hold_s = hold_until_s(m, cluster, vm));
 }
 
-static void
-add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
-    bool is_scheduled, const struct model *m)
-{
-	bool frozen = rule_of(t->conf, vm->cluster, vm->name).freeze != NULL;
-	const int hours =
-	    hourly_promised_hours(t->conf, vm->cluster, vm->name, store);
-	struct buf rules,
-	    *args = &task_step(t, TASK_FINISH, TASKSTEP_COMMIT,
-		"complete the backup of %s", vm->name)
-			 ->args;
-
-	buf_init(&rules, BUF_UNLIMITED);
-	if (vm->conf != NULL)
-		conf_print_vm(vm->conf, &rules);
-	STEP_PUT(args, .backup.rules = rules.p,
-	    .backup.consistency = !live ? "stopped" :
-		frozen                  ? "frozen" :
-					  "crash",
-	    .backup.autostart =
-		hostsetup_get(model_setup(m, t->host), "boot", vm->name),
-	    .backup.has_past = has_past(vm, store, m),
-	    .backup.off = vm->ncopies == 0, .backup.manual = !is_scheduled,
-	    .backup.promised_hours = hours > 0 ? hours : 0);
-	put_surge_news(args, vm->cluster, vm->name, m);
-	storenews_put_all(args, vm->cluster, store, m);
-	buf_free(&rules);
-}
-
-/* The repository may also hold backups of a deleted VM of the same name. The
- * journal has forgotten a deleted VM, so that says nothing about its past. */
-static void
-put_owner(struct buf *args, struct backup_set s, const struct model *m)
-{
-	const struct vm *vm = backupname_owner(m, s.cluster, s.repository);
-	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
-	char uuid[UUID_STR];
-
-	STEP_PUT(args,
-	    .backup.has_past = vm == NULL || has_past(vm, s.store, m));
-	if (d == NULL)
-		return;
-	uuid_format(uuid, &d->uuid);
-	STEP_PUT(args, .backup.owner = uuid);
-}
-
 enum { KEEP_TEXT = 160 };
 
 /* Returns keep: the retention as retention_read takes it. Without
@@ -468,6 +422,57 @@ keep_of(char keep[KEEP_TEXT], struct backup_set s, const struct model *m)
 	    c.keep_last, confstore_keep_hourly(&c), c.keep_daily, c.keep_weekly,
 	    c.keep_monthly, within);
 	return keep;
+}
+
+static void
+add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
+    bool is_scheduled, const struct model *m)
+{
+	bool frozen = rule_of(t->conf, vm->cluster, vm->name).freeze != NULL;
+	const int hours =
+	    hourly_promised_hours(t->conf, vm->cluster, vm->name, store);
+	const struct backup_set set = {
+		.cluster = vm->cluster, .vm = vm->name, .store = store
+	};
+	char keep[KEEP_TEXT];
+	struct buf rules,
+	    *args = &task_step(t, TASK_FINISH, TASKSTEP_COMMIT,
+		"complete the backup of %s", vm->name)
+			 ->args;
+
+	buf_init(&rules, BUF_UNLIMITED);
+	if (vm->conf != NULL)
+		conf_print_vm(vm->conf, &rules);
+	STEP_PUT(args, .backup.rules = rules.p,
+	    .backup.consistency = !live ? "stopped" :
+		frozen                  ? "frozen" :
+					  "crash",
+	    .backup.autostart =
+		hostsetup_get(model_setup(m, t->host), "boot", vm->name),
+	    .backup.has_past = has_past(vm, store, m),
+	    .backup.off = vm->ncopies == 0, .backup.manual = !is_scheduled,
+	    .backup.promised_hours = hours > 0 ? hours : 0,
+	    .backup.keep = keep_of(keep, set, m));
+	put_surge_news(args, vm->cluster, vm->name, m);
+	storenews_put_all(args, vm->cluster, store, m);
+	buf_free(&rules);
+}
+
+/* The repository may also hold backups of a deleted VM of the same name. The
+ * journal has forgotten a deleted VM, so that says nothing about its past. */
+static void
+put_owner(struct buf *args, struct backup_set s, const struct model *m)
+{
+	const struct vm *vm = backupname_owner(m, s.cluster, s.repository);
+	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
+	char uuid[UUID_STR];
+
+	STEP_PUT(args,
+	    .backup.has_past = vm == NULL || has_past(vm, s.store, m));
+	if (d == NULL)
+		return;
+	uuid_format(uuid, &d->uuid);
+	STEP_PUT(args, .backup.owner = uuid);
 }
 
 static void

@@ -48,6 +48,12 @@ static const struct row {
 	    0, 4 },
 	{ "an excused burst", KEEP(1, 0, 0), "1 10 29 30:excused 31 198",
 	    ".sFF.F", 0, 0 },
+	{ "the settings were lost", KEEP(3, 0, 0),
+	    "1 2 3:keep:6:0:0:0:0 4 5 6 7", ".FF.FFF", 0, 0 },
+	{ "the operator wants fewer", KEEP(2, 0, 0),
+	    "1 2 3:keep:6:0:0:0:0 4 5 6 7", ".....FF", 0, 0 },
+	{ "the newest promise counts", KEEP(3, 0, 0),
+	    "1 2:keep:9:0:0:0:0 3:keep:5:0:0:0:0 4 5 6 7", "..F.FFF", 0, 0 },
 	{ "a week later", KEEP(1, 0, 0), "1 10 29 30:excused 31 199", ".....F",
 	    0, 0 },
 };
@@ -175,11 +181,31 @@ a_year_with_a_nightly_job_is_bounded(void **state)
 	assert_true(n > (size_t)7 * 24);
 }
 
+static void
+only_a_longer_count_is_promised(void **state)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct surge_record record = { 0 };
+	struct retention r;
+
+	(void)state;
+	assert_int_equal(retention_read(&r,
+			     "--keep-last=3 --keep-hourly=48 --keep-daily=2 "
+			     "--keep-weekly=4 --keep-monthly=24",
+			     NULL),
+	    0);
+	retention_promise(&record, &r);
+	surge_put(&text, &record);
+	assert_string_equal(text.p, "unknown,keep:0:0:0:0:24");
+	buf_free(&text);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_backup_has_its_worth),
+		cmocka_unit_test(only_a_longer_count_is_promised),
 		cmocka_unit_test(a_manual_backup_takes_no_hour),
 		cmocka_unit_test(the_reserve_takes_the_least_valuable_first),
 		cmocka_unit_test(a_year_with_a_nightly_job_is_bounded),
