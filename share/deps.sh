@@ -142,11 +142,20 @@ first_that() { # TEST A|B...
 	return 1
 }
 
+# libguestfs builds its VM from the files of Debian's packages. A newer GCC may have
+# turned two of those into links to its own libraries, which that VM then needs too.
+complete_guestfs() {
+	for folder in /usr/lib/*/guestfs/supermin.d; do
+		[ -n "$tests" ] && [ -w "$folder" ] || continue
+		readlink -f "$folder/../../libstdc++.so.6" "$folder/../../libgcc_s.so.1" >"$folder/hostfiles-gcc"
+	done
+}
+
 missing=
 for p in $build $tests; do
 	first_that is_installed "$p" >/dev/null || missing="$missing $p"
 done
-[ -n "$missing" ] || exit 0
+[ -n "$missing" ] || { complete_guestfs && exit 0; }
 
 # Libraries that were built from source will do. Only root can add Xen's.
 if [ -z "$tests" ] && can_build && { has_module xenlight || [ "$(id -u)" != 0 ]; }; then
@@ -202,3 +211,4 @@ for p in $missing; do
 done
 # shellcheck disable=SC2086
 apt-get install -q -y --no-install-recommends $chosen
+complete_guestfs
