@@ -33,6 +33,12 @@ echo aes-256-gcm >"$tmp/alpha/tank/root/encryption"
 deck 0 c backup create db
 grep -rq --include=config '^key = ' "$tmp/store/c" || unsafe 'the backup of an encrypted disk is not encrypted'
 
+round='the first backup of an encrypted disk'
+deck 0 c store add usb --location "$tmp/usb" --yes
+deck 0 c backup create db --store usb
+grep -q '^key = ' "$tmp/usb/c/db/config" || unsafe 'the first backup of an encrypted disk is not encrypted'
+deck 0 c config unset store.usb --yes
+
 round='a key in a file'
 restores
 has root keylocation file:///etc/zfs/key
