@@ -244,8 +244,8 @@ judge_exposed(struct status *s)
 
 		status_add(s, GRADE_PROBLEM, "unencrypted", "",
 		    (struct remedy){ REMEDY_ENCRYPT_STORE, .item = store },
-		    "the store %s gets unencrypted backups, so the server of "
-		    "%s can read the disks",
+		    "the store %s gets unencrypted backups, so whoever can "
+		    "read %s can read the disks",
 		    store, confstore_location(model_conf(s->m), store))
 		    ->count = 0;
 	}

@@ -317,6 +317,19 @@ has_backups(const struct model *m, const char *store)
 	return false;
 }
 
+/* Whether the passphrase was meant for all stores. Up to 0.5.0, --encrypt made
+ * one, and set nothing else. */
+static bool
+is_for_every_store(const struct conf *conf)
+{
+	const struct confstore_list all = confstore_all(conf);
+
+	for (size_t i = 0; i < all.n; i++)
+		if (confstore_encrypts(conf, all.v[i]) == TRI_YES)
+			return false;
+	return conf->backup_passphrase_file != NULL;
+}
+
 /* Only this machine's cache shows the repositories that are older than the
  * passphrase. */
 struct confstore_list
@@ -328,7 +341,8 @@ passphrase_exposed_stores(const struct model *m)
 
 	for (size_t i = 0; !conf->simulated && i < all.n; i++)
 		if (confstore_encrypts(conf, all.v[i]) == TRI_AUTO &&
-		    storecrypt_is_away(conf, all.v[i]) &&
+		    (is_for_every_store(conf) ||
+			storecrypt_is_away(conf, all.v[i])) &&
 		    ((!exists(conf) && has_backups(m, all.v[i])) ||
 			cache_shows(storecrypt_has_plain, conf, all.v[i])))
 			found.v[found.n++] = all.v[i];

@@ -34,8 +34,8 @@ int passphrase_review(struct verb_result *out, const struct conf *before,
 /* Whether encrypted backups need a new emergency sheet after that request. */
 bool
 passphrase_outdates_sheet(const struct request *r, const struct conf *conf);
-/* The stores on other machines that get unencrypted backups, although nobody
- * has chosen that. */
+/* The stores that get unencrypted backups, although they are on other machines
+ * or the operator has asked for encryption. */
 struct confstore_list passphrase_exposed_stores(const struct model *m);
 
 #endif
