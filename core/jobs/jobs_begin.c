@@ -11,6 +11,7 @@
 #include "core/model/defpending.h"
 #include "core/model/hostoff.h"
 #include "core/model/move_window.h"
+#include "core/protect/remedy.h"
 #include "core/safety/safety.h"
 
 /* --- Steps before it -------------------------------------------------------- */
@@ -274,6 +275,33 @@ add_advice(struct err *err, const struct jobs_at *a)
 	    why.msg, name, name);
 }
 
+/* Shows why the step waits. While its VM is off for want of a host, it does so
+ * as soon as a poll could have answered, and with the way on. */
+static void
+show_obstacle(struct jobs_at *a, const struct model *m, const char *why,
+    int64_t waited_ms)
+{
+	enum { POLL_MS = 2000 };
+	char way[REMEDY_TEXT], text[JOBS_TEXT + REMEDY_TEXT];
+	bool held = jobs_is_held_up(a, m);
+
+	if (waited_ms < (held ? POLL_MS : JOBS_SHOWN_MS))
+		return;
+	FOR_EACH_HOST (h, m) {
+		struct remedy r;
+
+		if (!held || h->cluster != a->s->plan.req.cluster ||
+		    !host_troubled(h) || notice_host_is_down(m, h))
+			continue;
+		r = remedy_for_stranded(m, h);
+		snprintf(text, sizeof text, "%.500s. %s", why,
+		    remedy_sentence(way, &r, "xendeck ", m));
+		why = way[0] != '\0' ? text : why;
+		break;
+	}
+	jobs_show_wait(a, why);
+}
+
 static void
 wait_or_fail(struct jobs_at *a, const struct jobs_turn *t, struct err *err)
 {
@@ -300,8 +328,7 @@ wait_or_fail(struct jobs_at *a, const struct jobs_turn *t, struct err *err)
 		jobs_fail(a, t->now, t->wall_ms, err->msg);
 		return;
 	}
-	if (ms >= JOBS_SHOWN_MS)
-		jobs_show_wait(a, err->msg);
+	show_obstacle(a, t->m, err->msg, ms);
 	if (!jobs_undoes(a))
 		x_replace(&r->why, err->msg);
 	r->again = mono_add_ms(t->now, JOBS_WAIT_MS);

@@ -15,12 +15,29 @@
 #include "core/protect/snapshottie.h"
 #include "core/protect/verdict_priv.h"
 
+/* Whether a job has stopped the VM to start it again, and a host is
+ * unreachable. That start waits for the host, or for a proof. */
+static bool
+is_held_up(const struct model *m, const struct vm *vm)
+{
+	if (vm->state != VM_DORMANT ||
+	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL ||
+	    wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR) ||
+	    wanted_is_stopped_as(m, vm, NOTICE_PREEMPTED))
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && host_troubled(h) &&
+		    !notice_host_is_down(m, h))
+			return true;
+	return false;
+}
+
 bool
 verdict_should_run(const struct model *m, const struct vm *vm)
 {
 	if (vmrule_is_disposable(model_conf(m), vm))
 		return vm_runs(vm) && !model_vm_stale(m, vm);
-	if (vm_runs(vm) || wanted_is_missing(m, vm) ||
+	if (vm_runs(vm) || wanted_is_missing(m, vm) || is_held_up(m, vm) ||
 	    bootentry_has_failed(m, vm) || crash_lingers(m, vm))
 		return true;
 	return notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&

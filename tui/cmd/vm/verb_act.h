@@ -40,7 +40,7 @@ struct verb_act_tell {
 	enum step_state *told; /* per step */
 	size_t n;
 	int64_t progress_s;    /* when it was last shown */
-	bool wait_told;        /* of a step that stands still */
+	char *wait_told;       /* why the job stands still; or NULL */
 	bool shown;            /* on the terminal's last line */
 	bool verbose;          /* also the steps that never began */
 	const struct conf *conf;

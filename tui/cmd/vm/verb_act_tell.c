@@ -8,6 +8,7 @@
 #include "core/actions/defplan.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/commands/preview.h"
 #include "core/commands/taskstep.h"
@@ -90,6 +91,7 @@ verb_act_tell_end(struct verb_act_tell *t)
 	wipe(t);
 	x_free(t->told);
 	t->told = NULL;
+	x_replace(&t->wait_told, NULL);
 }
 
 static const char *
@@ -226,19 +228,36 @@ show_progress(struct verb_act_tell *t, const struct job *job, int64_t now_s)
 	}
 }
 
+static bool
+is_waiting_start(const struct job_step *s)
+{
+	enum request_op op = s->plan.req.op;
+
+	return s->state == STEP_WAITING && (op == REQ_START ||
+	    op == REQ_RESTORE || op == REQ_RELEASE || op == REQ_CONNECT);
+}
+
 static void
 tell_wait(struct verb_act_tell *t, const struct job *job)
 {
-	const char *why = NULL;
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
 
-	for (size_t i = 0; why == NULL && i < job->nsteps; i++)
-		if (job->steps[i].state == STEP_RUNNING)
-			why = job->steps[i].awaits;
-	if (why != NULL && !t->wait_told) {
+		if (s->awaits == NULL ||
+		    (s->state != STEP_RUNNING && !is_waiting_start(s)))
+			continue;
+		if (str_same(s->awaits, t->wait_told))
+			return;
 		wipe(t);
-		fprintf(stderr, "xendeck: waiting, because %s\n", why);
+		if (s->state == STEP_RUNNING)
+			fprintf(stderr, "xendeck: waiting, because %s\n", s->awaits);
+		else
+			fprintf(stderr, "xendeck: %s is off, and its start waits: %s\n",
+			    s->plan.req.name, s->awaits);
+		x_replace(&t->wait_told, s->awaits);
+		return;
 	}
-	t->wait_told = why != NULL;
+	x_replace(&t->wait_told, NULL);
 }
 
 void

@@ -352,6 +352,9 @@ test_silent_after_shutdown(void **state)
 	struct jobrig *g = *state;
 	uint64_t id = move_and_lose_host(g);
 
+	jobrig_pass(g, 5000);
+	assert_non_null(step(g, id, 1)->awaits);
+	assert_non_null(strstr(step(g, id, 1)->awaits, "xendeck failover h0"));
 	jobrig_pass(g, 10 * MIN);
 	assert_int_equal(step(g, id, 1)->state, STEP_WAITING);
 	assert_non_null(strstr(step(g, id, 1)->awaits, "h0 cannot be reached"));
