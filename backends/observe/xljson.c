@@ -1,6 +1,11 @@
 /* Configurations of running domains out of xl's JSON. Anything of an
  * unexpected type is unknown rather than an error: the format is libxl's own
- * and grows with each release. */
+ * and grows with each release. Up to Xen 4.20 it is written by yajl, and later
+ * perhaps by json-c:
+ *
+ *	"kernel": "/boot/vmlinuz"
+ *	"kernel":"\/boot\/vmlinuz"
+ */
 #include "backends/observe/xljson.h"
 
 #include <json-c/json.h>
@@ -10,6 +15,7 @@
 
 #include "backends/os/scan.h"
 #include "core/base/uuid.h"
+#include "core/xen/needs.h"
 
 enum { DEPTH_MAX = 24 };
 
@@ -143,19 +149,30 @@ read_domain(struct arena *a, struct json_object *o, struct obs_dom *d)
 	return true;
 }
 
+/* NULL if it is no JSON. The caller puts it. */
+static struct json_object *
+parse(const char *p, size_t n)
+{
+	struct json_tokener *tok = json_tokener_new_ex(DEPTH_MAX);
+	struct json_object *root = NULL;
+
+	if (tok != NULL && n > 0 && n <= INT_MAX)
+		root = json_tokener_parse_ex(tok, p, (int)n);
+	if (tok != NULL)
+		json_tokener_free(tok);
+	return root;
+}
+
 int
 xljson_parse(struct arena *a, const char *p, size_t n, struct obs_dom **doms,
     size_t *ndoms, struct err *e)
 {
-	struct json_tokener *tok = json_tokener_new_ex(DEPTH_MAX);
-	struct json_object *root = NULL;
+	struct json_object *root = parse(p, n);
 	size_t len;
 	int rc = -1;
 
 	*doms = NULL;
 	*ndoms = 0;
-	if (tok != NULL && n <= INT_MAX)
-		root = json_tokener_parse_ex(tok, p, (int)n);
 	if (!json_object_is_type(root, json_type_array)) {
 		err_set(e, ERR_FAILED,
 		    "`xl list -l` printed no list in JSON (output_format in "
@@ -172,7 +189,103 @@ xljson_parse(struct arena *a, const char *p, size_t n, struct obs_dom **doms,
 	rc = 0;
 out:
 	json_object_put(root);
-	if (tok != NULL)
-		json_tokener_free(tok);
+	return rc;
+}
+
+/* --- What a reboot depends on --- */
+
+/* Of b_info, or of its member for the guest's type. */
+static const char *const boot_keys[] = { "bootloader", "device_model",
+	"stubdomain_kernel", "stubdomain_ramdisk", "firmware",
+	"system_firmware", "acpi_firmware", "smbios_firmware" };
+enum { BOOT_KEYS = sizeof boot_keys / sizeof *boot_keys };
+
+/* As it is; "" if there is none. */
+static const char *
+raw_text(struct json_object *o, const char *key)
+{
+	struct json_object *v = member(o, key, json_type_string);
+
+	return v != NULL ? json_object_get_string(v) : "";
+}
+
+static const char *
+boot_setting(struct json_object *b_info, const char *key)
+{
+	static const char *const types[] = { "type.hvm", "type.pv",
+		"type.pvh" };
+	const char *value = raw_text(b_info, key);
+
+	for (size_t i = 0; *value == '\0' && i < sizeof types / sizeof *types;
+	     i++)
+		value =
+		    raw_text(member(b_info, types[i], json_type_object), key);
+	return value;
+}
+
+static void
+add_file(struct xljson_reboot *out, struct arena *a, const char *path)
+{
+	if (path[0] == '/')
+		out->files[out->nfiles++] = arena_strdup(a, path);
+}
+
+/* A driver domain has its own files, and a script its own kind of target. */
+static void
+add_disk_file(struct xljson_reboot *out, struct arena *a,
+    struct json_object *disk)
+{
+	char script[DISK_PATH_MAX];
+
+	if (*raw_text(disk, "backend_domname") != '\0' ||
+	    number(disk, "backend_domid", INT_MAX) > 0)
+		return;
+	add_file(out, a,
+	    needs_script(script, raw_text(disk, "script")) ?
+		script :
+		raw_text(disk, "pdev_path"));
+}
+
+static int
+read_reboot(struct xljson_reboot *out, struct arena *a,
+    struct json_object *config)
+{
+	struct json_object *b_info = member(config, "b_info", json_type_object);
+	struct json_object *disks = member(config, "disks", json_type_array);
+
+	if (b_info == NULL ||
+	    member(config, "c_info", json_type_object) == NULL)
+		return -1;
+	/* libxl omits "destroy", its default. */
+	out->restarts =
+	    strstr(raw_text(config, "on_reboot"), "restart") != NULL;
+	out->files =
+	    arena_array(a, 2 + BOOT_KEYS + devices(disks), sizeof *out->files);
+	/* With a boot loader, these are inside the guest. */
+	if (*boot_setting(b_info, "bootloader") == '\0') {
+		add_file(out, a, boot_setting(b_info, "kernel"));
+		add_file(out, a, boot_setting(b_info, "ramdisk"));
+	}
+	for (size_t i = 0; i < BOOT_KEYS; i++)
+		add_file(out, a, boot_setting(b_info, boot_keys[i]));
+	for (size_t i = 0; i < devices(disks); i++)
+		add_disk_file(out, a, json_object_array_get_idx(disks, i));
+	return 0;
+}
+
+int
+xljson_read_reboot(struct xljson_reboot *out, struct arena *a, const char *p,
+    size_t n)
+{
+	struct json_object *root = parse(p, n);
+	int rc = -1;
+
+	*out = (struct xljson_reboot){ .restarts = false };
+	if (json_object_is_type(root, json_type_array) &&
+	    json_object_array_length(root) == 1)
+		rc = read_reboot(out, a,
+		    member(json_object_array_get_idx(root, 0), "config",
+			json_type_object));
+	json_object_put(root);
 	return rc;
 }

@@ -1,6 +1,7 @@
 #ifndef BACKENDS_XLJSON_H
 #define BACKENDS_XLJSON_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/base/arena.h"
@@ -14,5 +15,17 @@
  * down. -1: not JSON, or not of that shape. */
 int xljson_parse(struct arena *a, const char *p, size_t n,
     struct obs_dom **doms, size_t *ndoms, struct err *e);
+
+/* What a reboot of a domain depends on. */
+struct xljson_reboot {
+	bool restarts;      /* by its on_reboot */
+	const char **files; /* the absolute paths that xl would open in dom0 */
+	size_t nfiles;
+};
+
+/* From `xl list -l DOMAIN`, in the arena. -1: that is not the configuration of
+ * one domain. */
+int xljson_read_reboot(struct xljson_reboot *out, struct arena *a,
+    const char *p, size_t n);
 
 #endif

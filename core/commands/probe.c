@@ -11,7 +11,7 @@
 #include "core/base/str.h"
 #include "core/base/utf8.h"
 
-extern const char needs_sh[], probe_sh[], probe_reboot_sh[], xllog_sh[];
+extern const char needs_sh[], probe_sh[], xllog_sh[];
 
 static const char mark[] = "xendeck-probe:";
 
@@ -184,20 +184,11 @@ is_line(const char *s, size_t n)
 	return is_question((enum probe_ask)ask, arg, len);
 }
 
-/* All parts together would not fit into a command line of QUOTE_MAX. */
-static char *
-script_for(const char *arg)
-{
-	if (arg != NULL && str_begins(arg, "reboots "))
-		return x_asprintf("%s%s", probe_reboot_sh, probe_sh);
-	return x_asprintf("%s%s%s", needs_sh, xllog_sh, probe_sh);
-}
-
 int
 probe_argv(char **argv, size_t n, bool need, const char *arg,
     struct err *err)
 {
-	char *script = script_for(arg);
+	char *script = x_asprintf("%s%s%s", needs_sh, xllog_sh, probe_sh);
 	const char *const head[] = { "sh", "-c", script, "xendeck-probe",
 		need ? "need" : "tell" };
 	size_t k = 0, lines = 0;

@@ -312,6 +312,10 @@ tool() {
 		say yes ''
 	fi
 }
+configuration() { # DOMID
+	# shellcheck disable=SC2086 # sudo has an option
+	${XENDECK_SUDO:-} "$(command -v xl || echo xl)" list -l "$1" 2>/dev/null
+}
 for q; do
 	ask=${q%% *} arg=${q#* }
 	case $ask in
@@ -334,7 +338,8 @@ for q; do
 	policy) policy "$arg" ;;
 	ping) reaches "$arg" & ;;
 	crashed) crashed "${arg%% *}" "${arg#* }" ;;
-	reboots) domid=${arg%% *} vm=${arg#* }; [ "$mode" = tell ] || arg=$vm; reboots "$domid" "$vm" ;;
+	# backends/run/rebootcheck.c makes the answer of this output, also if there is none.
+	reboots) configuration "${arg%% *}" ;;
 	sender) idle 'migrate save' "${arg%% *}" "${arg#* }" ;;
 	receiver) idle migrate-receive ;;
 	*) say cannot 'is not understood' ;;

@@ -38,7 +38,7 @@ for file in $(grep -rlzE '(action_init|request_init|request_for|downtime_begin)\
 	case $file in
 	core/actions/downtime.c | core/actions/migrate.c | core/create/newvm.c) ;; # their callers ask
 	core/guard/vm_start.c | core/ha/*) ;;                                      # the stop is the aim
-	*) grep -qE 'comeback_(check|plan)\(' "$file" || fail "$file does not ask" ;;
+	*) grep -qE 'comeback_(check|plan|plan_as)\(' "$file" || fail "$file does not ask" ;;
 	esac
 done
 
@@ -127,7 +127,21 @@ deck 0 c reboot own --yes
 mv "$tmp"/alpha/root/run/own/{old,new}
 deck 1 c reboot own --yes
 says err 'started with /run/own/old, which is missing'
+touch "$tmp/alpha/json-c"
+deck 1 c reboot own --yes
+says err 'started with /run/own/old, which is missing'
 reboots own 1
+
+round='a configuration that cannot be read allows no reboot'
+install /dev/fd/0 "$tmp/alpha/xl.list" <<'END'
+#!/bin/sh
+[ "$1" = -l ] || exec xl -N list "$@"
+echo '(domain)'
+END
+deck 1 c reboot own --yes
+says err 'it is unknown whether it would start again'
+reboots own 1
+rm "$tmp/alpha/xl.list"
 
 exhaustive || exit 0
 

@@ -19,6 +19,7 @@ int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
 	struct arena a = { NULL };
+	struct xljson_reboot reboot;
 	struct obs_dom *v;
 	size_t count;
 
@@ -38,6 +39,10 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 		for (size_t k = 0; k < v[i].ndisks; k++)
 			check_text(v[i].disks[k].target, OBS_TEXT_MAX);
 	}
+	if (xljson_read_reboot(&reboot, &a, (const char *)data, n) == 0)
+		for (size_t i = 0; i < reboot.nfiles; i++)
+			if (reboot.files[i][0] != '/')
+				abort();
 	arena_free(&a);
 	return 0;
 }

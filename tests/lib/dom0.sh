@@ -13,6 +13,7 @@ world() {
 	done
 	echo "$1" > "$tmp/$1/host"
 	: > "$tmp/$1/acts"
+	[ "$1" != beta ] || : > "$tmp/$1/json-c" # so each story meets both layouts
 }
 
 # guest WORLD NAME: a definition there. Like most real ones, it has no UUID, unless

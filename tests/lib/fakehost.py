@@ -45,7 +45,7 @@ def xl(home, host, doms, args):
     elif verb == "list" and "-l" in args:
         print(json.dumps([dict(domid=d["id"], config=dict(
             c_info={k: d[k] for k in ("type", "name", "uuid")}, disks=d["disks"], nics=d["nics"],
-            b_info=dict(max_vcpus=d["vcpus"], max_memkb=d["mem"] * 1024)))
+            b_info=dict(max_vcpus=d["vcpus"], max_memkb=d["mem"] * 1024), on_reboot="restart"))
             for d in some if d.get("config", True)]))
     elif verb == "list":
         print("Name%42s   Mem VCPUs\tState\tTime(s)   UUID   Reason-Code\tSecurity Label" % "ID")

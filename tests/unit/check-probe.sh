@@ -47,25 +47,4 @@ words() { printf %08x: 0 0 0 0 12 "$1" 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 11 10; }
 answers 'policy hvm' yes "$(words 2)"
 answers 'policy 7' yes "$(words 3)"
 answers 'policy 8' cannot 'xen-cpuid reports no such policy'
-
-# What a real xl prints of a domain, whose files are in $tmp.
-mkdir "$tmp/guest" && touch "$tmp"/guest/{vmlinux,initrd.gz,disk}
-reboots() { # SED-SCRIPT SAID PATTERN
-	local got
-	sed "s|/srv/guest|$tmp/guest|; s|/dev/vgl/web1|$tmp/guest/disk|; $1" tests/fixtures/xl/xl-list-l-web1.out >"$tmp/config"
-	got=$(PATH=$tmp:$PATH sh -c "$(cat core/commands/probe{_reboot,}.sh)" probe tell 'reboots 1 web1')
-	[[ $got == "xendeck-probe:reboots:$2	1 web1	"$3 ]] || { echo "FAILED: $1: $got"; bad=1; }
-}
-tool xl "cat $tmp/config"
-reboots '' yes ''
-reboots 's/"restart"/"coredump_restart"/' yes ''
-reboots 's/"restart"/"restart_rename"/' yes ''
-reboots 's/"restart"/"preserve"/' no '*on_reboot*'
-reboots '/on_reboot/d' no '*on_reboot*'
-reboots 's/initrd.gz/gone/' no '*/guest/gone,*'
-reboots 's|vmlinux|a b/vmlinux|' no '*/a b/vmlinux,*'
-reboots 's/vmlinux"/gone", "bootloader": "pygrub"/' yes ''
-reboots 's|guest/disk|gone|' no '*/gone,*'
-reboots 's|guest/disk"|gone", "backend_domname": "store"|' yes ''
-reboots d cannot '*no configuration*'
 exit $bad

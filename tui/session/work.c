@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "backends/journal/journal.h"
+#include "backends/run/rebootcheck.h"
 #include "backends/run/runlocal.h"
 #include "backends/run/runrelay.h"
 #include "backends/sim/siminside.h"
@@ -48,6 +49,7 @@ struct work {
 	struct journal *journal;
 	struct work_sink sink;
 	struct asking asking;
+	struct rebootchecks reboots;
 	struct memory memory;
 	uint64_t settled; /* generation of the model that maintenance was settled by */
 	uint64_t copies;  /* the hosts' last report of records that the journal has */
@@ -90,12 +92,21 @@ find_operator(char *out, size_t size)
 /* --- What comes ------------------------------------------------------------------- */
 
 static void
+tell_jobs(void *arg, const struct run_news *n)
+{
+	struct work *w = arg;
+
+	jobs_news(w->jobs, n, loop_now(), loop_wall_ms());
+}
+
+static void
 take_news(void *arg, const struct run_news *n)
 {
 	struct work *w = arg;
 
-	if (!asking_news(&w->asking, n, loop_now()))
-		jobs_news(w->jobs, n, loop_now(), loop_wall_ms());
+	if (!asking_news(&w->asking, n, loop_now()) &&
+	    !rebootchecks_news(&w->reboots, n))
+		tell_jobs(w, n);
 }
 
 /* Guard then leaves the VM's backups alone for some minutes. */
@@ -404,11 +415,26 @@ begin(struct work *w, const struct job_effect *e,
 	struct mono now = loop_now();
 	char why[200];
 
-	if (how(&w->runners, &e->run, now) == 0)
+	if (how(&w->runners, &e->run, now) == 0) {
+		/* The simulator answers that probe by itself. */
+		if (!e->run.local &&
+		    w->s->conf.hosts[e->run.host].transport != TRANSPORT_SIM)
+			rebootchecks_follow(&w->reboots,
+			    &e->job->steps[e->step].plan.req, &e->run, now);
 		return;
+	}
 	snprintf(why, sizeof why, "%s is not connected",
 	    w->s->conf.hosts[e->run.host].name);
 	jobs_not_started(w->jobs, e, why, now);
+}
+
+static void
+cancel(struct work *w, const struct job_effect *e)
+{
+	const struct run run = rebootchecks_current(&w->reboots, &e->run);
+
+	if (runners_cancel(&w->runners, &run) != 0)
+		jobs_not_started(w->jobs, e, NULL, loop_now());
 }
 
 /* Before the journal is read, a known shortage would seem new. */
@@ -564,8 +590,7 @@ carry_out(struct work *w, const struct job_effect *e)
 		begin(w, e, runners_attach);
 		break;
 	case JOB_CANCEL:
-		if (runners_cancel(&w->runners, &e->run) != 0)
-			jobs_not_started(w->jobs, e, NULL, loop_now());
+		cancel(w, e);
 		break;
 	case JOB_FORGET:
 		runners_forget(&w->runners, &e->run);
@@ -587,6 +612,7 @@ work_turn(struct work *w, struct mono *deadline)
 	struct job_effect e;
 
 	runners_tick(&w->runners, loop_now(), deadline);
+	rebootchecks_turn(&w->reboots, loop_now(), deadline);
 	asking_turn(&w->asking, loop_now(), deadline);
 	session_settle_oaths(w->s);
 	settle_maintenance(w);
@@ -672,6 +698,8 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 	    JOBS_TRIAL_MS);
 	asking_init(&w->asking, &w->runners, journal_key(w->journal));
 	w->asking.extra_ms = s->timeout_ms;
+	w->reboots = (struct rebootchecks){ &w->runners,
+		.sink = { tell_jobs, w } };
 	make_runners(w);
 	notice_follow(s->model);
 	simpast_notices(s->model, loop_wall_ms());
@@ -727,6 +755,7 @@ work_close(struct work *w)
 	wiring_drop(&w->s->wiring, journal_backend(w->journal));
 	runners_free(&w->runners);
 	asking_free(&w->asking);
+	rebootchecks_free(&w->reboots);
 	journal_close(w->journal, LAST_WORDS_MS);
 	jobs_free(w->jobs);
 	workwatch_free(&w->around);

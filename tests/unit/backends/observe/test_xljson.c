@@ -162,6 +162,56 @@ odd_values_are_unknown(void **state)
 	arena_free(&a);
 }
 
+/* "restarts" or "ends", and its files; or "unknown". */
+static void
+check_reboot(const char *json, const char *expected)
+{
+	struct buf got = BUF_INIT(BUF_UNLIMITED);
+	struct arena a = { NULL };
+	struct xljson_reboot r;
+
+	if (xljson_read_reboot(&r, &a, json, strlen(json)) != 0)
+		buf_puts(&got, "unknown");
+	else
+		buf_puts(&got, r.restarts ? "restarts" : "ends");
+	for (size_t i = 0; i < r.nfiles; i++)
+		buf_printf(&got, " %s", r.files[i]);
+	assert_string_equal(got.p, expected);
+	buf_free(&got);
+	arena_free(&a);
+}
+
+#define DOMAIN(b_info, rest) \
+	"[{\"config\":{\"c_info\":{},\"b_info\":{" b_info "}" rest "}}]"
+
+static void
+what_a_reboot_depends_on(void **state)
+{
+	struct buf real = fixture_load("xl/xl-list-l-web1.out");
+
+	(void)state;
+	check_reboot(real.p,
+	    "restarts /srv/guest/vmlinux /srv/guest/initrd.gz /dev/vgl/web1");
+	buf_free(&real);
+	check_reboot(DOMAIN("\"kernel\":\"\\/a b\\/k\"", ""), "ends /a b/k");
+	check_reboot(DOMAIN("", ",\"on_reboot\":\"preserve\""), "ends");
+	check_reboot(DOMAIN("", ",\"on_reboot\":\"coredump_restart\""),
+	    "restarts");
+	check_reboot(DOMAIN("", ",\"on_reboot\":\"restart_rename\""),
+	    "restarts");
+	check_reboot(DOMAIN("\"kernel\":\"/k\",\"bootloader\":\"pygrub\"", ""),
+	    "ends");
+	check_reboot(DOMAIN("\"type.hvm\":{\"system_firmware\":\"/f\"}", ""),
+	    "ends /f");
+	check_reboot(DOMAIN("", ",\"disks\":[{\"pdev_path\":\"/d\","
+	    "\"backend_domname\":\"store\"},{\"pdev_path\":\"/e\","
+	    "\"script\":\"block-x\"},{}]"), "ends /etc/xen/scripts/block-x");
+	check_reboot("", "unknown");
+	check_reboot("[]", "unknown");
+	check_reboot("[{\"config\":{\"c_info\":{}}}]", "unknown");
+	check_reboot("(domain (domid 1))", "unknown");
+}
+
 int
 main(void)
 {
@@ -170,6 +220,7 @@ main(void)
 		cmocka_unit_test(an_empty_cd_drive),
 		cmocka_unit_test(a_single_guest),
 		cmocka_unit_test(not_a_list),
+		cmocka_unit_test(what_a_reboot_depends_on),
 		cmocka_unit_test(odd_entries_are_left_out),
 		cmocka_unit_test(odd_values_are_unknown),
 	};
