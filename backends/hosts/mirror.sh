@@ -42,6 +42,7 @@ default_global() {
 # A guest may take its pages back while the network still sends them.
 mirror_configure() {
 	has drbdadm || die 'apt did not install drbd-utils'
+	install_block_drbd
 	echo 'options drbd disable_sendpage=1' | ha_put /etc/modprobe.d/xendeck-drbd.conf 644
 	echo Y >"$root/sys/module/drbd/parameters/disable_sendpage"
 	common=$root/etc/drbd.d/global_common.conf
@@ -174,5 +175,10 @@ unfence_resource() {
 	    -e "s|$no_data_handler||; /^$no_data_option\$/d" "$2"
 }
 
-mirror_update() { each_fenced update_resource; }
+mirror_update() {
+	set -- "$root"/etc/drbd.d/xendeck-*.res
+	[ ! -e "$1" ] || install_block_drbd
+	each_fenced update_resource
+}
+
 mirror_unfence() { each_fenced unfence_resource; }

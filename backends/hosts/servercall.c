@@ -3,6 +3,7 @@
 #include "backends/hosts/servercall.h"
 
 #include "core/base/mem.h"
+#include "core/commands/blockscript.h"
 
 extern const char survey_sh[], grub_sh[], uplink_sh[], ha_sh[], mirror_sh[],
     store_sh[], guestlogs_sh[], programs_sh[], server_sh[];
@@ -11,10 +12,11 @@ static int
 run(struct buf *out, struct hostexec to, const char *const *words,
     const void *input, size_t n, int64_t stall_ms, struct err *err)
 {
+	char *installer = blockscript_installer();
 	struct tool tool;
 	int rc = hostexec_script(&tool, to,
-	    TOOL_ARGV(survey_sh, grub_sh, uplink_sh, ha_sh, mirror_sh, store_sh,
-		guestlogs_sh, programs_sh, server_sh),
+	    TOOL_ARGV(installer, survey_sh, grub_sh, uplink_sh, ha_sh,
+		mirror_sh, store_sh, guestlogs_sh, programs_sh, server_sh),
 	    words, SPAWN_PIPES, err);
 
 	if (rc == 0)
@@ -25,6 +27,7 @@ run(struct buf *out, struct hostexec to, const char *const *words,
 	if (rc != 0 && tool.status == TOOL_SSH_FAILED)
 		err->kind = ERR_UNREACHABLE;
 	tool_free(&tool);
+	x_free(installer);
 	return rc;
 }
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "core/actions/action_priv.h"
+#include "core/actions/connect.h"
 #include "core/actions/migrate_priv.h"
 #include "core/actions/needprobe.h"
 #include "core/base/globs.h"
@@ -150,11 +151,27 @@ check_size(const struct model *m, const struct vm *vm, struct err *err)
 }
 
 static int
+check_needs(const struct model *m, const struct vm *vm, uint32_t host,
+    const struct def *d, struct err *err)
+{
+	struct err why;
+
+	if (check_shares(m, d, host, err) != 0 ||
+	    hostneeds_check_defaults(m, d, host, host, err) != 0)
+		return err_prefix(err, "%s would not start again", vm->name);
+	if (hostneeds_check(m, d, host, &why) != 0)
+		return err_set(err, why.kind,
+		    "%s would not start again: %s. Correct that on the host, "
+		    "or run: xendeck edit %s",
+		    vm->name, why.msg, vm->name);
+	return 0;
+}
+
+static int
 check_definition(const struct model *m, const struct vm *vm, uint32_t host,
     const struct def *pending, struct err *err)
 {
 	const struct def *d = def_of_vm(m, vm, host), *rival;
-	struct err why;
 
 	if (d == NULL || pending == NULL || def_is_another(d, vm))
 		return err_set(err, ERR_FAILED,
@@ -166,15 +183,7 @@ check_definition(const struct model *m, const struct vm *vm, uint32_t host,
 		    "%s would not start again: %s and %s both define it; "
 		    "remove one or add .disabled to its name",
 		    vm->name, d->path, rival->path);
-	if (check_shares(m, pending, host, err) != 0 ||
-	    hostneeds_check_defaults(m, pending, host, host, err) != 0)
-		return err_prefix(err, "%s would not start again", vm->name);
-	if (hostneeds_check(m, pending, host, &why) != 0)
-		return err_set(err, why.kind,
-		    "%s would not start again: %s. Correct that on the host, "
-		    "or run: xendeck edit %s",
-		    vm->name, why.msg, vm->name);
-	return 0;
+	return check_needs(m, vm, host, pending, err);
 }
 
 /* The clients of a domain that has ended have nothing more to lose. */
@@ -419,14 +428,38 @@ comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
 {
 	struct arena a = { NULL };
 	const struct def *d = next_definition(&a, m, vm);
+	const size_t first = p->n;
 	int rc = judge(p, m, vm, host, way, d, err);
 
+	if (rc == 0 && (questions[way] & ASK_DOMAIN) != 0)
+		connect_install_script(p, vm, host, vm->detail.disks,
+		    vm->detail.ndisks, m);
+	else if (rc == 0 && d != NULL)
+		connect_install_script(p, vm, host, d->disks, d->ndisks, m);
 	if (rc == 0 && (questions[way] & ASK_DEFINITION) != 0 && d != NULL)
 		ask_definition(p, m, vm, host, d);
 	if (rc == 0 && (questions[way] & ASK_DOMAIN) != 0)
 		ask_domain(p, m, vm, host);
+	plan_chain(p, first);
 	arena_free(&a);
 	return rc;
+}
+
+int
+comeback_plan_as(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct def *next, struct err *err)
+{
+	struct buf lines = BUF_INIT(BUF_UNLIMITED);
+
+	if (comeback_check(m, vm, host, COMEBACK_AS_IT_RAN, err) != 0 ||
+	    check_needs(m, vm, host, next, err) != 0)
+		return -1;
+	ask_needs(&lines, m, next, host);
+	if (lines.len > 0)
+		migrate_step(p, m, vm, REQ_PROBE, host, NULL, lines.p,
+		    "check what its new definition needs");
+	buf_free(&lines);
+	return 0;
 }
 
 bool

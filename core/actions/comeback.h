@@ -28,6 +28,10 @@ int comeback_check(const struct model *m, const struct vm *vm, uint32_t host,
  * host afresh, which may be empty. The stop must wait for the last one. */
 int comeback_plan(struct plan *p, const struct model *m, const struct vm *vm,
     uint32_t host, enum comeback_way way, struct err *err);
+/* For a job that gives the VM the definition `next` while it is down. Judges
+ * both, and may add one step. The job answers for the new disks. */
+int comeback_plan_as(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host, const struct def *next, struct err *err);
 
 /* -1 if the domain has a disk or a NIC that this definition lacks. */
 int comeback_check_devices(const struct model *m, const struct vm *vm,

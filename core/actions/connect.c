@@ -5,8 +5,11 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
+#include "core/model/hostneeds.h"
 #include "core/model/mirror.h"
 #include "core/protect/drbdside.h"
+#include "core/xen/blockdrbd.h"
 #include "core/xen/diskspec.h"
 
 static void
@@ -91,6 +94,32 @@ connect_for_move(struct plan *p, const struct request *start,
 		}
 }
 
+bool
+connect_lacks_script(const struct model *m, uint32_t host,
+    const struct obs_disk *d)
+{
+	char path[DISK_PATH_MAX];
+
+	return needs_script(path, d->script) && str_same(path, BLOCK_DRBD) &&
+	    hostneeds_lacks(m, host, path);
+}
+
+void
+connect_install_script(struct plan *p, const struct vm *vm, uint32_t host,
+    const struct obs_disk *disks, size_t n, const struct model *m)
+{
+	const struct request about = {
+		.cluster = vm->cluster, .uuid = vm->uuid, .name = vm->name
+	};
+
+	for (size_t i = 0; i < n; i++)
+		if (connect_lacks_script(m, host, &disks[i])) {
+			add_step(p, &about, host, BLOCK_DRBD, "script",
+			    "newer versions of drbd-utils have none");
+			return;
+		}
+}
+
 void
 connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
     const struct obs_dom *devices, const struct model *m)
@@ -102,6 +131,9 @@ connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
 	char path[DISK_PATH_MAX];
 	size_t first = p->n;
 
+	if (devices != NULL)
+		connect_install_script(p, vm, host, devices->disks,
+		    devices->ndisks, m);
 	for (size_t i = 0; devices != NULL && i < devices->ndisks; i++) {
 		struct mirror_side s;
 

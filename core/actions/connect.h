@@ -18,6 +18,14 @@ void connect_for_move(struct plan *p, const struct request *start,
 void connect_for_arrival(struct plan *p, const struct vm *vm, uint32_t host,
     const struct obs_dom *devices, const struct model *m);
 
+/* Whether the host has reported that it lacks block-drbd, which that disk
+ * needs. A start or a migration then installs it. */
+bool connect_lacks_script(const struct model *m, uint32_t host,
+    const struct obs_disk *d);
+/* Adds the step that does, if one of these disks needs it. */
+void connect_install_script(struct plan *p, const struct vm *vm, uint32_t host,
+    const struct obs_disk *disks, size_t n, const struct model *m);
+
 /* Adds the clean-up that a paused migration, that step, leaves to its plan. It
  * follows the plan's last step. */
 void connect_after_migration(struct plan *p, uint32_t migration);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/actions/comeback.h"
+#include "core/actions/connect.h"
 #include "core/actions/migrate_priv.h"
 #include "core/base/globs.h"
 #include "core/base/str.h"
@@ -220,7 +221,8 @@ judge_disk(struct migrate_target *t, const struct passage *p,
 		    p->from->name);
 		return;
 	}
-	if (needs_script(path, d->script))
+	if (needs_script(path, d->script) &&
+	    !connect_lacks_script(p->m, p->to->id, d))
 		migrate_judge_file(t, p, path, true);
 	if (!diskspec_path(path, d)) {
 		if (d->target != NULL)

@@ -4,6 +4,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
+#include "core/commands/blockscript.h"
 #include "core/commands/command_priv.h"
 #include "core/commands/task.h"
 #include "core/validate/conf_fence.h"
@@ -156,11 +157,13 @@ command_hold(struct argv *w)
 static void
 add_disk_script(struct argv *w, const char *function, const char *name)
 {
-	char *script =
-	    x_asprintf("%s%s%s \"$@\"", connect_sh, primary_sh, function);
+	char *installer = blockscript_installer();
+	char *script = x_asprintf("%s%s%s%s \"$@\"", installer, connect_sh,
+	    primary_sh, function);
 
 	argv_add_script_as(w, script, name);
 	x_free(script);
+	x_free(installer);
 }
 
 int

@@ -103,6 +103,8 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 		buf_puts(out, "drbdadm secondary ...");
 	} else if (r->op == REQ_CONNECT && strcmp(r->arg2, "single") == 0) {
 		buf_puts(out, "drbdadm net-options ...");
+	} else if (r->op == REQ_CONNECT && strcmp(r->arg2, "script") == 0) {
+		buf_puts(out, "install ... block-drbd");
 	} else if (r->op == REQ_CONNECT) {
 		buf_puts(out,
 		    strncmp(r->arg, "/dev/drbd", strlen("/dev/drbd")) == 0 ?

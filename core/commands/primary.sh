@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Which side of one of xendeck's DRBD resources is Primary. It follows connect.sh.
+# Which side of one of xendeck's DRBD resources is Primary. It follows connect.sh
+# and blockscript.sh.
 #
 # block-drbd promotes a side when xl attaches the disk, within libxl's 40 s, and
 # tries once to demote it afterwards. DRBD refuses to demote a device that is open.
@@ -118,10 +119,15 @@ promote() {
 
 # PATH MODE. paired, alone: for a VM that is to start here, as in connect.sh.
 # single: allow one Primary again. yield: also demote this side, which no VM uses.
-# arrival: on the target of a migration.
+# arrival: on the target of a migration. script: only install block-drbd.
 prepare() {
 	name=${1#/dev/drbd/by-res/} name=${name%%/*}
 	case $2 in paired | alone) connect "$@" || exit ;; esac
+	case $2:$1 in
+	script:*) install_block_drbd; return ;;
+	# The disk may need no script. If it does, xl names what is missing.
+	paired:/dev/drbd/* | alone:/dev/drbd/*) install_block_drbd 2>/dev/null ;;
+	esac
 	is_single "$name" || return 0
 	case $2 in
 	arrival) expect_guest "$name" ;;

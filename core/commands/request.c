@@ -220,6 +220,10 @@ request_text(char *out, size_t size, const struct request *r)
 		snprintf(out, size, "release the disk %s", arg);
 		return;
 	}
+	if (r->op == REQ_CONNECT && str_same(r->arg2, "script")) {
+		snprintf(out, size, "install the hotplug script for DRBD");
+		return;
+	}
 	switch (op->tail) {
 	case TAIL_NONE:
 		snprintf(out, size, "%s", op->doing != NULL ? op->doing : arg);

@@ -178,10 +178,11 @@ request_for(const struct change *c, enum request_op op)
 }
 
 static int
-add_shutdown(const struct change *c)
+add_shutdown(struct change *c)
 {
 	struct request check = request_for(c, REQ_DEF_CHECK);
 	struct action stop;
+	struct def next;
 
 	check.body = x_strdup(c->text.p);
 	plan_add(c->p, &check, "xl must accept it");
@@ -190,8 +191,8 @@ add_shutdown(const struct change *c)
 	autostart_replace_copies(c->p, c->m, c->vm, c->host, c->def->path);
 	if (c->vm->ncopies == 0)
 		return 0;
-	if (comeback_check(c->m, c->vm, c->host, COMEBACK_AS_IT_RAN, c->err) !=
-	    0)
+	def_read(&next, &c->mem, c->text.p, c->text.len);
+	if (comeback_plan_as(c->p, c->m, c->vm, c->host, &next, c->err) != 0)
 		return -1;
 	if (!c->proves_off &&
 	    safety_could_restart(c->m, c->vm, c->host, MODEL_NONE, c->err) != 0)

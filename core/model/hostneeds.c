@@ -15,6 +15,7 @@
 #include "core/model/diskid.h"
 #include "core/model/driverdom.h"
 #include "core/model/pacemaker.h"
+#include "core/xen/blockdrbd.h"
 #include "core/xen/vifspec.h"
 #include "core/xen/xlpatch.h"
 
@@ -81,11 +82,14 @@ static bool (*const nic_needs[])(struct hostneed *) = { yield_network,
 	yield_script, yield_filter };
 enum { NIC_NEEDS = sizeof nic_needs / sizeof *nic_needs };
 
+/* Whether whoever starts the VM provides it: Pacemaker promotes DRBD, and our
+ * own start installs the hotplug script that does. */
 static bool
-is_left_to_pacemaker(const struct hostneed *n, const struct need *need)
+is_provided(const struct hostneed *n, const struct need *need)
 {
-	return need->kind == NEED_PRIMARY &&
-	    pacemaker_is_declared(n->m, model_host(n->m, n->host)->cluster);
+	if (pacemaker_is_declared(n->m, model_host(n->m, n->host)->cluster))
+		return need->kind == NEED_PRIMARY;
+	return need->kind == NEED_SCRIPT && str_same(need->path, BLOCK_DRBD);
 }
 
 bool
@@ -103,7 +107,7 @@ hostneeds_next(struct hostneed *n)
 	}
 	n->nic = NULL;
 	i -= NIC_NEEDS * d->nnics;
-	for (; i < d->nneeds && is_left_to_pacemaker(n, &d->needs[i]); i++)
+	for (; i < d->nneeds && is_provided(n, &d->needs[i]); i++)
 		n->next++;
 	if (i < d->nneeds) {
 		n->need = d->needs[i];

@@ -6,12 +6,30 @@
 
 mirror_db
 
+round='an upgrade of drbd-utils has removed its hotplug script'
+script=root/etc/xen/scripts/block-drbd
+rm "$tmp"/{alpha,beta}/$script
+deck 0 c reboot db --yes
+says alpha/$script 'Written by xendeck'
+deck 0 c migrate db --to beta --yes
+is_primary_on beta
+rm "$tmp/beta/$script" "$tmp/beta/${script%/*}/block-common.sh"
+deck 1 c reboot db --cold --yes
+says err 'cannot install the hotplug script'
+[ "$(count beta 'begin shutdown')" = 0 ] || fail 'db was shut down'
+touch "$tmp/beta/${script%/*}/block-common.sh"
+rm "$tmp/alpha/$script"
+deck 0 c kill db --yes
+deck 0 c start db --on alpha --yes
+is_primary_on alpha
+: >"$tmp/alpha/acts"
+
 round='its peer is off, and xl has started it on disks that it has not written'
 handler_answers alpha 7
 power_off beta
 deck 0 c failover beta --confirm-down beta --yes
 deck 0 c reboot db --cold --yes
-[ "$(count alpha 'end create')" = 2 ] || fail 'db was not started again'
+[ "$(count alpha 'end create')" = 1 ] || fail 'db was not started again'
 power_on beta
 handler_answers alpha
 is_primary_on alpha
