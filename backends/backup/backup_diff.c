@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backends/backup/borglock.h"
 #include "backends/pool/volume.h"
 #include "backends/step/files.h"
 #include "core/base/globs.h"
@@ -80,7 +81,7 @@ start_in_utc(struct tool *borg, const struct repository *r,
 
 	zone = zone != NULL ? arena_strdup(&r->t->mem, zone) : NULL;
 	setenv("TZ", "UTC0", 1);
-	rc = borg_start(borg, r->host_borg, words, err);
+	rc = borglock_start(borg, r, words, err);
 	if (zone != NULL)
 		setenv("TZ", zone, 1);
 	else
@@ -89,22 +90,31 @@ start_in_utc(struct tool *borg, const struct repository *r,
 }
 
 static int
-list_wanted(struct search *s, struct err *why)
+list_files(struct search *s, struct err *why)
 {
 	const struct backup_args *a = &s->t->args.backup;
-	struct tool borg = TOOL_NONE;
-	int rc = segments_init(&s->wanted, a->bytes, why);
+	struct tool borg;
+	int rc = start_in_utc(&borg, s->r,
+	    TOOL_ARGV("list", "--format={mtime:%s} {size} {path}{NUL}",
+		"--exclude=re:[.]" SEGMENTS_ZEROS "$",
+		repository_archive(s->r, a->id, a->vdev)),
+	    why);
 
-	if (rc == 0)
-		rc = start_in_utc(&borg, s->r,
-		    TOOL_ARGV("list", "--format={mtime:%s} {size} {path}{NUL}",
-			"--exclude=re:[.]" SEGMENTS_ZEROS "$",
-			repository_archive(s->r, a->id, a->vdev)),
-		    why);
+	s->listed = 0;
 	if (rc == 0)
 		rc = read_listing(s, &borg, why);
 	tool_free(&borg);
 	return rc;
+}
+
+static int
+list_wanted(struct search *s, struct err *why)
+{
+	if (segments_init(&s->wanted, s->t->args.backup.bytes, why) != 0)
+		return -1;
+	if (list_files(s, why) == 0)
+		return 0;
+	return borglock_begin_bypass(s->r) ? list_files(s, why) : -1;
 }
 
 /* Whether the two marks are beside one disk. */

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/backup/borglock.h"
 #include "backends/backup/diskserve.h"
 #include "backends/backup/successor.h"
 #include "backends/os/library.h"
@@ -63,7 +64,7 @@ mount_archives(struct backup_mount *m, const char *id, struct err *err)
 		return -1;
 	/* By default it keeps only one chunk for each CPU. */
 	setenv("BORG_MOUNT_DATA_CACHE_ENTRIES", "32", 0);
-	if (borg_start(&m->borg, m->repository->host_borg,
+	if (borglock_start(&m->borg, m->repository,
 		TOOL_ARGV("mount", "--foreground", "-o",
 		    "auto_unmount,ignore_permissions", "--glob-archives",
 		    taskrun_text(t, "%s.*", id),

@@ -11,6 +11,7 @@
 #include "backends/backup/backup_compare.h"
 #include "backends/backup/backup_diff.h"
 #include "backends/backup/backup_difference.h"
+#include "backends/backup/borglock.h"
 #include "backends/backup/preempt.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
@@ -168,7 +169,7 @@ start_borg(struct patch *p, struct err *why)
 
 	if (file == NULL ||
 	    files_write_with(file, put_patterns, &p->diff, why) != 0 ||
-	    borg_start(&p->borg, p->repository.host_borg,
+	    borglock_start(&p->borg, &p->repository,
 		TOOL_ARGV("extract", "--stdout",
 		    taskrun_text(p->t, "--patterns-from=%s", file),
 		    repository_archive(&p->repository, a->id, a->vdev)),

@@ -13,6 +13,7 @@
 
 #include "backends/backup/backups.h"
 #include "backends/backup/borg_disk.h"
+#include "backends/backup/borglock.h"
 #include "backends/backup/preempt.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/sectors.h"
@@ -109,6 +110,15 @@ source_start(struct archive_source *a, const char *id, const char *vdev,
 	    repository_archive(&a->repository, id, vdev), a->got, err);
 }
 
+/* Goes on with a new borg, from where the source has come to. */
+static int
+source_restart(struct archive_source *a, struct err *err)
+{
+	tool_free(&a->disk.borg);
+	return borg_disk_start(&a->disk, &a->repository, a->disk.archive,
+	    a->got, err);
+}
+
 /* Lets a restore or a backup go first. */
 static int
 yield_if_due(struct archive_source *a, struct err *err)
@@ -126,10 +136,9 @@ yield_if_due(struct archive_source *a, struct err *err)
 /* borg cannot seek within a file, so after a new start some data comes twice.
  */
 static ssize_t
-source_read(struct source *s, int64_t *offset, void *data, size_t n,
+read_more(struct archive_source *a, int64_t *offset, void *data, size_t n,
     struct err *err)
 {
-	struct archive_source *a = (struct archive_source *)s;
 	ssize_t got;
 
 	do {
@@ -145,6 +154,20 @@ source_read(struct source *s, int64_t *offset, void *data, size_t n,
 		*offset = a->got;
 	}
 	a->got = *offset + got;
+	return got;
+}
+
+static ssize_t
+source_read(struct source *s, int64_t *offset, void *data, size_t n,
+    struct err *err)
+{
+	struct archive_source *a = (struct archive_source *)s;
+	ssize_t got;
+
+	while ((got = read_more(a, offset, data, n, err)) < 0 &&
+	    borglock_begin_bypass(&a->repository))
+		if (source_restart(a, err) != 0)
+			return -1;
 	return got;
 }
 
@@ -227,6 +250,7 @@ compare(struct backup_read_progress *p, struct repository *r, const char *id,
 		.location = r->location,
 		.earlier = r->earlier,
 		.host_borg = r->host_borg,
+		.is_unwritable = r->is_unwritable,
 		.lock = -1 };
 	a->got = (int64_t)p->sum.bytes;
 	rc = source_start(a, id, d->vdev, err);

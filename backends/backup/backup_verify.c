@@ -338,7 +338,8 @@ check_chunks(struct verifier *v, struct err *err)
 {
 	const struct borg_check_gaps gaps = { take_gap, v };
 
-	if (v->r->location[0] != '/' && check_files(v, err) != 0)
+	if (v->r->location[0] != '/' && !v->r->is_unwritable &&
+	    check_files(v, err) != 0)
 		return -1;
 	while (v->fetches_all && !verify_yield_is_starved(&v->yield))
 		if (borg_check_data(v->r, gaps, err) == 0)
@@ -360,7 +361,8 @@ check_repository(struct verifier *v, struct err *err)
 {
 	int rc;
 
-	v->fetches_all = must_fetch_all(v);
+	/* A server must be able to write to check its files. */
+	v->fetches_all = v->r->is_unwritable || must_fetch_all(v);
 	if (v->fetches_all && v->r->location[0] != '/' &&
 	    v->r->t->conf->backup_kb_s > 0)
 		puts("borg check --verify-data fetches the whole repository, "

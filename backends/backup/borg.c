@@ -88,29 +88,6 @@ borg_is_unwritable(const char *location)
 		(fs.f_blocks > 0 && fs.f_bfree == 0));
 }
 
-/* A restore must work from a store that is read-only or full. */
-static bool
-reads_without_lock(const char *const *words)
-{
-	const char *end;
-	char *location;
-	bool unwritable;
-
-	if (strcmp(*words, "list") != 0 && strcmp(*words, "extract") != 0 &&
-	    strcmp(*words, "mount") != 0 && strcmp(*words, "check") != 0)
-		return false;
-	while (*words != NULL && **words != '/')
-		words++;
-	if (*words == NULL)
-		return false;
-	end = strstr(*words, "::");
-	location = x_strndup(*words,
-	    end != NULL ? (size_t)(end - *words) : strlen(*words));
-	unwritable = borg_is_unwritable(location);
-	x_free(location);
-	return unwritable;
-}
-
 /* These would move borg's log, change its exit codes or its JSON, or give a new
  * repository another passphrase: see "Environment Variables" in borg(1). */
 static void
@@ -179,8 +156,6 @@ borg_start(struct tool *tool, const char *remote, const char *const *words,
 	if (remote != NULL)
 		argv =
 		    argvcopy_add(argvcopy_add(argv, "--remote-path"), remote);
-	if (reads_without_lock(words))
-		argv = argvcopy_add(argv, "--bypass-lock");
 	for (; *words != NULL; words++)
 		argv = argvcopy_add(argv, *words);
 	rc = start_for(tool, (const char *const *)argv, location, err);
@@ -223,6 +198,19 @@ is_foreign_lock(const char *message)
 {
 	return strstr(message, "PermissionError") != NULL &&
 	    strstr(message, "/lock.exclusive'") != NULL;
+}
+
+/* Whether borg could not write its lock. It has an ID for the lock's folder,
+ * but for the list of the lock's owners only a traceback: ENOSPC, EROFS or
+ * EDQUOT in its locking.py. */
+static bool
+is_unwritable_lock(const char *id, const char *message)
+{
+	return strcmp(id, "LockFailed") == 0 ||
+	    (strstr(message, "borg/locking.py\"") != NULL &&
+		(strstr(message, "[Errno 28]") != NULL ||
+		    strstr(message, "[Errno 30]") != NULL ||
+		    strstr(message, "[Errno 122]") != NULL));
 }
 
 /* borg has no ID for that, so only the traceback's last frame shows it: one of
@@ -268,6 +256,8 @@ fault_of(const char *id, const char *message)
 		return BORG_ABSENT;
 	if (strcmp(id, "LockTimeout") == 0 || is_foreign_lock(message))
 		return BORG_LOCKED;
+	if (is_unwritable_lock(id, message))
+		return BORG_UNWRITABLE;
 	if (strcmp(id, "IntegrityError") == 0 ||
 	    strcmp(id, "DecompressionError") == 0 ||
 	    strcmp(id, "NoManifestError") == 0 ||
@@ -381,6 +371,11 @@ borg_explain(const struct tool *tool, enum borg_fault *fault, struct err *err)
 		err_set(err, ERR_FAILED,
 		    "the repository is locked; if no machine is using it, run "
 		    "borg break-lock on it: %s",
+		    c.error);
+	else if (c.fault == BORG_UNWRITABLE)
+		err_set(err, ERR_FAILED,
+		    "the backup store is read-only or full; make it writable, "
+		    "or free space there: %s",
 		    c.error);
 	else if (c.fault == BORG_FULL)
 		err_set(err, ERR_FAILED,

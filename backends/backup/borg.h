@@ -15,11 +15,12 @@ enum { BORG_LONG_MS = 48 * 60 * 60 * 1000 };
 enum { BORG_CREATE_MS = 30 * 60 * 1000 };
 
 enum borg_fault {
-	BORG_OTHER,   /* no evidence about the data */
-	BORG_ABSENT,  /* there is no repository */
-	BORG_LOCKED,  /* another borg is using it */
-	BORG_DAMAGED, /* stored data is wrong or missing */
-	BORG_FULL,    /* its file system lacks space */
+	BORG_OTHER,      /* no evidence about the data */
+	BORG_ABSENT,     /* there is no repository */
+	BORG_LOCKED,     /* another borg is using it */
+	BORG_DAMAGED,    /* stored data is wrong or missing */
+	BORG_FULL,       /* its file system lacks space */
+	BORG_UNWRITABLE, /* not even a lock can be written there */
 	/* A file of its data is gone or gives an I/O error, perhaps only now.
 	 */
 	BORG_UNREADABLE,

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backends/backup/borglock.h"
 #include "backends/backup/preempt.h"
 #include "backends/backup/successor.h"
 
@@ -59,7 +60,7 @@ run_borg(struct findings *f, struct repository *r, const char *const *words,
     struct err *err)
 {
 	struct tool borg;
-	int rc = borg_start(&borg, r->host_borg, words, err);
+	int rc = borglock_start(&borg, r, words, err);
 
 	*f = (struct findings){ .gaps = f->gaps };
 	borg.stall_ms = BORG_LONG_MS;
@@ -177,7 +178,8 @@ check_data(struct repository *r, const void *arg, struct err *err)
 	const struct borg_check_gaps gaps =
 	    *(const struct borg_check_gaps *)arg;
 
-	if (r->location[0] == '/' && !borg_is_unwritable(r->location))
+	if (r->location[0] == '/' && !r->is_unwritable &&
+	    !borg_is_unwritable(r->location))
 		return check(r, CHECK(r, "--verify-data"), gaps, err);
 	return check(r, CHECK(r, "--archives-only", "--verify-data"), gaps,
 	    err);

@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <stdio.h>
 
+#include "backends/backup/borglock.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/mover.h"
 #include "core/base/segments.h"
@@ -54,8 +55,7 @@ borg_disk_start(struct borg_disk *d, const struct repository *r,
 	}
 	if (d->skips && first > 0)
 		words = argvcopy_add(words, exclude_before(r->t, first));
-	rc =
-	    borg_start(&d->borg, r->host_borg, (const char *const *)words, err);
+	rc = borglock_start(&d->borg, r, (const char *const *)words, err);
 	argvcopy_free(words);
 	if (rc == 0)
 		mover_widen(d->borg.child.out);

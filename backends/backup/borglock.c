@@ -8,11 +8,62 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "backends/step/files.h"
+#include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/config/confstore.h"
 
 enum { ROSTER_MAX = 1 << 16 };
+
+static bool
+has_word(const char *const *words, const char *word)
+{
+	while (*words != NULL && !str_same(*words, word))
+		words++;
+	return *words != NULL;
+}
+
+/* borg would also let a check bypass the lock that rewrites the index, or that
+ * repairs: see bypass_allowed in its archiver.py. */
+bool
+borglock_only_reads(const char *const *words)
+{
+	if (str_same(words[0], "check"))
+		return has_word(words, "--archives-only") &&
+		    !has_word(words, "--repair");
+	return globs_match("diff extract info list mount", words[0]);
+}
+
+/* A writer may come meanwhile. But borg changes no file of its data, and uses
+ * no file's number twice. So the reader sees the last commit, or misses a file
+ * that a compaction has removed, which alone is no evidence of damage. */
+int
+borglock_start(struct tool *borg, const struct repository *r,
+    const char *const *words, struct err *err)
+{
+	char **all = argvcopy_new(TOOL_ARGV(words[0]));
+	int rc;
+
+	if (r->is_unwritable && borglock_only_reads(words))
+		all = argvcopy_add(all, "--bypass-lock");
+	while (*++words != NULL)
+		all = argvcopy_add(all, *words);
+	rc = borg_start(borg, r->host_borg, (const char *const *)all, err);
+	argvcopy_free(all);
+	return rc;
+}
+
+bool
+borglock_begin_bypass(struct repository *r)
+{
+	if (r->fault != BORG_UNWRITABLE || r->is_unwritable)
+		return false;
+	r->is_unwritable = true;
+	r->fault = BORG_OTHER;
+	return true;
+}
 
 static const char *
 host_id(struct taskrun *t, uint32_t host)

@@ -3,7 +3,18 @@
 
 #include "backends/backup/repository.h"
 
-/* The locks that a cluster's hosts leave in a store that they all mount. */
+/* borg's locks: those that a store cannot take, and those that a cluster's
+ * hosts leave in a store that they all mount. */
+
+/* As borg_start. Once the repository has proved unwritable, a command that only
+ * reads takes no lock. */
+int borglock_start(struct tool *borg, const struct repository *r,
+    const char *const *words, struct err *err);
+/* After a failure: whether the repository has just proved unwritable. A read
+ * should then be repeated. */
+bool borglock_begin_bypass(struct repository *r);
+/* Whether that command of borg changes nothing in the repository. */
+bool borglock_only_reads(const char *const *words);
 
 /* On a host, makes borg's locks carry that host's name from now on. */
 void borglock_sign(struct taskrun *t);

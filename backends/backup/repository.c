@@ -228,16 +228,16 @@ repository_close(struct repository *r)
 	spawn_close_fd(&r->lock);
 }
 
-int
-repository_run_once(struct repository *r, const char *const *words,
-    const char *input, struct buf *out, int64_t stall_ms, struct err *err)
+static int
+run_borg(struct repository *r, const char *const *words, const char *input,
+    struct buf *out, int64_t stall_ms, struct err *err)
 {
 	struct tool borg;
 	int rc;
 
 	if (r->passphrase != NULL)
 		borg_set_passphrase(r->passphrase);
-	rc = borg_start(&borg, r->host_borg, words, err);
+	rc = borglock_start(&borg, r, words, err);
 	r->fault = BORG_OTHER;
 	borg.stall_ms = r->t->args.backup.stall_ms != 0 ?
 	    r->t->args.backup.stall_ms :
@@ -248,6 +248,20 @@ repository_run_once(struct repository *r, const char *const *words,
 		borg_explain(&borg, &r->fault, err);
 	tool_free(&borg);
 	return rc;
+}
+
+/* A store may also fill up before borg releases its lock, after the output. */
+int
+repository_run_once(struct repository *r, const char *const *words,
+    const char *input, struct buf *out, int64_t stall_ms, struct err *err)
+{
+	if (run_borg(r, words, input, out, stall_ms, err) == 0)
+		return 0;
+	if (!borglock_only_reads(words) || !borglock_begin_bypass(r))
+		return -1;
+	if (out != NULL)
+		buf_clear(out);
+	return run_borg(r, words, input, out, stall_ms, err);
 }
 
 const char *
@@ -823,6 +837,16 @@ repository_encrypt(struct repository *r, struct err *err)
 	return 0;
 }
 
+/* Fails with borg's own reason, unless the store takes a lock again. */
+static int
+try_lock(struct repository *r, struct err *err)
+{
+	r->is_unwritable = false;
+	return run_borg(r,
+	    TOOL_ARGV("list", "--short", "--last=1", r->location), NULL, NULL,
+	    TOOL_STALL_MS, err);
+}
+
 int
 repository_prepare(struct repository *r, struct err *err)
 {
@@ -841,6 +865,8 @@ repository_prepare(struct repository *r, struct err *err)
 		    "the backup store %s is read-only or full; mount it for "
 		    "writing, or free some space",
 		    taskrun_store(r->t));
+	if (r->is_unwritable && try_lock(r, err) != 0)
+		return -1;
 	rekey_catch_up(r, &later);
 	return repository_encrypt(r, err);
 }

@@ -36,8 +36,9 @@ struct repository {
 	const char *passphrase; /* "": none */
 	const char *host_borg;  /* NULL unless the store is on a host */
 	int lock;
-	bool is_patient;              /* it waits for another machine's borg */
-	enum borg_fault fault;        /* of the last failure */
+	bool is_patient;       /* it waits for another machine's borg */
+	bool is_unwritable;    /* so it is read without a lock: borglock.h */
+	enum borg_fault fault; /* of the last failure */
 	struct borg_listing archives; /* after repository_refresh */
 	struct borg_archive created;  /* since then; its ID is unknown */
 	/* After repository_refresh or repository_load; the oldest first. */

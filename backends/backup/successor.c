@@ -152,6 +152,7 @@ successor_list(struct repository *r,
 
 	r->created = (struct borg_archive){ .name = NULL };
 	r->fault = first.fault;
+	r->is_unwritable = next.is_unwritable = first.is_unwritable;
 	if (rc != 0 && first.fault != BORG_ABSENT)
 		return -1;
 	if (!may_have_successor(&first))
@@ -166,6 +167,7 @@ successor_list(struct repository *r,
 	}
 	r->fault = BORG_OTHER;
 	r->passphrase = next.passphrase;
+	r->is_unwritable = next.is_unwritable;
 	if (!next.archives.encrypted)
 		return err_set(err, ERR_FAILED,
 		    "%s is not encrypted, so xendeck has not made it; move it "

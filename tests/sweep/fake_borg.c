@@ -582,6 +582,16 @@ read_location(struct run *x, const char *const *word)
 	x->r = stored_repository(x->path);
 }
 
+static bool
+writes(const struct run *x, const char *command)
+{
+	if (str_same(command, "check"))
+		return option(x, "--archives-only") == NULL ||
+		    option(x, "--repair") != NULL;
+	return !str_same(command, "extract") && !str_same(command, "info") &&
+	    !str_same(command, "list");
+}
+
 int
 fake_borg(const struct sweep_call *c)
 {
@@ -609,6 +619,11 @@ fake_borg(const struct sweep_call *c)
 		return die(&x, "Repository.DoesNotExist");
 	if (x.r->hides_log && freopen("/dev/null", "w", c->err) == NULL)
 		return ERROR;
+	if (option(&x, "--bypass-lock") != NULL)
+		EXPECT(x.r->is_unwritable && !writes(&x, *w),
+		    "borg %s bypasses the lock", *w);
+	else if (x.r->is_unwritable)
+		return die(&x, "LockFailed");
 	if (x.r->is_locked)
 		return die(&x, "LockTimeout");
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)

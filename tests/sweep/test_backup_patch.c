@@ -236,6 +236,15 @@ test_data_in_a_hole_of_the_base(void **state)
 	BACKUPS_SAID("at offset 2 MiB");
 }
 
+static void
+test_changes_come_from_an_unwritable_store(void **state)
+{
+	(void)state;
+	start(set_up);
+	backups_repository()->is_unwritable = true;
+	RESTORES(0, "fetched the changed 128K of xvda");
+}
+
 /* --- Doubts --- */
 
 static void
@@ -466,6 +475,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_changes),
+		cmocka_unit_test(test_changes_come_from_an_unwritable_store),
 		cmocka_unit_test(test_wrong_sum),
 		cmocka_unit_test(test_decay),
 		cmocka_unit_test(test_a_decayed_base_is_reported_and_retired),

@@ -144,6 +144,46 @@ test_extraction(void **state)
 	    .check = check_image });
 }
 
+static void
+set_up_unwritable(void)
+{
+	set_up_good();
+	backups_repository()->is_unwritable = true;
+}
+
+static void
+test_extraction_from_a_full_server(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .settings = BACKUPS_REMOTE,
+	    .fakes = backups_fakes,
+	    .set_up = set_up_unwritable,
+	    .run = extract,
+	    .check = check_image });
+}
+
+/* The fake borg objects to any write without a lock. */
+static void
+test_an_unwritable_store_is_only_read(void **state)
+{
+	static const char *const stores[] = { NULL, BACKUPS_REMOTE };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof stores / sizeof *stores; i++) {
+		backups_start(stores[i], 2);
+		backups_repository()->is_unwritable = true;
+		assert_true(EXTRACT(1) && image_is_right());
+		BACKUPS_DONE(verify(), "all backups of db are intact");
+		BACKUPS_REFUSED(REPAIR(false), "is read-only or full");
+		BACKUPS_REFUSED(REPAIR(true), "is read-only or full");
+		BACKUPS_REFUSED(backups_make(BACKUPS_CHANGES, NULL),
+		    "is read-only or full");
+		backups_expect_no_blame();
+		backups_archive(1, "xvda")->is_rotten = true;
+		BACKUPS_REFUSED(verify(), "damaged backups of db");
+	}
+}
+
 /* --- Kinds of damage --- */
 
 static void
@@ -691,6 +731,8 @@ main(void)
 		cmocka_unit_test(test_good_backups_of_a_server),
 		cmocka_unit_test(test_forged_backup),
 		cmocka_unit_test(test_extraction),
+		cmocka_unit_test(test_extraction_from_a_full_server),
+		cmocka_unit_test(test_an_unwritable_store_is_only_read),
 		cmocka_unit_test(test_each_damage_marks_its_backup),
 		cmocka_unit_test(test_older_backups_are_read_in_doubt),
 		cmocka_unit_test(test_a_server_is_fetched_monthly),
