@@ -84,9 +84,50 @@ script 1 15 "daily $vault"
 says err 'cannot copy c/db'
 [ -d "$copy" ] || unsafe 'its oldest copy is gone'
 [ -d "$vault/.copies/2030-01-15/c/"$'-a b\n{x}/data' ] || fail 'the other one has no copy'
+script 0 15 "list $vault"
+says out '^2030-01-14$'
+says out '^2030-01-15  incomplete: lacks c/db$'
 script 0 15 "back $vault 2030-01-15"
 says out '^c/db is not in that copy'
+says out '^The copy 2030-01-15 is incomplete'
+lacks out '^The store is as on'
 says out 'Later backups and keep marks are set aside'
+
+round='a second run fills the gap'
+cp "$copy"/hints.* "$vault/c/db"
+script 0 15 "daily $vault"
+script 0 15 "list $vault"
+says out '^2030-01-15$'
+script 0 15 "back $vault 2030-01-15"
+says out '^The store is as on 2030-01-15'
+[ "$(borg extract --stdout "$vault/c/db::one")" = one ] || unsafe 'the archive is lost'
+
+# DAY REPOSITORY...: a copy as 0.5.0 made it.
+old_copy() {
+	mkdir -p "$vault/.copies/$1/c"
+	for one in "${@:2}"; do cp -a "$tmp/db" "$vault/.copies/$1/c/$one"; done
+}
+days_with() { find "$vault/.copies" -path "*[0-9]/c/$1/config" | wc -l; } # REPOSITORY
+
+round='each repository has its own count, also in the copies of 0.5.0'
+mv "$vault/c/db" "$tmp/db"
+rm -r "$vault"/c/* "$vault"/.copies/*
+cp -a "$tmp/db" "$vault/c/db"
+cp -a "$tmp/db" "$vault/c/web"
+old_copy 2030-01-01 db web removed
+old_copy 2030-01-02
+for today in {03..17}; do old_copy "2030-01-$today" web; done
+script 0 18 "list $vault"
+says out '^2030-01-01$'
+says out '^2030-01-02  incomplete: lacks c/db, c/web$'
+script 1 18 "back $vault 2030-01-02"
+says err 'is incomplete'
+script 0 18 "daily $vault"
+[ "$(days_with db)" = 2 ] || unsafe 'days without db have cost a copy of it'
+[ "$(days_with web) $(days_with removed)" = '15 0' ] || fail 'old copies stay'
+has_copies 2030-01-01 2030-01-{04..18}
+script 0 18 "back $vault 2030-01-01 c/db"
+[ "$(borg extract --stdout "$vault/c/db::one")" = one ] || unsafe 'the archive is lost'
 
 round='the server has lost power while it was compacting'
 rm -r "$vault"/c/* "$vault/.copies"
