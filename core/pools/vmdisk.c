@@ -102,6 +102,18 @@ prefer_current_side(const struct vm *vm, uint32_t host, const struct model *m)
 	return host;
 }
 
+/* Returns an unreachable host that had the VM or its definition; or NULL. */
+static const struct host *
+absent_definer(const struct vm *vm, const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->link != LINK_LIVE &&
+		    (h->id == vm->host || model_defs(m, h->id) == NULL ||
+			def_of_vm(m, vm, h->id) != NULL))
+			return h;
+	return NULL;
+}
+
 const struct def *
 vmdisk_any_definition(uint32_t *host, const struct vm *vm,
     const struct model *m, struct err *err)
@@ -125,6 +137,12 @@ vmdisk_any_definition(uint32_t *host, const struct vm *vm,
 	}
 	if (why.kind != ERR_NONE)
 		err_set(err, why.kind, "%s", why.msg);
+	else if (absent_definer(vm, m) != NULL)
+		err_set(err, ERR_UNREACHABLE,
+		    "cannot reach %s, and no other host has reported a "
+		    "definition of %s; try again after its failover or its "
+		    "return",
+		    absent_definer(vm, m)->name, vm->name);
 	else
 		err_set(err, ERR_FAILED,
 		    "no reachable host has a definition of %s; if it was "

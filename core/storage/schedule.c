@@ -10,6 +10,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/window.h"
+#include "core/model/defdiff.h"
 #include "core/model/notice.h"
 #include "core/model/vmrule.h"
 #include "core/model/wanted.h"
@@ -225,6 +226,26 @@ awaits_start(const struct vm *vm, const struct model *m)
 	    mono_diff_ms(model_now(m), vm->since) < WINDOW_DAY_MS;
 }
 
+/* Whether no reachable host has reported the VM's definition, and one may yet:
+ * that of a new VM comes with the next poll, and that of an absent host's VM
+ * with its failover. A backup that fails for it is not retried for hours. */
+static bool
+awaits_definition(const struct vm *vm, const struct model *m)
+{
+	enum { POLLS_MS = 3 * MINUTE_MS };
+	bool has_absent = false;
+
+	FOR_EACH_HOST (h, m) {
+		if (h->cluster != vm->cluster ||
+		    def_of_vm(m, vm, h->id) == NULL)
+			continue;
+		if (h->health == HOST_LIVE)
+			return false;
+		has_absent = true;
+	}
+	return has_absent || mono_diff_ms(model_now(m), vm->since) < POLLS_MS;
+}
+
 /* Somebody is using the VM's backups, or has needed its claim. A script that
  * does so all the time must not end the backups. */
 static bool
@@ -261,7 +282,8 @@ backup_due_in_guard(const struct vm *vm, const struct model *m)
 		}
 	}
 	/* One shutdown serves every store that is due. */
-	if (all_wait || vm->ncopies > 1 || (due.n > 0 && awaits_start(vm, m)))
+	if (all_wait || vm->ncopies > 1 ||
+	    (due.n > 0 && (awaits_start(vm, m) || awaits_definition(vm, m))))
 		due.n = 0;
 	return due;
 }

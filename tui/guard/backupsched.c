@@ -158,17 +158,6 @@ note_failure(const struct backupsched_io *io, enum notice_kind kind,
 
 /* --- Backups --- */
 
-/* A host reports a new definition only with its next poll. A backup that fails
- * for that would not be retried for hours. */
-static bool
-awaits_definition(const struct vm *vm)
-{
-	enum { WAIT_MS = 180000 };
-
-	return !vm->defined &&
-	    !mono_reached(mono_add_ms(vm->since, WAIT_MS), loop_now());
-}
-
 static bool
 wants_backup(const struct backupsched_io *io, const struct vm *vm,
     const char *store)
@@ -177,8 +166,6 @@ wants_backup(const struct backupsched_io *io, const struct vm *vm,
 	    backup_due_in_guard(vm, io->guard.model);
 	size_t step;
 
-	if (awaits_definition(vm))
-		return false;
 	return confstore_has(&due, store) && may_act(io, vm->cluster) &&
 	    jobs_of_vm(io->guard.jobs, vm->cluster, &vm->uuid, vm->name,
 		&step) == NULL;

@@ -416,6 +416,21 @@ only_a_full_pool_loses_only_its_bases(void **state)
 	}
 }
 
+/* Its failover has started it, and only its dead host has reported its file. */
+static void
+a_backup_waits_for_the_failover(void **state)
+{
+	(void)state;
+	build(THIN_DB
+	    "h0 is off\nh1 runs db /dev/vg/db,raw,xvda,rw\n" RULE(""));
+	assert_false(is_due("db"));
+	site_free(&s);
+	build(THIN_DB "h0 is off\nh1 vm db /dev/vg/db,raw,xvda,rw\n"
+		      "h1 runs db\n" RULE(""));
+	assert_true(is_due("db"));
+	site_free(&s);
+}
+
 int
 main(void)
 {
@@ -424,6 +439,7 @@ main(void)
 		cmocka_unit_test(a_thick_vm_stays_daily_before_any_review),
 		cmocka_unit_test(each_vm_keeps_a_minute_of_its_own),
 		cmocka_unit_test(a_stopped_vm_has_no_hours_and_is_not_overdue),
+		cmocka_unit_test(a_backup_waits_for_the_failover),
 		cmocka_unit_test(one_missed_hour_is_no_alarm),
 		cmocka_unit_test(without_guard_no_hour_makes_up_for_a_failure),
 		cmocka_unit_test(browsing_delays_backups_but_not_for_ever),

@@ -91,6 +91,7 @@ runs(struct rig *r, const char *until, const char *expected)
 	char name[] = "db", log[TEXT_SIZE] = "";
 	const struct vm vm = { .name = name,
 		.host = MODEL_NONE,
+		.since = mono_add_ms(MONO_ZERO, -60 * MINUTE_MS),
 		.ncopies = r->guard_with_running_vm };
 	size_t n = 0;
 
