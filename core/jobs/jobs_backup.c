@@ -125,7 +125,8 @@ put_yield(struct notice n, const struct model *m, const struct notice_sink *to)
 		NOTICE_BACKUP_LOCKED, n.cluster, n.name, "", n.until_ms });
 }
 
-/* An attempt that met another job only puts the next one off. */
+/* An attempt that met another job only puts the next one off, and a first
+ * backup not for long. */
 static void
 put_tried(struct notice n, const struct job_step *s, const struct model *m,
     const struct notice_sink *to)
@@ -146,7 +147,10 @@ put_tried(struct notice n, const struct job_step *s, const struct model *m,
 				n.cluster, n.name, "", n.until_ms });
 		return;
 	}
-	put_off(n, m, to);
+	if (notice_find(m, NOTICE_BACKUP, n.cluster, n.name) == NULL)
+		put_yield(n, m, to);
+	else
+		put_off(n, m, to);
 }
 
 /* A backup of an old replica's data would become the newest one, and the
@@ -299,7 +303,27 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 	}
 }
 
-/* The notice has the task's token, so that no other task withdraws it. */
+/* Whether guard's task has given way to another job, such as a backup by hand.
+ * Guard soon tries again. */
+static bool
+has_given_way(const struct job *job, const char *token, const struct model *m)
+{
+	char other[TASK_VALUE];
+
+	if ((purpose_of(job) & REQUEST_FOR_BACKUPS) == 0)
+		return false;
+	for (const struct job_step *s = job->steps;
+	     s < job->steps + job->nsteps; s++)
+		if (step_over(s) && s->plan.req.op == REQ_TASK &&
+		    (str_same(s->verdict, BACKUPSTATE_BUSY) ||
+			has_yielded(job, s, m)) &&
+		    str_same(STEP_NAME(other, s->plan.req.body, token), token))
+			return true;
+	return false;
+}
+
+/* The notice has the task's token, so that no other task withdraws it. A first
+ * backup that has given way is still under way. */
 static void
 put_begun(const struct job *job, size_t step, bool over, const struct model *m,
     const struct notice_sink *to)
@@ -316,7 +340,8 @@ put_begun(const struct job *job, size_t step, bool over, const struct model *m,
 	n = notice_now(m, NOTICE_BACKUP_BEGUN, n.cluster, name,
 	    STEP_NAME(token, r->body, token));
 	was = notice_find(m, n.kind, n.cluster, name);
-	if (over && was != NULL && str_same(was->text, token)) {
+	if (over && was != NULL && str_same(was->text, token) &&
+	    !has_given_way(job, token, m)) {
 		n.until_ms = 0;
 		to->put(to->arg, &n);
 	} else if (!over && was == NULL &&

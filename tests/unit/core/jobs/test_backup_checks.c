@@ -2,6 +2,7 @@
  * a failover's advice, and to the verdict. */
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/commands/task.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupstate.h"
@@ -141,11 +142,69 @@ only_a_bad_check_disqualifies(void **state)
 	}
 }
 
+/* Plays a first backup by guard, whose first step ends with that verdict. */
+static enum gap_kind
+gap_after_attempt(char *verdict)
+{
+	char body[] = "\nvm=db\ntoken=t\n", outcome[] = "no", open[] = "open",
+	     commit[] = "commit";
+	struct request req = {
+		.op = REQ_TASK, .body = body, .flags = REQUEST_FOR_BACKUPS
+	};
+	struct job_step steps[2] = { { .outcome = outcome },
+		{ .outcome = outcome } };
+	struct job job = { .steps = steps, .nsteps = 2 };
+	struct job_effect e = { .job = &job, .record = RECORD_INTENT };
+	struct notice_sink to = { world_put_in_model, NULL };
+	struct gap g = { .kind = GAP_NONE };
+	struct conf_backup *rule;
+	struct world w;
+
+	world_init(&w, 1, 2);
+	rule = conf_add_backup(&w.conf);
+	rule->match = x_strdup("db");
+	rule->every_ms = 86400000;
+	rule->test_ms = 0;
+	conf_index(&w.conf);
+	notice_follow(to.arg = w.model);
+	job.made_ms = w.wall_ms = INT64_C(1800000000000);
+	world_dom(&w, 0, 1, 1, "db");
+	world_pass(&w, 1000);
+	world_send(&w, 0);
+	steps[0].plan.req = steps[1].plan.req = req;
+	steps[0].plan.req.arg2 = open;
+	steps[1].plan.req.arg2 = commit;
+	jobs_backup_progress(&e, w.model, &to);
+	steps[0].state = steps[0].result = STEP_FAILED;
+	steps[0].verdict = verdict;
+	steps[1].state = steps[1].result = STEP_SKIPPED;
+	note(w.model, NOTICE_BACKUP_TRIED, "");
+	e.record = RECORD_OUTCOME;
+	e.step = 1;
+	jobs_backup_progress(&e, w.model, &to);
+	g.vm = model_vm_at(w.model, 0);
+	verdict_backup_jobs(&g, w.model);
+	world_free(&w);
+	return g.kind;
+}
+
+static void
+a_first_backup_behind_one_by_hand_is_not_overdue(void **state)
+{
+	char busy[] = BACKUPSTATE_BUSY;
+
+	(void)state;
+	assert_int_equal(gap_after_attempt(busy), GAP_NONE);
+	assert_int_equal(gap_after_attempt(NULL), GAP_BACKUP_OVERDUE);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_a_bad_check_disqualifies),
+		cmocka_unit_test(
+		    a_first_backup_behind_one_by_hand_is_not_overdue),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
