@@ -135,6 +135,24 @@ the_planner_vets_a_command(void **state)
 	assert_non_null(strstr(err.msg, "read"));
 }
 
+static void
+a_failback_needs_a_vm_to_move(void **state)
+{
+	struct err err;
+
+	(void)state;
+	assert_int_equal(remedycall_check(s.app.verbs, "failback alpha",
+			     s.model, &err),
+	    -1);
+	assert_string_equal(err.msg, "no VM would move back");
+	model_maintain(s.model,
+	    &(struct maintenance_record){ s.conf.clusters[0].name, "beta",
+		"web2", .was = "beta", .now = "alpha", .since_ms = 1 });
+	assert_int_equal(remedycall_check(s.app.verbs, "failback beta", s.model,
+			     &err),
+	    0);
+}
+
 static int
 refuse(const char *line, const struct model *m, struct err *err)
 {
@@ -194,6 +212,7 @@ main(void)
 		SCENE_TEST(every_gap_has_its_words, &s),
 		SCENE_TEST(a_name_stays_one_operand, &s),
 		SCENE_TEST(the_planner_vets_a_command, &s),
+		SCENE_TEST(a_failback_needs_a_vm_to_move, &s),
 		SCENE_TEST(a_long_list_is_checked_to_its_end, &s),
 		SCENE_TEST(a_long_error_keeps_its_command, &s),
 		SCENE_TEST(enter_in_the_status_asks_even_if_it_is_harmless, &s),

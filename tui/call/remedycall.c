@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/model/notice.h"
+#include "core/planner/fleet_model.h"
 #include "tui/call/grammar_read.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/session/preflight.h"
@@ -108,6 +109,22 @@ check_proofs(const struct planning *p, const struct model *m, struct err *err)
 	return rc;
 }
 
+static int
+check_failback(const struct replan *r, const struct model *m, struct err *err)
+{
+	bool has_move = false;
+	struct fleet f;
+
+	fleet_of_model(&f, m, r->cluster);
+	for (const struct fleet_vm *v = f.vms; v < f.vms + f.nvms; v++)
+		has_move |= v->at != FLEET_NONE && fleet_home(v) != v->at &&
+		    fleet_home(v) != FLEET_NONE &&
+		    goal_has_name(&r->goal, f.hosts[fleet_home(v)].name);
+	fleet_free(&f);
+	return has_move ? 0 :
+			  err_set(err, ERR_REFUSED, "no VM would move back");
+}
+
 /* It places no VM, as that may take seconds. */
 static int
 check_goal(const struct verb_call *call, const struct model *m, struct err *err)
@@ -117,6 +134,9 @@ check_goal(const struct verb_call *call, const struct model *m, struct err *err)
 
 	if (rc == 0 && p.r.failover)
 		rc = check_proofs(&p, m, err);
+	else if (rc == 0 && p.r.goal.kind == REORG_RETURN && p.r.goal.n > 0 &&
+	    !p.r.only_away)
+		rc = check_failback(&p.r, m, err);
 	planning_close(&p);
 	return rc;
 }
