@@ -10,9 +10,11 @@
 #include "core/base/words.h"
 #include "core/commands/unfinished.h"
 #include "core/model/slowboot.h"
+#include "core/model/updatemark.h"
 #include "core/model/wanted.h"
 #include "core/protect/autostart_fault.h"
 #include "core/protect/poolfault.h"
+#include "core/protect/remedy_fence.h"
 #include "core/protect/verdict.h"
 
 static struct remedy
@@ -137,6 +139,18 @@ alarm_lost_host(const struct alarm *x, const struct model *m)
 	return h != NULL && h->health != HOST_LIVE ? h : NULL;
 }
 
+const struct host *
+alarm_updated_host(const struct alarm *x, const struct model *m)
+{
+	uint32_t host;
+
+	if (x->kind != ALARM_UNFINISHED || x->item == NULL ||
+	    notice_find(m, NOTICE_LOST_JOBS, x->cluster, x->item) == NULL)
+		return NULL;
+	host = conf_find_host(model_conf(m), x->item);
+	return host != CONF_NO_HOST ? model_host(m, host) : NULL;
+}
+
 /* Even an empty host holds up the next guard, until it is proven off. */
 static struct remedy
 for_lost_host(const struct host *h, const struct model *m)
@@ -166,6 +180,7 @@ of_kind(const struct alarm *x, const struct model *m)
 static struct remedy
 for_host(const struct alarm *x, const struct host *h, const struct model *m)
 {
+	const struct host *updated = alarm_updated_host(x, m);
 	const struct notice *job;
 
 	if (x->health.name != NULL)
@@ -179,7 +194,9 @@ for_host(const struct alarm *x, const struct host *h, const struct model *m)
 		return remedy_for_host(m, h);
 	if (x->kind == ALARM_HA_TROUBLE)
 		return remedy_for_blocker(x->blocker, h);
-	if (alarm_is_about_lost_jobs(x))
+	if (updated != NULL && updated->health != HOST_LIVE)
+		return remedy_for_host(m, updated);
+	if (updated != NULL || alarm_is_about_lost_jobs(x))
 		return (struct remedy){ .id = REMEDY_REPEAT_JOBS };
 	if (x->kind == ALARM_UNFINISHED &&
 	    (job = notice_find(m, NOTICE_UNFINISHED, x->cluster, x->item)) !=
@@ -241,7 +258,7 @@ alarm_remedy(const struct alarms *a, const struct alarm *x,
 
 	if (x->state == ALARM_ENDED || !x->on ||
 	    remedy_is_step((r = choose(a, x, m)).id) || alarm_is_past(x))
-		return r;
+		return remedy_fence_first(m, r);
 	u = urgency_of(a, x, m);
 	if (u != URGENCY_TODAY && u != URGENCY_ACT_NOW)
 		return r;
@@ -327,6 +344,22 @@ put_failback(struct buf *out, const struct host *h, const struct model *m)
 		    remedy_clause(text, &r, m));
 }
 
+void
+alarm_put_updates(struct buf *out, uint32_t cluster, const struct model *m)
+{
+	struct words_list hosts = { 0 };
+
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && updatemark_is_unfinished(h, m))
+			words_list_add(&hosts, h->name);
+	if (hosts.n == 0)
+		return;
+	buf_puts(out, "An update is unfinished on ");
+	words_put(out, &hosts);
+	buf_puts(out,
+	    ". Unless it still runs, repeat its command with --if-needed.\n");
+}
+
 static void
 put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
     const struct model *m)
@@ -358,6 +391,7 @@ put_all_clear(struct buf *out, const struct incident *i, const struct alarms *a,
 		    "The incident is over, but %zu other alarm%s active: see "
 		    "xendeck alarms.\n",
 		    others, others == 1 ? " is" : "s are");
+	alarm_put_updates(out, i->cluster, m);
 	if (i->host != MODEL_NONE && i->count > 1)
 		buf_printf(out,
 		    "%s keeps failing: find the cause before you rely on it.\n",

@@ -15,6 +15,13 @@ struct remedy incident_remedy(const struct incident *i, const struct model *m);
 const struct host *
 alarm_lost_host(const struct alarm *x, const struct model *m);
 
+/* The host whose update has failed, if that is the alarm; or NULL. */
+const struct host *
+alarm_updated_host(const struct alarm *x, const struct model *m);
+
+/* Appends a line if an update is unfinished. No all-clear may hide that. */
+void
+alarm_put_updates(struct buf *out, uint32_t cluster, const struct model *m);
 /* Appends the incident's story, what else follows from it, and its VMs. */
 void incident_report(struct buf *out, const struct incident *i,
     const struct alarms *a, const struct model *m);

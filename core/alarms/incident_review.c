@@ -68,6 +68,27 @@ awaiting(const struct incident_review *r, const struct host *h)
 
 /* --- The VMs that went with a host --- */
 
+/* Whether the VM's domain on another host is older than the failure, as when an
+ * end of its migration has died, or the last report is older than that move. */
+static bool
+has_outlived(const struct vm *vm, const struct incident *i,
+    const struct host *h, const struct model *m)
+{
+	const int64_t failed_ms = notice_since_ms(m, i->failed_ms);
+
+	for (size_t k = 0; vm != NULL && k < vm->ncopies; k++) {
+		const struct vm_copy *c = &vm->copies[k];
+		bool is_old =
+		    mono_diff_ms(model_now(m), c->first) >= failed_ms ||
+		    model_uptime_s(m, c, model_now(m)) > failed_ms / 1000 + 1;
+
+		if (is_old && c->host != h->id && c->role == COPY_PLAIN &&
+		    model_host(m, c->host)->health == HOST_LIVE)
+			return true;
+	}
+	return false;
+}
+
 static void
 add_vm(struct incident_review *r, struct incident *i, const char *name,
     const struct host *h)
@@ -77,6 +98,18 @@ add_vm(struct incident_review *r, struct incident *i, const char *name,
 	if (notice_find(r->model, NOTICE_STOPPED, r->cluster, name) == NULL &&
 	    (vm == NULL || !vmrule_is_disposable(model_conf(r->model), vm)))
 		incident_add_vm(i, &r->all.mem, name, h->name);
+}
+
+/* By a report or a record that has the VM on the host. Without a date for the
+ * failure, even a domain of its failover would seem older. */
+static void
+add_last_seen(struct incident_review *r, struct incident *i, const char *name,
+    const struct host *h)
+{
+	const struct vm *vm = incident_model_vm(r->model, r->cluster, name);
+
+	if (i->failed_ms == i->found_ms || !has_outlived(vm, i, h, r->model))
+		add_vm(r, i, name, h);
 }
 
 /* Not if it was down before, or has started since. */
@@ -100,18 +133,7 @@ add_wanted(struct incident_review *r, struct incident *i, const struct host *h)
 
 	while (notice_step(r->model, &n))
 		if (went_with(r->model, &n, h))
-			add_vm(r, i, n.name, h);
-}
-
-/* A host's last report may be older than a migration. */
-static bool
-had_left(const struct model *m, const struct incident *i, const char *name)
-{
-	const struct vm *vm = incident_model_vm(m, i->cluster, name);
-
-	return vm != NULL && vm->ncopies > 0 && !model_vm_stale(m, vm) &&
-	    model_uptime_s(m, vm_main(vm), model_now(m)) >
-	    notice_since_ms(m, i->failed_ms) / 1000 + 1;
+			add_last_seen(r, i, n.name, h);
 }
 
 static void
@@ -119,15 +141,14 @@ add_last_reported(struct incident_review *r, struct incident *i,
     const struct host *h)
 {
 	for (size_t k = 0; k < h->nsworn; k++)
-		if (!h->recalled || !had_left(r->model, i, h->sworn[k].name))
-			add_vm(r, i, h->sworn[k].name, h);
+		add_last_seen(r, i, h->sworn[k].name, h);
 	if (h->ncopies == 0)
 		return;
 	FOR_EACH_VM (vm, r->model) {
 		const struct vm_copy *c = vm_copy_on(vm, h->id);
 
 		if (c != NULL && c->role == COPY_PLAIN && vm_runs(vm))
-			add_vm(r, i, vm->name, h);
+			add_last_seen(r, i, vm->name, h);
 	}
 }
 

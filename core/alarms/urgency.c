@@ -1,6 +1,6 @@
 /* Judges an alarm's urgency. It is "Act now" if a VM or a service stays down,
  * or data is at risk, until a person acts. It is "Today" if a VM lacks a
- * backup or a failover that it was promised. */
+ * backup or a failover that it was promised, or if a stopped VM is lost. */
 #include "core/alarms/urgency.h"
 
 #include "core/alarms/alarm_advice.h"
@@ -151,12 +151,15 @@ static bool
 ends_failover(const struct alarm *x, const struct model *m)
 {
 	enum alarm_urgency urgency = alarm_infos[x->kind].urgency;
+	const struct host *updated = alarm_updated_host(x, m);
 
 	if (urgency == URGENT_AFTER_REPAIR)
 		return !alarm_is_past(x) &&
 		    notice_since_ms(m, x->since_wall_ms) >= REPAIR_MS;
 	if (urgency == URGENT_FOR_FAILOVER)
 		return alarm_lost_host(x, m) == NULL;
+	if (updated != NULL)
+		return host_kept_empty(updated);
 	return x->kind == ALARM_DEGRADED && x->health.kind == HEALTH_DRBD;
 }
 
@@ -179,7 +182,9 @@ urgency_of(const struct alarms *a, const struct alarm *x, const struct model *m)
 {
 	enum urgency u = of_outage(a, x, m);
 
-	if (u == URGENCY_NO_HURRY && urgency_loss(a, x, m) != VMGAP_NOTHING)
+	if (u == URGENCY_NO_HURRY &&
+	    (alarm_down_vm(x) != NULL ||
+		urgency_loss(a, x, m) != VMGAP_NOTHING))
 		return URGENCY_TODAY;
 	return u;
 }

@@ -9,6 +9,7 @@
 #include "core/doctor/status_priv.h"
 #include "core/model/notice.h"
 #include "core/model/unread.h"
+#include "core/protect/remedy_fence.h"
 
 const char *const status_topics[STATUS_TOPICS] = {
 	[STATUS_INCIDENTS] = "incidents",
@@ -24,8 +25,10 @@ const char *const status_topics[STATUS_TOPICS] = {
 /* In place of a command that would be refused, the operator gets the obstacle.
  */
 static void
-advise(struct status *s, struct status_line *l, const struct remedy *r)
+advise(struct status *s, struct status_line *l, const struct remedy *chosen)
 {
+	const struct remedy safest = remedy_fence_first(s->m, *chosen);
+	const struct remedy *r = &safest;
 	char text[REMEDY_TEXT];
 
 	l->remedy = remedy_infos[r->id].kind;

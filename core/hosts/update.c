@@ -34,28 +34,6 @@ struct mark {
 
 /* --- What the hosts report --- */
 
-static const char *
-hostname_of(const struct host *h)
-{
-	return h->facts.hostname != NULL ? h->facts.hostname : h->name;
-}
-
-static const char *
-find_fact(const struct host *h, const char *kind, const char *key,
-    const struct model *m)
-{
-	const struct inventory *inv = inventory_of(m);
-
-	for (size_t i = 0; i < inv->nupdate_facts; i++) {
-		const struct update_fact *f = &inv->update_facts[i];
-
-		if (f->host == h->id && strcmp(f->kind, kind) == 0 &&
-		    strcmp(f->key, key) == 0)
-			return f->value;
-	}
-	return NULL;
-}
-
 /* This machine's "boot" ID or "guest" UUID; or NULL. */
 static const char *
 own_id(const char *kind, const struct model *m)
@@ -78,7 +56,7 @@ is_this_machine(const struct host *h, const struct model *m)
 	const char *boot = own_id("boot", m);
 
 	return (h->transport != NULL && strcmp(h->transport, "local") == 0) ||
-	    (boot != NULL && find_fact(h, "boot", boot, m) != NULL);
+	    (boot != NULL && updatemark_fact(h, "boot", boot, m) != NULL);
 }
 
 static const char *
@@ -100,7 +78,8 @@ hash_command(char out[HASH_TEXT], const struct update *u)
 static struct mark
 read_mark(const struct host *h, const struct update *u, const struct model *m)
 {
-	const char *text = find_fact(h, "mark", hostname_of(h), m);
+	const char *text =
+	    updatemark_fact(h, "mark", updatemark_hostname(h), m);
 	char stage[16] = "", hash[HASH_TEXT] = "", stuck[16] = "";
 	char own[HASH_TEXT];
 
@@ -111,20 +90,6 @@ read_mark(const struct host *h, const struct update *u, const struct model *m)
 		.rebooted = strcmp(stage, "rebooted") == 0,
 		.same_command = strcmp(hash, own) == 0,
 		.saves = strcmp(stuck, "save") == 0 };
-}
-
-bool
-update_holds(const struct host *h)
-{
-	return host_kept_empty(h) && h->kept_why != NULL &&
-	    strcmp(h->kept_why, UPDATE_REASON) == 0;
-}
-
-bool
-update_is_unfinished(const struct host *h, const struct model *m)
-{
-	return update_holds(h) ||
-	    find_fact(h, "mark", hostname_of(h), m) != NULL;
 }
 
 /* Whether the check and the return of its VMs are all that is left to do. */
@@ -191,7 +156,7 @@ update_mirrors_of(const struct host *h, const struct model *m, struct err *why)
 static bool
 is_needed(const struct host *h, const struct model *m)
 {
-	return update_is_unfinished(h, m) || h->health != HOST_LIVE ||
+	return updatemark_is_unfinished(h, m) || h->health != HOST_LIVE ||
 	    inventory_of(m)->host_error[h->id] != NULL ||
 	    hostsetup_needs_reboot(model_setup(m, h->id));
 }
@@ -223,8 +188,8 @@ turn_of(const struct host *h, const struct update *u, const struct model *m)
 {
 	if (is_handed_over(h, m) && !only_returns(h, u, m))
 		return TURN_LAST;
-	return update_holds(h) || read_mark(h, u, m).rebooted ? TURN_FIRST :
-								TURN_NEXT;
+	return updatemark_holds(h) || read_mark(h, u, m).rebooted ? TURN_FIRST :
+								    TURN_NEXT;
 }
 
 static size_t
@@ -322,7 +287,7 @@ put_mark(struct task_step *s, const char *stage, const struct update *u,
 	if (stage != NULL)
 		mark = x_asprintf("%s %s %s", stage, hash,
 		    may_have_saved(h, u, m) ? "save" : "-");
-	STEP_PUT(&s->args, .update.hostname = hostname_of(h),
+	STEP_PUT(&s->args, .update.hostname = updatemark_hostname(h),
 	    .update.mark = mark);
 	x_free(mark);
 }

@@ -1,15 +1,13 @@
 #ifndef CORE_UPDATE_H
 #define CORE_UPDATE_H
 
+#include "core/model/updatemark.h"
 #include "core/pools/pool.h"
 
 /* A rolling update: one task for each host, one after the other. The steps that
  * move VMs plan those moves when their turn comes, as jobs of their own. */
 
-/* The stored reason by which an update knows its own maintenance. Never reword
- * it. */
-#define UPDATE_REASON "update"
-/* The same for `fence verify`, whose steps have it as their `part`. */
+/* As UPDATE_REASON, for `fence verify`, whose steps have it as their `part`. */
 #define UPDATE_VERIFY_REASON "fence verify"
 
 struct update {
@@ -21,12 +19,6 @@ struct update {
 	bool with_disks;
 	bool cold; /* VMs that cannot migrate may be moved with a shutdown */
 };
-
-/* Whether an update has put the host into maintenance. */
-bool update_holds(const struct host *h);
-
-/* Whether an update has begun that includes the host, and is not done there. */
-bool update_is_unfinished(const struct host *h, const struct model *m);
 
 enum update_mirrors {
 	UPDATE_MIRRORS_OK,

@@ -106,11 +106,14 @@ standing_of(const struct escalation *e, const struct episode *p)
 	return episode_is_known(e, p) ? STANDING_KNOWN : STANDING_LOUD;
 }
 
-/* Other texts may change with each check, and so are no news. */
+/* Other texts may change with each check, and so are no news. Nor are
+ * Pacemaker's details while it waits for a lost host. */
 static bool
-has_reason(const struct episode *p)
+has_reason(const struct escalation *e, const struct episode *p)
 {
-	return p->kind == ALARM_HA_TROUBLE || p->kind == ALARM_HA_UNARMED;
+	if (p->kind == ALARM_HA_UNARMED)
+		return p->x == NULL || alarm_lost_host(p->x, e->model) == NULL;
+	return p->kind == ALARM_HA_TROUBLE;
 }
 
 static uint64_t
@@ -119,7 +122,7 @@ facts_of(const struct escalation *e, const struct episode *p)
 	const struct incident *i = episode_incident(e, p);
 	uint64_t hash = HASH_START;
 
-	if (has_reason(p))
+	if (has_reason(e, p))
 		return p->shape;
 	if (i == NULL)
 		return mix(hash,
@@ -137,14 +140,14 @@ facts_of(const struct escalation *e, const struct episode *p)
 
 /* A new guard knows only the text that was told, and whether it was urgent. */
 static void
-adopt(struct episode *p)
+adopt(const struct escalation *e, struct episode *p)
 {
 	/* Its all-clear was sent. */
 	if (p->standing == STANDING_PAST && !p->told.is_open)
 		p->told = p->now;
 	if (p->kind == ALARM_INCIDENT ?
 		p->told.facts == p->shape || !p->told.is_open :
-		!has_reason(p))
+		!has_reason(e, p))
 		p->told.facts = p->now.facts;
 	if (p->told.urgency != URGENCY_ACT_NOW &&
 	    p->now.urgency != URGENCY_ACT_NOW)
@@ -176,7 +179,7 @@ judge(const struct escalation *e, struct episode *p)
 			p->severe && !alarm_is_past(p->x), p->urgency,
 			facts_of(e, p) };
 	if (p->is_recalled && (p->x != NULL || p->standing == STANDING_PAST))
-		adopt(p);
+		adopt(e, p);
 	if (p->standing == STANDING_ENDED)
 		return p->told.is_open;
 	if (is_quiet && p->told.is_open)
@@ -215,7 +218,8 @@ settling_ms(const struct escalation *e, const struct episode *p)
 	if (i != NULL && p->told.urgency != URGENCY_ACT_NOW &&
 	    (i->repaired || (i->back_ms != 0 && i->fates[FATE_DOWN] == 0)))
 		return SLOW_MS;
-	return has_reason(p) && p->told.is_open ? SLOW_MS : steady_ms(e->model);
+	return has_reason(e, p) && p->told.is_open ? SLOW_MS :
+						     steady_ms(e->model);
 }
 
 static unsigned
@@ -277,6 +281,7 @@ struct survey {
 	const struct episode
 	    *urgent; /* it has turned into "Act now"; or NULL */
 	bool has_coming;
+	bool has_unjudged; /* a host is not live, and has no alarm yet */
 	bool has_new_twin; /* seconds of that can damage a VM's disks */
 };
 
@@ -293,6 +298,40 @@ static uint64_t
 cause_of(const struct episode *p)
 {
 	return p->is_gap ? mix(mix(HASH_START, p->kind), p->loss) : p->shape;
+}
+
+/* Whether an alarm tells of that host, which is not live. */
+static bool
+is_judged(const struct escalation *e, const struct host *h)
+{
+	for (size_t k = 0; k < e->n; k++) {
+		const struct episode *p = e->v[k];
+
+		if ((p->kind == ALARM_HOST_DOWN ||
+			p->kind == ALARM_HOST_REFUSED) &&
+		    p->x != NULL && p->x->host == h->id &&
+		    p->standing != STANDING_COMING)
+			return true;
+	}
+	return incidents_of_host(alarms_incidents(e->alarms), h->id) != NULL;
+}
+
+/* Whether a message with that lead, which may be NULL, would be too calm. */
+static bool
+has_unjudged(const struct escalation *e, uint32_t cluster,
+    const struct episode *lead)
+{
+	const struct model *m = e->model;
+
+	if (lead != NULL && lead->now.urgency >= URGENCY_STAND_BY &&
+	    lead->standing == STANDING_LOUD)
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health != HOST_LIVE &&
+		    !host_rests(h) && model_conf(m)->alarms.host_down_ms > 0 &&
+		    !is_judged(e, h))
+			return true;
+	return false;
 }
 
 static struct survey
@@ -382,6 +421,8 @@ is_premature(const struct model *m, const struct digest *d,
 {
 	const struct episode *p = s->lead;
 
+	if (s->has_unjudged)
+		return true;
 	if (p == NULL || p->standing == STANDING_UNCHECKED)
 		return s->has_coming ||
 		    !mono_reached(d->blind_until, model_now(m));
@@ -577,6 +618,7 @@ digest_turn(struct escalation *e, uint32_t cluster)
 	is_overdue = needs_reminder(m, d, s.nagger);
 	if (d->is_owed)
 		add_change(&s, 1, 0);
+	s.has_unjudged = s.state != 0 && has_unjudged(e, cluster, s.lead);
 	if (is_steady(m, d, &s)) {
 		is_due = d->is_owed || is_overdue || !must_pause(m, d, &s);
 		/* What follows a pause must become steady too. */

@@ -6,6 +6,7 @@
 #include "core/alarms/alarm_advice.h"
 #include "core/base/str.h"
 #include "core/monitor/digest.h"
+#include "core/monitor/notify_text.h"
 
 enum list { NEW, OVER, GONE, OPEN, KNOWN, UNCHECKED, LISTS };
 
@@ -132,11 +133,14 @@ lead_with(struct draft *d, const struct conf_reaction *r,
 	if (down > 1)
 		buf_printf(&title, "%zu VMs are down. ", down);
 	if (lead->x == NULL) {
-		buf_printf(&title, "Not checked again: %s", lead->text);
+		buf_printf(&title, "Not checked again: %s",
+		    notify_text_without_advice(d->mem, lead->text));
 		n.body = lead->text;
 		n.next = "xendeck status";
 	} else {
-		buf_puts(&title, n.title != NULL ? n.title : lead->text);
+		buf_puts(&title,
+		    notify_text_without_advice(d->mem,
+			n.title != NULL ? n.title : lead->text));
 	}
 	if (d->incident != NULL)
 		buf_printf(&title, ". Also: %s",
@@ -212,9 +216,11 @@ digest_compose(struct arena *mem, const struct escalation *e,
 		put_story(&body, &d, n.body);
 	}
 	put_lists(&body, &d, OPEN, UNCHECKED);
-	if (lead == NULL && d.incident == NULL)
+	if (lead == NULL && d.incident == NULL) {
 		buf_printf(&body, "\nNothing %s.\n",
 		    d.has_unlisted ? "else needs you now" : "is open");
+		alarm_put_updates(&body, cluster, e->model);
+	}
 	buf_puts(&body, d.details.p);
 	if (lead != NULL && lead->x != NULL)
 		episode_put_outlook(&body, e, lead, d.kinds);

@@ -44,6 +44,14 @@ episode_host_is_awaited(const struct host *h, const struct model *m)
 	return h != NULL && slowboot_left_ms(m, h) > 0 && count_vms(h, m) > 0;
 }
 
+/* Whether the step is a failover that nothing else will do for the operator. */
+static bool
+needs_proof(const struct host *h, const struct remedy *r, const struct model *m)
+{
+	return r->id == REMEDY_FAILOVER_BY_HAND ||
+	    (r->id == REMEDY_FAILOVER && remedy_needs_confirmation(m, h));
+}
+
 void
 episode_host_title(struct buf *out, const struct host *h,
     const struct remedy *r, const struct model *m)
@@ -59,10 +67,15 @@ episode_host_title(struct buf *out, const struct host *h,
 			buf_puts(out,
 			    count_vms(h, m) > 1 ? " are down" : " is down");
 		}
-	} else if (r->id == REMEDY_FAILOVER_BY_HAND) {
+	} else if (needs_proof(h, r, m)) {
 		put_vms(out, h, NAMED_IN_TITLE, m);
-		buf_printf(out, "%s restart until you confirm that %s is off",
-		    has_vms ? " cannot" : "no VM can", h->name);
+		buf_puts(out, has_vms ? " cannot" : "no VM can");
+		if (r->id == REMEDY_FAILOVER)
+			buf_printf(out, " restart until you fence %s", h->name);
+		else
+			buf_printf(out,
+			    " restart until you confirm that %s is off",
+			    h->name);
 	} else if (episode_host_is_awaited(h, m)) {
 		put_vms(out, h, NAMED_IN_TITLE, m);
 		buf_printf(out, " wait%s for %s, which may be booting",
@@ -75,30 +88,23 @@ episode_host_title(struct buf *out, const struct host *h,
 }
 
 static void
-put_why_unproven(struct buf *out, const struct host *h, const struct model *m)
+put_why_unproven(struct buf *out, const struct host *h, const struct remedy *r,
+    const struct model *m)
 {
-	const struct remedy cut = { REMEDY_FAILOVER, .host = h };
-	char text[REMEDY_TEXT];
-
-	if (model_conf(m)->hosts[h->id].nfences == 0)
+	if (r->id == REMEDY_FAILOVER)
+		buf_puts(out,
+		    "Pacemaker has not fenced it: its fence device may be "
+		    "without power, or the network split.\n");
+	else if (model_conf(m)->hosts[h->id].nfences == 0)
 		buf_puts(out,
 		    "It has no fence device, so only you can tell.\n");
-	else if (notice_find(m, NOTICE_UNFENCEABLE, h->cluster, h->name) !=
-		NULL ||
-	    remedy_obstacle(text, &cut, m)[0] != '\0')
+	else
 		buf_puts(out,
 		    "Its fence device fails or cannot be used, so only you can "
 		    "tell.\n");
-	else
-		buf_printf(out,
-		    "Pacemaker has not fenced it: its fence device may be "
-		    "without "
-		    "power, or the network split. If that device answers, the "
-		    "safer way is to cut the power with xendeck %s.\n",
-		    remedy_command(text, &cut, m));
 	buf_puts(out,
-	    "Switch it off, or bring it back. If you confirm while it runs, "
-	    "its VMs run twice.\n");
+	    "Switch it off, or bring it back. If you confirm that it is off "
+	    "while it runs, its VMs run twice.\n");
 }
 
 static void
@@ -158,8 +164,8 @@ episode_host_body(struct buf *out, const struct host *h, const struct remedy *r,
 		    "proven off.\n",
 		    h->name);
 	}
-	if (r->id == REMEDY_FAILOVER_BY_HAND)
-		put_why_unproven(out, h, m);
+	if (needs_proof(h, r, m))
+		put_why_unproven(out, h, r, m);
 	else if (notice_ha(ha, m, h->cluster) == HA_UNARMED && h->ncopies == 0)
 		buf_printf(out, "%s.\n", ha);
 	if (backups > 0)

@@ -7,6 +7,7 @@
 #include "core/base/units.h"
 #include "core/base/words.h"
 #include "core/monitor/episode.h"
+#include "core/monitor/notify_text.h"
 
 enum { DAY_MS = 86400000 };
 
@@ -153,16 +154,19 @@ episode_loss_title(struct buf *out, const struct escalation *e,
     const struct episode *p, const char *cause)
 {
 	const struct tally t = tally_of(e, p);
-	const char *text = cause != NULL ? cause : root_of(e, p)->text;
+	struct arena mem = { NULL };
+	const char *text = notify_text_without_advice(&mem,
+	    cause != NULL ? cause : root_of(e, p)->text);
 	const char *rest = t.name != NULL ? str_after(text, t.name) : NULL;
 
 	if (p->urgency == URGENCY_ACT_NOW && t.vms == 1) {
 		buf_puts(out, text);
-		return;
+	} else {
+		put_consequence(out, &t, p->loss, p->urgency, e->model);
+		if (rest != NULL && rest[0] == ':')
+			buf_puts(out, rest);
+		else
+			buf_printf(out, ". %s", text);
 	}
-	put_consequence(out, &t, p->loss, p->urgency, e->model);
-	if (rest != NULL && rest[0] == ':')
-		buf_puts(out, rest);
-	else
-		buf_printf(out, ". %s", text);
+	arena_free(&mem);
 }

@@ -7,6 +7,9 @@
 #include "core/alarms/alarm_advice.h"
 #include "core/base/mem.h"
 #include "core/monitor/digest.h"
+#include "core/monitor/notify_text.h"
+#include "core/protect/remedy_fence.h"
+#include "core/protect/verdict.h"
 
 /* A filter may let an alarm pass, but not the one that it follows from. */
 enum audience
@@ -41,18 +44,6 @@ episode_facts(const struct escalation *e, const struct episode *p,
 		.wall_ms = model_wall_ms(e->model) };
 }
 
-/* Returns the text's first clause, if a later one names a command. */
-static const char *
-without_advice(struct arena *mem, const char *text)
-{
-	const char *command = strstr(text, "xendeck ");
-
-	for (const char *s = text; command != NULL && s < command; s++)
-		if ((*s == ';' || *s == '.') && s[1] == ' ')
-			return arena_strndup(mem, text, (size_t)(s - text));
-	return text;
-}
-
 static const char *
 last_text(const struct episode *p)
 {
@@ -62,8 +53,8 @@ last_text(const struct episode *p)
 struct openlist_row
 episode_row(const struct episode *p, struct arena *mem)
 {
-	return (struct openlist_row){ without_advice(mem, p->text), p->subject,
-		p->shape, p->since_ms,
+	return (struct openlist_row){ notify_text_without_advice(mem, p->text),
+		p->subject, p->shape, p->since_ms,
 		.acked_by = p->ack_ms != 0 ? p->acked_by : NULL };
 }
 
@@ -99,6 +90,19 @@ episode_put_outlook(struct buf *body, const struct escalation *e,
 	}
 }
 
+/* Whether a watched VM should run, and does not. */
+static bool
+has_down_vm(const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_VM (vm, m)
+		if (vm->cluster == cluster &&
+		    (vm->conf == NULL || vm->conf->watch != TRI_NO) &&
+		    (!vm_runs(vm) || model_vm_stale(m, vm)) &&
+		    verdict_should_run(m, vm))
+			return true;
+	return false;
+}
+
 /* Sets its urgency, title, body and next step. x is NULL for an end. */
 static void
 add_words(struct notification *n, struct arena *mem, const struct escalation *e,
@@ -114,17 +118,20 @@ add_words(struct notification *n, struct arena *mem, const struct escalation *e,
 	char text[REMEDY_TEXT];
 
 	n->urgency = x != NULL ? urgency_of(e->alarms, x, m) : URGENCY_NONE;
+	/* Its reader would take that for the state of the cluster. */
+	if (n->urgency == URGENCY_NO_HURRY && has_down_vm(m, p->cluster))
+		n->urgency = URGENCY_NONE;
 	if (i != NULL) {
 		buf_puts(&title, incident_title(text, i, m));
 		incident_report(&body, i, e->alarms, m);
-		remedy = incident_remedy(i, m);
+		remedy = remedy_fence_first(m, incident_remedy(i, m));
 	} else if (x != NULL) {
 		buf_printf(&body, "%s\n", p->text);
 		remedy = alarm_remedy(e->alarms, x, m);
 	} else if (strcmp(n->event, "recovery") == 0) {
 		buf_printf(&body,
 		    "This alarm is over, and needs no action:\n%s\n",
-		    without_advice(mem, last_text(p)));
+		    notify_text_without_advice(mem, last_text(p)));
 	}
 	if (lost != NULL) {
 		episode_host_title(&title, lost, &remedy, m);
@@ -216,8 +223,9 @@ episode_compose(struct notification *n, struct arena *mem,
 		buf_puts(&text, p->text);
 	} else {
 		buf_printf(&text, "was: %s",
-		    r->type == REACT_MAIL ? without_advice(mem, last_text(p)) :
-					    last_text(p));
+		    r->type == REACT_MAIL ?
+			notify_text_without_advice(mem, last_text(p)) :
+			last_text(p));
 	}
 	n->text = arena_strdup(mem, text.p);
 	buf_free(&text);
@@ -250,8 +258,9 @@ compose(struct notification *n, struct arena *mem, const struct escalation *e,
 	if (count > 1 && !episode_is_bundled(r, p)) {
 		char *title =
 		    x_asprintf("%zu alarms still need you, such as: %s", count,
-			n->title != NULL ? n->title :
-					   without_advice(mem, p->text));
+			n->title != NULL ?
+			    n->title :
+			    notify_text_without_advice(mem, p->text));
 
 		n->title = arena_strdup(mem, title);
 		x_free(title);
@@ -307,7 +316,7 @@ static void
 put_in_past(struct notification *n, struct arena *mem,
     const struct conf_reaction *r)
 {
-	const char *text = without_advice(mem, n->text);
+	const char *text = notify_text_without_advice(mem, n->text);
 	const char *tag_end = strstr(text, "] ");
 	char *title = x_asprintf("Late, and no longer active: %s",
 	    tag_end != NULL ? tag_end + 2 : text);
@@ -316,7 +325,7 @@ put_in_past(struct notification *n, struct arena *mem,
 		n->text = text;
 	n->title = n->body = arena_strdup(mem, title);
 	n->next = "";
-	n->urgency = URGENCY_NO_HURRY;
+	n->urgency = URGENCY_NONE;
 	x_free(title);
 }
 

@@ -9,6 +9,7 @@
 #include "core/base/buf.h"
 #include "core/base/str.h"
 #include "core/base/utf8.h"
+#include "core/protect/remedy.h"
 
 enum { SUBJECT_MAX = 200 };
 
@@ -54,6 +55,49 @@ part_or_text(const char *part, const struct notification *n)
 	return n->text[0] == '[' && tag_end != NULL ? tag_end + 2 : n->text;
 }
 
+/* Whether the words begin with a command that some remedy has. */
+static bool
+is_command(const char *words)
+{
+	size_t n = strcspn(words, " .,;)");
+
+	for (enum remedy_id id = 0; n > 0 && id < REMEDY_IDS; id++)
+		if (strncmp(remedy_infos[id].words, words, n) == 0 &&
+		    strcspn(remedy_infos[id].words, " ") == n)
+			return true;
+	return false;
+}
+
+/* Returns where the first clause ends, at the latest at `end`. */
+static const char *
+end_of_clause(const char *text, const char *end)
+{
+	while (text < end && !str_begins(text, ". ") && !str_begins(text, "; "))
+		text++;
+	return text;
+}
+
+const char *
+notify_text_without_advice(struct arena *mem, const char *text)
+{
+	static const char program[] = "xendeck ";
+	const char *at = text;
+
+	for (; (at = strstr(at, program)) != NULL; at++) {
+		const char *end = end_of_clause(text, at);
+
+		if (end == at && !is_command(at + strlen(program)))
+			continue;
+		/* The command is in the first clause. */
+		for (const char *s = at; end == at && s > text; s--)
+			if (str_begins(s - 1, " (") ||
+			    str_begins(s - 1, ": ") || str_begins(s - 1, ", "))
+				end = s - 1;
+		return arena_strndup(mem, text, (size_t)(end - text));
+	}
+	return text;
+}
+
 const char *
 notify_text_subject(struct arena *mem, const struct notification *n)
 {
@@ -63,7 +107,8 @@ notify_text_subject(struct arena *mem, const struct notification *n)
 
 	snprintf(whole, sizeof whole, "[%s] xendeck %s: %s%s",
 	    str_same(n->event, "alarm") ? n->level : n->event, n->cluster,
-	    urgency_lead(n->urgency), part_or_text(n->title, n));
+	    urgency_lead(n->urgency),
+	    notify_text_without_advice(mem, part_or_text(n->title, n)));
 	length = utf8_clean(out, SUBJECT_MAX, whole, strlen(whole));
 	if (length < strlen(whole))
 		memcpy(out + length, ellipsis, sizeof ellipsis);

@@ -16,7 +16,11 @@ enum { NOTIFY_FACTS = 10 };
 void notify_text_facts(struct notify_fact out[NOTIFY_FACTS], struct arena *mem,
     const struct notification *n);
 
-/* "[alarm] xendeck berlin: adler is unreachable", in one short line. */
+/* Returns the text up to its first clause's end, if it names a command. */
+const char *notify_text_without_advice(struct arena *mem, const char *text);
+
+/* "[alarm] xendeck berlin: adler is unreachable", in one short line, and
+ * without a command. */
 const char *
 notify_text_subject(struct arena *mem, const struct notification *n);
 

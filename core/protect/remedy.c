@@ -265,6 +265,21 @@ put_copies(struct buf *out, const struct remedy *r, const struct model *m)
 		buf_printf(out, ". The plan shows %zu such VMs", n);
 }
 
+/* Pacemaker has not fenced the host, so the failover's fence may fail too. */
+static void
+put_fallback(struct buf *out, const struct host *h, const struct model *m)
+{
+	const struct remedy r = { REMEDY_FAILOVER_BY_HAND, .host = h };
+	char caution[REMEDY_TEXT], command[REMEDY_TEXT];
+
+	remedy_caution(caution, &r, m);
+	caution[0] = (char)tolower((unsigned char)caution[0]);
+	buf_printf(out,
+	    "That cuts its power. If the fence fails, %s, and then run: "
+	    "xendeck %s",
+	    caution, remedy_command(command, &r, m));
+}
+
 /* A brief note has only what the remedy needs. */
 static const char *
 note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
@@ -280,6 +295,8 @@ note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
 		    why.msg, note != NULL ? ". " : "");
 	buf_puts(&text,
 	    phrase_text(out, REMEDY_TEXT, note != NULL ? note : "", &p));
+	if (r->id == REMEDY_FAILOVER && remedy_needs_confirmation(m, r->host))
+		put_fallback(&text, r->host, m);
 	if (remedy_infos[r->id].revives && !is_brief) {
 		put_copies(&text, r, m);
 	} else if (leads_to_backup(r)) {

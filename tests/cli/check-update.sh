@@ -50,6 +50,8 @@ says out 'updated: alpha; failed: beta, which is in maintenance with 0 VMs'
 ran alpha 'reboot with 0 domains' 1
 ran beta reboot 0
 has alpha 'web -b----,'
+deck 6 c alarms
+says out 'the update of beta has failed'
 
 rm "$tmp/beta/broken"
 update 0 --dry-run # beta is back in service when alpha's turn comes
@@ -59,6 +61,8 @@ ran alpha reboot 1
 ran beta 'reboot with 0 domains' 1
 deck 0 c maintenance beta
 says out '^beta is in service'
+deck 0 c alarms
+lacks out 'has failed'
 
 # The download runs beside the guests.
 deck 0 c task update_fetch host=alpha command=true

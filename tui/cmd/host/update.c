@@ -69,7 +69,8 @@ describe(struct verb_result *out, const struct update *u, const struct model *m)
 			       "Each host is emptied and rebooted in turn. The "
 			       "job stops at the first failure.");
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (u->chosen[i] && update_is_unfinished(model_host(m, i), m))
+		if (u->chosen[i] &&
+		    updatemark_is_unfinished(model_host(m, i), m))
 			buf_printf(&text, "%s%s",
 			    unfinished++ > 0 ?
 				", " :

@@ -185,7 +185,7 @@ update_moves_forecast(const struct plan *p, struct session *s)
 		struct err err = { 0 };
 
 		if (taskstep_of(step)->id == TASKSTEP_UPDATE_RETURN &&
-		    update_holds(h))
+		    updatemark_holds(h))
 			back = (struct plan_mark){ .set = true, .host = h->id };
 		if (taskstep_of(step)->id != TASKSTEP_UPDATE_EMPTY)
 			continue;

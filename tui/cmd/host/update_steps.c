@@ -46,6 +46,24 @@ look_again(struct update_step *u)
 		session_turn(&u->s, again);
 }
 
+/* Raises the alarm of the host's failed update. A text of NULL ends it. */
+static void
+set_alarm(struct update_step *u, const char *text)
+{
+	const struct model *m = u->s.model;
+	struct notice n = notice_now(m, NOTICE_LOST_JOBS, u->host->cluster,
+	    u->host->name, text != NULL ? text : "");
+	struct work *w;
+
+	if (text == NULL && notice_find(m, n.kind, n.cluster, n.name) == NULL)
+		return;
+	if (text == NULL)
+		n.until_ms = 0;
+	if ((w = work_open(&u->s, true, NULL, NULL)) != NULL)
+		work_notice(w, &n);
+	work_close(w);
+}
+
 /* It may take hours, so only the step's own limit applies. */
 static void
 await_resync(struct update_step *u)
@@ -204,6 +222,7 @@ step_empty(struct update_step *u)
 	struct err err = { 0 };
 	int rc = 0;
 
+	set_alarm(u, NULL);
 	await_resync(u);
 	if (update_moves_empty(&r, &u->s, u->host, u->args, &err) != 0)
 		rc = fail(&err);
@@ -273,6 +292,7 @@ step_return(struct update_step *u)
 	struct err err = { 0 };
 	int rc = 0;
 
+	set_alarm(u, NULL);
 	if (host_kept_empty(u->host) &&
 	    !str_same(u->host->kept_why, u->reason)) {
 		puts("it stays in the maintenance that it was in before");
@@ -374,7 +394,12 @@ step_report(struct update_step *u)
 {
 	size_t done = 0, waiting = 0;
 	bool before = true;
+	char text[NOTICE_TEXT];
 
+	snprintf(text, sizeof text, "the %s of %s has failed",
+	    str_same(u->reason, UPDATE_REASON) ? "update" : "fence test",
+	    u->host->name);
+	set_alarm(u, text);
 	for (size_t i = 0; i < u->args->hosts.n; i++) {
 		const char *name = u->args->hosts.v[i];
 		bool failed = strcmp(name, u->host->name) == 0;

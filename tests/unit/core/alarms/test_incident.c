@@ -318,7 +318,7 @@ a_host_that_fails_again_is_news(void **state)
 	PASS(15);
 	incidentrig_cut(&r, 0);
 	PASS(700);
-	mailed(3, "New\n- h0 is unreachable");
+	mailed(2, "New\n- h0 is unreachable");
 }
 
 static void

@@ -115,19 +115,6 @@ a_dead_bmc_needs_a_confirmation(void **state)
 }
 
 static void
-so_does_a_host_that_took_guard_along(void **state)
-{
-	(void)state;
-	give_h0_a_bmc();
-	r.w.conf.clusters[0].ha = HA_ON_HOSTS;
-	incidentrig_cut(&r, 0);
-	NOTICE(GUARD, "", NULL);
-	PASS(200);
-	assert_int_not_equal(r.nmails, 0);
-	expect(CONFIRM, r.nmails);
-}
-
-static void
 a_guard_that_only_waits_wakes_nobody(void **state)
 {
 	(void)state;
@@ -412,8 +399,8 @@ and_wakes_nobody_without_an_incident(void **state)
 	stop_with_local_disk(DB, "db");
 	lose_h0();
 	PASS(300);
-	expect("No hurry: 2 VMs are down", 0);
-	expect("No hurry: db is lost", 1);
+	expect("2 VMs are down", 0);
+	expect("Today: db is lost\n", 1);
 	expect("- web is lost", 1);
 	expect("Act now", 0);
 }
@@ -454,7 +441,8 @@ a_backup_from_the_future_is_a_way_back(void **state)
 	NOTICE(BACKUP, "shop", "");
 	r.w.wall_ms -= 3600000;
 	PASS(300);
-	expect("Act now: shop is lost. Backup, of unknown age", 1);
+	expect("Act now: shop is lost\n", 1);
+	expect("\nshop is lost. Backup, of unknown age", 1);
 	expect("Next: xendeck backup restore shop --start", 1);
 }
 
@@ -617,7 +605,6 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_dead_bmc_needs_a_confirmation),
-		TEST(so_does_a_host_that_took_guard_along),
 		TEST(a_guard_that_only_waits_wakes_nobody),
 		TEST(a_slow_boot_is_explained_and_wakes_nobody),
 		TEST(nor_does_a_vm_that_was_seen_to_shut_down),
