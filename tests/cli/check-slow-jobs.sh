@@ -25,7 +25,7 @@ mv "$tmp/alpha/etc/late.cfg" "$tmp"
 mkdir "$tmp/bin"
 install /dev/fd/0 "$tmp/bin/borg" <<EOF
 #!/bin/sh
-case "\$*" in *init*/slow) "$tmp/hang" backup ;; esac
+case "\$*" in *init*/slow*) "$tmp/hang" backup ;; esac
 exec $(command -v borg) "\$@"
 EOF
 PATH=$tmp/bin:$PATH
