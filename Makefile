@@ -360,7 +360,8 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STAT
 DEATH_PROGS = $(patsubst %.c,$(B)/%,$(wildcard tests/deaths/test_*.c))
 DEATHS_WRAP = clock_gettime time poll fork jobs_take \
               sandbox_keep sim_resume simpast_stock simpool_attach simtask_run simworld_observe
-$(DEATH_PROGS): $(call objs,$(wildcard tests/deaths/*.c)) $(TEST_LIB) $(ARCHIVES)
+$(B)/tests/deaths.a: $(call objs,$(filter-out tests/deaths/test_%,$(wildcard tests/deaths/*.c)))
+$(DEATH_PROGS): $(B)/%: $(B)/%.o $(B)/tests/deaths.a $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
 	@$(CC) $(ALL_LDFLAGS) $(DEATHS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 

@@ -55,7 +55,7 @@ static struct child children[CHILDREN];
 static size_t nchildren;
 static int64_t before_begin;
 static int64_t *now_ms = &before_begin; /* shared with the children */
-static bool is_child, is_held, has_ending;
+static bool is_child, is_held, has_ending, has_lost_power;
 static pthread_t ending; /* that of the command that has just ended */
 static void (*on_tick)(void);
 
@@ -165,6 +165,10 @@ is_still_running(const struct child *c)
 static void
 await_children(void)
 {
+	for (size_t i = 0; has_lost_power && i < nchildren; i++)
+		if (state_of(&children[i]) != 'Z')
+			kill(children[i].pid, SIGKILL);
+	has_lost_power = false;
 	for (size_t i = 0; i < nchildren;) {
 		char state = state_of(&children[i]);
 
@@ -305,6 +309,23 @@ lockstep_await(const bool *flag, int64_t ms)
 	pass_turn();
 	await_turn(&actors[0]);
 	return *flag;
+}
+
+const struct command_run *
+lockstep_current(void)
+{
+	return current > 0 ? &actors[current].run : NULL;
+}
+
+/* The children go with the next turn, as the command that has this one may
+ * still write to them. */
+void
+lockstep_cut_power(void)
+{
+	for (struct actor *a = actors + 1; a < actors + nactors; a++)
+		if (!a->run.over)
+			a->run = (struct command_run){ true, -1 };
+	has_lost_power = true;
 }
 
 void

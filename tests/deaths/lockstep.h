@@ -22,6 +22,11 @@ const struct command_run *
 lockstep_command(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 /* Lets the commands run until *flag is set, for at most so long. Returns it. */
 bool lockstep_await(const bool *flag, int64_t ms);
+/* The command that has the turn; or NULL. */
+const struct command_run *lockstep_current(void);
+/* The machine of all running commands loses power. They are over, with the
+ * status -1, and get no further turn. Their child processes are killed. */
+void lockstep_cut_power(void);
 /* While no command runs: lets that time pass at once, and frees their results.
  */
 void lockstep_skip(int64_t ms);

@@ -18,7 +18,7 @@
 enum { FREEING_MS = 3000 };
 
 #define SETTINGS                                                               \
-	"clusters = ( { name = \"c\"; hosts = (\n"                             \
+	"clusters = ( { name = \"c\"; %s hosts = (\n"                          \
 	"  { name = \"adler\"; fence = ( { agent = \"fence_x\"; } ); },\n"     \
 	"  { name = \"falke\"; fence = ( { agent = \"fence_x\"; } ); } ); } "  \
 	");\n"                                                                 \
@@ -29,15 +29,19 @@ enum { FREEING_MS = 3000 };
 	"  vms = ( { name = \"%s\"; host = \"adler\"; memory = \"1 GiB\";\n"   \
 	"    new_uuid = %s; } ); };\n"
 
-static const char thin_pools[] =
-    "pools = ( { name = \"local\"; type = \"thin\"; location = \"vg0/thin\"; "
-    "} );\n"
-    "replicas = ( { match = \"*\"; to = [ \"adler\", \"falke\" ]; } );";
+#define THIN_POOLS(rule)                                                       \
+	"pools = ( { name = \"local\"; type = \"thin\"; location = "           \
+	"\"vg0/thin\"; "                                                       \
+	"} );\n"                                                               \
+	"replicas = ( { match = \"*\"; to = [ \"adler\", \"falke\" ]; " rule   \
+	" } );"
+
 static const char shared_pool[] =
     "pools = ( { type = \"lvm\"; location = \"vgs\"; } );";
 
 static struct {
 	enum storage storage;
+	size_t ndisks; /* that the guest writes to */
 	struct conf conf;
 	struct backend *sim;
 	struct simworld *w;
@@ -112,21 +116,39 @@ pair_host(uint32_t host)
 }
 
 static void
-configure(void)
+write_settings(bool is_automatic)
 {
 	char *path = wiring_sandbox_path("/" WIRING_SANDBOX_CONF, NULL);
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	const char *thin_pools = is_automatic ?
+	    THIN_POOLS("max_loss = \"46 min\";") :
+	    THIN_POOLS("");
 	bool shared = pair.storage == SHARED;
 
-	buf_printf(&text, SETTINGS, shared ? shared_pool : thin_pools,
-	    pair_vm(), shared ? "true" : "false");
-	conf_init(&pair.conf);
-	if (statefile_write(path, &text, NULL) != 0 ||
-	    wiring_load_conf(&(struct conf_source){ .sandbox = true },
-		&pair.conf) != 0)
-		errx(1, "cannot configure the hosts");
+	buf_printf(&text, SETTINGS,
+	    is_automatic ? "on_host_down = \"auto\";" : "",
+	    shared ? shared_pool : thin_pools, pair_vm(),
+	    shared ? "true" : "false");
+	if (statefile_write(path, &text, NULL) != 0)
+		errx(1, "cannot write the settings");
 	buf_free(&text);
 	x_free(path);
+}
+
+static void
+configure(void)
+{
+	write_settings(false);
+	conf_init(&pair.conf);
+	if (wiring_load_conf(&(struct conf_source){ .sandbox = true },
+		&pair.conf) != 0)
+		errx(1, "cannot configure the hosts");
+}
+
+void
+pair_automate(void)
+{
+	write_settings(true);
 }
 
 static void
@@ -136,14 +158,27 @@ ignore_event(void *arg, const struct event *e)
 	(void)e;
 }
 
-void
-pair_begin(enum storage storage)
+/* The seed decides how many disks a simulated VM has. */
+static void
+create_hosts(void)
 {
-	pair.storage = storage;
+	for (;; pair.conf.sim.seed++) {
+		pair.sim = sim_new(&pair.conf,
+		    &(struct event_sink){ .emit = ignore_event }, loop_now());
+		pair.w = sim_world(pair.sim);
+		if (pair.w->vms[0].ndisks >= pair.ndisks)
+			return;
+		pair.sim->ops->free(pair.sim);
+	}
+}
+
+void
+pair_begin(const struct pair_setup *setup)
+{
+	pair.storage = setup->storage;
+	pair.ndisks = setup->has_two_disks ? 2 : 1;
 	configure();
-	pair.sim = sim_new(&pair.conf,
-	    &(struct event_sink){ .emit = ignore_event }, loop_now());
-	pair.w = sim_world(pair.sim);
+	create_hosts();
 	pair.w->begin = simstore_stock;
 	simprocs_of(pair.sim);
 	pair.sim->ops->postpoll(pair.sim, NULL, loop_now(), loop_wall_ms());
@@ -280,9 +315,17 @@ pair_running(void)
 	return d != NULL ? d->name : NULL;
 }
 
+bool
+pair_is_stopping(void)
+{
+	uint32_t op = simop_of_vm(pair.w, 0);
+
+	return op != SIM_NONE && pair.w->ops[op].busy == SIM_STOPPING;
+}
+
 /* NULL also while a live move has not yet given the volume its name. */
 static struct simstored *
-find_disk(void)
+find_disk(size_t i)
 {
 	uint32_t host = 0;
 	const struct simdom *d = find_running(&host);
@@ -290,7 +333,7 @@ find_disk(void)
 
 	if (d == NULL ||
 	    !diskspec_path(path,
-		d->disks != NULL ? d->disks : pair.w->vms[d->vm].disks))
+		(d->disks != NULL ? d->disks : pair.w->vms[d->vm].disks) + i))
 		return NULL;
 	return simstore_volume(pair.w, host, path);
 }
@@ -298,7 +341,16 @@ find_disk(void)
 bool
 pair_has_disk(void)
 {
-	return find_disk() != NULL;
+	return find_disk(0) != NULL && find_disk(pair.ndisks - 1) != NULL;
+}
+
+const char *
+pair_first_backup(void)
+{
+	for (size_t i = 0; i < pair.w->nstored; i++)
+		if (pair.w->stored[i].kind == STORED_BACKUP)
+			return pair.w->stored[i].name;
+	errx(1, "the VM has no backup");
 }
 
 void
@@ -325,17 +377,22 @@ pair_allow_replica(uint32_t host, const char *path)
 static void
 write_disk(void)
 {
-	struct simstored *disk = find_disk();
+	struct simstored *disk = find_disk(0);
+	struct simstored *last = find_disk(pair.ndisks - 1);
 
-	if (disk == NULL)
+	if (disk == NULL && last == NULL)
 		return;
+	if (disk == NULL || last == NULL || disk->content != last->content) {
+		violate("the VM runs on half-changed disks");
+		return;
+	}
 	if (disk->content == 0)
 		pair.set_aside = pair.written;
 	if (disk->content == 0 ? !pair.may_rewind :
 				 disk->content != pair.written &&
 		    disk->content != pair.replica && disk->content != pair.undo)
 		violate("the VM runs on data that no plan has named");
-	disk->content = ++pair.written;
+	disk->content = last->content = ++pair.written;
 }
 
 void
