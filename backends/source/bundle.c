@@ -12,8 +12,8 @@
 static bool
 is_neighbour(const char *name)
 {
-	static const char *const patterns[] = { "*.vmdk*", "*.vhd*", "*.vdi*",
-		"*.qcow*", "*.img*", "*.raw*", "*.mf",
+	static const char *const patterns[] = { "*.vmdk*", "*.VMDK", "*.vhd*",
+		"*.vdi*", "*.qcow*", "*.img*", "*.raw*", "*.mf",
 		/* oVirt's UUIDs */
 		"[0-9a-f]???????"
 		"-????"

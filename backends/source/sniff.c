@@ -11,10 +11,14 @@
 
 #include "backends/step/files.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 
 enum { SECTOR = 512 };
 
 #define MAGIC(text) text, sizeof(text) - 1
+#define ONLY_CHANGES                                                           \
+	"it holds only the changes since an ESXi snapshot; import the VM's "   \
+	".vmx file"
 
 static const struct format {
 	size_t offset;
@@ -44,9 +48,9 @@ static const struct format {
 	{ 0, MAGIC("\x5d\0\0"), SNIFF_COMPRESSED, "lzma", NULL, NULL },
 	{ 0, MAGIC("\x1f\x9d"), SNIFF_COMPRESSED, "compress", NULL, NULL },
 	{ 0, MAGIC("PK\3\4"), SNIFF_ZIP, "zip", NULL, NULL },
-	{ 0, MAGIC("COWD"), SNIFF_FOREIGN, "VMDK", NULL,
-	    "it holds only the changes since an ESXi snapshot; delete the "
-	    "VM's snapshots first" },
+	{ 0, MAGIC("COWD"), SNIFF_DELTA, "VMDK", NULL, ONLY_CHANGES },
+	{ 0, MAGIC("\xbe\xba\xfe\xca\0\0\0\0"), SNIFF_DELTA, "VMDK", NULL,
+	    ONLY_CHANGES },
 	{ 0, MAGIC("VMA\0"), SNIFF_FOREIGN, "VMA", NULL,
 	    "it is a Proxmox backup; take its disks out with vma extract" },
 	{ 0, MAGIC("7z\xbc\xaf\x27\x1c"), SNIFF_FOREIGN, "7z", NULL,
@@ -129,6 +133,11 @@ sniff_text(const char *text)
 	    strstr(text, "\ncreateType") != NULL)
 		return (struct sniff){ .kind = SNIFF_DESCRIPTOR,
 			.name = "VMDK" };
+	for (; *text != '\0'; text = str_next_line(text))
+		if (str_begins_in_any_case(text, "config.version") ||
+		    str_begins_in_any_case(text, "virtualHW.version"))
+			return (struct sniff){ .kind = SNIFF_VMX,
+				.name = ".vmx" };
 	return (struct sniff){ .name = "raw", .driver = "raw" };
 }
 
@@ -210,4 +219,44 @@ sniff_file(struct sniff *out, const char *path, struct err *err)
 	if (fd >= 0)
 		close(fd);
 	return rc;
+}
+
+/* The offsets are those of util-linux's libblkid. */
+bool
+sniff_has_content(const char *path)
+{
+	static const struct {
+		off_t offset;
+		const char *magic;
+		size_t length;
+	} signs[] = {
+		{ 510, MAGIC("\x55\xaa") }, /* MBR, FAT, NTFS, BitLocker */
+		{ 512, MAGIC("EFI PART") },
+		{ 4096, MAGIC("EFI PART") },
+		{ 512, MAGIC("LABELONE") }, /* LVM */
+		{ 0, MAGIC("LUKS\xba\xbe") },
+		{ 0, MAGIC("\xfc\x4e\x2b\xa9") },    /* md 1.1 */
+		{ 4096, MAGIC("\xfc\x4e\x2b\xa9") }, /* md 1.2 */
+		{ 1080, MAGIC("\x53\xef") },         /* ext */
+		{ 0, MAGIC("XFSB") },
+		{ 65600, MAGIC("_BHRfS_M") },
+		{ 1024, MAGIC("\x10\x20\xf5\xf2") }, /* F2FS */
+		{ 32768, MAGIC("JFS1") },
+		{ 65588, MAGIC("ReIsEr") },
+		{ 9564, MAGIC("\x54\x19\x01\0") },    /* UFS 1 */
+		{ 66908, MAGIC("\x19\x01\x54\x19") }, /* UFS 2 */
+		{ 32769, MAGIC("CD001") },
+	};
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	bool found = false;
+	char bytes[8];
+
+	if (fd < 0)
+		return false;
+	for (size_t i = 0; !found && i < sizeof signs / sizeof *signs; i++)
+		found = pread(fd, bytes, sizeof bytes, signs[i].offset) ==
+			(ssize_t)sizeof bytes &&
+		    memcmp(bytes, signs[i].magic, signs[i].length) == 0;
+	close(fd);
+	return found;
 }

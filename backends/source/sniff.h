@@ -20,6 +20,8 @@ enum sniff_kind {
 	SNIFF_RAW,        /* with a partition table or a known file system */
 	SNIFF_IMAGE,      /* qemu-img converts it */
 	SNIFF_DESCRIPTOR, /* of a VMDK disk, which is in other files */
+	SNIFF_DELTA,      /* the data of an ESXi snapshot */
+	SNIFF_VMX,
 	SNIFF_OVF,
 	SNIFF_COMPRESSED,
 	SNIFF_TAR,
@@ -42,5 +44,8 @@ struct sniff {
 struct sniff sniff_bytes(const void *data, size_t n);
 /* Of a regular file or block device. */
 int sniff_file(struct sniff *out, const char *path, struct err *err);
+/* Whether a raw disk has a partition table, a file system, or the label of a
+ * volume manager. */
+bool sniff_has_content(const char *path);
 
 #endif

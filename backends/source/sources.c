@@ -18,6 +18,8 @@
 
 #include "backends/guestedit/guestlook.h"
 #include "backends/source/bundle.h"
+#include "backends/source/children.h"
+#include "backends/source/companions.h"
 #include "backends/source/rootfs.h"
 #include "backends/source/spool.h"
 #include "backends/source/unpack.h"
@@ -30,7 +32,7 @@
 enum { KEEP_S = 2 * 60 * 60, TEXT_MAX = 1 << 20, FIELDS = 10 };
 
 struct entry {
-	const char *file, *directory;
+	const char *file, *real, *directory;
 	int lock;
 	struct sourceinfo info;
 };
@@ -57,19 +59,25 @@ pack_stream(struct taskrun *t, const char *source, const char *image,
 	    rootfs_from_debian(t, image, strchr(source, ':') + 1, err);
 }
 
-/* NULL and why, unless it is a readable file or block device. */
+/* The file or block device that a source stands for; NULL and why. A new
+ * snapshot leaves its parent unchanged, so no entry can remember that check. */
 static const char *
-real_path(struct taskrun *t, const char *file, struct err *err)
+real_path(struct taskrun *t, const char *source, struct err *err)
 {
+	const char *file = companions_main_file(t, source, err);
 	char real[PATH_MAX];
 	struct stat st;
 
+	if (file == NULL)
+		return NULL;
 	if (access(file, R_OK) != 0 || stat(file, &st) != 0 ||
 	    realpath(file, real) == NULL)
 		files_fail("read", file, err);
 	else if (!S_ISREG(st.st_mode) && !S_ISBLK(st.st_mode))
-		err_set(err, ERR_FAILED, "cannot read %s: it is %s", file,
-		    S_ISDIR(st.st_mode) ? "a directory" : "not a regular file");
+		err_set(err, ERR_FAILED,
+		    "cannot read %s: it is not a regular file", file);
+	else if (children_check_source(t, real, err) != 0)
+		err_prefix(err, "%.150s", source);
 	else
 		return arena_strdup(&t->mem, real);
 	return NULL;
@@ -83,7 +91,7 @@ open_entry(struct entry *e, struct taskrun *t, const char *file,
 	const char *real = real_path(t, file, err), *key;
 	struct stat held, named;
 
-	*e = (struct entry){ .file = file, .lock = -1 };
+	*e = (struct entry){ .file = file, .real = real, .lock = -1 };
 	if (real == NULL)
 		return -1;
 	key = taskrun_text(t, "%lu %s", (unsigned long)geteuid(), real);
@@ -199,7 +207,7 @@ fill(struct entry *e, struct taskrun *t, struct err *err)
 	buf_init(&stamps, TEXT_MAX);
 	buf_init(&facts, TEXT_MAX);
 	if (rc == 0 &&
-	    unpack_file(&e->info, &stamps, t, e->file, e->directory, err) != 0)
+	    unpack_file(&e->info, &stamps, t, e->real, e->directory, err) != 0)
 		rc = err_prefix(err, "%.200s", e->file);
 	sourceinfo_put(&facts, &e->info);
 	if (rc == 0 && (stamps.overflowed || facts.overflowed))
@@ -390,15 +398,17 @@ int
 sources_fetch(struct sourceinfo *info, struct taskrun *t, const char *source,
     const char *directory, struct err *err)
 {
+	const char *file = source;
+
 	*info = (struct sourceinfo){ .kind = SOURCE_TREE, .ndisks = 1 };
 	if (files_make_directories(directory, err) != 0)
 		return -1;
 	if (is_stream(source))
 		return pack_stream(t, source, unpack_disk(t, directory, 0),
 		    err);
-	if (!is_url(source) && real_path(t, source, err) == NULL)
+	if (!is_url(source) && (file = real_path(t, source, err)) == NULL)
 		return -1;
-	if (fetch_file(info, t, source, directory, err) != 0)
+	if (fetch_file(info, t, file, directory, err) != 0)
 		return err_prefix(err, "%.150s", source);
 	return 0;
 }

@@ -10,8 +10,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backends/source/children.h"
 #include "backends/source/rootfs.h"
 #include "backends/source/unpack_priv.h"
+#include "backends/source/vmx.h"
 #include "backends/step/files.h"
 
 enum { LAYERS_MAX = 3, DISK_BYTES_MIN = 1 << 20 };
@@ -113,6 +115,8 @@ static int
 rank_of(const struct bundle_file *file, const struct sniff *s)
 {
 	if (s->kind == SNIFF_OVF || fnmatch("*.ovf", file->name, 0) == 0)
+		return 6;
+	if (vmx_is_file(file->name, s))
 		return 5;
 	if (s->kind == SNIFF_DESCRIPTOR)
 		return 4;
@@ -121,7 +125,7 @@ rank_of(const struct bundle_file *file, const struct sniff *s)
 	if (s->kind == SNIFF_UNKNOWN)
 		return s->bytes >= DISK_BYTES_MIN && s->bytes % 512 == 0 ? 2 :
 									   0;
-	return s->kind != SNIFF_FOREIGN;
+	return s->kind != SNIFF_FOREIGN && s->kind != SNIFF_DELTA;
 }
 
 static bool
@@ -239,6 +243,10 @@ add_content(struct unpack *u, const struct bundle *b,
 {
 	if (s->kind == SNIFF_OVF || fnmatch("*.ovf", file->name, 0) == 0)
 		return unpack_ovf(u, b, file, err);
+	if (vmx_is_file(file->name, s))
+		return unpack_vmx(u, b, file, err);
+	if (b->archive && children_refuse(b, file, err) != 0)
+		return err_prefix(err, "%.100s", file->name);
 	u->info->kind = SOURCE_DISK;
 	u->info->format = s->name;
 	return unpack_image(u, b, file, s, err);
@@ -269,6 +277,8 @@ peel_all(struct unpack *u, struct bundle *b, struct bundle_file file,
 	if (rc != PEELED_ALL)
 		return -1;
 	u->info->format = taskrun_text(u->run, "%s%s", u->info->format, layers);
+	u->info->is_blank =
+	    !sniff_has_content(unpack_disk(u->run, u->directory, 0));
 	return 0;
 }
 

@@ -126,7 +126,7 @@ unpack_take(struct taskrun *t, const char *directory, size_t index,
 /* The size that its guest sees; -1 and why. qemu-img's JSON has one key a line,
  * and does not open a backing file. */
 static int64_t
-size_of(struct input in, struct err *err)
+size_of(struct input in, bool may_have_parent, struct err *err)
 {
 	static const char key[] = "\n    \"virtual-size\": ";
 	int64_t bytes = -1;
@@ -141,7 +141,8 @@ size_of(struct input in, struct err *err)
 	at = info.len > 0 ? strstr(info.p, key) : NULL;
 	if (at == NULL)
 		err_set(err, ERR_FAILED, "qemu-img reports no size for it");
-	else if (strstr(info.p, "\"backing-filename\":") != NULL)
+	else if (!may_have_parent &&
+	    strstr(info.p, "\"backing-filename\":") != NULL)
 		err_set(err, ERR_FAILED, "%s", SNIFF_OTHER_FILE);
 	else
 		bytes = strtoll(at + strlen(key), NULL, 10);
@@ -151,8 +152,8 @@ out:
 }
 
 /* qemu-img converts a qcow2 or VMDK that is cut short, and fills in zeros. */
-static int
-check_whole(const char *driver, const char *file, struct err *err)
+int
+unpack_check_whole(const char *driver, const char *file, struct err *err)
 {
 	struct tool check;
 	int rc;
@@ -179,63 +180,22 @@ add_converted(struct unpack *u, const char *driver, const char *option,
     const char *file, struct err *err)
 {
 	struct input in = input_of(u->run, driver, option, file);
-	int64_t bytes = size_of(in, err);
+	int64_t bytes = size_of(in, false, err);
 	const char *disk = bytes >= 0 ? unpack_add_disk(u, bytes, err) : NULL;
 
-	if (disk == NULL || check_whole(driver, file, err) != 0)
+	if (disk == NULL || unpack_check_whole(driver, file, err) != 0)
 		return -1;
 	return convert(u->run, in, disk, err);
 }
 
-/* qemu would read zeros past the end of a flat file. */
-static int
-check_extent(const struct vmdk_extent *e, const char *path, struct err *err)
+int
+unpack_own_vmdk(struct unpack *u, const char *descriptor, struct err *err)
 {
-	struct sniff s;
+	struct input in = input_of(u->run, "vmdk", NULL, descriptor);
+	int64_t bytes = size_of(in, true, err);
+	const char *disk = bytes >= 0 ? unpack_add_disk(u, bytes, err) : NULL;
 
-	if (sniff_file(&s, path, err) != 0)
-		return -1;
-	if (!e->sparse && s.bytes < (e->offset + e->sectors) * SECTOR)
-		return err_set(err, ERR_FAILED,
-		    "%.200s is incomplete: it has %lld of %lld bytes", e->file,
-		    (long long)s.bytes,
-		    (long long)(e->offset + e->sectors) * SECTOR);
-	if (e->sparse &&
-	    (s.kind != SNIFF_IMAGE || strcmp(s.driver, "vmdk") != 0 ||
-		s.refusal != NULL))
-		return err_set(err, ERR_FAILED,
-		    "%.200s is not a sparse VMDK extent", e->file);
-	return 0;
-}
-
-static int
-add_described(struct unpack *u, const struct bundle *b,
-    const struct bundle_file *file, struct err *err)
-{
-	const char *text = unpack_text(u, file->path, VMDK_TEXT_MAX, NULL, err);
-	const char *own = unpack_scratch(u);
-	const char *prefix = taskrun_text(u->run, "%s-", own);
-	struct buf descriptor = BUF_INIT(VMDK_TEXT_MAX);
-	struct vmdk v;
-	int rc;
-
-	if (text == NULL || vmdk_read(&v, &u->run->mem, text, err) != 0)
-		return -1;
-	for (size_t i = 0; i < v.n; i++) {
-		const char *link = taskrun_text(u->run, "%s%zu", prefix, i);
-		struct bundle_file extent;
-
-		if (bundle_find(&extent, b, file, v.extents[i].file, err) !=
-			0 ||
-		    check_extent(&v.extents[i], extent.path, err) != 0)
-			return -1;
-		if (symlink(extent.path, link) != 0)
-			return files_fail("create", link, err);
-	}
-	vmdk_put(&descriptor, &v, strrchr(prefix, '/') + 1);
-	rc = files_write(own, descriptor.p, descriptor.len, err);
-	buf_free(&descriptor);
-	return rc == 0 ? add_converted(u, "vmdk", NULL, own, err) : -1;
+	return disk != NULL ? convert(u->run, in, disk, err) : -1;
 }
 
 /* The operator's own raw file is not copied until a task takes it. */
@@ -257,12 +217,20 @@ int
 unpack_image(struct unpack *u, const struct bundle *b,
     const struct bundle_file *file, const struct sniff *format, struct err *err)
 {
+	struct vmdk v;
+
 	if (format->refusal != NULL)
 		return err_set(err, ERR_FAILED, "%s", format->refusal);
 	if (format->bytes == 0)
 		return err_set(err, ERR_FAILED, "it is empty");
 	if (format->kind == SNIFF_DESCRIPTOR)
-		return add_described(u, b, file, err);
+		return vmdk_load(&v, &u->run->mem, file->path, format, err) ==
+			0 ?
+		    unpack_vmdk(u, b, file, &v, err) :
+		    -1;
+	if (vmdk_load(&v, &u->run->mem, file->path, format, NULL) == 0 &&
+	    v.is_snapshot)
+		return unpack_vmdk(u, b, file, &v, err);
 	if (format->driver == NULL)
 		return err_set(err, ERR_FAILED, "expected a disk, found %s",
 		    format->name);

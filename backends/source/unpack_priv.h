@@ -4,6 +4,7 @@
 #include "backends/source/bundle.h"
 #include "backends/source/unarchive.h"
 #include "backends/source/unpack.h"
+#include "backends/source/vmdk.h"
 
 /* What the files unpack*.c share. */
 
@@ -30,6 +31,18 @@ const char *unpack_add_disk(struct unpack *u, int64_t bytes, struct err *err);
 int unpack_image(struct unpack *u, const struct bundle *b,
     const struct bundle_file *file, const struct sniff *format,
     struct err *err);
+/* Fails if qemu-img finds that the image is cut short. */
+int unpack_check_whole(const char *driver, const char *file, struct err *err);
+/* Adds the disk of a descriptor that vmdk_put has written. */
+int unpack_own_vmdk(struct unpack *u, const char *descriptor, struct err *err);
+
+/* --- unpack_vmware.c --- */
+
+/* Adds the disk of the file whose descriptor is v, with its parents' data. */
+int unpack_vmdk(struct unpack *u, const struct bundle *b,
+    const struct bundle_file *file, const struct vmdk *v, struct err *err);
+int unpack_vmx(struct unpack *u, const struct bundle *b,
+    const struct bundle_file *definition, struct err *err);
 
 /* --- unpack_ovf.c, unpack_xva.c --- */
 

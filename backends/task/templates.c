@@ -75,6 +75,8 @@ fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
 
 	if (sources_fetch(&info, t, t->args.source, unpacked, err) != 0)
 		return -1;
+	if (info.is_blank && strcmp(t->args.image.setup, "none") != 0)
+		return err_set(err, ERR_FAILED, SOURCE_BLANK);
 	for (; *ndisks < info.ndisks; ++*ndisks)
 		if (unpack_take(t, unpacked, *ndisks,
 			disk_in(t, draft, *ndisks), err) != 0)

@@ -140,6 +140,9 @@ take_image(struct create *c, struct newvm *n, const struct model *m,
 
 	if (s->error != NULL)
 		return err_set(err, ERR_FAILED, "%s", s->error);
+	if (s->is_blank && !str_same(c->setup, "none"))
+		return err_set(err, ERR_REFUSED, "%.200s: " SOURCE_BLANK,
+		    c->image);
 	for (size_t i = 0; i < s->ndisks; i++)
 		c->source_kb[i] = whole_mib(s->disk_kb[i]);
 	c->nsource = s->ndisks > 0 ? s->ndisks : 1;

@@ -53,6 +53,10 @@ sourceinfo_put(struct buf *out, const struct sourceinfo *s)
 		    (const char *[]){ s->type, s->types, s->why, s->system,
 			s->unbootable, s->uneditable,
 			s->cloud_init ? "cloud-init" : "" });
+	if (s->name != NULL)
+		put_line(out, "source_name", 1, &s->name);
+	if (s->is_blank)
+		put_line(out, "source_blank", 0, NULL);
 	if (s->only_uefi)
 		put_line(out, "source_only_uefi", 0, NULL);
 	if (s->lacks_driver)
@@ -116,6 +120,10 @@ sourceinfo_take(struct sourceinfo *s, const char *kind, const char *const *f)
 		s->unbootable = unless_empty(f[4]);
 		s->uneditable = unless_empty(f[5]);
 		s->cloud_init = *f[6] != '\0';
+	} else if (strcmp(kind, "source_name") == 0) {
+		s->name = unless_empty(f[0]);
+	} else if (strcmp(kind, "source_blank") == 0) {
+		s->is_blank = true;
 	} else if (strcmp(kind, "source_fresh") == 0) {
 		s->fresh = true;
 	} else if (strcmp(kind, "source_only_uefi") == 0) {

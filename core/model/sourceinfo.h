@@ -21,11 +21,16 @@ enum {
 	"the disk boots only by UEFI, and with this --setup it gets no BIOS "  \
 	"boot loader"
 
+/* Why a source with is_blank is refused. */
+#define SOURCE_BLANK                                                           \
+	"it does not look like a bootable disk: it has no partition table, "   \
+	"file system, LVM or LUKS. To use it anyway, add --setup none"
+
 enum sourceinfo_kind {
 	SOURCE_UNKNOWN, /* it was not examined, or that failed */
 	SOURCE_DISK,    /* one disk image */
 	SOURCE_TREE,    /* a root directory, which becomes a bare file system */
-	SOURCE_EXPORT,  /* OVA, OVF or XVA: disks and a VM's definition */
+	SOURCE_EXPORT,  /* OVA, OVF, XVA or .vmx: disks and a definition */
 };
 
 struct sourceinfo {
@@ -34,6 +39,7 @@ struct sourceinfo {
 	const char *format; /* for people: "qcow2 in xz"; NULL if unknown */
 
 	/* From an export's definition; 0 if it has none. */
+	const char *name;
 	int64_t mem_kb;
 	int vcpus;
 	bool uefi, was_pv;
@@ -49,6 +55,7 @@ struct sourceinfo {
 	int64_t disk_kb[SOURCE_DISKS];
 	char disk_letter[SOURCE_DISKS]; /* the 'c' of an export's xvdc; or 0 */
 	size_t ndisks;
+	bool is_blank; /* the boot disk shows no sign of being a disk */
 
 	/* From inside the boot disk; each is NULL if unknown or none. */
 	const char *type;       /* how it boots best: "pvh", "hvm" or "pv" */

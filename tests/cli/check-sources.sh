@@ -132,7 +132,8 @@ round='other refusals'
 qemu-img create -qf qcow2 -o "data_file=$tmp/outside.raw" file 1M
 refuses file 'another file'
 qemu-img create -qf vmdk -F vmdk -b split.vmdk file
-refuses file 'backing file'
+gives file disk
+rm file
 qemu-img create -qf qcow2 file 9T
 refuses file 'limit of 8 TiB'
 tar -cf file disk disk.qcow2

@@ -16,8 +16,9 @@ check_rewritten(const struct vmdk *v, struct arena *a)
 	struct buf out;
 
 	buf_init(&out, VMDK_TEXT_MAX);
-	vmdk_put(&out, v, "own-");
-	if (vmdk_read(&again, a, out.p, NULL) != 0 || again.n != v->n)
+	vmdk_put(&out, v, "own-", v->is_snapshot ? "below" : NULL);
+	if (vmdk_read(&again, a, out.p, NULL) != 0 || again.n != v->n ||
+	    strcmp(again.parent, v->is_snapshot ? "below" : "") != 0)
 		abort();
 	for (size_t i = 0; i < v->n; i++)
 		if (strncmp(again.extents[i].file, "own-", 4) != 0 ||

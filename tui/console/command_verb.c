@@ -29,6 +29,9 @@ lacks_operands(const struct verb_call *call)
 static bool
 lacks_form_values(const struct verb_call *call)
 {
+	if ((call->verb->wants & WANT_SOURCE) != 0 &&
+	    call->args.n < verb_operands(call->verb).n)
+		return true;
 	return lacks_operands(call) || verb_call_flag(call, "--password") ||
 	    (call->verb->fields->needs_option && call->options.n == 0);
 }

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "backends/hasync/forward_transfer.h"
+#include "backends/source/children.h"
 #include "backends/source/companions.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/files.h"
@@ -138,12 +139,27 @@ measure(int64_t *bytes, const char *path, bool is_text, struct err *err)
 	return spool_check_size(size, err);
 }
 
+/* The file that an image's path stands for; NULL and why. The host does not get
+ * a disk's children, so it could not refuse that disk. */
+static const char *
+main_file(struct hopfiles *f, const char *source, struct err *err)
+{
+	const char *path = companions_main_file(&f->run, source, err);
+
+	if (path == NULL || children_check_source(&f->run, path, err) != 0)
+		return NULL;
+	return path;
+}
+
 int
 hopfiles_compare(struct hopfiles *f, const char *path, struct err *err)
 {
-	int parent = (int)(str_base_name(path) - path), rc;
 	const struct bundle *all;
+	int parent, rc;
 
+	if ((path = main_file(f, path, err)) == NULL)
+		return -1;
+	parent = (int)(str_base_name(path) - path);
 	begin_progress(f, "compared");
 	if ((rc = forward_transfer_compare(&f->transfer, path, path, err)) != 1)
 		return end_progress(f, rc);
@@ -162,12 +178,17 @@ int
 hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
     enum hopfiles_content content, struct err *err)
 {
-	const struct bundle_file *files = &(struct bundle_file){ .path = path };
+	struct bundle_file first = { .path = path };
+	const struct bundle_file *files = &first;
 	char slot[SLOT];
 	int64_t bytes = 0;
 	size_t n = 1;
-	int rc = measure(&bytes, path, content == HOPFILES_TEXT, err);
+	int rc;
 
+	if (content != HOPFILES_TEXT &&
+	    (path = first.path = main_file(f, path, err)) == NULL)
+		return -1;
+	rc = measure(&bytes, path, content == HOPFILES_TEXT, err);
 	if (rc == 0 && content != HOPFILES_TEXT) {
 		const struct bundle *all = companions_list(&f->run, path);
 
@@ -274,6 +295,19 @@ hopfiles_settle(void)
 	unsetenv(HOPFILES_FOLDER);
 }
 
+/* Of a VMware folder, the files arrive without the folder. */
+static bool
+stands_for_folder(const char *slot, const char *name)
+{
+	struct taskrun t = { .conf = NULL };
+	const bool stands =
+	    access(taskrun_text(&t, "%s/%s", slot, name), F_OK) != 0 &&
+	    companions_main_file(&t, slot, NULL) != NULL;
+
+	arena_free(&t.mem);
+	return stands;
+}
+
 char *
 hopfiles_path(const char *typed, bool is_directory)
 {
@@ -285,6 +319,7 @@ hopfiles_path(const char *typed, bool is_directory)
 	snprintf(path, sizeof path, "%s/%s", folder, slot_of(slot, typed));
 	if (access(path, F_OK) != 0)
 		return NULL;
-	return is_directory ? x_strdup(path) :
-			      x_asprintf("%s/%s", path, str_base_name(typed));
+	if (is_directory || stands_for_folder(path, str_base_name(typed)))
+		return x_strdup(path);
+	return x_asprintf("%s/%s", path, str_base_name(typed));
 }

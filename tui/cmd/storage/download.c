@@ -78,7 +78,7 @@ verb_download_read(struct verb_download *out, const char *source,
 		    sum.algorithm, sum.hex);
 	}
 	if (!is_url(source))
-		return verb_create_source(out->file, source, "the image", err);
+		return verb_create_source(out->file, source, VERB_IMAGE, err);
 	snprintf(out->file, sizeof out->file, "%s", source);
 	if (typed == NULL)
 		return err_set(err, ERR_USAGE,

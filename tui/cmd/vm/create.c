@@ -171,6 +171,24 @@ gets_address(const struct newvm *n, const struct model *m)
 	return newvm_join(&joined, m, NULL) != 0 || joined.net.addressed;
 }
 
+/* import without a NAME takes that of a .vmx file. */
+static int
+take_name(struct newvm *n, const struct verb_call *call, const struct model *m,
+    struct err *err)
+{
+	const struct sourceinfo *source = &inventory_of(m)->source;
+
+	if (call->args.n == verb_operands(call->verb).n)
+		return 0;
+	if (source->error != NULL)
+		return err_set(err, ERR_FAILED, "%s", source->error);
+	if (source->name == NULL)
+		return err_set(err, ERR_USAGE,
+		    "missing NAME; only a .vmx file supplies one");
+	n->name = source->name;
+	return 0;
+}
+
 static int
 create_from(const char *image, struct arena *a, struct verb_result *out,
     const struct verb_call *call, const struct model *m, struct err *err)
@@ -182,6 +200,7 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 	if ((image == NULL && check_templates(call, m, err) != 0) ||
 	    verb_create_read(&c, a, image, call, err) != 0 ||
 	    verb_create_read_vm(&n, a, CONF_NO_CLUSTER, call, m, err) != 0 ||
+	    take_name(&n, call, m, err) != 0 ||
 	    create_defaults(&c, &n, m, err) != 0 ||
 	    verb_create_check(out, &n, m, err) != 0)
 		return -1;
@@ -300,7 +319,8 @@ plan_new(struct verb_result *out, const struct verb_call *call,
 	struct arena a = { NULL };
 	int rc;
 
-	if (verb_call_count(call, imports || clones ? 2 : 1, err) != 0)
+	if (imports ? verb_call_operands(call, err) != 0 :
+		      verb_call_count(call, clones ? 2 : 1, err) != 0)
 		return -1;
 	if (!imports && !clones && names_file(call))
 		return verb_create_file(out, call, m, err);
@@ -347,10 +367,14 @@ const struct verb verb_import = {
 	    { FILE_BINARY, .option = "--firmware" },
 	    { FILE_IMAGE, .operand = 0 }),
 	.group = GROUP_STORAGE,
-	.args = "SOURCE NAME",
+	.args = "SOURCE [NAME]",
 	.options = options + SOURCES,
 	.help = "create a VM from an image, an export or ssh://HOST",
-	.examples = "import disk.qcow2 web5",
+	.details = "For a VMware VM, give its folder or its .vmx file, which "
+		   "also supplies the NAME. The disks get their newest state, "
+		   "with all snapshots merged.",
+	.examples = "import disk.qcow2 web5\n"
+		    "import /mnt/esxi/mail",
 	.plan = plan_new,
 	.wants = WANT_POOLS | WANT_SOURCE | WANT_ISOS,
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_POOL,

@@ -11,6 +11,7 @@
 
 #include "core/actions/sizing.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/pools/vmdisk.h"
 #include "tui/call/choices.h"
@@ -34,7 +35,7 @@ verb_create_source(char out[VERB_PATH_MAX], const char *path, const char *what,
 	if (stat(out, &st) != 0 || access(out, R_OK) != 0)
 		return err_set(err, ERR_FAILED, "%s: cannot read %.300s: %s",
 		    what, out, strerror(errno));
-	if (S_ISDIR(st.st_mode))
+	if (S_ISDIR(st.st_mode) && !str_same(what, VERB_IMAGE))
 		return err_set(err, ERR_FAILED, "%s: %.300s is a directory",
 		    what, out);
 	return 0;

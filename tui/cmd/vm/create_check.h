@@ -6,6 +6,9 @@
 
 /* Catches values for a new VM that cannot be meant. */
 
+/* The `what` of an image, which may be the folder of a VMware VM. */
+#define VERB_IMAGE "the image"
+
 enum { VERB_PATH_MAX = 2 * (OBS_TEXT_MAX + 1) };
 
 /* Checks that this machine can read the file, and expands "~/". A source such

@@ -289,6 +289,16 @@ offer_clone_name(struct field_offer *out, const struct verb_call *call,
 		offer_copy_name(out, call->args.v[0], m);
 }
 
+static void
+offer_import_name(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const char *name = inventory_of(m)->source.name;
+
+	if (call->args.n > 0 && name != NULL)
+		field_initial(out, "%s", name);
+}
+
 /* clang-format off */
 #define NAME_HELP "letters and digits, with . _ or - between them"
 #define MORE_LIST (FIELD_MORE | FIELD_LIST)
@@ -353,9 +363,9 @@ static const struct verb_field create_fields[] = {
 
 static const struct verb_field import_fields[] = {
 	{ "Source",
-	    .help = "an image, tarball, OVA or XVA on this machine, or "
+	    .help = "an image, tarball, export or VMware folder here, or "
 		    "ssh://HOST" },
-	{ "Name", .help = NAME_HELP },
+	{ "Name", .help = NAME_HELP, .offer = offer_import_name },
 	HARDWARE,
 	MORE_SETTINGS,
 	{ .label = NULL },

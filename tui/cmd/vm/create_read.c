@@ -262,7 +262,7 @@ verb_create_read(struct create *c, struct arena *a, const char *image,
 		return -1;
 	if (image == NULL)
 		return 0;
-	if (verb_create_source(path, image, "the image", err) != 0)
+	if (verb_create_source(path, image, VERB_IMAGE, err) != 0)
 		return -1;
 	c->image = arena_strdup(a, path);
 	return 0;

@@ -1,0 +1,205 @@
+/* Looks beside a disk for a snapshot of it. Only the child knows of that
+ * relation, so this reads the header of each regular file there. It follows no
+ * link, and opens no file that an image names. */
+#include "backends/source/children.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "backends/source/lineage.h"
+#include "backends/source/vmx.h"
+#include "backends/source/xmltree.h"
+#include "backends/step/files.h"
+#include "core/base/str.h"
+
+struct neighbour {
+	const char *name, *path; /* the name has no folder */
+	struct lineage lineage;
+	struct neighbour *next;
+};
+
+/* What cannot be read is no part of a VM that this user can import. */
+static void
+add(struct neighbour **all, struct arena *a, const char *name, const char *path)
+{
+	struct neighbour *n = arena_alloc(a, sizeof *n);
+
+	*n = (struct neighbour){ str_base_name(name), path, .next = *all };
+	if (lineage_read(&n->lineage, a, path, NULL) == 0)
+		*all = n;
+}
+
+/* VirtualBox keeps the children in the subfolder Snapshots. */
+static int
+add_folder(struct neighbour **all, struct taskrun *t, const char *folder,
+    bool descends, struct err *err)
+{
+	DIR *d = opendir(folder);
+	int rc = 0;
+
+	if (d == NULL)
+		return errno == EACCES ? 0 : files_fail("list", folder, err);
+	for (const struct dirent *e; rc == 0 && (e = readdir(d)) != NULL;) {
+		const char *path = taskrun_text(t, "%s/%s", folder, e->d_name);
+		struct stat st;
+
+		if (lstat(path, &st) != 0)
+			continue;
+		if (S_ISREG(st.st_mode))
+			add(all, &t->mem, path, path);
+		else if (descends && S_ISDIR(st.st_mode) &&
+		    str_same(e->d_name, "Snapshots"))
+			rc = add_folder(all, t, path, false, err);
+	}
+	closedir(d);
+	return rc;
+}
+
+static int
+list(struct neighbour **all, const struct bundle *b,
+    const struct bundle_file *disk, struct err *err)
+{
+	const int n = (int)(str_base_name(disk->path) - disk->path);
+
+	*all = NULL;
+	if (!b->archive)
+		return add_folder(all, b->run,
+		    taskrun_text(b->run, "%.*s.", n, disk->path), true, err);
+	for (size_t i = 0; i < b->n; i++)
+		add(all, &b->run->mem, b->members[i].name, b->members[i].path);
+	return 0;
+}
+
+static bool
+is_child(const struct neighbour *n, const struct neighbour *parent)
+{
+	const char *id = parent->lineage.id;
+
+	return n != parent &&
+	    (strcasecmp(n->lineage.parent, parent->name) == 0 ||
+		(*id != '\0' && str_same(n->lineage.parent_id, id)));
+}
+
+static int
+refuse_child(const struct neighbour *all, const struct neighbour *disk,
+    struct err *err)
+{
+	for (const struct neighbour *n = all; n != NULL; n = n->next)
+		if (is_child(n, disk))
+			return err_set(err, ERR_FAILED,
+			    "it lacks the newer data in its snapshot %.100s. "
+			    "%s. For the older state, copy the disk to another "
+			    "folder",
+			    n->name,
+			    strstr(n->name, ".vmdk") != NULL ?
+				"Import the VM's present .vmx file, or the "
+				"newest snapshot" :
+				"Merge them in their hypervisor, or with "
+				"qemu-img convert");
+	return 0;
+}
+
+static bool
+has_extent(const struct vmdk *v, const char *name)
+{
+	for (size_t i = 0; i < v->n; i++)
+		if (str_same(v->extents[i].file, name))
+			return true;
+	return false;
+}
+
+/* NAME-flat.vmdk is a whole disk, but a child names its descriptor. */
+static int
+refuse_part(const struct neighbour *all, const struct neighbour *file,
+    struct err *err)
+{
+	for (const struct neighbour *n = all; n != NULL; n = n->next) {
+		const struct vmdk *v = &n->lineage.descriptor;
+
+		if (n == file || !has_extent(v, file->name))
+			continue;
+		if (v->n > 1 || v->is_snapshot)
+			return err_set(err, ERR_FAILED,
+			    "it is only a part of the disk %.150s; import that "
+			    "file, or the VM's .vmx file",
+			    n->name);
+		if (refuse_child(all, n, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
+/* Parallels lists a disk's layers in a file of its own; see qemu's
+ * docs/interop/prl-xml.txt. */
+static int
+refuse_layer(struct arena *a, const struct neighbour *descriptor,
+    const char *name, struct err *err)
+{
+	struct buf text = BUF_INIT(XMLTREE_MAX);
+	const struct xmltree *first = NULL, *own, *other;
+
+	if (files_read(&text, descriptor->path, NULL) == 0 && text.len > 0)
+		first = xmltree_find(xmltree_read(a, text.p, text.len, NULL),
+		    "StorageData/Storage/Image");
+	buf_free(&text);
+	own = xmltree_with(first, "File", name);
+	other = own == first ? xmltree_next(first) : first;
+	if (own == NULL || other == NULL)
+		return 0;
+	return err_set(err, ERR_FAILED,
+	    "it is one layer of a disk with snapshots, as is %.150s; delete "
+	    "the snapshots in Parallels first",
+	    xmltree_text(other, "File"));
+}
+
+int
+children_refuse(const struct bundle *b, const struct bundle_file *disk,
+    struct err *err)
+{
+	const char *name = str_base_name(disk->name);
+	const struct neighbour *own;
+	struct neighbour *all;
+
+	if (list(&all, b, disk, err) != 0)
+		return -1;
+	for (own = all; own != NULL && !str_same(own->name, name);)
+		own = own->next;
+	if (own == NULL) /* a device */
+		return 0;
+	for (const struct neighbour *n = all; n != NULL; n = n->next)
+		if (str_same(n->name, "DiskDescriptor.xml") &&
+		    refuse_layer(&b->run->mem, n, name, err) != 0)
+			return -1;
+	return refuse_child(all, own, err) != 0 ? -1 :
+						  refuse_part(all, own, err);
+}
+
+int
+children_check_source(struct taskrun *t, const char *path, struct err *err)
+{
+	struct bundle *b = arena_alloc(&t->mem, sizeof *b);
+	char real[PATH_MAX];
+	const struct bundle_file source = { real, real, false };
+	struct sourceinfo ignored = { .kind = SOURCE_UNKNOWN };
+	struct bundle_file disk;
+	struct sniff format;
+	struct vmx v;
+
+	b->run = t;
+	if (realpath(path, real) == NULL ||
+	    sniff_file(&format, real, NULL) != 0)
+		return 0;
+	if (!vmx_is_file(real, &format))
+		return children_refuse(b, &source, err);
+	if (vmx_load(&v, &ignored, &t->mem, path, NULL) != 0)
+		return 0;
+	for (size_t i = 0; i < v.ndisks; i++)
+		if (bundle_find(&disk, b, &source, v.disks[i], NULL) == 0 &&
+		    children_refuse(b, &disk, err) != 0)
+			return err_prefix(err, "%.100s", v.disks[i]);
+	return 0;
+}
