@@ -268,6 +268,27 @@ a_vm_may_be_called_like_a_word(void **state)
 }
 
 static void
+a_name_in_the_line_is_the_subject(void **state)
+{
+	(void)state;
+	open_on("web1");
+	scene_press(&s, "<Esc> x");
+	scene_type(&s, "power off ns1");
+	SHOWS("ns1: actions");
+	scene_press(&s, "<Enter>");
+	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_SHUTDOWN);
+	assert_int_equal(s.app.ui.act.order.n, 1);
+	SHOWS("ns1 on ");
+	assert_int_equal(s.app.ui.marks.n, 1);
+
+	open_on("web1");
+	scene_type(&s, "power off ns1 web2");
+	assert_int_equal(s.app.ui.palette.nhits, 0);
+	scene_press(&s, "<^U>power off");
+	SHOWS("web1");
+}
+
+static void
 a_guess_asks_first(void **state)
 {
 	(void)state;
@@ -374,6 +395,7 @@ main(void)
 		SCENE_TEST(what_the_row_lacks_is_asked_for, &s),
 		SCENE_TEST(a_command_with_operands_runs_as_typed, &s),
 		SCENE_TEST(a_vm_may_be_called_like_a_word, &s),
+		SCENE_TEST(a_name_in_the_line_is_the_subject, &s),
 		SCENE_TEST(a_guess_asks_first, &s),
 		SCENE_TEST(after_the_colon_an_exact_name_wins, &s),
 		SCENE_TEST(the_tables_name_what_exists, &s),

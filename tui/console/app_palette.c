@@ -52,7 +52,8 @@ name_whom(char *out, size_t size, struct app *a)
 	struct command_row row;
 	const struct subject *s = &row.about;
 
-	if (app_axis_name(out, size, a))
+	if (a->ui.palette.named.kind == PALETTE_COMMAND &&
+	    app_axis_name(out, size, a))
 		return;
 	command_row(a, &row);
 	if (row.marks)
@@ -116,30 +117,118 @@ is_search(const struct app *a, const char *text, const char *args)
 	    !(p->prefers_typed && p->is_corrected);
 }
 
+/* --- A name in the line --- */
+
+/* Takes the names of VMs and hosts out of the words that follow `from`, and
+ * sets the subject: the VM, or else the host. False if there are several. */
+static bool
+take_names(struct palette_subject *named, char *from, const struct model *m)
+{
+	struct palette_subject vm = { 0 }, host = { 0 };
+	size_t vms = 0, hosts = 0;
+
+	while (*from != '\0') {
+		const size_t n = strcspn(from, " ");
+		const char *next = from + n + strspn(from + n, " ");
+		char word[LINEEDIT_MAX];
+		struct row_id id;
+
+		snprintf(word, sizeof word, "%.*s", (int)n, from);
+		if (!name_find(m, word, &id) || id.kind == ROW_CLUSTER) {
+			from += next - from;
+			continue;
+		}
+		if (id.kind == ROW_VM) {
+			vm = (struct palette_subject){ PALETTE_VM, id.id };
+			vms++;
+		} else {
+			host = (struct palette_subject){ PALETTE_HOST, id.id };
+			hosts++;
+		}
+		memmove(from, next, strlen(next) + 1);
+	}
+	*named = vms > 0 ? vm : host;
+	return (vms > 0 ? vms : hosts) <= 1;
+}
+
+/* The entries depend on their subject, as a VM's rules do. */
+static void
+set_subject(struct app *a, struct palette_subject named)
+{
+	struct palette *p = &a->ui.palette;
+	const bool prefers_typed = p->prefers_typed;
+
+	if (named.kind == p->named.kind && named.id == p->named.id)
+		return;
+	palette_free(p);
+	p->named = named;
+	p->prefers_typed = prefers_typed;
+	p->is_open = true;
+	app_palette_fill(a);
+	name_whom(a->ui.whom, sizeof a->ui.whom, a);
+}
+
+static bool
+begins_with_name(const struct app *a, const char *text)
+{
+	char word[GLOBS_WORD];
+	struct row_id id;
+
+	return globs_word(&text, word) && name_find(a->model, word, &id);
+}
+
+/* Searches, and returns whether the name is also a word of a hit, as a VM's may
+ * be in "test mail". */
+static bool
+finds_whole(struct palette *p, const char *line)
+{
+	palette_search(p, line);
+	return p->nhits > 0 && !p->is_partial && !p->is_corrected &&
+	    !p->hits[0].is_weak;
+}
+
+static void
+trim_end(char *text)
+{
+	for (size_t end = strlen(text); end > 0 && text[end - 1] == ' '; end--)
+		text[end - 1] = '\0';
+}
+
+/* A command that a name follows runs as it was typed, and one word may be the
+ * name of a row to go to. */
 void
 app_palette_typed(struct app *a)
 {
 	const struct lineedit *l = &a->ui.line;
 	struct palette *p = &a->ui.palette;
 	struct grammar_entry entry;
+	struct palette_subject named = { 0 };
 	char text[LINEEDIT_MAX];
 	const struct verb *v;
-	const char *args;
+	bool is_typed = false;
+	char *args;
 	size_t n = 0;
 
 	if (!p->is_open)
 		return;
 	snprintf(text, sizeof text, "%s", l->text + strspn(l->text, " "));
-	for (size_t end = strlen(text); end > 0 && text[end - 1] == ' '; end--)
-		text[end - 1] = '\0';
+	trim_end(text);
 	v = grammar_match(&entry, a->verbs, text, &n);
 	args = v != NULL ? text + n + strspn(text + n, " ") : NULL;
+	if (v != NULL && args[0] != '\0')
+		is_typed =
+		    takes_any_words(v, args) || begins_with_name(a, args);
+	if (!is_typed && strchr(text, ' ') != NULL)
+		is_typed =
+		    !take_names(&named, v != NULL ? args : text, a->model);
+	trim_end(text);
+	set_subject(a, named);
 	p->at = PALETTE_NONE;
 	p->nhits = 0;
-	if (v != NULL && args[0] != '\0' &&
-	    (takes_any_words(v, args) || has_syntax(args)))
+	if (is_typed || (v != NULL && has_syntax(args)))
 		return;
-	palette_search(p, text);
+	if (named.kind == PALETTE_COMMAND || !finds_whole(p, l->text))
+		palette_search(p, text);
 	if (p->nhits > 0 && l->history_at == a->history.n &&
 	    is_search(a, text, args))
 		p->at = 0;
@@ -332,6 +421,24 @@ choose_entry(struct app *a, const struct palette_entry *e, bool is_guess)
 	app_reveal(a, id);
 }
 
+/* The named row is selected, and takes the place of the marked ones too. */
+static void
+choose_for(struct app *a, struct row_id named, const struct palette_entry *e)
+{
+	const struct marks marks = a->ui.marks;
+
+	app_home(a);
+	if (!app_show_row(a, named)) {
+		app_say(a, STYLE_WARN,
+		    "%s is not listed now: nothing was done.", a->ui.whom);
+		return;
+	}
+	a->ui.marks = (struct marks){ .n = 0 };
+	choose_entry(a, e, true);
+	marks_free(&a->ui.marks);
+	a->ui.marks = marks;
+}
+
 /* A row may vanish under the palette, and another one is selected then. */
 bool
 app_palette_choose(struct app *a)
@@ -339,13 +446,17 @@ app_palette_choose(struct app *a)
 	struct palette p = a->ui.palette;
 	const struct palette_entry *e = palette_hit(&p, p.at);
 	char whom[sizeof a->ui.whom];
+	struct row_id named;
+	const bool is_named = command_row_named(a, &named);
 
 	if (e == NULL)
 		return false;
 	a->ui.palette = (struct palette){ .at = PALETTE_NONE };
 	app_line_close(a);
 	name_whom(whom, sizeof whom, a);
-	if (e->kind < PALETTE_VM && strcmp(whom, a->ui.whom) != 0)
+	if (e->kind < PALETTE_VM && is_named)
+		choose_for(a, named, e);
+	else if (e->kind < PALETTE_VM && strcmp(whom, a->ui.whom) != 0)
 		app_say(a, STYLE_WARN,
 		    "The selection changed from %s to %s: nothing was done.",
 		    a->ui.whom, whom);

@@ -136,6 +136,21 @@ command_row_refuses_marks(struct app *a)
 	return hidden > 0;
 }
 
+bool
+command_row_named(const struct app *a, struct row_id *id)
+{
+	const struct palette_subject named = a->ui.palette.named;
+	const struct vm *vm =
+	    named.kind == PALETTE_VM ? model_vm(a->model, named.id) : NULL;
+
+	if (named.kind == PALETTE_HOST)
+		*id = (struct row_id){ ROW_HOST, named.id, MODEL_NONE };
+	else if (named.kind == PALETTE_VM)
+		*id = (struct row_id){ ROW_VM, named.id,
+			vm != NULL ? vm->host : MODEL_NONE };
+	return named.kind != PALETTE_COMMAND;
+}
+
 void
 command_row(struct app *a, struct command_row *out)
 {
@@ -145,7 +160,10 @@ command_row(struct app *a, struct command_row *out)
 	struct row_id id = l->view == VIEW_DETAIL ? l->about : a->ui.sel;
 
 	*out = (struct command_row){ .vm = NULL };
-	if (l->view == VIEW_LIST && command_row_has_marks(a)) {
+	if (command_row_named(a, &id)) {
+		tree_row(a->model, id, id.kind == ROW_VM ? id.host : id.id,
+		    out);
+	} else if (l->view == VIEW_LIST && command_row_has_marks(a)) {
 		out->about.kind = FOR_VM;
 		out->marks = true;
 	} else if (l->view == VIEW_LIST) {

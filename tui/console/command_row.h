@@ -12,6 +12,8 @@ struct command_row {
 };
 
 void command_row(struct app *a, struct command_row *out);
+/* Sets *id, if the palette's line names a VM or a host. */
+bool command_row_named(const struct app *a, struct row_id *id);
 /* Whether the command takes the marked VMs as its operands. */
 bool command_row_takes_marks(const struct verb *v);
 /* Whether the row, or the marks, supply that command's first operand. */

@@ -55,7 +55,12 @@ struct palette {
 	bool
 	    prefers_typed; /* `:` opened it: a command's exact name runs that */
 	const char *noun;  /* of the selected row, which need not be typed */
-	struct arena mem;  /* the entries' texts */
+	/* The VM or host that the line names, in place of the selected row. */
+	struct palette_subject {
+		enum palette_kind kind; /* PALETTE_COMMAND: it names none */
+		uint32_t id;
+	} named;
+	struct arena mem; /* the entries' texts */
 	struct palette_entry *all;
 	size_t n, cap;
 	struct palette_hit {
