@@ -237,12 +237,8 @@ change_text(struct hardware *h, const char *what, const char *was,
 static int
 change_settings(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 {
-	static const char ruled[] =
-	    "; a rule in the configuration overrides it";
 	const struct hardware_change *c = h->c;
-	const struct conf_vm *rule = h->vm->conf;
 	const char priority[] = { (char)('0' + c->priority), '\0' };
-	struct vm changed = *h->vm;
 
 	if (c->boot != NULL && h->d->type != VM_TYPE_HVM)
 		return err_set(err, ERR_USAGE,
@@ -257,14 +253,12 @@ change_settings(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 		xlpatch_text(&h->patch, "xendeck_description",
 		    *c->description != '\0' ? c->description : NULL);
 		change_text(h, "description", h->d->description, c->description,
-		    rule != NULL && rule->description != NULL ? ruled : "");
+		    "");
 	}
 	if (c->priority > 0) {
-		changed.def_priority = c->priority;
 		xlpatch_number(&h->patch, "xendeck_priority", c->priority);
 		change_text(h, "priority",
-		    xlcfg_string(cfg, "xendeck_priority"), priority,
-		    vm_priority(&changed) != c->priority ? ruled : "");
+		    xlcfg_string(cfg, "xendeck_priority"), priority, "");
 	}
 	return 0;
 }

@@ -18,6 +18,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/libvirt.h"
 #include "core/model/mirror.h"
+#include "core/model/replication.h"
 #include "core/pools/diskmove.h"
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
@@ -32,6 +33,7 @@
 #include "tui/cmd/backup/protect_mirror.h"
 #include "tui/cmd/backup/protect_trial.h"
 #include "tui/cmd/backup/space_preview.h"
+#include "tui/cmd/vm/set_rules.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
 
@@ -356,12 +358,11 @@ set_backup(struct protect *p, struct first *f)
 /* --- The replica --- */
 
 static int
-find_host(struct protect *p, struct first *f)
+find_host(struct protect *p, struct first *f, const char *name)
 {
 	struct replicate r = {
 		.vm = f->vm, .pool = option(p, "--pool"), .may_risk = true
 	};
-	const char *name = option(p, "--replica");
 
 	f->move = protect_better_pool(f->vm, p->m);
 	if (f->move != NULL && f->mirrored)
@@ -468,6 +469,40 @@ warn_of_other_pool(const struct protect *p, const struct first *f)
 	}
 }
 
+/* Takes back the exemption that unprotect has written. False if there is none,
+ * or the VM would then follow no other rule. */
+static bool
+end_exemption(struct protect *p, const struct vm *vm)
+{
+	const struct conf *conf = model_conf(p->m);
+	const struct conf_replica *own =
+	    conf_match_replica(conf, vm->cluster, vm->name);
+	const struct conf_replica *general =
+	    own != NULL ? confinherit_parent(conf, CONF_REPLICA, own) : NULL;
+	char key[CONFKEY_TEXT];
+
+	if (general == NULL || !conf_is_exemption(conf, own) ||
+	    conf_is_exemption(conf, general) ||
+	    !protect_key(key, CONF_REPLICA, vm, p->m))
+		return false;
+	confedit_add(&p->changes, key, "to", NULL);
+	verb_preview(p->out, "Resume the replication of %s.", vm->name);
+	return true;
+}
+
+/* The host of the replica that unprotect has left behind; or NULL. */
+static const char *
+idle_replica(const struct protect *p, const struct vm *vm)
+{
+	struct replica r;
+
+	if (conf_find_replica(model_conf(p->m), vm->cluster, vm->name) !=
+		NULL ||
+	    mirror_has(p->m, vm) || !replication_newest(&r, p->m, vm))
+		return NULL;
+	return model_host(p->m, r.host)->name;
+}
+
 static int
 set_replica(struct protect *p, struct first *f)
 {
@@ -477,6 +512,10 @@ set_replica(struct protect *p, struct first *f)
 	char key[CONFKEY_TEXT], schedule[PROTECTION_SCHEDULE];
 	struct conf_replica rule = { .match = NULL };
 
+	if (p->is_bare && end_exemption(p, f->vm))
+		return 0;
+	if (p->is_bare)
+		host = idle_replica(p, f->vm);
 	if (host == NULL && option(p, "--every") == NULL &&
 	    option(p, "--max-loss") == NULL && option(p, "--pool") == NULL)
 		return 0;
@@ -495,7 +534,7 @@ set_replica(struct protect *p, struct first *f)
 		rule.every_ms = PROTECT_EVERY_MS;
 	}
 	if (read_interval(&rule.every_ms, p, "--every") != 0 ||
-	    (host != NULL && find_host(p, f) != 0))
+	    (host != NULL && find_host(p, f, host) != 0))
 		return -1;
 	protect_key(key, CONF_REPLICA, f->vm, p->m);
 	if (host != NULL &&
@@ -539,7 +578,7 @@ add_mirror(struct protect *p, struct first *f)
 		    "first run: xendeck ha enable");
 	f->mirrored = !mirror_has(p->m, f->vm);
 	if (mirrorplan_check_settled(f->vm, p->m, p->err) != 0 ||
-	    (f->mirrored && find_host(p, f) != 0))
+	    (f->mirrored && find_host(p, f, option(p, "--replica")) != 0))
 		return -1;
 	if (!f->mirrored && (r.pool != NULL || option(p, "--replica") != NULL))
 		verb_warn(p->out,
@@ -563,6 +602,10 @@ set_rules(struct protect *p, struct first *f)
 	    (verb_call_flag(p->call, "--mirror") ? add_mirror(p, f) :
 						   set_replica(p, f)) != 0 ||
 	    set_backup(p, f) != 0)
+		return -1;
+	if (option(p, "--priority") != NULL &&
+	    verb_set_check_priority(f->vm,
+		strtol(option(p, "--priority"), NULL, 10), p->err) != 0)
 		return -1;
 	protect_key(key, CONF_VM, f->vm, p->m);
 	if (pass_on(p, key, "--priority", "priority"))

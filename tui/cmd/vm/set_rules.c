@@ -205,6 +205,18 @@ set_start_order(struct rules_change *r, struct err *err)
 	return 0;
 }
 
+int
+verb_set_check_priority(const struct vm *vm, long priority, struct err *err)
+{
+	if (priority != USUAL_PRIORITY || vm->def_priority == 0 ||
+	    vm->def_priority == priority)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "--priority: with the default, %s would have the %d of its "
+	    "definition; first run: xendeck set %s --priority %ld",
+	    vm->name, vm->def_priority, vm->name, priority);
+}
+
 static int
 set_priority(struct rules_change *r, struct err *err)
 {
@@ -215,16 +227,9 @@ set_priority(struct rules_change *r, struct err *err)
 		return -1;
 	if (priority == 0)
 		return 0;
-	for (size_t i = 0; priority == USUAL_PRIORITY && i < r->vms.n; i++) {
-		const struct vm *vm = vm_at(r, i);
-
-		if (vm->def_priority != 0 && vm->def_priority != priority)
-			return err_set(err, ERR_REFUSED,
-			    "--priority: with the default, %s would have the "
-			    "%d of its definition; first run: xendeck set %s "
-			    "--priority %d",
-			    vm->name, vm->def_priority, vm->name, priority);
-	}
+	for (size_t i = 0; i < r->vms.n; i++)
+		if (verb_set_check_priority(vm_at(r, i), priority, err) != 0)
+			return -1;
 	put_setting(r, "priority", (char[]){ (char)('0' + priority), '\0' });
 	verb_preview(r->out,
 	    "Priority %d for %s: if memory is short, lower numbers get it "
@@ -470,6 +475,25 @@ verb_set_is_rule(const char *option)
 	return false;
 }
 
+/* A rule outranks the definition, so it gets the new value too. */
+static void
+follow_definition(struct rules_change *r, const struct vm *vm)
+{
+	const char *description = verb_call_option(r->call, "--description");
+	struct vm changed = *vm;
+	int priority = 0;
+
+	verb_call_number(&priority, r->call, "--priority", LAST_RANK, NULL);
+	changed.def_priority = priority;
+	if (priority > 0 && vm_priority(&changed) != priority)
+		put_setting(r, "priority",
+		    (char[]){ (char)('0' + priority), '\0' });
+	if (description != NULL && vm->conf != NULL &&
+	    vm->conf->description != NULL &&
+	    !str_same(vm->conf->description, description))
+		put_setting(r, "description", description);
+}
+
 int
 verb_set_rules(struct verb_result *out, const struct verb_call *call,
     const struct vm *vm, const struct model *m, struct err *err)
@@ -484,6 +508,7 @@ verb_set_rules(struct verb_result *out, const struct verb_call *call,
 	for (size_t i = 0; i < call->options.n; i += 2)
 		if (verb_set_is_rule(call->options.v[i]))
 			out->preview[0] = out->summary[0] = '\0';
+	follow_definition(&r, vm);
 	rc = plan_rules(&r, err);
 	buf_free(&r.changes);
 	return rc;

@@ -17,6 +17,9 @@
 /* clang-format on */
 
 bool verb_set_is_rule(const char *option);
+/* Refuses a rule's priority that the VM's definition would outrank. */
+int
+verb_set_check_priority(const struct vm *vm, long priority, struct err *err);
 /* Adds the step that saves them, after those that the plan has. */
 int verb_set_rules(struct verb_result *out, const struct verb_call *call,
     const struct vm *vm, const struct model *m, struct err *err);
