@@ -217,22 +217,26 @@ tell(const struct builder *b, char *text, bool lost)
 	x_free(text);
 }
 
-static void
-tell_surge(const struct builder *b, const struct manifest *x)
+/* Returns the warning, to be freed, if that backup may hold a surge; else NULL.
+ */
+static char *
+surge_warning(const struct builder *b, const struct manifest *x)
 {
 	const struct timeline_point *p, *held;
+	char *warning = NULL;
 	struct timeline t;
 
 	timeline_read(&t, b->m, x->cluster, x->vm);
 	if ((p = timeline_named(&t, x->id)) != NULL &&
 	    (held = wayback_before_surge(&t, p)) != NULL)
-		tell(b,
-		    x_asprintf("Warning: that backup of %s may hold a surge of "
-			       "changes, as from ransomware. For the last one "
-			       "before that, run: xendeck rewind %s --to %s",
-			x->vm, x->vm, held->name),
-		    false);
+		warning = x_asprintf(
+		    "Warning: that backup of %s may hold a surge of "
+		    "changes, as from ransomware%s. For the last one "
+		    "before that, run: xendeck rewind %s --to %s",
+		    x->vm, b->r->how.start ? ", so it is not started" : "",
+		    x->vm, held->name);
 	timeline_free(&t);
+	return warning;
 }
 
 /* Returns its host; or MODEL_NONE and why, and the plan is as it was. */
@@ -282,8 +286,9 @@ static int
 add_vm(struct builder *b, const struct manifest *x, struct err *err)
 {
 	uint32_t first = (uint32_t)b->plan->n, host;
-	bool runs = !x->was_off;
+	bool runs = !x->was_off, starts;
 	struct err stopped;
+	char *surge;
 
 	if (!x->readable || x->ndisks == 0)
 		return err_set(err, ERR_FAILED,
@@ -296,10 +301,13 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 		runs = false;
 		host = place(b, x, runs, err);
 	}
+	surge = surge_warning(b, x);
+	starts = runs && b->r->how.start && surge == NULL;
 	if (host == MODEL_NONE ||
-	    add_to(b->plan, b, x, host, runs && b->r->how.start, err) ==
-		MODEL_NONE)
+	    add_to(b->plan, b, x, host, starts, err) == MODEL_NONE) {
+		x_free(surge);
 		return -1;
+	}
 	if (b->last[host] != 0)
 		plan_behind(b->plan, first, b->last[host]);
 	b->last[host] = (uint32_t)b->plan->n - 1;
@@ -307,9 +315,10 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 	    x_asprintf("Restore %s on %s from backup %s in %s%s%s.", x->vm,
 		model_host(b->m, host)->name, x->id, x->store,
 		x->nomitted > 0 ? ", which is partial" : "",
-		runs && b->r->how.start ? ", and start it" : ""),
+		starts ? ", and start it" : ""),
 	    false);
-	tell_surge(b, x);
+	if (surge != NULL)
+		tell(b, surge, false);
 	controller_risk_declare(&b->plan->risks,
 	    controller_named(b->m, model_host(b->m, host)->cluster, x->vm,
 		x->definition),
