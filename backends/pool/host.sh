@@ -366,6 +366,17 @@ can_list() {
 	return 1
 }
 
+# FOLDER: whether a pool that was on a share is now an empty mount point. /etc/fstab does
+# not know a share that is mounted by hand, so a note remembers such pools.
+has_lost_share() {
+	note=${UPDATE_ROOT:-}/var/lib/xendeck-shared-pools
+	if share_walk "$1" share_is_mounted; then
+		grep -qsxF -- "$1" "$note" || { printf '%s\n' "$1" >>"$note"; } 2>/dev/null
+		return 1
+	fi
+	grep -qsxF -- "$1" "$note" && [ -z "$(ls -A -- "$1")" ]
+}
+
 # Input: lines of TYPE:LOCATION, after those of image:FORMAT:PATH for the files
 # whose names do not tell their format.
 list() {
@@ -376,6 +387,10 @@ list() {
 		case $pool in
 		dir:* | qcow2:*)
 			can_list "${pool#*:}" || continue
+			if has_lost_share "${pool#*:}"; then
+				unlisted "${pool#*:}" 'its share is not mounted. If the pool is local now, put any file into it'
+				continue
+			fi
 			is_new_folder disks "${pool#*:}" || :
 			if lines=$(file_list "${pool%%:*}" "${pool#*:}" 2>&1); then
 				printf '%s\n' "$lines"

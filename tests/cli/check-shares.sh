@@ -28,6 +28,17 @@ says err "cannot use $nas on beta: .*not mounted"
 [ -z "$(ls -A "$tmp/beta/root$nas")" ] || fail 'the mount point has a file'
 deck 4 c migrate web --to beta --with-disks --dry-run
 says err "the share $nas is not mounted on beta"
+
+round='mounted by hand, and then gone'
+mkdir -p "$tmp/beta/root/var/lib"
+: >"$tmp/beta/root/etc/fstab"
+mount_share beta
+deck 0 c volume list
+unmount_share beta
+deck 1 c volume create second 4M --pool nas --on beta --yes
+says err 'its share is not mounted'
+[ -z "$(ls -A "$tmp/beta/root$nas")" ] || unsafe 'the mount point has a file'
+cp "$tmp/fstab" "$tmp/beta/root/etc/fstab"
 exhaustive || exit 0
 
 round='an empty pool on the root disk, below /mnt'
