@@ -81,7 +81,7 @@ struct tm
 alarm_local_time(const struct model *m, int64_t wall_ms)
 {
 	const struct conf *conf = model_conf(m);
-	time_t s = wall_ms / 1000 + (conf->ahead_s != NULL ? conf->ahead_s(wall_ms) : 0);
+	time_t s = wall_ms / 1000 + (conf->reader_ahead_s != NULL ? conf->reader_ahead_s(wall_ms) : 0);
 	struct tm tm = { 0 };
 
 	gmtime_r(&s, &tm);

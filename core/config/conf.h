@@ -517,6 +517,8 @@ struct conf {
 	/* Local time, by which move_window goes: core/base/window.h. Set by whoever
 	 * knows it; NULL: UTC. */
 	int32_t (*ahead_s)(int64_t wall_ms);
+	/* The same for the times that people read: tui/term/zone.h. */
+	int32_t (*reader_ahead_s)(int64_t wall_ms);
 	/* The machine whose clock the model has. Set by whoever knows it. */
 	char machine[65];
 };

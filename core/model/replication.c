@@ -191,7 +191,7 @@ replication_put_time(char out[REPLICATION_TEXT], const struct model *m,
 {
 	char minute[WINDOW_TEXT];
 
-	windows_moment(minute, r->ms, r->ms, model_conf(m)->ahead_s);
+	windows_moment(minute, r->ms, r->ms, model_conf(m)->reader_ahead_s);
 	snprintf(out, REPLICATION_TEXT, "its replica of %s:%02d", minute,
 	    (int)(r->ms / 1000 % 60));
 }

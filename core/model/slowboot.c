@@ -92,7 +92,7 @@ slowboot_put_cost(struct buf *out, const struct model *m, const struct host *h)
 	if (worst == NULL)
 		return;
 	windows_moment(moment, oldest_ms, model_wall_ms(m),
-	    model_conf(m)->ahead_s);
+	    model_conf(m)->reader_ahead_s);
 	if (n == 1)
 		buf_printf(out, ", and %s loses its writes after %s",
 		    worst->name, moment);

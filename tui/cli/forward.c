@@ -22,6 +22,8 @@
 #include "tui/session/hanode.h"
 #include "tui/session/harevision.h"
 #include "tui/session/hop.h"
+#include "tui/term/text.h"
+#include "tui/term/zone.h"
 
 /* Its value is "host" or "outside". */
 #define FORWARDED "XENDECK_FORWARDED_BY"
@@ -156,6 +158,17 @@ add_setting(struct words *out, const char *name, const char *value)
 	x_free(word);
 }
 
+static void
+add_zone(struct words *out)
+{
+	const int64_t now_ms = loop_wall_ms();
+	char text[ZONE_TEXT];
+
+	add_setting(out, "TZ", zone_name(text, now_ms));
+	snprintf(text, sizeof text, "%d", (int)text_ahead_s(now_ms));
+	add_setting(out, ZONE_CALLER, text);
+}
+
 /* The history names SUDO_USER as the operator. */
 static void
 add_program(struct words *out, const struct conf *conf, const char *folder)
@@ -169,6 +182,7 @@ add_program(struct words *out, const struct conf *conf, const char *folder)
 	    getuid() != 0 && pw != NULL ? pw->pw_name : getenv("SUDO_USER"));
 	add_setting(out, "LC_ALL",
 	    strcmp(nl_langinfo(CODESET), "UTF-8") == 0 ? "C.UTF-8" : "C");
+	add_zone(out);
 	add_setting(out, "NO_COLOR", getenv("NO_COLOR"));
 	add_setting(out, HOPFILES_FOLDER, folder);
 	words_append(out, "xendeck");
@@ -429,8 +443,10 @@ forward_command(const struct verb *v, struct verb_ctx ctx,
 	int rc;
 
 	unsetenv(FORWARDED);
-	if (f.has_caller)
+	if (f.has_caller) {
 		ctx.conf_path = file = hanode_file();
+		zone_arrive(loop_wall_ms());
+	}
 	f.is_valid = verb_call_read(&f.call, v, argc - 1, argv + 1, NULL) == 0;
 	do {
 		rc = travels ? route(&f, ctx.conf_path) : -1;

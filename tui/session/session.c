@@ -16,6 +16,7 @@
 #include "tui/session/waiting.h"
 #include "tui/term/text.h"
 #include "tui/term/when.h"
+#include "tui/term/zone.h"
 
 static void
 emit(void *arg, const struct event *e)
@@ -57,7 +58,8 @@ session_open(struct session *s, struct conf *conf)
 
 	*s = (struct session){ .conf = *conf };
 	*conf = (struct conf){ 0 };
-	s->conf.ahead_s = text_ahead_s;
+	s->conf.ahead_s = zone_own_ahead_s;
+	s->conf.reader_ahead_s = text_ahead_s;
 	gethostname(s->conf.machine, sizeof s->conf.machine - 1);
 	memcpy(s->conf_seen, s->conf.stamp, sizeof s->conf_seen);
 	s->model = model_new(&s->conf);

@@ -38,6 +38,7 @@
 #include "core/base/mem.h"
 #include "core/commands/taskstep.h"
 #include "core/model/notice.h"
+#include "tui/term/zone.h"
 
 int
 wiring_control(void *arg, uint32_t host, enum backend_control what,
@@ -571,8 +572,10 @@ int
 wiring_task(const struct conf *conf, char *const *argv, struct err *err)
 {
 	char *journal = wiring_journal_path(conf, err);
-	int code = journal != NULL ? taskexec_run(conf, dirname(journal), argv) : -1;
+	int code;
 
+	zone_leave();
+	code = journal != NULL ? taskexec_run(conf, dirname(journal), argv) : -1;
 	x_free(journal);
 	return code;
 }
