@@ -23,9 +23,10 @@ echo $((1 << 32)) >"$tmp/alpha/state/xendeck/journal.db-ha-rank"
 mkdir "$tmp/laptop"
 cd "$tmp/laptop" || exit 1
 
-round='a result stays on the host in a script'
-deck 0 c plan balance -o old.plan
-says err 'old.plan is written on alpha.*--here'
+round='a result comes to a script too'
+deck 0 c plan balance -o new.plan
+[ -s new.plan ] || fail 'the result has stayed on the host'
+deck 0 c plan balance -o old.plan --there
 [ -s "$tmp/alpha/old.plan" ] && [ ! -e old.plan ] || fail 'it has moved'
 deck 0 c apply old.plan --dry-run
 says err 'using old.plan on alpha'
@@ -42,6 +43,11 @@ round="the output lacks the login's text"
 hook '[ "$3" != list ] || exec seq 100000'
 deck 0 c list
 same "$tmp/out" <(seq 100000)
+
+round="times are in the caller's zone"
+hook '[ "$3" != list ] || exec date +%z'
+TZ=XST-5:45 deck 0 c list
+says out '^\+0545$'
 
 round='the status names an older program'
 for answer in 'exit 2' 'exec echo 1' 'exec echo 99' 'exit 1'; do

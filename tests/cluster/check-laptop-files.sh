@@ -45,8 +45,7 @@ must on "$guard" mount -t tmpfs none /srv
 must on "$guard" mkdir /srv/store
 must deck config store attic --location /srv/store --yes
 must deck backup create web --store attic --yes
-says "web.img is written on $guard" backup extract web --store attic --to web.img
-deck backup extract web --store attic --to web.img --here
+deck backup extract web --store attic --to web.img
 on laptop cat web.img | cmp - "$R/alpha/vg0/web" || fail 'the image differs'
 
 say 'a disk that is nearly full'

@@ -184,8 +184,7 @@ file_options(const struct verb_file *files)
 {
 	static const struct verb_option options[] = {
 		{ "--here", NULL, NULL,
-		    "after ha enable: save it on this machine, in a script "
-		    "too" },
+		    "after ha enable: save it on this machine, or fail" },
 		{ "--there", NULL, NULL,
 		    "after ha enable: mean files on guard's host" },
 		{ .name = NULL },

@@ -96,8 +96,7 @@ report_place(const struct verb_named *f, const char *host)
 		    *f->word, host);
 	else if (verb_files_is_result(f->kind))
 		fprintf(stderr,
-		    "xendeck: %s is written on %s. To get it on your machine, "
-		    "add --here\n",
+		    "xendeck: %s is written on %s, not on your machine\n",
 		    *f->word, host);
 	else
 		fprintf(stderr, "xendeck: %s %s on %s, not on your machine\n",

@@ -79,14 +79,6 @@ send_input(struct forward_files *f, const struct verb_named *file,
 	return hopfiles_send(f->link, *file->word, path, content, err);
 }
 
-/* A script can have a terminal too, but only an interactive shell gives each
- * command its own process group. */
-static bool
-is_typed_at_prompt(void)
-{
-	return tcgetpgrp(STDIN_FILENO) == getpid();
-}
-
 /* Before the host works for an hour. */
 static int
 check_result(const struct forward_files *f, struct err *err)
@@ -117,15 +109,6 @@ expect_result(struct forward_files *f, const struct verb_named *file,
 	char inner[GUESTPATH_MAX + 2];
 	int rc;
 
-	if (!insists && !is_typed_at_prompt()) {
-		if (file->kind == FILE_REPLACED && access(path, F_OK) == 0)
-			fprintf(stderr,
-			    "xendeck: warning: your machine has an older %s, "
-			    "which later commands read unless they get "
-			    "--there\n",
-			    path);
-		return 0;
-	}
 	if ((rc = connect_for(f, *file->word, insists, err)) != 0)
 		return rc;
 	if (file->kind == FILE_DIRECTORY) {
