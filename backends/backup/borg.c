@@ -332,11 +332,10 @@ explain_passphrase(struct err *err)
 	else
 		err_set(err, ERR_FAILED,
 		    "the passphrase in storage.backup_passphrase_file does not "
-		    "open the backups%s",
-		    strchr(used, '\r') != NULL ?
-			"; its line ends with a carriage return, as on "
-			"Windows" :
-			"");
+		    "open the backups. If it looks right, the original file "
+		    "may have had an invisible character, such as a carriage "
+		    "return or a blank at the end of its line, or a byte order "
+		    "mark");
 }
 
 bool

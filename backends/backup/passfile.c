@@ -1,7 +1,10 @@
 /* Reads and writes the file with the passphrase of the backups. Its first line
  * is the passphrase. Each line "earlier: TEXT" has one that it has replaced,
- * which a dated copy or a disk on a shelf may still need. Other lines are
- * ignored. The default file is backup.passphrase beside the configuration. */
+ * which a dated copy or a disk on a shelf may still need. The default file is
+ * backup.passphrase beside the configuration.
+ *
+ * A byte order mark, a CR and outer blanks are no part of a passphrase. Up to
+ * 0.5.0 they were, so each line's exact bytes count as an earlier one. */
 #define _GNU_SOURCE /* realpath */
 
 #include "backends/backup/passfile.h"
@@ -18,6 +21,8 @@
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/usertext.h"
+#include "core/base/utf8.h"
 
 #define DEFAULT_NAME "backup.passphrase"
 #define EARLIER      "earlier: "
@@ -51,24 +56,135 @@ passfile_path(struct arena *mem, const struct conf *conf)
 	return found;
 }
 
+static bool
+has(const struct passfile *p, const char *passphrase)
+{
+	for (size_t i = 0; i < p->n; i++)
+		if (str_same(p->v[i], passphrase))
+			return true;
+	return false;
+}
+
+/* As its owner would type it. */
+static const char *
+typed_form(struct arena *mem, const char *line)
+{
+	char *text = usertext_decode(mem, line, strlen(line), NULL, NULL);
+	const char *typed = text != NULL ? usertext_next_line(&text) : NULL;
+
+	return typed != NULL && *typed != '\0' ? typed : line;
+}
+
+static void
+add(struct passfile *p, const char *passphrase)
+{
+	if (!has(p, passphrase))
+		p->v[p->n++] = passphrase;
+}
+
+/* `exact` gives each passphrase in both forms. */
+static void
+add_lines(struct passfile *p, struct arena *mem, const char *text, bool exact)
+{
+	for (const char *s = text; *s != '\0'; s = str_next_line(s)) {
+		const char *line = s == text ? s : str_after(s, EARLIER);
+
+		if (line == NULL)
+			continue;
+		line = arena_strndup(mem, line, strcspn(line, "\n"));
+		add(p, typed_form(mem, line));
+		if (exact)
+			add(p, line);
+	}
+}
+
+/* Control characters, odd blanks, marks without a width, and invalid UTF-8. */
+static bool
+has_invisible(const char *text)
+{
+	static const uint32_t ranges[][2] = { { 0, 0x1f }, { 0x7f, 0xa0 },
+		{ 0xad, 0xad }, { 0x2000, 0x200f }, { 0x2028, 0x202f },
+		{ 0x205f, 0x206f }, { 0x3000, 0x3000 }, { 0xfeff, 0xfeff },
+		{ 0xfffd, 0xfffd } };
+	uint32_t c;
+
+	for (size_t left = strlen(text), n;
+	     (n = utf8_decode(&c, text, left)) > 0; text += n, left -= n)
+		for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++)
+			if (c >= ranges[i][0] && c <= ranges[i][1])
+				return true;
+	return false;
+}
+
+/* The first line that is not what its owner may take it for; or 0. */
+static size_t
+find_flaw(const struct passfile *p, const char *text)
+{
+	size_t number = 2;
+
+	if (has_invisible(p->v[0]))
+		return 1;
+	for (const char *s = str_next_line(text); *s != '\0';
+	     s = str_next_line(s), number++)
+		if (!str_begins(s, EARLIER) &&
+		    strspn(s, " \t") < strcspn(s, "\n"))
+			return number;
+	return 0;
+}
+
+static size_t
+count_lines(const char *text)
+{
+	return usertext_line_at(text, strlen(text));
+}
+
+/* A NUL follows the n bytes. */
+static void
+parse_bytes(struct passfile *p, struct arena *mem, const char *bytes, size_t n)
+{
+	const char *text = usertext_decode(mem, bytes, n, NULL, NULL);
+
+	if (text == NULL)
+		text = bytes;
+	p->v = arena_array(mem, 2 * (count_lines(text) + count_lines(bytes)),
+	    sizeof *p->v);
+	p->n = 0;
+	add(p, typed_form(mem, arena_strndup(mem, text, strcspn(text, "\n"))));
+	add_lines(p, mem, bytes, true);
+	add_lines(p, mem, text, false);
+	p->flawed_line = text == bytes ? 1 : find_flaw(p, text);
+}
+
 void
 passfile_parse(struct passfile *p, struct arena *mem, const char *text)
 {
-	size_t lines = 1;
+	parse_bytes(p, mem, text, strlen(text));
+}
 
-	for (const char *s = text; *s != '\0'; s++)
-		lines += *s == '\n';
-	p->v = arena_array(mem, lines, sizeof *p->v);
-	p->n = 0;
-	p->v[p->n++] = arena_strndup(mem, text, strcspn(text, "\n"));
-	for (const char *s = str_next_line(text); *s != '\0';
-	     s = str_next_line(s)) {
-		const char *old = str_after(s, EARLIER);
+bool
+passfile_is_present(const struct passfile *p, struct arena *mem,
+    const char *passphrase)
+{
+	return str_same(typed_form(mem, passphrase), p->v[0]);
+}
 
-		if (old != NULL)
-			p->v[p->n++] =
-			    arena_strndup(mem, old, strcspn(old, "\n"));
-	}
+int
+passfile_check_new(const struct passfile *p, struct err *err)
+{
+	if (p->flawed_line == 1)
+		return err_set(err, ERR_REFUSED,
+		    "%.200s: line 1 has an invisible character, or is not "
+		    "UTF-8, so nobody could type that passphrase. Type it "
+		    "again. If backups have it already, keep it in a second "
+		    "line, after \"" EARLIER "\"",
+		    p->path);
+	if (p->flawed_line > 1)
+		return err_set(err, ERR_REFUSED,
+		    "%.200s: line %zu would be ignored, because only the first "
+		    "line is the passphrase; leave only the passphrase in that "
+		    "file",
+		    p->path, p->flawed_line);
+	return 0;
 }
 
 int
@@ -82,7 +198,10 @@ passfile_read(struct passfile *p, struct arena *mem, const struct conf *conf,
 	*p = (struct passfile){ .path = passfile_path(mem, conf) };
 	if (p->path != NULL && files_read(&text, p->path, &why) != 0)
 		rc = err_set(err, ERR_FAILED, "no passphrase: %s", why.msg);
-	passfile_parse(p, mem, rc == 0 && text.len > 0 ? text.p : "");
+	if (rc == 0 && text.len > 0)
+		parse_bytes(p, mem, text.p, text.len);
+	else
+		passfile_parse(p, mem, "");
 	buf_free(&text);
 	if (rc != 0 || p->path == NULL)
 		return rc;
@@ -96,15 +215,6 @@ passfile_read(struct passfile *p, struct arena *mem, const struct conf *conf,
 		    "of %.300s",
 		    PASSPHRASE_MAX, p->path);
 	return 0;
-}
-
-static bool
-has(const struct passfile *p, const char *passphrase)
-{
-	for (size_t i = 0; i < p->n; i++)
-		if (str_same(p->v[i], passphrase))
-			return true;
-	return false;
 }
 
 bool
@@ -158,22 +268,21 @@ passfile_create(const struct conf *conf, struct err *err)
 }
 
 static int
-put_first(const char *path, struct err *err)
+put_first(const struct conf *conf, struct arena *mem, struct err *err)
 {
-	struct buf old = BUF_INIT(FILE_MAX);
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	char fresh[PASSFILE_RANDOM];
-	int rc = passfile_generate(fresh, err);
+	struct passfile p;
+	int rc;
 
-	if (rc == 0)
-		rc = files_read(&old, path, err);
-	if (rc == 0) {
-		char *text = x_asprintf("%s\n" EARLIER "%s", fresh,
-		    old.len > 0 ? old.p : "");
-
-		rc = confwrite_replace(path, text, err);
-		x_free(text);
-	}
-	buf_free(&old);
+	if (passfile_generate(fresh, err) != 0 ||
+	    passfile_read(&p, mem, conf, err) != 0)
+		return -1;
+	buf_printf(&text, "%s\n", fresh);
+	for (size_t i = 0; i < p.n; i++)
+		buf_printf(&text, EARLIER "%s\n", p.v[i]);
+	rc = confwrite_replace(p.path, text.p, err);
+	buf_free(&text);
 	return rc;
 }
 
@@ -191,7 +300,7 @@ passfile_renew(const struct conf *conf, struct err *err)
 		lock =
 		    files_lock(dirname(arena_strdup(&mem, p.path)), true, err);
 	if (lock >= 0) {
-		rc = put_first(p.path, err);
+		rc = put_first(conf, &mem, err);
 		close(lock);
 	}
 	arena_free(&mem);

@@ -15,6 +15,7 @@ struct passfile {
 	 * newest first. */
 	const char **v;
 	size_t n;
+	size_t flawed_line; /* for passfile_check_new; or 0 */
 };
 
 /* The file that the settings name, else the default one if it exists; or NULL.
@@ -25,6 +26,13 @@ int passfile_read(struct passfile *p, struct arena *mem,
     const struct conf *conf, struct err *err);
 /* Sets p->v and p->n from a file's text. */
 void passfile_parse(struct passfile *p, struct arena *mem, const char *text);
+/* Whether that is the present passphrase, perhaps with the CR or byte order
+ * mark of its line. A repository that has it so is left as it is. */
+bool passfile_is_present(const struct passfile *p, struct arena *mem,
+    const char *passphrase);
+/* For a file that has encrypted nothing yet: fails if its owner could take
+ * another text for the passphrase. */
+int passfile_check_new(const struct passfile *p, struct err *err);
 /* Whether p has each passphrase of the other. */
 bool passfile_covers(const struct passfile *p, const struct passfile *other);
 int passfile_generate(char out[PASSFILE_RANDOM], struct err *err);

@@ -77,7 +77,9 @@ rekey_catch_up(struct repository *r, struct err *err)
 		return 0;
 	if (passfile_read(&p, &r->t->mem, r->t->conf, err) != 0)
 		return -1;
-	return str_same(r->passphrase, p.v[0]) ? 0 : change(r, p.v[0], err);
+	if (passfile_is_present(&p, &r->t->mem, r->passphrase))
+		return 0;
+	return change(r, p.v[0], err);
 }
 
 static void
@@ -91,7 +93,8 @@ adopt(struct repository *r, const struct passfile *p, size_t i)
 	}
 	repository_write_cache(r, OPENER,
 	    taskrun_text(r->t, "%zu\n", p->n - 1 - i), NULL);
-	if (!repository_is_read_only(r) && !borg_is_unwritable(r->location))
+	if (!passfile_is_present(p, &r->t->mem, p->v[i]) &&
+	    !repository_is_read_only(r) && !borg_is_unwritable(r->location))
 		change(r, p->v[0], &ignored);
 }
 

@@ -151,11 +151,13 @@ storecrypt_choose(struct repository *r, struct err *err)
 	if (p.path == NULL && !is_needed &&
 	    !is_away(t->conf, store, storemount_find))
 		return 0;
-	if ((p.path == NULL || r->home[0] != '/') &&
+	if ((p.path == NULL || p.flawed_line > 0 || r->home[0] != '/') &&
 	    find_past(&past, r, err) != 0)
 		return -1;
 	if (past.has_encrypted && passfile_path(&t->mem, t->conf) == NULL)
 		return borg_ask_for_passphrase(err);
+	if (!past.has_encrypted && passfile_check_new(&p, err) != 0)
+		return -1;
 	if (p.path == NULL && past.has_plain && !is_needed)
 		return 0;
 	if (p.path == NULL && create_passphrase(&p, t, err) != 0)

@@ -16,7 +16,7 @@
 #include "backends/os/spawn.h"
 #include "backends/os/tcp.h"
 #include "backends/ssh/sshbatch.h"
-#include "backends/step/files.h"
+#include "backends/step/textfile.h"
 #include "core/base/mem.h"
 #include "core/model/services.h"
 
@@ -137,16 +137,21 @@ checkrunner_put_input(struct buf *out, const struct checkrun *e,
     struct err *err)
 {
 	enum { SECRET_MAX = 4096 };
-	struct buf secret = BUF_INIT(SECRET_MAX);
+	struct arena mem = { NULL };
 	int rc = 0;
 
-	buf_puts(&secret, "");
-	if (e->secret_file != NULL &&
-	    (rc = files_read(&secret, e->secret_file, err)) == 0)
-		buf_printf(out, "%.*s\n", (int)strcspn(secret.p, "\r\n"),
-		    secret.p);
+	if (e->secret_file != NULL) {
+		const char *secret =
+		    textfile_read(&mem, e->secret_file, SECRET_MAX, NULL, err);
+
+		if (secret == NULL)
+			rc = -1;
+		else
+			buf_printf(out, "%.*s\n", (int)strcspn(secret, "\r\n"),
+			    secret);
+	}
 	buf_puts(out, e->input != NULL ? e->input : "");
-	buf_free(&secret);
+	arena_free(&mem);
 	return rc;
 }
 

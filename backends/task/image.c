@@ -2,8 +2,6 @@
  * a host. */
 #include "backends/task/image.h"
 
-#include <ctype.h>
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,56 +12,23 @@
 #include "backends/guestedit/guestsetup.h"
 #include "backends/guestedit/seed.h"
 #include "backends/source/sources.h"
+#include "backends/ssh/authkeys.h"
 #include "backends/step/files.h"
+#include "backends/step/textfile.h"
 #include "backends/step/tool.h"
 #include "backends/task/templates.h"
-#include "core/base/str.h"
 
-enum {
-	COPY_STALL_MS = 6 * 60 * 60 * 1000, /* a copy reports no progress */
-	KEYS_MAX = 65536,
-};
-
-static bool
-is_public_key(const char *line)
-{
-	for (const char *c = line; *c != '\0'; c++)
-		if (iscntrl((unsigned char)*c))
-			return false;
-	return str_after(line, "ssh-") != NULL ||
-	    str_after(line, "ecdsa-") != NULL || str_after(line, "sk-") != NULL;
-}
+enum { COPY_STALL_MS = 6 * 60 * 60 * 1000 }; /* a copy reports no progress */
 
 const char *
 image_public_keys(struct taskrun *t, struct err *err)
 {
-	const char *path = t->args.image.key;
-	char *text, *keys, *end, *rest;
-	FILE *f;
-	bool failed;
+	const char *path = t->args.image.key, *text;
 
 	if (*path == '\0')
 		return "";
-	text = arena_alloc(&t->mem, KEYS_MAX + 1);
-	end = keys = arena_alloc(&t->mem, KEYS_MAX + 2);
-	f = fopen(path, "r");
-	failed =
-	    f == NULL || (fread(text, 1, KEYS_MAX, f) < KEYS_MAX && ferror(f));
-	if (failed)
-		err_set(err, ERR_FAILED, "%s holds no public SSH key: %s", path,
-		    strerror(errno));
-	if (f != NULL)
-		fclose(f);
-	if (failed)
-		return NULL;
-	for (const char *line = strtok_r(text, "\r\n", &rest); line != NULL;
-	     line = strtok_r(NULL, "\r\n", &rest))
-		if (is_public_key(line))
-			end = stpcpy(stpcpy(end, line), "\n");
-	if (end != keys)
-		return keys;
-	err_set(err, ERR_FAILED, "%s holds no public SSH key", path);
-	return NULL;
+	text = textfile_read(&t->mem, path, AUTHKEYS_MAX, NULL, err);
+	return text != NULL ? authkeys_parse(&t->mem, path, text, err) : NULL;
 }
 
 static int

@@ -92,14 +92,18 @@ note_slow() {
 	esac
 }
 
+# A user's file, without its byte order mark.
+text_of() { text=$(cat "$1" 2>&-) && printf '%s\n' "${text#"$(printf '\357\273\277')"}"; }
+
 # run_agent ACTION DEVICE: for status, succeeds only if the power is off.
 run_agent() {
 	source='package fence-agents, or one that it recommends'
 	[ "${3##*/}" != fence_plug ] || source="it comes with xendeck's package, make install and ha enable"
 	command -v "$3" >/dev/null || fail "$3 is not installed ($source)" || return
 	secrets=
-	[ -z "$6" ] || secrets=password=$(head -n 1 "$6" 2>&-) || fail "cannot read $6" || return
-	[ -z "$7" ] || secrets=$secrets$N$(cat "$7" 2>&-) || fail "cannot read $7" || return
+	[ -z "$6" ] || secrets=password=$(text_of "$6") || fail "cannot read $6" || return
+	secrets=${secrets%%"$N"*}
+	[ -z "$7" ] || secrets=$secrets$N$(text_of "$7") || fail "cannot read $7" || return
 	secrets=$(printf %s "$secrets" | tr -d '\r')
 	limit=$4
 	if [ "$action:$1" = cut:off ]; then

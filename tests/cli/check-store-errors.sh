@@ -26,7 +26,10 @@ deck 0 c backup list
 scribble /dev/alpha/root 0 16
 deck 0 c backup create db
 rm -rf "$tmp"/{state,.cache,none}
-printf 'right\r\n' >"$tmp/secret"
+printf '\xef\xbb\xbfright \r\n' >"$tmp/secret"
+deck 0 c backup list
+rm -rf "$tmp"/{state,.cache,none}
+echo wrong >"$tmp/secret"
 deck 1 c backup list
 says err 'passphrase in storage.backup_passphrase_file does not open.*carriage return'
 rm "$tmp/secret"

@@ -247,8 +247,8 @@ check_file(const char *planned, const struct conf *before,
 
 	if (planned != NULL)
 		passfile_parse(&new, &mem, planned);
-	else
-		rc = read_all(&new, &mem, after, err);
+	else if ((rc = read_all(&new, &mem, after, err)) == 0)
+		rc = passfile_check_new(&new, err);
 	if (rc == 0 && new.v[0][0] != '\0' &&
 	    passfile_read(&old, &mem, before, NULL) == 0 && old.path != NULL &&
 	    !passfile_covers(&new, &old) && has_encrypted_backups(before))

@@ -7,6 +7,23 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "core/base/usertext.h"
+
+/* A pipe from a file may bring a byte order mark. False if it is no text. */
+static bool
+decode(char *line, size_t size)
+{
+	struct arena mem = { NULL };
+	const char *text =
+	    usertext_decode(&mem, line, strlen(line), NULL, NULL);
+	const bool fits = text != NULL && strlen(text) < size;
+
+	if (fits)
+		memcpy(line, text, strlen(text) + 1);
+	arena_free(&mem);
+	return fits;
+}
+
 int
 password_read(char *out, size_t size, struct err *err)
 {
@@ -24,7 +41,7 @@ password_read(char *out, size_t size, struct err *err)
 	if (terminal)
 		tcsetattr(STDIN_FILENO, TCSANOW, &was);
 	out[strcspn(out, "\r\n")] = '\0';
-	if (out[0] == '\0' || strlen(out) + 1 == size)
+	if (strlen(out) + 1 == size || !decode(out, size) || out[0] == '\0')
 		return err_set(err, ERR_USAGE,
 		    "expected a password of 1 to %zu bytes on standard input",
 		    size - 2);

@@ -13,6 +13,7 @@
 #include "core/create/userdata.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/firmware_option.h"
+#include "tui/session/userfiles.h"
 
 enum { VCPUS_MAX = 512, VLAN_MAX = 4094, PRIORITY_MAX = 9 };
 
@@ -207,6 +208,8 @@ verb_create_read_vm(struct newvm *n, struct arena *a, uint32_t cluster,
 		check_user_data(a, n->user_data, err) != 0) ||
 	    verb_call_place(&n->cluster, &n->host, call, m, err) != 0)
 		return -1;
+	if (n->key_file != NULL && userfiles_check_keys(n->key_file, err) != 0)
+		return err_prefix(err, "--ssh-key");
 	if (!conf_about(model_conf(m), named, n->cluster))
 		return err_set(err, ERR_USAGE, "--on: %s is not in cluster %s",
 		    model_host(m, n->host)->name, named);

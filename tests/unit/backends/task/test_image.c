@@ -100,7 +100,7 @@ set_up(void **state)
 	shell("mkdir -p bin templates/base tree/boot tree/etc/ssh "
 	      "tree/etc/network\n"
 	      "echo safe >outside; ln -s $PWD/outside tree/etc/hostname\n"
-	      "printf 'secret\\nssh-ed25519 AAAA it'\\''s\\r\\n' >key.pub\n"
+	      "printf '# old\\nssh-ed25519 AAAA it'\\''s\\r\\n' >key.pub\n"
 	      "cd tree; touch boot/vmlinuz-6.9 boot/vmlinuz-6.10\n"
 	      "cd etc; touch ssh/sshd_config\n"
 	      "printf '/dev/sda1 / ext4 defaults 0 1' >fstab\n"
