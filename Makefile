@@ -63,7 +63,7 @@ endif
 
 PKGS_BACKENDS = libconfig libssh2 libcrypto json-c sqlite3 zlib libxxhash
 # Only their headers: backends/os/library.c loads them when they are needed.
-PKGS_LOADED   = libpq libxml-2.0 libnbd libarchive
+PKGS_LOADED   = libpq libxml-2.0 libnbd libarchive yaml-0.1
 PKGS_TUI      = ncursesw vterm
 PKGS_AGENT    = xenlight xenstat xencontrol xenstore xentoollog
 PKGS_TESTS    = cmocka

@@ -15,7 +15,8 @@ set -eu
 # A|B is the first of the two that this release offers. A| is A, or nothing.
 build="make gcc libc6-dev pkg-config libncurses-dev libconfig-dev libssh2-1-dev
 libssl-dev libjson-c-dev libsqlite3-dev libvterm-dev libxen-dev libpq-dev
-libxml2-dev libnbd-dev libarchive-dev zlib1g-dev libxxhash-dev openssh-client"
+libxml2-dev libnbd-dev libarchive-dev zlib1g-dev libxxhash-dev libyaml-dev
+openssh-client"
 tests="libcmocka-dev openssh-server tmux procps iproute2 nftables mount
 bsdutils groff-base python3 tcsh zsh strace"
 # What create and backup drive.
@@ -66,7 +67,7 @@ has_module() { "${PKG_CONFIG:-pkg-config}" --exists "$1" 2>/dev/null; }
 # managers find a package by its module.
 modules="libconfig:libconfig libssh2:libssh2 libcrypto:openssl json-c:json-c
 sqlite3:sqlite zlib:zlib libxxhash:xxhash libpq:postgresql-libs libxml-2.0:libxml2
-libnbd:libnbd libarchive:libarchive ncursesw:ncurses vterm:libvterm"
+libnbd:libnbd libarchive:libarchive yaml-0.1:libyaml ncursesw:ncurses vterm:libvterm"
 
 # Sets lacking_tools and lacking_modules; succeeds if both are empty.
 can_build() {

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/guestedit/yamlwalk.h"
 #include "core/base/globs.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
@@ -204,7 +205,8 @@ guestnet_files_read(struct guestfs *g, struct err *err)
 {
 	struct guestnet_files *f = arena_alloc(&g->run->mem, sizeof *f);
 
-	if (find_systems(f, g, err) != 0)
+	if (find_systems(f, g, err) != 0 ||
+	    (f->runs[GUESTNET_NETPLAN] && yamlwalk_need(err) != 0))
 		return NULL;
 	for (size_t i = 0; i < COUNT(places); i++)
 		if (f->runs[places[i].format] &&

@@ -8,9 +8,9 @@
 #include <strings.h>
 
 #include "backends/guestedit/guestnet_priv.h"
-#include "backends/guestedit/guestnet_yaml.h"
+#include "backends/guestedit/yamlwalk.h"
 
-enum { WORD = GUESTNET_YAML_WORD };
+enum { WORD = 64 };
 
 #define SEPARATORS " \t\r,;\"'"
 
@@ -157,27 +157,28 @@ read_netplan_setting(struct reader *r, const char *key, const char *subkey,
 
 /* The keys are: network, the kind of device, its id, a setting, a part of it.
  */
-static void
-visit_netplan(void *arg, const struct guestnet_yaml *at, const char *value)
+static int
+visit_netplan(void *arg, const struct yamlwalk_node *at)
 {
+	const bool is_value = at->kind == YAMLWALK_SCALAR && !at->is_key;
 	struct reader *r = arg;
 
-	if (value == NULL && at->depth <= 4)
+	if (!is_value && at->nkeys <= 4)
 		end_route(r);
-	if (value == NULL && at->depth <= 3 &&
-	    (at->depth < 3 || !is(at->keys[2], r->id))) {
+	if (at->is_key && at->nkeys <= 3) {
 		end_netplan_nic(r);
-		r->is_nic = at->depth == 3 && is(at->keys[1], "ethernets");
+		r->is_nic = at->nkeys == 3 && is(at->keys[1], "ethernets");
 		if (r->is_nic)
 			first_word(r->id, at->keys[2]);
 	}
-	if (value == NULL || at->depth < 2)
-		return;
-	if (is(at->keys[at->depth - 1], "renderer"))
-		r->old->via_network_manager = is(value, "NetworkManager");
-	else if (at->depth >= 4)
+	if (!is_value || at->nkeys < 2 || *at->value == '\0')
+		return 0;
+	if (is(at->keys[at->nkeys - 1], "renderer"))
+		r->old->via_network_manager = is(at->value, "NetworkManager");
+	else if (at->nkeys >= 4)
 		read_netplan_setting(r, at->keys[3],
-		    at->depth > 4 ? at->keys[4] : "", value);
+		    at->nkeys > 4 ? at->keys[4] : "", at->value);
+	return 0;
 }
 
 static void
@@ -395,7 +396,10 @@ guestnet_read(struct guestnet_old *old, enum guestnet_format format,
 	size_t gateways = strlen(old->gateways), dns = strlen(old->dns);
 
 	if (format == GUESTNET_NETPLAN) {
-		guestnet_yaml_walk(text, visit_netplan, &r);
+		size_t line;
+
+		/* A guest's broken file yields the facts before its error. */
+		yamlwalk(text, visit_netplan, &r, &line, NULL);
 		end_route(&r);
 		end_netplan_nic(&r);
 		return;

@@ -7,11 +7,11 @@
 
 #include "backends/guestedit/guestnet_priv.h"
 #include "backends/guestedit/seed_windows.h"
+#include "backends/guestedit/userdata.h"
 #include "backends/ssh/sshkey.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "core/base/mem.h"
-#include "core/create/userdata.h"
 
 extern const char seed_boot_sh[];
 
@@ -115,31 +115,26 @@ put_both(struct buf *out, struct taskrun *t, const char *ours, struct err *err)
 {
 	const char *boundary =
 	    taskrun_text(t, "xendeck-%s", t->args.image.uuid);
-	struct buf theirs = BUF_INIT(USERDATA_MAX);
-	int rc;
+	const char *theirs =
+	    userdata_read(&t->mem, t->args.image.user_data, err);
 
-	rc = files_read(&theirs, t->args.image.user_data, err);
-	if (rc == 0)
-		rc = userdata_check(theirs.p, theirs.len, err);
-	if (rc == 0) {
-		buf_printf(out,
-		    "Content-Type: multipart/mixed; boundary=\"%s\"\n"
-		    "MIME-Version: 1.0\n\n--%s\n",
-		    boundary, boundary);
-		if (userdata_is_mime(theirs.p))
-			buf_puts(out, theirs.p);
-		else
-			put_part(out, theirs.p);
-		buf_printf(out,
-		    "\n--%s\n"
-		    "Merge-Type: "
-		    "list(append)+dict(no_replace,recurse_list)+str()\n",
-		    boundary);
-		put_part(out, ours);
-		buf_printf(out, "\n--%s--\n", boundary);
-	}
-	buf_free(&theirs);
-	return rc;
+	if (theirs == NULL)
+		return -1;
+	buf_printf(out,
+	    "Content-Type: multipart/mixed; boundary=\"%s\"\n"
+	    "MIME-Version: 1.0\n\n--%s\n",
+	    boundary, boundary);
+	if (userdata_is_mime(theirs))
+		buf_puts(out, theirs);
+	else
+		put_part(out, theirs);
+	buf_printf(out,
+	    "\n--%s\n"
+	    "Merge-Type: list(append)+dict(no_replace,recurse_list)+str()\n",
+	    boundary);
+	put_part(out, ours);
+	buf_printf(out, "\n--%s--\n", boundary);
+	return 0;
 }
 
 static int

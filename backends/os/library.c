@@ -23,6 +23,7 @@ static const struct {
 #else
 	[LIBRARY_XML] = { "libxml2", "libxml2.so.2", "libxml2" },
 #endif
+	[LIBRARY_YAML] = { "libyaml", "libyaml-0.so.2", "libyaml-0-2" },
 };
 
 const char *

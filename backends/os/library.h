@@ -14,6 +14,7 @@ enum library {
 	LIBRARY_NBD,
 	LIBRARY_PQ,
 	LIBRARY_XML,
+	LIBRARY_YAML,
 };
 
 struct library_symbol {

@@ -477,10 +477,11 @@ create_needs_key(const struct create *c)
 static void
 tell_access(struct newvm *n, const struct create *c)
 {
-	if (create_needs_key(c) && n->key_file == NULL && n->user_data == NULL)
+	if (create_needs_key(c) && n->key_file == NULL)
 		newvm_tell(n,
 		    "Warning: without an SSH key, nobody can log in unless the "
-		    "image has a login.");
+		    "image%s has a login.",
+		    n->user_data != NULL ? " or your user data" : "");
 	if ((str_same(c->setup, "cloud-init") ||
 		str_same(c->setup, "windows")) &&
 	    c->iso == NULL && netspec_unrouted(&n->net) == NETSPEC_V4)

@@ -46,6 +46,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "libxml2 outside crmxml.c and xmltree.c"
 	inc 'archive|zlib' core backends tui | grep -vE '^backends/(source/(unarchive|ovmf)|guestedit/guestinitrd)\.c:' |
 	    complain "libarchive or zlib outside unarchive.c, ovmf.c and guestinitrd.c"
+	inc 'yaml\.h' core backends tui | grep -v '^backends/guestedit/yamlwalk\.c:' |
+	    complain "libyaml outside yamlwalk.c"
 	inc 'vterm' core backends tui | grep -v '^tui/term/emulator\.c:' |
 	    complain "libvterm outside tui/term/emulator.c"
 	inc 'json' core backends tui | grep -vE '^backends/[a-z]+/(wire|xljson|journal|borg|plug)[a-z_]*\.[ch]:' |

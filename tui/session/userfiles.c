@@ -3,6 +3,7 @@
 
 #include <sys/stat.h>
 
+#include "backends/guestedit/userdata.h"
 #include "backends/ssh/authkeys.h"
 #include "backends/step/textfile.h"
 
@@ -29,4 +30,15 @@ userfiles_check_keys(const char *path, struct err *err)
 		text = authkeys_parse(&mem, path, text, err);
 	arena_free(&mem);
 	return text != NULL ? 0 : -1;
+}
+
+int
+userfiles_check_user_data(const char *path, struct err *err)
+{
+	struct arena mem = { NULL };
+	const bool is_valid = check_regular(path, err) == 0 &&
+	    userdata_read(&mem, path, err) != NULL;
+
+	arena_free(&mem);
+	return is_valid ? 0 : -1;
 }

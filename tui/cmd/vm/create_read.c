@@ -3,14 +3,11 @@
  * --bridge, --vlan and --mac belong to the NICs in their order. */
 #include "tui/cmd/vm/create_read.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/stat.h>
 
-#include "core/create/userdata.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/firmware_option.h"
 #include "tui/session/userfiles.h"
@@ -150,27 +147,6 @@ read_file(const char **out, struct arena *a, const struct verb_call *call,
 	return 0;
 }
 
-/* A later step reads it again, so it cannot be a pipe. */
-static int
-check_user_data(struct arena *a, const char *path, struct err *err)
-{
-	char *data = arena_alloc(a, USERDATA_MAX + 2);
-	struct stat st;
-	size_t n;
-	FILE *f;
-
-	if (stat(path, &st) != 0 || !S_ISREG(st.st_mode))
-		return err_set(err, ERR_USAGE,
-		    "--user-data: %.300s is not a regular file", path);
-	if ((f = fopen(path, "r")) == NULL)
-		return err_set(err, ERR_FAILED,
-		    "--user-data: cannot read %.300s: %s", path,
-		    strerror(errno));
-	n = fread(data, 1, USERDATA_MAX + 1, f);
-	fclose(f);
-	return userdata_check(data, n, err);
-}
-
 static int
 read_sizes(struct newvm *n, const struct verb_call *call, struct err *err)
 {
@@ -204,12 +180,13 @@ verb_create_read_vm(struct newvm *n, struct arena *a, uint32_t cluster,
 	    read_network(n, a, call, err) != 0 ||
 	    read_file(&n->key_file, a, call, "--ssh-key", err) != 0 ||
 	    read_file(&n->user_data, a, call, "--user-data", err) != 0 ||
-	    (n->user_data != NULL &&
-		check_user_data(a, n->user_data, err) != 0) ||
 	    verb_call_place(&n->cluster, &n->host, call, m, err) != 0)
 		return -1;
 	if (n->key_file != NULL && userfiles_check_keys(n->key_file, err) != 0)
 		return err_prefix(err, "--ssh-key");
+	if (n->user_data != NULL &&
+	    userfiles_check_user_data(n->user_data, err) != 0)
+		return err_prefix(err, "--user-data");
 	if (!conf_about(model_conf(m), named, n->cluster))
 		return err_set(err, ERR_USAGE, "--on: %s is not in cluster %s",
 		    model_host(m, n->host)->name, named);
