@@ -68,7 +68,7 @@ says err 'cannot write to absent'
 deck 1 c backup key db --to old.plan --here
 says err 'exists already'
 deck 1 c import . one
-says err 'not a regular file'
+says err 'a directory with no .vmx file'
 # With its output in a file, ssh asks for no terminal, which only a root sshd can give.
 script -qec "exec $build/xendeck -c $tmp/c.conf plan balance -o typed.plan >typed.out" /dev/null >"$tmp/out"
 [ -s typed.plan ] || fail 'a result does not come to the prompt'
@@ -90,6 +90,16 @@ deck 0 c import big.vmdk one
 says out '^big-flat.vmdk 1099511627776 [0-9]{1,2}$'
 lacks out id_rsa
 
+round="a VMware folder travels with its snapshots, and a frozen disk stays"
+mkdir mail
+qemu-img create -qf vmdk mail/a.vmdk 1M
+qemu-img create -qf vmdk -F vmdk -b a.vmdk mail/b.vmdk
+printf '%s\n' 'scsi0:0.present = "TRUE"' 'scsi0:0.fileName = "b.vmdk"' >mail/mail.vmx
+deck 0 c import mail one
+for name in mail.vmx a.vmdk b.vmdk; do says out "^$name "; done
+deck 1 c import mail/a.vmdk one
+says err 'its snapshot b.vmdk'
+
 round="the user's key travels unasked, and so does a SUMS file"
 mkdir -p ~/.ssh
 echo 'ssh-ed25519 AAAA laptop' >~/.ssh/id_ed25519.pub
@@ -97,6 +107,7 @@ deck 0 c import big.vmdk one
 says out '^id_ed25519.pub '
 hook '[ "$3" != import ] || export HOME=$PWD'
 truncate -s 1M small.img
+printf '\x55\xaa' | dd of=small.img bs=1 seek=510 conv=notrunc status=none
 deck 0 c import small.img one --setup cloud-init --dry-run --verbose
 says out 'sources/.*/id_ed25519.pub'
 rm ~/.ssh/id_ed25519.pub
@@ -104,6 +115,7 @@ mkdir -p "$tmp/alpha/.ssh"
 echo 'ssh-ed25519 AAAA host' >"$tmp/alpha/.ssh/id_ecdsa.pub"
 deck 0 c import small.img one --setup cloud-init --dry-run
 says err 'without an SSH key'
+deck 0 c import mail one --setup none --dry-run
 "$source_top/tests/fixtures/bin/ovmf" OVMF.fd XenBusDxe
 deck 0 c import small.img one --setup none --firmware OVMF.fd --dry-run
 says out 'store a copy of uefi-xen-'
