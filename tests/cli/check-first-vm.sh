@@ -38,6 +38,10 @@ seed_of web1
 in_order 'local-hostname: "web1"' '192.0.2.30/24' '192.0.2.53' 'AAAA me'
 file_of web1 /etc/fstab
 says out '/boot/efi vfat defaults 0 2'
+echo '#cloud-config' >"$tmp/own.yaml"
+import web9 --user-data "$tmp/own.yaml" --dry-run
+cat "$tmp/err" >>"$tmp/out"
+says out 'log in as root with your key id_ed25519.pub'
 exhaustive || exit 0
 
 round='a machine that has run'

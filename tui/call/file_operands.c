@@ -119,11 +119,11 @@ verb_files_own(const char *typed)
 	return path;
 }
 
-/* A clone has its origin's keys, and user data may bring its own. */
+/* A clone has its origin's keys. */
 bool
 verb_files_wants_key(const struct verb_call *call)
 {
-	const char *const others[] = { "--ssh-key", "--user-data", "--clone",
+	const char *const others[] = { "--ssh-key", "--clone",
 		"--iso", "--there" };
 
 	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
