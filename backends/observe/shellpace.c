@@ -1,6 +1,8 @@
 /* See shellpace.h. */
 #include "backends/observe/shellpace.h"
 
+#include "core/xen/xltime.h"
+
 int
 shellpace_limit_s(const struct shellobs *o, int least_s)
 {
@@ -23,6 +25,26 @@ shellpace_list_limit_s(const struct shellobs *o)
 	return s > SHELL_FAST_S ? (int)s : SHELL_FAST_S;
 }
 
+bool
+shellpace_needs_top(const struct shellobs *o)
+{
+	for (size_t i = 0; o->base.terms.calm_ms == 0 && i < o->list.n; i++)
+		if (xltime_step_ns(o->list.doms[i].cpu_ns) > 0)
+			return true;
+	return false;
+}
+
+/* How long the second list waits. xentop has figures from its second block on.
+ */
+static int64_t
+second_list_ms(const struct shellobs *o)
+{
+	if (shellpace_needs_top(o) && o->top.why == NULL &&
+	    xentop_blocks(o->xentop) < 2)
+		return INT64_C(2000) * o->top.seconds;
+	return SHELL_MIN_MS;
+}
+
 /* News may break a slow host's peace, but not for ever: a domain that goes is
  * told twice, when it dies and when it is cleared away. Who asks waits for the
  * answer, and may keep it busy for half of the time. */
@@ -42,7 +64,7 @@ shellpace_next_list(const struct shellobs *o)
 	/* Rates need the second list, and xl counts CPU time in tenths of a
 	 * second. */
 	if (o->seq == 1 && o->list_good && !o->list_wanted)
-		return mono_add_ms(o->list_asked, SHELL_MIN_MS);
+		return mono_add_ms(o->list_asked, second_list_ms(o));
 	if (o->list_wanted)
 		rest = mono_add_ms(o->list_asked, 2 * o->list_took);
 	if (o->list_again)

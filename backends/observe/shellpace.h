@@ -9,6 +9,9 @@
 /* The agentless observer's timing: when it lists the domains, how long a
  * command may take, and when it needs a second shell. */
 
+/* Whether rates are wanted, and xl's CPU time of a domain is too coarse for
+ * them. */
+bool shellpace_needs_top(const struct shellobs *o);
 /* A command's time limit: least_s, or what the terms grant beyond it. */
 int shellpace_limit_s(const struct shellobs *o, int least_s);
 int shellpace_list_limit_s(const struct shellobs *o);

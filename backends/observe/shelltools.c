@@ -108,12 +108,13 @@ shelltools_init(struct shellobs *o)
 }
 
 /* Both wait for the shell: what keeps it from starting would keep them. A brief
- * visit needs xentop only for the counters that sysfs lacks, and a calm one
- * not even for those. */
+ * visit needs xentop only for old guests and the counters that sysfs lacks, and
+ * a calm one not even for those. */
 static bool
 wants_top(const struct shellobs *o)
 {
 	return o->ready && (!o->base.terms.brief || o->top.c != NULL ||
+	    shellpace_needs_top(o) ||
 	    (o->trouble[TROUBLE_SYSFS] != NULL && !o->emitted &&
 	    o->base.terms.calm_ms == 0));
 }

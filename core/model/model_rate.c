@@ -1,6 +1,7 @@
 /* Counters become rates. The source's own monotonic clock is divided by, so
  * neither a late answer nor a wall clock that jumps bends a figure. */
 #include "core/model/model_priv.h"
+#include "core/xen/xltime.h"
 
 enum {
 	/* Frames that follow at once after a domain event would give noise. */
@@ -20,13 +21,15 @@ rate(int64_t now, int64_t before, int64_t dt_ns)
 	return r > 1e15 ? OBS_UNKNOWN : (int64_t)r; /* nobody has such a card */
 }
 
-/* Nanoseconds of CPU per nanosecond, per mille. */
+/* Nanoseconds of CPU per nanosecond, per mille. It is unknown if one step of
+ * the counter is more than a tenth of the span. */
 static int32_t
 share(int64_t now, int64_t before, int64_t dt_ns)
 {
 	double pm;
 
-	if (now < 0 || before < 0 || now < before)
+	if (now < 0 || before < 0 || now < before ||
+	    (xltime_step_ns(before) > 0 && xltime_step_ns(now) > dt_ns / 10))
 		return OBS_UNKNOWN;
 	pm = (double)(now - before) * 1000 / (double)dt_ns + 0.5;
 	return pm > 4096000 ? OBS_UNKNOWN : (int32_t)pm;

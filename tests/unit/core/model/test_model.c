@@ -541,6 +541,32 @@ rates_come_from_the_hosts_clock(void **state)
 	assert_int_equal(c->net_rx, -1);
 }
 
+static int32_t
+load_after_a_second(int64_t cpu_ns, int64_t more_ns)
+{
+	w.obs[0].doms[w.obs[0].ndoms - 1].cpu_ns = cpu_ns;
+	w.obs[0].t_ns += 1000000000 - 1;
+	world_send(&w, 0);
+	w.obs[0].doms[w.obs[0].ndoms - 1].cpu_ns += more_ns;
+	w.obs[0].t_ns += 1000000000 - 1;
+	world_send(&w, 0);
+	return vm_main(model_vm_at(w.model, 0))->cpu_pm;
+}
+
+static void
+a_coarse_counter_gives_no_rate(void **state)
+{
+	const int64_t day_ns = INT64_C(86400000000000);
+
+	(void)state;
+	world_dom(&w, 0, 5, 1, "web1");
+	assert_int_equal(load_after_a_second(12 * day_ns, 600000000), 600);
+	assert_int_equal(load_after_a_second(220 * day_ns, 2100000000), -1);
+	assert_int_equal(load_after_a_second(221 * day_ns, 0), -1);
+	/* The agent's is exact. */
+	assert_int_equal(load_after_a_second(222 * day_ns + 7, 600000000), 600);
+}
+
 static void
 source_that_measures_is_believed(void **state)
 {
@@ -1093,6 +1119,7 @@ main(void)
 		T(nameless_domain_gets_a_late_definition),
 		T(crash_is_an_alarm),
 		T(rates_come_from_the_hosts_clock),
+		T(a_coarse_counter_gives_no_rate),
 		T(source_that_measures_is_believed),
 		T(reused_domid_is_another_vm),
 		T(definitions_make_dormant_vms),
