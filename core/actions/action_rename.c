@@ -12,6 +12,7 @@
 #include "core/base/mem.h"
 #include "core/commands/command.h"
 #include "core/commands/unfinished.h"
+#include "core/model/absent.h"
 #include "core/model/backupname.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
@@ -173,8 +174,7 @@ action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
 		written = true;
 	}
 	if (renamed == UINT32_MAX)
-		return err_set(err, ERR_FAILED, "no reachable host has a "
-		    "definition of %.100s", vm->name);
+		return absent_refuse_undefined(err, m, vm);
 	rename_records(p, &x, renamed);
 	return 0;
 }

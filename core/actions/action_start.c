@@ -17,6 +17,7 @@
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
+#include "core/model/absent.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
@@ -205,8 +206,7 @@ no_definition(uint32_t host, const struct vm *vm, const struct model *m,
 			    model_host(m, host)->name, vm->name,
 			    model_host(m, i)->name, at.path);
 	}
-	return err_set(err, ERR_FAILED, "no reachable host has a definition of "
-	    "%.100s", vm->name);
+	return absent_refuse_undefined(err, m, vm);
 }
 
 static int

@@ -7,6 +7,7 @@
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
 #include "core/base/words.h"
+#include "core/model/absent.h"
 
 enum { WORDS_MAX = 1 << 20 }; /* bytes of all names */
 
@@ -243,8 +244,10 @@ cluster_of_vm(uint32_t *cluster, const char *name, const struct model *m,
 		found = true;
 		*cluster = vm->cluster;
 	}
-	return found ? 0 : err_set(err, ERR_FAILED, "there is no VM %.100s",
-	    name);
+	if (found)
+		return 0;
+	err_set(err, ERR_FAILED, "there is no VM %.100s", name);
+	return absent_explain(err, m, MODEL_NONE, "a VM called '%.100s'", name);
 }
 
 static int

@@ -176,7 +176,7 @@ deck 5 dead outlook --json
 says out '"unknown": true'
 deck 5 dead fit 4GiB
 deck 5 dead plan place nobody
-says err 'there is no VM nobody'
+says err "cannot reach cs1, which may have a VM called 'nobody'"
 deck 6 dead outlook --if 'memory mail 15GiB'
 
 # A dead host: nothing is started until somebody swears, and nobody can swear away

@@ -169,6 +169,8 @@ print_refusals(const struct order *o, const struct verb *v,
 
 	if (o->call != NULL && o->refused == ERR_USAGE)
 		return verb_usage(v, "%s", o->refusals);
+	if (o->call != NULL && o->refused == ERR_UNREACHABLE && o->n == 0)
+		session_complain(s);
 	if (o->call != NULL)
 		print_refusal_of_call(o);
 	else if (stuck != NULL && verb_has_option(v, "--without"))

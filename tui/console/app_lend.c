@@ -38,7 +38,7 @@ app_lend(struct app *a, const char *args)
 	size_t n = strcspn(args, " ");
 	const char *name = args + n + strspn(args + n, " ");
 	const struct conf_command *c;
-	char word[100], hint[400];
+	char word[100];
 	struct row_id id = { .kind = ROW_VM, .id = app_vm_meant(a) };
 
 	snprintf(word, sizeof word, "%.*s", (int)n, args);
@@ -50,8 +50,7 @@ app_lend(struct app *a, const char *args)
 		    "no \"%s\".", word);
 	else if (name[0] != '\0' && (!name_find(a->model, name, &id) ||
 	    id.kind != ROW_VM))
-		app_say(a, STYLE_WARN, "No VM is called \"%.100s\"%s", name,
-		    name_suggest(a->model, name, hint, sizeof hint));
+		command_say_unknown(a, "VM", name);
 	else
 		run_for(a, c, id.id);
 }

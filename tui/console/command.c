@@ -3,12 +3,14 @@
  * answer to anything else is one sentence. */
 #include "tui/console/command.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "core/base/suggest.h"
 #include "core/base/uuid.h"
+#include "core/model/absent.h"
 #include "tui/call/grammar.h"
 #include "tui/console/app_action_whom.h"
 #include "tui/console/app_cmd.h"
@@ -120,6 +122,21 @@ name_suggest(const struct model *m, const char *word, char *text,
 	return suggest_text(&s, text, size);
 }
 
+void
+command_say_unknown(struct app *a, const char *what, const char *name)
+{
+	struct err err;
+	char hint[200];
+
+	name_suggest(a->model, name, hint, sizeof hint);
+	err_set(&err, ERR_FAILED, "no %s is called \"%.80s\"%s", what, name,
+	    hint);
+	absent_explain(&err, a->model, MODEL_NONE, "a VM called \"%.80s\"%s",
+	    name, hint);
+	app_say(a, STYLE_WARN, "%c%s", toupper((unsigned char)err.msg[0]),
+	    err.msg + 1);
+}
+
 bool
 command_named(struct app *a, const char *name, struct row_id *id)
 {
@@ -132,8 +149,7 @@ command_named(struct app *a, const char *name, struct row_id *id)
 	}
 	if (name_find(a->model, name, id))
 		return true;
-	app_say(a, STYLE_WARN, "No host or VM is called \"%.80s\"%s", name,
-	    name_suggest(a->model, name, hint, sizeof hint));
+	command_say_unknown(a, "host or VM", name);
 	return false;
 }
 

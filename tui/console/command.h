@@ -29,6 +29,8 @@ bool command_is_key(const struct app *a, const struct binding *b);
 bool name_find(const struct model *m, const char *name, struct row_id *id);
 /* The same, but says why not, also if the name is ambiguous. */
 bool command_named(struct app *a, const char *name, struct row_id *id);
+/* Reports that no `what` has that name, or the absent host that may have it. */
+void command_say_unknown(struct app *a, const char *what, const char *name);
 
 /* Offers all names that begin so; VMs too, or not. */
 void name_offer(const struct model *m, const char *prefix, size_t n, bool vms,

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/model/absent.h"
 #include "core/model/mentions.h"
 #include "core/model/model_twin.h"
 #include "core/query/query.h"
@@ -193,6 +194,7 @@ static int
 none(const struct model *m, const char *word, struct err *err)
 {
 	struct suggest s;
+	const char *name;
 	char hint[128];
 
 	if (word[0] != '\0' && word[strspn(word, "0123456789")] == '\0')
@@ -208,14 +210,20 @@ none(const struct model *m, const char *word, struct err *err)
 		suggest_offer(&s, model_vm_at(m, i)->name);
 	err_set(err, ERR_FAILED, "no VM is called '%.100s'%s", word,
 	    suggest_text(&s, hint, sizeof hint));
-	return err_because(err, BECAUSE_ABSENT);
+	err_because(err, BECAUSE_ABSENT);
+	return absent_explain(err, m, split_cluster(m, word, &name),
+	    "a VM called '%.100s'%s", word, suggest_text(&s, hint, sizeof hint));
 }
 
 static int
-no_match(const char *word, struct err *err)
+no_match(const struct model *m, const char *word, struct err *err)
 {
+	const char *name;
+
 	err_set(err, ERR_FAILED, "no VM matches '%.100s'", word);
-	return err_because(err, BECAUSE_ABSENT);
+	err_because(err, BECAUSE_ABSENT);
+	return absent_explain(err, m, split_cluster(m, word, &name),
+	    "a VM that matches '%.100s'", word);
 }
 
 static int
@@ -278,7 +286,7 @@ targets_add_on(struct targets *t, const struct model *m, const char *word,
 		else if (is_pattern(word))
 			find_pattern(&found, m, word);
 		if (rc == 0 && found.n == 0)
-			rc = *many ? no_match(word, err) : none(m, word, err);
+			rc = *many ? no_match(m, word, err) : none(m, word, err);
 	}
 	for (size_t i = 0; rc == 0 && i < found.n; i++)
 		put(t, found.v[i]);

@@ -1,6 +1,7 @@
 /* info: all that is known of one host or VM. */
 #include <stdio.h>
 
+#include "core/model/absent.h"
 #include "core/planner/prospect.h"
 #include "tui/console/command.h"
 #include "tui/console/command_view.h"
@@ -31,10 +32,14 @@ info_session(struct session *s, const struct verb_call *call)
 	verb_print(&out);
 	missing = session_complain(s);
 	if (found == 0) {
-		fprintf(stderr, "xendeck: no host or VM is called '%.100s'%s%s\n",
-		    name, missing != 0 ? " on the hosts that answered" : "",
-		    name_suggest(s->model, name, hint, sizeof hint));
-		return missing != 0 ? ERR_UNREACHABLE : ERR_FAILED;
+		struct err err;
+
+		name_suggest(s->model, name, hint, sizeof hint);
+		err_set(&err, ERR_FAILED, "no host or VM is called '%.100s'%s",
+		    name, hint);
+		absent_explain(&err, s->model, MODEL_NONE,
+		    "a VM called '%.100s'%s", name, hint);
+		return verb_fail(&err);
 	}
 	return missing != 0 ? ERR_UNREACHABLE : ERR_NONE;
 }

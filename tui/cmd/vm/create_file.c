@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
+#include "core/model/absent.h"
 #include "core/model/defdiff.h"
 
 static bool
@@ -35,13 +36,14 @@ find_vm(const char *file, uint32_t host, const struct model *m, struct err *err)
 		}
 		found = vm;
 	}
-	if (found == NULL)
-		err_set(err, ERR_FAILED,
-		    "no VM is defined by %.200s; expected the name or full "
-		    "path of a file in a host's \"definitions\" folder "
-		    "(/etc/xen)",
-		    file);
-	return found;
+	if (found != NULL)
+		return found;
+	err_set(err, ERR_FAILED,
+	    "no VM is defined by %.200s; expected the name or full path of a "
+	    "file in a host's \"definitions\" folder (/etc/xen)",
+	    file);
+	absent_explain(err, m, MODEL_NONE, "the file %.200s", file);
+	return NULL;
 }
 
 int

@@ -29,7 +29,6 @@ read_order(struct order *o, struct verb_act_args *a, const struct verb *v,
 {
 	struct err err = { 0 };
 	struct buf notes;
-	size_t missing;
 	int rc;
 
 	buf_init(&notes, ACTION_WARNINGS_MAX);
@@ -44,12 +43,9 @@ read_order(struct order *o, struct verb_act_args *a, const struct verb *v,
 	}
 	if (err.kind == ERR_USAGE)
 		return verb_usage(v, "%s", err.msg);
-	missing = session_complain(s);
+	session_complain(s);
 	session_report_files(s);
-	fprintf(stderr, "xendeck: %s%s\n", err.msg, missing != 0 ?
-	    " on the hosts that answered" : "");
-	return missing != 0 && err.kind == ERR_FAILED ? ERR_UNREACHABLE :
-	    (int)err.kind;
+	return verb_fail(&err);
 }
 
 static int

@@ -117,15 +117,16 @@ find_vm(struct action *a, const struct args *args, const struct session *s)
 	bool many;
 	int rc = 0;
 
-	if (targets_add(&t, s->model, args->name, &many, &err) != 0)
-		rc = session_complain(s) != 0 && err.kind == ERR_FAILED ?
-		    (verb_fail(&err), ERR_UNREACHABLE) : verb_fail(&err);
-	else if (t.n != 1)
+	if (targets_add(&t, s->model, args->name, &many, &err) != 0) {
+		session_complain(s);
+		rc = verb_fail(&err);
+	} else if (t.n != 1) {
 		rc = verb_usage(&verb_preflight, "'%s' matches %zu VMs",
 		    args->name, t.n);
-	else
+	} else {
 		action_init(a, args->cold ? ACTION_MOVE : ACTION_MIGRATE,
 		    t.v[0]);
+	}
 	targets_free(&t);
 	return rc;
 }

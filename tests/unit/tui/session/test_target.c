@@ -92,6 +92,12 @@ test_words(void **state)
 	check_bad(&w, "x*", ERR_FAILED, "no VM matches");
 	check_bad(&w, "state:", ERR_USAGE, "the filter");
 	check_bad(&w, "", ERR_FAILED, "no VM is called ''");
+	world_link(&w, 3, LINK_DOWN, "no route");
+	check_bad(&w, "web", ERR_UNREACHABLE,
+	    "cannot reach h3, which may have a VM called 'web'; did you");
+	check_bad(&w, "x*", ERR_UNREACHABLE, "cannot reach h3");
+	check_bad(&w, "c1/web", ERR_UNREACHABLE, "cannot reach h3");
+	check_bad(&w, "c0/web", ERR_FAILED, "no VM is called");
 	world_free(&w);
 }
 
