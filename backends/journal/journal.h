@@ -10,6 +10,7 @@
 #include "core/jobs/jobs.h"
 #include "core/jobs/ledger.h"
 #include "core/model/model.h"
+#include "core/model/lastreport.h"
 
 /* The journal: what was meant to be done and what became of it, in one SQLite
  * database that all consoles of one user (of root: of one machine) share. See
@@ -53,7 +54,7 @@ struct journal_sink {
 	 * is done. May be NULL. */
 	void (*maintain)(void *arg, const struct maintenance_record *r);
 	/* What journal_ask_heard asked for, if there is any. May be NULL. */
-	void (*heard)(void *arg, uint32_t host, const struct last_word *h);
+	void (*heard)(void *arg, uint32_t host, const struct lastreport *h);
 	void *arg;
 };
 
@@ -111,9 +112,12 @@ void journal_note_definition(struct journal *j,
 /* What a host says now; costs little when it is what it said before. */
 void journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
     int64_t wall_ms);
-/* The same at once, however short this process lives. */
+/* The same, whatever it said before. is_final: as in struct lastreport. */
 void journal_put_heard(struct journal *j, uint32_t host, const struct obs *o,
-    int64_t wall_ms);
+    int64_t wall_ms, bool is_final);
+/* Whether that stored report can stand for this one. */
+bool journal_heard_is_current(const struct lastreport *stored,
+    const struct obs *o, int64_t wall_ms);
 void journal_ask_heard(struct journal *j, uint32_t host);
 
 /* Somebody has seen an alarm, for so long. until_ms 0: no more. */
@@ -150,7 +154,7 @@ int journal_read_defined(const char *path, const char *cluster,
 
 /* Calls with what that host said last, if anything is known. */
 int journal_read_heard(const char *path, const char *cluster, const char *host,
-    void (*fn)(void *arg, const struct last_word *h), void *arg,
+    void (*fn)(void *arg, const struct lastreport *h), void *arg,
     struct err *err);
 
 /* Calls with all that is known of maintenance. */

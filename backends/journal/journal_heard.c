@@ -10,10 +10,10 @@
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 
-enum {
-	FIRST_MS = 10 * 1000,        /* who looks for a moment only writes nothing */
-	AGAIN_MS = 10 * 60 * 1000,   /* how exact its time is */
-};
+enum { AGAIN_MS = 10 * 60 * 1000 }; /* how exact its time is */
+
+/* The second line of a final report. Older versions read only the first. */
+static const char final_line[] = "\nfinal\n";
 
 /* --- In the database --------------------------------------------------------- */
 
@@ -25,7 +25,7 @@ journal_db_put_heard(struct journal_db *d, const char *cluster,
 	    "INSERT INTO heard VALUES (?, ?, ?, ?)"
 	    " ON CONFLICT (cluster, host) DO UPDATE SET obs = excluded.obs,"
 	    " heard_ms = excluded.heard_ms"
-	    " WHERE excluded.heard_ms > heard_ms OR heard_ms > ?", "sssii",
+	    " WHERE excluded.heard_ms >= heard_ms OR heard_ms > ?", "sssii",
 	    cluster, host, obs, heard_ms,
 	    (int64_t)time(NULL) * 1000 + WALL_AHEAD_MS), err);
 }
@@ -74,7 +74,7 @@ journal_heard_drop(struct journal_heard_defs *defs)
 bool
 journal_heard_tell(const char *obs, int64_t heard_ms,
     const struct journal_heard_defs *defs,
-    void (*fn)(void *arg, const struct last_word *h), void *arg)
+    void (*fn)(void *arg, const struct lastreport *h), void *arg)
 {
 	struct wire_decoder *d = wire_decoder_new();
 	enum wire_type type = WIRE_IGNORE;
@@ -82,8 +82,8 @@ journal_heard_tell(const char *obs, int64_t heard_ms,
 	bool is = wire_get(d, obs, n, &type, NULL) == 0 && type == WIRE_OBS;
 
 	if (is)
-		fn(arg, &(struct last_word){ wire_obs(d), defs->v, defs->n,
-		    heard_ms });
+		fn(arg, &(struct lastreport){ { wire_obs(d), defs->v, defs->n,
+		    heard_ms }, strcmp(obs + n, final_line) == 0 });
 	wire_decoder_free(d);
 	return is;
 }
@@ -98,7 +98,7 @@ hash_of(const struct obs *o)
 
 	for (size_t i = 0; i < o->ndoms; i++) {
 		const struct obs_dom *d = &o->doms[i];
-		unsigned ends = d->flags & (DOM_SHUTDOWN | DOM_DYING);
+		unsigned ends = d->flags & (DOM_SHUTDOWN | DOM_DYING | DOM_PAUSED);
 
 		h = hash_more(h, &d->domid, sizeof d->domid);
 		h = hash_more(h, &d->uuid, sizeof d->uuid);
@@ -110,19 +110,49 @@ hash_of(const struct obs *o)
 	return h;
 }
 
+/* A wall clock may go back. */
+static bool
+is_recent(int64_t put_ms, int64_t wall_ms)
+{
+	return wall_ms < put_ms + AGAIN_MS && put_ms < wall_ms + AGAIN_MS;
+}
+
+bool
+journal_heard_is_current(const struct lastreport *stored, const struct obs *o,
+    int64_t wall_ms)
+{
+	return !stored->is_final && is_recent(stored->word.wall_ms, wall_ms) &&
+	    hash_of(stored->word.obs) == hash_of(o);
+}
+
+static struct journal_hearing *
+hearing_of(struct journal *j, uint32_t host)
+{
+	if (j->heard_of == NULL)
+		j->heard_of = x_calloc(j->conf->nhosts,
+		    sizeof *j->heard_of);
+	return &j->heard_of[host];
+}
+
 void
 journal_put_heard(struct journal *j, uint32_t host, const struct obs *o,
-    int64_t wall_ms)
+    int64_t wall_ms, bool is_final)
 {
 	const struct conf_host *c = &j->conf->hosts[host];
 	struct wire_encoder *e = wire_encoder_new();
-	struct buf text = BUF_INIT(WIRE_LINE_MAX + 1);
+	struct buf text = BUF_INIT(WIRE_LINE_MAX + sizeof final_line);
 
-	if (wire_put_obs(&text, e, o) == 0)
+	/* Any later report replaces a final one. */
+	*hearing_of(j, host) = (struct journal_hearing){
+	    is_final ? 0 : hash_of(o), wall_ms };
+	if (wire_put_obs(&text, e, o) == 0) {
+		if (is_final) /* the first line has its newline */
+			buf_puts(&text, final_line + 1);
 		journal_link_put(j, &(struct frame){ .type = FRAME_HEARD,
 		    .value = wall_ms, .text = {
 		    j->conf->clusters[c->cluster].name, c->name, text.p } },
 		    NULL, NULL);
+	}
 	buf_free(&text);
 	wire_encoder_free(e);
 }
@@ -131,26 +161,10 @@ void
 journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
     int64_t wall_ms)
 {
-	struct journal_hearing *x;
-	uint64_t hash;
+	const struct journal_hearing *x = hearing_of(j, host);
 
-	if (j->heard_of == NULL)
-		j->heard_of = x_calloc(j->conf->nhosts,
-		    sizeof *j->heard_of);
-	x = &j->heard_of[host];
-	if (x->first_ms == 0)
-		x->first_ms = wall_ms;
-	/* A wall clock may go back. On a host, the next guard depends on it. */
-	if (conf_self(j->conf) == CONF_NO_HOST && !j->conf->sim.sandbox &&
-	    wall_ms - x->first_ms < FIRST_MS && wall_ms >= x->first_ms)
-		return;
-	hash = hash_of(o);
-	if (x->hash == hash && wall_ms - x->put_ms < AGAIN_MS &&
-	    wall_ms >= x->put_ms)
-		return;
-	x->hash = hash;
-	x->put_ms = wall_ms;
-	journal_put_heard(j, host, o, wall_ms);
+	if (x->hash != hash_of(o) || !is_recent(x->put_ms, wall_ms))
+		journal_put_heard(j, host, o, wall_ms, false);
 }
 
 void
@@ -164,7 +178,7 @@ journal_ask_heard(struct journal *j, uint32_t host)
 }
 
 static void
-tell_console(void *arg, const struct last_word *h)
+tell_console(void *arg, const struct lastreport *h)
 {
 	struct journal *j = arg;
 

@@ -31,10 +31,10 @@ struct journal_seen {
 	uint64_t file, what;
 };
 
-/* When a host was heard first and what was written of it last; wall clock. */
+/* What was written of a host last, and when by the wall clock. */
 struct journal_hearing {
 	uint64_t hash;
-	int64_t first_ms, put_ms;
+	int64_t put_ms;
 };
 
 /* Copies. */
@@ -110,7 +110,7 @@ void journal_heard_drop(struct journal_heard_defs *defs);
 /* False: the text is no observation. */
 bool journal_heard_tell(const char *obs, int64_t heard_ms,
     const struct journal_heard_defs *defs,
-    void (*fn)(void *arg, const struct last_word *h), void *arg);
+    void (*fn)(void *arg, const struct lastreport *h), void *arg);
 void journal_take_held(struct journal *j, const struct frame *f);
 void journal_take_heard(struct journal *j, const struct frame *f);
 

@@ -88,7 +88,7 @@ keep_def(void *arg, const struct def_file *def)
 
 int
 journal_read_heard(const char *path, const char *cluster, const char *host,
-    void (*fn)(void *arg, const struct last_word *h), void *arg,
+    void (*fn)(void *arg, const struct lastreport *h), void *arg,
     struct err *err)
 {
 	struct journal_heard_defs defs = { NULL, 0, 0 };

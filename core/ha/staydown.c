@@ -13,6 +13,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
+#include "core/model/lastreport.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
@@ -22,10 +23,7 @@
 #include "core/protect/remedy.h"
 #include "core/protect/verdict.h"
 
-enum {
-	TRUSTED_MS = 60 * 60 * 1000, /* a report that no guard has kept true */
-	CHECKED_MAX = 100,           /* remedies whose planner is asked */
-};
+enum { CHECKED_MAX = 100 }; /* remedies whose planner is asked */
 
 static const struct host *
 dead_host(const struct replan *r, const struct model *m, size_t i)
@@ -141,15 +139,6 @@ find_planned(const struct replan *r)
 
 /* --- In doubt --- */
 
-/* Whether the host's last report shows all that ran there. */
-static bool
-is_reported(const struct model *m, const struct host *h)
-{
-	return h->seen &&
-	    (!h->recalled || notice_since_ms(m, h->last_wall_ms) < TRUSTED_MS ||
-		notice_find(m, NOTICE_GUARD_FILE, h->cluster, "") != NULL);
-}
-
 /* Whether no other host can have used that disk. */
 static bool
 is_private(const struct model *m, uint32_t host, const struct obs_disk *d)
@@ -182,15 +171,31 @@ could_run_on(const struct model *m, const struct vm *vm, uint32_t host)
 	return d != NULL;
 }
 
+/* Whether its mirror shows that the host had no Primary: by that side's last
+ * role, or as the survivor has gone on without it. */
+static bool
+was_secondary(const struct model *m, const struct vm *vm, uint32_t host)
+{
+	char path[DISK_PATH_MAX];
+	struct mirror_side survivor;
+	size_t at = 0;
+
+	return mirror_last_role(m, vm, host) == MIRROR_SECONDARY ||
+	    (devreach_origin(m, vm) != host &&
+		mirror_next_disk(path, mirror_def(m, vm), &at) &&
+		mirror_peer_side(&survivor, m, host, path) && survivor.fresh &&
+		survivor.peer_disk == MIRROR_OUTDATED);
+}
+
 /* Its replica or its mirror would have shown that it ran. */
 static bool
 may_have_run(const struct model *m, const struct vm *vm, const struct host *h)
 {
 	struct replica replica;
 
-	return vm->ncopies == 0 && !is_reported(m, h) &&
+	return vm->ncopies == 0 && !lastreport_is_complete(m, h) &&
 	    notice_find(m, NOTICE_STOPPED, vm->cluster, vm->name) == NULL &&
-	    mirror_last_role(m, vm, h->id) != MIRROR_SECONDARY &&
+	    !was_secondary(m, vm, h->id) &&
 	    !replication_newest(&replica, m, vm) && !libvirt_manages(m, vm) &&
 	    could_run_on(m, vm, h->id);
 }

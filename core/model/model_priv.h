@@ -40,6 +40,7 @@ struct host_node {
 	uint64_t round;     /* observations so far */
 	bool rebooted;      /* between the last one and the one before */
 	char *told;         /* reason of the failure in the log; NULL: none */
+	bool has_final_report; /* the one that was recalled; see lastreport.h */
 	bool told_silent;   /* that it gives no figures is in the log */
 	struct seat *seats; /* by domid */
 	size_t nseats;

@@ -9,6 +9,7 @@
 #include "core/base/mem.h"
 #include "core/base/nextcommand.h"
 #include "core/base/str.h"
+#include "core/model/absent.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
@@ -144,10 +145,7 @@ vmdisk_any_definition(uint32_t *host, const struct vm *vm,
 		    "return",
 		    absent_definer(vm, m)->name, vm->name);
 	else
-		err_set(err, ERR_FAILED,
-		    "no reachable host has a definition of %s; if it was "
-		    "started from another folder, copy its file into /etc/xen",
-		    vm->name);
+		absent_refuse_undefined(err, m, vm);
 	return NULL;
 }
 

@@ -138,8 +138,9 @@ maintain(void *arg, const struct maintenance_record *r)
 }
 
 static void
-heard(void *arg, uint32_t host, const struct last_word *w)
+heard(void *arg, uint32_t host, const struct lastreport *r)
 {
+	const struct last_word *w = &r->word;
 	struct journalcase *c = arg;
 	const struct obs *o = w->obs;
 

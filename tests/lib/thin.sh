@@ -94,8 +94,11 @@ has_reports() { # $journal names another than the usual one
 heard = sqlite3.connect(sys.argv[1]).execute("SELECT host FROM heard").fetchall()
 sys.exit(len(heard) != len(sys.argv[2].split()))' "$file" "$thin_hosts"
 }
-# A failover must know what ran on the host. Only a command that lasts 10 s stores that.
+# What ran on the hosts, as a guard stores it. That guard does not see a host die.
 store_reports() {
+	local file=${journal:-$XDG_STATE_HOME/xendeck/journal.db}
+	[ ! -s "$file" ] || python3 -IS -c 'import sqlite3, sys
+sqlite3.connect(sys.argv[1], 30, isolation_level=None).execute("DELETE FROM heard")' "$file"
 	begin -c "$tmp/c.conf" guard
 	pause=1 until_true 600 has_reports || fail 'the journal lacks the reports'
 	kill "$pid"

@@ -13,11 +13,12 @@ from truth import require, require_safe
 
 STORED = r"backup (\d{8}T\d{6}Z) of (\S+) in (\w+) is stored"
 LOSES_LINK = r"(?:Nothing|Guard) starts (\w+) at boot"
+NO_SUCH_VM = r"xendeck: no VM is called|which may have a VM called"
 REFUSALS = (2, 3, 4)
 
 
 def may_have_acted(result):
-    return result.status not in REFUSALS and "xendeck: no VM is called" not in result.output
+    return result.status not in REFUSALS and not re.search(NO_SUCH_VM, result.output)
 
 
 def replicate(truth, vm, result):

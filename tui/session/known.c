@@ -11,6 +11,7 @@
 #include "core/base/words.h"
 #include "core/model/current.h"
 #include "core/model/hostoff.h"
+#include "core/model/lastreport.h"
 #include "core/model/mirror.h"
 #include "core/model/replication.h"
 #include "core/model/wanted.h"
@@ -225,16 +226,6 @@ tell_backed_up(const struct model *m, const struct host *h)
 		    h->name);
 }
 
-/* Whether the host was fenced right after its last report. */
-static bool
-was_seen_to_die(const struct model *m, const struct host *h)
-{
-	enum { FENCE_MS = 60 * 1000 };
-	int64_t fenced_ms = hostoff_proven_ms(m, h);
-
-	return fenced_ms != 0 && fenced_ms - h->last_wall_ms < FENCE_MS;
-}
-
 void
 known_tell(const struct session *s, uint32_t host)
 {
@@ -243,7 +234,7 @@ known_tell(const struct session *s, uint32_t host)
 
 	if (!h->seen || h->recalled)
 		tell_stopped(s->model, host);
-	if (h->recalled && !was_seen_to_die(s->model, h)) {
+	if (h->recalled && !lastreport_is_complete(s->model, h)) {
 		text_age(age, mono_diff_ms(model_now(s->model), h->last));
 		fprintf(stderr, "xendeck: %s was last seen %s ago: what was "
 		    "started or moved there since is unknown\n", h->name, age);

@@ -148,6 +148,7 @@ dom_of(struct arena *a, const struct vm *vm, const struct vm_copy *c)
 	d.mem_kb = c->mem_kb;
 	d.maxmem_kb = c->maxmem_kb;
 	d.start_s = c->start_s;
+	d.cpu_ns = c->cpu_ns;
 	d.nics = vm->detail.nics;
 	d.nnics = vm->detail.nnics;
 	d.disks = vm->detail.disks;
@@ -155,29 +156,52 @@ dom_of(struct arena *a, const struct vm *vm, const struct vm_copy *c)
 	return d;
 }
 
-/* From the model, as the last observation may be older than this journal link. */
+/* From the model, as the last observation may be older than this journal link.
+ * False, with nothing to free, if this session has had none that is kept. */
+static bool
+report_of(struct obs *o, const struct session *s, uint32_t host)
+{
+	const struct host *h = model_host(s->model, host);
+
+	if (!h->seen || h->recalled || !has_past(&s->conf, host))
+		return false;
+	obs_init(o);
+	o->wall_ms = h->clock_ms;
+	o->t_ns = h->t_ns;
+	o->host = h->facts;
+	o->doms = arena_array(&o->mem, h->ncopies + 1, sizeof *o->doms);
+	o->doms[o->ndoms++] = h->dom0;
+	FOR_EACH_VM (vm, s->model)
+		for (size_t i = 0; i < vm->ncopies; i++)
+			if (vm->copies[i].host == host && o->ndoms <= h->ncopies)
+				o->doms[o->ndoms++] = dom_of(&o->mem, vm,
+				    &vm->copies[i]);
+	obs_normalise(o);
+	return true;
+}
+
 void
 memory_keep_report(struct memory *m, uint32_t host)
 {
 	const struct host *h = model_host(m->s->model, host);
 	struct obs o;
 
-	if (!m->hosts || !h->seen || h->recalled || !has_past(&m->s->conf, host))
+	if (!m->hosts || !report_of(&o, m->s, host))
 		return;
-	obs_init(&o);
-	o.wall_ms = h->clock_ms;
-	o.t_ns = h->t_ns;
-	o.host = h->facts;
-	o.doms = arena_array(&o.mem, h->ncopies + 1, sizeof *o.doms);
-	o.doms[o.ndoms++] = h->dom0;
-	FOR_EACH_VM (vm, m->s->model)
-		for (size_t i = 0; i < vm->ncopies; i++)
-			if (vm->copies[i].host == host && o.ndoms <= h->ncopies)
-				o.doms[o.ndoms++] = dom_of(&o.mem, vm,
-				    &vm->copies[i]);
-	obs_normalise(&o);
-	journal_put_heard(m->journal, host, &o, h->last_wall_ms);
+	m->is_final[host] = lastreport_is_final(m->s->model, h);
+	journal_put_heard(m->journal, host, &o, h->last_wall_ms, m->is_final[host]);
 	obs_free(&o);
+}
+
+/* Tells later sessions which hosts this one has watched to their end. */
+static void
+mark_final_reports(struct memory *m)
+{
+	FOR_EACH_HOST (h, m->s->model)
+		if (!lastreport_is_final(m->s->model, h))
+			m->is_final[h->id] = false;
+		else if (!m->is_final[h->id])
+			memory_keep_report(m, h->id);
 }
 
 /* --- Hosts that died before ------------------------------------------------------- */
@@ -206,6 +230,7 @@ memory_turn(struct memory *m)
 	if (!m->hosts || m->looked == model_generation(model))
 		return;
 	m->looked = model_generation(model);
+	mark_final_reports(m);
 	for (uint32_t i = 0; i < model_nhosts(model); i++) {
 		if (m->asked[i] || !is_dead_before(model, model_host(model, i)))
 			continue;
@@ -249,8 +274,8 @@ write_notice(void *arg, const struct notice *n)
 
 /* A session with jobs ends those proofs at once. One that only reports must do it too,
  * or an old proof would count again when its host next becomes unreachable. */
-void
-memory_note_returns(struct session *s)
+static void
+end_proofs(struct session *s)
 {
 	const struct journal_sink sink = { .written = ignore_result };
 	struct writer w = { &s->conf, NULL };
@@ -268,6 +293,64 @@ memory_note_returns(struct session *s)
 	journal_close(w.journal, WRITE_MS);
 }
 
+/* --- Reports of a command without jobs --------------------------------------------- */
+
+struct comparison {
+	struct obs now;
+	int64_t wall_ms;
+	bool is_stored;
+};
+
+static void
+compare(void *arg, const struct lastreport *stored)
+{
+	struct comparison *c = arg;
+
+	c->is_stored = journal_heard_is_current(stored, &c->now, c->wall_ms);
+}
+
+static bool
+has_news(const struct session *s, const char *journal, const struct host *h)
+{
+	struct comparison c = { .wall_ms = h->last_wall_ms };
+
+	if (h->health != HOST_LIVE || !report_of(&c.now, s, h->id))
+		return false;
+	journal_read_heard(journal, s->conf.clusters[h->cluster].name, h->name,
+	    compare, &c, NULL);
+	obs_free(&c.now);
+	return !c.is_stored;
+}
+
+static void
+store_reports(struct session *s)
+{
+	const struct journal_sink sink = { .written = ignore_result };
+	char *path = s->conf.read_only ? NULL : wiring_journal_path(&s->conf, NULL);
+	struct journal *journal;
+	bool has_any = false;
+	struct memory m;
+
+	FOR_EACH_HOST (h, s->model)
+		has_any = has_any || (path != NULL && has_news(s, path, h));
+	x_free(path);
+	if (!has_any || (journal = journal_open(&s->conf, NULL, "", &sink, NULL)) == NULL)
+		return;
+	memory_begin(&m, s, journal, true);
+	FOR_EACH_HOST (h, s->model)
+		if (h->health == HOST_LIVE)
+			memory_keep_report(&m, h->id);
+	memory_end(&m);
+	journal_close(journal, WRITE_MS);
+}
+
+void
+memory_note_returns(struct session *s)
+{
+	end_proofs(s);
+	store_reports(s);
+}
+
 /* --- Beginning and end -------------------------------------------------------------- */
 
 void
@@ -275,7 +358,8 @@ memory_begin(struct memory *m, struct session *s, struct journal *journal,
     bool hosts)
 {
 	*m = (struct memory){ .s = s, .journal = journal, .hosts = hosts,
-		.asked = x_calloc(s->conf.nhosts + 1, sizeof *m->asked) };
+		.asked = x_calloc(s->conf.nhosts + 1, sizeof *m->asked),
+		.is_final = x_calloc(s->conf.nhosts + 1, sizeof *m->is_final) };
 	for (uint32_t i = 0; hosts && i < s->conf.nhosts; i++) {
 		const struct host *h = model_host(s->model, i);
 
@@ -288,4 +372,5 @@ void
 memory_end(struct memory *m)
 {
 	x_free(m->asked);
+	x_free(m->is_final);
 }

@@ -6,7 +6,7 @@
 
 #include "tui/session/session.h"
 
-/* What a session that acts keeps of hosts in the journal: their definitions and what
+/* What a session keeps of hosts in the journal: their definitions and what
  * they run. A dead host can be asked for neither; what it said last is asked of the
  * journal when this session has never heard it. */
 
@@ -19,6 +19,7 @@ struct memory {
 	bool hosts;       /* the journal is a file; else nothing is kept */
 	uint64_t looked;  /* generation of the model in which dead ones were looked for */
 	bool *asked;      /* by host: for what it said last */
+	bool *is_final;   /* by host: its stored report is marked so */
 };
 
 void memory_begin(struct memory *m, struct session *s, struct journal *journal,
@@ -29,12 +30,13 @@ void memory_end(struct memory *m);
 void memory_take(struct memory *m, const struct event *e);
 /* Of a step that is done, if it wrote a definition: the host may die before it reports it. */
 void memory_written(struct memory *m, const struct request *r);
-/* Before a host loses its power: a short command has not stored its report. */
+/* Before a host loses its power: its stored report may be minutes old. */
 void memory_keep_report(struct memory *m, uint32_t host);
 void memory_turn(struct memory *m);
 
-/* Ends the journal's proofs that hosts are off which have answered this session. It opens
- * the journal only if there is such a proof, and may wait for a disk. */
+/* Notes the hosts that have answered this session: ends the journal's proofs that they are
+ * off, and stores their reports. It writes only if that changes something, and may then
+ * wait for a disk. */
 void memory_note_returns(struct session *s);
 
 #endif

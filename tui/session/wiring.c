@@ -352,11 +352,11 @@ struct recalled {
 };
 
 static void
-take_last(void *arg, const struct last_word *last)
+take_last(void *arg, const struct lastreport *last)
 {
 	const struct recalled *r = arg;
 
-	model_recall(r->m, r->host, last);
+	lastreport_recall(r->m, r->host, last);
 }
 
 void

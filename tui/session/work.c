@@ -268,11 +268,11 @@ take_event(void *arg, const struct event *e)
 }
 
 static void
-take_heard(void *arg, uint32_t host, const struct last_word *last)
+take_heard(void *arg, uint32_t host, const struct lastreport *last)
 {
 	struct work *w = arg;
 
-	model_recall(w->s->model, host, last);
+	lastreport_recall(w->s->model, host, last);
 }
 
 /* --- Maintenance ------------------------------------------------------------------ */

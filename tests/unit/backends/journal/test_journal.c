@@ -633,9 +633,10 @@ definition_without_time(void **state)
 }
 
 static void
-keep_heard(void *arg, const struct last_word *w)
+keep_heard(void *arg, const struct lastreport *r)
 {
-	*(int64_t *)arg = w->wall_ms + (int64_t)w->obs->ndoms;
+	*(int64_t *)arg = (r->word.wall_ms + (int64_t)r->word.obs->ndoms) *
+	    (r->is_final ? -1 : 1);
 }
 
 /* What is written is what ran when it changed, and then its time now and then. */
@@ -658,12 +659,19 @@ last_words(void **state)
 	o.ndoms = 1;
 	case_open(&c, &conf, path, "alice", NULL);
 	journal_note_definition(c.j, &d);
-	journal_note_heard(c.j, 0, &o, 1000); /* who looks for a moment only */
-	journal_ask_heard(c.j, 0);
+	journal_note_heard(c.j, 0, &o, 1000);
+	journal_put_heard(c.j, 0, &o, 1000, true);
 	CASE_UNTIL(&c, journal_pending(c.j) == 0);
-	assert_null(c.heard);
-	journal_note_heard(c.j, 0, &o, 12000);
+	journal_read_heard(path, "prod", "alpha", keep_heard, &at, &err);
+	assert_int_equal(at, -1001);
+	journal_note_heard(c.j, 0, &o, 2000); /* it is back */
+	CASE_UNTIL(&c, journal_pending(c.j) == 0);
+	journal_read_heard(path, "prod", "alpha", keep_heard, &at, &err);
+	assert_int_equal(at, 2001);
 	o.ndoms = 2;
+	doms[1].flags = DOM_PAUSED;
+	journal_note_heard(c.j, 0, &o, 12000);
+	doms[1].flags = 0;
 	journal_note_heard(c.j, 0, &o, 13000);
 	doms[1].cpu_ns = 5;
 	journal_note_heard(c.j, 0, &o, 14000); /* nothing new */
