@@ -40,7 +40,7 @@ struct archive_source {
 static int
 read_failed(struct archive_source *a, struct err *err)
 {
-	borg_explain(&a->disk.borg, &a->repository.fault, err);
+	borglock_explain(&a->repository, &a->disk.borg, err);
 	if (a->repository.fault != BORG_DAMAGED)
 		return err_prefix(err, "cannot read the backup");
 	if (a->disk.borg.status == 1 && !a->salvages)

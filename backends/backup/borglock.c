@@ -14,6 +14,7 @@
 #include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/config/confstore.h"
+#include "core/restore/storerecipe.h"
 
 enum { ROSTER_MAX = 1 << 16 };
 
@@ -63,6 +64,23 @@ borglock_begin_bypass(struct repository *r)
 	r->is_unwritable = true;
 	r->fault = BORG_OTHER;
 	return true;
+}
+
+void
+borglock_explain(struct repository *r, const struct tool *borg, struct err *err)
+{
+	struct buf folder = BUF_INIT(BUF_UNLIMITED);
+	struct confstore_url u;
+
+	borg_explain(borg, &r->fault, err);
+	if (r->fault != BORG_LOCKED || !confstore_read_url(&u, r->location))
+		return;
+	storerecipe_put_folder(&folder, &u);
+	err_set(err, ERR_FAILED,
+	    "the repository is locked; if no machine is using it, run this as "
+	    "root on %s: borg break-lock %s",
+	    u.server, folder.p);
+	buf_free(&folder);
 }
 
 static const char *

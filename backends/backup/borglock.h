@@ -13,6 +13,10 @@ int borglock_start(struct tool *borg, const struct repository *r,
 /* After a failure: whether the repository has just proved unwritable. A read
  * should then be repeated. */
 bool borglock_begin_bypass(struct repository *r);
+/* As borg_explain, with r->fault. If a server holds a lock, the error names the
+ * command to run there. */
+void borglock_explain(struct repository *r, const struct tool *borg,
+    struct err *err);
 /* Whether that command of borg changes nothing in the repository. */
 bool borglock_only_reads(const char *const *words);
 

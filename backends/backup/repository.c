@@ -245,7 +245,7 @@ run_borg(struct repository *r, const char *const *words, const char *input,
 	if (rc == 0)
 		rc = tool_talk(&borg, input, out, err);
 	if (rc != 0)
-		borg_explain(&borg, &r->fault, err);
+		borglock_explain(r, &borg, err);
 	tool_free(&borg);
 	return rc;
 }

@@ -83,6 +83,10 @@ storerecipe_print(struct buf *out, const struct storerecipe *r)
 	    "on %s:\n"
 	    "1. Install borgbackup, and give the folder to the user %s:\n"
 	    "install -d -o %s -m 700 %s\n"
+	    "So that a host which dies leaves no lock, put these lines into "
+	    "/etc/ssh/sshd_config.d/xendeck-store.conf, and reload sshd:\n"
+	    "ClientAliveInterval 10\n"
+	    "ClientAliveCountMax 9\n"
 	    "2. Put these lines into ~%s/.ssh/authorized_keys. Give these "
 	    "machines no other login there:\n",
 	    r->url.server, user, user, folder.p, user);
@@ -102,7 +106,9 @@ storerecipe_print(struct buf *out, const struct storerecipe *r)
 	    r->script);
 	put_escaped(out, folder.p, '%');
 	buf_puts(out,
-	    "\nOn a rented store, switch its snapshots on instead of step 3: "
+	    "\nRun its command once by hand after the first backup, since "
+	    "nothing is safe before the first dated copy.\n"
+	    "On a rented store, switch its snapshots on instead of step 3: "
 	    "see backup.md.\n"
 	    "4. On each machine of step 2, run this, and accept the server's "
 	    "host key. It works if it ends in silence, or with borg's "

@@ -26,6 +26,10 @@ lacks out erase
 deck 0 c config store vault --location 'ssh://borg@vault.invalid/./a "b" 5%' --dry-run
 grep -qF "path ~borg/'a \\\"b\\\" 5%'/c%20d\" ssh-ed25519 AAAAC3own " "$tmp/err" || fail 'no line for authorized_keys'
 grep -qF "daily ~borg/'a \"b\" 5\\%'" "$tmp/err" || fail 'no line for cron'
+says err '^ClientAliveInterval 10$'
+says err '^ClientAliveCountMax 9$'
+deck 2 c store recipe nowhere
+says err "there is no store 'nowhere'"
 deck 0 c config store vault --location ssh://vault.invalid/./xen --dry-run
 says err 'daily ~USER/xen$'
 

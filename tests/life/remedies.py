@@ -37,6 +37,7 @@ def mend_store(walk, result):
     """Follows the advice that is no command of xendeck. Returns whether there was any."""
     path = re.escape(str(walk.world.top)) + r"/[\w./-]+"
     locked = set(re.findall(rf"borg break-lock.*?({path})/lock\.", result.output))
+    locked |= set(re.findall(rf"on \S+: borg break-lock ({path})", result.output))
     damaged = set(re.findall(r"is damaged; run: xendeck backup repair ([\w.-]+)", result.output))
     caches = set(re.findall(rf"remove ({path}) to start a new", result.output))
     for repository in sorted(locked):

@@ -184,6 +184,20 @@ test_an_unwritable_store_is_only_read(void **state)
 	}
 }
 
+static void
+test_a_servers_lock_names_the_step_there(void **state)
+{
+	static const char step[] =
+	    "as root on vault: borg break-lock /store/c/db";
+
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 1);
+	backups_repository()->is_locked = true;
+	BACKUPS_REFUSED(EXTRACT(0), step);
+	BACKUPS_REFUSED(backups_make(BACKUPS_CHANGES, NULL), step);
+	BACKUPS_SAID("verdict: its backup waits for a lock");
+}
+
 /* --- Kinds of damage --- */
 
 static void
@@ -733,6 +747,7 @@ main(void)
 		cmocka_unit_test(test_extraction),
 		cmocka_unit_test(test_extraction_from_a_full_server),
 		cmocka_unit_test(test_an_unwritable_store_is_only_read),
+		cmocka_unit_test(test_a_servers_lock_names_the_step_there),
 		cmocka_unit_test(test_each_damage_marks_its_backup),
 		cmocka_unit_test(test_older_backups_are_read_in_doubt),
 		cmocka_unit_test(test_a_server_is_fetched_monthly),

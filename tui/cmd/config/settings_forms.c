@@ -8,6 +8,7 @@
 #include "core/base/str.h"
 #include "core/config/confedit.h"
 #include "core/config/confstore.h"
+#include "core/storage/protect.h"
 #include "core/validate/conf_fence.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/config/settings_options.h"
@@ -145,11 +146,10 @@ advise_use(struct verb_result *out, const char *store, const struct conf *conf)
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
 	for (size_t i = 0; i < l.n; i++)
-		if (has_scheduled_backups(conf, l.v[i]))
+		if (has_scheduled_backups(conf, l.v[i]) &&
+		    !protect_is_undefined_main(conf, l.v[i]))
 			buf_printf(&names, "%s,", l.v[i]);
-	if (names.len == 0 &&
-	    (conf_ha_cluster(conf) == CONF_NO_CLUSTER ||
-		confstore_location(conf, CONFSTORE_MAIN) != NULL))
+	if (names.len == 0 && !protect_is_undefined_main(conf, CONFSTORE_MAIN))
 		buf_puts(&names, CONFSTORE_MAIN ",");
 	buf_puts(&names, store);
 	verb_preview(out, "To use it, run: xendeck protect VM --store %s",
@@ -178,6 +178,15 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	only_shows = changes.p[strspn(changes.p, "\n")] == '\0';
 	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL ||
 	    (confstore_is_main(call->args.v[0]) && only_shows);
+	if (only_shows && !encrypts && !declines &&
+	    (!exists ||
+		protect_is_undefined_main(model_conf(m), call->args.v[0]))) {
+		buf_free(&changes);
+		return err_set(err, ERR_USAGE,
+		    "there is no store '%.64s'; see xendeck store list. A new "
+		    "store needs --location",
+		    call->args.v[0]);
+	}
 	if (encrypts || declines) {
 		passphrase_put_choice(&changes, call->args.v[0], encrypts);
 		only_shows = false;

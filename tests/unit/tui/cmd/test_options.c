@@ -473,6 +473,36 @@ test_an_ignored_retention_has_a_way_on(void **state)
 	}
 }
 
+#define HOST_STORES                                                            \
+	"conf stores = ( { name = \"on-h0\"; location = \"/a\"; }, "           \
+	"{ name = \"on-h1\"; location = \"/b\"; } );\n"
+
+static void
+test_a_pair_has_no_store_main(void **state)
+{
+	static const char *const refused[] = {
+		"protect db --store main,on-h0,on-h1",
+		"protect --all --store main,on-h0,on-h1", "store recipe main"
+	};
+	struct verb_result r;
+	struct site s;
+	struct err err;
+
+	(void)state;
+	open_site(&s,
+	    THIN_DB HOST_STORES HA RULE("stores = [ \"on-h0\", \"on-h1\" ];"));
+	for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+		assert_int_equal(plan_command(&r, &s, refused[i], &err), -1);
+		assert_non_null(strstr(err.msg, "there is no store"));
+	}
+	assert_int_equal(plan_command(&r, &s, "store add usb --location /usb",
+			     &err),
+	    0);
+	assert_non_null(strstr(r.preview, "--store on-h0,on-h1,usb\n"));
+	plan_free(&r.plan);
+	site_free(&s);
+}
+
 int
 main(void)
 {
@@ -480,6 +510,7 @@ main(void)
 		cmocka_unit_test(test_protect),
 		cmocka_unit_test(test_protect_all),
 		cmocka_unit_test(test_config_store),
+		cmocka_unit_test(test_a_pair_has_no_store_main),
 		cmocka_unit_test(test_what_a_store_keeps),
 		cmocka_unit_test(test_an_ignored_retention_has_a_way_on),
 	};
