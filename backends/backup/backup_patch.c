@@ -11,7 +11,7 @@
 #include "backends/backup/backup_compare.h"
 #include "backends/backup/backup_diff.h"
 #include "backends/backup/backup_difference.h"
-#include "backends/backup/borglock.h"
+#include "backends/backup/borg_readers.h"
 #include "backends/backup/preempt.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
@@ -27,7 +27,7 @@ struct patch {
 	struct taskrun *t;
 	struct repository repository;
 	struct backup_diff diff; /* its record follows the clone */
-	struct tool borg;
+	struct borg_readers readers;
 	struct sink *clone;
 	char *data; /* one segment */
 	struct cksum_state written;
@@ -143,48 +143,64 @@ check_clone(struct patch *p, struct err *why)
 	return rc;
 }
 
+/* The borgs take turns with the segments that are fetched. */
+struct share {
+	const struct backup_diff *diff;
+	size_t k, count;
+};
+
 /* borg looks these up in a table, however many they are: see borg help
  * patterns. */
 static void
 put_patterns(FILE *out, const void *arg)
 {
-	const struct backup_diff *d = arg;
+	const struct share *s = arg;
+	const struct backup_diff *d = s->diff;
+	size_t turn = 0;
 
 	for (size_t i = 0; i < d->fetch.n; i++) {
 		const struct range r = d->fetch.v[i];
 
 		for (int64_t at = r.offset; at < r.offset + r.bytes;
 		     at += d->base.bytes)
-			fprintf(out, "+ pf:%s%0*" PRId64 "\n", d->folder,
-			    SEGMENTS_DIGITS, at / d->base.bytes);
+			if (turn++ % s->count == s->k)
+				fprintf(out, "+ pf:%s%0*" PRId64 "\n",
+				    d->folder, SEGMENTS_DIGITS,
+				    at / d->base.bytes);
 	}
 	fputs("- re:.\n", out);
 }
 
 static int
-start_borg(struct patch *p, struct err *why)
+start_borgs(struct patch *p, struct err *why)
 {
 	const struct backup_args *a = &p->t->args.backup;
-	const char *file = taskrun_path(p->t, "patterns", why);
+	struct share s = { &p->diff, 0, borg_readers_count(p->t, p->total) };
 
-	if (file == NULL ||
-	    files_write_with(file, put_patterns, &p->diff, why) != 0 ||
-	    borglock_start(&p->borg, &p->repository,
-		TOOL_ARGV("extract", "--stdout",
-		    taskrun_text(p->t, "--patterns-from=%s", file),
-		    repository_archive(&p->repository, a->id, a->vdev)),
-		why) != 0)
-		return -1;
-	mover_widen(p->borg.child.out);
+	for (; s.k < s.count; s.k++) {
+		const char *file = taskrun_path(p->t,
+		    taskrun_text(p->t, "patterns.%zu", s.k), why);
+
+		if (file == NULL ||
+		    files_write_with(file, put_patterns, &s, why) != 0 ||
+		    borg_readers_add(&p->readers, s.count, &p->repository,
+			TOOL_ARGV(taskrun_text(p->t, "--patterns-from=%s",
+				      file),
+			    repository_archive(&p->repository, a->id, a->vdev)),
+			why) != 0)
+			return -1;
+	}
 	return 0;
 }
 
 static int
-finish_borg(struct patch *p, struct err *why)
+finish_borg(struct patch *p, size_t k, struct err *why)
 {
-	if (tool_finish(&p->borg, NULL, why) == 0)
+	struct tool *borg = &p->readers.v[k].borg;
+
+	if (tool_finish(borg, NULL, why) == 0)
 		return 0;
-	borg_explain(&p->borg, &p->repository.fault, why);
+	borg_explain(borg, &p->repository.fault, why);
 	return -1;
 }
 
@@ -206,15 +222,15 @@ watch(struct patch *p, struct err *why)
 }
 
 static int
-fetch_segment(struct patch *p, int64_t at, struct err *why)
+fetch_segment(struct patch *p, size_t k, int64_t at, struct err *why)
 {
 	struct segments *s = &p->diff.base;
 	size_t i = (size_t)(at / s->bytes),
 	       bytes = (size_t)segments_length(s, i);
-	ssize_t n = tool_read(&p->borg, p->data, bytes, why);
+	ssize_t n = borg_readers_read(&p->readers, k, p->data, bytes, why);
 	struct cksum_state sum = { 0 };
 
-	if (n < 0 || ((size_t)n < bytes && finish_borg(p, why) != 0))
+	if (n < 0 || ((size_t)n < bytes && finish_borg(p, k, why) != 0))
 		return -1;
 	if ((size_t)n < bytes)
 		return err_set(why, ERR_FAILED, "borg did not give segment %zu",
@@ -231,19 +247,24 @@ static int
 fetch(struct patch *p, struct err *why)
 {
 	const struct ranges *all = &p->diff.fetch;
+	size_t turn = 0;
 
 	if (all->n == 0)
 		return 0;
-	if (start_borg(p, why) != 0)
+	if (start_borgs(p, why) != 0)
 		return -1;
 	p->data = arena_array(&p->t->mem, (size_t)p->diff.base.bytes, 1);
 	p->began_ms = p->checked_ms = tool_now_ms();
 	for (const struct range *r = all->v; r < all->v + all->n; r++)
 		for (int64_t at = r->offset; at < r->offset + r->bytes;
 		     at += p->diff.base.bytes)
-			if (fetch_segment(p, at, why) != 0)
+			if (fetch_segment(p, turn++ % p->readers.n, at, why) !=
+			    0)
 				return -1;
-	return finish_borg(p, why);
+	for (size_t k = 0; k < p->readers.n; k++)
+		if (finish_borg(p, k, why) != 0)
+			return -1;
+	return 0;
 }
 
 static int
@@ -298,7 +319,7 @@ backup_patch(struct backup_patch_bytes *bytes, struct taskrun *t,
     int (*check_room)(struct taskrun *t, int64_t bytes, struct err *err),
     struct err *err)
 {
-	struct patch p = { .t = t, .borg = TOOL_NONE };
+	struct patch p = { .t = t };
 	enum backup_patch_result result = BACKUP_PATCH_FAILED;
 
 	if (preempt_open(&p.repository, t, err) != 0)
@@ -320,7 +341,7 @@ backup_patch(struct backup_patch_bytes *bytes, struct taskrun *t,
 					       BACKUP_PATCH_DOUBT;
 out:
 	mover_free_sink(p.clone);
-	tool_free(&p.borg);
+	borg_readers_free(&p.readers);
 	backup_diff_free(&p.diff);
 	repository_close(&p.repository);
 	return result;

@@ -40,10 +40,12 @@ struct archive_source {
 static int
 read_failed(struct archive_source *a, struct err *err)
 {
-	borglock_explain(&a->repository, &a->disk.borg, err);
+	const struct tool *borg = borg_disk_failed(&a->disk);
+
+	borglock_explain(&a->repository, borg, err);
 	if (a->repository.fault != BORG_DAMAGED)
 		return err_prefix(err, "cannot read the backup");
-	if (a->disk.borg.status == 1 && !a->salvages)
+	if (borg->status == 1 && !a->salvages)
 		return err_set(err, ERR_FAILED,
 		    "cannot read the backup: %s has gaps; to get the rest, use "
 		    "backup extract or backup restore --as with --salvage",
@@ -53,19 +55,19 @@ read_failed(struct archive_source *a, struct err *err)
 	    a->repository.t->args.vm);
 }
 
-/* After a repair, borg gives out all data and then warns of the gaps. */
-static int
-finish_borg(struct archive_source *a, struct err *err)
+/* After a repair, borg gives out all data and then warns of the gaps. Returns
+ * whether borg has failed only so, and those gaps are accepted. */
+static bool
+salvage(struct archive_source *a, struct err *err)
 {
+	const struct tool *borg = borg_disk_failed(&a->disk);
 	enum borg_fault fault;
 
-	if (tool_finish(&a->disk.borg, NULL, err) == 0)
-		return 0;
-	borg_explain(&a->disk.borg, &fault, err);
-	if (!a->salvages || a->disk.borg.status != 1 || fault != BORG_DAMAGED)
-		return -1;
+	borg_explain(borg, &fault, err);
+	if (!a->salvages || borg->status != 1 || fault != BORG_DAMAGED)
+		return false;
 	a->sum = "";
-	return 0;
+	return true;
 }
 
 static int
@@ -82,15 +84,14 @@ wrong_length(struct archive_source *a, struct err *err)
 static int
 reach_end(struct archive_source *a, struct err *err)
 {
-	char extra;
-	ssize_t n;
+	int rc;
 
 	if (a->whole)
 		return 0;
-	n = tool_read(&a->disk.borg, &extra, 1, err);
-	if (n < 0 || (n == 0 && finish_borg(a, err) != 0))
+	rc = borg_disk_finish(&a->disk, err);
+	if (rc < 0 && !salvage(a, err))
 		return read_failed(a, err);
-	if (n > 0 || a->disk.at != a->source.bytes)
+	if (rc > 0 || a->disk.at != a->source.bytes)
 		return wrong_length(a, err);
 	a->whole = true;
 	return 0;
@@ -114,7 +115,6 @@ source_start(struct archive_source *a, const char *id, const char *vdev,
 static int
 source_restart(struct archive_source *a, struct err *err)
 {
-	tool_free(&a->disk.borg);
 	return borg_disk_start(&a->disk, &a->repository, a->disk.archive,
 	    a->got, err);
 }
@@ -127,7 +127,7 @@ yield_if_due(struct archive_source *a, struct err *err)
 
 	if (a->got == a->source.bytes || !preempt_is_due(a->mark))
 		return 0;
-	tool_free(&a->disk.borg);
+	borg_disk_stop(&a->disk);
 	if (preempt_yield(a->mark, &a->repository, err) != 0)
 		return -1;
 	return source_start(a, args->id, args->vdev, err);
@@ -187,7 +187,7 @@ source_free(struct source *s)
 {
 	struct archive_source *a = (struct archive_source *)s;
 
-	tool_free(&a->disk.borg);
+	borg_disk_stop(&a->disk);
 	repository_close(&a->repository);
 	spawn_close_fd(&a->mark);
 	x_free(a);
@@ -204,7 +204,6 @@ source_new(int64_t bytes, const char *sum, bool skips)
 		.free = source_free };
 	a->repository.lock = -1;
 	a->mark = -1;
-	a->disk.borg = TOOL_NONE;
 	a->disk.skips = skips && sum[0] != '\0';
 	a->sum = sum;
 	return a;
@@ -304,8 +303,7 @@ read_again(struct archive_source *a)
 
 	snprintf(d.vdev, sizeof d.vdev, "%s", args->vdev);
 	snprintf(d.sum, sizeof d.sum, "%s", args->sum);
-	tool_free(&a->disk.borg);
-	a->disk.borg = TOOL_NONE;
+	borg_disk_stop(&a->disk);
 	tool_interrupt_when(is_preempted, &a->mark);
 	if (backup_read_check(&p, &a->repository, args->id, &d, &why) == 0)
 		printf("A second read found %s intact, so try again.\n",
@@ -328,6 +326,18 @@ source_judge_and_free(struct source *s)
 	source_free(s);
 }
 
+/* Nobody waits for a restore test, so one borg is enough for that. */
+static size_t
+count_readers(const struct taskrun *t)
+{
+	const struct backup_args *args = &t->args.backup;
+
+	if (t->args.test.vm[0] != '\0')
+		return 1;
+	return borg_readers_count(t,
+	    args->size_kb > 0 ? args->size_kb * 1024 : args->bytes);
+}
+
 struct source *
 backups_source(struct taskrun *t, struct err *err)
 {
@@ -339,6 +349,7 @@ backups_source(struct taskrun *t, struct err *err)
 
 	a->source.free = source_judge_and_free;
 	a->salvages = t->args.backup.salvage;
+	a->disk.count = count_readers(t);
 	if (rc == 0 &&
 	    source_start(a, t->args.backup.id, t->args.backup.vdev, err) == 0)
 		return &a->source;

@@ -212,6 +212,19 @@ test_decay(void **state)
 	    .finish = finish_decay });
 }
 
+/* Two segments are fetched, so each borg gets one. */
+static void
+test_two_borgs(void **state)
+{
+	setenv("XENDECK_TEST_READERS", "2", 1);
+	start(set_up_decay);
+	backups_watch("borg * extract *--patterns-from*");
+	RESTORES(0, "fetched the changed 1.1M of xvda");
+	assert_int_equal(backups_seen(), 2);
+	test_decay(state);
+	unsetenv("XENDECK_TEST_READERS");
+}
+
 static void
 test_a_decayed_base_is_reported_and_retired(void **state)
 {
@@ -478,6 +491,7 @@ main(void)
 		cmocka_unit_test(test_changes_come_from_an_unwritable_store),
 		cmocka_unit_test(test_wrong_sum),
 		cmocka_unit_test(test_decay),
+		cmocka_unit_test(test_two_borgs),
 		cmocka_unit_test(test_a_decayed_base_is_reported_and_retired),
 		cmocka_unit_test(test_data_in_a_hole_of_the_base),
 		cmocka_unit_test(test_each_doubt_restores_everything),

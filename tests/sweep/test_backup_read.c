@@ -2,6 +2,7 @@
  * good backup, and none lets a bad one pass. */
 #define _GNU_SOURCE
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -550,6 +551,87 @@ test_a_boot_file_is_not_replaced(void **state)
 	assert_string_equal(fake_text("alpha", BACKUPS_KERNEL), "Linux");
 }
 
+/* --- Several borgs --- */
+
+#define FURTHER_BORG "borg * extract *{6}(00|*"
+
+static int
+use_three_borgs(void **state)
+{
+	(void)state;
+	return setenv("XENDECK_TEST_READERS", "3", 1);
+}
+
+static int
+use_one_borg(void **state)
+{
+	(void)state;
+	return unsetenv("XENDECK_TEST_READERS");
+}
+
+#define SEVERAL(test)                                                          \
+	{                                                                      \
+#test " with three borgs", test, use_three_borgs,              \
+		    use_one_borg, NULL                                         \
+	}
+
+/* Each borg gets data, and the first one twice. */
+static void
+set_up_dense(void)
+{
+	backups_set_up();
+	fake_scribble(backups_disk(), BACKUPS_SEGMENT, 1);
+	fake_scribble(backups_disk(), 2 * BACKUPS_SEGMENT, 1);
+	backups_add();
+	backups_add();
+}
+
+static void
+test_dense_extraction(void **state)
+{
+	(void)state;
+	sweep_run(&(struct sweep){ .settings = BACKUPS_REMOTE,
+	    .fakes = backups_fakes,
+	    .set_up = set_up_dense,
+	    .run = extract,
+	    .check = check_image });
+}
+
+/* Returns how many borgs with those words the extraction of that backup takes.
+ */
+static unsigned
+count_in_extraction(const char *pattern, int number)
+{
+	unlink("image");
+	backups_watch(pattern);
+	assert_true(EXTRACT(number) && image_is_right());
+	return backups_seen();
+}
+
+static void
+test_one_borg_stands_in(void **state)
+{
+	(void)state;
+	sweep_start(&(struct sweep){
+	    .fakes = backups_fakes, .set_up = set_up_dense });
+	assert_int_equal(count_in_extraction("borg * extract *", 1), 3);
+	assert_int_equal(count_in_extraction(FURTHER_BORG, 1), 2);
+
+	backups_answer(FURTHER_BORG, 2, "",
+	    BACKUPS_LOG("ERROR", "ConnectionClosed", "too many sessions"));
+	assert_true(count_in_extraction(FURTHER_BORG, 1) > 0);
+	backups_forget_answers();
+
+	backups_repository()->hides_log = true;
+	assert_int_equal(count_in_extraction(FURTHER_BORG, 1), 0);
+	backups_repository()->hides_log = false;
+
+	sweep_pass(5000);
+	assert_true(backups_make(BACKUPS_STREAM, NULL));
+	assert_int_equal(count_in_extraction("borg * extract *", 2), 1);
+	backups_expect_no_blame();
+}
+
 /* --- Other jobs --- */
 
 /* As in preempt.c. */
@@ -761,6 +843,11 @@ main(void)
 		cmocka_unit_test(test_nor_one_that_comes_meanwhile),
 		cmocka_unit_test(test_checks_before_an_overwrite),
 		cmocka_unit_test(test_a_boot_file_is_not_replaced),
+		SEVERAL(test_dense_extraction),
+		SEVERAL(test_one_borg_stands_in),
+		SEVERAL(test_each_damage_marks_its_backup),
+		SEVERAL(test_an_unwritable_store_is_only_read),
+		SEVERAL(test_gaps_that_stay),
 		cmocka_unit_test(test_a_verification_yields_and_goes_on),
 		cmocka_unit_test(test_a_restore_test_yields_and_goes_on),
 		cmocka_unit_test(test_jobs_beside_a_verification),
