@@ -318,6 +318,19 @@ is_erasable(const struct vm *vm, const struct model *m)
 	return has_backup;
 }
 
+/* Returns the last store that has a backup of that VM, as main may be an
+ * earlier default folder. */
+static const char *
+last_store_of(const struct vm *vm, const struct model *m)
+{
+	const struct confstore_list all = confstore_all(model_conf(m));
+
+	for (size_t i = all.n - 1; i > 0; i--)
+		if (backupstate_notice(m, NOTICE_BACKUP, vm, all.v[i]) != NULL)
+			return all.v[i];
+	return CONFSTORE_MAIN;
+}
+
 /* The line has no subject, since scripts take those for unprotected VMs. The
  * demo has no server to probe. */
 static void
@@ -335,7 +348,9 @@ judge_erasable(struct status *s)
 		return;
 	if (n > 1)
 		snprintf(more, sizeof more, " and %zu more", n - 1);
-	status_add(s, GRADE_HINT, "erasable", "", STATUS_REMEDY(RESTRICT_STORE),
+	status_add(s, GRADE_HINT, "erasable", "",
+	    (struct remedy){
+		REMEDY_RESTRICT_STORE, .item = last_store_of(first, s->m) },
 	    "an intruder could erase the backups of %s%s: none is in a store "
 	    "that is known to be append-only",
 	    first->name, more)

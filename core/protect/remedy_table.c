@@ -258,7 +258,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .words = "config set %I.inherit true",
 	    .note = "Name that rule's stores, or let it follow the other" },
 	[REMEDY_RESTRICT_STORE] = { REMEDY_IS_MANUAL,
-	    .words = "store recipe main",
+	    .words = "store recipe %I",
 	    .note = "Restrict the login to a store, as this command shows" },
 	[REMEDY_PROTECT_ALL] = { REMEDY_IS_COMMAND, .words = "protect --all" },
 	[REMEDY_SHOW_GAPS] = { REMEDY_IS_REPORT, .words = "protection --gaps" },

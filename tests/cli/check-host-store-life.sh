@@ -23,6 +23,8 @@ configure 'stores = ( { name = "on-beta"; location = "ssh://root@beta'$store'"; 
     backups = ( { match = "*"; every = "daily"; exclude = [ "xvdb" ]; stores = [ "on-beta" ]; } );'
 scribble /dev/alpha/root 0 16
 deck 0 c backup create db
+"$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || [ $? = 6 ]
+says out 'xendeck store recipe on-beta'
 
 round='it lost power while its own guard wrote there'
 # shellcheck disable=SC2016 # for that shell
