@@ -8,16 +8,16 @@
 #include <string.h>
 
 #include "backends/step/tool.h"
+#include "core/base/str.h"
 
 enum { ANSWER_MAX = 64 * 1024, CURL_MS = 10000, PAUSE_MS = 2000 };
-enum { TOO_MANY_REQUESTS = 429 };
+enum { UNAUTHORIZED = 401, TOO_MANY_REQUESTS = 429 };
 
 int
 plug_run_curl(struct buf *out, const char *request, struct err *err)
 {
 	return tool_run(TOOL_ARGV("curl", "--disable", "--silent", "--globoff",
-			    "--noproxy", "*", "--max-time", "4", "--write-out",
-			    "\\n%{http_code}%{stderr}%{errormsg}", "--config",
+			    "--noproxy", "*", "--max-time", "4", "--config",
 			    "-"),
 	    request, out, CURL_MS, err);
 }
@@ -37,62 +37,126 @@ put_in_quotes(struct buf *out, const char *text)
 		    strchr("\"\\", *text) != NULL ? "\\" : "", *text);
 }
 
-/* With SetOption128 0, Tasmota serves only requests from its own pages. */
+/* curl's output ends with a line that has the status. `more` precedes that. */
 static void
-put_request(struct buf *out, const struct plug *p, const char *path,
+put_output(struct buf *out, const char *more)
+{
+	buf_printf(out,
+	    "write-out = \"%s\\n%%{http_code}%%{stderr}%%{errormsg}\"\n", more);
+}
+
+static void
+put_login(struct buf *out, struct plug *p, const char *path)
+{
+	struct buf value = BUF_INIT(BUF_UNLIMITED);
+
+	plug_digest_put(&value, &p->digest, p->user, p->password, path);
+	buf_puts(out, "header = \"Authorization: ");
+	put_in_quotes(out, value.p);
+	buf_puts(out, "\"\n");
+	buf_free(&value);
+}
+
+/* With SetOption128 0, Tasmota serves only requests from its own pages. No host
+ * trusts Shelly's authority; curl checks the pin even if it is "insecure". */
+static void
+put_request(struct buf *out, struct plug *p, const char *path,
     enum plug_login login)
 {
-	buf_printf(out, "referer = \"http://%s/\"\nurl = \"http://%s%s",
-	    p->address, p->address, path);
+	const char *scheme = p->key != NULL ? "https" : "http";
+
+	put_output(out, "");
+	if (p->key != NULL)
+		buf_printf(out, "insecure\npinnedpubkey = \"sha256//%s\"\n",
+		    p->key);
+	if (login == PLUG_DIGEST && p->digest.nonce[0] != '\0')
+		put_login(out, p, path);
+	buf_printf(out, "include\nreferer = \"%s://%s/\"\nurl = \"%s://%s%s",
+	    scheme, p->address, scheme, p->address, path);
 	if (login == PLUG_LOGIN_IN_QUERY && p->password[0] != '\0') {
 		buf_puts(out, "&user=");
 		put_in_url(out, p->user);
 		buf_puts(out, "&password=");
 		put_in_url(out, p->password);
 	}
-	if (login == PLUG_DIGEST && p->password[0] != '\0') {
-		buf_puts(out, "\"\ndigest\nuser = \"");
-		put_in_quotes(out, p->user);
-		buf_puts(out, ":");
-		put_in_quotes(out, p->password);
-	}
 	buf_puts(out, "\"\n");
 }
 
-/* The status is on the last line. */
-static void
+/* Headers, the body, and a line with the status. Returns whether it has taken a
+ * new challenge. */
+static bool
 read_answer(struct plug_answer *a, struct plug *p, char *text)
 {
-	char *last = strrchr(text, '\n');
+	char *last = strrchr(text, '\n'), *body;
 	json_object *json;
 
 	if (last == NULL)
-		return;
+		return false;
 	*last = '\0';
 	a->status = (int)strtol(last + 1, NULL, 10);
-	json = json_tokener_parse(text);
+	body = str_begins(text, "HTTP/") ? strstr(text, "\r\n\r\n") : NULL;
+	json = json_tokener_parse(body != NULL ? body : text);
 	if (p->answers == NULL)
 		p->answers = json_object_new_array();
 	json_object_array_add(p->answers, json);
 	if (json_object_is_type(json, json_type_object))
 		a->json = json;
+	if (body == NULL || a->status != UNAUTHORIZED || p->password[0] == '\0')
+		return false;
+	*body = '\0';
+	return plug_digest_take(&p->digest, text);
 }
 
+/* 1 if the answer is a new challenge. */
 static int
-ask_once(struct plug_answer *a, struct plug *p, const char *request,
-    struct err *err)
+exchange(struct plug_answer *a, struct plug *p, const char *path,
+    enum plug_login login, struct err *err)
 {
-	struct buf out = BUF_INIT(ANSWER_MAX);
-	int rc = p->send(&out, request, err);
+	struct buf request = BUF_INIT(BUF_UNLIMITED),
+		   out = BUF_INIT(ANSWER_MAX);
+	int rc;
 
 	*a = (struct plug_answer){ 0 };
+	put_request(&request, p, path, login);
+	rc = p->send(&out, request.p, err);
 	if (rc == 0 && out.len > 0)
-		read_answer(a, p, out.p);
+		rc = read_answer(a, p, out.p) && login == PLUG_DIGEST;
+	p->last_status = a->status;
+	buf_free(&request);
 	buf_free(&out);
-	if (rc != 0)
+	return rc;
+}
+
+bool
+plug_is_redirect(int status)
+{
+	return status / 100 == 3;
+}
+
+/* The first challenge may be for a nonce that has expired. A second one means
+ * that the password is wrong. */
+static int
+ask_once(struct plug_answer *a, struct plug *p, const char *path,
+    enum plug_login login, struct err *err)
+{
+	int rc = exchange(a, p, path, login, err);
+
+	if (rc > 0)
+		rc = exchange(a, p, path, login, err);
+	/* These are curl's words for its error 90. */
+	p->has_other_key = rc < 0 && strstr(err->msg, "pinned public key");
+	if (p->has_other_key)
+		return err_set(err, ERR_REFUSED,
+		    "the device at this address has another TLS key");
+	if (rc < 0)
 		return err_prefix(err,
 		    "the plug does not answer; check its address, power and "
 		    "Wi-Fi");
+	if (plug_is_redirect(a->status))
+		return err_set(err, ERR_REFUSED,
+		    "the device redirects, with HTTP status %d; give the "
+		    "plug's own address, and no port or that of HTTPS",
+		    a->status);
 	if (a->status == TOO_MANY_REQUESTS)
 		return err_set(err, ERR_FAILED,
 		    "the plug reports too many requests; look for a client "
@@ -107,15 +171,32 @@ plug_get(struct plug_answer *a, struct plug *p, const char *path,
     enum plug_login login, struct err *err)
 {
 	const int64_t end = tool_now_ms() + p->patience_ms;
-	struct buf request = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	put_request(&request, p, path, login);
-	while ((rc = ask_once(a, p, request.p, err)) != 0 &&
-	    tool_now_ms() + PAUSE_MS < end)
+	while ((rc = ask_once(a, p, path, login, err)) != 0 &&
+	    err->kind != ERR_REFUSED && tool_now_ms() + PAUSE_MS < end)
 		tool_sleep(PAUSE_MS, NULL);
-	buf_free(&request);
 	return rc;
+}
+
+/* %{certs} needs curl 7.88. The request has no password. */
+bool
+plug_read_key(struct plug *p)
+{
+	struct buf request = BUF_INIT(BUF_UNLIMITED),
+		   out = BUF_INIT(ANSWER_MAX);
+	struct err ignored;
+	bool found;
+
+	put_output(&request, "%{certs}");
+	buf_printf(&request,
+	    "insecure\noutput = \"/dev/null\"\nurl = \"https://%s/shelly\"\n",
+	    p->address);
+	found = p->send(&out, request.p, &ignored) == 0 && out.len > 0 &&
+	    digest_pin(p->seen_key, out.p);
+	buf_free(&request);
+	buf_free(&out);
+	return found;
 }
 
 void

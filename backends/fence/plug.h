@@ -5,11 +5,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "backends/fence/plug_digest.h"
+#include "backends/step/digest.h"
 #include "core/base/buf.h"
 #include "core/base/err.h"
 
-/* A smart plug's local HTTP interface. No error quotes the password, or any
- * text of the plug's. */
+/* A smart plug's local HTTP or HTTPS interface. No error quotes the password,
+ * or any text of the plug's. */
 
 enum { PLUG_ONLY_OUTLET = -1, PLUG_MAC = sizeof "AABBCCDDEEFF" };
 
@@ -19,9 +21,14 @@ struct plug {
 	int outlet;          /* as the plug numbers them */
 	int64_t patience_ms; /* a silent or busy plug is asked again so long */
 	const char *pinned;  /* the MAC address that it must have; or NULL */
+	const char *key; /* its pinned TLS key; NULL: it speaks plain HTTP */
 	/* Runs curl with that configuration: plug_run_curl, except in tests. */
 	int (*send)(struct buf *out, const char *request, struct err *err);
 
+	struct plug_digest digest;
+	int last_status; /* of HTTP; 0 if it has not answered */
+	bool has_other_key;
+	char seen_key[DIGEST_PIN]; /* from plug_read_key */
 	bool forgets_state;     /* it stays off after its own loss of power */
 	json_object *answers;   /* owns every answer */
 	json_object *status;    /* from the last read */
@@ -55,9 +62,13 @@ struct plug_answer {
 enum plug_login { PLUG_NO_LOGIN, PLUG_DIGEST, PLUG_LOGIN_IN_QUERY };
 
 int plug_run_curl(struct buf *out, const char *request, struct err *err);
-/* -1 only if the plug does not answer, or stays busy. */
+/* -1 only if the plug does not answer, stays busy, redirects, or has another
+ * key. */
 int plug_get(struct plug_answer *a, struct plug *p, const char *path,
     enum plug_login login, struct err *err);
+/* Sets p->seen_key to the key that the address shows over HTTPS, if it does. */
+bool plug_read_key(struct plug *p);
+bool plug_is_redirect(int status);
 void plug_free(struct plug *p);
 
 /* That member, if the object has it with that type; else NULL. */

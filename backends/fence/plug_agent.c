@@ -38,6 +38,7 @@ static const char metadata[] =
     "</parameter>\n"
     "<parameter name=\"mac\" required=\"1\"><content type=\"string\"/>"
     "</parameter>\n"
+    "<parameter name=\"tls_key\"><content type=\"string\"/></parameter>\n"
     "<parameter name=\"ipport\"><content type=\"integer\"/></parameter>\n"
     "<parameter name=\"username\"><content type=\"string\" "
     "default=\"admin\"/></parameter>\n"
@@ -54,6 +55,43 @@ static const char metadata[] =
 
 /* --- Actions --- */
 
+/* A new plug that does not serve plain HTTP is pinned by the key that it shows.
+ */
+static void
+choose_protocol(struct plug *p)
+{
+	enum { BAD_REQUEST = 400 }; /* plain HTTP to a port of HTTPS */
+	const int64_t patience_ms = p->patience_ms;
+	struct plug_answer a;
+	struct err ignored;
+
+	p->patience_ms = 0;
+	if ((plug_get(&a, p, "/shelly", PLUG_NO_LOGIN, &ignored) != 0 ||
+		a.status == BAD_REQUEST) &&
+	    plug_read_key(p))
+		p->key = p->seen_key;
+	p->patience_ms = patience_ms;
+}
+
+/* If the plug needs another key than the pinned one, the error then names it.
+ */
+static void
+offer_key(struct plug *p, struct err *err)
+{
+	if (p->has_other_key && plug_read_key(p))
+		err_set(err, ERR_REFUSED,
+		    "the device at this address has another TLS key. If you "
+		    "have replaced the plug or its certificate, repeat xendeck "
+		    "fence add with --option tls_key=%s",
+		    p->seen_key);
+	else if (p->key == NULL && plug_is_redirect(p->last_status) &&
+	    plug_read_key(p))
+		err_set(err, ERR_REFUSED,
+		    "the plug now demands HTTPS (HTTP status %d); repeat "
+		    "xendeck fence add with --option tls_key=%s",
+		    p->last_status, p->seen_key);
+}
+
 static const struct plug_kind *
 detect(struct plug *p, struct err *err)
 {
@@ -63,12 +101,15 @@ detect(struct plug *p, struct err *err)
 	for (size_t i = 0; kinds[i] != NULL; i++) {
 		int found = kinds[i]->detect(p, err);
 
+		if (found < 0)
+			offer_key(p, err);
 		if (found != 0)
 			return found > 0 ? kinds[i] : NULL;
 	}
 	err_set(err, ERR_FAILED,
 	    "the device is neither a Shelly nor a Tasmota with WebServer 2; "
-	    "check its address");
+	    "it answers with HTTP status %d. Check its address",
+	    p->last_status);
 	return NULL;
 }
 
@@ -166,15 +207,21 @@ plug_agent_act(struct buf *out, struct plug *p, const char *action,
     struct err *err)
 {
 	const bool on = str_same(action, "on");
-	const struct plug_kind *kind = detect(p, err);
+	const bool is_new = str_same(action, "identify") && p->key == NULL;
+	const struct plug_kind *kind;
 	int is_on;
 
-	if (kind == NULL)
+	if (is_new)
+		choose_protocol(p);
+	if ((kind = detect(p, err)) == NULL)
 		return -1;
 	if (str_same(action, "identify")) {
 		if (kind->read(p, err) < 0)
 			return -1;
-		buf_printf(out, "mac=%s\n", p->mac);
+		buf_printf(out, "mac=%s", p->mac);
+		if (is_new && p->key != NULL)
+			buf_printf(out, " tls_key=%s", p->key);
+		buf_puts(out, "\n");
 		return 0;
 	}
 	if ((is_on = read_pinned(p, kind, err)) < 0)
@@ -205,6 +252,7 @@ enum option {
 	IP,
 	PORT,
 	MAC,
+	KEY,
 	USER,
 	PASSWORD,
 	SCRIPT,
@@ -221,6 +269,7 @@ read_options(const char *values[END], char *input, struct err *err)
 		[IP] = "ip ipaddr",
 		[PORT] = "ipport",
 		[MAC] = "mac",
+		[KEY] = "tls_key",
 		[USER] = "username login",
 		[PASSWORD] = "password passwd",
 		[SCRIPT] = "password_script",
@@ -283,6 +332,17 @@ put_address(struct buf *out, const char *const values[END], struct err *err)
 }
 
 static int
+check_key(const char *key, struct err *err)
+{
+	if (key == NULL ||
+	    (strlen(key) == DIGEST_PIN - 1 &&
+		!globs_match("*[!A-Za-z0-9+/=]*", key)))
+		return 0;
+	return err_set(err, ERR_USAGE,
+	    "tls_key: expected a SHA-256 sum in base64");
+}
+
+static int
 put_password(struct buf *out, const char *const values[END], struct err *err)
 {
 	buf_puts(out, "");
@@ -303,10 +363,12 @@ act(struct buf *out, const char *const values[END], struct err *err)
 	struct plug p = { .user = values[USER],
 		.outlet = PLUG_ONLY_OUTLET,
 		.pinned = values[MAC],
+		.key = values[KEY],
 		.send = plug_run_curl };
 	int seconds = 8, rc = -1;
 
 	if (put_address(&address, values, err) == 0 &&
+	    check_key(p.key, err) == 0 &&
 	    put_password(&password, values, err) == 0 &&
 	    read_number(&p.outlet, values[OUTLET], "plug", err) == 0 &&
 	    read_number(&seconds, values[TIMEOUT], "login_timeout", err) == 0 &&

@@ -12,7 +12,7 @@ int plug_agent_act(struct buf *out, struct plug *p, const char *action,
     struct err *err);
 /* The same with the options on standard input. It prints the answer. */
 int plug_agent_run(struct err *err);
-/* Adds a line with the option that pins the plug at that address. */
+/* Adds a line with the options that pin the plug at that address. */
 int plug_agent_identify(struct buf *out, const char *address,
     const char *password, struct err *err);
 

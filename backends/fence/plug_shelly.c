@@ -1,6 +1,6 @@
 /* Shelly plugs of generation 2 and later, by shelly-api-docs.shelly.cloud/gen2.
- * Each request with a password uses one of the plug's 32 nonces, so this asks
- * for all components at once. The answers look like these:
+ * Each request is slow, so this asks for all components at once.
+ * The answers look like these:
  *
  *   /shelly            {"id":"shellyplusplugs-aabbccddeeff","gen":2,...}
  *   Shelly.GetStatus   {"switch:0":{"id":0,"output":true,"apower":8.9,...},

@@ -45,7 +45,12 @@ run(struct plug *p, const char *command, struct err *err)
 		return NULL;
 	if (needs_login(&a))
 		plug_refuses_login(p, err);
-	else if (a.status != OK || a.json == NULL)
+	else if (a.status != OK)
+		err_set(err, ERR_FAILED,
+		    "the plug fails %s with HTTP status %d; see its web "
+		    "interface",
+		    command, a.status);
+	else if (a.json == NULL)
 		plug_is_garbled(command, err);
 	else
 		return a.json;
@@ -331,12 +336,12 @@ check_program(struct plug *p, const char *command, struct err *err)
 /* The plug switches on again some time after it has reached such a limit. Only
  * an ESP32 has one for each outlet, and repeats the number. */
 static int
-check_limit(struct plug *p, const char *limit, struct err *err)
+check_limit(struct plug *p, const char *limit, int outlet, struct err *err)
 {
 	char command[NAME];
 	json_object *answer;
 
-	snprintf(command, sizeof command, "%s%d", limit, p->outlet);
+	snprintf(command, sizeof command, "%s%d", limit, outlet);
 	if (query(&answer, p, command, err) != 0)
 		return -1;
 	if (answer == NULL || number(answer, command) == 0 ||
@@ -357,9 +362,11 @@ check(struct plug *p, struct err *err)
 	for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
 		if (check_program(p, programs[i], err) != 0)
 			return -1;
-	if (check_limit(p, "MaxPower", err) != 0)
+	/* From release 14.2 on, an ESP32's first limit switches all outlets. */
+	if ((p->outlet != 1 && check_limit(p, "MaxPower", 1, err) != 0) ||
+	    check_limit(p, "MaxPower", p->outlet, err) != 0)
 		return -1;
-	return check_limit(p, "MaxEnergy", err);
+	return check_limit(p, "MaxEnergy", p->outlet, err);
 }
 
 /* Without SetOption21, the meter reads 0 whenever the relays are ordered off

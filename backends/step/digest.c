@@ -3,6 +3,8 @@
 
 #include <fcntl.h>
 #include <openssl/evp.h>
+#include <openssl/pem.h>
+#include <openssl/sha.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -76,6 +78,38 @@ digest_sha1(char hex[CHECKSUM_HEX], const void *data, size_t n)
 	if (EVP_Digest(data, n, sum, &length, EVP_sha1(), NULL) != 1)
 		length = 0;
 	return to_hex(hex, sum, length);
+}
+
+const char *
+digest_sha256(char hex[CHECKSUM_HEX], const void *data, size_t n)
+{
+	unsigned char sum[EVP_MAX_MD_SIZE];
+	unsigned length = 0;
+
+	if (EVP_Digest(data, n, sum, &length, EVP_sha256(), NULL) != 1)
+		length = 0;
+	return to_hex(hex, sum, length);
+}
+
+bool
+digest_pin(char out[DIGEST_PIN], const char *text)
+{
+	BIO *in = BIO_new_mem_buf(text, -1);
+	X509 *cert =
+	    in != NULL ? PEM_read_bio_X509(in, NULL, NULL, NULL) : NULL;
+	unsigned char sum[SHA256_DIGEST_LENGTH], *key = NULL;
+	const int n = cert != NULL ?
+	    i2d_X509_PUBKEY(X509_get_X509_PUBKEY(cert), &key) :
+	    0;
+	const bool found = n > 0 &&
+	    EVP_Digest(key, (size_t)n, sum, NULL, EVP_sha256(), NULL) == 1;
+
+	if (found)
+		EVP_EncodeBlock((unsigned char *)out, sum, sizeof sum);
+	OPENSSL_free(key);
+	X509_free(cert);
+	BIO_free(in);
+	return found;
 }
 
 const char *

@@ -1,6 +1,7 @@
 #ifndef BACKENDS_DIGEST_H
 #define BACKENDS_DIGEST_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "core/base/checksum.h"
@@ -13,6 +14,13 @@ int digest_check_file(const char *path, const char *name,
 
 /* Each returns `hex`, in lower case. */
 const char *digest_sha1(char hex[CHECKSUM_HEX], const void *data, size_t n);
+const char *digest_sha256(char hex[CHECKSUM_HEX], const void *data, size_t n);
 const char *digest_xxh64(char hex[CHECKSUM_HEX], const void *data, size_t n);
+
+enum { DIGEST_PIN = 45 };
+
+/* The SHA-256 of the public key of the text's first PEM certificate, in base64,
+ * as curl pins it. False if there is none. */
+bool digest_pin(char out[DIGEST_PIN], const char *text);
 
 #endif

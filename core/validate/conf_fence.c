@@ -56,7 +56,7 @@ check_options(const struct conf_fence *f, struct conf_errors *errs)
 
 /* Options that select no outlet or machine. */
 #define TIMING "delay=* *_timeout=* *_wait=*"
-#define PIN    "mac=*"
+#define PIN    "mac=* tls_key=*"
 #define LOGIN  CONF_FENCE_USER " lanplus=* cipher=* privlvl=* auth=* ssl*=*"
 
 /* Whether b has each option of a, apart from the ignored ones. */

@@ -179,6 +179,7 @@ refuses '{"lacks": ["Rule"], "Script": 1}' 'enter Script 0'
 refuses '{"SetOption85": 1}' 'enter SetOption85 0'
 refuses '{"MaxPower": 900}' 'enter MaxPower1 0'
 refuses '{"esp32": true, "MaxEnergy": 900}' 'enter MaxEnergy1 0'
+refuses '{"esp32": true, "outlets": 2, "MaxPower": 900}' 'enter MaxPower1 0' plug=2
 refuses '{"texts": ["ON", "OFF"], "Rule": {"2": [1, "ON x DO y ENDON"]}}' 'enter Rule2 0'
 accepts '{"SetOption3": 0, "texts": ["0", "1"], "Rule": {"1": [0, "ON x DO y ENDON"]}}'
 fence 0 off

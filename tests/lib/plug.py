@@ -7,8 +7,9 @@ the sender, whenever the first outlet switches. Each request reads these optiona
     settings    a JSON object that changes the firmware's SETTINGS below
     off-N       outlet N is off
     watts       a JSON list of the outlets' loads, whatever their relays were told; or one meter's number
+    certificate with its key; the plug then speaks HTTPS on its port, and redirects plain HTTP
     fault       silent, hang, busy (for one request), garbled, stuck (it takes orders without
-                switching), or last-order (it switches, and is then silent)
+                switching), one-use (of a nonce), or last-order (it switches, and is then silent)
 
 It writes its port to FOLDER/port, and each request with its login to FOLDER/requests.
 Another text in its FOLDER/mac makes it another plug."""
@@ -18,6 +19,8 @@ import json
 import pathlib
 import re
 import secrets
+import socket
+import ssl
 import subprocess
 import sys
 import time
@@ -40,6 +43,13 @@ def sha256(*parts):
 class Plug(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     wbufsize = -1
+
+    def setup(self) -> None:
+        if read("certificate") and self.request.recv(1, socket.MSG_PEEK) == b"\x16":
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(FOLDER / "certificate")
+            self.request = context.wrap_socket(self.request, server_side=True)
+        super().setup()
 
     def log_message(self, *_):
         pass
@@ -83,6 +93,8 @@ class Plug(http.server.BaseHTTPRequestHandler):
         if fault in ("silent", "hang"):
             time.sleep(10 if fault == "hang" else 0)
             self.close_connection = True
+        elif read("certificate") and not isinstance(self.request, ssl.SSLSocket):
+            self.answer(307, "", ("Location", f"https://{ADDRESS}{self.path}"))
         elif fault == "garbled":
             self.answer(200, "<html>OFF</html>")
         else:
@@ -94,21 +106,24 @@ class Shelly(Plug):
     NAME = "shellyplusplugs-aabbccddeeff"
     SETTINGS = {"outlets": 1, "gen": 2, "switch": {}, "status": {}, "scripts": [], "jobs": [], "hooks": [],
                 "lacks": []}
-    nonces = set()
+    nonces: dict[str, int] = {}  # each with its last count
 
     def is_admin(self):
         """RFC 7616, with SHA-256 as the only algorithm."""
         scheme, _, rest = self.headers.get("Authorization", "").partition(" ")
         got = urllib.request.parse_keqv_list(urllib.request.parse_http_list(rest))
-        return (scheme == "Digest" and got["nonce"] in self.nonces and got["response"] == sha256(
+        if scheme != "Digest" or int(got["nc"], 16) <= self.nonces.get(got["nonce"], sys.maxsize):
+            return False
+        self.nonces[got["nonce"]] = sys.maxsize if read("fault") == "one-use" else int(got["nc"], 16)
+        return got["response"] == sha256(
             sha256("admin", self.NAME, read("password")), got["nonce"], got["nc"], got["cnonce"], "auth",
-            sha256("GET", self.path)))
+            sha256("GET", self.path))
 
     def challenge(self):
         if read("fault") == "busy":  # from firmware 2.0, when it has no free nonce
             (FOLDER / "fault").unlink()
             return self.answer(429, "")
-        self.nonces.add(nonce := secrets.token_hex(4))
+        self.nonces[nonce := secrets.token_hex(4)] = 0
         return self.answer(401, "", (
             "WWW-Authenticate", f'Digest qop="auth", realm="{self.NAME}", nonce="{nonce}", algorithm=SHA-256'))
 
@@ -236,7 +251,7 @@ class Tasmota(Plug):
             "Rule": self.rule(n),
             "SetOption": {f"SetOption{n}": self.text(self.settings.get(f"SetOption{n}"))},
             "Script": {"Script": self.text(self.settings["Script"]), "Free": 1024},
-            **{limit: {limit + (str(n) if self.settings["esp32"] else ""): self.settings[limit]}
+            **{limit: {limit + (str(n) if self.settings["esp32"] else ""): self.settings[limit] * (n == 1)}
                for limit in ("MaxPower", "MaxEnergy")},
         }.get(name, {"Command": "Unknown"})
 

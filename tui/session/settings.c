@@ -438,8 +438,20 @@ settings_begin(const struct plan *p, const struct conf *conf, struct err *err)
 	return confwrite_secret(p->password_file, p->password, err);
 }
 
+/* Of a plug's option mac, and of the tls_key that may follow it. */
+static int
+pins_length(const char *pins)
+{
+	const char *end = pins + strcspn(pins, " \n");
+
+	if (str_begins(end, " tls_key="))
+		end += 1 + strcspn(end + 1, " \n");
+	return (int)(end - pins);
+}
+
 /* The job's changes; to be freed. If it has tested one new plug, that gets the
- * MAC address which the test has printed. An unpinned plug fences nothing. */
+ * MAC address and key which the test has printed. An unpinned plug fences
+ * nothing. */
 static char *
 pin_plug(const struct job *job, const char *changes)
 {
@@ -457,8 +469,7 @@ pin_plug(const struct job *job, const char *changes)
 
 		if (s->plan.req.op == REQ_FENCE && pin != NULL)
 			return x_asprintf("%.*s%.*s%s", (int)(gap - changes),
-			    changes, (int)strlen("mac=AABBCCDDEEFF"), pin,
-			    rest);
+			    changes, pins_length(pin), pin, rest);
 	}
 	return x_strdup(changes);
 }
