@@ -74,6 +74,53 @@ read_age(int64_t *ms, const char *text)
 	return true;
 }
 
+/* Skips a name of the list, or its first three letters. Returns its index, or
+ * -1. */
+static int
+skip_name(const char **s, const char *list)
+{
+	char name[GLOBS_WORD];
+
+	for (int i = 0; globs_word(&list, name); i++) {
+		if (skip(s, name))
+			return i;
+		name[3] = '\0';
+		if (skip(s, name))
+			return i;
+	}
+	return -1;
+}
+
+/* "11-20", or "nov 20" as in a log. */
+static bool
+read_month_and_day(int *month, int *day, const char **s, const char *gap)
+{
+	*month = 1 +
+	    skip_name(s,
+		"january february march april may june july august september "
+		"october november december");
+	if (*month > 0)
+		*s += strspn(*s, " ");
+	else if (!number(s, 2, month) || !skip(s, gap))
+		return false;
+	return number(s, 2, day);
+}
+
+/* tm starts as today. Today's own name may mean last week, so it is refused. */
+static bool
+read_weekday(struct tm *tm, const char **s)
+{
+	const char *rest = *s;
+	const int day = skip_name(&rest,
+	    "sunday monday tuesday wednesday thursday friday saturday");
+
+	if (day < 0 || day == tm->tm_wday)
+		return false;
+	tm->tm_mday -= (tm->tm_wday - day + 7) % 7;
+	*s = rest;
+	return true;
+}
+
 /* tm starts as today. Without a year, it is the latest such day. */
 static bool
 read_date(struct tm *tm, const char **s, const char *gap)
@@ -82,7 +129,7 @@ read_date(struct tm *tm, const char **s, const char *gap)
 	bool has_year = strspn(*s, DIGITS) >= 4;
 
 	if ((has_year && (!number(s, 4, &year) || !skip(s, gap))) ||
-	    !number(s, 2, &month) || !skip(s, gap) || !number(s, 2, &day))
+	    !read_month_and_day(&month, &day, s, gap))
 		return false;
 	if (!has_year &&
 	    month * 100 + day > (tm->tm_mon + 1) * 100 + tm->tm_mday)
@@ -129,19 +176,27 @@ earliest_ms(struct tm typed)
 static bool
 read_clock(struct moment *out, struct tm tm, const char *s, const char *gap)
 {
-	bool has_seconds;
+	bool has_minutes, has_seconds;
 	int east_s;
 
-	if (!number(&s, 2, &tm.tm_hour) || !skip(&s, gap) ||
-	    !number(&s, 2, &tm.tm_min))
+	if (!number(&s, 2, &tm.tm_hour))
 		return false;
-	has_seconds = skip(&s, gap);
+	has_minutes = skip(&s, gap);
+	if (has_minutes && !number(&s, 2, &tm.tm_min))
+		return false;
+	has_seconds = has_minutes && skip(&s, gap);
 	if ((has_seconds && !number(&s, 2, &tm.tm_sec)) || tm.tm_hour > 23 ||
 	    tm.tm_min > 59 || tm.tm_sec > 59)
 		return false;
 	if (has_seconds && skip(&s, "."))
 		s += strspn(s, DIGITS);
 	skip(&s, " ");
+	if (globs_match("am pm", s) && tm.tm_hour >= 1 && tm.tm_hour <= 12) {
+		tm.tm_hour = tm.tm_hour % 12 + (*s == 'p' ? 12 : 0);
+		s += strlen(s);
+	} else if (!has_minutes) {
+		return false;
+	}
 	/* A zone needs a date, or "22:00-06:00" would pass for one time. */
 	if (*s == '\0')
 		out->ms = earliest_ms(tm);
@@ -161,15 +216,17 @@ read_calendar(struct moment *out, const char *s, int64_t now_ms)
 	struct tm tm = local(now_ms);
 
 	tm.tm_hour = tm.tm_min = tm.tm_sec = 0;
-	if (s[digits] == ':') {
+	if (s[digits] == ':' ||
+	    globs_match("am pm", s + digits + (s[digits] == ' '))) {
 		out->kind = MOMENT_CLOCK;
 		return read_clock(out, tm, s, ":");
 	}
 	if (skip(&s, "yesterday"))
 		tm.tm_mday--;
-	else if (!skip(&s, "today") && !read_date(&tm, &s, compact ? "" : "-"))
+	else if (!skip(&s, "today") && !read_weekday(&tm, &s) &&
+	    !read_date(&tm, &s, compact ? "" : "-"))
 		return false;
-	if (skip(&s, " ") || skip(&s, "t"))
+	if (skip(&s, " at ") || skip(&s, " ") || skip(&s, "t"))
 		return read_clock(out, tm, s + strspn(s, " "),
 		    compact ? "" : ":");
 	out->kind = MOMENT_DAY;
