@@ -171,6 +171,9 @@ term_theme(struct terminal *t, const char *name)
 	int colours = tigetnum("colors");
 	struct theme theme;
 
+	/* With direct colour, only the first 8 numbers are a palette's. */
+	if (colours > 256)
+		colours = 8;
 	if (style_theme(&theme, t->conf, name, t->ground, colours) != 0)
 		return -1;
 	if (theme.colours > 0 && !t->started) {
@@ -276,6 +279,9 @@ start_curses(struct terminal *t, const struct term_opts *o, struct err *e)
 		    "not known here or cannot place its cursor: set TERM, for "
 		    "example TERM=xterm, or use `xendeck list`",
 		    type != NULL ? type : "(TERM is not set)");
+	/* After a suspension, curses would prefer them to the present size. */
+	unsetenv("LINES");
+	unsetenv("COLUMNS");
 	/* Terminals without a mouse might show the request. */
 	t->xterm = capability("kmous") != NULL;
 	t->line.can_ask = strncmp(cup, "\033[", 2) == 0;
