@@ -1,6 +1,7 @@
 /* Doctor's list of what takes space on the hosts but belongs to no VM. */
 #include <string.h>
 
+#include "core/base/quote.h"
 #include "core/commands/unfinished.h"
 #include "core/doctor/doctor.h"
 #include "core/doctor/doctor_fix.h"
@@ -38,6 +39,36 @@ report_on_host(struct doctor *d, const struct volume *v, enum remedy_id id,
 }
 
 static void
+report_deleted(struct doctor *d, const char *vm)
+{
+	struct buf command = BUF_INIT(BUF_UNLIMITED);
+
+	quote_argv(&command,
+	    (const char *const[]){ "xendeck", "undelete", vm, NULL });
+	doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(vm), vm,
+	    "%s is set aside. `%s` brings it back.", vm, command.p);
+	buf_free(&command);
+}
+
+static void
+report_former(struct doctor *d, const char *name, const struct vm *vm,
+    const struct asidename *n)
+{
+	struct buf command = BUF_INIT(BUF_UNLIMITED);
+
+	quote_argv(&command,
+	    (const char *const[]){
+		"xendeck", "rewind", vm->name, "--to", n->label, NULL });
+	doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name), name,
+	    "%s is set aside. It is %s before a %s, and `%s` goes back to it.",
+	    name, vm->name,
+	    aside_cause_name(n->cause == ASIDE_REPLICA ? ASIDE_DELETE :
+							 n->cause),
+	    command.p);
+	buf_free(&command);
+}
+
+static void
 check_set_aside(struct doctor *d, const struct volume *v)
 {
 	char label[DISK_PATH_MAX];
@@ -53,19 +84,9 @@ check_set_aside(struct doctor *d, const struct volume *v)
 	if (f != NULL && asidename_is_deleted(&f->name) &&
 	    vmdisk_existing(d->m, model_host(d->m, v->host)->cluster,
 		f->def.name) == NULL)
-		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT,
-		    purge(f->def.name), f->def.name,
-		    "%s is set aside. `xendeck undelete %s` brings it back.",
-		    f->def.name, f->def.name);
+		report_deleted(d, f->def.name);
 	else if (vm != NULL && former_read_name(&n, d->m, v))
-		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name),
-		    name,
-		    "%s is set aside. It is %s before a %s, and `xendeck "
-		    "rewind %s --to %s` goes back to it.",
-		    name, vm->name,
-		    aside_cause_name(n.cause == ASIDE_REPLICA ? ASIDE_DELETE :
-								n.cause),
-		    vm->name, n.label);
+		report_former(d, name, vm, &n);
 	else
 		doctor_fix_add(d, TOPIC_LEFTOVERS, GRADE_HINT, purge(name),
 		    name, "%s is set aside.", name);
