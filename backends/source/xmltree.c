@@ -142,7 +142,9 @@ xmltree_read(struct arena *a, const char *text, size_t n, struct err *err)
 		root = copy(a, lib.xmlDocGetRootElement(doc));
 	else
 		err_set(err, ERR_FAILED,
-		    "its XML is not well-formed, or has a DOCTYPE");
+		    "its XML is not well-formed, is nested too deeply, or has "
+		    "a "
+		    "DOCTYPE");
 	lib.xmlFreeDoc(doc);
 	lib.xmlFreeParserCtxt(parser);
 	return root;
