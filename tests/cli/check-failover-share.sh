@@ -18,8 +18,9 @@ pvh_guest beta spare /run/own/spare.img,raw
 at beta xl destroy spare
 
 round='the journal has the start of one'
-at alpha xl destroy web
+at alpha "xl destroy web && xl destroy mail"
 deck 0 c start web --on alpha --yes
+at alpha xl create etc/mail.cfg
 stop_all alpha
 fail_over 1
 has_guests beta web
