@@ -1,6 +1,7 @@
-/* The backups' part of the inventory. A cached index is shown only for a
- * repository that was just seen in the store; for any other, borg is asked. For
- * a list of all backups, it must also be unchanged by repostate.h. */
+/* The backups' part of the inventory. For a list of all backups, a cached index
+ * is shown only if its repository is unchanged by repostate.h. A command about
+ * one VM asks borg for that VM's repositories, and shows the others as cached.
+ */
 #include <stdio.h>
 #include <string.h>
 
@@ -16,6 +17,7 @@
 #include "backends/backup/repostate.h"
 #include "backends/backup/storemount.h"
 #include "backends/os/groupdir.h"
+#include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/model/surge.h"
 #include "core/storage/backup.h"
@@ -31,11 +33,14 @@ enum { RENEW_MS = 120000 };
 struct store {
 	struct taskrun t; /* whose `store` it is */
 	bool down;
+	bool is_spared; /* a near store has the backup that was asked for */
 	bool lists_all; /* and not just one VM's backups */
 	int64_t began_ms;
 	struct browsed seen;
 	struct repository_names all;
 	struct catalog catalog;
+	struct repository own; /* the wanted one, if it has been listed early */
+	bool has_own_index;
 };
 
 struct stores {
@@ -174,17 +179,49 @@ print_vanished(const struct repository *r, const char *cluster,
 	return gone.n;
 }
 
+static const char *
+wanted_in(struct taskrun *t, const char *cluster)
+{
+	return repository_encode(t, backup_wanted(&t->args, cluster));
+}
+
+/* Whether the hosts know which repository the command means. */
+static bool
+is_settled(const struct taskrun *t, const char *cluster)
+{
+	for (size_t i = 0; i < t->args.list.repositories.n; i++)
+		if (strcmp(t->args.list.repositories.v[i].cluster, cluster) ==
+		    0)
+			return true;
+	return false;
+}
+
+/* Whether the loaded index is that of another VM than the wanted one. */
+static bool
+is_of_other_vm(const struct repository *r, const struct store *s,
+    const char *cluster, const char *name)
+{
+	return r->nbackups > 0 &&
+	    !str_same(catalog_vm(&s->catalog, r->t, name,
+			  r->backups[r->nbackups - 1].vm),
+		wanted_in(r->t, cluster));
+}
+
 /* Loads the cached index, and returns whether it can be shown. The job that has
  * recorded its state may have met another machine's deletions. */
 static bool
 cache_will_do(struct repository *r, const struct store *s, const char *cluster,
     const char *name)
 {
-	if (!repository_has_name(&s->seen.vms, name) || !repository_load(r) ||
+	const bool is_seen = repository_has_name(&s->seen.vms, name);
+
+	if (!repository_load(r) ||
 	    (r->nbackups == 0 && repository_read_cache(r, "state") == NULL))
 		return false;
 	if (!s->lists_all)
-		return true;
+		return is_seen || is_of_other_vm(r, s, cluster, name);
+	if (!is_seen)
+		return false;
 	if (repostate_matches(r, backup_browse_state(&s->seen, r->t, name))) {
 		print_newest(r, cluster, name);
 		return true;
@@ -205,17 +242,20 @@ find_index(struct repository *r, struct store *s, const char *cluster,
 	const char *state = backup_browse_state(&s->seen, r->t, name);
 	struct err err;
 
+	if (s->is_spared || (!afresh && is_settled(r->t, cluster)))
+		return repository_load(r);
 	if (check_readable(r, &err) != 0) {
 		print_error(r->t, &err);
 		return false;
 	}
 	if (!afresh && cache_will_do(r, s, cluster, name))
 		return true;
+	r->nbackups = 0;
 	if (repository_refresh(r, &err) == 0) {
-		if (print_vanished(r, cluster, name) > 0 && r->nbackups == 0)
-			print_ruined(r, cluster, name);
-		else
+		if (print_vanished(r, cluster, name) == 0)
 			repostate_save(r, state);
+		else if (r->nbackups == 0)
+			print_ruined(r, cluster, name);
 		print_newest(r, cluster, name);
 		return true;
 	}
@@ -257,8 +297,10 @@ print_chosen(struct choice *c, const char *cluster)
 	spawn_close_fd(&claim);
 }
 
+/* omitted: the ID of one that is not printed; or NULL. */
 static void
-print_backups(const struct repository *r, const char *cluster, const char *vm)
+print_backups(const struct repository *r, const char *cluster, const char *vm,
+    const char *omitted)
 {
 	const bool *held = backup_surge_held(r);
 
@@ -266,6 +308,8 @@ print_backups(const struct repository *r, const char *cluster, const char *vm)
 	     b < r->backups + r->nbackups; b++) {
 		struct surge_record change;
 
+		if (str_same(b->id, omitted))
+			continue;
 		surge_read(&change, b->change);
 		printf("\tbackup\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s", cluster, vm,
 		    b->id, b->kb, b->consistency,
@@ -291,6 +335,7 @@ list_repository(struct choice *c, struct stores *stores, const char *cluster,
 	*c = (struct choice){ .repository = NULL };
 	for (struct store *s = stores->v; s < stores->v + stores->n; s++) {
 		struct repository r;
+		bool has_index;
 		const char *id;
 
 		if (s->down || !repository_has_name(&s->all, name))
@@ -299,14 +344,20 @@ list_repository(struct choice *c, struct stores *stores, const char *cluster,
 		    repository_select(&r, &s->t,
 			repository_encode(&s->t, cluster), name, err) != 0)
 			return -1;
-		if (!find_index(&r, s, cluster, name, afresh) ||
-		    r.nbackups == 0)
+		if (str_same(r.home, s->own.home)) {
+			r = s->own;
+			has_index = s->has_own_index;
+		} else {
+			has_index = find_index(&r, s, cluster, name, afresh);
+		}
+		if (!has_index || r.nbackups == 0)
 			continue;
 		c->repository = field_of(&s->t, name);
 		r.backups[r.nbackups - 1].vm = catalog_vm(&s->catalog, &s->t,
 		    name, r.backups[r.nbackups - 1].vm);
-		print_backups(&r, cluster, c->repository);
-		id = chosen_id(&r);
+		print_backups(&r, cluster, c->repository,
+		    s->is_spared ? s->t.args.backup.id : NULL);
+		id = s->is_spared ? NULL : chosen_id(&r);
 		if (c->id != NULL && (id == NULL || strcmp(id, c->id) <= 0))
 			continue;
 		c->r = r;
@@ -334,17 +385,6 @@ wants_all(struct taskrun *t)
 	return strcmp(t->args.list.backups, "all") == 0;
 }
 
-/* Whether the hosts know which repository the command means. */
-static bool
-is_settled(const struct taskrun *t, const char *cluster)
-{
-	for (size_t i = 0; i < t->args.list.repositories.n; i++)
-		if (strcmp(t->args.list.repositories.v[i].cluster, cluster) ==
-		    0)
-			return true;
-	return false;
-}
-
 /* Only the catalog knows the last name of a VM that no host has. */
 static bool
 needs_catalog(struct store *s, const char *cluster, const char *wanted)
@@ -352,11 +392,23 @@ needs_catalog(struct store *s, const char *cluster, const char *wanted)
 	struct taskrun *t = &s->t;
 	bool restores = t->args.list.hosts.n > 0;
 
-	if (wants_all(t) || (s->seen.vms.n == 0 && taskrun_store(t)[0] != '/'))
+	if (wants_all(t))
 		return true;
-	return wanted[0] != '\0' && s->seen.vms.n > 0 &&
-	    !is_settled(t, repository_decode(t, cluster)) &&
+	if (is_settled(t, repository_decode(t, cluster)))
+		return false;
+	if (s->seen.vms.n == 0)
+		return taskrun_store(t)[0] != '/';
+	return wanted[0] != '\0' &&
 	    (restores || !repository_has_name(&s->seen.vms, wanted));
+}
+
+/* Whether the wanted name is that of one VM, and so no pattern or group. */
+static bool
+names_one(struct store *s, const char *cluster, const char *wanted)
+{
+	return is_settled(&s->t, repository_decode(&s->t, cluster)) ||
+	    repository_has_name(&s->seen.vms, wanted) ||
+	    repository_has_name(&s->catalog.repositories, wanted);
 }
 
 /* A login that allows only certain repositories has no catalog. So an
@@ -372,20 +424,21 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 	s->seen = (struct browsed){ 0 };
 	s->all = (struct repository_names){ 0 };
 	catalog_parse(&s->catalog, t, "");
-	if (!s->down && backup_browse(&s->seen, t, cluster, &err) != 0) {
+	if (!s->down && !s->is_spared &&
+	    backup_browse(&s->seen, t, cluster, &err) != 0) {
 		print_error(t, &err);
 		s->down = true;
 	}
 	if (s->down)
 		return;
-	is_unread = needs_catalog(s, cluster, wanted) &&
+	is_unread = !s->is_spared && needs_catalog(s, cluster, wanted) &&
 	    catalog_fetch(&s->catalog, t, cluster, &err) != 0;
 	if (is_unread && (give_up(s, &err) || wants_all(t))) {
 		print_error(t, &err);
 		is_unread = false;
 	}
 	s->lists_all = strcmp(t->args.list.backups, "index") == 0 &&
-	    !repository_has_name(&s->seen.vms, wanted);
+	    !names_one(s, cluster, wanted);
 	add_names(&s->all, t, &s->seen.vms);
 	add_names(&s->all, t, &s->catalog.repositories);
 	if (!s->down && s->catalog.text[0] == '\0')
@@ -396,6 +449,60 @@ find_repositories(struct store *s, const char *cluster, const char *wanted)
 		repository_add_name(&s->all, t, wanted);
 	if (is_unread && s->all.n == 0)
 		print_error(t, &err);
+}
+
+/* Whether it is a folder, or on one of the hosts. */
+static bool
+is_near(struct store *s)
+{
+	return taskrun_store(&s->t)[0] == '/' ||
+	    confstore_host(s->t.conf, taskrun_store_name(&s->t)) !=
+	    CONF_NO_HOST;
+}
+
+/* Whether the command reads a backup that it names by its ID, and the store has
+ * a whole and undamaged copy of it. */
+static bool
+has_named_backup(struct store *s, const char *cluster, const char *wanted)
+{
+	struct taskrun *t = &s->t;
+	const char *id = t->args.backup.id;
+	struct repository *r = &s->own, selected;
+
+	if (s->down || wanted[0] == '\0' || backup_id_ms(id) < 0 ||
+	    !globs_match("manifest files", t->args.list.backups) ||
+	    repository_select(&selected, t, repository_encode(t, cluster),
+		wanted, NULL) != 0)
+		return false;
+	*r = selected;
+	s->has_own_index = find_index(r, s, cluster, wanted, true);
+	for (size_t i = 0; s->has_own_index && i < r->nbackups; i++)
+		if (str_same(r->backups[i].id, id))
+			return !r->backups[i].partial &&
+			    !str_begins(repository_result(r, id, "verified"),
+				"FAILED");
+	return false;
+}
+
+/* The near stores come first, as they may spare the distant ones. */
+static void
+find_everywhere(struct stores *stores, const char *cluster, const char *wanted)
+{
+	struct store *const end = stores->v + stores->n;
+	bool is_found = false;
+
+	for (struct store *s = stores->v; s < end; s++) {
+		if (!is_near(s))
+			continue;
+		find_repositories(s, repository_encode(&s->t, cluster), wanted);
+		is_found = is_found || has_named_backup(s, cluster, wanted);
+	}
+	for (struct store *s = stores->v; s < end; s++) {
+		if (is_near(s))
+			continue;
+		s->is_spared = is_found;
+		find_repositories(s, repository_encode(&s->t, cluster), wanted);
+	}
 }
 
 /* A name means the VM that had it last, else the repository of that name. */
@@ -416,16 +523,13 @@ static int
 list_cluster(struct taskrun *t, struct stores *stores, const char *cluster,
     struct err *err)
 {
-	const char *wanted =
-	    repository_encode(t, backup_wanted(&t->args, cluster));
+	const char *wanted = wanted_in(t, cluster);
 	struct choice chosen = { .repository = NULL }, c;
 	struct repository_names all = { 0 };
 
-	for (size_t i = 0; i < stores->n; i++) {
-		find_repositories(&stores->v[i], repository_encode(t, cluster),
-		    wanted);
+	find_everywhere(stores, cluster, wanted);
+	for (size_t i = 0; i < stores->n; i++)
 		add_names(&all, t, &stores->v[i].all);
-	}
 	for (size_t i = 0; i < all.n; i++) {
 		bool named = strcmp(all.v[i], wanted) == 0;
 

@@ -109,7 +109,8 @@ backups_wanted(const struct inventory_want *want)
 	if ((want->parts & WANT_FILES) != 0)
 		return "files";
 	if ((want->parts & WANT_MANIFEST) != 0)
-		return "manifest";
+		return (want->parts & WANT_BACKUPS) != 0 ? "copies" :
+							   "manifest";
 	if ((want->parts & WANT_BACKUPS) != 0)
 		return "index";
 	return (want->parts & WANT_STORE_CHECK) != 0 ? "stores" : NULL;

@@ -149,6 +149,61 @@ test_the_newest_of_two_stores(void **state)
 	assert_true(CHOOSE("db") && is_chosen(1));
 }
 
+#define SETTLED .list.repositories = ONE_ITEM(listed_repository, "c", "db")
+
+/* Its login allows only borg, and so shows no repository. */
+static void
+test_one_vm_opens_only_its_own(void **state)
+{
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 1);
+	assert_true(backups_make(BACKUPS_STREAM, MORE(.vm = "web")));
+	backups_watch("borg *");
+	assert_true(LIST("index", .vm = "db", SETTLED) && is_listed(0));
+	assert_int_equal(backups_seen(), 1);
+
+	/* Without the hosts, the catalog shows whether it was renamed. */
+	backups_watch("borg */c/web*");
+	assert_true(LIST("index", .vm = "db") && is_listed(0));
+	assert_true(CHOOSE("db") && is_chosen(0));
+	assert_int_equal(backups_seen(), 0);
+	assert_true(LIST("index", .vm = "w*"));
+	assert_int_equal(backups_seen(), 1);
+
+	assert_true(RENAME("db", "mail"));
+	backups_add();
+	assert_true(RENAME("db", "mail"));
+	stored_delete(backups_repository(), guest_text("%s.*", backups_id(1)));
+	assert_true(CHOOSE("mail") && is_chosen(0));
+
+	lose_cache();
+	backups_watch("borg *");
+	assert_true(LIST("manifest", .vm = "mail", SETTLED) && is_chosen(0));
+	assert_int_equal(backups_seen(), 2);
+}
+
+static void
+test_a_near_copy_spares_the_server(void **state)
+{
+#define NAMED(what) LIST(what, .vm = "db", .backup.id = backups_id(0), SETTLED)
+	(void)state;
+	backups_start(guest_text(TWO_STORES, sweep_top()), 1);
+	sweep_pass(60000);
+	assert_true(backups_make(BACKUPS_STREAM, MORE(.backup.store = "far")));
+	backups_watch("*vault*");
+	assert_true(NAMED("manifest") && is_chosen(0));
+	assert_int_equal(backups_seen(), 0);
+
+	/* backup keep marks the copies in all stores. */
+	assert_true(NAMED("copies") && is_chosen(0));
+	assert_int_not_equal(backups_seen(), 0);
+
+	backups_watch("*vault*");
+	mark_damaged(0);
+	assert_true(NAMED("manifest"));
+	assert_int_not_equal(backups_seen(), 0);
+}
+
 /* --- The cache --- */
 
 static void
@@ -426,6 +481,8 @@ main(void)
 		cmocka_unit_test(test_listing),
 		cmocka_unit_test(test_restores_pass_over_damage),
 		cmocka_unit_test(test_the_newest_of_two_stores),
+		cmocka_unit_test(test_one_vm_opens_only_its_own),
+		cmocka_unit_test(test_a_near_copy_spares_the_server),
 		cmocka_unit_test(test_the_cache_counts_only_while_it_is_true),
 		cmocka_unit_test(test_a_job_records_the_state),
 		cmocka_unit_test(test_a_later_writer_is_not_missed),

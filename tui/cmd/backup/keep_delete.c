@@ -252,7 +252,7 @@ const struct verb verb_backup_keep = {
 	.search = "pin protected",
 	.examples = "backup keep web1 --note 'before the upgrade'",
 	.plan = plan_keep,
-	.wants = WANT_MANIFEST,
+	.wants = WANT_MANIFEST | WANT_BACKUPS,
 	.subjects = FOR_BACKUP,
 	.fields = &verb_backup_keep_form,
 };
