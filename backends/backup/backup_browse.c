@@ -4,6 +4,7 @@
 #include "backends/backup/backup_browse.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,6 +12,7 @@
 #include "backends/backup/storessh.h"
 #include "backends/backup/successor.h"
 #include "backends/step/files.h"
+#include "core/base/hash.h"
 #include "core/base/str.h"
 #include "core/config/confstore.h"
 
@@ -103,6 +105,8 @@ take_answer(struct browsed *found, struct taskrun *t, char *text)
 	     line != NULL; line = strtok_r(NULL, "\n", &rest)) {
 		char *slash = strchr(line, '/');
 
+		if (slash == NULL)
+			found->seal = arena_strdup(&t->mem, line);
 		if (slash != NULL && strncmp(slash, "/index.", 7) == 0)
 			repository_add_name(&found->states, t, line);
 		if (slash == NULL || slash == line || line[0] == '.' ||
@@ -123,11 +127,18 @@ is_denial(const char *errors)
 	return cause != NULL && cause < ls + strcspn(ls, "\n");
 }
 
-/* vms: a pattern for the server's shell. */
+/* vms: a pattern for the server's shell. sealed: one of those folders; or NULL.
+ */
 static int
 browse_remote(struct browsed *found, struct taskrun *t, const char *path,
-    const char *vms, struct err *err)
+    const char *vms, const char *sealed, struct err *err)
 {
+	const char *seal = sealed == NULL ?
+	    "" :
+	    taskrun_text(t,
+		" && cd ./%s && ls -d lock.* data/* 2>/dev/null | cat config - "
+		"| cksum",
+		sealed);
 	struct tool ssh;
 	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc;
@@ -135,9 +146,9 @@ browse_remote(struct browsed *found, struct taskrun *t, const char *path,
 	rc = backup_browse_log_in(&ssh, t,
 	    taskrun_text(t,
 		"env LC_ALL=C ls -- '%s' >/dev/null; echo " BEGIN
-		"; cd '%s' && ls -d -- %s/config && ls -d -- %s/index.*; "
+		"; cd '%s' && ls -d -- %s/config && ls -d -- %s/index.*%s; "
 		"echo " END,
-		path, path, vms, vms),
+		path, path, vms, vms, seal),
 	    err);
 	if (rc == 0 && tool_finish(&ssh, &out, err) != 0 &&
 	    (ssh.status < 0 || ssh.status == TOOL_SSH_FAILED))
@@ -165,7 +176,7 @@ backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
 	if (folder == NULL)
 		return 0;
 	return browse_remote(found, t, taskrun_text(t, "%s%s", folder, cluster),
-	    "*", err);
+	    "*", NULL, err);
 }
 
 /* Returns "" if that folder has no state, and NULL if it has several. */
@@ -197,10 +208,32 @@ backup_browse_state(const struct browsed *found, struct taskrun *t,
 	return taskrun_text(t, "%s%s", first, next);
 }
 
+static const char *
+local_seal(struct taskrun *t, const char *location)
+{
+	struct repository_names top = { 0 }, names = { 0 };
+	struct buf text = BUF_INIT(TOOL_OUTPUT_MAX);
+	const char *seal = NULL;
+
+	repository_add_entries(&top, t, location);
+	repository_add_entries(&names, t, taskrun_text(t, "%s/data", location));
+	for (size_t i = 0; i < top.n; i++)
+		if (str_begins(top.v[i], "lock."))
+			repository_add_name(&names, t, top.v[i]);
+	for (size_t i = 0; i < names.n; i++)
+		buf_printf(&text, "%s\n", names.v[i]);
+	if (files_read(&text, taskrun_text(t, "%s/config", location), NULL) ==
+	    0)
+		seal = taskrun_text(t, "%016" PRIx64,
+		    hash_more(HASH_START, text.p, text.len));
+	buf_free(&text);
+	return seal;
+}
+
 /* Its location ends with CLUSTER/VM, whose encoding leaves a shell nothing to
  * expand. */
-const char *
-backup_browse_state_of(const struct repository *r)
+struct glance
+backup_browse_glance(const struct repository *r)
 {
 	struct taskrun *t = r->t;
 	const char *vm = str_base_name(r->home);
@@ -213,12 +246,15 @@ backup_browse_state_of(const struct repository *r)
 
 	if (top[0] == '/' && has_successor)
 		add_states(&found, t, top, str_base_name(r->location));
-	if (top[0] == '/')
+	if (top[0] == '/') {
 		add_states(&found, t, top, vm);
-	else if (folder != NULL)
+		found.seal = local_seal(t, r->location);
+	} else if (folder != NULL) {
 		browse_remote(&found, t,
 		    taskrun_text(t, "%s%s", folder, str_base_name(top)),
 		    taskrun_text(t, "%s%s", vm, has_successor ? "*" : ""),
-		    &ignored);
-	return backup_browse_state(&found, t, vm);
+		    str_base_name(r->location), &ignored);
+	}
+	return (struct glance){ backup_browse_state(&found, t, vm),
+		found.seal };
 }

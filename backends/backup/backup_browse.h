@@ -6,6 +6,16 @@
 struct browsed {
 	struct repository_names vms;
 	struct repository_names states; /* "VM/index.TRANSACTION" */
+	const char *seal;               /* see struct glance */
+};
+
+/* What a store shows of one repository without borg. Each text is NULL if it is
+ * unknown. */
+struct glance {
+	const char *state; /* as from backup_browse_state */
+	/* It changes with the repository's ID, its key, its locks and its
+	 * folders of data. */
+	const char *seal;
 };
 
 /* Adds the encoded names of the VMs that have a repository in the store, in
@@ -17,8 +27,7 @@ int backup_browse(struct browsed *found, struct taskrun *t, const char *cluster,
  */
 const char *backup_browse_state(const struct browsed *found, struct taskrun *t,
     const char *vm);
-/* Asks the store for that text of one repository. */
-const char *backup_browse_state_of(const struct repository *r);
+struct glance backup_browse_glance(const struct repository *r);
 
 /* A remote store's folder for its server's shell, with a slash at the end and
  * no quote in it. NULL: the store is local, or only borg can read its location.

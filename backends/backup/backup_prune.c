@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "backends/backup/backup_difference.h"
+#include "backends/backup/backup_routine.h"
 #include "backends/backup/backup_surge.h"
 #include "backends/backup/backup_upkeep.h"
 #include "backends/backup/manifest.h"
@@ -17,7 +18,8 @@
 #include "core/base/str.h"
 #include "core/model/retention.h"
 
-#define EARLY_FILE "early"
+#define EARLY_FILE  "early"
+#define PRUNED_FILE "pruned" /* the time of the last pruning */
 
 /* Returns the worth of each backup; NULL and why. A job of 0.5.0 has only
  * held_s. */
@@ -61,18 +63,34 @@ expired_ids(const struct repository *r, const enum retention_worth *worth)
 	return ids;
 }
 
+void
+backup_prune_note_owner(const struct repository *r, const char *id,
+    const char *manifest)
+{
+	const struct uuid uuid = manifest_uuid(manifest);
+	char text[UUID_STR];
+
+	uuid_format(text, &uuid);
+	repository_write_cache(r, taskrun_text(r->t, "%s.owner", id), text,
+	    NULL);
+}
+
 /* *own stays as it is if the manifest is damaged. */
 static int
 check_owner(bool *own, struct repository *r, const char *id,
     const struct uuid *owner, struct err *err)
 {
 	struct buf text = BUF_INIT(MANIFEST_MAX);
+	struct uuid uuid;
 	int rc;
 
+	if (uuid_parse(&uuid, repository_result(r, id, "owner")) == 0) {
+		*own = uuid_cmp(&uuid, owner) == 0;
+		return 0;
+	}
 	rc = repository_read_manifest(r, id, &text, err);
 	if (rc == 0) {
-		struct uuid uuid = manifest_uuid(text.len > 0 ? text.p : "");
-
+		uuid = manifest_uuid(text.len > 0 ? text.p : "");
 		*own = uuid_cmp(&uuid, owner) == 0;
 	}
 	buf_free(&text);
@@ -121,6 +139,8 @@ prune(struct repository *r, bool is_scheduled, struct err *err)
 	if (spare_foreign(&ids, r, err) != 0 ||
 	    backup_upkeep_delete(r, &ids, err) != 0)
 		return -1;
+	repository_write_cache(r, PRUNED_FILE,
+	    taskrun_decimal(r->t, time(NULL)), NULL);
 	storeprobe_report(r->t);
 	printf("pruned %zu of the backups of %s", ids.n,
 	    repository_subject(r->t));
@@ -216,9 +236,41 @@ run(struct taskrun *t, bool needs_room, struct err *err)
 	return rc;
 }
 
+/* Whether the schedule leaves the pruning to a later hour. It costs five starts
+ * of borg and three transactions, however many backups go. The cache decides,
+ * since waiting deletes nothing. Once a day, it runs even if none has expired,
+ * for what broken backups have left. */
+static bool
+can_be_put_off(struct taskrun *t)
+{
+	enum { SOONEST_S = 6 * 3600 - 1800, LATEST_S = 24 * 3600 - 1800 };
+	const enum retention_worth *worth;
+	struct repository r;
+	struct err ignored;
+	const char *last;
+	int64_t age_s;
+
+	if (!t->args.backup.can_wait || !backup_routine_is_hourly(t) ||
+	    repository_select_own(&r, t, &ignored) != 0 ||
+	    (last = repository_read_cache(&r, PRUNED_FILE)) == NULL)
+		return false;
+	age_s = time(NULL) - strtoll(last, NULL, 10);
+	if (age_s < 0 || age_s >= LATEST_S)
+		return false;
+	return age_s < SOONEST_S ||
+	    (repository_load(&r) &&
+		(worth = judge(&r, true, &ignored)) != NULL &&
+		expired_ids(&r, worth).n == 0);
+}
+
 int
 backups_step_prune(struct taskrun *t, struct err *err)
 {
+	if (can_be_put_off(t)) {
+		printf("a later backup prunes the backups of %s\n",
+		    repository_subject(t));
+		return 0;
+	}
 	return run(t, false, err);
 }
 

@@ -8,6 +8,10 @@
  */
 int backup_prune_for_room(struct taskrun *t, struct err *err);
 
+/* Caches whose backup that is, so that pruning need not read its manifest. */
+void backup_prune_note_owner(const struct repository *r, const char *id,
+    const char *manifest);
+
 /* Returns a sentence about the backups that this has deleted early since the
  * last call; NULL if there are none. */
 const char *backup_prune_take_news(const struct repository *r);

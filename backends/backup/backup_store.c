@@ -7,10 +7,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/backup/backup_browse.h"
 #include "backends/backup/backup_changes.h"
 #include "backends/backup/backup_difference.h"
 #include "backends/backup/backup_host.h"
 #include "backends/backup/backup_prune.h"
+#include "backends/backup/backup_routine.h"
 #include "backends/backup/backup_surge.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/keycopy.h"
@@ -41,6 +43,9 @@ is_in_use(const struct repository *r, const char *id)
 {
 	for (size_t i = 0; i < r->archives.n; i++)
 		if (strncmp(r->archives.v[i].name, id, strlen(id)) == 0)
+			return true;
+	for (size_t i = 0; i < r->nbackups; i++) /* a routine one lists none */
+		if (strcmp(r->backups[i].id, id) == 0)
 			return true;
 	return false;
 }
@@ -101,6 +106,22 @@ note_omitted(struct taskrun *t, struct err *err)
 }
 
 static int store_boot_files(struct repository *r, struct err *err);
+
+/* The note "backup KEY"; NULL and why. */
+static const char *
+recall(struct taskrun *t, const char *key, struct err *err)
+{
+	const char *value;
+
+	if (taskrun_recall(t, taskrun_text(t, "backup %s", key), &value, err) !=
+	    0)
+		return NULL;
+	if (value == NULL)
+		err_set(err, ERR_FAILED,
+		    "the job has lost its note \"%s\"; run the backup again",
+		    key);
+	return value;
+}
 
 /* Another job's lock says nothing bad about the VM's backups. */
 static int
@@ -218,6 +239,46 @@ backups_step_check(struct taskrun *t, struct err *err)
 	return -1;
 }
 
+/* Returns what the manifest depends on, for backup_routine_begin; NULL and why.
+ */
+static const char *
+manifest_facts(struct taskrun *t, struct err *err)
+{
+	const struct backup_args *a = &t->args.backup;
+	const char *def = recall(t, "def", err);
+	const char *facts = a->omitted.n > 0 ? recall(t, "omitted", err) : "";
+
+	if (def == NULL || facts == NULL)
+		return NULL;
+	for (size_t i = 0; i < t->args.disks.n; i++)
+		facts =
+		    taskrun_text(t, "%sdisk %s\n", facts, t->args.disks.v[i]);
+	for (size_t i = 0; i < t->args.snap.disks.n; i++)
+		facts = taskrun_text(t, "%slive %s\n", facts,
+		    t->args.snap.disks.v[i].from);
+	return taskrun_text(t,
+	    "%svm %s on %s\nautostart %s\nencrypted %d\n%s\n", facts,
+	    t->args.vm, t->args.host, a->autostart, t->args.volume.encrypted,
+	    def);
+}
+
+static int
+begin(struct repository *r, struct err *err)
+{
+	const bool is_empty = unlink(repository_cache_file(r, "empty")) == 0;
+	struct taskrun *t = r->t;
+	const char *facts;
+	int is_routine;
+
+	if (note_definition(t, err) != 0 || note_omitted(t, err) != 0 ||
+	    (facts = manifest_facts(t, err)) == NULL ||
+	    (is_routine = backup_routine_begin(r, facts, err)) < 0 ||
+	    (!is_routine && !is_empty && prepare(r, err) != 0) ||
+	    note_id(r, err) != 0)
+		return -1;
+	return store_boot_files(r, err);
+}
+
 int
 backups_step_open(struct taskrun *t, struct err *err)
 {
@@ -226,30 +287,10 @@ backups_step_open(struct taskrun *t, struct err *err)
 
 	if (make_room(t, err) != 0)
 		return -1;
-	if (open_for_backup(&r, t, err) == 0 &&
-	    (unlink(repository_cache_file(&r, "empty")) == 0 ||
-		prepare(&r, err) == 0) &&
-	    note_definition(t, err) == 0 && note_omitted(t, err) == 0 &&
-	    note_id(&r, err) == 0)
-		rc = store_boot_files(&r, err);
+	if (open_for_backup(&r, t, err) == 0)
+		rc = begin(&r, err);
 	repository_close(&r);
 	return rc == 0 ? 0 : storeprobe_report_failure(t, err);
-}
-
-/* The note "backup KEY"; NULL and why. */
-static const char *
-recall(struct taskrun *t, const char *key, struct err *err)
-{
-	const char *value;
-
-	if (taskrun_recall(t, taskrun_text(t, "backup %s", key), &value, err) !=
-	    0)
-		return NULL;
-	if (value == NULL)
-		err_set(err, ERR_FAILED,
-		    "the job has lost its note \"%s\"; run the backup again",
-		    key);
-	return value;
 }
 
 static int
@@ -657,6 +698,24 @@ write_manifest(struct repository *r, const char *id, const char *text,
 	return 0;
 }
 
+/* Checks that the store has the manifest, and returns its seal in now. A store
+ * that fails just now has reported the commit already. */
+static int
+check_stored(struct glance *now, struct repository *r, const char *id,
+    const char *before, struct err *err)
+{
+	struct err unknown;
+
+	*now = backup_browse_glance(r);
+	if (repostate_follow(r, before, now->state, &unknown) != 0) {
+		now->seal = NULL;
+		return 0;
+	}
+	return repository_has(r, id, "manifest") ?
+	    0 :
+	    missing_archive(r, id, "manifest", err);
+}
+
 /* The journal may know of backups that this machine has never seen. */
 static void
 expect_past(const struct repository *r, const char *id)
@@ -686,7 +745,8 @@ secure_key(struct repository *r)
 
 /* The backup counts, whatever becomes of the rest. The next one tries again. */
 static void
-finish(struct repository *r, const char *id, const char *manifest)
+finish(struct repository *r, const char *id, const char *manifest,
+    const char *seal)
 {
 	struct taskrun *t = r->t;
 	const char *remark = backup_changes_keep(r);
@@ -726,7 +786,9 @@ finish(struct repository *r, const char *id, const char *manifest)
 	if (r->location[0] == '/' || r->nbackups > 1 ||
 	    t->args.backup.was_full || storelogin_is_due(t))
 		storeprobe_report_backup(t);
-	repostate_refresh(r, &why);
+	backup_prune_note_owner(r, id, manifest);
+	if (remark[0] == '\0')
+		backup_routine_end(r, seal);
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
 	    is_partial(manifest) ? "partial " : "", id, repository_subject(t),
 	    t->args.backup.consistency, remark);
@@ -736,15 +798,20 @@ int
 backups_step_commit(struct taskrun *t, struct err *err)
 {
 	const char *id = recall(t, "id", err);
+	const char *before = NULL;
 	struct repository r;
+	struct glance now;
 	struct buf text;
 	int rc = -1;
 
 	if (id == NULL || snapshots_check(t, err) != 0)
 		return -1;
 	buf_init(&text, MANIFEST_MAX);
-	if (continue_backup(&r, t, err) != 0 ||
-	    repository_refresh(&r, err) != 0 ||
+	if (continue_backup(&r, t, err) != 0)
+		goto out;
+	if (backup_routine_is_hourly(t))
+		before = backup_browse_glance(&r).state;
+	if (repository_refresh(&r, err) != 0 ||
 	    compose_manifest(&text, &r, id, err) != 0)
 		goto out;
 	expect_past(&r, id);
@@ -752,7 +819,9 @@ backups_step_commit(struct taskrun *t, struct err *err)
 	if (!repository_has(&r, id, "manifest") &&
 	    write_manifest(&r, id, text.p, err) != 0)
 		goto out;
-	finish(&r, id, text.p);
+	if (check_stored(&now, &r, id, before, err) != 0)
+		goto out;
+	finish(&r, id, text.p, now.seal);
 	rc = 0;
 out:
 	buf_free(&text);

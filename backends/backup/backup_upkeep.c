@@ -117,6 +117,7 @@ delete_and_compact(struct repository *r, const struct repository_names *ids,
 		unlink(taskrun_text(r->t, "%s/%s.verified", r->cache,
 		    ids->v[i]));
 		unlink(taskrun_text(r->t, "%s/%s.tested", r->cache, ids->v[i]));
+		unlink(taskrun_text(r->t, "%s/%s.owner", r->cache, ids->v[i]));
 		unlink(taskrun_text(r->t, "%s/%s.verdict", r->cache,
 		    ids->v[i]));
 	}

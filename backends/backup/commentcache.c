@@ -1,7 +1,8 @@
 /* Caches the comments of archives, because borg waits one round trip for each.
  * The file has a line "ID COMMENT" for each archive, with the comment encoded.
  * An archive's ID is a hash that covers its comment, so a mark or a record that
- * is replaced under the same name never gets the old comment. */
+ * is replaced under the same name never gets the old comment. A new manifest
+ * has its name in place of the ID, until the next listing shows that. */
 #include "backends/backup/commentcache.h"
 
 #include <stdlib.h>
@@ -85,7 +86,7 @@ load(const struct repository *r)
 }
 
 /* borg create can print the new archive's ID, but then loads all the others for
- * its statistics. So the step that wrote it finds it by name. */
+ * its statistics. So a new one is found by its name. */
 void
 commentcache_fill(struct repository *r)
 {
@@ -97,6 +98,9 @@ commentcache_fill(struct repository *r)
 
 		if (a->comment == NULL && str_same(a->name, r->created.name))
 			a->comment = r->created.comment;
+		if (a->comment == NULL && cached.n > 0 &&
+		    str_same(a->name, cached.v[cached.n - 1].id))
+			a->comment = cached.v[cached.n - 1].comment;
 	}
 	r->created = (struct borg_archive){ .name = NULL };
 }
@@ -121,7 +125,8 @@ commentcache_save(const struct repository *r)
 
 		if (a->comment != NULL && is_needed(a))
 			buf_printf(&text, "%s %s\n",
-			    repository_encode(r->t, a->id),
+			    repository_encode(r->t,
+				a->id[0] != '\0' ? a->id : a->name),
 			    repository_encode(r->t, a->comment));
 	}
 	repository_write_cache(r, file_of(r), text.len > 0 ? text.p : "", NULL);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "backends/backup/backup_browse.h"
+#include "backends/backup/commentcache.h"
 #include "backends/backup/missing.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
@@ -42,16 +43,63 @@ repostate_matches(const struct repository *r, const char *state)
 	    str_same(text_of(r, state), repository_read_cache(r, "state"));
 }
 
-/* A repository that has lost all backups is left to the list, which reports
- * that. */
+/* A repository that lacks backups gets no state, so that whoever comes next
+ * lists it, and reports them. */
+static void
+save_if_complete(const struct repository *r, const char *state)
+{
+	if (missing_find(r).n == 0)
+		repostate_save(r, state);
+}
+
+static int
+refresh_as(struct repository *r, const char *state, struct err *err)
+{
+	if (repository_refresh(r, err) != 0)
+		return -1;
+	save_if_complete(r, state);
+	return 0;
+}
+
 int
 repostate_refresh(struct repository *r, struct err *err)
 {
-	const char *state = backup_browse_state_of(r);
+	return refresh_as(r, backup_browse_glance(r).state, err);
+}
 
-	if (repository_refresh(r, err) != 0)
-		return -1;
-	if (r->nbackups > 0 || missing_find(r).n == 0)
-		repostate_save(r, state);
+/* A state ends with the number of borg's last segment file. By write_put,
+ * write_delete and write_commit in its repository.py, a new archive takes at
+ * least four: for its data, the old manifest, the new one, and the commit. */
+static bool
+is_one_archive_later(struct taskrun *t, const char *before, const char *after)
+{
+	enum { SEGMENTS_OF_ARCHIVE = 4 };
+	const char *dot = before != NULL ? strrchr(before, '.') : NULL;
+	int64_t number;
+
+	return dot != NULL && ranges_number(&number, dot + 1, '\0') != NULL &&
+	    str_same(after,
+		taskrun_text(t, "%.*s.%" PRId64, (int)(dot - before), before,
+		    number + SEGMENTS_OF_ARCHIVE));
+}
+
+int
+repostate_follow(struct repository *r, const char *before, const char *after,
+    struct err *err)
+{
+	struct borg_archive *v;
+
+	if (r->created.name == NULL ||
+	    !is_one_archive_later(r->t, before, after))
+		return refresh_as(r, after, err);
+	v = arena_array(&r->t->mem, r->archives.n + 1, sizeof *v);
+	for (size_t i = 0; i < r->archives.n; i++)
+		v[i] = r->archives.v[i];
+	v[r->archives.n] = r->created;
+	v[r->archives.n++].id = "";
+	r->archives.v = v;
+	if (r->location[0] != '/')
+		commentcache_save(r);
+	save_if_complete(r, after);
 	return 0;
 }

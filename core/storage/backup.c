@@ -447,8 +447,6 @@ add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
 	    .backup.consistency = !live ? "stopped" :
 		frozen                  ? "frozen" :
 					  "crash",
-	    .backup.autostart =
-		hostsetup_get(model_setup(m, t->host), "boot", vm->name),
 	    .backup.has_past = has_past(vm, store, m),
 	    .backup.off = vm->ncopies == 0, .backup.manual = !is_scheduled,
 	    .backup.promised_hours = hours > 0 ? hours : 0,
@@ -542,7 +540,9 @@ add_task(struct plan *p, const struct vm *vm, struct backup_set s,
 	    .backup.can_wait = how->upkeep && (live || vm->ncopies == 0),
 	    .backup.read_back = backupstate_is_suspect(m, vm, s.store),
 	    .backup.reads_once = how->upkeep && verifies_enough(&rule),
-	    .backup.compare_ms = rule.compare_ms);
+	    .backup.compare_ms = rule.compare_ms,
+	    .backup.autostart =
+		hostsetup_get(model_setup(m, host), "boot", vm->name));
 	args = &task_step(&t, TASK_PREPARE, TASKSTEP_OPEN,
 	    "open the backups of %s%s%s", vm->name, store != NULL ? " in " : "",
 	    store != NULL ? store : "")

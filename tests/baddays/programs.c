@@ -140,6 +140,8 @@ ssh(const struct sweep_call *c)
 			fprintf(c->out, "%s/config\n%s/index.%u\n",
 			    site_vms[vm], site_vms[vm], r->version);
 	}
+	if (strstr(w[1], "cksum") != NULL)
+		fputs("4038471504 209\n", c->out);
 	return fputs("xendeck-end\n", c->out) < 0;
 }
 

@@ -101,7 +101,8 @@ commit(struct stored_repository *r)
 {
 	char old[FAKE_PATH + 20], new[sizeof old];
 
-	snprintf(old, sizeof old, "%s/index.%u", r->path, r->version++);
+	snprintf(old, sizeof old, "%s/index.%u", r->path, r->version);
+	r->version += 4; /* as many segment files as the real one takes */
 	snprintf(new, sizeof new, "%s/index.%u", r->path, r->version);
 	rename(old, new);
 }
@@ -238,6 +239,14 @@ part_of(int64_t left)
 	return left < FAKE_CHUNK ? (size_t)left : FAKE_CHUNK;
 }
 
+static struct stored_archive *
+files_cache(struct stored_repository *r)
+{
+	return str_same(getenv("BORG_FILES_CACHE_SUFFIX"), "xvdb") ?
+	    &r->cached_xvdb :
+	    &r->cached;
+}
+
 static const struct stored_file *
 find_cached(const struct stored_archive *cache, const char *path,
     const struct stat *st)
@@ -272,13 +281,13 @@ add_path(struct stored_archive *a, const struct run *x, const char *path)
 
 	if (in == NULL || fstat(fileno(in), &st) != 0)
 		_exit(ERROR);
-	old = find_cached(&x->r->cached, path, &st);
+	old = find_cached(files_cache(x->r), path, &st);
 	add_file(a, path)->time_s = st.st_mtime;
 	fprintf(x->c->err, "{\"type\": \"file_status\", \"status\": \"%c\"}\n",
 	    old != NULL ? 'U' : 'A');
 	fflush(x->c->err);
 	if (old != NULL)
-		append_cached(a, &x->r->cached, old);
+		append_cached(a, files_cache(x->r), old);
 	else
 		append_stream(a, in);
 	fclose(in);
@@ -299,7 +308,7 @@ store(const struct run *x, struct stored_archive *a)
 	copy_repository(&all->redo, x->r);
 	all->redo.archives[all->redo.n++] = *a;
 	if (option(x, "--paths-from-stdin") != NULL)
-		all->redo.cached = *a;
+		*files_cache(&all->redo) = *a;
 	commit(&all->redo);
 	change(x->r);
 	return 0;

@@ -41,7 +41,7 @@ struct stored_repository {
 	bool is_append_only; /* it refuses to repair its files */
 	bool hides_log;      /* as a wrapper of borg may */
 	char reserve[16];
-	struct stored_archive cached; /* the files cache */
+	struct stored_archive cached, cached_xvdb; /* each disk's files cache */
 	size_t n;
 	struct stored_archive archives[STORED_ARCHIVES];
 };

@@ -61,6 +61,8 @@ set_up_backups(void)
 		backups_add();
 	assert_true(PIN(1, .backup.note = "old"));
 	mark_damaged(4);
+	/* As if another machine had made it. */
+	unlink(guest_text(BACKUPS_CACHE "/%s.owner", backups_id(2)));
 }
 
 static void
@@ -330,6 +332,7 @@ test_a_doubt_about_the_owner_spares_a_backup(void **state)
 	(void)state;
 	sweep_start(&(struct sweep){
 	    .fakes = backups_fakes, .set_up = set_up_backups });
+	unlink(guest_text(BACKUPS_CACHE "/%s.owner", backups_id(0)));
 	backups_answer(guest_text("borg * extract *%s.manifest ",
 			   backups_id(0)),
 	    2, "", BACKUPS_LOG("ERROR", "ConnectionClosed", "closed"));
