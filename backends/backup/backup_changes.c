@@ -469,6 +469,38 @@ backup_changes_store(struct repository *r, const char *id,
 	return bytes;
 }
 
+static bool
+is_unchanged(struct repository *r, const struct tracked_disk *d)
+{
+	struct store s = { .r = r,
+		.t = r->t,
+		.host = r->t->args.host,
+		.path = d->snapshot,
+		.vdev = d->vdev };
+	struct err why;
+	bool is_same = d->base[0] != '\0' &&
+	    volume_look(&s.snapshot, s.t, s.host, s.path, "raw", &why) == 0 &&
+	    s.snapshot.present && s.snapshot.valid &&
+	    list_changes(&s, &why) == 0 && s.read.n == 0 &&
+	    !is_comparison_due(&s);
+
+	segments_free(&s.segments);
+	ranges_free(&s.read);
+	ranges_free(&s.written);
+	return is_same;
+}
+
+bool
+backup_changes_are_none(struct repository *r)
+{
+	if (r->t->args.backup.tracked.n != r->t->args.disks.n)
+		return false;
+	for (size_t i = 0; i < r->t->args.backup.tracked.n; i++)
+		if (!is_unchanged(r, &r->t->args.backup.tracked.v[i]))
+			return false;
+	return true;
+}
+
 /* Whether another store of the VM's rule needs that mark. */
 static bool
 is_for_other_store(struct taskrun *t, const char *mark)

@@ -18,5 +18,8 @@ void backup_changes_forget(const struct repository *r, const char *vdev);
 /* Once the backup is complete: makes its snapshots the base of the next one. A
  * failure only costs a full read, so it returns a remark on that, or "". */
 const char *backup_changes_keep(struct repository *r);
+/* Whether no tracked disk's snapshot differs from its base, and no comparison
+ * is due. Any doubt counts as a change. */
+bool backup_changes_are_none(struct repository *r);
 
 #endif

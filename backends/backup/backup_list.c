@@ -8,6 +8,7 @@
 #include "backends/backup/backup_browse.h"
 #include "backends/backup/backup_ls.h"
 #include "backends/backup/backup_surge.h"
+#include "backends/backup/backup_unchanged.h"
 #include "backends/backup/backups.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/fileaccess.h"
@@ -154,7 +155,7 @@ print_newest(const struct repository *r, const char *cluster, const char *name)
 {
 	printf("\tnewest\t%s\t%s\t%s\t%lld\n", cluster, field_of(r->t, name),
 	    taskrun_store_name(r->t),
-	    (long long)backup_id_ms(repository_last_good(r)));
+	    (long long)backup_unchanged_until_ms(r, repository_last_good(r)));
 }
 
 static void

@@ -1,6 +1,7 @@
 /* The steps that make a backup: open, store for each disk, and commit. Until
  * commit has written the manifest, the archives are no backup, and the next
- * prune deletes them. */
+ * prune deletes them. If the VM may be unchanged, open leaves its boot files to
+ * the first disk's step, which compares all disks: backup_unchanged.h. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +15,7 @@
 #include "backends/backup/backup_prune.h"
 #include "backends/backup/backup_routine.h"
 #include "backends/backup/backup_surge.h"
+#include "backends/backup/backup_unchanged.h"
 #include "backends/backup/catalog.h"
 #include "backends/backup/keycopy.h"
 #include "backends/backup/manifest.h"
@@ -29,9 +31,15 @@
 #include "backends/pool/spacewatch.h"
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
+#include "core/storage/backup.h"
 #include "core/xen/defread.h"
 #include "core/xen/needs.h"
 #include "core/xen/progress.h"
+
+/* Notes of the job. */
+#define MAY_STAND                                                              \
+	"backup may stand"     /* the last one's ID, until it is decided */
+#define STANDS "backup stands" /* that ID, if nothing has changed */
 
 struct archive_sink {
 	struct sink sink;
@@ -242,13 +250,12 @@ backups_step_check(struct taskrun *t, struct err *err)
 /* Returns what the manifest depends on, for backup_routine_begin; NULL and why.
  */
 static const char *
-manifest_facts(struct taskrun *t, struct err *err)
+manifest_facts(struct taskrun *t, const char *def, struct err *err)
 {
 	const struct backup_args *a = &t->args.backup;
-	const char *def = recall(t, "def", err);
 	const char *facts = a->omitted.n > 0 ? recall(t, "omitted", err) : "";
 
-	if (def == NULL || facts == NULL)
+	if (facts == NULL)
 		return NULL;
 	for (size_t i = 0; i < t->args.disks.n; i++)
 		facts =
@@ -267,16 +274,23 @@ begin(struct repository *r, struct err *err)
 {
 	const bool is_empty = unlink(repository_cache_file(r, "empty")) == 0;
 	struct taskrun *t = r->t;
-	const char *facts;
+	const char *def, *facts;
 	int is_routine;
 
 	if (note_definition(t, err) != 0 || note_omitted(t, err) != 0 ||
-	    (facts = manifest_facts(t, err)) == NULL ||
+	    (def = recall(t, "def", err)) == NULL ||
+	    (facts = manifest_facts(t, def, err)) == NULL ||
 	    (is_routine = backup_routine_begin(r, facts, err)) < 0 ||
 	    (!is_routine && !is_empty && prepare(r, err) != 0) ||
 	    note_id(r, err) != 0)
 		return -1;
-	return store_boot_files(r, err);
+	taskrun_forget(t, MAY_STAND); /* this step may be repeated */
+	if (!is_routine || !backup_unchanged_is_possible(r, def))
+		return store_boot_files(r, err);
+	if (taskrun_note(t, "backup def host", t->args.backup.def_host, err) !=
+	    0)
+		return -1;
+	return taskrun_note(t, MAY_STAND, r->backups[r->nbackups - 1].id, err);
 }
 
 int
@@ -516,6 +530,30 @@ continue_backup(struct repository *r, struct taskrun *t, struct err *err)
 	return 0;
 }
 
+/* Returns 1 if the last backup stands for this one; else 0, once the boot files
+ * are stored; or -1 and why. */
+static int
+decide_unchanged(struct repository *r, struct err *err)
+{
+	struct taskrun *t = r->t;
+	const char *stands, *last, *host;
+
+	if (taskrun_recall(t, STANDS, &stands, err) != 0 ||
+	    taskrun_recall(t, MAY_STAND, &last, err) != 0)
+		return -1;
+	if (stands != NULL || last == NULL)
+		return stands != NULL;
+	if (backup_changes_are_none(r))
+		return taskrun_note(t, STANDS, last, err) == 0 ? 1 : -1;
+	if ((host = recall(t, "def host", err)) == NULL)
+		return -1;
+	t->args.backup.def_host = host;
+	if (store_boot_files(r, err) != 0)
+		return -1;
+	taskrun_forget(t, MAY_STAND);
+	return 0;
+}
+
 static int
 open_and_store(struct taskrun *t, struct err *err)
 {
@@ -523,9 +561,11 @@ open_and_store(struct taskrun *t, struct err *err)
 	int rc = continue_backup(&r, t, err);
 
 	if (rc == 0)
+		rc = decide_unchanged(&r, err);
+	if (rc == 0)
 		rc = store_disk(&r, err);
 	repository_close(&r);
-	return rc;
+	return rc < 0 ? -1 : 0;
 }
 
 /* borg drops the data of a broken archive only at its next change, which a
@@ -743,6 +783,28 @@ secure_key(struct repository *r)
 	return "; its key was replaced by its copy";
 }
 
+/* Returns a remark about the store's early pruning and its catalog, or "". */
+static const char *
+tend_store(const struct repository *r)
+{
+	struct taskrun *t = r->t;
+	const char *early = backup_prune_take_news(r), *remark = "";
+	struct err why;
+
+	if (early != NULL) {
+		printf(PROGRESS_WARNING " %s\n", early);
+		remark = taskrun_text(t, "; %s", early);
+	}
+	if (catalog_update(t, r->nbackups == 1, &why) != 0)
+		remark = taskrun_text(t, "%s; the settings are not stored: %s",
+		    remark, why.msg);
+	/* A first backup has many logins already; its pruning measures. */
+	if (r->location[0] == '/' || r->nbackups > 1 ||
+	    t->args.backup.was_full || storelogin_is_due(t))
+		storeprobe_report_backup(t);
+	return remark;
+}
+
 /* The backup counts, whatever becomes of the rest. The next one tries again. */
 static void
 finish(struct repository *r, const char *id, const char *manifest,
@@ -751,15 +813,10 @@ finish(struct repository *r, const char *id, const char *manifest,
 	struct taskrun *t = r->t;
 	const char *remark = backup_changes_keep(r);
 	const struct missing missing = missing_find(r);
-	const char *early = backup_prune_take_news(r);
-	struct err why;
+	const char *boot = NULL;
 
 	remark = taskrun_text(t, "%s%s", backup_surge_report(r), remark);
 	remark = taskrun_text(t, "%s%s", backup_difference_settle(r), remark);
-	if (early != NULL) {
-		printf(PROGRESS_WARNING " %s\n", early);
-		remark = taskrun_text(t, "%s; %s", remark, early);
-	}
 	if (missing.n > 0)
 		remark = taskrun_text(t, "; %s%s", missing_report(&missing, r),
 		    remark);
@@ -779,51 +836,69 @@ finish(struct repository *r, const char *id, const char *manifest,
 			    what);
 	}
 	remark = taskrun_text(t, "%s%s", remark, secure_key(r));
-	if (catalog_update(t, r->nbackups == 1, &why) != 0)
-		remark = taskrun_text(t, "%s; the settings are not stored: %s",
-		    remark, why.msg);
-	/* A first backup has many logins already; its pruning measures. */
-	if (r->location[0] == '/' || r->nbackups > 1 ||
-	    t->args.backup.was_full || storelogin_is_due(t))
-		storeprobe_report_backup(t);
+	remark = taskrun_text(t, "%s%s", remark, tend_store(r));
 	backup_prune_note_owner(r, id, manifest);
-	if (remark[0] == '\0')
+	if (remark[0] == '\0' && backup_routine_is_hourly(t) &&
+	    taskrun_recall(t, "backup needs", &boot, NULL) == 0) {
+		backup_unchanged_begin(r, boot != NULL ? boot : "");
 		backup_routine_end(r, seal);
+	}
 	printf("%sbackup %s of %s is stored (consistency: %s)%s\n",
 	    is_partial(manifest) ? "partial " : "", id, repository_subject(t),
 	    t->args.backup.consistency, remark);
 }
 
+static int
+commit(struct repository *r, const char *id, struct buf *text, struct err *err)
+{
+	const char *before = backup_routine_is_hourly(r->t) ?
+	    backup_browse_glance(r).state :
+	    NULL;
+	struct glance now;
+
+	if (repository_refresh(r, err) != 0 ||
+	    compose_manifest(text, r, id, err) != 0)
+		return -1;
+	expect_past(r, id);
+	/* An interrupted run of this step may have written it. */
+	if ((!repository_has(r, id, "manifest") &&
+		write_manifest(r, id, text->p, err) != 0) ||
+	    check_stored(&now, r, id, before, err) != 0)
+		return -1;
+	finish(r, id, text->p, now.seal);
+	return 0;
+}
+
+/* unused_id has the time at which this job began, before its snapshots. */
+static int
+commit_unchanged(struct repository *r, const char *id, const char *unused_id,
+    struct err *err)
+{
+	const char *remark;
+
+	if (backup_unchanged_confirm(r, id, backup_id_ms(unused_id), err) != 0)
+		return -1;
+	remark = tend_store(r);
+	printf("backup %s of %s is still current: nothing has changed%s\n", id,
+	    repository_subject(r->t), remark);
+	return 0;
+}
+
 int
 backups_step_commit(struct taskrun *t, struct err *err)
 {
-	const char *id = recall(t, "id", err);
-	const char *before = NULL;
+	const char *id = recall(t, "id", err), *stands;
+	struct buf text = BUF_INIT(MANIFEST_MAX);
 	struct repository r;
-	struct glance now;
-	struct buf text;
-	int rc = -1;
+	int rc;
 
-	if (id == NULL || snapshots_check(t, err) != 0)
+	if (id == NULL || taskrun_recall(t, STANDS, &stands, err) != 0 ||
+	    snapshots_check(t, err) != 0)
 		return -1;
-	buf_init(&text, MANIFEST_MAX);
-	if (continue_backup(&r, t, err) != 0)
-		goto out;
-	if (backup_routine_is_hourly(t))
-		before = backup_browse_glance(&r).state;
-	if (repository_refresh(&r, err) != 0 ||
-	    compose_manifest(&text, &r, id, err) != 0)
-		goto out;
-	expect_past(&r, id);
-	/* An interrupted run of this step may have written it. */
-	if (!repository_has(&r, id, "manifest") &&
-	    write_manifest(&r, id, text.p, err) != 0)
-		goto out;
-	if (check_stored(&now, &r, id, before, err) != 0)
-		goto out;
-	finish(&r, id, text.p, now.seal);
-	rc = 0;
-out:
+	rc = continue_backup(&r, t, err);
+	if (rc == 0)
+		rc = stands != NULL ? commit_unchanged(&r, stands, id, err) :
+				      commit(&r, id, &text, err);
 	buf_free(&text);
 	repository_close(&r);
 	return rc;

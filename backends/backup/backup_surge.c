@@ -9,6 +9,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "backends/backup/backup_routine.h"
 #include "backends/backup/manifest.h"
 #include "backends/backup/successor.h"
 #include "backends/step/files.h"
@@ -204,7 +205,7 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 {
 	const struct backup_args *a = &r->t->args.backup;
 	const struct surge_news news = { a->held_s, a->acked_s, a->reverted_s,
-		a->restored_s };
+		a->restored_s, backup_routine_is_hourly(r->t) };
 	struct surge_point *v = backup_surge_points(r), *p = &v[r->nbackups];
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	const char *base = NULL;

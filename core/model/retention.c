@@ -115,10 +115,23 @@ ends_schedule(const struct entry *e, size_t n, size_t i,
 	return true;
 }
 
+/* Returns the last time for which the backup stands. An idle one has the
+ * promises of all the hours that have needed none of their own. */
+static int64_t
+stands_until_s(const struct entry *e, size_t n, size_t i)
+{
+	const struct surge_point *p = e[i].p;
+	const int64_t gap_s = i + 1 < n ? e[i + 1].p->at_s - p->at_s : 0;
+
+	if (!surge_is_idle(&p->r) || gap_s <= HOUR_S)
+		return p->at_s;
+	return p->at_s + (gap_s < SURGE_IDLE_S ? gap_s : SURGE_IDLE_S);
+}
+
 static int64_t
 age_s(const struct entry *e, size_t n, size_t i)
 {
-	return llabs(e[n - 1].p->at_s - e[i].p->at_s);
+	return llabs(e[n - 1].p->at_s - stands_until_s(e, n, i));
 }
 
 /* Of a backup that stays for its hour. The last of a day will be a daily one.
@@ -202,7 +215,8 @@ keep_before_bursts(const struct entry *e, size_t n)
 		if (burst > 0)
 			*e[burst - 1].worth = RETENTION_FIRM;
 		for (size_t i = burst; i-- > 0 &&
-		     llabs(p->at_s - e[i].p->at_s) <= BEFORE_BURST_S;)
+		     llabs(p->at_s - stands_until_s(e, n, i)) <=
+			 BEFORE_BURST_S;)
 			raise_to(e[i].worth, RETENTION_SPARE);
 	}
 }

@@ -67,18 +67,26 @@ limit_by(const struct surge_record *r, int64_t span_s, int64_t data_kb)
 }
 
 /* Whether that change exceeds the limits of more than three quarters of the
- * recent ones of those n backups. So working hours count as usual. */
+ * recent ones of those n backups. So working hours count as usual. An idle hour
+ * counts as a backup without a change, also one just before v[n]. */
 static bool
 is_unusual(const struct surge_point *v, size_t n, int64_t kb, int64_t span_s,
     int64_t data_kb)
 {
 	size_t known = 0, exceeded = 0;
 
-	while (n-- > 0 && known < USUAL_MOST)
-		if (is_plain(&v[n].r)) {
+	for (; n > 0 && known < USUAL_MOST; n--) {
+		const struct surge_record *r = &v[n - 1].r;
+		const size_t idle =
+		    (size_t)least(v[n].r.idle, USUAL_MOST - (int64_t)known);
+
+		known += idle;
+		exceeded += kb > 0 && data_kb > 0 ? idle : 0;
+		if (is_plain(r) && known < USUAL_MOST) {
 			known++;
-			exceeded += kb > limit_by(&v[n].r, span_s, data_kb);
+			exceeded += kb > limit_by(r, span_s, data_kb);
 		}
+	}
 	return known >= USUAL_LEAST && 4 * exceeded > 3 * known;
 }
 
@@ -160,6 +168,20 @@ surge_is_acked(int64_t held_s, int64_t acked_s, int64_t now_s)
 	    (acked_s <= now_s + HOUR_S || held_s > now_s);
 }
 
+/* An outage after an idle backup counts too. That can only make the judge
+ * stricter, and so needs no record of which hours were checked. */
+static int64_t
+count_idle_hours(const struct surge_point *p, const struct surge_point *before,
+    struct surge_news news)
+{
+	const int64_t gap_s = p->at_s - before->at_s;
+
+	if (!news.is_hourly || !surge_is_idle(&before->r) ||
+	    gap_s > SURGE_IDLE_S + HOUR_S)
+		return 0;
+	return most(0, (gap_s - HOUR_S / 2) / HOUR_S);
+}
+
 /* Whoever goes back has not accepted the recent surges, so they are forgotten.
  */
 static void
@@ -168,7 +190,8 @@ inherit(struct surge_point *p, const struct surge_point *before,
 {
 	const struct surge_record *was = &before->r;
 
-	p->r.span_s = most(0, p->at_s - before->at_s);
+	p->r.idle = count_idle_hours(p, before, news);
+	p->r.span_s = most(0, p->at_s - before->at_s - p->r.idle * HOUR_S);
 	for (size_t i = 0; i < was->nholds; i++)
 		if (!surge_is_acked(was->holds_s[i], news.acked_s, p->at_s))
 			surge_add_hold(&p->r, was->holds_s[i]);

@@ -18,11 +18,14 @@ enum surge_kind {
 
 enum { SURGE_BURSTS = 8, SURGE_HOLDS = 5, SURGE_ID = 24, SURGE_COUNTS = 5 };
 
+enum { SURGE_IDLE_S = 25 * 3600 }; /* the longest day */
+
 /* What a backup says of itself. A zeroed one is that of an earlier release. */
 struct surge_record {
 	bool is_known;       /* the next three are */
 	int64_t kb, data_kb; /* that changed; that the VM has */
-	int64_t span_s;      /* since the backup before it */
+	int64_t span_s;      /* since the backup before it, or the idle hours */
+	int64_t idle;        /* hours before it that have needed no backup */
 	enum surge_kind kind;
 	int64_t packed;  /* disks whose figures are borg's, and so compressed */
 	bool is_excused; /* it is a burst that has no hold of its own */
@@ -56,11 +59,15 @@ struct surge_news {
 	int64_t acked_s; /* the surges after earlier points are acknowledged */
 	int64_t reverted_s; /* its last rewind, restore or rollback */
 	int64_t restored_s; /* the time of the point that it has got then */
+	bool is_hourly;     /* its hours without a write get no backup */
 };
 
 /* The text is one word. Reading ends at a blank, and skips unknown items. */
 void surge_read(struct surge_record *r, const char *text);
 void surge_put(struct buf *out, const struct surge_record *r);
+/* Whether nothing had changed. Only such a backup may stand for the hours up to
+ * the next one, and for at most SURGE_IDLE_S. */
+bool surge_is_idle(const struct surge_record *r);
 bool surge_has_counts(const struct surge_record *r);
 
 /* In a full list, the oldest gives way, but never the first hold. */

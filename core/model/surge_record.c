@@ -45,6 +45,12 @@ surge_add_hold(struct surge_record *r, int64_t at_s)
 }
 
 bool
+surge_is_idle(const struct surge_record *r)
+{
+	return r->is_known && r->kb == 0;
+}
+
+bool
 surge_has_counts(const struct surge_record *r)
 {
 	for (size_t i = 0; i < SURGE_COUNTS; i++)
@@ -73,6 +79,8 @@ surge_read(struct surge_record *r, const char *text)
 			r->kind = SURGE_EXPLAINED;
 		} else if (read_item(v, 1, text, "packed")) {
 			r->packed = v[0];
+		} else if (read_item(v, 1, text, "idle")) {
+			r->idle = v[0];
 		} else if (read_item(v, 1, text, "hours")) {
 			r->hours = v[0];
 		} else if (read_item(v, SURGE_COUNTS, text, "keep")) {
@@ -104,6 +112,8 @@ surge_put(struct buf *out, const struct surge_record *r)
 	buf_puts(out, r->is_manual ? ",manual" : "");
 	if (r->packed != 0)
 		buf_printf(out, ",packed:%" PRId64, r->packed);
+	if (r->idle != 0)
+		buf_printf(out, ",idle:%" PRId64, r->idle);
 	if (r->hours != 0)
 		buf_printf(out, ",hours:%" PRId64, r->hours);
 	for (size_t i = 0; surge_has_counts(r) && i < SURGE_COUNTS; i++)

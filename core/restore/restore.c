@@ -16,6 +16,7 @@
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
 #include "core/restore/restoretest.h"
+#include "core/storage/backup_current.h"
 #include "core/storage/backup_repair.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defidentity.h"
@@ -88,7 +89,9 @@ restore_check_newest(const struct manifest *x, const struct model *m,
 	const struct hostcopy *c = vm != NULL ? lost_replica(m, vm) : NULL;
 	char ways[LOST_TEXT];
 
-	if (c == NULL || c->r.ms < backup_id_ms(x->id))
+	if (c == NULL ||
+	    c->r.ms < backup_current_ms(inventory_of(m), x->cluster,
+			  x->repository, x->id))
 		return 0;
 	return err_set(err, ERR_REFUSED,
 	    "the replica of %s is newer than backup %s. %s", x->vm, x->id,

@@ -9,6 +9,7 @@
 #include "core/pools/copies.h"
 #include "core/protect/remedy.h"
 #include "core/storage/backup.h"
+#include "core/storage/backup_current.h"
 
 static bool
 has_cause(const struct timeline_point *p, enum aside_cause cause)
@@ -64,6 +65,17 @@ wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
 	    last->id, t->name, last->store, t->name, t->name, p->name);
 }
 
+static int64_t
+current_ms(const struct timeline_point *p, const struct model *m)
+{
+	const struct backup *b = p->backup;
+
+	if (b == NULL)
+		return p->ms;
+	return backup_current_ms(inventory_of(m), b->cluster, b->repository,
+	    b->id);
+}
+
 int
 wayback_check_replica(const struct timeline *t, const struct timeline_point *p,
     int64_t until_ms, const struct model *m, struct err *err)
@@ -73,8 +85,8 @@ wayback_check_replica(const struct timeline *t, const struct timeline_point *p,
 	    NULL;
 	const uint32_t home = c != NULL ? current_holder(m, t->vm) : MODEL_NONE;
 
-	if (home == MODEL_NONE || c->r.ms < p->ms || c->r.ms > until_ms ||
-	    lost_rejection(m, t->vm).cause != NULL ||
+	if (home == MODEL_NONE || c->r.ms < current_ms(p, m) ||
+	    c->r.ms > until_ms || lost_rejection(m, t->vm).cause != NULL ||
 	    copies_check_volumes(m, t->vm, home, NULL) == 0)
 		return 0;
 	return remedy_refuse(err,

@@ -32,6 +32,9 @@ static struct attack {
 	int next, left;
 } attacks[SITE_VMS];
 
+/* For so many more hours, its guest does no work. */
+static int idle_hours[SITE_VMS];
+
 static int
 below(int n)
 {
@@ -60,7 +63,10 @@ go_on_attacking(int vm)
 static void
 let_guest_write(int vm)
 {
-	truth_write(vm, TRUTH_WORK, below(IMAGE_CHUNKS), 1);
+	if (idle_hours[vm] > 0)
+		idle_hours[vm]--;
+	else
+		truth_write(vm, TRUTH_WORK, below(IMAGE_CHUNKS), 1);
 	if (vm == JOB_VM && time(NULL) % DAY_S / HOUR_S == JOB_HOUR) {
 		tally(TALLY_JOB);
 		truth_write(vm, TRUTH_WORK, 0, JOB_CHUNKS);
@@ -158,6 +164,16 @@ attack(int vm)
 	/* It may begin just before a backup. */
 	truth_write(vm, attacks[vm].how, attacks[vm].next++, 1);
 	if (one_in(2))
+		pass_hour();
+}
+
+/* Other events may come before it ends. */
+static void
+fall_idle(int vm)
+{
+	lockstep_say("IDLE: %s", site_vms[vm]);
+	idle_hours[vm] = 4 + below(6);
+	for (int i = 0; i < 3; i++)
 		pass_hour();
 }
 
@@ -339,6 +355,7 @@ static const struct {
 } events[] = {
 	{ 22, pass_hours },
 	{ 7, pass_days },
+	{ 3, fall_idle },
 	{ 7, attack },
 	{ 3, upgrade },
 	{ 5, decay_disk },

@@ -87,7 +87,7 @@ promises_reason(const struct promised_backup *b)
 		return "a week of daily and manual backups";
 	if (is_held(b))
 		return held;
-	if (age_s < DAY_S)
+	if (time(NULL) - b->current_s < DAY_S)
 		return hourly;
 	return time(NULL) - b->burst_s < WEEK_S ? before_burst : NULL;
 }
@@ -146,7 +146,7 @@ find_new_backups(int vm, int host, bool is_manual)
 		if (!str_same(dot, ".manifest"))
 			continue;
 		memcpy(b.id, name, (size_t)(dot - name));
-		b.at_s = utc_parse_ms(b.id) / 1000;
+		b.at_s = b.current_s = utc_parse_ms(b.id) / 1000;
 		if (is_known(&b))
 			continue;
 		b.stored = image_of(&archive_of(&b, "xvda")->data);
@@ -193,9 +193,30 @@ has_store_changed(int vm)
 	return seen[vm] != before;
 }
 
+/* An hour without a backup gives its promise to the last one. */
+static void
+review_current(struct base *base)
+{
+	struct promised_backup *b = base->backup;
+	char said[128];
+
+	if (b == NULL)
+		return;
+	snprintf(said, sizeof said, "%.16s of %s in on-%s is still current",
+	    b->id, site_vms[b->vm], site_hosts[b->host]);
+	if (strstr(site_output(), said) == NULL)
+		return;
+	tally_check(TALLY_CURRENT,
+	    image_same(b->state->image, truth_of(b->vm)->image),
+	    "backup %s of %s is not current", b->id, site_vms[b->vm]);
+	b->current_s = base->since_s = base->quiet_s = time(NULL);
+}
+
 static void
 review_backups(int vm, bool is_manual)
 {
+	FOR_EACH_SITE_HOST (host)
+		review_current(&bases[vm][host]);
 	if (!has_store_changed(vm))
 		return;
 	FOR_EACH_SITE_HOST (host)

@@ -9,7 +9,7 @@
 struct promised_backup {
 	int vm, host; /* that has its store */
 	char id[FAKE_NAME];
-	int64_t at_s;
+	int64_t at_s, current_s; /* the second: when the VM last had its data */
 	const struct state *state;
 	struct image stored; /* with the decay that it has read */
 	bool is_manual, is_kept, is_rotten, is_gone;

@@ -10,7 +10,7 @@
 #include "core/storage/backup.h"
 #include "tests/sweep/backups.h"
 
-#define MORE(...)  (&(struct stepargs){ __VA_ARGS__ })
+#define NEWEST     "\tnewest\tc\tdb\tmain\t"
 #define REPOSITORY "state/backups/c/db"
 #define HOURLY                                                                 \
 	"backups = ( { match = \"db\"; every = \"daily\"; hourly = true; } );"
@@ -113,11 +113,11 @@ expect_current(void)
 	    "the newest backup lacks the kernel");
 }
 
-/* Returns how often that hour has started borg. */
+/* Returns how often that hour has started borg on the VM's repository. */
 static unsigned
 count_starts(const struct stepargs *more)
 {
-	backups_watch("borg *");
+	backups_watch("borg */c/db*");
 	EXPECT(run_hour(more), "the backup fails");
 	expect_current();
 	return backups_seen();
@@ -193,6 +193,7 @@ sweep_hour(void (*set_up)(void))
 	sweep_run(&(struct sweep){ .settings = HOURLY,
 	    .fakes = backups_fakes,
 	    .trusted = "cat changes",
+	    .faults = SWEEP_BIT(SWEEP_LIE) | SWEEP_BIT(SWEEP_KILL),
 	    .set_up = set_up,
 	    .run = plain_hour,
 	    .check = check_hour,
@@ -204,6 +205,13 @@ test_an_hour_with_a_write(void **state)
 {
 	(void)state;
 	sweep_hour(set_up_write);
+}
+
+static void
+test_an_hour_without_a_write(void **state)
+{
+	(void)state;
+	sweep_hour(set_up_hours);
 }
 
 /* --- Routine backups --- */
@@ -261,6 +269,202 @@ test_stored_is_said_after_a_check(void **state)
 	assert_false(sweep_said("is stored"));
 }
 
+/* --- Hours without a write --- */
+
+static void
+test_an_idle_hour_starts_no_borg(void **state)
+{
+	time_t began = 0;
+
+	(void)state;
+	start();
+	for (int hour = 2; hour < 23; hour++) {
+		began = time(NULL) + HOUR_MS / 1000;
+		assert_int_equal(count_starts(NULL), 0);
+		BACKUPS_SAID(guest_text("%s of db is still current",
+		    newest_id()));
+	}
+	assert_int_equal(fake_count("alpha", "*/xd*"), GUEST_DISKS);
+
+	/* A listing must not take these hours back. */
+	assert_true(SWEEP_STEP(LIST, "alpha", .list.clusters = "c",
+	    .list.backups = "index"));
+	assert_in_range(strtoll(strstr(sweep_output(), NEWEST) + strlen(NEWEST),
+			    NULL, 10) /
+		1000,
+	    began, time(NULL));
+
+	/* Each day has a backup, which tells the judge of surges. */
+	sweep_pass(HOUR_MS);
+	assert_int_not_equal(count_starts(NULL), 0);
+	assert_non_null(strstr(newest_part("manifest")->comment, ",idle:22"));
+	assert_int_equal(count_starts(NULL), 0);
+
+	/* The first hour after a write is stored too. */
+	write_last_disk();
+	count_starts(NULL);
+	count_starts(NULL);
+	assert_int_equal(count_starts(NULL), 0);
+	assert_int_equal(count_backups(), 5);
+}
+
+static void
+write_first_disk(void)
+{
+	fake_scribble(backups_disk(), 0, 1);
+}
+
+static void
+trim_disk(void)
+{
+	fake_discard(backups_disk(), 0, 1);
+}
+
+static void
+grow_disk(void)
+{
+	backups_disk()->bytes += FAKE_CHUNK;
+}
+
+static void
+update_kernel(void)
+{
+	fake_put_text("alpha", BACKUPS_KERNEL, "Linus");
+}
+
+static void
+edit_definition(void)
+{
+	fake_put_text("alpha", GUEST_DEFINITION,
+	    guest_text("%svcpus = 2\n", fake_text("alpha", GUEST_DEFINITION)));
+}
+
+static void
+edit_settings(void)
+{
+	sweep_conf()->backups[0].keep_daily++;
+}
+
+static void
+lose_base(void)
+{
+	fake_remove(fake_match("alpha", "*xdbase*data"));
+}
+
+static void
+lose_newest(void)
+{
+	stored_delete(backups_repository(), guest_text("%s.*", newest_id()));
+}
+
+/* Whoever lists them sees the loss, but raises no alarm. */
+static void
+lose_older_and_list(void)
+{
+	stored_delete(backups_repository(),
+	    guest_text("%.16s.xvda", backups_repository()->archives[0].name));
+	assert_true(SWEEP_STEP(LIST, "alpha", .list.clusters = "c",
+	    .list.backups = "index"));
+}
+
+/* The other one has had as many transactions. */
+static void
+swap_disk_of_store(void)
+{
+	backups_write_file(REPOSITORY "/config", "[repository]\nid = 2\n");
+}
+
+static void
+mark_newest_damaged(void)
+{
+	backups_write_file(guest_text(BACKUPS_CACHE "/%s.verified",
+			       newest_id()),
+	    "FAILED 2027-01-04\n");
+}
+
+static void
+mark_repository_damaged(void)
+{
+	backups_write_file(BACKUPS_CACHE "/damaged", "");
+}
+
+static void
+fail_once(void)
+{
+	backups_answer("borg *", 2, "", "");
+	assert_false(run_hour(&(struct stepargs){ .backup.full = true }));
+	backups_forget_answers();
+}
+
+static void
+test_each_change_or_doubt_is_stored(void **state)
+{
+	static void (*const events[])(void) = { write_first_disk,
+		write_last_disk, trim_disk, grow_disk, update_kernel,
+		edit_definition, edit_settings, lose_base, lose_newest,
+		lose_older_and_list, swap_disk_of_store, mark_newest_damaged,
+		mark_repository_damaged, fail_once };
+	static const struct stepargs news[] = {
+		{ .backup.compare_ms = 2 * HOUR_MS },
+		{ .backup.full = true },
+		{ .backup.read_back = true },
+		{ .backup.autostart = "db.cfg" },
+		{ .backup.reverted_s = 1 },
+		{ .backup.hold_s = 1 },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof events / sizeof *events; i++) {
+		start();
+		events[i]();
+		count_starts(NULL);
+		EXPECT(sweep_said("is stored"), "event %zu stores nothing", i);
+	}
+	for (size_t i = 0; i < sizeof news / sizeof *news; i++) {
+		start();
+		count_starts(&news[i]);
+		EXPECT(sweep_said("is stored"), "news %zu stores nothing", i);
+	}
+}
+
+static void
+test_a_store_that_fails_is_not_current(void **state)
+{
+	(void)state;
+	start();
+	assert_int_equal(rename("state/backups", "unmounted"), 0);
+	BACKUPS_REFUSED(plain_hour(), "has vanished");
+
+	start();
+	assert_int_equal(mkdir(REPOSITORY "/lock.exclusive", 0700), 0);
+	backups_write_file(REPOSITORY "/lock.exclusive/laptop@1.7-0", "");
+	backups_repository()->is_locked = true;
+	BACKUPS_REFUSED(plain_hour(), "waits for a lock");
+}
+
+static bool is_loss_due;
+
+static void
+lose_newest_before_commit(const char *step)
+{
+	if (is_loss_due && strcmp(step, "commit") == 0)
+		lose_newest();
+}
+
+static void
+test_current_is_said_after_a_check(void **state)
+{
+	static const struct sweep s = { .settings = HOURLY,
+		.fakes = backups_fakes,
+		.set_up = set_up_hours,
+		.before_step = lose_newest_before_commit };
+
+	(void)state;
+	sweep_start(&s);
+	is_loss_due = true;
+	BACKUPS_REFUSED(plain_hour(), "cannot verify that");
+}
+
 /* --- Pruning --- */
 
 static void
@@ -269,13 +473,14 @@ test_pruning_waits_for_six_hours(void **state)
 	(void)state;
 	start();
 	assert_true(PRUNE(.backup.can_wait = true));
-	for (size_t hour = 1; hour <= 6; hour++) {
+	for (size_t hour = 2; hour <= 6; hour += 2) {
+		sweep_pass(HOUR_MS);
 		write_last_disk();
 		assert_int_equal(count_starts(NULL), ROUTINE_STARTS);
 		backups_watch("borg *");
 		assert_true(PRUNE(.backup.can_wait = true));
 		assert_int_equal(backups_seen(), hour < 6 ? 0 : 5);
-		assert_int_equal(count_backups(), hour < 6 ? 1 + hour : 1);
+		assert_int_equal(count_backups(), hour < 6 ? 1 + hour / 2 : 1);
 	}
 
 	/* An operator's does not wait, nor one after the clock was set back. */
@@ -299,6 +504,11 @@ main(void)
 		cmocka_unit_test(test_a_routine_backup_lists_once),
 		cmocka_unit_test(test_another_writer_is_not_missed),
 		cmocka_unit_test(test_stored_is_said_after_a_check),
+		cmocka_unit_test(test_an_idle_hour_starts_no_borg),
+		cmocka_unit_test(test_each_change_or_doubt_is_stored),
+		cmocka_unit_test(test_a_store_that_fails_is_not_current),
+		cmocka_unit_test(test_current_is_said_after_a_check),
+		cmocka_unit_test(test_an_hour_without_a_write),
 		cmocka_unit_test(test_pruning_waits_for_six_hours),
 		cmocka_unit_test(test_an_hour_with_a_write),
 	};

@@ -16,6 +16,7 @@ enum { MIB = 1024, HOUR_S = 3600, START_S = 1800000000, POINTS = 64 };
  *	20+    it must also hold this one, from before a further surge
  *	20#    it is damaged
  *	72h    the next one comes that much later instead
+ *	9i     the same, but hourly backups have found no change meanwhile
  *	500d   the VM has only that much data from now on
  *	500g   the disks grow
  *	ack    the surges so far are acknowledged
@@ -34,6 +35,11 @@ static const struct story {
 	{ "unknown is no surge", 200000, "? 90 200 150 ? 100" },
 	{ "nor does it hide one", 200000, "? 90 200 ?* 140000!" },
 	{ "an idle VM", 200000, "? 0 0 0* 140000!" },
+	{ "its hours without a backup count", 200000, "? 0* 9i 140000!" },
+	{ "and outweigh a job", 200000, "? 30000 30000 0 9i 9* 50000!" },
+	{ "they are no gap", 200000, "? 15000 15000 15000 0* 6i 140000!" },
+	{ "nor do they join two surges", 200000,
+	    "? 90 200* 90000! 0+ 5i 90000!" },
 	{ "the upgrade of a small VM", 1500, "? 2 3 2 600" },
 	{ "half of a small VM", 1500, "? 2 3 2* 800!" },
 	{ "a tiny VM", 50, "? 0 0 0 50" },
@@ -124,8 +130,9 @@ play(const struct story *s)
 			news.acked_s = now_s;
 		} else if (strncmp(w, "back", 4) == 0) {
 			news.reverted_s = now_s + 1;
-		} else if (last == 'h') {
+		} else if (last == 'h' || last == 'i') {
 			hours = number;
+			news.is_hourly |= last == 'i';
 		} else if (last == 'd') {
 			data_kb = number * MIB;
 		} else if (last == 'g') {
