@@ -450,7 +450,8 @@ add_commit(struct task *t, const struct vm *vm, const char *store, bool live,
 	    .backup.has_past = has_past(vm, store, m),
 	    .backup.off = vm->ncopies == 0, .backup.manual = !is_scheduled,
 	    .backup.promised_hours = hours > 0 ? hours : 0,
-	    .backup.keep = keep_of(keep, set, m));
+	    .backup.retentions =
+		ONE_ITEM(path_pair, store, keep_of(keep, set, m)));
 	put_surge_news(args, vm->cluster, vm->name, m);
 	storenews_put_all(args, vm->cluster, store, m);
 	buf_free(&rules);
