@@ -141,14 +141,18 @@ is_hour_over() {
 	    ! pgrep -f 'xendeck.* task ' >/dev/null
 }
 
-guarded_hour() { # WHAT
+guard_hour() {
 	ahead=$((ahead + 3600))
 	: >"$tmp/began"
-	begin_count
 	later begin -c "$tmp/c.conf" guard
 	pause=3 until_true 3000 is_hour_over || fail 'the backups do not end'
 	kill "$pid"
 	ends 0
+}
+
+count_guard_hour() { # WHAT
+	begin_count
+	guard_hour
 	end_count
 	report "an hour of $vms VMs that $1: starts of borg" "$starts" 1
 	report '  CPU seconds' "$ms" 1000
@@ -159,11 +163,11 @@ part_pair() {
 	remove_vms
 	for ((i = 1; i <= vms; i++)); do add_vm "vm$i" "${sides[i % 2]}" 1; done
 	protect '"on-alpha", "on-beta"'
-	next_hour
-	next_hour
-	guarded_hour 'are idle'
+	guard_hour
+	guard_hour
+	count_guard_hour 'are idle'
 	for disk in /dev/{alpha,beta}/vm*; do scribble "$disk" 0 3; done
-	guarded_hour write
+	count_guard_hour write
 
 	: >"$tmp/restricted"
 	begin_count
