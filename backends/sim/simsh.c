@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backends/sim/simdebt.h"
 #include "backends/sim/simdef.h"
 #include "backends/sim/simpool.h"
 #include "backends/sim/simxl.h"
@@ -228,6 +229,10 @@ simsh_begin(struct simworld *w, struct simproc *p)
 		return true;
 	if (strcmp(p->args[3], "xendeck-probe") == 0) {
 		simprobe_begin(w, p);
+		return false;
+	}
+	if (strcmp(p->args[3], "xendeck-debt") == 0 && simxl_nargs(p) == 7) {
+		simdebt_begin(w, p);
 		return false;
 	}
 	if (strcmp(p->args[3], "xendeck-connect") == 0) {

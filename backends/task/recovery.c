@@ -17,6 +17,7 @@
 #include "backends/replica/mirrorswitch.h"
 #include "backends/step/files.h"
 #include "backends/step/taskrun.h"
+#include "backends/task/lostnotes.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
 #include "core/pools/marks.h"
@@ -114,6 +115,8 @@ settle_renames(struct taskrun *t, struct err *err)
 	const char *id;
 	int rc = 0;
 
+	if (t->args.recovery.repair && lostnotes_recover(t, err) != 0)
+		return -1;
 	try_forward(t, v, n);
 	while (last > 0 && v[last - 1].to[0] == '\0')
 		last--;

@@ -323,10 +323,17 @@ rename_key(struct taskrun *t, const char *host, const char *path)
 }
 
 int
+volumes_note_rename(struct taskrun *t, const char *host, const char *path,
+    const char *id, struct err *err)
+{
+	return taskrun_note(t, rename_key(t, host, path), id, err);
+}
+
+int
 volumes_rename(struct taskrun *t, const char *host, const char *path,
     const char *to, const char *id, struct err *err)
 {
-	if (taskrun_note(t, rename_key(t, host, path), id, err) != 0)
+	if (volumes_note_rename(t, host, path, id, err) != 0)
 		return -1;
 	return volume_rename(t, host, path, to, id, err);
 }
@@ -435,6 +442,8 @@ volumes_step_snapshot(struct taskrun *t, struct err *err)
 
 	if (look_at(&v, t, &d, "", err) != 0)
 		return -1;
+	if (t->args.recovery.repair && look_at(&v, t, &to, "", NULL) == 0)
+		return 0; /* the interrupted job has made it */
 	if (volume_change(t, d.host,
 		TOOL_ARGV("snapshot", d.path, to.path, snapshots_percent(t)),
 		(struct hostcall_how){
@@ -463,6 +472,7 @@ is_untouched(struct taskrun *t, const struct disk *d, const char *snapshot)
 	    NULL;
 }
 
+/* In a repair, an earlier attempt may have used the snapshot up. */
 int
 volumes_step_rollback(struct taskrun *t, struct err *err)
 {
@@ -472,8 +482,17 @@ volumes_step_rollback(struct taskrun *t, struct err *err)
 	struct look v, s;
 
 	if (look_at(&v, t, &d, t->args.id, err) != 0 ||
-	    look_at(&s, t, &snapshot, "", err) != 0)
+	    volume_look(&s, t, d.host, snapshot.path, "raw", err) != 0)
 		return err_because(err, BECAUSE_UNTOUCHED);
+	if (!s.present && t->args.recovery.repair) {
+		printf("%s was rolled back already\n", d.path);
+		return 0;
+	}
+	if (!s.present) {
+		err_set(err, ERR_FAILED, "%s does not exist on %s",
+		    snapshot.path, d.host);
+		return err_because(err, BECAUSE_UNTOUCHED);
+	}
 	if (pooldriver_of(d.path)->access == POOL_MIRRORED)
 		return drbd_rollback(t, err);
 	if (!pooldriver_of(d.path)->files &&

@@ -12,5 +12,8 @@ int volumes_renamed(struct taskrun *t, const char *host, const char *path,
 /* Notes that identity, then renames. */
 int volumes_rename(struct taskrun *t, const char *host, const char *path,
     const char *to, const char *id, struct err *err);
+/* Only notes that the volume with that identity has had that path. */
+int volumes_note_rename(struct taskrun *t, const char *host, const char *path,
+    const char *id, struct err *err);
 
 #endif

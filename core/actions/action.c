@@ -14,6 +14,7 @@
 #include "core/actions/cutmove.h"
 #include "core/actions/nicfilter.h"
 #include "core/actions/repair.h"
+#include "core/actions/repay.h"
 #include "core/actions/sizing.h"
 #include "core/base/nextcommand.h"
 #include "core/base/units.h"
@@ -23,7 +24,6 @@
 #include "core/actions/migrate.h"
 #include "core/model/hostoff.h"
 #include "core/safety/safety.h"
-#include "core/commands/unfinished.h"
 #include "core/model/bootentry.h"
 #include "core/model/crash.h"
 #include "core/model/wanted.h"
@@ -447,7 +447,7 @@ action_add(struct plan *p, struct request *r, const char *why,
 {
 	struct command c;
 
-	if (safety_check(m, r, MONO_ZERO, err) != 0 ||
+	if (safety_check_planned(m, p, r, err) != 0 ||
 	    command_build(&c, model_conf(m), r, err) != 0) {
 		request_free(r);
 		return -1;
@@ -625,16 +625,10 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 		return -1;
 	if (a->kind == ACTION_REPAIR && settles_cut_move(vm, m))
 		return repair_plan(p, a, m, err);
-	for (const struct notice *n = NULL; a->kind == ACTION_REPAIR &&
-	    (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
-		if (unfinished_is_of(n, vm->cluster, vm->name) &&
-		    unfinished_plan(p, n, 0, m, err) != 0)
-			return -1;
-	if (p->n > before) {
-		if (p->title == NULL)
-			p->title = x_asprintf("repair the storage of %s", vm->name);
+	if (a->kind == ACTION_REPAIR && repay_plan(p, a, vm, m, err) != 0)
+		return -1;
+	if (p->n > before)
 		return 0;
-	}
 	if (a->kind == ACTION_MIGRATE || a->kind == ACTION_MOVE ||
 	    a->kind == ACTION_REPAIR)
 		return migrate_plan(p, a, m, err);

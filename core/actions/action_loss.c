@@ -6,10 +6,12 @@
 
 #include "core/actions/action_priv.h"
 #include "core/actions/placement.h"
+#include "core/actions/repay.h"
 #include "core/commands/unfinished.h"
 #include "core/actions/migrate.h"
 #include "core/model/bootentry.h"
 #include "core/model/current.h"
+#include "core/model/debtindex.h"
 #include "core/model/defdiff.h"
 #include "core/model/driverdom.h"
 #include "core/model/hostneeds.h"
@@ -195,6 +197,10 @@ action_loss(char *out, size_t size, const struct action *a,
 		if (unfinished_is_of(n, vm->cluster, vm->name))
 			s = "Recovers %s from an unfinished storage job; only "
 			    "temporary data is removed.";
+	if (a->kind == ACTION_REPAIR && debtindex_open(m, vm) != NULL)
+		s = repay_starts(vm, m) ?
+		    "Finishes or undoes the interrupted job on %s, and starts it." :
+		    "Finishes or undoes the interrupted job on %s.";
 	fill(out, size, s != NULL ? s : sentences[a->kind],
 	    (const char *const[]){ vm->name, where(a, vm, m), target(a, m) });
 }

@@ -6,6 +6,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/commands/debtsteps.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
 
@@ -126,15 +127,105 @@ holds_vm(const struct model *m, const struct notice *n, const char *vm)
 	return found;
 }
 
-int
-unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
+static int
+refuse_debt(const struct hostdebt *x, const struct model *m, struct err *err)
+{
+	const struct debt *d = &x->d;
+
+	if (debtindex_state(m, x) == DEBT_HELD)
+		return err_set(err, ERR_REFUSED,
+		    "the job to %.150s is at work on %.64s, from the machine "
+		    "%.64s. If that job has died, wait %d s and run: xendeck "
+		    "repair %.64s",
+		    d->title, d->vm, d->machine, DEBT_LEASE_MS / 1000, d->vm);
+	if (d->disks == DEBT_MIXED && d->rest[0] == '\0')
+		return err_set(err, ERR_REFUSED,
+		    "the job to %.150s has overwritten only a part of the "
+		    "disks; "
+		    "restore %.64s again, as xendeck status advises",
+		    d->title, d->vm);
+	return err_set(err, ERR_REFUSED,
+	    "the job to %.150s has changed only some disks; run: xendeck "
+	    "repair "
+	    "%.64s",
+	    d->title, d->vm);
+}
+
+static bool
+are_all_live(const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health != HOST_LIVE)
+			return false;
+	return true;
+}
+
+/* A report may be some seconds old, so a VM that runs is held by no debt. Nor
+ * does a failover of whole disks wait until a job is known to be dead. */
+static bool
+debt_holds_vm(const struct hostdebt *x, bool mends, const struct model *m)
+{
+	const struct vm *vm = debtindex_vm(m, x);
+	const uint32_t host = debtindex_host(m, x, x->d.host);
+
+	if (x->is_ours || x->d.state == DEBT_PAID ||
+	    (vm != NULL && vm->ncopies > 0 && !model_vm_stale(m, vm)) ||
+	    (vm != NULL && host != MODEL_NONE && has_left_host(m, vm, host)))
+		return false;
+	return (debtindex_state(m, x) == DEBT_HELD &&
+		   (x->d.disks != DEBT_WHOLE || are_all_live(m, x->cluster))) ||
+	    x->d.disks == DEBT_UNSETTLED ||
+	    (x->d.disks == DEBT_MIXED && !mends);
+}
+
+static int
+check(const struct model *m, uint32_t cluster, const char *vm, bool mends,
     struct err *err)
 {
+	const struct hostdebt *x;
+
 	for (const struct notice *n = NULL;
 	     (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
 		if (n->cluster == cluster && holds_vm(m, n, vm))
 			return refuse(n, err);
+	for (size_t at = 0; (x = debtindex_next(m, &at)) != NULL;)
+		if (x->cluster == cluster && strcmp(x->d.vm, vm) == 0 &&
+		    debt_holds_vm(x, mends, m))
+			return refuse_debt(x, m, err);
 	return 0;
+}
+
+int
+unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
+    struct err *err)
+{
+	return check(m, cluster, vm, false, err);
+}
+
+static bool
+mends_disks(const struct request *r)
+{
+	return r->op == REQ_TASK &&
+	    (STEP_HAS(r->body, rewinds) || STEP_HAS(r->body, deletes) ||
+		taskstep_of(r)->id == TASKSTEP_COPY_RETIRE);
+}
+
+int
+unfinished_check_request(const struct model *m, const struct request *r,
+    struct err *err)
+{
+	return check(m, r->cluster, r->name, mends_disks(r), err);
+}
+
+bool
+unfinished_is_mended_by(const struct plan *p, const struct request *r)
+{
+	for (const struct step *s = p->steps; s < p->steps + p->n; s++)
+		if (s->req.op == REQ_TASK && str_same(s->req.name, r->name) &&
+		    (mends_disks(&s->req) ||
+			STEP_HAS(s->req.body, recovery.repair)))
+			return true;
+	return false;
 }
 
 static bool
@@ -216,4 +307,24 @@ unfinished_plan(struct plan *p, const struct notice *n, unsigned flags,
 	return err_set(err, ERR_FAILED,
 	    "%.*s, which is not in this configuration",
 	    (int)strcspn(n->text, "\n"), n->text);
+}
+
+int
+unfinished_plan_debts(struct plan *p, uint32_t cluster, const char *vm,
+    const struct model *m, struct err *err)
+{
+	struct arena mem = { NULL };
+	const struct hostdebt *x;
+	struct notice n;
+	int rc = 0;
+
+	for (size_t at = 0; rc == 0 && (x = debtindex_next(m, &at)) != NULL;)
+		if ((vm == NULL ||
+			(x->cluster == cluster && strcmp(x->d.vm, vm) == 0)) &&
+		    debtindex_state(m, x) != DEBT_HELD &&
+		    x->d.state != DEBT_PAID &&
+		    debtsteps_unfinished(&n, &mem, x, m))
+			rc = unfinished_plan(p, &n, 0, m, err);
+	arena_free(&mem);
+	return rc;
 }

@@ -21,9 +21,17 @@ const char *unfinished_lines(const struct notice *n);
 bool unfinished_is_of(const struct notice *n, uint32_t cluster, const char *vm);
 /* Whether one of the remaining steps runs on that host, or calls it. */
 bool unfinished_needs_host(const struct notice *n, const char *host);
-/* -1 while a task may have switched only some disks of that VM. */
+/* -1 while a task may have switched only some disks of that VM, by the journal
+ * or by a debt, or another process's job has the VM stopped. */
 int unfinished_check_vm(const struct model *m, uint32_t cluster, const char *vm,
     struct err *err);
+/* The same for the VM of a start or a task. A task may replace mixed disks, or
+ * delete them. */
+int unfinished_check_request(const struct model *m, const struct request *r,
+    struct err *err);
+/* Whether the plan has a step that makes the disks of the request's VM whole.
+ */
+bool unfinished_is_mended_by(const struct plan *p, const struct request *r);
 
 struct unfinished_move {
 	uint32_t lost; /* its host that is unreachable */
@@ -41,6 +49,9 @@ unfinished_check_path(const struct model *m, const char *path, struct err *err);
 
 /* Adds the remaining steps, with those request flags. */
 int unfinished_plan(struct plan *p, const struct notice *n, unsigned flags,
+    const struct model *m, struct err *err);
+/* Adds those that only a debt has: of that VM, or of all for NULL. */
+int unfinished_plan_debts(struct plan *p, uint32_t cluster, const char *vm,
     const struct model *m, struct err *err);
 
 #endif

@@ -504,6 +504,30 @@ try_silent(struct jobs_at *a, const struct jobs_turn *t)
 			jobs_ask_look(a, i);
 }
 
+void
+jobs_set_gate(struct jobs *j, struct jobs_gate gate)
+{
+	j->gate = gate;
+}
+
+static bool
+passes_gate(struct jobs_at *a, const struct jobs_turn *t)
+{
+	const struct jobs_gate *gate = &a->j->gate;
+	struct err err;
+	const enum jobs_gate_answer answer = gate->ask == NULL ? JOBS_GATE_OPEN :
+	    gate->ask(gate->arg, a->n->job, a->i, t->now, &err);
+
+	if (answer == JOBS_GATE_WAIT)
+		mono_lower(t->deadline, mono_add_ms(t->now, JOBS_PAUSE_MS));
+	if (answer != JOBS_GATE_SHUT)
+		return answer == JOBS_GATE_OPEN;
+	if (a->s->plan.req.op == REQ_TASK)
+		a->s->status = TASKSTEP_EXIT_UNTOUCHED;
+	jobs_fail(a, t->now, t->wall_ms, err.msg);
+	return false;
+}
+
 /* The journal may have taken its time: what was true when it was asked is
  * asked again. */
 void
@@ -515,7 +539,7 @@ jobs_turn_noting(struct jobs_at *a, const struct jobs_turn *t)
 
 	if (!a->r->acked)
 		return;
-	if (is_dropped(a, t))
+	if (is_dropped(a, t) || !passes_gate(a, t))
 		return;
 	is_behind(a, t, &culprit, &since);
 	if (may_begin(a, t, since, &err) != 0) {

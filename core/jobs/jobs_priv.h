@@ -6,6 +6,7 @@
 #include "core/commands/command.h"
 #include "core/base/err.h"
 #include "core/jobs/jobs.h"
+#include "core/jobs/jobs_gate.h"
 #include "core/model/crash.h"
 #include "core/xen/progress.h"
 
@@ -136,6 +137,7 @@ struct jobs {
 	struct mono *asked;      /* by host: to look, last */
 	struct mono turned;      /* last */
 	int64_t trial_ms;        /* see jobs_set_trial */
+	struct jobs_gate gate;   /* its function may be NULL */
 	struct jobs_settings *settings; /* since that turn; or NULL */
 	char *key;
 	struct jobs_node **v; /* by id */

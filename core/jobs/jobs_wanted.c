@@ -54,21 +54,31 @@ starts(const struct request *r)
 	return r->op == REQ_START || r->op == REQ_RESTORE;
 }
 
-/* On the same disks. Half of a restore must not start: its job is the alarm. */
-static bool
-is_started_again(const struct job *job, size_t stop)
+/* The later step that starts the VM again; or the job's number of steps. */
+static size_t
+next_start(const struct job *job, size_t stop)
 {
 	const struct request *r = &job->steps[stop].plan.req;
+	size_t i = stop + 1;
 
-	for (size_t i = stop + 1; i < job->nsteps; i++) {
+	for (; i < job->nsteps; i++) {
 		const struct request *later = &job->steps[i].plan.req;
 
-		if (taskstep_of(later)->replaces_disk)
-			return false;
 		if (starts(later) && later->cluster == r->cluster &&
 		    strcmp(later->name, r->name) == 0)
-			return true;
+			break;
 	}
+	return i;
+}
+
+static bool
+replaces_disks(const struct job *job, size_t stop)
+{
+	const size_t start = next_start(job, stop);
+
+	for (size_t i = stop + 1; i < start; i++)
+		if (taskstep_of(&job->steps[i].plan.req)->replaces_disk)
+			return true;
 	return false;
 }
 
@@ -81,7 +91,7 @@ stop_text(const struct recording *x, size_t step)
 
 	if (x->job->goal != NULL)
 		return NOTICE_PREEMPTED;
-	if (r->boot_id != NULL && is_started_again(x->job, step))
+	if (r->boot_id != NULL && next_start(x->job, step) < x->job->nsteps)
 		return r->boot_id;
 	return NOTICE_BY_OPERATOR;
 }
@@ -100,8 +110,8 @@ is_stopped_for_job(const struct recording *x, const struct vm *vm,
 }
 
 /* Where guard has a record of the VM, it starts or reports the VM, unless the
- * stop looks like the operator's. A guest that still runs may be about to obey
- * its shutdown. */
+ * stop looks like the operator's, or the job was to replace its disks. A guest
+ * that still runs may be about to obey its shutdown. */
 static bool
 is_left_to_nobody(const struct recording *x, const struct vm *vm, size_t step)
 {
@@ -116,7 +126,8 @@ is_left_to_nobody(const struct recording *x, const struct vm *vm, size_t step)
 		return false;
 	return !wanted_find(&(struct wanted){ 0 }, x->m, vm) ||
 	    (!vm_is_up(vm) &&
-		wanted_is_stopped_as(x->m, vm, NOTICE_BY_OPERATOR));
+		(wanted_is_stopped_as(x->m, vm, NOTICE_BY_OPERATOR) ||
+		    replaces_disks(x->job, step)));
 }
 
 /* Whether a job that empties a host has stopped or saved the VM and then

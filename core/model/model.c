@@ -70,6 +70,7 @@ model_free(struct model *m)
 	model_free_away(m);
 	model_free_notices(m);
 	model_free_copies(m);
+	model_free_debts(m);
 	model_free_lost(m);
 	model_free_services(m);
 	model_free_mentions(m);

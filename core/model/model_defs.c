@@ -21,6 +21,7 @@ model_apply_defs(struct model *m, struct host_node *h, const struct defs *d)
 	model_mention_defs(m, h, nameindex_add);
 	h->defs_are_fresh = true;
 	model_take_copies(m, h);
+	model_take_debts(m, h);
 	m->stale_defs[h->pub.cluster] = true;
 	m->generation++;
 }

@@ -77,6 +77,8 @@ struct model {
 	dryrun_fn *dryrun;
 	struct hostcopies copies;
 	uint64_t copies_reports;
+	struct hostdebt **debts; /* debtindex.c's */
+	size_t ndebts, debts_cap;
 	uint64_t stranded_generation; /* when model_stranded.c last ran */
 	struct stand_in *lost;        /* model_lost.c's */
 	size_t nlost, lost_cap;
@@ -193,6 +195,10 @@ void model_take_copies(struct model *m, struct host_node *h);
 void model_date_copies(struct model *m, struct host_node *h);
 void model_take_cached_copy(struct model *m, const struct notice *n);
 void model_free_copies(struct model *m);
+
+/* The same for debtindex.c. */
+void model_take_debts(struct model *m, const struct host_node *h);
+void model_free_debts(struct model *m);
 
 /* mentions.c. Call the first two with nameindex_remove before their subject
  * changes or goes, and with nameindex_add once it has changed. */

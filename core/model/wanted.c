@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/model/debtindex.h"
+
 static const char *const states[WANTED_STATES] = {
 	[WANTED_RUNNING] = "running",
 	[WANTED_LOST] = "lost",
@@ -126,6 +128,8 @@ wanted_is_stopped_as(const struct model *m, const struct vm *vm,
 bool
 wanted_is_missing(const struct model *m, const struct vm *vm)
 {
+	if (vm->state == VM_DORMANT && debtindex_wants(m, vm))
+		return true;
 	return vm->state == VM_DORMANT &&
 	    !wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR) &&
 	    (wanted_find(&(struct wanted){ 0 }, m, vm) ||

@@ -5,6 +5,7 @@
 #include "core/base/str.h"
 #include "core/model/alone.h"
 #include "core/model/current.h"
+#include "core/model/debtindex.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/diskid.h"
@@ -503,6 +504,25 @@ for_stopped(const struct model *m, const struct vm *vm)
 		.vm = vm };
 }
 
+/* For disks that a job has left half changed; else REMEDY_NONE. Without their
+ * host, a replica is the way on. */
+static struct remedy
+for_debt(const struct model *m, const struct vm *vm)
+{
+	const struct hostdebt *x = debtindex_open(m, vm);
+	uint32_t host =
+	    x != NULL ? debtindex_host(m, x, x->d.host) : MODEL_NONE;
+
+	if (host == MODEL_NONE || !model_host_live(m, host) ||
+	    vm->ncopies > 0 || x->d.disks == DEBT_WHOLE)
+		return (struct remedy){ .id = REMEDY_NONE };
+	if (x->d.disks == DEBT_UNSETTLED || x->d.rest[0] != '\0')
+		return (struct remedy){ REMEDY_REPAIR, .vm = vm };
+	return (struct remedy){ x->d.point[0] != '\0' ? REMEDY_REWIND_AGAIN :
+							REMEDY_RESTORE,
+		vm, .item = x->d.point };
+}
+
 struct remedy
 remedy_for_down(const struct model *m, const struct vm *vm)
 {
@@ -510,6 +530,8 @@ remedy_for_down(const struct model *m, const struct vm *vm)
 	struct remedy r;
 	uint32_t failed;
 
+	if ((r = for_debt(m, vm)).id != REMEDY_NONE)
+		return r;
 	if (lost_is(m, vm) && (lost_needs_backup(m, vm) || is_rejected(m, vm)))
 		return for_lost(m, vm);
 	if (is_stranded && (r = for_failover(m, vm)).id != REMEDY_NONE)

@@ -217,7 +217,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 		    "mistake, go back" },
 	[REMEDY_REWIND_AGAIN] = { REMEDY_IS_COMMAND,
 	    .words = "rewind %Q --to %B --start",
-	    .note = "That takes %V back again, as its replica had the rejected "
+	    .note = "That takes %V back again, as its disks have the rejected "
 		    "data",
 	    .confirms_down = true },
 	[REMEDY_LIST_POINTS] = { REMEDY_IS_MANUAL, .words = "rewind %Q",

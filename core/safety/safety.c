@@ -438,9 +438,9 @@ check_fence(const struct model *m, const struct host *h, struct err *err)
 	return err_set(err, ERR_UNREACHABLE, "the state of its cluster is unknown");
 }
 
-int
-safety_check(const struct model *m, const struct request *r,
-    struct mono since, struct err *err)
+static int
+check(const struct model *m, const struct request *r, struct mono since,
+    bool is_mended, struct err *err)
 {
 	const struct host *h;
 
@@ -454,8 +454,8 @@ safety_check(const struct model *m, const struct request *r,
 	    safety_check_libvirt(m, r, err) != 0)
 		return -1;
 	if ((r->op == REQ_TASK || r->op == REQ_START || r->op == REQ_RESTORE) &&
-	    r->name != NULL &&
-	    unfinished_check_vm(m, r->cluster, r->name, err) != 0)
+	    r->name != NULL && !is_mended &&
+	    unfinished_check_request(m, r, err) != 0)
 		return -1;
 	/* A task that names a VM works on its disks, which must be at rest. */
 	for (size_t i = 0; r->op == REQ_TASK && r->name != NULL &&
@@ -489,4 +489,20 @@ safety_check(const struct model *m, const struct request *r,
 		return check_new(m, r, since, err);
 	return move_window_check(m, r, err) != 0 ? -1 :
 	    check_domain(m, r, since, err);
+}
+
+int
+safety_check(const struct model *m, const struct request *r,
+    struct mono since, struct err *err)
+{
+	return check(m, r, since, false, err);
+}
+
+int
+safety_check_planned(const struct model *m, const struct plan *p,
+    const struct request *r, struct err *err)
+{
+	return check(m, r, MONO_ZERO, r->op == REQ_START &&
+	    unfinished_check_request(m, r, NULL) != 0 &&
+	    unfinished_is_mended_by(p, r), err);
 }

@@ -16,6 +16,10 @@
  * of absence; MONO_ZERO: whatever is not stale. */
 int safety_check(const struct model *m, const struct request *r,
     struct mono since, struct err *err);
+/* The same for the next step of a plan, which may make half-changed disks whole. */
+struct plan;
+int safety_check_planned(const struct model *m, const struct plan *p,
+    const struct request *r, struct err *err);
 
 /* Of a RELEASE that is refused: whether it is for this one to give way, since
  * another host lets the VM run, or will. Of two that were made as good as at

@@ -12,7 +12,7 @@ leftovers_plan(struct plan *p, const struct model *m, struct err *err)
 	     (n = notice_next(m, NOTICE_UNFINISHED, n)) != NULL;)
 		if (unfinished_plan(p, n, 0, m, err) != 0)
 			return -1;
-	return 0;
+	return unfinished_plan_debts(p, CONF_NO_CLUSTER, NULL, m, err);
 }
 
 static bool

@@ -36,9 +36,12 @@ until_true 60 test -d "$tmp/held" || fail 'no handover'
 power_cut
 touch "$tmp/held/over"
 lose_journal
+expire_debts
 deck 0 c repair db --yes
 has_volumes beta 'data root'
 same /dev/beta/root "$tmp/was/before/root"
-deck 0 c start db
-[ "$(domains alpha)/$(domains beta)" = '/db -b----,' ] || fail 'db does not run on beta alone'
+# The repair may be paying the debt in the background, which refuses this start.
+runs_on_beta() { [ "$(domains alpha)/$(domains beta)" = '/db -b----,' ]; }
+runs_on_beta || "$build/xendeck" -c "$tmp/c.conf" start db >"$tmp/out" 2>"$tmp/err" || says err 'locked|running|runs'
+until_true 60 runs_on_beta || fail 'db does not run on beta alone'
 exit $bad

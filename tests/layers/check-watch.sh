@@ -28,7 +28,7 @@ diskid hostshare unread sharemounts_sh bridge devreach fleet_devices defpending 
 poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum cksum_fold confdoc confmanual protection
 backupstate hourly storestate weburl confstore confnet conf_networks hostbound pcispec vdev vifspec restoretest_vm
 cutmove unfinished_read stepcodec stepfields driverdom fallback placerule startorder
-alone mirror mirror_side mirrorfault thinhealth
+debt debtindex alone mirror mirror_side mirrorfault thinhealth
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
 hostoff hoststate bootentry outcome space vmgaps xlwords
 alarm_difference alarm_hold difference difference_state vmrule

@@ -16,6 +16,7 @@
 #include "core/base/units.h"
 #include "core/base/utf8.h"
 #include "core/commands/unfinished.h"
+#include "core/model/debtindex.h"
 #include "core/model/libvirt.h"
 #include "core/pools/rejection.h"
 #include "core/safety/safety.h"
@@ -484,6 +485,21 @@ accept_named_backup(struct plan *p, const struct verb_call *call,
 		p->risks.allowed |= RISK_BIT(RISK_FOREIGN);
 }
 
+/* A disk that a dead job has renamed looks lost to a planner. */
+static void
+blame_debt(const struct verb_call *call, const struct model *m, struct err *err)
+{
+	const struct vm *vm =
+	    call->args.n > 0 && strncmp(call->verb->args, "VM", 2) == 0 ?
+	    verb_call_find_vm(call->args.v[0], m, NULL) :
+	    NULL;
+	const struct hostdebt *x = vm != NULL ? debtindex_open(m, vm) : NULL;
+
+	if (x != NULL && x->d.disks == DEBT_UNSETTLED && err != NULL &&
+	    err->kind != ERR_USAGE)
+		unfinished_check_vm(m, vm->cluster, vm->name, err);
+}
+
 static int
 plan_one(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -509,6 +525,8 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 		    err->msg);
 		return 0;
 	}
+	if (rc != 0)
+		blame_debt(call, m, err);
 	name_backup(out, rc == 0 && !out->harmless, call, m);
 	accept_named_backup(&out->plan, call, m);
 	verb_files_warn(out, rc, call, err);
@@ -522,7 +540,7 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 			rc = safety_check_libvirt(m, r, err);
 		if (rc == 0 && r->op == REQ_TASK && r->name != NULL &&
 		    (r->flags & REQUEST_RECOVERY) == 0)
-			rc = unfinished_check_vm(m, r->cluster, r->name, err);
+			rc = unfinished_check_request(m, r, err);
 	}
 	if (rc == 0 && call->args.n > 0 &&
 	    strncmp(call->verb->args, "VM", 2) == 0 &&

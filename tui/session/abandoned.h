@@ -6,5 +6,8 @@
 
 /* Notes in the model which VMs such jobs have left off. It writes nothing. */
 void abandoned_note(struct session *s);
+/* The same for the debts that the hosts have reported so far, also those of
+ * jobs that this journal lacks. */
+void abandoned_note_debts(struct session *s);
 
 #endif

@@ -10,6 +10,7 @@
 #include "core/base/mem.h"
 #include "core/model/hoststate.h"
 #include "core/model/unread.h"
+#include "tui/session/abandoned.h"
 #include "tui/session/memory.h"
 #include "tui/session/sandbox.h"
 #include "tui/session/seen.h"
@@ -290,6 +291,7 @@ session_await(struct session *s, enum session_need need)
 	await(s, need, 0);
 	if (s->reads_journal)
 		wiring_hear_guard(&s->conf, s->model);
+	abandoned_note_debts(s);
 	for (uint32_t i = 0; i < s->conf.nhosts; i++)
 		if (s->nobs[i] > 0 && !session_has_heard(s, i, need))
 			complain_of_files(s, i);

@@ -38,6 +38,7 @@
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/memory.h"
+#include "tui/session/repaying.h"
 #include "tui/session/settings.h"
 #include "tui/session/workwatch.h"
 
@@ -50,6 +51,8 @@ struct work {
 	struct work_sink sink;
 	struct asking asking;
 	struct rebootchecks reboots;
+	struct debtor *debtor; /* NULL unless it keeps its journal */
+	struct repaying repaying;
 	struct memory memory;
 	uint64_t settled; /* generation of the model that maintenance was settled by */
 	uint64_t copies;  /* the hosts' last report of records that the journal has */
@@ -105,6 +108,7 @@ take_news(void *arg, const struct run_news *n)
 	struct work *w = arg;
 
 	if (!asking_news(&w->asking, n, loop_now()) &&
+	    (w->debtor == NULL || !debtor_news(w->debtor, n, loop_now())) &&
 	    !rebootchecks_news(&w->reboots, n))
 		tell_jobs(w, n);
 }
@@ -151,8 +155,11 @@ static void
 take_job(void *arg, struct job *job)
 {
 	struct work *w = arg;
+	const size_t known = jobs_count(w->jobs);
+	const uint64_t id = jobs_adopt(w->jobs, job, loop_now(), loop_wall_ms());
 
-	jobs_adopt(w->jobs, job, loop_now(), loop_wall_ms());
+	if (w->debtor != NULL && jobs_count(w->jobs) > known)
+		debtor_adopt(w->debtor, jobs_find(w->jobs, id));
 }
 
 /* The log names the host itself. */
@@ -474,6 +481,8 @@ retry(struct work *w, const struct job *job)
 {
 	struct plan p;
 
+	if (w->debtor != NULL && debtor_has_lost(w->debtor, job))
+		return;
 	plan_init(&p);
 	if (job->id > w->retried && !failover_retry(&p, job, w->jobs, w->s->model))
 		plan_free(&p);
@@ -563,6 +572,8 @@ carry_out(struct work *w, const struct job_effect *e)
 			jobs_notices_of(e, w->s->model, &notices);
 		if (e->record == RECORD_INTENT)
 			remember_host(w, &e->job->steps[e->step].plan.req);
+		if (w->debtor != NULL)
+			debtor_record(w->debtor, e);
 		journal_write(w->journal, e);
 		if (e->record == RECORD_INTENT)
 			keep_oath(w, e->job, &e->job->steps[e->step].plan.req);
@@ -605,6 +616,18 @@ carry_out(struct work *w, const struct job_effect *e)
 	}
 }
 
+static void
+turn_debts(struct work *w, struct mono *deadline)
+{
+	const bool reviews = journal_is_read(w->journal) && work_failure(w) == NULL;
+
+	if (w->debtor == NULL)
+		return;
+	debtor_turn(w->debtor, reviews, loop_now(), deadline);
+	if (reviews)
+		repaying_turn(&w->repaying, w, w->debtor, w->s->model);
+}
+
 void
 work_turn(struct work *w, struct mono *deadline)
 {
@@ -629,6 +652,7 @@ work_turn(struct work *w, struct mono *deadline)
 	if (w->keep)
 		copyindex_review(w->s->model, &w->copies,
 		    &(struct notice_sink){ put_notice, w });
+	turn_debts(w, deadline);
 	jobs_turn(w->jobs, w->s->model, loop_now(), loop_wall_ms(), deadline);
 	while (jobs_take(w->jobs, &e)) {
 		carry_out(w, &e);
@@ -701,6 +725,9 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 	w->reboots = (struct rebootchecks){ &w->runners,
 		.sink = { tell_jobs, w } };
 	make_runners(w);
+	if (keep)
+		w->debtor = debtor_new(s->model, w->jobs, &w->runners,
+		    journal_key(w->journal), &(struct notice_sink){ put_notice, w });
 	notice_follow(s->model);
 	simpast_notices(s->model, loop_wall_ms());
 	wiring_add(&s->wiring, journal_backend(w->journal));
@@ -757,6 +784,8 @@ work_close(struct work *w)
 	asking_free(&w->asking);
 	rebootchecks_free(&w->reboots);
 	journal_close(w->journal, LAST_WORDS_MS);
+	debtor_free(w->debtor);
+	repaying_free(&w->repaying);
 	jobs_free(w->jobs);
 	workwatch_free(&w->around);
 	memory_end(&w->memory);
@@ -937,15 +966,18 @@ work_query(struct work *w, const struct ledger_filter *f)
 void
 work_tidy(struct work *w)
 {
-	enum { TIDY_MS = 2000 };
-	const struct mono until = mono_add_ms(loop_now(), TIDY_MS);
+	enum { TIDY_MS = 2000, DEBTS_MS = 15000 };
+	const struct mono begin = loop_now();
 
 	for (;;) {
-		struct mono next = until;
+		struct mono next = mono_add_ms(loop_now(), TIDY_MS / 4);
+		int64_t ms;
 
 		work_turn(w, &next);
-		if (!runners_busy(&w->runners) ||
-		    mono_reached(until, loop_now()))
+		ms = mono_diff_ms(loop_now(), begin);
+		if ((!runners_busy(&w->runners) || ms >= TIDY_MS) &&
+		    (w->debtor == NULL || !debtor_is_writing(w->debtor) ||
+		    ms >= DEBTS_MS))
 			return;
 		session_turn(w->s, next);
 	}

@@ -11,6 +11,7 @@
 
 #include "core/base/mem.h"
 #include "core/actions/repair.h"
+#include "core/model/debtindex.h"
 #include "tui/cli/takeover.h"
 #include "tui/cmd/vm/verb_act.h"
 #include "tui/cli/verb_order.h"
@@ -143,6 +144,21 @@ shows_no_damage(const struct session *s, const struct targets *t)
 	return true;
 }
 
+/* Whether our journal has the dead job of a debt, which may still be open. */
+static bool
+has_debt(const struct session *s, const struct targets *t)
+{
+	for (size_t i = 0; i < t->n; i++) {
+		const struct vm *vm = model_vm(s->model, t->v[i]);
+		const struct hostdebt *x =
+		    vm != NULL ? debtindex_open(s->model, vm) : NULL;
+
+		if (x != NULL && x->is_orphan)
+			return true;
+	}
+	return false;
+}
+
 /* Returns whether finishing abandoned jobs has left nothing to repair. */
 static bool
 prepare_repair(struct session *s, const struct order *o, bool finishes)
@@ -152,8 +168,8 @@ prepare_repair(struct session *s, const struct order *o, bool finishes)
 
 	for (size_t i = 0; i < o->n; i++)
 		t.v[i] = o->v[i].vm;
-	done = finishes && shows_no_damage(s, &t) && takeover_finish(s, &t) &&
-	    shows_no_damage(s, &t);
+	done = finishes && (has_debt(s, &t) || shows_no_damage(s, &t)) &&
+	    takeover_finish(s, &t) && shows_no_damage(s, &t);
 	if (!done)
 		watch(s, &t);
 	targets_free(&t);
