@@ -13,7 +13,7 @@ alarm alarm_gaps alarm_judge alarm_keep alarm_text alarm_use answer arena buf co
 conf_errors confinherit conf_groups conf_names conf_print conf_rules conf_schema globs reach cpuset defread defs deftext err event history mem model model_away model_defs
 model_host model_log model_rate model_state model_twin model_vm moments obs pollset prng query
 query_field query_parse query_regex query_term ready suggest textfind themes units utf8 uuid
-vmindex xlcfg crash xllog_sh nameindex conf_find inventory_index mentions
+vmindex xlcfg xltime crash xllog_sh nameindex conf_find inventory_index mentions
 remedy remedy_table remedy_choose verdict verdict_backup verdict_failover gap gap_table phrase poolfault hostfault
 dryrun autostart_fault snapshottie inventory inventory_mirror sourceinfo backupname
 alarm_cause checklist doc fates graph incident incident_follow incident_text meter poolfill simpair_past tile wall_headline wall_graphs scales
