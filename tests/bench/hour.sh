@@ -51,11 +51,11 @@ PATH=$tmp/path:$PATH
 export BORG_RSH=$tmp/rsh BORG_RELOCATED_REPO_ACCESS_IS_OK=yes
 TZ=LOCAL+$(date -u +%-H) # so it is just after midnight
 
-protect() { # STORES [SETTINGS]
+protect() { # STORES [SETTINGS-OF-ON-BETA]
 	configure "refresh = \"1 min\"; stale = \"5 min\"; stores = (
 	    { name = \"on-alpha\"; location = \"ssh://root@alpha$store\"; },
-	    { name = \"on-beta\"; location = \"ssh://root@beta$store\"; } );
-	    backups = ( { match = \"*\"; every = \"daily\"; hourly = true; verify_every = \"0 s\"; stores = [ $1 ]; ${2:-} } );"
+	    { name = \"on-beta\"; location = \"ssh://root@beta$store\"; ${2:-} } );
+	    backups = ( { match = \"*\"; every = \"daily\"; hourly = true; verify_every = \"0 s\"; stores = [ $1 ]; } );"
 }
 
 add_vm() { # NAME HOST MIB

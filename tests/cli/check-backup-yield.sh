@@ -150,6 +150,7 @@ deck 0 c backup create db
 deck 0 c backup extract db --disk xvda --to "$tmp/resumed"
 same "$tmp/resumed" /dev/alpha/root
 age_backups 1
+rm "$XDG_STATE_HOME"/xendeck/backup-cache/c/db/pruned # or it would wait for six hours
 stall_guard compact
 deck 0 c backup extract db --disk xvda --to "$tmp/second"
 await_job 'scheduled backups' 'done'
