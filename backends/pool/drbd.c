@@ -32,7 +32,8 @@ struct node {
 /* What its file says, which is the same on both hosts. */
 struct resource {
 	const char *path, *minor;
-	const char *secret; /* a line; NULL: it has no fencing */
+	const char *secret; /* a line */
+	bool is_plain;      /* it has no fencing */
 	struct node nodes[2];
 };
 
@@ -156,7 +157,7 @@ write_side(struct taskrun *t, const struct resource *r, const struct node *on,
 		    a->host, b->host, a->name);
 	how.input = r->secret;
 	words = hostpair_join(t, words,
-	    TOOL_ARGV(r->minor, r->secret != NULL ? "fenced" : "plain", a->name,
+	    TOOL_ARGV(r->minor, r->is_plain ? "plain" : "fenced", a->name,
 		a->address, a->group, b->name, b->address, b->group));
 	return hostcall_with(t, on->host, words, how, err) != NULL ? 0 : -1;
 }
@@ -339,12 +340,10 @@ create(struct taskrun *t, const char *const *layer, const char *const *words,
 	struct resource r = { .path = words[1] };
 
 	if (choose_minor(&r, t, sides, err) != 0 ||
-	    check_sectors(t, &r, err) != 0)
+	    check_sectors(t, &r, err) != 0 || choose_secret(&r, t, err) != 0)
 		return -1;
-	if (str_same(r.nodes[0].mode, "fenced") &&
-	    str_same(r.nodes[1].mode, "fenced") &&
-	    choose_secret(&r, t, err) != 0)
-		return -1;
+	r.is_plain = !str_same(r.nodes[0].mode, "fenced") ||
+	    !str_same(r.nodes[1].mode, "fenced");
 	for (const struct node *n = r.nodes; n < r.nodes + 2; n++)
 		if (write_side(t, &r, n,
 			TOOL_ARGV("create", r.path, words[2], n->thin), how,

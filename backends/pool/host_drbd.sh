@@ -5,7 +5,7 @@
 #
 # A draft of the file reserves the minor, and names the LVs while DRBD does not have
 # them. LAYOUT stands for MINOR fenced|plain NODE ADDRESS VG NODE ADDRESS VG, with
-# a fenced resource's secret on standard input.
+# the resource's secret on standard input.
 
 drbd_file() { echo "/etc/drbd.d/xendeck-${1##*/}.res"; }
 drbd_device() { drbdadm sh-dev "${1##*/}" 2>/dev/null; }
@@ -72,16 +72,16 @@ drbd_print_handlers() {
 # PATH LAYOUT. The kernel raises the discard granularity to a thin pool's chunk size. Ten times
 # a second, a resync asks for at most half of max-buffers, which counts pages of 4 KiB.
 drbd_print() {
+	read -r drbd_secret || die "the secret of $1 did not arrive"
 	echo "resource \"${1##*/}\" {"
 	echo "  device /dev/drbd$2;"
 	echo "  startup { wfc-timeout 30; degr-wfc-timeout 30; outdated-wfc-timeout 30; }"
 	if [ "$3" = fenced ]; then
-		read -r drbd_secret || die "the secret of $1 did not arrive"
 		echo "  disk { fencing resource-and-stonith; rs-discard-granularity 65536; c-min-rate 20M; c-max-rate 600M; c-fill-target 1M; }"
 		echo "  net { protocol C; allow-two-primaries no; max-buffers 32000; verify-alg sha256; ping-timeout 30; socket-check-timeout 5; cram-hmac-alg sha256; shared-secret \"$drbd_secret\"; }"
 		drbd_print_handlers
 	else
-		echo "  net { protocol C; allow-two-primaries yes; }"
+		echo "  net { protocol C; allow-two-primaries yes; cram-hmac-alg sha256; shared-secret \"$drbd_secret\"; }"
 	fi
 	drbd_print_node "$2" "$4" "$5" "$6"
 	drbd_print_node "$2" "$7" "$8" "$9"

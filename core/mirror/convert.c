@@ -14,13 +14,13 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/commands/unfinished.h"
-#include "core/mirror/link.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/mirror.h"
 #include "core/model/pacemaker.h"
 #include "core/model/room.h"
 #include "core/pools/copies.h"
+#include "core/pools/drbdlink.h"
 #include "core/pools/marks.h"
 #include "core/pools/mirrordrop.h"
 #include "core/pools/mirrorhost.h"
@@ -451,7 +451,7 @@ convert(struct change *c, const struct replicate *r)
 		if (vmdisk_is_own(&c->def->disks[i]) &&
 		    convert_disk(c, &c->def->disks[i]) != 0)
 			return -1;
-	mirrorlink_declare(&c->p->risks, c->vm, c->host, c->peer, c->m);
+	drbdlink_declare_mirror(&c->p->risks, c->vm, c->host, c->peer, c->m);
 	begin_set_up(&t, c);
 	task_add(c->p, &t, "mirror %s to %s", c->vm->name, name_of(c, c->peer));
 	if (add_rounds(c, *r) != 0 || add_shutdown(c) != 0)

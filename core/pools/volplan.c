@@ -10,6 +10,7 @@
 #include "core/base/units.h"
 #include "core/commands/unfinished.h"
 #include "core/pools/dependants.h"
+#include "core/pools/drbdlink.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
 #include "core/pools/privacy.h"
@@ -244,6 +245,7 @@ add_create(struct task *t, const struct new_volume *v, const char *scratch,
 	STEP_PUT(args, .path = scratch, .format = v->format, .kb = v->kb,
 	    .file = str_base_name(scratch));
 	put_traits(t, v, m);
+	drbdlink_declare_pool(&t->risks, v->pool, m);
 	return claim(t, v->pool, needed_kb(v), m, err);
 }
 

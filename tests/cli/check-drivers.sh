@@ -60,7 +60,7 @@ create_words() {
 	words=("$1" "$small" "$option" "$format")
 	[ "$driver" != drbd ] || words=("$1" "$small" - $((minor++)) plain "$(uname -n)" 192.0.2.1 vg peer 192.0.2.2 other)
 }
-create() { create_words "$1" && ok create "${words[@]}" && finish "$1" create; }
+create() { create_words "$1" && ok create "${words[@]}" <<<5ec2e7 && finish "$1" create; }
 
 scribble() { dd if=/dev/urandom of="$1" bs=64K seek="$2" count=1 conv=notrunc,nocreat status=none; } # PATH BLOCK
 keep() { cp "$1" /run/kept; }
@@ -83,6 +83,8 @@ creates() {
 	iscsi) says out "^volume$t/dev/iscsi/192.0.2.9/db-root$t$small$t" && lacks out xdlun ;;
 	*) says out "^volume$t$disk$t$small$t" && lacks out xdrbd ;;
 	esac
+	[ "$driver" != drbd ] || grep -q 'cram-hmac-alg sha256; shared-secret "5ec2e7"' /etc/drbd.d/xendeck-db-root.res ||
+	    fail 'the resource has no secret'
 	scribble "$disk" 16
 	keep "$disk"
 	create_words "$disk"

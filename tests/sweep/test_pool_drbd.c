@@ -23,7 +23,8 @@ static struct world {
 		const char *name, *mode; /* as its host reports them */
 		int free_minor;
 		char minor[WORD], secret[WORD]; /* in its file; "": no file */
-		bool is_ready;                  /* for a change */
+		bool is_fenced;
+		bool is_ready; /* for a change */
 	} sides[2];
 	bool is_finished, is_primary, is_stale, is_full;
 	bool may_copy;        /* a copy may have outlived its step */
@@ -67,8 +68,8 @@ write_file(const struct sweep_call *c)
 		end++;
 	EXPECT(!str_same(end[-6], end[-3]), "both nodes have one name");
 	snprintf(s->minor, WORD, "%s", end[-8]);
-	if (!str_same(end[-7], "fenced") ||
-	    fscanf(c->in, "%79s", s->secret) != 1)
+	s->is_fenced = str_same(end[-7], "fenced");
+	if (fscanf(c->in, "%79s", s->secret) != 1)
 		snprintf(s->secret, WORD, "-");
 	return 0;
 }
@@ -277,6 +278,8 @@ check_create(bool done)
 	if (!done)
 		return;
 	expect_files("102");
+	EXPECT(world->sides[0].is_fenced && world->sides[1].is_fenced,
+	    "it has no fencing");
 	EXPECT(world->is_finished, "its sides are not UpToDate");
 }
 
@@ -330,8 +333,8 @@ test_fencing_needs_both_hosts(void **state)
 		world->sides[i].mode = "plain";
 		world->sides[0].free_minor = 103;
 		assert_true(create_in("-"));
-		assert_string_equal(world->sides[1 - i].secret, "-");
-		assert_string_equal(world->sides[1].minor, "103");
+		assert_false(world->sides[1 - i].is_fenced);
+		expect_files("103");
 	}
 }
 
@@ -380,7 +383,8 @@ test_add_side(void **state)
 	fake_host("beta")->sector = 4096;
 	expect_refusal(mend(), "would misread", 1);
 	fake_host("beta")->sector = 512;
-	world->sides[1] = (struct side){ "b", "fenced", 1, "8", "-", false };
+	world->sides[1] =
+	    (struct side){ "b", "fenced", 1, "8", "-", false, false };
 	expect_refusal(mend(), "but /dev/drbd8 on beta", 1);
 }
 

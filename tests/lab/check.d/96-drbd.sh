@@ -20,7 +20,7 @@ for h in alpha beta; do
 	local_group $h vgd
 done
 
-check "a VM is created on DRBD" ends 0 'runs on alpha' xd create -t tiny -i 10.77.0.136/24 -r 160M -f 64M --pool mirror --on alpha new-drbd
+check "a VM is created on DRBD" ends 0 'runs on alpha' xd create -t tiny -i 10.77.0.136/24 -r 160M -f 64M --pool mirror --shared-link --on alpha new-drbd
 check "and answers" answers 10.77.0.136
 check "its resource is healthy" in_sync alpha
 check "it is backed up from the LV below" ends 0 'is stored' xd backup create new-drbd

@@ -21,6 +21,7 @@
 #include "core/safety/controller_risk.h"
 #include "core/storage/backup_repair.h"
 #include "tui/call/going_back.h"
+#include "tui/call/option_link.h"
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
@@ -478,6 +479,7 @@ static const struct verb_option restoring[] = {
 	WHICH,
 	WHERE,
 	OPTION_NO_ENCRYPT,
+	OPTION_SHARED_LINK,
 	OPTION_START,
 	OPTION_WITHOUT_MISSING,
 	OPTION_HOST_DOWN,

@@ -4,6 +4,7 @@
 #include "core/restore/whole_cluster.h"
 #include "core/storage/backup.h"
 #include "tui/call/choices.h"
+#include "tui/call/option_link.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
 
@@ -119,7 +120,7 @@ const struct verb verb_backup_restore_all = {
 	    { "--on", NULL, "HOST", "restore all on this host" },
 	    { "--pool", NULL, "NAME", "restore all into this pool" },
 	    OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN, OPTION_CONTROLLER,
-	    OPTION_NO_ENCRYPT,
+	    OPTION_NO_ENCRYPT, OPTION_SHARED_LINK,
 	    { "--all", NULL, NULL, "backup restore --all is this command" }),
 	.help = "restore every missing VM, after a total loss",
 	.details = "The most important VMs come first. It skips those that "

@@ -2,6 +2,7 @@
  * command for its kind: backup restore, snapshot rollback, or the return to
  * set-aside disks. */
 #include "tui/cmd/backup/rewind.h"
+#include "tui/call/option_link.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -464,9 +465,9 @@ const struct verb verb_rewind_to = {
 		{ "--disk", NULL, "VDEV", "only this disk, such as xvda" },
 		{ "--on", NULL, "HOST", "for a copy or a lost VM" },
 		{ "--pool", NULL, "NAME", "likewise" }, OPTION_CLUSTER,
-		OPTION_STORE, OPTION_NO_ENCRYPT, OPTION_START,
-		OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN, OPTION_CONTROLLER,
-		OPTION_ANYWAY),
+		OPTION_STORE, OPTION_NO_ENCRYPT, OPTION_SHARED_LINK,
+		OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN,
+		OPTION_CONTROLLER, OPTION_ANYWAY),
 	.help = "take a VM back to an earlier point in time",
 	.details = "A time means the last usable point up to then, and never a "
 		   "later one. A running VM is shut down for the switch, and "

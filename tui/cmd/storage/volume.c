@@ -16,6 +16,7 @@
 #include "core/storage/snapshot.h"
 #include "core/storage/trash.h"
 #include "tui/call/going_back.h"
+#include "tui/call/option_link.h"
 #include "tui/cmd/storage/snapshot_size.h"
 #include "tui/cmd/storage/volume_find.h"
 
@@ -414,6 +415,7 @@ static const struct verb_option placing[] = {
 	{ "--pool", NULL, "NAME", "the storage pool" },
 	{ "--cluster", NULL, "NAME", "the pool's cluster" },
 	{ "--on", NULL, "HOST", "the pool's host" },
+	OPTION_SHARED_LINK,
 	{ .name = NULL },
 };
 

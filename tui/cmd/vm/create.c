@@ -11,6 +11,7 @@
 #include "core/storage/protect.h"
 #include "core/xen/defread.h"
 #include "tui/call/choices.h"
+#include "tui/call/option_link.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/create_file.h"
 #include "tui/cmd/vm/create_form.h"
@@ -274,6 +275,7 @@ static const struct verb_option options[] = {
 	{ "--count", NULL, "N", "so many clones, numbered from 1" },
 	{ "--keep-identity", NULL, NULL, "change nothing inside a clone" },
 	OPTION_NO_ENCRYPT,
+	OPTION_SHARED_LINK,
 	{ "--no-start", NULL, NULL, "leave it stopped" },
 	{ .name = NULL },
 };

@@ -6,6 +6,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/hardware/hardware.h"
+#include "tui/call/option_link.h"
 #include "tui/cmd/vm/firmware_option.h"
 #include "tui/cmd/vm/set_form.h"
 #include "tui/cmd/vm/set_rules.h"
@@ -22,6 +23,7 @@ static const struct verb_option options[] = {
 	    "create an empty disk, such as 20G or xvdb=20G" },
 	{ "--pool", NULL, "NAME",
 	    "the new disk's pool; default: the first disk's" },
+	OPTION_SHARED_LINK,
 	{ "--grow-disk", NULL, "[DISK=][+]SIZE",
 	    "such as xvda=40G or xvdb=+10G" },
 	{ "--grow-disk-by", NULL, "[DISK=]SIZE",

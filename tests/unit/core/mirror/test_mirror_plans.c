@@ -4,7 +4,7 @@
 #include "core/mirror/choose_side.h"
 #include "core/mirror/convert.h"
 #include "core/mirror/heal.h"
-#include "core/mirror/link.h"
+#include "core/pools/drbdlink.h"
 #include "tests/lib/plantable.h"
 #include "tests/lib/unit.h"
 
@@ -34,7 +34,7 @@ judge_link(const struct plancall *c)
 	const struct vm *vm = plancall_vm(c);
 	const char *why;
 
-	mirrorlink_declare(&c->plan->risks, vm, vm->def_host,
+	drbdlink_declare_mirror(&c->plan->risks, vm, vm->def_host,
 	    plancall_host(c, "to"), c->m);
 	if ((why = c->plan->risks.why[RISK_EXPOSED]) == NULL)
 		return buf_puts(c->told, "no risk");

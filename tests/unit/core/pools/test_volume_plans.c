@@ -61,6 +61,7 @@ create(const struct plancall *c)
 		path, siteline_option(&c->line, "format", "raw"),
 		plancall_kb(c, "size"), .clone = plancall_flag(c, "clone"),
 		.warm = plancall_flag(c, "warm") };
+	const char *why;
 	struct task t;
 	int rc;
 
@@ -73,6 +74,8 @@ create(const struct plancall *c)
 	rc = begin(&t, c, v.pool, POOL_ADDS);
 	if (finish(&t, c, rc != 0 ? rc : add_volume(&t, c, &v)) != 0)
 		return -1;
+	if ((why = c->plan->risks.why[RISK_EXPOSED]) != NULL)
+		buf_printf(c->told, "%.*s\n", (int)strcspn(why, "."), why);
 	vmdisk_put_target(c->told, v.pool, path, v.format);
 	return buf_puts(c->told, pool_losses(v.pool, v.from));
 }

@@ -1,13 +1,15 @@
-/* Judges the network link of a new mirror. DRBD 8.4 encrypts nothing, so a
- * guest on the same bridge could divert and read the disk's data. A host sends
- * that to its peer's migration address. */
-#include "core/mirror/link.h"
+/* Judges the network link of a new mirror or DRBD pool. DRBD 8.4 encrypts
+ * nothing, so a guest on the same bridge could divert and read the disk's data.
+ * A host sends that to its peer's migration address. */
+#include "core/pools/drbdlink.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/str.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
+#include "core/pools/pool.h"
 #include "core/xen/vifspec.h"
 
 /* The interface of the host's narrowest route to the peer. NULL if the host
@@ -70,7 +72,7 @@ find_guests(char bridge[DISK_PATH_MAX], const char *link, uint32_t host,
 }
 
 static bool
-declare_from(struct risks *out, const struct vm *vm, uint32_t host,
+declare_from(struct risks *out, const char *subject, uint32_t host,
     uint32_t peer, const struct model *m)
 {
 	const char *link = interface_to(m, host, peer);
@@ -79,18 +81,53 @@ declare_from(struct risks *out, const struct vm *vm, uint32_t host,
 	if (!find_guests(bridge, link, host, m))
 		return false;
 	risks_add(out, RISK_EXPOSED,
-	    "the mirror of %.64s is not encrypted, and %s cross %.20s on "
+	    "%s is not encrypted, and %s cross %.20s on "
 	    "%.64s, whose guests could read it. To avoid that, set each host's "
 	    "migration_address to its IP address on a link without guests",
-	    vm->name, link != NULL ? "would" : "may", bridge,
+	    subject, link != NULL ? "would" : "may", bridge,
 	    model_host(m, host)->name);
 	return true;
 }
 
-void
-mirrorlink_declare(struct risks *out, const struct vm *vm, uint32_t host,
+static void
+declare(struct risks *out, const char *kind, const char *name, uint32_t host,
     uint32_t peer, const struct model *m)
 {
-	if (!declare_from(out, vm, host, peer, m))
-		declare_from(out, vm, peer, host, m);
+	char subject[100];
+
+	snprintf(subject, sizeof subject, "%s %.64s", kind, name);
+	if (!declare_from(out, subject, host, peer, m))
+		declare_from(out, subject, peer, host, m);
+}
+
+void
+drbdlink_declare_mirror(struct risks *out, const struct vm *vm, uint32_t host,
+    uint32_t peer, const struct model *m)
+{
+	declare(out, "the mirror of", vm->name, host, peer, m);
+}
+
+static bool
+has_volumes(const struct pool *p, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (size_t i = 0; i < inv->nvolumes; i++)
+		if (inventory_is_in(&inv->volumes[i], p) &&
+		    pool_on(m, p, inv->volumes[i].host) != NULL)
+			return true;
+	return false;
+}
+
+void
+drbdlink_declare_pool(struct risks *out, const struct pool *p,
+    const struct model *m)
+{
+	if (pool_access(p) != POOL_MIRRORED || pool_is_mirror(p) ||
+	    has_volumes(p, m))
+		return;
+	FOR_EACH_HOST (h, m)
+		if (h->id != p->host && pool_on(m, p, h->id) != NULL)
+			declare(out, "the traffic of DRBD pool", p->name,
+			    p->host, h->id, m);
 }

@@ -1,0 +1,16 @@
+#ifndef CORE_POOLS_DRBDLINK_H
+#define CORE_POOLS_DRBDLINK_H
+
+#include "core/commands/risk.h"
+#include "core/model/inventory.h"
+#include "core/model/model.h"
+
+/* Declares the risk if a mirror of the VM between those hosts would cross a
+ * bridge with guests, or may. */
+void drbdlink_declare_mirror(struct risks *out, const struct vm *vm,
+    uint32_t host, uint32_t peer, const struct model *m);
+/* The same for a new volume, if it is the first of a declared DRBD pool. */
+void drbdlink_declare_pool(struct risks *out, const struct pool *p,
+    const struct model *m);
+
+#endif

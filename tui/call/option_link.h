@@ -1,0 +1,12 @@
+#ifndef TUI_CALL_OPTION_LINK_H
+#define TUI_CALL_OPTION_LINK_H
+
+/* The option of each command that can put the first volume into a DRBD pool:
+ * see core/pools/drbdlink.h. */
+#define OPTION_SHARED_LINK                                                     \
+	{                                                                      \
+		"--shared-link", NULL, NULL,                                   \
+		    "let a DRBD pool cross a bridge with guests"               \
+	}
+
+#endif
