@@ -242,3 +242,18 @@ confrename_put(struct buf *changes, const struct confrename *r)
 	follow_lists(changes, r, CONF_CHECK, "vms");
 	follow_lists(changes, r, CONF_REACTION, "match");
 }
+
+void
+confrename_put_move(struct buf *changes, const struct conf *conf,
+    const char *name, uint32_t cluster, const struct conf_backup *was,
+    const struct conf_backup *is)
+{
+	struct confkey to = { .kind = confkey_kind(CONF_BACKUP) };
+
+	if (was == NULL || was == is || !backs_up_less(conf, was, is))
+		return;
+	confkey_escape(to.name, name);
+	snprintf(to.cluster, sizeof to.cluster, "%s",
+	    conf->clusters[cluster].name);
+	copy_rule(changes, &to, was, is, true);
+}

@@ -10,10 +10,21 @@ world beta
 serve alpha beta
 echo "clusters = ( { name = \"east\"; hosts = ( $(hosts alpha) ); }, { name = \"west\"; hosts = ( $(hosts beta) ); } );
     pools = ( { name = \"raw\"; type = \"dir\"; location = \"$tmp/raw\"; cluster = \"east\"; },
-        { name = \"qcow\"; type = \"qcow2\"; location = \"$tmp/qcow\"; cluster = \"west\"; } );" >"$tmp/c.conf"
+        { name = \"qcow\"; type = \"qcow2\"; location = \"$tmp/qcow\"; cluster = \"west\"; } );
+    backups = ( { match = \"*\"; cluster = \"east\"; every = \"daily\"; keep_monthly = 24; } );" >"$tmp/c.conf"
 guest alpha web
 echo "disk = [ 'file:$tmp/raw/web-root.img,xvda,w' ] # it's ours" >>"$tmp/alpha/etc/web.cfg"
 head -c 3M /dev/urandom | tee "$tmp/data" >"$tmp/raw/web-root.img"
+
+round='the rules of the other cluster'
+cp "$tmp/c.conf" "$tmp/east.conf"
+sed -i '$s/ );$/, { match = "w*"; cluster = "west"; every = "daily"; keep_monthly = 36; } );/' "$tmp/c.conf"
+deck 0 c move web --to beta --pool qcow --dry-run
+lacks out 'save the settings'
+sed -i 's/= 36/= 2/' "$tmp/c.conf"
+deck 0 c move web --to beta --pool qcow --dry-run
+says out 'save the settings'
+cp "$tmp/east.conf" "$tmp/c.conf"
 
 round='a copy that differs'
 printf '#!/bin/sh\ncat >/dev/null; echo 1 3145728\n' >"$tmp/alpha/bin/cksum"
@@ -33,6 +44,8 @@ in_order 'copy .* and verify' 'renamed .*web.cfg' 'web runs on beta' 'renamed .*
 grep -qF "'$tmp/qcow/web-root.qcow2,qcow2,xvda,rw'" "$tmp/beta/etc/web.cfg" || fail "$(cat "$tmp/beta/etc/web.cfg")"
 qemu-img compare -q "$tmp/data" "$tmp/qcow/web-root.qcow2" || fail 'the copy differs'
 pool_has raw deleted.web-moved.TIME..web-root.img
+tr -d '\n' <"$tmp/c.conf" | grep -qE '[{][^}]*"web";[^}]*"west";[^}]*every = "1 d";[^}]*keep_monthly = 24;' ||
+    fail "its backups have ended: $(cat "$tmp/c.conf")"
 deck 0 c purge web-moved --yes
 pool_has raw '*'
 

@@ -3,9 +3,65 @@
 
 #include "core/actions/placement.h"
 #include "core/base/mem.h"
+#include "core/config/confrename.h"
 #include "core/create/relocate.h"
+#include "core/model/vmrule.h"
 #include "core/pools/asidelabel.h"
 #include "tui/call/call.h"
+#include "tui/call/form_fields.h"
+#include "tui/call/option_link.h"
+#include "tui/session/settings.h"
+
+/* Saves the changes before all other steps, since a move that fails half way
+ * may leave the VM in the new cluster. */
+static int
+save_first(struct verb_result *out, const char *changes, const struct newvm *n,
+    const struct model *m, struct err *err)
+{
+	const char *cluster = model_conf(m)->clusters[n->cluster].name;
+	struct verb_result *saving = x_calloc(1, sizeof *saving);
+	int rc;
+
+	plan_init(&saving->plan);
+	rc = settings_plan(saving, changes, n->host, m, err);
+	if (rc == 0 && saving->incomplete)
+		rc = err_set(err, ERR_REFUSED, "%s", saving->warning);
+	if (rc != 0) {
+		err_prefix(err, "%s needs its own backup rule in %s", n->name,
+		    cluster);
+	} else if (saving->plan.n > 0) {
+		struct request *r = &saving->plan.steps[saving->plan.n - 1].req;
+
+		plan_add(&out->plan, r, NULL);
+		request_init(r, REQ_NONE);
+		plan_lead(&out->plan);
+		verb_warn(out,
+		    "%s gets its own backup rule in %s, with its present "
+		    "settings.",
+		    n->name, cluster);
+	}
+	plan_free(&saving->plan);
+	x_free(saving);
+	return rc;
+}
+
+/* A rule may be limited to the cluster that the VM leaves. */
+static int
+keep_backups(struct verb_result *out, const struct newvm *n,
+    const struct model *m, struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	struct vm there = *n->moved;
+	int rc;
+
+	there.cluster = n->cluster;
+	confrename_put_move(&changes, conf, n->name, n->cluster,
+	    vmrule_backup(conf, n->moved), vmrule_backup(conf, &there));
+	rc = changes.len > 0 ? save_first(out, changes.p, n, m, err) : 0;
+	buf_free(&changes);
+	return rc;
+}
 
 static int
 plan(struct verb_result *out, const struct verb_call *call,
@@ -44,6 +100,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 	    n.moved->name, n.warm ? "the last changes are" : "its disks are",
 	    label.name, rule[0] != '\0' ? "\n" : "", rule,
 	    n.told.len > 0 ? "\n" : "", n.told.len > 0 ? n.told.p : "");
+	if (rc == 0)
+		rc = keep_backups(out, &n, m, err);
 	newvm_free(&n);
 	return rc;
 }
@@ -53,6 +111,7 @@ static const struct verb_option options[] = {
 	{ "--pool", NULL, "NAME",
 	    "the pool there; else the one with most space" },
 	OPTION_NO_ENCRYPT,
+	OPTION_SHARED_LINK,
 	{ "--with-disks", NULL, NULL, "ignored: it always copies the disks" },
 	{ "--cold", NULL, NULL, "ignored: it always stops the VM" },
 	{ .name = NULL },
