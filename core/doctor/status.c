@@ -140,6 +140,13 @@ status_add_doubts(struct status *s)
 	    "incomplete report from", &partial);
 }
 
+static void
+judge_vms_and_nics(struct status *s)
+{
+	status_judge_vms(s);
+	status_judge_nics(s);
+}
+
 void
 status_judge(struct status *s)
 {
@@ -149,7 +156,7 @@ status_judge(struct status *s)
 	} topics[STATUS_TOPICS] = {
 		[STATUS_INCIDENTS] = { status_judge_incidents, true },
 		[STATUS_HOSTS] = { status_judge_hosts, false },
-		[STATUS_VMS] = { status_judge_vms, false },
+		[STATUS_VMS] = { judge_vms_and_nics, false },
 		[STATUS_HA] = { status_judge_ha, true },
 		[STATUS_PROTECTION] = { status_judge_protection, true },
 		[STATUS_POOLS] = { status_judge_pools, false },

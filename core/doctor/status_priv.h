@@ -38,8 +38,9 @@ bool status_has_line(const struct status *s);
 void status_judge_incidents(struct status *s);
 void status_judge_hosts(struct status *s);
 void status_judge_vms(struct status *s);
-/* A part of the VMs' topic. */
+/* Parts of the VMs' topic. */
 void status_judge_autostart(struct status *s);
+void status_judge_nics(struct status *s);
 void status_judge_ha(struct status *s);
 void status_judge_protection(struct status *s);
 void status_judge_pools(struct status *s);

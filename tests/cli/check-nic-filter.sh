@@ -12,7 +12,14 @@ for h in alpha beta; do program $h/bin/sh 'LINKS_ROOT=$FAKE/root exec /bin/sh "$
 ln -sf "$PWD/tests/fixtures/bin/dom0" "$tmp/alpha/bin/ssh"
 everywhere old "vif = [ 'bridge=xenbr0,script=vif-bridge', 'mac=00:16:3e:00:00:02,script=vif-nat,ip=10.8.0.5' ]"
 deck 0 c network add inner --type nat --subnet 10.8.0.0/24
+deck 6 c status --json
+says out 'reach the hosts and fence devices[^"]*: old'
+lacks out 'reach your VLANs'
 deck 0 c network add dmz --vlan 10
+says err 'can reach the VLAN.*: old'
+says err 'nic filter VM'
+deck 6 c status --json
+says out 'reach your VLANs[^"]*: old'
 deck 6 c doctor --json
 says out 'reach your VLANs: old'
 says out 'reach the hosts and their fence devices: old'
@@ -23,6 +30,7 @@ for h in alpha beta; do
 	says $h/etc/old.cfg 'bridge=xenbr0,script=vif-bridge-filtered.*ip=10.8.0.5,script=vif-nat-filtered'
 	says $h/$scripts/xendeck-filter.nft 'kept_apart \{ 127.0.0.1 \}'
 done
+deck 0 c status
 deck 4 c nic trunk old 1 --yes
 
 round='a new fence device'

@@ -4,10 +4,13 @@
 #include <strings.h>
 
 #include "core/base/mem.h"
+#include "core/base/words.h"
 #include "core/config/confedit.h"
 #include "core/config/confkey.h"
 #include "core/config/confnet.h"
+#include "core/doctor/nicleak.h"
 #include "tui/call/choices.h"
+#include "tui/call/form_fields.h"
 #include "tui/cmd/config/settings_options.h"
 #include "tui/session/settings.h"
 
@@ -36,11 +39,34 @@ check_nat_range(const struct conf_network *was, const struct verb_call *call,
 	    CONFNET_NAT_ROUTER);
 }
 
+static void
+warn_of_unfiltered(struct verb_result *out, const struct model *m)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct words_list names = { 0 };
+	bool any = false;
+
+	FOR_EACH_VM (vm, m)
+		if (nicleak_has(vm, LEAK_VLANS, true, m)) {
+			words_list_add(&names, vm->name);
+			any = true;
+		}
+	if (!any)
+		return;
+	words_put(&text, &names);
+	verb_warn(out,
+	    "These VMs can reach the VLAN, as a NIC has no filter: %s. For "
+	    "each, run xendeck nic filter VM, then xendeck reboot VM --cold.",
+	    text.p);
+	buf_free(&text);
+}
+
 static int
 plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const char *type = verb_call_option(call, "--type"), *name;
+	const char *vlan = verb_call_option(call, "--vlan");
 	char entry[CONFKEY_TEXT];
 	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	const struct conf_network *was;
@@ -64,6 +90,8 @@ plan(struct verb_result *out, const struct verb_call *call,
 	snprintf(entry, sizeof entry, "network.%s", name);
 	verb_settings_changes(&changes, entry, call);
 	rc = settings_plan(out, changes.p, 0, m, err);
+	if (rc == 0 && vlan != NULL && strpbrk(vlan, "123456789") != NULL)
+		warn_of_unfiltered(out, m);
 	buf_free(&changes);
 	return rc;
 }

@@ -1,0 +1,30 @@
+/* The status of the VMs' NICs: the leaks that doctor grades as problems. Doctor
+ * has their cures. */
+#include "core/doctor/nicleak.h"
+#include "core/doctor/status_priv.h"
+
+static void
+judge(struct status *s, enum leak leak, const char *kind, const char *state)
+{
+	struct status_group group = { .n = 0 };
+
+	for (uint32_t i = 0; i < model_conf(s->m)->nclusters; i++) {
+		const bool vlans = nicleak_has_vlans(s->m, i);
+
+		FOR_EACH_VM (vm, s->m)
+			if (vm->cluster == i &&
+			    nicleak_has(vm, leak, vlans, s->m))
+				status_join(&group, vm->name,
+				    STATUS_REMEDY(DOCTOR));
+	}
+	status_add_group(s, GRADE_PROBLEM, kind, state, &group);
+}
+
+void
+status_judge_nics(struct status *s)
+{
+	judge(s, LEAK_VLANS, "reach-vlans",
+	    "can reach your VLANs, as a NIC has no filter");
+	judge(s, LEAK_HOSTS, "reach-hosts",
+	    "can reach the hosts and fence devices, as a NIC has no filter");
+}
