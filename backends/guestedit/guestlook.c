@@ -125,16 +125,24 @@ has_network_system(struct guestfs *g)
 	return false;
 }
 
-static int
-look_cloud_init(struct guestlook *out, struct guestfs *g, struct err *err)
+int
+guestlook_cloud_init(struct guestfs *g, struct err *err)
 {
 	int installed = guestfs_has(g, "/usr/bin/cloud-init", err);
 	int disabled = guestfs_has(g, "/etc/cloud/cloud-init.disabled", err);
 
-	out->cloud_init = installed == 1 && disabled == 0;
+	return installed < 0 || disabled < 0 ? -1 : installed && !disabled;
+}
+
+static int
+look_cloud_init(struct guestlook *out, struct guestfs *g, struct err *err)
+{
+	int enabled = guestlook_cloud_init(g, err);
+
+	out->cloud_init = enabled == 1;
 	out->fresh = out->cloud_init && guestidentity_exists(g, NULL) == 0 &&
 	    !guestnet_is_fixed(g);
-	return installed < 0 || disabled < 0 ? -1 : 0;
+	return enabled < 0 ? -1 : 0;
 }
 
 static int

@@ -29,4 +29,8 @@ struct guestlook {
 int guestlook_disk(struct guestlook *out, struct taskrun *t, const char *image,
     struct err *err);
 
+struct guestfs;
+/* Whether cloud-init is installed and enabled: 1 or 0; -1 and why. */
+int guestlook_cloud_init(struct guestfs *g, struct err *err);
+
 #endif

@@ -466,7 +466,7 @@ operate() {
 	rename_open) with_pools rename_open "$@" ;;
 	domain | domain_alone | hold_paused | resume) "$op" "$@" ;;
 	test_boot | test_address | test_dhcp | test_state | test_run | test_console | test_close | test_remove) "$op" "$@" ;;
-	read | write | copy | nbd | unused | sum | probe) "data_$op" "$@" ;;
+	read | write | copy | nbd | unused | sum | probe | range) "data_$op" "$@" ;;
 	drbd_* | mirror_*) "$op" "$@" ;;
 	iscsi_idle | iscsi_logout | iscsi_withdraw | iscsi_describe | iscsi_store) "$op" "$@" ;;
 	idle | is_raw | remove_alone | remove_marks | track | size_of | sector_size | snapshot_all | read_into_borg | list) "$op" "$@" ;;

@@ -63,6 +63,13 @@ data_bytes() { # PATH [OFFSET LENGTH]
 	fi
 }
 
+# PATH OFFSET LENGTH: those bytes of a raw disk, in base64. If the reader fails, some are missing.
+data_range() {
+	path=$1
+	! is_drbd "$1" || { drbd_current "$1" && path=$(drbd_below "$1"); } || exit 1
+	data_bytes "$path" "$2" "$3" | base64
+}
+
 # PATH FORMAT: as size_of, once it has read the first block. A DRBD Secondary cannot be opened.
 data_probe() {
 	is_drbd "$1" || data_bytes "$1" 0 4096 >/dev/null

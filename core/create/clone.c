@@ -177,6 +177,13 @@ keep_identity(struct cloning *k, const char *why, struct err *err)
 	return 0;
 }
 
+static bool
+is_edited_encrypted(const struct cloning *k)
+{
+	return privacy_is_encrypted(k->m,
+	    vmdisk_volume(k->m, k->n->task.host, k->edited, NULL));
+}
+
 /* Without a seed, its root disk is edited. */
 static int
 choose_edit(struct cloning *k, struct err *err)
@@ -186,8 +193,7 @@ choose_edit(struct cloning *k, struct err *err)
 	if (why != NULL)
 		return keep_identity(k, why, err);
 	k->edited = vmdisk_root(k->def);
-	if (privacy_is_encrypted(k->m,
-		vmdisk_volume(k->m, k->n->task.host, k->edited, NULL)))
+	if (is_edited_encrypted(k))
 		risks_add(&k->n->task.risks, RISK_PLAINTEXT,
 		    "the encrypted disk %s would pass through a plain file on "
 		    "this machine",
@@ -230,11 +236,7 @@ choose_setup(struct cloning *k, struct err *err)
 		    "%s was shut down by sysprep.",
 		    k->def->name);
 	else
-		newvm_tell(n,
-		    "The clone gets its own identity only if cloud-init is "
-		    "still "
-		    "enabled in %s.",
-		    k->def->name);
+		k->edited = vmdisk_root(k->def);
 	return 0;
 }
 
@@ -326,6 +328,20 @@ add_identity(struct cloning *k)
 		STEP_PUT(args, .image.optional = true);
 }
 
+/* The step edits the disk only if cloud-init is not enabled in it. */
+static void
+add_seeded_identity(struct cloning *k)
+{
+	struct buf *args =
+	    &task_step(&k->n->task, TASK_PREPARE, TASKSTEP_IDENTITY,
+		"give %s its own identity, unless cloud-init will", k->n->name)
+		 ->args;
+
+	STEP_PUT(args, .path = k->edited_path, .format = k->edited->format,
+	    .image.kind = is_edited_encrypted(k) ? "encrypted" : NULL,
+	    .image.optional = !k->n->start);
+}
+
 /* xen-tools keeps a guest's files in domains/NAME, which xen-delete-image
  * empties. So the clone's go into domains itself. */
 static int
@@ -410,7 +426,9 @@ add_disks(struct cloning *k, struct err *err)
 	if (k->live)
 		task_step(t, TASK_PREPARE, TASKSTEP_SNAPSHOT_CHECK,
 		    "check that the snapshots are still valid");
-	if (k->edited != NULL)
+	if (k->edited != NULL && k->seed != NULL)
+		add_seeded_identity(k);
+	else if (k->edited != NULL)
 		add_identity(k);
 	return 0;
 }

@@ -54,6 +54,41 @@ seed web2 network-config
 says out '192\.0\.2\.1\b'
 says out 192.0.2.53
 
+# With a seed, the root is edited only if cloud-init is not enabled in it.
+mkdir -p "$tmp"/tree/{etc/cloud,usr/bin}
+touch "$tmp"/tree/{etc/fstab,etc/cloud/cloud.cfg,usr/bin/cloud-init} "$tmp"/tree/usr/bin/program-{1..400}
+head -c 8M /dev/urandom >"$tmp/tree/data"
+root=$tmp/raw/web1-root.img
+pack() { # a partition that begins at 1 MiB
+	rm "$root" && truncate -s 65M "$root" && echo 2048 | sfdisk -q "$root"
+	mke2fs -qF -t ext4 -E offset=1048576 -d "$tmp/tree" "$root" 64M >/dev/null
+}
+round='cloud-init is enabled'
+pack
+mkdir "$tmp/spy" && printf '#!/bin/sh\necho "$*" >>%s/opened; exec %s "$@"\n' "$tmp" "$(command -v debugfs)" >"$tmp/spy/debugfs"
+chmod +x "$tmp/spy/debugfs"
+PATH=$tmp/spy:$PATH deck 0 c clone web1 web3 --no-start
+cmp "$root" "$tmp/raw/web3-root.img" || fail 'the clone was edited'
+says opened /proc/
+lacks opened root.was # the whole disk
+
+round='cloud-init is disabled'
+touch "$tmp/tree/etc/cloud/cloud-init.disabled"
+pack
+deck 0 c clone web1 web4 -i 192.0.2.34/24 --no-start
+inside 'raw/web4-root.img?offset=1048576' /etc/hostname && says out '^web4$'
+inside 'raw/web4-root.img?offset=1048576' /etc/machine-id && lacks out 0123456789abcdef
+inside 'raw/web4-root.img?offset=1048576' /etc/network/interfaces && says out 192.0.2.34/24
+
+round='cloud-init is unknown'
+truncate -s 0 "$root" && truncate -s 2M "$root"
+sed -i -E '/^(kernel|bootloader|vif) /d' "$tmp/alpha/etc/web1.cfg"
+echo 'kernel = "/bin/true"' >>"$tmp/alpha/etc/web1.cfg"
+deck 1 c clone web1 web5
+says err 'could start with the identity of its original.*--no-start'
+[ ! -e "$tmp/alpha/etc/web5.cfg" ] || fail 'the clone is defined'
+round=
+
 # The steps that give a VM a clone of the template's copy. Thin LVM and ZFS need
 # root, so the volumes are files here.
 deck 0 c task list token=1

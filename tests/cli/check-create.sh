@@ -21,10 +21,10 @@ for words in 'a/b' '-i 192.0.2.1 a' '-f 512 a' '--dns x a' '--iso /a.iso a'; do
 done
 
 # The guest's hostname is a link to a file of this machine.
-mkdir -p "$tmp"/tree/{etc/mdadm,boot}
+mkdir -p "$tmp"/tree/{etc/mdadm,etc/cloud,usr/bin,boot}
 echo safe >"$tmp/outside"
 ln -s "$tmp/outside" "$tmp/tree/etc/hostname"
-touch "$tmp/tree/boot/vmlinuz-6.1"
+touch "$tmp"/tree/{boot/vmlinuz-6.1,etc/cloud/cloud.cfg,usr/bin/cloud-init}
 echo '/dev/md0 / ext4 defaults 0 1' >"$tmp/tree/etc/fstab"
 echo 'ARRAY /dev/md0' >"$tmp/tree/etc/mdadm/mdadm.conf"
 tar -C "$tmp/tree" -czf "$tmp/root.tar.gz" .

@@ -425,7 +425,7 @@ clone_is_a_new_machine(void **state)
 	has(all.p, "gateway=1=192.0.2.1\n");
 	has(all.p, "dns=192.0.2.53\n");
 	has(all.p, "swap=xvdb\n");
-	has(result.warning, "only if cloud-init is still enabled in web1");
+	has(all.p, "[identity on h0]");
 	has(result.preview,
 	    ",model=e1000,vifname=web2.0,ip=192.0.2.7,"
 	    "script=vif-bridge-filtered\", \"mac=");
