@@ -7,6 +7,7 @@
 #include "core/commands/taskstep.h"
 #include "core/jobs/arrivals.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/outage.h"
 #include "core/base/mem.h"
 #include "core/model/defpending.h"
 #include "core/model/hostoff.h"
@@ -416,6 +417,20 @@ jobs_intent_written(struct jobs_at *a, const char *error, struct mono now)
 /* --- Its turns -------------------------------------------------------------- */
 
 static bool
+is_waived_start(const struct jobs_at *a, const struct model *m)
+{
+	const struct job *job = a->n->job;
+
+	if (!job->adopted || a->s->plan.req.op != REQ_START)
+		return false;
+	for (size_t i = 0; i < a->i; i++)
+		if (job->steps[i].plan.req.op == REQ_SHUTDOWN &&
+		    outage_start(job, i) == a->i)
+			return outage_is_waived(job, i, m);
+	return false;
+}
+
+static bool
 is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 {
 	bool wanted = jobs_ends_handover(a) || step_recovers(a->s);
@@ -437,6 +452,9 @@ is_dropped(struct jobs_at *a, const struct jobs_turn *t)
 	    a->s->plan.req.op == REQ_TASK && STEP_HAS(a->s->plan.req.body, attended))
 		jobs_skip(a, t, "not started because the job was unattended, so "
 		    "the guest may have run meanwhile");
+	else if (is_waived_start(a, t->m))
+		jobs_skip(a, t, "not started because the operator has stopped it "
+		    "since");
 	else if (move_window_check(t->m, &a->s->plan.req, &err) != 0)
 		jobs_skip(a, t, "not started: %s", err.msg);
 	else

@@ -201,7 +201,8 @@ jobs_lost_note(const struct job *job, const struct model *m,
 		    is_settled(job, r, m))
 			continue;
 		if (r->op == REQ_SHUTDOWN &&
-		    outage_state(job, i) == OUTAGE_FAILED)
+		    outage_state(job, i) == OUTAGE_FAILED &&
+		    !outage_is_waived(job, i, m))
 			note_outage(job, i, m, to);
 		else if (has_lost_domain(s, m) || has_lost_start(job, s, m))
 			put_record(WANTED_LOST, r,

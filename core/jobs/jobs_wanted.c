@@ -120,6 +120,7 @@ is_left_to_nobody(const struct recording *x, const struct vm *vm, size_t step)
 
 	if (x->job->steps[step].plan.req.op != REQ_SHUTDOWN ||
 	    outage_state(x->job, step) != OUTAGE_FAILED ||
+	    outage_is_waived(x->job, step, x->m) ||
 	    (stop != NULL && notice_at_ms(stop) > x->job->ended_ms))
 		return false;
 	if (vm_is_up(vm) && x->job->steps[step].state == STEP_DONE)

@@ -62,6 +62,10 @@ bring_back(struct plan *p, const struct job *job, size_t shutdown,
 	size_t first = p->n, step = outage_start(job, shutdown);
 	char path[DISK_PATH_MAX];
 
+	if (outage_is_waived(job, shutdown, m) ||
+	    (job->adopted && vm != NULL && vm_is_up(vm) &&
+		!model_vm_stale(m, vm)))
+		return false;
 	if (step == SIZE_MAX || !has_never_run(&job->steps[step]) ||
 	    !diskreturn_plan(p, path, job, shutdown, m))
 		return false;

@@ -3,6 +3,7 @@
 
 #include "core/base/str.h"
 #include "core/commands/task.h"
+#include "core/model/notice.h"
 #include "core/planner/goal.h"
 
 static const struct request *
@@ -24,6 +25,20 @@ outage_start(const struct job *job, size_t shutdown)
 			return i;
 	}
 	return SIZE_MAX;
+}
+
+/* An older version has recorded the job's own shutdown as the operator's. */
+bool
+outage_is_waived(const struct job *job, size_t shutdown, const struct model *m)
+{
+	enum { OWN_MS = 2000 };
+	const struct job_step *s = &job->steps[shutdown];
+	const struct notice *stop = notice_find(m, NOTICE_STOPPED,
+	    s->plan.req.cluster, s->plan.req.name);
+
+	return job->adopted && s->began_ms != 0 && stop != NULL &&
+	    str_same(stop->text, NOTICE_BY_OPERATOR) &&
+	    notice_at_ms(stop) > s->began_ms + OWN_MS;
 }
 
 bool

@@ -16,6 +16,11 @@ enum outage_state {
 size_t outage_start(const struct job *job, size_t shutdown);
 enum outage_state outage_state(const struct job *job, size_t shutdown);
 
+/* Whether the operator has stopped the VM since that shutdown, which is
+ * possible while no process has the job. The job then owes no start. */
+bool
+outage_is_waived(const struct job *job, size_t shutdown, const struct model *m);
+
 /* Whether a rollback or an overwrite has certainly not changed its disk. */
 bool step_left_untouched(const struct job_step *s);
 /* Whether the VM starts again if the job is cancelled. That holds for a backup,
