@@ -68,7 +68,7 @@ is_left_paused(const struct model *m, const struct vm *vm)
 {
 	struct wanted w;
 
-	return pausestate_is_overdue(m, vm) ||
+	return pausestate_is_overdue(m, vm) || pausestate_is_abandoned(m, vm) ||
 	    wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED) ||
 	    (wanted_find(&w, m, vm) && w.state == WANTED_LOST);
 }

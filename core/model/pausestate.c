@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/debtindex.h"
 #include "core/model/wanted.h"
 
 /* The pause for a snapshot or a start is shorter, and gets no notice. */
@@ -76,4 +77,13 @@ pausestate_is_overdue(const struct model *m, const struct vm *vm)
 {
 	return vm->state == VM_PAUSED && vm->conflict == CONFLICT_NONE &&
 	    paused_ms(m, vm) >= PAUSESTATE_LIMIT_MS && should_run(m, vm);
+}
+
+bool
+pausestate_is_abandoned(const struct model *m, const struct vm *vm)
+{
+	return vm->state == VM_PAUSED && vm->conflict == CONFLICT_NONE &&
+	    !vm_main(vm)->ran && !model_vm_stale(m, vm) &&
+	    (debtindex_wants(m, vm) ||
+		wanted_is_stopped_as(m, vm, NOTICE_INTERRUPTED));
 }

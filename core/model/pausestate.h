@@ -14,5 +14,8 @@ void pausestate_follow(const struct model *m, const struct vm *vm,
     const struct notice_sink *to);
 /* Whether the VM should run, and has been paused for the limit or longer. */
 bool pausestate_is_overdue(const struct model *m, const struct vm *vm);
+/* Whether a job has made its domain, and has ended or died before the unpause.
+ */
+bool pausestate_is_abandoned(const struct model *m, const struct vm *vm);
 
 #endif

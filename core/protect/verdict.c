@@ -6,6 +6,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/crash.h"
 #include "core/model/lost.h"
+#include "core/model/pausestate.h"
 #include "core/model/slowboot.h"
 #include "core/model/vmrule.h"
 #include "core/model/wanted.h"
@@ -139,6 +140,9 @@ is_down_unreported(struct gap *g, const struct model *m, const struct vm *vm)
 	    (vm->conf != NULL && vm->conf->watch == TRI_NO))
 		return false;
 	verdict_run(g, m, vm);
+	if (g->kind == GAP_NONE && pausestate_is_abandoned(m, vm) &&
+	    gap_open(g, GAP_DOWN, vm->host, NULL, m))
+		g->remedy = (struct remedy){ REMEDY_UNPAUSE, .vm = vm };
 	return gap_infos[g->kind].alarm == GAP_ALARM_DOWN &&
 	    notice_find(m, NOTICE_LEFT_DOWN, vm->cluster, vm->name) == NULL &&
 	    (g->kind != GAP_DOWN || !waits_for_a_boot(m, vm));
