@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/guard/guard_priv.h"
+#include "core/model/current.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
 #include "core/model/pausestate.h"
@@ -183,12 +184,30 @@ has_lost_host(const struct guard *g, const struct wanted *w)
 		g->proofs[w->host] != PROOF_MISSING);
 }
 
+/* Whether the VM's disks have moved since that record, to a host that is now
+ * unreachable. A copy of the journal may lack such a move. *moved is then the
+ * record for that host. */
+static bool
+has_moved_to_lost_host(struct wanted *moved, const struct guard *g,
+    const struct vm *vm, const struct wanted *w)
+{
+	*moved = *w;
+	moved->host = vm != NULL ? current_holder(g->m, vm) : MODEL_NONE;
+	if (moved->host == w->host || moved->host >= model_nhosts(g->m) ||
+	    !host_troubled(model_host(g->m, moved->host)))
+		return false;
+	snprintf(moved->boot_id, sizeof moved->boot_id, "%s",
+	    wanted_boot_id(model_host(g->m, moved->host)));
+	return true;
+}
+
 static void
 follow_end(struct guard *g, const char *name, const struct vm *vm,
     const struct wanted *w)
 {
 	const struct notice *stop =
 	    notice_find(g->m, NOTICE_STOPPED, g->cluster, name);
+	struct wanted moved;
 
 	if (stop != NULL && strcmp(stop->text, NOTICE_BY_OPERATOR) == 0) {
 		forget(g, name);
@@ -200,6 +219,8 @@ follow_end(struct guard *g, const char *name, const struct vm *vm,
 		set_state(g, name, *w, WANTED_LOST);
 		if (stop == NULL)
 			guard_keep(g, NOTICE_RESTARTS, name, NULL);
+	} else if (has_moved_to_lost_host(&moved, g, vm, w)) {
+		set_state(g, name, moved, WANTED_LOST);
 	} else if (is_surely_gone(g, name, vm, model_host(g->m, w->host))) {
 		explain_end(g, name, vm, w);
 	}
