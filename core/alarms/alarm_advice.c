@@ -9,6 +9,7 @@
 #include "core/alarms/urgency.h"
 #include "core/base/words.h"
 #include "core/commands/unfinished.h"
+#include "core/model/hostoff.h"
 #include "core/model/slowboot.h"
 #include "core/model/updatemark.h"
 #include "core/model/wanted.h"
@@ -21,7 +22,13 @@ static struct remedy
 for_down(const struct model *m, uint32_t cluster, const char *name)
 {
 	const struct vm *vm = incident_model_vm(m, cluster, name);
+	struct wanted w;
 
+	if (vm == NULL &&
+	    wanted_read(&w, model_conf(m),
+		notice_find(m, NOTICE_WANTED, cluster, name)) &&
+	    w.host != MODEL_NONE && hostoff_is(m, model_host(m, w.host)))
+		return remedy_for_host(m, model_host(m, w.host));
 	if (vm == NULL)
 		return (struct remedy){ REMEDY_REVIVE_VM, .item = name };
 	if (vm->ncopies == 0 || vm->state == VM_CRASHED ||

@@ -348,6 +348,11 @@ for_lost(const struct model *m, const struct vm *vm)
 	if (c != NULL && host_kept_empty(model_host(m, c->host)))
 		return (struct remedy){ REMEDY_OPEN_SURVIVOR,
 			.host = model_host(m, c->host) };
+	/* An undo's point lies on that host, and the backup before it may be
+	 * the very data that was undone. */
+	if (own->health != HOST_LIVE &&
+	    str_same(lost_rejection(m, vm).cause, "rewind"))
+		return remedy_for_host(m, own);
 	if (c != NULL)
 		return for_replica(m, vm, c);
 	if (lost_has_way_back(m, vm))
@@ -464,6 +469,19 @@ is_saved(const struct model *m, const struct vm *vm)
 	return false;
 }
 
+/* Whether only an absent host defines it, and no live host has its disks. */
+static bool
+is_out_of_reach(const struct model *m, const struct vm *vm)
+{
+	if (!vm->defined || vm->def_host >= model_nhosts(m) ||
+	    model_host_live(m, vm->def_host))
+		return false;
+	FOR_EACH_HOST (h, m)
+		if (has_disks(m, vm, h))
+			return false;
+	return true;
+}
+
 static struct remedy
 for_stopped(const struct model *m, const struct vm *vm)
 {
@@ -491,6 +509,8 @@ for_stopped(const struct model *m, const struct vm *vm)
 	    !mirror_has(m, vm))
 		return (struct remedy){ REMEDY_CHOOSE, vm,
 			.host = model_host(m, origin) };
+	if (is_out_of_reach(m, vm))
+		return remedy_for_host(m, model_host(m, vm->def_host));
 	if (is_saved(m, vm))
 		return (struct remedy){ REMEDY_RESTORE_SAVED, .vm = vm };
 	if (closed != NULL)
@@ -505,7 +525,7 @@ for_stopped(const struct model *m, const struct vm *vm)
 }
 
 /* For disks that a job has left half changed; else REMEDY_NONE. Without their
- * host, a replica is the way on. */
+ * host, a replica is the way on, or else that host's return. */
 static struct remedy
 for_debt(const struct model *m, const struct vm *vm)
 {
@@ -513,9 +533,12 @@ for_debt(const struct model *m, const struct vm *vm)
 	uint32_t host =
 	    x != NULL ? debtindex_host(m, x, x->d.host) : MODEL_NONE;
 
-	if (host == MODEL_NONE || !model_host_live(m, host) ||
-	    vm->ncopies > 0 || x->d.disks == DEBT_WHOLE)
+	if (host == MODEL_NONE || x->d.disks == DEBT_WHOLE ||
+	    (vm->ncopies > 0 && !model_vm_stale(m, vm)) ||
+	    (!model_host_live(m, host) && lost_replica(m, vm) != NULL))
 		return (struct remedy){ .id = REMEDY_NONE };
+	if (!model_host_live(m, host))
+		return remedy_for_host(m, model_host(m, host));
 	if (x->d.disks == DEBT_UNSETTLED || x->d.rest[0] != '\0')
 		return (struct remedy){ REMEDY_REPAIR, .vm = vm };
 	return (struct remedy){ x->d.point[0] != '\0' ? REMEDY_REWIND_AGAIN :
