@@ -56,7 +56,7 @@ lacking 1 pacemaker status
 advises libxml2
 
 round='the package and ha enable install them'
-for package in libarchive13 libnbd0 libpq5 libxml2; do
+for package in libarchive13 libnbd0 libpq5 libxml2 libyaml-0-2; do
 	grep -qE "$package([ ,]|\$)" core/hosts/hastack.c || fail "hastack.c lacks $package"
 done
 [ "$(sed -n 's/^LOADED = //p' share/debian/rules)" = "$(sed -n 's/^PKGS_LOADED *= //p' Makefile)" ] ||
