@@ -125,6 +125,24 @@ deck 0 c stop web --yes
 until_true 60 is_up
 is_back present
 
+round='a read-only cluster is left alone'
+hold_at lvrename 1
+start_job rollback db point --stop
+kill_machine
+lose_journal
+expire_debts
+debts beta | xargs rm
+debts | xargs sed -i 's/^\(debt.state.\)held/\1due/'
+echo "clusters = ( { name = \"c\"; read_only = true; hosts = ( $(hosts alpha) ); },
+    { name = \"d\"; hosts = ( $(hosts beta) ); } );" >"$tmp/two.conf"
+deck 0 two start web
+deck 0 two stop web --yes
+expect 0 -c "$tmp/two.conf" history
+lacks out 'recover db'
+[ ! -e /dev/alpha/root ] || fail 'its disks were renamed'
+deck 0 c repair db --yes
+is_back present
+
 round="the operator's stop waives the start"
 hold_at lvcreate 1
 start_job backup create db --mode stop
