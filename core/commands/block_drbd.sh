@@ -6,6 +6,7 @@
 . "$(dirname "$0")/block-common.sh"
 
 resource=$(xenstore_read "$XENBUS_PATH/params")
+resource=${resource#drbd:} # libvirt passes the prefix on
 [[ $resource != -* && $resource != all ]] || fatal "$resource is not a DRBD resource"
 
 # DRBD 8.4 prints the peer's role too, after a slash.

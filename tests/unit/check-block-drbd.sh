@@ -50,6 +50,7 @@ plug() { # COMMAND RESOURCE 'ROLE STATUS'
 }
 echo Secondary >role
 plug add unknown 'Secondary error: *not configured*'
+plug add drbd:unknown 'Secondary error: DRBD unknown is not configured*'
 plug add two 'Secondary error: *several volumes*'
 plug add all 'Secondary error: *'
 plug add root 'Primary connected /dev/drbd100'
