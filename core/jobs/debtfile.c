@@ -52,6 +52,7 @@ debtfile_send(struct debtfile *f, const struct runners *runners,
 	const char *const argv[] = { "sh", "-c", debt_sh, "xendeck-debt",
 		creates ? "create" : words[how], d->id, version, NULL };
 
+	f->how = how;
 	f->sent = debt_version(d);
 	snprintf(version, sizeof version, "%" PRId64,
 	    how == DEBTFILE_TAKE ? f->has : f->sent);
@@ -90,6 +91,7 @@ debtfile_news(struct debtfile *f, const struct runners *runners,
 		return true;
 	}
 	f->has = f->sent;
+	f->is_removed = f->how == DEBTFILE_REMOVE;
 	f->has_failed = false;
 	f->run[0] = '\0';
 	f->until = now;

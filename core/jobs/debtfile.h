@@ -17,9 +17,11 @@ struct debtfile {
 	int64_t has;       /* the version that it is known to have; -1: none */
 	bool is_refused;   /* another process has changed the debt */
 	bool is_forbidden; /* this login may keep no records there */
+	bool is_removed;   /* by us */
 	bool has_failed;   /* its last run */
 	char why[160];     /* of that */
 	char run[RUN_ID_MAX + 1]; /* "": none is under way */
+	enum debtfile_how how;    /* of that */
 	int64_t sent;             /* by that */
 	struct mono until;        /* of that run, or of the pause after it */
 };

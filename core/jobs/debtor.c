@@ -175,22 +175,45 @@ is_away(const struct debtor *k, const struct debtfile *f)
 	    !model_host_live(k->m, f->host);
 }
 
+/* Whether that host may still have an unpaid version of the paid debt. */
+static bool
+may_be_unpaid(const struct account *a, const struct debtfile *f)
+{
+	return f->host != MODEL_NONE && !f->is_refused && !f->is_removed &&
+	    f->has < debt_version(&a->x.d) && !(f->is_forbidden && f->has < 0);
+}
+
+/* Whether the file is to be removed. One host keeps a paid debt as long as the
+ * other may bring an unpaid one back. A full disk allows only a removal. */
+static bool
+is_spare(const struct debtor *k, const struct account *a,
+    const struct debtfile *f)
+{
+	const struct debtfile *other =
+	    &a->files[f == &a->files[DEBTOR_HOST] ? DEBTOR_WITNESS :
+						    DEBTOR_HOST];
+
+	return a->x.d.state == DEBT_PAID &&
+	    (!may_be_unpaid(a, other) ||
+		(f->has_failed && may_be_unpaid(a, f) && !is_away(k, other)));
+}
+
 /* Returns whether a host has the last version, and no other is still to answer;
  * or no host ever will. */
 static bool
 write_files(struct debtor *k, struct account *a, struct mono now,
     struct mono *deadline)
 {
-	const bool removes = a->x.d.state == DEBT_PAID &&
-	    !is_away(k, &a->files[DEBTOR_HOST]) &&
-	    !is_away(k, &a->files[DEBTOR_WITNESS]);
 	bool any = false, all = true, is_busy = false;
 
 	FOR_EACH_FILE(f, a)
 	{
+		const bool removes = is_spare(k, a, f);
+
 		if (f->host == MODEL_NONE || f->is_forbidden)
 			continue;
-		if (f->is_refused || f->has == debt_version(&a->x.d)) {
+		if (f->is_refused || f->is_removed ||
+		    (f->has == debt_version(&a->x.d) && !removes)) {
 			any = true;
 			continue;
 		}

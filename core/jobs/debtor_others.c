@@ -152,6 +152,18 @@ runs_again(const struct model *m, const struct hostdebt *x)
 	return debtindex_state(m, x) != DEBT_HELD || age_s(m, x) > REPORT_S;
 }
 
+/* Whether the VM's host is about to report its file, which may be later than
+ * the witness's. */
+static bool
+awaits_own_host(const struct model *m, const struct hostdebt *x)
+{
+	const uint32_t host = debtindex_host(m, x, x->d.host);
+
+	return host != MODEL_NONE &&
+	    (model_host(m, host)->health == HOST_WAITING ||
+		(model_host_live(m, host) && !model_has_fresh_defs(m, host)));
+}
+
 /* The first of its hosts that reports it decides. */
 static void
 begin_taking(struct debtor *k, const struct hostdebt *x)
@@ -208,6 +220,8 @@ review(struct debtor *k, const struct hostdebt *x, struct mono now)
 	const bool has_account = debtor_find(k, x->d.id) != NULL;
 	struct debt d = x->d;
 
+	if (awaits_own_host(k->m, x))
+		return;
 	if (state != DEBT_PAID && runs_again(k->m, x)) {
 		d.state = DEBT_PAID;
 		change(k, x, d);

@@ -145,9 +145,16 @@ begins(const struct debtor *k, const struct job *job, size_t step)
 void
 debtor_own_record(struct debtor *k, const struct job_effect *e)
 {
+	/* A start waits for a write, which fails if the job was thought dead.
+	 */
+	const struct account *starting = e->record == RECORD_INTENT &&
+		e->job->steps[e->step].plan.req.op == REQ_START ?
+	    account_of(k, e->job, e->step) :
+	    NULL;
+
 	for (size_t i = 0; i < k->n; i++)
 		if (k->v[i]->job == e->job->id && !k->v[i]->is_resumed)
-			follow_job(k, k->v[i], e->job, false);
+			follow_job(k, k->v[i], e->job, k->v[i] == starting);
 	if (e->record == RECORD_INTENT && begins(k, e->job, e->step))
 		follow_job(k, open_own(k, e->job, e->step), e->job, true);
 }

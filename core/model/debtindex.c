@@ -89,9 +89,14 @@ model_free_debts(struct model *m)
 
 /* --- Finding --- */
 
+/* A witness that was cut off may have been taken with old news of the disks. */
 static bool
 outranks(const struct hostdebt *a, const struct hostdebt *b)
 {
+	if (a->d.changes != b->d.changes &&
+	    (a->d.state != DEBT_HELD || b->d.state != DEBT_HELD) &&
+	    a->d.state != DEBT_PAID && b->d.state != DEBT_PAID)
+		return a->d.changes > b->d.changes;
 	if (debt_version(&a->d) != debt_version(&b->d))
 		return debt_version(&a->d) > debt_version(&b->d);
 	return a->holder > b->holder;
