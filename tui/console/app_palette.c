@@ -109,6 +109,9 @@ is_search(const struct app *a, const char *text, const char *args)
 	if (p->prefers_typed &&
 	    (command_is_known(a, text) || str_same(args, "")))
 		return false;
+	if (p->prefers_typed && p->is_corrected &&
+	    p->named.kind != PALETTE_COMMAND)
+		return false;
 	if (args == NULL || args[0] == '\0')
 		return !p->is_partial ||
 		    (!p->prefers_typed && !has_syntax(text) &&
