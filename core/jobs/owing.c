@@ -55,6 +55,23 @@ owing_vm(char out[OWING_NAME], const struct request *r)
 }
 
 bool
+owing_has_job(const struct jobs *jobs, uint32_t cluster, const char *vm)
+{
+	char name[OWING_NAME];
+
+	for (size_t k = 0; k < jobs_count(jobs); k++) {
+		const struct job *job = jobs_at(jobs, k);
+
+		for (size_t i = 0; !job_over(job) && i < job->nsteps; i++)
+			if (!step_over(&job->steps[i]) &&
+			    request_at(job, i)->cluster == cluster &&
+			    strcmp(owing_vm(name, request_at(job, i)), vm) == 0)
+				return true;
+	}
+	return false;
+}
+
+bool
 owing_stops(const struct request *r)
 {
 	return r->op == REQ_SHUTDOWN ||

@@ -10,6 +10,10 @@
 enum { OWING_NAME = 1024 };
 const char *owing_vm(char out[OWING_NAME], const struct request *r);
 
+/* Whether a job has a step left that is about that VM, also one that does not
+ * hold it. */
+bool owing_has_job(const struct jobs *jobs, uint32_t cluster, const char *vm);
+
 /* Whether the step leaves its VM without a domain. */
 bool owing_stops(const struct request *r);
 /* Whether the step begins a debt: it stops a VM that is to run again, or takes

@@ -9,6 +9,7 @@
 #include "core/actions/repay.h"
 #include "core/base/mem.h"
 #include "core/ha/survivor.h"
+#include "core/jobs/owing.h"
 #include "core/safety/safety.h"
 #include "tui/session/work.h"
 #include "tui/term/loop.h"
@@ -73,6 +74,7 @@ is_payable(const struct hostdebt *x, const struct jobs *jobs,
 	return host != MODEL_NONE && model_host_live(m, host) &&
 	    safety_writable(model_conf(m), x->cluster, NULL) == 0 &&
 	    notice_find(m, NOTICE_HOLD, x->cluster, "") == NULL &&
+	    !owing_has_job(jobs, x->cluster, x->d.vm) &&
 	    jobs_of_vm(jobs, x->cluster, &x->d.uuid, x->d.vm, &step) == NULL;
 }
 

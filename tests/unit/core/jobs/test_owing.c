@@ -156,6 +156,32 @@ test_the_disks_at_each_moment(void **state)
 	world_free(&w);
 }
 
+/* A payment beside it would settle the same move a second time. */
+static void
+test_a_task_that_holds_no_vm_is_a_job_on_it(void **state)
+{
+	struct jobs *jobs;
+	struct world w;
+	struct plan p;
+	struct task t;
+
+	(void)state;
+	world_init(&w, 2, 1);
+	jobs = jobs_new(&w.conf, "key");
+	plan_init(&p);
+	task_init(&t, &p, &w.conf, 0);
+	STEP_PUT(&t.args, .vm = "db");
+	task_step(&t, TASK_FINISH, TASKSTEP_COPY_SETTLE, "finish the move");
+	task_add(&p, &t, "repair db");
+	jobs_add(jobs, &p, "alice", w.now, w.wall_ms);
+	assert_true(owing_has_job(jobs, 0, "db"));
+	assert_false(owing_has_job(jobs, 0, "web"));
+	assert_false(owing_has_job(jobs, 1, "db"));
+	plan_free(&p);
+	jobs_free(jobs);
+	world_free(&w);
+}
+
 /* --- As a host reports it --- */
 
 static void
@@ -259,6 +285,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_the_disks_at_each_moment),
+		cmocka_unit_test(test_a_task_that_holds_no_vm_is_a_job_on_it),
 		cmocka_unit_test(
 		    test_a_job_is_alive_while_any_host_hears_of_it),
 		cmocka_unit_test(test_a_host_supplies_only_steps_on_volumes),
