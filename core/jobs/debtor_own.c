@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/jobs/debtor_priv.h"
+#include "core/jobs/outage.h"
 #include "core/jobs/owing.h"
 #include "core/model/wanted.h"
 
@@ -186,6 +187,28 @@ awaits_reports(const struct debtor *k, const struct account *a)
 	return false;
 }
 
+/* Whether the job has got further than this journal knows, as in a journal
+ * from a backup. Its steps would then run a second time. was: the hosts' debt,
+ * or NULL. */
+static bool
+is_outdated(const struct debtor *k, const struct account *a,
+    const struct job *job, const struct hostdebt *was)
+{
+	const struct vm *vm = debtindex_vm(k->m, &a->x);
+	const size_t start = outage_start(job, a->first);
+	struct arena mem = { NULL };
+	struct debt known = a->x.d;
+
+	owing_update(&known, &mem, job, a->first, model_conf(k->m));
+	arena_free(&mem);
+	if (was != NULL && was->d.changes > known.changes)
+		return true;
+	return start != SIZE_MAX && job->steps[start].run_id[0] == '\0' &&
+	    vm != NULL && vm->ncopies > 0 && !model_vm_stale(k->m, vm) &&
+	    (vm_main(vm)->domid != a->x.d.domid ||
+		vm->host != a->files[DEBTOR_HOST].host);
+}
+
 /* Goes on from the version that the hosts have. */
 static void
 resume(struct debtor *k, struct account *a, const struct job *job)
@@ -195,6 +218,10 @@ resume(struct debtor *k, struct account *a, const struct job *job)
 
 	a->is_resumed = false;
 	a->is_lost = was != NULL && was->d.state != DEBT_HELD;
+	if (is_outdated(k, a, job, was)) {
+		a->is_lost = true;
+		jobs_cancel(k->jobs, job->id);
+	}
 	a->x.is_ours = !a->is_lost;
 	a->x.d.serial = (was != NULL ? was->d.serial : 0) + RESUMED_SERIALS;
 	a->x.d.witness = arena_strdup(&a->x.mem,
