@@ -286,6 +286,11 @@ void
 debtindex_put_wanted(const struct model *m, const struct hostdebt *x,
     const struct notice_sink *to)
 {
+	char name[OBS_NAME_MAX + 1];
+	const struct vm unknown = { .cluster = x->cluster,
+		.uuid = x->d.uuid,
+		.name = name,
+		.state = VM_DORMANT };
 	const struct vm *vm = debtindex_vm(m, x);
 	const bool is_mixed = x->d.disks == DEBT_MIXED;
 	struct wanted w = { is_mixed ? WANTED_TORN : WANTED_LOST,
@@ -293,6 +298,10 @@ debtindex_put_wanted(const struct model *m, const struct hostdebt *x,
 		.since_ms = model_wall_ms(m) };
 	struct wanted was;
 
+	/* Without a journal, nothing else is known of a lost host's VM. */
+	snprintf(name, sizeof name, "%s", x->d.vm);
+	if (vm == NULL && w.host != MODEL_NONE && !model_host_live(m, w.host))
+		vm = &unknown;
 	if (vm == NULL || (vm->ncopies > 0 && !model_vm_stale(m, vm)) ||
 	    x->d.owed != DEBT_START || w.host == MODEL_NONE ||
 	    !debtindex_wants(m, vm))
