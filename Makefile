@@ -360,6 +360,8 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STAT
 DEATH_PROGS = $(patsubst %.c,$(B)/%,$(wildcard tests/deaths/test_*.c))
 DEATHS_WRAP = clock_gettime time poll fork jobs_take \
               sandbox_keep sim_resume simpast_stock simpool_attach simtask_run simworld_observe
+$(B)/tests/deaths/test_own_machine: DEATHS_WRAP += foresight_turn guarding_announce journal_acknowledge \
+    status_judge upgrade_is_ready wiring_load_conf
 $(B)/tests/deaths.a: $(call objs,$(filter-out tests/deaths/test_%,$(wildcard tests/deaths/*.c)))
 $(DEATH_PROGS): $(B)/%: $(B)/%.o $(B)/tests/deaths.a $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)

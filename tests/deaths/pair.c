@@ -204,6 +204,19 @@ pair_cut_power(uint32_t host)
 	pair.sim->ops->control(pair.sim, host, CONTROL_SIM_DIE, loop_now());
 }
 
+bool
+pair_is_on(uint32_t host)
+{
+	return pair.w->hosts[host].power == SIM_POWER_ON;
+}
+
+bool
+pair_is_booting(void)
+{
+	return pair.w->hosts[ADLER].power == SIM_POWER_BOOTING ||
+	    pair.w->hosts[FALKE].power == SIM_POWER_BOOTING;
+}
+
 static void
 free_slowly(struct simproc *xl, const struct simop *o)
 {

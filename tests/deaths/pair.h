@@ -30,6 +30,9 @@ const char *pair_host(uint32_t host);
 /* Brings the hosts up to now, and lets the guest write. */
 void pair_tick(void);
 void pair_cut_power(uint32_t host);
+/* Whether it has power, and has booted. */
+bool pair_is_on(uint32_t host);
+bool pair_is_booting(void);
 
 /* All domains with their states, as text. */
 void pair_picture(char out[PAIR_PICTURE]);

@@ -124,6 +124,49 @@ migrate(struct step_run *s, struct buf *out)
 	return open_move == NULL || settle_move(s, out) ? 0 : 1;
 }
 
+/* --- Renames that are half done --- */
+
+static struct simstored *
+volume_on(struct simworld *w, const char *host, const char *path)
+{
+	return simstore_volume(w, simworld_host(w, host), path);
+}
+
+/* A name may be that of the old volume, until an earlier rename has freed it,
+ * and later that of the new one. */
+static bool
+has_happened(struct simworld *w, const struct renamed_volume *v, size_t n,
+    size_t i)
+{
+	bool is_reused = false;
+
+	for (size_t k = 0; k < n; k++) {
+		if (k < i && str_same(v[k].from, v[i].to) &&
+		    volume_on(w, v[k].host, v[k].to) == NULL)
+			return false;
+		is_reused |= k > i && str_same(v[k].to, v[i].from);
+	}
+	return volume_on(w, v[i].host, v[i].to) != NULL &&
+	    (is_reused || volume_on(w, v[i].host, v[i].from) == NULL);
+}
+
+/* As settle_renames of backends/task/recovery.c. */
+static void
+settle_renames(const struct step_run *s)
+{
+	const struct renamed_volume *v = s->args.recovery.renames.v;
+	size_t n = s->args.recovery.renames.n;
+
+	while (n > 0 && v[n - 1].to[0] == '\0')
+		n--;
+	if (n == 0 || has_happened(s->w, v, n, n - 1))
+		return;
+	for (size_t i = n; i-- > 0;)
+		if (has_happened(s->w, v, n, i))
+			volume_on(s->w, v[i].host, v[i].to)->name =
+			    simworld_text(s->w, v[i].back);
+}
+
 /* --- All steps --- */
 
 static bool
@@ -167,6 +210,8 @@ run_alive(struct step_run *s, struct buf *out)
 		return migrate(s, out);
 	if (ends_move(s))
 		settle_move(s, out);
+	if (s->step->id == TASKSTEP_SETTLE)
+		settle_renames(s);
 	status = __real_simtask_run(s->w, s->host, s->argv, false, out);
 	if (status == 0 && s->step->id == TASKSTEP_PROMOTE)
 		pair_allow_replica(s->host, "/dev/vg0/web");
