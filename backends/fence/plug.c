@@ -11,15 +11,23 @@
 #include "core/base/str.h"
 
 enum { ANSWER_MAX = 64 * 1024, CURL_MS = 10000, PAUSE_MS = 2000 };
+enum { CURL_OTHER_KEY = 90 }; /* its exit code */
 enum { UNAUTHORIZED = 401, TOO_MANY_REQUESTS = 429 };
 
 int
 plug_run_curl(struct buf *out, const char *request, struct err *err)
 {
-	return tool_run(TOOL_ARGV("curl", "--disable", "--silent", "--globoff",
-			    "--noproxy", "*", "--max-time", "4", "--config",
-			    "-"),
-	    request, out, CURL_MS, err);
+	struct tool curl;
+	int rc = tool_start(&curl, "curl",
+	    TOOL_ARGV("curl", "--disable", "--silent", "--globoff", "--noproxy",
+		"*", "--max-time", "4", "--config", "-"),
+	    SPAWN_PIPES, err);
+
+	curl.stall_ms = CURL_MS;
+	if (rc == 0 && tool_talk(&curl, request, out, err) != 0)
+		rc = curl.status > 0 ? curl.status : -1;
+	tool_free(&curl);
+	return rc;
 }
 
 static void
@@ -119,7 +127,10 @@ exchange(struct plug_answer *a, struct plug *p, const char *path,
 	*a = (struct plug_answer){ 0 };
 	put_request(&request, p, path, login);
 	rc = p->send(&out, request.p, err);
-	if (rc == 0 && out.len > 0)
+	p->has_other_key = rc == CURL_OTHER_KEY;
+	if (rc != 0)
+		rc = -1;
+	else if (out.len > 0)
 		rc = read_answer(a, p, out.p) && login == PLUG_DIGEST;
 	p->last_status = a->status;
 	buf_free(&request);
@@ -143,8 +154,6 @@ ask_once(struct plug_answer *a, struct plug *p, const char *path,
 
 	if (rc > 0)
 		rc = exchange(a, p, path, login, err);
-	/* These are curl's words for its error 90. */
-	p->has_other_key = rc < 0 && strstr(err->msg, "pinned public key");
 	if (p->has_other_key)
 		return err_set(err, ERR_REFUSED,
 		    "the device at this address has another TLS key");

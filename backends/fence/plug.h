@@ -22,7 +22,8 @@ struct plug {
 	int64_t patience_ms; /* a silent or busy plug is asked again so long */
 	const char *pinned;  /* the MAC address that it must have; or NULL */
 	const char *key; /* its pinned TLS key; NULL: it speaks plain HTTP */
-	/* Runs curl with that configuration: plug_run_curl, except in tests. */
+	/* Runs curl with that configuration: plug_run_curl, except in tests.
+	 * Returns its exit code, or -1. Unless that is 0, err has the cause. */
 	int (*send)(struct buf *out, const char *request, struct err *err);
 
 	struct plug_digest digest;
