@@ -30,6 +30,7 @@ enum { GIB = 1 << 20, WORDS = 40 };
 	"\ttemplate\tcloud\t2097152\tcloud-init\tpvh\t\t0000000a\n"            \
 	"\ttemplate\tplain\t2097152\tdebian\tpvh\t1048576\t0000000b\n"         \
 	"\tlisted\n"
+#define KEYS "tests/fuzz/corpus/authkeys/team"
 #define COPY "h0\tvolume\t/dev/ssd/xdtpl.0000000a..cloud\t2097152\tthin\n"
 
 static struct world w;
@@ -182,8 +183,8 @@ drops_no_option(void **state)
 {
 	static const char *const cases[][2] = {
 		{ "--setup none --dns 192.0.2.1", "--dns: cannot be applied" },
-		{ "--setup windows --ssh-key README", "--ssh-key: cannot" },
-		{ "--ssh-key README --ssh-key LICENSE", "expected one file" },
+		{ "--setup windows --ssh-key " KEYS, "--ssh-key: cannot" },
+		{ "--ssh-key " KEYS " --ssh-key " KEYS, "expected one file" },
 		{ "-i 2=10.0.0.5/8", "has no NIC 2" },
 		{ "-r 2G --max-memory 1G", "--max-memory: expected at least" },
 		{ "-c 2 --max-vcpus 1", "--max-vcpus: expected at least" },
