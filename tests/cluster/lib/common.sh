@@ -9,6 +9,7 @@
 #   xen/alarms                the alarms that xendeck has delivered
 #   xen/all-alarms.tsv        the same as event, kind, subject, text and next step
 #   xen/alarms.tsv            those of them that a mail or webhook would get
+#   xen/gate, xen/held        a pattern for the mocks' calls that must wait, and those that do
 #   xen/HOST/                 the state of the mock xl; see tests/fixtures/bin/dom0
 #   HOST/root/                its root file system, also while it is off
 #   HOST/vg0/                 its thin volumes

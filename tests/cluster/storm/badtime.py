@@ -5,7 +5,7 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
-from events import await_replicas, command, migration, start
+from events import await_replicas, command, start
 from referee import SETTLE_S
 from rig import call, deck, require, wait_for
 from survivor import DECIDES_S, peer_of
@@ -56,18 +56,6 @@ def death_in_update(referee):
     command(True, "update", peer, "--with-disks", "--run", "true")
     has_ended = wait_for(2 * SETTLE_S, lambda: not any(other.runs("xendeck-update") for other in referee.hosts))
     require(has_ended and "is in service" in deck("maintenance", peer).output, "the update cannot be repeated")
-
-
-def death_in_migration(referee, guest, end):
-    """A VM that was sending its disks waits for its host, so then the target dies."""
-    start(guest)
-    await_replicas(referee)
-    source = guest.last.host
-    target = peer_of(referee, source)
-    with ThreadPoolExecutor() as pool:
-        move = pool.submit(migration, referee, guest, target, False)
-        wait_for(SETTLE_S, lambda: move.done() or any(domain.uuid == guest.uuid for domain in target.domains()), pause=0.2)
-        die(referee, target if guest.disk or end == "target" else source)
 
 
 def death_in_restore(referee, writer):
@@ -145,5 +133,5 @@ def relay_dies(referee, guest):
         time.sleep(RETRIES_S)
 
 
-INCIDENTS = {death_in_maintenance: 3, death_in_update: 2, death_in_migration: 2, death_in_restore: 2, flapping_host: 2}
+INCIDENTS = {death_in_maintenance: 3, death_in_update: 2, death_in_restore: 2, flapping_host: 2}
 INCIDENTS_WITH_BMCS = {changes_while_away: 2, relay_dies: 2}

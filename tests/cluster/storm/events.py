@@ -227,20 +227,6 @@ def blackout_with_loss(referee, host):
         advice.follow(referee)
 
 
-def cut_migration(referee, guest, host, end, seconds):
-    """Its source or its target loses power while the memory is on its way."""
-    def targets():
-        return [other for other in referee.hosts
-                if any(domain.name == f"{guest}--incoming" for domain in other.domains())]
-
-    with ThreadPoolExecutor() as pool:
-        move = pool.submit(migration, referee, guest, host, False)
-        wait_for(SETTLE_S, lambda: targets() or move.done(), pause=0.2)
-        for target in targets():
-            power_cut(referee, target if end == "target" else guest.last.host, seconds)
-        move.result()
-
-
 def guest_crash(referee, guest):
     start(guest)
     domain = guest.domain
@@ -298,4 +284,4 @@ FAULTS_WITH_BMCS = {dead_bmc: 2}
 FAULTS_WITH_DNS = {dns_outage: 4}
 OPERATIONS = {start_or_stop: 2, xl_start_or_stop: 1, migration: 3}
 INCIDENTS = {host_loss: 4, mains_loss: 2, blackout_with_loss: 2, guest_crash: 2, upgrade_by_ha_enable: 1,
-             cut_migration: 2, cluster_stop: 2, cluster_stop_by_ups: 2, forgotten_hold: 1, memory_shortage: 1}
+             cluster_stop: 2, cluster_stop_by_ups: 2, forgotten_hold: 1, memory_shortage: 1}

@@ -1,12 +1,15 @@
-"""The storm's mail server, and its use of the rule in tests/lib/newest_mail.py."""
+"""The storm's mail server, and its use of the rules in tests/lib/newest_mail.py and truth.py."""
+import re
 import time
 from contextlib import contextmanager
 
+import truth
 from rig import deck, require, say
 
 import newest_mail
 
 RELAY = "192.0.2.254"
+PAST = re.compile(r"^(Over\n|No longer watched|This alarm is over)|Not checked again|: was: ")
 
 
 class Inbox:
@@ -17,6 +20,7 @@ class Inbox:
         self.is_behind = False  # guard waits for its next try
         self.newest = None
         self.unread = None  # the newest, until the operator has obeyed it or a fault has outdated it
+        self.unchecked: list[newest_mail.Mail] = []  # the server's thread would swallow a complaint
 
     def open(self):
         from aiosmtpd.controller import Controller  # only a rig needs it
@@ -41,7 +45,19 @@ class Inbox:
         say(f"  mail: {mail}".replace("\n", "\n\t\t"))
         if not mail.is_report:
             self.newest = self.unread = mail
+            self.unchecked.append(mail)
         return "250 OK"
+
+    def check_sentences(self) -> None:
+        """What an alarm was, or an earlier guard has said, is no claim about the present."""
+        while self.unchecked:
+            mail = self.unchecked.pop(0)
+            parts = [mail.subject, *mail.body.split("\n\n")]
+            text = "\n".join(part for part in parts if not PAST.search(part))
+            found = list(truth.subject_faults(mail.subject))
+            for guest in self.referee.guests:
+                found += truth.untruths(guest.name, guest.life, mail.subject, text, time.time())
+            require(not found, "\n".join(["a mail is false:", *found, str(mail)]))
 
     def circumstances(self):
         """What the storm has done to the cluster; None while no mail can arrive."""

@@ -5,6 +5,8 @@ import time
 
 from rig import deck, require, say, wait_for
 
+from newest_mail import Mail
+
 PATIENCE_S = 360
 WAKES_S = 8  # mails that arrive meanwhile are newer
 MOST_COMMANDS = 6
@@ -38,12 +40,21 @@ class Night:
                 require(not host.is_on(), f"that is false: {host} is healthy")
             require(line != f"fence {host} on" or not host.faults["power"], f"the only advice is to repair {host}")
         for guest in self.referee.guests:
-            guest.may_lose_writes |= guest.has_lost_disk and line.startswith("replica choose ")
+            guest.may_lose_writes |= (guest.has_lost_disk or guest.is_in_job) and line.startswith("replica choose ")
         say(f"  the newest mail advises: xendeck {line}")
         asks = "--yes" in deck(*mail.command, "--help", quiet=True).output
-        require(deck(*mail.command, *["--yes"] * asks).ok, f"the command of a mail fails: xendeck {line}")
+        if not deck(*mail.command, *["--yes"] * asks).ok:
+            self.fall_back(mail, line)
         if (restore := re.search(r"afterwards run: xendeck ([^).]+)", mail.step)) and line.startswith("replica choose "):
             require(deck(*shlex.split(restore[1]), "--yes").ok, f"the restore of a mail fails after: xendeck {line}")
+
+    def fall_back(self, mail: Mail, line: str) -> None:
+        """Only a fence with a dead device may fail, and its step must say what comes then."""
+        found = re.search(r"If the fence fails, make sure that .* off, and then run: xendeck ([^).]+)", mail.step)
+        confirmed = [host for host in self.referee.hosts if found and f"--confirm-down {host}" in found[1]]
+        require(any(not host.has_bmc() for host in confirmed), f"the command of a mail fails: xendeck {line}")
+        require(not any(host.is_on() for host in confirmed), f"that is false: xendeck {found[1]}")
+        require(deck(*shlex.split(found[1]), "--yes").ok, f"the second command of a mail fails: xendeck {found[1]}")
 
     def follow(self, most=MOST_COMMANDS):
         """Returns when all wanted VMs run. Only "Act now" wakes the operator."""

@@ -52,11 +52,14 @@ class Referee:
             self.check_copies()
             self.check_fences()
             self.check_alarms()
+            self.inbox.check_sentences()
             time.sleep(LOOK_S)
 
     def check_copies(self):
         domains = self.domains()
+        incoming = [domain for host in self.hosts for domain in host.domains() if domain.name.endswith("--incoming")]
         for guest in self.guests:
+            guest.arrivals |= {(domain.host, domain.boot, domain.id) for domain in incoming if domain.uuid == guest.uuid}
             copies = {domain for domain in domains if domain.uuid == guest.uuid}
             if len(copies) > 1:
                 copies &= self.domains()  # it may have moved between the looks at two hosts
@@ -94,7 +97,9 @@ class Referee:
         names_it = re.compile(rf"\b{guest}\b").search
         has_fault = any(+host.faults or not host.boot() for host in self.hosts)
         kinds = ("ha-blocked", "incident" if guest.has_lost_disk else "ha-not-armed")
-        return [text for (kind, _), text in list(self.alarms.items()) if kind in kinds and (names_it(text) or has_fault)]
+        of_job = ("incident", "vm-down", "vm-lost", "job-unfinished") if guest.is_in_job else ()
+        return [text for (kind, _), text in list(self.alarms.items())
+                if (kind in kinds and (names_it(text) or has_fault)) or (kind in of_job and names_it(text))]
 
     def forget_advice(self):
         """A further fault has outdated it."""

@@ -61,13 +61,21 @@ class Rig:
     def played(self):
         return re.findall(r"^\S+ event \d+: (\w+)", self.log, re.M)
 
+    def cuts(self) -> int:
+        return len(re.findall(r"^\S+ +cut a job: ", self.log, re.M))
+
     def report(self):
-        yield (f"{'FAIL' if self.status else 'ok'} seed {self.seed}: {len(self.played())} events; {self.hosts} hosts, "
+        yield (f"{'FAIL' if self.status else 'ok'} seed {self.seed}: {len(self.played())} events, {self.cuts()} cut a job; "
+               f"{self.hosts} hosts, "
                f"links={self.links}, {self.suite}, {self.timers} timers, {self.fencing}, {self.naming}")
         if self.status:
             yield from re.findall(r"^\S+ event .*|^.*FAIL: .*", self.log, re.M) or self.log.splitlines()[-5:]
             yield f"logs: {self.folder}"
             yield f"replay: SUITE={self.suite} {sys.argv[0]} --rigs 1 {' '.join(self.arguments())}"
+
+
+def passed_cuts(rigs: list[Rig]) -> int:
+    return sum(rig.cuts() for rig in rigs if rig.status == 0)
 
 
 def print_totals(rigs, seconds):
@@ -81,8 +89,8 @@ def print_totals(rigs, seconds):
         print(", ".join(f"{name}: {count}" for name, count in sorted(counts.items())))
     print("did not pass even once:", ", ".join(name for name in NAMES if name not in kinds) or "none")
     cpu = sum(int(found) for rig in rigs for found in re.findall(r"after (\d+) CPU-seconds", rig.log))
-    print(f"{kinds.total()} events passed, {sum(rig.status != 0 for rig in rigs)} of {len(rigs)} seeds failed; "
-          f"{seconds:.0f} s, {cpu} CPU-seconds")
+    print(f"{kinds.total()} events passed, of which {passed_cuts(rigs)} cut a job; "
+          f"{sum(rig.status != 0 for rig in rigs)} of {len(rigs)} seeds failed; {seconds:.0f} s, {cpu} CPU-seconds")
 
 
 def main():
@@ -91,8 +99,9 @@ def main():
     parser.add_argument("--rigs", type=int, default=12)
     parser.add_argument("--at-once", type=int, metavar="RIGS", help="for a slow machine; by default all")
     parser.add_argument("--seed", type=int, default=1, help="of the first rig; the others count on")
-    parser.add_argument("--only", nargs="+", choices=NAMES, metavar="EVENT", help="functions of events.py, halfdead.py, survivor.py and badtime.py")
+    parser.add_argument("--only", nargs="+", choices=NAMES, metavar="EVENT", help="functions of events.py, halfdead.py, survivor.py, badtime.py and cuts.py")
     parser.add_argument("--skip", nargs="+", choices=NAMES, metavar="EVENT")
+    parser.add_argument("--min-cuts", type=int, default=0, metavar="EVENTS", help="fail unless so many cut a job")
     parser.add_argument("--night", action="store_true", help="all rounds are at night, and only the last has an audit")
     parser.add_argument("--logs", type=Path, default=BUILD / "storm", help="gets a folder for each seed")
     options = parser.parse_args()
@@ -104,7 +113,9 @@ def main():
     with ThreadPoolExecutor(options.at_once or len(rigs)) as pool:
         list(pool.map(Rig.run, rigs))
     print_totals(rigs, time.monotonic() - began)
-    return int(any(rig.status for rig in rigs))
+    if too_few := passed_cuts(rigs) < options.min_cuts:
+        print(f"FAIL: fewer than {options.min_cuts} events cut a job")
+    return int(too_few or any(rig.status for rig in rigs))
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ settle. The seed alone decides the events and their times.
 """
 import argparse
 import inspect
+import math
 import os
 import random
 import threading
@@ -13,6 +14,7 @@ import traceback
 
 import audit
 import badtime
+import cuts
 import events
 import halfdead
 import survivor
@@ -22,9 +24,10 @@ from rig import HAS_BMCS, HAS_DNS, LINKS, R, Violation, deck, require, say, wait
 
 LONGEST_FAULT_S = {"short": 45, "default": 120}
 INCIDENT_CHANCE = 0.4
+EVENTS_PER_CUT = 4
 TABLES = (events.FAULTS, events.FAULTS_WITH_BMCS, events.FAULTS_WITH_DNS, events.OPERATIONS, events.INCIDENTS,
           halfdead.INCIDENTS, halfdead.INCIDENTS_WITH_TWO_LINKS, survivor.INCIDENTS, badtime.INCIDENTS,
-          badtime.INCIDENTS_WITH_BMCS)
+          badtime.INCIDENTS_WITH_BMCS, cuts.CUTS)
 NAMES = [event.__name__ for table in TABLES for event in table]
 
 
@@ -35,6 +38,8 @@ class Walk:
         self.longest = LONGEST_FAULT_S[options.timers]
         self.referee = Referee()
         self.count = 0
+        self.cuts = {event: weight for event, weight in cuts.CUTS.items() if self.is_allowed(event.__name__)}
+        self.cuts_left = math.ceil(options.events / EVENTS_PER_CUT) if self.cuts else 0
         self.faults = dict(events.FAULTS)
         self.incidents = events.INCIDENTS | halfdead.INCIDENTS
         if HAS_BMCS:
@@ -49,20 +54,22 @@ class Walk:
     def choose(self, table, guest=None, calm=False):
         """Returns a thread for one of the table's events, or None if there is none left."""
         allowed = [event for event in table if self.is_allowed(event.__name__)]
-        if not allowed or self.count == self.options.events:
+        reserved = 0 if table is self.cuts else self.cuts_left
+        if not allowed or self.count + reserved >= self.options.events:
             return None
         self.count += 1
         event, = self.random.choices(allowed, [table[event] for event in allowed])
-        if table is self.incidents:
+        if table is self.incidents or table is self.cuts:
             table[event] /= 10  # a rig has time for only a few, so they should differ
-        if event.__module__ == "badtime":
+        if event.__module__ in ("badtime", "cuts"):
             self.referee.night.begin()
         pick = self.random.choice
         offers = {"referee": self.referee, "calm": calm, "guest": guest or pick(self.referee.guests),
                   "host": pick(self.referee.hosts), "link": pick(LINKS), "daemon": pick(events.DAEMONS),
                   "seconds": self.random.randint(2, self.longest), "stop": pick(["shutdown", "kill"]),
                   "switch": pick(["dead", "alive"]), "disks": pick(["full", "free"]),
-                  "end": pick(["source", "target"]), "how": pick(["reboot", "power"]),
+                  "victim": pick(cuts.VICTIMS), "moment": self.random.randrange(12), "returns": pick([True, False, False]),
+                  "how": pick(["reboot", "power"]),
                   "writer": pick([guest for guest in self.referee.guests if guest.disk]),
                   "pool": pick(["missing", "failed"]), "spare": pick(["cable", "disk"])}
         arguments = {name: offers[name] for name in inspect.signature(event).parameters}
@@ -72,7 +79,16 @@ class Walk:
     def is_allowed(self, name):
         return name in (self.options.only or [name]) and name not in self.options.skip
 
+    def is_cut_due(self) -> bool:
+        """The cuts are spread evenly, and each has a round of its own."""
+        only_cuts = not any(self.is_allowed(event.__name__) for event in self.faults | self.incidents | events.OPERATIONS)
+        return only_cuts or (self.cuts_left > 0 and self.options.events - self.count <= self.cuts_left * EVENTS_PER_CUT)
+
     def play_round(self):
+        if self.is_cut_due():
+            self.cuts_left -= 1
+            side_by_side([self.choose(self.cuts, calm=True)])
+            return
         guests = self.random.sample(self.referee.guests, self.random.randint(0, 2))
         side_by_side([self.choose(events.OPERATIONS, guest, calm=True) for guest in guests])
         if self.random.random() < INCIDENT_CHANCE:
@@ -91,7 +107,7 @@ class Walk:
                 wait_for(2, guest.is_as_wanted, pause=0.2)
 
     def run(self):
-        require(any(self.is_allowed(event.__name__) for event in self.faults | self.incidents | events.OPERATIONS),
+        require(any(self.is_allowed(event.__name__) for event in self.faults | self.incidents | events.OPERATIONS | self.cuts),
                 "none of the chosen events suits the cluster of this seed")
         self.referee.check_copies()
         threading.Thread(target=self.referee.watch, daemon=True).start()
@@ -112,6 +128,8 @@ class Walk:
                 if not self.options.night or self.count == self.options.events:
                     audit.run(self.referee)
                     is_night = not is_night
+                    for guest in self.referee.guests:
+                        guest.point = 0, []
         time.sleep(20)  # for a late start or fence
         self.referee.settle()
 
