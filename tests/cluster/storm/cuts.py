@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
+import audit
 from events import await_replicas, command, start
 from guest import Guest
 from referee import Referee
@@ -121,6 +122,7 @@ def cut_rollback(referee: Referee, guest: Guest, victim: str, moment: int, retur
     with guest.making_point():
         command(True, "snapshot", "create", guest, label)
     cut(referee, guest, ["snapshot", "rollback", guest, label, "--stop"], pick(NEW_DISKS, moment), victim, returns)
+    audit.run(referee)  # its remedies may need the snapshot
     command(True, "snapshot", "delete", guest, label, "--if-needed")  # it would tie the VM to its host
 
 
