@@ -6,6 +6,7 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/base/headroom.h"
+#include "core/base/words.h"
 #include "core/model/crash.h"
 #include "core/model/devreach.h"
 #include "core/model/hoststate.h"
@@ -303,6 +304,31 @@ keep_unknown_rows(struct alarms *a, const struct model *m, const struct host *h,
 			    .item = r.fact->key, .truth = TRUTH_UNKNOWN });
 }
 
+static bool
+has_silent_host(const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health != HOST_LIVE)
+			return true;
+	return false;
+}
+
+/* Appends the VMs that wait for a guard. Their own alarms take minutes. */
+static void
+put_waiting(struct buf *out, const struct model *m, uint32_t cluster)
+{
+	struct words_list vms = { 0 };
+
+	FOR_EACH_VM (vm, m)
+		if (vm->cluster == cluster && wanted_is_missing(m, vm))
+			words_list_add(&vms, vm->name);
+	if (vms.n == 0)
+		return;
+	buf_puts(out, ", and ");
+	words_put(out, &vms);
+	buf_puts(out, vms.n == 1 ? " is down" : " are down");
+}
+
 /* On the cluster's first host. A hold hides nothing else that is wrong. */
 static void
 judge_guard(struct alarms *a, const struct model *m, const struct host *h)
@@ -323,10 +349,14 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 		/* Pacemaker would have started one: VMs may be waiting. */
 		bool stuck = c->ha == HA_ON_HOSTS &&
 		    notice_find(m, NOTICE_GUARD, h->cluster, "") == NULL;
+		struct buf text = BUF_INIT(BUF_UNLIMITED);
 
-		snprintf(why, sizeof why, "HA not armed: %s", unarmed);
-		alarms_note(a, &(struct finding){ ALARM_HA_UNARMED, h, .why = why,
+		buf_printf(&text, "HA not armed: %s", unarmed);
+		if (stuck && !has_silent_host(m, h->cluster))
+			put_waiting(&text, m, h->cluster);
+		alarms_note(a, &(struct finding){ ALARM_HA_UNARMED, h, .why = text.p,
 		    .level = stuck ? NOTE_ALARM : NOTE_WARNING });
+		buf_free(&text);
 	}
 	if (hold != NULL) {
 		snprintf(why, sizeof why, "HA of %s is on hold, by %s", c->name,
@@ -405,15 +435,6 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 }
 
 /* --- Those that are missing ----------------------------------------------------- */
-
-static bool
-has_silent_host(const struct model *m, uint32_t cluster)
-{
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && h->health != HOST_LIVE)
-			return true;
-	return false;
-}
 
 /* The model gives a VM that vanished some time to come back, then makes it
  * dormant or forgets it: only then it is missing. It may come back as another

@@ -245,6 +245,19 @@ no_subject_has_a_command(void **state)
 	}
 }
 
+static void
+a_missing_guard_names_the_vms_that_wait(void **state)
+{
+	(void)state;
+	r.w.conf.clusters[0].ha = HA_ON_HOSTS;
+	NOTICE(GUARD, "", NULL);
+	NOTICE(STOPPED, "db", NOTICE_INTERRUPTED);
+	world_undom(&r.w, 0, DB);
+	PASS(120);
+	newest_has("Act now: HA not armed: guard is not running, and db is "
+		   "down\n");
+}
+
 /* --- Steps --- */
 
 static void
@@ -306,6 +319,7 @@ main(void)
 		TEST(nothing_is_without_hurry_while_a_vm_is_down),
 		TEST(no_kind_calls_a_vm_down_without_hurry),
 		TEST(no_subject_has_a_command),
+		TEST(a_missing_guard_names_the_vms_that_wait),
 		TEST(a_device_that_may_work_comes_first),
 		TEST(unless_the_planner_refuses_it),
 	};
