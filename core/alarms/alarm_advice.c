@@ -87,6 +87,9 @@ for_undone(const struct incident *i, const struct model *m)
 		    incident_model_vm(m, i->cluster, name) :
 		    NULL;
 
+		/* The snapshot has stayed on the old disks. */
+		if (vm != NULL && strcmp(i->vms[k].undone, "rollback") == 0)
+			return (struct remedy){ REMEDY_LIST_POINTS, .vm = vm };
 		if (vm != NULL)
 			return remedy_for_undone(vm, n);
 	}

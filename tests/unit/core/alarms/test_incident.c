@@ -147,6 +147,18 @@ a_failover_reports_the_restore_that_it_undoes(void **state)
 }
 
 static void
+but_advises_no_snapshot_that_stayed_behind(void **state)
+{
+	(void)state;
+	NOTICE(REWOUND, "db", "rollback");
+	lose_h0();
+	NOTICE(UNDONE, "db", "2023-12-31T02:00:00Z");
+	incidentrig_start(&r, WEB, 1);
+	PASS(60);
+	mailed(1, "choose a point to go back to. Run xendeck rewind db\n");
+}
+
+static void
 only_their_number_ends_old_incidents(void **state)
 {
 	char id[32], name[48], text[80];
@@ -638,6 +650,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_failover_is_one_mail_and_its_repair_two),
 		TEST(no_older_disk_is_denied),
+		TEST(but_advises_no_snapshot_that_stayed_behind),
 		TEST(only_their_number_ends_old_incidents),
 		TEST(an_all_clear_admits_a_vm_that_waits_for_its_start),
 		TEST(a_failover_reports_the_restore_that_it_undoes),
