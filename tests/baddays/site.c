@@ -154,10 +154,17 @@ update_simulated(uint32_t host)
 	}
 }
 
+/* Only the simulator has the debts, as no step writes them. */
 static void
 update_simulator(void)
 {
-	site.w->nstored = 0;
+	size_t debts = 0;
+
+	for (size_t i = 0; i < site.w->nstored; i++)
+		if (site.w->stored[i].kind == STORED_RECORD &&
+		    str_begins(site.w->stored[i].name, "debt/"))
+			site.w->stored[debts++] = site.w->stored[i];
+	site.w->nstored = debts;
 	for (uint32_t host = 0; host < SITE_HOSTS; host++)
 		update_simulated(host);
 }
