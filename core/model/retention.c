@@ -272,28 +272,39 @@ judge_by(enum retention_worth *worth, const struct surge_point *v, size_t n,
 	x_free(e);
 }
 
-/* Judges the newest backup that has a promise, and those before it, by that. */
+/* Replaces each default count that the record exceeds. Returns whether any. */
+static bool
+take_promise(struct retention *r, const struct surge_record *record)
+{
+	bool any = false;
+
+	for (enum retention_rule i = 0; i < RETENTION_RULES; i++)
+		if (record->counts[i] > r->counts[i] &&
+		    r->counts[i] == default_count(i)) {
+			r->counts[i] = (long)record->counts[i];
+			any = true;
+		}
+	return any;
+}
+
+/* The newest promise of each count holds for its backup and those before it. */
 static void
 keep_promised(enum retention_worth *worth, const struct surge_point *v,
     size_t n, const struct retention *r)
 {
 	struct retention promised = *r;
-	enum retention_worth *longer;
-	size_t covered = n;
 
-	while (covered > 0 && !surge_has_counts(&v[covered - 1].r))
-		covered--;
-	if (covered == 0)
-		return;
-	for (enum retention_rule i = 0; i < RETENTION_RULES; i++)
-		if (r->counts[i] == default_count(i) &&
-		    v[covered - 1].r.counts[i] > r->counts[i])
-			promised.counts[i] = (long)v[covered - 1].r.counts[i];
-	longer = x_calloc(n, sizeof *longer);
-	judge_by(longer, v, n, &promised);
-	for (size_t i = 0; i < covered; i++)
-		raise_to(&worth[i], longer[i]);
-	x_free(longer);
+	for (size_t covered = n; covered > 0; covered--) {
+		enum retention_worth *longer;
+
+		if (!take_promise(&promised, &v[covered - 1].r))
+			continue;
+		longer = x_calloc(n, sizeof *longer);
+		judge_by(longer, v, n, &promised);
+		for (size_t i = 0; i < covered; i++)
+			raise_to(&worth[i], longer[i]);
+		x_free(longer);
+	}
 }
 
 void

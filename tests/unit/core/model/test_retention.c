@@ -65,6 +65,8 @@ static const struct row {
 	    "1 2 3:keep:6:0:0:0:0 4 5 6 7", ".....FF", 0, 0 },
 	{ "the newest promise counts", KEEP(3, 0, 0),
 	    "1 2:keep:9:0:0:0:0 3:keep:5:0:0:0:0 4 5 6 7", "..F.FFF", 0, 0 },
+	{ "each count has its own promise", KEEP(3, 0, 0),
+	    "1 2 3:keep:6:0:0:0:0 4:keep:0:0:0:0:24 5 6 7", ".FF.FFF", 0, 0 },
 	{ "a week later", KEEP(1, 0, 0), "1 10 29 30:excused 31 199", ".....F",
 	    0, 0 },
 };
