@@ -215,15 +215,17 @@ cache_will_do(struct repository *r, const struct store *s, const char *cluster,
     const char *name)
 {
 	const bool is_seen = repository_has_name(&s->seen.vms, name);
+	const char *state = backup_browse_state(&s->seen, r->t, name);
 
 	if (!repository_load(r) ||
 	    (r->nbackups == 0 && repository_read_cache(r, "state") == NULL))
 		return false;
 	if (!s->lists_all)
-		return is_seen || is_of_other_vm(r, s, cluster, name);
+		return is_of_other_vm(r, s, cluster, name) ||
+		    (is_seen && repostate_matches(r, state));
 	if (!is_seen)
 		return false;
-	if (repostate_matches(r, backup_browse_state(&s->seen, r->t, name))) {
+	if (repostate_matches(r, state)) {
 		print_newest(r, cluster, name);
 		return true;
 	}

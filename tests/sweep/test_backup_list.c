@@ -234,6 +234,18 @@ test_the_cache_counts_only_while_it_is_true(void **state)
 	assert_true(has_error());
 }
 
+/* Another machine has made a backup since this one has listed them. */
+static void
+test_a_renamed_vm_gets_its_newest_backup(void **state)
+{
+	(void)state;
+	backups_start(NULL, 2);
+	assert_true(RENAME("db", "mail"));
+	backups_write_file(BACKUPS_CACHE "/index",
+	    guest_text("%s 1 crash\n", backups_id(0)));
+	assert_true(CHOOSE("mail") && is_chosen(1));
+}
+
 static void
 test_a_job_records_the_state(void **state)
 {
@@ -484,6 +496,7 @@ main(void)
 		cmocka_unit_test(test_one_vm_opens_only_its_own),
 		cmocka_unit_test(test_a_near_copy_spares_the_server),
 		cmocka_unit_test(test_the_cache_counts_only_while_it_is_true),
+		cmocka_unit_test(test_a_renamed_vm_gets_its_newest_backup),
 		cmocka_unit_test(test_a_job_records_the_state),
 		cmocka_unit_test(test_a_later_writer_is_not_missed),
 		cmocka_unit_test(test_only_new_comments_are_asked_for),
