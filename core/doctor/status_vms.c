@@ -21,6 +21,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/protect/verdict.h"
 #include "core/restore/sheet.h"
+#include "core/storage/protect.h"
 
 static void
 join_gap(struct status *s, struct status_group *group, const struct gap *g)
@@ -301,7 +302,8 @@ judge_hidden_stores(struct status *s)
 	}
 }
 
-/* Whether the VM has backups, but none in a store that is append-only. */
+/* Whether the VM has backups, but none in a store that is append-only. What
+ * is left in the default folder from before ha enable is in no store. */
 static bool
 is_erasable(const struct vm *vm, const struct model *m)
 {
@@ -309,7 +311,9 @@ is_erasable(const struct vm *vm, const struct model *m)
 	bool has_backup = false;
 
 	for (size_t i = 0; i < all.n; i++) {
-		if (backupstate_notice(m, NOTICE_BACKUP, vm, all.v[i]) == NULL)
+		if (backupstate_notice(m, NOTICE_BACKUP, vm, all.v[i]) ==
+			NULL ||
+		    protect_is_undefined_main(model_conf(m), all.v[i]))
 			continue;
 		if (storestate_is_append_only(m, vm->cluster, all.v[i]))
 			return false;

@@ -8,6 +8,7 @@
 #include "core/base/str.h"
 #include "core/config/conf_print.h"
 #include "core/config/confrenew.h"
+#include "core/doctor/status.h"
 #include "core/pools/replicate.h"
 #include "core/protect/replicaduty.h"
 #include "core/storage/backup.h"
@@ -503,6 +504,36 @@ test_a_pair_has_no_store_main(void **state)
 	site_free(&s);
 }
 
+/* Returns how many lines of status advise that. */
+static size_t
+count_advice(const struct site *s, const char *command)
+{
+	struct status status = { .m = s->model, .has_journal = true };
+	size_t n = 0;
+
+	status_judge(&status);
+	for (size_t i = 0; i < status.n; i++)
+		n += strstr(status.v[i].next, command) != NULL;
+	status_free(&status);
+	return n;
+}
+
+/* The backup in main is from before ha enable. */
+static void
+test_status_advises_no_recipe_for_the_old_folder(void **state)
+{
+	struct site s;
+
+	(void)state;
+	open_site(&s,
+	    THIN_DB HOST_STORES HA RULE("stores = [ \"on-h0\", \"on-h1\" ];"));
+	note_now(&s, NOTICE_BACKUP, CONFSTORE_MAIN);
+	assert_int_equal(count_advice(&s, "store recipe"), 0);
+	note_now(&s, NOTICE_BACKUP, "on-h1");
+	assert_int_equal(count_advice(&s, "store recipe on-h1"), 1);
+	site_free(&s);
+}
+
 int
 main(void)
 {
@@ -511,6 +542,8 @@ main(void)
 		cmocka_unit_test(test_protect_all),
 		cmocka_unit_test(test_config_store),
 		cmocka_unit_test(test_a_pair_has_no_store_main),
+		cmocka_unit_test(
+		    test_status_advises_no_recipe_for_the_old_folder),
 		cmocka_unit_test(test_what_a_store_keeps),
 		cmocka_unit_test(test_an_ignored_retention_has_a_way_on),
 	};
