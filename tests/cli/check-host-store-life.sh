@@ -52,6 +52,7 @@ deck 0 c backup missing db --store on-beta --accept --yes
 
 round='it is removed'
 deck 0 c config set 'backup.*.stores' main,on-beta --yes
+deck 0 c protect --all --yes
 deck 0 c config set backup.db.stores on-beta --yes
 deck 3 c host remove beta --dry-run
 says err "config set 'replica.\*.to'"
