@@ -4,10 +4,12 @@
 #include "backends/source/bundle.h"
 
 #include <fnmatch.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "backends/step/files.h"
+#include "core/base/str.h"
 
 static bool
 is_neighbour(const char *name)
@@ -106,4 +108,31 @@ bundle_is_unchanged(struct taskrun *t, const char *stamps)
 	    strstr(stamps, "unknown\n") == NULL;
 	buf_free(&now);
 	return same;
+}
+
+/* A network mount may renumber its inodes, and chmod changes only the ctime. */
+int
+bundle_check_unwritten(struct taskrun *t, const char *stamps, struct err *err)
+{
+	for (const char *s = stamps; strchr(s, '\n') != NULL;
+	     s = str_next_line(s)) {
+		const char *path =
+		    strchr(arena_strndup(&t->mem, s, strcspn(s, "\n")), '\t');
+		long long size, seconds;
+		struct stat st;
+		long ns;
+
+		if (path == NULL ||
+		    sscanf(s, "%*s %lld %lld.%ld", &size, &seconds, &ns) != 3)
+			continue;
+		if (stat(++path, &st) != 0)
+			return files_fail("read", path, err);
+		if (st.st_size != size || st.st_mtim.tv_sec != seconds ||
+		    st.st_mtim.tv_nsec != ns)
+			return err_set(err, ERR_FAILED,
+			    "%.150s changed during the copy; stop the VM or "
+			    "program that writes to it, and try again",
+			    str_base_name(path));
+	}
+	return 0;
 }

@@ -31,5 +31,8 @@ int bundle_find(struct bundle_file *out, const struct bundle *b,
 void bundle_stamp(struct buf *stamps, const char *path);
 /* Whether the files of such lines are as they were. A device never is. */
 bool bundle_is_unchanged(struct taskrun *t, const char *stamps);
+/* Fails if one of those files has been written since. A device cannot tell. */
+int
+bundle_check_unwritten(struct taskrun *t, const char *stamps, struct err *err);
 
 #endif

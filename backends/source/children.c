@@ -9,11 +9,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "backends/source/lineage.h"
 #include "backends/source/vmx.h"
 #include "backends/source/xmltree.h"
 #include "backends/step/files.h"
+#include "core/base/globs.h"
 #include "core/base/str.h"
 
 struct neighbour {
@@ -22,55 +24,100 @@ struct neighbour {
 	struct neighbour *next;
 };
 
-/* What cannot be read is no part of a VM that this user can import. */
-static void
-add(struct neighbour **all, struct arena *a, const char *name, const char *path)
-{
-	struct neighbour *n = arena_alloc(a, sizeof *n);
+/* The files beside a disk. */
+struct survey {
+	struct taskrun *run;
+	const char *disk; /* its name, without a folder */
+	struct neighbour *all;
+	const char *lock; /* a sign that VMware runs a VM there; or NULL */
+};
 
-	*n = (struct neighbour){ str_base_name(name), path, .next = *all };
-	if (lineage_read(&n->lineage, a, path, NULL) == 0)
-		*all = n;
+/* A folder such as /tmp has other users' private files. Hypervisors call a
+ * child like an image, or after its parent. */
+static bool
+is_named_like_child(const struct survey *s, const char *name)
+{
+	return globs_match("*.vmdk *.VMDK *.qcow* *.qed *.img *.vdi *.*vhd* "
+			   "*.*VHD* DiskDescriptor.xml",
+		   name) ||
+	    strncmp(name, s->disk, strcspn(s->disk, ".")) == 0;
+}
+
+static int
+add(struct survey *s, const char *name, const char *path, struct err *err)
+{
+	struct neighbour *n = arena_alloc(&s->run->mem, sizeof *n);
+	struct err why;
+
+	*n = (struct neighbour){ str_base_name(name), path, .next = s->all };
+	if (lineage_read(&n->lineage, &s->run->mem, path, &why) == 0) {
+		s->all = n;
+		return 0;
+	}
+	if (access(path, R_OK) != 0 &&
+	    (errno == ENOENT ||
+		(errno == EACCES && !is_named_like_child(s, n->name))))
+		return 0;
+	return err_set(err, why.kind, "%s", why.msg);
+}
+
+/* Workstation locks with a folder NAME.lck. ESXi has a swap file, and .lck-ID
+ * on NFS. */
+static void
+note_lock(struct survey *s, const char *name)
+{
+	if (globs_match("*.vm*.lck *.vm*.lck/* *.vswp", name) ||
+	    str_begins(str_base_name(name), ".lck-"))
+		s->lock = arena_strdup(&s->run->mem, name);
 }
 
 /* VirtualBox keeps the children in the subfolder Snapshots. */
 static int
-add_folder(struct neighbour **all, struct taskrun *t, const char *folder,
-    bool descends, struct err *err)
+add_folder(struct survey *s, const char *folder, bool descends, struct err *err)
 {
 	DIR *d = opendir(folder);
+	const struct dirent *e;
 	int rc = 0;
 
 	if (d == NULL)
-		return errno == EACCES ? 0 : files_fail("list", folder, err);
-	for (const struct dirent *e; rc == 0 && (e = readdir(d)) != NULL;) {
-		const char *path = taskrun_text(t, "%s/%s", folder, e->d_name);
+		return files_fail("list", folder, err);
+	for (errno = 0; rc == 0 && (e = readdir(d)) != NULL; errno = 0) {
+		const char *path =
+		    taskrun_text(s->run, "%s/%s", folder, e->d_name);
 		struct stat st;
 
+		note_lock(s, e->d_name);
 		if (lstat(path, &st) != 0)
-			continue;
-		if (S_ISREG(st.st_mode))
-			add(all, &t->mem, path, path);
+			rc = errno == ENOENT ||
+				!is_named_like_child(s, e->d_name) ?
+			    0 :
+			    files_fail("read", path, err);
+		else if (S_ISREG(st.st_mode))
+			rc = add(s, path, path, err);
 		else if (descends && S_ISDIR(st.st_mode) &&
 		    str_same(e->d_name, "Snapshots"))
-			rc = add_folder(all, t, path, false, err);
+			rc = add_folder(s, path, false, err);
 	}
+	if (rc == 0 && errno != 0)
+		rc = files_fail("list", folder, err);
 	closedir(d);
 	return rc;
 }
 
 static int
-list(struct neighbour **all, const struct bundle *b,
-    const struct bundle_file *disk, struct err *err)
+list(struct survey *s, const struct bundle *b, const struct bundle_file *disk,
+    struct err *err)
 {
 	const int n = (int)(str_base_name(disk->path) - disk->path);
 
-	*all = NULL;
 	if (!b->archive)
-		return add_folder(all, b->run,
+		return add_folder(s,
 		    taskrun_text(b->run, "%.*s.", n, disk->path), true, err);
-	for (size_t i = 0; i < b->n; i++)
-		add(all, &b->run->mem, b->members[i].name, b->members[i].path);
+	for (size_t i = 0; i < b->n; i++) {
+		note_lock(s, b->members[i].name);
+		if (add(s, b->members[i].name, b->members[i].path, err) != 0)
+			return -1;
+	}
 	return 0;
 }
 
@@ -161,11 +208,22 @@ children_refuse(const struct bundle *b, const struct bundle_file *disk,
     struct err *err)
 {
 	const char *name = str_base_name(disk->name);
-	const struct neighbour *own;
-	struct neighbour *all;
+	struct survey s = { .run = b->run, .disk = name };
+	const struct neighbour *own, *all;
+	struct err why;
 
-	if (list(&all, b, disk, err) != 0)
-		return -1;
+	if (list(&s, b, disk, &why) != 0)
+		return err_set(err, ERR_FAILED,
+		    "cannot verify that it has no snapshot: %.200s. Get access "
+		    "to that, or copy the VM's files to another folder",
+		    why.msg);
+	if (s.lock != NULL && globs_match("*.vmdk *.VMDK", name))
+		return err_set(err, ERR_FAILED,
+		    "the VM may be running, since VMware's %.100s is beside "
+		    "it. Shut the VM down, and close it in VMware. If these "
+		    "files are from a VM that was off, delete that lock",
+		    s.lock);
+	all = s.all;
 	for (own = all; own != NULL && !str_same(own->name, name);)
 		own = own->next;
 	if (own == NULL) /* a device */

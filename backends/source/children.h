@@ -6,7 +6,8 @@
 /* A disk with a snapshot is frozen: the VM's later writes are in its child. */
 
 /* Fails if a file in the disk's folder or archive is its child, and names that
- * file. It also fails if the file is only a part of a disk. */
+ * file. It also fails if the file is only a part of a disk, if a possible
+ * child cannot be read, or if VMware has locked the folder. */
 int children_refuse(const struct bundle *b, const struct bundle_file *disk,
     struct err *err);
 /* The same for a source on this machine: a disk, or each disk of a .vmx file.

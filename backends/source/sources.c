@@ -238,6 +238,9 @@ sources_take(struct taskrun *t, const char *source, size_t index,
 	if (is_stream(source))
 		return pack_stream(t, source, image, err);
 	rc = open_entry(&e, t, source, err);
+	/* A later disk must be of the same moment as the first. */
+	if (rc == 0 && index > 0)
+		rc = bundle_check_unwritten(t, read_part(&e, t, "stamps"), err);
 	if (rc == 0 &&
 	    (!recall(&e, t) ||
 		access(unpack_disk(t, e.directory, index), F_OK) != 0))

@@ -313,6 +313,8 @@ unpack_file(struct sourceinfo *info, struct buf *stamps, struct taskrun *t,
 	if (files_make_directories(u.scratch, err) != 0)
 		return -1;
 	rc = peel_all(&u, b, (struct bundle_file){ path, path, false }, err);
+	if (rc == 0 && stamps->len > 0)
+		rc = bundle_check_unwritten(t, stamps->p, err);
 	return files_remove_tree(u.scratch, rc == 0 ? err : NULL) == 0 ? rc :
 									 -1;
 }

@@ -1,5 +1,6 @@
 /* Makes raw disks of images, through qemu-img. It is always told the format,
  * and gets no image that names another file. */
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -106,6 +107,25 @@ convert(struct taskrun *t, struct input in, const char *image, struct err *err)
 	    image, err);
 }
 
+/* Copies the operator's raw file, which the link leads to. */
+static int
+copy_linked(struct taskrun *t, const char *link, const char *image,
+    struct err *err)
+{
+	struct buf stamp = BUF_INIT(BUF_UNLIMITED);
+	char real[PATH_MAX];
+	int rc;
+
+	if (realpath(link, real) == NULL)
+		return files_fail("read", link, err);
+	bundle_stamp(&stamp, real);
+	rc = convert(t, input_of(t, "raw", NULL, link), image, err);
+	if (rc == 0)
+		rc = bundle_check_unwritten(t, stamp.p, err);
+	buf_free(&stamp);
+	return rc;
+}
+
 int
 unpack_take(struct taskrun *t, const char *directory, size_t index,
     const char *image, struct err *err)
@@ -118,7 +138,7 @@ unpack_take(struct taskrun *t, const char *directory, size_t index,
 		    index + 1);
 	if (S_ISREG(st.st_mode) && rename(disk, image) == 0)
 		return 0;
-	if (convert(t, input_of(t, "raw", NULL, disk), image, err) != 0)
+	if (copy_linked(t, disk, image, err) != 0)
 		return -1;
 	return unlink(disk) == 0 ? 0 : files_fail("remove", disk, err);
 }
@@ -218,6 +238,8 @@ unpack_image(struct unpack *u, const struct bundle *b,
     const struct bundle_file *file, const struct sniff *format, struct err *err)
 {
 	struct vmdk v;
+	struct err why;
+	bool is_valid;
 
 	if (format->refusal != NULL)
 		return err_set(err, ERR_FAILED, "%s", format->refusal);
@@ -228,9 +250,13 @@ unpack_image(struct unpack *u, const struct bundle *b,
 			0 ?
 		    unpack_vmdk(u, b, file, &v, err) :
 		    -1;
-	if (vmdk_load(&v, &u->run->mem, file->path, format, NULL) == 0 &&
-	    v.is_snapshot)
-		return unpack_vmdk(u, b, file, &v, err);
+	is_valid = vmdk_load(&v, &u->run->mem, file->path, format, &why) == 0;
+	if (v.is_snapshot)
+		return is_valid ?
+		    unpack_vmdk(u, b, file, &v, err) :
+		    err_set(err, ERR_FAILED,
+			"it is a snapshot with an invalid descriptor: %.300s",
+			why.msg);
 	if (format->driver == NULL)
 		return err_set(err, ERR_FAILED, "expected a disk, found %s",
 		    format->name);

@@ -75,6 +75,52 @@ echo '<P><StorageData><Storage><Image><File>a.hds</File></Image><Image><File>b.h
     >"$folder/DiskDescriptor.xml"
 refuses "$folder/a.hds" 'snapshots, as is b.hds'
 
+round='a VM that runs'
+for lock in mail.vmx.lck data-000002.vmdk.lck mail-5f3a.vswp .lck-0a01; do
+	mkdir "$vm/$lock"
+	refuses "$vm" "may be running.*$lock"
+	refuses "$vm/data-000002.vmdk" "may be running.*$lock"
+	rmdir "$vm/$lock"
+done
+
+round='a file that is written during the copy'
+mkdir "$tmp/writer" "$tmp/busy"
+install /dev/fd/0 "$tmp/writer/qemu-img" <<EOF
+#!/bin/sh
+[ "\$1" != convert ] || touch "$vm/data.vmdk" "$tmp/busy/disk.img"
+exec $(command -v qemu-img) "\$@"
+EOF
+cp "$tmp/mail0" "$tmp/busy/disk.img"
+PATH=$tmp/writer:$PATH refuses "$vm/data-000002.vmdk" 'data.vmdk changed during the copy'
+PATH=$tmp/writer:$PATH deck 1 c template add busy "$tmp/busy/disk.img"
+cat "$tmp/err" >>"$tmp/out"
+says out 'disk.img changed during the copy'
+
+round='a neighbour that cannot be read'
+weak=()
+[ "$(id -u)" != 0 ] || weak=(setpriv --{inh-caps,bounding-set}'=-dac_override,-dac_read_search')
+look_weakly() { "${weak[@]}" "$build/xendeck" -c "$tmp/c.conf" task list "source=$tmp/busy/disk.img" >"$tmp/out"; }
+install -m 0 /dev/null "$tmp/busy/letter.txt"
+look_weakly
+says out source_disk
+lacks out source_error
+for other in later.qcow2 disk.snap1; do
+	install -m 0 /dev/null "$tmp/busy/$other"
+	look_weakly
+	says out "source_error.*cannot verify.*$other"
+	rm -f "$tmp/busy/$other"
+done
+chmod 300 "$tmp/busy"
+look_weakly
+says out 'source_error.*cannot verify.*cannot list'
+chmod 700 "$tmp/busy"
+
+round="VirtualBox's snapshot with a damaged descriptor"
+qemu-img convert -f raw -O vmdk "$tmp/mail0" "$tmp/busy/child.vmdk"
+printf '%s\n' CID=1 parentCID=ffffffff damaged 'ddb.uuid.parent="1234"' |
+    dd of="$tmp/busy/child.vmdk" bs=512 seek=1 conv=notrunc,sync status=none
+refuses "$tmp/busy/child.vmdk" 'snapshot with an invalid descriptor'
+
 round='a broken chain, and files outside the folder'
 cp "$vm"/mail{,-flat}.vmdk "$tmp"
 describe mail 000000ff VMFS flat
@@ -120,4 +166,7 @@ look "$tmp/mail.tgz"
 in_order 'VMware VM in tar in gzip' 'source_disk	4096' 'source_disk	4096'
 tar -C "$vm" -cf "$tmp/old.tar" data-000001.vmdk data-000001-s001.vmdk data-000002.vmdk data.vmdk
 refuses "$tmp/old.tar" 'its snapshot data-000002.vmdk'
+touch "$vm/mail.vswp"
+tar -C "$tmp" -cf "$tmp/running.tar" mail
+refuses "$tmp/running.tar" 'may be running'
 exit $bad

@@ -180,6 +180,7 @@ hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
 {
 	struct bundle_file first = { .path = path };
 	const struct bundle_file *files = &first;
+	struct buf stamps = BUF_INIT(BUF_UNLIMITED);
 	char slot[SLOT];
 	int64_t bytes = 0;
 	size_t n = 1;
@@ -200,12 +201,17 @@ hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
 	if (rc == 0)
 		rc = forward_transfer_prepare(&f->transfer,
 		    slot_of(slot, typed), bytes, err);
+	for (size_t i = 0; content != HOPFILES_NAME && i < n; i++)
+		bundle_stamp(&stamps, files[i].path);
 	begin_progress(f, "copied");
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		rc = forward_transfer_put(&f->transfer,
 		    str_base_name(files[i].path),
 		    content == HOPFILES_NAME ? "/dev/null" : files[i].path,
 		    err);
+	if (rc == 0 && stamps.len > 0)
+		rc = bundle_check_unwritten(&f->run, stamps.p, err);
+	buf_free(&stamps);
 	return end_progress(f, rc);
 }
 
