@@ -65,7 +65,6 @@ def cut(referee: Referee, guest: Guest, words: list[object], moment: str, victim
             host = {"guard": referee.guard_host(), "target": target}.get(victim) or source
             referee.unhealthy.add(host)
             referee.forget_advice()
-            guest.has_lost_target = host is target and moment == "start"
             host.faults["power"] += 1
             call("power_off", host)
             say(f"  cut a job: {host} dies at the {moment} of {guest}")

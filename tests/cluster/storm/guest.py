@@ -35,7 +35,6 @@ class Guest:
         self.disk = None
         self.has_lost_disk = False  # with its pool
         self.may_lose_writes = False  # the operator has chosen its replica
-        self.has_lost_target = False  # after the handover of its disks, so it may fail over to where it came from
         self.serial = 0
         self.first_serial = 0  # of the present domain
         self.writes = []  # the serial numbers that its current disk descends from
@@ -113,9 +112,8 @@ class Guest:
         complaint = f"{self} runs on {domain.host} from outdated disks: they end at write {found} of {self.serial}"
         require(found in self.writes, complaint + ", which a failover had given up")
         is_failover = domain.host is not self.last.host and (self.has_lost_host() or self.may_lose_writes)
-        is_failover |= self.has_lost_target
         require(found == self.writes[-1] or is_failover or goes_back, complaint + ", and this is no failover")
-        self.has_lost_disk = self.may_lose_writes = self.has_lost_target = False
+        self.has_lost_disk = self.may_lose_writes = False
         kept = self.writes.index(found) + 1
         lost, self.writes = self.writes[kept:], self.writes[:kept]
         self.first_serial = self.serial + 1
