@@ -34,6 +34,8 @@ lacks alpha/etc/other.cfg viridian
 rm "$tmp"/alpha/etc/{guessed,other}.cfg
 # blkid knows Windows' encrypted volumes by their first sector.
 printf '\xeb\x52\x90-FVE-FS-' >"$tmp/windows.img"
+truncate -s 510 "$tmp/windows.img"
+printf '\x55\xaa' >>"$tmp/windows.img"
 truncate -s 4M "$tmp/windows.img"
 deck 0 c template add sealed "$tmp/windows.img"
 deck 0 c create -t sealed --on alpha --no-start desk
