@@ -167,7 +167,7 @@ hastack_packages(struct buf *out, const struct hastack *h, size_t node)
 	/* What xendeck links or loads; programs.c has their sonames. */
 	add_packages(out, s,
 	    "libjson-c5 libnbd0 libncursesw6 libpq5 libsqlite3-0 libvterm0 "
-	    "libxml2 libxxhash0 libyaml-0-2");
+	    "libxml2 libyaml-0-2 libxxhash0");
 	if (hastack_runs_debian_12(h, node))
 		add_packages(out, s,
 		    "libarchive13 libconfig9 libssh2-1 fence-agents");
