@@ -115,8 +115,10 @@ says err 'no SHA checksum for one.iso'
 round='several VMs'
 demo 0 snapshot 'web[12]',db1 pre -y
 for vm in web1 web2 db1; do says out "created .*snap.pre..$vm$"; done
-demo 0 set 'web[12]' --description shop -y
+demo 0 set 'web[12]' --max-vcpus 6 -y
 says out '2 VMs'
+demo 2 set 'web[12]' --description shop -y # a rule has theirs
+says err 'one VM at a time'
 demo 0 set web1 web2 --add-disk 1T --dry-run
 demo 1 set web1 web2 --add-disk 3T -y
 says err 'pool vgs is too full.* 6T needed'
