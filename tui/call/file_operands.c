@@ -123,8 +123,8 @@ verb_files_own(const char *typed)
 bool
 verb_files_wants_key(const struct verb_call *call)
 {
-	const char *const others[] = { "--ssh-key", "--clone",
-		"--iso", "--there" };
+	const char *const others[] = { "--ssh-key", "--clone", "--iso",
+		"--there" };
 
 	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
 		if (verb_call_flag(call, others[i]))
