@@ -1,6 +1,7 @@
 /* Unfinished tasks: from a job's steps to the journal's text, and back. */
 #include "core/commands/unfinished.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,6 +10,7 @@
 #include "core/commands/debtsteps.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/protect/remedy.h"
 
 void
 unfinished_begin(struct buf *out, const struct request *r,
@@ -131,24 +133,29 @@ static int
 refuse_debt(const struct hostdebt *x, const struct model *m, struct err *err)
 {
 	const struct debt *d = &x->d;
+	const struct vm *vm = debtindex_vm(m, x);
+	char name[OBS_NAME_MAX + 1];
+	/* The job may have set its definition aside. */
+	const struct vm undefined = {
+		.cluster = x->cluster, .name = name, .state = VM_DORMANT
+	};
+	const struct remedy repair = { REMEDY_REPAIR,
+		.vm = vm != NULL ? vm : &undefined };
 
+	snprintf(name, sizeof name, "%s", d->vm);
 	if (debtindex_state(m, x) == DEBT_HELD)
-		return err_set(err, ERR_REFUSED,
+		return remedy_refuse(err, repair, m,
 		    "the job to %.150s is at work on %.64s, from the machine "
-		    "%.64s. If that job has died, wait %d s and run: xendeck "
-		    "repair %.64s",
-		    d->title, d->vm, d->machine, DEBT_LEASE_MS / 1000, d->vm);
+		    "%.64s. If that job has died, wait %d s and",
+		    d->title, d->vm, d->machine, DEBT_LEASE_MS / 1000);
 	if (d->disks == DEBT_MIXED && d->rest[0] == '\0')
 		return err_set(err, ERR_REFUSED,
 		    "the job to %.150s has overwritten only a part of the "
 		    "disks; "
-		    "restore %.64s again, as xendeck status advises",
+		    "restore %.64s again. For the command, run: xendeck status",
 		    d->title, d->vm);
-	return err_set(err, ERR_REFUSED,
-	    "the job to %.150s has changed only some disks; run: xendeck "
-	    "repair "
-	    "%.64s",
-	    d->title, d->vm);
+	return remedy_refuse(err, repair, m,
+	    "the job to %.150s has changed only some disks;", d->title);
 }
 
 static bool

@@ -65,7 +65,7 @@ kill_machine
 lose_journal
 expire_debts
 deck 4 c start db
-says err 'has changed only some disks; run: xendeck repair db'
+says err 'has changed only some disks; run xendeck repair db'
 deck 4 c rollback db point --yes
 deck 6 c status
 says out 'down, but should run: db'

@@ -24,7 +24,7 @@ for journal in kept lost; do
 	round="its journal is $journal"
 	[ $journal = kept ] || lose_journal
 	deck 4 c start web
-	says err 'has changed only some disks; run: xendeck repair web'
+	says err 'has changed only some disks; run xendeck repair web'
 	deck 6 c status
 	says out 'xendeck repair web'
 done
