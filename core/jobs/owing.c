@@ -12,7 +12,7 @@
 #include "core/model/asidename.h"
 #include "core/planner/goal.h"
 
-static_assert((int)OWING_NAME == (int)TASK_VALUE);
+static_assert((int)OWING_NAME == (int)TASK_VALUE, "a name fits into a step");
 
 /* The steps from first to before end. */
 struct range {
