@@ -2,6 +2,7 @@
  * its first change of that VM's disks, to the VM's start. */
 #include "core/jobs/owing.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -88,7 +88,7 @@ at() { "$tmp/login" "$tmp/$1" "${*:2}"; } # HOST COMMAND...
 
 stop_all() { rm -f "$tmp/$1"/doms/*; } # HOST
 debts() { compgen -G "$tmp/${1:-*}/copies/debt.*"; } # [HOST]
-expire_debts() { debts | xargs -r sed -i "s/^\(debt.written.\).*/\1$(($(date +%s) - 100))/"; }
+expire_debts() { debts '*' | xargs -r sed -i "s/^\(debt.written.\).*/\1$(($(date +%s) - 100))/"; }
 lose_journal() { rm -r "$XDG_STATE_HOME"; }
 has_reports() { # $journal names another than the usual one
 	local file=${journal:-$XDG_STATE_HOME/xendeck/journal.db}
