@@ -42,6 +42,6 @@ has_volumes beta 'data root'
 same /dev/beta/root "$tmp/was/before/root"
 # The repair may be paying the debt in the background, which refuses this start.
 runs_on_beta() { [ "$(domains alpha)/$(domains beta)" = '/db -b----,' ]; }
-runs_on_beta || "$build/xendeck" -c "$tmp/c.conf" start db >"$tmp/out" 2>"$tmp/err" || says err 'locked|running|runs'
+runs_on_beta || "$build/xendeck" -c "$tmp/c.conf" start db >"$tmp/out" 2>"$tmp/err" || says err 'locked|running|runs|on beta, which is paused'
 until_true 60 runs_on_beta || fail 'db does not run on beta alone'
 exit $bad
