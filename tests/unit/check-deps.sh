@@ -6,7 +6,7 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 export tmp
 mkdir "$tmp/bin"
-for tool in sh cat grep sed tr xargs ls echo rm head find; do
+for tool in sh cat grep sed tr xargs ls echo rm head find readlink; do
 	ln -s "$(type -P $tool)" "$tmp/bin"
 done
 mock() { printf '#!/bin/sh\n%s\n' "$2" | install /dev/stdin "$tmp/bin/$1"; } # NAME BODY
@@ -88,7 +88,8 @@ need root mountns
 with_apt() { # EXIT-CODE LACKING-REGEX WORD...
 	mock apt-cache "echo \"\$2\" | grep -qE '$2' || echo '  Candidate: 1.0'"
 	run "$1" "$(type -P unshare)" --mount sh -c \
-	    'mount -t tmpfs none /etc && mount -t tmpfs none /usr/sbin && : >/etc/debian_version && sh share/deps.sh "$@"' - "${@:3}"
+	    'for own in /usr/lib/*/guestfs; do [ ! -d "$own" ] || mount -t tmpfs none "$own"; done
+	    mount -t tmpfs none /etc && mount -t tmpfs none /usr/sbin && : >/etc/debian_version && sh share/deps.sh "$@"' - "${@:3}"
 }
 ln -s "$(type -P mount)" "$(type -P chmod)" "$tmp/bin"
 mock apt-get 'echo "apt-get $* "'
