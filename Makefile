@@ -168,7 +168,8 @@ REACH_LOG = -DREACH_LOG='"$(abspath $(B))/logs/reached"'
 $(B)/tests/reach/record.o: EXTRA += $(REACH_LOG)
 
 # The build of make coverage also counts the branches of these folders.
-MEASURED = backends/backup backends/replica backends/pool backends/fence \
+MEASURED = backends/repository backends/restore backends/backup backends/upkeep \
+           backends/replica backends/pool backends/fence \
            core/restore core/mirror core/pools core/storage
 ifdef COVERAGE
 REACH    += $(B)/tests/coverage/flush.o

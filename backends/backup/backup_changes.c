@@ -12,15 +12,15 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/backup/backup_compare.h"
-#include "backends/backup/backup_difference.h"
 #include "backends/backup/backup_feed.h"
-#include "backends/backup/backup_read.h"
 #include "backends/backup/backup_surge.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/volume.h"
+#include "backends/repository/backup_compare.h"
+#include "backends/repository/backup_difference.h"
+#include "backends/restore/backup_read.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
 #include "core/base/units.h"

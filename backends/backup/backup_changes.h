@@ -1,8 +1,8 @@
 #ifndef BACKENDS_BACKUP_CHANGES_H
 #define BACKENDS_BACKUP_CHANGES_H
 
-#include "backends/backup/repository.h"
 #include "backends/pool/mover.h"
+#include "backends/repository/repository.h"
 
 /* Backups of thin LVM and ZFS, which read only what has changed since the last
  * one. Its snapshot stays on the host as their base. */

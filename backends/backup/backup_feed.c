@@ -17,11 +17,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backends/backup/borglock.h"
-#include "backends/backup/borgversion.h"
 #include "backends/pool/hostpair.h"
 #include "backends/pool/mover.h"
 #include "backends/pool/rangeread.h"
+#include "backends/repository/borglock.h"
+#include "backends/repository/borgversion.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 

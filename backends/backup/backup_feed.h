@@ -1,7 +1,7 @@
 #ifndef BACKENDS_BACKUP_FEED_H
 #define BACKENDS_BACKUP_FEED_H
 
-#include "backends/backup/repository.h"
+#include "backends/repository/repository.h"
 #include "core/base/segments.h"
 
 /* Stores the step's disk as one archive of files, as segments.h describes. */

@@ -9,9 +9,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/backup/borgversion.h"
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
+#include "backends/repository/borgversion.h"
 
 enum { TICK_MS = 200 };
 

@@ -1,8 +1,8 @@
 #ifndef BACKENDS_BACKUP_HOST_H
 #define BACKENDS_BACKUP_HOST_H
 
-#include "backends/backup/repository.h"
 #include "backends/pool/disk.h"
+#include "backends/repository/repository.h"
 
 /* Whether borg on the disk's host can store it: 1, 0, or -1 and why. */
 int backup_host_is_able(struct repository *r, const struct disk *d,

@@ -7,14 +7,14 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/backup/backup_difference.h"
 #include "backends/backup/backup_routine.h"
 #include "backends/backup/backup_surge.h"
-#include "backends/backup/backup_upkeep.h"
-#include "backends/backup/manifest.h"
-#include "backends/backup/preempt.h"
-#include "backends/backup/storeprobe.h"
-#include "backends/backup/storeroom.h"
+#include "backends/repository/backup_difference.h"
+#include "backends/repository/deletion.h"
+#include "backends/repository/manifest.h"
+#include "backends/repository/preempt.h"
+#include "backends/repository/storeprobe.h"
+#include "backends/repository/storeroom.h"
 #include "core/base/str.h"
 #include "core/model/retention.h"
 
@@ -136,8 +136,7 @@ prune(struct repository *r, bool is_scheduled, struct err *err)
 		return -1;
 	ids = expired_ids(r, worth);
 	expired = ids.n;
-	if (spare_foreign(&ids, r, err) != 0 ||
-	    backup_upkeep_delete(r, &ids, err) != 0)
+	if (spare_foreign(&ids, r, err) != 0 || deletion_run(r, &ids, err) != 0)
 		return -1;
 	repository_write_cache(r, PRUNED_FILE,
 	    taskrun_decimal(r->t, time(NULL)), NULL);
@@ -177,7 +176,7 @@ give_up_some(struct repository *r, struct err *err)
 		return -1;
 	if (ids.n == 0)
 		return 0;
-	if (backup_upkeep_delete(r, &ids, err) != 0)
+	if (deletion_run(r, &ids, err) != 0)
 		return -1;
 	repository_write_cache(r, EARLY_FILE,
 	    taskrun_decimal(r->t, count_early(r) + (long)ids.n), NULL);

@@ -1,7 +1,7 @@
 #ifndef BACKENDS_BACKUP_PRUNE_H
 #define BACKENDS_BACKUP_PRUNE_H
 
-#include "backends/backup/repository.h"
+#include "backends/repository/repository.h"
 
 /* Prunes the step's repository. While its store is then full or in the reserve,
  * it deletes further backups, as far as core/model/retention.h gives them up.

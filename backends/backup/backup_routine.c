@@ -8,8 +8,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/backup/backup_browse.h"
-#include "backends/backup/repostate.h"
+#include "backends/repository/backup_browse.h"
+#include "backends/repository/repostate.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
 #include "core/config/conf_print.h"

@@ -1,7 +1,7 @@
 #ifndef BACKENDS_BACKUP_ROUTINE_H
 #define BACKENDS_BACKUP_ROUTINE_H
 
-#include "backends/backup/repository.h"
+#include "backends/repository/repository.h"
 
 /* A routine backup is a scheduled hourly one that finds everything as the last
  * one has left it: the repository, the settings, the definition and the holds.

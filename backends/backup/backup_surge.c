@@ -10,8 +10,8 @@
 #include <time.h>
 
 #include "backends/backup/backup_routine.h"
-#include "backends/backup/manifest.h"
-#include "backends/backup/successor.h"
+#include "backends/repository/manifest.h"
+#include "backends/repository/successor.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
 #include "core/base/units.h"

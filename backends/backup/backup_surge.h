@@ -1,7 +1,7 @@
 #ifndef BACKENDS_BACKUP_SURGE_H
 #define BACKENDS_BACKUP_SURGE_H
 
-#include "backends/backup/repository.h"
+#include "backends/repository/repository.h"
 #include "core/model/surge.h"
 
 /* Measures each backup's change, and names the last good one after a surge:

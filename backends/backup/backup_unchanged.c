@@ -8,10 +8,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/backup/backup_browse.h"
 #include "backends/backup/backup_routine.h"
-#include "backends/backup/repostate.h"
 #include "backends/pool/hostcall.h"
+#include "backends/repository/backup_browse.h"
+#include "backends/repository/repostate.h"
 #include "core/base/str.h"
 #include "core/model/surge.h"
 #include "core/storage/backup.h"

@@ -1,7 +1,7 @@
 #ifndef BACKENDS_BACKUP_UNCHANGED_H
 #define BACKENDS_BACKUP_UNCHANGED_H
 
-#include "backends/backup/repository.h"
+#include "backends/repository/repository.h"
 
 /* A routine backup of a VM that has written nothing stores no archive. The last
  * backup then stands for that hour too. */

@@ -7,9 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/backup/passfile.h"
 #include "backends/config/confwrite.h"
 #include "backends/hasync/peer_link.h"
+#include "backends/repository/passfile.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/config/conf_print.h"

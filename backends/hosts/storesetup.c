@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "backends/backup/repository.h"
 #include "backends/hosts/servercall.h"
+#include "backends/repository/repository.h"
 #include "core/base/sshopts.h"
 #include "core/config/confstore.h"
 

@@ -151,7 +151,7 @@ borg_version() {
 	borg --version
 }
 
-# LOCATION of a repository: as backends/backup/borgcache.c does.
+# LOCATION of a repository: as backends/repository/borgcache.c does.
 bound_borg_cache() {
 	find_borg_cache
 	security=${BORG_CONFIG_DIR:-${XDG_CONFIG_HOME:-$HOME/.config}/borg}/security

@@ -7,10 +7,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "backends/backup/backup_compare.h"
-#include "backends/backup/backup_difference.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/hostcall.h"
+#include "backends/repository/backup_compare.h"
+#include "backends/repository/backup_difference.h"
 #include "core/base/str.h"
 #include "core/model/asidename.h"
 #include "core/pools/marks.h"

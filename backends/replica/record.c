@@ -8,10 +8,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backends/backup/repository.h"
 #include "backends/os/scan.h"
 #include "backends/pool/hostcall.h"
 #include "backends/replica/replica.h"
+#include "backends/repository/repository.h"
 #include "core/base/hash.h"
 #include "core/pools/generation.h"
 #include "core/xen/defread.h"

@@ -8,11 +8,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/backup/repository.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/asidecopy.h"
+#include "backends/repository/repository.h"
 #include "backends/step/files.h"
 #include "core/base/utc.h"
 #include "core/config/poolkind.h"

@@ -5,14 +5,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/backup/backups.h"
-#include "backends/backup/storesize.h"
 #include "backends/hosts/hostupdate.h"
 #include "backends/pool/hostcall.h"
+#include "backends/repository/storesize.h"
 #include "backends/source/sources.h"
 #include "backends/step/files.h"
 #include "backends/step/taskrun.h"
 #include "backends/task/templates.h"
+#include "backends/upkeep/backup_list.h"
 
 enum { AT_ONCE = 32, UNDO_MAX = 4096 };
 
@@ -111,7 +111,7 @@ listing_step(struct taskrun *t, struct err *err)
 	sources_list(t);
 	hostupdate_list();
 	if (t->args.list.backups[0] != '\0')
-		backups_list(t);
+		backup_list_print(t);
 	if (t->args.list.store_sizes)
 		storesize_list(t);
 	if (tool_check_cancel(err) != 0)

@@ -3,10 +3,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "backends/backup/backups.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/hostcall.h"
 #include "backends/pool/sectors.h"
+#include "backends/restore/backup_read.h"
 #include "core/base/mem.h"
 
 /* Writes zeros where the mover writes nothing, as the device has old data. */
@@ -87,7 +87,7 @@ overwrite_step_check(struct taskrun *t, struct err *err)
 		    "%s has %" PRId64 " bytes, but the backup needs %" PRId64
 		    "; enlarge it, or use --as",
 		    d.path, bytes, t->args.backup.bytes);
-	return sectors_check_backup(t, backups_source, &d, err);
+	return sectors_check_backup(t, backup_read_source, &d, err);
 }
 
 int
@@ -105,7 +105,7 @@ overwrite_step(struct taskrun *t, struct err *err)
 	if (overwrite_step_check(t, err) != 0 ||
 	    (d.path = hostcall(t, d.host, TOOL_ARGV("unused", t->args.path),
 		 err)) == NULL ||
-	    (from = backups_source(t, err)) == NULL)
+	    (from = backup_read_source(t, err)) == NULL)
 		return err_because(err, BECAUSE_UNTOUCHED);
 	f.zeros = x_calloc(1, MOVER_BLOCK);
 	if ((f.to = disk_sink(t, &d, err)) != NULL)

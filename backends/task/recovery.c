@@ -8,7 +8,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/backup/restoretest_boot.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/arrival.h"
@@ -20,6 +19,7 @@
 #include "backends/task/lostnotes.h"
 #include "backends/task/templates.h"
 #include "backends/task/volumes.h"
+#include "backends/upkeep/restoretest_boot.h"
 #include "core/pools/marks.h"
 
 static int

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "backends/backup/preempt.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/hostshell.h"
+#include "backends/repository/preempt.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/taskrun.h"
 #include "backends/step/tool.h"

@@ -13,13 +13,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backends/backup/fileaccess.h"
-#include "backends/backup/storemount.h"
 #include "backends/guestedit/guestlook.h"
 #include "backends/guestedit/guestsetup.h"
 #include "backends/hasync/image_folder.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/disk.h"
+#include "backends/repository/fileaccess.h"
+#include "backends/repository/storemount.h"
 #include "backends/source/sources.h"
 #include "backends/source/unpack.h"
 #include "backends/step/files.h"

@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/backup/backup_patch.h"
-#include "backends/backup/backups.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/drbd_rollback.h"
 #include "backends/pool/sectors.h"
 #include "backends/pool/snapshots.h"
 #include "backends/pool/spacewatch.h"
 #include "backends/pool/volume.h"
+#include "backends/restore/backup_patch.h"
+#include "backends/restore/backup_read.h"
 #include "backends/task/templates.h"
 #include "core/base/str.h"
 #include "core/base/units.h"
@@ -164,9 +164,9 @@ copy_volume(struct taskrun *t, struct err *err)
 		return pour(t, open_image(t, err), 0, err);
 	}
 	if (t->args.backup.vdev[0] != '\0') {
-		if (sectors_check_backup(t, backups_source, &to, err) != 0)
+		if (sectors_check_backup(t, backup_read_source, &to, err) != 0)
 			return -1;
-		return pour(t, backups_source(t, err), t->conf->backup_kb_s,
+		return pour(t, backup_read_source(t, err), t->conf->backup_kb_s,
 		    err);
 	}
 	if (disk_check_idle(t, &from, err) != 0 ||

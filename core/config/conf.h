@@ -472,7 +472,7 @@ struct conf {
 	char *weekly_report;     /* core/monitor/weekly_time.h */
 	char *templates, *backup_store; /* NULL: beside the journal */
 	char *isos;                     /* on the hosts; NULL: CONF_ISOS */
-	char *backup_passphrase_file;   /* NULL: backends/backup/passfile.h */
+	char *backup_passphrase_file;   /* NULL: see passfile.h */
 	enum tristate backup_encrypt;   /* of the main store */
 	int64_t backup_kb_s;
 	bool backup_on_host;

@@ -15,7 +15,7 @@
 #include "core/restore/storerecipe.h"
 
 #define PROMPT  "   $ "
-#define EARLIER "earlier: " /* as in backends/backup/passfile.c */
+#define EARLIER "earlier: " /* as in backends/repository/passfile.c */
 
 /* --- What it covers --- */
 

@@ -117,7 +117,7 @@ programs_repository(int vm, int host)
 	return stored_repository(pattern);
 }
 
-/* Answers browse_remote of backends/backup/backup_browse.c. */
+/* Answers browse_remote of backends/repository/backup_browse.c. */
 static int
 ssh(const struct sweep_call *c)
 {

@@ -93,13 +93,13 @@ def share(hits: list[bool]) -> str:
 
 def table(sources: Sources, folders: list[str], floor: int) -> tuple[list[str], list[str]]:
     """Returns the table's rows, and the folders that are below the floor."""
-    rows = [f"{'folder':18}{'branches taken':22}{'err_set reached':22}remedy_refuse, files_fail"]
+    rows = [f"{'folder':21}{'branches taken':22}{'err_set reached':22}remedy_refuse, files_fail"]
     low = []
     for folder in folders:
         lines = [n for name, file in sources.items() if name.startswith(folder + "/") for n in file]
         branches = [taken for line in lines for taken in line.branches]
         errors = calls(lines, ERR_SET)
-        rows.append(f"{folder:18}{share(branches):22}{share(errors):22}{share(calls(lines, OTHER_ERROR))}".rstrip())
+        rows.append(f"{folder:21}{share(branches):22}{share(errors):22}{share(calls(lines, OTHER_ERROR))}".rstrip())
         if min(percent(branches), percent(errors)) < floor:
             low.append(folder)
     return rows, low

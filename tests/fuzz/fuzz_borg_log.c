@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/backup/borg.h"
-#include "backends/backup/borgversion.h"
+#include "backends/repository/borg.h"
+#include "backends/repository/borgversion.h"
 #include "core/base/mem.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

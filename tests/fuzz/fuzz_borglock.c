@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/backup/borglock.h"
+#include "backends/repository/borglock.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backends/backup/catalog.h"
-#include "backends/backup/manifest.h"
-#include "backends/backup/restoretest_boot.h"
+#include "backends/repository/catalog.h"
+#include "backends/repository/manifest.h"
+#include "backends/upkeep/restoretest_boot.h"
 #include "core/base/mem.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);

@@ -4,8 +4,8 @@
 #include "tests/sweep/fake_borg.h"
 #include "tests/sweep/guest.h"
 
-/* The backups of db, for the sweeps of backends/backup. They have its disk root
- * as xvda, whose first and last segments have data. */
+/* The backups of db, for the sweeps of the backup steps. They have its disk
+ * root as xvda, whose first and last segments have data. */
 
 #define BACKUPS_CACHE  "state/backup-cache/c/db"
 #define BACKUPS_KERNEL "/boot/db-kernel"

@@ -5,9 +5,9 @@
 #include <libgen.h>
 #include <stdio.h>
 
-#include "backends/backup/passfile.h"
-#include "backends/backup/storecrypt.h"
 #include "backends/hasync/config_files.h"
+#include "backends/repository/passfile.h"
+#include "backends/repository/storecrypt.h"
 #include "core/base/format.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"

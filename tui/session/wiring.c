@@ -11,8 +11,8 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "backends/backup/borgversion.h"
-#include "backends/backup/fileaccess.h"
+#include "backends/repository/borgversion.h"
+#include "backends/repository/fileaccess.h"
 #include "backends/guest/consremote.h"
 #include "backends/guest/vnctunnel.h"
 #include "backends/guestedit/appliance.h"

@@ -227,7 +227,7 @@ void wiring_share_file(int fd, const char *path);
 /* As runlocal_end_logins. */
 void wiring_begin_logins(char **sockets);
 void wiring_end_logins(char **sockets);
-/* Whether this user may use the plan's files: backends/backup/fileaccess.h. */
+/* Whether this user may use the plan's files: backends/repository/fileaccess.h. */
 struct plan;
 int wiring_check_access(const struct conf *conf, const struct plan *p, bool stores,
     struct err *err);

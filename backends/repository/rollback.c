@@ -1,0 +1,82 @@
+/* Goes on with a repository that has gone back to a dated copy. borg refuses
+ * one that is older than it remembers, because a server may be hiding backups.
+ * That refusal would stop every restore and backup, so missing.c takes its
+ * place: it names each backup that this machine has seen and that is gone.
+ * borg's record of used nonces stays. */
+#include "backends/repository/rollback.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "backends/repository/keycopy.h"
+#include "backends/step/files.h"
+
+enum { ID_DIGITS = 64 };
+
+/* Returns the variable's old value, or NULL. A value of NULL unsets it. */
+static const char *
+swap_variable(struct taskrun *t, const char *name, const char *value)
+{
+	const char *old = arena_strdup(&t->mem, getenv(name));
+
+	if (value != NULL)
+		setenv(name, value, 1);
+	else
+		unsetenv(name);
+	return old;
+}
+
+/* Only a borg that remembers nothing shows the ID. NULL if that fails too. */
+static const char *
+ask_id(struct repository *r)
+{
+	struct taskrun *t = r->t;
+	const char *empty = repository_cache_file(r,
+	    taskrun_text(t, "borg.%ld", (long)getpid()));
+	const char *cache = swap_variable(t, "BORG_CACHE_DIR", empty);
+	const char *security = swap_variable(t, "BORG_SECURITY_DIR",
+	    taskrun_text(t, "%s/security", empty));
+	struct buf out = BUF_INIT(TOOL_OUTPUT_MAX);
+	struct borg_listing l = { .id = NULL };
+	struct err ignored;
+
+	if (files_make_directories(empty, NULL) == 0 &&
+	    repository_run_once(r,
+		TOOL_ARGV("list", "--bypass-lock", "--json", "--last=1",
+		    r->location),
+		NULL, &out, TOOL_STALL_MS, &ignored) == 0)
+		borg_parse_listing(&l, &t->mem, out.len > 0 ? out.p : "",
+		    &ignored);
+	swap_variable(t, "BORG_CACHE_DIR", cache);
+	swap_variable(t, "BORG_SECURITY_DIR", security);
+	files_remove_tree(empty, NULL);
+	buf_free(&out);
+	return l.id;
+}
+
+bool
+rollback_accept(struct repository *r)
+{
+	struct taskrun *t = r->t;
+	const char *cache = borg_directory(t, BORG_CACHE);
+	const char *config = borg_directory(t, BORG_CONFIG);
+	const char *security = getenv("BORG_SECURITY_DIR"), *id, *stamp;
+
+	if (cache == NULL || config == NULL)
+		return false;
+	security = security != NULL ? arena_strdup(&t->mem, security) :
+				      taskrun_text(t, "%s/security", config);
+	id = ask_id(r);
+	if (id == NULL || strlen(id) != ID_DIGITS ||
+	    strspn(id, "0123456789abcdef") != ID_DIGITS)
+		return false;
+	keycopy_expire(r); /* the newest copies may be gone too */
+	/* Without that file, borg would not notice a loss of encryption. */
+	stamp = taskrun_text(t, "%s/%s/manifest-timestamp", security, id);
+	if (truncate(stamp, 0) != 0 && errno != ENOENT)
+		return false;
+	return files_remove_tree(taskrun_text(t, "%s/%s", cache, id), NULL) ==
+	    0;
+}
