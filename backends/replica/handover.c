@@ -13,6 +13,7 @@
 #include "backends/pool/volume.h"
 #include "backends/replica/arrival.h"
 #include "backends/replica/moveboot.h"
+#include "backends/replica/moveround.h"
 #include "backends/replica/record.h"
 #include "backends/replica/replica.h"
 #include "core/pools/pool.h"
@@ -209,6 +210,19 @@ handover_fate(const struct movecopy *m)
 	    m->t->args.move.label);
 }
 
+/* A move must be able to leave a pool that has no room for a mark. */
+static int
+complete_copies(struct movecopy *m, struct err *err)
+{
+	struct err why;
+
+	if (movecopy_complete(m, err) != 0)
+		return -1;
+	if (m->to_replica && moveround_commit(m, &why) != 0)
+		printf("the replica stays at its last round: %s\n", why.msg);
+	return 0;
+}
+
 /* Both, for a guest that was shut down. */
 int
 handover_step_switch(struct taskrun *t, struct err *err)
@@ -216,7 +230,7 @@ handover_step_switch(struct taskrun *t, struct err *err)
 	struct movecopy m;
 	int rc = -1;
 
-	if (movecopy_open(&m, t, err) == 0 && movecopy_complete(&m, err) == 0 &&
+	if (movecopy_open(&m, t, err) == 0 && complete_copies(&m, err) == 0 &&
 	    arrival_open(&m, err) == 0 && handover_depart(&m, err) == 0)
 		rc = handover_land(&m, err);
 	if (rc == 0)

@@ -178,6 +178,17 @@ replica_check_claim(struct record *x, const char *kind, struct err *err)
 	    "another job has written to the replica meanwhile; try again");
 }
 
+void
+replica_take_round(struct record *x, const struct record *source,
+    const char *time)
+{
+	x->r.lineage = source->r.lineage;
+	x->r.source = source->host;
+	x->r.mark = time;
+	x->r.rewinds = source->r.rewinds;
+	x->r.rejected = x->r.rejected_for = "";
+}
+
 /* --- The volumes --- */
 
 const char *

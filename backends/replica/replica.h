@@ -45,6 +45,10 @@ void replica_set_writer(struct record *x, const char *kind);
 int replica_claim(struct record *x, const char *kind, struct err *err);
 /* Reads the record again, and fails if another task has claimed it since. */
 int replica_check_claim(struct record *x, const char *kind, struct err *err);
+/* Notes that the marks of that time have the source's data. It does not write
+ * the record. */
+void replica_take_round(struct record *x, const struct record *source,
+    const char *time);
 
 /* The path of the replica of a disk on the record's host. */
 const char *replica_path(const struct record *x, const char *disk);

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
@@ -17,6 +16,7 @@
 #include "backends/replica/differed.h"
 #include "backends/replica/replica.h"
 #include "backends/replica/replica_boot.h"
+#include "backends/replica/roundtime.h"
 #include "backends/step/taskrun.h"
 #include "core/base/headroom.h"
 #include "core/base/units.h"
@@ -42,12 +42,12 @@ struct round {
 	struct taskrun *t;
 	const char *source, *target;
 	struct record here, there;
-	const char *def_text;  /* the replica's, when the round began */
-	int64_t ms, before_ms; /* of this round and the last, by the clock */
-	int64_t ahead_ms;      /* the target's clock, of this machine's */
+	const char *def_text; /* the replica's, when the round began */
+	int64_t before_ms;    /* of the last round, by the clock */
+	int64_t ahead_ms;     /* the target's clock, of this machine's */
 	struct round_disk *v;
 	size_t n;
-	char time[MARKS_TIME];
+	struct roundtime time;
 	struct rangecopy copy;
 	int64_t checked_ms, paused_ms;
 	int64_t sent;          /* bytes */
@@ -151,41 +151,12 @@ announce(struct round *r, struct err *err)
 }
 
 static void
-pass_time(int64_t *ms, const char *time)
-{
-	if (backup_id_ms(time) >= *ms)
-		*ms = backup_id_ms(time) + 1000;
-}
-
-static void
-pass_marks(int64_t *ms, const struct diskvols *s)
-{
-	char time[MARKS_TIME];
-
-	for (size_t i = 0; i < s->n; i++)
-		pass_time(ms, marks_time(time, s->v[i].name));
-}
-
-/* TIME orders the rounds, so it never goes back with the clock. */
-static void
 choose_time(struct round *r)
 {
-	struct timespec now;
-	struct tm tm;
-	int64_t ms;
-
-	clock_gettime(CLOCK_REALTIME, &now);
-	r->ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 	r->before_ms = r->there.r.ms;
-	ms = (int64_t)now.tv_sec * 1000;
-	pass_time(&ms, r->t->args.copy.newest_mark);
-	for (const struct round_disk *d = r->v; d < r->v + r->n; d++) {
-		pass_marks(&ms, &d->r.here);
-		pass_marks(&ms, &d->r.there);
-	}
-	now.tv_sec = (time_t)(ms / 1000);
-	strftime(r->time, sizeof r->time, "%Y%m%dT%H%M%SZ",
-	    gmtime_r(&now.tv_sec, &tm));
+	roundtime_begin(&r->time, r->t);
+	for (const struct round_disk *d = r->v; d < r->v + r->n; d++)
+		roundtime_pass(&r->time, &d->r);
 }
 
 /* Only a disk's first round asks: a replica that exists is kept current. */
@@ -212,9 +183,10 @@ prepare(struct round *r, struct err *err)
 		    replica_prepare(&d->r, r->t, d->thin, err) != 0 ||
 		    check_sectors(r, &d->r, err) != 0)
 			return -1;
-		marks_round_path(path, d->r.here.disk, r->time, r->target);
+		marks_round_path(path, d->r.here.disk, r->time.mark, r->target);
 		d->mark = arena_strdup(&r->t->mem, path);
-		marks_round_path(path, d->r.there.disk, r->time, r->source);
+		marks_round_path(path, d->r.there.disk, r->time.mark,
+		    r->source);
 		d->twin = arena_strdup(&r->t->mem, path);
 	}
 	return 0;
@@ -422,9 +394,9 @@ check_part(bool *agree, bool *is_whole, struct ranges *compared,
 	if (before_ms == 0) /* the replica has had no record */
 		before_ms =
 		    backup_id_ms(marks_time(time, d->r.base_here->name));
-	if (!is_relief(r) && llabs(r->ms - before_ms) < verify_ms) {
+	if (!is_relief(r) && llabs(r->time.ms - before_ms) < verify_ms) {
 		at = hand_at(before_ms, blocks, verify_ms);
-		left = hand_at(r->ms, blocks, verify_ms) - at;
+		left = hand_at(r->time.ms, blocks, verify_ms) - at;
 		at %= blocks;
 	}
 	*is_whole = left >= blocks;
@@ -619,12 +591,8 @@ commit(struct round *r, struct err *err)
 		copyrecord_define(there, &r->t->mem, text);
 	}
 	there->def_path = def.def_path;
-	there->lineage = r->here.r.lineage;
-	there->source = r->source;
-	there->mark = r->time;
-	there->rewinds = r->here.r.rewinds;
-	there->rejected = there->rejected_for = "";
-	record_date(&r->there, r->ms, r->ahead_ms);
+	replica_take_round(&r->there, &r->here, r->time.mark);
+	record_date(&r->there, r->time.ms, r->ahead_ms);
 	there->running = r->t->args.domid != 0;
 	there->writer = "";
 	there->peers.n = 0;

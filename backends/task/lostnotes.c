@@ -64,7 +64,7 @@ has_notes(bool *has, struct taskrun *t, struct err *err)
 	return 0;
 }
 
-/* A look that fails leaves no note, so that the next attempt begins anew. */
+/* A look that fails leaves no note, so that the next attempt starts again. */
 int
 lostnotes_recover(struct taskrun *t, struct err *err)
 {

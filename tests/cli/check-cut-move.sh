@@ -6,7 +6,7 @@ export LOGINS=mock
 # shellcheck source=tests/lib/need.sh
 . "$(dirname "$0")/../lib/need.sh"
 if [ $# = 0 ]; then
-	trials=(copy-alpha-lost landed-beta)
+	trials=(copy-alpha-lost landed-beta start-beta)
 	! exhaustive || trials+=(copy-alpha copy-beta landing-{alpha,alpha-lost,beta} warm-{alpha,beta})
 	need mountns
 	pids=()
@@ -43,7 +43,13 @@ hold_landing() {
 }
 
 # shellcheck disable=SC2317 # until_true calls it
-is_held() { [ -e "$tmp/held" ] || { [ "$phase" = copy ] && [[ $(domains beta) == *--incoming* ]]; }; }
+is_held() {
+	case $phase in
+	copy) [[ $(domains beta) == *--incoming* ]] ;;
+	start) [ "$(count beta 'begin create')" != 0 ] ;;
+	*) [ -e "$tmp/held" ] ;;
+	esac
+}
 # shellcheck disable=SC2317 # until_true calls it
 has_ended() { ! kill -0 "$pid" 2>/dev/null; }
 
@@ -53,8 +59,12 @@ keep_state alpha replica
 scribble /dev/alpha/root 32 64
 keep_state alpha all
 
-if [ "$phase" = copy ]; then : >"$tmp/beta/hang.incoming"; else hold_landing; fi
-[ "$phase" = warm ] && verb=move || verb=migrate
+case $phase in
+copy) : >"$tmp/beta/hang.incoming" ;;
+start) : >"$tmp/beta/hang.create" ;;
+*) hold_landing ;;
+esac
+[[ $phase == @(warm|start) ]] && verb=move || verb=migrate
 begin -c "$tmp/c.conf" $verb db --to beta --with-disks --yes
 until_true 120 is_held || fail 'the move has not reached its phase'
 if [ -n "$lost" ]; then
@@ -83,7 +93,7 @@ deck 0 c pause db --yes
 deck 0 c unpause db --yes
 
 # The host returns, and becomes the replica's host without a loss on the survivor.
-rm -f "$tmp/beta/hang.incoming"
+rm -f "$tmp"/beta/hang.*
 ln "$tmp/power" "$tmp/$victim/power"
 scribble "/dev/$survivor/root" 8 8
 keep_state "$survivor" later

@@ -126,14 +126,14 @@ same /dev/{beta/,alpha/replica.db..}root
 deck 0 c purge db-lost --yes
 deck 0 c alarms
 
-# The way back sends only the changes, and turns replication round again.
+# The way back sends only the changes, counts as a round, and turns replication round again.
 scribble /dev/beta/root 100 1
 keep_state beta moved
 deck 0 c move db --to alpha --yes
 says out 'old disks on beta are its replica'
 same /dev/alpha/root "$tmp/was/moved/root"
 deck 0 c replicate db
-says out 'sent 64K to the replica of db on beta$'
+says out 'sent 0K to the replica of db on beta$'
 
 echo 95 >"$tmp/alpha/used"
 deck 1 c replicate db
