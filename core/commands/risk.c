@@ -14,6 +14,10 @@ const struct risk_info risk_infos[RISK_KINDS] = {
 	[RISK_EXPOSED] = { "exposed", .option = "--shared-link" },
 	[RISK_REJECTED] = { "rejected", .option = "--rejected" },
 	[RISK_CONTROLLER] = { "controller", .option = "--old-controller" },
+	[RISK_TWICE] = { "twice", .option = "--second-copy" },
+	[RISK_TWIN] = { "identity", .option = "--keep-identity" },
+	[RISK_STALE] = { "stale", .option = "--stale" },
+	[RISK_UNWRITTEN] = { "unwritten", .option = "--lose-unwritten" },
 };
 
 static void

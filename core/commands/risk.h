@@ -16,6 +16,10 @@ enum risk {
 	RISK_EXPOSED,    /* guests could read a disk's traffic */
 	RISK_REJECTED,   /* it starts disks that a rewind has rejected */
 	RISK_CONTROLLER, /* it may take a domain controller back in time */
+	RISK_TWICE,      /* a host that boots may start a second copy */
+	RISK_TWIN,       /* a VM starts with another machine's identity */
+	RISK_STALE,      /* a VM starts from data that may be outdated */
+	RISK_UNWRITTEN,  /* it loses what a guest has only in memory */
 	RISK_KINDS,
 };
 
