@@ -1,6 +1,5 @@
 /* The inventory. Hosts are asked side by side, and each line of a host's answer
  * gets its name in front, so that no host can speak for another. */
-#include <glob.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -9,12 +8,11 @@
 #include "backends/pool/hostcall.h"
 #include "backends/repository/storesize.h"
 #include "backends/source/sources.h"
-#include "backends/step/files.h"
 #include "backends/step/taskrun.h"
 #include "backends/task/templates.h"
 #include "backends/upkeep/backup_list.h"
 
-enum { AT_ONCE = 32, UNDO_MAX = 4096 };
+enum { AT_ONCE = 32 };
 
 /* A host that hangs must be given up before the whole listing is, or the other
  * hosts' answers would be lost too. */
@@ -78,35 +76,12 @@ list_hosts(struct taskrun *t)
 	} while (n == AT_ONCE);
 }
 
-/* The first release logged a shell command to undo each change. What was right
- * then may destroy data now, so these are only shown. */
-static void
-list_undo_logs(struct taskrun *t)
-{
-	glob_t found;
-
-	if (glob(taskrun_text(t, "%s/tasks-*/*/undo.*", t->state), 0, NULL,
-		&found) != 0)
-		return;
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		struct buf text = BUF_INIT(UNDO_MAX);
-
-		files_read(&text, found.gl_pathv[i], NULL);
-		printf("\tundo\t%s\t%.*s\n", found.gl_pathv[i],
-		    text.len > 0 ? (int)strcspn(text.p, "\t\n") : 0,
-		    text.len > 0 ? text.p : "");
-		buf_free(&text);
-	}
-	globfree(&found);
-}
-
 /* Prints the inventory of core/model/inventory.h: each `list_host` with its
  * `places`, the templates and, if asked for, the backups. */
 int
 listing_step(struct taskrun *t, struct err *err)
 {
 	list_hosts(t);
-	list_undo_logs(t);
 	templates_list(t);
 	sources_list(t);
 	hostupdate_list();

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "core/jobs/jobs_priv.h"
-#include "core/jobs/released.h"
 #include "core/base/mem.h"
 
 static bool
@@ -83,8 +82,6 @@ take_ended(struct jobs_at *a, const struct run_news *n, struct mono now)
 	    a->r->said.difference[0] != '\0' ? a->r->said.difference : NULL);
 	x_replace(&a->s->warning,
 	    a->r->said.warning[0] != '\0' ? a->r->said.warning : NULL);
-	if (a->n->job->adopted)
-		released_result(a->s);
 	a->s->status = n->status;
 	a->r->started = true;
 	jobs_ended(a, now);

@@ -2,7 +2,6 @@
 #include "core/jobs/purpose.h"
 
 #include "core/commands/stepcodec.h"
-#include "core/jobs/released.h"
 #include "core/model/notice.h"
 
 void
@@ -15,12 +14,7 @@ purpose_set(struct plan *p, unsigned purpose)
 unsigned
 purpose_of(const struct job *job)
 {
-	unsigned purpose =
-	    job->nsteps > 0 ? job->steps->plan.req.flags & PURPOSES : 0;
-
-	if (purpose == 0 && job->adopted && job->title != NULL)
-		return released_purpose(job->title);
-	return purpose;
+	return job->nsteps > 0 ? job->steps->plan.req.flags & PURPOSES : 0;
 }
 
 bool

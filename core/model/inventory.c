@@ -635,7 +635,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	struct inventory *inv = &m->inventory;
 	const char *f[FIELDS], *why = "the storage listing did not finish";
 	char *copy, *rest = NULL;
-	struct buf definition, undo_logs;
+	struct buf definition;
 	struct volume *images;
 	size_t nimages = 0, nsides;
 	uint32_t host = CONF_NO_HOST;
@@ -680,7 +680,6 @@ inventory_read(struct model *m, const char *text, size_t len)
 		    why_unlisted(&inv->mem, m, model_host(m, i));
 	former_read_all(inv, m->conf, copy);
 	buf_init(&definition, INVENTORY_MAX);
-	buf_init(&undo_logs, INVENTORY_MAX);
 	for (char *line = strtok_r(copy, "\n", &rest); line != NULL;
 	     line = strtok_r(NULL, "\n", &rest)) {
 		split(f, &inv->mem, line);
@@ -688,8 +687,6 @@ inventory_read(struct model *m, const char *text, size_t len)
 			end_manifest(inv, &definition);
 		if (strncmp(line, "\tdef\t", 5) == 0)
 			buf_printf(&definition, "%s\n", line + 5);
-		else if (strncmp(line, "\tundo\t", 6) == 0)
-			buf_printf(&undo_logs, "\n  %s: %s", f[2], f[3]);
 		else if (line[0] == '\t')
 			take_own_line(inv, m->conf, f[1], f + 2);
 		else if ((host = find_host(m->conf, f[0], host)) ==
@@ -712,10 +709,7 @@ inventory_read(struct model *m, const char *text, size_t len)
 	inventory_index(inv);
 	if (!inv->known) /* the last line that is no record says why */
 		inv->error = why;
-	inv->undo_logs =
-	    arena_strdup(&inv->mem, undo_logs.len > 0 ? undo_logs.p : "");
 	buf_free(&definition);
-	buf_free(&undo_logs);
 	m->generation++;
 }
 

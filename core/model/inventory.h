@@ -234,8 +234,6 @@ struct inventory {
 	 */
 	struct volume *remembered;
 	size_t nremembered;
-	/* The undo logs of the first release, a line each: file and command. */
-	const char *undo_logs;
 	struct update_fact *update_facts;
 	size_t nupdate_facts;
 	struct nameindex volumes_by_stem, volumes_by_label, formers_by_key;

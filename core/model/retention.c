@@ -41,12 +41,10 @@ retention_read(struct retention *r, const char *keep, struct err *err)
 	if (at != NULL)
 		r->within_hours = strtol(at + strlen(within), NULL, 10);
 	for (enum retention_rule i = 0; i < RETENTION_RULES; i++) {
-		if ((at = strstr(keep, options[i])) != NULL)
-			r->counts[i] =
-			    strtol(at + strlen(options[i]), NULL, 10);
-		else if (i != RETENTION_HOURLY) /* a job of 0.2.0 lacks that */
+		if ((at = strstr(keep, options[i])) == NULL)
 			return err_set(err, ERR_USAGE, "missing %s",
 			    options[i]);
+		r->counts[i] = strtol(at + strlen(options[i]), NULL, 10);
 	}
 	return 0;
 }

@@ -451,16 +451,12 @@ is_steady(const struct model *m, struct digest *d, const struct survey *s)
 		    !is_premature(m, d, s)));
 }
 
-/* Without a record, the last message was one of version 0.4.0. */
 static bool
-needs_reminder(const struct model *m, struct digest *d, const struct episode *p)
+needs_reminder(const struct model *m, const struct digest *d,
+    const struct episode *p)
 {
 	if (p == NULL || !p->told.is_open)
 		return false;
-	if (d->sent_ms == 0) {
-		d->sent_ms = p->told_ms;
-		d->urgent_ms = p->urgent_ms;
-	}
 	return episode_is_overdue(m, d->sent_ms, p->since_ms,
 	    p->now.urgency == URGENCY_ACT_NOW ? d->urgent_ms : 0);
 }
@@ -541,7 +537,7 @@ tell(const struct escalation *e, uint32_t cluster, struct digest *d,
 
 /* --- For the next guard --- */
 
-/* In the journal it is a NOTICE_SENT, which version 0.4.0 passes over. */
+/* In the journal it is a NOTICE_SENT. */
 static void
 record(const struct escalation *e, uint32_t cluster, const struct digest *d,
     bool is_open)

@@ -252,41 +252,7 @@ recall(struct escalation *e, const struct span *s, bool inherited)
 			p->severe,
 			p->urgent_ms != 0 ? URGENCY_ACT_NOW : URGENCY_NONE,
 			p->shape };
-	/* Version 0.2.0 did not record that. */
-	if (p->is_recalled && p->told_ms == 0)
-		p->told_ms = p->urgent_ms = s->seen_ms;
 	episode_await(e, p);
-}
-
-/* An earlier release put no store between the VM and the cause. */
-static bool
-has_same_cause(const char *text, const char *old)
-{
-	const char *cause = strstr(old, ": ");
-
-	return cause != NULL && strlen(text) >= strlen(cause) &&
-	    strcmp(text + strlen(text) - strlen(cause), cause) == 0;
-}
-
-void
-episode_adopt(struct escalation *e, struct episode *p, const char *text)
-{
-	struct episode *old =
-	    episode_obtain(e, p->kind, p->cluster, p->subject, "");
-
-	if (old == p || !old->open || old->alarm != 0 ||
-	    !has_same_cause(text, old->text))
-		return;
-	x_replace(&p->text, text);
-	memcpy(p->done_ms, old->done_ms, sizeof p->done_ms);
-	p->open = p->unshared = true;
-	p->since_ms = old->since_ms;
-	p->told_ms = old->told_ms;
-	p->told = old->told;
-	p->is_recalled = old->is_recalled;
-	old->open = old->told.is_open = false;
-	episode_record(e, old);
-	episode_share(e, old);
 }
 
 void

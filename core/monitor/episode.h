@@ -120,9 +120,6 @@ void episode_record(const struct escalation *e, struct episode *p);
 bool episode_is_cut_off(const struct model *m);
 /* Writes it to the journal, or withdraws it there if it is not open. */
 void episode_share(const struct escalation *e, struct episode *p);
-/* For a new one: takes over what an earlier release has recorded of that alarm
- * without its item. */
-void episode_adopt(struct escalation *e, struct episode *p, const char *text);
 /* Gives the alarm of a recalled episode time to be raised again. */
 void episode_await(const struct escalation *e, struct episode *p);
 /* Gives the alarm of a recalled episode its age and its acknowledgement back.

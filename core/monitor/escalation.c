@@ -299,8 +299,6 @@ follow(struct escalation *e, const struct alarm *x)
 
 	alarm_sentence(x, sentence, sizeof sentence);
 	utf8_clean(text, sizeof text, sentence, strlen(sentence));
-	if (!p->open && x->gap != GAP_NONE)
-		episode_adopt(e, p, text);
 	episode_match_alarm(e, p, x);
 	if (x->on || !p->open)
 		p->seen_ms = now;

@@ -107,14 +107,6 @@ done
 rm "$tmp/alpha/bin/zfs"
 mv "$tmp/usual.conf" "$tmp/c.conf"
 
-round='an undo log of the first release'
-mkdir -p "$tmp/state/xendeck/tasks-0/old"
-echo "rm $tmp/raw/db-root.img" >"$tmp/state/xendeck/tasks-0/old/undo.1001"
-deck 0 c volume create other 1M --pool qcow
-deck 0 c volume repair
-says err "undo.1001: rm $tmp/raw/db-root.img"
-shows raw "$tmp/raw/db-root.img"
-
 round='a job outlives a console that is killed'
 tool mv "case \$* in *xdtmp*) touch $tmp/renaming; until [ -e $tmp/go ]; do sleep 0.1; done ;; esac; exec $(command -v mv) \"\$@\""
 begin -c "$tmp/c.conf" clone db late --keep-identity --no-start --yes

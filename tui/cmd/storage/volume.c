@@ -397,14 +397,6 @@ static int
 plan_repair(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	const char *logs = inventory_of(m)->undo_logs;
-
-	if (logs[0] != '\0')
-		snprintf(out->warning, sizeof out->warning,
-		    "An earlier version left these undo logs, which xendeck "
-		    "does not run. Check the volumes that they name, then "
-		    "delete the files:%s",
-		    logs);
 	out->harmless = true;
 	if (verb_call_count(call, 0, err) != 0)
 		return -1;

@@ -290,8 +290,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	list_remembered(out, m);
 	if (call->args.n > 0)
 		keep_vms(out, call->args.v[0]);
-	if (notice_next(m, NOTICE_UNFINISHED, NULL) != NULL ||
-	    inv->undo_logs[0] != '\0')
+	if (notice_next(m, NOTICE_UNFINISHED, NULL) != NULL)
 		snprintf(out->hint, sizeof out->hint,
 		    "a storage job is unfinished; see xendeck volume repair "
 		    "--dry-run");

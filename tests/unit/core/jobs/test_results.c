@@ -1,5 +1,4 @@
-/* Results and purposes are fields. Only a job of an earlier version has its
- * sentences read. */
+/* Results and purposes are fields. No sentence is read for them. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -61,22 +60,11 @@ test_fields(void **state)
 	check_fields(false, "no file 'the test passed: a'\n", "none", "none");
 	check_fields(true, "xendeck-verdict: passed: a\nthe test failed: b\n",
 	    "passed: a", "none");
+	check_fields(true, "the test failed: b\n", "none", "none");
 }
 
 static void
-test_released_results(void **state)
-{
-	(void)state;
-	check_fields(true, "db boots; the test started: a\n", "started: a",
-	    "none");
-	check_fields(true, "the test failed: the test passed: a\n",
-	    "failed: the test passed: a", "none");
-	check_fields(true, "stored; restore --all may miss VMs: a\n", "none",
-	    "restore --all may miss VMs: a");
-}
-
-static void
-check_purpose(const char *title, unsigned given, unsigned adopted)
+check_purpose(const char *title, unsigned given)
 {
 	struct ledger_job stored;
 	struct job *job;
@@ -91,7 +79,7 @@ check_purpose(const char *title, unsigned given, unsigned adopted)
 	ledger_from_job(&stored, job, &g.w.conf);
 	job_free(job);
 	job = ledger_to_job(&stored, &g.w.conf, NULL);
-	assert_int_equal(purpose_of(job), adopted);
+	assert_int_equal(purpose_of(job), given);
 	job_free(job);
 	ledger_job_free(&stored);
 	plan_free(&p);
@@ -102,12 +90,8 @@ static void
 test_purposes(void **state)
 {
 	(void)state;
-	check_purpose("reworded", REQUEST_FOR_TEST, REQUEST_FOR_TEST);
-	check_purpose("back up db", 0, 0);
-	check_purpose("scheduled backups in vault", 0, REQUEST_FOR_BACKUPS);
-	check_purpose("scheduled restore test of db", 0, REQUEST_FOR_TEST);
-	check_purpose("scheduled restore test: remove what is left", 0,
-	    REQUEST_FOR_TEST_CLEANUP);
+	check_purpose("reworded", REQUEST_FOR_TEST);
+	check_purpose("scheduled backups in vault", 0);
 }
 
 int
@@ -115,7 +99,6 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_fields),
-		cmocka_unit_test(test_released_results),
 		cmocka_unit_test(test_purposes),
 	};
 

@@ -284,26 +284,6 @@ the_next_guard_repeats_no_all_clear(void **state)
 	newest(1, "");
 }
 
-/* Version 0.4.0 has written the notices of the alarms, but none for the digest.
- */
-static void
-an_upgrade_sends_nothing_until_the_reminder(void **state)
-{
-	struct notice n = { NOTICE_SENT, 0, .name = "" };
-
-	(void)state;
-	fail_backup();
-	NOTICE(SENT, "digest", NULL);
-	assert_true(notice_step(r.w.model, &n));
-	assert_non_null(strstr(n.text, " 0 0 0 1800000122000 0 0\t"));
-	incidentrig_restart(&r, 0);
-	PASS(600);
-	newest(1, "");
-	r.w.wall_ms += DAY_MS;
-	PASS(1);
-	newest(2, "Still open: db: no space");
-}
-
 static void
 flapping_thins_out_and_never_rests_on_an_all_clear(void **state)
 {
@@ -542,7 +522,6 @@ main(void)
 		TEST(a_step_that_is_half_done_sends_nothing),
 		TEST(an_all_clear_admits_another_incident),
 		TEST(the_next_guard_repeats_no_all_clear),
-		TEST(an_upgrade_sends_nothing_until_the_reminder),
 		TEST(flapping_thins_out_and_never_rests_on_an_all_clear),
 		TEST(a_storm_that_is_never_steady_is_sent),
 		TEST(a_filtered_receiver_keeps_its_own_messages),

@@ -413,22 +413,6 @@ a_reinstalled_host_has_no_disks(void **state)
 	expect(&r.mails, "disks are on", 0);
 }
 
-/* Release 0.3.0 gave that alarm no item. */
-static void
-an_upgrade_ends_no_alarm(void **state)
-{
-	(void)state;
-	note(NOTICE_BACKUP_TESTED, "db", "it did not boot");
-	span_format(&r.history[1],
-	    &(struct span){ "alarm", "c0", "db", "backup", "warning",
-		"db: it did not boot", "50000", r.w.wall_ms - 60000,
-		r.w.wall_ms });
-	incidentrig_restart(&r, 1);
-	PASS(300);
-	expect(&r.mails, "Subject:", 0);
-	expect(&r.scripts, "\n", 0);
-}
-
 static void
 nobody_stands_by_for_a_guard_that_has_given_up(void **state)
 {
@@ -501,7 +485,6 @@ main(void)
 		TEST(an_old_acknowledgement_hides_no_relapse),
 		TEST(each_failing_store_is_named),
 		TEST(a_reinstalled_host_has_no_disks),
-		TEST(an_upgrade_ends_no_alarm),
 		TEST(nobody_stands_by_for_a_guard_that_has_given_up),
 		TEST(a_start_that_hangs_gets_a_command),
 		TEST(a_late_mail_promises_no_running_vm),
