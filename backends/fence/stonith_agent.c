@@ -244,13 +244,8 @@ fence(struct agent *a, struct fencewait *w, struct err *err)
 }
 
 static enum fence_order
-order_of(const struct agent *a)
+order_of(const struct stonith_agent_call *call)
 {
-	const struct stonith_agent_call *call = a->call;
-
-	if (call->token[0] == '\0')
-		return a->host < conf_self(a->conf) ? FENCE_SECOND :
-						      FENCE_FIRST;
 	if (call->first[0] == '\0')
 		return FENCE_MAJORITY;
 	return strcmp(call->first, call->host) == 0 ? FENCE_SECOND :
@@ -263,16 +258,15 @@ stonith_agent_off(const struct conf *conf, const char *journal,
 {
 	struct agent a = { conf, journal, call,
 		.host = conf_find_host(conf, call->host) };
-	struct fencewait w = { .order = order_of(&a), .began = now() };
+	struct fencewait w = { .order = order_of(call), .began = now() };
 	int64_t running_ms;
 	int rc;
 
 	if (a.host == CONF_NO_HOST || conf->hosts[a.host].is_self)
 		return err_set(err, ERR_REFUSED,
 		    "%.100s is no peer of this host", call->host);
-	if (call->token[0] != '\0' &&
-	    (units_parse_ms(&w.token_ms, call->token) != 0 ||
-		w.token_ms > INT32_MAX))
+	if (units_parse_ms(&w.token_ms, call->token) != 0 ||
+	    w.token_ms > INT32_MAX)
 		return err_set(err, ERR_CONF,
 		    "the fence agent has an invalid token; run xendeck ha "
 		    "enable");

@@ -9,7 +9,7 @@
 /* The agent's parameters: see core/hosts/hacib.c. */
 struct stonith_agent_call {
 	const char *host;
-	const char *token;   /* "": an older agent or CIB has done the delays */
+	const char *token;   /* the least wait before a cut */
 	const char *first;   /* the host with the head start, or "" */
 	const char *gateway; /* or "" */
 };

@@ -29,10 +29,17 @@ survey_links() { # PEER-ADDRESS
 
 listed_nodes() { awk '$1 == "nodelist" { inside = 1 } inside && $1 == "name:" { print $2 }' "$root/etc/corosync/corosync.conf"; }
 
+# Whether its program or its set-up is from before 0.5.0, as in share/debian/xendeck.preinst.
+is_too_old() {
+	case $(timeout 60 xendeck --version 2>/dev/null) in 'xendeck 0.'[0-4].*) return 0 ;; esac
+	grep -qsx '[1-3]' "$root/etc/xendeck/ha/.revision" || grep -qs 'ha-node fence ' "$root/usr/sbin/fence_xendeck"
+}
+
 survey_node() {
 	listed_nodes | sed "s/.*/node$tab&${tab}yes/"
 	fact stack key "$(sha256sum <"$root/etc/corosync/authkey")"
 	fact stack revision "$(cat "$root/etc/xendeck/ha/.revision" 2>/dev/null)"
+	! is_too_old || fact stack too_old yes
 	! systemctl -q is-active pacemaker || fact stack running yes
 	fact stack last_id "$(timeout 60 crm_node -l 2>/dev/null | sort -n | sed -n '$s/ .*//p')"
 	! timeout 60 corosync-quorumtool -s >/dev/null 2>&1 || fact stack quorate yes
@@ -248,22 +255,13 @@ ha_unpause() {
 	systemctl stop xendeck-ha-unpause.timer
 }
 
-# Revision 1 lacks that operation, which is a usage error.
-ha_program_revision() { xendeck ha-node revision 2>/dev/null || { [ $? = 2 ] && echo 1; }; }
-
 # Prints "old" if guard runs here, from another file than the installed one.
 ha_guard_program() {
 	running=/proc/$(systemctl show -P MainPID xendeck-ha-guard)/exe
 	[ ! -e "$running" ] || cmp -s "$running" "$(command -v xendeck)" || echo old
 }
 
-# REVISION. The guard of revision 1 does not change its program by itself. Its
-# steps outlive the restart, and the new guard continues its jobs.
-ha_finish() {
-	if [ ! -e "$root/etc/xendeck/ha/.revision" ] && [ "$(ha_guard_program)" = old ]; then
-		systemctl try-restart xendeck-ha-guard
-		[ "$(ha_guard_program)" != old ] || die 'the old guard still runs; see systemctl status xendeck-ha-guard'
-	fi
+ha_finish() { # REVISION
 	systemctl enable --no-reload xendeck-ha-watch
 	systemctl restart xendeck-ha-watch xendeck-ha-reserve
 	ha_put /etc/xendeck/ha/.preferred 600 </dev/null

@@ -42,7 +42,7 @@ programs_survey() {
 	survey_machine
 	describe_installed xendeck bin
 	describe_installed xendeck-agent sbin
-	fact 'packaged xendeck' revision "$(PATH=$root/usr/bin ha_program_revision)"
+	fact 'packaged xendeck' revision "$("$root/usr/bin/xendeck" ha-node revision 2>/dev/null)"
 	if runs_xen; then
 		info=$(timeout 60 xl info) || die 'it runs under Xen, but xl does not work there'
 		fact xen release "$(printf '%s\n' "$info" | sed -n 's/^xen_version *: \([0-9]*\.[0-9]*\).*/\1/p')"

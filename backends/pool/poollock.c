@@ -21,15 +21,14 @@ poollock_is_needed(struct taskrun *t, const char *path)
 
 /* A short wait is not worth a word. */
 static int
-await_lock(const char *directory, enum files_lock_mode mode, const char *what,
-    struct err *err)
+await_lock(const char *directory, const char *what, struct err *err)
 {
 	int64_t since = tool_now_ms();
 	bool told = false;
 	struct err why;
 	int fd;
 
-	while ((fd = files_try_lock(directory, mode, &why)) < 0 &&
+	while ((fd = files_try_lock(directory, FILES_EXCLUSIVE, &why)) < 0 &&
 	    why.kind == ERR_REFUSED && tool_sleep(TICK_MS, &why) == 0)
 		if (!told && tool_now_ms() - since > QUIET_MS) {
 			stepwait_begin(what, NULL);
@@ -41,7 +40,6 @@ await_lock(const char *directory, enum files_lock_mode mode, const char *what,
 	return fd;
 }
 
-/* Earlier releases lock the journal's directory for a change of any pool. */
 int
 poollock_take(struct poollock *lock, struct taskrun *t, const char *path,
     struct err *err)
@@ -56,15 +54,12 @@ poollock_take(struct poollock *lock, struct taskrun *t, const char *path,
 	    hash_more(HASH_START, pool, strlen(pool)));
 	if (files_make_directories(directory, err) != 0)
 		return -1;
-	lock->pool = await_lock(directory, FILES_EXCLUSIVE, pool, err);
-	if (lock->pool >= 0)
-		lock->journal = await_lock(t->state, FILES_SHARED, pool, err);
-	return lock->journal >= 0 ? 0 : -1;
+	lock->pool = await_lock(directory, pool, err);
+	return lock->pool >= 0 ? 0 : -1;
 }
 
 void
 poollock_release(struct poollock *lock)
 {
-	spawn_close_fd(&lock->journal);
 	spawn_close_fd(&lock->pool);
 }

@@ -7,10 +7,10 @@
  * Any other pool has a lock on its one host: see host.sh. */
 
 struct poollock {
-	int pool, journal; /* descriptors; or -1 */
+	int pool; /* a descriptor; or -1 */
 };
 
-#define POOLLOCK_NONE ((struct poollock){ -1, -1 })
+#define POOLLOCK_NONE ((struct poollock){ -1 })
 
 bool poollock_is_needed(struct taskrun *t, const char *path);
 /* Waits for the lock of that volume's pool, unless it needs none or *lock has

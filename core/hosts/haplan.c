@@ -525,27 +525,27 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 
 /* --- host add --- */
 
-static bool
-has_revision(const struct hastack *s, size_t node, int revision)
+/* 0 unless its set-up is complete, since the revision is written last. */
+static int64_t
+revision_of(const struct hastack *s, size_t node)
 {
-	return server_number(&s->nodes[node], "stack", "revision") >= revision;
+	return server_number(&s->nodes[node], "stack", "revision");
 }
 
 static bool
-has_compatible_node(const struct hastack *s)
+has_complete_node(const struct hastack *s)
 {
 	for (size_t i = 0; i < s->n; i++)
-		if (has_revision(s, i, HASTACK_COMPATIBLE))
+		if (revision_of(s, i) > 0)
 			return true;
 	return false;
 }
 
-/* The revision is written last, so this includes an interrupted join. */
+/* This includes an interrupted join. */
 static bool
 joins(const struct hastack *s, size_t node)
 {
-	return hamembers_is_new(s, node) ||
-	    !has_revision(s, node, HASTACK_COMPATIBLE);
+	return hamembers_is_new(s, node) || revision_of(s, node) <= 0;
 }
 
 bool
@@ -553,27 +553,27 @@ haplan_has_joiners(const struct hastack *s)
 {
 	for (size_t i = 0; i < s->n; i++)
 		if (joins(s, i))
-			return has_compatible_node(s);
+			return has_complete_node(s);
 	return false;
 }
 
 int
 haplan_check_join(const struct hastack *s, struct err *err)
 {
-	if (!has_compatible_node(s))
-		return err_set(err, ERR_REFUSED,
-		    "the hosts' HA is incomplete, or from an older xendeck. "
-		    "First run: xendeck ha enable");
 	for (size_t i = 0; i < s->n; i++)
 		if (hastack_check(s, i, err) != 0)
 			return -1;
+	if (!has_complete_node(s))
+		return err_set(err, ERR_REFUSED,
+		    "the hosts' HA is incomplete. First run: xendeck ha "
+		    "enable");
 	return check_nodes(s, err);
 }
 
 bool
 haplan_join_installs(const struct hastack *s, size_t node)
 {
-	return joins(s, node) || !has_revision(s, node, HASTACK_REVISION);
+	return joins(s, node) || revision_of(s, node) < HASTACK_REVISION;
 }
 
 void

@@ -95,6 +95,11 @@ hastack_check(const struct hastack *h, size_t node, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "a newer xendeck has set %s up. Run this on that host",
 		    name);
+	if (server_has(s, "stack", "too_old"))
+		return err_set(err, ERR_REFUSED,
+		    "the HA on %s is older than xendeck 0.5.0. First install "
+		    "0.5.0 on this machine, and run its xendeck ha enable",
+		    name);
 	if (!is_own_address(h, node, "link", "address"))
 		return err_set(err, ERR_REFUSED,
 		    "%s has no route to %s; check migration_address", name,

@@ -11,12 +11,8 @@ enum {
 	HASTACK_NODES_MAX = 32, /* Corosync's limit */
 	HASTACK_NAME_MAX = 63,
 	/* Of the units, the agents and the CIB. Raise it when a cluster needs
-	 * another ha enable. The first release did not record its 1. */
+	 * another ha enable. */
 	HASTACK_REVISION = 4,
-	/* From this one on, hosts can be added and removed, and know all
-	   settings. ha enable needs every host, so a dead one must not wait for
-	   it. */
-	HASTACK_COMPATIBLE = 2,
 };
 
 /* The lines of a pair's corosync.conf that shorten its failover. That is safe

@@ -12,7 +12,7 @@ says out 'HA is not armed until'
 on alpha 6 ha status
 says out 'device of beta is unverified'
 touch "$tmp/beta/cut"
-on alpha 1 ha-node fence beta
+on alpha 1 ha-node agent beta 0s '' ''
 says err 'may not cut'
 on alpha 4 fence beta off --yes
 says err 'add --unverified'
@@ -133,7 +133,7 @@ cut_itself
 on alpha 1 fence beta off --yes
 says err 'nothing was cut'
 touch "$tmp/beta/cut"
-on alpha 1 ha-node fence beta
+on alpha 1 ha-node agent beta 0s '' ''
 rm "$tmp/beta/cut"
 [ ! -e "$tmp/beta/off" ] || unsafe 'the device has cut again'
 on alpha 0 ha-node ready

@@ -50,10 +50,10 @@ TZ=XST-5:45 deck 0 c list
 says out '^\+0545$'
 
 round='the status names an older program'
-for answer in 'exit 2' 'exec echo 1' 'exec echo 99' 'exit 1'; do
+for answer in 'exec echo 1' 'exec echo 99' 'exit 1'; do
 	hook "case \$* in *revision) $answer ;; *status) exit 6 ;; esac"
 	deck 6 c ha status
-	case $answer in *\ 2 | *echo\ 1) says err 'To upgrade' ;; *) lacks err 'To upgrade' ;; esac
+	case $answer in *echo\ 1) says err 'To upgrade' ;; *) lacks err 'To upgrade' ;; esac
 done
 hook :
 exhaustive || exit 0

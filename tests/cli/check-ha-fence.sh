@@ -20,7 +20,7 @@ replace_tool corosync-cmapctl '[ "$1" = -g ] || [ -e "$FAKE/idle.cmapctl" ] || t
 round='bad calls'
 on alpha 1 ha-node agent beta soon alpha 192.0.2.254
 says err 'invalid token'
-on alpha 1 ha-node fence alpha
+on alpha 1 ha-node agent alpha 0s '' ''
 says err 'no peer'
 
 round='a member, and one that may be'
@@ -41,7 +41,7 @@ says err 'power is still on'
 
 round='a device that switches nothing'
 touch "$tmp"/alpha/{fail.ping,idle.fence_mock,quorum}
-on alpha 1 ha-node fence beta
+on alpha 1 ha-node agent beta 0s '' ''
 says err 'still on'
 rm "$tmp"/alpha/{idle.fence_mock,quorum}
 
@@ -94,7 +94,7 @@ ln -s "$PWD/tests/fixtures/bin/stack" "$tmp/fence_mock"
 echo 'echo Status: OFF; exit 2' >"$tmp/alpha/own"
 agent 1
 says err 'may be swapped.*failover beta --confirm-down beta'
-on alpha 1 ha-node fence beta
+on alpha 1 ha-node agent beta 0s '' ''
 says err 'nothing was cut: alpha runs'
 echo 'exec sleep 3600' >"$tmp/alpha/own"
 agent 1
@@ -102,8 +102,8 @@ says err 'may be swapped'
 [ ! -e "$tmp/beta/off" ] || fail 'it has cut the power'
 rm "$tmp/alpha/state/xendeck/journal.db-ha-swapped"
 
-round='the call of the released agent, which cannot reach its own BMC'
-on alpha 0 ha-node fence beta
+round='a call without a wait, on a host that cannot reach its own BMC'
+on alpha 0 ha-node agent beta 0s '' ''
 [ -e "$tmp/beta/off" ] || fail 'beta has power'
 rm "$tmp/alpha/own"
 

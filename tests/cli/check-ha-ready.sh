@@ -38,7 +38,7 @@ wrap_device :
 
 round='a cut alone verifies nothing'
 touch "$tmp/beta/off"
-on alpha 0 ha-node fence beta
+on alpha 0 ha-node agent beta 0s '' ''
 power_on beta
 on alpha 0 ha-node ready
 says $report unverified
@@ -117,7 +117,7 @@ says $report unverified
 rm "$tmp/beta/root/dev/ipmi0"
 on alpha 0 ha-node ready
 says $report 'fence device of beta.critical .*BMC of another host'
-on alpha 1 ha-node fence beta
+on alpha 1 ha-node agent beta 0s '' ''
 says err 'that of another host'
 mv "$tmp"/{alpha,beta}/root/dev/ipmi0
 on alpha 0 ha-node prepare

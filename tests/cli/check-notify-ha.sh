@@ -44,13 +44,8 @@ in_order '^problem +protection .*db' '^ok +notify'
 deck 0 c protect db --replica beta --yes
 pause=2 until_true 240 "$build/xendeck" -c "$tmp/c.conf" status >"$tmp/out" || fail 'it never turns green'
 
-round='a peer may still run the first release'
+round='ha enable has not come to its end'
 mv "$(settings alpha .revision)" "$tmp/revision"
-add_mail 4 third@example.net "$starttls"
-says err 'smtp.*xendeck ha enable'
-deck 4 c config set heartbeat_every 2m
-deck 4 c config set storage.max_pause 5s
-deck 0 c set db --home alpha
 deck 6 c status
 in_order '^problem +ha +an older xendeck' 'Next: xendeck ha enable' '^hint +ha +no PDU'
 mv "$tmp/revision" "$(settings alpha .revision)"

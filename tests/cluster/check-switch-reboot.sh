@@ -8,7 +8,7 @@
 . "$rig/lib/ipmi.sh"
 
 # No agent runs there, so no fence is still to come.
-is_calm() { not on "$1" pgrep -f 'fence_xendeck|ha-node (agent|fence)'; }
+is_calm() { not on "$1" pgrep -f 'fence_xendeck|ha-node agent'; }
 has_rejoined() { on alpha crm_node -p | grep -w beta && is_calm alpha && is_calm beta; }
 
 links=1

@@ -1,5 +1,5 @@
 #!/bin/bash
-# 0.4.0, or the commit in $1, sets a pair up as its README says, with mail. Some of the VMs
+# 0.5.0 sets a pair up as its README says, with mail. Some of the VMs
 # cannot be backed up. One ha enable must upgrade it, restart no VM, send no mail for each VM
 # or store, and prune nothing that the old version kept. The old replicas and stores must go
 # on. The pair must then fail over, and rewind to a backup from before the upgrade.
@@ -16,7 +16,7 @@ are_protected() { [ "$(deck protection | grep -cE '^(db|web|mail) +yes')" = 3 ];
 all_run_on_beta() { [ "$(vms_of beta | wc -l)" = ${#vms[@]} ]; }
 backups_of() { deck backup list "$1" --store on-beta | grep -oE '[0-9]{8}T[0-9]{6}Z'; } # VM
 
-find_release "${1:-883ca9c2}"
+find_release fad48a74
 conf_more='alarms = { host_cpu = 0; };'
 RIG_PROGRAM=$released boot alpha beta
 for host in alpha beta; do echo $((8 * 1024 * 1024)) >$R/xen/$host/pool-kb; done

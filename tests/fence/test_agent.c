@@ -76,12 +76,6 @@ has_longer_token(void)
 }
 
 static void
-has_waited(void)
-{
-	call = (struct stonith_agent_call){ "beta", "", "", "" };
-}
-
-static void
 is_split(void)
 {
 	BETA_IS(is_hung, false);
@@ -322,8 +316,6 @@ static const struct row rows[] = {
 	{ "three hosts", has_three_hosts, CUTS, .from_s = 12, .until_s = 20 },
 	{ "Corosync's token is longer", has_longer_token, CUTS, .from_s = 30,
 	    .until_s = 38, .spared = "corosync-cmapctl" },
-	{ "an agent that has waited", has_waited, CUTS, .from_s = 0,
-	    .until_s = 5 },
 	{ "notices that do not count", has_other_notices, CUTS, .from_s = 28,
 	    .until_s = 36, .spared = "*" },
 	{ "a verified device", is_verified, CUTS, .from_s = 28, .until_s = 36 },
@@ -541,6 +533,7 @@ a_bad_call_cuts_nothing(void **state)
 	static const struct stonith_agent_call calls[] = {
 		{ "alpha", "24s", "alpha", "" },
 		{ "nobody", "24s", "alpha", "" },
+		{ "beta", "", "alpha", "" },
 		{ "beta", "soon", "alpha", "" },
 		{ "beta", "1000h", "alpha", "" },
 	};

@@ -12,7 +12,7 @@
 #include "core/hosts/hastack.h"
 
 static bool
-is_older(const struct conf *conf, int than)
+is_older(const struct conf *conf)
 {
 	long revision;
 	char path[PATH_MAX];
@@ -26,13 +26,13 @@ is_older(const struct conf *conf, int than)
 	files_read(&text, path, NULL);
 	revision = text.len > 0 ? strtol(text.p, NULL, 10) : 0;
 	buf_free(&text);
-	return revision < than;
+	return revision < HASTACK_REVISION;
 }
 
 const char *
 harevision_advice(const struct conf *conf)
 {
-	return is_older(conf, HASTACK_REVISION) ? HAREVISION_ADVICE : NULL;
+	return is_older(conf) ? HAREVISION_ADVICE : NULL;
 }
 
 bool
@@ -44,14 +44,8 @@ harevision_peer_differs(char version[VERSION_TEXT], const struct conf *conf,
 	    readiness_other_version(version, peer->name);
 }
 
-bool
-harevision_is_compatible(const struct conf *conf)
-{
-	return !is_older(conf, HASTACK_COMPATIBLE);
-}
-
-bool
-harevision_has_other_version(const struct conf *conf)
+static bool
+has_other_version(const struct conf *conf)
 {
 	char version[VERSION_TEXT];
 
@@ -66,12 +60,7 @@ harevision_has_other_version(const struct conf *conf)
 int
 harevision_check(const struct conf *conf, const char *changes, struct err *err)
 {
-	static const char since_revision_1[] =
-	    "heartbeat heartbeat_every "
-	    "*.max_pause action.*.smtp action.*.from action.*.user "
-	    "action.*.password_file";
-	static const char since_0_2_0[] =
-	    "*.hourly *.keep_hourly *.inherit weekly_report action.*.report "
+	static const char new_settings[] =
 	    "*encrypt *.trunk *.reach_hosts *.domain_controller";
 	char *lines = x_strdup(changes), *rest = lines, *key;
 	int rc = 0;
@@ -82,10 +71,7 @@ harevision_check(const struct conf *conf, const char *changes, struct err *err)
 		if (value == NULL)
 			continue;
 		*value = '\0';
-		if ((globs_match(since_revision_1, key) &&
-			!harevision_is_compatible(conf)) ||
-		    (globs_match(since_0_2_0, key) &&
-			harevision_has_other_version(conf)))
+		if (globs_match(new_settings, key) && has_other_version(conf))
 			rc = err_set(err, ERR_REFUSED,
 			    "another host may not know the setting "
 			    "%s. " HAREVISION_ADVICE,

@@ -13,14 +13,9 @@ const char *harevision_advice(const struct conf *conf);
 /* On a host: whether that peer has another version of xendeck, and which. */
 bool harevision_peer_differs(char version[VERSION_TEXT],
     const struct conf *conf, const struct conf_host *peer);
-/* See HASTACK_COMPATIBLE. */
-bool harevision_is_compatible(const struct conf *conf);
-/* Unless it is, refuses the changes (see confedit.h) that an older
- * xendeck could not read. */
+/* While a peer has another version, refuses the changes (see confedit.h) that
+ * the last release could not read. */
 int
 harevision_check(const struct conf *conf, const char *changes, struct err *err);
-
-/* Whether any host that shares the settings runs another version. */
-bool harevision_has_other_version(const struct conf *conf);
 
 #endif

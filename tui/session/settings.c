@@ -290,7 +290,6 @@ draft_with_files(struct confdraft *d, struct verb_result *out,
 	if (settings_files_adopt(out, changes, conf, &d->conf, err) != 0)
 		return -1;
 	passphrase_complete(out, changes, conf, &d->conf);
-	settings_rules_spell_out(changes, conf, &d->conf);
 	if (changes->len == typed)
 		return 0;
 	confwrite_free(d);

@@ -11,7 +11,6 @@
 #include "core/config/confedit.h"
 #include "core/config/confinherit.h"
 #include "core/config/confstore.h"
-#include "tui/session/harevision.h"
 #include "tui/term/words.h"
 
 enum { MISSES_MAX = 20, NAMES_BYTES = 200 };
@@ -362,55 +361,4 @@ settings_rules_review(struct verb_result *out, const char *changes,
 	x_free(v);
 	x_free(lines);
 	return rc;
-}
-
-/* --- For hosts of an earlier version --- */
-
-static void
-spell_out(struct buf *changes, const struct confkey *k, const void *heir)
-{
-	enum conf_section_id section = k->kind->section;
-	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
-
-	confedit_add(changes, confkey_text(key, k), CONFINHERIT, NULL);
-	for (const struct conf_setting *s = conf_sections[section].settings;
-	     s->name != NULL; s++) {
-		if (!confinherit_applies(section, s))
-			continue;
-		if (!conf_print_is_default(s, heir))
-			confedit_add(changes, key, s->name,
-			    conf_print_value(value, s, heir));
-		else if (!confinherit_takes(section, heir, s))
-			confedit_add(changes, key, s->name, NULL);
-	}
-}
-
-/* Returns whether there is an heir. changes may be NULL. */
-static bool
-spell_out_heirs(struct buf *changes, const struct conf *c)
-{
-	const void *entry;
-	struct confkey k;
-	bool any = false;
-
-	for (const struct confkind *kind = confkinds; kind->word != NULL;
-	     kind++)
-		for (size_t i = 0;
-		     (entry = confkey_entry_at(&k, c, kind, i)) != NULL; i++) {
-			if (!confinherit_is_heir(kind->section, entry))
-				continue;
-			any = true;
-			if (changes != NULL)
-				spell_out(changes, &k, entry);
-		}
-	return any;
-}
-
-void
-settings_rules_spell_out(struct buf *changes, const struct conf *before,
-    const struct conf *after)
-{
-	if (!spell_out_heirs(NULL, before) && spell_out_heirs(NULL, after) &&
-	    harevision_has_other_version(before))
-		spell_out_heirs(changes, after);
 }

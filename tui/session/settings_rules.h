@@ -12,9 +12,4 @@
 int settings_rules_review(struct verb_result *out, const char *changes,
     const struct conf *after, const struct model *m, struct err *err);
 
-/* While a host has another version, it may not know `inherit`. This then adds
- * the changes that turn the first heirs into whole rules. */
-void settings_rules_spell_out(struct buf *changes, const struct conf *before,
-    const struct conf *after);
-
 #endif

@@ -76,13 +76,6 @@ check_ready(struct node *n)
 	return hanode_check_ready(&n->conf, &n->err);
 }
 
-/* For the fence_xendeck of earlier releases, which has its own delays. */
-static int
-fence(struct node *n)
-{
-	return hanode_fence(&n->conf, n->words[1], "", "", "", &n->err);
-}
-
 static int
 agent(struct node *n)
 {
@@ -323,7 +316,6 @@ static const struct operation {
 	{ "check", 0, NEEDS_HA, check },
 	{ "prepare", 0, NEEDS_HA, prepare },
 	{ "ready", 0, NEEDS_HA, check_ready },
-	{ "fence", 1, NEEDS_HA, fence },
 	{ "agent", 4, NEEDS_HA, agent },
 	{ "cut-begin", 2, NEEDS_HOST, begin_cut },
 	{ "cut-end", 3, NEEDS_HOST, end_cut },

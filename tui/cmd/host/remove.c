@@ -12,7 +12,6 @@
 #include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "tui/call/form_fields.h"
-#include "tui/session/harevision.h"
 #include "tui/session/settings.h"
 
 static void
@@ -128,8 +127,6 @@ static int
 plan_with_ha(struct verb_result *out, const struct host *h,
     const struct model *m, struct err *err)
 {
-	if (!harevision_is_compatible(model_conf(m)))
-		return err_set(err, ERR_REFUSED, HAREVISION_ADVICE);
 	if (haleave_check(h, m, err) != 0)
 		return -1;
 	haleave_begin(&out->plan, h, m);

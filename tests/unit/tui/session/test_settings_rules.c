@@ -9,7 +9,6 @@
 #include "backends/ha/readiness.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
-#include "core/config/conf_print.h"
 #include "tests/lib/unit.h"
 #include "tui/session/harevision.h"
 #include "tui/session/settings_rules.h"
@@ -89,45 +88,6 @@ test_an_heir_loses_nothing_in_silence(void **state)
 	conf_free(&c);
 }
 
-static void
-assert_same_values(enum conf_section_id section, const void *a, const void *b)
-{
-	char x[CONF_PRINT_VALUE], y[CONF_PRINT_VALUE];
-
-	for (const struct conf_setting *s = conf_sections[section].settings;
-	     s->name != NULL; s++)
-		if (strcmp(s->name, "inherit") != 0)
-			assert_string_equal(conf_print_value(x, s, a),
-			    conf_print_value(y, s, b));
-}
-
-/* The file must have neither `inherit` nor an empty value, and mean the same.
- */
-static void
-assert_spelled_out(const struct conf *c, const char *typed)
-{
-	struct buf changes = BUF_INIT(BUF_UNLIMITED);
-	struct confdraft heirs, whole;
-
-	buf_puts(&changes, typed);
-	draft(&heirs, c, typed);
-	settings_rules_spell_out(&changes, c, &heirs.conf);
-	draft(&whole, c, changes.p);
-	assert_non_null(strstr(heirs.doc.files->text, "inherit"));
-	assert_null(strstr(whole.doc.files->text, "inherit"));
-	assert_null(strstr(whole.doc.files->text, "\"\""));
-	assert_same_values(CONF_BACKUP, conf_find_backup(&heirs.conf, 0, "db"),
-	    conf_find_backup(&whole.conf, 0, "db"));
-	assert_same_values(CONF_REPLICA,
-	    conf_match_replica(&heirs.conf, 0, "db"),
-	    conf_match_replica(&whole.conf, 0, "db"));
-	assert_same_values(CONF_VM, conf_find_vm(&heirs.conf, 0, "db"),
-	    conf_find_vm(&whole.conf, 0, "db"));
-	confwrite_free(&heirs);
-	confwrite_free(&whole);
-	buf_free(&changes);
-}
-
 /* Returns the folder that holds the report. */
 static char *
 report_older_peer(void)
@@ -150,34 +110,6 @@ report_older_peer(void)
 	return root;
 }
 
-static void
-test_an_older_peer_gets_whole_rules(void **state)
-{
-	static const char *const cases[] = {
-		"backup.db.every\thourly\n",
-		"backup.db.every\tweekly\nbackup.db.exclude\t\n",
-		"backup.db.every\t0 s\nbackup.db.at\nreplica.db.to\tnone\n",
-		"backup.db.keep_monthly\t6\n",
-		"backup.d*.keep_daily\t30\nbackup.db.at\t04:00\n",
-		"replica.db.every\t1 min\n",
-		"vm.db.home\t\n",
-		"vm.db.priority\t5\n",
-	};
-	char *root = report_older_peer();
-	struct conf c;
-
-	(void)state;
-	read_settings(&c,
-	    "backups = ( " GENERAL_BACKUP " );\n"
-	    "replicas = ( " GENERAL_REPLICA " );\n"
-	    "vms = ( { match = \"*\"; priority = 2; home = \"a\"; } );");
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
-		assert_spelled_out(&c, cases[i]);
-	conf_free(&c);
-	assert_int_equal(files_remove_tree(root, NULL), 0);
-	x_free(root);
-}
-
 /* Returns whether that release has the setting. If not, it must be refused. */
 static bool
 check_setting(const struct conf *c, const char *released, const char *kind,
@@ -188,8 +120,9 @@ check_setting(const struct conf *c, const char *released, const char *kind,
 	    x_asprintf("%s%s%s\t1\n", kind, *kind != '\0' ? ".1." : "", name);
 	bool is_released = strstr(released, line) != NULL;
 
-	if (!is_released && harevision_check(c, change, NULL) == 0)
-		fail_msg("an older peer would get %s", change);
+	if (is_released != (harevision_check(c, change, NULL) == 0))
+		fail_msg("an older peer would %sget %s",
+		    is_released ? "not " : "", change);
 	x_free(line);
 	x_free(change);
 	return is_released;
@@ -206,7 +139,7 @@ test_an_older_peer_gets_no_new_setting(void **state)
 
 	(void)state;
 	assert_int_equal(files_read(&released,
-			     "tests/fixtures/released/77b178fe/settings.txt",
+			     "tests/fixtures/released/fad48a74/settings.txt",
 			     NULL),
 	    0);
 	read_settings(&c, "");
@@ -229,7 +162,6 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_an_heir_loses_nothing_in_silence),
-		cmocka_unit_test(test_an_older_peer_gets_whole_rules),
 		cmocka_unit_test(test_an_older_peer_gets_no_new_setting),
 	};
 
