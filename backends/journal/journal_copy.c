@@ -62,6 +62,7 @@ enum {
 	TABLES = sizeof tables / sizeof *tables,
 	DECISION_TABLES = 2, /* the first ones */
 	JOB_TABLES = 2,      /* the last ones */
+	STEP_TABLE = TABLES - 1,
 	DECISIONS_MAX = 64 << 20,
 	COLUMNS_MAX = 40
 };
@@ -221,7 +222,9 @@ write_table(struct journal_db *d, struct bytes_in *in, bool absorbs,
 	if (in->bad || table >= TABLES)
 		return err_set(err, ERR_FAILED,
 		    "the journal's copy is damaged");
-	if (rc != 0)
+	if (rc != 0 ||
+	    (table == STEP_TABLE &&
+		journal_db_mask_urls(d, "copied", err) != 0))
 		return -1;
 	sql = absorbs ? tables[table].absorb : tables[table].merge;
 	return sql != NULL ? journal_db_exec(d, sql, err) : 0;

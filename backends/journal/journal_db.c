@@ -16,6 +16,8 @@
 
 enum { CHECKED_PAGES = 4096 }; /* of a small one all is looked at */
 
+extern const char migrate_5_sql[], mask_urls_sql[];
+
 /* One entry per step of the schema; its number is the index plus one. Entries
  * that were released are never changed. */
 static const char *const schema[] = {
@@ -64,6 +66,7 @@ static const char *const schema[] = {
 	/* Consoles of before may still be writing rows without these. */
 	("ALTER TABLE job ADD COLUMN goal TEXT;"
 	"ALTER TABLE job ADD COLUMN partly INTEGER NOT NULL DEFAULT 0;"),
+	migrate_5_sql,
 };
 
 _Static_assert(sizeof schema / sizeof schema[0] == JOURNAL_DB_SCHEMA,
@@ -152,11 +155,21 @@ make_file(const char *path, mode_t want)
 	close(fd);
 }
 
+int
+journal_db_mask_urls(struct journal_db *d, const char *table, struct err *err)
+{
+	char *sql = x_asprintf("UPDATE %s %s", table, mask_urls_sql);
+	int rc = journal_db_exec(d, sql, err);
+
+	x_free(sql);
+	return rc;
+}
+
 static int
 upgrade(struct journal_db *d, struct err *err)
 {
 	int64_t version = 0;
-	char sql[64];
+	char sql[128];
 	int rc;
 
 	if (journal_db_exec(d, "BEGIN IMMEDIATE", err) != 0)
@@ -164,10 +177,12 @@ upgrade(struct journal_db *d, struct err *err)
 	rc = journal_db_version(d, &version, err);
 	for (int64_t v = version; v < JOURNAL_DB_SCHEMA && rc == 0; v++)
 		rc = journal_db_exec(d, schema[v], err);
+	if (rc == 0 && version < JOURNAL_DB_MIGRATED)
+		rc = journal_db_mask_urls(d, "step", err);
 	if (rc == 0 && version < JOURNAL_DB_SCHEMA) {
 		snprintf(sql, sizeof sql, "PRAGMA application_id = %d;"
-		    "PRAGMA user_version = %d", JOURNAL_DB_APPLICATION,
-		    JOURNAL_DB_SCHEMA);
+		    "PRAGMA user_version = %d; UPDATE schema SET step = %d",
+		    JOURNAL_DB_APPLICATION, JOURNAL_DB_NEEDED, JOURNAL_DB_SCHEMA);
 		rc = journal_db_exec(d, sql, err);
 	}
 	if (rc == 0) {
@@ -176,6 +191,26 @@ upgrade(struct journal_db *d, struct err *err)
 	}
 	journal_db_exec(d, "ROLLBACK", NULL);
 	return -1;
+}
+
+int
+journal_db_upgrade_copy(struct journal_db *d, struct err *err)
+{
+	sqlite3_backup *backup = NULL;
+	sqlite3 *copy;
+	int code = sqlite3_open("", &copy);
+
+	if (code == SQLITE_OK)
+		backup = sqlite3_backup_init(copy, "main", d->db, "main");
+	code = backup != NULL ? sqlite3_backup_step(backup, -1) :
+	    sqlite3_errcode(copy);
+	sqlite3_backup_finish(backup);
+	sqlite3_close_v2(d->db);
+	d->db = copy;
+	if (code != SQLITE_DONE)
+		return journal_db_fail_by(d, code, err);
+	journal_db_add_step_functions(d);
+	return upgrade(d, err);
 }
 
 /* Several that find no database make it at the same time; switching to WAL does

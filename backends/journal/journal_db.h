@@ -39,11 +39,14 @@ struct journal_db {
 enum {
 	JOURNAL_DB_APPLICATION = 0x786e646b, /* "xndk" */
 	/* The schema's number, and the first ones that know of maintenance, of
-	 * what hosts said, and of what a job was to reach. */
-	JOURNAL_DB_SCHEMA = 4,
+	 * what hosts said, and of journal_migrate.sql. */
+	JOURNAL_DB_SCHEMA = 5,
 	JOURNAL_DB_MAINTENANCE = 2,
 	JOURNAL_DB_HEARD = 3,
-	JOURNAL_DB_GOAL = 4,
+	JOURNAL_DB_MIGRATED = 5,
+	/* What a program must know to use the journal: its user_version. The
+	 * last release must, since its guard runs on during an upgrade. */
+	JOURNAL_DB_NEEDED = 4,
 	JOURNAL_DB_BUSY_MS = 5000, /* how long a lock is waited for */
 	JOURNAL_DB_MAX_BYTES = 500 << 20,
 	JOURNAL_DB_PRUNE_MS = 600000, /* between two sweeps */
@@ -60,6 +63,11 @@ int journal_db_open_read(struct journal_db *d, const char *path,
  * without a lock, since nobody wrote it; who begins to meanwhile may have
  * spoilt what is read. */
 int journal_db_open_quiet(struct journal_db *d, const char *path, bool *still,
+    struct err *err);
+/* For a reader of an older schema: d becomes a temporary copy with today's. */
+int journal_db_upgrade_copy(struct journal_db *d, struct err *err);
+/* Masks the secret URLs in a table with the columns of `step`. */
+int journal_db_mask_urls(struct journal_db *d, const char *table,
     struct err *err);
 void journal_db_close(struct journal_db *d);
 

@@ -14,6 +14,7 @@
 
 #include "backends/journal/journal.h"
 #include "core/base/mem.h"
+#include "core/model/noticekind.h"
 
 /* --- What is said when it fails ------------------------------------------- */
 
@@ -181,7 +182,7 @@ journal_path_of(const struct conf *conf, struct err *err)
 int
 journal_db_version(struct journal_db *d, int64_t *version, struct err *err)
 {
-	int64_t tables, application;
+	int64_t tables, application, has_steps;
 
 	if (journal_db_number(d, "PRAGMA user_version", version, err) != 0 ||
 	    journal_db_number(d, "PRAGMA application_id", &application,
@@ -197,7 +198,11 @@ journal_db_version(struct journal_db *d, int64_t *version, struct err *err)
 		return err_set(err, ERR_FAILED, "the journal %s was written "
 		    "by a newer xendeck%s", d->path, d->reads ? ": use that "
 		    "one" : "; this version cannot act: use the newer one");
-	return 0;
+	if (journal_db_number(d, "SELECT count(*) FROM sqlite_master"
+	    " WHERE name = 'schema'", &has_steps, err) != 0)
+		return -1;
+	return has_steps == 0 ? 0 :
+	    journal_db_number(d, "SELECT max(step, 1) FROM schema", version, err);
 }
 
 /* immutable=1: for one that nobody writes at the moment; SQLite then wants no
@@ -312,19 +317,36 @@ journal_db_close(struct journal_db *d)
 
 /* --- What operators said -------------------------------------------------- */
 
+/* A notice has its stored start, and the life that its kind has today. */
+static int64_t
+until_of(sqlite3_stmt *st)
+{
+	int64_t since_ms = sqlite3_column_int64(st, 4);
+	int64_t life_ms =
+	    noticekind_life_ms(or_empty((const char *)sqlite3_column_text(st, 0)));
+
+	if (life_ms == 0 || sqlite3_column_type(st, 4) == SQLITE_NULL ||
+	    since_ms > INT64_MAX - life_ms)
+		return sqlite3_column_int64(st, 1);
+	return since_ms + life_ms;
+}
+
+#define SELECT_READY(since) \
+	"SELECT alarm, until_ms, who, change, " since " FROM ready" \
+	" WHERE change > ? ORDER BY change"
+
 int
 journal_db_get_ready(struct journal_db *d, int64_t *change,
     void (*fn)(void *arg, const char *alarm, int64_t until_ms, const char *by),
     void *arg, struct err *err)
 {
 	sqlite3_stmt *st = journal_db_prepare(d, err,
-	    "SELECT alarm, until_ms, who, change FROM ready WHERE change > ?"
-	    " ORDER BY change", "i", *change);
+	    d->version >= JOURNAL_DB_MIGRATED ? SELECT_READY("since_ms") :
+	    SELECT_READY("NULL"), "i", *change);
 	int rc = -1;
 
 	while (st != NULL && (rc = journal_db_step(d, st, err)) == 1) {
-		fn(arg, (const char *)sqlite3_column_text(st, 0),
-		    sqlite3_column_int64(st, 1),
+		fn(arg, (const char *)sqlite3_column_text(st, 0), until_of(st),
 		    (const char *)sqlite3_column_text(st, 2));
 		*change = sqlite3_column_int64(st, 3);
 	}

@@ -7,6 +7,7 @@
 #include "backends/journal/journal_db.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/model/noticekind.h"
 
 /* Of a file's versions the one of now. */
 #define IS_LATEST "NOT EXISTS" \
@@ -200,9 +201,19 @@ int
 journal_db_put_ready(struct journal_db *d, const char *alarm, int64_t until_ms,
     const char *by, struct err *err)
 {
-	return journal_db_run(d, journal_db_prepare(d, err,
+	const int64_t life_ms = noticekind_life_ms(alarm);
+
+	if (journal_db_run(d, journal_db_prepare(d, err,
 	    "INSERT INTO ready SELECT ?, ?, ?, coalesce(max(change), 0) + 1"
 	    " FROM ready WHERE true ON CONFLICT (alarm) DO UPDATE SET"
 	    " until_ms = excluded.until_ms, who = excluded.who,"
-	    " change = excluded.change", "sis", alarm, until_ms, by), err);
+	    " change = excluded.change", "sis", alarm, until_ms, by), err) != 0)
+		return -1;
+	if (life_ms == 0 || until_ms <= 0)
+		return 0;
+	/* since_ms is generated, so this is how it gets the notice's start. */
+	return journal_db_run(d, journal_db_prepare(d, err,
+	    "UPDATE ready SET until_ms = until_ms - since_ms + ?2"
+	    " WHERE alarm = ?1 AND since_ms <> ?2", "si", alarm,
+	    until_ms - life_ms), err);
 }

@@ -6,9 +6,6 @@
 #include "backends/journal/journal_db.h"
 #include "backends/journal/journal_routine.h"
 #include "core/base/mem.h"
-#include "core/base/str.h"
-#include "core/base/weburl.h"
-#include "core/commands/stepcodec.h"
 
 enum { READ_MAX = 1000 };
 
@@ -102,12 +99,6 @@ read_step(struct ledger_step *s, sqlite3_stmt *st)
 		.began_ms = sqlite3_column_int64(st, 23),
 		.ended_ms = sqlite3_column_int64(st, 24),
 	};
-	/* Version 0.2.0 stored the URLs whole. */
-	if (str_same(s->op, request_op_name(REQ_CONFIGURE)) ||
-	    (s->body != NULL && STEP_HAS(s->body, notify.url))) {
-		weburl_hide(&s->command);
-		weburl_hide(&s->words);
-	}
 	if (uuid != NULL)
 		uuid_parse(&s->uuid, uuid);
 	read_after(s, (const char *)sqlite3_column_text(st, 15));
@@ -184,10 +175,10 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 
 /* A host that has died does nothing itself: what was done for it has it in its goal,
  * "down alpha beta". */
-#define SELECT_JOBS(goal, partly) \
+#define SELECT_JOBS \
 	WITH_FORMER_NAMES \
 	"SELECT key, console, title, operator, state, outcome," \
-	" adopted, made_ms, ended_ms, " goal ", " partly " FROM job" \
+	" adopted, made_ms, ended_ms, goal, partly FROM job" \
 	" WHERE (?1 IS NULL OR key = ?1) AND made_ms >= ?2" \
 	" AND (?6 = 0 OR made_ms < ?6)" \
 	" AND (NOT ?8 OR ended_ms = 0)" \
@@ -201,7 +192,7 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	"  AND step.cluster = f.cluster WHERE job.id <= f.id AND" \
 	"  ((step.vm = f.vm OR " TASK_IS_FOR("= f.vm") ") AND job.id > f.since" \
 	"  OR step.uuid = f.uuid AND f.uuid <> ''))" \
-	"  OR " goal " || ' ' GLOB '* ' || ?3 || ' *')" \
+	"  OR goal || ' ' GLOB '* ' || ?3 || ' *')" \
 	" AND (?5 IS NULL OR ?9 = coalesce(" ROUTINE_KIND " GLOB ?5, 0))" \
 	" ORDER BY id DESC LIMIT ?4"
 
@@ -211,9 +202,8 @@ journal_db_read(struct journal_db *d, const struct ledger_filter *f,
 {
 	const struct selection *s =
 	    &selections[f->key != NULL ? LEDGER_ALL : f->routine];
-	sqlite3_stmt *st = journal_db_prepare(d, err,
-	    d->version >= JOURNAL_DB_GOAL ? SELECT_JOBS("goal", "partly") :
-	    SELECT_JOBS("NULL", "0"), "sisisisii", f->key, f->since_ms, f->word,
+	sqlite3_stmt *st = journal_db_prepare(d, err, SELECT_JOBS,
+	    "sisisisii", f->key, f->since_ms, f->word,
 	    (int64_t)(f->limit > 0 ? f->limit : READ_MAX), s->kinds,
 	    f->until_ms, f->by, (int64_t)f->only_open, (int64_t)s->is_wanted);
 	int rc = -1;

@@ -16,15 +16,10 @@
 	" AND b.id < job.id ORDER BY b.id DESC LIMIT 1)"
 
 /* One of those two, "other", or NULL for a job that guard has not scheduled.
- * The mark is on its first step: core/jobs/purpose.h. Up to 0.3.0, a round had
- * an argument instead, and only its process shows a retry in a full pool. */
+ * The mark is on its first step: core/jobs/purpose.h. */
 #define ROUTINE_PURPOSE                                                        \
-	"(SELECT coalesce(step_purpose(flags), CASE"                           \
-	" WHEN step_is_round(arg2) AND step_is_scheduled(body)"                \
-	" OR job.state = 'failed' AND step_is_relief(body)"                    \
-	" AND job.console = " ROUTINE_BEFORE(                                  \
-	    "b.console") " THEN '" ROUTINE_ROUND "' END)"                      \
-			 " FROM step WHERE step.job = job.key AND i = 0)"
+	"(SELECT step_purpose(flags) FROM step WHERE step.job = job.key AND "  \
+	"i = 0)"
 
 /* A job's own outcome names only the first of its failures. */
 #define ROUTINE_ANSWER(j)                                                      \

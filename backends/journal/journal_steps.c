@@ -1,25 +1,25 @@
 /* SQL functions on the steps of tasks, so that no query has a step's name or
- * keys. step_is_round() takes the column arg2, step_purpose() the flags, and
- * the others the body. same_answer() compares two outcomes. */
+ * keys. step_purpose() takes the flags, mask_urls() any text, and the others
+ * the body. same_answer() compares two outcomes. */
 #include "backends/journal/journal_db.h"
 #include "backends/journal/journal_routine.h"
+#include "core/base/mem.h"
 #include "core/base/outcome.h"
+#include "core/base/weburl.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/purpose.h"
 
-enum question { ROUND, PURPOSE, DELETES, SCHEDULED, RELIEF, ABOUT, SUBJECT };
+enum question { PURPOSE, DELETES, ABOUT, SUBJECT, MASKED };
 
 static const struct function {
 	const char *name;
 	enum question question;
 } functions[] = {
-	{ "step_is_round", ROUND },
 	{ "step_purpose", PURPOSE },
 	{ "step_deletes", DELETES },
-	{ "step_is_scheduled", SCHEDULED },
-	{ "step_is_relief", RELIEF },
 	{ "step_about", ABOUT },
 	{ "step_subject", SUBJECT },
+	{ "mask_urls", MASKED },
 };
 
 static void
@@ -49,17 +49,13 @@ answer(sqlite3_context *c, int argc, sqlite3_value **argv)
 	char vm[TASK_VALUE] = "";
 
 	switch (f->question) {
-	case ROUND: sqlite3_result_int(c, taskstep_named(text)->round); break;
 	case PURPOSE: put_purpose(c, sqlite3_value_int(argv[0])); break;
-	case RELIEF:
-		sqlite3_result_int(c, STEP_HAS(text, replica.cause));
-		break;
 	case DELETES: sqlite3_result_int(c, STEP_HAS(text, deletes)); break;
-	case SCHEDULED:
-		sqlite3_result_int(c, STEP_HAS(text, replica.scheduled));
-		break;
 	case ABOUT: STEP_NAME(vm, text, about); break;
 	case SUBJECT: STEP_NAME(vm, text, subject); break;
+	case MASKED:
+		sqlite3_result_text(c, weburl_mask(text), -1, x_free);
+		break;
 	}
 	if (vm[0] != '\0')
 		sqlite3_result_text(c, vm, -1, SQLITE_TRANSIENT);

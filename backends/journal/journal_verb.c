@@ -31,6 +31,8 @@ journal_read(const char *path, const struct ledger_filter *f,
 	struct journal_db d;
 	int rc = journal_db_open_read(&d, path, err);
 
+	if (rc == 0 && d.version < JOURNAL_DB_SCHEMA)
+		rc = journal_db_upgrade_copy(&d, err);
 	if (rc == 0) {
 		journal_db_add_step_functions(&d);
 		rc = journal_db_read(&d, f, add, &rows, err);

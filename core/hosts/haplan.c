@@ -545,7 +545,7 @@ has_complete_node(const struct hastack *s)
 static bool
 joins(const struct hastack *s, size_t node)
 {
-	return hamembers_is_new(s, node) || revision_of(s, node) <= 0;
+	return hamembers_is_new(s, node) || revision_of(s, node) == 0;
 }
 
 bool

@@ -49,9 +49,9 @@ host_name(const struct conf *conf, uint32_t host)
 /* A change of settings that loses a secret also loses its stamp, so that a
  * process which takes the job over cannot save the masked URL. */
 static void
-hide_secrets(struct ledger_step *l)
+hide_secrets(struct ledger_step *l, enum request_op op)
 {
-	if (weburl_hide(&l->body))
+	if (weburl_hide(&l->body) && op == REQ_CONFIGURE)
 		x_replace(&l->arg2, NULL);
 	weburl_hide(&l->words);
 	weburl_hide(&l->outcome);
@@ -95,11 +95,9 @@ ledger_from_step(struct ledger_step *l, const struct job_step *s,
 	};
 	if (r->name != NULL && r->cluster < conf->nclusters)
 		l->cluster = x_strdup(conf->clusters[r->cluster].name);
-	if (r->op == REQ_CONFIGURE)
-		hide_secrets(l);
-	else if (r->op == REQ_TASK && r->body != NULL &&
-	    STEP_HAS(r->body, notify.url))
-		weburl_hide(&l->body);
+	if (r->op == REQ_CONFIGURE || (r->op == REQ_TASK && r->body != NULL &&
+	    STEP_HAS(r->body, notify.url)))
+		hide_secrets(l, r->op);
 }
 
 void

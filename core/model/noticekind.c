@@ -1,6 +1,8 @@
 /* The table of all kinds of notice. The journal stores their names. */
 #include "core/model/noticekind.h"
 
+#include "core/base/str.h"
+
 #define LASTING NOTICE_LASTING_MS
 #define RENEWED NOTICE_RENEWED_MS
 
@@ -150,3 +152,17 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_FULL] = { "full", ABOUT_OTHER, .shared = true },
 	[NOTICE_DECIDED] = { "decided", ABOUT_OTHER, NOTICE_DECIDED_MS },
 };
+
+int64_t
+noticekind_life_ms(const char *key)
+{
+	const char *name = str_after(key, "notice\t");
+
+	for (size_t i = 0; name != NULL && i < NOTICE_KINDS; i++) {
+		const char *rest = str_after(name, noticekinds[i].name);
+
+		if (rest != NULL && *rest == '\t')
+			return noticekinds[i].life_ms;
+	}
+	return 0;
+}

@@ -35,4 +35,7 @@ struct noticekind {
 
 extern const struct noticekind noticekinds[NOTICE_KINDS];
 
+/* The life of the notice with that journal key; 0 for any other key. */
+int64_t noticekind_life_ms(const char *key);
+
 #endif

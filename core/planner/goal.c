@@ -180,11 +180,7 @@ goal_entitle(struct plan *p, const struct goal *g, const struct reorg *r,
 	char title[400], rest[400];
 	bool stay = reorg_rest(rest, sizeof rest, r, f, want);
 
-	/* Scripts find a failback's job as "return". */
-	if (g->kind == REORG_RETURN)
-		goal_text(title, sizeof title, g);
-	else
-		goal_title(title, sizeof title, g);
+	goal_title(title, sizeof title, g);
 	goal_drop(p->goal);
 	p->goal = goal_copy(g);
 	x_free(p->title);

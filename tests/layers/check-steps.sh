@@ -1,5 +1,6 @@
 #!/bin/bash
-# The keys and names of steps are strings only in their tables.
+# The keys and names of steps are strings only in their tables, and in the journal's
+# migration, which must keep those of the old rows.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 keys=$(grep -oE '"[a-z0-9_]+"' core/commands/stepargs_table.h | tr -d '"' | sort -u | paste -sd '|')
@@ -9,7 +10,7 @@ bad=0
 forbid() { # WHAT EXAMPLE REGEX
 	grep -qE "$3" <<<"$2" || { echo "the check misses: $2" && exit 1; }
 	if grep -rnE "$3" core backends tui --include='*.[ch]' --include='*.sql' |
-	    grep -vE '^core/commands/(stepcodec|stepfields|taskstep)\.'; then
+	    grep -vE '^(core/commands/(stepcodec|stepfields|taskstep)|backends/journal/journal_migrate)\.'; then
 		echo "^ $1"
 		bad=1
 	fi

@@ -20,13 +20,13 @@ has_step(const struct job *job, const struct vm *vm, const struct model *m)
 static void
 put_job(struct doc *d, const struct frame *f, const struct job *job)
 {
-	char when[TEXT_MAX], state[64], text[600], what[JOBS_TEXT];
+	char when[TEXT_MAX], state[64], text[600];
 
 	text_when(when, job->made_ms, f->wall_ms);
 	job_words(state, sizeof state, job);
-	snprintf(text, sizeof text, "%s: %s", state, jobs_reword(what, job,
+	snprintf(text, sizeof text, "%s: %s", state,
 	    job_over(job) && job->state != JOB_DONE && job->outcome != NULL ?
-	    job->outcome : job->title));
+	    job->outcome : job->title);
 	doc_fact(d, when, job->state == JOB_DONE ? STYLE_NORMAL :
 	    job_style(job), text);
 }

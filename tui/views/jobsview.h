@@ -15,12 +15,6 @@ const struct job *jobs_shown(const struct frame *f, uint64_t id);
 /* The newest one of a plan that is not over; or NULL. */
 const struct job *jobs_open_plan(const struct frame *f);
 
-/* A text that begins with the job's title, with "fail back" where the journal
- * has "return" for scripts. Returns out, or the text itself. */
-enum { JOBS_TEXT = 1600 };
-const char *jobs_reword(char out[JOBS_TEXT], const struct job *job,
-    const char *text);
-
 /* How long a job waits already, at most how long, and until which VMs are ready:
  * "45 of 120 s for db1 (tcp:5432)"; or why its next step cannot begin: "because
  * nobody can tell ..."; "": it does not wait. */

@@ -50,7 +50,7 @@ put_headline(struct doc *d, const struct frame *f, const struct job *job,
     const struct job_rows *rows)
 {
 	int64_t end_ms = job->ended_ms > 0 ? job->ended_ms : f->wall_ms;
-	char state[64], time[TEXT_MAX], count[100], goal[JOBS_TEXT];
+	char state[64], time[TEXT_MAX], count[100];
 	int x = 1, y = d->y, end = d->c.w - 1;
 
 	doc_blank(d);
@@ -61,8 +61,7 @@ put_headline(struct doc *d, const struct frame *f, const struct job *job,
 	canvas_right(&d->c, 0, y, end, STYLE_NORMAL, count);
 	end -= utf8_columns(count) + 2;
 	x += 2 + canvas_text(&d->c, x, y, end - x, job_style(job), state);
-	canvas_text(&d->c, x, y, end - x, STYLE_HOST,
-	    jobs_reword(goal, job, job->title));
+	canvas_text(&d->c, x, y, end - x, STYLE_HOST, job->title);
 }
 
 /* A job that has ended badly keeps the part that it has not done empty. */

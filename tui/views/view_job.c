@@ -97,15 +97,14 @@ static void
 title(char *out, size_t size, const struct frame *f, const struct layer *l)
 {
 	const struct job *job = jobs_shown(f, l->about.id);
-	char when[TEXT_MAX], what[JOBS_TEXT];
+	char when[TEXT_MAX];
 
 	if (job != NULL && job->goal != NULL && !l->more) {
 		text_when(when, job->made_ms, f->wall_ms);
 		snprintf(out, size, "Job, started at %s", when);
 		return;
 	}
-	snprintf(out, size, "Job: %s", job != NULL ?
-	    jobs_reword(what, job, job->title) : "gone");
+	snprintf(out, size, "Job: %s", job != NULL ? job->title : "gone");
 }
 
 const struct view view_job = {

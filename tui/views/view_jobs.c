@@ -58,17 +58,6 @@ jobs_open_plan(const struct frame *f)
 	return job;
 }
 
-const char *
-jobs_reword(char out[JOBS_TEXT], const struct job *job, const char *text)
-{
-	const char *rest = str_after(text, "return ");
-
-	if (rest == NULL || job->goal == NULL || job->goal->kind != REORG_RETURN)
-		return text;
-	snprintf(out, JOBS_TEXT, "fail back %s", rest);
-	return out;
-}
-
 static size_t
 count_running(const struct frame *f)
 {
@@ -87,7 +76,7 @@ add_what(struct listing *out, const struct frame *f, const struct job *job)
 {
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	int brief = (int)(admission_remark(job->title) - job->title);
-	char awaits[300], shown[JOBS_TEXT];
+	char awaits[300];
 
 	job_awaits(awaits, sizeof awaits, job, f->wall_ms);
 	if (awaits[0] != '\0')
@@ -97,7 +86,7 @@ add_what(struct listing *out, const struct frame *f, const struct job *job)
 		    job_why(job->title, job->outcome));
 	else
 		buf_printf(&text, "%s", job->title);
-	listing_text(out, text.len > 0 ? jobs_reword(shown, job, text.p) : "");
+	listing_text(out, text.len > 0 ? text.p : "");
 	buf_free(&text);
 }
 
@@ -190,12 +179,12 @@ static void
 explain(struct doc *d, const struct frame *f, uint64_t id)
 {
 	const struct job *job = jobs_shown(f, id);
-	char text[JOBS_TEXT], when[TEXT_MAX];
+	char text[1600], when[TEXT_MAX];
 
 	if (job == NULL)
 		return;
 	if (job->state == JOB_DONE && job->outcome != NULL)
-		doc_text(d, 0, job_style(job), jobs_reword(text, job, job->outcome));
+		doc_text(d, 0, job_style(job), job->outcome);
 	text_date(when, job->made_ms);
 	snprintf(text, sizeof text, "Started by %s at %s.",
 	    job->operator != NULL ? job->operator : "an unknown user", when);

@@ -75,11 +75,11 @@ add_job(struct listing *out, const struct frame *f, const struct job *job)
 	struct log_entry e = { .wall_ms = job->made_ms, .level =
 	    job->state == JOB_DONE && !job->partly ? NOTE_INFO : NOTE_WARNING };
 	bool has_why = job->state != JOB_DONE && job->outcome != NULL;
-	char state[64], title[JOBS_TEXT];
+	char state[64];
 
 	job_words(state, sizeof state, job);
 	snprintf(e.text, sizeof e.text, "%s, by %s: %s%s%s",
-	    jobs_reword(title, job, job->title), job->operator, state, has_why ? ": " : "",
+	    job->title, job->operator, state, has_why ? ": " : "",
 	    has_why ? job_why(job->title, job->outcome) : "");
 	add_entry(out, f, &e, JOB_IDS | job->id);
 }

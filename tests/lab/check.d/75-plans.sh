@@ -38,7 +38,7 @@ check "P brings home what belongs on alpha" screen_plan alpha 1 'migrate +check-
 check "it is agreed to" eval 'screen_keys Enter && eventually 180 screen_says "Type 2 to confirm" &&
 	screen_keys 2 Enter'
 check "both are home" eventually 900 only_on alpha beta $guests
-check "it says so" eventually 180 screen_says 'return alpha: 1 VM migrated and 1 restarted'
+check "it says so" eventually 180 screen_says 'fail back alpha: 1 VM migrated and 1 restarted'
 
 at_home ''
 check "one of two is moved to even out the hosts" ends 0 'migrate check-live from alpha to beta' \

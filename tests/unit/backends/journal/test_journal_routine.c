@@ -67,10 +67,8 @@ static const struct kind person = { "replicate web", "replicate", "", 0 },
 				 REQUEST_FOR_ROUND },
 			 backups = { "scheduled backups", "open", "",
 				 REQUEST_FOR_BACKUPS },
-			 released_rounds = { "replicate old", "replicate",
-				 "scheduled=yes\n", 0 },
-			 released_relief = { "replicate full", "replica_drop",
-				 "cause=it is full\n", 0 };
+			 other_rounds = { "replicate old", "replicate", "",
+				 REQUEST_FOR_ROUND };
 
 /* Adds so many jobs, a second apart, with the keys NAME-1 and so on. They fail
  * with that error, unless it is NULL. */
@@ -137,12 +135,10 @@ history_shows_only_news(void **state)
 	add("same", 1, &rounds, "vm01 needs 20G");
 	add("other", 1, &rounds, "vm02 needs 20G");
 	add("night", 1, &backups, NULL);
-	add("old", 2, &released_rounds, NULL);
-	add("full", 3, &released_relief, "it is full");
-	lists(LEDGER_BUT_ROUTINE, "full-1 other-1 first-1 own-2 own-1 ");
-	lists(LEDGER_BUT_ROUNDS, "full-1 night-1 other-1 first-1 own-2 own-1 ");
-	lists(LEDGER_ONLY_ROUNDS,
-	    "full-3 full-2 old-2 old-1 same-1 first-2 ok-2 ok-1 ");
+	add("old", 2, &other_rounds, NULL);
+	lists(LEDGER_BUT_ROUTINE, "other-1 first-1 own-2 own-1 ");
+	lists(LEDGER_BUT_ROUNDS, "night-1 other-1 first-1 own-2 own-1 ");
+	lists(LEDGER_ONLY_ROUNDS, "old-2 old-1 same-1 first-2 ok-2 ok-1 ");
 }
 
 static void
@@ -156,7 +152,7 @@ old_routine_goes_and_news_stays(void **state)
 	add("first", 500, &rounds, "full");
 	add("cured", 2, &rounds, NULL);
 	add("again", 2, &rounds, "full");
-	add("old", 3000, &released_rounds, NULL);
+	add("old", 3000, &other_rounds, NULL);
 	add("night", 3000, &backups, NULL);
 	pages = number(&d, "PRAGMA page_count");
 	sweep(JOURNAL_DB_MAX_BYTES);
