@@ -1,49 +1,30 @@
-/* Reads and writes times in UTC. POSIX has no inverse of gmtime. */
+/* Reads and writes times in UTC. */
+#define _DEFAULT_SOURCE /* timegm */
 #include "core/base/utc.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
-static int
-number_at(const char *digits, size_t n)
-{
-	int value = 0;
-
-	for (size_t i = 0; i < n; i++)
-		value = value * 10 + (digits[i] - '0');
-	return value;
-}
-
 static int64_t
-leap_days_until(int year)
+parse_ms(const char *text, const char *format)
 {
-	return year / 4 - year / 100 + year / 400;
+	struct tm tm = { 0 };
+	int64_t seconds =
+	    strptime(text, format, &tm) != NULL ? timegm(&tm) : -1;
+
+	return seconds >= 0 ? seconds * 1000 : -1;
 }
 
+/* strptime alone would take blanks and shorter numbers. */
 int64_t
 utc_parse_ms(const char *text)
 {
-	static const int before[] = { 0, 31, 59, 90, 120, 151, 181, 212, 243,
-		273, 304, 334 };
 	static const char digits[] = "0123456789";
-	int year, month;
-	int64_t days, minutes;
 
 	if (strspn(text, digits) != 8 || text[8] != 'T' ||
-	    strspn(text + 9, digits) != 6 || text[15] != 'Z')
+	    strspn(text + 9, digits) != 6)
 		return -1;
-	year = number_at(text, 4);
-	month = number_at(text + 4, 2);
-	if (year < 1970 || month < 1 || month > 12)
-		return -1;
-	days = (year - 1970) * INT64_C(365) +
-	    leap_days_until(month > 2 ? year : year - 1) -
-	    leap_days_until(1969) + before[month - 1] + number_at(text + 6, 2) -
-	    1;
-	minutes =
-	    (days * 24 + number_at(text + 9, 2)) * 60 + number_at(text + 11, 2);
-	return (minutes * 60 + number_at(text + 13, 2)) * 1000;
+	return parse_ms(text, "%Y%m%dT%H%M%SZ");
 }
 
 const char *
@@ -61,13 +42,8 @@ utc_text(char out[UTC_TEXT], int64_t ms)
 int64_t
 utc_text_ms(const char *text)
 {
-	char plain[UTC_TEXT], again[UTC_TEXT];
-	int64_t ms;
+	const int64_t ms = parse_ms(text, "%Y-%m-%dT%H:%M:%SZ");
+	char again[UTC_TEXT];
 
-	if (strlen(text) != strlen("2026-01-31T02:00:00Z"))
-		return -1;
-	snprintf(plain, sizeof plain, "%.4s%.2s%.5s%.2s%.3s", text, text + 5,
-	    text + 8, text + 14, text + 17);
-	ms = utc_parse_ms(plain);
 	return strcmp(utc_text(again, ms), text) == 0 ? ms : -1;
 }

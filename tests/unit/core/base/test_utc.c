@@ -19,6 +19,11 @@ static void
 other_text_is_no_time(void **state)
 {
 	(void)state;
+	assert_int_equal(utc_parse_ms("20261301T020304Z"), -1);
+	assert_int_equal(utc_parse_ms("20260131T250304Z"), -1);
+	assert_int_equal(utc_parse_ms("19691231T235959Z"), -1);
+	assert_int_equal(utc_parse_ms("2026131T020304Z"), -1);
+	assert_int_equal(utc_parse_ms("20260131T020304"), -1);
 	assert_int_equal(utc_text_ms(""), -1);
 	assert_int_equal(utc_text_ms("20260131T020304Z"), -1);
 	assert_int_equal(utc_text_ms("2026-02-31T02:03:04Z"), -1);
