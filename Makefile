@@ -91,7 +91,7 @@ pkg_cflags = $(filter-out -D_XOPEN_SOURCE=% -D_DEFAULT_SOURCE,$(shell $(PKG_CONF
 pkg_libs   = $(shell $(PKG_CONFIG) --libs $(1) 2>/dev/null)
 # Asked once, not for every file.
 CFLAGS_BACKENDS := $(call pkg_cflags,$(PKGS_BACKENDS) $(PKGS_LOADED))
-CFLAGS_TUI      := $(call pkg_cflags,$(PKGS_TUI))
+CFLAGS_TUI      := $(call pkg_cflags,$(PKGS_TUI) libcrypto)
 LIBS            := $(call pkg_libs,$(PKGS_BACKENDS) $(PKGS_TUI)) -lm
 
 # C23, by the name that GCC 12 knows too: hosts with Debian 12 build this source.

@@ -3,6 +3,7 @@
  * PROTOCOL.key; PEM of RFC 1421 and PKCS#8). No secret is looked at. */
 #include "backends/ssh/sshkey.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,9 +11,6 @@
 #include <openssl/evp.h>
 
 #include "core/base/mem.h"
-
-static const char alphabet[] =
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 int
 sshkey_get_u32(struct sshkey_reader *r, uint32_t *v)
@@ -87,59 +85,34 @@ sshkey_type(const uint8_t *blob, size_t n, char *type, size_t size)
 
 /* --- Base64 --------------------------------------------------------------- */
 
+/* libcrypto would take a "-" for the end of a PEM block, and ignore the rest. */
 uint8_t *
 sshkey_base64_decode(const char *s, size_t n, size_t *len)
 {
+	EVP_ENCODE_CTX *ctx = EVP_ENCODE_CTX_new();
 	uint8_t *out = x_malloc(n / 4 * 3 + 3);
-	uint32_t bits = 0;
-	unsigned nbits = 0;
-	size_t at = 0, pads = 0;
+	int head = 0, tail = 0;
 
-	for (size_t i = 0; i < n; i++) {
-		const char *c;
-
-		if (strchr(" \t\r\n", s[i]) != NULL && s[i] != '\0')
-			continue;
-		if (s[i] == '=') {
-			pads++;
-			continue;
-		}
-		c = s[i] != '\0' ? strchr(alphabet, s[i]) : NULL;
-		if (c == NULL || pads > 0) {
-			x_free(out);
-			return NULL;
-		}
-		bits = bits << 6 | (uint32_t)(c - alphabet);
-		nbits += 6;
-		if (nbits >= 8) {
-			nbits -= 8;
-			out[at++] = (uint8_t)(bits >> nbits);
-		}
-	}
-	if (nbits == 6 || pads > 2) {
+	if (ctx == NULL)
+		abort();
+	EVP_DecodeInit(ctx);
+	if (n > INT_MAX || memchr(s, '-', n) != NULL ||
+	    EVP_DecodeUpdate(ctx, out, &head, (const uint8_t *)s, (int)n) < 0 ||
+	    EVP_DecodeFinal(ctx, out + head, &tail) < 0) {
 		x_free(out);
-		return NULL;
+		out = NULL;
 	}
-	*len = at;
+	EVP_ENCODE_CTX_free(ctx);
+	*len = (size_t)head + (size_t)tail;
 	return out;
 }
 
 char *
 sshkey_base64_encode(const uint8_t *p, size_t n)
 {
-	char *out = x_malloc((n + 2) / 3 * 4 + 1), *at = out;
+	char *out = x_malloc((n + 2) / 3 * 4 + 1);
 
-	for (size_t i = 0; i < n; i += 3) {
-		uint32_t v = (uint32_t)p[i] << 16;
-
-		v |= i + 1 < n ? (uint32_t)p[i + 1] << 8 : 0;
-		v |= i + 2 < n ? p[i + 2] : 0;
-		*at++ = alphabet[v >> 18];
-		*at++ = alphabet[v >> 12 & 63];
-		*at++ = i + 1 < n ? alphabet[v >> 6 & 63] : '=';
-		*at++ = i + 2 < n ? alphabet[v & 63] : '=';
-	}
-	*at = '\0';
+	EVP_EncodeBlock((uint8_t *)out, p, (int)n);
 	return out;
 }
 

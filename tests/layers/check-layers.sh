@@ -32,8 +32,8 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 	    complain "Xen's headers outside the agent"
 	inc 'libssh2' core backends tui | grep -v '^backends/ssh/ssh[a-z]*\.[ch]:' |
 	    complain "libssh2 outside backends/ssh*"
-	inc 'openssl' core backends tui | grep -vE '^backends/(ssh/sshkey|step/digest)\.c:' |
-	    complain "libcrypto outside sshkey.c and digest.c"
+	inc 'openssl' core backends tui | grep -vE '^(backends/(ssh/sshkey|step/digest)|tui/term/clip)\.c:' |
+	    complain "libcrypto outside sshkey.c, digest.c and clip.c"
 	inc 'xxhash' core backends tui | grep -v '^backends/step/digest\.c:' |
 	    complain "libxxhash outside digest.c"
 	inc 'libconfig' core backends tui | grep -v '^backends/config/confread\.c:' |

@@ -7,24 +7,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <openssl/evp.h>
+
+#include "core/base/mem.h"
+
 static void
 put_base64(struct buf *out, const char *s, size_t n)
 {
-	static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-	    "abcdefghijklmnopqrstuvwxyz0123456789+/";
+	unsigned char *text = x_malloc((n + 2) / 3 * 4 + 1);
 
-	for (size_t i = 0; i < n; i += 3) {
-		size_t k = n - i < 3 ? n - i : 3;
-		unsigned v = 0;
-		char four[4];
-
-		for (size_t b = 0; b < 3; b++)
-			v = v << 8 | (b < k ? (unsigned char)s[i + b] : 0u);
-		for (size_t d = 0; d < 4; d++)
-			four[d] = d > k ? '=' :
-			    digits[v >> (18 - 6 * d) & 0x3f];
-		buf_add(out, four, sizeof four);
-	}
+	EVP_EncodeBlock(text, (const unsigned char *)s, (int)n);
+	buf_puts(out, (const char *)text);
+	x_free(text);
 }
 
 static void
