@@ -21,6 +21,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/config/conftoken.h"
 
 /* One file. */
 struct scan {
@@ -125,28 +126,21 @@ quote(const struct scan *s, size_t from, char *text, size_t size)
 	return text;
 }
 
+/* A blank or a comment. */
 static void
-skip_comment(struct scan *s)
+skip(struct scan *s, struct conftoken t)
 {
-	int begin = s->line;
-
-	if (peek(s, 0) == '#' || peek(s, 1) == '/') {
-		while (peek(s, 0) >= 0 && peek(s, 0) != '\n')
-			s->i++;
+	if (t.is_broken) {
+		conf_errors_add(s->l->errs, s->file, s->line,
+		    "unterminated comment: \"*/\" is missing");
+		s->l->fatal = true;
 		return;
 	}
-	for (s->i += 2; peek(s, 0) != '*' || peek(s, 1) != '/'; s->i++) {
-		if (peek(s, 0) < 0) {
-			conf_errors_add(s->l->errs, s->file, begin,
-			    "unterminated comment: \"*/\" is missing");
-			s->l->fatal = true;
-			return;
-		}
+	for (size_t end = s->i + t.length; s->i < end; s->i++)
 		if (peek(s, 0) == '\n')
 			end_line(s);
-	}
-	s->i += 2;
-	put_blank(s, ' ');
+	if (s->p[s->i - 1] != '\n')
+		put_blank(s, ' ');
 }
 
 /* Whether the escape at the present backslash gives a control character. */
@@ -170,9 +164,9 @@ is_control_escape(const struct scan *s)
 }
 
 static void
-scan_string(struct scan *s)
+scan_string(struct scan *s, struct conftoken t)
 {
-	size_t from = s->i++;
+	size_t from = s->i;
 	bool control = false;
 
 	if (is_out_of_place(s->l)) {
@@ -181,21 +175,19 @@ scan_string(struct scan *s)
 		s->l->fatal = true;
 		return;
 	}
-	for (int c; (c = peek(s, 0)) != '"'; s->i++) {
-		if (c < 0 || c == '\n') {
-			conf_errors_add(s->l->errs, s->file, s->line,
-			    "unterminated string: a \" is missing on the line");
-			s->l->fatal = true;
-			return;
-		}
-		if (c == '\\') {
-			control = control || is_control_escape(s);
-			if (peek(s, 1) != '\n' && peek(s, 1) >= 0)
-				c = (unsigned char)s->p[++s->i];
-		}
-		control = control || c < ' ' || c == 0x7f;
+	if (t.is_broken) {
+		conf_errors_add(s->l->errs, s->file, s->line,
+		    "unterminated string: a \" is missing on the line");
+		s->l->fatal = true;
+		return;
 	}
-	s->i++;
+	for (; s->i < from + t.length; s->i++) {
+		if (peek(s, 0) == '\\') {
+			control = control || is_control_escape(s);
+			s->i++;
+		}
+		control = control || peek(s, 0) < ' ' || peek(s, 0) == 0x7f;
+	}
 	if (!control) {
 		put(s, s->p + from, s->i - from);
 		return;
@@ -415,25 +407,19 @@ beside(const char *file, const char *name)
 }
 
 static void
-scan_include(struct scan *s)
+scan_include(struct scan *s, struct conftoken t)
 {
-	static const char word[] = "@include";
-	size_t n = sizeof word - 1, from;
+	const char *from = memchr(s->p + s->i, '"', t.length);
 	char *name, *path;
 
-	if (s->n - s->i < n || memcmp(s->p + s->i, word, n) != 0)
-		goto bad;
-	for (s->i += n; peek(s, 0) == ' ' || peek(s, 0) == '\t';)
-		s->i++;
-	if (peek(s, 0) != '"')
-		goto bad;
-	from = ++s->i;
-	while (peek(s, 0) != '"') {
-		if (peek(s, 0) < ' ')
-			goto bad;
-		s->i++;
+	if (t.is_broken) {
+		conf_errors_add(s->l->errs, s->file, s->line,
+		    "only @include \"FILE\" may begin with @");
+		s->l->fatal = true;
+		return;
 	}
-	name = x_strndup(s->p + from, s->i++ - from);
+	s->i += t.length;
+	name = x_strndup(from + 1, (size_t)(s->p + s->i - from) - 2);
 	path = beside(s->file, name);
 	put_blank(s, '\n');
 	s->l->include(s->l, path, &(struct conftext_place){ s->file, s->line });
@@ -444,11 +430,6 @@ scan_include(struct scan *s)
 		put_blank(s, '\n');
 		note_line(s);
 	}
-	return;
-bad:
-	conf_errors_add(s->l->errs, s->file, s->line,
-	    "only @include \"FILE\" may begin with @");
-	s->l->fatal = true;
 }
 
 static void
@@ -470,32 +451,26 @@ scan_other(struct scan *s)
 static void
 scan_token(struct scan *s)
 {
+	const struct conftoken t = conftoken_first(s->p + s->i, s->n - s->i);
 	int c = peek(s, 0);
 
 	if (after_value_sign(s) && lacks_value(s))
 		return;
-	if (c == '\n') {
-		s->i++;
-		end_line(s);
-	} else if (c == ' ' || c == '\t' || c == '\r' || c == '\f') {
-		s->i++;
-		put_blank(s, ' ');
-	} else if (c == '#' ||
-	    (c == '/' && (peek(s, 1) == '/' || peek(s, 1) == '*'))) {
-		skip_comment(s);
-	} else if (c == '"') {
-		scan_string(s);
+	if (t.kind == CONFTOKEN_BLANK || t.kind == CONFTOKEN_COMMENT) {
+		skip(s, t);
+	} else if (t.kind == CONFTOKEN_STRING) {
+		scan_string(s, t);
 	} else if (c == '{' || c == '(' || c == '[') {
 		open_bracket(s);
 	} else if (c == '}' || c == ')' || c == ']') {
 		close_bracket(s);
-	} else if (c == '@') {
-		scan_include(s);
+	} else if (t.kind == CONFTOKEN_INCLUDE) {
+		scan_include(s, t);
 	} else if (is_digit(c) || c == '-' || c == '+' || c == '.') {
 		scan_number(s);
 	} else if (is_name_start(c)) {
 		scan_word(s);
-	} else if (c == '=' || c == ':' || c == ';' || c == ',') {
+	} else if (t.kind == CONFTOKEN_PUNCTUATION) {
 		s->sign_line = s->line;
 		put(s, s->p + s->i++, 1);
 	} else {
@@ -528,8 +503,7 @@ confscan_text(struct confscan *l, const char *file, const char *p, size_t n)
 
 	*X_APPEND(t->files, t->nfiles, t->files_cap) = x_strdup(file);
 	s.file = t->files[t->nfiles - 1];
-	if (n >= 3 && memcmp(p, "\xef\xbb\xbf", 3) == 0)
-		s.i = 3; /* a byte order mark, from some editors */
+	s.i = conftoken_mark(p, n);
 	if (comment_hides_lines(p, n)) {
 		conf_errors_add(l->errs, s.file, 0, "its lines end with a carriage "
 		    "return alone; convert them with: tr '\\r' '\\n'");

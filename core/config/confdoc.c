@@ -9,9 +9,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
-
-#define BLANKS      " \t\r"
-#define PUNCTUATION "{}()[],;=:"
+#include "core/config/conftoken.h"
 
 enum { NESTING_MAX = 64 };
 
@@ -38,48 +36,11 @@ confdoc_free(struct confdoc *d)
 
 /* --- Tokens --- */
 
-/* 0 if no comment begins there. */
-static size_t
-comment_length(const char *s)
-{
-	const char *end;
-
-	if (*s == '#' || str_begins(s, "//"))
-		return strcspn(s, "\n");
-	if (!str_begins(s, "/*"))
-		return 0;
-	end = strstr(s + 2, "*/");
-	return end != NULL ? (size_t)(end + 2 - s) : strlen(s);
-}
-
-static size_t
-string_length(const char *s)
-{
-	size_t n = 1;
-
-	while (s[n] != '\0' && s[n] != '"')
-		n += s[n] == '\\' && s[n + 1] != '\0' ? 2 : 1;
-	return n + (s[n] == '"');
-}
-
-/* Its file name has no escapes. */
-static size_t
-include_length(const char *s)
-{
-	size_t n = 0;
-
-	for (int quotes = 0; quotes < 2 && s[n] != '\0'; n++)
-		quotes += s[n] == '"';
-	return n;
-}
-
-/* Returns where it ends. */
-static size_t
+static void
 add_token(struct confdoc *d, char kind, size_t file, size_t from, size_t length)
 {
 	*X_APPEND(d->v, d->n, d->cap) =
 	    (struct confdoc_token){ kind, file, from, from + length, 0 };
-	return from + length;
 }
 
 /* Returns the next file that has not been scanned. */
@@ -87,27 +48,22 @@ static size_t
 scan_file(struct confdoc *d, size_t file)
 {
 	const char *text = d->files[file].text;
-	size_t next = file + 1, at = str_begins(text, "\xef\xbb\xbf") ? 3 : 0;
+	const size_t n = strlen(text);
+	size_t next = file + 1;
+	struct conftoken t;
 
-	while (text[at] != '\0') {
-		const char *s = text + at;
-
-		if (isspace((unsigned char)*s)) {
-			at++;
-		} else if (comment_length(s) > 0) {
-			at += comment_length(s);
-		} else if (*s == '@' && next < d->nfiles) {
-			at += include_length(s);
+	for (size_t at = conftoken_mark(text, n); at < n; at += t.length) {
+		t = conftoken_first(text + at, n - at);
+		if (t.kind == CONFTOKEN_INCLUDE && next < d->nfiles)
 			next = scan_file(d, next);
-		} else if (*s == '"') {
-			at = add_token(d, CONFDOC_STRING, file, at,
-			    string_length(s));
-		} else if (strchr(PUNCTUATION, *s) != NULL) {
-			at = add_token(d, *s == ':' ? '=' : *s, file, at, 1);
-		} else {
-			at = add_token(d, CONFDOC_WORD, file, at,
-			    1 + strcspn(s + 1, PUNCTUATION BLANKS "\n\f\"#/@"));
-		}
+		else if (t.kind == CONFTOKEN_STRING)
+			add_token(d, CONFDOC_STRING, file, at, t.length);
+		else if (t.kind == CONFTOKEN_PUNCTUATION)
+			add_token(d, text[at] == ':' ? '=' : text[at], file, at,
+			    1);
+		else if (t.kind != CONFTOKEN_BLANK &&
+		    t.kind != CONFTOKEN_COMMENT)
+			add_token(d, CONFDOC_WORD, file, at, t.length);
 	}
 	return next;
 }
@@ -342,10 +298,14 @@ confdoc_remove(struct confdoc *d, size_t item, struct err *err)
 static size_t
 next_free_line(const char *text, size_t at)
 {
-	at += strspn(text + at, BLANKS);
-	while (comment_length(text + at) > 0) {
-		at += comment_length(text + at);
-		at += strspn(text + at, BLANKS);
+	const size_t n = strlen(text);
+
+	while (at < n && text[at] != '\n') {
+		const struct conftoken t = conftoken_first(text + at, n - at);
+
+		if (t.kind != CONFTOKEN_BLANK && t.kind != CONFTOKEN_COMMENT)
+			break;
+		at += t.length;
 	}
 	return text[at] == '\n' ? at + 1 : 0;
 }

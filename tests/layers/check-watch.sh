@@ -25,7 +25,7 @@ alarm_services conf_schema_monitor services span historydb historypipe historyin
 bytes oath conf_storage notice conf_fence defname diskspec needs needs_sh xlaccept hostneeds hostsetup hostsetup_sh
 crmxml defdiff health health_sh library libvirt pacemaker drbdside replicaduty replication serverobs
 diskid hostshare unread sharemounts_sh bridge devreach fleet_devices defpending xlpatch xledit
-poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum cksum_fold confdoc confmanual protection
+poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum cksum_fold confdoc conftoken confmanual protection
 backupstate hourly storestate weburl confstore confnet conf_networks hostbound pcispec vdev vifspec restoretest_vm
 cutmove unfinished_read stepcodec stepfields driverdom fallback placerule startorder
 debt debtindex alone mirror mirror_side mirrorfault thinhealth
