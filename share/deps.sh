@@ -24,7 +24,7 @@ tests="$tests borgbackup qemu-utils genisoimage e2fsprogs fakeroot fdisk"
 tests="$tests xz-utils zstd bzip2 grub-pc-bin|"
 # What reads and changes a guest's files. libguestfs boots a kernel from /boot;
 # only a machine without one, such as a container, gets a new one.
-tests="$tests libguestfs0 libguestfs-xfs python3-pyfuse3 fuse3"
+tests="$tests libguestfs0 libguestfs-dev libguestfs-xfs python3-pyfuse3 fuse3"
 ls /boot/vmlinuz-* >/dev/null 2>&1 ||
     tests="$tests linux-image-cloud-$(dpkg --print-architecture 2>/dev/null || :)|linux-image-virtual"
 # What monitoring drives. Any version of PostgreSQL will do.

@@ -29,11 +29,14 @@ typedef void
 event_handler(struct guestfs_h *g, void *arg, uint64_t event, int handle,
     int flags, const char *text, size_t len, const uint64_t *values, size_t n);
 
+typedef void error_handler(struct guestfs_h *g, void *arg, const char *text);
+
 static struct appliance_calls calls;
 static struct {
 	struct guestfs_h *(*create)(void);
 	void (*close)(struct guestfs_h *g);
-	void (*set_error_handler)(struct guestfs_h *g, void *fn, void *arg);
+	void (*set_error_handler)(struct guestfs_h *g, error_handler *fn,
+	    void *arg);
 	int (*set_event_callback)(struct guestfs_h *g, event_handler *fn,
 	    uint64_t events, int flags, void *arg);
 	int (*set_backend)(struct guestfs_h *g, const char *name);

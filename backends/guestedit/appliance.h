@@ -10,7 +10,11 @@
 
 /* libguestfs, whose throwaway VM mounts a guest's file systems so that no
  * kernel of ours has to. It is optional, and so it is loaded when needed. Its
- * ABI is stable; guestfs(3) describes each call. */
+ * ABI is stable; guestfs(3) describes each call.
+ *
+ * The package with its header would bring QEMU, LVM and mdadm to every machine
+ * that builds xendeck. So only tests/layers/check-guestfs.sh needs that, and
+ * compares these declarations with it. */
 
 struct guestfs_h;
 
