@@ -35,7 +35,7 @@ check "then it migrates" ends 0 'arrived on beta' xd migrate new-drbd --to beta 
 check "it writes and syncs" console_says beta new-drbd 'echo kept-$((40 + 2)) >/mnt/mark; sync; cat /mnt/mark' kept-42
 
 lab power beta off
-check "beta is failed over" ends 0 'runs on alpha' xd failover beta --yes
+check "beta is failed over" ends 0 'runs on alpha' xd failover beta --stale --yes
 check "with the synced data" console_says alpha new-drbd 'cat /mnt/mark' kept-42
 check "the lost peer raises an alarm" says "health-warning.*drbd $res" xd alarms --json
 check "it is killed" ends 0 . xd kill new-drbd --yes

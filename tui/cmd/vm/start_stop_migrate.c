@@ -27,6 +27,8 @@ const struct verb verb_acts[ACTION_COUNT] = {
 		{ "--other-disk", NULL, NULL,
 		    "start it even if its disk there is another volume than "
 		    "the one it last used" },
+		{ "--stale", NULL, NULL,
+		    "use a DRBD side that may be outdated" },
 		OPTION_WITH_DISKS, DOWN, OPTION_CONTROLLER),
 	    .key = "start", .help = "start VMs",
 	    .details =

@@ -14,6 +14,7 @@
 #include "core/protect/health.h"
 #include "core/protect/protection.h"
 #include "core/protect/replicaduty.h"
+#include "core/safety/unfenced_risk.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 
@@ -131,6 +132,47 @@ only_a_current_side_starts(void **state)
 		assert_int_equal(rc, rows[i].refusal[0] != '\0' ? -1 : 0);
 		world_free(&w);
 	}
+}
+
+/* Of a start on h1, so long after the last report of h0. */
+static bool
+is_stale(const char *h0, const char *h1, int64_t ms)
+{
+	const struct vm *vm = begin(h0, h1);
+	struct request r;
+	struct plan p;
+	bool is;
+
+	world_link(&w, 0, LINK_DOWN, "off");
+	w.wall_ms += ms;
+	world_pass(&w, ms);
+	world_send(&w, 1);
+	report(1, h1, DISKS);
+	request_init(&r, REQ_START);
+	r.host = 1;
+	r.uuid = vm->uuid;
+	r.name = x_strdup(vm->name);
+	plan_init(&p);
+	plan_add(&p, &r, NULL);
+	unfenced_risk_of_steps(&p, w.model);
+	is = risks_open(&p.risks) == RISK_BIT(RISK_STALE);
+	plan_free(&p);
+	world_free(&w);
+	return is;
+}
+
+static void
+an_unfenced_side_of_unknown_age_is_a_risk(void **state)
+{
+	enum { MINUTE = 60000, HOUR = 60 * MINUTE };
+
+	(void)state;
+	assert_true(is_stale(UNFENCED, ALONE("UpToDate", "DUnknown"), HOUR));
+	assert_true(is_stale("", ALONE("UpToDate", "DUnknown"), MINUTE));
+	assert_false(is_stale(UNFENCED, ALONE("UpToDate", "DUnknown"), MINUTE));
+	assert_false(is_stale(UNFENCED, ALONE("UpToDate", "Outdated"), HOUR));
+	assert_false(is_stale(GOOD, ALONE("UpToDate", "DUnknown fenced"),
+	    HOUR));
 }
 
 static bool
@@ -387,6 +429,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_a_current_side_starts),
+		cmocka_unit_test(an_unfenced_side_of_unknown_age_is_a_risk),
 		cmocka_unit_test(a_fault_of_either_side_ends_the_promise),
 		cmocka_unit_test(sides_in_sync_are_not_enough),
 		cmocka_unit_test(alarms_name_the_way_on),
