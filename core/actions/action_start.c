@@ -608,6 +608,7 @@ prepare(struct plan *p, struct request *r, const struct action *a,
 	d = at->known != NULL ? at->known : defpending_def(&mem, m, vm, at->host);
 	prepare_nics(p, at->promotes ? hostneeds_def(m, vm, at->host) : d, at->host,
 	    m);
+	connect_reload_snapshots(p, vm, at->host, d, m);
 	connect_for_start(p, r, d, m);
 	arena_free(&mem);
 	return 0;

@@ -1,4 +1,5 @@
-/* Plans the steps of connect.sh and primary.sh. */
+/* Plans the steps that make a VM's disks ready on a host. Most are those of
+ * connect.sh and primary.sh. */
 #include "core/actions/connect.h"
 
 #include <stdio.h>
@@ -6,11 +7,14 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/model/devreach.h"
+#include "core/model/diskid.h"
 #include "core/model/hostneeds.h"
 #include "core/model/mirror.h"
 #include "core/protect/drbdside.h"
 #include "core/xen/blockdrbd.h"
 #include "core/xen/diskspec.h"
+#include "core/xen/hostsetup.h"
 
 static void
 add_step(struct plan *p, const struct request *about, uint32_t host,
@@ -76,6 +80,59 @@ connect_for_start(struct plan *p, const struct request *start,
 		if (diskspec_path(path, &d->disks[i]) &&
 		    (diskspec_is_drbd(path) || diskspec_is_iscsi(path)))
 			add(p, start, path, alone);
+	plan_chain(p, first);
+}
+
+static bool
+is_shared(const struct diskid *id, const struct vm *vm, const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (h != id->host && h->cluster == vm->cluster &&
+		    (nameindex_has(mentions_of_group(m, id->id), h->id) ||
+			(h->id == devreach_origin(m, vm) &&
+			    devreach_is_shared(m, vm, h->id, id->host->id))))
+			return true;
+	return false;
+}
+
+static void
+add_volume_step(struct plan *p, enum request_op op, const struct diskid *id,
+    const struct vm *vm)
+{
+	struct request r;
+
+	request_init(&r, op);
+	r.host = id->host->id;
+	r.cluster = vm->cluster;
+	r.uuid = vm->uuid;
+	r.name = x_strdup(vm->name);
+	r.arg = x_strdup(id->name + strlen("/dev/"));
+	plan_add(p, &r, "another host may have changed its snapshot");
+}
+
+/* The kernel reads a thick snapshot's table of chunks only when it activates
+ * the snapshot, as at a boot. lvchange --refresh hands the old table over. */
+void
+connect_reload_snapshots(struct plan *p, const struct vm *vm, uint32_t host,
+    const struct def *d, const struct model *m)
+{
+	const size_t first = p->n;
+	struct diskid id;
+
+	if (d == NULL || devreach_origin(m, vm) == host)
+		return;
+	for (size_t i = 0; i < d->ndisks; i++) {
+		if (d->disks[i].readonly || d->disks[i].target == NULL)
+			continue;
+		diskid_of(&id, m, host, &d->disks[i]);
+		if (str_begins(id.name, "/dev/") &&
+		    hostsetup_get(model_setup(m, host), "snapshot", id.name) !=
+			NULL &&
+		    is_shared(&id, vm, m)) {
+			add_volume_step(p, REQ_LV_DEACTIVATE, &id, vm);
+			add_volume_step(p, REQ_LV_ACTIVATE, &id, vm);
+		}
+	}
 	plan_chain(p, first);
 }
 

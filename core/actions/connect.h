@@ -9,7 +9,12 @@
 void connect_for_start(struct plan *p, const struct request *start,
     const struct def *d, const struct model *m);
 
-/* The same for the start of a cold move, if a disk allows only one Primary. */
+/* Adds the steps that make a host read the snapshots of the VM's shared volumes
+ * again, if the VM has run elsewhere. d may be NULL. */
+void connect_reload_snapshots(struct plan *p, const struct vm *vm,
+    uint32_t host, const struct def *d, const struct model *m);
+
+/* As connect_for_start for a cold move, if a disk allows only one Primary. */
 void connect_for_move(struct plan *p, const struct request *start,
     const struct def *d, const struct model *m);
 

@@ -171,6 +171,39 @@ a_start_refuses_another_volume(void **state)
 	plan_free(&p);
 }
 
+/* Beta has booted, and so has activated the snapshot while alpha wrote. */
+static void
+a_start_elsewhere_reloads_a_snapshot(void **state)
+{
+	static const char snapped[] =
+	    "id\t/dev/v/a\tLVM-1\nsnapshot\t/dev/v/a\tsnap.x..a\n";
+	const struct vm *vm = define_shop_twice();
+	struct action a;
+	struct plan p;
+
+	(void)state;
+	define_shop(ALPHA, snapped);
+	define_shop(BETA, snapped);
+	notice_apply(s.model,
+	    &(struct notice){ NOTICE_RAN, 0, "shop", "alpha", INT64_MAX });
+	action_init(&a, ACTION_START, vm->id);
+	a.host = BETA;
+	plan_init(&p);
+	assert_int_equal(action_plan(&p, &a, s.model, NULL), 0);
+	assert_int_equal(p.steps[0].req.op, REQ_LV_DEACTIVATE);
+	assert_int_equal(p.steps[1].req.op, REQ_LV_ACTIVATE);
+	assert_int_equal(p.steps[1].req.host, BETA);
+	assert_string_equal(p.steps[1].req.arg, "v/a");
+	assert_int_equal(p.steps[1].nafter, 1);
+	assert_int_equal(p.steps[2].req.op, REQ_START);
+	assert_int_equal(p.steps[2].nafter, 2);
+	plan_cut(&p, 0);
+	a.host = ALPHA;
+	assert_int_equal(action_plan(&p, &a, s.model, NULL), 0);
+	assert_int_equal(p.steps[0].req.op, REQ_START);
+	plan_free(&p);
+}
+
 static void
 a_start_does_not_guess_between_volumes(void **state)
 {
@@ -261,6 +294,7 @@ main(void)
 		SCENE_TEST(within_a_cluster, &s),
 		SCENE_TEST(a_vm_needs_its_own_disks, &s),
 		SCENE_TEST(a_start_refuses_another_volume, &s),
+		SCENE_TEST(a_start_elsewhere_reloads_a_snapshot, &s),
 		SCENE_TEST(a_start_does_not_guess_between_volumes, &s),
 		SCENE_TEST(a_job_notes_which_host_has_the_data, &s),
 		SCENE_TEST(a_fence_notes_the_vms_that_it_ends, &s),
