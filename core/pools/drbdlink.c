@@ -1,6 +1,7 @@
-/* Judges the network link of a new mirror or DRBD pool. DRBD 8.4 encrypts
+/* Judges the network link of a new mirror or pool. DRBD 8.4 encrypts
  * nothing, so a guest on the same bridge could divert and read the disk's data.
- * A host sends that to its peer's migration address. */
+ * A host sends that to its peer's migration address. An iSCSI target admits
+ * whoever has an address of its initiators. */
 #include "core/pools/drbdlink.h"
 
 #include <stdio.h>
@@ -12,17 +13,16 @@
 #include "core/pools/pool.h"
 #include "core/xen/vifspec.h"
 
-/* The interface of the host's narrowest route to the peer. NULL if the host
- * reports no routes, or the peer's address is a name. */
+/* The interface of the host's narrowest route to that address. NULL if the host
+ * reports no routes, or the address is a name. */
 static const char *
-interface_to(const struct model *m, uint32_t host, uint32_t peer)
+interface_to(const struct model *m, uint32_t host, const char *peer)
 {
 	const char *rest, *found = NULL;
 	const struct setup_fact *f = NULL;
 	uint32_t address, subnet, mask, best = 0;
 
-	rest = confnet_read(&address,
-	    conf_migration_address(&model_conf(m)->hosts[peer]));
+	rest = confnet_read(&address, peer);
 	if (!str_same(rest, ""))
 		return NULL;
 	while ((f = hostsetup_next(model_setup(m, host), "subnet", NULL, f)) !=
@@ -75,7 +75,8 @@ static bool
 declare_from(struct risks *out, const char *subject, uint32_t host,
     uint32_t peer, const struct model *m)
 {
-	const char *link = interface_to(m, host, peer);
+	const char *link = interface_to(m, host,
+	    conf_migration_address(&model_conf(m)->hosts[peer]));
 	char bridge[DISK_PATH_MAX];
 
 	if (!find_guests(bridge, link, host, m))
@@ -119,10 +120,50 @@ has_volumes(const struct pool *p, const struct model *m)
 	return false;
 }
 
+static bool
+admits_network(const char *initiators)
+{
+	for (const char *s = initiators; *s != '\0'; s = str_next_word(s)) {
+		const char *bits = s + strcspn(s, "/ ");
+
+		if (*bits == '/' && !str_begins(bits, "/32"))
+			return true;
+	}
+	return false;
+}
+
+static void
+declare_iscsi(struct risks *out, const struct pool *p, const struct model *m)
+{
+	const char *location = p->declared->location;
+	char portal[CONFNET_TEXT], bridge[DISK_PATH_MAX];
+
+	if (!admits_network(p->declared->initiators))
+		return;
+	snprintf(portal, sizeof portal, "%.*s", (int)strcspn(location, "/"),
+	    location);
+	FOR_EACH_HOST (h, m)
+		if (pool_on(m, p, h->id) != NULL &&
+		    find_guests(bridge, interface_to(m, h->id, portal), h->id,
+			m)) {
+			risks_add(out, RISK_EXPOSED,
+			    "iSCSI pool %.64s admits a whole network, so the "
+			    "guests on "
+			    "%.20s of %.64s may read and write all its "
+			    "volumes. To "
+			    "avoid that, list only the hosts' addresses in its "
+			    "initiators",
+			    p->name, bridge, h->name);
+			return;
+		}
+}
+
 void
 drbdlink_declare_pool(struct risks *out, const struct pool *p,
     const struct model *m)
 {
+	if (pool_access(p) == POOL_SERVED && !has_volumes(p, m))
+		declare_iscsi(out, p, m);
 	if (pool_access(p) != POOL_MIRRORED || pool_is_mirror(p) ||
 	    has_volumes(p, m))
 		return;

@@ -9,7 +9,8 @@
  * bridge with guests, or may. */
 void drbdlink_declare_mirror(struct risks *out, const struct vm *vm,
     uint32_t host, uint32_t peer, const struct model *m);
-/* The same for a new volume, if it is the first of a declared DRBD pool. */
+/* The same for a new volume, if it is the first of a declared DRBD pool, or
+ * of an iSCSI pool that admits more than single addresses. */
 void drbdlink_declare_pool(struct risks *out, const struct pool *p,
     const struct model *m);
 

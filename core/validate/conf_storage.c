@@ -73,7 +73,7 @@ check_initiators(const struct conf_pool *p, struct conf_errors *errs)
 	    (*s == '\0' || s[strspn(s, "0123456789./ ")] != '\0'))
 		conf_errors_add(errs, p->file, p->line,
 		    "an iSCSI pool needs initiators, such as [ "
-		    "\"192.0.2.0/24\" ]");
+		    "\"192.0.2.1\", \"192.0.2.2\" ]");
 }
 
 static void

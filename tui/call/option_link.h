@@ -6,7 +6,7 @@
 #define OPTION_SHARED_LINK                                                     \
 	{                                                                      \
 		"--shared-link", NULL, NULL,                                   \
-		    "let a DRBD pool cross a bridge with guests"               \
+		    "let a DRBD or iSCSI pool share a bridge with guests"      \
 	}
 
 #endif

@@ -13,7 +13,7 @@ cleanup() {
 lab up alpha beta gamma
 xendeck_ready
 storage_ready
-sed -i "s|pools = (|& { name = \"san\"; type = \"iscsi\"; location = \"10.77.0.3/vgi\"; initiators = [ \"10.77.0.0/24\" ]; },|
+sed -i "s|pools = (|& { name = \"san\"; type = \"iscsi\"; location = \"10.77.0.3/vgi\"; initiators = [ \"10.77.0.1\", \"10.77.0.2\" ]; },|
     s|^);|, { name = \"servers\"; role = \"storage\"; hosts = ( { name = \"gamma\"; address = \"10.77.0.3\"; user = \"root\"; \
     key = \"$lab_dir/run/id_ed25519\"; known_hosts = \"$lab_dir/run/known_hosts\"; } ); } );|" "$conf"
 local_group gamma vgi
