@@ -212,11 +212,10 @@ finish_setting(struct reader *r, enum conf_section_id id,
 	const config_setting_t *x = config_setting_get_member(group, s->name);
 	bool applies = confinherit_applies(id, s);
 
-	if (applies && confinherit_is_heir(id, at)) {
-		if (x == NULL)
-			confinherit_note(id, at, s);
+	if (applies && x == NULL)
+		confinherit_note(id, at, s);
+	if (applies && confinherit_is_heir(id, at))
 		return;
-	}
 	if (applies && x != NULL && is_empty(x))
 		read_value(r, x, s, at);
 	check_required(r, group, s, at);

@@ -79,11 +79,18 @@ confinherit_note(enum conf_section_id section, void *entry,
 }
 
 bool
+confinherit_lacks(enum conf_section_id section, const void *entry,
+    const struct conf_setting *s)
+{
+	return (heir_of(section, entry)->taken & bit_of(section, s)) != 0;
+}
+
+bool
 confinherit_takes(enum conf_section_id section, const void *entry,
     const struct conf_setting *s)
 {
 	return confinherit_is_heir(section, entry) &&
-	    (heir_of(section, entry)->taken & bit_of(section, s)) != 0;
+	    confinherit_lacks(section, entry, s);
 }
 
 const void *

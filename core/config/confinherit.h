@@ -28,5 +28,8 @@ const void *confinherit_parent(const struct conf *c,
 
 /* Gives all heirs their parents' values. Call it once, after conf_index. */
 void confinherit_resolve(struct conf *c);
+/* Whether the file leaves that setting out of a rule, which need be no heir. */
+bool confinherit_lacks(enum conf_section_id section, const void *entry,
+    const struct conf_setting *s);
 
 #endif

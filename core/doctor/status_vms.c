@@ -1,11 +1,8 @@
 /* The status of the VMs and of their protection. It groups their verdicts. */
 #include <stdio.h>
 
-#include "core/base/globs.h"
 #include "core/base/window.h"
 #include "core/commands/unfinished.h"
-#include "core/config/confinherit.h"
-#include "core/config/confkey.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/crash.h"
 #include "core/model/defdiff.h"
@@ -14,7 +11,6 @@
 #include "core/model/mirror.h"
 #include "core/model/pausestate.h"
 #include "core/model/storestate.h"
-#include "core/model/vmrule.h"
 #include "core/model/wanted.h"
 #include "core/planner/breach.h"
 #include "core/planner/fleet_model.h"
@@ -256,52 +252,6 @@ judge_exposed(struct status *s)
 	}
 }
 
-/* The later rule whose stores the VM's own rule ignores, as it neither inherits
- * nor names any; or NULL. */
-static const struct conf_backup *
-hidden_rule(const struct conf *conf, const struct vm *vm)
-{
-	const struct conf_backup *own = vmrule_backup(conf, vm);
-
-	if (own == NULL || own->every_ms == 0 || own->stores != NULL ||
-	    confinherit_is_heir(CONF_BACKUP, own))
-		return NULL;
-	for (const struct conf_backup *b = own + 1;
-	     b < conf->backups + conf->nbackups; b++)
-		if (conf_about(conf, b->cluster, vm->cluster) &&
-		    globs_covers(b->match, own->match))
-			return b->stores != NULL &&
-				!confstore_is_main(b->stores) ?
-			    b :
-			    NULL;
-	return NULL;
-}
-
-static void
-judge_hidden_stores(struct status *s)
-{
-	const struct conf *conf = model_conf(s->m);
-
-	FOR_EACH_VM (vm, s->m) {
-		const struct conf_backup *hidden = hidden_rule(conf, vm);
-		char key[CONFKEY_TEXT];
-		struct confkey own;
-
-		if (hidden == NULL ||
-		    confkey_rule(&own, conf, CONF_BACKUP, vm->cluster,
-			vm->name) == NULL)
-			continue;
-		confkey_text(key, &own);
-		status_add(s, GRADE_PROBLEM, "hidden-stores", "",
-		    (struct remedy){ REMEDY_INHERIT_RULE, .item = key },
-		    "%s is backed up only to main, since the rule %s ignores "
-		    "the stores of the rule for %s: %s",
-		    vm->name, key, hidden->match, hidden->stores)
-		    ->count = 0;
-		return;
-	}
-}
-
 /* Whether the VM has backups, but none in a store that is append-only. What
  * is left in the default folder from before ha enable is in no store. */
 static bool
@@ -399,7 +349,7 @@ status_judge_protection(struct status *s)
 	if (!status_has_line(s))
 		status_add_ok(s, good, "%zu of %zu VMs protected", good, good);
 	judge_exposed(s);
-	judge_hidden_stores(s);
+	status_judge_hidden_rules(s);
 	judge_sheet(s);
 	judge_erasable(s);
 }

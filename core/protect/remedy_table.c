@@ -256,7 +256,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Leave room there for one more full backup of each VM" },
 	[REMEDY_INHERIT_RULE] = { REMEDY_IS_MANUAL,
 	    .words = "config set %I.inherit true",
-	    .note = "Name that rule's stores, or let it follow the other" },
+	    .note =
+		"Give that rule its own value, or let it follow the other" },
 	[REMEDY_RESTRICT_STORE] = { REMEDY_IS_MANUAL,
 	    .words = "store recipe %I",
 	    .note = "Restrict the login to a store, as this command shows" },

@@ -1,6 +1,6 @@
 #!/bin/bash
 # status names settings that do less than they seem to: 0.5.0's --encrypt, and a rule
-# that hides the stores of another.
+# that hides the settings of another.
 # shellcheck source=tests/lib/thin.sh
 thin_hosts=alpha
 . "$(dirname "$0")/../lib/thin.sh"
@@ -29,4 +29,24 @@ says out "config set '?backup.db\*'?.inherit'? true"
 deck 0 c config set 'backup.db*.inherit' true --yes
 look
 lacks out 'only to main'
+
+# SECTION KEY OWN GENERAL [LOSS]
+hides() {
+	round="{ $3 } above { $4 }"
+	configure "$1 = ( { match = \"db\"; $3 }, { match = \"*\"; $4 } );"
+	look
+	if [ $# = 5 ]; then
+		says out "^problem +protection +db $5"
+		says out "config set $2.db.inherit true"
+		deck 0 c config set "$2.db.inherit" true --yes
+		look
+	fi
+	lacks out 'ignores the rule'
+}
+hides backups backup 'freeze = "true";' 'at = "02:30";' 'has no scheduled backups'
+hides backups backup 'every = "6h";' 'freeze = "true";' 'is backed up without freeze'
+hides backups backup 'every = "6h";' 'stop = true;' 'is backed up without a shutdown'
+hides vms vm 'priority = 1;' 'domain_controller = "yes";' 'is not marked as a domain controller'
+hides backups backup 'every = 0;' 'at = "02:30";'
+hides backups backup 'every = "6h"; stop = false;' 'stop = true;'
 exit $bad
