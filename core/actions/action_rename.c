@@ -14,11 +14,13 @@
 #include "core/commands/unfinished.h"
 #include "core/model/absent.h"
 #include "core/model/backupname.h"
+#include "core/model/debtindex.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
 #include "core/model/defpending.h"
 #include "core/model/pacemaker.h"
 #include "core/pools/copies.h"
+#include "core/protect/remedy.h"
 #include "core/safety/safety.h"
 #include "core/xen/xlpatch.h"
 
@@ -229,6 +231,9 @@ action_rename_check(const struct vm *vm, const char *name, const struct model *m
 	if (check_stopped(vm, m, err) != 0 || check_name(vm, name, m, err) != 0 ||
 	    pacemaker_check_unmanaged(m, vm->cluster, vm->name, err) != 0)
 		return -1;
+	if (vm->ncopies == 0 && debtindex_wants(m, vm))
+		return remedy_refuse(err, remedy_for_down(m, vm), m,
+		    "an unfinished job has left %.64s down; first", vm->name);
 	return unfinished_check_vm(m, vm->cluster, vm->name, err);
 }
 

@@ -99,9 +99,12 @@ int
 repay_plan(struct plan *p, const struct action *a, const struct vm *vm,
     const struct model *m, struct err *err)
 {
+	const struct hostdebt *x = debtindex_open(m, vm);
 	const size_t first = p->n;
 	struct err why;
 
+	if (x != NULL && debtindex_runs_mixed(m, x))
+		return unfinished_check_vm(m, vm->cluster, vm->name, err);
 	if (repay_plan_disks(p, vm->cluster, vm->name, m, err) != 0)
 		return -1;
 	if (!repay_starts(vm, m) || plan_start(p, a, vm, m, &why) == 0)

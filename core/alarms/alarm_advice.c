@@ -249,6 +249,8 @@ choose(const struct alarms *a, const struct alarm *x, const struct model *m)
 		autostart_fault_of(&r, m, vm);
 		return r;
 	}
+	if (x->kind == ALARM_UNFINISHED && vm != NULL)
+		return (struct remedy){ REMEDY_KILL_TO_RESTORE, .vm = vm };
 	if (alarm_down_vm(x) != NULL)
 		return for_down(m, x->cluster, alarm_down_vm(x));
 	if (i != NULL && !alarm_is_about_lost_jobs(x))

@@ -8,6 +8,7 @@
 #include "core/base/headroom.h"
 #include "core/base/words.h"
 #include "core/model/crash.h"
+#include "core/model/debtindex.h"
 #include "core/model/devreach.h"
 #include "core/model/hoststate.h"
 #include "core/protect/autostart_fault.h"
@@ -395,6 +396,28 @@ judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
 	}
 }
 
+static void
+judge_mixed_disks(struct alarms *a, const struct model *m)
+{
+	const struct hostdebt *x;
+	char why[2 * NOTICE_TEXT];
+
+	for (size_t at = 0; (x = debtindex_next(m, &at)) != NULL;) {
+		const struct vm *vm = debtindex_vm(m, x);
+
+		if (!debtindex_runs_mixed(m, x) ||
+		    notice_find(m, NOTICE_INCIDENT_ACK, x->cluster, x->d.id) != NULL)
+			continue;
+		snprintf(why, sizeof why, "%.64s runs on disks that the job to %.80s "
+		    "has changed only in part. Kill it, then %s it; or keep them with "
+		    "xendeck acknowledge job-unfinished %.64s", vm->name, x->d.title,
+		    x->d.rest[0] != '\0' ? "repair" : "rewind", vm->name);
+		alarms_note(a, &(struct finding){ ALARM_UNFINISHED,
+		    model_host(m, vm->host), vm, why, .item = x->d.id,
+		    .is_urgent = true });
+	}
+}
+
 /* On the host where the VM ran last, else on the cluster's first. */
 static void
 judge_left_down(struct alarms *a, const struct model *m, const struct host *first)
@@ -483,6 +506,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 		judge_boot(a, m, model_host(m, i), "saved");
 	}
 	judge_unlinked(a, m);
+	judge_mixed_disks(a, m);
 	for (size_t i = 0; i < model_nvms(m); i++)
 		judge_vm(a, m, model_vm_at(m, i));
 	for (size_t at = 0; (lost = lost_next(m, &at)) != NULL;)

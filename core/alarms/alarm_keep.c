@@ -129,14 +129,16 @@ ack_of_hold(const struct alarm *x)
 }
 
 /* An incident's is a notice, as it holds for more than a day. So are those of a
- * surge and a difference, which pruning must know of. */
+ * surge and a difference, which pruning must know of, and that of a VM on mixed
+ * disks, which ends its debt. */
 void
 alarms_keep_ack(struct alarms *a, const struct alarm *x)
 {
 	char what[ALARM_RECORD];
 
 	name_of(a, x, acked, what);
-	if (x->kind == ALARM_INCIDENT)
+	if (x->kind == ALARM_INCIDENT ||
+	    (x->kind == ALARM_UNFINISHED && x->vm != MODEL_NONE))
 		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item,
 		    x->acked_wall_ms + NOTICE_LASTING_MS);
 	else if (alarm_holds_backups(x) && alarm_hold_acked_ms(a, x) >= x->seen_ms)

@@ -148,6 +148,12 @@ refuse_debt(const struct hostdebt *x, const struct model *m, struct err *err)
 		    "the job to %.150s is at work on %.64s, from the machine "
 		    "%.64s. If that job has died, wait %d s and",
 		    d->title, d->vm, d->machine, DEBT_LEASE_MS / 1000);
+	if (debtindex_runs_mixed(m, x))
+		return remedy_refuse(err,
+		    (struct remedy){ REMEDY_KILL_TO_RESTORE, .vm = vm }, m,
+		    "%.64s runs on disks that the job to %.150s has changed "
+		    "only in part; first",
+		    d->vm, d->title);
 	if (d->disks == DEBT_MIXED && d->rest[0] == '\0')
 		return err_set(err, ERR_REFUSED,
 		    "the job to %.150s has overwritten only a part of the "
@@ -167,14 +173,17 @@ are_all_live(const struct model *m, uint32_t cluster)
 	return true;
 }
 
-/* A report may be some seconds old, so a VM that runs is held by no debt. Nor
- * does a failover of whole disks wait until a job is known to be dead. */
+/* A report may be some seconds old, so a VM that runs is held only by mixed
+ * disks. A failover of whole disks does not wait until a job is known to be
+ * dead. */
 static bool
 debt_holds_vm(const struct hostdebt *x, bool mends, const struct model *m)
 {
 	const struct vm *vm = debtindex_vm(m, x);
 	const uint32_t host = debtindex_host(m, x, x->d.host);
 
+	if (debtindex_runs_mixed(m, x))
+		return !mends;
 	if (x->is_ours || x->d.state == DEBT_PAID ||
 	    (vm != NULL && vm->ncopies > 0 && !model_vm_stale(m, vm)) ||
 	    (vm != NULL && host != MODEL_NONE && has_left_host(m, vm, host)))

@@ -152,6 +152,18 @@ runs_again(const struct model *m, const struct hostdebt *x)
 	return debtindex_state(m, x) != DEBT_HELD || age_s(m, x) > REPORT_S;
 }
 
+/* Mixed disks stay a debt until a person has accepted them. A report of a job
+ * that is at work may be older than the last change of its disks. */
+static bool
+is_paid(const struct model *m, const struct hostdebt *x)
+{
+	if (debtindex_runs_mixed(m, x))
+		return notice_find(m, NOTICE_INCIDENT_ACK, x->cluster,
+			   x->d.id) != NULL;
+	return runs_again(m, x) &&
+	    (x->d.disks != DEBT_MIXED || debtindex_state(m, x) != DEBT_HELD);
+}
+
 /* Whether the VM's host is about to report its file, which may be later than
  * the witness's. */
 static bool
@@ -222,8 +234,12 @@ review(struct debtor *k, const struct hostdebt *x, struct mono now)
 
 	if (awaits_own_host(k->m, x))
 		return;
-	if (state != DEBT_PAID && runs_again(k->m, x)) {
+	if (state != DEBT_PAID && is_paid(k->m, x)) {
 		d.state = DEBT_PAID;
+		change(k, x, d);
+	} else if (d.state == DEBT_DUE && debtindex_runs_mixed(k->m, x)) {
+		d.state =
+		    DEBT_LEFT; /* a payment would destroy its new writes */
 		change(k, x, d);
 	} else if (state != DEBT_PAID && d.owed != DEBT_NOTHING &&
 	    debtindex_is_waived(k->m, x) &&

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/devreach.h"
 #include "core/model/hostoff.h"
 #include "core/model/model_priv.h"
 #include "core/model/wanted.h"
@@ -240,6 +241,18 @@ debtindex_open(const struct model *m, const struct vm *vm)
 			x->d.made_s > worst->d.made_s))
 			worst = x;
 	return worst;
+}
+
+bool
+debtindex_runs_mixed(const struct model *m, const struct hostdebt *x)
+{
+	const struct vm *vm = debtindex_vm(m, x);
+	const uint32_t host = debtindex_host(m, x, x->d.host);
+
+	return x->d.disks == DEBT_MIXED && x->d.state != DEBT_PAID &&
+	    debtindex_state(m, x) != DEBT_HELD && vm != NULL &&
+	    vm->ncopies > 0 && !model_vm_stale(m, vm) && host != MODEL_NONE &&
+	    devreach_is_shared(m, vm, host, vm->host);
 }
 
 bool

@@ -43,6 +43,9 @@ debtindex_state(const struct model *m, const struct hostdebt *x);
  * newest; or NULL. */
 const struct hostdebt *
 debtindex_open(const struct model *m, const struct vm *vm);
+/* Whether its job is over, and something else has started its VM on the mixed
+ * disks. Only a person ends such a debt. */
+bool debtindex_runs_mixed(const struct model *m, const struct hostdebt *x);
 /* Whether the operator has stopped its VM since its job was made. */
 bool debtindex_is_waived(const struct model *m, const struct hostdebt *x);
 /* Whether an open debt says that the VM should run. */

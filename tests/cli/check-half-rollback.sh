@@ -19,6 +19,7 @@ install /dev/fd/0 "$bin/lvconvert" <<END
 : >$tmp/merged
 exec $tmp/lvconvert "\$@"
 END
+cp "$bin/lvconvert" "$tmp/failing"
 deck 1 c snapshot rollback web before --stop --yes
 for journal in kept lost; do
 	round="its journal is $journal"
@@ -33,11 +34,34 @@ round='the repair fails too'
 deck 1 c repair web --yes
 [ -z "$(domains alpha)" ] || unsafe 'web runs on half of a rollback'
 
+round='xl boots it all the same'
+at alpha 'xl create etc/web.cfg' || fail 'no boot'
+deck 4 c repair web --yes
+says err 'changed only in part; first run xendeck kill web'
+deck 6 c status
+says out '^problem +alarms +web runs on disks that the job'
+says out 'xendeck kill web'
+deck 0 c kill web --yes
+deck 4 c start web
+deck 1 c repair web --yes
+
 round='the repair works'
 mv "$tmp/lvconvert" "$bin"
 deck 0 c repair web --yes
+deck 0 c start web --if-needed
 has_guests alpha web
 same "$tmp/web-disk" /dev/alpha/web-disk
 same "$tmp/web-swap" /dev/alpha/web-swap
 ! compgen -G "$tmp/alpha/copies/debt.*" >/dev/null || fail 'a debt is left'
+
+round='the operator keeps the mixed disks'
+deck 0 c snapshot web again --yes
+mv "$bin/lvconvert" "$tmp"
+rm "$tmp/merged"
+cp "$tmp/failing" "$bin/lvconvert"
+deck 1 c snapshot rollback web again --stop --yes
+at alpha 'xl create etc/web.cfg' || fail 'no boot'
+deck 0 c acknowledge job-unfinished web
+deck 0 c stop web --yes
+deck 0 c start web
 exit $bad

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/actions/action.h"
 #include "core/base/mem.h"
 #include "core/commands/debtsteps.h"
 #include "core/jobs/debtor_priv.h"
@@ -165,9 +166,47 @@ static void
 run_again(struct scene *s)
 {
 	world_dom(&s->w, OWN, 7, 1, "db");
-	report(s, OWN, debt_at(1), EXPIRED_S);
-	report(s, WITNESS, debt_at(1), EXPIRED_S);
+	report(s, OWN, debt_at(0), EXPIRED_S);
+	report(s, WITNESS, debt_at(0), EXPIRED_S);
 	turn(s);
+}
+
+static void
+test_a_boot_on_mixed_disks_leaves_the_debt_to_a_person(void **state)
+{
+	struct scene *s = *state;
+	struct debt due = debt_at(1);
+
+	due.state = DEBT_DUE;
+	world_dom(&s->w, OWN, 7, 1, "db");
+	report(s, OWN, due, 0);
+	report(s, WITNESS, due, 0);
+	turn(s);
+	assert_int_equal(debtindex_find(s->w.model, ID)->d.state, DEBT_LEFT);
+	notice_apply(s->w.model,
+	    &(struct notice){ NOTICE_INCIDENT_ACK, 0, ID, "alice", INT64_MAX });
+	turn(s);
+	assert_int_equal(debtindex_find(s->w.model, ID)->d.state, DEBT_PAID);
+}
+
+static void
+test_a_rename_waits_for_the_payment(void **state)
+{
+	struct scene *s = *state;
+	struct debt due = debt_at(0);
+	struct action a;
+	struct err err;
+	struct plan p;
+
+	due.state = DEBT_DUE;
+	report(s, OWN, due, 0);
+	report(s, WITNESS, due, 0);
+	action_init(&a, ACTION_RENAME, model_vm_at(s->w.model, 0)->id);
+	a.arg = "other";
+	plan_init(&p);
+	assert_int_equal(action_plan(&p, &a, s->w.model, &err), -1);
+	assert_non_null(strstr(err.msg, "has left db down; first run xendeck"));
+	plan_free(&p);
 }
 
 static void
@@ -281,6 +320,8 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		SCENE(test_no_take_before_the_own_host_has_reported),
 		SCENE(test_a_take_in_a_partition_hides_no_changed_disk),
+		SCENE(test_a_boot_on_mixed_disks_leaves_the_debt_to_a_person),
+		SCENE(test_a_rename_waits_for_the_payment),
 		SCENE(test_a_paid_debt_leaves_no_file),
 		SCENE(test_a_paid_debt_outlasts_a_dying_witness),
 		SCENE(test_a_paid_debt_outlasts_a_read_only_witness),
