@@ -212,7 +212,7 @@ a_request_that_finds_a_lock_taken_is_repeated(void **state)
 static void
 only_a_slow_change_gives_up_its_lock(void **state)
 {
-	struct poollock lock = { files_lock(top, false, NULL), -1 };
+	struct poollock lock = { files_lock(top, false, NULL) };
 	const struct hostcall_how how = { .lock = &lock };
 
 	(void)state;
