@@ -49,6 +49,18 @@ subvolumes() { # DIRECTORY
 	done
 }
 
+# Reads tar's messages, and prints the files whose copies are inconsistent. That does
+# no harm to a directory, a log or a temporary file.
+torn_files() {
+	sed -n -e 's/^tar: \.\(.*\): file changed as we read it$/\1/p' \
+	    -e 's/^tar: \.\(.*\): File shrank by .*/\1/p' | while IFS= read -r path; do
+		case $path in
+		/var/log/* | /var/cache/* | /var/tmp/* | /tmp/* | */logs/*.log | *-json.log) ;;
+		*) [ -d "$path" ] || printf '%s\n' "$path" ;;
+		esac
+	done
+}
+
 mounts=$(LC_ALL=C.UTF-8 findmnt -lno FSTYPE,TARGET) || exit
 name_skipped "$mounts" >&2
 [ "${1-}" != look ] || exit 0
@@ -59,6 +71,13 @@ trees=$(printf '%s\n' "$mounts" | while read -r type target; do
 	[ "$type" != btrfs ] || subvolumes "$target" || exit
 done) || exit
 # tar exits with 1 when a file changed while it was read.
-printf '%s\n' "$trees" | LC_ALL=C tar -C / -cf - --one-file-system --numeric-owner --xattrs --sparse \
-    --warning=no-file-ignored --warning=no-file-changed --warning=no-file-removed --warning=no-xdev -T -
-[ $? -le 1 ]
+exec 3>&1
+said=$(printf '%s\n' "$trees" | LC_ALL=C tar -C / -cf - --one-file-system --numeric-owner --xattrs --sparse \
+    --quoting-style=literal --warning=no-file-ignored --warning=no-file-removed --warning=no-xdev -T - 2>&1 >&3)
+status=$?
+[ -z "$said" ] || printf '%s\n' "$said" | grep -v ': file changed as we read it$' >&2
+[ $status -le 1 ] || exit $status
+torn=$(printf '%s\n' "$said" | torn_files | head -n 5 | tr '\n' ' ')
+[ -n "$torn" ] || exit 0
+echo "the copy is torn, since these files changed while they were read: ${torn% }. Stop the services that write them, and import it again" >&2
+exit 1

@@ -235,6 +235,11 @@ a_machine_is_copied(void **state)
 	prepare(args);
 	contains(guest("/etc/fstab"), "/dev/sda1");
 	assert_string_equal(shell("cat trees"), "./\n./a b\n");
+	shell("echo 'printf \"tar: .%s: file changed as we read it\\n\" /etc "
+	      "/var/log/syslog $db >&2; exit 1' >end");
+	prepare(args);
+	shell("sed -i 's,$db,/var/lib/db/data,' end");
+	refused(args, "changed while they were read: /var/lib/db/data. Stop");
 	shell("echo 'printf \"tar: x: Cannot open\\ntar: Exiting with failure "
 	      "status\\n\" >&2; exit 2' >end");
 	refused(args, "x: Cannot open");
