@@ -797,7 +797,8 @@ static const struct conf_setting network[] = {
 	    .doc = "IPv4, such as 192.0.2.0/24. Without it, guests use DHCP." },
 	{ "range", CONF_TEXT, AT(conf_network, range), TEXT(64),
 	    .title = "Addresses for new VMs",
-	    .doc = "The addresses for new VMs, such as 192.0.2.100-192.0.2.199." },
+	    .doc = "The addresses for new VMs, such as 192.0.2.100-192.0.2.199. "
+		   "On a bridge, xendeck chooses none without it." },
 	{ "gateway", CONF_NAME, AT(conf_network, gateway), TEXT(64),
 	    .title = "Gateway",
 	    .doc = "The guests' default route; for routed, a host's address." },

@@ -57,6 +57,13 @@ propose(struct newvm *n, int i, const struct confnet_span *range,
 	char text[CONFNET_TEXT], address[NETSPEC_ADDRESS];
 	int skipped = 0;
 
+	/* A bridge has DHCP leases and machines that are switched off. */
+	if (net->type == NETWORK_BRIDGE && net->range == NULL)
+		return err_set(err, ERR_REFUSED,
+		    "--network: cannot know which addresses of %.60s are free. "
+		    "Give an address, or reserve some for VMs: xendeck network "
+		    "set %.60s --range FIRST-LAST",
+		    net->name, net->name);
 	for (int k = 0; k < n->nnics; k++)
 		if (str_same(n->nics[k].network_name, net->name))
 			skipped += n->nth + (k < i);

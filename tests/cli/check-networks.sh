@@ -32,6 +32,13 @@ for line in 'address 192.0.2.4/24' 'gateway 192.0.2.1' '192.0.2.2 192.0.2.53'; d
 create 4 two --network office
 says err 'no free address'
 create 0 two --network office -i dhcp --dry-run
+deck 0 c network add lan --bridge br7 --subnet 203.0.113.0/24
+create 4 two --network lan
+says err 'xendeck network set lan --range'
+create 0 two --network lan -i 203.0.113.9/24 --dry-run
+deck 0 c network set lan --range 203.0.113.10-203.0.113.20
+create 0 two --network lan --dry-run
+deck 0 c network remove lan --yes
 for wrong in '-i 10.0.0.1/24' '-i 192.0.2.1/24' '--bridge br0' '-i dhcp --network nowhere' '--network inner -i dhcp,2=10.8.0.200/24'; do
 	# shellcheck disable=SC2086
 	create 2 two --network office $wrong

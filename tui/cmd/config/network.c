@@ -104,7 +104,7 @@ static const struct verb_option options[] = {
 	{ "--subnet", NULL, "IP/N",
 	    "such as 192.0.2.0/24; by default guests use DHCP" },
 	{ "--range", NULL, "IP-IP",
-	    "the addresses for new VMs; by default all" },
+	    "the addresses for new VMs; if routed or nat, by default all" },
 	{ "--gateway", NULL, "IP",
 	    "the default route; for routed, a host's address" },
 	{ "--dns", NULL, "IP,...", "name servers" },
