@@ -94,23 +94,27 @@ fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
 	return files_remove_tree(unpacked, err);
 }
 
-/* Editing a guest helps only if something in it reads the edited files. One
- * that cannot be opened is most likely a cloud image. */
+/* The setup that is known to give each VM its own identity; NULL and why.
+ * Editing a guest helps only if something in it reads the edited files. */
 static const char *
-best_setup(const struct guestlook *look)
+best_setup(const struct guestlook *look, struct err *err)
 {
 	if (look->cloud_init)
 		return "cloud-init";
-	if (strcmp(look->system, "windows") == 0)
-		return "windows";
 	if (*look->uneditable == '\0' && look->own_network) {
 		puts("The guest does not run cloud-init, so the template's "
 		     "setup is debian.");
 		return "debian";
 	}
-	puts("warning: new VMs get their name, address and keys only if the "
-	     "guest has cloud-init; otherwise give --setup");
-	return "cloud-init";
+	err_set(err, ERR_FAILED,
+	    "its VMs could all start with the same name and address: %s",
+	    strcmp(look->system, "windows") == 0 ?
+		"cannot verify sysprep. If that has shut this Windows down, "
+		"give --setup windows" :
+		"found neither cloud-init nor network settings to edit. If it "
+		"has cloud-init, give --setup cloud-init; for plain copies, "
+		"--setup none");
+	return NULL;
 }
 
 static void
@@ -156,8 +160,8 @@ choose(struct taskrun *t, const char *image, const char **setup,
 	if (guestlook_disk(&look, t, image, err) != 0 ||
 	    check_boots(&look, *setup, *type, err) != 0)
 		return -1;
-	if (**setup == '\0')
-		*setup = best_setup(&look);
+	if (**setup == '\0' && (*setup = best_setup(&look, err)) == NULL)
+		return -1;
 	if (**type == '\0')
 		*type = look.type;
 	t->args.image.type = *type;

@@ -124,7 +124,7 @@ part_growth() {
 part_copies() {
 	run 'snapshot' snapshot db one --yes
 	run 'clone' clone db twin --keep-identity --no-start --yes
-	run 'template' template add gold --vm db --yes
+	run 'template' template add gold --vm db --setup none --yes
 }
 part_move() {
 	guest alpha mover

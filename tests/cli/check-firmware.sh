@@ -37,7 +37,9 @@ printf '\xeb\x52\x90-FVE-FS-' >"$tmp/windows.img"
 truncate -s 510 "$tmp/windows.img"
 printf '\x55\xaa' >>"$tmp/windows.img"
 truncate -s 4M "$tmp/windows.img"
-deck 0 c template add sealed "$tmp/windows.img"
+deck 1 c template add sealed "$tmp/windows.img"
+says err 'cannot verify sysprep.*--setup windows'
+deck 0 c template add sealed "$tmp/windows.img" --setup windows
 deck 0 c create -t sealed --on alpha --no-start desk
 says alpha/etc/desk.cfg '^viridian = 1'
 rm "$tmp/alpha/etc/desk.cfg"

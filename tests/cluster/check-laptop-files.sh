@@ -32,7 +32,7 @@ END
 
 say 'inputs'
 deck import disk.img one --no-start --yes || fail 'import fails'
-deck template add base disk.img --yes || fail 'template add fails'
+deck template add base disk.img --setup none --yes || fail 'template add fails'
 deck iso add cd.iso --dry-run || fail 'a dry run fails'
 deck iso add cd.iso --yes || fail 'iso add fails'
 on laptop cat disk.img | on "$guard" dd of=/home/admin/there.img status=none
