@@ -5,7 +5,9 @@
 #include "core/commands/unfinished.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/crash.h"
+#include "core/model/current.h"
 #include "core/model/defdiff.h"
+#include "core/model/defpending.h"
 #include "core/model/hoststate.h"
 #include "core/model/lost.h"
 #include "core/model/mirror.h"
@@ -162,6 +164,30 @@ judge_rules(struct status *s)
 	    "running against a hard placement rule", &broken);
 }
 
+/* Only xendeck's own starts write such a change first. */
+static void
+judge_missed_changes(struct status *s)
+{
+	struct status_group missed = { .n = 0 };
+
+	if (notice_next(s->m, NOTICE_PENDING, NULL) == NULL)
+		return;
+	FOR_EACH_VM (vm, s->m) {
+		bool lacks = false;
+
+		FOR_EACH_HOST (h, s->m)
+			lacks |= h->cluster == vm->cluster &&
+			    h->health == HOST_LIVE &&
+			    current_successor(s->m, vm, h->id) == MODEL_NONE &&
+			    defpending_lacks(s->m, vm, h->id);
+		if (lacks)
+			status_join(&missed, vm->name,
+			    (struct remedy){ REMEDY_CATCH_UP, .vm = vm });
+	}
+	status_add_group(s, GRADE_PROBLEM, "missed-change",
+	    "a host has missed a change of their definition", &missed);
+}
+
 void
 status_judge_vms(struct status *s)
 {
@@ -196,6 +222,7 @@ status_judge_vms(struct status *s)
 	status_add_group(s, GRADE_PROBLEM, "left-paused",
 	    "paused, but should run", &c.unreleased);
 	status_judge_autostart(s);
+	judge_missed_changes(s);
 	status_add_group(s, GRADE_HINT, "paused", "paused", &c.paused);
 	if (c.gaps[GAP_STRANDED].n + c.off.n == 0)
 		status_add_doubts(s);

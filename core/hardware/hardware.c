@@ -63,6 +63,7 @@ struct amount {
 	int64_t unit; /* of the keys */
 	int64_t was, was_max, now, now_max;
 	int64_t running; /* OBS_UNKNOWN without a domain */
+	bool is_tied;    /* the maximum follows the value down too */
 };
 
 static const char *
@@ -129,8 +130,9 @@ change_amount(struct hardware *h, struct amount *a, const struct xlcfg *cfg,
 	if (!given)
 		a->now = a->was > 0 ? a->was : a->now_max;
 	if (a->now_max == 0)
-		a->now_max =
-		    has_max && a->was_max > a->now ? a->was_max : a->now;
+		a->now_max = has_max && !a->is_tied && a->was_max > a->now ?
+		    a->was_max :
+		    a->now;
 	if (a->now > a->now_max)
 		return err_set(err, ERR_USAGE,
 		    "%s: %s is above the maximum of %s", a->what,
@@ -196,10 +198,11 @@ change_amounts(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 	const struct vm_copy *copy = vm_main(h->vm);
 	struct amount memory = { "memory", "memory", "maxmem", ACTION_MEMORY,
 		1024, h->d->mem_kb, h->d->maxmem_kb, c->mem_kb, c->maxmem_kb,
-		copy != NULL ? copy->mem_kb : OBS_UNKNOWN };
+		copy != NULL ? copy->mem_kb : OBS_UNKNOWN,
+		sizing_needs_all_memory(h->d) };
 	struct amount vcpus = { "vCPUs", "vcpus", "maxvcpus", ACTION_VCPUS, 1,
 		h->d->vcpus, h->d->vcpus_max, c->vcpus, c->vcpus_max,
-		copy != NULL ? copy->vcpus : OBS_UNKNOWN };
+		copy != NULL ? copy->vcpus : OBS_UNKNOWN, false };
 
 	if (change_amount(h, &memory, cfg, err) != 0 ||
 	    change_amount(h, &vcpus, cfg, err) != 0 || check_sizes(h, err) != 0)
@@ -212,8 +215,7 @@ change_amounts(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 		return err_set(err, ERR_REFUSED,
 		    "with a PCI device, an HVM guest needs --max-memory equal "
 		    "to its memory");
-	if (h->d->type != VM_TYPE_PV && memory.now < memory.now_max &&
-	    h->d->mem_kb == h->d->maxmem_kb) {
+	if (memory.is_tied && memory.now < memory.now_max) {
 		buf_puts(&h->out->told,
 		    "Warning: below its maximum memory, an HVM or PVH guest "
 		    "without a balloon driver crashes.\n");

@@ -145,6 +145,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	[REMEDY_COPY_DEFINITION] = { REMEDY_IS_COMMAND,
 	    .words = "def copy %Q --from %I --to %H",
 	    .note = "Its definition on %H still has its former disks" },
+	[REMEDY_CATCH_UP] = { REMEDY_IS_COMMAND, .words = "set %Q" },
 	[REMEDY_SET_MAX_LOSS] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --max-loss auto" },
 	[REMEDY_ANSWER_CONTROLLER] = { REMEDY_IS_MANUAL,

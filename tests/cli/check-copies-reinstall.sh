@@ -81,7 +81,7 @@ mv /dev/alpha/{root,sys}
 printf '#!/bin/sh\nsed -i s,/dev/alpha/root,/dev/alpha/sys, "$1"\n' >"$tmp/editor"
 chmod +x "$tmp/editor"
 EDITOR=$tmp/editor VISUAL=$tmp/editor ask 0 y -c "$tmp/c.conf" edit db
-deck 0 c set db --remove-disk xvdb --yes
+deck 0 c set db --remove-disk xvdb --lose-unwritten --yes
 deck 0 no-alpha start db --confirm-down db --yes
 says beta/etc/db.cfg '^disk = \[ ./dev/beta/root,raw,xvda,rw. \]'
 same /dev/beta/root "$tmp/was/good/root"

@@ -130,7 +130,7 @@ drbd_is beta db-xvdc 'Primary/Secondary UpToDate/UpToDate Connected'
 secret=$(sed -n 's/.*shared-secret "\(.*\)".*/\1/p' "$tmp/alpha/root/etc/drbd.d/xendeck-db-xvdc.res")
 [ ${#secret} = 32 ] || fail 'it has no secret'
 ! grep -rqF "$secret" "$XDG_STATE_HOME" "$tmp"/{out,err} || fail 'the secret was recorded'
-deck 0 c set db --remove-disk xvdc --yes
+deck 0 c set db --remove-disk xvdc --lose-unwritten --yes
 stop_db beta
 
 round='delete and undelete'

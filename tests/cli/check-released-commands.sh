@@ -10,6 +10,7 @@ cat tests/fixtures/released/*/commands.txt >"$tmp/lines"
 exhaustive || sed -i -E '/^. (shutdown|return|guard|relocate|destroy) /!d' "$tmp/lines"
 [ -s "$tmp/lines" ] || fail 'no commands'
 install -Dm 600 share/examples/simulator.conf "$tmp/cwd/old.conf"
+upgrade=$PWD/share/doc/upgrade.md
 cd "$tmp/cwd" || exit 1
 expect 0 --demo record --for 5s old.jsonl
 expect 0 --demo plan evacuate habicht -o old.plan
@@ -21,6 +22,12 @@ while read -r released name <&3; do
 	code=0
 	rm -f new.*
 	eval "timeout 120 \"\$build/xendeck\" --demo $name" >"$tmp/out" 2>"$tmp/err" || code=$?
+	# What has become a risk runs with its option, which the upgrade guide must name.
+	option=$(sed -n 's/.*To accept that risk, add //p' "$tmp/err")
+	if [ "$released:$code" = 0:4 ] && [ -n "$option" ] && grep -qF -e "$option" "$upgrade"; then
+		code=0
+		eval "timeout 120 \"\$build/xendeck\" --demo $name ${option//$'\n'/ }" >"$tmp/out" 2>"$tmp/err" || code=$?
+	fi
 	lacks err 'unknown (command|option)|unrecognized option|takes no value|^usage:'
 	# What was a usage error may have become possible.
 	[ "$released:$code" != 2:0 ] || continue

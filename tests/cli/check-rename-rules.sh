@@ -75,7 +75,7 @@ says err 'warning: Cannot save the settings'
 says err 'match = "shop"'
 
 round='a new disk inherits no exclusion'
-deck 0 c set db --remove-disk xvdb --yes
+deck 0 c set db --remove-disk xvdb --lose-unwritten --yes
 deck 0 c set db --add-disk 1M --yes
 deck 0 c backup create db
 says out 'store /dev/alpha/db-xvdc'

@@ -62,7 +62,7 @@ define 51712
 runs alpha web
 echo "{\"pdev_path\": \"$tmp/raw/system.img\", \"vdev\": \"xvda\", \"format\": \"raw\", \"readwrite\": 1}" >"$tmp/alpha/disks.web"
 echo 'the guest still uses it' >"$tmp/alpha/fail.block-detach"
-add 1 --remove-disk 51712
+add 1 --remove-disk 51712 --lose-unwritten
 [ "$(count alpha 'fail block-detach')" = 1 ] || fail 'it did not try to detach the disk'
 untouched
 

@@ -19,7 +19,9 @@ says err '^Warning: web1 loses more than half'
 says err '^NIC: add mac=.*,bridge=xenbr0,ip=192.0.2.9'
 demo 0 web1 --grow-disk +10G --remove-nic 0 --vcpus 2 --yes
 says err '^disk xvda: .* -> '
-demo 0 web1 --remove-disk xvda --yes
+demo 4 web1 --remove-disk xvda --yes
+says err 'Risk: web1 is running, and loses its unwritten data'
+demo 0 web1 --remove-disk xvda --lose-unwritten --yes
 says err '/dev/vgs/web1 is set aside'
 demo 0 win-ad1 --boot 'cdrom, disk' --dry-run
 says err 'boot order: .* -> dc, at the next start'
@@ -137,6 +139,9 @@ has beta '^memory = 256 # as agreed$'
 has gamma '^memory = 128'
 
 configure "$port"
+deck 6 c status
+says out 'missed a change of their definition: web'
+says out 'xendeck set web$'
 deck 0 c start web --on gamma --yes
 has gamma '^memory = 256 # as agreed$'
 has gamma '^vcpus = 2$'

@@ -210,7 +210,7 @@ STEPS = [
     (2, command("move $vm --to $other", "move", "$vm $other .*")),
     (3, command("rename $vm $name", "rename", "$name .*")),
     (3, command("set $vm --add-disk 1G", "change")),
-    (1, command("set $vm --remove-disk xvdb", "change")),
+    (1, command("set $vm --remove-disk xvdb --lose-unwritten", "change")),
     (1, command("set $vm --grow-disk-by xvda=1G", "change")),
     (1, command("set $vm --add-nic xenbr0 --memory 1G", "change")),
     (2, command("snapshot $vm $label", "snapshot")),

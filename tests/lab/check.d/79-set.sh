@@ -41,7 +41,7 @@ check "and both vCPUs" says '^new-set +[0-9]+ +96 +2 ' on beta xl list new-set
 check "the disk grows" ends 0 'xvda: 16M -> 24M' xd set new-set --grow-disk +8M
 check "the guest sees that at its next read" console_says beta new-set \
     'dd if=/dev/xvda of=/dev/null bs=1M; sleep 3; echo size-$(cat /sys/block/xvda/size)' size-49152
-check "disk and NIC are removed" ends 0 'is set aside' xd set new-set --remove-disk xvda --remove-nic 0 --yes
+check "disk and NIC are removed" ends 0 'is set aside' xd set new-set --remove-disk xvda --remove-nic 0 --lose-unwritten --yes
 check "from the guest" not says /vbd/ on beta xl block-list new-set
 check "and from the definitions" not on alpha "grep -E 'xvda|mac=' /etc/xen/new-set.cfg"
 check "but the volume is kept" says 'deleted.new-set-xvda' on alpha lvs

@@ -30,6 +30,8 @@ static const struct verb_option options[] = {
 	    "such as 10G, or xvdb=10G if it has several disks" },
 	{ "--remove-disk", NULL, "DISK",
 	    "its volume is set aside, not destroyed" },
+	{ "--lose-unwritten", NULL, NULL,
+	    "remove that disk although the guest may have it mounted" },
 	{ "--cd", NULL, "ISO|none", "the disc in an HVM guest's drive" },
 	{ "--add-nic", NULL, "BRIDGE",
 	    "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
