@@ -236,6 +236,9 @@ replace(struct guestfs *g, struct guestnet_files *f, struct guestnet_new *n,
 		f->idle_networkd, err) != 0)
 		return -1;
 	printf("wrote the network settings for %s\n", systems[f->system]);
+	if (f->guessed && guestnet_stale_is_fatal(g))
+		return err_set(err, ERR_FAILED,
+		    "it has no known network system");
 	if (f->guessed)
 		puts("warning: found neither ifupdown nor another known "
 		     "network system in the guest, so it may ignore them");

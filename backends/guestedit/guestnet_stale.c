@@ -8,25 +8,28 @@
 
 #include "backends/guestedit/guestedit.h"
 #include "core/base/globs.h"
+#include "core/base/str.h"
 
 enum { FILES_PER_PLACE = 64 };
 
 static const struct place {
 	const char *directory, *patterns;
+	bool sets_address; /* or only uses it */
 } places[] = {
-	{ "/etc", "rc.local crontab dnsmasq.conf nftables.conf" },
-	{ "/etc/conf.d", "net" },
-	{ "/etc/default", "grub" },
-	{ "/etc/dhcp", "dhclient.conf" },
-	{ "/etc/initramfs-tools", "initramfs.conf" },
-	{ "/etc/iptables", "rules.v[46]" },
-	{ "/etc/keepalived", "*.conf" },
-	{ "/etc/netctl", "*" },
-	{ "/etc/network/if-up.d", "*" },
-	{ "/etc/NetworkManager/dispatcher.d", "*" },
-	{ "/etc/rc.d", "rc.local rc.inet1.conf" },
-	{ "/etc/ssh", "sshd_config" },
-	{ "/etc/systemd/system", "*.service" },
+	{ "/etc", "rc.local crontab", true },
+	{ "/etc", "dnsmasq.conf nftables.conf", false },
+	{ "/etc/conf.d", "net", true },
+	{ "/etc/default", "grub", true },
+	{ "/etc/dhcp", "dhclient.conf", true },
+	{ "/etc/initramfs-tools", "initramfs.conf", true },
+	{ "/etc/iptables", "rules.v[46]", false },
+	{ "/etc/keepalived", "*.conf", true },
+	{ "/etc/netctl", "*", true },
+	{ "/etc/network/if-up.d", "*", true },
+	{ "/etc/NetworkManager/dispatcher.d", "*", true },
+	{ "/etc/rc.d", "rc.local rc.inet1.conf", true },
+	{ "/etc/ssh", "sshd_config", false },
+	{ "/etc/systemd/system", "*.service", true },
 };
 
 /* As a whole address, and not in a comment. */
@@ -46,37 +49,55 @@ mentions(const char *text, const char *address)
 	return false;
 }
 
-static void
+/* Returns whether it has one. */
+static bool
 search_file(struct guestfs *g, const char *path, const char *old,
     const char *kept)
 {
 	struct err unreadable;
 	const char *text = guestfs_read(g, path, &unreadable);
+	bool found = false;
 
 	for (; text != NULL && *old != '\0'; old += strspn(old, ",")) {
 		const char *address = arena_strndup(&g->run->mem, old,
 		    strspn(old, "0123456789abcdefABCDEF.:"));
 
 		if (globs_match("[1-9]*.*.*.?* ?*:?*", address) &&
-		    !mentions(kept, address) && mentions(text, address))
+		    !mentions(kept, address) && mentions(text, address)) {
 			printf("warning: %s still has the old address %s\n",
 			    path, address);
+			found = true;
+		}
 		old += strcspn(old, ",");
 	}
+	return found;
 }
 
-static void
+static int
 search_place(struct guestfs *g, const struct place *p, const char *old,
-    const char *kept)
+    const char *kept, struct err *err)
 {
 	struct err unreadable;
 	const char *const *name = guestfs_names(g, p->directory, &unreadable);
 
-	for (int n = 0; name != NULL && *name != NULL; name++)
-		if (globs_match(p->patterns, *name) && n++ < FILES_PER_PLACE)
-			search_file(g,
-			    taskrun_text(g->run, "%s/%s", p->directory, *name),
-			    old, kept);
+	for (int n = 0; name != NULL && *name != NULL; name++) {
+		const char *path;
+
+		if (!globs_match(p->patterns, *name) || n++ >= FILES_PER_PLACE)
+			continue;
+		path = taskrun_text(g->run, "%s/%s", p->directory, *name);
+		if (search_file(g, path, old, kept) && p->sets_address &&
+		    guestnet_stale_is_fatal(g))
+			return err_set(err, ERR_FAILED,
+			    "%.200s still has the old address", path);
+	}
+	return 0;
+}
+
+bool
+guestnet_stale_is_fatal(const struct guestfs *g)
+{
+	return str_same(g->run->args.image.kind, "starting");
 }
 
 static int
@@ -109,7 +130,8 @@ guestnet_stale(struct guestfs *g, const struct guestnet_old *old,
 
 	netspec_addresses(kept, net);
 	for (size_t i = 0; i < sizeof places / sizeof *places; i++)
-		if (old->addresses[0] != '\0')
-			search_place(g, &places[i], old->addresses, kept);
+		if (old->addresses[0] != '\0' &&
+		    search_place(g, &places[i], old->addresses, kept, err) != 0)
+			return -1;
 	return clear_dhcpcd(g, err);
 }

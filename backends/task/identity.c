@@ -94,14 +94,17 @@ edit(struct taskrun *t, const struct disk *d, const char *was, struct err *err)
 	    tool_run(TOOL_ARGV("cp", "--reflink=auto", "--", was, image), NULL,
 		NULL, COPY_STALL_MS, err) != 0)
 		return -1;
-	if (!t->args.image.optional)
-		return guestsetup_apply(t, image, keys, err) == 0 ?
-		    write_back(t, d, was, image, err) :
-		    -1;
 	if (guestsetup_apply(t, image, keys, &why) == 0)
 		return write_back(t, d, was, image, err);
 	if (tool_check_cancel(err) != 0)
 		return -1;
+	if (str_same(t->args.image.kind, "starting"))
+		return err_set(err, why.kind,
+		    "%s could start with the identity of its original: %.340s; "
+		    "add --no-start",
+		    t->args.name, why.msg);
+	if (!t->args.image.optional)
+		return err_set(err, why.kind, "%s", why.msg);
 	printf("warning: %s keeps the identity and address of its original: "
 	       "%s\n",
 	    t->args.name, why.msg);
@@ -156,7 +159,8 @@ edit_unless_seeded(struct taskrun *t, const struct disk *d, struct err *err)
  * machine ID, SSH host keys and network. With `optional`, a guest that cannot
  * be edited stays a plain copy, and the step reports that. With the `setup`
  * cloud-init, the clone has a new seed disk. A disk of the `kind` encrypted is
- * then never written to a file on this machine. */
+ * then never written to a file on this machine. With the `kind` starting, the
+ * step fails if the guest may keep its old address. */
 int
 identity_step(struct taskrun *t, struct err *err)
 {

@@ -5,12 +5,14 @@
 
 #include <string.h>
 
+#include "core/actions/sizing.h"
 #include "core/base/mem.h"
 #include "core/base/nextcommand.h"
 #include "core/base/str.h"
 #include "core/model/bridge.h"
 #include "core/pools/privacy.h"
 #include "core/pools/vmdisk.h"
+#include "core/safety/start_risk.h"
 #include "core/storage/snapshot.h"
 #include "core/xen/xlcfg.h"
 #include "core/xen/xlpatch.h"
@@ -25,6 +27,7 @@ struct cloning {
 	const char *asked; /* guest_option, before it inherits any */
 	char edited_path[DISK_PATH_MAX]; /* of its copy, while the task runs */
 	bool live;
+	bool is_twin; /* it may keep the identity of its original */
 };
 
 static bool
@@ -91,7 +94,8 @@ put_changes(struct buf *patch, const struct newvm *n, const struct def *d)
 		xlpatch_number(patch, "memory", n->mem_kb / 1024);
 	if (n->maxmem_kb > 0)
 		xlpatch_number(patch, "maxmem", n->maxmem_kb / 1024);
-	else if (n->mem_kb > d->maxmem_kb)
+	else if (n->mem_kb > d->maxmem_kb ||
+	    (n->mem_kb > 0 && sizing_needs_all_memory(d)))
 		xlpatch_text(patch, "maxmem", NULL);
 	if (n->vcpus > 0)
 		xlpatch_number(patch, "vcpus", n->vcpus);
@@ -159,6 +163,17 @@ why_unchanged(const struct cloning *k)
 	return vmdisk_root(k->def) == NULL ? "it has no root disk" : NULL;
 }
 
+/* Only --keep-identity starts such a clone. */
+static void
+become_twin(struct cloning *k)
+{
+	k->is_twin = true;
+	if (!k->n->start || k->c->keep_identity)
+		return;
+	k->n->start = false;
+	newvm_tell(k->n, "So %s stays stopped until you start it.", k->n->name);
+}
+
 static int
 keep_identity(struct cloning *k, const char *why, struct err *err)
 {
@@ -174,6 +189,7 @@ keep_identity(struct cloning *k, const char *why, struct err *err)
 	    "Inside, the clone keeps the host name, IP address and SSH "
 	    "host keys of %s, because %s.",
 	    k->def->name, why);
+	become_twin(k);
 	return 0;
 }
 
@@ -230,13 +246,15 @@ choose_setup(struct cloning *k, struct err *err)
 	if (windows && k->live)
 		return keep_identity(k, "Windows was not shut down by sysprep",
 		    err);
-	if (windows)
-		newvm_tell(n,
-		    "Windows takes its new name and address only if "
-		    "%s was shut down by sysprep.",
-		    k->def->name);
-	else
+	if (!windows) {
 		k->edited = vmdisk_root(k->def);
+		return 0;
+	}
+	newvm_tell(n,
+	    "Windows takes its new name and address only if %s was shut down "
+	    "by sysprep.",
+	    k->def->name);
+	become_twin(k);
 	return 0;
 }
 
@@ -314,7 +332,7 @@ add_snapshots(struct cloning *k, struct err *err)
 	return 0;
 }
 
-/* Beside its running original, it must not start with that one's address. */
+/* It must not start with its original's address. */
 static void
 add_identity(struct cloning *k)
 {
@@ -323,9 +341,9 @@ add_identity(struct cloning *k)
 				->args;
 
 	STEP_PUT(args, .path = k->edited_path, .format = k->edited->format,
-	    .image.setup = "clone");
-	if (k->asked == NULL && !(k->live && k->n->start))
-		STEP_PUT(args, .image.optional = true);
+	    .image.setup = "clone",
+	    .image.kind = k->n->start ? "starting" : NULL,
+	    .image.optional = k->asked == NULL && !k->n->start);
 }
 
 /* The step edits the disk only if cloud-init is not enabled in it. */
@@ -336,9 +354,10 @@ add_seeded_identity(struct cloning *k)
 	    &task_step(&k->n->task, TASK_PREPARE, TASKSTEP_IDENTITY,
 		"give %s its own identity, unless cloud-init will", k->n->name)
 		 ->args;
+	const char *kind = k->n->start ? "starting" : NULL;
 
 	STEP_PUT(args, .path = k->edited_path, .format = k->edited->format,
-	    .image.kind = is_edited_encrypted(k) ? "encrypted" : NULL,
+	    .image.kind = is_edited_encrypted(k) ? "encrypted" : kind,
 	    .image.optional = !k->n->start);
 }
 
@@ -445,6 +464,8 @@ plan_all(struct plan *p, struct cloning *k, struct buf *patch, struct err *err)
 		return -1;
 	inherit_routes(k);
 	newvm_put_routes(patch, &n->net);
+	xlpatch_text(patch, START_RISK_TWIN_OF,
+	    k->is_twin ? k->def->name : NULL);
 	if (newvm_network(n, k->m, err) != 0 ||
 	    newvm_copy_text(n, k->def, k->m, err) != 0 ||
 	    xlpatch_apply(&n->text, patch->p, err) != 0 ||

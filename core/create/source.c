@@ -426,6 +426,47 @@ tell_template(struct newvm *n, const struct create *c)
 		    c->template, own);
 }
 
+/* Whether it has a MAC address of its export. */
+static bool
+keeps_mac(const struct newvm *n, const struct sourceinfo *s)
+{
+	for (size_t i = 0; i < s->nnics && i < NETSPEC_NICS; i++)
+		if (n->nics[i].mac == s->nics[i].mac)
+			return true;
+	return false;
+}
+
+/* Nothing shows whether the machine that a source was made of still runs. */
+static void
+declare_twin(struct newvm *n, const struct create *c)
+{
+	const char *own = c->template_setup;
+	bool is_plain = str_same(c->setup, "none");
+	bool is_kept = str_same(c->setup, "import") && !n->net.addressed;
+
+	if (!n->start || c->iso != NULL ||
+	    str_begins(c->image != NULL ? c->image : "", "debootstrap:"))
+		return;
+	if (c->template != NULL &&
+	    (is_plain ||
+		(str_same(c->setup, "cloud-init") &&
+		    (str_same(own, "debian") || str_same(own, "opensuse")))))
+		risks_add(&n->task.risks, RISK_TWIN,
+		    "with setup %s, %.64s may start with the name and address "
+		    "inside template %.64s, as may each other VM from it. "
+		    "--no-start leaves it stopped",
+		    c->setup, n->name, c->template);
+	else if (is_plain || is_kept || keeps_mac(n, c->facts))
+		risks_add(&n->task.risks, RISK_TWIN,
+		    "%.64s would start with the addresses of the machine that "
+		    "it is a copy of, which may still run. --no-start leaves "
+		    "it stopped%s",
+		    n->name,
+		    is_plain ?
+			"" :
+			", and --address with --mac new gives it its own");
+}
+
 static void
 tell_nics(struct newvm *n, const struct create *c)
 {
@@ -496,6 +537,7 @@ create_check(struct newvm *n, const struct create *c, const struct model *m,
 {
 	if (check_setup(n, c, err) != 0 || check_networks(n, c, err) != 0)
 		return -1;
+	declare_twin(n, c);
 	tell_identity(n, c);
 	tell_boot(n, c);
 	tell_windows(n, c);

@@ -356,8 +356,7 @@ note_save(const struct recording *x, const struct job_step *s)
 
 	if (r->name == NULL || s->result == STEP_SKIPPED)
 		return;
-	if (r->op == REQ_SAVE && stops(r) && s->result == STEP_DONE &&
-	    x->job->goal != NULL)
+	if (r->op == REQ_SAVE && stops(r) && s->result == STEP_DONE)
 		decide(x, NOTICE_SAVED, r, r->arg);
 	else if (stops(r) || taskstep_of(r)->replaces_disk ||
 	    (starts(r) &&

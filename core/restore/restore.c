@@ -16,11 +16,13 @@
 #include "core/restore/boot_files.h"
 #include "core/restore/restore_priv.h"
 #include "core/restore/restoretest.h"
+#include "core/safety/start_risk.h"
 #include "core/storage/backup_current.h"
 #include "core/storage/backup_repair.h"
 #include "core/storage/storenews.h"
 #include "core/xen/defidentity.h"
 #include "core/xen/defread.h"
+#include "core/xen/xlpatch.h"
 
 const struct manifest *
 restore_manifest(const struct model *m, const char *vm, const char *id,
@@ -487,6 +489,19 @@ check_beside_original(const struct newvm *n, const struct manifest *x,
 	    n->name, original->name);
 }
 
+/* So that each later start is checked too. */
+static int
+mark_twin(struct newvm *n, const char *original, struct err *err)
+{
+	struct buf patch = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	xlpatch_text(&patch, START_RISK_TWIN_OF, original);
+	rc = xlpatch_apply(&n->text, patch.p, err);
+	buf_free(&patch);
+	return rc;
+}
+
 int
 restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
     const struct revive *how, struct err *obstacle, const struct model *m,
@@ -499,7 +514,8 @@ restore_new(struct plan *p, struct newvm *n, const struct manifest *x,
 	n->lost = is_itself ? lost_find(m, n->cluster, n->name) : NULL;
 	n->restores = true;
 	n->start = false;
-	if (restore_prepare(n, x, p, m, err) != 0)
+	if (restore_prepare(n, x, p, m, err) != 0 ||
+	    (!is_itself && mark_twin(n, x->vm, err) != 0))
 		return -1;
 	fit.start = n->start = judge_start(n, p, how->start, obstacle, m);
 	if (n->start && !is_itself && !n->is_isolated &&

@@ -36,6 +36,22 @@ inside twin.img /etc/machine-id && lacks out 0123456789abcdef
 mkdir "$tmp/twin" && debugfs -R "rdump /etc $tmp/twin" "$tmp/twin.img" &>/dev/null
 grep -rqF 192.0.2.6/24 "$tmp/twin/etc/network" || fail 'the clone lacks its address'
 
+round='a clone that may keep the old address does not start'
+cp "$tmp/alpha/etc/old.cfg" "$tmp/old.cfg"
+sed -i -E '/^(kernel|bootloader|vif) /d' "$tmp/alpha/etc/old.cfg"
+echo 'kernel = "/bin/true"' >>"$tmp/alpha/etc/old.cfg"
+deck 1 c clone old blind --yes
+says err 'could start with the identity.*no known network system.*--no-start'
+echo 'ip address add 192.0.2.5/24 dev eth0' >"$tmp/rc.local"
+cp "$tmp/disk.img" "$tmp/stale.img"
+debugfs -w -R "write $tmp/rc.local /etc/rc.local" "$tmp/stale.img" &>/dev/null
+qemu-img convert -O qcow2 "$tmp/stale.img" "$tmp/qcow/old-disk.qcow2"
+deck 1 c clone old stale --yes
+says err 'could start with the identity.*rc.local still has the old address'
+qemu-img convert -O qcow2 "$tmp/disk.img" "$tmp/qcow/old-disk.qcow2"
+cp "$tmp/old.cfg" "$tmp/alpha/etc/old.cfg"
+round=
+
 # The root is the second disk.
 deck 0 c template add base --vm old --all-disks
 says err 'xvda1 becomes xvdb'

@@ -81,7 +81,7 @@ deck 0 c rename db orders --yes
 deck 4 c restore orders --yes
 says err 'xendeck rename orders db'
 deck 0 c rename orders db --yes
-deck 0 c restore db --yes
+deck 0 c restore db --stale --yes
 
 again 'a host has missed a new shared disk, and the journal is lost'
 truncate -s 1M "$tmp"/{root,data}

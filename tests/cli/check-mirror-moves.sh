@@ -90,7 +90,7 @@ is_primary_on beta
 deck 0 c reboot db --cold --yes
 deck 0 c save db "$tmp/saved" --yes
 at alpha drbdadm primary data
-deck 0 c restore db "$tmp/saved" --on beta --yes
+deck 0 c restore db "$tmp/saved" --stale --on beta --yes
 is_primary_on beta
 
 round='a side is behind'

@@ -25,6 +25,13 @@ expect 4 --demo=pair rewind web1 --to 2h --as copy --start --yes
 says err 'address of web1, which is running.*--isolated'
 expect 4 --demo=pair backup restore web1 --as copy --start --yes
 expect 0 --demo=pair rewind web1 --to 2h --as copy --isolated --start --dry-run
+expect 0 --demo=sandbox backup restore web1 --as copy --yes
+expect 4 --demo=sandbox start copy --yes
+says err 'Risk: copy would run beside web1'
+expect 0 --demo=sandbox start copy --keep-identity --dry-run --yes
+expect 0 --demo=sandbox stop web1 --yes
+expect 0 --demo=sandbox start copy --dry-run --yes
+expect 4 --demo=sandbox start web1 copy --dry-run --yes
 
 round='a surge that somebody has acknowledged'
 expect 0 --demo=pair rewind db1

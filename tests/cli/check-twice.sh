@@ -70,7 +70,7 @@ run 2 set web1 --add-disk /dev/sda=1G
 same set web1 --add-disk xvdc=1G --grow-disk xvda=9G
 state > "$tmp/out"
 says out 'web1,9437184'
-same set web1 --remove-disk xvdc --remove-nic $mac
+same set web1 --remove-disk xvdc --lose-unwritten --remove-nic $mac
 state > "$tmp/out"
 lacks out "mac=$mac|,xvdc"
 exhaustive || exit 0
@@ -143,7 +143,7 @@ run 0 stop new
 once 4 relocate new --to falke
 same template add own disk.img --setup none
 same template delete own
-same import disk.img imported --setup none --type hvm --on adler
+same import disk.img imported --keep-identity --setup none --type hvm --on adler
 vm=imported
 same iso add disc.iso
 same iso copy disc.iso

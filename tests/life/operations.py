@@ -381,7 +381,7 @@ def reboot_hosts(walk):
     for vm in ran:
         if not running(walk, vm):
             require(not vm.starts_at_boot, f"{vm.name} no longer starts at boot")
-            walk.insist("start", vm.name, "--yes")
+            walk.insist("start", vm.name, "--lose-unwritten", "--yes")
     require(sorted(domain.name for domain in walk.world.domains()) == sorted(vm.name for vm in ran),
             "other VMs run than before the reboot")
 
@@ -461,7 +461,7 @@ def follow_alarms(walk, _):
 # Weight, the VMs that it suits (None if it needs no VM), and what it does.
 OPERATIONS = [
     (6, None, create),
-    (14, stopped, command("start $vm --yes")),
+    (14, stopped, command("start $vm --lose-unwritten --yes")),
     (6, living, command("start $vm --on $host --yes")),
     (2, stopped, command("start $vm --on $other --with-disks --yes")),
     (8, protected, start_on_replica),
@@ -473,7 +473,7 @@ OPERATIONS = [
     (1, running, command("pause $vm --yes")),
     (8, paused, command("unpause $vm --yes")),
     (1, alone, command("save $vm --yes")),
-    (10, saved, command("restore $vm --yes")),
+    (10, saved, command("restore $vm --stale --yes")),
     (3, alone, command("migrate $vm --to $other --yes")),
     (2, alone, command("migrate $vm --to $other --with-disks --yes")),
     (1, living, command("move $vm --to $other --yes")),
@@ -489,7 +489,7 @@ OPERATIONS = [
     (1, replicated, command("replica delete $vm --yes")),
     (2, living, command("set $vm --memory $memory --yes")),
     (1, living, command("set $vm --add-disk 4M --yes")),
-    (1, several_disks, command("set $vm --remove-disk $disk --yes")),
+    (1, several_disks, command("set $vm --remove-disk $disk --lose-unwritten --yes")),
     (1, living, command("set $vm --grow-disk $growth --yes")),
     (3, living, insert_cd),
     (1, living, give_firmware),

@@ -11,6 +11,7 @@
 
 #include "core/jobs/jobs.h"
 #include "core/base/mem.h"
+#include "core/model/notice.h"
 #include "tests/lib/scene.h"
 #include "tui/console/app_action.h"
 #include "tests/lib/scene_look.h"
@@ -493,8 +494,6 @@ earlier_consoles_saved(void **state)
 	typed_is("/srv/old.save");
 	assert_true(scene_shows(&s, "Saved on alpha."));
 	assert_false(scene_shows(&s, "It has run since"));
-	scene_press(&s, "<Esc>:start old-mail<Enter>");
-	assert_true(scene_shows(&s, "old-mail was saved to /srv/old.save"));
 }
 
 static void
@@ -569,14 +568,18 @@ an_older_job_started_it_later(void **state)
 static void
 start_tells_of_a_saved_state(void **state)
 {
+	struct notice saved;
+
 	(void)state;
 	scene_job_saves(&s, ALPHA, "web1", "/srv/w.save");
 	scene_pass(&s, 20, 0xf);
+	saved = notice_now(s.model, NOTICE_SAVED, 0, "web1", "/srv/w.save");
+	notice_apply(s.model, &saved);
 	scene_press(&s, ":web1<Enter>u");
-	assert_int_equal(stage(), ACT_ASK);
-	assert_true(scene_shows(&s, "web1 was saved to /srv/w.save on alpha"));
+	assert_int_equal(stage(), ACT_CONFIRM);
+	assert_true(scene_shows(&s, "web1 was saved to /srv/w.save"));
 	assert_null(s.app.fx.plan);
-	scene_press(&s, "y");
+	scene_press(&s, "unwritten<Enter>");
 	assert_non_null(s.app.fx.plan);
 }
 

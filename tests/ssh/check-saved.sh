@@ -29,7 +29,9 @@ deck 0 c save web2 --yes
 deck 0 c restore 'web*' --dry-run
 says out 'h1: restore .* xl restore -p /var/lib/xen/web1-.*\.save'
 says out 'h2: restore .* xl restore -p /var/lib/xen/web2-.*\.save'
-deck 0 c restore 'web*' --yes
+deck 4 c restore 'web*' --yes
+says err "Risk: .* xl's logs are not readable"
+deck 0 c restore 'web*' --stale --yes
 [ "$(domains h1)+$(domains h2)" = 'web1 -b----,+web2 -b----,' ] ||
     fail "h1 has $(domains h1) and h2 has $(domains h2)"
 
@@ -43,9 +45,9 @@ says err 'web2 has run since it was saved to /var/lib/xen/web2-.*\.save on h2'
 one_sentence
 file=$(sed -n 's/.* saved to \([^ ]*\) on .*/\1/p' "$tmp/err")
 deck 4 c restore web2 "$file" --yes
-says err 'omit --yes to confirm interactively'
+says err 'To accept that risk, add --stale'
 [ "$(domains h2)" = '' ] || fail 'it goes on from there'
-ask 0 yes -c "$tmp/c.conf" restore web2 "$file"
-says out 'web2 has run since'
+ask 0 stale -c "$tmp/c.conf" restore web2 "$file"
+says out 'not its last known state'
 [ "$(domains h2)" = 'web2 -b----,' ] || fail 'it does not go on from there'
 exit $bad

@@ -136,8 +136,6 @@ begin(struct app *a, const char *arg)
 	a->ui.menu = MENU_NONE;
 	switch (action_infos[x->order.action.kind].arg) {
 	case ARG_NONE:
-		if (x->order.action.kind == ACTION_START)
-			app_action_saves_tell(a);
 		app_action_list_and_ask(a);
 		break;
 	case ARG_HOST:

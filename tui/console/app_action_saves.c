@@ -1,5 +1,4 @@
-/* What VMs were saved to matters to who starts one, which may be meant to go on from
- * there, and to who restores one and does not know the file by heart. */
+/* Offers the files that a VM was saved to, to who restores it. */
 #include "tui/console/app_action_saves.h"
 
 #include <stdio.h>
@@ -7,42 +6,6 @@
 
 #include "tui/console/app_cmd.h"
 #include "tui/session/vmsaves.h"
-
-/* --- Started afresh --------------------------------------------------------------- */
-
-void
-app_action_saves_tell(struct app *a)
-{
-	struct act *x = &a->ui.act;
-	size_t len = strlen(x->apart), n = 0;
-	const char *name = "", *gap = len > 0 ? " " : "";
-	struct vmsave save = { .path = NULL };
-	struct vmsaves saves;
-
-	for (size_t i = x->order.n; i-- > 0;) {
-		vmsaves_find(&saves, a->jobs, &a->past, a->model, x->order.v[i].vm);
-		if (vmsaves_fresh(&saves) == NULL)
-			continue;
-		save = *vmsaves_fresh(&saves);
-		name = model_vm(a->model, x->order.v[i].vm)->name;
-		n++;
-	}
-	if (n == 0)
-		return;
-	if (n == 1)
-		snprintf(x->apart + len, sizeof x->apart - len, "%s%.100s was "
-		    "saved to %.120s on %.60s: start ignores that state, "
-		    ":restore resumes it.", gap, name, save.path,
-		    model_host(a->model, save.host)->name);
-	else
-		snprintf(x->apart + len, sizeof x->apart - len, "%s%zu of "
-		    "them, such as %.100s, were saved: start ignores that "
-		    "state, :restore resumes it.", gap, n, name);
-	x->afresh = len == 0;
-	x->insist |= !x->yes;
-}
-
-/* --- Restored --------------------------------------------------------------------- */
 
 /* Of several VMs each has its own. */
 static bool

@@ -4,12 +4,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* What VMs were saved to (tui/session/vmsaves.h), where ui.act starts or restores them. */
+/* What VMs were saved to (tui/session/vmsaves.h), where ui.act restores them. */
 
 struct app;
-
-/* Start: says in the box whose saved states are left behind. */
-void app_action_saves_tell(struct app *a);
 
 /* Restore: the file that it could go on from, to begin with; else out stays as it
  * is. */

@@ -13,6 +13,7 @@
 #include "core/planner/reorg_plan.h"
 #include "core/pools/replicate.h"
 #include "core/safety/controller_risk.h"
+#include "core/safety/start_risk.h"
 #include "core/safety/unfenced_risk.h"
 #include "core/storage/confirmed.h"
 #include "tui/session/hanode.h"
@@ -342,6 +343,9 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		plan_actions(o, m, probes);
 	controller_risk_of_steps(&o->plan, m);
 	unfenced_risk_of_steps(&o->plan, m);
+	if (o->call == NULL &&
+	    (o->planning == NULL || !o->planning->r.failover))
+		start_risk_of_steps(&o->plan, m);
 	if (o->plan.n == 0)
 		risks_free(&o->plan.risks);
 	o->plan.risks.allowed |= o->allowed;

@@ -82,6 +82,6 @@ act_word(char out[ORDER_WORD], const struct act *x, const struct model *m)
 	    admission_is_strict(&o->plan, m))))
 		snprintf(out, ORDER_WORD, "%s", admission_word);
 	/* Who looks at the cursor takes it for another VM. */
-	if (out[0] == '\0' && x->apart[0] != '\0' && !x->afresh && o->n == 1)
+	if (out[0] == '\0' && x->apart[0] != '\0' && o->n == 1)
 		snprintf(out, ORDER_WORD, "%s", vm_name(m, o->v[0].vm));
 }

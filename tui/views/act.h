@@ -37,7 +37,6 @@ struct act {
 	struct verb_call call;      /* of the order, if its verb is set */
 	char apart[400];            /* that these are not what the cursor is on,
 	                             * a sentence; or "" */
-	bool afresh;                /* or that a saved state is left behind */
 	char save_hint[200];        /* restore: about the file that is typed */
 	uint32_t row_host;          /* and where any other one is looked for */
 	char *commands;             /* what would run, as text */

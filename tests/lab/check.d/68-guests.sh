@@ -22,7 +22,7 @@ check "a VM is created from it" ends 0 'runs on alpha' \
     xd create -t cloud -i 10.77.0.143/24 -i fd77::143/64 --gateway 10.77.0.254,fd77::254 --dns 10.77.0.253,fd77::253 \
     --user-data "$tmp/own" "${key[@]}" -r 320M -f 2G --on alpha new-cloud
 check "an OVA is imported" ends 0 'runs on beta' \
-    xd import "$sources/server.ova" new-ova -i 10.77.0.144/24 -i 2=10.78.0.144/24 --gateway 203.0.113.1 "${key[@]}" --on beta
+    xd import "$sources/server.ova" new-ova --keep-identity -i 10.77.0.144/24 -i 2=10.78.0.144/24 --gateway 203.0.113.1 "${key[@]}" --on beta
 
 check "the cloud image answers over IPv4" eventually 900 says '^new-cloud$' guest_login 10.77.0.143 hostname
 check "and over IPv6" says '^new-cloud$' guest_login fd77::143 hostname
@@ -33,7 +33,7 @@ check "its root has grown" eventually 300 says '^ *(1[89]|20)[0-9]{2}M$' guest_l
 drop_guest alpha new-cloud
 
 check "an XVA is imported" ends 0 'runs on alpha' \
-    xd import "$sources/netplan.xva" new-xva -i 10.77.0.145/24 "${key[@]}" --on alpha
+    xd import "$sources/netplan.xva" new-xva --keep-identity -i 10.77.0.145/24 "${key[@]}" --on alpha
 
 check "the OVA boots from XFS on LVM" eventually 900 says '^/dev/mapper/server-root +xfs$' guest_login 10.77.0.144 'findmnt -no SOURCE,FSTYPE /'
 check "its second disk is mounted" says 'second disk' guest_login 10.77.0.144 'cat /srv/note'

@@ -42,7 +42,8 @@ check "a running VM is not rolled back" ends 4 'is running' xd volume rollback n
 xd kill new-wiz --yes >/dev/null
 check "a stopped one is" ends 0 . xd volume rollback new-wiz-root a --overwrite --yes
 check "and beta has the volume again" on beta test -b /dev/vgs/new-wiz-root
-check "it is cloned" ends 0 'new-twin runs on beta' xd clone new-wiz new-twin -i 10.77.0.135/24 --on beta --yes
+check "it is cloned" xd clone new-wiz new-twin -i 10.77.0.135/24 --on beta --no-start --yes
+check "the clone starts" ends 0 'new-twin runs on beta' xd start new-twin --on beta --yes
 check "and starts beside the clone" ends 0 'runs on alpha' xd start new-wiz --on alpha --yes
 check "which has booted" console_says beta new-twin 'cat /mnt/etc/hostname' '^new-twin'
 drop_guest beta new-twin

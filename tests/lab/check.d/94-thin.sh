@@ -17,7 +17,8 @@ check "for the next VM" ends 0 'runs on beta' xd create -t base -i 10.77.0.137/2
 check "which is its clone" says 'xdtpl.*base' on beta lvs --noheadings -o origin vgt/thin-next-root
 check "and answers" answers 10.77.0.137 400
 check "with its own name" console_says beta thin-next 'cat /mnt/etc/hostname' '^thin-next'
-check "it is cloned while it runs" ends 0 'runs on beta' xd clone thin-next thin-live -i 10.77.0.136/24 --yes
+check "it is cloned while it runs" xd clone thin-next thin-live -i 10.77.0.136/24 --no-start --yes
+check "the clone starts" ends 0 'runs on beta' xd start thin-live --yes
 check "and that clone answers" answers 10.77.0.136 400
 check "with a new name" console_says beta thin-live 'cat /mnt/etc/hostname' '^thin-live'
 check "the template is deleted" ends 0 . xd template delete base --yes

@@ -14,6 +14,7 @@
 #include "core/base/words.h"
 #include "core/hosts/update.h"
 #include "core/model/pacemaker.h"
+#include "core/safety/start_risk.h"
 #include "tui/cmd/host/update_moves.h"
 #include "tui/cmd/host/verb_plan.h"
 #include "tui/cmd/vm/verb_act.h"
@@ -270,7 +271,8 @@ restore_saved(struct update_step *u)
 		    model_vm_alike(m, away->cluster, &away->uuid, away->name)
 			->id);
 		t.vm = a.vm;
-		if (verb_act_saved(&t, &none, &u->s) == 0) {
+		if (!start_risk_ran_since_save(m, model_vm(m, a.vm)) &&
+		    verb_act_saved(&t, &none, &u->s) == 0) {
 			a.host = t.host;
 			a.arg = t.path;
 			if (action_plan(&p, &a, m, &err) != 0)

@@ -273,7 +273,9 @@ static const struct verb_option options[] = {
 	{ "--user-data", NULL, "FILE", "your own data for cloud-init" },
 	{ "--on", NULL, "HOST", "by default the planner chooses" },
 	{ "--count", NULL, "N", "so many clones, numbered from 1" },
-	{ "--keep-identity", NULL, NULL, "change nothing inside a clone" },
+	{ "--keep-identity", NULL, NULL,
+	    "let it start with its source's name and addresses; a clone is not "
+	    "edited" },
 	OPTION_NO_ENCRYPT,
 	OPTION_SHARED_LINK,
 	{ "--no-start", NULL, NULL, "leave it stopped" },
@@ -296,8 +298,7 @@ names_file(const struct verb_call *call)
 static int
 check_options(const struct verb_call *call, bool clones, struct err *err)
 {
-	static const char *const of_clones[] = { "--count", "--keep-identity",
-		"--no-encrypt" };
+	static const char *const of_clones[] = { "--count", "--no-encrypt" };
 
 	for (size_t i = 0; i < sizeof of_clones / sizeof of_clones[0]; i++)
 		if (!clones && verb_call_flag(call, of_clones[i]))

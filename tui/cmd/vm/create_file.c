@@ -8,6 +8,7 @@
 #include "core/actions/action.h"
 #include "core/model/absent.h"
 #include "core/model/defdiff.h"
+#include "core/safety/start_risk.h"
 
 static bool
 is_file(const struct def *d, const char *file)
@@ -63,6 +64,7 @@ verb_create_file(struct verb_result *out, const struct verb_call *call,
 	start.host = host != MODEL_NONE ? host : vm->def_host;
 	if (action_plan(&out->plan, &start, m, err) != 0)
 		return -1;
+	start_risk_of_steps(&out->plan, m);
 	out->harmless =
 	    !action_warning(out->warning, sizeof out->warning, &start, m) &&
 	    action_danger_now(&start, m) == DANGER_NONE;

@@ -37,8 +37,8 @@ find(const struct vmsaves *s, const char *path)
 	return NULL;
 }
 
-/* Who names the file may have set the disks back as well, and is asked. What runs is
- * refused by the rules. */
+/* Who names the file may have set the disks back as well, so that is only a risk. What
+ * runs is refused by the rules. */
 static int
 check(const struct vmsave *save, const struct vm *vm,
     const struct verb_act_args *a, const struct session *s)
@@ -51,15 +51,13 @@ check(const struct vmsave *save, const struct vm *vm,
 		    save->name, vm->name, save->name);
 		return ERR_REFUSED;
 	}
-	if (!save->stale || vm->ncopies > 0)
+	if (!save->stale || vm->ncopies > 0 || named)
 		return 0;
 	fprintf(stderr, "xendeck: %s has run since it was saved to %s on %s, "
 	    "or its disks were replaced: restoring that state destroys "
-	    "them%s%s\n", vm->name, save->path,
-	    model_host(s->model, save->host)->name, named ? "" :
-	    "; start it, or name the file if they were rolled back too",
-	    named && a->yes ? "; omit --yes to confirm interactively" : "");
-	return named && (!a->yes || a->dry_run) ? 0 : ERR_REFUSED;
+	    "them; start it, or name the file if they were rolled back too\n",
+	    vm->name, save->path, model_host(s->model, save->host)->name);
+	return ERR_REFUSED;
 }
 
 int

@@ -11,7 +11,7 @@
 #include "tests/lib/world.h"
 #include "tui/call/call.h"
 
-extern const struct verb verb_create, verb_import, verb_clone,
+extern const struct verb verb_create, verb_import, verb_clone, verb_set,
     verb_template_add, verb_template_delete, verb_volume_resize;
 
 enum { GIB = 1 << 20, WORDS = 40 };
@@ -191,7 +191,7 @@ drops_no_option(void **state)
 		{ "-f 2,5G", "--disk: '2' is not a size" },
 		{ "--mac 01:00:5e:00:00:01", "multicast" },
 		{ "--mac 02:00:00:00:00:01,02:00:00:00:00:01", "two NICs" },
-		{ "--keep-identity", "is for clones" },
+		{ "--no-encrypt", "is for clones" },
 	};
 	char line[200];
 
@@ -439,10 +439,75 @@ clone_is_a_new_machine(void **state)
 	has(result.warning, "no IPv4 gateway is known");
 	define(WEB1 " ]\n");
 	plans(&verb_clone, "web1 web2");
+	has(all.p, "kind=starting\n");
+	lacks(all.p, "optional=");
+	lacks(result.preview, "xendeck_twin_of");
+	plans(&verb_clone, "web1 web2 --no-start");
 	has(all.p, "-root\nformat=raw\nsetup=clone\noptional=yes\n");
 	plans(&verb_clone, "web1 web2 --keep-identity");
 	lacks(all.p, "[identity");
 	refuses(&verb_clone, "web1 web2 --keep-identity -i dhcp", "--address");
+}
+
+static void
+windows_clone_stays_stopped(void **state)
+{
+	(void)state;
+	define(WEB1 " ]\ntype = 'hvm'\nviridian = 1\n");
+	plans(&verb_clone, "web1 web2");
+	lacks(all.p, "[start");
+	has(result.preview, "xendeck_twin_of = \"web1\"");
+	plans(&verb_clone, "web1 web2 --keep-identity");
+	has(all.p, "[start");
+}
+
+static void
+lower_memory_lowers_an_equal_maximum(void **state)
+{
+	(void)state;
+	define(WEB1 " ]\ntype = 'hvm'\n");
+	plans(&verb_clone, "web1 web2 -r 256M");
+	lacks(result.preview, "maxmem");
+	define("name = 'web1'\ntype = 'hvm'\nmemory = 512\nmaxmem = 512\n");
+	plans(&verb_set, "web1 -r 384M");
+	has(result.preview, "maxmem = 384");
+	plans(&verb_set, "web1 -r 384M --max-memory 512M");
+	has(result.preview, "maxmem = 512");
+	define("name = 'web1'\nmemory = 512\nmaxmem = 512\n");
+	plans(&verb_set, "web1 -r 384M");
+	has(result.preview, "maxmem = 512");
+}
+
+static bool
+is_twin(const struct verb *v, const char *line)
+{
+	plans(v, line);
+	return result.plan.risks.why[RISK_TWIN] != NULL;
+}
+
+static void
+start_with_the_identity_of_a_source_is_a_risk(void **state)
+{
+	struct sourceinfo s = { .kind = SOURCE_EXPORT,
+		.disk_kb = { GIB },
+		.ndisks = 1,
+		.system = "linux" };
+
+	(void)state;
+	assert_false(is_twin(&verb_create, "-t cloud new"));
+	assert_true(is_twin(&verb_create, "-t cloud new --setup none"));
+	sourceinfo_add_nic(&s, "00:50:56:00:00:01", "LAN");
+	list_source(&s);
+	assert_true(is_twin(&verb_import, "README old"));
+	assert_true(is_twin(&verb_import, "README old --mac new"));
+	assert_true(is_twin(&verb_import, "README old -i 192.0.2.9/24"));
+	assert_false(is_twin(&verb_import,
+	    "README old -i 192.0.2.9/24 --mac new"));
+	assert_false(is_twin(&verb_import, "README old --no-start"));
+	s.nnics = 0;
+	s.fresh = s.cloud_init = true;
+	list_source(&s);
+	assert_false(is_twin(&verb_import, "README old"));
 }
 
 static void
@@ -515,6 +580,9 @@ main(void)
 		TEST(clone_gets_no_folder_of_its_original),
 		TEST(address_is_checked_again_before_the_write),
 		TEST(clone_is_a_new_machine),
+		TEST(windows_clone_stays_stopped),
+		TEST(lower_memory_lowers_an_equal_maximum),
+		TEST(start_with_the_identity_of_a_source_is_a_risk),
 		TEST(running_vm_is_cloned_from_snapshots),
 		cmocka_unit_test(root_disk_is_found),
 	};

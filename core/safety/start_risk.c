@@ -1,0 +1,182 @@
+/* Declares the risks of starting a VM that was saved, or that is a plain copy
+ * of another. The journal knows only xendeck's own starts. xl's logs show those
+ * of xendomains and of plain xl. */
+#include "core/safety/start_risk.h"
+
+#include <string.h>
+
+#include "core/base/str.h"
+#include "core/model/crash.h"
+#include "core/model/defdiff.h"
+#include "core/model/notice.h"
+#include "core/model/wanted.h"
+#include "core/xen/xlcfg.h"
+
+/* xl logs the end of a saved domain at about the time that the save ends. */
+enum { SLACK_MS = 5000 };
+
+/* --- Saved memory --- */
+
+static const struct notice *
+last_save(const struct model *m, const struct vm *vm)
+{
+	return notice_find(m, NOTICE_SAVED, vm->cluster, vm->name);
+}
+
+bool
+start_risk_ran_since_save(const struct model *m, const struct vm *vm)
+{
+	const struct notice *save = last_save(m, vm);
+	int64_t ran_ms = crash_last_logged_ms(m, vm), seen_ms;
+
+	if (vm->end.host != MODEL_NONE) {
+		seen_ms =
+		    model_wall_ms(m) - mono_diff_ms(model_now(m), vm->end.seen);
+		ran_ms = seen_ms > ran_ms ? seen_ms : ran_ms;
+	}
+	return save != NULL && ran_ms > notice_at_ms(save) + SLACK_MS;
+}
+
+/* Whether a run of the VM would show in the logs. Only xendeck starts a
+ * simulated VM. */
+static bool
+has_logs(const struct model *m, const struct vm *vm)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == vm->cluster && h->health != HOST_LIVE)
+			return false;
+	return model_conf(m)->simulated || crash_last_logged_ms(m, vm) > 0;
+}
+
+/* Why its disks may be newer than that file; or NULL. */
+static const char *
+why_stale(const struct model *m, const struct vm *vm, const char *path)
+{
+	const struct notice *save = last_save(m, vm);
+
+	if (save == NULL || !str_same(save->text, path))
+		return "that is not its last known state";
+	if (start_risk_ran_since_save(m, vm))
+		return "it has run since";
+	return has_logs(m, vm) ? NULL :
+				 "xl's logs are not readable on every host";
+}
+
+static void
+judge_restore(struct risks *out, const struct request *r, const struct vm *vm,
+    const struct model *m)
+{
+	const char *why = why_stale(m, vm, r->arg);
+
+	if (why != NULL)
+		risks_add(out, RISK_STALE,
+		    "the disks of %.64s may be newer than %.150s, since %s. "
+		    "Old memory would corrupt them",
+		    vm->name, r->arg, why);
+}
+
+/* A file on a dead host cannot be resumed anyway. */
+static void
+judge_saved(struct risks *out, const struct request *r, const struct vm *vm,
+    const struct model *m)
+{
+	const struct notice *save = last_save(m, vm);
+	uint32_t host;
+
+	if (save == NULL || start_risk_ran_since_save(m, vm))
+		return;
+	host = crash_last_run(m, vm).host;
+	if ((r->flags & REQUEST_SWORN) == 0 ||
+	    (host != MODEL_NONE && model_host_live(m, host)))
+		risks_add(out, RISK_UNWRITTEN,
+		    "%.64s was saved to %.150s, and a start loses that memory. "
+		    "To resume it, run: xendeck restore %.64s",
+		    vm->name, save->text, vm->name);
+}
+
+/* --- Copies --- */
+
+/* The name in its mark; or NULL. Without a NIC, a copy disturbs no other VM. */
+static const char *
+original_of(struct arena *a, const struct model *m, const struct vm *vm)
+{
+	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
+	struct xlcfg cfg;
+
+	if (d == NULL || d->nnics == 0 ||
+	    strstr(d->text, START_RISK_TWIN_OF) == NULL)
+		return NULL;
+	xlcfg_read(&cfg, a, d->text, d->len);
+	return xlcfg_string(&cfg, START_RISK_TWIN_OF);
+}
+
+/* Whether it is that original, also after a rename, or another copy of it. */
+static bool
+has_identity(struct arena *a, const struct model *m, const struct vm *vm,
+    const char *original)
+{
+	const struct notice *renamed =
+	    notice_find(m, NOTICE_RENAMED, vm->cluster, vm->name);
+
+	return str_same(vm->name, original) ||
+	    (renamed != NULL && str_same(renamed->text, original)) ||
+	    str_same(original_of(a, m, vm), original);
+}
+
+static bool
+is_started(const struct plan *p, const struct vm *vm)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+
+		if (r->op == REQ_START && r->cluster == vm->cluster &&
+		    str_same(r->name, vm->name))
+			return true;
+	}
+	return false;
+}
+
+static void
+judge_twin(struct plan *p, const struct vm *vm, const struct model *m)
+{
+	struct arena a = { NULL };
+	const char *original = original_of(&a, m, vm);
+
+	FOR_EACH_VM (other, m) {
+		if (original == NULL)
+			break;
+		if (other != vm && has_identity(&a, m, other, original) &&
+		    ((other->ncopies > 0 && !model_vm_stale(m, other)) ||
+			is_started(p, other)))
+			risks_add(&p->risks, RISK_TWIN,
+			    "%.64s would run beside %.64s, with the same host "
+			    "name and address inside. If it has its own by "
+			    "now, remove " START_RISK_TWIN_OF
+			    " with: xendeck edit %.64s",
+			    vm->name, other->name, vm->name);
+	}
+	arena_free(&a);
+}
+
+void
+start_risk_of_steps(struct plan *p, const struct model *m)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+		const struct vm *vm =
+		    r->op == REQ_START || r->op == REQ_RESTORE ?
+		    model_find_vm(m, r->cluster, &r->uuid, r->name) :
+		    NULL;
+
+		if (vm == NULL)
+			continue;
+		if (r->op == REQ_RESTORE)
+			judge_restore(&p->risks, r, vm, m);
+		else if (vm->ncopies == 0)
+			judge_saved(&p->risks, r, vm, m);
+		/* One that should run was accepted at its last start. */
+		if (vm->ncopies == 0 && !vm->crashed &&
+		    !wanted_is_missing(m, vm))
+			judge_twin(p, vm, m);
+	}
+}

@@ -1,0 +1,19 @@
+#ifndef CORE_SAFETY_START_RISK_H
+#define CORE_SAFETY_START_RISK_H
+
+#include "core/commands/plan.h"
+#include "core/model/model.h"
+
+/* The setting of a copy that has its original's identity inside. It names that
+ * original. */
+#define START_RISK_TWIN_OF "xendeck_twin_of"
+
+/* Declares the risks of each start and restore in an operator's plan: saved
+ * memory that is lost or outdated, and a copy beside its original. Guard and a
+ * failover only bring back what was running, and so do not call this. */
+void start_risk_of_steps(struct plan *p, const struct model *m);
+
+/* Whether a saved VM is known to have run since, such as by plain xl. */
+bool start_risk_ran_since_save(const struct model *m, const struct vm *vm);
+
+#endif
