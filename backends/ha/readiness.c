@@ -10,6 +10,7 @@
 #include "backends/fence/bmc_identity.h"
 #include "backends/ha/mixed_versions.h"
 #include "backends/ha/named_files.h"
+#include "backends/ha/stalled_fence.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
 #include "backends/ssh/sshbatch.h"
@@ -226,6 +227,7 @@ readiness_check(const struct conf *conf, struct err *err)
 	bool all = true;
 	int rc;
 
+	stalled_fence_retry(conf);
 	buf_puts(&rows, "");
 	buf_puts(&last, "");
 	files_read(&last, report_path(path), NULL);

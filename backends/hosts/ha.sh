@@ -255,6 +255,26 @@ ha_unpause() {
 	systemctl stop xendeck-ha-unpause.timer
 }
 
+# The operations of backends/ha/stalled_fence.c, down to ha_end_fencer.
+ha_awaits_fence() { # NODE
+	timeout 60 stonith_admin --history '*' --verbose --output-as=xml | grep -F " origin=\"$1\"" | grep -qF ' status="pending"' || return 0
+	echo yes
+}
+
+# Its only children are fence agents.
+ha_fencer() {
+	fencer=$(pidof -s pacemaker-fenced) || die "Pacemaker's fencer does not run"
+	if grep -qsx "PPid:.$fencer" /proc/[0-9]*/status; then echo busy; else echo idle; fi
+}
+
+# pacemakerd starts it again, but with PCMK_fail_fast it would reboot the host.
+ha_end_fencer() {
+	fencer=$(pidof -s pacemaker-fenced) || die "Pacemaker's fencer does not run"
+	! grep -qziE '^(PCMK|HA)_fail_fast=(y|t|on|1)' "/proc/$fencer/environ" || die 'PCMK_fail_fast is set'
+	kill "$fencer"
+	echo ended
+}
+
 # Prints "old" if guard runs here, from another file than the installed one.
 ha_guard_program() {
 	running=/proc/$(systemctl show -P MainPID xendeck-ha-guard)/exe
