@@ -26,7 +26,7 @@ command_halt(struct argv *w)
 		return 0;
 	}
 	if (r->op == REQ_HALT_TIMER) {
-		argv_add(w, "timer");
+		argv_add(w, r->arg != NULL ? "patience" : "timer");
 		argv_add_number(w, r->value, "");
 		return argv_check_range(w, "seconds", r->value, 1, TIMER_MAX_S);
 	}

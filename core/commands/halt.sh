@@ -1,25 +1,29 @@
 # shellcheck shell=sh
 # The steps of `cluster stop` on a host. Each can be repeated.
 #   timer SECONDS     power off then, even if xendeck can no longer reach the host
+#   patience SECONDS  the same for a stop without a deadline: that timer does nothing
 #   guests DOMIDS [PAUSED]
 #                     ask these guests to shut down, without waiting for them
 #   off DOMIDS        destroy these guests, and power off after the step has ended
-#   cancel            undo "timer"
+#   cancel            undo "timer" and "patience"
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 limit=${UPDATE_ROOT:-}/run/systemd/system/pacemaker.service.d/zz-xendeck-halt.conf
 op=$1
 shift
 
-power_off_in() { # UNIT SECONDS
-	systemctl -q is-active "$1.timer" ||
-	    systemd-run --quiet --collect --unit="$1" --on-active="$2" \
-	    --timer-property=AccuracySec=1s systemctl --no-block poweroff
-	systemctl -q is-active "$1.timer" || {
-		echo "$1.timer did not start" >&2
+run_in() { # UNIT SECONDS COMMAND...
+	unit=$1 seconds=$2
+	shift 2
+	systemctl -q is-active "$unit.timer" ||
+	    systemd-run --quiet --collect --unit="$unit" --on-active="$seconds" --timer-property=AccuracySec=1s "$@"
+	systemctl -q is-active "$unit.timer" || {
+		echo "$unit.timer did not start" >&2
 		exit 1
 	}
 }
+
+power_off_in() { run_in "$1" "$2" systemctl --no-block poweroff; } # UNIT SECONDS
 
 # Without the switch, Pacemaker would wait minutes for the fence of its peer.
 limit_pacemaker() {
@@ -41,6 +45,10 @@ case $op in
 timer)
 	limit_pacemaker || echo "cannot limit Pacemaker's shutdown" >&2
 	power_off_in "xendeck-deadline-$1" "$1" # of several, the earliest wins
+	;;
+patience)
+	limit_pacemaker || echo "cannot limit Pacemaker's shutdown" >&2
+	run_in xendeck-deadline-none "$1" true
 	;;
 guests)
 	# xl waits a minute for a guest that does not answer. The caller sees which ones stop.

@@ -97,6 +97,8 @@ put_scripted(struct buf *out, const struct request *r, char *const *args)
 		buf_puts(out, r->arg2 != NULL ? "ln -s ..." : "mv ...");
 	} else if (r->op == REQ_HALT_GUESTS) {
 		buf_puts(out, "xl shutdown -F ...");
+	} else if (r->op == REQ_HALT_TIMER && r->arg != NULL) {
+		buf_puts(out, "systemd-run ... true");
 	} else if (r->op == REQ_HALT_TIMER || r->op == REQ_HALT_OFF) {
 		buf_puts(out, "systemd-run ... poweroff");
 	} else if (r->op == REQ_CONNECT && strcmp(r->arg2, "yield") == 0) {

@@ -78,12 +78,17 @@ add(struct plan *p, enum request_op op, const struct host *h)
 
 void
 halt_plan_timers(struct plan *p, const struct model *m, uint32_t cluster,
-    int64_t seconds)
+    int64_t seconds, bool powers_off)
 {
-	for (uint32_t i = 0; i < model_nhosts(m); i++)
-		if (is_reached(m, cluster, i))
-			add(p, REQ_HALT_TIMER, model_host(m, i))->value =
-			    seconds;
+	for (uint32_t i = 0; i < model_nhosts(m); i++) {
+		struct request *r;
+
+		if (!is_reached(m, cluster, i))
+			continue;
+		r = add(p, REQ_HALT_TIMER, model_host(m, i));
+		r->value = seconds;
+		r->arg = powers_off ? NULL : x_strdup("patience");
+	}
 }
 
 /* A paused domain may be a second copy, or have outdated disks. */
@@ -175,6 +180,15 @@ is_halted(const struct model *m, uint32_t cluster, const struct vm *vm)
 	return vm->cluster == cluster && vm->ncopies == 0 &&
 	    wanted_find(&w, m, vm) && w.state == WANTED_HALTED &&
 	    !wanted_is_stopped_as(m, vm, NOTICE_BY_OPERATOR);
+}
+
+void
+halt_put_stopped(struct buf *names, const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_VM (vm, m)
+		if (is_halted(m, cluster, vm))
+			buf_printf(names, "%s%s", names->len > 0 ? ", " : "",
+			    vm->name);
 }
 
 static bool

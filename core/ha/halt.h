@@ -16,10 +16,13 @@ int halt_next_stage(const struct model *m, uint32_t cluster, int below);
  * Returns their number. */
 size_t halt_running(struct buf *names, const struct model *m, uint32_t cluster,
     int stage);
+/* Lists the VMs that the stop has shut down. */
+void
+halt_put_stopped(struct buf *names, const struct model *m, uint32_t cluster);
 
 /* Holds HA, records what runs, and sets each host's timer. */
 void halt_plan_timers(struct plan *p, const struct model *m, uint32_t cluster,
-    int64_t seconds);
+    int64_t seconds, bool powers_off);
 /* Asks the VMs of those stages to shut down. */
 void halt_plan_stage(struct plan *p, const struct model *m, uint32_t cluster,
     int first, int last);

@@ -46,7 +46,28 @@ deck 0 c cluster start --yes
 acts_are create db web
 deck 6 c guard status
 says out '^c: failover is manual$'
-exhaustive || exit 0
+
+touch "$tmp/alpha/deaf.web"
+for deadline in '' --deadline=20m; do
+	round="Ctrl-C $deadline"
+	: >"$tmp/alpha/acts"
+	"$build/xendeck" -c "$tmp/c.conf" cluster stop $deadline --yes >"$tmp/out" 2>"$tmp/err" &
+	until_true 60 grep -q 'end shutdown web' "$tmp/alpha/acts" || fail 'no shutdown'
+	[ -n "$deadline" ] || ! grep -qs poweroff "$tmp"/*/*.timer || unsafe 'a timer would kill web'
+	kill -INT $!
+	! wait $! || fail 'it has succeeded'
+	says err 'the stop is cancelled'
+	! has_timers || unsafe 'a host will still power off'
+done
+exhaustive || exit $bad
+
+round='without a deadline, nothing is killed'
+: >"$tmp/alpha/acts"
+patience=400 deck 1 c cluster stop --yes
+says err 'hosts stay on.*still run: web$'
+acts_are destroy
+! grep -qs poweroff "$tmp"/*/*.timer || fail 'a host will power off'
+deck 0 c cluster start --yes
 
 round='cluster start cancels a stop'
 touch "$tmp/alpha/deaf.web"

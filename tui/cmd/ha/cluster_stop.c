@@ -1,5 +1,6 @@
 /* cluster stop. A battery does not wait, so this is a series of short jobs,
- * each with a share of the time that is left, and it goes on whatever fails. */
+ * each with a share of the time that is left, and it goes on whatever fails.
+ * Only --deadline lets it kill a VM. */
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -35,7 +36,17 @@ struct stopping {
 	int64_t deadline_ms;
 	struct mono end; /* of the time for VMs and rounds */
 	bool follows;    /* another caller came first */
+	bool kills;      /* the operator has given the deadline */
 };
+
+static volatile sig_atomic_t interrupted;
+
+static void
+on_interrupt(int signo)
+{
+	(void)signo;
+	interrupted = 1;
+}
 
 static int64_t
 job_ms(const struct stopping *x)
@@ -61,11 +72,14 @@ left_ms(const struct stopping *x)
 static int
 apply(struct stopping *x, struct plan *p, const char *title, int64_t limit_ms)
 {
+	struct verb_act_end end = { .failed = REQ_NONE };
 	int rc = ERR_UNREACHABLE;
 
 	x_replace(&p->title, title);
 	if (p->n > 0)
-		rc = verb_act_carry_out(&x->s, p, true, limit_ms, NULL);
+		rc = verb_act_carry_out(&x->s, p, true, limit_ms, &end);
+	if (end.interrupted)
+		interrupted = 1;
 	plan_free(p);
 	return rc;
 }
@@ -85,6 +99,12 @@ is_in_effect(struct stopping *x)
 			return true;
 	}
 	return false;
+}
+
+static bool
+goes_on(struct stopping *x)
+{
+	return !interrupted && is_in_effect(x);
 }
 
 /* --- The stop --- */
@@ -128,7 +148,7 @@ stop_stage(struct stopping *x, int stage)
 		}
 		session_turn(&x->s, mono_add_ms(loop_now(), LOOK_MS));
 	} while (halt_running(NULL, x->s.model, x->cluster, stage) > 0 &&
-	    mono_before(loop_now(), end) && is_in_effect(x));
+	    mono_before(loop_now(), end) && goes_on(x));
 }
 
 static void
@@ -139,7 +159,7 @@ list_storage(struct stopping *x)
 	if (w == NULL)
 		return;
 	work_inventory(w, &(struct inventory_want){ .parts = WANT_POOLS });
-	while (work_probing(w) > 0 && left_ms(x) > ROUND_MS) {
+	while (work_probing(w) > 0 && left_ms(x) > ROUND_MS && !interrupted) {
 		struct mono next = mono_add_ms(loop_now(), LOOK_MS);
 
 		work_turn(w, &next);
@@ -157,6 +177,8 @@ send_last_round(struct stopping *x)
 
 	if (left_ms(x) > ROUND_MS)
 		list_storage(x);
+	if (interrupted)
+		return;
 	if (left_ms(x) <= ROUND_MS) {
 		fputs("xendeck: warning: no time for a last round\n", stderr);
 		return;
@@ -177,15 +199,58 @@ power_off(struct stopping *x)
 	size_t late;
 	int rc;
 
-	if ((late = halt_running(&names, x->s.model, x->cluster, 1)) > 0)
+	late = halt_running(&names, x->s.model, x->cluster, 1);
+	if (late > 0 && x->kills)
 		fprintf(stderr,
 		    "xendeck: killing what did not shut down in time: %s\n",
 		    names.p);
+	else if (late > 0)
+		fprintf(stderr,
+		    "xendeck: the hosts stay on, and HA on hold, as these VMs "
+		    "still run: %s\n"
+		    "xendeck: repeat this command, with --deadline to kill "
+		    "them, or undo it with: xendeck cluster start\n",
+		    names.p);
 	buf_free(&names);
+	/* All of them: such a VM may need another host's disks. */
+	if (late > 0 && !x->kills)
+		return ERR_FAILED;
 	plan_init(&p);
 	halt_plan_off(&p, x->s.model, x->cluster, true);
 	rc = apply(x, &p, "power the hosts off", 2 * job_ms(x));
 	return rc == 0 && late > 0 ? ERR_FAILED : rc;
+}
+
+static int
+cancel(struct stopping *x)
+{
+	struct buf names = BUF_INIT(TEXT_BYTES);
+	struct plan p;
+	int rc = 0;
+
+	plan_init(&p);
+	if (is_in_effect(x))
+		halt_plan_cancel(&p, x->s.model, x->cluster);
+	halt_put_stopped(&names, x->s.model, x->cluster);
+	if (p.n > 0)
+		rc = apply(x, &p, "cancel the stop", 2 * job_ms(x));
+	else
+		plan_free(&p);
+	fputs(rc == 0 ? "xendeck: the stop is cancelled, but a VM that was "
+			"asked to shut down still does so\n" :
+			"xendeck: the hosts may still power off; run: xendeck "
+			"cluster start\n",
+	    stderr);
+	if (names.len > 0)
+		fprintf(stderr, "xendeck: these VMs have stopped: %s\n",
+		    names.p);
+	if (rc == 0)
+		fputs(verb_cluster_has_guard(x->s.model, x->cluster) ?
+			"xendeck: guard starts them again\n" :
+			"xendeck: to start them, run: xendeck cluster start\n",
+		    stderr);
+	buf_free(&names);
+	return ERR_FAILED;
 }
 
 static int
@@ -196,20 +261,22 @@ stop(struct stopping *x)
 
 	plan_init(&p);
 	halt_plan_timers(&p, x->s.model, x->cluster,
-	    (left_ms(x) + job_ms(x)) / 1000);
+	    (left_ms(x) + job_ms(x)) / 1000, x->kills);
 	rc = apply(x, &p, "stop the cluster", job_ms(x));
 	if (!is_in_effect(x))
 		return rc != 0 ? rc : ERR_FAILED;
-	while (is_in_effect(x) &&
+	while (goes_on(x) &&
 	    (stage = halt_next_stage(x->s.model, x->cluster, stage)) !=
 		HALT_NO_STAGE)
 		stop_stage(x, stage);
-	if (is_in_effect(x) && !x->follows &&
+	if (goes_on(x) && !x->follows &&
 	    halt_has_replicas(x->s.model, x->cluster))
 		send_last_round(x);
-	if (is_in_effect(x))
+	if (goes_on(x))
 		return power_off(x);
-	fputs("xendeck: cluster start has cancelled the stop\n", stderr);
+	if (!interrupted)
+		fputs("xendeck: cluster start has cancelled the stop\n",
+		    stderr);
 	return ERR_FAILED;
 }
 
@@ -238,7 +305,7 @@ await_turn(struct stopping *x)
 	if ((fd = service_lock(path, &err)) < 0 && err.kind == ERR_REFUSED) {
 		fputs("xendeck: waiting for another cluster stop\n", stderr);
 		while ((fd = service_lock(path, &err)) < 0 && left_ms(x) > 0 &&
-		    !is_more_urgent(x))
+		    !interrupted && !is_more_urgent(x))
 			session_turn(&x->s, mono_add_ms(loop_now(), LOOK_MS));
 		x->follows = true;
 	}
@@ -279,7 +346,8 @@ describe(struct order *o, const struct stopping *x)
 
 	plan_init(&o->plan);
 	o->plan.title = x_asprintf("stop the cluster %s", name);
-	halt_plan_timers(&o->plan, m, x->cluster, x->deadline_ms / 1000);
+	halt_plan_timers(&o->plan, m, x->cluster, x->deadline_ms / 1000,
+	    x->kills);
 	while ((stage = halt_next_stage(m, x->cluster, stage)) != HALT_NO_STAGE)
 		halt_plan_stage(&o->plan, m, x->cluster, stage, stage);
 	halt_plan_off(&o->plan, m, x->cluster, false);
@@ -288,9 +356,10 @@ describe(struct order *o, const struct stopping *x)
 	snprintf(o->built.word, sizeof o->built.word, "%s", name);
 	verb_preview(&o->built,
 	    "Shuts down all VMs of %s, updates their replicas if there is "
-	    "time, and powers the hosts off within %lld s. A VM that still "
-	    "runs then is killed.",
-	    name, (long long)x->deadline_ms / 1000);
+	    "time, and powers the hosts off within %lld s. %s",
+	    name, (long long)x->deadline_ms / 1000,
+	    x->kills ? "A VM that still runs then is killed." :
+		       "If a VM still runs then, they stay on.");
 	if (!verb_cluster_has_guard(m, x->cluster))
 		verb_warn(&o->built,
 		    "No guard runs, so the VMs need xendeck cluster start.");
@@ -328,8 +397,13 @@ confirm_and_stop(struct stopping *x, struct order *o)
 	/* The caller may be on a host or in a VM that stops first. */
 	signal(SIGHUP, SIG_IGN);
 	signal(SIGPIPE, SIG_IGN);
+	sigaction(SIGINT, &(struct sigaction){ .sa_handler = on_interrupt },
+	    NULL);
 	lock = await_turn(x);
-	rc = x->follows && !is_in_effect(x) ? ERR_FAILED : stop(x);
+	rc = interrupted || (x->follows && !is_in_effect(x)) ? ERR_FAILED :
+							       stop(x);
+	if (interrupted)
+		rc = cancel(x);
 	if (lock >= 0)
 		close(lock);
 	return rc == 0 && o->built.incomplete ? ERR_UNREACHABLE : rc;
@@ -371,6 +445,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 		return verb_usage(call->verb, "%s", err.msg);
 	if (x.deadline_ms < LEAST_MS || x.deadline_ms > MOST_MS)
 		return verb_usage(call->verb, "--deadline takes 30s to 24h");
+	x.kills = verb_call_flag(call, "--deadline");
 	start_clock(&x);
 	if ((rc = verb_session(ctx, &x.s, true)) != 0)
 		return rc;
@@ -386,14 +461,13 @@ const struct verb verb_cluster_stop = {
 	.name = "cluster stop",
 	.group = GROUP_HA,
 	.args = "[CLUSTER]",
-	.options =
-	    OPTIONS({ "--deadline", NULL, "TIME",
-			"power off after this time at most; default 5m" },
-		OPTION_YES, OPTION_DRY_RUN),
+	.options = OPTIONS({ "--deadline", NULL, "TIME",
+			       "kill the VMs that still run after this time" },
+	    OPTION_YES, OPTION_DRY_RUN),
 	.help = "shut all VMs down, and power the hosts off",
 	.details = "The VMs stop in reverse start_order. When the hosts are "
 		   "back, guard starts them again. A UPS daemon can call this "
-		   "on every host at once. To cancel it, run cluster start.",
+		   "on every host at once. Ctrl-C or cluster start cancels it.",
 	.search = "ups nut battery poweroff halt",
 	.examples = "cluster stop berlin --deadline 4m",
 	.run = run,

@@ -64,6 +64,7 @@ struct verb_act_end {
 	size_t step;            /* its index */
 	int status;             /* of its command */
 	char words[2048];       /* of the host, about that */
+	bool interrupted;       /* by Ctrl-C */
 };
 
 /* Carries the plan out and tells how it goes on; timeout_ms 0: as long as it

@@ -142,8 +142,11 @@ carry_out(struct running r, const struct plan *plan, bool keep,
 
 		r.job = first;
 		rc = follow(&r);
-		if (end != NULL)
+		if (end != NULL) {
 			note_end(end, jobs_find(work_jobs(r.work), first));
+			end->interrupted = r.cancelled ||
+			    signals_took_end(&r.signals) == SIGINT;
+		}
 		if (!r.left)
 			work_tidy(r.work);
 		work_close(r.work);
