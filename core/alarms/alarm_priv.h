@@ -4,6 +4,7 @@
 /* What the alarms' own files share; nobody else includes this. */
 
 #include "core/alarms/alarm.h"
+#include "core/alarms/alarm_hold.h"
 #include "core/protect/gap.h"
 
 struct alarm_kept {
@@ -100,7 +101,6 @@ bool alarm_can_await_host(const struct alarm *x, const struct model *m);
 void alarms_find_cause(const struct alarms *a, struct alarm *x,
     const struct model *m);
 /* alarm_hold.c. These look at the alarms of x's kind and VM. */
-bool alarm_holds_backups(const struct alarm *x);
 /* Whether none is earlier. */
 bool alarm_hold_is_oldest(const struct alarms *a, const struct alarm *x);
 /* Returns the oldest that is not acknowledged; or NULL. */

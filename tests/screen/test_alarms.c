@@ -9,6 +9,7 @@
 
 #include "core/alarms/alarm.h"
 #include "tests/lib/scene.h"
+#include "tests/lib/scene_failure.h"
 #include "tests/lib/scene_look.h"
 #include "tui/term/input.h"
 #include "tui/views/view.h"
@@ -357,6 +358,20 @@ ack_all_asks_first(void **state)
 }
 
 static void
+a_surge_asks_first(void **state)
+{
+	(void)state;
+	scene_notice(&s, NOTICE_SURGE, "web1", "20260921T110000Z 5000 9 70 0");
+	scene_pass(&s, 2, 0xf);
+	scene_press(&s, "aa");
+	assert_true(scene_shows(&s, "Release the held backups?"));
+	scene_press(&s, "<Enter>");
+	assert_int_equal(alarms_count(s.alarms).acked, 0);
+	scene_press(&s, "ay");
+	assert_int_equal(alarms_count(s.alarms).acked, 1);
+}
+
+static void
 details_take_the_keys(void **state)
 {
 	(void)state;
@@ -390,6 +405,8 @@ main(void)
 		T(a_link_error_ends_with_its_cause),
 		T(details_take_the_keys),
 		T(ack_all_asks_first),
+		T(enter_only_tells),
+		T(a_surge_asks_first),
 		T(enter_only_tells),
 		T(all_runs_elsewhere),
 		T(silent_for_seconds),

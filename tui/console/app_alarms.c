@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_advice.h"
+#include "core/alarms/alarm_hold.h"
 #include "core/base/buf.h"
 #include "core/base/words.h"
 #include "tui/console/app_alarms.h"
@@ -132,10 +133,23 @@ cmd_alarm_ack(struct app *a)
 		app_say(a, STYLE_STATUS, "It has ended.");
 	} else if (x->acked) {
 		take_back(a, x);
+	} else if (alarm_holds_backups(x)) {
+		a->ui.menu = MENU_ACK_HOLD;
+		a->ui.menu_at = ACK_ALL_NOT;
+		a->ui.menu_alarm = x->id;
 	} else {
 		alarms_ack(a->alarms, x->id, by(a), a->now, a->wall_ms);
 		stay(a);
 	}
+}
+
+void
+app_ack_hold_choose(struct app *a, size_t choice)
+{
+	if (choice == ACK_ALL_NOT)
+		return;
+	alarms_ack(a->alarms, a->ui.menu_alarm, by(a), a->now, a->wall_ms);
+	stay(a);
 }
 
 void

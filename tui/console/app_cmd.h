@@ -153,6 +153,7 @@ void cmd_alarm_open(struct app *a);
 void cmd_alarm_ack(struct app *a);
 void cmd_alarm_ack_all(struct app *a);
 void app_ack_all_choose(struct app *a, size_t choice);
+void app_ack_hold_choose(struct app *a, size_t choice);
 /* Whether an alarm's details are shown, and have used the key. */
 bool app_alarm_details_key(struct app *a, uint32_t key);
 void app_host_shell(struct app *a, uint32_t host);

@@ -99,6 +99,8 @@ choose(struct app *a)
 		app_cancel_choose(a, at);
 	} else if (kind == MENU_ACK_ALL) {
 		app_ack_all_choose(a, at);
+	} else if (kind == MENU_ACK_HOLD) {
+		app_ack_hold_choose(a, at);
 	} else if (kind == MENU_FAULT) {
 		a->fx.control = true;
 		a->fx.host = a->ui.menu_host;

@@ -70,6 +70,11 @@ static const struct lettered acks[ACK_ALL_N] = {
 	[ACK_ALL_YES] = { 'y', "yes, stop their escalation" },
 };
 
+static const struct lettered releases[ACK_ALL_N] = {
+	[ACK_ALL_NOT] = { 'n', "no, keep the earlier backups" },
+	[ACK_ALL_YES] = { 'y', "yes, pruning may delete them" },
+};
+
 /* Those of a host come first, where one is selected. */
 static const enum reorg_goal goals[] = { REORG_EVACUATE, REORG_RETURN,
 	REORG_DOWN, MENU_MAINTENANCE, REORG_BALANCE, REORG_START };
@@ -118,6 +123,7 @@ menu_count(const struct ui *ui)
 	case MENU_CANCEL:
 		return CANCEL_N;
 	case MENU_ACK_ALL:
+	case MENU_ACK_HOLD:
 		return ACK_ALL_N;
 	case MENU_EDITED:
 		return EDITED_N - menu_edited(ui, 0);
@@ -140,6 +146,8 @@ menu_letter(const struct ui *ui, size_t i)
 		return cancels[i].letter;
 	if (ui->menu == MENU_ACK_ALL)
 		return acks[i].letter;
+	if (ui->menu == MENU_ACK_HOLD)
+		return releases[i].letter;
 	if (ui->menu == MENU_EDITED)
 		return edits[menu_edited(ui, i)].letter;
 	if (ui->menu != MENU_GOALS)
@@ -162,6 +170,7 @@ entry_text(const struct ui *ui, size_t i, bool demo)
 	    ui->menu == MENU_SILENCE ? alarms_silences[i].text :
 	    ui->menu == MENU_CANCEL ? cancels[i].text :
 	    ui->menu == MENU_ACK_ALL ? acks[i].text :
+	    ui->menu == MENU_ACK_HOLD ? releases[i].text :
 	    ui->menu == MENU_EDITED ? edits[menu_edited(ui, i)].text :
 	    menu_faults[i].text;
 }
@@ -196,6 +205,8 @@ menu_title(char *out, size_t size, const struct frame *f)
 		cancel_title(out, size, f);
 	else if (f->ui->menu == MENU_ACK_ALL)
 		snprintf(out, size, "Acknowledge all alarms?");
+	else if (f->ui->menu == MENU_ACK_HOLD)
+		snprintf(out, size, "Release the held backups?");
 	else if (f->ui->menu == MENU_GOALS)
 		snprintf(out, size, "Plan");
 	else if (f->ui->menu == MENU_PLACES)

@@ -61,7 +61,7 @@ struct layer {
 
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
 	MENU_FILTERS, MENU_COPY, MENU_LEAVE, MENU_GOALS,
-	MENU_PLACES, MENU_CANCEL, MENU_ACK_ALL,
+	MENU_PLACES, MENU_CANCEL, MENU_ACK_ALL, MENU_ACK_HOLD,
 	MENU_EDITED };
 
 /* Whether a pane of the home screen is wanted; auto: when there is room. */

@@ -1,0 +1,9 @@
+#ifndef CORE_ALARM_HOLD_H
+#define CORE_ALARM_HOLD_H
+
+#include "core/alarms/alarm.h"
+
+/* Whether its acknowledgement lets pruning delete earlier backups. */
+bool alarm_holds_backups(const struct alarm *x);
+
+#endif
