@@ -174,7 +174,7 @@ conf_fence_level(const struct conf_host *h, size_t i)
 	bool has_outlet = false;
 	int last = own;
 
-	if (conf_fence_count_plugs(h) == 0)
+	if (conf_fence_count_plugs(h) == 0 && h->fences[i].level != 0)
 		return own;
 	for (size_t k = 0; k < h->nfences; k++) {
 		if (!conf_fence_is_plug(&h->fences[k]) &&

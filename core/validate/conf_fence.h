@@ -32,8 +32,9 @@ const char *conf_fence_option(char word[GLOBS_WORD], const struct conf_fence *f,
 const char *conf_fence_agent(const char *word);
 bool conf_fence_is_plug(const struct conf_fence *f);
 size_t conf_fence_count_plugs(const struct conf_host *h);
-/* The level of its i-th device, from 1. A host with a smart plug has all its
- * outlets in one level, as each may feed a power supply. */
+/* The level of its i-th device, from 1. Each outlet may feed a power supply, so
+ * all share one level, unless they have written ones and none is a smart plug.
+ */
 int conf_fence_level(const struct conf_host *h, size_t i);
 /* Whether it has several devices, and cannot be fenced if one of them fails. */
 bool conf_fence_needs_all(const struct conf_host *h);

@@ -234,7 +234,7 @@ each_agent_is_taken_for_what_it_switches(void **state)
 }
 
 static void
-a_plug_joins_the_other_outlets(void **state)
+outlets_share_a_level(void **state)
 {
 	char bmc[] = "fence_ipmilan", pdu[] = "fence_apc",
 	     plug[] = "fence_plug";
@@ -244,8 +244,11 @@ a_plug_joins_the_other_outlets(void **state)
 	struct conf_host h = { .fences = devices, .nfences = 3 };
 
 	(void)state;
+	assert_int_equal(conf_fence_level(&h, 0), 3);
+	for (int i = 0; i < 3; i++)
+		devices[i].level = i + 1;
 	assert_int_equal(conf_fence_level(&h, 0), 1);
-	devices[2] = (struct conf_fence){ .agent = plug };
+	devices[2] = (struct conf_fence){ .agent = plug, .level = 3 };
 	assert_int_equal(conf_fence_level(&h, 0), 3);
 	assert_int_equal(conf_fence_level(&h, 1), 2);
 	assert_int_equal(conf_fence_level(&h, 2), 3);
@@ -453,7 +456,7 @@ main(void)
 		    begin, end),
 		cmocka_unit_test(a_pdu_outlives_the_mains),
 		cmocka_unit_test(each_agent_is_taken_for_what_it_switches),
-		cmocka_unit_test(a_plug_joins_the_other_outlets),
+		cmocka_unit_test(outlets_share_a_level),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
