@@ -70,8 +70,5 @@ bool autostart_is_lost(const struct plan *p, const struct model *m,
  * without an entry. */
 void autostart_tell_loss(struct plan *p, size_t first, const struct model *m,
     const struct vm *vm, uint32_t from);
-/* For a VM that gets a replica: whether it has an entry, and what to do. */
-bool autostart_replica_hazard(char out[AUTOSTART_TEXT], const struct model *m,
-    const struct vm *vm);
 
 #endif

@@ -133,22 +133,3 @@ autostart_warn(struct buf *out, const struct plan *p, const struct model *m)
 			    model_host(m, to)->name, instead);
 	}
 }
-
-bool
-autostart_replica_hazard(char out[AUTOSTART_TEXT], const struct model *m,
-    const struct vm *vm)
-{
-	const char *host;
-
-	if (vm->host == MODEL_NONE ||
-	    hostsetup_get(model_setup(m, vm->host), "boot", vm->name) == NULL)
-		return false;
-	host = model_host(m, vm->host)->name;
-	snprintf(out, AUTOSTART_TEXT,
-	    "After a failover, %s would start a second copy at boot, and "
-	    "the new host would have no link. Run: "
-	    "xendeck set %s --autostart yes && xendeck autostart disable %s "
-	    "--on %s",
-	    host, vm->name, vm->name, host);
-	return true;
-}

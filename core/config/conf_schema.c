@@ -405,7 +405,8 @@ static const struct conf_setting cluster[] = {
 	    fence_verified_only),
 	    .title = "Verified fence devices only",
 	    .doc = "A fence device cuts no power until it is verified. "
-	    "ha enable switches this on for a new cluster." },
+	    "ha enable switches this on for a new cluster. If it is missing "
+	    "and failover is manual, each cut is a risk." },
 	{ "restart_limit", CONF_INT, AT(conf_cluster, restart_limit), .min = 1,
 	    .max = 100, .def = 3,
 	    .title = "Restarts per VM and hour",

@@ -3,6 +3,7 @@
 #include "core/doctor/status_priv.h"
 #include "core/ha/deviceowner.h"
 #include "core/ha/mains.h"
+#include "core/model/bootentry.h"
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
 #include "core/model/pacemaker.h"
@@ -104,6 +105,19 @@ judge_autostart(struct status *s)
 			status_join(&vms, vm->name, STATUS_REMEDY(RUN_GUARD));
 	status_add_group(s, GRADE_PROBLEM, "no-autostart",
 	    "no guard is active, so these VMs would not autostart", &vms);
+}
+
+static void
+judge_boots(struct status *s)
+{
+	struct status_group hosts = { .n = 0 };
+
+	FOR_EACH_HOST (h, s->m)
+		if (hostoff_is(s->m, h) && bootentry_would_double(s->m, h))
+			status_join(&hosts, h->name,
+			    (struct remedy){ REMEDY_REPAIR_HOST, .host = h });
+	status_add_group(s, GRADE_PROBLEM, "second-copy",
+	    "a second copy of a VM may start at the next boot of", &hosts);
 }
 
 static void
@@ -238,6 +252,7 @@ status_judge_ha(struct status *s)
 	judge_autostart(s);
 	judge_agents(s);
 	judge_devices(s);
+	judge_boots(s);
 	judge_mains(s);
 	status_add_group(s, GRADE_HINT, "manual", "failover is manual",
 	    &manual);

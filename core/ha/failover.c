@@ -11,6 +11,7 @@
 #include "core/ha/deviceowner.h"
 #include "core/ha/fencing.h"
 #include "core/ha/witness.h"
+#include "core/model/bootentry.h"
 #include "core/model/devreach.h"
 #include "core/model/hostoff.h"
 #include "core/model/mirror.h"
@@ -116,6 +117,27 @@ failover_goal(struct goal *g, uint32_t cluster, const struct model *m)
 }
 
 void
+failover_risk_unverified(struct plan *p, const char *host)
+{
+	risks_add(&p->risks, RISK_UNVERIFIED,
+	    "the fence device of %s is unverified, and could cut the power of "
+	    "another host",
+	    host);
+}
+
+void
+failover_risk_boot(struct plan *p, const struct host *h, bool moving,
+    const struct model *m)
+{
+	char text[NOTICE_TEXT];
+
+	if (h->health != HOST_LIVE &&
+	    bootentry_warning(text, sizeof text, m, h->id, moving))
+		risks_add(&p->risks, RISK_TWICE, "%.*s", (int)strlen(text) - 1,
+		    text);
+}
+
+void
 failover_add_fence(struct plan *p, const struct host *h, const char *action,
     unsigned flags, const char *why, const struct model *m)
 {
@@ -128,11 +150,10 @@ failover_add_fence(struct plan *p, const struct host *h, const char *action,
 	r.flags = flags;
 	fencing_prepare(&r, m);
 	plan_add(p, &r, why);
+	if (strcmp(action, "on") == 0)
+		failover_risk_boot(p, h, false, m);
 	if (strcmp(action, "off") == 0 && !deviceowner_may_cut(m, h))
-		risks_add(&p->risks, RISK_UNVERIFIED,
-		    "the fence device of %s is unverified, and could cut the "
-		    "power of another host",
-		    h->name);
+		failover_risk_unverified(p, h->name);
 }
 
 int
@@ -271,6 +292,15 @@ add_moves(struct plan *p, const struct replan *r, const struct model *m,
 	return 0;
 }
 
+static bool
+starts_any(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_START)
+			return true;
+	return false;
+}
+
 int
 failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
     const struct model *m, const struct probes *probes, struct err *err)
@@ -287,7 +317,15 @@ failover_plan(struct plan *p, const struct replan *r, const enum proof *proofs,
 		if (request_proves_off(fence))
 			witness_add_steps(p, i, m);
 	}
-	return add_moves(p, r, m, probes, err);
+	if (add_moves(p, r, m, probes, err) != 0)
+		return -1;
+	for (size_t i = 0; r->goal.kind == REORG_DOWN && i < r->want.nhosts;
+	     i++)
+		if (starts_any(p))
+			failover_risk_boot(p,
+			    model_host(m, r->fleet.hosts[r->want.hosts[i]].id),
+			    true, m);
+	return 0;
 }
 
 int

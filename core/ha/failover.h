@@ -62,4 +62,10 @@ const struct job_step *failover_backoff(const struct jobs *jobs,
 bool failover_retry(struct plan *p, const struct job *job,
     const struct jobs *jobs, const struct model *m);
 
+void failover_risk_unverified(struct plan *p, const char *host);
+/* Declares the risk, if a boot of that absent host would start a second copy.
+ * moving: as for bootentry_warning. */
+void failover_risk_boot(struct plan *p, const struct host *h, bool moving,
+    const struct model *m);
+
 #endif

@@ -164,6 +164,21 @@ bootentry_hazard(const struct model *m, const struct host *h)
 	return NULL;
 }
 
+/* Whether it may have saved a VM that runs elsewhere, or is about to. */
+static bool
+may_restore_twin(const struct model *m, const struct host *h, bool moving)
+{
+	if (h->health == HOST_LIVE || !restores_guests(model_setup(m, h->id)))
+		return false;
+	if (moving)
+		return true;
+	FOR_EACH_VM (vm, m)
+		if (vm->cluster == h->cluster && vm->ncopies > 0 &&
+		    model_host(m, vm->host)->health == HOST_LIVE)
+			return !host_rests_empty(h);
+	return false;
+}
+
 bool
 bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
     bool moving)
@@ -188,8 +203,7 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 		    "entries.",
 		    h->name, names.p, names.overflowed ? " and more" : "");
 	buf_free(&names);
-	if (any || h->health == HOST_LIVE ||
-	    !restores_guests(model_setup(m, host)))
+	if (any || !may_restore_twin(m, h, moving))
 		return any;
 	snprintf(out, size,
 	    "If %s was shut down in order, xendomains restores a second copy "
@@ -197,4 +211,13 @@ bootentry_warning(char *out, size_t size, const struct model *m, uint32_t host,
 	    "XENDOMAINS_SAVE folder.",
 	    h->name);
 	return true;
+}
+
+bool
+bootentry_would_double(const struct model *m, const struct host *h)
+{
+	char text[NOTICE_TEXT];
+
+	return h->health != HOST_LIVE &&
+	    bootentry_warning(text, sizeof text, m, h->id, false);
 }

@@ -43,5 +43,7 @@ const char *bootentry_hazard(const struct model *m, const struct host *h);
  * those that it ran last count too. False: there are none. */
 bool bootentry_warning(char *out, size_t size, const struct model *m,
     uint32_t host, bool moving);
+/* Whether the host is away, and has such a warning as things stand. */
+bool bootentry_would_double(const struct model *m, const struct host *h);
 
 #endif

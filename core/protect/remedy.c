@@ -10,6 +10,7 @@
 #include "core/base/quote.h"
 #include "core/base/utf8.h"
 #include "core/base/words.h"
+#include "core/model/bootentry.h"
 #include "core/model/dryrun.h"
 #include "core/model/lost.h"
 #include "core/model/notice.h"
@@ -280,6 +281,20 @@ put_fallback(struct buf *out, const struct host *h, const struct model *m)
 	    caution, remedy_command(command, &r, m));
 }
 
+/* The command asks for that risk; here is why, and how to avoid it. */
+static void
+put_boot_hazard(struct buf *out, const struct remedy *r, const struct model *m)
+{
+	char text[NOTICE_TEXT];
+
+	if ((is_failover(r) || r->id == REMEDY_REPAIR_HOST) &&
+	    r->host->health != HOST_LIVE &&
+	    bootentry_warning(text, sizeof text, m, r->host->id,
+		is_failover(r)))
+		buf_printf(out, "%s%.*s", out->len > 0 ? ". " : "",
+		    (int)strlen(text) - 1, text);
+}
+
 /* A brief note has only what the remedy needs. */
 static const char *
 note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
@@ -306,6 +321,8 @@ note_of(char out[REMEDY_TEXT], const struct remedy *r, bool is_brief,
 			"Its backup is newer");
 		put_rest(&text, r, r->vm, m);
 	}
+	if (!is_brief || r->id == REMEDY_REPAIR_HOST)
+		put_boot_hazard(&text, r, m);
 	utf8_clean(out, REMEDY_TEXT, text.p, text.len);
 	buf_free(&text);
 	return out;

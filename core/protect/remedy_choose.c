@@ -4,6 +4,7 @@
 
 #include "core/base/str.h"
 #include "core/model/alone.h"
+#include "core/model/bootentry.h"
 #include "core/model/current.h"
 #include "core/model/debtindex.h"
 #include "core/model/defdiff.h"
@@ -66,7 +67,8 @@ way_back(const struct model *m, const struct host *h)
 		return REMEDY_DOCTOR;
 	if (notice_is_booting(m, h))
 		return REMEDY_SHOW_HOST;
-	if (notice_is_down_as(m, h, NOTICE_OFF) && has_fence(m, h))
+	if (notice_is_down_as(m, h, NOTICE_OFF) && has_fence(m, h) &&
+	    !bootentry_would_double(m, h))
 		return REMEDY_POWER_ON;
 	if (hostoff_is(m, h))
 		return REMEDY_REPAIR_HOST;

@@ -170,19 +170,19 @@ deck 0 c replicate db --to beta --yes
 journal=$shared/journal.db store_reports
 rm "$tmp"/alpha/doms/*
 ln -sf /bin/false "$tmp/alpha/bin/ping"
-member 4 down failover alpha --yes
+member 4 down failover alpha --unverified --yes
 says err "cannot read $tmp/password"
 chgrp users "$tmp/password"
 chmod 640 "$tmp/password"
 as_released "$shared/replica-cache"
-member 4 down failover alpha --yes
+member 4 down failover alpha --unverified --yes
 follow_advice
 chmod 0 "$tmp/member/beta.key"
 build=$tmp/as-member
-"$build/xendeck" -c "$tmp/member-down.conf" failover alpha --yes >"$tmp/out" 2>"$tmp/err" && fail 'a failover without a key'
+"$build/xendeck" -c "$tmp/member-down.conf" failover alpha --unverified --yes >"$tmp/out" 2>"$tmp/err" && fail 'a failover without a key'
 says err 'beta'
 chmod 600 "$tmp/member/beta.key"
 [ ! -e "$tmp/member/fenced" ] || fail 'a refused failover has fenced'
-member 0 down failover alpha --yes
+member 0 down failover alpha --unverified --yes
 domains beta | grep -q 'db -b----,' || fail 'db does not run on beta'
 exit $bad

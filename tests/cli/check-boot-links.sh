@@ -57,7 +57,12 @@ echo 'disk = [ "/dev/alpha/web-disk,raw,xvda,rw" ]' >>"$tmp/alpha/etc/web.cfg"
 ln -s "$tmp/alpha/etc/web.cfg" "$tmp/alpha/auto"
 at alpha xl create etc/web.cfg
 has_no_problem
-deck 0 c protect web --replica auto --yes
+for command in 'protect web --replica auto' 'protect --all' 'replicate web --to beta'; do
+	# shellcheck disable=SC2086 # several words
+	deck 4 c $command --yes
+	says err 'add --second-copy'
+done
+deck 0 c protect web --replica auto --second-copy --yes
 has_problem 'after a failover, an autostart entry would start' 'autostart disable web'
 deck 0 c autostart disable web --yes
 [ ! -e "$tmp/alpha/auto/web.cfg" ] || unsafe 'the link is left'

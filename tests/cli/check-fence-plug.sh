@@ -209,10 +209,10 @@ echo "clusters = ( { name = \"c\"; hosts = ( { name = \"h\"; transport = \"opens
 reset
 plug=tasmota
 given fault silent
-! "$build/xendeck" -c "$tmp/c.conf" fence h off --yes >"$tmp/out" 2>"$tmp/err" || unsafe 'one plug has proved the host off'
+! "$build/xendeck" -c "$tmp/c.conf" fence h off --unverified --yes >"$tmp/out" 2>"$tmp/err" || unsafe 'one plug has proved the host off'
 grep -q 'does not answer' "$tmp"/{out,err} || fail 'the cause is not named'
 reset
-"$build/xendeck" -c "$tmp/c.conf" fence h off --yes >"$tmp/out" 2>"$tmp/err" || fail 'the fence has failed'
+"$build/xendeck" -c "$tmp/c.conf" fence h off --unverified --yes >"$tmp/out" 2>"$tmp/err" || fail 'the fence has failed'
 [[ -e $tmp/shelly/off-0 && -e $tmp/tasmota/off-1 ]] || unsafe 'a plug is still on'
 ! grep -rq s3cr3t "$tmp"/{state,out,err,argv} || fail 'the password has leaked'
 [ ! -e "$tmp/other/requests" ] || fail 'the proxy was used'

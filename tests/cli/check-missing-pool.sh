@@ -20,7 +20,7 @@ mkdir "$tmp/alpha/auto"
 ln -s "$tmp"/alpha/etc/{db,idle,web}.cfg "$tmp/alpha/auto"
 runs alpha idle
 deck 0 c shutdown idle --yes
-for vm in db idle web; do deck 0 c replicate $vm --to beta; done
+for vm in db idle web; do deck 0 c replicate $vm --to beta --second-copy; done
 
 stop_all alpha
 touch "$tmp/alpha/pool-missing"

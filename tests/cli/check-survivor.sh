@@ -14,6 +14,12 @@ scribble /dev/alpha/root 0 16
 deck 0 c replicate db --to beta
 stop_all alpha
 answers_pings false
+for command in 'fence alpha off' 'failover alpha'; do
+	# shellcheck disable=SC2086 # several words
+	deck 4 fenced $command --yes
+	says err 'add --unverified'
+done
+deck 0 fenced config set cluster.c.fence_verified_only false --yes
 deck 0 fenced fence alpha off --yes
 deck 4 fenced start db --yes # only a failover uses the replica
 deck 0 fenced failover alpha --yes

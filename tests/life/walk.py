@@ -66,7 +66,9 @@ class Walk:
     def xendeck(self, *args):
         """Runs a command, tells the oracle, and checks the invariants."""
         began = time.monotonic()
-        result = self.last = self.world.xendeck(args)
+        # The walk wants to see what xendomains does with the links that are left.
+        accepted = ["--second-copy"] * (args[0] in ("failover", "protect", "replicate"))
+        result = self.last = self.world.xendeck([*args, *accepted])
         self.log.append("xendeck " + " ".join(args) + ("" if result.ok else f"  # exit {result.status}"))
         if self.verbose:
             print(f"{self.log[-1]}  # {time.monotonic() - began:.1f} s\n{indent(result.output)}", flush=True)

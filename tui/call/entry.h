@@ -87,6 +87,7 @@ struct verb_file {
 #define OPTION_CONTROLLER { "--old-controller", NULL, NULL, "take a domain controller back in time, which can break its domain" }
 #define OPTION_NO_ENCRYPT { "--no-encrypt", NULL, NULL, "let a copy of encrypted data be unencrypted" }
 #define OPTION_UNVERIFIED { "--unverified", NULL, NULL, "let an unverified fence device cut the power" }
+#define OPTION_SECOND_COPY { "--second-copy", NULL, NULL, "accept that a host's boot may start a second copy of a VM" }
 /* A table of options, for an entry's initialiser. */
 #define OPTIONS(...) ((const struct verb_option[]){ __VA_ARGS__, { .name = NULL } })
 #define FILES(...) ((const struct verb_file[]){ __VA_ARGS__, { .kind = FILE_NONE } })

@@ -70,11 +70,23 @@ is_written(const char *key, const struct conf *conf)
 }
 
 bool
+hahosts_is_fencing_undecided(const struct conf_cluster *c,
+    const struct conf *conf)
+{
+	char *key = x_asprintf("cluster.%s.fence_verified_only", c->name);
+	const bool is_undecided =
+	    !c->fence_verified_only && !is_written(key, conf);
+
+	x_free(key);
+	return is_undecided;
+}
+
+bool
 hahosts_restrict_fencing(struct buf *changes, const struct conf_cluster *c,
     const struct conf *conf)
 {
 	char *key = x_asprintf("cluster.%s.fence_verified_only", c->name);
-	const bool adds = !c->fence_verified_only && !is_written(key, conf);
+	const bool adds = hahosts_is_fencing_undecided(c, conf);
 
 	if (adds)
 		confedit_add(changes, key, NULL, "true");

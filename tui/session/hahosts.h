@@ -19,6 +19,9 @@ int hahosts_align(struct conf *conf, struct conf *theirs, struct buf *changes,
 void hahosts_keep_fence_delay(struct buf *changes, const struct conf_cluster *c,
     const struct conf *theirs);
 
+/* Whether the user's files lack fence_verified_only. It reads them. */
+bool hahosts_is_fencing_undecided(const struct conf_cluster *c,
+    const struct conf *conf);
 /* Adds the change that switches fence_verified_only on, unless the user's file
  * has switched it off. Returns whether it is on then. */
 bool hahosts_restrict_fencing(struct buf *changes, const struct conf_cluster *c,

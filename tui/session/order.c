@@ -7,6 +7,7 @@
 #include "core/actions/crm.h"
 #include "core/actions/mass.h"
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/ha/failover.h"
 #include "core/ha/survivor.h"
 #include "core/hosts/packages.h"
@@ -16,6 +17,7 @@
 #include "core/safety/start_risk.h"
 #include "core/safety/unfenced_risk.h"
 #include "core/storage/confirmed.h"
+#include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
 #include "tui/session/preflight.h"
@@ -331,6 +333,25 @@ plan_call(struct order *o, const struct model *m)
 	o->nplanned = o->plan.n;
 }
 
+/* Without ha enable, no device is verified. A cluster accepts that once, with
+ * automatic failover or a written fence_verified_only = false. */
+static void
+declare_unverified_cuts(struct plan *p, const struct conf *conf)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+		const struct conf_cluster *c;
+
+		if (r->op != REQ_FENCE || !str_same(r->arg, "off") ||
+		    conf->hosts[r->host].transport == TRANSPORT_SIM)
+			continue;
+		c = &conf->clusters[r->cluster];
+		if (c->ha == HA_BY_XENDECK && c->on_host_down != ON_AUTO &&
+		    hahosts_is_fencing_undecided(c, conf))
+			failover_risk_unverified(p, conf->hosts[r->host].name);
+	}
+}
+
 bool
 order_plan(struct order *o, const struct model *m, const struct probes *probes)
 {
@@ -346,6 +367,7 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 	if (o->call == NULL &&
 	    (o->planning == NULL || !o->planning->r.failover))
 		start_risk_of_steps(&o->plan, m);
+	declare_unverified_cuts(&o->plan, model_conf(m));
 	if (o->plan.n == 0)
 		risks_free(&o->plan.risks);
 	o->plan.risks.allowed |= o->allowed;

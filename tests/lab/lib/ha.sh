@@ -54,7 +54,7 @@ bmcs_ready() {
 ha_ready() {
 	# Guard does not arm while xendomains would save and restore guests.
 	for h in alpha beta; do on $h 'echo XENDOMAINS_SAVE= >>/etc/default/xendomains; sync'; done
-	bmcs_ready "$1"
+	bmcs_ready "fence_verified_only = false; $1"
 }
 
 guard_start() {

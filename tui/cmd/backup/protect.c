@@ -4,7 +4,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "core/actions/autostart.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -28,6 +27,7 @@
 #include "core/storage/backup.h"
 #include "core/storage/hourly_review.h"
 #include "core/storage/protect.h"
+#include "core/storage/replica_autostart.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/protect_form.h"
 #include "tui/cmd/backup/protect_mirror.h"
@@ -652,7 +652,6 @@ static int
 add_steps(struct protect *p, const struct first *v, size_t n)
 {
 	struct plan *plan = &p->out->plan;
-	char hazard[AUTOSTART_TEXT];
 	bool guarded = true;
 	size_t saved;
 
@@ -660,8 +659,11 @@ add_steps(struct protect *p, const struct first *v, size_t n)
 		if (v[i].move != NULL && add_move(p, &v[i]) != 0)
 			return -1;
 		if ((v[i].replica != MODEL_NONE || v[i].mirrored) &&
-		    autostart_replica_hazard(hazard, p->m, v[i].vm))
-			verb_warn(p->out, "%s", hazard);
+		    replica_autostart_hand_over(plan, &p->changes, p->m,
+			v[i].vm))
+			verb_preview(p->out,
+			    "Guard starts %s at boot, in place of xendomains.",
+			    v[i].vm->name);
 		if (v[i].replica != MODEL_NONE &&
 		    controller_of(p->m, v[i].vm, MODEL_NONE) != TRI_NO)
 			verb_warn(p->out,
@@ -828,7 +830,7 @@ const struct verb verb_protect = {
 		"the greatest age of the replica (5m)" },
 	    { "--max-loss", NULL, "TIME|auto|manual",
 		"the writes that an automatic failover may lose" },
-	    OPTION_NO_ENCRYPT,
+	    OPTION_NO_ENCRYPT, OPTION_SECOND_COPY,
 	    { "--mirror", NULL, NULL,
 		"send every write there at once, so that none is lost" },
 	    { "--shared-link", NULL, NULL,

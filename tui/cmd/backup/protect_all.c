@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/actions/autostart.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -16,6 +15,7 @@
 #include "core/protect/replicaduty.h"
 #include "core/safety/safety.h"
 #include "core/storage/protect.h"
+#include "core/storage/replica_autostart.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/protect_form.h"
 #include "tui/cmd/backup/protect_trial.h"
@@ -381,21 +381,20 @@ warn_of_exceptions(const struct cover *c, const struct conf *after)
 }
 
 static void
-warn_of_autostart(const struct cover *c, const struct conf *after)
+hand_autostarts_over(struct cover *c, const struct conf *after)
 {
-	char hazard[AUTOSTART_TEXT];
+	bool any = false;
 
 	FOR_EACH_VM (vm, c->m)
 		if (vm->cluster == c->cluster &&
 		    conf_find_replica(after, c->cluster, vm->name) != NULL &&
-		    !replicaduty_is_needless(vm, c->m) &&
-		    autostart_replica_hazard(hazard, c->m, vm)) {
-			verb_warn(c->out,
-			    "%s\nDo the same for any other VM that xendomains "
-			    "starts.",
-			    hazard);
-			return;
-		}
+		    !replicaduty_is_needless(vm, c->m))
+			any |= replica_autostart_hand_over(&c->out->plan,
+			    &c->changes, c->m, vm);
+	if (any)
+		verb_preview(c->out,
+		    "Guard starts the replicated VMs at boot, in place of "
+		    "xendomains.");
 }
 
 static void
@@ -434,7 +433,7 @@ explain_and_save(struct cover *c)
 	explain_space(c, &after);
 	verb_protect_try_all(c->out, c->cluster, &after, c->m);
 	warn_of_exceptions(c, &after);
-	warn_of_autostart(c, &after);
+	hand_autostarts_over(c, &after);
 	conf_free(&after);
 	if (!verb_warn_unguarded(c->out, c->cluster, c->m))
 		verb_preview(c->out, "Guard starts the first copies at once.");
@@ -516,6 +515,7 @@ const struct verb verb_protect_all = {
 	.args = "",
 	.options = OPTIONS({ "--cluster", NULL, "NAME",
 			       "the cluster; run the command once for each" },
+	    OPTION_SECOND_COPY,
 	    { "--backup", NULL, "INTERVAL",
 		"auto (default), hourly, daily, weekly; none changes nothing" },
 	    { "--at", NULL, "TIME",

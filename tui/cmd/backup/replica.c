@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/actions/autostart.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
@@ -13,6 +12,7 @@
 #include "core/pools/replicate.h"
 #include "core/pools/vmdisk.h"
 #include "core/protect/replicaduty.h"
+#include "core/storage/replica_autostart.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/space_preview.h"
 #include "tui/session/target.h"
@@ -36,7 +36,6 @@ add_round(struct verb_result *out, struct spaceplan *space,
 	const struct model *m = space->m;
 	const char *host = model_host(m, r->to)->name;
 	int64_t ms = replicaduty_age_ms(m, r->vm, r->to);
-	char hazard[AUTOSTART_TEXT];
 
 	if (replicate_plan(&out->plan, r, m, err) != 0) {
 		verb_warn(out, "%.100s is not replicated to %.64s: %.400s",
@@ -49,8 +48,7 @@ add_round(struct verb_result *out, struct spaceplan *space,
 		    r->vm->name, host);
 		spaceplan_add_disks(space, r->vm, r->to, r->pool,
 		    SPACE_REPLICAS);
-		if (autostart_replica_hazard(hazard, m, r->vm))
-			verb_warn(out, "%s", hazard);
+		replica_autostart_hand_over(&out->plan, NULL, m, r->vm);
 	} else {
 		verb_preview(out,
 		    "Send the changes of %s to its replica on %s.", r->vm->name,
@@ -209,7 +207,7 @@ const struct verb verb_replicate = {
 	    { "--pool", NULL, "NAME", "the pool for a new replica" },
 	    { "--bandwidth", NULL, "SIZE", "the limit per second" },
 	    { "--verify", NULL, NULL, "compare the replica with the disks" },
-	    OPTION_NO_ENCRYPT),
+	    OPTION_NO_ENCRYPT, OPTION_SECOND_COPY),
 	.help = "copy a VM's changes to a replica on another host, once",
 	.details = "For local disks on thin LVM or ZFS. To keep the replica "
 		   "current, use protect. For a mirrored VM, it brings back a "

@@ -6,7 +6,6 @@
 #include "core/ha/failover.h"
 #include "core/ha/fencing.h"
 #include "core/ha/halt.h"
-#include "core/model/bootentry.h"
 #include "core/model/notice.h"
 #include "core/safety/safety.h"
 #include "tui/call/form_fields.h"
@@ -44,17 +43,14 @@ verb_cluster_has_guard(const struct model *m, uint32_t cluster)
 static void
 power_on(struct verb_result *out, const struct host *h, const struct model *m)
 {
-	char hazard[NOTICE_TEXT];
-
 	if (model_conf(m)->hosts[h->id].nfences == 0 ||
 	    fencing_obstacle(m, h) != NULL) {
 		verb_warn(out,
 		    "No fence device can power %s on; do so by hand.", h->name);
+		failover_risk_boot(&out->plan, h, false, m);
 		out->incomplete = true;
 		return;
 	}
-	if (bootentry_warning(hazard, sizeof hazard, m, h->id, false))
-		verb_warn(out, "%s", hazard);
 	failover_add_fence(&out->plan, h, "on", 0, NULL, m);
 }
 
@@ -117,6 +113,7 @@ const struct verb verb_cluster_start = {
 	.name = "cluster start",
 	.group = GROUP_HA,
 	.args = "[CLUSTER]",
+	.options = OPTIONS(OPTION_SECOND_COPY),
 	.help = "power the hosts on, and undo cluster stop",
 	.details = "It also cancels a stop that is under way. With a guard, "
 		   "hosts that come on by themselves need no command.",

@@ -8,7 +8,6 @@
 #include "core/commands/task.h"
 #include "core/ha/failover.h"
 #include "core/ha/fencing.h"
-#include "core/model/bootentry.h"
 #include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "core/model/wanted.h"
@@ -70,10 +69,7 @@ plan_fence(struct verb_result *out, const struct verb_call *call,
 		snprintf(out->warning, sizeof out->warning,
 		    "%s is up. Cutting its power crashes its VMs (%u running).",
 		    h->name, h->ncopies);
-	if (off ||
-	    (on &&
-		bootentry_warning(out->warning, sizeof out->warning, m, host,
-		    false)))
+	if (off)
 		snprintf(out->word, sizeof out->word, "%s", h->name);
 	out->plan.title = out->harmless ?
 	    x_asprintf("check the power of %s", h->name) :
@@ -226,7 +222,7 @@ const struct verb verb_fence = {
 	.aliases = (const char *const[]){ "host fence", NULL },
 	.group = GROUP_HA,
 	.args = "HOST [status|off|on]",
-	.options = OPTIONS(OPTION_UNVERIFIED),
+	.options = OPTIONS(OPTION_UNVERIFIED, OPTION_SECOND_COPY),
 	.help = "check or switch a host's power",
 	.examples = "fence adler status",
 	.plan = plan_fence,

@@ -1,14 +1,15 @@
 /* host remove: takes an empty host out of its cluster. */
 #include <stdio.h>
+#include <string.h>
 
 #include "core/base/globs.h"
 #include "core/config/confinherit.h"
 #include "core/config/confkey.h"
+#include "core/ha/failover.h"
 #include "core/hosts/haleave.h"
 #include "core/hosts/hostentry.h"
 #include "core/hosts/hoststore.h"
 #include "core/hosts/leaving.h"
-#include "core/model/bootentry.h"
 #include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "tui/call/form_fields.h"
@@ -32,10 +33,7 @@ warn_of_mirrors(struct verb_result *out, const struct host *h,
 static void
 warn(struct verb_result *out, const struct host *h, const struct model *m)
 {
-	char text[NOTICE_TEXT];
-
-	if (bootentry_warning(text, sizeof text, m, h->id, false))
-		verb_warn(out, "%s", text);
+	failover_risk_boot(&out->plan, h, false, m);
 	verb_warn(out,
 	    "%s keeps Xen, its disks and its guest files. Start none of those "
 	    "VMs there.",
@@ -163,6 +161,12 @@ plan(struct verb_result *out, const struct verb_call *call,
 	snprintf(out->word, sizeof out->word, "%s", h->name);
 	if (h->cluster == conf_ha_cluster(model_conf(m)))
 		return plan_with_ha(out, h, m, err);
+	if (model_conf(m)->hosts[host].is_self &&
+	    strstr(model_conf(m)->file, CONF_HA_FOLDER "/") != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "these settings leave with %s, so run this on a host that "
+		    "stays",
+		    h->name);
 	leaving_plan(&out->plan, h, m);
 	return remove_entry(out, h, m, err);
 }
@@ -171,6 +175,7 @@ const struct verb verb_host_remove = {
 	.name = "host remove",
 	.group = GROUP_SETUP,
 	.args = "HOST",
+	.options = OPTIONS(OPTION_SECOND_COPY),
 	.help = "take an empty host out, and revoke its SSH keys",
 	.details = "No VM may run there, or need its disks, definition or "
 		   "replica. A dead host must have been failed over.",

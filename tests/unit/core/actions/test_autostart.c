@@ -7,6 +7,8 @@
 #include "core/actions/defplan.h"
 #include "core/doctor/doctor_boot.h"
 #include "core/model/devreach.h"
+#include "core/model/notice.h"
+#include "core/storage/replica_autostart.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 
@@ -74,14 +76,31 @@ test_target_starts_nothing(void **state)
 }
 
 static void
+test_guard_takes_the_entry_over(void **state)
+{
+	const struct vm *vm = begin(BOOTS, "\n");
+	const struct notice n = notice_now(w.model, NOTICE_GUARD, 0, "", "");
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+
+	(void)state;
+	notice_apply(w.model, &n);
+	assert_true(replica_autostart_hand_over(&p, &changes, w.model, vm));
+	assert_int_equal(risks_open(&p.risks), 0);
+	assert_int_equal(p.n, 1);
+	assert_int_equal(p.steps[0].req.op, REQ_AUTOSTART_OFF);
+	says(changes.p, "autostart");
+	buf_free(&changes);
+}
+
+static void
 test_failover_needs_guard(void **state)
 {
 	const struct vm *vm = begin(BOOTS, "\n");
 	char instead[AUTOSTART_TEXT];
 
 	(void)state;
-	assert_true(autostart_replica_hazard(instead, w.model, vm));
-	says(instead, "autostart disable web --on h0");
+	assert_false(replica_autostart_hand_over(&p, NULL, w.model, vm));
+	says(p.risks.why[RISK_TWICE], "autostart disable web --on h0");
 	w.conf.clusters[0].on_host_down = ON_AUTO;
 	assert_false(autostart_carry(&p, w.model, vm, 0, 1, PATH));
 	says(autostart_instead(instead, w.model, 0, "web"),
@@ -169,6 +188,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(test_target_starts_nothing, end),
+		cmocka_unit_test_teardown(test_guard_takes_the_entry_over, end),
 		cmocka_unit_test_teardown(test_failover_needs_guard, end),
 		cmocka_unit_test_teardown(test_return_gets_the_old_link, end),
 		cmocka_unit_test_teardown(test_restore_links_on_one_host, end),
