@@ -17,6 +17,8 @@
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/ha/fencewait.h"
+#include "core/hosts/hastack.h"
 #include "core/validate/conf_fence.h"
 #include "core/xen/hostsetup.h"
 
@@ -33,13 +35,11 @@ add_name(char **words, const char *name)
 }
 
 /* Its own name stays out, as that line would change `hostname -f`. */
-static int
-pin_names(const struct conf *conf, const char *mode, struct err *err)
+static char **
+with_names(const char *const *command, const struct conf *conf)
 {
-	char **words = argvcopy_new(TOOL_ARGV("ha_pin", mode));
-	struct arena mem = { NULL };
+	char **words = argvcopy_new(command);
 	char word[GLOBS_WORD];
-	int rc = 0;
 
 	for (const struct conf_host *h = conf->hosts;
 	     h < conf->hosts + conf->nhosts; h++) {
@@ -52,6 +52,16 @@ pin_names(const struct conf *conf, const char *mode, struct err *err)
 			    conf_fence_option(word, &h->fences[i],
 				CONF_FENCE_ADDRESS));
 	}
+	return words;
+}
+
+static int
+pin_names(const struct conf *conf, const char *mode, struct err *err)
+{
+	char **words = with_names(TOOL_ARGV("ha_pin", mode), conf);
+	struct arena mem = { NULL };
+	int rc = 0;
+
 	if (servercall_with(&mem, HOSTEXEC_AT(conf, conf_self(conf)),
 		(const char *const *)words, NULL, 0, err) == NULL)
 		rc = err_prefix(err,
@@ -192,15 +202,60 @@ check_peer(struct buf *rows, const char *last, const struct conf *conf,
 	return works;
 }
 
+/* --- What only ha enable renews --- */
+
+/* Returns "" if this host cannot tell. */
+static const char *
+ask(struct arena *mem, const struct conf *conf, const char *const *words)
+{
+	const char *answer =
+	    servercall_with(mem, HOSTEXEC_AT(conf, conf_self(conf)), words,
+		NULL, 0, &(struct err){ 0 });
+
+	return answer != NULL ? answer : "";
+}
+
+static void
+check_names(struct buf *rows, const struct conf *conf)
+{
+	char **words = with_names(TOOL_ARGV("ha_moved_name"), conf);
+	struct arena mem = { NULL };
+	const char *name = ask(&mem, conf, (const char *const *)words);
+
+	if (name[0] != '\0')
+		buf_printf(rows,
+		    "health\taddress of %.*s\twarning DNS has another one than "
+		    "/etc/hosts. If DNS is right, run: xendeck ha enable\n",
+		    (int)strcspn(name, "\n"), name);
+	arena_free(&mem);
+	argvcopy_free(words);
+}
+
+static void
+check_fence_delay(struct buf *rows, const struct conf *conf)
+{
+	struct arena mem = { NULL };
+	const long long used_ms =
+	    strtoll(ask(&mem, conf, TOOL_ARGV("ha_agent_token")), NULL, 10);
+	struct hastack *h = arena_array(&mem, 1, sizeof *h);
+
+	if (used_ms > 0 && hastack_init(h, conf, &(struct err){ 0 }) == 0 &&
+	    used_ms < (h->n == 2 ?
+			      fencewait_pair_token_ms(hastack_token_ms(h)) :
+			      hastack_token_ms(h)))
+		buf_puts(rows,
+		    "health\tfence_delay\twarning Pacemaker still uses a "
+		    "shorter one. Run: xendeck ha enable\n");
+	arena_free(&mem);
+}
+
 static void
 check_gateway(struct buf *rows, const struct conf *conf)
 {
 	struct arena mem = { NULL };
-	const char *old =
-	    servercall_with(&mem, HOSTEXEC_AT(conf, conf_self(conf)),
-		TOOL_ARGV("ha_old_gateway"), NULL, 0, &(struct err){ 0 });
+	const char *old = ask(&mem, conf, TOOL_ARGV("ha_old_gateway"));
 
-	if (old != NULL && old[0] != '\0')
+	if (old[0] != '\0')
 		buf_printf(rows,
 		    "health\tgateway\twarning HA still pings the old one, "
 		    "%.*s, which delays the fence of a hung host. Run: xendeck "
@@ -242,6 +297,8 @@ readiness_check(const struct conf *conf, struct err *err)
 	if (all) {
 		bmc_identity_learn(conf);
 		check_gateway(&rows, conf);
+		check_names(&rows, conf);
+		check_fence_delay(&rows, conf);
 	}
 	for (uint32_t i = 0; i < conf->nhosts; i++)
 		deviceowner_put_row(&rows, conf->hosts[i].name,

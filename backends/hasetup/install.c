@@ -245,6 +245,12 @@ purge(struct taskrun *t, struct err *err)
 	    "the host has left, but delete its " CONF_HA_FOLDER " yourself");
 }
 
+static int
+erase(struct taskrun *t, struct err *err)
+{
+	return call(t, TOOL_ARGV("ha_erase"), "", err);
+}
+
 /* One "part" of ha enable, ha disable or ha sync, or of a change of hosts: see
  * haplan.c and haleave.c in core/hosts, and core/pools/mirrorhost.c. */
 int
@@ -269,6 +275,7 @@ hasetup_step(struct taskrun *t, struct err *err)
 		{ "hand-over", hand_removal_over },
 		{ "part", corosync_nodes_step_part },
 		{ "purge", purge },
+		{ "erase", erase },
 		{ "mirror", drbd_setup_step_set_up },
 		{ "fencing", drbd_setup_step_fence },
 		{ "no-fencing", drbd_setup_step_unfence },

@@ -111,6 +111,16 @@ ha_pin() { # keep|renew NAME...
 	[ "$pins" = "$(grep -s " $pin_mark\$" "$root/etc/hosts")" ] || replace "$root/etc/hosts" with_pins "$pins"
 }
 
+# NAME... Prints the first one for which DNS has none of the pinned addresses.
+ha_moved_name() {
+	for name; do
+		old=$(old_pins "$name" | cut -d ' ' -f 1)
+		[ -n "$old" ] || continue
+		new=$(new_pins "$name") || return 0
+		printf '%s\n' "$new" | cut -d ' ' -f 1 | grep -qxF "$old" || { echo "$name" && return 0; }
+	done
+}
+
 ha_key() { base64 "$root/etc/corosync/authkey"; }
 ha_new_key() { head -c 256 /dev/urandom | base64; }
 ha_set_nodes() { printf %s "$1" | ha_put /etc/corosync/corosync.conf 644; } # COROSYNC.CONF
@@ -320,10 +330,16 @@ ha_leave() {
 }
 
 # After ha_retire. The folder goes at once, so that guard copies no part of it.
-ha_purge() {
+ha_erase() {
+	[ -e "$root/etc/xendeck/ha" ] || [ -e "$root/etc/xendeck/ha.removed" ] || return 0
+	[ "$(stack_owner)" != ours ] || die 'it is still a member of an HA cluster'
 	rm -rf "$root/etc/xendeck/ha.removed"
 	[ ! -e "$root/etc/xendeck/ha" ] || mv "$root/etc/xendeck/ha" "$root/etc/xendeck/ha.removed"
 	rm -rf "$root/etc/xendeck/ha.removed" "$root/var/lib/xendeck/journal.db-ha-rank"
+}
+
+ha_purge() {
+	ha_erase
 	for list in "$keys/known_hosts" "$keys/authorized_keys"; do
 		[ ! -e "$list" ] || replace "$list" sed '/ xendeck-peer=[^ ]*$/d' "$list"
 	done

@@ -188,6 +188,9 @@ leaving_plan(struct plan *p, const struct host *h, const struct model *m)
 
 	task_init(&t, p, model_conf(m), h->id);
 	if (h->health == HOST_LIVE) {
+		s = task_step(&t, TASK_PREPARE, TASKSTEP_HA_SETUP,
+		    "delete any settings and passwords from ha enable");
+		STEP_PUT(&s->args, .part = "erase");
 		s = task_step(&t, TASK_PREPARE, TASKSTEP_HOST_REVOKE,
 		    "remove the SSH keys of the other hosts");
 		for (uint32_t i = 0; i < model_nhosts(m); i++)

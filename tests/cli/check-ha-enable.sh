@@ -75,6 +75,10 @@ says err 'use xendeck host add'
 deck 4 c host remove beta --yes
 says err 'HA needs two hosts'
 deck 4 c --read-only guard resume
+deck 4 c cluster set c --on-host-down nothing --yes
+says err 'xendeck ha hold'
+expect 4 stop db --yes -H root@alpha
+says err 'xendeck is read-only'
 
 round='an upgrade that fails on the way to the short consensus'
 faults=(beta/stuck.consensus)
@@ -139,7 +143,17 @@ deck 0 c ha disable --yes
 [ -z "$(find "$tmp"/*/root -name '*.service' -o -name xendeck-ha.conf -o -name authkey -o -name fence_xendeck)" ] || fail 'files are left'
 ! grep -q '"hosts"' "$tmp/c.conf" "$(settings beta)" || fail 'HA is still set'
 [ "$(domains alpha)" = 'db -b----,' ] || fail 'db has stopped'
-exhaustive || exit 0
+
+round='a host of a former pair leaves'
+on beta 4 host remove beta --yes
+says err 'on a host that stays'
+cp -a "$tmp/c.conf" "$tmp/pair.conf"
+cp -a "$(settings beta .)" "$tmp/beta-settings"
+deck 0 pair host remove beta --yes
+[ ! -e "$(settings beta .)" ] || unsafe 'beta has the passwords'
+[ -e "$(settings alpha)" ] || unsafe 'alpha has lost its settings'
+exhaustive || exit $bad
+cp -a "$tmp/beta-settings" "$tmp/beta/root/etc/xendeck/ha"
 
 deck 4 c ha enable --yes
 says err 'changed there.*here again.*--replace-settings'
@@ -166,6 +180,13 @@ lacks alpha/root/run/xendeck-ready gateway
 sed -i 's/192.0.2.254/192.0.2.25/' "$tmp/cib.xml"
 on alpha 0 ha-node ready
 says alpha/root/run/xendeck-ready 'gateway.warning.*192.0.2.25,.*ha enable'
+
+round='a raised fence_delay'
+lacks alpha/root/run/xendeck-ready fence_delay
+sed -i 's/fence_delay = "1 s"/fence_delay = "40 s"/' "$(settings alpha)"
+on alpha 0 ha-node ready
+says alpha/root/run/xendeck-ready 'fence_delay.warning.*ha enable'
+sed -i 's/fence_delay = "40 s"/fence_delay = "1 s"/' "$(settings alpha)"
 
 round='a configuration that cannot be saved'
 deck 0 c ha disable --yes

@@ -21,11 +21,13 @@ lacks $names '9 alpha'
 mock getent '[ "$1" = -s ] && echo 192.0.2.8 STREAM $4.example.org'
 on alpha 0 ha-node ready
 lacks $names 192.0.2.8
+says $report 'address of beta.warning.*ha enable'
 on alpha 0 ha-node prepare
 lacks $names 192.0.2.9
 mock getent 'exit 2'
 on alpha 0 ha-node prepare
 says $names '^192.0.2.8 beta.example.org beta '
+on alpha 0 ha-node ready
 lacks $report warning
 says $report 'fence device of beta.unknown unverified'
 ln -sf "$PWD/tests/fixtures/bin/stack" "$bin/getent"

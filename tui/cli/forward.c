@@ -80,7 +80,7 @@ read_quietly(struct conf *conf, const char *file)
 }
 
 char *
-forward_discover(const struct verb *v, const struct verb_ctx *ctx,
+forward_discover(const struct verb *v, struct verb_ctx *ctx,
     struct starter *hosts)
 {
 	struct conf conf;
@@ -92,12 +92,16 @@ forward_discover(const struct verb *v, const struct verb_ctx *ctx,
 	conf_free(&conf);
 	if (members == hosts->n)
 		return adhoc_write(hosts, NULL);
-	/* Guard would act on more hosts than were named, or report on fewer. */
-	if (members > 0)
+	/* Guard would act on more hosts than were named, or report on fewer.
+	 * Without guard, a start could not see a copy on the others. */
+	if (members > 0) {
 		fprintf(stderr,
 		    "xendeck: warning: this command bypasses the guard of an "
-		    "HA cluster. Give -H exactly its %zu hosts\n",
+		    "HA cluster, so it is read-only. Give -H exactly its %zu "
+		    "hosts\n",
 		    members);
+		ctx->read_only = true;
+	}
 	return NULL;
 }
 

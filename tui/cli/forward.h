@@ -14,8 +14,9 @@ int forward_command(const struct verb *v, struct verb_ctx ctx,
 
 /* For -H, with the configuration that was generated from those hosts. If the
  * command belongs on their guard's host, returns the path of a configuration
- * that says so, to be freed; otherwise NULL. */
-char *forward_discover(const struct verb *v, const struct verb_ctx *ctx,
+ * that says so, to be freed; otherwise NULL. If some hosts of their HA cluster
+ * are missing, it makes ctx read-only. */
+char *forward_discover(const struct verb *v, struct verb_ctx *ctx,
     struct starter *hosts);
 
 /* The host's end of a command's files. It is forwarded as the command is. */

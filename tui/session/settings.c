@@ -322,6 +322,24 @@ declare_unverified(struct plan *p, const struct conf *was,
 	}
 }
 
+/* Pacemaker would go on cutting the power, and nothing would restart. */
+static int
+check_failover_kept(const struct conf *was, const struct conf *is,
+    struct err *err)
+{
+	const uint32_t before = conf_ha_cluster(was),
+		       after = conf_ha_cluster(is);
+
+	if (before == CONF_NO_CLUSTER || after == CONF_NO_CLUSTER ||
+	    was->clusters[before].on_host_down != ON_AUTO ||
+	    is->clusters[after].on_host_down == ON_AUTO)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "Pacemaker would still power a lost host off, and its VMs would "
+	    "stay down. To pause failover, run xendeck ha hold; to end it, "
+	    "xendeck ha disable");
+}
+
 static int
 plan_changes(struct verb_result *out, const char *typed, uint32_t host,
     bool keeps_nodes, const struct model *m, struct err *err)
@@ -342,6 +360,8 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 		rc = passphrase_review(out, conf, &d.conf, err);
 	if (rc == 0)
 		rc = harevision_check(conf, changes, err);
+	if (rc == 0)
+		rc = check_failover_kept(conf, &d.conf, err);
 	if (rc == 0)
 		rc = settings_rules_review(out, changes, &d.conf, m, err);
 	if (rc == 0)
