@@ -15,6 +15,7 @@
 
 #include "backends/config/confread.h"
 #include "backends/config/conftext.h"
+#include "backends/config/secretfile.h"
 #include "backends/os/groupdir.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
@@ -194,13 +195,14 @@ replace(const char *path, const char *text, const struct stat *like,
 }
 
 int
-confwrite_replace(const char *path, const char *text, struct err *err)
+confwrite_replace_secret(const char *path, const char *text, struct err *err)
 {
 	char real[PATH_MAX];
 	struct stat st;
 
 	if (realpath(path, real) == NULL || stat(real, &st) != 0)
 		return fail(path, err);
+	st.st_mode &= ~(mode_t)S_IRWXO;
 	return replace(real, text, &st, err);
 }
 
@@ -293,8 +295,8 @@ confwrite_save(struct conf *c, const char *stamp, const char *changes,
 			    err_set(err, d.obstacle.kind, "%s", d.obstacle.msg);
 		else if (c->text != NULL)
 			x_replace(&c->text, d.doc.files->text);
-		else
-			rc = write_files(&d.doc, err);
+		else if ((rc = write_files(&d.doc, err)) == 0)
+			secretfile_close_new(c, &d.conf);
 	}
 	confwrite_free(&d);
 	if (fd >= 0)

@@ -26,8 +26,9 @@ int confwrite_save(struct conf *c, const char *stamp, const char *changes,
 /* Whether that file gains a URL that is a password. Saving it then takes the
  * access of other users away. */
 bool confwrite_has_secret(const struct confdoc_file *f);
-/* Replaces any file atomically, and keeps its owner and mode. */
-int confwrite_replace(const char *path, const char *text, struct err *err);
+/* Replaces a file atomically. Its owner and its group keep their access. */
+int
+confwrite_replace_secret(const char *path, const char *text, struct err *err);
 
 /* Creates a file of one line, which only those may read who may change the
  * configuration beside it. */

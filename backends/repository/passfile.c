@@ -281,7 +281,7 @@ put_first(const struct conf *conf, struct arena *mem, struct err *err)
 	buf_printf(&text, "%s\n", fresh);
 	for (size_t i = 0; i < p.n; i++)
 		buf_printf(&text, EARLIER "%s\n", p.v[i]);
-	rc = confwrite_replace(p.path, text.p, err);
+	rc = confwrite_replace_secret(p.path, text.p, err);
 	buf_free(&text);
 	return rc;
 }

@@ -44,6 +44,7 @@ struct status {
 	const char *passphrase;      /* as in struct sheet */
 	/* Stores on other machines that get unencrypted backups unasked. */
 	struct confstore_list exposed;
+	const char *open_file; /* with a secret that all can read; or NULL */
 	bool has_journal;
 	bool has_old_ha;   /* it needs another ha enable */
 	bool is_monitored; /* a guard runs, if only with --monitor-only */

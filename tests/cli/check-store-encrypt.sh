@@ -54,7 +54,11 @@ extracts "$tmp/first" --backup "${first%.*}"
 round='a new passphrase'
 file=$(echo "$tmp"/backup-*.password)
 was=$(<"$file")
+chmod 644 "$file"
+look
+says out '^problem +protection +all users can read a secret'
 deck 0 c backup rekey --yes
+[ "$(stat -c %a "$file")" = 640 ] || unsafe 'all users can read the new passphrase'
 now=$(head -n 1 "$file")
 for folder in db+encrypted .xendeck+encrypted; do
 	! opens "$was" $folder || unsafe "the old passphrase opens $folder"
@@ -83,7 +87,9 @@ round='a passphrase of your own locks no backup away'
 printf mine >"$tmp/own"
 deck 4 c config set storage.backup_passphrase_file "$tmp/own" --yes
 sed -n 's/.* run: \(.*\)FILE$/\1own/p' "$tmp/err" | (cd "$tmp" && sh)
+chmod 644 "$tmp/own"
 deck 0 c config set storage.backup_passphrase_file "$tmp/own" --yes
+[ "$(stat -c %a "$tmp/own")" = 640 ] || unsafe 'all users can read that passphrase'
 
 exhaustive || exit 0
 

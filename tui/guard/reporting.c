@@ -27,6 +27,7 @@ reporting_compose(struct notification *n, struct arena *mem,
 	status.passphrase = passphrase;
 	status.exposed = passphrase_exposed_stores(status.m);
 	status.has_old_ha = harevision_advice(conf) != NULL;
+	status.open_file = passphrase_open_file(mem, conf);
 	status_judge(&status);
 	if (historyin_read_alarms(conf,
 		&(struct span_sink){ weekly_recall, &w }, &err) != 0)

@@ -5,6 +5,7 @@
 #include <libgen.h>
 #include <stdio.h>
 
+#include "backends/config/secretfile.h"
 #include "backends/hasync/config_files.h"
 #include "backends/repository/passfile.h"
 #include "backends/repository/storecrypt.h"
@@ -347,4 +348,12 @@ passphrase_exposed_stores(const struct model *m)
 			cache_shows(storecrypt_has_plain, conf, all.v[i])))
 			found.v[found.n++] = all.v[i];
 	return found;
+}
+
+const char *
+passphrase_open_file(struct arena *mem, const struct conf *conf)
+{
+	const char *path = passfile_path(mem, conf);
+
+	return secretfile_is_open(path) ? path : secretfile_find_open(conf);
 }

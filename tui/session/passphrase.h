@@ -37,5 +37,7 @@ passphrase_outdates_sheet(const struct request *r, const struct conf *conf);
 /* The stores that get unencrypted backups, although they are on other machines
  * or the operator has asked for encryption. */
 struct confstore_list passphrase_exposed_stores(const struct model *m);
+/* A file with the passphrase or a password that all users can read; or NULL. */
+const char *passphrase_open_file(struct arena *mem, const struct conf *conf);
 
 #endif

@@ -15,7 +15,7 @@ definition check-ha --type pvh --memory 88 --disk check-ha --tick 0
 check "a guest starts without Pacemaker" ends 0 'runs on alpha' xd start check-ha --yes
 before=$(domain alpha check-ha)
 for h in alpha beta; do
-	on $h "mkdir -p $tmp; cat >$tmp/password" <"$tmp/password"
+	on $h "mkdir -p $tmp; umask 077; cat >$tmp/password" <"$tmp/password"
 	on $h 'cat >/etc/corosync/corosync.conf; sync; corosync; setsid pacemakerd </dev/null >/dev/null 2>&1 &' >/dev/null 2>&1 <<-END
 	totem {
 	  version: 2

@@ -45,7 +45,7 @@ bmc_add() { # HOST
 }
 
 bmcs_ready() {
-	echo labonly >"$tmp/password"
+	install -m 600 /dev/stdin "$tmp/password" <<<labonly
 	bmc_add alpha
 	bmc_add beta
 	sed -i "s|name = \"lab\";|& $1|" "$conf"

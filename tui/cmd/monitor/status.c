@@ -63,6 +63,7 @@ judge(struct status *s)
 	s->is_monitored = !conf->simulated && guardlock_all_held(conf);
 	s->passphrase = passphrase = passphrase_read(conf, NULL);
 	s->exposed = passphrase_exposed_stores(s->m);
+	s->open_file = passphrase_open_file(&s->mem, conf);
 	status_judge(s);
 	s->passphrase = NULL;
 	x_free(passphrase);
