@@ -17,6 +17,7 @@
 #include "backends/repository/storeroom.h"
 #include "core/base/str.h"
 #include "core/model/retention.h"
+#include "core/xen/defidentity.h"
 
 #define EARLY_FILE  "early"
 #define PRUNED_FILE "pruned" /* the time of the last pruning */
@@ -67,31 +68,45 @@ void
 backup_prune_note_owner(const struct repository *r, const char *id,
     const char *manifest)
 {
-	const struct uuid uuid = manifest_uuid(manifest);
-	char text[UUID_STR];
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	struct def d;
 
-	uuid_format(text, &uuid);
-	repository_write_cache(r, taskrun_text(r->t, "%s.owner", id), text,
+	manifest_def(&d, &r->t->mem, manifest);
+	def_put_identity(&text, &d);
+	repository_write_cache(r, taskrun_text(r->t, "%s.owner", id), text.p,
 	    NULL);
+	buf_free(&text);
+}
+
+/* Whether the cache has all that tells the two apart. 0.5.0 kept no MAC
+ * addresses there. */
+static bool
+recall_owner(struct def *d, const struct repository *r, const char *id,
+    const struct def *owner)
+{
+	return def_read_identity(d, &r->t->mem,
+		   repository_result(r, id, "owner")) &&
+	    (d->nnics > 0 || owner->nnics == 0 ||
+		(!uuid_is_nil(&d->uuid) && !uuid_is_nil(&owner->uuid)));
 }
 
 /* *own stays as it is if the manifest is damaged. */
 static int
 check_owner(bool *own, struct repository *r, const char *id,
-    const struct uuid *owner, struct err *err)
+    const struct def *owner, struct err *err)
 {
 	struct buf text = BUF_INIT(MANIFEST_MAX);
-	struct uuid uuid;
+	struct def d;
 	int rc;
 
-	if (uuid_parse(&uuid, repository_result(r, id, "owner")) == 0) {
-		*own = uuid_cmp(&uuid, owner) == 0;
+	if (recall_owner(&d, r, id, owner)) {
+		*own = !def_is_other_vm(&d, owner);
 		return 0;
 	}
 	rc = repository_read_manifest(r, id, &text, err);
 	if (rc == 0) {
-		uuid = manifest_uuid(text.len > 0 ? text.p : "");
-		*own = uuid_cmp(&uuid, owner) == 0;
+		manifest_def(&d, &r->t->mem, text.len > 0 ? text.p : "");
+		*own = !def_is_other_vm(&d, owner);
 	}
 	buf_free(&text);
 	return rc == 0 || r->fault == BORG_DAMAGED ? 0 : -1;
@@ -106,10 +121,11 @@ spare_foreign(struct repository_names *ids, struct repository *r,
 {
 	const char *good = repository_last_good(r);
 	bool current = true;
-	struct uuid owner;
+	struct def owner;
 	size_t n = 0;
 
-	if (ids->n == 0 || uuid_parse(&owner, r->t->args.backup.owner) != 0)
+	if (ids->n == 0 ||
+	    !def_read_identity(&owner, &r->t->mem, r->t->args.backup.owner))
 		return 0;
 	if (good[0] != '\0' && check_owner(&current, r, good, &owner, err) != 0)
 		return -1;

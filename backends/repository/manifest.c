@@ -92,20 +92,27 @@ manifest_parse_all(struct manifest_disks *m, const char *text, struct err *err)
 	return 0;
 }
 
-struct uuid
-manifest_uuid(const char *text)
+void
+manifest_def(struct def *d, struct arena *mem, const char *text)
 {
-	struct arena a = { NULL };
 	struct buf lines;
-	struct def d;
 
 	buf_init(&lines, MANIFEST_MAX);
 	while ((text = strstr(text, "\ndef\t")) != NULL) {
 		text += strlen("\ndef\t");
 		buf_printf(&lines, "%.*s\n", (int)strcspn(text, "\n"), text);
 	}
-	def_read(&d, &a, lines.len > 0 ? lines.p : "", lines.len);
-	arena_free(&a);
+	def_read(d, mem, lines.len > 0 ? lines.p : "", lines.len);
 	buf_free(&lines);
+}
+
+struct uuid
+manifest_uuid(const char *text)
+{
+	struct arena a = { NULL };
+	struct def d;
+
+	manifest_def(&d, &a, text);
+	arena_free(&a);
 	return d.uuid;
 }

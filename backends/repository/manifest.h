@@ -7,6 +7,7 @@
 #include "core/base/cksum.h"
 #include "core/base/err.h"
 #include "core/base/uuid.h"
+#include "core/xen/defs.h"
 
 /* The disks that a backup's manifest lists. */
 
@@ -28,7 +29,9 @@ int manifest_parse(struct manifest_disks *m, const char *text, struct err *err);
 /* The same, with its boot files as further disks. */
 int
 manifest_parse_all(struct manifest_disks *m, const char *text, struct err *err);
-/* The UUID in its definition; nil if there is none. */
+/* The definition of its VM; an empty one if it has none. */
+void manifest_def(struct def *d, struct arena *mem, const char *text);
+/* The UUID in that definition; nil if there is none. */
 struct uuid manifest_uuid(const char *text);
 
 #endif

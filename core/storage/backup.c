@@ -34,6 +34,7 @@
 #include "core/storage/snapshot.h"
 #include "core/storage/storenews.h"
 #include "core/storage/verifyturn.h"
+#include "core/xen/defidentity.h"
 
 /* The VM's format for that device; NULL if its definition lacks the disk. */
 static const char *
@@ -464,14 +465,15 @@ put_owner(struct buf *args, struct backup_set s, const struct model *m)
 {
 	const struct vm *vm = backupname_owner(m, s.cluster, s.repository);
 	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
-	char uuid[UUID_STR];
+	struct buf identity = BUF_INIT(BUF_UNLIMITED);
 
 	STEP_PUT(args,
 	    .backup.has_past = vm == NULL || has_past(vm, s.store, m));
 	if (d == NULL)
 		return;
-	uuid_format(uuid, &d->uuid);
-	STEP_PUT(args, .backup.owner = uuid);
+	def_put_identity(&identity, d);
+	STEP_PUT(args, .backup.owner = identity.p);
+	buf_free(&identity);
 }
 
 static void

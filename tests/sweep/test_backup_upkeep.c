@@ -1,6 +1,7 @@
 /* Pruning, keeping and missing backups. Whatever happens, no backup goes that
  * should stay, none is left in part, and no deletion of ours raises an alarm.
  */
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -326,6 +327,41 @@ test_foreign_archives_stay(void **state)
 	assert_true(backups_is_whole(0));
 }
 
+#define NO_UUID "00000000-0000-0000-0000-000000000000"
+
+static void
+set_up_namesakes(void)
+{
+	backups_set_up();
+	for (int i = 0; i < 4; i++) {
+		fake_put_text("alpha", GUEST_DEFINITION,
+		    guest_text(
+			"name = 'db'\nvif = [ 'mac=00:16:3e:00:00:0%d' ]\n",
+			i / 2));
+		backups_add();
+	}
+}
+
+static void
+test_mac_addresses_tell_vms_without_uuid_apart(void **state)
+{
+	FILE *cache;
+
+	(void)state;
+	sweep_start(&(struct sweep){
+	    .fakes = backups_fakes, .set_up = set_up_namesakes });
+	/* As 0.5.0 has left it. */
+	cache =
+	    fopen(guest_text(BACKUPS_CACHE "/%s.owner", backups_id(0)), "w");
+	assert_non_null(cache);
+	fputs(NO_UUID, cache);
+	fclose(cache);
+	BACKUPS_DONE(BACKUPS_STEP(PRUNE, .backup.keep = BACKUPS_KEEP(1),
+			 .backup.owner = NO_UUID " 00:16:3e:00:00:01"),
+	    "kept 2, because another VM");
+	assert_string_equal(backups_left(), "xx-x");
+}
+
 static void
 test_a_doubt_about_the_owner_spares_a_backup(void **state)
 {
@@ -485,6 +521,8 @@ main(void)
 		cmocka_unit_test(test_another_machine_learns_of_them),
 		cmocka_unit_test(test_disks_that_take_turns),
 		cmocka_unit_test(test_key),
+		cmocka_unit_test(
+		    test_mac_addresses_tell_vms_without_uuid_apart),
 		cmocka_unit_test(test_a_doubt_about_the_owner_spares_a_backup),
 		cmocka_unit_test(
 		    test_nothing_of_a_deleted_backup_stays_in_the_cache),
