@@ -1,6 +1,8 @@
 /* The repository STORE/CLUSTER/.xendeck has an archive for each version of one
  * text: the configuration without its secrets, after the names as comments.
  * Repositories are only ever added, so a machine that knows few hides none.
+ * A machine's first text names the archive whose settings it replaces, since
+ * after a disaster those are the ones that count.
  * The cache file "untold" has the renames that the store has missed. */
 #include "backends/repository/catalog.h"
 
@@ -27,7 +29,9 @@
 #define REPOSITORY "# repository "
 #define DELETED    "# deleted "
 #define RENAMED    "# renamed "
+#define REPLACED   "# replaced "
 #define TOLD       "# told "
+#define BEFORE     "# --- The settings before a new machine replaced them ---\n"
 
 /* How long a store may delay a rename or a deletion. */
 enum { RECORD_MS = 20000 };
@@ -55,6 +59,7 @@ catalog_parse(struct catalog *c, struct taskrun *t, const char *text)
 	for (; *text == '#'; text += strspn(text, "\n")) {
 		take_name(&c->repositories, t, text, REPOSITORY);
 		take_name(&c->deleted, t, text, DELETED);
+		take_name(&c->replaced, t, text, REPLACED);
 		if (strncmp(text, RENAMED, strlen(RENAMED)) == 0)
 			repository_add_name(&c->renamed, t,
 			    arena_strndup(&t->mem, text + strlen(RENAMED),
@@ -216,6 +221,8 @@ text_of(const struct catalog *c, struct taskrun *t)
 		if (vm != NULL)
 			buf_printf(&text, RENAMED "%s %s\n", name, vm);
 	}
+	for (size_t i = 0; i < c->replaced.n; i++)
+		buf_printf(&text, REPLACED "%s\n", c->replaced.v[i]);
 	if (c->told_ms != 0)
 		buf_printf(&text, TOLD "%lld\n", (long long)c->told_ms);
 	conf_print_public(t->conf, &text);
@@ -289,25 +296,60 @@ archive_of(const struct repository *r, long number)
 	    "settings");
 }
 
+/* For number 0, an empty one. */
 static int
-read_newest(struct catalog *c, struct repository *r, struct err *err)
+read_archive(struct catalog *c, struct repository *r, long number,
+    struct err *err)
 {
 	struct buf text = BUF_INIT(TOOL_OUTPUT_MAX);
 	int rc = 0;
 
-	if (newest_number(r) > 0)
+	if (number > 0)
 		rc = repository_run(r,
-		    TOOL_ARGV("extract", "--stdout",
-			archive_of(r, newest_number(r))),
+		    TOOL_ARGV("extract", "--stdout", archive_of(r, number)),
 		    NULL, &text, TOOL_STALL_MS, err);
 	catalog_parse(c, r->t, rc == 0 && text.len > 0 ? text.p : "");
 	buf_free(&text);
 	return rc;
 }
 
-int
-catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
-    struct err *err)
+/* What follows the names. */
+static const char *
+settings_of(const char *text)
+{
+	while (*text == '#')
+		text = str_next_line(text);
+	return text;
+}
+
+/* Appends the replaced settings as comments, the last ones first. */
+static int
+add_replaced(struct catalog *c, struct repository *r, struct err *err)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	int rc = 0;
+
+	buf_puts(&text, c->text);
+	for (size_t i = c->replaced.n; rc == 0 && i-- > 0;) {
+		struct catalog old;
+
+		if (!repository_has(r, c->replaced.v[i], "settings"))
+			continue;
+		rc = read_archive(&old, r, strtol(c->replaced.v[i], NULL, 10),
+		    err);
+		buf_puts(&text, "\n" BEFORE);
+		for (const char *s = settings_of(old.text); *s != '\0';
+		     s = str_next_line(s))
+			buf_printf(&text, "# %.*s\n", (int)strcspn(s, "\n"), s);
+	}
+	c->text = arena_strdup(&r->t->mem, text.len > 0 ? text.p : "");
+	buf_free(&text);
+	return rc;
+}
+
+static int
+fetch(struct catalog *c, struct taskrun *t, const char *cluster,
+    bool with_replaced, struct err *err)
 {
 	struct repository r;
 	int rc;
@@ -317,12 +359,21 @@ catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
 	    repository_lock(&r, true, err) != 0)
 		return -1;
 	if (repository_refresh(&r, err) == 0)
-		rc = read_newest(c, &r, err);
+		rc = read_archive(c, &r, newest_number(&r), err);
 	else
 		rc = r.fault == BORG_ABSENT ? 0 : -1;
+	if (rc == 0 && with_replaced)
+		rc = add_replaced(c, &r, err);
 	add_untold(c, &r);
 	repository_close(&r);
 	return rc;
+}
+
+int
+catalog_fetch(struct catalog *c, struct taskrun *t, const char *cluster,
+    struct err *err)
+{
+	return fetch(c, t, cluster, false, err);
 }
 
 /* The cached text stands for the store's for a day. */
@@ -357,13 +408,17 @@ change(struct repository *r, void (*apply)(struct catalog *, struct taskrun *),
 	const char *stored, *text;
 	struct catalog c, untold;
 
-	if (read_newest(&c, r, err) != 0)
+	if (read_archive(&c, r, newest_number(r), err) != 0)
 		return -1;
 	stored = c.text;
 	if (stored[0] == '\0')
 		read_cached(&c, r, "settings");
 	add_untold(&c, r);
 	apply(&c, r->t);
+	if (stored[0] != '\0' && repository_read_cache(r, "settings") == NULL &&
+	    strcmp(settings_of(text_of(&c, r->t)), settings_of(stored)) != 0)
+		repository_add_name(&c.replaced, r->t,
+		    taskrun_text(r->t, "%08ld", newest_number(r)));
 	text = text_of(&c, r->t);
 	if (strcmp(text, stored) != 0 &&
 	    repository_run(r,
@@ -502,7 +557,7 @@ catalog_step_get_settings(struct taskrun *t, struct err *err)
 
 	if (lstat(file, &st) == 0)
 		return err_set(err, ERR_FAILED, "%s exists already", file);
-	if (catalog_fetch(&c, t, repository_encode(t, cluster), err) != 0)
+	if (fetch(&c, t, repository_encode(t, cluster), true, err) != 0)
 		return -1;
 	if (c.text[0] == '\0')
 		return err_set(err, ERR_FAILED,
@@ -510,9 +565,12 @@ catalog_step_get_settings(struct taskrun *t, struct err *err)
 		    taskrun_store(t), cluster);
 	if (files_write(file, c.text, strlen(c.text), err) != 0)
 		return -1;
-	printf("the settings are in %s; add the password files%s\n", file,
+	printf("the settings are in %s; add the password files%s%s\n", file,
 	    strstr(c.text, "\"REMOVED\"") != NULL ?
 		", and fill in each \"REMOVED\"" :
+		"",
+	    strstr(c.text, BEFORE) != NULL ?
+		". Those of earlier machines follow them, as comments" :
 		"");
 	return 0;
 }

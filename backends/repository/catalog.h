@@ -9,6 +9,9 @@
 struct catalog {
 	struct repository_names repositories, deleted; /* encoded */
 	struct repository_names renamed; /* "REPOSITORY VM", both encoded */
+	/* The archives whose settings a new machine has replaced with others.
+	 */
+	struct repository_names replaced;
 	int64_t told_ms;  /* of the last rename, delete or undelete; or 0 */
 	const char *text; /* "": the store has none */
 };

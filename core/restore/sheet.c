@@ -404,8 +404,7 @@ put_restore(struct buf *out, const struct sheet *s,
 	    "xendeck backup restore --all --start\n" PROMPT "xendeck list\n");
 	put_ways_back(out, s, l);
 	buf_puts(out,
-	    "\n6. Fetch the old settings from a store, before a new backup "
-	    "replaces them.\n" PROMPT
+	    "\n6. Fetch the old settings from a store.\n" PROMPT
 	    "xendeck backup settings --to old.conf --store");
 	put_word(out, farthest(s, l));
 	buf_puts(out,

@@ -18,4 +18,7 @@ deck 0 c backup verify db
 deck 0 c backup settings --to "$tmp/new.conf"
 says new.conf '^# repository old$'
 says new.conf '^# deleted old$'
+says out 'Those of earlier machines follow'
+sed -n '/^# --- /,$s/^# //p' "$tmp/new.conf" | tail -n +2 | cmp - <(sed -n '/^[^#]/,$p' "$tmp/old.conf") ||
+    unsafe 'the old settings are lost'
 exit $bad
