@@ -12,6 +12,7 @@
 #include "backends/os/argvcopy.h"
 #include "backends/pool/hostcall.h"
 #include "backends/repository/borgversion.h"
+#include "backends/repository/nonce.h"
 
 enum { TICK_MS = 200 };
 
@@ -163,7 +164,8 @@ backup_host_store(struct repository *r, const struct disk *d, int64_t bytes,
 
 	for (; *options != NULL; options++)
 		words = argvcopy_add(words, *options);
-	if (borg_start(&serve, NULL,
+	if (nonce_raise_stored(r, err) != 0 ||
+	    borg_start(&serve, NULL,
 		TOOL_ARGV("serve", "--append-only", "--restrict-to-repository",
 		    r->location),
 		err) != 0 ||

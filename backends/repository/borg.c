@@ -62,6 +62,22 @@ borg_directory(struct taskrun *t, enum borg_directory which)
 	    NULL;
 }
 
+const char *
+borg_security_directory(struct taskrun *t, const char *id)
+{
+	enum { ID_DIGITS = 64 };
+	const char *config = borg_directory(t, BORG_CONFIG);
+	const char *set = getenv("BORG_SECURITY_DIR");
+
+	if (id == NULL || strlen(id) != ID_DIGITS ||
+	    strspn(id, "0123456789abcdef") != ID_DIGITS)
+		return NULL;
+	if (set != NULL)
+		return taskrun_text(t, "%s/%s", set, id);
+	return config != NULL ? taskrun_text(t, "%s/security/%s", config, id) :
+				NULL;
+}
+
 void
 borg_set_shared(struct taskrun *t, bool shared)
 {

@@ -70,6 +70,8 @@ void borg_set_passphrase(const char *passphrase);
 void borg_set_shared(struct taskrun *t, bool shared);
 /* Where borg keeps that for this user; NULL if HOME is not set. */
 const char *borg_directory(struct taskrun *t, enum borg_directory which);
+/* Where borg remembers the repository with that ID; NULL if that is no ID. */
+const char *borg_security_directory(struct taskrun *t, const char *id);
 
 /* Whether that is a local path in which borg cannot even make its lock. */
 bool borg_is_unwritable(const char *location);

@@ -18,6 +18,7 @@
 #include "backends/repository/borglock.h"
 #include "backends/repository/commentcache.h"
 #include "backends/repository/keycopy.h"
+#include "backends/repository/nonce.h"
 #include "backends/repository/rekey.h"
 #include "backends/repository/rollback.h"
 #include "backends/repository/storecrypt.h"
@@ -633,6 +634,8 @@ refresh(struct repository *r, bool trusts_cache, struct err *err)
 		    r->location, r->cache);
 	if (rc != 0)
 		return -1;
+	if (r->lock >= 0)
+		nonce_raise_own(r);
 	index_archives(r);
 	return save_index(r, err);
 }

@@ -2,18 +2,15 @@
  * one that is older than it remembers, because a server may be hiding backups.
  * That refusal would stop every restore and backup, so missing.c takes its
  * place: it names each backup that this machine has seen and that is gone.
- * borg's record of used nonces stays. */
+ * borg's record of used nonces stays: see nonce.c. */
 #include "backends/repository/rollback.h"
 
 #include <errno.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "backends/repository/keycopy.h"
 #include "backends/step/files.h"
-
-enum { ID_DIGITS = 64 };
 
 /* Returns the variable's old value, or NULL. A value of NULL unsets it. */
 static const char *
@@ -60,21 +57,16 @@ bool
 rollback_accept(struct repository *r)
 {
 	struct taskrun *t = r->t;
-	const char *cache = borg_directory(t, BORG_CACHE);
-	const char *config = borg_directory(t, BORG_CONFIG);
-	const char *security = getenv("BORG_SECURITY_DIR"), *id, *stamp;
+	const char *cache =
+	    arena_strdup(&t->mem, borg_directory(t, BORG_CACHE));
+	const char *id = ask_id(r), *stamp;
+	const char *security = borg_security_directory(t, id);
 
-	if (cache == NULL || config == NULL)
-		return false;
-	security = security != NULL ? arena_strdup(&t->mem, security) :
-				      taskrun_text(t, "%s/security", config);
-	id = ask_id(r);
-	if (id == NULL || strlen(id) != ID_DIGITS ||
-	    strspn(id, "0123456789abcdef") != ID_DIGITS)
+	if (cache == NULL || security == NULL)
 		return false;
 	keycopy_expire(r); /* the newest copies may be gone too */
 	/* Without that file, borg would not notice a loss of encryption. */
-	stamp = taskrun_text(t, "%s/%s/manifest-timestamp", security, id);
+	stamp = taskrun_text(t, "%s/manifest-timestamp", security);
 	if (truncate(stamp, 0) != 0 && errno != ENOENT)
 		return false;
 	return files_remove_tree(taskrun_text(t, "%s/%s", cache, id), NULL) ==
