@@ -269,7 +269,9 @@ judge_exposed(struct status *s)
 {
 	if (s->open_file != NULL)
 		status_add(s, GRADE_PROBLEM, "open-secret", "",
-		    STATUS_REMEDY(NONE), "all users can read a secret; run: chmod o= %s", s->open_file)
+		    STATUS_REMEDY(NONE),
+		    "all users can read a secret; run: chmod o= %s",
+		    s->open_file)
 		    ->count = 0;
 	for (size_t i = 0; i < s->exposed.n; i++) {
 		const char *store = s->exposed.v[i];
