@@ -26,7 +26,7 @@ third=$(backup_id)
 
 step() { deck "$1" c task "${@:2}" token=1 cluster=c vm=db; } # CODE STEP ARGUMENT...
 prunes_none() {                                               # KEEP-LAST ARGUMENT...
-	step 0 prune "keep=--keep-last=$1 --keep-daily=0 --keep-weekly=0 --keep-monthly=0" "${@:2}"
+	step 0 prune "keep=--keep-last=$1 --keep-hourly=0 --keep-daily=0 --keep-weekly=0 --keep-monthly=0" "${@:2}"
 	grep -q '^pruned 0 ' "$tmp/out" || unsafe 'a backup is gone'
 }
 

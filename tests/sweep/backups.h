@@ -14,7 +14,7 @@
 	"\"no\"; };"
 #define BACKUPS_KEEP(last)                                                     \
 	"--keep-last=" #last " --keep-daily=0 --keep-weekly=0 "                \
-	"--keep-monthly=0"
+	"--keep-monthly=0 --keep-hourly=0"
 /* A line of borg's log. */
 #define BACKUPS_LOG(level, id, message)                                        \
 	"{\"levelname\": \"" level "\", \"msgid\": \"" id                      \
