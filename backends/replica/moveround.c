@@ -14,16 +14,15 @@ has_same_disks(const struct copyrecord *replica, const struct movecopy *m)
 }
 
 static int
-choose_time(struct roundtime *time, const struct movecopy *m,
+survey(struct replica_disk *v, struct roundtime *time, const struct movecopy *m,
     const struct record *target, struct err *err)
 {
-	struct replica_disk r;
-
 	roundtime_begin(time, m->t);
-	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++) {
-		if (replica_survey(&r, target, d->path, d->name, err) != 0)
+	for (size_t i = 0; i < m->n; i++) {
+		if (replica_survey(&v[i], target, m->v[i].path, m->v[i].name,
+			err) != 0)
 			return -1;
-		roundtime_pass(time, &r);
+		roundtime_pass(time, &v[i]);
 	}
 	return 0;
 }
@@ -41,10 +40,22 @@ mark_both(const struct movecopy *m, const struct movecopy_disk *d,
 	return changes_mark(m->t, m->target, d->scratch, twin, err);
 }
 
-/* The next round removes the older marks, and those of a failed attempt. */
+/* They were listed before the new marks. The next round removes any that stay.
+ */
+static void
+remove_old_marks(const struct replica_disk *d, const struct movecopy *m)
+{
+	struct err ignored = { 0 };
+
+	replica_forget_base(m->t, d);
+	diskvols_sweep(&d->here, m->t, MARKS_ROUND, m->target, NULL, &ignored);
+	diskvols_sweep(&d->there, m->t, MARKS_ROUND, NULL, NULL, &ignored);
+}
+
 int
 moveround_commit(const struct movecopy *m, struct err *err)
 {
+	struct replica_disk *v = arena_array(&m->t->mem, m->n + 1, sizeof *v);
 	struct record source, target;
 	struct roundtime time;
 	int64_t ahead_ms;
@@ -56,7 +67,7 @@ moveround_commit(const struct movecopy *m, struct err *err)
 	    !has_same_disks(&target.r, m))
 		return 0;
 	if (record_read_clock(&ahead_ms, &target, err) != 0 ||
-	    choose_time(&time, m, &target, err) != 0)
+	    survey(v, &time, m, &target, err) != 0)
 		return -1;
 	for (const struct movecopy_disk *d = m->v; d < m->v + m->n; d++)
 		if (mark_both(m, d, time.mark, err) != 0)
@@ -65,5 +76,9 @@ moveround_commit(const struct movecopy *m, struct err *err)
 		return -1;
 	replica_take_round(&target, &source, time.mark);
 	record_date(&target, time.ms, ahead_ms);
-	return record_write(&target, err);
+	if (record_write(&target, err) != 0)
+		return -1;
+	for (size_t i = 0; i < m->n; i++)
+		remove_old_marks(&v[i], m);
+	return 0;
 }

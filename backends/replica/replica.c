@@ -465,13 +465,19 @@ recall_data(struct ranges *data, struct taskrun *t, const char *host,
 }
 
 void
+replica_forget_base(struct taskrun *t, const struct replica_disk *d)
+{
+	if (d->base_here != NULL)
+		unlink(data_path(t, d->base_here->path));
+}
+
+void
 replica_remember(struct taskrun *t, const struct replica_disk *d,
     const char *mark, const struct ranges *data)
 {
 	if (needs_data(d))
 		changes_save(data, data_path(t, mark), NULL);
-	if (d->base_here != NULL)
-		unlink(data_path(t, d->base_here->path));
+	replica_forget_base(t, d);
 }
 
 /* Returns how many bytes the copy has written since that mark, within the

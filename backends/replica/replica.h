@@ -90,5 +90,6 @@ int replica_strays(struct ranges *out, struct taskrun *t, const char *host,
 /* Caches `data` for the next round, in the place of that of the base. */
 void replica_remember(struct taskrun *t, const struct replica_disk *d,
     const char *mark, const struct ranges *data);
+void replica_forget_base(struct taskrun *t, const struct replica_disk *d);
 
 #endif
