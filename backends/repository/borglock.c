@@ -37,8 +37,28 @@ borglock_only_reads(const char *const *words)
 	return globs_match("diff extract info list mount", words[0]);
 }
 
-/* A writer may come meanwhile. But borg changes no file of its data, and uses
- * no file's number twice. So the reader sees the last commit, or misses a file
+static bool
+refuses_lock(const struct repository *r)
+{
+	enum borg_fault fault = BORG_OTHER;
+	struct err ignored;
+	struct tool borg;
+
+	if (borg_start(&borg, r->host_borg,
+		TOOL_ARGV("list", "--short", "--last=1", r->location),
+		&ignored) == 0 &&
+	    tool_talk(&borg, NULL, NULL, &ignored) != 0)
+		borg_explain(&borg, &fault, &ignored);
+	tool_free(&borg);
+	return fault == BORG_UNWRITABLE;
+}
+
+/* Even a reader rewrites an index that is older than the last commit, as it is
+ * for a moment beneath every writer: check_transaction in borg's repository.py.
+ * It looks only as it starts, so the store must refuse a lock just then.
+ *
+ * A writer may come later. But borg changes no file of its data, and uses no
+ * file's number twice. So the reader sees the last commit, or misses a file
  * that a compaction has removed, which alone is no evidence of damage. */
 int
 borglock_start(struct tool *borg, const struct repository *r,
@@ -47,7 +67,8 @@ borglock_start(struct tool *borg, const struct repository *r,
 	char **all = argvcopy_new(TOOL_ARGV(words[0]));
 	int rc;
 
-	if (r->is_unwritable && borglock_only_reads(words))
+	if (borglock_only_reads(words) &&
+	    (r->is_abandoned || (r->is_unwritable && refuses_lock(r))))
 		all = argvcopy_add(all, "--bypass-lock");
 	while (*++words != NULL)
 		all = argvcopy_add(all, *words);

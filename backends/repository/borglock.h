@@ -6,8 +6,8 @@
 /* borg's locks: those that a store cannot take, and those that a cluster's
  * hosts leave in a store that they all mount. */
 
-/* As borg_start. Once the repository has proved unwritable, a command that only
- * reads takes no lock. */
+/* As borg_start. A command that only reads takes no lock if no borg can write:
+ * the repository is abandoned, or has proved unwritable and still is. */
 int borglock_start(struct tool *borg, const struct repository *r,
     const char *const *words, struct err *err);
 /* After a failure: whether the repository has just proved unwritable. A read

@@ -85,13 +85,12 @@ archive_of(const struct repository *keys, const struct repository *r,
 		hash_more(HASH_START, key, strlen(key))));
 }
 
-/* A lock that was left behind must not keep a key from a restore. */
 static const char *
 fetch(struct repository *keys, const char *archive, struct err *err)
 {
 	return ask(keys,
-	    TOOL_ARGV("extract", "--bypass-lock", "--stdout", archive), KEY_MAX,
-	    err);
+	    TOOL_ARGV("extract", "--lock-wait=30", "--stdout", archive),
+	    KEY_MAX, err);
 }
 
 static int
@@ -147,8 +146,8 @@ list_copies(struct buf *names, struct repository *keys, struct err *err)
 {
 	buf_puts(names, "");
 	return repository_run(keys,
-	    TOOL_ARGV("list", "--bypass-lock", "--short", keys->location), NULL,
-	    names, TOOL_STALL_MS, err);
+	    TOOL_ARGV("list", "--lock-wait=30", "--short", keys->location),
+	    NULL, names, TOOL_STALL_MS, err);
 }
 
 /* Returns the archive in that line of the list, if it is a key of r; or NULL.
@@ -340,10 +339,21 @@ try_key(struct attempt *a, const char *key)
 	if (import_key(r, key) != 0)
 		return false;
 	return repository_run_once(r,
-		   TOOL_ARGV("list", "--bypass-lock", "--short", "--last=1",
+		   TOOL_ARGV("list", "--lock-wait=30", "--short", "--last=1",
 		       r->location),
 		   NULL, NULL, TOOL_STALL_MS, &ignored) == 0 ||
 	    r->fault == BORG_ROLLED_BACK || rekey_mend(r);
+}
+
+/* A lock that was left behind must not keep a key from a restore. A live borg
+ * has that lock only for as long as it takes to write one key. */
+static int
+list_despite_lock(struct buf *names, struct repository *keys, struct err *err)
+{
+	if (list_copies(names, keys, err) == 0)
+		return 0;
+	keys->is_abandoned = keys->fault == BORG_LOCKED;
+	return keys->is_abandoned ? list_copies(names, keys, err) : -1;
 }
 
 /* borg lists the oldest first, which is the one from the repository's start. */
@@ -355,7 +365,7 @@ try_stored_keys(struct attempt *a)
 	bool opens = false;
 	size_t n = 0;
 
-	if (list_copies(&names, &a->keys, &ignored) != 0)
+	if (list_despite_lock(&names, &a->keys, &ignored) != 0)
 		buf_clear(&names);
 	for (const char *s = names.len > 0 ? names.p : "";
 	     !opens && n < MOST_COPIES && *s != '\0'; s = str_next_line(s)) {

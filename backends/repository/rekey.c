@@ -30,14 +30,13 @@ rekey_recall(struct repository *r, struct err *err)
 	return 0;
 }
 
-/* A lock that was left behind must not keep a passphrase from a restore. */
 static bool
 opens(struct repository *r)
 {
 	struct err ignored;
 
 	return repository_run_once(r,
-		   TOOL_ARGV("list", "--bypass-lock", "--short", "--last=1",
+		   TOOL_ARGV("list", "--lock-wait=30", "--short", "--last=1",
 		       r->location),
 		   NULL, NULL, TOOL_STALL_MS, &ignored) == 0 ||
 	    r->fault == BORG_ROLLED_BACK;

@@ -289,7 +289,7 @@ await_lock(struct repository *r)
 }
 
 /* A repository can have all these faults, and borg reports them in this order.
- */
+ * A cure that has met another borg's lock shows nothing about the fault. */
 int
 repository_run(struct repository *r, const char *const *words,
     const char *input, struct buf *out, int64_t stall_ms, struct err *err)
@@ -305,7 +305,8 @@ repository_run(struct repository *r, const char *const *words,
 	for (size_t i = 0; i < sizeof cures / sizeof *cures; i++) {
 		if (rc == 0 || r->fault != cures[i].fault)
 			continue;
-		if (cures[i].mend(r))
+		if (cures[i].mend(r) ||
+		    (r->fault == BORG_LOCKED && cures[i].fault != BORG_LOCKED))
 			rc = repository_run_once(r, words, input, out, stall_ms,
 			    err);
 		else

@@ -38,6 +38,7 @@ struct repository {
 	int lock;
 	bool is_patient;       /* it waits for another machine's borg */
 	bool is_unwritable;    /* so it is read without a lock: borglock.h */
+	bool is_abandoned;     /* likewise: a dead borg has its lock */
 	enum borg_fault fault; /* of the last failure */
 	struct borg_listing archives; /* after repository_refresh */
 	struct borg_archive created;  /* since then; its ID is unknown */

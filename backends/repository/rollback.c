@@ -41,7 +41,7 @@ ask_id(struct repository *r)
 
 	if (files_make_directories(empty, NULL) == 0 &&
 	    repository_run_once(r,
-		TOOL_ARGV("list", "--bypass-lock", "--json", "--last=1",
+		TOOL_ARGV("list", "--lock-wait=30", "--json", "--last=1",
 		    r->location),
 		NULL, &out, TOOL_STALL_MS, &ignored) == 0)
 		borg_parse_listing(&l, &t->mem, out.len > 0 ? out.p : "",

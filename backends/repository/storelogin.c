@@ -88,7 +88,7 @@ static bool
 is_kept_from_copies(struct repository *r)
 {
 	return fails(r,
-	    TOOL_ARGV("list", "--bypass-lock",
+	    TOOL_ARGV("list",
 		taskrun_text(r->t, "%s/.copies/probe", taskrun_store(r->t))),
 	    BORG_NOT_ALLOWED);
 }

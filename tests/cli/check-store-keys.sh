@@ -18,6 +18,15 @@ extracts() {
 	same "$tmp/disk" /dev/alpha/root
 }
 
+install -D /dev/fd/0 "$tmp/admin/borg" <<END
+#!/bin/sh
+case \$* in *--bypass-lock*) echo "\$*" >>$tmp/unlocked ;; esac
+exec $(command -v borg) "\$@"
+END
+PATH=$tmp/admin:$PATH
+# Without a lock, even a reader may rewrite the index beneath another borg.
+took_locks() { [ ! -e "$tmp/unlocked" ] || unsafe "without a lock: $(<"$tmp/unlocked")"; }
+
 round='the old machine goes on after the store has gone back'
 follow_recipe ''
 scribble /dev/alpha/root 0 64
@@ -51,6 +60,7 @@ key=$(key_now)
 deck 1 c backup extract db --disk xvda --to "$tmp/no" --yes
 [ "$(key_now)" = "$key" ] || unsafe 'a key that does not open has replaced it'
 echo "$passphrase" >"$file"
+took_locks
 
 exhaustive || exit 0
 
@@ -81,6 +91,13 @@ new_machine extracts
 round='the key is broken'
 sed -i 's/^key = ..../key = AAAA/' "$vault/c/db/config"
 new_machine extracts
+
+round='a dead machine has left its lock on the copies'
+took_locks
+sed -i '/^key/,$d' "$vault/c/db/config"
+install -D /dev/null "$vault/c/.xendeck-keys/lock.exclusive/gone@1.1-0"
+new_machine extracts
+rm -r "$vault/c/.xendeck-keys/lock.exclusive"
 
 round='the key is gone, and so are its copies in the store'
 rm -r "$vault/c/.xendeck-keys"

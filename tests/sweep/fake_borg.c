@@ -628,11 +628,13 @@ fake_borg(const struct sweep_call *c)
 		return die(&x, "Repository.DoesNotExist");
 	if (x.r->hides_log && freopen("/dev/null", "w", c->err) == NULL)
 		return ERROR;
-	if (option(&x, "--bypass-lock") != NULL)
+	if (option(&x, "--bypass-lock") != NULL) {
 		EXPECT(x.r->is_unwritable && !writes(&x, *w),
 		    "borg %s bypasses the lock", *w);
-	else if (x.r->is_unwritable)
+		x.r->is_unwritable &= !x.r->frees_space;
+	} else if (x.r->is_unwritable) {
 		return die(&x, "LockFailed");
+	}
 	if (x.r->is_locked)
 		return die(&x, "LockTimeout");
 	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)

@@ -37,6 +37,7 @@ struct stored_repository {
 	bool is_locked;      /* by another machine */
 	bool is_full;        /* it takes no change while it has a reserve */
 	bool is_unwritable;  /* it takes not even a lock */
+	bool frees_space;    /* it is writable after one read without a lock */
 	bool has_bad_file;   /* that no archive needs */
 	bool is_append_only; /* it refuses to repair its files */
 	bool hides_log;      /* as a wrapper of borg may */

@@ -185,6 +185,18 @@ test_an_unwritable_store_is_only_read(void **state)
 	}
 }
 
+/* Another borg may write from then on. The fake borg objects to a bypass. */
+static void
+test_a_store_that_is_writable_again_is_locked(void **state)
+{
+	(void)state;
+	backups_start(BACKUPS_REMOTE, 2);
+	backups_repository()->is_unwritable = true;
+	backups_repository()->frees_space = true;
+	BACKUPS_DONE(verify(), "all backups of db are intact");
+	assert_false(backups_repository()->is_unwritable);
+}
+
 static void
 test_a_servers_lock_names_the_step_there(void **state)
 {
@@ -829,6 +841,7 @@ main(void)
 		cmocka_unit_test(test_extraction),
 		cmocka_unit_test(test_extraction_from_a_full_server),
 		cmocka_unit_test(test_an_unwritable_store_is_only_read),
+		cmocka_unit_test(test_a_store_that_is_writable_again_is_locked),
 		cmocka_unit_test(test_a_servers_lock_names_the_step_there),
 		cmocka_unit_test(test_each_damage_marks_its_backup),
 		cmocka_unit_test(test_older_backups_are_read_in_doubt),
