@@ -226,7 +226,6 @@ backup_surge_judge(struct repository_backup *b, struct repository *r,
 		surge_judge(v, r->nbackups + 1, news);
 	}
 	p->r.hours = a->promised_hours;
-	/* Not a->keep, whose key is also that of the tracked disks. */
 	if (a->retentions.n > 0 &&
 	    retention_read(&rule, a->retentions.v[0].to, NULL) == 0)
 		retention_promise(&p->r, &rule);

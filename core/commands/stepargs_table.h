@@ -151,7 +151,7 @@ STRUCT(backup_args)
 	TEXTS(backup_args, pool_folders, "pool_folder")
 	/* hosts_off: proven so when the step was planned */
 	TEXTS(backup_args, hosts_off, "host_off")
-	TEXT(backup_args, keep, "keep") /* for pruning: borg's options */
+	TEXT(backup_args, keep, "retention") /* for pruning: borg's options */
 	TEXT(backup_args, owner, "owner") /* for pruning: a UUID */
 	TEXT(backup_args, note, "note")
 	NUMBER(backup_args, held_s, "held_s") /* as in struct surge_news */

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/str.h"
 #include "core/commands/stepfields.h"
 
 /* The layout of every list. */
@@ -184,6 +185,14 @@ read_fields(char *base, const struct stepfield *f, struct line *v, size_t n,
 			read_member(base, f, v, n);
 }
 
+/* Up to 0.5.0, a retention has had the key of the tracked disks. */
+static void
+rename_released(struct line *l)
+{
+	if (has_key(l, "keep") && str_begins(l->value, "--keep-"))
+		l->key = "retention";
+}
+
 static size_t
 split(struct line **v, const char *text, struct arena *mem)
 {
@@ -201,6 +210,7 @@ split(struct line **v, const char *text, struct arena *mem)
 			*sign = '\0';
 			(*v)[n].value = unescape(sign + 1, sign + 1);
 		}
+		rename_released(&(*v)[n]);
 	}
 	return n;
 }

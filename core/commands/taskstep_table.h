@@ -78,8 +78,8 @@ STEP(GAPS, backups_step_gaps, "gaps", "vm backup vdev", NONE, .here = true,
 STEP(VERIFY_DISK, backups_step_verify_disk, "verify_disk",
     "token vm backup vdev", NONE, .slow = true, .here = true, .minor = true,
     .opens_store = true, .tool = "borg extract --stdout ...")
-STEP(PRUNE, backups_step_prune, "prune", "vm keep", LOSS, .slow = true,
-    .here = true, .opens_store = true, .tool = "borg delete ...")
+STEP(PRUNE, backups_step_prune, "prune", "vm", LOSS, .slow = true, .here = true,
+    .opens_store = true, .tool = "borg delete ...")
 STEP(FORGET, backups_step_forget, "forget", "vm backup", LOSS, .here = true,
     .opens_store = true, .tool = "borg delete ...")
 STEP(EXTRACT, backups_step_extract, "extract", "token vm backup vdev file",

@@ -74,6 +74,31 @@ test_items_are_written_as_released(void **state)
 	buf_free(&out);
 }
 
+/* A backup's first step has both. 0.5.0 has stored both under one key. */
+static void
+test_the_retention_is_no_tracked_disk(void **state)
+{
+	struct buf out = BUF_INIT(TASK_MAX);
+	struct stepargs a;
+
+	(void)state;
+	STEP_PUT(&out,
+	    .backup.tracked = ONE_ITEM(tracked_disk, "xvda", "/a", "/s", ""));
+	assert_string_equal(stepcodec_read(&mem, out.p).backup.keep, "");
+	STEP_PUT(&out, .backup.keep = "--keep-last=3");
+	a = stepcodec_read(&mem, out.p);
+	assert_string_equal(a.backup.keep, "--keep-last=3");
+	assert_int_equal(a.backup.tracked.n, 1);
+	buf_free(&out);
+
+	a = stepcodec_read(&mem, "keep=--keep-last=3\nkeep=xvda\nkeep_of=/a\n");
+	assert_string_equal(a.backup.keep, "--keep-last=3");
+	assert_int_equal(a.backup.tracked.n, 1);
+	assert_string_equal(a.backup.tracked.v[0].vdev, "xvda");
+	assert_string_equal(refusal("prune", "vm=db\nkeep=--keep-last=3\n"),
+	    "");
+}
+
 static bool
 is_known(const struct stepfield *f, const char *key)
 {
@@ -154,6 +179,7 @@ main(void)
 		cmocka_unit_test(test_bad_arguments_are_refused),
 		cmocka_unit_test(test_items_keep_their_own_values),
 		cmocka_unit_test(test_items_are_written_as_released),
+		cmocka_unit_test(test_the_retention_is_no_tracked_disk),
 		cmocka_unit_test(test_required_and_released_keys_have_fields),
 		cmocka_unit_test(test_rows_are_in_the_order_of_their_members),
 	};
