@@ -154,9 +154,9 @@ hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
 	return 0;
 }
 
-void
+int
 hoststore_remove(struct buf *changes, const struct conf *conf,
-    const char *store)
+    const char *store, struct err *err)
 {
 	for (size_t i = 0; i < conf->nbackups; i++) {
 		const struct confstore_list l =
@@ -169,13 +169,19 @@ hoststore_remove(struct buf *changes, const struct conf *conf,
 		    confinherit_takes(CONF_BACKUP, &conf->backups[i],
 			conf_find_setting(CONF_BACKUP, "stores")))
 			continue;
+		confkey_entry_at(&k, conf, confkey_kind(CONF_BACKUP), i);
+		if (l.n == 1)
+			return err_set(err, ERR_CONF,
+			    "%s is the only store of a rule for backups. First "
+			    "name another: xendeck config set '%s.stores' "
+			    "STORE",
+			    store, confkey_text(key, &k));
 		for (size_t j = 0; j < l.n; j++)
 			if (strcmp(l.v[j], store) != 0)
 				buf_printf(&rest, "%s ", l.v[j]);
-		confkey_entry_at(&k, conf, confkey_kind(CONF_BACKUP), i);
-		confedit_add(changes, confkey_text(key, &k), "stores",
-		    rest.len > 0 ? rest.p : NULL);
+		confedit_add(changes, confkey_text(key, &k), "stores", rest.p);
 		buf_free(&rest);
 	}
 	buf_printf(changes, "store.%s\n", store);
+	return 0;
 }

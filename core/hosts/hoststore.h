@@ -24,8 +24,9 @@ struct hoststore {
 int
 hoststore_plan(struct hoststore *out, struct plan *p, const struct pool *pool,
     int64_t kb, const struct model *m, struct err *err);
-/* Adds the changes that take the store out of the settings and their rules. */
-void hoststore_remove(struct buf *changes, const struct conf *conf,
-    const char *store);
+/* Adds the changes that take the store out of the settings and their rules.
+ * It refuses a rule's only store, as its VMs would fall back to another. */
+int hoststore_remove(struct buf *changes, const struct conf *conf,
+    const char *store, struct err *err);
 
 #endif

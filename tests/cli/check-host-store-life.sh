@@ -57,6 +57,9 @@ deck 0 c config set backup.db.stores on-beta --yes
 deck 3 c host remove beta --dry-run
 says err "config set 'replica.\*.to'"
 deck 0 c config set 'replica.*.to' none --yes
+deck 3 c host remove beta --dry-run
+says err "only store.*config set 'backup.db.stores'"
+deck 0 c config set backup.db.stores main,on-beta --yes
 deck 0 c host remove beta --dry-run
 says err 'The store on-beta leaves'
 says err '^- .*name = "on-beta"'
@@ -64,6 +67,7 @@ says err '^\+ .*stores = \[ "main" \]'
 lacks err '^\+ .*on-beta'
 
 round="the only store is on the VM's own host"
+deck 0 c config set backup.db.stores on-beta --yes
 deck 0 c protection db
 lacks out 'its own host'
 sed -i 's/root@beta/root@alpha/' "$tmp/c.conf"

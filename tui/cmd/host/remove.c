@@ -81,22 +81,24 @@ check_replica_rules(const struct host *h, const struct conf *conf,
 	return 0;
 }
 
-static void
+static int
 remove_store(struct verb_result *out, struct buf *change, const struct host *h,
-    const struct conf *conf)
+    const struct conf *conf, struct err *err)
 {
 	for (size_t i = 0; i < conf->nstores; i++) {
 		const struct conf_store *s = &conf->stores[i];
 
 		if (confstore_host(conf, s->name) != h->id)
 			continue;
-		hoststore_remove(change, conf, s->name);
+		if (hoststore_remove(change, conf, s->name, err) != 0)
+			return -1;
 		verb_warn(out,
 		    "The store %s leaves with it. Its backups stay in %s. "
 		    "Afterwards, choose another store: see xendeck protect "
 		    "--all.",
 		    s->name, s->location);
 	}
+	return 0;
 }
 
 static int
@@ -106,9 +108,11 @@ remove_entry(struct verb_result *out, const struct host *h,
 	struct buf change = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	if (check_replica_rules(h, model_conf(m), err) != 0)
+	if (check_replica_rules(h, model_conf(m), err) != 0 ||
+	    remove_store(out, &change, h, model_conf(m), err) != 0) {
+		buf_free(&change);
 		return -1;
-	remove_store(out, &change, h, model_conf(m));
+	}
 	hostentry_remove(&change, h->name);
 	rc = settings_plan_nodes(out, change.p, h->id, m, err);
 	buf_free(&change);
