@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "core/base/str.h"
+#include "core/model/surge.h"
 #include "tests/baddays/advice.h"
 #include "tests/baddays/programs.h"
 #include "tests/baddays/promises.h"
@@ -167,12 +168,20 @@ attack(int vm)
 		pass_hour();
 }
 
-/* Other events may come before it ends. */
+static void mend(int unused);
+
+/* Other events may come before it ends. While the VM has an open alarm, or a
+ * pool is short of space, no hour is left out. So the operator sees to those.
+ */
 static void
 fall_idle(int vm)
 {
 	lockstep_say("IDLE: %s", site_vms[vm]);
-	idle_hours[vm] = 4 + below(6);
+	mend(vm);
+	idle_hours[vm] = 5 + below(6);
+	pass_hour();
+	for (int i = 0; i < SURGE_HOLDS && !truth_is_sick(vm); i++)
+		promises_acknowledge(vm, "surge");
 	for (int i = 0; i < 3; i++)
 		pass_hour();
 }

@@ -49,9 +49,10 @@ static const char settings[] = STORAGE
     "  vms = ( { name = \"db\"; host = \"alpha\"; memory = \"1 GiB\"; },\n"
     "    { name = \"web1\"; host = \"beta\"; memory = \"1 GiB\"; } ); };\n";
 
-/* Of a rule, a step reads only its stores. */
-static const char step_settings[] = STORAGE
-    "backups = ( { match = \"*\"; stores = [ \"on-alpha\", \"on-beta\" ]; } );";
+/* Of a rule, a step reads only its stores and its schedule. */
+static const char step_settings[] =
+    STORAGE "backups = ( { match = \"*\"; every = \"daily\"; hourly = true;"
+	    "    stores = [ \"on-alpha\", \"on-beta\" ]; } );";
 
 const char *const site_hosts[SITE_HOSTS] = { "alpha", "beta" };
 const char *const site_vms[SITE_VMS] = { "db", "web1" };
