@@ -22,35 +22,61 @@
 #define EARLY_FILE  "early"
 #define PRUNED_FILE "pruned" /* the time of the last pruning */
 
-/* Returns the worth of each backup; NULL and why. A job of 0.5.0 has only
- * held_s. */
-static enum retention_worth *
-judge(const struct repository *r, bool is_scheduled, struct err *err)
+/* A job of 0.5.0 has only held_s. */
+static int
+read_rule(struct retention *rule, const struct repository *r, bool is_scheduled,
+    struct err *err)
 {
 	const struct backup_args *a = &r->t->args.backup;
 	const int64_t holds_s[] = { backup_surge_until_s(r), a->held_s,
 		backup_difference_held_s(r),
 		is_scheduled ? backup_surge_just_found_s(r->t) : 0 };
+
+	if (retention_read(rule, a->keep, err) != 0)
+		return -1;
+	for (size_t i = 0; i < sizeof holds_s / sizeof *holds_s; i++)
+		if (holds_s[i] > rule->hold_s)
+			rule->hold_s = holds_s[i];
+	rule->acked_s = a->acked_s;
+	rule->now_s = time(NULL);
+	rule->calendar = localtime_r;
+	tzset();
+	return 0;
+}
+
+/* Returns the worth of each backup. */
+static enum retention_worth *
+judge(const struct repository *r, const struct retention *rule)
+{
 	enum retention_worth *worth =
 	    arena_array(&r->t->mem, r->nbackups + 1, sizeof *worth);
 	const char *last_good = repository_last_good(r);
-	struct retention rule;
 
-	if (retention_read(&rule, a->keep, err) != 0)
-		return NULL;
-	for (size_t i = 0; i < sizeof holds_s / sizeof *holds_s; i++)
-		if (holds_s[i] > rule.hold_s)
-			rule.hold_s = holds_s[i];
-	rule.acked_s = a->acked_s;
-	rule.now_s = time(NULL);
-	rule.calendar = localtime_r;
-	tzset();
-	retention_judge(worth, backup_surge_points(r), r->nbackups, &rule);
+	retention_judge(worth, backup_surge_points(r), r->nbackups, rule);
 	/* Also if one reading of a verification's result has failed. */
 	for (size_t i = 0; i < r->nbackups; i++)
 		if (str_same(r->backups[i].id, last_good))
 			worth[i] = RETENTION_FIRM;
 	return worth;
+}
+
+/* Deleting those backups is a removal if an earlier rule would have kept one.
+ * After that alarm, the shorter rule is the routine. */
+static enum missing_cause
+cause_of(const struct repository_names *ids, const struct repository *r,
+    struct retention rule)
+{
+	const enum retention_worth *worth;
+
+	if (!retention_recall(&rule, backup_surge_points(r), r->nbackups,
+		missing_find(r).removed_s))
+		return MISSING_ROUTINE;
+	worth = judge(r, &rule);
+	for (size_t i = 0; i < r->nbackups; i++)
+		if (worth[i] != RETENTION_EXPIRED &&
+		    repository_has_name(ids, r->backups[i].id))
+			return MISSING_REMOVAL;
+	return MISSING_ROUTINE;
 }
 
 static struct repository_names
@@ -144,15 +170,16 @@ spare_foreign(struct repository_names *ids, struct repository *r,
 static int
 prune(struct repository *r, bool is_scheduled, struct err *err)
 {
-	const enum retention_worth *worth = judge(r, is_scheduled, err);
 	struct repository_names ids;
+	struct retention rule;
 	size_t expired;
 
-	if (worth == NULL)
+	if (read_rule(&rule, r, is_scheduled, err) != 0)
 		return -1;
-	ids = expired_ids(r, worth);
+	ids = expired_ids(r, judge(r, &rule));
 	expired = ids.n;
-	if (spare_foreign(&ids, r, err) != 0 || deletion_run(r, &ids, err) != 0)
+	if (spare_foreign(&ids, r, err) != 0 ||
+	    deletion_run(r, &ids, cause_of(&ids, r, rule), err) != 0)
 		return -1;
 	repository_write_cache(r, PRUNED_FILE,
 	    taskrun_decimal(r->t, time(NULL)), NULL);
@@ -181,18 +208,20 @@ count_early(const struct repository *r)
 static long
 give_up_some(struct repository *r, struct err *err)
 {
-	enum retention_worth *worth = judge(r, true, err);
+	enum retention_worth *worth;
 	struct repository_names ids;
+	struct retention rule;
 
-	if (worth == NULL)
+	if (read_rule(&rule, r, true, err) != 0)
 		return -1;
+	worth = judge(r, &rule);
 	retention_give_up(worth, r->nbackups);
 	ids = expired_ids(r, worth);
 	if (spare_foreign(&ids, r, err) != 0)
 		return -1;
 	if (ids.n == 0)
 		return 0;
-	if (deletion_run(r, &ids, err) != 0)
+	if (deletion_run(r, &ids, MISSING_ROUTINE, err) != 0)
 		return -1;
 	repository_write_cache(r, EARLY_FILE,
 	    taskrun_decimal(r->t, count_early(r) + (long)ids.n), NULL);
@@ -259,7 +288,7 @@ static bool
 can_be_put_off(struct taskrun *t)
 {
 	enum { SOONEST_S = 6 * 3600 - 1800, LATEST_S = 24 * 3600 - 1800 };
-	const enum retention_worth *worth;
+	struct retention rule;
 	struct repository r;
 	struct err ignored;
 	const char *last;
@@ -273,9 +302,8 @@ can_be_put_off(struct taskrun *t)
 	if (age_s < 0 || age_s >= LATEST_S)
 		return false;
 	return age_s < SOONEST_S ||
-	    (repository_load(&r) &&
-		(worth = judge(&r, true, &ignored)) != NULL &&
-		expired_ids(&r, worth).n == 0);
+	    (repository_load(&r) && read_rule(&rule, &r, true, &ignored) == 0 &&
+		expired_ids(&r, judge(&r, &rule)).n == 0);
 }
 
 int

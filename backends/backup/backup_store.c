@@ -815,6 +815,7 @@ finish(struct repository *r, const char *id, const char *manifest,
 	const struct missing missing = missing_find(r);
 	const char *boot = NULL;
 
+	missing_report_removal(r, missing.removed_s);
 	remark = taskrun_text(t, "%s%s", backup_surge_report(r), remark);
 	remark = taskrun_text(t, "%s%s", backup_difference_settle(r), remark);
 	if (missing.n > 0)

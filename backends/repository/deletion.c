@@ -5,7 +5,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backends/repository/missing.h"
 #include "backends/repository/repostate.h"
 #include "backends/repository/successor.h"
 
@@ -79,7 +78,7 @@ is_kept(const struct repository *r, const char *id)
 
 static int
 delete_and_compact(struct repository *r, const struct repository_names *ids,
-    struct err *err)
+    enum missing_cause cause, struct err *err)
 {
 	struct repository_names names = doomed_archives(r, ids);
 	const struct missing missing = missing_find(r);
@@ -96,7 +95,7 @@ delete_and_compact(struct repository *r, const struct repository_names *ids,
 			    "--release",
 			    ids->v[i]);
 	if (ids->n > 0) {
-		if (missing_record(r, ids, err) != 0)
+		if (missing_record(r, ids, cause, err) != 0)
 			return -1;
 		missing_add_old_records(&names, r);
 	}
@@ -134,9 +133,9 @@ configure_reserve(struct repository *r, const char *value, struct buf *out,
 /* Even deleting needs free space, which is what the reserve is for. */
 int
 deletion_run(struct repository *r, const struct repository_names *ids,
-    struct err *err)
+    enum missing_cause cause, struct err *err)
 {
-	int rc = delete_and_compact(r, ids, err);
+	int rc = delete_and_compact(r, ids, cause, err);
 	struct buf reserve;
 
 	if (rc == 0 || r->fault != BORG_FULL)
@@ -145,7 +144,7 @@ deletion_run(struct repository *r, const struct repository_names *ids,
 	if (r->location[0] == '/' &&
 	    configure_reserve(r, NULL, &reserve, NULL) == 0 &&
 	    reserve.len > 0 && configure_reserve(r, "0", NULL, NULL) == 0) {
-		rc = delete_and_compact(r, ids, err);
+		rc = delete_and_compact(r, ids, cause, err);
 		reserve.p[strcspn(reserve.p, "\n")] = '\0';
 		if (configure_reserve(r, reserve.p, NULL,
 			rc == 0 ? err : NULL) != 0)

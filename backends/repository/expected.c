@@ -1,14 +1,16 @@
 /* The record of expected backups, as text: "VERSION FORGOTTEN", and a word for
  * each backup. That is ID=PARTS, ID+PARTS if it is kept, or ID-VERSION if
- * xendeck has deleted it. */
+ * xendeck has deleted it. The word @SECONDS dates the last removal. */
 #include "backends/repository/expected.h"
 
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/ranges.h"
 #include "core/base/str.h"
 
 enum { NUMBER_MAX = 999999999 };
@@ -50,7 +52,10 @@ take_word(struct expected *e, const char *word)
 {
 	char id[EXPECTED_ID], kind[2], number[10];
 	struct expected_backup *b;
+	int64_t at_s;
 
+	if (ranges_number(&at_s, str_after(word, "@"), '\0') != NULL)
+		e->removed_s = at_s;
 	if (sscanf(word, "%17[0-9TZ" EXPECTED_BEFORE "]%1[=+-]%9[0-9]", id,
 		kind, number) != 3)
 		return;
@@ -78,6 +83,8 @@ void
 expected_print(struct buf *out, const struct expected *e, size_t most)
 {
 	buf_printf(out, "%ld %ld", e->version, e->forgotten);
+	if (e->removed_s != 0)
+		buf_printf(out, " @%" PRId64, e->removed_s);
 	for (size_t i = 0; i < e->n; i++) {
 		const struct expected_backup *b = &e->v[i];
 
@@ -115,6 +122,9 @@ expected_merge(struct expected *own, const struct expected *stored)
 	for (size_t i = 0; i < stored->n; i++)
 		if (is_newer || stored->v[i].deleted != 0)
 			*expected_entry(own, stored->v[i].id) = stored->v[i];
+	if (is_newer ? stored->removed_s != 0 :
+		       stored->removed_s > own->removed_s)
+		own->removed_s = stored->removed_s;
 	if (is_newer) {
 		own->version = stored->version;
 		own->forgotten = stored->forgotten;

@@ -2,6 +2,7 @@
 #define BACKENDS_EXPECTED_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "core/base/buf.h"
 
@@ -29,6 +30,7 @@ struct expected_backup {
 struct expected {
 	long version;   /* it rises with each record in the repository */
 	long forgotten; /* deletions up to that version are no longer listed */
+	int64_t removed_s; /* the last time of core/model/removal.h; or 0 */
 	struct expected_backup *v; /* by ID */
 	size_t n, cap;
 };

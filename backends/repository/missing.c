@@ -4,15 +4,18 @@
  * the repository is the comment of its archive expected.VERSION. */
 #include "backends/repository/missing.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "backends/repository/preempt.h"
 #include "backends/repository/successor.h"
 #include "core/base/str.h"
 #include "core/model/backupstate.h"
+#include "core/model/removal.h"
 #include "core/restore/storerecipe.h"
 #include "core/xen/progress.h"
 
@@ -177,9 +180,21 @@ save(const struct expected *e, const struct repository *r, struct err *err)
 	return repository_write_cache(r, own_file(r, RECORD), text, err);
 }
 
+void
+missing_report_removal(const struct repository *r, int64_t removed_s)
+{
+	if (removed_s == 0 ||
+	    llabs(time(NULL) - removed_s) > REMOVAL_REPORTED_MS / 1000)
+		return;
+	printf(PROGRESS_REMOVAL " %" PRId64 " %s in %s\n", removed_s,
+	    repository_decode(r->t, str_base_name(r->cache)),
+	    taskrun_store_name(r->t));
+	fflush(stdout);
+}
+
 int
 missing_record(struct repository *r, const struct repository_names *deleted,
-    struct err *err)
+    enum missing_cause cause, struct err *err)
 {
 	const struct borg_archive last = stored_record(r);
 	struct expected e;
@@ -191,11 +206,16 @@ missing_record(struct repository *r, const struct repository_names *deleted,
 	e.version++;
 	for (size_t i = 0; i < deleted->n; i++)
 		expected_entry(&e, deleted->v[i])->deleted = e.version;
+	/* Each has its own time, as the one before may be acknowledged. */
+	if (cause == MISSING_REMOVAL)
+		e.removed_s = time(NULL) + (time(NULL) == e.removed_s);
 	expected_trim(&e, EXPECTED_STORED);
 	rc = repository_create(r, taskrun_text(r->t, RECORD "%ld", e.version),
 	    text_of(&e, r->t, EXPECTED_STORED), NULL, err);
-	if (rc == 0)
+	if (rc == 0) {
+		missing_report_removal(r, e.removed_s);
 		rc = save(&e, r, err);
+	}
 	expected_free(&e);
 	return rc;
 }
@@ -259,6 +279,7 @@ missing_find(const struct repository *r)
 	bool is_known;
 
 	load(&e, r);
+	m.removed_s = e.removed_s;
 	is_known = last.comment != NULL || version_of(&last) <= e.version;
 	m.v = arena_array(&r->t->mem, e.n + 1, sizeof *m.v);
 	for (size_t i = 0; is_known && i < e.n; i++) {
@@ -323,7 +344,7 @@ tell_other_machines(const struct missing *m, struct repository *r)
 	for (size_t i = 0; stored != NULL && i < m->n; i++)
 		if (strstr(stored, m->v[i].id) == NULL) {
 			missing_record(r, &(struct repository_names){ 0 },
-			    &ignored);
+			    MISSING_ROUTINE, &ignored);
 			return;
 		}
 }
@@ -405,7 +426,7 @@ accept_loss(const struct missing *m, struct repository *r, struct err *err)
 
 	for (size_t i = 0; i < m->n; i++)
 		repository_add_name(&ids, r->t, m->v[i].id);
-	if (missing_record(r, &ids, err) != 0)
+	if (missing_record(r, &ids, MISSING_REMOVAL, err) != 0)
 		return -1;
 	unlink(repository_cache_file(r, own_file(r, ALARM)));
 	missing_report_other_disks(r);

@@ -21,7 +21,7 @@ backups_step_forget(struct taskrun *t, struct err *err)
 
 	if (preempt_open_upkeep(&r, t, err) == 0 &&
 	    repository_refresh(&r, err) == 0)
-		rc = deletion_run(&r, &ids, err);
+		rc = deletion_run(&r, &ids, MISSING_REMOVAL, err);
 	if (rc == 0)
 		storeprobe_report(t);
 	if (rc == 0)
@@ -59,11 +59,17 @@ set_mark(struct repository *r, const char *id, const char *mark, bool present,
 static int
 change_pin(struct repository *r, const char *id, bool keep, struct err *err)
 {
+	const struct repository_names none = { 0 };
 	bool replaces = keep && r->t->args.backup.note[0] != '\0' &&
 	    repository_has(r, id, "keep");
+	const bool releases = !keep &&
+	    (repository_has(r, id, "keep") || repository_has(r, id, "hold"));
 
 	if (!repository_has(r, id, "manifest"))
 		return err_set(err, ERR_FAILED, "backup %s is gone", id);
+	/* First, so that no interruption hides it. */
+	if (releases && missing_record(r, &none, MISSING_REMOVAL, err) != 0)
+		return -1;
 	if (replaces &&
 	    (set_mark(r, id, "hold", true, err) != 0 ||
 		set_mark(r, id, "keep", false, err) != 0))
@@ -72,7 +78,7 @@ change_pin(struct repository *r, const char *id, bool keep, struct err *err)
 		return -1;
 	if (set_mark(r, id, "hold", false, err) != 0)
 		return -1;
-	return missing_record(r, &(struct repository_names){ 0 }, err);
+	return missing_record(r, &none, MISSING_ROUTINE, err);
 }
 
 int

@@ -51,6 +51,7 @@ enum alarm_kind {
 	ALARM_MAINTENANCE,  /* has lasted for a day */
 	ALARM_SURGE,        /* core/model/surgestate.h */
 	ALARM_DIFFERENCE,   /* core/model/difference.h */
+	ALARM_REMOVAL,      /* core/model/removal.h; on the cluster's first host */
 	ALARM_NKINDS,
 };
 

@@ -19,6 +19,7 @@
 #include "core/model/notice.h"
 #include "core/model/pacemaker.h"
 #include "core/model/pausestate.h"
+#include "core/model/removal.h"
 #include "core/model/room.h"
 #include "core/model/hourly.h"
 #include "core/model/storestate.h"
@@ -380,6 +381,28 @@ judge_stores(struct alarms *a, const struct model *m, const struct host *h)
 }
 
 static void
+judge_removals(struct alarms *a, const struct model *m, const struct host *h)
+{
+	for (const struct notice *n = NULL;
+	    (n = notice_next(m, NOTICE_REMOVAL, n)) != NULL;) {
+		int64_t at_s;
+		const char *subject = removal_read(&at_s, n->name);
+		char why[NOTICE_TEXT], when[40];
+		struct tm tm;
+
+		if (n->cluster != h->cluster || subject == NULL ||
+		    removal_is_acked(m, n))
+			continue;
+		tm = alarm_local_time(m, at_s * 1000);
+		strftime(when, sizeof when, "%a %F %H:%M", &tm);
+		snprintf(why, sizeof why, "backups of %s were deleted or released "
+		    "on %s, outside the routine pruning", subject, when);
+		alarms_note(a, &(struct finding){ ALARM_REMOVAL, h, .why = why,
+		    .item = n->name, .unrelated = true });
+	}
+}
+
+static void
 judge_unfinished(struct alarms *a, const struct model *m, const struct host *h,
     enum notice_kind kind)
 {
@@ -451,6 +474,7 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 		judge_unfinished(a, m, h, NOTICE_UNFINISHED);
 		judge_unfinished(a, m, h, NOTICE_LOST_JOBS);
 		judge_stores(a, m, h);
+		judge_removals(a, m, h);
 	}
 	if (n != NULL)
 		alarms_note(a, &(struct finding){ ALARM_HA_TROUBLE, h, .why = n->text,

@@ -8,6 +8,7 @@
 
 #include "core/alarms/alarm_priv.h"
 #include "core/base/mem.h"
+#include "core/model/removal.h"
 
 enum { UNMET_MS = 5 * 60 * 1000 };
 
@@ -128,6 +129,14 @@ ack_of_hold(const struct alarm *x)
 	return x->kind == ALARM_SURGE ? NOTICE_SURGE_ACK : NOTICE_DIFFERENCE_ACK;
 }
 
+static void
+end_removal(struct alarms *a, const struct alarm *x)
+{
+	put_notice(a, x, NOTICE_REMOVAL_ACK, x->item,
+	    x->acked_wall_ms + REMOVAL_ACK_MS);
+	put_notice(a, x, NOTICE_REMOVAL, x->item, 0);
+}
+
 /* An incident's is a notice, as it holds for more than a day. So are those of a
  * surge and a difference, which pruning must know of, and that of a VM on mixed
  * disks, which ends its debt. */
@@ -144,6 +153,8 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 	else if (alarm_holds_backups(x) && alarm_hold_acked_ms(a, x) >= x->seen_ms)
 		put_notice(a, x, ack_of_hold(x), x->name,
 		    alarm_hold_acked_ms(a, x) + NOTICE_LASTING_MS);
+	else if (x->kind == ALARM_REMOVAL)
+		end_removal(a, x);
 	else
 		put(a, what, x->acked_wall_ms + kept_ms(x->kind));
 	/* That is only news, so nothing else would end it. */

@@ -137,4 +137,9 @@ const struct alarm_info alarm_infos[ALARM_NKINDS] = {
 	    "from before.",
 	    NOTE_WARNING, REMEDY_ACCEPT_DIFFERENCE, .hold_s = ALARM_AT_ONCE,
 	    .only_informs = true },
+	[ALARM_REMOVAL] = { "backup-deleted", "BACKUP DELETED", "%W",
+	    "An intruder would do that too. A store's server can bring the "
+	    "backups back for 14 days, if it keeps dated copies.",
+	    NOTE_WARNING, REMEDY_ACCEPT_REMOVAL, .hold_s = ALARM_AT_ONCE,
+	    .only_informs = true },
 };

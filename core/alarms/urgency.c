@@ -1,6 +1,7 @@
 /* Judges an alarm's urgency. It is "Act now" if a VM or a service stays down,
  * or data is at risk, until a person acts. It is "Today" if a VM lacks a
- * backup or a failover that it was promised, or if a stopped VM is lost. */
+ * backup or a failover that it was promised, if a stopped VM is lost, or if
+ * backups were removed. */
 #include "core/alarms/urgency.h"
 
 #include "core/alarms/alarm_advice.h"
@@ -183,7 +184,7 @@ urgency_of(const struct alarms *a, const struct alarm *x, const struct model *m)
 	enum urgency u = of_outage(a, x, m);
 
 	if (u == URGENCY_NO_HURRY &&
-	    (alarm_down_vm(x) != NULL ||
+	    (alarm_down_vm(x) != NULL || x->kind == ALARM_REMOVAL ||
 		urgency_loss(a, x, m) != VMGAP_NOTHING))
 		return URGENCY_TODAY;
 	return u;

@@ -50,6 +50,7 @@ free_step(struct job_step *s)
 	x_free(s->store);
 	x_free(s->surge);
 	x_free(s->difference);
+	x_free(s->removal);
 	x_free(s->awaits);
 }
 

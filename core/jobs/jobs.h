@@ -57,6 +57,7 @@ struct job_step {
 	char *store;           /* its report of a backup store; or NULL */
 	char *surge;           /* likewise, of a surge */
 	char *difference;      /* and of a difference between two copies */
+	char *removal;         /* and of removed backups */
 	char *verdict, *warning; /* fields of its result, as in progress.h; or
 	                        * NULL. They are stored as notices. */
 	char *awaits;          /* WAITING: why it has not begun for a while;

@@ -13,6 +13,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/lost.h"
 #include "core/model/noticekind.h"
+#include "core/model/removal.h"
 #include "core/model/replication.h"
 #include "core/model/surgestate.h"
 
@@ -272,6 +273,8 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 	if (s->surge != NULL)
 		surgestate_put(m, n.cluster, STEP_NAME(vm, args, vm), s->surge,
 		    job->made_ms, to);
+	if (s->removal != NULL)
+		removal_put(m, n.cluster, s->removal, to);
 	if (put_findings(n, s, m, to))
 		return;
 	STEP_NAME(value, args, backup.records);

@@ -80,6 +80,8 @@ take_ended(struct jobs_at *a, const struct run_news *n, struct mono now)
 	    a->r->said.surge[0] != '\0' ? a->r->said.surge : NULL);
 	x_replace(&a->s->difference,
 	    a->r->said.difference[0] != '\0' ? a->r->said.difference : NULL);
+	x_replace(&a->s->removal,
+	    a->r->said.removal[0] != '\0' ? a->r->said.removal : NULL);
 	x_replace(&a->s->warning,
 	    a->r->said.warning[0] != '\0' ? a->r->said.warning : NULL);
 	a->s->status = n->status;

@@ -2,6 +2,7 @@
 #include "core/model/noticekind.h"
 
 #include "core/base/str.h"
+#include "core/model/removal.h"
 
 #define LASTING NOTICE_LASTING_MS
 #define RENEWED NOTICE_RENEWED_MS
@@ -145,6 +146,9 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_SENT] = { "sent", ABOUT_OTHER, LASTING, .verbatim = true },
 	[NOTICE_STORE] = { "store", ABOUT_OTHER, LASTING, .shared = true },
 	[NOTICE_STORE_ROOM] = { "store-room", ABOUT_OTHER, LASTING,
+	    .shared = true },
+	[NOTICE_REMOVAL] = { "removal", ABOUT_OTHER, LASTING, .shared = true },
+	[NOTICE_REMOVAL_ACK] = { "removal-ack", ABOUT_OTHER, REMOVAL_ACK_MS,
 	    .shared = true },
 	[NOTICE_PARKED] = { "parked", ABOUT_OTHER },
 	[NOTICE_HOURLY_ROOM] = { "hourly-room", ABOUT_OTHER, LASTING,

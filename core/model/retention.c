@@ -66,8 +66,32 @@ retention_promise(struct surge_record *record, const struct retention *r)
 	static_assert((int)SURGE_COUNTS == (int)RETENTION_RULES, "one each");
 
 	for (enum retention_rule i = 0; i < RETENTION_RULES; i++)
-		record->counts[i] =
-		    r->counts[i] > default_count(i) ? r->counts[i] : 0;
+		record->counts[i] = r->counts[i];
+	/* That count then follows the schedule, which may stop by itself. */
+	if (record->hours > 0)
+		record->counts[RETENTION_HOURLY] = 0;
+}
+
+bool
+retention_recall(struct retention *r, const struct surge_point *v, size_t n,
+    int64_t since_s)
+{
+	bool is_longer = false;
+
+	for (const struct surge_point *p = v; p < v + n; p++) {
+		if (p->at_s <= since_s)
+			continue;
+		for (enum retention_rule i = 0; i < RETENTION_RULES; i++)
+			if (p->r.counts[i] > r->counts[i]) {
+				r->counts[i] = (long)p->r.counts[i];
+				is_longer = true;
+			}
+		if (r->within_hours >= 0 && p->r.hours > r->within_hours) {
+			r->within_hours = (long)p->r.hours;
+			is_longer = true;
+		}
+	}
+	return is_longer;
 }
 
 static void

@@ -39,10 +39,14 @@ enum retention_worth {
 /* Reads a step's `keep`: "--keep-last=3 --keep-hourly=24 ...". */
 int retention_read(struct retention *r, const char *keep, struct err *err);
 
-/* Writes into a new backup's record the counts that exceed their defaults. They
+/* Writes into a new backup's record the counts. Those above their defaults
  * go on holding for it and all earlier backups if the settings fall back to the
  * defaults, as they do after a total loss. Any other count replaces them. */
 void retention_promise(struct surge_record *record, const struct retention *r);
+/* Raises the rule to the longest with which a backup after since_s was made.
+ * Returns whether that is another, so that somebody has shortened it. */
+bool retention_recall(struct retention *r, const struct surge_point *v,
+    size_t n, int64_t since_s);
 
 /* Sets worth[i] for each of the backups, which come oldest first. Ages count
  * from the newest one, so nothing expires while backups fail. */

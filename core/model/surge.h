@@ -31,9 +31,7 @@ struct surge_record {
 	bool is_excused; /* it is a burst that has no hold of its own */
 	bool is_manual;  /* no schedule has made it */
 	int64_t hours;   /* for which its schedule has promised to keep it */
-	/* Those of its retention that exceeded the default, else 0: see
-	 * core/model/retention.h. */
-	int64_t counts[SURGE_COUNTS];
+	int64_t counts[SURGE_COUNTS]; /* core/model/retention.h */
 	int64_t back_s;  /* the backup that its VM has gone back to; or 0 */
 	int64_t until_s; /* the journal held the backups up to then; or 0 */
 	/* Each backup inherits the rest, since pruning deletes the others. */

@@ -237,6 +237,10 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .words = "acknowledge difference %Q",
 	    .note = "Check the host's disks, and that the files of %V are "
 		    "good" },
+	[REMEDY_ACCEPT_REMOVAL] = { REMEDY_IS_MANUAL, .words = "",
+	    .note = "If no administrator did that, see \"Backups that vanish\" "
+		    "in backup.md. Otherwise run: xendeck acknowledge "
+		    "backup-deleted" },
 	[REMEDY_EXCLUDE] = { REMEDY_IS_COMMAND,
 	    .words = "protect %Q --exclude %I" },
 	[REMEDY_EDIT_EXCLUDE] = { REMEDY_IS_MANUAL, .words = "",

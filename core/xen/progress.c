@@ -154,6 +154,7 @@ take_line(struct progress *p)
 	    take_field(p->store, p->line, PROGRESS_STORE) ||
 	    take_field(p->surge, p->line, PROGRESS_SURGE) ||
 	    take_field(p->difference, p->line, PROGRESS_DIFFERENCE) ||
+	    take_field(p->removal, p->line, PROGRESS_REMOVAL) ||
 	    take_field(p->warning, p->line, PROGRESS_WARNING))
 		return;
 	if (progress_parse(p->line, &pm, &round, &frames)) {

@@ -18,6 +18,7 @@ enum {
 #define PROGRESS_STORE "xendeck-store:"
 #define PROGRESS_SURGE "xendeck-surge:"
 #define PROGRESS_DIFFERENCE "xendeck-difference:"
+#define PROGRESS_REMOVAL "xendeck-removal:"
 
 struct progress {
 	int pm;         /* per mille of this round; -1: unknown */
@@ -33,6 +34,7 @@ struct progress {
 	char store[PROGRESS_LINE]; /* core/model/storestate.h; or "" */
 	char surge[PROGRESS_LINE]; /* core/model/surgestate.h; or "" */
 	char difference[PROGRESS_LINE]; /* core/model/difference.h; or "" */
+	char removal[PROGRESS_LINE]; /* core/model/removal.h; or "" */
 	char line[PROGRESS_LINE];
 	size_t nline;
 	char words[PROGRESS_WORDS + 1]; /* whole lines of clean text */

@@ -27,6 +27,7 @@ deck 0 c backup create db
 deck 1 c backup prune --yes
 says err "nothing is deleted.*: $id;"
 deck 0 c backup missing db --accept --yes
+deck 0 c acknowledge backup-deleted
 deck 0 c alarms
 
 exhaustive || exit 0
@@ -51,6 +52,7 @@ says err "nothing is deleted.*: $victim;"
 elsewhere deck 0 c backup missing db --accept --yes
 says out "gave up.*$victim"
 deck 0 c backup missing db
+deck 0 c acknowledge backup-deleted
 deck 0 c alarms
 
 round='disks take turns'

@@ -72,6 +72,7 @@ deck 1 ro backup list db
 
 round='a backup puts the key back, and raises an alarm'
 deck 0 c backup missing db --accept --yes
+deck 0 c acknowledge backup-deleted
 deck 0 c backup create db
 deck 6 c alarms
 says out 'key.*replaced'

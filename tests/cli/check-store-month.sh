@@ -59,6 +59,7 @@ deck 0 c backup create db
 says out vanished
 holds next
 deck 0 c backup missing db --accept --yes
+deck 0 c acknowledge backup-deleted
 deck 0 c backup verify db
 deck 0 c alarms
 

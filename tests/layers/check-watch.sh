@@ -32,7 +32,7 @@ debt debtindex alone mirror mirror_side mirrorfault thinhealth
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
 hostoff hoststate bootentry outcome space vmgaps xlwords
 alarm_difference alarm_hold difference difference_state vmrule
-alarm_surge asidename defidentity ranges surge surgestate utc
+alarm_surge removal asidename defidentity ranges surge surgestate utc
 alarm_table blocker controller former surge_record windows healthitem pausestate remedy_ha slowboot
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh

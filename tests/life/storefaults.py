@@ -69,6 +69,7 @@ def loses_a_backup(walk, vm):
     result = walk.xendeck("backup", "missing", vm.name, "--store", store, "--yes")
     require(not result.ok and backup in result.output, f"backup missing overlooks {backup}")
     remedies.obey(walk, "backup", "missing", vm.name, "--store", store, "--accept")
+    walk.xendeck("acknowledge", "backup-deleted")
     remedies.obey(walk, "backup", "create", vm.name, "--store", store)
 
 

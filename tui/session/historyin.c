@@ -50,7 +50,8 @@ take_remote(void *arg, const struct span *span)
 	}
 	if (notice_from_span(&n, model_conf(s->model), span) &&
 	    (!s->acks_only || n.kind == NOTICE_INCIDENT_ACK ||
-		n.kind == NOTICE_SURGE_ACK || n.kind == NOTICE_DIFFERENCE_ACK))
+		n.kind == NOTICE_SURGE_ACK || n.kind == NOTICE_DIFFERENCE_ACK ||
+		n.kind == NOTICE_REMOVAL_ACK))
 		notice_apply(s->model, &n);
 	take_local(arg, span);
 }

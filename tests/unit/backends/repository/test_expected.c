@@ -29,6 +29,11 @@ test_merge(void **state)
 		/* This machine has missed deletions that are forgotten. */
 		{ "1 0 1Z=1 2Z=1", "9 5 2Z=1 3Z-9", "9 5 2Z=1 3Z-9" },
 		{ "5 0 1Z-5 2Z=1", "9 5 3Z-9", "9 5 2Z=1 3Z-9" },
+		/* The last removal: 0.5.0 drops it, a clock was ahead, and it
+		 * has followed a rollback. */
+		{ "1 0 @5 1Z=1", "2 0 1Z=1", "2 0 @5 1Z=1" },
+		{ "1 0 @9 1Z=1", "2 0 @5 1Z=1", "2 0 @5 1Z=1" },
+		{ "9 0 @5 1Z=1", "4 0 @7 1Z=1", "9 0 @7 1Z=1" },
 		{ "", "1 0 {now}=1 ../1Z=1 2Z 3Z=1", "1 0 3Z=1" },
 	};
 

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/prng.h"
 #include "core/model/retention.h"
 #include "tests/lib/unit.h"
 
@@ -195,10 +196,10 @@ a_year_with_a_nightly_job_is_bounded(void **state)
 }
 
 static void
-only_a_longer_count_is_promised(void **state)
+a_backup_records_its_counts(void **state)
 {
 	struct buf text = BUF_INIT(BUF_UNLIMITED);
-	struct surge_record record = { 0 };
+	struct surge_record record = { .hours = 24 };
 	struct retention r;
 
 	(void)state;
@@ -209,8 +210,96 @@ only_a_longer_count_is_promised(void **state)
 	    0);
 	retention_promise(&record, &r);
 	surge_put(&text, &record);
-	assert_string_equal(text.p, "unknown,keep:0:0:0:0:24");
+	assert_string_equal(text.p, "unknown,hours:24,keep:3:0:2:4:24");
 	buf_free(&text);
+}
+
+static void
+only_a_person_shortens_the_rule(void **state)
+{
+	static const struct {
+		const char *keep, *backups;
+		int64_t since_hour;
+		bool is_shortened;
+	} cases[] = {
+		{ KEEP(1, 0, 0), "1 2", 0, false }, /* of 0.5.0 */
+		{ KEEP(3, 0, 7), "1:hours:24,keep:3:0:7:0:0", 0, false },
+		{ KEEP(3, 0, 9), "1:keep:3:0:7:0:0", 0, false },
+		{ KEEP(3, 0, 6), "1:keep:3:0:7:0:0 2:keep:3:0:6:0:0", 0, true },
+		{ KEEP(3, 0, 6), "1:keep:3:0:7:0:0 2:keep:3:0:6:0:0", 1,
+		    false },
+		{ KEEP(3, 0, 7) " --keep-within=0H", "1:hours:24", 0, true },
+	};
+	struct surge_point v[2];
+	struct retention r;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		const size_t n = read_backups(v, cases[i].backups);
+
+		assert_int_equal(retention_read(&r, cases[i].keep, NULL), 0);
+		if (retention_recall(&r, v, n, time_of(cases[i].since_hour)) !=
+		    cases[i].is_shortened)
+			fail_msg("case %zu", i);
+	}
+}
+
+/* The pruning of 0.5.0, for one of its rules. */
+static void
+keep_as_released(bool *kept, const struct surge_point *v, size_t n,
+    enum retention_rule rule, long count)
+{
+	static const char *const formats[RETENTION_RULES] = { "%F %T", "%F %H",
+		"%F", "%G-%V", "%Y-%m" };
+	char period[32], last[32] = "";
+	struct tm tm;
+
+	for (size_t i = n; count > 0 && i-- > 0;) {
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+		strftime(period, sizeof period, formats[rule],
+		    gmtime_r(&(time_t){ v[i].at_s }, &tm));
+		if (!kept[i] && (i == 0 || strcmp(period, last) != 0)) {
+			kept[i] = true;
+			count--;
+		}
+		memcpy(last, period, sizeof last);
+	}
+}
+
+/* Backups of 0.5.0 have no promise. Later ones, with any, follow them. */
+static void
+no_rule_prunes_earlier_than_in_0_5_0(void **state)
+{
+	enum { N = 120 };
+	static struct surge_point v[N];
+	enum retention_worth worth[N];
+	struct prng dice;
+
+	(void)state;
+	prng_init(&dice, 1);
+	for (int round = 0; round < 500; round++) {
+		const size_t old = prng_below(&dice, N + 1);
+		struct retention r = { .within_hours = round % 3 - 1 };
+		int64_t at_s = MONDAY_S;
+		bool kept[N] = { false };
+
+		for (size_t i = 0; i < N; i++) {
+			at_s += 1 + prng_below(&dice, HOUR_S << round % 9);
+			v[i] = (struct surge_point){ .at_s = at_s };
+			if (i >= old)
+				surge_read(&v[i].r,
+				    i % 5 == 0 ? "manual,keep:1:0:0:0:0" :
+						 "change:0:9:1,hours:24");
+		}
+		for (enum retention_rule k = 0; k < RETENTION_RULES; k++) {
+			r.counts[k] = prng_below(&dice, 9);
+			keep_as_released(kept, v, N, k, r.counts[k]);
+		}
+		retention_judge(worth, v, N, &r);
+		for (size_t i = 0; i < N; i++)
+			if (kept[i] && worth[i] == RETENTION_EXPIRED)
+				fail_msg("round %d, backup %zu", round, i);
+	}
 }
 
 int
@@ -218,7 +307,9 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_backup_has_its_worth),
-		cmocka_unit_test(only_a_longer_count_is_promised),
+		cmocka_unit_test(a_backup_records_its_counts),
+		cmocka_unit_test(no_rule_prunes_earlier_than_in_0_5_0),
+		cmocka_unit_test(only_a_person_shortens_the_rule),
 		cmocka_unit_test(a_manual_backup_takes_no_hour),
 		cmocka_unit_test(the_reserve_takes_the_least_valuable_first),
 		cmocka_unit_test(a_year_with_a_nightly_job_is_bounded),
