@@ -52,7 +52,6 @@ says err "nothing is deleted.*: $victim;"
 elsewhere deck 0 c backup missing db --accept --yes
 says out "gave up.*$victim"
 deck 0 c backup missing db
-deck 0 c acknowledge backup-deleted
 deck 0 c alarms
 
 round='disks take turns'
@@ -90,6 +89,7 @@ for segment in "$repository"/data/*/*; do
 done
 deck 0 c backup missing db
 back_up
+deck 0 c acknowledge backup-deleted # what the other machine gave up
 deck 0 c alarms
 
 round='guard has moved to a host that has only the journal'
