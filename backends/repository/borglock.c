@@ -125,7 +125,9 @@ borglock_host_borg(struct taskrun *t)
 
 	if (host == CONF_NO_HOST)
 		return NULL;
-	return taskrun_text(t, "env BORG_HOST_ID=%s borg", host_id(t, host));
+	/* Without FUSE's modules, as in borg_start. */
+	return taskrun_text(t, "env BORG_FUSE_IMPL=none BORG_HOST_ID=%s borg",
+	    host_id(t, host));
 }
 
 static const char *
