@@ -127,7 +127,7 @@ step_fails "cannot verify backup $new" verify
 step_fails "vanished from the store: $new" verify
 
 round='a newer backup replaces all'
-meanwhile "sh -c '$other backup create db && $other task prune cluster=c vm=db \"keep=--keep-last=1 --keep-daily=0 --keep-weekly=0 --keep-monthly=0\"'"
+meanwhile "sh -c '$other backup create db && $other task prune cluster=c vm=db \"retention=--keep-last=1 --keep-hourly=0 --keep-daily=0 --keep-weekly=0 --keep-monthly=0\"'"
 step 0 verify
 says "${cache#"$tmp/"}/settled" ' intact'
 lacks "${cache#"$tmp/"}/settled" "$old|$new"

@@ -214,7 +214,7 @@ test_each_rule(void **state)
 	backups_disk()->bytes = FAKE_CHUNK;
 	for (size_t i = 0; i < sizeof hours / sizeof *hours; i++)
 		make_at(hours[i]);
-	BACKUPS_REFUSED(PRUNE("--keep-last=1"), "missing --keep-daily=");
+	BACKUPS_REFUSED(PRUNE("--keep-last=1"), "missing --keep-hourly=");
 	saved = *backups_repository();
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		*backups_repository() = saved;
@@ -303,8 +303,8 @@ test_a_backup_carries_its_promise(void **state)
 		sweep_pass(HOUR_MS);
 		assert_true(backups_make(BACKUPS_STREAM, &kinds[i]));
 	}
-	assert_true(PRUNE(
-	    "--keep-last=1 --keep-daily=2 --keep-weekly=0 --keep-monthly=0"));
+	assert_true(PRUNE("--keep-last=1 --keep-hourly=0 --keep-daily=2 "
+			  "--keep-weekly=0 --keep-monthly=0"));
 	assert_memory_equal(backups_left(), "xx", 2);
 	assert_true(PRUNE(BACKUPS_KEEP(1)));
 	assert_string_equal(backups_left(), "x---x");
