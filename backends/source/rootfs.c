@@ -15,6 +15,7 @@
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "core/base/sshopts.h"
+#include "core/create/create.h"
 
 extern const char rootfs_pack_sh[], rootfs_send_sh[];
 
@@ -199,9 +200,9 @@ rootfs_from_machine(struct taskrun *t, const char *image, const char *url,
 
 /* One note for all, since a machine may have dozens. */
 static void
-note_skipped(struct sourceinfo *info, struct taskrun *t, const char *lines)
+note_marked(struct sourceinfo *info, struct taskrun *t, const char *lines,
+    const char *mark, const char *heading)
 {
-	static const char mark[] = "skipped: ";
 	const char *list = "";
 	int more = 0;
 
@@ -215,12 +216,10 @@ note_skipped(struct sourceinfo *info, struct taskrun *t, const char *lines)
 			more++;
 	}
 	if (more > 0)
-		list = taskrun_text(t, "%s and %d more, which the job lists",
-		    list, more);
+		list = taskrun_text(t, "%s and %d more", list, more);
 	if (*list != '\0')
 		sourceinfo_add_note(info,
-		    taskrun_text(t, "These file systems are not copied: %s.",
-			list));
+		    taskrun_text(t, "%s: %s.", heading, list));
 }
 
 int
@@ -233,8 +232,12 @@ rootfs_look_at_machine(struct sourceinfo *info, struct taskrun *t,
 
 	if (rc == 0)
 		rc = tool_finish(&ssh, NULL, err);
-	if (rc == 0 && ssh.errors.len > 0)
-		note_skipped(info, t, ssh.errors.p);
+	if (rc == 0 && ssh.errors.len > 0) {
+		note_marked(info, t, ssh.errors.p,
+		    "skipped: ", "These file systems are not copied");
+		note_marked(info, t, ssh.errors.p,
+		    "encrypted: ", CREATE_ENCRYPTED);
+	}
 	tool_free(&ssh);
 	return rc;
 }

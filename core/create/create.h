@@ -10,6 +10,9 @@
 #define CREATE_TYPES  "pv|pvh|hvm"
 #define CREATE_SETUPS "cloud-init|debian|opensuse|windows|none"
 
+/* Begins the note of a source whose data is read decrypted. */
+#define CREATE_ENCRYPTED "These file systems are encrypted at the source"
+
 enum { CREATE_MEMORY_KB = 1 << 20, CREATE_DISKS = 16 };
 
 /* Of template, image and iso, exactly one is set. */

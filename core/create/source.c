@@ -468,6 +468,17 @@ declare_twin(struct newvm *n, const struct create *c)
 }
 
 static void
+declare_plaintext(struct newvm *n, const struct create *c)
+{
+	for (size_t i = 0; i < c->facts->nnotes; i++)
+		if (str_begins(c->facts->notes[i], CREATE_ENCRYPTED) &&
+		    !n->pool->encrypted)
+			risks_add(&n->task.risks, RISK_PLAINTEXT,
+			    "%.64s would lose its encryption in the pool %.64s",
+			    n->name, n->pool->name);
+}
+
+static void
 tell_nics(struct newvm *n, const struct create *c)
 {
 	const struct sourceinfo *s = c->facts;
@@ -538,6 +549,7 @@ create_check(struct newvm *n, const struct create *c, const struct model *m,
 	if (check_setup(n, c, err) != 0 || check_networks(n, c, err) != 0)
 		return -1;
 	declare_twin(n, c);
+	declare_plaintext(n, c);
 	tell_identity(n, c);
 	tell_boot(n, c);
 	tell_windows(n, c);

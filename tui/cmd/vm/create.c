@@ -298,12 +298,8 @@ names_file(const struct verb_call *call)
 static int
 check_options(const struct verb_call *call, bool clones, struct err *err)
 {
-	static const char *const of_clones[] = { "--count", "--no-encrypt" };
-
-	for (size_t i = 0; i < sizeof of_clones / sizeof of_clones[0]; i++)
-		if (!clones && verb_call_flag(call, of_clones[i]))
-			return err_set(err, ERR_USAGE, "%s is for clones",
-			    of_clones[i]);
+	if (!clones && verb_call_flag(call, "--count"))
+		return err_set(err, ERR_USAGE, "--count is for clones");
 	for (const struct verb_option *o = options; o < options + CLONED; o++)
 		if (clones && verb_call_flag(call, o->name) &&
 		    strcmp(o->name, "--clone") != 0)

@@ -209,7 +209,8 @@ seeds_and_swap(void **state)
 	contains(shell("blkid -p " IMAGE), "TYPE=\"swap\"");
 }
 
-/* The remote script runs here, with a findmnt and a tar of the test's own. */
+/* The remote script runs here, with tools of the test's own. Its find looks at
+ * the folder "machine". */
 static void
 a_machine_is_copied(void **state)
 {
@@ -217,7 +218,11 @@ a_machine_is_copied(void **state)
 	struct sourceinfo info = { .nnotes = 0 };
 
 	(void)state;
-	shell("mkdir remote; cd remote\n"
+	shell("mkdir -p remote 'machine/a b' machine/var/lib/chrony\n"
+	      "echo old >machine/idle; cd remote\n"
+	      "echo \"cd '$PWD/../machine'; exec $(command -v find)\" "
+	      "'\"$@\"' >find\n"
+	      "echo 'echo off' >zfs\n"
 	      "echo 'printf \"ext4 /\\nproc /proc\\nzfs /a b\\nnfs4 /n\\n\"' "
 	      ">findmnt\n"
 	      "echo 'printf \"sdb1 /dev/sdb1 xfs \\nsda1 /dev/sda1 ext4 "
@@ -231,6 +236,12 @@ a_machine_is_copied(void **state)
 	assert_string_equal(info.notes[0],
 	    "These file systems are not copied: /n (nfs4), /dev/sdb1 (xfs, not "
 	    "mounted).");
+	assert_int_equal(info.nnotes, 1);
+	shell("echo '[ $1 != -srno ] || echo crypt' >>remote/lsblk\n"
+	      "echo 'echo aes-256-gcm' >>remote/zfs");
+	assert_int_equal(rootfs_look_at_machine(&info, &run, "ssh://old", &err),
+	    0);
+	contains(info.notes[2], "encrypted at the source: /, /a b.");
 	assert_int_equal(access("trees", F_OK), -1);
 	prepare(args);
 	contains(guest("/etc/fstab"), "/dev/sda1");
@@ -239,7 +250,13 @@ a_machine_is_copied(void **state)
 	      "/var/log/syslog $db >&2; exit 1' >end");
 	prepare(args);
 	shell("sed -i 's,$db,/var/lib/db/data,' end");
-	refused(args, "changed while they were read: /var/lib/db/data. Stop");
+	refused(args, "changed during it: /var/lib/db/data. Stop");
+	shell("echo 'sleep 0.05; : >machine/stamp; "
+	      "echo 1 >machine/var/lib/chrony/drift' >end");
+	prepare(args);
+	shell("echo 'echo 1 >\"machine/a b/table\"; echo tar: ./wal: File "
+	      "removed before we read it >&2; exit 1' >>end");
+	refused(args, " /a b/table /wal. Stop");
 	shell("echo 'printf \"tar: x: Cannot open\\ntar: Exiting with failure "
 	      "status\\n\" >&2; exit 2' >end");
 	refused(args, "x: Cannot open");

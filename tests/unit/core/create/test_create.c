@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/create/create.h"
 #include "core/planner/admission.h"
 #include "core/pools/vmdisk.h"
 #include "core/safety/safety.h"
@@ -191,7 +192,6 @@ drops_no_option(void **state)
 		{ "-f 2,5G", "--disk: '2' is not a size" },
 		{ "--mac 01:00:5e:00:00:01", "multicast" },
 		{ "--mac 02:00:00:00:00:01,02:00:00:00:00:01", "two NICs" },
-		{ "--no-encrypt", "is for clones" },
 	};
 	char line[200];
 
@@ -478,6 +478,21 @@ lower_memory_lowers_an_equal_maximum(void **state)
 	has(result.preview, "maxmem = 512");
 }
 
+static void
+plain_import_of_an_encrypted_machine_is_a_risk(void **state)
+{
+	struct sourceinfo s = { .kind = SOURCE_TREE };
+
+	(void)state;
+	list_source(&s);
+	plans(&verb_import, "ssh://old old -f 1G --no-start");
+	assert_int_equal(risks_open(&result.plan.risks), 0);
+	sourceinfo_add_note(&s, CREATE_ENCRYPTED ": /.");
+	list_source(&s);
+	plans(&verb_import, "ssh://old old -f 1G --no-start --no-encrypt");
+	assert_non_null(result.plan.risks.why[RISK_PLAINTEXT]);
+}
+
 static bool
 is_twin(const struct verb *v, const char *line)
 {
@@ -583,6 +598,7 @@ main(void)
 		TEST(windows_clone_stays_stopped),
 		TEST(lower_memory_lowers_an_equal_maximum),
 		TEST(start_with_the_identity_of_a_source_is_a_risk),
+		TEST(plain_import_of_an_encrypted_machine_is_a_risk),
 		TEST(running_vm_is_cloned_from_snapshots),
 		cmocka_unit_test(root_disk_is_found),
 	};
