@@ -84,6 +84,21 @@ create_failed(struct getter *g, struct place at, struct err *err)
 	return write_failed(g, at, err);
 }
 
+/* With an ACL, the group's bits are only its mask, and it may shut out users
+ * whom the others' bits admit. */
+static bool
+may_have_acl(const struct getter *g, const char *path)
+{
+	const struct appliance *vm = &g->tree.vm;
+	size_t n = 0;
+	char *acl =
+	    vm->call->lgetxattr(vm->g, path, "system.posix_acl_access", &n);
+	int cause = acl == NULL ? vm->call->last_errno(vm->g) : 0;
+
+	free(acl);
+	return cause != ENODATA && cause != ENOTSUP;
+}
+
 /* Never a set-id bit, which would give the guest's owner rights here. A target
  * that cannot hold these details, such as FAT, still takes the data. */
 static int
@@ -95,6 +110,9 @@ copy_details(const struct getter *g, struct place at, const struct tree_file *f,
 	mode_t mode =
 	    ((mode_t)f->stat.mode & 0777) | (S_ISDIR(f->stat.mode) ? 0700 : 0);
 
+	if (!S_ISLNK(f->stat.mode) && (mode & 077) != 0 &&
+	    may_have_acl(g, at.path))
+		mode &= 0700;
 	if (geteuid() == 0 &&
 	    fchownat(at.directory, f->name, (uid_t)f->stat.uid,
 		(gid_t)f->stat.gid, AT_SYMLINK_NOFOLLOW) != 0)

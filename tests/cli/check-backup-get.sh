@@ -84,6 +84,12 @@ keep=yes get 1 /srv/site 'exists already'
 says got/site/large mine
 gets_nothing /srv/site/pipe 'no file or directory'
 
+round='an ACL'
+for cause in 'acl /srv/site/sub/setuid' 'fail lgetxattr'; do
+	with "${cause% *}" "${cause#* }" get 0 /srv/site
+	[ "$(stat -c %a "$tmp/got/site/sub/setuid")" = 700 ] || unsafe 'its group has got the mask'
+done
+
 round='the other file systems'
 get 0 /home/alice/note
 same "$tmp/got/note" "$GUEST/sdb/alice/note"
