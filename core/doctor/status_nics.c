@@ -2,6 +2,8 @@
  * has their cures. */
 #include "core/doctor/nicleak.h"
 #include "core/doctor/status_priv.h"
+#include "core/model/defdiff.h"
+#include "core/network/vlan.h"
 
 static void
 judge(struct status *s, enum leak leak, const char *kind, const char *state)
@@ -20,9 +22,24 @@ judge(struct status *s, enum leak leak, const char *kind, const char *state)
 	status_add_group(s, GRADE_PROBLEM, kind, state, &group);
 }
 
+static void
+judge_tags(struct status *s)
+{
+	struct status_group group = { .n = 0 };
+
+	FOR_EACH_VM (vm, s->m)
+		if (vm->defined &&
+		    vlan_any_ignored(def_of_vm(s->m, vm, vm->def_host), s->m,
+			vm->def_host))
+			status_join(&group, vm->name, STATUS_REMEDY(DOCTOR));
+	status_add_group(s, GRADE_PROBLEM, "vlan-ignored",
+	    "outside the VLAN, as Xen ignores vlan=", &group);
+}
+
 void
 status_judge_nics(struct status *s)
 {
+	judge_tags(s);
 	judge(s, LEAK_VLANS, "reach-vlans",
 	    "can reach your VLANs, as a NIC has no filter");
 	judge(s, LEAK_HOSTS, "reach-hosts",

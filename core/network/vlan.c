@@ -2,12 +2,14 @@
 #include "core/network/vlan.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/model/bridge.h"
 #include "core/xen/vifspec.h"
+#include "core/xen/xlcfg.h"
 
 enum { TAG_MAX = 4094 };
 
@@ -38,6 +40,54 @@ vlan_is_ignored(const char *spec, const struct model *m, uint32_t host)
 	read_vif(&v, spec);
 	return vifspec_get(tag, spec, "vlan") &&
 	    vifspec_is_known_script(bridge_script(m, host, &v.nic));
+}
+
+/* NULL also if the text has no "vlan", which spares most VMs the parsing. */
+static const struct xlcfg_setting *
+suspect_vifs(struct arena *a, const struct def *d)
+{
+	struct xlcfg cfg;
+
+	if (d == NULL || strstr(d->text, "vlan") == NULL)
+		return NULL;
+	xlcfg_read(&cfg, a, d->text, d->len);
+	return xlcfg_find(&cfg, "vif");
+}
+
+static bool
+has_vif(const struct xlcfg_setting *vifs, const char *spec)
+{
+	for (size_t i = 0; vifs != NULL && i < vifs->n; i++)
+		if (str_same(vifs->v[i], spec))
+			return true;
+	return false;
+}
+
+int
+vlan_check_edit(const struct def *d, const struct def *was,
+    const struct model *m, uint32_t host, struct err *err)
+{
+	struct arena a = { NULL };
+	const struct xlcfg_setting *vifs = suspect_vifs(&a, d);
+	const struct xlcfg_setting *old = suspect_vifs(&a, was);
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && vifs != NULL && i < vifs->n; i++)
+		if (vlan_is_ignored(vifs->v[i], m, host) &&
+		    !has_vif(old, vifs->v[i]))
+			rc = err_set(err, ERR_USAGE,
+			    "Xen ignores vlan= in \"%.100s\". Leave that NIC "
+			    "out, and then run: xendeck set VM --add-nic "
+			    "BRIDGE,vlan=TAG",
+			    vifs->v[i]);
+	arena_free(&a);
+	return rc;
+}
+
+bool
+vlan_any_ignored(const struct def *d, const struct model *m, uint32_t host)
+{
+	return vlan_check_edit(d, NULL, m, host, NULL) != 0;
 }
 
 static bool

@@ -10,6 +10,12 @@
 
 /* Whether the vif has a "vlan=" that its script ignores on that host. */
 bool vlan_is_ignored(const char *spec, const struct model *m, uint32_t host);
+/* Whether one of the definition's vifs has that. */
+bool
+vlan_any_ignored(const struct def *d, const struct model *m, uint32_t host);
+/* Refuses such a vif, unless the former definition had it. That may be NULL. */
+int vlan_check_edit(const struct def *d, const struct def *was,
+    const struct model *m, uint32_t host, struct err *err);
 
 /* Rewrites a vif that asks for a VLAN into that form. */
 int vlan_rewrite(struct buf *spec, const struct model *m, uint32_t host,

@@ -76,6 +76,11 @@ echo 1 >"$tmp/alpha/root/sys/class/net/xenbr0/bridge/vlan_filtering"
 deck 6 c doctor --json
 says out 'web is not in its VLAN.*bridge=xenbr0.30,script=vif-xendeck-vlan'
 says out 'xenbr0 filters VLANs'
+deck 6 c status
+says out 'Xen ignores vlan=.*web'
+EDITOR='sed -i s/vlan=30/vlan=3/' deck 2 c edit web
+says err 'Xen ignores vlan=.*--add-nic'
+EDITOR='sed -i 1i#note' deck 0 c edit web --dry-run
 
 round=repair
 add 0 beta

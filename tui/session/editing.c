@@ -8,6 +8,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/defdiff.h"
 #include "core/model/defedit.h"
+#include "core/network/vlan.h"
 #include "core/model/defpending.h"
 #include "core/actions/defplan.h"
 #include "core/base/mem.h"
@@ -208,6 +209,7 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 		err_set(err, ERR_FAILED, "the VM no longer exists");
 	} else if (defedit_take(&d, &mem, m, vm, text->p != NULL ? text->p : "",
 	    text->len, err) != 0 ||
+	    vlan_check_edit(&d, e->first, m, e->host, err) != 0 ||
 	    make_plan(e, &missed, text->p, m, vm, err) != 0) {
 		plan_free(&e->plan);
 	} else {
