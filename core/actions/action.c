@@ -29,6 +29,7 @@
 #include "core/model/wanted.h"
 #include "core/pools/privacy.h"
 #include "core/xen/defread.h"
+#include "core/xen/vdev.h"
 #include "core/xen/vifspec.h"
 
 const struct action_info action_infos[ACTION_COUNT] = {
@@ -488,6 +489,19 @@ prepare_network(struct plan *p, struct request *attach, const struct model *m)
 	arena_free(&mem);
 }
 
+/* Nothing shows whether the guest has the disk mounted. */
+static void
+declare_unwritten(struct risks *out, const struct vm *vm, const char *vdev)
+{
+	for (size_t i = 0; i < vm->detail.ndisks; i++)
+		if (vdev_same(vm->detail.disks[i].vdev, vdev) &&
+		    vm->detail.disks[i].readonly)
+			return;
+	risks_add(out, RISK_UNWRITTEN, "%.64s is running, and loses its "
+	    "unwritten data on %.32s unless it has unmounted that disk. A "
+	    "stopped VM loses nothing", vm->name, vdev);
+}
+
 static int
 plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
     const struct model *m, struct err *err)
@@ -520,6 +534,8 @@ plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
 		plan_cut(p, first);
 		return -1;
 	}
+	if (a->kind == ACTION_DISK_DETACH)
+		declare_unwritten(&p->risks, vm, a->arg);
 	plan_chain(p, first);
 	return 0;
 }

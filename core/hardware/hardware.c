@@ -327,6 +327,7 @@ add_definitions(struct hardware *h, struct plan *defs)
 		else if (s->req.op == REQ_DEF_WRITE && s->req.host == h->host)
 			move_step(&h->commit, s);
 	}
+	risks_merge(&h->p->risks, &h->commit.risks);
 	add_commit(h);
 	plan_chain(p, 0);
 	recorded = p->n > 0 ? (uint32_t)p->n - 1 : UINT32_MAX;

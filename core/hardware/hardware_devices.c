@@ -391,12 +391,6 @@ remove_disk(struct hardware *h, struct err *err)
 	buf_printf(&h->out->told, "disk %s: remove%s\n", d->vdev,
 	    h->vm->ncopies > 0 && attached ? ", now" : hardware_later(h));
 	h->out->removes_disk = true;
-	if (h->vm->ncopies > 0 && attached && !d->readonly)
-		risks_add(&h->p->risks, RISK_UNWRITTEN,
-		    "%.64s is running, and loses its unwritten data on %.32s "
-		    "unless it has unmounted that disk. A stopped VM loses "
-		    "nothing",
-		    h->vm->name, d->vdev);
 	if (d == h->d->disks)
 		buf_printf(&h->out->told,
 		    "Warning: that is the first disk; %s may not boot without "

@@ -25,6 +25,13 @@ round='nothing runs elsewhere yet'
 deck 0 fenced fence alpha on --dry-run
 lacks err 'second copy'
 
+round='a start by hand'
+is_risky start db --on beta --confirm-down db
+deck 0 fenced start db --on beta --confirm-down db --second-copy --dry-run --yes
+deck 0 fenced fence alpha off --unverified --yes
+is_risky replica choose db --on beta --start
+deck 0 fenced replica choose db --on beta --start --second-copy --dry-run --yes
+
 round=failover
 is_risky failover alpha --confirm-down alpha
 deck 0 fenced failover alpha --confirm-down alpha --second-copy --yes

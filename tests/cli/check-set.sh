@@ -21,6 +21,9 @@ demo 0 web1 --grow-disk +10G --remove-nic 0 --vcpus 2 --yes
 says err '^disk xvda: .* -> '
 demo 4 web1 --remove-disk xvda --yes
 says err 'Risk: web1 is running, and loses its unwritten data'
+expect 4 --demo disk detach web1 xvda --yes
+says err 'Risk: web1 is running, and loses its unwritten data'
+expect 0 --demo disk detach web1 xvda --lose-unwritten --yes
 demo 0 web1 --remove-disk xvda --lose-unwritten --yes
 says err '/dev/vgs/web1 is set aside'
 demo 0 win-ad1 --boot 'cdrom, disk' --dry-run

@@ -83,7 +83,7 @@ same sched web1 weight=512
 same volume create extra 1G --on adler --pool local
 same volume resize extra 2G
 same disk-attach web1 phy:/dev/vg0/extra,xvdd,w
-same disk-detach web1 xvdd
+same disk-detach web1 xvdd --lose-unwritten
 same nic-attach web1 bridge=xenbr0,mac=$mac
 same nic-detach web1 $mac
 same volume snapshot extra old

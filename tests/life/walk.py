@@ -67,7 +67,8 @@ class Walk:
         """Runs a command, tells the oracle, and checks the invariants."""
         began = time.monotonic()
         # The walk wants to see what xendomains does with the links that are left.
-        accepted = ["--second-copy"] * (args[0] in ("failover", "protect", "replicate"))
+        starts = args[0] in ("start", "restore", "rewind") or "--start" in args
+        accepted = ["--second-copy"] * (starts or args[0] in ("failover", "protect", "replicate"))
         result = self.last = self.world.xendeck([*args, *accepted])
         self.log.append("xendeck " + " ".join(args) + ("" if result.ok else f"  # exit {result.status}"))
         if self.verbose:

@@ -17,6 +17,7 @@
 #include "core/safety/start_risk.h"
 #include "core/safety/unfenced_risk.h"
 #include "core/storage/confirmed.h"
+#include "core/storage/takeover_risk.h"
 #include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
@@ -367,6 +368,12 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 	if (o->call == NULL &&
 	    (o->planning == NULL || !o->planning->r.failover))
 		start_risk_of_steps(&o->plan, m);
+	/* The commands that are calls name the copy that they start. */
+	if (o->call == NULL)
+		takeover_risk_of_replicas(&o->plan, m);
+	if (o->call != NULL ||
+	    (o->planning == NULL && o->action.kind != ACTION_REPAIR))
+		takeover_risk_of_boots(&o->plan, m);
 	declare_unverified_cuts(&o->plan, model_conf(m));
 	if (o->plan.n == 0)
 		risks_free(&o->plan.risks);

@@ -36,7 +36,7 @@ check "xl says so" xl_says '^check-renamed ' list
 check "a disk" ends 0 done xd disk-attach check-renamed phy:/dev/vgs/check-set,xvdb,w --yes
 check "the guest has it" guest_says check-renamed \
 	'[ -b /dev/xvdb ] && echo disk-$((40 + 2))' disk-42
-check "it goes" ends 0 done xd disk-detach check-renamed xvdb --yes
+check "it goes" ends 0 done xd disk-detach check-renamed xvdb --lose-unwritten --yes
 check "xl says so" eventually 60 not xl_says '/vbd/' block-list check-renamed
 check "a network interface" ends 0 done xd nic-attach check-renamed bridge=xenbr0 --yes
 check "the guest has it" guest_says check-renamed \

@@ -509,7 +509,7 @@ const struct verb verb_replica_choose = {
 	.options = OPTIONS({ "--on", NULL, "HOST",
 			       "required: the host that has that copy" },
 	    OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN,
-	    OPTION_CONTROLLER,
+	    OPTION_CONTROLLER, OPTION_SECOND_COPY,
 	    { "--rejected", NULL, NULL,
 		"start a replica although that undoes a rewind" },
 	    { "--overwrite", NULL, NULL,

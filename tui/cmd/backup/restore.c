@@ -484,6 +484,7 @@ static const struct verb_option restoring[] = {
 	OPTION_WITHOUT_MISSING,
 	OPTION_HOST_DOWN,
 	OPTION_CONTROLLER,
+	OPTION_SECOND_COPY,
 	{ .name = NULL },
 };
 static const struct verb_option exporting[] = {

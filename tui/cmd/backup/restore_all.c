@@ -120,7 +120,7 @@ const struct verb verb_backup_restore_all = {
 	    { "--on", NULL, "HOST", "restore all on this host" },
 	    { "--pool", NULL, "NAME", "restore all into this pool" },
 	    OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN, OPTION_CONTROLLER,
-	    OPTION_NO_ENCRYPT, OPTION_SHARED_LINK,
+	    OPTION_NO_ENCRYPT, OPTION_SHARED_LINK, OPTION_SECOND_COPY,
 	    { "--all", NULL, NULL, "backup restore --all is this command" }),
 	.help = "restore every missing VM, after a total loss",
 	.details = "The most important VMs come first. It skips those that "

@@ -188,7 +188,7 @@ const struct verb verb_failover = {
 	.args = "HOST...|SITE",
 	.options = OPTIONS(OPTION_CLUSTER, OPTION_YES, OPTION_DRY_RUN,
 	    OPTION_JSON, OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_UNVERIFIED,
-	    { "--stale", NULL, NULL, "use a DRBD side that may be outdated" },
+	    { "--stale", NULL, NULL, "use an outdated replica or DRBD side" },
 	    OPTION_SECOND_COPY, OPTION_WITHOUT),
 	.help = "fence hosts and start their VMs elsewhere",
 	.examples = "failover adler --dry-run\n"

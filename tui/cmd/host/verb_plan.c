@@ -330,7 +330,7 @@ VERB(plan, "plan", "GOAL [NAME...]",
     .examples = "plan down adler\nplan balance --cluster berlin -o sunday.plan");
 VERB(apply, "apply", "FILE",
     .options = OPTIONS(OPTION_YES, OPTION_DRY_RUN, OPTION_JSON,
-	{ "--stale", NULL, NULL, "use a DRBD side that may be outdated" },
+	{ "--stale", NULL, NULL, "use an outdated replica or DRBD side" },
 	OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_UNVERIFIED,
 	OPTION_SECOND_COPY, OPTION_WITHOUT, OPTION_WITH_DISKS),
     .files = FILES({ FILE_TEXT, .operand = 0 }),

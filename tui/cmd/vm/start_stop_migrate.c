@@ -28,12 +28,12 @@ const struct verb verb_acts[ACTION_COUNT] = {
 		    "start it even if its disk there is another volume than "
 		    "the one it last used" },
 		{ "--stale", NULL, NULL,
-		    "use a DRBD side that may be outdated" },
+		    "use an outdated replica or DRBD side" },
 		{ "--lose-unwritten", NULL, NULL,
 		    "start a saved VM without its saved memory" },
 		{ "--keep-identity", NULL, NULL,
 		    "start a copy although its original runs" },
-		OPTION_WITH_DISKS, DOWN, OPTION_CONTROLLER),
+		OPTION_WITH_DISKS, DOWN, OPTION_CONTROLLER, OPTION_SECOND_COPY),
 	    .key = "start", .help = "start VMs",
 	    .details =
 		"A VM starts on its home host, or on the host given with --on. "
@@ -64,7 +64,7 @@ const struct verb verb_acts[ACTION_COUNT] = {
 	    .help = "save a VM's memory to a file on its host, and stop it",
 	    .examples = "save web1"),
 	ROW(ACTION_RESTORE, "restore", GROUP_VM, "VM [PATH]",
-	    .options = OPTIONS(PAUSED, DOWN,
+	    .options = OPTIONS(PAUSED, DOWN, OPTION_SECOND_COPY,
 		{ "--stale", NULL, NULL,
 		    "resume it although its disks may be newer than the file" },
 		{ "--keep-identity", NULL, NULL,
@@ -108,6 +108,8 @@ const struct verb verb_acts[ACTION_COUNT] = {
 			"block-attach web1 phy:/dev/vgs/scratch xvdc w"),
 	ROW(ACTION_DISK_DETACH, "disk-detach", GROUP_DEVICES, "VM DEVICE",
 	    ALIAS("block-detach"), .rare = true,
+	    .options = OPTIONS({ "--lose-unwritten", NULL, NULL,
+		"detach a writable disk, which the guest may have mounted" }),
 	    .help = "detach a disk, until the VM stops",
 	    .examples = "disk detach web2 xvdb"),
 	ROW(ACTION_NIC_ATTACH, "nic-attach", GROUP_DEVICES, "VM SPEC",

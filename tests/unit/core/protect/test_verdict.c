@@ -18,6 +18,7 @@
 #include "core/protect/replicaduty.h"
 #include "core/storage/backup.h"
 #include "core/storage/replicator.h"
+#include "core/storage/takeover_risk.h"
 #include "core/xen/hostsetup.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -820,6 +821,40 @@ no_advice_starts_a_replica_that_a_backup_has_overtaken(void **state)
 }
 
 static void
+a_replica_far_behind_a_backup_is_a_risk(void **state)
+{
+	static const struct {
+		int64_t lead_minutes, dead_minutes;
+		bool is_risk;
+	} cases[] = {
+		{ 5, 0, false },
+		{ 5, NINE_DAYS, false },
+		{ NINE_DAYS, 0, true },
+	};
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct plan p;
+		struct task t;
+
+		back_up_after(cases[i].lead_minutes);
+		set_host(0, NULL);
+		wall_ms += cases[i].dead_minutes * 60000;
+		pass(1);
+		plan_init(&p);
+		task_init(&t, &p, &w.conf, 1);
+		STEP_PUT(&t.args, .vm = "db");
+		task_step(&t, TASK_SWITCH, TASKSTEP_PROMOTE, "promote");
+		task_add(&p, &t, "promote");
+		takeover_risk_of_replicas(&p, w.model);
+		assert_int_equal(p.risks.why[RISK_STALE] != NULL,
+		    cases[i].is_risk);
+		plan_free(&p);
+		tear_down(state);
+		set_up(state);
+	}
+}
+
+static void
 a_forecast_counts_no_backup_that_would_die(void **state)
 {
 	static const struct {
@@ -889,6 +924,7 @@ main(void)
 		TEST(lost_memory_is_an_alarm),
 		TEST(a_pool_at_its_end_is_urgent),
 		TEST(no_advice_starts_a_replica_that_a_backup_has_overtaken),
+		TEST(a_replica_far_behind_a_backup_is_a_risk),
 		TEST(a_forecast_counts_no_backup_that_would_die),
 		TEST(a_vm_comes_back_from_its_newest_usable_copy),
 		TEST(an_old_replica_is_a_gap_beside_its_failing_rounds),
