@@ -15,7 +15,7 @@ plans 'xl mem-set [0-9]+ (2048m|2097152k)' mem-set web1 2048
 plans 'phy:/dev/vg/new,xvdc,w' block-attach web1 phy:/dev/vg/new xvdc w
 plans 'vdev=xvdc,target=/dev/vg/new' block-attach web1 target=/dev/vg/new vdev=xvdc
 plans 'xl block-detach' block-detach web1 xvda
-plans "(bridge=br1 model=e1000|'model=e1000')\$" network-attach web1 bridge=br1 model=e1000
+plans "'bridge=br1' 'model=e1000' 'script=vif-bridge-filtered'\$" network-attach web1 bridge=br1 model=e1000
 plans 'xl network-detach' network-detach web1 0
 plans 'falke: start web4 +xl create.*web4.cfg' create /etc/xen/web4.cfg --on falke
 plans 'xl create' start web4 --confirm-down web4
