@@ -112,7 +112,7 @@ struct launch {
 	void *argv;
 };
 
-/* A step reads its settings and its arguments: tui/cmd/storage/task.c. */
+/* A step reads its settings and its arguments: tui/cmd/internal/task.c. */
 static int
 open_input(const struct launch *l)
 {

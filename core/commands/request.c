@@ -254,13 +254,3 @@ request_text(char *out, size_t size, const struct request *r)
 		break;
 	}
 }
-
-void
-request_keep_json_text(char *text, size_t size, enum request_op op,
-    const char *vm)
-{
-	if (op == REQ_PROBE)
-		snprintf(text, size, "look around");
-	else if (op == REQ_RELEASE)
-		snprintf(text, size, "let %s run", vm != NULL ? vm : "?");
-}

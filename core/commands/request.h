@@ -199,8 +199,5 @@ bool request_proves_off(const struct request *r);
 
 /* What it does, for people, without the host: "shut web1 down". */
 void request_text(char *out, size_t size, const struct request *r);
-/* JSON's "what" keeps its released words: replaces that text where they differ. */
-void request_keep_json_text(char *text, size_t size, enum request_op op,
-    const char *vm);
 
 #endif

@@ -122,6 +122,7 @@ static const char *const past[][2] = {
 	{ "snapshot ", "Took a snapshot of " },
 	{ "start ", "Started " },
 	{ "test ", "Tested " },
+	{ "undelete ", "Undeleted " },
 	{ "unpause ", "Unpaused " },
 	{ "update ", "Updated " },
 	{ "verify ", "Verified " },

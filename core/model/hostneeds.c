@@ -338,8 +338,6 @@ hostneeds_check(const struct model *m, const struct def *d, uint32_t host,
 		    (is_disk && str_begins(n.need.path, "/dev/")) ||
 		    hostneeds_judge(&n, host, why) != NEED_MISSING)
 			continue;
-		if (why != NULL && !is_disk && !needs_is_boot_file(&n.need))
-			why->kind = ERR_FAILED;
 		return -1;
 	}
 	return 0;

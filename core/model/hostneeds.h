@@ -44,8 +44,7 @@ int hostneeds_explain(struct err *why, const struct hostneed *n, uint32_t host,
  * unknown while no host of the cluster has it. */
 bool hostneeds_is_unlisted(const struct hostneed *n);
 
-/* -1 if the host is known to lack something without which xl fails. The kind of
- * `why` is a released exit code: only a boot file or a disk is ERR_REFUSED. */
+/* -1 if the host is known to lack something without which xl fails. */
 int hostneeds_check(const struct model *m, const struct def *d, uint32_t host,
     struct err *why);
 /* -1 if the xl.conf of `to` would give a NIC another kind of network than that

@@ -12,16 +12,16 @@
 enum { WORDS_MAX = 1 << 20 }; /* bytes of all names */
 
 const struct goal_info goal_infos[REORG_GOALS] = {
-	[REORG_DOWN] = { "down", "HOST...", "start the VMs of failed hosts "
+	[REORG_DOWN] = { "down", GOAL_HOSTS, "start the VMs of failed hosts "
 	    "elsewhere" },
-	[REORG_EVACUATE] = { "evacuate", "HOST...", "move all VMs off these "
+	[REORG_EVACUATE] = { "evacuate", GOAL_HOSTS, "move all VMs off these "
 	    "hosts" },
-	[REORG_RETURN] = { "return", "HOST...", "move VMs back to these home "
+	[REORG_RETURN] = { "return", GOAL_HOSTS, "move VMs back to these home "
 	    "hosts" },
-	[REORG_BALANCE] = { "balance", "", "spread the load evenly over the "
+	[REORG_BALANCE] = { "balance", GOAL_NOTHING, "spread the load evenly over the "
 	    "hosts" },
-	[REORG_START] = { "start-all", "", "start all VMs that should run" },
-	[REORG_PLACE] = { "place", "VM", "run this VM where it fits best" },
+	[REORG_START] = { "start-all", GOAL_NOTHING, "start all VMs that should run" },
+	[REORG_PLACE] = { "place", GOAL_VM, "run this VM where it fits best" },
 };
 
 /* --- Words ------------------------------------------------------------------ */
@@ -60,10 +60,10 @@ check_count(const struct goal *g, struct err *err)
 {
 	const struct goal_info *info = &goal_infos[g->kind];
 
-	if (info->args[0] == '\0' && g->n > 0)
+	if (info->takes == GOAL_NOTHING && g->n > 0)
 		return err_set(err, ERR_USAGE, "%s takes no names: unexpected "
 		    "'%.64s'", info->word, g->names[0]);
-	if (info->args[0] != '\0' && g->n == 0)
+	if (info->takes != GOAL_NOTHING && g->n == 0)
 		return err_set(err, ERR_USAGE, "%s needs the name of a %s",
 		    goal_name(g->kind), g->kind == REORG_PLACE ? "VM" : "host");
 	if (g->kind == REORG_PLACE && g->n > 1)

@@ -23,7 +23,7 @@ struct goal {
 /* What a verb, a command line or a manual says of each. */
 struct goal_info {
 	const char *word; /* "evacuate" */
-	const char *args; /* "HOST..." */
+	enum { GOAL_NOTHING, GOAL_HOSTS, GOAL_VM } takes;
 	const char *help;
 };
 

@@ -2,6 +2,7 @@
 #include "core/protect/protection.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/units.h"
@@ -29,9 +30,30 @@ describe_gap(struct protection *p, const struct model *m)
 
 /* --- Backups --- */
 
+/* A schedule is in the zone of guard's machine, which is named for a reader in
+ * another one. Without m, the time is as the settings have it. */
+static void
+put_time(struct buf *out, const char *at, const struct model *m)
+{
+	const struct conf *conf = m != NULL ? model_conf(m) : NULL;
+	int32_t ahead_s;
+
+	buf_printf(out, " at %s", at);
+	if (conf == NULL || conf->ahead_s == NULL ||
+	    conf->reader_ahead_s == NULL)
+		return;
+	ahead_s = conf->ahead_s(model_wall_ms(m));
+	if (ahead_s == conf->reader_ahead_s(model_wall_ms(m)))
+		return;
+	buf_puts(out, " UTC");
+	if (ahead_s != 0)
+		buf_printf(out, "%c%02d:%02d", ahead_s < 0 ? '-' : '+',
+		    abs(ahead_s) / 3600, abs(ahead_s) / 60 % 60);
+}
+
 const char *
 protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
-    const char *at)
+    const char *at, const struct model *m)
 {
 	const char *word = conf_word_of(conf_intervals, every_ms);
 	struct buf text;
@@ -46,18 +68,24 @@ protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
 		units_put_ms(&text, every_ms);
 	}
 	if (every_ms > 0 && at != NULL)
-		buf_printf(&text, " at %s", at);
+		put_time(&text, at, m);
 	snprintf(out, PROTECTION_SCHEDULE, "%s", text.p);
 	buf_free(&text);
 	return out;
 }
 
 const char *
-protection_backup_schedule(char out[PROTECTION_SCHEDULE],
-    const struct conf_backup *b)
+protection_interval(char out[PROTECTION_SCHEDULE], int64_t every_ms)
 {
-	return b->hourly ? protection_schedule(out, HOURLY_MS, NULL) :
-			   protection_schedule(out, b->every_ms, b->at);
+	return protection_schedule(out, every_ms, NULL, NULL);
+}
+
+const char *
+protection_backup_schedule(char out[PROTECTION_SCHEDULE],
+    const struct conf_backup *b, const struct model *m)
+{
+	return b->hourly ? protection_interval(out, HOURLY_MS) :
+			   protection_schedule(out, b->every_ms, b->at, m);
 }
 
 /* "3 h ago" or "never". Returns out. */
@@ -93,7 +121,7 @@ describe_stores(struct protection *p, const struct conf_backup *rule,
 		buf_printf(&text, "%s, %s",
 		    ago(age,
 			backupstate_age_ms(m, NOTICE_BACKUP, vm, stores.v[i])),
-		    protection_backup_schedule(schedule, &b));
+		    protection_backup_schedule(schedule, &b, m));
 	}
 	if (rule != NULL && rule->exclude != NULL && rule->exclude[0] != '\0')
 		buf_printf(&text, "; without %.60s", rule->exclude);

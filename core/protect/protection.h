@@ -28,10 +28,12 @@ unsigned protection_count_gaps(const struct model *m);
 
 /* "daily at 02:30", "every 6 h". Returns out. */
 enum { PROTECTION_SCHEDULE = 100 };
+const char *
+protection_interval(char out[PROTECTION_SCHEDULE], int64_t every_ms);
 const char *protection_schedule(char out[PROTECTION_SCHEDULE], int64_t every_ms,
-    const char *at);
+    const char *at, const struct model *m);
 /* The same for a rule in one store. */
 const char *protection_backup_schedule(char out[PROTECTION_SCHEDULE],
-    const struct conf_backup *b);
+    const struct conf_backup *b, const struct model *m);
 
 #endif

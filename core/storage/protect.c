@@ -264,12 +264,12 @@ protect_put_coverage(struct buf *out, const char *name, const struct pool *pool,
 	for (size_t i = 0; marks_suit(m, pool) && i < stores.n; i++)
 		b.hourly |= hourly_rule(m, cluster, name, stores.v[i]).hourly;
 	buf_printf(out, "%s will be backed up %s", name,
-	    protection_backup_schedule(schedule, &b));
+	    protection_backup_schedule(schedule, &b, m));
 	if (b.exclude != NULL && b.exclude[0] != '\0')
 		buf_printf(out, " without %.100s", b.exclude);
 	if (r != NULL && marks_suit(m, pool))
 		buf_printf(out, ", and replicated %s",
-		    protection_schedule(schedule, r->every_ms, NULL));
+		    protection_interval(schedule, r->every_ms));
 	else if (pool_count_hosts(m, pool) == 1)
 		buf_puts(out, ", but not replicated");
 	buf_puts(out, ".");

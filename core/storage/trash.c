@@ -874,7 +874,7 @@ plan_cluster(struct plan *p, struct buf *listed, uint32_t cluster,
 	    vmdisk_existing(m, cluster, vm_of(vm, cluster, label, m)) == NULL)
 		t.vm = vm;
 	if (rc == 0 && t.n > 0)
-		task_add(p, &t, "%s %s", undelete ? "recover" : "purge",
+		task_add(p, &t, "%s %s", undelete ? "undelete" : "purge",
 		    t.vm != NULL      ? t.vm :
 			label != NULL ? label :
 					"all that was set aside");

@@ -371,23 +371,6 @@ defs_read(struct defpool *pool, const struct def_file *files, size_t n,
 }
 
 const struct defs *
-defs_some(const struct defs *d, const bool *keep)
-{
-	struct taken *v = x_calloc(d->n + 1, sizeof *v);
-	const struct defs *some;
-	size_t n = 0;
-
-	for (size_t i = 0; i < d->n; i++)
-		if (keep[i]) {
-			d->v[i]->own->refs++;
-			v[n++] = (struct taken){ d->v[i], d->mtime_s[i] };
-		}
-	some = &make(v, n, d->note)->pub;
-	x_free(v);
-	return some;
-}
-
-const struct defs *
 defs_ref(const struct defs *d)
 {
 	if (d != NULL)

@@ -89,8 +89,6 @@ void defpool_drop(struct defpool *p); /* NULL is fine */
  * kept for itself. */
 const struct defs *defs_read(struct defpool *pool,
     const struct def_file *files, size_t n, const char *note);
-/* Those of which keep is set. */
-const struct defs *defs_some(const struct defs *d, const bool *keep);
 const struct defs *defs_ref(const struct defs *d); /* NULL: NULL */
 void defs_unref(const struct defs *d);             /* NULL is fine */
 bool defs_equal(const struct defs *a, const struct defs *b); /* but mtimes */

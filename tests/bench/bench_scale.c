@@ -27,6 +27,7 @@
 #include "core/model/copyrecord.h"
 #include "core/model/replication.h"
 #include "core/pools/marks.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 #include "tui/guard/guarding.h"
 #include "tui/guard/monitoring.h"
@@ -439,11 +440,11 @@ kind_of(const struct verb *v)
 static int
 print_commands(void)
 {
-	for (const struct verb *const *v = verbs; *v != NULL; v++) {
-		const char *example = (*v)->examples ? (*v)->examples : "";
+	FOR_EACH_VERB (v, nouns) {
+		const char *example = v->examples ? v->examples : "";
 
-		if (verb_in_shell(*v))
-			printf("%s\t%s\t%.*s\n", (*v)->name, kind_of(*v),
+		if (verb_in_shell(v) && v->use_of == NULL)
+			printf("%s\t%s\t%.*s\n", v->name, kind_of(v),
 			    (int)strcspn(example, "\n"), example);
 	}
 	return 0;

@@ -89,7 +89,7 @@ class Cluster:
         return ["adler", "falke"] + [f"host{i + 1}" for i in range(2, count)]
 
     def configuration(self, world: str) -> str:
-        """Each VM has entries of its own, as `protect VM` and `config vm VM` write them. A fifth are in groups."""
+        """Each VM has entries of its own, as `protect VM` and `rule set VM` write them. A fifth are in groups."""
         hosts = self.hosts(world)
         place = {vm: i * len(hosts) // len(self.vms) for i, vm in enumerate(self.vms)}
         homes = ["falke" if "astray" in world else "adler"] + hosts[1:]

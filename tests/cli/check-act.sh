@@ -32,7 +32,7 @@ cat > "$tmp/two.conf" <<-'CONF'
 	vms = ( { match = "web*"; priority = 1; },
 		{ match = "wide"; priority = 9; } );
 CONF
-expect 0 check-config "$tmp/two.conf"
+expect 0 config check "$tmp/two.conf"
 
 # --- Who is meant
 deck 1 two kill nosuch --yes
@@ -73,9 +73,9 @@ says err "no host 'nohost'"
 deck 4 two start web1 --yes
 says err 'web1 already runs on a, as domain'
 one_sentence
-deck 4 two start web1 --sworn web1 --yes
+deck 4 two start web1 --confirm-down web1 --yes
 says err 'web1 already runs on a'
-deck 2 two start web1 --sworn web2 --yes
+deck 2 two start web1 --confirm-down web2 --yes
 says err "the VM's name: web1"
 deck 4 two pause lab1 --yes
 says err 'the cluster lab is read-only'
@@ -105,9 +105,9 @@ deck 2 two rename web1 77
 says err 'is a number'
 deck 4 two rename web1 db1
 says err 'named db1 already exists'
-deck 2 two disk-attach web1 -- -f
+deck 2 two disk attach web1 -- -f
 says err "begins with '-'"
-deck 2 two cd-insert web1 hdc relative.iso
+deck 2 two cd insert web1 hdc relative.iso
 says err "does not begin with '/'"
 
 # --- Where it can go

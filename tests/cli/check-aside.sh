@@ -22,7 +22,7 @@ write alpha night 0
 deck 0 c backup create db --yes
 write alpha day 32
 deck 0 c backup restore db --stop --yes
-says err '^db goes back to [0-9: -]+, [0-9]+ \w+ ago \(backup [0-9T]+Z\)\. .* kept; undo with: xendeck rewind db --undo$'
+says err '^db goes back to [0-9: -]+ UTC, [0-9]+ \w+ ago \(backup [0-9T]+Z\)\. .* kept; undo with: xendeck rewind db --undo$'
 is_at alpha night
 write alpha wrong 64
 deck 4 c undelete db-replaced --yes

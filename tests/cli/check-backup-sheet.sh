@@ -26,7 +26,7 @@ look
 says out '^problem +protection +no emergency sheet has the passphrase'
 deck 4 c config set storage.backup_passphrase_file nowhere --yes
 says err 'cannot read the passphrase'
-deck 0 c config store attic --location ssh://attic.invalid/xen --dry-run
+deck 0 c store add attic --location ssh://attic.invalid/xen --dry-run
 says err 'attic will be encrypted'
 lacks err passphrase_file
 file=$(echo "$tmp"/backup-*.password)
@@ -58,7 +58,7 @@ printf ' it'\''s 100%%s \\n \303\2441\r\n' >"$file"
 look
 says out 'passphrase has changed'
 deck 0 c backup sheet
-deck 0 c config store usb --location "$tmp/usb"
+deck 0 c store add usb --location "$tmp/usb"
 look
 says out 'passphrase has changed'
 

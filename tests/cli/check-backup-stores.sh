@@ -15,11 +15,11 @@ scribble /dev/alpha/data 0 16
 configure 'actions = ( { type = "webhook"; url = "http://127.0.0.1:1/hunter2"; } ); heartbeat = "http://127.0.0.1:1/hunter2";'
 
 round=settings
-deck 3 c config store vault --location "$tmp/store/"
+deck 3 c store add vault --location "$tmp/store/"
 says err 'has that location already'
 deck 3 c protect db --backup hourly --store main,vault --yes
 says err 'no store is called "vault"'
-deck 0 c config store vault --location "$url" --at 03:30 --keep-last 1 --keep-daily 0 --keep-weekly 0 --keep-monthly 0 --yes
+deck 0 c store add vault --location "$url" --at 03:30 --keep-last 1 --keep-daily 0 --keep-weekly 0 --keep-monthly 0 --yes
 deck 0 c protect db --backup hourly --store main,vault --yes
 says err 'Back up db daily at 03:30 in vault. Keep the last 1,'
 first=$(backup_id)

@@ -38,7 +38,7 @@ for host in alpha beta; do
 	grep -q 'on-active=1[01][0-9][0-9] .*poweroff' "$tmp/$host"/xendeck-deadline-*.timer || fail 'no deadline'
 	says $host/xendeck-poweroff.timer poweroff
 done
-deck 4 c guard resume
+deck 4 c ha resume
 says err 'run xendeck cluster start'
 
 deck 0 c cluster start --yes

@@ -45,7 +45,7 @@ offers 'db1 erp' -c $conf stop ''
 offers 'cs1 cs2 cs3' -c $conf migrate db1 --to ''
 offers 'cs1 cs2 cs3' -c $conf migrate db1 --to =
 offers 'cs2' -c $conf migrate db1 --to = cs2
-offers 'cs1,cs2' -c $conf config network dmz --only-on cs1,cs2
+offers 'cs1,cs2' -c $conf network add dmz --only-on cs1,cs2
 offers 'off on' -c $conf maintenance --reason why cs1 ''
 offers 'cs1 cs2 cs3' -c $conf create new -c 2 --on ''
 offers 'erp' -c $conf delete db1 e
@@ -60,7 +60,7 @@ offers 'remove resize' disk re
 offers 'db1 erp' -c $conf disk add ''
 offers 'db1 erp' -c $conf vm restart ''
 offers 'cs1 cs2 cs3' -c $conf host show ''
-offers 'berlin lab' --demo config cluster ''
+offers 'berlin lab' --demo cluster set ''
 offers 'debian12' --demo create new -t debian12
 offers 'debian-13-netinst.iso' --demo create new --iso deb
 offers 'cluster.berlin. cluster.lab.' --demo config set cluster.

@@ -46,7 +46,7 @@ cmp -s "$tmp/first" "$tmp/real.conf.old" || fail 'the old file is lost'
 is cluster.c.fence_delay '30 s'
 deck 0 c config unset cluster.c.fence_delay
 cmp -s "$tmp/first" "$tmp/real.conf" || fail 'it is not as before'
-deck 0 c config host b.example --reserve 1G
+deck 0 c host set b.example --reserve 1G
 says b.conf 'reserve = "1G"; } // rack 2'
 deck 0 c history
 says out 'done +set cluster.c.fence_delay'
@@ -68,11 +68,11 @@ is replica.x.every '1 h'
 
 round="a host's store after a change of address"
 cp "$tmp/real.conf" "$tmp/moved.conf"
-deck 0 moved config host a --address 192.0.2.1
-deck 0 moved config store on-a --location ssh://root@192.0.2.1/srv/xendeck-backups/store
-deck 0 moved config host a --reserve 2G
+deck 0 moved host set a --address 192.0.2.1
+deck 0 moved store add on-a --location ssh://root@192.0.2.1/srv/xendeck-backups/store
+deck 0 moved host set a --reserve 2G
 ! grep -q 'old address' "$tmp/out" "$tmp/err" || fail 'it warns without a new address'
-deck 0 moved config host a --address 192.0.2.2
+deck 0 moved host set a --address 192.0.2.2
 cat "$tmp/err" >>"$tmp/out"
 says out 'run: xendeck store set on-a --location ssh://root@192.0.2.2/srv/xendeck-backups/store$'
 
@@ -146,9 +146,9 @@ is_seen() { deck 6 other guard status && ! grep -q 'guard is not running' "$tmp/
 pause=0.4 until_true 60 is_seen || fail 'the journal has no sign of guard'
 says out 'guard runs without on_host_down'
 deck 4 c config set cluster.c.on_host_down auto --yes
-deck 4 c config cluster c --on-host-down auto --yes
+deck 4 c cluster set c --on-host-down auto --yes
 says err 'could cut the power of the wrong host'
-deck 0 c config cluster c --on-host-down auto --unverified
+deck 0 c cluster set c --on-host-down auto --unverified
 says err 'a has no fence device yet'
 logs 'HA not armed.*fence'
 echo 'nonsense = 1;' >>"$tmp/real.conf"

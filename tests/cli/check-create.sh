@@ -111,7 +111,7 @@ deck 0 c purge one-undone --yes
 deck 0 c volume snapshot one-swap.img part --yes
 deck 0 c rollback one part --dry-run
 says err 'one-root.img has no such snapshot'
-deck 0 c snapshot-delete one part --yes
+deck 0 c snapshot delete one part --yes
 pool_has raw 'one-root.img one-swap.img'
 
 deck 4 c delete one

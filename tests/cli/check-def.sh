@@ -175,10 +175,10 @@ deck 4 after start lone --on b --yes
 says err 'cannot verify that lone runs nowhere else: a '
 says err 'add --confirm-down lone'
 says err 'Connection refused'
-deck 0 after start lone --on b --sworn lone --dry-run --verbose
+deck 0 after start lone --on b --confirm-down lone --dry-run --verbose
 says out '^3 b: xl create -p /etc/xen/lone.cfg'
 says out '^4 b: xl unpause DOMID  # after 3; when no other host has it$'
-deck 0 after start lone --on b --sworn lone --yes
+deck 0 after start lone --on b --confirm-down lone --yes
 says out 'write the definition /etc/xen/lone.cfg on b: done'
 says out '^lone runs on b$'
 

@@ -7,7 +7,7 @@
 
 round='a redirect'
 configure "actions = ( { type = \"webhook\"; url = \"http://127.0.0.1:$port/moved\"; } );"
-deck 1 c notify --test
+deck 1 c notify test
 says out 'webhook .*failed: HTTP status 301'
 
 round='a relay that is down'
@@ -26,7 +26,7 @@ flag_is 0
 soon counts 1 hooks '^recovery web'
 guard_stop
 touch "$tmp/relay"
-deck 0 c notify --test
+deck 0 c notify test
 [ "$(events_of ops) $(events_of each)" = 'test test' ] || fail "the test has sent guard's mail"
 guard_start
 soon counts 1 ops '^event: recovery'

@@ -17,8 +17,8 @@ lacks out 'nobody|ha enable'
 ask 0 '' --demo=pair forecast
 says out '^IF IT FAILS +RESTART +DELAYED +STAY DOWN +OTHERS STOPPED +FIRST DOWN'
 pair 0 outlook
-says out '^IF IT DIES       RESTART  WAIT  LOST STOPPED  FIRST LOST$'
-says out '^adler                  2     0     0       0  -$'
+says out '^IF IT FAILS +RESTART +DELAYED +STAY DOWN +OTHERS STOPPED +FIRST DOWN$'
+says out '^adler +2 +0 +0 +0 +-$'
 says out '^db1 would start on falke from its replica'
 says out '^mail is mirrored, and would lose nothing'
 pair 0 protection
@@ -35,7 +35,7 @@ says err 'expected --demo or --demo=pair'
 mkdir "$tmp/bin"
 printf '#!/bin/sh\ntouch %s\n' "$tmp/sent" >"$tmp/bin/sendmail"
 chmod +x "$tmp/bin/sendmail"
-PATH=$tmp/bin:$PATH pair 0 notify --test
+PATH=$tmp/bin:$PATH pair 0 notify test
 says out 'the demo sends no notifications'
 [ ! -e "$tmp/sent" ] || fail 'the demo has sent a mail'
 exhaustive || exit 0

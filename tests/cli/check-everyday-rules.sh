@@ -28,7 +28,7 @@ tells 'web and ns2 both run on a.*xendeck rules --broken'
 is vm.web.autostart yes
 deck 0 c balance --dry-run
 says out 'web .* b'
-deck 0 c config vm ns1 --home b
+deck 0 c rule set ns1 --home b
 tells 'xendeck failback b'
 is vm.ns1.priority 2
 deck 0 c failback b --dry-run

@@ -32,7 +32,7 @@ configure() { # ALPHA'S-DEVICES; $alpha_port makes it unreachable
 }
 
 configure '{ agent = "x"; options = [ "password=swordfish", "action=reboot", "lanplus" ]; }'
-expect 3 check-config "$tmp/c.conf"
+expect 3 config check "$tmp/c.conf"
 for text in 'use password_file' 'set by xendeck' 'KEY=VALUE'; do says err "$text"; done
 lacks err swordfish
 
@@ -82,10 +82,10 @@ says err 'alpha is up'
 deck 1 c fence beta
 says err 'no fence device'
 
-deck 1 c guard hold
+deck 1 c ha hold
 says err 'no guard of cluster c uses this journal'
-deck 2 c guard hold --force --for soon
-deck 0 c guard hold --force --for 1s
+deck 2 c ha hold --force --for soon
+deck 0 c ha hold --force --for 1s
 until_true 30 sh -c '"$0" -c "$1" guard status | grep -q "not running"' "$build/xendeck" "$tmp/c.conf" ||
     fail 'the hold does not expire'
 
@@ -99,10 +99,10 @@ sys.exit(sqlite3.connect(sys.argv[1]).execute("SELECT count(*) FROM heard").fetc
     "$tmp/state/xendeck/journal.db" || fail 'the journal has no record of the hosts'
 deck 4 c guard
 says err 'already runs'
-deck 0 c guard hold
+deck 0 c ha hold
 deck 6 c guard status
 says out 'on hold'
-deck 0 c guard resume
+deck 0 c ha resume
 deck 6 c guard status
 says out 'if beta fails: no failover: beta has no fence device'
 lacks out 'Start guard'
@@ -122,7 +122,7 @@ until_true 60 grep -q 'alpha has no fence device' "$tmp/log" || fail 'no reload'
 if exhaustive; then
 	# A host that hangs delays a command for longer than guard's sign of life lasts.
 	touch "$tmp/gamma/hang.list"
-	deck 0 c --timeout 31s guard hold --dry-run
+	deck 0 c --timeout 31s ha hold --dry-run
 	rm "$tmp/gamma/hang.list"
 fi
 kill "$pid"

@@ -52,7 +52,7 @@ refused() { # REGEX
 }
 
 configure alpha '}, { agent = "fence_sbd";'
-expect 3 check-config "$tmp/c.conf"
+expect 3 config check "$tmp/c.conf"
 says err 'the same run_on'
 
 # Nothing is written unless the message would stop this host.

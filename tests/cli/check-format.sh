@@ -23,9 +23,9 @@ rows 0 'v[0]["memory_kb"] > 0 and c[0]["cpu_percent"] == ""' --demo list name=we
 only_json=is_off rows 0 'len(v) == 6 and v[0]["memory_kb"] > v[0]["memory_used_kb"]' --demo list hosts
 rows 0 'len(v) == 2' --demo top -n 2 -d 0.2 name=db1
 rows 0 'int(c[0]["size_kb"]) == v[0]["size_kb"]' --demo volume list
-rows 0 'c[0]["job"] == v[0]["job"]' --demo history
+only_json='made ended partly adopted steps' rows 0 'c[0]["job"] == v[0]["job"]' --demo history
 only_json='host item since' rows 6 'c[0]["kind"] == v[0]["kind"]' --demo alarms
-only_json='down unknown rough' rows 6 'len(v) == 6' --demo outlook
+only_json='down unknown rough failures survivable' rows 6 'len(v) == 6' --demo outlook
 
 cat > "$tmp/odd.conf" << 'EOF'
 clusters = ({ name = "c"; hosts = ({ name = "h"; transport = "sim"; }); });

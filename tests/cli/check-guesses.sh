@@ -21,9 +21,8 @@ pool show vgs|vgs
 forecast adler --cluster berlin|^If adler fails, VMs that restart: 6;
 vm disk add web1 10G --dry-run|web1-
 snapshot create db1 s1 --dry-run|snapshot /dev/vgs/db1
-backup db1 --dry-run|snapshot the disks of db1
 END
-expect 2 --demo backup frobnicate db1 --yes
+expect 2 --demo backup db1 --yes
 says err '^The verbs of backup: '
 expect 2 --demo backup restore db1 '' --stop --yes
 expect 2 --demo restore db1 --as copy
@@ -31,21 +30,18 @@ says err 'xendeck backup restore'
 expect 1 --demo pool show nowhere
 says err "no pool is called 'nowhere'"
 
-round='a VM whose name is a verb keeps its released commands'
+round='a VM whose name is a verb changes no command'
 echo 'simulator = { hosts = ( { name = "h"; } ); vms = ( { name = "ls"; host = "h"; },
 { name = "create"; host = "h"; }, { name = "edit"; host = "h"; },
 { name = "log"; host = "h"; }, { name = "web"; host = "h"; } ); };' >"$tmp/c.conf"
-for vm in ls create; do
-	deck 0 c snapshot $vm web --dry-run
-	says out "snapshot (/dev/vgs/|the disks of )$vm "
-done
-deck 0 c def edit
-says out '^name = "edit"'
-deck 0 c vms log
-says out '^log '
-sed -i 's/"ls"/"db"/' "$tmp/c.conf"
 deck 0 c snapshot ls web
 says out '^VM '
+deck 0 c snapshot create ls web --dry-run
+says out "snapshot (/dev/vgs/|the disks of )ls "
+deck 0 c def show edit
+says out '^name = "edit"'
+deck 0 c vm list log
+says out '^log '
 
 round='an entry of the settings has the common verbs'
 chmod 600 "$tmp/c.conf"

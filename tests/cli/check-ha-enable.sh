@@ -54,7 +54,7 @@ fi
 
 round='the same command finishes it'
 sed -i '/ xendeck$/d' "$tmp/beta/packages"
-deck 0 c guard hold --force
+deck 0 c ha hold --force
 enable_ha 0
 says out 'could not restart elsewhere: db'
 says beta/packages genisoimage
@@ -70,11 +70,11 @@ deck 4 c ha enable --manual --yes
 says err 'every host has a fence device'
 deck 4 c guard
 says err 'Pacemaker runs'
-deck 4 c config host gamma --address 192.0.2.3 --yes
+deck 4 c host set gamma --address 192.0.2.3 --yes
 says err 'use xendeck host add'
 deck 4 c host remove beta --yes
 says err 'HA needs two hosts'
-deck 4 c --read-only guard resume
+deck 4 c --read-only ha resume
 deck 4 c cluster set c --on-host-down nothing --yes
 says err 'xendeck ha hold'
 expect 4 stop db --yes -H root@alpha

@@ -19,7 +19,6 @@ plans "'bridge=br1' 'model=e1000' 'script=vif-bridge-filtered'\$" network-attach
 plans 'xl network-detach' network-detach web1 0
 plans 'falke: start web4 +xl create.*web4.cfg' create /etc/xen/web4.cfg --on falke
 plans 'xl create' start web4 --confirm-down web4
-plans 'xl create' start web4 --sworn web4
 expect 4 --demo create web1.cfg
 expect 1 --demo create /root/web4.cfg
 expect 2 --demo sched web1 period=10000 budget=4000

@@ -119,7 +119,7 @@ round='failover'
 lose_alpha() { # ITS-LAST-STATE
 	sed -i '1s/^command="false",//' "$tmp/authorized"
 	drbd "$1" alone
-	deck 0 c guard resume # any job stores the hosts' set-up
+	deck 0 c ha resume # any job stores the hosts' set-up
 	sed -i '1s/^/command="false",/' "$tmp/authorized"
 }
 # shellcheck disable=SC2317
@@ -142,7 +142,7 @@ for pool in '"iscsi"; location = "192.0.2.9/vg"' '"iscsi"; location = "vg"; init
     '"iscsi"; location = "192.0.2.9/vg"; initiators = [ "ALL" ]' '"drbd"; location = "vg/x"' \
     '"drbd"; location = "a"; }, { type = "drbd"; location = "b"'; do
 	echo "$(cat "$tmp/c.conf") pools = ( { type = $pool; } );" >"$tmp/bad.conf"
-	deck 3 bad check-config
+	deck 3 bad config check
 	says err 'pool'
 done
 exit $bad

@@ -11,7 +11,6 @@ while read -ra words; do
 	lacks out '.{81}|sworn|swear'
 	in_order '^Examples:' "^  xendeck ${words[*]}"
 done < <(grep -oE '^  [a-z][a-z-]+( [a-z]+)?' "$tmp/out" | sort)
-[ "$(grep -c sworn "$build/man/xendeck.1")" = 1 ] || fail 'the manual must list --sworn once'
 expect 0 backup --help
 says out '^  backup create '
 

@@ -124,7 +124,7 @@ add 5 beta
 add 0 gamma --dry-run
 says err 'When it is back, run: xendeck host add beta'
 rm "$tmp/beta/unreachable"
-deck 0 c config cluster default --production true --yes
+deck 0 c cluster set default --production true --yes
 ask 4 yes -c "$tmp/c.conf" host add gamma
 says out 'Type default to confirm'
 touch "$tmp/gamma/fail.reboot"

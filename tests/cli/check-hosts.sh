@@ -57,7 +57,7 @@ for kind in control cdrom-first double-slash mapper unknown-sxp drbd; do
 	says err 'in use by shop on h1.*shared_disks'
 	lacks err 'xl create'
 done
-run 4 start --yes copy --sworn copy
+run 4 start --yes copy --confirm-down copy
 
 use disk-double-slash
 ln -s /srv "$c/link"
@@ -68,14 +68,14 @@ use two-files
 guest etc/twin.cfg twin 'disk = ["/dev/mapper/vg0-web,,xvda"]'
 run 4 start --yes web twin
 echo '{"doms": [{"name": "web"}, {"name": "db"}]}' > "$c/host.json"
-run 4 disk-attach --yes db phy:/dev/vg0/web,xvdb,w
-run 4 disk-attach --dry-run web phy:/dev/mapper/vg0-web,xvdz,w
+run 4 disk attach --yes db phy:/dev/vg0/web,xvdb,w
+run 4 disk attach --dry-run web phy:/dev/mapper/vg0-web,xvdz,w
 says err "already has"
 for path in /dev/vg0/xdtpl.0000000a..base /dev/mapper/vg0-xdtpl.0000000a..base; do
-	run 4 disk-attach --yes db "phy:$path,xvdb,w"
+	run 4 disk attach --yes db "phy:$path,xvdb,w"
 	says err "is a template's copy"
 done
-run 0 disk-attach --dry-run db phy:/dev/vg0/xdtpl.0000000a..base,xvdb,r
+run 0 disk attach --dry-run db phy:/dev/vg0/xdtpl.0000000a..base,xvdb,r
 exhaustive || exit 0
 
 # --- Guest files ---
@@ -120,7 +120,7 @@ run 0 plan evacuate h1
 
 use zombie
 run 4 start --yes web
-run 0 start --yes --sworn web web
+run 0 start --yes --confirm-down web web
 
 # --- Preflight ---
 use ovs-vlan
@@ -158,13 +158,13 @@ says out 'h2.*xl create'
 use conf-units
 printf 'mouse = "no";\nread_only = yes;\n' >> "$c/xendeck.conf"
 tr '\n' '\r' < share/examples/one-host.conf > "$tmp/cr.conf"
-expect 3 check-config "$tmp/cr.conf"
+expect 3 config check "$tmp/cr.conf"
 says err 'its lines end with a carriage return alone'
-expect 0 check-config -v "$c/xendeck.conf"
+expect 0 config check -v "$c/xendeck.conf"
 in_order 'refresh = "1 min"' 'stale = "90 s"' 'tape = "1536 MiB"' \
     'read_only = true' 'mouse = false' 'reserve = "2 GiB"'
 use conf-empty-value
-expect 3 check-config "$c/xendeck.conf"
+expect 3 config check "$c/xendeck.conf"
 one_sentence
 says err ':1: "refresh" has no value'
 exit $bad

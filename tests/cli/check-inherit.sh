@@ -26,8 +26,8 @@ follow_advice() {
 	eval "deck 0 c $line --yes"
 }
 
-round='a store without a retention shows the least that it keeps, as in 0.4.0'
-is store.vault.keep_monthly 6
+round='a store without a retention has none of its own'
+is store.vault.keep_monthly ''
 is store.vault.keep_hourly ''
 
 round='a later store reaches an heir, and a saved rule keeps its meaning'
@@ -55,14 +55,14 @@ deck 0 c start app ns --dry-run
 in_order 'start ns' 'wait for ns' 'start app'
 
 round='a soft group gives way to a hard rule'
-deck 0 c config vm db --allowed-hosts b --yes
+deck 0 c rule set db --allowed-hosts b --yes
 deck 0 c rules db --format json
 says out 'migrate db --to b'
 deck 6 c status
 says out 'hard placement rule'
 
 round='a pinned VM is not told to free memory'
-deck 0 c config vm db --allowed-hosts a --yes
+deck 0 c rule set db --allowed-hosts a --yes
 deck 0 c protection db
 says out 'its rules allow no other host'
 lacks out 'Free memory'
@@ -77,14 +77,14 @@ deck 0 c config set 'backup.*.keep_daily' 11 --yes
 is backup.db.keep_daily 11
 
 round='a pattern reaches an heir without writing into it'
-deck 0 c config vm 'd*' --priority 2 --yes
+deck 0 c rule set 'd*' --priority 2 --yes
 is vm.db.priority 2
 lacks c.conf 'match = "db"[^}]*priority'
 deck 0 c rename db orders --dry-run
 says err 'vms rule "d\*".* no longer applies'
 
 round='the printed configuration means the same'
-deck 0 c check-config -v
+deck 0 c config check -v
 cp "$tmp/out" "$tmp/printed.conf"
 deck 0 c config get
 cp "$tmp/out" "$tmp/before"

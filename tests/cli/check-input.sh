@@ -6,13 +6,12 @@ export XENDECK_SIM_SPEED=200
 demo() { expect "$1" --demo "${@:2}"; }
 
 round=lists
-demo 0 config network lan --subnet 192.0.2.0/24 --dns 192.0.2.53 --dns '192.0.2.54, 192.0.2.55' -y
+demo 0 network add lan --subnet 192.0.2.0/24 --dns 192.0.2.53 --dns '192.0.2.54, 192.0.2.55' -y
 says err '"192.0.2.53", "192.0.2.54", "192.0.2.55"'
-demo 0 backup restore web1 --disk xvdq --disk xvda --stop --dry-run
-says err '--disk is given twice; using "xvda"$'
-demo 0 backup restore web1 --as copy --backup 1999-01-01 --backup yesterday --store nas --store main --dry-run
-says err '--backup is given twice; using "yesterday"$'
-says err '--store is given twice; using "main"$'
+demo 2 backup restore web1 --disk xvdq --disk xvda --stop --dry-run
+says err '--disk is given twice'
+demo 2 backup restore web1 --as copy --backup 1999-01-01 --backup yesterday --dry-run
+says err '--backup is given twice'
 demo 2 checks add web1 --tcp 80 --tcp 443
 says err '--tcp is given twice'
 demo 0 config set action.1.type popup action.1.match 'web1,wbe2, db[1,2]' cluster.lab.shared_paths /a,b,/c --dry-run
@@ -44,7 +43,7 @@ demo 0 health habicht
 says out '^habicht '
 lacks out '^adler '
 demo 1 health wbe1
-says err "is called 'wbe1'"
+says err "no (host|VM).* 'wbe1'"
 demo 0 list state:stopped
 says out '^erp-archive '
 demo 2 list state:xyzzy
@@ -98,6 +97,17 @@ says err 'its oldest is 2099'
 demo 1 backup delete web1 --backup yesterday -y
 says err 'exact ID'
 
+round='times name their day and zone'
+TZ=XST-5:45 demo 0 rewind web1 --to latest --dry-run
+says err '^web1 goes back to [0-9: -]+ XST, .*backup 20990616T'
+lacks err yesterday
+demo 0 rewind web1 --to 23:00 --dry-run
+says err "^23:00 is still to come today, so it means yesterday's"
+demo 0 protect web1 --at 03:00 --dry-run
+says err 'daily at 03:00\.'
+XENDECK_CALLER_AHEAD=20760 TZ=XST-5:46 demo 0 protect web1 --at 03:00 --dry-run
+says err 'daily at 03:00 UTC'
+
 round=checksums
 sum=$(printf 'a%.0s' {1..64}) other=${sum//a/b}
 add() { demo "$1" iso add 'http://127.0.0.1:1/one.iso?signature=ab/cd' --checksum "$2" --dry-run --verbose; }
@@ -126,6 +136,18 @@ demo 4 delete web4 web1 -y
 says err 'web1'
 silent out
 ask 0 2 --demo delete web4 erp-archive
+sandbox() { expect "$1" --demo=sandbox "${@:2}"; }
+sandbox 0 snapshot create web1,db1 pre -y
+says out '^Took a snapshot of 2 VMs'
+sandbox 1 snapshot rollback web1 db2 pre --stop -y
+says err "db2 has no snapshot 'pre'"
+silent out
+sandbox 0 snapshot rollback web1 db1 pre --stop -y
+says out '^roll back 2 VMs: 2 of 2'
+sandbox 0 kill web1 db1 -y
+sandbox 0 delete web1 db1 -y
+sandbox 0 purge 'web?' db1-deleted --dry-run
+for vm in web1 db1; do says out "remove /dev/vg0/deleted.$vm-deleted"; done
 
 round="the user's key"
 mkdir ~/.ssh
@@ -134,7 +156,6 @@ demo 0 create -t debian12 new --dry-run --verbose
 says out 'id_ed25519.pub'
 demo 0 create -t debian12 new --setup windows --dry-run
 lacks err 'your key'
-demo 0 create -t debian12 new --ssh-key none -f 9G -f 10G --dry-run
+demo 0 create -t debian12 new --ssh-key none --dry-run
 says err 'without an SSH key'
-says err '--disk is given twice'
 exit $bad

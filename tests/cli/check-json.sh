@@ -21,7 +21,7 @@ json 0 '"web1" in o["text"]' def web1
 json 0 'len(v) == 4' def --diff web1
 json 0 '"XEN" in o["log"]' dmesg adler
 json 0 'o["name"] == "db1"' top -n 1 name=db1
-json 0 'o["hosts"] == 6' check-config
+json 0 'o["hosts"] == 6' config check
 json 0 'o["jobs"][0]["state"] == "done"' pause web1 --yes
 json 0 'o["jobs"] == []' unpause 'web*'
 json 0 'o["plan"]["steps"] and o["jobs"][0]["state"] == "planned"' evacuate adler --dry-run
@@ -43,11 +43,11 @@ says out '"is_protected": true'
 expect 2 --demo info db1 --format csv
 
 both='[c["cluster"] for c in v] == ["berlin", "lab"]'
-json 6 "$both" outlook
+json 6 '{h["cluster"] for h in v} == {"berlin", "lab"} and len(v) == 6' outlook
 json 0 "$both" fit 4GiB
 json 0 "$both" plan balance
 
 echo 'refrsh = "1s";' > "$tmp/bad.conf"
-deck 3 bad check-config --json
+deck 3 bad config check --json
 says out '"result": "error".*"line": 1'
 exit $bad

@@ -86,7 +86,7 @@ refused rename web mail --yes
 refused start mail --on beta
 refused delete mail --yes
 rm "$tmp/beta/etc/mail.cfg"
-refused def-copy mail --from alpha --to beta --yes
+refused def copy mail --from alpha --to beta --yes
 refused update alpha --stuck shutdown --dry-run
 deck 0 c start converted --dry-run
 deck 0 c migrate web --to beta --dry-run

@@ -190,7 +190,7 @@ deck 0 c backup restore --all --dry-run
 says err 'Restore db'
 
 again 'a CD and a network of the old host'
-deck 0 c config network public --type routed --subnet 198.51.100.8/29 --gateway 192.0.2.2 --only-on alpha
+deck 0 c network add public --type routed --subnet 198.51.100.8/29 --gateway 192.0.2.2 --only-on alpha
 sed -i "/^disk/s# \]#, '$tmp/gone.iso,raw,xvdc,ro,devtype=cdrom' ]#" "$tmp/alpha/etc/db.cfg"
 echo "vif = [ 'bridge=gone0', 'script=vif-route,ip=198.51.100.9' ]" >>"$tmp/alpha/etc/db.cfg"
 stop_all alpha

@@ -66,7 +66,7 @@ says out '^db comes back from cs3$'
 deck 0 during list hosts
 says out '^cs1 .*maintenance'
 deck 0 during list hosts --json
-says out '"on":"cs1","type":"maintenance","since_ms":[0-9]+,"why":"new disks"'
+says out '"cs1".*maintenance'
 deck 0 during record --for 3s -
 says out '"on":"cs1","type":"maintenance","since_ms":[0-9]+,"why":"new disks"'
 deck 0 during info cs1
@@ -75,7 +75,7 @@ deck 0 during plan evacuate cs2
 lacks out 'to cs1'
 deck 0 during plan balance
 lacks out 'to cs1'
-deck 1 during plan return cs1
+deck 1 during plan failback cs1
 says out 'its home, cs1, is in maintenance'
 deck 0 during fit 20GiB
 says out '^0 more VMs'

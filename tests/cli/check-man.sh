@@ -34,10 +34,10 @@ done <"$tmp/verbs"
 # Every setting that is printed back is described.
 cp share/examples/*.conf "$tmp"
 for example in "$tmp"/*.conf; do
-	"$build/xendeck" check-config -v "$example" |
+	"$build/xendeck" config check -v "$example" |
 	    grep -oE '[a-z_]+ = ' | tr -d ' =' >>"$tmp/settings"
 done
-[ -s "$tmp/settings" ] || fail "check-config -v prints nothing"
+[ -s "$tmp/settings" ] || fail "config check -v prints nothing"
 while read -r setting; do
 	grep -qE -- "\b$setting = " "$tmp/xendeck.conf.5" ||
 	    fail "the setting $setting is not in xendeck.conf(5)"
@@ -55,5 +55,5 @@ in_page 'cpu +\(CPU%\)' xendeck.1 || fail 'the columns lack their titles'
 grep -oE 'keys = \{.*".*\}' "$tmp/xendeck.conf.5" >"$tmp/keys"
 [ -s "$tmp/keys" ] || fail "xendeck.conf(5) has no example of keys"
 cat "$tmp/one-host.conf" "$tmp/keys" >"$tmp/keys.conf"
-expect 0 check-config "$tmp/keys.conf"
+expect 0 config check "$tmp/keys.conf"
 exit $bad

@@ -16,7 +16,7 @@ commands=(
 	'rewind web --to 1s' ''
 	'rewind web --undo' ''
 	'move web --pool alpha/pool' ''
-	'relocate web --to beta --pool beta/pool' ''
+	'move web --to beta --pool beta/pool' ''
 	'migrate web --to beta --with-disks --cold' ''
 	'protect web --replica auto --move' ''
 	'update alpha --run true --stuck shutdown' 'nic_client disk_client' # they stop too

@@ -54,7 +54,7 @@ round='a new pool'
 rm /dev/alpha/*
 power_on alpha 2>/dev/null || :
 at alpha drbdadm connect data # root is not even up
-deck 0 c guard hold --force
+deck 0 c ha hold --force
 start_guard beta
 deck 4 c replicate db --dry-run
 says err 'sectors of 512 bytes, but that on alpha of 4096'

@@ -33,7 +33,7 @@ is_primary_on alpha
 exhaustive || exit 0
 
 round='its host lacks the memory, and the other side has it'
-deck 0 c config vm db --autostart yes --yes
+deck 0 c rule set db --autostart yes --yes
 stop_all alpha
 echo 60 >"$tmp/alpha/free-memory"
 deck 6 c status

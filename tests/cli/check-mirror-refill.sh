@@ -31,7 +31,7 @@ mkdir -p "${limit%/*}"
 echo $((16 << 30)) >"$limit"
 trust_devices
 enable_ha 0
-deck 0 c guard hold --force
+deck 0 c ha hold --force
 start_guard alpha
 deck 0 c ha hold
 says out 'beta: confirm the hold: done'
@@ -56,6 +56,6 @@ exhaustive || exit 0
 round='by guard'
 at beta lvremove -qq -y /dev/beta/deleted.*lost..data
 reinstall_beta
-deck 0 c guard resume
+deck 0 c ha resume
 pause=1 until_true 400 test -e "$tmp/beta/etc/db.cfg" || fail "guard does nothing: $(cat "$tmp/alpha/guard.log")"
 is_filled

@@ -7,7 +7,7 @@
 
 configure 'checks = ( { name = "a"; type = "tcp"; vms = [ "*" ]; } );
     actions = ( { type = "restart-vm"; }, { type = "mail"; to = "a"; alarms = [ "host-dwn" ]; } );'
-deck 3 c check-config
+deck 3 c config check
 says err 'missing "port"'
 says err 'missing "alarms" or "checks"'
 says err 'unknown kind'
@@ -80,7 +80,7 @@ deck 0 c availability web
 says out '^c +web +app +[1-9][0-9]?\.[0-9]+ %'
 says out '^c +web +[0-9.]+ %'
 tool sendmail 'echo no relay >&2; exit 1'
-deck 1 c notify --test
+deck 1 c notify test
 says out 'mail .*failed: no relay'
 says hooks '^test '
 

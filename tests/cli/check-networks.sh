@@ -16,11 +16,11 @@ for wrong in '--subnet 10.0.0.0' '--subnet 10.0.0.0/24 --range 10.0.1.1-10.0.1.9
     '--subnet 10.0.0.0/24 --range 10.0.0.255' '--type nat --subnet 10.0.0.0/24 --range 10.0.0.150-10.0.0.200' \
     '--type nat' '--type routed --subnet 10.0.0.0/24' '--type nat --subnet 10.0.0.0/24 --only-on nobody'; do
 	# shellcheck disable=SC2086
-	deck 3 c config network wrong $wrong
+	deck 3 c network add wrong $wrong
 done
-deck 0 c config network office --bridge br7 --subnet 192.0.2.0/24 --range 192.0.2.1-192.0.2.4 --gateway 192.0.2.1 --dns 192.0.2.2,192.0.2.53
-deck 0 c config network public --type routed --subnet 198.51.100.8/29 --gateway 192.0.2.2 --only-on beta
-deck 0 c config network inner --type nat --subnet 10.8.0.0/24
+deck 0 c network add office --bridge br7 --subnet 192.0.2.0/24 --range 192.0.2.1-192.0.2.4 --gateway 192.0.2.1 --dns 192.0.2.2,192.0.2.53
+deck 0 c network add public --type routed --subnet 198.51.100.8/29 --gateway 192.0.2.2 --only-on beta
+deck 0 c network add inner --type nat --subnet 10.8.0.0/24
 
 round=bridge
 everywhere old "vif = [ 'ip=192.0.2.3' ]"
@@ -80,7 +80,7 @@ deck 0 c start mail
 says out 'runs on beta'
 deck 4 c migrate mail --to alpha --yes
 says err 'does not work on alpha'
-deck 0 c config network public --range 198.51.100.15
+deck 0 c network add public --range 198.51.100.15
 create 0 last --network public --no-start
 debugfs -R 'cat /etc/network/interfaces' "$tmp/raw/last-root.img" >"$tmp/inside" 2>&1
 says inside 'address 198.51.100.15/32'

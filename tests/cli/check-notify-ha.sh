@@ -22,7 +22,7 @@ touch "$tmp/beta/firewall"
 add_mail 1 second@example.net "$starttls"
 grep -q 'beta: curl: \(7\)' -E "$tmp"/{out,err} || fail 'beta is not named'
 ! grep -q second@ "$(settings alpha)" || fail 'it was saved'
-deck 1 c notify --test
+deck 1 c notify test
 says out 'beta: curl: \(7\)'
 rm "$tmp/beta/firewall"
 

@@ -91,7 +91,7 @@ says out '^action +2 +webhook at 127.0.0.1:[0-9]+$'
 
 round='guard, after one mailbox was closed'
 echo '550 no such user' >"$tmp/reply-ops@example.net"
-deck 1 c notify --test
+deck 1 c notify test
 says out 'answered "550 no such user".*RCPT failed: 550'
 : >"$tmp/hooks"
 guard_start --monitor-only

@@ -24,7 +24,7 @@ lost=$(grep '^  [a-z]' "$tmp/out" | grep -vxFf "$tmp/found" || :)
 
 # A noun answers without a configuration.
 expect 2 iso frobnicate
-says err '^The verbs of iso: list, show, add, delete, copy'
+says err '^The verbs of iso: list, add, delete, copy'
 expect 2 host stop
 says err ' update, '
 expect 2 backup frobnicate
@@ -36,13 +36,13 @@ says err 'missing SIZE \(xendeck disk add --help\)'
 expect 0 backup -h
 in_order '^  backup create ' '^  backup test ' '^  backup verify '
 expect 0 notify --help
-in_order 'notify add --mail' '^Options'
+in_order '^  notify add ' '^  notify test '
 expect 0 move --help
 says out '^ +--pool'
 expect 2 --demo move web1 --pool vgs --bogus
 says err '^xendeck: move --pool: '
 
-alike() { # NEW OLD
+alike() { # GUESSED SHOWN
 	# shellcheck disable=SC2086 # lists of words
 	expect 0 --demo $2 --dry-run && mv "$tmp/out" "$tmp/old" && expect 0 --demo $1 --dry-run
 	cmp "$tmp/out" "$tmp/old" || fail "differs from $2"
@@ -51,11 +51,9 @@ export XENDECK_SIM_QUIET=1
 alike 'vm halt web1' 'shutdown web1'
 alike 'host maintenance on adler' 'maintenance adler on'
 alike 'stop web1' 'shutdown web1'
-alike 'failback adler' 'return adler'
 alike 'host fence adler on' 'fence adler on'
-alike 'ha hold --force' 'guard hold --force'
 alike 'migrate web1 falke --cold' 'move web1 falke'
-alike 'migrate sandbox2 --pool vgs --cold' 'relocate sandbox2 --pool vgs'
+alike 'migrate sandbox2 --pool vgs --cold' 'move sandbox2 --pool vgs'
 expect 0 --demo plan failback adler --json
 says out '"return adler"'
 exit $bad

@@ -90,7 +90,7 @@ in_order '^The script of xendeck-probe:' '^evacuate cs1, cluster prod: ' \
 tail -n 1 "$tmp/out" | grep -qE '^[0-9]+ cs[23]: xl unpause ' ||
     fail 'ends otherwise than with the last command'
 says out 'cs1: xl migrate '
-deck 0 now return cs1
+deck 0 now failback cs1
 says out 'nothing to do'
 
 # A host that lets nobody in is no reason to do nothing: the others have room.
@@ -185,20 +185,20 @@ deck 0 now plan down cs1 -o "$tmp/down.plan"
 says out 'start db on cs'
 deck 4 now apply "$tmp/down.plan" --yes
 says err 'cs1 is live: there is nothing to fail over'
-deck 2 now apply "$tmp/down.plan" --yes --sworn cs2
-deck 4 now apply "$tmp/down.plan" --yes --sworn cs1
+deck 2 now apply "$tmp/down.plan" --yes --confirm-down cs2
+deck 4 now apply "$tmp/down.plan" --yes --confirm-down cs1
 says err 'cs1 is live'
 # It has died before this xendeck began: what it ran is what the file says.
 deck 4 dead apply "$tmp/down.plan" --yes
 says err 'add --confirm-down cs1'
-deck 0 dead apply "$tmp/down.plan" --yes --sworn cs1
+deck 0 dead apply "$tmp/down.plan" --yes --confirm-down cs1
 says out '^db runs on cs[23]'
 says out '^web runs on cs[23]'
 # Their definitions are in the journal, should no other host have them.
 nobody='address = "127.0.0.1"; port = 1; transport = "openssh"'
 sed -e "s/\(\"cs1\"; \)transport = \"sim\"/\1$nobody/" -e '/"cs1"; memory/d' \
     -e '/host = "cs1"/d' "$tmp/now.conf" > "$tmp/gone.conf"
-deck 0 gone apply "$tmp/down.plan" --yes --sworn cs1
+deck 0 gone apply "$tmp/down.plan" --yes --confirm-down cs1
 says out '^write the definition .*db.cfg on cs[23]: done'
 says out '^db runs on cs[23]'
 says out '^web runs on cs[23]'
@@ -207,23 +207,23 @@ die='{ at = "0 s"; what = "die"; host ='
 conf cs1 "$die \"cs1\"; }, $die \"cs3\"; }" > "$tmp/off.conf"
 deck 0 now maintenance cs3 on --yes
 deck 0 now plan down cs1 -o "$tmp/rest.plan"
-deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
+deck 4 off apply "$tmp/rest.plan" --yes --confirm-down cs1
 says err 'make sure that cs3 is off, then add --confirm-down cs3'
-deck 2 off apply "$tmp/rest.plan" --yes --sworn cs3
-deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
+deck 2 off apply "$tmp/rest.plan" --yes --confirm-down cs3
+deck 0 off apply "$tmp/rest.plan" --yes --confirm-down cs1 --confirm-down cs3
 says out '^db runs on cs2'
 deck 0 now maintenance cs3 off --yes
-deck 4 off apply "$tmp/rest.plan" --yes --sworn cs1
+deck 4 off apply "$tmp/rest.plan" --yes --confirm-down cs1
 says err 'cs3 is also unreachable'
 says err 'make sure that cs3 is off, then add --confirm-down cs3'
-deck 0 off apply "$tmp/rest.plan" --yes --sworn cs1 --sworn cs3
+deck 0 off apply "$tmp/rest.plan" --yes --confirm-down cs1 --confirm-down cs3
 says out '^db runs on cs2'
 deck 5 dead plan down cs1
 says err 'it is unknown what ran there'
 says err 'cs1 defined db and web, which run nowhere now.*xendeck start db --confirm-down db'
 deck 5 dead evacuate cs1 --yes
 says err 'it is unknown what runs there'
-deck 5 dead plan return cs1
+deck 5 dead plan failback cs1
 says err 'it is unknown what runs there'
 
 # Two that even a cluster out get in each other's way, whichever VMs they move.

@@ -69,7 +69,7 @@ gap 'failover is manual'
 exhaustive || exit 0
 
 round='with guard'
-deck 0 c config cluster c --on-host-down auto --unverified
+deck 0 c cluster set c --on-host-down auto --unverified
 gap 'guard is not running'
 setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
 pid=$!

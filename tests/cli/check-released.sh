@@ -3,6 +3,8 @@
 # a new release adds a directory. The *.out files are that release's own output.
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
+# shellcheck source=tests/lib/released.sh
+. tests/lib/released.sh
 
 keeps_lines() { # FILE: the last output has each of its lines
 	! grep -vxFf "$tmp/out" "$1" || fail "these lines of $1 are missing"
@@ -16,11 +18,12 @@ for journal in tests/fixtures/released/*/journal.db; do
 	cp "$release/journal.db" "$tmp/state/xendeck/"
 	cp "$release/xendeck.conf" "$tmp/old.conf"
 
-	deck 0 old check-config -v
+	deck 0 old config check -v
 	keeps_lines "$release/xendeck.conf"
 	deck 0 old history --json
-	keeps_lines "$release/history.out"
+	keeps_rows history
 	deck 0 old replay "$release/recording.jsonl" list
+	sed -i -E 's/ +[^ ]+$//' "$tmp/out" # ADDRESS came later
 	keeps_lines "$release/replay.out"
 
 	# The journal accepts new records and keeps its maintenance mark.

@@ -20,7 +20,7 @@ status_says() { "$build/xendeck" -c "$tmp/c.conf" guard status 2>&1 | tee "$tmp/
 echo 'viridian = 1' >>"$tmp/alpha/etc/db.cfg"
 rule='replicas = ( { match = "db*"; to = [ "beta" ]; every = "1 h"; max_loss = "3 h"; } );'
 configure 'replicas = ( { match = "*"; to = [ "btea" ]; every = "1 h"; max_loss = "1 min"; } );'
-expect 3 check-config "$tmp/c.conf"
+expect 3 config check "$tmp/c.conf"
 says err 'no host is called'
 says err 'must be longer'
 configure

@@ -52,7 +52,7 @@ soon prints '^No problem' report
 diff <(sed '1,/^$/d; /^-- $/,$d' "$tmp/mail" | words) <(words <"$tmp/out") || fail 'it differs'
 
 round='a hold is listed, and needs no repair'
-deck 0 c guard hold
+deck 0 c ha hold
 deck 0 c report
 in_order '^Acknowledged or on hold$' '^- HA of c is on hold' 'Next: xendeck ha resume' '^Protection$'
 counts 1 out '^- .*on hold' || fail 'the hold is listed twice'

@@ -1,5 +1,5 @@
 #!/bin/bash
-# rules and config vm: the list, broken rules and their moves, the changed
+# rules and rule set: the list, broken rules and their moves, the changed
 # forecast, and changes to patterns.
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
@@ -24,14 +24,14 @@ says out '^db1 +2 +5 +a +db1 .*02:30'
 says out '^ns1 +4 +5 +a,b +\* *$'
 
 round='the forecast'
-deck 4 c config vm test1 --priority 9
+deck 4 c rule set test1 --priority 9
 tells 'If a fails: db2 would now restart, and test1 would be stopped\.'
 cmp "$tmp/c.conf" "$tmp/first"
 deck 0 c set db2 --start-order 1
 tells 'the same VMs restart'
 
 round='a broken rule, and its move'
-deck 0 c config vm 'ns*' --apart-from each-other
+deck 0 c rule set 'ns*' --apart-from each-other
 says c.conf '"ns\*"'
 deck 0 c rules --broken
 says out '^ns1 +apart .*xendeck migrate ns1 --to a +ns2 runs on b too'
@@ -42,7 +42,7 @@ exhaustive || exit 0
 round='each kind of broken rule'
 broken() { # PATTERN WORDS...
 	cp "$tmp/first" "$tmp/c.conf"
-	deck 0 c config vm "${@:2}" --yes
+	deck 0 c rule set "${@:2}" --yes
 	deck 0 c rules --broken
 	says out "$1"
 }
@@ -55,24 +55,24 @@ round='a move that would break another rule is not offered'
 broken '^ns1 +apart' ns1 --apart-from ns2 --allowed-hosts b
 lacks out 'migrate ns1'
 says out 'migrate ns2 --to a'
-deck 2 c config vm ns1 --together-with ns2
+deck 2 c rule set ns1 --together-with ns2
 says err 'keeps ns1 and ns2 apart'
-deck 0 c config vm ns1 ns2 --apart-from none --together-with each-other
+deck 0 c rule set ns1 ns2 --apart-from none --together-with each-other
 deck 0 c rules --broken
 lacks out '^ns'
 
 round='a PV guest gets a cold move'
 sed 's/name = "ns1";/& type = "pv";/' "$tmp/first" >"$tmp/c.conf"
-deck 0 c config vm ns1 --home a --yes
+deck 0 c rule set ns1 --home a --yes
 deck 0 c rules --broken
 says out 'migrate --cold ns1 --to a'
 deck 0 c migrate --cold ns1 --to a --dry-run
 
 round='none with names replaces the list, and keeps the groups that it names'
 cp "$tmp/first" "$tmp/c.conf"
-deck 0 c config vm ns1 --apart-from ns2,db1 --yes
+deck 0 c rule set ns1 --apart-from ns2,db1 --yes
 deck 0 c config set group.apart-2.hard true --yes
-deck 0 c config vm ns1 --apart-from none,db1,db2 --yes
+deck 0 c rule set ns1 --apart-from none,db1,db2 --yes
 deck 0 c rules ns1
 says out ' db1,db2 '
 lacks out ns2
@@ -83,12 +83,12 @@ cp "$tmp/first" "$tmp/c.conf"
 for words in '--start-order 0' '--priority 10' '--allowed-hosts z' '--allowed-hosts z*' \
 	'--allowed-hosts ,' '--apart-from each-other' '--together-with ns1'; do
 	read -ra options <<<"$words"
-	deck 2 c config vm ns1 "${options[@]}"
+	deck 2 c rule set ns1 "${options[@]}"
 done
 cmp "$tmp/c.conf" "$tmp/first"
-expect 2 --demo config vm '*' --priority 2
+expect 2 --demo rule set '*' --priority 2
 says err 'different clusters'
-expect 0 --demo config vm 'berlin/db*' --start-order 4
+expect 0 --demo rule set 'berlin/db*' --start-order 4
 expect 1 --demo rules nix
 
 # Whatever the entries have become, a change reaches exactly its VMs, and leaves
@@ -106,7 +106,7 @@ for i in {1..25}; do
 	operand=${operands[RANDOM % ${#operands[@]}]}
 	read -r column option value <<<"${changes[RANDOM % ${#changes[@]}]}"
 	round="change $i: $operand $option $value"
-	deck 0 c config vm "$operand" "$option" "$value" --yes
+	deck 0 c rule set "$operand" "$option" "$value" --yes
 	case $value in none | all) value= ;; esac
 	while IFS=, read -ra cells; do
 		# shellcheck disable=SC2053 # a pattern

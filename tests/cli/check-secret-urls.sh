@@ -22,10 +22,10 @@ for setting in 'heartbeat http://127.0.0.1:1/hunter2' 'backup.db.freeze curl ftp
 done
 hides 0 config get
 hides 0 config get backup.db --json
-hides 0 check-config -v
+hides 0 config check -v
 says out '^history = "postgresql://127.0.0.1:1/\.\.\.";'
 cp "$tmp/out" "$tmp/copy.conf"
-deck 3 copy check-config
+deck 3 copy config check
 says err 'is masked; write it in full'
 hides 0 config unset history
 hides 0 notify add --webhook http://127.0.0.1:1/hunter2 --dry-run --verbose
@@ -33,4 +33,4 @@ hides 1 notify add --webhook http://127.0.0.1:1/hunter2 --json
 hides 0 template add t 'http://me:hunter2@127.0.0.1:1/t.img' --checksum "sha1:$(printf %040d 0)" --dry-run --verbose
 hides 0 history --json
 echo 'history = postgresql://me:hunter2@127.0.0.1:1/xen;' >>"$tmp/c.conf"
-hides 3 check-config
+hides 3 config check

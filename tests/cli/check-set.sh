@@ -56,7 +56,7 @@ says err 'only PV and PVH guests'
 expect 2 --demo mem-set web1 2 --dry-run
 expect 1 --demo mem-set web1 8G --dry-run
 says err 'maximum of 4\.0G'
-expect 2 --demo disk-attach web1 20G --dry-run
+expect 2 --demo disk attach web1 20G --dry-run
 says err 'set VM --add-disk 20G'
 expect 1 --demo evacuate adler --without web1 --dry-run
 says err 'web1 stays'

@@ -36,7 +36,7 @@ deck 6 c status
 says out '^hint +protection .*db'
 
 round='no HA, and a replica that is missing'
-deck 0 c config cluster c --on-host-down suggest --yes
+deck 0 c cluster set c --on-host-down suggest --yes
 deck 0 c config set replica.db.to beta
 deck 6 c status
 says out '^problem +protection .*db'

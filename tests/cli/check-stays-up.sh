@@ -9,7 +9,7 @@ mkdir -p "$logs"
 at alpha 'DISK_SIZE=4M xen-create-image web lvm && xl create etc/web.cfg' || fail 'cannot create web'
 
 round='xl would keep a NIC without a bridge'
-deck 1 c nic-attach web bridge=xenbr7 --yes
+deck 1 c nic attach web bridge=xenbr7 --yes
 says err 'no such bridge'
 lacks alpha/acts network-attach
 

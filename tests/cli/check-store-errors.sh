@@ -13,7 +13,7 @@ for location in ssh://borg@vault:/srv //nas/backup ssh:///srv ssh://vault:x/srv 
 	deck $code c config set storage.backup_store "$location" --dry-run
 	[ $code = 0 ] || says err 'borg does not accept the location'
 done
-deck 2 c config store vault --location //nas/backup --yes
+deck 2 c store add vault --location //nas/backup --yes
 deck 1 c backup list --store ssh://borg@vault:/srv
 says err 'expected ssh://USER@HOST/PATH'
 

@@ -55,7 +55,7 @@ round='the recipe makes the server known'
 ssh_config "UserKnownHostsFile $tmp/new-known" 'RemoteCommand none' 'RequestTTY no'
 deck 1 c backup create db
 says err 'Host key verification failed'
-deck 0 c config store main
+deck 0 c store add main
 printf '#!/bin/sh\necho yes\n' | install /dev/fd/0 "$tmp/agree"
 SSH_ASKPASS=$tmp/agree SSH_ASKPASS_REQUIRE=force sh -c "$(grep '^ssh ' "$tmp/out")" >"$tmp/err" 2>&1
 deck 0 c backup create db

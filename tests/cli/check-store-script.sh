@@ -18,19 +18,19 @@ round='the recipe'
 mkdir "$tmp/.ssh"
 echo 'ssh-ed25519 AAAAC3own me@here' >"$tmp/.ssh/id_ed25519.pub"
 echo 'clusters = ( { name = "c d"; hosts = ( { name = "alpha"; address = "127.0.0.1"; port = 1; } ); } );' >"$tmp/c.conf"
-deck 0 c config store main
+deck 0 c store add main
 says out 'can erase the store main.*store add vault --location'
 silent err
 deck 0 c store recipe main --json
 lacks out erase
-deck 0 c config store vault --location 'ssh://borg@vault.invalid/./a "b" 5%' --dry-run
+deck 0 c store add vault --location 'ssh://borg@vault.invalid/./a "b" 5%' --dry-run
 grep -qF "path ~borg/'a \\\"b\\\" 5%'/c%20d\" ssh-ed25519 AAAAC3own " "$tmp/err" || fail 'no line for authorized_keys'
 grep -qF "daily ~borg/'a \"b\" 5\\%'" "$tmp/err" || fail 'no line for cron'
 says err '^ClientAliveInterval 10$'
 says err '^ClientAliveCountMax 9$'
 deck 2 c store recipe nowhere
 says err "there is no store 'nowhere'"
-deck 0 c config store vault --location ssh://vault.invalid/./xen --dry-run
+deck 0 c store add vault --location ssh://vault.invalid/./xen --dry-run
 says err 'daily ~USER/xen$'
 
 round='bad input'

@@ -47,7 +47,7 @@ deck 0 c backup prune --yes
 deck 0 c alarms
 
 round='a remote store'
-deck 0 c config store vault --location ssh://vault.invalid/run/store/vault
+deck 0 c store add vault --location ssh://vault.invalid/run/store/vault
 printf '#!/bin/sh\necho Filesystem\necho /dev/sda 104857600 99614720 5242880 95%% /\n' | install /dev/fd/0 "$tmp/vault-bin/df"
 for _ in 1 2; do back_up 0 --store vault; done
 deck 6 c alarms

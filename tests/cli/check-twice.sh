@@ -56,8 +56,8 @@ refused set web1 --remove-nic 0
 refused set web1 --grow-disk +1G
 refused set web1 --grow-disk 'xvda by 1G'
 refused set web1 --grow-disk-by xvda=1G
-refused nic-attach web1 bridge=xenbr0
-refused nic-detach web1 0
+refused nic attach web1 bridge=xenbr0
+refused nic detach web1 0
 refused volume resize web1 +1G
 refused rewind web1 --undo
 refused backup rekey
@@ -82,10 +82,10 @@ same vcpu-pin web1 0-3
 same sched web1 weight=512
 same volume create extra 1G --on adler --pool local
 same volume resize extra 2G
-same disk-attach web1 phy:/dev/vg0/extra,xvdd,w
-same disk-detach web1 xvdd --lose-unwritten
-same nic-attach web1 bridge=xenbr0,mac=$mac
-same nic-detach web1 $mac
+same disk attach web1 phy:/dev/vg0/extra,xvdd,w
+same disk detach web1 xvdd --lose-unwritten
+same nic attach web1 bridge=xenbr0,mac=$mac
+same nic detach web1 $mac
 same volume snapshot extra old
 same volume clone extra more
 same volume rename more most
@@ -101,7 +101,7 @@ same start web1
 again reboot web1
 again sysrq web1 s
 again dump-core web1
-same snapshot web1 old
+same snapshot create web1 old
 again snapshot rollback web1 old --stop
 same snapshot delete web1 old
 again backup create web1
@@ -117,7 +117,7 @@ same backup repair web1
 once 1 backup delete web1 --backup "$(sandbox backup list web1 | grep -oE -m 1 '[0-9]{8}T[0-9]{6}Z')"
 same backup restore web1 --as copy
 same rewind web1 --to 1s --as other
-same backup restore-all
+same backup restore --all
 again replicate web1
 again replica test web1
 same migrate web1 falke
@@ -126,9 +126,11 @@ same unprotect web1 --replica
 same replica delete web1
 same protect web1 --replica auto
 same protect web1
-same protect-all
-same checks add web1 --tcp 22
-same config vm web1 --start-order 2
+same protect --all
+same check add web1 --tcp 22
+same check remove 1
+same rule set web1 --start-order 2
+same rule delete web1
 same autostart disable web1
 same kill web1
 same rename web1 shop
@@ -140,7 +142,7 @@ run 0 delete twin
 same purge twin
 same create new -t debian12 --on adler
 run 0 stop new
-once 4 relocate new --to falke
+once 4 move new --to falke --pool vgs
 same template add own disk.img --setup none
 same template delete own
 same import disk.img imported --keep-identity --setup none --type hvm --on adler
@@ -149,16 +151,22 @@ same iso add disc.iso
 same iso copy disc.iso
 again trigger imported nmi
 same set imported --cd disc.iso
-same cd-insert imported hdc /var/lib/xendeck-isos/disc.iso
-same cd-eject imported hdc
+same cd insert imported hdc /var/lib/xendeck-isos/disc.iso
+same cd eject imported hdc
 same set imported --cd none
 same iso delete disc.iso
 same config set cluster.berlin.on_host_back auto
 same config unset cluster.berlin.on_host_back
-same config cluster berlin --fence-delay 30s
-same config host adler --reserve 1G
-same config store attic --location /mnt/attic
-same config network dmz --subnet 192.0.2.0/24
+same cluster set berlin --fence-delay 30s
+same host set adler --reserve 1G
+same store add attic --location /mnt/attic
+same store set attic --keep-daily 3
+same store remove attic
+same network add dmz --subnet 192.0.2.0/24
+same network set dmz --dns 192.0.2.53
+same network remove dmz
+run 0 config set group.pair.vms web1,web2 group.pair.keep apart
+same group delete pair
 same notify add --mail twice@example.org
 once 1 notify remove twice@example.org
 same fence add adler --agent fence_apc --ip 192.0.2.9 --plug 3
@@ -168,6 +176,7 @@ same balance
 again fence falke off
 same failover falke
 same fence falke on
+same fence remove falke
 run 0 replicate db2
 same failback falke
 same evacuate falke

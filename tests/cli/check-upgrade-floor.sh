@@ -52,6 +52,6 @@ deck 0 c ha enable --yes
 [ -s "$(settings beta .revision)" ] || fail 'the set-up is incomplete'
 
 round='the guard of 0.5.0 changes only to a program that answers this'
-on alpha 0 check-config
+on alpha 0 config check
 says out .
 exit $bad

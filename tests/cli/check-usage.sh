@@ -30,7 +30,7 @@ wrong 'xendeck backup restore web1' restore web1
 wrong 'xendeck unprotect' protect mail --backup none
 wrong 'or --every for the replica' protect web1 --interval 10s
 wrong 'without a HOST, it updates all' host update adler --all
-wrong "expected one VM, but 'http' follows" checks add web1 http
+wrong "unexpected argument 'http'" checks add web1 http
 wrong 'is longer than' info "$(printf %09000d 0)"
 
 expect 1 --demo reboot adler
@@ -51,12 +51,12 @@ says err '^xendeck: web1 is running .*--stop'
 expect 0 --demo create -t debian12 web9 --type PVH --dry-run
 expect 0 --demo create -t debian12 web9 --ram 1G --ip=192.0.2.9/24 --dry-run
 expect 0 --demo backup schedule web1 weekly --dry-run
-expect 0 --demo rule add apart web1 db2 --dry-run
+expect 0 --demo rule add web1 --apart db2 --dry-run
 expect 0 --demo migrate web1 --to=falke -l --dry-run
 
 # A required option has no brackets.
 for usage in 'backup get --to' 'backup extract --to' 'backup settings --to' 'backup delete --backup' \
-    'def copy --from' 'def copy --to' 'replica choose --on' 'fence add --agent' 'notify --test'; do
+    'def copy --from' 'def copy --to' 'replica choose --on' 'fence add --agent' ; do
 	# shellcheck disable=SC2086
 	expect 0 ${usage% *} --help
 	says out "^usage: .* ${usage##* } "

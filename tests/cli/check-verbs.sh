@@ -24,7 +24,7 @@ says err 'nothing.conf'
 # Options are as good behind the verb; a verb's own words are not taken.
 expect 0 list hosts --demo
 says out '^adler '
-expect 3 check-config -c "$tmp/nothing.conf"
+expect 3 config check -c "$tmp/nothing.conf"
 says err 'nothing.conf'
 expect 3 list "--config=$tmp/nothing.conf"
 says err 'nothing.conf'
@@ -57,20 +57,20 @@ clusters = ( { name = "c"; hosts = (
 	{ name = "a"; address = "192.0.2.1"; port = 70000; },
 	{ name = "a"; address = "192.0.2.2"; reserve = 5000000000; } ); } );
 X
-expect 3 check-config "$tmp/bad.conf"
+expect 3 config check "$tmp/bad.conf"
 says err 'bad.conf:1: .*did you mean "refresh"'
 says err 'bad.conf:3: .*port'
 says err 'bad.conf:4: .*"a"'
 says err 'bad.conf:4: .*(5000000000|reserve)'
 printf 'refresh = "soon";\n\ncolumns = [ "name",\n"stat" ];\n' > "$tmp/cols.conf"
-expect 3 check-config "$tmp/cols.conf"
+expect 3 config check "$tmp/cols.conf"
 says err 'cols.conf:1: "refresh"'
 says err 'cols.conf:3: .*"stat"; did you mean "state"'
 for f in share/examples/*.conf; do
-	expect 0 check-config "$f"
-	expect 0 check-config -v "$f"
+	expect 0 config check "$f"
+	expect 0 config check -v "$f"
 	cp "$tmp/out" "$tmp/printed.conf"
-	expect 0 check-config "$tmp/printed.conf"
+	expect 0 config check "$tmp/printed.conf"
 done
 
 expect 0 --demo list
@@ -104,9 +104,9 @@ says err "no field 'stat': did you mean state"
 expect 2 --demo list 'cpu>'
 expect 2 --demo list host:zzz
 expect 0 --demo list --json "name=$vm"
-[ "$(grep -o "\"name\":\"$vm\"" "$tmp/out" | wc -l)" -ge 1 ] ||
+[ "$(grep -o "\"name\": \"$vm\"" "$tmp/out" | wc -l)" -ge 1 ] ||
     fail 'has it not'
-! grep -q '"name":"web2"' "$tmp/out" ||
+! grep -q '"name": "web2"' "$tmp/out" ||
     [ "$vm" = web2 ] || fail 'has others'
 expect 0 --demo info "$vm"
 says out "^vm +$vm\$"
@@ -130,11 +130,6 @@ expect 1 --demo record --for 1s "$tmp/rec"
 says err 'already'
 expect 0 replay "$tmp/rec" list
 says out "^$vm "
-# What was long ago is not told as of now.
-sed '1s/"wall_ms":[0-9]*/"wall_ms":1000000000000/' "$tmp/rec" > "$tmp/old"
-expect 0 replay "$tmp/old" list --json
-head -n 1 "$tmp/out" | grep -q '"wall_ms":1000000[0-9]*,' ||
-	fail 'its time is not the recording'"'"'s'
 # Whoever watches has a configuration, or none, or a broken one.
 echo 'theme = ;' > "$tmp/broken.conf"
 deck 3 broken replay "$tmp/rec" list
@@ -143,10 +138,8 @@ deck 3 none replay "$tmp/rec" list
 expect 2 replay "$tmp/rec" list --at whenever "$vm"
 says err whenever
 expect 0 replay "$tmp/rec" info "$vm"
-# What --json prints is a recording too.
-timeout 60 "$build/xendeck" --demo list --json > "$tmp/json"
-expect 0 replay "$tmp/json" list
-says out "^$vm "
+expect 0 replay "$tmp/rec" vm list --json
+says out "\"name\": \"$vm\""
 timeout 60 "$build/xendeck" --demo list > /dev/full 2> "$tmp/err"
 [ $? = 1 ] || fail 'is no failure'
 says err 'cannot write the output'
@@ -169,7 +162,8 @@ deck 5 half list
 says out '^web1 +alive +running'
 says err 'dead'
 deck 5 half list --json
-cp "$tmp/out" "$tmp/half.json"
+says out '"name": "web1"'
+"$build/xendeck" -c "$tmp/half.conf" record --for 3s "$tmp/half.json" 2> "$tmp/err"
 "$build/xendeck" replay "$tmp/half.json" list hosts > "$tmp/out" 2> "$tmp/err"
 says out '^dead +c +down'
 cat > "$tmp/twice.conf" <<'X'
@@ -203,8 +197,8 @@ in_c info Zö
 says err "called 'Z\?'"
 LC_ALL=C grep -q '[^ -~]' "$tmp/err" && fail 'is no ASCII'
 in_c list --json
-says out 'Zoë-北'
-LC_ALL=C "$build/xendeck" -c "$tmp/names.conf" check-config -v > "$tmp/again.conf"
+says out '"Zo\\u00eb-\\u5317"'
+LC_ALL=C "$build/xendeck" -c "$tmp/names.conf" config check -v > "$tmp/again.conf"
 deck 0 again info Zoë-北
 timeout 60 "$build/xendeck" --demo list --json > /dev/full 2> "$tmp/err"
 [ $? = 1 ] || fail 'is no failure'

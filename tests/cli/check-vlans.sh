@@ -16,7 +16,7 @@ tagged() { # VM BRIDGE.TAG
 }
 
 everywhere shop
-deck 0 c config network dmz --vlan 10
+deck 0 c network add dmz --vlan 10
 deck 0 c set shop --add-nic dmz
 tagged shop xenbr0.10
 for h in alpha beta; do [ -x "$tmp/$h/$script" ] || fail "$h has no script"; done
@@ -67,7 +67,7 @@ deck 4 c start shop --on beta --dry-run
 says err 'beta is not prepared for VLANs'
 deck 0 c start shop --on alpha
 for untagged in bridge=xenbr0,vlan=10 vlan=10,script=vif-bridge; do
-	deck 2 c nic-attach shop "$untagged"
+	deck 2 c nic attach shop "$untagged"
 	says err 'ignores vlan='
 done
 deck 1 c plan down alpha
@@ -120,7 +120,7 @@ says out 'xenbr0 filters VLANs'
 
 round='only a replica tells of the VLAN'
 rm "$tmp"/*/$script
-deck 0 c config network dmz --vlan 0 --yes
+deck 0 c network add dmz --vlan 0 --yes
 add 0 beta --dry-run
 lacks out VLAN
 mkdir -p "$tmp/beta/copies"

@@ -114,5 +114,5 @@ ends 0
 [ "$(cat "$tmp/own")" = "$port win one" ] ||
     fail "its own viewer: $(cat "$tmp/own")"
 conf 'vnc_viewer = "vncviewer {display}";'
-refuses 3 'vnc_viewer.*not one of \{port\}' check-config
+refuses 3 'vnc_viewer.*not one of \{port\}' config check
 exit $bad

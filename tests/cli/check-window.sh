@@ -34,26 +34,26 @@ conf open "$(at '-1 hour')-$(at '+1 hour')" cs2
 conf moved "$opens-$(at '+3 hours')" cs1
 conf wrong "Mon-Fri 22:00-22:00" cs1
 
-deck 3 wrong check-config
+deck 3 wrong config check
 says err 'wrong.conf:1: move_window of cluster "prod": .* it never opens'
 deck 3 wrong plan balance
 
 # Not now, and when.
-deck 1 shut return cs1 --yes
+deck 1 shut failback cs1 --yes
 says out 'migrate free from cs2 to cs1'
 says out "db .*stays for now: may be moved from $opens on$"
 says out 'free is no longer paused on cs1'
 lacks out 'db is no longer paused'
-deck 1 shut plan return cs1 --json
+deck 1 shut plan failback cs1 --json
 says out "\"why\": \"may be moved from $opens on\""
 deck 0 shut balance --dry-run
 says out 'migrate free .*balances hosts'
 says out "(web|mail) .*stays for now: may be moved from $opens on$"
-TZ=$(zone 14) deck 0 shut plan return cs1
+TZ=$(zone 14) deck 0 shut plan failback cs1
 says out 'migrate db from cs2 to cs1'
 
 # A plan of when it was open.
-deck 0 open plan return cs1 -o "$tmp/return.plan"
+deck 0 open plan failback cs1 -o "$tmp/return.plan"
 says out 'migrate db from cs2 to cs1'
 deck 4 shut apply "$tmp/return.plan" --yes
 says err "comes too early: db may be moved from $opens on"
@@ -68,6 +68,6 @@ deck 0 moved maintenance cs1 on --yes
 says out 'web is no longer paused on cs2'
 deck 1 shut maintenance cs1 off --yes
 says out "web .*stays for now: may be moved from $opens on$"
-deck 0 open return cs1 --dry-run
+deck 0 open failback cs1 --dry-run
 says out 'migrate web from cs2 to cs1.* it returns to cs1'
 exit $bad

@@ -20,8 +20,8 @@ c_strings() { # FOLDER...
 }
 
 name='strings in the source'
-# The exceptions are three aliases and a record type of the recording format.
-c_strings core backends tui | grep -vxE '"(swear|plan-anew|--sworn|oath)"' > "$tmp/strings"
+# The exceptions are two aliases and a record type of the recording format.
+c_strings core backends tui | grep -vxE '"(swear|plan-anew|oath)"' > "$tmp/strings"
 grep -q 'to confirm that it is powered off' "$tmp/strings" || fail 'none found'
 plain "$tmp/strings"
 ! grep -E -e '--sworn|sworn to' "$tmp/strings" || fail 'expected --confirm-down'
@@ -69,9 +69,9 @@ bind_key() { # ACTION KEY
 for action in confirm-down swear replan plan-anew; do
 	round=$action
 	bind_key $action F12
-	deck 0 keys check-config
+	deck 0 keys config check
 	bind_key $action Enter
-	deck 3 keys check-config
+	deck 3 keys config check
 	says err "\"$action\" cannot have Enter"
 done
 exit $bad

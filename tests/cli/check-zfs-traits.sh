@@ -29,7 +29,7 @@ says err 'would reserve 46G more.*run on alpha: zfs set refreservation=none tank
 source_has 500 >"$tmp/alpha/rows"
 deck 0 c replicate db --to beta --dry-run
 says out 'pool tank, without its reserved space'
-for command in 'replicate db --to beta' 'protect db --replica beta' 'relocate db --to beta --pool tank'; do
+for command in 'replicate db --to beta' 'protect db --replica beta' 'move db --to beta --pool tank'; do
 	read -ra words <<<"$command"
 	deck 4 c "${words[@]}" --yes --dry-run
 	says err 'Risk: .*root would lose its encryption in the pool tank on beta'
@@ -37,7 +37,7 @@ for command in 'replicate db --to beta' 'protect db --replica beta' 'relocate db
 	deck 0 c "${words[@]}" --yes --dry-run --no-encrypt
 done
 tank 0 900 aes-256-gcm >"$tmp/beta/rows"
-deck 0 c relocate db --to beta --pool tank --dry-run --verbose
+deck 0 c move db --to beta --pool tank --dry-run --verbose
 says out 'in pool tank, without its reserved space'
 says out 'thin=65536'
 lacks err Risk

@@ -1,6 +1,6 @@
 #!/bin/bash
 # During a hold, guard's host freezes with its power on. Nothing may be fenced
-# until guard resume; after that the VM must fail over. A hold succeeds only
+# until ha resume; after that the VM must fail over. A hold succeeds only
 # when the peer knows of it.
 # shellcheck source=tests/cluster/rig.sh
 . "$(dirname "$0")/rig.sh"
@@ -25,7 +25,7 @@ must wait_for 120 knows_hold beta
 say 'the next command may pull a cable'
 must deck ha resume
 not knows_hold beta || fail 'beta still holds'
-must deck guard hold
+must deck ha hold
 knows_hold beta || unsafe 'beta does not know of the hold'
 
 cable down alpha
@@ -34,7 +34,7 @@ sleep 150 # more than twice the time of a failover
 nobody_fenced || unsafe 'a host was fenced during the hold'
 runs_only web alpha || fail 'web started during the hold'
 
-must deck guard resume
+must deck ha resume
 wait_for 300 runs web beta || fail 'no failover'
 ! is_on alpha || fail 'alpha still has power'
 finish

@@ -43,7 +43,7 @@ grep -qaF "$(on laptop cut -d ' ' -f 2 .ssh/id_ed25519.pub)" "$R"/*/vg0/two-seed
 say 'results'
 must on "$guard" mount -t tmpfs none /srv
 must on "$guard" mkdir /srv/store
-must deck config store attic --location /srv/store --yes
+must deck store add attic --location /srv/store --yes
 must deck backup create web --store attic --yes
 deck backup extract web --store attic --to web.img
 on laptop cat web.img | cmp - "$R/alpha/vg0/web" || fail 'the image differs'

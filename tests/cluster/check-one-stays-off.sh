@@ -8,7 +8,7 @@ cluster_more='boot_grace = "30 s";'
 boot alpha beta
 vm web alpha
 enable_ha
-must deck guard hold
+must deck ha hold
 must knows_hold beta
 
 cable down alpha
@@ -22,6 +22,6 @@ sleep 70 # twice what a host that is off would get
 power_off alpha
 wait_for 200 has_guard beta || fail 'no guard'
 nobody_fenced || unsafe 'a device was switched during the hold'
-must deck guard resume
+must deck ha resume
 wait_for 300 runs_only web beta || fail 'web stays down'
 finish

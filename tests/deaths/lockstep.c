@@ -19,7 +19,8 @@
 #include "core/base/format.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
-#include "tui/call/grammar_read.h"
+#include "tui/call/parse.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 
 enum {
@@ -345,22 +346,15 @@ dispatch(char *line)
 		.demo = true, .pair = true, .sandbox = true
 	};
 	struct words typed = { 0 };
-	struct grammar_reading r;
-	const struct verb *v;
-	char *argv[WORDS + 1] = { NULL };
-	size_t used;
+	struct verb_call call;
 	int status;
 
 	while (*line != '\0')
 		words_append(&typed, str_cut_word(&line));
-	if (grammar_read(&r, verbs, &typed, false, &(struct err){ 0 }) != 0 ||
-	    (v = grammar_read_command(&r, verbs, &used)) == NULL ||
-	    r.line.n > WORDS)
+	if (parse_line(&call, nouns, &typed, NULL) != 0)
 		errx(1, "there is no such command");
-	memcpy(argv, r.line.v, r.line.n * sizeof *argv);
-	status =
-	    verb_dispatch(v, &ctx, (int)(r.line.n + 1 - used), argv + used - 1);
-	grammar_read_free(&r);
+	status = verb_dispatch(&ctx, &call);
+	verb_call_free(&call);
 	words_free(&typed);
 	return status;
 }

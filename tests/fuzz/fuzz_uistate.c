@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 #include "tui/console/app.h"
 #include "tui/console/uistate.h"
@@ -30,7 +31,7 @@ open_world(struct world *w)
 		conf_add_host(&w->conf)->name = x_strdup(names[i]);
 	conf_add_cluster(&w->conf)->name = x_strdup("lab");
 	w->model = model_new(&w->conf);
-	app_init(&w->app, w->model, verbs);
+	app_init(&w->app, w->model, nouns);
 }
 
 static void

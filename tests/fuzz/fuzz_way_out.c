@@ -9,13 +9,25 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t n);
 
+static int
+run(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	(void)ctx;
+	(void)call;
+	return 0;
+}
+
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t n)
 {
-	static const struct verb verb = {
-		.name = "do", .args = "WORD...", .raw = true
-	};
-	static const struct verb *const table[] = { &verb, NULL };
+	static const struct verb verb = { .name = "do",
+		.operands = { { "WORD", .type = IS_REPEATED } },
+		.run = run,
+		.raw = true,
+		.spawn = SPAWN_OUTPUT };
+	static const struct verb *const commands[] = { &verb, NULL };
+	static const struct noun noun = { .commands = commands };
+	static const struct noun *const table[] = { &noun, NULL };
 	char *text = x_strndup((const char *)data, n);
 	struct verb_call call = { .verb = NULL };
 	struct way_out way;

@@ -1,13 +1,13 @@
 #!/bin/bash
 # A folder may call only the folders above it in share/doc/internals/architecture.md.
-# tui/cli has the table of the commands in tui/cmd, which call it and each other.
+# tui/cli has the list of the nouns in tui/cmd, which call it and each other.
 # The calls come from the symbols of the object files.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-order=$(sed -nE 's,^\| `((core|backends|tui)/[a-z/]+)` .*,\1,p' share/doc/internals/architecture.md)
+order=$(sed -nE 's,^\| `((core|backends|tui)/[a-zA-Z/]+)` .*,\1,p'  share/doc/internals/architecture.md)
 sources=$(find core backends tui -name '*.[ch]')
 
-diff <(sort <<< "$order") <(xargs dirname <<< "$sources" | sort -u) ||
+diff <(sort <<< "$order") <(xargs dirname <<< "$sources" | sed 's,^tui/cmd/.*,tui/cmd/NOUN,' | sort -u) ||
     { echo "the folders in architecture.md (<) differ from the tree (>)"; exit 1; }
 
 cd "${XENDECK_BUILD:?}"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# An encrypted store on a server that is set up by the recipe of config store. Source it
+# An encrypted store on a server that is set up by the recipe of store add. Source it
 # after thin.sh. OTHER_BORG=PROGRAM names another borg for both ends: see CONTRIBUTING.md.
 if [ -n "${OTHER_BORG:-}" ]; then
 	mkdir "$tmp/other-borg"
@@ -32,7 +32,7 @@ run_cron() { on_day "$1" "$cron" || fail "the script fails on day $1"; }
 follow_recipe() { # SETTINGS of the rule
 	configure "backups = ( { match = \"db\"; every = \"daily\"; exclude = [ \"xvdb\" ]; $1 } );"
 	deck 0 c config set storage.backup_store "$url" --yes
-	deck 0 c config store main
+	deck 0 c store add main
 	forced=$(sed -n 's/^restrict,command="\(.*\)" .*/\1/p' "$tmp/out")
 	cron=$(sed -n 's|^[0-9 *]* root /usr/local/sbin/||p' "$tmp/out")
 	force "exec $forced"

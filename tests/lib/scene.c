@@ -21,6 +21,7 @@
 #include "core/jobs/maintenance.h"
 #include "core/planner/reorg_plan.h"
 #include "tests/lib/answers.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 #include "tui/console/app_forecast.h"
 #include "tui/term/input.h"
@@ -395,7 +396,7 @@ open_conf(struct scene *s)
 	s->model = model_new(&s->conf);
 	s->now = (struct mono){ 1000000000000 };
 	s->wall_ms = 1790000000000; /* 2026-09-21 14:13:20 UTC */
-	app_init(&s->app, s->model, verbs);
+	app_init(&s->app, s->model, nouns);
 	s->alarms = alarms_new(&s->conf);
 	s->app.alarms = s->alarms;
 	s->app.probes = &s->probes;

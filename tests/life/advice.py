@@ -3,7 +3,7 @@ import re
 
 # Only commands that fix something. Others, such as "xendeck history", just explain.
 COMMANDS = ("start", "stop", "kill", "unpause", "repair", "volume repair", "volume delete", "replicate",
-            "replica delete", "replica choose", "relocate", "failover", "delete", "purge", "set", "def copy", "snapshot delete",
+            "replica delete", "replica choose", "failover", "delete", "purge", "set", "def copy", "snapshot delete",
             "autostart disable", "autostart enable")
 REPORTS = ("alarms", "doctor")
 TAKE_NO_NAME = ("volume repair",)

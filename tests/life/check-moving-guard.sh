@@ -28,7 +28,7 @@ sed -i "s|^nonsense|actions = ( { type = \"script\"; command = \"$(settings alph
 both_have actions
 
 round='a hold follows guard, and stops Pacemaker'
-on beta 0 guard hold
+on beta 0 ha hold
 says out 'beta: confirm the hold: done'
 reaches beta "ready WHERE alarm GLOB '*hold*' AND until_ms"
 ! pacemaker_fences beta alpha || fail 'alpha is fenced'
@@ -41,7 +41,7 @@ touch "$tmp/alpha/cut"
 ! pacemaker_fences beta alpha || fail 'alpha is fenced'
 says err 'HA is on hold'
 rm "$tmp/alpha/cut"
-! ssh -n beta env XENDECK_FORWARDED_BY=host xendeck guard resume 2>"$tmp/err" || fail 'a second journal acts'
+! ssh -n beta env XENDECK_FORWARDED_BY=host xendeck ha resume 2>"$tmp/err" || fail 'a second journal acts'
 says err 'guard runs on another host'
 on beta 1 ha-node guard
 says err 'guard runs on alpha already'
@@ -53,7 +53,7 @@ round='what is decided without guard reaches the next one'
 ranks=$(cat "$tmp"/*/state/xendeck/*-ha-rank)
 deck 0 c reboot db --dry-run
 [ "$(cat "$tmp"/*/state/xendeck/*-ha-rank)" = "$ranks" ] || fail 'a dry run has begun a term'
-deck 0 c guard resume
+deck 0 c ha resume
 deck 0 c maintenance beta on --yes
 echo '# here' >>"$(settings alpha)"
 echo '# there' >>"$(settings beta)"

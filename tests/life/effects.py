@@ -139,7 +139,7 @@ def rollback(truth, vm, result):
 
 def snapshot_delete(truth, vm, result):
     if result.ok:
-        vm.snapshots.pop(result.args[2], None)
+        vm.snapshots.pop(result.args[3], None)
 
 
 def backup(truth, vm, result):
@@ -249,13 +249,12 @@ EFFECTS = {
     "replica delete": forget_replicas,
     "replica choose": choose,
     "move": forget_replicas,
-    "relocate": forget_replicas,
     "migrate": forget_replicas,
     "set": change,
     "rename": rename,
     "snapshot": snapshot,
     "rollback": rollback,
-    "snapshot-delete": snapshot_delete,
+    "snapshot delete": snapshot_delete,
     "backup create": backup,
     "backup restore": restore,
     "rewind": rewind,

@@ -95,7 +95,7 @@ def overflow(walk, vm):
     domain = walk.truth.domain(vm)
     result = walk.xendeck("rollback", vm.name, label, "--stop", "--yes")
     require(not result.ok and walk.truth.domain(vm) == domain, f"the rollback to {label} was not refused in time")
-    walk.insist("snapshot-delete", vm.name, label, "--yes")
+    walk.insist("snapshot", "delete", vm.name, label, "--yes")
 
 
 def restore_without_room(walk, vm):

@@ -130,7 +130,12 @@ WORDS = {
 
 def command(line):
     def run(walk, vm):
-        args = [WORDS[word[1:]](walk, vm) if word[0] == "$" else word for word in line.split()]
+        args = []
+        for word in line.split():
+            if word == "$there":  # the pool of the host after --to
+                args.append(pool_of(next(host for host in walk.world.hosts if host.name == args[-2])))
+            else:
+                args.append(WORDS[word[1:]](walk, vm) if word[0] == "$" else word)
         return walk.xendeck(*args)
     return run
 
@@ -183,7 +188,7 @@ def create(walk, _=None, shared=None):
         shared = walk.random.random() < 0.3
     stays_off = ["--no-start"] if walk.world.dead_hosts() else []
     return walk.xendeck("create", free_name(walk, None), "--image", str(walk.world.top / "empty.img"),
-                        "--setup", "none", "--type", "hvm", "--memory", "128M",
+                        "--setup", "none", "--keep-identity", "--type", "hvm", "--memory", "128M",
                         "--disk", "4M" if shared else "4M,4M", "--on", host.name,
                         "--pool", "nas" if shared else pool_of(host), *stays_off, "--yes")
 
@@ -479,7 +484,7 @@ OPERATIONS = [
     (1, living, command("move $vm --to $other --yes")),
     (1, running, command("move $vm --to $other --with-disks --yes")),
     (1, stopped, command("move $vm --to $other --with-disks --yes")),
-    (3, stopped, command("relocate $vm --to $other --yes")),
+    (3, stopped, command("move $vm --to $other --pool $there --yes")),
     (1, living, command("move $vm --pool $pool --yes")),
     (24, unprotected, command("replicate $vm --to $other")),
     (5, local, command("replicate $vm --to $other")),
@@ -503,7 +508,7 @@ OPERATIONS = [
     (2, living, command("snapshot $vm $label --yes")),
     (3, snapshotted, while_stopped("rollback $vm $snapshot --yes")),
     (1, snapshotted, command("rollback $vm $snapshot --stop --yes")),
-    (1, snapshotted, command("snapshot-delete $vm $snapshot --yes")),
+    (1, snapshotted, command("snapshot delete $vm $snapshot --yes")),
     (1, living, clone),
     (1, running, must_back_up("--yes")),
     (6, has_stray, must_back_up("--yes")),
@@ -533,7 +538,7 @@ OPERATIONS = [
     (3, local, breaking("replicate $vm --to $other")),
     (3, living, breaking("migrate $vm --to $other --with-disks --yes", "set $vm --add-disk 4M --yes",
                          "snapshot $vm $label --yes", "rename $vm $name --yes", "move $vm --pool $pool --yes")),
-    (2, stopped, breaking("delete $vm --yes", "relocate $vm --to $other --yes")),
+    (2, stopped, breaking("delete $vm --yes", "move $vm --to $other --pool $there --yes")),
     (3, orphaned, breaking("start $vm --on $host --confirm-down $vm --yes")),
     (2, running, stop_and_start_cluster),
     (2, None, host_dies),

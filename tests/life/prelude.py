@@ -51,7 +51,7 @@ def create(walk, name):
     host = walk.random.choice(walk.world.hosts)
     remedies.obey(walk, "create", name, "--image", str(walk.world.top / "empty.img"), "--setup", "none",
                   "--type", "hvm", "--memory", "128M", "--disk", walk.random.choice(("4M", "4M", "4M", "4M,4M")),
-                  "--on", host.name, "--pool", pool_of(host))
+                  "--on", host.name, "--pool", pool_of(host), "--keep-identity")
     vm = walk.truth.named(name)
     if walk.random.random() < 0.5:
         give_kernel(walk, vm)

@@ -203,7 +203,8 @@ class RewindWalk:
     def begin(self) -> None:
         host = self.world.hosts[0]
         self.xendeck("create", VM, "--image", str(self.world.top / "empty.img"), "--setup", "none", "--type", "hvm",
-                     "--memory", "128M", "--disk", "12M,4M", "--on", host.name, "--pool", f"{host.group}/pool", "--yes")
+                     "--memory", "128M", "--disk", "12M,4M", "--on", host.name, "--pool", f"{host.group}/pool",
+                     "--keep-identity", "--yes")
         for act in (self.write, self.write, self.back_up, self.write, self.trim, self.back_up):
             act()
 

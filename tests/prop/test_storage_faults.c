@@ -23,14 +23,14 @@
 #include "tests/lib/storagerig.h"
 #include "tests/lib/unit.h"
 
-extern const struct verb verb_create, verb_clone, verb_import, verb_relocate,
+extern const struct verb verb_create, verb_clone, verb_import, verb_move_pool,
     verb_delete, verb_undelete, verb_purge, verb_volume_create,
     verb_volume_clone, verb_volume_rename, verb_volume_resize,
     verb_volume_snapshot, verb_volume_rollback, verb_volume_delete,
     verb_template_add, verb_template_delete, verb_backup_create,
     verb_backup_restore, verb_backup_test, verb_backup_keep,
     verb_backup_restore_all, verb_backup_verify, verb_backup_prune,
-    verb_backup_extract, verb_rollback, verb_rewind_undo;
+    verb_backup_extract, verb_snapshot_rollback, verb_rewind_undo;
 
 enum { DISK_BYTES = 64 * 1024, MIB = 1 << 20, STAMP = 32 };
 enum { STORED = 2 };        /* backups before each job; pruning keeps one */
@@ -115,7 +115,7 @@ static const struct kind {
 	    "image.raw new --setup none --pool a --no-start",
 	    .result = { { "a/new-root.img", IMAGE, 0 },
 		{ "etc/new.cfg", OTHER, 0 } } },
-	{ "move", &verb_relocate, "db --pool b",
+	{ "move", &verb_move_pool, "db --pool b",
 	    .result = { { "b/db-root.img", ROOT, 0 },
 		{ "b/db-data.img", DATA, 0 }, { "a/db-root.img", ABSENT, 0 },
 		{ "etc/db.cfg", OTHER, 0 } } },
@@ -161,7 +161,7 @@ static const struct kind {
 	    .result = { { "a/db-root.img", SAVED_ROOT, 0 },
 		{ "a/db-data.img", SAVED_DATA, 0 } },
 	    .traits = READS_STORE },
-	{ "rollback", &verb_rollback, "db old",
+	{ "rollback", &verb_snapshot_rollback, "db old",
 	    .result = { { "a/db-root.img", SAVED_ROOT, 0 },
 		{ "a/db-data.img", SAVED_DATA, 0 } },
 	    .traits = HAS_PAST },

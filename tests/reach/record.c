@@ -3,7 +3,6 @@
  * between these functions and their callers. */
 #include <fcntl.h>
 #include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "backends/task/taskexec.h"
@@ -33,17 +32,12 @@ note(const char *kind, const char *name)
 }
 
 int
-noting_verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
-    char **argv)
+noting_verb_dispatch(const struct verb_ctx *ctx, struct verb_call *call)
 {
-	bool dry = false;
-	int rc;
+	int rc = real_verb_dispatch(ctx, call);
 
-	for (int i = 1; i < argc; i++)
-		dry |= strcmp(argv[i], "--dry-run") == 0;
-	rc = real_verb_dispatch(v, ctx, argc, argv);
-	if (!dry && (rc == 0 || rc == ERR_ALARM))
-		note("command", v->name);
+	if (!verb_call_flag(call, "--dry-run") && (rc == 0 || rc == ERR_ALARM))
+		note("command", call->verb->name);
 	return rc;
 }
 

@@ -355,7 +355,7 @@ options_are_taken(void **state)
 	    "'--cold'");
 	scene_command(&s, "shutdown web1 --timeout 9s", "does not wait");
 	scene_command(&s, "migrate web1 --to nowhere", "There is no host 'nowhere'");
-	scene_command(&s, "start web1 --sworn web2", "--confirm-down needs the "
+	scene_command(&s, "start web1 --confirm-down web2", "--confirm-down needs the "
 	    "VM's name: web1");
 	assert_null(s.app.fx.plan);
 }

@@ -206,7 +206,7 @@ shows_what_verbs_tell(void **state)
 	scene_press(&s, "<Esc>");
 	run("info web1");
 	assert_int_equal(view(), VIEW_OUTPUT);
-	assert_true(scene_shows(&s, "info web1, as of 14:14:20"));
+	assert_true(scene_shows(&s, "show web1, as of 14:14:20"));
 	assert_true(scene_shows(&s, "memory-max     2097152 KiB"));
 	run("list hosts gam");
 	assert_int_equal(s.app.ui.nlayers, 2); /* in its place */
@@ -389,10 +389,10 @@ any_line(void **state)
 	char line[700];
 
 	(void)state;
-	for (size_t i = 0; s.app.verbs[i] != NULL; i++)
+	FOR_EACH_VERB (v, s.app.nouns)
 		for (size_t n = 0; n < sizeof line; n += 99) {
 			size_t k = (size_t)snprintf(line, sizeof line, "%s ",
-			    s.app.verbs[i]->name);
+			    v->name);
 
 			memset(line + k, 'x', sizeof line - k);
 			line[n > k ? n : k] = '\0';
@@ -467,6 +467,21 @@ refusals_outlast_routine_news(void **state)
 	assert_string_equal(s.app.ui.msg, "web1 is backed up");
 }
 
+static void
+marks_are_the_operands(void **state)
+{
+	(void)state;
+	scene_define_all(&s);
+	scene_pass(&s, 2, 0xf);
+	scene_press(&s, "/web1 or ns1<Enter>*<Esc>");
+	assert_int_equal(s.app.ui.marks.n, 2);
+	run("autostart disable");
+	assert_true(scene_shows(&s, "2 VMs"));
+	scene_press(&s, "<Esc>");
+	run("set --max-vcpus 16");
+	assert_true(scene_shows(&s, "2 VMs"));
+}
+
 int
 main(void)
 {
@@ -484,6 +499,7 @@ main(void)
 		TEST(reconnects),
 		TEST(says_what_was_meant),
 		TEST(settings_are_changed),
+		TEST(marks_are_the_operands),
 		TEST(completes),
 		TEST(remembers),
 		TEST(pastes),

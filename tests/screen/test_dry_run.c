@@ -56,11 +56,11 @@ no_command_acts(void **state)
 	(void)state;
 	scene_free(&s);
 	scene_init_demo(&s);
-	for (const struct verb *const *v = s.app.verbs; *v != NULL; v++) {
-		if (!verb_is_public(*v))
+	FOR_EACH_VERB (v, s.app.nouns) {
+		if (!verb_is_public(v))
 			continue;
-		check((*v)->name);
-		for (const char *e = (*v)->examples; e != NULL;
+		check(v->name);
+		for (const char *e = v->examples; e != NULL;
 		     e = strchr(e, '\n')) {
 			e += *e == '\n';
 			check(e);

@@ -122,16 +122,16 @@ form_edits_the_saved_partners(void **state)
 {
 	(void)state;
 	simulate_rules();
-	scene_press(&s, ":config vm ns1<Enter>");
+	scene_press(&s, ":rule set ns1<Enter>");
 	assert_true(scene_shows(&s, "Apart from   ns2"));
 	assert_true(scene_shows(&s, "Nothing to do"));
 	scene_press(&s, "<Down>web");
 	assert_string_equal(verb_call_option(&s.app.ui.form.form.call,
 				"--apart-from"),
 	    "none,web");
-	scene_press(&s, "<Esc>:config vm ns1 ns2<Enter>");
+	scene_press(&s, "<Esc>:rule set ns1 ns2<Enter>");
 	assert_true(scene_shows(&s, "Apart from   each-other"));
-	scene_press(&s, "<Esc>:config vm ns1 web<Enter><Down>ns2");
+	scene_press(&s, "<Esc>:rule set ns1 web<Enter><Down>ns2");
 	assert_string_equal(verb_call_option(&s.app.ui.form.form.call,
 				"--apart-from"),
 	    "ns2");

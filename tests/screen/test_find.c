@@ -10,6 +10,7 @@
 
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 #include "tui/console/uistate.h"
 #include "tui/term/input.h"
@@ -306,7 +307,7 @@ saved_filters_last(void **state)
 	buf_init(&others, 1 << 16);
 	uistate_put(&s.app.ui, s.model, &others, &out);
 	assert_non_null(strstr(out.p, "filter = my own: web or host:beta\n"));
-	app_init(&other, s.model, verbs);
+	app_init(&other, s.model, nouns);
 	assert_int_equal(uistate_take(&other.ui, s.model, out.p, out.len,
 	    &others, note, sizeof note), 0);
 	at = saved_find(&other.ui.saved, "my own");

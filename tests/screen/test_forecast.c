@@ -147,7 +147,7 @@ options_get_the_report(void **state)
 {
 	(void)state;
 	scene_press(&s, ":outlook --json<Enter>");
-	assert_string_equal(s.app.report, "outlook --json");
+	assert_string_equal(s.app.report, "forecast --json");
 }
 
 static void

@@ -337,7 +337,7 @@ EXPECT(alarms_reopened, view() == VIEW_ALARMS && pos() == 0)
 EXPECT(alarm_told, view() == VIEW_OUTPUT && unacked() == was.unacked)
 EXPECT(one_acked, unacked() == was.unacked - 1)
 EXPECT(ack_all_asked, s.app.ui.menu == MENU_ACK_ALL && unacked() == was.unacked)
-EXPECT(alarm_history, strcmp(s.app.report, "alarms history --since 7d") == 0)
+EXPECT(alarm_history, strcmp(s.app.report, "alarm history --since 7d") == 0)
 EXPECT(silence_menu, s.app.ui.menu == MENU_SILENCE)
 EXPECT(went_to_row, view() == VIEW_HOME && (is_selected("mail") ||
     is_selected("gamma")))

@@ -315,40 +315,17 @@ after_the_colon_an_exact_name_wins(void **state)
 	assert_null(selected());
 }
 
-static const struct palette_entry *
-find_entry(const char *action)
-{
-	const struct palette *p = &s.app.ui.palette;
-	char name[GRAMMAR_TEXT];
-
-	for (const struct palette_entry *e = p->all; e < p->all + p->n; e++) {
-		if (e->phrase != NULL)
-			snprintf(name, sizeof name, "%s %s", e->phrase->noun,
-			    e->phrase->verb);
-		if (e->verb != NULL &&
-		    strcmp(e->phrase != NULL ? name : e->verb->name, action) ==
-			0)
-			return e;
-	}
-	return NULL;
-}
-
 static void
 the_tables_name_what_exists(void **state)
 {
 	(void)state;
 	open_on("web1");
-	for (const struct palette_calling *c = palette_callings;
-	     c->action != NULL; c++)
-		if (find_entry(c->action) == NULL)
-			fail_msg("no action is called %s", c->action);
 	for (const struct palette_key *k = palette_keys; k->binding != NULL;
 	     k++)
 		assert_non_null(keymap_named(&s.app.keys, k->binding));
 	for (const struct palette_field *f = palette_fields; f->command != NULL;
 	     f++) {
-		const struct verb *v = grammar_command(s.app.verbs,
-		    &(struct phrase){ .means = f->command });
+		const struct verb *v = noun_command(s.app.nouns, f->command);
 		const struct verb_field *field = v->fields->fields;
 
 		while (field->label != NULL &&
@@ -363,7 +340,7 @@ every_title_finds_its_action(void **state)
 {
 	(void)state;
 	open_on("web1");
-	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
+	FOR_EACH_VERB (p, s.app.nouns) {
 		bool is_found = false;
 
 		if (p->title == NULL)
@@ -374,7 +351,7 @@ every_title_finds_its_action(void **state)
 			const struct palette_entry *e =
 			    palette_hit(&s.app.ui.palette, i);
 
-			is_found |= e != NULL && e->phrase == p;
+			is_found |= e != NULL && e->verb == p;
 		}
 		if (!is_found)
 			fail_msg("\"%s\" is not found", p->title);

@@ -36,7 +36,7 @@ every_remedy_is_a_command(void **state)
 		if (is_manual &&
 		    (line[0] == '\0' || strstr(line, "--help") != NULL))
 			continue;
-		if (remedycall_read(&call, s.app.verbs, line, &err) != 0 ||
+		if (remedycall_read(&call, s.app.nouns, line, &err) != 0 ||
 		    verb_call_operands(&call, &err) != 0)
 			fail_msg("%s: %s", line, err.msg);
 		verb_call_free(&call);
@@ -69,7 +69,7 @@ no_remedy_lacks_an_option(void **state)
 		    strstr(words, "%I") != NULL)
 			continue;
 		remedy_command(line, &r, s.model);
-		if (remedycall_check(s.app.verbs, line, s.model, &err) != 0 &&
+		if (remedycall_check(s.app.nouns, line, s.model, &err) != 0 &&
 		    err.kind == ERR_USAGE)
 			fail_msg("%s: %s", line, err.msg);
 	}
@@ -109,7 +109,7 @@ a_name_stays_one_operand(void **state)
 		pause_vm(names[i]);
 		r = remedy_for(REMEDY_UNPAUSE, names[i]);
 		remedy_command(line, &r, s.model);
-		assert_int_equal(remedycall_read(&call, s.app.verbs, line,
+		assert_int_equal(remedycall_read(&call, s.app.nouns, line,
 				     NULL),
 		    0);
 		assert_ptr_equal(verb_call_vm(&call, s.model, NULL), r.vm);
@@ -125,11 +125,11 @@ the_planner_vets_a_command(void **state)
 	struct err err;
 
 	(void)state;
-	assert_int_equal(remedycall_check(s.app.verbs, "kill web2", s.model,
+	assert_int_equal(remedycall_check(s.app.nouns, "kill web2", s.model,
 			     &err),
 	    0);
 	s.conf.clusters[0].read_only = true;
-	assert_int_equal(remedycall_check(s.app.verbs, "kill web2", s.model,
+	assert_int_equal(remedycall_check(s.app.nouns, "kill web2", s.model,
 			     &err),
 	    -1);
 	assert_non_null(strstr(err.msg, "read"));
@@ -141,14 +141,14 @@ a_failback_needs_a_vm_to_move(void **state)
 	struct err err;
 
 	(void)state;
-	assert_int_equal(remedycall_check(s.app.verbs, "failback alpha",
+	assert_int_equal(remedycall_check(s.app.nouns, "failback alpha",
 			     s.model, &err),
 	    -1);
 	assert_string_equal(err.msg, "no VM would move back");
 	model_maintain(s.model,
 	    &(struct maintenance_record){ s.conf.clusters[0].name, "beta",
 		"web2", .was = "beta", .now = "alpha", .since_ms = 1 });
-	assert_int_equal(remedycall_check(s.app.verbs, "failback beta", s.model,
+	assert_int_equal(remedycall_check(s.app.nouns, "failback beta", s.model,
 			     &err),
 	    0);
 }

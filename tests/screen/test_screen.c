@@ -673,7 +673,7 @@ static const struct shot shots[] = {
 	{ .name = "act-typed-wrong",
 	    .keys = ":web2<Enter>:vcpu-set<Enter><^U>x<Enter>" },
 	{ .name = "act-device", .make = devices,
-	    .keys = ":disk-detach win2022<Enter>" },
+	    .keys = ":disk detach win2022<Enter>" },
 	{ .name = "act-refused", .make = crashed, .keys = ":web2<Enter>d" },
 	{ .name = "act-may-run", .make = may_run, .keys = ":spare<Enter>u" },
 	{ .name = "act-sworn", .make = may_run, .keys = ":spare<Enter>u!sp" },

@@ -18,11 +18,11 @@ static struct scene s;
 static const char shell_only[] = " init guard record replay rehearse watch "
 				 "metrics convert pacemaker export completion ";
 
-/* They change the view, or need a file or a name that no row has. The menu has
- * notify as notify test. */
+/* They change the view, or need a file or a name that no row has. Likewise
+ * the entries of the settings, which tab 8 lists. */
 static const char without_row[] =
     " set filter find save-filter sort help if theme keep stop-time goto speed "
-    "list top run apply notify ";
+    "list top run apply vm list host list pool show ";
 
 static bool
 is_in(const char *list, const struct verb *v)
@@ -39,16 +39,16 @@ every_command_works_on_the_line(void **state)
 	char line[100];
 
 	(void)state;
-	for (const struct verb *const *v = s.app.verbs; *v != NULL; v++) {
-		if ((*v)->help == NULL)
+	FOR_EACH_VERB (v, s.app.nouns) {
+		if (v->help == NULL)
 			continue;
 		scene_press(&s, "<Esc><Esc><Esc>:web1<Enter>");
-		snprintf(line, sizeof line, ":%s<Enter>", (*v)->name);
+		snprintf(line, sizeof line, ":%s<Enter>", v->name);
 		scene_press(&s, line);
 		if (strstr(s.app.ui.msg, "is not a command") != NULL ||
 		    (strstr(s.app.ui.msg, "in a shell") != NULL) !=
-			is_in(shell_only, *v))
-			fail_msg(":%s says \"%s\"", (*v)->name, s.app.ui.msg);
+			is_in(shell_only, v))
+			fail_msg(":%s says \"%s\"", v->name, s.app.ui.msg);
 	}
 }
 
@@ -56,13 +56,14 @@ static void
 every_command_is_in_a_menu(void **state)
 {
 	(void)state;
-	for (const struct verb *const *v = s.app.verbs; *v != NULL; v++) {
-		if ((*v)->help == NULL || is_in(shell_only, *v))
+	FOR_EACH_VERB (v, s.app.nouns) {
+		if (v->help == NULL || is_in(shell_only, v) ||
+		    v->use_of != NULL || v->section != CONF_TOP)
 			continue;
-		if ((*v)->subjects == 0 && !is_in(without_row, *v))
-			fail_msg("no row offers %s", (*v)->name);
-		if ((*v)->key != NULL)
-			assert_non_null(keymap_named(&s.app.keys, (*v)->key));
+		if (v->subjects == 0 && !is_in(without_row, v))
+			fail_msg("no row offers %s", v->name);
+		if (v->key != NULL)
+			assert_non_null(keymap_named(&s.app.keys, v->key));
 	}
 }
 
@@ -89,8 +90,8 @@ menu_of_a_vm_has_the_everyday(void **state)
 	(void)state;
 	scene_press(&s, ":old-mail<Enter>x");
 	assert_offered((const char *const[]){ "start", "create", "clone",
-	    "backup create", "backup restore", "snapshot", "snapshot rollback",
-	    "set", "edit", "delete", NULL });
+	    "backup create", "backup restore", "snapshot create",
+	    "snapshot rollback", "set", "edit", "delete", NULL });
 }
 
 static void
@@ -199,23 +200,26 @@ plan_nothing(struct verb_result *out, const struct verb_call *call,
 static void
 lists_have_menu_and_help(void **state)
 {
-	static const struct verb_option options[] = { { "--on", NULL, "HOST",
-							  "where" },
-		{ "--pool", NULL, "NAME", "in which" }, { .name = NULL } };
-	static const struct verb pools = { .name = "pools",
-		.args = "",
-		.help = "list pools",
-		.list = list_pools };
+	static const struct verb_option options[] = { { "--on", "HOST", IS_HOST,
+							  .help = "where" },
+		{ "--pool", "NAME", IS_POOL, .help = "in which" },
+		{ .name = NULL } };
+	static const struct verb pools = {
+		.name = "pools", .help = "list pools", .list = list_pools
+	};
 	static const struct verb grow = { .name = "grow",
-		.args = "NAME",
+		.operands = { { .name = "NAME" } },
+		.title = "Add a volume",
 		.help = "add a volume",
 		.options = options,
 		.subjects = FOR_POOL,
 		.plan = plan_nothing };
-	static const struct verb *const table[] = { &pools, &grow, NULL };
+	static const struct verb *const commands[] = { &pools, &grow, NULL };
+	static const struct noun noun = { .commands = commands };
+	static const struct noun *const table[] = { &noun, NULL };
 
 	(void)state;
-	s.app.verbs = table;
+	s.app.nouns = table;
 	scene_press(&s, ":pools<Enter>?");
 	assert_true(scene_shows(&s,
 	    "Keys: pools\n +             add a volume"));
@@ -270,7 +274,7 @@ new_and_released_spellings(void **state)
 	scene_command(&s, "stop web1", "Shuts web1 on alpha down");
 	scene_command(&s, "migrate web1 beta --cold", "web1");
 	assert_int_equal(s.app.ui.act.order.action.kind, ACTION_MOVE);
-	scene_command(&s, "return alpha", "Plan: fail back alpha");
+	scene_command(&s, "failback alpha", "Plan: fail back alpha");
 	scene_command(&s, "plan failback beta", "Plan: fail back beta");
 }
 
@@ -282,7 +286,7 @@ near_misses(void **state)
 	scene_press(&s, ":prune");
 	assert_true(scene_shows(&s, ">   Prune old backups"));
 	scene_press(&s, "<Esc>");
-	scene_command(&s, "template frob", "template: list, show, add, delete");
+	scene_command(&s, "template frob", "template: list, add, delete");
 }
 
 static void
@@ -296,7 +300,7 @@ noun_and_verb_work_on_the_line(void **state)
 	scene_press(&s, "<Esc>:web1<Enter>");
 	scene_command(&s, "rule delete", "missing VM");
 	scene_command(&s, "backup frobnicate", "The verbs of backup");
-	scene_command(&s, "disk add web1", "missing SIZE");
+	scene_command(&s, "disk add web1", "Missing SIZE");
 }
 
 static void
@@ -324,19 +328,19 @@ static void
 every_command_keeps_the_contract_for_scripts(void **state)
 {
 	(void)state;
-	for (const struct verb *const *v = s.app.verbs; *v != NULL; v++) {
+	FOR_EACH_VERB (v, s.app.nouns) {
 		static char format[] = "--format=json";
 		struct verb_call call;
 
-		if (!verb_is_public(*v))
+		if (!verb_is_public(v) || v->use_of != NULL)
 			continue;
-		if (verb_has_option(*v, "--yes") !=
-		    verb_has_option(*v, "--if-needed"))
-			fail_msg("%s and --if-needed", (*v)->name);
-		if (verb_call_read(&call, *v, 1, (char *[]){ format }, NULL) !=
+		if (verb_has_option(v, "--yes") !=
+		    verb_has_option(v, "--if-needed"))
+			fail_msg("%s and --if-needed", v->name);
+		if (verb_call_read(&call, v, 1, (char *[]){ format }, NULL) !=
 			0 &&
-		    !is_in(without_json, *v))
-			fail_msg("%s takes no --format json", (*v)->name);
+		    !is_in(without_json, v))
+			fail_msg("%s takes no --format json", v->name);
 		verb_call_free(&call);
 	}
 }

@@ -3,6 +3,7 @@
 
 #include "tests/lib/scene_look.h"
 #include "tests/lib/unit.h"
+#include "tui/call/parse.h"
 #include "tui/session/target.h"
 
 static struct scene s;
@@ -16,8 +17,6 @@ plan_freeze(struct verb_result *out, const struct verb_call *call,
 	struct action a;
 	bool many;
 
-	if (call->args.n != 1)
-		return err_set(err, ERR_USAGE, "expected one VM");
 	if (targets_add(&t, m, call->args.v[0], &many, err) != 0)
 		return -1;
 	action_init(&a, ACTION_PAUSE, t.v[0]);
@@ -35,27 +34,30 @@ fits(const struct vm *vm, const struct model *m)
 }
 
 static const struct verb_option options[] = {
-	{ "--reason", "-r", "TEXT", "why" },
+	{ "--reason", "TEXT", .alias = "-r", .help = "why" },
 	{ .name = NULL },
 };
 static const char *const aliases[] = { "chill", NULL };
 static const struct verb freeze = {
 	.name = "ice freeze",
-	.aliases = aliases,
-	.args = "VM",
+	.also = aliases,
+	.title = "Freeze a VM",
+	.operands = { OPERAND_VM },
 	.options = options,
 	.help = "freeze a VM",
 	.plan = plan_freeze,
 	.subjects = FOR_VM,
 	.fits = fits,
 };
-static const struct verb *const table[] = { &freeze, NULL };
+static const struct verb *const commands[] = { &freeze, NULL };
+static const struct noun noun = { .name = "ice", .commands = commands };
+static const struct noun *const table[] = { &noun, NULL };
 
 static void
 line_confirms_then_runs(void **state)
 {
 	(void)state;
-	s.app.verbs = table;
+	s.app.nouns = table;
 	scene_command(&s, "ice freeze web1 --reason=heat", "Reason: heat");
 	app_key(&s.app, 'd');
 	assert_true(scene_shows(&s, "xl pause"));
@@ -69,11 +71,11 @@ static void
 aliases_and_errors(void **state)
 {
 	(void)state;
-	s.app.verbs = table;
+	s.app.nouns = table;
 	scene_command(&s, "chill web1 --hot", "Unknown option '--hot'");
 	scene_command(&s, "chill web1 -r", "Missing TEXT after --reason");
 	scene_command(&s, "chill web1 --yes=no", "--yes takes no value");
-	scene_command(&s, "chill", "expected one VM");
+	scene_command(&s, "chill", "missing VM");
 	scene_press(&s, "<Esc>");
 	scene_command(&s, "chill -r 'a b' web1", "Reason: a b");
 }
@@ -82,11 +84,11 @@ static void
 menu_and_completion(void **state)
 {
 	(void)state;
-	s.app.verbs = table;
+	s.app.nouns = table;
 	scene_press(&s, ":ice f<Tab>");
 	assert_true(scene_shows(&s, ":ice freeze"));
 	scene_press(&s, "<Esc>:web1<Enter>x");
-	assert_true(scene_shows(&s, "freeze a VM"));
+	assert_true(scene_shows(&s, "Freeze a VM"));
 	scene_press(&s, "<Enter>--rea<Tab>");
 	assert_true(scene_shows(&s, ":ice freeze web1 --reason"));
 }
@@ -94,15 +96,15 @@ menu_and_completion(void **state)
 static void
 shell_words_find_subcommands(void **state)
 {
-	const char *const words[] = { "ice", "freeze", "chill", "web1" };
-	size_t used;
+	char ice[] = "ice", verb[] = "freeze", chill[] = "chill";
+	char *const words[] = { ice, verb, chill };
 
 	(void)state;
-	assert_null(verb_match_words(table, words, 1, &used));
-	assert_ptr_equal(verb_match_words(table, words, 3, &used), &freeze);
-	assert_int_equal(used, 2);
-	assert_ptr_equal(verb_match_words(table, words + 2, 2, &used), &freeze);
-	assert_int_equal(used, 1);
+	assert_null(parse_find(table, words, 1).verb);
+	assert_ptr_equal(parse_find(table, words, 3).verb, &freeze);
+	assert_int_equal(parse_find(table, words, 3).used, 2);
+	assert_ptr_equal(parse_find(table, words + 2, 1).verb, &freeze);
+	assert_int_equal(parse_find(table, words + 2, 1).used, 1);
 }
 
 int

@@ -25,8 +25,8 @@ enum { EFFECT = 600, ROWS = 40 };
 static bool
 is_vm_key(const struct binding *b)
 {
-	for (const struct verb *const *v = s.app.verbs; *v != NULL; v++)
-		if ((*v)->subjects == FOR_VM && str_same((*v)->key, b->name))
+	FOR_EACH_VERB (v, s.app.nouns)
+		if (v->subjects == FOR_VM && str_same(v->key, b->name))
 			return true;
 	return b->cmd == CMD_BACK_UP;
 }

@@ -51,14 +51,13 @@ refusals_are_read(void **state)
 		{ "a is lost\nb runs; first: xendeck stop b",
 		    .kind = WAY_OUT_NONE },
 	};
-	const struct verb *v =
-	    verb_match(s.app.verbs, "snapshot rollback", NULL);
+	const struct verb *v = noun_command(s.app.nouns, "snapshot rollback");
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct way_out way;
 
-		way_out_find(&way, cases[i].refusal, v, s.app.verbs);
+		way_out_find(&way, cases[i].refusal, v, s.app.nouns);
 		if (way.kind != cases[i].kind)
 			fail_msg("%s: kind %d", cases[i].refusal, way.kind);
 		if (way.kind != WAY_OUT_NONE)
@@ -190,17 +189,18 @@ static void
 a_flag_is_offered_once(void **state)
 {
 	static const struct verb_option options[] = {
-		{ "--more", NULL, NULL, "more" }, { .name = NULL }
+		{ "--more", .help = "more" }, { .name = NULL }
 	};
 	static const struct verb fussy = { .name = "fussy",
-		.args = "",
 		.help = "refuse",
 		.options = options,
 		.plan = plan_fussy };
-	static const struct verb *const table[] = { &fussy, NULL };
+	static const struct verb *const commands[] = { &fussy, NULL };
+	static const struct noun noun = { .commands = commands };
+	static const struct noun *const table[] = { &noun, NULL };
 
 	(void)state;
-	s.app.verbs = table;
+	s.app.nouns = table;
 	scene_press(&s, ":fussy<Enter>");
 	SHOWS("Enter adds --more");
 	scene_press(&s, "<Enter>");

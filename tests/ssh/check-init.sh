@@ -27,11 +27,11 @@ PATH=$tmp/path:$PATH
 host=$(id -un)@127.0.0.1:$port conf=$XDG_CONFIG_HOME/xendeck/xendeck.conf
 
 for list in '' 'a,' 'a";b' -x a:0 a:70000 @a a,a "$(printf '%0300d' 1)" "$(seq -s, -f h%g 300)"; do
-	expect 2 -H "$list" check-config
+	expect 2 -H "$list" config check
 	one_sentence
 done
 expect 2 -H a --demo list
-expect 0 -H 'ops@a,b:2222,[2001:db8::1]:22' check-config -v
+expect 0 -H 'ops@a,b:2222,[2001:db8::1]:22' config check -v
 [ "$(grep -c 'user = "ops"' "$tmp/out")" = 3 ] || fail 'the user does not carry over'
 says out 'address = "2001:db8::1"'
 
@@ -53,6 +53,6 @@ echo '# mine' >> "$conf"
 expect 1 init "$host"
 grep -q mine "$conf" || fail 'replaced the configuration'
 sed -Ei 's/# ([a-z_]+ = [(t])/\1/' "$conf"
-expect 0 check-config -v
+expect 0 config check -v
 says out 'backups = '
 exit $bad

@@ -74,7 +74,7 @@ keys ':update --cluster berlin' Enter
 wait_for 'Type berlin'
 keys Escape
 wait_gone 'Type berlin'
-keys ':guard hold lab --yes' Enter # or guard would fail spatz over
+keys ':ha hold lab --yes' Enter # or guard would fail spatz over
 wait_for 'hosts 6/6 +HA on hold'
 keys ':fence spatz off --yes' Enter
 keys :spatz Enter
@@ -92,7 +92,7 @@ echo 'nonsense = 1;' >>"$work/conf"
 wait_for 'Keeping the old settings'
 sed -i /nonsense/d "$work/conf"
 wait_for 'settings are in effect'
-keys ':config host b --address 127.0.0.1 --port 1'
+keys ':host set b --address 127.0.0.1 --port 1'
 confirm 'Add the host b'
 wait_for 'hosts 1/2'
 quit_after_jobs q

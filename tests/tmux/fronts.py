@@ -23,7 +23,7 @@ VALUES = {"HOST": "falke", "VM": "web1", "SIZE": "2G", "TIME": "90s", "INTERVAL"
           "--cluster": "lab", "--pool": "vgs", "--at": "03:00", "--option": "lanplus=1", "--address": "192.0.2.9/24"}
 # The console would ask for the file, and only its demo has a guard.
 COMPLETED = {"restore web1": "restore web4 /var/tmp/web4.save", "ha hold berlin --for 2h": "ha hold berlin --for 2h --force"}
-MORE = ("maintenance zeisig on --with-disks", "evacuate zeisig --with-disks", "snapshot-delete test-mail before-upgrade",
+MORE = ("maintenance zeisig on --with-disks", "evacuate zeisig --with-disks", "snapshot delete test-mail before-upgrade",
         "backup restore web1 --stop")
 
 

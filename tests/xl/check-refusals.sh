@@ -79,7 +79,7 @@ lacks out 'old cannot start'
 sed -i "s/= 128/= '2G'/" "$file"
 deck 6 c doctor
 in_order 'old cannot start' 'memory is not a valid number'
-deck 2 c nic-attach web bridge=xenbr0,vifname=a-name-of-twenty-chars --yes
+deck 2 c nic attach web bridge=xenbr0,vifname=a-name-of-twenty-chars --yes
 says err 'vifname is longer'
 
 round='xl is not asked for what a paused guest cannot do'

@@ -1,12 +1,10 @@
-/* Parses a command's words by its option table, for shell and console. */
+/* One use of a command: its words, and the way to its plan or its list. */
 #include "tui/call/call.h"
 
 #include <ctype.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 
 #include "core/base/globs.h"
 #include "core/base/items.h"
@@ -14,7 +12,6 @@
 #include "core/base/str.h"
 #include "core/base/suggest.h"
 #include "core/base/units.h"
-#include "core/base/utf8.h"
 #include "core/commands/unfinished.h"
 #include "core/model/debtindex.h"
 #include "core/model/libvirt.h"
@@ -28,237 +25,43 @@
 #include "tui/call/going_back.h"
 #include "tui/call/if_needed.h"
 #include "tui/call/name_operands.h"
-#include "tui/call/row_filter.h"
 #include "tui/call/several_vms.h"
 #include "tui/session/target.h"
 #include "tui/term/text.h"
 
-static char **
-find_value(const struct verb_call *call, const char *name)
+size_t
+verb_call_leading(const struct verb_call *call)
 {
-	for (size_t i = call->options.n; i > 0; i -= 2)
-		if (strcmp(call->options.v[i - 2], name) == 0)
-			return &call->options.v[i - 1];
-	return NULL;
-}
+	const size_t others = verb_operands(call->verb).n - 1;
 
-static void
-add_pair(struct verb_call *call, const char *name, const char *value)
-{
-	words_append(&call->options, name);
-	words_append(&call->options, value);
-}
-
-/* Whether it has names that verb_call_value reads one by one. A filter or a
- * pattern may have commas of its own. */
-static bool
-has_names(const struct verb_option *o, const char *value)
-{
-	return (strcmp(o->name, "--without") == 0 ||
-		   (strcmp(o->name, "--confirm-down") == 0 &&
-		       strcmp(o->value, "HOST") == 0)) &&
-	    commas_has_names(value);
-}
-
-/* Scripts rely on a later --disk SIZE replacing an earlier one. */
-static bool
-is_list(const struct verb_option *o)
-{
-	return strstr(o->value, ",...") != NULL &&
-	    strcmp(o->value, "SIZE,...") != 0;
-}
-
-static int
-extend_list(char **list, const char *name, const char *value, struct err *err)
-{
-	char *earlier = *list;
-
-	if (strlen(earlier) + strlen(value) >= OBS_TEXT_MAX)
-		return err_set(err, ERR_USAGE,
-		    "%s: the list is longer than %d bytes", name, OBS_TEXT_MAX);
-	*list = x_asprintf("%s,%s", earlier, value);
-	x_free(earlier);
-	return 0;
-}
-
-static bool
-is_repeatable(const struct verb_option *o)
-{
-	return globs_match("--if --option --without --confirm-down", o->name);
-}
-
-/* A user who gives two of these means both, so neither may be dropped. But
- * scripts override a store, a backup or a disk by repeating its option. */
-static bool
-names_subject(const struct verb_option *o)
-{
-	if (globs_match("--store --backup --disk", o->name))
-		return false;
-	return globs_match("DEVICE VDEV STORE VM ID URL HOST|auto", o->value) ||
-	    globs_match("--tcp --http --service", o->name);
-}
-
-/* A repeated option extends a list, overrides a choice, or is refused. */
-static int
-add_value(struct verb_call *call, const struct verb_option *o,
-    const char *value, struct err *err)
-{
-	char **earlier = find_value(call, o->name);
-
-	if (has_names(o, value)) {
-		struct words names = { 0 };
-
-		commas_split(&names, value);
-		for (size_t i = 0; i < names.n; i++)
-			add_pair(call, o->name, names.v[i]);
-		words_free(&names);
-		return 0;
-	}
-	if (earlier != NULL && is_list(o))
-		return extend_list(earlier, o->name, value, err);
-	if (earlier != NULL && strcmp(*earlier, value) != 0 &&
-	    !is_repeatable(o)) {
-		if (names_subject(o))
-			return err_set(err, ERR_USAGE,
-			    "%s is given twice; it takes one %s", o->name,
-			    o->value);
-		words_append(&call->overridden, o->name);
-	}
-	add_pair(call, o->name, value);
-	return 0;
-}
-
-/* Returns how many more words the option took (0 or 1), or -1. */
-static int
-read_option(struct verb_call *call, const char *word, const char *next,
-    struct err *err)
-{
-	const char *equals = strchr(word, '=');
-	const char *value = equals != NULL ? equals + 1 : next;
-	const struct verb_option *o;
-	char name[100], hint[128];
-
-	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
-	o = verb_find_option(call->verb, name);
-	if (o == NULL && verb_misuse(call->verb, name)[0] != '\0')
-		return err_set(err, ERR_USAGE, "unknown option '%s'%s", name,
-		    verb_misuse(call->verb, name));
-	if (o == NULL)
-		return err_set(err, ERR_USAGE, "unknown option '%s'%s", name,
-		    suggest_text(&(struct suggest){ .best = verb_nearest_option(
-							call->verb, name) },
-			hint, sizeof hint));
-	if (o->value == NULL && equals != NULL)
-		return err_set(err, ERR_USAGE, "%s takes no value", o->name);
-	/* As a value, it would let the command act. */
-	if (equals == NULL && str_same(next, "--dry-run"))
-		value = NULL;
-	if (o->value != NULL && value == NULL)
-		return err_set(err, ERR_USAGE, "missing %s after %s", o->value,
-		    o->name);
-	if (o->value == NULL)
-		add_pair(call, o->name, "");
-	else if (add_value(call, o, value, err) != 0)
-		return -1;
-	return o->value != NULL && equals == NULL;
-}
-
-/* A VM's name may have a comma, so lists of VMs wait for the model. */
-static void
-add_operand(struct verb_call *call, const char *word)
-{
-	if (strstr(call->verb->args, "HOST...") != NULL &&
-	    commas_has_names(word))
-		commas_split(&call->args, word);
-	else
-		words_append(&call->args, word);
-}
-
-/* What a plan builder is given goes into definitions and the journal. */
-static int
-check_word(const struct verb *v, const char *word, struct err *err)
-{
-	bool strict = v->plan != NULL || v->list != NULL;
-	char clean[OBS_TEXT_MAX + 1];
-
-	utf8_clean(clean, sizeof clean, word, strlen(word));
-	if (strict && strcmp(clean, word) != 0)
-		return err_set(err, ERR_USAGE,
-		    "'%.40s' is longer than %d bytes or has control characters",
-		    clean, OBS_TEXT_MAX);
-	if (!v->raw && strlen(word) > PATH_MAX)
-		return err_set(err, ERR_USAGE,
-		    "'%.40s' is longer than %d bytes", clean, PATH_MAX);
-	return 0;
-}
-
-static int
-read_format(struct verb_call *call, struct err *err)
-{
-	const struct verb_option *o = verb_find_option(call->verb, "--format");
-	const char *name = NULL;
-
-	if (o != NULL &&
-	    verb_call_choice(&name, call, o->name, o->value, err) != 0)
-		return -1;
-	if (name == NULL)
-		return 0;
-	if (strcmp(o->value, "json") == 0) { /* it has no table */
-		add_pair(call, "--json", "");
-		return 0;
-	}
-	if (verb_call_flag(call, "--json"))
-		return err_set(err, ERR_USAGE,
-		    "--format cannot be used with --json");
-	call->format = strcmp(name, "csv") == 0 ? FORMAT_CSV : FORMAT_JSON;
-	return 0;
-}
-
-int
-verb_call_read(struct verb_call *call, const struct verb *v, int argc,
-    char *const *argv, struct err *err)
-{
-	bool options = !v->raw;
-
-	*call = (struct verb_call){ .verb = v };
-	if (getrandom(&call->seed, sizeof call->seed, 0) < 0)
-		return err_set(err, ERR_FAILED,
-		    "the kernel gives no random numbers");
-	for (int i = 0; i < argc; i++)
-		if (check_word(v, argv[i], err) != 0)
-			return -1;
-	for (int i = 0; i < argc; i++) {
-		int took = 0;
-
-		if (!options || argv[i][0] != '-' || argv[i][1] == '\0')
-			add_operand(call, argv[i]);
-		else if (strcmp(argv[i], "--") == 0)
-			options = false;
-		else
-			took = read_option(call, argv[i],
-			    i + 1 < argc ? argv[i + 1] : NULL, err);
-		if (took < 0)
-			return -1;
-		i += took;
-	}
-	return if_needed_check(call, err) == 0 ? read_format(call, err) : -1;
+	if (verb_begins_with(call->verb, IS_REPEATED) && call->args.n > others)
+		return call->args.n - others;
+	return call->args.n > 0;
 }
 
 int
 verb_call_operands(const struct verb_call *call, struct err *err)
 {
-	struct verb_operands o = verb_operands(call->verb);
-	const char *missing = call->verb->args;
+	const struct verb *v = call->verb;
+	size_t at = 0, most = 0;
 
-	if (call->args.n > o.n && !o.many)
+	for (const struct verb_operand *o = v->operands;
+	     o < v->operands + verb_operands(v).n; o++) {
+		most += o->option == NULL;
+		if (o->option != NULL ||
+		    ((o->type & IS_OPTIONAL) != 0 &&
+			(at >= call->args.n ||
+			    (o->type & (IS_VM | IS_HOST)) == 0)))
+			continue;
+		if (at >= call->args.n ||
+		    (call->args.v[at][0] == '\0' && (o->type & IS_VALUE) == 0))
+			return err_set(err, ERR_USAGE, "missing %s", o->name);
+		at += o == v->operands ? verb_call_leading(call) : 1;
+	}
+	if (call->args.n > most && !verb_operands(v).many)
 		return err_set(err, ERR_USAGE, "unexpected argument '%.100s'",
-		    call->args.v[o.n]);
-	if (call->args.n >= o.least)
-		return 0;
-	for (size_t i = 0; i < call->args.n; i++)
-		missing += verb_word_length(missing) + 1;
-	return err_set(err, ERR_USAGE, "missing %.*s",
-	    (int)strcspn(missing, " ."), missing);
+		    call->args.v[most]);
+	return 0;
 }
 
 void
@@ -266,23 +69,23 @@ verb_call_free(struct verb_call *call)
 {
 	words_free(&call->args);
 	words_free(&call->options);
-	words_free(&call->overridden);
 	x_replace(&call->own_key, NULL);
 }
 
 static char *
 last_value(const struct verb_call *call, const char *name)
 {
-	char **value = find_value(call, name);
-
-	return value != NULL ? *value : NULL;
+	for (size_t i = call->options.n; i > 0; i -= 2)
+		if (strcmp(call->options.v[i - 2], name) == 0)
+			return call->options.v[i - 1];
+	return NULL;
 }
 
 void
 verb_call_add(struct verb_call *call, const char *name, const char *value)
 {
-	words_add(&call->options, name);
-	words_add(&call->options, value);
+	words_append(&call->options, name);
+	words_append(&call->options, value);
 }
 
 const char *
@@ -304,6 +107,27 @@ verb_call_value(const struct verb_call *call, const char *name, size_t i)
 		if (strcmp(call->options.v[k], name) == 0 && i-- == 0)
 			return call->options.v[k + 1];
 	return NULL;
+}
+
+const char *
+verb_call_typed(const struct verb_call *call, unsigned types)
+{
+	const struct verb_operand *operands = call->verb->operands;
+	const struct verb_option *o = verb_option_of(call->verb, types);
+
+	for (size_t i = 0; i < VERB_OPERANDS && i < call->args.n; i++)
+		if ((operands[i].type & types) != 0)
+			return call->args.v[i];
+	return o != NULL ? verb_call_option(call, o->name) : NULL;
+}
+
+bool
+verb_call_matches(const struct verb_call *call, const char *name)
+{
+	for (size_t i = 0; i < call->args.n; i++)
+		if (globs_fits(call->args.v[i], name))
+			return true;
+	return call->args.n == 0;
 }
 
 static const char *
@@ -328,11 +152,9 @@ verb_call_stored_vm(const struct verb_call *call, size_t i)
 static const char *
 source_of(const struct verb_call *call)
 {
-	if ((call->verb->wants & WANT_SOURCE) == 0)
-		return NULL;
-	if (strncmp(call->verb->args, "SOURCE", 6) == 0)
-		return call->args.n > 0 ? call->args.v[0] : NULL;
-	return verb_call_option(call, "--image");
+	return (call->verb->wants & WANT_SOURCE) != 0 ?
+	    verb_call_typed(call, IS_SOURCE) :
+	    NULL;
 }
 
 static unsigned
@@ -349,23 +171,16 @@ parts_of(const struct verb_call *call)
 struct inventory_want
 verb_call_wants(const struct verb_call *call)
 {
-	bool has_path =
-	    call->args.n == 2 && strstr(call->verb->args, "PATH") != NULL;
-	bool has_id =
-	    call->args.n == 2 && strstr(call->verb->args, "[ID]") != NULL;
 	struct inventory_want want = { parts_of(call),
 		.cluster = verb_call_option(call, "--cluster"),
-		.backup = has_id ? call->args.v[1] :
-				   verb_call_option(call, "--backup"),
+		.backup = verb_call_typed(call, IS_POINT),
 		.source = source_of(call),
-		.path = has_path ? call->args.v[1] : NULL,
+		.path = verb_call_typed(call, IS_GUEST_PATH),
 		.store = verb_call_option(call, "--store") };
 
-	if (subject_is_point(call->verb))
-		want.backup = verb_call_option(call, "--to");
-	if (call->args.n == 1 || has_path || has_id)
+	if (call->args.n == 1 || want.path != NULL)
 		want.vm = verb_call_stored_vm(call, 0);
-	if (want.vm != NULL && verb_names_takes_list(call->verb) &&
+	if (want.vm != NULL && verb_begins_with(call->verb, IS_SEVERAL) &&
 	    commas_has_names(want.vm))
 		want.vm = NULL;
 	if (call->verb->wants != 0 && verb_call_flag(call, "--vm"))
@@ -380,13 +195,10 @@ verb_call_wants(const struct verb_call *call)
 void
 verb_call_print(const struct verb_call *call, const struct listing *l)
 {
-	enum listing_format format =
-	    verb_call_flag(call, "--json") ? FORMAT_JSON : call->format;
-
-	if (l->one_value && format == FORMAT_TEXT)
+	if (l->one_value && call->format == FORMAT_TEXT)
 		printf("%s\n", l->rows->cells[l->rows->n - 1]);
 	else
-		listing_print(l, format, true);
+		listing_print(l, call->format, true);
 }
 
 static void
@@ -396,14 +208,12 @@ list_named(struct listing *out, const struct verb_call *call,
 	struct verb_call split = *call;
 	struct err err;
 
-	if (call->verb->args[0] == '\0' &&
-	    verb_call_operands(call, &err) != 0) {
+	if (verb_call_operands(call, &err) != 0) {
 		snprintf(out->note, sizeof out->note, "%s", err.msg);
 		return;
 	}
 	split.args = verb_names_operands(call, m);
 	call->verb->list(out, &split, m);
-	row_filter_apply(out, call);
 	if (out->note[0] == '\0' && verb_names_check(&split, m, &err) != 0)
 		snprintf(out->note, sizeof out->note, "%s", err.msg);
 	words_free(&split.args);
@@ -489,8 +299,7 @@ accept_named_backup(struct plan *p, const struct verb_call *call,
 static void
 blame_debt(const struct verb_call *call, const struct model *m, struct err *err)
 {
-	const struct vm *vm =
-	    call->args.n > 0 && strncmp(call->verb->args, "VM", 2) == 0 ?
+	const struct vm *vm = call->args.n > 0 && verb_is_about_vm(call->verb) ?
 	    verb_call_find_vm(call->args.v[0], m, NULL) :
 	    NULL;
 	const struct hostdebt *x = vm != NULL ? debtindex_open(m, vm) : NULL;
@@ -542,8 +351,7 @@ plan_one(struct verb_result *out, const struct verb_call *call,
 		    (r->flags & REQUEST_RECOVERY) == 0)
 			rc = unfinished_check_request(m, r, err);
 	}
-	if (rc == 0 && call->args.n > 0 &&
-	    strncmp(call->verb->args, "VM", 2) == 0 &&
+	if (rc == 0 && call->args.n > 0 && verb_is_about_vm(call->verb) &&
 	    (vm = verb_call_find_vm(call->args.v[0], m, NULL)) != NULL)
 		task_name_subject(&out->plan, vm->name);
 	return rc;
@@ -571,6 +379,8 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	plan_init(&out->plan);
 	out->plan.seed = call->seed;
 	out->reads_source = source_of(call) != NULL;
+	if (verb_call_operands(call, err) != 0)
+		return -1;
 	if (parts_of(call) != 0 && !inventory_of(m)->known)
 		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
 	if (verb_several_is(call, m))
@@ -688,14 +498,13 @@ no_cluster(const struct conf *conf, const char *name, struct err *err)
 }
 
 int
-verb_call_place(uint32_t *cluster, uint32_t *host, const struct verb_call *call,
+verb_place(uint32_t *cluster, uint32_t *host, const char *name, const char *on,
     const struct model *m, struct err *err)
 {
-	const char *name = verb_call_option(call, "--cluster");
 	const struct conf *conf = model_conf(m);
 	size_t candidates = 0;
 
-	if (verb_call_host(host, verb_call_option(call, "--on"), m, err) != 0)
+	if (verb_call_host(host, on, m, err) != 0)
 		return -1;
 	if (name != NULL &&
 	    (*cluster = conf_find_cluster(conf, name)) == CONF_NO_CLUSTER)
@@ -716,12 +525,11 @@ verb_call_place(uint32_t *cluster, uint32_t *host, const struct verb_call *call,
 }
 
 int
-verb_call_count(const struct verb_call *call, size_t n, struct err *err)
+verb_call_place(uint32_t *cluster, uint32_t *host, const struct verb_call *call,
+    const struct model *m, struct err *err)
 {
-	return call->args.n == n ?
-	    0 :
-	    err_set(err, ERR_USAGE, "expected %s",
-		n > 0 ? call->verb->args : "no arguments");
+	return verb_place(cluster, host, verb_call_option(call, "--cluster"),
+	    verb_call_option(call, "--on"), m, err);
 }
 
 int

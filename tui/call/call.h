@@ -12,32 +12,41 @@ struct verb_call {
 	const struct verb *verb;
 	struct words args;    /* what is not an option */
 	struct words options; /* pairs: long name, value ("" for a flag) */
-	enum listing_format format; /* of --format */
-	bool by_alias;              /* it was called by another name */
+	enum listing_format format; /* of --format or --json */
 	bool on_screen;             /* its list is for the console */
 	bool on_axis;               /* which can draw it as a timeline */
-	bool one_of_many;        /* several_vms.h made it for one of the VMs */
-	char password[512];      /* that --password asks for; or "" */
-	struct words overridden; /* the options that lost a value */
-	char *own_key;           /* the default of --ssh-key; or NULL */
+	bool one_of_many;   /* several_vms.h made it for one of the VMs */
+	char password[512]; /* that --password asks for; or "" */
+	char *own_key;      /* the default of --ssh-key; or NULL */
 	uint64_t seed; /* random, so that planning again gives the same plan */
 	const struct alarms *alarms; /* for a list: the console's; or NULL */
 };
 
-/* Parses the words after the command's name. Free the call even after -1. */
+/* Reads the words after the command's name. The call may lack operands, which
+ * the console's row or a form can supply. Free it even after -1. */
 int verb_call_read(struct verb_call *call, const struct verb *v, int argc,
     char *const *argv, struct err *err);
-/* -1 if it has fewer or more operands than the command's usage allows. */
+/* How many of those words are operands. */
+size_t verb_count_operands(const struct verb *v, char *const *words, size_t n);
+/* -1 if a required operand is missing or empty, or there are too many. No plan
+ * or list gets such a call. */
 int verb_call_operands(const struct verb_call *call, struct err *err);
+/* How many of its args are the first operand's. */
+size_t verb_call_leading(const struct verb_call *call);
 void verb_call_free(struct verb_call *call);
 /* Adds an option; a flag's value is "". */
 void verb_call_add(struct verb_call *call, const char *name, const char *value);
 
-/* The option's last value, "" for a flag, or NULL if it was not given. A list,
- * whose value word ends in ",...", has all its values, with commas. */
+/* The option's value, "" for a flag, or NULL if it was not given. A list has
+ * all its values, with commas. */
 const char *verb_call_option(const struct verb_call *call, const char *name);
 
 bool verb_call_flag(const struct verb_call *call, const char *name);
+/* The operand or option with one of those types; or NULL. */
+const char *verb_call_typed(const struct verb_call *call, unsigned types);
+/* For a list: whether an operand is a pattern for that name, or there is none.
+ */
+bool verb_call_matches(const struct verb_call *call, const char *name);
 /* Value i of an option that can be repeated; NULL after the last. */
 const char *
 verb_call_value(const struct verb_call *call, const char *name, size_t i);
@@ -69,8 +78,9 @@ int verb_call_host(uint32_t *host, const char *name, const struct model *m,
  * as given, else the only one, else the only one that is not in production. */
 int verb_call_place(uint32_t *cluster, uint32_t *host,
     const struct verb_call *call, const struct model *m, struct err *err);
-/* -1 unless it has exactly n arguments. */
-int verb_call_count(const struct verb_call *call, size_t n, struct err *err);
+/* The same for the values of those options, which may be NULL. */
+int verb_place(uint32_t *cluster, uint32_t *host, const char *name,
+    const char *on, const struct model *m, struct err *err);
 /* These leave *out alone if the option or the text is missing. Sizes are
  * rounded up to whole MiB. */
 int verb_call_size(int64_t *out, const char *text, struct err *err);
@@ -93,7 +103,7 @@ bool verb_fits_domain(const struct vm *vm, const struct model *m);
  * --cluster, which a row adds to a VM that has a namesake. */
 const char *verb_call_stored_vm(const struct verb_call *call, size_t i);
 struct inventory_want verb_call_wants(const struct verb_call *call);
-/* Prints a table as --format says, or --json. */
+/* Prints a table as --format says. */
 void verb_call_print(const struct verb_call *call, const struct listing *l);
 /* Runs the command's list. Free the table afterwards. */
 void verb_call_list(struct listing *out, const struct verb_call *call,

@@ -25,7 +25,7 @@ offer_place(uint32_t *host, const struct verb_call *call, const struct model *m)
 	const struct vm *vm = NULL;
 	struct err ignored;
 
-	if (call->args.n > 0 && strncmp(call->verb->args, "VM", 2) == 0)
+	if (call->args.n > 0 && verb_is_about_vm(call->verb))
 		vm = verb_call_find_vm(call->args.v[0], m, &ignored);
 	if (vm != NULL)
 		cluster = vm->cluster;
@@ -79,6 +79,18 @@ offer_hosts(struct field_offer *out, const struct verb_call *call,
 			field_choice(out, h->name, "%s of memory free",
 			    units_memory(size, kb > 0 ? kb : 0));
 	}
+}
+
+void
+offer_all_hosts(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+
+	(void)call;
+	for (size_t i = 0; i < conf->nhosts; i++)
+		field_choice(out, conf->hosts[i].name, "%s",
+		    conf->hosts[i].nfences == 0 ? "no fence device" : "");
 }
 
 void

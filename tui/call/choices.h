@@ -16,6 +16,9 @@ void offer_clusters(struct field_offer *out, const struct verb_call *call,
     const struct model *m);
 void offer_hosts(struct field_offer *out, const struct verb_call *call,
     const struct model *m);
+/* Of every cluster, and servers too. */
+void offer_all_hosts(struct field_offer *out, const struct verb_call *call,
+    const struct model *m);
 void offer_pools(struct field_offer *out, const struct verb_call *call,
     const struct model *m);
 void offer_bridges(struct field_offer *out, const struct verb_call *call,

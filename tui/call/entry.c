@@ -1,78 +1,17 @@
-/* Finds commands in a table and describes them. */
+/* What follows from a command's entry: where it runs, and what it takes. */
 #include "tui/call/entry.h"
-#include "core/base/globs.h"
-#include "core/base/str.h"
-#include "core/base/suggest.h"
-#include "tui/call/file_operands.h"
-#include "tui/call/row_filter.h"
 
 #include <stdio.h>
 #include <string.h>
 
-const char *const verb_group_titles[GROUP_COUNT] = {
-	[GROUP_VIEW] = "View and monitor",
-	[GROUP_VM] = "Control VMs",
-	[GROUP_DEVICES] = "Change resources and devices",
-	[GROUP_CLUSTER] = "Migrate and balance",
-	[GROUP_HA] = "Handle host failures",
-	[GROUP_STORAGE] = "Create VMs and manage storage",
-	[GROUP_BACKUP] = "Protect, back up and restore",
-	[GROUP_SETUP] = "Set up and diagnose",
-};
-
-static const struct verb_option list_options[] = {
-	{ "--json", NULL, NULL, "the same as --format json" },
-	OPTION_FORMAT,
-	{ .name = NULL },
-};
-static const struct verb_option plan_options[] = {
-	OPTION_YES,
-	OPTION_DRY_RUN,
-	{ "--json", NULL, NULL, "print the steps and their results as JSON" },
-	{ .name = NULL },
-};
-static const struct verb_option action_options[] = {
-	{ "--on", NULL, "HOST",
-	    "the host to use; by default the VM's current or home host" },
-	{ "--timeout", NULL, "TIME",
-	    "stop waiting after this time, such as 90s; the action continues. "
-	    "By default there is no limit" },
-	{ .name = NULL },
-};
-
-/* The length of name if the line starts with its whole words, else 0. */
-static size_t
-leads(const char *name, const char *line)
-{
-	size_t n = strlen(name);
-
-	if (strncmp(name, line, n) != 0)
-		return 0;
-	return line[n] == '\0' || line[n] == ' ' ? n : 0;
-}
-
-/* In a row, whatever the order of the options: migrate --pool P --cold. */
-enum { REPLACEMENTS = 2 };
-
-/* The command that replaces v if the word is among its arguments; else v. */
-static const struct verb *
-replacement(const struct verb *const *table, const struct verb *v,
-    const char *word)
-{
-	size_t n = strcspn(word, "= ");
-
-	for (; v != NULL && *table != NULL; table++)
-		if ((*table)->replaces != NULL &&
-		    strcmp((*table)->replaces, v->name) == 0 &&
-		    strlen((*table)->with_option) == n &&
-		    strncmp((*table)->with_option, word, n) == 0)
-			return *table;
-	return v;
-}
+#include "core/base/globs.h"
+#include "core/base/str.h"
+#include "core/base/suggest.h"
 
 bool
 verb_in_shell(const struct verb *v)
 {
+	v = verb_code(v);
 	return v->plan != NULL || v->list != NULL || v->action != NULL ||
 	    v->report != NULL || v->run != NULL;
 }
@@ -80,6 +19,7 @@ verb_in_shell(const struct verb *v)
 bool
 verb_in_console(const struct verb *v)
 {
+	v = verb_code(v);
 	return v->run == NULL || v->spawn != SPAWN_NEVER || v->key != NULL ||
 	    v->open != NULL || v->goal != NULL || v->list != NULL;
 }
@@ -87,113 +27,72 @@ verb_in_console(const struct verb *v)
 bool
 verb_is_public(const struct verb *v)
 {
-	return v->help != NULL && verb_in_shell(v);
+	return v->title != NULL && verb_in_shell(v);
 }
 
-/* Whether the command has no name of its own, as in "rewind --to". */
-static bool
-ends_with_option(const struct verb *v)
+/* --- Operands --- */
+
+struct verb_operands
+verb_operands(const struct verb *v)
 {
-	return strstr(v->name, " --") != NULL;
-}
+	struct verb_operands count = { .n = 0 };
 
-static const struct verb *
-match(const struct verb *const *table, const char *line, size_t *length,
-    bool shell)
-{
-	const struct verb *const *all = table, *best = NULL;
-	size_t longest = 0;
-
-	for (; *table != NULL; table++) {
-		const char *const *alias = (*table)->aliases;
-		size_t n = leads((*table)->name, line);
-
-		if (ends_with_option(*table))
-			continue; /* that may stand anywhere, and has a value */
-		if (n == 0 && (*table)->former != NULL)
-			n = leads((*table)->former, line);
-		while (n == 0 && alias != NULL && *alias != NULL)
-			n = leads(*alias++, line);
-		if (n > longest && (!shell || verb_in_shell(*table))) {
-			longest = n;
-			best = *table;
-		}
+	for (const struct verb_operand *o = v->operands;
+	     o < v->operands + VERB_OPERANDS && o->name != NULL; o++) {
+		count.n++;
+		count.least += (o->type & IS_OPTIONAL) == 0;
+		count.many |= (o->type & IS_REPEATED) != 0;
 	}
-	if (length != NULL)
-		*length = longest;
-	for (int pass = 0; pass < REPLACEMENTS; pass++)
-		for (const char *s = line; (s = strstr(s, " --")) != NULL;)
-			best = replacement(all, best, ++s);
-	return best;
+	return count;
 }
 
-const struct verb *
-verb_match(const struct verb *const *table, const char *line, size_t *length)
+bool
+verb_begins_with(const struct verb *v, unsigned types)
 {
-	return match(table, line, length, false);
+	return (v->operands[0].type & types) != 0;
 }
 
-/* `snapshot list LABEL --yes` is older than the subcommand, which takes neither
- * option. */
-static bool
-snapshots_vm_called_list(const char *const *words, size_t n)
+bool
+verb_is_about_vm(const struct verb *v)
 {
-	for (size_t i = 2; i < n; i++)
-		if (globs_match("--yes --dry-run", words[i]))
-			return strcmp(words[0], "snapshot") == 0 &&
-			    strcmp(words[1], "list") == 0;
-	return false;
+	return verb_begins_with(v, IS_VM) && !verb_begins_with(v, IS_OPTIONAL);
 }
 
-const struct verb *
-verb_match_words(const struct verb *const *table, const char *const *words,
-    size_t n, size_t *used)
-{
-	const struct verb *v;
-	char line[128];
-	size_t length;
+/* --- Options --- */
 
-	*used = 1;
-	if (n == 0 || strchr(words[0], ' ') != NULL)
-		return NULL;
-	if (snapshots_vm_called_list(words, n))
-		return match(table, words[0], NULL, true);
-	snprintf(line, sizeof line, "%s %s", words[0],
-	    n > 1 && strchr(words[1], ' ') == NULL ? words[1] : "");
-	v = match(table, line, &length, true);
-	if (length > strlen(words[0]))
-		*used = 2;
-	for (int pass = 0; pass < REPLACEMENTS; pass++)
-		for (size_t i = 1; i < n; i++)
-			v = replacement(table, v, words[i]);
-	return v;
-}
+static const struct verb_option list_options[] = {
+	{ "--json", .help = "the same as --format json" },
+	OPTION_FORMAT,
+	{ .name = NULL },
+};
 
-const char *
-verb_subcommand(const struct verb *v, const char *parent)
-{
-	size_t n = leads(parent, v->name);
+static const struct verb_option plan_options[] = {
+	OPTION_YES,
+	OPTION_DRY_RUN,
+	{ "--json", .help = "print the steps and their results as JSON" },
+	{ .name = NULL },
+};
 
-	return n > 0 && v->name[n] == ' ' && !ends_with_option(v) ?
-	    v->name + n + 1 :
-	    NULL;
-}
+static const struct verb_option action_options[] = {
+	{ "--on", "HOST", IS_HOST,
+	    .help =
+		"the host to use; by default the VM's current or home host" },
+	{ "--timeout", "TIME",
+	    .help = "stop waiting after this time, such as 90s; the action "
+		    "continues. By default there is no limit" },
+	{ .name = NULL },
+};
 
-static const struct verb_option *
-file_options(const struct verb_file *files)
-{
-	static const struct verb_option options[] = {
-		{ "--here", NULL, NULL,
-		    "after ha enable: save it on this machine, or fail" },
-		{ "--there", NULL, NULL,
-		    "after ha enable: mean files on guard's host" },
-		{ .name = NULL },
-	};
+enum { RARE_FORMAT, RARE_IF_NEEDED, RARE_HERE, RARE_THERE, RARE_OPTIONS };
 
-	if (files == NULL || files->kind == FILE_SETTING)
-		return NULL;
-	return verb_files_is_result(files->kind) ? options : options + 1;
-}
+static const struct verb_option rare_options[RARE_OPTIONS] = {
+	{ "--format", "json", IS_CHOICE, .help = "the same as --json" },
+	{ "--if-needed",
+	    .help = "take what is so already as success, and do the rest" },
+	{ "--here",
+	    .help = "after ha enable: save it on this machine, or fail" },
+	{ "--there", .help = "after ha enable: mean files on guard's host" },
+};
 
 static bool
 table_has(const struct verb_option *o, const char *name)
@@ -209,49 +108,53 @@ has_plan_options(const struct verb *v)
 	return v->action != NULL || v->plan != NULL;
 }
 
-/* Every command that asks before it acts takes this. */
-static const struct verb_option *
-repeat_options(const struct verb *v)
+/* Whether it names a file of one of those kinds. */
+static bool
+has_file(const struct verb *v, enum verb_file_kind first,
+    enum verb_file_kind last)
 {
-	static const struct verb_option options[] = {
-		{ "--if-needed", NULL, NULL,
-		    "take what is so already as success, and do the rest" },
-		{ .name = NULL },
-	};
-
-	if (table_has(v->options, "--if-needed"))
-		return NULL;
-	return has_plan_options(v) || table_has(v->options, "--yes") ? options :
-								       NULL;
+	for (size_t i = 0; i < VERB_OPERANDS; i++)
+		if (v->operands[i].file >= first && v->operands[i].file <= last)
+			return true;
+	for (const struct verb_option *o = v->options;
+	     o != NULL && o->name != NULL; o++)
+		if (o->file >= first && o->file <= last)
+			return true;
+	return false;
 }
 
-/* Every command that prints JSON takes --format json. */
-static const struct verb_option *
-format_options(const struct verb *v)
+bool
+verb_files_are_taken(const struct verb *v)
 {
-	static const struct verb_option options[] = {
-		{ "--format", NULL, "json", "the same as --json" },
-		{ .name = NULL },
-	};
+	return has_file(v, FILE_TEXT, FILE_SETTING);
+}
 
-	if (v->list != NULL || table_has(v->options, "--format"))
-		return NULL;
-	return has_plan_options(v) || table_has(v->options, "--json") ?
-	    options :
-	    NULL;
+/* Whatever prints JSON takes --format, and whatever asks takes --if-needed. */
+static bool
+takes_rare(const struct verb *v, size_t which)
+{
+	const struct verb *code = verb_code(v);
+
+	if (table_has(code->options, rare_options[which].name))
+		return false;
+	if (which == RARE_FORMAT)
+		return code->list == NULL &&
+		    (has_plan_options(code) || table_has(v->options, "--json"));
+	if (which == RARE_IF_NEEDED)
+		return has_plan_options(code) || table_has(v->options, "--yes");
+	return has_file(v, which == RARE_HERE ? FILE_NEW : FILE_TEXT,
+	    FILE_DIRECTORY);
 }
 
 const struct verb_option *
 verb_option_at(const struct verb *v, size_t i)
 {
+	const struct verb *code = verb_code(v);
 	const struct verb_option *const tables[] = {
 		v->options,
-		v->action != NULL ? action_options : NULL,
-		has_plan_options(v) ? plan_options : NULL,
-		v->list != NULL ? list_options : NULL,
-		format_options(v),
-		repeat_options(v),
-		file_options(v->files),
+		code->action != NULL ? action_options : NULL,
+		has_plan_options(code) ? plan_options : NULL,
+		code->list != NULL ? list_options : NULL,
 	};
 
 	for (size_t t = 0; t < sizeof tables / sizeof tables[0]; t++)
@@ -259,7 +162,19 @@ verb_option_at(const struct verb *v, size_t i)
 		     o != NULL && o->name != NULL; o++)
 			if (i-- == 0)
 				return o;
+	for (size_t which = 0; which < RARE_OPTIONS; which++)
+		if (takes_rare(v, which) && i-- == 0)
+			return &rare_options[which];
 	return NULL;
+}
+
+bool
+verb_option_is_rare(const struct verb_option *o)
+{
+	for (size_t which = 0; which < RARE_OPTIONS; which++)
+		if (o == &rare_options[which])
+			return true;
+	return false;
 }
 
 bool
@@ -271,6 +186,17 @@ verb_has_option(const struct verb *v, const char *name)
 		if (strcmp(o->name, name) == 0)
 			return true;
 	return false;
+}
+
+const struct verb_option *
+verb_option_of(const struct verb *v, unsigned types)
+{
+	const struct verb_option *o;
+
+	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
+		if ((o->type & types) != 0)
+			break;
+	return o;
 }
 
 static const struct verb_option *
@@ -287,27 +213,27 @@ own_option(const struct verb *v, const char *name)
 const struct verb_option *
 verb_find_option(const struct verb *v, const char *word)
 {
-	/* Earlier names, and those of other tools. */
+	/* What other tools call them. --to may be a file or a time too. */
 	static const struct {
 		const char *words, *name;
+		unsigned type;
 	} same[] = {
-		{ "--sworn", "--confirm-down" },
-		{ "-y", "--yes" },
-		{ "--ram --mem", "--memory" },
-		{ "--maxmem", "--max-memory" },
-		{ "--ip", "--address" },
-		{ "--gw", "--gateway" },
-		{ "--cpu --cpus --cores --vcpu", "--vcpus" },
-		{ "--storage", "--pool" },
-		{ "--storage", "--store" },
-		{ "--target --host --node", "--to" },
-		{ "--target --host --node", "--on" },
-		{ "--online", "--live" },
-		{ "--with-local-disks", "--with-disks" },
-		{ "--name", "--as" },
-		{ "--force", "--hard" },
-		{ "--apart", "--apart-from" },
-		{ "--together", "--together-with" },
+		{ "-y", "--yes", 0 },
+		{ "--ram --mem", "--memory", 0 },
+		{ "--maxmem", "--max-memory", 0 },
+		{ "--ip", "--address", 0 },
+		{ "--gw", "--gateway", 0 },
+		{ "--cpu --cpus --cores --vcpu", "--vcpus", 0 },
+		{ "--storage", "--pool", 0 },
+		{ "--storage", "--store", 0 },
+		{ "--target --host --node", "--to", IS_HOST },
+		{ "--target --host --node", "--on", 0 },
+		{ "--online", "--live", 0 },
+		{ "--with-local-disks", "--with-disks", 0 },
+		{ "--name", "--as", 0 },
+		{ "--force", "--hard", 0 },
+		{ "--apart", "--apart-from", 0 },
+		{ "--together", "--together-with", 0 },
 	};
 	/* In the shell, it is an option of the program. */
 	static const struct verb_option verbose = { .name = "--verbose" };
@@ -317,36 +243,14 @@ verb_find_option(const struct verb *v, const char *word)
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
 	if (strcmp(name, verbose.name) == 0)
 		return &verbose;
-	o = own_option(v, name);
-	for (size_t i = 0; o == NULL && i < sizeof same / sizeof *same; i++)
+	if ((o = own_option(v, name)) != NULL)
+		return o;
+	for (size_t i = 0; i < sizeof same / sizeof *same; i++)
 		if (globs_match(same[i].words, name) &&
 		    (o = own_option(v, same[i].name)) != NULL &&
-		    strcmp(o->name, "--to") == 0 &&
-		    strcmp(o->value, "HOST") != 0)
-			o = NULL; /* that is a file or a time */
-	return o != NULL || v->list == NULL ? o : row_filter_option(name);
-}
-
-const char *
-verb_misuse(const struct verb *v, const char *option)
-{
-	static const struct {
-		const char *command, *options, *advice;
-	} misuses[] = {
-		{ "protect", "--interval",
-		    "; use --backup for backups, or --every for the replica" },
-		{ "restore", "--as --backup --stop --store --disk --file",
-		    "; for a backup, run: xendeck backup restore" },
-		{ "rewind", "--as --isolated --full --start --yes --dry-run",
-		    "; to go back, add --to POINT or --undo" },
-		{ "update", "--all -a", "; without a HOST, it updates all" },
-	};
-
-	for (size_t i = 0; i < sizeof misuses / sizeof *misuses; i++)
-		if (strcmp(misuses[i].command, v->name) == 0 &&
-		    globs_match(misuses[i].options, option))
-			return misuses[i].advice;
-	return "";
+		    (o->type & same[i].type) == same[i].type)
+			return o;
+	return NULL;
 }
 
 const char *
@@ -380,86 +284,4 @@ verb_nearest_option(const struct verb *v, const char *word)
 		suggest_offer(&s, o->name + 2);
 	}
 	return s.best != NULL ? s.best - 2 : NULL;
-}
-
-int
-verb_word_length(const char *s)
-{
-	int n = 0, depth = 0;
-	bool quoted = false;
-
-	for (; s[n] != '\0' && (s[n] != ' ' || depth > 0 || quoted); n++) {
-		depth += (s[n] == '[') - (s[n] == ']');
-		quoted ^= s[n] == '`';
-	}
-	return n;
-}
-
-struct verb_operands
-verb_operands(const struct verb *v)
-{
-	struct verb_operands o = { .many = strstr(v->args, "...") != NULL };
-
-	for (const char *s = v->args; *s != '\0'; o.n++) {
-		int n = verb_word_length(s);
-
-		o.least += *s != '[' || s[n - 1] != ']';
-		s += n + (s[n] == ' ');
-	}
-	return o;
-}
-
-/* The option that ends its name; or NULL. */
-static const struct verb_option *
-naming_option(const struct verb *v)
-{
-	return ends_with_option(v) ? own_option(v, strrchr(v->name, ' ') + 1) :
-				     NULL;
-}
-
-/* What follows the name: the value of that option, and the operands. Returns
- * out. */
-static const char *
-after_name(char out[VERB_USAGE_MAX], const struct verb *v, const char *args)
-{
-	const struct verb_option *o = naming_option(v);
-	const char *value = o != NULL ? o->value : NULL;
-
-	snprintf(out, VERB_USAGE_MAX, "%s%s%s", value != NULL ? value : "",
-	    value != NULL ? " " : "", args);
-	return out;
-}
-
-void
-verb_describe(char *out, size_t size, const struct verb *v)
-{
-	char args[VERB_USAGE_MAX];
-
-	after_name(args, v, v->line_args != NULL ? v->line_args : v->args);
-	snprintf(out, size, "%s%s%s: %s", v->name, args[0] != '\0' ? " " : "",
-	    args, v->help);
-}
-
-const char *
-verb_synopsis(char out[VERB_USAGE_MAX], const struct verb *v)
-{
-	const struct verb_option *o;
-
-	after_name(out, v, v->args);
-	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++) {
-		size_t n = strlen(out);
-		bool required = leads("required:", o->help) > 0;
-
-		/* These come last, and are for scripts and other machines. */
-		if (o == format_options(v) || o == repeat_options(v) ||
-		    o == file_options(v->files))
-			break;
-		if (o == naming_option(v))
-			continue;
-		snprintf(out + n, VERB_USAGE_MAX - n,
-		    required ? "%s%s%s%s" : "%s[%s%s%s]", n > 0 ? " " : "",
-		    o->name, o->value != NULL ? " " : "",
-		    o->value != NULL ? o->value : "");
-	}
-	return out;
 }

@@ -16,22 +16,33 @@
 #include "tui/call/form_fields.h"
 #include "tui/session/hopfiles.h"
 
-static char **
-find_word(const struct verb_file *file, const struct verb_call *call)
+/* Moves *f to the next operand or option. False after the last. */
+static bool
+take_word(struct verb_named *f, const struct verb_call *call)
 {
-	if (file->option == NULL)
-		return file->operand < call->args.n ?
-		    &call->args.v[file->operand] :
-		    NULL;
-	for (size_t i = call->options.n; i > 0; i -= 2)
-		if (strcmp(call->options.v[i - 2], file->option) == 0)
-			return &call->options.v[i - 1];
-	return NULL;
+	const size_t at = f->next++;
+	const struct verb_option *o;
+
+	f->option = NULL;
+	if (at < call->args.n) {
+		f->kind = at < VERB_OPERANDS ? call->verb->operands[at].file :
+					       FILE_NONE;
+		f->word = &call->args.v[at];
+		return true;
+	}
+	if (2 * (at - call->args.n) >= call->options.n)
+		return false;
+	f->word = &call->options.v[2 * (at - call->args.n) + 1];
+	f->option = f->word[-1];
+	o = verb_find_option(call->verb, f->option);
+	f->kind = o != NULL ? o->file : FILE_NONE;
+	return true;
 }
 
 static bool
-names_file(const struct verb_file *file, const char *word)
+names_file(const struct verb_named *file)
 {
+	const char *word = *file->word;
 	struct checksum sum;
 
 	if (str_same(file->option, "--checksum") && sumsfile_line(&sum, word))
@@ -49,15 +60,9 @@ names_file(const struct verb_file *file, const char *word)
 bool
 verb_files_next(struct verb_named *f, const struct verb_call *call)
 {
-	const struct verb_file *files = call->verb->files;
-
-	while (files != NULL && (f->kind = files[f->next].kind) != FILE_NONE) {
-		const struct verb_file *file = &files[f->next++];
-
-		f->word = find_word(file, call);
-		if (f->word != NULL && names_file(file, *f->word))
+	while (take_word(f, call))
+		if (f->kind != FILE_NONE && names_file(f))
 			return true;
-	}
 	return false;
 }
 
@@ -129,7 +134,7 @@ verb_files_wants_key(const struct verb_call *call)
 	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
 		if (verb_call_flag(call, others[i]))
 			return false;
-	return globs_match("create import", call->verb->name);
+	return call->verb->wants_key && !call->verb->is_screen;
 }
 
 void
@@ -147,7 +152,7 @@ verb_files_place(struct verb_call *call)
 	const char *host = hopfiles_host();
 
 	verb_files_find_key(call);
-	if (host == NULL || call->verb->files == NULL)
+	if (host == NULL || !verb_files_are_taken(call->verb))
 		return;
 	for (struct verb_named f = { 0 }; verb_files_next(&f, call);) {
 		char *path = hopfiles_path(*f.word, f.kind == FILE_DIRECTORY);
@@ -186,13 +191,10 @@ verb_files_warn(struct verb_result *out, int rc, const struct verb_call *call,
 			    *f.word, host, way);
 			out->harmless = false;
 		} else if (sent == NULL && is_missing_input(&f)) {
-			const char *option =
-			    call->verb->files[f.next - 1].option;
-
 			err_set(err, ERR_FAILED,
 			    "%s: %.200s is not on %s, where this console "
 			    "runs.%s",
-			    option != NULL ? option : "the image", *f.word,
+			    f.option != NULL ? f.option : "the image", *f.word,
 			    host, way);
 		}
 		x_free(sent);

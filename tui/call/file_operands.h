@@ -7,7 +7,8 @@
 
 struct verb_named {
 	enum verb_file_kind kind;
-	char **word; /* in the call */
+	const char *option; /* NULL: an operand */
+	char **word;        /* in the call */
 	size_t next;
 };
 

@@ -56,17 +56,22 @@ take_option(struct form *f, const char *name, const char *value)
 void
 form_init(struct form *f, const struct verb_call *call)
 {
+	const size_t leading = verb_call_leading(call);
 	size_t used = 0;
 
 	*f = (struct form){ .fields = call->verb->fields->fields,
 		.fixed = { .verb = call->verb, .seed = call->seed } };
 	for (; f->n < FORM_FIELDS && f->fields[f->n].label != NULL; f->n++) {
 		f->nmain += (f->fields[f->n].flags & FIELD_MORE) == 0;
-		if (f->fields[f->n].option == NULL && used < call->args.n)
-			form_enter(f, f->n, call->args.v[used++]);
+		if (f->fields[f->n].option != NULL || used == call->args.n)
+			continue;
+		if (call->args.v[used][0] != '\0')
+			form_enter(f, f->n, call->args.v[used]);
+		while (++used < leading)
+			words_append(&f->fixed.args, call->args.v[used]);
 	}
 	while (used < call->args.n)
-		words_add(&f->fixed.args, call->args.v[used++]);
+		words_append(&f->fixed.args, call->args.v[used++]);
 	for (size_t i = 0; i + 1 < call->options.n; i += 2)
 		take_option(f, call->options.v[i], call->options.v[i + 1]);
 	form_call(&f->call, f);
@@ -118,6 +123,22 @@ replaces_list(const struct verb_field *field, const struct form_value *v)
 	    v->option[0] == '\0';
 }
 
+static void
+add_fixed(struct verb_call *out, const struct form *f)
+{
+	for (size_t i = 0; i < f->fixed.args.n; i++)
+		words_append(&out->args, f->fixed.args.v[i]);
+}
+
+/* The first field has one of several VMs, and the others follow it. */
+static void
+add_operand(struct verb_call *out, const struct form *f, const char *text)
+{
+	words_append(&out->args, text);
+	if (out->args.n == 1 && verb_begins_with(out->verb, IS_REPEATED))
+		add_fixed(out, f);
+}
+
 /* Arguments count by position, so they end at the first that is missing. */
 void
 form_call(struct verb_call *out, const struct form *f)
@@ -134,7 +155,7 @@ form_call(struct verb_call *out, const struct form *f)
 		if (f->fields[i].option == NULL) {
 			gap |= !v->given;
 			if (!gap)
-				words_add(&out->args, v->text);
+				add_operand(out, f, v->text);
 		} else if (form_is_secret(f, i)) {
 			snprintf(out->password, sizeof out->password, "%s",
 			    v->text);
@@ -148,8 +169,8 @@ form_call(struct verb_call *out, const struct form *f)
 			    is_flag(f, i) ? "" : v->text);
 		}
 	}
-	for (size_t i = 0; !gap && i < f->fixed.args.n; i++)
-		words_add(&out->args, f->fixed.args.v[i]);
+	if (!gap && !verb_begins_with(out->verb, IS_REPEATED))
+		add_fixed(out, f);
 }
 
 static void
@@ -189,6 +210,15 @@ ask(struct field_offer *out, const struct form *f, size_t i,
 	}
 }
 
+/* An initial value may be that of the first VM only. */
+static bool
+is_firm(const struct form *f, size_t i)
+{
+	return (f->fields[i].flags & FIELD_FIRM) != 0 ||
+	    (f->fixed.verb->each_vm && f->fixed.args.n > 0 &&
+		f->values[i].text[0] != '\0');
+}
+
 static bool
 is_given(const struct form *f, size_t i)
 {
@@ -197,8 +227,7 @@ is_given(const struct form *f, size_t i)
 	if (is_flag(f, i))
 		return v->text[0] != '\0' &&
 		    strncasecmp(v->text, "yes", strlen(v->text)) == 0;
-	if (proposes(&f->fields[i]) ||
-	    (v->entered && (f->fields[i].flags & FIELD_FIRM) != 0))
+	if (proposes(&f->fields[i]) || (v->entered && is_firm(f, i)))
 		return v->text[0] != '\0';
 	return strcmp(v->text, v->initial) != 0;
 }

@@ -171,16 +171,16 @@ begin_downtime(struct downtime *d, struct plan *p, const struct vm *vm,
 }
 
 static int
-stop_for(struct downtime *d, struct verb_result *out,
-    const struct verb_call *call, const struct vm *vm, enum comeback_way way,
-    const struct model *m, struct err *err)
+stop_for(struct downtime *d, struct verb_result *out, bool may_stop,
+    const struct vm *vm, enum comeback_way way, const struct model *m,
+    struct err *err)
 {
 	uint32_t first = (uint32_t)out->plan.n;
 
 	*d = (struct downtime){ .vm = NULL };
 	if (vm->ncopies != 1)
 		return vmdisk_check_stopped(vm, m, err);
-	if (!verb_call_flag(call, "--stop"))
+	if (!may_stop)
 		return err_set(err, ERR_REFUSED,
 		    "--stop: %s is running on %s; shut it down first, or let "
 		    "this option stop and restart it",
@@ -197,19 +197,17 @@ stop_for(struct downtime *d, struct verb_result *out,
 }
 
 int
-verb_stop(struct downtime *d, struct verb_result *out,
-    const struct verb_call *call, const struct vm *vm, const struct model *m,
-    struct err *err)
+verb_stop(struct downtime *d, struct verb_result *out, bool may_stop,
+    const struct vm *vm, const struct model *m, struct err *err)
 {
-	return stop_for(d, out, call, vm, COMEBACK_RESTORED, m, err);
+	return stop_for(d, out, may_stop, vm, COMEBACK_RESTORED, m, err);
 }
 
 int
-verb_stop_checked(struct downtime *d, struct verb_result *out,
-    const struct verb_call *call, const struct vm *vm, const struct model *m,
-    struct err *err)
+verb_stop_checked(struct downtime *d, struct verb_result *out, bool may_stop,
+    const struct vm *vm, const struct model *m, struct err *err)
 {
-	return stop_for(d, out, call, vm, COMEBACK_AS_IT_RAN, m, err);
+	return stop_for(d, out, may_stop, vm, COMEBACK_AS_IT_RAN, m, err);
 }
 
 int

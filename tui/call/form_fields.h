@@ -88,16 +88,14 @@ bool verb_warn_unguarded(struct verb_result *out, uint32_t cluster,
 int verb_read_size(int64_t *kb, const char *option, const char *text,
     bool memory, struct err *err);
 
-/* For a change that needs the VM stopped. With --stop, these add the shutdown
+/* For a change that needs the VM stopped. If they may, these add the shutdown
  * of a running one, and its start if the change succeeds. */
-int verb_stop(struct downtime *d, struct verb_result *out,
-    const struct verb_call *call, const struct vm *vm, const struct model *m,
-    struct err *err);
+int verb_stop(struct downtime *d, struct verb_result *out, bool may_stop,
+    const struct vm *vm, const struct model *m, struct err *err);
 int verb_restart(const struct downtime *d, struct verb_result *out,
     const struct model *m, struct err *err);
 /* As verb_stop, if the VM would start again with its present definition. */
 int verb_stop_checked(struct downtime *d, struct verb_result *out,
-    const struct verb_call *call, const struct vm *vm, const struct model *m,
-    struct err *err);
+    bool may_stop, const struct vm *vm, const struct model *m, struct err *err);
 
 #endif

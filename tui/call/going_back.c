@@ -16,8 +16,9 @@
 #include "core/storage/backup.h"
 #include "core/storage/trash.h"
 #include "tui/term/text.h"
+#include "tui/term/zone.h"
 
-enum { WHEN_TEXT = TEXT_MAX + 48 };
+enum { WHEN_TEXT = TEXT_MAX + ZONE_LETTERS + 48 };
 
 /* Rounded down, in the largest unit of which two have passed. */
 static void
@@ -36,19 +37,20 @@ put_age(char *out, size_t size, int64_t s)
 	    units[i].name, words_plural((size_t)s));
 }
 
-/* "14:00, 3 hours ago", with the date unless it is today's. Returns out. */
+/* "14:00 CET, 3 hours ago", with the date unless it is today's. Returns out. */
 static const char *
 when_of(char out[WHEN_TEXT], int64_t ms, const struct model *m)
 {
 	enum { DAY = sizeof "2026-01-31 " - 1, CLOCK = sizeof "14:00" - 1 };
 	const int64_t now = model_wall_ms(m);
-	char date[TEXT_MAX], today[TEXT_MAX];
+	char date[TEXT_MAX], today[TEXT_MAX], zone[ZONE_LETTERS];
 	int skip, n;
 
 	text_date(date, ms);
 	text_date(today, now);
 	skip = strncmp(date, today, DAY) == 0 ? DAY : 0;
-	n = snprintf(out, WHEN_TEXT, "%.*s", DAY + CLOCK - skip, date + skip);
+	n = snprintf(out, WHEN_TEXT, "%.*s %s", DAY + CLOCK - skip, date + skip,
+	    zone_letters(zone, ms));
 	if (ms <= now)
 		put_age(out + n, WHEN_TEXT - (size_t)n, (now - ms) / 1000);
 	return out;
@@ -167,9 +169,8 @@ going_back_to_deleted(struct verb_result *out, const struct timeline *t,
 }
 
 int
-going_back_to_aside(struct verb_result *out, const struct verb_call *call,
-    const struct vm *vm, const struct aside_point *point, const struct model *m,
-    struct err *err)
+going_back_to_aside(struct verb_result *out, const struct vm *vm,
+    const struct aside_point *point, const struct model *m, struct err *err)
 {
 	struct buf told = BUF_INIT(BUF_UNLIMITED);
 	struct downtime down;
@@ -179,7 +180,7 @@ going_back_to_aside(struct verb_result *out, const struct verb_call *call,
 	    &(struct going_back){
 		vm->name, "the set-aside state", point->name, .ms = point->ms },
 	    m);
-	if (verb_stop_checked(&down, out, call, vm, m, err) != 0)
+	if (verb_stop_checked(&down, out, true, vm, m, err) != 0)
 		return -1;
 	rc = aside_return(&out->plan, &told, vm, point, m, err);
 	if (told.len > 0)

@@ -32,10 +32,9 @@ void going_back_name_skipped(struct verb_result *out, const struct timeline *t,
 /* Plans the recovery of a deleted VM from a point whose disks are set aside. */
 int going_back_to_deleted(struct verb_result *out, const struct timeline *t,
     const struct timeline_point *p, const struct model *m, struct err *err);
-/* Plans the return to that point, with its question. As with verb_stop, a
- * running VM needs --stop. */
-int going_back_to_aside(struct verb_result *out, const struct verb_call *call,
-    const struct vm *vm, const struct aside_point *point, const struct model *m,
-    struct err *err);
+/* Plans the return to that point, with its question. A running VM is shut
+ * down, and started again. */
+int going_back_to_aside(struct verb_result *out, const struct vm *vm,
+    const struct aside_point *point, const struct model *m, struct err *err);
 
 #endif

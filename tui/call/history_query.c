@@ -91,31 +91,21 @@ is_key(const char *s)
 	return hex >= 8 && n > 0 && s[hex + 1 + n] == '\0';
 }
 
-/* Scripts get the scheduled backups and tests without asking, as released. */
-static enum ledger_routine
-routine_of(const struct verb_call *call)
-{
-	if (verb_call_flag(call, "--routine"))
-		return LEDGER_ALL;
-	return verb_call_flag(call, "--json") || call->format != FORMAT_TEXT ?
-	    LEDGER_BUT_ROUNDS :
-	    LEDGER_BUT_ROUTINE;
-}
-
 int
 history_query(struct ledger_filter *f, const struct verb_call *call,
     int64_t wall_ms, struct err *err)
 {
 	int count = COUNT;
 
-	if (verb_call_operands(call, err) != 0 ||
-	    verb_call_number(&count, call, "-n", COUNT_MAX, err) != 0)
+	if (verb_call_number(&count, call, "-n", COUNT_MAX, err) != 0)
 		return -1;
 	*f = (struct ledger_filter){ .limit = (uint32_t)count,
 		.word = call->args.n > 0 ? call->args.v[0] : NULL,
 		.key = verb_call_option(call, "--job"),
 		.by = verb_call_option(call, "--by"),
-		.routine = routine_of(call) };
+		.routine = verb_call_flag(call, "--routine") ?
+		    LEDGER_ALL :
+		    LEDGER_BUT_ROUTINE };
 	if (f->key == NULL && f->word != NULL && is_key(f->word)) {
 		f->key = f->word;
 		f->word = NULL;

@@ -14,16 +14,16 @@
 #include "core/xen/diskspec.h"
 #include "core/xen/vdev.h"
 
-static bool
-has_vm(const char *name, const struct model *m)
+bool
+if_needed_has_vm(const char *name, const struct model *m)
 {
 	char hint[400];
 
 	return target_count(m, name, hint, sizeof hint) == 1;
 }
 
-static bool
-has_volume(const char *name, const struct model *m)
+bool
+if_needed_has_volume(const char *name, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 
@@ -32,59 +32,6 @@ has_volume(const char *name, const struct model *m)
 			return true;
 	return false;
 }
-
-static const struct {
-	const char *commands; /* a pattern */
-	enum err_reason done;
-	/* What the last operand must name as well; or NULL. */
-	bool (*has_result)(const char *name, const struct model *m);
-} excuses[] = {
-	{ "create", BECAUSE_MADE_BEFORE, NULL },
-	{ "clone", BECAUSE_MADE_BEFORE, NULL },
-	{ "import", BECAUSE_MADE_BEFORE, NULL },
-	{ "backup restore", BECAUSE_MADE_BEFORE, NULL },
-	{ "rewind --to", BECAUSE_MADE_BEFORE, NULL },
-	{ "protect", BECAUSE_MADE_BEFORE, NULL },
-	{ "*snapshot", BECAUSE_MADE_BEFORE, NULL },
-	{ "* add", BECAUSE_MADE_BEFORE, NULL },
-	{ "volume create", BECAUSE_EXISTS, NULL },
-	{ "volume clone", BECAUSE_EXISTS, NULL },
-	{ "delete", BECAUSE_ABSENT, NULL },
-	{ "* delete", BECAUSE_ABSENT, NULL },
-	{ "purge", BECAUSE_ABSENT, NULL },
-	{ "config unset", BECAUSE_ABSENT, NULL },
-	{ "undelete", BECAUSE_ABSENT, has_vm },
-	{ "volume rename", BECAUSE_ABSENT, has_volume },
-};
-
-/* Changes whose result depends on the state that they find. */
-static const struct {
-	const char *command;
-	const char *option;  /* NULL: the operands after the first */
-	const char *pattern; /* of its value */
-	bool is_required;    /* else the pattern is forbidden */
-	const char *instead;
-} relatives[] = {
-	{ "set", "--add-disk", "*=*", true,
-	    "name the disk, as in --add-disk xvdb=20G" },
-	{ "set", "--add-nic", "*mac=*", true,
-	    "name the NIC, as in --add-nic xenbr0,mac=00:16:3e:00:00:07" },
-	{ "set", "--remove-nic", "*:*", true, "give the NIC's MAC address" },
-	{ "set", "--grow-disk-by", "*", false,
-	    "give the new size, as in --grow-disk xvda=40G" },
-	{ "set", "--grow-disk", "*+*", false,
-	    "give the new size, as in --grow-disk xvda=40G" },
-	{ "set", "--grow-disk", "*by *", false,
-	    "give the new size, as in --grow-disk xvda=40G" },
-	{ "nic-attach", NULL, "*mac=*", true,
-	    "name the NIC, as in bridge=xenbr0,mac=00:16:3e:00:00:07" },
-	{ "nic-detach", NULL, "*:*", true, "give the NIC's MAC address" },
-	{ "volume resize", NULL, "+*", false, "give the new size" },
-	{ "rewind --undo", "--undo", "*", false,
-	    "a second undo takes back the first, so leave --if-needed out" },
-	{ "backup rekey", "--if-needed", "*", false,
-	    "each run makes a new passphrase, so leave --if-needed out" },
-};
 
 static bool
 has_operand_like(const struct verb_call *call, const char *pattern)
@@ -100,23 +47,22 @@ if_needed_check(const struct verb_call *call, struct err *err)
 {
 	if (!verb_call_flag(call, "--if-needed"))
 		return 0;
-	for (size_t i = 0; i < sizeof relatives / sizeof *relatives; i++) {
-		const char *option = relatives[i].option, *value;
+	for (const struct verb_relative *r = call->verb->relatives;
+	     r != NULL && r->pattern != NULL; r++) {
+		const char *value;
 		bool matches;
 
-		if (strcmp(relatives[i].command, call->verb->name) != 0)
-			continue;
-		if (option == NULL)
-			matches = has_operand_like(call, relatives[i].pattern);
-		else if ((value = verb_call_option(call, option)) != NULL)
-			matches = fnmatch(relatives[i].pattern, value, 0) == 0;
+		if (r->option == NULL)
+			matches = has_operand_like(call, r->pattern);
+		else if ((value = verb_call_option(call, r->option)) != NULL)
+			matches = fnmatch(r->pattern, value, 0) == 0;
 		else
 			continue;
-		if (matches != relatives[i].is_required)
+		if (matches != r->is_required)
 			return err_set(err, ERR_USAGE,
 			    "--if-needed cannot tell whether that change was "
 			    "made before; %s",
-			    relatives[i].instead);
+			    r->instead);
 	}
 	return 0;
 }
@@ -153,16 +99,14 @@ bool
 if_needed_excuses(const struct verb_call *call, const struct err *err,
     const struct model *m)
 {
+	const struct verb *v = call->verb;
+
 	if (!verb_call_flag(call, "--if-needed") ||
+	    err->reason == BECAUSE_UNNAMED || err->reason != v->done_if ||
 	    (err->reason == BECAUSE_ABSENT && !if_needed_is_absent(err, m)))
 		return false;
-	for (size_t i = 0; i < sizeof excuses / sizeof *excuses; i++)
-		if (excuses[i].done == err->reason &&
-		    fnmatch(excuses[i].commands, call->verb->name, 0) == 0)
-			return excuses[i].has_result == NULL ||
-			    excuses[i]
-				.has_result(call->args.v[call->args.n - 1], m);
-	return false;
+	return v->has_result == NULL ||
+	    v->has_result(call->args.v[call->args.n - 1], m);
 }
 
 /* A stop may still have to note that the VM is meant to stay off. */

@@ -26,4 +26,8 @@ bool if_needed_has_device(const struct action *a, const char *text,
  */
 bool if_needed_is_absent(const struct err *err, const struct model *m);
 
+/* For an entry's has_result. */
+bool if_needed_has_vm(const char *name, const struct model *m);
+bool if_needed_has_volume(const char *name, const struct model *m);
+
 #endif

@@ -20,20 +20,14 @@ verb_names_split(struct words *out, const char *word, const struct model *m)
 		words_append(out, word);
 }
 
-bool
-verb_names_takes_list(const struct verb *v)
-{
-	return strstr(v->args, "VM...") != NULL ||
-	    strstr(v->args, "CHECK...") != NULL;
-}
-
 struct words
 verb_names_operands(const struct verb_call *call, const struct model *m)
 {
 	struct words all = { 0 };
 
 	for (size_t i = 0; i < call->args.n; i++)
-		if (verb_names_takes_list(call->verb))
+		if (verb_begins_with(call->verb, IS_SEVERAL) &&
+		    !call->verb->each_vm)
 			verb_names_split(&all, call->args.v[i], m);
 		else
 			words_append(&all, call->args.v[i]);
@@ -63,7 +57,7 @@ check_operand(const struct verb_call *call, size_t i, const struct model *m,
 	bool many;
 	int rc;
 
-	if (strstr(call->verb->args, "HOST") != NULL &&
+	if (verb_begins_with(call->verb, IS_HOST) &&
 	    conf_find_host(model_conf(m), call->args.v[i]) != CONF_NO_HOST)
 		return 0;
 	rc = targets_add(&t, m, call->args.v[i], &many, err);
@@ -75,7 +69,8 @@ int
 verb_names_check(const struct verb_call *call, const struct model *m,
     struct err *err)
 {
-	if (strncmp(call->verb->args, "[VM", 3) != 0)
+	if (!verb_begins_with(call->verb, IS_VM) ||
+	    verb_is_about_vm(call->verb))
 		return 0;
 	for (size_t i = 0; i < call->args.n; i++)
 		if (check_operand(call, i, m, err) != 0)

@@ -6,7 +6,6 @@
 /* Appends the names in "web1,db*", or the word itself if a VM is called so. */
 void
 verb_names_split(struct words *out, const char *word, const struct model *m);
-bool verb_names_takes_list(const struct verb *v);
 /* The call's operands, with such lists split. To be freed. */
 struct words
 verb_names_operands(const struct verb_call *call, const struct model *m);

@@ -5,8 +5,9 @@
  * see core/pools/drbdlink.h. */
 #define OPTION_SHARED_LINK                                                     \
 	{                                                                      \
-		"--shared-link", NULL, NULL,                                   \
-		    "let a DRBD or iSCSI pool share a bridge with guests"      \
+		"--shared-link",                                               \
+		    .help =                                                    \
+			"let a DRBD or iSCSI pool share a bridge with guests"  \
 	}
 
 #endif

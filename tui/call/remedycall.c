@@ -7,7 +7,7 @@
 #include "core/ha/failover.h"
 #include "core/model/notice.h"
 #include "core/planner/fleet_model.h"
-#include "tui/call/grammar_read.h"
+#include "tui/call/parse.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/session/preflight.h"
 
@@ -33,27 +33,16 @@ unquote(struct words *out, const char *s)
 }
 
 int
-remedycall_read(struct verb_call *call, const struct verb *const *table,
+remedycall_read(struct verb_call *call, const struct noun *const *nouns,
     const char *line, struct err *err)
 {
 	struct words typed = { 0 };
-	const struct verb *v;
-	struct grammar_reading r;
-	size_t used;
 	int rc;
 
-	*call = (struct verb_call){ .verb = NULL };
 	unquote(&typed, line);
-	rc = grammar_read(&r, table, &typed, false, err);
-	v = grammar_read_command(&r, table, &used);
-	if (rc == 0 && v != NULL)
-		rc = verb_call_read(call, v, (int)(r.line.n - used),
-		    r.line.v + used, err);
-	else if (rc == 0)
-		rc = err_set(err, ERR_USAGE, "unknown command: %.100s", line);
-	grammar_read_free(&r);
+	rc = parse_line(call, nouns, &typed, err);
 	words_free(&typed);
-	return v != NULL ? rc : -1;
+	return rc;
 }
 
 /* The command itself finds that file in the journal's jobs. */
@@ -142,12 +131,12 @@ check_goal(const struct verb_call *call, const struct model *m, struct err *err)
 }
 
 int
-remedycall_check(const struct verb *const *table, const char *line,
+remedycall_check(const struct noun *const *nouns, const char *line,
     const struct model *m, struct err *err)
 {
 	struct order o = { .v = NULL };
 	struct verb_call call;
-	int rc = remedycall_read(&call, table, line, err);
+	int rc = remedycall_read(&call, nouns, line, err);
 
 	if (rc == 0 && call.verb->action != NULL)
 		rc = fill_action(&o, &call, m, err);

@@ -3,9 +3,11 @@
 
 #include "tui/call/call.h"
 
-/* The option of that name, which every list takes; or NULL. */
-const struct verb_option *row_filter_option(const char *name);
-/* Drops the rows that the call's filter excludes. */
-void row_filter_apply(struct listing *l, const struct verb_call *call);
+/* Keeps the rows whose cell in that column matches. */
+void
+row_filter_keep(struct listing *l, const char *column, const char *pattern);
+/* The same for the call's operand, if it has one. Then no row is an error. */
+void row_filter_named(struct listing *l, const char *column,
+    const struct verb_call *call);
 
 #endif

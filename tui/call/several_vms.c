@@ -15,25 +15,16 @@
 #include "tui/call/if_needed.h"
 #include "tui/call/name_operands.h"
 
-/* The operands that name VMs; the others follow them. */
-static size_t
-count_names(const struct verb_call *call)
-{
-	size_t others = verb_operands(call->verb).n - 1;
-
-	return call->args.n > others ? call->args.n - others : 0;
-}
-
 bool
 verb_several_is(const struct verb_call *call, const struct model *m)
 {
 	struct targets t = { 0 };
-	bool many;
+	bool many = false;
 
-	if (!call->verb->several || count_names(call) == 0)
+	if (!call->verb->each_vm || verb_call_leading(call) == 0)
 		return false;
 	targets_add(&t, m, call->args.v[0], &many, NULL);
-	many = count_names(call) > 1 || t.n > 1 ||
+	many = verb_call_leading(call) > 1 || (many && t.n > 0) ||
 	    (t.n == 0 && commas_has_names(call->args.v[0]));
 	targets_free(&t);
 	return many;
@@ -61,7 +52,7 @@ find_vms(struct targets *t, const struct verb_call *call, const struct model *m,
 	bool many;
 	int rc = 0;
 
-	for (size_t i = 0; i < count_names(call); i++)
+	for (size_t i = 0; i < verb_call_leading(call); i++)
 		verb_names_split(&names, call->args.v[i], m);
 	for (size_t i = 0; rc == 0 && i < names.n; i++)
 		if (targets_add(t, m, names.v[i], &many, err) != 0 &&
@@ -75,12 +66,14 @@ find_vms(struct targets *t, const struct verb_call *call, const struct model *m,
 static int
 check_options(const struct verb_call *call, struct err *err)
 {
-	const char *nic = verb_call_option(call, "--add-nic");
+	const struct verb_option *o;
 
-	if (verb_call_flag(call, "--add-pci") || nic != NULL)
-		return err_set(err, ERR_USAGE,
-		    "%s: expected one VM, as several cannot share an address",
-		    nic != NULL ? "--add-nic" : "--add-pci");
+	for (size_t i = 0; (o = verb_option_at(call->verb, i)) != NULL; i++)
+		if ((o->type & IS_EXCLUSIVE) != 0 &&
+		    verb_call_flag(call, o->name))
+			return err_set(err, ERR_USAGE,
+			    "%s: expected one VM, as several cannot share that",
+			    o->name);
 	return 0;
 }
 
@@ -128,18 +121,74 @@ merge_result(struct verb_result *out, const struct verb_result *part,
 	return 0;
 }
 
-static void
-put_operands(struct words *out, const struct vm *vm,
-    const struct verb_call *call, const struct model *m)
+/* The call for one of the VMs. Free it afterwards. */
+static struct verb_call
+narrow(const struct verb_call *call, const struct vm *vm, const struct model *m)
 {
-	char *name = x_asprintf("%s/%s",
-	    model_conf(m)->clusters[vm->cluster].name, vm->name);
+	const char *cluster = model_conf(m)->clusters[vm->cluster].name;
+	struct verb_call one = { .verb = call->verb, .seed = call->seed };
+	char *name = x_asprintf("%s/%s", cluster, vm->name);
 
-	*out = (struct words){ 0 };
-	words_append(out, name);
-	for (size_t i = count_names(call); i < call->args.n; i++)
-		words_append(out, call->args.v[i]);
+	words_append(&one.args, name);
 	x_free(name);
+	for (size_t i = verb_call_leading(call); i < call->args.n; i++)
+		words_append(&one.args, call->args.v[i]);
+	for (size_t i = 0; i < call->options.n; i++)
+		words_append(&one.options, call->options.v[i]);
+	if (verb_has_option(call->verb, "--cluster") &&
+	    !verb_call_flag(call, "--cluster"))
+		verb_call_add(&one, "--cluster", cluster);
+	return one;
+}
+
+/* The part "roll back web1 to old" gives "roll back 2 VMs". */
+static char *
+title_of_all(const char *part, const char *vm, size_t n, const struct verb *v)
+{
+	const char *name = part != NULL ? strstr(part, vm) : NULL;
+
+	if (name == NULL || name == part || name[-1] != ' ')
+		return x_asprintf("%s %zu VMs", v->name, n);
+	return x_asprintf("%.*s%zu VMs", (int)(name - part), part, n);
+}
+
+static int
+plan_each(struct verb_result *out, verb_several_one *plan_one, struct targets t,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	uint32_t previous = 0;
+	int rc = check_options(call, err);
+
+	for (size_t i = 0; rc == 0 && i < t.n; i++) {
+		const struct vm *vm = model_vm(m, t.v[i]);
+		struct verb_result part = { .word = "" };
+		struct verb_call one = narrow(call, vm, m);
+
+		plan_init(&part.plan);
+		part.plan.seed = one.seed = call->seed + i + 1;
+		one.one_of_many = true;
+		if (plan_one(&part, &one, m, err) != 0)
+			rc = err_prefix(err, "%.100s", vm->name);
+		else
+			rc = merge_result(out, &part, vm->name, err);
+		if (i == 0)
+			out->plan.title = title_of_all(part.plan.title,
+			    vm->name, t.n, call->verb);
+		if (rc == 0 && part.plan.n > 0) {
+			verb_several_take(&out->plan, previous, &part.plan);
+			previous = (uint32_t)(out->plan.n - part.plan.n);
+		}
+		plan_free(&part.plan);
+		verb_call_free(&one);
+	}
+	if (rc == 0 &&
+	    (volplan_check_space(&out->plan, m, err) != 0 ||
+		mass_check_room(&out->plan, m, err) != 0))
+		rc = err_prefix(err, "the %zu VMs do not fit together", t.n);
+	out->explains = out->plan.n > 0;
+	if (out->word[0] != '\0')
+		snprintf(out->word, sizeof out->word, "%zu", t.n);
+	return rc;
 }
 
 int
@@ -147,38 +196,16 @@ verb_several_plan(struct verb_result *out, verb_several_one *plan_one,
     const struct verb_call *call, const struct model *m, struct err *err)
 {
 	struct targets t = { 0 };
-	uint32_t previous = 0;
-	int rc =
-	    check_options(call, err) != 0 ? -1 : find_vms(&t, call, m, err);
+	int rc = find_vms(&t, call, m, err);
 
-	for (size_t i = 0; rc == 0 && i < t.n; i++) {
-		const struct vm *vm = model_vm(m, t.v[i]);
-		struct verb_result part = { .word = "" };
-		struct verb_call one = *call;
+	if (rc == 0 && t.n == 1) {
+		struct verb_call one = narrow(call, model_vm(m, t.v[0]), m);
 
-		plan_init(&part.plan);
-		part.plan.seed = one.seed = call->seed + i + 1;
-		one.one_of_many = true;
-		put_operands(&one.args, vm, call, m);
-		if (plan_one(&part, &one, m, err) != 0)
-			rc = err_prefix(err, "%.100s", vm->name);
-		else
-			rc = merge_result(out, &part, vm->name, err);
-		if (rc == 0 && part.plan.n > 0) {
-			verb_several_take(&out->plan, previous, &part.plan);
-			previous = (uint32_t)(out->plan.n - part.plan.n);
-		}
-		plan_free(&part.plan);
-		words_free(&one.args);
+		rc = plan_one(out, &one, m, err);
+		verb_call_free(&one);
+	} else if (rc == 0) {
+		rc = plan_each(out, plan_one, t, call, m, err);
 	}
-	if (rc == 0 &&
-	    (volplan_check_space(&out->plan, m, err) != 0 ||
-		mass_check_room(&out->plan, m, err) != 0))
-		rc = err_prefix(err, "the %zu VMs do not fit together", t.n);
-	out->plan.title = x_asprintf("%s %zu VMs", call->verb->name, t.n);
-	out->explains = out->plan.n > 0;
-	if (out->word[0] != '\0')
-		snprintf(out->word, sizeof out->word, "%zu", t.n);
 	targets_free(&t);
 	return rc;
 }

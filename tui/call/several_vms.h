@@ -3,9 +3,9 @@
 
 #include "tui/call/call.h"
 
-/* A command with `several` takes names, commas and patterns for its VM. */
+/* A command with `each_vm` takes names, commas and patterns for its VM. */
 
-/* Whether the call names more than one VM. */
+/* Whether the call has several names, or a pattern. */
 bool verb_several_is(const struct verb_call *call, const struct model *m);
 
 typedef int verb_several_one(struct verb_result *out,

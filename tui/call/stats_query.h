@@ -6,8 +6,8 @@
 
 /* clang-format off */
 #define OPTIONS_PERIOD \
-	{ "--since", NULL, "TIME", "the start: 7d, 22:00, yesterday or a date (1d)" }, \
-	{ "--until", NULL, "TIME", "the end (now)" }
+	{ "--since", "TIME", .help = "the start: 7d, 22:00, yesterday or a date (1d)" }, \
+	{ "--until", "TIME", .help = "the end (now)" }
 /* clang-format on */
 
 /* Sets w->from and w->to. */

@@ -1,70 +1,48 @@
 /* Turns a selected row into a command's arguments. */
 #include "tui/call/subject.h"
 
-#include <stdio.h>
-#include <string.h>
-
-#include "core/base/str.h"
 #include "core/xen/firmware.h"
 #include "tui/call/call.h"
-
-static const char *
-name_for(const struct subject *s, const char *placeholder)
-{
-	const struct {
-		const char *placeholder, *name;
-	} names[] = {
-		{ "VM", s->vm },
-		{ "RESOURCE", s->vm },
-		{ "HOST", s->host },
-		{ "CLUSTER", s->cluster },
-		{ "VOLUME", s->volume },
-		{ "TEMPLATE", s->template },
-		{ "STORE", s->store },
-		{ "HOST/ADDRESS", s->device },
-		{ "ISO", s->iso },
-		{ "NETWORK", s->network },
-		{ "KEY", s->setting },
-	};
-
-	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-		if (strcmp(names[i].placeholder, placeholder) == 0)
-			return names[i].name;
-	return NULL;
-}
 
 const char *
 subject_operand(const struct subject *s, const struct verb *v)
 {
-	char first[64], *rest = first, *word;
+	const struct {
+		unsigned type;
+		const char *name;
+	} names[] = {
+		{ IS_VM, s->vm },
+		{ IS_HOST, s->host },
+		{ IS_CLUSTER, s->cluster },
+		{ IS_VOLUME, s->volume },
+		{ IS_TEMPLATE, s->template },
+		{ IS_STORE, s->store },
+		{ IS_DEVICE, s->device },
+		{ IS_ISO, s->iso },
+		{ IS_NETWORK, s->network },
+		{ IS_SETTING, s->setting },
+	};
 
-	snprintf(first, sizeof first, "%.*s", (int)strcspn(v->args, " "),
-	    v->args);
-	while ((word = strtok_r(rest, "[]|.", &rest)) != NULL)
-		if (name_for(s, word) != NULL)
-			return name_for(s, word);
+	for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+		if (names[i].name != NULL && verb_begins_with(v, names[i].type))
+			return names[i].name;
 	return NULL;
 }
 
 bool
 subject_is_operand(const struct verb *v)
 {
-	static const struct subject any = { .cluster = "",
-		.host = "",
-		.vm = "",
-		.template = "",
-		.device = "",
-		.iso = "",
-		.setting = "",
-		.volume = "" };
-
-	return subject_operand(&any, v) != NULL;
+	return verb_begins_with(v,
+	    IS_VM | IS_HOST | IS_CLUSTER | IS_VOLUME | IS_TEMPLATE | IS_DEVICE |
+		IS_ISO | IS_SETTING);
 }
 
 bool
 subject_is_point(const struct verb *v)
 {
-	return str_same(v->replaces, "rewind") && verb_has_option(v, "--to");
+	const struct verb_option *o = verb_find_option(v, "--to");
+
+	return o != NULL && (o->type & IS_POINT) != 0;
 }
 
 static bool
@@ -95,8 +73,7 @@ subject_options(struct verb_call *call, const struct subject *s)
 	    s->iso != NULL && firmware_is_name(s->iso) ? "--firmware" : "--iso",
 	    s->iso);
 	add(call, "--backup", s->backup);
-	/* A backup is kept in every store, whichever copy is selected. */
-	if (!str_same(call->verb->name, "backup keep"))
+	if (!call->verb->spans_stores)
 		add(call, "--store", s->store);
 	if (subject_is_point(call->verb))
 		add(call, "--to", s->backup);

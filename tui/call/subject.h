@@ -20,8 +20,7 @@ struct subject {
 struct verb;
 struct verb_call;
 
-/* The name that the command's first operand asks for, or NULL. That operand is
- * named in its usage as in name_for of subject.c: VM, HOST and so on. */
+/* The name that the command's first operand asks for, or NULL. */
 const char *subject_operand(const struct subject *s, const struct verb *v);
 /* Whether any row could supply it; else it names something new. */
 bool subject_is_operand(const struct verb *v);

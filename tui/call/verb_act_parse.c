@@ -40,7 +40,7 @@ read_argument(struct verb_act_args *a, const struct verb_call *call,
 {
 	/* xl's block-attach and network-attach take each field as a word. In a
 	 * single specification, "target=" must come last. */
-	bool fields = call->by_alias;
+	bool fields = (call->verb->operands[1].type & IS_FIELD) != 0;
 	const char *target = NULL;
 
 	for (size_t i = 1; i < call->args.n; i++) {

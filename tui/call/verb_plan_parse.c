@@ -9,12 +9,6 @@
 #include "core/safety/safety.h"
 #include "tui/session/target.h"
 
-static bool
-is_failover(const struct verb_call *call)
-{
-	return strcmp(call->verb->name, "failover") == 0;
-}
-
 int
 verb_plan_goal(struct goal *g, const struct verb_call *call, struct err *err)
 {
@@ -22,10 +16,8 @@ verb_plan_goal(struct goal *g, const struct verb_call *call, struct err *err)
 	size_t n = 0;
 	int rc;
 
-	if (is_failover(call))
-		words[n++] = goal_infos[REORG_DOWN].word;
-	else if (strcmp(call->verb->name, "plan") != 0)
-		words[n++] = call->verb->name;
+	if (call->verb->aim != NULL)
+		words[n++] = call->verb->aim;
 	for (size_t i = 0; i < call->args.n; i++)
 		words[n++] = call->args.v[i];
 	rc = goal_parse(g, words, n, err);
@@ -58,7 +50,7 @@ verb_plan_options(struct planning *p, const struct verb_call *call,
 {
 	const char *word;
 
-	p->r.failover = is_failover(call);
+	p->r.failover = call->verb->fences;
 	p->r.with_disks = verb_call_flag(call, "--with-disks");
 	p->yes = verb_call_flag(call, "--yes");
 	p->cold = verb_call_flag(call, "--cold");

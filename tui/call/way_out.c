@@ -60,7 +60,7 @@ answers_a_question(const struct verb_call *call)
 
 static enum way_out_kind
 read_command(struct way_out *out, const char *at, bool is_first,
-    const struct verb *const *table)
+    const struct noun *const *nouns)
 {
 	enum way_out_kind kind = is_first ? WAY_OUT_FIRST : WAY_OUT_INSTEAD;
 	int length = command_length(at);
@@ -69,7 +69,7 @@ read_command(struct way_out *out, const char *at, bool is_first,
 	if (length < 0)
 		return WAY_OUT_NONE;
 	snprintf(out->text, sizeof out->text, "%.*s", length, at);
-	if (remedycall_read(&call, table, out->text, NULL) != 0 ||
+	if (remedycall_read(&call, nouns, out->text, NULL) != 0 ||
 	    !verb_in_console(call.verb) || answers_a_question(&call))
 		kind = WAY_OUT_NONE;
 	else if (has_placeholder(&call.args) || has_placeholder(&call.options))
@@ -94,7 +94,7 @@ read_flag(struct way_out *out, const char *at, const struct verb *v)
 
 void
 way_out_find(struct way_out *out, const char *text, const struct verb *refused,
-    const struct verb *const *table)
+    const struct noun *const *nouns)
 {
 	bool is_first = false;
 
@@ -106,7 +106,7 @@ way_out_find(struct way_out *out, const char *text, const struct verb *refused,
 		    (str_follows(text, s, ": ") || str_follows(text, s, "`") ||
 			str_follows(text, s, "run ")))
 			out->kind = read_command(out, s + strlen(PROGRAM),
-			    is_first, table);
+			    is_first, nouns);
 		else if (str_begins(s, "--") &&
 		    (s == text || str_follows(text, s, "add ")))
 			out->kind = read_flag(out, s, refused);

@@ -1,7 +1,7 @@
 #ifndef TUI_CALL_WAY_OUT_H
 #define TUI_CALL_WAY_OUT_H
 
-#include "tui/call/entry.h"
+#include "tui/call/noun.h"
 
 /* The remedy that a refusal names. It is read from the sentence, as the
  * operator reads it, so it is only ever offered: it gets its own preview and
@@ -20,6 +20,6 @@ struct way_out {
 
 /* Finds the first remedy in the first line of the text. refused may be NULL. */
 void way_out_find(struct way_out *out, const char *text,
-    const struct verb *refused, const struct verb *const *table);
+    const struct verb *refused, const struct noun *const *nouns);
 
 #endif

@@ -1,4 +1,4 @@
-/* Completion for the shell. It finds the part of a command's usage at which the
+/* Completion for the shell. It finds the part of a command at which the
  * cursor is: the command, an option, an option's value or an operand. */
 #include "tui/cli/complete.h"
 
@@ -7,18 +7,11 @@
 #include <string.h>
 
 #include "core/actions/action.h"
-#include "core/base/str.h"
 #include "core/planner/goal.h"
-#include "core/create/create.h"
-#include "tui/call/grammar_read.h"
+#include "tui/call/parse.h"
 #include "tui/cli/complete_value.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/options.h"
-
-static void
-offer(struct completion *c, const char *usage)
-{
-	complete_value(c, usage, strlen(usage));
-}
 
 /* --- Commands --- */
 
@@ -26,14 +19,14 @@ offer(struct completion *c, const char *usage)
 static void
 offer_commands(struct completion *c)
 {
-	offer(c, "help");
-	for (const struct noun *n = grammar_nouns; n->name != NULL; n++)
-		offer(c, n->name);
-	if (c->begun[0] == '\0')
-		return;
-	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
-		if (p->shown != NULL)
-			complete_value(c, p->shown, strcspn(p->shown, " "));
+	words_append(&c->found, "help");
+	FOR_EACH_NOUN (n, nouns)
+		if (n->name != NULL)
+			words_append(&c->found, n->name);
+	FOR_EACH_VERB (v, nouns)
+		if (c->begun[0] != '\0' && verb_is_public(v) &&
+		    strchr(v->name, ' ') == NULL)
+			words_append(&c->found, v->name);
 }
 
 /* --- Options --- */
@@ -55,66 +48,43 @@ offer_options(struct completion *c, const struct verb *v)
 	words_append(&c->found, "--help");
 	for (size_t i = 0; (o = verb_option_at(v, i)) != NULL; i++)
 		words_append(&c->found, o->name);
-	for (const struct verb *const *other = verbs; *other != NULL; other++)
-		if (str_same((*other)->replaces, v->name))
-			words_append(&c->found, (*other)->with_option);
+	FOR_EACH_VERB (other, nouns)
+		if (noun_variant_option(v, other) != NULL)
+			words_append(&c->found, noun_variant_option(v, other));
 }
 
-/* What an option takes, where its usage is vague or misleading. */
-static const char *
-value_of(const struct verb_option *o)
+/* Whether it is an option of the command or the program that has a value. */
+static bool
+has_value(const struct verb *v, const char *word)
 {
-	static const struct {
-		const char *option, *usage, *meant;
-	} exact[] = {
-		{ "--cluster", "NAME", "CLUSTER" },
-		{ "--mode", "MODE", "snapshot|stop" },
-		{ "--network", "NAME,...", "NETWORK,..." },
-		{ "--pool", "GROUP[/NAME]", "" },
-		{ "--pool", "NAME", "POOL" },
-		{ "--quit-key", "KEY", "" },
-		{ "--job", "KEY", "" },
-		{ "--run", "COMMAND", "" },
-		{ "--setup", "KIND", CREATE_SETUPS },
-		{ "--template", "NAME", "TEMPLATE" },
-		{ "--type", "TYPE", CREATE_TYPES },
-	};
+	const struct verb_option *o =
+	    v != NULL ? verb_find_option(verb_code(v), word) : NULL;
 
-	for (size_t i = 0; i < sizeof exact / sizeof *exact; i++)
-		if (strcmp(exact[i].option, o->name) == 0 && str_same(exact[i].usage, o->value))
-			return exact[i].meant;
-	return o->value;
-}
-
-/* The usage of the value that follows that word; NULL if none does. */
-static const char *
-value_after(const struct verb *v, const char *word)
-{
-	const struct verb_option *o;
-
-	if (word[0] != '-' || word[1] == '\0')
-		return NULL;
-	for (size_t i = 0; v != NULL && (o = verb_option_at(v, i)) != NULL; i++)
-		if (strcmp(o->name, word) == 0 || str_same(o->alias, word))
-			return value_of(o);
-	if (strcmp(word, "--theme") == 0)
-		return "THEME";
-	for (const struct option_entry *e = option_entries; e->name != NULL; e++)
-		if ((word[1] == e->letter && word[2] == '\0') ||
+	if (o != NULL)
+		return o->value != NULL;
+	for (const struct option_entry *e = option_entries; e->name != NULL;
+	     e++)
+		if ((e->letter != 0 && word[1] == e->letter && word[2] == '\0') ||
 		    (word[1] == '-' && strcmp(word + 2, e->name) == 0))
-			return e->value;
-	return NULL;
+			return e->value != NULL;
+	return false;
 }
 
 /* In a list, only the part after the last comma is completed. */
 static void
-offer_option_value(struct completion *c, const char *usage)
+offer_option_value(struct completion *c, const struct verb *v,
+    const char *option)
 {
+	const struct verb_option *o =
+	    v != NULL ? verb_find_option(verb_code(v), option) : NULL;
 	const char *comma = strrchr(c->begun, ',');
 
-	if (comma != NULL && strstr(usage, ",...") != NULL)
+	if (o != NULL && comma != NULL && (o->type & IS_SEVERAL) != 0)
 		c->begun = comma + 1;
-	offer(c, usage);
+	if (o != NULL)
+		complete_value(c, o->type, o->value);
+	else if (strcmp(option, "--theme") == 0)
+		complete_themes(c);
 }
 
 /* The word is "--to=fal". */
@@ -122,57 +92,58 @@ static void
 offer_joined_value(struct completion *c, const struct verb *v)
 {
 	int n = (int)strcspn(c->begun, "=");
-	const char *usage;
 	char option[64];
 
 	snprintf(option, sizeof option, "%.*s", n, c->begun);
 	c->begun += n + 1;
-	if ((usage = value_after(v, option)) != NULL)
-		offer_option_value(c, usage);
+	offer_option_value(c, v, option);
 }
 
 /* --- Operands --- */
 
+static unsigned
+type_after_goal(const char *word)
+{
+	const size_t goal = goal_find(word);
+
+	if (goal == REORG_GOALS || goal_infos[goal].takes == GOAL_NOTHING)
+		return 0;
+	return goal_infos[goal].takes == GOAL_VM ? IS_VM : IS_HOST;
+}
+
+/* The operand at the cursor's place, and an earlier one that can be repeated.
+ */
 static void
 offer_operand(struct completion *c, const struct verb *v)
 {
-	const char *usage = v->args;
-	size_t before = c->operands.n;
-	int n;
+	const size_t before = c->operands.n;
 
-	if (v == &verb_plan && before > 0) {
-		size_t goal = goal_find(c->operands.v[0]);
-
-		offer(c, goal < REORG_GOALS ? goal_infos[goal].args : "");
-		return;
-	}
-	if (v->action != NULL && v->action->arg == ARG_HOST && before > 0)
-		offer(c, "HOST");
-	for (n = verb_word_length(usage); before > 0 && usage[n] != '\0'; before--) {
-		usage += n + 1;
-		n = verb_word_length(usage);
-	}
-	if (before == 0 || v->several || strstr(usage, "...") != NULL)
-		complete_value(c, usage, (size_t)n);
+	if (before > 0 && verb_begins_with(v, IS_GOAL))
+		complete_value(c, type_after_goal(c->operands.v[0]), NULL);
+	if (before > 0 && v->action != NULL && v->action->arg == ARG_HOST)
+		complete_value(c, IS_HOST, NULL);
+	for (size_t i = 0; i < verb_operands(v).n && i <= before; i++)
+		if (i == before || (v->operands[i].type & IS_REPEATED) != 0)
+			complete_value(c, v->operands[i].type, v->operands[i].name);
 }
 
 /* The n words are those between the command, if any, and the cursor's. */
 static void
-offer_argument(struct completion *c, const struct verb *v,
-    const char *const *words, size_t n)
+offer_argument(struct completion *c, const struct verb *v, char *const *words,
+    size_t n)
 {
-	const char *awaited = NULL;
+	const char *awaiting = NULL; /* an option, for its value */
 
 	for (size_t i = 0; i < n; i++) {
-		if (awaited != NULL)
-			awaited = NULL;
-		else if (words[i][0] == '-')
-			awaited = value_after(v, words[i]);
-		else
+		if (awaiting != NULL)
+			awaiting = NULL;
+		else if (words[i][0] != '-')
 			words_append(&c->operands, words[i]);
+		else if (strchr(words[i], '=') == NULL && has_value(v, words[i]))
+			awaiting = words[i];
 	}
-	if (awaited != NULL)
-		offer_option_value(c, awaited);
+	if (awaiting != NULL)
+		offer_option_value(c, v, awaiting);
 	else if (c->begun[0] == '-' && strchr(c->begun, '=') != NULL)
 		offer_joined_value(c, v);
 	else if (c->begun[0] == '-')
@@ -183,58 +154,37 @@ offer_argument(struct completion *c, const struct verb *v,
 		offer_commands(c);
 }
 
-/* The words are those before the cursor's, from the command on. */
+/* The n words are those before the cursor's, from the command on. */
 static void
-offer_in_command(struct completion *c, const struct words *typed)
+offer_in_command(struct completion *c, char *const *words, size_t n)
 {
-	const char *const *words = (const char *const *)typed->v;
-	const struct phrase *p = NULL;
-	struct grammar_entry entry;
-	const struct verb *v;
-	struct grammar_reading r;
-	size_t used;
+	const struct parse_head head = parse_find(nouns, words, n);
+	const bool follows_noun = head.noun != NULL && head.used == n &&
+	    noun_called(nouns, words[n - 1]) == head.noun;
 
-	grammar_read(&r, verbs, typed, false, NULL);
-	v = grammar_read_command(&r, verbs, &used);
-	if (r.noun != NULL && r.verb[0] == '\0' &&
-	    grammar_noun(words[typed->n - 1]) != NULL)
-		grammar_verbs(&c->found, r.noun);
-	else if (r.noun != NULL)
-		p = grammar_phrase(r.noun, r.verb);
-	if (p != NULL && strpbrk(p->means, GRAMMAR_CAPITALS) != NULL) {
-		for (used = 1; strcmp(words[used - 1], r.verb) != 0; used++)
-			continue;
-		v = grammar_entry(&entry, p, grammar_command(verbs, p));
-		offer_argument(c, v, words + used, typed->n - used);
-	} else if (v != NULL && (r.phrase == NULL || r.verb[0] != '\0' ||
-	    r.noun == NULL || c->begun[0] == '-')) {
-		offer_argument(c, v, (const char *const *)r.line.v + used,
-		    r.line.n - used);
-	}
-	grammar_read_free(&r);
+	if (follows_noun)
+		noun_verbs(&c->found, nouns, head.noun);
+	if (head.verb != NULL &&
+	    (head.has_verb || !follows_noun || c->begun[0] == '-'))
+		offer_argument(c, head.verb, words + head.used, n - head.used);
 }
 
 static void
-offer_after(struct completion *c, const char *const *words, size_t n)
+offer_after(struct completion *c, char *const *words, size_t n)
 {
-	struct words typed = { 0 };
 	size_t i = 0;
 
 	while (i < n && (words[i][0] == '-' || strcmp(words[i], "help") == 0))
-		i += value_after(NULL, words[i]) != NULL ? 2 : 1;
-	if (i >= n) {
+		i += words[i][0] == '-' && has_value(NULL, words[i]) ? 2 : 1;
+	if (i >= n)
 		offer_argument(c, NULL, words, n);
-		return;
-	}
-	for (; i < n; i++)
-		words_append(&typed, words[i]);
-	offer_in_command(c, &typed);
-	words_free(&typed);
+	else
+		offer_in_command(c, words + i, n - i);
 }
 
 void
 complete_words(struct buf *out, const struct verb_ctx *ctx,
-    const struct conf *conf, const char *const *words, size_t n)
+    const struct conf *conf, char *const *words, size_t n)
 {
 	const char *last = n > 0 ? words[n - 1] : "";
 	struct completion c = { ctx, conf, .begun = last };

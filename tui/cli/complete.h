@@ -11,6 +11,6 @@
  * begins with the last of the n words (which may be empty), a line each. The
  * words are those behind the program's name. Nothing: a file, or any text. */
 void complete_words(struct buf *out, const struct verb_ctx *ctx,
-    const struct conf *conf, const char *const *words, size_t n);
+    const struct conf *conf, char *const *words, size_t n);
 
 #endif

@@ -1,4 +1,4 @@
-/* Finds the names that a placeholder stands for. It never waits for a host. */
+/* Finds the names that a type of word stands for. It never waits for a host. */
 #include "tui/cli/complete_value.h"
 
 #include <ctype.h>
@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "core/base/globs.h"
-#include "core/base/mem.h"
+#include "core/base/items.h"
 #include "core/config/confkey.h"
 #include "core/config/confstore.h"
 #include "core/planner/goal.h"
@@ -115,8 +115,8 @@ add_stores(struct completion *c)
 		words_append(&c->found, stores.v[i]);
 }
 
-static void
-add_themes(struct completion *c)
+void
+complete_themes(struct completion *c)
 {
 	for (size_t i = 0; i < CONF_THEMES; i++)
 		words_append(&c->found, conf_theme_names[i]);
@@ -193,61 +193,60 @@ add_goals(struct completion *c)
 		words_append(&c->found, goal_name(i));
 }
 
-/* --- Placeholders --- */
+/* --- Types --- */
 
 /* Each has one source. */
-static const struct placeholder {
-	const char *word;
+static const struct source {
+	unsigned type;
 	void (*add)(struct completion *c);
 	enum conf_section_id section;
 	enum seen_kind seen;
-} placeholders[] = {
-	{ "CLUSTER", .section = CONF_CLUSTER },
-	{ "COMMAND", .section = CONF_COMMAND },
-	{ "GOAL", .add = add_goals },
-	{ "GROUP", .section = CONF_GROUP },
-	{ "HOST", .section = CONF_HOST },
-	{ "ID", .add = add_backups },
-	{ "INTERVAL", .add = add_intervals },
-	{ "ISO", .seen = SEEN_ISOS },
-	{ "KEY", .add = add_keys },
-	{ "NETWORK", .section = CONF_NETWORK },
-	{ "POINT", .add = add_backups },
-	{ "POOL", .seen = SEEN_POOLS },
-	{ "STORE", .add = add_stores },
-	{ "TEMPLATE", .seen = SEEN_TEMPLATES },
-	{ "THEME", .add = add_themes },
-	{ "VALUE", .add = add_values },
-	{ "VM", .add = add_vms },
-	{ "VOLUME", .seen = SEEN_VOLUMES },
-	{ .word = NULL },
+} sources[] = {
+	{ IS_CLUSTER, .section = CONF_CLUSTER },
+	{ IS_COMMAND, .section = CONF_COMMAND },
+	{ IS_GOAL, .add = add_goals },
+	{ IS_GROUP, .section = CONF_GROUP },
+	{ IS_HOST, .section = CONF_HOST },
+	{ IS_INTERVAL, .add = add_intervals },
+	{ IS_ISO, .seen = SEEN_ISOS },
+	{ IS_NETWORK, .section = CONF_NETWORK },
+	{ IS_POINT, .add = add_backups },
+	{ IS_POOL, .seen = SEEN_POOLS },
+	{ IS_SETTING, .add = add_keys },
+	{ IS_STORE, .add = add_stores },
+	{ IS_TEMPLATE, .seen = SEEN_TEMPLATES },
+	{ IS_VALUE, .add = add_values },
+	{ IS_VM, .add = add_vms },
+	{ IS_VOLUME, .seen = SEEN_VOLUMES },
 };
 
 static void
-expand(struct completion *c, const char *word)
+add_choices(struct completion *c, const char *choices)
 {
-	const struct placeholder *p = placeholders;
+	char word[GLOBS_WORD];
 
-	while (p->word != NULL && strcmp(p->word, word) != 0)
-		p++;
-	if (p->add != NULL)
-		p->add(c);
-	else if (p->section != CONF_TOP)
-		add_entries(c, p->section);
-	else if (p->word != NULL)
-		find_seen(&c->found, c, p->seen);
-	else if (islower((unsigned char)word[0]) && strchr(word, '=') == NULL)
-		words_append(&c->found, word);
+	for (const char *s = choices; *s != '\0'; s = items_next(s, "|")) {
+		snprintf(word, sizeof word, "%.*s", (int)strcspn(s, "|"), s);
+		if (islower((unsigned char)word[0]))
+			words_append(&c->found, word);
+	}
 }
 
 void
-complete_value(struct completion *c, const char *usage, size_t n)
+complete_value(struct completion *c, unsigned type, const char *name)
 {
-	static const char between[] = " []|,.";
-	char *copy = x_asprintf("%.*s", (int)n, usage), *rest;
+	for (size_t i = 0; i < sizeof sources / sizeof *sources; i++) {
+		const struct source *s = &sources[i];
 
-	for (const char *word = strtok_r(copy, between, &rest); word != NULL;
-	     word = strtok_r(NULL, between, &rest))
-		expand(c, word);
-	x_free(copy);
+		if ((type & s->type) == 0)
+			continue;
+		if (s->add != NULL)
+			s->add(c);
+		else if (s->section != CONF_TOP)
+			add_entries(c, s->section);
+		else
+			find_seen(&c->found, c, s->seen);
+	}
+	if ((type & IS_CHOICE) != 0)
+		add_choices(c, name);
 }

@@ -11,7 +11,8 @@ struct completion {
 	struct words found;    /* whether they begin with it or not */
 };
 
-/* Adds what a part of a usage stands for, such as "[VM|HOST]" or "on|off". */
-void complete_value(struct completion *c, const char *usage, size_t n);
+/* Adds what an operand or a value of that type may be. name is its own. */
+void complete_value(struct completion *c, unsigned type, const char *name);
+void complete_themes(struct completion *c);
 
 #endif

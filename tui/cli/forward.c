@@ -35,28 +35,11 @@ enum { EXIT_MOVED = 75, EXIT_LOST = 255 };
 struct forward {
 	const struct verb *verb;
 	const struct words *line;
-	struct verb_call call;
-	bool is_valid;   /* that call */
+	const struct verb_call *call;
 	bool has_caller; /* it was typed on another machine */
 	bool is_last_hop;
 	bool has_moved; /* guard has left this machine's console */
 };
-
-/* These are about this machine's own files, screen or program. */
-static bool
-stays(const struct verb *v)
-{
-	static const struct verb *const local[] = { &verb_init, &verb_trust,
-		&verb_host_add, &verb_ha_enable, &verb_ha_disable, &verb_guard,
-		&verb_check_config, &verb_convert, &verb_record, &verb_replay,
-		&verb_vnc, &verb_complete, &verb_task, &verb_carry_on,
-		&verb_ha_node, &verb_completion, &verb_bug_report };
-
-	for (size_t i = 0; i < sizeof local / sizeof *local; i++)
-		if (v == local[i])
-			return true;
-	return false;
-}
 
 static void
 ignore(const struct conf_errors *errors)
@@ -87,7 +70,7 @@ forward_discover(const struct verb *v, struct verb_ctx *ctx,
 	size_t members = 0;
 
 	conf_init(&conf);
-	if (!stays(v) && verb_conf(ctx, &conf) == 0)
+	if (!v->is_local && verb_conf(ctx, &conf) == 0)
 		members = hahosts_discover(hosts, &conf);
 	conf_free(&conf);
 	if (members == hosts->n)
@@ -208,8 +191,12 @@ serve_files(const struct verb_ctx *ctx, const struct verb_call *call)
 	return ERR_FAILED;
 }
 
+/* The host's end of a command's files. It is forwarded as the command is. */
 const struct verb verb_ha_files = {
-	.name = "ha-files", .args = "", .run = serve_files, .exact = true
+	.name = "ha-files",
+	.run = serve_files,
+	.reads_input = true,
+	.exact = true,
 };
 
 /* A host cannot know that this machine's xendeck is newer. */
@@ -233,18 +220,17 @@ run_line(const struct forward *f, const struct hop *hop, const char *folder,
     struct err *err)
 {
 	struct words all = { 0 };
-	bool reads = f->verb == &verb_ha_files;
+	bool reads = f->verb->reads_input;
 	int rc;
 
-	if ((f->verb == &verb_ha_status || f->verb == &verb_status) &&
-	    conf_self(hop->conf) == CONF_NO_HOST)
+	if (f->verb->advises_upgrade && conf_self(hop->conf) == CONF_NO_HOST)
 		add_upgrade_advice(&all);
 	add_program(&all, hop->conf, folder);
 	for (size_t i = 0; i < f->line->n; i++) {
 		const char *word = f->line->v[i];
 
 		if (!globs_match("--here --there", word) ||
-		    !verb_call_flag(&f->call, word))
+		    !verb_call_flag(f->call, word))
 			words_append(&all, word);
 		reads |= globs_match("- --password */dev/stdin", word);
 	}
@@ -253,11 +239,10 @@ run_line(const struct forward *f, const struct hop *hop, const char *folder,
 	return rc;
 }
 
-/* The host reports what is wrong with a call that could not be read. */
 static int
 run_with_files(const struct forward *f, const struct hop *hop, struct err *err)
 {
-	struct forward_files files = { hop, .call = &f->call };
+	struct forward_files files = { hop, .call = f->call };
 	struct words server = { 0 };
 	int rc = 0;
 
@@ -266,10 +251,11 @@ run_with_files(const struct forward *f, const struct hop *hop, struct err *err)
 	add_program(&server, hop->conf, NULL);
 	words_append(&server, verb_ha_files.name);
 	files.server = (const char *const *)server.v;
-	if ((f->verb == &verb_console && f->call.args.n == 0) ||
-	    (f->is_valid && verb_files_wants_key(&f->call)))
+	if ((f->verb->is_screen && f->verb->wants_key &&
+		f->call->args.n == 0) ||
+	    verb_files_wants_key(f->call))
 		forward_files_send_keys(&files);
-	if (f->is_valid && f->verb->files != NULL)
+	if (verb_files_are_taken(f->verb))
 		rc = forward_files_send(&files, err);
 	if (rc == 0)
 		rc = run_line(f, hop, hopfiles_folder(files.link), err);
@@ -339,9 +325,9 @@ run_screen(const struct forward *f, struct hop *hop)
 static bool
 fences_own_host(const struct forward *f, const struct hop *hop)
 {
-	for (size_t i = 0; f->verb == &verb_failover && i < f->call.args.n; i++)
-		if (conf_find_host(hop->conf, f->call.args.v[i]) == hop->host)
-			return !verb_call_flag(&f->call, "--dry-run");
+	for (size_t i = 0; f->verb->fences && i < f->call->args.n; i++)
+		if (conf_find_host(hop->conf, f->call->args.v[i]) == hop->host)
+			return !verb_call_flag(f->call, "--dry-run");
 	return false;
 }
 
@@ -401,9 +387,7 @@ follow_guard(const struct forward *f, const struct conf *conf)
 	struct hop hop = { conf, .is_urgent = f->verb->works_alone };
 
 	warn_of_edits(conf);
-	if ((f->verb == &verb_console || f->verb == &verb_wall ||
-		f->verb == &verb_watch) &&
-	    isatty(STDOUT_FILENO))
+	if (f->verb->is_screen && isatty(STDOUT_FILENO))
 		return run_screen(f, &hop);
 	return run_command(f, &hop);
 }
@@ -428,21 +412,27 @@ route(const struct forward *f, const char *file)
 						   "a host",
 		&err) != 0) {
 		rc = verb_fail(&err);
-		if (f->verb == &verb_console)
+		if (f->verb->is_screen)
 			rc = EXIT_MOVED;
 	}
 	conf_free(&conf);
 	return rc;
 }
 
+bool
+forward_has_caller(void)
+{
+	return getenv(FORWARDED) != NULL;
+}
+
 int
-forward_command(const struct verb *v, struct verb_ctx ctx,
-    const struct words *line, int argc, char **argv, forward_local *run_here)
+forward_command(struct verb_ctx ctx, const struct words *line,
+    struct verb_call *call, forward_local *run_here)
 {
 	const char *by = getenv(FORWARDED);
-	struct forward f = { v, line, .has_caller = by != NULL,
+	struct forward f = { call->verb, line, call, .has_caller = by != NULL,
 		.is_last_hop = by != NULL && strcmp(by, "host") == 0 };
-	bool travels = !ctx.demo && ctx.hosts == NULL && !stays(v);
+	bool travels = !ctx.demo && ctx.hosts == NULL && !call->verb->is_local;
 	char *file = NULL;
 	int rc;
 
@@ -451,16 +441,14 @@ forward_command(const struct verb *v, struct verb_ctx ctx,
 		ctx.conf_path = file = hanode_file();
 		zone_arrive(loop_wall_ms());
 	}
-	f.is_valid = verb_call_read(&f.call, v, argc - 1, argv + 1, NULL) == 0;
 	do {
 		rc = travels ? route(&f, ctx.conf_path) : -1;
 		if (rc < 0)
-			rc = run_here(v, ctx, line, argc, argv);
+			rc = run_here(ctx, line, call);
 		f.has_moved = rc == CONSOLE_MOVED;
 	} while (f.has_moved && !f.has_caller);
 	if (f.has_moved)
 		rc = getenv(HOPFILES_FOLDER) != NULL ? EXIT_MOVED : EXIT_LOST;
-	verb_call_free(&f.call);
 	x_free(file);
 	return rc;
 }

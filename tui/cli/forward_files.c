@@ -134,8 +134,7 @@ forward_files_send(struct forward_files *f, struct err *err)
 	if (stays && verb_call_flag(f->call, "--here"))
 		return err_set(err, ERR_USAGE,
 		    "--here cannot be used with --there");
-	/* The host reports a wrong number of operands. */
-	if (stays || verb_call_operands(f->call, NULL) != 0)
+	if (stays)
 		return 0;
 	for (struct verb_named file = { 0 }; verb_files_next(&file, f->call);) {
 		char *path = verb_files_expand(*file.word);

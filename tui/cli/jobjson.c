@@ -19,7 +19,6 @@ jobjson_print(const struct job *job, const struct conf *conf, bool dry)
 		char text[400];
 
 		request_text(text, sizeof text, r);
-		request_keep_json_text(text, sizeof text, r->op, r->name);
 		printf("%s\n  { \"op\": \"%s\"", i > 0 ? "," : "",
 		    request_op_name(r->op));
 		jsonout_member("host", conf->hosts[r->host].name);

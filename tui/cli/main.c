@@ -9,9 +9,11 @@
 
 #include "core/base/globs.h"
 #include "core/base/mem.h"
-#include "core/base/suggest.h"
-#include "tui/call/grammar_read.h"
+#include "tui/call/parse.h"
 #include "tui/cli/forward.h"
+#include "tui/cli/forward_released.h"
+#include "tui/cli/nouns.h"
+#include "tui/cmd/vm/verb_console.h"
 #include "tui/session/adhoc.h"
 #include "tui/session/sandbox.h"
 #include "tui/session/wiring.h"
@@ -21,45 +23,26 @@
 #include "tui/cli/verb.h"
 #include "tui/term/loop.h"
 
-/* The command line, as it was typed and as the grammar reads it. */
 struct invocation {
 	struct words options; /* those before the command */
 	struct words typed;   /* the rest, without a leading "help" */
-	struct grammar_reading reading;
-	struct err misread;      /* why the grammar rejects it; or none */
-	const struct verb *verb; /* or NULL */
-	size_t used;             /* the words of its name */
-	bool needs_name; /* the command holds if the misread verb is a name */
+	struct parse_head head;
+	/* The words after the command's name, without the program's options. It
+	 * borrows them. */
+	char **arguments;
+	size_t n;
 };
 
 static int
 unknown_command(const struct invocation *q)
 {
-	const struct noun *noun = q->reading.noun;
-	char meant[GRAMMAR_TEXT], text[128];
+	struct err err;
 
-	if (q->misread.kind == ERR_NONE) {
-		struct suggest s = { .best = grammar_nearest(meant, q->typed.v[0]) };
-
-		fprintf(stderr, "xendeck: unknown command '%.100s'%s (xendeck "
-		    "--help)\n", q->typed.v[0], suggest_text(&s, text, sizeof text));
-	} else if (q->reading.phrase != NULL) {
-		fprintf(stderr, "xendeck: %s (xendeck %s %s --help)\n",
-		    q->misread.msg, q->reading.phrase->noun, q->reading.phrase->verb);
-	} else {
-		verb_fail(&q->misread);
-		overview_print_verbs(stderr, noun);
-	}
-	return ERR_USAGE;
-}
-
-/* A command's name alone is a question that needs no host. */
-static int
-missing_operands(const struct invocation *q)
-{
-	verb_usage(q->verb, "missing %s", q->verb->args);
-	if (q->reading.noun != NULL)
-		overview_print_verbs(stderr, q->reading.noun);
+	parse_refuse(nouns, &q->head, q->typed.v, &err);
+	fprintf(stderr, "xendeck: %s%s\n", err.msg,
+	    q->head.noun == NULL ? " (xendeck --help)" : "");
+	if (q->head.noun != NULL)
+		overview_print_verbs(stderr, q->head.noun);
 	return ERR_USAGE;
 }
 
@@ -84,33 +67,20 @@ finish(int rc)
 	return rc != 0 ? rc : ERR_FAILED;
 }
 
-/* The first row with the typed noun and verb, whatever the operands are. */
-static const struct phrase *
-asked_phrase(const struct grammar_reading *r)
-{
-	const struct phrase *p = r->noun != NULL ? grammar_phrase(r->noun, r->verb) : NULL;
-
-	return p != NULL ? p : r->phrase;
-}
-
 /* xendeck help COMMAND, COMMAND --help, --help COMMAND. */
 static int
 help_about(const struct invocation *q)
 {
-	const struct grammar_reading *r = &q->reading;
-	const struct phrase *p = asked_phrase(r);
-	const struct verb *v = q->verb;
-	bool is_bare_noun = r->noun != NULL && r->verb[0] == '\0';
+	const struct verb *v = q->head.verb;
 
-	if (p != NULL &&
-	    (v == NULL || (p->title != NULL && v->replaces == NULL)))
-		v = grammar_command(verbs, p);
+	if (v != NULL && !verb_is_public(v))
+		v = verb_code(v);
 	if (q->typed.n > 0 && strcmp(q->typed.v[0], "--all") == 0)
 		overview_print_all();
-	else if (is_bare_noun && r->phrase != NULL)
-		overview_print_noun(r->noun);
-	else if (v != NULL && v->help != NULL)
-		verb_print_help(v, p);
+	else if (q->head.noun != NULL && !q->head.has_verb && (v != NULL || q->n == 0))
+		overview_print_noun(q->head.noun);
+	else if (v != NULL && verb_is_public(v))
+		verb_print_help(v);
 	else if (v != NULL || q->typed.n == 0 || q->typed.v[0][0] == '-')
 		overview_print();
 	else
@@ -118,7 +88,6 @@ help_about(const struct invocation *q)
 	return finish(0);
 }
 
-/* Guard and check-config are about the real configuration. */
 static bool
 lacks_conf(const struct verb *v, const struct verb_ctx *ctx)
 {
@@ -127,7 +96,7 @@ lacks_conf(const struct verb *v, const struct verb_ctx *ctx)
 
 	x_free(path);
 	return missing && !ctx->demo && ctx->conf_path == NULL &&
-	    v != &verb_guard && v != &verb_check_config && v != &verb_ha_node;
+	    v->hosts != HOSTS_CONFIGURED;
 }
 
 /* How many words from the i-th on spell "-H LIST". getopt also takes a part of
@@ -160,29 +129,30 @@ drop_hosts_option(struct words *out, const struct words *line, const char *list)
 
 /* With -H or on an unconfigured dom0, it runs on a generated configuration. */
 static int
-dispatch(const struct verb *v, struct verb_ctx ctx, const struct words *line,
-    int argc, char **argv)
+dispatch(struct verb_ctx ctx, const struct words *line, struct verb_call *call)
 {
+	const struct verb *v = call->verb;
 	struct words rest = { 0 };
 	struct starter hosts = { .n = 0 };
 	struct err err = { 0 };
 	char *path = NULL, *with_ha = NULL;
 	int rc;
 
-	if (v == &verb_init || v == &verb_host_add || (ctx.hosts == NULL &&
+	if (v->hosts == HOSTS_OPERANDS || (ctx.hosts == NULL &&
 	    !(lacks_conf(v, &ctx) && adhoc_add_dom0(&hosts))))
-		return verb_dispatch(v, &ctx, argc, argv);
+		return verb_dispatch(&ctx, call);
 	if (ctx.demo || ctx.conf_path != NULL)
 		err_set(&err, ERR_USAGE, "-H cannot be combined with -c or --demo");
 	else if (ctx.hosts == NULL || starter_add(&hosts, ctx.hosts, &err) == 0)
 		path = adhoc_write(&hosts, &err);
 	if (path == NULL) {
 		starter_free(&hosts);
-		return verb_alarms_cannot_start(verb_fail(&err), argc, argv);
+		return verb_alarms_cannot_start(verb_fail(&err), (int)line->n,
+		    line->v);
 	}
 	ctx.conf_path = path;
 	ctx.generated = true;
-	if (v != &verb_trust)
+	if (v->hosts != HOSTS_UNTRUSTED)
 		verb_trust_unknown(&ctx);
 	if (ctx.hosts != NULL)
 		with_ha = forward_discover(v, &ctx, &hosts);
@@ -191,9 +161,9 @@ dispatch(const struct verb *v, struct verb_ctx ctx, const struct words *line,
 		drop_hosts_option(&rest, line, ctx.hosts);
 		ctx.hosts = NULL;
 		ctx.conf_path = with_ha;
-		rc = forward_command(v, ctx, &rest, argc, argv, dispatch);
+		rc = forward_command(ctx, &rest, call, dispatch);
 	} else {
-		rc = verb_dispatch(v, &ctx, argc, argv);
+		rc = verb_dispatch(&ctx, call);
 	}
 	words_free(&rest);
 	x_free(with_ha);
@@ -220,73 +190,57 @@ enter_sandbox(struct verb_ctx *ctx, const struct verb *v)
 	return err.kind != ERR_NONE ? verb_fail(&err) : 0;
 }
 
-/* Takes the program's options out of the words of a command. Returns how many
- * are left, or -1. The caller frees *argv, which borrows the words. */
+/* Takes the program's options out of the command's arguments, or out of all
+ * words if there is no command. -1 on a wrong one, which has been told. */
 static int
-take_options(char ***argv, struct verb_ctx *ctx, const struct verb *v,
-    const struct words *words)
+take_options(struct invocation *q, struct verb_ctx *ctx)
 {
 	static const struct verb unknown;
+	const struct verb *v = q->head.verb != NULL ? verb_code(q->head.verb) : &unknown;
+	int n = (int)(q->typed.n - q->head.used);
 
-	*argv = x_calloc(words->n + 1, sizeof **argv);
-	for (size_t i = 0; i < words->n; i++)
-		(*argv)[i] = words->v[i];
-	if (words->n == 0 || (v != NULL && v->raw))
-		return (int)words->n;
-	return options_take(ctx, v != NULL ? v : &unknown, (int)words->n, *argv);
+	q->arguments = x_calloc((size_t)n + 1, sizeof *q->arguments);
+	for (int i = 0; i < n; i++)
+		q->arguments[i] = q->typed.v[q->head.used + (size_t)i];
+	if (!v->raw && (n = options_take(ctx, v, n, q->arguments)) < 0)
+		return -1;
+	q->n = (size_t)n;
+	return 0;
 }
 
-/* Guard's host may be older than the grammar, so it gets the command's own
- * name. But only that host can tell whether a rival wins. */
+/* Guard's host gets the line as it was typed. */
 static int
-forward(const struct invocation *q, const struct verb *v, struct verb_ctx ctx,
-    int argc, char **argv)
+read_and_run(const struct invocation *q, const struct verb *v, struct verb_ctx ctx)
 {
-	const struct grammar_reading *r = &q->reading;
-	const struct words *command = 
-	    r->rival.n > 0 || q->needs_name ? &q->typed : &r->line;
-	struct verb_rival rival = { .name = r->verb };
-	struct verb_ctx ignored = { 0 };
 	struct words line = { 0 };
-	char **all = NULL;
-	size_t used;
-	int rc;
+	struct verb_call call;
+	int rc = verb_read(&call, v, q->n, q->arguments);
 
 	for (size_t i = 0; i < q->options.n; i++)
 		words_append(&line, q->options.v[i]);
-	for (size_t i = 0; i < command->n; i++)
-		words_append(&line, command->v[i]);
-	rival.verb = verb_match_words(verbs, (const char *const *)r->rival.v,
-	    r->rival.n, &used);
-	if (rival.verb != NULL &&
-	    (rc = take_options(&all, &ignored, rival.verb, &r->rival)) > 0) {
-		rival.argc = rc + 1 - (int)used;
-		rival.argv = all + used - 1;
-		ctx.rival = &rival;
-	} else if (q->needs_name) {
-		ctx.rival = &rival;
-	}
-	rc = forward_command(v, ctx, &line, argc, argv, dispatch);
-	x_free(all);
+	for (size_t i = 0; i < q->typed.n; i++)
+		words_append(&line, q->typed.v[i]);
+	if (rc != 0 && q->head.noun != NULL && q->typed.n == 1)
+		overview_print_verbs(stderr, q->head.noun);
+	if (rc != 0)
+		rc = verb_alarms_cannot_start(rc, (int)line.n, line.v);
+	else
+		rc = forward_command(ctx, &line, &call, dispatch);
+	verb_call_free(&call);
 	words_free(&line);
-	return rc == VERB_RIVAL_WINS ? unknown_command(q) : rc;
+	return rc;
 }
 
-/* The n words are the command's, without the program's options. */
 static int
-run(const struct invocation *q, struct verb_ctx ctx, int n, char **words)
+run(const struct invocation *q, struct verb_ctx ctx)
 {
-	static char console[] = "console";
-	char *no_verb[] = { console, NULL };
-	const struct verb *v = q->verb;
+	const struct verb *v = q->head.verb;
 	int rc;
 
-	if (q->needs_name &&
-	    (ctx.show == SHOW_HELP || (ctx.hosts == NULL && lacks_conf(v, &ctx))))
-		return unknown_command(q);
 	if (ctx.show == SHOW_HELP)
 		return help_about(q);
-	if (ctx.show == SHOW_VERSION || (n == 1 && strcmp(words[0], "version") == 0)) {
+	if (ctx.show == SHOW_VERSION ||
+	    (q->n == 1 && strcmp(q->typed.v[0], "version") == 0)) {
 		printf("xendeck " XENDECK_VERSION "\n");
 		return finish(0);
 	}
@@ -294,25 +248,22 @@ run(const struct invocation *q, struct verb_ctx ctx, int n, char **words)
 		loop_set_demo_clock();
 	if ((ctx.sandbox || ctx.reset) && (rc = enter_sandbox(&ctx, v)) != 0)
 		return rc;
-	if (n == 0 && ctx.reset) {
+	if (q->typed.n == 0 && ctx.reset) {
 		puts("The sandbox starts afresh.");
 		return finish(0);
 	}
-	if (n == 0)
-		return forward(q, &verb_console, ctx, 1, no_verb);
-	if (strcmp(words[0], verb_ha_files.name) == 0)
-		return forward(q, &verb_ha_files, ctx, n, words);
+	if (q->typed.n == 0)
+		return read_and_run(q, &verb_console, ctx);
 	if (v == NULL)
-		return verb_alarms_cannot_start(unknown_command(q), n, words);
-	if (n == 1 && q->reading.rival.n == 0 && (v->plan != NULL || v->list != NULL) &&
-	    verb_operands(v).least > 0)
-		return missing_operands(q);
-	return finish(forward(q, v, ctx, n + 1 - (int)q->used, words + q->used - 1));
+		return verb_alarms_cannot_start(unknown_command(q),
+		    (int)q->typed.n, q->typed.v);
+	return finish(read_and_run(q, v, ctx));
 }
 
 /* first is the command's place in argv. */
 static void
-read_request(struct invocation *q, struct verb_ctx *ctx, int first, int argc, char **argv)
+find_command(struct invocation *q, struct verb_ctx *ctx, int first, int argc,
+    char **argv)
 {
 	for (int i = 1; i < first; i++)
 		words_append(&q->options, argv[i]);
@@ -322,39 +273,30 @@ read_request(struct invocation *q, struct verb_ctx *ctx, int first, int argc, ch
 	}
 	for (int i = first; i < argc; i++)
 		words_append(&q->typed, argv[i]);
-	if (grammar_read(&q->reading, verbs, &q->typed, false, &q->misread) != 0) {
-		if (q->reading.rival.n == 0)
-			return;
-		grammar_read_yield(&q->reading);
-		q->needs_name = true;
-	}
-	q->verb = grammar_read_command(&q->reading, verbs, &q->used);
+	if (forward_has_caller())
+		forward_released_rename(&q->typed);
+	q->head = parse_find(nouns, q->typed.v, q->typed.n);
 }
 
 int
 main(int argc, char **argv)
 {
 	static struct output streams[2];
-	struct invocation q = { .verb = NULL };
+	struct invocation q = { .n = 0 };
 	struct verb_ctx ctx = { 0 };
-	char **words = NULL;
-	int first, n = -1, rc;
+	int first, rc;
 
 	set_locale();
 	signal(SIGPIPE, SIG_IGN);
 	signal(SIGXFSZ, SIG_IGN); /* a write tells, too */
 	if ((first = options_parse(&ctx, argc, argv)) >= 0)
-		read_request(&q, &ctx, first, argc, argv);
-	output_start(streams, q.verb != NULL && q.verb->exact);
-	if (first >= 0)
-		n = take_options(&words, &ctx, q.verb,
-		    q.verb != NULL ? &q.reading.line : &q.typed);
-	if (n >= 0)
-		rc = run(&q, ctx, n, words);
+		find_command(&q, &ctx, first, argc, argv);
+	output_start(streams, q.head.verb != NULL && q.head.verb->exact);
+	if (first >= 0 && take_options(&q, &ctx) == 0)
+		rc = run(&q, ctx);
 	else
 		rc = verb_alarms_cannot_start(ERR_USAGE, argc, argv);
-	x_free(words);
-	grammar_read_free(&q.reading);
+	x_free(q.arguments);
 	words_free(&q.typed);
 	words_free(&q.options);
 	return rc;

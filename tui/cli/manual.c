@@ -11,10 +11,10 @@
 
 #include "core/config/conf_schema.h"
 #include "core/query/query.h"
-#include "core/base/str.h"
 #include "core/base/units.h"
+#include "tui/call/usage.h"
+#include "tui/cli/nouns.h"
 #include "tui/views/keymap.h"
-#include "tui/call/grammar.h"
 #include "tui/cli/options.h"
 #include "tui/table/table.h"
 #include "tui/cli/verb.h"
@@ -155,18 +155,18 @@ static void
 put_commands(struct buf *out)
 {
 	put_list(out);
-	for (const struct verb *const *v = verbs; *v != NULL; v++) {
-		char tag[200];
+	FOR_EACH_VERB (v, nouns) {
+		char tag[2 * USAGE_MAX], usage[USAGE_MAX];
 
-		if (verb_in_shell(*v) && (*v)->line_args == NULL)
+		if (verb_in_shell(v) && v->line_args == NULL)
 			continue;
-		snprintf(tag, sizeof tag, "%s %s", (*v)->name,
-		    (*v)->line_args != NULL ? (*v)->line_args : (*v)->args);
+		snprintf(tag, sizeof tag, "%s %s", v->name,
+		    usage_on_line(usage, v));
 		put_item(out, tag);
-		put_line(out, (*v)->help);
-		if (!verb_in_shell(*v) && (*v)->details != NULL) {
+		put_line(out, v->help);
+		if (!verb_in_shell(v) && v->details != NULL) {
 			buf_puts(out, ".Pp\n");
-			put_line(out, (*v)->details);
+			put_line(out, v->details);
 		}
 	}
 	put_end(out);
@@ -177,7 +177,7 @@ put_commands(struct buf *out)
 static void
 put_same_verbs(struct buf *out)
 {
-	for (const char *const *same = grammar_same_verbs; *same != NULL; same++) {
+	for (const char *const *same = noun_same_verbs; *same != NULL; same++) {
 		put_text(out, *same);
 		buf_puts(out, same[1] != NULL ? ";\n" : ".\n");
 	}
@@ -186,13 +186,15 @@ put_same_verbs(struct buf *out)
 static void
 put_variants(struct buf *out, const struct verb *v)
 {
-	char text[200], name[GRAMMAR_TEXT];
+	char text[200];
 
-	for (const struct verb *const *other = verbs; *other != NULL; other++) {
-		if (!str_same((*other)->replaces, v->name))
+	FOR_EACH_VERB (other, nouns) {
+		const char *option = noun_variant_option(v, other);
+
+		if (option == NULL)
 			continue;
-		snprintf(text, sizeof text, "%s: %s; see %s", (*other)->with_option,
-		    (*other)->help, grammar_name(name, *other));
+		snprintf(text, sizeof text, "%s: %s; see %s", option,
+		    other->help, other->name);
 		buf_puts(out, ".Pp\n");
 		put_line(out, text);
 	}
@@ -201,10 +203,10 @@ put_variants(struct buf *out, const struct verb *v)
 static void
 put_action(struct buf *out, const struct verb *v)
 {
-	char tag[2 * VERB_USAGE_MAX], usage[VERB_USAGE_MAX];
+	char tag[2 * USAGE_MAX], usage[USAGE_MAX];
 	const struct verb_option *o;
 
-	snprintf(tag, sizeof tag, "%s %s", v->name, verb_synopsis(usage, v));
+	snprintf(tag, sizeof tag, "%s %s", v->name, usage_synopsis(usage, v));
 	put_item(out, tag);
 	put_line(out, v->help);
 	if (!verb_in_console(v))
@@ -224,20 +226,18 @@ put_action(struct buf *out, const struct verb *v)
 static void
 put_verbs(struct buf *out)
 {
-	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
+	FOR_EACH_NOUN (n, nouns) {
 		bool has_list = false;
 
-		for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
-			struct grammar_entry e;
-
-			if (p->title == NULL || strcmp(p->noun, n->name) != 0)
+		FOR_EACH_VERB_OF (v, n) {
+			if (!verb_is_public(v))
 				continue;
 			if (!has_list) {
 				put_heading(out, n->name);
 				put_list(out);
 			}
 			has_list = true;
-			put_action(out, grammar_entry(&e, p, grammar_command(verbs, p)));
+			put_action(out, v);
 		}
 		if (has_list)
 			put_end(out);

@@ -217,9 +217,9 @@ entry_of(const char *arg, const char **value)
 int
 options_take(struct verb_ctx *ctx, const struct verb *v, int argc, char **argv)
 {
-	int n = 1;
+	int n = 0;
 
-	for (int i = 1; i < argc; i++) {
+	for (int i = 0; i < argc; i++) {
 		const char *value;
 		const struct option_entry *e = entry_of(argv[i], &value);
 

@@ -4,8 +4,8 @@
 #include <limits.h>
 #include <string.h>
 
+#include "tui/cli/nouns.h"
 #include "tui/cli/options.h"
-#include "tui/cli/verb.h"
 #include "tui/term/words.h"
 
 enum { WIDTH = 80, VERBS_COLUMN = 13 };
@@ -50,7 +50,7 @@ print_verbs(FILE *out, const struct noun *n, int column, int lines)
 {
 	struct words list = { 0 };
 
-	grammar_verbs(&list, n);
+	noun_verbs(&list, nouns, n);
 	print_list(out, &list, column, lines);
 	words_free(&list);
 }
@@ -66,7 +66,7 @@ print_rare_nouns(void)
 {
 	struct words list = { 0 };
 
-	for (const struct noun *n = grammar_nouns; n->name != NULL; n++)
+	FOR_EACH_NOUN (n, nouns)
 		if (n->is_rare)
 			words_append(&list, n->name);
 	print_list(stdout, &list, printf("Further nouns:"), 2);
@@ -77,10 +77,10 @@ void
 overview_print(void)
 {
 	puts(usage);
-	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
+	FOR_EACH_NOUN (n, nouns) {
 		if (n->heading != NULL)
 			printf("\n%s:\n", n->heading);
-		if (!n->is_rare)
+		if (n->name != NULL && !n->is_rare)
 			print_verbs(stdout, n,
 			    printf("  %-*s", VERBS_COLUMN - 2, n->name), 2);
 	}
@@ -98,44 +98,45 @@ overview_print(void)
 /* --- Actions --- */
 
 static void
-print_action(const struct phrase *p)
+print_action(const struct verb *v)
 {
-	struct grammar_entry e;
-	const struct verb *v = grammar_entry(&e, p, grammar_command(verbs, p));
-
 	printf("  %-18s %s\n", v->name, v->help);
 }
 
 static void
 print_own_actions(const struct noun *n)
 {
-	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
-		if (p->title != NULL && strcmp(p->noun, n->name) == 0)
-			print_action(p);
+	FOR_EACH_VERB_OF (v, n)
+		if (verb_is_public(v))
+			print_action(v);
 }
 
+/* Whether one of the verbs leads to that command. */
 static bool
-has_row_for(const struct noun *n, const struct verb *v)
+leads_to(const struct noun *n, const struct words *verbs, const struct verb *v)
 {
-	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
-		if (strcmp(p->noun, n->name) == 0 && p->title == NULL &&
-		    grammar_command(verbs, p) == v)
+	for (size_t i = 0; i < verbs->n; i++) {
+		const struct verb *its = noun_verb(nouns, n, verbs->v[i]);
+
+		if ((verb_is_public(its) ? its : verb_code(its)) == v)
 			return true;
+	}
 	return false;
 }
 
-/* Also those of other nouns that its further names stand for. */
+/* Also those of other nouns that its verbs lead to. */
 void
 overview_print_actions(const struct noun *n)
 {
-	print_own_actions(n);
-	for (const struct verb *const *v = verbs; *v != NULL; v++) {
-		const struct phrase *p = grammar_phrase_of(*v);
+	struct words verbs = { 0 };
 
-		if (p != NULL && strcmp(p->noun, n->name) != 0 &&
-		    has_row_for(n, *v))
-			print_action(p);
-	}
+	print_own_actions(n);
+	noun_verbs(&verbs, nouns, n);
+	FOR_EACH_VERB (v, nouns)
+		if (verb_is_public(v) && noun_of(nouns, v) != n &&
+		    leads_to(n, &verbs, v))
+			print_action(v);
+	words_free(&verbs);
 }
 
 void
@@ -150,19 +151,17 @@ overview_print_noun(const struct noun *n)
 static bool
 has_own_actions(const struct noun *n)
 {
-	const struct phrase *p = grammar_phrases;
-
-	while (p->noun != NULL &&
-	    (p->title == NULL || strcmp(p->noun, n->name) != 0))
-		p++;
-	return p->noun != NULL;
+	FOR_EACH_VERB_OF (v, n)
+		if (verb_is_public(v))
+			return true;
+	return false;
 }
 
 void
 overview_print_all(void)
 {
 	puts(usage);
-	for (const struct noun *n = grammar_nouns; n->name != NULL; n++) {
+	FOR_EACH_NOUN (n, nouns) {
 		if (has_own_actions(n))
 			printf("\n%s:\n", n->name);
 		print_own_actions(n);

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "tui/call/grammar.h"
+#include "tui/call/noun.h"
 
 /* --help: the nouns and their everyday verbs, on one screen. */
 void overview_print(void);

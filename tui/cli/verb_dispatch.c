@@ -8,15 +8,12 @@
 #include "core/model/backupname.h"
 #include "core/model/backupstate.h"
 #include "core/model/storestate.h"
-#include "core/planner/prospect.h"
 #include "tui/call/call.h"
 #include "tui/call/file_operands.h"
-#include "tui/call/grammar_read.h"
 #include "tui/cli/verb.h"
 #include "tui/cli/verb_order.h"
 #include "tui/cmd/backup/sheet.h"
 #include "tui/cmd/vm/verb_act.h"
-#include "tui/session/historyin.h"
 #include "tui/session/known.h"
 #include "tui/session/passphrase.h"
 #include "tui/session/preflight.h"
@@ -172,52 +169,12 @@ open_and_list(struct session *s, const struct verb_ctx *ctx,
 		session_complain(s);
 	session_report_unread(s);
 	known_recall_hosts(s);
-	if (call->verb == &verb_def_copy && verb_keeps(ctx))
-		known_recall(s, (const char *const *)call->args.v, call->args.n,
-		    NULL);
 	verb_read_inventory(s, verb_call_wants(call));
 	if (verb_keeps(ctx))
 		verb_review_backups(s, asks_hosts);
+	if (call->verb->prepare != NULL)
+		call->verb->prepare(s, call);
 	return 0;
-}
-
-static bool
-rival_names_vms(const struct verb_ctx *ctx)
-{
-	const struct verb_rival *r = ctx->rival;
-
-	return r != NULL &&
-	    (r->verb == NULL || strstr(r->verb->args, "VM") != NULL ||
-		(r->verb == &verb_list && strcmp(r->argv[1], "vms") == 0));
-}
-
-static bool
-rival_wins(const struct verb_ctx *ctx, const struct session *s)
-{
-	return ctx->rival != NULL &&
-	    grammar_read_is_name(ctx->rival->name, s->model) ==
-	    (ctx->rival->verb != NULL);
-}
-
-/* For a command that opens its session by itself. Returns 0 if it may run. */
-static int
-check_rival(const struct verb_ctx *ctx)
-{
-	struct session s;
-	int rc;
-
-	if (ctx->rival == NULL)
-		return 0;
-	if ((rc = verb_session(ctx, &s, false)) != 0)
-		return rc;
-	s.brief = s.calm = true;
-	if (rival_names_vms(ctx))
-		session_await(&s, NEED_DEFS);
-	else
-		wiring_stay_local(&s.wiring);
-	rc = rival_wins(ctx, &s) ? VERB_RIVAL_WINS : 0;
-	session_close(&s);
-	return rc;
 }
 
 /* A VM's definition says which backups are its own. But a command that only
@@ -229,15 +186,11 @@ open_for(struct session *s, const struct verb_ctx *ctx,
 	const struct inventory_want want = verb_call_wants(call);
 	int rc;
 
-	if (rival_names_vms(ctx))
-		return open_and_list(s, ctx, call, true);
 	if (want.parts == 0 || (want.parts & WANT_POOLS) != 0)
 		return open_and_list(s, ctx, call, !call->verb->offline);
 	if ((want.parts & (WANT_BACKUPS | WANT_MANIFEST | WANT_FILES)) == 0)
 		return open_and_list(s, ctx, call, false);
-	if (want.vm != NULL && call->verb != &verb_backup_list &&
-	    call->verb != &verb_backup_prune &&
-	    call->verb != &verb_backup_delete) {
+	if (want.vm != NULL && !call->verb->wants_defs) {
 		rc = open_and_list(s, ctx, call, false);
 		if (rc != 0 || backupname_is_plain(s->model, want.vm))
 			return rc;
@@ -255,17 +208,10 @@ plan_and_apply(const struct verb_ctx *ctx, const struct verb_call *call)
 
 	if (rc != 0)
 		return rc;
-	if (rival_wins(ctx, &s)) {
-		rc = VERB_RIVAL_WINS;
-	} else if (call->verb->list != NULL) {
-		if (call->verb == &verb_checks)
-			historyin_read(s.model);
-		if (call->verb == &verb_protection)
-			prospects_note_now(s.model);
+	if (call->verb->list != NULL)
 		rc = print_listing(&s, call);
-	} else {
+	else
 		rc = apply(&needs_sheet, call, &s, !verb_keeps(ctx));
-	}
 	session_close(&s);
 	if (needs_sheet && !ctx->demo && !verb_call_flag(call, "--dry-run"))
 		verb_sheet_offer(ctx, call);
@@ -283,27 +229,14 @@ static int
 run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	const struct verb *v = call->verb;
-	int rc;
 
-	if (v->run == NULL && v->report == NULL && v->action == NULL)
-		return plan_and_apply(ctx, call);
-	if ((rc = check_rival(ctx)) != 0)
-		return rc;
 	if (v->run != NULL)
 		return v->run(ctx, call);
 	if (v->report != NULL)
 		return session_verb(ctx, call, report);
-	return verb_act_main(ctx, call);
-}
-
-static void
-warn_of_overrides(const struct verb_call *call)
-{
-	for (size_t i = 0; i < call->overridden.n; i++)
-		fprintf(stderr,
-		    "xendeck: warning: %s is given twice; using \"%s\"\n",
-		    call->overridden.v[i],
-		    verb_call_option(call, call->overridden.v[i]));
+	if (v->action != NULL)
+		return verb_act_main(ctx, call);
+	return plan_and_apply(ctx, call);
 }
 
 static bool
@@ -321,48 +254,18 @@ say_forgotten(void)
 	    stderr);
 }
 
-static int
-read_and_run(const struct verb *v, const struct verb_ctx *ctx, int argc,
-    char **argv)
+int
+verb_dispatch(const struct verb_ctx *ctx, struct verb_call *call)
 {
-	/* The others have forms that their usage does not show. */
-	bool counted = v->run != NULL || v->report != NULL;
-	struct verb_call call;
 	struct err err = { 0 };
 	int rc;
 
-	rc = verb_call_read(&call, v, argc - 1, argv + 1, &err);
-	if (rc == 0 && counted && (rc = verb_call_operands(&call, &err)) != 0 &&
-	    check_rival(ctx) == VERB_RIVAL_WINS) {
-		rc = VERB_RIVAL_WINS;
-	} else if (rc != 0 ||
-	    (verb_call_flag(&call, "--password") &&
-		password_read(call.password, sizeof call.password, &err) !=
-		    0)) {
-		rc = verb_alarms_cannot_start(verb_usage(v, "%s", err.msg),
-		    argc, argv);
-	} else {
-		call.by_alias = strstr(v->name, argv[0]) == NULL;
-		warn_of_overrides(&call);
-		verb_files_place(&call);
-		rc = run(ctx, &call);
-		if (rc == 0 && is_forgotten(ctx, &call))
-			say_forgotten();
-	}
-	verb_call_free(&call);
+	if (verb_call_flag(call, "--password") &&
+	    password_read(call->password, sizeof call->password, &err) != 0)
+		return verb_usage(call->verb, "%s", err.msg);
+	verb_files_place(call);
+	rc = run(ctx, call);
+	if (rc == 0 && is_forgotten(ctx, call))
+		say_forgotten();
 	return rc;
-}
-
-int
-verb_dispatch(const struct verb *v, const struct verb_ctx *ctx, int argc,
-    char **argv)
-{
-	const struct verb_rival *rival = ctx->rival;
-	struct verb_ctx alone = *ctx;
-	int rc = read_and_run(v, ctx, argc, argv);
-
-	if (rival == NULL || rival->verb == NULL || rc != VERB_RIVAL_WINS)
-		return rc;
-	alone.rival = NULL;
-	return read_and_run(rival->verb, &alone, rival->argc, rival->argv);
 }

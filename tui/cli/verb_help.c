@@ -3,17 +3,32 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/str.h"
+#include "tui/call/usage.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/overview.h"
 #include "tui/cli/verb.h"
 
 enum { WIDTH = 80, OPTION_COLUMN = 25 };
 
+/* Bytes of the next word; "[--on HOST]" or a `command` is one. */
+static int
+word_length(const char *s)
+{
+	int n = 0, depth = 0;
+	bool quoted = false;
+
+	for (; s[n] != '\0' && (s[n] != ' ' || depth > 0 || quoted); n++) {
+		depth += (s[n] == '[') - (s[n] == ']');
+		quoted ^= s[n] == '`';
+	}
+	return n;
+}
+
 void
 verb_print_wrapped(const char *s, int column, int indent)
 {
 	while (*s != '\0') {
-		int n = verb_word_length(s);
+		int n = word_length(s);
 
 		if (column + 1 + n > WIDTH)
 			column = printf("\n%*s", indent, "") - 1;
@@ -48,13 +63,13 @@ print_variants(const struct verb *v)
 {
 	char text[3 * WIDTH];
 
-	for (const struct verb *const *other = verbs; *other != NULL; other++) {
-		const char *option = (*other)->with_option;
+	FOR_EACH_VERB (other, nouns) {
+		const char *option = noun_variant_option(v, other);
 
-		if (!str_same((*other)->replaces, v->name) || verb_has_option(v, option))
+		if (option == NULL || verb_has_option(v, option))
 			continue;
 		snprintf(text, sizeof text, "%s; see `xendeck %s %s --help`",
-		    (*other)->help, v->name, option);
+		    other->help, v->name, option);
 		verb_print_wrapped(text, printf("  %-*s", OPTION_COLUMN - 3, option),
 		    OPTION_COLUMN);
 	}
@@ -74,29 +89,25 @@ print_examples(const char *s)
 
 /* A command whose name is a noun stands for all of that noun's. */
 static void
-print_relatives(const struct verb *v, const struct phrase *p)
+print_relatives(const struct verb *v)
 {
-	const struct noun *n = grammar_noun(v->name);
+	const struct noun *n = noun_called(nouns, v->name);
 
 	if (n != NULL) {
 		puts("\nRelated commands:");
 		overview_print_actions(n);
-	} else if (p != NULL) {
-		printf("\nFor related commands, run: xendeck %s --help", p->noun);
+	} else {
+		printf("\nFor related commands, run: xendeck %s --help",
+		    noun_of(nouns, v)->name);
 	}
 }
 
 void
-verb_print_help(const struct verb *command, const struct phrase *asked)
+verb_print_help(const struct verb *v)
 {
-	bool is_it = asked != NULL && asked->title != NULL &&
-	    grammar_command(verbs, asked) == command;
-	const struct phrase *p = is_it ? asked : grammar_phrase_of(command);
-	struct grammar_entry entry;
-	const struct verb *v = grammar_entry(&entry, p, command);
-	char usage[VERB_USAGE_MAX];
+	char usage[USAGE_MAX];
 
-	verb_print_wrapped(verb_synopsis(usage, v), printf("usage: xendeck %s", v->name),
+	verb_print_wrapped(usage_synopsis(usage, v), printf("usage: xendeck %s", v->name),
 	    (int)strlen("usage: "));
 	printf("\n%c%s.\n", toupper((unsigned char)v->help[0]), v->help + 1);
 	if (v->details != NULL)
@@ -105,6 +116,6 @@ verb_print_help(const struct verb *command, const struct phrase *asked)
 	print_variants(v);
 	if (v->examples != NULL)
 		print_examples(v->examples);
-	print_relatives(command, p);
+	print_relatives(v);
 	puts("\nSee xendeck help --all for global options, and xendeck(1) for more.");
 }

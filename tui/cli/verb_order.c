@@ -8,7 +8,7 @@
 #include "core/actions/migrate.h"
 #include "core/base/mem.h"
 #include "core/base/suggest.h"
-#include "tui/call/grammar.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 #include "tui/cmd/vm/verb_act.h"
 #include "tui/session/order_consent.h"
@@ -122,18 +122,20 @@ unknown_operand(const struct order *o)
 	return strcmp(o->refusals, unknown) == 0 ? word : NULL;
 }
 
-/* The verb that the word resembles, if the command's name is a noun; or NULL.
- */
+/* The command that the word resembles, if it may have followed a noun without a
+ * verb; or NULL. */
 static const char *
-meant_verb(const struct order *o, const char *word)
+meant_command(const struct verb *v, const char *word)
 {
+	const struct noun *n = noun_of(nouns, v);
 	struct suggest s;
 
+	if (n == NULL || n->name == NULL || noun_command(nouns, n->name) != v)
+		return NULL;
 	suggest_start(&s, word);
-	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++)
-		if (strcmp(p->noun, o->call->verb->name) == 0)
-			suggest_offer(&s, p->verb);
-	return s.best;
+	FOR_EACH_VERB_OF (other, n)
+		suggest_offer(&s, noun_verb_word(n, other));
+	return s.best != NULL ? noun_verb(nouns, n, s.best)->name : NULL;
 }
 
 /* A leading option tells a form which field is meant. If it was not typed, it
@@ -143,7 +145,8 @@ print_refusal_of_call(const struct order *o)
 {
 	const char *text = o->refusals, *colon = strstr(text, ": ");
 	const char *word = unknown_operand(o);
-	const char *meant = word != NULL ? meant_verb(o, word) : NULL;
+	const char *meant =
+	    word != NULL ? meant_command(o->call->verb, word) : NULL;
 	char option[32] = "";
 
 	if (colon != NULL && o->refused == ERR_REFUSED)
@@ -154,8 +157,8 @@ print_refusal_of_call(const struct order *o)
 		fprintf(stderr, "xendeck: %s (%s)\n", text + strlen(option) + 2,
 		    option);
 	else if (meant != NULL)
-		fprintf(stderr, "xendeck: %s; did you mean \"%s %s\"?\n", text,
-		    o->call->verb->name, meant);
+		fprintf(stderr, "xendeck: %s; did you mean \"%s\"?\n", text,
+		    meant);
 	else
 		fprintf(stderr, "xendeck: %s\n", text);
 }
@@ -268,14 +271,12 @@ verb_order_check_risks(const struct order *o, const struct verb *v, bool yes,
 int
 verb_order_check_terminal(const struct verb *v)
 {
-	char name[GRAMMAR_TEXT];
-
 	if (isatty(STDIN_FILENO))
 		return 0;
 	fprintf(stderr,
 	    "xendeck: %s: no terminal to confirm on: add --yes, or "
 	    "--dry-run to see what it would do\n",
-	    grammar_name(name, v));
+	    v->name);
 	return ERR_REFUSED;
 }
 

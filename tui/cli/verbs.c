@@ -1,152 +1,47 @@
-/* The table of verbs, and what they share. */
+/* What the commands share in the shell. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "core/actions/action.h"
 #include "core/monitor/conf_monitor.h"
 #include "core/safety/safety.h"
 #include "core/base/suggest.h"
 #include "core/model/dryrun.h"
 #include "core/model/vmcommand.h"
-#include "tui/console/command_view.h"
+#include "tui/cli/nouns.h"
 #include "tui/table/colset.h"
 #include "tui/views/keymap.h"
 #include "tui/console/console.h"
 #include "tui/call/remedycall.h"
 #include "tui/session/session.h"
 #include "tui/term/style.h"
-#include "tui/call/grammar.h"
 #include "tui/cli/verb.h"
 #include "tui/session/wiring.h"
-#include "tui/cmd/ha/cluster_start.h"
-
-const struct verb *const verbs[] = {
-	/* Only in the console. The first, so that its set hides the shell's. */
-	&screen_set, &screen_open, &screen_filter, &screen_find, &screen_save_filter,
-	&screen_sort, &screen_reconnect, &screen_help, &screen_if, &screen_theme,
-	&screen_keep, &screen_stop_time, &screen_goto, &screen_speed, &screen_shell,
-
-	&verb_init, &verb_host_add, &verb_host_remove, &verb_doctor, &verb_bug_report,
-	&verb_settings,
-	&verb_config_cluster, &verb_config_host, &verb_config_store,
-	&verb_config_network,
-	&verb_config_get, &verb_config_set, &verb_config_unset,
-	&verb_console,
-	&verb_wall,
-	&verb_watch,
-	&verb_status, &verb_report,
-	&verb_list,
-	&verb_top, &verb_stats, &verb_busiest,
-	&verb_alarms, &verb_acknowledge,
-	&verb_alarms_history, &verb_checks, &verb_checks_history,
-	&verb_availability, &verb_metrics, &verb_notify,
-	&verb_notify_add, &verb_notify_list, &verb_notify_test, &verb_notify_remove,
-	&verb_checks_add, &verb_config_vm, &verb_rules,
-	&verb_info,
-	&verb_dmesg,
-	&verb_acts[ACTION_START],
-	&verb_acts[ACTION_SHUTDOWN],
-	&verb_acts[ACTION_REBOOT],
-	&verb_acts[ACTION_KILL],
-	&verb_acts[ACTION_PAUSE],
-	&verb_acts[ACTION_UNPAUSE],
-	&verb_def, &verb_def_copy,
-	&verb_edit,
-	&verb_acts[ACTION_SAVE],
-	&verb_acts[ACTION_RESTORE],
-	&verb_acts[ACTION_RENAME],
-	&verb_set, &verb_pci_list, &verb_pci_release,
-	&verb_acts[ACTION_MEMORY],
-	&verb_acts[ACTION_VCPUS],
-	&verb_acts[ACTION_PIN],
-	&verb_acts[ACTION_SCHED],
-	&verb_acts[ACTION_DISK_ATTACH],
-	&verb_acts[ACTION_DISK_DETACH],
-	&verb_acts[ACTION_NIC_ATTACH],
-	&verb_acts[ACTION_NIC_DETACH],
-	&verb_acts[ACTION_CD_INSERT],
-	&verb_acts[ACTION_CD_EJECT],
-	&verb_acts[ACTION_TRIGGER],
-	&verb_acts[ACTION_SYSRQ],
-	&verb_acts[ACTION_DUMP_CORE],
-	&verb_acts[ACTION_MIGRATE],
-	&verb_acts[ACTION_MOVE],
-	&verb_acts[ACTION_REPAIR],
-	&verb_preflight,
-	&verb_autostart_disable,
-	&verb_autostart_enable,
-	&verb_maintenance,
-	&verb_update,
-	&verb_evacuate,
-	&verb_return,
-	&verb_balance,
-	&verb_plan,
-	&verb_apply,
-	&verb_failover,
-	&verb_fence, &verb_fence_add, &verb_fence_verify,
-	&verb_ha_enable, &verb_ha_status, &verb_ha_sync, &verb_ha_disable,
-	&verb_ha_node,
-	&verb_guard,
-	&verb_guard_status,
-	&verb_guard_hold,
-	&verb_guard_resume,
-	&verb_cluster_stop,
-	&verb_cluster_start,
-	&verb_rehearse,
-	&verb_pacemaker_status, &verb_pacemaker_export, &verb_pacemaker_diff,
-	&verb_pacemaker_apply, &verb_pacemaker_move, &verb_pacemaker_clear,
-	&verb_pacemaker_cleanup,
-	&verb_pacemaker_unmanage, &verb_pacemaker_manage,
-	&verb_health, &verb_relocate,
-	&verb_create, &verb_clone, &verb_import, &verb_convert,
-	&verb_snapshot, &verb_snapshot_list, &verb_rollback, &verb_snapshot_delete,
-	&verb_delete, &verb_undelete, &verb_purge,
-	&verb_template_add, &verb_template_list, &verb_template_delete,
-	&verb_iso_add, &verb_iso_list, &verb_iso_copy, &verb_iso_delete,
-	&verb_volume_list, &verb_volume_create, &verb_volume_resize,
-	&verb_volume_rename, &verb_volume_snapshot, &verb_volume_rollback,
-	&verb_volume_clone, &verb_volume_delete, &verb_volume_repair,
-	&verb_protection, &verb_protect, &verb_protect_all, &verb_unprotect,
-	&verb_rewind, &verb_rewind_to, &verb_rewind_undo,
-	&verb_backup_create, &verb_backup_list, &verb_backup_restore,
-	&verb_backup_ls, &verb_backup_get,
-	&verb_backup_verify, &verb_backup_test, &verb_backup_prune,
-	&verb_backup_repair, &verb_backup_missing,
-	&verb_backup_delete, &verb_backup_extract, &verb_backup_key,
-	&verb_backup_keep, &verb_backup_restore_all, &verb_backup_settings,
-	&verb_backup_sheet, &verb_backup_rekey,
-	&verb_backup_run,
-	&verb_replicate, &verb_replica_list, &verb_replica_test, &verb_replica_delete,
-	&verb_replica_choose,
-	&verb_task,
-	&verb_fit,
-	&verb_outlook,
-	&verb_history,
-	&verb_record,
-	&verb_replay,
-	&verb_check_config,
-	&verb_run,
-	&verb_vnc,
-	&verb_trust,
-	&verb_completion,
-	&verb_complete,
-	&verb_carry_on,
-	NULL,
-};
 
 int
 verb_usage(const struct verb *v, const char *fmt, ...)
 {
-	char name[GRAMMAR_TEXT];
 	va_list ap;
 
-	fprintf(stderr, "xendeck: %s: ", grammar_name(name, v));
+	fprintf(stderr, "xendeck: %s: ", v->name);
 	va_start(ap, fmt);
 	vfprintf(stderr, fmt, ap);
 	va_end(ap);
-	fprintf(stderr, " (xendeck %s --help)\n", name);
+	fprintf(stderr, " (xendeck %s --help)\n", v->name);
 	return ERR_USAGE;
+}
+
+int
+verb_read(struct verb_call *call, const struct verb *v, size_t n,
+    char *const *words)
+{
+	struct err err = { 0 };
+
+	/* An action says by itself what its argument lacks. */
+	if (verb_call_read(call, v, (int)n, words, &err) != 0 ||
+	    (v->action == NULL && verb_call_operands(call, &err) != 0))
+		return verb_usage(v, "%s", err.msg);
+	return 0;
 }
 
 int
@@ -281,7 +176,7 @@ verb_looks(const struct verb_ctx *ctx, const struct conf *conf,
 	struct theme t;
 
 	o->conf = conf;
-	o->verbs = verbs;
+	o->nouns = nouns;
 	o->ascii = ctx->ascii || conf->ascii;
 	o->reader = ctx->reader || conf->reader;
 	o->reader_refresh_ms = conf->reader_refresh_ms;
@@ -321,7 +216,7 @@ verb_query(const struct verb *v, const char *text, const struct conf *conf,
 int
 verb_dryrun(const char *line, const struct model *m, struct err *err)
 {
-	return remedycall_check(verbs, line, m, err);
+	return remedycall_check(nouns, line, m, err);
 }
 
 void

@@ -22,14 +22,14 @@ enum { MSG_MS = 6000 };
 
 void
 app_init(struct app *a, const struct model *m,
-    const struct verb *const *commands)
+    const struct noun *const *nouns)
 {
 	size_t ndormant;
 	char why[256];
 
 	memset(a, 0, sizeof *a);
 	a->model = m;
-	a->verbs = commands;
+	a->nouns = nouns;
 	a->ui.nlayers = 1;
 	a->ui.time.seeking = -1;
 	vmcon_init(&a->vmcon);
@@ -111,7 +111,7 @@ app_frame(const struct app *a)
 		.ui = &a->ui,
 		.rows = &a->rows,
 		.keys = &a->keys,
-		.verbs = a->verbs,
+		.nouns = a->nouns,
 		.alarms = a->alarms,
 		.incidents = present != NULL ? alarms_incidents(present) : NULL,
 		/* They are about now. */

@@ -8,6 +8,7 @@
 #include "core/base/buf.h"
 #include "core/model/model.h"
 #include "core/model/vmcommand.h"
+#include "tui/call/noun.h"
 #include "tui/session/editing.h"
 #include "tui/term/canvas.h"
 #include "tui/term/input.h"
@@ -93,7 +94,7 @@ struct app_ident {
 
 struct app {
 	const struct model *model;
-	const struct verb *const *verbs; /* the program's commands */
+	const struct noun *const *nouns; /* the program's commands */
 	struct alarms *alarms; /* the owner's, who updates them; or NULL */
 	const struct alarms *present_alarms; /* while the past is shown; or NULL */
 	size_t popups_shown;
@@ -113,6 +114,7 @@ struct app {
 	struct plan acted;     /* fx.plan, until the next key */
 	struct vmcommand lent; /* fx.lend */
 	char report[LINEEDIT_MAX + 40]; /* the last one's command line */
+	bool report_wraps; /* as its entry says */
 	struct app_maintaining maintaining;
 	const char *title;
 	bool demo, read_only, ascii;
@@ -150,7 +152,7 @@ struct app {
 };
 
 void app_init(struct app *a, const struct model *m,
-    const struct verb *const *commands);
+    const struct noun *const *nouns);
 void app_free(struct app *a);
 void app_resize(struct app *a, int w, int h);
 

@@ -130,7 +130,7 @@ begin_call(struct app *a, struct verb_call *call, const char *command)
 	const struct listing_row *row = selected_row(a);
 	struct err err = { 0 };
 
-	if (verb_call_read(call, verb_match(a->verbs, command, NULL), 0, NULL,
+	if (verb_call_read(call, noun_command(a->nouns, command), 0, NULL,
 		&err) != 0) {
 		command_say(a, &err);
 		verb_call_free(call);
@@ -240,8 +240,7 @@ take_way(struct app *a, const struct track *t, enum way way)
 	else if (way == WAY_UNDO)
 		ask_rewind(a, way, "--undo", "");
 	else
-		command_choose(a,
-		    verb_match(a->verbs, ways[way].command, NULL));
+		command_choose(a, noun_command(a->nouns, ways[way].command));
 }
 
 void

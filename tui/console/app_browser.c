@@ -56,7 +56,7 @@ open_row(struct app *a)
 		return;
 	row = &s->table.rows[s->row].about;
 	if (!row->opens) {
-		command_choose(a, verb_match(a->verbs, "backup get", NULL));
+		command_choose(a, noun_command(a->nouns, "backup get"));
 		return;
 	}
 	if (verb_call_option(&s->call, "--backup") == NULL) {

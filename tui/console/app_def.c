@@ -45,7 +45,7 @@ app_edit_def(struct app *a, const char *args)
 	if (args[0] == '\0') {
 		cmd_edit_def(a);
 	} else if (app_can_act(a) &&
-	    command_read(a, &call, verb_match(a->verbs, "edit", NULL), args)) {
+	    command_read(a, &call, noun_command(a->nouns, "edit"), args)) {
 		a->fx.edit = verb_edit_read(&a->editing, &call, a->model, &err) == 0;
 		if (!a->fx.edit)
 			command_say(a, &err);

@@ -276,7 +276,7 @@ open_view(struct app *a, const char *name)
 void
 app_forecast(struct app *a, const char *args)
 {
-	const struct verb *v = verb_match(a->verbs, "outlook", NULL);
+	const struct verb *v = noun_command(a->nouns, "forecast");
 	struct verb_call call;
 
 	if ((a->ui.time.mode != TIME_NOW && !app_can_act(a)) ||
@@ -317,7 +317,7 @@ cmd_forecast_remedy(struct app *a)
 	case FORECAST_DETAILS:
 	case FORECAST_BY_HAND: app_push(a, VIEW_DETAIL, row); break;
 	case FORECAST_RULES:
-		command_choose(a, verb_match(a->verbs, "config vm", NULL));
+		command_choose(a, noun_command(a->nouns, "rule set"));
 		break;
 	case FORECAST_COMMAND: command_remedy(a, remedy.command); break;
 	}

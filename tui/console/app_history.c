@@ -43,7 +43,7 @@ ask(struct app *a, struct verb_call *call)
 static void
 want(struct app *a, const char *word, const char *key)
 {
-	struct verb_call call = { .verb = verb_match(a->verbs, "history", NULL) };
+	struct verb_call call = { .verb = noun_command(a->nouns, "history") };
 
 	if (word[0] != '\0')
 		words_append(&call.args, word);
@@ -85,7 +85,7 @@ cmd_history(struct app *a)
 
 	command_row(a, &row);
 	if (l->view == VIEW_ALARMS)
-		command_verb(a, "alarms history --since 7d");
+		command_verb(a, "alarm history --since 7d");
 	else if (job != NULL)
 		want(a, "", job->key);
 	else if (l->view == VIEW_LIST)
@@ -104,7 +104,7 @@ app_history(struct app *a, const char *args)
 {
 	struct verb_call call;
 
-	if (command_read(a, &call, verb_match(a->verbs, "history", NULL), args))
+	if (command_read(a, &call, noun_command(a->nouns, "history"), args))
 		ask(a, &call);
 }
 
@@ -140,7 +140,7 @@ show_job(struct app *a, const struct ledger_job *job)
 static void
 show_jobs(struct app *a, const struct ledger_job *v, size_t n)
 {
-	struct verb_call call = { .verb = verb_match(a->verbs, "history", NULL) };
+	struct verb_call call = { .verb = noun_command(a->nouns, "history") };
 	struct listing *t = &a->ui.list.table;
 
 	if (a->past_filter.word != NULL)

@@ -88,7 +88,7 @@ choose(struct app *a)
 	} else if (kind == MENU_GOALS && at == menu_ngoals(&a->ui)) {
 		cmd_suppose(a);
 	} else if (kind == MENU_GOALS && at > menu_ngoals(&a->ui)) {
-		command_choose(a, verb_match(a->verbs, "outlook", NULL));
+		command_choose(a, noun_command(a->nouns, "forecast"));
 	} else if (kind == MENU_GOALS) {
 		app_goal_choose(a, at);
 	} else if (kind == MENU_PLACES) {
@@ -156,14 +156,14 @@ cmd_more(struct app *a)
 static void
 cmd_create(struct app *a)
 {
-	command_choose(a, verb_match(a->verbs, "create", NULL));
+	command_choose(a, noun_command(a->nouns, "create"));
 }
 
 static void
 cmd_back_up(struct app *a)
 {
 	if (app_action_whom_any(a))
-		command_choose(a, verb_match(a->verbs, "backup create", NULL));
+		command_choose(a, noun_command(a->nouns, "backup create"));
 	else
 		app_say(a, STYLE_WARN, "Select the VM to back up.");
 }
@@ -380,9 +380,10 @@ static void
 open_tab(struct app *a, const struct tab *t)
 {
 	app_home(a);
-	if (t->verb != NULL)
-		command_verb(a, t->verb);
-	else if (t->opens != CMD_NONE)
+	FOR_EACH_VERB (v, a->nouns)
+		if (tabs_has(t, v))
+			command_call(a, v, "");
+	if (t->view != VIEW_LIST && t->opens != CMD_NONE)
 		commands[t->opens](a);
 }
 

@@ -7,6 +7,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "tui/call/parse.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/console/app_action.h"
 #include "tui/console/app_action_whom.h"
@@ -18,7 +19,6 @@
 #include "tui/console/command_row.h"
 #include "tui/console/command_verb.h"
 #include "tui/console/command_words.h"
-#include "tui/console/setting.h"
 #include "tui/term/input.h"
 #include "tui/views/palette_search.h"
 
@@ -92,9 +92,9 @@ has_name(const struct app *a, const char *text)
 static bool
 takes_any_words(const struct verb *v, const char *args)
 {
-	if (strcmp(v->name, "set") == 0)
-		return setting_is_meant(args);
-	return !verb_in_shell(v) && v->open != NULL && v->args[0] != '\0';
+	if (v->takes_text != NULL)
+		return v->takes_text(args);
+	return !verb_in_shell(v) && v->open != NULL && verb_operands(v).n > 0;
 }
 
 /* Whether Enter takes the first hit. args is NULL unless the text begins with a
@@ -122,33 +122,28 @@ is_search(const struct app *a, const char *text, const char *args)
 
 /* --- A name in the line --- */
 
-/* Takes the names of VMs and hosts out of the words that follow `from`, and
- * sets the subject: the VM, or else the host. False if there are several. */
+/* Copies the words without the names of VMs and hosts, and sets the subject:
+ * the VM, or else the host. False if there are several. */
 static bool
-take_names(struct palette_subject *named, char *from, const struct model *m)
+take_names(struct palette_subject *named, struct buf *others, const char *words,
+    const struct model *m)
 {
 	struct palette_subject vm = { 0 }, host = { 0 };
 	size_t vms = 0, hosts = 0;
+	char word[GLOBS_WORD];
+	struct row_id id;
 
-	while (*from != '\0') {
-		const size_t n = strcspn(from, " ");
-		const char *next = from + n + strspn(from + n, " ");
-		char word[LINEEDIT_MAX];
-		struct row_id id;
-
-		snprintf(word, sizeof word, "%.*s", (int)n, from);
+	while (globs_word(&words, word)) {
 		if (!name_find(m, word, &id) || id.kind == ROW_CLUSTER) {
-			from += next - from;
-			continue;
-		}
-		if (id.kind == ROW_VM) {
+			buf_printf(others, "%s%s", others->len > 0 ? " " : "",
+			    word);
+		} else if (id.kind == ROW_VM) {
 			vm = (struct palette_subject){ PALETTE_VM, id.id };
 			vms++;
 		} else {
 			host = (struct palette_subject){ PALETTE_HOST, id.id };
 			hosts++;
 		}
-		memmove(from, next, strlen(next) + 1);
 	}
 	*named = vms > 0 ? vm : host;
 	return (vms > 0 ? vms : hosts) <= 1;
@@ -190,11 +185,21 @@ finds_whole(struct palette *p, const char *line)
 	    !p->hits[0].is_weak;
 }
 
+/* text has no names, and args is NULL unless it begins with a command. */
 static void
-trim_end(char *text)
+search(struct app *a, const char *text, const char *args)
 {
-	for (size_t end = strlen(text); end > 0 && text[end - 1] == ' '; end--)
-		text[end - 1] = '\0';
+	const struct lineedit *l = &a->ui.line;
+	struct palette *p = &a->ui.palette;
+
+	p->nouns = a->nouns;
+	if (p->named.kind == PALETTE_COMMAND || !finds_whole(p, l->text))
+		palette_search(p, text);
+	if (p->nhits > 0 && l->history_at == a->history.n &&
+	    is_search(a, text, args))
+		p->at = 0;
+	else if (p->is_partial && args != NULL)
+		p->nhits = 0; /* the command's usage takes their place */
 }
 
 /* A command that a name follows runs as it was typed, and one word may be the
@@ -202,41 +207,33 @@ trim_end(char *text)
 void
 app_palette_typed(struct app *a)
 {
-	const struct lineedit *l = &a->ui.line;
-	struct palette *p = &a->ui.palette;
-	struct grammar_entry entry;
+	const char *line = a->ui.line.text + strspn(a->ui.line.text, " "),
+		   *rest;
+	const struct verb *v = parse_find_in(a->nouns, line, &rest).verb;
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
 	struct palette_subject named = { 0 };
-	char text[LINEEDIT_MAX];
-	const struct verb *v;
-	bool is_typed = false;
-	char *args;
-	size_t n = 0;
+	bool is_typed;
+	size_t kept;
 
-	if (!p->is_open)
+	if (!a->ui.palette.is_open)
 		return;
-	snprintf(text, sizeof text, "%s", l->text + strspn(l->text, " "));
-	trim_end(text);
-	v = grammar_match(&entry, a->verbs, text, &n);
-	args = v != NULL ? text + n + strspn(text + n, " ") : NULL;
-	if (v != NULL && args[0] != '\0')
-		is_typed =
-		    takes_any_words(v, args) || begins_with_name(a, args);
-	if (!is_typed && strchr(text, ' ') != NULL)
-		is_typed =
-		    !take_names(&named, v != NULL ? args : text, a->model);
-	trim_end(text);
+	if (v == NULL)
+		rest =
+		    command_count_words(line) > 1 ? line : line + strlen(line);
+	for (kept = (size_t)(rest - line); kept > 0 && line[kept - 1] == ' ';)
+		kept--;
+	buf_printf(&text, "%.*s", (int)kept, line);
+	is_typed = v != NULL && rest[0] != '\0' &&
+	    (takes_any_words(v, rest) || begins_with_name(a, rest));
+	if (!is_typed)
+		is_typed = !take_names(&named, &text, rest, a->model);
 	set_subject(a, named);
-	p->at = PALETTE_NONE;
-	p->nhits = 0;
-	if (is_typed || (v != NULL && has_syntax(args)))
-		return;
-	if (named.kind == PALETTE_COMMAND || !finds_whole(p, l->text))
-		palette_search(p, text);
-	if (p->nhits > 0 && l->history_at == a->history.n &&
-	    is_search(a, text, args))
-		p->at = 0;
-	else if (p->is_partial && v != NULL)
-		p->nhits = 0; /* the command's usage takes their place */
+	a->ui.palette.at = PALETTE_NONE;
+	a->ui.palette.nhits = 0;
+	rest = v != NULL ? text.p + kept + (text.p[kept] == ' ') : NULL;
+	if (!is_typed && (rest == NULL || !has_syntax(rest)))
+		search(a, text.len > 0 ? text.p : "", rest);
+	buf_free(&text);
 }
 
 /* --- Opening and selecting --- */
@@ -323,7 +320,7 @@ app_palette_key(struct app *a, const struct binding *b, uint32_t key)
 static void
 ask_for_operands(struct app *a, const struct palette_entry *e)
 {
-	char line[GRAMMAR_TEXT + 1];
+	char line[NOUN_TEXT + 1];
 
 	snprintf(line, sizeof line, "%s ",
 	    e->form != NULL ? e->form : e->verb->name);
@@ -356,14 +353,12 @@ open_field(struct app *a, const struct verb *v, const char *option)
 static void
 choose_use(struct app *a, const struct palette_entry *e)
 {
-	char operands[GRAMMAR_TEXT];
+	const struct verb *v = e->verb;
 
-	if (e->verb->fields != NULL)
-		open_field(a, e->verb, strstr(e->phrase->means, "--"));
-	else if (grammar_operands(operands, e->phrase)[0] != '\0')
-		ask_for_operands(a, e);
+	if (v->use_of->fields != NULL)
+		open_field(a, v->use_of, v->operands[1].option);
 	else
-		command_run(a, e->phrase->means);
+		ask_for_operands(a, e);
 }
 
 /* An action that was only guessed asks first, even if it is harmless. */
@@ -375,9 +370,9 @@ choose_command(struct app *a, const struct palette_entry *e, bool is_guess)
 	if (e->standing == STANDING_SHELL)
 		app_say(a, STYLE_WARN, "Run that in a shell: xendeck %s",
 		    e->form);
-	else if (e->phrase != NULL && strcmp(e->phrase->means, v->name) != 0)
+	else if (v->use_of != NULL)
 		choose_use(a, e);
-	else if (v->list == NULL && lacks_subject(a, v))
+	else if ((v->list == NULL || v->subjects == 0) && lacks_subject(a, v))
 		ask_for_operands(a, e);
 	else if (v->action != NULL && is_guess)
 		app_action_preview(a, verb_act_kind(v));
@@ -391,8 +386,8 @@ choose_setting(struct app *a, const char *key)
 	struct verb_call call;
 	struct err err;
 
-	if (verb_call_read(&call, verb_match(a->verbs, "config set", NULL), 0,
-		NULL, &err) != 0) {
+	if (verb_call_read(&call, noun_command(a->nouns, "config set"), 0, NULL,
+		&err) != 0) {
 		command_say(a, &err);
 		verb_call_free(&call);
 		return;

@@ -10,6 +10,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/lost.h"
 #include "core/model/wanted.h"
+#include "tui/call/parse.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command.h"
@@ -36,14 +37,14 @@ static const struct {
 	{ "reboot", FOR_VM },
 	{ "migrate", FOR_VM },
 	{ "set", FOR_VM },
-	{ "config vm", FOR_VM },
-	{ "snapshot", FOR_VM },
+	{ "rule set", FOR_VM },
+	{ "snapshot create", FOR_VM },
 	{ "snapshot list", FOR_VM },
 	{ "protect", FOR_VM },
 	{ "backup create", FOR_VM },
 	{ "backup restore", FOR_VM | FOR_LOST },
 	{ "backup list", FOR_LOST },
-	{ "checks add", FOR_VM },
+	{ "check add", FOR_VM },
 	{ "create", FOR_PLACE },
 	{ "shell", FOR_HOST },
 	{ "maintenance", FOR_HOST },
@@ -51,7 +52,7 @@ static const struct {
 	{ "failback", FOR_HOST },
 	{ "update", FOR_PLACE },
 	{ "protection", FOR_PLACE },
-	{ "outlook", FOR_PLACE },
+	{ "forecast", FOR_PLACE },
 	{ "rules", FOR_PLACE },
 	{ "notify add", FOR_CLUSTER },
 	{ "host add", FOR_CLUSTER },
@@ -71,6 +72,8 @@ struct filling {
 	struct command_row row;
 	bool is_lost;  /* the row's VM */
 	bool shows_vm; /* so that a VM's keys work, although it is not home */
+	const struct verb
+	    *everyday[EVERYDAY + 1]; /* of that row; ends with NULL */
 };
 
 /* --- Standing and key --- */
@@ -102,18 +105,29 @@ fits(const struct filling *f, const struct verb *v)
 	return false;
 }
 
-static bool
-is_for_row(const struct filling *f, size_t i)
+static void
+find_everyday(struct filling *f)
 {
-	return (everyday[i].subjects &
-		   (f->is_lost ? FOR_LOST : f->row.about.kind)) != 0;
+	const unsigned kind = f->is_lost ? FOR_LOST : f->row.about.kind;
+	const char *rest;
+	size_t n = 0;
+
+	for (size_t i = 0; i < EVERYDAY; i++) {
+		const char *name = everyday[i].name;
+		const struct verb *v = noun_command(f->a->nouns, name);
+
+		if (v == NULL) /* the console's own */
+			v = parse_find_in(f->a->nouns, name, &rest).verb;
+		if (v != NULL && (everyday[i].subjects & kind) != 0)
+			f->everyday[n++] = v;
+	}
 }
 
 static bool
 is_everyday(const struct filling *f, const struct verb *v)
 {
-	for (size_t i = 0; i < EVERYDAY; i++)
-		if (is_for_row(f, i) && strcmp(everyday[i].name, v->name) == 0)
+	for (size_t i = 0; f->everyday[i] != NULL; i++)
+		if (f->everyday[i] == v)
 			return true;
 	return false;
 }
@@ -164,136 +178,72 @@ letter_of(const struct filling *f, const struct binding *b)
 static char
 letter_of_command(const struct filling *f, const struct verb *v)
 {
-	const char *name =
-	    strcmp(v->name, "backup create") == 0 ? "back-up" : v->key;
-
 	for (const struct listing_key *k = list_keys(f);
 	     k != NULL && k->key != 0; k++)
-		if (strcmp(k->command, v->name) == 0)
+		if (noun_command(f->a->nouns, k->command) == v)
 			return k->key;
-	if (name == NULL || (v->subjects & f->row.about.kind) == 0)
+	if (v->key == NULL || (v->subjects & f->row.about.kind) == 0)
 		return '\0';
-	return letter_of(f, keymap_named(&f->a->keys, name));
+	return letter_of(f, keymap_named(&f->a->keys, v->key));
 }
 
 /* --- Commands --- */
 
-static const struct palette_calling *
-find_calling(const char *action)
-{
-	for (const struct palette_calling *c = palette_callings;
-	     c->action != NULL; c++)
-		if (c->action[0] == action[0] && strcmp(c->action, action) == 0)
-			return c;
-	return NULL;
-}
-
 static void
-add_words_of(struct palette *p, struct palette_entry *e, const struct verb *v)
+add_words_of(struct filling *f, struct palette_entry *e, const struct verb *v)
 {
-	palette_search_by(p, e, FOUND_BY_NAME, v->name);
-	palette_search_by(p, e, FOUND_BY_WORDS, v->search);
+	const struct noun *n = noun_of(f->a->nouns, v);
+	char name[NOUN_TEXT];
+
+	if (n->name != NULL) {
+		snprintf(name, sizeof name, "%s %s", n->name,
+		    noun_verb_word(n, v));
+		palette_search_by(f->p, e, FOUND_BY_NAME, name);
+	}
+	palette_search_by(f->p, e, FOUND_BY_NAME, v->name);
+	palette_search_by(f->p, e, FOUND_BY_CALLING, v->callings);
+	palette_search_by(f->p, e, FOUND_BY_WORDS, v->search);
+	if (n->name != NULL && (verb_code(v)->subjects & FOR_VM) != 0)
+		palette_search_by(f->p, e, FOUND_BY_WORDS, "vm");
 	for (const struct verb_option *o = v->options;
 	     o != NULL && o->name != NULL; o++)
-		palette_search_by(p, e, FOUND_BY_HELP, o->name);
-}
-
-static void
-add_phrase(struct filling *f, const struct phrase *phrase, const struct verb *v)
-{
-	bool is_whole = strcmp(phrase->means, v->name) == 0;
-	char form[GRAMMAR_TEXT], action[GRAMMAR_TEXT];
-	const struct palette_calling *calling;
-	struct palette_entry *e = palette_add(f->p,
-	    &(struct palette_entry){ .kind = PALETTE_COMMAND,
-		.standing = standing_of(f, v, is_whole),
-		.title = phrase->title,
-		.form = grammar_shown(form, phrase),
-		.help = is_whole ? v->help : NULL,
-		.verb = v,
-		.phrase = phrase });
-
-	snprintf(action, sizeof action, "%s %s", phrase->noun, phrase->verb);
-	palette_search_by(f->p, e, FOUND_BY_NAME, action);
-	if ((calling = find_calling(action)) != NULL)
-		palette_search_by(f->p, e, FOUND_BY_CALLING, calling->callings);
-	if ((v->subjects & FOR_VM) != 0)
-		palette_search_by(f->p, e, FOUND_BY_WORDS, "vm");
-	if (is_whole) {
-		e->key[0] = letter_of_command(f, v);
-		add_words_of(f->p, e, v);
-	} else if (v->fields == NULL && e->standing < STANDING_OTHER) {
-		e->standing =
-		    STANDING_OTHER; /* it takes nothing from the row */
-	}
-}
-
-/* One that the grammar lacks is the console's own, or hidden. */
-static void
-add_own_command(struct filling *f, const struct verb *v)
-{
-	const struct palette_calling *calling = find_calling(v->name);
-	struct palette_entry *e;
-	char form[GRAMMAR_TEXT];
-
-	if (calling == NULL && v->subjects == 0)
-		return;
-	snprintf(form, sizeof form, ":%s", v->name);
-	e = palette_add(f->p,
-	    &(struct palette_entry){ .kind = PALETTE_COMMAND,
-		.standing = standing_of(f, v, true),
-		.title = calling != NULL ? calling->title : v->help,
-		.note = form,
-		.help = v->help,
-		.key = { letter_of_command(f, v) },
-		.verb = v });
-	if (calling != NULL)
-		palette_search_by(f->p, e, FOUND_BY_CALLING, calling->callings);
-	add_words_of(f->p, e, v);
+		palette_search_by(f->p, e, FOUND_BY_HELP, o->name);
 }
 
 static void
 add_command(struct filling *f, const struct verb *v)
 {
-	bool is_in_shell = verb_in_shell(v), has_phrase = false;
+	const struct verb *code = verb_code(v);
+	struct palette_entry e = { .kind = PALETTE_COMMAND,
+		.standing = standing_of(f, code, code == v),
+		.title = v->title,
+		.help = code == v ? v->help : NULL,
+		.key = { letter_of_command(f, v) },
+		.verb = v };
+	char line[NOUN_TEXT];
 
-	for (const struct phrase *p = grammar_phrases;
-	     is_in_shell && p->noun != NULL; p++)
-		if (p->title != NULL && p->means[0] == v->name[0] &&
-		    strcmp(p->means, v->name) == 0) {
-			add_phrase(f, p, v);
-			has_phrase = true;
-		}
-	if (!has_phrase && v->help != NULL)
-		add_own_command(f, v);
-}
-
-/* The rows that are one use of a wider command. */
-static void
-add_uses(struct filling *f)
-{
-	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
-		const struct verb *v = p->examples != NULL ?
-		    grammar_command(f->a->verbs, p) :
-		    NULL;
-
-		if (v != NULL && strcmp(p->means, v->name) != 0)
-			add_phrase(f, p, v);
-	}
+	if (v->title == NULL)
+		return;
+	snprintf(line, sizeof line, ":%s", v->name);
+	if (verb_in_shell(v))
+		e.form = v->name;
+	else
+		e.note = line;
+	if (code != v && code->fields == NULL && e.standing < STANDING_OTHER)
+		e.standing = STANDING_OTHER; /* it takes nothing from the row */
+	add_words_of(f, palette_add(f->p, &e), v);
 }
 
 static void
 add_field(struct filling *f, const struct palette_field *field)
 {
-	const struct verb *v = grammar_command(f->a->verbs,
-	    &(struct phrase){ .means = field->command });
-	char name[GRAMMAR_TEXT], form[2 * GRAMMAR_TEXT];
+	const struct verb *v = noun_command(f->a->nouns, field->command);
+	char form[NOUN_TEXT];
 	struct palette_entry *e;
 
 	if (v == NULL)
 		return;
-	snprintf(form, sizeof form, "%s %s", grammar_name(name, v),
-	    field->option);
+	snprintf(form, sizeof form, "%s %s", v->name, field->option);
 	e = palette_add(f->p,
 	    &(struct palette_entry){ .kind = PALETTE_COMMAND,
 		.standing = standing_of(f, v, false),
@@ -328,22 +278,30 @@ add_configured(struct filling *f)
 }
 
 static void
+add_others(struct filling *f, bool that_act)
+{
+	FOR_EACH_VERB (v, f->a->nouns)
+		if (v->use_of == NULL && !is_everyday(f, v) &&
+		    (v->plan != NULL || v->action != NULL) == that_act)
+			add_command(f, v);
+}
+
+/* Among equal hits, the earlier one wins. */
+static void
 add_commands(struct filling *f)
 {
-	const struct verb *const *v;
-
-	for (size_t i = 0; i < EVERYDAY; i++)
-		for (v = f->a->verbs; is_for_row(f, i) && *v != NULL; v++)
-			if (strcmp((*v)->name, everyday[i].name) == 0)
-				add_command(f, *v);
+	find_everyday(f);
+	for (size_t i = 0; f->everyday[i] != NULL; i++)
+		add_command(f, f->everyday[i]);
 	add_configured(f);
-	add_uses(f);
+	FOR_EACH_VERB (v, f->a->nouns)
+		if (v->use_of != NULL)
+			add_command(f, v);
 	for (const struct palette_field *x = palette_fields; x->command != NULL;
 	     x++)
 		add_field(f, x);
-	for (v = f->a->verbs; *v != NULL; v++)
-		if (!is_everyday(f, *v))
-			add_command(f, *v);
+	add_others(f, false);
+	add_others(f, true);
 }
 
 /* --- Screens, settings and rows --- */
@@ -374,7 +332,7 @@ add_keys(struct filling *f)
 static void
 add_section(struct filling *f, struct confkey k)
 {
-	char key[CONFKEY_TEXT], form[CONFKEY_TEXT + 16], title[GRAMMAR_TEXT];
+	char key[CONFKEY_TEXT], form[CONFKEY_TEXT + 16], title[NOUN_TEXT];
 
 	for (k.setting = conf_sections[k.kind->section].settings;
 	     k.setting->name != NULL; k.setting++) {
@@ -466,7 +424,7 @@ add_rows(struct filling *f)
 
 /* Not a cluster's: there, "stop" must not mean the whole cluster. */
 static const char *
-noun_of(unsigned kind)
+noun_of_row(unsigned kind)
 {
 	static const struct {
 		unsigned kind;
@@ -491,7 +449,7 @@ app_palette_fill(struct app *a)
 
 	command_row(a, &f.row);
 	f.is_lost = f.row.vm != NULL && lost_is(a->model, f.row.vm);
-	f.p->noun = noun_of(f.row.about.kind);
+	f.p->noun = noun_of_row(f.row.about.kind);
 	add_commands(&f);
 	add_keys(&f);
 	add_settings(&f);

@@ -161,7 +161,7 @@ open_goal(struct app *a, enum reorg_goal kind, uint32_t host, uint32_t cluster)
 {
 	const char *words[] = { goal_infos[kind].word, "--cluster",
 		model_conf(a->model)->clusters[cluster].name,
-		goal_infos[kind].args[0] != '\0' ?
+		goal_infos[kind].takes != GOAL_NOTHING ?
 		    model_host(a->model, host)->name : NULL, NULL };
 
 	command_plan_words(a, "plan", words);

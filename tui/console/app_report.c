@@ -33,6 +33,7 @@ app_report(struct app *a, const struct verb *v, const char *args)
 	}
 	snprintf(a->report, sizeof a->report, "%s%s%s", v->name,
 	    args[0] != '\0' ? " " : "", args);
+	a->report_wraps = v->wraps;
 	a->fx.report = v;
 }
 
@@ -53,14 +54,6 @@ is_table(const char *text)
 	return text[strcspn(text, "abcdefghijklmnopqrstuvwxyz\n")] == '\n';
 }
 
-/* The last column of these tables has the cause, which must not be cut off. */
-static bool
-ends_in_sentences(const char *command)
-{
-	return strstr(command, "alarms history") == command ||
-	    strstr(command, "checks history") == command;
-}
-
 void
 app_report_came(struct app *a, const char *text, size_t n)
 {
@@ -71,8 +64,7 @@ app_report_came(struct app *a, const char *text, size_t n)
 		return;
 	answer_clean(&clean, text, n);
 	x_replace(&a->ui.output, clean.len > 0 ? clean.p : "No output.");
-	a->ui.output_wraps =
-	    !is_table(a->ui.output) || ends_in_sentences(a->report);
+	a->ui.output_wraps = !is_table(a->ui.output) || a->report_wraps;
 	buf_free(&clean);
 	reader_touch(a, true);
 }

@@ -53,7 +53,7 @@ cmd_services(struct app *a)
 static bool
 wants_axis(const struct app *a, const struct verb_call *call)
 {
-	return str_same(call->verb->name, "backup list") && call->args.n == 0 &&
+	return call->verb->has_axis && call->args.n == 0 &&
 	    !verb_call_flag(call, "--store") && !a->ui.reader;
 }
 
@@ -310,7 +310,7 @@ list_key(struct app *a, uint32_t key)
 		if ((uint32_t)k->key == key)
 			command = k->command;
 	if (command != NULL)
-		command_choose(a, verb_match(a->verbs, command, NULL));
+		command_choose(a, noun_command(a->nouns, command));
 	return command != NULL;
 }
 

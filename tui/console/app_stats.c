@@ -84,7 +84,7 @@ app_stats(struct app *a, const char *args)
 		cmd_stats(a);
 		return;
 	}
-	if (!command_read(a, &call, verb_match(a->verbs, "stats", NULL), args))
+	if (!command_read(a, &call, noun_command(a->nouns, "stats"), args))
 		return;
 	command_row_supply(a, &call, false);
 	if (command_check_output(&call, &err) != 0 ||

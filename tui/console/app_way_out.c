@@ -20,9 +20,9 @@ refused_verb(const struct app *a)
 
 	if (x->call.verb != NULL || x->order.planning != NULL)
 		return x->call.verb;
-	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if ((*v)->action == &action_infos[x->order.action.kind])
-			return *v;
+	FOR_EACH_VERB (v, a->nouns)
+		if (v->action == &action_infos[x->order.action.kind])
+			return v;
 	return NULL;
 }
 
@@ -32,7 +32,7 @@ app_way_out_exists(const struct app *a, const char *refusal,
 {
 	struct way_out way;
 
-	way_out_find(&way, refusal, v, a->verbs);
+	way_out_find(&way, refusal, v, a->nouns);
 	return way.kind != WAY_OUT_NONE;
 }
 
@@ -63,7 +63,7 @@ app_way_out_offer(struct app *a)
 	x->stage = ACT_REFUSED;
 	way_out_find(&x->way,
 	    x->order.refusals != NULL ? x->order.refusals : "", refused_verb(a),
-	    a->verbs);
+	    a->nouns);
 	if (x->way.kind == WAY_OUT_OPTION && !can_add_flag(x))
 		x->way.kind = WAY_OUT_NONE;
 	/* Another command would not be a dry run. */

@@ -8,15 +8,16 @@
 #include <string.h>
 #include <strings.h>
 
+#include "core/base/globs.h"
 #include "core/base/suggest.h"
 #include "core/base/uuid.h"
 #include "core/model/absent.h"
-#include "tui/call/grammar.h"
+#include "tui/call/parse.h"
 #include "tui/console/app_action_whom.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_act.h"
-#include "tui/console/command_grammar.h"
 #include "tui/console/command_verb.h"
+#include "tui/console/command_words.h"
 #include "tui/session/target.h"
 
 /* What fingers type elsewhere. */
@@ -176,14 +177,14 @@ command_is_key(const struct app *a, const struct binding *b)
 static void
 unknown(struct app *a, const char *name, const char *line)
 {
-	char meant[GRAMMAR_TEXT], hint[400] = "";
-	const char *near = grammar_nearest(meant, name);
+	char hint[400] = "";
+	const char *near = noun_nearest(a->nouns, name);
 	struct suggest s;
 
 	suggest_start(&s, name);
-	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if (!verb_in_shell(*v))
-			suggest_offer(&s, (*v)->name);
+	FOR_EACH_VERB (v, a->nouns)
+		if (!verb_in_shell(v))
+			suggest_offer(&s, v->name);
 	for (size_t i = 0; i < a->keys.n; i++)
 		if (command_is_key(a, &a->keys.v[i]))
 			suggest_offer(&s, a->keys.v[i].name);
@@ -240,33 +241,63 @@ go_to_name(struct app *a, const char *name)
 	return true;
 }
 
-/* An action without a VM at hand gives way to what else has its name. */
-static const struct verb *
+static void
+say_verbs(struct app *a, const struct parse_head *head, const char *text)
+{
+	struct buf list = BUF_INIT(BUF_UNLIMITED);
+	struct words typed = { 0 }, verbs = { 0 };
+	char word[GLOBS_WORD];
+	struct err err;
+
+	while (globs_word(&text, word))
+		words_append(&typed, word);
+	parse_refuse(a->nouns, head, typed.v, &err);
+	noun_verbs(&verbs, a->nouns, head->noun);
+	for (size_t i = 0; i < verbs.n; i++)
+		buf_printf(&list, "%s%s", i > 0 ? ", " : "", verbs.v[i]);
+	if (strchr(err.msg, '?') != NULL)
+		command_say(a, &err);
+	else
+		app_say(a, STYLE_WARN, "The verbs of %s: %s.", head->noun->name, list.p);
+	buf_free(&list);
+	words_free(&verbs);
+	words_free(&typed);
+}
+
+static bool
+is_key_or_name(const struct app *a, const char *text)
+{
+	struct row_id id;
+
+	return command_is_key(a, keymap_named(&a->keys, unalias(text))) ||
+	    name_find(a->model, text, &id);
+}
+
+/* A key or a name comes before a guessed command, and a key before an action
+ * without a VM at hand. */
+static struct parse_head
 find_command(struct app *a, const char *text, const char **args)
 {
-	size_t n;
-	const struct verb *v = verb_match(a->verbs, text, &n);
+	const struct parse_head none = { .verb = NULL };
+	const struct parse_head h = parse_find_in(a->nouns, text, args);
 
-	*args = skip_blanks(text + n);
-	if (v != NULL && (v->action == NULL || **args != '\0' ||
+	if (!h.is_exact && is_key_or_name(a, text) && unalias(text) == text)
+		return none;
+	if (h.verb != NULL && (h.verb->action == NULL || **args != '\0' ||
 	    (a->ui.time.mode == TIME_NOW && app_action_whom_any(a))))
-		return v;
-	if (unalias(text) != text) {
-		*args = "";
-		return verb_match(a->verbs, unalias(text), NULL);
-	}
-	return command_is_key(a, keymap_named(&a->keys, text)) ? NULL : v;
+		return h;
+	if (unalias(text) != text)
+		return parse_find_in(a->nouns, unalias(text), args);
+	return command_is_key(a, keymap_named(&a->keys, text)) ? none : h;
 }
 
 bool
 command_is_known(const struct app *a, const char *text)
 {
-	struct row_id id;
+	const char *args;
 
-	return (verb_match(a->verbs, unalias(text), NULL) != NULL &&
-	    strchr(text, ' ') == NULL) ||
-	    command_is_key(a, keymap_named(&a->keys, unalias(text))) ||
-	    name_find(a->model, text, &id);
+	return (parse_find_in(a->nouns, unalias(text), &args).is_exact &&
+	    args[0] == '\0') || is_key_or_name(a, text);
 }
 
 void
@@ -274,6 +305,7 @@ command_run(struct app *a, const char *line)
 {
 	char text[LINEEDIT_MAX], name[LINEEDIT_MAX];
 	const struct binding *b;
+	struct parse_head head;
 	const struct verb *v;
 	const char *args;
 	bool known;
@@ -281,15 +313,15 @@ command_run(struct app *a, const char *line)
 	snprintf(text, sizeof text, "%s", skip_blanks(line));
 	for (size_t n = strlen(text); n > 0 && text[n - 1] == ' '; n--)
 		text[n - 1] = '\0';
-	if (text[0] == '\0' ||
-	    (!command_is_known(a, text) && !command_grammar(a, text)))
+	if (text[0] == '\0')
 		return;
 	snprintf(name, sizeof name, "%.*s", (int)strcspn(text, " "), text);
-	v = find_command(a, text, &args);
+	head = find_command(a, text, &args);
+	v = head.verb;
 	b = keymap_named(&a->keys, unalias(name));
 	known = v != NULL && verb_in_console(v);
 	if (known && v->action != NULL) {
-		command_act(a, v, name, args);
+		command_act(a, v, args);
 		return;
 	}
 	if (known && command_call(a, v, args))
@@ -299,9 +331,12 @@ command_run(struct app *a, const char *line)
 	else if (go_to_name(a, text))
 		return;
 	else if (known || command_is_key(a, b))
-		app_say(a, STYLE_WARN, "%s takes no arguments.", name);
+		app_say(a, STYLE_WARN, "%s takes no arguments.",
+		    known ? v->name : name);
 	else if (v != NULL)
 		app_say(a, STYLE_WARN, "Run that in a shell: xendeck %s", text);
+	else if (head.noun != NULL)
+		say_verbs(a, &head, text);
 	else
 		unknown(a, name, text);
 }

@@ -15,16 +15,6 @@
 
 /* --- What is meant ------------------------------------------------------------ */
 
-static size_t
-count_words(const char *s)
-{
-	size_t n = 0;
-
-	for (; *s != '\0'; s += strcspn(s, " "), s += strspn(s, " "))
-		n++;
-	return n;
-}
-
 /* ":mem-set 1GiB": no VM is named, and it is what the verb wants. More words
  * than that are a name that was mistyped. */
 static bool
@@ -42,7 +32,7 @@ is_argument(const struct app *a, const struct verb_act_args *w,
 	if (info->arg == ARG_PATH)
 		return text[0] == '/';
 	action_init(&action, w->kind, MODEL_NONE);
-	return count_words(text) <= count_words(info->args) &&
+	return command_count_words(text) <= command_count_words(info->args) &&
 	    action_set_arg(&action, a->model, text, &err) == 0;
 }
 
@@ -87,8 +77,7 @@ act(struct app *a, struct verb_act_args *w)
 }
 
 void
-command_act(struct app *a, const struct verb *v, const char *typed,
-    const char *args)
+command_act(struct app *a, const struct verb *v, const char *args)
 {
 	struct verb_act_args w;
 	struct err err = { 0 };
@@ -96,7 +85,6 @@ command_act(struct app *a, const struct verb *v, const char *typed,
 
 	if (!command_read(a, &call, v, args))
 		return;
-	call.by_alias = strcmp(typed, v->name) != 0;
 	if (verb_act_read(&w, &call, &err) == 0)
 		act(a, &w);
 	else

@@ -10,9 +10,7 @@
 
 /* The command line's verbs that act upon VMs. */
 
-/* typed: its name, or the alias that was used. */
-void command_act(struct app *a, const struct verb *v, const char *typed,
-    const char *args);
+void command_act(struct app *a, const struct verb *v, const char *args);
 /* The same for a call that nobody has typed: it always asks first. */
 void command_act_confirm(struct app *a, const struct verb_call *call);
 

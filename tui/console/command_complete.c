@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "core/actions/action.h"
-#include "tui/call/grammar.h"
+#include "tui/call/parse.h"
 #include "tui/console/command.h"
 #include "tui/console/command_words.h"
 #include "tui/table/table.h"
@@ -174,7 +174,7 @@ complete_arguments(const struct app *a, const struct verb *v, const char *args,
     size_t n, struct words *out)
 {
 	size_t from = last_word(args, n);
-	bool vms = (v->subjects & FOR_HOST) == 0 || (v->subjects & FOR_VM) != 0;
+	bool vms = !verb_begins_with(v, IS_HOST) || verb_begins_with(v, IS_VM);
 
 	if (v->complete != NULL)
 		return v->complete(a, args, n, out);
@@ -186,7 +186,7 @@ complete_arguments(const struct app *a, const struct verb *v, const char *args,
 		vms = false;
 	else if (v->action != NULL)
 		return complete_action(a, v->action, args, n, out);
-	else if (v->args[0] == '\0')
+	else if (verb_operands(v).n == 0)
 		return n;
 	/* All of it may begin a name with blanks. */
 	name_offer(a->model, args, n, vms, out);
@@ -200,17 +200,9 @@ static void
 offer_commands(const struct app *a, const char *prefix, size_t n,
     struct words *out)
 {
-	for (const struct verb *const *v = a->verbs; *v != NULL; v++)
-		if (!verb_in_shell(*v) ||
-		    (verb_in_console(*v) && grammar_phrase_of(*v) == NULL))
-			words_offer(out, prefix, n, (*v)->name);
-	for (const struct phrase *p = grammar_phrases; p->noun != NULL; p++) {
-		const struct verb *v = grammar_command(a->verbs, p);
-		char name[GRAMMAR_TEXT];
-
-		if (p->title != NULL && v != NULL && verb_in_console(v))
-			words_offer(out, prefix, n, grammar_shown(name, p));
-	}
+	FOR_EACH_VERB (v, a->nouns)
+		if (v->help != NULL && verb_in_console(v))
+			words_offer(out, prefix, n, v->name);
 	for (size_t i = 0; i < a->keys.n; i++)
 		if (command_is_key(a, &a->keys.v[i]))
 			words_offer(out, prefix, n, a->keys.v[i].name);
@@ -220,14 +212,17 @@ size_t
 command_complete(void *arg, const char *text, size_t at, struct words *out)
 {
 	const struct app *a = arg;
-	size_t from = strspn(text, " "), after;
-	struct grammar_entry entry;
-	const struct verb *v =
-	    grammar_match(&entry, a->verbs, text + from, &after);
-	bool named = v != NULL && verb_in_console(v) && at > from + after;
+	const char *args;
+	const struct parse_head head = parse_find_in(a->nouns, text, &args);
+	const struct verb *v = head.verb;
+	size_t from = strspn(text, " "), after = (size_t)(args - text),
+	       end = after;
+	bool named;
 
-	after += from;
-	after += strspn(text + after, " ");
+	while (end > 0 && text[end - 1] == ' ')
+		end--;
+	named = v != NULL && verb_in_console(v) && at > end &&
+	    (head.has_verb || at > after);
 	from = from < at ? from : at;
 	after = after < at ? after : at;
 	/* A command's first argument may also begin a subcommand. */

@@ -9,30 +9,28 @@
 #include "tui/console/app_cmd.h"
 #include "tui/console/command_words.h"
 
-/* The operands that the goal takes, if the call has none of them; else NULL. */
-static const char *
-missing_operands(const struct verb_call *call)
+/* The goal, if the call names nothing more; else REORG_GOALS. */
+static size_t
+bare_goal(const struct verb_call *call)
 {
-	if (strcmp(call->verb->name, "plan") != 0)
-		return call->args.n == 0 ? call->verb->args : NULL;
-	for (size_t i = 0; call->args.n == 1 && i < REORG_GOALS; i++)
-		if (goal_find(call->args.v[0]) == i)
-			return goal_infos[i].args;
-	return NULL;
+	if (call->verb->aim != NULL)
+		return call->args.n == 0 ? goal_find(call->verb->aim) : REORG_GOALS;
+	return call->args.n == 1 ? goal_find(call->args.v[0]) : REORG_GOALS;
 }
 
 /* What is not named is what the cursor is on, as with the key. */
 static void
 add_selected(struct app *a, struct verb_call *call)
 {
-	const char *args = missing_operands(call);
+	const size_t goal = bare_goal(call);
 	uint32_t host = app_host_meant(a);
 
-	if (args == NULL)
+	if (goal == REORG_GOALS)
 		return;
-	if (strncmp(args, "HOST", 4) == 0 && host != MODEL_NONE) {
+	if (goal_infos[goal].takes == GOAL_HOSTS && host != MODEL_NONE) {
 		words_append(&call->args, model_host(a->model, host)->name);
-	} else if (args[0] == '\0' && !verb_call_flag(call, "--cluster")) {
+	} else if (goal_infos[goal].takes == GOAL_NOTHING &&
+	    !verb_call_flag(call, "--cluster")) {
 		words_append(&call->options, "--cluster");
 		words_append(&call->options,
 		    model_conf(a->model)->clusters[app_cluster(a)].name);
@@ -47,9 +45,12 @@ run(struct app *a, struct verb_call *call)
 	bool maintains = call->verb->goal == verb_plan_read_maintenance;
 	struct err err = { 0 };
 
-	add_selected(a, call);
+	if (call->args.n > 0 && call->args.v[0][0] == '\0')
+		words_remove(&call->args, 0);
 	if (maintains)
 		app_maintenance_supply(a, call);
+	else
+		add_selected(a, call);
 	if (command_check_output(call, &err) != 0 ||
 	    call->verb->goal(&p, call, a->model, &err) != 0)
 		command_say(a, &err);
@@ -81,7 +82,7 @@ command_plan_words(struct app *a, const char *name, const char *const *words)
 
 	while (*words != NULL)
 		words_append(&all, *words++);
-	if (verb_call_read(&call, verb_match(a->verbs, name, NULL), (int)all.n,
+	if (verb_call_read(&call, noun_command(a->nouns, name), (int)all.n,
 	    all.v, &err) == 0) {
 		run(a, &call);
 	} else {

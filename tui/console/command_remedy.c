@@ -23,7 +23,7 @@ command_remedy(struct app *a, const char *line)
 {
 	struct verb_call call;
 	struct err err;
-	bool is_valid = remedycall_read(&call, a->verbs, line, &err) == 0;
+	bool is_valid = remedycall_read(&call, a->nouns, line, &err) == 0;
 
 	if (is_valid && call.verb->plan != NULL) {
 		command_confirm(a, &call);

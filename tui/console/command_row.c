@@ -4,13 +4,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/base/words.h"
 #include "core/model/lost.h"
 #include "core/pools/dependants.h"
+#include "tui/call/commas.h"
 #include "tui/console/app_alarms.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_forecast.h"
+#include "tui/console/command_words.h"
 #include "tui/session/target.h"
 #include "tui/views/axis.h"
 
@@ -248,7 +251,7 @@ bool
 command_row_takes_marks(const struct verb *v)
 {
 	return (v->plan != NULL || v->list != NULL) &&
-	    strstr(v->args, "VM...") != NULL;
+	    verb_begins_with(v, IS_SEVERAL);
 }
 
 bool
@@ -261,6 +264,56 @@ command_row_names(struct app *a, const struct verb *v)
 		return false;
 	return row.marks ? command_row_takes_marks(v) :
 			   subject_operand(&row.about, v) != NULL;
+}
+
+static bool
+names_vms(const struct words *typed, const struct model *m)
+{
+	for (size_t i = 0; i < typed->n; i++)
+		if (command_vm_length(m, typed->v[i]) > 0 ||
+		    (i == 0 &&
+			(globs_is_pattern(typed->v[0]) ||
+			    commas_has_names(typed->v[0]))))
+			return true;
+	return false;
+}
+
+/* One word that is no host's name may be a mistyped one. */
+static bool
+leaves_first(struct app *a, const struct verb *v, const struct words *typed)
+{
+	const size_t n = verb_count_operands(v, typed->v, typed->n);
+	struct command_row row;
+
+	if (v->use_of == NULL && !v->each_vm)
+		return false;
+	if (verb_begins_with(v, IS_HOST))
+		return n > 1 &&
+		    conf_find_host(model_conf(a->model), typed->v[0]) ==
+		    CONF_NO_HOST;
+	command_row(a, &row);
+	return verb_is_about_vm(v) && n < verb_operands(v).least &&
+	    row.about.kind == FOR_VM && !names_vms(typed, a->model);
+}
+
+void
+command_row_make_room(struct app *a, const struct verb *v, struct words *typed)
+{
+	struct words all = { 0 };
+
+	if (!leaves_first(a, v, typed))
+		return;
+	words_append(&all, "");
+	for (size_t i = 0; i < typed->n; i++)
+		words_append(&all, typed->v[i]);
+	words_free(typed);
+	*typed = all;
+}
+
+bool
+command_row_is_needed(const struct verb_call *call)
+{
+	return call->args.n == 0 || call->args.v[0][0] == '\0';
 }
 
 static void
@@ -286,6 +339,31 @@ add_snapshot(struct verb_call *call, const char *path)
 		words_append(&call->args, pool_aside_label(label, &v));
 }
 
+/* After marked VMs, a missing operand stays as an empty word, so that the last
+ * of them is not taken for it. */
+static void
+supply_operands(const struct app *a, struct verb_call *call,
+    const struct command_row *row)
+{
+	const struct verb *v = call->verb;
+	struct words typed = call->args;
+
+	call->args = (struct words){ 0 };
+	if (row->marks)
+		add_marked(a, call);
+	else
+		words_append(&call->args, subject_operand(&row->about, v));
+	for (size_t i = 1;
+	     i < typed.n || (row->marks && i < verb_operands(v).least); i++)
+		words_append(&call->args, i < typed.n ? typed.v[i] : "");
+	if (typed.n <= 1 && row->about.file != NULL)
+		words_append(&call->args, row->about.file);
+	if (typed.n <= 1 && row->about.volume != NULL &&
+	    (v->operands[1].type & IS_SNAPSHOT) != 0)
+		add_snapshot(call, row->about.volume);
+	words_free(&typed);
+}
+
 void
 command_row_supply(struct app *a, struct verb_call *call, bool chosen)
 {
@@ -299,17 +377,9 @@ command_row_supply(struct app *a, struct verb_call *call, bool chosen)
 	    (!chosen && verb_operands(v).least == 0))
 		return;
 	if (command_row_names(a, v)) {
-		if (call->args.n > 0)
+		if (!command_row_is_needed(call))
 			return;
-		if (row.marks)
-			add_marked(a, call);
-		else
-			words_add(&call->args, subject_operand(&row.about, v));
-		if (row.about.file != NULL)
-			words_add(&call->args, row.about.file);
-		if (row.about.volume != NULL &&
-		    str_begins(v->name, "snapshot ") && v->plan != NULL)
-			add_snapshot(call, row.about.volume);
+		supply_operands(a, call, &row);
 	} else if (!chosen && subject_is_operand(v)) {
 		return;
 	}

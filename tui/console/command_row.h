@@ -18,6 +18,12 @@ bool command_row_named(const struct app *a, struct row_id *id);
 bool command_row_takes_marks(const struct verb *v);
 /* Whether the row, or the marks, supply that command's first operand. */
 bool command_row_names(struct app *a, const struct verb *v);
+/* Puts an empty word before the typed ones, if they leave the first operand to
+ * the row or the marks: `:snapshot create before-upgrade`. */
+void
+command_row_make_room(struct app *a, const struct verb *v, struct words *typed);
+/* Whether the call lacks its first operand. */
+bool command_row_is_needed(const struct verb_call *call);
 /* Fills in the call from the row. A call that was typed, not chosen, gets only
  * a missing required operand, and the place for that or for something new. */
 void command_row_supply(struct app *a, struct verb_call *call, bool chosen);

@@ -2,9 +2,11 @@
  * in what the operator did not type, and such a plan is always confirmed. */
 #include "tui/console/command_verb.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "tui/call/file_operands.h"
+#include "tui/call/parse.h"
 #include "tui/call/verb_act_parse.h"
 #include "tui/call/verb_plan_parse.h"
 #include "tui/console/app_action.h"
@@ -21,7 +23,18 @@
 static bool
 lacks_operands(const struct verb_call *call)
 {
+	for (size_t i = 0; i < call->args.n; i++)
+		if (call->args.v[i][0] == '\0' &&
+		    verb_call_operands(call, NULL) != 0)
+			return true;
 	return call->args.n < verb_operands(call->verb).least;
+}
+
+/* Whether the key action of the same name does all of it. */
+static bool
+is_key(const struct verb *v)
+{
+	return v->key != NULL && v->plan == NULL;
 }
 
 /* A password is typed only into a form. Without any option, such a command
@@ -187,8 +200,8 @@ command_choose(struct app *a, const struct verb *v)
 	} else if (v->action != NULL) {
 		app_action(a, verb_act_kind(v));
 	} else if (v->key != NULL && v->list != NULL) {
-		command_verb(a, v->name);
-	} else if (v->key != NULL) {
+		command_call(a, v, "");
+	} else if (is_key(v)) {
 		press_key(a, v, "");
 	} else if (verb_call_read(&call, v, 0, NULL, &err) != 0) {
 		command_say(a, &err);
@@ -216,56 +229,70 @@ command_propose(struct app *a, struct verb_call *call)
 	begin(a, call, true, true);
 }
 
+/* The line opens again, so that it can be completed. */
+static void
+reopen(struct app *a, const struct verb *v, const char *args)
+{
+	char line[LINEEDIT_MAX + NOUN_TEXT], said[sizeof a->ui.msg];
+
+	memcpy(said, a->ui.msg, sizeof said);
+	snprintf(line, sizeof line, "%s %s%s", v->name, args,
+	    args[0] != '\0' ? " " : "");
+	app_command_line(a, line);
+	app_say(a, STYLE_WARN, "%s", said);
+}
+
 static void
 call_typed(struct app *a, const struct verb *v, const char *args)
 {
 	struct verb_call call;
-	size_t typed;
+	bool is_needed;
 
-	if (!command_read(a, &call, v, args))
+	if (!command_read(a, &call, v, args)) {
+		if (v->use_of != NULL)
+			reopen(a, v, args);
 		return;
-	typed = call.args.n;
-	if (typed < verb_operands(v).least && refuses_marks(a, v)) {
+	}
+	is_needed = command_row_is_needed(&call);
+	if (is_needed && verb_is_about_vm(call.verb) &&
+	    refuses_marks(a, call.verb)) {
 		verb_call_free(&call);
 		return;
 	}
 	command_row_supply(a, &call, false);
-	begin(a, &call, call.args.n > typed, false);
+	begin(a, &call, is_needed && !command_row_is_needed(&call), false);
 }
 
 bool
 command_call(struct app *a, const struct verb *v, const char *args)
 {
-	struct verb_operands o = verb_operands(v);
+	const struct verb_operands o = verb_operands(v);
+	const struct verb *code = verb_code(v);
 
-	if (args[0] == '\0' && o.least > 0 && v->key == NULL &&
+	if (args[0] == '\0' && o.least > 0 && !is_key(v) &&
 	    v->line_args == NULL && command_row_names(a, v))
 		command_choose(a, v);
-	else if (v->plan != NULL || v->list != NULL)
+	else if (code->plan != NULL || code->list != NULL)
 		call_typed(a, v, args);
-	else if ((v->report != NULL && v->open == NULL) ||
-	    v->spawn != SPAWN_NEVER)
+	else if ((code->report != NULL && code->open == NULL) ||
+	    code->spawn != SPAWN_NEVER)
 		app_report(a, v, args);
 	else if (args[0] != '\0' && args[0] != '-' && o.n == 0)
 		return false;
-	else if (v->goal != NULL)
+	else if (code->goal != NULL)
 		command_plan(a, v, args);
-	else if (v->open != NULL)
-		v->open(a, args);
+	else if (code->open != NULL)
+		code->open(a, args);
 	else
-		press_key(a, v, args);
+		press_key(a, code, args);
 	return true;
 }
 
 bool
 command_verb(struct app *a, const char *line)
 {
-	size_t n;
-	const struct verb *v = verb_match(a->verbs, line, &n);
+	const char *args;
+	const struct verb *v = parse_find_in(a->nouns, line, &args).verb;
 
-	if (v != NULL && strcmp(line, v->name) == 0)
-		n = strlen(
-		    line); /* also "rewind --to", which lacks its value */
-	return v != NULL &&
-	    command_call(a, v, line + n + strspn(line + n, " "));
+	return v != NULL && command_call(a, v, args);
 }

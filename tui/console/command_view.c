@@ -85,7 +85,7 @@ command_info(struct app *a, const char *args)
 		return;
 	}
 	if (report_info(&out, a->model, args) > 0) {
-		snprintf(title, sizeof title, "info %s", args);
+		snprintf(title, sizeof title, "show %s", args);
 		app_output(a, title, &out, true);
 	} else if (command_named(a, args, &id) && id.kind == ROW_CLUSTER) {
 		app_push(a, VIEW_DETAIL, id);
@@ -108,8 +108,7 @@ show_list(struct app *a, bool hosts, const char *text)
 		return;
 	}
 	found = report_list(&out, FORMAT_TEXT,
-	    hosts ? REPORT_HOSTS : REPORT_VMS_WIDE, true, a->model,
-	    filter.query);
+	    hosts ? REPORT_HOSTS : REPORT_VMS, true, a->model, filter.query);
 	filter_free(&filter);
 	snprintf(title, sizeof title, "%zu %s%s%s%.160s", found,
 	    hosts ? "host" : "VM", words_plural(found),
@@ -118,22 +117,42 @@ show_list(struct app *a, bool hosts, const char *text)
 	buf_free(&out);
 }
 
-void
-command_list(struct app *a, const char *args)
+/* rows is NULL if the first operand says which. */
+static void
+list_rows(struct app *a, const enum report_rows *rows, const char *args)
 {
 	char text[QUERY_TEXT_MAX + 1] = "";
+	bool hosts = rows != NULL && *rows == REPORT_HOSTS;
 	struct verb_call call;
 	struct err err;
-	bool hosts;
 
-	if (!command_read(a, &call, verb_match(a->verbs, "list", NULL), args))
+	if (!command_read(a, &call, noun_command(a->nouns, "list"), args))
 		return;
 	if (command_check_output(&call, &err) != 0 ||
-	    report_list_read(&hosts, text, &call, &err) != 0)
+	    verb_call_filter(text, &call,
+		rows != NULL ? 0 : report_list_kind(&hosts, &call), &err) != 0)
 		command_say(a, &err);
 	else
 		show_list(a, hosts, text);
 	verb_call_free(&call);
+}
+
+void
+command_list(struct app *a, const char *args)
+{
+	list_rows(a, NULL, args);
+}
+
+void
+command_list_vms(struct app *a, const char *args)
+{
+	list_rows(a, &(enum report_rows){ REPORT_VMS }, args);
+}
+
+void
+command_list_hosts(struct app *a, const char *args)
+{
+	list_rows(a, &(enum report_rows){ REPORT_HOSTS }, args);
 }
 
 void
@@ -149,9 +168,7 @@ command_top(struct app *a, const char *args)
 static void
 run_set(struct app *a, const char *args)
 {
-	size_t used;
-	const struct verb *shell =
-	    verb_match_words(a->verbs, &screen_set.name, 1, &used);
+	const struct verb *shell = noun_command(a->nouns, "set");
 
 	if (shell != NULL && !setting_is_meant(args) &&
 	    (args[0] == '-' || command_vm_length(a->model, args) > 0))
@@ -181,120 +198,148 @@ run_stop_time(struct app *a, const char *args)
 	cmd_pause(a);
 }
 
-const struct verb screen_set = {
+static const struct verb screen_set = {
 	.name = "set",
-	.args = "[SETTING [on|off]]",
+	.title = "Change this session's settings",
+	.operands = { { "SETTING", .type = IS_OPTIONAL },
+	    { "on|off", .type = IS_CHOICE | IS_OPTIONAL } },
 	.help = "change a setting for this session",
 	.open = run_set,
 	.complete = setting_complete,
+	.takes_text = setting_is_meant,
+	.callings = "mouse, ascii, screen reader",
 };
 
-const struct verb screen_open = {
+static const struct verb screen_open = {
 	.name = "open",
-	.args = "[VM|HOST|CLUSTER]",
+	.title = "Open the details",
+	.operands = { { "VM|HOST|CLUSTER",
+	    .type = IS_VM | IS_HOST | IS_CLUSTER | IS_OPTIONAL } },
 	.help = "show details, graphs and devices",
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_VM,
 	.key = "open",
+	.callings = "details, summary",
 };
 
-const struct verb screen_filter = {
+static const struct verb screen_filter = {
 	.name = "filter",
-	.args = "[NAME|QUERY]",
+	.operands = { { "NAME|QUERY", .type = IS_OPTIONAL } },
 	.help = "show only matching rows; no argument shows all",
 	.open = run_filter,
 	.complete = command_complete_filter,
 };
 
-const struct verb screen_find = {
+static const struct verb screen_find = {
 	.name = "find",
-	.args = "[WORD...]",
+	.operands = { { "WORD", .type = IS_REPEATED | IS_OPTIONAL } },
 	.help = "search the list or the text for these words",
 	.open = app_search,
 };
 
-const struct verb screen_save_filter = {
+static const struct verb screen_save_filter = {
 	.name = "save-filter",
-	.args = "NAME",
+	.title = "Save the filter",
+	.operands = { { .name = "NAME" } },
 	.help = "save the current filter in the f menu",
 	.open = app_filter_save,
+	.callings = "bookmark",
 };
 
-const struct verb screen_sort = {
+static const struct verb screen_sort = {
 	.name = "sort",
-	.args = "[[-]COLUMN]",
+	.operands = { { "[-]COLUMN", .type = IS_OPTIONAL } },
 	.help = "sort by a column; - reverses the order",
 	.open = run_sort,
 	.complete = command_complete_column,
 };
 
-const struct verb screen_reconnect = {
+static const struct verb screen_reconnect = {
 	.name = "reconnect",
-	.args = "[HOST]",
+	.title = "Reconnect to a host",
+	.operands = { { "HOST", .type = IS_HOST | IS_OPTIONAL } },
 	.help = "reconnect to the host now",
-	.group = GROUP_SETUP,
 	.subjects = FOR_HOST,
 	.key = "reconnect",
+	.callings = "retry",
 };
 
-const struct verb screen_shell = {
+static const struct verb screen_shell = {
 	.name = "shell",
-	.args = "[HOST]",
+	.title = "Open a shell on a host",
+	.operands = { { "HOST", .type = IS_HOST | IS_OPTIONAL } },
 	.help = "open a shell on the host, through ssh",
 	.search = "ssh login terminal console",
-	.group = GROUP_SETUP,
 	.subjects = FOR_HOST,
 	.key = "console",
+	.callings = "ssh, ssh host, terminal, login, console, exec",
 };
 
-const struct verb screen_help = {
+static const struct verb screen_help = {
 	.name = "help",
-	.args = "[WORD...]",
+	.operands = { { "WORD", .type = IS_REPEATED | IS_OPTIONAL } },
 	.help = "search the keys and commands",
 	.open = run_help,
 };
 
-const struct verb screen_if = {
+static const struct verb screen_if = {
 	.name = "if",
-	.args = "[WHAT]",
+	.title = "Assume a change in plans",
+	.operands = { { "WHAT", .type = IS_OPTIONAL } },
 	.help = "assume a change in plans; no argument clears it",
 	.details = "WHAT is down HOST, maintenance HOST, add HOST SIZE CPUS, "
 		   "memory NAME SIZE, vcpus VM N, priority VM N or start VM.",
 	.open = app_suppose,
 	.complete = command_complete_if,
+	.callings = "assume, suppose",
 };
 
-const struct verb screen_theme = {
+static const struct verb screen_theme = {
 	.name = "theme",
-	.args = "NAME",
+	.title = "Change the theme",
+	.operands = { { .name = "NAME" } },
 	.help = "change the theme for this session",
 	.open = run_theme,
 	.complete = command_complete_theme,
+	.callings = "colours, colors, dark mode, light mode, appearance",
 };
 
-const struct verb screen_keep = {
+static const struct verb screen_keep = {
 	.name = "keep",
-	.args = "",
+	.title = "Keep the layout",
 	.help = "save columns, order, folds and panes now",
 	.open = run_keep,
+	.callings = "save layout",
 };
 
-const struct verb screen_stop_time = {
+static const struct verb screen_stop_time = {
 	.name = "stop-time",
-	.args = "",
+	.title = "Freeze or resume the display",
 	.help = "freeze or resume the display",
 	.open = run_stop_time,
+	.callings = "freeze screen",
 };
 
-const struct verb screen_goto = {
+static const struct verb screen_goto = {
 	.name = "goto",
-	.args = "TIME",
+	.title = "Show the screen at a past time",
+	.operands = { { .name = "TIME" } },
 	.help = "to 14:05, -10min, +30s, 50%, start or end",
 	.open = app_goto,
+	.callings = "past",
 };
 
-const struct verb screen_speed = {
+static const struct verb screen_speed = {
 	.name = "speed",
-	.args = "TIMES",
+	.title = "Set the playback speed",
+	.operands = { { .name = "TIMES" } },
 	.help = "playback speed: 4x, 1/2x",
 	.open = app_speed,
+	.callings = "playback",
+};
+
+const struct noun noun_screen = {
+	.commands = COMMANDS(&screen_set, &screen_open, &screen_filter,
+	    &screen_find, &screen_save_filter, &screen_sort, &screen_reconnect,
+	    &screen_help, &screen_if, &screen_theme, &screen_keep,
+	    &screen_stop_time, &screen_goto, &screen_speed, &screen_shell),
 };

@@ -8,6 +8,17 @@
 
 #include "tui/console/app.h"
 #include "tui/console/command.h"
+#include "tui/console/command_row.h"
+
+size_t
+command_count_words(const char *s)
+{
+	size_t n = 0;
+
+	for (; *s != '\0'; s += strcspn(s, " "), s += strspn(s, " "))
+		n++;
+	return n;
+}
 
 size_t
 command_vm_length(const struct model *m, const char *s)
@@ -65,6 +76,7 @@ command_read(struct app *a, struct verb_call *call, const struct verb *v,
 	int rc;
 
 	command_cut(&words, a->model, args);
+	command_row_make_room(a, v, &words);
 	rc = verb_call_read(call, v, (int)words.n, words.v, &err);
 	words_free(&words);
 	if (rc == 0)

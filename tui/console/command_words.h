@@ -13,6 +13,7 @@ struct app;
 /* Appends the words, cut as a shell would; but names of VMs may have blanks. */
 void command_cut(struct words *out, const struct model *m, const char *args);
 
+size_t command_count_words(const char *s);
 /* Parses the rest of a `:` line. False: why not is said, and there is no call to
  * free. */
 bool command_read(struct app *a, struct verb_call *call, const struct verb *v,

@@ -58,7 +58,7 @@ set_up_app(struct console *c)
 	const struct console_opts *o = c->o;
 
 	app_init(&c->app, o->model != NULL ? o->model :
-	    player_model(o->player), o->verbs);
+	    player_model(o->player), o->nouns);
 	c->alarms = alarms_new(model_conf(c->app.model));
 	c->app.alarms = o->model != NULL ? c->alarms :
 	    player_alarms(o->player);

@@ -10,6 +10,7 @@
 #include "core/model/model.h"
 #include "core/replay/player.h"
 #include "tui/call/entry.h"
+#include "tui/call/noun.h"
 #include "tui/session/vmcon.h"
 #include "tui/session/vncview.h"
 #include "tui/session/wiring.h"
@@ -48,7 +49,7 @@ struct console_opts {
 	bool vm_log;       /* only what its host has logged of it */
 	struct work *work; /* to do things with; NULL: nothing can be done, */
 	const char *no_work; /* because */
-	const struct verb *const *verbs; /* the program's commands */
+	const struct noun *const *nouns; /* the program's commands */
 	const char *greeting; /* the first message; or NULL */
 	const char *title; /* of the header; NULL: the clusters' names */
 	bool demo;         /* the simulator's fault keys exist */

@@ -109,8 +109,8 @@ begin_test(struct upgrade *u)
 {
 	u->due_ms = tool_now_ms() + TEST_MS;
 	spawn_exec(&u->test,
-	    TOOL_ARGV(u->path, "-c", u->conf_file, "check-config"), SPAWN_QUIET,
-	    NULL);
+	    TOOL_ARGV(u->path, "-c", u->conf_file, "config", "check"),
+	    SPAWN_QUIET, NULL);
 }
 
 /* An empty file exits with 0 too, but prints nothing. */

@@ -30,8 +30,6 @@ emit(void *arg, const struct event *e)
 		wiring_tape_add(s->tape, e);
 	if (e->type == EVENT_OBS && e->host < s->conf.nhosts) {
 		s->nobs[e->host]++;
-		if (s->last != NULL)
-			obs_copy(&s->last[e->host], e->u.obs);
 	}
 	if (s->also.emit != NULL)
 		s->also.emit(s->also.arg, e);
@@ -93,9 +91,6 @@ session_close(struct session *s)
 	historyout_close(&s->history_out, &s->wiring);
 	wiring_close(&s->wiring);
 	wiring_end_logins(&s->sockets);
-	for (size_t i = 0; s->last != NULL && i < s->conf.nhosts; i++)
-		obs_free(&s->last[i]);
-	x_free(s->last);
 	x_free(s->nobs);
 	oaths_free(&s->oaths);
 	wiring_tape_free(s->tape);
@@ -142,14 +137,6 @@ void
 session_keep_tape(struct session *s)
 {
 	s->tape = wiring_tape_open(&s->conf, &s->tape_err);
-}
-
-void
-session_keep_last(struct session *s)
-{
-	s->last = x_calloc(s->conf.nhosts, sizeof *s->last);
-	for (size_t i = 0; i < s->conf.nhosts; i++)
-		obs_init(&s->last[i]);
 }
 
 void

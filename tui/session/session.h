@@ -45,7 +45,6 @@ struct session {
 	bool verbose;               /* plans show exact commands and scripts */
 	bool reads_journal; /* at its start, and not as it changes */
 	unsigned *nobs;             /* observations, per host */
-	struct obs *last;           /* per host; NULL: not kept */
 	bool frozen;                /* a child's copy: it must not touch the links */
 	struct oaths oaths;         /* of others */
 };
@@ -84,8 +83,6 @@ void session_hear_oath(struct session *s, const struct oath *o);
 /* Each turn; session_turn and work_turn do it. */
 void session_settle_oaths(struct session *s);
 
-/* From now on keeps each host's last observation in s->last. */
-void session_keep_last(struct session *s);
 
 /* One turn of the loop, at the longest until the deadline. */
 void session_turn(struct session *s, struct mono deadline);

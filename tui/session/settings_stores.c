@@ -143,7 +143,7 @@ put_schedule(struct buf *out, const struct review *r,
 	    "own: %s. To remove that for all its VMs, run: xendeck store "
 	    "set %s --every '' --at ''\n",
 	    rule->match, store->name,
-	    protection_schedule(schedule, store->every_ms, store->at),
+	    protection_schedule(schedule, store->every_ms, store->at, NULL),
 	    store->name);
 	return true;
 }

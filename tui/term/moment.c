@@ -254,7 +254,7 @@ moment_read(struct moment *out, const char *text, int64_t now_ms)
 	for (size_t i = 0; i < n; i++)
 		s[i] = (char)tolower((unsigned char)s[i]);
 	out->kind = MOMENT_INSTANT;
-	if (is_age || strcmp(s, "now") == 0)
+	if (is_age || strcmp(s, "now") == 0 || strcmp(s, "latest") == 0)
 		out->ms = age < now_ms ? now_ms - age : 0;
 	else if (n == EPOCH_DIGITS && strspn(s, DIGITS) == n)
 		out->ms = strtoll(s, NULL, 10);

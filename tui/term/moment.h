@@ -7,7 +7,8 @@
 /* Times as people type them and as xendeck prints them, in local time unless
  * they have a zone: "14:05", "yesterday 22:00", "2026-11-20", "11-20 14:05:30",
  * "2026-11-20T13:05:30Z", a backup's ID, ms since 1970, "now", "2h ago", "1y",
- * "monday at 2pm", "Nov 20 14:05:30".
+ * "monday at 2pm", "Nov 20 14:05:30". "latest" is now, for the last point up
+ * to then.
  */
 
 enum moment_kind {

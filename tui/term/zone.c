@@ -38,6 +38,18 @@ use(const char *zone)
 }
 
 const char *
+zone_letters(char out[ZONE_LETTERS], int64_t wall_ms)
+{
+	const time_t s = wall_ms / 1000;
+	struct tm local;
+
+	if (localtime_r(&s, &local) == NULL ||
+	    strftime(out, ZONE_LETTERS, "%Z", &local) == 0)
+		snprintf(out, ZONE_LETTERS, "local time");
+	return out;
+}
+
+const char *
 zone_name(char out[ZONE_TEXT], int64_t now_ms)
 {
 	char link[ZONE_TEXT] = "";

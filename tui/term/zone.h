@@ -9,8 +9,10 @@
 /* The caller's seconds ahead of UTC. With this variable, TZ is the caller's. */
 #define ZONE_CALLER "XENDECK_CALLER_AHEAD"
 
-enum { ZONE_TEXT = 256 };
+enum { ZONE_TEXT = 256, ZONE_LETTERS = 16 };
 
+/* Returns out: what people call local time then, such as "CET". */
+const char *zone_letters(char out[ZONE_LETTERS], int64_t wall_ms);
 /* Returns out: this process's zone, as a value of TZ. */
 const char *zone_name(char out[ZONE_TEXT], int64_t now_ms);
 /* Takes the caller's present offset if this machine does not know its zone. */

@@ -29,7 +29,7 @@ is_under_way(const struct advice *a, const struct jobs *jobs,
 	const struct goal_info *info = &goal_infos[a->goal];
 	const char *words[] = { info->word, h->name };
 	struct goal g;
-	bool is = goal_parse(&g, words, info->args[0] != '\0' ? 2 : 1,
+	bool is = goal_parse(&g, words, info->takes != GOAL_NOTHING ? 2 : 1,
 	    NULL) == 0 && goal_job(jobs, &g, h->cluster) != NULL;
 
 	goal_free(&g);

@@ -4,21 +4,32 @@
 #include <string.h>
 
 #include "core/base/utf8.h"
-#include "tui/call/grammar.h"
+#include "tui/call/parse.h"
+#include "tui/call/usage.h"
 #include "tui/widgets/doc.h"
 #include "tui/views/view.h"
 
 enum { SHOWN_MAX = 10 };
 
+static const char *
+explanation(const struct verb *v)
+{
+	if (!verb_in_shell(v) && v->details != NULL)
+		return v->details;
+	return v->help != NULL ? v->help : verb_code(v)->help;
+}
+
 /* What was told, else what may follow. */
 static void
 hint(char *text, size_t size, const struct frame *f)
 {
-	struct grammar_entry entry;
-	size_t length;
-	const struct verb *v = grammar_match(&entry, f->verbs, f->ui->line.text, &length);
+	const char *rest;
+	const struct verb *v = parse_find_in(f->nouns, f->ui->line.text, &rest).verb;
+	char usage[USAGE_MAX] = "";
 	const struct binding *b = keymap_named(f->keys, f->ui->line.text);
 
+	if (v != NULL)
+		usage_on_line(usage, v);
 	text[0] = '\0';
 	if (f->ui->msg[0] != '\0')
 		snprintf(text, size, "%s", f->ui->msg);
@@ -29,10 +40,9 @@ hint(char *text, size_t size, const struct frame *f)
 	else if (v == NULL && b == NULL && f->ui->palette.is_open &&
 	    f->ui->palette.nhits == 0)
 		snprintf(text, size, "Nothing matches");
-	else if (v != NULL && !verb_in_shell(v) && v->details != NULL)
-		snprintf(text, size, "%s %s: %s", v->name, v->args, v->details);
 	else if (v != NULL && verb_in_console(v))
-		verb_describe(text, size, v);
+		snprintf(text, size, "%s%s%.100s: %s", v->name,
+		    usage[0] != '\0' ? " " : "", usage, explanation(v));
 	else if (b != NULL && b->help != NULL && (b->contexts & CTX_VIEW) != 0)
 		snprintf(text, size, "%s: %s", b->name, b->help);
 }

@@ -275,7 +275,7 @@ draw_goal(struct canvas *c, struct rect r, const struct frame *f, size_t i)
 		draw_maintenance(c, r, model_host(f->model, f->ui->menu_host));
 		return;
 	}
-	name = goal_infos[goal].args[0] != '\0' ?
+	name = goal_infos[goal].takes != GOAL_NOTHING ?
 	    model_host(f->model, f->ui->menu_host)->name :
 	    model_conf(f->model)->clusters[f->ui->menu_cluster].name;
 	canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL, "%s%s%s",

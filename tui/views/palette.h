@@ -2,13 +2,13 @@
 #define TUI_VIEWS_PALETTE_H
 
 #include "core/base/arena.h"
-#include "tui/call/grammar.h"
+#include "tui/call/noun.h"
 #include "tui/term/canvas.h"
 
 /* What the command line can find, and the hits for its text. */
 
 enum palette_kind {
-	PALETTE_COMMAND, /* verb, and perhaps phrase; argument: its field */
+	PALETTE_COMMAND, /* verb; argument: its field */
 	PALETTE_KEY,     /* argument: the name of a key action */
 	PALETTE_SETTING, /* argument: its key */
 	PALETTE_OWN,     /* number: one of the configuration's commands */
@@ -42,7 +42,6 @@ struct palette_entry {
 	const char *help;  /* or NULL */
 	char key[16];      /* does the same here; or "" */
 	const struct verb *verb;
-	const struct phrase *phrase;
 	const char *argument;
 	size_t number;
 	struct palette_text *texts; /* by which it is found */
@@ -52,6 +51,7 @@ enum { PALETTE_NONE = -1 };
 
 struct palette {
 	bool is_open;
+	const struct noun *const *nouns; /* for their other words */
 	bool
 	    prefers_typed; /* `:` opened it: a command's exact name runs that */
 	const char *noun;  /* of the selected row, which need not be typed */

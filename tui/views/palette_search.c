@@ -202,13 +202,13 @@ add_groups(struct words *out, const char *const *groups, const char *term)
 }
 
 static void
-set_term(struct typed_term *t, const char *text)
+set_term(const struct palette *p, struct typed_term *t, const char *text)
 {
-	const struct noun *noun = grammar_noun(text);
+	const struct noun *noun = noun_called(p->nouns, text);
 
 	snprintf(t->text, sizeof t->text, "%s", text);
 	words_free(&t->same);
-	add_groups(&t->same, grammar_same_verbs, text);
+	add_groups(&t->same, noun_same_verbs, text);
 	add_groups(&t->same, palette_same_words, text);
 	if (noun != NULL)
 		words_append(&t->same, noun->name);
@@ -387,12 +387,12 @@ correct(const struct palette *p, struct typed_term *t)
 	suggest_start(&s, t->text);
 	for (size_t i = 0; i < p->n; i++)
 		offer_terms(&s, &p->all[i]);
-	add_groups(&others, grammar_same_verbs, NULL);
+	add_groups(&others, noun_same_verbs, NULL);
 	add_groups(&others, palette_same_words, NULL);
 	for (size_t i = 0; i < others.n; i++)
 		suggest_offer(&s, others.v[i]);
 	if (s.best != NULL)
-		set_term(t, s.best);
+		set_term(p, t, s.best);
 	words_free(&others);
 	return s.best != NULL;
 }
@@ -441,10 +441,11 @@ palette_search(struct palette *p, const char *text)
 	p->is_corrected = p->is_partial = false;
 	if (text[strspn(text, " ")] == '\0')
 		list_row(p);
-	if (grammar_noun(text) != NULL && end[-1] == 's') /* "snapshots" */
-		set_term(&typed.v[typed.n++], "list");
+	if (noun_called(p->nouns, text) != NULL &&
+	    end[-1] == 's') /* "snapshots" */
+		set_term(p, &typed.v[typed.n++], "list");
 	while (typed.n < TYPED_MAX && take_term(term, &text, end))
-		set_term(&typed.v[typed.n++], term);
+		set_term(p, &typed.v[typed.n++], term);
 	if (!take_word(term, &text, end)) /* else it is too long */
 		find(p, &typed);
 	if (p->nhits > 0)

@@ -1,7 +1,8 @@
 #ifndef TUI_VIEWS_PALETTE_WORDS_H
 #define TUI_VIEWS_PALETTE_WORDS_H
 
-/* The palette's words beyond the grammar's. Each table ends with NULL. */
+/* The palette's words beyond those of the commands' entries. Each table ends
+ * with NULL. */
 
 /* Words that mean the same wherever they stand, with blanks. */
 extern const char *const palette_same_words[];
@@ -10,16 +11,6 @@ extern const char *const palette_compounds[];
 /* Words that no other word stands for, as they have a second meaning. */
 extern const char *const palette_homonyms[];
 extern const char *const palette_fillers[];
-
-/* What people call an action, with commas. It is the first hit for these. */
-struct palette_calling {
-	const char
-	    *action; /* the grammar's NOUN VERB, or a console's command */
-	const char *callings;
-	const char *title; /* of a console's command */
-};
-
-extern const struct palette_calling palette_callings[];
 
 /* A field of a command's form that people look for by itself. */
 struct palette_field {

@@ -17,17 +17,15 @@
 
 enum { REPORT_MAX = 1 << 26 }; /* bytes: tens of thousands of VMs */
 
-/* Whether the n bytes say which of the two is meant: "hosts", "vm". */
-bool report_kind(const char *word, size_t n, bool *hosts);
-/* Reads the operands of `list`; text begins empty. */
+/* Reads whether the first operand of `list` is "hosts". Returns how many
+ * operands come before its filter. */
 struct verb_call;
-int report_list_read(bool *hosts, char text[QUERY_TEXT_MAX + 1],
-    const struct verb_call *call, struct err *err);
+size_t report_list_kind(bool *hosts, const struct verb_call *call);
 /* Every host and VM of that name or UUID. */
 /* With out NULL, it prints one JSON object for each on standard output. */
 size_t report_info(struct buf *out, const struct model *m, const char *name);
 
-enum report_rows { REPORT_HOSTS, REPORT_VMS, REPORT_VMS_WIDE /* with addresses */ };
+enum report_rows { REPORT_HOSTS, REPORT_VMS };
 
 /* The hosts or VMs that match. Other formats than text go to standard output.
  * A person reads "stopped" where scripts rely on "dormant". */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/natural.h"
 #include "core/base/utf8.h"
@@ -145,32 +146,19 @@ add_vm(struct listing *t, const struct model *m, const struct vm *vm,
 	listing_text(t, address);
 	listing_text(t, model_conf(m)->clusters[vm->cluster].name);
 	listing_text(t, uuid);
-	if (format != FORMAT_JSON)
-		return;
 	listing_text(t, libvirt_manages(m, vm) ? "libvirt" : "");
 	if (crash_of(&crash, m, vm) && crash.at_ms > 0)
 		listing_integer(t, crash.at_ms / 1000);
 }
 
-bool
-report_kind(const char *word, size_t n, bool *hosts)
-{
-	*hosts = n >= 4 && n <= 5 && strncmp(word, "hosts", n) == 0;
-	return *hosts || (n >= 2 && n <= 3 && strncmp(word, "vms", n) == 0);
-}
-
-/* Scripts rely on these columns of the CSV, so only JSON has more. */
-#define VM_COLUMNS "name", "host", "state", "cpu_percent", "memory_kb", \
-	"vcpus", "net_received", "net_sent", "disk_read", "disk_written", \
-	"uptime_s", "address", "cluster", "uuid"
-
 static void
 list_vms(struct listing *t, const struct model *m, const struct query *q,
     enum listing_format format, bool for_person)
 {
-	static const char *const columns[] = { VM_COLUMNS, NULL };
-	static const char *const keys[] = { VM_COLUMNS, "manager", "crashed_at",
-		NULL };
+	static const char *const columns[] = { "name", "host", "state",
+		"cpu_percent", "memory_kb", "vcpus", "net_received", "net_sent",
+		"disk_read", "disk_written", "uptime_s", "address", "cluster",
+		"uuid", "manager", "crashed_at", NULL };
 	const struct vm **all = NULL, *lost;
 	size_t n = 0, cap = 0;
 
@@ -182,7 +170,7 @@ list_vms(struct listing *t, const struct model *m, const struct query *q,
 			*X_APPEND(all, n, cap) = lost;
 	if (n > 1)
 		qsort(all, n, sizeof(const struct vm *), by_place);
-	t->columns = format == FORMAT_JSON ? keys : columns;
+	t->columns = columns;
 	for (size_t i = 0; i < n; i++)
 		add_vm(t, m, all[i], format, for_person);
 	x_free(all);
@@ -265,9 +253,9 @@ report_list(struct buf *out, enum listing_format format, enum report_rows rows,
 {
 	static const char *const host_titles[] = { "HOST", "CLUSTER", "STATE",
 		"VIA", "XEN", "CPUS", "CPU%", "MEMORY", "VMS", "UPTIME", NULL };
-	const char *const vm_titles[] = { "VM", "HOST", "STATE", "CPU%",
+	static const char *const vm_titles[] = { "VM", "HOST", "STATE", "CPU%",
 		"MEM", "VCPU", "RX/s", "TX/s", "READ/s", "WRITE/s", "UPTIME",
-		rows == REPORT_VMS_WIDE ? "ADDRESS" : NULL, NULL };
+		"ADDRESS", NULL };
 	bool hosts = rows == REPORT_HOSTS;
 	struct listing t = { .rows = NULL };
 	size_t n;
@@ -285,12 +273,11 @@ report_list(struct buf *out, enum listing_format format, enum report_rows rows,
 	return n;
 }
 
-int
-report_list_read(bool *hosts, char text[QUERY_TEXT_MAX + 1],
-    const struct verb_call *call, struct err *err)
+size_t
+report_list_kind(bool *hosts, const struct verb_call *call)
 {
 	const char *first = call->args.n > 0 ? call->args.v[0] : "";
 
-	return verb_call_filter(text, call,
-	    report_kind(first, strlen(first), hosts) ? 1 : 0, err);
+	*hosts = globs_match("host hosts", first);
+	return *hosts || globs_match("vm vms", first);
 }

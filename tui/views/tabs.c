@@ -8,16 +8,15 @@
 #include "tui/term/input.h"
 
 const struct tab tabs[TABS] = {
-	{ "VMs", "tab-vms", CMD_NONE, VIEW_HOME, NULL, 0 },
-	{ "Storage", "tab-storage", CMD_STORAGE, VIEW_LIST, "volume list", 3 },
-	{ "Backups", "tab-backups", CMD_BACKUPS, VIEW_LIST, "backup list", 4 },
-	{ "Jobs", "tab-jobs", CMD_JOBS, VIEW_JOBS, NULL, 2 },
-	{ "Alarms", "tab-alarms", CMD_ALARMS, VIEW_ALARMS, NULL, 1 },
-	{ "Log", "tab-log", CMD_LOG, VIEW_LOG, NULL, 5 },
-	{ "Protection", "tab-protection", CMD_PROTECTION, VIEW_LIST,
-	    "protection", 7 },
-	{ "Settings", "tab-settings", CMD_SETTINGS, VIEW_LIST, "settings", 8 },
-	{ "Rules", "tab-rules", CMD_TAB_LAST, VIEW_LIST, "rules", 6 },
+	{ "VMs", "tab-vms", CMD_NONE, VIEW_HOME, 0 },
+	{ "Storage", "tab-storage", CMD_STORAGE, VIEW_LIST, 3 },
+	{ "Backups", "tab-backups", CMD_BACKUPS, VIEW_LIST, 4 },
+	{ "Jobs", "tab-jobs", CMD_JOBS, VIEW_JOBS, 2 },
+	{ "Alarms", "tab-alarms", CMD_ALARMS, VIEW_ALARMS, 1 },
+	{ "Log", "tab-log", CMD_LOG, VIEW_LOG, 5 },
+	{ "Protection", "tab-protection", CMD_PROTECTION, VIEW_LIST, 7 },
+	{ "Settings", "tab-settings", CMD_SETTINGS, VIEW_LIST, 8 },
+	{ "Rules", "tab-rules", CMD_TAB_LAST, VIEW_LIST, 6 },
 };
 
 struct strip {
@@ -28,11 +27,10 @@ struct strip {
 	char tail[64];
 };
 
-static bool
-lists(const struct tab *t, const struct verb_call *call)
+bool
+tabs_has(const struct tab *t, const struct verb *v)
 {
-	return t->verb != NULL && call->verb != NULL &&
-	    strcmp(t->verb, call->verb->name) == 0;
+	return v != NULL && v->tab == t - tabs + 1;
 }
 
 static const struct tab *
@@ -40,7 +38,7 @@ tab_of(enum view_id view, const struct verb_call *call)
 {
 	for (const struct tab *t = tabs; t < tabs + TABS; t++)
 		if (t->view == (view == VIEW_JOB ? VIEW_JOBS : view) &&
-		    (view != VIEW_LIST || lists(t, call)))
+		    (view != VIEW_LIST || tabs_has(t, call->verb)))
 			return t;
 	return NULL;
 }
@@ -92,7 +90,8 @@ measure(struct strip *s, const struct frame *f, int room)
 
 	memset(s, 0, sizeof *s);
 	if (ui->layer[ui->nlayers - 1].view == VIEW_LIST &&
-	    ui->list.call.verb != NULL && !lists(current, &ui->list.call))
+	    ui->list.call.verb != NULL &&
+	    !tabs_has(current, ui->list.call.verb))
 		snprintf(s->tail, sizeof s->tail, " › %s ",
 		    ui->list.call.verb->name);
 	room -= utf8_columns(s->tail);

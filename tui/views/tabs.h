@@ -10,13 +10,15 @@ struct tab {
 	const char *binding; /* the name of its own key */
 	enum command opens;  /* from home */
 	enum view_id view;
-	const char *verb; /* of VIEW_LIST */
-	int rank;         /* a narrow screen leaves out the highest first */
+	int rank; /* a narrow screen leaves out the highest first */
 };
 
 enum { TABS = CMD_TAB_LAST - CMD_TAB + 1 };
 
 extern const struct tab tabs[TABS];
+
+/* Whether the tab is that command's list. v may be NULL. */
+bool tabs_has(const struct tab *t, const struct verb *v);
 
 /* The tab that the open screen belongs to. */
 const struct tab *tabs_current(const struct ui *ui);

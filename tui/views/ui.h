@@ -212,7 +212,7 @@ struct frame {
 	const struct ui *ui;
 	const struct rows *rows;
 	const struct keymap *keys;
-	const struct verb *const *verbs;
+	const struct noun *const *nouns;
 	const struct alarms *alarms; /* or NULL */
 	const struct incidents *incidents; /* of now, also in the past; or NULL */
 	const struct vmcon *vmcon;

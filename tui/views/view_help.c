@@ -5,6 +5,8 @@
 
 #include "core/actions/action.h"
 #include "core/base/mem.h"
+#include "tui/call/noun.h"
+#include "tui/call/usage.h"
 #include "tui/table/table.h"
 #include "tui/views/help_card.h"
 #include "tui/views/view.h"
@@ -136,7 +138,7 @@ keys_of_list(struct help *h)
 	}
 	for (const struct listing_key *k = list->table.keys;
 	     k != NULL && k->key != 0; k++) {
-		const struct verb *v = verb_match(h->f->verbs, k->command, NULL);
+		const struct verb *v = noun_command(h->f->nouns, k->command);
 
 		entry(h, (char[]){ k->key, '\0' }, v != NULL ? v->help : k->label);
 	}
@@ -149,14 +151,15 @@ static void
 commands(struct help *h)
 {
 	section(h, "Commands, after :");
-	for (const struct verb *const *v = h->f->verbs; *v != NULL; v++) {
-		char text[400];
-		const char *rest = text + strlen((*v)->name);
+	FOR_EACH_VERB (v, h->f->nouns) {
+		char text[400], usage[USAGE_MAX];
 
-		if (!verb_in_console(*v))
+		if (!verb_in_console(v) || v->help == NULL)
 			continue;
-		verb_describe(text, sizeof text, *v);
-		entry(h, (*v)->name, rest + strspn(rest, ": "));
+		usage_on_line(usage, v);
+		snprintf(text, sizeof text, "%.200s%s%s", usage,
+		    usage[0] != '\0' ? ": " : "", v->help);
+		entry(h, v->name, text);
 	}
 	entry(h, "NAME", "go to that host, cluster or VM (VMs also by UUID)");
 	entry(h, "", "Every key action is also a command, such as :tree; Tab "

@@ -65,7 +65,7 @@ check "alpha has a neighbour in the VLAN" add_neighbour alpha 10.77.0.161
 check "and so has beta" add_neighbour beta 10.77.0.162
 check "a guest" definition check-dmz --type pvh --memory 112 --tick 0 --ip $address
 for h in alpha beta; do on $h 'sed -i /^vif/d /etc/xen/check-dmz.cfg; rm -f /etc/xen/check-emu.cfg'; done
-check "a network" xd config network dmz --vlan 10 --yes
+check "a network" xd network add dmz --vlan 10 --yes
 check "the guest joins it" xd set check-dmz --add-nic dmz,mac=00:16:3e:00:00:55 --yes
 check "it starts" xd start check-dmz --on alpha --yes
 check "it reaches the VLAN, and not the untagged network" reaches_only_the_vlan alpha

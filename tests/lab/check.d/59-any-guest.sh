@@ -72,8 +72,8 @@ check "it reaches both hosts" ends 0 'beta has' xd iso add "$tmp/installer.iso"
 on beta rm /var/lib/xendeck-isos/installer.iso
 check "a VM gets it from the other host" ends 0 'xendeck vnc new-iso' xd create --iso installer.iso -r 176M -f 16M --on beta new-iso
 
-check "a routed network" xd config network public --type routed --subnet 10.77.0.192/28 --gateway 10.77.0.1 --only-on alpha
-check "a NAT network" xd config network inner --type nat --subnet 10.88.0.0/24
+check "a routed network" xd network add public --type routed --subnet 10.77.0.192/28 --gateway 10.77.0.1 --only-on alpha
+check "a NAT network" xd network add inner --type nat --subnet 10.88.0.0/24
 check "an unprepared host is refused" ends 1 'IP forwarding is off' pv_guest new-nat inner
 check "host add prepares it" xd host add alpha --forwarding --yes
 check "a routed guest starts" pv_guest new-routed public

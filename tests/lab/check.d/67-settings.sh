@@ -33,15 +33,15 @@ check "xl says so" xl_says 'check-set +[0-9]+ +512 +50' sched-credit2 -d check-s
 check "a new name" ends 0 done xd rename check-set check-renamed --yes
 check "xl says so" xl_says '^check-renamed ' list
 
-check "a disk" ends 0 done xd disk-attach check-renamed phy:/dev/vgs/check-set,xvdb,w --yes
+check "a disk" ends 0 done xd disk attach check-renamed phy:/dev/vgs/check-set,xvdb,w --yes
 check "the guest has it" guest_says check-renamed \
 	'[ -b /dev/xvdb ] && echo disk-$((40 + 2))' disk-42
-check "it goes" ends 0 done xd disk-detach check-renamed xvdb --lose-unwritten --yes
+check "it goes" ends 0 done xd disk detach check-renamed xvdb --lose-unwritten --yes
 check "xl says so" eventually 60 not xl_says '/vbd/' block-list check-renamed
-check "a network interface" ends 0 done xd nic-attach check-renamed bridge=xenbr0 --yes
+check "a network interface" ends 0 done xd nic attach check-renamed bridge=xenbr0 --yes
 check "the guest has it" guest_says check-renamed \
 	'[ -e /sys/class/net/eth0 ] && echo nic-$((40 + 2))' nic-42
-check "it goes, by its address" ends 0 done xd nic-detach check-renamed "$(mac_of)" --yes
+check "it goes, by its address" ends 0 done xd nic detach check-renamed "$(mac_of)" --yes
 check "xl says so" eventually 60 not xl_says '/vif/' network-list check-renamed
 
 check "a SysRq key" ends 0 done xd sysrq check-renamed h --yes
@@ -51,10 +51,10 @@ check "its memory as a file" ends 0 done xd dump-core check-renamed $core --yes
 check "it is all there" on beta "[ \$(stat -c %s $core) -gt 80000000 ]"
 check "what is there is not written over" ends 1 'there already' xd dump-core check-renamed $core --yes
 
-check "the CD goes" ends 0 done xd cd-eject check-cd hdc --yes
+check "the CD goes" ends 0 done xd cd eject check-cd hdc --yes
 check "xenstore says so" not on beta \
 	"xenstore-ls /local/domain/0/backend | grep -q 'params = .*$image'"
-check "and comes" ends 0 done xd cd-insert check-cd hdc $image --yes
+check "and comes" ends 0 done xd cd insert check-cd hdc $image --yes
 check "xenstore says so" on beta \
 	"xenstore-ls /local/domain/0/backend | grep -q 'params = .*$image'"
 check "a trigger" ends 0 done xd trigger check-cd power --yes

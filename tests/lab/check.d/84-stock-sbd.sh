@@ -61,7 +61,7 @@ on alpha 'mkdir -p /etc/xendeck; cat >/etc/xendeck/xendeck.conf' <<'END'
 clusters = ( { name = "one"; on_host_down = "auto"; hosts = ( { name = "alpha"; transport = "local"; } ); } );
 END
 check "systemd starts its guard" on alpha 'systemctl enable --now xendeck-guard && systemctl is-active xendeck-guard'
-check "a member of its group puts it on hold" eventually 120 ends 0 'on hold' on alpha 'runuser -l ops -c "xendeck guard hold --for 1h"'
+check "a member of its group puts it on hold" eventually 120 ends 0 'on hold' on alpha 'runuser -l ops -c "xendeck ha hold --for 1h"'
 check "it reloads and restarts" on alpha 'systemctl reload xendeck-guard && systemctl restart xendeck-guard'
 check "the journal stays shared" says '^2770 xendeck$' on alpha 'stat -c "%a %G" /var/lib/xendeck'
 check "and the hold lasts" says 'on hold' on alpha xendeck guard status

@@ -48,7 +48,7 @@ on alpha ln -s ../check-auto.cfg /etc/xen/auto/
 check "Xen has less free memory than the guest needs" on alpha '[ "$(xl info free_memory)" -lt 128 ]'
 check "it starts all the same" ends 0 'runs on alpha' xd start check-auto --on alpha --yes
 check "a second writer is refused, even when confirmed" ends 4 'in use by check-auto' \
-    xd start check-twin --on beta --yes --sworn check-twin
+    xd start check-twin --on beta --yes --confirm-down check-twin
 check "the details have per-vCPU times" ends 0 '^vcpu-seconds +[0-9]+' xd info check-auto
 on alpha xl pause check-auto
 for source in xenstat xenctrl; do check "lib$source agrees with xentop" agrees_with_xentop $source; done

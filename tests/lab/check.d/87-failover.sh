@@ -16,7 +16,7 @@ check "guard fails alpha over" guard_says 'fail over alpha: 2 VMs started'
 check "both run on beta" all_run beta
 check "alpha stays off" power_is alpha off
 
-check "HA is put on hold" ends 0 'on hold' xd guard hold
+check "HA is put on hold" ends 0 'on hold' xd ha hold
 check "the console starts" screen_start
 check "and shows the hold" eventually 60 screen_says 'HA on hold'
 check "alpha is powered on" ends 0 'power is on' xd fence alpha on --yes

@@ -127,6 +127,7 @@ static int
 plan_run(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
+	(void)call;
 	out->plan.title = x_strdup("scheduled backups");
 	out->harmless = true;
 	FOR_EACH_VM (vm, m) {
@@ -137,7 +138,7 @@ plan_run(struct verb_result *out, const struct verb_call *call,
 			(struct backup_how){ .stores = due }, m, err) != 0)
 			leave_out(out, vm, err);
 	}
-	return verb_call_count(call, 0, err);
+	return 0;
 }
 
 /* Of its VM; in that store, unless that is NULL. */
@@ -172,31 +173,31 @@ verify_ruined(struct plan *p, const struct verb_call *call,
 }
 
 static int
-plan_each(struct verb_result *out, const struct verb_call *call,
+plan_each(struct verb_result *out, bool verifies, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct inventory *inv = inventory_of(m);
 	struct confstore_list named;
 	size_t vms = 0;
 
-	out->harmless = strcmp(call->verb->name, "backup verify") == 0;
-	if (!out->harmless && read_store(&named, call, m, err) != 0)
+	out->harmless = verifies;
+	if (!verifies && read_store(&named, call, m, err) != 0)
 		return -1;
 	for (const struct backup *b = inv->backups;
 	     b < inv->backups + inv->nbackups; b++) {
 		if (!verb_backup_is_meant(b, call) ||
 		    !is_first(b, b->store, inv))
 			continue;
-		(out->harmless ? backup_verify : backup_prune)(&out->plan,
+		(verifies ? backup_verify : backup_prune)(&out->plan,
 		    BACKUP_SET(b), m);
 		vms += is_first(b, NULL, inv);
 	}
-	if (out->harmless)
+	if (verifies)
 		vms += verify_ruined(&out->plan, call, m);
 	if (out->plan.n > 1) {
 		x_free(out->plan.title);
 		out->plan.title = x_asprintf("%s the backups of %zu VM%s",
-		    out->harmless ? "verify" : "prune", vms, words_plural(vms));
+		    verifies ? "verify" : "prune", vms, words_plural(vms));
 	}
 	if (inv->error != NULL &&
 	    (call->args.n != 1 || model_conf(m)->nstores > 0)) {
@@ -213,12 +214,27 @@ plan_each(struct verb_result *out, const struct verb_call *call,
 	    inv->error != NULL ? inv->error : "there are no such backups");
 }
 
+static int
+plan_verify(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	return plan_each(out, true, call, m, err);
+}
+
+static int
+plan_prune(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	return plan_each(out, false, call, m, err);
+}
+
 static const struct verb_option creating[] = {
-	{ "--mode", NULL, "MODE",
-	    "snapshot, or stop to shut the VM down meanwhile" },
-	{ "--full", NULL, NULL, "read unchanged blocks too" },
-	{ "--cluster", NULL, "NAME", "the cluster of the VMs" },
-	{ "--store", NULL, "STORE", "in place of the stores of their rules" },
+	{ "--mode", "snapshot|stop", IS_CHOICE,
+	    .help = "snapshot, or stop to shut the VM down meanwhile" },
+	{ "--full", .help = "read unchanged blocks too" },
+	{ "--cluster", "NAME", IS_CLUSTER, .help = "the cluster of the VMs" },
+	{ "--store", "STORE", IS_STORE,
+	    .help = "in place of the stores of their rules" },
 	{ .name = NULL },
 };
 static const struct verb_option selecting[] = {
@@ -227,16 +243,59 @@ static const struct verb_option selecting[] = {
 	{ .name = NULL },
 };
 
-BACKUP_VERB(create, "VM...", creating, plan_create, WANT_POOLS,
-    FOR_VM | FOR_BACKUP, &verb_backup_create_form, "back up VMs",
-    "backup create web1 'db*'");
-BACKUP_VERB(run, "", NULL, plan_run, WANT_POOLS, FOR_BACKUP, NULL,
-    "run the scheduled backups that are due; for cron", "backup run --yes");
-BACKUP_VERB(verify, "[VM...]", selecting, plan_each, WANT_BACKUPS, FOR_BACKUP,
-    NULL, "read and check all backed-up data", "backup verify web1");
-BACKUP_VERB(prune, "[VM...]", selecting, plan_each, WANT_BACKUPS, FOR_BACKUP,
-    NULL, "delete old backups by the retention rules",
-    "backup prune --dry-run");
+const struct verb verb_backup_create = {
+	.name = "backup create",
+	.also = ALSO("vm backup", "backup now", "backup run NAME"),
+	.title = "Back up now",
+	.operands = { OPERAND_VMS },
+	.options = creating,
+	.help = "back up VMs",
+	.callings = "backup, backup now, run backup, start backup, export, "
+		    "archive",
+	.examples = "backup create web1 'db*'",
+	.plan = plan_create,
+	.wants = WANT_POOLS,
+	.subjects = FOR_VM | FOR_BACKUP,
+	.fields = &verb_backup_create_form,
+	.key = "back-up",
+};
+
+const struct verb verb_backup_run = {
+	.name = "backup run",
+	.title = "Run the backups that are due",
+	.help = "run the scheduled backups that are due; for cron",
+	.examples = "backup run --yes",
+	.plan = plan_run,
+	.wants = WANT_POOLS,
+	.subjects = FOR_BACKUP,
+};
+
+const struct verb verb_backup_verify = {
+	.name = "backup verify",
+	.title = "Verify the backups' data",
+	.operands = { OPERAND_ANY_VMS },
+	.options = selecting,
+	.help = "read and check all backed-up data",
+	.callings = "verify, integrity, scrub",
+	.examples = "backup verify web1",
+	.plan = plan_verify,
+	.wants = WANT_BACKUPS,
+	.subjects = FOR_BACKUP,
+};
+
+const struct verb verb_backup_prune = {
+	.name = "backup prune",
+	.title = "Prune old backups",
+	.operands = { OPERAND_ANY_VMS },
+	.options = selecting,
+	.help = "delete old backups by the retention rules",
+	.callings = "prune, cleanup, garbage collection, gc",
+	.examples = "backup prune --dry-run",
+	.plan = plan_prune,
+	.wants = WANT_BACKUPS,
+	.subjects = FOR_BACKUP,
+	.wants_defs = true,
+};
 
 static void
 list_backups(struct listing *out, const struct verb_call *call,
@@ -250,12 +309,15 @@ list_backups(struct listing *out, const struct verb_call *call,
 
 const struct verb verb_backup_list = {
 	.name = "backup list",
-	.group = GROUP_BACKUP,
-	.args = "[VM...]",
+	.title = "List the backups",
+	.operands = { OPERAND_ANY_VMS },
 	.options = selecting,
 	.help = "list the backups",
 	.examples = "backup list 'db*'",
 	.list = list_backups,
 	.wants = WANT_BACKUPS,
 	.subjects = FOR_CLUSTER | FOR_VM,
+	.wants_defs = true,
+	.tab = 3,
+	.has_axis = true,
 };

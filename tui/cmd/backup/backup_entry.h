@@ -6,21 +6,8 @@
 
 #define OPTION_BACKUP_CLUSTER                                                  \
 	{                                                                      \
-		"--cluster", NULL, "NAME",                                     \
-		    "the cluster that the backup is from"                      \
+		"--cluster", "NAME", IS_CLUSTER,                               \
+		    .help = "the cluster that the backup is from"              \
 	}
-
-#define BACKUP_VERB(word, usage, table, builder, parts, kinds, form, text,     \
-    ...)                                                                       \
-	const struct verb verb_backup_##word = { .name = "backup " #word,      \
-		.group = GROUP_BACKUP,                                         \
-		.args = (usage),                                               \
-		.options = (table),                                            \
-		.help = (text),                                                \
-		.examples = __VA_ARGS__,                                       \
-		.plan = (builder),                                             \
-		.wants = (parts),                                              \
-		.subjects = (kinds),                                           \
-		.fields = (form) }
 
 #endif

@@ -202,7 +202,7 @@ plan_keep(struct verb_result *out, const struct verb_call *call,
 	const char *id = want.backup;
 	const struct backup *first = NULL;
 
-	if (verb_call_operands(call, err) != 0 || check_note(call, err) != 0)
+	if (check_note(call, err) != 0)
 		return -1;
 	if (id == NULL || backup_id_ms(id) < 0 || inv->manifest.found > 1) {
 		if (restore_manifest(m, want.vm, id, err) == NULL)
@@ -223,11 +223,13 @@ plan_keep(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_backup_delete = {
 	.name = "backup delete",
-	.group = GROUP_BACKUP,
-	.args = "VM",
-	.options =
-	    OPTIONS({ "--backup", NULL, "ID", "required: the one to delete" },
-		OPTION_CLUSTER, OPTION_STORE),
+	.title = "Delete a backup",
+	.operands = { OPERAND_VM,
+	    { "ID", .type = IS_POINT | IS_OPTIONAL, .option = "--backup",
+		.alias = "--id" } },
+	.options = OPTIONS({ "--backup", "ID", IS_POINT | IS_REQUIRED,
+			       .help = "required: the one to delete" },
+	    OPTION_CLUSTER, OPTION_STORE),
 	.help = "delete one backup",
 	.examples = "backup delete web1 --backup ID",
 	.plan = plan_delete,
@@ -235,15 +237,20 @@ const struct verb verb_backup_delete = {
 	.wants = WANT_BACKUPS,
 	.subjects = FOR_BACKUP,
 	.fields = &verb_backup_delete_form,
+	.done_if = BECAUSE_ABSENT,
+	.wants_defs = true,
 };
 
 const struct verb verb_backup_keep = {
 	.name = "backup keep",
-	.group = GROUP_BACKUP,
-	.args = "VM [ID]",
-	.options = OPTIONS({ "--note", NULL, "TEXT", "why it is kept" },
-	    { "--release", NULL, NULL, "remove the mark" },
-	    { "--backup", NULL, "ID", "the same as ID; by default the newest" },
+	.title = "Keep a backup from pruning",
+	.operands = { OPERAND_VM,
+	    { "ID", .type = IS_POINT | IS_OPTIONAL, .option = "--backup",
+		.alias = "--id" } },
+	.options = OPTIONS({ "--note", "TEXT", .help = "why it is kept" },
+	    { "--release", .help = "remove the mark" },
+	    { "--backup", "ID", IS_POINT,
+		.help = "the same as ID; by default the newest" },
 	    OPTION_CLUSTER, OPTION_STORE),
 	.help = "keep a backup from pruning and deletion",
 	.details = "Each other store of the VM keeps its backup of that time "
@@ -255,4 +262,5 @@ const struct verb verb_backup_keep = {
 	.wants = WANT_MANIFEST | WANT_BACKUPS,
 	.subjects = FOR_BACKUP,
 	.fields = &verb_backup_keep_form,
+	.spans_stores = true,
 };

@@ -181,9 +181,10 @@ judge_vm(struct track *track, struct arena *mem, const struct timeline *t,
 }
 
 static const char *
-schedule_of(char out[PROTECTION_SCHEDULE], const struct conf_backup *rule)
+schedule_of(char out[PROTECTION_SCHEDULE], const struct conf_backup *rule,
+    const struct model *m)
 {
-	return rule->every_ms > 0 ? protection_backup_schedule(out, rule) :
+	return rule->every_ms > 0 ? protection_backup_schedule(out, rule, m) :
 				    "none";
 }
 
@@ -200,12 +201,12 @@ add_schedule(struct listing *out, const struct vm *vm, const struct model *m)
 		    hourly_rule(m, vm->cluster, vm->name, stores.v[i]);
 
 		if (i == 0) {
-			listing_text(out, schedule_of(when, &rule));
+			listing_text(out, schedule_of(when, &rule, m));
 			listing_style(out, STYLE_FAINT);
 		}
 		if (rule.every_ms > 0)
 			buf_printf(&text, "Backed up %s to %s. ",
-			    schedule_of(when, &rule), stores.v[i]);
+			    schedule_of(when, &rule, m), stores.v[i]);
 		else
 			buf_printf(&text, "No backup to %s is scheduled. ",
 			    stores.v[i]);

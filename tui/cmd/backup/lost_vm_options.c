@@ -8,13 +8,20 @@
 #include "core/model/hostoff.h"
 #include "core/model/lost.h"
 
+static bool
+starts(const struct verb_call *call)
+{
+	return verb_call_flag(call, "--start") ||
+	    verb_call_flag(call, "--isolated");
+}
+
 int
 verb_revive_options(struct revive *how, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const char *name;
 
-	*how = (struct revive){ .start = verb_call_flag(call, "--start"),
+	*how = (struct revive){ .start = starts(call),
 		.without_missing = verb_call_flag(call, "--without-missing") };
 	while ((name = verb_call_value(call, "--confirm-down",
 		    how->nconfirmed)) != NULL) {
@@ -32,8 +39,7 @@ int
 verb_revive_read(struct revive *how, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	if (verb_call_value(call, "--confirm-down", 0) != NULL &&
-	    !verb_call_flag(call, "--start"))
+	if (verb_call_value(call, "--confirm-down", 0) != NULL && !starts(call))
 		return err_set(err, ERR_USAGE, "--confirm-down needs --start");
 	return verb_revive_options(how, call, m, err);
 }

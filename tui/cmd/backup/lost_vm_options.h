@@ -7,9 +7,9 @@
 /* What the commands that bring a lost VM back have in common. */
 
 /* clang-format off */
-#define OPTION_START { "--start", NULL, NULL, "start the VM afterwards" }
-#define OPTION_WITHOUT_MISSING { "--without-missing", NULL, NULL, \
-	"remove the PCI devices, NICs and CDs that the new host lacks" }
+#define OPTION_START { "--start", .help = "start the VM afterwards" }
+#define OPTION_WITHOUT_MISSING { "--without-missing", \
+	.help = "remove the PCI devices, NICs and CDs that the new host lacks" }
 #define FIELD_START { "Start", "--start", .flags = FIELD_PROPOSES, .offer = verb_revive_offer_start }
 #define FIELDS_REVIVE(how) \
 	{ "Confirm down", "--confirm-down", .flags = (how) }, \

@@ -74,8 +74,6 @@ check_listed(const struct verb_call *call, const struct model *m,
 {
 	const struct inventory *inv = inventory_of(m);
 
-	if (verb_call_operands(call, err) != 0)
-		return -1;
 	if (inv->manifest.found > 1)
 		return err_set(err, ERR_USAGE,
 		    "several clusters have backups of %s; add --cluster",
@@ -145,8 +143,6 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 	const char *path;
 	struct task t;
 
-	if (verb_call_count(call, 2, err) != 0)
-		return -1;
 	path = call->args.v[1];
 	if (to == NULL || to[0] == '\0')
 		return err_set(err, ERR_USAGE, "expected --to DIR");
@@ -176,22 +172,27 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 }
 
 static const struct verb_option options[] = {
-	{ "--to", NULL, "DIR", "required: a directory on this machine" },
-	{ "--backup", NULL, "ID",
-	    "or a day or time; by default the newest undamaged one" },
-	{ "--cluster", NULL, "NAME", "the cluster that the backup is from" },
+	{ "--to", "DIR", IS_REQUIRED, .file = FILE_DIRECTORY,
+	    .help = "required: a directory on this machine" },
+	{ "--backup", "ID", IS_POINT,
+	    .help = "or a day or time; by default the newest undamaged one" },
+	{ "--cluster", "NAME", IS_CLUSTER,
+	    .help = "the cluster that the backup is from" },
 	OPTION_STORE,
 	{ .name = NULL },
 };
 
 const struct verb verb_backup_ls = {
 	.name = "backup ls",
-	.group = GROUP_BACKUP,
-	.args = "VM [PATH]",
+	.also = ALSO("backup files"),
+	.title = "Browse a backup's files",
+	.operands = { OPERAND_VM,
+	    { "PATH", .type = IS_GUEST_PATH | IS_OPTIONAL } },
 	.options = options + 1,
 	.help = "browse the files in a backup",
-	.examples = "backup ls web1 /etc",
 	.search = "single directory",
+	.callings = "files, browse files",
+	.examples = "backup ls web1 /etc",
 	.list = list_files,
 	.wants = WANT_FILES,
 	.subjects = FOR_VM | FOR_BACKUP,
@@ -199,13 +200,13 @@ const struct verb verb_backup_ls = {
 
 const struct verb verb_backup_get = {
 	.name = "backup get",
-	.files = FILES({ FILE_DIRECTORY, .option = "--to" }),
-	.group = GROUP_BACKUP,
-	.args = "VM PATH",
+	.title = "Restore a file",
+	.operands = { OPERAND_VM, { "PATH", .type = IS_GUEST_PATH } },
 	.options = options,
 	.help = "copy a file or directory out of a backup",
-	.examples = "backup get web1 /etc/nginx --to /root/restored",
 	.search = "restore single files",
+	.callings = "download file, single file, cp",
+	.examples = "backup get web1 /etc/nginx --to /root/restored",
 	.plan = plan_get,
 	.wants = WANT_MANIFEST,
 	.subjects = FOR_BACKUP | FOR_FILE,

@@ -46,8 +46,8 @@ plan_rekey(struct verb_result *out, const struct verb_call *call,
 {
 	const struct conf *conf = model_conf(m);
 
-	if (verb_call_count(call, 0, err) != 0 ||
-	    passphrase_check_change(conf, err) != 0)
+	(void)call;
+	if (passphrase_check_change(conf, err) != 0)
 		return -1;
 	for (uint32_t i = 0; i < conf->nclusters; i++)
 		if (conf->clusters[i].role == ROLE_XEN &&
@@ -66,14 +66,16 @@ plan_rekey(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_backup_rekey = {
 	.name = "backup rekey",
-	.group = GROUP_BACKUP,
-	.args = "",
+	.title = "Change the backups' passphrase",
 	.help = "change the passphrase of the backups",
 	.details = "The passphrase's file keeps the earlier ones, so a store "
 		   "that is down gets the new one when it is next used.",
 	.search = "rotate password encryption",
+	.callings = "change passphrase, new passphrase",
 	.examples = "backup rekey",
 	.plan = plan_rekey,
 	.subjects = FOR_CLUSTER | FOR_BACKUP,
 	.rare = true,
+	.relatives = RELATIVES({ "--if-needed", "*", false,
+	    "each run makes a new passphrase, so leave --if-needed out" }),
 };

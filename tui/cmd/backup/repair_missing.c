@@ -44,8 +44,6 @@ find(struct found *f, struct verb_result *out, const struct verb_call *call,
 	const struct inventory *inv = inventory_of(m);
 
 	*f = (struct found){ .is_ambiguous = false };
-	if (verb_call_count(call, 1, err) != 0)
-		return -1;
 	f->set.vm = verb_call_stored_vm(call, 0);
 	for (size_t i = 0; i < inv->nbackups; i++)
 		offer(f, BACKUP_SET(&inv->backups[i]),
@@ -164,8 +162,8 @@ plan_missing(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_backup_repair = {
 	.name = "backup repair",
-	.group = GROUP_BACKUP,
-	.args = "VM",
+	.title = "Repair damaged backups",
+	.operands = { OPERAND_VM },
 	.options = OPTIONS(OPTION_BACKUP_CLUSTER, OPTION_STORE),
 	.help = "heal damaged backups with the VM's present data",
 	.details = "It runs borg check --repair, takes a new backup, repairs "
@@ -180,11 +178,11 @@ const struct verb verb_backup_repair = {
 
 const struct verb verb_backup_missing = {
 	.name = "backup missing",
-	.group = GROUP_BACKUP,
-	.args = "VM",
-	.options = OPTIONS({ "--accept", NULL, NULL,
-			       "give them up, and end the alarm" },
-	    OPTION_BACKUP_CLUSTER, OPTION_STORE),
+	.title = "List the backups that have vanished",
+	.operands = { OPERAND_VM },
+	.options =
+	    OPTIONS({ "--accept", .help = "give them up, and end the alarm" },
+		OPTION_BACKUP_CLUSTER, OPTION_STORE),
 	.help = "list the backups that have vanished, and the way back",
 	.details = "It fails if backups are gone that xendeck did not delete. "
 		   "Until they are back or given up, no other backup of that "

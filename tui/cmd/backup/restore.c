@@ -1,5 +1,7 @@
 /* backup restore, and the commands that export from a backup: extract and key.
  */
+#include "tui/cmd/backup/restore.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -25,45 +27,63 @@
 #include "tui/cmd/backup/backup_entry.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
-#include "tui/cmd/backup/rewind.h"
 #include "tui/cmd/vm/create_check.h"
+#include "tui/cmd/vm/rewind.h"
+
+int
+verb_restore_read(struct verb_restore *r, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	*r = (struct verb_restore){ .vm = verb_call_stored_vm(call, 0),
+		.backup = verb_call_option(call, "--backup"),
+		.as = verb_call_option(call, "--as"),
+		.vdev = verb_call_option(call, "--disk"),
+		.cluster = verb_call_option(call, "--cluster"),
+		.host = verb_call_option(call, "--on"),
+		.pool = verb_call_option(call, "--pool"),
+		.may_stop = verb_call_flag(call, "--stop"),
+		.overwrites = verb_call_flag(call, "--overwrite"),
+		.is_full = verb_call_flag(call, "--full"),
+		.salvages = verb_call_flag(call, "--salvage"),
+		.is_isolated = verb_call_flag(call, "--isolated"),
+		.seed = call->seed };
+	return verb_revive_read(&r->revive, call, m, err);
+}
 
 static const struct manifest *
 read_restore(struct verb_result *out, struct newvm *n,
-    const struct verb_call *call, const struct model *m, struct err *err)
+    const struct verb_restore *r, const struct model *m, struct err *err)
 {
-	const struct manifest *x = verb_call_count(call, 1, err) == 0 ?
-	    restore_manifest(m, verb_call_stored_vm(call, 0),
-		verb_call_option(call, "--backup"), err) :
-	    NULL;
+	const struct manifest *x = restore_manifest(m, r->vm, r->backup, err);
 
 	if (x == NULL)
 		return NULL;
 	verb_backup_warn(out, m);
 	*n = (struct newvm){ .name = x->vm,
 		.cluster = x->cluster,
-		.pool_name = verb_call_option(call, "--pool"),
-		.salvages = verb_call_flag(call, "--salvage"),
-		.is_isolated = verb_call_flag(call, "--isolated"), /* rewind */
-		.seed = call->seed };
-	n->follows_changes = !n->salvages && !verb_call_flag(call, "--full");
+		.pool_name = r->pool,
+		.salvages = r->salvages,
+		.is_isolated = r->is_isolated,
+		.seed = r->seed };
+	n->follows_changes = !n->salvages && !r->is_full;
 	if (n->salvages)
 		verb_warn(out,
 		    "What backup %s has lost reads as zeros. The job lists "
 		    "those gaps.",
 		    x->id);
-	return verb_call_place(&n->cluster, &n->host, call, m, err) == 0 ? x :
-									   NULL;
+	return verb_place(&n->cluster, &n->host, r->cluster, r->host, m, err) ==
+		0 ?
+	    x :
+	    NULL;
 }
 
 static int
 add_restore(struct verb_result *out, const struct vm *vm,
-    const struct verb_call *call, const struct model *m, struct err *err)
+    const struct verb_restore *r, const struct model *m, struct err *err)
 {
 	struct buf destroyed = BUF_INIT(TASK_MAX);
-	const struct restore_over how = { vm, verb_call_option(call, "--disk"),
-		verb_call_flag(call, "--overwrite") ? &destroyed : NULL,
-		.is_whole = verb_call_flag(call, "--full") };
+	const struct restore_over how = { vm, r->vdev,
+		r->overwrites ? &destroyed : NULL, .is_whole = r->is_full };
 	int rc;
 
 	rc = restore_over(&out->plan, &how, m, err);
@@ -91,12 +111,12 @@ warn_unstarted(struct verb_result *out, const char *vm,
 
 /* A VM that runs has something to lose, so the operator decides. */
 static int
-check_restart(const struct vm *vm, const struct verb_call *call,
+check_restart(const struct vm *vm, const struct verb_restore *r,
     const struct model *m, struct err *err)
 {
 	struct err why;
 
-	if (vm->ncopies != 1 || !verb_call_flag(call, "--stop") ||
+	if (vm->ncopies != 1 || !r->may_stop ||
 	    comeback_check(m, vm, vm->host, COMEBACK_AS_IT_RAN, &why) == 0)
 		return 0;
 	return err_set(err, why.kind,
@@ -121,14 +141,14 @@ has_volume(const struct vm *vm, const char *vdev, const struct model *m)
 
 static void
 warn_how_far(struct verb_result *out, const struct vm *vm,
-    const struct verb_call *call, const struct model *m)
+    const struct verb_restore *r, const struct model *m)
 {
 	const struct manifest *x = &inventory_of(m)->manifest;
 	char source[BACKUP_LABEL];
 	struct going_back g = { vm->name, "backup", restore_label(source, x, m),
-		backup_id_ms(x->id), .vdev = verb_call_option(call, "--disk") };
+		backup_id_ms(x->id), .vdev = r->vdev };
 
-	if (verb_call_flag(call, "--overwrite"))
+	if (r->overwrites)
 		g.loss = "--overwrite destroys the present disks";
 	else if (!has_volume(vm, g.vdev, m))
 		g.loss = "there is no present disk to keep";
@@ -168,10 +188,10 @@ has_snapshot(const struct volume *v, const struct model *m)
  */
 static void
 warn_of_disks(struct verb_result *out, const struct vm *vm,
-    const struct verb_call *call, const struct model *m)
+    const struct verb_restore *r, const struct model *m)
 {
 	const struct manifest *x = &inventory_of(m)->manifest;
-	const char *only = verb_call_option(call, "--disk");
+	const char *only = r->vdev;
 	uint32_t host;
 	const struct def *def = vmdisk_definition(&host, vm, m, NULL);
 	bool moves_snapshots = false;
@@ -197,7 +217,7 @@ warn_of_disks(struct verb_result *out, const struct vm *vm,
 			    "%s no longer has the disk %s, so that is not "
 			    "restored.",
 			    vm->name, x->disks[i].vdev);
-	if (moves_snapshots && !verb_call_flag(call, "--overwrite"))
+	if (moves_snapshots && !r->overwrites)
 		verb_warn(out,
 		    "Its snapshots stay with the present disks: an undo "
 		    "brings them back, and a purge destroys them.");
@@ -205,24 +225,24 @@ warn_of_disks(struct verb_result *out, const struct vm *vm,
 
 static int
 plan_over(struct verb_result *out, const struct vm *vm,
-    const struct revive *how, const struct verb_call *call,
-    const struct model *m, struct err *err)
+    const struct verb_restore *r, const struct model *m, struct err *err)
 {
-	bool mends = verb_call_option(call, "--disk") == NULL &&
+	const struct revive *how = &r->revive;
+	bool mends = r->vdev == NULL &&
 	    restore_boot_mends(vm, &inventory_of(m)->manifest, m);
 	const struct def *d;
 	struct downtime down;
 	struct err obstacle;
 	uint32_t host;
 
-	if (!mends && check_restart(vm, call, m, err) != 0)
+	if (!mends && check_restart(vm, r, m, err) != 0)
 		return -1;
-	warn_how_far(out, vm, call, m);
-	warn_of_disks(out, vm, call, m);
+	warn_how_far(out, vm, r, m);
+	warn_of_disks(out, vm, r, m);
 	snprintf(out->word, sizeof out->word, "%s", vm->name);
-	if ((mends ? verb_stop : verb_stop_checked)(&down, out, call, vm, m,
-		err) != 0 ||
-	    add_restore(out, vm, call, m, err) != 0)
+	if ((mends ? verb_stop : verb_stop_checked)(&down, out, r->may_stop, vm,
+		m, err) != 0 ||
+	    add_restore(out, vm, r, m, err) != 0)
 		return -1;
 	if (!how->start || vm->ncopies > 0)
 		return verb_restart(&down, out, m, err);
@@ -298,7 +318,7 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
 /* Names an open surge, and the newer disks that a named backup passes over. */
 static void
 compare_points(struct verb_result *out, const struct manifest *x,
-    const struct verb_call *call, const struct model *m)
+    const struct verb_restore *r, const struct model *m)
 {
 	const struct timeline_point *p;
 	struct timeline_choice c;
@@ -307,7 +327,7 @@ compare_points(struct verb_result *out, const struct manifest *x,
 	timeline_read(&t, m, x->cluster, x->vm);
 	if ((p = timeline_named(&t, x->id)) != NULL)
 		going_back_name_surge(out, &t, p, m);
-	if (p != NULL && verb_call_option(call, "--backup") != NULL &&
+	if (p != NULL && r->backup != NULL &&
 	    wayback_newest(&c, &t, false, m, NULL) == 0 && c.point != NULL &&
 	    c.point->aside != NULL)
 		going_back_name_skipped(out, &t,
@@ -315,51 +335,61 @@ compare_points(struct verb_result *out, const struct manifest *x,
 	timeline_free(&t);
 }
 
-static int
-plan_backup(struct verb_result *out, const struct verb_call *call,
+int
+verb_restore_plan(struct verb_result *out, const struct verb_restore *r,
     const struct model *m, struct err *err)
 {
-	const char *as = verb_call_option(call, "--as");
+	const char *as = r->as;
 	struct newvm n;
-	const struct manifest *x = read_restore(out, &n, call, m, err);
+	const struct manifest *x = read_restore(out, &n, r, m, err);
 	const struct vm *vm;
-	struct revive how;
 	int rc;
 
-	if (x == NULL || verb_revive_read(&how, call, m, err) != 0)
+	if (x == NULL)
 		return -1;
 	if (n.salvages && (as == NULL || str_same(as, x->vm)))
 		return err_set(err, ERR_USAGE,
 		    "--salvage restores only a copy; add --as with another "
 		    "name");
-	compare_points(out, x, call, m);
+	compare_points(out, x, r, m);
 	if (!n.is_isolated)
 		controller_risk_declare(&out->plan.risks,
 		    controller_named(m, n.cluster, x->vm, x->definition),
 		    x->vm);
 	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
 	if (vm != NULL && !lost_is(m, vm)) {
-		if (check_over(vm, &n, &how, m, err) != 0)
+		if (check_over(vm, &n, &r->revive, m, err) != 0)
 			return -1;
-		return plan_over(out, vm, &how, call, m, err);
+		return plan_over(out, vm, r, m, err);
 	}
-	if (verb_call_option(call, "--disk") != NULL)
+	if (r->vdev != NULL)
 		return err_set(err, ERR_USAGE,
 		    "--disk restores into the existing VM");
-	if (as != NULL && verb_call_flag(call, "--overwrite"))
+	if (as != NULL && r->overwrites)
 		return err_set(err, ERR_USAGE,
 		    "--overwrite restores into the existing VM; leave out "
 		    "--as");
 	if (as == NULL && strstr(x->vm, "..") != NULL)
 		return err_set(err, ERR_USAGE,
 		    "another VM has its name; add --as NAME");
-	if (as == NULL && verb_call_option(call, "--backup") == NULL &&
+	if (as == NULL && r->backup == NULL &&
 	    restore_check_newest(x, m, err) != 0)
 		return -1;
 	n.name = as != NULL ? as : x->vm;
-	rc = plan_new(out, &n, x, &how, m, err);
+	rc = plan_new(out, &n, x, &r->revive, m, err);
 	newvm_free(&n);
 	return rc;
+}
+
+static int
+plan_backup(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	struct verb_restore r;
+
+	if (verb_restore_read(&r, call, m, err) != 0)
+		return -1;
+	return verb_restore_plan(out, &r, m, err);
 }
 
 /* The options that only a backup can follow must not choose an older state. */
@@ -413,21 +443,20 @@ plan_restore(struct verb_result *out, const struct verb_call *call,
 	return rc;
 }
 
-/* extract and key. */
 static int
-plan_export(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
+plan_export(struct verb_result *out, enum taskstep_id step,
+    const struct verb_call *call, const struct model *m, struct err *err)
 {
-	enum taskstep_id step =
-	    taskstep_named(call->verb->name + strlen("backup "))->id;
 	const char *file = verb_call_option(call, "--to"),
 		   *vdev = verb_call_option(call, "--disk");
-	struct newvm n;
-	const struct manifest *x = read_restore(out, &n, call, m, err);
 	const struct manifest_disk *disk;
+	const struct manifest *x;
+	struct verb_restore r;
+	struct newvm n;
 	struct task t;
 
-	if (x == NULL)
+	if (verb_restore_read(&r, call, m, err) != 0 ||
+	    (x = read_restore(out, &n, &r, m, err)) == NULL)
 		return -1;
 	if (file == NULL)
 		return err_set(err, ERR_USAGE, "expected --to FILE");
@@ -452,29 +481,45 @@ plan_export(struct verb_result *out, const struct verb_call *call,
 	return 0;
 }
 
+static int
+plan_extract(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	return plan_export(out, TASKSTEP_EXTRACT, call, m, err);
+}
+
+static int
+plan_key(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	return plan_export(out, TASKSTEP_KEY, call, m, err);
+}
+
 #define WHICH                                                                  \
-	{ "--backup", NULL, "ID",                                              \
-		"or a day or time; by default the newest undamaged one" },     \
+	{ "--backup", "ID", IS_POINT,                                          \
+		.help =                                                        \
+		    "or a day or time; by default the newest undamaged one" }, \
 	    OPTION_BACKUP_CLUSTER, OPTION_STORE
 #define WHERE                                                                  \
-	{ "--on", NULL, "HOST", "restore on this host" },                      \
+	{ "--on", "HOST", IS_HOST, .help = "restore on this host" },           \
 	{                                                                      \
-		"--pool", NULL, "NAME", "restore into this pool"               \
+		"--pool", "NAME", IS_POOL, .help = "restore into this pool"    \
 	}
 #define SALVAGE                                                                \
 	{                                                                      \
-		"--salvage", NULL, NULL,                                       \
-		    "accept a damaged backup, and list its gaps"               \
+		"--salvage",                                                   \
+		    .help = "accept a damaged backup, and list its gaps"       \
 	}
 
 static const struct verb_option restoring[] = {
-	{ "--as", NULL, "NAME", "as another VM, with a new UUID and MAC" },
-	{ "--disk", NULL, "VDEV", "only this disk, such as xvda" },
+	{ "--as", "NAME", .help = "as another VM, with a new UUID and MAC" },
+	{ "--disk", "VDEV", .help = "only this disk, such as xvda" },
 	OPTION_STOP,
-	{ "--overwrite", NULL, NULL,
-	    "verify the backup, then destroy the present disks for space" },
-	{ "--full", NULL, NULL,
-	    "read all data from the store, not only what differs" },
+	{ "--overwrite",
+	    .help =
+		"verify the backup, then destroy the present disks for space" },
+	{ "--full",
+	    .help = "read all data from the store, not only what differs" },
 	SALVAGE,
 	WHICH,
 	WHERE,
@@ -488,21 +533,56 @@ static const struct verb_option restoring[] = {
 	{ .name = NULL },
 };
 static const struct verb_option exporting[] = {
-	{ "--disk", NULL, "VDEV", "by default the first disk" },
+	{ "--disk", "VDEV", .help = "by default the first disk" },
 	SALVAGE,
-	{ "--to", NULL, "FILE", "required: a new file on this machine" },
+	{ "--to", "FILE", IS_REQUIRED, .file = FILE_NEW,
+	    .help = "required: a new file on this machine" },
 	WHICH,
 	{ .name = NULL },
 };
 
-BACKUP_VERB(restore, "VM", restoring, plan_restore, WANT_POOLS | WANT_MANIFEST,
-    FOR_VM | FOR_BACKUP, &verb_backup_restore_form,
-    "restore a VM from its backup", "backup restore web1 --as web1-copy");
-BACKUP_VERB(extract, "VM", exporting, plan_export, WANT_MANIFEST, FOR_BACKUP,
-    &verb_backup_extract_form, "write a backed-up disk to a read-only image",
-    "backup extract web1 --to web1.img",
-    .files = FILES({ FILE_NEW, .option = "--to" }));
-BACKUP_VERB(key, "VM", exporting + 2, plan_export, WANT_MANIFEST, FOR_BACKUP,
-    &verb_backup_key_form, "export a repository's encryption key",
-    "backup key web1 --to web1.key",
-    .files = FILES({ FILE_NEW, .option = "--to" }));
+const struct verb verb_backup_restore = {
+	.name = "backup restore",
+	.title = "Restore a backup",
+	.operands = { OPERAND_VM,
+	    { "ID", .type = IS_POINT | IS_OPTIONAL, .option = "--backup",
+		.alias = "--id" } },
+	.options = restoring,
+	.help = "restore a VM from its backup",
+	.misuse = { "--file --path", "for a file, run: xendeck backup get" },
+	.callings = "restore, recover",
+	.examples = "backup restore web1 --as web1-copy",
+	.plan = plan_restore,
+	.wants = WANT_POOLS | WANT_MANIFEST,
+	.subjects = FOR_VM | FOR_BACKUP,
+	.fields = &verb_backup_restore_form,
+	.done_if = BECAUSE_MADE_BEFORE,
+};
+
+const struct verb verb_backup_extract = {
+	.name = "backup extract",
+	.title = "Extract a disk image from a backup",
+	.operands = { OPERAND_VM },
+	.options = exporting,
+	.help = "write a backed-up disk to a read-only image",
+	.callings = "export disk, export image, download backup",
+	.examples = "backup extract web1 --to web1.img",
+	.plan = plan_extract,
+	.wants = WANT_MANIFEST,
+	.subjects = FOR_BACKUP,
+	.fields = &verb_backup_extract_form,
+};
+
+const struct verb verb_backup_key = {
+	.name = "backup key",
+	.title = "Export the encryption key",
+	.operands = { OPERAND_VM },
+	.options = exporting + 2,
+	.help = "export a repository's encryption key",
+	.callings = "encryption, encryption key",
+	.examples = "backup key web1 --to web1.key",
+	.plan = plan_key,
+	.wants = WANT_MANIFEST,
+	.subjects = FOR_BACKUP,
+	.fields = &verb_backup_key_form,
+};

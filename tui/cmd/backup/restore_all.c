@@ -32,8 +32,7 @@ plan_all(struct verb_result *out, const struct verb_call *call,
 	const char *word;
 	size_t n;
 
-	if (verb_call_count(call, 0, err) != 0 ||
-	    verb_revive_read(&r.how, call, m, err) != 0 ||
+	if (verb_revive_read(&r.how, call, m, err) != 0 ||
 	    verb_call_host(&r.host, verb_call_option(call, "--on"), m, err) !=
 		0)
 		return -1;
@@ -74,8 +73,7 @@ plan_settings(struct verb_result *out, const struct verb_call *call,
 	struct task t;
 	uint32_t host;
 
-	if (verb_call_count(call, 0, err) != 0 ||
-	    verb_call_place(&s.cluster, &host, call, m, err) != 0 ||
+	if (verb_call_place(&s.cluster, &host, call, m, err) != 0 ||
 	    (s.store = confstore_resolve(model_conf(m),
 		 store != NULL ? store : CONFSTORE_MAIN, err)) == NULL)
 		return -1;
@@ -110,22 +108,20 @@ static const struct verb_field settings_fields[] = {
 };
 
 const struct verb verb_backup_restore_all = {
-	.name = "backup restore-all",
-	.replaces = "backup restore",
-	.with_option = "--all",
-	.group = GROUP_BACKUP,
-	.args = "",
+	.name = "backup restore --all",
+	.title = "Restore every missing VM",
 	.options = OPTIONS(OPTION_STORE, OPTION_CLUSTER, OPTION_WITHOUT,
-	    { "--start", NULL, NULL, "start each VM that ran at its backup" },
-	    { "--on", NULL, "HOST", "restore all on this host" },
-	    { "--pool", NULL, "NAME", "restore all into this pool" },
+	    { "--start", .help = "start each VM that ran at its backup" },
+	    { "--on", "HOST", IS_HOST, .help = "restore all on this host" },
+	    { "--pool", "NAME", IS_POOL, .help = "restore all into this pool" },
 	    OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN, OPTION_CONTROLLER,
 	    OPTION_NO_ENCRYPT, OPTION_SHARED_LINK, OPTION_SECOND_COPY,
-	    { "--all", NULL, NULL, "backup restore --all is this command" }),
+	    { "--all", .help = "backup restore --all is this command" }),
 	.help = "restore every missing VM, after a total loss",
 	.details = "The most important VMs come first. It skips those that "
 		   "exist, so run it again to continue.",
 	.search = "disaster recovery",
+	.callings = "disaster recovery",
 	.examples = "backup restore --all --store vault --start",
 	.plan = plan_all,
 	.wants = WANT_POOLS | WANT_MANIFEST | WANT_ALL,
@@ -137,11 +133,9 @@ const struct verb verb_backup_restore_all = {
 
 const struct verb verb_backup_settings = {
 	.name = "backup settings",
-	.files = FILES({ FILE_NEW, .option = "--to" }),
-	.group = GROUP_BACKUP,
-	.args = "",
-	.options = OPTIONS({ "--to", NULL, "FILE",
-			       "required: a new file on this machine" },
+	.title = "Fetch the settings from a store",
+	.options = OPTIONS({ "--to", "FILE", IS_REQUIRED, .file = FILE_NEW,
+			       .help = "required: a new file on this machine" },
 	    OPTION_STORE, OPTION_CLUSTER),
 	.help = "fetch xendeck's configuration from a backup store",
 	.details =

@@ -184,13 +184,14 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_backup_sheet = {
 	.name = "backup sheet",
-	.files = FILES({ FILE_NEW, .option = "--to" }),
-	.group = GROUP_BACKUP,
-	.args = "",
-	.options = OPTIONS({ "--to", NULL, "FILE",
-			       "save it in a new file that only you can read" },
-	    { "--passphrase-at", NULL, "TEXT",
-		"say where the passphrase is kept, and leave it out" }),
+	.title = "Print the emergency sheet",
+	.options =
+	    OPTIONS({ "--to", "FILE", .file = FILE_NEW,
+			.help =
+			    "save it in a new file that only you can read" },
+		{ "--passphrase-at", "TEXT",
+		    .help =
+			"say where the passphrase is kept, and leave it out" }),
 	.help = "print the emergency sheet, with the passphrase",
 	.details =
 	    "It has all that a stranger needs after a fire: the cluster's "

@@ -25,8 +25,8 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_completion = {
 	.name = "completion",
-	.group = GROUP_SETUP,
-	.args = "bash|zsh",
+	.title = "Set up Tab completion",
+	.operands = { { "bash|zsh", .type = IS_CHOICE } },
 	.help = "print the script for Tab completion in a shell",
 	.details = "Add `source <(xendeck completion bash)` to ~/.bashrc, or "
 		   "the same with zsh "
@@ -34,4 +34,5 @@ const struct verb verb_completion = {
 		   "install` also install these scripts.",
 	.examples = "completion bash",
 	.run = run,
+	.is_local = true,
 };

@@ -3,31 +3,16 @@
 #include <string.h>
 
 #include "core/base/mem.h"
-#include "core/base/str.h"
 #include "core/base/weburl.h"
 #include "core/config/conf_shown.h"
 #include "core/config/confedit.h"
 #include "core/model/unmatched.h"
 #include "tui/call/form_fields.h"
+#include "tui/call/row_filter.h"
+#include "tui/cmd/config/entries.h"
 #include "tui/session/settings.h"
 
 /* --- config get --- */
-
-/* For a number of the retention that a store does not set, that is the least
- * that the store keeps. Scripts of 0.4.0 expect a number. */
-static const char *
-value_of(char out[CONF_PRINT_VALUE], const struct confkey *k, const void *entry)
-{
-	const struct conf_setting *s = k->setting;
-	struct conf_backup usual = { .match = NULL };
-
-	if (k->kind->section != CONF_STORE || !str_begins(s->name, "keep_") ||
-	    !conf_print_is_default(s, entry))
-		return conf_print_value(out, s, entry);
-	conf_section_defaults(CONF_BACKUP, &usual);
-	return conf_print_value(out, conf_find_setting(CONF_BACKUP, s->name),
-	    &usual);
-}
 
 /* The console's table also has the setting's title, and its value in words. */
 static bool
@@ -40,7 +25,7 @@ static void
 add_row(struct listing *out, const struct confkey *k, const void *entry)
 {
 	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
-	char *masked = weburl_mask(value_of(value, k, entry));
+	char *masked = weburl_mask(conf_print_value(value, k->setting, entry));
 	const char *text = out->one_value ? value : masked;
 
 	if (has_titles(out) && (!conf_is_text(k->setting) || text[0] == '\0'))
@@ -102,8 +87,10 @@ add_named(struct listing *out, const char *key, const struct conf *conf,
 	return 0;
 }
 
+/* key is NULL for all. */
 static void
-list(struct listing *out, const struct verb_call *call, const struct model *m)
+show(struct listing *out, const char *key, const struct verb_call *call,
+    const struct model *m)
 {
 	static const char *const columns[] = { "key", "value", NULL };
 	static const char *const titled[] = { "key", "value", "setting", NULL };
@@ -115,10 +102,9 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	struct err err;
 
 	out->on_screen = call->on_screen ? on_screen : NULL;
-	if (call->args.n == 0) {
+	if (key == NULL) {
 		add_all(out, model_conf(m), verb_call_flag(call, "--all"));
-	} else if (verb_call_operands(call, &err) != 0 ||
-	    add_named(out, call->args.v[0], model_conf(m), &err) != 0) {
+	} else if (add_named(out, key, model_conf(m), &err) != 0) {
 		snprintf(out->note, sizeof out->note, "%s", err.msg);
 		out->on_screen = NULL;
 		return;
@@ -126,6 +112,36 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	out->columns = call->on_screen ? titled : columns;
 	out->keys = keys;
 	out->opens = "config set";
+}
+
+static void
+list(struct listing *out, const struct verb_call *call, const struct model *m)
+{
+	show(out, verb_call_typed(call, IS_SETTING), call, m);
+}
+
+/* "store.vault". Returns out. */
+static const char *
+entry_key(char out[CONFKEY_TEXT], const struct verb_call *call,
+    const char *name)
+{
+	snprintf(out, CONFKEY_TEXT, "%s.%s",
+	    confkey_kind(call->verb->section)->word, name);
+	return out;
+}
+
+void
+verb_entry_show(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	char key[CONFKEY_TEXT];
+
+	if (call->args.n > 0) {
+		show(out, entry_key(key, call, call->args.v[0]), call, m);
+		return;
+	}
+	show(out, NULL, call, m);
+	row_filter_keep(out, "key", entry_key(key, call, "*"));
 }
 
 /* --- config set and unset --- */
@@ -174,8 +190,7 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	int rc;
 
-	if (call->args.n == 0 || call->args.n % 2 != 0 ||
-	    call->args.n > WORDS_MAX)
+	if (call->args.n % 2 != 0 || call->args.n > WORDS_MAX)
 		return err_set(err, ERR_USAGE,
 		    "expected a key and its value, up to %d times",
 		    WORDS_MAX / 2);
@@ -193,17 +208,32 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 }
 
 static int
-plan_unset(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
+plan_removal(struct verb_result *out, const char *key, const struct model *m,
+    struct err *err)
 {
 	struct confkey k;
 
-	if (verb_call_count(call, 1, err) != 0 ||
-	    confkey_parse(&k, call->args.v[0], err) != 0)
+	if (confkey_parse(&k, key, err) != 0)
 		return -1;
-	out->plan.title = x_asprintf("remove %s", call->args.v[0]);
+	out->plan.title = x_asprintf("remove %s", key);
 	out->harmless = k.setting != NULL;
-	return settings_plan(out, call->args.v[0], MODEL_NONE, m, err);
+	return settings_plan(out, key, MODEL_NONE, m, err);
+}
+
+static int
+plan_unset(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	return plan_removal(out, call->args.v[0], m, err);
+}
+
+int
+verb_entry_remove(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	char key[CONFKEY_TEXT];
+
+	return plan_removal(out, entry_key(key, call, call->args.v[0]), m, err);
 }
 
 static void
@@ -223,10 +253,10 @@ static const struct verb_field set_fields[] = {
 
 const struct verb verb_config_get = {
 	.name = "config get",
-	.group = GROUP_SETUP,
-	.args = "[KEY]",
-	.options = OPTIONS({ "--all", NULL, NULL,
-	    "also the settings that have their default" }),
+	.title = "Show a setting",
+	.operands = { { "KEY", .type = IS_SETTING | IS_OPTIONAL } },
+	.options = OPTIONS({ "--all",
+	    .help = "also the settings that have their default" }),
 	.help = "show a setting, an entry, or all settings",
 	.details = "A key is SETTING, storage.SETTING, alarms.SETTING or "
 		   "KIND.NAME.SETTING. The kinds are cluster, host, fence, vm, "
@@ -244,8 +274,9 @@ const struct verb verb_config_get = {
 
 const struct verb verb_config_set = {
 	.name = "config set",
-	.group = GROUP_SETUP,
-	.args = "KEY VALUE...",
+	.title = "Change a setting",
+	.operands = { { "KEY", .type = IS_SETTING },
+	    { "VALUE", .type = IS_VALUE | IS_REPEATED } },
 	.options = OPTIONS(OPTION_UNVERIFIED),
 	.help = "change settings in the configuration file",
 	.details =
@@ -264,12 +295,14 @@ const struct verb verb_config_set = {
 
 const struct verb verb_config_unset = {
 	.name = "config unset",
-	.group = GROUP_SETUP,
-	.args = "KEY",
+	.also = ALSO("config delete"),
+	.title = "Remove a setting",
+	.operands = { { "KEY", .type = IS_SETTING } },
 	.options = OPTIONS(OPTION_UNVERIFIED),
 	.help = "remove a setting or an entry from the file",
 	.examples = "config unset host.adler.reserve\n"
 		    "config unset fence.adler",
 	.plan = plan_unset,
 	.subjects = FOR_SETTING,
+	.done_if = BECAUSE_ABSENT,
 };

@@ -11,6 +11,8 @@
 #include "core/config/confnet.h"
 #include "core/model/notice.h"
 #include "tui/call/call.h"
+#include "tui/call/row_filter.h"
+#include "tui/cmd/config/entries.h"
 
 /* --- Clusters, stores and monitoring --- */
 
@@ -52,7 +54,7 @@ add_cluster(struct listing *out, uint32_t cluster, const struct model *m)
 	add_row(out, c->name, text,
 	    &(struct subject){
 		FOR_CLUSTER | FOR_SETTING, c->name, .setting = key },
-	    "config cluster");
+	    "cluster set");
 	listing_alert(out, state > HA_ARMED);
 }
 
@@ -69,7 +71,7 @@ add_host(struct listing *out, const struct conf_host *h,
 	    h->user != NULL ? "@" : "",
 	    h->address != NULL ? h->address : h->name,
 	    h->nfences == 0 ? ", no fence device" : "");
-	add_row(out, h->name, text, &about, "config host");
+	add_row(out, h->name, text, &about, "host set");
 	for (size_t i = 0; i < h->nfences; i++) {
 		const struct conf_fence *f = &h->fences[i];
 
@@ -89,7 +91,7 @@ add_store(struct listing *out, const struct conf_store *s)
 	snprintf(key, sizeof key, "store.%s", s->name);
 	add_row(out, s->name, s->location,
 	    &(struct subject){ FOR_SETTING, .store = s->name, .setting = key },
-	    "config store");
+	    "store add");
 }
 
 static void
@@ -101,7 +103,7 @@ add_network(struct listing *out, const struct conf_network *n)
 	add_row(out, n->name, confnet_summary(text, n),
 	    &(struct subject){
 		FOR_SETTING, .network = n->name, .setting = key },
-	    "config network");
+	    "network add");
 }
 
 static void
@@ -290,8 +292,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const struct listing_key keys[] = { { 'f', "Add fence",
 						       "fence add" },
 		{ 'h', "Add host", "host add" }, { 'm', "Mail", "notify add" },
-		{ 'b', "Store", "config store" },
-		{ 'n', "Network", "config network" },
+		{ 'b', "Store", "store add" },
+		{ 'n', "Network", "network add" },
 		{ 'a', "Its settings", "config get" },
 		{ 'd', "Remove", "config unset" }, { .key = 0 } };
 	const struct conf *conf = model_conf(m);
@@ -318,14 +320,27 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		add_for_screen(out, conf);
 }
 
+void
+verb_entry_list(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	/* The first store's row is that of "storage". */
+	const enum conf_section_id section = call->verb->section;
+
+	list(out, call, m);
+	row_filter_keep(out, "kind",
+	    section == CONF_STORE ? "stor*" : confkey_kind(section)->word);
+}
+
 const struct verb verb_settings = {
 	.name = "settings",
-	.group = GROUP_SETUP,
-	.args = "",
+	.verb = "list",
+	.title = "List the settings",
 	.help = "list the hosts, fence devices, receivers and checks",
 	.examples = "settings",
 	.list = list,
 	.offline = true,
 	.subjects = FOR_CLUSTER | FOR_HOST,
 	.key = "settings",
+	.tab = 8,
 };

@@ -46,7 +46,7 @@ verb_settings_offer(struct field_offer *out, const struct verb_call *call,
 	if (call->args.n == 0)
 		return;
 	snprintf(entry, sizeof entry, "%s.%s",
-	    verb_subcommand(call->verb, "config"), call->args.v[0]);
+	    confkey_kind(call->verb->section)->word, call->args.v[0]);
 	field_offer_setting(out, key_of(key, entry, out->field->option),
 	    model_conf(m));
 }

@@ -8,7 +8,7 @@
 void verb_settings_changes(struct buf *changes, const char *entry,
     const struct verb_call *call);
 
-/* The present value, for a field of "config KIND NAME". */
+/* The present value, for a field of a command with a section. */
 void verb_settings_offer(struct field_offer *out, const struct verb_call *call,
     const struct model *m);
 #define SETTING .flags = FIELD_ERASABLE, .offer = verb_settings_offer

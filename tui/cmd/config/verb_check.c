@@ -1,4 +1,4 @@
-/* check-config: all errors of a configuration in one run. */
+/* config check: all errors of a configuration in one run. */
 #include <stdio.h>
 #include <string.h>
 
@@ -60,18 +60,22 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	return rc;
 }
 
-const struct verb verb_check_config = {
-	.name = "check-config",
-	.args = "[FILE]",
+const struct verb verb_config_check = {
+	.name = "config check",
+	/* The guard of 0.5.0 runs a new program so, before it changes to it. */
+	.also = ALSO("check-config"),
+	.title = "Check the configuration",
+	.operands = { { "FILE", .type = IS_OPTIONAL } },
 	.options = OPTIONS(OPTION_JSON,
-	    { "-v", NULL, NULL, "print the configuration with all defaults" }),
+	    { "-v", .help = "print the configuration with all defaults" }),
 	.help = "report all errors in the configuration",
 	.examples = "config check\n"
 	    "config check -v new.conf",
-	.group = GROUP_SETUP,
 	.run = run,
 	.exact = true,
 	.subjects = FOR_CLUSTER,
 	.rare = true,
 	.spawn = SPAWN_OUTPUT,
+	.is_local = true,
+	.hosts = HOSTS_CONFIGURED,
 };

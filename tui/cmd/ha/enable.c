@@ -247,9 +247,9 @@ can_ask(const struct verb_call *call)
 }
 
 static int
-run(const struct verb_ctx *ctx, const struct verb_call *call)
+run(const struct verb_ctx *ctx, const struct verb_call *call, bool on)
 {
-	struct switching w = { call, call->verb == &verb_ha_enable,
+	struct switching w = { call, on,
 		.ha.manual = verb_call_flag(call, "--manual"),
 		.ha.replace = verb_call_flag(call, "--replace-settings") };
 	struct conf conf;
@@ -287,14 +287,25 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 }
 
 static int
+run_enable(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	return run(ctx, call, true);
+}
+
+static int
+run_disable(const struct verb_ctx *ctx, const struct verb_call *call)
+{
+	return run(ctx, call, false);
+}
+
+static int
 plan_sync(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	uint32_t host;
 	struct task t;
 
-	if (verb_call_count(call, 1, err) != 0 ||
-	    verb_call_host(&host, call->args.v[0], m, err) != 0)
+	if (verb_call_host(&host, call->args.v[0], m, err) != 0)
 		return -1;
 	if (model_host(m, host)->cluster != conf_ha_cluster(model_conf(m)))
 		return err_set(err, ERR_REFUSED,
@@ -313,12 +324,11 @@ plan_sync(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_ha_enable = {
 	.name = "ha enable",
-	.group = GROUP_HA,
-	.args = "",
-	.options = OPTIONS({ "--manual", NULL, NULL,
-			       "accept hosts without a fence device" },
-	    { "--replace-settings", NULL, NULL,
-		"overwrite the hosts' settings with this machine's" },
+	.title = "Enable automatic failover",
+	.options = OPTIONS({ "--manual",
+			       .help = "accept hosts without a fence device" },
+	    { "--replace-settings",
+		.help = "overwrite the hosts' settings with this machine's" },
 	    OPTION_PACKAGE, OPTION_NO_AGENT, OPTION_YES, OPTION_DRY_RUN,
 	    OPTION_JSON),
 	.help = "let the hosts fail over without another machine",
@@ -332,32 +342,35 @@ const struct verb verb_ha_enable = {
 	    "new xendeck and agent. Where this machine's programs do not run, "
 	    "a host builds them.",
 	.search = "high availability corosync cluster",
+	.callings = "enable high availability, setup ha, add ha",
 	.examples = "ha enable\nha enable --manual",
-	.run = run,
+	.run = run_enable,
 	.subjects = FOR_CLUSTER,
 	.rare = true,
 	.spawn = SPAWN_TERMINAL,
+	.is_local = true,
 };
 
 const struct verb verb_ha_disable = {
 	.name = "ha disable",
-	.group = GROUP_HA,
-	.args = "",
-	.options = OPTIONS({ "--confirm-down", NULL, "HOST",
-			       "skip this unreachable host, which is off" },
-	    OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
+	.title = "Disable automatic failover",
+	.options =
+	    OPTIONS({ "--confirm-down", "HOST", IS_HOST | IS_REPEATED,
+			.help = "skip this unreachable host, which is off" },
+		OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
 	.help = "undo ha enable, and leave the VMs running",
 	.examples = "ha disable",
-	.run = run,
+	.run = run_disable,
 	.subjects = FOR_CLUSTER,
 	.rare = true,
 	.spawn = SPAWN_TERMINAL,
+	.is_local = true,
 };
 
 const struct verb verb_ha_sync = {
 	.name = "ha sync",
-	.group = GROUP_HA,
-	.args = "HOST",
+	.title = "Give all hosts the same settings",
+	.operands = { OPERAND_HOST },
 	.help = "give all hosts the settings of this one",
 	.details = "Guard copies changes by itself. This is for settings that "
 		   "were changed on two hosts.",

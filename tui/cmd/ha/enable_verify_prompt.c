@@ -8,7 +8,9 @@
 #include "core/actions/comeback.h"
 #include "core/base/quote.h"
 #include "core/ha/mains.h"
+#include "tui/call/parse.h"
 #include "tui/cli/forward.h"
+#include "tui/cli/nouns.h"
 #include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 
@@ -35,19 +37,19 @@ enable_verify_find_guests(struct verify_guests *out, const struct model *m)
 /* --- The commands --- */
 
 static int
-run_here(const struct verb *v, struct verb_ctx ctx, const struct words *line,
-    int argc, char **argv)
+run_here(struct verb_ctx ctx, const struct words *line, struct verb_call *call)
 {
 	(void)line;
-	return verb_dispatch(v, &ctx, argc, argv);
+	return verb_dispatch(&ctx, call);
 }
 
 /* `words` are the first ones, and end with NULL. `operands` may be NULL. */
 static int
-run(const struct verb_ctx *ctx, const struct verb *v, const char *const *words,
+run(const struct verb_ctx *ctx, const char *const *words,
     const struct words *operands)
 {
-	const int nouns = strchr(v->name, ' ') != NULL;
+	struct verb_call call;
+	struct err err;
 	struct words line = { 0 };
 	int rc;
 
@@ -55,8 +57,11 @@ run(const struct verb_ctx *ctx, const struct verb *v, const char *const *words,
 		words_append(&line, *words++);
 	for (size_t i = 0; operands != NULL && i < operands->n; i++)
 		words_append(&line, operands->v[i]);
-	rc = forward_command(v, *ctx, &line, (int)line.n - nouns,
-	    line.v + nouns, run_here);
+	if (parse_line(&call, nouns, &line, &err) == 0)
+		rc = forward_command(*ctx, &line, &call, run_here);
+	else
+		rc = verb_fail(&err);
+	verb_call_free(&call);
 	words_free(&line);
 	return rc;
 }
@@ -73,7 +78,7 @@ list_hosts(struct verifying *x)
 static int
 verify_host(struct verifying *x, const char *host)
 {
-	int rc = run(x->ctx, &verb_fence_verify,
+	int rc = run(x->ctx,
 	    (const char *const[]){
 		"fence", "verify", host, "--stuck", "shutdown", NULL },
 	    NULL);
@@ -125,13 +130,13 @@ verify_without_guests(struct verifying *x, const struct verify_guests *g)
 	if (g->obstacle.kind != ERR_NONE)
 		return verb_fail(&g->obstacle);
 	print_restart(&g->names);
-	rc = run(x->ctx, &verb_acts[ACTION_SHUTDOWN],
-	    (const char *const[]){ "stop", "--", NULL }, &g->names);
+	rc =
+	    run(x->ctx, (const char *const[]){ "stop", "--", NULL }, &g->names);
 	if (rc == ERR_REFUSED)
 		return rc;
 	if (rc == 0)
 		rc = verify_hosts(x);
-	restarted = run(x->ctx, &verb_acts[ACTION_START],
+	restarted = run(x->ctx,
 	    (const char *const[]){
 		"start", "--if-needed", "--yes", "--", NULL },
 	    &g->names);

@@ -10,6 +10,7 @@
 #include "core/protect/health.h"
 #include "core/protect/remedy.h"
 #include "tui/cli/verb.h"
+#include "tui/cmd/ha/ha_status.h"
 #include "tui/session/hanode.h"
 #include "tui/session/harevision.h"
 #include "tui/session/known.h"
@@ -194,8 +195,8 @@ lacks_failover(const struct conf_cluster *c, enum ha_state state)
 	return state != HA_ARMED;
 }
 
-static int
-print_status(struct session *s, const struct verb_call *call)
+int
+ha_status_print_guard(struct session *s, const struct verb_call *call)
 {
 	bool json = verb_call_flag(call, "--json");
 	const char *upgrade = harevision_advice(&s->conf);
@@ -304,7 +305,7 @@ print_ha_status(struct session *s, const struct verb_call *call)
 {
 	uint32_t cluster = conf_ha_cluster(&s->conf),
 		 self = conf_self(&s->conf);
-	int rc = print_status(s, call);
+	int rc = ha_status_print_guard(s, call);
 	bool is_guarded = false;
 	char text[NOTICE_TEXT];
 
@@ -349,29 +350,17 @@ print_ha_status(struct session *s, const struct verb_call *call)
 	return rc;
 }
 
-const struct verb verb_guard_status = {
-	.name = "guard status",
-	.group = GROUP_HA,
-	.args = "",
-	.options = OPTIONS(OPTION_JSON),
-	.help = "show whether HA is armed",
-	.details = "Also shows which VMs would restart if a host failed now. "
-		   "Exits with 6 if HA is not armed.",
-	.examples = "guard status",
-	.subjects = FOR_CLUSTER,
-	.rare = true,
-	.report = print_status,
-};
-
 const struct verb verb_ha_status = {
 	.name = "ha status",
-	.group = GROUP_HA,
-	.args = "",
+	.also = ALSO("ha list"),
+	.title = "Show whether HA is armed",
 	.options = OPTIONS(OPTION_JSON),
 	.help = "show whether VMs would restart if a host failed",
 	.details = "As guard status, and also where guard runs or what keeps "
 		   "it from starting. Exits with 6 if HA is not armed.",
+	.callings = "ha, high availability, quorum, corosync",
 	.examples = "ha status",
-	.subjects = FOR_CLUSTER,
 	.report = print_ha_status,
+	.subjects = FOR_CLUSTER,
+	.advises_upgrade = true,
 };

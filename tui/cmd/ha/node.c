@@ -9,6 +9,8 @@
 #include "core/base/mem.h"
 #include "core/config/confedit.h"
 #include "tui/cli/verb.h"
+#include "tui/cmd/fence/commands.h"
+#include "tui/cmd/host/commands.h"
 #include "tui/guard/upgrade.h"
 #include "tui/session/hanode.h"
 
@@ -269,14 +271,19 @@ static int
 run_with_guard(struct node *n, const struct verb *verb, const char *what)
 {
 	enum { BUSY_HOSTS_MS = 180000 };
-	int argc = 0, rc;
+	struct verb_call call;
+	size_t argc = 0;
+	int rc;
 
 	if (take_guard(n) != 0)
 		return -1;
 	while (n->words[argc] != NULL)
 		argc++;
 	n->ctx.timeout_ms = BUSY_HOSTS_MS;
-	if ((rc = verb_dispatch(verb, &n->ctx, argc, n->words)) != 0)
+	if ((rc = verb_read(&call, verb, argc - 1, n->words + 1)) == 0)
+		rc = verb_dispatch(&n->ctx, &call);
+	verb_call_free(&call);
+	if (rc != 0)
 		raise_alarm(n, what);
 	return rc;
 }
@@ -379,7 +386,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 	if (op == NULL || call->args.n <= op->operands || ctx->demo ||
 	    ctx->read_only)
-		return verb_usage(&verb_ha_node, "is for xendeck's own use");
+		return verb_usage(call->verb, "is for xendeck's own use");
 	n.ctx.conf_path = file = hanode_file();
 	/* A routine check must not undo an edit that is under way. */
 	if ((op->needs == NEEDS_HA && op->run != check_ready) ||
@@ -395,8 +402,12 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	return rc;
 }
 
-const struct verb verb_ha_node = { .name = "ha-node",
-	.args = "[WORD...]",
+const struct verb verb_ha_node = {
+	.name = "ha-node",
+	.operands = { { "WORD", .type = IS_REPEATED | IS_OPTIONAL } },
 	.run = run,
 	.raw = true,
-	.exact = true };
+	.exact = true,
+	.is_local = true,
+	.hosts = HOSTS_CONFIGURED,
+};

@@ -258,7 +258,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	int rc;
 
 	if (read_call(&h, call, &err) != 0)
-		rc = verb_usage(&verb_host_add, "%s", err.msg);
+		rc = verb_usage(call->verb, "%s", err.msg);
 	else if ((rc = newhosts_gather(&h,
 		      verb_call_option(call, "--cluster"))) == 0)
 		rc = apply(&h, call);
@@ -268,23 +268,26 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_host_add = {
 	.name = "host add",
-	.group = GROUP_SETUP,
-	.args = "SERVER...",
-	.options = OPTIONS(
-	    { "--pool", NULL, "GROUP[/NAME]",
-		"create a thin pool in this volume group; auto: the only one" },
-	    { "--disk", NULL, "DEVICE",
-		"create that group on this blank disk, where it is missing" },
-	    { "--pool-size", NULL, "SIZE",
-		"by default 90 % of the free space" },
-	    { "--dom0-memory", NULL, "SIZE",
-		"by default an eighth of the memory, from 3G to 8G" },
-	    { "--bridge", NULL, "NAME|none",
-		"by default that of the other hosts, or xenbr0" },
-	    { "--forwarding", NULL, NULL,
-		"for routed and NAT guests; no bridge without --bridge" },
-	    { "--cluster", NULL, "NAME",
-		"the cluster that they join, or the name of the first" },
+	.title = "Add a host",
+	.operands = { { "SERVER", .type = IS_REPEATED } },
+	.options = OPTIONS({ "--pool", "GROUP[/NAME]",
+			       .help = "create a thin pool in this volume "
+				       "group; auto: the only one" },
+	    { "--disk", "DEVICE",
+		.help = "create that group on this blank disk, where it is "
+			"missing" },
+	    { "--pool-size", "SIZE",
+		.help = "by default 90 % of the free space" },
+	    { "--dom0-memory", "SIZE",
+		.help = "by default an eighth of the memory, from 3G to 8G" },
+	    { "--bridge", "NAME|none", IS_CHOICE,
+		.help = "by default that of the other hosts, or xenbr0" },
+	    { "--forwarding",
+		.help =
+		    "for routed and NAT guests; no bridge without --bridge" },
+	    { "--cluster", "NAME", IS_CLUSTER,
+		.help =
+		    "the cluster that they join, or the name of the first" },
 	    OPTION_PACKAGE, OPTION_NO_AGENT, OPTION_YES, OPTION_DRY_RUN,
 	    OPTION_JSON),
 	.help = "set up Debian servers as Xen hosts, and add them",
@@ -296,10 +299,13 @@ const struct verb verb_host_add = {
 	    "none. With HA on, it asks for the fence device, and joins "
 	    "Corosync. After a failure, run the same command again.",
 	.search = "install join new node provision",
+	.callings = "join, join cluster, join host",
 	.examples = "host add root@cs1 cs2 --pool vg0\n"
 		    "host add root@cs3 --pool vg0 --disk /dev/sdb --dry-run",
 	.run = run,
 	.subjects = FOR_CLUSTER | FOR_HOST,
 	.rare = true,
 	.spawn = SPAWN_TERMINAL,
+	.is_local = true,
+	.hosts = HOSTS_OPERANDS,
 };

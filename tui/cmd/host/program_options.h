@@ -6,13 +6,13 @@
 
 #define OPTION_PACKAGE                                                         \
 	{                                                                      \
-		"--package", NULL, "FILE",                                     \
-		    "a .deb that you built for the hosts; can be repeated"     \
+		"--package", "FILE", IS_REPEATED,                              \
+		    .help =                                                    \
+			"a .deb that you built for the hosts; can be repeated" \
 	}
 #define OPTION_NO_AGENT                                                        \
 	{                                                                      \
-		"--no-agent", NULL, NULL,                                      \
-		    "do not install or renew xendeck-agent"                    \
+		"--no-agent", .help = "do not install or renew xendeck-agent"  \
 	}
 
 /* What host add and ha enable will install. It begins zeroed. */

@@ -155,8 +155,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	const struct host *h;
 	uint32_t host;
 
-	if (verb_call_count(call, 1, err) != 0 ||
-	    verb_call_host(&host, call->args.v[0], m, err) != 0)
+	if (verb_call_host(&host, call->args.v[0], m, err) != 0)
 		return -1;
 	h = model_host(m, host);
 	if (leaving_check_cluster(h, m, err) != 0)
@@ -177,13 +176,14 @@ plan(struct verb_result *out, const struct verb_call *call,
 
 const struct verb verb_host_remove = {
 	.name = "host remove",
-	.group = GROUP_SETUP,
-	.args = "HOST",
+	.title = "Remove a host",
+	.operands = { OPERAND_HOST },
 	.options = OPTIONS(OPTION_SECOND_COPY),
 	.help = "take an empty host out, and revoke its SSH keys",
 	.details = "No VM may run there, or need its disks, definition or "
 		   "replica. A dead host must have been failed over.",
 	.search = "retire decommission node",
+	.callings = "leave cluster",
 	.examples = "host remove cs3",
 	.plan = plan,
 	.subjects = FOR_HOST,

@@ -162,23 +162,29 @@ static const struct verb_field fields[] = {
 
 const struct verb verb_update = {
 	.name = "update",
-	.aliases = (const char *const[]){ "host update", NULL },
-	.group = GROUP_CLUSTER,
-	.args = "[HOST...]",
+	.also = ALSO("cluster update"),
+	.title = "Update and reboot hosts",
+	.operands = { { "HOST", .type = IS_HOST | IS_REPEATED | IS_OPTIONAL } },
 	.options = OPTIONS(OPTION_CLUSTER,
-	    { "--run", NULL, "COMMAND",
-		"run this on each host instead of apt-get dist-upgrade" },
-	    { "--if-needed", NULL, NULL,
-		"only hosts with an unfinished update or a reboot due" },
+	    { "--run", "COMMAND",
+		.help =
+		    "run this on each host instead of apt-get dist-upgrade" },
+	    { "--if-needed",
+		.help =
+		    "only hosts with an unfinished update or a reboot due" },
 	    OPTION_WITH_DISKS,
-	    { "--cold", NULL, NULL,
-		"move VMs that cannot migrate live, with a shutdown" },
-	    { "--stuck", NULL, "block|shutdown|save",
-		"what to do about VMs that cannot move; default: block" },
+	    { "--cold",
+		.help = "move VMs that cannot migrate live, with a shutdown" },
+	    { "--stuck", "block|shutdown|save", IS_CHOICE,
+		.help =
+		    "what to do about VMs that cannot move; default: block" },
 	    OPTION_NO_ENCRYPT),
 	.help = "update and reboot hosts, one at a time",
 	.details = "It empties a host, runs the command, reboots it, and moves "
 		   "its VMs back. Without hosts it takes the whole cluster.",
+	.misuse = { "--all -a", "without a HOST, it updates all" },
+	.callings = "update, upgrade, patch, apt, reboot host, rolling "
+		    "update, rolling reboot, packages",
 	.examples = "update --cluster berlin --dry-run\n"
 		    "update adler --run 'apt-get -y install xen-system-amd64' "
 		    "--dry-run",

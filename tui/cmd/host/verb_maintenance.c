@@ -17,7 +17,7 @@
 #include "tui/cli/verb.h"
 #include "tui/term/jsonout.h"
 #include "tui/cmd/vm/verb_act.h"
-#include "tui/cmd/host/verb_plan.h"
+#include "tui/cmd/cluster/verb_plan.h"
 #include "tui/session/wiring.h"
 #include "tui/session/work.h"
 
@@ -245,18 +245,21 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_maintenance = {
 	.name = "maintenance",
-	.args = "HOST [on|off]",
-	.options = OPTIONS({ "--reason", NULL, "TEXT", "why; it is shown with the host" },
+	.title = "Begin or end a host's maintenance",
+	.operands = { OPERAND_HOST,
+	    { "on|off", .type = IS_CHOICE | IS_OPTIONAL } },
+	.options = OPTIONS({ "--reason", "TEXT", .help = "why; it is shown with the host" },
 	    OPTION_YES, OPTION_COLD, OPTION_WITH_DISKS, OPTION_DRY_RUN, OPTION_JSON),
 	.help = "empty a host and keep it empty, or end that",
 	.details = "\"on\" moves all VMs off the host, and \"off\" moves them "
 	    "back. With neither, it shows the status.",
+	.callings = "maintenance mode, cordon, uncordon, enter maintenance, "
+	    "exit maintenance",
 	.examples = "maintenance adler on --reason 'new disks'\n"
 	    "maintenance adler off",
-	.group = GROUP_CLUSTER,
 	.run = run,
-	.subjects = FOR_HOST,
 	.goal = verb_plan_read_maintenance,
+	.subjects = FOR_HOST,
 	.line_args = "[HOST] [on|off] [REASON]",
 	.complete = command_complete_maintenance,
 };

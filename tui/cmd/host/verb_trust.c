@@ -118,7 +118,7 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 	int rc;
 
 	if (ctx->demo)
-		return verb_usage(&verb_trust, "simulated hosts have no keys");
+		return verb_usage(call->verb, "simulated hosts have no keys");
 	conf_init(&conf);
 	rc = verb_conf(ctx, &conf);
 	if (rc != 0)
@@ -139,14 +139,16 @@ out:
 
 const struct verb verb_trust = {
 	.name = "trust",
-	.aliases = (const char *const[]){ "host trust", NULL },
-	.args = "HOST",
+	.title = "Trust a host's SSH key",
+	.operands = { OPERAND_HOST },
 	.options = OPTIONS(OPTION_YES, OPTION_JSON),
 	.help = "verify and store a host's SSH key",
+	.callings = "ssh key, fingerprint, host key",
 	.examples = "trust adler",
-	.group = GROUP_SETUP,
 	.run = run,
 	.subjects = FOR_HOST,
 	.rare = true,
 	.spawn = SPAWN_TERMINAL,
+	.is_local = true,
+	.hosts = HOSTS_UNTRUSTED,
 };

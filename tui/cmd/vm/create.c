@@ -233,52 +233,65 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 enum { SOURCES = 4, CLONED = 15 };
 
 static const struct verb_option options[] = {
-	{ "--template", "-t", "NAME", "source: a template" },
-	{ "--clone", NULL, "VM", "source: a VM" },
-	{ "--image", NULL, "FILE",
-	    "source: an image, tarball or export on this machine" },
-	{ "--iso", NULL, "ISO",
-	    "source: an installer from iso list, or a path on the host" },
-	[SOURCES] = { "--disk", "-f", "SIZE,...",
-	    "the root disk, by default as large as its source; then empty "
-	    "disks" },
-	{ "--swap", "-s", "SIZE", "a swap disk" },
-	{ "--type", NULL, "TYPE", CREATE_TYPES },
-	{ "--setup", NULL, "KIND", CREATE_SETUPS },
-	{ "--cluster", NULL, "NAME", "create it in this cluster" },
-	{ "--pool", NULL, "NAME", "the storage pool" },
-	{ "--firmware", NULL, "FILE", "boot by UEFI, with this OVMF.fd" },
-	{ "--kernel", NULL, "PATH", "a kernel on the host, instead of GRUB" },
-	{ "--ramdisk", NULL, "PATH", "its initrd" },
-	{ "--extra", NULL, "TEXT", "its arguments" },
-	{ "--vlan", NULL, "N,...", "for each NIC; the tag of its frames" },
-	[CLONED] = { "--memory", "-r", "SIZE",
-	    "RAM; a bare number is MiB; by default the source's, or 1G" },
-	{ "--max-memory", NULL, "SIZE", "how much it can get while it runs" },
-	{ "--vcpus", "-c", "N", "by default the source's, or 1" },
-	{ "--max-vcpus", NULL, "N", "how many it can get while it runs" },
-	{ "--description", "-d", "TEXT", "shown beside the VM" },
-	{ "--priority", NULL, "N", "1 is the most important, 9 the least" },
-	{ "--network", NULL, "NAME,...",
-	    "for each NIC; it supplies the address, gateway and DNS" },
-	{ "--bridge", NULL, "NAME,...",
-	    "one for each NIC; by default that of xl.conf" },
-	{ "--mac", NULL, "MAC,...", "for each NIC; new: not an export's" },
-	{ "--address", "-i", "IP,...",
-	    "such as 192.0.2.30/24, or dhcp; 2=IP for NIC 2" },
-	{ "--gateway", NULL, "IP,...", "the default routes of IPv4 and IPv6" },
-	{ "--dns", NULL, "IP,...", "name servers" },
-	{ "--ssh-key", NULL, "FILE",
-	    "public keys for root, or none; by default yours" },
-	{ "--user-data", NULL, "FILE", "your own data for cloud-init" },
-	{ "--on", NULL, "HOST", "by default the planner chooses" },
-	{ "--count", NULL, "N", "so many clones, numbered from 1" },
-	{ "--keep-identity", NULL, NULL,
-	    "let it start with its source's name and addresses; a clone is not "
-	    "edited" },
+	{ "--template", "NAME", IS_TEMPLATE, .alias = "-t",
+	    .help = "source: a template" },
+	{ "--clone", "VM", IS_VM, .help = "source: a VM" },
+	{ "--image", "FILE", IS_SOURCE, .file = FILE_IMAGE,
+	    .help = "source: an image, tarball or export on this machine" },
+	{ "--iso", "ISO", IS_ISO,
+	    .help =
+		"source: an installer from iso list, or a path on the host" },
+	[SOURCES] = { "--disk", "SIZE,...", .alias = "-f",
+	    .help =
+		"the root disk, by default as large as its source; then empty "
+		"disks" },
+	{ "--swap", "SIZE", .alias = "-s", .help = "a swap disk" },
+	{ "--type", CREATE_TYPES, IS_CHOICE, .help = "the kind of guest" },
+	{ "--setup", CREATE_SETUPS, IS_CHOICE,
+	    .help = "how the guest gets its settings" },
+	{ "--cluster", "NAME", IS_CLUSTER,
+	    .help = "create it in this cluster" },
+	{ "--pool", "NAME", IS_POOL, .help = "the storage pool" },
+	{ "--firmware", "FILE", .file = FILE_BINARY,
+	    .help = "boot by UEFI, with this OVMF.fd" },
+	{ "--kernel", "PATH", .help = "a kernel on the host, instead of GRUB" },
+	{ "--ramdisk", "PATH", .help = "its initrd" },
+	{ "--extra", "TEXT", .help = "its arguments" },
+	{ "--vlan", "N,...", IS_SEVERAL,
+	    .help = "for each NIC; the tag of its frames" },
+	[CLONED] = { "--memory", "SIZE", .alias = "-r",
+	    .help =
+		"RAM; a bare number is MiB; by default the source's, or 1G" },
+	{ "--max-memory", "SIZE", .help = "how much it can get while it runs" },
+	{ "--vcpus", "N", .alias = "-c",
+	    .help = "by default the source's, or 1" },
+	{ "--max-vcpus", "N", .help = "how many it can get while it runs" },
+	{ "--description", "TEXT", .alias = "-d",
+	    .help = "shown beside the VM" },
+	{ "--priority", "N", .help = "1 is the most important, 9 the least" },
+	{ "--network", "NAME,...", IS_NETWORK | IS_SEVERAL,
+	    .help = "for each NIC; it supplies the address, gateway and DNS" },
+	{ "--bridge", "NAME,...", IS_SEVERAL,
+	    .help = "one for each NIC; by default that of xl.conf" },
+	{ "--mac", "MAC,...", IS_SEVERAL,
+	    .help = "for each NIC; new: not an export's" },
+	{ "--address", "IP,...", IS_SEVERAL, .alias = "-i",
+	    .help = "such as 192.0.2.30/24, or dhcp; 2=IP for NIC 2" },
+	{ "--gateway", "IP,...", IS_SEVERAL,
+	    .help = "the default routes of IPv4 and IPv6" },
+	{ "--dns", "IP,...", IS_SEVERAL, .help = "name servers" },
+	{ "--ssh-key", "FILE", .file = FILE_KEY,
+	    .help = "public keys for root, or none; by default yours" },
+	{ "--user-data", "FILE", .file = FILE_TEXT,
+	    .help = "your own data for cloud-init" },
+	{ "--on", "HOST", IS_HOST, .help = "by default the planner chooses" },
+	{ "--count", "N", .help = "so many clones, numbered from 1" },
+	{ "--keep-identity",
+	    .help = "let it start with its source's name and addresses; a "
+		    "clone is not edited" },
 	OPTION_NO_ENCRYPT,
 	OPTION_SHARED_LINK,
-	{ "--no-start", NULL, NULL, "leave it stopped" },
+	{ "--no-start", .help = "leave it stopped" },
 	{ .name = NULL },
 };
 
@@ -308,48 +321,58 @@ check_options(const struct verb_call *call, bool clones, struct err *err)
 	return 0;
 }
 
+/* From an image, unless origin names a VM to clone. */
 static int
-plan_new(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
+plan_from(const char *origin, struct verb_result *out,
+    const struct verb_call *call, const struct model *m, struct err *err)
 {
-	bool imports = strcmp(call->verb->name, "import") == 0;
-	bool clones = strcmp(call->verb->name, "clone") == 0;
-	const char *origin = verb_call_option(call, "--clone");
 	struct arena a = { NULL };
 	int rc;
 
-	if (imports ? verb_call_operands(call, err) != 0 :
-		      verb_call_count(call, clones ? 2 : 1, err) != 0)
-		return -1;
-	if (!imports && !clones && names_file(call))
-		return verb_create_file(out, call, m, err);
-	if (clones)
-		origin = call->args.v[0];
 	if (check_options(call, origin != NULL, err) != 0)
 		return -1;
 	if (origin != NULL)
 		rc = clone_of(origin, &a, out, call, m, err);
 	else
-		rc = create_from(imports ? call->args.v[0] :
-					   verb_call_option(call, "--image"),
-		    &a, out, call, m, err);
+		rc = create_from(verb_call_typed(call, IS_SOURCE), &a, out,
+		    call, m, err);
 	arena_free(&a);
 	return rc;
 }
 
+static int
+plan_new(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	if (names_file(call))
+		return verb_create_file(out, call, m, err);
+	return plan_from(verb_call_option(call, "--clone"), out, call, m, err);
+}
+
+static int
+plan_import(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	return plan_from(NULL, out, call, m, err);
+}
+
+static int
+plan_clone(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	return plan_from(call->args.v[0], out, call, m, err);
+}
+
 const struct verb verb_create = {
 	.name = "create",
-	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
-	    { FILE_TEXT, .option = "--user-data" },
-	    { FILE_BINARY, .option = "--firmware" },
-	    { FILE_IMAGE, .option = "--image" }),
-	.group = GROUP_STORAGE,
-	.args = "NAME",
+	.title = "Create a VM",
+	.operands = { { "NAME", .alias = "--name" } },
 	.options = options,
 	.help = "create a VM with its disks, and start it",
 	.details = "As with xl, create FILE.cfg starts the VM that this file "
 		   "on a host defines. An option with a list, except --disk, "
 		   "can also be repeated.",
+	.callings = "new, install, run, cloud-init, provision, deploy",
 	.examples = "create -t debian12 -i 192.0.2.30/24 -r 512M -f 10G web5\n"
 		    "create /etc/xen/web4.cfg --on adler",
 	.plan = plan_new,
@@ -357,41 +380,44 @@ const struct verb verb_create = {
 	.subjects =
 	    FOR_CLUSTER | FOR_HOST | FOR_VM | FOR_POOL | FOR_TEMPLATE | FOR_ISO,
 	.fields = &verb_create_form,
+	.wants_key = true,
+	.done_if = BECAUSE_MADE_BEFORE,
 };
 
 const struct verb verb_import = {
 	.name = "import",
-	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
-	    { FILE_TEXT, .option = "--user-data" },
-	    { FILE_BINARY, .option = "--firmware" },
-	    { FILE_IMAGE, .operand = 0 }),
-	.group = GROUP_STORAGE,
-	.args = "SOURCE [NAME]",
+	.title = "Import a VM",
+	.operands = { { "SOURCE", .type = IS_SOURCE, .file = FILE_IMAGE },
+	    { "NAME", .type = IS_OPTIONAL, .alias = "--name" } },
 	.options = options + SOURCES,
 	.help = "create a VM from an image, an export or ssh://HOST",
 	.details = "For a VMware VM, give its folder or its .vmx file, which "
 		   "also supplies the NAME. The disks get their newest state, "
 		   "with all snapshots merged.",
+	.callings = "ova, ovf, qcow2, vmdk, vmware, proxmox, import disk, "
+		    "import image, v2v",
 	.examples = "import disk.qcow2 web5\n"
 		    "import /mnt/esxi/mail",
-	.plan = plan_new,
+	.plan = plan_import,
 	.wants = WANT_POOLS | WANT_SOURCE | WANT_ISOS,
 	.subjects = FOR_CLUSTER | FOR_HOST | FOR_POOL,
 	.fields = &verb_import_form,
+	.wants_key = true,
+	.done_if = BECAUSE_MADE_BEFORE,
 };
 
 const struct verb verb_clone = {
 	.name = "clone",
-	.files = FILES({ FILE_KEY, .option = "--ssh-key" },
-	    { FILE_TEXT, .option = "--user-data" }),
-	.group = GROUP_STORAGE,
-	.args = "VM NAME",
+	.title = "Clone a VM",
+	.operands = { OPERAND_VM, { "NAME", .alias = "--name" } },
 	.options = options + CLONED,
 	.help = "copy a VM under a new identity",
+	.callings = "copy, full clone, linked clone, fork",
 	.examples = "clone web4 test --count 3",
-	.plan = plan_new,
+	.plan = plan_clone,
 	.wants = WANT_POOLS | WANT_SOURCE,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,
 	.fields = &verb_clone_form,
+	.done_if = BECAUSE_MADE_BEFORE,
 };

@@ -44,7 +44,7 @@ static bool
 read_defaults(struct create *c, struct newvm *n, const struct verb_call *call,
     const struct model *m)
 {
-	size_t name = strcmp(call->verb->name, "import") == 0;
+	size_t name = verb_begins_with(call->verb, IS_SOURCE);
 	struct err ignored;
 
 	*c = (struct create){ .template = verb_call_option(call, "--template"),
@@ -155,7 +155,7 @@ offer_address(struct field_offer *out, const struct verb_call *call,
 
 	if (read_joined(&n, &a, call, m) && n.net.addressed)
 		field_initial(out, "%s", netspec_addresses(list, &n.net));
-	else if (strcmp(call->verb->name, "import") != 0 &&
+	else if (!verb_begins_with(call->verb, IS_SOURCE) &&
 	    !verb_call_flag(call, "--image"))
 		field_initial(out, "dhcp");
 	arena_free(&a);

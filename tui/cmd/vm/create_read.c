@@ -137,8 +137,6 @@ read_file(const char **out, struct arena *a, const struct verb_call *call,
 
 	if (typed == NULL)
 		return 0;
-	if (verb_call_value(call, option, 1) != NULL)
-		return err_set(err, ERR_USAGE, "%s: expected one file", option);
 	if (strcmp(option, "--ssh-key") == 0 && strcmp(typed, "none") == 0)
 		return 0;
 	if (verb_create_source(path, typed, option, err) != 0)

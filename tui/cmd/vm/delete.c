@@ -2,15 +2,20 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/globs.h"
+#include "core/base/mem.h"
 #include "core/model/lost.h"
 #include "core/pools/copies.h"
 #include "core/restore/wayback.h"
 #include "core/storage/storenews.h"
 #include "core/storage/trash.h"
 #include "tui/call/choices.h"
+#include "tui/call/commas.h"
 #include "tui/call/going_back.h"
+#include "tui/call/if_needed.h"
+#include "tui/call/several_vms.h"
 #include "tui/cmd/backup/lost_vm_options.h"
-#include "tui/cmd/backup/rewind.h"
+#include "tui/cmd/vm/rewind.h"
 
 /* Frees the list. One that is too long to show says so. */
 static void
@@ -128,66 +133,19 @@ plan_undelete(struct verb_result *out, const struct verb_call *call,
 	struct timeline t;
 	int rc;
 
-	if (verb_call_count(call, 1, err) != 0)
-		return -1;
 	if (verb_rewind_read(&t, call, m, NULL) != 0 || t.vm != NULL)
 		rc = recover_label(out, call, m, err);
 	else
 		rc = undelete_vm(out, &t, call, m, err);
+	x_free(out->plan.title);
+	out->plan.title = x_asprintf("undelete %s", call->args.v[0]);
 	timeline_free(&t);
 	return rc;
 }
 
-static int
-plan_purge(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
-{
-	bool all = verb_call_option(call, "--all") != NULL;
-	struct buf listed = BUF_INIT(TASK_MAX);
-	const struct host *away;
-	int rc;
-
-	if (call->args.n != !all)
-		return err_set(err, ERR_USAGE, "expected one name, or --all");
-	rc = trash_purge(&out->plan, &listed,
-	    verb_call_option(call, "--cluster"), all ? NULL : call->args.v[0],
-	    m, err);
-	warn(out, "This destroys permanently:", &listed);
-	away = trash_unlisted_host(verb_call_option(call, "--cluster"),
-	    all ? NULL : call->args.v[0], m);
-	if (rc == 0 && away != NULL) {
-		verb_warn(out,
-		    "%s may keep a part, as it is not listed: %s. Repeat this "
-		    "when it is back.",
-		    away->name, inventory_of(m)->host_error[away->id]);
-		out->incomplete = true;
-	}
-	snprintf(out->word, sizeof out->word, "%s",
-	    all ? "purge" : call->args.v[0]);
-	return rc;
-}
-
-const struct verb verb_delete = {
-	.name = "delete",
-	.group = GROUP_STORAGE,
-	.args = "VM",
-	.help = "delete a stopped VM and its disks, recoverably",
-	.details =
-	    "Its disks, definitions and replicas are set aside until you "
-	    "purge or undelete it. VM can be several names or a pattern.",
-	.examples = "delete web4",
-	.plan = plan_delete,
-	.several = true,
-	.changes_vm = true,
-	.wants = WANT_POOLS,
-	.subjects = FOR_VM,
-	.fits = can_delete,
-};
-
 /* A deleted VM goes by its own name. Returns out. */
 static const char *
-name_to_offer(char out[DISK_PATH_MAX], const struct volume *v,
-    const struct model *m)
+name_of(char out[DISK_PATH_MAX], const struct volume *v, const struct model *m)
 {
 	const struct former *f =
 	    former_with_label(m, v->host, pool_aside_label(out, v));
@@ -197,23 +155,172 @@ name_to_offer(char out[DISK_PATH_MAX], const struct volume *v,
 	return out;
 }
 
+static bool
+is_meant(const struct volume *v, const struct verb_call *call,
+    const struct model *m)
+{
+	return trash_holds(v) &&
+	    conf_about(model_conf(m), verb_call_option(call, "--cluster"),
+		model_host(m, v->host)->cluster);
+}
+
+/* A word that matches nothing stays, and is refused as a name. */
+static void
+add_matches(struct words *names, const char *word, const struct verb_call *call,
+    const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	const size_t before = names->n;
+	char name[DISK_PATH_MAX];
+
+	for (const struct volume *v = inv->volumes;
+	     globs_is_pattern(word) && v < inv->volumes + inv->nvolumes; v++)
+		if (is_meant(v, call, m) &&
+		    globs_fits(word, name_of(name, v, m)))
+			words_append(names, name);
+	if (names->n == before)
+		words_append(names, word);
+}
+
+/* Sorted, so that a VM comes before its points. To be freed. */
+static struct words
+find_names(const struct verb_call *call, const struct model *m)
+{
+	struct words typed = { 0 }, names = { 0 };
+
+	for (size_t i = 0; i < call->args.n; i++)
+		if (commas_has_names(call->args.v[i]) &&
+		    !inventory_has_label(inventory_of(m), call->args.v[i]))
+			commas_split(&typed, call->args.v[i]);
+		else
+			words_append(&typed, call->args.v[i]);
+	for (size_t i = 0; i < typed.n; i++)
+		add_matches(&names, typed.v[i], call, m);
+	words_free(&typed);
+	words_sort(&names);
+	return names;
+}
+
+/* Adds the purge of that name, or for NULL of all, unless an earlier name has
+ * covered it. */
+static int
+add_purge(struct verb_result *out, struct buf *listed, const char *name,
+    const struct verb_call *call, const struct model *m, struct err *err)
+{
+	struct buf own = BUF_INIT(TASK_MAX);
+	struct plan part;
+	int rc;
+
+	plan_init(&part);
+	part.seed = call->seed + out->plan.n;
+	rc = trash_purge(&part, &own, verb_call_option(call, "--cluster"), name,
+	    m, err);
+	if (rc == 0 &&
+	    (own.len == 0 || listed->len == 0 ||
+		strstr(listed->p, own.p) == NULL)) {
+		buf_puts(listed, own.len > 0 ? own.p : "");
+		x_replace(&out->plan.title, part.title);
+		verb_several_take(&out->plan, 0, &part);
+	}
+	plan_free(&part);
+	buf_free(&own);
+	return rc;
+}
+
+static void
+warn_of_unlisted(struct verb_result *out, const char *name,
+    const struct verb_call *call, const struct model *m)
+{
+	const struct host *away =
+	    trash_unlisted_host(verb_call_option(call, "--cluster"), name, m);
+
+	if (away == NULL || out->incomplete)
+		return;
+	verb_warn(out,
+	    "%s may keep a part, as it is not listed: %s. Repeat this "
+	    "when it is back.",
+	    away->name, inventory_of(m)->host_error[away->id]);
+	out->incomplete = true;
+}
+
+static int
+plan_purge(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	const bool all = verb_call_flag(call, "--all");
+	struct buf listed = BUF_INIT(BUF_UNLIMITED);
+	struct words names;
+	size_t n;
+	int rc = 0;
+
+	if (all == (call->args.n > 0))
+		return err_set(err, ERR_USAGE, "expected names, or --all");
+	names = find_names(call, m);
+	n = all ? 1 : names.n;
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		if (add_purge(out, &listed, all ? NULL : names.v[i], call, m,
+			err) != 0 &&
+		    (n == 1 || !if_needed_excuses(call, err, m)))
+			rc = -1;
+	warn(out, "This destroys permanently:", &listed);
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		warn_of_unlisted(out, all ? NULL : names.v[i], call, m);
+	if (n > 1) {
+		x_free(out->plan.title);
+		out->plan.title =
+		    x_asprintf("purge %s and %zu more", names.v[0], n - 1);
+		snprintf(out->word, sizeof out->word, "%zu", n);
+	} else {
+		snprintf(out->word, sizeof out->word, "%s",
+		    all ? "purge" : names.v[0]);
+	}
+	words_free(&names);
+	return rc;
+}
+
+const struct verb verb_delete = {
+	.name = "delete",
+	.title = "Delete a VM",
+	.operands = { OPERAND_VMS },
+	.help = "delete a stopped VM and its disks, recoverably",
+	.details =
+	    "Its disks, definitions and replicas are set aside until you "
+	    "purge or undelete it. ",
+	.examples = "delete web4",
+	.plan = plan_delete,
+	.each_vm = true,
+	.changes_vm = true,
+	.wants = WANT_POOLS,
+	.subjects = FOR_VM,
+	.fits = can_delete,
+	.done_if = BECAUSE_ABSENT,
+};
+
+static void
+offer_names(struct field_offer *out, const char *volumes,
+    const struct verb_call *call, const struct model *m)
+{
+	const struct inventory *inv = inventory_of(m);
+	char name[DISK_PATH_MAX];
+
+	for (const struct volume *v = inv->volumes;
+	     v < inv->volumes + inv->nvolumes; v++)
+		if (is_meant(v, call, m) && globs_fits(volumes, v->name))
+			field_choice(out, name_of(name, v, m), "%s", v->name);
+}
+
 static void
 offer_deleted(struct field_offer *out, const struct verb_call *call,
     const struct model *m)
 {
-	const struct inventory *inv = inventory_of(m);
-	bool purges = strcmp(call->verb->name, "purge") == 0;
-	char label[DISK_PATH_MAX];
+	offer_names(out, "deleted.*", call, m);
+}
 
-	for (const struct volume *v = inv->volumes;
-	     v < inv->volumes + inv->nvolumes; v++)
-		if (trash_holds(v) &&
-		    (purges || strncmp(v->name, "deleted.", 8) == 0) &&
-		    conf_about(model_conf(m),
-			verb_call_option(call, "--cluster"),
-			model_host(m, v->host)->cluster))
-			field_choice(out, name_to_offer(label, v, m), "%s",
-			    v->name);
+static void
+offer_set_aside(struct field_offer *out, const struct verb_call *call,
+    const struct model *m)
+{
+	offer_names(out, "*", call, m);
 }
 
 static const struct verb_field deleted_fields[] = {
@@ -221,46 +328,56 @@ static const struct verb_field deleted_fields[] = {
 	{ .label = NULL },
 };
 
+static const struct verb_field purge_fields[] = {
+	{ "Name", .help = "what was set aside", .offer = offer_set_aside },
+	{ .label = NULL },
+};
+
 static const struct verb_option purge_options[] = {
-	{ "--all", NULL, NULL,
-	    "everything that delete or restore has set aside" },
-	{ "--cluster", NULL, "NAME", "only in this cluster" },
+	{ "--all", .help = "everything that delete or restore has set aside" },
+	{ "--cluster", "NAME", IS_CLUSTER, .help = "only in this cluster" },
 	{ .name = NULL },
 };
 
 const struct verb verb_undelete = {
 	.name = "undelete",
-	.group = GROUP_STORAGE,
-	.args = "NAME",
+	.also = ALSO("volume undelete"),
+	.title = "Recover a deleted VM or volume",
+	.operands = { { .name = "NAME" } },
 	.options = purge_options + 1,
 	.help = "recover a deleted VM or volume",
 	.details = "A VM comes back from its newest usable point: its deleted "
 		   "disks, else its replica or a backup. `xendeck rewind VM` "
 		   "lists the points, and can take any other.",
+	.callings = "trash, recycle bin, undo delete",
 	.examples = "undelete web0",
 	.plan = plan_undelete,
 	.wants = WANT_POOLS | WANT_MANIFEST,
 	.subjects = FOR_CLUSTER | FOR_POOL | FOR_VOLUME,
 	.fields =
 	    &(const struct verb_form){ "Undelete", .fields = deleted_fields },
+	.done_if = BECAUSE_ABSENT,
+	.has_result = if_needed_has_vm,
 };
 
 const struct verb verb_purge = {
 	.name = "purge",
-	.group = GROUP_STORAGE,
-	.args = "[NAME]",
+	.also = ALSO("volume purge"),
+	.title = "Destroy a deleted VM or volume",
+	.operands = { { "NAME", .type = IS_REPEATED | IS_OPTIONAL } },
 	.options = purge_options,
 	.help = "permanently destroy a deleted VM or volume",
-	.details =
-	    "The name of a VM means all that its deletions have set aside, "
-	    "with its replicas. The name of a point means only that "
-	    "point. It exits with 1 if a host that may keep a part "
-	    "cannot be asked.",
+	.details = "It takes several names and patterns. The name of a VM "
+		   "means all that its deletions have set aside, "
+		   "with its replicas. The name of a point means only that "
+		   "point. It exits with 1 if a host that may keep a part "
+		   "cannot be asked.",
+	.callings = "empty trash",
 	.examples = "purge web0",
 	.plan = plan_purge,
 	.promises = RISK_BIT(RISK_LOSS),
 	.wants = WANT_POOLS,
 	.subjects = FOR_CLUSTER | FOR_POOL | FOR_VOLUME,
-	.fields =
-	    &(const struct verb_form){ "Purge", .fields = deleted_fields },
+	.fields = &(const struct verb_form){ "Purge", .fields = purge_fields },
+	.done_if = BECAUSE_ABSENT,
 };

@@ -7,50 +7,54 @@
 #include "core/base/str.h"
 #include "core/hardware/hardware.h"
 #include "tui/call/option_link.h"
+#include "tui/cmd/rule/set_rules.h"
 #include "tui/cmd/vm/firmware_option.h"
 #include "tui/cmd/vm/set_form.h"
-#include "tui/cmd/vm/set_rules.h"
 
 enum { VCPUS_MAX = 4096, BOOT_DEVICES = 3 };
 
 static const struct verb_option options[] = {
-	{ "--memory", "-r", "SIZE", "memory, such as 4G; a number is in MiB" },
-	{ "--max-memory", NULL, "SIZE",
-	    "up to which it can grow while it runs" },
-	{ "--vcpus", "-c", "N", "the number of vCPUs" },
-	{ "--max-vcpus", NULL, "N", "how many it can get while it runs" },
-	{ "--add-disk", NULL, "[DISK=]SIZE",
-	    "create an empty disk, such as 20G or xvdb=20G" },
-	{ "--pool", NULL, "NAME",
-	    "the new disk's pool; default: the first disk's" },
+	{ "--memory", "SIZE", .alias = "-r",
+	    .help = "memory, such as 4G; a number is in MiB" },
+	{ "--max-memory", "SIZE",
+	    .help = "up to which it can grow while it runs" },
+	{ "--vcpus", "N", .alias = "-c", .help = "the number of vCPUs" },
+	{ "--max-vcpus", "N", .help = "how many it can get while it runs" },
+	{ "--add-disk", "[DISK=]SIZE",
+	    .help = "create an empty disk, such as 20G or xvdb=20G" },
+	{ "--pool", "NAME", IS_POOL,
+	    .help = "the new disk's pool; default: the first disk's" },
 	OPTION_SHARED_LINK,
-	{ "--grow-disk", NULL, "[DISK=][+]SIZE",
-	    "such as xvda=40G or xvdb=+10G" },
-	{ "--grow-disk-by", NULL, "[DISK=]SIZE",
-	    "such as 10G, or xvdb=10G if it has several disks" },
-	{ "--remove-disk", NULL, "DISK",
-	    "its volume is set aside, not destroyed" },
-	{ "--lose-unwritten", NULL, NULL,
-	    "remove that disk although the guest may have it mounted" },
-	{ "--cd", NULL, "ISO|none", "the disc in an HVM guest's drive" },
-	{ "--add-nic", NULL, "BRIDGE",
-	    "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
-	{ "--remove-nic", NULL, "MAC|NUMBER", "NICs are numbered from 0" },
-	{ "--filter-nic", NULL, "all|NUMBER",
-	    "keep it out of VLANs; if routed, away from the hosts" },
-	{ "--trunk-nic", NULL, "MAC|NUMBER",
-	    "let the guest use VLAN tags itself" },
-	{ "--add-pci", NULL, "[HOST/]ADDRESS",
-	    "a device from pci list; it ties the VM to that host" },
-	{ "--remove-pci", NULL, "ADDRESS", "the device goes back to its host" },
-	{ "--description", "-d", "TEXT", "an empty text removes it" },
-	{ "--priority", NULL, "N", "from 1 to 9, as in the rules" },
-	{ "--boot", NULL, "ORDER",
-	    "of an HVM guest, such as cdrom,disk,network" },
-	{ "--type", NULL, "pvh|pv",
-	    "make a PV guest PVH, so that it can migrate live" },
-	{ "--firmware", NULL, "FILE|none",
-	    "boot an HVM guest by UEFI, with this OVMF.fd" },
+	{ "--grow-disk", "[DISK=][+]SIZE",
+	    .help = "such as xvda=40G or xvdb=+10G" },
+	{ "--grow-disk-by", "[DISK=]SIZE",
+	    .help = "such as 10G, or xvdb=10G if it has several disks" },
+	{ "--remove-disk", "DISK",
+	    .help = "its volume is set aside, not destroyed" },
+	{ "--lose-unwritten",
+	    .help = "remove that disk although the guest may have it mounted" },
+	{ "--cd", "ISO|none", IS_ISO | IS_CHOICE,
+	    .help = "the disc in an HVM guest's drive" },
+	{ "--add-nic", "BRIDGE", IS_EXCLUSIVE,
+	    .help = "or a network, or settings: bridge=xenbr0,ip=192.0.2.7" },
+	{ "--remove-nic", "MAC|NUMBER", .help = "NICs are numbered from 0" },
+	{ "--filter-nic", "all|NUMBER", IS_CHOICE,
+	    .help = "keep it out of VLANs; if routed, away from the hosts" },
+	{ "--trunk-nic", "MAC|NUMBER",
+	    .help = "let the guest use VLAN tags itself" },
+	{ "--add-pci", "[HOST/]ADDRESS", IS_EXCLUSIVE,
+	    .help = "a device from pci list; it ties the VM to that host" },
+	{ "--remove-pci", "ADDRESS",
+	    .help = "the device goes back to its host" },
+	{ "--description", "TEXT", .alias = "-d",
+	    .help = "an empty text removes it" },
+	{ "--priority", "N", .help = "from 1 to 9, as in the rules" },
+	{ "--boot", "ORDER",
+	    .help = "of an HVM guest, such as cdrom,disk,network" },
+	{ "--type", "pvh|pv", IS_CHOICE,
+	    .help = "make a PV guest PVH, so that it can migrate live" },
+	{ "--firmware", "FILE|none", IS_CHOICE, .file = FILE_BINARY,
+	    .help = "boot an HVM guest by UEFI, with this OVMF.fd" },
 	OPTIONS_OF_RULES,
 	{ .name = NULL },
 };
@@ -168,21 +172,6 @@ read_new_disk(struct hardware_change *c, char disk[OBS_TEXT_MAX + 1],
 		text = equals + 1;
 	}
 	return verb_read_size(&c->add_kb, "--add-disk", text, false, err);
-}
-
-/* The last one would win, and the other disk or NIC be forgotten silently. */
-static int
-check_once(const struct verb_call *call, struct err *err)
-{
-	const struct words *w = &call->options;
-
-	for (size_t i = 0; i < w->n; i += 2)
-		if (w->v[i + 1][0] != '\0' &&
-		    verb_call_option(call, w->v[i]) != w->v[i + 1])
-			return err_set(err, ERR_USAGE,
-			    "%s is given twice; run set once for each",
-			    w->v[i]);
-	return 0;
 }
 
 static int
@@ -328,7 +317,7 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 {
 	const struct vm *vm = verb_call_vm(call, m, err);
 
-	if (vm == NULL || check_once(call, err) != 0)
+	if (vm == NULL)
 		return -1;
 	if (has_only_rules(call)) {
 		out->harmless = true;
@@ -348,9 +337,8 @@ fits(const struct vm *vm, const struct model *m)
 
 const struct verb verb_set = {
 	.name = "set",
-	.files = FILES({ FILE_BINARY, .option = "--firmware" }),
-	.group = GROUP_DEVICES,
-	.args = "VM",
+	.title = "Change a VM's hardware",
+	.operands = { OPERAND_VMS },
 	.options = options,
 	.help = "change a VM's memory, disks, NICs, autostart and more",
 	.details =
@@ -358,19 +346,32 @@ const struct verb verb_set = {
 	    "running VM where Xen can. It shows what waits for the next start. "
 	    "An unreachable host gets the change before xendeck starts the VM "
 	    "there. Without options, it writes changes that hosts have missed.",
+	.search = "hardware memory ram vcpus add resize grow disks nics pci "
+		  "iso pvh uefi",
+	.callings = "hardware, resources, scale, modify, reconfigure, "
+		    "devices, limits",
 	.examples = "set web1 --memory 8G\n"
 		    "set web1 --add-disk 20G\n"
 		    "set web1 --grow-disk-by 10G\n"
 		    "set db1 --start-order 1\n"
 		    "set web1 --autostart yes --apart-from web2",
 	.plan = plan_set,
+	.each_vm = true,
 	.changes_vm = true,
-	.several = true,
 	.fits = fits,
-	.search = "hardware memory ram vcpus add resize grow disks nics pci "
-		  "iso pvh uefi",
 	.wants = WANT_POOLS | WANT_ISOS | WANT_PCI,
 	.wants_with = listed_options,
 	.subjects = FOR_VM,
 	.fields = &verb_set_form,
+	.relatives = RELATIVES({ "--add-disk", "*=*", true,
+				   "name the disk, as in --add-disk xvdb=20G" },
+	    { "--add-nic", "*mac=*", true,
+		"name the NIC, as in --add-nic xenbr0,mac=00:16:3e:00:00:07" },
+	    { "--remove-nic", "*:*", true, "give the NIC's MAC address" },
+	    { "--grow-disk-by", "*", false,
+		"give the new size, as in --grow-disk xvda=40G" },
+	    { "--grow-disk", "*+*", false,
+		"give the new size, as in --grow-disk xvda=40G" },
+	    { "--grow-disk", "*by *", false,
+		"give the new size, as in --grow-disk xvda=40G" }),
 };

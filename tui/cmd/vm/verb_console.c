@@ -10,6 +10,7 @@
 #include "core/safety/safety.h"
 #include "tui/cmd/vm/onevm.h"
 #include "tui/cli/verb.h"
+#include "tui/cmd/vm/verb_console.h"
 #include "tui/cmd/vm/vmlines.h"
 #include "tui/call/call.h"
 #include "tui/console/console.h"
@@ -173,25 +174,30 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_console = {
 	.name = "console",
-	.args = "[VM]",
-	.options = OPTIONS({ "--log", NULL, NULL, "read the host's log of the console" },
-	    { "--for", NULL, "TIME", "print lines for this long" }, OPTION_TIMEOUT),
+	.title = "Open the text console",
+	.operands = { { "VM", .type = IS_VM | IS_OPTIONAL } },
+	.options = OPTIONS({ "--log", .help = "read the host's log of the console" },
+	    { "--for", "TIME", .help = "print lines for this long" }, OPTION_TIMEOUT),
 	.help = "open a VM's text console",
 	.details = "Without a VM, it opens xendeck's own console, as xendeck alone "
 	    "does. Without a terminal, it prints the VM's console output as "
 	    "lines. With --log, it prints the last output of a VM that is down.",
+	.callings = "terminal, shell, attach, exec, serial, serial console, "
+	    "tty, login, ssh, connect, bash",
 	.examples = "console\n"
 	    "console web1\n"
 	    "console web1 --log --for 30s",
 	.run = run,
 	.subjects = FOR_VM,
 	.key = "console",
+	.is_screen = true,
+	.wants_key = true,
 };
 
 /* --- The same on a simulated copy -------------------------------------------- */
 
-static int
-rehearse(const struct verb_ctx *ctx, const struct verb_call *call)
+int
+verb_rehearse_run(const struct verb_ctx *ctx, const struct verb_call *call)
 {
 	struct verb_ctx simulated = *ctx;
 	struct session s;
@@ -226,12 +232,3 @@ rehearse(const struct verb_ctx *ctx, const struct verb_call *call)
 	session_close(&s);
 	return rc;
 }
-
-const struct verb verb_rehearse = {
-	.name = "rehearse",
-	.group = GROUP_HA,
-	.args = "",
-	.help = "open the console on a simulated copy of your clusters",
-	.examples = "rehearse",
-	.run = rehearse,
-};

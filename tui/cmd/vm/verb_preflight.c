@@ -11,6 +11,8 @@
 #include "tui/session/target.h"
 #include "tui/cli/verb.h"
 
+extern const struct verb verb_preflight;
+
 struct args {
 	const char *name, *to;
 	bool cold, json;
@@ -187,15 +189,15 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_preflight = {
 	.name = "preflight",
-	.args = "VM",
-	.options = OPTIONS({ "--to", NULL, "HOST", "check only this host" },
-	    { "--cold", NULL, NULL, "check for a cold move instead" },
+	.title = "Check where a VM can migrate",
+	.operands = { OPERAND_VM },
+	.options = OPTIONS({ "--to", "HOST", IS_HOST, .help = "check only this host" },
+	    { "--cold", .help = "check for a cold move instead" },
 	    OPTION_WITH_DISKS, OPTION_JSON),
 	.help = "check which hosts a VM can migrate to",
 	.details = "Lists every obstacle on each host.",
 	.examples = "preflight web1\n"
 	    "preflight web1 --to falke",
-	.group = GROUP_CLUSTER,
 	.run = run,
 	.subjects = FOR_VM,
 	.fits = verb_fits_domain,

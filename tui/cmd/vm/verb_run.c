@@ -102,12 +102,12 @@ run(const struct verb_ctx *ctx, const struct verb_call *call)
 
 const struct verb verb_run = {
 	.name = "run",
-	.args = "COMMAND VM",
-	.options = OPTIONS({ "--dry-run", NULL, NULL, "only print the command" },
+	.title = "Run a configured command",
+	.operands = { { "COMMAND", .type = IS_COMMAND }, OPERAND_VM },
+	.options = OPTIONS({ "--dry-run", .help = "only print the command" },
 	    OPTION_TIMEOUT),
 	.help = "run a configured command for a VM, such as ssh",
 	.examples = "run ssh web1",
-	.group = GROUP_VM,
 	.run = run,
 	.open = app_lend,
 	.line_args = "COMMAND [VM]",

@@ -163,16 +163,19 @@ has_screen(const struct vm *vm, const struct model *m)
 
 const struct verb verb_vnc = {
 	.name = "vnc",
-	.args = "VM",
-	.options = OPTIONS({ "--on-port", NULL, "PORT", "listen on this local port" },
-	    { "--no-viewer", NULL, NULL, "only open the port" }, OPTION_TIMEOUT),
+	.title = "Open the screen with VNC",
+	.operands = { OPERAND_VM },
+	.options = OPTIONS({ "--on-port", "PORT", .help = "listen on this local port" },
+	    { "--no-viewer", .help = "only open the port" }, OPTION_TIMEOUT),
 	.help = "open a VM's screen in a VNC viewer",
 	.details = "Runs until Ctrl-C.",
+	.callings = "display, screen, novnc, spice, graphical console, gui, "
+	    "desktop, rdp",
 	.examples = "vnc win-ad1\n"
 	    "vnc win-ad1 --no-viewer --on-port 5910",
-	.group = GROUP_VM,
 	.run = run,
 	.subjects = FOR_VM,
 	.fits = has_screen,
 	.key = "vnc",
+	.is_local = true,
 };

@@ -92,8 +92,8 @@ plan(const struct verb *v, const char *line)
 	     s = strtok_r(NULL, " ", &rest))
 		argv[n++] = s;
 	plan_free(&result.plan);
-	assert_int_equal(verb_call_read(&call, v, n, argv, &err), 0);
-	rc = verb_call_plan(&result, &call, w.model, &err);
+	if ((rc = verb_call_read(&call, v, n, argv, &err)) == 0)
+		rc = verb_call_plan(&result, &call, w.model, &err);
 	buf_clear(&all);
 	for (size_t i = 0; rc == 0 && i < result.plan.n; i++) {
 		const struct request *r = &result.plan.steps[i].req;
@@ -157,7 +157,7 @@ takes_several_disks_and_nics(void **state)
 {
 	(void)state;
 	plans(&verb_create,
-	    "-t plain new --pool san -f 9G -f 4G,5G,6G -s 1G --bridge a "
+	    "-t plain new --pool san -f 4G,5G,6G -s 1G --bridge a "
 	    "--bridge "
 	    "b --mac 00-16-3E-00-00-01 -i 192.0.2.5/24 -i 2001:db8::5/64 -i "
 	    "2=10.0.0.5/8 --max-memory 2G --max-vcpus 2");
@@ -185,7 +185,8 @@ drops_no_option(void **state)
 	static const char *const cases[][2] = {
 		{ "--setup none --dns 192.0.2.1", "--dns: cannot be applied" },
 		{ "--setup windows --ssh-key " KEYS, "--ssh-key: cannot" },
-		{ "--ssh-key " KEYS " --ssh-key " KEYS, "expected one file" },
+		{ "--ssh-key " KEYS " --ssh-key none", "is given twice" },
+		{ "-f 9G -f 4G", "--disk is given twice" },
 		{ "-i 2=10.0.0.5/8", "has no NIC 2" },
 		{ "-r 2G --max-memory 1G", "--max-memory: expected at least" },
 		{ "-c 2 --max-vcpus 1", "--max-vcpus: expected at least" },

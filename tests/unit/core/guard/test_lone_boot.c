@@ -12,6 +12,7 @@
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 #include "tui/call/remedycall.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 
 #define RECORD(vm, role, peer)                                                 \
@@ -308,13 +309,13 @@ static int
 choose_all(void)
 {
 	static const char listing[] = "h0\tlisted\n\tlisted\n";
-	const struct verb *const table[] = { &verb_replica_choose, NULL };
+
 	struct order o = { .v = NULL };
 	struct verb_call call;
 	struct err err;
 	int n;
 
-	assert_int_equal(remedycall_read(&call, table,
+	assert_int_equal(remedycall_read(&call, nouns,
 			     "replica choose db --on h0 --all", &err),
 	    0);
 	inventory_read(w.model, listing, strlen(listing));

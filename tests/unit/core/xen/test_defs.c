@@ -285,7 +285,6 @@ test_pool(void **state)
 	const struct defs *y = defs_read(pool, files, 2, NULL);
 	const struct defs *z = defs_read(pool, files, 1, NULL), *some;
 	struct uuid none = { { 0 } }, u = x->v[0]->uuid;
-	const bool keep[] = { false, true };
 
 	(void)state;
 	assert_string_equal(x->v[0]->name, "a");
@@ -298,12 +297,12 @@ test_pool(void **state)
 	assert_null(defs_find(z, &u, "c"));
 	assert_null(defs_find(NULL, &none, "a"));
 	assert_ptr_equal(defs_at_path(x, "/etc/xen/b.cfg"), x->v[1]);
-	some = defs_some(x, keep);
+	some = defs_ref(x);
 	defs_unref(x);
 	defpool_drop(pool); /* what is in use lives on */
 	defs_unref(z);
-	assert_int_equal(some->n, 1);
-	assert_string_equal(some->v[0]->name, "b");
+	assert_int_equal(some->n, 2);
+	assert_string_equal(some->v[1]->name, "b");
 	assert_string_equal(y->v[0]->text, files[1].text);
 	defs_unref(y);
 	defs_unref(some);

@@ -10,6 +10,7 @@
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 #include "tui/call/if_needed.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 
 static bool
@@ -86,13 +87,14 @@ test_every_command_runs_twice(void **state)
 	(void)state;
 	assert_int_equal(files_read(&script, "tests/cli/check-twice.sh", NULL),
 	    0);
-	for (const struct verb *const *v = verbs; *v != NULL; v++) {
-		if (!verb_is_public(*v) || !verb_has_option(*v, "--if-needed"))
+	FOR_EACH_VERB (v, nouns) {
+		if (!verb_is_public(v) || v->use_of != NULL ||
+		    !verb_has_option(v, "--if-needed"))
 			continue;
-		snprintf(listed, sizeof listed, ", %s,", (*v)->name);
-		if (!has_line(script.p, (*v)->name) &&
+		snprintf(listed, sizeof listed, ", %s,", v->name);
+		if (!has_line(script.p, v->name) &&
 		    strstr(not_in_sandbox, listed) == NULL)
-			fail_msg("check-twice.sh lacks %s", (*v)->name);
+			fail_msg("check-twice.sh lacks %s", v->name);
 	}
 	buf_free(&script);
 }

@@ -1,4 +1,4 @@
-/* Each option of protect and config store changes what then happens, or the
+/* Each option of protect and store add changes what then happens, or the
  * command says that it cannot. The options come from the command table. */
 #include <inttypes.h>
 #include <string.h>
@@ -15,6 +15,7 @@
 #include "tests/lib/site.h"
 #include "tests/lib/unit.h"
 #include "tui/call/remedycall.h"
+#include "tui/cli/nouns.h"
 #include "tui/cli/verb.h"
 #include "tui/session/settings.h"
 
@@ -209,7 +210,7 @@ plan_command(struct verb_result *r, struct site *s, const char *command,
 	struct verb_call call;
 	int rc;
 
-	if (remedycall_read(&call, verbs, command, err) != 0)
+	if (remedycall_read(&call, nouns, command, err) != 0)
 		fail_msg("%s: %s", command, err->msg);
 	rc = verb_call_plan(r, &call, s->model, err);
 	verb_call_free(&call);
@@ -311,8 +312,9 @@ check_values(size_t site, const char *base, const struct outcome *without,
  * options in `aside` choose a command or its subject, are its default, or
  * accept a risk. */
 static void
-check_command(const struct verb *v, const char *aside, const char *const *bases)
+check_command(const char *name, const char *aside, const char *const *bases)
 {
+	const struct verb *v = noun_command(nouns, name);
 	uint64_t effective = 0;
 
 	for (size_t site = 0; site < sizeof sites / sizeof *sites; site++)
@@ -339,7 +341,8 @@ static void
 test_protect(void **state)
 {
 	(void)state;
-	check_command(&verb_protect, "--no-encrypt --all --shared-link",
+	check_command("protect",
+	    "--no-encrypt --all --shared-link --second-copy",
 	    (const char *[]){ "protect db --priority 3",
 		"protect db --replica h1", "protect db --mirror", NULL });
 }
@@ -348,23 +351,24 @@ static void
 test_protect_all(void **state)
 {
 	(void)state;
-	check_command(&verb_protect_all, "--all --cluster --replica",
-	    (const char *[]){ "protect-all",
-		"protect-all --backup none --replica none", NULL });
+	check_command("protect --all",
+	    "--all --cluster --replica --second-copy",
+	    (const char *[]){ "protect --all",
+		"protect --all --backup none --replica none", NULL });
 }
 
 static void
 test_config_store(void **state)
 {
 	(void)state;
-	check_command(&verb_config_store, "",
-	    (const char *[]){ "config store vault", NULL });
+	check_command("store add", "",
+	    (const char *[]){ "store add vault", NULL });
 }
 
 /* --- Retention --- */
 
 #define KEEPS(last, hourly, daily, weekly, monthly)                            \
-	"\nkeep=--keep-last=" #last " --keep-hourly=" #hourly                  \
+	"\nretention=--keep-last=" #last " --keep-hourly=" #hourly             \
 	" --keep-daily=" #daily " --keep-weekly=" #weekly                      \
 	" --keep-monthly=" #monthly
 #define BY_COUNT " --keep-within=0H\n"
@@ -437,7 +441,7 @@ test_an_ignored_retention_has_a_way_on(void **state)
 		    "config set backup.db.keep_monthly 24",
 		    "store set vault --keep-monthly 24" },
 		{ THIN_DB STORES("") RULE(IN_VAULT "keep_monthly = 24;"),
-		    "config store vault --keep-monthly 3",
+		    "store add vault --keep-monthly 3",
 		    "store set vault --keep-monthly 24" },
 		{ THIN_DB STORES("keep_monthly = 3;")
 			RULE("keep_monthly = 24;"),

@@ -1,0 +1,20 @@
+/* The commands of the noun pool. */
+#include "tui/call/noun.h"
+#include "tui/cmd/volume/volume_list.h"
+
+static const struct verb verb_pool_show = {
+	.name = "pool show",
+	.title = "Show a pool and its volumes",
+	.operands = { { "POOL", .type = IS_POOL } },
+	.help = "show a pool and its volumes",
+	.examples = "pool show vgs",
+	.list = verb_volume_table,
+	.wants = WANT_POOLS,
+};
+
+const struct noun noun_pool = {
+	.name = "pool",
+	.others = "storage",
+	.within = "pool host cluster",
+	.commands = COMMANDS(&verb_pool_show),
+};
