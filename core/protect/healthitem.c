@@ -41,6 +41,8 @@ static const struct row {
 	{ "Pacemaker", HEALTH_PACEMAKER, REMEDY_REPAIR_HA },
 	{ "HA at boot", HEALTH_PLAIN, REMEDY_REPAIR_HA },
 	{ "gateway", HEALTH_PLAIN, REMEDY_REPAIR_HA },
+	{ "address of ", HEALTH_PLAIN, REMEDY_REPAIR_HA },
+	{ "fence_delay", HEALTH_PLAIN, REMEDY_REPAIR_HA },
 	{ "/etc/hosts", HEALTH_PLAIN, REMEDY_REPAIR_HA },
 	{ "login to ", HEALTH_PLAIN, REMEDY_RENEW_LOGINS },
 	{ "fence ", HEALTH_PLAIN, REMEDY_CHECK_DEVICE },

@@ -41,7 +41,7 @@ says c.conf "mac=$(mac_of a)"
 
 round='another plug at that address'
 echo 0123456789AB >"$tmp/a/mac"
-deck 1 c fence alpha off --yes
+deck 1 c fence alpha off --unverified --yes
 [ ! -e "$tmp/a/off-0" ] || unsafe 'it was cut'
 cat "$tmp"/{out,err} >"$tmp/said"
 says said 'another plug.*--option mac=0123456789AB.*fence verify HOST'

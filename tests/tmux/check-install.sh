@@ -26,7 +26,7 @@ press 'Install shop: V opens its screen, c its console' y
 wait_for '^> +shop +running'
 [ $count -le 15 ] || fail "it took $count keys"
 
-press 'the settings are saved' ':network add dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1 --yes' Enter
+press 'the settings are saved' ':network add dmz --subnet 192.0.2.0/24 --gateway 192.0.2.1 --range 192.0.2.100-192.0.2.199 --yes' Enter
 press 'KIND +NAME' ':settings' Enter
 press 'dmz +192.0.2.0/24' PageDown PageDown
 press 'STATE +CPU' Escape

@@ -7,7 +7,8 @@ uuids=yes
 world h1
 guest h1 web1
 runs h1 web1
-serve h1
+install -D /dev/null "$work/health/var/log/xen/xl-web1.log" # it shows no later run
+serve_env=HEALTH_ROOT=$work/health serve h1
 cat > "$work/conf" <<X
 journal = "$work/journal.db";
 clusters = ( { name = "c"; hosts = ( $(hosts h1) ); } );
