@@ -11,6 +11,7 @@ struct kind {
 	const char *before;
 	bool rewinds;
 	const char *undoes; /* that command, which follows `before` */
+	bool has_save;      /* a start would lose the saved memory */
 	bool flees;         /* it goes to the first backup, past a second one */
 };
 

@@ -208,8 +208,9 @@ run_trial(void)
 	expect(lockstep_await(&job->over, OUTAGE_MS), "the job does not end");
 	expect(pair_running() != NULL || !must_run(), "the VM does not run");
 	if (pair_running() == NULL && !must_run())
-		succeed(lockstep_command("start %s --confirm-down %s --yes",
-			    pair_vm(), pair_vm()),
+		succeed(lockstep_command("start %s --confirm-down %s --yes%s",
+			    pair_vm(), pair_vm(),
+			    kind->has_save ? " --lose-unwritten" : ""),
 		    COMMAND_MS, "a start");
 	expect(pair_has_disk(), "the VM does not run on its disk");
 	expect(pair_count_domains() == 1, "a domain is left over");
