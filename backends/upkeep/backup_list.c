@@ -61,11 +61,11 @@ struct choice {
 static void
 print_error(struct taskrun *t, const struct err *err)
 {
-	printf("\terror\t%s%.*s\n",
+	printf("\terror\t%s%.*s\t%s\n",
 	    t->conf->nstores > 0 ?
 		taskrun_text(t, "store %s: ", taskrun_store_name(t)) :
 		"",
-	    (int)strcspn(err->msg, "\n"), err->msg);
+	    (int)strcspn(err->msg, "\t\n"), err->msg, taskrun_store_name(t));
 }
 
 /* Returns whether it hangs. If so, it is not asked again. */

@@ -349,6 +349,16 @@ end_manifest(struct inventory *inv, struct buf *definition)
 		inv->manifests[inv->nmanifests++] = inv->manifest;
 }
 
+/* One that names a store is also a failed check of it, for no cluster. */
+static void
+take_error(struct inventory *inv, const char *const *f)
+{
+	inv->error = f[0];
+	if (f[1][0] != '\0')
+		inv->checks[inv->nchecks++] =
+		    (struct store_check){ CONF_NO_CLUSTER, f[1], f[0] };
+}
+
 static void
 take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
     const char *const *f)
@@ -397,7 +407,7 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 		    (struct saved_file){ f[0], number(f[1]), number(f[2]),
 			    number(f[3]), number(f[4]), number(f[5]), f[6] };
 	else if (strcmp(kind, "error") == 0)
-		inv->error = f[0];
+		take_error(inv, f);
 	else if (strcmp(kind, "template_error") == 0)
 		inv->template_error = f[0];
 	else if (strcmp(kind, "listed") == 0)
@@ -660,7 +670,9 @@ inventory_read(struct model *m, const char *text, size_t len)
 	inv->manifests =
 	    room_for(&inv->mem, copy, "chosen", sizeof *inv->manifests);
 	inv->stores = room_for(&inv->mem, copy, "store", sizeof *inv->stores);
-	inv->checks = room_for(&inv->mem, copy, "checked", sizeof *inv->checks);
+	inv->checks = arena_array(&inv->mem,
+	    count_lines(copy, "checked") + count_lines(copy, "error") + 1,
+	    sizeof *inv->checks);
 	inv->newest = room_for(&inv->mem, copy, "newest", sizeof *inv->newest);
 	inv->ruined = room_for(&inv->mem, copy, "ruined", sizeof *inv->ruined);
 	inv->vanished =

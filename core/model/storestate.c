@@ -168,10 +168,13 @@ storestate_review(const struct model *m, const struct notice_sink *to)
 
 	for (size_t i = 0; i < inv->nchecks; i++) {
 		const struct store_check *c = &inv->checks[i];
-		struct notice n = notice_now(m, NOTICE_STORE, c->cluster,
+		struct notice n;
+
+		if (c->cluster == CONF_NO_CLUSTER)
+			continue;
+		n = notice_now(m, NOTICE_STORE, c->cluster,
 		    fault_name(name, model_conf(m), c->store),
 		    is_fault_of_host(m, c) ? "" : c->error);
-
 		if (n.text[0] == '\0')
 			n.until_ms = 0;
 		if (n.until_ms != 0 ||

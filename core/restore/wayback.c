@@ -6,10 +6,13 @@
 #include "core/base/str.h"
 #include "core/model/current.h"
 #include "core/model/lost.h"
+#include "core/model/storestate.h"
 #include "core/pools/copies.h"
 #include "core/protect/remedy.h"
 #include "core/storage/backup.h"
 #include "core/storage/backup_current.h"
+
+enum { DAY_MS = 24 * 3600 * 1000 };
 
 static bool
 has_cause(const struct timeline_point *p, enum aside_cause cause)
@@ -41,6 +44,76 @@ has_repository(const struct timeline *t, const char *repository)
 	return !any && strcmp(t->name, repository) == 0;
 }
 
+static int64_t
+current_ms(const struct timeline_point *p, const struct model *m)
+{
+	const struct backup *b = p->backup;
+
+	if (b == NULL)
+		return p->ms;
+	return backup_current_ms(inventory_of(m), b->cluster, b->repository,
+	    b->id);
+}
+
+static bool
+is_listed_in(const struct timeline *t, const char *store, const struct model *m)
+{
+	for (const struct backup *b = NULL;
+	     (b = inventory_next_backup(inventory_of(m), t->name, b)) != NULL;)
+		if (b->cluster == t->cluster && str_same(b->store, store))
+			return true;
+	return false;
+}
+
+static bool
+is_gone_with_host(uint32_t cluster, const char *store, const struct model *m)
+{
+	const uint32_t host = storestate_host(m, cluster, store);
+
+	return backupstate_lacking_host(m, store) != NULL ||
+	    (host != MODEL_NONE && model_host(m, host)->health != HOST_LIVE);
+}
+
+/* By the journal, or else by the VM's rule. After a failover, nobody waits for
+ * the dead host's store, unless the VM lives and that store is far ahead. */
+static bool
+may_have_newer(const struct timeline *t, const char *store, int64_t ms,
+    const struct model *m)
+{
+	char key[NOTICE_KEY];
+	const struct notice *last = notice_find(m, NOTICE_BACKUP, t->cluster,
+	    backupstate_name(key, store, t->name));
+	const struct conf_backup *rule =
+	    conf_find_backup(model_conf(m), t->cluster, t->name);
+	const struct confstore_list own = confstore_of(model_conf(m), rule);
+
+	if (is_gone_with_host(t->cluster, store, m))
+		return t->vm != NULL && last != NULL &&
+		    notice_at_ms(last) > ms + DAY_MS;
+	if (last != NULL)
+		return notice_at_ms(last) > ms;
+	return rule != NULL && confstore_has(&own, store);
+}
+
+static int
+check_unread_stores(const struct timeline *t, const struct timeline_point *p,
+    const struct model *m, struct err *err)
+{
+	const struct inventory *inv = inventory_of(m);
+
+	for (const struct store_check *c = inv->checks;
+	     p->backup != NULL && c < inv->checks + inv->nchecks; c++)
+		if (c->error[0] != '\0' && !is_listed_in(t, c->store, m) &&
+		    may_have_newer(t, c->store, current_ms(p, m), m))
+			return err_set(err, ERR_REFUSED,
+			    "a newer backup of %s may be in an unreadable "
+			    "%.160s. To take the older one, add --store %s, or "
+			    "run: xendeck rewind %s --to %s",
+			    t->name, c->error, p->backup->store, t->name,
+			    p->name);
+	return 0;
+}
+
 int
 wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
     int64_t until_ms, const struct model *m, struct err *err)
@@ -56,24 +129,13 @@ wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
 		    has_repository(t, b->repository))
 			last = b;
 	if (last == NULL)
-		return 0;
+		return check_unread_stores(t, p, m, err);
 	return err_set(err, ERR_REFUSED,
 	    "backup %s of %s has vanished from the store %s; see xendeck "
 	    "backup missing %s. To take the older point, run: xendeck rewind "
 	    "%s "
 	    "--to %s",
 	    last->id, t->name, last->store, t->name, t->name, p->name);
-}
-
-static int64_t
-current_ms(const struct timeline_point *p, const struct model *m)
-{
-	const struct backup *b = p->backup;
-
-	if (b == NULL)
-		return p->ms;
-	return backup_current_ms(inventory_of(m), b->cluster, b->repository,
-	    b->id);
 }
 
 int

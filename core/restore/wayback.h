@@ -19,7 +19,7 @@ int wayback_newest(struct timeline_choice *c, const struct timeline *t,
     bool for_copy, const struct model *m, struct err *err);
 
 /* -1 if a backup has vanished that is newer than the point, and not newer than
- * until_ms. */
+ * until_ms; or if a store that may have such a backup is unreadable. */
 int
 wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
     int64_t until_ms, const struct model *m, struct err *err);
