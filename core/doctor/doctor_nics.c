@@ -17,7 +17,10 @@ static const struct {
 			     CURE " If that is intended, run `xendeck network "
 				  "set NETWORK --reach-hosts yes`." },
 	    "can reach the hosts and their fence devices" },
-	[LEAK_OWN_HOSTS] = { { TOPIC_BRIDGES, GRADE_HINT, CURE },
+	[LEAK_OWN_HOSTS] = { { TOPIC_BRIDGES, GRADE_PROBLEM,
+				 CURE " If that is intended, add their subnet "
+				      "with `xendeck network add` and "
+				      "`--reach-hosts yes`." },
 	    "can reach the hosts, unless your firewall stops them" },
 	[LEAK_VLANS] = { { TOPIC_BRIDGES, GRADE_PROBLEM, TRUNK_CURE },
 	    "can tag their frames, and so reach your VLANs" },
@@ -47,7 +50,8 @@ doctor_nics(struct doctor *d, uint32_t cluster)
 		all[k] = (struct culprits){ BUF_INIT(BUF_UNLIMITED), 0 };
 	FOR_EACH_VM (vm, d->m)
 		for (enum leak k = 0; vm->cluster == cluster && k < LEAKS; k++)
-			if (nicleak_has(vm, k, vlans, d->m))
+			if (nicleak_has(vm, k, vlans, d->m) ||
+			    nicleak_awaits_start(vm, k, vlans, d->m))
 				add_name(&all[k], vm->name);
 	for (enum leak k = 0; k < LEAKS; k++) {
 		if (all[k].n > NAMED_MAX)

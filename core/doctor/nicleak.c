@@ -2,6 +2,8 @@
  * have no filter. */
 #include "core/doctor/nicleak.h"
 
+#include <strings.h>
+
 #include "core/actions/nicfilter.h"
 #include "core/base/globs.h"
 #include "core/model/bridge.h"
@@ -73,5 +75,38 @@ nicleak_has(const struct vm *vm, enum leak kind, bool vlans,
 		if (leak_of(&def->nics[i], vlans, m, vm->def_host) == kind &&
 		    lacks_filter(def, i, m, vm->def_host))
 			return true;
+	return false;
+}
+
+/* Its NIC in the running guest; or NULL. */
+static const struct obs_nic *
+running_nic(const struct vm *vm, const struct def *def, size_t index)
+{
+	const char *mac = def->nics[index].mac;
+
+	for (const struct obs_nic *nic = vm->detail.nics;
+	     vm->ncopies > 0 && nic < vm->detail.nics + vm->detail.nnics; nic++)
+		if (mac != NULL && nic->mac != NULL ?
+			strcasecmp(mac, nic->mac) == 0 :
+			nic->devid == (int32_t)index)
+			return nic;
+	return NULL;
+}
+
+bool
+nicleak_awaits_start(const struct vm *vm, enum leak kind, bool vlans,
+    const struct model *m)
+{
+	const struct def *def =
+	    vm->defined ? def_of_vm(m, vm, vm->def_host) : NULL;
+
+	for (size_t i = 0; def != NULL && i < def->nnics; i++) {
+		const struct obs_nic *nic = running_nic(vm, def, i);
+
+		if (nic != NULL && vifspec_is_filtered(def->nics[i].script) &&
+		    !vifspec_is_filtered(bridge_script(m, vm->host, nic)) &&
+		    leak_of(&def->nics[i], vlans, m, vm->def_host) == kind)
+			return true;
+	}
 	return false;
 }

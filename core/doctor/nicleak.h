@@ -11,5 +11,8 @@ bool nicleak_has_vlans(const struct model *m, uint32_t cluster);
 /* Whether the VM's definition has such a NIC. `vlans` is as above. */
 bool nicleak_has(const struct vm *vm, enum leak kind, bool vlans,
     const struct model *m);
+/* Whether such a NIC has its filter in the definition, but runs without it. */
+bool nicleak_awaits_start(const struct vm *vm, enum leak kind, bool vlans,
+    const struct model *m);
 
 #endif

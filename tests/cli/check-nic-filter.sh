@@ -11,6 +11,8 @@ mkdir -p "$tmp"/{alpha,beta}/root/{proc/sys/net/ipv4,sys/class/net/xenbr0/bridge
 for h in alpha beta; do program $h/bin/sh 'LINKS_ROOT=$FAKE/root exec /bin/sh "$@"'; done
 ln -sf "$PWD/tests/fixtures/bin/dom0" "$tmp/alpha/bin/ssh"
 everywhere old "vif = [ 'bridge=xenbr0,script=vif-bridge', 'mac=00:16:3e:00:00:02,script=vif-nat,ip=10.8.0.5' ]"
+deck 6 c status --json
+says out 'a routed or NAT NIC has no filter: old'
 deck 0 c network add inner --type nat --subnet 10.8.0.0/24
 deck 6 c status --json
 says out 'reach the hosts and fence devices[^"]*: old'
@@ -25,12 +27,17 @@ says out 'reach your VLANs: old'
 says out 'reach the hosts and their fence devices: old'
 
 round='the cure'
+deck 0 c start old --on alpha
 deck 0 c nic filter old --yes
 for h in alpha beta; do
 	says $h/etc/old.cfg 'bridge=xenbr0,script=vif-bridge-filtered.*ip=10.8.0.5,script=vif-nat-filtered'
 	says $h/$scripts/xendeck-filter.nft 'kept_apart \{ 127.0.0.1 \}'
 done
+deck 6 c status --json
+says out 'unfiltered until [^"]*reboot VM --cold: old'
+deck 0 c reboot old --cold --yes
 deck 0 c status
+deck 0 c stop old --yes
 deck 4 c nic trunk old 1 --yes
 
 round='a new fence device'
