@@ -10,6 +10,7 @@
 #include "backends/fence/bmc_identity.h"
 #include "backends/ha/mixed_versions.h"
 #include "backends/ha/named_files.h"
+#include "backends/ha/receivers.h"
 #include "backends/ha/stalled_fence.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
@@ -304,6 +305,7 @@ readiness_check(const struct conf *conf, struct err *err)
 		deviceowner_put_row(&rows, conf->hosts[i].name,
 		    bmc_identity_recall(&conf->hosts[i]),
 		    bmc_identity_recall_switching(&conf->hosts[i]));
+	receivers_check(&rows, conf);
 	named_files_check(&rows, conf, all);
 	rc = files_write(report_path(path), rows.p, rows.len, err);
 	buf_free(&last);

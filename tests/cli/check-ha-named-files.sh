@@ -50,6 +50,20 @@ says out 'file of storage.backup_passphrase_file.*warning .*beta/backup.pw is mi
 report alpha
 lacks out 'file of'
 
+round='a sendmail that cannot deliver'
+printf '#!/bin/sh\necho "$*" >>%s\necho ops is undeliverable\nexit 2\n' "$tmp/exim.log" >"$bin/exim4"
+chmod +x "$bin/exim4"
+ln -sf exim4 "$bin/sendmail"
+report beta
+lacks out 'alarm mail'
+echo 'actions = ( { type = "mail"; to = "ops@example.net"; } );' | tee -a "$(settings alpha)" >>"$(settings beta)"
+report beta
+says out 'alarm mail.warning .*undeliverable.*--smtp.*notify add --mail ops@example.net$'
+[ "$(<"$tmp/exim.log")" = '-bt -- ops@example.net' ] || fail 'it has sent a mail'
+sed -i 's/exit 2/exit 0/' "$bin/exim4"
+report beta
+lacks out 'alarm mail'
+
 round='a script'
 deck 0 c config set 'backup.db.freeze' '/proc/self/cwd/freeze now' --yes
 deck 0 c ha sync alpha --yes
