@@ -43,8 +43,9 @@ void status_judge_autostart(struct status *s);
 void status_judge_nics(struct status *s);
 void status_judge_ha(struct status *s);
 void status_judge_protection(struct status *s);
-/* A part of that topic. */
+/* Parts of that topic. */
 void status_judge_hidden_rules(struct status *s);
+void status_judge_unused_stores(struct status *s);
 void status_judge_pools(struct status *s);
 void status_judge_alarms(struct status *s);
 void status_judge_notify(struct status *s);

@@ -1,11 +1,14 @@
-/* The status of rules without `inherit`. Such a rule hides the later ones, so
- * its VMs lose whatever protection it does not repeat. */
+/* The status of rules that do less than they seem to. One without `inherit`
+ * hides the later ones, so its VMs lose whatever protection it does not repeat.
+ * And a store gets no backups until a rule names it. */
 #include "core/base/globs.h"
+#include "core/base/str.h"
 #include "core/config/confinherit.h"
 #include "core/config/confkey.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/storestate.h"
 #include "core/model/vmrule.h"
+#include "core/storage/protect.h"
 
 static bool
 lacks(const struct conf_backup *rule, const char *setting)
@@ -97,4 +100,62 @@ status_judge_hidden_rules(struct status *s)
 	FOR_EACH_VM (vm, s->m)
 		if (judge_backup_rule(s, vm) || judge_vm_rule(s, vm))
 			return;
+}
+
+static bool
+is_in_rule(const struct conf *conf, const char *store)
+{
+	for (size_t i = 0; i < conf->nbackups; i++) {
+		const struct confstore_list l =
+		    confstore_of(conf, &conf->backups[i]);
+
+		if (confstore_has(&l, store))
+			return true;
+	}
+	return false;
+}
+
+static bool
+has_backup(const struct model *m, const char *store)
+{
+	char prefix[NOTICE_KEY];
+
+	backupstate_name(prefix, store, "");
+	for (const struct notice *n = NULL;
+	     (n = notice_next(m, NOTICE_BACKUP, n)) != NULL;)
+		if (str_begins(n->name, prefix))
+			return true;
+	return false;
+}
+
+/* --store names all of a VM's stores, so the step repeats those in use. */
+static void
+report_unused(struct status *s, const char *store)
+{
+	const struct conf *conf = model_conf(s->m);
+	const struct confstore_list all = confstore_all(conf);
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
+
+	for (size_t i = 0; i < all.n; i++)
+		if (is_in_rule(conf, all.v[i]) &&
+		    !protect_is_undefined_main(conf, all.v[i]))
+			buf_printf(&names, "%s,", all.v[i]);
+	buf_puts(&names, store);
+	status_add(s, GRADE_PROBLEM, "unused-store", "", STATUS_REMEDY(NONE),
+	    "the store %s gets no backups, as no rule names it; run: xendeck "
+	    "protect VM --store %s",
+	    store, names.p)
+	    ->count = 0;
+	buf_free(&names);
+}
+
+void
+status_judge_unused_stores(struct status *s)
+{
+	const struct conf *conf = model_conf(s->m);
+
+	for (size_t i = 0; s->has_journal && i < conf->nstores; i++)
+		if (!is_in_rule(conf, conf->stores[i].name) &&
+		    !has_backup(s->m, conf->stores[i].name))
+			report_unused(s, conf->stores[i].name);
 }

@@ -383,6 +383,7 @@ status_judge_protection(struct status *s)
 		status_add_ok(s, good, "%zu of %zu VMs protected", good, good);
 	judge_exposed(s);
 	status_judge_hidden_rules(s);
+	status_judge_unused_stores(s);
 	judge_sheet(s);
 	judge_erasable(s);
 }

@@ -20,6 +20,15 @@ deck 0 c store set main --encrypt
 look
 lacks out 'gets unencrypted'
 
+round='a store that no rule names'
+configure "stores = ( { name = \"usb\"; location = \"$tmp/usb\"; } ); backups = ( { match = \"*\"; at = \"02:30\"; } );"
+look
+says out '^problem +protection +the store usb gets no backups'
+says out ' main,usb$'
+deck 0 c protect db --store main,usb --yes
+look
+lacks out 'gets no backups'
+
 round='a rule that hides the stores of another'
 configure "stores = ( { name = \"usb\"; location = \"$tmp/usb\"; } );
     backups = ( { match = \"db*\"; every = \"6h\"; }, { match = \"*\"; stores = [ \"main\", \"usb\" ]; } );"
