@@ -20,10 +20,13 @@
 #include "backends/pool/disk.h"
 #include "backends/repository/fileaccess.h"
 #include "backends/repository/storemount.h"
+#include "backends/source/rootfs.h"
 #include "backends/source/sources.h"
 #include "backends/source/unpack.h"
 #include "backends/step/files.h"
 #include "core/base/hash.h"
+#include "core/base/str.h"
+#include "core/create/create.h"
 
 enum { INFO_MAX = 4096 };
 
@@ -66,6 +69,27 @@ fetch_from_vm(struct taskrun *t, const char *draft, size_t *ndisks,
 	return 0;
 }
 
+/* A running machine is read decrypted. Only import declares that risk. */
+static int
+check_unencrypted(struct taskrun *t, const char *source, struct err *err)
+{
+	struct sourceinfo info = { .nnotes = 0 };
+
+	if (!str_begins(source, "ssh://"))
+		return 0;
+	if (rootfs_look_at_machine(&info, t, source, err) != 0)
+		return -1;
+	for (size_t i = 0; i < info.nnotes; i++)
+		if (str_begins(info.notes[i], CREATE_ENCRYPTED))
+			return err_set(err, ERR_REFUSED,
+			    "%s would lose its encryption in the template's "
+			    "file. Run xendeck import with --no-start, and "
+			    "then "
+			    "xendeck template add with --vm",
+			    source);
+	return 0;
+}
+
 static int
 fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
     struct err *err)
@@ -73,7 +97,8 @@ fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
 	const char *unpacked = taskrun_text(t, "%s/source", draft);
 	struct sourceinfo info;
 
-	if (sources_fetch(&info, t, t->args.source, unpacked, err) != 0)
+	if (check_unencrypted(t, t->args.source, err) != 0 ||
+	    sources_fetch(&info, t, t->args.source, unpacked, err) != 0)
 		return -1;
 	if (info.is_blank && strcmp(t->args.image.setup, "none") != 0)
 		return err_set(err, ERR_FAILED, SOURCE_BLANK);
