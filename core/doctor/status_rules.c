@@ -8,7 +8,7 @@
 #include "core/doctor/status_priv.h"
 #include "core/model/storestate.h"
 #include "core/model/vmrule.h"
-#include "core/storage/protect.h"
+#include "core/storage/store_use.h"
 
 static bool
 lacks(const struct conf_backup *rule, const char *setting)
@@ -128,19 +128,12 @@ has_backup(const struct model *m, const char *store)
 	return false;
 }
 
-/* --store names all of a VM's stores, so the step repeats those in use. */
 static void
 report_unused(struct status *s, const char *store)
 {
-	const struct conf *conf = model_conf(s->m);
-	const struct confstore_list all = confstore_all(conf);
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
-	for (size_t i = 0; i < all.n; i++)
-		if (is_in_rule(conf, all.v[i]) &&
-		    !protect_is_undefined_main(conf, all.v[i]))
-			buf_printf(&names, "%s,", all.v[i]);
-	buf_puts(&names, store);
+	store_use_put_list(&names, model_conf(s->m), store);
 	status_add(s, GRADE_PROBLEM, "unused-store", "", STATUS_REMEDY(NONE),
 	    "the store %s gets no backups, as no rule names it; run: xendeck "
 	    "protect VM --store %s",

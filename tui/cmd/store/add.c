@@ -7,45 +7,18 @@
 #include "core/config/confedit.h"
 #include "core/config/confstore.h"
 #include "core/storage/protect.h"
+#include "core/storage/store_use.h"
 #include "tui/cmd/config/settings_options.h"
 #include "tui/cmd/store/store_recipe.h"
 #include "tui/session/passphrase.h"
 #include "tui/session/settings.h"
 
-static bool
-has_scheduled_backups(const struct conf *conf, const char *store)
-{
-	for (size_t i = 0; i < conf->nbackups; i++) {
-		const struct confstore_list stores =
-		    confstore_of(conf, &conf->backups[i]);
-
-		if (conf->backups[i].every_ms > 0 &&
-		    confstore_has(&stores, store))
-			return true;
-	}
-	return false;
-}
-
-/* --store names all stores, so the advice repeats those of the rule for all
- * VMs, or else all in use. */
 static void
 advise_use(struct verb_result *out, const char *store, const struct conf *conf)
 {
-	const struct conf_backup rule =
-	    confstore_vm_rule(conf, 0, "*", CONFSTORE_MAIN);
-	const struct confstore_list l =
-	    conf->nclusters == 1 && rule.every_ms > 0 ?
-	    confstore_of(conf, &rule) :
-	    confstore_all(conf);
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
-	for (size_t i = 0; i < l.n; i++)
-		if (has_scheduled_backups(conf, l.v[i]) &&
-		    !protect_is_undefined_main(conf, l.v[i]))
-			buf_printf(&names, "%s,", l.v[i]);
-	if (names.len == 0 && !protect_is_undefined_main(conf, CONFSTORE_MAIN))
-		buf_puts(&names, CONFSTORE_MAIN ",");
-	buf_puts(&names, store);
+	store_use_put_list(&names, conf, store);
 	verb_preview(out, "To use it, run: xendeck protect VM --store %s",
 	    names.p);
 	buf_free(&names);
@@ -95,7 +68,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	if (!out->harmless)
 		verb_warn(out, "xendeck moves no backups to the new location.");
 	if (!confstore_is_main(call->args.v[0]) &&
-	    !has_scheduled_backups(model_conf(m), call->args.v[0])) {
+	    !store_use_is_scheduled(model_conf(m), call->args.v[0])) {
 		if (exists)
 			verb_preview(out,
 			    "No scheduled backup goes there yet.");
