@@ -242,6 +242,9 @@ a_machine_is_copied(void **state)
 	assert_int_equal(rootfs_look_at_machine(&info, &run, "ssh://old", &err),
 	    0);
 	contains(info.notes[2], "encrypted at the source: /, /a b.");
+	run.args = stepcodec_read(&run.mem, "token=1\nsource=ssh://old\n");
+	assert_int_equal(templates_step_build(&run, &err), -1);
+	contains(err.msg, "would lose its encryption");
 	assert_int_equal(access("trees", F_OK), -1);
 	prepare(args);
 	contains(guest("/etc/fstab"), "/dev/sda1");
