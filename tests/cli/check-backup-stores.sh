@@ -55,8 +55,9 @@ says out 'db in vault are intact'
 
 round='a store hangs'
 install /dev/fd/0 "$tmp/hang" <<<$'#!/bin/sh\ncase "$*" in *serve*) cat >/dev/null ;; esac'
-BORG_RSH=$tmp/hang deck 0 c backup restore db --as copy --dry-run
-says err 'store vault: skipped'
+BORG_RSH=$tmp/hang deck 4 c backup restore db --as copy --dry-run
+says err 'newer backup of db may be in an unreadable store vault: skipped.*add --store main'
+BORG_RSH=$tmp/hang deck 0 c backup restore db --as copy --store main --dry-run
 
 round='guard stops a VM once for both stores'
 deck 0 c config set backup.db.stop true --yes
