@@ -18,6 +18,8 @@ vms show web1|^net-sent
 node inspect adler|^host +adler
 fence device ls|^fence +adler
 pool show vgs|vgs
+backup show db1|^berlin +db1
+backup status|^berlin +mail
 forecast adler --cluster berlin|^If adler fails, VMs that restart: 6;
 vm disk add web1 10G --dry-run|web1-
 snapshot create db1 s1 --dry-run|snapshot /dev/vgs/db1

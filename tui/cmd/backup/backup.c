@@ -309,6 +309,7 @@ list_backups(struct listing *out, const struct verb_call *call,
 
 const struct verb verb_backup_list = {
 	.name = "backup list",
+	.also = ALSO("backup show"),
 	.title = "List the backups",
 	.operands = { OPERAND_ANY_VMS },
 	.options = selecting,
