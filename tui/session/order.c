@@ -18,6 +18,8 @@
 #include "core/safety/unfenced_risk.h"
 #include "core/storage/confirmed.h"
 #include "core/storage/takeover_risk.h"
+#include "core/xen/diskspec.h"
+#include "core/xen/vifspec.h"
 #include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
@@ -155,6 +157,55 @@ confirmation_helps(struct action a, const struct model *m)
 	helps = action_plan(&p, &a, m, NULL) == 0;
 	plan_free(&p);
 	return helps;
+}
+
+static bool
+is_writable(const char *spec)
+{
+	struct arena mem = { 0 };
+	struct obs_disk disk;
+	const bool writable =
+	    diskspec_read(&disk, &mem, spec) && !disk.readonly;
+
+	arena_free(&mem);
+	return writable;
+}
+
+/* What all targets would get, although only one VM can have it; or NULL. Each
+ * target's own checks see only the model, which has none of this yet. */
+static const char *
+shared_argument(const struct order *o)
+{
+	const enum action_kind kind = o->action.kind;
+	const char *arg = o->n > 1 ? order_action(o, 0, NULL).arg : NULL;
+	char value[OBS_TEXT_MAX + 1];
+
+	if (arg == NULL || !str_same(arg, order_action(o, 1, NULL).arg))
+		return NULL;
+	if (kind == ACTION_RENAME)
+		return "a name";
+	if (action_infos[kind].arg == ARG_PATH)
+		return "a file";
+	if (kind == ACTION_DISK_ATTACH && is_writable(arg))
+		return "a writable disk";
+	if (kind == ACTION_NIC_ATTACH &&
+	    (vifspec_get(value, arg, "mac") || vifspec_get(value, arg, "ip")))
+		return "an address";
+	return NULL;
+}
+
+static void
+refuse_sharing(struct order *o, const char *what)
+{
+	struct err err = { 0 };
+
+	err_set(&err, ERR_USAGE,
+	    "several VMs cannot share %s; run this for one VM at a time", what);
+	refuse(o, &err);
+	for (size_t i = 0; i < o->n; i++) {
+		o->v[i].refused = err.kind;
+		o->v[i].planned = o->v[i].may_confirm_down = false;
+	}
 }
 
 /* As many as can be done. */
@@ -361,6 +412,8 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		plan_call(o, m);
 	else if (o->planning != NULL)
 		plan_goal(o, m, probes);
+	else if (shared_argument(o) != NULL)
+		refuse_sharing(o, shared_argument(o));
 	else
 		plan_actions(o, m, probes);
 	controller_risk_of_steps(&o->plan, m);
