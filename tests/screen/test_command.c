@@ -12,6 +12,7 @@
 #include "core/jobs/ledger.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_look.h"
+#include "tui/call/form.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/command.h"
 #include "tui/console/setting.h"
@@ -482,6 +483,38 @@ marks_are_the_operands(void **state)
 	assert_true(scene_shows(&s, "2 VMs"));
 }
 
+/* Neither marks nor a host give the form its one VM. */
+static void
+a_form_opens_without_its_vm(void **state)
+{
+	(void)state;
+	scene_press(&s, "/web1 or ns1<Enter>*<Esc>");
+	run("rewind --to 2h");
+	assert_true(scene_shows(&s, "Back to"));
+	FOR_EACH_VERB (v, s.app.nouns) {
+		struct field_offer offer;
+		struct form form;
+
+		if (v->fields == NULL)
+			continue;
+		form_init(&form, &(struct verb_call){ .verb = v });
+		form_update(&form, 0, &offer, s.model);
+		form_free(&form);
+	}
+}
+
+static void
+marked_vms_get_no_common_name(void **state)
+{
+	(void)state;
+	scene_define_all(&s);
+	scene_pass(&s, 2, 0xf);
+	scene_press(&s, "/web1 or ns1<Enter>*<Esc>");
+	run("rename www --yes");
+	assert_true(scene_shows(&s, "cannot share a name"));
+	assert_null(s.app.fx.plan);
+}
+
 int
 main(void)
 {
@@ -500,6 +533,8 @@ main(void)
 		TEST(says_what_was_meant),
 		TEST(settings_are_changed),
 		TEST(marks_are_the_operands),
+		TEST(a_form_opens_without_its_vm),
+		TEST(marked_vms_get_no_common_name),
 		TEST(completes),
 		TEST(remembers),
 		TEST(pastes),

@@ -73,6 +73,8 @@ verb_rewind_offer(struct field_offer *out, const struct verb_call *call,
 	char date[TEXT_MAX];
 	struct timeline t;
 
+	if (call->args.n == 0)
+		return;
 	if (verb_rewind_read(&t, call, m, NULL) == 0)
 		for (size_t i = t.n; i-- > 0;)
 			if (t.v[i].obstacle == NULL)
