@@ -378,9 +378,9 @@ verb_call_plan(struct verb_result *out, const struct verb_call *call,
 	*out = (struct verb_result){ .word = "" };
 	plan_init(&out->plan);
 	out->plan.seed = call->seed;
-	out->reads_source = source_of(call) != NULL;
 	if (verb_call_operands(call, err) != 0)
 		return -1;
+	out->reads_source = source_of(call) != NULL;
 	if (parts_of(call) != 0 && !inventory_of(m)->known)
 		return err_set(err, ERR_FAILED, "%s", why_unlisted(m));
 	if (verb_several_is(call, m))

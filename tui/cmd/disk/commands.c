@@ -64,7 +64,7 @@ static const struct verb verb_disk_detach = {
 	    .help =
 		"detach a writable disk, which the guest may have mounted" }),
 	.help = "detach a disk, until the VM stops",
-	.examples = "disk detach web2 xvdb",
+	.examples = "disk detach web2 xvdb --lose-unwritten",
 	.action = &action_infos[ACTION_DISK_DETACH],
 	.rare = true,
 	.subjects = FOR_VM,
