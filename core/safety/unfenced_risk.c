@@ -42,18 +42,18 @@ static void
 declare(struct risks *out, const struct request *r, const struct model *m)
 {
 	const struct vm *vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
-	const struct def *d = vm != NULL ? mirror_def(m, vm) : NULL;
 	char path[DISK_PATH_MAX];
 	struct mirror_side own;
 
-	for (size_t at = 0; mirror_next_disk(path, d, &at);)
+	if (vm == NULL)
+		return;
+	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
 		if (mirror_side(&own, m, r->host, path) &&
 		    may_be_outdated(&own, vm, m)) {
 			risks_add(out, RISK_STALE,
 			    "DRBD %.64s has no fencing, so %.64s may lack on "
 			    "%.64s all writes since its link broke. That "
-			    "host's "
-			    "kernel log has the time",
+			    "host's kernel log has the time",
 			    own.name, vm->name, model_host(m, r->host)->name);
 			return;
 		}

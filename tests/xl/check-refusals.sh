@@ -54,7 +54,7 @@ lacks err .
 
 round='a definition that cannot start keeps its guest up'
 sed -i "s/'128'/'2G'/" "$file"
-deck 1 c reboot old --cold --yes
+deck 4 c reboot old --cold --yes
 says err 'memory is not a valid number'
 [ "$(count alpha 'begin shutdown old')" = 1 ] || fail 'it was shut down'
 

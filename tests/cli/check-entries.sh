@@ -1,0 +1,40 @@
+#!/bin/bash
+# Each kind of entry in the settings can be shown and removed by its own noun.
+# shellcheck source=tests/lib/verbs.sh
+. "$(dirname "$0")/../lib/verbs.sh"
+
+cat >"$tmp/c.conf" <<END
+journal = "$tmp/journal.db";
+clusters = ( { name = "berlin"; hosts = ( { name = "alpha"; address = "127.0.0.1"; port = 1;
+    fence = ( { agent = "/bin/true"; options = [ "plug=7" ]; } ); } ); } );
+groups = ( { name = "databases"; vms = [ "db1", "db2" ]; keep = "apart"; } );
+vms = ( { match = "mail"; priority = 2; } );
+checks = ( { name = "https"; type = "tcp"; port = 443; vms = [ "web1" ]; } );
+END
+
+shows() { # REGEX COMMAND...
+	deck 0 c "${@:2}"
+	says out "$1"
+}
+
+removes() { # REGEX COMMAND...
+	says c.conf "$1"
+	deck 0 c "${@:2}" --yes
+	lacks c.conf "$1"
+}
+
+shows '^cluster +berlin' cluster list
+shows 'cluster.berlin.name +berlin' cluster show berlin
+shows 'plug=7' fence show alpha
+shows 'databases' group list
+shows 'db1.*db2' group show databases
+
+removes databases group delete databases
+removes mail rule delete mail
+removes 443 check remove 1
+removes 'plug=7' fence remove alpha
+
+expect 0 --demo volume show web1
+says out '^adler +vgs +web1 +8.0G'
+lacks out cache1
+exit $bad
