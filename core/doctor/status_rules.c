@@ -134,7 +134,7 @@ report_unused(struct status *s, const char *store)
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
 	store_use_put_list(&names, model_conf(s->m), store);
-	status_add(s, GRADE_PROBLEM, "unused-store", "", STATUS_REMEDY(NONE),
+	status_add(s, GRADE_HINT, "unused-store", "", STATUS_REMEDY(NONE),
 	    "the store %s gets no backups, as no rule names it; run: xendeck "
 	    "protect VM --store %s",
 	    store, names.p)

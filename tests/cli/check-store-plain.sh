@@ -23,7 +23,7 @@ lacks out 'gets unencrypted'
 round='a store that no rule names'
 configure "stores = ( { name = \"usb\"; location = \"$tmp/usb\"; } ); backups = ( { match = \"*\"; at = \"02:30\"; } );"
 look
-says out '^problem +protection +the store usb gets no backups'
+says out '^hint +protection +the store usb gets no backups'
 says out ' main,usb$'
 deck 0 c protect db --store main,usb --yes
 look
