@@ -49,6 +49,8 @@ static const struct row {
 	{ "clock of ", HEALTH_PLAIN, REMEDY_SET_TIME },
 	{ "time zone of ", HEALTH_PLAIN, REMEDY_SET_TIME },
 	{ "file of ", HEALTH_PLAIN, REMEDY_SHARE_FILE },
+	{ "alarm mail", HEALTH_PLAIN, REMEDY_ADD_OUTSIDE_RECEIVER },
+	{ "curl", HEALTH_PLAIN, REMEDY_REPAIR_HA },
 
 	{ "boot", HEALTH_PLAIN, REMEDY_BOOT_XEN },
 	{ "libvirt", HEALTH_PLAIN, REMEDY_LOG_IN_AS_ROOT },
