@@ -16,7 +16,7 @@
 
 include config.mk
 
-VERSION = 0.5.0
+VERSION = 0.6.0
 
 # For the targets that build by a sub-make: all cores, unless -j was given.
 ALL_CORES = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell nproc))
