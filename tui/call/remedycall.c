@@ -1,6 +1,7 @@
 /* Turns a remedy into a call of its command. */
 #include "tui/call/remedycall.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "core/base/mem.h"
@@ -57,6 +58,15 @@ add_save_file(struct order_target *t, const struct model *m)
 		t->path = x_strdup(n->text);
 }
 
+/* The action borrows its argument, and so the order keeps it. */
+static int
+set_argument(struct order *o, const char *text, const struct model *m,
+    struct err *err)
+{
+	snprintf(o->arg, sizeof o->arg, "%.*s", (int)sizeof o->arg - 1, text);
+	return action_set_arg(&o->action, m, o->arg, err);
+}
+
 static int
 fill_action(struct order *o, const struct verb_call *call,
     const struct model *m, struct err *err)
@@ -69,6 +79,8 @@ fill_action(struct order *o, const struct verb_call *call,
 		rc = verb_act_order(o, &args, m, &notes, err);
 	if (rc == 0 && args.kind == ACTION_RESTORE && o->n == 1)
 		add_save_file(o->v, m);
+	else if (rc == 0 && args.text[0] != '\0')
+		rc = set_argument(o, args.text, m, err);
 	buf_free(&notes);
 	return rc;
 }
