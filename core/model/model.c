@@ -61,6 +61,7 @@ model_free(struct model *m)
 		}
 		x_free(m->hosts[i].told);
 		x_free(m->hosts[i].seats);
+		model_free_load(&m->hosts[i]);
 		x_free(m->hosts[i].copies.v);
 		defs_unref(m->hosts[i].defs);
 	}

@@ -116,6 +116,7 @@ struct vm_copy {
 	int32_t vcpus, vcpus_max;
 	int64_t mem_kb, maxmem_kb;
 	int64_t start_s;
+	int64_t before_s;        /* that the guest ran before it migrated here */
 	int32_t vnc_port;
 	bool pv_reboot;          /* see struct obs_dom */
 	/* Rates over the last interval; -1 unknown. */

@@ -138,6 +138,7 @@ model_apply_obs(struct model *m, struct host_node *node, const struct event *e)
 		push_gap(h);
 	model_apply_doms(m, node, o, silent);
 	model_sum_host(node);
+	model_take_load(m, node, o);
 	/* xl makes nobody again while it receives another one. */
 	if (h->facts.rebooting == NULL && h->received.ns == at.ns &&
 	    mono_before(at, h->sure_at))

@@ -50,6 +50,7 @@ struct host_node {
 	uint64_t copies_report;  /* the model's count at the last of them */
 	struct hostcopies copies; /* its part of the model's */
 	int64_t clock_ahead_ms;   /* of the model's, as those are dated */
+	struct load_window *load; /* NULL: it has sent no sample */
 };
 
 /* mentions.c's */
@@ -239,6 +240,10 @@ void model_free_services(struct model *m);
 void model_free_away(struct model *m);
 void model_keep_empty(struct model *m, struct host *h,
     const struct event_maintenance *e);
+
+/* load_window.c: after the domains of that observation are seated. */
+void model_take_load(struct model *m, struct host_node *h, const struct obs *o);
+void model_free_load(struct host_node *h);
 
 /* model_rate.c: counters become rates. */
 void model_rate_copy(struct vm_copy *c, const struct obs_dom *d, int64_t t_ns);

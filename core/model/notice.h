@@ -101,6 +101,7 @@ enum notice_kind {
 	NOTICE_DIFFERENCE_ACK,
 	NOTICE_REMOVAL, /* core/model/removal.h */
 	NOTICE_REMOVAL_ACK,
+	NOTICE_MIGRATED, /* of a VM: core/model/uptime.h */
 	NOTICE_KINDS,
 };
 

@@ -60,6 +60,45 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .form = "checks",
 	    .note = "Repair the service on %I, or correct its check" },
 
+	[REMEDY_FIND_STALL] = { REMEDY_IS_MANUAL, .words = "health",
+	    .note = "Check the disks, the pool and the storage network of %H" },
+	[REMEDY_RESUME_DEVICE] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "jobs",
+	    .note = "Unless a job or LVM is at work on it, run `dmsetup resume "
+		    "%I` on %H" },
+	[REMEDY_LIFT_CAP] = { REMEDY_IS_COMMAND, .words = "sched %Q cap=0" },
+	[REMEDY_RELIEVE_DOM0] = { REMEDY_IS_MANUAL, .words = "",
+	    .form = "host show %H",
+	    .note = "Find what keeps dom0 on %H busy, or give it more vCPUs or "
+		    "weight" },
+	[REMEDY_RELIEVE_POOL] = { REMEDY_IS_MANUAL,
+	    .words = "disk move %Q POOL",
+	    .note = "Find what reads or writes in %V, or move it to a pool on "
+		    "other disks" },
+	[REMEDY_CHECK_POOL] = { REMEDY_IS_MANUAL, .words = "health",
+	    .note = "Check the storage below %V, and its other clients" },
+	[REMEDY_AWAIT_JOB] = { REMEDY_IS_MANUAL, .words = "jobs",
+	    .note = "Wait for that job, or cancel it" },
+	[REMEDY_FIND_IN_DOM0] = { REMEDY_IS_MANUAL, .words = "jobs",
+	    .note =
+		"Look for a job, or for another busy process in dom0 on %H" },
+	[REMEDY_UNPIN] = { REMEDY_IS_COMMAND, .words = "vcpu-pin %Q all" },
+	[REMEDY_RAISE_WEIGHT] = { REMEDY_IS_MANUAL,
+	    .words = "sched %Q weight=N",
+	    .note = "Migrate a busy VM away from %H, or raise the weight of %V "
+		    "above the others'" },
+	[REMEDY_FIND_PROCESS] = { REMEDY_IS_MANUAL, .words = "console %Q",
+	    .note = "Find the busy process in %V; more vCPUs would not help" },
+	[REMEDY_ADD_VCPUS] = { REMEDY_IS_MANUAL, .words = "set %Q --vcpus N",
+	    .note = "Find the busy process in %V, or give the VM more vCPUs" },
+	[REMEDY_RELIEVE_UPLINK] = { REMEDY_IS_MANUAL, .words = "migrate %Q",
+	    .note = "Reduce the traffic of %V, or move it to another host" },
+	[REMEDY_FIND_DROPS] = { REMEDY_IS_MANUAL, .words = "console %Q",
+	    .note = "Check the load of %V, and what is sent to it" },
+	[REMEDY_ADD_MEMORY] = { REMEDY_IS_MANUAL,
+	    .words = "set %Q --memory SIZE",
+	    .note = "Find what uses the memory of %V, or give it more" },
+
 	[REMEDY_CHOOSE] = { REMEDY_IS_COMMAND,
 	    .words = "replica choose %Q --on %H --start",
 	    .note = "That gives up any newer copy on a host that is off; --all "

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "core/base/str.h"
+#include "core/xen/obsload.h"
 
 void
 obs_dom_init(struct obs_dom *d)
@@ -125,6 +126,7 @@ obs_copy(struct obs *to, const struct obs *from)
 	to->t_ns = from->t_ns;
 	to->wall_ms = from->wall_ms;
 	to->host = obs_host_dup(a, &from->host);
+	to->load = obsload_dup(a, from->load);
 	to->ndoms = from->ndoms;
 	to->doms = arena_array(a, from->ndoms, sizeof *to->doms);
 	for (size_t i = 0; i < from->ndoms; i++)

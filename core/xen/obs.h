@@ -147,6 +147,8 @@ struct obs_host {
 	size_t npools;
 };
 
+struct obs_load; /* obsload.h */
+
 struct obs {
 	struct arena mem;   /* everything below lives in it */
 	uint64_t seq;
@@ -155,6 +157,8 @@ struct obs {
 	struct obs_host host;
 	struct obs_dom *doms; /* by domid ascending; dom0 among them */
 	size_t ndoms;
+	/* NULL, except in the one observation that ends a sample's span. */
+	const struct obs_load *load;
 };
 
 /* Sets every number to unknown, every string to NULL, the arena to empty. */

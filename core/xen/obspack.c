@@ -340,6 +340,7 @@ obspack_get(struct obs *to, const struct packed *steady,
 
 	arena_reset(a);
 	to->seq = 0;
+	to->load = NULL;
 	to->t_ns = get(&f);
 	to->wall_ms = get(&f);
 	get_host(&to->host, a, &s, &f);

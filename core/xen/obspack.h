@@ -24,7 +24,7 @@ struct obspack {
 void packed_free(struct packed *k);
 void obspack_free(struct obspack *k);
 
-/* Drops what is in k and keeps the memory. All but seq is packed. */
+/* Drops what is in k and keeps the memory. All but seq and load is packed. */
 void obspack_put(struct obspack *k, const struct obs *o);
 
 /* A copy that has little room to spare. */
