@@ -84,7 +84,7 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 		"Look for a job, or for another busy process in dom0 on %H" },
 	[REMEDY_UNPIN] = { REMEDY_IS_COMMAND, .words = "vcpu-pin %Q all" },
 	[REMEDY_RAISE_WEIGHT] = { REMEDY_IS_MANUAL,
-	    .words = "sched %Q weight=N",
+	    .words = "sched %Q weight=1024",
 	    .note = "Migrate a busy VM away from %H, or raise the weight of %V "
 		    "above the others'" },
 	[REMEDY_FIND_PROCESS] = { REMEDY_IS_MANUAL, .words = "console %Q",
