@@ -658,7 +658,7 @@ full_log_holds_still(void **state)
 static void
 keymap_is_sound(void **state)
 {
-	static const enum context each[] = { CTX_HOME, CTX_DETAIL, CTX_LOG,
+	static const enum context each[] = { CTX_HOME, CTX_DETAIL, CTX_JOBS,
 		CTX_HELP, CTX_MENU, CTX_COLUMNS, CTX_INPUT, CTX_COMMAND,
 		CTX_XENLOG };
 

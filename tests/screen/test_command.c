@@ -124,7 +124,7 @@ commands_come_first(void **state)
 	scene_dom(&s, ALPHA, 62, 62, "tree house");
 	scene_pass(&s, 1, 0xf);
 	run("log");
-	assert_int_equal(view(), VIEW_LOG);
+	assert_int_equal(view(), VIEW_JOBS);
 	run("sort cpu");
 	assert_string_equal(table_columns[s.app.ui.sort].id, "cpu");
 	run("tree house");

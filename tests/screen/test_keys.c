@@ -13,6 +13,7 @@
 
 #include <cmocka.h>
 
+#include "core/jobs/otherjobs.h"
 #include "core/alarms/alarm.h"
 #include "core/base/mem.h"
 #include "core/jobs/jobs.h"
@@ -163,12 +164,15 @@ last(void)
 		return (long)alarms_shown(&f, v) - 1;
 	if (view() == VIEW_STATS)
 		return STATS_DISK;
-	if (view() == VIEW_LOG)
-		return (long)model_log(s.model, 0)->seq - 1;
 	if (view() == VIEW_FORECAST)
 		return 3; /* alpha has four VMs */
-	if (view() == VIEW_JOBS)
-		return (long)jobs_count(jobs) - 1;
+	if (view() == VIEW_JOBS) {
+		struct listview list;
+
+		listview_open(&list, &f);
+		listview_close(&list);
+		return (long)list.n - 1;
+	}
 	if (view() == VIEW_PLAN)
 		return (long)planning_count(&s.app.ui.planning) - 1;
 	return app_home_top(&s.app) ? (long)s.app.rows.n - 1 :
@@ -358,7 +362,6 @@ EXPECT(inverted, s.app.ui.invert != was.ui.invert &&
 EXPECT(trouble_next, is_selected("gamma"))
 EXPECT(trouble_before, is_selected("mail"))
 EXPECT(help_open, view() == VIEW_HELP && s.app.ui.menu == MENU_NONE)
-EXPECT(log_open, view() == VIEW_LOG)
 EXPECT(xenlog_asked, s.app.fx.ask && s.app.fx.ask_what == ASK_DMESG)
 EXPECT(reconnects, s.app.fx.control && s.app.fx.host == GAMMA &&
     s.app.fx.what == CONTROL_RECONNECT)
@@ -638,7 +641,6 @@ static const struct expectation {
 	{ CMD_TROUBLE_NEXT, CTX_HOME, ":mail<Enter>", trouble_next },
 	{ CMD_TROUBLE_PREV, CTX_HOME, ":gamma<Enter>k", trouble_before },
 	{ CMD_HELP, CTX_ANY, "", help_open },
-	{ CMD_LOG, CTX_ANY, "", log_open },
 	{ CMD_XENLOG, CTX_ANY, "", xenlog_asked },
 	{ CMD_RECONNECT, CTX_HOME, ":gamma<Enter>", reconnects },
 	{ CMD_RECONNECT, CTX_DETAIL, "<Esc>:gamma<Enter><Enter>", reconnects },
@@ -671,6 +673,10 @@ static const struct expectation {
 	{ CMD_ROWS_SORT_NEXT, CTX_ANY, "", rows_sorted },
 	{ CMD_ROWS_SORT_PREV, CTX_ANY, ".", rows_unsorted },
 	{ CMD_ROWS_INVERT, CTX_ANY, "", rows_inverted },
+	{ CMD_ROWS_FOLD, CTX_JOBS, "/routine<Enter><Esc>]", row_folded },
+	{ CMD_ROWS_UNFOLD, CTX_JOBS, "/routine<Enter><Esc>", row_unfolded },
+	{ CMD_ROWS_FOLD_ALL, CTX_JOBS, "/routine<Enter><Esc>]", row_folded },
+	{ CMD_ROWS_UNFOLD_ALL, CTX_JOBS, "/routine<Enter><Esc>", row_unfolded },
 	{ CMD_ROWS_FOLD, CTX_ANY, "/beta failed<Enter><Esc>", row_folded },
 	{ CMD_ROWS_UNFOLD, CTX_ANY, "/beta failed<Enter><Esc>[", row_unfolded },
 	{ CMD_ROWS_FOLD_ALL, CTX_ANY, "/beta failed<Enter><Esc>", row_folded },
@@ -698,7 +704,6 @@ static const struct {
 } places[] = {
 	{ CTX_HOME, "" },
 	{ CTX_DETAIL, "<Enter>jj" },
-	{ CTX_LOG, "Ljj" },
 	{ CTX_HELP, "?jj" },
 	{ CTX_MENU, "sgjj" },
 	{ CTX_COLUMNS, "Cgjj" },
@@ -781,6 +786,19 @@ go_to(enum context ctx, const char *first)
 	assert_int_equal(ui_context(&s.app.ui), ctx);
 }
 
+static const struct otherjobs *
+a_routine_job(void)
+{
+	static char title[] = "replicate";
+	static struct job_step step = { .plan.req.flags = REQUEST_FOR_ROUND };
+	static struct job job = { OTHERJOBS_ID, title, title, .state = JOB_DONE,
+		.steps = &step, .nsteps = 1 };
+	static struct job *v[] = { &job };
+	static const struct otherjobs others = { v, .n = 1 };
+
+	return &others;
+}
+
 static int failures;
 
 static void
@@ -798,8 +816,10 @@ try(const struct binding *b, uint32_t key, enum context ctx)
 	}
 	teardown(NULL);
 	setup(NULL);
-	if (b->cmd >= CMD_ROWS_FOLD && b->cmd <= CMD_ROWS_UNFOLD_ALL)
+	if (b->cmd >= CMD_ROWS_FOLD && b->cmd <= CMD_ROWS_UNFOLD_ALL) {
 		scene_fail(&s); /* alarms fold into an incident */
+		s.app.others = a_routine_job();
+	}
 	go_to(ctx, e->first);
 	remember();
 	scene_keys(&s, (const uint32_t[]){ key, 0 });
@@ -838,7 +858,8 @@ every_command_has_a_key(void **state)
 {
 	(void)state;
 	for (int cmd = CMD_NONE + 1; cmd < CMD_COUNT; cmd++) {
-		bool found = false;
+		bool found = cmd >= CMD_TAB && cmd <= CMD_TAB_LAST &&
+		    tabs[cmd - CMD_TAB].title == NULL;
 
 		for (size_t i = 0; i < keymap_ndefaults; i++)
 			found |= keymap_defaults[i].cmd == (enum command)cmd;

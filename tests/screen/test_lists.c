@@ -229,7 +229,7 @@ hidden_rows_are_not_acted_on(void **state)
 static void
 every_view_takes_a_search(void **state)
 {
-	static const char *const ways[] = { "2", "3", "4", "5", "6", "7", "8",
+	static const char *const ways[] = { "2", "3", "4", "5", "7", "8",
 		"1<Enter>", "4<Enter>", "1jM", "1:list<Enter>" };
 
 	(void)state;
@@ -298,11 +298,11 @@ log_and_jobs_reach_into_the_past(void **state)
 	s.app.earlier = &e;
 	scene_press(&s, "4");
 	SHOWS("back mail up");
-	scene_press(&s, "<Enter>");
+	scene_press(&s, "/back<Enter><Enter>");
 	SHOWS("anna");
-	scene_press(&s, "6/mail<Enter>");
+	scene_press(&s, "4/mail<Enter>");
 	assert_non_null(text = strstr(look(), "mail is slow"));
-	assert_non_null(text = strstr(text, "back mail up, by anna: done"));
+	assert_non_null(text = strstr(text, "back mail up"));
 	assert_non_null(strstr(text, "mail is full"));
 
 	e.jobs.n = 0;
@@ -311,6 +311,43 @@ log_and_jobs_reach_into_the_past(void **state)
 	scene_press(&s, "4");
 	SHOWS("disk I/O error");
 	s.app.earlier = NULL;
+}
+
+/* Of guard's three rounds, one has failed. */
+static void
+routine_jobs_are_folded(void **state)
+{
+	char names[][8] = { "web1", "mail", "ns1" }, title[] = "a round";
+	struct job_step steps[3];
+	struct job jobs[3], *v[3];
+	const struct otherjobs others = { v, .n = 3 };
+
+	(void)state;
+	for (size_t i = 0; i < 3; i++) {
+		steps[i] =
+		    (struct job_step){ .plan.req = { .op = REQ_PAUSE,
+					   .name = names[i],
+					   .flags = REQUEST_FOR_ROUND } };
+		jobs[i] = (struct job){ OTHERJOBS_ID + i, names[i], title,
+			.state = i == 2 ? JOB_FAILED : JOB_DONE,
+			.made_ms = s.wall_ms, .ended_ms = s.wall_ms + 9000,
+			.steps = &steps[i], .nsteps = 1 };
+		v[i] = &jobs[i];
+	}
+	s.app.others = &others;
+	scene_find(&s, ALPHA, "web1")->flags = DOM_PAUSED;
+	scene_find(&s, BETA, "win2022")->flags = DOM_PAUSED;
+	scene_pass(&s, 1, 0xf);
+	scene_press(&s, "4");
+	SHOWS("routine replication rounds: 2 done");
+	SHOWS("ns1      failed");
+	SHOWS("win2022: paused");
+	SHOWS_NOT("mail     done");
+	SHOWS_NOT("web1: paused");
+	scene_press(&s, "/routine<Enter><Esc><Enter>");
+	SHOWS("mail     done");
+	SHOWS("web1: paused");
+	s.app.others = NULL;
 }
 
 int
@@ -327,6 +364,7 @@ main(void)
 		SCENE_TEST(every_view_takes_a_search, &s),
 		SCENE_TEST(search_scrolls_a_text, &s),
 		SCENE_TEST(log_and_jobs_reach_into_the_past, &s),
+		SCENE_TEST(routine_jobs_are_folded, &s),
 	};
 	int failed = cmocka_run_group_tests(tests, NULL, NULL);
 

@@ -347,7 +347,7 @@ panes_open_their_views(void **state)
 	assert_int_equal(view(), VIEW_DETAIL);
 	scene_press(&s, "<Esc>");
 	click("delta: found 1 VM");
-	assert_int_equal(view(), VIEW_LOG);
+	assert_int_equal(view(), VIEW_JOBS);
 }
 
 static void

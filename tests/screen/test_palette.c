@@ -130,7 +130,7 @@ words_combine(void **state)
 		{ "migration", "Migrate a VM live" },
 		{ "cloning", "Clone a VM" },
 		{ "upload iso", "Add an ISO" },
-		{ "tasks", "Go to Jobs" },
+		{ "tasks", "Go to Jobs and events" },
 		{ "alerts", "List the alarms" },
 		{ "quick backup", "Back up now" },
 	};
@@ -206,7 +206,7 @@ rows_screens_and_settings_are_found(void **state)
 	open_on("web1");
 	scene_press(&s, "logs");
 	assert_string_equal(palette_hit(&s.app.ui.palette, 1)->title,
-	    "Go to the Log");
+	    "Go to Jobs and events");
 }
 
 static void

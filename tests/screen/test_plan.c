@@ -81,7 +81,7 @@ what_is_under_way_is_not_begun_again(void **state)
 	assert_false(scene_shows(&s, "is down with 3 VMs"));
 	scene_press(&s, ":plan down beta<Enter>");
 	assert_false(scene_shows(&s, "Plan: fail over beta"));
-	assert_true(scene_shows(&s, "J shows what is already in progress: fail "
+	assert_true(scene_shows(&s, "Tab 4 shows what is already in progress: fail "
 	    "over beta"));
 	scene_press(&s, ":plan evacuate beta<Enter>");
 	assert_true(scene_shows(&s, "Plan: evacuate beta"));
@@ -118,7 +118,7 @@ nor_what_names_no_host(void **state)
 	begin_job("balance", "even prod out");
 	scene_press(&s, ":plan balance<Enter>");
 	assert_false(scene_shows(&s, "Plan: balance"));
-	assert_true(scene_shows(&s, "J shows what is already in progress: even "
+	assert_true(scene_shows(&s, "Tab 4 shows what is already in progress: even "
 	    "prod out"));
 	scene_press(&s, ":plan balance --cluster lab<Enter>");
 	assert_true(scene_shows(&s, "Plan: balance"));
@@ -174,7 +174,7 @@ return_waits_for_the_end_of_evacuation(void **state)
 	id = jobs_add(s.jobs, s.app.fx.plan, "anna", s.now, s.wall_ms);
 	scene_press(&s, "<Esc><Home>:maintenance alpha off<Enter>");
 	assert_false(scene_shows(&s, "Plan: fail back alpha"));
-	assert_true(scene_shows(&s, "Cancel this first (x in J): evacuate "
+	assert_true(scene_shows(&s, "Cancel this first (x on tab 4): evacuate "
 	    "alpha"));
 	jobs_cancel(s.jobs, id);
 	scene_press(&s, ":maintenance alpha off<Enter>");

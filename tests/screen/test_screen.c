@@ -695,7 +695,7 @@ static const struct shot shots[] = {
 	{ .name = "job", .make = jobs, .keys = "Jjj<Enter>" },
 	{ .name = "jobs-wait", .make = job_waits, .keys = "J" },
 	{ .name = "job-waits", .make = job_waits, .keys = "J<Enter>" },
-	{ .name = "job-failed", .make = jobs, .keys = "JG<Enter>" },
+	{ .name = "job-failed", .make = jobs, .keys = "Jjjjjj<Enter>" },
 	{ .name = "job-vm-detail", .make = jobs,
 	    .keys = ":web1<Enter><Enter>" },
 	{ .name = "leave", .make = jobs, .keys = "Q", .sizes = "40x10" },

@@ -32,7 +32,7 @@ no_key_finds_a_vm_behind_a_mistyped_filter(void **state)
 		/* The others leave the filter, or show all VMs anyway. */
 		if ((b->contexts & CTX_HOME) == 0 || b->cmd == CMD_BACK ||
 		    (b->cmd >= CMD_TAB && b->cmd <= CMD_TAB_LAST) ||
-		    b->cmd == CMD_PROTECTION || b->cmd == CMD_LOG)
+		    b->cmd == CMD_PROTECTION || b->cmd == CMD_JOBS)
 			continue;
 		scene_teardown(state);
 		scene_setup(state);

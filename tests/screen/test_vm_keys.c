@@ -138,11 +138,9 @@ every_tab_with_its_row_has_them(void **state)
 	notice_follow(s.model);
 	scene_pass(&s, 2, 0xf);
 	for (size_t i = 1; i < TABS; i++) {
-		char key[2] = {
-			(char)keymap_named(&s.app.keys, tabs[i].binding)->key[0]
-		};
+		char key[2] = { (char)('1' + i) };
 
-		with_rows += compare_keys(key) > 0;
+		with_rows += tabs[i].title != NULL && compare_keys(key) > 0;
 	}
 	assert_true(with_rows >= 3);
 	assert_true(compare_keys(":alpha<Enter>Pf") >= 10);

@@ -29,8 +29,8 @@ keys F6
 wait_for 'Sort by'
 keys Escape
 wait_gone 'Sort by'
-keys Escape 6 # a digit is a tab, even after a spare Esc
-wait_for 'TIME +EVENT'
+keys Escape 4 # a digit is a tab, even after a spare Esc
+wait_for 'TIME .*WHAT'
 keys 1
 keys / d n s
 wait_for '^/dns'
@@ -41,7 +41,7 @@ wait_for 'filter: dns'
 keys Escape
 wait_for 'web1 '
 keys L
-wait_for 'TIME +EVENT'
+wait_for 'TIME .*WHAT'
 keys q
 
 # --- Every size.

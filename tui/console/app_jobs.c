@@ -23,6 +23,7 @@ void
 cmd_jobs(struct app *a)
 {
 	app_push(a, VIEW_JOBS, a->ui.sel);
+	app_layer(a)->list.fold = FOLD_ALL;
 }
 
 void
@@ -33,6 +34,8 @@ cmd_job_open(struct app *a)
 	if (job != NULL)
 		app_push(a, VIEW_JOB, (struct row_id){ .kind = ROW_CLUSTER,
 		    .id = (uint32_t)job->id, .host = MODEL_NONE });
+	else
+		app_rows_toggle(a);
 }
 
 /* Only the process that runs a job can change it. */

@@ -175,12 +175,6 @@ cmd_alarms(struct app *a)
 }
 
 static void
-cmd_log(struct app *a)
-{
-	app_push(a, VIEW_LOG, a->ui.sel);
-}
-
-static void
 cmd_reconnect(struct app *a)
 {
 	uint32_t host = host_meant(a);
@@ -351,7 +345,6 @@ static void (*const commands[CMD_COUNT])(struct app *a) = {
 	[CMD_ROWS_UNFOLD] = cmd_rows_unfold,
 	[CMD_ROWS_FOLD_ALL] = cmd_rows_fold_all,
 	[CMD_ROWS_UNFOLD_ALL] = cmd_rows_unfold_all,
-	[CMD_LOG] = cmd_log,
 	[CMD_RECONNECT] = cmd_reconnect,
 	[CMD_XENLOG] = cmd_xenlog,
 	[CMD_FAULTS] = cmd_faults,

@@ -117,7 +117,7 @@ click_home(struct app *a, const struct layout *l, struct mouse m, bool again)
 	else if (rect_has(l->details, m.x, m.y) || rect_has(l->graphs, m.x, m.y))
 		act(a, "open");
 	else if (rect_has(l->events, m.x, m.y))
-		act(a, "log");
+		act(a, "jobs");
 }
 
 /* --- What is in front of it ------------------------------------------------------ */

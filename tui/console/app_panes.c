@@ -30,5 +30,5 @@ cmd_events_pane(struct app *a)
 	turn(a, &a->ui.events_pane, l.events.h > 0);
 	if (l.events.h == 0 && !layout_events_fit(a->h))
 		app_say(a, STYLE_WARN, "The events need a screen of %d lines; "
-		    "L shows them all.", LAYOUT_EVENTS_H);
+		    "tab 4 shows them all.", LAYOUT_EVENTS_H);
 }

@@ -123,12 +123,12 @@ is_under_way(struct app *a, const struct goal *g, uint32_t cluster)
 
 	if (a->ui.supposed.n > 0 || g->kind == REORG_PLACE)
 		return false;
-	keymap_first(jobs, &a->keys, "jobs");
+	keymap_first(jobs, &a->keys, "tab-jobs");
 	if ((job = goal_job(a->jobs, g, cluster)) != NULL)
-		app_say(a, STYLE_WARN, "%s shows what is already in progress: "
+		app_say(a, STYLE_WARN, "Tab %s shows what is already in progress: "
 		    "%.200s.", jobs, job->title);
 	else if ((job = contrary(a, g, cluster)) != NULL)
-		app_say(a, STYLE_WARN, "Cancel this first (%s in %s): %.200s.",
+		app_say(a, STYLE_WARN, "Cancel this first (%s on tab %s): %.200s.",
 		    keymap_first(cancel, &a->keys, "cancel-job"),
 		    jobs, job->title);
 	return job != NULL;

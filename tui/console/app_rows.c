@@ -38,7 +38,9 @@ select_line(struct app *a, const struct shown *s, size_t at)
 	state->at = row != NULL ? at : 0;
 	state->top = s->layout.top < at ? s->layout.top : state->at;
 	state->sel = row != NULL ? row->id : 0;
-	if (at == 0 && v->view->follows_newest)
+	if (at == 0 && state->search[0] == '\0' &&
+	    v->view->follows_newest != NULL &&
+	    v->view->follows_newest(state->sel))
 		state->sel = 0;
 	if (v->view->rows == NULL)
 		a->ui.list.row =

@@ -61,7 +61,7 @@ act(struct app *a, struct verb_act_args *w)
 	take_argument(a, w);
 	if (w->timeout_ms > 0 && !w->hard) {
 		app_say(a, STYLE_WARN, "--timeout is for the shell: the "
-		    "console does not wait, and J shows the progress.");
+		    "console does not wait, and tab 4 shows the progress.");
 	} else if (verb_act_order(&o, w, a->model, &notes, &err) != 0) {
 		command_say(a, &err);
 	} else {

@@ -42,7 +42,7 @@ struct console {
 	struct lasthour lasthour;
 	struct folding folding;
 	struct earlier earlier;
-	bool shows_jobs, shows_log; /* so it has been asked for */
+	bool shows_jobs; /* so it has been asked for */
 	uint64_t shown_earlier;
 	struct poolread poolread;
 	struct admitting admitting;

@@ -104,8 +104,8 @@ begin(struct console *c, const struct plan *p)
 	if ((ui_context(&c->app.ui) & (CTX_JOBS | CTX_JOB)) != 0)
 		app_say(&c->app, STYLE_STATUS, "%s: started.", p->title);
 	else
-		app_say(&c->app, STYLE_STATUS, "%s: started; %s shows the progress.",
-		    p->title, keymap_first(key, &c->app.keys, "jobs"));
+		app_say(&c->app, STYLE_STATUS, "%s: started; tab %s shows the progress.",
+		    p->title, keymap_first(key, &c->app.keys, "tab-jobs"));
 }
 
 static void
@@ -223,20 +223,18 @@ shows_jobs(const struct app *a)
 	    jobs_open_plan(&f) != NULL;
 }
 
-/* Each time that the jobs or the log are opened, and only then. */
+/* Each time that the jobs are opened, and only then. */
 static void
 read_earlier(struct console *c)
 {
 	enum view_id view = app_layer(&c->app)->view;
-	bool log = view == VIEW_LOG;
-	bool jobs = log || view == VIEW_JOBS || (view == VIEW_JOB && c->shows_jobs);
+	bool jobs = view == VIEW_JOBS || (view == VIEW_JOB && c->shows_jobs);
 
-	if (jobs && !c->shows_jobs)
+	if (jobs && !c->shows_jobs) {
 		earlier_ask_jobs(&c->earlier, c->o->work);
-	if (log && !c->shows_log)
 		earlier_ask_alarms(&c->earlier, c->o->wiring);
+	}
 	c->shows_jobs = jobs;
-	c->shows_log = log;
 	if (c->shown_earlier == c->earlier.changes)
 		return;
 	c->shown_earlier = c->earlier.changes;

@@ -135,7 +135,7 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 	case GUIDE_FAREWELL:
 		snprintf(out, size, "Done. %s",
 		    fates_first(a->alarms) != NULL ?
-			"Press a for the alarms, and a again to acknowledge." :
+			"Press 5 for the alarms, then a to acknowledge." :
 			"Press 1 for the VMs, and x for all actions on one.");
 		break;
 	case GUIDE_NONE: out[0] = '\0'; break;

@@ -183,8 +183,8 @@ travel_do(struct travel *t, struct mono now, int64_t wall_ms)
 	struct mono ignored = MONO_NEVER;
 
 	if (t->player == NULL && !is_about_past(w)) {
-		app_say(t->app, STYLE_STATUS, "Showing live data. Press ( to "
-		    "step back in time, or Z to freeze the screen.");
+		app_say(t->app, STYLE_STATUS, "Showing live data. Press Z to "
+		    "freeze the screen, and then step back in time.");
 		return;
 	}
 	if (t->player == NULL) {

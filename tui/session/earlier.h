@@ -7,7 +7,7 @@
 #include "tui/session/work.h"
 
 /* What happened before the console was opened: the journal's jobs, and the
- * alarms that guard has recorded. The tabs Jobs and Log show it. */
+ * alarms that guard has recorded. The tab Jobs shows it. */
 
 struct earlier {
 	int64_t opened_ms; /* when the console was */

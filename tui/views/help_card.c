@@ -45,26 +45,27 @@ enum { GROUPS = sizeof groups / sizeof groups[0] };
 
 /* False if it has no key there. */
 static bool
-name_key(char name[16], const struct keymap *keys, const char *binding,
+name_key(char name[16], const struct frame *f, const char *binding,
     enum context ctx)
 {
-	const struct binding *b = keymap_named(keys, binding);
+	const struct binding *b = keymap_named(f->keys, binding);
 
 	input_key_name(name, keymap_shown(b));
-	return (b->contexts & (unsigned)ctx) != 0 && b->key[0] != 0;
+	return (b->contexts & (unsigned)ctx) != 0 && b->key[0] != 0 &&
+	    (!keymap_is_of_past(b) || f->ui->time.mode != TIME_NOW);
 }
 
 /* Returns its lines. */
 static int
 put_group(struct doc *d, int x, int w, const struct group *g,
-    const struct keymap *keys, enum context ctx)
+    const struct frame *f, enum context ctx)
 {
 	int n = 0;
 
 	for (int i = 0; i < GROUP_KEYS && g->keys[i].binding != NULL; i++) {
 		char name[16];
 
-		if (!name_key(name, keys, g->keys[i].binding, ctx))
+		if (!name_key(name, f, g->keys[i].binding, ctx))
 			continue;
 		n++;
 		canvas_text(&d->c, x + 1, d->y + n, KEY_W, STYLE_LABEL, name);
@@ -79,7 +80,7 @@ put_group(struct doc *d, int x, int w, const struct group *g,
 
 /* For a screen reader, a group is a sentence. */
 static void
-speak_group(struct doc *d, const struct group *g, const struct keymap *keys,
+speak_group(struct doc *d, const struct group *g, const struct frame *f,
     enum context ctx)
 {
 	struct buf text = BUF_INIT(1000);
@@ -87,7 +88,7 @@ speak_group(struct doc *d, const struct group *g, const struct keymap *keys,
 	for (int i = 0; i < GROUP_KEYS && g->keys[i].binding != NULL; i++) {
 		char name[16];
 
-		if (!name_key(name, keys, g->keys[i].binding, ctx))
+		if (!name_key(name, f, g->keys[i].binding, ctx))
 			continue;
 		if (text.len == 0)
 			buf_printf(&text, "%s:", g->title);
@@ -98,20 +99,20 @@ speak_group(struct doc *d, const struct group *g, const struct keymap *keys,
 }
 
 void
-help_card(struct doc *d, const struct keymap *keys, enum context ctx)
+help_card(struct doc *d, const struct frame *f, enum context ctx)
 {
 	int across = d->c.w >= 3 * LEAST_W ? 3 : 2;
 	int w = d->c.w / across < MOST_W ? d->c.w / across : MOST_W;
 
 	for (int i = 0; d->spoken && i < GROUPS; i++)
-		speak_group(d, &groups[i], keys, ctx);
+		speak_group(d, &groups[i], f, ctx);
 	for (int i = 0; !d->spoken && i < GROUPS;) {
 		int most = 0;
 
 		doc_need(d, GROUP_KEYS + 1);
 		for (int column = 0; column < across && i < GROUPS; i++) {
 			int lines =
-			    put_group(d, column * w, w, &groups[i], keys, ctx);
+			    put_group(d, column * w, w, &groups[i], f, ctx);
 
 			column += lines > 0;
 			most = lines > most ? lines : most;

@@ -2,9 +2,10 @@
 #define TUI_HELP_CARD_H
 
 #include "tui/views/keymap.h"
+#include "tui/views/ui.h"
 #include "tui/widgets/doc.h"
 
 /* The everyday keys of home or the details, on one screen of 80x24. */
-void help_card(struct doc *d, const struct keymap *keys, enum context ctx);
+void help_card(struct doc *d, const struct frame *f, enum context ctx);
 
 #endif

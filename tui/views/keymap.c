@@ -15,7 +15,6 @@ const struct keymap_context keymap_contexts[] = {
 	{ CTX_HOME, "The home screen" },
 	{ CTX_DETAIL, "Details" },
 	{ CTX_STATS, "Graphs of the past" },
-	{ CTX_LOG, "The log" },
 	{ CTX_ALARMS, "Alarms" },
 	{ CTX_XENLOG, "Xen's log" },
 	{ CTX_HELP, "This help" },
@@ -29,7 +28,7 @@ const struct keymap_context keymap_contexts[] = {
 	{ CTX_PLAN, "A plan" },
 	{ CTX_FORECAST, "The forecast" },
 	{ CTX_WALL, "The wall screen" },
-	{ CTX_JOBS, "Jobs" },
+	{ CTX_JOBS, "Jobs and events" },
 	{ CTX_JOB, "A job" },
 	{ CTX_INPUT, "Typing a filter" },
 	{ CTX_COMMAND, "Typing a command" },
@@ -58,7 +57,7 @@ const struct binding keymap_defaults[] = {
 	    "page-down", "one page down", NULL, false },
 	{ { KEYC_PGDN }, CMD_PAGE_DOWN, CTX_INPUT | CTX_ACT_LINE,
 	    "filter-page-down", NULL, NULL, false },
-	{ { ' ' }, CMD_PAGE_DOWN, CTX_TEXT, "page", NULL, NULL, false },
+	{ { ' ' }, CMD_PAGE_DOWN, CTX_TEXT | CTX_JOBS, "page", NULL, NULL, false },
 	{ { KEYC_HOME, 'g' }, CMD_FIRST, CTX_VIEW | CTX_BOX, "first",
 	    "to the first line", NULL, false },
 	{ { KEYC_END, 'G' }, CMD_LAST, CTX_VIEW | CTX_BOX, "last",
@@ -83,8 +82,6 @@ const struct binding keymap_defaults[] = {
 	    "the tab Jobs", NULL, false },
 	{ { '5' }, CMD_TAB + 4, CTX_VIEW, "tab-alarms",
 	    "the tab Alarms", NULL, false },
-	{ { '6' }, CMD_TAB + 5, CTX_VIEW, "tab-log",
-	    "the tab Log", NULL, false },
 	{ { '7' }, CMD_TAB + 6, CTX_VIEW, "tab-protection",
 	    "the tab Protection", NULL, false },
 	{ { '8' }, CMD_TAB + 7, CTX_VIEW, "tab-settings",
@@ -93,7 +90,7 @@ const struct binding keymap_defaults[] = {
 	    "the tab Rules", NULL, false },
 
 	{ { KEYC_F(1), '?' }, CMD_HELP,
-	    CTX_HOME | CTX_DETAIL | CTX_LOG | CTX_OUTPUT | CTX_LIST |
+	    CTX_HOME | CTX_DETAIL | CTX_OUTPUT | CTX_LIST |
 	    CTX_XENLOG | CTX_JOB | CTX_ACT |
 	    CTX_MENU, "help",
 	    "this help", "Help", false },
@@ -201,10 +198,9 @@ const struct binding keymap_defaults[] = {
 	    "show or hide the details beside or below the list", NULL, false },
 	{ { CTRL('E') }, CMD_EVENTS_PANE, CTX_HOME, "events-pane",
 	    "show or hide the last events below it", NULL, false },
-	{ { KEYC_F(7), 'L' }, CMD_LOG, CTX_HOME | CTX_DETAIL | CTX_HELP |
-	    CTX_OUTPUT | CTX_ALARMS, "log",
-	    "event log, newest first", NULL, false },
-	{ { 'a' }, CMD_ALARMS, CTX_HOME | CTX_DETAIL | CTX_LOG, "alarms",
+	{ { KEYC_F(7), 'L' }, CMD_JOBS, CTX_HOME | CTX_DETAIL | CTX_HELP |
+	    CTX_OUTPUT | CTX_ALARMS, "log", NULL, NULL, false },
+	{ { 'a' }, CMD_ALARMS, CTX_HOME | CTX_DETAIL, "alarms",
 	    "alarms; acknowledge, silence, history", NULL,
 	    false },
 	{ { KEYC_ENTER }, CMD_ALARM_OPEN, CTX_ALARMS, "alarm-details",
@@ -250,7 +246,7 @@ const struct binding keymap_defaults[] = {
 	    "back it up now", NULL, false },
 	{ { 'x' }, CMD_VM_ACTIONS,
 	    CTX_HOME | CTX_DETAIL | CTX_OUTPUT | CTX_FORECAST | CTX_ALARMS |
-	    CTX_LOG | CTX_STATS, "actions",
+	    CTX_STATS, "actions",
 	    "the palette: the row's actions; typing searches all", NULL,
 	    false },
 	{ { 'A' }, CMD_CREATE, CTX_HOME, "new-vm", "create a VM", "Create",
@@ -321,8 +317,8 @@ const struct binding keymap_defaults[] = {
 	    "move this step earlier, if possible", "Earlier", false },
 	{ { '+', '=' }, CMD_PLAN_LATER, CTX_PLAN, "step-later",
 	    "move this step later", NULL, false },
-	{ { 'J' }, CMD_JOBS, CTX_HOME | CTX_DETAIL | CTX_LOG | CTX_ALARMS,
-	    "jobs", "current and past jobs",
+	{ { 'J' }, CMD_JOBS, CTX_HOME | CTX_DETAIL | CTX_ALARMS,
+	    "jobs", "jobs and events, the newest first",
 	    NULL, false },
 	{ { 'T' }, CMD_HISTORY, CTX_HOME | CTX_DETAIL | CTX_JOBS | CTX_JOB,
 	    "history", "its history: action, operator and result",
@@ -362,13 +358,13 @@ const struct binding keymap_defaults[] = {
 	    "sort by the previous column", NULL, false },
 	{ { 'I' }, CMD_ROWS_INVERT, CTX_ROWS, "list-invert",
 	    "reverse the order", NULL, false },
-	{ { KEYC_LEFT, '-' }, CMD_ROWS_FOLD, CTX_ALARMS, "list-fold",
+	{ { KEYC_LEFT, '-' }, CMD_ROWS_FOLD, CTX_ALARMS | CTX_JOBS, "list-fold",
 	    "hide the rows inside this one", NULL, false },
-	{ { KEYC_RIGHT, '=' }, CMD_ROWS_UNFOLD, CTX_ALARMS, "list-unfold",
+	{ { KEYC_RIGHT, '=' }, CMD_ROWS_UNFOLD, CTX_ALARMS | CTX_JOBS, "list-unfold",
 	    "show them", NULL, false },
-	{ { '[' }, CMD_ROWS_FOLD_ALL, CTX_ALARMS, "list-fold-all",
+	{ { '[' }, CMD_ROWS_FOLD_ALL, CTX_ALARMS | CTX_JOBS, "list-fold-all",
 	    "fold all rows", NULL, false },
-	{ { ']' }, CMD_ROWS_UNFOLD_ALL, CTX_ALARMS, "list-unfold-all",
+	{ { ']' }, CMD_ROWS_UNFOLD_ALL, CTX_ALARMS | CTX_JOBS, "list-unfold-all",
 	    "unfold all rows", NULL, false },
 	{ { 'M' }, CMD_XENLOG, CTX_HOME | CTX_DETAIL, "xen-log",
 	    "Xen's own log on that host, as xl dmesg shows it", NULL, false },
@@ -377,7 +373,7 @@ const struct binding keymap_defaults[] = {
 	{ { KEYC_F(8), 'r' }, CMD_RECONNECT, CTX_HOME | CTX_DETAIL,
 	    "reconnect", "reconnect to the host now", NULL, false },
 	{ { 'Z' }, CMD_PAUSE, CTX_VIEW, "pause",
-	    "freeze or resume the display", NULL, false },
+	    "freeze the display to step back in time, or resume", NULL, false },
 	{ { '(' }, CMD_STEP_BACK, CTX_VIEW, "step-back",
 	    "one step back in time", NULL, false },
 	{ { ')' }, CMD_STEP_ON, CTX_VIEW, "step",
@@ -424,8 +420,8 @@ const struct binding keymap_defaults[] = {
 
 	{ { 'y' }, CMD_COPY, CTX_HOME, "copy",
 	    "copy the name of the row, or of all marked VMs", NULL, false },
-	{ { 'y' }, CMD_COPY, CTX_TEXT, "copy-text", "copy this text", NULL,
-	    false },
+	{ { 'y' }, CMD_COPY, CTX_TEXT | CTX_JOBS, "copy-text",
+	    "copy this text", NULL, false },
 	{ { 'Y' }, CMD_COPY_MENU, CTX_HOME, "copy-menu",
 	    "copy its UUID, IP address, address for ssh or all of the row",
 	    NULL, false },
@@ -506,6 +502,8 @@ keymap_named(const struct keymap *m, const char *name)
 		name = "confirm-down";
 	else if (strcmp(name, "plan-anew") == 0)
 		name = "replan";
+	else if (strcmp(name, "tab-log") == 0)
+		name = "log";
 	for (size_t i = 0; i < m->n; i++)
 		if (m->v[i].name[0] == name[0] && strcmp(m->v[i].name, name) == 0)
 			return &m->v[i];

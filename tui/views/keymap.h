@@ -34,7 +34,7 @@ enum command {
 	CMD_MARK, CMD_MARK_INVERT, CMD_UNMARK_ALL,
 	CMD_TREE, CMD_SORT_MENU, CMD_SORT_PREV, CMD_SORT_NEXT, CMD_INVERT,
 	CMD_TROUBLE_NEXT, CMD_TROUBLE_PREV,
-	CMD_HELP, CMD_LOG, CMD_XENLOG, CMD_RECONNECT, CMD_FAULTS,
+	CMD_HELP, CMD_XENLOG, CMD_RECONNECT, CMD_FAULTS,
 	CMD_COPY, CMD_COPY_MENU,
 	CMD_PAUSE, CMD_NOW, CMD_STEP_BACK, CMD_STEP_ON, CMD_EVENT_BACK,
 	CMD_EVENT_ON, CMD_SLOWER, CMD_FASTER, CMD_GOTO,
@@ -71,7 +71,7 @@ enum command {
 enum context {
 	CTX_HOME = 1 << 0,
 	CTX_DETAIL = 1 << 1,
-	CTX_LOG = 1 << 2,
+	CTX_JOBS = 1 << 2,
 	CTX_HELP = 1 << 3,
 	CTX_MENU = 1 << 4,
 	CTX_INPUT = 1 << 5, /* a filter is being typed */
@@ -84,19 +84,18 @@ enum context {
 	CTX_VMCONSOLE_IDLE = 1 << 12, /* its console is not open now */
 	CTX_ACT = 1 << 13,  /* an action's plan is looked at */
 	CTX_ACT_LINE = 1 << 14, /* a word of an action's is typed */
-	CTX_JOBS = 1 << 15,
+	CTX_WALL = 1 << 15,
 	CTX_JOB = 1 << 16,
 	CTX_PLAN = 1 << 17, /* a reorganisation is looked at */
 	CTX_STATS = 1 << 18, /* graphs of the past */
 	CTX_FORECAST = 1 << 19,
-	CTX_WALL = 1 << 20,
-	CTX_END = 1 << 21,
+	CTX_END = 1 << 20,
 
-	CTX_TEXT = CTX_DETAIL | CTX_LOG | CTX_HELP | CTX_OUTPUT | CTX_XENLOG |
+	CTX_TEXT = CTX_DETAIL | CTX_HELP | CTX_OUTPUT | CTX_XENLOG |
 	    CTX_JOB,
 	CTX_LIST = CTX_ALARMS | CTX_JOBS | CTX_PLAN | CTX_STATS | CTX_FORECAST,
 	/* See listview.h. */
-	CTX_ROWS = CTX_ALARMS | CTX_JOBS | CTX_LOG | CTX_FORECAST,
+	CTX_ROWS = CTX_ALARMS | CTX_JOBS | CTX_FORECAST,
 	CTX_PAGES = CTX_DETAIL | CTX_OUTPUT | CTX_XENLOG | CTX_JOB,
 	CTX_VIEW = CTX_HOME | CTX_TEXT | CTX_LIST,
 	CTX_LINE = CTX_INPUT | CTX_COMMAND | CTX_ACT_LINE,
@@ -150,6 +149,13 @@ keymap_is_of_rows(const struct binding *b)
 {
 	return b != NULL && b->cmd >= CMD_ROWS_SORT_NEXT &&
 	    b->cmd <= CMD_ROWS_UNFOLD_ALL;
+}
+
+/* Whether it moves through the past. It is shown only while the past is. */
+static inline bool
+keymap_is_of_past(const struct binding *b)
+{
+	return b->cmd >= CMD_NOW && b->cmd <= CMD_GOTO;
 }
 
 /* Whether it does something with the selected VM, on any screen that has one. */

@@ -273,6 +273,8 @@ applies(const struct frame *f, enum command cmd)
 	if (cmd == CMD_JOB_CANCEL || cmd == CMD_JOB_PAUSE ||
 	    cmd == CMD_JOB_GO_ON)
 		return can_steer_job(f);
+	if (cmd == CMD_JOB_OPEN)
+		return jobs_shown(f, listview_selected_id(f)) != NULL;
 	if (cmd == CMD_EDIT_OLDER)
 		return !f->ui->palette.is_open || f->ui->palette.prefers_typed;
 	if (cmd == CMD_CREATE)
@@ -326,6 +328,8 @@ offers_collect(struct offers *o, const struct frame *f)
 		    ctx == CTX_HOME ? f->ui->sel : top_layer(f)->about);
 	if (ctx == CTX_OUTPUT && top_layer(f)->view == VIEW_LIST)
 		add_list(o, f);
+	if (ctx == CTX_JOBS && !applies(f, CMD_JOB_OPEN))
+		add_fold(o, f);
 	if (ctx == CTX_FORECAST)
 		add_forecast(o, f);
 	for (const struct binding *b = f->keys->v; b < f->keys->v + f->keys->n;

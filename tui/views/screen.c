@@ -28,7 +28,6 @@ static const struct view view_wall = {
 const struct view *const views[VIEW_COUNT] = {
 	[VIEW_HOME] = &view_home,
 	[VIEW_DETAIL] = &view_detail,
-	[VIEW_LOG] = &view_log,
 	[VIEW_XENLOG] = &view_xenlog,
 	[VIEW_VMCONSOLE] = &view_vmconsole,
 	[VIEW_HELP] = &view_help,

@@ -153,7 +153,7 @@ next_step(char out[SENTENCE], const struct frame *f, const struct incident *i,
 	else if (i->acked_by == NULL)
 		snprintf(out, SENTENCE,
 		    "Next: press %s for the alarms, then %s to acknowledge.",
-		    keymap_first(text, f->keys, "alarms"),
+		    keymap_first(text, f->keys, "tab-alarms"),
 		    keymap_first(key, f->keys, "acknowledge"));
 }
 

@@ -13,7 +13,7 @@ const struct tab tabs[TABS] = {
 	{ "Backups", "tab-backups", CMD_BACKUPS, VIEW_LIST, 4 },
 	{ "Jobs", "tab-jobs", CMD_JOBS, VIEW_JOBS, 2 },
 	{ "Alarms", "tab-alarms", CMD_ALARMS, VIEW_ALARMS, 1 },
-	{ "Log", "tab-log", CMD_LOG, VIEW_LOG, 5 },
+	{ .title = NULL, .rank = 5 }, /* this number is free */
 	{ "Protection", "tab-protection", CMD_PROTECTION, VIEW_LIST, 7 },
 	{ "Settings", "tab-settings", CMD_SETTINGS, VIEW_LIST, 8 },
 	{ "Rules", "tab-rules", CMD_TAB_LAST, VIEW_LIST, 6 },
@@ -67,7 +67,7 @@ squeeze(struct strip *s, const struct tab *current, int lacking)
 
 	s->is_tight = true;
 	for (int i = 0; i < TABS; i++)
-		s->w[i] -= &tabs[i] != current;
+		s->w[i] -= s->w[i] > 0 && &tabs[i] != current;
 	s->x = is_last ? -1 : 0;
 	lacking -= TABS;
 	if (lacking > 0 && s->tail[0] == '\0') {
@@ -96,8 +96,11 @@ measure(struct strip *s, const struct frame *f, int room)
 		    ui->list.call.verb->name);
 	room -= utf8_columns(s->tail);
 	for (int i = 0; i < TABS; i++) {
-		uint32_t key = keymap_named(f->keys, tabs[i].binding)->key[0];
+		uint32_t key;
 
+		if (tabs[i].title == NULL)
+			continue;
+		key = keymap_named(f->keys, tabs[i].binding)->key[0];
 		if (key != 0)
 			input_key_name(s->key[i], key);
 		s->w[i] =

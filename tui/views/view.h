@@ -24,14 +24,14 @@ struct view {
 	/* Of a list: see listview.h. Each row has an id. */
 	void (*rows)(struct listing *out, const struct frame *f);
 	void (*explain)(struct doc *d, const struct frame *f, uint64_t id);
-	bool follows_newest; /* the cursor stays on the first row, if it is there */
+	/* Whether the cursor on this first row moves to a newer one; or NULL. */
+	bool (*follows_newest)(uint64_t id);
 };
 
 extern const struct view *const views[VIEW_COUNT];
 
 extern const struct view view_home;
 extern const struct view view_detail;
-extern const struct view view_log;
 extern const struct view view_help;
 extern const struct view view_output;
 extern const struct view view_alarms;
@@ -83,6 +83,9 @@ void home_story_draw(struct canvas *c, struct rect r, const struct frame *f);
 void panes_draw(struct canvas *c, const struct layout *l,
     const struct frame *f);
 
+enum style log_level_style(enum note_level level);
+/* Two columns, such as "!!". */
+const char *log_level_mark(enum note_level level);
 /* An entry of the log on one line. */
 void log_draw_line(struct canvas *c, struct rect r, const struct frame *f,
     const struct log_entry *e);

@@ -363,7 +363,7 @@ events(struct doc *d, const struct frame *f, uint32_t host, uint32_t vm)
 		    e->text);
 	}
 	if (shown > 0)
-		doc_text(d, 1, STYLE_FAINT, "L shows everything.");
+		doc_text(d, 1, STYLE_FAINT, "Tab 4 shows everything.");
 }
 
 static void

@@ -53,6 +53,9 @@ key(struct help *h, const struct binding *b)
 	    (b->key[0] == 0 && (b->contexts & CTX_VIEW) == 0) ||
 	    (*shown && h->f->ui->help_search[0] != '\0'))
 		return;
+	if (keymap_is_of_past(b) && h->f->ui->time.mode == TIME_NOW &&
+	    h->f->ui->help_search[0] == '\0')
+		return;
 	*shown = true;
 	keymap_keys(keys, sizeof keys, b);
 	if (b->key[0] == 0)
@@ -107,7 +110,7 @@ keys_of(struct help *h, const struct keymap_context *c)
 		    (h->all || !keymap_is_of_rows(&h->f->keys->v[i])))
 			key(h, &h->f->keys->v[i]);
 	if (!h->all && (c->ctx & CTX_ROWS) != 0)
-		keys_of_rows(h, c->ctx == CTX_ALARMS);
+		keys_of_rows(h, c->ctx != CTX_FORECAST);
 }
 
 static void
@@ -189,7 +192,7 @@ states(struct help *h)
 		{ "!! TWICE", "two domains claim its UUID: it runs twice, and "
 		    "its disks may be in danger" },
 		{ "! TWICE?", "the same, but one host's metrics are old" },
-		{ "! row", "it has an alarm (a lists all); a dot instead: "
+		{ "! row", "it has an alarm (tab 5 lists all); a dot instead: "
 		    "acknowledged" },
 		{ "! 2 NAMES", "another running VM in the cluster has that "
 		    "name" },
@@ -280,7 +283,7 @@ help_build(struct doc *d, const struct frame *f, const struct layer *l)
 		    "storage", "backups", NULL });
 	}
 	if (!all && (ctx == CTX_HOME || ctx == CTX_DETAIL))
-		help_card(d, f->keys, ctx);
+		help_card(d, f, ctx);
 	else if (first < n)
 		keys_of(&h, &keymap_contexts[first]);
 	else if (l->about_view == VIEW_LIST)

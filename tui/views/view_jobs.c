@@ -1,5 +1,5 @@
-/* The jobs of consoles and of guard, a row each, the newest first. The selection is a
- * job, never a line: it stays on it while new ones come in above. */
+/* The tab Jobs: jobs and events, a row each. The selection is a job, never a
+ * line: it stays on it while new ones come in above. */
 #include <stdio.h>
 #include <string.h>
 
@@ -7,10 +7,10 @@
 #include "core/jobs/job_tell.h"
 #include "core/jobs/otherjobs.h"
 #include "core/planner/admission.h"
-#include "core/base/str.h"
 #include "core/planner/goal.h"
 #include "tui/session/earlier.h"
 #include "tui/widgets/doc.h"
+#include "tui/views/activity.h"
 #include "tui/views/jobsview.h"
 #include "tui/term/text.h"
 #include "tui/views/listview.h"
@@ -96,10 +96,6 @@ add_job(struct listing *out, const struct frame *f, const struct job *job)
 	int64_t end = job->ended_ms > 0 ? job->ended_ms : f->wall_ms;
 	char text[64];
 
-	listing_row(out);
-	out->rows[out->n - 1].id = job->id;
-	text_when(text, job->made_ms, f->wall_ms);
-	listing_number(out, text, "_ms", (double)job->made_ms);
 	/* Rounded up, as in its outcome. */
 	listing_duration(out, end - job->made_ms + (job_over(job) ? 999 : 0));
 	listing_text(out, job->operator != NULL ? job->operator : "");
@@ -109,56 +105,107 @@ add_job(struct listing *out, const struct frame *f, const struct job *job)
 	add_what(out, f, job);
 }
 
-/* --- All of them ----------------------------------------------------------------- */
-
-static bool
-is_followed(const struct frame *f, const struct job *job)
+/* In the columns that only a job fills. */
+static void
+add_sentence(struct listing *out, const char *text, enum style style)
 {
-	for (size_t i = 0; f->others != NULL && i < f->others->n; i++)
-		if (str_same(f->others->v[i]->key, job->key))
-			return true;
-	return false;
+	listing_text(out, "");
+	listing_text(out, "");
+	listing_text(out, "");
+	listing_text(out, text);
+	listing_style(out, style);
 }
 
-/* Adds the earlier jobs from *next on that were made after that time. They are
- * not read again, so one that was not over would be shown wrongly. */
 static void
-add_earlier(struct listing *out, const struct frame *f, size_t *next,
-    int64_t after_ms)
+add_event(struct listing *out, const struct log_entry *e)
 {
-	for (; f->earlier != NULL && *next < f->earlier->jobs.n; ++*next) {
-		const struct job *job = f->earlier->jobs.v[*next];
+	struct listing_row *row = &out->rows[out->n - 1];
+	char when[TEXT_MAX];
 
-		if (job->made_ms <= after_ms)
-			return;
-		if (job_over(job) && !is_followed(f, job))
-			add_job(out, f, job);
+	if (e->level != NOTE_INFO) {
+		row->mark = log_level_mark(e->level);
+		row->mark_style = log_level_style(e->level);
 	}
+	add_sentence(out, e->text,
+	    e->level == NOTE_ALARM ? STYLE_HIGH : log_level_style(e->level));
+	text_date(when, e->wall_ms);
+	listing_detail(out, "Seen at %s.", when);
+}
+
+static void
+add_fold(struct listing *out, const struct activity_entry *e)
+{
+	char text[64];
+
+	snprintf(text, sizeof text, "routine %s: %zu done",
+	    (e->purpose & REQUEST_FOR_ROUND) != 0 ? "replication rounds" :
+	    (e->purpose & REQUEST_FOR_BACKUPS) != 0 ? "backups" :
+	    (e->purpose & REQUEST_FOR_COMPARISON) != 0 ? "comparisons" :
+	    (e->purpose & REQUEST_FOR_TEST) != 0 ? "restore tests" : "cleanups",
+	    e->njobs);
+	add_sentence(out, text, STYLE_FAINT);
+}
+
+/* The last cell is on no screen: with it, a search finds each of the VMs. */
+static void
+add_entry(struct listing *out, const struct frame *f,
+    const struct activity_entry *e)
+{
+	struct buf names = BUF_INIT(BUF_UNLIMITED);
+	char text[TEXT_MAX + OBS_NAME_MAX];
+
+	listing_row(out);
+	out->rows[out->n - 1].id = e->id;
+	out->rows[out->n - 1].inner = e->leader != e;
+	text_when(text, e->wall_ms, f->wall_ms);
+	listing_number(out, text, "_ms", (double)e->wall_ms);
+	listing_style(out, e->job != NULL ? STYLE_NORMAL : STYLE_FAINT);
+	snprintf(text, sizeof text, "%zu VMs", e->nvms);
+	listing_text(out, e->nvms > 1 ? text : e->nvms == 1 ? e->vms[0] : "");
+	if (e->job != NULL)
+		add_job(out, f, e->job);
+	else if (e->event != NULL)
+		add_event(out, e->event);
+	else
+		add_fold(out, e);
+	for (size_t i = 0; i < e->nvms; i++)
+		buf_printf(&names, "%s%s", i > 0 ? ", " : "", e->vms[i]);
+	listing_text(out, names.len > 0 ? names.p : "");
+	if (e->nvms > 1)
+		listing_detail(out, "VMs: %s", names.p);
+	buf_free(&names);
+}
+
+/* --- All of them ----------------------------------------------------------------- */
+
+static const char *
+reading_error(const struct earlier *e)
+{
+	if (e == NULL)
+		return "";
+	return e->jobs_error[0] != '\0' ? e->jobs_error : e->alarms_error;
 }
 
 static void
 rows(struct listing *out, const struct frame *f)
 {
-	static const char *const columns[] = { "began", "took", "by", "state",
-		"what", NULL };
-	static const char *const on_screen[] = { "began", "took", "state",
-		"what", NULL };
-	struct walk w = { 0, 0 };
-	const struct job *job;
-	size_t earlier = 0;
+	static const char *const columns[] = { "time", "vm", "took", "by",
+		"state", "what", "vms", NULL };
+	static const char *const on_wide[] = { "time", "vm", "took", "by",
+		"state", "what", NULL };
+	static const char *const on_screen[] = { "time", "vm", "state", "what",
+		NULL };
+	struct activity all;
 
 	*out = (struct listing){ columns, .on_screen = on_screen,
-		.on_wide = columns, .wraps = true };
-	while ((job = next_job(&w, f)) != NULL) {
-		add_earlier(out, f, &earlier, job->made_ms);
-		add_job(out, f, job);
-	}
-	add_earlier(out, f, &earlier, INT64_MIN);
+		.on_wide = on_wide, .wraps = true };
+	activity_collect(&all, f);
+	for (size_t i = 0; i < all.n; i++)
+		add_entry(out, f, all.v[i]);
+	activity_free(&all);
 	snprintf(out->summary, sizeof out->summary, "%zu in progress",
 	    count_running(f));
-	if (f->earlier != NULL)
-		snprintf(out->note, sizeof out->note, "%s",
-		    f->earlier->jobs_error);
+	snprintf(out->note, sizeof out->note, "%s", reading_error(f->earlier));
 }
 
 static void
@@ -198,12 +245,19 @@ explain(struct doc *d, const struct frame *f, uint64_t id)
 static void
 draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
-	bool has_error = f->earlier != NULL && f->earlier->jobs_error[0] != '\0';
+	const char *error = reading_error(f->earlier);
 
 	if (!listview_draw(c, l, f))
 		canvas_text(c, l->body.x + 2, l->body.y + 1, l->body.w - 4,
-		    has_error ? STYLE_WARN : STYLE_FAINT,
-		    has_error ? f->earlier->jobs_error : "There is no job yet.");
+		    error[0] != '\0' ? STYLE_WARN : STYLE_FAINT,
+		    error[0] != '\0' ? error : "There is no job or event yet.");
+}
+
+/* A key must not hit a job that has just come in. */
+static bool
+follows_newest(uint64_t id)
+{
+	return (id & ACTIVITY_NO_JOB) != 0;
 }
 
 const struct view view_jobs = {
@@ -212,4 +266,5 @@ const struct view view_jobs = {
 	.draw = draw,
 	.rows = rows,
 	.explain = explain,
+	.follows_newest = follows_newest,
 };
