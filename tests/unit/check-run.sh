@@ -1,9 +1,10 @@
 #!/bin/bash
-# tests/run repeats a check that an overload may have failed, and no other.
+# tests/run repeats a check that an overload may have failed, and no other. It can record passes.
 # tier: all
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
+unset PASSES
 top=$tmp/top
 mkdir -p "$top"/{backends,core,share,tui,build} "$top"/tests/{lib,cli,prop}
 touch "$top"/{Makefile,config.mk,README,LICENSE}
@@ -43,6 +44,17 @@ try 1 1 cli 'echo ERROR: LeakSanitizer: detected memory leaks; exit 1'
 try 1 1 cli 'echo FAILED: UNSAFE: db runs twice; exit 1'
 try 1 1 prop 'exit 1'
 says out '^0 passed, 1 failed'
+
+round='recorded passes'
+export PASSES=$tmp/passes
+try 1 1 prop 'exit 1'
+try 1 1 prop "echo >>$top/README"
+try 1 0 prop 'exit 0'
+: >"$tmp/runs"
+EXCEPT='' BORG=cold "$top/tests/run" "$top/build" check-one >"$tmp/out" || fail 'the run fails'
+[ ! -s "$tmp/runs" ] || fail 'the check has run again'
+says out '^1 had passed before'
+unset PASSES
 
 round='a check that always fails'
 printf '#!/bin/sh\nexit 1\n' >"$top/tests/prop/check-one.sh"
