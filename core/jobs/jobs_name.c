@@ -7,6 +7,7 @@
 #include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/commands/task.h"
+#include "core/config/confexempt.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/model/backupname.h"
 #include "core/model/backupstate.h"
@@ -91,15 +92,19 @@ note_repository(const struct model *m, const struct request *r,
 	    (struct notice){ NOTICE_DELETED, r->cluster, key, text, 0 }, to);
 }
 
-/* From the steps that will tell the stores, as the job may end before them. */
+/* From the steps that will tell the stores, as the job may end before them.
+ * A VM without backups needs the notice only if it leaves exemptions. */
 static void
 note_deletion(const struct model *m, const struct job *job,
     const struct request *r, const struct notice_sink *to)
 {
 	const struct notice *was =
 	    notice_find(m, NOTICE_DELETED, r->cluster, r->name);
+	const bool is_due = was != NULL ?
+	    was->text[0] != '\0' :
+	    confexempt_any(model_conf(m), r->cluster, r->name);
 	struct notice n = notice_now(m, NOTICE_DELETED, r->cluster, r->name,
-	    was != NULL && was->text[0] != '\0' ? "-" : NULL);
+	    is_due ? "-" : NULL);
 	char repository[TASK_VALUE], uuid[TASK_VALUE];
 
 	for (size_t i = 0; i < job->nsteps; i++) {

@@ -30,4 +30,45 @@ expect 0 --demo=sandbox protect db2 --yes
 says err 'Resume the replication of db2'
 expect 0 --demo=sandbox protection db2
 says out '^db2 .*automatic'
+
+box() { expect 0 --demo=sandbox "$@" --yes; }
+waive_and_delete() {
+	box protect "$1" --exclude xvdb --keep-daily 30
+	box rule set "$1" --domain-controller no --priority 2
+	box unprotect "$1"
+	box kill "$1"
+	box delete "$1"
+}
+settings() { expect 0 --demo=sandbox config get; }
+
+round='an undeleted VM has its exemptions'
+waive_and_delete web1
+box undelete web1
+settings
+says out '^backup.web1.exclude'
+says out '^replica.web1.to *none'
+
+round='a new VM of that name has none, but keeps the other settings'
+box delete web1
+box create -t debian12 -r 512M -f 10G,5G web1
+says err '^This ends the exemptions of the deleted web1'
+lacks err 'No backup rule'
+settings
+lacks out '^(backup.web1.exclude|replica.web1.to|vm.web1.domain_controller)'
+says out '^backup.web1.every *1 h'
+says out '^backup.web1.keep_daily.*30'
+says out '^vm.web1.priority.*2'
+
+round='an exemption that was written beforehand holds'
+box config set backup.new2.exclude xvdb
+box create -t debian12 -r 512M -f 10G,5G new2
+says err '^new2 will be backed up hourly without xvdb'
+
+round='a clone, after a VM that had no backup'
+box kill new2
+box delete new2
+box purge new2
+box clone web1 new --count 2 --no-start
+settings
+lacks out '^backup.new2.exclude'
 exit $bad

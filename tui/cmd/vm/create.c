@@ -6,8 +6,10 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/base/words.h"
+#include "core/config/confexempt.h"
 #include "core/config/confstore.h"
 #include "core/create/clone.h"
+#include "core/model/notice.h"
 #include "core/storage/protect.h"
 #include "core/xen/defread.h"
 #include "tui/call/choices.h"
@@ -16,6 +18,7 @@
 #include "tui/cmd/vm/create_file.h"
 #include "tui/cmd/vm/create_form.h"
 #include "tui/cmd/vm/create_read.h"
+#include "tui/session/settings_first.h"
 
 static bool
 has_volume(const struct newvm *n, const char *role)
@@ -65,17 +68,41 @@ measure(struct verb_result *out, const struct newvm *n, const struct model *m)
 
 enum { CLONES_MAX = 100 };
 
+/* A deleted VM keeps its exemptions for undelete, until another VM takes its
+ * name. */
 static void
-describe(struct verb_result *out, const struct newvm *n, const struct model *m)
+put_exemptions(struct buf *changes, struct verb_result *out,
+    const struct newvm *n, const struct model *m)
 {
-	char left[UNITS_TEXT];
+	const size_t before = changes->len;
+
+	if (notice_find(m, NOTICE_DELETED, n->cluster, n->name) != NULL)
+		confexempt_put_end(changes, model_conf(m), n->cluster, n->name,
+		    protect_is_name_elsewhere(n->name, n->cluster, m));
+	if (changes->len > before)
+		verb_warn(out,
+		    "This ends the exemptions of the deleted %s, such as "
+		    "excluded disks; see xendeck protection.",
+		    n->name);
+}
+
+static int
+end_exemptions(struct plan *p, const struct buf *changes, uint32_t host,
+    const struct model *m, struct err *err)
+{
+	if (changes->len > 0 &&
+	    settings_first_plan(p, changes->p, host, m, err) != 0)
+		return err_prefix(err,
+		    "a deleted VM of that name has left exemptions");
+	return 0;
+}
+
+static void
+tell_coverage(struct verb_result *out, const struct newvm *n,
+    const struct model *m)
+{
 	struct buf coverage;
 
-	if (n->told.len > 0)
-		verb_warn(out, "%s", n->told.p);
-	if (n->nics[0].network == NULL ||
-	    n->nics[0].network->type != NETWORK_ROUTED)
-		verb_create_warn_gateways(out, &n->net);
 	buf_init(&coverage, sizeof out->warning);
 	protect_put_coverage(&coverage, n->name, n->pool, m);
 	verb_warn(out, "%s", coverage.p);
@@ -84,6 +111,21 @@ describe(struct verb_result *out, const struct newvm *n, const struct model *m)
 		.every_ms != 0)
 		snprintf(out->remark, sizeof out->remark, "%s", coverage.p);
 	buf_free(&coverage);
+}
+
+static void
+describe(struct verb_result *out, const struct newvm *n, bool changes_rules,
+    const struct model *m)
+{
+	char left[UNITS_TEXT];
+
+	if (n->told.len > 0)
+		verb_warn(out, "%s", n->told.p);
+	if (n->nics[0].network == NULL ||
+	    n->nics[0].network->type != NETWORK_ROUTED)
+		verb_create_warn_gateways(out, &n->net);
+	if (!changes_rules)
+		tell_coverage(out, n, m);
 	sum_up(out, n, m);
 	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",
 	    model_host(m, n->host)->name,
@@ -97,7 +139,9 @@ static int
 add_clones(struct verb_result *out, const struct newvm *first, struct clone *c,
     int count, const struct model *m, struct err *err)
 {
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	char name[OBS_NAME_MAX + 16];
+	uint32_t host = MODEL_NONE;
 	int rc = 0;
 
 	for (int i = 0; rc == 0 && i < count; i++) {
@@ -111,16 +155,22 @@ add_clones(struct verb_result *out, const struct newvm *first, struct clone *c,
 			    i + 1);
 			n.name = name;
 		}
-		if (netspec_nth(&n.net, &first->net, i, err) != 0)
-			return -1;
+		if ((rc = netspec_nth(&n.net, &first->net, i, err)) != 0)
+			break;
 		rc = clone_plan(&out->plan, &n, c, m, err);
+		host = n.host;
+		if (rc == 0)
+			put_exemptions(&changes, out, &n, m);
 		if (rc == 0 && i == 0)
-			describe(out, &n, m);
+			describe(out, &n, changes.len > 0, m);
 		if (rc == 0 && count == 1)
 			measure(out, &n, m);
 		verb_create_warn_name(out, &n, m);
 		newvm_free(&n);
 	}
+	if (rc == 0)
+		rc = end_exemptions(&out->plan, &changes, host, m, err);
+	buf_free(&changes);
 	return rc;
 }
 
@@ -194,6 +244,7 @@ static int
 create_from(const char *image, struct arena *a, struct verb_result *out,
     const struct verb_call *call, const struct model *m, struct err *err)
 {
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	struct create c;
 	struct newvm n;
 	int rc;
@@ -222,9 +273,12 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 		snprintf(out->installs, sizeof out->installs, "%s", n.name);
 	rc = create_plan(&out->plan, &n, &c, m, err);
 	if (rc == 0) {
-		describe(out, &n, m);
+		put_exemptions(&changes, out, &n, m);
+		describe(out, &n, changes.len > 0, m);
 		measure(out, &n, m);
+		rc = end_exemptions(&out->plan, &changes, n.host, m, err);
 	}
+	buf_free(&changes);
 	newvm_free(&n);
 	return rc;
 }

@@ -11,7 +11,7 @@
 #include "tui/call/choices.h"
 #include "tui/call/form_fields.h"
 #include "tui/call/option_link.h"
-#include "tui/session/settings.h"
+#include "tui/session/settings_first.h"
 
 /* Saves the changes before all other steps, since a move that fails half way
  * may leave the VM in the new cluster. */
@@ -20,30 +20,14 @@ save_first(struct verb_result *out, const char *changes, const struct newvm *n,
     const struct model *m, struct err *err)
 {
 	const char *cluster = model_conf(m)->clusters[n->cluster].name;
-	struct verb_result *saving = x_calloc(1, sizeof *saving);
-	int rc;
 
-	plan_init(&saving->plan);
-	rc = settings_plan(saving, changes, n->host, m, err);
-	if (rc == 0 && saving->incomplete)
-		rc = err_set(err, ERR_REFUSED, "%s", saving->warning);
-	if (rc != 0) {
-		err_prefix(err, "%s needs its own backup rule in %s", n->name,
-		    cluster);
-	} else if (saving->plan.n > 0) {
-		struct request *r = &saving->plan.steps[saving->plan.n - 1].req;
-
-		plan_add(&out->plan, r, NULL);
-		request_init(r, REQ_NONE);
-		plan_lead(&out->plan);
-		verb_warn(out,
-		    "%s gets its own backup rule in %s, with its present "
-		    "settings.",
+	if (settings_first_plan(&out->plan, changes, n->host, m, err) != 0)
+		return err_prefix(err, "%s needs its own backup rule in %s",
 		    n->name, cluster);
-	}
-	plan_free(&saving->plan);
-	x_free(saving);
-	return rc;
+	verb_warn(out,
+	    "%s gets its own backup rule in %s, with its present settings.",
+	    n->name, cluster);
+	return 0;
 }
 
 /* A rule may be limited to the cluster that the VM leaves. */

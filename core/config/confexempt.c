@@ -1,0 +1,92 @@
+/* Finds a name's exemptions, so that they do not pass to another VM. */
+#include "core/config/confexempt.h"
+
+#include "core/config/conf_print.h"
+#include "core/config/confrename.h"
+
+struct search {
+	const struct conf *conf;
+	uint32_t cluster;
+	const char *name;
+	bool is_elsewhere;
+	char key[CONFKEY_TEXT]; /* of the rule that was found last */
+};
+
+/* NULL if the name has only a pattern's rule, or none. */
+static const void *
+own_rule(struct search *s, enum conf_section_id section)
+{
+	struct confkey k;
+	const void *rule =
+	    confkey_rule(&k, s->conf, section, s->cluster, s->name);
+
+	if (rule == NULL || !confrename_is_named(k.name, s->name) ||
+	    (s->is_elsewhere && k.cluster[0] == '\0'))
+		return NULL;
+	confkey_text(s->key, &k);
+	return rule;
+}
+
+static bool
+decides(enum conf_section_id section, const void *rule, const char *setting)
+{
+	return conf_print_is_own(section, conf_find_setting(section, setting),
+	    rule);
+}
+
+static void
+end_in_backups(struct buf *changes, struct search *s)
+{
+	const struct conf_backup *rule = own_rule(s, CONF_BACKUP);
+
+	if (rule == NULL)
+		return;
+	if (rule->every_ms == 0 && decides(CONF_BACKUP, rule, "every"))
+		confedit_add(changes, s->key, "every", NULL);
+	if (rule->exclude != NULL && rule->exclude[0] != '\0' &&
+	    decides(CONF_BACKUP, rule, "exclude"))
+		confedit_add(changes, s->key, "exclude", NULL);
+}
+
+static void
+end_in_replicas(struct buf *changes, struct search *s)
+{
+	const struct conf_replica *rule = own_rule(s, CONF_REPLICA);
+
+	if (rule != NULL && conf_is_exemption(s->conf, rule) &&
+	    decides(CONF_REPLICA, rule, "to"))
+		confedit_add(changes, s->key, NULL, NULL);
+}
+
+static void
+end_in_vms(struct buf *changes, struct search *s)
+{
+	const struct conf_vm *rule = own_rule(s, CONF_VM);
+
+	if (rule != NULL && rule->domain_controller == TRI_NO &&
+	    decides(CONF_VM, rule, "domain_controller"))
+		confedit_add(changes, s->key, "domain_controller", NULL);
+}
+
+void
+confexempt_put_end(struct buf *changes, const struct conf *c, uint32_t cluster,
+    const char *name, bool is_elsewhere)
+{
+	struct search s = { c, cluster, name, is_elsewhere, "" };
+
+	end_in_backups(changes, &s);
+	end_in_replicas(changes, &s);
+	end_in_vms(changes, &s);
+}
+
+bool
+confexempt_any(const struct conf *c, uint32_t cluster, const char *name)
+{
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	bool any;
+
+	confexempt_put_end(&changes, c, cluster, name, false);
+	any = changes.len > 0;
+	buf_free(&changes);
+	return any;
+}
