@@ -362,6 +362,6 @@ action_warnings(struct buf *out, const struct action *a, const struct model *m)
 		warn_of_pending(out, vm, action_reboots_cold(a, m, NULL), m);
 	if (a->kind != ACTION_RENAME || vm == NULL || a->arg == NULL)
 		return;
-	action_rules_changed(out, model_conf(m), vm->cluster, vm->name, a->arg);
+	action_rules_changed(out, m, vm->cluster, vm->name, a->arg);
 	action_rename_warn(out, vm, a->arg, m);
 }

@@ -41,7 +41,7 @@ int action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
  * the configuration that applies to only one of the two names. */
 void action_rename_warn(struct buf *out, const struct vm *vm, const char *name,
     const struct model *m);
-void action_rules_changed(struct buf *out, const struct conf *conf,
+void action_rules_changed(struct buf *out, const struct model *m,
     uint32_t cluster, const char *from, const char *to);
 
 /* Whether it is the plain reboot of a guest that reports no PV drivers. */

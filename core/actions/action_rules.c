@@ -7,6 +7,7 @@
 #include "core/config/conf_print.h"
 #include "core/config/confinherit.h"
 #include "core/config/confrename.h"
+#include "core/model/notice.h"
 
 struct rule {
 	const char *section, *match, *file;
@@ -19,6 +20,7 @@ struct change {
 	const struct conf *conf;
 	uint32_t cluster;
 	const char *from, *to;
+	bool to_was_deleted; /* its exemptions end: core/config/confexempt.h */
 };
 
 static void
@@ -40,6 +42,9 @@ put_vm(const struct change *c, const struct conf_vm *v, bool gained)
 	size_t n;
 
 	rest.match = NULL;
+	if (c->to_was_deleted && confrename_is_named(v->match, c->to) &&
+	    v->domain_controller == TRI_NO)
+		rest.domain_controller = TRI_AUTO;
 	conf_print_vm(&rest, &text);
 	for (n = text.len; n > 0 && strchr("; ", text.p[n - 1]) != NULL; n--)
 		text.p[n - 1] = '\0';
@@ -119,10 +124,12 @@ put_listed(const struct change *c, const char *cluster, struct rule r)
 }
 
 void
-action_rules_changed(struct buf *out, const struct conf *conf, uint32_t cluster,
+action_rules_changed(struct buf *out, const struct model *m, uint32_t cluster,
     const char *from, const char *to)
 {
-	const struct change c = { out, conf, cluster, from, to };
+	const struct conf *conf = model_conf(m);
+	const struct change c = { out, conf, cluster, from, to,
+		notice_find(m, NOTICE_DELETED, cluster, to) != NULL };
 
 	put_first(&c, from, to, false);
 	put_first(&c, to, from, true);

@@ -71,4 +71,20 @@ box purge new2
 box clone web1 new --count 2 --no-start
 settings
 lacks out '^backup.new2.exclude'
+
+round='a VM that is renamed to it, with its own exemption'
+waive_and_delete web1
+box config set replica.db1.to none
+box rename db1 web1
+settings
+lacks out '^(backup.web1.exclude|vm.web1.domain_controller)'
+says out '^backup.web1.every *1 h'
+says out '^replica.web1.to *none'
+
+round='and without any rule'
+waive_and_delete db2
+box rename new1 db2
+lacks err 'will apply.*domain_controller'
+settings
+lacks out '^(backup.db2.exclude|vm.db2.domain_controller|replica.db2.to *none)'
 exit $bad
