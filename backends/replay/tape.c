@@ -334,7 +334,7 @@ static void
 take_obs(struct tape *t, struct told *h, const struct event *e)
 {
 	bool due = !h->seen || mono_diff_ms(e->at, h->written) >=
-	    interval_ms(t->conf);
+	    interval_ms(t->conf) || e->u.obs->load != NULL;
 	bool news;
 
 	drop_oaths(h);

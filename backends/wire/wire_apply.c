@@ -251,6 +251,52 @@ apply_doms(struct obs *next, const struct obs *base, struct json_object *frame,
 	return 0;
 }
 
+/* Returns the rows of that member of a load sample. What a row lacks at its end
+ * is unknown. */
+static void *
+get_rows(struct arena *a, size_t *n, struct json_object *load, const char *key,
+    const struct wire_field *fields, size_t size)
+{
+	struct json_object *v = wire_member(load, key, json_type_array);
+	char *rows;
+
+	*n = length(v, OBS_LOAD_ROWS_MAX);
+	rows = arena_array(a, *n, size);
+	for (size_t i = 0; i < *n; i++) {
+		struct json_object *row = json_object_array_get_idx(v, i);
+		size_t given = length(row, SIZE_MAX);
+
+		for (size_t k = 0; fields[k].key != NULL; k++)
+			wire_set(a, &fields[k], rows + i * size, k < given ?
+			    json_object_array_get_idx(row, k) : NULL);
+	}
+	return rows;
+}
+
+static const struct obs_load *
+get_load(struct arena *a, struct json_object *frame)
+{
+	struct json_object *o = wire_member(frame, "load", json_type_object);
+	struct obs_load *l;
+	int64_t span_ms;
+
+	if (o == NULL || !wire_get_int(o, "span_ms", 1, INT32_MAX, &span_ms))
+		return NULL;
+	l = arena_alloc(a, sizeof *l);
+	l->span_ms = (int32_t)span_ms;
+	l->steal_ms = OBS_UNKNOWN;
+	wire_get_int(o, "steal_ms", 0, INT64_MAX, &l->steal_ms);
+	l->doms = get_rows(a, &l->ndoms, o, "doms", wire_load_dom_fields,
+	    sizeof *l->doms);
+	l->disks = get_rows(a, &l->ndisks, o, "disks", wire_load_disk_fields,
+	    sizeof *l->disks);
+	l->pools = get_rows(a, &l->npools, o, "pools", wire_load_pool_fields,
+	    sizeof *l->pools);
+	l->links = get_rows(a, &l->nlinks, o, "links", wire_load_link_fields,
+	    sizeof *l->links);
+	return l;
+}
+
 int
 wire_apply(struct obs *next, const struct obs *base, struct json_object *frame,
     struct err *err)
@@ -271,6 +317,7 @@ wire_apply(struct obs *next, const struct obs *base, struct json_object *frame,
 		set_host(&next->mem, &next->host, host);
 	if (apply_doms(next, base, frame, err) != 0)
 		return -1;
+	next->load = get_load(&next->mem, frame);
 	doms = next->ndoms;
 	obs_normalise(next);
 	if (next->ndoms != doms)

@@ -299,6 +299,8 @@ wire_obs_members(struct wire_out *w, struct wire_encoder *e,
 		obspack_get(&s->was, &e->sent.steady, &e->sent.figures);
 		put_delta(w, &s->was, &s->next);
 	}
+	if (s->next.load != NULL)
+		wire_put_load(w, s->next.load);
 }
 
 void

@@ -131,7 +131,8 @@ put_state(struct wire_out *w, const char *key, int64_t flags)
 }
 
 static void
-put_member(struct wire_out *w, const struct wire_field *f, const void *obj)
+put_member(struct wire_out *w, const char *key, const struct wire_field *f,
+    const void *obj)
 {
 	char text[UUID_STR];
 	struct uuid u;
@@ -139,24 +140,24 @@ put_member(struct wire_out *w, const struct wire_field *f, const void *obj)
 	switch (f->kind) {
 	case WIRE_I32:
 	case WIRE_I64:
-		wire_int(w, f->key, number(f, obj));
+		wire_int(w, key, number(f, obj));
 		break;
 	case WIRE_STR:
-		wire_str(w, f->key, string(f, obj), f->max);
+		wire_str(w, key, string(f, obj), f->max);
 		break;
 	case WIRE_UUID:
 		u = uuid_of(f, obj);
 		uuid_format(text, &u);
-		wire_str(w, f->key, text, sizeof text);
+		wire_str(w, key, text, sizeof text);
 		break;
 	case WIRE_WORD:
-		wire_str(w, f->key, word(f, obj), OBS_NAME_MAX);
+		wire_str(w, key, word(f, obj), OBS_NAME_MAX);
 		break;
 	case WIRE_STATE:
-		put_state(w, f->key, number(f, obj));
+		put_state(w, key, number(f, obj));
 		break;
 	case WIRE_BOOL:
-		wire_bool(w, f->key, truth(f, obj));
+		wire_bool(w, key, truth(f, obj));
 		break;
 	}
 }
@@ -166,7 +167,7 @@ wire_put_known(struct wire_out *w, const struct wire_field *f, const void *obj)
 {
 	for (; f->key != NULL; f++)
 		if (known(f, obj))
-			put_member(w, f, obj);
+			put_member(w, f->key, f, obj);
 }
 
 void
@@ -177,7 +178,7 @@ wire_put_changed(struct wire_out *w, const struct wire_field *f, const void *old
 		if (!changed(f, old, new))
 			continue;
 		if (known(f, new))
-			put_member(w, f, new);
+			put_member(w, f->key, f, new);
 		else
 			wire_null(w, f->key);
 	}
@@ -215,6 +216,36 @@ wire_put_array(struct wire_out *w, const char *key, const struct wire_field *f,
 		wire_put_known(w, f, (const char *)v + i * size);
 		wire_close(w, '}');
 	}
+	wire_close(w, ']');
+}
+
+static void
+put_row(struct wire_out *w, const struct wire_field *f, const void *obj)
+{
+	size_t unknown = 0;
+
+	wire_open(w, NULL, '[');
+	for (; f->key != NULL; f++) {
+		if (!known(f, obj)) {
+			unknown++;
+			continue;
+		}
+		for (; unknown > 0; unknown--)
+			wire_null(w, NULL);
+		put_member(w, NULL, f, obj);
+	}
+	wire_close(w, ']');
+}
+
+void
+wire_put_rows(struct wire_out *w, const char *key, const struct wire_field *f,
+    const void *v, size_t n, size_t size)
+{
+	if (n == 0)
+		return;
+	wire_open(w, key, '[');
+	for (size_t i = 0; i < n; i++)
+		put_row(w, f, (const char *)v + i * size);
 	wire_close(w, ']');
 }
 

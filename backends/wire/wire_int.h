@@ -9,6 +9,7 @@
 #include "core/base/arena.h"
 #include "core/base/buf.h"
 #include "core/xen/obs.h"
+#include "core/xen/obsload.h"
 #include "core/xen/obspack.h"
 
 /* Between the files wire*.c only. */
@@ -46,6 +47,11 @@ extern const struct wire_field wire_pool_fields[];
 extern const struct wire_field wire_dom_fields[]; /* but domid and devices */
 extern const struct wire_field wire_nic_fields[];
 extern const struct wire_field wire_disk_fields[];
+/* The rows of a load sample, which have no keys. */
+extern const struct wire_field wire_load_dom_fields[];
+extern const struct wire_field wire_load_disk_fields[];
+extern const struct wire_field wire_load_pool_fields[];
+extern const struct wire_field wire_load_link_fields[];
 
 extern const struct wire_words wire_levels; /* enum note_level */
 
@@ -96,6 +102,12 @@ void wire_put_changed(struct wire_out *w, const struct wire_field *f,
     const void *old, const void *new);
 void wire_put_array(struct wire_out *w, const char *key,
     const struct wire_field *f, const void *v, size_t n, size_t size);
+
+/* The same with an array for each struct. An unknown member is null, or is left
+ * out at the end. */
+void wire_put_rows(struct wire_out *w, const char *key,
+    const struct wire_field *f, const void *v, size_t n, size_t size);
+void wire_put_load(struct wire_out *w, const struct obs_load *l);
 
 /* Makes the strings of obj what the other end will make of them. */
 void wire_scrub(struct arena *a, const struct wire_field *f, void *obj);

@@ -777,10 +777,45 @@ test_document_names_all(void **state)
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
+static void
+a_load_sample_is_in_one_frame_only(void **state)
+{
+	static const char sample[] = "\"load\":{\"span_ms\":5000,"
+	    "\"doms\":[[3,120,null,null,50]],"
+	    "\"disks\":[[\"backup\",null,\"snap\",\"vg0\",9,80,36,0]],"
+	    "\"pools\":[[\"vg0\",\"sda\",9,70,36]],"
+	    "\"links\":[[\"eth0\",null,1,2]]}}";
+	struct fixture *f = *state;
+	const struct obs_load *l;
+	char line[512];
+
+	snprintf(line, sizeof line, "{\"type\":\"obs\",\"seq\":1,"
+	    "\"full\":true,\"doms\":[],%s", sample);
+	get_obs(f, line);
+	l = wire_obs(f->dec)->load;
+	assert_int_equal(l->steal_ms, OBS_UNKNOWN);
+	assert_int_equal(l->doms[0].cap, 50);
+	assert_int_equal(l->doms[0].ready_ms, OBS_UNKNOWN);
+	assert_int_equal(l->doms[0].total_kb, OBS_UNKNOWN);
+	assert_int_equal(l->disks[0].user, OBS_USER_BACKUP);
+	assert_int_equal(l->pools[0].io.ms, 70);
+	assert_int_equal(l->links[0].tx_kb, 2);
+	assert_int_equal(wire_put_obs(&f->out, f->enc, wire_obs(f->dec)), 0);
+	assert_non_null(strstr(f->out.p, sample));
+	get_obs(f, "{\"type\":\"obs\",\"seq\":2}");
+	assert_null(wire_obs(f->dec)->load);
+	/* A newer agent's further members, and rows that are none. */
+	get_obs(f, "{\"type\":\"obs\",\"seq\":3,\"load\":{\"span_ms\":5000,"
+	    "\"links\":[[\"eth0\",1,2,3,4,5],7]}}");
+	assert_int_equal(wire_obs(f->dec)->load->links[0].tx_kb, 3);
+	assert_null(wire_obs(f->dec)->load->links[1].name);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		TEST(a_load_sample_is_in_one_frame_only),
 		TEST(test_hello),
 		TEST(test_note_and_bye),
 		TEST(test_answer),
