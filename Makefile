@@ -111,7 +111,7 @@ AGENT    = $(sort $(wildcard backends/agent/*.c))
 # how to tell that no VM is missing because it reboots.
 AGENT_SHARED = backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
                backends/wire/wire_enc.c backends/wire/wire_fields.c backends/os/spawn.c backends/observe/health.sh \
-               backends/observe/sharemounts.sh
+               backends/observe/sharemounts.sh backends/wire/wire_load.c backends/os/scan.c $(wildcard backends/meter/*.c)
 
 objs = $(patsubst %,$(B)/%.o,$(subst .,_,$(1:.c=)))
 
@@ -207,7 +207,7 @@ $(B)/xendeck-agent: $(call objs,$(AGENT) $(AGENT_SHARED)) $(B)/core.a
 $(B)/backends/agent/%.o: EXTRA = $(subst -I,-isystem ,$(call pkg_cflags,$(PKGS_AGENT))) \
     -DXENDECK_XEN_BUILT='"$(basename $(shell $(PKG_CONFIG) --modversion xenlight 2>/dev/null))"'
 # xenctrl.h wants GNU C.
-$(B)/backends/agent/ctrl.o: EXTRA += -std=gnu2x
+$(B)/backends/agent/ctrl.o $(B)/backends/agent/vcpus.o: EXTRA += -std=gnu2x
 $(B)/backends/%.o: EXTRA = $(CFLAGS_BACKENDS)
 $(B)/tui/%.o: EXTRA = $(CFLAGS_TUI)
 # cmocka does not tell the compiler that its assertions do not return. Most tests
@@ -326,7 +326,7 @@ TEST_SRC   = $(sort $(wildcard tests/unit/*/*/test_*.c tests/prop/test_*.c \
 TEST_PROGS = $(patsubst %.c,$(B)/%,$(TEST_SRC))
 # Those of the agent's files that need no Xen library are tested as well.
 TEST_AGENT = $(addprefix backends/agent/,ask.c bootlinks.c caller.c deffiles.c \
-                  dom0.c out.c roster.c setupfacts.c sharegate.c sysfs.c)
+                  dom0.c loadfiles.c out.c roster.c setupfacts.c sharegate.c sysfs.c)
 TEST_LIB   = $(B)/tests/lib.a
 FUZZ_SRC   = $(sort $(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_PROGS = $(patsubst %.c,$(B)/%,$(FUZZ_SRC))

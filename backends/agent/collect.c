@@ -9,9 +9,11 @@
 #include "backends/agent/ctrl.h"
 #include "backends/agent/dev.h"
 #include "backends/agent/dom0.h"
+#include "backends/agent/loadfiles.h"
 #include "backends/agent/roster.h"
 #include "backends/agent/stats.h"
 #include "backends/agent/sysfs.h"
+#include "backends/agent/vcpus.h"
 #include "backends/agent/watch.h"
 #include "backends/agent/xl.h"
 #include "core/base/mem.h"
@@ -21,6 +23,7 @@ enum {
 	NAMES_MS = 300000, /* in case that a watch was lost */
 	TOPOLOGY_MS = 300000,
 	TOPOLOGY_AFTER_MS = 8000, /* domains came or went */
+	MEMINFO_MS = 60000, /* guests write it no more often */
 	OPEN_FILES = 512,  /* half of what a process may have by default */
 };
 
@@ -32,6 +35,8 @@ struct collect {
 	char unmonitored[OBS_TEXT_MAX + 1];
 	struct dev *dev;
 	struct sysfs *sysfs;
+	struct loadmeter *meter;
+	struct vcpus *vcpus;    /* NULL: it has failed */
 	struct roster roster;
 	struct obs_host host;   /* strings in host_mem */
 	struct arena host_mem;
@@ -65,6 +70,8 @@ collect_open(bool xenstat, struct err *err)
 		collect_close(c);
 		return NULL;
 	}
+	c->meter = loadmeter_new();
+	c->vcpus = vcpus_open();
 	c->xenstat = xenstat;
 	c->stats = xenstat ? stats_open() : NULL;
 	return c;
@@ -80,6 +87,8 @@ collect_close(struct collect *c)
 	arena_free(&c->topology_mem);
 	obs_free(&c->listed);
 	obs_free(&c->obs);
+	vcpus_close(c->vcpus);
+	loadmeter_free(c->meter);
 	sysfs_close(c->sysfs);
 	dev_close(c->dev);
 	stats_close(c->stats);
@@ -255,6 +264,44 @@ find_expected(struct collect *c, struct obs *o, struct mono now)
 	monitors_free(&m);
 }
 
+/* The roster is in the order of the sample's domains. */
+static void
+add_meminfo(struct collect *c, struct obs_load *load, struct mono now)
+{
+	for (size_t i = 0; i < load->ndoms; i++) {
+		struct roster_dom *rd = &c->roster.v[i];
+
+		if (mono_reached(rd->meminfo_due, now)) {
+			dev_meminfo(c->dev, rd->d.domid, &rd->avail_kb,
+			    &rd->total_kb);
+			rd->meminfo_due = mono_add_ms(now, MEMINFO_MS);
+		}
+		load->doms[i].avail_kb = rd->avail_kb;
+		load->doms[i].total_kb = rd->total_kb;
+	}
+}
+
+static void
+add_load(struct collect *c, struct obs *o, struct mono now)
+{
+	struct obs_load *load;
+
+	o->load = NULL;
+	if (!loadmeter_is_due(c->meter, o->t_ns))
+		return;
+	o->load = load = loadfiles_sample(c->meter, o, &o->mem);
+	if (c->vcpus != NULL)
+		vcpus_fill(c->vcpus, load, o);
+	if (load != NULL)
+		add_meminfo(c, load, now);
+}
+
+struct mono
+collect_turn(struct collect *c)
+{
+	return c->vcpus != NULL ? vcpus_turn(c->vcpus, clock_now()) : MONO_NEVER;
+}
+
 static const struct obs *
 make_obs(struct collect *c, struct mono now)
 {
@@ -270,6 +317,7 @@ make_obs(struct collect *c, struct mono now)
 	for (size_t i = 0; i < o->ndoms; i++)
 		o->doms[i] = make_dom(&c->roster.v[i]);
 	obs_normalise(o);
+	add_load(c, o, now);
 	find_expected(c, o, now);
 	o->host.unmonitored = c->unmonitored[0] != '\0' ? c->unmonitored : NULL;
 	return o;

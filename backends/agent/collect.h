@@ -23,4 +23,8 @@ const struct obs *collect_run(struct collect *c, unsigned news,
 int collect_ask(struct collect *c, enum backend_ask what, struct buf *out,
     struct err *err);
 
+/* Samples the guests' waits for a CPU, between observations. Returns when to
+ * call it again. */
+struct mono collect_turn(struct collect *c);
+
 #endif

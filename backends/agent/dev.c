@@ -97,6 +97,20 @@ dev_static_max_kb(struct dev *d, uint32_t domid)
 	return number(v, OBS_MEM_MAX_KB);
 }
 
+void
+dev_meminfo(struct dev *d, uint32_t domid, int64_t *avail_kb, int64_t *total_kb)
+{
+	char v[32];
+
+	*avail_kb = *total_kb = OBS_UNKNOWN;
+	if (get(d, v, sizeof v, "/local/domain/%" PRIu32 "/data/meminfo_total",
+	    domid) != 0)
+		return;
+	*total_kb = number(v, OBS_MEM_MAX_KB);
+	get(d, v, sizeof v, "/local/domain/%" PRIu32 "/data/meminfo_free", domid);
+	*avail_kb = number(v, OBS_MEM_MAX_KB);
+}
+
 static enum vm_type
 type_of(struct dev *d, uint32_t domid, enum vm_type otherwise)
 {

@@ -26,4 +26,8 @@ void dev_read(struct dev *d, struct obs_dom *o, struct arena *a, bool again);
 /* The most memory that mem-set can give it; OBS_UNKNOWN. */
 int64_t dev_static_max_kb(struct dev *d, uint32_t domid);
 
+/* The memory that the guest's own tools report; OBS_UNKNOWN without any. */
+void dev_meminfo(struct dev *d, uint32_t domid, int64_t *avail_kb,
+    int64_t *total_kb);
+
 #endif

@@ -84,6 +84,7 @@ struct agent {
 	unsigned news;           /* enum watch_news, since the last frame */
 	struct mono due;         /* the next regular frame */
 	struct mono event_due;   /* the next extra one, or never */
+	struct mono turn_due;    /* the next collect_turn */
 	struct mono rest;        /* none before, whoever wants one */
 };
 
@@ -359,6 +360,7 @@ timeout_ms(const struct agent *a)
 	if (!out_idle(&a->out))
 		return -1; /* the reader's turn */
 	mono_lower(&next, a->event_due);
+	mono_lower(&next, a->turn_due);
 	mono_lower(&next, a->health.due);
 	if (a->health.text != NULL)
 		mono_lower(&next, deffiles_due(a->defs));
@@ -421,7 +423,7 @@ run(struct agent *a)
 	int status, rc;
 
 	a->due = clock_now();
-	a->event_due = MONO_NEVER;
+	a->event_due = a->turn_due = MONO_NEVER;
 	if (out_drain(&a->out, -1) != 0) /* the hello */
 		return STATUS_OK;
 	for (;;) {
@@ -434,6 +436,8 @@ run(struct agent *a)
 		}
 		if (out_flush(&a->out) != 0)
 			return STATUS_OK;
+		if (a->collect != NULL)
+			a->turn_due = collect_turn(a->collect);
 		rc = await(a);
 		if (rc == 0)
 			return STATUS_OK;

@@ -21,6 +21,8 @@ struct roster_dom {
 	bool read;           /* its devices were */
 	struct mono due;     /* when they should be again */
 	struct sysfs_io io;  /* of its devices */
+	int64_t avail_kb, total_kb; /* as dev_meminfo gave them */
+	struct mono meminfo_due;
 };
 
 struct roster {

@@ -122,6 +122,7 @@ shellbuild_emit(struct shellobs *o)
 	}
 	add_host(o, &obs);
 	obs_normalise(&obs);
+	shellload_observe(o->load, &obs, o->now);
 	if (o->monitored) {
 		monitors_settle(&o->monitors, obs.host.uptime_s);
 		obs.host.rebooting = monitors_rebooting(&o->monitors, obs.doms,

@@ -389,6 +389,8 @@ on_answer(void *arg, const struct shell_answer *a)
 		take_list(o, a);
 	else if (a->id == ASK_MONITORS)
 		take_monitors(o, a);
+	else if (a->id == ASK_COUNTERS)
+		shellload_take_counters(o->load, a);
 	else
 		take_stats(o, a);
 }
@@ -441,6 +443,9 @@ ask_list(struct shellobs *o)
 	if (!o->emitted || (o->missing && !news) ||
 	    mono_reached(o->monitors_due, o->now))
 		shell_run(o->fast, ASK_MONITORS, limit_s, "monitors");
+	if (!o->base.terms.brief && o->emitted &&
+	    shellload_wants_counters(o->load, o->now))
+		shell_run(o->fast, ASK_COUNTERS, limit_s, "counters");
 	shell_run(o->fast, ASK_STATS, limit_s, "stats");
 }
 
@@ -528,6 +533,7 @@ shellobs_open(struct transport *t, const struct conf_host *host, int refresh,
 	o->now = now;
 	o->settle = mono_add_ms(now, SHELL_SETTLE_MS);
 	o->facts = facts_new();
+	o->load = shellload_new();
 	monitors_init(&o->monitors);
 	o->fast = open_shell(o);
 	shelltools_init(o);
@@ -576,6 +582,7 @@ shellobs_free(struct observer *base)
 	shellslow_free(o);
 	shell_close(o->fast);
 	facts_free(o->facts);
+	shellload_free(o->load);
 	monitors_free(&o->monitors);
 	arena_free(&o->list.mem);
 	for (size_t i = 0; i < TROUBLES; i++)

@@ -5,6 +5,7 @@
 #include "backends/observe/observer.h"
 #include "backends/observe/shellfacts.h"
 #include "backends/observe/shellfollow.h"
+#include "backends/observe/shellload.h"
 #include "backends/observe/shellrun.h"
 #include "backends/observe/xentop.h"
 #include "core/base/arena.h"
@@ -126,6 +127,7 @@ struct shellobs {
 	struct shell_slow slow;
 	struct shell_defs defs;
 	struct facts *facts;
+	struct shellload *load;
 
 	struct follow watch, top;
 	struct xentop *xentop;
@@ -197,10 +199,10 @@ void shellbuild_emit(struct shellobs *o);
 /* Ids of commands; those from SLOW on are shellslow.c's, and no observation
  * waits for those from LAZY on. */
 enum {
-	ASK_HELLO, ASK_LIST, ASK_MONITORS, ASK_STATS,
+	ASK_HELLO, ASK_LIST, ASK_MONITORS, ASK_COUNTERS, ASK_STATS,
 	ASK_SLOW, ASK_INFO = ASK_SLOW, ASK_ALL, ASK_CONFIG, ASK_STORE,
 	ASK_DISKS, ASK_DEFS, ASK_SETUP,
-	ASK_LAZY, ASK_TOPOLOGY = ASK_LAZY, ASK_XL_DMESG,
+	ASK_LAZY, ASK_TOPOLOGY = ASK_LAZY, ASK_XL_DMESG, ASK_LOAD,
 };
 
 enum {

@@ -17,6 +17,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/meter/loadmeter.h"
 #include "backends/os/monitors.h"
 
 /* The login user's own PATH stays in front: Xen may be in /opt. */
@@ -77,7 +78,7 @@ script_argv(const char *argv[SCRIPT_ARGS], enum script_kind kind,
 
 /* exec 3 keeps the channel's output reachable from inside $(...), which
  * catches the command's stderr. stats comes with every list and starts no
- * process unless there are many devices. */
+ * process unless there are many devices. counters never starts one. */
 static const char functions[] =
 	"S=$1\n"
 	"T=\n"
@@ -89,7 +90,7 @@ static const char functions[] =
 	"	e=\n"
 	"	[ \"$1\" != defs ] || shares_survey\n" /* setup needs it too */
 	"	case $1 in\n"
-	"	stats) stats 2>/dev/null ;;\n"
+	"	stats|counters) \"$1\" 2>/dev/null ;;\n"
 	"	*) e=$(\"$@\" </dev/null 2>&1 >&3 3>&-) ;;\n"
 	"	esac\n"
 	"	r=$?\n"
@@ -174,6 +175,29 @@ static const char functions[] =
 	"		read -r v <\"$f\" && t=\"$t$f:$v$N\"\n"
 	"	done\n"
 	"	printf '%s' \"$t\"\n"
+	"}\n"
+	"counters() {\n"
+	"	cd \"${HEALTH_ROOT:-}/\" || return\n"
+	"	for f in " LOADMETER_COUNTERS "; do\n"
+	"		t=\n"
+	"		while read -r v; do t=\"$t$f:$v$N\"; done <\"$f\"\n"
+	"		printf '%s' \"$t\"\n"
+	"	done\n"
+	"	read -r v <" LOADMETER_CPU_TIMES " &&\n"
+	"	    echo \"" LOADMETER_CPU_TIMES ":$v\"\n"
+	"}\n"
+	"layout() {\n"
+	"	cd \"${HEALTH_ROOT:-}/\" && grep -sH '' $1\n"
+	"}\n"
+	"sched() {\n"
+	"	x xl vcpu-list || return\n"
+	"	read -r u l </proc/uptime\n"
+	"	echo \"uptime $u\"\n"
+	"	x xl \"sched-$1\"\n"
+	"	s=$?\n"
+	"	case $s in 124|137) return $s ;; esac\n"
+	"	shift\n"
+	"	[ $# -eq 0 ] || x xenstore-ls -f \"$@\"\n"
 	"}\n"
 	/* $1 is the sum of the last answer, or "once" if no sum is wanted, then
 	 * directories. The files' sizes, dates and paths, an empty line, and

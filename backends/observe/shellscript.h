@@ -42,6 +42,10 @@ void script_argv(const char *argv[SCRIPT_ARGS], enum script_kind kind,
  *   info                  "clock UPTIME WALL_S", then xl info
  *   topology              xl info -n, xl cpupool-list, xl cpupool-list -c
  *   stats                 "UPTIME LOAD1", then "sysfs" and device counters
+ *   counters              the meter's, each line after its file's path
+ *   layout 'PATTERN...'   the same of those files
+ *   sched NAME PATH...    xl vcpu-list, "uptime UPTIME", xl sched-NAME, and
+ *                         all that xenstore has below these paths
  *   store 'N...' PATH...  whom these domains serve, and all that xenstore has
  *                         below these paths */
 int script_prelude(struct buf *out, const char *token);

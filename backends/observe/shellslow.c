@@ -259,6 +259,22 @@ topology_due(const struct shellobs *o)
 	return o->base.terms.brief ? MONO_NEVER : o->topology.due;
 }
 
+/* What no observation waits for. */
+static void
+ask_lazy(struct shellobs *o)
+{
+	if (mono_reached(topology_due(o), o->now)) {
+		o->topology.asked = o->now;
+		o->topology.due = mono_add_ms(o->now, TOPOLOGY_MS);
+		ask(o, ASK_TOPOLOGY, "topology");
+	} else if (shellload_has_question(o->load)) {
+		char *command = shellload_ask(o->load, o->now);
+
+		ask(o, ASK_LOAD, command);
+		x_free(command);
+	}
+}
+
 static void
 ask_next(struct shellobs *o)
 {
@@ -296,12 +312,8 @@ ask_next(struct shellobs *o)
 	} else {
 		o->slow.want = facts_next(o->facts, o->now);
 		ask_facts(o);
-		if (!o->slow.busy &&
-		    mono_reached(topology_due(o), o->now)) {
-			o->topology.asked = o->now;
-			o->topology.due = mono_add_ms(o->now, TOPOLOGY_MS);
-			ask(o, ASK_TOPOLOGY, "topology");
-		}
+		if (!o->slow.busy)
+			ask_lazy(o);
 	}
 }
 
@@ -339,6 +351,8 @@ command_of(int id)
 		return "cat /etc/xen/*.cfg";
 	case ASK_XL_DMESG:
 		return "xl dmesg";
+	case ASK_LOAD:
+		return "xl vcpu-list";
 	default:
 		return "xl list -l";
 	}
@@ -376,6 +390,8 @@ shellslow_answer(struct shellobs *o, const struct shell_answer *a)
 		shelldefs_setup_answer(o, a);
 	else if (a->id == ASK_XL_DMESG)
 		take_dmesg(o, a);
+	else if (a->id == ASK_LOAD)
+		shellload_answer(o->load, a);
 	else
 		take_config(o, a);
 	if (a->id == ASK_INFO || shellslow_settled(o))
@@ -492,6 +508,8 @@ shellslow_deadline(const struct shellobs *o, struct mono *deadline)
 	mono_lower(&want, o->defs.wants_setup ? o->now : o->defs.due);
 	mono_lower(&want, info_due(o));
 	mono_lower(&want, o->slow.dmesg ? o->now : topology_due(o));
+	if (shellload_has_question(o->load))
+		mono_lower(&want, o->now);
 	if (want.ns < o->slow.retry.ns)
 		want = o->slow.retry;
 	mono_lower(deadline, want);

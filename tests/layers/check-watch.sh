@@ -34,6 +34,7 @@ hostoff hoststate bootentry outcome space vmgaps xlwords
 alarm_difference alarm_hold difference difference_state vmrule
 alarm_surge removal asidename defidentity ranges surge surgestate utc
 alarm_table blocker controller former surge_record windows healthitem pausestate remedy_ha slowboot
+load load_sum load_window obsload slow uptime
 
 agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts
@@ -41,6 +42,7 @@ shellfollow shellobs shellpace shellrun shellscript shellslow shelltools spawn s
 sshagent sshargs sshask sshauth sshchan sshcipher sshhonour sshhost sshkey sshlink sshmemo sshoptions
 sysparse tcp wire wire_apply wire_dec wire_defget wire_fields wire_json xentop xljson xlparse
 xltopo xsparse argvcopy logins
+counters devfacts lines loadmeter loadrows_network loadrows_storage shellload stack wire_load xlsched
 
 sim simdemo simfault simgen simlink simload simmake simmig simobs simop simpair simtext simtimer
 simpool simsetup simstate simvm simworld simxen

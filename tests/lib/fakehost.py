@@ -56,7 +56,7 @@ def xl(home, host, doms, args):
         return not some
     elif verb == "vm-list":
         print("UUID  ID  name", *("%(uuid)s  %(id)d    %(name)-30s" % d for d in doms[1:]), sep="\n")
-    elif verb not in ("dmesg", "cpupool-list") and "-N" not in args:
+    elif verb not in ("dmesg", "cpupool-list", "vcpu-list") and "-N" not in args and args != ["sched-credit2"]:
         with open(home / "acts", "a") as acts:
             print(f"[{home.name}] xl", *args, file=acts)
         if verb == "create":

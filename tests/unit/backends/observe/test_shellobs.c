@@ -6,10 +6,12 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
 
+#include "core/xen/obsload.h"
 #include "tests/lib/fakedom0.h"
 #include "tests/lib/shares.h"
 
@@ -147,6 +149,45 @@ topology_comes_later(void **state)
 	assert_null(strstr(d.note, "topology"));
 	assert_int_equal(fakedom0_calls(&d, "xl_info_-n"), 1);
 	fakedom0_stop(&d);
+}
+
+static bool
+has_cap(const struct fakedom0 *d)
+{
+	return d->failed || (d->obs.load != NULL && d->obs.load->doms[1].cap >= 0);
+}
+
+/* tests/fixtures/load/root has some of a dom0's files. */
+static void
+load_samples_need_no_program_for_each_poll(void **state)
+{
+	char *root = realpath("tests/fixtures/load/root", NULL);
+	const struct obs_load *l;
+	struct fakedom0 d;
+
+	(void)state;
+	fakedom0_start(&d);
+	setenv("HEALTH_ROOT", root, 1);
+	fakedom0_file(&d, "xl_vcpu-list",
+	    "Name   ID  VCPU   CPU State   Time(s) Affinity (Hard / Soft)\n"
+	    "web1    1     0    1   -b-      12.8  1 / all\n");
+	fakedom0_file(&d, "xl_sched-credit2", "web1    1    512   50\n");
+	first_obs(&d, 1000);
+	assert_true(fakedom0_until(&d, has_cap));
+	setenv("HEALTH_ROOT", "/nonexistent", 1);
+	l = d.obs.load;
+	assert_int_equal(l->doms[1].cap, 50);
+	assert_string_equal(l->doms[1].pins, "1");
+	assert_int_equal(l->doms[1].ready_ms, OBS_UNKNOWN);
+	assert_int_equal(l->steal_ms, 0);
+	assert_int_equal(l->ndisks, 1);
+	assert_string_equal(l->disks[0].pool, "vg0");
+	assert_string_equal(l->disks[0].suspended, "vg0-web1");
+	assert_true(l->disks[0].stalled_ms > 0);
+	assert_true(2 * fakedom0_calls(&d, "xl_vcpu-list") <
+	    fakedom0_calls(&d, "xl_list_-v"));
+	fakedom0_stop(&d);
+	free(root);
 }
 
 /* Its only processor is of no socket: no reason to complain. */
@@ -1271,6 +1312,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_real_host),
 		cmocka_unit_test(topology_comes_later),
+		cmocka_unit_test(load_samples_need_no_program_for_each_poll),
 		cmocka_unit_test(topology_of_little_machines),
 		cmocka_unit_test(topology_that_fails_is_told),
 		cmocka_unit_test(xens_log),
