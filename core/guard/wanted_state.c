@@ -11,6 +11,7 @@
 #include "core/model/lost.h"
 #include "core/model/pausestate.h"
 #include "core/model/unread.h"
+#include "core/model/uptime.h"
 #include "core/model/wanted.h"
 
 enum {
@@ -234,6 +235,8 @@ guard_follow_vm(struct guard *g, const struct vm *vm)
 
 	s->seen = true;
 	pausestate_follow(g->m, vm,
+	    &(struct notice_sink){ g->io.notice, g->io.arg });
+	uptime_note(g->m, vm, vm_main(vm),
 	    &(struct notice_sink){ g->io.notice, g->io.arg });
 	if (vm->ncopies == 0) {
 		if (wanted_find(&w, g->m, vm))

@@ -10,6 +10,7 @@
 #include "core/model/devreach.h"
 #include "core/model/notice.h"
 #include "core/model/slowboot.h"
+#include "core/model/uptime.h"
 
 static bool
 host_notice(struct notice *n, const struct job_effect *e, const struct model *m)
@@ -132,6 +133,7 @@ put_ran_notices(const struct job_effect *e, const struct model *m,
 		devreach_note(m, vm, host, to);
 		if (e->record == RECORD_OUTCOME && r->op != REQ_TASK)
 			devreach_note_start(m, vm, host, to);
+		uptime_note(m, vm, vm_copy_on(vm, host), to);
 	}
 	if (r->op != REQ_FENCE || e->record != RECORD_INTENT)
 		return;

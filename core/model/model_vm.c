@@ -11,6 +11,7 @@
 #include "core/base/mem.h"
 #include "core/model/model_priv.h"
 #include "core/model/restoretest_vm.h"
+#include "core/model/uptime.h"
 
 /* --- Names and identity --------------------------------------------------- */
 
@@ -328,6 +329,7 @@ seat(struct model *m, struct host_node *h, const struct obs *o,
 		c->role = role;
 	}
 	update_copy(c, d, o, h->round);
+	uptime_follow(m, &v->vm, c);
 	c->last = host->last;
 	v->vm.seen_on = host->id;
 	if (arrived && h->round > 1)

@@ -6,6 +6,7 @@
 #include "core/model/notice.h"
 #include "core/query/query.h"
 
+#include "core/model/uptime.h"
 #include "core/model/vmaddress.h"
 
 static void
@@ -25,9 +26,10 @@ cluster_name(const struct model *m, uint32_t cluster)
 }
 
 static void
-add_copy(struct query_facts *f, const struct model *m, const struct vm_copy *c)
+add_copy(struct query_facts *f, const struct model *m, const struct vm *vm,
+    const struct vm_copy *c)
 {
-	int64_t up_s = model_uptime_s(m, c, model_now(m));
+	int64_t up_s = uptime_of_guest_s(m, vm, c, model_now(m));
 
 	f->type = c->type;
 	f->n[QUERY_CPU] = c->cpu_pm;
@@ -95,7 +97,7 @@ query_facts_vm(struct query_facts *f, const struct model *m,
 		f->address = vmaddress_of(m, vm).text;
 	f->vm_state = vm->state;
 	if (copy != NULL && h != NULL) {
-		add_copy(f, m, copy);
+		add_copy(f, m, vm, copy);
 	} else {
 		f->type = vm->def_type;
 		f->n[QUERY_MEM] = vm->def_mem_kb;

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/model/uptime.h"
 #include "core/planner/prospect.h"
 #include "core/model/vmaddress.h"
 #include "tui/term/text.h"
@@ -104,7 +105,7 @@ uptime_s(const struct item *it)
 		return it->host->seen ? it->host->facts.uptime_s : -1;
 	if (it->copy == NULL)
 		return -1;
-	return model_uptime_s(it->f->model, it->copy, it->f->now);
+	return uptime_of_guest_s(it->f->model, it->vm, it->copy, it->f->now);
 }
 
 void

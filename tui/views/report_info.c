@@ -11,6 +11,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/hoststate.h"
 #include "core/model/libvirt.h"
+#include "core/model/uptime.h"
 #include "core/protect/protection.h"
 #include "core/model/room.h"
 #include "core/create/vmsummary.h"
@@ -343,7 +344,8 @@ role_name(enum copy_role r)
 }
 
 static void
-show_figures(struct buf *out, const struct model *m, const struct vm_copy *c)
+show_figures(struct buf *out, const struct model *m, const struct vm *vm,
+    const struct vm_copy *c)
 {
 	text_line(out, "type", vm_type_name(c->type));
 	number_line(out, "vcpus", c->vcpus, "");
@@ -358,7 +360,7 @@ show_figures(struct buf *out, const struct model *m, const struct vm_copy *c)
 	number_line(out, "disk-written", c->disk_wr, " B/s");
 	number_line(out, "vnc-port", c->vnc_port, "");
 	uptime_line(out, "uptime", c->start_s > 0 ?
-	    model_uptime_s(m, c, model_now(m)) : -1);
+	    uptime_of_guest_s(m, vm, c, model_now(m)) : -1);
 }
 
 static void
@@ -458,7 +460,7 @@ show_vm(struct buf *out, const struct model *m, const struct vm *vm)
 		text_line(out, "home", vm->conf->home);
 	text_line(out, "description", vm_description(vm));
 	if (c != NULL) {
-		show_figures(out, m, c);
+		show_figures(out, m, vm, c);
 		show_devices(out, &vm->detail);
 	} else {
 		number_line(out, "vcpus", vm->def_vcpus, "");

@@ -11,6 +11,7 @@
 #include "core/model/hoststate.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
+#include "core/model/uptime.h"
 #include "core/model/vmaddress.h"
 #include "tui/call/call.h"
 #include "tui/views/report.h"
@@ -140,7 +141,7 @@ add_vm(struct listing *t, const struct model *m, const struct vm *vm,
 	add_figure(t, text_rate, c != NULL ? c->disk_rd : -1);
 	add_figure(t, text_rate, c != NULL ? c->disk_wr : -1);
 	add_figure(t, text_uptime, c != NULL && c->start_s > 0 ?
-	    model_uptime_s(m, c, model_now(m)) : -1);
+	    uptime_of_guest_s(m, vm, c, model_now(m)) : -1);
 	if (ip.len > 0)
 		snprintf(address, sizeof address, "%.*s", ip.len, ip.text);
 	listing_text(t, address);

@@ -12,6 +12,7 @@
 #include "core/model/hoststate.h"
 #include "core/model/libvirt.h"
 #include "core/model/lost.h"
+#include "core/model/uptime.h"
 #include "core/protect/protection.h"
 #include "core/model/vmaddress.h"
 #include "core/create/vmsummary.h"
@@ -252,12 +253,12 @@ copies(struct doc *d, const struct frame *f, const struct vm *vm)
 		if (c == vm_main(vm))
 			doc_fact(d, "vCPU seconds", STYLE_NORMAL, vm->detail.vcpu_s);
 		if (c->start_s >= 0) {
-			int64_t s = model_uptime_s(f->model, c, f->now);
+			int64_t s = uptime_of_guest_s(f->model, vm, c, f->now);
 
 			/* By the console's clock; its host's may be wrong. */
 			text_date(date, model_host(f->model,
 			    c->host)->last_wall_ms - 1000 *
-			    model_uptime_s(f->model, c, MONO_ZERO));
+			    uptime_of_guest_s(f->model, vm, c, MONO_ZERO));
 			text_uptime(up, s);
 			doc_factf(d, "Started", "%s, %s ago", date, up);
 		}

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "core/base/mem.h"
+#include "core/model/uptime.h"
 #include "tui/console/command_view.h"
 #include "tui/session/session.h"
 #include "tui/cli/verb.h"
@@ -119,7 +120,8 @@ put_line(const struct session *s, const char *when, const struct line *l)
 	put_number(10, c->net_tx);
 	put_number(10, c->disk_rd);
 	put_number(10, c->disk_wr);
-	put_number(9, model_uptime_s(s->model, c, model_now(s->model)));
+	put_number(9, uptime_of_guest_s(s->model, l->vm, c,
+	    model_now(s->model)));
 	printf(" %s %s\n", uuid, l->vm->name);
 }
 
@@ -130,7 +132,7 @@ add_row(struct listing *t, const struct session *s, const char *when,
 	const struct vm_copy *c = l->copy;
 	const int64_t figures[] = { c->domid, c->cpu_pm, c->mem_kb, c->vcpus,
 		c->net_rx, c->net_tx, c->disk_rd, c->disk_wr,
-		model_uptime_s(s->model, c, model_now(s->model)) };
+		uptime_of_guest_s(s->model, l->vm, c, model_now(s->model)) };
 	char uuid[UUID_STR];
 
 	uuid_format(uuid, &l->vm->uuid);
