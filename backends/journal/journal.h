@@ -109,6 +109,11 @@ void journal_write(struct journal *j, const struct job_effect *e);
 void journal_note_definition(struct journal *j,
     const struct journal_definition *d);
 
+/* Notes that the host has no other definitions than those, whose paths each
+ * stand between two newlines. */
+void journal_note_listing(struct journal *j, const char *cluster,
+    const char *host, const char *paths, int64_t wall_ms);
+
 /* What a host says now; costs little when it is what it said before. */
 void journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
     int64_t wall_ms);

@@ -285,6 +285,8 @@ put_def(struct child *c, const struct frame *f, struct err *err)
 		.seen_ms = f->value,
 	};
 
+	if (f->text[2] == NULL)
+		return journal_db_put_listing(&c->d, &def, err);
 	return journal_db_put_def(&c->d, &def, err);
 }
 

@@ -157,6 +157,9 @@ int journal_db_adopt(struct journal_db *d, bool again,
 struct journal_definition;
 int journal_db_put_def(struct journal_db *d,
     const struct journal_definition *def, struct err *err);
+/* As journal_note_listing, with the paths in its text. */
+int journal_db_put_listing(struct journal_db *d,
+    const struct journal_definition *all, struct err *err);
 /* As journal_read_definition. */
 struct journal_known;
 int journal_db_get_def(struct journal_db *d, const char *cluster,

@@ -130,6 +130,21 @@ journal_db_put_def(struct journal_db *d, const struct journal_definition *def,
 	return drop_old(d, def, err);
 }
 
+/* A host's set-up has no name, and is in no listing. */
+int
+journal_db_put_listing(struct journal_db *d,
+    const struct journal_definition *all, struct err *err)
+{
+	return journal_db_run(d, journal_db_prepare(d, err,
+	    "INSERT INTO def (cluster, host, path, name, uuid, text,"
+	    " since_ms, mtime_ms, seen_ms)"
+	    " SELECT cluster, host, path, name, '', 0, ?4, -1000, ?4 FROM def"
+	    " WHERE cluster = ?1 AND host = ?2 AND text <> 0 AND name <> ''"
+	    " AND since_ms < ?4 AND " IS_LATEST
+	    " AND instr(?3, char(10) || path || char(10)) = 0", "sssi",
+	    all->cluster, all->host, all->text, all->seen_ms), err);
+}
+
 int
 journal_db_get_def(struct journal_db *d, const char *cluster,
     const char *host, const char *name, struct journal_known *out,

@@ -19,7 +19,8 @@ enum frame_type {
 	FRAME_END,     /* a ledger's job without its steps */
 	FRAME_PAUSE,   /* the same */
 	FRAME_LEAVE,   /* key, why: a job that this console could not take */
-	FRAME_DEF,     /* cluster, host, path, name, uuid, text; mtime, when */
+	FRAME_DEF,     /* cluster, host, path, name, uuid, text; mtime, when.
+	                * Without a path, the text lists all paths */
 	FRAME_READY,   /* alarm, by; until */
 	FRAME_MAINTAIN, /* cluster, host, vm, uuid, who or was, why or now;
 	                * since: frame_maintenance */

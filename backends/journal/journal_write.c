@@ -132,6 +132,16 @@ journal_note_definition(struct journal *j, const struct journal_definition *d)
 		journal_link_put(j, &f, NULL, NULL);
 }
 
+void
+journal_note_listing(struct journal *j, const char *cluster, const char *host,
+    const char *paths, int64_t wall_ms)
+{
+	struct frame f = { .type = FRAME_DEF, .value = wall_ms,
+		.text = { cluster, host, [5] = paths } };
+
+	journal_link_put(j, &f, NULL, NULL);
+}
+
 /* --- The rest --------------------------------------------------------------- */
 
 void

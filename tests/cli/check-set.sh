@@ -189,8 +189,8 @@ kill "$pid"
 ends 0
 sed -i "s/port = $port/port = 1/" "$tmp/c.conf" # alpha's comes first
 echo 'vms = ( { match = "web"; preferred_hosts = [ "gamma" ]; } );' >>"$tmp/c.conf"
-# Nobody has watched alpha until it died, and the journal still knows old.
-deck 0 c failover alpha --confirm-down alpha --without old --yes
+# Nobody has watched alpha until it died, or has seen old's file vanish.
+deck 0 c failover alpha --confirm-down alpha --yes
 has gamma '^disk = .*/web-xvda.img'
 [ "$(domains gamma)" = 'web -b----,' ] || fail "gamma has $(domains gamma)"
 exit $bad

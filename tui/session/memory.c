@@ -70,6 +70,24 @@ note_missing(struct memory *m, uint32_t host, const struct defs *was,
 	}
 }
 
+/* Once for each host, for the files that have vanished between two sessions. */
+static void
+note_listing(struct memory *m, uint32_t host, const struct defs *defs)
+{
+	const struct conf_host *h = &m->s->conf.hosts[host];
+	struct buf paths = BUF_INIT(BUF_UNLIMITED);
+
+	if (m->is_listed[host] || defs == NULL || defs->note != NULL)
+		return;
+	m->is_listed[host] = true;
+	buf_puts(&paths, "\n");
+	for (size_t i = 0; i < defs->n; i++)
+		buf_printf(&paths, "%s\n", defs->v[i]->path);
+	journal_note_listing(m->journal, m->s->conf.clusters[h->cluster].name,
+	    h->name, paths.p, loop_wall_ms());
+	buf_free(&paths);
+}
+
 /* Outside the sandbox, simulated hosts begin anew each time. */
 static bool
 has_past(const struct conf *conf, uint32_t host)
@@ -88,6 +106,7 @@ memory_take(struct memory *m, const struct event *e)
 		return;
 	note_defs(m, e->host, e->u.defs);
 	note_missing(m, e->host, model_defs(m->s->model, e->host), e->u.defs);
+	note_listing(m, e->host, e->u.defs);
 }
 
 static void
@@ -359,12 +378,16 @@ memory_begin(struct memory *m, struct session *s, struct journal *journal,
 {
 	*m = (struct memory){ .s = s, .journal = journal, .hosts = hosts,
 		.asked = x_calloc(s->conf.nhosts + 1, sizeof *m->asked),
-		.is_final = x_calloc(s->conf.nhosts + 1, sizeof *m->is_final) };
+		.is_final = x_calloc(s->conf.nhosts + 1, sizeof *m->is_final),
+		.is_listed = x_calloc(s->conf.nhosts + 1, sizeof *m->is_listed) };
 	for (uint32_t i = 0; hosts && i < s->conf.nhosts; i++) {
 		const struct host *h = model_host(s->model, i);
 
-		if (h->seen && !h->recalled) /* else it is old news */
-			note_defs(m, i, model_defs(s->model, i));
+		if (!h->seen || h->recalled) /* that is old news */
+			continue;
+		note_defs(m, i, model_defs(s->model, i));
+		if (model_has_fresh_defs(s->model, i))
+			note_listing(m, i, model_defs(s->model, i));
 	}
 }
 
@@ -373,4 +396,5 @@ memory_end(struct memory *m)
 {
 	x_free(m->asked);
 	x_free(m->is_final);
+	x_free(m->is_listed);
 }

@@ -20,6 +20,7 @@ struct memory {
 	uint64_t looked;  /* generation of the model in which dead ones were looked for */
 	bool *asked;      /* by host: for what it said last */
 	bool *is_final;   /* by host: its stored report is marked so */
+	bool *is_listed;  /* by host: the journal has all its files' paths */
 };
 
 void memory_begin(struct memory *m, struct session *s, struct journal *journal,
