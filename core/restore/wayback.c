@@ -8,6 +8,7 @@
 #include "core/model/lost.h"
 #include "core/model/storestate.h"
 #include "core/pools/copies.h"
+#include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
 #include "core/storage/backup.h"
 #include "core/storage/backup_current.h"
@@ -95,23 +96,54 @@ may_have_newer(const struct timeline *t, const char *store, int64_t ms,
 	return rule != NULL && confstore_has(&own, store);
 }
 
-static int
-check_unread_stores(const struct timeline *t, const struct timeline_point *p,
-    const struct model *m, struct err *err)
+/* The error of an unreadable store that may have a later backup; or NULL. */
+static const char *
+unread_store(const struct timeline *t, int64_t ms, const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 
 	for (const struct store_check *c = inv->checks;
-	     p->backup != NULL && c < inv->checks + inv->nchecks; c++)
+	     c < inv->checks + inv->nchecks; c++)
 		if (c->error[0] != '\0' && !is_listed_in(t, c->store, m) &&
-		    may_have_newer(t, c->store, current_ms(p, m), m))
-			return err_set(err, ERR_REFUSED,
-			    "a newer backup of %s may be in an unreadable "
-			    "%.160s. To take the older one, add --store %s, or "
-			    "run: xendeck rewind %s --to %s",
-			    t->name, c->error, p->backup->store, t->name,
-			    p->name);
-	return 0;
+		    may_have_newer(t, c->store, ms, m))
+			return c->error;
+	return NULL;
+}
+
+static int
+check_unread_stores(const struct timeline *t, const struct timeline_point *p,
+    const struct model *m, struct err *err)
+{
+	const char *error =
+	    p->backup != NULL ? unread_store(t, current_ms(p, m), m) : NULL;
+
+	if (error == NULL)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "a newer backup of %s may be in an unreadable %.160s. To take the "
+	    "older one, add --store %s, or run: xendeck rewind %s --to %s",
+	    t->name, error, p->backup->store, t->name, p->name);
+}
+
+int
+wayback_check_manifest(const struct manifest *x, const struct model *m,
+    struct err *err)
+{
+	const struct vm *vm = vmdisk_existing(m, x->cluster, x->vm);
+	const struct timeline t = { .cluster = x->cluster,
+		.name = x->vm,
+		.vm = vm != NULL && !lost_is(m, vm) ? vm : NULL };
+	const char *error = unread_store(&t,
+	    backup_current_ms(inventory_of(m), x->cluster, x->repository,
+		x->id),
+	    m);
+
+	if (error == NULL)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "a newer backup of %s may be in an unreadable %.160s. To take the "
+	    "older one, add --store %s or --backup %s",
+	    x->vm, error, x->store, x->id);
 }
 
 int

@@ -24,8 +24,12 @@ int
 wayback_check_vanished(const struct timeline *t, const struct timeline_point *p,
     int64_t until_ms, const struct model *m, struct err *err);
 
-/* The same for the replica of a VM that has lost a disk. Going back would
- * reject the only copy of its later writes. */
+/* The same for the stores alone, and a backup that was read as the newest. */
+int wayback_check_manifest(const struct manifest *x, const struct model *m,
+    struct err *err);
+
+/* As wayback_check_vanished, for the replica of a VM that has lost a disk.
+ * Going back would reject the only copy of its later writes. */
 int
 wayback_check_replica(const struct timeline *t, const struct timeline_point *p,
     int64_t until_ms, const struct model *m, struct err *err);

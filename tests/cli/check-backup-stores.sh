@@ -58,6 +58,12 @@ install /dev/fd/0 "$tmp/hang" <<<$'#!/bin/sh\ncase "$*" in *serve*) cat >/dev/nu
 BORG_RSH=$tmp/hang deck 4 c backup restore db --as copy --dry-run
 says err 'newer backup of db may be in an unreadable store vault: skipped.*add --store main'
 BORG_RSH=$tmp/hang deck 0 c backup restore db --as copy --store main --dry-run
+BORG_RSH=false deck 4 c backup extract db --to "$tmp/older" --dry-run
+says err 'may be in an unreadable store vault.*add --store main'
+BORG_RSH=false deck 0 c backup extract db --to "$tmp/older" --store main --dry-run
+BORG_RSH=false deck 4 c backup get db /etc --to "$tmp" --dry-run
+BORG_RSH=false deck 4 c backup test db --dry-run
+says err 'may be in an unreadable store vault'
 
 round='guard stops a VM once for both stores'
 deck 0 c config set backup.db.stop true --yes

@@ -9,6 +9,7 @@
 #include "core/model/lost.h"
 #include "core/pools/vmdisk.h"
 #include "core/restore/restore.h"
+#include "core/restore/wayback.h"
 #include "core/storage/backup.h"
 #include "tui/call/choices.h"
 #include "tui/cmd/backup/lost_vm_options.h"
@@ -48,6 +49,15 @@ verb_backup_warn(struct verb_result *out, const struct model *m)
 	if (inventory_of(m)->error != NULL && model_conf(m)->nstores > 0)
 		verb_warn(out, "A newer backup may exist; %s",
 		    inventory_of(m)->error);
+}
+
+int
+verb_backup_check_newest(const struct verb_call *call, const struct model *m,
+    struct err *err)
+{
+	if (verb_call_option(call, "--backup") != NULL)
+		return 0;
+	return wayback_check_manifest(&inventory_of(m)->manifest, m, err);
 }
 
 /* In local time, to the minute; the ID itself if it is no date. */

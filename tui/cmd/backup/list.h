@@ -6,6 +6,10 @@
 /* About the inventory's manifest: it is another VM's, or partial, or another
  * store may have a newer one. */
 void verb_backup_warn(struct verb_result *out, const struct model *m);
+/* -1 if the call names no backup, and an unreadable store may have a newer one
+ * than that manifest's. */
+int verb_backup_check_newest(const struct verb_call *call,
+    const struct model *m, struct err *err);
 /* Whether the arguments name its VM, which may be gone; true without any. */
 bool verb_backup_is_meant(const struct backup *b, const struct verb_call *call);
 void verb_backup_table(struct listing *out, const struct verb_call *call,

@@ -80,7 +80,7 @@ check_listed(const struct verb_call *call, const struct model *m,
 		    inv->manifest.vm);
 	if (inv->directory != NULL &&
 	    backupname_is_chosen(m, verb_call_stored_vm(call, 0)))
-		return 0;
+		return verb_backup_check_newest(call, m, err);
 	if (inv->error != NULL)
 		return err_set(err, ERR_FAILED, "%s", inv->error);
 	return backup_refuse_unknown(m, verb_call_stored_vm(call, 0),
@@ -150,7 +150,7 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	x = restore_manifest(m, verb_call_stored_vm(call, 0),
 	    verb_call_option(call, "--backup"), err);
-	if (x == NULL)
+	if (x == NULL || verb_backup_check_newest(call, m, err) != 0)
 		return -1;
 	verb_backup_warn(out, m);
 	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));

@@ -460,6 +460,9 @@ plan_export(struct verb_result *out, enum taskstep_id step,
 		return -1;
 	if (file == NULL)
 		return err_set(err, ERR_USAGE, "expected --to FILE");
+	if (step == TASKSTEP_EXTRACT &&
+	    verb_backup_check_newest(call, m, err) != 0)
+		return -1;
 	for (disk = x->disks; vdev != NULL && strcmp(disk->vdev, vdev) != 0;)
 		if (++disk == x->disks + x->ndisks)
 			return err_set(err, ERR_FAILED,

@@ -44,7 +44,7 @@ plan_backup(struct verb_result *out, const struct verb_call *call,
 	t.by_id = verb_call_option(call, "--backup") != NULL;
 	x = restore_manifest(m, verb_call_stored_vm(call, 0),
 	    verb_call_option(call, "--backup"), err);
-	if (x == NULL ||
+	if (x == NULL || verb_backup_check_newest(call, m, err) != 0 ||
 	    restoretest_plan_backup(&out->plan, &t, x, m, err) != 0)
 		return -1;
 	verb_backup_warn(out, m);
