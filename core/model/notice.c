@@ -375,9 +375,15 @@ const char *
 notice_unarmed(const struct model *m, uint32_t cluster)
 {
 	const struct notice *guard = notice_find(m, NOTICE_GUARD, cluster, "");
+	const struct conf_cluster *c = &m->conf->clusters[cluster];
 
-	if (!m->follows_notices || !is_guarded(&m->conf->clusters[cluster]))
+	if (!m->follows_notices)
 		return NULL;
+	/* Pacemaker still fences, but guard restarts nothing. */
+	if (!is_guarded(c))
+		return c->ha == HA_ON_HOSTS && guard != NULL ?
+		    "on_host_down is not \"auto\"" :
+		    NULL;
 	if (guard == NULL)
 		return "guard is not running";
 	if (guard->text[0] != '\0')

@@ -156,7 +156,8 @@ draft(struct switching *w, struct conf *conf)
 		&w->err) != 0)
 		return -1;
 	w->ha.manual |= w->fences.has_none;
-	if (w->on != w->ha.was_enabled)
+	if (w->on != w->ha.was_enabled ||
+	    (w->on && !w->adopts && c->on_host_down != ON_AUTO))
 		verb_ha_switch(&w->changes, c, w->on);
 	w->restricts = needs_restriction(w) &&
 	    hahosts_restrict_fencing(&w->changes, c, conf);

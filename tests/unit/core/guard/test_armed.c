@@ -338,6 +338,11 @@ manual_is_no_fault_and_no_promise(void **state)
 		w.conf.hosts[i].nfences = 1;
 	}
 	assert_int_equal(notice_ha(text, w.model, 0), HA_ARMED);
+	/* Somebody has edited the file. */
+	w.conf.clusters[0].ha = HA_ON_HOSTS;
+	w.conf.clusters[0].on_host_down = ON_SUGGEST;
+	assert_int_equal(notice_ha(text, w.model, 0), HA_UNARMED);
+	assert_non_null(strstr(text, "on_host_down"));
 }
 
 static void
