@@ -86,12 +86,26 @@ plans_act_only_without_it(void **state)
 	}
 }
 
+/* Else its refusal of a plain copy would have no way on. A command with a plan
+ * of its own moves only later, in the steps of an update. */
+static void
+a_move_of_disks_can_accept_its_risk(void **state)
+{
+	(void)state;
+	FOR_EACH_VERB (v, s.app.nouns)
+		if (v->plan == NULL && verb_has_option(v, "--with-disks") &&
+		    verb_has_option(v, "--yes") &&
+		    !verb_has_option(v, "--no-encrypt"))
+			fail_msg("%s lacks --no-encrypt", v->name);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(no_command_acts, &s),
 		SCENE_TEST(plans_act_only_without_it, &s),
+		SCENE_TEST(a_move_of_disks_can_accept_its_risk, &s),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

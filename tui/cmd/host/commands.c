@@ -57,7 +57,7 @@ static const struct verb verb_failback = {
 	.title = "Bring a host's VMs back",
 	.operands = { { "HOST", .type = IS_HOST | IS_REPEATED } },
 	.options = OPTIONS(OPTION_YES, OPTION_COLD, OPTION_DRY_RUN, OPTION_JSON,
-	    OPTION_WITHOUT, OPTION_WITH_DISKS),
+	    OPTION_WITHOUT, OPTION_WITH_DISKS, OPTION_NO_ENCRYPT),
 	.help = "bring back the VMs that left a host, or belong there",
 	.examples = "failback adler",
 	.run = verb_plan_run,

@@ -249,7 +249,8 @@ const struct verb verb_maintenance = {
 	.operands = { OPERAND_HOST,
 	    { "on|off", .type = IS_CHOICE | IS_OPTIONAL } },
 	.options = OPTIONS({ "--reason", "TEXT", .help = "why; it is shown with the host" },
-	    OPTION_YES, OPTION_COLD, OPTION_WITH_DISKS, OPTION_DRY_RUN, OPTION_JSON),
+	    OPTION_YES, OPTION_COLD, OPTION_WITH_DISKS, OPTION_NO_ENCRYPT,
+	    OPTION_DRY_RUN, OPTION_JSON),
 	.help = "empty a host and keep it empty, or end that",
 	.details = "\"on\" moves all VMs off the host, and \"off\" moves them "
 	    "back. With neither, it shows the status.",

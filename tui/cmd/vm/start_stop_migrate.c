@@ -25,8 +25,9 @@ const struct verb verb_vm_start = {
 	    { "--lose-unwritten",
 		.help = "start a saved VM without its saved memory" },
 	    { "--keep-identity",
-		.help = "start a copy although its original runs" },
-	    OPTION_WITH_DISKS, DOWN, OPTION_CONTROLLER, OPTION_SECOND_COPY),
+		.help = "start a copy although its original may run" },
+	    OPTION_WITH_DISKS, OPTION_NO_ENCRYPT, DOWN, OPTION_CONTROLLER,
+	    OPTION_SECOND_COPY),
 	.help = "start VMs",
 	.details =
 	    "A VM starts on its home host, or on the host given with --on. "
