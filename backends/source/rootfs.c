@@ -222,6 +222,16 @@ note_marked(struct sourceinfo *info, struct taskrun *t, const char *lines,
 		    taskrun_text(t, "%s: %s.", heading, list));
 }
 
+/* Whether the journal's directory is known to be on an encrypted device. */
+static bool
+is_scratch_encrypted(struct taskrun *t)
+{
+	return tool_run(TOOL_ARGV("sh", "-c",
+			    taskrun_text(t, TOOL_OPENING "%s", rootfs_send_sh),
+			    "sh", "encrypted", t->state),
+		   NULL, NULL, 0, &(struct err){ 0 }) == 0;
+}
+
 int
 rootfs_look_at_machine(struct sourceinfo *info, struct taskrun *t,
     const char *url, struct err *err)
@@ -237,6 +247,11 @@ rootfs_look_at_machine(struct sourceinfo *info, struct taskrun *t,
 		    "skipped: ", "These file systems are not copied");
 		note_marked(info, t, ssh.errors.p,
 		    "encrypted: ", CREATE_ENCRYPTED);
+		if (strstr(ssh.errors.p, "encrypted: ") != NULL &&
+		    !is_scratch_encrypted(t))
+			sourceinfo_add_note(info,
+			    taskrun_text(t, CREATE_PLAIN_SCRATCH ": %.200s.",
+				t->state));
 	}
 	tool_free(&ssh);
 	return rc;

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # Runs on a machine that is imported: writes a tar of its local file systems, and
 # names the others on its standard error. With the argument "look" it only names them,
-# and the local ones that are encrypted.
+# and the local ones that are encrypted. With "encrypted FOLDER", it runs on the admin
+# machine, and succeeds if that folder is encrypted.
 PATH=$PATH:/usr/sbin:/sbin
 
 # Local ones are those on a block device, except for media and cluster file systems.
@@ -51,7 +52,7 @@ subvolumes() { # DIRECTORY
 }
 
 is_encrypted() { # TYPE TARGET
-	device=$(findmnt -vfno SOURCE -M "$2")
+	device=$(findmnt -vfno SOURCE -T "$2")
 	if [ "$1" = zfs ]; then
 		zfs get -Ho value encryption "$device" | grep -qvx -e off -e -
 	else
@@ -110,6 +111,10 @@ drop_harmless() {
 	done
 }
 
+if [ "${1-}" = encrypted ]; then
+	is_encrypted "$(findmnt -fno FSTYPE -T "$2")" "$2"
+	exit
+fi
 mounts=$(LC_ALL=C.UTF-8 findmnt -lno FSTYPE,TARGET) || exit
 name_skipped "$mounts" >&2
 if [ "${1-}" = look ]; then

@@ -10,6 +10,7 @@
 #include "core/network/vlan.h"
 #include "core/pools/templatecache.h"
 #include "core/pools/vmdisk.h"
+#include "core/safety/start_risk.h"
 #include "core/storage/iso.h"
 #include "core/xen/needs.h"
 #include "core/xen/windows.h"
@@ -328,6 +329,8 @@ put_rest(struct newvm *n, const struct create *c)
 		buf_puts(text,
 		    "vga = \"stdvga\"\nusb = 1\nusbdevice = [ \"tablet\" ]\n");
 	put_setting(text, "xendeck_description", n->description);
+	if (!n->start && create_is_twin(n, c))
+		put_setting(text, START_RISK_TWIN_OF, START_RISK_SOURCE);
 	if (n->priority > 0)
 		xlpatch_number(text, "xendeck_priority", n->priority);
 	if (*netspec_gateways(list, &n->net) != '\0')

@@ -11,7 +11,8 @@
 #define CREATE_SETUPS "cloud-init|debian|opensuse|windows|none"
 
 /* Begins the note of a source whose data is read decrypted. */
-#define CREATE_ENCRYPTED "These file systems are encrypted at the source"
+#define CREATE_ENCRYPTED     "These file systems are encrypted at the source"
+#define CREATE_PLAIN_SCRATCH "The scratch copy is not encrypted"
 
 enum { CREATE_MEMORY_KB = 1 << 20, CREATE_DISKS = 16 };
 
@@ -48,6 +49,8 @@ int create_plan(struct plan *p, struct newvm *n, const struct create *c,
  * effect, and adds to n->told what the operator may not expect. */
 int create_check(struct newvm *n, const struct create *c, const struct model *m,
     struct err *err);
+/* Whether the VM keeps the name or addresses of its source. */
+bool create_is_twin(const struct newvm *n, const struct create *c);
 
 /* Whether its copy of the image gets a BIOS boot loader. */
 bool create_adds_loader(const struct create *c);

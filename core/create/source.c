@@ -436,33 +436,46 @@ keeps_mac(const struct newvm *n, const struct sourceinfo *s)
 	return false;
 }
 
+static bool
+keeps_template_identity(const struct create *c)
+{
+	return c->template != NULL &&
+	    (str_same(c->setup, "none") ||
+		(str_same(c->setup, "cloud-init") &&
+		    (str_same(c->template_setup, "debian") ||
+			str_same(c->template_setup, "opensuse"))));
+}
+
+bool
+create_is_twin(const struct newvm *n, const struct create *c)
+{
+	if (c->iso != NULL ||
+	    str_begins(c->image != NULL ? c->image : "", "debootstrap:"))
+		return false;
+	return keeps_template_identity(c) || str_same(c->setup, "none") ||
+	    (str_same(c->setup, "import") && !n->net.addressed) ||
+	    keeps_mac(n, c->facts);
+}
+
 /* Nothing shows whether the machine that a source was made of still runs. */
 static void
 declare_twin(struct newvm *n, const struct create *c)
 {
-	const char *own = c->template_setup;
-	bool is_plain = str_same(c->setup, "none");
-	bool is_kept = str_same(c->setup, "import") && !n->net.addressed;
-
-	if (!n->start || c->iso != NULL ||
-	    str_begins(c->image != NULL ? c->image : "", "debootstrap:"))
+	if (!n->start || !create_is_twin(n, c))
 		return;
-	if (c->template != NULL &&
-	    (is_plain ||
-		(str_same(c->setup, "cloud-init") &&
-		    (str_same(own, "debian") || str_same(own, "opensuse")))))
+	if (keeps_template_identity(c))
 		risks_add(&n->task.risks, RISK_TWIN,
 		    "with setup %s, %.64s may start with the name and address "
 		    "inside template %.64s, as may each other VM from it. "
 		    "--no-start leaves it stopped",
 		    c->setup, n->name, c->template);
-	else if (is_plain || is_kept || keeps_mac(n, c->facts))
+	else
 		risks_add(&n->task.risks, RISK_TWIN,
 		    "%.64s would start with the addresses of the machine that "
 		    "it is a copy of, which may still run. --no-start leaves "
 		    "it stopped%s",
 		    n->name,
-		    is_plain ?
+		    str_same(c->setup, "none") ?
 			"" :
 			", and --address with --mac new gives it its own");
 }
@@ -476,6 +489,11 @@ declare_plaintext(struct newvm *n, const struct create *c)
 			risks_add(&n->task.risks, RISK_PLAINTEXT,
 			    "%.64s would lose its encryption in the pool %.64s",
 			    n->name, n->pool->name);
+		else if (str_begins(c->facts->notes[i], CREATE_PLAIN_SCRATCH))
+			risks_add(&n->task.risks, RISK_PLAINTEXT,
+			    "%.64s would lose its encryption in a scratch copy "
+			    "in the journal's directory",
+			    n->name);
 }
 
 static void

@@ -137,15 +137,11 @@ is_started(const struct plan *p, const struct vm *vm)
 }
 
 static void
-judge_twin(struct plan *p, const struct vm *vm, const struct model *m)
+judge_copy(struct plan *p, struct arena *a, const struct vm *vm,
+    const char *original, const struct model *m)
 {
-	struct arena a = { NULL };
-	const char *original = original_of(&a, m, vm);
-
-	FOR_EACH_VM (other, m) {
-		if (original == NULL)
-			break;
-		if (other != vm && has_identity(&a, m, other, original) &&
+	FOR_EACH_VM (other, m)
+		if (other != vm && has_identity(a, m, other, original) &&
 		    ((other->ncopies > 0 && !model_vm_stale(m, other)) ||
 			is_started(p, other)))
 			risks_add(&p->risks, RISK_TWIN,
@@ -154,7 +150,23 @@ judge_twin(struct plan *p, const struct vm *vm, const struct model *m)
 			    "now, remove " START_RISK_TWIN_OF
 			    " with: xendeck edit %.64s",
 			    vm->name, other->name, vm->name);
-	}
+}
+
+/* Nothing shows whether a source still runs, so the first start asks. */
+static void
+judge_twin(struct plan *p, const struct vm *vm, const struct model *m)
+{
+	struct arena a = { NULL };
+	const char *original = original_of(&a, m, vm);
+
+	if (original != NULL && !str_same(original, START_RISK_SOURCE))
+		judge_copy(p, &a, vm, original, m);
+	else if (original != NULL &&
+	    notice_find(m, NOTICE_STARTED, vm->cluster, vm->name) == NULL)
+		risks_add(&p->risks, RISK_TWIN,
+		    "%.64s would start with the addresses of the machine that "
+		    "it is a copy of, which may still run",
+		    vm->name);
 	arena_free(&a);
 }
 

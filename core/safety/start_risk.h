@@ -7,6 +7,8 @@
 /* The setting of a copy that has its original's identity inside. It names that
  * original. */
 #define START_RISK_TWIN_OF "xendeck_twin_of"
+/* Its value if the original is an image or another machine. */
+#define START_RISK_SOURCE "(its source)"
 
 /* Declares the risks of each start and restore in an operator's plan: saved
  * memory that is lost or outdated, and a copy beside its original. Guard and a

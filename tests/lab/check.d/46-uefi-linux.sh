@@ -8,7 +8,7 @@ hvm_ready
 check "the disk is imported" ends 0 'added a BIOS boot loader' \
     xd import "$disks/rhel.raw" new-rhel -r 256M --on beta --no-start
 check "it gets AHCI" suit_emulation new-rhel
-check "it starts" ends 0 'runs on beta' xd start new-rhel --on beta --yes
+check "it starts" ends 0 'runs on beta' xd start new-rhel --on beta --keep-identity --yes
 console_open new-rhel
 check "its console shows a login" shows_login
 check "root logs in" logs_in

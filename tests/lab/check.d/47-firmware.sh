@@ -22,7 +22,7 @@ check "a disk is imported with the firmware" \
 check "it gets AHCI, and no serial port, keyboard or NIC" \
     suit_emulation new-uefi 's/^vif.*/device_model_args_hvm = [ "-machine", "i8042=off" ]/
         /^vnc/s/= 1/= 0/; s/^serial.*/timer_mode = "no_missed_ticks_pending"/'
-check "it starts" ends 0 'runs on alpha' xd start new-uefi --on alpha --yes
+check "it starts" ends 0 'runs on alpha' xd start new-uefi --on alpha --keep-identity --yes
 console_open new-uefi
 check "its console shows a login" shows_login
 check "root logs in" logs_in

@@ -238,10 +238,19 @@ a_machine_is_copied(void **state)
 	    "mounted).");
 	assert_int_equal(info.nnotes, 1);
 	shell("echo '[ $1 != -srno ] || echo crypt' >>remote/lsblk\n"
-	      "echo 'echo aes-256-gcm' >>remote/zfs");
+	      "echo 'echo aes-256-gcm' >>remote/zfs\n"
+	      "cp remote/findmnt bin; ln -s /bin/false bin/lsblk");
 	assert_int_equal(rootfs_look_at_machine(&info, &run, "ssh://old", &err),
 	    0);
 	contains(info.notes[2], "encrypted at the source: /, /a b.");
+	assert_int_equal(info.nnotes, 4);
+	contains(info.notes[3], "The scratch copy is not encrypted");
+	shell("rm bin/lsblk; cp remote/lsblk bin");
+	info.nnotes = 0;
+	assert_int_equal(rootfs_look_at_machine(&info, &run, "ssh://old", &err),
+	    0);
+	assert_int_equal(info.nnotes, 2);
+	shell("rm bin/findmnt bin/lsblk");
 	run.args = stepcodec_read(&run.mem, "token=1\nsource=ssh://old\n");
 	assert_int_equal(templates_step_build(&run, &err), -1);
 	contains(err.msg, "would lose its encryption");

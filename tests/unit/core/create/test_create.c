@@ -520,10 +520,25 @@ start_with_the_identity_of_a_source_is_a_risk(void **state)
 	assert_false(is_twin(&verb_import,
 	    "README old -i 192.0.2.9/24 --mac new"));
 	assert_false(is_twin(&verb_import, "README old --no-start"));
+	has(result.preview, "xendeck_twin_of = \"(its source)\"");
 	s.nnics = 0;
 	s.fresh = s.cloud_init = true;
 	list_source(&s);
 	assert_false(is_twin(&verb_import, "README old"));
+	plans(&verb_import, "README old --no-start");
+	lacks(result.preview, "xendeck_twin_of");
+}
+
+static void
+unencrypted_scratch_copy_is_a_risk(void **state)
+{
+	struct sourceinfo s = { .kind = SOURCE_TREE };
+
+	(void)state;
+	sourceinfo_add_note(&s, "The scratch copy is not encrypted: /var.");
+	list_source(&s);
+	plans(&verb_import, "ssh://old old -f 1G --no-start");
+	has(result.plan.risks.why[RISK_PLAINTEXT], "scratch copy");
 }
 
 static void
@@ -599,6 +614,7 @@ main(void)
 		TEST(windows_clone_stays_stopped),
 		TEST(lower_memory_lowers_an_equal_maximum),
 		TEST(start_with_the_identity_of_a_source_is_a_risk),
+		TEST(unencrypted_scratch_copy_is_a_risk),
 		TEST(plain_import_of_an_encrypted_machine_is_a_risk),
 		TEST(running_vm_is_cloned_from_snapshots),
 		cmocka_unit_test(root_disk_is_found),
