@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "core/actions/action_priv.h"
+#include "core/actions/autostart.h"
 #include "core/actions/comeback.h"
 #include "core/actions/crm.h"
 #include "core/actions/cutmove.h"
@@ -528,6 +529,8 @@ plan_domain(struct plan *p, const struct action *a, const struct vm *vm,
 	}
 	if (r.op == REQ_NIC_ATTACH && r.arg != NULL && !a->probed)
 		prepare_network(p, &r, m);
+	if (a->kind == ACTION_SAVE)
+		autostart_suspend(p, m, vm);
 	if (action_writes_memory(a))
 		privacy_check_memory(&p->risks, vm, c->host, r.arg, m);
 	if (action_add(p, &r, NULL, m, err) != 0) {
@@ -671,7 +674,10 @@ action_plan(struct plan *p, const struct action *a, const struct model *m,
 	rc = a->kind == ACTION_START || a->kind == ACTION_RESTORE ?
 	    action_plan_start(p, a, vm, m, err) :
 	    plan_domain(p, a, vm, m, err);
-	if (rc == 0)
-		give_title(p, m);
-	return rc;
+	if (rc != 0)
+		return rc;
+	give_title(p, m);
+	if (a->kind == ACTION_START || a->kind == ACTION_RESTORE)
+		autostart_resume(p, m, vm, p->steps[p->n - 1].req.host);
+	return 0;
 }

@@ -40,7 +40,8 @@ await_start(struct plan *p)
 	for (uint32_t i = last; i-- > 0;) {
 		const struct request *r = &p->steps[i].req;
 
-		if ((r->op == REQ_START || r->op == REQ_RELEASE) &&
+		if ((r->op == REQ_START || r->op == REQ_RESTORE ||
+			r->op == REQ_RELEASE) &&
 		    r->host == link->host && str_same(r->name, link->name)) {
 			plan_after(p, last, i);
 			return;
@@ -152,6 +153,32 @@ autostart_relink(struct plan *p, const struct model *m, const struct vm *vm,
 		return false;
 	add_link(p, m, vm, host, lost->text, def_of_vm(m, vm, host)->path);
 	return true;
+}
+
+void
+autostart_suspend(struct plan *p, const struct model *m, const struct vm *vm)
+{
+	const size_t first = p->n;
+
+	autostart_disable_others(p, m, vm, MODEL_NONE);
+	for (size_t i = first; i < p->n; i++)
+		x_replace(&p->steps[i].why,
+		    "a start at boot would make its saved memory useless");
+}
+
+void
+autostart_resume(struct plan *p, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	const size_t first = p->n;
+
+	if (notice_find(m, NOTICE_SAVED, vm->cluster, vm->name) == NULL ||
+	    notice_find(m, NOTICE_UNLINKED, vm->cluster, vm->name) == NULL ||
+	    !autostart_can_link(m, vm, host))
+		return;
+	autostart_enable(p, m, vm, host);
+	if (p->n == first && autostart_relink(p, m, vm, host))
+		await_start(p);
 }
 
 /* As on shared disks, a VM that returns gets back the entry that it had. */

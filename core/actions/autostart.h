@@ -40,6 +40,13 @@ int autostart_check_copies(const struct model *m, const struct vm *vm,
 bool autostart_relink(struct plan *p, const struct model *m,
     const struct vm *vm, uint32_t host);
 
+/* Before a save: xendomains would boot the disks without that memory. */
+void
+autostart_suspend(struct plan *p, const struct model *m, const struct vm *vm);
+/* After the start or restore of a saved VM: gives it its entry back. */
+void autostart_resume(struct plan *p, const struct model *m,
+    const struct vm *vm, uint32_t host);
+
 /* These order their own steps. */
 
 /* After the step that writes a restored VM's definition. entry: the one that it

@@ -110,6 +110,13 @@ add_volume_step(struct plan *p, enum request_op op, const struct diskid *id,
 	plan_add(p, &r, "another host may have changed its snapshot");
 }
 
+static bool
+has_snapshot(const struct model *m, uint32_t host, const struct diskid *id)
+{
+	return host < model_nhosts(m) &&
+	    hostsetup_get(model_setup(m, host), "snapshot", id->name) != NULL;
+}
+
 /* The kernel reads a thick snapshot's table of chunks only when it activates
  * the snapshot, as at a boot. lvchange --refresh hands the old table over. */
 void
@@ -126,8 +133,8 @@ connect_reload_snapshots(struct plan *p, const struct vm *vm, uint32_t host,
 			continue;
 		diskid_of(&id, m, host, &d->disks[i]);
 		if (str_begins(id.name, "/dev/") &&
-		    hostsetup_get(model_setup(m, host), "snapshot", id.name) !=
-			NULL &&
+		    (has_snapshot(m, host, &id) ||
+			has_snapshot(m, devreach_origin(m, vm), &id)) &&
 		    is_shared(&id, vm, m)) {
 			add_volume_step(p, REQ_LV_DEACTIVATE, &id, vm);
 			add_volume_step(p, REQ_LV_ACTIVATE, &id, vm);

@@ -118,7 +118,7 @@ put_snapshots(struct buf *out, const struct disks *d, const struct vm *vm,
 	}
 	if (out->len == 0 || snapshottie_volume(m, vm) == NULL)
 		return false;
-	buf_puts(out, ": blocks migration and failover");
+	buf_puts(out, ": blocks migration");
 	return true;
 }
 

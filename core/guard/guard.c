@@ -16,6 +16,7 @@
 #include "core/planner/advice.h"
 #include "core/pools/replicate.h"
 #include "core/protect/remedy.h"
+#include "core/safety/unfenced_risk.h"
 #include "core/validate/conf_fence.h"
 
 enum {
@@ -287,6 +288,31 @@ refuse_doubtful(struct guard *g, struct replan *r, const struct vm *vm)
 	x_replace(&guard_vm_of(g, vm->name)->refusal, why);
 }
 
+/* Only an operator accepts the risk of an outdated DRBD side. */
+static void
+refuse_unfenced(struct guard *g, struct replan *r, const struct vm *vm)
+{
+	for (uint32_t i = g->first; i < g->end; i++) {
+		struct remedy by_hand = { REMEDY_START, .vm = vm };
+		char why[NOTICE_TEXT] = "", way[REMEDY_TEXT];
+		const struct host *h = model_host(g->m, i);
+		struct mirror_side side;
+
+		if (h->health != HOST_LIVE ||
+		    !unfenced_risk_find(&side, g->m, vm, i))
+			continue;
+		if (vm->ncopies > 0)
+			by_hand = remedy_for_unproven(g->m,
+			    model_host(g->m, vm->host));
+		guard_say(why,
+		    "DRBD %.64s has no fencing, and may be outdated on %s; to "
+		    "use it, %s",
+		    side.name, h->name, remedy_clause(way, &by_hand, g->m));
+		refusals_add(&r->refused, vm->id, i, why);
+		x_replace(&guard_vm_of(g, vm->name)->refusal, why);
+	}
+}
+
 /* Guard's own knowledge, which the rules lack. Unattended, it interrupts a VM
  * only to bring another one back. */
 static void
@@ -308,6 +334,7 @@ adjust_vm(struct guard *g, struct replan *r, struct fleet_vm *x)
 	guard_fallback_adjust(g, r, x);
 	if (!x->wanted || (vm->ncopies > 0 && !model_vm_stale(g->m, vm)))
 		return;
+	refuse_unfenced(g, r, vm);
 	for (uint32_t i = g->first; i < g->end; i++) {
 		const struct job_step *s =
 		    failover_backoff(g->io.jobs, vm, i, g->m);

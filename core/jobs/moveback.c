@@ -134,7 +134,7 @@ is_undone(const struct job *job, size_t step)
 
 	if (job->cancelling || job->state == JOB_CANCELLED)
 		return op == REQ_SHUTDOWN && outage_survives_cancel(job, step);
-	return op == REQ_SHUTDOWN || op == REQ_MIGRATE;
+	return op == REQ_SHUTDOWN || op == REQ_MIGRATE || op == REQ_SAVE;
 }
 
 bool

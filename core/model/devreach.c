@@ -171,6 +171,10 @@ compare(const struct model *m, const struct vm *vm, const struct obs_disk *d,
 	if (there.id[0] == '\0' &&
 	    hostsetup_get(model_setup(m, from), "snapshot", own.name) != NULL &&
 	    (is_declared(model_conf(m), &own) || has_group(m, to, &own))) {
+		/* A start activates it, once that host is known to be off. */
+		if (own.host->health != HOST_LIVE &&
+		    strcmp(own.name, there.name) == 0)
+			return DEVREACH_SAME;
 		err_set(why, ERR_REFUSED,
 		    "its disk %.200s has a snapshot, and is not active on "
 		    "%.64s",

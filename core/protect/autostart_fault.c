@@ -101,6 +101,8 @@ remedy_for_loss(const struct model *m, const struct vm *vm)
 	bool guarded = autostart_has_guard(m, vm->cluster);
 
 	if (notice_find(m, NOTICE_UNLINKED, vm->cluster, vm->name) == NULL ||
+	    (vm->ncopies == 0 &&
+		notice_find(m, NOTICE_SAVED, vm->cluster, vm->name) != NULL) ||
 	    pacemaker_is_declared(m, vm->cluster) ||
 	    (vm->conf != NULL && vm->conf->autostart == TRI_NO))
 		return none;

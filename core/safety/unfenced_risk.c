@@ -6,7 +6,6 @@
 #include "core/commands/taskstep.h"
 #include "core/model/devreach.h"
 #include "core/model/hostoff.h"
-#include "core/model/mirror.h"
 
 enum { WATCHED_MS = 5 * 60000 };
 
@@ -38,25 +37,31 @@ may_be_outdated(const struct mirror_side *own, const struct vm *vm,
 	    !(peer.fresh || was_connected_to_its_end(&peer, m));
 }
 
+bool
+unfenced_risk_find(struct mirror_side *own, const struct model *m,
+    const struct vm *vm, uint32_t host)
+{
+	char path[DISK_PATH_MAX];
+
+	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
+		if (mirror_side(own, m, host, path) &&
+		    may_be_outdated(own, vm, m))
+			return true;
+	return false;
+}
+
 static void
 declare(struct risks *out, const struct request *r, const struct model *m)
 {
 	const struct vm *vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
-	char path[DISK_PATH_MAX];
 	struct mirror_side own;
 
-	if (vm == NULL)
-		return;
-	for (size_t at = 0; mirror_next_disk(path, mirror_def(m, vm), &at);)
-		if (mirror_side(&own, m, r->host, path) &&
-		    may_be_outdated(&own, vm, m)) {
-			risks_add(out, RISK_STALE,
-			    "DRBD %.64s has no fencing, so %.64s may lack on "
-			    "%.64s all writes since its link broke. That "
-			    "host's kernel log has the time",
-			    own.name, vm->name, model_host(m, r->host)->name);
-			return;
-		}
+	if (vm != NULL && unfenced_risk_find(&own, m, vm, r->host))
+		risks_add(out, RISK_STALE,
+		    "DRBD %.64s has no fencing, so %.64s may lack on %.64s all "
+		    "writes since its link broke. That host's kernel log has "
+		    "the time",
+		    own.name, vm->name, model_host(m, r->host)->name);
 }
 
 void

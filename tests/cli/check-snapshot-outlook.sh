@@ -29,7 +29,7 @@ deck 0 c protection shop
 # These hosts have no pool, so the remedy would be refused.
 says out 'a snapshot ties it to its host. Correct this first: .*no storage pool.*Then run: xendeck snapshot delete shop v1.2'
 "$build/xendeck" -c "$tmp/c.conf" alarms >"$tmp/out"
-says out 'shop.*its snapshot v1.2 blocks migration and failover'
+says out 'shop.*its snapshot v1.2 blocks migration'
 
 # A thin pool is never shared, so it must not be advised to say so.
 expect 6 --demo outlook

@@ -200,11 +200,6 @@ stop_the_rest(struct update_step *u, const struct goal *evacuation)
 	plan_require(&p, checks);
 	p.risks.allowed |= RISK_BIT(RISK_PLAINTEXT); /* the update has asked */
 	p.goal = goal_copy(evacuation);
-	/* xendomains would boot them, and their saved states would be lost. */
-	for (size_t i = 0; i < n; i++)
-		if (v[i].kind == ACTION_SAVE)
-			autostart_disable(&p, m, model_vm(m, v[i].vm),
-			    u->host->id);
 	for (size_t i = 0; rc == 0 && i < n; i++)
 		if (errs[i].kind != ERR_NONE)
 			rc = fail(&errs[i]);
