@@ -6,11 +6,13 @@
 
 #include <stdio.h>
 
+#include "backends/sim/simsample.h"
 #include "backends/sim/simsetup.h"
 #include "core/base/answer.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 #include "core/base/prng.h"
+#include "core/model/load.h"
 
 enum {
 	TIMEOUT_MS = 3000,    /* of an attempt to connect */
@@ -43,6 +45,8 @@ struct simlink {
 	bool pending;      /* obs was sampled and is on its way */
 	bool again;        /* somebody wants another one after it */
 	int64_t looked;    /* when it was sampled */
+	int64_t measured;  /* where its next load sample begins */
+	uint64_t samples;  /* of those, so far */
 	struct obs obs;
 };
 
@@ -235,12 +239,34 @@ next_sample(const struct simlinks *l, const struct simlink *k, int64_t t)
 	return t - past + l->refresh_ms;
 }
 
+/* The first sample reaches back a whole window, so that a demo has its verdicts
+ * from the start. The second soon corrects those on a pool whose other hosts had
+ * not reported yet. */
+static void
+measure(struct simlinks *l, uint32_t host)
+{
+	const int64_t now = l->w->now, boot = l->w->hosts[host].boot;
+	struct simlink *k = &l->v[host];
+
+	if (k->measured < now - LOAD_WINDOW_MS)
+		k->measured = now - LOAD_WINDOW_MS;
+	if (k->measured < boot)
+		k->measured = boot;
+	k->obs.load = NULL;
+	if (now - k->measured < (k->samples == 1 ? SPREAD_MS : OBS_LOAD_MS))
+		return;
+	k->samples++;
+	k->obs.load = simsample(l->w, host, k->measured, &k->obs.mem);
+	k->measured = now;
+}
+
 static void
 look(struct simlinks *l, uint32_t host)
 {
 	struct simlink *k = &l->v[host];
 
 	simworld_observe(l->w, host, simworld_wall_ms(l->w), &k->obs);
+	measure(l, host);
 	k->obs.seq = ++k->seq;
 	k->looked = l->w->now;
 	k->pending = true;

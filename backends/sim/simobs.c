@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/sim/simsample.h"
 #include "backends/sim/simworld.h"
 #include "core/base/prng.h"
 
@@ -116,7 +117,8 @@ put_dom(const struct simworld *w, const struct simdom *d, struct obs_dom *o,
 	o->net_rx = traffic(d, SIMLOAD_RX, o->cpu_ns, run_ms);
 	o->net_tx = traffic(d, SIMLOAD_TX, o->cpu_ns, run_ms);
 	o->disk_rd = traffic(d, SIMLOAD_READ, o->cpu_ns, run_ms);
-	o->disk_wr = traffic(d, SIMLOAD_WRITE, o->cpu_ns, run_ms);
+	o->disk_wr = traffic(d, SIMLOAD_WRITE, o->cpu_ns, run_ms) +
+	    simsample_flood_bytes(w, d);
 	put_devices(w, d, o, a);
 }
 

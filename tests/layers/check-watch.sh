@@ -45,7 +45,7 @@ xltopo xsparse argvcopy logins
 counters devfacts lines loadmeter loadrows_network loadrows_storage shellload stack wire_load xlsched
 
 sim simdemo simfault simgen simlink simload simmake simmig simobs simop simpair simtext simtimer
-simpool simsetup simstate simvm simworld simxen
+simpool simsample simsetup simstate simvm simworld simxen
 
 big canvas clip foresight ground input line loop output pace signals style term text tty wall wall_head
 wall_journal wall_look
