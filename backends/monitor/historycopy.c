@@ -64,7 +64,7 @@ take_span(void *arg, const char *const *fields)
 	const struct span s = span_of(fields + 1);
 	struct batch *b = arg;
 
-	if (globs_match("vm *-check alarm action mark", s.kind))
+	if (globs_match("vm *-check alarm action mark slow", s.kind))
 		span_format(b->lines, &s);
 	b->seq = span_number(fields[0]);
 }

@@ -14,8 +14,8 @@ SELECT kind, cluster, subject, name, state, text, data, since_ms, seen_ms
 
 -- name: read_alarms
 SELECT kind, cluster, subject, name, state, text, data, since_ms, seen_ms
-  FROM xendeck_history WHERE kind = 'alarm' AND cluster = $1 AND since_ms < $3
-  AND subject = $2 AND seen_ms >= $4 ORDER BY since_ms
+  FROM xendeck_history WHERE kind IN ('alarm', 'slow') AND cluster = $1
+  AND since_ms < $3 AND subject = $2 AND seen_ms >= $4 ORDER BY since_ms
 
 -- name: read_marks
 SELECT kind, cluster, subject, name, state, text, data, since_ms, seen_ms

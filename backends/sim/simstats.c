@@ -39,6 +39,21 @@ scaled(struct stats_sum s, uint64_t factor)
 		s.peak * (int64_t)factor };
 }
 
+/* Its disks answer quickly, except in the rush. */
+static void
+fill_waits(struct stats_sum out[STATS_METRICS], int64_t ran, int64_t rushed)
+{
+	enum { REQUEST_BYTES = 256 << 10, USUAL_US = 400, RUSH_US = 48000 };
+	const int64_t iops =
+	    ran > 0 ? stats_average(&out[STATS_DISK]) / REQUEST_BYTES : 0;
+	const struct stats_sum rush = steady(rushed, iops * RUSH_US);
+
+	out[STATS_WAIT] = steady(ran, 10);
+	out[STATS_REQUESTS] = steady(ran, iops);
+	out[STATS_DISK_TIME] = steady(ran - rushed, iops * USUAL_US);
+	stats_add(&out[STATS_DISK_TIME], &rush);
+}
+
 static void
 fill_vm(struct stats_sum out[STATS_METRICS], const struct simstory *s,
     const struct conf_sim_vm *vm, struct simstory_time slot)
@@ -75,6 +90,7 @@ fill_vm(struct stats_sum out[STATS_METRICS], const struct simstory *s,
 		simload_traffic(seed, SIMLOAD_WRITE));
 	stats_add(&out[STATS_CPU], &cpu_rush);
 	stats_add(&out[STATS_DISK], &disk_rush);
+	fill_waits(out, ran, rushed);
 }
 
 static void
@@ -93,8 +109,7 @@ fill_host(struct stats_sum out[STATS_METRICS], const struct simstory *s,
 		if (strcmp(sim->vms[i].host, h->name) != 0)
 			continue;
 		fill_vm(vm, s, &sim->vms[i], slot);
-		for (size_t k = 0; k < STATS_METRICS && vm[k].samples > 0;
-		     k++) {
+		for (size_t k = 0; k < STATS_GRAPHS && vm[k].samples > 0; k++) {
 			out[k].samples = up;
 			out[k].total += up * stats_average(&vm[k]);
 			out[k].peak += vm[k].peak;
@@ -166,7 +181,7 @@ take_mark(void *arg, const struct span *s)
 	struct timeline *t = arg;
 	const char *name = t->want.name;
 
-	if ((span_is(s, "alarm") || span_is(s, "mark")) &&
+	if (globs_match("alarm mark slow", s->kind) &&
 	    (strcmp(s->subject, name) == 0 || strcmp(s->state, name) == 0 ||
 		strcmp(s->data, name) == 0))
 		timeline_mark(t, s);

@@ -10,6 +10,10 @@
 #include "core/monitor/stats.h"
 
 #define AT(hour, minute) ((hour)*60 + (minute))
+#define SLOW(vm, pool)                                                         \
+	SIMSTORY_RUSHED                                                        \
+	" waits for its disk: 48 ms a request; the backup of " vm              \
+	" makes 81 % of the requests in pool " pool
 
 enum { RUSH_S = 25 * 60, FAILURE_S = 190 * 60, RESTART_S = 140 };
 
@@ -126,6 +130,12 @@ simstory_spans(const struct simstory *s, const struct span_sink *to)
 		put_vm(s, &s->conf->sim.vms[i], to);
 	put_move(to, "web1", "falke", "adler",
 	    simstory_moment(s->now, 1, AT(9, 42)));
+	put(to,
+	    (struct span){ "slow", "berlin", SIMSTORY_RUSHED, "", "disk",
+		s->conf->sim.pair ? SLOW("web1", "local") : SLOW("mail", "vgs"),
+		.data = s->conf->sim.pair ? "the backup of web1" :
+					    "the backup of mail" },
+	    s->rush.from, s->rush.to);
 	if (s->conf->sim.pair)
 		return; /* it has neither that host nor that check */
 	put(to,

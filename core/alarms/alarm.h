@@ -27,6 +27,7 @@ enum alarm_kind {
 	ALARM_VM_LOST,      /* core/model/lost.h */
 	ALARM_VM_DOWN,      /* it should run, and guard does not say why not */
 	ALARM_VM_PAUSED,    /* core/model/pausestate.h */
+	ALARM_VM_STALLED,   /* a disk of it does not answer */
 	ALARM_HOST_DOWN,    /* no figures, for whatever reason, for too long */
 	ALARM_HOST_REFUSED, /* its link waits for the operator */
 	ALARM_VM_MAYBE,     /* may run twice: one of the hosts is silent */

@@ -10,6 +10,7 @@
 #include "core/base/words.h"
 #include "core/commands/unfinished.h"
 #include "core/model/hostoff.h"
+#include "core/model/load.h"
 #include "core/model/slowboot.h"
 #include "core/model/updatemark.h"
 #include "core/model/wanted.h"
@@ -233,6 +234,18 @@ for_gap(struct remedy *r, const struct alarm *x, const struct vm *vm,
 }
 
 static struct remedy
+for_stall(const struct alarm *x, const struct vm *vm, const struct model *m)
+{
+	const struct load_vm *l = load_of_vm(m, vm);
+
+	for (size_t i = 0; l != NULL && i < l->ndisks; i++)
+		if (l->disks[i].suspended != NULL)
+			return (struct remedy){ REMEDY_RESUME_DEVICE, vm,
+				model_host(m, x->host), l->disks[i].suspended };
+	return of_kind(x, m);
+}
+
+static struct remedy
 choose(const struct alarms *a, const struct alarm *x, const struct model *m)
 {
 	const struct incident *i = alarms_incident_of(a, x);
@@ -245,6 +258,8 @@ choose(const struct alarms *a, const struct alarm *x, const struct model *m)
 		return alarm_surge_remedy(x, vm, m);
 	if (x->kind == ALARM_DIFFERENCE && vm != NULL)
 		return alarm_difference_remedy(x, vm, m);
+	if (x->kind == ALARM_VM_STALLED && vm != NULL)
+		return for_stall(x, vm, m);
 	if (x->kind == ALARM_VM_AUTOSTART && x->item != NULL && vm != NULL) {
 		autostart_fault_of(&r, m, vm);
 		return r;

@@ -21,6 +21,7 @@
 #include "core/model/pausestate.h"
 #include "core/model/removal.h"
 #include "core/model/room.h"
+#include "core/model/slow.h"
 #include "core/model/hourly.h"
 #include "core/model/storestate.h"
 #include "core/base/utf8.h"
@@ -171,6 +172,22 @@ judge_vm_cpu(struct alarms *a, const struct host *h, const struct vm *vm)
 	    c->vm_cpu_clear), vm_cpu_pm(h, vm));
 }
 
+/* A snapshot or a path failover holds a disk up for some seconds. The limit is
+ * that of a SCSI command in Linux. */
+static void
+judge_stall(struct alarms *a, const struct model *m, const struct host *h,
+    const struct vm *vm)
+{
+	enum { STALL_MS = 30000 };
+	const struct slow s = slow_of(m, vm);
+
+	if (s.kind == SLOW_STALLED && s.figure >= STALL_MS && !is_ignored(vm))
+		note(a, ALARM_VM_STALLED, h, vm, s.what);
+	else if (s.unknown == SLOW_HOST_SILENT || s.unknown == SLOW_MEASURING)
+		alarms_note(a, &(struct finding){ ALARM_VM_STALLED, h, vm,
+		    .truth = TRUTH_UNKNOWN });
+}
+
 static void
 judge_copies(struct alarms *a, const struct model *m, const struct host *h,
     const struct vm *vm)
@@ -205,6 +222,8 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	if (pausestate_is_overdue(m, vm))
 		note(a, ALARM_VM_PAUSED, h, vm, NULL);
 	judge_vm_cpu(a, h, vm);
+	if (vm->ncopies > 0)
+		judge_stall(a, m, h, vm);
 }
 
 static void

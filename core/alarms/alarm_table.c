@@ -36,6 +36,11 @@ const struct alarm_info alarm_infos[ALARM_NKINDS] = {
 	    "%N has been paused on %P for over an hour",
 	    "If it should stay paused, acknowledge this.", NOTE_ALARM,
 	    REMEDY_REVIVE_VM, .urgency = URGENT_AS_DOWN, .only_informs = true },
+	[ALARM_VM_STALLED] = { "vm-disk-stalled", "DISK HANGS",
+	    "%N: its disk %W on %P does not answer",
+	    "The guest's reads and writes hang. A reboot does not help: repair "
+	    "the storage below the disk.",
+	    NOTE_ALARM, REMEDY_FIND_STALL, .only_informs = true },
 	[ALARM_HOST_DOWN] = { "host-down", "NO ANSWER", "%N %W",
 	    "Its VMs may still run. Check by other means, such as its "
 	    "management board, whether it is up.",

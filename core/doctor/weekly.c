@@ -17,6 +17,7 @@
 #include "core/model/mirror.h"
 #include "core/model/storestate.h"
 #include "core/monitor/escalation.h"
+#include "core/monitor/slowlog.h"
 #include "core/monitor/weekly_time.h"
 #include "core/pools/pool.h"
 #include "core/protect/poolforecast.h"
@@ -52,6 +53,10 @@ weekly_recall(void *arg, const struct span *s)
 	struct weekly_alarm *x = w->npast > 0 ? &w->past[w->npast - 1] : NULL;
 	const char *by = escalation_acked_by(s);
 
+	if (span_is(s, SLOWLOG_SPAN)) {
+		weekly_recall_slow(w, s);
+		return;
+	}
 	if (x == NULL || !continues(x, s)) {
 		if (x == NULL || !x->has_ended || is_incident(x))
 			x = X_APPEND(w->past, w->npast, w->cap);
@@ -70,6 +75,7 @@ void
 weekly_free(struct weekly *w)
 {
 	x_free(w->past);
+	x_free(w->slow);
 	arena_free(&w->mem);
 }
 
@@ -435,6 +441,7 @@ weekly_write(struct weekly *w)
 	put_protection(&out, &t, s);
 	put_space(&out, s->m);
 	put_incidents(&out, w);
+	weekly_put_slow(&out, w);
 	put_notes(&out, s);
 	put_next(&out, s->m);
 	w->body = arena_strdup(&w->mem, out.p);

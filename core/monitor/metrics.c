@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/model/backupstate.h"
+#include "core/model/slow.h"
 #include "core/monitor/check.h"
 #include "core/pools/pool.h"
 #include "core/protect/protection.h"
@@ -44,6 +45,18 @@ static const struct family vm_families[] = {
 	{ "vm_network_transmit_bytes_total", "Bytes sent." },
 	{ "vm_disk_read_bytes_total", "Bytes read." },
 	{ "vm_disk_written_bytes_total", "Bytes written." },
+};
+
+static const struct family wait_families[] = {
+	{ "vm_disk_requests_per_second", "Requests of its disks, over 30 s." },
+	{ "vm_disk_latency_seconds", "Mean time of such a request, in dom0." },
+	{ "vm_cpu_wait_ratio", "Share of the time that it waits for a CPU." },
+	{ "vm_slow", "Whether the host sees a cause; xendeck why names it." },
+};
+
+static const struct family pool_load_families[] = {
+	{ "pool_requests_per_second", "Requests of its devices, over 30 s." },
+	{ "pool_latency_seconds", "Mean time of such a request." },
 };
 
 static const struct family replica_families[] = {
@@ -167,6 +180,61 @@ put_vm(struct buf *out, size_t k, const struct model *m, const struct vm *vm)
 	if (vm->name != NULL && value >= 0 && (current || k == 0))
 		put_vm_sample(out, &vm_families[k], m, vm,
 		    c != NULL ? model_host(m, c->host)->name : "", value);
+}
+
+static void
+put_wait(struct buf *out, size_t k, const struct model *m, const struct vm *vm)
+{
+	const struct load_vm *l = load_of_vm(m, vm);
+	const enum slow_kind kind = slow_of(m, vm).kind;
+
+	if (l != NULL && vm->name != NULL) {
+		const double values[] = { (double)l->io.iops,
+			(double)l->io.latency_us / 1e6, l->wait_pm / 1e3,
+			kind == SLOW_UNKNOWN ? -1 : kind != SLOW_NO_CAUSE };
+
+		if (values[k] >= 0)
+			put_vm_sample(out, &wait_families[k], m, vm,
+			    model_host(m, vm->host)->name, values[k]);
+	}
+}
+
+static void
+put_pool_loads(struct buf *out, size_t k, const struct model *m,
+    const struct host *h)
+{
+	const struct load_host *l = load_of_host(m, h->id);
+
+	for (size_t i = 0; l != NULL && i < l->npools; i++) {
+		const struct load_pool *p = &l->pools[i];
+		const double values[] = { (double)p->io.iops,
+			(double)p->io.latency_us / 1e6 };
+
+		if (values[k] >= 0)
+			put_sample(out, &pool_load_families[k],
+			    (const char *const[]){ "cluster",
+				model_conf(m)->clusters[h->cluster].name,
+				"host", h->name, "pool", p->name, "location",
+				p->location, NULL },
+			    values[k]);
+	}
+}
+
+static void
+put_waits(struct buf *out, const struct model *m)
+{
+	const size_t size = sizeof(struct family);
+
+	for (size_t k = 0; k < sizeof wait_families / size; k++) {
+		put_head(out, &wait_families[k]);
+		FOR_EACH_VM (vm, m)
+			put_wait(out, k, m, vm);
+	}
+	for (size_t k = 0; k < sizeof pool_load_families / size; k++) {
+		put_head(out, &pool_load_families[k]);
+		FOR_EACH_HOST (h, m)
+			put_pool_loads(out, k, m, h);
+	}
 }
 
 /* The families are the age of a copy, and whether it is late or missing. */
@@ -297,6 +365,7 @@ metrics_put(struct buf *out, const struct model *m, const struct alarms *a)
 		for (size_t i = 0; i < model_nvms(m); i++)
 			put_vm(out, k, m, model_vm_at(m, i));
 	}
+	put_waits(out, m);
 	if (replicaduty_any(m))
 		put_copies(out, replica_families, GAP_ALARM_REPLICA, m);
 	if (notice_is_followed(m)) {

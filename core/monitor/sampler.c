@@ -9,6 +9,7 @@
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
 #include "core/model/notice.h"
+#include "core/monitor/slowlog.h"
 #include "core/protect/poolforecast.h"
 
 struct sampled {
@@ -16,9 +17,11 @@ struct sampled {
 	struct stats_sum sums[STATS_METRICS];
 	int64_t minute; /* in which the model last had it */
 	/* Of a VM: */
-	uint32_t host;      /* where it ran last; or MODEL_NONE */
-	bool lost;          /* with that host */
-	int64_t renamed_ms; /* the last rename that is marked */
+	uint32_t host;        /* where it ran last; or MODEL_NONE */
+	bool lost;            /* with that host */
+	int64_t renamed_ms;   /* the last rename that is marked */
+	struct slowlog *slow; /* or NULL */
+	uint32_t slow_vm;
 };
 
 static const char *
@@ -61,6 +64,8 @@ write_minute(struct sampler *s)
 		memset(x->sums, 0, sizeof x->sums);
 		if (x->minute == s->minute)
 			s->v[kept++] = *x;
+		else
+			slowlog_end(&x->slow, &s->history);
 	}
 	s->n = kept;
 }
@@ -119,6 +124,22 @@ mark_rename(struct sampler *s, const struct notice *n)
 
 /* --- Samples --- */
 
+/* Only beside a verdict, so that a reader can tell "no cause" from "unknown".
+ */
+static void
+sample_waits(struct sampled *x, const struct model *m, const struct vm *vm)
+{
+	const struct load_vm *l = load_of_vm(m, vm);
+
+	if (l == NULL || slow_of(m, vm).kind == SLOW_UNKNOWN)
+		return;
+	stats_sample(&x->sums[STATS_WAIT], l->wait_pm);
+	stats_sample(&x->sums[STATS_REQUESTS], l->io.iops);
+	if (l->io.iops >= 0 && l->io.latency_us >= 0)
+		stats_sample(&x->sums[STATS_DISK_TIME],
+		    l->io.iops * l->io.latency_us);
+}
+
 static void
 sample_vm(struct sampler *s, const struct vm *vm)
 {
@@ -126,6 +147,12 @@ sample_vm(struct sampler *s, const struct vm *vm)
 	const struct vm_copy *c = vm_main(vm);
 
 	follow_vm(s, x, vm);
+	/* A namesake shares the series, and must not end the other's span. */
+	if (x->slow == NULL || x->slow_vm == vm->id ||
+	    model_vm(s->model, x->slow_vm) == NULL) {
+		x->slow_vm = vm->id;
+		slowlog_follow(&x->slow, &s->history, s->model, vm);
+	}
 	if (c == NULL || !vm_runs(vm) ||
 	    model_host(s->model, c->host)->health != HOST_LIVE)
 		return;
@@ -133,6 +160,7 @@ sample_vm(struct sampler *s, const struct vm *vm)
 	stats_sample(&x->sums[STATS_MEMORY], c->mem_kb);
 	stats_sample(&x->sums[STATS_NETWORK], obs_sum(c->net_rx, c->net_tx));
 	stats_sample(&x->sums[STATS_DISK], obs_sum(c->disk_rd, c->disk_wr));
+	sample_waits(x, s->model, vm);
 }
 
 static void
@@ -208,5 +236,7 @@ void
 sampler_close(struct sampler *s)
 {
 	write_minute(s);
+	for (size_t i = 0; i < s->n; i++)
+		slowlog_end(&s->v[i].slow, &s->history);
 	x_free(s->v);
 }

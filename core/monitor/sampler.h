@@ -4,8 +4,8 @@
 #include "core/model/model.h"
 #include "core/monitor/stats.h"
 
-/* Guard's record of loads, moves and renames. Set the first three members, and
- * zero the rest. */
+/* Guard's record of loads, slow times, moves and renames. Set the first three
+ * members, and zero the rest. */
 struct sampler {
 	const struct model *model;
 	const char *cluster; /* NULL: all */

@@ -15,7 +15,12 @@ enum stats_metric {
 	STATS_MEMORY,  /* KiB */
 	STATS_NETWORK, /* bytes/s, both ways */
 	STATS_DISK,    /* likewise */
+	/* Only a VM has these, and they have no graph. */
+	STATS_WAIT,      /* for a CPU, per mille of the time */
+	STATS_REQUESTS,  /* of its disks, a second */
+	STATS_DISK_TIME, /* microseconds that a second's requests took */
 	STATS_METRICS,
+	STATS_GRAPHS = STATS_WAIT,
 	/* A pool has these instead, in KiB. */
 	STATS_USED = 0,
 	STATS_SIZE,

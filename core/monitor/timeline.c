@@ -6,6 +6,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
+#include "core/monitor/slowlog.h"
 
 static const struct stats_tier *
 tier_for(const struct timeline_want *w, int64_t now)
@@ -43,6 +44,8 @@ timeline_new(const struct timeline_want *want, int64_t now)
 static enum timeline_event
 event_of(const struct span *s)
 {
+	if (span_is(s, SLOWLOG_SPAN))
+		return TIMELINE_SLOW;
 	if (span_is(s, "alarm"))
 		return strcmp(s->state, "alarm") == 0 ? TIMELINE_ALARM :
 							TIMELINE_WARNING;
@@ -71,13 +74,20 @@ make_room(struct timeline *t, enum timeline_event event)
 void
 timeline_mark(struct timeline *t, const struct span *s)
 {
-	struct timeline_mark mark = { s->since_ms / 1000, event_of(s), "" };
+	struct timeline_mark mark = { s->since_ms / 1000, event_of(s),
+		.until = s->seen_ms / 1000 };
 	size_t i;
 
 	if (s->seen_ms / 1000 < t->first || mark.at >= timeline_time(t, t->n) ||
 	    (t->nmarks == TIMELINE_MARKS && !make_room(t, mark.event)))
 		return;
 	utf8_clean(mark.text, sizeof mark.text, s->text, strlen(s->text));
+	if (mark.event == TIMELINE_SLOW) {
+		utf8_clean(mark.cause, sizeof mark.cause, s->state,
+		    strlen(s->state));
+		utf8_clean(mark.culprit, sizeof mark.culprit, s->data,
+		    strlen(s->data));
+	}
 	for (i = t->nmarks++; i > 0 && t->marks[i - 1].at > mark.at; i--)
 		t->marks[i] = t->marks[i - 1];
 	t->marks[i] = mark;

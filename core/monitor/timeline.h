@@ -10,7 +10,7 @@
 /* The past of one VM, host or pool, as read from the history. It holds no
  * pointer, so a child process can send it. */
 
-enum { TIMELINE_NAME = 400, TIMELINE_MARKS = 100, TIMELINE_TEXT = 200 };
+enum { TIMELINE_NAME = 400, TIMELINE_MARKS = 100, TIMELINE_TEXT = 256 };
 
 struct timeline_want {
 	enum stats_kind kind;
@@ -23,6 +23,7 @@ struct timeline_want {
 
 /* In ascending order of concern. */
 enum timeline_event {
+	TIMELINE_SLOW,
 	TIMELINE_RENAME,
 	TIMELINE_WARNING,
 	TIMELINE_MOVE,
@@ -34,6 +35,9 @@ struct timeline_mark {
 	int64_t at;
 	enum timeline_event event;
 	char text[TIMELINE_TEXT];
+	/* Only of TIMELINE_SLOW. The culprit may be "". */
+	int64_t until;
+	char cause[16], culprit[TIMELINE_TEXT / 2];
 };
 
 struct timeline {
@@ -54,7 +58,8 @@ struct timeline_range {
 /* All of it is a gap, at the finest step that reaches back so far. To be freed.
  */
 struct timeline *timeline_new(const struct timeline_want *want, int64_t now);
-/* Takes an alarm or a mark. If there are too many, the least of them go. */
+/* Takes an alarm, a mark or a slow time. If there are too many, the least of
+ * them go. */
 void timeline_mark(struct timeline *t, const struct span *s);
 
 int64_t timeline_time(const struct timeline *t, size_t slot);

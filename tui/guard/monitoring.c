@@ -21,7 +21,7 @@ put_span(void *arg, const struct span *span)
 {
 	const struct monitoring *o = arg;
 
-	if (!o->stands_in || !globs_match("vm *-check mark", span->kind))
+	if (!o->stands_in || !globs_match("vm *-check mark slow", span->kind))
 		historyout_put(&o->s->history_out, &o->s->wiring, span);
 }
 

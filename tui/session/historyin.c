@@ -136,8 +136,8 @@ historyin_read_alarms(const struct conf *conf, const struct span_sink *to,
 	    historydb_is_set_up(&d))
 		historydb_query(&d,
 		    "SELECT " HISTORYDB_COLUMNS " FROM xendeck_history"
-		    " WHERE kind = 'alarm'"
-		    " ORDER BY cluster, subject, name, since_ms",
+		    " WHERE kind IN ('alarm', 'slow')"
+		    " ORDER BY kind, cluster, subject, name, since_ms",
 		    NULL, take_row, &sink);
 	x_free(file);
 	return finish(&d, err);

@@ -26,7 +26,8 @@ char *historyin_place(const struct conf *conf);
 /* Passes on the latest spans of one database, and blocks meanwhile. */
 int historyin_read_from(const char *place, const struct span_sink *to,
     struct err *err);
-/* Passes on all alarms of the SQLite file, by subject, name and time. */
+/* Passes on all alarms and slow times of the SQLite file, by kind, subject,
+ * name and time. */
 int historyin_read_alarms(const struct conf *conf, const struct span_sink *to,
     struct err *err);
 /* Fills the model once, for a command. Errors become the services' trouble. */

@@ -20,6 +20,7 @@ static const struct {
 	char letter;
 	enum style style;
 } events[] = {
+	[TIMELINE_SLOW] = { 's', STYLE_WARN },
 	[TIMELINE_RENAME] = { 'R', STYLE_BUSY },
 	[TIMELINE_WARNING] = { 'w', STYLE_WARN },
 	[TIMELINE_MOVE] = { 'M', STYLE_BUSY },
@@ -48,7 +49,7 @@ chart_metrics(enum stats_kind kind)
 size_t
 chart_count(enum stats_kind kind)
 {
-	return kind == STATS_OF_POOL ? 1 : STATS_METRICS;
+	return kind == STATS_OF_POOL ? 1 : STATS_GRAPHS;
 }
 
 /* --- Columns --- */
@@ -269,7 +270,7 @@ put_times(struct doc *d, const struct chart *c)
 void
 chart_put(struct doc *d, const struct chart *c)
 {
-	doc_need(d, STATS_METRICS * (c->lines + 1) + 2);
+	doc_need(d, STATS_GRAPHS * (c->lines + 1) + 2);
 	for (enum stats_metric k = 0; k < chart_count(c->timeline->want.kind);
 	     k++) {
 		if (c->alone && k != c->selected)
