@@ -57,6 +57,17 @@ query_begun(const struct query *q)
 }
 
 bool
+query_asks_load(const struct query *q)
+{
+	for (const struct query_term *t = q->term; t < q->term + q->nterms; t++)
+		if (t->field == FIELD_NUMBER && (t->key->number == QUERY_IOPS ||
+		    t->key->number == QUERY_LATENCY ||
+		    t->key->number == QUERY_STEAL))
+			return true;
+	return query_asks(q, QUERY_SLOW);
+}
+
+bool
 query_asks(const struct query *q, enum query_is what)
 {
 	for (size_t i = 0; i < q->nterms; i++)

@@ -69,6 +69,9 @@ enum query_number {
 	QUERY_RX, QUERY_TX, QUERY_NET, /* bytes/s */
 	QUERY_RD, QUERY_WR, QUERY_DISK,
 	QUERY_BACKUP, /* its age in ms; without one, very high */
+	QUERY_IOPS,
+	QUERY_LATENCY, /* ms for a request of its disks */
+	QUERY_STEAL,  /* per mille of the time that it waits for a CPU */
 	QUERY_NUMBERS,
 };
 
@@ -81,6 +84,7 @@ enum query_is {
 	QUERY_AWAY = 1 << 4,  /* runs elsewhere than at home */
 	QUERY_TWICE = 1 << 5,
 	QUERY_UNPROTECTED = 1 << 6, /* found out only when it is asked for */
+	QUERY_SLOW = 1 << 7,
 };
 
 /* What there is to know of one VM, or one host, in its place. Borrowed; NULL,
@@ -110,6 +114,8 @@ void query_facts_host(struct query_facts *f, const struct model *m,
 
 /* Whether it asks for that: facts that are dear need not be found out. */
 bool query_asks(const struct query *q, enum query_is what);
+/* Whether it asks for what only some seconds of load samples show. */
+bool query_asks_load(const struct query *q);
 
 /* For a VM, ! is true of exactly the others. A host matches only by what hosts
  * have: neither prio<=3 nor !prio<=3 is true of one. */

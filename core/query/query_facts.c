@@ -4,6 +4,7 @@
 
 #include "core/model/backupstate.h"
 #include "core/model/notice.h"
+#include "core/model/slow.h"
 #include "core/query/query.h"
 
 #include "core/model/uptime.h"
@@ -44,6 +45,17 @@ add_copy(struct query_facts *f, const struct model *m, const struct vm *vm,
 	f->n[QUERY_RD] = c->disk_rd;
 	f->n[QUERY_WR] = c->disk_wr;
 	f->n[QUERY_DISK] = obs_sum(c->disk_rd, c->disk_wr);
+}
+
+static void
+add_load(struct query_facts *f, const struct load_vm *l)
+{
+	if (l == NULL)
+		return;
+	f->n[QUERY_IOPS] = l->io.iops;
+	f->n[QUERY_STEAL] = l->wait_pm;
+	if (l->io.latency_us >= 0)
+		f->n[QUERY_LATENCY] = (l->io.latency_us + 500) / 1000;
 }
 
 static void
@@ -110,6 +122,11 @@ query_facts_vm(struct query_facts *f, const struct model *m,
 		f->n[QUERY_BACKUP] = age_ms != INT64_MAX ? age_ms : NOTICE_LASTING_MS;
 	}
 	f->is = vm_is(vm, host, h, copy);
+	if (copy == NULL || copy != vm_main(vm))
+		return;
+	add_load(f, load_of_vm(m, vm));
+	if (slow_of(m, vm).kind > SLOW_NO_CAUSE)
+		f->is |= QUERY_SLOW;
 }
 
 void

@@ -49,6 +49,11 @@ static const struct query_key keys[] = {
 	NUMBER("wr", "write", QUERY_WR, UNIT_RATE, false, true, "wr>10m"),
 	NUMBER("disk", NULL, QUERY_DISK, UNIT_RATE, false, true, "disk>10m"),
 	NUMBER("backup", NULL, QUERY_BACKUP, UNIT_MS, false, true, "backup>1d"),
+	NUMBER("iops", NULL, QUERY_IOPS, UNIT_COUNT, false, true, "iops>500"),
+	NUMBER("latency", NULL, QUERY_LATENCY, UNIT_MS, false, true,
+	    "latency>10ms"),
+	NUMBER("steal", NULL, QUERY_STEAL, UNIT_PERCENT, false, true,
+	    "steal>15"),
 #undef NUMBER
 };
 
@@ -149,7 +154,7 @@ static const struct {
 	{ "stale", QUERY_STALE }, { "troubled", QUERY_TROUBLED },
 	{ "alarm", QUERY_ALARM }, { "marked", QUERY_MARKED },
 	{ "away", QUERY_AWAY }, { "twice", QUERY_TWICE },
-	{ "unprotected", QUERY_UNPROTECTED },
+	{ "unprotected", QUERY_UNPROTECTED }, { "slow", QUERY_SLOW },
 };
 
 enum { NIS = sizeof is_words / sizeof is_words[0] };

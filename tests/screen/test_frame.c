@@ -23,7 +23,7 @@ tabs_work_from_every_tab(void **state)
 		const char *key, *shown;
 	} ways[] = { { "1", "[1 VMs]" }, { "S", "[2 Storage]" },
 		{ "H", "[3 Backups]" }, { "J", "[4 Jobs]" },
-		{ "5", "[5 Alarms]" }, { "L", "[4 Jobs]" },
+		{ "5", "[5 Alarms]" }, { "6", "[6 Load]" }, { "L", "[4 Jobs]" },
 		{ "7", "[7 Protection]" }, { "$", "[8 Settings]" },
 		{ "9", "[9 Rules]" } };
 
@@ -51,22 +51,13 @@ all_tabs_fit_into_80_columns(void **state)
 	for (char key[] = "1"; key[0] < '1' + TABS; key[0]++) {
 		scene_press(&s, key);
 		for (int i = 0; i < TABS; i++) {
-			int after = '1' + i - key[0];
 			char name[32];
 
-			if (tabs[i].title == NULL || key[0] == '6')
-				continue;
-			/* Two columns part each tab from the one before it. */
-			if (after == 0)
-				snprintf(name, sizeof name, "[%d %s]", i + 1,
-				    tabs[i].title);
-			else
-				snprintf(name, sizeof name, "%s%d%s",
-				    i == 0 ? "" :
-					after == 1 || (after == 2 && i == 6) ?
-					     "] " :
-					     "  ",
-				    i + 1, tabs[i].title);
+			snprintf(name, sizeof name,
+			    '1' + i != key[0] ? " %d%s " :
+				i > 0         ? " [%d %s] " :
+						"[%d %s] ",
+			    i + 1, tabs[i].title);
 			assert_true(scene_shows(&s, name));
 		}
 	}
@@ -102,8 +93,8 @@ key_bar_follows_the_row(void **state)
 static void
 help_is_one_screen(void **state)
 {
-	static const char *const ways[] = { "1?", "1<Enter>?", "4?", "5?", "7?",
-		"8?", "9?" };
+	static const char *const ways[] = { "1?", "1<Enter>?", "4?", "5?", "6?",
+		"7?", "8?", "9?" };
 	struct frame f = app_frame(&s.app);
 
 	(void)state;

@@ -858,8 +858,7 @@ every_command_has_a_key(void **state)
 {
 	(void)state;
 	for (int cmd = CMD_NONE + 1; cmd < CMD_COUNT; cmd++) {
-		bool found = cmd >= CMD_TAB && cmd <= CMD_TAB_LAST &&
-		    tabs[cmd - CMD_TAB].title == NULL;
+		bool found = false;
 
 		for (size_t i = 0; i < keymap_ndefaults; i++)
 			found |= keymap_defaults[i].cmd == (enum command)cmd;

@@ -229,7 +229,7 @@ hidden_rows_are_not_acted_on(void **state)
 static void
 every_view_takes_a_search(void **state)
 {
-	static const char *const ways[] = { "2", "3", "4", "5", "7", "8",
+	static const char *const ways[] = { "2", "3", "4", "5", "6", "7", "8",
 		"1<Enter>", "4<Enter>", "1jM", "1:list<Enter>" };
 
 	(void)state;

@@ -140,7 +140,7 @@ every_tab_with_its_row_has_them(void **state)
 	for (size_t i = 1; i < TABS; i++) {
 		char key[2] = { (char)('1' + i) };
 
-		with_rows += tabs[i].title != NULL && compare_keys(key) > 0;
+		with_rows += compare_keys(key) > 0;
 	}
 	assert_true(with_rows >= 3);
 	assert_true(compare_keys(":alpha<Enter>Pf") >= 10);

@@ -33,6 +33,17 @@ read_moment(struct moment *out, const struct verb_call *call,
 }
 
 int
+history_query_moment(int64_t *ms, const struct verb_call *call,
+    const char *option, int64_t wall_ms, struct err *err)
+{
+	struct moment m = { .ms = wall_ms };
+	int rc = read_moment(&m, call, option, wall_ms, err);
+
+	*ms = m.ms;
+	return rc;
+}
+
+int
 history_query_period(int64_t *from_ms, int64_t *to_ms, int64_t usual_ms,
     const struct verb_call *call, int64_t wall_ms, struct err *err)
 {

@@ -12,4 +12,8 @@ int history_query(struct ledger_filter *f, const struct verb_call *call,
 int history_query_period(int64_t *from_ms, int64_t *to_ms, int64_t usual_ms,
     const struct verb_call *call, int64_t wall_ms, struct err *err);
 
+/* Reads the past moment of that option; without it, now. */
+int history_query_moment(int64_t *ms, const struct verb_call *call,
+    const char *option, int64_t wall_ms, struct err *err);
+
 #endif

@@ -11,10 +11,11 @@
 
 /* A table that a command shows: as text, as JSON Lines, or as a screen. */
 
-enum { LISTING_COLUMNS = 16 };
+enum { LISTING_COLUMNS = 18 };
 
 struct space;
 struct track;
+struct usebox;
 
 struct listing_row {
 	const char *cells[LISTING_COLUMNS];
@@ -40,7 +41,9 @@ struct listing_row {
 	enum style mark_style;
 	/* Spare room has the graphs of this VM, else host: its id plus 1. */
 	uint32_t graphed_vm, graphed_host;
-	uint64_t id; /* the cursor follows it, in a view's own table */
+	uint32_t
+	    boxes[2]; /* of its host and its pool: the index plus 1; or 0 */
+	uint64_t id;  /* the cursor follows it, in a view's own table */
 };
 
 /* In the console, the key runs this command on the selected row. */
@@ -71,6 +74,8 @@ struct listing {
 	bool has_axis;     /* the console draws the rows' tracks beside them */
 	char summary[48];  /* beside the console's titles */
 	struct listing_tally tallies[LISTING_TALLIES];
+	const struct usebox *boxes; /* above the rows, in place of those */
+	size_t nboxes;
 	bool is_of_disks;               /* so its rows get only that graph */
 	const struct listing_key *keys; /* or NULL */
 	const char *opens; /* the command that Enter runs; or NULL */

@@ -25,9 +25,9 @@ stats_query_period(struct timeline_want *w, const struct verb_call *call,
 	return 0;
 }
 
-/* "web1" or "berlin/web1" */
-static void
-read_vm(struct timeline_want *w, const char *word, const struct conf *conf)
+void
+stats_query_vm(struct timeline_want *w, const char *word,
+    const struct conf *conf)
 {
 	size_t n = strcspn(word, "/");
 
@@ -59,7 +59,7 @@ stats_query(struct timeline_want *w, const struct verb_call *call,
 		return err_set(err, ERR_USAGE,
 		    "--pool needs a host, and none is called '%.100s'", word);
 	if (host == CONF_NO_HOST)
-		read_vm(w, word, conf);
+		stats_query_vm(w, word, conf);
 	else if (pool != NULL)
 		poolforecast_name(w->name, word, pool);
 	else

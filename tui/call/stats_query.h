@@ -13,6 +13,9 @@
 /* Sets w->from and w->to. */
 int stats_query_period(struct timeline_want *w, const struct verb_call *call,
     int64_t wall_ms, struct err *err);
+/* Sets the kind, cluster and name from "web1" or "berlin/web1". */
+void stats_query_vm(struct timeline_want *w, const char *word,
+    const struct conf *conf);
 /* Reads a call of `stats`, which has its operand. */
 int stats_query(struct timeline_want *w, const struct verb_call *call,
     const struct conf *conf, int64_t wall_ms, struct err *err);

@@ -14,6 +14,7 @@
 #include "tui/console/app_forecast.h"
 #include "tui/console/app_sheet.h"
 #include "tui/console/app_wall.h"
+#include "tui/table/columns.h"
 #include "tui/table/table.h"
 #include "tui/views/dashboard.h"
 #include "tui/views/view.h"
@@ -201,6 +202,26 @@ place_story(struct app *a)
 		home->story = home_story_height(&f, a->w, a->h);
 }
 
+/* WAITS is blank on most days, so it takes the room of other columns only once
+ * a VM on the screen waits. It keeps that for a while, so that they stand still.
+ */
+static void
+follow_waits(struct app *a, int lines)
+{
+	enum { KEPT_MS = 300000 };
+	const struct frame f = app_frame(a);
+	size_t top = a->ui.top > 0 ? (size_t)a->ui.top : 0;
+
+	for (size_t i = top; i < a->rows.n && i - top < (size_t)lines; i++) {
+		const struct item it = row_item(&f, &a->rows.v[i]);
+
+		if (column_count_waiting(&it) > 0)
+			a->ui.waits_until = mono_add_ms(a->now, KEPT_MS);
+	}
+	a->ui.waits = a->ui.waits_until.ns != 0 &&
+	    mono_before(a->now, a->ui.waits_until);
+}
+
 static void
 measure_home(struct app *a)
 {
@@ -221,6 +242,7 @@ measure_home(struct app *a)
 		home->tiles = l.tiles.h + l.meters.h > 0;
 	home->side = l.graphs.x > 0;
 	home->side_due = l.side_due;
+	follow_waits(a, l.body.h);
 }
 
 void

@@ -3,11 +3,14 @@
 #include "tui/console/guide.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "core/ha/failover.h"
 #include "core/jobs/jobs.h"
 #include "core/model/notice.h"
+#include "core/model/slow.h"
 #include "tui/table/fates.h"
+#include "tui/views/tabs.h"
 #include "tui/views/view.h"
 
 enum { ARMING_MS = 5000, ANSWER_MS = 2000, FAREWELL_MS = 60000 };
@@ -58,6 +61,26 @@ can_fail_back(const struct app *a)
 	return advise_offer(&offer, a->model, a->jobs) && offer.early == 0;
 }
 
+/* A VM that another one slows down; or NULL. */
+static const struct vm *
+find_victim(const struct model *m)
+{
+	FOR_EACH_VM (vm, m) {
+		const struct slow s = slow_of(m, vm);
+
+		if (slow_has_cause(&s) && s.has_culprit &&
+		    s.culprit.vm != vm->id)
+			return vm;
+	}
+	return NULL;
+}
+
+static bool
+shows_load(const struct ui *ui)
+{
+	return strcmp(tabs_current(ui)->binding, "tab-load") == 0;
+}
+
 static enum guide_stage
 next_stage(const struct guide *g, const struct app *a)
 {
@@ -80,7 +103,14 @@ next_stage(const struct guide *g, const struct app *a)
 		if (h->health == HOST_DOWN)
 			return GUIDE_FAILOVER;
 		return h->ncopies > 0 && !is_busy ? GUIDE_FAREWELL : g->stage;
+	case GUIDE_SLOW:
+		return shows_load(&a->ui) || find_victim(a->model) == NULL ?
+		    GUIDE_NONE :
+		    g->stage;
 	case GUIDE_FAREWELL:
+		if (mono_diff_ms(a->now, g->since) > FAREWELL_MS / 3 &&
+		    find_victim(a->model) != NULL)
+			return GUIDE_SLOW;
 		return mono_diff_ms(a->now, g->since) > FAREWELL_MS ?
 		    GUIDE_NONE :
 		    g->stage;
@@ -137,6 +167,10 @@ put_line(char *out, size_t size, const struct guide *g, const struct app *a)
 		    fates_first(a->alarms) != NULL ?
 			"Press 5 for the alarms, then a to acknowledge." :
 			"Press 1 for the VMs, and x for all actions on one.");
+		break;
+	case GUIDE_SLOW:
+		snprintf(out, size, "One more: %s is slow. Press 6 to see why.",
+		    find_victim(a->model)->name);
 		break;
 	case GUIDE_NONE: out[0] = '\0'; break;
 	}

@@ -12,6 +12,7 @@ enum guide_stage {
 	GUIDE_REPAIR,
 	GUIDE_FAILBACK,
 	GUIDE_FAREWELL,
+	GUIDE_SLOW, /* a noisy neighbour has begun meanwhile */
 };
 
 struct guide {

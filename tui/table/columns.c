@@ -7,6 +7,7 @@
 #include "tui/table/columns.h"
 #include "core/model/libvirt.h"
 #include "core/model/nextstart.h"
+#include "core/protect/slowtext.h"
 #include "tui/table/table.h"
 #include "tui/term/text.h"
 #include "tui/widgets/meter.h"
@@ -388,6 +389,10 @@ const struct column table_columns[] = {
 	    .most = 20, .rank = 2, .left = true, .descending = true,
 	    .mode = COLUMN_ALWAYS, .draw = draw_cpu_bar,
 	    .key = key_cpu_share },
+	{ .id = "waits", .title = "WAITS", .name = "what it waits for",
+	    .width = SLOWTEXT_COLUMNS, .rank = 17, .left = true,
+	    .descending = true, .mode = COLUMN_ALWAYS, .text = column_waits,
+	    .key = column_key_waits },
 	{ .id = "graph", .title = "TREND", .name = "CPU graph", .width = 8,
 	    .most = 12, .rank = 15, .left = true, .descending = true,
 	    .mode = COLUMN_ALWAYS, .draw = draw_cpu_graph, .key = key_cpu },
@@ -432,6 +437,15 @@ const struct column table_columns[] = {
 	{ .id = "wr", .title = "wr/s", .name = "disk written", .width = 5,
 	    .rank = 11, .descending = true, .mode = COLUMN_ALWAYS,
 	    .text = column_wr, .key = column_key_wr },
+	{ .id = "iops", .title = "IOPS", .name = "disk requests", .width = 6,
+	    .rank = 26, .descending = true, .mode = COLUMN_ALWAYS,
+	    .text = column_iops, .key = column_key_iops },
+	{ .id = "latency", .title = "LATENCY", .name = "disk latency",
+	    .width = 8, .rank = 26, .descending = true, .mode = COLUMN_ALWAYS,
+	    .text = column_latency, .key = column_key_latency },
+	{ .id = "steal", .title = "STEAL", .name = "steal time", .width = 6,
+	    .rank = 26, .descending = true, .mode = COLUMN_ALWAYS,
+	    .text = column_steal, .key = column_key_steal },
 	{ .id = "uptime", .title = "UPTIME", .name = "uptime", .width = 7,
 	    .rank = 9, .mode = COLUMN_ALWAYS,
 	    .text = column_uptime, .key = column_key_uptime },

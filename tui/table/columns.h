@@ -42,8 +42,15 @@ COLUMN(template);
 COLUMN(backup);
 COLUMN(replica);
 COLUMN(protected);
+COLUMN(waits);
+COLUMN(iops);
+COLUMN(latency);
+COLUMN(steal);
 
 #undef COLUMN
+
+/* 1 for a VM that is slow; for a folded row, how many of its VMs are. */
+size_t column_count_waiting(const struct item *it);
 
 void column_vms(const struct item *it, struct cell_text *out);
 void column_if_down(const struct item *it, struct cell_text *out);

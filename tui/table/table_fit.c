@@ -64,7 +64,7 @@ set_rank(struct wants *ws, const char *id, int rank)
 static void
 adapt(struct wants *ws, const struct ui *ui, int width)
 {
-	enum { AFTER_MEMORY = 4, AT_80_COLUMNS = 6, LAST = 30 };
+	enum { AFTER_CPU = 3, AFTER_MEMORY = 4, AT_80_COLUMNS = 6, LAST = 30 };
 	enum { AROUND_NAME = 6, GROUP_W = 18 };
 	struct want *name = &ws->v[ws->name];
 	size_t bar = table_find("cpubar");
@@ -74,6 +74,11 @@ adapt(struct wants *ws, const struct ui *ui, int width)
 		set_rank(ws, "cpubar", AFTER_MEMORY);
 	else
 		set_rank(ws, "cpu", LAST);
+	if (ui->waits || ui->sort == table_find("waits")) {
+		set_rank(ws, "waits", AFTER_CPU);
+		set_rank(ws, "cluster", AFTER_CPU + 1);
+		set_rank(ws, "memory", AFTER_CPU + 1);
+	}
 	if (ui->addresses) {
 		set_rank(ws, "ip", AT_80_COLUMNS);
 		set_rank(ws, "replica", AT_80_COLUMNS + 1);

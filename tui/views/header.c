@@ -16,6 +16,7 @@
 #include "tui/term/input.h"
 #include "tui/term/text.h"
 #include "tui/views/timebar.h"
+#include "tui/views/detail_slow.h"
 #include "tui/views/view.h"
 #include "tui/widgets/doc.h"
 
@@ -600,6 +601,7 @@ status_line(struct canvas *c, struct rect r, const struct frame *f)
 	    (!is_off(f, f->ui->sel.host) &&
 	    trouble_sentence(f, f->ui->sel, text, sizeof text) &&
 	    (fresh == NULL || !mere_note(f, f->ui->sel))) ||
+	    (home && detail_slow_sentence(f, f->ui->sel, text, sizeof text)) ||
 	    (home && fresh == NULL && advise_any(f, text, sizeof text)))
 		canvas_text(c, r.x + 1, r.y, r.w - 2, STYLE_WARN, text);
 	else if (!home || (!f->ui->home.events && f->ui->home.story == 0 &&

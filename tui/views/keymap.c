@@ -82,6 +82,8 @@ const struct binding keymap_defaults[] = {
 	    "the tab Jobs", NULL, false },
 	{ { '5' }, CMD_TAB + 4, CTX_VIEW, "tab-alarms",
 	    "the tab Alarms", NULL, false },
+	{ { '6' }, CMD_TAB + 5, CTX_VIEW, "tab-load",
+	    "the tab Load", NULL, false },
 	{ { '7' }, CMD_TAB + 6, CTX_VIEW, "tab-protection",
 	    "the tab Protection", NULL, false },
 	{ { '8' }, CMD_TAB + 7, CTX_VIEW, "tab-settings",

@@ -13,7 +13,7 @@ const struct tab tabs[TABS] = {
 	{ "Backups", "tab-backups", CMD_BACKUPS, VIEW_LIST, 4 },
 	{ "Jobs", "tab-jobs", CMD_JOBS, VIEW_JOBS, 2 },
 	{ "Alarms", "tab-alarms", CMD_ALARMS, VIEW_ALARMS, 1 },
-	{ .title = NULL, .rank = 5 }, /* this number is free */
+	{ "Load", "tab-load", CMD_TAB + 5, VIEW_LIST, 5 },
 	{ "Protection", "tab-protection", CMD_PROTECTION, VIEW_LIST, 7 },
 	{ "Settings", "tab-settings", CMD_SETTINGS, VIEW_LIST, 8 },
 	{ "Rules", "tab-rules", CMD_TAB_LAST, VIEW_LIST, 6 },
@@ -58,8 +58,8 @@ tabs_current(const struct ui *ui)
 }
 
 /* The other tabs lose the blank behind their keys, so that two stay between
- * tabs, and the line loses one at an end. Then tabs are left out, until no
- * columns are lacking. */
+ * tabs, and the line loses one at an end. If one blank between tabs is not
+ * enough either, tabs are left out until no columns are lacking. */
 static void
 squeeze(struct strip *s, const struct tab *current, int lacking)
 {
@@ -67,9 +67,16 @@ squeeze(struct strip *s, const struct tab *current, int lacking)
 
 	s->is_tight = true;
 	for (int i = 0; i < TABS; i++)
-		s->w[i] -= s->w[i] > 0 && &tabs[i] != current;
+		s->w[i] -= &tabs[i] != current;
 	s->x = is_last ? -1 : 0;
 	lacking -= TABS;
+	if (lacking > 0 && lacking < TABS - 2) {
+		for (int i = 0; i < TABS; i++)
+			s->w[i] -=
+			    &tabs[i] != current && &tabs[i + 1] != current;
+		s->x = 0;
+		return;
+	}
 	if (lacking > 0 && s->tail[0] == '\0') {
 		strcpy(s->tail, " …");
 		lacking += utf8_columns(s->tail);
@@ -96,11 +103,8 @@ measure(struct strip *s, const struct frame *f, int room)
 		    ui->list.call.verb->name);
 	room -= utf8_columns(s->tail);
 	for (int i = 0; i < TABS; i++) {
-		uint32_t key;
+		uint32_t key = keymap_named(f->keys, tabs[i].binding)->key[0];
 
-		if (tabs[i].title == NULL)
-			continue;
-		key = keymap_named(f->keys, tabs[i].binding)->key[0];
 		if (key != 0)
 			input_key_name(s->key[i], key);
 		s->w[i] =

@@ -132,6 +132,8 @@ struct ui {
 	size_t clusters;   /* how many the configuration has */
 	bool addresses;    /* a VM has had one, so that column is worth its room */
 	bool replicas;     /* likewise */
+	bool waits;        /* likewise, since a VM on the screen has waited, */
+	struct mono waits_until; /* until then */
 	struct row_id anchor; /* selected when the filter's typing began */
 	char searched[UI_FILTER_MAX]; /* the last filter, for n and N */
 	struct saved saved;

@@ -21,6 +21,7 @@
 #include "tui/table/fates.h"
 #include "tui/term/text.h"
 #include "tui/views/detail_list.h"
+#include "tui/views/detail_slow.h"
 #include "tui/views/view.h"
 #include "tui/widgets/cards.h"
 #include "tui/session/vncview.h"
@@ -250,8 +251,10 @@ copies(struct doc *d, const struct frame *f, const struct vm *vm)
 		doc_factf(d, "State", "%s, %s", flags_text(c),
 		    vm_type_name(c->type));
 		copy_figures(d, c);
-		if (c == vm_main(vm))
+		if (c == vm_main(vm)) {
+			detail_slow_put_figures(d, f, vm);
 			doc_fact(d, "vCPU seconds", STYLE_NORMAL, vm->detail.vcpu_s);
+		}
 		if (c->start_s >= 0) {
 			int64_t s = uptime_of_guest_s(f->model, vm, c, f->now);
 
@@ -401,6 +404,7 @@ detail_vm(struct doc *d, const struct frame *f, const struct layer *l)
 		events(d, f, MODEL_NONE, l->about.id);
 		return;
 	}
+	detail_slow_put(d, f, vm);
 	where(d, f, vm);
 	addresses(d, f, vm);
 	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));

@@ -10,6 +10,7 @@
 
 #include "core/base/mem.h"
 #include "core/base/words.h"
+#include "core/model/slow.h"
 #include "core/protect/verdict.h"
 #include "tui/table/fates.h"
 #include "tui/term/text.h"
@@ -25,6 +26,7 @@ struct wall_vm {
 	bool bad;
 	const struct alarm *alarm; /* its worst, if its state is fine; or NULL */
 	bool known; /* somebody takes care of it */
+	bool is_slow; /* it has waited for a minute */
 	bool mirrored;
 	bool down; /* its host is proven off */
 	int64_t replica_ms; /* its age; INT64_MAX: it has none */
@@ -50,6 +52,16 @@ load_pm(const struct vm_copy *c)
 	return c->cpu_pm > 0 && c->vcpus > 0 ? c->cpu_pm / c->vcpus : c->cpu_pm;
 }
 
+static bool
+is_slow(const struct model *m, const struct vm *vm)
+{
+	enum { MINUTE_MS = 60000 };
+	const struct slow s = slow_of(m, vm);
+
+	return slow_has_cause(&s) &&
+	    mono_diff_ms(model_now(m), s.since) >= MINUTE_MS;
+}
+
 static int
 compare(const void *p, const void *q)
 {
@@ -58,6 +70,8 @@ compare(const void *p, const void *q)
 
 	if (a->bad != b->bad)
 		return a->bad ? -1 : 1;
+	if (a->is_slow != b->is_slow)
+		return a->is_slow ? -1 : 1;
 	if (load_pm(a->copy) != load_pm(b->copy))
 		return load_pm(a->copy) > load_pm(b->copy) ? -1 : 1;
 	names = strcmp(a->vm->name, b->vm->name);
@@ -128,6 +142,7 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 {
 	enum style plain = old ? STYLE_STALE : STYLE_NORMAL;
 	enum style style = v->bad && !v->known ? STYLE_ALARM : plain;
+	bool is_marked = v->bad || v->is_slow;
 	char cpu[TEXT_MAX] = "-", mem[TEXT_MAX], state[16];
 
 	state_word(state, sizeof state, v->vm, old);
@@ -135,7 +150,10 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 		snprintf(state, sizeof state, "down");
 	else if (v->alarm != NULL)
 		snprintf(state, sizeof state, "%s", alarm_word(v->alarm->kind));
-	if (v->alarm != NULL && v->alarm->level != NOTE_ALARM && !v->known)
+	else if (v->is_slow)
+		snprintf(state, sizeof state, "SLOW");
+	if (v->is_slow ||
+	    (v->alarm != NULL && v->alarm->level != NOTE_ALARM && !v->known))
 		style = STYLE_WARN;
 	if (load_pm(v->copy) >= 0)
 		snprintf(cpu, sizeof cpu, "%d%%", (load_pm(v->copy) + 5) / 10);
@@ -146,11 +164,11 @@ draw_vm(struct canvas *c, int x, int y, int w, const struct wall_vm *v,
 		w -= CPU_W;
 		canvas_right(c, x + w, y, CPU_W, plain, cpu);
 		w -= STATE_W + 1;
-		canvas_text(c, x + w, y, STATE_W, v->bad ? style :
+		canvas_text(c, x + w, y, STATE_W, is_marked ? style :
 		    old ? STYLE_STALE : STYLE_FAINT, state);
 	} else {
 		w -= STATE_W - 1;
-		canvas_right(c, x + w, y, STATE_W - 1, style, v->bad ?
+		canvas_right(c, x + w, y, STATE_W - 1, style, is_marked ?
 		    state : cpu);
 	}
 	canvas_text(c, x, y, w - 1, style, v->vm->name);
@@ -197,6 +215,7 @@ wall_vms(struct canvas *c, struct rect r, const struct wall *w,
 			v[i].alarm = NULL;
 		v[i].down = fates_is_cut_off(w->model, vm);
 		v[i].bad |= v[i].alarm != NULL || v[i].down;
+		v[i].is_slow = !v[i].bad && is_slow(w->model, vm);
 		v[i].known = v[i].bad && wall_is_known(w, vm->host, vm->id);
 	}
 	if (n > 1)
@@ -223,7 +242,8 @@ wall_busiest(struct canvas *c, struct rect r, const struct wall *w)
 	FOR_EACH_VM (vm, w->model)
 		if (vm_is_up(vm) && !model_vm_stale(w->model, vm) &&
 		    vm_main(vm)->cpu_pm > 0)
-			v[n++] = (struct wall_vm){ .vm = vm, .copy = vm_main(vm) };
+			v[n++] = (struct wall_vm){ .vm = vm, .copy = vm_main(vm),
+			    .is_slow = is_slow(w->model, vm) };
 	qsort(v, n, sizeof *v, compare);
 	if (n > 0)
 		x += canvas_text(c, r.x + x, r.y, r.w - x, STYLE_LABEL, "Busiest VMs");
@@ -231,10 +251,12 @@ wall_busiest(struct canvas *c, struct rect r, const struct wall *w)
 		char cpu[TEXT_MAX], text[OBS_NAME_MAX + 2 * TEXT_MAX];
 
 		text_percent(cpu, load_pm(v[i].copy));
-		snprintf(text, sizeof text, "   %s %s%%", v[i].vm->name, cpu);
+		snprintf(text, sizeof text, "   %s %s%%%s", v[i].vm->name, cpu,
+		    v[i].is_slow ? " SLOW" : "");
 		if (i > 0 && x + utf8_columns(text) >= r.w)
 			break;
-		x += canvas_text(c, r.x + x, r.y, r.w - x, STYLE_NORMAL, text);
+		x += canvas_text(c, r.x + x, r.y, r.w - x,
+		    v[i].is_slow ? STYLE_WARN : STYLE_NORMAL, text);
 	}
 	x_free(v);
 }

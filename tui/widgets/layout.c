@@ -7,6 +7,7 @@
 
 #include "tui/widgets/box.h"
 #include "tui/widgets/listhead.h"
+#include "tui/widgets/usebox.h"
 
 enum {
 	FRAME_H = 4,      /* header, tabs, status line and key bar */
@@ -257,7 +258,9 @@ cut_head(struct layout *l, const struct ui *ui)
 	enum view_id view = ui->layer[ui->nlayers - 1].view;
 	int h = view == VIEW_FORECAST ? ui->forecast.head_h : 0;
 
-	if (view == VIEW_LIST && !ui->reader)
+	if (view == VIEW_LIST && !ui->reader && ui->list.table.nboxes > 0)
+		h = usebox_height(&ui->list.table, l->body.w, l->body.h);
+	else if (view == VIEW_LIST && !ui->reader)
 		h = listhead_height(&ui->list.table, l->body.w,
 		    lines_for_head(&ui->list.table, ui));
 	if (h == 0 || h >= l->body.h)

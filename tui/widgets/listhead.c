@@ -8,6 +8,7 @@
 #include "tui/widgets/box.h"
 #include "tui/widgets/meter.h"
 #include "tui/widgets/spacebar.h"
+#include "tui/widgets/usebox.h"
 
 enum {
 	POOL_W = 38,
@@ -104,6 +105,10 @@ listhead_draw(struct canvas *c, struct rect r, const struct listing *t,
 
 	if (r.h == 0)
 		return;
+	if (t->nboxes > 0) {
+		usebox_draw(c, r, t, selected);
+		return;
+	}
 	while (selected != NULL && selected > t->rows && selected->inner)
 		selected--;
 	for (size_t i = 0; n < pools; i++)

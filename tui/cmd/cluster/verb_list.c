@@ -10,6 +10,7 @@
 #include "tui/console/command_complete.h"
 #include "tui/console/command_view.h"
 #include "tui/session/known.h"
+#include "tui/session/measuring.h"
 #include "tui/views/report.h"
 #include "tui/session/session.h"
 #include "tui/session/waiting.h"
@@ -89,6 +90,8 @@ list(struct session *s, const struct verb_call *call, bool hosts, size_t first)
 		query_free(a.query);
 		return rc;
 	}
+	if (query_asks_load(a.query))
+		measuring_await(s, MODEL_NONE);
 	if (query_asks(a.query, QUERY_UNPROTECTED)) /* it needs free memory */
 		prospects_note_now(s->model);
 	known_recall_hosts(s);

@@ -13,7 +13,7 @@ extern const struct verb verb_create, verb_delete, verb_vm_start, verb_vm_stop,
     verb_vm_move, verb_preflight, verb_rewind_to, verb_rewind_undo,
     verb_undelete, verb_purge, verb_vm_repair, verb_run, verb_vm_mem_set,
     verb_vm_vcpu_set, verb_vm_vcpu_pin, verb_vm_sched, verb_vm_trigger,
-    verb_vm_sysrq, verb_vm_dump_core;
+    verb_vm_sysrq, verb_vm_dump_core, verb_why, verb_load;
 
 static const struct verb verb_vm_list = {
 	.name = "vm list",
@@ -55,12 +55,12 @@ const struct noun noun_vm = {
 	    &verb_delete, &verb_set, &verb_vm_start, &verb_vm_stop,
 	    &verb_vm_reboot, &verb_vm_kill, &verb_console, &verb_vnc,
 	    &verb_vm_migrate, &verb_clone, &verb_import, &verb_rewind,
-	    &verb_stats, &verb_vm_rename, &verb_top, &verb_busiest,
-	    &verb_vm_pause, &verb_vm_unpause, &verb_vm_save, &verb_vm_restore,
-	    &verb_vm_move, &verb_move_pool, &verb_preflight, &verb_rewind_to,
-	    &verb_rewind_undo, &verb_undelete, &verb_purge, &verb_vm_repair,
-	    &verb_run, &verb_vm_mem_set, &verb_vm_vcpu_set, &verb_vm_vcpu_pin,
-	    &verb_vm_sched, &verb_vm_trigger, &verb_vm_sysrq,
+	    &verb_stats, &verb_why, &verb_vm_rename, &verb_load, &verb_top,
+	    &verb_busiest, &verb_vm_pause, &verb_vm_unpause, &verb_vm_save,
+	    &verb_vm_restore, &verb_vm_move, &verb_move_pool, &verb_preflight,
+	    &verb_rewind_to, &verb_rewind_undo, &verb_undelete, &verb_purge,
+	    &verb_vm_repair, &verb_run, &verb_vm_mem_set, &verb_vm_vcpu_set,
+	    &verb_vm_vcpu_pin, &verb_vm_sched, &verb_vm_trigger, &verb_vm_sysrq,
 	    &verb_vm_dump_core),
 };
 

@@ -338,10 +338,10 @@ const struct verb verb_stats = {
 	.help = "show graphs of the past, up to a year",
 	.details = "Guard records them. CSV and JSON have a row for each step, "
 		   "without values where nothing was recorded.",
-	.search = "statistics slow night load",
-	.callings = "graphs, metrics, usage, performance, charts, load, "
+	.search = "statistics night load",
+	.callings = "graphs, metrics, usage, performance, charts, "
 		    "monitoring, cpu usage, memory usage, traffic, network "
-		    "traffic, disk io, iops, utilization, resource usage",
+		    "traffic, disk io, utilization, resource usage",
 	.examples = "stats db1 --since 7d\n"
 		    "stats adler --since yesterday --format csv\n"
 		    "stats adler --pool vgs --since 30d",

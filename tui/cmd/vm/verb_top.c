@@ -11,7 +11,9 @@
 
 #include "core/base/mem.h"
 #include "core/model/uptime.h"
+#include "core/model/slow.h"
 #include "tui/console/command_view.h"
+#include "tui/session/measuring.h"
 #include "tui/session/session.h"
 #include "tui/cli/verb.h"
 
@@ -125,6 +127,20 @@ put_line(const struct session *s, const char *when, const struct line *l)
 	printf(" %s %s\n", uuid, l->vm->name);
 }
 
+/* Those of a migration's other domain are unknown. */
+static void
+add_waits(struct listing *t, const struct model *m, const struct line *l)
+{
+	const bool is_main = l->copy == vm_main(l->vm);
+	const struct load_vm *load = is_main ? load_of_vm(m, l->vm) : NULL;
+
+	listing_integer(t, load != NULL ? load->io.iops : -1);
+	listing_integer(t, load != NULL ? load->io.latency_us : -1);
+	listing_integer(t, load != NULL ? load->wait_pm : -1);
+	listing_text(t, slow_kind_name(is_main ? slow_of(m, l->vm).kind :
+	    SLOW_UNKNOWN));
+}
+
 static void
 add_row(struct listing *t, const struct session *s, const char *when,
     const struct line *l)
@@ -144,6 +160,7 @@ add_row(struct listing *t, const struct session *s, const char *when,
 	listing_text(t, state_text(s, l));
 	for (size_t i = 0; i < sizeof figures / sizeof figures[0]; i++)
 		listing_integer(t, figures[i]);
+	add_waits(t, s->model, l);
 }
 
 static void
@@ -153,7 +170,8 @@ put_rows(const struct session *s, const struct args *a, const char *when,
 	static const char *const columns[] = { "time", "name", "uuid", "host",
 		"state", "domid", "cpu_permille", "memory_kb", "vcpus",
 		"net_received", "net_sent", "disk_read", "disk_written",
-		"uptime_s", NULL };
+		"uptime_s", "iops", "latency_us", "steal_permille", "cause",
+		NULL };
 	struct listing t = { .columns = columns };
 	size_t n;
 	struct line *v = collect(s, a, &n);
@@ -197,6 +215,8 @@ run_blocks(struct session *s, const struct args *a)
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	session_gather(s, 0);
 	session_complain(s);
+	if (query_asks_load(a->query))
+		measuring_await(s, MODEL_NONE);
 	next = loop_now();
 	for (long i = 0; a->count == 0 || i < a->count; i++) {
 		put_block(s, a, i == 0);
@@ -268,7 +288,8 @@ const struct verb verb_top = {
 	    { "-d", "SECONDS", .help = "the time between blocks (2)" }, OPTION_JSON,
 	    OPTION_FORMAT),
 	.help = "print VM metrics repeatedly, for pipes and logs",
-	.details = "With --since, it ranks the VMs by their past load: see busiest.",
+	.details = "JSON and CSV also have what each VM waits for. "
+	    "With --since, it ranks the VMs by their past load: see busiest.",
 	.callings = "htop, xentop, processes",
 	.examples = "top -n 3 -d 5 'web*'",
 	.run = run,
