@@ -63,12 +63,14 @@ sed -i "s|XENDOM_CONFIG=|UPDATE_ROOT=$tmp/root &|" "$tmp/login"
 ln -s /bin/false "$bin/reboot"
 deck 1 c update alpha --stuck save --run false --yes
 has_guests alpha ''
-deck 0 c maintenance alpha off --yes
+deck 4 c maintenance alpha off --yes
+says err 'xendeck restore web'
+deck 0 c maintenance alpha off --lose-unwritten --yes
 boots web
 
 round='its network script is gone'
 echo "vif = [ 'script=vif-own' ]" >>"$auto/10-www"
-deck 1 c reboot web --cold --yes
+deck 4 c reboot web --cold --yes
 says err vif-own
 deck 1 c update alpha --stuck shutdown --run false --yes
 says err vif-own

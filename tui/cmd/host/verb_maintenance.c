@@ -250,6 +250,8 @@ const struct verb verb_maintenance = {
 	    { "on|off", .type = IS_CHOICE | IS_OPTIONAL } },
 	.options = OPTIONS({ "--reason", "TEXT", .help = "why; it is shown with the host" },
 	    OPTION_YES, OPTION_COLD, OPTION_WITH_DISKS, OPTION_NO_ENCRYPT,
+	    { "--lose-unwritten",
+		.help = "start a saved VM without its saved memory" },
 	    OPTION_DRY_RUN, OPTION_JSON),
 	.help = "empty a host and keep it empty, or end that",
 	.details = "\"on\" moves all VMs off the host, and \"off\" moves them "
