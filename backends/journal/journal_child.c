@@ -200,6 +200,16 @@ send_maintained(void *arg, const struct maintenance_record *r)
 	send_frame(arg, &f, NULL, -1);
 }
 
+/* The notices come first, since a request to cancel a job must be known before
+ * that job's next step. */
+static int
+adopt(struct child *c, struct err *err)
+{
+	if (journal_db_get_ready(&c->d, &c->change, alarm_seen, c, err) != 0)
+		return -1;
+	return journal_db_adopt(&c->d, !c->settled, adopted, not_adopted, c, err);
+}
+
 static void
 look_around(struct child *c)
 {
@@ -207,8 +217,7 @@ look_around(struct child *c)
 
 	if (be_open(c, &err) != 0)
 		return;
-	if ((c->arg->adopts && journal_db_adopt(&c->d, !c->settled, adopted,
-		not_adopted, c, &err) != 0) ||
+	if ((c->arg->adopts && adopt(c, &err) != 0) ||
 	    journal_db_get_ready(&c->d, &c->change, alarm_seen, c, &err) != 0 ||
 	    journal_db_get_maintenance(&c->d, &c->maintained, send_maintained,
 		c, &err) != 0) {
@@ -594,6 +603,17 @@ read_some(struct child *c, char *chunk)
 	return take(c);
 }
 
+/* Until the next chores, so that a record does not put them off. */
+static int
+patience_ms(const struct child *c)
+{
+	int64_t ms = c->chores_ms - mono_ms();
+
+	if (prune_is_due(c))
+		return QUIET_MS;
+	return ms > 0 ? (int)ms : 0;
+}
+
 static int
 serve(struct child *c)
 {
@@ -602,7 +622,7 @@ serve(struct child *c)
 
 	while (rc == 0) {
 		struct pollfd p = { .fd = c->fd, .events = POLLIN };
-		int ready = poll(&p, 1, prune_is_due(c) ? QUIET_MS : CHORES_MS);
+		int ready = poll(&p, 1, patience_ms(c));
 
 		if (ready > 0)
 			rc = read_some(c, chunk);

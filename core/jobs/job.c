@@ -66,6 +66,7 @@ job_free(struct job *job)
 	x_free(job->title);
 	goal_drop(job->goal);
 	x_free(job->operator);
+	x_free(job->cancelled_by);
 	x_free(job->outcome);
 	x_free(job);
 }

@@ -318,6 +318,16 @@ jobs_cancel(struct jobs *j, uint64_t id)
 	j->generation++;
 }
 
+void
+jobs_cancel_for(struct jobs *j, uint64_t id, const char *operator)
+{
+	struct jobs_node *n = jobs_node_find(j, id);
+
+	if (n != NULL && !job_over(n->job) && !n->job->cancelling)
+		x_replace(&n->job->cancelled_by, operator);
+	jobs_cancel(j, id);
+}
+
 bool
 jobs_pause(struct jobs *j, uint64_t id, bool paused)
 {

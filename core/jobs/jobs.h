@@ -84,6 +84,7 @@ struct job {
 	char *operator;        /* who wanted it: "alice", "alice (root)" */
 	enum job_state state;
 	bool cancelling;
+	char *cancelled_by;    /* the operator of a request: cancel.h; or NULL */
 	bool adopted;          /* begun by another console, taken over */
 	char *outcome;         /* one sentence when it is over; or NULL */
 	int64_t made_ms, ended_ms;
@@ -166,6 +167,8 @@ void jobs_keep_settings(struct jobs *j, uint64_t id, const struct conf *conf);
 /* No further step is begun; what runs is asked to end where that is safe, and
  * left to end where it is not (a migration's last moment). */
 void jobs_cancel(struct jobs *j, uint64_t id);
+/* The same for a request in the journal. The job's outcome names that operator. */
+void jobs_cancel_for(struct jobs *j, uint64_t id, const char *operator);
 
 /* No further step is begun until it is resumed; what runs goes on, and so does what
  * a guest would otherwise stand still without. The journal knows: whoever takes the

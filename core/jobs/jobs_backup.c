@@ -116,6 +116,15 @@ has_yielded(const struct job *job, const struct job_step *s,
 		    purpose_must_yield(job, m)));
 }
 
+/* Whether an operator has cancelled guard's step, which is no failure either.
+ */
+static bool
+was_postponed(const struct job *job, const struct job_step *s)
+{
+	return job->cancelled_by != NULL && purpose_of(job) != 0 &&
+	    s->result != STEP_DONE && s->verdict == NULL;
+}
+
 /* That is no failure, and is retried as soon as after a lock. */
 static void
 put_yield(struct notice n, const struct model *m, const struct notice_sink *to)
@@ -278,7 +287,7 @@ jobs_backup_result(const struct job *job, size_t step, const struct model *m,
 	if (put_findings(n, s, m, to))
 		return;
 	STEP_NAME(value, args, backup.records);
-	if (has_yielded(job, s, m)) {
+	if (has_yielded(job, s, m) || was_postponed(job, s)) {
 		if (strcmp(value, "backup") == 0)
 			put_yield(n, m, to);
 	} else if (strcmp(value, "backup") == 0 ||

@@ -7,11 +7,13 @@
 #include <string.h>
 
 #include "core/jobs/arrivals.h"
+#include "core/jobs/cancel.h"
 #include "core/jobs/job_tell.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/jobs/purpose.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/units.h"
 #include "core/commands/task.h"
 #include "core/model/backupstate.h"
 
@@ -393,6 +395,20 @@ add_killed(char *out, const struct job *job)
 		    names);
 }
 
+static void
+add_canceller(char *out, const struct job *job)
+{
+	const int64_t ms = cancel_postponement_ms(job);
+	const size_t used = strlen(out);
+	char age[UNITS_TEXT];
+
+	if (job->cancelled_by == NULL || job->state == JOB_DONE)
+		return;
+	snprintf(out + used, JOBS_TEXT - used, "; cancelled by %s%s%s",
+	    job->cancelled_by, ms > 0 ? ", and postponed for " : "",
+	    ms > 0 ? units_text_age(age, ms) : "");
+}
+
 static enum note_level
 job_level(const struct job *job)
 {
@@ -445,6 +461,7 @@ jobs_turn_end(struct jobs *j, struct jobs_node *n, const struct jobs_turn *t)
 		n->job->ended_ms = t->wall_ms;
 	put_outcome(text, n->job, n->arrivals, t->m);
 	add_killed(text, n->job);
+	add_canceller(text, n->job);
 	if (n->arrivals != NULL && strstr(text, n->arrivals) == NULL) {
 		size_t used = strlen(text);
 

@@ -1,8 +1,10 @@
 /* While a command runs: its time limit, and links that break. A command that is
  * overdue is first asked about, since news may have been lost; then it is asked
  * to end where that does no harm; then nobody can tell what becomes of it. */
+#include <stdio.h>
 #include <string.h>
 
+#include "core/base/mem.h"
 #include "core/jobs/jobs_priv.h"
 
 void
@@ -88,6 +90,7 @@ try_cancel(struct jobs_at *a, const struct jobs_turn *t)
 	}
 	a->r->cancelled = true;
 	a->r->cancel_lost = false;
+	x_replace(&a->s->awaits, NULL);
 	jobs_do(a, JOB_CANCEL);
 	return true;
 }
@@ -106,6 +109,26 @@ overdue(struct jobs_at *a, const struct jobs_turn *t)
 	}
 }
 
+/* Shows why a cancelled job goes on, once the step is no longer a brief one. */
+static void
+show_uninterrupted(struct jobs_at *a, const struct jobs_turn *t)
+{
+	enum { BRIEF_MS = 2000 };
+	const struct mono shown = mono_add_ms(a->s->since, BRIEF_MS);
+	char what[200], why[JOBS_TEXT];
+
+	if (a->r->cancelled || step_recovers(a->s) || jobs_may_cancel(a))
+		return;
+	if (!mono_reached(shown, t->now)) {
+		mono_lower(t->deadline, shown);
+		return;
+	}
+	request_text(what, sizeof what, &a->s->plan.req);
+	snprintf(why, sizeof why, "the step \"%s\" cannot be interrupted safely",
+	    what);
+	jobs_show_wait(a, why);
+}
+
 void
 jobs_turn_running(struct jobs_at *a, const struct jobs_turn *t)
 {
@@ -114,6 +137,8 @@ jobs_turn_running(struct jobs_at *a, const struct jobs_turn *t)
 		jobs_watch_copying(a, t);
 	if (a->n->job->cancelling || jobs_off_cancels(a, t->m))
 		try_cancel(a, t);
+	if (a->n->job->cancelling)
+		show_uninterrupted(a, t);
 	if (mono_reached(a->s->deadline, t->now))
 		overdue(a, t);
 }

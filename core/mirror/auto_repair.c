@@ -208,6 +208,8 @@ comparison_is_due(const struct turn *t, const struct notice *last)
 	return every_ms > 0 && t->vm->ncopies == 1 &&
 	    notice_since_ms(m, notice_at_ms(last)) >= every_ms &&
 	    mono_reached(t->own->compare, t->now) &&
+	    notice_find(m, NOTICE_COMPARISONS_POSTPONED, t->vm->cluster, "") ==
+	    NULL &&
 	    !is_busy(t, TASKSTEP_MIRROR_VERIFY);
 }
 

@@ -102,6 +102,13 @@ enum notice_kind {
 	NOTICE_REMOVAL, /* core/model/removal.h */
 	NOTICE_REMOVAL_ACK,
 	NOTICE_MIGRATED, /* of a VM: core/model/uptime.h */
+	/* See core/jobs/cancel.h. */
+	NOTICE_CANCEL,     /* of a job's key: who wants it cancelled */
+	NOTICE_CANCELLING, /* of the same: what the job still waits for */
+	NOTICE_BACKUPS_POSTPONED,     /* of a VM: by whom */
+	NOTICE_ROUNDS_POSTPONED,      /* likewise */
+	NOTICE_TESTS_POSTPONED,       /* of the cluster: by whom */
+	NOTICE_COMPARISONS_POSTPONED, /* likewise */
 	NOTICE_KINDS,
 };
 

@@ -137,6 +137,8 @@ next_target(const struct guard_io *io, const struct nameindex *busy,
 			next = i;
 	}
 	if (next == MODEL_NONE || is_busy(io, busy, vm) ||
+	    notice_find(m, NOTICE_ROUNDS_POSTPONED, vm->cluster, vm->name) !=
+		NULL ||
 	    awaits_definition(m, vm))
 		return MODEL_NONE;
 	return next;

@@ -258,6 +258,13 @@ is_paused(const struct conf_backup *c, const struct vm *vm, const char *store,
 	    c->every_ms + c->every_ms / 4;
 }
 
+static bool
+is_postponed(const struct vm *vm, const struct model *m)
+{
+	return notice_find(m, NOTICE_BACKUPS_POSTPONED, vm->cluster,
+		   vm->name) != NULL;
+}
+
 struct confstore_list
 backup_due_in_guard(const struct vm *vm, const struct model *m)
 {
@@ -282,7 +289,7 @@ backup_due_in_guard(const struct vm *vm, const struct model *m)
 		}
 	}
 	/* One shutdown serves every store that is due. */
-	if (all_wait || vm->ncopies > 1 ||
+	if (all_wait || vm->ncopies > 1 || is_postponed(vm, m) ||
 	    (due.n > 0 && (awaits_start(vm, m) || awaits_definition(vm, m))))
 		due.n = 0;
 	return due;
@@ -298,7 +305,8 @@ backup_test_is_due(const struct vm *vm, const struct model *m)
 	struct conf_backup c;
 	const char *store;
 
-	if (rule == NULL || rule->test_ms == 0)
+	if (rule == NULL || rule->test_ms == 0 ||
+	    notice_find(m, NOTICE_TESTS_POSTPONED, vm->cluster, "") != NULL)
 		return false;
 	store = confstore_of(model_conf(m), rule).v[0];
 	backups = backup_due(vm, m);

@@ -20,7 +20,7 @@ needs=(
 	# a VM, host or job in a state that the demo does not begin with
 	'restore|unpause|repair|host remove|failover|def (--)?copy|sched web1 period=|replica (delete|test)|rewind.*undo'
 	# a setting or a job that the demo lacks
-	'(group|network) (show|delete|remove)|store remove|pci remove|job show'
+	'(group|network) (show|delete|remove)|store remove|pci remove|job (show|cancel)'
 	# a real backup
 	'backup (delete|extract|key|ls|get|settings)'
 	# a receiver, or a running guard

@@ -172,6 +172,7 @@ once 1 notify remove twice@example.org
 same fence add adler --agent fence_apc --ip 192.0.2.9 --plug 3
 same ha hold
 same ha resume
+same job cancel web1
 same balance
 again fence falke off
 same failover falke

@@ -161,7 +161,7 @@ def breaking(*lines, changes=6):
     """One of these commands, with a fault in the middle."""
     def run(walk, vm):
         count = walk.random.randint(1, changes)
-        kind = walk.random.choice(("fail", "cut", "kill", "power"))
+        kind = walk.random.choice(("fail", "cut", "kill", "power", "cancel"))
         if kind == "fail":
             walk.note(f"change {count} of a volume will fail")
             walk.world.break_next_job("fault", f"{count} fail")
@@ -171,6 +171,9 @@ def breaking(*lines, changes=6):
         elif kind == "kill":
             walk.note(f"xendeck and its steps will be killed at change {count} of a volume")
             walk.world.break_next_job("fault", f"{count} stall", lambda host: walk.world.kill_admin())
+        elif kind == "cancel":
+            walk.note(f"another operator will cancel the job at change {count} of a volume")
+            walk.world.break_next_job("fault", f"{count} stall", walk.world.cancel_job)
         else:
             walk.note(f"the host that makes change {count} of a volume will lose power")
             walk.world.break_next_job("fault", f"{count} stall", lambda host: cut_power_in_job(walk, host))

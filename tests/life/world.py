@@ -213,6 +213,7 @@ class World:
         self.clock = 0
         self.known_by_mac = set()
         self.on_stall = None  # called with the host, when a change of a volume stalls
+        self.canceller = None  # the process of job cancel
         for folder in ("nas", "host-bin", "admin-bin", "run"):
             (self.top / folder).mkdir(parents=True)
         self.install_tools()
@@ -336,6 +337,14 @@ class World:
             except OSError:
                 pass  # it has ended meanwhile
 
+    def cancel_job(self, _host):
+        """Returns once the job's xendeck has obeyed. The job itself may wait for the stalled change."""
+        self.canceller = subprocess.Popen([self.program, "-c", self.top / "xendeck.conf", "job", "cancel", "*", "--yes"],
+                                          env=self.environment(), stdin=subprocess.DEVNULL,
+                                          stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        while self.canceller.poll() is None and b"is cancelling" not in (self.top / "output").read_bytes():
+            time.sleep(0.1)
+
     def break_next_job(self, file, text, on_stall=None):
         """The files are those of tests/fixtures/storage/thin."""
         (self.top / file).write_text(text + "\n")
@@ -364,6 +373,9 @@ class World:
                                        env=self.environment(), stdin=subprocess.DEVNULL,
                                        stdout=file, stderr=file, start_new_session=True)
         status = self.await_end(process)
+        if self.canceller is not None:
+            self.canceller.wait(PATIENCE_S)
+            self.canceller = None
         broken = (had_fault and not fault.exists()) or (cut.exists() and status in (1, 7))
         fault.unlink(missing_ok=True)
         cut.unlink(missing_ok=True)

@@ -133,10 +133,29 @@ each_vm_has_one_row(void **state)
 	scene_press(&s, "J<Enter>");
 	SHOWS("1 of 6 VMs");
 	scene_press(&s, "p");
-	SHOWS("can only watch it");
+	SHOWS("can only cancel it");
 	assert_int_equal(s.app.fx.pause, 0);
 	scene_press(&s, "<Enter>");
 	SHOWS("alpha: copy its disks: done");
+	job_free(job);
+}
+
+static void
+a_failover_is_cancelled_only_by_its_word(void **state)
+{
+	(void)state;
+	evacuate(1);
+	scene_press(&s, "Jxy");
+	assert_int_equal(s.app.fx.cancel, job->id);
+	job->goal->kind = REORG_DOWN;
+	scene_press(&s, "xy");
+	assert_int_equal(s.app.fx.cancel, 0);
+	SHOWS("Type \"failover\" to cancel it: y");
+	SHOWS("The remaining VMs stay down.");
+	scene_press(&s, "<Enter>");
+	assert_int_equal(s.app.fx.cancel, 0);
+	scene_press(&s, "xfailover<Enter>");
+	assert_int_equal(s.app.fx.cancel, job->id);
 	job_free(job);
 }
 
@@ -357,6 +376,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(each_vm_has_one_row, &s),
+		SCENE_TEST(a_failover_is_cancelled_only_by_its_word, &s),
 		SCENE_TEST(progress_claims_no_more_than_is_done, &s),
 		SCENE_TEST(a_wait_holds_back_its_vm_but_not_the_fence, &s),
 		SCENE_TEST(a_long_list_begins_with_what_failed, &s),

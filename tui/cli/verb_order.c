@@ -280,8 +280,8 @@ verb_order_check_terminal(const struct verb *v)
 	return ERR_REFUSED;
 }
 
-static int
-read_word(const char *word)
+int
+verb_order_read_word(const char *word)
 {
 	char line[2 * ORDER_WORD];
 
@@ -315,7 +315,7 @@ verb_order_admit(struct order *o, const struct session *s, bool yes)
 		return ERR_REFUSED;
 	}
 	fprintf(stderr, "Type %s to do it anyway: ", admission_word);
-	return read_word(admission_word);
+	return verb_order_read_word(admission_word);
 }
 
 /* A reorganisation's moves are on the screen already. */
@@ -366,7 +366,7 @@ verb_order_confirm(struct order *o, const struct verb *v, struct session *s)
 	else
 		fprintf(stderr, "Type %s to %s: ", word,
 		    o->plan.n > 0 ? "confirm" : "mark it anyway");
-	if ((rc = read_word(word)) != 0)
+	if ((rc = verb_order_read_word(word)) != 0)
 		return rc;
 	order_accept(o);
 	session_refresh(s);

@@ -25,6 +25,8 @@ int verb_order_admit(struct order *o, const struct session *s, bool yes);
 int
 verb_order_confirm(struct order *o, const struct verb *v, struct session *s);
 int verb_order_check_terminal(const struct verb *v);
+/* Reads a line, and refuses unless it is that word. */
+int verb_order_read_word(const char *word);
 /* All of that for the planned order of a call, and then its job. end may be
  * NULL. */
 int verb_order_apply(struct order *o, struct session *s, bool demo,

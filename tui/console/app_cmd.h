@@ -76,6 +76,9 @@ bool app_vmconsole_mouse(struct app *a, struct mouse m);
 bool app_vmconsole_paste(struct app *a, const struct paste *p);
 void app_edited_choose(struct app *a, size_t i); /* of its menu */
 void app_cancel_choose(struct app *a, size_t i); /* likewise */
+/* Whether the key is part of the word that cancels a failover. */
+bool app_cancel_word_key(struct app *a, uint32_t key);
+void app_job_cancel(struct app *a, const char *args);
 
 /* The VM that is selected, or that the view is about; MODEL_NONE. */
 uint32_t app_vm_meant(struct app *a);

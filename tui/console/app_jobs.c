@@ -1,13 +1,18 @@
 /* Commands about jobs: looking at them, cancelling, and leaving while some are
  * under way. */
+#include <ctype.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "core/jobs/otherjobs.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
 #include "tui/console/app_rows.h"
+#include "tui/session/cancelling.h"
+#include "tui/term/input.h"
 #include "tui/views/menu.h"
 #include "tui/views/jobsview.h"
+#include "tui/views/view.h"
 
 static const struct job *
 selected(struct app *a)
@@ -38,54 +43,123 @@ cmd_job_open(struct app *a)
 		app_rows_toggle(a);
 }
 
-/* Only the process that runs a job can change it. */
-static bool
-refuse_foreign(struct app *a, const struct job *job)
+/* --- Cancelling -------------------------------------------------------------------- */
+
+static const struct job *
+to_be_cancelled(struct app *a)
 {
-	if (job == NULL || job_over(job) || job->id < OTHERJOBS_ID)
-		return false;
-	app_say(a, STYLE_WARN, "Guard or another xendeck runs this job, so this "
-	    "console can only watch it.");
-	return true;
+	struct frame f = app_frame(a);
+	const struct job *job = jobs_shown(&f, a->ui.menu_job);
+
+	return job != NULL && cancel_is_possible(job) ? job : NULL;
+}
+
+static void
+say_effects(struct app *a)
+{
+	const struct job *job = to_be_cancelled(a);
+	char effects[CANCELLING_TEXT] = "";
+
+	if (job != NULL)
+		cancelling_effects(effects, job, a->model);
+	if (effects[0] != '\0')
+		app_say(a, STYLE_WARN, "%s", effects);
 }
 
 void
 cmd_job_cancel(struct app *a)
 {
 	const struct job *job = selected(a);
-	char off[256];
-	size_t n;
 
-	if (refuse_foreign(a, job))
-		return;
-	if (job == NULL || job_over(job) || job->cancelling) {
+	if (job == NULL || !cancel_is_possible(job)) {
 		app_say(a, STYLE_STATUS, "There is nothing to cancel.");
 		return;
 	}
-	a->ui.menu = MENU_CANCEL;
+	if (job->cancelling) {
+		const char *why = cancel_awaited(job, a->model);
+
+		app_say(a, STYLE_STATUS, "It is being cancelled%s%s.",
+		    why != NULL ? ", but " : "", why != NULL ? why : "");
+		return;
+	}
+	a->ui.menu = cancel_needs_word(job) ? MENU_CANCEL_WORD : MENU_CANCEL;
 	a->ui.menu_at = CANCEL_NOT;
 	a->ui.menu_job = job->id;
-	n = job_left_off(off, sizeof off, job, a->model);
-	if (n > 0) /* names last: a small screen cuts off the end */
-		app_say(a, STYLE_WARN, "Then off until you start %s: %s.",
-		    n == 1 ? "it" : "them", off);
+	a->ui.menu_typed[0] = '\0';
+	say_effects(a);
+}
+
+void
+app_job_cancel(struct app *a, const char *args)
+{
+	char key[KEYMAP_NAME];
+
+	if (args[0] == '\0' && (ui_context(&a->ui) & (CTX_JOBS | CTX_JOB)) != 0) {
+		cmd_job_cancel(a);
+		return;
+	}
+	cmd_jobs(a);
+	app_say(a, STYLE_STATUS, "Select the job, and press %s to cancel it.",
+	    keymap_first(key, &a->keys, "cancel-job"));
+}
+
+bool
+app_cancel_word_key(struct app *a, uint32_t key)
+{
+	char *text = a->ui.menu_typed;
+	size_t n = strlen(text);
+
+	if (ui_context(&a->ui) != CTX_MENU || a->ui.menu != MENU_CANCEL_WORD)
+		return false;
+	if (key == KEYC_BACKSPACE)
+		n -= n > 0;
+	else if (key >= 0x7f || !isalpha((int)key))
+		return false;
+	else if (n + 1 < sizeof a->ui.menu_typed)
+		text[n++] = (char)key;
+	text[n] = '\0';
+	say_effects(a);
+	reader_touch(a, true);
+	return true;
 }
 
 void
 app_cancel_choose(struct app *a, size_t i)
 {
-	const struct job *job = a->jobs != NULL ?
-	    jobs_find(a->jobs, a->ui.menu_job) : NULL;
+	const struct job *job = to_be_cancelled(a);
+	char effects[CANCELLING_TEXT];
 
-	if (i == CANCEL_NOT)
-		return;
-	if (job == NULL || job_over(job)) {
+	if (job == NULL) {
 		app_say(a, STYLE_STATUS, "It has already finished.");
 		return;
 	}
+	if (cancel_needs_word(job) && strcmp(a->ui.menu_typed, CANCEL_WORD) != 0) {
+		app_say(a, STYLE_WARN, "The word was not \"" CANCEL_WORD "\", so "
+		    "the job goes on.");
+		return;
+	}
+	if (!cancel_needs_word(job) && i == CANCEL_NOT)
+		return;
 	a->fx.cancel = job->id;
-	app_say(a, STYLE_STATUS, "No more steps will start; running steps are "
-	    "stopped where that is safe.");
+	cancelling_effects(effects, job, a->model);
+	if (effects[0] != '\0')
+		app_say(a, STYLE_STATUS, "Cancelling. %s", effects);
+	else
+		app_say(a, STYLE_STATUS, "No more steps will start; running steps "
+		    "are stopped where that is safe.");
+}
+
+/* --- Pausing ----------------------------------------------------------------------- */
+
+/* Only the process that runs a job can pause it, or end its wait. */
+static bool
+refuse_foreign(struct app *a, const struct job *job)
+{
+	if (job == NULL || job_over(job) || job->id < OTHERJOBS_ID)
+		return false;
+	app_say(a, STYLE_WARN, "Guard or another xendeck runs this job, so this "
+	    "console can only cancel it.");
+	return true;
 }
 
 void

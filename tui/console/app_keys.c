@@ -95,7 +95,7 @@ choose(struct app *a)
 		app_place_choose(a, at);
 	} else if (kind == MENU_EDITED) {
 		app_edited_choose(a, at);
-	} else if (kind == MENU_CANCEL) {
+	} else if (kind == MENU_CANCEL || kind == MENU_CANCEL_WORD) {
 		app_cancel_choose(a, at);
 	} else if (kind == MENU_ACK_ALL) {
 		app_ack_all_choose(a, at);
@@ -464,7 +464,7 @@ app_key(struct app *a, uint32_t key)
 		return;
 	if (app_plan_holds_key(a, key) || app_action_holds_key(a, key) ||
 	    app_sort_menu_key(a, key) || app_sheet_key(a, b, key) ||
-	    app_alarm_details_key(a, key))
+	    app_alarm_details_key(a, key) || app_cancel_word_key(a, key))
 		return;
 	if (app_palette_key(a, b, key)) {
 		reader_touch(a, true);

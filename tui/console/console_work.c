@@ -120,6 +120,17 @@ read_inventory(struct console *c)
 		work_drop_source(c->o->work);
 }
 
+static void
+request_cancel(struct console *c, uint64_t id)
+{
+	const struct frame f = app_frame(&c->app);
+	const struct job *job = jobs_shown(&f, id);
+	struct err err;
+
+	if (job != NULL && work_request_cancel(c->o->work, job, &err) != 0)
+		app_say(&c->app, STYLE_WARN, "%s", err.msg);
+}
+
 void
 console_work_do(struct console *c)
 {
@@ -139,7 +150,7 @@ console_work_do(struct console *c)
 	if (fx->history)
 		c->query = work_query(c->o->work, &c->app.past_filter);
 	if (fx->cancel != 0)
-		work_cancel(c->o->work, fx->cancel);
+		request_cancel(c, fx->cancel);
 	if (fx->pause != 0)
 		work_pause(c->o->work, fx->pause, fx->paused);
 	if (fx->go_on != 0)

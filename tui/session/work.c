@@ -34,9 +34,11 @@
 #include "core/model/mirror.h"
 #include "core/model/poolfill.h"
 #include "core/protect/poolfault.h"
+#include "core/safety/safety.h"
 #include "core/storage/hourly_review.h"
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
+#include "tui/session/cancelling.h"
 #include "tui/session/memory.h"
 #include "tui/session/repaying.h"
 #include "tui/session/settings.h"
@@ -203,6 +205,8 @@ take_rows(void *arg, uint32_t query, const struct ledger_job *v, size_t n,
 		w->around.query = 0;
 		if (error == NULL)
 			otherjobs_take(&w->around.others, v, n, w->jobs, &w->s->conf);
+		for (size_t i = 0; i < w->around.others.n; i++)
+			cancel_show(w->around.others.v[i], w->s->model);
 		return;
 	}
 	all = x_calloc(n + npast + 1, sizeof *all);
@@ -628,6 +632,18 @@ turn_debts(struct work *w, struct mono *deadline)
 		repaying_turn(&w->repaying, w, w->debtor, w->s->model);
 }
 
+static void
+obey_cancels(struct work *w)
+{
+	const struct notice_sink notices = { put_notice, w };
+	char news[CANCELLING_TEXT];
+
+	for (size_t i = 0; i < jobs_count(w->jobs); i++)
+		if (cancelling_obey(news, w->jobs, jobs_at(w->jobs, i),
+		    w->s->model, &notices))
+			tell(w, NOTE_WARNING, NULL, 0, news);
+}
+
 void
 work_turn(struct work *w, struct mono *deadline)
 {
@@ -653,6 +669,7 @@ work_turn(struct work *w, struct mono *deadline)
 		copyindex_review(w->s->model, &w->copies,
 		    &(struct notice_sink){ put_notice, w });
 	turn_debts(w, deadline);
+	obey_cancels(w);
 	jobs_turn(w->jobs, w->s->model, loop_now(), loop_wall_ms(), deadline);
 	while (jobs_take(w->jobs, &e)) {
 		carry_out(w, &e);
@@ -831,9 +848,29 @@ work_await_noted(struct work *w, struct err *err)
 }
 
 void
-work_cancel(struct work *w, uint64_t job)
+work_cancel(struct work *w, uint64_t id)
 {
-	jobs_cancel(w->jobs, job);
+	const struct job *job = jobs_find(w->jobs, id);
+
+	if (job == NULL || job_over(job) || job->cancelling)
+		return;
+	jobs_cancel(w->jobs, id);
+	cancel_note(job, w->operator, w->s->model,
+	    &(struct notice_sink){ put_notice, w });
+}
+
+int
+work_request_cancel(struct work *w, const struct job *job, struct err *err)
+{
+	const struct model *m = w->s->model;
+
+	if (safety_writable(&w->s->conf, cancel_cluster(job, m), err) != 0)
+		return -1;
+	if (cancel_holds_ha(job, m) &&
+	    wiring_note_decision(&w->s->conf, NULL, err) != 0)
+		return -1;
+	cancel_request(job, w->operator, m, &(struct notice_sink){ put_notice, w });
+	return 0;
 }
 
 void

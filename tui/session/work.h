@@ -60,7 +60,10 @@ void work_turn(struct work *w, struct mono *deadline);
 
 /* Carries a plan out; returns the job's id. */
 uint64_t work_add(struct work *w, const struct plan *p);
-void work_cancel(struct work *w, uint64_t job);
+/* Cancels a job of this process, also for a process that takes it over. */
+void work_cancel(struct work *w, uint64_t id);
+/* An operator's request to cancel the job of any process: core/jobs/cancel.h. */
+int work_request_cancel(struct work *w, const struct job *job, struct err *err);
 /* As jobs_pause and jobs_go_on. */
 void work_pause(struct work *w, uint64_t job, bool paused);
 size_t work_go_on(struct work *w, uint64_t job);

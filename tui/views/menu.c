@@ -4,12 +4,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/jobs/cancel.h"
 #include "core/jobs/jobs.h"
 #include "tui/views/alarms.h"
 #include "tui/views/copy.h"
 #include "tui/term/input.h"
 #include "tui/views/keymap.h"
 #include "tui/views/setup.h"
+#include "tui/views/jobsview.h"
 #include "tui/table/table.h"
 
 const struct fault menu_faults[] = {
@@ -122,6 +124,8 @@ menu_count(const struct ui *ui)
 		return ui->planning.r.fleet.nhosts + 1;
 	case MENU_CANCEL:
 		return CANCEL_N;
+	case MENU_CANCEL_WORD:
+		return 1;
 	case MENU_ACK_ALL:
 	case MENU_ACK_HOLD:
 		return ACK_ALL_N;
@@ -178,8 +182,7 @@ entry_text(const struct ui *ui, size_t i, bool demo)
 static void
 cancel_title(char *out, size_t size, const struct frame *f)
 {
-	const struct job *job = f->jobs != NULL ?
-	    jobs_find(f->jobs, f->ui->menu_job) : NULL;
+	const struct job *job = jobs_shown(f, f->ui->menu_job);
 
 	snprintf(out, size, "Cancel: %s?", job != NULL ? job->title : "it");
 }
@@ -201,7 +204,7 @@ menu_title(char *out, size_t size, const struct frame *f)
 	else if (f->ui->menu == MENU_EDITED)
 		snprintf(out, size, f->ui->menu_writes ? "Write it?" :
 		    "Keep the text?");
-	else if (f->ui->menu == MENU_CANCEL)
+	else if (f->ui->menu == MENU_CANCEL || f->ui->menu == MENU_CANCEL_WORD)
 		cancel_title(out, size, f);
 	else if (f->ui->menu == MENU_ACK_ALL)
 		snprintf(out, size, "Acknowledge all alarms?");
@@ -309,6 +312,9 @@ draw_entry(struct canvas *c, struct rect r, const struct frame *f, size_t i)
 		draw_goal(c, r, f, i);
 	else if (ui->menu == MENU_PLACES)
 		draw_place(c, r, &ui->planning.r.fleet, i);
+	else if (ui->menu == MENU_CANCEL_WORD)
+		canvas_printf(c, r.x, r.y, r.w, STYLE_NORMAL,
+		    "Type \"" CANCEL_WORD "\" to cancel it: %s", ui->menu_typed);
 	else if (menu_letter(ui, i) != 0)
 		canvas_text(c, r.x, r.y, r.w, STYLE_NORMAL,
 		    entry_text(ui, i, f->demo));
@@ -324,8 +330,8 @@ menu_box(const struct ui *ui, struct rect r, int *first)
 	struct rect box = { r.x, r.y, ui->menu == MENU_FILTERS ? WIDTH_FILTERS :
 		ui->menu == MENU_LEAVE || ui->menu == MENU_EDITED ?
 		WIDTH_LEAVE :
-		ui->menu == MENU_GOALS || ui->menu == MENU_CANCEL ?
-		WIDTH_GOALS : WIDTH, n + 2 };
+		ui->menu == MENU_GOALS || ui->menu == MENU_CANCEL ||
+		ui->menu == MENU_CANCEL_WORD ? WIDTH_GOALS : WIDTH, n + 2 };
 
 	if (box.h > r.h)
 		box.h = r.h;

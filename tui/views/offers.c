@@ -2,6 +2,7 @@
  * row, then the view's own keys. The past offers none that need a host. */
 #include "tui/views/offers.h"
 
+#include "core/jobs/cancel.h"
 #include "core/jobs/otherjobs.h"
 #include "tui/call/track.h"
 #include "tui/table/rows.h"
@@ -231,12 +232,14 @@ can_go_there(const struct frame *f)
 }
 
 static bool
-can_steer_job(const struct frame *f)
+can_steer_job(const struct frame *f, enum command cmd)
 {
 	const struct job *job = jobs_shown(f,
 	    top_layer(f)->view == VIEW_JOB ? top_layer(f)->about.id :
 					     listview_selected_id(f));
 
+	if (cmd == CMD_JOB_CANCEL)
+		return job != NULL && cancel_is_possible(job);
 	return job != NULL && !job_over(job) && job->id < OTHERJOBS_ID;
 }
 
@@ -272,7 +275,7 @@ applies(const struct frame *f, enum command cmd)
 			f->ui->form.summary[0] != '\0');
 	if (cmd == CMD_JOB_CANCEL || cmd == CMD_JOB_PAUSE ||
 	    cmd == CMD_JOB_GO_ON)
-		return can_steer_job(f);
+		return can_steer_job(f, cmd);
 	if (cmd == CMD_JOB_OPEN)
 		return jobs_shown(f, listview_selected_id(f)) != NULL;
 	if (cmd == CMD_EDIT_OLDER)

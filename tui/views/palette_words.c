@@ -85,7 +85,7 @@ const struct palette_key palette_keys[] = {
 	{ "tab-vms", "Go to the VMs", "vms, home" },
 	{ "tab-storage", "Go to Storage", "storage" },
 	{ "tab-backups", "Go to Backups", "backup tab" },
-	{ "tab-jobs", "Go to Jobs and events", "jobs, list jobs, running jobs, cancel job, progress, queue, events, event log, cluster log, syslog, system log" },
+	{ "tab-jobs", "Go to Jobs and events", "jobs, list jobs, running jobs, progress, queue, events, event log, cluster log, syslog, system log" },
 	{ "tab-alarms", "Go to Alarms", "alarms, incidents, errors, silence, mute, snooze, silence alarm, mute alarm" },
 	{ "tab-protection", "Go to Protection", "protection tab" },
 	{ "tab-settings", "Go to Settings", "settings, options, preferences" },

@@ -61,7 +61,7 @@ struct layer {
 
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
 	MENU_FILTERS, MENU_COPY, MENU_LEAVE, MENU_GOALS,
-	MENU_PLACES, MENU_CANCEL, MENU_ACK_ALL, MENU_ACK_HOLD,
+	MENU_PLACES, MENU_CANCEL, MENU_CANCEL_WORD, MENU_ACK_ALL, MENU_ACK_HOLD,
 	MENU_EDITED };
 
 /* Whether a pane of the home screen is wanted; auto: when there is room. */
@@ -152,7 +152,7 @@ struct ui {
 
 	enum menu_kind menu;
 	size_t menu_at;
-	char menu_typed[32]; /* MENU_SORT: to select a column */
+	char menu_typed[32]; /* of MENU_SORT and MENU_CANCEL_WORD */
 	uint32_t menu_host; /* that the menu is about, of faults and goals */
 	uint32_t menu_cluster; /* of goals and places */
 	uint64_t menu_alarm; /* that is to be silenced; or the newest of

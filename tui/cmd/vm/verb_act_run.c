@@ -41,6 +41,16 @@ is_left(struct running *r)
 	return false;
 }
 
+/* Another operator's request counts as the first ^C. */
+static void
+note_request(struct running *r, const struct job *job)
+{
+	if (job->cancelled_by == NULL || r->cancelled)
+		return;
+	r->cancelled = true;
+	fprintf(stderr, "xendeck: %s is cancelling this job\n", job->cancelled_by);
+}
+
 static int
 see_through(struct running *r, struct verb_act_tell *tell)
 {
@@ -52,6 +62,7 @@ see_through(struct running *r, struct verb_act_tell *tell)
 		job = jobs_find(work_jobs(r->work), r->job);
 		if (job == NULL)
 			return ERR_UNKNOWN;
+		note_request(r, job);
 		if (!r->json)
 			verb_act_tell_turn(tell, job, loop_now());
 		if (job_over(job))

@@ -153,6 +153,21 @@ one_comparison_begins_after_a_week(void **state)
 	assert_int_equal(begun[TASKSTEP_MIRROR_RETURN], 1);
 }
 
+static void
+a_postponed_comparison_waits(void **state)
+{
+	(void)state;
+	jobs_stay_open = true;
+	pass(6 * DAY_S, SYNCED("Primary"), SYNCED("Secondary"));
+	notice_apply(w.model,
+	    &(struct notice){ NOTICE_COMPARISONS_POSTPONED, 0, "", "alice",
+		model_wall_ms(w.model) + INT64_C(3000) * DAY_S });
+	pass(2 * DAY_S, SYNCED("Primary"), SYNCED("Secondary"));
+	assert_int_equal(begun[TASKSTEP_MIRROR_VERIFY], 0);
+	pass(2 * DAY_S, SYNCED("Primary"), SYNCED("Secondary"));
+	assert_int_equal(begun[TASKSTEP_MIRROR_VERIFY], 1);
+}
+
 #define RESYNC(percent)                                                        \
 	SIDE("Primary UpToDate Connected",                                     \
 	    "ours peer-disk:Inconsistent resync:" percent),                    \
@@ -295,6 +310,7 @@ main(void)
 		TEST(some_faults_are_left_to_the_operator),
 		TEST(a_refusal_is_reported_until_the_mirror_is_whole),
 		TEST(one_comparison_begins_after_a_week),
+		TEST(a_postponed_comparison_waits),
 		TEST(only_a_resync_that_stands_still_is_checked),
 		TEST(the_jobs_of_other_vms_do_not_hold_a_repair),
 		TEST(no_repair_beside_a_task_about_the_vm),
