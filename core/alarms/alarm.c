@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "core/alarms/alarm_priv.h"
+#include "core/alarms/silence.h"
 #include "core/base/bisect.h"
 #include "core/base/mem.h"
 
@@ -359,8 +360,26 @@ is_forgotten(const struct alarms *a, const struct alarm *x, struct mono *next)
 	return false;
 }
 
+/* An alarm's own silence comes first, and returns when its VM's has ended. */
+static void
+follow_silence(struct alarms *a, struct alarm *x, const struct model *m)
+{
+	const struct notice *n = silence_of(x, m);
+
+	if (x->silenced && mono_reached(x->silenced_until, a->now))
+		x->silenced = false;
+	if (n != NULL && (!x->silenced || x->by_vm_silence)) {
+		x->silenced = x->by_vm_silence = true;
+		x->silenced_until = mono_add_ms(a->now,
+		    n->until_ms - model_wall_ms(m));
+	} else if (x->by_vm_silence) {
+		x->silenced = x->by_vm_silence = false;
+		alarms_recall(a, x);
+	}
+}
+
 static bool
-pass_time(struct alarms *a, struct mono *next)
+pass_time(struct alarms *a, const struct model *m, struct mono *next)
 {
 	uint64_t was = a->last_id + a->nended;
 
@@ -375,8 +394,7 @@ pass_time(struct alarms *a, struct mono *next)
 			alarm_free(x);
 			continue;
 		}
-		if (x->silenced && mono_reached(x->silenced_until, a->now))
-			x->silenced = false;
+		follow_silence(a, x, m);
 		if (x->silenced)
 			mono_lower(next, x->silenced_until);
 		if (x->on && !is_forgotten(a, x, next))
@@ -420,5 +438,5 @@ alarms_update(struct alarms *a, const struct model *m, struct mono now,
 		look(a, m);
 	else
 		mono_lower(next, from);
-	return pass_time(a, next);
+	return pass_time(a, m, next);
 }

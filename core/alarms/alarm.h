@@ -152,6 +152,7 @@ struct alarm {
 	char acked_by[ALARM_BY];
 	int64_t acked_wall_ms;
 	bool silenced;
+	bool by_vm_silence;         /* core/alarms/silence.h */
 	struct mono silenced_until; /* MONO_NEVER: until it ends */
 	/* The alarms' own: whether it is true right now, else since when it is
 	 * not; whether the look under way has come by it; whether it may not be

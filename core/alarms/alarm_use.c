@@ -401,6 +401,7 @@ alarms_silence(struct alarms *a, uint64_t id, struct mono until)
 	if (i == a->nlive)
 		return false;
 	a->live[i]->silenced = true;
+	a->live[i]->by_vm_silence = false;
 	a->live[i]->silenced_until = until;
 	alarms_keep_silence(a, a->live[i]);
 	if ((i = find_twin(a, a->live[i])) < a->nlive &&

@@ -63,6 +63,8 @@ static const struct op_row {
 	[REQ_HALT_OFF] = { command_halt, 0, NEEDS_HOST },
 	[REQ_HALT_CANCEL] = { command_halt, 0, NEEDS_HOST },
 	[REQ_STOP_NOTE] = { command_hold, 0, NEEDS_VM },
+	[REQ_SILENCE] = { command_hold, 0, NEEDS_HOST },
+	[REQ_UNSILENCE] = { command_hold, 0, NEEDS_HOST },
 	[REQ_FENCE] = { command_fence, 0, NEEDS_HOST },
 	[REQ_DEF_NOTE] = { command_hold, 0, NEEDS_VM },
 	[REQ_TASK] = { command_task, 48 * HOUR, NEEDS_BODY },

@@ -127,7 +127,8 @@ static bool
 runs_here(const struct request *r)
 {
 	return taskstep_of(r)->here || r->op == REQ_DEF_NOTE ||
-	    r->op == REQ_STOP_NOTE || r->op == REQ_CONFIGURE;
+	    r->op == REQ_STOP_NOTE || r->op == REQ_CONFIGURE ||
+	    r->op == REQ_SILENCE || r->op == REQ_UNSILENCE;
 }
 
 const char *

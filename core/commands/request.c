@@ -72,6 +72,8 @@ static const struct op {
 	[REQ_HALT_OFF] = { "halt-off", "begin to power off", "", TAIL_NONE },
 	[REQ_HALT_CANCEL] = { "halt-cancel", "cancel the power-off", "", TAIL_NONE },
 	[REQ_STOP_NOTE] = { "stop-note", "keep", "stopped", TAIL_VM },
+	[REQ_SILENCE] = { "silence", "silence the alarms of", "", TAIL_ARG },
+	[REQ_UNSILENCE] = { "unsilence", "end the silence of", "", TAIL_ARG },
 	[REQ_FENCE] = { "fence", "run fence", "", TAIL_ARG },
 	[REQ_DEF_NOTE] = { "def-note", "record the change to",
 	    "for the other hosts", TAIL_VM },

@@ -90,6 +90,8 @@ enum request_op {
 	                  * arg2: the VM's UUID if its definition has one; arg:
 	                  * a stopped VM's new name, and then body may be NULL */
 	REQ_STOP_NOTE,   /* a VM that is down is no longer wanted */
+	REQ_SILENCE,     /* arg: a VM; value: for so many seconds */
+	REQ_UNSILENCE,   /* arg: the same */
 	REQ_CONFIGURE,   /* saves settings; arg: the file, arg2: its stamp, body:
 	                  * changes, core/config/confedit.h */
 	REQ_TASK,        /* arg: what it does; arg2 and body: see task.h */

@@ -1,5 +1,6 @@
 /* The status of incidents and alarms, and who hears of them. */
 #include "core/alarms/alarm_advice.h"
+#include "core/alarms/silence.h"
 #include "core/base/words.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/notice.h"
@@ -43,6 +44,19 @@ keep_own(const struct alarm **v, size_t n, size_t *folded)
 	return kept;
 }
 
+static void
+add_silences(struct status *s)
+{
+	struct buf text = BUF_INIT(STATUS_TEXT);
+	size_t n = silence_put_all(&text, s->m);
+
+	if (n > 0)
+		status_add(s, GRADE_HINT, "silenced", "",
+		    STATUS_REMEDY(SHOW_ALARMS), "silenced: %s", text.p)
+		    ->count = n;
+	buf_free(&text);
+}
+
 void
 status_judge_alarms(struct status *s)
 {
@@ -84,6 +98,7 @@ status_judge_alarms(struct status *s)
 		status_add_doubts(s);
 	if (!status_has_line(s) && s->has_journal)
 		status_add_ok(s, 0, "none");
+	add_silences(s);
 }
 
 /* NULL if it reaches nobody who is away. A webhook's URL is a secret. */

@@ -29,6 +29,12 @@ host_notice(struct notice *n, const struct job_effect *e, const struct model *m)
 	}
 	if (r->value > 0)
 		n->until_ms = model_wall_ms(m) + r->value * 1000;
+	if (r->arg != NULL &&
+	    (r->op == REQ_SILENCE || r->op == REQ_UNSILENCE)) {
+		*n = (struct notice){ NOTICE_SILENCE, n->cluster, r->arg,
+			e->job->operator, r->value> 0 ? n->until_ms : 0 };
+		return true;
+	}
 	*n = (struct notice){ NOTICE_HOLD, n->cluster, "", e->job->operator,
 		r->op == REQ_HOLD ? n->until_ms : 0 };
 	return r->op == REQ_HOLD || r->op == REQ_UNHOLD;

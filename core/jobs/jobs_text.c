@@ -190,6 +190,11 @@ jobs_text_done(char *out, const struct jobs_at *a, const struct model *m)
 		    r->arg != NULL ? r->arg : "step");
 		return;
 	}
+	if (r->op == REQ_SILENCE || r->op == REQ_UNSILENCE) {
+		add(out, "%s is %s", r->arg != NULL ? r->arg : "it",
+		    r->op == REQ_SILENCE ? "silenced" : "no longer silenced");
+		return;
+	}
 	if (request_is_local(r) && r->op != REQ_MIGRATE) {
 		add(out, "%s", r->op == REQ_HOLD ? "HA is on hold" :
 		    r->op == REQ_UNHOLD ? "HA is resumed" :

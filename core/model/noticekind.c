@@ -50,6 +50,8 @@ const struct noticekind noticekinds[NOTICE_KINDS] = {
 	[NOTICE_SAVED] = { "saved", ABOUT_VM, LASTING, ENDS_WITH_VM },
 	[NOTICE_VM_PAUSED] = { "vm-paused", ABOUT_VM, LASTING, ENDS_WITH_VM,
 	    .shared = true },
+	[NOTICE_SILENCE] = { "silence", ABOUT_VM, 0, ENDS_WITH_VM,
+	    .shared = true, .decision = true },
 	[NOTICE_STOP_DUE] = { "stop-due", ABOUT_VM, NOTICE_DECIDED_MS,
 	    ENDS_WITH_VM },
 	[NOTICE_RESTARTS] = { "restarts", ABOUT_VM, NOTICE_RESTARTS_MS,

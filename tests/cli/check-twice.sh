@@ -170,6 +170,8 @@ same group delete pair
 same notify add --mail twice@example.org
 once 1 notify remove twice@example.org
 same fence add adler --agent fence_apc --ip 192.0.2.9 --plug 3
+again silence web2
+same unsilence web2
 same ha hold
 same ha resume
 same job cancel web1

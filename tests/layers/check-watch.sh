@@ -9,7 +9,7 @@ prog=${XENDECK_BUILD:?}/xendeck-watch
 bad=0
 
 allowed="
-words alarm alarm_gaps alarm_judge alarm_keep alarm_text alarm_use answer arena buf conf conf_check
+words alarm alarm_gaps alarm_judge alarm_keep alarm_text alarm_use silence answer arena buf conf conf_check
 conf_errors confinherit conf_groups conf_names conf_print conf_rules conf_schema globs reach cpuset defread defs deftext err event history mem model model_away model_defs
 model_host model_log model_rate model_state model_twin model_vm moments obs pollset prng query
 query_field query_parse query_regex query_term ready suggest textfind themes units utf8 uuid

@@ -86,7 +86,7 @@ const struct palette_key palette_keys[] = {
 	{ "tab-storage", "Go to Storage", "storage" },
 	{ "tab-backups", "Go to Backups", "backup tab" },
 	{ "tab-jobs", "Go to Jobs and events", "jobs, list jobs, running jobs, progress, queue, events, event log, cluster log, syslog, system log" },
-	{ "tab-alarms", "Go to Alarms", "alarms, incidents, errors, silence, mute, snooze, silence alarm, mute alarm" },
+	{ "tab-alarms", "Go to Alarms", "alarms, incidents, errors" },
 	{ "tab-protection", "Go to Protection", "protection tab" },
 	{ "tab-settings", "Go to Settings", "settings, options, preferences" },
 	{ "tab-rules", "Go to Rules", "rules tab" },

@@ -3,6 +3,7 @@
  * come and go. */
 #include <stdio.h>
 
+#include "core/alarms/silence.h"
 #include "core/alarms/alarm.h"
 #include "tui/views/alarms.h"
 #include "tui/term/text.h"
@@ -126,6 +127,7 @@ rows(struct listing *out, const struct frame *f)
 	size_t n = alarms_shown(f, v);
 	const struct incident *above = NULL;
 	struct alarm_counts counts = { 0 };
+	struct buf silences = BUF_INIT(BUF_UNLIMITED);
 
 	*out = (struct listing){ columns, .on_screen = on_screen,
 		.on_wide = columns, .wraps = true };
@@ -142,6 +144,9 @@ rows(struct listing *out, const struct frame *f)
 		counts = alarms_count(f->alarms);
 	snprintf(out->summary, sizeof out->summary, counts.untold > 0 ?
 	    "%zu active, %zu more" : "%zu active", counts.active, counts.untold);
+	if (silence_put_all(&silences, f->model) > 0)
+		snprintf(out->note, sizeof out->note, "Silenced: %s", silences.p);
+	buf_free(&silences);
 }
 
 static void
@@ -164,6 +169,7 @@ draw_none(struct canvas *c, struct rect r, const struct frame *f)
 {
 	const struct model *m = f->model;
 	const char *silent = NULL;
+	struct buf silences = BUF_INIT(BUF_UNLIMITED);
 	char key[KEYMAP_NAME];
 
 	for (uint32_t i = 0; silent == NULL && i < model_nhosts(m); i++)
@@ -178,6 +184,10 @@ draw_none(struct canvas *c, struct rect r, const struct frame *f)
 	canvas_printf(c, r.x, r.y + 1, r.w, STYLE_NORMAL,
 	    "%s shows the history of the last week.",
 	    keymap_first(key, f->keys, "alarm-history"));
+	if (silence_put_all(&silences, m) > 0)
+		canvas_printf(c, r.x, r.y + 3, r.w, STYLE_WARN, "Silenced: %s",
+		    silences.p);
+	buf_free(&silences);
 }
 
 static void
@@ -185,7 +195,7 @@ draw(struct canvas *c, const struct layout *l, const struct frame *f)
 {
 	if (!listview_draw(c, l, f))
 		draw_none(c, (struct rect){ l->body.x + 2, l->body.y + 1,
-			l->body.w - 4, 2 }, f);
+			l->body.w - 4, 4 }, f);
 }
 
 const struct view view_alarms = {

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/alarms/silence.h"
 #include "core/base/buf.h"
 #include "core/base/globs.h"
 #include "core/base/words.h"
@@ -392,6 +393,18 @@ summary(struct doc *d, const struct frame *f, const struct vm *vm)
 }
 
 static void
+silence(struct doc *d, const struct frame *f, const struct vm *vm)
+{
+	const struct notice *n = notice_find(f->model, NOTICE_SILENCE,
+	    vm->cluster, vm->name);
+	char text[SILENCE_TEXT];
+
+	if (n != NULL)
+		doc_fact(d, "Silenced", STYLE_WARN,
+		    silence_text(text, n, f->model));
+}
+
+static void
 detail_vm(struct doc *d, const struct frame *f, const struct layer *l)
 {
 	const struct vm *vm = model_vm(f->model, l->about.id);
@@ -408,6 +421,7 @@ detail_vm(struct doc *d, const struct frame *f, const struct layer *l)
 	where(d, f, vm);
 	addresses(d, f, vm);
 	doc_fact(d, "Description", STYLE_NORMAL, vm_description(vm));
+	silence(d, f, vm);
 	detail_jobs(d, f, vm);
 	doc_init(&rest, d->c.w, d->c.ascii);
 	cards_begin(&cards, &rest, f->ui->reader);

@@ -8,6 +8,7 @@
 
 #include "core/alarms/alarm_advice.h"
 #include "core/alarms/incident_review.h"
+#include "core/alarms/silence.h"
 #include "core/base/mem.h"
 #include "core/monitor/metrics.h"
 #include "core/planner/prospect.h"
@@ -55,6 +56,8 @@ put_json(const struct conf *conf, const struct alarm *x)
 	jsonout_number("since_ms", x->since_wall_ms);
 	if (x->incident != NULL)
 		jsonout_member("incident", x->incident);
+	if (x->silenced)
+		printf(", \"silenced\": true");
 	printf(" }\n");
 }
 
@@ -66,8 +69,9 @@ put_text(const struct alarm *x)
 	char text[SENTENCE_MAX];
 
 	alarm_sentence(x, text, sizeof text);
-	printf("%-7s  %-14s  %s\n", x->level == NOTE_ALARM ? "ALARM" :
-	    "warning", alarm_kind_name(x->kind), text);
+	printf("%-7s  %-14s  %s%s\n", x->level == NOTE_ALARM ? "ALARM" :
+	    "warning", alarm_kind_name(x->kind), text,
+	    x->silenced ? " (silenced)" : "");
 }
 
 /* Nothing has to last. */
@@ -111,6 +115,28 @@ list_present(const struct alarms *a, const struct alarm *v[ALARMS_LIVE_MAX])
 	return n;
 }
 
+/* Moves them to the front, and returns their number. */
+static size_t
+keep_unsilenced(const struct alarm **v, size_t all)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < all; i++)
+		if (!v[i]->silenced)
+			v[n++] = v[i];
+	return n;
+}
+
+static void
+put_silences(const struct model *m)
+{
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	if (silence_put_all(&text, m) > 0)
+		printf("Silenced: %s\n", text.p);
+	buf_free(&text);
+}
+
 static void
 put_rows(const struct verb_call *call, const struct conf *conf,
     const struct alarm *const *v, size_t n)
@@ -151,6 +177,9 @@ put_all(struct session *s, const struct verb_call *call)
 			put_json(&s->conf, v[i]);
 		else
 			put_text(v[i]);
+	if (call->format == FORMAT_TEXT)
+		put_silences(s->model);
+	n = keep_unsilenced(v, n);
 	if (alarms_count(a).untold > 0)
 		fprintf(stderr, "xendeck: further alarms are not listed: %zu\n",
 		    alarms_count(a).untold);
@@ -224,7 +253,7 @@ run_plugin(const struct verb_ctx *ctx)
 		return SERVICE_UNKNOWN;
 	}
 	a = verb_alarms_now(&s);
-	n = list_present(a, v);
+	n = keep_unsilenced(v, list_present(a, v));
 	severe = alarms_count(a).loud[NOTE_ALARM] +
 	    alarms_count(a).folded[NOTE_ALARM];
 	state = severe > 0 ? SERVICE_CRITICAL : n > 0 ? SERVICE_WARNING :
@@ -304,7 +333,7 @@ const struct verb verb_alarms = {
 	    { "--incidents", .help = "print the incidents in full, with each VM" },
 	    { "--nagios", .help = "print and exit like a monitoring plugin" }),
 	.help = "list the current alarms",
-	.details = "Exits with 6 if there is an alarm.",
+	.details = "Exits with 6 if there is an alarm that is not silenced.",
 	.examples = "alarms\n"
 	    "alarms --nagios",
 	.run = run,
