@@ -28,6 +28,7 @@ round='protect undoes unprotect'
 expect 0 --demo=sandbox unprotect db2 --yes
 expect 0 --demo=sandbox protect db2 --yes
 says err 'Resume the replication of db2'
+in_order '^db2 is protected' 'Failover: .*automatic'
 expect 0 --demo=sandbox protection db2
 says out '^db2 .*automatic'
 
@@ -87,4 +88,12 @@ box rename new1 db2
 lacks err 'will apply.*domain_controller'
 settings
 lacks out '^(backup.db2.exclude|vm.db2.domain_controller|replica.db2.to *none)'
+
+round='a silence follows a rename, and can be ended'
+box silence 'db*' web1 --for 2h
+box rename db2 shop
+box unsilence web1
+expect 0 --demo=sandbox silence list
+says out '^shop .* (1h5.m|2h00m) '
+lacks out '^(db2|web1) '
 exit $bad

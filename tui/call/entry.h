@@ -152,6 +152,8 @@ struct verb {
 	/* After the shell's --dry-run: runs the checks that its steps would run
 	 * on the hosts, and prints the result. Or NULL. */
 	void (*forecast)(const struct plan *p, struct session *s);
+	/* After the shell's job: prints how things are now. Or NULL. */
+	void (*conclude)(const struct verb_call *call, struct session *s);
 	const char *aim; /* of a goal: its word; NULL: the first operand */
 
 	/* --- Or in the shell: it returns the exit code --- */

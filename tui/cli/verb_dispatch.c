@@ -37,6 +37,10 @@ apply(bool *needs_sheet, const struct verb_call *call, struct session *s,
 	if (rc == 0 && verb_call_flag(call, "--dry-run") &&
 	    call->verb->forecast != NULL)
 		call->verb->forecast(&o.plan, s);
+	if (rc == 0 && call->verb->conclude != NULL && !o.built.incomplete &&
+	    !verb_call_flag(call, "--dry-run") &&
+	    !verb_call_flag(call, "--json"))
+		call->verb->conclude(call, s);
 	if (rc == 0 && o.built.installs[0] != '\0' &&
 	    !verb_call_flag(call, "--dry-run")) {
 		fflush(stdout);

@@ -2,6 +2,7 @@
 #include "tui/session/settings_rules.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/base/globs.h"
@@ -298,6 +299,28 @@ check_replica(const struct confkey *k, const struct conf *after,
 	    k->name);
 }
 
+/* In a rule, the default leaves the priority to the VM's definition. */
+static int
+check_priority(const struct confkey *k, const char *value,
+    const struct review *r, struct err *err)
+{
+	if (k->setting != conf_find_setting(CONF_VM, "priority") ||
+	    strtol(value, NULL, 10) != k->setting->def)
+		return 0;
+	FOR_EACH_VM (vm, r->m)
+		if (vm->def_priority != 0 &&
+		    vm->def_priority != k->setting->def &&
+		    globs_fits(k->name, vm->name) &&
+		    (k->cluster[0] == '\0' ||
+			conf_about(r->after, k->cluster, vm->cluster)))
+			return err_set(err, ERR_REFUSED,
+			    "with the default priority, %s would have the %d "
+			    "of its definition; first run: xendeck set %s "
+			    "--priority %s",
+			    vm->name, vm->def_priority, vm->name, value);
+	return 0;
+}
+
 static void
 add_general(struct general **v, size_t *n, size_t *cap, const struct confkey *k,
     const struct conf *after)
@@ -327,7 +350,7 @@ settings_rules_review(struct verb_result *out, const char *changes,
 	int rc = 0;
 
 	while (rc == 0 && (line = strtok_r(rest, "\n", &rest)) != NULL) {
-		bool sets = strchr(line, '\t') != NULL;
+		const char *tab = strchr(line, '\t');
 		struct confkey k;
 
 		line[strcspn(line, "\t")] = '\0';
@@ -340,8 +363,10 @@ settings_rules_review(struct verb_result *out, const char *changes,
 				out->harmless = false;
 			continue;
 		}
-		if (sets && k.kind->section == CONF_REPLICA)
+		if (tab != NULL && k.kind->section == CONF_REPLICA)
 			rc = check_replica(&k, after, err);
+		else if (tab != NULL)
+			rc = check_priority(&k, tab + 1, &r, err);
 		if (globs_is_pattern(k.name))
 			add_general(&v, &n, &cap, &k, after);
 	}

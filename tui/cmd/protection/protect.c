@@ -1,4 +1,4 @@
-/* protect: gives each VM a rule of its own, and starts its first copies. */
+/* protect: saves rules for VMs and patterns, and starts the first copies. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -32,7 +32,9 @@
 #include "tui/cmd/backup/space_preview.h"
 #include "tui/cmd/protection/protect_form.h"
 #include "tui/cmd/protection/protect_mirror.h"
+#include "tui/cmd/protection/protect_pattern.h"
 #include "tui/cmd/protection/protect_trial.h"
+#include "tui/cmd/protection/protect_verdict.h"
 #include "tui/cmd/rule/set_rules.h"
 #include "tui/session/settings.h"
 #include "tui/session/target.h"
@@ -60,6 +62,9 @@ struct protect {
 	struct plan trial;      /* shows that the copies can be made */
 	int64_t *promised_kb;
 	struct spaceplan *space;
+	/* Its rules are being written, with a VM that stands for it; or NULL.
+	 */
+	const struct protect_pattern *pattern;
 	struct err *err;
 };
 
@@ -95,6 +100,16 @@ static int
 read_interval(int64_t *ms, const struct protect *p, const char *name)
 {
 	return protect_read_interval(ms, name, option(p, name), p->err);
+}
+
+/* Returns whether that rule exists already. */
+static bool
+rule_key(char out[CONFKEY_TEXT], enum conf_section_id section,
+    const struct protect *p, const struct vm *vm)
+{
+	return p->pattern != NULL ?
+	    protect_pattern_key(out, section, p->pattern, model_conf(p->m)) :
+	    protect_key(out, section, vm, p->m);
 }
 
 /* --- The backup --- */
@@ -145,7 +160,9 @@ static bool
 set_exclusions(struct protect *p, const char *key, const struct vm *vm)
 {
 	uint32_t host;
-	const struct def *d = vmdisk_any_definition(&host, vm, p->m, NULL);
+	const struct def *d = p->pattern == NULL ?
+	    vmdisk_any_definition(&host, vm, p->m, NULL) :
+	    NULL;
 	char word[GLOBS_WORD], path[DISK_PATH_MAX];
 	struct buf list = BUF_INIT(BUF_UNLIMITED);
 
@@ -280,7 +297,7 @@ set_schedule(struct protect *p, const char *key, struct conf_backup *rule,
 	} else if (rule->hourly &&
 	    (every != NULL || option(p, "--at") != NULL)) {
 		rule->hourly = false;
-		if (protect_key(own, CONF_BACKUP, vm, p->m))
+		if (rule_key(own, CONF_BACKUP, p, vm))
 			confedit_add(&p->changes, key, "hourly", "");
 	}
 	if (every != NULL)
@@ -296,51 +313,92 @@ suits_hours(const struct protect *p, const struct first *f, const char *exclude)
 	    !str_same(hourly_obstacle(f->vm, exclude, p->m), HOURLY_UNTRACKED);
 }
 
+/* Takes back what unprotect has written. False if there is nothing, or the VM
+ * would then follow no other schedule. */
+static bool
+resume_backups(struct protect *p, const struct vm *vm)
+{
+	const struct conf *conf = model_conf(p->m);
+	const struct conf_backup *own =
+	    conf_find_backup(conf, vm->cluster, vm->name);
+	const struct conf_backup *general =
+	    own != NULL ? confinherit_parent(conf, CONF_BACKUP, own) : NULL;
+	char key[CONFKEY_TEXT];
+
+	if (general == NULL || own->every_ms > 0 || general->every_ms == 0 ||
+	    !protect_key(key, CONF_BACKUP, vm, p->m))
+		return false;
+	confedit_add(&p->changes, key, "every", NULL);
+	if (own->test_ms == 0)
+		confedit_add(&p->changes, key, "test_every", NULL);
+	verb_preview(p->out, "Resume the scheduled backups of %s.", vm->name);
+	return true;
+}
+
+enum { TIME_TEXT = 16 };
+
+/* Adds the changes, and makes them in *rule too, whose time of day goes into
+ * `time`. Returns 1, 0 if no option is about backups, or -1. */
+static int
+change_backup(struct protect *p, struct conf_backup *rule, char time[TIME_TEXT],
+    const struct vm *vm)
+{
+	const char *at = time_of_day(p, vm), *every;
+	bool was_scheduled = rule->every_ms > 0, wanted;
+	char key[CONFKEY_TEXT];
+
+	rule_key(key, CONF_BACKUP, p, vm);
+	every = set_schedule(p, key, rule, vm);
+	wanted = pass_on(p, key, "--at", "at") || every != NULL;
+	wanted |= pass_on(p, key, "--store", "stores");
+	wanted |= set_exclusions(p, key, vm);
+	wanted |=
+	    pass_or_end(p, key, option(p, "--test"), "test_every", "never");
+	wanted |= set_retention(p, key, rule);
+	if (p->mode != NULL) {
+		rule->stop = strcmp(p->mode, "stop") == 0;
+		confedit_add(&p->changes, key, "stop",
+		    rule->stop ? "true" : "false");
+	} else if (!wanted) {
+		return 0;
+	}
+	if (protect_read_interval(&rule->every_ms, "--backup", every, p->err) !=
+	    0)
+		return -1;
+	if (rule->every_ms == 0)
+		return err_set(p->err, ERR_USAGE,
+		    "--backup: %s has no schedule yet", vm->name);
+	if (option(p, "--at") == NULL &&
+	    (rule->every_ms % WINDOW_DAY_MS != 0 || !was_scheduled ||
+		(str_same(p->mode, "stop") && at == NULL))) {
+		at = rule->every_ms % WINDOW_DAY_MS == 0 ? PROTECT_NIGHT : NULL;
+		confedit_add(&p->changes, key, "at", at);
+	}
+	/* A rule with a time of day inherits no interval of hours. */
+	if (at != NULL && every == NULL && rule->every_ms % WINDOW_DAY_MS != 0)
+		rule->every_ms = WINDOW_DAY_MS;
+	snprintf(time, TIME_TEXT, "%s", at != NULL ? at : "");
+	rule->at = at != NULL ? time : NULL;
+	rule->stores = p->stores != NULL ? p->stores : rule->stores;
+	rule->exclude = p->exclude != NULL ? p->exclude : rule->exclude;
+	return 1;
+}
+
 static int
 set_backup(struct protect *p, struct first *f)
 {
 	struct conf_backup rule = backupstate_rule(p->m, f->vm);
-	const char *at = time_of_day(p, f->vm), *every;
-	bool was_scheduled = rule.every_ms > 0, wanted;
-	char key[CONFKEY_TEXT], time[16];
+	bool was_scheduled = rule.every_ms > 0;
+	char time[TIME_TEXT];
+	int rc;
 
 	if (protect_check_stores(model_conf(p->m), &rule, option(p, "--store"),
 		p->err) != 0)
 		return -1;
-	protect_key(key, CONF_BACKUP, f->vm, p->m);
-	every = set_schedule(p, key, &rule, f->vm);
-	wanted = pass_on(p, key, "--at", "at") || every != NULL;
-	wanted |= pass_on(p, key, "--store", "stores");
-	wanted |= set_exclusions(p, key, f->vm);
-	wanted |=
-	    pass_or_end(p, key, option(p, "--test"), "test_every", "never");
-	wanted |= set_retention(p, key, &rule);
-	if (p->mode != NULL) {
-		rule.stop = strcmp(p->mode, "stop") == 0;
-		confedit_add(&p->changes, key, "stop",
-		    rule.stop ? "true" : "false");
-	} else if (!wanted) {
+	if (p->is_bare && resume_backups(p, f->vm))
 		return 0;
-	}
-	if (protect_read_interval(&rule.every_ms, "--backup", every, p->err) !=
-	    0)
-		return -1;
-	if (rule.every_ms == 0)
-		return err_set(p->err, ERR_USAGE,
-		    "--backup: %s has no schedule yet", f->vm->name);
-	if (option(p, "--at") == NULL &&
-	    (rule.every_ms % WINDOW_DAY_MS != 0 || !was_scheduled ||
-		(str_same(p->mode, "stop") && at == NULL))) {
-		at = rule.every_ms % WINDOW_DAY_MS == 0 ? PROTECT_NIGHT : NULL;
-		confedit_add(&p->changes, key, "at", at);
-	}
-	/* A rule with a time of day inherits no interval of hours. */
-	if (at != NULL && every == NULL && rule.every_ms % WINDOW_DAY_MS != 0)
-		rule.every_ms = WINDOW_DAY_MS;
-	snprintf(time, sizeof time, "%s", at != NULL ? at : "");
-	rule.at = at != NULL ? time : NULL;
-	rule.stores = p->stores != NULL ? p->stores : rule.stores;
-	rule.exclude = p->exclude != NULL ? p->exclude : rule.exclude;
+	if ((rc = change_backup(p, &rule, time, f->vm)) <= 0)
+		return rc;
 	rule.hourly = rule.hourly && suits_hours(p, f, rule.exclude);
 	find_stores(p, f, &rule);
 	if (explain_extras(p, f->vm) != 0)
@@ -590,6 +648,112 @@ add_mirror(struct protect *p, struct first *f)
 	return verb_mirror_begin(p->out, &r, p->m, p->err);
 }
 
+/* --- Future VMs --- */
+
+/* With auto, they get a replica on whichever of two hosts is not their own:
+ * those of the present VM `f`. */
+static void
+change_pattern_replica(struct protect *p, const struct vm *future,
+    const struct first *f)
+{
+	const struct conf_replica *found =
+	    conf_find_replica(model_conf(p->m), future->cluster, future->name);
+	const char *host = option(p, "--replica");
+	bool chooses = host != NULL && f->replica != MODEL_NONE;
+	char key[CONFKEY_TEXT], hosts[2 * OBS_NAME_MAX + 2];
+	struct conf_replica rule;
+
+	if (found == NULL && !chooses)
+		return;
+	conf_section_defaults(CONF_REPLICA, &rule);
+	rule.every_ms = PROTECT_EVERY_MS;
+	if (found != NULL)
+		rule = *found;
+	rule_key(key, CONF_REPLICA, p, future);
+	if (chooses && strcasecmp(host, "auto") != 0) {
+		if (found == NULL || !globs_match(found->to, host))
+			confedit_add(&p->changes, key, "to", host);
+	} else if (found == NULL) {
+		snprintf(hosts, sizeof hosts, "%s %s",
+		    model_host(p->m, protect_own_host(f->vm, p->m))->name,
+		    model_host(p->m, f->replica)->name);
+		confedit_add(&p->changes, key, "to", hosts);
+	}
+	pass_on(p, key, "--pool", "pool");
+	read_interval(&rule.every_ms, p, "--every");
+	set_loss(p, key, &rule, future, found == NULL);
+}
+
+/* The present VMs have shown that the options are valid. */
+static void
+cover_future(struct protect *p, const struct protect_pattern *pattern,
+    const struct first *f)
+{
+	struct vm future = { .id = MODEL_NONE,
+		.cluster = pattern->cluster,
+		.name = x_strdup(pattern->text) };
+	struct conf_backup rule = backupstate_rule(p->m, &future);
+	char key[CONFKEY_TEXT], time[TIME_TEXT];
+	struct verb_result unseen = { .word = "" };
+	struct protect own = *p;
+
+	own.pattern = pattern;
+	own.out = &unseen;
+	own.err = NULL;
+	buf_init(&own.changes, BUF_UNLIMITED);
+	if (!verb_call_flag(p->call, "--mirror"))
+		change_pattern_replica(&own, &future, f);
+	change_backup(&own, &rule, time, &future);
+	rule_key(key, CONF_VM, &own, &future);
+	pass_on(&own, key, "--priority", "priority");
+	if (own.changes.len > 0) {
+		protect_pattern_add(&p->changes, own.changes.p, pattern, p->m);
+		verb_preview(p->out,
+		    "Future VMs that match %s get these settings too%s.",
+		    pattern->text,
+		    verb_call_flag(p->call, "--mirror") ? ", but no mirror" :
+							  "");
+	}
+	buf_free(&own.changes);
+	x_free(future.name);
+}
+
+/* One of the pattern's VMs in its cluster, if possible with a new replica; or
+ * NULL. */
+static const struct first *
+find_example(const struct protect_pattern *pattern, const struct first *v,
+    size_t n)
+{
+	const struct first *found = NULL;
+
+	for (const struct first *f = v; f < v + n; f++)
+		for (size_t i = 0; i < pattern->vms.n; i++)
+			if (f->vm->id == pattern->vms.v[i] &&
+			    f->vm->cluster == pattern->cluster &&
+			    (found == NULL || found->replica == MODEL_NONE))
+				found = f;
+	return found;
+}
+
+static void
+cover_operand(struct protect *p, const char *word, const struct first *v,
+    size_t n)
+{
+	struct protect_pattern pattern = { .text = verb_rules_pattern(word) };
+	bool many = false;
+
+	if (pattern.text != NULL)
+		targets_add(&pattern.vms, p->m, word, &many, NULL);
+	for (; many && pattern.cluster < model_conf(p->m)->nclusters;
+	     pattern.cluster++) {
+		const struct first *f = find_example(&pattern, v, n);
+
+		if (f != NULL)
+			cover_future(p, &pattern, f);
+	}
+	targets_free(&pattern.vms);
+}
+
 /* --- The plan --- */
 
 static int
@@ -602,10 +766,6 @@ set_rules(struct protect *p, struct first *f)
 	    (verb_call_flag(p->call, "--mirror") ? add_mirror(p, f) :
 						   set_replica(p, f)) != 0 ||
 	    set_backup(p, f) != 0)
-		return -1;
-	if (option(p, "--priority") != NULL &&
-	    verb_set_check_priority(f->vm,
-		strtol(option(p, "--priority"), NULL, 10), p->err) != 0)
 		return -1;
 	protect_key(key, CONF_VM, f->vm, p->m);
 	if (pass_on(p, key, "--priority", "priority"))
@@ -739,6 +899,8 @@ plan_targets(struct protect *p, const struct targets *t)
 			.replica = MODEL_NONE };
 		rc = set_rules(p, &v[i]);
 	}
+	for (size_t i = 0; rc == 0 && i < p->call->args.n; i++)
+		cover_operand(p, p->call->args.v[i], v, t->n);
 	if (rc == 0 && p->out->preview[0] == '\0' &&
 	    p->out->warning[0] == '\0') {
 		err_set(p->err, ERR_USAGE,
@@ -855,6 +1017,8 @@ const struct verb verb_protect = {
 	.details =
 	    "It saves these choices in a rule for each VM, which follows the "
 	    "general rule in all else, and starts the first copies. "
+	    "A pattern also covers future VMs. Without options, it undoes "
+	    "unprotect. "
 	    "--backup auto, the default without options, is hourly on thin LVM "
 	    "and ZFS, in a store that is a directory or on a host, and "
 	    "otherwise "
@@ -874,6 +1038,7 @@ const struct verb verb_protect = {
 	    "protect 'db*' --backup daily --keep-daily 14 --priority 1\n"
 	    "protect sandbox2 --backup daily --replica auto --every 5m",
 	.plan = plan,
+	.conclude = verb_protect_conclude,
 	.wants = WANT_POOLS | WANT_STORES,
 	.subjects = FOR_VM,
 	.fits = offer_fits_defined,

@@ -205,18 +205,6 @@ set_start_order(struct rules_change *r, struct err *err)
 	return 0;
 }
 
-int
-verb_set_check_priority(const struct vm *vm, long priority, struct err *err)
-{
-	if (priority != USUAL_PRIORITY || vm->def_priority == 0 ||
-	    vm->def_priority == priority)
-		return 0;
-	return err_set(err, ERR_REFUSED,
-	    "--priority: with the default, %s would have the %d of its "
-	    "definition; first run: xendeck set %s --priority %ld",
-	    vm->name, vm->def_priority, vm->name, priority);
-}
-
 static int
 set_priority(struct rules_change *r, struct err *err)
 {
@@ -227,9 +215,6 @@ set_priority(struct rules_change *r, struct err *err)
 		return -1;
 	if (priority == 0)
 		return 0;
-	for (size_t i = 0; i < r->vms.n; i++)
-		if (verb_set_check_priority(vm_at(r, i), priority, err) != 0)
-			return -1;
 	put_setting(r, "priority", (char[]){ (char)('0' + priority), '\0' });
 	verb_preview(r->out,
 	    "Priority %d for %s: if memory is short, lower numbers get it "
@@ -475,28 +460,27 @@ verb_set_is_rule(const char *option)
 	return false;
 }
 
-/* A rule outranks the definition, so it gets the new value too. */
-static void
-follow_definition(struct rules_change *r, const struct vm *vm)
+void
+verb_rules_follow(struct buf *changes, const struct vm *defined,
+    const struct model *m)
 {
-	const char *description = verb_call_option(r->call, "--description");
-	struct vm changed = *vm;
-	int priority = 0;
+	const char digit[] = { (char)('0' + defined->def_priority), '\0' };
+	const char *text = defined->def_description;
+	char key[CONFKEY_TEXT];
 
-	verb_call_number(&priority, r->call, "--priority", LAST_RANK, NULL);
-	changed.def_priority = priority;
-	if (priority > 0 && vm_priority(&changed) != priority)
-		put_setting(r, "priority",
-		    (char[]){ (char)('0' + priority), '\0' });
-	if (description != NULL && vm->conf != NULL &&
-	    vm->conf->description != NULL &&
-	    !str_same(vm->conf->description, description))
-		put_setting(r, "description", description);
+	protect_key(key, CONF_VM, defined, m);
+	if (defined->def_priority > 0 &&
+	    vm_priority(defined) != defined->def_priority)
+		confedit_add(changes, key, "priority",
+		    defined->def_priority != USUAL_PRIORITY ? digit : "");
+	if (text != NULL && !str_same(vm_description(defined), text))
+		confedit_add(changes, key, "description", text);
 }
 
 int
 verb_set_rules(struct verb_result *out, const struct verb_call *call,
-    const struct vm *vm, const struct model *m, struct err *err)
+    const struct vm *vm, const char *changes, const struct model *m,
+    struct err *err)
 {
 	struct rules_change r = { out, call, m, model_conf(m),
 		.vms = { .v = &(uint32_t){ vm->id }, .n = 1 },
@@ -508,24 +492,31 @@ verb_set_rules(struct verb_result *out, const struct verb_call *call,
 	for (size_t i = 0; i < call->options.n; i += 2)
 		if (verb_set_is_rule(call->options.v[i]))
 			out->preview[0] = out->summary[0] = '\0';
-	follow_definition(&r, vm);
+	buf_puts(&r.changes, changes != NULL ? changes : "");
 	rc = plan_rules(&r, err);
 	buf_free(&r.changes);
 	return rc;
 }
 
-/* A filter such as state:stopped stands only for the VMs that it has now. */
+const char *
+verb_rules_pattern(const char *word)
+{
+	const char *slash = strchr(word, '/');
+
+	if (!globs_is_pattern(word) || strpbrk(word, ":=<>~!|( ,") != NULL)
+		return NULL;
+	return slash != NULL ? slash + 1 : word;
+}
+
 static int
 add_operand(struct rules_change *r, const char *word, struct err *err)
 {
-	const char *slash = strchr(word, '/');
 	bool many;
 
 	if (targets_add(&r->vms, r->m, word, &many, err) != 0)
 		return -1;
-	if (many && globs_is_pattern(word) &&
-	    strpbrk(word, ":=<>~!|( ,") == NULL)
-		words_append(&r->patterns, slash != NULL ? slash + 1 : word);
+	if (many && verb_rules_pattern(word) != NULL)
+		words_append(&r->patterns, verb_rules_pattern(word));
 	return 0;
 }
 

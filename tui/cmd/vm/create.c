@@ -14,6 +14,7 @@
 #include "core/xen/defread.h"
 #include "tui/call/choices.h"
 #include "tui/call/option_link.h"
+#include "tui/cmd/rule/set_rules.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/create_file.h"
 #include "tui/cmd/vm/create_form.h"
@@ -86,14 +87,36 @@ put_exemptions(struct buf *changes, struct verb_result *out,
 		    n->name);
 }
 
+/* A rule that matches the new name must not outrank the options. */
+static void
+put_options(struct buf *changes, struct verb_result *out, const struct newvm *n,
+    const struct model *m)
+{
+	const size_t before = changes->len;
+	struct vm vm = { .id = MODEL_NONE,
+		.cluster = n->cluster,
+		.name = x_strdup(n->name),
+		.conf = conf_find_vm(model_conf(m), n->cluster, n->name),
+		.def_priority = n->priority,
+		.def_description = x_strdup(n->description) };
+
+	verb_rules_follow(changes, &vm, m);
+	if (changes->len > before)
+		verb_warn(out,
+		    "%s gets its own rule for that priority or description.",
+		    n->name);
+	x_free(vm.name);
+	x_free(vm.def_description);
+}
+
 static int
-end_exemptions(struct plan *p, const struct buf *changes, uint32_t host,
+change_rules(struct plan *p, const struct buf *changes, uint32_t host,
     const struct model *m, struct err *err)
 {
 	if (changes->len > 0 &&
 	    settings_first_plan(p, changes->p, host, m, err) != 0)
 		return err_prefix(err,
-		    "a deleted VM of that name has left exemptions");
+		    "cannot change the rules for that name");
 	return 0;
 }
 
@@ -163,13 +186,15 @@ add_clones(struct verb_result *out, const struct newvm *first, struct clone *c,
 			put_exemptions(&changes, out, &n, m);
 		if (rc == 0 && i == 0)
 			describe(out, &n, changes.len > 0, m);
+		if (rc == 0)
+			put_options(&changes, out, &n, m);
 		if (rc == 0 && count == 1)
 			measure(out, &n, m);
 		verb_create_warn_name(out, &n, m);
 		newvm_free(&n);
 	}
 	if (rc == 0)
-		rc = end_exemptions(&out->plan, &changes, host, m, err);
+		rc = change_rules(&out->plan, &changes, host, m, err);
 	buf_free(&changes);
 	return rc;
 }
@@ -275,8 +300,9 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 	if (rc == 0) {
 		put_exemptions(&changes, out, &n, m);
 		describe(out, &n, changes.len > 0, m);
+		put_options(&changes, out, &n, m);
 		measure(out, &n, m);
-		rc = end_exemptions(&out->plan, &changes, n.host, m, err);
+		rc = change_rules(&out->plan, &changes, n.host, m, err);
 	}
 	buf_free(&changes);
 	newvm_free(&n);

@@ -243,9 +243,22 @@ entitle(struct plan *p, const struct verb_call *call, const struct vm *vm,
 	buf_free(&title);
 }
 
+static void
+change_rules(struct buf *rules, const struct hardware_change *c,
+    const struct vm *vm, const struct model *m)
+{
+	struct vm defined = *vm;
+
+	defined.def_priority = c->priority;
+	defined.def_description = x_strdup(c->description);
+	verb_rules_follow(rules, &defined, m);
+	x_free(defined.def_description);
+}
+
 static int
-plan_hardware(struct verb_result *out, const struct verb_call *call,
-    const struct vm *vm, const struct model *m, struct err *err)
+plan_hardware(struct verb_result *out, struct buf *rules,
+    const struct verb_call *call, const struct vm *vm, const struct model *m,
+    struct err *err)
 {
 	const char *order = verb_call_option(call, "--boot");
 	const char *type = verb_call_option(call, "--type");
@@ -288,6 +301,7 @@ plan_hardware(struct verb_result *out, const struct verb_call *call,
 	if (rc == 0) {
 		describe(out, &r, vm, m);
 		entitle(&out->plan, call, vm, r.needs_start);
+		change_rules(rules, &c, vm, m);
 	}
 	buf_free(&r.told);
 	buf_free(&r.text);
@@ -316,16 +330,21 @@ plan_set(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct vm *vm = verb_call_vm(call, m, err);
+	struct buf rules = BUF_INIT(BUF_UNLIMITED);
+	int rc = 0;
 
 	if (vm == NULL)
 		return -1;
 	if (has_only_rules(call)) {
 		out->harmless = true;
 		entitle(&out->plan, call, vm, false);
-	} else if (plan_hardware(out, call, vm, m, err) != 0) {
-		return -1;
+	} else {
+		rc = plan_hardware(out, &rules, call, vm, m, err);
 	}
-	return verb_set_rules(out, call, vm, m, err);
+	if (rc == 0)
+		rc = verb_set_rules(out, call, vm, rules.p, m, err);
+	buf_free(&rules);
+	return rc;
 }
 
 static bool

@@ -7,6 +7,7 @@
 #include "core/base/mem.h"
 #include "core/base/str.h"
 #include "core/config/conf_print.h"
+#include "core/config/confkey.h"
 #include "core/config/confrenew.h"
 #include "core/doctor/status.h"
 #include "core/pools/replicate.h"
@@ -365,6 +366,115 @@ test_config_store(void **state)
 	    (const char *[]){ "store add vault", NULL });
 }
 
+/* --- Patterns, and the way back --- */
+
+/* To be freed. Only a VM that exists has volumes to exclude. */
+static char *
+rules_of(const struct conf *conf, const char *vm)
+{
+	static const enum conf_section_id sections[] = { CONF_VM, CONF_BACKUP,
+		CONF_REPLICA };
+	struct buf out = BUF_INIT(BUF_UNLIMITED);
+	char value[CONF_PRINT_VALUE];
+
+	buf_puts(&out, "");
+	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
+		struct confkey k;
+		const void *rule = confkey_rule(&k, conf, sections[i], 0, vm);
+
+		for (const struct conf_setting *s =
+			 conf_sections[sections[i]].settings;
+		     rule != NULL && s->name != NULL; s++)
+			if (!globs_match("match inherit exclude to", s->name))
+				buf_printf(&out, "%s=%s\n", s->name,
+				    conf_print_value(value, s, rule));
+	}
+	return out.p;
+}
+
+/* The rules of that VM after the commands; NULL if one is refused. */
+static char *
+rules_after(const char *lines, const char *const commands[2], const char *vm)
+{
+	struct verb_result r;
+	struct conf after;
+	struct site s;
+	struct err err;
+	char *rules = NULL;
+	int rc = 0;
+
+	open_site(&s, lines);
+	for (size_t i = 0; rc == 0 && i < 2 && commands[i] != NULL; i++) {
+		rc = plan_command(&r, &s, commands[i], &err);
+		save_settings(&after, &s, &r.plan);
+		plan_free(&r.plan);
+		conf_free(&after);
+		x_free(s.conf.text);
+		s.conf.text = conf_print_text(&s.conf);
+	}
+	if (rc == 0)
+		rules = rules_of(&s.conf, vm);
+	site_free(&s);
+	return rules;
+}
+
+/* Returns whether the command is accepted there. */
+static bool
+check_pattern(const char *lines, const char *option, const char *value)
+{
+	char *one = x_asprintf("protect db %s %s", option, value);
+	char *all = x_asprintf("protect d* %s %s", option, value);
+	char *own = rules_after(lines, (const char *[]){ one, NULL }, "db");
+	char *now = rules_after(lines, (const char *[]){ all, NULL }, "db");
+	char *later = rules_after(lines, (const char *[]){ all, NULL }, "d2");
+	bool is_accepted = own != NULL;
+
+	if (is_accepted && (!str_same(own, now) || !str_same(own, later)))
+		fail_msg("%s at:\n%s\nown:\n%s\nnow:\n%s\nlater:\n%s", all,
+		    lines, own, now, later);
+	x_free(one);
+	x_free(all);
+	x_free(own);
+	x_free(now);
+	x_free(later);
+	return is_accepted;
+}
+
+static void
+test_a_pattern_covers_future_vms(void **state)
+{
+	(void)state;
+	for (const struct verb_option *o =
+		 noun_command(nouns, "protect")->options;
+	     o->name != NULL; o++) {
+		const char *values = samples_of(o);
+		char value[GLOBS_WORD];
+
+		if (!globs_word(&values, value))
+			continue;
+		check_pattern(THIN_DB STORES(""), o->name, value);
+		assert_true(check_pattern(THIN_DB STORES("") RULE("")
+					      REPLICATED,
+		    o->name, value));
+	}
+}
+
+static void
+test_protect_undoes_unprotect(void **state)
+{
+	static const char lines[] = THIN_DB STORES("")
+	    RULE("every = \"weekly\"; test_every = \"weekly\";") REPLICATED;
+	char *before = rules_after(lines, (const char *[]){ NULL, NULL }, "db");
+	char *after = rules_after(lines,
+	    (const char *[]){ "unprotect db", "protect db" }, "db");
+
+	(void)state;
+	assert_non_null(after);
+	assert_string_equal(after, before);
+	x_free(before);
+	x_free(after);
+}
+
 /* --- Retention --- */
 
 #define KEEPS(last, hourly, daily, weekly, monthly)                            \
@@ -545,6 +655,8 @@ main(void)
 		cmocka_unit_test(test_protect),
 		cmocka_unit_test(test_protect_all),
 		cmocka_unit_test(test_config_store),
+		cmocka_unit_test(test_a_pattern_covers_future_vms),
+		cmocka_unit_test(test_protect_undoes_unprotect),
 		cmocka_unit_test(test_a_pair_has_no_store_main),
 		cmocka_unit_test(
 		    test_status_advises_no_recipe_for_the_old_folder),
