@@ -42,5 +42,5 @@ fits_the_screen
 says out '^adler: migrate web1 to bussard +xl migrate '
 
 ask 4 no --demo kill web1
-in_order '^adler: kill web1 +xl destroy [0-9]+' 'nothing was done'
+in_order '^adler: kill web1' 'nothing was done'
 exit $bad

@@ -101,7 +101,7 @@ shows web1 falke
 round='the other demos say that they forget, and use plain names'
 ask 0 '' --demo=pair create -t debian12 web5 --yes
 says out 'keeps no change.*--demo=sandbox'
-says out 'clone template debian12'
+says out 'Created web5'
 lacks out xdtpl
 ask 0 '' --demo=pair create -t debian12 web5 --yes --verbose
 says out xdtpl

@@ -171,6 +171,8 @@ add_program(struct words *out, const struct conf *conf, const char *folder)
 	    strcmp(nl_langinfo(CODESET), "UTF-8") == 0 ? "C.UTF-8" : "C");
 	add_zone(out);
 	add_setting(out, "NO_COLOR", getenv("NO_COLOR"));
+	/* A command that reads our terminal gets one for its output too. */
+	add_setting(out, "TERM", isatty(STDOUT_FILENO) ? NULL : "dumb");
 	add_setting(out, HOPFILES_FOLDER, folder);
 	words_append(out, "xendeck");
 	if (conf->read_only || conf->clusters[conf_ha_cluster(conf)].read_only)

@@ -137,7 +137,7 @@ const struct option_entry option_entries[] = {
 	{ "demo", 0, NULL, "use simulated hosts; --demo=pair has two, with HA,\n"
 	    "and --demo=sandbox keeps those between commands", set_demo },
 	{ "read-only", 0, NULL, "refuse every action", set_read_only },
-	{ "verbose", 0, NULL, "show a plan's exact commands and their scripts",
+	{ "verbose", 0, NULL, "show each step, its exact command and its script",
 	    set_verbose },
 	{ "timeout", 0, "TIME", "wait longer than 30 s for slow hosts",
 	    set_timeout },

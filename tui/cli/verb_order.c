@@ -343,7 +343,7 @@ print_stakes(const struct order *o, const struct session *s)
 		}
 		if (o->built.summary[0] != '\0')
 			fprintf(stderr, "%s\n", o->built.summary);
-		verb_act_print_steps(stderr, &o->plan, s);
+		verb_act_print_question(&o->plan, s);
 	}
 	if (production != NULL)
 		fprintf(stderr, "%s is a production cluster.\n", production);

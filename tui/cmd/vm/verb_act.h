@@ -10,6 +10,7 @@
 #include "core/commands/plan.h"
 #include "core/jobs/jobs.h"
 #include "tui/call/verb_act_parse.h"
+#include "tui/cli/jobboard.h"
 #include "tui/session/session.h"
 #include "tui/session/target.h"
 
@@ -21,6 +22,8 @@ void verb_act_print(const struct plan *p, const struct session *s);
 void verb_act_print_scripts(const struct plan *p, const struct session *s);
 void verb_act_print_steps(FILE *to, const struct plan *p,
     const struct session *s);
+/* The steps above a question. People get only those that they must know of. */
+void verb_act_print_question(const struct plan *p, const struct session *s);
 
 /* Runs a command that has an action. */
 int verb_act_main(const struct verb_ctx *ctx, const struct verb_call *call);
@@ -35,21 +38,25 @@ int verb_act_saved(struct order_target *t, const struct verb_act_args *a,
 
 /* --- Telling (verb_act_tell.c) ---------------------------------------------------- */
 
-/* A job as it goes on, one line per change. */
+/* A job as it goes on. Pipes and --verbose get a line for each step. People get
+ * its progress, its results, and the steps that led to a failure. */
 struct verb_act_tell {
 	enum step_state *told; /* per step */
 	size_t n;
-	int64_t progress_s;    /* when it was last shown */
 	char *wait_told;       /* why the job stands still; or NULL */
-	bool shown;            /* on the terminal's last line */
 	bool verbose;          /* also the steps that never began */
+	bool brief;            /* it is for people */
+	bool has_board;
+	struct jobboard board;
 	const struct conf *conf;
 };
 
-void verb_act_tell_start(struct verb_act_tell *t, const struct conf *conf, size_t steps);
+void verb_act_tell_start(struct verb_act_tell *t, const struct job *job,
+    const struct session *s);
 void verb_act_tell_end(struct verb_act_tell *t);
+/* Lowers *next to when it has more to show. */
 void verb_act_tell_turn(struct verb_act_tell *t, const struct job *job,
-    struct mono now);
+    struct mono *next);
 /* The exit code of a job that is over; says what is left to say. told: the
  * model, if its steps were printed; else NULL. */
 int verb_act_outcome(const struct job *job, const struct model *told);

@@ -24,7 +24,7 @@ struct running {
 /* The first ^C cancels, the second leaves; ^\ skips waiting until VMs are ready,
  * where that is waited for; other ends leave at once. */
 static bool
-is_left(struct running *r)
+is_left(struct running *r, struct verb_act_tell *tell)
 {
 	int end = signals_took_end(&r->signals);
 
@@ -36,6 +36,7 @@ is_left(struct running *r)
 		return true;
 	r->cancelled = true;
 	work_cancel(r->work, r->job);
+	jobboard_wipe(&tell->board);
 	fprintf(stderr, "xendeck: cancelling: no more steps start; ^C again "
 	    "exits and leaves current steps running\n");
 	return false;
@@ -64,11 +65,12 @@ see_through(struct running *r, struct verb_act_tell *tell)
 			return ERR_UNKNOWN;
 		note_request(r, job);
 		if (!r->json)
-			verb_act_tell_turn(tell, job, loop_now());
+			verb_act_tell_turn(tell, job, &next);
 		if (job_over(job))
 			return r->json && job->state == JOB_DONE ? ERR_NONE :
 			    verb_act_outcome(job, r->json ? NULL : r->s->model);
-		if (is_left(r)) {
+		if (is_left(r, tell)) {
+			jobboard_wipe(&tell->board);
 			r->left = true;
 			fprintf(stderr, "xendeck: %s is still in progress\n",
 			    job->title);
@@ -110,8 +112,7 @@ follow(struct running *r)
 		struct verb_act_tell tell;
 		int rc;
 
-		verb_act_tell_start(&tell, &r->s->conf, job->nsteps);
-		tell.verbose = r->s->verbose;
+		verb_act_tell_start(&tell, job, r->s);
 		rc = see_through(r, &tell);
 		verb_act_tell_end(&tell);
 		job = jobs_find(work_jobs(r->work), r->job);

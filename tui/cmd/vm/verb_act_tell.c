@@ -1,6 +1,5 @@
-/* A job on its way, for people and pipes: each step once, and its result if it has
- * one, on standard output; how far it is, on a terminal only, in a line
- * that is written over. */
+/* A job on its way, for people and pipes. Steps and results go to standard
+ * output. Its progress is only for a terminal: see tui/cli/jobboard.h. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -9,12 +8,13 @@
 #include "core/base/mem.h"
 #include "core/base/quote.h"
 #include "core/base/str.h"
-#include "core/base/units.h"
 #include "core/commands/preview.h"
+#include "core/commands/preview_brief.h"
 #include "core/commands/taskstep.h"
 #include "core/jobs/aftermath.h"
 #include "core/jobs/job_tell.h"
 #include "tui/cmd/vm/verb_act.h"
+#include "tui/term/loop.h"
 
 enum { PLAN_BYTES = 1 << 26, PLAN_COLUMNS = 80 };
 
@@ -35,7 +35,7 @@ verb_act_print_scripts(const struct plan *p, const struct session *s)
 static bool
 is_plain(FILE *to, bool verbose)
 {
-	return !verbose && isatty(fileno(to));
+	return !verbose && isatty(to == stdout ? STDOUT_FILENO : STDERR_FILENO);
 }
 
 static void
@@ -64,6 +64,21 @@ verb_act_print_steps(FILE *to, const struct plan *p, const struct session *s)
 }
 
 void
+verb_act_print_question(const struct plan *p, const struct session *s)
+{
+	struct buf out = BUF_INIT(PLAN_BYTES);
+
+	if (!is_plain(stderr, s->verbose)) {
+		verb_act_print_steps(stderr, p, s);
+		return;
+	}
+	preview_brief(&out, p, &s->conf);
+	if (out.len > 0)
+		put_text(stderr, false, out.p);
+	buf_free(&out);
+}
+
+void
 verb_act_print(const struct plan *p, const struct session *s)
 {
 	verb_act_print_scripts(p, s);
@@ -71,24 +86,21 @@ verb_act_print(const struct plan *p, const struct session *s)
 }
 
 void
-verb_act_tell_start(struct verb_act_tell *t, const struct conf *conf, size_t steps)
+verb_act_tell_start(struct verb_act_tell *t, const struct job *job,
+    const struct session *s)
 {
-	*t = (struct verb_act_tell){ .conf = conf, .n = steps, .progress_s = -1 };
-	t->told = x_calloc(steps + 1, sizeof *t->told);
-}
-
-static void
-wipe(struct verb_act_tell *t)
-{
-	if (t->shown)
-		fputs("\r\033[K", stderr);
-	t->shown = false;
+	*t = (struct verb_act_tell){ .conf = &s->conf, .n = job->nsteps,
+		.verbose = s->verbose, .has_board = isatty(STDERR_FILENO) };
+	t->brief = t->has_board && is_plain(stdout, s->verbose);
+	t->told = x_calloc(t->n + 1, sizeof *t->told);
+	if (t->has_board)
+		jobboard_open(&t->board, job, t->conf, loop_now());
 }
 
 void
 verb_act_tell_end(struct verb_act_tell *t)
 {
-	wipe(t);
+	jobboard_close(&t->board);
 	x_free(t->told);
 	t->told = NULL;
 	x_replace(&t->wait_told, NULL);
@@ -158,6 +170,51 @@ tell_begun(const struct verb_act_tell *t, const struct request *r, const char *w
 	    " (^\\ skips the wait)" : "");
 }
 
+/* Whether people need to hear of the step in its present state. They get all
+ * that a step has said itself, since that may be a warning. */
+static bool
+is_news(const struct job *job, size_t i)
+{
+	const struct job_step *s = &job->steps[i];
+	const struct request *r = &s->plan.req;
+
+	if (s->state == STEP_RUNNING)
+		return r->op == REQ_READY; /* it says how to skip it */
+	if (s->state != STEP_DONE)
+		return s->state == STEP_UNHEARD || step_over(s);
+	if (job->nsteps == 1 || defplan_is_edited(r))
+		return true;
+	if (!job_step_has_result(job, i) || taskstep_of(r)->id == TASKSTEP_RENAME)
+		return false;
+	if (r->op == REQ_TASK || r->op == REQ_RELEASE || s->status != 0)
+		return true;
+	return r->op != REQ_DEF_WRITE && !preview_brief_omits(r);
+}
+
+/* The steps of that one's VM or host which went well before it, unheard. */
+static void
+tell_way(const struct verb_act_tell *t, const struct job *job, size_t failed)
+{
+	const struct jobrows *rows = &t->board.rows;
+	const struct jobrow *row = &rows->v[rows->row_of[failed]];
+	char what[PREVIEW_WORDS];
+
+	for (size_t k = row->n; k-- > 0;)
+		if (row->steps[k] < failed &&
+		    job->steps[row->steps[k]].state == STEP_FAILED)
+			return; /* it was told then */
+	for (size_t k = 0; k < row->n && row->steps[k] < failed; k++) {
+		const struct job_step *s = &job->steps[row->steps[k]];
+
+		if (s->state != STEP_DONE || is_news(job, row->steps[k]))
+			continue;
+		preview_words(what, &s->plan, t->conf);
+		printf("%s: %s" JOB_NO_NEWS "\n",
+		    preview_place(&s->plan.req, t->conf), what);
+	}
+	fflush(stdout);
+}
+
 static void
 tell_step(const struct verb_act_tell *t, const struct job *job, size_t i)
 {
@@ -201,33 +258,6 @@ is_outcome_told(const struct job *job)
 	return job->outcome == NULL;
 }
 
-static void
-show_progress(struct verb_act_tell *t, const struct job *job, int64_t now_s)
-{
-	if (now_s == t->progress_s || !isatty(STDERR_FILENO))
-		return;
-	for (size_t i = 0; i < job->nsteps; i++) {
-		const struct job_step *s = &job->steps[i];
-		char rate[UNITS_TEXT];
-
-		if (s->state != STEP_RUNNING || s->progress_pm < 0)
-			continue;
-		wipe(t);
-		fprintf(stderr, "%.40s: %d %%", s->plan.req.name != NULL ?
-		    s->plan.req.name : s->plan.why != NULL ? s->plan.why : "",
-		    s->progress_pm / 10);
-		if (s->round > 0)
-			fprintf(stderr, " (round %d)", s->round);
-		if (s->kb_s > 0)
-			fprintf(stderr, ", %s/s", units_memory(rate, s->kb_s));
-		if (s->left_s > 0)
-			fprintf(stderr, ", %lld s left", (long long)s->left_s);
-		t->shown = true;
-		t->progress_s = now_s;
-		return;
-	}
-}
-
 static bool
 is_waiting_start(const struct job_step *s)
 {
@@ -248,7 +278,7 @@ tell_wait(struct verb_act_tell *t, const struct job *job)
 			continue;
 		if (str_same(s->awaits, t->wait_told))
 			return;
-		wipe(t);
+		jobboard_wipe(&t->board);
 		if (s->state == STEP_RUNNING)
 			fprintf(stderr, "xendeck: waiting, because %s\n", s->awaits);
 		else
@@ -260,8 +290,32 @@ tell_wait(struct verb_act_tell *t, const struct job *job)
 	x_replace(&t->wait_told, NULL);
 }
 
+/* Of several VMs, each ends with a line, even if no step had a result. */
+static void
+tell_briefly(struct verb_act_tell *t, const struct job *job, size_t i)
+{
+	const struct job_step *s = &job->steps[i];
+	struct jobrow *row = &t->board.rows.v[t->board.rows.row_of[i]];
+
+	if (is_news(job, i)) {
+		jobboard_wipe(&t->board);
+		if ((s->state == STEP_FAILED || s->state == STEP_UNKNOWN) &&
+		    !job->cancelling)
+			tell_way(t, job, i);
+		tell_step(t, job, i);
+		row->has_spoken |= step_over(s) &&
+		    !(step_recovers(s) && s->state == STEP_SKIPPED);
+	}
+	if (i == row->steps[row->n - 1] && jobrows_is_over(row, job) &&
+	    !row->has_spoken && row->is_vm && t->board.rows.nvms > 1) {
+		jobboard_wipe(&t->board);
+		printf("%s" JOB_NO_NEWS "\n", row->name);
+	}
+}
+
 void
-verb_act_tell_turn(struct verb_act_tell *t, const struct job *job, struct mono now)
+verb_act_tell_turn(struct verb_act_tell *t, const struct job *job,
+    struct mono *next)
 {
 	/* Of one that was refused there is nothing to tell but why. */
 	for (size_t i = 0; i < job->nsteps && i < t->n &&
@@ -271,12 +325,19 @@ verb_act_tell_turn(struct verb_act_tell *t, const struct job *job, struct mono n
 		if (s->state == t->told[i])
 			continue;
 		t->told[i] = s->state;
-		wipe(t);
-		tell_step(t, job, i);
+		if (t->brief) {
+			tell_briefly(t, job, i);
+		} else {
+			jobboard_wipe(&t->board);
+			tell_step(t, job, i);
+		}
 	}
 	fflush(stdout);
 	tell_wait(t, job);
-	show_progress(t, job, now.ns / 1000000000);
+	if (job_over(job))
+		jobboard_wipe(&t->board);
+	else if (t->has_board)
+		jobboard_draw(&t->board, job, loop_now(), loop_wall_ms(), next);
 }
 
 static void
