@@ -143,6 +143,7 @@ static const struct verb_form form = { "Silence alarms", fields, true };
 const struct verb verb_silence = {
 	.name = "silence",
 	.verb = "add",
+	.also = ALSO("alarm silence"),
 	.title = "Silence alarms for planned work",
 	.operands = { OPERAND_VMS },
 	.options = OPTIONS({ "--for", "TIME",
