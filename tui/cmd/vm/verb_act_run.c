@@ -44,11 +44,12 @@ is_left(struct running *r, struct verb_act_tell *tell)
 
 /* Another operator's request counts as the first ^C. */
 static void
-note_request(struct running *r, const struct job *job)
+note_request(struct running *r, const struct job *job, struct verb_act_tell *tell)
 {
 	if (job->cancelled_by == NULL || r->cancelled)
 		return;
 	r->cancelled = true;
+	jobboard_wipe(&tell->board);
 	fprintf(stderr, "xendeck: %s is cancelling this job\n", job->cancelled_by);
 }
 
@@ -63,7 +64,7 @@ see_through(struct running *r, struct verb_act_tell *tell)
 		job = jobs_find(work_jobs(r->work), r->job);
 		if (job == NULL)
 			return ERR_UNKNOWN;
-		note_request(r, job);
+		note_request(r, job, tell);
 		if (!r->json)
 			verb_act_tell_turn(tell, job, &next);
 		if (job_over(job))
