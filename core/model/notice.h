@@ -101,7 +101,7 @@ enum notice_kind {
 	NOTICE_DIFFERENCE_ACK,
 	NOTICE_REMOVAL, /* core/model/removal.h */
 	NOTICE_REMOVAL_ACK,
-	NOTICE_SILENCE, /* of a VM: who has silenced its alarms */
+	NOTICE_SILENCE,  /* of a VM: who has silenced its alarms */
 	NOTICE_MIGRATED, /* of a VM: core/model/uptime.h */
 	/* See core/jobs/cancel.h. */
 	NOTICE_CANCEL,     /* of a job's key: who wants it cancelled */

@@ -115,8 +115,7 @@ change_rules(struct plan *p, const struct buf *changes, uint32_t host,
 {
 	if (changes->len > 0 &&
 	    settings_first_plan(p, changes->p, host, m, err) != 0)
-		return err_prefix(err,
-		    "cannot change the rules for that name");
+		return err_prefix(err, "cannot change the rules for that name");
 	return 0;
 }
 
