@@ -93,13 +93,22 @@ disks_of(const struct simworld *w, const struct simdom *d, size_t *n)
 	return d->disks != NULL ? d->disks : w->vms[d->vm].disks;
 }
 
+/* A DRBD disk has a script, and the name of its resource for a target. */
+static const struct simpool *
+holder_of(const struct simhost *h, const struct obs_disk *disk)
+{
+	for (size_t i = 0; disk->script != NULL && i < h->npools; i++)
+		if (simpool_kind(h->pools[i])->driver->access == POOL_MIRRORED)
+			return h->pools[i];
+	return disk->target != NULL ? simpool_of(h, disk->target) : NULL;
+}
+
 /* A pool and the mirrors on it have the same devices; the first stands for
  * both. NULL if the disk is in no pool, as a CD. */
 static const struct simpool *
 pool_of(const struct simhost *h, const struct obs_disk *disk)
 {
-	const struct simpool *p =
-	    disk->target != NULL ? simpool_of(h, disk->target) : NULL;
+	const struct simpool *p = holder_of(h, disk);
 
 	for (size_t i = 0; p != NULL && i < h->npools; i++)
 		if (strcmp(h->pools[i]->location, p->location) == 0)
