@@ -54,9 +54,9 @@ all_tabs_fit_into_80_columns(void **state)
 			char name[32];
 
 			snprintf(name, sizeof name,
-			    '1' + i != key[0] ? " %d%s " :
-				i > 0         ? " [%d %s] " :
-						"[%d %s] ",
+			    '1' + i != key[0] ? " %d%s" :
+				i > 0         ? " [%d %s]" :
+						"[%d %s]",
 			    i + 1, tabs[i].title);
 			assert_true(scene_shows(&s, name));
 		}

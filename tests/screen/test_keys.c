@@ -434,6 +434,8 @@ EXPECT(protection_listed, view() == VIEW_LIST &&
     strcmp(s.app.ui.list.call.verb->name, "protection") == 0)
 EXPECT(settings_listed, view() == VIEW_LIST &&
     strcmp(s.app.ui.list.call.verb->name, "settings") == 0)
+EXPECT(load_listed, view() == VIEW_LIST &&
+    strcmp(s.app.ui.list.call.verb->name, "load") == 0)
 EXPECT(rules_listed, view() == VIEW_LIST &&
     strcmp(s.app.ui.list.call.verb->name, "rules") == 0)
 EXPECT(plan_menu, s.app.ui.menu == MENU_GOALS &&
@@ -538,6 +540,7 @@ static const struct expectation {
 	{ CMD_BACKUPS, CTX_ANY, "", backups_asked },
 	{ CMD_PROTECTION, CTX_ANY, "", protection_listed },
 	{ CMD_SETTINGS, CTX_ANY, "", settings_listed },
+	{ CMD_TAB + 5, CTX_ANY, "", load_listed },
 	{ CMD_TAB_LAST, CTX_ANY, "", rules_listed },
 	{ CMD_SERVICES, CTX_ANY, "", checks_listed },
 	{ CMD_PLAN_LEAVE_OUT, CTX_PLAN, "", left_out },

@@ -155,6 +155,8 @@ the_tab_shows_who_uses_and_who_waits(void **state)
 	shot_dump(&s, 80, 24, true, &dump);
 	golden_compare("tests/screen/load-80x24.txt", dump.p);
 	buf_free(&dump);
+	scene_press(&s, "<Enter>");
+	assert_non_null(strstr(s.app.report, "why db-primary"));
 }
 
 static void

@@ -21,7 +21,8 @@ verb_in_console(const struct verb *v)
 {
 	v = verb_code(v);
 	return v->run == NULL || v->spawn != SPAWN_NEVER || v->key != NULL ||
-	    v->open != NULL || v->goal != NULL || v->list != NULL;
+	    v->open != NULL || v->goal != NULL || v->list != NULL ||
+	    v->report != NULL;
 }
 
 bool
