@@ -166,6 +166,7 @@ journal_handle(struct journal *j, struct frame *f)
 	case FRAME_READY:
 	case FRAME_MAINTAIN:
 	case FRAME_HEARD:
+	case FRAME_OUTSIDE:
 	case FRAME_QUERY:
 	case FRAME_ASK_HEARD:
 	case FRAME_LOCK:

@@ -114,6 +114,11 @@ void journal_note_definition(struct journal *j,
 void journal_note_listing(struct journal *j, const char *cluster,
     const char *host, const char *paths, int64_t wall_ms);
 
+/* A change that the session has seen, as a finished job with one step, which has
+ * the span in which it happened. It is kept unless a job may have made it, or its
+ * key is there. The step's body is only compared with those of jobs. */
+void journal_note_outside(struct journal *j, const struct ledger_job *l);
+
 /* What a host says now; costs little when it is what it said before. */
 void journal_note_heard(struct journal *j, uint32_t host, const struct obs *o,
     int64_t wall_ms);

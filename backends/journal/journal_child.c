@@ -326,6 +326,8 @@ apply(struct child *c, const struct frame *f, struct err *err)
 	if (f->type == FRAME_OUTCOME && one)
 		return journal_db_put_outcome(&c->d, l->key, f->step,
 		    l->steps, err);
+	if (f->type == FRAME_OUTSIDE && one)
+		return journal_db_put_outside(&c->d, l, err);
 	if (f->type == FRAME_PAUSE)
 		return journal_db_put_pause(&c->d, l, err);
 	if (f->type == FRAME_END)

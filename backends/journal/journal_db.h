@@ -121,6 +121,9 @@ int journal_db_enter(struct journal_db *d, struct err *err);
 /* --- Jobs ----------------------------------------------------------------- */
 
 /* In the running transaction; each may come twice. */
+/* As journal_note_outside. */
+int journal_db_put_outside(struct journal_db *d, const struct ledger_job *l,
+    struct err *err);
 int journal_db_put_job(struct journal_db *d, const struct ledger_job *l,
     struct err *err);
 int journal_db_put_intent(struct journal_db *d, const char *key, uint32_t step,

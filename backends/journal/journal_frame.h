@@ -24,6 +24,7 @@ enum frame_type {
 	FRAME_READY,   /* alarm, by; until */
 	FRAME_MAINTAIN, /* cluster, host, vm, uuid, who or was, why or now;
 	                * since: frame_maintenance */
+	FRAME_OUTSIDE, /* a ledger's job: see journal_note_outside */
 	FRAME_HEARD,   /* cluster, host, an observation; when */
 	/* Answered under their numbers. */
 	FRAME_QUERY,   /* a struct ledger_filter: FRAME_ROW and _ROWS_END */

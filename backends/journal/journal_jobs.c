@@ -8,6 +8,8 @@
 #include "backends/journal/journal_db.h"
 #include "core/base/mem.h"
 
+extern const char outside_is_ours_sql[];
+
 static const char *
 uuid_text(char out[UUID_STR], const struct uuid *u)
 {
@@ -127,6 +129,40 @@ journal_db_put_job(struct journal_db *d, const struct ledger_job *l,
 	for (size_t i = 0; i < l->nsteps && rc == 0; i++)
 		rc = put_step(d, l->key, i, &l->steps[i], err);
 	return rc == 0 ? put_claims(d, l, err) : -1;
+}
+
+/* 1: a job may have made that change; 0, -1. */
+static int
+is_ours(struct journal_db *d, const struct ledger_step *s, struct err *err)
+{
+	sqlite3_stmt *st = journal_db_prepare(d, err, outside_is_ours_sql,
+	    "siissss", s->op, s->began_ms, s->ended_ms, s->cluster, s->vm,
+	    s->host, s->body);
+	int rc = st != NULL ? journal_db_step(d, st, err) : -1;
+
+	sqlite3_finalize(st);
+	return rc;
+}
+
+/* It claims no VM, as it has happened already. */
+int
+journal_db_put_outside(struct journal_db *d, const struct ledger_job *l,
+    struct err *err)
+{
+	struct ledger_step step = *l->steps;
+	int rc = has_job(d, l->key, err);
+
+	if (rc != 0 || (rc = is_ours(d, &step, err)) != 0)
+		return rc < 0 ? -1 : 0;
+	step.body = (char[]){ "" }; /* it may have a password */
+	if (journal_db_run(d, journal_db_prepare(d, err,
+	    "INSERT INTO job (key, console, title, operator, state, outcome,"
+	    " adopted, made_ms, ended_ms) VALUES (?, ?, ?, ?, ?, ?, 0, ?, ?)",
+	    "ssssssii", l->key, d->key, or_empty(l->title),
+	    or_empty(l->operator), job_state_name(l->state), l->outcome,
+	    l->made_ms, l->ended_ms), err) != 0)
+		return -1;
+	return put_step(d, l->key, 0, &step, err);
 }
 
 /* --- What becomes of it --------------------------------------------------- */

@@ -11,6 +11,8 @@ enum { ROUND_STEPS = 500, HOURLY_STEPS = 1000, OTHER_STEPS = 2500 };
 /* The most work in one call. */
 enum { JOBS_READ = 2000, JOBS_DELETED = 400, STEPS_DELETED = 1000 };
 
+extern const char outside_prune_sql[];
+
 #define VACUUM_SOME "PRAGMA incremental_vacuum(1500)"
 
 struct batch {
@@ -158,7 +160,8 @@ shrink(struct journal_db *d, struct err *err)
 static int
 delete_leftovers(struct journal_db *d, int64_t now_ms, struct err *err)
 {
-	if (journal_db_run(d, journal_db_prepare(d, err,
+	if (journal_db_exec(d, outside_prune_sql, err) != 0 ||
+	    journal_db_run(d, journal_db_prepare(d, err,
 	    "DELETE FROM console WHERE key <> ? AND key NOT IN"
 	    " (SELECT console FROM job)", "s", d->key), err) != 0)
 		return -1;

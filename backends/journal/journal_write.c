@@ -145,6 +145,12 @@ journal_note_listing(struct journal *j, const char *cluster, const char *host,
 /* --- The rest --------------------------------------------------------------- */
 
 void
+journal_note_outside(struct journal *j, const struct ledger_job *l)
+{
+	journal_link_put(j, &(struct frame){ .type = FRAME_OUTSIDE }, l, NULL);
+}
+
+void
 journal_acknowledge(struct journal *j, const char *alarm, int64_t until_ms,
     const char *by)
 {

@@ -567,10 +567,13 @@ put_lines(struct buf *out, char sign, const struct lines *l, size_t from,
 }
 
 /* After a difference, the nearest pair of equal lines ends it. */
-static void
-put_file_difference(struct buf *out, const struct confdoc_file *f)
+void
+confedit_put_file_difference(struct buf *out, const struct confdoc_file *f,
+    const struct confdoc_file *shown)
 {
 	struct lines a = lines_of(f->before), b = lines_of(f->text);
+	struct lines shown_a = lines_of(shown->before);
+	struct lines shown_b = lines_of(shown->text);
 
 	for (size_t i = 0, k = 0; i <= a.n; i++, k++) {
 		size_t gone = 0, both = 0;
@@ -582,18 +585,20 @@ put_file_difference(struct buf *out, const struct confdoc_file *f)
 			}
 		if (both > 0)
 			buf_printf(out, "%s, line %zu:\n", f->path, i + 1);
-		put_lines(out, '-', &a, i, gone);
-		put_lines(out, '+', &b, k, both - gone);
+		put_lines(out, '-', &shown_a, i, gone);
+		put_lines(out, '+', &shown_b, k, both - gone);
 		i += gone;
 		k += both - gone;
 	}
 	x_free(a.v);
 	x_free(b.v);
+	x_free(shown_a.v);
+	x_free(shown_b.v);
 }
 
 void
 confedit_put_difference(struct buf *out, const struct confdoc *d)
 {
 	for (size_t i = 0; i < d->nfiles; i++)
-		put_file_difference(out, &d->files[i]);
+		confedit_put_file_difference(out, &d->files[i], &d->files[i]);
 }

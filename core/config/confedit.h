@@ -20,5 +20,9 @@ int confedit_apply(struct confdoc *d, const char *changes, struct err *err);
 
 /* Appends the lines that have changed, after their file and line number. */
 void confedit_put_difference(struct buf *out, const struct confdoc *d);
+/* The same for one file. The lines are taken from `shown`, whose texts have as
+ * many. */
+void confedit_put_file_difference(struct buf *out, const struct confdoc_file *f,
+    const struct confdoc_file *shown);
 
 #endif

@@ -119,6 +119,16 @@ may_assign_secret(const char *line)
 	return false;
 }
 
+bool
+redact_has_secret(const char *value)
+{
+	bool is_path =
+	    value[0] == '"' && value[1] == '/' && strpbrk(value, " =") == NULL;
+
+	return !is_path &&
+	    (may_assign_secret(value) || after_word(value, ":key=") != NULL);
+}
+
 /* The length of the longest secret that the text begins with, or 0. */
 static size_t
 secret_at(const struct redact *r, const char *text)

@@ -25,5 +25,8 @@ redact_known(struct buf *out, const struct redact *r, const char *p, size_t n);
  * assign a secret. */
 void
 redact_output(struct buf *out, const struct redact *r, const char *p, size_t n);
+/* Whether a value has a secret in it, such as "user=a password=b". A file's
+ * path has none. */
+bool redact_has_secret(const char *value);
 
 #endif

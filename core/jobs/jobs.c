@@ -11,6 +11,7 @@
 
 #include "core/commands/task.h"
 #include "core/config/conf_print.h"
+#include "core/jobs/jobs_words.h"
 #include "core/jobs/jobs_priv.h"
 #include "core/base/mem.h"
 
@@ -341,6 +342,13 @@ jobs_pause(struct jobs *j, uint64_t id, bool paused)
 	jobs_write(j, n, 0, RECORD_PAUSE);
 	j->generation++;
 	return true;
+}
+
+void
+jobs_set_words(struct jobs *j, uint64_t id, size_t step, const char *text)
+{
+	x_replace(&jobs_node_find(j, id)->job->steps[step].words, text);
+	j->generation++;
 }
 
 /* --- Time passes ------------------------------------------------------------ */

@@ -1,6 +1,7 @@
 /* Parses the options of `history`, for the shell and the console. */
 #include "tui/call/history_query.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -106,7 +107,10 @@ int
 history_query(struct ledger_filter *f, const struct verb_call *call,
     int64_t wall_ms, struct err *err)
 {
-	int count = COUNT;
+	int count =
+	    verb_call_flag(call, "--since") || verb_call_flag(call, "--day") ?
+	    INT_MAX :
+	    COUNT;
 
 	if (verb_call_number(&count, call, "-n", COUNT_MAX, err) != 0)
 		return -1;

@@ -31,7 +31,7 @@ ask(struct app *a, struct verb_call *call)
 		verb_call_free(&a->past_call);
 		a->past_call = *call;
 		a->past_filter = filter;
-		if (!verb_call_flag(call, "-n")) /* a screen scrolls */
+		if (!verb_call_flag(call, "-n") && filter.since_ms == 0) /* a screen scrolls */
 			a->past_filter.limit = APP_HISTORY_JOBS;
 		a->fx.history = true;
 		app_say(a, STYLE_STATUS, "Reading the journal ...");
@@ -150,7 +150,7 @@ show_jobs(struct app *a, const struct ledger_job *v, size_t n)
 	a->ui.list.row = n - 1;
 	if (n == a->past_filter.limit)
 		snprintf(t->note, sizeof t->note, "Only the newest %zu jobs are "
-		    "shown. For older ones, use :history -n or --day.", n);
+		    "shown. For older ones, use :history -n or --since.", n);
 	if (a->past_filter.routine != LEDGER_ALL)
 		snprintf(t->summary, sizeof t->summary, "no routine; see --routine");
 }

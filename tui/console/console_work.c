@@ -77,6 +77,7 @@ console_work_listen(struct console *c)
 	    APP_HISTORY_JOBS });
 	earlier_init(&c->earlier, model_conf(c->app.model), loop_wall_ms());
 	c->app.earlier = &c->earlier;
+	work_watch_outside(c->o->work);
 }
 
 /* --- What keys want of them ------------------------------------------------------ */

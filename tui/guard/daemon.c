@@ -181,10 +181,11 @@ open_daemon(struct daemon *d, const struct daemon_options *o, struct err *err)
 	if (!o->demo && wiring_maintenance(&d->s.conf, d->s.model, err) != 0)
 		return -1;
 	if (!o->monitor_only) {
-		d->work = work_open(&d->s, !o->demo,
+		d->work = work_open_as(&d->s, !o->demo, WORK_GUARD,
 		    &(struct work_sink){ .alarm = take_alarm, .arg = d }, err);
 		if (d->work == NULL)
 			return -1;
+		work_watch_outside(d->work);
 	} else if (!o->demo) {
 		const struct onlooker ears = wall_journal_ears(&d->onlooker);
 

@@ -35,7 +35,7 @@ apply(void *arg, const struct plan *p)
 			log_line(d, "fencing",
 			    model_host(d->s->model, r->host)->name);
 	}
-	return work_add(d->work, p);
+	return work_add_as(d->work, p, WORK_GUARD);
 }
 
 static void

@@ -39,7 +39,9 @@
 #include "tui/session/asking.h"
 #include "tui/session/background.h"
 #include "tui/session/cancelling.h"
+#include "tui/session/changes.h"
 #include "tui/session/memory.h"
+#include "tui/session/outside.h"
 #include "tui/session/repaying.h"
 #include "tui/session/settings.h"
 #include "tui/session/workwatch.h"
@@ -56,6 +58,8 @@ struct work {
 	struct debtor *debtor; /* NULL unless it keeps its journal */
 	struct repaying repaying;
 	struct memory memory;
+	struct changes changes;
+	struct outside outside;
 	uint64_t settled; /* generation of the model that maintenance was settled by */
 	uint64_t copies;  /* the hosts' last report of records that the journal has */
 	uint64_t listing; /* serial of the inventory that the journal has */
@@ -276,6 +280,7 @@ take_event(void *arg, const struct event *e)
 	struct work *w = arg;
 
 	memory_take(&w->memory, e);
+	outside_take(&w->outside, e);
 }
 
 static void
@@ -492,7 +497,8 @@ retry(struct work *w, const struct job *job)
 		plan_free(&p);
 	if (p.n > 0 || (job->id != w->retried && moveback_plan(&p, job, w->s->model))) {
 		w->retried = job->id;
-		w->retry = work_add(w, &p);
+		w->retry = work_add_as(w, &p,
+		    job->operator != NULL ? job->operator : w->operator);
 	}
 	plan_free(&p);
 }
@@ -578,6 +584,7 @@ carry_out(struct work *w, const struct job_effect *e)
 			remember_host(w, &e->job->steps[e->step].plan.req);
 		if (w->debtor != NULL)
 			debtor_record(w->debtor, e);
+		changes_record(&w->changes, e, w->jobs, w->s->model);
 		journal_write(w->journal, e);
 		if (e->record == RECORD_INTENT)
 			keep_oath(w, e->job, &e->job->steps[e->step].plan.req);
@@ -661,6 +668,7 @@ work_turn(struct work *w, struct mono *deadline)
 	if (w->keep && workwatch_asks(&w->around, &others, w->s->model, deadline))
 		w->around.query = journal_query(w->journal, &others);
 	memory_turn(&w->memory);
+	outside_turn(&w->outside);
 	if (w->met_claim)
 		ask_for_claims(w);
 	w->met_claim = false;
@@ -710,6 +718,13 @@ struct work *
 work_open(struct session *s, bool keep, const struct work_sink *sink,
     struct err *err)
 {
+	return work_open_as(s, keep, NULL, sink, err);
+}
+
+struct work *
+work_open_as(struct session *s, bool keep, const char *operator,
+    const struct work_sink *sink, struct err *err)
+{
 	struct work *w = x_calloc(1, sizeof *w);
 	const struct journal_sink js = {
 		.written = take_written,
@@ -727,7 +742,10 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 	w->backed_up = true; /* the inventory may be older */
 	if (sink != NULL)
 		w->sink = *sink;
-	find_operator(w->operator, sizeof w->operator);
+	if (operator != NULL)
+		snprintf(w->operator, sizeof w->operator, "%s", operator);
+	else
+		find_operator(w->operator, sizeof w->operator);
 	w->journal = journal_open(&s->conf, keep ? NULL : ":memory:",
 	    w->operator, &js, err);
 	if (w->journal == NULL) {
@@ -751,6 +769,13 @@ work_open(struct session *s, bool keep, const struct work_sink *sink,
 	memory_begin(&w->memory, s, w->journal, keep);
 	s->also = (struct event_sink){ take_event, w };
 	return w;
+}
+
+void
+work_watch_outside(struct work *w)
+{
+	if (w->keep)
+		outside_begin(&w->outside, w->s, w->journal);
 }
 
 void
@@ -800,6 +825,8 @@ work_close(struct work *w)
 	runners_free(&w->runners);
 	asking_free(&w->asking);
 	rebootchecks_free(&w->reboots);
+	outside_end(&w->outside);
+	changes_free(&w->changes);
 	journal_close(w->journal, LAST_WORDS_MS);
 	debtor_free(w->debtor);
 	repaying_free(&w->repaying);
@@ -814,9 +841,15 @@ work_close(struct work *w)
 
 /* --- For those who have it ------------------------------------------------------------ */
 
-/* Who leaves a host for its maintenance is in the journal before it goes. */
 uint64_t
 work_add(struct work *w, const struct plan *p)
+{
+	return work_add_as(w, p, w->operator);
+}
+
+/* Who leaves a host for its maintenance is in the journal before it goes. */
+uint64_t
+work_add_as(struct work *w, const struct plan *p, const char *operator)
 {
 	struct err err;
 
@@ -827,7 +860,7 @@ work_add(struct work *w, const struct plan *p)
 		tell(w, NOTE_WARNING, NULL, 0, err.msg);
 	maintenance_leave(p, w->s->model, loop_wall_ms(),
 	    &(struct maintenance_sink){ put_maintained, w });
-	return jobs_add(w->jobs, p, w->operator, loop_now(), loop_wall_ms());
+	return jobs_add(w->jobs, p, operator, loop_now(), loop_wall_ms());
 }
 
 int

@@ -45,6 +45,12 @@ struct work_sink {
  * and why: then nothing can be done, only looked at. */
 struct work *work_open(struct session *s, bool keep,
     const struct work_sink *sink, struct err *err);
+/* The same under another name than the user's, such as WORK_GUARD. */
+#define WORK_GUARD "guard"
+struct work *work_open_as(struct session *s, bool keep, const char *operator,
+    const struct work_sink *sink, struct err *err);
+/* From now on, the history gets the changes that no job has made. Call it once. */
+void work_watch_outside(struct work *w);
 
 /* Other ears than those of work_open; NULL: none. */
 void work_listen(struct work *w, const struct work_sink *sink);
@@ -60,6 +66,7 @@ void work_turn(struct work *w, struct mono *deadline);
 
 /* Carries a plan out; returns the job's id. */
 uint64_t work_add(struct work *w, const struct plan *p);
+uint64_t work_add_as(struct work *w, const struct plan *p, const char *operator);
 /* Cancels a job of this process, also for a process that takes it over. */
 void work_cancel(struct work *w, uint64_t id);
 /* An operator's request to cancel the job of any process: core/jobs/cancel.h. */

@@ -10,6 +10,13 @@
 
 /* What those files share that show jobs. */
 
+/* Whether the words of such a step, once it is done, are its difference. */
+static inline bool
+jobs_shows_change(enum request_op op)
+{
+	return op == REQ_CONFIGURE || op == REQ_DEF_WRITE;
+}
+
 /* By its id, whoever runs it; or NULL. */
 const struct job *jobs_shown(const struct frame *f, uint64_t id);
 /* The newest one of a plan that is not over; or NULL. */

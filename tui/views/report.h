@@ -34,7 +34,12 @@ size_t report_list(struct buf *out, enum listing_format format, enum report_rows
 
 /* Jobs of the journal, the newest first in v, told the oldest first: a line
  * each; and one with all of its steps. wall_ms: now. */
-void report_jobs(struct buf *out, const struct ledger_job *v, size_t n);
+void report_jobs(struct buf *out, const struct ledger_job *v, size_t n,
+    bool with_changes);
+/* Appends at most so many lines of what it has changed in the settings and in
+ * definitions. */
+void report_job_changes(struct buf *out, const struct ledger_job *l,
+    const char *indent, size_t most);
 void report_jobs_table(struct listing *out, const struct ledger_job *v, size_t n);
 void report_job(struct buf *out, const struct ledger_job *l, int64_t wall_ms);
 /* "done"; "running"; "left", by a console that is gone. */

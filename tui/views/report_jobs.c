@@ -5,12 +5,14 @@
 #include <string.h>
 #include <time.h>
 
+#include "core/base/str.h"
 #include "core/base/utf8.h"
 #include "core/jobs/job_tell.h"
 #include "tui/views/jobsview.h"
 #include "tui/views/report.h"
 
 enum { WORD_LINES = 64 };  /* lines of a host's words */
+enum { BRIEF_LINES = 6 };  /* of a difference, in a list */
 
 static void
 moment(char *out, size_t size, int64_t ms)
@@ -45,6 +47,41 @@ is_partly_done(const struct ledger_job *l)
 	return l->ended_ms != 0 && l->state == JOB_DONE && l->partly;
 }
 
+/* --- Changes ---------------------------------------------------------------- */
+
+static bool
+has_change(const struct ledger_step *s)
+{
+	return s->op != NULL && s->state == STEP_DONE && s->words != NULL &&
+	    jobs_shows_change(request_op_find(s->op));
+}
+
+/* A definition is written on each host, with the same difference. */
+void
+report_job_changes(struct buf *out, const struct ledger_job *l,
+    const char *indent, size_t most)
+{
+	const struct ledger_step *last = NULL;
+	char text[2048];
+	size_t n = 0;
+
+	for (const struct ledger_step *s = l->steps; s < l->steps + l->nsteps; s++) {
+		if (!has_change(s) || (last != NULL &&
+		    str_same(s->words, last->words) && str_same(s->vm, last->vm)))
+			continue;
+		last = s;
+		if (request_op_find(s->op) == REQ_DEF_WRITE && n++ < most)
+			buf_printf(out, "%s%s:\n", indent, clean(text, s->arg));
+		for (const char *p = s->words; *p != '\0'; p = str_next_line(p)) {
+			utf8_clean(text, sizeof text, p, strcspn(p, "\n"));
+			if (n++ < most)
+				buf_printf(out, "%s%s\n", indent, text);
+		}
+	}
+	if (n > most)
+		buf_printf(out, "%s... and %zu more lines\n", indent, n - most);
+}
+
 /* --- A line each ------------------------------------------------------------ */
 
 static void
@@ -62,10 +99,14 @@ put_line(struct buf *out, const struct ledger_job *l)
 }
 
 void
-report_jobs(struct buf *out, const struct ledger_job *v, size_t n)
+report_jobs(struct buf *out, const struct ledger_job *v, size_t n,
+    bool with_changes)
 {
-	for (size_t i = n; i-- > 0;)
+	for (size_t i = n; i-- > 0;) {
 		put_line(out, &v[i]);
+		if (with_changes)
+			report_job_changes(out, &v[i], "    ", BRIEF_LINES);
+	}
 }
 
 void
@@ -78,6 +119,7 @@ report_jobs_table(struct listing *out, const struct ledger_job *v, size_t n)
 	*out = (struct listing){ .columns = columns, .opens = "history" };
 	while (n-- > 0) {
 		const struct ledger_job *l = &v[n];
+		struct buf detail = BUF_INIT(REPORT_MAX);
 		char when[32] = "", key[512], text[512];
 
 		moment(when, sizeof when, l->made_ms);
@@ -89,7 +131,10 @@ report_jobs_table(struct listing *out, const struct ledger_job *v, size_t n)
 		listing_text(out, clean(text, l->title));
 		listing_alert(out, l->ended_ms != 0 && l->state != JOB_DONE);
 		listing_about(out, &(struct subject){ .job = clean(key, l->key) });
-		listing_detail(out, "%s  %s", key, clean(text, l->outcome));
+		report_job_changes(&detail, l, "", BRIEF_LINES);
+		buf_printf(&detail, "%s  %s", key, clean(text, l->outcome));
+		listing_detail(out, "%s", detail.p);
+		buf_free(&detail);
 	}
 }
 
@@ -196,11 +241,11 @@ put_step(struct buf *out, const struct ledger_job *l, size_t i)
 		    (s->ended_ms - s->began_ms) / 1000,
 		    (s->ended_ms - s->began_ms) / 100 % 10);
 	buf_puts(out, "\n");
-	if (s->command != NULL)
+	if (s->command != NULL && !str_same(s->op, request_op_name(REQ_CONFIGURE)))
 		put_shell(out, s->command);
 	if (s->status > 0)
 		buf_printf(out, "      exit status %" PRId32 "\n", s->status);
-	if (s->words != NULL)
+	if (s->words != NULL && !has_change(s))
 		put_words(out, s->words);
 	if (s->outcome != NULL)
 		buf_printf(out, "      %s\n", clean(text, s->outcome));
@@ -209,6 +254,7 @@ put_step(struct buf *out, const struct ledger_job *l, size_t i)
 void
 report_job(struct buf *out, const struct ledger_job *l, int64_t wall_ms)
 {
+	struct buf changes = BUF_INIT(REPORT_MAX);
 	char when[32], text[512];
 	int64_t end = l->ended_ms != 0 ? l->ended_ms : wall_ms;
 
@@ -224,6 +270,10 @@ report_job(struct buf *out, const struct ledger_job *l, int64_t wall_ms)
 	    ", after its console exited" : "");
 	if (l->outcome != NULL)
 		buf_printf(out, "outcome   %s\n", clean(text, l->outcome));
+	report_job_changes(&changes, l, "  ", SIZE_MAX);
+	if (changes.len > 0)
+		buf_printf(out, "changes\n%s", changes.p);
+	buf_free(&changes);
 	buf_puts(out, "steps\n");
 	for (size_t i = 0; i < l->nsteps; i++)
 		put_step(out, l, i);

@@ -221,6 +221,21 @@ put_step(struct doc *d, const struct conf *conf, const struct job_step *s)
 	    line);
 }
 
+/* Of the first step that has one; Enter shows all. */
+static void
+put_change(struct doc *d, const struct job *job)
+{
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct job_step *s = &job->steps[i];
+
+		if (jobs_shows_change(s->plan.req.op) && s->state == STEP_DONE &&
+		    s->words != NULL) {
+			doc_lines(d, 0, STYLE_NORMAL, s->words);
+			return;
+		}
+	}
+}
+
 /* Enter shows the checks too, and the steps that were not needed. */
 static void
 explain(struct doc *d, const struct frame *f, uint64_t id)
@@ -230,6 +245,7 @@ explain(struct doc *d, const struct frame *f, uint64_t id)
 
 	if (job == NULL)
 		return;
+	put_change(d, job);
 	if (job->state == JOB_DONE && job->outcome != NULL)
 		doc_text(d, 0, job_style(job), job->outcome);
 	text_date(when, job->made_ms);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/base/mem.h"
 #include "tui/call/history_query.h"
@@ -55,6 +56,8 @@ put_json_step(const struct ledger_step *s)
 static void
 put_json(const struct ledger_job *l)
 {
+	struct buf changes = BUF_INIT(REPORT_MAX);
+
 	printf("{ \"job\": ");
 	jsonout_string(l->key != NULL ? l->key : "");
 	jsonout_member("title", l->title);
@@ -62,6 +65,9 @@ put_json(const struct ledger_job *l)
 	jsonout_member("operator", l->operator);
 	jsonout_member("state", report_job_state(l));
 	jsonout_member("outcome", l->outcome);
+	report_job_changes(&changes, l, "", SIZE_MAX);
+	jsonout_member("changes", changes.p);
+	buf_free(&changes);
 	jsonout_time("made", l->made_ms);
 	jsonout_time("ended", l->ended_ms);
 	jsonout_number("made_ms", l->made_ms);
@@ -107,7 +113,7 @@ put(const struct args *a, const struct ledger_job *v, size_t n)
 	if (!a->json && a->filter.key != NULL)
 		report_job(&out, &v[0], loop_wall_ms());
 	else if (!a->json)
-		report_jobs(&out, v, n);
+		report_jobs(&out, v, n, isatty(STDOUT_FILENO));
 	verb_print(&out);
 }
 
@@ -216,10 +222,10 @@ const struct verb verb_history = {
 	    "host history", "cluster history"),
 	.title = "List past actions",
 	.operands = { { "VM|HOST", .type = IS_VM | IS_HOST | IS_OPTIONAL } },
-	.options = OPTIONS({ "-n", "COUNT", .help = "at most so many jobs (50)" },
+	.options = OPTIONS({ "-n", "COUNT", .help = "at most so many jobs (50, or all of a span)" },
 	    { "--since", "TIME", .help = "such as 2h (ago), 14:05 or 2026-11-20" },
 	    { "--day", "DAY", .help = "only today, yesterday or such as 2026-11-20" },
-	    { "--by", "OPERATOR", .help = "only the jobs of this user" },
+	    { "--by", "OPERATOR", .help = "only those of this user, of guard, or from outside" },
 	    { "--job", "KEY", .help = "one job, with its steps" },
 	    { "--routine", .alias = "--rounds",
 		.help = "also guard's recent backups, tests, rounds and retries" },

@@ -226,11 +226,104 @@ the_peer_gets_the_end_of_a_long_job(void **state)
 	buf_free(&b);
 }
 
+/* Offers a change of web on alpha that was seen between 100 and 102 s. Returns
+ * whether it has become an entry. */
+static bool
+offer(const char *key, const char *op)
+{
+	const int64_t before = number(&d, "SELECT count(*) FROM job");
+	struct ledger_job l = { x_strdup(key), x_strdup(op),
+		x_strdup("outside"), .state = JOB_DONE, .made_ms = 102000,
+		.ended_ms = 102000, .steps = x_calloc(1, sizeof *l.steps),
+		.nsteps = 1 };
+
+	*l.steps = (struct ledger_step){ x_strdup(op), x_strdup("alpha"),
+		.cluster = x_strdup("c"), .vm = x_strdup("web"),
+		.body = x_strdup("text"), .state = STEP_DONE,
+		.began_ms = 100000, .ended_ms = 102000 };
+	d.key = "0123abcd";
+	assert_int_equal(journal_db_put_outside(&d, &l, NULL), 0);
+	ledger_job_free(&l);
+	return number(&d, "SELECT count(*) FROM job") > before;
+}
+
+static void
+own_jobs_are_no_outside_changes(void **state)
+{
+	static const struct {
+		const char *seen, *step; /* how the job's step differs */
+		bool is_entry;
+	} cases[] = {
+		{ "shutdown", "op = 'shutdown'", false },
+		{ "shutdown", "op = 'destroy', ended_ms = 0", false },
+		{ "shutdown", "op = 'shutdown', vm = 'db'", true },
+		{ "shutdown", "op = 'shutdown', ended_ms = 50000", true },
+		{ "shutdown",
+		    "op = 'shutdown', ended_ms = 50000, state = 'failed'",
+		    false },
+		{ "shutdown", "op = 'halt-guests', vm = NULL", false },
+		{ "shutdown", "op = 'start'", true },
+		{ "shutdown", "op = 'task'", true },
+		{ "start", "op = 'start'", false },
+		{ "start", "op = 'start', began_ms = 200000", true },
+		{ "start", "op = 'start', run_id = NULL", true },
+		{ "def-write", "op = 'def-write', body = 'text'", false },
+		{ "def-write", "op = 'def-write', body = 'other'", true },
+		{ "def-write", "op = 'task'", false },
+		{ "def-write", "op = 'task', flags = 1 << 27", true },
+		{ "configure", "op = 'configure'", false },
+		{ "configure", "op = 'configure', ended_ms = 50000", true },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		char *sql = x_asprintf("UPDATE step SET %s", cases[i].step);
+
+		run(&d,
+		    "DELETE FROM job; DELETE FROM step;"
+		    "INSERT INTO job VALUES (1, 'k', 'c', 't', 'root', 'done', "
+		    "'', 0,"
+		    " 1, 300000, NULL, 0);"
+		    "INSERT INTO step VALUES ('k', 0, '', 'alpha', NULL, 'c', "
+		    "'web', '',"
+		    " 0, NULL, 0, 0, 0, NULL, NULL, '', NULL, '', 'done', 'r', "
+		    "1, NULL,"
+		    " 0, NULL, NULL, 10000, 101000)");
+		run(&d, sql);
+		if (offer("a-1", cases[i].seen) != cases[i].is_entry)
+			fail_msg("%s beside %s", cases[i].seen, cases[i].step);
+		assert_false(offer("a-1", cases[i].seen));
+		x_free(sql);
+	}
+}
+
+static void
+outside_changes_are_bounded(void **state)
+{
+	(void)state;
+	assert_true(offer("a-1", "configure"));
+	for (int i = 0; i < 120; i++) {
+		char *key = x_asprintf("b-%d", i);
+
+		assert_true(offer(key, "start"));
+		x_free(key);
+	}
+	while (journal_db_prune(&d, 0, JOURNAL_DB_MAX_BYTES, NULL) == 1)
+		;
+	assert_int_equal(number(&d, "SELECT count(*) FROM job"), 101);
+	assert_int_equal(number(&d, "SELECT count(*) FROM step"), 101);
+	assert_false(offer("a-1", "configure"));
+}
+
 int
 main(void)
 {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, begin, end)
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(own_jobs_are_no_outside_changes,
+		    begin, end),
+		cmocka_unit_test_setup_teardown(outside_changes_are_bounded,
+		    begin, end),
 		TEST(history_shows_only_news),
 		TEST(old_routine_goes_and_news_stays),
 		TEST(hourly_backups_displace_nothing),

@@ -116,7 +116,7 @@ partly(void **state)
 	report_job(&out, &l, 0);
 	has(&out, "state     partly done\n");
 	buf_clear(&out);
-	report_jobs(&out, &l, 1);
+	report_jobs(&out, &l, 1, false);
 	has(&out, "  partly     evacuate alpha, but");
 	buf_clear(&out);
 	l.state = JOB_FAILED;
@@ -139,7 +139,7 @@ lines(void **state)
 	v[1].state = JOB_DONE;
 	v[0].ended_ms = 0;
 	buf_init(&out, REPORT_MAX);
-	report_jobs(&out, v, 3);
+	report_jobs(&out, v, 3, false);
 	assert_string_equal(out.p,
 	    "2026-09-21 14:13:20  7f3a2c91-1    alice       failed     "
 	    "move web1 to beta: web1 did not \xef\xbf\xbd[31mend\n"
