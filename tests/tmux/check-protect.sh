@@ -20,7 +20,7 @@ start 80 24
 run "$xendeck --demo"
 wait_for 'hosts 6/6'
 keys :web1 Enter p
-wait_for '^>web1 +no'
+wait_for '^>web1 .*(no backup|failover is)'
 keys a
 wait_for 'all VMs in berlin'
 wait_for 'future VMs'
@@ -36,11 +36,11 @@ keys p
 wait_for 'p Protect '
 keys / sandbox2 Enter
 wait_for 'its disks. Run :protect sandbox2'
-shows 'sandbox2 +no +never +never +none' || fail 'sandbox2 is not unprotected'
+shows 'sandbox2 +never +none +no backup' || fail 'sandbox2 is not unprotected'
 keys p
 wait_for 'Replicate sandbox2 to spatz'
 confirm 'Back up sandbox2 hourly'
-wait_for 'sandbox2 +no +[0-9]+ s ago +never +to spatz, manual'
+wait_for 'sandbox2 +[0-9]+ s ago +to spatz, manual +failover is manual'
 
 keys s
 wait_for 'KIND +NAME'
@@ -61,7 +61,7 @@ wait_for 'lab +automatic failover, HA armed'
 keys q
 wait_for 'p Protect '
 keys / sandbox2 Enter
-wait_for 'sandbox2 +yes .* to spatz, automatic'
+wait_for 'sandbox2 .* to spatz, automatic *$'
 
 keys ':history sandbox2 --since 7d' Enter
 wait_for 'done +protect sandbox2'

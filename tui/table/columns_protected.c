@@ -19,7 +19,9 @@ column_protected(const struct item *it, struct cell_text *out)
 		return;
 	verdict_of(&v, it->f->model, it->vm);
 	worst = verdict_worst(&v);
-	column_say(out, gap_infos[worst->kind].word, styles[worst->level]);
+	/* Such a VM would stay down, even if no rule promises more. */
+	column_say(out, gap_infos[worst->kind].word,
+	    worst->kind == GAP_NO_MEMORY ? STYLE_WARN : styles[worst->level]);
 	if (worst->kind == GAP_NONE)
 		out->s = "yes";
 	else if (worst->kind == GAP_NO_SCHEDULE &&

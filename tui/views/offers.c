@@ -179,7 +179,7 @@ add_track(struct offers *o, const struct frame *f, const struct track *t)
 {
 	if (t->n > 0) {
 		add_pair(o, f, "side-left", "side-right", "Point");
-		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Go back" });
+		add(o, (struct offer){ .key = KEYC_ENTER, .label = "Rewind" });
 	}
 	if (t->can_undo)
 		add(o, (struct offer){ .key = 'u', .label = "Undo" });

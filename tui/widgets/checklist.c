@@ -2,6 +2,8 @@
  * can stay on a row. A long or cut one begins with what is not done. */
 #include "tui/widgets/checklist.h"
 
+#include <string.h>
+
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 #include "tui/widgets/meter.h"
@@ -71,6 +73,19 @@ measure(const struct checklist *l, int width)
 	return (struct columns){ x, x + name + GAP, x + name + text + 2 * GAP };
 }
 
+/* Whether the row has only its note: that of a finished row, such as a loss,
+ * matters more than its text. It may lose what follows its first comma. */
+static bool
+needs_whole_row(const struct tick *t, struct columns at, int width)
+{
+	const int text_end = at.text + utf8_columns(t->text) + GAP;
+	const int x = text_end > at.note ? text_end : at.note;
+	const int needed = (int)strcspn(t->note, ",");
+
+	return t->state == TICK_DONE && t->warns && x + needed > width &&
+	    at.text + needed <= width;
+}
+
 /* The note may go on below the row, up to the line before `end`. */
 static void
 put_row(struct doc *d, const struct tick *t, struct columns at, int end)
@@ -85,6 +100,10 @@ put_row(struct doc *d, const struct tick *t, struct columns at, int end)
 	canvas_text(c, 3, y, at.name - 3, style, looks[t->state].word);
 	canvas_text(c, at.name, y, at.text - at.name - GAP, STYLE_HOST,
 	    t->name);
+	if (d->y >= end && needs_whole_row(t, at, c->w)) {
+		canvas_text(c, at.text, y, c->w - at.text, note, t->note);
+		return;
+	}
 	x = at.text + GAP +
 	    canvas_text(c, at.text, y, c->w - at.text,
 		t->state == TICK_WAITING ? STYLE_FAINT : STYLE_NORMAL, t->text);

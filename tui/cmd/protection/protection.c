@@ -27,6 +27,7 @@
 /* --- protection --- */
 
 enum { BOTH = 2 * REMEDY_TEXT + 40 };
+enum { GAP_COLUMN = 4 };
 enum { TALLY_BACKUP, TALLY_FAILOVER };
 
 /* Those that are not empty. Returns out. */
@@ -200,6 +201,9 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		{ 's', "Settings", "settings" }, { .key = 0 } };
 	static const char *const on_screen[] = { "vm", "protected", "backup",
 		"test", "failover", "gap", NULL };
+	/* On a narrow screen, a gap matters more than the test and a "no". */
+	static const char *const with_gap[] = { "vm", "backup", "failover",
+		"gap", NULL };
 	struct remedy_checks checks = { { 0 } };
 	size_t meant = 0;
 
@@ -209,7 +213,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 		return;
 	}
 	*out = (struct listing){ columns, .shown = 6, .on_screen = on_screen,
-		.keys = keys, .opens = "protect",
+		.on_wide = on_screen, .keys = keys, .opens = "protect",
 		.tallies = { [TALLY_BACKUP] = { "Backed up" },
 		    [TALLY_FAILOVER] = { "Fail over" } } };
 	FOR_EACH_VM (vm, m) {
@@ -225,6 +229,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 			meant++;
 			add_row(out, &checks, lost_stand_in(m, i), m);
 		}
+	if (out->widths[GAP_COLUMN] > 0)
+		out->on_screen = with_gap;
 	if (out->n > 0)
 		qsort(out->rows, out->n, sizeof *out->rows, compare_rows);
 	if (meant == 0 &&
