@@ -100,7 +100,8 @@ set_number(const struct confvalue *v, const struct conf_setting *s, void *at,
 	else if (s->type == CONF_MS)
 		right = right && conf_parse_duration(&value, s->words, v->text);
 	else if (s->per_second)
-		right = right && units_parse_rate(&value, v->text) == 0;
+		right = right ? units_parse_rate(&value, v->text) == 0 :
+				v->kind == CONFVALUE_INT && value == 0;
 	else
 		right = right && units_parse_kb(&value, v->text) == 0;
 	if (!right)

@@ -156,6 +156,8 @@ units_parse_rate(int64_t *kb_s, const char *s)
 	bool in_bits;
 	int64_t value;
 
+	if (strcmp(s, "0") == 0) /* needs no unit */
+		s = "0 KiB";
 	if (snprintf(text, sizeof text, "%s", s) >= (int)sizeof text ||
 	    strstr(text, "mb/") != NULL || strstr(text, "gb/") != NULL)
 		return -1;

@@ -600,7 +600,7 @@ static const struct conf_setting storage[] = {
 	    .max = TIB,
 	    .title = "Backup speed limit", .zero = "no limit",
 	    .doc = "Limit per second for each backup or restore, and "
-	    "for a verification's read of the newest backup; 0: none." },
+	    "for a verification's read of the newest backup; 0: no limit." },
 	{ "backup_on_host", CONF_BOOL, AT(conf, backup_on_host), .def = 1,
 	    .title = "Run borg on the hosts",
 	    .doc = "Use borg on hosts that have it. They then see the passphrase." },
@@ -849,7 +849,7 @@ static const struct conf_setting replica[] = {
 	{ "bandwidth", CONF_KB, AT(conf_replica, kb_s), .per_second = true,
 	    .max = TIB,
 	    .title = "Replication speed limit", .zero = "no limit",
-	    .doc = "Limit per second for each VM; 0: none." },
+	    .doc = "Limit per second for each VM; 0: no limit." },
 	{ "verify_every", CONF_MS, AT(conf_replica, verify_ms),
 	    .max = INT64_C(3660) * DAY, .def = 7 * DAY, .words = conf_intervals,
 	    .title = "Verification interval", .zero = "never",

@@ -59,7 +59,7 @@ cp "$tmp/real.conf" "$tmp/out"
 in_order '"db1"' 'Databases first' '"db\*"'
 
 round='as people write it'
-for pair in '10 MB/s:10 MiB' '100 Mbit/s:12207 KiB' '1Gbps:122070 KiB' '50M:50 MiB' '8 Mb/s:976 KiB'; do
+for pair in '10 MB/s:10 MiB' '100 Mbit/s:12207 KiB' '1Gbps:122070 KiB' '50M:50 MiB' '8 Mb/s:976 KiB' '0:0 KiB'; do
 	deck 0 c config set storage.backup_bandwidth "${pair%:*}"
 	is storage.backup_bandwidth "${pair#*:}"
 done
