@@ -8,6 +8,7 @@
 
 #include "backends/sim/simpool.h"
 #include "core/base/mem.h"
+#include "core/config/confstore.h"
 #include "core/pools/marks.h"
 #include "core/storage/backup_period.h"
 
@@ -261,4 +262,24 @@ simbackup_list(struct buf *out, const struct simworld *w,
 		}
 	}
 	x_free(v);
+}
+
+void
+simbackup_list_stores(struct buf *out, const struct simworld *w)
+{
+	enum { STORE_KB = 500 << 20, STORED_PERCENT = 3 };
+	const struct confstore_list all = confstore_all(w->conf);
+
+	for (size_t i = 0; i < all.n; i++) {
+		const char *name = confstore_is_main(all.v[i]) ? "" : all.v[i];
+		int64_t kb = 0;
+
+		for (const struct simstored *s = w->stored;
+		     s < w->stored + w->nstored; s++)
+			if (s->kind == STORED_BACKUP &&
+			    strcmp(s->store, name) == 0)
+				kb += s->kb * STORED_PERCENT / 100;
+		buf_printf(out, "\tstore\t%s\t%d\t%" PRId64 "\t%" PRId64 "\n",
+		    all.v[i], STORE_KB, kb < STORE_KB ? STORE_KB - kb : 0, kb);
+	}
 }

@@ -45,5 +45,7 @@ size_t simbackup_prune(struct simworld *w, struct simbackup_key k,
  * backup that simbackup_is finds; for a vm of NULL, that of each VM. */
 void simbackup_list(struct buf *out, const struct simworld *w,
     struct simbackup_key k);
+/* Appends the size of each store, as storesize_list does. */
+void simbackup_list_stores(struct buf *out, const struct simworld *w);
 
 #endif

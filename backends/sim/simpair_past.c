@@ -10,8 +10,10 @@
 #include "backends/sim/simstory.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/config/confstore.h"
 #include "core/model/copyrecord.h"
 #include "core/model/replication.h"
+#include "core/model/storegrowth.h"
 
 static void
 save(struct simworld *w, uint32_t host, const struct copyrecord *r)
@@ -88,6 +90,25 @@ simpair_record(struct simworld *w)
 			record_round(w, &w->vms[i]);
 }
 
+static void
+apply(void *model, const struct notice *n)
+{
+	notice_apply(model, n);
+}
+
+/* The main store has grown by a GiB a day. */
+static void
+note_growth(struct model *m, int64_t wall_ms)
+{
+	enum { DAYS = 3, DAY_MS = 86400000, FREE_GIB = 470 };
+
+	for (int64_t ago = DAYS; ago >= 0; ago--)
+		storegrowth_put(m, 0, CONFSTORE_MAIN,
+		    (struct storegrowth_sample){ wall_ms - ago * DAY_MS,
+			.free_kb = (FREE_GIB + ago) << 20 },
+		    &(struct notice_sink){ apply, m });
+}
+
 void
 simpair_notices(struct model *m, int64_t wall_ms)
 {
@@ -98,6 +119,7 @@ simpair_notices(struct model *m, int64_t wall_ms)
 	notice_apply(m, &(struct notice){ NOTICE_GUARD, 0, "", "", until_ms });
 	notice_apply(m,
 	    &(struct notice){ NOTICE_GUARD_FILE, 0, "", "", until_ms });
+	note_growth(m, wall_ms);
 	for (size_t i = 0; i < conf->sim.nvms; i++) {
 		const struct conf_sim_vm *vm = &conf->sim.vms[i];
 		uint32_t peer = simpair_peer(conf_find_host(conf, vm->host));

@@ -92,6 +92,8 @@ list(const struct simtask *t)
 			simstore_list_host(t->out, t->w, host);
 	}
 	simstore_list_templates(t->out, t->w);
+	if (t->args.list.store_content)
+		simbackup_list_stores(t->out, t->w);
 	for (const char *s = t->args.list.clusters; *s != '\0';
 	     s += strspn(s, "\n")) {
 		snprintf(name, sizeof name, "%.*s", (int)strcspn(s, "\n"), s);
@@ -471,6 +473,7 @@ hand_over(const struct simtask *t)
 		old->name = simworld_text(t->w, d->aside);
 		copy->name = simworld_text(t->w, d->name);
 		copy->content = old->content;
+		copy->kb = old->kb;
 	}
 	move_definition(t);
 	if (*t->args.replica.host != '\0') {
@@ -534,8 +537,9 @@ replicate(const struct simtask *t)
 			simstore_add_volume(t->w, to, copy, s->kb);
 		if (simstore_volume(t->w, to, copy) == NULL)
 			return missing(t, name);
-		simstore_volume(t->w, to, copy)->content =
-		    simstore_volume(t->w, t->host, path)->content;
+		s = simstore_volume(t->w, t->host, path);
+		simstore_volume(t->w, to, copy)->content = s->content;
+		simstore_volume(t->w, to, copy)->kb = s->kb;
 	}
 	buf_printf(t->out, "sent the changes to the replica of %s on %s\n",
 	    t->args.vm, t->args.target);

@@ -187,6 +187,7 @@ STRUCT(list_args)
 	LIST(list_args, hosts, listed_host)
 	TEXT(list_args, backups, "backups")
 	FLAG(list_args, store_sizes, "store_sizes")
+	FLAG(list_args, store_content, "store_content")
 	TEXT(list_args, only_store, "only_store")
 	TEXT(list_args, clusters, "clusters")
 	LIST(list_args, repositories, listed_repository) /* of a renamed VM */

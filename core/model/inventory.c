@@ -104,7 +104,8 @@ volume_of(uint32_t host, const char *const *f)
 	return (struct volume){ host, f[0], strrchr(f[0], '/') + 1, f[2], f[3],
 		number(f[1]), f[4], number(f[5]), number(f[6]),
 		number(f[7]) > 0 ? f[7] : "", strstr(f[8], "encrypted") != NULL,
-		strstr(f[8], "reserved") != NULL, NULL, NULL };
+		strstr(f[8], "reserved") != NULL, NULL, NULL, f[5][0] == '\0',
+		f[9][0] != '\0', number(f[9]) };
 }
 
 static void
@@ -121,6 +122,7 @@ add_side(struct inventory *inv, uint32_t host, const char *const *f)
 		.origin = "",
 		.id = f[3],
 		.used_kb = number(f[4]),
+		.is_unmeasured = f[4][0] == '\0',
 		.block = "",
 		.below = f[5],
 		.backing = f[6] };
@@ -394,7 +396,8 @@ take_own_line(struct inventory *inv, const struct conf *conf, const char *kind,
 			.rules = "" };
 	else if (strcmp(kind, "store") == 0)
 		inv->stores[inv->nstores++] =
-		    (struct store_size){ f[0], number(f[1]), number(f[2]) };
+		    (struct store_size){ f[0], number(f[1]), number(f[2]),
+			    f[3][0] != '\0' ? number(f[3]) : -1 };
 	else if (strcmp(kind, "damaged") == 0)
 		x->damaged = true;
 	else if (strcmp(kind, "update") == 0)

@@ -50,6 +50,11 @@ struct volume {
 	/* Of a mirror's side: "vg0/thin" and "/dev/vg0/xdrbd.100"; else NULL.
 	 */
 	const char *below, *backing;
+	bool is_unmeasured; /* its pool has not reported used_kb */
+	/* What ZFS charges to it alone: after compression, and with its
+	 * snapshots and its reservation. */
+	bool has_charge;
+	int64_t charge_kb;
 };
 
 /* The volume at `path` needs `base`. */
@@ -120,6 +125,7 @@ struct backup {
 struct store_size {
 	const char *name;
 	int64_t size_kb, free_kb;
+	int64_t content_kb; /* of the store's own folder; -1: unknown */
 };
 
 /* Of a cluster's part of a store, for WANT_STORE_CHECK. */

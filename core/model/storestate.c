@@ -12,6 +12,7 @@
 #include "core/model/diskid.h"
 #include "core/model/hostshare.h"
 #include "core/model/inventory.h"
+#include "core/model/storegrowth.h"
 
 const char *
 storestate_format(char out[STORESTATE_TEXT], const struct storestate *s)
@@ -68,6 +69,10 @@ storestate_put(const struct model *m, uint32_t cluster, const char *store,
 		    cluster, name_of(name, model_conf(m), store), report);
 
 		to->put(to->arg, &n);
+		storegrowth_put(m, cluster, store,
+		    (struct storegrowth_sample){
+			model_wall_ms(m), s.percent, s.free_kb },
+		    to);
 	}
 	/* Earlier releases take any figures there for a shortage. */
 	if (s.is_ample)

@@ -19,8 +19,9 @@ enum inventory_part {
 	/* These need WANT_POOLS too. */
 	WANT_ISOS = 1 << 7,
 	WANT_PCI = 1 << 8,
-	WANT_STORES = 1 << 9,       /* their sizes */
-	WANT_STORE_CHECK = 1 << 10, /* only whether each store answers */
+	WANT_STORES = 1 << 9,         /* their sizes */
+	WANT_STORE_CHECK = 1 << 10,   /* only whether each store answers */
+	WANT_STORE_CONTENT = 1 << 11, /* with WANT_STORES: what each holds */
 };
 
 struct inventory_want {

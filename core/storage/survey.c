@@ -144,7 +144,8 @@ pool_plan_listing(struct plan *p, const struct inventory_want *want,
 	}
 	buf_free(&clusters);
 	STEP_PUT(&t.args, .source = want->source,
-	    .list.store_sizes = (want->parts & WANT_STORES) != 0);
+	    .list.store_sizes = (want->parts & WANT_STORES) != 0,
+	    .list.store_content = (want->parts & WANT_STORE_CONTENT) != 0);
 	task_step(&t, TASK_PREPARE, TASKSTEP_LIST, "list the storage");
 	task_add(p, &t, "list the storage");
 }

@@ -37,6 +37,10 @@ deck 0 c backup create db
 in_order 'changed 1M of xvda' 'partial backup .* in main is stored' 'changed 2M of xvda' 'in vault is stored'
 [ "$(volumes alpha | xargs -n 1 | sort | xargs)" = 'data root xdbase..root xdbase.vault..root' ] || fail "alpha has $(volumes alpha)"
 
+round='their sizes'
+deck 0 c store list
+says out '^main +[0-9.]+M +[0-9.]+[MGT] +[0-9]+% +unknown'
+
 round='a kept backup'
 deck 0 c backup keep db "$first" --store vault
 deck 0 c backup keep db "$first" --store vault --note '-{now} 100% "safe"'

@@ -484,6 +484,13 @@ test_a_server_reports_its_space(void **state)
 	    "xendeck-size\ntitles\nnas:/b 1 30 70 30% /b\n", "");
 	BACKUPS_DONE(SWEEP_STEP(LIST, "alpha", .list.store_sizes = true),
 	    "\tstore\tmain\t100\t70\n");
+
+	/* The sum of a du that has failed lacks some folders. */
+	backups_answer("ssh *xendeck-size*", 0,
+	    "xendeck-size\ntitles\nnas:/b 1 30 70 30% /b\n20\t/b/\n", "");
+	BACKUPS_DONE(SWEEP_STEP(LIST, "alpha", .list.store_sizes = true,
+			 .list.store_content = true),
+	    "\tstore\tmain\t100\t70\n");
 }
 
 int

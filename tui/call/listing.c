@@ -172,25 +172,58 @@ listing_json_number(struct listing *l, const char *name, int64_t value)
 		add_member(l, name, text);
 }
 
+/* Appends the gap and the cell or title. Returns the gap to the next column. */
+static int
+put_cell(struct buf *out, int gap, const struct listing *l,
+    const struct listing_row *row, size_t i)
+{
+	const char *text = row != NULL ? row->cells[i] : l->columns[i];
+	int title = (int)strlen(l->columns[i]);
+
+	buf_printf(out, "%*s", gap, "");
+	for (const char *s = text; *s != '\0'; s++)
+		buf_printf(out, "%c",
+		    row != NULL ? *s : toupper((unsigned char)*s));
+	return (l->widths[i] > title ? l->widths[i] : title) -
+	    utf8_columns(text) + 2;
+}
+
+/* Skips the columns that no row has a text in, and ends without blanks. */
+static void
+put_chosen(struct buf *out, const struct listing *l,
+    const struct listing_row *row)
+{
+	int gap = 0;
+
+	for (const char *const *name = l->in_text; *name != NULL; name++) {
+		size_t i = 0;
+		int title = (int)strlen(*name);
+
+		while (strcmp(l->columns[i], *name) != 0)
+			i++;
+		if (l->widths[i] == 0 && l->n > 0)
+			continue;
+		if (row == NULL || (i < row->n && row->cells[i][0] != '\0'))
+			gap = put_cell(out, gap, l, row, i);
+		else
+			gap +=
+			    (l->widths[i] > title ? l->widths[i] : title) + 2;
+	}
+}
+
 void
 listing_line(struct buf *out, const struct listing *l,
     const struct listing_row *row)
 {
 	int gap = 0;
 
-	for (size_t i = 0; l->columns[i] != NULL && (row == NULL || i < row->n);
-	     i++) {
-		const char *text = row != NULL ? row->cells[i] : l->columns[i];
-		int title = (int)strlen(l->columns[i]);
-
-		if (l->shown != 0 && i >= l->shown &&
-		    (!l->shows_last || l->columns[i + 1] != NULL))
-			continue;
-		buf_printf(out, "%*s", gap, "");
-		for (const char *s = text; *s != '\0'; s++)
-			buf_printf(out, "%c",
-			    row != NULL ? *s : toupper((unsigned char)*s));
-		gap = (l->widths[i] > title ? l->widths[i] : title) -
-		    utf8_columns(text) + 2;
+	if (l->in_text != NULL) {
+		put_chosen(out, l, row);
+		return;
 	}
+	for (size_t i = 0; l->columns[i] != NULL && (row == NULL || i < row->n);
+	     i++)
+		if (l->shown == 0 || i < l->shown ||
+		    (l->shows_last && l->columns[i + 1] == NULL))
+			gap = put_cell(out, gap, l, row, i);
 }

@@ -64,6 +64,7 @@ struct listing {
 	const char *const *columns; /* in lower case; ends with NULL */
 	size_t shown;    /* further columns are only in JSON; 0: none are */
 	bool shows_last; /* but the last one is shown too */
+	const char *const *in_text; /* the shell's, as text; NULL: the same */
 	const char *const
 	    *on_screen;             /* the console's columns; NULL: the same */
 	const char *const *on_wide; /* those of a wide screen; or NULL */
@@ -86,8 +87,9 @@ struct listing {
 	const char
 	    *units[LISTING_COLUMNS]; /* the suffix of a column's numbers */
 	char note[512];              /* why it is incomplete; or "" */
-	char hint[100];  /* for the shell: what needs attention; or "" */
-	char place[400]; /* for the console: the directory it lists; or "" */
+	char hint[100];     /* for the shell: what needs attention; or "" */
+	const char *legend; /* for the shell: how to read its text; or NULL */
+	char place[400];    /* for the console: the directory it lists; or "" */
 	struct arena mem;
 };
 

@@ -6,6 +6,7 @@
 #include "core/base/weburl.h"
 #include "core/config/conf_shown.h"
 #include "core/config/confedit.h"
+#include "core/config/confstore.h"
 #include "core/model/unmatched.h"
 #include "tui/call/form_fields.h"
 #include "tui/call/row_filter.h"
@@ -136,6 +137,12 @@ verb_entry_show(struct listing *out, const struct verb_call *call,
 {
 	char key[CONFKEY_TEXT];
 
+	if (call->args.n > 0 && call->verb->section == CONF_STORE &&
+	    confstore_is_main(call->args.v[0])) {
+		show(out, "storage", call, m);
+		row_filter_keep(out, "key", "storage.backup_*");
+		return;
+	}
 	if (call->args.n > 0) {
 		show(out, entry_key(key, call, call->args.v[0]), call, m);
 		return;

@@ -9,6 +9,7 @@
 #include "core/config/confkey.h"
 #include "core/config/confmanual.h"
 #include "core/config/confnet.h"
+#include "core/config/confstore.h"
 #include "core/model/notice.h"
 #include "tui/call/call.h"
 #include "tui/call/row_filter.h"
@@ -25,7 +26,7 @@ add_row(struct listing *out, const char *name, const char *summary,
 	snprintf(what, sizeof what, "%.*s", (int)strcspn(about->setting, "."),
 	    about->setting);
 	listing_row(out);
-	listing_text(out, what);
+	listing_text(out, about->store != NULL ? "store" : what);
 	listing_style(out, STYLE_FAINT);
 	listing_text(out, name);
 	if ((about->kind & FOR_CLUSTER) != 0)
@@ -160,22 +161,27 @@ add_monitoring(struct listing *out, const struct conf *conf)
 
 enum { VALUE_COLUMN = 2 };
 
-/* Appends the settings that differ from their defaults, but for its name. */
+/* Appends the settings that differ from their defaults, but for its name. A row
+ * has them on one line, and leaves "inherit" to its details. */
 static void
 put_settings(struct buf *out, const struct confkind *kind, const void *entry,
-    const char *between)
+    bool for_row)
 {
+	const char *between = for_row ? "; " : "\n";
 	char value[CONF_PRINT_VALUE];
 
 	for (const struct conf_setting *s =
 		 conf_sections[kind->section].settings;
 	     s->name != NULL; s++)
 		if ((s->required || !conf_print_is_default(s, entry)) &&
-		    !str_same(s->name, kind->named_by))
+		    !str_same(s->name, kind->named_by) &&
+		    !(for_row && str_same(s->name, "inherit")))
 			buf_printf(out, "%s%s: %s", out->len > 0 ? between : "",
 			    s->title, conf_shown(value, s, entry));
 	if (out->len == 0)
-		buf_puts(out, "all settings have their defaults");
+		buf_puts(out,
+		    for_row ? "no settings of its own" :
+			      "all settings have their defaults");
 }
 
 /* Gives each row so far its entry's settings as its details. */
@@ -193,7 +199,7 @@ add_details(struct listing *out, const struct conf *conf)
 		    k.setting != NULL ||
 		    (entry = confkey_entry(&k, conf)) == NULL)
 			continue;
-		put_settings(&text, k.kind, entry, "\n");
+		put_settings(&text, k.kind, entry, false);
 		row->detail = arena_strdup(&out->mem, text.p);
 		buf_free(&text);
 	}
@@ -234,7 +240,7 @@ add_rules(struct listing *out, enum conf_section_id section,
 	     (entry = confkey_entry_at(&k, conf, kind, i)) != NULL; i++) {
 		struct buf text = BUF_INIT(BUF_UNLIMITED);
 
-		put_settings(&text, kind, entry, "; ");
+		put_settings(&text, kind, entry, true);
 		add_inner_row(out, kind->word,
 		    str_same(k.name, "*") ? "all VMs" : k.name, text.p,
 		    confkey_text(key, &k));
@@ -307,10 +313,12 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 			add_cluster(out, conf->hosts[i].cluster, m);
 		add_host(out, &conf->hosts[i], conf);
 	}
-	add_row(out, "backups",
+	add_row(out, CONFSTORE_MAIN,
 	    conf->backup_store != NULL ? conf->backup_store :
 					 "beside the journal",
-	    &(struct subject){ FOR_SETTING, .setting = "storage" }, NULL);
+	    &(struct subject){
+		FOR_SETTING, .store = CONFSTORE_MAIN, .setting = "storage" },
+	    NULL);
 	for (size_t i = 0; i < conf->nstores; i++)
 		add_store(out, &conf->stores[i]);
 	for (size_t i = 0; i < conf->nnetworks; i++)
@@ -324,12 +332,8 @@ void
 verb_entry_list(struct listing *out, const struct verb_call *call,
     const struct model *m)
 {
-	/* The first store's row is that of "storage". */
-	const enum conf_section_id section = call->verb->section;
-
 	list(out, call, m);
-	row_filter_keep(out, "kind",
-	    section == CONF_STORE ? "stor*" : confkey_kind(section)->word);
+	row_filter_keep(out, "kind", confkey_kind(call->verb->section)->word);
 }
 
 const struct verb verb_settings = {

@@ -3,17 +3,8 @@
 #include "tui/call/noun.h"
 #include "tui/cmd/config/entries.h"
 
-extern const struct verb verb_store_add, verb_store_set, verb_store_recipe;
-
-static const struct verb verb_store_list = {
-	.name = "store list",
-	.title = "List the backup stores",
-	.help = "list the backup stores",
-	.examples = "store list",
-	.list = verb_entry_list,
-	.section = CONF_STORE,
-	.offline = true,
-};
+extern const struct verb verb_store_list, verb_store_add, verb_store_set,
+    verb_store_recipe;
 
 static const struct verb verb_store_show = {
 	.name = "store show",

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/model/storegrowth.h"
 #include "core/model/storestate.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -71,10 +72,55 @@ a_store_is_traced_to_its_host_or_share(void **state)
 	world_free(&w);
 }
 
+static void
+report(struct world *w, int hours_later, const char *text)
+{
+	w->wall_ms += (int64_t)hours_later * 3600000;
+	world_pass(w, 1);
+	storestate_put(w->model, 0, CONFSTORE_MAIN, text,
+	    &(struct notice_sink){ world_put_in_model, w->model });
+}
+
+/* -1 if it is unknown. */
+static int64_t
+growth(const struct world *w)
+{
+	int64_t kb;
+
+	return storegrowth_of(&kb, w->model, CONFSTORE_MAIN) ? kb : -1;
+}
+
+static void
+growth_is_the_average_of_a_week(void **state)
+{
+	struct world w;
+
+	(void)state;
+	world_init(&w, 1, 1);
+	report(&w, 1, "- 50 9000 ample");
+	report(&w, 1, "- 50 1 ample");
+	report(&w, 23, "- 50 8900 ample");
+	assert_int_equal(growth(&w), -1);
+	report(&w, 24, "- 50 8600 ample");
+	assert_int_equal(growth(&w), 200);
+	for (int day = 0; day < 7; day++)
+		report(&w, 24, "- 50 7900 ample");
+	assert_int_equal(growth(&w), 100);
+	w.wall_ms += (int64_t)9 * 86400000;
+	world_pass(&w, 1);
+	assert_int_equal(growth(&w), -1);
+	report(&w, 1, "- 50 7000 ample");
+	assert_true(growth(&w) > 0);
+	report(&w, 1, "- 25 21000 ample"); /* it was enlarged */
+	assert_int_equal(growth(&w), -1);
+	world_free(&w);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(growth_is_the_average_of_a_week),
 		cmocka_unit_test(a_store_is_traced_to_its_host_or_share),
 	};
 
