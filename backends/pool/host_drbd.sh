@@ -440,7 +440,7 @@ drbd_list_side() {
 	count_used
 	read -r sectors 2>/dev/null <"/sys/block/drbd${lv##*.}/size" || sectors=0
 	printf 'mirror\t/dev/drbd/by-res/%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$name" $((sectors ? sectors / 2 : lv_kib)) \
-	    "$drbd_pair" "$drbd_id" "$used" "$lv_group/$lv_pool" "$lv"
+	    "$drbd_pair" "$drbd_id" "${lv_measured:+$used}" "$lv_group/$lv_pool" "$lv"
 }
 
 # After lvm_list: our resources on thin LVs. A damaged file hides only its own.

@@ -52,7 +52,7 @@ each_lv() {
 # The seventh attribute of a thin volume is "t". A cached volume has a pool and a
 # hidden origin too.
 take_lv() {
-	lv_group=${1##* } lv_name=$2 lv_kib=${3%.*} lv_attr=$4 lv_pool=$5 lv_percent=${6:-0} lv_group_id=$7 lv_origin=$8 lv_id=$9
+	lv_group=${1##* } lv_name=$2 lv_kib=${3%.*} lv_attr=$4 lv_pool=$5 lv_percent=${6:-0} lv_measured=${6:+yes} lv_group_id=$7 lv_origin=$8 lv_id=$9
 	lv_metadata=${10:-0}
 	case $lv_attr in ??????t*) ;; *) lv_pool= ;; esac
 	case $lv_origin in \[*) lv_origin= ;; esac
@@ -194,6 +194,7 @@ lvm_adopt() {
 list_group() { printf 'pool\tlvm\t%s\t%s\t%s\t%s\t%s\n' "${1##* }" "${2%.*}" "${3%.*}" "$4" "$5"; }
 
 # Sets used to the KiB that lv_percent of the LV are. The 1 keeps "08" decimal.
+# lvs has no percentage for an LV that is not active.
 count_used() {
 	case $lv_percent in *.??) ;; *) lv_percent=$lv_percent.00 ;; esac
 	used=$((lv_kib * (${lv_percent%.*} * 100 + 1${lv_percent#*.} - 100) / 10000))
@@ -219,7 +220,7 @@ list_lv() {
 		list_sector_size
 		;;
 	??????t*)
-		printf 'volume\t%s\t%s\t%s\t\t%s\t%s\n' "$path" "$lv_kib" "$lv_pool" "$lv_id" $used
+		printf 'volume\t%s\t%s\t%s\t\t%s\t%s\n' "$path" "$lv_kib" "$lv_pool" "$lv_id" "${lv_measured:+$used}"
 		thin_lvs="$thin_lvs$path:$lv_pool "
 		;;
 	[sS]*)

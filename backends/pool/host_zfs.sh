@@ -145,8 +145,8 @@ zfs_list() {
 	printf '%s\n' "$rows" | awk -F '\t' '
 	    { traits = $12 == "off" ? "" : "encrypted" }
 	    NR == 1 { printf "pool\tzfs\t%s\t%.0f\t%.0f\t\t%s\n", $1, ($3 + $4) / 1024, $4 / 1024, traits }
-	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\t%s\t%.0f\t%.0f\t%s\t%s%s\n", $1, $5 / 1024, $6, $7 / 1024,
-	            ($9 - $10) / 1024, $11, traits, ($9 > 0 ? " reserved" : "")
+	    $2 == "volume" { printf "volume\t/dev/zvol/%s\t%.0f\t\t\t%s\t%.0f\t%.0f\t%s\t%s%s\t%.0f\n", $1, $5 / 1024, $6, $7 / 1024,
+	            ($9 - $10) / 1024, $11, traits, ($9 > 0 ? " reserved" : ""), $3 / 1024
 	        if ($13 != "yes" && sub(/@.*/, "", $8)) printf "depends\t/dev/zvol/%s\t/dev/zvol/%s\tclone\n", $1, $8 }'
 	zfs_list_foreign "$1" "$rows"
 }

@@ -73,11 +73,10 @@ part_of(const struct model *m, const struct pool *p, const struct volume *v)
 	return v->origin[0] != '\0' ? SPACE_SNAPSHOTS : SPACE_OTHER;
 }
 
-/* Whether it has most of its blocks in common with another volume. */
-static bool
-is_shared(const struct pool *p, const struct volume *v)
+bool
+space_is_shared(const struct pool *p, const struct volume *v)
 {
-	return p->kind->sparse &&
+	return p->kind->sparse && !p->lacks_reflinks && !p->may_lack_reflinks &&
 	    globs_match("*snap.*..* *xdrep.*..* *xdbase.*..* xdtmp.*..*",
 		v->name);
 }
@@ -91,7 +90,7 @@ space_data_kb(const struct pool *p, const struct volume *v)
 static int64_t
 taken_kb(const struct pool *p, const struct volume *v)
 {
-	if (is_shared(p, v))
+	if (space_is_shared(p, v))
 		return 0;
 	return within(v->reserved ? v->kb : space_data_kb(p, v), p->size_kb);
 }
@@ -136,7 +135,7 @@ space_of(const struct model *m, const struct pool *p)
 			continue;
 		part = part_of(m, p, v);
 		s.kb[part] += taken_kb(p, v);
-		has_shared |= is_shared(p, v);
+		has_shared |= space_is_shared(p, v);
 		if (part != SPACE_STORE)
 			continue;
 		s.store_size_kb = v->kb;
@@ -284,7 +283,7 @@ freeable_of(struct arena *mem, const struct model *m, const struct pool *p,
 		f.item = purge_name(mem, v);
 	else if (part != SPACE_STORE && !globs_match("snap.*..*", v->name))
 		f.kb = 0;
-	else if (is_shared(p, v))
+	else if (space_is_shared(p, v))
 		f = (struct freeable){ part, v->path,
 			within(s->kb[SPACE_SNAPSHOTS], v->kb), true };
 	if (f.kb > 0 && space_may_be_last_good(v, m))

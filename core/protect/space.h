@@ -37,6 +37,9 @@ struct space {
 };
 
 struct space space_of(const struct model *m, const struct pool *p);
+/* Whether the volume has most of its blocks in common with another. Without
+ * reflinks, the snapshot of a file is a copy. */
+bool space_is_shared(const struct pool *p, const struct volume *v);
 /* What a volume of that pool holds; its size, if the pool cannot tell. */
 int64_t space_data_kb(const struct pool *p, const struct volume *v);
 

@@ -313,12 +313,12 @@ stamps() {
 zfs_traits() {
 	ok create "$other" $small 16384 raw
 	listing
-	says out "^volume$t$other$t.*${t}0${t}16384$t\$"
+	says out "^volume$t$other$t.*${t}0${t}16384$t${t}[0-9]+\$"
 	echo $((5 << 20)) >"$FAKE/tank/db-swap/refreservation"
 	echo $((2 << 20)) >"$FAKE/tank/db-swap/usedbyrefreservation"
 	echo aes-256-gcm >"$FAKE/tank/db-swap/encryption"
 	listing
-	says out "^volume$t$other$t.*${t}3072${t}16384${t}encrypted reserved\$"
+	says out "^volume$t$other$t.*${t}3072${t}16384${t}encrypted reserved${t}[0-9]+\$"
 }
 
 zfs_together() {

@@ -37,4 +37,15 @@ removes 'plug=7' fence remove alpha
 expect 0 --demo volume show web1
 says out '^adler +vgs +web1 +8.0G'
 lacks out cache1
+expect 0 volume show --help
+says out '^usage: xendeck volume show'
+
+expect 0 --demo=pair volume list db1
+says out '^falke +local +replica.db1..db1 +8.0G +2.4G +2.4G +replica of db1$'
+says err 'clones'
+expect 0 --demo=pair store list
+says out '^main +[0-9.]+G +[0-9]+G +[0-9]+% +1.0G a day'
+expect 0 --demo=pair store show main
+says out '^storage.backup_store +ssh:'
+lacks out templates
 exit $bad

@@ -46,7 +46,7 @@ shows() { # SHOT REGEX...
 }
 
 shows storage '┌ local on adler .*┌ local on falke .*┌ mirror of berlin' 'Disk of adler' \
-	'^.{44} SIZE ' '^.{44} 200G ' '^.{44} 8\.0G +web1'
+	'^.{44} SIZE ' '^.{44} 200G ' '^.{44} 8\.0G +2\.4G +2\.4G in all +web1' 'replica of db2'
 shows protection 'Backed up 4 of 4 .*Fail over 4 of 4'
 shows settings 'Poll hosts every +1 s' 'Heartbeat URL +not set'
 shows setting ' never +backup\.\*\.test_every'

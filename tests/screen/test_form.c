@@ -222,7 +222,7 @@ new_volume_goes_to_the_selected_pool(void **state)
 {
 	(void)state;
 	open_with("S");
-	assert_true(scene_shows_at_cursor(&s, "25%  100G   75G"));
+	assert_true(scene_shows_at_cursor(&s, "25%  100G   25G   75G"));
 	SHOWS("prod/san has 25% of 100G used, 75G free");
 	SHOWS("Type lvm, on alpha,beta,gamma");
 	open_with("+");

@@ -22,7 +22,7 @@ static const char shell_only[] = " init guard record replay rehearse watch "
  * the entries of the settings, which tab 8 lists. */
 static const char without_row[] =
     " set filter find save-filter sort help if theme keep stop-time goto speed "
-    "list top run apply vm list host list pool show ";
+    "list top run apply vm list host list pool show volume show ";
 
 static bool
 is_in(const char *list, const struct verb *v)

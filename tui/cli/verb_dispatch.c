@@ -118,6 +118,9 @@ print_listing(const struct session *s, const struct verb_call *call)
 		verb_call_print(call, &l);
 	if (!whole)
 		fprintf(stderr, "xendeck: %s\n", l.note);
+	if (l.legend != NULL && l.n > 0 && call->format == FORMAT_TEXT &&
+	    fflush(stdout) == 0 && !ferror(stdout))
+		fprintf(stderr, "xendeck: %s\n", l.legend);
 	if (l.hint[0] != '\0' && fflush(stdout) == 0 && !ferror(stdout))
 		fprintf(stderr, "xendeck: %s\n", l.hint);
 	listing_free(&l);

@@ -9,7 +9,10 @@ extern const struct verb verb_volume_list, verb_volume_create,
 
 static const struct verb verb_volume_show = {
 	.name = "volume show",
+	.title = "Show a volume",
 	.operands = { { "VOLUME", .type = IS_VOLUME } },
+	.help = "show a volume, its VM and the space that it takes",
+	.examples = "volume show web1",
 	.list = verb_volume_table,
 	.wants = WANT_POOLS,
 };
