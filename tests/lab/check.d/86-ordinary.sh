@@ -55,8 +55,8 @@ for source in xenstat xenctrl; do check "lib$source agrees with xentop" agrees_w
 on alpha xl unpause check-auto
 check "a trigger that Xen lacks fails" ends 1 . xd trigger check-auto init --yes
 
-check "an evacuation shows the migration's progress" ends 0 'check-auto: [1-9][0-9] %' \
-    in_lan env XDG_STATE_HOME="$tmp/state" script -qec "$build/xendeck -c $conf evacuate alpha --yes" /dev/null
+check "an evacuation shows the migration's progress" ends 0 'check-auto .* [1-9][0-9]% ' \
+    in_lan env TERM=xterm XDG_STATE_HOME="$tmp/state" script -qec "$build/xendeck -c $conf evacuate alpha --yes" /dev/null
 check "xendomains runs" on alpha /etc/init.d/xendomains start
 check "and starts no second copy" only_on beta alpha check-auto
 check "the way back enables the entry" ends 0 'enable the autostart' xd migrate check-auto --to alpha --yes
