@@ -174,18 +174,50 @@ judge_vm_cpu(struct alarms *a, const struct host *h, const struct vm *vm)
 
 /* A snapshot or a path failover holds a disk up for some seconds. The limit is
  * that of a SCSI command in Linux. */
-static void
-judge_stall(struct alarms *a, const struct model *m, const struct host *h,
-    const struct vm *vm)
+static bool
+has_long_stall(const struct load_vm *v)
 {
 	enum { STALL_MS = 30000 };
-	const struct slow s = slow_of(m, vm);
 
-	if (s.kind == SLOW_STALLED && s.figure >= STALL_MS && !is_ignored(vm))
-		note(a, ALARM_VM_STALLED, h, vm, s.what);
-	else if (s.unknown == SLOW_HOST_SILENT || s.unknown == SLOW_MEASURING)
-		alarms_note(a, &(struct finding){ ALARM_VM_STALLED, h, vm,
-		    .truth = TRUTH_UNKNOWN });
+	for (size_t i = 0; i < v->ndisks; i++)
+		if (v->disks[i].stalled_ms >= STALL_MS)
+			return true;
+	return false;
+}
+
+/* By the host's disks, which costs less than a verdict on each VM. */
+static void
+judge_stalls(struct alarms *a, const struct model *m, const struct host *h)
+{
+	const struct load_host *l = load_of_host(m, h->id);
+
+	for (size_t i = 0; l != NULL && i < l->nvms; i++) {
+		const struct vm *vm = has_long_stall(&l->vms[i]) ?
+		    model_vm(m, l->vms[i].vm) : NULL;
+		struct slow s;
+
+		if (vm == NULL || is_ignored(vm))
+			continue;
+		s = slow_of(m, vm);
+		if (s.kind == SLOW_STALLED)
+			note(a, ALARM_VM_STALLED, h, vm, s.what);
+	}
+}
+
+/* A stall ends only when its host reports that. */
+static void
+keep_unknown_stalls(struct alarms *a, const struct model *m)
+{
+	for (size_t i = alarms_position(a, ALARM_VM_STALLED, 0); i < a->nlive &&
+	     a->live[i]->kind == ALARM_VM_STALLED; i++) {
+		const struct vm *vm = model_vm(m, a->live[i]->vm);
+		enum slow_unknown why = vm != NULL ? slow_of(m, vm).unknown :
+		    SLOW_NOT_RUNNING;
+
+		if (why == SLOW_HOST_SILENT || why == SLOW_MEASURING)
+			alarms_note(a, &(struct finding){ ALARM_VM_STALLED,
+			    model_host(m, vm->host), vm, .truth = TRUTH_UNKNOWN });
+	}
 }
 
 static void
@@ -222,8 +254,6 @@ judge_vm(struct alarms *a, const struct model *m, const struct vm *vm)
 	if (pausestate_is_overdue(m, vm))
 		note(a, ALARM_VM_PAUSED, h, vm, NULL);
 	judge_vm_cpu(a, h, vm);
-	if (vm->ncopies > 0)
-		judge_stall(a, m, h, vm);
 }
 
 static void
@@ -541,6 +571,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 	for (uint32_t i = 0; i < model_nhosts(m); i++) {
 		judge_host(a, m, model_host(m, i));
 		judge_ha(a, m, model_host(m, i));
+		judge_stalls(a, m, model_host(m, i));
 		keep_unknown_rows(a, m, model_host(m, i), HEALTH_OF_HOST);
 		keep_unknown_rows(a, m, model_host(m, i), HEALTH_OF_SHARES);
 		health_faults(m, i, judge_fault,
@@ -548,6 +579,7 @@ alarms_judge(struct alarms *a, const struct model *m)
 		judge_boot(a, m, model_host(m, i), "boot");
 		judge_boot(a, m, model_host(m, i), "saved");
 	}
+	keep_unknown_stalls(a, m);
 	judge_unlinked(a, m);
 	judge_mixed_disks(a, m);
 	for (size_t i = 0; i < model_nvms(m); i++)
