@@ -51,7 +51,7 @@ for noun in network store; do
 	[ $noun = store ] && option=(--location /mnt/spare) || option=(--bridge spare)
 	deck 0 c $noun create extra "${option[@]}" --yes
 	deck 0 c ${noun}s
-	says out ' extra '
+	says out '(^| )extra '
 	lacks out '^host '
 	deck 0 c $noun show extra
 	says out 'spare'
