@@ -257,3 +257,19 @@ confrename_put_move(struct buf *changes, const struct conf *conf,
 	    conf->clusters[cluster].name);
 	copy_rule(changes, &to, was, is, true);
 }
+
+void
+confrename_put_controller(struct buf *changes, const struct conf *conf,
+    const char *name, uint32_t from, uint32_t to)
+{
+	struct confkey k = { .kind = confkey_kind(CONF_VM) };
+	char key[CONFKEY_TEXT];
+
+	if (!names_controller(conf_find_vm(conf, from, name)) ||
+	    names_controller(conf_find_vm(conf, to, name)))
+		return;
+	confkey_escape(k.name, name);
+	snprintf(k.cluster, sizeof k.cluster, "%s", conf->clusters[to].name);
+	confedit_add(changes, confkey_text(key, &k), "domain_controller",
+	    "yes");
+}

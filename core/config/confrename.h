@@ -25,5 +25,8 @@ void confrename_put(struct buf *changes, const struct confrename *r);
 void confrename_put_move(struct buf *changes, const struct conf *conf,
     const char *name, uint32_t cluster, const struct conf_backup *was,
     const struct conf_backup *is);
+/* Adds the mark of a domain controller, if the VM would lose that there. */
+void confrename_put_controller(struct buf *changes, const struct conf *conf,
+    const char *name, uint32_t from, uint32_t to);
 
 #endif

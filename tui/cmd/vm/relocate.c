@@ -22,17 +22,17 @@ save_first(struct verb_result *out, const char *changes, const struct newvm *n,
 	const char *cluster = model_conf(m)->clusters[n->cluster].name;
 
 	if (settings_first_plan(&out->plan, changes, n->host, m, err) != 0)
-		return err_prefix(err, "%s needs its own backup rule in %s",
-		    n->name, cluster);
+		return err_prefix(err, "%s needs its own rules in %s", n->name,
+		    cluster);
 	verb_warn(out,
-	    "%s gets its own backup rule in %s, with its present settings.",
-	    n->name, cluster);
+	    "%s gets its own rules in %s, with its present settings.", n->name,
+	    cluster);
 	return 0;
 }
 
 /* A rule may be limited to the cluster that the VM leaves. */
 static int
-keep_backups(struct verb_result *out, const struct newvm *n,
+keep_rules(struct verb_result *out, const struct newvm *n,
     const struct model *m, struct err *err)
 {
 	const struct conf *conf = model_conf(m);
@@ -43,6 +43,8 @@ keep_backups(struct verb_result *out, const struct newvm *n,
 	there.cluster = n->cluster;
 	confrename_put_move(&changes, conf, n->name, n->cluster,
 	    vmrule_backup(conf, n->moved), vmrule_backup(conf, &there));
+	confrename_put_controller(&changes, conf, n->name, n->moved->cluster,
+	    n->cluster);
 	rc = changes.len > 0 ? save_first(out, changes.p, n, m, err) : 0;
 	buf_free(&changes);
 	return rc;
@@ -78,7 +80,7 @@ plan(struct verb_result *out, const struct verb_call *call,
 	    label.name, rule[0] != '\0' ? "\n" : "", rule,
 	    n.told.len > 0 ? "\n" : "", n.told.len > 0 ? n.told.p : "");
 	if (rc == 0)
-		rc = keep_backups(out, &n, m, err);
+		rc = keep_rules(out, &n, m, err);
 	newvm_free(&n);
 	return rc;
 }
