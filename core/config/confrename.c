@@ -89,16 +89,13 @@ names_controller(const struct conf_vm *rule)
 	return rule != NULL && rule->domain_controller == TRI_YES;
 }
 
-bool
-confrename_carries(const struct confrename *r, enum conf_section_id section)
+static bool
+protects_less(const struct confrename *r, enum conf_section_id section,
+    const void *was)
 {
 	struct confkey k;
 	const void *is = confkey_rule(&k, r->conf, section, r->cluster, r->to);
-	const void *was =
-	    confkey_rule(&k, r->conf, section, r->cluster, r->from);
 
-	if (was != NULL && confrename_is_named(k.name, r->from))
-		was = confinherit_parent(r->conf, section, was);
 	if (was == NULL || was == is || r->isolated)
 		return false;
 	if (section == CONF_BACKUP)
@@ -106,6 +103,29 @@ confrename_carries(const struct confrename *r, enum conf_section_id section)
 	if (section == CONF_REPLICA)
 		return replicates_less(r->conf, was, is);
 	return names_controller(was) && !names_controller(is);
+}
+
+bool
+confrename_carries(const struct confrename *r, enum conf_section_id section)
+{
+	struct confkey k;
+	const void *was =
+	    confkey_rule(&k, r->conf, section, r->cluster, r->from);
+
+	if (was != NULL && confrename_is_named(k.name, r->from))
+		was = confinherit_parent(r->conf, section, was);
+	return protects_less(r, section, was);
+}
+
+bool
+confrename_is_needed(const struct confrename *r)
+{
+	return protects_less(r, CONF_BACKUP,
+		   conf_find_backup(r->conf, r->cluster, r->from)) ||
+	    protects_less(r, CONF_REPLICA,
+		conf_find_replica(r->conf, r->cluster, r->from)) ||
+	    protects_less(r, CONF_VM,
+		conf_find_vm(r->conf, r->cluster, r->from));
 }
 
 /* `hiding` is the rule that the new name has so far, or NULL. A whole copy has

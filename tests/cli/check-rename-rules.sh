@@ -69,10 +69,14 @@ round='a configuration that cannot be written'
 mkdir "$tmp/fixed"
 cp "$tmp/c.conf" "$tmp/fixed"
 mount --bind -o ro "$tmp/fixed" "$tmp/fixed"
+deck 4 fixed/c rename db shop --dry-run
+says err 'shop would lose protection'
+umount "$tmp/fixed"
+sed -i -E 's/\{ match = "db";([^}]*)\}/&, { match = "shop";\1}/g' "$tmp/fixed/c.conf"
+mount --bind -o ro "$tmp/fixed" "$tmp/fixed"
 deck 0 fixed/c rename db shop --dry-run
 umount "$tmp/fixed"
 says err 'warning: Cannot save the settings'
-says err 'match = "shop"'
 
 round='a new disk inherits no exclusion'
 deck 0 c set db --remove-disk xvdb --lose-unwritten --yes

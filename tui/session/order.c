@@ -195,17 +195,25 @@ shared_argument(const struct order *o)
 }
 
 static void
+refuse_all(struct order *o, const struct err *err)
+{
+	refuse(o, err);
+	plan_cut(&o->plan, 0);
+	o->nplanned = 0;
+	for (size_t i = 0; i < o->n; i++) {
+		o->v[i].refused = err->kind;
+		o->v[i].planned = o->v[i].may_confirm_down = false;
+	}
+}
+
+static void
 refuse_sharing(struct order *o, const char *what)
 {
 	struct err err = { 0 };
 
 	err_set(&err, ERR_USAGE,
 	    "several VMs cannot share %s; run this for one VM at a time", what);
-	refuse(o, &err);
-	for (size_t i = 0; i < o->n; i++) {
-		o->v[i].refused = err.kind;
-		o->v[i].planned = o->v[i].may_confirm_down = false;
-	}
+	refuse_all(o, &err);
 }
 
 /* As many as can be done. */
@@ -235,8 +243,9 @@ plan_actions(struct order *o, const struct model *m,
 	}
 	o->may_confirm_down =
 	    o->n == 1 && o->refused == ERR_REFUSED && o->v->may_confirm_down;
-	if (o->action.kind == ACTION_RENAME && o->n == 1 && o->v->planned)
-		order_rename_rules(o, m);
+	if (o->action.kind == ACTION_RENAME && o->n == 1 && o->v->planned &&
+	    order_rename_rules(o, m, errs) != 0)
+		refuse_all(o, errs);
 	if (o->action.kind == ACTION_START) {
 		o->built.warning[0] = '\0';
 	}

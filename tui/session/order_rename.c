@@ -40,8 +40,8 @@ tell_stores(struct plan *p, const struct vm *vm, const char *name,
 		plan_behind(p, i, first - 1);
 }
 
-void
-order_rename_rules(struct order *o, const struct model *m)
+int
+order_rename_rules(struct order *o, const struct model *m, struct err *err)
 {
 	const struct vm *vm = model_vm(m, o->v->vm);
 	const struct confrename r = { model_conf(m), vm->cluster, vm->name,
@@ -52,7 +52,8 @@ order_rename_rules(struct order *o, const struct model *m)
 		    protect_is_name_elsewhere(o->action.arg, vm->cluster, m) };
 	struct verb_result *out = &o->built;
 	struct buf changes;
-	struct err err;
+	struct err why;
+	int rc = 0;
 
 	*out = (struct verb_result){ .preview = "Its rules get the new name:" };
 	plan_init(&out->plan);
@@ -63,12 +64,17 @@ order_rename_rules(struct order *o, const struct model *m)
 		    r.to_elsewhere);
 	confrename_put(&changes, &r);
 	if (changes.len > 0 &&
-	    settings_plan(out, changes.p, o->plan.steps->req.host, m, &err) !=
+	    settings_plan(out, changes.p, o->plan.steps->req.host, m, &why) !=
 		0)
 		snprintf(out->warning, sizeof out->warning,
 		    "The rules that name %s no longer apply to %s, as xendeck "
 		    "cannot change them: %s",
-		    r.from, r.to, err.msg);
+		    r.from, r.to, why.msg);
+	if (out->plan.n == 0 && confrename_is_needed(&r))
+		rc = err_set(err, ERR_REFUSED,
+		    "%s would lose protection, so first give that name the "
+		    "rules of %s. %s",
+		    r.to, r.from, out->warning);
 	out->incomplete = false;
 	out->explains = out->plan.n > 0;
 	if (out->plan.n > 0)
@@ -76,4 +82,5 @@ order_rename_rules(struct order *o, const struct model *m)
 	tell_stores(&o->plan, vm, r.to, m);
 	plan_free(&out->plan);
 	buf_free(&changes);
+	return rc;
 }

@@ -4,7 +4,7 @@
 #include "tui/session/order.h"
 
 /* Adds the change of the settings to a planned rename. If they cannot be saved,
- * the rename stays, and o->built has a warning. */
-void order_rename_rules(struct order *o, const struct model *m);
+ * o->built has a warning, or it refuses if the VM would lose protection. */
+int order_rename_rules(struct order *o, const struct model *m, struct err *err);
 
 #endif
