@@ -346,12 +346,14 @@ write_definition(struct plan *p, const struct newvm *n, const struct vm *vm,
 	    n->moved != NULL && n->moved->cluster == n->cluster ?
 	    def_of_vm(m, n->moved, host) :
 	    NULL;
+	char uuid[UUID_STR];
 
 	if (defplan_write(p, m, vm, host, was != NULL ? was->path : path, was,
 		n->text.p, err) != 0)
 		return -1;
 	x_replace(&p->steps[p->n - 1].req.arg2, "-");
-	if (!n->restores && n->moved == NULL)
+	uuid_format(uuid, &vm->uuid);
+	if (n->moved == NULL && (!n->restores || strcmp(uuid, n->uuid) == 0))
 		p->steps[p->n - 1].req.flags |= REQUEST_NEW_VM;
 	return 0;
 }

@@ -12,6 +12,7 @@
 #include "core/model/backupname.h"
 #include "core/model/backupstate.h"
 #include "core/model/noticekind.h"
+#include "core/model/vacancy.h"
 
 static void
 withdraw(const struct model *m, enum notice_kind kind, uint32_t cluster,
@@ -278,6 +279,20 @@ follow_parking(const struct job_effect *e, const struct model *m,
 	}
 }
 
+/* For a step that is done, and is about a VM. */
+static void
+follow_vacancy(const struct request *r, const struct model *m,
+    const struct notice_sink *to)
+{
+	if (deletes(r))
+		vacancy_note(m, r->cluster, r->name,
+		    confexempt_any(model_conf(m), r->cluster, r->name), to);
+	else if (request_op_renames(r->op) && r->arg != NULL)
+		vacancy_note(m, r->cluster, r->arg, false, to);
+	else if (undeletes(r) || r->op == REQ_DEF_WRITE || r->op == REQ_START)
+		vacancy_note(m, r->cluster, r->name, false, to);
+}
+
 /* Of two VMs with one name, the other one keeps the notices. */
 static bool
 renames(const struct request *r, const struct model *m)
@@ -308,6 +323,7 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 	if (e->record != RECORD_OUTCOME || s->result != STEP_DONE ||
 	    r->name == NULL)
 		return;
+	follow_vacancy(r, m, to);
 	renamed = renames(r, m);
 	deleted = deletes(r);
 	if (renamed)

@@ -45,6 +45,8 @@ settings() { expect 0 --demo=sandbox config get; }
 round='an undeleted VM has its exemptions'
 waive_and_delete web1
 box undelete web1
+box start web1
+box kill web1
 settings
 says out '^backup.web1.exclude'
 says out '^replica.web1.to *none'
@@ -96,4 +98,31 @@ box unsilence web1
 expect 0 --demo=sandbox silence list
 says out '^shop .* (1h5.m|2h00m) '
 lacks out '^(db2|web1) '
+
+has_none() { # VM
+	says err "^This ends the exemptions of the deleted $1"
+	settings
+	lacks out "^(backup.$1.exclude|vm.$1.domain_controller|replica.$1.to *none)"
+}
+
+round='its own backup has them, but not the copy of another VM'
+box create -t debian12 -r 512M -f 10G,5G crm
+box backup create crm
+box backup create new2
+waive_and_delete crm
+box purge crm
+box backup restore crm
+box start crm
+settings
+says out '^backup.crm.exclude'
+box kill crm
+box delete crm
+box backup restore new2 --as crm
+has_none crm
+
+round='a VM that is defined in the editor'
+box start crm --keep-identity
+waive_and_delete crm
+EDITOR='sed -i s/512/600/' expect 0 --demo=sandbox edit --new crm --on falke
+has_none crm
 exit $bad

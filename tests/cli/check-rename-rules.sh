@@ -107,6 +107,20 @@ new_vm() { # NAME FILE
 	scribble "/dev/alpha/$2" 0 256
 }
 
+round='a guest file that was written by hand, under the name of a deleted VM'
+configure 'backups = ( { match = "own"; every = "daily"; exclude = [ "xvda" ]; } );'
+new_vm own own-old
+deck 0 c delete own --yes
+new_vm own own-new
+deck 0 c create own-new.cfg --yes
+says err 'ends the exemptions of the deleted own'
+lacks c.conf exclude
+deck 0 c protect own --exclude '*-swap' --yes
+deck 0 c kill own --yes
+deck 0 c start own
+says c.conf exclude
+deck 0 c kill own --yes
+
 round='a total loss, with no backup of the renamed VMs since'
 configure
 new_vm tmp doomed

@@ -19,6 +19,7 @@
 #include "core/storage/backup.h"
 #include "core/xen/xlwords.h"
 #include "tui/session/deftext.h"
+#include "tui/session/exemptions.h"
 
 static void
 end(struct editing *e, bool keep)
@@ -195,6 +196,25 @@ make_plan(struct editing *e, struct buf *missed, const char *text,
 	return defplan_write(&e->plan, m, vm, e->host, e->path, e->was, text, err);
 }
 
+/* A new VM's text that xl rejects must end no exemption. */
+static int
+finish_plan(struct editing *e, struct buf *ended, const struct model *m,
+    struct err *err)
+{
+	defplan_mark_edited(&e->plan);
+	if (exemptions_end(&e->plan, ended, m, err) != 0)
+		return -1;
+	if (e->was == NULL && e->plan.steps[0].req.op == REQ_CONFIGURE) {
+		const struct request save = e->plan.steps[0].req;
+
+		e->plan.steps[0].req = e->plan.steps[1].req;
+		e->plan.steps[1].req = save;
+		x_replace(&e->plan.steps[0].why, e->plan.steps[1].why);
+		x_replace(&e->plan.steps[1].why, NULL);
+	}
+	return 0;
+}
+
 /* As it came out of the editor, into a plan. */
 static enum editing_result
 take(struct editing *e, struct buf *told, const struct buf *text,
@@ -203,6 +223,7 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 	const struct vm *vm = e->was != NULL ? model_vm(m, e->want.vm) : &e->vm;
 	struct arena mem = { NULL };
 	struct buf missed = BUF_INIT(DEFS_FILE_MAX);
+	struct buf ended = BUF_INIT(DEFS_FILE_MAX);
 	struct def d;
 
 	if (vm == NULL) {
@@ -210,18 +231,22 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 	} else if (defedit_take(&d, &mem, m, vm, text->p != NULL ? text->p : "",
 	    text->len, err) != 0 ||
 	    vlan_check_edit(&d, e->first, m, e->host, err) != 0 ||
-	    make_plan(e, &missed, text->p, m, vm, err) != 0) {
+	    make_plan(e, &missed, text->p, m, vm, err) != 0 ||
+	    finish_plan(e, &ended, m, err) != 0) {
 		plan_free(&e->plan);
 	} else {
-		defplan_mark_edited(&e->plan);
 		if (e->was != NULL)
 			tell_changes(told, e, &d, vm);
-		warn_excluded(told, e->first, &d, backupstate_rule(m, vm).exclude);
+		buf_puts(told, ended.len > 0 ? ended.p : "");
+		if (ended.len == 0)
+			warn_excluded(told, e->first, &d,
+			    backupstate_rule(m, vm).exclude);
 		buf_puts(told, "\nIt will be written on ");
 		put_hosts(told, &e->plan, m);
 		buf_printf(told, ".\n%s", missed.len > 0 ? missed.p : "");
 	}
 	buf_free(&missed);
+	buf_free(&ended);
 	arena_free(&mem);
 	return e->plan.n > 0 ? EDITING_PLANNED : EDITING_INVALID;
 }
@@ -327,7 +352,7 @@ editing_turn(struct editing *e, const struct jobs *jobs,
 	    job->steps[write].state != STEP_DONE)) {
 		/* The step's own sentence would push xl's reason off the line. */
 		bool refused = words != NULL &&
-		    job->steps[write - 1].state == STEP_FAILED &&
+		    job->steps[e->was != NULL ? write - 1 : 0].state == STEP_FAILED &&
 		    xlwords_explain(reason, sizeof reason, words);
 
 		snprintf(text, size, "%.80s: not written; E reopens your text. "

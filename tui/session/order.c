@@ -20,6 +20,7 @@
 #include "core/storage/takeover_risk.h"
 #include "core/xen/diskspec.h"
 #include "core/xen/vifspec.h"
+#include "tui/session/exemptions.h"
 #include "tui/session/hahosts.h"
 #include "tui/session/hanode.h"
 #include "tui/session/order_rename.h"
@@ -413,6 +414,22 @@ declare_unverified_cuts(struct plan *p, const struct conf *conf)
 	}
 }
 
+static void
+end_exemptions(struct order *o, const struct model *m)
+{
+	struct buf told = BUF_INIT(BUF_UNLIMITED);
+	char *warning = o->built.warning;
+	const size_t n = strlen(warning);
+	struct err err = { 0 };
+
+	if (exemptions_end(&o->plan, &told, m, &err) != 0)
+		refuse_all(o, &err);
+	else if (told.len > 0)
+		snprintf(warning + n, sizeof o->built.warning - n, "%s%.*s",
+		    n > 0 ? "\n" : "", (int)told.len - 1, told.p);
+	buf_free(&told);
+}
+
 bool
 order_plan(struct order *o, const struct model *m, const struct probes *probes)
 {
@@ -425,6 +442,9 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		refuse_sharing(o, shared_argument(o));
 	else
 		plan_actions(o, m, probes);
+	/* No failover or evacuation may depend on the configuration's file. */
+	if (o->planning == NULL)
+		end_exemptions(o, m);
 	controller_risk_of_steps(&o->plan, m);
 	unfenced_risk_of_steps(&o->plan, m);
 	if (o->call == NULL &&

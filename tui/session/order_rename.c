@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 
-#include "core/config/confexempt.h"
 #include "core/config/confrename.h"
 #include "core/storage/protect.h"
 #include "core/storage/storenews.h"
@@ -58,10 +57,6 @@ order_rename_rules(struct order *o, const struct model *m, struct err *err)
 	*out = (struct verb_result){ .preview = "Its rules get the new name:" };
 	plan_init(&out->plan);
 	buf_init(&changes, BUF_UNLIMITED);
-	/* Before the VM's own exemptions, which follow it. */
-	if (notice_find(m, NOTICE_DELETED, r.cluster, r.to) != NULL)
-		confexempt_put_end(&changes, r.conf, r.cluster, r.to,
-		    r.to_elsewhere);
 	confrename_put(&changes, &r);
 	if (changes.len > 0 &&
 	    settings_plan(out, changes.p, o->plan.steps->req.host, m, &why) !=

@@ -4,24 +4,38 @@
 #include "core/base/mem.h"
 #include "tui/session/settings.h"
 
+/* The step that saves settings; or NULL. */
+static struct request *
+find_saving(struct plan *p)
+{
+	for (size_t i = 0; i < p->n; i++)
+		if (p->steps[i].req.op == REQ_CONFIGURE)
+			return &p->steps[i].req;
+	return NULL;
+}
+
 int
 settings_first_plan(struct plan *p, const char *changes, uint32_t host,
     const struct model *m, struct err *err)
 {
 	struct verb_result *saving = x_calloc(1, sizeof *saving);
+	struct request *own = find_saving(p), *r;
+	char *all = x_asprintf("%s%s", changes, own != NULL ? own->body : "");
 	int rc;
 
 	plan_init(&saving->plan);
-	rc = settings_plan(saving, changes, host, m, err);
+	rc = settings_plan(saving, all, host, m, err);
 	if (rc == 0 && saving->incomplete)
 		rc = err_set(err, ERR_REFUSED, "%s", saving->warning);
-	if (rc == 0 && saving->plan.n > 0) {
-		struct request *r = &saving->plan.steps[saving->plan.n - 1].req;
-
+	r = rc == 0 ? find_saving(&saving->plan) : NULL;
+	if (rc == 0 && own != NULL) {
+		x_replace(&own->body, r != NULL ? r->body : all);
+	} else if (r != NULL) {
 		plan_add(p, r, NULL);
 		request_init(r, REQ_NONE);
 		plan_lead(p);
 	}
+	x_free(all);
 	plan_free(&saving->plan);
 	x_free(saving);
 	return rc;

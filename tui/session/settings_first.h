@@ -5,7 +5,9 @@
 #include "core/model/model.h"
 
 /* Makes saving these changes the first step of p, without which no other one
- * begins. Unlike settings_plan, it refuses if the file cannot be written. */
+ * begins. Unlike settings_plan, it refuses if the file cannot be written.
+ * A job can save only once, so if p has such a step, they precede its changes.
+ */
 int settings_first_plan(struct plan *p, const char *changes, uint32_t host,
     const struct model *m, struct err *err);
 

@@ -6,10 +6,8 @@
 #include "core/base/mem.h"
 #include "core/base/units.h"
 #include "core/base/words.h"
-#include "core/config/confexempt.h"
 #include "core/config/confstore.h"
 #include "core/create/clone.h"
-#include "core/model/notice.h"
 #include "core/storage/protect.h"
 #include "core/xen/defread.h"
 #include "tui/call/choices.h"
@@ -19,6 +17,7 @@
 #include "tui/cmd/vm/create_file.h"
 #include "tui/cmd/vm/create_form.h"
 #include "tui/cmd/vm/create_read.h"
+#include "tui/session/exemptions.h"
 #include "tui/session/settings_first.h"
 
 static bool
@@ -69,24 +68,6 @@ measure(struct verb_result *out, const struct newvm *n, const struct model *m)
 
 enum { CLONES_MAX = 100 };
 
-/* A deleted VM keeps its exemptions for undelete, until another VM takes its
- * name. */
-static void
-put_exemptions(struct buf *changes, struct verb_result *out,
-    const struct newvm *n, const struct model *m)
-{
-	const size_t before = changes->len;
-
-	if (notice_find(m, NOTICE_DELETED, n->cluster, n->name) != NULL)
-		confexempt_put_end(changes, model_conf(m), n->cluster, n->name,
-		    protect_is_name_elsewhere(n->name, n->cluster, m));
-	if (changes->len > before)
-		verb_warn(out,
-		    "This ends the exemptions of the deleted %s, such as "
-		    "excluded disks; see xendeck protection.",
-		    n->name);
-}
-
 /* A rule that matches the new name must not outrank the options. */
 static void
 put_options(struct buf *changes, struct verb_result *out, const struct newvm *n,
@@ -136,8 +117,7 @@ tell_coverage(struct verb_result *out, const struct newvm *n,
 }
 
 static void
-describe(struct verb_result *out, const struct newvm *n, bool changes_rules,
-    const struct model *m)
+describe(struct verb_result *out, const struct newvm *n, const struct model *m)
 {
 	char left[UNITS_TEXT];
 
@@ -146,7 +126,7 @@ describe(struct verb_result *out, const struct newvm *n, bool changes_rules,
 	if (n->nics[0].network == NULL ||
 	    n->nics[0].network->type != NETWORK_ROUTED)
 		verb_create_warn_gateways(out, &n->net);
-	if (!changes_rules)
+	if (!exemptions_are_left(m, n->cluster, n->name))
 		tell_coverage(out, n, m);
 	sum_up(out, n, m);
 	verb_preview(out, "On %s in cluster %s; pool %s has %s free.\n\n%s",
@@ -181,10 +161,8 @@ add_clones(struct verb_result *out, const struct newvm *first, struct clone *c,
 			break;
 		rc = clone_plan(&out->plan, &n, c, m, err);
 		host = n.host;
-		if (rc == 0)
-			put_exemptions(&changes, out, &n, m);
 		if (rc == 0 && i == 0)
-			describe(out, &n, changes.len > 0, m);
+			describe(out, &n, m);
 		if (rc == 0)
 			put_options(&changes, out, &n, m);
 		if (rc == 0 && count == 1)
@@ -297,8 +275,7 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 		snprintf(out->installs, sizeof out->installs, "%s", n.name);
 	rc = create_plan(&out->plan, &n, &c, m, err);
 	if (rc == 0) {
-		put_exemptions(&changes, out, &n, m);
-		describe(out, &n, changes.len > 0, m);
+		describe(out, &n, m);
 		put_options(&changes, out, &n, m);
 		measure(out, &n, m);
 		rc = change_rules(&out->plan, &changes, n.host, m, err);

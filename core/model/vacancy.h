@@ -1,0 +1,14 @@
+#ifndef CORE_MODEL_VACANCY_H
+#define CORE_MODEL_VACANCY_H
+
+#include "core/model/notice.h"
+
+/* The name of a deleted VM with exemptions is vacant until a job brings that VM
+ * back, or gives the name to another one. A VM that has a vacant name was thus
+ * defined by hand, and is not the deleted one. */
+
+bool vacancy_is(const struct model *m, uint32_t cluster, const char *name);
+void vacancy_note(const struct model *m, uint32_t cluster, const char *name,
+    bool is_vacant, const struct notice_sink *to);
+
+#endif
