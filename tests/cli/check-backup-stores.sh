@@ -88,7 +88,9 @@ in_order 'in vault is stored' 'db runs on alpha'
 deck 6 c alarms
 says out 'back up db in main'
 keep_state alpha last
-deck 0 c backup restore db --stop --yes
+deck 4 c backup restore db --stop --yes
+says err 'may be in an unreadable store main.*add --store vault'
+deck 0 c backup restore db --stop --store vault --yes
 says err 'lacks the data of xvdb'
 says out 'from backup .* in vault'
 same /dev/alpha/data "$tmp/was/last/data"
