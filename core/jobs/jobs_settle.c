@@ -336,7 +336,8 @@ look(struct jobs_at *a, const struct jobs_turn *t)
 /* xl clears a domain away soon after its guest has stopped, and only then are its
  * disks free for another host; one that nobody clears away is not waited for, and
  * what is known by the end of its time is told. A start that follows would be
- * refused and leave the VM off, so a busy host gets longer then. */
+ * refused and leave the VM off, and a plan would miss its goal, such as an empty
+ * host. So a busy host gets longer then. */
 static bool
 is_being_cleared(struct jobs_at *a, const struct jobs_turn *t)
 {
@@ -350,7 +351,7 @@ is_being_cleared(struct jobs_at *a, const struct jobs_turn *t)
 	if (a->r->stopped_at.ns == MONO_NEVER.ns)
 		a->r->stopped_at = t->now;
 	end = mono_add_ms(a->r->stopped_at,
-	    outage_start(a->n->job, a->i) != SIZE_MAX ?
+	    a->n->job->goal != NULL || outage_start(a->n->job, a->i) != SIZE_MAX ?
 	    BEFORE_START_MS + jobs_memory_ms(a) : CLEARED_MS);
 	mono_lower(t->deadline, end);
 	return !mono_reached(end, t->now);

@@ -59,9 +59,9 @@ test_plan_names_incoming_vm(void **state)
 	replan_free(&r);
 }
 
-/* Its only step kills web2, and is under way on return. */
+/* Its only step ends web2, and is under way on return. */
 static uint64_t
-begin_evacuation(struct jobrig *g)
+begin_evacuation_by(struct jobrig *g, enum request_op op)
 {
 	struct request r;
 	struct goal goal;
@@ -75,13 +75,19 @@ begin_evacuation(struct jobrig *g)
 	p.goal = goal_copy(&goal);
 	goal_free(&goal);
 	p.title = x_strdup("evacuate h1");
-	jobrig_request(&r, REQ_DESTROY, 1, 2, 5);
+	jobrig_request(&r, op, 1, 2, 5);
 	plan_add(&p, &r, NULL);
 	id = jobs_add(g->jobs, &p, "alice", g->w.now, g->wall_ms);
 	plan_free(&p);
 	jobrig_turn(g);
 	jobrig_news(g, RUN_STARTED, 0, NULL);
 	return id;
+}
+
+static uint64_t
+begin_evacuation(struct jobrig *g)
+{
+	return begin_evacuation_by(g, REQ_DESTROY);
 }
 
 static const struct job *
@@ -103,6 +109,26 @@ test_empty_host_is_done_for_good(void **state)
 	assert_string_equal(job->outcome, "evacuate h1: h1 is empty");
 	begin_migration(g);
 	assert_int_equal(job->state, JOB_DONE);
+}
+
+/* On a busy host, xl takes long to clear a stopped domain away. */
+static void
+test_stopped_domain_is_waited_for(void **state)
+{
+	struct jobrig *g = *state;
+	uint64_t id = begin_evacuation_by(g, REQ_SHUTDOWN);
+	struct obs_dom *d;
+
+	jobrig_news(g, RUN_ENDED, 0, NULL);
+	world_undom(&g->w, 1, 5);
+	d = world_dom(&g->w, 1, 5, 2, "web2");
+	d->flags = DOM_SHUTDOWN;
+	d->reason = REASON_POWEROFF;
+	jobrig_pass(g, 30000);
+	world_undom(&g->w, 1, 5);
+	jobrig_pass(g, 3000);
+	assert_string_equal(jobrig_job(g, id)->outcome,
+	    "evacuate h1: h1 is empty");
 }
 
 static void
@@ -175,6 +201,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(test_plan_names_incoming_vm),
 		TEST(test_empty_host_is_done_for_good),
+		TEST(test_stopped_domain_is_waited_for),
 		TEST(test_incoming_vm_fails_it),
 		TEST(test_start_without_domain_fails_it),
 		TEST(test_queued_start_is_stopped),
