@@ -2,12 +2,12 @@
 # Optional profile: the commands of getting-started.md are typed for two plain
 # Debian servers. A host loses power, and the guest fails back. Then the other host
 # loses power, and one boots alone. Last, the guest is mirrored. CASES chooses among
-# failback, lone and mirror.
+# failback, lone and mirror. With HOSTS=stock, the servers have Xen and all packages already.
 guests=web1 disk=/dev/vg0/web1-xvdb address=10.77.0.141 writer_disks=/dev/xvdb
 cleanup() {
 	kill "${bmcs[@]}"
 	tmux -L "$screen" kill-server
-	unset XENDECK_LAB_MEM XENDECK_LAB_SSH_WAIT
+	unset XENDECK_LAB_MEM XENDECK_LAB_DOM0 XENDECK_LAB_SSH_WAIT
 	stock_done
 	rm -rf "$tmp"
 }
@@ -59,6 +59,23 @@ admin_of_suite() {
 	for dir in /dev /proc ${tmp@Q} ${state@Q}; do mount --mkdir --rbind "\$dir" ${root@Q}"\$dir"; done
 	exec chroot ${root@Q} env -C ${tmp@Q} ${program#"$root"} "\$@"
 	END
+}
+
+plain_hosts() {
+	plain_ready
+	for h in alpha beta; do eventually 120 on $h 'vgcreate -qq vg0 /dev/vdb'; done
+}
+
+stock_hosts() {
+	export XENDECK_LAB_DOM0=1024
+	build=$(cd "$lab_dir/../.." && cd "${B:-build}" && pwd)
+	stock_ready
+	use_lab_ssh
+	on alpha vgremove -qq vgs # the guide's servers share no disk
+	for h in alpha beta; do
+		lasting_group $h vg0
+		stock_for_ha $h
+	done
 }
 
 case_failback() {
@@ -131,16 +148,13 @@ case_mirror() {
 export XENDECK_LAB_MEM=2048 XENDECK_LAB_SSH_WAIT=60
 tmp=$(mktemp -d)
 tiny_root
-plain_ready
+"${HOSTS:-plain}_hosts"
 conf=$tmp/xendeck/xendeck.conf screen=xendeck-lab-$BASHPID
 admin_of_suite
 ln -s "$build/xendeck" "$tmp/bin"
 in_lan env SHELL=/bin/sh XDG_CONFIG_HOME="$tmp" XDG_STATE_HOME="$tmp/state" \
     tmux -L "$screen" -f /dev/null new-session -d -c "$tmp" -x 200 cat >/dev/null 2>&1
-for h in alpha beta; do
-	eventually 120 on $h 'vgcreate -qq vg0 /dev/vdb'
-	bmc_start $h
-done
+for h in alpha beta; do bmc_start $h; done
 
 mapfile -t lines < <(commands)
 check "the guide has five commands" test ${#lines[@]} = 5

@@ -14,10 +14,8 @@ isolate() { for h in alpha beta; do in_lan bridge link set dev $h isolated "$1";
 
 prepare() { # HOST
 	lasting_group "$1" vgl
-	on "$1" 'lvcreate -qq -T -L 400M vgl/pool
-	    sed -i "s/^XENDOMAINS_SAVE=.*/XENDOMAINS_SAVE=/" /etc/default/xendomains
-	    echo "  gateway 10.77.0.254" >>/etc/network/interfaces.d/xenbr0; ip route add default via 10.77.0.254
-	    systemctl -q unmask corosync pacemaker; sync'
+	on "$1" lvcreate -qq -T -L 400M vgl/pool
+	stock_for_ha "$1"
 }
 
 case_power() {

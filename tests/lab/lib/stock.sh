@@ -54,3 +54,10 @@ lasting_group() { # HOST VG
 	WantedBy=multi-user.target
 	END
 }
+
+# Gives the host what ha enable needs: a gateway, and the units that the image masks.
+stock_for_ha() { # HOST
+	on "$1" 'sed -i "s/^XENDOMAINS_SAVE=.*/XENDOMAINS_SAVE=/" /etc/default/xendomains
+	    echo "  gateway 10.77.0.254" >>/etc/network/interfaces.d/xenbr0; ip route add default via 10.77.0.254
+	    systemctl -q unmask corosync pacemaker; sync'
+}
