@@ -43,6 +43,12 @@ says out '^usage: xendeck volume show'
 expect 0 --demo=pair volume list db1
 says out '^falke +local +replica.db1..db1 +8.0G +2.4G +2.4G +replica of db1$'
 says err 'clones'
+expect 0 --demo=pair pool show local
+says out '^adler +local +db1 +2.4G$'
+says out '^falke +local +replica of db1 +2.4G$'
+lacks out 'xdbase|replica\.'
+expect 0 --demo=pair pool show local --json
+says out 'replica\.db1\.\.db1'
 expect 0 --demo=pair store list
 says out '^main +[0-9.]+G +[0-9]+G +[0-9]+% +1.0G a day'
 expect 0 --demo=pair store show main

@@ -6,9 +6,9 @@ static const struct verb verb_pool_show = {
 	.name = "pool show",
 	.title = "Show a pool and its volumes",
 	.operands = { { "POOL", .type = IS_POOL } },
-	.help = "show a pool and its volumes",
+	.help = "show a pool, and what each VM takes in it",
 	.examples = "pool show vgs",
-	.list = verb_volume_table,
+	.list = verb_pool_table,
 	.wants = WANT_POOLS,
 };
 

@@ -169,6 +169,25 @@ verb_volume_table(struct listing *out, const struct verb_call *call,
 	    verb_begins_with(call->verb, IS_POOL) ? "pool" : "volume", call);
 }
 
+void
+verb_pool_table(struct listing *out, const struct verb_call *call,
+    const struct model *m)
+{
+	static const char *const in_text[] = { "host", "pool", "owner", "used",
+		"size", "free", "use", "health", "type", "forecast", NULL };
+
+	verb_volume_table(out, call, m);
+	if (call->format != FORMAT_TEXT || call->on_screen || out->n == 0)
+		return;
+	out->n = 0;
+	out->in_text = in_text;
+	for (size_t i = 0; i < inventory_of(m)->npools; i++)
+		if (pool_is_first(m, &inventory_of(m)->pools[i]))
+			volume_rows_add_sums(out, &inventory_of(m)->pools[i],
+			    m);
+	row_filter_named(out, "pool", call);
+}
+
 const struct verb verb_volume_list = {
 	.name = "volume list",
 	.also = ALSO("pool list", "disk list"),

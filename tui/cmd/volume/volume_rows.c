@@ -303,3 +303,44 @@ volume_rows_add(struct listing *out, const struct pool *p,
 	buf_free(&largest);
 	owners_free(&o);
 }
+
+/* --- Their sums --- */
+
+static void
+put_sum(struct listing *out, const struct pool *p, const char *owner,
+    const char *used, const struct model *m)
+{
+	listing_row(out);
+	listing_text(out, model_host(m, p->host)->name);
+	listing_text(out, p->name);
+	while (out->rows[out->n - 1].n < USED_COLUMN)
+		listing_text(out, "");
+	listing_text(out, used);
+	listing_text(out, "");
+	listing_text(out, owner);
+}
+
+void
+volume_rows_add_sums(struct listing *out, const struct pool *p,
+    const struct model *m)
+{
+	char used[2 * UNITS_TEXT], owner[OWNERS_TEXT];
+	struct owners o;
+
+	owners_of(&o, m, p);
+	put_pool(out, p, "", false, m);
+	if (o.may_count_twice)
+		out->legend = "USED of a VM omits shared snapshots, and counts "
+			      "clones in full";
+	for (const struct owned *x = o.v; x < o.v + o.n; x++)
+		if (x->is_first)
+			put_sum(out, p,
+			    x->kind <= OWNED_MIRROR && x->vm != NULL ?
+				x->vm :
+				owners_describe(owner, x),
+			    total_text(used, x), m);
+	if (o.snapshots_kb > 0)
+		put_sum(out, p, "all snapshots, about",
+		    units_memory(used, o.snapshots_kb), m);
+	owners_free(&o);
+}

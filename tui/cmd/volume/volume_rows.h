@@ -11,5 +11,8 @@ extern const char *const volume_rows_columns[];
 /* Adds the pool's row, and those of its volumes by their owners. */
 void volume_rows_add(struct listing *out, const struct pool *p,
     const struct verb_call *call, const struct model *m);
+/* Adds the pool's row, and one for each owner with its sum. Only for text. */
+void volume_rows_add_sums(struct listing *out, const struct pool *p,
+    const struct model *m);
 
 #endif
