@@ -186,6 +186,7 @@ read_job(struct journal_db *d, struct ledger_job *l, sqlite3_stmt *st,
 	" AND (?3 IS NULL OR EXISTS (SELECT 1 FROM step" \
 	"  WHERE step.job = job.key AND (vm = ?3 OR host = ?3" \
 	"  OR host_to = ?3 OR vm GLOB ?3 OR host GLOB ?3" \
+	"  OR op IN ('silence', 'unsilence') AND arg GLOB ?3" \
 	"  OR op = 'configure' AND body GLOB '*[./]' || ?3 || '[.' || char(10) || ']*'" \
 	"  OR " TASK_IS_FOR("GLOB ?3") "))" \
 	"  OR EXISTS (SELECT 1 FROM former f JOIN step ON step.job = job.key" \

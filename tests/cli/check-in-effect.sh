@@ -98,6 +98,8 @@ box unsilence web1
 expect 0 --demo=sandbox silence list
 says out '^shop .* (1h5.m|2h00m) '
 lacks out '^(db2|web1) '
+expect 0 --demo=sandbox history web1
+in_order ' silence .* for 2 h' ' unsilence web1'
 
 has_none() { # VM
 	says err "^This ends the exemptions of the deleted $1"

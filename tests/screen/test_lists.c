@@ -350,6 +350,39 @@ routine_jobs_are_folded(void **state)
 	s.app.others = NULL;
 }
 
+/* Neither job has that VM as the name in its request. */
+static void
+a_silence_and_a_test_name_their_vms(void **state)
+{
+	struct job_step steps[] = {
+		{ .plan.req = { .op = REQ_SILENCE, .arg = (char[]){ "crm" } } },
+		{ .plan.req = { .op = REQ_TASK,
+		      .name = (char[]){ "backup-test-1" },
+		      .body =
+			  (char[]){
+			      "test_vm=backup-test-1\nsubject=erp\n" } } },
+	};
+	struct job jobs[2], *v[2];
+	struct otherjobs others = { .v = v, .n = 2 };
+	char title[] = "a job";
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++) {
+		steps[i].state = STEP_DONE;
+		jobs[i] = (struct job){ OTHERJOBS_ID + i, title, title,
+			.state = JOB_DONE, .made_ms = s.wall_ms,
+			.ended_ms = s.wall_ms, .steps = &steps[i],
+			.nsteps = 1 };
+		v[i] = &jobs[i];
+	}
+	s.app.others = &others;
+	scene_press(&s, "4");
+	SHOWS(" crm ");
+	SHOWS(" erp ");
+	SHOWS_NOT("backup-test-1");
+	s.app.others = NULL;
+}
+
 int
 main(void)
 {
@@ -365,6 +398,7 @@ main(void)
 		SCENE_TEST(search_scrolls_a_text, &s),
 		SCENE_TEST(log_and_jobs_reach_into_the_past, &s),
 		SCENE_TEST(routine_jobs_are_folded, &s),
+		SCENE_TEST(a_silence_and_a_test_name_their_vms, &s),
 	};
 	int failed = cmocka_run_group_tests(tests, NULL, NULL);
 

@@ -55,10 +55,16 @@ add_vm(struct activity *a, struct activity_entry *e, const char *name,
 
 /* --- Jobs --- */
 
-/* A task step has a VM in its request only if that must stay stopped. */
+/* A task step has a VM in its request only if that must stay stopped. A restore
+ * test has its own domain there, and stands for the VM whose backup it boots.
+ */
 static const char *
 vm_of(char name[TASK_VALUE], const struct request *r)
 {
+	if (r->op == REQ_SILENCE || r->op == REQ_UNSILENCE)
+		return r->arg != NULL ? r->arg : "";
+	if (r->op == REQ_TASK && r->body != NULL && STEP_HAS(r->body, test.vm))
+		return STEP_NAME(name, r->body, subject);
 	if (r->name != NULL || r->op != REQ_TASK)
 		return r->name != NULL ? r->name : "";
 	if (STEP_NAME(name, r->body, about)[0] != '\0')
@@ -141,6 +147,16 @@ is_echo(const struct activity_entry *e, const struct activity_entry *of)
 	    strstr(e->event->text, job->outcome) != NULL;
 }
 
+/* Folds the event into its job. An outcome gets the VM of that job. */
+static void
+fold_echo(struct activity *a, struct activity_entry *e,
+    const struct activity_entry *of)
+{
+	e->leader = of->leader;
+	if (e->nvms == 0 && of->nvms == 1)
+		add_vm(a, e, of->vms[0], 1);
+}
+
 static void
 add_events(struct activity *a, const struct frame *f)
 {
@@ -157,7 +173,7 @@ add_events(struct activity *a, const struct frame *f)
 			add_vm(a, e, vm->name, 1);
 		for (size_t k = njobs; k-- > 0 && e->leader == e;)
 			if (is_echo(e, a->v[k]))
-				e->leader = a->v[k]->leader;
+				fold_echo(a, e, a->v[k]);
 	}
 	for (size_t i = 0; f->earlier != NULL && i < f->earlier->nalarms; i++) {
 		event = &f->earlier->alarms[i];
