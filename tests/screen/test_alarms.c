@@ -183,7 +183,7 @@ all_at_once(void **state)
 	KEYS('a', 'A');
 	assert_true(scene_shows(&s, "nothing to acknowledge."));
 	KEYS('s');
-	assert_true(scene_shows(&s, "nothing to silence"));
+	assert_true(scene_shows(&s, ":silence VM"));
 	crash(ALPHA, "web1");
 	crash(ALPHA, "web2");
 	KEYS('A', 'y');

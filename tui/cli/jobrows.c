@@ -158,6 +158,18 @@ put_cut(struct buf *out, const char *text, int columns)
 	return used;
 }
 
+/* Appends the line, with dots in place of what does not fit. */
+static void
+put_fitted(struct buf *out, const char *line, int columns)
+{
+	static const char dots[] = "...";
+	const int left = columns - (int)strlen(dots);
+	const bool is_cut = left > 0 && utf8_columns(line) > columns;
+
+	put_cut(out, line, is_cut ? left : columns);
+	buf_printf(out, "%s\n", is_cut ? dots : "");
+}
+
 static void
 put_bar(struct buf *out, int pm, int columns, bool is_utf8)
 {
@@ -213,8 +225,7 @@ put_row(struct buf *out, const struct sheet *p, const struct jobrow *row)
 	} else {
 		buf_puts(&line, "  waiting");
 	}
-	put_cut(out, line.p, p->room.columns);
-	buf_puts(out, "\n");
+	put_fitted(out, line.p, p->room.columns);
 	buf_free(&line);
 }
 

@@ -222,7 +222,9 @@ cmd_alarm_silence(struct app *a)
 	if (in_the_past(a))
 		return;
 	if (x == NULL || x->state == ALARM_ENDED) {
-		app_say(a, STYLE_STATUS, "There is nothing to silence.");
+		app_say(a, STYLE_STATUS,
+		    "No active alarm is selected. Before planned work, type "
+		    ":silence VM");
 		return;
 	}
 	a->ui.menu = MENU_SILENCE;

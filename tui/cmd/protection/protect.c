@@ -904,8 +904,8 @@ plan_targets(struct protect *p, const struct targets *t)
 	if (rc == 0 && p->out->preview[0] == '\0' &&
 	    p->out->warning[0] == '\0') {
 		err_set(p->err, ERR_USAGE,
-		    "nothing to change; try --backup daily or --replica auto, "
-		    "or end them with xendeck unprotect");
+		    "nothing to change; to see what is in effect, run: xendeck "
+		    "protection");
 		rc = err_because(p->err, BECAUSE_MADE_BEFORE);
 	}
 	if (rc == 0) {

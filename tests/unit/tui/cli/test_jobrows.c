@@ -65,6 +65,20 @@ the_active_vm_comes_first(void **state)
 }
 
 static void
+a_cut_line_ends_with_dots(void **state)
+{
+	struct job *job = migrations(VMS);
+	int lines;
+	char *text =
+	    text_of(job, (struct jobrows_room){ 60, 2, false }, &lines);
+
+	(void)state;
+	assert_non_null(strstr(text, "left    migrate vm19...\n"));
+	x_free(text);
+	job_free(job);
+}
+
+static void
 check_room(const struct job *job, struct jobrows_room room)
 {
 	int lines, seen = 0;
@@ -101,6 +115,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_active_vm_comes_first),
+		cmocka_unit_test(a_cut_line_ends_with_dots),
 		cmocka_unit_test(no_line_wraps_or_scrolls),
 	};
 
