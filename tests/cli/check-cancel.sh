@@ -58,7 +58,8 @@ lacks out 'failed|under way'
 round='a later job, whose xendeck is killed'
 start backup create db
 await_sender
-deck 0 c job cancel "$key" --yes
+deck 0 c job cancel "$key" --yes --format json
+says out "^\{ \"job\": \"$key\".*\"state\": \"cancelled\""
 set_goal 'down alpha'
 deck 4 c job cancel db --yes
 ask 4 yes -c "$tmp/c.conf" job cancel db --yes

@@ -12,6 +12,7 @@
 #include "tui/console/app_cmd.h"
 #include "tui/session/cancelling.h"
 #include "tui/session/work.h"
+#include "tui/term/jsonout.h"
 #include "tui/term/signals.h"
 #include "tui/term/text.h"
 
@@ -136,17 +137,31 @@ confirm(const struct job *job, const struct verb_call *call)
 
 /* --- Its end --- */
 
-static int
-report_end(const struct job *job)
+static void
+print_json(const struct job *job)
 {
+	printf("{ \"job\": ");
+	jsonout_string(job->key);
+	jsonout_member("title", job->title);
+	jsonout_member("state", job_state_name(job->state));
+	jsonout_member("outcome", job->outcome);
+	printf(" }\n");
+}
+
+static int
+report_end(const struct job *job, const struct verb_call *call)
+{
+	const bool as_json = verb_call_flag(call, "--json");
 	char outcome[600];
 	const char *text = job->outcome != NULL ? job->outcome : job->title;
 
 	utf8_clean(outcome, sizeof outcome, text, strlen(text));
-	if (job->state == JOB_CANCELLED) {
+	if (as_json)
+		print_json(job);
+	else if (job->state == JOB_CANCELLED)
 		printf("%s\n", outcome);
+	if (job->state == JOB_CANCELLED)
 		return 0;
-	}
 	if (cancel_is_elsewhere(job))
 		fprintf(stderr,
 		    "xendeck: result unknown: the job began on guard's former "
@@ -193,7 +208,7 @@ turn_for(struct following *f, int64_t ms)
 
 /* The request needs no process, so leaving is harmless. */
 static int
-follow(struct following *f, const char *key)
+follow(struct following *f, const char *key, const struct verb_call *call)
 {
 	struct otherjobs now = { .v = NULL };
 	struct err err = { 0 };
@@ -205,7 +220,7 @@ follow(struct following *f, const char *key)
 			&err) != 0) {
 			rc = verb_fail(&err);
 		} else if (now.n > 0 && job_over(now.v[0])) {
-			rc = report_end(now.v[0]);
+			rc = report_end(now.v[0], call);
 		} else if (now.n == 0 || signals_took_end(&f->signals) != 0) {
 			rc = ERR_UNKNOWN;
 		} else {
@@ -225,7 +240,7 @@ follow(struct following *f, const char *key)
 
 /* Opening the journal takes the job over if no process has it. */
 static int
-cancel(const struct job *job, struct session *s)
+cancel(const struct job *job, const struct verb_call *call, struct session *s)
 {
 	struct following f = { s,
 		.quiet_until = mono_add_ms(loop_now(), QUIET_MS) };
@@ -241,7 +256,7 @@ cancel(const struct job *job, struct session *s)
 	    work_await_noted(f.work, &err) != 0) {
 		rc = verb_fail(&err);
 	} else {
-		rc = follow(&f, job->key);
+		rc = follow(&f, job->key, call);
 		work_tidy(f.work);
 	}
 	work_close(f.work);
@@ -259,7 +274,7 @@ ask_and_cancel(const struct job *job, const struct verb_call *call,
 	int rc;
 
 	if (!cancel_is_possible(job)) {
-		rc = report_end(job);
+		rc = report_end(job, call);
 		return verb_call_flag(call, "--if-needed") ? 0 : rc;
 	}
 	session_turn(s, loop_now()); /* sets the model's clock */
@@ -270,7 +285,7 @@ ask_and_cancel(const struct job *job, const struct verb_call *call,
 	if (verb_call_flag(call, "--dry-run"))
 		return 0;
 	rc = confirm(job, call);
-	return rc != 0 ? rc : cancel(job, s);
+	return rc != 0 ? rc : cancel(job, call, s);
 }
 
 static int
@@ -303,7 +318,7 @@ const struct verb verb_job_cancel = {
 	.title = "Cancel a running job",
 	.operands = { { "KEY|VM|HOST",
 	    .type = IS_VM | IS_HOST | IS_OPTIONAL } },
-	.options = OPTIONS(OPTION_YES, OPTION_DRY_RUN),
+	.options = OPTIONS(OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
 	.help = "cancel a running job, also guard's or a colleague's",
 	.details = "Without an operand, it lists the running jobs. Guard "
 		   "postpones a cancelled routine job. A failover always needs "
