@@ -174,13 +174,13 @@ judge_vm_cpu(struct alarms *a, const struct host *h, const struct vm *vm)
 
 /* A snapshot or a path failover holds a disk up for some seconds. The limit is
  * that of a SCSI command in Linux. */
-static bool
-has_long_stall(const struct load_vm *v)
-{
-	enum { STALL_MS = 30000 };
+enum { STALL_MS = 30000 };
 
-	for (size_t i = 0; i < v->ndisks; i++)
-		if (v->disks[i].stalled_ms >= STALL_MS)
+static bool
+has_stall(const struct load_vm *v, int64_t ms)
+{
+	for (size_t i = 0; v != NULL && i < v->ndisks; i++)
+		if (v->disks[i].stalled_ms >= ms)
 			return true;
 	return false;
 }
@@ -192,7 +192,7 @@ judge_stalls(struct alarms *a, const struct model *m, const struct host *h)
 	const struct load_host *l = load_of_host(m, h->id);
 
 	for (size_t i = 0; l != NULL && i < l->nvms; i++) {
-		const struct vm *vm = has_long_stall(&l->vms[i]) ?
+		const struct vm *vm = has_stall(&l->vms[i], STALL_MS) ?
 		    model_vm(m, l->vms[i].vm) : NULL;
 		struct slow s;
 
@@ -204,17 +204,21 @@ judge_stalls(struct alarms *a, const struct model *m, const struct host *h)
 	}
 }
 
-/* A stall ends only when its host reports that. */
+/* A stall ends only when its host reports that. After a reconnection, the host
+ * counts it from 0 again. */
 static void
 keep_unknown_stalls(struct alarms *a, const struct model *m)
 {
 	for (size_t i = alarms_position(a, ALARM_VM_STALLED, 0); i < a->nlive &&
 	     a->live[i]->kind == ALARM_VM_STALLED; i++) {
 		const struct vm *vm = model_vm(m, a->live[i]->vm);
-		enum slow_unknown why = vm != NULL ? slow_of(m, vm).unknown :
-		    SLOW_NOT_RUNNING;
+		enum slow_unknown why;
 
-		if (why == SLOW_HOST_SILENT || why == SLOW_MEASURING)
+		if (vm == NULL || a->live[i]->seen || is_ignored(vm))
+			continue;
+		why = slow_of(m, vm).unknown;
+		if (why == SLOW_HOST_SILENT || why == SLOW_MEASURING ||
+		    has_stall(load_of_vm(m, vm), 1))
 			alarms_note(a, &(struct finding){ ALARM_VM_STALLED,
 			    model_host(m, vm->host), vm, .truth = TRUTH_UNKNOWN });
 	}

@@ -222,6 +222,18 @@ count_stalls(void)
 	return alarms_count_kind(s.alarms, ALARM_VM_STALLED).loud[NOTE_ALARM];
 }
 
+static bool
+stall_is_on(void)
+{
+	const struct alarm *v[64];
+	size_t n = alarms_list(s.alarms, v, 64);
+
+	for (size_t i = 0; i < n; i++)
+		if (v[i]->kind == ALARM_VM_STALLED)
+			return v[i]->on;
+	return false;
+}
+
 static void
 only_a_disk_that_does_not_answer_raises_an_alarm(void **state)
 {
@@ -240,6 +252,11 @@ only_a_disk_that_does_not_answer_raises_an_alarm(void **state)
 	scene_pass(&s, 120, ALL & ~(1U << ALPHA));
 	assert_int_equal(count_stalls(), 1);
 	scene_link(&s, ALPHA, LINK_LIVE, NULL, NULL);
+	stalled_ms = 0; /* a new agent counts from its own start */
+	for (int i = 0; i < 8; i++) {
+		pass(SPAN_S, -1);
+		assert_true(stall_is_on());
+	}
 	pass(120, 400);
 	assert_int_equal(count_stalls(), 0);
 }
