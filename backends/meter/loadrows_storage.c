@@ -17,7 +17,7 @@ struct usage {
 
 	const char *location; /* NULL: no VM and no job uses the group */
 	bool has_unseen_users;
-	int64_t seen_read_sectors;
+	int64_t seen[DEVICE_COUNTERS]; /* the sum of its users */
 };
 
 struct filling {
@@ -44,6 +44,14 @@ static const char *
 dm_name(const struct filling *x, const struct stack_node *n)
 {
 	return devfacts_value(x->r->layout, DEVFACT_DM_NAME, n->name);
+}
+
+static void
+add_up(int64_t sum[DEVICE_COUNTERS], const struct counted_device *d)
+{
+	for (size_t i = 0; i < DEVICE_COUNTERS; i++)
+		if (sum[i] < INT64_MAX / 4)
+			sum[i] += d->grown[i];
 }
 
 /* --- Users ---------------------------------------------------------------- */
@@ -77,10 +85,8 @@ add_user(struct filling *x, const struct stack_node *n, enum obs_user user,
     int32_t domid, const char *name)
 {
 	const struct counted_device *d = n->counted;
-	int64_t *seen = &usage_of(x, n->group)->seen_read_sectors;
 
-	if (*seen < INT64_MAX / 2)
-		*seen += d->grown[DEVICE_READ_SECTORS];
+	add_up(usage_of(x, n->group)->seen, d);
 	add_row(x, n,
 	    (struct obs_load_disk){ .user = user,
 		.domid = domid,
@@ -146,11 +152,16 @@ origin_domid(const struct filling *x, const struct stack_node *snapshot)
 {
 	const char *name = strstr(snapshot->volume, "..") + 2;
 
-	for (const struct stack_node *n = x->s.v; n < x->s.v + x->s.n; n++)
-		if (usage_of(x, n)->domid > 0 && n->group == snapshot->group &&
-		    stack_volume(n) != NULL &&
-		    str_same(stack_volume(n)->volume, name))
+	if (str_begins(snapshot->volume, MARKS_REPLICA "."))
+		return OBS_UNKNOWN; /* its disk is on another host */
+	for (const struct stack_node *n = x->s.v; n < x->s.v + x->s.n; n++) {
+		const struct stack_node *volume = stack_volume(n);
+
+		if (usage_of(x, n)->domid > 0 && volume != NULL &&
+		    str_same(volume->location, snapshot->location) &&
+		    str_same(volume->volume, name))
 			return usage_of(x, n)->domid;
+	}
 	return OBS_UNKNOWN;
 }
 
@@ -193,34 +204,58 @@ shared_id(const struct filling *x, const struct stack_node *n)
 								      NULL;
 }
 
-static void
-add_up(int64_t sum[DEVICE_COUNTERS], const struct counted_device *d)
+/* The most that these requests can make the layers below them read: each may
+ * cost a whole record of ZFS, or the rest of a stripe. */
+static double
+caused_sectors(const int64_t sum[DEVICE_COUNTERS])
 {
-	for (size_t i = 0; i < DEVICE_COUNTERS; i++)
-		if (sum[i] < INT64_MAX / 4)
-			sum[i] += d->grown[i];
+	enum { RECORD_SECTORS = 256 };
+
+	return (double)sum[DEVICE_READ_SECTORS] +
+	    (double)sum[DEVICE_REQS] * RECORD_SECTORS;
 }
 
-/* A backup of a file, `zfs send` and a scrub have no device. So dom0 gets the
- * reads that no device accounts for. Writes are no measure: journals and copies
- * multiply them. */
+/* The same for the group's software RAID; -1 if it has none. */
+static double
+caused_by_raid(const struct filling *x, const struct stack_node *group)
+{
+	int64_t sum[DEVICE_COUNTERS] = { 0 };
+	bool has_raid = false;
+
+	for (const struct stack_node *n = x->s.v; n < x->s.v + x->s.n; n++)
+		if (n->group == group && n->counted != NULL &&
+		    str_begins(n->name, "md")) {
+			add_up(sum, n->counted);
+			has_raid = true;
+		}
+	return has_raid ? caused_sectors(sum) : -1;
+}
+
+/* A backup of a file, `zfs send`, a scrub and a check of a RAID have no device.
+ * So dom0 gets the reads that no device can have caused. Writes are no measure:
+ * journals and copies multiply them. */
 static void
 add_unseen(struct filling *x, const struct stack_node *group,
     const int64_t sum[DEVICE_COUNTERS])
 {
 	const struct usage *u = usage_of(x, group);
-	int64_t all = sum[DEVICE_READ_SECTORS],
-		rest = all - u->seen_read_sectors;
-	double reads;
+	const double all = (double)sum[DEVICE_READ_SECTORS],
+		     by_raid = caused_by_raid(x, group);
+	double caused = caused_sectors(u->seen), rest, reads;
 
-	if (!u->has_unseen_users || rest <= all / 2)
+	if (!u->has_unseen_users && by_raid < 0)
 		return;
-	reads = (double)sum[DEVICE_READS] * (double)rest / (double)all;
+	if (!u->has_unseen_users && by_raid > caused)
+		caused = by_raid;
+	rest = all - caused;
+	if (rest <= all / 2)
+		return;
+	reads = (double)sum[DEVICE_READS] * rest / all;
 	add_row(x, group,
 	    (struct obs_load_disk){ .user = OBS_USER_DOM0,
 		.domid = OBS_UNKNOWN,
 		.name = u->location,
-		.io = { .reqs = (int64_t)reads, .kb = rest / 2 } });
+		.io = { .reqs = (int64_t)reads, .kb = (int64_t)rest / 2 } });
 }
 
 /* One volume group can lie on disks that have nothing in common. */

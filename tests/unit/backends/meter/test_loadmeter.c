@@ -40,6 +40,8 @@ static const struct device {
 	{ "sda2", 8, 2, 1000 },
 	{ "sdb", 8, 16, 200 },
 	{ "sdb1", 8, 17, 200 },
+	{ "sdc", 8, 32, 100000 },
+	{ "md0", 9, 0, 100 },
 	{ "dm-1", 253, 1, 900 },
 	{ "dm-2", 253, 2, 900 },
 	{ "dm-4", 253, 4, 40 },
@@ -93,13 +95,12 @@ static const struct {
 	    "vm 1 xvda 200 sdb; pool sdb sdb 200 naa.601; " },
 	{ VBD("1", "8:10") BLOCK("sdb", "device/wwid:t10.ATA QEMU"), "",
 	    "vm 1 xvda 200 sdb; pool sdb sdb 200 -; " },
-	/* A file. dom0 gets the reads that are not the loop device's. */
+	/* A file. The pool reads more, as a file system does. */
 	{ VBD("1", "7:0") BLOCK("loop0", "loop/backing_file:/srv/xen/db1.img")
 		LV("dm-6", "vg-srv", "sdb"),
 	    MOUNT("/dev/sda2", "/", "ext4") MOUNT("/dev/mapper/vg-srv", "/srv",
 		"xfs") MOUNT("/dev/sda1", "/srv/x", "ext4"),
-	    "vm 1 xvda 70 /srv/xen; dom0 -1 /srv/xen 130 /srv/xen; "
-	    "pool /srv/xen sdb 200 -; " },
+	    "vm 1 xvda 70 /srv/xen; pool /srv/xen sdb 200 -; " },
 	{ VBD("1", "7:0") BLOCK("loop0", "loop/backing_file:/nas/db1.img"),
 	    MOUNT("/dev/sda2", "/", "ext4") MOUNT("nas:/xen", "/nas", "nfs4"),
 	    "vm 1 xvda 70 /nas; pool /nas nas:/xen 100 nas:/xen; " },
@@ -107,9 +108,25 @@ static const struct {
 	{ VBD("1", "e6:0") UDEV("230:0", "S:zvol/tank/vms/db1") PART("sdb", "1")
 		MEMBER("8:17", "tank") BLOCK("zd0", "zd0p1/partition:1")
 		    MEMBER("230:1", "tank") MEMBER("8:0", "other"),
+	    "", "vm 1 xvda 90 tank/vms; pool tank/vms sdb 200 -; " },
+	/* A scrub, and a check of a RAID, read more than the VM can cause. */
+	{ VBD("1", "e6:0") UDEV("230:0", "S:zvol/tank/vms/db1")
+		MEMBER("8:32", "tank"),
 	    "",
-	    "vm 1 xvda 90 tank/vms; dom0 -1 tank/vms 110 tank/vms; "
-	    "pool tank/vms sdb 200 -; " },
+	    "vm 1 xvda 90 tank/vms; dom0 -1 tank/vms 97030 tank/vms; "
+	    "pool tank/vms sdc 100000 -; " },
+	{ ON("md0", "sdc") LV("dm-4", "vg-db1", "md0") VBD("1", "fd:4"), "",
+	    "vm 1 xvda 40 vg; dom0 -1 vg 96700 vg; pool vg sdc 100000 -; " },
+	/* Without a RAID, a thin pool is copying chunks for its volumes. */
+	{ LV("dm-4", "vg-db1", "sdc") VBD("1", "fd:4"), "",
+	    "vm 1 xvda 40 vg; pool vg sdc 100000 -; " },
+	/* Other VMs have volumes of the same name. */
+	{ LV("dm-4", "a-root", "sda") VBD("1", "fd:4")
+		LV("dm-5", "b-xdtmp.01..root", "sda")
+		    LV("dm-6", "a-replica.web..root", "sda"),
+	    "",
+	    "vm 1 xvda 40 a; copy -1 xdtmp.01..root 50 a; "
+	    "round -1 replica.web..root 60 a; pool a sda 1000 -; " },
 	/* A disk that is still being attached, and a domain that has gone. */
 	{ VBD("1", "0:0") VBD("3", "fd:4"), "", "" },
 };
