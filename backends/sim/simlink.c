@@ -240,7 +240,7 @@ next_sample(const struct simlinks *l, const struct simlink *k, int64_t t)
 }
 
 /* The first sample reaches back a whole window, so that a demo has its verdicts
- * from the start. The second soon corrects those on a pool whose other hosts had
+ * from the start. The second soon completes those on a pool whose other hosts had
  * not reported yet. */
 static void
 measure(struct simlinks *l, uint32_t host)

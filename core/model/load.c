@@ -3,6 +3,7 @@
 
 #include "core/base/bisect.h"
 #include "core/base/str.h"
+#include "core/model/hostoff.h"
 #include "core/model/load_priv.h"
 #include "core/model/model_priv.h"
 
@@ -85,6 +86,15 @@ rank(struct ranking *r, struct load_user u)
 		r->v[at] = u;
 }
 
+static const struct load_pool *
+find_shared(const struct load_host *h, const char *id)
+{
+	for (size_t i = 0; i < h->npools; i++)
+		if (str_same(h->pools[i].id, id))
+			return &h->pools[i];
+	return NULL;
+}
+
 /* Returns the pool as that host sees it, or NULL. */
 static const struct load_pool *
 pool_on(const struct model *m, const struct load_pool *p, uint32_t host)
@@ -95,10 +105,31 @@ pool_on(const struct model *m, const struct load_pool *p, uint32_t host)
 		return p;
 	if (p->id == NULL || (h = load_of_host(m, host)) == NULL)
 		return NULL;
-	for (size_t i = 0; i < h->npools; i++)
-		if (str_same(h->pools[i].id, p->id))
-			return &h->pools[i];
-	return NULL;
+	return find_shared(h, p->id);
+}
+
+/* Local disks have IDs too, so it counts what a host had when it last sent. */
+static bool
+may_use_unseen(const struct model *m, const struct host *h,
+    const struct load_pool *p)
+{
+	const struct load_window *last = m->hosts[h->id].load;
+
+	if (load_of_host(m, h->id) != NULL || (h->seen && h->ncopies == 0) ||
+	    hostoff_is(m, h))
+		return false;
+	if (last != NULL)
+		return find_shared(&last->sum, p->id) != NULL;
+	return h->cluster == model_host(m, p->host)->cluster;
+}
+
+bool
+load_pool_lacks_hosts(const struct model *m, const struct load_pool *p)
+{
+	for (uint32_t host = 0; p->id != NULL && host < m->nhosts; host++)
+		if (may_use_unseen(m, model_host(m, host), p))
+			return true;
+	return false;
 }
 
 static struct load_user
@@ -175,6 +206,10 @@ load_link_users(struct load_user *out, size_t max, const struct load_host *h,
 	for (const struct load_vm *v = h->vms; v < h->vms + h->nvms; v++)
 		if (v->link == l)
 			all = obs_sum(all, v->net_bytes_s);
+	/* The VMs also talk to each other, or over other links. It is unknown
+	 * which of them. */
+	if (all > own + own / 4)
+		return 0;
 	/* The rest is dom0's: migrations, backups and storage. */
 	if (own > all) {
 		rank(&r,

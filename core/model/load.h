@@ -112,4 +112,8 @@ size_t load_cpu_users(struct load_user *out, size_t max, const struct model *m,
 size_t load_link_users(struct load_user *out, size_t max,
     const struct load_host *h, const struct load_link *l);
 
+/* Whether a host that sends no samples may use the pool too. Then the shares of
+ * its known users say nothing. */
+bool load_pool_lacks_hosts(const struct model *m, const struct load_pool *p);
+
 #endif

@@ -113,7 +113,10 @@ waits_for_disk(const struct trial *t)
 		return false;
 	if (d->pool != NULL)
 		snprintf(t->s->where, sizeof t->s->where, "%s", d->pool->name);
-	if (has_slow_pool(d) && load_pool_users(&top, 1, t->m, d->pool) == 1 &&
+	t->s->lacks_hosts =
+	    has_slow_pool(d) && load_pool_lacks_hosts(t->m, d->pool);
+	if (has_slow_pool(d) && !t->s->lacks_hosts &&
+	    load_pool_users(&top, 1, t->m, d->pool) == 1 &&
 	    top.share_pm >= HALF_PM)
 		blame(t, &top);
 	return find(t, SLOW_DISK, d->io.latency_us, d->vdev);
@@ -239,10 +242,20 @@ crowding_pm(const struct trial *t)
 	return full_pm;
 }
 
+/* Xen does not call a vCPU blocked while QEMU emulates a device for it. That
+ * is the wait that is left if nothing keeps the guest from idle CPUs. */
+static bool
+waits_for_qemu(const struct trial *t)
+{
+	return t->copy->type == VM_TYPE_HVM && t->v->pins == NULL &&
+	    t->v->cap <= 0 && t->host->cpu_pm < HALF_PM &&
+	    model_host(t->m, t->host->host)->facts.npools <= 1;
+}
+
 static bool
 waits_for_cpu(const struct trial *t)
 {
-	if (!waits(t))
+	if (!waits(t) || waits_for_qemu(t))
 		return false;
 	crowding_pm(t);
 	return find(t, SLOW_CPU, t->v->wait_pm, t->v->pins);

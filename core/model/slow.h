@@ -54,6 +54,7 @@ struct slow {
 	/* The largest user of what it waits for. That can be the VM itself. */
 	bool has_culprit;
 	struct load_user culprit;
+	bool lacks_hosts; /* it has none, for load_pool_lacks_hosts() */
 };
 
 /* A lookup, and cheap enough for every row of a table. */

@@ -72,14 +72,15 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .note = "Find what keeps dom0 on %H busy, or give it more vCPUs or "
 		    "weight" },
 	[REMEDY_RELIEVE_POOL] = { REMEDY_IS_MANUAL,
-	    .words = "disk move %Q POOL",
+	    .words = "move %Q --pool POOL",
 	    .note = "Find what reads or writes in %V, or move it to a pool on "
 		    "other disks" },
 	[REMEDY_CHECK_POOL] = { REMEDY_IS_MANUAL, .words = "health",
 	    .note = "Check the storage below %V, and its other clients" },
-	[REMEDY_AWAIT_JOB] = { REMEDY_IS_MANUAL, .words = "jobs",
-	    .note = "Wait for that job, or cancel it" },
-	[REMEDY_FIND_IN_DOM0] = { REMEDY_IS_MANUAL, .words = "jobs",
+	[REMEDY_AWAIT_JOB] = { REMEDY_IS_MANUAL, .words = "history --routine",
+	    .form = "jobs", .note = "Wait for that job, or cancel it" },
+	[REMEDY_FIND_IN_DOM0] = { REMEDY_IS_MANUAL,
+	    .words = "history --routine", .form = "jobs",
 	    .note =
 		"Look for a job, or for another busy process in dom0 on %H" },
 	[REMEDY_UNPIN] = { REMEDY_IS_COMMAND, .words = "vcpu-pin %Q all" },

@@ -91,7 +91,8 @@ slowfacts_users(struct slowfacts_users *out, const struct slow *s,
 	*out = (struct slowfacts_users){ .n = 0 };
 	if (h == NULL)
 		return;
-	if (s->kind == SLOW_DISK && (p = pool_of(l, s->what)) != NULL) {
+	if (s->kind == SLOW_DISK && (p = pool_of(l, s->what)) != NULL &&
+	    !load_pool_lacks_hosts(m, p)) {
 		out->n = slowfacts_pool_users(out->v, SLOWFACTS_USERS, m, p);
 		snprintf(out->of, sizeof out->of, "the %s in pool %s",
 		    out->v->measure == LOAD_BYTES ? "data" : "requests",

@@ -20,11 +20,10 @@ is_outdated(const struct slow *s, const struct model *m)
 {
 	struct slowfacts_users users;
 
-	if (s->kind != SLOW_DISK || !s->has_culprit)
+	if (!s->lacks_hosts)
 		return false;
 	slowfacts_users(&users, s, m);
-	return users.n > 0 &&
-	    (users.v->kind != s->culprit.kind || users.v->vm != s->culprit.vm);
+	return users.n > 0;
 }
 
 static bool
@@ -35,8 +34,10 @@ is_judged(const struct model *m, const struct vm *vm)
 
 	if (s.kind == SLOW_UNKNOWN && s.unknown != SLOW_UNSEEN_DISK)
 		return s.unknown != SLOW_MEASURING;
-	if (slow_has_cause(&s))
-		return !is_outdated(&s, m);
+	if (is_outdated(&s, m))
+		return false;
+	if (slow_has_cause(&s) && !s.lacks_hosts)
+		return true;
 	h = load_of_host(m, s.host);
 	return h == NULL || h->span_ms >= ENOUGH_MS;
 }

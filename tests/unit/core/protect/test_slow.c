@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/protect/slowfacts.h"
 #include "core/protect/slowtext.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -47,18 +48,18 @@ static const struct row {
 	    "disk 48ms",
 	    "db1 waits for its disk: 48 ms a request; build3 makes 81 % of the "
 	    "requests in pool vg0/thin",
-	    "disk move build3 POOL" },
+	    "move build3 --pool POOL" },
 	{ { .disk.io = { 95, 4560, 400 },
 	      .other = { OBS_USER_BACKUP, BUILD, .io = { 40, 9000, 39600 } },
 	      .pool = { 135, 13000, 40000 } },
 	    "disk 48ms",
 	    "db1 waits for its disk: 48 ms a request; the backup of build3 "
 	    "moves 99 % of the data in pool vg0/thin",
-	    "jobs" },
+	    "history --routine" },
 	{ { .disk.io = { 5, 6000, 20 }, .pool = { 5, 6000, 20 } }, "disk 1.2s",
 	    "db1 waits for its disk: 1.2 s a request; it makes 100 % of the "
 	    "requests in pool vg0/thin",
-	    "disk move db1 POOL" },
+	    "move db1 --pool POOL" },
 	/* The physical devices are quick, as with a slow DRBD peer. */
 	{ { .disk.io = { 95, 4560, 400 },
 	      .other = { OBS_USER_VM, BUILD, .io = { 405, 400, 1600 } },
@@ -85,7 +86,7 @@ static const struct row {
 	    "disk 48ms",
 	    "db1 waits for its disk: 48 ms a request; it makes 100 % of the "
 	    "requests in pool vg0/thin",
-	    "disk move db1 POOL" },
+	    "move db1 --pool POOL" },
 
 	/* CPUs */
 	{ { .db = { .cpu_ms = 2400, .ready_ms = 5000, .cap = 50 } }, "cap 50%",
@@ -143,7 +144,12 @@ static const struct row {
 	{ { .uplink_kb = 580000, .db = { .packets = 5000, .net_kb = 58000 } },
 	    "uplink",
 	    "db1's uplink eth0 is 95 % full; dom0 makes 90 % of its traffic",
-	    "jobs" },
+	    "history --routine" },
+	/* The two talk to each other, which does not pass the uplink. */
+	{ { .uplink_kb = 580000,
+	      .db = { .packets = 5000, .net_kb = 2000000 },
+	      .build.net_kb = 2100000 },
+	    "uplink", "db1's uplink eth0 is 95 % full", "migrate db1" },
 	{ { .uplink_kb = 580000 }, "", "h0 sees no cause; look inside db1",
 	    "" },
 	{ { .db = { .packets = 9500, .drops = 500 } }, "net drops",
@@ -180,6 +186,7 @@ setup(void **state)
 	db->start_s = 0;
 	world_dom(&w, 0, BUILD, BUILD, "build3")->start_s = 0;
 	world_send(&w, 0);
+	world_send(&w, 1);
 	return 0;
 }
 
@@ -430,6 +437,63 @@ a_shared_pool_has_the_users_of_all_hosts(void **state)
 	expect("it makes 100 %");
 }
 
+static bool
+has_culprit(void)
+{
+	const struct slow s = slow_of(w.model, db());
+	struct slowfacts_users users;
+
+	assert_int_equal(s.kind, SLOW_DISK);
+	slowfacts_users(&users, &s, w.model);
+	assert_int_equal(users.n > 0, s.has_culprit);
+	return s.has_culprit;
+}
+
+static void
+a_host_without_samples_may_have_the_culprit(void **state)
+{
+	struct load here = neighbour, there = { .pool_id = "naa.1" };
+	struct notice off;
+
+	(void)state;
+	here.pool_id = "naa.1";
+	sample(WINDOW, &here);
+	assert_true(has_culprit()); /* h1 has no VM */
+	world_dom(&w, 1, BUILD, 9, "mail");
+	world_send(&w, 1);
+	sample(1, &here);
+	assert_false(has_culprit());
+	send(1, &there);
+	sample(1, &here);
+	assert_true(has_culprit());
+	world_link(&w, 1, LINK_DOWN, "timed out");
+	sample(WINDOW, &here);
+	assert_false(has_culprit());
+	here.pool_id = "naa.2"; /* which h1 did not have */
+	sample(1, &here);
+	assert_true(has_culprit());
+	here.pool_id = "naa.1";
+	off = notice_now(w.model, NOTICE_DOWN, 0, "h1", NOTICE_OFF);
+	world_put_notice(&w, &off);
+	sample(1, &here);
+	assert_true(has_culprit());
+}
+
+/* Xen does not call a vCPU blocked while QEMU emulates a device for it. */
+static void
+a_wait_for_qemu_is_none_for_a_cpu(void **state)
+{
+	struct load full = crowded;
+
+	(void)state;
+	w.obs[0].doms[DB].type = VM_TYPE_HVM;
+	sample(WINDOW, &crowded);
+	expect("sees no cause");
+	full.build.cpu_ms = 16000;
+	sample(WINDOW, &full);
+	expect("waits for a CPU");
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int
@@ -446,6 +510,8 @@ main(void)
 		TEST(a_stall_and_a_cap_end_at_once),
 		TEST(a_job_that_has_ended_keeps_its_share),
 		TEST(a_shared_pool_has_the_users_of_all_hosts),
+		TEST(a_host_without_samples_may_have_the_culprit),
+		TEST(a_wait_for_qemu_is_none_for_a_cpu),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
