@@ -74,6 +74,22 @@ is_clean
 deck 1 c job cancel db --yes
 says err 'no job of db is running'
 
+round='a job that ends during the question gets no request, and so no hold'
+start backup create db
+await_sender
+key=$("$build/xendeck" -c "$tmp/c.conf" job cancel 2>&1 | grep -oE '^[0-9a-f]+-[0-9]+')
+is_over() { ! "$build/xendeck" -c "$tmp/c.conf" job cancel db --dry-run &>/dev/null; }
+: >"$tmp/out"
+{
+	until_true 60 grep -q 'Type yes' "$tmp/out"
+	kill "$(<"$tmp/sender")"
+	pause=1 until_true 60 is_over
+	echo yes
+} | script -qfc "$build/xendeck -c $tmp/c.conf job cancel db" /dev/null >>"$tmp/out"
+says out 'the job has ended as failed'
+ends 1
+! grep -aqE "cancel[^ ]{1,8}$key" "$XDG_STATE_HOME"/xendeck/journal.db* || unsafe 'it was written'
+
 exhaustive || exit "$bad"
 
 round='a failover, by its word'

@@ -267,16 +267,44 @@ cancel(const struct job *job, const struct verb_call *call, struct session *s)
 }
 
 static int
+report_ended(const struct job *job, const struct verb_call *call)
+{
+	int rc = report_end(job, call);
+
+	return verb_call_flag(call, "--if-needed") ? 0 : rc;
+}
+
+/* The job may have ended during the question. A request would then still put HA
+ * on hold, or postpone the next job. */
+static int
+cancel_if_running(const char *key, const struct verb_call *call,
+    struct session *s)
+{
+	struct otherjobs now = { .v = NULL };
+	struct err err = { 0 };
+	int rc;
+
+	if (read_jobs(&now, (struct ledger_filter){ .key = key }, s, &err) != 0)
+		rc = verb_fail(&err);
+	else if (now.n == 0)
+		rc = report_none(NULL, verb_call_flag(call, "--if-needed"));
+	else if (!cancel_is_possible(now.v[0]))
+		rc = report_ended(now.v[0], call);
+	else
+		rc = cancel(now.v[0], call, s);
+	otherjobs_free(&now);
+	return rc;
+}
+
+static int
 ask_and_cancel(const struct job *job, const struct verb_call *call,
     struct session *s)
 {
 	char effects[CANCELLING_TEXT];
 	int rc;
 
-	if (!cancel_is_possible(job)) {
-		rc = report_end(job, call);
-		return verb_call_flag(call, "--if-needed") ? 0 : rc;
-	}
+	if (!cancel_is_possible(job))
+		return report_ended(job, call);
 	session_turn(s, loop_now()); /* sets the model's clock */
 	print_job(job);
 	cancelling_effects(effects, job, s->model);
@@ -285,7 +313,7 @@ ask_and_cancel(const struct job *job, const struct verb_call *call,
 	if (verb_call_flag(call, "--dry-run"))
 		return 0;
 	rc = confirm(job, call);
-	return rc != 0 ? rc : cancel(job, call, s);
+	return rc != 0 ? rc : cancel_if_running(job->key, call, s);
 }
 
 static int
