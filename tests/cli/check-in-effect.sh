@@ -24,6 +24,24 @@ expect 0 --demo=sandbox set db1 --description new --yes
 expect 0 --demo=sandbox list desc:new
 says out '^db1 '
 
+round='an edit of the definition'
+edit() { # SED-SCRIPT
+	printf '#!/bin/sh\nsed -i '"'%s'"' "$1"\n' "$1" >"$tmp/editor"
+	chmod +x "$tmp/editor"
+	VISUAL=$tmp/editor expect 0 --demo=sandbox edit db1
+}
+expect 0 --demo=sandbox rule set db1 --priority 9 --yes
+edit '$a # no fact changes'
+expect 0 --demo=sandbox rules db1 --format json
+says out '"priority": *9\b'
+edit '/^xendeck_[pd]/d; $a xendeck_priority = "2"; xendeck_description = "typed"'
+says err 'rule for db1'
+lacks err 'next start'
+expect 0 --demo=sandbox rules db1 --format json
+says out '"priority": *2\b'
+expect 0 --demo=sandbox list desc:typed
+says out '^db1 '
+
 round='protect undoes unprotect'
 expect 0 --demo=sandbox unprotect db2 --yes
 expect 0 --demo=sandbox protect db2 --yes

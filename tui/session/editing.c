@@ -20,6 +20,8 @@
 #include "core/xen/xlwords.h"
 #include "tui/session/deftext.h"
 #include "tui/session/exemptions.h"
+#include "tui/session/settings_rules.h"
+#include "tui/session/settings_step.h"
 
 static void
 end(struct editing *e, bool keep)
@@ -125,6 +127,17 @@ start(struct editing *e, const struct model *m, struct err *say)
 	return e->open ? 0 : -1;
 }
 
+/* Whether only the next domain gets a changed setting. */
+static bool
+needs_start(const struct def_changes *c)
+{
+	for (size_t i = 0; i < c->n; i++)
+		if (!str_same(c->v[i].key, "xendeck_priority") &&
+		    !str_same(c->v[i].key, "xendeck_description"))
+			return true;
+	return false;
+}
+
 /* What a slip of a finger would do is seen here. */
 static void
 tell_changes(struct buf *told, const struct editing *e, const struct def *d,
@@ -144,7 +157,7 @@ tell_changes(struct buf *told, const struct editing *e, const struct def *d,
 	if (c.n == 0)
 		buf_puts(told, "Only comments, whitespace or the order of "
 		    "lines change.\n");
-	else if (vm->ncopies > 0)
+	else if (vm->ncopies > 0 && needs_start(&c))
 		buf_printf(told, "\nThis takes effect at the next start of %s; "
 		    "a reboot is not enough.\n", vm->name);
 	def_changes_free(&c);
@@ -215,6 +228,32 @@ finish_plan(struct editing *e, struct buf *ended, const struct model *m,
 	return 0;
 }
 
+/* Once the text is written, a rule that would outrank an edit gets it too. */
+static int
+plan_rule(struct editing *e, struct buf *remarks, const struct def *d,
+    const struct model *m, const struct vm *vm, struct err *err)
+{
+	const size_t n = e->plan.n, write = defplan_first_write(&e->plan);
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	const bool follows = write < n && settings_rules_follow(&changes, vm,
+	    d->priority != e->first->priority ? d->priority : 0,
+	    str_same(d->description, e->first->description) ? NULL :
+	    d->description, m);
+	int rc = follows ?
+	    settings_step_add(&e->plan, changes.p, e->host, m, err) : 0;
+
+	buf_free(&changes);
+	if (rc != 0)
+		return err_prefix(err, "a rule outranks that priority or "
+		    "description, and cannot be changed");
+	if (e->plan.n > n)
+		plan_after(&e->plan, (uint32_t)n, (uint32_t)write);
+	if (follows)
+		buf_printf(remarks, "The rule for %s gets the new priority or "
+		    "description too.\n", vm->name);
+	return 0;
+}
+
 /* As it came out of the editor, into a plan. */
 static enum editing_result
 take(struct editing *e, struct buf *told, const struct buf *text,
@@ -232,7 +271,8 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 	    text->len, err) != 0 ||
 	    vlan_check_edit(&d, e->first, m, e->host, err) != 0 ||
 	    make_plan(e, &missed, text->p, m, vm, err) != 0 ||
-	    finish_plan(e, &ended, m, err) != 0) {
+	    finish_plan(e, &ended, m, err) != 0 ||
+	    plan_rule(e, &missed, &d, m, vm, err) != 0) {
 		plan_free(&e->plan);
 	} else {
 		if (e->was != NULL)
@@ -362,7 +402,7 @@ editing_turn(struct editing *e, const struct jobs *jobs,
 	buf_init(&hosts, size);
 	put_hosts(&hosts, &e->plan, m);
 	if (*kind != ERR_NONE)
-		snprintf(text, size, "Saved %.80s on %s, but not on every host: "
+		snprintf(text, size, "Saved %.80s on %s, but not everywhere: "
 		    "%.200s", e->vm.name, model_host(m, e->host)->name, why(job));
 	else if (words != NULL)
 		snprintf(text, size, "Saved %.80s; its job has xl's warnings. %.*s",

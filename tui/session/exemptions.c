@@ -7,7 +7,7 @@
 #include "core/model/vacancy.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/protect.h"
-#include "tui/session/settings_first.h"
+#include "tui/session/settings_step.h"
 
 bool
 exemptions_are_left(const struct model *m, uint32_t cluster, const char *name)
@@ -63,7 +63,7 @@ exemptions_end(struct plan *p, struct buf *told, const struct model *m,
 			    name);
 	}
 	if (changes.len > 0 &&
-	    settings_first_plan(p, changes.p, host, m, err) != 0)
+	    settings_step_lead(p, changes.p, host, m, err) != 0)
 		rc = err_prefix(err,
 		    "a deleted VM of that name has left exemptions");
 	buf_free(&changes);

@@ -8,10 +8,12 @@
 #include "core/base/globs.h"
 #include "core/base/mem.h"
 #include "core/base/quote.h"
+#include "core/base/str.h"
 #include "core/config/conf_print.h"
 #include "core/config/confedit.h"
 #include "core/config/confinherit.h"
 #include "core/config/confstore.h"
+#include "core/storage/protect.h"
 #include "tui/term/words.h"
 
 enum { MISSES_MAX = 20, NAMES_BYTES = 200 };
@@ -386,4 +388,28 @@ settings_rules_review(struct verb_result *out, const char *changes,
 	x_free(v);
 	x_free(lines);
 	return rc;
+}
+
+bool
+settings_rules_follow(struct buf *changes, const struct vm *vm, int priority,
+    const char *description, const struct model *m)
+{
+	const struct conf_vm *rule =
+	    conf_find_vm(model_conf(m), vm->cluster, vm->name);
+	const struct vm defined = { .conf = rule, .def_priority = priority };
+	const char digit[] = { (char)('0' + priority), '\0' };
+	const bool is_usual =
+	    priority == conf_find_setting(CONF_VM, "priority")->def;
+	const size_t before = changes->len;
+	char key[CONFKEY_TEXT];
+
+	if (rule == NULL)
+		return false;
+	protect_key(key, CONF_VM, vm, m);
+	if (priority > 0 && vm_priority(&defined) != priority)
+		confedit_add(changes, key, "priority", is_usual ? "" : digit);
+	if (description != NULL && rule->description != NULL &&
+	    !str_same(rule->description, description))
+		confedit_add(changes, key, "description", description);
+	return changes->len > before;
 }

@@ -12,4 +12,10 @@
 int settings_rules_review(struct verb_result *out, const char *changes,
     const struct conf *after, const struct model *m, struct err *err);
 
+/* A rule outranks a definition. So this adds the changes after which the VM has
+ * that priority, unless it is 0, and that description, unless NULL. Returns
+ * whether it added any. The VM needs only its cluster and name. */
+bool settings_rules_follow(struct buf *changes, const struct vm *vm,
+    int priority, const char *description, const struct model *m);
+
 #endif

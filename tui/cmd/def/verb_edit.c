@@ -82,7 +82,7 @@ write_text(struct editing *e, struct session *s, bool keep, bool *again)
 		rc = verb_act_carry_out(s, &e->plan, keep, 0, &end);
 	if (end.failed == REQ_DEF_CHECK)
 		tell_words(end.words);
-	if (end.step > write)
+	if (end.step > write && end.failed != REQ_CONFIGURE)
 		fprintf(stderr, "xendeck: written on %s, but not on every host; "
 		    "to try those again, run: xendeck set %s\n",
 		    s->conf.hosts[e->host].name, e->vm.name);

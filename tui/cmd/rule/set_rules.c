@@ -17,7 +17,7 @@
 #include "tui/cmd/rule/rules_change.h"
 #include "tui/session/settings.h"
 
-enum { USUAL_PRIORITY = 5, LAST_RANK = 9 };
+enum { LAST_RANK = 9 };
 
 /* `set` has a --priority of its own, which goes into the definition. */
 static const struct verb_option options[] = {
@@ -458,23 +458,6 @@ verb_set_is_rule(const char *option)
 		if (str_same(shared[i].name, option))
 			return true;
 	return false;
-}
-
-void
-verb_rules_follow(struct buf *changes, const struct vm *defined,
-    const struct model *m)
-{
-	const char digit[] = { (char)('0' + defined->def_priority), '\0' };
-	const char *text = defined->def_description;
-	char key[CONFKEY_TEXT];
-
-	protect_key(key, CONF_VM, defined, m);
-	if (defined->def_priority > 0 &&
-	    vm_priority(defined) != defined->def_priority)
-		confedit_add(changes, key, "priority",
-		    defined->def_priority != USUAL_PRIORITY ? digit : "");
-	if (text != NULL && !str_same(vm_description(defined), text))
-		confedit_add(changes, key, "description", text);
 }
 
 int

@@ -20,10 +20,6 @@ bool verb_set_is_rule(const char *option);
 /* The pattern for future VMs that an operand has; or NULL. A filter such as
  * state:stopped stands only for the VMs that it has now. */
 const char *verb_rules_pattern(const char *word);
-/* A rule outranks a definition. So this adds the changes after which the VM has
- * its def_priority, unless that is 0, and its def_description, unless NULL. */
-void verb_rules_follow(struct buf *changes, const struct vm *defined,
-    const struct model *m);
 /* Adds the step that saves them, after those that the plan has. It saves
  * `changes` too, which may be NULL. */
 int verb_set_rules(struct verb_result *out, const struct verb_call *call,

@@ -12,13 +12,13 @@
 #include "core/xen/defread.h"
 #include "tui/call/choices.h"
 #include "tui/call/option_link.h"
-#include "tui/cmd/rule/set_rules.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/create_file.h"
 #include "tui/cmd/vm/create_form.h"
 #include "tui/cmd/vm/create_read.h"
 #include "tui/session/exemptions.h"
-#include "tui/session/settings_first.h"
+#include "tui/session/settings_rules.h"
+#include "tui/session/settings_step.h"
 
 static bool
 has_volume(const struct newvm *n, const char *role)
@@ -73,21 +73,15 @@ static void
 put_options(struct buf *changes, struct verb_result *out, const struct newvm *n,
     const struct model *m)
 {
-	const size_t before = changes->len;
 	struct vm vm = { .id = MODEL_NONE,
 		.cluster = n->cluster,
-		.name = x_strdup(n->name),
-		.conf = conf_find_vm(model_conf(m), n->cluster, n->name),
-		.def_priority = n->priority,
-		.def_description = x_strdup(n->description) };
+		.name = x_strdup(n->name) };
 
-	verb_rules_follow(changes, &vm, m);
-	if (changes->len > before)
+	if (settings_rules_follow(changes, &vm, n->priority, n->description, m))
 		verb_warn(out,
 		    "%s gets its own rule for that priority or description.",
 		    n->name);
 	x_free(vm.name);
-	x_free(vm.def_description);
 }
 
 static int
@@ -95,7 +89,7 @@ change_rules(struct plan *p, const struct buf *changes, uint32_t host,
     const struct model *m, struct err *err)
 {
 	if (changes->len > 0 &&
-	    settings_first_plan(p, changes->p, host, m, err) != 0)
+	    settings_step_lead(p, changes->p, host, m, err) != 0)
 		return err_prefix(err, "cannot change the rules for that name");
 	return 0;
 }

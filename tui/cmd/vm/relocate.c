@@ -11,7 +11,7 @@
 #include "tui/call/choices.h"
 #include "tui/call/form_fields.h"
 #include "tui/call/option_link.h"
-#include "tui/session/settings_first.h"
+#include "tui/session/settings_step.h"
 
 /* Saves the changes before all other steps, since a move that fails half way
  * may leave the VM in the new cluster. */
@@ -21,7 +21,7 @@ save_first(struct verb_result *out, const char *changes, const struct newvm *n,
 {
 	const char *cluster = model_conf(m)->clusters[n->cluster].name;
 
-	if (settings_first_plan(&out->plan, changes, n->host, m, err) != 0)
+	if (settings_step_lead(&out->plan, changes, n->host, m, err) != 0)
 		return err_prefix(err, "%s needs its own rules in %s", n->name,
 		    cluster);
 	verb_warn(out,

@@ -10,6 +10,7 @@
 #include "tui/cmd/rule/set_rules.h"
 #include "tui/cmd/vm/firmware_option.h"
 #include "tui/cmd/vm/set_form.h"
+#include "tui/session/settings_rules.h"
 
 enum { VCPUS_MAX = 4096, BOOT_DEVICES = 3 };
 
@@ -243,18 +244,6 @@ entitle(struct plan *p, const struct verb_call *call, const struct vm *vm,
 	buf_free(&title);
 }
 
-static void
-change_rules(struct buf *rules, const struct hardware_change *c,
-    const struct vm *vm, const struct model *m)
-{
-	struct vm defined = *vm;
-
-	defined.def_priority = c->priority;
-	defined.def_description = x_strdup(c->description);
-	verb_rules_follow(rules, &defined, m);
-	x_free(defined.def_description);
-}
-
 static int
 plan_hardware(struct verb_result *out, struct buf *rules,
     const struct verb_call *call, const struct vm *vm, const struct model *m,
@@ -301,7 +290,7 @@ plan_hardware(struct verb_result *out, struct buf *rules,
 	if (rc == 0) {
 		describe(out, &r, vm, m);
 		entitle(&out->plan, call, vm, r.needs_start);
-		change_rules(rules, &c, vm, m);
+		settings_rules_follow(rules, vm, c.priority, c.description, m);
 	}
 	buf_free(&r.told);
 	buf_free(&r.text);

@@ -1,5 +1,5 @@
-/* A change of settings that the rest of a job depends on. */
-#include "tui/session/settings_first.h"
+/* A change of settings as one step of a larger job. */
+#include "tui/session/settings_step.h"
 
 #include "core/base/mem.h"
 #include "tui/session/settings.h"
@@ -15,7 +15,7 @@ find_saving(struct plan *p)
 }
 
 int
-settings_first_plan(struct plan *p, const char *changes, uint32_t host,
+settings_step_add(struct plan *p, const char *changes, uint32_t host,
     const struct model *m, struct err *err)
 {
 	struct verb_result *saving = x_calloc(1, sizeof *saving);
@@ -33,10 +33,21 @@ settings_first_plan(struct plan *p, const char *changes, uint32_t host,
 	} else if (r != NULL) {
 		plan_add(p, r, NULL);
 		request_init(r, REQ_NONE);
-		plan_lead(p);
 	}
 	x_free(all);
 	plan_free(&saving->plan);
 	x_free(saving);
+	return rc;
+}
+
+int
+settings_step_lead(struct plan *p, const char *changes, uint32_t host,
+    const struct model *m, struct err *err)
+{
+	const size_t n = p->n;
+	int rc = settings_step_add(p, changes, host, m, err);
+
+	if (p->n > n)
+		plan_lead(p);
 	return rc;
 }
