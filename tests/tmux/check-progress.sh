@@ -20,6 +20,11 @@ tm send-keys "clear; $xendeck --demo=pair create -t debian12 web5 --ssh-key none
 wait_for '^Created web5'
 shows '^web5 runs on' || fail 'no result'
 shows_not 'allocate|: done|[0-9]% ' || fail 'steps are on the screen'
+
+# The reader of a pipe prints when it likes, so no line may be written over.
+script -qec "$xendeck --demo=pair migrate db1 falke --yes | cat" /dev/null >"$work/out"
+grep -q 'db1 runs on falke' "$work/out" || fail 'a pipe gets no result'
+! grep -q $'\033' "$work/out" || fail 'the cursor moves beside a pipe'
 exhaustive || exit 0
 
 TERM=dumb script -qec "$xendeck --demo=pair migrate db1 falke --yes" /dev/null >"$work/out"

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 enum {
@@ -19,12 +20,18 @@ enum {
 	PLAIN_LINES = 4,
 };
 
-/* A command in the background must not move the cursor of another. */
+/* A command in the background must not move the cursor of another. The reader
+ * of a pipe, such as tee or less, prints at any time, and would hit the rows.
+ */
 static bool
 can_erase(void)
 {
 	const char *term = getenv("TERM");
+	struct stat out;
 
+	if (fstat(STDOUT_FILENO, &out) == 0 &&
+	    (S_ISFIFO(out.st_mode) || S_ISSOCK(out.st_mode)))
+		return false;
 	return term != NULL && term[0] != '\0' && strcmp(term, "dumb") != 0 &&
 	    tcgetpgrp(STDERR_FILENO) == getpgrp();
 }
