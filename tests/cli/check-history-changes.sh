@@ -36,3 +36,20 @@ ends 0
 outside
 [ "$(wc -l <"$tmp/history")" = 3 ] || fail 'the history has not three changes from outside'
 lacks history hunter2
+
+round='a span has more than 50 jobs'
+python3 -IS -c 'import sqlite3, sys
+with sqlite3.connect(sys.argv[1]) as db:
+    db.executemany("""INSERT INTO job (key, console, title, operator, state, adopted, made_ms, ended_ms)
+        SELECT ?, console, title, ?, state, 0, made_ms, ended_ms FROM job LIMIT 1""",
+        [(f"many-{i}", "many") for i in range(1200)])' "$XDG_STATE_HOME/xendeck/journal.db"
+deck 0 c history --by many --since 1d
+[ "$(wc -l <"$tmp/out")" = 1200 ] || fail 'some are missing'
+deck 0 c history --by many --since 1d -n 60
+says err 'only the newest 60 jobs'
+
+round='a secret setting'
+deck 0 c config set backup.db.freeze 'mysql -phunter2' --yes
+deck 0 c history -n 1 --json
+says out 'freeze = ."[*]{3}'
+lacks out hunter2

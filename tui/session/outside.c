@@ -95,8 +95,10 @@ take_sighting(void *arg, const struct sighting *x)
 	const struct outside *o = arg;
 	struct change c = { x->is_start ? REQ_START : REQ_SHUTDOWN, x->host,
 		x->vm, .from_ms = x->from_ms, .to_ms = x->to_ms,
-		.cause = x->is_start ? "plain xl or another program" :
-				       "plain xl, another program or the guest",
+		.cause = x->is_start ?
+		    "plain xl, another program or another xendeck" :
+		    "plain xl, the guest, its host's shutdown or another "
+		    "xendeck",
 		.title =
 		    x_asprintf("%s %s on %s", x->is_start ? "start" : "stop",
 			x->vm, o->s->conf.hosts[x->host].name) };
