@@ -359,15 +359,6 @@ keep_unknown_rows(struct alarms *a, const struct model *m, const struct host *h,
 			    .item = r.fact->key, .truth = TRUTH_UNKNOWN });
 }
 
-static bool
-has_silent_host(const struct model *m, uint32_t cluster)
-{
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && h->health != HOST_LIVE)
-			return true;
-	return false;
-}
-
 /* Appends the VMs that wait for a guard. Their own alarms take minutes. */
 static void
 put_waiting(struct buf *out, const struct model *m, uint32_t cluster)
@@ -407,7 +398,7 @@ judge_guard(struct alarms *a, const struct model *m, const struct host *h)
 		struct buf text = BUF_INIT(BUF_UNLIMITED);
 
 		buf_printf(&text, "HA not armed: %s", unarmed);
-		if (stuck && !has_silent_host(m, h->cluster))
+		if (stuck && hoststate_are_all_live(m, h->cluster))
 			put_waiting(&text, m, h->cluster);
 		alarms_note(a, &(struct finding){ ALARM_HA_UNARMED, h, .why = text.p,
 		    .level = stuck ? NOTE_ALARM : NOTE_WARNING });
@@ -548,7 +539,8 @@ judge_missing(const struct model *m, struct alarm *x)
 
 	x->seen = vm == NULL || vm->ncopies == 0;
 	x->wait = same != NULL && same->state == VM_GONE;
-	x->level = has_silent_host(m, x->cluster) ? NOTE_WARNING : NOTE_ALARM;
+	x->level = hoststate_are_all_live(m, x->cluster) ? NOTE_ALARM :
+	    NOTE_WARNING;
 }
 
 /* A host that is off for maintenance is expected back, and a VM that a failover

@@ -10,6 +10,7 @@
 #include "core/commands/debtsteps.h"
 #include "core/model/current.h"
 #include "core/model/devreach.h"
+#include "core/model/hoststate.h"
 #include "core/protect/remedy.h"
 
 void
@@ -164,15 +165,6 @@ refuse_debt(const struct hostdebt *x, const struct model *m, struct err *err)
 	    "the job to %.150s has changed only some disks;", d->title);
 }
 
-static bool
-are_all_live(const struct model *m, uint32_t cluster)
-{
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && h->health != HOST_LIVE)
-			return false;
-	return true;
-}
-
 /* A report may be some seconds old, so a VM that runs is held only by mixed
  * disks. A failover of whole disks does not wait until a job is known to be
  * dead. */
@@ -189,7 +181,8 @@ debt_holds_vm(const struct hostdebt *x, bool mends, const struct model *m)
 	    (vm != NULL && host != MODEL_NONE && has_left_host(m, vm, host)))
 		return false;
 	return (debtindex_state(m, x) == DEBT_HELD &&
-		   (x->d.disks != DEBT_WHOLE || are_all_live(m, x->cluster))) ||
+		   (x->d.disks != DEBT_WHOLE ||
+		       hoststate_are_all_live(m, x->cluster))) ||
 	    x->d.disks == DEBT_UNSETTLED ||
 	    (x->d.disks == DEBT_MIXED && !mends);
 }

@@ -24,3 +24,12 @@ hoststate_reason(const struct model *m, const struct host *h)
 	    "confirmed by an operator" :
 	    "verified by its fence device";
 }
+
+bool
+hoststate_are_all_live(const struct model *m, uint32_t cluster)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster && h->health != HOST_LIVE)
+			return false;
+	return true;
+}

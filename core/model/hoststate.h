@@ -15,4 +15,6 @@ const char *hoststate_absence(const struct model *m, const struct host *h);
  * NULL if there is neither. */
 const char *hoststate_reason(const struct model *m, const struct host *h);
 
+bool hoststate_are_all_live(const struct model *m, uint32_t cluster);
+
 #endif

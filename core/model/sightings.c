@@ -9,6 +9,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/mem.h"
+#include "core/model/hoststate.h"
 #include "core/model/wanted.h"
 
 enum {
@@ -144,22 +145,13 @@ collect(struct sightings *now, const struct sightings *last,
 }
 
 static bool
-has_silent_host(const struct model *m, uint32_t cluster)
-{
-	FOR_EACH_HOST (h, m)
-		if (h->cluster == cluster && h->health != HOST_LIVE)
-			return true;
-	return false;
-}
-
-static bool
 is_stop(const struct sightings_vm *x, const struct model *m)
 {
 	const struct host *h = model_host(m, x->host);
 
 	return h->health == HOST_LIVE && boot_of(h) == x->boot &&
 	    !x->is_moving && !x->has_crashed &&
-	    !(x->may_have_left && has_silent_host(m, x->cluster));
+	    (!x->may_have_left || hoststate_are_all_live(m, x->cluster));
 }
 
 static bool
