@@ -234,6 +234,15 @@ def resize_and_reboot(walk, vm):
     require(running(walk, vm), f"the cold reboot has left {vm.name} down, with exit code {result.status}")
 
 
+def rename_while_silenced(walk, vm):
+    silenced = walk.xendeck("silence", vm.name, "--for", "1h").ok
+    require(silenced or not vm.home.up, "the VM cannot be silenced")
+    command("rename $vm $name --yes")(walk, vm)
+    if silenced:
+        require(f'"{vm.name}"' in walk.xendeck("silence", "list", "--json").output, "its silence is lost")
+        require(walk.xendeck("unsilence", vm.name).ok, "its silence cannot be ended")
+
+
 def purge_lost(walk, vm):
     walk.xendeck("purge", f"{vm.name}-lost", "--yes")
 
@@ -507,7 +516,7 @@ OPERATIONS = [
     (1, living, with_rules(while_stopped("delete $vm --yes"))),
     (4, protected, with_rules(keep_promise)),
     (1, living, command("set $vm --autostart auto --home none --apart-from none --yes")),
-    (2, living, command("rename $vm $name --yes")),
+    (2, living, rename_while_silenced),
     (2, living, command("snapshot $vm $label --yes")),
     (3, snapshotted, while_stopped("rollback $vm $snapshot --yes")),
     (1, snapshotted, command("rollback $vm $snapshot --stop --yes")),
