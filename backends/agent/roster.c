@@ -84,7 +84,9 @@ roster_name(struct roster_dom *rd, const char *name)
 {
 	if (name != NULL && (name[0] == '\0' || strcmp(name, "(null)") == 0))
 		name = NULL;
-	x_replace(&rd->name, name);
+	/* A migration renames its domain after it has set the start time. */
+	if (x_replace(&rd->name, name))
+		mono_lower(&rd->due, rd->since);
 	rd->d.name = rd->name;
 }
 

@@ -122,6 +122,24 @@ null_is_no_name(void **state)
 	roster_free(&r);
 }
 
+/* Only then has a migration written the domain's start time. */
+static void
+a_renamed_domain_is_read_at_once(void **state)
+{
+	struct roster r = { 0 };
+	struct obs_dom doms[] = { dom(3, 3) };
+
+	(void)state;
+	list(&r, at(1), 1, doms);
+	roster_name(&r.v[0], "web--incoming");
+	roster_done(&r.v[0], at(100), 0);
+	roster_name(&r.v[0], "web--incoming");
+	assert_null(roster_due(&r, at(100)));
+	roster_name(&r.v[0], "web");
+	assert_non_null(roster_due(&r, at(100)));
+	roster_free(&r);
+}
+
 static void
 young_domains_are_read_often(void **state)
 {
@@ -231,6 +249,7 @@ main(void)
 		cmocka_unit_test(a_domain_stays_while_its_uuid_does),
 		cmocka_unit_test(figures_are_taken_and_knowledge_stays),
 		cmocka_unit_test(null_is_no_name),
+		cmocka_unit_test(a_renamed_domain_is_read_at_once),
 		cmocka_unit_test(young_domains_are_read_often),
 		cmocka_unit_test(old_domains_are_not),
 		cmocka_unit_test(a_slow_reader_costs_nothing),
