@@ -92,6 +92,7 @@ struct load_host {
 	int32_t dom0_busy_pm, dom0_steal_pm;
 	const struct load_vm *vms; /* by domid */
 	size_t nvms;
+	bool has_slow_vm; /* false: slow_of() names no cause for any */
 	const struct load_pool *pools; /* by location */
 	size_t npools;
 	const struct load_link *links; /* by name */

@@ -78,6 +78,7 @@ model_take_load(struct model *m, struct host_node *h, const struct obs *o)
 
 		w->verdicts[i] = slow_judge(m, &w->sum, v,
 		    was != NULL ? &old.verdicts[was - old.sum.vms] : NULL);
+		w->sum.has_slow_vm |= slow_has_cause(&w->verdicts[i]);
 	}
 	arena_free(&old.mem);
 	x_free(old.verdicts);

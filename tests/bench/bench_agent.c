@@ -15,6 +15,7 @@
 #include "backends/wire/wire.h"
 #include "core/base/mem.h"
 #include "core/xen/obs.h"
+#include "core/xen/obsload.h"
 #include "core/base/prng.h"
 
 enum { VMS = 100, MEM_KB = 1 << 20 };
@@ -147,6 +148,29 @@ work(struct dom0 *d, struct obs_dom *o, int load_pm)
 		o->disk_rd += 4096 * (int64_t)prng_below(&d->random, pm + 2);
 }
 
+/* It holds until the next call. */
+static const struct obs_load *
+sample(struct dom0 *d)
+{
+	static struct obs_load_dom doms[VMS + 1];
+	static struct obs_load_disk disks[VMS];
+	static struct obs_load_pool pool = { "vgs", "sda", NULL, { 900, 800, 9000 } };
+	static struct obs_load_link link = { "eth0", 10000, 90000, 40000 };
+	static const struct obs_load load = { OBS_LOAD_MS, 10, doms, VMS + 1, disks,
+		VMS, &pool, 1, &link, 1 };
+
+	for (int32_t i = 0; i <= VMS; i++) {
+		int64_t n = prng_below(&d->random, 10 * (uint32_t)d->load_pm[i]);
+
+		doms[i] = (struct obs_load_dom){ i, n, n, n / 2, 9 * n, 0, 6 * n, 0,
+			256, NULL, "eth0", OBS_UNKNOWN, OBS_UNKNOWN };
+		if (i > 0)
+			disks[i - 1] = (struct obs_load_disk){ OBS_USER_VM, i, "xvda",
+				"vgs", { n / 9, n / 8, n }, 0, NULL };
+	}
+	return &load;
+}
+
 static void
 send_frame(struct dom0 *d)
 {
@@ -158,6 +182,8 @@ send_frame(struct dom0 *d)
 	d->obs.host.load_pm = (int32_t)prng_below(&d->random, 900);
 	for (size_t i = 0; i < d->obs.ndoms; i++)
 		work(d, &d->obs.doms[i], d->load_pm[i]);
+	d->obs.load = d->obs.t_ns / 1000000 % OBS_LOAD_MS < d->interval_ms ?
+	    sample(d) : NULL;
 	if (wire_put_obs(&d->out, d->encoder, &d->obs) != 0)
 		exit(1);
 	while (done < d->out.len) {

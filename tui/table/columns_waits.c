@@ -20,13 +20,24 @@ count_on(const struct model *m, uint32_t host)
 	const struct load_host *h = load_of_host(m, host);
 	size_t n = 0;
 
-	for (size_t i = 0; h != NULL && i < h->nvms; i++) {
+	for (size_t i = 0; h != NULL && h->has_slow_vm && i < h->nvms; i++) {
 		const struct vm *vm = model_vm(m, h->vms[i].vm);
 
 		n += vm != NULL && vm->host == host &&
 		    slow_of(m, vm).kind > SLOW_NO_CAUSE;
 	}
 	return n;
+}
+
+/* Each frame asks this of every row, and most hosts have no slow VM. */
+static bool
+is_slow(const struct model *m, const struct vm *vm)
+{
+	const struct vm_copy *c = vm_main(vm);
+	const struct load_host *h = c != NULL ? load_of_host(m, c->host) : NULL;
+
+	return h != NULL && h->has_slow_vm &&
+	    slow_of(m, vm).kind > SLOW_NO_CAUSE;
 }
 
 size_t
@@ -37,7 +48,7 @@ column_count_waiting(const struct item *it)
 	size_t n = 0;
 
 	if (is_measured(it))
-		return slow_of(m, it->vm).kind > SLOW_NO_CAUSE;
+		return is_slow(m, it->vm);
 	if (!row->folds || row->open)
 		return 0;
 	if (row->id.kind == ROW_HOST)
