@@ -135,11 +135,13 @@ load_pool_lacks_hosts(const struct model *m, const struct load_pool *p)
 static struct load_user
 with_share(struct load_user u, const struct load_io *all)
 {
+	enum { ALIKE_PM = 20 }; /* or rounding would decide */
 	int32_t requests = load_share_pm(u.io.iops, all->iops);
 	int32_t bytes = load_share_pm(u.io.bytes_s, all->bytes_s);
+	bool by_bytes = bytes > requests + ALIKE_PM;
 
-	u.measure = bytes > requests ? LOAD_BYTES : LOAD_REQUESTS;
-	u.share_pm = bytes > requests ? bytes : requests;
+	u.measure = by_bytes ? LOAD_BYTES : LOAD_REQUESTS;
+	u.share_pm = by_bytes ? bytes : requests;
 	return u;
 }
 

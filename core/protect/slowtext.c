@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/buf.h"
+#include "core/base/str.h"
 #include "core/base/units.h"
 #include "core/base/utf8.h"
 
@@ -74,7 +75,8 @@ slowtext_user(char out[SLOWTEXT_USER], const struct load_user *u,
 		[OBS_USER_VM] = { "", "a VM that has left" },
 		[OBS_USER_BACKUP] = { "the backup of ", "a backup" },
 		[OBS_USER_ROUND] = { "the replication of ", "replication" },
-		[OBS_USER_COPY] = { "xendeck's copy of ", "a job of xendeck" },
+		[OBS_USER_COPY] = { "a backup or copy of ",
+		    "a job of xendeck" },
 		[OBS_USER_DOM0] = { "", "dom0" },
 	};
 	const struct vm *vm = u->vm != MODEL_NONE ? model_vm(m, u->vm) : NULL;
@@ -231,9 +233,10 @@ put_unknown(const struct wording *w)
 		    w->name);
 		break;
 	case SLOW_NO_SAMPLES:
-		buf_printf(w->out,
-		    "%s reports no waits; its agent may be older than 0.6.0",
-		    w->host);
+		buf_printf(w->out, "%s reports no waits", w->host);
+		if (str_same(model_host(w->m, w->s->host)->observer, "agent"))
+			buf_printf(w->out,
+			    "; its agent may be older than 0.6.0");
 		break;
 	case SLOW_YOUNG:
 		buf_printf(w->out,

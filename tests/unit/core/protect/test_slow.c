@@ -308,7 +308,7 @@ rates_are_means_of_the_window(void **state)
 	assert_int_equal(load_pool_users(users, 3, w.model, v->disks[0].pool),
 	    2);
 	assert_int_equal(users[1].vm, db()->id);
-	assert_int_equal(users[1].share_pm, 200);
+	assert_int_equal(users[1].share_pm, 196);
 	assert_int_equal(load_of_host(w.model, 0)->cpu_pm, 63);
 }
 
