@@ -6,6 +6,7 @@
 
 #include "backends/meter/loadmeter.h"
 #include "core/base/buf.h"
+#include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
 
 #define BLOCK(name, rest)   "sys/block/" name "/" rest "\n"
@@ -361,6 +362,30 @@ traffic_goes_to_the_fullest_uplink(void **state)
 	assert_int_equal(l->doms[2].drops, 0);
 }
 
+/* Of Linux 6.1 as a dom0, whose domain 2 has a disk and a vif. */
+static void
+a_real_host_is_understood(void **state)
+{
+	struct buf first = fixture_load("load/counters-1.out");
+	struct buf second = fixture_load("load/counters-2.out");
+	struct buf layout = fixture_load("load/layout.out");
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+	const struct obs_load *l;
+
+	(void)state;
+	take(first.p, layout.p);
+	l = take(second.p, layout.p);
+	describe(&text, l);
+	assert_string_equal(text.p, "vm 2 51712 0 vgs; pool vgs vdc 0 -; ");
+	assert_int_equal(l->steal_ms, 330);
+	assert_string_equal(l->doms[2].link, "eth0");
+	assert_int_equal(l->links[0].tx_kb, 13);
+	buf_free(&text);
+	buf_free(&layout);
+	buf_free(&second);
+	buf_free(&first);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, setup, teardown)
 
 int
@@ -373,6 +398,7 @@ main(void)
 		TEST(the_layout_is_read_seldom),
 		TEST(cpu_time_comes_from_a_fine_source),
 		TEST(traffic_goes_to_the_fullest_uplink),
+		TEST(a_real_host_is_understood),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
