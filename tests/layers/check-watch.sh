@@ -26,7 +26,7 @@ bytes oath conf_storage notice conf_fence defname diskspec needs needs_sh xlacce
 crmxml defdiff health health_sh library libvirt pacemaker drbdside replicaduty replication serverobs
 diskid hostshare unread sharemounts_sh bridge devreach fleet_devices defpending xlpatch xledit
 poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum cksum_fold confdoc conftoken confmanual protection
-backupstate hourly storestate weburl confstore confnet conf_networks hostbound pcispec vdev vifspec restoretest_vm
+backupstate hourly storegrowth storestate weburl confstore confnet conf_networks hostbound pcispec vdev vifspec restoretest_vm
 cutmove unfinished_read stepcodec stepfields driverdom fallback placerule startorder
 debt debtindex alone mirror mirror_side mirrorfault thinhealth
 lastknown noticekind wanted poolforecast stats timeline timelines statsread statsread_sql simstats simstory wall_hour
