@@ -53,6 +53,13 @@ round='a pool without encryption'
 deck 4 c backup restore db --as copy --pool alpha/pool --yes
 says err 'Risk: copy.* would lose its encryption'
 
+round='an image on this machine'
+deck 4 c backup extract db --to "$tmp/image" --yes
+says err 'Risk: xvda of db would lose its encryption'
+[ ! -e "$tmp/image" ] || unsafe 'the disk lies in a plain file'
+deck 0 c backup extract db --to "$tmp/image" --no-encrypt --yes --dry-run
+deck 0 c backup key db --to "$tmp/key" --dry-run
+
 round='the volume is gone'
 rm -r "$tmp"/alpha/tank/* /dev/zvol/tank/*
 deck 4 c backup restore db --yes

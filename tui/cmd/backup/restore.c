@@ -468,6 +468,10 @@ plan_export(struct verb_result *out, enum taskstep_id step,
 			return err_set(err, ERR_FAILED,
 			    "the backup has no disk %s", vdev);
 	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
+	if (step == TASKSTEP_EXTRACT && disk->encrypted)
+		risks_add(&t.risks, RISK_PLAINTEXT,
+		    "%s of %s would lose its encryption in the image",
+		    disk->vdev, x->vm);
 	STEP_PUT(&t.args, .backup.id = x->id, .backup.vdev = disk->vdev,
 	    .backup.bytes = disk->bytes, .backup.sum = disk->sum, .file = file);
 	task_step(&t, TASK_FINISH, step, "write %s", file);
@@ -538,6 +542,7 @@ static const struct verb_option restoring[] = {
 static const struct verb_option exporting[] = {
 	{ "--disk", "VDEV", .help = "by default the first disk" },
 	SALVAGE,
+	OPTION_NO_ENCRYPT,
 	{ "--to", "FILE", IS_REQUIRED, .file = FILE_NEW,
 	    .help = "required: a new file on this machine" },
 	WHICH,
@@ -580,7 +585,7 @@ const struct verb verb_backup_key = {
 	.name = "backup key",
 	.title = "Export the encryption key",
 	.operands = { OPERAND_VM },
-	.options = exporting + 2,
+	.options = exporting + 3,
 	.help = "export a repository's encryption key",
 	.callings = "encryption, encryption key",
 	.examples = "backup key web1 --to web1.key",
