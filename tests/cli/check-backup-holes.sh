@@ -46,9 +46,9 @@ same /dev/alpha/{copy-xvda,root}
 
 round='a template, for which the host reads only the data'
 stop_all alpha
-deck 1 c template add gold --vm db --yes
+deck 1 c template add gold --vm db --root-only --yes
 says err 'could all start with the same name and address'
-deck 0 c template add gold --vm db --setup none --yes
+deck 0 c template add gold --vm db --root-only --setup none --yes
 same "$(find "$tmp" -path '*/gold/disk.raw')" /dev/alpha/root
 
 round='a lost file does not pass for zeros'

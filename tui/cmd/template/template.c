@@ -48,6 +48,25 @@ next_disk(const struct def *d, const struct obs_disk *root,
 	return next;
 }
 
+/* Without its other disks, a guest boots with empty mount points. With them,
+ * each new VM has their data. So the operator must choose. */
+static int
+check_disks_chosen(const struct def *d, const struct obs_disk *root,
+    const struct verb_call *call, struct err *err)
+{
+	if (verb_call_flag(call, "--all-disks") ||
+	    verb_call_flag(call, "--root-only"))
+		return 0;
+	for (const struct obs_disk *o = NULL;
+	     (o = next_disk(d, root, o)) != NULL;)
+		if (!vmdisk_is_swap(o))
+			return err_set(err, ERR_REFUSED,
+			    "%s also has disk %s; add --all-disks, or "
+			    "--root-only if new VMs do not need it",
+			    d->name, o->vdev);
+	return 0;
+}
+
 /* A new VM has them from xvdb on. */
 static int
 put_other_disks(struct task *t, struct verb_result *out, const struct def *d,
@@ -59,9 +78,7 @@ put_other_disks(struct task *t, struct verb_result *out, const struct def *d,
 	for (const struct obs_disk *o = NULL;
 	     (o = next_disk(d, root, o)) != NULL; letter++) {
 		if (!wanted) {
-			verb_warn(out,
-			    "Disk %s is skipped; --all-disks includes it.",
-			    o->vdev);
+			verb_warn(out, "Disk %s is skipped.", o->vdev);
 			continue;
 		}
 		if (letter - 'a' == SOURCE_DISKS)
@@ -102,6 +119,8 @@ begin_from_vm(struct task *t, struct verb_result *out, const char **type,
 	if ((root = vmdisk_root(d)) == NULL)
 		return err_set(err, ERR_FAILED, "%s has no root disk to copy",
 		    vm->name);
+	if (check_disks_chosen(d, root, call, err) != 0)
+		return -1;
 	task_init(t, &out->plan, model_conf(m), host);
 	t->vm = vm->name;
 	if (*type == NULL)
@@ -168,6 +187,10 @@ check_source(const struct verb_call *call, struct err *err)
 		    "--debootstrap or --vm");
 	if (!vm && verb_call_flag(call, "--all-disks"))
 		return err_set(err, ERR_USAGE, "--all-disks: is only for --vm");
+	if (verb_call_flag(call, "--root-only") &&
+	    (!vm || verb_call_flag(call, "--all-disks")))
+		return err_set(err, ERR_USAGE,
+		    "--root-only: is only for --vm without --all-disks");
 	if (call->args.n == 1 && verb_call_flag(call, "--checksum"))
 		return err_set(err, ERR_USAGE,
 		    "--checksum: is only for a file or URL");
@@ -305,6 +328,7 @@ static const struct verb_option options[] = {
 	{ "--debootstrap", "SUITE", .help = "install this Debian release" },
 	{ "--vm", "VM", IS_VM, .help = "copy the root disk of a stopped VM" },
 	{ "--all-disks", .help = "and its other disks" },
+	{ "--root-only", .help = "or leave those out" },
 	OPTION_NO_ENCRYPT,
 	OPTION_CHECKSUM,
 	{ "--type", CREATE_TYPES, IS_CHOICE,
@@ -326,6 +350,8 @@ static const struct verb_field fields[] = {
 	{ "VM", "--vm", "instead of a file: a stopped VM's root disk",
 	    FIELD_MORE, .offer = offer_stopped_vms },
 	{ "All disks", "--all-disks", "that VM's other disks too",
+	    .flags = FIELD_MORE },
+	{ "Root only", "--root-only", "leave that VM's other disks out",
 	    .flags = FIELD_MORE },
 	{ "Debian", "--debootstrap", "instead of a file: install this release",
 	    .flags = FIELD_MORE },

@@ -387,6 +387,22 @@ plain_file_of_an_encrypted_disk_is_a_risk(void **state)
 }
 
 static void
+template_skips_no_data_unasked(void **state)
+{
+	(void)state;
+	list("h0\tvolume\t/dev/san/web1-var\t1048576\n"
+	     "h1\tvolume\t/dev/san/web1-var\t1048576\n");
+	define(WEB1 ", '/dev/san/web1-var,raw,xvdc,rw' ]\n");
+	refuses(&verb_template_add, "new --vm web1", "web1 also has disk xvdc");
+	refuses(&verb_template_add, "new --vm web1 --all-disks --root-only",
+	    "--root-only");
+	plans(&verb_template_add, "new --vm web1 --all-disks");
+	has(all.p, "web1-var");
+	plans(&verb_template_add, "new --vm web1 --root-only");
+	assert_null(strstr(all.p, "web1-var"));
+}
+
+static void
 clone_gets_no_folder_of_its_original(void **state)
 {
 	(void)state;
@@ -608,6 +624,7 @@ main(void)
 		TEST(planner_chooses_the_host),
 		TEST(new_vm_counts_for_admission),
 		TEST(plain_file_of_an_encrypted_disk_is_a_risk),
+		TEST(template_skips_no_data_unasked),
 		TEST(clone_gets_no_folder_of_its_original),
 		TEST(address_is_checked_again_before_the_write),
 		TEST(clone_is_a_new_machine),
