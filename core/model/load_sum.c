@@ -304,13 +304,14 @@ sum_doms(struct summing *x)
 		add(&steal, s->steal_ms, s->span_ms);
 		for (size_t k = 0; k < s->ndoms; k++) {
 			const struct obs_load_dom *d = &s->doms[k];
-			const struct load_vm *v = find_vm(x, d->domid);
+			const struct load_vm *v =
+			    load_find_vm(h, (uint32_t)d->domid);
 
 			all_ms = obs_sum(all_ms, d->cpu_ms);
 			if (d->domid == 0)
 				add(&dom0, d->cpu_ms, s->span_ms);
 			else if (v != NULL)
-				add_dom(&sums[v - x->vms], d, s->span_ms);
+				add_dom(&sums[v - h->vms], d, s->span_ms);
 		}
 	}
 	for (size_t i = 0; i < h->nvms; i++)
@@ -435,6 +436,7 @@ static void
 give_users(struct summing *x, struct load_pool *p,
     const struct volume_sum *volumes, size_t n)
 {
+	const uint32_t host = p->host;
 	const struct obs_load_disk *owner = NULL;
 	struct load_user *users;
 	size_t room = 0;
@@ -452,7 +454,7 @@ give_users(struct summing *x, struct load_pool *p,
 		if (owner == NULL || by_owner(owner, v->last) != 0)
 			users[p->nusers++] =
 			    (struct load_user){ .kind = v->last->user,
-				    .host = p->host,
+				    .host = host,
 				    .vm = vm != NULL ? vm->vm : MODEL_NONE,
 				    .io = LOAD_IO_UNKNOWN };
 		owner = v->last;
