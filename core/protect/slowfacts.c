@@ -154,8 +154,7 @@ put_cpu(const struct slowfacts_sink *to, const struct load_vm *l)
 		buf_printf(&text, "%swaits %d %% of the time", comma(&text),
 		    (l->wait_pm + 5) / 10);
 	else
-		buf_printf(&text, "%sonly the agent measures its wait",
-		    comma(&text));
+		buf_printf(&text, "%sits wait is unknown", comma(&text));
 	if (l->cap > 0)
 		buf_printf(&text, ", cap %d %%", l->cap);
 	if (l->pins != NULL)

@@ -204,6 +204,12 @@ put_vcpu(const struct wording *w)
 		buf_printf(w->out, "%s uses a vCPU fully", w->name);
 }
 
+static bool
+has_agent(const struct wording *w)
+{
+	return str_same(model_host(w->m, w->s->host)->observer, "agent");
+}
+
 static void
 put_no_cause(const struct wording *w)
 {
@@ -212,7 +218,9 @@ put_no_cause(const struct wording *w)
 
 	buf_printf(w->out, "%s sees no cause", w->host);
 	if (v != NULL && v->wait_pm < 0)
-		buf_printf(w->out, ", but only the agent measures CPU waits");
+		buf_printf(w->out, ", but %s CPU waits",
+		    has_agent(w) ? "its dom0 was too busy to measure" :
+				   "only the agent measures");
 	buf_printf(w->out, "; look inside %s", w->name);
 }
 
@@ -234,7 +242,7 @@ put_unknown(const struct wording *w)
 		break;
 	case SLOW_NO_SAMPLES:
 		buf_printf(w->out, "%s reports no waits", w->host);
-		if (str_same(model_host(w->m, w->s->host)->observer, "agent"))
+		if (has_agent(w))
 			buf_printf(w->out,
 			    "; its agent may be older than 0.6.0");
 		break;

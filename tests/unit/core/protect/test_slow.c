@@ -333,6 +333,23 @@ a_verdict_needs_figures(void **state)
 	expect("db1 is not running");
 }
 
+/* In a starved dom0, the agent gets too few turns to sample the vCPUs. */
+static void
+the_agent_is_named_only_where_it_matters(void **state)
+{
+	(void)state;
+	model_apply(w.model,
+	    &(struct event){ .type = EVENT_LINK,
+		.at = w.now,
+		.wall_ms = w.wall_ms,
+		.u.link = { .state = LINK_LIVE, .observer = "agent" } });
+	sample(WINDOW, &(struct load){ .is_agentless = true });
+	expect("no cause, but its dom0 was too busy to measure CPU waits");
+	pass(60000);
+	world_send(&w, 0);
+	expect("h0 reports no waits; its agent may be older");
+}
+
 static void
 a_boot_is_no_cause(void **state)
 {
@@ -503,6 +520,7 @@ main(void)
 		TEST(each_load_has_its_words),
 		TEST(rates_are_means_of_the_window),
 		TEST(a_verdict_needs_figures),
+		TEST(the_agent_is_named_only_where_it_matters),
 		TEST(a_boot_is_no_cause),
 		TEST(one_burst_is_no_wait),
 		TEST(sampling_errors_cancel),
