@@ -110,16 +110,23 @@ original_of(struct arena *a, const struct model *m, const struct vm *vm)
 	return xlcfg_string(&cfg, START_RISK_TWIN_OF);
 }
 
-/* Whether it is that original, also after a rename, or another copy of it. */
+/* Also after a rename. */
 static bool
-has_identity(struct arena *a, const struct model *m, const struct vm *vm,
-    const char *original)
+is_original(const struct model *m, const struct vm *vm, const char *original)
 {
 	const struct notice *renamed =
 	    notice_find(m, NOTICE_RENAMED, vm->cluster, vm->name);
 
 	return str_same(vm->name, original) ||
-	    (renamed != NULL && str_same(renamed->text, original)) ||
+	    (renamed != NULL && str_same(renamed->text, original));
+}
+
+/* Whether it is that original, or another copy of it. */
+static bool
+has_identity(struct arena *a, const struct model *m, const struct vm *vm,
+    const char *original)
+{
+	return is_original(m, vm, original) ||
 	    str_same(original_of(a, m, vm), original);
 }
 
@@ -136,20 +143,45 @@ is_started(const struct plan *p, const struct vm *vm)
 	return false;
 }
 
+static bool
+runs(const struct model *m, const struct vm *vm)
+{
+	return vm->ncopies > 0 && !model_vm_stale(m, vm);
+}
+
+static void
+declare_twins(struct plan *p, const struct vm *vm, const struct vm *other,
+    const struct vm *copy)
+{
+	risks_add(&p->risks, RISK_TWIN,
+	    "%.64s would run beside %.64s, with the same host name and address "
+	    "inside. If the copy has its own by now, remove " START_RISK_TWIN_OF
+	    " with: xendeck edit %.64s",
+	    vm->name, other->name, copy->name);
+}
+
 static void
 judge_copy(struct plan *p, struct arena *a, const struct vm *vm,
     const char *original, const struct model *m)
 {
 	FOR_EACH_VM (other, m)
 		if (other != vm && has_identity(a, m, other, original) &&
-		    ((other->ncopies > 0 && !model_vm_stale(m, other)) ||
-			is_started(p, other)))
-			risks_add(&p->risks, RISK_TWIN,
-			    "%.64s would run beside %.64s, with the same host "
-			    "name and address inside. If it has its own by "
-			    "now, remove " START_RISK_TWIN_OF
-			    " with: xendeck edit %.64s",
-			    vm->name, other->name, vm->name);
+		    (runs(m, other) || is_started(p, other)))
+			declare_twins(p, vm, other, vm);
+}
+
+/* If the plan starts a copy too, judge_copy() declares that. */
+static void
+judge_original(struct plan *p, struct arena *a, const struct vm *vm,
+    const struct model *m)
+{
+	FOR_EACH_VM (other, m) {
+		const char *original =
+		    runs(m, other) ? original_of(a, m, other) : NULL;
+
+		if (original != NULL && is_original(m, vm, original))
+			declare_twins(p, vm, other, other);
+	}
 }
 
 /* Nothing shows whether a source still runs, so the first start asks. */
@@ -167,6 +199,7 @@ judge_twin(struct plan *p, const struct vm *vm, const struct model *m)
 		    "%.64s would start with the addresses of the machine that "
 		    "it is a copy of, which may still run",
 		    vm->name);
+	judge_original(p, &a, vm, m);
 	arena_free(&a);
 }
 

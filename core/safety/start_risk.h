@@ -11,8 +11,9 @@
 #define START_RISK_SOURCE "(its source)"
 
 /* Declares the risks of each start and restore in an operator's plan: saved
- * memory that is lost or outdated, and a copy beside its original. Guard and a
- * failover only bring back what was running, and so do not call this. */
+ * memory that is lost or outdated, and a copy and its original side by side.
+ * Guard and a failover only bring back what was running, and so do not call
+ * this. */
 void start_risk_of_steps(struct plan *p, const struct model *m);
 
 /* Whether a saved VM is known to have run since, such as by plain xl. */

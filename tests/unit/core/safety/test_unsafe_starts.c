@@ -159,6 +159,27 @@ only_the_first_start_of_an_import_is_a_risk(void **state)
 			      "notice started db h0\n"));
 }
 
+#define WITH_NIC(name)                                                         \
+	"h0 vm " name " /dev/vg0/" name ",raw,xvda,w ; vif = [ '' ]"
+#define COPY_OF(name) WITH_NIC("copy") "; xendeck_twin_of = '" name "'\n"
+#define ORIGINAL      WITH_NIC("db") "\n"
+
+static void
+an_original_is_a_risk_beside_its_copy(void **state)
+{
+	(void)state;
+	assert_true(is_twin(ORIGINAL COPY_OF("db") "h0 runs copy\n"));
+	assert_true(is_twin(ORIGINAL COPY_OF("old") "h0 runs copy\n"
+						    "notice renamed db old\n"));
+	assert_false(is_twin(ORIGINAL COPY_OF("db")));
+	assert_false(is_twin(ORIGINAL COPY_OF("web") "h0 runs copy\n"));
+	assert_false(is_twin(ORIGINAL IMPORT("web") "h0 runs web\n"));
+	/* An isolated copy has no NIC. */
+	assert_false(is_twin(ORIGINAL
+	    "h0 vm copy /dev/vg0/copy,raw,xvda,w ; "
+	    "xendeck_twin_of = 'db'\nh0 runs copy\n"));
+}
+
 #define SNAPPED                                                                \
 	"cluster c0 h0 h1 ; shared_paths = [ \"/dev/vg0/*\" ];\n"              \
 	"h0,h1 vm db " DISK "\nh0 runs db\n"                                   \
@@ -195,6 +216,7 @@ main(void)
 		cmocka_unit_test(guard_leaves_an_unfenced_side_of_unknown_age),
 		cmocka_unit_test(a_saved_vm_does_not_start_at_boot),
 		cmocka_unit_test(only_the_first_start_of_an_import_is_a_risk),
+		cmocka_unit_test(an_original_is_a_risk_beside_its_copy),
 		cmocka_unit_test(
 		    a_start_after_a_death_activates_a_disk_with_a_snapshot),
 	};
