@@ -104,7 +104,10 @@ edit(struct taskrun *t, const struct disk *d, const char *was, struct err *err)
 		    "add --no-start",
 		    t->args.name, why.msg);
 	if (!t->args.image.optional)
-		return err_set(err, why.kind, "%s", why.msg);
+		return err_set(err, why.kind,
+		    "%s would keep the identity of its original: %.340s; for a "
+		    "plain copy, add --keep-identity",
+		    t->args.name, why.msg);
 	printf("warning: %s keeps the identity and address of its original: "
 	       "%s\n",
 	    t->args.name, why.msg);

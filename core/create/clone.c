@@ -332,7 +332,8 @@ add_snapshots(struct cloning *k, struct err *err)
 	return 0;
 }
 
-/* It must not start with its original's address. */
+/* A guest that cannot be edited fails the step: its definition has no mark that
+ * would make a later start a risk. */
 static void
 add_identity(struct cloning *k)
 {
@@ -342,8 +343,7 @@ add_identity(struct cloning *k)
 
 	STEP_PUT(args, .path = k->edited_path, .format = k->edited->format,
 	    .image.setup = "clone",
-	    .image.kind = k->n->start ? "starting" : NULL,
-	    .image.optional = k->asked == NULL && !k->n->start);
+	    .image.kind = k->n->start ? "starting" : NULL);
 }
 
 /* The step edits the disk only if cloud-init is not enabled in it. */

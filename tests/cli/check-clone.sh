@@ -48,6 +48,12 @@ debugfs -w -R "write $tmp/rc.local /etc/rc.local" "$tmp/stale.img" &>/dev/null
 qemu-img convert -O qcow2 "$tmp/stale.img" "$tmp/qcow/old-disk.qcow2"
 deck 1 c clone old stale --yes
 says err 'could start with the identity.*rc.local still has the old address'
+round='a clone that cannot be edited is made only as a marked copy'
+qemu-img create -q -f qcow2 "$tmp/qcow/old-disk.qcow2" 4M
+deck 1 c clone old plain --no-start --yes
+says err 'would keep the identity.*--keep-identity'
+deck 0 c clone old plain --keep-identity --no-start --yes
+says alpha/etc/plain.cfg 'xendeck_twin_of = "old"'
 qemu-img convert -O qcow2 "$tmp/disk.img" "$tmp/qcow/old-disk.qcow2"
 cp "$tmp/old.cfg" "$tmp/alpha/etc/old.cfg"
 round=

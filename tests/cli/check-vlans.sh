@@ -32,10 +32,10 @@ deck 0 c create --iso "$tmp/one.iso" -f 4M --vlan 20 --on alpha web
 tagged web xenbr0.20
 [ -x "$tmp/beta/$script" ] || fail 'beta has no script'
 deck 0 c shutdown web --yes
-deck 0 c clone web twin --bridge br1 --on alpha --no-start --yes
+deck 0 c clone web twin --bridge br1 --on alpha --keep-identity --no-start --yes
 tagged twin br1.20
 sed -i 's/\.20,script=vif-xendeck-vlan-filtered/,vlan=30/' "$tmp"/*/etc/web.cfg
-deck 0 c clone web heir --on alpha --no-start --yes
+deck 0 c clone web heir --on alpha --keep-identity --no-start --yes
 tagged heir xenbr0.30
 sed -i 's|br1\.20,script=vif-xendeck-vlan-filtered|xenbr0,vlan=10p/20|' "$tmp"/*/etc/twin.cfg
 deck 2 c clone twin trunk --on alpha --no-start --yes

@@ -460,7 +460,8 @@ clone_is_a_new_machine(void **state)
 	lacks(all.p, "optional=");
 	lacks(result.preview, "xendeck_twin_of");
 	plans(&verb_clone, "web1 web2 --no-start");
-	has(all.p, "-root\nformat=raw\nsetup=clone\noptional=yes\n");
+	has(all.p, "-root\nformat=raw\nsetup=clone\n");
+	lacks(all.p, "optional="); /* no later start would ask */
 	plans(&verb_clone, "web1 web2 --keep-identity");
 	lacks(all.p, "[identity");
 	refuses(&verb_clone, "web1 web2 --keep-identity -i dhcp", "--address");
