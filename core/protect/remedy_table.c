@@ -60,8 +60,9 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 	    .form = "checks",
 	    .note = "Repair the service on %I, or correct its check" },
 
-	[REMEDY_FIND_STALL] = { REMEDY_IS_MANUAL, .words = "health",
-	    .note = "Check the disks, the pool and the storage network of %H" },
+	[REMEDY_FIND_STALL] = { REMEDY_IS_MANUAL, .words = "", .form = "health",
+	    .note = "Check the disks, the pool and the storage network of %H; "
+		    "xendeck health may show the fault" },
 	[REMEDY_RESUME_DEVICE] = { REMEDY_IS_MANUAL, .words = "",
 	    .form = "jobs",
 	    .note = "Unless a job or LVM is at work on it, run `dmsetup resume "

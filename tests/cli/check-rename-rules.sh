@@ -56,8 +56,6 @@ says err 'rule "o\*".* will apply'
 lacks c.conf '"orders"'
 cp "$tmp/named.conf" "$tmp/c.conf"
 
-exhaustive || exit 0
-
 round='a stopped VM, and a rule that is left from a deleted one'
 stop_all alpha
 deck 0 c config set backup.db.keep_last 2 --yes
@@ -77,6 +75,8 @@ mount --bind -o ro "$tmp/fixed" "$tmp/fixed"
 deck 0 fixed/c rename db shop --dry-run
 umount "$tmp/fixed"
 says err 'warning: Cannot save the settings'
+
+exhaustive || exit 0
 
 round='a new disk inherits no exclusion'
 deck 0 c set db --remove-disk xvdb --lose-unwritten --yes

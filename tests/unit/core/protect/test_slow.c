@@ -36,7 +36,7 @@ static const struct row {
 
 	/* Disks */
 	{ { .disk.stalled_ms = 10000, .db = { .cpu_ms = 2500, .cap = 50 } },
-	    "disk hung", "db1's disk does not answer", "health" },
+	    "disk hung", "db1's disk does not answer", "" },
 	{ { .disk = { .stalled_ms = 10000, .suspended = "vg0-db1" } },
 	    "disk hung",
 	    "db1's disk does not answer: its device is suspended on h0", "" },

@@ -107,6 +107,16 @@ end(void)
 #define SAVED    "notice saved db /db.save\n"
 
 static void
+a_start_of_a_saved_vm_is_a_risk(void **state)
+{
+	(void)state;
+	plan(ACTION_START, DISABLED SAVED);
+	start_risk_of_steps(&p, s.model);
+	assert_int_equal(risks_open(&p.risks), RISK_BIT(RISK_UNWRITTEN));
+	end();
+}
+
+static void
 a_saved_vm_does_not_start_at_boot(void **state)
 {
 	struct remedy r;
@@ -214,6 +224,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(guard_leaves_an_unfenced_side_of_unknown_age),
+		cmocka_unit_test(a_start_of_a_saved_vm_is_a_risk),
 		cmocka_unit_test(a_saved_vm_does_not_start_at_boot),
 		cmocka_unit_test(only_the_first_start_of_an_import_is_a_risk),
 		cmocka_unit_test(an_original_is_a_risk_beside_its_copy),
