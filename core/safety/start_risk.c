@@ -10,6 +10,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/notice.h"
 #include "core/model/wanted.h"
+#include "core/xen/defread.h"
 #include "core/xen/xlcfg.h"
 
 /* xl logs the end of a saved domain at about the time that the save ends. */
@@ -96,11 +97,18 @@ judge_saved(struct risks *out, const struct request *r, const struct vm *vm,
 
 /* --- Copies --- */
 
+/* A VM that a plan starts. */
+struct starter {
+	const struct vm *vm; /* NULL: the plan makes it */
+	const char *name;
+	uint32_t cluster;
+	const char *original; /* the name in its mark; or NULL */
+};
+
 /* The name in its mark; or NULL. Without a NIC, a copy disturbs no other VM. */
 static const char *
-original_of(struct arena *a, const struct model *m, const struct vm *vm)
+mark_of(struct arena *a, const struct def *d)
 {
-	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 	struct xlcfg cfg;
 
 	if (d == NULL || d->nnics == 0 ||
@@ -110,14 +118,39 @@ original_of(struct arena *a, const struct model *m, const struct vm *vm)
 	return xlcfg_string(&cfg, START_RISK_TWIN_OF);
 }
 
+static const char *
+original_of(struct arena *a, const struct model *m, const struct vm *vm)
+{
+	return mark_of(a, def_of_vm(m, vm, MODEL_NONE));
+}
+
+/* The same for the definition that the plan writes for that start. */
+static const char *
+planned_original(struct arena *a, const struct plan *p,
+    const struct request *start)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+		struct def d;
+
+		if (r->op != REQ_DEF_WRITE || r->host != start->host ||
+		    !str_same(r->arg, start->arg))
+			continue;
+		def_read(&d, a, r->body, strlen(r->body));
+		return mark_of(a, &d);
+	}
+	return NULL;
+}
+
 /* Also after a rename. */
 static bool
-is_original(const struct model *m, const struct vm *vm, const char *original)
+is_original(const struct model *m, uint32_t cluster, const char *name,
+    const char *original)
 {
 	const struct notice *renamed =
-	    notice_find(m, NOTICE_RENAMED, vm->cluster, vm->name);
+	    notice_find(m, NOTICE_RENAMED, cluster, name);
 
-	return str_same(vm->name, original) ||
+	return str_same(name, original) ||
 	    (renamed != NULL && str_same(renamed->text, original));
 }
 
@@ -126,7 +159,7 @@ static bool
 has_identity(struct arena *a, const struct model *m, const struct vm *vm,
     const char *original)
 {
-	return is_original(m, vm, original) ||
+	return is_original(m, vm->cluster, vm->name, original) ||
 	    str_same(original_of(a, m, vm), original);
 }
 
@@ -150,57 +183,91 @@ runs(const struct model *m, const struct vm *vm)
 }
 
 static void
-declare_twins(struct plan *p, const struct vm *vm, const struct vm *other,
-    const struct vm *copy)
+declare_twins(struct plan *p, const char *name, const char *other,
+    const char *copy)
 {
 	risks_add(&p->risks, RISK_TWIN,
 	    "%.64s would run beside %.64s, with the same host name and address "
 	    "inside. If the copy has its own by now, remove " START_RISK_TWIN_OF
 	    " with: xendeck edit %.64s",
-	    vm->name, other->name, copy->name);
+	    name, other, copy);
 }
 
 static void
-judge_copy(struct plan *p, struct arena *a, const struct vm *vm,
-    const char *original, const struct model *m)
+judge_copy(struct plan *p, struct arena *a, const struct starter *s,
+    const struct model *m)
 {
 	FOR_EACH_VM (other, m)
-		if (other != vm && has_identity(a, m, other, original) &&
+		if (other != s->vm && has_identity(a, m, other, s->original) &&
 		    (runs(m, other) || is_started(p, other)))
-			declare_twins(p, vm, other, vm);
+			declare_twins(p, s->name, other->name, s->name);
 }
 
 /* If the plan starts a copy too, judge_copy() declares that. */
 static void
-judge_original(struct plan *p, struct arena *a, const struct vm *vm,
+judge_original(struct plan *p, struct arena *a, const struct starter *s,
     const struct model *m)
 {
 	FOR_EACH_VM (other, m) {
 		const char *original =
 		    runs(m, other) ? original_of(a, m, other) : NULL;
 
-		if (original != NULL && is_original(m, vm, original))
-			declare_twins(p, vm, other, other);
+		if (original != NULL &&
+		    is_original(m, s->cluster, s->name, original))
+			declare_twins(p, s->name, other->name, other->name);
 	}
 }
 
 /* Nothing shows whether a source still runs, so the first start asks. */
 static void
-judge_twin(struct plan *p, const struct vm *vm, const struct model *m)
+judge_twin(struct plan *p, const struct request *r, const struct vm *vm,
+    const struct model *m)
 {
 	struct arena a = { NULL };
-	const char *original = original_of(&a, m, vm);
+	const struct starter s = {
+		vm, vm != NULL ? vm->name : r->name, r->cluster,
+		vm != NULL ? original_of(&a, m, vm) : planned_original(&a, p, r)
+	};
 
-	if (original != NULL && !str_same(original, START_RISK_SOURCE))
-		judge_copy(p, &a, vm, original, m);
-	else if (original != NULL &&
-	    notice_find(m, NOTICE_STARTED, vm->cluster, vm->name) == NULL)
+	if (s.original != NULL && !str_same(s.original, START_RISK_SOURCE))
+		judge_copy(p, &a, &s, m);
+	else if (s.original != NULL &&
+	    notice_find(m, NOTICE_STARTED, s.cluster, s.name) == NULL)
 		risks_add(&p->risks, RISK_TWIN,
 		    "%.64s would start with the addresses of the machine that "
 		    "it is a copy of, which may still run",
-		    vm->name);
-	judge_original(p, &a, vm, m);
+		    s.name);
+	judge_original(p, &a, &s, m);
 	arena_free(&a);
+}
+
+/* One that runs, or should, was accepted at its last start. */
+static bool
+was_accepted(const struct model *m, const struct vm *vm)
+{
+	return vm != NULL &&
+	    (vm->ncopies > 0 || vm->crashed || wanted_is_missing(m, vm));
+}
+
+static bool
+starts(const struct request *r)
+{
+	return r->op == REQ_START || r->op == REQ_RESTORE;
+}
+
+void
+start_risk_of_twins(struct plan *p, const struct model *m)
+{
+	for (size_t i = 0; i < p->n; i++) {
+		const struct request *r = &p->steps[i].req;
+		const struct vm *vm;
+
+		if (!starts(r))
+			continue;
+		vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
+		if (!was_accepted(m, vm))
+			judge_twin(p, r, vm, m);
+	}
 }
 
 void
@@ -208,8 +275,7 @@ start_risk_of_steps(struct plan *p, const struct model *m)
 {
 	for (size_t i = 0; i < p->n; i++) {
 		const struct request *r = &p->steps[i].req;
-		const struct vm *vm =
-		    r->op == REQ_START || r->op == REQ_RESTORE ?
+		const struct vm *vm = starts(r) ?
 		    model_find_vm(m, r->cluster, &r->uuid, r->name) :
 		    NULL;
 
@@ -219,9 +285,6 @@ start_risk_of_steps(struct plan *p, const struct model *m)
 			judge_restore(&p->risks, r, vm, m);
 		else if (vm->ncopies == 0)
 			judge_saved(&p->risks, r, vm, m);
-		/* One that should run was accepted at its last start. */
-		if (vm->ncopies == 0 && !vm->crashed &&
-		    !wanted_is_missing(m, vm))
-			judge_twin(p, vm, m);
 	}
+	start_risk_of_twins(p, m);
 }

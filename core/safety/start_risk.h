@@ -15,6 +15,8 @@
  * Guard and a failover only bring back what was running, and so do not call
  * this. */
 void start_risk_of_steps(struct plan *p, const struct model *m);
+/* Only the latter, also for a VM that the plan makes. */
+void start_risk_of_twins(struct plan *p, const struct model *m);
 
 /* Whether a saved VM is known to have run since, such as by plain xl. */
 bool start_risk_ran_since_save(const struct model *m, const struct vm *vm);

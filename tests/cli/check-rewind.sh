@@ -33,6 +33,23 @@ expect 0 --demo=sandbox stop web1 --yes
 expect 0 --demo=sandbox start copy --dry-run --yes
 expect 4 --demo=sandbox start web1 copy --dry-run --yes
 
+round='no command starts an original beside its copy'
+beside() {
+	expect 4 --demo=sandbox "$@" --start --dry-run --yes
+	says err 'Risk: .* would run beside copy'
+	expect 0 --demo=sandbox "$@" --start --keep-identity --dry-run --yes
+}
+expect 0 --demo=sandbox start copy --yes
+beside rewind web1 --to 2h
+beside backup restore web1
+beside backup restore web1 --as second
+expect 0 --demo=sandbox rewind web1 --to 2h --as second --isolated --dry-run --yes
+expect 0 --demo=sandbox start web1 --keep-identity --yes
+expect 0 --demo=sandbox rewind web1 --to 2h --dry-run --yes # it only restarts
+expect 0 --demo=sandbox stop web1 --yes
+expect 0 --demo=sandbox delete web1 --yes
+beside backup restore web1
+
 round='a surge that somebody has acknowledged'
 expect 0 --demo=pair rewind db1
 surge=$(awk '$NF == "surge" { print $1 }' "$tmp/out")

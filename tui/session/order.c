@@ -447,8 +447,10 @@ order_plan(struct order *o, const struct model *m, const struct probes *probes)
 		end_exemptions(o, m);
 	controller_risk_of_steps(&o->plan, m);
 	unfenced_risk_of_steps(&o->plan, m);
-	if (o->call == NULL &&
-	    (o->planning == NULL || !o->planning->r.failover))
+	/* A call may replace the disks that saved memory belongs to. */
+	if (o->call != NULL)
+		start_risk_of_twins(&o->plan, m);
+	else if (o->planning == NULL || !o->planning->r.failover)
 		start_risk_of_steps(&o->plan, m);
 	/* The commands that are calls name the copy that they start. */
 	if (o->call == NULL)

@@ -8,6 +8,8 @@
 
 /* clang-format off */
 #define OPTION_START { "--start", .help = "start the VM afterwards" }
+#define OPTION_KEEP_IDENTITY { "--keep-identity", \
+	.help = "start it although its copy or original may run" }
 #define OPTION_WITHOUT_MISSING { "--without-missing", \
 	.help = "remove the PCI devices, NICs and CDs that the new host lacks" }
 #define FIELD_START { "Start", "--start", .flags = FIELD_PROPOSES, .offer = verb_revive_offer_start }

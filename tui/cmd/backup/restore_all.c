@@ -116,6 +116,7 @@ const struct verb verb_backup_restore_all = {
 	    { "--pool", "NAME", IS_POOL, .help = "restore all into this pool" },
 	    OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN, OPTION_CONTROLLER,
 	    OPTION_NO_ENCRYPT, OPTION_SHARED_LINK, OPTION_SECOND_COPY,
+	    OPTION_KEEP_IDENTITY,
 	    { "--all", .help = "backup restore --all is this command" }),
 	.help = "restore every missing VM, after a total loss",
 	.details = "The most important VMs come first. It skips those that "

@@ -509,8 +509,8 @@ const struct verb verb_replica_choose = {
 	.options = OPTIONS({ "--on", "HOST", IS_HOST | IS_REQUIRED,
 			       .help =
 				   "required: the host that has that copy" },
-	    OPTION_START, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN,
-	    OPTION_CONTROLLER, OPTION_SECOND_COPY,
+	    OPTION_START, OPTION_KEEP_IDENTITY, OPTION_WITHOUT_MISSING,
+	    OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_SECOND_COPY,
 	    { "--rejected",
 		.help = "start a replica although that undoes a rewind" },
 	    { "--overwrite",

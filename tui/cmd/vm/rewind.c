@@ -435,8 +435,8 @@ const struct verb verb_rewind_to = {
 	    { "--on", "HOST", IS_HOST, .help = "for a copy or a lost VM" },
 	    { "--pool", "NAME", IS_POOL, .help = "likewise" }, OPTION_CLUSTER,
 	    OPTION_STORE, OPTION_NO_ENCRYPT, OPTION_SHARED_LINK, OPTION_START,
-	    OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN, OPTION_CONTROLLER,
-	    OPTION_SECOND_COPY, OPTION_ANYWAY),
+	    OPTION_KEEP_IDENTITY, OPTION_WITHOUT_MISSING, OPTION_HOST_DOWN,
+	    OPTION_CONTROLLER, OPTION_SECOND_COPY, OPTION_ANYWAY),
 	.help = "take a VM back to an earlier point in time",
 	.details = "A time means the last usable point up to then, and never a "
 		   "later one. A running VM is shut down for the switch, and "
@@ -472,8 +472,9 @@ const struct verb verb_rewind_undo = {
 	    OPTIONS({ "--undo",
 			.help =
 			    "return to the disks that were set aside last" },
-		OPTION_CLUSTER, OPTION_START, OPTION_HOST_DOWN,
-		OPTION_CONTROLLER, OPTION_SECOND_COPY, OPTION_ANYWAY),
+		OPTION_CLUSTER, OPTION_START, OPTION_KEEP_IDENTITY,
+		OPTION_HOST_DOWN, OPTION_CONTROLLER, OPTION_SECOND_COPY,
+		OPTION_ANYWAY),
 	.help = "undo a VM's last rewind, restore or rollback",
 	.details = "The VM returns to the disks that were set aside last, and "
 		   "its present ones are set aside in turn. So a second undo "
