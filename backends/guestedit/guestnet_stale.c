@@ -97,7 +97,7 @@ search_place(struct guestfs *g, const struct place *p, const char *old,
 bool
 guestnet_stale_is_fatal(const struct guestfs *g)
 {
-	return str_same(g->run->args.image.kind, "starting");
+	return str_same(g->run->args.image.setup, "clone");
 }
 
 static int

@@ -7,8 +7,8 @@
  * addresses off, and warns of other files that still have one. */
 int guestnet_stale(struct guestfs *g, const struct guestnet_old *old,
     const struct netspec *net, struct err *err);
-/* Whether the guest is a clone that is about to start, so that its edit fails
- * if it may keep its old address. */
+/* Whether the guest is a clone, so that its edit fails if it may keep its old
+ * address. */
 bool guestnet_stale_is_fatal(const struct guestfs *g);
 
 #endif

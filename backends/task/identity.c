@@ -66,21 +66,17 @@ has_cloud_init(struct taskrun *t, const char *image, struct err *err)
 	return rc;
 }
 
-/* Without `optional` the clone is to start, so it fails. */
+/* The clone's definition has no mark that would make its start a risk. */
 static int
-report_unknown(struct taskrun *t, const char *why, struct err *err)
+refuse_twin(struct taskrun *t, enum err_kind kind, const char *why,
+    struct err *err)
 {
 	if (tool_check_cancel(err) != 0)
 		return -1;
-	if (!t->args.image.optional)
-		return err_set(err, ERR_FAILED,
-		    "%s could start with the identity of its original: %s; "
-		    "add --no-start",
-		    t->args.name, why);
-	printf("warning: %s keeps the identity and address of its original, "
-	       "unless cloud-init is enabled in it: %s\n",
+	return err_set(err, kind,
+	    "%s could keep the identity of its original: %.340s; to clone it "
+	    "anyway, add --keep-identity",
 	    t->args.name, why);
-	return 0;
 }
 
 static int
@@ -96,22 +92,7 @@ edit(struct taskrun *t, const struct disk *d, const char *was, struct err *err)
 		return -1;
 	if (guestsetup_apply(t, image, keys, &why) == 0)
 		return write_back(t, d, was, image, err);
-	if (tool_check_cancel(err) != 0)
-		return -1;
-	if (str_same(t->args.image.kind, "starting"))
-		return err_set(err, why.kind,
-		    "%s could start with the identity of its original: %.340s; "
-		    "add --no-start",
-		    t->args.name, why.msg);
-	if (!t->args.image.optional)
-		return err_set(err, why.kind,
-		    "%s would keep the identity of its original: %.340s; for a "
-		    "plain copy, add --keep-identity",
-		    t->args.name, why.msg);
-	printf("warning: %s keeps the identity and address of its original: "
-	       "%s\n",
-	    t->args.name, why.msg);
-	return 0;
+	return refuse_twin(t, why.kind, why.msg, err);
 }
 
 /* The path of the disk's copy on this machine; NULL and why. */
@@ -138,16 +119,17 @@ edit_unless_seeded(struct taskrun *t, const struct disk *d, struct err *err)
 	if (proves_cloud_init(&is_closed, t, d))
 		return 0;
 	if (is_closed)
-		return report_unknown(t,
+		return refuse_twin(t, ERR_FAILED,
 		    "only libguestfs can open its disk, and is not installed",
 		    err);
 	if (str_same(t->args.image.kind, "encrypted"))
-		return report_unknown(t,
+		return refuse_twin(t, ERR_FAILED,
 		    "cannot verify cloud-init on its encrypted disk", err);
 	if ((was = fetch(t, d, err)) == NULL)
 		return -1;
 	if ((enabled = has_cloud_init(t, was, &why)) != 0)
-		return enabled > 0 ? 0 : report_unknown(t, why.msg, err);
+		return enabled > 0 ? 0 :
+				     refuse_twin(t, ERR_FAILED, why.msg, err);
 	if (t->args.image.user_data[0] != '\0')
 		return err_set(err, ERR_FAILED,
 		    "--user-data: cloud-init is not enabled in the original");
@@ -159,11 +141,9 @@ edit_unless_seeded(struct taskrun *t, const struct disk *d, struct err *err)
 }
 
 /* Makes the clone `path` of a Linux root disk a machine of its own: host name,
- * machine ID, SSH host keys and network. With `optional`, a guest that cannot
- * be edited stays a plain copy, and the step reports that. With the `setup`
- * cloud-init, the clone has a new seed disk. A disk of the `kind` encrypted is
- * then never written to a file on this machine. With the `kind` starting, the
- * step fails if the guest may keep its old address. */
+ * machine ID, SSH host keys and network. It fails if the guest may keep its old
+ * ones. With the `setup` cloud-init, the clone has a new seed disk. A disk of
+ * the `kind` encrypted is then never written to a file on this machine. */
 int
 identity_step(struct taskrun *t, struct err *err)
 {

@@ -175,16 +175,24 @@ become_twin(struct cloning *k)
 }
 
 static int
-keep_identity(struct cloning *k, const char *why, struct err *err)
+check_start_of_twin(const struct cloning *k, struct err *err)
 {
-	if (k->asked != NULL)
-		return err_set(err, ERR_REFUSED,
-		    "%s: cannot be applied, because %s", k->asked, why);
 	if (k->live && k->n->start)
 		return err_set(err, ERR_REFUSED,
 		    "the clone would start with the address of %s, which is "
 		    "running; add --no-start",
 		    k->def->name);
+	return 0;
+}
+
+static int
+keep_identity(struct cloning *k, const char *why, struct err *err)
+{
+	if (k->asked != NULL)
+		return err_set(err, ERR_REFUSED,
+		    "%s: cannot be applied, because %s", k->asked, why);
+	if (check_start_of_twin(k, err) != 0)
+		return -1;
 	newvm_tell(k->n,
 	    "Inside, the clone keeps the host name, IP address and SSH "
 	    "host keys of %s, because %s.",
@@ -222,6 +230,23 @@ choose_edit(struct cloning *k, struct err *err)
 	return 0;
 }
 
+/* Unless its root disk is checked, nothing shows that it reads its new seed. */
+static int
+choose_seeded(struct cloning *k, struct err *err)
+{
+	k->edited = k->c->keep_identity ? NULL : vmdisk_root(k->def);
+	if (k->edited != NULL)
+		return 0;
+	if (check_start_of_twin(k, err) != 0)
+		return -1;
+	newvm_tell(k->n,
+	    "The clone counts as a plain copy of %s: it gets its own name and "
+	    "address only if cloud-init is enabled in it.",
+	    k->def->name);
+	become_twin(k);
+	return 0;
+}
+
 static int
 choose_setup(struct cloning *k, struct err *err)
 {
@@ -233,11 +258,6 @@ choose_setup(struct cloning *k, struct err *err)
 		    "--user-data: %s has no cloud-init disk", k->def->name);
 	if (k->seed == NULL)
 		return choose_edit(k, err);
-	if (k->c->keep_identity)
-		return err_set(err, ERR_USAGE,
-		    "--keep-identity: %s takes its identity from a seed disk, "
-		    "and a clone gets its own",
-		    k->def->name);
 	if (windows && n->key_file != NULL)
 		return err_set(err, ERR_USAGE,
 		    "--ssh-key: cannot be applied to Windows");
@@ -246,10 +266,8 @@ choose_setup(struct cloning *k, struct err *err)
 	if (windows && k->live)
 		return keep_identity(k, "Windows was not shut down by sysprep",
 		    err);
-	if (!windows) {
-		k->edited = vmdisk_root(k->def);
-		return 0;
-	}
+	if (!windows)
+		return choose_seeded(k, err);
 	newvm_tell(n,
 	    "Windows takes its new name and address only if %s was shut down "
 	    "by sysprep.",
@@ -342,8 +360,7 @@ add_identity(struct cloning *k)
 				->args;
 
 	STEP_PUT(args, .path = k->edited_path, .format = k->edited->format,
-	    .image.setup = "clone",
-	    .image.kind = k->n->start ? "starting" : NULL);
+	    .image.setup = "clone");
 }
 
 /* The step edits the disk only if cloud-init is not enabled in it. */
@@ -354,11 +371,9 @@ add_seeded_identity(struct cloning *k)
 	    &task_step(&k->n->task, TASK_PREPARE, TASKSTEP_IDENTITY,
 		"give %s its own identity, unless cloud-init will", k->n->name)
 		 ->args;
-	const char *kind = k->n->start ? "starting" : NULL;
 
 	STEP_PUT(args, .path = k->edited_path, .format = k->edited->format,
-	    .image.kind = is_edited_encrypted(k) ? "encrypted" : kind,
-	    .image.optional = !k->n->start);
+	    .image.kind = is_edited_encrypted(k) ? "encrypted" : NULL);
 }
 
 /* xen-tools keeps a guest's files in domains/NAME, which xen-delete-image

@@ -11,6 +11,7 @@ seed() { isoinfo -R -x "/$2" -i "$tmp/raw/$1-seed.img" >"$tmp/out"; }
 
 configure "storage = { templates = \"$tmp/templates\"; };"
 mkdir -p "$tmp"/tree/etc/network
+install -D /dev/null "$tmp/tree/sbin/ifup"
 echo old >"$tmp/tree/etc/hostname"
 echo 0123456789abcdef0123456789abcdef >"$tmp/tree/etc/machine-id"
 printf '%s\n' 'auto eth0' 'iface eth0 inet static' 'address 192.0.2.5/24' 'gateway 192.0.2.1' >"$tmp/tree/etc/network/interfaces"
@@ -36,22 +37,25 @@ inside twin.img /etc/machine-id && lacks out 0123456789abcdef
 mkdir "$tmp/twin" && debugfs -R "rdump /etc $tmp/twin" "$tmp/twin.img" &>/dev/null
 grep -rqF 192.0.2.6/24 "$tmp/twin/etc/network" || fail 'the clone lacks its address'
 
-round='a clone that may keep the old address does not start'
+round='a clone that may keep the old address is not made'
 cp "$tmp/alpha/etc/old.cfg" "$tmp/old.cfg"
 sed -i -E '/^(kernel|bootloader|vif) /d' "$tmp/alpha/etc/old.cfg"
 echo 'kernel = "/bin/true"' >>"$tmp/alpha/etc/old.cfg"
-deck 1 c clone old blind --yes
-says err 'could start with the identity.*no known network system.*--no-start'
+cp "$tmp/disk.img" "$tmp/blind.img"
+debugfs -w -R 'rm /sbin/ifup' "$tmp/blind.img" &>/dev/null
+qemu-img convert -O qcow2 "$tmp/blind.img" "$tmp/qcow/old-disk.qcow2"
+deck 1 c clone old blind --no-start --yes
+says err 'could keep the identity.*no known network system.*--keep-identity'
 echo 'ip address add 192.0.2.5/24 dev eth0' >"$tmp/rc.local"
 cp "$tmp/disk.img" "$tmp/stale.img"
 debugfs -w -R "write $tmp/rc.local /etc/rc.local" "$tmp/stale.img" &>/dev/null
 qemu-img convert -O qcow2 "$tmp/stale.img" "$tmp/qcow/old-disk.qcow2"
-deck 1 c clone old stale --yes
-says err 'could start with the identity.*rc.local still has the old address'
+deck 1 c clone old stale --no-start --yes
+says err 'could keep the identity.*rc.local still has the old address'
 round='a clone that cannot be edited is made only as a marked copy'
 qemu-img create -q -f qcow2 "$tmp/qcow/old-disk.qcow2" 4M
 deck 1 c clone old plain --no-start --yes
-says err 'would keep the identity.*--keep-identity'
+says err 'could keep the identity.*--keep-identity'
 deck 0 c clone old plain --keep-identity --no-start --yes
 says alpha/etc/plain.cfg 'xendeck_twin_of = "old"'
 qemu-img convert -O qcow2 "$tmp/disk.img" "$tmp/qcow/old-disk.qcow2"
@@ -106,9 +110,13 @@ round='cloud-init is unknown'
 truncate -s 0 "$root" && truncate -s 2M "$root"
 sed -i -E '/^(kernel|bootloader|vif) /d' "$tmp/alpha/etc/web1.cfg"
 echo 'kernel = "/bin/true"' >>"$tmp/alpha/etc/web1.cfg"
-deck 1 c clone web1 web5
-says err 'could start with the identity of its original.*--no-start'
-[ ! -e "$tmp/alpha/etc/web5.cfg" ] || fail 'the clone is defined'
+for how in --yes --no-start; do
+	deck 1 c clone web1 web5 $how
+	says err 'could keep the identity of its original.*--keep-identity'
+	[ ! -e "$tmp/alpha/etc/web5.cfg" ] || fail 'the clone is defined'
+done
+deck 0 c clone web1 web5 --keep-identity --no-start --yes
+says alpha/etc/web5.cfg 'xendeck_twin_of = "web1"'
 round=
 
 # The steps that give a VM a clone of the template's copy. Thin LVM and ZFS need

@@ -10,6 +10,7 @@ pack() { mke2fs -qF -t ext4 -d "$tmp/tree" "${@:2}" "$tmp/$1" 4M >/dev/null; } #
 
 # It uses DHCP, and has its /var on another disk.
 mkdir -p "$tmp/tree/etc/network"
+install -D /dev/null "$tmp/tree/sbin/ifup"
 printf '%s\n' 'auto eth0' 'iface eth0 inet dhcp' >"$tmp/tree/etc/network/interfaces"
 printf '%s\n' '/dev/xvda / ext4 defaults' '/dev/xvdb /var ext4 defaults' >"$tmp/tree/etc/fstab"
 pack raw/old-disk.img

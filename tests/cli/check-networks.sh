@@ -6,6 +6,7 @@
 
 mkdir -p "$tmp"/tree/{etc/network,boot} "$tmp"/{alpha,beta}/root/proc/sys/net/ipv4
 echo '/dev/xvda / ext4 defaults' | tee "$tmp/tree/boot/vmlinuz-1" >"$tmp/tree/etc/fstab"
+install -D /dev/null "$tmp/tree/sbin/ifup"
 PATH=$PATH:/usr/sbin:/sbin
 mke2fs -qF -t ext4 -d "$tmp/tree" "$tmp/root.img" 4M >/dev/null
 deck 0 c template add base "$tmp/root.img" --setup debian --type hvm

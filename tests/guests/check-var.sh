@@ -12,6 +12,8 @@ fill() { mke2fs -qF -t ext4 -d "$tmp/$2" -E offset=$(($1 << 20)) "$tmp/raw/old-d
 mkdir -p "$tmp"/{local/etc,root/{etc,var},var/lib/{dbus,dhcp}}
 printf '%s\n' '/dev/xvda2 / ext4 defaults' '/dev/xvda3 /var ext4 defaults' >"$tmp/root/etc/fstab"
 echo old | tee "$tmp"/var/lib/{dbus/machine-id,dhcp/dhclient.leases} >/dev/null
+install -D /dev/null "$tmp/root/sbin/ifup"
+install -D /dev/null "$tmp/root/etc/network/interfaces"
 truncate -s 14M "$tmp/raw/old-disk.img"
 printf '%s,8192,L\n' 2048 10240 18432 | sfdisk -q "$tmp/raw/old-disk.img"
 fill 1 local && fill 5 root && fill 9 var

@@ -351,6 +351,7 @@ a_copy_is_a_new_machine(void **state)
 	(void)state;
 	make("put etc/machine-id old; put var/lib/dbus/machine-id old\n"
 	     "put etc/ssh/ssh_host_dsa_key old; put etc/ssh/moduli\n"
+	     "put sbin/ifup; put etc/network/interfaces\n"
 	     "put var/lib/dhcp/dhclient.eth0.leases old; bare");
 	apply("setup=clone\n");
 	assert_string_equal(text_of("/var/lib/dbus/machine-id"), "abcd\n");

@@ -456,7 +456,6 @@ clone_is_a_new_machine(void **state)
 	has(result.warning, "no IPv4 gateway is known");
 	define(WEB1 " ]\n");
 	plans(&verb_clone, "web1 web2");
-	has(all.p, "kind=starting\n");
 	lacks(all.p, "optional=");
 	lacks(result.preview, "xendeck_twin_of");
 	plans(&verb_clone, "web1 web2 --no-start");
