@@ -22,7 +22,7 @@ mount -t tmpfs none /srv
 mkdir -p /srv/{alpha,beta}/c "$tmp"/{path,quick,.cache/borg}
 cc -shared -fPIC -o "$tmp/clock.so" tests/life/clock.c
 cp tests/fixtures/quick/borg "$tmp/quick/cold"
-cp tests/fixtures/quick/borg-client "$tmp/quick/borg"
+cc -o "$tmp/quick/borg" tests/fixtures/quick/borg-client.c
 tests/fixtures/quick/borg-server "$tmp/quick/socket" >/dev/null 2>&1 &
 
 install /dev/fd/0 "$tmp/path/borg" <<END

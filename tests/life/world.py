@@ -246,7 +246,7 @@ class World:
 
     def serve_borg(self, folder, env):
         shutil.copy(FIXTURES / "quick/borg", folder / "cold")
-        shutil.copy(FIXTURES / "quick/borg-client", folder / "borg")
+        subprocess.run(["cc", "-o", folder / "borg", FIXTURES / "quick/borg-client.c"], check=True)
         subprocess.Popen([FIXTURES / "quick/borg-server", folder / "socket"], stdin=subprocess.DEVNULL, env=env)
 
     def configure(self, with_stores=True):
