@@ -2,15 +2,16 @@
 # Dom0s that are directories (tests/fixtures/bin/dom0), for checks that let the
 # real program act: sourced with $tmp set; the worlds are $tmp/NAME.
 
+# link_tools PROGRAM FOLDER NAME...: as ln -sf for each name, but in one process.
+link_tools() {
+	/usr/bin/perl -e 'my $program = shift; chdir shift or die "$!\n";
+	    for (@ARGV) { unlink; symlink $program, $_ or die "$_: $!\n" }' "$@"
+}
+
 # world NAME: a host without guests.
 world() {
-	local tool
 	mkdir -p "$tmp/$1/bin" "$tmp/$1/doms" "$tmp/$1/etc" "$tmp/$1/peers"
-	for tool in xl xentop xenstore-read xenstore-ls xenstore-watch ssh \
-	    sudo id
-	do
-		ln -s "$PWD/tests/fixtures/bin/dom0" "$tmp/$1/bin/$tool"
-	done
+	link_tools "$PWD/tests/fixtures/bin/dom0" "$tmp/$1/bin" xl xentop xenstore-{read,ls,watch} ssh sudo id
 	echo "$1" > "$tmp/$1/host"
 	: > "$tmp/$1/acts"
 	[ "$1" != beta ] || : > "$tmp/$1/json-c" # so each story meets both layouts

@@ -11,10 +11,8 @@ at_end() {
 }
 
 bin=$tmp/alpha/bin # in every host's PATH
-for tool in dpkg dpkg-query apt-get uname getent ip ping systemctl systemd-run crm_node crm_resource crm_attribute crm_mon \
-    cibadmin stonith_admin corosync-cfgtool corosync-cmapctl corosync-quorumtool fence_mock; do
-	ln -sf "$PWD/tests/fixtures/bin/stack" "$bin/$tool"
-done
+link_tools "$PWD/tests/fixtures/bin/stack" "$bin" dpkg dpkg-query apt-get uname getent ip ping systemctl systemd-run \
+    crm_{node,resource,attribute,mon} cibadmin stonith_admin corosync-{cfgtool,cmapctl,quorumtool} fence_mock
 ln -s /bin/true "$bin/sync"
 mkdir -p "$tmp"/{bin,health/{var/lib/pacemaker,proc/net}}
 echo cib_ro >"$tmp/health/proc/net/unix"

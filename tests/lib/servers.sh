@@ -24,16 +24,15 @@ plain_server() { # NAME ADDRESS
 }
 
 servers() { # NAME...
-	local h other tool n=0
+	local h other n=0
 	for h; do world "$h"; done
 	for h; do
 		plain_server "$h" "192.0.2.$((++n))"
 		for other; do ln -s "$tmp/$h" "$tmp/$other/peers/192.0.2.$n"; done
 	done
-	for tool in apt-get dpkg dpkg-query update-{grub,initramfs} grub-{probe,reboot,editenv} reboot vgs lvs vgcreate lvcreate lsblk wipefs \
-	    ip ifup ifdown ifquery nft iptables-save ip6tables-save systemd-run seq ssh sync uname; do
-		ln -sf "$PWD/tests/fixtures/bin/server" "$tmp/$1/bin/$tool" # in every host's PATH
-	done
+	# That folder is in every host's PATH.
+	link_tools "$PWD/tests/fixtures/bin/server" "$tmp/$1/bin" apt-get dpkg dpkg-query update-{grub,initramfs} grub-{probe,reboot,editenv} \
+	    reboot vgs lvs vgcreate lvcreate lsblk wipefs ip ifup ifdown ifquery nft iptables-save ip6tables-save systemd-run seq ssh sync uname
 	serve "$@"
 	for h; do printf 'Host %s %s.*\nIdentityFile %s\n' "$h" "$h" "$tmp/$h/key"; done >"$tmp/ssh_config"
 	printf '%s\n' 'Host *' 'HostName 127.0.0.1' "Port $port" "UserKnownHostsFile $tmp/known" 'IdentitiesOnly yes' >>"$tmp/ssh_config"

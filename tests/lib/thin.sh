@@ -39,9 +39,8 @@ for h in ${thin_hosts:=alpha beta}; do
 	echo "{ \"pdev_path\": \"/dev/$h/root\", \"vdev\": \"xvda\", \"readwrite\": 1 }," \
 	    "{ \"pdev_path\": \"/dev/$h/data\", \"vdev\": \"xvdb\", \"readwrite\": 1 }" >"$tmp/$h/disks.db"
 done
-for tool in vgs lvs lvcreate lvremove lvrename lvresize dmsetup thin_delta thin_dump perl; do
-	ln -s "$PWD/tests/fixtures/storage/thin" "$tmp/alpha/bin/$tool" # in every host's PATH
-done
+# That folder is in every host's PATH.
+link_tools "$PWD/tests/fixtures/storage/thin" "$tmp/alpha/bin" vgs lvs lv{create,remove,rename,resize} dmsetup thin_{delta,dump} perl
 ln -s /bin/true "$tmp/alpha/bin/ping"
 guest alpha db
 echo "disk = [ '/dev/alpha/root,raw,xvda,rw', '/dev/alpha/data,raw,xvdb,rw' ]" >>"$tmp/alpha/etc/db.cfg"
