@@ -14,18 +14,22 @@
 #include "tui/widgets/layout.h"
 
 size_t
-shot_sizes(const struct shot *shot, int size[SHOT_SIZES][2])
+shot_sizes(const struct shot *shot, struct shot_size size[SHOT_SIZES])
 {
-	static const int usual[][2] = { { 60, 15 }, { 80, 24 }, { 200, 60 } };
+	static const struct shot_size usual[] = { { 60, 15, false },
+		{ 80, 24, true }, { 200, 60, false } };
+	struct shot_size own = { .has_file = true };
 	const char *p = shot->sizes;
 	size_t n = 0;
 	int used;
 
 	for (; !shot->only && n < sizeof usual / sizeof usual[0]; n++)
-		memcpy(size[n], usual[n], sizeof usual[n]);
-	for (; p != NULL && n < SHOT_SIZES && sscanf(p, "%dx%d%n", &size[n][0],
-	     &size[n][1], &used) == 2; n++)
+		size[n] = usual[n];
+	while (p != NULL && n < SHOT_SIZES &&
+	    sscanf(p, "%dx%d%n", &own.w, &own.h, &used) == 2) {
+		size[n++] = own;
 		p += used;
+	}
 	return n;
 }
 

@@ -6,7 +6,7 @@
 
 /* A screen that is kept as golden files: how it comes about, as one line of a
  * table. Each is drawn at 60x15, 80x24 and 200x60, in UTF-8, in ASCII and
- * without colours. */
+ * without colours. Only 80x24 and its own sizes have a file. */
 struct shot {
 	const char *name;
 	void (*make)(struct scene *s); /* opens the scene; NULL: scene_init */
@@ -18,8 +18,13 @@ struct shot {
 
 enum { SHOT_SIZES = 12 };
 
+struct shot_size {
+	int w, h;
+	bool has_file;
+};
+
 /* The sizes of a shot; returns how many. */
-size_t shot_sizes(const struct shot *shot, int size[SHOT_SIZES][2]);
+size_t shot_sizes(const struct shot *shot, struct shot_size size[SHOT_SIZES]);
 
 void shot_open(const struct shot *shot, struct scene *s);
 

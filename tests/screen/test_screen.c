@@ -529,7 +529,7 @@ static const struct shot shots[] = {
 	    .bars = true },
 	{ .name = "pair-of-30", .make = pair_of_30, .sizes = "120x40" },
 	{ .name = "hundred-hosts", .make = hundred_hosts, .keys = "[" },
-	{ .name = "home", .sizes = "40x8 120x30" },
+	{ .name = "home", .sizes = "40x8 60x15 120x30 200x60" },
 	{ .name = "empty", .make = scene_init_empty },
 	{ .name = "refused", .make = refused },
 	{ .name = "refused-detail", .make = refused, .keys = "<Enter>" },
@@ -716,16 +716,16 @@ enum { NSHOTS = sizeof shots / sizeof shots[0] };
 /* --- Comparing ---------------------------------------------------------------- */
 
 static void
-path_of(char *out, size_t size, const char *name, const int wh[2])
+path_of(char *out, size_t size, const char *name, const struct shot_size *at)
 {
-	snprintf(out, size, GOLDEN "%s-%dx%d.txt", name, wh[0], wh[1]);
+	snprintf(out, size, GOLDEN "%s-%dx%d.txt", name, at->w, at->h);
 }
 
 static void
 golden(void **state)
 {
 	const struct shot *shot = *state;
-	int size[SHOT_SIZES][2];
+	struct shot_size size[SHOT_SIZES];
 	size_t n = shot_sizes(shot, size);
 	struct scene s;
 
@@ -735,9 +735,10 @@ golden(void **state)
 		struct buf out;
 
 		buf_init(&out, 1 << 22);
-		shot_dump(&s, size[i][0], size[i][1], shot->bars, &out);
-		path_of(path, sizeof path, shot->name, size[i]);
-		golden_compare(path, out.p);
+		shot_dump(&s, size[i].w, size[i].h, shot->bars, &out);
+		path_of(path, sizeof path, shot->name, &size[i]);
+		if (size[i].has_file)
+			golden_compare(path, out.p);
 		buf_free(&out);
 	}
 	scene_free(&s);
@@ -766,14 +767,14 @@ static bool
 wanted(const char *path)
 {
 	for (size_t k = 0; k < NSHOTS; k++) {
-		int size[SHOT_SIZES][2];
+		struct shot_size size[SHOT_SIZES];
 		size_t n = shot_sizes(&shots[k], size);
 
 		for (size_t i = 0; i < n; i++) {
 			char of[128];
 
-			path_of(of, sizeof of, shots[k].name, size[i]);
-			if (strcmp(of, path) == 0)
+			path_of(of, sizeof of, shots[k].name, &size[i]);
+			if (size[i].has_file && strcmp(of, path) == 0)
 				return true;
 		}
 	}

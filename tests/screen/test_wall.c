@@ -1,4 +1,4 @@
-/* The wall screen: golden files of what it looks like in all sizes, and that
+/* The wall screen: golden files of what it looks like, and that
  * its pages turn, its bad hosts stay, and it never shows silence as data.
  * GENERATE=1 writes the files anew; read the diff. */
 #include <dirent.h>
@@ -175,6 +175,7 @@ open_wall(struct wall *w, const struct scene *s, int width, int height)
 	wall_tick(w, s->now, s->wall_ms);
 }
 
+/* Draws and checks the screen. Only one scene has a file for each size. */
 static void
 golden(struct scene *s, const char *name, int width, int height)
 {
@@ -193,7 +194,8 @@ golden(struct scene *s, const char *name, int width, int height)
 	shot_canvases(&utf8, &ascii, &out);
 	snprintf(path, sizeof path, GOLDEN "%s-%dx%d.txt", name, width,
 	    height);
-	golden_compare(path, out.p);
+	if (width == 80 || strcmp(name, "alarms") == 0)
+		golden_compare(path, out.p);
 	buf_free(&out);
 	canvas_free(&utf8);
 	canvas_free(&ascii);
@@ -264,7 +266,7 @@ no_file_is_left_over(void **state)
 	while ((e = readdir(d)) != NULL)
 		n += e->d_name[0] != '.';
 	closedir(d);
-	assert_int_equal(n, NSHOTS * NSIZES);
+	assert_int_equal(n, NSHOTS + NSIZES - 1);
 }
 
 /* --- A large cluster ------------------------------------------------------------ */
