@@ -236,9 +236,11 @@ replace(struct guestfs *g, struct guestnet_files *f, struct guestnet_new *n,
 		f->idle_networkd, err) != 0)
 		return -1;
 	printf("wrote the network settings for %s\n", systems[f->system]);
-	if (f->guessed && guestnet_stale_is_fatal(g))
-		return err_set(err, ERR_FAILED,
-		    "it has no known network system");
+	/* With the setup debian, the operator has named the system. */
+	if (f->guessed && strcmp(g->run->args.image.setup, "debian") != 0 &&
+	    guestnet_stale_refuse(g, "it has no known network system", err) !=
+		0)
+		return -1;
 	if (f->guessed)
 		puts("warning: found neither ifupdown nor another known "
 		     "network system in the guest, so it may ignore them");

@@ -87,17 +87,36 @@ search_place(struct guestfs *g, const struct place *p, const char *old,
 			continue;
 		path = taskrun_text(g->run, "%s/%s", p->directory, *name);
 		if (search_file(g, path, old, kept) && p->sets_address &&
-		    guestnet_stale_is_fatal(g))
-			return err_set(err, ERR_FAILED,
-			    "%.200s still has the old address", path);
+		    guestnet_stale_refuse(g,
+			taskrun_text(g->run, "%s still has the old address",
+			    path),
+			err) != 0)
+			return -1;
 	}
 	return 0;
 }
 
-bool
-guestnet_stale_is_fatal(const struct guestfs *g)
+int
+guestnet_stale_refuse(const struct guestfs *g, const char *why, struct err *err)
 {
-	return str_same(g->run->args.image.setup, "clone");
+	const struct image_args *image = &g->run->args.image;
+
+	if (image->optional)
+		return 0;
+	/* A clone's step adds the remedy to each of its errors. */
+	if (str_same(image->setup, "clone"))
+		return err_set(err, ERR_FAILED, "%.240s", why);
+	/* Only the disk of a VM has a kind. */
+	if (image->kind[0] == '\0')
+		return err_set(err, ERR_FAILED,
+		    "its VMs could all keep the same address: %.240s; for "
+		    "plain "
+		    "copies, give --setup none",
+		    why);
+	return err_set(err, ERR_FAILED,
+	    "%.64s could keep the address of its source: %.240s; to make it "
+	    "anyway, add --keep-identity",
+	    g->run->args.name, why);
 }
 
 static int

@@ -7,8 +7,9 @@
  * addresses off, and warns of other files that still have one. */
 int guestnet_stale(struct guestfs *g, const struct guestnet_old *old,
     const struct netspec *net, struct err *err);
-/* Whether the guest is a clone, so that its edit fails if it may keep its old
- * address. */
-bool guestnet_stale_is_fatal(const struct guestfs *g);
+/* Fails the edit of a guest that may keep its old address for that reason,
+ * unless the step is `optional`. */
+int guestnet_stale_refuse(const struct guestfs *g, const char *why,
+    struct err *err);
 
 #endif

@@ -14,6 +14,7 @@
 #include "backends/guestedit/guestidentity.h"
 #include "backends/guestedit/guestlabel.h"
 #include "backends/guestedit/guestnet.h"
+#include "backends/guestedit/guestnet_stale.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 
@@ -91,6 +92,10 @@ prepare_cloud_init(struct guestfs *g, const struct work *w, struct err *err)
 	int installed = guestfs_has(g, "/usr/bin/cloud-init", err);
 
 	if (installed < 0)
+		return -1;
+	if (!installed && guestnet_is_fixed(g) &&
+	    guestnet_stale_refuse(g,
+		"it has no cloud-init, so it needs --setup debian", err) != 0)
 		return -1;
 	if (!installed)
 		puts(
@@ -228,7 +233,6 @@ guestsetup_apply(struct taskrun *t, const char *image, const char *keys,
 		.renew = !is_setup(t, "import"),
 		.complete = is_setup(t, "import"),
 		.settings = true,
-		.optional = t->args.image.optional,
 		.keys = keys,
 	};
 	int extended;

@@ -351,7 +351,8 @@ create_plan(struct plan *p, struct newvm *n, const struct create *c,
 		return -1;
 	newvm_tell_place(n, p, m);
 	STEP_PUT(&n->task.args, .image.setup = c->setup, .image.type = c->type,
-	    .image.loader = create_adds_loader(c));
+	    .image.loader = create_adds_loader(c),
+	    .image.optional = c->keep_identity);
 	put_machine(n, c);
 	if (put_firmware(n, c, m, err) != 0 || put_disks(n, c, m, err) != 0 ||
 	    put_nics(n, m, err) != 0)

@@ -25,7 +25,8 @@ struct create {
 	int64_t root_kb, swap_kb;       /* 0: the source's size; no swap */
 	int64_t blank_kb[CREATE_DISKS]; /* empty disks, after the source's */
 	size_t nblank;
-	bool new_macs; /* instead of an export's */
+	bool new_macs;      /* instead of an export's */
+	bool keep_identity; /* it may keep the address of its source */
 
 	/* From create_defaults. */
 	const struct sourceinfo *facts;  /* all zeros unless it is an image */

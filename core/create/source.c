@@ -452,7 +452,8 @@ create_is_twin(const struct newvm *n, const struct create *c)
 	if (c->iso != NULL ||
 	    str_begins(c->image != NULL ? c->image : "", "debootstrap:"))
 		return false;
-	return keeps_template_identity(c) || str_same(c->setup, "none") ||
+	return c->keep_identity || keeps_template_identity(c) ||
+	    str_same(c->setup, "none") ||
 	    (str_same(c->setup, "import") && !n->net.addressed) ||
 	    keeps_mac(n, c->facts);
 }

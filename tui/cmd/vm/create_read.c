@@ -223,7 +223,8 @@ verb_create_read(struct create *c, struct arena *a, const char *image,
 		.kernel = verb_call_option(call, "--kernel"),
 		.ramdisk = verb_call_option(call, "--ramdisk"),
 		.extra = verb_call_option(call, "--extra"),
-		.new_macs = verb_call_flag(call, "--mac") };
+		.new_macs = verb_call_flag(call, "--mac"),
+		.keep_identity = verb_call_flag(call, "--keep-identity") };
 	if ((c->template != NULL) + (image != NULL) + (c->iso != NULL) != 1)
 		return err_set(err, ERR_USAGE,
 		    "expected one source: --template, --clone, --image or "

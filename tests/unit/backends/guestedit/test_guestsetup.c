@@ -178,7 +178,7 @@ a_foreign_disk_stays_as_it_is(void **state)
 	(void)state;
 	assert_string_equal(l.type, "hvm");
 	contains(l.uneditable, "no Linux root");
-	assert_int_equal(try_apply("setup=clone\noptional=yes\n"), 0);
+	assert_int_equal(try_apply("setup=import\noptional=yes\n"), -1);
 	assert_int_equal(try_apply("setup=cloud-init\nkind=image\n"), 0);
 	assert_int_equal(try_apply("setup=clone\n"), -1);
 }
@@ -365,6 +365,46 @@ a_copy_is_a_new_machine(void **state)
 	assert_int_equal(guestfs_has(&guest, "/etc/machine-id", &err), 1);
 }
 
+#define FIXED                                                                  \
+	"put etc/network/interfaces 'iface eth0 inet static' "                 \
+	"' address 192.0.2.5/24'\n"
+#define RC_LOCAL                                                               \
+	FIXED "put sbin/ifup; put usr/bin/cloud-init\n"                        \
+	      "put etc/rc.local 'ip address add 192.0.2.5/24 dev eth0'\n"
+
+static void
+an_old_address_stays_only_on_request(void **state)
+{
+	static const struct {
+		const char *tree, *args, *why;
+	} cases[] = {
+		{ RC_LOCAL, "setup=import\nkind=image", "rc.local still has" },
+		{ RC_LOCAL, "setup=debian\nkind=template", "rc.local still" },
+		{ RC_LOCAL, "setup=cloud-init\nkind=image", "rc.local still" },
+		{ "", "setup=import\nkind=image", "no known network system" },
+		{ FIXED "put sbin/ifup\n", "setup=cloud-init\nkind=image",
+		    "no cloud-init" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		const char *tree = taskrun_text(&run, "%sbare", cases[i].tree);
+		const char *args = taskrun_text(&run,
+		    "%s\naddress=192.0.2.6/24\n", cases[i].args);
+
+		make(tree);
+		assert_int_equal(try_apply(args), -1);
+		contains(err.msg, cases[i].why);
+		contains(err.msg, "--keep-identity");
+		make(tree);
+		apply(taskrun_text(&run, "%soptional=yes\n", args));
+	}
+	make(FIXED "put sbin/ifup; bare");
+	run.args = stepcodec_read(&run.mem, "\ntoken=1\nsetup=cloud-init\n");
+	assert_int_equal(guestsetup_template(&run, "disk", &err), -1);
+	contains(err.msg, "--setup none");
+}
+
 static void
 names_are_only_text(void **state)
 {
@@ -403,6 +443,7 @@ main(void)
 		cmocka_unit_test(a_bare_root_keeps_its_other_disks),
 		cmocka_unit_test(usr_local_is_not_the_root),
 		cmocka_unit_test(a_copy_is_a_new_machine),
+		cmocka_unit_test(an_old_address_stays_only_on_request),
 		cmocka_unit_test(names_are_only_text),
 	};
 

@@ -535,6 +535,11 @@ start_with_the_identity_of_a_source_is_a_risk(void **state)
 	assert_true(is_twin(&verb_import, "README old -i 192.0.2.9/24"));
 	assert_false(is_twin(&verb_import,
 	    "README old -i 192.0.2.9/24 --mac new"));
+	lacks(all.p, "optional=");
+	plans(&verb_import,
+	    "README old -i 192.0.2.9/24 --mac new --keep-identity --no-start");
+	has(all.p, "optional=yes");
+	has(result.preview, "xendeck_twin_of");
 	assert_false(is_twin(&verb_import, "README old --no-start"));
 	has(result.preview, "xendeck_twin_of = \"(its source)\"");
 	s.nnics = 0;
