@@ -136,8 +136,5 @@ appliance_mountable(struct appliance *a, struct taskrun *t, const char *result);
 /* The device that holds a file system. After NULL, call appliance_fail. */
 const char *
 appliance_device(struct appliance *a, struct taskrun *t, const char *mountable);
-/* For a device as the VM's kernel calls it. */
-const char *
-appliance_from_kernel(struct appliance *a, struct taskrun *t, const char *name);
 
 #endif

@@ -12,8 +12,9 @@
 
 enum { TRANSLATES_SUBVOLUMES = 58 };
 
-const char *
-appliance_from_kernel(struct appliance *a, struct taskrun *t, const char *name)
+/* Our name for a device as the VM's kernel calls it. */
+static const char *
+from_kernel(struct appliance *a, struct taskrun *t, const char *name)
 {
 	const char **disk =
 	    appliance_list(&t->mem, a->call->list_devices(a->g));
@@ -49,8 +50,7 @@ appliance_mountable(struct appliance *a, struct taskrun *t, const char *result)
 
 	if (device == NULL || translates_subvolumes(a))
 		return result;
-	return taskrun_text(t, SUBVOLUME "%s",
-	    appliance_from_kernel(a, t, device));
+	return taskrun_text(t, SUBVOLUME "%s", from_kernel(a, t, device));
 }
 
 const char *
@@ -59,5 +59,5 @@ appliance_device(struct appliance *a, struct taskrun *t, const char *mountable)
 	const char *device =
 	    appliance_text(&t->mem, a->call->mountable_device(a->g, mountable));
 
-	return device != NULL ? appliance_from_kernel(a, t, device) : NULL;
+	return device != NULL ? from_kernel(a, t, device) : NULL;
 }

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "core/base/guestpath.h"
+#include "core/base/str.h"
 
 enum { FSTAB_MAX = 1 << 20 };
 
@@ -62,32 +63,6 @@ canonical(struct backup_tree *b, const char *device)
 	    b->vm.call->canonical_device_name(b->vm.g, device));
 
 	return appliance_mountable(&b->vm, b->t, name != NULL ? name : device);
-}
-
-/* xen-tools gives a guest each partition as a disk of its own. libguestfs
- * finds no such partition, and passes on fstab's /dev/xvda3. It takes a
- * /dev/sda3 for its kernel's name. */
-static bool
-is_partition_disk(struct backup_tree *b, const char *device, const char *vdev)
-{
-	const char *d = strchr(vdev, 'd');
-
-	if (d == NULL || letter_of(vdev) >= 0)
-		return false;
-	return strcmp(device, taskrun_text(b->t, "/dev/%s", vdev)) == 0 ||
-	    strcmp(device,
-		appliance_from_kernel(&b->vm, b->t,
-		    taskrun_text(b->t, "/dev/s%s", d))) == 0;
-}
-
-static const char *
-device_in_fstab(struct backup_tree *b, const char *device)
-{
-	for (size_t i = 0; i < BACKUP_MOUNT_DISKS; i++)
-		if (b->vdevs[i] != NULL &&
-		    is_partition_disk(b, device, b->vdevs[i]))
-			return taskrun_text(b->t, "/dev/sd%c", (int)('a' + i));
-	return canonical(b, device);
 }
 
 /* "/@xvdb1" for /dev/sdb1, and "/@vg0-data" for /dev/vg0/data. */
@@ -150,10 +125,76 @@ inspect(struct backup_tree *b, struct err *err)
 			NULL) == 0 &&
 		    strcmp(path, "/") != 0)
 			add_mount(b, arena_strdup(mem, path),
-			    device_in_fstab(b, pairs[1]));
+			    canonical(b, pairs[1]));
 	}
 	qsort(b->mounts, b->nmounts, sizeof *b->mounts, by_path);
 	return 0;
+}
+
+static bool
+holds_files(const struct mntent *e)
+{
+	static const char *const others[] = { "swap", "proc", "sysfs", "tmpfs",
+		"devtmpfs", "devpts", "debugfs", "cgroup", "cgroup2",
+		"hugetlbfs", "xenfs", "iso9660", "udf,iso9660" };
+
+	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+		if (strcmp(e->mnt_type, others[i]) == 0)
+			return false;
+	return e->mnt_dir[0] == '/' && hasmntopt(e, "noauto") == NULL;
+}
+
+/* For each file system in the fstab of the mounted root. */
+static void
+walk_fstab(struct backup_tree *b,
+    void (*visit)(struct backup_tree *b, const char *path, const char *source))
+{
+	char path[GUESTPATH_MAX + 2];
+	size_t n = 0;
+	char *text = b->vm.call->pread(b->vm.g, "/etc/fstab", FSTAB_MAX, 0, &n);
+	FILE *fstab = text != NULL && n > 0 ? fmemopen(text, n, "r") : NULL;
+	const struct mntent *e;
+
+	while (fstab != NULL && (e = getmntent(fstab)) != NULL)
+		if (holds_files(e) &&
+		    guestpath_read(path,
+			backup_tree_text(&b->t->mem, e->mnt_dir), NULL) == 0)
+			visit(b, path, e->mnt_fsname);
+	if (fstab != NULL)
+		fclose(fstab);
+	free(text);
+}
+
+/* xen-tools gives a guest each partition as a disk of its own. Returns the
+ * device of the disk xvda3 for fstab's /dev/xvda3 or /dev/sda3; or NULL. */
+static const char *
+partition_disk(struct backup_tree *b, const char *source)
+{
+	const char *name = str_after(source, "/dev/");
+	const char *end = name != NULL ? strchr(name, 'd') : NULL;
+
+	if (end == NULL || strchr(name, '/') != NULL || letter_of(name) >= 0)
+		return NULL;
+	for (size_t i = 0; i < BACKUP_MOUNT_DISKS; i++) {
+		const char *own =
+		    b->vdevs[i] != NULL ? strchr(b->vdevs[i], 'd') : NULL;
+
+		if (own != NULL && strcmp(own, end) == 0)
+			return taskrun_text(b->t, "/dev/sd%c", (int)('a' + i));
+	}
+	return NULL;
+}
+
+/* The name that libguestfs gives such a partition is of no use: it may depend
+ * on the order in which its kernel has found the disks. */
+static void
+correct_device(struct backup_tree *b, const char *path, const char *source)
+{
+	const char *disk = partition_disk(b, source);
+
+	for (size_t i = 1; disk != NULL && i < b->nmounts; i++)
+		if (strcmp(b->mounts[i].path, path) == 0)
+			b->mounts[i].device = disk;
 }
 
 /* Without its root there is no tree, so that failure ends all. */
@@ -164,6 +205,8 @@ mount_all(struct backup_tree *b, struct err *err)
 	     m++) {
 		struct err why;
 
+		if (m == b->mounts + 1)
+			walk_fstab(b, correct_device);
 		if (b->vm.call->mount_ro(b->vm.g, m->device, m->path) == 0)
 			continue;
 		backup_tree_fail(b, &why);
@@ -234,45 +277,17 @@ is_listed(const struct backup_tree *b, const char *path)
 	return false;
 }
 
-static bool
-holds_files(const struct mntent *e)
-{
-	static const char *const others[] = { "swap", "proc", "sysfs", "tmpfs",
-		"devtmpfs", "devpts", "debugfs", "cgroup", "cgroup2",
-		"hugetlbfs", "xenfs", "iso9660", "udf,iso9660" };
-
-	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-		if (strcmp(e->mnt_type, others[i]) == 0)
-			return false;
-	return e->mnt_dir[0] == '/' && hasmntopt(e, "noauto") == NULL;
-}
-
 /* libguestfs passes over bind mounts, NFS, and devices that it cannot find. */
 static void
-add_missing(struct backup_tree *b)
+add_missing(struct backup_tree *b, const char *path, const char *source)
 {
 	struct arena *mem = &b->t->mem;
-	char path[GUESTPATH_MAX + 2];
-	size_t n = 0;
-	char *text = b->vm.call->pread(b->vm.g, "/etc/fstab", FSTAB_MAX, 0, &n);
-	FILE *fstab = text != NULL && n > 0 ? fmemopen(text, n, "r") : NULL;
-	const struct mntent *e;
 
-	while (fstab != NULL && b->nmounts < BACKUP_TREE_MOUNTS &&
-	    (e = getmntent(fstab)) != NULL)
-		if (holds_files(e) &&
-		    guestpath_read(path, backup_tree_text(mem, e->mnt_dir),
-			NULL) == 0 &&
-		    !is_listed(b, path))
-			b->mounts[b->nmounts++] = (struct tree_mount){
-				.path = arena_strdup(mem, path),
-				.failure =
-				    taskrun_text(b->t, "its fstab names %s",
-					backup_tree_text(mem, e->mnt_fsname))
-			};
-	if (fstab != NULL)
-		fclose(fstab);
-	free(text);
+	if (b->nmounts < BACKUP_TREE_MOUNTS && !is_listed(b, path))
+		b->mounts[b->nmounts++] =
+		    (struct tree_mount){ .path = arena_strdup(mem, path),
+			    .failure = taskrun_text(b->t, "its fstab names %s",
+				backup_tree_text(mem, source)) };
 }
 
 static int
@@ -307,7 +322,7 @@ backup_tree_open(struct backup_tree *b, struct repository *r, const char *id,
 	    find_others(b, err) != 0 || choose_root(b, path, err) != 0)
 		return -1;
 	if (b->rooted)
-		add_missing(b);
+		walk_fstab(b, add_missing);
 	/* What the inspection has met elsewhere does not count. */
 	backup_tree_check(b, NULL);
 	return 0;

@@ -93,6 +93,8 @@ done
 round='the other file systems'
 get 0 /home/alice/note
 same "$tmp/got/note" "$GUEST/sdb/alice/note"
+# libguestfs guesses a name for fstab's /dev/xvda2, or takes it for its kernel's.
+for guess in sda2 sdc2; do with mountpoints "/ /dev/sda1 /home /dev/$guess" get 0 /home/alice/note; done
 get 1 / 'missing: /nfs: .*its fstab names nas:/a'
 same "$tmp"/got/*/home/alice/note "$GUEST/sdb/alice/note"
 gets_nothing /nfs/a 'is a mount point'
