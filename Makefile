@@ -109,7 +109,7 @@ TUI      = $(sort $(filter-out $(MAINS),$(wildcard tui/*/*.c tui/cmd/*/*.c share
 AGENT    = $(sort $(wildcard backends/agent/*.c))
 # What the agent shares with the console: the wire format, where processors are, and
 # how to tell that no VM is missing because it reboots.
-AGENT_SHARED = backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
+AGENT_SHARED = backends/os/clock.c backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
                backends/wire/wire_enc.c backends/wire/wire_fields.c backends/os/spawn.c backends/observe/health.sh \
                backends/observe/sharemounts.sh backends/wire/wire_load.c backends/os/scan.c $(wildcard backends/meter/*.c)
 
@@ -166,6 +166,11 @@ HARDEN_LD = -no-pie $(GOLD)
 endif
 REACH_LOG = -DREACH_LOG='"$(abspath $(B))/logs/reached"'
 $(B)/tests/reach/record.o: EXTRA += $(REACH_LOG)
+
+# Only the builds of the checks let a variable change a time limit.
+ifneq ($(SHARED)$(SANITIZE),)
+$(B)/backends/os/clock.o: EXTRA += -DCLOCK_FOR_CHECKS
+endif
 
 # The build of make coverage also counts the branches of these folders.
 MEASURED = backends/repository backends/restore backends/backup backends/upkeep \
@@ -359,7 +364,7 @@ $(FUZZ_PROGS): $(B)/%: $(B)/%.o $(B)/tests/fuzz/driver.o $(TEST_LIB) $(TEST_STAT
 
 # Several commands in one process, with a virtual clock and the same simulated hosts.
 DEATH_PROGS = $(patsubst %.c,$(B)/%,$(wildcard tests/deaths/test_*.c))
-DEATHS_WRAP = clock_gettime time poll fork jobs_take \
+DEATHS_WRAP = clock_gettime poll fork jobs_take \
               sandbox_keep sim_resume simpast_stock simpool_attach simtask_run simworld_observe
 $(B)/tests/deaths/test_own_machine: DEATHS_WRAP += foresight_turn guarding_announce journal_acknowledge \
     status_judge upgrade_is_ready wiring_load_conf
@@ -369,13 +374,15 @@ $(DEATH_PROGS): $(B)/%: $(B)/%.o $(B)/tests/deaths.a $(TEST_LIB) $(ARCHIVES)
 	@$(CC) $(ALL_LDFLAGS) $(DEATHS_WRAP:%=-Wl,--wrap=%) -pthread -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
 # Steps with a fault at each outside call. tests/sweep/calls.c and clock.c name what they wrap.
+# Only later archives call the latter, so -u asks for it.
 SWEEPS     = $(patsubst %.c,$(B)/%,$(wildcard tests/sweep/test_*.c))
 SWEEP_WRAP = $(shell sed -n 's/^WRAP(\(.*\));/\1/p' tests/sweep/calls.c tests/sweep/clock.c) \
              $(if $(COVERAGE),_exit execv)
 $(B)/tests/sweep.a: $(call objs,$(filter-out tests/sweep/test_%,$(wildcard tests/sweep/*.c)))
 $(SWEEPS): $(B)/%: $(B)/%.o $(B)/tests/sweep.a $(filter %/flush.o,$(REACH)) $(TEST_LIB) $(ARCHIVES)
 	@$(info $()  LD    $@)
-	@$(CC) $(ALL_LDFLAGS) $(SWEEP_WRAP:%=-Wl,--wrap=%) -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
+	@$(CC) $(ALL_LDFLAGS) $(SWEEP_WRAP:%=-Wl,--wrap=%) -Wl,-u,__wrap_clock_gettime \
+	    -o $@ $^ $(LIBS) $(call pkg_libs,$(PKGS_TESTS))
 
 # The commands of tests/deaths with the steps of tests/sweep, and larger stores.
 BADDAYS_PROG = $(B)/tests/baddays/test_baddays
@@ -420,7 +427,7 @@ bench: all $(BENCH_PROGS)
 # The two programs with a scripted terminal and a virtual clock.
 CAMERAS     = $(B)/tests/screenshots/xendeck $(B)/tests/screenshots/xendeck-watch
 CAMERA_WRAP = main term_key term_measure term_show term_wants_frame app_draw \
-              clock_gettime time poll fork getrandom getpwuid
+              clock_gettime poll fork getrandom getpwuid
 
 $(B)/tests/screenshots/xendeck: $(B)/tui/cli/main.o
 $(B)/tests/screenshots/xendeck-watch: $(B)/tui/wall/watch_main.o

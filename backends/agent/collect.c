@@ -5,7 +5,6 @@
  * when), the last every 10 s. */
 #include "backends/agent/collect.h"
 
-#include "backends/agent/clock.h"
 #include "backends/agent/ctrl.h"
 #include "backends/agent/dev.h"
 #include "backends/agent/dom0.h"
@@ -16,6 +15,7 @@
 #include "backends/agent/vcpus.h"
 #include "backends/agent/watch.h"
 #include "backends/agent/xl.h"
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 
 enum {
@@ -187,7 +187,7 @@ read_counters(struct collect *c, struct roster_dom *rd, struct mono now)
 static void
 read_devices(struct collect *c, struct mono now)
 {
-	int64_t wall_s = clock_ns(CLOCK_REALTIME) / 1000000000;
+	int64_t wall_s = clock_wall_s();
 	size_t budget = 1 + c->roster.n / 16;
 	struct roster_dom *rd;
 
@@ -309,7 +309,7 @@ make_obs(struct collect *c, struct mono now)
 
 	arena_reset(&o->mem);
 	o->t_ns = c->listed.t_ns;
-	o->wall_ms = clock_ns(CLOCK_REALTIME) / 1000000;
+	o->wall_ms = clock_wall_ms();
 	dom0_load(&c->host);
 	o->host = c->host;
 	o->ndoms = c->roster.n;

@@ -23,7 +23,7 @@
 #include <xenctrl.h>
 #include <xentoollog.h>
 
-#include "backends/agent/clock.h"
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 
 enum {
@@ -170,7 +170,7 @@ ctrl_read(struct ctrl *c, struct obs *o, struct err *err)
 {
 	xc_physinfo_t p = { 0 };
 
-	o->t_ns = clock_ns(CLOCK_BOOTTIME); /* as /proc/uptime */
+	o->t_ns = clock_since_boot().ns; /* as /proc/uptime */
 	if (list(c) != 0 || xc_physinfo(c->xc, &p) != 0)
 		return err_set(err, ERR_FAILED, "cannot list Xen domains: %s: "
 		    "try `xl list` on that host",

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "backends/agent/setupfacts.h"
+#include "backends/os/clock.h"
 #include "core/base/utf8.h"
 
 /* The file's first bytes without white space at the end; -1: not readable. */
@@ -138,7 +139,7 @@ add_monitor(const char *root, const char *pid, bool libvirt,
 static void
 add_saved(const char *root, struct monitors *m)
 {
-	time_t since = time(NULL) - 60 * atoi(MONITORS_SAVING_MIN);
+	time_t since = clock_wall_s() - 60 * atoi(MONITORS_SAVING_MIN);
 	struct stat st;
 	char path[512];
 	struct dirent *e;

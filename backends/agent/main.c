@@ -21,7 +21,6 @@
 
 #include "backends/agent/ask.h"
 #include "backends/agent/caller.h"
-#include "backends/agent/clock.h"
 #include "backends/agent/collect.h"
 #include "backends/agent/deffiles.h"
 #include "backends/agent/dom0.h"
@@ -29,6 +28,7 @@
 #include "backends/agent/out.h"
 #include "backends/agent/watch.h"
 #include "backends/agent/xl.h"
+#include "backends/os/clock.h"
 #include "backends/wire/wire.h"
 #include "core/base/answer.h"
 #include "core/base/mem.h"

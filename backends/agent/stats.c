@@ -5,7 +5,7 @@
 
 #include <xenstat.h>
 
-#include "backends/agent/clock.h"
+#include "backends/os/clock.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
 
@@ -58,7 +58,7 @@ vcpu_seconds(struct arena *a, xenstat_domain *domain)
 const char *
 stats_read(struct stats *s, struct obs *o)
 {
-	int64_t t_ns = clock_ns(CLOCK_BOOTTIME);
+	int64_t t_ns = clock_since_boot().ns;
 	/* libxenstat does not count memory claimed by a domain being built. */
 	bool claims = o->host.claimed_kb > 0;
 	xenstat_node *node;

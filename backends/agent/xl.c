@@ -15,10 +15,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <xentoollog.h>
 
-#include "backends/agent/clock.h"
+#include "backends/os/clock.h"
 #include "backends/os/hostcpus.h"
 #include "core/base/buf.h"
 #include "core/base/cpuset.h"

@@ -9,11 +9,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/backup/backup_feed.h"
 #include "backends/backup/backup_surge.h"
+#include "backends/os/clock.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/disk.h"
 #include "backends/pool/diskvols.h"
@@ -193,7 +193,8 @@ list_changes(struct store *s, struct err *why)
 static int
 feed(struct store *s, struct err *err)
 {
-	int64_t now_s = time(NULL), last_s = segments_newest_s(&s->segments);
+	int64_t now_s = clock_wall_s(),
+		last_s = segments_newest_s(&s->segments);
 
 	last_s = s->feed.now_s > last_s ? s->feed.now_s : last_s;
 	s->feed.now_s = now_s > last_s ? now_s : last_s + 1;
@@ -293,7 +294,7 @@ read_all(struct store *s, const struct err *why, struct err *err)
 	s->read = (struct ranges){ .disk_bytes = s->snapshot.bytes };
 	ranges_append(&s->read, 0, 1); /* segment 0 always has a file */
 	cover_data(&s->read, s);
-	s->segments.whole_s = time(NULL);
+	s->segments.whole_s = clock_wall_s();
 	if (feed(s, err) != 0 || compare_with_last(s, err) != 0)
 		return -1;
 	printf("read all of %s: %s\n", s->vdev, why->msg);
@@ -323,7 +324,7 @@ compare(struct store *s, struct err *err)
 	ranges_free(&differing);
 	if (rc != 0)
 		return -1;
-	s->segments.whole_s = time(NULL);
+	s->segments.whole_s = clock_wall_s();
 	if (s->t->args.backup.reads_once)
 		return 0;
 	snprintf(entry.vdev, sizeof entry.vdev, "%s", s->vdev);
@@ -335,7 +336,7 @@ static bool
 is_comparison_due(const struct store *s)
 {
 	int64_t every_ms = s->t->args.backup.compare_ms;
-	int64_t age_s = time(NULL) - s->segments.whole_s;
+	int64_t age_s = clock_wall_s() - s->segments.whole_s;
 
 	return every_ms > 0 && (age_s < 0 || age_s * 1000 >= every_ms);
 }

@@ -9,6 +9,7 @@
 
 #include "backends/backup/backup_routine.h"
 #include "backends/backup/backup_surge.h"
+#include "backends/os/clock.h"
 #include "backends/repository/backup_difference.h"
 #include "backends/repository/deletion.h"
 #include "backends/repository/manifest.h"
@@ -38,7 +39,7 @@ read_rule(struct retention *rule, const struct repository *r, bool is_scheduled,
 		if (holds_s[i] > rule->hold_s)
 			rule->hold_s = holds_s[i];
 	rule->acked_s = a->acked_s;
-	rule->now_s = time(NULL);
+	rule->now_s = clock_wall_s();
 	rule->calendar = localtime_r;
 	tzset();
 	return 0;
@@ -182,7 +183,7 @@ prune(struct repository *r, bool is_scheduled, struct err *err)
 	    deletion_run(r, &ids, cause_of(&ids, r, rule), err) != 0)
 		return -1;
 	repository_write_cache(r, PRUNED_FILE,
-	    taskrun_decimal(r->t, time(NULL)), NULL);
+	    taskrun_decimal(r->t, clock_wall_s()), NULL);
 	storeprobe_report(r->t);
 	printf("pruned %zu of the backups of %s", ids.n,
 	    repository_subject(r->t));
@@ -298,7 +299,7 @@ can_be_put_off(struct taskrun *t)
 	    repository_select_own(&r, t, &ignored) != 0 ||
 	    (last = repository_read_cache(&r, PRUNED_FILE)) == NULL)
 		return false;
-	age_s = time(NULL) - strtoll(last, NULL, 10);
+	age_s = clock_wall_s() - strtoll(last, NULL, 10);
 	if (age_s < 0 || age_s >= LATEST_S)
 		return false;
 	return age_s < SOONEST_S ||

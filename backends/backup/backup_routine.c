@@ -8,6 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/repository/backup_browse.h"
 #include "backends/repository/repostate.h"
 #include "core/base/hash.h"
@@ -48,7 +49,7 @@ static const char *
 all_facts(struct taskrun *t, const char *facts)
 {
 	const struct backup_args *a = &t->args.backup;
-	const time_t now = time(NULL);
+	const time_t now = clock_wall_s();
 	struct tm tm = { 0 };
 
 	tzset();

@@ -5,7 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/backup/backup_changes.h"
@@ -14,6 +13,7 @@
 #include "backends/backup/backup_routine.h"
 #include "backends/backup/backup_surge.h"
 #include "backends/backup/backup_unchanged.h"
+#include "backends/os/clock.h"
 #include "backends/pool/bootfile.h"
 #include "backends/pool/hostcall.h"
 #include "backends/pool/sectors.h"
@@ -30,6 +30,7 @@
 #include "backends/repository/storeprobe.h"
 #include "backends/repository/storeroom.h"
 #include "core/base/str.h"
+#include "core/base/utc.h"
 #include "core/model/backupstate.h"
 #include "core/storage/backup.h"
 #include "core/xen/defread.h"
@@ -61,14 +62,11 @@ is_in_use(const struct repository *r, const char *id)
 static int
 note_id(const struct repository *r, struct err *err)
 {
-	time_t when = time(NULL);
-	char id[32];
-	struct tm tm;
+	int64_t ms = clock_wall_ms();
+	char id[UTC_STAMP];
 
-	do {
-		strftime(id, sizeof id, "%Y%m%dT%H%M%SZ", gmtime_r(&when, &tm));
-		when++;
-	} while (is_in_use(r, id));
+	while (is_in_use(r, utc_stamp(id, ms)))
+		ms += 1000;
 	return taskrun_note(r->t, "backup id", id, err);
 }
 
@@ -225,7 +223,7 @@ static int
 check_hour(const struct taskrun *t, struct err *err)
 {
 	if (t->args.backup.latest_ms == 0 ||
-	    time(NULL) <= t->args.backup.latest_ms / 1000)
+	    clock_wall_s() <= t->args.backup.latest_ms / 1000)
 		return 0;
 	return err_set(err, ERR_FAILED,
 	    "its turn came too late for a shutdown, so it waits for the next "

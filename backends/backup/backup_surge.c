@@ -7,9 +7,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "backends/backup/backup_routine.h"
+#include "backends/os/clock.h"
 #include "backends/repository/manifest.h"
 #include "backends/repository/successor.h"
 #include "backends/step/files.h"
@@ -244,7 +244,7 @@ find_open(struct surgestate *s, const struct repository *r,
     const struct surge_point *v)
 {
 	return surgestate_of_points(s, v, r->nbackups,
-	    r->t->args.backup.acked_s, time(NULL));
+	    r->t->args.backup.acked_s, clock_wall_s());
 }
 
 /* It has the time at which this machine has last found a surge in the cluster,
@@ -270,7 +270,7 @@ backup_surge_report(const struct repository *r)
 	surgestate_print(&report, &s);
 	printf(PROGRESS_SURGE " %s\n", report.p);
 	buf_free(&report);
-	found = taskrun_decimal(r->t, time(NULL));
+	found = taskrun_decimal(r->t, clock_wall_s());
 	if (s.found_s == v[r->nbackups - 1].at_s)
 		files_write(found_file(r->t), found, strlen(found), NULL);
 	if (s.kb > 0)
@@ -296,7 +296,7 @@ backup_surge_just_found_s(struct taskrun *t)
 	if (files_read(&text, found_file(t), NULL) == 0 && text.len > 0)
 		ranges_number(&found_s, text.p, '\0');
 	buf_free(&text);
-	return llabs(time(NULL) - found_s) < JOB_S ? found_s : 0;
+	return llabs(clock_wall_s() - found_s) < JOB_S ? found_s : 0;
 }
 
 /* The step's own point counts too: another store may have shown the surge. */

@@ -5,10 +5,10 @@
 
 #include <inttypes.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/backup/backup_routine.h"
+#include "backends/os/clock.h"
 #include "backends/pool/hostcall.h"
 #include "backends/repository/backup_browse.h"
 #include "backends/repository/repostate.h"
@@ -98,7 +98,7 @@ backup_unchanged_until_ms(const struct repository *r, const char *id)
 	if (own_ms < 0 || text == NULL ||
 	    ranges_number(&until_s,
 		str_after(text, taskrun_text(r->t, "%s ", id)), '\0') == NULL ||
-	    until_s > time(NULL))
+	    until_s > clock_wall_s())
 		return own_ms;
 	return until_s * 1000 > own_ms ? until_s * 1000 : own_ms;
 }

@@ -8,11 +8,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/fence/peer_files.h"
 #include "backends/fence/peer_routes.h"
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 #include "core/ha/deviceowner.h"
@@ -39,7 +39,8 @@ describe(const struct conf_host *h)
 		sscanf(text.p, "%39s", c.boot);
 	buf_free(&text);
 	snprintf(c.devices, sizeof c.devices, "%" PRIx64, deviceowner_hash(h));
-	snprintf(c.began_s, sizeof c.began_s, "%lld", (long long)time(NULL));
+	snprintf(c.began_s, sizeof c.began_s, "%lld",
+	    (long long)clock_wall_s());
 	return c;
 }
 
@@ -171,7 +172,8 @@ cut_record_review(const struct conf *conf, uint32_t host)
 
 	if (read_record(&c, h, NULL) <= 0)
 		return;
-	age_s = time(NULL) - (int64_t)(uint32_t)strtoul(c.began_s, NULL, 10);
+	age_s =
+	    clock_wall_s() - (int64_t)(uint32_t)strtoul(c.began_s, NULL, 10);
 	if (is_fatal(&c, h) ? was_fenced_by(conf, host, age_s) :
 			      age_s > LONGEST_CUT_S)
 		cut_record_end(h, NULL);

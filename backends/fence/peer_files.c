@@ -5,10 +5,10 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/journal/local_state.h"
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 
 static const char *const names[] = {
@@ -75,7 +75,7 @@ peer_files_age_s(enum peer_file which, const struct conf_host *h)
 	struct stat st;
 
 	if (peer_files_path(path, which, h, NULL) != 0 ||
-	    stat(path, &st) != 0 || st.st_mtime > time(NULL))
+	    stat(path, &st) != 0 || st.st_mtime > clock_wall_s())
 		return INT64_MAX;
-	return time(NULL) - st.st_mtime;
+	return clock_wall_s() - st.st_mtime;
 }

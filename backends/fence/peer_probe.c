@@ -12,6 +12,7 @@
 
 #include "backends/fence/bmc_identity.h"
 #include "backends/journal/journal.h"
+#include "backends/os/clock.h"
 #include "backends/step/tool.h"
 #include "core/base/globs.h"
 #include "core/base/mem.h"
@@ -92,15 +93,6 @@ ms_of(struct timespec t)
 	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
 }
 
-static int64_t
-wall_ms(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_REALTIME, &now);
-	return ms_of(now);
-}
-
 /* Corosync stores the ID of each new ring: see memb_state_commit_enter() in its
  * totemsrp.c. Files of earlier node IDs may remain. */
 int64_t
@@ -122,7 +114,7 @@ peer_probe_membership_changed_ms(void)
 int64_t
 peer_probe_membership_age_ms(void)
 {
-	return wall_ms() - peer_probe_membership_changed_ms();
+	return clock_wall_ms() - peer_probe_membership_changed_ms();
 }
 
 /* With a deadline, ping repeats until the first reply. */
@@ -262,7 +254,7 @@ peer_probe_cut(const struct conf *conf, uint32_t host, int64_t within_ms,
 	if (within_ms == PEER_PROBE_ANY_TIME)
 		return power_of(run_devices(conf, host, "off", NULL, err));
 	snprintf(cut_by, sizeof cut_by, "%lld",
-	    (long long)(wall_ms() + within_ms) / 1000);
+	    (long long)(clock_wall_ms() + within_ms) / 1000);
 	return power_of(run_devices(conf, host, "cut", cut_by, err));
 }
 
@@ -293,7 +285,7 @@ read_notice(void *arg, const char *key, int64_t until_ms, const char *text)
 
 	if (!notice_read(&n, r->conf, key, until_ms, text) ||
 	    n.cluster != conf_ha_cluster(r->conf) ||
-	    until_ms / 1000 <= time(NULL))
+	    until_ms / 1000 <= clock_wall_s())
 		return;
 	r->notes.held |= n.kind == NOTICE_HOLD;
 	if (strcmp(n.name, r->host) != 0)

@@ -5,10 +5,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/guestedit/appliance.h"
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 #include "backends/step/tool.h"
 
@@ -43,7 +43,7 @@ is_recent(const char *path)
 	struct stat st;
 
 	return stat(path, &st) == 0 &&
-	    llabs(time(NULL) - st.st_mtime) < VERDICT_S;
+	    llabs(clock_wall_s() - st.st_mtime) < VERDICT_S;
 }
 
 bool

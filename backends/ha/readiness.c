@@ -14,6 +14,7 @@
 #include "backends/ha/stalled_fence.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
+#include "backends/os/clock.h"
 #include "backends/ssh/sshbatch.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
@@ -83,7 +84,7 @@ readiness_pin_names(const struct conf *conf, struct err *err)
 static void
 judge_clock(struct buf *rows, const char *peer, const char *seconds)
 {
-	long long theirs = strtoll(seconds, NULL, 10), ours = time(NULL);
+	long long theirs = strtoll(seconds, NULL, 10), ours = clock_wall_s();
 
 	if (theirs > ours + SKEW_MAX_S)
 		buf_printf(rows,
@@ -99,7 +100,7 @@ judge_clock(struct buf *rows, const char *peer, const char *seconds)
 static void
 judge_zone(struct buf *rows, const char *peer, const char *offset)
 {
-	const time_t now = time(NULL);
+	const time_t now = clock_wall_s();
 	char ours[8] = "";
 	struct tm tm;
 

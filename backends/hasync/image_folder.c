@@ -12,9 +12,9 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/groupdir.h"
 #include "backends/step/files.h"
 #include "core/base/hash.h"
@@ -111,7 +111,8 @@ read_iso(struct image_folder_item *x, const char *path)
 	if (stat(path, &st) != 0 || !S_ISREG(st.st_mode))
 		return false;
 	x->id = st.st_size;
-	x->bytes = llabs(time(NULL) - st.st_mtime) < SETTLE_S ? 0 : st.st_size;
+	x->bytes =
+	    llabs(clock_wall_s() - st.st_mtime) < SETTLE_S ? 0 : st.st_size;
 	x->time_s = st.st_ctime > 0 ? st.st_ctime : 0;
 	return true;
 }

@@ -10,10 +10,10 @@
 #include <string.h>
 #include <sys/random.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/journal/journal_int.h"
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 
 /* --- What the child says ---------------------------------------------------- */
@@ -253,24 +253,21 @@ journal_open_faulty(const struct conf *conf, const char *path,
     const struct journal_faults *faults, struct err *err)
 {
 	struct journal *j = x_calloc(1, sizeof *j);
-	struct timespec wall;
 
-	clock_gettime(CLOCK_REALTIME, &wall);
 	*j = (struct journal){
 		.backend = { .ops = &ops },
 		.conf = conf,
 		.operator = x_strdup(operator),
 		.sink = *sink,
 		.faults = *faults,
-		.began_ms = (int64_t)wall.tv_sec * 1000 +
-		    wall.tv_nsec / 1000000,
+		.began_ms = clock_wall_ms(),
 		.child = SPAWN_NONE,
 		.lock = -1,
 	};
 	buf_init(&j->in, FRAME_MAX + (1 << 20));
 	j->path = path != NULL ? x_strdup(path) : journal_path_of(conf, err);
 	if (j->path != NULL && make_key(&j->key, err) == 0 &&
-	    journal_link_start(j, journal_now(), err) == 0)
+	    journal_link_start(j, clock_now(), err) == 0)
 		return j;
 	journal_close(j, 0);
 	return NULL;
@@ -289,24 +286,24 @@ journal_open(const struct conf *conf, const char *path, const char *operator,
 static void
 turn(struct journal *j, struct mono end)
 {
-	struct mono now = journal_now(), deadline = end;
+	struct mono now = clock_now(), deadline = end;
 	struct pollset ps = { 0 };
 	int64_t ms;
 
 	j->backend.ops->prepoll(&j->backend, &ps, now, &deadline);
 	ms = mono_diff_ms(deadline, now) + 1;
 	poll(ps.v, (nfds_t)ps.n, ms > 0 ? (int)(ms < 60000 ? ms : 60000) : 0);
-	postpoll(&j->backend, &ps, journal_now(), 0);
+	postpoll(&j->backend, &ps, clock_now(), 0);
 	pollset_free(&ps);
 }
 
 int
 journal_wait(struct journal *j, int64_t ms, struct err *err)
 {
-	struct mono end = mono_add_ms(journal_now(), ms);
+	struct mono end = mono_add_ms(clock_now(), ms);
 
 	while (!j->settled && j->failure == NULL &&
-	    mono_before(journal_now(), end))
+	    mono_before(clock_now(), end))
 		turn(j, end);
 	if (j->failure != NULL)
 		return err_set(err, ERR_FAILED, "%s", j->failure);
@@ -321,11 +318,11 @@ wait_end(struct journal *j, struct mono end)
 {
 	char rest[4096];
 
-	while (mono_before(journal_now(), end)) {
+	while (mono_before(clock_now(), end)) {
 		struct pollfd p = { .fd = j->child.out, .events = POLLIN };
 		ssize_t n;
 
-		if (poll(&p, 1, (int)mono_diff_ms(end, journal_now()) + 1) <= 0)
+		if (poll(&p, 1, (int)mono_diff_ms(end, clock_now()) + 1) <= 0)
 			continue;
 		n = read(j->child.out, rest, sizeof rest);
 		if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
@@ -340,13 +337,13 @@ journal_close(struct journal *j, int64_t wait_ms)
 
 	if (j == NULL)
 		return;
-	end = mono_add_ms(journal_now(), wait_ms);
+	end = mono_add_ms(clock_now(), clock_limit(wait_ms));
 	/* Nobody listens any more. */
 	j->sink = (struct journal_sink){ 0 };
 	for (size_t i = 0; i < j->npending; i++)
 		j->pending[i].record = false;
 	while (j->npending > 0 && j->child.out >= 0 &&
-	    mono_before(journal_now(), end))
+	    mono_before(clock_now(), end))
 		turn(j, end);
 	if (j->child.out >= 0) {
 		shutdown(j->child.out, SHUT_WR);

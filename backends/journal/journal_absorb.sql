@@ -12,7 +12,7 @@ WITH stamps AS (
     substr(alarm, length('notice decided ') + 1) AS rest
   FROM copied LEFT JOIN ready USING (alarm)
   WHERE alarm GLOB replace('notice decided *', ' ', char(9))
-    AND copied.until_ms > unixepoch() * 1000
+    AND copied.until_ms > wall_ms()
     AND copied.until_ms > coalesce(ready.until_ms, 0)
 ), clusters AS (
   SELECT alarm, until_ms,

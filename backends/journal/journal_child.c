@@ -15,12 +15,12 @@
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/journal/journal.h"
 #include "backends/journal/journal_db.h"
 #include "backends/journal/journal_frame.h"
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 
 enum {
@@ -53,10 +53,7 @@ struct result {
 static int64_t
 mono_ms(void)
 {
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+	return mono_diff_ms(clock_now(), MONO_ZERO);
 }
 
 /* Where a kill could make a difference; tests go through them one by one. */
@@ -269,7 +266,7 @@ static void
 prune(struct child *c)
 {
 	struct err err = { .kind = ERR_NONE };
-	int more = journal_db_prune(&c->d, (int64_t)time(NULL) * 1000,
+	int more = journal_db_prune(&c->d, clock_wall_ms(),
 	    JOURNAL_DB_MAX_BYTES, &err);
 
 	if (more < 0)

@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "backends/journal/journal_db.h"
+#include "backends/os/clock.h"
 #include "core/jobs/purpose.h"
 #include "core/planner/goal.h"
 #include "core/base/mem.h"
@@ -78,7 +79,7 @@ find_claimant(struct journal_db *d, const char *cluster, const char *name,
 static void
 clock_text(char *out, size_t size, int64_t ms)
 {
-	time_t t = (time_t)(ms / 1000), now = time(NULL);
+	time_t t = (time_t)(ms / 1000), now = clock_wall_s();
 	struct tm tm, today;
 
 	localtime_r(&t, &tm);

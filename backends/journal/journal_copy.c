@@ -3,10 +3,10 @@
 #include "backends/journal/journal_copy.h"
 
 #include <string.h>
-#include <time.h>
 
 #include "backends/journal/journal_db.h"
 #include "backends/journal/journal_routine.h"
+#include "backends/os/clock.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
 #include "core/jobs/purpose.h"
@@ -72,7 +72,7 @@ struct journal_copy {
 	uint32_t ntables;      /* that are read */
 	int64_t version;       /* SQLite's, at the last read */
 	uint64_t sums[TABLES]; /* of what that gave */
-	time_t prune_s;        /* when the next sweep is due; monotonic */
+	struct mono prune_at;  /* when the next sweep is due */
 };
 
 struct journal_copy *
@@ -268,13 +268,12 @@ write_tables(struct journal_db *d, struct bytes_in *in, bool absorbs,
 static void
 prune(struct journal_copy *c)
 {
-	struct timespec now;
+	const struct mono now = clock_now();
 
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	if (now.tv_sec >= c->prune_s &&
-	    journal_db_prune(&c->d, (int64_t)time(NULL) * 1000,
-		JOURNAL_DB_MAX_BYTES, NULL) != 1)
-		c->prune_s = now.tv_sec + JOURNAL_DB_PRUNE_MS / 1000;
+	if (mono_reached(c->prune_at, now) &&
+	    journal_db_prune(&c->d, clock_wall_ms(), JOURNAL_DB_MAX_BYTES,
+		NULL) != 1)
+		c->prune_at = mono_add_ms(now, JOURNAL_DB_PRUNE_MS);
 }
 
 int

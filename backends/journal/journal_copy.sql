@@ -74,7 +74,7 @@ REPLACE INTO step SELECT copied.* FROM copied JOIN job ON job.key = copied.job
 
 -- name: note_abandoned
 -- The next guard repeats the scheduled jobs, which have these flags.
-REPLACE INTO ready SELECT ?, unixepoch('now', '+1 day') * 1000,
+REPLACE INTO ready SELECT ?, wall_ms() + 86400000,
     'guard moved during: ' || substr(group_concat(title, '; '), 1, 250),
     (SELECT coalesce(max(change), 0) + 1 FROM ready)
   FROM job WHERE console = 'running elsewhere' AND NOT EXISTS

@@ -12,6 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 
 enum { CHECKED_PAGES = 4096 }; /* of a small one all is looked at */
@@ -213,6 +214,15 @@ journal_db_upgrade_copy(struct journal_db *d, struct err *err)
 	return upgrade(d, err);
 }
 
+/* wall_ms() in SQL, in place of SQLite's own clock. */
+static void
+give_wall_ms(sqlite3_context *context, int argc, sqlite3_value **argv)
+{
+	(void)argc;
+	(void)argv;
+	sqlite3_result_int64(context, clock_wall_ms());
+}
+
 /* Several that find no database make it at the same time; switching to WAL does
  * not wait for its lock by itself. */
 static int
@@ -224,7 +234,8 @@ use_wal(struct journal_db *d, struct err *err)
 
 		if (rc == SQLITE_OK)
 			return 0;
-		if ((rc & 0xff) != SQLITE_BUSY || waited >= JOURNAL_DB_BUSY_MS)
+		if ((rc & 0xff) != SQLITE_BUSY ||
+		    waited >= clock_limit(JOURNAL_DB_BUSY_MS))
 			return journal_db_fail(d, err);
 		nanosleep(&(struct timespec){ .tv_nsec = 20000000 }, NULL);
 	}
@@ -260,7 +271,9 @@ set_up(struct journal_db *d, struct err *err)
 	char sql[64];
 
 	sqlite3_extended_result_codes(d->db, 1);
-	sqlite3_busy_timeout(d->db, JOURNAL_DB_BUSY_MS);
+	sqlite3_busy_timeout(d->db, (int)clock_limit(JOURNAL_DB_BUSY_MS));
+	sqlite3_create_function(d->db, "wall_ms", 0, SQLITE_UTF8, NULL,
+	    give_wall_ms, NULL, NULL);
 	sqlite3_db_config(d->db, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
 	sqlite3_db_config(d->db, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
 	/* Before the first table; then nothing changes it. */

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "backends/journal/journal.h"
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 #include "core/model/noticekind.h"
 
@@ -249,7 +250,7 @@ try_read(struct journal_db *d, const char *name, int flags, struct err *err)
 		journal_db_fail(d, err);
 	} else {
 		sqlite3_extended_result_codes(d->db, 1);
-		sqlite3_busy_timeout(d->db, JOURNAL_DB_BUSY_MS);
+		sqlite3_busy_timeout(d->db, (int)clock_limit(JOURNAL_DB_BUSY_MS));
 		sqlite3_db_config(d->db, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0,
 		    NULL);
 		if (journal_db_version(d, &d->version, err) == 0)

@@ -2,10 +2,10 @@
  * what ran there. One row for each host, written when something else runs there than
  * before, and now and then for its time. */
 #include <string.h>
-#include <time.h>
 
 #include "backends/journal/journal_db.h"
 #include "backends/journal/journal_int.h"
+#include "backends/os/clock.h"
 #include "backends/wire/wire.h"
 #include "core/base/hash.h"
 #include "core/base/mem.h"
@@ -27,7 +27,7 @@ journal_db_put_heard(struct journal_db *d, const char *cluster,
 	    " heard_ms = excluded.heard_ms"
 	    " WHERE excluded.heard_ms >= heard_ms OR heard_ms > ?", "sssii",
 	    cluster, host, obs, heard_ms,
-	    (int64_t)time(NULL) * 1000 + WALL_AHEAD_MS), err);
+	    clock_wall_ms() + WALL_AHEAD_MS), err);
 }
 
 int

@@ -114,6 +114,4 @@ bool journal_heard_tell(const char *obs, int64_t heard_ms,
 void journal_take_held(struct journal *j, const struct frame *f);
 void journal_take_heard(struct journal *j, const struct frame *f);
 
-struct mono journal_now(void);
-
 #endif

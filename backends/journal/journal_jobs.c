@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "backends/journal/journal_db.h"
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 
 extern const char outside_is_ours_sql[];
@@ -244,7 +244,7 @@ int
 journal_db_put_unknown(struct journal_db *d, const char *key, const char *why,
     struct err *err)
 {
-	int64_t now_ms = (int64_t)time(NULL) * 1000;
+	int64_t now_ms = clock_wall_ms();
 
 	if (journal_db_run(d, journal_db_prepare(d, err,
 	    "UPDATE step SET state = CASE WHEN run_id IS NULL THEN ?"

@@ -7,10 +7,10 @@
 #include <poll.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/journal/journal_int.h"
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 
 enum {
@@ -245,7 +245,7 @@ struct mono
 journal_link_mute_at(const struct journal *j)
 {
 	return j->mute || !journal_link_awaited(j) ? MONO_NEVER :
-	    mono_add_ms(j->heard, MUTE_MS);
+	    mono_add_ms(j->heard, clock_limit(MUTE_MS));
 }
 
 /* A disk that hangs holds up the child, and with it all that waits for a record:
@@ -311,13 +311,4 @@ journal_link_free(struct journal *j)
 	}
 	x_free(j->pending);
 	buf_free(&j->in);
-}
-
-struct mono
-journal_now(void)
-{
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (struct mono){ (int64_t)t.tv_sec * 1000000000 + t.tv_nsec };
 }

@@ -9,10 +9,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/journal/journal.h"
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 #include "core/base/mem.h"
 
@@ -119,7 +119,7 @@ is_being_copied(const struct local_state *s, int64_t rank)
 
 	return rank % LOCAL_STATE_TERM != LOCAL_STATE_TERM - 1 &&
 	    stat(path_of(path, s, "rank"), &st) == 0 &&
-	    llabs(time(NULL) - st.st_mtime) < SILENCE_S;
+	    llabs(clock_wall_s() - st.st_mtime) < SILENCE_S;
 }
 
 static bool

@@ -4,8 +4,8 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "core/base/globs.h"
 
 enum { BATCH_BYTES = 1 << 18, SPANS = 0 };
@@ -110,7 +110,7 @@ static bool
 read_tier(const struct batch *b, int64_t step, int64_t at)
 {
 	const size_t full = b->lines->len + BATCH_BYTES;
-	int64_t now = time(NULL), next = at <= now ? at : 0;
+	int64_t now = clock_wall_s(), next = at <= now ? at : 0;
 	char n[2][STATS_NUMBER];
 	const char *const params[] = { stats_number(n[0], step), n[1], NULL };
 

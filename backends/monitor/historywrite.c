@@ -17,6 +17,7 @@
 #include "backends/monitor/historycopy.h"
 #include "backends/monitor/historydb.h"
 #include "backends/monitor/statswrite.h"
+#include "backends/os/clock.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
 
@@ -132,11 +133,11 @@ prune(struct historydb *d, const struct conf *conf, time_t *due)
 {
 	char before[24], days[24];
 
-	if (time(NULL) < *due || d->err.kind != ERR_NONE)
+	if (clock_wall_s() < *due || d->err.kind != ERR_NONE)
 		return;
-	*due = time(NULL) + PRUNE_S;
+	*due = clock_wall_s() + PRUNE_S;
 	snprintf(before, sizeof before, "%" PRId64,
-	    (int64_t)time(NULL) * 1000 - conf->history_keep_ms);
+	    clock_wall_ms() - conf->history_keep_ms);
 	snprintf(days, sizeof days, "%" PRId64,
 	    conf->history_keep_ms / 86400000);
 	historydb_query(d, prune_spans_sql,
@@ -251,9 +252,9 @@ historywrite_forward(const struct historypipe_job *job, int fd)
 			;
 		prune(&to, job->conf, &due);
 		if (to.err.kind == ERR_NONE &&
-		    (!more || llabs(time(NULL) - copied) >= STATS_MINUTE) &&
+		    (!more || llabs(clock_wall_s() - copied) >= STATS_MINUTE) &&
 		    !forward_stats(&from, &to, source))
-			copied = time(NULL);
+			copied = clock_wall_s();
 		historypipe_report(fd,
 		    to.err.kind != ERR_NONE ? to.err.msg : from.err.msg);
 	}

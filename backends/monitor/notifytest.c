@@ -3,9 +3,9 @@
 #include "backends/monitor/notifytest.h"
 
 #include <string.h>
-#include <time.h>
 
 #include "backends/monitor/checkrunner.h"
+#include "backends/os/clock.h"
 #include "backends/step/taskrun.h"
 #include "core/monitor/notify.h"
 
@@ -74,7 +74,7 @@ notifytest_send(struct hostexec from, const struct conf_reaction *r,
     struct err *err)
 {
 	const struct notification n = notify_test(from.conf,
-	    from.host != NULL ? from.host : "", (int64_t)time(NULL) * 1000);
+	    from.host != NULL ? from.host : "", clock_wall_ms());
 
 	if (r->type == REACT_MAIL && r->smtp == NULL &&
 	    check_route(from, r->to, err) != 0)

@@ -9,6 +9,7 @@
 
 #include "backends/observe/agentexit.h"
 #include "backends/observe/observer.h"
+#include "backends/os/clock.h"
 #include "backends/os/sudo.h"
 #include "backends/wire/wire.h"
 #include "core/base/buf.h"
@@ -404,8 +405,9 @@ due(const struct agent *a)
 	if (a->parted)
 		return mono_add_ms(a->heard, PARTING_MS);
 	if (!a->greeted)
-		return mono_add_ms(a->heard, hello_ms(a));
-	return mono_add_ms(a->heard, quiet > SILENCE_MS ? quiet : SILENCE_MS);
+		return mono_add_ms(a->heard, clock_limit(hello_ms(a)));
+	return mono_add_ms(a->heard,
+	    clock_limit(quiet > SILENCE_MS ? quiet : SILENCE_MS));
 }
 
 static bool

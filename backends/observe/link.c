@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "backends/observe/crmxml.h"
+#include "backends/os/clock.h"
 #include "backends/ssh/logins.h"
 #include "core/base/answer.h"
 #include "core/base/buf.h"
@@ -184,7 +185,7 @@ link_ask(struct link *l, enum backend_ask what, struct mono now)
 	if (l->phase != LINK_PHASE_WORKING || l->is_down || l->has_failed)
 		return -1;
 	if (l->asked[what].ns == MONO_NEVER.ns) {
-		l->asked[what] = mono_add_ms(now, answer_ms(l));
+		l->asked[what] = mono_add_ms(now, clock_limit(answer_ms(l)));
 		l->observer->ops->ask(l->observer, what);
 	}
 	return 0;

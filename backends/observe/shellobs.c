@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/scan.h"
 #include "backends/observe/shellpace.h"
 #include "backends/observe/xlparse.h"
@@ -201,7 +202,7 @@ take_list(struct shellobs *o, const struct shell_answer *a)
 		return;
 	}
 	if (!o->list.valid)
-		o->first_by = mono_add_ms(o->now, SHELL_FIRST_MS);
+		o->first_by = mono_add_ms(o->now, clock_limit(SHELL_FIRST_MS));
 	new.mem_kb = sum_mem(&new);
 	o->missing |= one_went(&o->list, &new);
 	arena_free(&o->list.mem);

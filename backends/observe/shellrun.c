@@ -13,6 +13,7 @@
 #include <sys/random.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/scan.h"
 #include "backends/observe/shellscript.h"
 #include "core/base/buf.h"
@@ -174,12 +175,13 @@ start(struct shell *s, struct mono now)
 	if (s->running || s->count == 0 || s->c == NULL)
 		return;
 	buf_init(&line, 64 * 1024);
-	buf_printf(&line, "L=%d; run %s\n", c->limit_s, c->line);
+	buf_printf(&line, "L=%d; run %s\n", (int)clock_limit(c->limit_s),
+	    c->line);
 	s->t->ops->write(s->c, line.p, line.len);
 	buf_free(&line);
 	s->running = true;
-	s->kill = mono_add_ms(now, c->limit_s * INT64_C(1000));
-	s->late = mono_add_ms(now, shell_limit_s(s) * INT64_C(1000));
+	s->kill = mono_add_ms(now, clock_limit(c->limit_s) * 1000);
+	s->late = mono_add_ms(now, clock_limit(shell_limit_s(s)) * 1000);
 }
 
 bool

@@ -5,6 +5,7 @@
 
 #include "backends/pool/diskvols.h"
 #include "backends/pool/volume.h"
+#include "core/base/utc.h"
 #include "core/pools/marks.h"
 
 enum {
@@ -33,10 +34,9 @@ room_for_vm(const struct asidecopy *x)
 static const char *
 kept_path(const struct asidecopy *x, size_t i, const char *label)
 {
-	char path[DISK_PATH_MAX], when[ASIDENAME_TIME];
-	struct tm tm;
+	char path[DISK_PATH_MAX], when[UTC_STAMP];
 
-	strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&x->at, &tm));
+	utc_stamp(when, (int64_t)x->at * 1000);
 	pool_aside_path(path, x->v[i].disk, "deleted",
 	    taskrun_text(x->t, "%s.%s", label, when));
 	return arena_strdup(&x->t->mem, path);

@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/hostcall.h"
 #include "backends/repository/backup_compare.h"
@@ -204,8 +204,8 @@ difference_of(const struct differed *x)
 
 	while (first->ranges == NULL && first + 1 < x->v + x->n)
 		first++;
-	d = difference_new(x->kind, time(NULL), str_base_name(first->own.disk),
-	    x->host, x->peer);
+	d = difference_new(x->kind, clock_wall_s(),
+	    str_base_name(first->own.disk), x->host, x->peer);
 	for (const struct differed_disk *v = first; v < x->v + x->n; v++) {
 		if (v->ranges == NULL)
 			continue;

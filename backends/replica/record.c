@@ -5,9 +5,9 @@
 #include <inttypes.h>
 #include <string.h>
 #include <sys/random.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/scan.h"
 #include "backends/pool/hostcall.h"
 #include "backends/replica/replica.h"
@@ -136,7 +136,7 @@ add_need(void *record, const char *line)
 int
 record_read_clock(int64_t *ahead_ms, const struct record *x, struct err *err)
 {
-	int64_t before_s = time(NULL), theirs_s, after_s;
+	int64_t before_s = clock_wall_s(), theirs_s, after_s;
 	const char *answer = hostcall_with(x->t, x->host,
 	    TOOL_ARGV("record_clock"), HOSTCALL_INSIST, err);
 
@@ -146,7 +146,7 @@ record_read_clock(int64_t *ahead_ms, const struct record *x, struct err *err)
 	    theirs_s > OBS_TIME_MAX_S)
 		return err_set(err, ERR_FAILED, "%s did not report its time",
 		    x->host);
-	after_s = time(NULL);
+	after_s = clock_wall_s();
 	*ahead_ms = theirs_s < before_s || theirs_s > after_s + 1 ?
 	    (theirs_s - after_s) * 1000 :
 	    0;

@@ -1,23 +1,14 @@
 #include "backends/replica/roundtime.h"
 
-#include <time.h>
-
+#include "backends/os/clock.h"
+#include "core/base/utc.h"
 #include "core/storage/backup.h"
-
-static void
-set_mark(struct roundtime *time, time_t seconds)
-{
-	struct tm tm;
-
-	strftime(time->mark, sizeof time->mark, "%Y%m%dT%H%M%SZ",
-	    gmtime_r(&seconds, &tm));
-}
 
 static void
 pass_mark(struct roundtime *time, const char *mark)
 {
 	if (backup_id_ms(mark) >= backup_id_ms(time->mark))
-		set_mark(time, (time_t)(backup_id_ms(mark) / 1000 + 1));
+		utc_stamp(time->mark, backup_id_ms(mark) + 1000);
 }
 
 static void
@@ -32,11 +23,8 @@ pass_marks(struct roundtime *time, const struct diskvols *s)
 void
 roundtime_begin(struct roundtime *time, const struct taskrun *t)
 {
-	struct timespec now;
-
-	clock_gettime(CLOCK_REALTIME, &now);
-	time->ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-	set_mark(time, now.tv_sec);
+	time->ms = clock_wall_ms();
+	utc_stamp(time->mark, time->ms);
 	pass_mark(time, t->args.copy.newest_mark);
 }
 

@@ -7,8 +7,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "backends/repository/successor.h"
 #include "backends/step/files.h"
 #include "core/base/str.h"
@@ -144,7 +144,7 @@ backup_difference_found(struct repository *r, enum difference_kind kind,
 {
 	const struct stepargs *a = &r->t->args;
 	struct difference d =
-	    difference_new(kind, time(NULL), a->backup.vdev, a->host, NULL);
+	    difference_new(kind, clock_wall_s(), a->backup.vdev, a->host, NULL);
 	struct repository listed = *r;
 	struct err ignored;
 	const char *text;
@@ -171,7 +171,8 @@ backup_difference_trusts(const struct taskrun *t, const struct segments *base)
 	enum { AHEAD_S = 3600 };
 	const int64_t differed_s = t->args.backup.differed_s;
 
-	return base->whole_s > differed_s || differed_s > time(NULL) + AHEAD_S;
+	return base->whole_s > differed_s ||
+	    differed_s > clock_wall_s() + AHEAD_S;
 }
 
 /* --- Witnesses --- */

@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 #include <utime.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/groupdir.h"
 #include "backends/pool/hostshell.h"
 #include "backends/repository/keycopy.h"
@@ -119,15 +119,6 @@ catalog_vm(const struct catalog *c, struct taskrun *t, const char *repository,
 
 /* --- Changes --- */
 
-static int64_t
-wall_ms(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_REALTIME, &now);
-	return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
-
 static void
 drop_name(struct repository_names *names, const char *name)
 {
@@ -183,8 +174,8 @@ static void
 apply_backup(struct catalog *c, struct taskrun *t)
 {
 	const char *own = own_repository(t);
-	bool outdated =
-	    t->args.backup.planned_ms < c->told_ms && c->told_ms <= wall_ms();
+	bool outdated = t->args.backup.planned_ms < c->told_ms &&
+	    c->told_ms <= clock_wall_ms();
 
 	repository_add_name(&c->repositories, t, own);
 	if (!outdated || repository_has_name(&c->deleted, deletion_of(t, own)))
@@ -201,7 +192,7 @@ apply_command(struct catalog *c, struct taskrun *t)
 	if (t->args.backup.renamed.n > 0)
 		repository_add_name(&c->repositories, t, own_repository(t));
 	apply_names(c, t);
-	c->told_ms = wall_ms();
+	c->told_ms = clock_wall_ms();
 }
 
 static const char *
@@ -384,7 +375,7 @@ is_fresh(const struct repository *r)
 	struct stat st;
 
 	return stat(repository_cache_file(r, "settings"), &st) == 0 &&
-	    llabs(time(NULL) - st.st_mtime) < DAY_S;
+	    llabs(clock_wall_s() - st.st_mtime) < DAY_S;
 }
 
 /* A backup has just reached the store, so a catalog that is missing is lost. */

@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 #include <utime.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/groupdir.h"
 #include "backends/repository/passfile.h"
 #include "backends/repository/rekey.h"
@@ -227,7 +227,7 @@ is_saved(const struct repository *keys, const struct repository *r)
 	return r->archives.id != NULL && !is_outdated(r) &&
 	    str_begins(key, taskrun_text(r->t, HEAD "%s\n", r->archives.id)) &&
 	    stat(repository_cache_file(keys, cached_name(r)), &st) == 0 &&
-	    llabs(time(NULL) - st.st_mtime) < RECHECK_S &&
+	    llabs(clock_wall_s() - st.st_mtime) < RECHECK_S &&
 	    !predates_passphrase(&st, r->t);
 }
 

@@ -8,9 +8,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/repository/preempt.h"
 #include "backends/repository/successor.h"
 #include "core/base/str.h"
@@ -184,7 +184,7 @@ void
 missing_report_removal(const struct repository *r, int64_t removed_s)
 {
 	if (removed_s == 0 ||
-	    llabs(time(NULL) - removed_s) > REMOVAL_REPORTED_MS / 1000)
+	    llabs(clock_wall_s() - removed_s) > REMOVAL_REPORTED_MS / 1000)
 		return;
 	printf(PROGRESS_REMOVAL " %" PRId64 " %s in %s\n", removed_s,
 	    repository_decode(r->t, str_base_name(r->cache)),
@@ -208,7 +208,7 @@ missing_record(struct repository *r, const struct repository_names *deleted,
 		expected_entry(&e, deleted->v[i])->deleted = e.version;
 	/* Each has its own time, as the one before may be acknowledged. */
 	if (cause == MISSING_REMOVAL)
-		e.removed_s = time(NULL) + (time(NULL) == e.removed_s);
+		e.removed_s = clock_wall_s() + (clock_wall_s() == e.removed_s);
 	expected_trim(&e, EXPECTED_STORED);
 	rc = repository_create(r, taskrun_text(r->t, RECORD "%ld", e.version),
 	    text_of(&e, r->t, EXPECTED_STORED), NULL, err);

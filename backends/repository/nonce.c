@@ -9,9 +9,9 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 
 enum { DIGITS = 16, SHIFT = 31 };
@@ -21,7 +21,7 @@ enum { DIGITS = 16, SHIFT = 31 };
 static const char *
 raised(struct taskrun *t, const char *path)
 {
-	const uint64_t now = (uint64_t)time(NULL);
+	const uint64_t now = (uint64_t)clock_wall_s();
 	struct buf text = BUF_INIT(TOOL_OUTPUT_MAX);
 	bool is_low;
 

@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/groupdir.h"
 #include "backends/repository/borgcache.h"
 #include "backends/repository/borglock.h"
@@ -879,7 +880,7 @@ int
 repository_record(const struct repository *r, const char *id, const char *what,
     bool passed, struct err *err)
 {
-	time_t now = time(NULL);
+	time_t now = clock_wall_s();
 	char date[16];
 	struct tm tm;
 

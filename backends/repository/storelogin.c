@@ -6,9 +6,9 @@
 
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <utime.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/groupdir.h"
 #include "backends/repository/repository.h"
 #include "core/base/str.h"
@@ -45,7 +45,7 @@ is_fresh(const struct repository *r, const char *result)
 
 	return result != NULL &&
 	    stat(repository_cache_file(r, RESULT), &st) == 0 &&
-	    llabs(time(NULL) - st.st_mtime) <
+	    llabs(clock_wall_s() - st.st_mtime) <
 	    (str_same(result, RESTRICTED) ? GOOD_S : BAD_S);
 }
 

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/scan.h"
 #include "core/base/quote.h"
 
@@ -218,7 +219,7 @@ send_token(struct runcall *c, struct mono now)
 	runnews_free(&c->news);
 	runnews_init(&c->news, token, &news_cb, c);
 	buf_clear(&c->said);
-	c->silent = mono_add_ms(now, SILENCE_MS);
+	c->silent = mono_add_ms(now, clock_limit(SILENCE_MS));
 	c->idle = c->heard = c->began = false;
 	c->t->ops->write(c->c, token, RUNNEWS_TOKEN - 1);
 	c->t->ops->write(c->c, "\n", 1);
@@ -266,7 +267,7 @@ void
 runcall_tick(struct runcall *c, struct mono now, struct mono *deadline)
 {
 	if (c->silent.ns == 0)
-		c->silent = mono_add_ms(now, SILENCE_MS);
+		c->silent = mono_add_ms(now, clock_limit(SILENCE_MS));
 	if (mono_reached(c->silent, now))
 		unheard(c, "no response for a minute");
 	else

@@ -8,6 +8,7 @@
 
 #include "backends/sim/simpool.h"
 #include "core/base/mem.h"
+#include "core/base/utc.h"
 #include "core/config/confstore.h"
 #include "core/pools/marks.h"
 #include "core/storage/backup_period.h"
@@ -120,10 +121,7 @@ simbackup_commit(struct simworld *w, const char *draft, struct simbackup_key k,
 	if (s == NULL)
 		return NULL;
 	for (s->made_ms = wall_ms;; s->made_ms += 1000) {
-		struct tm tm = utc(s->made_ms);
-
-		strftime(id, sizeof id, "%Y%m%dT%H%M%SZ", &tm);
-		k.id = id;
+		k.id = utc_stamp(id, s->made_ms);
 		if (newest(w, k) == NULL)
 			break;
 	}

@@ -3,13 +3,12 @@
  * may need a task's code. */
 #include "backends/sim/simpair.h"
 
-#include <time.h>
-
 #include "backends/sim/sim.h"
 #include "backends/sim/simstore.h"
 #include "backends/sim/simstory.h"
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/utc.h"
 #include "core/config/confstore.h"
 #include "core/model/copyrecord.h"
 #include "core/model/replication.h"
@@ -51,11 +50,9 @@ record_round(struct simworld *w, const struct simvm *v)
 {
 	const struct simhost *h = &w->hosts[v->home];
 	const uint32_t peer = simpair_peer(v->home);
-	const time_t now = (time_t)(simworld_wall_ms(w) / 1000);
-	char boot_id[UUID_STR], mark[sizeof "20260101T000000Z"];
+	char boot_id[UUID_STR], mark[UTC_STAMP];
 	struct copyrecord current, replica;
 	struct arena mem = { NULL };
-	struct tm tm;
 
 	copyrecord_init(&current, v->name, &v->uuid);
 	lineage_raise(&current.lineage, (uint32_t)h->seed);
@@ -70,8 +67,7 @@ record_round(struct simworld *w, const struct simvm *v)
 	copyrecord_set_peer(&current, &mem, w->hosts[peer].conf->name, boot_id);
 	save(w, v->home, &current);
 
-	strftime(mark, sizeof mark, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
-	replica.mark = mark;
+	replica.mark = utc_stamp(mark, simworld_wall_ms(w));
 	replica.ms = simworld_wall_ms(w);
 	replica.running = true;
 	replica.label = v->name;

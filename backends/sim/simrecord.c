@@ -3,10 +3,10 @@
 #include "backends/sim/simrecord.h"
 
 #include <string.h>
-#include <time.h>
 
 #include "backends/sim/simstore.h"
 #include "core/base/prng.h"
+#include "core/base/utc.h"
 #include "core/pools/generation.h"
 #include "core/pools/marks.h"
 #include "core/pools/replica_def.h"
@@ -112,11 +112,9 @@ replica_of(struct change *c, const struct copyrecord *current,
     const char *source, const char *host)
 {
 	struct copyrecord r = blank(c);
-	const time_t now = (time_t)(simworld_wall_ms(c->w) / 1000);
-	char mark[MARKS_TIME];
-	struct tm tm;
+	char mark[UTC_STAMP];
 
-	strftime(mark, sizeof mark, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
+	utc_stamp(mark, simworld_wall_ms(c->w));
 	r.mark = arena_strdup(&c->mem, mark);
 	r.ms = simworld_wall_ms(c->w);
 	r.running = c->args->domid != 0 ||

@@ -12,11 +12,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 #include <utime.h>
 
 #include "backends/guestedit/guestlook.h"
+#include "backends/os/clock.h"
 #include "backends/source/bundle.h"
 #include "backends/source/children.h"
 #include "backends/source/companions.h"
@@ -322,7 +322,7 @@ remove_old_entries(struct taskrun *t)
 		struct stat st;
 
 		if (lock >= 0 && fstat(lock, &st) == 0 && st.st_nlink > 0 &&
-		    time(NULL) - st.st_mtime > KEEP_S)
+		    clock_wall_s() - st.st_mtime > KEEP_S)
 			files_remove_tree(found.gl_pathv[i], NULL);
 		spawn_close_fd(&lock);
 	}

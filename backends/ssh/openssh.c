@@ -22,6 +22,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/ssh/opensshfault.h"
 #include "backends/os/proc.h"
 #include "core/base/quote.h"
@@ -150,7 +151,7 @@ transport_open_shared(const struct conf_host *host, const char *directory,
 	o->shared = o->socket != NULL;
 	o->tether = -1;
 	o->look = mono_add_ms(now, LOOK_MS);
-	o->deadline = mono_add_ms(now, LOGIN_MS);
+	o->deadline = mono_add_ms(now, clock_limit(LOGIN_MS));
 	buf_init(&o->text, TEXT_MAX);
 	buf_puts(&o->text, "");
 	if (!spawn_which("ssh")) {
@@ -294,7 +295,7 @@ on_master_end(struct openssh *o, struct mono now)
 		return;
 	}
 	o->state = ASKING;
-	o->deadline = mono_add_ms(now, STORED_MS);
+	o->deadline = mono_add_ms(now, clock_limit(STORED_MS));
 }
 
 /* So short a text comes in one piece. */

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/os/clock.h"
 #include "backends/ssh/sshhonour.h"
 #include "backends/ssh/sshmemo.h"
 #include "core/base/mem.h"
@@ -82,7 +83,7 @@ enter(struct ssh *s, enum ssh_state state, struct mono now)
 	int ms = limits[state].ms;
 
 	s->state = state;
-	s->deadline = ms > 0 ? mono_add_ms(now, ms) : MONO_NEVER;
+	s->deadline = ms > 0 ? mono_add_ms(now, clock_limit(ms)) : MONO_NEVER;
 	return true;
 }
 

@@ -10,6 +10,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/ssh/sshkey.h"
 #include "core/base/buf.h"
 #include "core/base/mem.h"
@@ -107,7 +108,7 @@ sshagent_open(const char *path, struct mono now)
 		return a;
 	}
 	a->state = SSHAGENT_WAITING;
-	a->deadline = mono_add_ms(now, LIST_MS);
+	a->deadline = mono_add_ms(now, clock_limit(LIST_MS));
 	sshkey_put_u32(&a->out, 1);
 	buf_add(&a->out, (uint8_t[]){ REQUEST_IDENTITIES }, 1);
 	flush(a);

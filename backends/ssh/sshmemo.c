@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 #include "core/base/utf8.h"
 
@@ -48,7 +48,7 @@ sshmemo_get(const char *known_as, char *why, size_t size)
 	ssize_t n = 0;
 
 	if (lstat(path, &st) == 0 && st.st_uid == geteuid()) {
-		if (llabs((long long)(time(NULL) - st.st_mtime)) < KEEP_S)
+		if (llabs((long long)(clock_wall_s() - st.st_mtime)) < KEEP_S)
 			n = readlink(path, text, sizeof text);
 		else
 			unlink(path);

@@ -12,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/ssh/opensshfault.h"
 #include "backends/ssh/ssh.h"
 #include "backends/ssh/sshargs.h"
@@ -152,7 +153,7 @@ run_ssh(struct trust *t, struct sshargs *a, struct mono now)
 {
 	spawn_end(&t->ssh);
 	buf_clear(&t->text);
-	t->deadline = mono_add_ms(now, SSH_MS);
+	t->deadline = mono_add_ms(now, clock_limit(SSH_MS));
 	if (spawn_exec(&t->ssh, a->v, SPAWN_QUIET, &t->err) != 0)
 		t->state = TRUST_FAILED;
 	sshargs_free(a);

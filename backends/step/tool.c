@@ -10,9 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/os/library.h"
 #include "core/base/mem.h"
 
@@ -74,10 +74,7 @@ tool_check_cancel(struct err *err)
 int64_t
 tool_now_ms(void)
 {
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+	return mono_diff_ms(clock_now(), MONO_ZERO);
 }
 
 int
@@ -224,7 +221,7 @@ tool_check_stall(const struct tool *t, int64_t since, struct err *err)
 {
 	if (!t->insist && tool_check_cancel(err) != 0)
 		return -1;
-	if (tool_now_ms() - since < t->stall_ms)
+	if (tool_now_ms() - since < clock_limit(t->stall_ms))
 		return 0;
 	return err_set(err, ERR_UNREACHABLE, "%s: no progress for %lld s",
 	    t->name, (long long)t->stall_ms / 1000);

@@ -10,10 +10,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "backends/backup/backup_changes.h"
+#include "backends/os/clock.h"
 #include "backends/repository/borg_check.h"
 #include "backends/repository/missing.h"
 #include "backends/restore/backup_read.h"
@@ -320,7 +320,8 @@ must_fetch_all(const struct verifier *v)
 	if (last == NULL)
 		return v->r->nbackups > 1;
 	last_s = strtoll(last, NULL, 10);
-	return last_s > time(NULL) || last_s <= time(NULL) - FETCH_EVERY_S;
+	return last_s > clock_wall_s() ||
+	    last_s <= clock_wall_s() - FETCH_EVERY_S;
 }
 
 /* A check that was too long counts too, or each week would try it again. */
@@ -329,7 +330,7 @@ note_fetch(const struct verifier *v)
 {
 	if (v->fetches_all || repository_read_cache(v->r, FETCHED) == NULL)
 		repository_write_cache(v->r, FETCHED,
-		    taskrun_decimal(v->r->t, time(NULL)), NULL);
+		    taskrun_decimal(v->r->t, clock_wall_s()), NULL);
 }
 
 /* borg cannot resume its check of the data. If that is too long or not due, the

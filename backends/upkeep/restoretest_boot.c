@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "backends/pool/changes.h"
 #include "backends/pool/diskvols.h"
 #include "backends/pool/guests.h"
@@ -87,7 +87,7 @@ int
 restoretest_step_begin(struct taskrun *t, struct err *err)
 {
 	if (taskrun_note(t, "test began",
-		taskrun_text(t, "%lld", (long long)time(NULL)), err) != 0)
+		taskrun_text(t, "%lld", (long long)clock_wall_s()), err) != 0)
 		return -1;
 	return clone_replica(t, err);
 }
@@ -247,7 +247,7 @@ duration_of(struct taskrun *t)
 
 	if (taskrun_recall(t, "test began", &began, NULL) != 0 || began == NULL)
 		return "";
-	seconds = time(NULL) - strtoll(began, NULL, 10);
+	seconds = clock_wall_s() - strtoll(began, NULL, 10);
 	return seconds < 0 ?
 	    "" :
 	    taskrun_text(t, ", in %s", units_text_age(text, seconds * 1000));

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <time.h>
 
+#define STAMP "%Y%m%dT%H%M%SZ"
+
 static int64_t
 parse_ms(const char *text, const char *format)
 {
@@ -24,7 +26,19 @@ utc_parse_ms(const char *text)
 	if (strspn(text, digits) != 8 || text[8] != 'T' ||
 	    strspn(text + 9, digits) != 6)
 		return -1;
-	return parse_ms(text, "%Y%m%dT%H%M%SZ");
+	return parse_ms(text, STAMP);
+}
+
+const char *
+utc_stamp(char out[UTC_STAMP], int64_t ms)
+{
+	const time_t when = (time_t)(ms / 1000);
+	struct tm tm;
+
+	if (ms < 0 || gmtime_r(&when, &tm) == NULL ||
+	    strftime(out, UTC_STAMP, STAMP, &tm) == 0)
+		memcpy(out, "19700101T000000Z", UTC_STAMP);
+	return out;
 }
 
 const char *

@@ -7,6 +7,11 @@
  * names have it: 20260131T020000Z. -1 for any other text. */
 int64_t utc_parse_ms(const char *text);
 
+/* Writes such a time, and returns out. A time before 1970 or after 9999 gives
+ * the first second of 1970. */
+enum { UTC_STAMP = sizeof "20260131T020000Z" };
+const char *utc_stamp(char out[UTC_STAMP], int64_t ms);
+
 /* Writes "2026-01-31T02:00:00Z", which commands accept as a time, and which
  * sorts as text. It is "" for a negative time. Returns out. */
 enum { UTC_TEXT = 32 };

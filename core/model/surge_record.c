@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "core/base/str.h"
+#include "core/base/utc.h"
 #include "core/model/surge.h"
 
 /* Whether the item has that name, and then exactly n numbers. */
@@ -133,10 +133,5 @@ surge_put(struct buf *out, const struct surge_record *r)
 const char *
 surge_id(char out[SURGE_ID], int64_t at_s)
 {
-	const time_t when = at_s;
-	struct tm tm = { 0 };
-
-	gmtime_r(&when, &tm);
-	strftime(out, SURGE_ID, "%Y%m%dT%H%M%SZ", &tm);
-	return out;
+	return utc_stamp(out, at_s * 1000);
 }

@@ -5,7 +5,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "core/base/str.h"
 #include "core/base/utc.h"
@@ -146,14 +145,11 @@ static struct asidelabel
 make_label(const struct vm *vm, enum aside_cause cause, int64_t ms,
     unsigned skips, const struct demands *d, const struct model *m)
 {
-	char time[ASIDENAME_TIME] = "19700101T000000Z";
+	char time[UTC_STAMP];
 	struct asidelabel label;
 	unsigned number = 1;
-	struct tm tm;
 
-	if (gmtime_r(&(time_t){ ms / 1000 }, &tm) != NULL &&
-	    tm.tm_year + 1900 <= 9999)
-		strftime(time, sizeof time, "%Y%m%dT%H%M%SZ", &tm);
+	utc_stamp(time, ms);
 	while (is_taken(vm, cause, number, m) || skips-- > 0)
 		number++;
 	asidename_label(label.name, vm->name, room_for_vm(d), cause, number);

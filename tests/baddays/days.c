@@ -3,8 +3,8 @@
 #include "tests/baddays/days.h"
 
 #include <string.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "core/base/str.h"
 #include "core/model/surge.h"
 #include "tests/baddays/advice.h"
@@ -68,7 +68,7 @@ let_guest_write(int vm)
 		idle_hours[vm]--;
 	else
 		truth_write(vm, TRUTH_WORK, below(IMAGE_CHUNKS), 1);
-	if (vm == JOB_VM && time(NULL) % DAY_S / HOUR_S == JOB_HOUR) {
+	if (vm == JOB_VM && clock_wall_s() % DAY_S / HOUR_S == JOB_HOUR) {
 		tally(TALLY_JOB);
 		truth_write(vm, TRUTH_WORK, 0, JOB_CHUNKS);
 	}
@@ -112,7 +112,8 @@ replicate(int vm, const char *options)
 static void
 pass_hour(void)
 {
-	site_pass(HOUR_S - (time(NULL) - (int64_t)MINUTE * MINUTE_S) % HOUR_S);
+	site_pass(HOUR_S -
+	    (clock_wall_s() - (int64_t)MINUTE * MINUTE_S) % HOUR_S);
 	tally(TALLY_HOUR);
 	FOR_EACH_SITE_VM (vm)
 		let_guest_write(vm);
@@ -127,7 +128,7 @@ pass_hour(void)
 static void
 skip_until(int hour)
 {
-	site_pass(DAY_S - (time(NULL) - (int64_t)hour * HOUR_S) % DAY_S);
+	site_pass(DAY_S - (clock_wall_s() - (int64_t)hour * HOUR_S) % DAY_S);
 }
 
 static void
@@ -297,7 +298,7 @@ mend(int unused)
 static void
 back_up(int vm)
 {
-	const int64_t began_s = time(NULL);
+	const int64_t began_s = clock_wall_s();
 
 	if (promises_run("backup create %s --yes", site_vms[vm]) != 0)
 		return;

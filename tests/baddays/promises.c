@@ -6,8 +6,8 @@
 #include <json-c/json.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "core/base/format.h"
 #include "core/base/str.h"
 #include "core/base/utc.h"
@@ -77,7 +77,7 @@ is_held(const struct promised_backup *b)
 const char *
 promises_reason(const struct promised_backup *b)
 {
-	const int64_t age_s = time(NULL) - b->at_s;
+	const int64_t age_s = clock_wall_s() - b->at_s;
 
 	if (b->is_rotten)
 		return NULL;
@@ -87,9 +87,9 @@ promises_reason(const struct promised_backup *b)
 		return "a week of daily and manual backups";
 	if (is_held(b))
 		return held;
-	if (time(NULL) - b->current_s < DAY_S)
+	if (clock_wall_s() - b->current_s < DAY_S)
 		return hourly;
-	return time(NULL) - b->burst_s < WEEK_S ? before_burst : NULL;
+	return clock_wall_s() - b->burst_s < WEEK_S ? before_burst : NULL;
 }
 
 /* Half of the data within an hour is either a surge or an excused burst. */
@@ -209,7 +209,7 @@ review_current(struct base *base)
 	tally_check(TALLY_CURRENT,
 	    image_same(b->state->image, truth_of(b->vm)->image),
 	    "backup %s of %s is not current", b->id, site_vms[b->vm]);
-	b->current_s = base->since_s = base->quiet_s = time(NULL);
+	b->current_s = base->since_s = base->quiet_s = clock_wall_s();
 }
 
 static void
@@ -222,7 +222,7 @@ review_backups(int vm, bool is_manual)
 	FOR_EACH_SITE_HOST (host)
 		find_new_backups(vm, host, is_manual);
 	FOR_EACH_BACKUP (b, vm) {
-		const bool is_old = time(NULL) - b->at_s > 2 * DAY_S;
+		const bool is_old = clock_wall_s() - b->at_s > 2 * DAY_S;
 
 		b->is_gone = archive_of(b, "manifest") == NULL ||
 		    archive_of(b, "xvda") == NULL;
@@ -260,7 +260,7 @@ promises_return(int vm, const struct state *s)
 	FOR_EACH_BACKUP (b, vm)
 		if (b->state == s)
 			bases[vm][b->host] =
-			    (struct base){ b, time(NULL), b->at_s };
+			    (struct base){ b, clock_wall_s(), b->at_s };
 	truth_return(vm, s);
 }
 
@@ -381,7 +381,7 @@ read_alarm(struct open_alarm *a, const char *line)
 		*a = (struct open_alarm){ .vm = !str_same(member(o, "vm"),
 					      site_vms[0]),
 			.is_surge = str_same(kind, "surge"),
-			.seen_s = time(NULL) };
+			.seen_s = clock_wall_s() };
 		a->until_s = a->is_surge ? utc_parse_ms(item) / 1000 :
 					   strtoll(item, NULL, 10);
 	}

@@ -410,7 +410,7 @@ site_begin(void)
 	setenv("BORG_BASE_DIR", sweep_top(), 1);
 	setenv("TZ", "UTC", 1);
 	setenv("BORG_RSH", "ssh", 1); /* spares the choice of a cipher */
-	unsetenv("XENDECK_SIM_SPEED");
+	setenv("XENDECK_CLOCK", "trial=0", 1);
 	sweep_start(&scenario);
 	lockstep_begin(tick);
 	configure();

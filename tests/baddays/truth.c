@@ -2,8 +2,8 @@
 #include "tests/baddays/truth.h"
 
 #include <assert.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "tests/baddays/site.h"
 #include "tests/baddays/tally.h"
 
@@ -78,7 +78,7 @@ truth_write(int vm, enum truth_write how, int first, int n)
 	s.parent = present[vm];
 	s.image = image_as_written(image_of(disk));
 	if (how != TRUTH_WORK && s.infected_s == 0)
-		s.infected_s = time(NULL);
+		s.infected_s = clock_wall_s();
 	if (!image_same(s.image, s.parent->image))
 		add_state(vm, s);
 }

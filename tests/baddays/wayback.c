@@ -5,8 +5,8 @@
 #include <assert.h>
 #include <json-c/json.h>
 #include <string.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "core/base/str.h"
 #include "core/base/utc.h"
 #include "tests/baddays/promises.h"
@@ -261,13 +261,14 @@ wayback_wander(int vm, struct prng *r)
 		return;
 	switch (prng_below(r, 5)) {
 	case 0:
-		allow_until(t, time(NULL) - (int64_t)hours * HOUR_S, SLACK_S);
+		allow_until(t, clock_wall_s() - (int64_t)hours * HOUR_S,
+		    SLACK_S);
 		end_rewind(t,
 		    promises_run("rewind %s --to %dh --yes", site_vms[vm],
 			hours));
 		break;
 	case 1:
-		allow_until(t, time(NULL), 0);
+		allow_until(t, clock_wall_s(), 0);
 		end_rewind(t,
 		    promises_run("backup restore %s --stop --yes",
 			site_vms[vm]));

@@ -24,6 +24,7 @@
 #include "backends/sim/simstory.h"
 #include "backends/sim/simtask.h"
 #include "core/base/mem.h"
+#include "core/base/utc.h"
 #include "core/model/copyrecord.h"
 #include "core/model/replication.h"
 #include "core/pools/marks.h"
@@ -85,12 +86,9 @@ past_ms(void)
 static const char *
 time_id(struct simworld *w, int64_t ms)
 {
-	const time_t seconds = (time_t)(ms / 1000);
-	char id[MARKS_TIME];
-	struct tm tm;
+	char id[UTC_STAMP];
 
-	strftime(id, sizeof id, "%Y%m%dT%H%M%SZ", gmtime_r(&seconds, &tm));
-	return simworld_text(w, id);
+	return simworld_text(w, utc_stamp(id, ms));
 }
 
 static uint32_t

@@ -10,7 +10,7 @@
 # processes on all machines. "Indexes" are the files of a repository's index and of borg's
 # cache that each start has rewritten. What is not measured uses the tests' preloaded borg.
 # shellcheck disable=SC2317 # the parts are called by name
-export XENDECK_BUILD=$1 LOGINS=mock XENDECK_TEST_NO_TRIAL=1
+export XENDECK_BUILD=$1 LOGINS=mock
 # As process 1, this shell inherits the counters of detached steps.
 [ $$ = 1 ] || exec unshare --pid --fork --mount-proc --kill-child "$0" "$@"
 uuids=yes patience=3600
@@ -20,7 +20,7 @@ store=/srv/xendeck-backups/store hours=${HOURS:-24} mib=${MIB:-100} vms=${VMS:-3
 
 mount -t tmpfs none /srv
 mkdir -p /srv/{alpha,beta}/c "$tmp"/{path,quick,.cache/borg}
-cc -shared -fPIC -o "$tmp/clock.so" tests/life/clock.c
+cc -shared -fPIC -o "$tmp/clock.so" tests/fixtures/clock.c
 cp tests/fixtures/quick/borg "$tmp/quick/cold"
 cc -o "$tmp/quick/borg" tests/fixtures/quick/borg-client.c
 tests/fixtures/quick/borg-server "$tmp/quick/socket" >/dev/null 2>&1 &
@@ -72,7 +72,7 @@ remove_vms() {
 	rm -rf /dev/{alpha,beta}/* "$tmp"/{alpha,beta}/etc/* /srv/{alpha,beta}/c/{*,.x*} "$XDG_STATE_HOME"
 }
 
-later() { LD_PRELOAD=$tmp/clock.so LIFE_CLOCK=$ahead "$@"; }
+later() { LD_PRELOAD=$tmp/clock.so XENDECK_CLOCK+=" shift=$ahead" "$@"; }
 next_hour() {
 	ahead=$((ahead + 3600))
 	later deck 0 c backup run

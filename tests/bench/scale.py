@@ -157,7 +157,7 @@ class Cluster:
         age_s = 25 * 3600 if "due" in case.world else 0 if "new" in case.world else 300
         env = dict(PATH=os.environ["PATH"], HOME=self.folder, XDG_STATE_HOME=self.folder, TZ="UTC", LC_ALL="C.UTF-8",
                    XENDECK_SIM_SHARED="1",
-                   XENDECK_SIM_SPEED=50, XENDECK_DEMO_TIME=PAST + age_s, SCALE_PAST=PAST, SCALE_TURNS=TURNS,
+                   XENDECK_CLOCK=f"speed=50 demo={PAST + age_s}", SCALE_PAST=PAST, SCALE_TURNS=TURNS,
                    SCALE_LOST=int("lost" in case.world), SCALE_REPORT=report)
         log = self.folder / (re.sub(r"\W+", "-", str(case)) + ".out")
         with log.open("w") as out:

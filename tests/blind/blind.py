@@ -103,8 +103,10 @@ def run_once(case: Case) -> Answer:
     folder = prepare(case)
     env = dict(os.environ, BLIND=str(folder), XDG_STATE_HOME=str(folder / "state"),
                PATH=f"{folder}/here:{os.environ['PATH']}")
-    if case.how in ("fail", "hang") and (SCRATCH / "skip.so").exists():
-        env.update(LD_PRELOAD=str(SCRATCH / "skip.so"), BLIND_SKIP=str(folder / "skip"),
+    if case.how != "healthy":
+        env["XENDECK_CLOCK"] += " stretch=1"
+    if case.how in ("fail", "hang") and (SCRATCH / "clock.so").exists():
+        env.update(LD_PRELOAD=str(SCRATCH / "clock.so"), XENDECK_CLOCK=f"{env['XENDECK_CLOCK']} skip={folder}/skip",
                    ASAN_OPTIONS=env.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0")
     argv = [*AS_OWNER, XENDECK, "-c", SCRATCH / "c.conf", *case.command.split()]
     with open(folder / "fault") as hold, open(folder / "out", "w") as out:

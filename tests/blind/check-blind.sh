@@ -46,7 +46,7 @@ for mock in "$bin"/* "$tmp/mock/ssh"; do
 	! cmp -sn 9 "$mock" tests/blind/shim || sed -i '1a PATH=${PATH#"$BLIND"/*:}' "$mock"
 done
 
-! exhaustive || cc -shared -fPIC -o "$tmp/skip.so" tests/blind/skip.c
+! exhaustive || cc -shared -fPIC -o "$tmp/clock.so" tests/fixtures/clock.c
 mkdir "$tmp/shims"
 install tests/blind/shim "$tmp/shim"
 python3 -c 'import os, sys

@@ -12,6 +12,7 @@ printf '#!/bin/sh\necho >>%s/kvm/tried\nexec sleep 600\n' "$tmp" >"$tmp/kvm/qemu
 chmod +x "$tmp"/kvm/*
 PATH=$tmp/kvm:$PATH
 unset LIBGUESTFS_BACKEND_SETTINGS
+XENDECK_CLOCK+=' stretch=1'
 
 # shellcheck disable=SC2317 # the exit trap calls it
 at_end() { tm kill-server 2>/dev/null; unserve; }

@@ -59,9 +59,9 @@ says out 'db in vault are intact'
 
 round='a store hangs'
 install /dev/fd/0 "$tmp/hang" <<<$'#!/bin/sh\ncase "$*" in *serve*) cat >/dev/null ;; esac'
-BORG_RSH=$tmp/hang deck 4 c backup restore db --as copy --dry-run
+XENDECK_CLOCK+=' stretch=1' BORG_RSH=$tmp/hang deck 4 c backup restore db --as copy --dry-run
 says err 'newer backup of db may be in an unreadable store vault: skipped.*add --store main'
-BORG_RSH=$tmp/hang deck 0 c backup restore db --as copy --store main --dry-run
+XENDECK_CLOCK+=' stretch=1' BORG_RSH=$tmp/hang deck 0 c backup restore db --as copy --store main --dry-run
 BORG_RSH=false deck 4 c backup extract db --to "$tmp/older" --dry-run
 says err 'may be in an unreadable store vault.*add --store main'
 BORG_RSH=false deck 0 c backup extract db --to "$tmp/older" --store main --dry-run

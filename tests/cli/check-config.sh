@@ -137,7 +137,7 @@ is mouse false
 
 round='guard follows'
 logs() { until_true 60 grep -q "$1" "$tmp/log" || fail "guard did not log: $1"; }
-XENDECK_SIM_SPEED=1 setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
+XENDECK_CLOCK+=' speed=1' setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
 pid=$!
 logs 'no automatic failover'
 sed 's/name = "c";/& on_host_down = "auto";/' "$tmp/real.conf" >"$tmp/other.conf"

@@ -2,7 +2,7 @@
 # A VM's console and the operator's own commands, as a script has them.
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
-XENDECK_SIM_SPEED=1 # its input arrives in real time
+XENDECK_CLOCK+=' speed=1' # its input arrives in real time
 
 cat > "$tmp/c.conf" <<-'CONF'
 	clusters = (

@@ -5,12 +5,12 @@ thin_hosts='alpha beta gamma'
 . "$(dirname "$0")/../lib/thin.sh"
 
 
-cc -shared -fPIC -o "$tmp/clock.so" tests/life/clock.c || exit 1
+cc -shared -fPIC -o "$tmp/clock.so" tests/fixtures/clock.c || exit 1
 without alpha
 without alpha gamma
 
 round='the clock is set back'
-LD_PRELOAD=$tmp/clock.so LIFE_CLOCK=7200 ASAN_OPTIONS=handle_sigill=2:verify_asan_link_order=0 deck 0 c replicate db --to beta
+LD_PRELOAD=$tmp/clock.so XENDECK_CLOCK+=' shift=7200' ASAN_OPTIONS=handle_sigill=2:verify_asan_link_order=0 deck 0 c replicate db --to beta
 deck 6 c alarms
 says out 'age of its replica on beta is unknown'
 scribble /dev/alpha/root 0 16

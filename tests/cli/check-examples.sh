@@ -6,7 +6,8 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 
 root=$PWD
-export XENDECK_SIM_SPEED=200 PATH=$build:$PATH
+XENDECK_CLOCK+=' speed=200'
+export PATH=$build:$PATH
 unset COLUMNS
 mkdir "$tmp/cwd" && cd "$tmp/cwd" || exit 1
 mkdir ~/.ssh && echo 'ssh-ed25519 AAAA reader' > ~/.ssh/id_ed25519.pub

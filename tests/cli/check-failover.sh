@@ -122,7 +122,7 @@ until_true 60 grep -q 'alpha has no fence device' "$tmp/log" || fail 'no reload'
 if exhaustive; then
 	# A host that hangs delays a command for longer than guard's sign of life lasts.
 	touch "$tmp/gamma/hang.list"
-	deck 0 c --timeout 31s ha hold --dry-run
+	XENDECK_CLOCK+=' stretch=1' deck 0 c --timeout 31s ha hold --dry-run
 	rm "$tmp/gamma/hang.list"
 fi
 kill "$pid"

@@ -197,6 +197,7 @@ says out again
 rm "$tmp/fenced"
 
 round='a command that works alone does not wait for a silent host'
+sed -i 's/stretch=[0-9]*/stretch=1/' "$bin/xendeck"
 hook '[ "${FAKE##*/}" = beta ] || exec sleep 1000'
 on beta 0 cluster stop --dry-run
 hook '[ "${3:-}" != cluster ] || exit 255'

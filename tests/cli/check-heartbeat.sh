@@ -10,7 +10,7 @@ tool sendmail "[ -e $tmp/relay ] || exit 75; cat >>$tmp/mail"
 tool flag "echo >>$tmp/runs; exit \$(cat $tmp/code)"
 configure "actions = ( { type = \"mail\"; to = \"ops\"; } ); checks = ( $(plugin flag flag 'timeout = "1 h";') );
     heartbeat = \"http://127.0.0.1:$port/beat\"; heartbeat_every = \"2 s\";"
-XENDECK_SIM_SPEED=8 guard_start --monitor-only
+XENDECK_CLOCK+=' speed=8' guard_start --monitor-only
 soon grep -q beat "$tmp/hooks"
 soon prints '^ok +notify' status
 flag_is 1

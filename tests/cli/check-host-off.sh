@@ -48,7 +48,7 @@ sys.exit(not any("guard" in row[0].split() for row in rows))' "$XDG_STATE_HOME/x
 
 round='the sandbox, after a fence'
 box() { # CODE ARGS...; a command's idle time passes faster than the clock
-	XENDECK_DEMO_TIME=$((XENDECK_DEMO_TIME + 100))
+	pass_demo_time 100
 	expect "$1" --demo=sandbox "${@:2}"
 }
 box 0 outlook --if 'add aaa 128GiB 32'

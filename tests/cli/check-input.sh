@@ -2,7 +2,7 @@
 # Input as people type it: lists, names, times, checksums and several VMs.
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
-export XENDECK_SIM_SPEED=200
+XENDECK_CLOCK+=' speed=200'
 demo() { expect "$1" --demo "${@:2}"; }
 
 round=lists

@@ -2,6 +2,7 @@
 # What a VM needs beside its own disks is carried along, left out, or a named gap.
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
+XENDECK_CLOCK+=' reports=0' # a failover is not to know what ran on alpha
 
 # Each host has its own /run/own, and its own health.
 mkdir /run/own "$tmp"/{alpha,beta}/own
@@ -129,7 +130,6 @@ deck 0 c replicate db
 deck 0 c protection
 says out 'alpha lacks its kernel'
 stop_all alpha
-lose_journal # on a slow machine, one of those commands has stored what alpha ran
 deck 1 no-alpha failover alpha --confirm-down alpha --dry-run
 says err 'unknown whether web ran on alpha'
 says out 'leaves out the missing CD'

@@ -7,7 +7,7 @@
 unset XENDECK_SIM_SHARED
 folder=$XDG_STATE_HOME/xendeck/sandbox
 box() { # CODE ARGS...; a command's idle time passes faster than the clock
-	XENDECK_DEMO_TIME=$((XENDECK_DEMO_TIME + 100))
+	pass_demo_time 100
 	expect "$1" --demo=sandbox "${@:2}"
 }
 shows() { # VM HOST [CODE]
@@ -21,7 +21,7 @@ round="the README's commands, and the lines of output below them"
 while read -r line; do
 	if [[ $line == '$ xendeck --demo=sandbox '* ]]; then
 		read -ra words <<<"${line%%#*}"
-		XENDECK_SIM_SPEED=1 box 0 "${words[@]:3}" --yes
+		XENDECK_CLOCK+=' speed=1' box 0 "${words[@]:3}" --yes
 		lacks err '^xendeck: |[Ww]arning'
 	else
 		cat "$tmp"/{out,err} | without_times | grep -xF "$(without_times <<<"$line")" >/dev/null ||

@@ -159,6 +159,7 @@ ln -s nas "$tmp/beta/root/run/own/images"
 truncate -s 4M "$tmp/export/files.img"
 pvh_guest beta files file:/run/own/images/files.img
 tools_guest beta dns lvm
+XENDECK_CLOCK+=' stretch=1'
 break_share beta hang
 avoids_beta 'does not answer'
 deck 6 c status

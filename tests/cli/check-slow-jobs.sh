@@ -35,7 +35,7 @@ configure 'replicas = ( { match = "db"; to = [ "beta" ]; every = "10 s"; max_los
     stores = ( { name = "vault"; location = "ssh://127.0.0.1:'"$port"'/srv/xen"; } );
     backups = ( { match = "db"; test_every = "daily"; stores = [ "vault" ]; },
         { match = "slow"; every = "daily"; }, { match = "late"; every = "daily"; } );'
-setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
+XENDECK_CLOCK+=' stretch=1' setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
 pid=$!
 for sign in "$tmp"/{store,backup}.hangs /dev/beta/replica.{big1..big1,big2..big2}; do
 	pause=1 until_true 120 test -e "$sign" || fail "no $sign: $(cat "$tmp/log")"

@@ -100,7 +100,7 @@ printf '#!/bin/sh\necho Status: ON\n' | install /dev/fd/0 "$tmp/fence"
 guarded 'max_loss = "2 h";'
 deck 0 c replicate db
 # shellcheck disable=SC2317 # until_true calls it
-has_settled() { has_reports && grep -q 'HA armed' "$tmp/out"; } # a slow command stores reports too
+has_settled() { has_reports && grep -q 'HA armed' "$tmp/out"; } # a command stores reports too
 guard_until has_settled
 writes beta 24
 stop_all beta

@@ -8,7 +8,7 @@
 
 tool sendmail "[ -e $tmp/relay ] || { echo no relay; exit 75; }; cat >>$tmp/mail"
 configure 'actions = ( { type = "mail"; to = "ops"; } );' '{ at = "0 s"; what = "crash"; vm = "web"; }'
-XENDECK_SIM_SPEED=8 guard_start
+XENDECK_CLOCK+=' speed=8' guard_start
 pause=1 until_true 240 prints '^problem +notify +guard reports' status || fail 'status hides the failed mail'
 touch "$tmp/relay"
 pause=1 until_true 240 prints '^ok +notify +alarms go to: ops' status || fail 'the problem stays'

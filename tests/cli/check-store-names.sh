@@ -140,7 +140,7 @@ says out 'Restore db'
 
 round='a store that hangs'
 rm "$tmp/go"
-PATH=$tmp/slow:$PATH deck 0 c rename shop web
+XENDECK_CLOCK+=' stretch=1' PATH=$tmp/slow:$PATH deck 0 c rename shop web
 says err 'no progress for 20 s.*xendeck backup create web'
 
 round='a store missed the deletion, and a namesake has run'

@@ -4,7 +4,7 @@
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 
-export XENDECK_SIM_SPEED=200
+XENDECK_CLOCK+=' speed=200'
 cd "$tmp" || exit 1
 mkdir .ssh && echo 'ssh-ed25519 AAAA twice' > .ssh/id_ed25519.pub
 truncate -s 1M disk.img
@@ -14,7 +14,7 @@ mac=00:16:3e:00:00:07
 sandbox() { "$build/xendeck" --demo=sandbox "$@" 2> /dev/null || :; }
 
 run() { # CODE ARGS..., ten minutes after the last
-	XENDECK_DEMO_TIME=$((XENDECK_DEMO_TIME + 600))
+	pass_demo_time 600
 	expect "$1" --demo=sandbox "${@:2}" --yes
 }
 

@@ -65,7 +65,6 @@ pid_t __real_fork(void);
 int __wrap_poll(struct pollfd *v, nfds_t n, int ms);
 pid_t __wrap_fork(void);
 int __wrap_clock_gettime(clockid_t id, struct timespec *out);
-time_t __wrap_time(time_t *out);
 
 /* --- The clock --- */
 
@@ -93,16 +92,6 @@ __wrap_clock_gettime(clockid_t id, struct timespec *out)
 	    (id == CLOCK_REALTIME ? EPOCH_S : BOOTED_S) + *now_ms / 1000;
 	out->tv_nsec = *now_ms % 1000 * 1000000;
 	return 0;
-}
-
-time_t
-__wrap_time(time_t *out)
-{
-	time_t now = EPOCH_S + *now_ms / 1000;
-
-	if (out != NULL)
-		*out = now;
-	return now;
 }
 
 void

@@ -297,7 +297,7 @@ trial_main(bool (*try_job)(const char *job, const struct kind *k,
 		err(1, "%s", top);
 	setenv("HOME", top, 1);
 	keep_to_one_core();
-	unsetenv("XENDECK_SIM_SPEED");
+	setenv("XENDECK_CLOCK", "trial=0", 1);
 	for (const struct kind *k = kinds; k->name != NULL; k++)
 		for (enum storage s = REPLICATED; s <= SHARED; s++)
 			passed &= try_apart(try_job, k, s);

@@ -50,7 +50,6 @@ WRAP(futimens);
 WRAP(glob);
 WRAP(fork);
 WRAP(clock_gettime);
-WRAP(time);
 
 enum { LONGEST_TRIAL_MS = 4 * 3600 * 1000 };
 
@@ -355,12 +354,4 @@ my_clock_gettime(clockid_t clock, struct timespec *now)
 
 	*now = (struct timespec){ ms / 1000, ms % 1000 * 1000000 };
 	return 0;
-}
-
-time_t
-my_time(time_t *out)
-{
-	if (out != NULL)
-		*out = world_wall_ms() / 1000;
-	return world_wall_ms() / 1000;
 }

@@ -36,7 +36,7 @@ alarm_surge removal asidename defidentity ranges surge surgestate utc
 alarm_table blocker controller former surge_record windows healthitem pausestate remedy_ha slowboot
 load load_sum load_window obsload slow uptime
 
-agentexit agentobs beside confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
+agentexit agentobs beside clock confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts
 shellfollow shellobs shellpace shellrun shellscript shellslow shelltools spawn ssh
 sshagent sshargs sshask sshauth sshchan sshcipher sshhonour sshhost sshkey sshlink sshmemo sshoptions

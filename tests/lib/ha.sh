@@ -25,7 +25,7 @@ exec $(command -v ssh) -F "$tmp/ssh_config" -o HostName=127.0.0.1 -l $(id -un) "
 END
 cat >"$bin/xendeck" <<END
 #!/bin/sh
-XENDECK_STORE_PERCENT=101 HOME=\$FAKE XDG_STATE_HOME=\$FAKE/state ASAN_OPTIONS=${ASAN_OPTIONS:-} exec $build/xendeck "\$@"
+XENDECK_CLOCK=$(stretch_word) XENDECK_STORE_PERCENT=101 HOME=\$FAKE XDG_STATE_HOME=\$FAKE/state ASAN_OPTIONS=${ASAN_OPTIONS:-} exec $build/xendeck "\$@"
 END
 chmod +x "$tmp/bin/ssh" "$bin/xendeck"
 ln -sf "$tmp/bin/ssh" "$bin/ssh"

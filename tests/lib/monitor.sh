@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # For the checks of monitoring: guard with simulated hosts and real plugins.
-export XENDECK_SIM_SPEED=1 # the plugins take real time
+XENDECK_CLOCK+=' speed=1' # the plugins take real time
 # The plugin "flag" prints $tmp/text and exits with $tmp/code.
 tests/lib/receiver.py "$tmp/port" "$tmp/hooks" &
 receiver=$! guard='' pause=0.3

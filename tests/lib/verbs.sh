@@ -35,7 +35,7 @@ export HOME=$tmp XDG_CONFIG_HOME=$tmp/none XDG_STATE_HOME=$tmp/state TZ=UTC
 export SSH_AUTH_SOCK=''
 export XENDECK_STORE_PERCENT=101 # however full this machine's disk is
 # Applies only if all hosts are simulated.
-export XENDECK_SIM_SPEED=${XENDECK_SIM_SPEED:-50}
+XENDECK_CLOCK="speed=50 $XENDECK_CLOCK"
 # libssh2 1.10 forgets memory when a connection fails half way.
 export LSAN_OPTIONS=suppressions=$PWD/tests/lib/libssh2.supp:print_suppressions=0
 exec < /dev/null
@@ -84,7 +84,7 @@ ask() { # CODE ANSWER ARGS..., without blanks in them
 begin() { # ARGS...: in a session of its own, and in real time
 	name=$*
 	: > "$tmp/out"
-	XENDECK_SIM_SPEED=1 setsid "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err" &
+	XENDECK_CLOCK+=' speed=1' setsid "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err" &
 	pid=$!
 }
 

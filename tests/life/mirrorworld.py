@@ -80,7 +80,7 @@ class MirrorWorld(World):
         return result
 
     def forget_reports(self):
-        """A command stores the hosts' reports if it is slow, and the walk must not depend on that."""
+        """A command stores the hosts' reports, and the walk must not depend on that."""
         for path in self.top.glob(f"journals/{self.journal}/xendeck/journal.db"):
             with closing(sqlite3.connect(path, timeout=PATIENCE_S)) as journal, journal:
                 journal.execute("DELETE FROM heard")

@@ -39,15 +39,16 @@ class Sandbox:
         (Path(top) / ".ssh").mkdir()
         (Path(top) / ".ssh/id_ed25519.pub").write_text("ssh-ed25519 AAAA walker\n")
         self.program = Path(os.environ.get("XENDECK_BUILD", "build")).resolve() / "xendeck"
-        self.env = {**os.environ, "HOME": top, "XDG_STATE_HOME": f"{top}/state", "XDG_CONFIG_HOME": f"{top}/none",
-                    "XENDECK_SIM_SPEED": "200", "XENDECK_DEMO_TIME": "4085301600"}
+        self.env = {**os.environ, "HOME": top, "XDG_STATE_HOME": f"{top}/state", "XDG_CONFIG_HOME": f"{top}/none"}
+        self.demo_s = 4085301600
 
     def pass_time(self):
         """A command's idle time passes faster than the clock, and the next one must begin after it."""
-        self.env["XENDECK_DEMO_TIME"] = str(int(self.env["XENDECK_DEMO_TIME"]) + 100)
+        self.demo_s += 100
 
     def xendeck(self, args):
-        done = subprocess.run([self.program, "--demo=sandbox", *args], env=self.env, text=True, timeout=300,
+        env = {**self.env, "XENDECK_CLOCK": f"{self.env.get('XENDECK_CLOCK', '')} speed=200 demo={self.demo_s}"}
+        done = subprocess.run([self.program, "--demo=sandbox", *args], env=env, text=True, timeout=300,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         result = Result(list(args), done.returncode, done.stdout, False)
         invariants.ends_properly(result)

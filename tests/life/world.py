@@ -291,7 +291,7 @@ class World:
     def set_clock(self, seconds):
         library = self.top / "clock.so"
         if not library.exists():
-            subprocess.run(["cc", "-shared", "-fPIC", "-o", library, HERE / "clock.c"], check=True)
+            subprocess.run(["cc", "-shared", "-fPIC", "-o", library, HERE.parent / "fixtures/clock.c"], check=True)
         self.clock = seconds
 
     def lose_journal(self):
@@ -318,12 +318,12 @@ class World:
             MOCK_HOSTS=str(self.top),
             BORG_UNKNOWN_UNENCRYPTED_REPO_ACCESS_IS_OK="yes",
             BORG_SELFTEST="disabled",
+            XENDECK_CLOCK=f"stretch=5 shift={self.clock}",
             LC_ALL="C.UTF-8",
             TZ="UTC",
         )
         if self.clock:
             env["LD_PRELOAD"] = f"{self.top}/clock.so"
-            env["LIFE_CLOCK"] = str(self.clock)
             env["ASAN_OPTIONS"] = env.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"
         return env
 

@@ -31,7 +31,6 @@ pid_t __real_fork(void);
 int __wrap_poll(struct pollfd *v, nfds_t n, int ms);
 pid_t __wrap_fork(void);
 int __wrap_clock_gettime(clockid_t id, struct timespec *out);
-time_t __wrap_time(time_t *out);
 ssize_t __wrap_getrandom(void *out, size_t n, unsigned flags);
 struct passwd *__wrap_getpwuid(uid_t uid);
 
@@ -52,16 +51,6 @@ __wrap_clock_gettime(clockid_t id, struct timespec *out)
 	    (id == CLOCK_REALTIME ? EPOCH_S : BOOTED_S) + *elapsed_ms / 1000;
 	out->tv_nsec = *elapsed_ms % 1000 * 1000000;
 	return 0;
-}
-
-time_t
-__wrap_time(time_t *out)
-{
-	time_t now = EPOCH_S + *elapsed_ms / 1000;
-
-	if (out != NULL)
-		*out = now;
-	return now;
 }
 
 ssize_t

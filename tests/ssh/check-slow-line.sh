@@ -91,7 +91,7 @@ done
 # shellcheck source=tests/lib/demo.sh
 . tests/lib/demo.sh
 env="HOME=$tmp/home LC_ALL=C.UTF-8 TZ=UTC ASAN_OPTIONS=detect_leaks=0:handle_sigill=2"
-env+=" XENDECK_DEMO_TIME=$XENDECK_DEMO_TIME XENDECK_DEMO_GUARD=$XENDECK_DEMO_GUARD"
+env+=" XENDECK_CLOCK=demo=$demo_s XENDECK_DEMO_GUARD=$XENDECK_DEMO_GUARD"
 # shellcheck disable=SC2086 # words
 "$term" --until "hosts 6/6" --settle 10 --for 10 --keys 16 --burst 12 -- \
     $login -t root@10.99.0.2 "env $env $build/xendeck --demo" \

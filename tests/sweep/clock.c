@@ -1,5 +1,5 @@
 /* The clocks of a sweep, which sweep_pass moves. A test that brings wrappers of
- * its own for these three calls does not link this file. */
+ * its own for these two calls does not link this file. */
 #include <poll.h>
 #include <time.h>
 
@@ -7,7 +7,6 @@
 
 WRAP(poll);
 WRAP(clock_gettime);
-WRAP(time);
 
 /* A sleep only moves the clocks. A short one waits for a child, and is real. */
 int
@@ -32,15 +31,4 @@ my_clock_gettime(clockid_t clock, struct timespec *now)
 	now->tv_sec += trial->ahead_ms / 1000 + ns / 1000000000;
 	now->tv_nsec = ns % 1000000000;
 	return rc;
-}
-
-time_t
-my_time(time_t *out)
-{
-	struct timespec now;
-
-	my_clock_gettime(CLOCK_REALTIME, &now);
-	if (out != NULL)
-		*out = now.tv_sec;
-	return now.tv_sec;
 }

@@ -1,7 +1,7 @@
 /* The fake hosts' records of their copies, as host_record.sh has them. */
 #include <string.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "backends/step/tool.h"
 #include "tests/sweep/fake.h"
 
@@ -61,7 +61,7 @@ static int
 record_clock(const struct sweep_call *c)
 {
 	return fprintf(c->out, "%lld\n",
-		   (long long)time(NULL) + fake_host(c->host)->ahead_s) < 0;
+		   (long long)clock_wall_s() + fake_host(c->host)->ahead_s) < 0;
 }
 
 /* FILE TEXT NEW-FILE NEW-TEXT; the last two are NULL to remove it. */

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 #include "tests/sweep/backups.h"
 
@@ -232,7 +232,7 @@ test_clock_stands_still(void **state)
 
 	/* Without the record, only borg's report can show that. */
 	fake_scribble(backups_disk(), 0, 1);
-	backups_repository()->cached.files[0].time_s = time(NULL);
+	backups_repository()->cached.files[0].time_s = clock_wall_s();
 	unlink(BACKUPS_CACHE "/xvda.base");
 	EXPECT(CHANGES() || sweep_said("has the status U"), "it fails");
 }

@@ -1,7 +1,7 @@
 /* A disk that has decayed since its last backup. Whatever fails, no backup
  * stores that in silence, and pruning leaves the good one. */
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "core/xen/progress.h"
 #include "tests/sweep/backups.h"
 
@@ -93,7 +93,7 @@ test_the_store_has_the_hold(void **state)
 	assert_true(backups_is_whole(0));
 	assert_null(backups_archive(1, "*"));
 
-	acked_s = time(NULL);
+	acked_s = clock_wall_s();
 	assert_true(MAKE(.backup.differed_acked_s = acked_s));
 	assert_false(sweep_said(PROGRESS_DIFFERENCE));
 	assert_null(MARKER());
@@ -109,7 +109,7 @@ test_a_difference_elsewhere_retires_the_base(void **state)
 
 	(void)state;
 	start();
-	at_s = time(NULL);
+	at_s = clock_wall_s();
 	sweep_pass(5000);
 	BACKUPS_DONE(MAKE(.backup.differed_s = at_s,
 			 .backup.differed_held_s = at_s),

@@ -6,6 +6,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 #include "core/storage/backup.h"
 #include "tests/sweep/backups.h"
@@ -134,7 +135,7 @@ static void
 set_up_hours(void)
 {
 	backups_set_up();
-	sweep_pass((DAY_S - time(NULL) % DAY_S) * 1000 - HOUR_MS / 2);
+	sweep_pass((DAY_S - clock_wall_s() % DAY_S) * 1000 - HOUR_MS / 2);
 	backups_disk()->bytes = FAKE_CHUNK;
 	fake_put_text("alpha", BACKUPS_KERNEL, "Linux");
 	fake_put_text("alpha", GUEST_DEFINITION,
@@ -279,7 +280,7 @@ test_an_idle_hour_starts_no_borg(void **state)
 	(void)state;
 	start();
 	for (int hour = 2; hour < 23; hour++) {
-		began = time(NULL) + HOUR_MS / 1000;
+		began = clock_wall_s() + HOUR_MS / 1000;
 		assert_int_equal(count_starts(NULL), 0);
 		BACKUPS_SAID(guest_text("%s of db is still current",
 		    newest_id()));
@@ -292,7 +293,7 @@ test_an_idle_hour_starts_no_borg(void **state)
 	assert_in_range(strtoll(strstr(sweep_output(), NEWEST) + strlen(NEWEST),
 			    NULL, 10) /
 		1000,
-	    began, time(NULL));
+	    began, clock_wall_s());
 
 	/* Each day has a backup, which tells the judge of surges. */
 	sweep_pass(HOUR_MS);

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "backends/step/files.h"
 #include "core/storage/backup.h"
 #include "core/storage/backup_period.h"
@@ -393,7 +393,7 @@ test_a_new_name_leads_to_the_backups(void **state)
 	sweep_pass(60000);
 	assert_true(backups_make(BACKUPS_STREAM,
 	    MORE(.backup.repository = "db..2",
-		.backup.planned_ms = (int64_t)time(NULL) * 1000)));
+		.backup.planned_ms = (int64_t)clock_wall_s() * 1000)));
 	assert_true(LIST("manifest", .vm = "db"));
 	BACKUPS_SAID("\tchosen\tc\tdb..2\t");
 	assert_true(LIST("manifest", .vm = "mail",

@@ -3,9 +3,9 @@
  */
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "core/storage/backup.h"
 #include "tests/sweep/backups.h"
 
@@ -183,7 +183,7 @@ make_at(int64_t hours)
 	enum { MONDAY_30_JULY_2040 = 618672 }; /* hours since 1970 */
 
 	sweep_pass((MONDAY_30_JULY_2040 + hours) * HOUR_MS -
-	    (int64_t)time(NULL) * 1000 + HOUR_MS / 2);
+	    (int64_t)clock_wall_s() * 1000 + HOUR_MS / 2);
 	assert_true(backups_make(BACKUPS_STREAM, NULL));
 }
 
@@ -432,7 +432,8 @@ static void
 become_another_machine(void)
 {
 	assert_int_equal(rename("state/backup-cache",
-			     guest_text("cache.%lld", (long long)time(NULL))),
+			     guest_text("cache.%lld",
+				 (long long)clock_wall_s())),
 	    0);
 	sweep_pass(1000);
 }

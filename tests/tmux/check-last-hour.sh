@@ -3,8 +3,9 @@
 # shellcheck source=tests/tmux/lib.sh
 . "$(dirname "$0")/lib.sh"
 
+XENDECK_CLOCK+=' speed=1'
 start 120 40
-run "XENDECK_SIM_SPEED=1 $xendeck --demo"
+run "$xendeck --demo"
 wait_for 'CPU of berlin'
 wait_for ' [1-5][0-9]m ago '
 keys ':db1' Enter

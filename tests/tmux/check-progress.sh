@@ -5,7 +5,8 @@
 
 echo 'simulator = { generate = { clusters = 1; hosts = 8; vms = 200; }; };' >"$work/many.conf"
 history_has() { tm capture-pane -pJ -S - | grep -qE -- "$1"; }
-export XENDECK_SIM_QUIET=1 XENDECK_SIM_SPEED=5
+export XENDECK_SIM_QUIET=1
+XENDECK_CLOCK+=' speed=5'
 
 start 60 24
 tm send-keys "clear; $xendeck -c $work/many.conf reboot state:running --yes" Enter

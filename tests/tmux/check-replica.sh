@@ -5,8 +5,9 @@
 
 enter() { keys -l "$1" && keys Enter; }
 
+XENDECK_CLOCK+=' speed=3'
 start 120 40
-run "XENDECK_SIM_SPEED=3 $xendeck --demo"
+run "$xendeck --demo"
 wait_for 'hosts 6/6'
 enter ':replicate sandbox2 --to spatz'
 wait_for 'REPLICA'

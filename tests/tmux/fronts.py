@@ -29,7 +29,7 @@ MORE = ("maintenance zeisig on --with-disks", "evacuate zeisig --with-disks", "s
 
 def shell(*words):
     return subprocess.run([PROGRAM, "--demo", *words], capture_output=True, text=True, stdin=subprocess.DEVNULL,
-                          env={**os.environ, "XENDECK_SIM_SPEED": "200"})
+                          env={**os.environ, "XENDECK_CLOCK": os.environ["XENDECK_CLOCK"] + " speed=200"})
 
 
 def tmux(*words):

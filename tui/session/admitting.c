@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "backends/os/clock.h"
 #include "tui/term/output.h"
 
 enum {
@@ -75,7 +76,7 @@ admitting_take(struct admitting *x, struct mono now)
 {
 	if (!is_awaited(x) || !is_begun(x))
 		return NULL;
-	if (x->busy && mono_diff_ms(now, x->began) >= LIMIT_MS) {
+	if (x->busy && mono_diff_ms(now, x->began) >= clock_limit(LIMIT_MS)) {
 		stop(x);
 		admission_give_up(&x->found);
 	}
@@ -99,5 +100,5 @@ admitting_turn(struct admitting *x, struct mono now, struct mono *deadline)
 			admission_give_up(&x->found);
 	}
 	mono_lower(deadline, !x->busy ? now : mono_add_ms(x->began,
-	    admitting_holds(x, now) ? HOLD_MS : LIMIT_MS));
+	    admitting_holds(x, now) ? HOLD_MS : clock_limit(LIMIT_MS)));
 }

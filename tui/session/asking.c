@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backends/os/clock.h"
 #include "core/base/answer.h"
 #include "core/base/mem.h"
 #include "core/commands/command.h"
@@ -82,7 +83,8 @@ start(struct asking *q, struct run run, int64_t patience_ms, struct mono now)
 	q->v = x_grow(q->v, q->n, &q->cap, sizeof *q->v);
 	a = &q->v[q->n];
 	*a = (struct asked){ .host = run.host, .local = run.local,
-		.about = REQUEST_NO_HOST, .until = mono_add_ms(now, patience_ms) };
+		.about = REQUEST_NO_HOST,
+		.until = mono_add_ms(now, clock_limit(patience_ms)) };
 	snprintf(a->id, sizeof a->id, "%s-p%" PRIu64, q->key, ++q->last);
 	buf_init(&a->output, RUN_OUTPUT_MAX);
 	run.id = a->id;
@@ -407,7 +409,7 @@ asking_news(struct asking *q, const struct run_news *n, struct mono now)
 	if (a->reply != NULL)
 		a->reply->succeeded = n->what == RUN_ENDED && n->status == 0;
 	if (a->probe && !a->late)
-		a->until = mono_add_ms(now, ANSWER_MS + q->extra_ms);
+		a->until = mono_add_ms(now, clock_limit(ANSWER_MS + q->extra_ms));
 	if (n->what == RUN_OUTPUT)
 		buf_add(&a->output, n->text, n->n);
 	if (n->what != RUN_OUTPUT && n->what != RUN_STARTED)
@@ -425,7 +427,7 @@ give_up(struct asking *q, struct asked *a, struct mono now)
 		probes_time_out(&q->probes, a->host);
 	runners_cancel(q->runners, &run);
 	a->late = true;
-	a->until = mono_add_ms(now, PATIENCE_MS);
+	a->until = mono_add_ms(now, clock_limit(PATIENCE_MS));
 }
 
 void

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "backends/journal/journal.h"
+#include "backends/os/clock.h"
 #include "core/commands/taskstep.h"
 #include "core/base/mem.h"
 #include "core/commands/request.h"
@@ -92,7 +93,8 @@ note_listing(struct memory *m, uint32_t host, const struct defs *defs)
 static bool
 has_past(const struct conf *conf, uint32_t host)
 {
-	return conf->sim.sandbox || conf->hosts[host].transport != TRANSPORT_SIM;
+	return clock_stores_reports() &&
+	    (conf->sim.sandbox || conf->hosts[host].transport != TRANSPORT_SIM);
 }
 
 void

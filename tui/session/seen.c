@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 
+#include "backends/os/clock.h"
 #include "core/base/cksum.h"
 #include "core/base/mem.h"
 #include "core/model/inventory.h"
@@ -136,8 +136,8 @@ seen_claim_refresh(const struct conf *conf)
 
 	if (path == NULL)
 		return false;
-	is_due =
-	    stat(path, &st) != 0 || llabs(time(NULL) - st.st_mtime) > FRESH_S;
+	is_due = stat(path, &st) != 0 ||
+	    llabs(clock_wall_s() - st.st_mtime) > FRESH_S;
 	is_due = is_due && statefile_write(path, &nothing, NULL) == 0;
 	x_free(path);
 	return is_due;

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "core/base/mem.h"
 #include "core/model/hoststate.h"
 #include "core/model/unread.h"
@@ -41,13 +42,10 @@ emit(void *arg, const struct event *e)
 static int
 simulator_speed(const struct conf *conf)
 {
-	const char *text = getenv("XENDECK_SIM_SPEED");
-	long speed = text != NULL ? strtol(text, NULL, 10) : 1;
-
 	for (size_t i = 0; i < conf->nhosts; i++)
 		if (conf->hosts[i].transport != TRANSPORT_SIM)
 			return 1;
-	return speed > 1 && speed <= 1000 ? (int)speed : 1;
+	return clock_simulator_speed();
 }
 
 void

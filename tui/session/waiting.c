@@ -6,6 +6,8 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
+
 enum {
 	LIMIT_MS = 5 * 60 * 1000,
 	TERMINAL_FIRST_MS = 2000,
@@ -124,7 +126,7 @@ lacks_details(const struct session *s, uint32_t host, struct mono *next)
 	    step_of(s, host, &since) == NULL)
 		return false;
 	end = mono_add_ms(since,
-	    s->timeout_ms > DETAIL_MS ? s->timeout_ms : DETAIL_MS);
+	    clock_limit(s->timeout_ms > DETAIL_MS ? s->timeout_ms : DETAIL_MS));
 	if (mono_reached(end, loop_now()))
 		return false;
 	mono_lower(next, end);

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "backends/journal/journal.h"
+#include "backends/os/clock.h"
 #include "backends/run/rebootcheck.h"
 #include "backends/run/runlocal.h"
 #include "backends/run/runrelay.h"
@@ -753,8 +754,7 @@ work_open_as(struct session *s, bool keep, const char *operator,
 		return NULL;
 	}
 	w->jobs = jobs_new(&s->conf, journal_key(w->journal));
-	jobs_set_trial(w->jobs, getenv("XENDECK_TEST_NO_TRIAL") != NULL ? 0 :
-	    JOBS_TRIAL_MS);
+	jobs_set_trial(w->jobs, clock_trial_ms(JOBS_TRIAL_MS));
 	asking_init(&w->asking, &w->runners, journal_key(w->journal));
 	w->asking.extra_ms = s->timeout_ms;
 	w->reboots = (struct rebootchecks){ &w->runners,
@@ -867,7 +867,7 @@ int
 work_await_noted(struct work *w, struct err *err)
 {
 	enum { WAIT_MS = 15000 };
-	const struct mono end = mono_add_ms(loop_now(), WAIT_MS);
+	const struct mono end = mono_add_ms(loop_now(), clock_limit(WAIT_MS));
 
 	while (!work_noted(w) && work_failure(w) == NULL &&
 	    mono_before(loop_now(), end))

@@ -3,48 +3,34 @@
 #include "tui/term/loop.h"
 
 #include <limits.h>
-#include <stdlib.h>
-#include <time.h>
+
+#include "backends/os/clock.h"
 
 /* Only a loop with a speed adds to it. The wall clock is shared with other
  * processes through the journal, so it never skips. */
 static int64_t skipped_ns;
 static int64_t wall_shift_ms;
 
-static int64_t
-read_clock_ns(clockid_t id)
-{
-	struct timespec ts;
-
-	clock_gettime(id, &ts);
-	return (int64_t)ts.tv_sec * 1000000000 + ts.tv_nsec;
-}
-
 /* Figures grow old while a laptop sleeps, too: where there is a clock that goes
  * on then, it is taken. */
 struct mono
 loop_now(void)
 {
-#ifdef CLOCK_BOOTTIME
-	return (struct mono){ read_clock_ns(CLOCK_BOOTTIME) + skipped_ns };
-#else
-	return (struct mono){ read_clock_ns(CLOCK_MONOTONIC) + skipped_ns };
-#endif
+	return (struct mono){ clock_since_boot().ns + skipped_ns };
 }
 
 int64_t
 loop_wall_ms(void)
 {
-	return read_clock_ns(CLOCK_REALTIME) / 1000000 + wall_shift_ms;
+	return clock_wall_ms() + wall_shift_ms;
 }
 
 void
 loop_set_demo_clock(void)
 {
-	const char *text = getenv("XENDECK_DEMO_TIME");
-	int64_t seconds = text != NULL ? strtoll(text, NULL, 10) : 0;
+	int64_t seconds = clock_demo_s();
 
-	if (seconds > 0 && seconds <= UINT32_MAX)
+	if (seconds > 0)
 		wall_shift_ms += seconds * 1000 - loop_wall_ms();
 }
 

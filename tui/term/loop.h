@@ -30,11 +30,11 @@ short loop_turn(struct loop *l, int fd, short events, struct mono deadline);
 /* poll(2) until the deadline; after a signal nothing counts as ready. */
 void loop_poll(struct pollset *ps, struct mono now, struct mono deadline);
 
-/* The clocks; the only place of the console that reads them. */
+/* Those of backends/os/clock.h, with what a simulation has skipped. */
 struct mono loop_now(void);
 int64_t loop_wall_ms(void);
-/* For tests: the wall clock goes on from $XENDECK_DEMO_TIME, in seconds since
- * 1970. Only the demo may call it, as it shares no journal. */
+/* For tests: the wall clock goes on from clock_demo_s. Only the demo may
+ * call it, as it shares no journal. */
 void loop_set_demo_clock(void);
 
 #endif

@@ -10,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/os/clock.h"
 #include "tui/cli/verb.h"
 #include "tui/session/wiring.h"
 
@@ -19,7 +20,7 @@ enum { NAME_BYTES = 64 };
 static const char *
 default_name(char out[NAME_BYTES])
 {
-	time_t now = time(NULL);
+	time_t now = clock_wall_s();
 	struct tm tm;
 
 	strftime(out, NAME_BYTES, "xendeck-report-%Y%m%d-%H%M%S.txt",

@@ -16,6 +16,18 @@ a_written_time_reads_back(void **state)
 }
 
 static void
+a_stamp_reads_back(void **state)
+{
+	const int64_t last_ms = utc_parse_ms("99991231T235959Z") + 999;
+	char stamp[UTC_STAMP];
+
+	(void)state;
+	assert_string_equal(utc_stamp(stamp, last_ms), "99991231T235959Z");
+	assert_string_equal(utc_stamp(stamp, last_ms + 1), "19700101T000000Z");
+	assert_string_equal(utc_stamp(stamp, -5000), "19700101T000000Z");
+}
+
+static void
 other_text_is_no_time(void **state)
 {
 	(void)state;
@@ -36,6 +48,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_written_time_reads_back),
+		cmocka_unit_test(a_stamp_reads_back),
 		cmocka_unit_test(other_text_is_no_time),
 	};
 
