@@ -151,6 +151,28 @@ update_mirrors_of(const struct host *h, const struct model *m, struct err *why)
 	return worst;
 }
 
+int
+update_check_sides_up(const struct host *h, const struct model *m,
+    struct err *err)
+{
+	FOR_EACH_HOST (peer, m) {
+		struct mirror_side s = { 0 }, own;
+
+		if (peer == h || peer->cluster != h->cluster)
+			continue;
+		while (mirror_next_side(&s, m, peer->id))
+			if (s.ours && s.fenced &&
+			    mirror_peer(m, peer->id, s.path) == h->id &&
+			    mirror_user(m, peer->id, s.path) != NULL &&
+			    !mirror_side(&own, m, h->id, s.path))
+				return err_set(err, ERR_FAILED,
+				    "its DRBD %s is not up; see systemctl "
+				    "status drbd there",
+				    s.name);
+	}
+	return 0;
+}
+
 /* --- Choosing hosts --- */
 
 static bool

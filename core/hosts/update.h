@@ -30,6 +30,10 @@ enum update_mirrors {
 /* The worst state of the host's fenced DRBD sides, which `why` describes. */
 enum update_mirrors
 update_mirrors_of(const struct host *h, const struct model *m, struct err *why);
+/* -1 while the host lacks its side of a VM's mirror. After a boot, it accepts
+ * logins before DRBD is up. */
+int update_check_sides_up(const struct host *h, const struct model *m,
+    struct err *err);
 
 /* It needs the inventory, for the hosts' marks and to know which pools a host
  * must come back with. */

@@ -68,7 +68,7 @@ for kernel in '9.3.1:has DRBD 9.3.1' ':finds no DRBD for Linux 6.12.0'; do
 done
 rm "$boot/vmlinuz-6.12.0-amd64"
 
-round='an update waits for the resync'
+round='an update waits for DRBD, and for the resync'
 install /dev/fd/0 "$bin/reboot" <<'END'
 #!/bin/sh
 drbdadm down all && touch "$FAKE/rebooting"
@@ -77,7 +77,9 @@ begin -c "$tmp/c.conf" update beta --run "command -v reboot | grep -F $tmp/" --y
 until_true 400 test -e "$tmp/beta/rebooting" || fail 'beta does not reboot'
 guest_writes alpha root 0
 hold_resync
-is_booting beta
+boot_without_drbd beta
+until_true 400 grep -qrs 'waiting for DRBD' "$XDG_STATE_HOME" || fail 'it does not wait for DRBD'
+drbd_mock beta boot
 until_true 400 grep -qrs 'waiting for the resync' "$XDG_STATE_HOME" || fail 'it does not wait'
 has_db alpha || fail 'db has left alpha'
 finish_resync
@@ -97,7 +99,7 @@ drbd_is alpha root 'Primary/Unknown UpToDate/Outdated WFConnection'
 same /dev/{alpha,beta}/xdrbd.100
 
 round='guard, after a power cut of the survivor'
-reaches alpha "ready WHERE alarm GLOB '*outlived*'"
+reaches alpha "ready WHERE alarm GLOB '*outlived*alpha/db'"
 reaches alpha "job WHERE title GLOB 'fail over*' AND state = 'done'"
 power_off alpha
 power_on alpha

@@ -25,10 +25,10 @@ side_of() { echo "/dev/$1/xdrbd.$(at "$1" drbdadm sh-minor "$2")"; } # HOST RESO
 
 # ha.sh calls these.
 has_lost_power() { drbd_mock "$1" crash; }
-is_booting() {
+is_booting() { boot_without_drbd "$1" && drbd_mock "$1" boot; }
+boot_without_drbd() {
 	find "$tmp/$1/root/run" -mindepth 1 ! -name lock -delete
 	new_boot_id "$1"
-	drbd_mock "$1" boot
 }
 
 drbd_is() { # HOST RESOURCE 'ROLES DISKS LINK [frozen]', or down

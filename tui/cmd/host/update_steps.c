@@ -357,6 +357,10 @@ check_host(struct update_step *u, struct err *err)
 		if (pool_choose(m, h->id, u->args->pools.v[i]) == NULL)
 			return err_set(err, ERR_FAILED,
 			    "its pool %.200s is missing", u->args->pools.v[i]);
+	if (update_check_sides_up(h, m, err) != 0) {
+		puts("waiting for DRBD to start");
+		return -1;
+	}
 	await_resync(u);
 	return update_mirrors_of(h, m, err) == UPDATE_MIRRORS_OK ? 0 : -1;
 }
