@@ -279,17 +279,24 @@ confrename_put_move(struct buf *changes, const struct conf *conf,
 }
 
 void
-confrename_put_controller(struct buf *changes, const struct conf *conf,
-    const char *name, uint32_t from, uint32_t to)
+confrename_put_mark(struct buf *changes, const struct conf *conf,
+    const char *name, uint32_t cluster)
 {
 	struct confkey k = { .kind = confkey_kind(CONF_VM) };
 	char key[CONFKEY_TEXT];
 
-	if (!names_controller(conf_find_vm(conf, from, name)) ||
-	    names_controller(conf_find_vm(conf, to, name)))
-		return;
 	confkey_escape(k.name, name);
-	snprintf(k.cluster, sizeof k.cluster, "%s", conf->clusters[to].name);
+	snprintf(k.cluster, sizeof k.cluster, "%s",
+	    conf->clusters[cluster].name);
 	confedit_add(changes, confkey_text(key, &k), "domain_controller",
 	    "yes");
+}
+
+void
+confrename_put_controller(struct buf *changes, const struct conf *conf,
+    const char *name, uint32_t from, uint32_t to)
+{
+	if (names_controller(conf_find_vm(conf, from, name)) &&
+	    !names_controller(conf_find_vm(conf, to, name)))
+		confrename_put_mark(changes, conf, name, to);
 }

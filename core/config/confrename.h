@@ -27,7 +27,10 @@ bool confrename_is_needed(const struct confrename *r);
 void confrename_put_move(struct buf *changes, const struct conf *conf,
     const char *name, uint32_t cluster, const struct conf_backup *was,
     const struct conf_backup *is);
-/* Adds the mark of a domain controller, if the VM would lose that there. */
+/* Adds the mark of a domain controller for that VM. */
+void confrename_put_mark(struct buf *changes, const struct conf *conf,
+    const char *name, uint32_t cluster);
+/* Adds that mark, if the VM would lose that there. */
 void confrename_put_controller(struct buf *changes, const struct conf *conf,
     const char *name, uint32_t from, uint32_t to);
 

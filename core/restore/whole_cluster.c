@@ -14,6 +14,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/protect/remedy.h"
 #include "core/restore/restore.h"
+#include "core/restore/saved_rule.h"
 #include "core/restore/wayback.h"
 #include "core/safety/controller_risk.h"
 #include "core/storage/storenews.h"
@@ -320,9 +321,10 @@ add_vm(struct builder *b, const struct manifest *x, struct err *err)
 	if (surge != NULL)
 		tell(b, surge, false);
 	controller_risk_declare(&b->plan->risks,
-	    controller_named(b->m, model_host(b->m, host)->cluster, x->vm,
-		x->definition),
-	    x->vm);
+	    saved_rule_controller(x, x->cluster, b->m), x->vm);
+	if (b->r->changes != NULL)
+		saved_rule_put_controller(b->r->changes, x, x->cluster, x->vm,
+		    b->m);
 	if (restore_has_failed_test(x, b->m))
 		tell(b,
 		    x_asprintf("Warning: that backup of %s has failed its "

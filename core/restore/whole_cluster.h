@@ -16,6 +16,7 @@ struct rebuild {
 	/* Gets a sentence about each VM; `lost` if it cannot be restored. */
 	void (*tell)(void *arg, const char *text, bool lost);
 	void *arg;
+	struct buf *changes; /* gets the settings that the VMs need; or NULL */
 };
 
 /* Returns how many VMs it restores. */

@@ -19,6 +19,7 @@
 #include "core/protect/remedy.h"
 #include "core/restore/boot_files.h"
 #include "core/restore/restore.h"
+#include "core/restore/saved_rule.h"
 #include "core/restore/wayback.h"
 #include "core/safety/controller_risk.h"
 #include "core/storage/backup_repair.h"
@@ -29,6 +30,7 @@
 #include "tui/cmd/backup/lost_vm_options.h"
 #include "tui/cmd/vm/create_check.h"
 #include "tui/cmd/vm/rewind.h"
+#include "tui/session/settings_step.h"
 
 int
 verb_restore_read(struct verb_restore *r, const struct verb_call *call,
@@ -275,6 +277,31 @@ check_over(const struct vm *vm, const struct newvm *n, const struct revive *how,
 	return 0;
 }
 
+int
+verb_restore_save_marks(struct verb_result *out, const struct buf *changes,
+    const struct model *m, struct err *err)
+{
+	if (changes->len == 0 ||
+	    settings_step_lead(&out->plan, changes->p,
+		out->plan.steps[0].req.host, m, err) == 0)
+		return 0;
+	return err_prefix(err, "a domain controller needs its rule");
+}
+
+static int
+keep_mark(struct verb_result *out, const struct newvm *n,
+    const struct manifest *x, const struct model *m, struct err *err)
+{
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	int rc;
+
+	if (!n->is_isolated)
+		saved_rule_put_controller(&changes, x, n->cluster, n->name, m);
+	rc = verb_restore_save_marks(out, &changes, m, err);
+	buf_free(&changes);
+	return rc;
+}
+
 static int
 plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
     const struct revive *how, const struct model *m, struct err *err)
@@ -290,7 +317,8 @@ plan_new(struct verb_result *out, struct newvm *n, const struct manifest *x,
 		verb_warn(out, "No rule matches %s. Its rule was: %s", n->name,
 		    x->rules);
 	verb_create_warn_name(out, n, m);
-	if (restore_new(&out->plan, n, x, how, &obstacle, m, err) != 0)
+	if (restore_new(&out->plan, n, x, how, &obstacle, m, err) != 0 ||
+	    keep_mark(out, n, x, m, err) != 0)
 		return -1;
 	if (n->told.len > 0)
 		verb_warn(out, "%s", n->told.p);
@@ -354,8 +382,7 @@ verb_restore_plan(struct verb_result *out, const struct verb_restore *r,
 	compare_points(out, x, r, m);
 	if (!n.is_isolated)
 		controller_risk_declare(&out->plan.risks,
-		    controller_named(m, n.cluster, x->vm, x->definition),
-		    x->vm);
+		    saved_rule_controller(x, n.cluster, m), x->vm);
 	vm = as == NULL ? vmdisk_existing(m, n.cluster, x->vm) : NULL;
 	if (vm != NULL && !lost_is(m, vm)) {
 		if (check_over(vm, &n, &r->revive, m, err) != 0)

@@ -25,4 +25,9 @@ int verb_restore_read(struct verb_restore *r, const struct verb_call *call,
 int verb_restore_plan(struct verb_result *out, const struct verb_restore *r,
     const struct model *m, struct err *err);
 
+/* Lets a plan of restores first save the changes of core/restore/saved_rule.h,
+ * if there are any. */
+int verb_restore_save_marks(struct verb_result *out, const struct buf *changes,
+    const struct model *m, struct err *err);
+
 #endif

@@ -7,6 +7,7 @@
 #include "tui/call/option_link.h"
 #include "tui/cmd/backup/list.h"
 #include "tui/cmd/backup/lost_vm_options.h"
+#include "tui/cmd/backup/restore.h"
 
 static void
 tell(void *arg, const char *text, bool lost)
@@ -25,12 +26,15 @@ plan_all(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	const struct inventory *inv = inventory_of(m);
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
 	struct rebuild r = { .pool = verb_call_option(call, "--pool"),
 		.tell = tell,
-		.arg = out };
+		.arg = out,
+		.changes = &changes };
 	struct words without = { .v = NULL };
 	const char *word;
 	size_t n;
+	int rc;
 
 	if (verb_revive_read(&r.how, call, m, err) != 0 ||
 	    verb_call_host(&r.host, verb_call_option(call, "--on"), m, err) !=
@@ -60,7 +64,9 @@ plan_all(struct verb_result *out, const struct verb_call *call,
 			"The old hosts must be off: xendeck cannot look for "
 			"second copies on hosts that it does not know." :
 			"No VM is started without --start.");
-	return 0;
+	rc = verb_restore_save_marks(out, &changes, m, err);
+	buf_free(&changes);
+	return rc;
 }
 
 static int

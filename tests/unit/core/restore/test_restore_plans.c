@@ -105,7 +105,7 @@ rebuild(const struct plancall *c)
 	char *without = x_strdup(plancall_option(c, "without"));
 	const struct rebuild r = { plancall_option(c, "pool"),
 		plancall_host(c, "on"), &without, without != NULL,
-		revival_of(c), tell, c->told };
+		revival_of(c), tell, c->told, NULL };
 	size_t before = plancall_flag(c, "full") ? LEDGER_STEPS_MAX : 0, n;
 	struct request filler;
 
