@@ -8,6 +8,7 @@
 
 #include "backends/os/library.h"
 #include "backends/os/scan.h"
+#include "core/model/crmrules.h"
 #include "core/model/pacemaker.h"
 #include "core/xen/hostsetup.h"
 
@@ -158,6 +159,10 @@ put_primitive(struct buf *out, const xmlNode *e)
 		else if (is(pair, "nvpair") && has(pair, "name", "xmfile"))
 			buf_printf(out, "crm-vm\t%s\t%s\n", get(pair, "value"),
 			    get(e, "id"));
+		else if (is(pair, "nvpair") &&
+		    has(pair, "name", CRMRULES_ATTRIBUTE))
+			buf_printf(out, "crm-rules\t%s\t%s\n", get(e, "id"),
+			    get(pair, "value"));
 	buf_printf(out, "crm-vm\t%s\t%s\n", name, get(e, "id"));
 }
 

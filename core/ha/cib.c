@@ -12,6 +12,7 @@
 #include "core/base/mem.h"
 #include "core/base/quote.h"
 #include "core/config/conf_schema.h"
+#include "core/model/crmrules.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/libvirt.h"
@@ -378,6 +379,7 @@ put_vm(struct writer *w, const struct member *x)
 	const struct def *d = x->def;
 	int priority =
 	    vm_priority(x->vm) > 0 ? vm_priority(x->vm) : w->usual.priority;
+	char sum[CRMRULES_SUM];
 
 	put(w,
 	    "  <primitive id='%s' class='ocf' provider='xendeck' type='xenvm'",
@@ -393,6 +395,7 @@ put_vm(struct writer *w, const struct member *x)
 	number(w, x->id, "priority", 10 - priority);
 	number(w, x->id, "resource-stickiness", STICKY);
 	pair(w, x->id, "failure-timeout", failure_timeout);
+	pair(w, x->id, CRMRULES_ATTRIBUTE, crmrules_sum(sum, w->m, x->vm));
 	if (x->is_new)
 		pair(w, x->id, "target-role",
 		    vm_runs(x->vm) ? "Started" : "Stopped");

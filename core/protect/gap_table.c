@@ -140,8 +140,7 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	[GAP_PACEMAKER_REPLICA] = { "pacemaker-replica", "manual",
 	    "Pacemaker cannot use a replica", REMEDY_SHARE_DISKS,
 	    .alarm = GAP_ALARM_PROTECTION },
-	[GAP_UNMANAGED] = { "unmanaged", "unmanaged",
-	    "Pacemaker does not manage it", REMEDY_MANAGE,
+	[GAP_UNMANAGED] = { "unmanaged", "unmanaged", "%W", REMEDY_MANAGE,
 	    .alarm = GAP_ALARM_PROTECTION },
 
 	[GAP_FIRST_REPLICA] = { "first-replica", "no replica", "no replica yet",

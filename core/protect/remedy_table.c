@@ -495,7 +495,8 @@ const struct remedy_info remedy_infos[REMEDY_IDS] = {
 		    "host: repair its fence device, or bring it back" },
 	[REMEDY_MANAGE] = { REMEDY_IS_MANUAL, .words = "",
 	    .form = "pacemaker status",
-	    .note = "Make %V a managed resource of Pacemaker" },
+	    .note = "Make %V a managed resource of Pacemaker, with the present "
+		    "settings: xendeck pacemaker apply" },
 	[REMEDY_SHARE_DISKS] = { REMEDY_IS_MANUAL, .words = "",
 	    .form = "pacemaker status",
 	    .note = "Move %V to shared storage, or mirror its disks" },

@@ -1,6 +1,7 @@
 /* The verdict on a VM's failover: where it would restart, or why nowhere. */
 #include "core/config/confmanual.h"
 #include "core/model/controller.h"
+#include "core/model/crmrules.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
 #include "core/model/hostneeds.h"
@@ -325,13 +326,19 @@ static void
 judge_pacemaker(struct gap *g, struct verdict_refuge *r, const struct model *m)
 {
 	uint32_t via = pacemaker_host(m, g->vm->cluster);
+	const char *resource =
+	    via != MODEL_NONE ? pacemaker_managed(m, via, g->vm->name) : NULL;
 
 	if (devreach_of(m, g->vm, r->host, NULL) == DEVREACH_REPLICA)
 		gap_open(g, GAP_PACEMAKER_REPLICA, r->host, NULL, m);
-	else if (via != MODEL_NONE && pacemaker_managed(m, via, g->vm->name))
-		r->way = FAILOVER_BY_PACEMAKER;
+	else if (resource == NULL)
+		gap_open(g, GAP_UNMANAGED, MODEL_NONE,
+		    "Pacemaker does not manage it", m);
+	else if (crmrules_are_outdated(m, via, g->vm, resource))
+		gap_open(g, GAP_UNMANAGED, MODEL_NONE,
+		    "Pacemaker lacks its present rules or fence devices", m);
 	else
-		gap_open(g, GAP_UNMANAGED, MODEL_NONE, NULL, m);
+		r->way = FAILOVER_BY_PACEMAKER;
 }
 
 /* Of a mirror that is in sync. */

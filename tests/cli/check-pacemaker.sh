@@ -82,6 +82,18 @@ cib_has 'rsc_colocation .*score="-500"'
 cib_has 'fencing-level .*target="beta"'
 deck 0 c pacemaker diff
 says out 'up to date'
+failover_of_web() { # PATTERN
+	deck 0 c protection web --json
+	says out "$1"
+}
+failover_of_web '"failover": "by Pacemaker"'
+for changed in "${rules/db\"; home/web\"; home}" "${rules/false/true}"; do
+	configure 'ha = "pacemaker";' "$changed"
+	failover_of_web '"failover_gap": "unmanaged"'
+done
+devices=${devices/plug=a/plug=z} configure 'ha = "pacemaker";' "$rules"
+deck 6 c status
+says out '^problem.*lacks its present rules or fence devices'
 configure 'ha = "pacemaker";' 'vms = ( { match = "old"; forbidden_hosts = [ "alpha" ]; } );'
 deck 1 c pacemaker apply --yes
 says err 'would also do: Move legacy.*nothing was changed'

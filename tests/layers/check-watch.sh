@@ -23,7 +23,7 @@ reorg_check_time reorg_cost reorg_hold reorg_left reorg_schedule reorg_whom rout
 seats_rules settle settle_room spread
 alarm_services conf_schema_monitor services span historydb historypipe historyin simchecks
 bytes oath conf_storage notice conf_fence defname diskspec needs needs_sh xlaccept hostneeds hostsetup hostsetup_sh
-crmxml defdiff health health_sh library libvirt pacemaker drbdside replicaduty replication serverobs
+crmrules crmxml defdiff health health_sh library libvirt pacemaker drbdside replicaduty replication serverobs
 diskid hostshare unread sharemounts_sh bridge devreach fleet_devices defpending xlpatch xledit
 poolkind copyindex copyrecord current lineage model_stranded lost model_lost cksum cksum_fold confdoc conftoken confmanual protection
 backupstate hourly storegrowth storestate weburl confstore confnet conf_networks hostbound pcispec vdev vifspec restoretest_vm
