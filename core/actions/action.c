@@ -13,6 +13,7 @@
 #include "core/actions/comeback.h"
 #include "core/actions/crm.h"
 #include "core/actions/cutmove.h"
+#include "core/actions/downtime.h"
 #include "core/actions/nicfilter.h"
 #include "core/actions/repair.h"
 #include "core/actions/repay.h"
@@ -567,13 +568,14 @@ check_arrival(const struct vm *vm, const char *name, const struct model *m,
     struct err *err)
 {
 	const char *kept = crash_arrival_name(m, vm);
+	char reboot[DOWNTIME_ADVICE];
 
 	if (kept == NULL || name == NULL || strcmp(kept, name) == 0)
 		return 0;
 	return err_set(err, ERR_REFUSED, "%.64s has arrived by live migration, so "
 	    "xl would name it %.64s again at its next reboot. Rename it while it is "
-	    "stopped, or first run: xendeck reboot %.64s --cold", vm->name, kept,
-	    vm->name);
+	    "stopped, or restart it. For that, %s", vm->name, kept,
+	    downtime_advise_reboot(reboot, vm, m));
 }
 
 static int

@@ -1,6 +1,8 @@
 /* A shutdown before a storage task, and the start after it. */
 #include "core/actions/downtime.h"
 
+#include <stdio.h>
+
 #include "core/actions/connect.h"
 #include "core/actions/nicfilter.h"
 #include "core/base/mem.h"
@@ -116,4 +118,26 @@ downtime_end(const struct downtime *d, struct plan *p, bool always,
 		}
 	}
 	return 0;
+}
+
+/* The start is not tried, since its definition may be about to change. */
+const char *
+downtime_advise_reboot(char out[DOWNTIME_ADVICE], const struct vm *vm,
+    const struct model *m)
+{
+	struct downtime d;
+	struct plan trial;
+	struct err why;
+
+	plan_init(&trial);
+	if (downtime_begin(&d, &trial, vm, m, &why) == 0)
+		snprintf(out, DOWNTIME_ADVICE,
+		    "run: xendeck reboot %.64s --cold", vm->name);
+	else
+		snprintf(out, DOWNTIME_ADVICE,
+		    "correct this first: %s. Then run: xendeck reboot %.64s "
+		    "--cold",
+		    why.msg, vm->name);
+	plan_free(&trial);
+	return out;
 }

@@ -27,4 +27,10 @@ downtime_begin_proven(struct downtime *d, struct plan *p, const struct vm *vm,
 int downtime_end(const struct downtime *d, struct plan *p, bool always,
     const struct model *m, struct err *err);
 
+enum { DOWNTIME_ADVICE = 700 };
+/* "run: xendeck reboot VM --cold", after whatever would keep that from stopping
+ * the running VM now. Returns out. */
+const char *downtime_advise_reboot(char out[DOWNTIME_ADVICE],
+    const struct vm *vm, const struct model *m);
+
 #endif

@@ -17,6 +17,7 @@
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
 #include "core/model/devreach.h"
+#include "core/model/hoststate.h"
 #include "core/model/replication.h"
 #include "core/network/vlan.h"
 #include "core/pools/diskmove.h"
@@ -328,7 +329,8 @@ check_backup(struct doctor *d, const struct vm *vm)
 
 		snprintf(text, sizeof text, "%s: %s%s", vm->name,
 		    gap_text(why, &g, d->m),
-		    has_guard || !can_be_followed(&g.remedy, d->m) ?
+		    has_guard || !hoststate_are_all_live(d->m, vm->cluster) ||
+			    !can_be_followed(&g.remedy, d->m) ?
 			"" :
 			". Schedules need guard, or `xendeck backup "
 			"run` from cron.");

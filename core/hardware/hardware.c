@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "core/actions/defplan.h"
+#include "core/actions/downtime.h"
 #include "core/actions/sizing.h"
 #include "core/base/mem.h"
 #include "core/base/units.h"
@@ -240,6 +241,11 @@ static int
 change_settings(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 {
 	const struct hardware_change *c = h->c;
+	/* A rule may outrank the definition. */
+	const struct vm was = { .conf = h->vm->conf,
+		.def_priority = h->d->priority,
+		.def_description = h->vm->def_description };
+	const char old_priority[] = { (char)('0' + vm_priority(&was)), '\0' };
 	const char priority[] = { (char)('0' + c->priority), '\0' };
 
 	if (c->boot != NULL && h->d->type != VM_TYPE_HVM)
@@ -254,13 +260,13 @@ change_settings(struct hardware *h, const struct xlcfg *cfg, struct err *err)
 	if (c->description != NULL) {
 		xlpatch_text(&h->patch, "xendeck_description",
 		    *c->description != '\0' ? c->description : NULL);
-		change_text(h, "description", h->d->description, c->description,
-		    "");
+		change_text(h, "description", vm_description(&was),
+		    c->description, "");
 	}
 	if (c->priority > 0) {
 		xlpatch_number(&h->patch, "xendeck_priority", c->priority);
 		change_text(h, "priority",
-		    xlcfg_string(cfg, "xendeck_priority"), priority, "");
+		    vm_priority(&was) > 0 ? old_priority : NULL, priority, "");
 	}
 	return 0;
 }
@@ -422,6 +428,7 @@ build(struct hardware *h, struct err *err)
 {
 	const struct vm *vm = h->vm;
 	struct buf *told = &h->out->told;
+	char reboot[DOWNTIME_ADVICE];
 	struct xlcfg cfg;
 
 	if (vm->state == VM_MIGRATING || vm->state == VM_GONE)
@@ -446,10 +453,8 @@ build(struct hardware *h, struct err *err)
 	    hardware_change_pci(h, &cfg, err) != 0)
 		return -1;
 	if (h->out->needs_start)
-		buf_printf(told,
-		    "To apply the pending changes, run: xendeck reboot %s "
-		    "--cold\n",
-		    vm->name);
+		buf_printf(told, "To apply the pending changes, %s\n",
+		    downtime_advise_reboot(reboot, vm, h->m));
 	return add_steps(h, err);
 }
 

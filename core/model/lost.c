@@ -83,6 +83,17 @@ lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
 }
 
 bool
+lost_is_remnant(const struct model *m, const struct vm *vm)
+{
+	const struct hostcopy *top =
+	    vm->ncopies == 0 && vm->defined ? current_newest(m, vm) : NULL;
+
+	return top != NULL && top->r.role == COPYRECORD_GONE &&
+	    lost_was_deleted(m, vm->cluster, vm->name, 0) &&
+	    current_successor(m, vm, vm->def_host) != MODEL_NONE;
+}
+
+bool
 lost_was_removed(const struct model *m, const struct vm *vm)
 {
 	const struct hostcopy *own =

@@ -26,6 +26,9 @@ const struct vm *lost_next(const struct model *m, size_t *at);
  * of a later VM that had the name. */
 bool lost_was_deleted(const struct model *m, uint32_t cluster, const char *name,
     int64_t since_ms);
+/* Whether the VM was deleted, and only a host that was away still defines it.
+ */
+bool lost_is_remnant(const struct model *m, const struct vm *vm);
 
 /* Its newest complete replica on a reachable host; or NULL. */
 const struct hostcopy *lost_replica(const struct model *m, const struct vm *vm);

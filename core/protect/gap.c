@@ -30,18 +30,6 @@ blame_host(struct gap *g, const struct model *m)
 		g->level = GAP_IS_PASSING;
 }
 
-/* Whether a host that was away has brought back a VM which was deleted. */
-static bool
-is_deleted(const struct model *m, const struct vm *vm)
-{
-	const struct hostcopy *top =
-	    vm->ncopies == 0 && vm->defined ? current_newest(m, vm) : NULL;
-
-	return top != NULL && top->r.role == COPYRECORD_GONE &&
-	    lost_was_deleted(m, vm->cluster, vm->name, 0) &&
-	    current_successor(m, vm, vm->def_host) != MODEL_NONE;
-}
-
 static struct gap
 gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
     const struct model *m)
@@ -52,7 +40,7 @@ gap_of(enum gap_kind kind, const struct vm *vm, uint32_t host,
 		.remedy = { gap_infos[kind].remedy, vm, .host = h } };
 	uint32_t doubt;
 
-	if (is_deleted(m, vm))
+	if (lost_is_remnant(m, vm))
 		g.remedy.id = REMEDY_DELETE;
 	/* Until a broken move is settled, its disks take no other command. */
 	if (remedy_infos[g.remedy.id].kind == REMEDY_IS_COMMAND &&

@@ -379,6 +379,21 @@ task_for(const struct remedy *r, const struct err *why, const struct model *m)
 	return "Correct this first";
 }
 
+/* Whether the command only names the price of a shutdown, and then takes the
+ * option that accepts it. */
+static bool
+only_asks(const char *line, const struct remedy *r, const struct model *m)
+{
+	char accepting[2 * REMEDY_TEXT];
+	struct err ignored;
+
+	if (r->id != REMEDY_SCHEDULE && r->id != REMEDY_ADD_REPLICA)
+		return false;
+	snprintf(accepting, sizeof accepting, "%s %s", line,
+	    r->id == REMEDY_SCHEDULE ? "--mode stop" : "--move");
+	return dryrun_check(m, accepting, &ignored) == 0;
+}
+
 static const char *
 obstacle_of(char out[REMEDY_TEXT], const char *line, const struct remedy *r,
     const struct model *m)
@@ -389,7 +404,8 @@ obstacle_of(char out[REMEDY_TEXT], const char *line, const struct remedy *r,
 	struct err why;
 
 	out[0] = '\0';
-	if (len > 0 && dryrun_check(m, line, &why) != 0)
+	if (len > 0 && dryrun_check(m, line, &why) != 0 &&
+	    !only_asks(line, r, m))
 		snprintf(out, REMEDY_TEXT, "%s: %.*s. Then run: xendeck %.*s",
 		    task_for(r, &why, m), (int)strcspn(why.msg, "\n"), why.msg,
 		    (int)len, line);

@@ -11,6 +11,7 @@
 #include "core/base/hash.h"
 #include "core/base/window.h"
 #include "core/model/defdiff.h"
+#include "core/model/lost.h"
 #include "core/model/notice.h"
 #include "core/model/vmrule.h"
 #include "core/model/wanted.h"
@@ -160,6 +161,8 @@ backup_due(const struct vm *vm, const struct model *m)
 	for (size_t i = 0; rule != NULL && i < all.n; i++)
 		if (is_due_in(all.v[i], vm, rule, m))
 			due.v[due.n++] = all.v[i];
+	if (due.n > 0 && lost_is_remnant(m, vm))
+		due.n = 0;
 	return due;
 }
 

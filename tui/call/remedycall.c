@@ -85,11 +85,15 @@ fill_action(struct order *o, const struct verb_call *call,
 	return rc;
 }
 
+/* The sizes of the stores serve only a preview. A command without operands
+ * that wants them plans for every VM, which may take seconds. */
 static bool
 can_plan(const struct verb_call *call, const struct model *m)
 {
 	unsigned parts = verb_call_wants(call).parts;
 
+	if (call->args.n > 0)
+		parts &= ~(unsigned)WANT_STORES;
 	return call->verb->plan != NULL &&
 	    (parts == 0 || (parts == WANT_POOLS && inventory_of(m)->known));
 }
