@@ -8,6 +8,7 @@
 #include "core/model/backupstate.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
+#include "core/model/restoretest_vm.h"
 #include "core/model/unread.h"
 #include "core/pools/marks.h"
 #include "core/pools/vmdisk.h"
@@ -187,6 +188,24 @@ check_scratch(struct doctor *d, const struct volume *v)
 		    "left by a broken job, unless that job is still running");
 }
 
+/* Without the test's domain, only its name speaks against the volume. So it is
+ * set aside, and not destroyed. */
+static void
+check_test_disk(struct doctor *d, const struct volume *v)
+{
+	const struct pool *pool = pool_of_volume(d->m, v);
+	bool has_domain = false;
+
+	if (pool == NULL || !pool_is_first(d->m, pool) ||
+	    vmdisk_user(d->m, v, NULL) != NULL)
+		return;
+	FOR_EACH_HOST (h, d->m)
+		has_domain |= h->test == restoretest_id_of_disk(v->name);
+	report_on_host(d, v,
+	    has_domain ? REMEDY_REPAIR_VOLUMES : REMEDY_DELETE_VOLUME, v->path,
+	    "left by a restore test, unless that test is still running");
+}
+
 static void
 report_last_copy(struct doctor *d, const struct vm *vm,
     const struct hostcopy *c)
@@ -278,6 +297,8 @@ doctor_leftovers(struct doctor *d)
 			check_mark(d, v);
 		else if (marks_is_kind(v->name, "xdtmp"))
 			check_scratch(d, v);
+		else if (restoretest_id_of_disk(v->name) != 0)
+			check_test_disk(d, v);
 	}
 	for (size_t at = 0; (c = copyindex_next(d->m, NULL, &at)) != NULL;)
 		check_record(d, c);

@@ -3,9 +3,14 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-enum { MARK_BYTES = 13 };
+#include "core/base/str.h"
+
+#define PREFIX "backup-test-"
+
+enum { MARK_BYTES = 13, ID_DIGITS = 6 };
 
 static const struct uuid mark = { { 0x7e, 0x57, 0xc0, 0x4d, 0x91, 0x3a, 0x4b,
     0x6e, 0x8f, 0x25, 0xd7, 0x0c, 0x68 } };
@@ -19,7 +24,7 @@ restoretest_draw(uint64_t seed)
 const char *
 restoretest_name(char out[RESTORETEST_NAME], uint32_t id)
 {
-	snprintf(out, RESTORETEST_NAME, "backup-test-%06" PRIx32, id);
+	snprintf(out, RESTORETEST_NAME, PREFIX "%06" PRIx32, id);
 	return out;
 }
 
@@ -43,4 +48,14 @@ restoretest_id(const struct uuid *u)
 	for (size_t i = MARK_BYTES; i < sizeof u->b; i++)
 		id = id << 8 | u->b[i];
 	return id;
+}
+
+uint32_t
+restoretest_id_of_disk(const char *name)
+{
+	const char *id = str_begins(name, PREFIX) ? name + strlen(PREFIX) : "";
+
+	if (strspn(id, "0123456789abcdef") != ID_DIGITS || id[ID_DIGITS] != '-')
+		return 0;
+	return (uint32_t)strtoul(id, NULL, 16);
 }

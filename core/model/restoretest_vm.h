@@ -17,5 +17,8 @@ const char *restoretest_name(char out[RESTORETEST_NAME], uint32_t id);
 struct uuid restoretest_uuid(uint32_t id);
 /* 0 for any other domain. */
 uint32_t restoretest_id(const struct uuid *u);
+/* The ID in the name of a test's disk; or 0. A person may use such a name too.
+ */
+uint32_t restoretest_id_of_disk(const char *name);
 
 #endif

@@ -231,6 +231,8 @@ add_clone(struct newvm *n, const struct obs_disk *d, const struct vm *vm,
 		return err_set(err, ERR_FAILED,
 		    "%s lists no replica of disk %s",
 		    model_host(m, n->host)->name, d->vdev);
+	if (n->pool->free_kb < 0)
+		return pool_check_space(n->pool, 0, err);
 	if (pool_test_room_kb(n->pool) < 0)
 		return err_set(err, ERR_FAILED,
 		    "pool %s is too full for a test", n->pool->name);
@@ -256,6 +258,7 @@ clone_replica(struct plan *p, const struct restoretest *t, const struct def *d,
 	buf_init(&n.text, BUF_UNLIMITED);
 	buf_puts(&n.text, d->text);
 	task_init(&n.task, p, model_conf(m), n.host);
+	n.task.vm = n.name;
 	STEP_PUT(&n.task.args, .test.vm = n.name,
 	    .cluster = n.task.conf->clusters[n.cluster].name, .vm = vm->name,
 	    .backup.records = "replica-test");
@@ -292,9 +295,11 @@ restoretest_plan_replica(struct plan *p, struct restoretest *t,
 
 /* --- Without its job --- */
 
-void
-restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
-    bool volumes, const struct model *m)
+enum ending { DOMAIN_ONLY, WITH_VOLUMES, UNLESS_CLAIMED };
+
+static void
+add_end(struct plan *p, uint32_t id, const struct host *h, enum ending how,
+    const struct model *m)
 {
 	const struct inventory *inv = inventory_of(m);
 	bool any = h->test == id;
@@ -303,7 +308,8 @@ restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
 
 	task_init(&t, p, model_conf(m), h->id);
 	STEP_PUT(&t.args, .test.vm = restoretest_name(name, id));
-	for (size_t i = 0; volumes && i < inv->nvolumes; i++) {
+	t.vm = how == UNLESS_CLAIMED ? name : NULL;
+	for (size_t i = 0; how != DOMAIN_ONLY && i < inv->nvolumes; i++) {
 		const struct volume *v = &inv->volumes[i];
 		const struct pool *pool =
 		    v->host == h->id && strstr(v->name, name) != NULL ?
@@ -320,4 +326,26 @@ restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
 	if (any && h->health == HOST_LIVE)
 		task_add(p, &t, "end the restore test on %s", h->name);
 	task_free(&t);
+}
+
+void
+restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
+    bool volumes, const struct model *m)
+{
+	add_end(p, id, h, volumes ? WITH_VOLUMES : DOMAIN_ONLY, m);
+}
+
+/* An earlier step may be the recovery of the same test. */
+void
+restoretest_plan_repair(struct plan *p, const struct model *m)
+{
+	FOR_EACH_HOST (h, m) {
+		const uint32_t first = (uint32_t)p->n;
+
+		if (h->test != 0 &&
+		    !model_conf(m)->clusters[h->cluster].read_only)
+			add_end(p, h->test, h, UNLESS_CLAIMED, m);
+		for (uint32_t i = 0; p->n > first && i < first; i++)
+			plan_behind(p, first, i);
+	}
 }

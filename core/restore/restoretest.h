@@ -25,6 +25,10 @@ int restoretest_plan_replica(struct plan *p, struct restoretest *t,
 void restoretest_plan_end(struct plan *p, uint32_t id, const struct host *h,
     bool volumes, const struct model *m);
 
+/* Ends each test whose domain a host still has, and removes its volumes. The
+ * steps wait for the claim of a job that still runs that test. */
+void restoretest_plan_repair(struct plan *p, const struct model *m);
+
 /* --- restoretest_definition.c --- */
 
 /* Makes a definition that of the test, and adds the addresses that it had to

@@ -11,6 +11,7 @@
 #include "core/pools/snaptime.h"
 #include "core/pools/vmdisk.h"
 #include "core/pools/volplan.h"
+#include "core/restore/restoretest.h"
 #include "core/safety/controller_risk.h"
 #include "core/storage/leftovers.h"
 #include "core/storage/snapshot.h"
@@ -397,7 +398,10 @@ plan_repair(struct verb_result *out, const struct verb_call *call,
 {
 	(void)call;
 	out->harmless = true;
-	return leftovers_plan(&out->plan, m, err);
+	if (leftovers_plan(&out->plan, m, err) != 0)
+		return -1;
+	restoretest_plan_repair(&out->plan, m);
+	return 0;
 }
 
 static const struct verb_option placing[] = {
