@@ -392,7 +392,7 @@ verification_step(struct taskrun *t, struct err *err)
 
 	if (prepare(&x, err) != 0 ||
 	    (x.outlets != NULL && publish(&x, "open", err) != 0))
-		return -1;
+		return err_because(err, BECAUSE_UNTOUCHED);
 	if (test_devices(&x, err) != 0) {
 		publish_failure(&x);
 		return -1;

@@ -169,7 +169,7 @@ hostupdate_step_reboot(struct taskrun *t, struct err *err)
 	    slowboot_limit_ms(t->conf, conf_find_host(t->conf, t->args.host));
 
 	if (before == NULL)
-		return -1;
+		return err_because(err, BECAUSE_UNTOUCHED);
 	if (hostupdate_is_own_boot(before))
 		return err_set(err, ERR_REFUSED,
 		    "xendeck runs on it and cannot outlast its reboot; run "

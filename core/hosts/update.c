@@ -297,6 +297,23 @@ fate_of_stuck(const struct update *u)
 					       "stop if one cannot move";
 }
 
+/* The option that accepts the risk of a plain copy, if it was given; or NULL.
+ */
+static const char *
+consent_of(const struct update *u)
+{
+	return u->no_encrypt ? risk_infos[RISK_PLAINTEXT].option : NULL;
+}
+
+/* For the steps that plan the moves. */
+static void
+put_options(struct task *t, const struct update *u)
+{
+	STEP_PUT(&t->args, .update.stuck = u->stuck,
+	    .update.with_disks = u->with_disks, .update.cold = u->cold,
+	    .update.words = ONE_TEXT(consent_of(u)));
+}
+
 /* stage: NULL removes the mark. */
 static void
 put_mark(struct task_step *s, const char *stage, const struct update *u,
@@ -361,9 +378,8 @@ add_host(struct plan *p, const struct update *u, const struct host *h,
 	struct task t;
 
 	task_init(&t, p, model_conf(m), h->id);
-	STEP_PUT(&t.args, .update.stuck = u->stuck,
-	    .update.with_disks = u->with_disks, .update.cold = u->cold,
-	    .update.own_vm = own_id("guest", m));
+	put_options(&t, u);
+	STEP_PUT(&t.args, .update.own_vm = own_id("guest", m));
 	buf_puts(&t.args, names);
 	if (vlan_script_is_outdated(m,
 		h->id)) /* the update may bring a new Xen */
@@ -399,7 +415,7 @@ add_hand_over(struct plan *p, const struct update *u, const struct host *h,
 	    u->command != NULL ? x_asprintf("--run=%s", u->command) : NULL;
 	const char *const words[] = { stuck,
 		u->with_disks ? "--with-disks" : NULL,
-		u->cold ? "--cold" : NULL, run };
+		u->cold ? "--cold" : NULL, consent_of(u), run };
 	uint32_t first = (uint32_t)p->n;
 	struct task t;
 
@@ -484,9 +500,8 @@ update_plan_verify(struct plan *p, const struct update *u, const struct host *h,
 		return 0;
 	}
 	task_init(&t, p, model_conf(m), h->id);
-	STEP_PUT(&t.args, .part = UPDATE_VERIFY_REASON,
-	    .update.stuck = u->stuck, .update.with_disks = u->with_disks,
-	    .update.cold = u->cold);
+	STEP_PUT(&t.args, .part = UPDATE_VERIFY_REASON);
+	put_options(&t, u);
 	task_step(&t, TASK_PREPARE, TASKSTEP_UPDATE_EMPTY,
 	    "move its VMs away (%s)", fate_of_stuck(u));
 	task_step(&t, TASK_PREPARE, TASKSTEP_FENCE_VERIFY,
@@ -502,6 +517,9 @@ update_plan_verify(struct plan *p, const struct update *u, const struct host *h,
 	    "move its VMs back");
 	if (mains_has_outlet(&model_conf(m)->hosts[h->id]))
 		add_outlet_recovery(&t, h);
+	else if (strcmp(u->stuck, "block") != 0)
+		task_step(&t, TASK_THEN_RESUME, TASKSTEP_UPDATE_REPORT,
+		    "start the VMs that it has shut down");
 	task_add(p, &t, "verify the fence device of %s", h->name);
 	return 0;
 }

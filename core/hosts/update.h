@@ -17,6 +17,7 @@ struct update {
 	    *command;      /* for sh -c on each host; NULL: Debian's upgrade */
 	const char *stuck; /* "block", "shutdown" or "save" */
 	bool with_disks;
+	bool no_encrypt; /* disks may move into a pool without encryption */
 	bool cold; /* VMs that cannot migrate may be moved with a shutdown */
 };
 

@@ -62,6 +62,11 @@ echo first >"$tmp/root/proc/sys/kernel/random/boot_id"
 sed -i "s|XENDOM_CONFIG=|UPDATE_ROOT=$tmp/root &|" "$tmp/login"
 ln -s /bin/false "$bin/reboot"
 deck 1 c update alpha --stuck save --run false --yes
+has_guests alpha web
+deck 1 c update alpha --stuck shutdown --run false --yes
+has_guests alpha web
+round='an update saves it, and its reboot fails'
+deck 1 c update alpha --stuck save --run true --yes
 has_guests alpha ''
 deck 4 c maintenance alpha off --yes
 says err 'xendeck restore web'

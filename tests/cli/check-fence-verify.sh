@@ -49,7 +49,7 @@ wrap_device :
 round='a VM has started since the preview'
 cp "$(settings alpha)" "$tmp/bmc.conf"
 sed -i 's/"ip=beta"/&, "plug=2"/' "$(settings alpha)"
-on alpha 1 task fence_verify host=beta
+on alpha 4 task fence_verify host=beta
 says err 'no outlet was cut.*db still runs'
 [ ! -e "$tmp/beta/off" ] || unsafe 'an outlet was cut while a VM runs'
 cp "$tmp/bmc.conf" "$(settings alpha)"

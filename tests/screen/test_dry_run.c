@@ -86,14 +86,13 @@ plans_act_only_without_it(void **state)
 	}
 }
 
-/* Else its refusal of a plain copy would have no way on. A command with a plan
- * of its own moves only later, in the steps of an update. */
+/* Else its refusal of a plain copy would have no way on. */
 static void
 a_move_of_disks_can_accept_its_risk(void **state)
 {
 	(void)state;
 	FOR_EACH_VERB (v, s.app.nouns)
-		if (v->plan == NULL && verb_has_option(v, "--with-disks") &&
+		if (verb_has_option(v, "--with-disks") &&
 		    verb_has_option(v, "--yes") &&
 		    !verb_has_option(v, "--no-encrypt"))
 			fail_msg("%s lacks --no-encrypt", v->name);

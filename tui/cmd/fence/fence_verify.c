@@ -57,6 +57,7 @@ plan(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	struct update u = { .with_disks = verb_call_flag(call, "--with-disks"),
+		.no_encrypt = verb_call_flag(call, "--no-encrypt"),
 		.cold = verb_call_flag(call, "--cold") };
 	const struct host *h;
 	uint32_t host;
@@ -94,7 +95,7 @@ const struct verb verb_fence_verify = {
 	.name = "fence verify",
 	.title = "Test a fence device",
 	.operands = { OPERAND_HOST },
-	.options = OPTIONS(OPTION_WITH_DISKS,
+	.options = OPTIONS(OPTION_WITH_DISKS, OPTION_NO_ENCRYPT,
 	    { "--cold",
 		.help = "move VMs that cannot migrate live, with a shutdown" },
 	    { "--stuck", "block|shutdown", IS_CHOICE,

@@ -44,6 +44,7 @@ read_options(struct update *u, const struct verb_call *call, struct err *err)
 	*u = (struct update){ .command = verb_call_option(call, "--run"),
 		.if_needed = verb_call_flag(call, "--if-needed"),
 		.with_disks = verb_call_flag(call, "--with-disks"),
+		.no_encrypt = verb_call_flag(call, "--no-encrypt"),
 		.cold = verb_call_flag(call, "--cold") };
 	if (verb_call_choice(&u->stuck, call, "--stuck", "block|shutdown|save",
 		err) != 0)

@@ -4,6 +4,7 @@
 #include "tui/cmd/host/update_steps.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "core/actions/autostart.h"
@@ -29,6 +30,7 @@ struct update_step {
 	const struct update_args *args;
 	const struct host *host;
 	const char *reason; /* of its maintenance */
+	const char *token;  /* of its task */
 };
 
 /* The job puts its own words before the reason. */
@@ -114,10 +116,19 @@ carry_out(const struct replan *r, struct update_step *u)
 	struct verb_plan v = { .verb = &verb_update,
 		.s = &u->s,
 		.planning = { .r = *r, .yes = true, .cold = true } };
-	int rc = verb_plan_steps(&v);
+	const struct risks *risks = &v.order.plan.risks;
+	const char *option = risk_infos[RISK_PLAINTEXT].option, *plain;
+	int rc;
 
-	if (rc == 0)
+	if (stepcodec_lists(u->args->words, option))
+		v.planning.allowed = RISK_BIT(RISK_PLAINTEXT);
+	if ((rc = verb_plan_steps(&v)) == 0)
 		rc = verb_plan_ask(&v);
+	plain = risks->why[RISK_PLAINTEXT];
+	if ((risks_open(risks) & RISK_BIT(RISK_PLAINTEXT)) != 0)
+		fprintf(stderr,
+		    "%.*s; to accept that, repeat the command with %s\n",
+		    (int)strcspn(plain, "\n"), plain, option);
 	if (rc == 0 && v.order.plan.n > 0)
 		rc = apply(u, &v.order.plan);
 	order_free(&v.order); /* the planning is only borrowed */
@@ -244,6 +255,18 @@ step_empty(struct update_step *u)
 	return 0;
 }
 
+/* The VM, if it was stopped for this host's maintenance; or NULL. */
+static const struct vm *
+stopped_vm(const struct update_step *u, size_t i)
+{
+	const struct model *m = u->s.model;
+	const struct away *away = model_away(m, i);
+
+	if (away->host != u->host->id || away_state(away, m) != AWAY_STOPPED)
+		return NULL;
+	return model_vm_alike(m, away->cluster, &away->uuid, away->name);
+}
+
 /* A VM whose saved state is missing or outdated is started with the others. */
 static int
 restore_saved(struct update_step *u)
@@ -256,16 +279,12 @@ restore_saved(struct update_step *u)
 
 	plan_init(&p);
 	for (size_t i = 0; rc == 0 && i < model_naway(m); i++) {
-		const struct away *away = model_away(m, i);
 		struct order_target t = { .host = MODEL_NONE };
 		struct action a;
 
-		if (away->host != u->host->id ||
-		    away_state(away, m) != AWAY_STOPPED)
+		if (stopped_vm(u, i) == NULL)
 			continue;
-		action_init(&a, ACTION_RESTORE,
-		    model_vm_alike(m, away->cluster, &away->uuid, away->name)
-			->id);
+		action_init(&a, ACTION_RESTORE, stopped_vm(u, i)->id);
 		t.vm = a.vm;
 		if (!start_risk_ran_since_save(m, model_vm(m, a.vm)) &&
 		    verb_act_saved(&t, &none, &u->s) == 0) {
@@ -382,6 +401,92 @@ step_check(struct update_step *u)
 
 /* --- After a failure --- */
 
+static bool
+is_own_reboot(const struct ledger_step *x, const struct update_step *u)
+{
+	return str_same(x->op, request_op_name(REQ_TASK)) &&
+	    x->value == strtoll(u->token, NULL, 16) && x->arg2 != NULL &&
+	    taskstep_named(x->arg2)->reboots;
+}
+
+/* Whether the journal shows that the task has not told its host to go down. */
+static bool
+stays_up(const struct update_step *u)
+{
+	const struct ledger_filter open = { .word = u->host->name,
+		.only_open = true };
+	struct ledger_job *v = NULL;
+	bool is_proven = false;
+	size_t n = 0;
+
+	wiring_history(&u->s.conf, &open, &v, &n, NULL);
+	for (size_t i = 0; i < n; i++)
+		for (const struct ledger_step *x = v[i].steps;
+		     x < v[i].steps + v[i].nsteps; x++)
+			if (is_own_reboot(x, u))
+				is_proven = x->run_id == NULL ||
+				    x->status == TASKSTEP_EXIT_UNTOUCHED;
+	wiring_history_free(v, n);
+	return is_proven;
+}
+
+/* A saved VM is left to its restore, as a start would lose its memory. */
+static void
+start_stopped(struct update_step *u)
+{
+	const struct model *m = u->s.model;
+	struct action *v = x_calloc(model_naway(m) + 1, sizeof *v);
+	struct err *errs = x_calloc(model_naway(m) + 1, sizeof *errs);
+	uint32_t *vms = x_calloc(model_naway(m) + 1, sizeof *vms);
+	struct plan p;
+	size_t n = 0;
+
+	for (size_t i = 0; i < model_naway(m); i++) {
+		const struct vm *vm = stopped_vm(u, i);
+
+		if (vm != NULL &&
+		    notice_find(m, NOTICE_SAVED, vm->cluster, vm->name) == NULL)
+			vms[n++] = vm->id;
+	}
+	mass_sort(vms, n, ACTION_START, m);
+	for (size_t i = 0; i < n; i++) {
+		action_init(&v[i], ACTION_START, vms[i]);
+		v[i].host = u->host->id;
+	}
+	plan_init(&p);
+	if (mass_plan(&p, v, n, m, errs) > 0)
+		apply(u, &p);
+	for (size_t i = 0; i < n; i++)
+		if (errs[i].kind != ERR_NONE)
+			fail(&errs[i]);
+	plan_free(&p);
+	x_free(vms);
+	x_free(errs);
+	x_free(v);
+}
+
+static bool
+may_have_stopped(const struct update_args *args)
+{
+	return args->stuck[0] != '\0' && strcmp(args->stuck, "block") != 0;
+}
+
+/* Lets the VMs that could not move run again, if their host stays up. The
+ * others stay away, since its maintenance goes on. */
+static void
+revive_stuck(struct update_step *u)
+{
+	if (!may_have_stopped(u->args) || u->host->health != HOST_LIVE ||
+	    !host_kept_empty(u->host) ||
+	    !str_same(u->host->kept_why, u->reason) || !stays_up(u))
+		return;
+	if (strcmp(u->args->stuck, "save") == 0)
+		restore_saved(u);
+	session_refresh(&u->s);
+	start_stopped(u);
+	session_refresh(&u->s);
+}
+
 static const char *
 state_of(const struct host *h)
 {
@@ -402,6 +507,12 @@ step_report(struct update_step *u)
 	    str_same(u->reason, UPDATE_REASON) ? "update" : "fence test",
 	    u->host->name);
 	set_alarm(u, text);
+	revive_stuck(u);
+	if (!str_same(u->reason, UPDATE_REASON)) {
+		printf("%s %s with %u VM%s\n", u->host->name, state_of(u->host),
+		    u->host->ncopies, words_plural(u->host->ncopies));
+		return 0;
+	}
 	for (size_t i = 0; i < u->args->hosts.n; i++) {
 		const char *name = u->args->hosts.v[i];
 		bool failed = strcmp(name, u->host->name) == 0;
@@ -460,6 +571,7 @@ run(const struct taskstep *step, const struct verb_ctx *ctx,
     const struct stepargs *args)
 {
 	struct update_step u = { .args = &args->update,
+		.token = args->token,
 		.reason = args->part[0] != '\0' ? args->part : UPDATE_REASON };
 	const char *name = args->host;
 	uint32_t host;
@@ -468,7 +580,8 @@ run(const struct taskstep *step, const struct verb_ctx *ctx,
 
 	if (file_has_new_host(with))
 		with.settings = NULL;
-	rc = verb_session(&with, &u.s, step->id != TASKSTEP_UPDATE_REPORT);
+	rc = verb_session(&with, &u.s,
+	    step->id != TASKSTEP_UPDATE_REPORT || may_have_stopped(u.args));
 	if (rc != 0)
 		return rc;
 	host = conf_find_host(&u.s.conf, name);
