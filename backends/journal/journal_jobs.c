@@ -7,8 +7,10 @@
 #include "backends/journal/journal_db.h"
 #include "backends/os/clock.h"
 #include "core/base/mem.h"
+#include "core/doctor/redact_change.h"
+#include "core/xen/defread.h"
 
-extern const char outside_is_ours_sql[];
+extern const char outside_is_ours_sql[], outside_own_text_sql[];
 
 static const char *
 uuid_text(char out[UUID_STR], const struct uuid *u)
@@ -144,6 +146,30 @@ is_ours(struct journal_db *d, const struct ledger_step *s, struct err *err)
 	return rc;
 }
 
+/* Of an edit that closely follows a job's: its difference from that job's text,
+ * to be freed; else NULL. */
+static char *
+difference_from_ours(struct journal_db *d, const struct ledger_step *s)
+{
+	sqlite3_stmt *st = journal_db_prepare(d, NULL, outside_own_text_sql,
+	    "ssi", s->host, s->arg, s->began_ms);
+	struct arena mem = { NULL };
+	char *ours = NULL, *difference = NULL;
+	struct def was, is;
+
+	if (st != NULL && journal_db_step(d, st, NULL) == 1)
+		ours = journal_db_text(st, 0);
+	sqlite3_finalize(st);
+	if (ours != NULL && s->body != NULL) {
+		def_read(&was, &mem, ours, strlen(ours));
+		def_read(&is, &mem, s->body, strlen(s->body));
+		difference = redact_change_of_def(&was, &is);
+	}
+	arena_free(&mem);
+	x_free(ours);
+	return difference;
+}
+
 /* It claims no VM, as it has happened already. */
 int
 journal_db_put_outside(struct journal_db *d, const struct ledger_job *l,
@@ -151,10 +177,10 @@ journal_db_put_outside(struct journal_db *d, const struct ledger_job *l,
 {
 	struct ledger_step step = *l->steps;
 	int rc = has_job(d, l->key, err);
+	char *difference;
 
 	if (rc != 0 || (rc = is_ours(d, &step, err)) != 0)
 		return rc < 0 ? -1 : 0;
-	step.body = (char[]){ "" }; /* it may have a password */
 	if (journal_db_run(d, journal_db_prepare(d, err,
 	    "INSERT INTO job (key, console, title, operator, state, outcome,"
 	    " adopted, made_ms, ended_ms) VALUES (?, ?, ?, ?, ?, ?, 0, ?, ?)",
@@ -162,7 +188,12 @@ journal_db_put_outside(struct journal_db *d, const struct ledger_job *l,
 	    or_empty(l->operator), job_state_name(l->state), l->outcome,
 	    l->made_ms, l->ended_ms), err) != 0)
 		return -1;
-	return put_step(d, l->key, 0, &step, err);
+	if ((difference = difference_from_ours(d, &step)) != NULL)
+		step.words = difference;
+	step.body = (char[]){ "" }; /* it may have a password */
+	rc = put_step(d, l->key, 0, &step, err);
+	x_free(difference);
+	return rc;
 }
 
 /* --- What becomes of it --------------------------------------------------- */

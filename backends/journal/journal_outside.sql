@@ -24,6 +24,17 @@ SELECT 1 FROM recent WHERE CASE ?1
     OR names_vm AND op IN ('trigger', 'sysrq')
   END LIMIT 1
 
+-- name: outside_own_text
+-- The text that a job wrote to the file ?2 of the host ?1 in the minute before
+-- ?3, unless the history has a later edit. An observer may have missed that text.
+SELECT body FROM (
+  SELECT body, run_id FROM job JOIN step ON step.job = job.key
+  WHERE (job.ended_ms = 0 OR job.ended_ms >= ?3 - 60000) AND op = 'def-write'
+    AND host = ?1 AND arg = ?2 AND step.state = 'done'
+    AND step.ended_ms >= ?3 - 60000 AND step.began_ms <= ?3 + 5000
+  ORDER BY step.ended_ms DESC LIMIT 1)
+WHERE run_id NOT NULL
+
 -- name: outside_prune
 -- The newest 100 with one title stay, so that a VM which a script stops every
 -- minute displaces no edit; and of those the newest 5,000.

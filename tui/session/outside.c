@@ -121,7 +121,8 @@ written_ms(const struct host *h, int64_t mtime_s, int64_t now_ms)
 	return mtime_s >= 0 && ms < now_ms ? ms : now_ms;
 }
 
-/* The identity has no host, as several may share the file. */
+/* The identity has no host, as several may share the file. Nor has it the
+ * difference, as observers may have seen different texts before. */
 static void
 take_def(const struct outside *o, const struct host *h, const struct def *was,
     const struct def *is, int64_t mtime_s)
@@ -136,9 +137,9 @@ take_def(const struct outside *o, const struct host *h, const struct def *was,
 	c.from_ms = written_ms(h, mtime_s, c.to_ms);
 	c.title =
 	    x_asprintf("edit the definition of %s on %s", was->name, h->name);
-	c.identity =
-	    hash_more(hash_text(hash_text(HASH_START, is->path), c.difference),
-		&mtime_s, sizeof mtime_s);
+	c.identity = hash_more(hash_more(hash_text(HASH_START, is->path),
+				   &is->len, sizeof is->len),
+	    &mtime_s, sizeof mtime_s);
 	offer(o, &c);
 }
 

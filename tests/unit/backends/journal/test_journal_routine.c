@@ -297,6 +297,38 @@ own_jobs_are_no_outside_changes(void **state)
 	}
 }
 
+/* The observer has missed the text between the two edits. */
+static void
+an_edit_after_ours_has_only_its_own_difference(void **state)
+{
+	struct ledger_job l = { x_strdup("a-1"), x_strdup("edit"),
+		x_strdup("outside"), .state = JOB_DONE,
+		.steps = x_calloc(1, sizeof *l.steps), .nsteps = 1 };
+
+	(void)state;
+	run(&d,
+	    "INSERT INTO job VALUES (1, 'k', 'c', 't', 'root', 'done', '', 0,"
+	    " 1, 99000, NULL, 0);"
+	    "INSERT INTO step VALUES ('k', 0, 'def-write', 'alpha', NULL, 'c',"
+	    " 'web', '', 0, NULL, 0, 0, 0, '/web.cfg', NULL,"
+	    " 'name = \"web\"; vcpus = 2', NULL, '', 'done', 'r', 1, NULL, 0,"
+	    " NULL, NULL, 98000, 99000)");
+	*l.steps = (struct ledger_step){ x_strdup("def-write"),
+		x_strdup("alpha"), .cluster = x_strdup("c"),
+		.vm = x_strdup("web"), .arg = x_strdup("/web.cfg"),
+		.body = x_strdup("name = \"web\"; vcpus = 2; memory = 512"),
+		.words = x_strdup("+ memory = 512\n+ vcpus = 2"),
+		.state = STEP_DONE, .began_ms = 100000, .ended_ms = 102000 };
+	d.key = "0123abcd";
+	assert_int_equal(journal_db_put_outside(&d, &l, NULL), 0);
+	assert_int_equal(
+	    number(&d,
+		"SELECT count(*) FROM step WHERE job = 'a-1' AND "
+		"words GLOB '*memory*' AND words NOT GLOB '*vcpus*'"),
+	    1);
+	ledger_job_free(&l);
+}
+
 static void
 outside_changes_are_bounded(void **state)
 {
@@ -324,6 +356,7 @@ main(void)
 		    begin, end),
 		cmocka_unit_test_setup_teardown(outside_changes_are_bounded,
 		    begin, end),
+		TEST(an_edit_after_ours_has_only_its_own_difference),
 		TEST(history_shows_only_news),
 		TEST(old_routine_goes_and_news_stays),
 		TEST(hourly_backups_displace_nothing),
