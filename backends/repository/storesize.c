@@ -12,6 +12,7 @@
 #include "core/config/confstore.h"
 
 #define MARK "xendeck-size"
+#define DF   "echo " MARK "; df -Pk \"$1\" || df -Pk \"${1%/*}/\""
 
 #define COUNTED "xendeck-counted"
 /* A du that has failed may still print a sum. */
@@ -19,15 +20,12 @@
 
 enum { ANSWER_MS = 4000 };
 
-/* The folder is created by the first backup, so for a preview its parent may
- * have to do. */
+/* The folder is created by the first backup, so its parent may have to do. */
 static int
 start_df(struct tool *df, struct taskrun *t)
 {
 	const bool counts = t->args.list.store_content;
-	const char *script = counts ?
-	    "echo " MARK "; df -Pk \"$1\"" DU("\"$1/\"") :
-	    "echo " MARK "; df -Pk \"$1\" || df -Pk \"${1%/*}/\"";
+	const char *script = counts ? DF DU("\"$1/\"") : DF;
 	const char *store = taskrun_store(t), *folder = backup_browse_folder(t);
 	struct err ignored;
 

@@ -14,6 +14,12 @@ scribble /dev/alpha/root 0 1024
 scribble /dev/alpha/data 0 16
 configure 'actions = ( { type = "webhook"; url = "http://127.0.0.1:1/hunter2"; } ); heartbeat = "http://127.0.0.1:1/hunter2";'
 
+round='before the first backup'
+[ ! -e "$tmp/store" ] || rmdir "$tmp/store"
+deck 0 c store list
+says out '^main +unknown +[0-9.]+[MGT] +[0-9]+%'
+lacks out 'no answer'
+
 round=settings
 deck 3 c store add vault --location "$tmp/store/"
 says err 'has that location already'
