@@ -160,6 +160,20 @@ a_failover_is_cancelled_only_by_its_word(void **state)
 }
 
 static void
+the_line_cancels_the_job_of_a_vm(void **state)
+{
+	(void)state;
+	evacuate(1);
+	scene_press(&s, ":job cancel web1<Enter>");
+	SHOWS("No job of web1 is running");
+	scene_press(&s, ":job cancel vm0<Enter>");
+	assert_int_equal(s.app.fx.cancel, 0);
+	scene_press(&s, "y");
+	assert_int_equal(s.app.fx.cancel, job->id);
+	job_free(job);
+}
+
+static void
 progress_claims_no_more_than_is_done(void **state)
 {
 	struct job_step *step;
@@ -377,6 +391,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		SCENE_TEST(each_vm_has_one_row, &s),
 		SCENE_TEST(a_failover_is_cancelled_only_by_its_word, &s),
+		SCENE_TEST(the_line_cancels_the_job_of_a_vm, &s),
 		SCENE_TEST(progress_claims_no_more_than_is_done, &s),
 		SCENE_TEST(a_wait_holds_back_its_vm_but_not_the_fence, &s),
 		SCENE_TEST(a_long_list_begins_with_what_failed, &s),

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/base/str.h"
+#include "core/commands/stepcodec.h"
 #include "core/jobs/otherjobs.h"
 #include "tui/console/app_action_run.h"
 #include "tui/console/app_cmd.h"
@@ -89,12 +91,72 @@ cmd_job_cancel(struct app *a)
 	say_effects(a);
 }
 
+static bool
+is_host(const struct app *a, uint32_t host, const char *name)
+{
+	return host < model_nhosts(a->model) &&
+	    str_same(model_host(a->model, host)->name, name);
+}
+
+/* Whether the word is the job's key, or a VM or host of one of its steps. */
+static bool
+is_named(const struct app *a, const struct job *job, const char *word)
+{
+	char vm[TASK_VALUE];
+
+	for (size_t i = 0; i < job->nsteps; i++) {
+		const struct request *r = &job->steps[i].plan.req;
+
+		if (str_same(r->name, word) || is_host(a, r->host, word) ||
+		    is_host(a, r->to, word) ||
+		    (r->op == REQ_TASK &&
+			(str_same(STEP_NAME(vm, r->body, about), word) ||
+			    str_same(STEP_NAME(vm, r->body, subject), word))))
+			return true;
+	}
+	return str_same(job->key, word);
+}
+
+/* Returns how many running jobs the word names, and sets the ID of one. */
+static size_t
+find_running(uint64_t *id, const struct app *a, const char *word)
+{
+	const size_t own = a->jobs != NULL ? jobs_count(a->jobs) : 0;
+	const size_t others = a->others != NULL ? a->others->n : 0;
+	size_t n = 0;
+
+	for (size_t i = 0; i < own + others; i++) {
+		const struct job *job =
+		    i < own ? jobs_at(a->jobs, i) : a->others->v[i - own];
+
+		if (cancel_is_possible(job) && is_named(a, job, word)) {
+			*id = job->id;
+			n++;
+		}
+	}
+	return n;
+}
+
 void
 app_job_cancel(struct app *a, const char *args)
 {
-	char key[KEYMAP_NAME];
+	char key[KEYMAP_NAME], word[OBS_NAME_MAX + 1];
+	uint64_t id = 0;
+	size_t n;
 
 	if (args[0] == '\0' && (ui_context(&a->ui) & (CTX_JOBS | CTX_JOB)) != 0) {
+		cmd_job_cancel(a);
+		return;
+	}
+	snprintf(word, sizeof word, "%.*s",
+	    args[0] != '-' ? (int)strcspn(args, " ") : 0, args);
+	n = word[0] != '\0' ? find_running(&id, a, word) : 0;
+	if (n == 0 && word[0] != '\0') {
+		app_say(a, STYLE_WARN, "No job of %s is running.", word);
+		return;
+	}
+	if (n == 1) {
+		app_job_watch(a, id);
 		cmd_job_cancel(a);
 		return;
 	}
