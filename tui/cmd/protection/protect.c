@@ -903,12 +903,8 @@ plan_targets(struct protect *p, const struct targets *t)
 		cover_operand(p, p->call->args.v[i], v, t->n);
 	if (rc == 0 && p->out->preview[0] == '\0' &&
 	    p->out->warning[0] == '\0') {
-		err_set(p->err, ERR_USAGE,
-		    "nothing to change; to see what is in effect, run: xendeck "
-		    "protection");
-		rc = err_because(p->err, BECAUSE_MADE_BEFORE);
-	}
-	if (rc == 0) {
+		verb_warn(p->out, "Nothing to do: no setting changes.");
+	} else if (rc == 0) {
 		warn_of_idle_options(p, v, t->n);
 		verb_preview_space(p->out, p->space, CONF_NO_CLUSTER);
 		rc = add_steps(p, v, t->n);
