@@ -18,7 +18,7 @@ struct pending {
 	uint32_t host;
 	char **argv; /* NULL: an attach to a run that was lost */
 	struct mono due;
-	bool begun;
+	bool begun, is_cancelled;
 };
 
 struct simlocal {
@@ -79,6 +79,9 @@ finish(const struct simlocal *r, const struct pending *p, struct mono now)
 		return true;
 	/* The reader of the output sets the limit. */
 	buf_init(&out, (size_t)2 * INVENTORY_MAX);
+	if (p->begun && p->is_cancelled)
+		simtask_cancel(sim_world(r->sim), sim_host(r->sim, p->host),
+		    p->argv + 4);
 	if (strcmp(p->argv[0], "xendeck") == 0)
 		n.status = simtask_run(sim_world(r->sim),
 		    sim_host(r->sim, p->host), p->argv + 4, p->begun, &out);
@@ -128,12 +131,15 @@ op_attach(struct runner *base, uint32_t host, const char *id,
 	return op_start(base, &(struct run){ .id = id, .host = host }, now);
 }
 
-/* A run is too short to be cancelled, and leaves no record. */
+/* Only a step that goes on can be cancelled; the other runs are too short. */
 static int
 op_cancel(struct runner *base, uint32_t host, const char *id)
 {
-	(void)id;
-	return sim_host(self(base)->sim, host) == SIM_NONE ? -1 : 0;
+	struct simlocal *r = self(base);
+
+	for (size_t i = 0; i < r->n; i++)
+		r->v[i].is_cancelled |= strcmp(r->v[i].id, id) == 0;
+	return sim_host(r->sim, host) == SIM_NONE ? -1 : 0;
 }
 
 static void

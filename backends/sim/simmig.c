@@ -192,7 +192,8 @@ simmig_phase_over(struct simworld *w, uint32_t op)
 		handed_over(w, op);
 	else if (to == NULL || from == NULL) /* somebody destroyed it */
 		break_off(w, op, SIMMIG_UNDONE);
-	else if (o->end == SIMMIG_EMPTY || o->end == SIMMIG_BOTH)
+	else if (o->end == SIMMIG_EMPTY || o->end == SIMMIG_BOTH ||
+	    o->end == SIMMIG_UNDONE)
 		break_off(w, op, o->end);
 	else if (!simdom_listens(w, from)) /* to the wish to suspend */
 		break_off(w, op, SIMMIG_UNDONE);

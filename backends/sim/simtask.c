@@ -503,22 +503,6 @@ hand_back(const struct simtask *t)
 }
 
 static int
-migrate(const struct simtask *t)
-{
-	const struct simdom *d =
-	    simdom_at(&t->w->hosts[t->host], (uint32_t)t->args.domid);
-	struct err err;
-
-	if (d == NULL)
-		return missing(t, t->args.about);
-	if (simworld_migrate(t->w, t->host, d->vm,
-		simworld_host(t->w, t->args.target), false, &err) == 0)
-		return hand_over(t);
-	buf_printf(t->out, "%s\n", err.msg);
-	return 1;
-}
-
-static int
 replicate(const struct simtask *t)
 {
 	uint32_t to = simworld_host(t->w, t->args.target);
@@ -726,7 +710,7 @@ static int (*const steps[TASKSTEPS])(const struct simtask *) = {
 	[TASKSTEP_KEY] = read_backup,
 	[TASKSTEP_SWITCH] = hand_over,
 	[TASKSTEP_SWITCH_BACK] = hand_back,
-	[TASKSTEP_MIGRATE] = migrate,
+	[TASKSTEP_MIGRATE] = hand_over,
 	[TASKSTEP_REPLICATE] = replicate,
 	[TASKSTEP_PROMOTE] = change_role,
 	[TASKSTEP_DEMOTE] = change_role,
@@ -770,42 +754,120 @@ run_and_record(const struct simtask *t)
 	return status;
 }
 
-/* The records of a migration change at once, but its step lasts as it does. */
-static int
-await_migration(const struct simtask *t)
+/* --- A migration with disks --- */
+
+/* As with relay.pl, the guest stays unless its step hands it over, for which
+ * the step has this long. */
+enum { RELAY_MS = 10000 };
+
+/* The step's migration, if it still awaits that; or SIM_NONE. */
+static uint32_t
+open_migration(const struct simtask *t)
 {
-	return simop_of_dom(t->w, t->host, (uint32_t)t->args.domid) !=
-		SIM_NONE ?
-	    SIMTASK_AGAIN :
-	    0;
+	uint32_t op = simop_of_dom(t->w, t->host, (uint32_t)t->args.domid);
+
+	return op != SIM_NONE && t->w->ops[op].busy == SIM_COPYING &&
+		t->w->ops[op].end == SIMMIG_UNDONE ?
+	    op :
+	    SIM_NONE;
+}
+
+static int
+begin_migration(const struct simtask *t)
+{
+	struct simworld *w = t->w;
+	const uint32_t domid = (uint32_t)t->args.domid;
+	const struct simdom *d = simdom_at(&w->hosts[t->host], domid);
+	struct err err;
+	uint32_t op;
+
+	if (!reaches(t, t->args.host) || !reaches(t, t->args.target))
+		return 1;
+	if (d == NULL)
+		return missing(t, t->args.about);
+	if (simworld_migrate(w, t->host, d->vm,
+		simworld_host(w, t->args.target), false, &err) != 0) {
+		buf_printf(t->out, "%s\n", err.msg);
+		return 1;
+	}
+	op = simop_of_dom(w, t->host, domid);
+	w->ops[op].end = SIMMIG_UNDONE;
+	simop_phase(w, op, SIM_COPYING, w->ops[op].ends - w->now + RELAY_MS);
+	w->ops[op].ends -= RELAY_MS; /* of the copy; only the timer is later */
+	return SIMTASK_AGAIN;
+}
+
+static int
+follow_migration(const struct simtask *t)
+{
+	struct simworld *w = t->w;
+	const uint32_t op = open_migration(t);
+
+	if (op != SIM_NONE && w->now >= w->ops[op].ends) {
+		if (run_and_record(t) != 0) {
+			simmig_abort(w, op);
+			return 1;
+		}
+		w->ops[op].end = SIMMIG_WELL;
+		simop_phase(w, op, SIM_COPYING, 0);
+	}
+	if (simop_of_dom(w, t->host, (uint32_t)t->args.domid) != SIM_NONE)
+		return SIMTASK_AGAIN;
+	if (simstore_volume(w, simworld_host(w, t->args.target),
+		t->args.move.disks.v->name) != NULL)
+		return 0;
+	buf_puts(t->out, "the migration was broken off\n");
+	return 1;
+}
+
+/* --- Running a step --- */
+
+static struct simtask
+task_of(struct arena *mem, struct simworld *w, uint32_t host, char *const *argv)
+{
+	struct simtask t = { w, host, w->hosts[host].cluster,
+		taskstep_named(argv[0])->id, .out = NULL };
+	struct buf args = BUF_INIT((size_t)2 * TASK_MAX);
+
+	while (*++argv != NULL)
+		buf_printf(&args, "%s\n", *argv);
+	if (t.id == TASKSTEP_PROMOTE)
+		simrecord_complete_promotion(&args, w, host);
+	t.args =
+	    stepcodec_read(mem, arena_strdup(mem, args.len > 0 ? args.p : ""));
+	buf_free(&args);
+	return t;
 }
 
 int
 simtask_run(struct simworld *w, uint32_t host, char *const *argv, bool again,
     struct buf *out)
 {
-	struct simtask t = { w, host, w->hosts[host].cluster,
-		taskstep_named(argv[0])->id, .out = out };
-	struct buf args;
 	struct arena mem = { NULL };
+	struct simtask t;
 	struct err err;
 	int status = 1;
 
 	simstore_stock(w);
-	buf_init(&args, (size_t)2 * TASK_MAX);
-	while (*++argv != NULL)
-		buf_printf(&args, "%s\n", *argv);
-	if (t.id == TASKSTEP_PROMOTE)
-		simrecord_complete_promotion(&args, w, host);
-	t.args = stepcodec_read(&mem, args.p);
-	if (taskstep_check(&tasksteps[t.id], &t.args, &err) == 0)
-		status =
-		    again && t.id == TASKSTEP_MIGRATE ? 0 : run_and_record(&t);
-	else
+	t = task_of(&mem, w, host, argv);
+	t.out = out;
+	if (taskstep_check(&tasksteps[t.id], &t.args, &err) != 0)
 		buf_printf(out, "%s\n", err.msg);
-	if (status == 0 && t.id == TASKSTEP_MIGRATE)
-		status = await_migration(&t);
+	else if (t.id == TASKSTEP_MIGRATE)
+		status = again ? follow_migration(&t) : begin_migration(&t);
+	else
+		status = run_and_record(&t);
 	arena_free(&mem);
-	buf_free(&args);
 	return status;
+}
+
+void
+simtask_cancel(struct simworld *w, uint32_t host, char *const *argv)
+{
+	struct arena mem = { NULL };
+	const struct simtask t = task_of(&mem, w, host, argv);
+
+	if (t.id == TASKSTEP_MIGRATE && open_migration(&t) != SIM_NONE)
+		simmig_abort(w, open_migration(&t));
+	arena_free(&mem);
 }

@@ -9,6 +9,8 @@
  * its exit status. again: it has returned SIMTASK_AGAIN. */
 int simtask_run(struct simworld *w, uint32_t host, char *const *argv,
     bool again, struct buf *out);
+/* Of a step that goes on: its next run ends it, if it can be stopped. */
+void simtask_cancel(struct simworld *w, uint32_t host, char *const *argv);
 
 /* In place of a status: the step goes on, and is to be run again. */
 enum { SIMTASK_AGAIN = -1 };
