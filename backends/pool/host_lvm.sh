@@ -216,7 +216,7 @@ list_lv() {
 	*:xdrbd.* | *:xdlun.*) ;;
 	t*)
 		case $lv_attr in ???????z*) zeroing= ;; *) zeroing=unzeroed ;; esac
-		printf 'pool\tthin\t%s\t%s\t%s\t%s\t%s\t\t%s\n' "$lv_group/$lv_name" "$lv_kib" $((lv_kib - used)) "$lv_group_id" "$zeroing" "${lv_metadata%.*}"
+		printf 'pool\tthin\t%s\t%s\t%s\t%s\t%s\t\t%s\n' "$lv_group/$lv_name" "$lv_kib" "${lv_measured:+$((lv_kib - used))}" "$lv_group_id" "$zeroing" "${lv_metadata%.*}"
 		list_sector_size
 		;;
 	??????t*)

@@ -290,6 +290,13 @@ judge_space(struct status *s, const struct inventory *inv)
 		n++;
 		if (!p->kind->sparse)
 			continue;
+		if (p->free_kb < 0) {
+			status_add(s, GRADE_HINT, "pool-inactive", h->name,
+			    (struct remedy){ REMEDY_REPAIR_POOL, .host = h },
+			    "%s on %s is not active, so its use is unknown",
+			    p->name, h->name);
+			continue;
+		}
 		if (fullest == NULL || used_percent(p) > used_percent(fullest))
 			fullest = p;
 		if (marks_room_kb(p) <= 0)

@@ -76,6 +76,8 @@ add_pool(struct inventory *inv, const struct conf *conf, uint32_t host,
 
 	if (p.kind == NULL || (p.kind->nested && slash == NULL))
 		return;
+	if (p.kind->nested && f[3][0] == '\0') /* it is not active */
+		p.free_kb = -1;
 	driver = p.kind->driver;
 	if (driver->access == POOL_MIRRORED)
 		p.id = conf->clusters[conf->hosts[host].cluster].name;

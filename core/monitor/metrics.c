@@ -267,7 +267,9 @@ put_pool(struct buf *out, size_t k, const struct model *m, const struct pool *p)
 	const struct host *h = model_host(m, p->host);
 	const double values[] = { (double)p->size_kb * 1024,
 		(double)p->free_kb * 1024,
-		p->thin[0] != '\0' ? (double)p->metadata_percent / 100 : -1 };
+		p->thin[0] != '\0' && p->free_kb >= 0 ?
+		    (double)p->metadata_percent / 100 :
+		    -1 };
 
 	if (values[k] >= 0 && h->health == HOST_LIVE && !pool_is_mirror(p))
 		put_sample(out, &pool_families[k],

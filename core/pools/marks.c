@@ -92,12 +92,14 @@ marks_suit(const struct model *m, const struct pool *p)
 	return p != NULL && p->kind->keeps_marks && pool_count_hosts(m, p) == 1;
 }
 
+/* An inactive pool is not known to be full, so it must lose no marks. */
 int64_t
 marks_room_kb(const struct pool *p)
 {
-	return pool_lacks_metadata(p) ?
-	    0 :
-	    p->free_kb - headroom_pool_kb(p->size_kb);
+	const int64_t free_kb = p->free_kb >= 0 ? p->free_kb : p->size_kb;
+
+	return pool_lacks_metadata(p) ? 0 :
+					free_kb - headroom_pool_kb(p->size_kb);
 }
 
 static void

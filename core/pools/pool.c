@@ -418,6 +418,12 @@ pool_check_space(const struct pool *p, int64_t kb, struct err *err)
 {
 	char left[UNITS_TEXT], needed[UNITS_TEXT], cure[POOL_CURE];
 
+	if (p->free_kb < 0)
+		return err_set(err, ERR_FAILED,
+		    "the free space of pool %s is unknown, as a thin pool is "
+		    "not active; on its host, run: lvchange -ay %s/%s",
+		    p->name, pool_is_mirror(p) ? "GROUP" : p->directory,
+		    pool_is_mirror(p) ? "POOL" : p->thin);
 	if (p->metadata_percent >= HEADROOM_DISKS)
 		return err_set(err, ERR_FAILED, "pool %s is too full; %s",
 		    p->name, pool_cure(cure, p));

@@ -125,6 +125,8 @@ space_of(const struct model *m, const struct pool *p)
 	struct space s = { .size_kb = p->size_kb > 0 ? p->size_kb : 0 };
 	bool has_shared = false;
 
+	if (p->free_kb < 0)
+		return s;
 	s.used_kb = s.size_kb - within(p->free_kb, s.size_kb);
 	s.room_kb = within(p->free_kb - headroom_pool_kb(s.size_kb), s.size_kb);
 	for (const struct volume *v = inv->volumes;
@@ -382,7 +384,8 @@ is_fault_of(const struct health_item *item, const struct pool *p)
 
 	if (item->kind == HEALTH_POOL_SPACE)
 		return str_same(item->name, p->name);
-	if (p->free_kb > p->size_kb / 100 * (101 - SPACE_TIGHT_PERCENT))
+	if (p->free_kb < 0 ||
+	    p->free_kb > p->size_kb / 100 * (101 - SPACE_TIGHT_PERCENT))
 		return false;
 	snprintf(folder, sizeof folder, "%s/", p->directory);
 	if (item->kind == HEALTH_THIN)

@@ -87,7 +87,9 @@ pool_percent(const struct model *m, const char *store)
 
 		if (v->host == host && str_same(v->name, SPACE_STORE_VOLUME) &&
 		    p != NULL && pool_is_sparse(p) && p->size_kb >= 100)
-			return (p->size_kb - p->free_kb) / (p->size_kb / 100);
+			return p->free_kb >= 0 ?
+			    (p->size_kb - p->free_kb) / (p->size_kb / 100) :
+			    -1;
 	}
 	return 0;
 }

@@ -186,7 +186,7 @@ static void
 qualify(struct owners *o, const struct pool *p)
 {
 	int64_t rest = p->size_kb - p->free_kb;
-	bool has_shared = false, has_unknown = false;
+	bool has_shared = false, has_unknown = p->free_kb < 0;
 
 	for (const struct owned *x = o->v; x < o->v + o->n; x++) {
 		rest -= x->kb > 0 ? x->kb : 0;

@@ -40,6 +40,9 @@ lacks out cache1
 expect 0 volume show --help
 says out '^usage: xendeck volume show'
 
+expect 0 --demo=pair volume list
+says out '^adler +local .* thin, 190G free$'
+lacks out 'xdbase|change tracking|.{81}'
 expect 0 --demo=pair volume list db1
 says out '^falke +local +replica.db1..db1 +8.0G +2.4G +2.4G +replica of db1$'
 says err 'clones'

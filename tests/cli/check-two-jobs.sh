@@ -72,7 +72,7 @@ for step in 'snapshot_vm domid=1 vm=db snap_of=/dev/alpha/root snap' 'snapshot p
 done
 rm "$tmp/hold.zeroing"
 wait $first || fail 'the volume has not grown'
-deck 0 c volume list
+deck 0 c volume list --json
 lacks out xdtmp.0000000f
 [ ! -e /dev/alpha/xdtmp.0000000f..root ] || fail 'a request has run after the end of its step'
 

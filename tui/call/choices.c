@@ -107,7 +107,8 @@ offer_pools(struct field_offer *out, const struct verb_call *call,
 		    (host != MODEL_NONE && p->host != host))
 			continue;
 		field_choice(out, p->name, "%s, %s free, %s%s",
-		    poolkind_word(p->kind), units_text_kb(size, p->free_kb),
+		    poolkind_word(p->kind),
+		    p->free_kb >= 0 ? units_text_kb(size, p->free_kb) : "?",
 		    pool_count_hosts(m, p) > 1 ? "shared" : "on ",
 		    pool_count_hosts(m, p) > 1 ? "" :
 						 model_host(m, p->host)->name);

@@ -27,7 +27,7 @@ check "the server is in the tree" says 'gamma +.*live' xd list hosts
 check "a VM is created on the SAN" ends 0 'runs on alpha' xd create -t tiny -i 10.77.0.137/24 -r 160M -f 64M -s 8M --pool san --on alpha new-san
 check "and answers" answers 10.77.0.137
 check "its target has a LUN per disk" says 'new-san-lun-2' on alpha ls /dev/disk/by-path
-check "its volumes are listed" says 'san +new-san-root +64M +new-san' xd volume list
+check "its volumes are listed" says 'san +new-san-root +64M .*disk of new-san' xd volume list
 check "it migrates" ends 0 'arrived on beta' xd migrate new-san --to beta --yes
 check "it writes" console_says beta new-san 'echo kept-$((40 + 2)) >/mnt/mark; sync; cat /mnt/mark' kept-42
 check "it is backed up on the server" ends 0 'is stored' xd backup create new-san

@@ -58,6 +58,7 @@ list_remembered(struct listing *out, const struct model *m)
 		snprintf(heading, sizeof heading, "%s%s",
 		    vm != NULL ? "disk of " : "", vm != NULL ? vm->name : "");
 		listing_text(out, heading);
+		listing_text(out, v->name);
 	}
 }
 
@@ -111,6 +112,8 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	static const char *const in_text[] = { "host", "pool", "volume", "size",
 		"used", "free", "total", "content", "health", "type", "use",
 		"hosts", "forecast", NULL };
+	static const char *const in_brief[] = { "host", "pool", "disk", "size",
+		"used", "total", "content", NULL };
 	static const char *const on_screen[] = { "content", "size", "used",
 		"total", "health", "disk", NULL };
 	static const char *const of_pools[] = { "pool", "use", "size", "used",
@@ -131,7 +134,7 @@ list(struct listing *out, const struct verb_call *call, const struct model *m)
 	const struct inventory *inv = inventory_of(m);
 
 	out->columns = volume_rows_columns;
-	out->in_text = in_text;
+	out->in_text = volume_rows_are_brief(call) ? in_brief : in_text;
 	out->keys = keys;
 	out->on_screen = on_screen;
 	out->of_groups = of_pools;
@@ -197,7 +200,7 @@ const struct verb verb_volume_list = {
 	.details =
 	    "TOTAL is the sum for a VM in that pool, with its snapshots, "
 	    "replicas and the disks that are set aside. The largest "
-	    "comes first.",
+	    "comes first. With a VM, it shows the volumes' full names.",
 	.callings = "volumes, pools, list disks, list pools, df, disk usage, "
 		    "disk space, free space, storage usage, lvm, zfs, nfs",
 	.examples = "volume list\n"

@@ -15,7 +15,13 @@ const char *const volume_rows_columns[] = { "host", "pool", "volume", "size",
 	"free", "vm", "health", "type", "use", "hosts", "forecast", "used",
 	"total", "owner", "content", "disk", NULL };
 
-enum { USED_COLUMN = 11 };
+enum {
+	FREE_COLUMN = 4,
+	HEALTH_COLUMN = 6,
+	FORECAST_COLUMN = 10,
+	USED_COLUMN = 11,
+	CONTENT_COLUMN = 14,
+};
 
 /* --- The pool --- */
 
@@ -53,6 +59,16 @@ subject_of(const struct pool *p, const struct model *m)
 	return s;
 }
 
+/* -1 is unknown, and scripts then get no number. */
+static void
+put_figure(struct listing *out, int64_t kb)
+{
+	if (kb >= 0)
+		listing_size(out, kb);
+	else
+		listing_number(out, "", "_kb", -1);
+}
+
 /* `owners` ends its details. */
 static void
 put_pool(struct listing *out, const struct pool *p, const char *owners,
@@ -61,9 +77,10 @@ put_pool(struct listing *out, const struct pool *p, const char *owners,
 	enum { READABLE_HOSTS = 20 };
 	const struct subject about = subject_of(p, m);
 	const char *type = poolkind_word(p->kind);
+	const bool is_active = p->free_kb >= 0;
 	int64_t used = p->size_kb > p->free_kb ? p->size_kb - p->free_kb : 0;
 	int64_t percent = p->size_kb > 0 ? used * 100 / p->size_kb : 0;
-	char use[24], size[UNITS_TEXT], left[UNITS_TEXT];
+	char use[24] = "", size[UNITS_TEXT], left[UNITS_TEXT];
 	int64_t days = poolforecast_days(m, p->host, p->name);
 	char full[POOLFORECAST_TEXT] = "", advice[SPACE_ADVICE];
 	struct space *account = arena_array(&out->mem, 1, sizeof *account);
@@ -77,7 +94,10 @@ put_pool(struct listing *out, const struct pool *p, const char *owners,
 		buf_clear(&hosts);
 		buf_printf(&hosts, "all of %s", about.cluster);
 	}
-	snprintf(use, sizeof use, "%d%%", (int)percent);
+	if (is_active)
+		snprintf(use, sizeof use, "%d%%", (int)percent);
+	else
+		used = percent = -1;
 	listing_row(out);
 	out->rows[out->n - 1].inner = false;
 	listing_about(out, &about);
@@ -86,27 +106,61 @@ put_pool(struct listing *out, const struct pool *p, const char *owners,
 	listing_style(out, STYLE_HOST);
 	listing_text(out, "");
 	listing_size(out, p->size_kb);
-	listing_size(out, p->free_kb);
+	put_figure(out, p->free_kb);
 	listing_text(out, "");
-	put_health(out, m, p->server, NULL);
+	if (is_active)
+		put_health(out, m, p->server, NULL);
+	else
+		listing_text(out, "inactive");
 	listing_text(out, type);
 	listing_number(out, use, "_percent", (double)percent);
 	listing_text(out, hosts.len > 0 ? hosts.p : "");
 	if (days >= 0)
 		poolforecast_text(full, days);
 	listing_number(out, full, "_days", (double)days);
-	listing_size(out, used);
+	put_figure(out, used);
 	*account = space_of(m, p);
 	out->rows[out->n - 1].space = account;
 	out->rows[out->n - 1].graphed_host = p->host + 1;
-	listing_detail(out,
-	    "%s/%s has %s of %s used, %s free%s%s. Type %s, on %s%s.%s",
-	    about.cluster, p->name, use, units_memory(size, p->size_kb),
-	    units_memory(left, p->free_kb), days >= 0 ? ", " : "", full, type,
-	    hosts.len > 0 ? hosts.p : "",
-	    percent >= SPACE_TIGHT_PERCENT ? space_advice(advice, m, p) : "",
-	    owners);
+	if (is_active)
+		listing_detail(out,
+		    "%s/%s has %s of %s used, %s free%s%s. Type %s, on %s%s.%s",
+		    about.cluster, p->name, use, units_memory(size, p->size_kb),
+		    units_memory(left, p->free_kb), days >= 0 ? ", " : "", full,
+		    type, hosts.len > 0 ? hosts.p : "",
+		    percent >= SPACE_TIGHT_PERCENT ?
+			space_advice(advice, m, p) :
+			"",
+		    owners);
+	else
+		listing_detail(out,
+		    "%s/%s is not active, so its use is unknown.",
+		    about.cluster, p->name);
 	buf_free(&hosts);
+}
+
+/* The shell has no room for a pool's own columns, so its CONTENT sums them up:
+ * "lvm, shared, 3.4T free, full in 289 days". */
+static void
+put_summary(struct listing *out, const struct pool *p, const struct model *m)
+{
+	const struct listing_row *row = &out->rows[out->n - 1];
+	const char *health = row->cells[HEALTH_COLUMN];
+	struct buf text = BUF_INIT(BUF_UNLIMITED);
+
+	buf_puts(&text, poolkind_word(p->kind));
+	if (pool_count_hosts(m, p) > 1)
+		buf_puts(&text, ", shared");
+	if (p->free_kb >= 0)
+		buf_printf(&text, ", %s free", row->cells[FREE_COLUMN]);
+	if (health[0] != '\0' && strcmp(health, "ok") != 0)
+		buf_printf(&text, ", %s", health);
+	if (row->cells[FORECAST_COLUMN][0] != '\0')
+		buf_printf(&text, ", %s", row->cells[FORECAST_COLUMN]);
+	while (row->n < CONTENT_COLUMN)
+		listing_text(out, "");
+	listing_text(out, text.p);
+	buf_free(&text);
 }
 
 /* "2.4G"; ">2.4G" or "unknown" if a part is unknown. Returns out. */
@@ -259,13 +313,22 @@ set_graphed(struct listing_row *row, const struct volume *v,
 	row->graphed_host = v->host + 1;
 }
 
-/* The screen skips the marks that xendeck itself renews. Scripts get a mirror
+bool
+volume_rows_are_brief(const struct verb_call *call)
+{
+	return call->format == FORMAT_TEXT && !call->on_screen &&
+	    call->verb->tab != 0 && call->args.n == 0;
+}
+
+/* An overview skips the marks that xendeck itself renews. Scripts get a mirror
  * only once, in the pool "mirror". */
 static bool
 is_skipped(const struct owned *x, const struct verb_call *call)
 {
 	if (x->kind == OWNED_MARK)
-		return call->on_screen && !x->is_first && call->verb->tab != 0;
+		return !x->is_first &&
+		    (volume_rows_are_brief(call) ||
+			(call->on_screen && call->verb->tab != 0));
 	return x->kind == OWNED_MIRROR && call->format != FORMAT_TEXT;
 }
 
@@ -280,6 +343,8 @@ volume_rows_add(struct listing *out, const struct pool *p,
 	owners_of(&o, m, p);
 	put_owners(&largest, &o);
 	put_pool(out, p, largest.len > 0 ? largest.p : "", call->on_screen, m);
+	if (volume_rows_are_brief(call))
+		put_summary(out, p, m);
 	if (o.may_count_twice)
 		out->legend =
 		    "TOTAL omits shared snapshots, and counts clones in full";

@@ -15,4 +15,8 @@ void volume_rows_add(struct listing *out, const struct pool *p,
 void volume_rows_add_sums(struct listing *out, const struct pool *p,
     const struct model *m);
 
+/* Whether the call is the shell's overview, which should fit into 80 columns.
+ */
+bool volume_rows_are_brief(const struct verb_call *call);
+
 #endif
