@@ -59,6 +59,18 @@ newvm_put_volume(struct newvm *n, const char *path, const char *format)
 	vmdisk_put_target(&n->text, n->pool, path, format);
 }
 
+/* Those that are about the guest's device, and so hold on any storage. */
+static void
+put_guest_flags(struct buf *out, struct arena *a, const char *spec)
+{
+	char *rest = arena_strdup(a, spec);
+
+	for (const char *word; (word = strtok_r(rest, ", \t", &rest)) != NULL;)
+		if (globs_match(
+			"discard no-discard discard=* trusted untrusted", word))
+			buf_printf(out, ",%s", word);
+}
+
 /* Writes the disk's specification again, for another kind of storage. */
 static int
 respecify(struct newvm *n, const struct obs_disk *d, const char *path,
@@ -84,11 +96,12 @@ respecify(struct newvm *n, const struct obs_disk *d, const char *path,
 		    strcmp(old.vdev, d->vdev) != 0)
 			continue;
 		newvm_put_volume(n, path, format);
-		buf_printf(&n->text, ",%s,%s%s%c", d->vdev,
+		buf_printf(&n->text, ",%s,%s%s", d->vdev,
 		    d->readonly ? "ro" : "rw",
 		    d->readonly && strstr(spec, "cdrom") != NULL ? ",cdrom" :
-								   "",
-		    *end);
+								   "");
+		put_guest_flags(&n->text, &a, spec);
+		buf_add(&n->text, end, 1);
 		found = true;
 		s = end;
 	}
