@@ -17,8 +17,9 @@
 /* ECMA-119, 8.4. A pure UDF disc begins with BEA01 (ECMA-167). */
 enum { SECTOR = 2048, DESCRIPTOR_AT = 16 * SECTOR, SECTORS_AT = 80 };
 
+/* A checksum proves the file whole, whatever size its header claims. */
 static int
-check_image(const char *file, struct err *err)
+check_image(const char *file, bool has_checksum, struct err *err)
 {
 	int fd = open(file, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	unsigned char head[SECTOR] = { 0 };
@@ -37,9 +38,11 @@ check_image(const char *file, struct err *err)
 		    "it is not an ISO image; unpack it if it is compressed");
 	for (int i = 3; head[0] == 1 && i >= 0; i--)
 		sectors = sectors << 8 | head[SECTORS_AT + i];
-	if (bytes < sectors * SECTOR)
-		printf("warning: it may be incomplete, with %" PRId64
-		       " of %" PRId64 " bytes\n",
+	if (bytes < sectors * SECTOR && !has_checksum)
+		return err_set(err, ERR_FAILED,
+		    "it is incomplete, with %" PRId64 " of %" PRId64
+		    " bytes; download it again, or give its publisher's "
+		    "--checksum",
 		    bytes, sectors * SECTOR);
 	return 0;
 }
@@ -50,11 +53,12 @@ isos_step_fetch(struct taskrun *t, struct err *err)
 {
 	const char *source = t->args.source, *file;
 	const char *directory = taskrun_path(t, ".", err);
+	const bool has_checksum = t->args.image.checksum[0] != '\0';
 
 	if (directory == NULL)
 		return -1;
 	file = sources_obtain(t, source, directory, err);
-	if (file == NULL || check_image(file, err) != 0)
+	if (file == NULL || check_image(file, has_checksum, err) != 0)
 		return err_prefix(err, "%.150s", source);
 	return taskrun_note(t, "iso", file, err);
 }

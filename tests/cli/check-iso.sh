@@ -14,7 +14,13 @@ says err checksum
 deck 1 c iso add "$tmp/one.iso" --checksum "sha256:$(sha256sum <"$tmp/payload" | cut -c 1-64)"
 deck 1 c iso add "$tmp/payload" --name text.iso
 says err 'not an ISO'
+head -c 200K "$tmp/one.iso" >"$tmp/cut.iso"
+deck 1 c iso add "$tmp/cut.iso"
+says err 'it is incomplete'
+is_empty
 if exhaustive; then
+	deck 0 c iso add "$tmp/cut.iso" --checksum "sha256:$(sha256sum <"$tmp/cut.iso" | cut -c 1-64)"
+	deck 0 c iso delete cut.iso --yes
 	for round in 'perl:exit 1' 'perl:exit 0' 'mv:exit 0' 'stat:echo 1000'; do
 		tool=${round%:*}
 		program "alpha/bin/$tool" "case \$* in *xdpart* | -fc*/isos) ${round#*:} ;; *) exec /bin/$tool \"\$@\" ;; esac"
