@@ -212,7 +212,7 @@ remove_stale_drafts(const struct image_folder *s)
 	closedir(d);
 }
 
-/* A device model that is not root must be able to read ISOs. */
+/* A login that is not root must be able to list the ISOs. */
 static int
 create_shelf(const struct image_folder *s, struct err *err)
 {

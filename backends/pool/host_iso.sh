@@ -27,7 +27,6 @@ iso_publish() {
 		stat -Lc %s "$1"
 		return
 	fi
-	chmod 644 "$2"
 	vacant "$1"
 	mv -T "$2" "$1"
 	sync "${1%/*}"

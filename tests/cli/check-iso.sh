@@ -36,6 +36,7 @@ mkdir -p "$tmp/isos"
 touch -d yesterday "$tmp/isos/killed.iso.1.xdpart"
 deck 0 c iso add "$tmp/one.iso"
 cmp "$tmp/one.iso" "$tmp"/isos/* || fail 'the copy differs, or is not alone'
+[ "$(stat -c %a "$tmp/isos/one.iso")" = 600 ] || fail 'all users can read the copy'
 deck 4 c iso add "$tmp/one.iso"
 deck 0 c iso copy one.iso
 deck 2 c create --iso two.iso shop
