@@ -44,10 +44,12 @@ says err 'differs from the disk'
 rm "$tmp/blind"
 deck 0 c backup list db --json
 [ "$(wc -l <"$tmp/out")" = 2 ] || fail 'the wrong backup counts'
+deck 0 c backup create db
+in_order 'read all of xvda' 'read all of xvdb: a comparison has found a difference'
 
 rm /dev/alpha/xdbase*data
 echo 95 >"$tmp/alpha/used"
 deck 0 c backup create db
-in_order 'read all of xvda' 'read all of xvdb: alpha lacks the snapshot' 'is stored.*over 90 % full'
+in_order 'read all of xvdb: alpha lacks the snapshot' 'is stored.*over 90 % full'
 has_volumes alpha 'data root'
 exit $bad
