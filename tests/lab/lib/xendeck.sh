@@ -132,6 +132,7 @@ tiny_root() {
 	mkdir -p "$tmp"/tiny/{boot,etc}
 	on alpha cat /boot/guest/vmlinuz >"$tmp/tiny/boot/vmlinuz-1"
 	on alpha cat /boot/guest/initrd >"$tmp/tiny/boot/initrd.img-1"
+	install -D /dev/null "$tmp/tiny/sbin/ifup" # import refuses an unknown network system
 	tar -C "$tmp/tiny" -cf "$tmp/tiny.tar" .
 }
 
