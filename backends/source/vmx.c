@@ -20,6 +20,7 @@
 #include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/base/usertext.h"
+#include "core/create/create.h"
 
 enum {
 	SETTINGS_MAX = 5000,
@@ -418,9 +419,7 @@ read_machine(struct reader *r)
 	if (info->mem_kb == 0)
 		sourceinfo_add_note(info, "The .vmx file has no memory size.");
 	if (*text_of(r, "", "checkpoint.vmState") != '\0')
-		sourceinfo_add_note(info,
-		    "Warning: the VM is suspended, so its copy finds its disks "
-		    "as after a power cut.");
+		sourceinfo_add_note(info, CREATE_SUSPENDED);
 	for (int i = 0; i < NICS; i++) {
 		snprintf(device, sizeof device, "ethernet%d", i);
 		if (is_present(r, device, false))

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "backends/source/xmltree.h"
+#include "core/create/create.h"
 #include "core/pools/vmdisk.h"
 
 enum { VCPUS_MAX = 4096, DEVICES_MAX = 256, LETTERS = 26 };
@@ -183,9 +184,7 @@ read_vm(struct sourceinfo *info, const struct xmltree *vm)
 	info->vcpus = (int)number(vm, "VCPUs_at_startup", VCPUS_MAX);
 	info->uefi = has(member(vm, "HVM_boot_params"), "firmware", "uefi");
 	if (has(vm, "power_state", "Suspended"))
-		sourceinfo_add_note(info,
-		    "The VM was exported while suspended. Its memory is "
-		    "skipped, so it boots as after a power loss.");
+		sourceinfo_add_note(info, CREATE_SUSPENDED);
 }
 
 int

@@ -90,6 +90,20 @@ check_unencrypted(struct taskrun *t, const char *source, struct err *err)
 	return 0;
 }
 
+/* Only import can accept the loss of a saved memory. */
+static int
+check_not_suspended(const struct sourceinfo *info, struct err *err)
+{
+	for (size_t i = 0; i < info->nnotes; i++)
+		if (str_same(info->notes[i], CREATE_SUSPENDED))
+			return err_set(err, ERR_REFUSED,
+			    "the source is suspended, so the template would "
+			    "lack what it has only in memory. Resume the "
+			    "original and shut it down, or run xendeck import "
+			    "and then xendeck template add with --vm");
+	return 0;
+}
+
 static int
 fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
     struct err *err)
@@ -98,7 +112,8 @@ fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
 	struct sourceinfo info;
 
 	if (check_unencrypted(t, t->args.source, err) != 0 ||
-	    sources_fetch(&info, t, t->args.source, unpacked, err) != 0)
+	    sources_fetch(&info, t, t->args.source, unpacked, err) != 0 ||
+	    check_not_suspended(&info, err) != 0)
 		return -1;
 	if (info.is_blank && strcmp(t->args.image.setup, "none") != 0)
 		return err_set(err, ERR_FAILED, SOURCE_BLANK);

@@ -13,6 +13,8 @@
 /* Begins the note of a source whose data is read decrypted. */
 #define CREATE_ENCRYPTED     "These file systems are encrypted at the source"
 #define CREATE_PLAIN_SCRATCH "The scratch copy is not encrypted"
+/* The note of a source whose saved memory is left behind. */
+#define CREATE_SUSPENDED "The source is suspended, and its memory is skipped."
 
 enum { CREATE_MEMORY_KB = 1 << 20, CREATE_DISKS = 16 };
 

@@ -498,6 +498,18 @@ declare_plaintext(struct newvm *n, const struct create *c)
 }
 
 static void
+declare_unwritten(struct newvm *n, const struct create *c)
+{
+	for (size_t i = 0; i < c->facts->nnotes; i++)
+		if (str_same(c->facts->notes[i], CREATE_SUSPENDED))
+			risks_add(&n->task.risks, RISK_UNWRITTEN,
+			    "the source is suspended, so %.64s would lack what "
+			    "it has only in memory. To keep that, resume the "
+			    "original and shut it down",
+			    n->name);
+}
+
+static void
 tell_nics(struct newvm *n, const struct create *c)
 {
 	const struct sourceinfo *s = c->facts;
@@ -569,6 +581,7 @@ create_check(struct newvm *n, const struct create *c, const struct model *m,
 		return -1;
 	declare_twin(n, c);
 	declare_plaintext(n, c);
+	declare_unwritten(n, c);
 	tell_identity(n, c);
 	tell_boot(n, c);
 	tell_windows(n, c);

@@ -47,6 +47,19 @@ cmp "$tmp"/raw/Mail-EU-old-[!r]*.img "$tmp/data2" || unsafe 'the second disk is 
 cp "$tmp/alpha/etc/Mail-EU-old.cfg" "$tmp/out"
 for line in '^memory *= *256' '^vcpus *= *2' 'mac=00:50:56:9b:00:01'; do says out "$line"; done
 
+round='a suspended VM'
+echo 'checkpoint.vmState = "mail.vmss"' >>"$vm/mail.vmx"
+deck 4 c import "$vm" asleep --pool raw --no-start --setup none
+says err 'suspended.*memory'
+tests/lib/export.py xva "$tmp/asleep.xva" "$tmp/mail0" --power-state Suspended
+deck 4 c import "$tmp/asleep.xva" asleep --pool raw --no-start --setup none
+says err 'suspended.*memory'
+deck 1 c template add asleep "$vm" --setup none
+cat "$tmp/err" >>"$tmp/out"
+says out 'suspended.*memory'
+deck 0 c import "$vm" asleep --pool raw --no-start --setup none --lose-unwritten
+cp "$corpus/esxi" "$vm/mail.vmx"
+
 round='a disk that has a child'
 refuses "$vm/mail.vmdk" 'its snapshot mail-000001.vmdk'
 refuses "$vm/mail-flat.vmdk" 'its snapshot mail-000001.vmdk'

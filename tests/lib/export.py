@@ -100,7 +100,7 @@ def records(args: argparse.Namespace) -> bytes:
         objects.append({"class": kind, "id": f"Ref:{number}", "snapshot": fields})
 
     memory = str(args.memory * MIB)
-    record("VM", 0, name_label="vm", power_state="Halted", is_a_template=False,
+    record("VM", 0, name_label="vm", power_state=args.power_state, is_a_template=False,
            memory_static_max=memory, memory_dynamic_max=memory,
            VCPUs_max=str(args.vcpus), VCPUs_at_startup=str(args.vcpus),
            HVM_boot_policy="BIOS order",
@@ -156,6 +156,7 @@ def main() -> None:
     parser.add_argument("--mac", action="append", default=[])
     parser.add_argument("--memory", type=int, default=512)
     parser.add_argument("--vcpus", type=int, default=1)
+    parser.add_argument("--power-state", default="Halted")
     parser.add_argument("--sha1", action="store_true", help="as an older XVA")
     parser.add_argument("--devices", nargs="+", default=range(26), help="each disk's address")
     parser.add_argument("--boot", type=int, help="the disk that is marked for booting")

@@ -280,7 +280,7 @@ create_from(const char *image, struct arena *a, struct verb_result *out,
 }
 
 /* import takes them from SOURCES on, and clone from CLONED on. */
-enum { SOURCES = 4, CLONED = 15 };
+enum { SOURCES = 4, CLONED = 16 };
 
 static const struct verb_option options[] = {
 	{ "--template", "NAME", IS_TEMPLATE, .alias = "-t",
@@ -309,6 +309,8 @@ static const struct verb_option options[] = {
 	{ "--extra", "TEXT", .help = "its arguments" },
 	{ "--vlan", "N,...", IS_SEVERAL,
 	    .help = "for each NIC; the tag of its frames" },
+	{ "--lose-unwritten",
+	    .help = "take a suspended VM without its memory" },
 	[CLONED] = { "--memory", "SIZE", .alias = "-r",
 	    .help =
 		"RAM; a bare number is MiB; by default the source's, or 1G" },
