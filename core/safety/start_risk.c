@@ -4,6 +4,7 @@
 #include "core/safety/start_risk.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "core/base/str.h"
 #include "core/model/crash.h"
@@ -241,6 +242,59 @@ judge_twin(struct plan *p, const struct request *r, const struct vm *vm,
 	arena_free(&a);
 }
 
+/* The length of the first address in its ip=; 0 for none, or a word such as
+ * "dhcp". A further address may be one that VMs hand over to each other. */
+static size_t
+own_address(const struct obs_nic *nic)
+{
+	size_t n = nic->ip != NULL ? strcspn(nic->ip, " /") : 0;
+
+	return n > 0 && strcspn(nic->ip, ".:") < n ? n : 0;
+}
+
+static bool
+has_address_of(const struct def *d, const struct obs_nic *nic)
+{
+	size_t n = own_address(nic);
+
+	for (size_t i = 0; d != NULL && i < d->nnics; i++) {
+		const struct obs_nic *other = &d->nics[i];
+
+		if (own_address(other) == n &&
+		    strncasecmp(other->ip, nic->ip, n) == 0 &&
+		    str_same(other->bridge, nic->bridge))
+			return true;
+	}
+	return false;
+}
+
+/* A new VM may have got the address while this one was deleted. */
+static void
+judge_address(struct plan *p, const struct vm *vm, const struct obs_nic *nic,
+    const struct model *m)
+{
+	FOR_EACH_VM (other, m)
+		if (other != vm && other->cluster == vm->cluster &&
+		    has_address_of(def_of_vm(m, other, MODEL_NONE), nic) &&
+		    (runs(m, other) || is_started(p, other)))
+			risks_add(&p->risks, RISK_TWIN,
+			    "%.64s would run beside %.64s, which has the "
+			    "address %.*s too. Change it inside one of them, "
+			    "and its ip= with xendeck edit",
+			    vm->name, other->name, (int)own_address(nic),
+			    nic->ip);
+}
+
+static void
+judge_addresses(struct plan *p, const struct vm *vm, const struct model *m)
+{
+	const struct def *d = vm != NULL ? def_of_vm(m, vm, MODEL_NONE) : NULL;
+
+	for (size_t i = 0; d != NULL && i < d->nnics; i++)
+		if (own_address(&d->nics[i]) > 0)
+			judge_address(p, vm, &d->nics[i], m);
+}
+
 /* One that runs, or should, was accepted at its last start. */
 static bool
 was_accepted(const struct model *m, const struct vm *vm)
@@ -265,8 +319,10 @@ start_risk_of_twins(struct plan *p, const struct model *m)
 		if (!starts(r))
 			continue;
 		vm = model_find_vm(m, r->cluster, &r->uuid, r->name);
-		if (!was_accepted(m, vm))
-			judge_twin(p, r, vm, m);
+		if (was_accepted(m, vm))
+			continue;
+		judge_twin(p, r, vm, m);
+		judge_addresses(p, vm, m);
 	}
 }
 

@@ -190,6 +190,25 @@ an_original_is_a_risk_beside_its_copy(void **state)
 	    "xendeck_twin_of = 'db'\nh0 runs copy\n"));
 }
 
+#define AT(name, vif)                                                          \
+	"h0 vm " name " /dev/vg0/" name ",raw,xvda,w ; vif = [ '" vif "' ]\n"
+#define BESIDE(vif) AT("db", "ip=10.0.0.7") AT("web", vif) "h0 runs web\n"
+
+/* web got the address while db was deleted. */
+static void
+a_start_with_the_address_of_a_running_vm_is_a_risk(void **state)
+{
+	(void)state;
+	assert_true(is_twin(BESIDE("ip=10.0.0.7")));
+	assert_true(is_twin(BESIDE("ip=10.0.0.7/24")));
+	assert_false(is_twin(BESIDE("ip=10.0.0.70")));
+	assert_false(is_twin(BESIDE("ip=10.0.0.7,bridge=other")));
+	assert_false(is_twin(BESIDE("ip=10.0.0.8 10.0.0.7")));
+	assert_false(is_twin(AT("db", "ip=10.0.0.7") AT("web", "ip=10.0.0.7")));
+	assert_false(is_twin(AT("db", "ip=dhcp")
+		AT("web", "ip=dhcp") "h0 runs web\n"));
+}
+
 #define SNAPPED                                                                \
 	"cluster c0 h0 h1 ; shared_paths = [ \"/dev/vg0/*\" ];\n"              \
 	"h0,h1 vm db " DISK "\nh0 runs db\n"                                   \
@@ -228,6 +247,8 @@ main(void)
 		cmocka_unit_test(a_saved_vm_does_not_start_at_boot),
 		cmocka_unit_test(only_the_first_start_of_an_import_is_a_risk),
 		cmocka_unit_test(an_original_is_a_risk_beside_its_copy),
+		cmocka_unit_test(
+		    a_start_with_the_address_of_a_running_vm_is_a_risk),
 		cmocka_unit_test(
 		    a_start_after_a_death_activates_a_disk_with_a_snapshot),
 	};
