@@ -1,7 +1,8 @@
 /* The directory of templates. A template appears and disappears by one rename,
  * and names that begin with a dot are not listed, so half a template is never
  * seen. The first line of `info` has the format (1), the setup and the VM type.
- * The second has a token, which tells it from a namesake. */
+ * The second has a token, which tells it from a namesake. The third, if there
+ * is one, has the letters of its disks. */
 #include "backends/task/templates.h"
 
 #include <dirent.h>
@@ -104,6 +105,24 @@ check_not_suspended(const struct sourceinfo *info, struct err *err)
 	return 0;
 }
 
+/* Sets `vdevs`, as the planner does for a VM. */
+static void
+name_disks(struct taskrun *t, const struct sourceinfo *info)
+{
+	struct buf vdevs = BUF_INIT(BUF_UNLIMITED);
+	char letters[SOURCE_DISKS];
+
+	create_name_disks(letters, &vdevs, info->disk_letter, info->ndisks);
+	t->args.image.vdevs =
+	    taskrun_text(t, "%s", vdevs.len > 0 ? vdevs.p : "");
+	buf_free(&vdevs);
+	for (size_t i = 0; i < info->ndisks; i++)
+		if (info->disk_letter[i] != 0 &&
+		    info->disk_letter[i] != letters[i])
+			printf("warning: disk xvd%c becomes xvd%c in new VMs\n",
+			    info->disk_letter[i], letters[i]);
+}
+
 static int
 fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
     struct err *err)
@@ -121,11 +140,7 @@ fetch_from_source(struct taskrun *t, const char *draft, size_t *ndisks,
 		if (unpack_take(t, unpacked, *ndisks,
 			disk_in(t, draft, *ndisks), err) != 0)
 			return -1;
-	for (size_t i = 0; i < info.ndisks; i++)
-		if (info.disk_letter[i] != 0 &&
-		    info.disk_letter[i] != (char)('a' + i))
-			printf("warning: disk xvd%c becomes xvd%c in new VMs\n",
-			    info.disk_letter[i], (char)('a' + i));
+	name_disks(t, &info);
 	for (size_t i = 0; i < info.nnotes; i++)
 		puts(info.notes[i]);
 	if (info.kind == SOURCE_EXPORT)
@@ -214,15 +229,23 @@ choose(struct taskrun *t, const char *image, const char **setup,
 /* The edits get the arguments that the step `prepare` would have. */
 static int
 edit_root(struct taskrun *t, const char *image, const char *setup,
-    size_t ndisks, struct err *err)
+    struct err *err)
 {
-	const char *vdevs = "xvda";
-
-	for (size_t i = 1; i < ndisks; i++)
-		vdevs = taskrun_text(t, "%s xvd%c", vdevs, (char)('a' + i));
 	t->args.image.setup = setup;
-	t->args.image.vdevs = vdevs;
 	return guestsetup_template(t, image, err);
+}
+
+/* "ac" for "xvda xvdc". */
+static const char *
+letters_of(struct taskrun *t, const char *vdevs)
+{
+	const char *letters = "";
+
+	while ((vdevs = strstr(vdevs, "xvd")) != NULL) {
+		vdevs += strlen("xvd");
+		letters = taskrun_text(t, "%s%.1s", letters, vdevs);
+	}
+	return letters;
 }
 
 /* Fills the draft from `source`, or from each disk `path` of `host`. Without
@@ -243,13 +266,14 @@ templates_step_build(struct taskrun *t, struct err *err)
 	    fetch_from_source(t, draft, &ndisks, err) :
 	    fetch_from_vm(t, draft, &ndisks, err);
 	if (rc != 0 || choose(t, image, &setup, &type, err) != 0 ||
-	    edit_root(t, image, setup, ndisks, err) != 0)
+	    edit_root(t, image, setup, err) != 0)
 		return -1;
 	for (size_t i = 0; i < ndisks; i++)
 		if (files_sync(disk_in(t, draft, i), err) != 0)
 			return -1;
 	groupdir_share(draft, NULL, 0);
-	info = taskrun_text(t, "1\t%s\t%s\n%s\n", setup, type, t->args.token);
+	info = taskrun_text(t, "1\t%s\t%s\n%s\n%s\n", setup, type,
+	    t->args.token, letters_of(t, t->args.image.vdevs));
 	return files_write(taskrun_text(t, "%s/info", draft), info,
 	    strlen(info), err);
 }
@@ -426,11 +450,14 @@ list_one(struct taskrun *t, const char *name)
 	if (files_read(&info, taskrun_text(t, "%s/info", path), NULL) == 0 &&
 	    info.len > 2 && strncmp(info.p, "1\t", 2) == 0 &&
 	    stat(disk_in(t, path, 0), &st) == 0) {
+		const char *letters = str_next_line(str_next_line(info.p));
+
 		printf("\ttemplate\t%s\t%lld\t%.*s\t", name, kb_of(&st),
 		    (int)strcspn(info.p + 2, "\n"), info.p + 2);
 		for (size_t i = 1; stat(disk_in(t, path, i), &more) == 0; i++)
 			printf("%s%lld", i > 1 ? " " : "", kb_of(&more));
-		printf("\t%s\n", id_of(t, &st));
+		printf("\t%s\t%.*s\n", id_of(t, &st),
+		    (int)strcspn(letters, "\n"), letters);
 	} else if (!is_foreign(t, path)) {
 		printf("\ttemplate_error\tcannot read the template in %s: it "
 		       "is damaged or incomplete\n",

@@ -148,20 +148,39 @@ add_disk(struct newvm *n, const struct create *c, struct disk_role role,
 
 /* The boot disk is xvda, and a disk that was xvda takes its place. The edits
  * inside the guest assume the same. */
+void
+create_name_disks(char letters[SOURCE_DISKS], struct buf *vdevs,
+    const char *old, size_t n)
+{
+	uint32_t taken = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		char wanted = old[old[i] == 'a' ? 0 : i];
+
+		if (i == 0 || wanted < 'a' || wanted > 'z')
+			wanted = (char)('a' + i);
+		letters[i] = 0;
+		if ((taken >> (wanted - 'a') & 1) == 0)
+			letters[i] = take_letter(&taken, wanted);
+	}
+	/* Swap on xvda1, beside a root on xvda2, must not displace xvdb. */
+	for (size_t i = 0; i < n; i++) {
+		if (letters[i] == 0)
+			letters[i] = take_letter(&taken, 'b');
+		buf_printf(vdevs, "%sxvd%c", i > 0 ? " " : "", letters[i]);
+	}
+}
+
 static void
 name_source_disks(char letters[SOURCE_DISKS], uint32_t *taken, struct newvm *n,
     const struct create *c)
 {
-	const char *old = c->facts->disk_letter;
+	const char *old = c->source_letter;
 	struct buf vdevs = BUF_INIT(BUF_UNLIMITED);
 
+	create_name_disks(letters, &vdevs, old, c->nsource);
 	for (size_t i = 0; i < c->nsource; i++) {
-		char wanted = old[old[i] == 'a' ? 0 : i];
-
-		if (i == 0 || wanted == 0)
-			wanted = (char)('a' + i);
-		letters[i] = take_letter(taken, wanted);
-		buf_printf(&vdevs, "%sxvd%c", i > 0 ? " " : "", letters[i]);
+		*taken |= UINT32_C(1) << (letters[i] - 'a');
 		if (old[i] != 0 && old[i] != letters[i])
 			newvm_tell(n,
 			    "Warning: the export's disk xvd%c becomes xvd%c.",

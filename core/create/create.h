@@ -31,8 +31,9 @@ struct create {
 	bool keep_identity; /* it may keep the address of its source */
 
 	/* From create_defaults. */
-	const struct sourceinfo *facts;  /* all zeros unless it is an image */
-	int64_t source_kb[SOURCE_DISKS]; /* in whole MiB; 0: unknown */
+	const struct sourceinfo *facts;   /* all zeros unless it is an image */
+	int64_t source_kb[SOURCE_DISKS];  /* in whole MiB; 0: unknown */
+	char source_letter[SOURCE_DISKS]; /* the 'c' of its xvdc; or 0 */
 	size_t nsource;
 	const char *template_setup; /* what it was added with; or NULL */
 	bool windows;
@@ -54,6 +55,11 @@ int create_check(struct newvm *n, const struct create *c, const struct model *m,
     struct err *err);
 /* Whether the VM keeps the name or addresses of its source. */
 bool create_is_twin(const struct newvm *n, const struct create *c);
+
+/* The letters of a source's n disks in a new VM, from their `old` ones, where 0
+ * is unknown. Adds their names to vdevs, such as "xvda xvdc". */
+void create_name_disks(char letters[SOURCE_DISKS], struct buf *vdevs,
+    const char *old, size_t n);
 
 /* Whether its copy of the image gets a BIOS boot loader. */
 bool create_adds_loader(const struct create *c);

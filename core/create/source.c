@@ -41,6 +41,8 @@ take_template(struct create *c, const struct model *m, struct err *err)
 		return err_set(err, ERR_USAGE,
 		    "--disk: template %s needs at least %" PRId64 "M", t->name,
 		    c->source_kb[0] / 1024);
+	memcpy(c->source_letter, t->letters,
+	    strnlen(t->letters, sizeof c->source_letter));
 	c->template_setup = t->setup;
 	if (c->setup == NULL)
 		c->setup = t->setup;
@@ -232,6 +234,9 @@ create_defaults(struct create *c, struct newvm *n, const struct model *m,
 		return -1;
 	if (c->image != NULL && take_image(c, n, m, err) != 0)
 		return -1;
+	if (c->image != NULL)
+		memcpy(c->source_letter, c->facts->disk_letter,
+		    sizeof c->source_letter);
 	if (c->iso != NULL && c->iso[0] != '/' &&
 	    iso_check_disc(m, c->iso, err) != 0)
 		return err_prefix(err, "--iso");

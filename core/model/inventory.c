@@ -246,7 +246,8 @@ static struct template template_of(const char *const *f)
 		.kb = number(f[1]),
 		.setup = f[2],
 		.type = f[3],
-		.id = f[5] };
+		.id = f[5],
+		.letters = f[6] };
 
 	for (const char *s = f[4]; *s != '\0' && t.nmore < SOURCE_DISKS - 1;
 	     s += strspn(s, " ")) {

@@ -77,6 +77,7 @@ struct template
 	/* Its further disks, which `prepare` numbers from 1. */
 	int64_t more_kb[SOURCE_DISKS - 1];
 	size_t nmore;
+	const char *letters; /* of all disks, such as "ac"; "": without gaps */
 };
 
 /* One host's copy. */

@@ -63,15 +63,18 @@ cp "$tmp/old.cfg" "$tmp/alpha/etc/old.cfg"
 round=
 
 # The root is the second disk.
+deck 4 c template add base --vm old --all-disks
+says err 'xvda1 is attached as a partition'
+sed -i s/,xvda1,/,xvdc,/ "$tmp/alpha/etc/old.cfg"
 deck 0 c template add base --vm old --all-disks
-says err 'xvda1 becomes xvdb'
+lacks err becomes
 deck 0 c template list
 says out '^base .* debian$'
 printf '#cloud-config\npackages: [ nginx ]\n' >"$tmp/user.yaml"
 deck 0 c create -t base --setup cloud-init -f ,2M -i 192.0.2.30/24 --gateway 192.0.2.1 --dns 192.0.2.53 \
     --user-data "$tmp/user.yaml" --pool raw --no-start web1
 inside raw/web1-root.img /etc/hostname && says out .
-cmp "$tmp/qcow/spare.img" "$tmp/raw/web1-xvdb.img" || fail 'the second disk differs'
+cmp "$tmp/qcow/spare.img" "$tmp/raw/web1-xvdc.img" || fail 'the second disk differs'
 pool_has raw 'web1-root.img web1-seed.img web1-xvdb.img web1-xvdc.img'
 seed web1 user-data
 grep -qF "$(base64 "$tmp/user.yaml")" "$tmp/out" || fail 'the seed lacks the user data'

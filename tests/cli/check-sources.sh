@@ -186,7 +186,7 @@ disks_are file '3072 e 2048 c 1024 a'
 pack xva --devices 0 2 4
 disks_are file '1024 a 2048 c 3072 e'
 deck 0 c task template_build token=3 setup=none type=hvm source=file
-in_order 'warning: disk xvdc becomes xvdb' 'warning: disk xvde becomes xvdc'
+[ "$(tail -n 1 "$tmp/state/xendeck/templates/.3/info")" = ace ] || fail 'the template lacks its letters'
 pack ova --devices 0 1 2 --boot 2
 disks_are file '3072 c 2048 1024 a'
 gives file 3
@@ -261,7 +261,7 @@ says err '--checksum: expected sha256'
 build_from 0 vm "$sum"
 deck 0 c task template_publish token=2 name=web
 deck 0 c task list token=1
-says out 'template	web	8192	none	hvm	5120	[0-9a-f]{8}$'
+says out 'template	web	8192	none	hvm	5120	[0-9a-f]{8}	ab$'
 deck 0 c task prepare token=1 file=out kind=template source=web disk=1
 cmp "$image" data || fail 'the second disk differs'
 exit $bad

@@ -67,30 +67,63 @@ check_disks_chosen(const struct def *d, const struct obs_disk *root,
 	return 0;
 }
 
-/* A new VM has them from xvdb on. */
+/* A template has only whole disks, so its fstab would not find that one. */
 static int
-put_other_disks(struct task *t, struct verb_result *out, const struct def *d,
-    const struct obs_disk *root, bool wanted, const struct model *m,
+check_whole(const struct def *d, const struct obs_disk *o, struct err *err)
+{
+	if (vmdisk_is_swap(o) || strpbrk(o->vdev, "0123456789") == NULL)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "--all-disks: %s is attached as a partition, so new VMs would not "
+	    "mount it. To copy the whole VM, run: xendeck clone %s NAME",
+	    o->vdev, d->name);
+}
+
+/* They keep their letters, because the guest's fstab may count on that. */
+static void
+put_names(struct task *t, struct verb_result *out,
+    const struct obs_disk *const *disks, size_t n)
+{
+	char old[SOURCE_DISKS] = { 0 }, letters[SOURCE_DISKS];
+	struct buf vdevs = BUF_INIT(BUF_UNLIMITED);
+
+	for (size_t i = 0; i < n; i++)
+		old[i] = vmdisk_letter(disks[i]->vdev);
+	create_name_disks(letters, &vdevs, old, n);
+	STEP_PUT(&t->args, .image.vdevs = vdevs.p);
+	buf_free(&vdevs);
+	for (size_t i = 0; i < n; i++)
+		if (old[i] != letters[i])
+			verb_warn(out, "Disk %s becomes xvd%c in new VMs.",
+			    disks[i]->vdev, letters[i]);
+}
+
+static int
+put_disks(struct task *t, struct verb_result *out, const struct def *d,
+    const struct obs_disk *root, bool all, const struct model *m,
     struct err *err)
 {
-	char letter = 'b';
+	const struct obs_disk *disks[SOURCE_DISKS] = { root };
+	size_t n = 1;
 
 	for (const struct obs_disk *o = NULL;
-	     (o = next_disk(d, root, o)) != NULL; letter++) {
-		if (!wanted) {
+	     (o = next_disk(d, root, o)) != NULL;) {
+		if (!all) {
 			verb_warn(out, "Disk %s is skipped.", o->vdev);
 			continue;
 		}
-		if (letter - 'a' == SOURCE_DISKS)
+		if (n == SOURCE_DISKS)
 			return err_set(err, ERR_REFUSED,
 			    "--all-disks: a template has at most %d disks",
 			    SOURCE_DISKS);
-		if (o->vdev[strlen(o->vdev) - 1] != letter)
-			verb_warn(out, "Disk %s becomes xvd%c in new VMs.",
-			    o->vdev, letter);
-		if (put_disk(t, o, m, err) != 0)
+		if (check_whole(d, o, err) != 0)
 			return -1;
+		disks[n++] = o;
 	}
+	for (size_t i = 0; i < n; i++)
+		if (put_disk(t, disks[i], m, err) != 0)
+			return -1;
+	put_names(t, out, disks, n);
 	return 0;
 }
 
@@ -125,11 +158,8 @@ begin_from_vm(struct task *t, struct verb_result *out, const char **type,
 	t->vm = vm->name;
 	if (*type == NULL)
 		*type = type_of(d);
-	if (vmdisk_letter(root->vdev) != 'a')
-		verb_warn(out, "Disk %s becomes xvda in new VMs.", root->vdev);
-	if (put_disk(t, root, m, err) == 0 &&
-	    put_other_disks(t, out, d, root,
-		verb_call_flag(call, "--all-disks"), m, err) == 0)
+	if (put_disks(t, out, d, root, verb_call_flag(call, "--all-disks"), m,
+		err) == 0)
 		return 0;
 	task_free(t);
 	return -1;

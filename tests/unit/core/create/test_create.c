@@ -30,6 +30,7 @@ enum { GIB = 1 << 20, WORDS = 40 };
 	"h1\tpool\tlvm\tvg0\t104857600\t78643200\tid4\t\n"                     \
 	"\ttemplate\tcloud\t2097152\tcloud-init\tpvh\t\t0000000a\n"            \
 	"\ttemplate\tplain\t2097152\tdebian\tpvh\t1048576\t0000000b\n"         \
+	"\ttemplate\tgaps\t2097152\tdebian\tpvh\t1024 1024\t0000000c\tacd\n"   \
 	"\tlisted\n"
 #define KEYS "tests/fuzz/corpus/authkeys/team"
 #define COPY "h0\tvolume\t/dev/ssd/xdtpl.0000000a..cloud\t2097152\tthin\n"
@@ -289,6 +290,8 @@ import_keeps_the_letters(void **state)
 	has(result.warning, "xvda becomes xvde");
 	plans(&verb_create, "-t plain new --pool san");
 	has(all.p, "vdevs=xvda xvdb\n");
+	plans(&verb_create, "-t gaps new --pool san");
+	has(all.p, "vdevs=xvda xvdc xvdd\n");
 }
 
 static void
@@ -398,6 +401,8 @@ template_skips_no_data_unasked(void **state)
 	    "--root-only");
 	plans(&verb_template_add, "new --vm web1 --all-disks");
 	has(all.p, "web1-var");
+	has(all.p, " xvdc\n");
+	lacks(result.warning, "xvdc becomes");
 	plans(&verb_template_add, "new --vm web1 --root-only");
 	assert_null(strstr(all.p, "web1-var"));
 }
