@@ -39,7 +39,10 @@ report_unfenced(struct doctor *d, const struct vm *vm,
 		TOPIC_STORAGE, GRADE_HINT,
 		"Run `xendeck ha enable`, then `xendeck protect %s --mirror`."
 	};
-	static const struct fault by_hand = { TOPIC_STORAGE, GRADE_HINT,
+	/* Pacemaker starts an outdated side without asking. */
+	const bool is_unasked = pacemaker_is_declared(d->m, vm->cluster);
+	const struct fault by_hand = { TOPIC_STORAGE,
+		is_unasked ? GRADE_PROBLEM : GRADE_HINT,
 		"Give its resources `fencing resource-and-stonith` and a "
 		"fence-peer handler; see drbd.conf(5)." };
 
@@ -49,9 +52,7 @@ report_unfenced(struct doctor *d, const struct vm *vm,
 		    "%s: %s.", vm->name, MIRROR_LACKS_FENCING);
 	else
 		findings_check(&d->found, true,
-		    mirror->ours && !pacemaker_is_declared(d->m, vm->cluster) ?
-			&needs_ha :
-			&by_hand,
+		    mirror->ours && !is_unasked ? &needs_ha : &by_hand,
 		    vm->name, "%s: %s.", vm->name, MIRROR_LACKS_FENCING);
 }
 

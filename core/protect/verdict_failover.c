@@ -482,7 +482,7 @@ is_promised(const struct gap *g, const struct verdict_refuge *r,
 		return !vmrule_is_disposable(model_conf(m), g->vm);
 	if (!verdict_expects_failover(m, g->vm) || g->kind == GAP_NO_MAX_LOSS ||
 	    g->kind == GAP_CONTROLLER ||
-	    (g->kind == GAP_MIRROR_UNFENCED && c->ha != HA_ON_HOSTS))
+	    (g->kind == GAP_MIRROR_UNFENCED && c->ha == HA_BY_XENDECK))
 		return false;
 	if (!has_ha(c))
 		return r->host == MODEL_NONE || g->kind == GAP_REPLICA_TEST;

@@ -14,6 +14,7 @@
 #include "core/protect/health.h"
 #include "core/protect/protection.h"
 #include "core/protect/replicaduty.h"
+#include "core/protect/verdict.h"
 #include "core/safety/unfenced_risk.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
@@ -357,6 +358,38 @@ doctor_names_the_cure(void **state)
 	}
 }
 
+#define MANAGED "crm\tquorum\tyes\ncrm-vm\tdb\tres-db\n"
+
+/* xendeck asks before it starts a side that may be old, but Pacemaker does not.
+ */
+static void
+pacemaker_needs_fencing(void **state)
+{
+	const struct vm *vm = begin(UNFENCED MANAGED, UNFENCED MANAGED);
+	struct doctor d = { .m = w.model };
+	struct verdict_refuge r;
+	struct gap g;
+
+	(void)state;
+	verdict_failover(&g, &r, w.model, vm);
+	assert_int_equal(g.level, GAP_IS_UNASKED);
+	w.conf.clusters[0].ha = HA_BY_PACEMAKER;
+	verdict_failover(&g, &r, w.model, vm);
+	assert_int_equal(g.kind, GAP_MIRROR_UNFENCED);
+	assert_int_equal(g.level, GAP_IS_PROBLEM);
+	doctor_mirror(&d, vm);
+	assert_int_equal(d.found.v[0].grade, GRADE_PROBLEM);
+	findings_free(&d.found);
+	for (uint32_t i = 0; i < 2; i++)
+		report(i,
+		    B("Secondary UpToDate Connected", "UpToDate other-handler")
+			MANAGED,
+		    DISKS);
+	verdict_failover(&g, &r, w.model, vm);
+	assert_int_equal(g.kind, GAP_NONE);
+	world_free(&w);
+}
+
 /* The commands for a lost VM assume that no other host has its disks. */
 static void
 it_is_not_lost_while_it_has_a_side(void **state)
@@ -434,6 +467,7 @@ main(void)
 		cmocka_unit_test(sides_in_sync_are_not_enough),
 		cmocka_unit_test(alarms_name_the_way_on),
 		cmocka_unit_test(doctor_names_the_cure),
+		cmocka_unit_test(pacemaker_needs_fencing),
 		cmocka_unit_test(it_is_not_lost_while_it_has_a_side),
 		cmocka_unit_test(a_start_chooses_the_current_side),
 		cmocka_unit_test(a_frozen_disk_needs_proof_of_an_empty_host),
