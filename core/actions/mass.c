@@ -11,6 +11,7 @@
 #include "core/actions/readygate.h"
 #include "core/base/mem.h"
 #include "core/config/ready.h"
+#include "core/model/driverdom.h"
 #include "core/model/startorder.h"
 #include "core/safety/safety_starts.h"
 
@@ -204,6 +205,38 @@ link_vm(struct tiers *t, uint32_t from, const struct vm *vm)
 	t->stage[t->nstage++] = (struct member){ vm, end, false };
 }
 
+static bool
+is_planned(const struct vm *vm, const struct action *v, const struct err *errs,
+    size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (v[i].vm == vm->id)
+			return errs[i].kind == ERR_NONE;
+	return false;
+}
+
+/* A driver domain must not take the disks of a guest that goes on running. One
+ * that has crashed serves none, and nothing may delay the end of a second copy. */
+static int
+check_clients(const struct action *v, size_t i, const struct model *m,
+    struct err *errs)
+{
+	const struct vm *vm = model_vm(m, v[i].vm);
+	const bool ends = v[i].kind == ACTION_SHUTDOWN ||
+	    v[i].kind == ACTION_KILL || v[i].kind == ACTION_SAVE;
+
+	if (!ends || vm == NULL || vm->ncopies != 1 || !vm_runs(vm) ||
+	    vm->state == VM_CRASHED || driverdom_clients(NULL, m, vm) == 0)
+		return 0;
+	FOR_EACH_VM (guest, m)
+		if (driverdom_has_disk_of(m, vm, guest) &&
+		    guest->state != VM_CRASHED && !is_planned(guest, v, errs, i))
+			return err_set(&errs[i], ERR_REFUSED, "%.64s serves a disk "
+			    "of %.64s, which would lose its unwritten data. Stop "
+			    "that VM first, or name it too", vm->name, guest->name);
+	return 0;
+}
+
 size_t
 mass_plan(struct plan *p, const struct action *v, size_t n,
     const struct model *m, struct err *errs)
@@ -225,7 +258,8 @@ mass_plan(struct plan *p, const struct action *v, size_t n,
 		a.before = p;
 		a.starts = &starts;
 		safety_starts_extend(&starts, m);
-		if (action_plan(p, &a, m, &errs[i]) != 0)
+		if (check_clients(v, i, m, errs) != 0 ||
+		    action_plan(p, &a, m, &errs[i]) != 0)
 			continue;
 		errs[i].kind = ERR_NONE; /* whatever was said on the way */
 		planned++;

@@ -31,8 +31,10 @@ is_named(const struct vm *vm, uint32_t host, const char *value)
 		str_same(value, domid_text(domid, c)));
 }
 
+/* key: the kind of device, or NULL for any. */
 static bool
-is_client(const struct model *m, const struct vm *guest, const struct vm *vm)
+is_client(const struct model *m, const struct vm *guest, const struct vm *vm,
+    const char *key)
 {
 	const struct def *d = def_of_vm(m, guest, vm->host);
 
@@ -41,9 +43,17 @@ is_client(const struct model *m, const struct vm *guest, const struct vm *vm)
 		return false;
 	for (size_t i = 0; i < d->nneeds; i++)
 		if (d->needs[i].kind == NEED_BACKEND &&
+		    (key == NULL || str_same(d->needs[i].key, key)) &&
 		    is_named(vm, vm->host, d->needs[i].path))
 			return true;
 	return false;
+}
+
+bool
+driverdom_has_disk_of(const struct model *m, const struct vm *vm,
+    const struct vm *guest)
+{
+	return is_client(m, guest, vm, "disk");
 }
 
 size_t
@@ -59,7 +69,8 @@ driverdom_clients(const struct vm **first, const struct model *m,
 	mentions_add_clients(&guests, m, vm->name);
 	mentions_add_clients(&guests, m, domid_text(domid, vm_main(vm)));
 	for (size_t i = 0; i < guests.n; i++)
-		if (is_client(m, guests.v[i], vm) && n++ == 0 && first != NULL)
+		if (is_client(m, guests.v[i], vm, NULL) && n++ == 0 &&
+		    first != NULL)
 			*first = guests.v[i];
 	x_free(guests.v);
 	return n;

@@ -15,6 +15,10 @@
 size_t driverdom_clients(const struct vm **first, const struct model *m,
     const struct vm *vm);
 
+/* Whether that guest is a client, and one of the devices is a disk. */
+bool driverdom_has_disk_of(const struct model *m, const struct vm *vm,
+    const struct vm *guest);
+
 enum { DRIVERDOM_TEXT = 200 };
 
 /* "net is the driver domain of mail and 2 more VMs". False if it has no client.

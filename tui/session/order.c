@@ -148,6 +148,7 @@ refuse(struct order *o, const struct err *err)
 static bool
 confirmation_helps(struct action a, const struct model *m)
 {
+	struct err err = { 0 };
 	struct plan p;
 	bool helps;
 
@@ -155,7 +156,7 @@ confirmation_helps(struct action a, const struct model *m)
 		return false;
 	a.sworn = true;
 	plan_init(&p);
-	helps = action_plan(&p, &a, m, NULL) == 0;
+	helps = mass_plan(&p, &a, 1, m, &err) == 1;
 	plan_free(&p);
 	return helps;
 }

@@ -98,6 +98,44 @@ several_vms_keep_the_order(void **state)
 	    (const char *const[]){ "app", "db", "store", "wall" });
 }
 
+/* Why that VM cannot be stopped alone; or "". */
+static const char *
+refusal_of(struct err *err, const struct world *w, enum action_kind kind,
+    const char *name)
+{
+	struct action a;
+	struct plan p;
+
+	*err = (struct err){ 0 };
+	action_init(&a, kind, find(w, name)->id);
+	plan_init(&p);
+	mass_plan(&p, &a, 1, w->model, err);
+	assert_int_equal(p.n == 0, err->kind != ERR_NONE);
+	plan_free(&p);
+	return err->kind != ERR_NONE ? err->msg : "";
+}
+
+static void
+no_running_guest_loses_its_disk(void **state)
+{
+	static const enum action_kind kinds[] = { ACTION_SHUTDOWN, ACTION_KILL,
+		ACTION_SAVE };
+	struct world w;
+	struct err err;
+
+	(void)state;
+	open_world(&w, true);
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+		assert_non_null(strstr(refusal_of(&err, &w, kinds[i], "store"),
+		    "store serves a disk of db"));
+	assert_string_equal(refusal_of(&err, &w, ACTION_SHUTDOWN, "wall"), "");
+	w.obs[0].doms[VMS - 1].flags = DOM_SHUTDOWN;
+	w.obs[0].doms[VMS - 1].reason = REASON_CRASH;
+	world_send(&w, 0);
+	assert_string_equal(refusal_of(&err, &w, ACTION_KILL, "store"), "");
+	world_free(&w);
+}
+
 static void
 a_cluster_stops_its_clients_first(void **state)
 {
@@ -213,6 +251,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(several_vms_keep_the_order),
+		cmocka_unit_test(no_running_guest_loses_its_disk),
 		cmocka_unit_test(a_cluster_stops_its_clients_first),
 		cmocka_unit_test(the_planner_starts_them_first),
 		cmocka_unit_test(a_cycle_has_a_stage),
