@@ -49,7 +49,8 @@ resize 60 15
 wait_for 'NAME.*STATE.*CPU.*MEMORY.*PROTECTED'
 shows 'vCPU' && fail "60 columns show too much"
 resize 200 60
-wait_for 'NAME.*STATE.*vCPU.*IF DOWN.*MEM.*UPTIME'
+# WAITS takes the place of IF DOWN while the demo's noisy neighbour is at work.
+wait_for 'NAME.*STATE.*(WAITS.*vCPU|vCPU.*IF DOWN).*MEM.*UPTIME'
 keys C-e i
 wait_for ' VM dns1'
 wait_for 'Last events'
