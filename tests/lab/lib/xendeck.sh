@@ -129,7 +129,7 @@ storage_ready() {
 }
 
 tiny_root() {
-	mkdir -p "$tmp"/tiny/{boot,etc}
+	mkdir -p "$tmp"/tiny/{boot,etc/network}
 	on alpha cat /boot/guest/vmlinuz >"$tmp/tiny/boot/vmlinuz-1"
 	on alpha cat /boot/guest/initrd >"$tmp/tiny/boot/initrd.img-1"
 	install -D /dev/null "$tmp/tiny/sbin/ifup" # import refuses an unknown network system
