@@ -73,7 +73,7 @@ stock_hosts() {
 	use_lab_ssh
 	on alpha vgremove -qq vgs # the guide's servers share no disk
 	for h in alpha beta; do
-		lasting_group $h vg0
+		lasting_group $h vg0 4G
 		stock_for_ha $h
 	done
 }

@@ -42,8 +42,8 @@ has_rebooted() {
 }
 
 # A volume group on a loop device, which is set up again at each boot.
-lasting_group() { # HOST VG
-	local_group "$1" "$2"
+lasting_group() { # HOST VG [SIZE]
+	local_group "$@"
 	on "$1" 'cat >/etc/systemd/system/group.service; systemctl -q enable group; touch /run/reboot-required' <<-END
 	[Unit]
 	Before=xendomains.service

@@ -143,8 +143,8 @@ storage_done() {
 }
 
 # A volume group of the host's own, on a file. After a power cut it is found again.
-local_group() { # HOST VG
-	on "$1" "truncate -s 700M /var/$2.img; losetup /dev/loop6 /var/$2.img; vgchange -qq -ay $2 2>/dev/null || vgcreate -qq $2 /dev/loop6; sync"
+local_group() { # HOST VG [SIZE]
+	on "$1" "truncate -s ${3:-700M} /var/$2.img; losetup /dev/loop6 /var/$2.img; vgchange -qq -ay $2 2>/dev/null || vgcreate -qq $2 /dev/loop6; sync"
 }
 drop_group() { on "$1" "vgremove -qq -ff $2; losetup -d /dev/loop6; rm /var/$2.img"; }
 
