@@ -29,6 +29,7 @@ deck 0 c migrate db --to beta --yes
 says beta/etc/db.cfg 'memory = 96'
 
 round='the survivor reboots'
+store_reports # or alpha's may be from before the migration, and still have db
 handler_answers beta 7
 power_off alpha
 power_off beta
