@@ -888,6 +888,27 @@ warn_of_idle_options(const struct protect *p, const struct first *v, size_t n)
 			    o->name);
 }
 
+static bool
+is_none(const struct protect *p, const char *name)
+{
+	return verb_call_option(p->call, name) != NULL &&
+	    option(p, name) == NULL;
+}
+
+/* Who types only "none" expects a protection to end. */
+static int
+report_no_change(struct protect *p)
+{
+	if (!is_none(p, "--backup") && !is_none(p, "--replica")) {
+		verb_warn(p->out, "Nothing to do: no setting changes.");
+		return 0;
+	}
+	err_set(p->err, ERR_USAGE,
+	    "nothing to change, since \"none\" leaves a part as it is. To end "
+	    "backups or a replica, run: xendeck unprotect");
+	return err_because(p->err, BECAUSE_MADE_BEFORE);
+}
+
 static int
 plan_targets(struct protect *p, const struct targets *t)
 {
@@ -903,7 +924,7 @@ plan_targets(struct protect *p, const struct targets *t)
 		cover_operand(p, p->call->args.v[i], v, t->n);
 	if (rc == 0 && p->out->preview[0] == '\0' &&
 	    p->out->warning[0] == '\0') {
-		verb_warn(p->out, "Nothing to do: no setting changes.");
+		rc = report_no_change(p);
 	} else if (rc == 0) {
 		warn_of_idle_options(p, v, t->n);
 		verb_preview_space(p->out, p->space, CONF_NO_CLUSTER);
