@@ -570,10 +570,10 @@ static const struct verb_option restoring[] = {
 static const struct verb_option exporting[] = {
 	{ "--disk", "VDEV", .help = "by default the first disk" },
 	SALVAGE,
-	OPTION_NO_ENCRYPT,
 	{ "--to", "FILE", IS_REQUIRED, .file = FILE_NEW,
 	    .help = "required: a new file on this machine" },
 	WHICH,
+	OPTION_NO_ENCRYPT,
 	{ .name = NULL },
 };
 
