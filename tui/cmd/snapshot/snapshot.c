@@ -6,6 +6,7 @@
 
 #include "core/base/globs.h"
 #include "core/base/utc.h"
+#include "core/model/asidename.h"
 #include "core/model/defdiff.h"
 #include "core/pools/dependants.h"
 #include "core/pools/snapaway.h"
@@ -238,6 +239,29 @@ check_after_shutdown(struct task *t, const struct disks *d, const char *label,
 	}
 }
 
+/* For a disk that lacks the snapshot: -1 if it had it, and was parted from it.
+ */
+static int
+check_not_parted(const struct disks *d, const struct volume *v,
+    const char *label, const struct model *m, struct err *err)
+{
+	struct asidename aside;
+
+	if (snapaway_find(m, v, label) != NULL)
+		return snapshot_refuse_label(m, &v, 1, v->name, label, err);
+	FOR_EACH_KIN (old, inventory_of(m), v->host, v->name)
+		if (asidename_read(&aside, old->name) &&
+		    !asidename_is_deleted(&aside) &&
+		    snapshot_find(m, old, label) != NULL)
+			return err_set(err, ERR_REFUSED,
+			    "the snapshot '%s' of %s is set aside, so only "
+			    "some disks would go back; volume rollback does "
+			    "that. To get it back, run: xendeck rewind %s --to "
+			    "%s",
+			    label, v->name, d->vm->name, aside.label);
+	return 0;
+}
+
 /* A disk without the snapshot was added later, or was rolled back by a job that
  * failed at the next disk. */
 static int
@@ -251,6 +275,8 @@ roll_back(struct verb_result *out, struct task *t, const struct disks *d,
 		char cost[SNAPSHOT_COST];
 
 		if (s == NULL) {
+			if (check_not_parted(d, v, label, m, err) != 0)
+				return -1;
 			verb_warn(out,
 			    "%s has no such snapshot and stays as it is.",
 			    v->name);
