@@ -86,17 +86,21 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 	return 0;
 }
 
+/* Nothing revokes a key later. Only a host that is down itself may leave one
+ * behind, or two dead hosts would hold each other. */
 static int
 check_peers(const struct host *h, const struct model *m, struct err *err)
 {
 	size_t reachable = 0;
 
 	FOR_EACH_HOST (peer, m) {
-		if (!is_peer(peer, h) || notice_host_is_down(m, peer))
+		if (!is_peer(peer, h) ||
+		    (notice_host_is_down(m, peer) && h->health != HOST_LIVE))
 			continue;
 		if (peer->health != HOST_LIVE)
 			return err_set(err, ERR_UNREACHABLE,
-			    "%s is unreachable, and would keep the key of %s",
+			    "%s is unreachable, and would keep the key of %s. "
+			    "Bring it back, or remove it first",
 			    peer->name, h->name);
 		reachable++;
 	}
