@@ -29,7 +29,7 @@ install /dev/fd/0 "$tmp/alpha/bin/lvs" <<-END
 	#!/bin/sh
 	[ "\$FAKE" != $tmp/alpha ] && exec $tmp/lvs "\$@"
 END
-deck 0 c replica delete db --dry-run
+deck 1 c replica delete db --dry-run
 says err 'alpha .* keeps its volumes'
 mv "$tmp"/{,alpha/bin/}lvs
 deck 0 c replica delete db --yes

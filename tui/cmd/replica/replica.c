@@ -459,11 +459,14 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		    !add_deletions(&out->plan, &listed, name, h,
 			on == MODEL_NONE, m))
 			continue;
-		if (inventory_of(m)->host_error[h->id] != NULL)
+		if (inventory_of(m)->host_error[h->id] != NULL) {
 			verb_warn(out,
 			    "%s is unreachable and keeps its volumes; repeat "
 			    "this when it is back.",
 			    h->name);
+			/* --on is the way to give up a dead host's replica. */
+			out->incomplete |= on == MODEL_NONE;
+		}
 		if (rule != NULL && globs_match(rule->to, h->name))
 			verb_warn(out,
 			    "Guard makes a new replica on %s, unless you "

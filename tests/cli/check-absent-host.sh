@@ -1,0 +1,26 @@
+#!/bin/bash
+# A command does not succeed if a host that is down keeps what it was to remove.
+thin_hosts='alpha beta gamma'
+# shellcheck source=tests/lib/thin.sh
+. "$(dirname "$0")/../lib/thin.sh"
+
+without beta
+without beta gamma
+deck 0 c replicate db --to beta
+deck 0 no-beta failover beta --confirm-down beta --yes
+
+round='the key of a host that leaves'
+deck 5 no-beta host remove gamma --dry-run
+says err 'beta is unreachable, and would keep the key of gamma'
+
+round='two dead hosts do not hold each other'
+deck 0 no-beta-gamma failover gamma --confirm-down beta --confirm-down gamma --yes
+deck 0 no-beta-gamma host remove gamma --dry-run
+
+round='a replica'
+deck 0 no-beta replica delete db --on beta --dry-run
+deck 1 no-beta replica delete db --yes
+says err 'beta .* keeps its volumes'
+deck 0 c replica delete db --yes
+has_volumes beta '*'
+exit $bad
