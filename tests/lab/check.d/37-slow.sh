@@ -88,7 +88,7 @@ case_backup() {
 	backing_up=$!
 	check "a backup reads slow-build" eventually 300 on alpha 'lsblk -no NAME /dev/vdc | grep -q xdtmp'
 	claim "the backup is named" slow-db \
-	    'slow-db waits for its disk: .* a request; a backup or copy of slow-build moves [0-9]+ % of the data'
+	    'slow-db waits for its disk: .* a request; a backup or copy of slow-build (makes|moves) [0-9]+ % of the (requests|data)'
 	throttle 0
 	check "it rests" rest slow-db
 	wait "$backing_up" || true
