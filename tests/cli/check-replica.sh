@@ -77,7 +77,8 @@ deck 1 c replicate db
 
 # Guard promises only what max_loss allows.
 forecast() { # SETTINGS REGEX
-	configure "replicas = ( { match = \"db\"; to = [ \"beta\" ]; $1 } );"
+	configure "replicas = ( { match = \"db\"; to = [ \"beta\" ]; $1 } );
+	    vms = ( { match = \"db\"; domain_controller = \"no\"; } );"
 	sed -i 's/name = "c";/& on_host_down = "auto";/' "$tmp/c.conf"
 	sed -i -E "s#name = \"(alpha|beta)\";#& fence = ( { agent = \"$tmp/fence\"; options = [ \"plug=\1\" ]; } );#g" "$tmp/c.conf"
 	guard_until connected status_says "if alpha fails: $2"
