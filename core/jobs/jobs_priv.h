@@ -265,6 +265,9 @@ bool jobs_all_rests(struct jobs_node *n); /* that is not over */
 bool jobs_task_has_begun(const struct job *job, size_t step);
 /* True for one step of each task that is under way. */
 bool jobs_task_uses_place(const struct job *job, size_t step);
+/* Whether the task has replaced all disks with that step. Until then, a failure
+ * takes it back. */
+bool jobs_task_completes_switch(const struct job *job, size_t step);
 
 /* jobs_backup.c: at each intent and outcome, and at the result of a task. */
 void jobs_backup_progress(const struct job_effect *e, const struct model *m,

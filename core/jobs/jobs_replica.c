@@ -211,20 +211,6 @@ put_start(struct news *x, const struct model *m)
 	withdraw(x, NOTICE_OUTDATED, model_host(m, r->host)->name);
 }
 
-/* Whether the task has replaced all disks with that step. Until then, a failure
- * takes it back, and the replica is still the VM's best copy. */
-static bool
-completes_switch(const struct job *job, size_t step)
-{
-	const struct request *r = &job->steps[step].plan.req;
-
-	for (size_t i = step + 1; i < job->nsteps; i++)
-		if (task_is_same(&job->steps[i].plan.req, r) &&
-		    taskstep_of(&job->steps[i].plan.req)->replaces_disk)
-			return false;
-	return taskstep_of(r)->replaces_disk;
-}
-
 /* Whether the step gives the VM disks that need not come from its present ones.
  */
 static bool
@@ -251,7 +237,8 @@ withdraw_of_vm(const struct news *x, enum notice_kind kind)
 static void
 follow_rewind(const struct news *x, const struct job_effect *e)
 {
-	if (x->args.rewinds[0] != '\0' && completes_switch(e->job, e->step)) {
+	if (x->args.rewinds[0] != '\0' &&
+	    jobs_task_completes_switch(e->job, e->step)) {
 		put_of_vm(x, NOTICE_REWOUND, x->args.rewinds);
 		put_of_vm(x, NOTICE_REWOUND_TO, x->args.rewinds_to);
 		withdraw_of_vm(x, NOTICE_UNDONE);

@@ -71,6 +71,17 @@ jobs_task_uses_place(const struct job *job, size_t step)
 	return false;
 }
 
+bool
+jobs_task_completes_switch(const struct job *job, size_t step)
+{
+	size_t end = extent_of(job, step).end;
+
+	for (size_t i = step + 1; i < end; i++)
+		if (taskstep_of(&job->steps[i].plan.req)->replaces_disk)
+			return false;
+	return taskstep_of(&job->steps[step].plan.req)->replaces_disk;
+}
+
 size_t
 jobs_task_failure(const struct job *job, size_t step)
 {
@@ -215,10 +226,12 @@ put_snapshot_notice(const struct job_step *s, const struct model *m,
 }
 
 /* The name of a set-aside disk has the time of the plan. Its VM may have run
- * for hours after that, while a backup was read. */
+ * for hours after that, while a backup was read. A renamed disk keeps its
+ * former name's time until the switch is complete, since it may get that name
+ * back. */
 static void
-put_aside_notice(const struct job_step *s, const struct model *m,
-    const struct notice_sink *to)
+put_aside_notice(const struct job_step *s, bool is_switched,
+    const struct model *m, const struct notice_sink *to)
 {
 	const struct request *r = &s->plan.req;
 	enum taskstep_id id = taskstep_of(r)->id;
@@ -229,7 +242,7 @@ put_aside_notice(const struct job_step *s, const struct model *m,
 
 	if (s->result != STEP_DONE)
 		return;
-	if (id == TASKSTEP_RENAME || id == TASKSTEP_REMOVE)
+	if ((id == TASKSTEP_RENAME && is_switched) || id == TASKSTEP_REMOVE)
 		STEP_NAME(gone, r->body, path);
 	if (id == TASKSTEP_RENAME || id == TASKSTEP_SNAPSHOT)
 		STEP_NAME(made, r->body, to);
@@ -249,12 +262,13 @@ put_aside_notices(const struct job *job, size_t step, const struct model *m,
     const struct notice_sink *to)
 {
 	const struct job_step *s = &job->steps[step];
+	bool is_switched = jobs_task_completes_switch(job, step);
 	size_t first = step;
 
 	if (s->result == STEP_DONE && taskstep_of(&s->plan.req)->replaces_disk)
 		first = extent_of(job, step).first;
 	for (size_t i = first; i <= step; i++)
-		put_aside_notice(&job->steps[i], m, to);
+		put_aside_notice(&job->steps[i], is_switched, m, to);
 }
 
 static void
