@@ -275,6 +275,7 @@ matches(const struct ledger_job *l, const struct ledger_filter *f)
 	}
 	return named && l->made_ms >= f->since_ms &&
 	    (f->until_ms == 0 || l->made_ms < f->until_ms) &&
+	    (!f->only_open || l->ended_ms == 0) &&
 	    (f->by == NULL || strcmp(f->by, l->operator) == 0) &&
 	    (f->key == NULL || strcmp(f->key, l->key) == 0);
 }
