@@ -47,6 +47,7 @@ deck 0 c backup verify db
 says out "gaps in $old"
 deck 0 c alarms
 deck 0 c backup delete db --backup "$old" --yes
+deck 0 c acknowledge backup-deleted
 
 round='a repair by hand does not pass for intact'
 rot 600

@@ -56,7 +56,12 @@ wait_for 'Agent options: ip=10.0.9.1 username=admin plug=3'
 keys / 'cluster lab' Enter Enter
 wait_for 'Cluster settings'
 keys auto
-confirm 'Guard will power a failed host off'
+keys Enter
+wait_for 'Guard will power a failed host off'
+wait_for 'Type "unverified"'
+keys unverified Enter
+wait_gone 'Type "unverified"'
+wait_for_jobs
 wait_for 'lab +automatic failover, HA armed'
 keys q
 wait_for 'p Protect '

@@ -21,8 +21,9 @@ NOT_PLANNED = ("edit", "run", "apply", "def", "init", "host add", "ha enable", "
 NOT_IN_PLANS = ("--yes", "--dry-run", "--json", "--timeout", "--password")
 VALUES = {"HOST": "falke", "VM": "web1", "SIZE": "2G", "TIME": "90s", "INTERVAL": "2h", "VDEV": "xvda",
           "--cluster": "lab", "--pool": "vgs", "--at": "03:00", "--option": "lanplus=1", "--address": "192.0.2.9/24"}
-# The console would ask for the file, and only its demo has a guard.
-COMPLETED = {"restore web1": "restore web4 /var/tmp/web4.save", "ha hold berlin --for 2h": "ha hold berlin --for 2h --force"}
+# The console would ask for the file or the name, and only its demo has a guard.
+COMPLETED = {"restore web1": "restore web4 /var/tmp/web4.save", "import /mnt/esxi/mail": "import /mnt/esxi/mail mail",
+             "ha hold berlin --for 2h": "ha hold berlin --for 2h --force"}
 MORE = ("maintenance zeisig on --with-disks", "evacuate zeisig --with-disks", "snapshot delete test-mail before-upgrade",
         "backup restore web1 --stop")
 
