@@ -567,11 +567,16 @@ static const struct verb_option restoring[] = {
 	OPTION_SECOND_COPY,
 	{ .name = NULL },
 };
+#define TO_NEW_FILE                                                            \
+	{                                                                      \
+		"--to", "FILE", IS_REQUIRED,                                   \
+		    .file = FILE_NEW,                                          \
+		    .help = "required: a new file on this machine"             \
+	}
 static const struct verb_option exporting[] = {
 	{ "--disk", "VDEV", .help = "by default the first disk" },
 	SALVAGE,
-	{ "--to", "FILE", IS_REQUIRED, .file = FILE_NEW,
-	    .help = "required: a new file on this machine" },
+	TO_NEW_FILE,
 	WHICH,
 	OPTION_NO_ENCRYPT,
 	{ .name = NULL },
@@ -613,7 +618,7 @@ const struct verb verb_backup_key = {
 	.name = "backup key",
 	.title = "Export the encryption key",
 	.operands = { OPERAND_VM },
-	.options = exporting + 3,
+	.options = OPTIONS(TO_NEW_FILE, WHICH),
 	.help = "export a repository's encryption key",
 	.callings = "encryption, encryption key",
 	.examples = "backup key web1 --to web1.key",
