@@ -33,6 +33,11 @@ wrong 'without a HOST, it updates all' host update adler --all
 wrong "unexpected argument 'http'" checks add web1 http
 wrong 'is longer than' info "$(printf %09000d 0)"
 
+# A repeated protect is no mistake.
+expect 0 --demo=pair protect db1 --yes
+says err '^Nothing to do'
+says out '^db1 is protected'
+
 expect 1 --demo reboot adler
 says err 'xendeck maintenance'
 expect 1 --demo migrate web1 flake
