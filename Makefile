@@ -212,7 +212,7 @@ $(B)/xendeck-agent: $(call objs,$(AGENT) $(AGENT_SHARED)) $(B)/core.a
 $(B)/backends/agent/%.o: EXTRA = $(subst -I,-isystem ,$(call pkg_cflags,$(PKGS_AGENT))) \
     -DXENDECK_XEN_BUILT='"$(basename $(shell $(PKG_CONFIG) --modversion xenlight 2>/dev/null))"'
 # xenctrl.h wants GNU C.
-$(B)/backends/agent/ctrl.o $(B)/backends/agent/vcpus.o: EXTRA += -std=gnu2x
+$(B)/backends/agent/ctrl.o: EXTRA += -std=gnu2x
 $(B)/backends/%.o: EXTRA = $(CFLAGS_BACKENDS)
 $(B)/tui/%.o: EXTRA = $(CFLAGS_TUI)
 # cmocka does not tell the compiler that its assertions do not return. Most tests

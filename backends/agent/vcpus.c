@@ -6,6 +6,8 @@
 
 #include <stdlib.h>
 #include <string.h>
+/* Its anonymous unions are standard since C11, but it still asks for GNU C. */
+#undef __STRICT_ANSI__
 #include <xenctrl.h>
 #include <xentoollog.h>
 
