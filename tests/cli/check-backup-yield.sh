@@ -164,7 +164,7 @@ await_job "remove the backups' snapshots from a full pool" 'done'
 stop_guard
 [[ $(volumes alpha) != *xdbase*..root* ]] || fail 'a base is left'
 
-round='a short store is a warning, and keeps no hours'
+round='a short store is a warning, and gets no hourly backup'
 configure 'backups = ( { match = "db"; at = "02:30"; hourly = true; } );'
 echo 10 >"$tmp/alpha/used"
 python3 -IS -c 'import sqlite3, sys
@@ -173,8 +173,9 @@ with sqlite3.connect(sys.argv[1]) as db:
     "$XDG_STATE_HOME/xendeck/journal.db"
 age_backups 2
 start_guard
-await_job '[a-z]* backups' 'done'
+until_true "${patience:-120}" grep -q 'hourly backups have stopped' "$tmp/guard" || fail "guard says: $(<"$tmp/guard")"
 stop_guard
+! has_ended 'hourly backups' '[a-z]+' || fail 'it has got one'
 deck 6 c alarms
 says out 'hourly backups have stopped'
 deck 0 c backup prune db --dry-run

@@ -11,7 +11,8 @@ reports() { "$build/xendeck" -c "$tmp/c.conf" "$1" 2>&1 | grep -E "$2" >/dev/nul
 
 round='xl rejects the definition'
 echo nonsense >>"$tmp/alpha/etc/db.cfg"
-deck 1 c reboot db --cold -y
+deck 4 c reboot db --cold -y
+says err 'xl on alpha rejects its definition'
 [ "$(count alpha 'begin shutdown')" = 0 ] || fail 'it was stopped'
 sed -i /nonsense/d "$tmp/alpha/etc/db.cfg"
 

@@ -23,7 +23,7 @@ needs=(
 	# a setting or a job that the demo lacks
 	'(group|network) (show|delete|remove)|store remove|pci remove|job (show|cancel)'
 	# a real backup
-	'backup (delete|extract|key|ls|get|settings)'
+	'backup (delete|extract|(re)?key|ls|get|settings)'
 	# a receiver, or a running guard
 	'notify|ha (hold|resume)'
 )
@@ -41,9 +41,9 @@ run() { # ARGUMENTS
 	while :; do
 		bash -c "timeout 60 xendeck --demo $1 $yes" > "$tmp/out" 2> "$tmp/err"
 		code=$?
-		wanted=$(grep -oE -e '--yes( --cold)?' "$tmp/err" | tail -n 1)
-		[ $code = 4 ] && [ ${#wanted} -gt ${#yes} ] || break
-		yes=$wanted
+		wanted=$(grep -oE -e '--yes( --cold)?|--(lose-unwritten|unverified)$' "$tmp/err" | tail -n 1)
+		[[ $code = 4 && $yes != *"$wanted"* ]] || break
+		yes="${yes%" ${wanted% --cold}"} $wanted"
 	done
 	case $code:$1 in
 	0:* | 6:alarms* | 6:doctor* | 6:forecast* | 6:status* | 6:ha\ status* | 1:*--nagios) ;;

@@ -6,7 +6,7 @@
 # shellcheck source=tests/lib/storage.sh
 . tests/lib/storage.sh
 
-create() { deck "$1" c create web --image "$tmp/disk.img" --setup none --type hvm --pool raw -r 128M --yes "${@:2}"; }
+create() { deck "$1" c create web --image "$tmp/disk.img" --setup none --type hvm --pool raw -r 128M --keep-identity --yes "${@:2}"; }
 once() { [ "$(grep -c -- "$1" "$tmp/err")" = 1 ] || fail "not once: $1"; }
 ln -s /bin/true "$tmp/alpha/bin/ovs-vsctl" # it has the bridge
 seq 200000 >"$tmp/disk.img"

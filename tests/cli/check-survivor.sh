@@ -52,10 +52,10 @@ exhaustive || exit 0
 
 ln -s /bin/true "$tmp/alpha/bin/ovs-vsctl" # it has every bridge
 power_is ON 0
-deck 1 fenced create early --image /dev/alpha/data --setup none --type hvm --on beta --yes
+deck 1 fenced create early --image /dev/alpha/data --setup none --type hvm --on beta --keep-identity --yes
 says err 'alpha'
 beta_has 'db -b----,'
 power_is OFF 2
-deck 0 fenced create web --image /dev/alpha/data --setup none --type hvm --on beta --yes
+deck 0 fenced create web --image /dev/alpha/data --setup none --type hvm --on beta --keep-identity --yes
 beta_has 'db -b----,web -b----,'
 exit $bad
