@@ -183,10 +183,11 @@ says alpha/root/run/xendeck-ready 'gateway.warning.*192.0.2.25,.*ha enable'
 
 round='a raised fence_delay'
 lacks alpha/root/run/xendeck-ready fence_delay
-sed -i 's/fence_delay = "1 s"/fence_delay = "40 s"/' "$(settings alpha)"
+cp -a "$(settings alpha)" "$tmp/unraised"
+sed -i 's/fence_delay = "[^"]*"/fence_delay = "60 s"/' "$(settings alpha)" # above Corosync's token
 on alpha 0 ha-node ready
 says alpha/root/run/xendeck-ready 'fence_delay.warning.*ha enable'
-sed -i 's/fence_delay = "40 s"/fence_delay = "1 s"/' "$(settings alpha)"
+cp -a "$tmp/unraised" "$(settings alpha)"
 
 round='a configuration that cannot be saved'
 deck 0 c ha disable --yes

@@ -80,7 +80,9 @@ round='a pattern reaches an heir without writing into it'
 deck 0 c rule set 'd*' --priority 2 --yes
 is vm.db.priority 2
 lacks c.conf 'match = "db"[^}]*priority'
-deck 0 c rename db orders --dry-run
+# In a simulation, a rule may have only a name that the simulator knows.
+sed 's/^simulator = {/& faults = ( { at = "1 d"; what = "rename"; vm = "app"; to = "orders"; } );/' "$tmp/c.conf" >"$tmp/known.conf"
+deck 0 known rename db orders --dry-run
 says err 'vms rule "d\*".* no longer applies'
 
 round='the printed configuration means the same'
