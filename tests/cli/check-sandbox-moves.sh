@@ -6,7 +6,7 @@
 
 unset XENDECK_SIM_SHARED
 box() { # CODE ARGS...
-	XENDECK_DEMO_TIME=$((XENDECK_DEMO_TIME + 1000))
+	pass_demo_time 1000
 	expect "$1" --demo=sandbox "${@:2}"
 }
 is_at_home() { # VM
