@@ -122,7 +122,7 @@ END
 mkdir "$tmp/real"
 mv "$bin/lvs" "$tmp/real"
 mv "$tmp/lvs" "$bin"
-deck 1 c snapshot rollback web tight --stop --yes
+deck 1 c snapshot rollback web tight --stop --overwrite --yes
 says err 'overflowed during the shutdown'
 lacks out 'roll back /dev.*\.\.\.'
 has_guests alpha web
@@ -130,7 +130,7 @@ mv "$tmp/real/lvs" "$bin"
 deck 0 c snapshot list web
 says out '^web +tight .* overflowed'
 : >"$tmp/alpha/acts"
-deck 4 c snapshot rollback web tight --stop --yes
+deck 4 c snapshot rollback web tight --stop --overwrite --yes
 says err 'snap.tight..web-disk has overflowed'
 never_stopped
 deck 0 c snapshot delete web tight --yes
@@ -142,7 +142,7 @@ deck 1 c snapshot web some --yes
 says err '/dev/sdb is in no storage pool.*--partial'
 deck 0 c snapshot web some --partial --yes
 stop_all alpha
-deck 0 c snapshot rollback web some --yes
+deck 0 c snapshot rollback web some --overwrite --yes
 cat "$tmp/err" >>"$tmp/out"
 says out 'leaves out /dev/sdb'
 exit $bad
