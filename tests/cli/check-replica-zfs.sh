@@ -15,10 +15,10 @@ for h in alpha beta; do
 done
 zfs_on() { FAKE=$tmp/$1 "$tmp/$1/tools/zfs" "${@:2}"; }
 calls() { grep -v 'name,type\|-d 2 -t snapshot\|^zstream\|^zpool [^s]' "$tmp/$1/zfs.calls" | cut -d ' ' -f 2 | xargs; } # but the plan's
-replicate() { # FROM TO SIZE
+replicate() { # FROM TO SIZE [OPTION]
 	scribble "/dev/zvol/$1/root" 16 16
 	rm -f "$tmp"/*/zfs.calls
-	deck 0 c replicate db --to "$2" --pool "$2"
+	deck 0 c replicate db --to "$2" --pool "$2" "${@:4}"
 	says out "sent $3 to the replica of db on $2\$"
 	same /dev/zvol/{"$1/","$2/replica.db.."}root
 }
@@ -85,7 +85,7 @@ deck 0 c purge --all --yes
 deck 0 c replica delete db --yes
 deck 0 c snapshot db one --yes
 cp /dev/zvol/alpha/root "$tmp/one"
-deck 0 c move db --to beta --with-disks --yes
+deck 0 c move db --to beta --with-disks --no-encrypt --yes
 scribble /dev/zvol/beta/root 0 1
 deck 0 c move db --to alpha --with-disks --yes
 deck 0 c snapshot rollback db one --stop --yes
@@ -97,7 +97,7 @@ has_volumes zvol/alpha 'root snap.one..root'
 scribble /dev/zvol/alpha/root 0 1
 cp /dev/zvol/alpha/root "$tmp/two"
 deck 0 c snapshot db two --yes
-replicate alpha beta '[0-9]+[KM]'
+replicate alpha beta '[0-9]+[KM]' --no-encrypt
 deck 0 c snapshot rollback db one --stop --yes
 deck 0 c purge --all --yes
 deck 0 c replicate db --to beta

@@ -224,8 +224,8 @@ add() { deck "$1" c task template_build token=4 source=root "${@:2}"; }
 info=$tmp/state/xendeck/templates/.4/info
 mkdir -p tree/usr/bin tree/boot
 mke2fs -qF -t ext4 -d tree root 8M >/dev/null
-add 0
-says out 'only if the guest has cloud-init'
+add 1
+says err 'found neither cloud-init nor network settings'
 mkdir tree/etc/netplan
 mke2fs -qF -t ext4 -d tree root 8M >/dev/null
 add 0

@@ -80,5 +80,6 @@ says out 'of db is stored'
 deck 6 c alarms
 says out 'could not prune'
 deck 0 c unprotect db --yes
+deck 0 c acknowledge backup-deleted # the retention is shorter
 deck 0 c alarms
 exit $bad
