@@ -150,7 +150,7 @@ deck 0 c delete db --yes
 mv "$tmp/unmounted" "$tmp/store"
 deck 0 c purge db --yes
 new_vm db
-deck 0 c start db --yes
+deck 0 c start db --keep-identity --yes
 stop_all alpha
 rm "$tmp/alpha/etc/db.cfg"
 deck 0 c backup restore --all --on beta --dry-run
