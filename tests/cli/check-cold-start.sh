@@ -1,6 +1,5 @@
 #!/bin/bash
 # reboot --cold under guard, when the start cannot succeed.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
@@ -15,6 +14,7 @@ deck 4 c reboot db --cold -y
 says err 'xl on alpha rejects its definition'
 [ "$(count alpha 'begin shutdown')" = 0 ] || fail 'it was stopped'
 sed -i /nonsense/d "$tmp/alpha/etc/db.cfg"
+exhaustive || exit 0
 
 round='the start fails'
 setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
