@@ -142,7 +142,7 @@ run 0 delete twin
 same purge twin
 same create new -t debian12 --on adler
 run 0 stop new
-once 4 move new --to falke --pool vgs
+once 4 move new --to falke --pool local
 same template add own disk.img --setup none
 same template delete own
 same import disk.img imported --keep-identity --setup none --type hvm --on adler
@@ -170,14 +170,14 @@ same group delete pair
 same notify add --mail twice@example.org
 once 1 notify remove twice@example.org
 same fence add adler --agent fence_apc --ip 192.0.2.9 --plug 3
-again silence web2
-same unsilence web2
+again silence db1
+same unsilence db1
 same ha hold
 same ha resume
 same job cancel web1
 same balance
 again fence falke off
-same failover falke
+same failover falke --stale
 same fence falke on
 same fence remove falke
 run 0 replicate db2
