@@ -179,6 +179,8 @@ same balance
 again fence falke off
 same failover falke --stale
 same fence falke on
+refused fence remove falke
+run 0 fence remove falke/2
 same fence remove falke
 run 0 replicate db2
 same failback falke
