@@ -128,6 +128,10 @@ same protect web1 --replica auto
 same protect web1
 same protect --all
 same check add web1 --tcp 22
+run 0 check add web1 --tcp 23
+refused check remove 1
+refused config unset check.1
+same check remove 2
 same check remove 1
 same rule set web1 --start-order 2
 same rule delete web1
@@ -180,7 +184,7 @@ again fence falke off
 same failover falke --stale
 same fence falke on
 refused fence remove falke
-run 0 fence remove falke/2
+same fence remove falke/2
 same fence remove falke
 run 0 replicate db2
 same failback falke

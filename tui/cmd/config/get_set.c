@@ -214,14 +214,32 @@ plan_set(struct verb_result *out, const struct verb_call *call,
 	return rc;
 }
 
+/* Whether another entry would take the number of the one that the key names. */
+static bool
+has_successor(const struct confkey *k, const struct conf *conf)
+{
+	struct confkey next = *k;
+
+	next.number++;
+	return k->setting == NULL && k->number > 0 &&
+	    confkey_entry(&next, conf) != NULL;
+}
+
 static int
-plan_removal(struct verb_result *out, const char *key, const struct model *m,
-    struct err *err)
+plan_removal(struct verb_result *out, const struct verb_call *call,
+    const char *key, const struct model *m, struct err *err)
 {
 	struct confkey k;
 
 	if (confkey_parse(&k, key, err) != 0)
 		return -1;
+	if (verb_call_flag(call, "--if-needed") &&
+	    has_successor(&k, model_conf(m)))
+		return err_set(err, ERR_USAGE,
+		    "--if-needed cannot tell whether %.200s was removed "
+		    "before, "
+		    "as the next entry takes its number; leave that option out",
+		    key);
 	out->plan.title = x_asprintf("remove %s", key);
 	out->harmless = k.setting != NULL;
 	return settings_plan(out, key, MODEL_NONE, m, err);
@@ -231,7 +249,7 @@ static int
 plan_unset(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
-	return plan_removal(out, call->args.v[0], m, err);
+	return plan_removal(out, call, call->args.v[0], m, err);
 }
 
 int
@@ -240,7 +258,8 @@ verb_entry_remove(struct verb_result *out, const struct verb_call *call,
 {
 	char key[CONFKEY_TEXT];
 
-	return plan_removal(out, entry_key(key, call, call->args.v[0]), m, err);
+	return plan_removal(out, call, entry_key(key, call, call->args.v[0]), m,
+	    err);
 }
 
 static void

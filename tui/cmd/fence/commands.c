@@ -1,10 +1,6 @@
 /* The commands of the noun fence. */
 #include "tui/cmd/fence/commands.h"
 
-#include <string.h>
-
-#include "core/base/mem.h"
-#include "tui/call/call.h"
 #include "tui/call/noun.h"
 #include "tui/cmd/config/entries.h"
 
@@ -31,25 +27,6 @@ static const struct verb verb_fence_show = {
 	.offline = true,
 };
 
-/* The next device takes the number of a removed one. */
-static int
-plan_remove(struct verb_result *out, const struct verb_call *call,
-    const struct model *m, struct err *err)
-{
-	const struct conf *conf = model_conf(m);
-	char *name = x_strndup(call->args.v[0], strcspn(call->args.v[0], "/"));
-	uint32_t host = conf_find_host(conf, name);
-
-	x_free(name);
-	if (verb_call_flag(call, "--if-needed") && host != CONF_NO_HOST &&
-	    conf->hosts[host].nfences > 1)
-		return err_set(err, ERR_USAGE,
-		    "--if-needed cannot tell whether that change was made "
-		    "before, as %s has several devices; leave that option out",
-		    conf->hosts[host].name);
-	return verb_entry_remove(out, call, m, err);
-}
-
 static const struct verb verb_fence_remove = {
 	.name = "fence remove",
 	.title = "Remove a fence device",
@@ -57,7 +34,7 @@ static const struct verb verb_fence_remove = {
 	.options = OPTIONS(OPTION_UNVERIFIED),
 	.help = "remove a fence device",
 	.examples = "fence remove adler",
-	.plan = plan_remove,
+	.plan = verb_entry_remove,
 	.section = CONF_FENCE,
 	.done_if = BECAUSE_ABSENT,
 };
