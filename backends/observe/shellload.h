@@ -20,7 +20,7 @@ void shellload_take_counters(struct shellload *l, const struct shell_answer *a);
 /* Sets o->load, if counters have come since the last observation. */
 void shellload_observe(struct shellload *l, struct obs *o, struct mono now);
 
-/* Whether a slow fact is wanted. That only changes with an observation. */
+/* Whether it needs a slow fact. That only changes with an observation. */
 bool shellload_has_question(const struct shellload *l);
 /* Returns its command, for x_free. */
 char *shellload_ask(struct shellload *l, struct mono now);

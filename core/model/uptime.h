@@ -3,7 +3,7 @@
 
 #include "core/model/notice.h"
 
-/* A guest's uptime for people. Xen begins a domain's own anew at each live
+/* A guest's uptime for people. Xen restarts a domain's own at each live
  * migration, and that one is model_uptime_s(). */
 
 /* In s, across the migrations that this model has seen or has a notice of; -1
