@@ -12,6 +12,7 @@
 #include "backends/ha/named_files.h"
 #include "backends/ha/receivers.h"
 #include "backends/ha/stalled_fence.h"
+#include "backends/hosts/peering.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
 #include "backends/os/clock.h"
@@ -266,6 +267,22 @@ check_gateway(struct buf *rows, const struct conf *conf)
 	arena_free(&mem);
 }
 
+static void
+check_former_peers(struct buf *rows, const struct conf *conf)
+{
+	struct arena mem = { NULL };
+	char *rest = peering_list_former(&mem,
+	    HOSTEXEC_AT(conf, conf_self(conf)), &(struct err){ 0 });
+	const char *name;
+
+	while (rest != NULL && (name = strtok_r(rest, "\t\n", &rest)) != NULL)
+		buf_printf(rows,
+		    "health\tkey of %.64s\twarning that host was removed, but "
+		    "can still log in here as root. Run: xendeck ha enable\n",
+		    name);
+	arena_free(&mem);
+}
+
 static const char *
 report_path(char out[PATH_MAX])
 {
@@ -306,6 +323,7 @@ readiness_check(const struct conf *conf, struct err *err)
 		deviceowner_put_row(&rows, conf->hosts[i].name,
 		    bmc_identity_recall(&conf->hosts[i]),
 		    bmc_identity_recall_switching(&conf->hosts[i]));
+	check_former_peers(&rows, conf);
 	receivers_check(&rows, conf);
 	named_files_check(&rows, conf, all);
 	rc = files_write(report_path(path), rows.p, rows.len, err);

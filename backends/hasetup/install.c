@@ -8,6 +8,7 @@
 #include "backends/hasetup/host_settings.h"
 #include "backends/hasetup/systemd_units.h"
 #include "backends/hosts/hostupdate.h"
+#include "backends/hosts/peering.h"
 #include "backends/hosts/programsetup.h"
 #include "backends/hosts/servercall.h"
 #include "backends/os/argvcopy.h"
@@ -263,6 +264,7 @@ hasetup_step(struct taskrun *t, struct err *err)
 		{ "packages", hasetup_step_install },
 		{ "program", install_program },
 		{ "services", use_package },
+		{ "revoke", peering_step_revoke_former },
 		{ "settings", host_settings_step_send },
 		{ "complete", host_settings_step_complete },
 		{ "choose", host_settings_step_choose },

@@ -211,6 +211,12 @@ ha_wake() {
 ha_agent_token() { timeout 60 cibadmin -Q -o resources | sed -n 's/.* name="token" value="\([0-9]*\)ms".*/\1/p'; }
 ha_locate() { timeout 60 crm_resource --resource=xd-.guard --locate -Q; }
 
+# HOST...: prints the other hosts whose keys root still accepts, one per line.
+ha_former_peers() {
+	[ ! -e "$keys/authorized_keys" ] || known=" $* " awk 'sub(/.* xendeck-peer=/, "") && !/ / &&
+	    !index(ENVIRON["known"], " " $0 " ") && !seen[$0]++' "$keys/authorized_keys"
+}
+
 # Prints the gateway that the fence agent pings, if the host has only others now.
 ha_old_gateway() {
 	old=$(timeout 20 cibadmin -Q -o resources | sed -n 's/.* name="gateway" value="\([0-9a-f.:]*\)".*/\1/p')

@@ -151,22 +151,61 @@ peering_step_trust(struct taskrun *t, struct err *err)
 	return login == PEER_LOGIN_WORKS ? 0 : -1;
 }
 
+/* only: the one file to change, or "". */
+static int
+revoke_peer(struct taskrun *t, const char *host, const char *peer,
+    const char *only, struct err *err)
+{
+	static const char *const files[] = { "authorized_keys", "known_hosts" };
+	struct key_lines l = { host, .peer = peer, .lead = "", .keys = "" };
+
+	for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+		l.file = files[i];
+		if ((only[0] == '\0' || strcmp(l.file, only) == 0) &&
+		    store(t, l, err) != 0)
+			return -1;
+	}
+	return 0;
+}
+
 /* Removes from the step's host what that has written about each "peer". */
 int
 peering_step_revoke(struct taskrun *t, struct err *err)
 {
-	static const char *const files[] = { "authorized_keys", "known_hosts" };
-	struct key_lines l = { t->args.host, .lead = "", .keys = "" };
+	for (size_t i = 0; i < t->args.peers.n; i++)
+		if (revoke_peer(t, t->args.host, t->args.peers.v[i],
+			t->args.server.only, err) != 0)
+			return -1;
+	return 0;
+}
 
-	for (size_t k = 0; k < t->args.peers.n; k++)
-		for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
-			l.peer = t->args.peers.v[k];
-			l.file = files[i];
-			if (t->args.server.only[0] != '\0' &&
-			    strcmp(l.file, t->args.server.only) != 0)
-				continue;
-			if (store(t, l, err) != 0)
+char *
+peering_list_former(struct arena *mem, struct hostexec on, struct err *err)
+{
+	char **words = argvcopy_new(TOOL_ARGV("ha_former_peers"));
+	const char *names;
+
+	for (size_t i = 0; i < on.conf->nhosts; i++)
+		words = argvcopy_add(words, on.conf->hosts[i].name);
+	names =
+	    servercall_with(mem, on, (const char *const *)words, NULL, 0, err);
+	argvcopy_free(words);
+	return arena_strdup(mem, names);
+}
+
+int
+peering_step_revoke_former(struct taskrun *t, struct err *err)
+{
+	for (size_t i = 0; i < t->args.peers.n; i++) {
+		const char *host = t->args.peers.v[i], *name;
+		char *rest =
+		    peering_list_former(&t->mem, HOSTEXEC_OF(t, host), err);
+
+		if (rest == NULL)
+			return -1;
+		while ((name = strtok_r(rest, "\n", &rest)) != NULL)
+			if (revoke_peer(t, host, name, "", err) != 0)
 				return -1;
-		}
+	}
 	return 0;
 }

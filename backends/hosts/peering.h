@@ -9,5 +9,11 @@
  * -1: the first host cannot be asked. */
 int peering_try(enum peer_login *out, struct arena *mem, struct hostexec from,
     const char *to, struct err *err);
+/* The hosts that the settings no longer list, but whose keys that host accepts:
+ * one name per line. NULL and why. */
+char *
+peering_list_former(struct arena *mem, struct hostexec on, struct err *err);
+/* Revokes those keys on each "peer" of the step. */
+int peering_step_revoke_former(struct taskrun *t, struct err *err);
 
 #endif

@@ -323,6 +323,18 @@ add_software(struct task *t, const struct haplan *h, size_t node)
 		    "run guard from the package, not /usr/local");
 }
 
+/* A host that was down has missed their removal. The logins follow, since a
+ * renamed host's key has its old name. */
+static void
+add_revocation(struct task *t, const struct haplan *h)
+{
+	struct buf *args = add_step(t, h, 0, "revoke",
+	    "revoke the keys of removed hosts on all hosts");
+
+	for (size_t i = 0; i < h->stack.n; i++)
+		STEP_PUT(args, .peers = ONE_TEXT(name_of(h, i)));
+}
+
 static void
 add_logins(struct task *t, const struct haplan *h, size_t node)
 {
@@ -419,6 +431,7 @@ haplan_enable(struct plan *p, struct haplan *h, const struct model *m,
 	installed = p->n;
 	task_init(&t, p, h->stack.conf, h->stack.first);
 	STEP_PUT(&t.args, .new_hosts = h->draft);
+	add_revocation(&t, h);
 	for (size_t i = 0; i < h->stack.n; i++) {
 		add_software(&t, h, i);
 		add_logins(&t, h, i);

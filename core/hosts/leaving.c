@@ -2,7 +2,10 @@
  */
 #include "core/hosts/leaving.h"
 
+#include "core/base/globs.h"
 #include "core/commands/task.h"
+#include "core/config/confinherit.h"
+#include "core/config/confkey.h"
 #include "core/model/bootentry.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
@@ -33,8 +36,10 @@ has_side(const struct host *h, const struct vm *vm, const struct model *m)
 	return false;
 }
 
+/* with_dead: the hosts that are down leave too. */
 static bool
-can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
+can_do_without(const struct vm *vm, const struct host *h, bool with_dead,
+    const struct model *m)
 {
 	const struct hostcopy *top = current_newest(m, vm);
 	uint32_t origin = devreach_origin(m, vm);
@@ -51,6 +56,7 @@ can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
 		return true;
 	for (uint32_t i = 0; i < model_nhosts(m); i++)
 		if (is_peer(model_host(m, i), h) &&
+		    (!with_dead || model_host(m, i)->health == HOST_LIVE) &&
 		    def_of_vm(m, vm, i) != NULL &&
 		    (i == origin || devreach_is_safe(m, vm, i, NULL)))
 			return true;
@@ -58,8 +64,8 @@ can_do_without(const struct vm *vm, const struct host *h, const struct model *m)
 }
 
 static int
-check_vm(const struct vm *vm, const struct host *h, const struct model *m,
-    struct err *err)
+check_vm(const struct vm *vm, const struct host *h, bool with_dead,
+    const struct model *m, struct err *err)
 {
 	const char *entry = bootentry_find(m, h->id, vm->name);
 
@@ -68,7 +74,7 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 		    (struct remedy){ REMEDY_END_MIRROR, .vm = vm }, m,
 		    "%s has a side of the mirror of %s. End the mirror first:",
 		    h->name, vm->name);
-	if (!can_do_without(vm, h, m))
+	if (!can_do_without(vm, h, with_dead, m))
 		return err_set(err, ERR_REFUSED,
 		    "%s still needs its disks or its definition on %s; move "
 		    "that VM away, or delete it",
@@ -86,8 +92,8 @@ check_vm(const struct vm *vm, const struct host *h, const struct model *m,
 	return 0;
 }
 
-/* Nothing revokes a key later. Only a host that is down itself may leave one
- * behind, or two dead hosts would hold each other. */
+/* Only a host that is down itself may leave while another is, or two dead hosts
+ * would hold each other. See leaving_check_group. */
 static int
 check_peers(const struct host *h, const struct model *m, struct err *err)
 {
@@ -111,7 +117,8 @@ check_peers(const struct host *h, const struct model *m, struct err *err)
 }
 
 static int
-check_host(const struct host *h, const struct model *m, struct err *err)
+check_host(const struct host *h, bool with_dead, const struct model *m,
+    struct err *err)
 {
 	if (h->health == HOST_LIVE && model_defs(m, h->id) == NULL &&
 	    !conf_is_server(model_conf(m), h->id))
@@ -121,7 +128,7 @@ check_host(const struct host *h, const struct model *m, struct err *err)
 		return -1;
 	for (size_t i = 0; i < model_nvms(m); i++)
 		if (model_vm_at(m, i)->cluster == h->cluster &&
-		    check_vm(model_vm_at(m, i), h, m, err) != 0)
+		    check_vm(model_vm_at(m, i), h, with_dead, m, err) != 0)
 			return -1;
 	return 0;
 }
@@ -166,21 +173,99 @@ check_idle(const struct host *h, const struct model *m, struct err *err)
 int
 leaving_check(const struct host *h, const struct model *m, struct err *err)
 {
-	return check_idle(h, m, err) == 0 ? check_host(h, m, err) : -1;
+	return check_idle(h, m, err) == 0 ? check_host(h, false, m, err) : -1;
 }
 
 int
-leaving_check_cluster(const struct host *h, const struct model *m,
+leaving_check_rules(const struct host *h, const struct conf *conf,
     struct err *err)
 {
+	char key[CONFKEY_TEXT];
+	struct confkey k;
+
+	for (size_t i = 0; i < conf->nreplicas; i++) {
+		if (!globs_match(conf->replicas[i].to, h->name) ||
+		    confinherit_takes(CONF_REPLICA, &conf->replicas[i],
+			conf_find_setting(CONF_REPLICA, "to")))
+			continue;
+		confkey_entry_at(&k, conf, confkey_kind(CONF_REPLICA), i);
+		return err_set(err, ERR_CONF,
+		    "a rule sends replicas to %s. First name other hosts, or "
+		    "none: xendeck config set '%s.to' 'HOST...'",
+		    h->name, confkey_text(key, &k));
+	}
+	return 0;
+}
+
+static bool
+is_under_ha(const struct host *h, const struct model *m)
+{
+	return h->cluster == conf_ha_cluster(model_conf(m));
+}
+
+static int
+check_in_cluster(const struct host *h, const struct model *m, struct err *err)
+{
 	if (check_idle(h, m, err) != 0 || check_peers(h, m, err) != 0 ||
-	    check_host(h, m, err) != 0)
+	    check_host(h, !is_under_ha(h, m), m, err) != 0)
 		return -1;
 	if (pacemaker_is_declared(m, h->cluster))
 		return err_set(err, ERR_REFUSED,
 		    "Pacemaker could start VMs on %s. Remove that node, then "
 		    "run: xendeck config unset host.%s",
 		    h->name, h->name);
+	return 0;
+}
+
+static bool
+is_among(const struct host *h, const uint32_t *hosts, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (hosts[i] == h->id)
+			return true;
+	return false;
+}
+
+static int
+refuse_kept_key(const struct host *keeper, const struct host *h,
+    const struct model *m, struct err *err)
+{
+	struct buf dead = BUF_INIT(BUF_UNLIMITED);
+
+	FOR_EACH_HOST (other, m)
+		if (other->cluster == h->cluster && other->health != HOST_LIVE)
+			buf_printf(&dead, " %s", other->name);
+	err_set(err, ERR_UNREACHABLE,
+	    "%s is down, and would keep the key of %s. Bring it back. If it is "
+	    "gone for good, run: xendeck host remove%s",
+	    keeper->name, h->name, dead.p);
+	buf_free(&dead);
+	return -1;
+}
+
+int
+leaving_check_group(const uint32_t *hosts, size_t n, const struct model *m,
+    struct err *err)
+{
+	const struct host *first = model_host(m, hosts[0]);
+
+	for (size_t i = 0; n > 1 && i < n; i++) {
+		const struct host *h = model_host(m, hosts[i]);
+
+		if (h->health == HOST_LIVE || h->cluster != first->cluster ||
+		    is_under_ha(h, m) || is_among(h, hosts, i))
+			return err_set(err, ERR_REFUSED,
+			    "only different dead hosts of one cluster without "
+			    "ha enable can leave together; remove %s by itself",
+			    h->name);
+	}
+	for (size_t i = 0; i < n; i++)
+		if (check_in_cluster(model_host(m, hosts[i]), m, err) != 0)
+			return -1;
+	FOR_EACH_HOST (peer, m)
+		if (is_peer(peer, first) && peer->health != HOST_LIVE &&
+		    !is_under_ha(first, m) && !is_among(peer, hosts, n))
+			return refuse_kept_key(peer, first, m, err);
 	return 0;
 }
 

@@ -45,6 +45,7 @@ static const struct row {
 	{ "fence_delay", HEALTH_PLAIN, REMEDY_REPAIR_HA },
 	{ "/etc/hosts", HEALTH_PLAIN, REMEDY_REPAIR_HA },
 	{ "login to ", HEALTH_PLAIN, REMEDY_RENEW_LOGINS },
+	{ "key of ", HEALTH_PLAIN, REMEDY_RENEW_LOGINS },
 	{ "fence ", HEALTH_PLAIN, REMEDY_CHECK_DEVICE },
 	{ "clock of ", HEALTH_PLAIN, REMEDY_SET_TIME },
 	{ "time zone of ", HEALTH_PLAIN, REMEDY_SET_TIME },

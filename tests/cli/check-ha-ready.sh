@@ -45,6 +45,19 @@ power_on beta
 on alpha 0 ha-node ready
 says $report unverified
 
+round='the key of a host that was removed while this one was down'
+keys=alpha/root/root/.ssh/authorized_keys
+mkdir -p "$tmp/${keys%/*}"
+printf 'ssh-ed25519 AAAA %s\n' admin xendeck-peer={beta,gamma} >>"$tmp/$keys"
+on alpha 0 ha-node ready
+says $report 'key of gamma.warning.*ha enable'
+deck 0 c ha enable --yes
+lacks $keys gamma
+says $keys admin
+says $keys beta
+on alpha 0 ha-node ready
+lacks $report 'key of'
+
 round='clocks and logins'
 mock date 'exec /bin/date -d "2 hours" "$@"'
 on alpha 0 ha-node ready

@@ -56,6 +56,8 @@ deck 0 c protect --all --yes
 deck 0 c config set backup.db.stores on-beta --yes
 deck 3 c host remove beta --dry-run
 says err "config set 'replica.\*.to'"
+deck 3 c config unset host.beta --dry-run
+says err "config set 'replica.\*.to'"
 deck 0 c config set 'replica.*.to' none --yes
 deck 3 c host remove beta --dry-run
 says err "only store.*config set 'backup.db.stores'"

@@ -100,8 +100,6 @@ until_true 120 awk '/configuration loaded/ { n++ } END { exit n != 2 }' "$tmp/lo
 kill "$pid"
 ends 0
 
-# Else the rules that name alpha would refuse first.
-for rule in db 'd*'; do deck 0 c config unset "replica.$rule" --yes; done
 deck 4 c config unset host.alpha --yes
 says err 'alpha has VMs'
 

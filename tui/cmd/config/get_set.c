@@ -3,10 +3,12 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/base/weburl.h"
 #include "core/config/conf_shown.h"
 #include "core/config/confedit.h"
 #include "core/config/confstore.h"
+#include "core/hosts/leaving.h"
 #include "core/model/unmatched.h"
 #include "tui/call/form_fields.h"
 #include "tui/call/row_filter.h"
@@ -225,6 +227,18 @@ has_successor(const struct confkey *k, const struct conf *conf)
 	    confkey_entry(&next, conf) != NULL;
 }
 
+/* Without the host, the settings are invalid, but their error would call it
+ * unknown. */
+static int
+explain_kept_host(const char *key, const struct model *m, struct err *err)
+{
+	FOR_EACH_HOST (h, m)
+		if (str_same(str_after(key, "host."), h->name) &&
+		    leaving_check(h, m, err) == 0)
+			leaving_check_rules(h, model_conf(m), err);
+	return -1;
+}
+
 static int
 plan_removal(struct verb_result *out, const struct verb_call *call,
     const char *key, const struct model *m, struct err *err)
@@ -242,7 +256,9 @@ plan_removal(struct verb_result *out, const struct verb_call *call,
 		    key);
 	out->plan.title = x_asprintf("remove %s", key);
 	out->harmless = k.setting != NULL;
-	return settings_plan(out, key, MODEL_NONE, m, err);
+	if (settings_plan(out, key, MODEL_NONE, m, err) == 0)
+		return 0;
+	return err->kind == ERR_CONF ? explain_kept_host(key, m, err) : -1;
 }
 
 static int

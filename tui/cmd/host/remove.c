@@ -2,9 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/globs.h"
-#include "core/config/confinherit.h"
-#include "core/config/confkey.h"
+#include "core/base/mem.h"
 #include "core/ha/failover.h"
 #include "core/hosts/haleave.h"
 #include "core/hosts/hostentry.h"
@@ -38,7 +36,6 @@ warn(struct verb_result *out, const struct host *h, const struct model *m)
 	    "%s keeps Xen, its disks and its guest files. Start none of those "
 	    "VMs there.",
 	    h->name);
-	verb_warn(out, "SSH keys that were installed by hand stay valid.");
 	warn_of_mirrors(out, h, m);
 	FOR_EACH_HOST (down, m) {
 		if (down->cluster != h->cluster || down->health == HOST_LIVE)
@@ -53,32 +50,7 @@ warn(struct verb_result *out, const struct host *h, const struct model *m)
 			    "%s is down, and keeps the key of %s. When it is "
 			    "back, run: xendeck ha enable",
 			    down->name, h->name);
-		else
-			verb_warn(out, "%s is down, and keeps the key of %s.",
-			    down->name, h->name);
 	}
-}
-
-/* Where the replicas go instead is the operator's choice. */
-static int
-check_replica_rules(const struct host *h, const struct conf *conf,
-    struct err *err)
-{
-	char key[CONFKEY_TEXT];
-	struct confkey k;
-
-	for (size_t i = 0; i < conf->nreplicas; i++) {
-		if (!globs_match(conf->replicas[i].to, h->name) ||
-		    confinherit_takes(CONF_REPLICA, &conf->replicas[i],
-			conf_find_setting(CONF_REPLICA, "to")))
-			continue;
-		confkey_entry_at(&k, conf, confkey_kind(CONF_REPLICA), i);
-		return err_set(err, ERR_CONF,
-		    "a rule sends replicas to %s. First name other hosts, or "
-		    "none: xendeck config set '%s.to' 'HOST...'",
-		    h->name, confkey_text(key, &k));
-	}
-	return 0;
 }
 
 static int
@@ -102,18 +74,23 @@ remove_store(struct verb_result *out, struct buf *change, const struct host *h,
 }
 
 static int
-remove_entry(struct verb_result *out, const struct host *h,
+remove_entries(struct verb_result *out, const uint32_t *hosts, size_t n,
     const struct model *m, struct err *err)
 {
 	struct buf change = BUF_INIT(BUF_UNLIMITED);
+	const struct host *h;
 	int rc;
 
-	if (check_replica_rules(h, model_conf(m), err) != 0 ||
-	    remove_store(out, &change, h, model_conf(m), err) != 0) {
-		buf_free(&change);
-		return -1;
+	for (size_t i = 0; i < n; i++) {
+		h = model_host(m, hosts[i]);
+		if (leaving_check_rules(h, model_conf(m), err) != 0 ||
+		    remove_store(out, &change, h, model_conf(m), err) != 0) {
+			buf_free(&change);
+			return -1;
+		}
+		hostentry_remove(&change, h->name);
 	}
-	hostentry_remove(&change, h->name);
+	h = model_host(m, hosts[0]);
 	rc = settings_plan_nodes(out, change.p, h->id, m, err);
 	buf_free(&change);
 	if (rc != 0)
@@ -132,7 +109,7 @@ plan_with_ha(struct verb_result *out, const struct host *h,
 	if (haleave_check(h, m, err) != 0)
 		return -1;
 	haleave_begin(&out->plan, h, m);
-	if (remove_entry(out, h, m, err) != 0)
+	if (remove_entries(out, &h->id, 1, m, err) != 0)
 		return -1;
 	if (out->incomplete)
 		return 0;
@@ -149,39 +126,54 @@ plan_with_ha(struct verb_result *out, const struct host *h,
 }
 
 static int
-plan(struct verb_result *out, const struct verb_call *call,
+plan_group(struct verb_result *out, const uint32_t *hosts, size_t n,
     const struct model *m, struct err *err)
 {
-	const struct host *h;
-	uint32_t host;
+	const struct host *h = model_host(m, hosts[0]);
 
-	if (verb_call_host(&host, call->args.v[0], m, err) != 0)
+	if (leaving_check_group(hosts, n, m, err) != 0)
 		return -1;
-	h = model_host(m, host);
-	if (leaving_check_cluster(h, m, err) != 0)
-		return -1;
-	warn(out, h, m);
+	for (size_t i = 0; i < n; i++)
+		warn(out, model_host(m, hosts[i]), m);
+	verb_warn(out, "SSH keys that were installed by hand stay valid.");
 	snprintf(out->word, sizeof out->word, "%s", h->name);
 	if (h->cluster == conf_ha_cluster(model_conf(m)))
 		return plan_with_ha(out, h, m, err);
-	if (model_conf(m)->hosts[host].is_self &&
+	if (model_conf(m)->hosts[h->id].is_self &&
 	    strstr(model_conf(m)->file, CONF_HA_FOLDER "/") != NULL)
 		return err_set(err, ERR_REFUSED,
 		    "these settings leave with %s, so run this on a host that "
 		    "stays",
 		    h->name);
-	leaving_plan(&out->plan, h, m);
-	return remove_entry(out, h, m, err);
+	for (size_t i = 0; i < n; i++)
+		leaving_plan(&out->plan, model_host(m, hosts[i]), m);
+	return remove_entries(out, hosts, n, m, err);
+}
+
+static int
+plan(struct verb_result *out, const struct verb_call *call,
+    const struct model *m, struct err *err)
+{
+	uint32_t *hosts = x_calloc(call->args.n, sizeof *hosts);
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < call->args.n; i++)
+		rc = verb_call_host(&hosts[i], call->args.v[i], m, err);
+	if (rc == 0)
+		rc = plan_group(out, hosts, call->args.n, m, err);
+	x_free(hosts);
+	return rc;
 }
 
 const struct verb verb_host_remove = {
 	.name = "host remove",
 	.title = "Remove a host",
-	.operands = { OPERAND_HOST },
+	.operands = { { "HOST", .type = IS_HOST | IS_REPEATED } },
 	.options = OPTIONS(OPTION_SECOND_COPY),
 	.help = "take an empty host out, and revoke its SSH keys",
 	.details = "No VM may run there, or need its disks, definition or "
-		   "replica. A dead host must have been failed over.",
+		   "replica. A dead host must have been failed over. Without "
+		   "ha enable, all dead hosts leave together.",
 	.search = "retire decommission node",
 	.callings = "leave cluster",
 	.examples = "host remove cs3",
