@@ -540,6 +540,17 @@ forget_peer(struct taskrun *t, const char *peer, struct err *err)
 	return 0;
 }
 
+/* The plan lists nothing on a host that it could not ask. */
+static bool
+reaches_replica(const struct taskrun *t)
+{
+	for (size_t i = 0; i < t->args.replica.dropped.n; i++)
+		if (strcmp(t->args.replica.dropped.v[i].host,
+			t->args.replica.host) == 0)
+			return true;
+	return !t->args.replica.volumes_only;
+}
+
 static int
 drop(struct taskrun *t, struct err *err)
 {
@@ -562,8 +573,12 @@ drop(struct taskrun *t, struct err *err)
 		(record_remove(&x, err) != 0 ||
 		    forget_peer(t, host, err) != 0)))
 		return -1;
-	printf("the replica of %s on %s is %s\n", t->args.vm, host,
-	    keeps ? "set aside" : "deleted");
+	if (!keeps && !reaches_replica(t))
+		printf("%s was not asked, and keeps any replica of %s\n", host,
+		    t->args.vm);
+	else
+		printf("the replica of %s on %s is %s\n", t->args.vm, host,
+		    keeps ? "set aside" : "deleted");
 	return 0;
 }
 

@@ -98,6 +98,7 @@ static const char *const past[][2] = {
 	{ "delete ", "Deleted " },
 	{ "disable ", "Disabled " },
 	{ "enable ", "Enabled " },
+	{ "give up ", "Gave up " },
 	{ "grow ", "Grew " },
 	{ "kill ", "Killed " },
 	{ "migrate ", "Migrated " },

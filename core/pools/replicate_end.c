@@ -236,12 +236,12 @@ static bool
 plan_end(struct plan *p, struct buf *listed, const struct vm *vm, uint32_t host,
     bool ends, bool keeps, const struct model *m)
 {
-	const char *verb = keeps ? "set aside" : "delete";
 	const struct hostcopy *c = copyindex_on(m, vm, host);
 	bool demotes = replicate_must_demote(m, vm, host);
 	bool has_own =
 	    demotes || (c != NULL && c->r.role != COPYRECORD_REPLICA);
 	bool is_away = inventory_of(m)->host_error[host] != NULL;
+	const char *verb = keeps ? "set aside" : is_away ? "give up" : "delete";
 	bool known;
 	struct task t;
 
@@ -264,7 +264,7 @@ plan_end(struct plan *p, struct buf *listed, const struct vm *vm, uint32_t host,
 	}
 	task_step(&t, TASK_FINISH, TASKSTEP_REPLICA_DROP,
 	    "%s the replica of %s, and %sits snapshots on the source", verb,
-	    vm->name, keeps ? "delete " : "");
+	    vm->name, keeps || is_away ? "delete " : "");
 	if (keeps)
 		task_mark_expendable(&t);
 	task_add(p, &t, "%s the replica of %s on %s", verb, vm->name,

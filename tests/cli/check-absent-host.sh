@@ -15,12 +15,26 @@ says err 'beta is unreachable, and would keep the key of gamma'
 
 round='two dead hosts do not hold each other'
 deck 0 no-beta-gamma failover gamma --confirm-down beta --confirm-down gamma --yes
-deck 0 no-beta-gamma host remove gamma --dry-run
+deck 5 no-beta-gamma host remove gamma --dry-run
+says err 'beta is down, and would keep the key of gamma.*xendeck host remove beta gamma$'
+cp "$tmp"/{no-beta-gamma,alone}.conf
+deck 0 alone host remove beta gamma --yes
+says out 'alpha: .*keys of beta'
+says out 'alpha: .*keys of gamma'
+lacks alone.conf 'name = "(beta|gamma)"'
+deck 4 c host remove beta gamma --dry-run
 
 round='a replica'
 deck 0 no-beta replica delete db --on beta --dry-run
 deck 1 no-beta replica delete db --yes
 says err 'beta .* keeps its volumes'
+lacks out 'replica of db on beta is deleted|Deleted the replica'
 deck 0 c replica delete db --yes
 has_volumes beta '*'
+
+round='a replica that no reachable host knows of'
+deck 5 no-beta replica delete old --yes
+says err 'beta is unreachable, and may have a replica of old'
+deck 1 c replica delete old --yes
+says err 'no such replica'
 exit $bad

@@ -438,12 +438,25 @@ add_deletions(struct plan *p, struct buf *listed, const char *name,
 	    any;
 }
 
+/* Whether the host cannot be asked, and no other answers for it. A source's
+ * record names its replicas. */
+static bool
+is_unknown(const char *name, const struct host *h, const struct model *m)
+{
+	const struct vm *vm = vmdisk_existing(m, h->cluster, name);
+	const uint32_t source =
+	    vm != NULL ? replicaduty_source(m, vm) : MODEL_NONE;
+
+	return inventory_of(m)->host_error[h->id] != NULL && h->id != source &&
+	    (source == MODEL_NONE || !copyindex_is_known(m, source));
+}
+
 static int
 plan_delete(struct verb_result *out, const struct verb_call *call,
     const struct model *m, struct err *err)
 {
 	struct buf listed = BUF_INIT(TASK_MAX);
-	const char *name;
+	const char *name, *unknown = NULL;
 	uint32_t on;
 
 	if (verb_call_host(&on, verb_call_option(call, "--on"), m, err) != 0)
@@ -455,10 +468,14 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 
 		if ((on != MODEL_NONE && h->id != on) ||
 		    !conf_about(model_conf(m),
-			verb_call_option(call, "--cluster"), h->cluster) ||
-		    !add_deletions(&out->plan, &listed, name, h,
-			on == MODEL_NONE, m))
+			verb_call_option(call, "--cluster"), h->cluster))
 			continue;
+		if (!add_deletions(&out->plan, &listed, name, h,
+			on == MODEL_NONE, m)) {
+			if (is_unknown(name, h, m))
+				unknown = h->name;
+			continue;
+		}
 		if (inventory_of(m)->host_error[h->id] != NULL) {
 			verb_warn(out,
 			    "%s is unreachable and keeps its volumes; repeat "
@@ -478,6 +495,16 @@ plan_delete(struct verb_result *out, const struct verb_call *call,
 		verb_warn(out, "This destroys permanently:%s", listed.p);
 	buf_free(&listed);
 	snprintf(out->word, sizeof out->word, "%s", name);
+	if (unknown != NULL) {
+		err_set(err, ERR_UNREACHABLE,
+		    "%s is unreachable, and may have a replica of %.100s; "
+		    "repeat this when it is back",
+		    unknown, name);
+		if (out->plan.n == 0)
+			return -1;
+		verb_warn(out, "%s.", err->msg);
+		out->incomplete = true;
+	}
 	if (out->plan.n > 0)
 		return 0;
 	err_set(err, ERR_FAILED, "%.100s has no such replica", name);
