@@ -439,8 +439,8 @@ judge_removals(struct alarms *a, const struct model *m, const struct host *h)
 			continue;
 		tm = alarm_local_time(m, at_s * 1000);
 		strftime(when, sizeof when, "%a %F %H:%M", &tm);
-		snprintf(why, sizeof why, "backups of %s were deleted or released "
-		    "on %s, outside the routine pruning", subject, when);
+		snprintf(why, sizeof why, "backups of %s were marked to be deleted or "
+		    "released on %s, outside the routine pruning", subject, when);
 		alarms_note(a, &(struct finding){ ALARM_REMOVAL, h, .why = why,
 		    .item = n->name, .unrelated = true });
 	}

@@ -52,6 +52,21 @@ round='this machine deletes one'
 deck 0 c backup delete db --backup "$id" --yes
 is_told
 
+round='a pruning that fails once it has recorded the removal'
+keep_last 3
+for _ in 1 2; do back_up; done
+keep_last 1
+mkdir "$tmp/failing"
+printf '#!/bin/sh\ncase " $* " in *" delete "*) exit 2 ;; esac\nexec %s "$@"\n' "$(command -v borg)" |
+    install /dev/fd/0 "$tmp/failing/borg"
+PATH=$tmp/failing:$PATH deck 1 c backup prune --yes
+deck 6 c alarms
+lacks out 'were deleted'
+is_told
+deck 0 c backup prune --yes
+lacks out 'pruned 0 '
+deck 0 c alarms
+
 round='a kept backup is released'
 back_up
 deck 0 c backup keep db --yes

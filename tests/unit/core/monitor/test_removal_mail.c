@@ -53,7 +53,7 @@ each_removal_is_told_once(void **state)
 	incidentrig_pass(&r, 600);
 	report("soon");
 	report("1799625600 db in vault");
-	expect_mail(1, "Today: backups of db in vault were deleted");
+	expect_mail(1, "Today: backups of db in vault were marked");
 	expect_mail(1, "xendeck acknowledge backup-deleted");
 	incidentrig_restart(&r, 0);
 	report("1799625600 db in vault");
