@@ -9,6 +9,7 @@ struct search {
 	uint32_t cluster;
 	const char *name;
 	bool is_elsewhere;
+	bool returns;           /* the changes set the exemptions */
 	char key[CONFKEY_TEXT]; /* of the rule that was found last */
 };
 
@@ -34,49 +35,69 @@ decides(enum conf_section_id section, const void *rule, const char *setting)
 	    rule);
 }
 
+/* That setting of the last rule has that value. */
 static void
-end_in_backups(struct buf *changes, struct search *s)
+put(struct buf *changes, const struct search *s, const char *setting,
+    const char *value)
+{
+	confedit_add(changes, s->key, setting, s->returns ? value : NULL);
+}
+
+static void
+put_in_backups(struct buf *changes, struct search *s)
 {
 	const struct conf_backup *rule = own_rule(s, CONF_BACKUP);
 
 	if (rule == NULL)
 		return;
 	if (rule->every_ms == 0 && decides(CONF_BACKUP, rule, "every"))
-		confedit_add(changes, s->key, "every", NULL);
+		put(changes, s, "every", "0 s");
 	if (rule->exclude != NULL && rule->exclude[0] != '\0' &&
 	    decides(CONF_BACKUP, rule, "exclude"))
-		confedit_add(changes, s->key, "exclude", NULL);
+		put(changes, s, "exclude", rule->exclude);
 }
 
 static void
-end_in_replicas(struct buf *changes, struct search *s)
+put_in_replicas(struct buf *changes, struct search *s)
 {
 	const struct conf_replica *rule = own_rule(s, CONF_REPLICA);
 
 	if (rule != NULL && conf_is_exemption(s->conf, rule) &&
 	    decides(CONF_REPLICA, rule, "to"))
-		confedit_add(changes, s->key, NULL, NULL);
+		put(changes, s, s->returns ? "to" : NULL, CONF_NO_REPLICA);
 }
 
 static void
-end_in_vms(struct buf *changes, struct search *s)
+put_in_vms(struct buf *changes, struct search *s)
 {
 	const struct conf_vm *rule = own_rule(s, CONF_VM);
 
 	if (rule != NULL && rule->domain_controller == TRI_NO &&
 	    decides(CONF_VM, rule, "domain_controller"))
-		confedit_add(changes, s->key, "domain_controller", NULL);
+		put(changes, s, "domain_controller", "no");
+}
+
+static void
+put_all(struct buf *changes, struct search s)
+{
+	put_in_backups(changes, &s);
+	put_in_replicas(changes, &s);
+	put_in_vms(changes, &s);
 }
 
 void
 confexempt_put_end(struct buf *changes, const struct conf *c, uint32_t cluster,
     const char *name, bool is_elsewhere)
 {
-	struct search s = { c, cluster, name, is_elsewhere, "" };
+	put_all(changes,
+	    (struct search){ c, cluster, name, .is_elsewhere = is_elsewhere });
+}
 
-	end_in_backups(changes, &s);
-	end_in_replicas(changes, &s);
-	end_in_vms(changes, &s);
+void
+confexempt_put_return(struct buf *changes, const struct conf *c,
+    uint32_t cluster, const char *name)
+{
+	put_all(changes, (struct search){ c, cluster, name, .returns = true });
 }
 
 bool

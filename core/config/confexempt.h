@@ -11,6 +11,9 @@
  * cluster has such a VM, and keeps the rules that it shares. */
 void confexempt_put_end(struct buf *changes, const struct conf *c,
     uint32_t cluster, const char *name, bool is_elsewhere);
+/* Adds the changes that bring them back after that. */
+void confexempt_put_return(struct buf *changes, const struct conf *c,
+    uint32_t cluster, const char *name);
 bool confexempt_any(const struct conf *c, uint32_t cluster, const char *name);
 
 #endif

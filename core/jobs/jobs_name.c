@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "core/base/globs.h"
 #include "core/base/str.h"
 #include "core/commands/task.h"
 #include "core/config/confexempt.h"
 #include "core/jobs/jobs_priv.h"
+#include "core/jobs/vmdeletion.h"
 #include "core/model/backupname.h"
 #include "core/model/backupstate.h"
 #include "core/model/noticekind.h"
@@ -229,24 +229,6 @@ park_alarms(const struct model *m, enum parking what, uint32_t cluster,
 		    (struct notice){ kinds[i], cluster, .name = vm }, to);
 }
 
-static bool
-deletes(const struct request *r)
-{
-	return r->op == REQ_TASK && r->name != NULL &&
-	    STEP_HAS(r->body, deletes);
-}
-
-/* Whether the step gives a deleted VM its definition back. */
-static bool
-undeletes(const struct request *r)
-{
-	char path[TASK_VALUE];
-
-	return r->name != NULL && taskstep_of(r)->id == TASKSTEP_RENAME &&
-	    globs_match("deleted.*..*.disabled",
-		str_base_name(STEP_NAME(path, r->body, path)));
-}
-
 /* Whether the step tells a store that a deleted VM is back, from any point. */
 static bool
 tells_return(const struct request *r)
@@ -263,12 +245,12 @@ follow_parking(const struct job_effect *e, const struct model *m,
 	const struct request *r = &e->job->steps[e->step].plan.req;
 	char vm[TASK_VALUE];
 
-	if (deletes(r) &&
+	if (vmdeletion_is_step(r) &&
 	    (e->step == 0 ||
 		!task_is_same(r, &e->job->steps[e->step - 1].plan.req))) {
 		park(m, PARK, r->cluster, r->name, to);
 		park_alarms(m, PARK, r->cluster, r->name, to);
-	} else if (undeletes(r)) {
+	} else if (vmdeletion_is_undone_by(r)) {
 		park(m, UNPARK, r->cluster, r->name, to);
 		park_alarms(m, UNPARK, r->cluster, r->name, to);
 	} else if (tells_return(r)) {
@@ -279,18 +261,31 @@ follow_parking(const struct job_effect *e, const struct model *m,
 	}
 }
 
+/* The job ends the exemptions only after these steps. */
+static void
+note_vacancy(const struct request *r, const struct model *m,
+    const struct notice_sink *to)
+{
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+
+	confexempt_put_return(&changes, model_conf(m), r->cluster, r->name);
+	vacancy_note(m, r->cluster, r->name, changes.len > 0 ? changes.p : NULL,
+	    to);
+	buf_free(&changes);
+}
+
 /* For a step that is done, and is about a VM. */
 static void
 follow_vacancy(const struct request *r, const struct model *m,
     const struct notice_sink *to)
 {
-	if (deletes(r))
-		vacancy_note(m, r->cluster, r->name,
-		    confexempt_any(model_conf(m), r->cluster, r->name), to);
+	if (vmdeletion_is_step(r))
+		note_vacancy(r, m, to);
 	else if (request_op_renames(r->op) && r->arg != NULL)
-		vacancy_note(m, r->cluster, r->arg, false, to);
-	else if (undeletes(r) || r->op == REQ_DEF_WRITE || r->op == REQ_START)
-		vacancy_note(m, r->cluster, r->name, false, to);
+		vacancy_note(m, r->cluster, r->arg, NULL, to);
+	else if (vmdeletion_is_undone_by(r) || r->op == REQ_DEF_WRITE ||
+	    r->op == REQ_START)
+		vacancy_note(m, r->cluster, r->name, NULL, to);
 }
 
 /* Of two VMs with one name, the other one keeps the notices. */
@@ -325,7 +320,7 @@ jobs_name_notices(const struct job_effect *e, const struct model *m,
 		return;
 	follow_vacancy(r, m, to);
 	renamed = renames(r, m);
-	deleted = deletes(r);
+	deleted = vmdeletion_is_step(r);
 	if (renamed)
 		to->put(to->arg,
 		    &(struct notice){ NOTICE_RENAMED, r->cluster, r->arg,

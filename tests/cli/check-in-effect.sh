@@ -62,17 +62,21 @@ settings() { expect 0 --demo=sandbox config get; }
 
 round='an undeleted VM has its exemptions'
 waive_and_delete web1
+settings # as a guest would find them that plain xl starts under that name
+lacks out '^(backup.web1.exclude|replica.web1.to|vm.web1.domain_controller)'
+says out '^backup.web1.every *1 h'
 box undelete web1
 box start web1
 box kill web1
 settings
+lacks out '^backup.web1.every *1 h'
+says out '^vm.web1.domain_controller *no'
 says out '^backup.web1.exclude'
 says out '^replica.web1.to *none'
 
 round='a new VM of that name has none, but keeps the other settings'
 box delete web1
 box create -t debian12 -r 512M -f 10G,5G web1
-says err '^This ends the exemptions of the deleted web1'
 lacks err 'No backup rule'
 settings
 lacks out '^(backup.web1.exclude|replica.web1.to|vm.web1.domain_controller)'
@@ -120,7 +124,6 @@ expect 0 --demo=sandbox history web1
 in_order ' silence .* for 2 h' ' unsilence web1'
 
 has_none() { # VM
-	says err "^This ends the exemptions of the deleted $1"
 	settings
 	lacks out "^(backup.$1.exclude|vm.$1.domain_controller|replica.$1.to *none)"
 }

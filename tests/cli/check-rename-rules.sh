@@ -110,7 +110,10 @@ new_vm() { # NAME FILE
 round='a guest file that was written by hand, under the name of a deleted VM'
 configure 'backups = ( { match = "own"; every = "daily"; exclude = [ "xvda" ]; } );'
 new_vm own own-old
+cp "$tmp"/{c,exempt}.conf
 deck 0 c delete own --yes
+lacks c.conf exclude
+cp "$tmp"/{exempt,c}.conf # as an earlier release has left them
 new_vm own own-new
 deck 0 c create own-new.cfg --yes
 says err 'ends the exemptions of the deleted own'

@@ -1,9 +1,11 @@
-/* Finds the steps by which another VM takes the name of a deleted one. */
+/* Finds the steps that delete a VM, bring it back, or give its name to another
+ * one. */
 #include "tui/session/exemptions.h"
 
 #include "core/actions/defplan.h"
 #include "core/base/str.h"
 #include "core/config/confexempt.h"
+#include "core/jobs/vmdeletion.h"
 #include "core/model/vacancy.h"
 #include "core/pools/vmdisk.h"
 #include "core/storage/protect.h"
@@ -68,4 +70,68 @@ exemptions_end(struct plan *p, struct buf *told, const struct model *m,
 		    "a deleted VM of that name has left exemptions");
 	buf_free(&changes);
 	return rc;
+}
+
+/* Whether the step deletes a VM, or may bring a deleted one back, by undelete
+ * or from its backup. */
+static bool
+moves_exemptions(const struct request *r, const struct model *m)
+{
+	return vmdeletion_is_step(r) || vmdeletion_is_undone_by(r) ||
+	    (r->op == REQ_DEF_WRITE && r->name != NULL &&
+		vacancy_is(m, r->cluster, r->name) && name_taken(r, m) == NULL);
+}
+
+/* Whether an earlier step of that kind is about the same VM. */
+static bool
+is_repeated(const struct plan *p, size_t step, const struct model *m)
+{
+	const struct request *r = &p->steps[step].req;
+
+	for (const struct step *s = p->steps; s < p->steps + step; s++)
+		if (moves_exemptions(&s->req, m) &&
+		    s->req.cluster == r->cluster &&
+		    str_same(s->req.name, r->name))
+			return true;
+	return false;
+}
+
+static void
+put_following(struct buf *changes, const struct request *r,
+    const struct model *m)
+{
+	if (vmdeletion_is_step(r))
+		confexempt_put_end(changes, model_conf(m), r->cluster, r->name,
+		    protect_is_name_elsewhere(r->name, r->cluster, m));
+	else
+		vacancy_put_exemptions(changes, m, r->cluster, r->name);
+}
+
+void
+exemptions_follow(struct plan *p, struct buf *told, const struct model *m)
+{
+	struct buf changes = BUF_INIT(BUF_UNLIMITED);
+	const size_t n = p->n;
+	uint32_t host = MODEL_NONE;
+	struct err err;
+
+	for (size_t i = 0; i < n; i++) {
+		const struct request *r = &p->steps[i].req;
+		const size_t before = changes.len;
+
+		if (moves_exemptions(r, m) && !is_repeated(p, i, m))
+			put_following(&changes, r, m);
+		if (changes.len > before)
+			host = r->host;
+	}
+	if (changes.len > 0 &&
+	    settings_step_add(p, changes.p, host, m, &err) != 0)
+		buf_printf(told,
+		    "The exemptions, such as excluded disks, stay as they are: "
+		    "%s\n",
+		    err.msg);
+	for (size_t i = 0; p->n > n && i < n; i++)
+		if (moves_exemptions(&p->steps[i].req, m))
+			plan_after(p, (uint32_t)n, (uint32_t)i);
+	buf_free(&changes);
 }

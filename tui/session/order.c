@@ -423,6 +423,7 @@ end_exemptions(struct order *o, const struct model *m)
 	const size_t n = strlen(warning);
 	struct err err = { 0 };
 
+	exemptions_follow(&o->plan, &told, m);
 	if (exemptions_end(&o->plan, &told, m, &err) != 0)
 		refuse_all(o, &err);
 	else if (told.len > 0)
