@@ -17,6 +17,7 @@
 #include "backends/step/files.h"
 #include "core/base/globs.h"
 #include "core/base/str.h"
+#include "core/create/create.h"
 
 struct neighbour {
 	const char *name, *path; /* the name has no folder */
@@ -234,6 +235,55 @@ children_refuse(const struct bundle *b, const struct bundle_file *disk,
 			return -1;
 	return refuse_child(all, own, err) != 0 ? -1 :
 						  refuse_part(all, own, err);
+}
+
+/* A snapshot has its memory in NAME.vmem too, beside NAME.vmsn. */
+static bool
+is_saved_state(const struct survey *s, const struct neighbour *file)
+{
+	const size_t stem = strlen(file->name) - strlen("vmem");
+	struct sourceinfo info = { .kind = SOURCE_UNKNOWN };
+	struct vmx v;
+
+	if (vmx_is_name(file->name))
+		vmx_load(&v, &info, &s->run->mem, file->path, NULL);
+	for (size_t i = 0; i < info.nnotes; i++)
+		if (str_same(info.notes[i], CREATE_SUSPENDED))
+			return true;
+	if (!globs_match("*.vmem *.VMEM", file->name))
+		return globs_match("*.vmss *.VMSS", file->name);
+	for (const struct neighbour *n = s->all; n != NULL; n = n->next)
+		if (strncmp(n->name, file->name, stem) == 0 &&
+		    strcasecmp(n->name + stem, "vmsn") == 0)
+			return false;
+	return true;
+}
+
+bool
+children_is_suspended(const struct bundle *b, const struct bundle_file *disk)
+{
+	struct survey s = { .run = b->run, .disk = str_base_name(disk->name) };
+	struct err ignored;
+
+	if (!globs_match("*.vmdk *.VMDK", s.disk))
+		return false;
+	list(&s, b, disk, &ignored);
+	for (const struct neighbour *n = s.all; n != NULL; n = n->next)
+		if (is_saved_state(&s, n))
+			return true;
+	return false;
+}
+
+bool
+children_is_source_suspended(struct taskrun *t, const char *path)
+{
+	struct bundle *b = arena_alloc(&t->mem, sizeof *b);
+	char real[PATH_MAX];
+
+	b->run = t;
+	return realpath(path, real) != NULL &&
+	    children_is_suspended(b,
+		&(struct bundle_file){ real, real, false });
 }
 
 int

@@ -14,4 +14,10 @@ int children_refuse(const struct bundle *b, const struct bundle_file *disk,
  * What else is wrong with it is left for unpacking to report. */
 int children_check_source(struct taskrun *t, const char *path, struct err *err);
 
+/* For a disk that has passed those checks: whether it is VMware's, and a file
+ * beside it shows a suspended VM. */
+bool
+children_is_suspended(const struct bundle *b, const struct bundle_file *disk);
+bool children_is_source_suspended(struct taskrun *t, const char *path);
+
 #endif

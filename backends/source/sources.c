@@ -28,6 +28,7 @@
 #include "backends/step/tool.h"
 #include "core/base/hash.h"
 #include "core/base/str.h"
+#include "core/create/create.h"
 
 enum { KEEP_S = 2 * 60 * 60, TEXT_MAX = 1 << 20, FIELDS = 10 };
 
@@ -275,6 +276,14 @@ look_inside(struct sourceinfo *info, struct taskrun *t, const char *disk,
 	return 0;
 }
 
+/* The files beside a disk change without it, so no entry remembers this. */
+static void
+note_suspension(struct sourceinfo *info, struct taskrun *t, const char *real)
+{
+	if (children_is_source_suspended(t, real))
+		sourceinfo_add_note(info, CREATE_SUSPENDED);
+}
+
 static int
 look_at_file(struct sourceinfo *info, struct taskrun *t, const char *file,
     struct err *err)
@@ -287,6 +296,8 @@ look_at_file(struct sourceinfo *info, struct taskrun *t, const char *file,
 	if (rc == 0 && (!recall(&e, t) || count_disks(&e, t) < e.info.ndisks))
 		rc = fill(&e, t, err);
 	*info = e.info;
+	if (rc == 0)
+		note_suspension(info, t, e.real);
 	if (rc == 0)
 		rc = look_inside(info, t, unpack_disk(t, e.directory, 0), err);
 	close_entry(&e, t);
@@ -413,5 +424,7 @@ sources_fetch(struct sourceinfo *info, struct taskrun *t, const char *source,
 		return -1;
 	if (fetch_file(info, t, file, directory, err) != 0)
 		return err_prefix(err, "%.150s", source);
+	if (!is_url(source))
+		note_suspension(info, t, file);
 	return 0;
 }

@@ -15,6 +15,7 @@
 #include "backends/source/unpack_priv.h"
 #include "backends/source/vmx.h"
 #include "backends/step/files.h"
+#include "core/create/create.h"
 
 enum { LAYERS_MAX = 3, DISK_BYTES_MIN = 1 << 20 };
 
@@ -247,6 +248,8 @@ add_content(struct unpack *u, const struct bundle *b,
 		return unpack_vmx(u, b, file, err);
 	if (b->archive && children_refuse(b, file, err) != 0)
 		return err_prefix(err, "%.100s", file->name);
+	if (b->archive && children_is_suspended(b, file))
+		sourceinfo_add_note(u->info, CREATE_SUSPENDED);
 	u->info->kind = SOURCE_DISK;
 	u->info->format = s->name;
 	return unpack_image(u, b, file, s, err);

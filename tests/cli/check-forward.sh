@@ -99,6 +99,9 @@ deck 0 c import mail one
 for name in mail.vmx a.vmdk b.vmdk; do says out "^$name "; done
 deck 1 c import mail/a.vmdk one
 says err 'its snapshot b.vmdk'
+echo memory >mail/mail.vmss
+deck 0 c import mail/b.vmdk one
+says out '\.vmss 0 '
 
 round="the user's key travels unasked, and so does a SUMS file"
 mkdir -p ~/.ssh

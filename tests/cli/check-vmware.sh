@@ -58,7 +58,25 @@ deck 1 c template add asleep "$vm" --setup none
 cat "$tmp/err" >>"$tmp/out"
 says out 'suspended.*memory'
 deck 0 c import "$vm" asleep --pool raw --no-start --setup none --lose-unwritten
+
+round='a bare disk of a suspended VM'
+bare() { deck "$1" c import "${2:-$vm/mail-000002.vmdk}" bare --pool raw --no-start --setup none; }
+is_suspended() {
+	bare 4 "$@"
+	says err 'suspended.*memory'
+}
+is_suspended
 cp "$corpus/esxi" "$vm/mail.vmx"
+for state in mail-1f.vmss mail-1f.vmem; do
+	echo state >"$vm/$state"
+	is_suspended
+	tar -cf "$tmp/asleep.tar" -C "$vm" data.vmdk "$state"
+	is_suspended "$tmp/asleep.tar"
+	rm "$vm/$state"
+done
+touch "$vm"/mail-Snapshot1.{vmem,vmsn} # the memory of a snapshot
+bare 0
+rm "$vm"/mail-Snapshot1.*
 
 round='a disk that has a child'
 refuses "$vm/mail.vmdk" 'its snapshot mail-000001.vmdk'

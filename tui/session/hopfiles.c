@@ -159,6 +159,8 @@ hopfiles_compare(struct hopfiles *f, const char *path, struct err *err)
 
 	if ((path = main_file(f, path, err)) == NULL)
 		return -1;
+	if (children_is_source_suspended(&f->run, path))
+		return 0; /* the host's copy may not show that */
 	parent = (int)(str_base_name(path) - path);
 	begin_progress(f, "compared");
 	if ((rc = forward_transfer_compare(&f->transfer, path, path, err)) != 1)
@@ -209,6 +211,11 @@ hopfiles_send(struct hopfiles *f, const char *typed, const char *path,
 		    str_base_name(files[i].path),
 		    content == HOPFILES_NAME ? "/dev/null" : files[i].path,
 		    err);
+	/* The host needs only the sign of a saved memory. */
+	if (rc == 0 && content != HOPFILES_TEXT &&
+	    children_is_source_suspended(&f->run, path))
+		rc = forward_transfer_put(&f->transfer, "suspended.vmss",
+		    "/dev/null", err);
 	if (rc == 0 && stamps.len > 0)
 		rc = bundle_check_unwritten(&f->run, stamps.p, err);
 	buf_free(&stamps);
