@@ -360,8 +360,6 @@ action_warnings(struct buf *out, const struct action *a, const struct model *m)
 		buf_printf(out, "%s\n", text);
 	if (a->kind == ACTION_REBOOT && !a->cold && vm != NULL)
 		warn_of_pending(out, vm, action_reboots_cold(a, m, NULL), m);
-	if (a->kind != ACTION_RENAME || vm == NULL || a->arg == NULL)
-		return;
-	action_rules_changed(out, m, vm->cluster, vm->name, a->arg);
-	action_rename_warn(out, vm, a->arg, m);
+	if (a->kind == ACTION_RENAME && vm != NULL && a->arg != NULL)
+		action_rename_warn(out, vm, a->arg, m);
 }

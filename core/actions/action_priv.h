@@ -37,12 +37,9 @@ int action_rename_check(const struct vm *vm, const char *name,
  * fail. */
 int action_rename_defs(struct plan *p, const struct vm *vm, const char *name,
     const struct model *m, struct err *err);
-/* These append a line for each thing that keeps the old name, and for each rule of
- * the configuration that applies to only one of the two names. */
+/* Appends a line for each thing that keeps the old name. */
 void action_rename_warn(struct buf *out, const struct vm *vm, const char *name,
     const struct model *m);
-void action_rules_changed(struct buf *out, const struct model *m,
-    uint32_t cluster, const char *from, const char *to);
 
 /* Whether it is the plain reboot of a guest that reports no PV drivers. */
 bool action_reboot_lacks_drivers(const struct action *a, const struct model *m);

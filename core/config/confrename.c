@@ -1,6 +1,7 @@
-/* An entry that names a VM follows its rename. One that matches it by a pattern
- * is about names, and stays, but the VM loses no protection by leaving it. A
- * namesake keeps what it has. */
+/* A renamed VM keeps its settings. An entry that names it follows it. A pattern
+ * stays, so the VM gets its values in a rule of its own, or joins its list.
+ * Only a kind of rule that it lacked comes from its new name, as for a new VM.
+ * A namesake keeps what it has. */
 #include "core/config/confrename.h"
 
 #include <stdio.h>
@@ -73,85 +74,115 @@ backs_up_less(const struct conf *c, const struct conf_backup *old_rule,
 }
 
 static bool
-replicates_less(const struct conf *c, const struct conf_replica *was,
-    const struct conf_replica *is)
-{
-	if (was == NULL || conf_is_exemption(c, was))
-		return false;
-	return is == NULL || conf_is_exemption(c, is) ||
-	    is_rarer(was->every_ms, is->every_ms) ||
-	    (was->max_loss_ms > 0 && is->max_loss_ms == 0);
-}
-
-static bool
 names_controller(const struct conf_vm *rule)
 {
 	return rule != NULL && rule->domain_controller == TRI_YES;
 }
 
+/* `other` may be NULL, for the defaults. */
 static bool
-protects_less(const struct confrename *r, enum conf_section_id section,
-    const void *was)
+differs(const struct conf_setting *s, const void *rule, const void *other)
 {
+	if (other == NULL)
+		return !conf_print_is_default(s, rule);
+	if (conf_is_text(s))
+		return !str_same(conf_get_text(s, rule),
+		    conf_get_text(s, other));
+	return conf_get(s, rule) != conf_get(s, other);
+}
+
+/* Whether any setting does. With only_taken, any that `rule` inherits. */
+static bool
+any_differs(enum conf_section_id section, const void *rule, const void *other,
+    bool only_taken)
+{
+	for (const struct conf_setting *s = conf_sections[section].settings;
+	     s->name != NULL; s++)
+		if (confinherit_applies(section, s) &&
+		    (!only_taken || confinherit_takes(section, rule, s)) &&
+		    differs(s, rule, other))
+			return true;
+	return false;
+}
+
+/* The rule that an heir with that key would follow; or NULL. */
+static const void *
+parent_of(const struct conf *conf, const struct confkey *heir)
+{
+	const void *rule;
 	struct confkey k;
-	const void *is = confkey_rule(&k, r->conf, section, r->cluster, r->to);
 
-	if (was == NULL || was == is || r->isolated)
-		return false;
-	if (section == CONF_BACKUP)
-		return backs_up_less(r->conf, was, is);
-	if (section == CONF_REPLICA)
-		return replicates_less(r->conf, was, is);
-	return names_controller(was) && !names_controller(is);
+	for (size_t i = 0;
+	     (rule = confkey_entry_at(&k, conf, heir->kind, i)) != NULL; i++) {
+		const bool same_cluster = str_same(k.cluster, heir->cluster);
+
+		if (globs_covers(k.name, heir->name) &&
+		    (same_cluster ? !str_same(k.name, heir->name) :
+				    k.cluster[0] == '\0'))
+			break;
+	}
+	return rule;
 }
 
-bool
-confrename_carries(const struct confrename *r, enum conf_section_id section)
-{
-	struct confkey k;
-	const void *was =
-	    confkey_rule(&k, r->conf, section, r->cluster, r->from);
-
-	if (was != NULL && confrename_is_named(k.name, r->from))
-		was = confinherit_parent(r->conf, section, was);
-	return protects_less(r, section, was);
-}
-
-bool
-confrename_is_needed(const struct confrename *r)
-{
-	return protects_less(r, CONF_BACKUP,
-		   conf_find_backup(r->conf, r->cluster, r->from)) ||
-	    protects_less(r, CONF_REPLICA,
-		conf_find_replica(r->conf, r->cluster, r->from)) ||
-	    protects_less(r, CONF_VM,
-		conf_find_vm(r->conf, r->cluster, r->from));
-}
-
-/* `hiding` is the rule that the new name has so far, or NULL. A whole copy has
- * the inherited settings too, and inherits none. */
+/* Gives the rule `to` the values of `rule`. It inherits those that its parent
+ * has too, unless is_own says that they were chosen for this VM. */
 static void
-copy_rule(struct buf *changes, const struct confkey *to, const void *rule,
-    const void *hiding, bool is_whole)
+copy_rule(struct buf *changes, const struct conf *conf,
+    const struct confkey *to, const void *rule, bool is_own)
 {
-	enum conf_section_id section = to->kind->section;
+	const enum conf_section_id section = to->kind->section;
+	const bool is_heir = !is_own || confinherit_is_heir(section, rule);
+	const void *parent = is_heir ? parent_of(conf, to) : NULL;
+	const bool exists = confkey_entry(to, conf) != NULL;
 	char key[CONFKEY_TEXT], value[CONF_PRINT_VALUE];
+	bool has_schedule = false; /* then it inherits no "hourly" */
 
 	confedit_add(changes, confkey_text(key, to), "match", to->name);
-	confedit_add(changes, key, CONFINHERIT,
-	    !is_whole && confinherit_is_heir(section, rule) ? "true" : NULL);
+	confedit_add(changes, key, CONFINHERIT, is_heir ? "true" : NULL);
 	for (const struct conf_setting *s = conf_sections[section].settings;
 	     s->name != NULL; s++) {
+		const bool is_inherited =
+		    !has_schedule || !str_same(s->name, "hourly");
+
 		if (!confinherit_applies(section, s))
 			continue;
-		if (is_whole ? !conf_print_is_default(s, rule) :
-			       conf_print_is_own(section, s, rule))
+		if ((is_own && conf_print_is_own(section, s, rule)) ||
+		    differs(s, rule, is_inherited ? parent : NULL)) {
 			confedit_add(changes, key, s->name,
-			    conf_print_value(value, s, rule));
-		else if (hiding != NULL &&
-		    conf_print_is_own(section, s, hiding))
+			    conf_print_is_default(s, rule) ?
+				"" :
+				conf_print_value(value, s, rule));
+			has_schedule |= globs_match("every at", s->name);
+		} else if (exists) {
 			confedit_add(changes, key, s->name, NULL);
+		}
 	}
+}
+
+/* The rule that the VM has so far, with its key; or NULL. */
+static const char *
+present_rule(struct confkey *k, const struct confrename *r,
+    enum conf_section_id section)
+{
+	const char *rule =
+	    confkey_rule(k, r->conf, section, r->cluster, r->from);
+
+	if (rule != NULL && r->isolated &&
+	    !confrename_is_named(k->name, r->from))
+		return NULL;
+	return rule;
+}
+
+/* Whether the VM's own rule has the same values with only its match changed. */
+static bool
+can_stay_in_place(const struct confrename *r, const struct confkey *own,
+    const void *rule)
+{
+	struct confkey renamed = *own;
+
+	confkey_escape(renamed.name, r->to);
+	return !any_differs(own->kind->section, rule,
+	    parent_of(r->conf, &renamed), true);
 }
 
 /* Only the first rule that matches counts, so it may need another place. */
@@ -159,26 +190,25 @@ static void
 follow_rule(struct buf *changes, const struct confrename *r,
     enum conf_section_id section)
 {
-	struct confkey from, first, to;
-	const char *rule =
-	    confkey_rule(&from, r->conf, section, r->cluster, r->from);
+	struct confkey from, first, to = { .kind = confkey_kind(section) };
+	const char *rule = present_rule(&from, r, section);
 	const char *hiding =
 	    confkey_rule(&first, r->conf, section, r->cluster, r->to);
-	const bool is_own =
-	    rule != NULL && confrename_is_named(from.name, r->from);
-	const bool carries = confrename_carries(r, section);
 	char key[CONFKEY_TEXT];
-	bool kept;
+	bool is_own, is_taken, kept;
 
-	if (!is_own && !carries)
+	if (rule == NULL)
+		return;
+	confkey_escape(to.name, r->to);
+	is_own = confrename_is_named(from.name, r->from);
+	is_taken = hiding != NULL && str_same(first.name, to.name);
+	if (!is_own && !is_taken && !any_differs(section, rule, hiding, false))
 		return;
 	kept = !is_own || stays(r, from.cluster[0] != '\0');
 	confkey_text(key, &from);
-	to = (struct confkey){ .kind = from.kind };
-	confkey_escape(to.name, r->to);
-	if (!kept && !carries && !r->to_elsewhere &&
-	    (hiding == NULL ||
-		(hiding > rule && strcmp(first.name, to.name) != 0))) {
+	if (!kept && !r->to_elsewhere && !is_taken &&
+	    (hiding == NULL || hiding > rule) &&
+	    can_stay_in_place(r, &from, rule)) {
 		confedit_add(changes, key, "match", to.name);
 		return;
 	}
@@ -186,9 +216,16 @@ follow_rule(struct buf *changes, const struct confrename *r,
 	    (hiding != NULL && first.cluster[0] != '\0'))
 		snprintf(to.cluster, sizeof to.cluster, "%s",
 		    r->conf->clusters[r->cluster].name);
-	copy_rule(changes, &to, rule, hiding, carries);
+	copy_rule(changes, r->conf, &to, rule, is_own);
 	if (!kept)
 		confedit_add(changes, key, NULL, NULL);
+}
+
+/* Whether the VM is in that list under only its old name. */
+static bool
+leaves(const struct confrename *r, const char *list)
+{
+	return globs_match(list, r->from) && !globs_match(list, r->to);
 }
 
 static void
@@ -196,9 +233,10 @@ put_list(struct buf *out, const struct confrename *r, const char *list,
     bool kept)
 {
 	bool listed = confrename_is_named(list, r->to);
+	const bool is_named = confrename_is_named(list, r->from);
 	char word[GLOBS_WORD], to[CONFKEY_NAME];
 
-	confkey_escape(to, r->to);
+	confkey_list_word(to, r->to);
 	while (globs_word(&list, word)) {
 		bool is_old = confrename_is_named(word, r->from);
 
@@ -207,6 +245,8 @@ put_list(struct buf *out, const struct confrename *r, const char *list,
 		if (is_old && !listed)
 			buf_printf(out, "%s%s", out->len > 0 ? " " : "", to);
 	}
+	if (!is_named)
+		buf_printf(out, " %s", to);
 }
 
 /* A group is left with one VM if that takes the name of a deleted partner. */
@@ -216,10 +256,12 @@ is_one_name(const char *list)
 	return strchr(list, ' ') == NULL && !globs_is_pattern(list);
 }
 
-static void
+/* Returns whether the VM would leave a list without those changes. */
+static bool
 follow_lists(struct buf *changes, const struct confrename *r,
     enum conf_section_id section, const char *setting)
 {
+	bool is_needed = false;
 	const struct confkind *kind = confkey_kind(section);
 	const void *entry;
 	struct confkey k;
@@ -237,8 +279,10 @@ follow_lists(struct buf *changes, const struct confrename *r,
 		struct buf words;
 
 		if (!conf_about(r->conf, cluster, r->cluster) ||
-		    !confrename_is_named(list, r->from))
+		    (!confrename_is_named(list, r->from) &&
+			(r->isolated || !leaves(r, list))))
 			continue;
+		is_needed |= leaves(r, list);
 		buf_init(&words, BUF_UNLIMITED);
 		put_list(&words, r, list, is_host || stays(r, cluster != NULL));
 		confkey_text(key, &k);
@@ -248,19 +292,32 @@ follow_lists(struct buf *changes, const struct confrename *r,
 			confedit_add(changes, key, setting, words.p);
 		buf_free(&words);
 	}
+	return is_needed;
 }
 
-void
+bool
 confrename_put(struct buf *changes, const struct confrename *r)
 {
+	static const enum conf_section_id rules[] = { CONF_VM, CONF_BACKUP,
+		CONF_REPLICA };
+	bool is_needed = false;
+
 	if (strcmp(r->from, r->to) == 0)
-		return;
-	follow_rule(changes, r, CONF_VM);
-	follow_rule(changes, r, CONF_BACKUP);
-	follow_rule(changes, r, CONF_REPLICA);
-	follow_lists(changes, r, CONF_GROUP, "vms");
-	follow_lists(changes, r, CONF_CHECK, "vms");
-	follow_lists(changes, r, CONF_REACTION, "match");
+		return false;
+	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++) {
+		struct confkey k;
+		const void *was = present_rule(&k, r, rules[i]);
+		const void *is =
+		    confkey_rule(&k, r->conf, rules[i], r->cluster, r->to);
+
+		is_needed |=
+		    was != NULL && any_differs(rules[i], was, is, false);
+		follow_rule(changes, r, rules[i]);
+	}
+	is_needed |= follow_lists(changes, r, CONF_GROUP, "vms");
+	is_needed |= follow_lists(changes, r, CONF_CHECK, "vms");
+	is_needed |= follow_lists(changes, r, CONF_REACTION, "match");
+	return is_needed;
 }
 
 void
@@ -275,7 +332,7 @@ confrename_put_move(struct buf *changes, const struct conf *conf,
 	confkey_escape(to.name, name);
 	snprintf(to.cluster, sizeof to.cluster, "%s",
 	    conf->clusters[cluster].name);
-	copy_rule(changes, &to, was, is, true);
+	copy_rule(changes, conf, &to, was, false);
 }
 
 void

@@ -14,14 +14,9 @@ struct confrename {
 
 /* Whether that rule's match, or a word of that list, is just this name. */
 bool confrename_is_named(const char *patterns, const char *name);
-/* Whether the patterns of that section would protect the VM less under its new
- * name. It then gets a rule of its own, with all of its present settings. */
-bool
-confrename_carries(const struct confrename *r, enum conf_section_id section);
-/* Adds the changes by which the entries that name a VM follow its rename. */
-void confrename_put(struct buf *changes, const struct confrename *r);
-/* Whether the VM would be protected less without those changes. */
-bool confrename_is_needed(const struct confrename *r);
+/* Adds the changes by which a VM keeps its settings under its new name. Returns
+ * whether it would lose any without them. */
+bool confrename_put(struct buf *changes, const struct confrename *r);
 /* Adds a rule with all settings of `was` for a VM that moves to that cluster,
  * if `is` would back it up less. Both are as vmrule_backup returns them. */
 void confrename_put_move(struct buf *changes, const struct conf *conf,

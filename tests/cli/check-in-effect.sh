@@ -109,7 +109,6 @@ says out '^replica.web1.to *none'
 round='and without any rule'
 waive_and_delete db2
 box rename new1 db2
-lacks err 'will apply.*domain_controller'
 settings
 lacks out '^(backup.db2.exclude|vm.db2.domain_controller|replica.db2.to *none)'
 

@@ -83,7 +83,7 @@ lacks c.conf 'match = "db"[^}]*priority'
 # In a simulation, a rule may have only a name that the simulator knows.
 sed 's/^simulator = {/& faults = ( { at = "1 d"; what = "rename"; vm = "app"; to = "orders"; } );/' "$tmp/c.conf" >"$tmp/known.conf"
 deck 0 known rename db orders --dry-run
-says err 'vms rule "d\*".* no longer applies'
+says err '^\+ .*match = "orders";.* priority = 2'
 
 round='the printed configuration means the same'
 deck 0 c config check -v

@@ -42,7 +42,7 @@ setting 'backup.o*.keep_monthly' 24
 deck 0 c protection tmp
 lacks out 'no backup schedule'
 
-round='so does an heir, and a better rule is taken'
+round='so does an heir, also under another pattern'
 configure 'backups = ( { match = "tmp"; inherit = true; keep_last = 9; },
         { match = "t*"; every = "daily"; } );'
 deck 0 c rename tmp web9 --yes
@@ -52,7 +52,34 @@ deck 0 c protection web9
 lacks out 'no backup schedule'
 configure 'backups = ( { match = "w*"; every = "daily"; }, { match = "o*"; every = "6h"; } );'
 deck 0 c rename web9 orders --yes
-says err 'rule "o\*".* will apply'
+setting backup.orders.every '1 d'
+
+round='it keeps every setting, and its groups, checks and actions'
+configure 'vms = ( { match = "o*"; priority = 1; forbidden_hosts = [ "beta" ]; },
+        { match = "t*"; priority = 9; autostart = "no"; } );
+    backups = ( { match = "o*"; at = "01:00"; hourly = true; test_every = "weekly"; },
+        { match = "t*"; at = "02:00"; hourly = true; stop = true; keep_daily = 7; } );
+    groups = ( { name = "g"; vms = [ "o*" ]; keep = "apart"; } );
+    checks = ( { name = "up"; type = "ping"; vms = [ "o*" ]; } );
+    actions = ( { type = "script"; command = "true"; match = [ "o*" ]; } );'
+deck 0 c rename orders test1
+lacks err warning
+setting vm.test1.priority 1
+setting vm.test1.forbidden_hosts beta
+setting vm.test1.autostart auto
+setting backup.test1.at 01:00
+setting backup.test1.hourly true
+setting backup.test1.stop false
+setting backup.test1.test_every '7 d'
+setting group.g.vms 'o\* test1'
+setting check.1.vms 'o\* test1'
+setting action.1.match 'o\* test1'
+deck 0 c config set 'backup.t*.keep_daily' 30 --yes
+setting backup.test1.keep_daily 30
+
+round='it gets a kind of rule that it had not, and no rule where nothing changes'
+configure 'vms = ( { match = "*"; priority = 2; } ); backups = ( { match = "o*"; every = "6h"; } );'
+deck 0 c rename test1 orders
 lacks c.conf '"orders"'
 cp "$tmp/named.conf" "$tmp/c.conf"
 
@@ -68,9 +95,13 @@ mkdir "$tmp/fixed"
 cp "$tmp/c.conf" "$tmp/fixed"
 mount --bind -o ro "$tmp/fixed" "$tmp/fixed"
 deck 4 fixed/c rename db shop --dry-run
-says err 'shop would lose protection'
+says err 'shop would lose settings'
 umount "$tmp/fixed"
 sed -i -E 's/\{ match = "db";([^}]*)\}/&, { match = "shop";\1}/g' "$tmp/fixed/c.conf"
+mount --bind -o ro "$tmp/fixed" "$tmp/fixed"
+deck 4 fixed/c rename db shop --dry-run
+umount "$tmp/fixed"
+sed -i 's/\[ "db"/&, "shop"/' "$tmp/fixed/c.conf"
 mount --bind -o ro "$tmp/fixed" "$tmp/fixed"
 deck 0 fixed/c rename db shop --dry-run
 umount "$tmp/fixed"

@@ -27,10 +27,9 @@ keep_state alpha "$first"
 round='a running VM'
 deck 0 c shutdown db --yes
 deck 0 c start db
-ask 4 no -c "$tmp/c.conf" rename db shop
-says out 'no longer applies'
 deck 0 c rename db shop
-says err 'warning: .*vms rule .*c.conf:[0-9]+.* no longer applies.*priority = 1'
+lacks err warning
+says c.conf 'match = "shop";.* priority = 1'
 deck 0 c backup run
 says err 'Nothing to do'
 

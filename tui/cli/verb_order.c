@@ -213,24 +213,21 @@ verb_order_plan(struct order *o, const struct verb *v, struct session *s)
 
 /* --- Confirming --- */
 
-bool
+void
 verb_order_warn(const struct order *o, const struct session *s)
 {
 	const bool is_output =
 	    o->built.is_answer && !verb_call_flag(o->call, "--json");
 	struct buf lines = BUF_INIT(ACTION_WARNINGS_MAX);
-	bool any;
 
 	if (o->built.explains && o->built.preview[0] != '\0')
 		fprintf(is_output ? stdout : stderr, "%s\n", o->built.preview);
 	order_warnings(&lines, o, s->model);
-	any = lines.len > 0;
-	if (any && o->call != NULL)
+	if (lines.len > 0 && o->call != NULL)
 		fputs(lines.p, stderr);
 	else
 		verb_order_print_lines("warning: ", lines.p);
 	buf_free(&lines);
-	return any;
 }
 
 static void

@@ -12,8 +12,8 @@ struct verb_act_end;
 
 /* Asks the hosts and plans it. One refusal refuses all of it. */
 int verb_order_plan(struct order *o, const struct verb *v, struct session *s);
-/* Prints its warnings, and returns whether there are any. */
-bool verb_order_warn(const struct order *o, const struct session *s);
+/* Prints its warnings. */
+void verb_order_warn(const struct order *o, const struct session *s);
 /* Prints its risks. It refuses one that no option has accepted, unless the
  * operator can still be asked, or it is a dry run without --yes. */
 int verb_order_check_risks(const struct order *o, const struct verb *v,

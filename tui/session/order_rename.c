@@ -52,12 +52,13 @@ order_rename_rules(struct order *o, const struct model *m, struct err *err)
 	struct verb_result *out = &o->built;
 	struct buf changes;
 	struct err why;
+	bool is_needed;
 	int rc = 0;
 
-	*out = (struct verb_result){ .preview = "Its rules get the new name:" };
+	*out = (struct verb_result){ .preview = "It keeps its settings:" };
 	plan_init(&out->plan);
 	buf_init(&changes, BUF_UNLIMITED);
-	confrename_put(&changes, &r);
+	is_needed = confrename_put(&changes, &r);
 	if (changes.len > 0 &&
 	    settings_plan(out, changes.p, o->plan.steps->req.host, m, &why) !=
 		0)
@@ -65,10 +66,10 @@ order_rename_rules(struct order *o, const struct model *m, struct err *err)
 		    "The rules that name %s no longer apply to %s, as xendeck "
 		    "cannot change them: %s",
 		    r.from, r.to, why.msg);
-	if (out->plan.n == 0 && confrename_is_needed(&r))
+	if (out->plan.n == 0 && is_needed)
 		rc = err_set(err, ERR_REFUSED,
-		    "%s would lose protection, so first give that name the "
-		    "rules of %s. %s",
+		    "%s would lose settings, so first give that name the "
+		    "rules, groups, checks and actions of %s. %s",
 		    r.to, r.from, out->warning);
 	out->incomplete = false;
 	out->explains = out->plan.n > 0;

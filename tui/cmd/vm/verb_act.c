@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "core/base/mem.h"
 #include "core/actions/repair.h"
@@ -80,23 +79,20 @@ check_sources(const struct order *o, const struct session *s)
 	return 0;
 }
 
-/* Scripts rename without --yes, so that asks only on a terminal. */
 static int
 plan_and_confirm(struct order *o, const struct verb_act_args *a,
     const struct verb *v, struct session *s)
 {
-	bool asks;
 	int rc;
 
 	if ((rc = read_argument(o, a, s)) != 0 || (rc = check_sources(o, s)) != 0 ||
 	    (rc = verb_order_plan(o, v, s)) != 0)
 		return rc;
-	asks = verb_order_warn(o, s) && a->kind == ACTION_RENAME &&
-	    isatty(STDIN_FILENO);
+	verb_order_warn(o, s);
 	if ((rc = verb_order_check_risks(o, v, a->yes, a->dry_run)) != 0 ||
 	    a->dry_run || (rc = verb_order_admit(o, s, a->yes)) != 0)
 		return rc;
-	if (a->yes || (!asks && order_is_harmless(o, s->model)))
+	if (a->yes || order_is_harmless(o, s->model))
 		return 0;
 	return verb_order_confirm(o, v, s);
 }

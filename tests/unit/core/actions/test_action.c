@@ -208,47 +208,6 @@ test_rename_stopped(void **state)
 	world_free(&w);
 }
 
-static void
-test_rename_names_the_rules(void **state)
-{
-	struct conf_check *check;
-	struct conf_vm *rule;
-	struct world w;
-	struct action a;
-
-	(void)state;
-	open_world(&w);
-	rule = conf_add_vm(&w.conf);
-	rule->match = x_strdup("db*");
-	rule->priority = 1;
-	rule->home = x_strdup("h1");
-	conf_add_vm(&w.conf)->match = x_strdup("*");
-	conf_add_backup(&w.conf)->match = x_strdup("db?");
-	conf_add_replica(&w.conf)->match = x_strdup("ord*");
-	conf_add_group(&w.conf)->vms = x_strdup("db1 db2");
-	conf_add_group(&w.conf)->vms = x_strdup("db[12]");
-	conf_add_group(&w.conf)->vms = x_strdup("db1 orders");
-	check = conf_add_check(&w.conf);
-	check->name = x_strdup("sql");
-	check->vms = x_strdup("db*");
-	conf_add_reaction(&w.conf)->match = x_strdup("db?");
-	conf_add_reaction(&w.conf);
-	a = make(&w, ACTION_RENAME, "db1", "orders");
-	check_warnings(&w, &a,
-	    "The vms rule \"db*\" no longer applies to orders: priority = 1; "
-	    "home = \"h1\".\n"
-	    "The backups rule \"db?\" no longer applies to orders: backup settings "
-	    "and retention.\n"
-	    "The vms rule \"*\" will apply to orders: the defaults.\n"
-	    "The replicas rule \"ord*\" will apply to orders: replication.\n"
-	    "The groups rule \"db[12]\" no longer applies to orders: its VMs are "
-	    "kept apart.\n"
-	    "The checks rule \"db*\" no longer applies to orders: sql.\n"
-	    "The actions rule \"db?\" no longer applies to orders: the reaction to "
-	    "alarms.\n");
-	world_free(&w);
-}
-
 /* A VM that no host shows may run on one that is silent, or was not heard yet. */
 static void
 test_silent_host(void **state)
@@ -700,7 +659,6 @@ main(void)
 		cmocka_unit_test(test_domain),
 		cmocka_unit_test(test_rename),
 		cmocka_unit_test(test_rename_stopped),
-		cmocka_unit_test(test_rename_names_the_rules),
 		cmocka_unit_test(test_domain_later),
 		cmocka_unit_test(test_silent_host),
 		cmocka_unit_test(test_paused),
