@@ -684,7 +684,8 @@ change_pattern_replica(struct protect *p, const struct vm *future,
 	set_loss(p, key, &rule, future, found == NULL);
 }
 
-/* The present VMs have shown that the options are valid. */
+/* The present VMs have shown that the options are valid. An exclusion is for
+ * them alone, as it was decided for their data. */
 static void
 cover_future(struct protect *p, const struct protect_pattern *pattern,
     const struct first *f)
@@ -696,7 +697,14 @@ cover_future(struct protect *p, const struct protect_pattern *pattern,
 	char key[CONFKEY_TEXT], time[TIME_TEXT];
 	struct verb_result unseen = { .word = "" };
 	struct protect own = *p;
+	const bool excludes = p->exclude != NULL && p->exclude[0] != '\0' &&
+	    strcasecmp(p->exclude, "nothing") != 0;
+	const char *lacking = excludes ? ", but no exclusion" : "";
 
+	if (verb_call_flag(p->call, "--mirror"))
+		lacking = excludes ? ", but no mirror and no exclusion" :
+				     ", but no mirror";
+	own.exclude = excludes ? NULL : p->exclude;
 	own.pattern = pattern;
 	own.out = &unseen;
 	own.err = NULL;
@@ -710,9 +718,7 @@ cover_future(struct protect *p, const struct protect_pattern *pattern,
 		protect_pattern_add(&p->changes, own.changes.p, pattern, p->m);
 		verb_preview(p->out,
 		    "Future VMs that match %s get these settings too%s.",
-		    pattern->text,
-		    verb_call_flag(p->call, "--mirror") ? ", but no mirror" :
-							  "");
+		    pattern->text, lacking);
 	}
 	buf_free(&own.changes);
 	x_free(future.name);
@@ -1034,8 +1040,8 @@ const struct verb verb_protect = {
 	.details =
 	    "It saves these choices in a rule for each VM, which follows the "
 	    "general rule in all else, and starts the first copies. "
-	    "A pattern also covers future VMs. Without options, it undoes "
-	    "unprotect. "
+	    "A pattern also covers future VMs, but not with --exclude. Without "
+	    "options, it undoes unprotect. "
 	    "--backup auto, the default without options, is hourly on thin LVM "
 	    "and ZFS, in a store that is a directory or on a host, and "
 	    "otherwise "

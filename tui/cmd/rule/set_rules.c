@@ -223,6 +223,22 @@ set_priority(struct rules_change *r, struct err *err)
 	return 0;
 }
 
+/* No pattern gets this, since nobody can say it of a future VM. */
+static void
+exempt_from_controller(struct rules_change *r)
+{
+	char key[CONFKEY_TEXT];
+
+	for (size_t i = 0; i < r->vms.n; i++) {
+		protect_key(key, CONF_VM, vm_at(r, i), r->m);
+		confedit_add(&r->changes, key, "domain_controller", "no");
+		verb_preview(r->out,
+		    "%s is no domain controller, or the only one of its "
+		    "domain. Guard may fail it over to a replica.",
+		    vm_at(r, i)->name);
+	}
+}
+
 static int
 set_controller(struct rules_change *r, struct err *err)
 {
@@ -233,18 +249,15 @@ set_controller(struct rules_change *r, struct err *err)
 		return -1;
 	if (value == NULL)
 		return 0;
+	if (str_same(value, "no")) {
+		exempt_from_controller(r);
+		return 0;
+	}
 	put_setting(r, "domain_controller", value);
-	if (str_same(value, "no"))
-		verb_preview(r->out,
-		    "%s is no domain controller, or the only one of its "
-		    "domain. Guard may fail it over to a replica.",
-		    r->subject);
-	else
-		verb_preview(r->out,
-		    "Only a person can take %s back to a replica or backup%s.",
-		    r->subject,
-		    str_same(value, "auto") ? ", if it is a Windows guest" :
-					      "");
+	verb_preview(r->out,
+	    "Only a person can take %s back to a replica or backup%s.",
+	    r->subject,
+	    str_same(value, "auto") ? ", if it is a Windows guest" : "");
 	return 0;
 }
 
@@ -559,7 +572,8 @@ const struct verb verb_rule_set = {
 	.options = options,
 	.help = "set rules: priority, start order, autostart and placement",
 	.details =
-	    "A pattern also gives the rules to future VMs. Each VM keeps its "
+	    "A pattern also gives the rules to future VMs, except for "
+	    "--domain-controller no. Each VM keeps its "
 	    "other settings. The preview shows how the failover forecast "
 	    "changes, and no VM is moved. For several VMs, --apart-from and "
 	    "--together-with also take " RULES_EACH_OTHER ".",
