@@ -62,6 +62,15 @@ disable_discs() {
 	done
 }
 
+# [ACTION...]: finds the ISOs in CONF_ISOS that not only root can read. Other programs
+# may use another storage.isos. The folder stays open, as a plain login lists it.
+open_isos() {
+	[ ! -d "$root/var/lib/xendeck-isos" ] ||
+	    find "$root/var/lib/xendeck-isos" -maxdepth 1 -type f -iname '*.iso' -perm /077 "$@"
+}
+
+protect_isos() { open_isos -exec chmod go= {} +; }
+
 # Without --yes and without input, LVM refuses a disk that has a signature.
 create_group() { vgcreate "$1" "$2" </dev/null; } # NAME DEVICE
 
@@ -185,7 +194,7 @@ mark_lines() {
 
 case $1 in
 survey | programs_survey | programs_get_package | addresses | login | known_name | host_keys) "$@" ;;
-assign | disable_discs | grub_* | guest_logs_enable | limit_dom0 | create_group | create_pool | shorten_thin_check | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_* | programs_*)
+assign | disable_discs | grub_* | guest_logs_enable | limit_dom0 | protect_isos | create_group | create_pool | shorten_thin_check | bridge_try | bridge_keep | forward | user_key | mark_lines | ha_* | mirror_* | store_* | programs_*)
 	trap '' HUP PIPE
 	"$@"
 	;;

@@ -239,6 +239,7 @@ change(struct setup *u, enum provision_part part)
 			"XENDOMAINS_SAVE", ""));
 	case PROVISION_GUEST_LOGS:
 		return call(u, TOOL_ARGV("guest_logs_enable", trim_logs_sh));
+	case PROVISION_ISOS: return call(u, TOOL_ARGV("protect_isos"));
 	case PROVISION_POOL: return create_pool(u);
 	case PROVISION_BRIDGE:
 		if (create_bridge(u) != 0 || survey(u) != 0)

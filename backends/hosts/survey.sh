@@ -145,6 +145,7 @@ survey() { # DEVICE or ""
 	survey_grub
 	survey_xen
 	survey_guest_logs
+	[ -z "$(open_isos)" ] || fact isos open yes
 	survey_storage
 	survey_blank_disks
 	[ -z "$1" ] || survey_disk "$1"

@@ -259,6 +259,10 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 		snprintf(out, TASK_VALUE, "log VMs' consoles, 1 MiB each%s",
 		    server_runs_xen(s) ? ", from its next boot on" : "");
 		break;
+	case PROVISION_ISOS:
+		snprintf(out, TASK_VALUE,
+		    "let only root read the ISOs in " CONF_ISOS);
+		break;
 	case PROVISION_POOL: describe_pool(out, s); break;
 	case PROVISION_BRIDGE:
 		snprintf(out, TASK_VALUE,

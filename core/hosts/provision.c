@@ -18,6 +18,7 @@ const char *const provision_names[PROVISION_PARTS] = {
 	[PROVISION_BALLOON] = "balloon",
 	[PROVISION_XENDOMAINS] = "xendomains",
 	[PROVISION_GUEST_LOGS] = "guest-logs",
+	[PROVISION_ISOS] = "isos",
 	[PROVISION_POOL] = "pool",
 	[PROVISION_THIN_CHECK] = "thin-check",
 	[PROVISION_BRIDGE] = "bridge",
@@ -226,6 +227,7 @@ provision_lacks(const struct server *s, enum provision_part part)
 	case PROVISION_BALLOON: return balloons(s);
 	case PROVISION_XENDOMAINS: return saves_guests(s);
 	case PROVISION_GUEST_LOGS: return lacks_guest_logs(s);
+	case PROVISION_ISOS: return server_has(s, "isos", "open");
 	case PROVISION_POOL: return thinpool_is_missing(s);
 	case PROVISION_BRIDGE: return lacks_bridge(s);
 	case PROVISION_DEFAULT_BRIDGE: return uplink_new_default(s) != NULL;
@@ -242,7 +244,7 @@ provision_disturbs(enum provision_part part)
 	    part != PROVISION_PACKAGES && part != PROVISION_POOL &&
 	    part != PROVISION_DEFAULT_BRIDGE && part != PROVISION_FORWARDING &&
 	    part != PROVISION_GUEST_LOGS && part != PROVISION_MICROCODE &&
-	    part != PROVISION_THIN_CHECK;
+	    part != PROVISION_THIN_CHECK && part != PROVISION_ISOS;
 }
 
 static int

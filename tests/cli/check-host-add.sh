@@ -90,6 +90,13 @@ log=$tmp/alpha/root/var/log/xen/console/guest-a\ b.log
 	echo panic
 } >>"$log"
 [ "$(wc -c <"$log") $(tail -n 2 "$log" | xargs)" = '262150 200000 panic' ] || fail 'the open log was not trimmed'
+isos=$tmp/alpha/root/var/lib/xendeck-isos
+install -D -m 644 /dev/null "$isos/old.iso"
+install -m 644 /dev/null "$tmp/foreign.iso"
+ln -s "$tmp/foreign.iso" "$isos/link.iso"
+chmod 755 "$isos"
+add 0 alpha beta --pool vg0
+[ "$(stat -Lc %a "$isos"/{,old.iso,link.iso} | xargs)" = '755 600 644' ] || fail 'an older ISO is not private, or more has changed'
 before=$(changes)
 add 0 alpha beta --pool vg0
 says err 'Nothing to do'
