@@ -203,6 +203,9 @@ for_host(const struct alarm *x, const struct host *h, const struct model *m)
 	if (x->kind == ALARM_HOST_DOWN || x->kind == ALARM_HOST_REFUSED ||
 	    x->kind == ALARM_MAINTENANCE)
 		return remedy_for_host(m, h);
+	if (x->kind == ALARM_IDLE_STORE && x->item != NULL)
+		return (struct remedy){ REMEDY_USE_STORE, .host = h,
+			.item = x->item };
 	if (x->kind == ALARM_HA_TROUBLE)
 		return remedy_for_blocker(x->blocker, h);
 	if (updated != NULL && updated->health != HOST_LIVE)

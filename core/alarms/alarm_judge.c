@@ -26,6 +26,7 @@
 #include "core/model/storestate.h"
 #include "core/base/utf8.h"
 #include "core/model/wanted.h"
+#include "core/storage/store_use.h"
 
 /* --- Limits ------------------------------------------------------------------ */
 
@@ -424,6 +425,28 @@ judge_stores(struct alarms *a, const struct model *m, const struct host *h)
 			    .item = all.v[i] });
 }
 
+/* The item is the list of stores for the remedy. */
+static void
+judge_idle_stores(struct alarms *a, const struct model *m, const struct host *h)
+{
+	char why[NOTICE_TEXT];
+
+	if (!notice_is_followed(m) || h != store_use_host(m))
+		return;
+	for (size_t i = 0; i < a->conf->nstores; i++) {
+		const char *store = a->conf->stores[i].name;
+		struct buf names = BUF_INIT(BUF_UNLIMITED);
+
+		if (!store_use_is_idle(m, store))
+			continue;
+		store_use_put_list(&names, a->conf, store);
+		snprintf(why, sizeof why, STORE_USE_IDLE, store);
+		alarms_note(a, &(struct finding){ ALARM_IDLE_STORE, h, .why = why,
+		    .item = names.p });
+		buf_free(&names);
+	}
+}
+
 static void
 judge_removals(struct alarms *a, const struct model *m, const struct host *h)
 {
@@ -518,6 +541,7 @@ judge_ha(struct alarms *a, const struct model *m, const struct host *h)
 		judge_unfinished(a, m, h, NOTICE_UNFINISHED);
 		judge_unfinished(a, m, h, NOTICE_LOST_JOBS);
 		judge_stores(a, m, h);
+		judge_idle_stores(a, m, h);
 		judge_removals(a, m, h);
 	}
 	if (n != NULL)

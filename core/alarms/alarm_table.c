@@ -97,6 +97,9 @@ const struct alarm_info alarm_infos[ALARM_NKINDS] = {
 	    "Backups fail once the store is full. Each backup and each pruning "
 	    "measures its space again.",
 	    NOTE_WARNING, .remedy = REMEDY_FREE_STORE },
+	[ALARM_IDLE_STORE] = { "unused-store", "UNUSED STORE", "%W",
+	    "The alarm ends when a rule names the store, or it has a backup.",
+	    NOTE_WARNING, REMEDY_USE_STORE, .only_informs = true },
 	[ALARM_REPLICA] = { "replica", "REPLICA", "%N: %W",
 	    "A failover would lose more than planned.", NOTE_WARNING,
 	    REMEDY_REPLICATE, .may_follow = true },

@@ -6,7 +6,6 @@
 #include "core/config/confinherit.h"
 #include "core/config/confkey.h"
 #include "core/doctor/status_priv.h"
-#include "core/model/storestate.h"
 #include "core/model/vmrule.h"
 #include "core/storage/store_use.h"
 
@@ -102,42 +101,15 @@ status_judge_hidden_rules(struct status *s)
 			return;
 }
 
-static bool
-is_in_rule(const struct conf *conf, const char *store)
-{
-	for (size_t i = 0; i < conf->nbackups; i++) {
-		const struct confstore_list l =
-		    confstore_of(conf, &conf->backups[i]);
-
-		if (confstore_has(&l, store))
-			return true;
-	}
-	return false;
-}
-
-static bool
-has_backup(const struct model *m, const char *store)
-{
-	char prefix[NOTICE_KEY];
-
-	backupstate_name(prefix, store, "");
-	for (const struct notice *n = NULL;
-	     (n = notice_next(m, NOTICE_BACKUP, n)) != NULL;)
-		if (str_begins(n->name, prefix))
-			return true;
-	return false;
-}
-
 static void
-report_unused(struct status *s, const char *store)
+report_unused(struct status *s, const struct host *h, const char *store)
 {
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
 	store_use_put_list(&names, model_conf(s->m), store);
-	status_add(s, GRADE_HINT, "unused-store", "", STATUS_REMEDY(NONE),
-	    "the store %s gets no backups, as no rule names it; run: xendeck "
-	    "protect VM --store %s",
-	    store, names.p)
+	status_add(s, GRADE_PROBLEM, "unused-store", "",
+	    (struct remedy){ REMEDY_USE_STORE, .host = h, .item = names.p },
+	    STORE_USE_IDLE, store)
 	    ->count = 0;
 	buf_free(&names);
 }
@@ -146,9 +118,10 @@ void
 status_judge_unused_stores(struct status *s)
 {
 	const struct conf *conf = model_conf(s->m);
+	const struct host *h = store_use_host(s->m);
 
-	for (size_t i = 0; s->has_journal && i < conf->nstores; i++)
-		if (!is_in_rule(conf, conf->stores[i].name) &&
-		    !has_backup(s->m, conf->stores[i].name))
-			report_unused(s, conf->stores[i].name);
+	for (size_t i = 0; s->has_journal && h != NULL && i < conf->nstores;
+	     i++)
+		if (store_use_is_idle(s->m, conf->stores[i].name))
+			report_unused(s, h, conf->stores[i].name);
 }

@@ -16,7 +16,22 @@ round='no passphrase is needed'
 deck 0 c store add usb --location "$tmp/usb"
 deck 0 c store add open --location ssh://vault.invalid/open --no-encrypt
 says err 'server of the store open can read'
+sed -i '0,/On each machine of step 2/d' "$tmp/err"
+says err 'protect --all .*--store main,open$'
 ! grep -q 'passphrase\|"yes"' "$tmp/c.conf" || fail 'it has a passphrase'
+
+round='main has no entry, and a store in use stays'
+deck 2 c store set main --location "$tmp/other"
+says err "config set storage.backup_store $tmp/other"
+deck 2 c store set main --keep-daily 3
+says err 'keep-daily: the store main follows'
+deck 0 c config set backup.db.stores main,usb --yes
+deck 4 c store remove usb --yes
+says err 'the rule backup.db sends backups to usb.*config set backup.db.stores main$'
+deck 0 c config set backup.db.stores usb --yes
+deck 4 c config unset store.usb --yes
+says err 'config set backup.db.stores STORE$'
+deck 0 c config unset backup.db --yes
 
 round='without a location, main stands for all stores'
 deck 0 c store set main --encrypt --dry-run

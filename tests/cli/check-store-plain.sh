@@ -23,9 +23,19 @@ lacks out 'gets unencrypted'
 round='a store that no rule names'
 configure "stores = ( { name = \"usb\"; location = \"$tmp/usb\"; } ); backups = ( { match = \"*\"; at = \"02:30\"; } );"
 look
-says out '^hint +protection +the store usb gets no backups'
-says out ' main,usb$'
-deck 0 c protect db --store main,usb --yes
+says out '^problem +protection +the store usb gets no backups'
+"$build/xendeck" -c "$tmp/c.conf" alarms >"$tmp/out" || true
+says out 'unused-store'
+cp "$tmp/c.conf" "$tmp/unused.conf"
+"$build/xendeck" -c "$tmp/c.conf" status --json >"$tmp/out" || [ $? = 6 ]
+read -ra remedy < <(sed -n '/no rule names/s/.*"next": "xendeck \([^"]*\)".*/\1/p' "$tmp/out" | head -n 1)
+deck 0 c "${remedy[@]}" --yes
+says err 'Back up daily at 02:30 to usb'
+lacks c.conf replicas
+look
+lacks out 'gets no backups'
+cp "$tmp/unused.conf" "$tmp/c.conf"
+deck 0 c backup create db --store usb
 look
 lacks out 'gets no backups'
 

@@ -10,6 +10,7 @@
 #include "core/config/confstore.h"
 #include "core/hosts/leaving.h"
 #include "core/model/unmatched.h"
+#include "core/storage/store_use.h"
 #include "tui/call/form_fields.h"
 #include "tui/call/row_filter.h"
 #include "tui/cmd/config/entries.h"
@@ -254,6 +255,9 @@ plan_removal(struct verb_result *out, const struct verb_call *call,
 		    "before, "
 		    "as the next entry takes its number; leave that option out",
 		    key);
+	if (k.kind->section == CONF_STORE && k.setting == NULL &&
+	    store_use_check_removal(model_conf(m), k.name, err) != 0)
+		return -1;
 	out->plan.title = x_asprintf("remove %s", key);
 	out->harmless = k.setting != NULL;
 	if (settings_plan(out, key, MODEL_NONE, m, err) == 0)

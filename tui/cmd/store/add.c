@@ -19,9 +19,32 @@ advise_use(struct verb_result *out, const char *store, const struct conf *conf)
 	struct buf names = BUF_INIT(BUF_UNLIMITED);
 
 	store_use_put_list(&names, conf, store);
-	verb_preview(out, "To use it, run: xendeck protect VM --store %s",
+	verb_preview(out,
+	    "No scheduled backup goes there yet. To use it, run: xendeck "
+	    "protect --all --replica none --store %s",
 	    names.p);
 	buf_free(&names);
+}
+
+/* The store main has no entry, so no option with a value has a setting. */
+static int
+check_main(const struct verb_call *call, struct err *err)
+{
+	const char *location = verb_call_option(call, "--location");
+
+	if (location != NULL)
+		return err_set(err, ERR_USAGE,
+		    "--location: for the store main, run: xendeck config set "
+		    "storage.backup_store %.200s",
+		    location);
+	for (const struct verb_option *o = call->verb->options; o->name != NULL;
+	     o++)
+		if (o->value != NULL && verb_call_option(call, o->name) != NULL)
+			return err_set(err, ERR_USAGE,
+			    "%s: the store main follows each VM's rule; see "
+			    "xendeck protect --help",
+			    o->name);
+	return 0;
 }
 
 static int
@@ -38,11 +61,13 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	if (encrypts && declines)
 		return err_set(err, ERR_USAGE,
 		    "--no-encrypt: not together with --encrypt");
+	if (confstore_is_main(call->args.v[0]) && check_main(call, err) != 0)
+		return -1;
 	snprintf(entry, sizeof entry, "store.%s", call->args.v[0]);
 	verb_settings_changes(&changes, entry, call);
 	only_shows = changes.p[strspn(changes.p, "\n")] == '\0';
 	exists = confstore_find(model_conf(m), call->args.v[0]) != NULL ||
-	    (confstore_is_main(call->args.v[0]) && only_shows);
+	    confstore_is_main(call->args.v[0]);
 	if (only_shows && !encrypts && !declines &&
 	    (!exists ||
 		protect_is_undefined_main(model_conf(m), call->args.v[0]))) {
@@ -67,13 +92,6 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	out->harmless = !exists || !verb_call_flag(call, "--location");
 	if (!out->harmless)
 		verb_warn(out, "xendeck moves no backups to the new location.");
-	if (!confstore_is_main(call->args.v[0]) &&
-	    !store_use_is_scheduled(model_conf(m), call->args.v[0])) {
-		if (exists)
-			verb_preview(out,
-			    "No scheduled backup goes there yet.");
-		advise_use(out, call->args.v[0], model_conf(m));
-	}
 	rc = settings_plan(out, changes.p, 0, m, err);
 	if (rc == 0 && only_shows)
 		store_recipe_review(out, call->args.v[0], m);
@@ -83,6 +101,9 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 		verb_preview(out,
 		    "To print this again, run: xendeck store recipe %s",
 		    call->args.v[0]);
+	if (rc == 0 && !confstore_is_main(call->args.v[0]) &&
+	    !store_use_is_scheduled(model_conf(m), call->args.v[0]))
+		advise_use(out, call->args.v[0], model_conf(m));
 	buf_free(&changes);
 	return rc;
 }
