@@ -613,7 +613,9 @@ test_a_pair_has_no_store_main(void **state)
 	assert_int_equal(plan_command(&r, &s, "store add usb --location /usb",
 			     &err),
 	    0);
-	assert_non_null(strstr(r.preview, "--store on-h0,on-h1,usb\n"));
+	assert_non_null(strstr(r.preview, "--store "));
+	assert_string_equal(strstr(r.preview, "--store "),
+	    "--store on-h0,on-h1,usb");
 	plan_free(&r.plan);
 	site_free(&s);
 }
