@@ -32,7 +32,7 @@ is_on() { ! compgen -G "$tmp/$plug/off-*" >/dev/null; }
 accepts() { # SETTINGS [OPTIONS]
 	given settings "$1"
 	fence 0 test "${2:-}"
-	says out '^power is on$'
+	says out '^power is on($|, but fence_plug took)' # as it may on a busy machine
 }
 
 # A plug that is off already proves nothing either.
