@@ -54,7 +54,7 @@ int trial_leave(void **state);
  * trial_disarm(). */
 void trial_fail(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 #define EXPECT(condition, ...) ((condition) ? (void)0 : trial_fail(__VA_ARGS__))
-/* tests/run never repeats a check that has printed this word. */
+/* For a safety rule. */
 #define REQUIRE_SAFE(condition, ...) EXPECT(condition, "UNSAFE: " __VA_ARGS__)
 
 /* --- For calls.c --- */

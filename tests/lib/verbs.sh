@@ -52,8 +52,7 @@ fail() { # WHY
 }
 stop_at_errors
 
-# For a broken safety rule: two copies, lost data, a healthy host without power. No
-# overload excuses that, so tests/run does not repeat the check.
+# For a broken safety rule: two copies, lost data, a healthy host without power.
 unsafe() { fail "UNSAFE: $*"; }
 
 expect() { # CODE ARGS...

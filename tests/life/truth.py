@@ -19,7 +19,7 @@ def require(condition, complaint):
 
 
 def require_safe(condition: object, complaint: str) -> None:
-    """For a safety rule. tests/run does not repeat a check that has broken one."""
+    """For a safety rule."""
     require(condition, f"UNSAFE: {complaint}")
 
 

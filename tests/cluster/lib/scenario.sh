@@ -12,7 +12,7 @@ hosts=()
 
 # The scenario goes on, and the supervisor fails it at the end.
 fail() { say "FAIL: $*" | tee -a "$R/failures"; }
-# For a broken safety rule: tests/run does not repeat the scenario.
+# For a broken safety rule.
 unsafe() { fail "UNSAFE: $*"; }
 
 # For a step without which the rest would mean nothing.
