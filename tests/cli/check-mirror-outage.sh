@@ -34,7 +34,10 @@ handler_answers beta 7
 power_off alpha
 power_off beta
 power_on beta
+drbd_is beta root 'Secondary/Unknown UpToDate/Outdated WFConnection'
 deck 4 c start db --on beta --confirm-down db --yes
+deck 5 c list
+lacks out '^db .*alpha'
 deck 6 c alarms
 says out 'rebooted without alpha.*failover alpha --confirm-down alpha'
 deck 0 c failover alpha --confirm-down alpha --yes
