@@ -58,6 +58,7 @@ struct verifier {
 	bool is_sound;         /* nothing has found damage in the repository */
 	bool fetches_all;      /* or else it leaves the data to the server */
 	bool has_skipped_data; /* borg's check of it was too long */
+	bool is_unchecked;     /* borg's check cannot run */
 	bool has_matched;      /* a backup is INTACT */
 	bool is_rereading;     /* after BORG_UNREADABLE, with no progress yet */
 	const char *was_settled;
@@ -196,7 +197,7 @@ is_in_doubt(const struct verifier *v, const char *id)
 	bool may_have_changed = settled_verdict(v, id) == UNKNOWN &&
 	    (v->was_damaged || strstr(v->was_settled, id) != NULL);
 
-	return !v->is_sound || may_have_changed ||
+	return !v->is_sound || v->is_unchecked || may_have_changed ||
 	    repository_has_name(&v->with_gaps, id) ||
 	    str_begins(repository_result(v->r, id, "verified"), "FAILED");
 }
@@ -265,6 +266,7 @@ verify_backup(struct verifier *v, const char *id, struct err *err)
 		buf_puts(&v->settled, line_of(v->r, id, verdict));
 	} else if (!missing_has(&v->missing, id)) {
 		words_list_add(&v->damaged, id);
+		v->is_sound &= !v->is_unchecked;
 		return repository_mark_damaged(v->r, id, err);
 	}
 	return repository_record(v->r, id, "verified", verdict != DAMAGED, err);
@@ -358,11 +360,39 @@ check_chunks(struct verifier *v, struct err *err)
 	return 0;
 }
 
+/* Even without --repair, borg's check encrypts each archive's list again, and
+ * first stores a nonce for that: see rebuild_refcounts in its archive.py. */
+static bool
+can_check(const struct repository *r)
+{
+	return !r->archives.encrypted ||
+	    !(r->is_unwritable || borg_is_unwritable(r->location));
+}
+
+/* Without borg's check, each backup is read. That finds any damage to them, but
+ * cannot end an earlier finding about the repository. */
+static int
+skip_check(struct verifier *v, struct err *err)
+{
+	if (v->was_damaged)
+		return err_set(err, ERR_FAILED,
+		    "cannot verify the repository of %s again while its store "
+		    "is read-only or full; mount it for writing, or free some "
+		    "space",
+		    repository_subject(v->r->t));
+	puts("borg cannot check an encrypted repository that is read-only or "
+	     "full, so each backup is read");
+	v->is_unchecked = v->fetches_all = true;
+	return 0;
+}
+
 static int
 check_repository(struct verifier *v, struct err *err)
 {
 	int rc;
 
+	if (!can_check(v->r))
+		return skip_check(v, err);
 	/* A server must be able to write to check its files. */
 	v->fetches_all = v->r->is_unwritable || must_fetch_all(v);
 	if (v->fetches_all && v->r->location[0] != '/' &&

@@ -72,4 +72,15 @@ new_machine deck 0 c backup verify db
 round='read-only'
 mount -o remount,ro /run/vault
 holds first
+new_machine deck 0 c backup verify db
+
+round='a verification finds damage in an older backup there'
+mount -o remount,rw,size=2G /run/vault
+oldest=$(find "$vault"/c/db*/data -type f -size +1024k | sort -V | head -n 1)
+scribble /dev/alpha/root 0 512
+new_machine deck 0 c backup create db
+printf decay | dd of="$oldest" bs=1K seek=512 conv=notrunc status=none
+fill_up
+new_machine deck 1 c backup verify db
+says err "damaged backups of db: $first\$"
 exit $bad
