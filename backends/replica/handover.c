@@ -210,17 +210,12 @@ handover_fate(const struct movecopy *m)
 	    m->t->args.move.label);
 }
 
-/* A move must be able to leave a pool that has no room for a mark. */
 static int
 complete_copies(struct movecopy *m, struct err *err)
 {
-	struct err why;
-
 	if (movecopy_complete(m, err) != 0)
 		return -1;
-	if (m->to_replica && moveround_commit(m, &why) != 0)
-		printf("the replica stays at its last round: %s\n", why.msg);
-	return 0;
+	return m->to_replica ? moveround_commit(m, err) : 0;
 }
 
 /* Both, for a guest that was shut down. */

@@ -14,6 +14,7 @@
 #include "backends/pool/sectors.h"
 #include "backends/pool/volume.h"
 #include "backends/replica/moveboot.h"
+#include "backends/replica/moveround.h"
 #include "backends/replica/replica.h"
 #include "core/base/headroom.h"
 #include "core/base/units.h"
@@ -484,6 +485,8 @@ movecopy_step_precopy(struct taskrun *t, struct err *err)
 
 	for (size_t i = 0; rc == 0 && i < m.n; i++)
 		rc = check_disk(&m, &m.v[i], err);
+	if (rc == 0 && m.to_replica && t->args.move.max_downtime_ms == 0)
+		rc = moveround_prepare(&m, err);
 	if (rc == 0)
 		rc = moveboot_carry(t, err);
 	if (rc == 0)
@@ -550,5 +553,5 @@ movecopy_clean(struct taskrun *t, struct err *err)
 			if (volume_remove(t, m.source, mark_of(&m, d, round),
 				NULL, err) != 0)
 				return -1;
-	return 0;
+	return m.to_replica ? moveround_clean(&m, err) : 0;
 }

@@ -153,7 +153,10 @@ find_replica(struct diskmove *h)
 			return;
 	}
 	h->replica_ms = known.ms;
-	h->needs_round = lacks;
+	/* A warm move ends with a round that keeps the replica's definition. */
+	h->needs_round = lacks ||
+	    (!h->live && known.record != NULL &&
+		known.record->r.disks.n > h->n);
 }
 
 /* A thick volume does not tell which of its blocks hold data. */
