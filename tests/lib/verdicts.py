@@ -27,6 +27,7 @@ SHARED_ALARMS = {
     "unseen-host": "host-down|host-refused",
     "ha-unarmed": "ha-not-armed|ha-on-hold",
     "ha-hold": "ha-on-hold",
+    "unused-store": "unused-store",
     "frozen": "health-critical",
     "mirror-resync": "health-.*",
     "mirror-broken": "health-.*",
