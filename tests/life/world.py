@@ -250,12 +250,14 @@ class World:
         subprocess.Popen([FIXTURES / "quick/borg-server", folder / "socket"], stdin=subprocess.DEVNULL, env=env)
 
     def configure(self, with_stores=True):
+        """The vault gets only manual backups. Its rule matches no VM, but keeps it from being a problem."""
         hosts = ", ".join(
             f'{{ name = "{host.name}"; address = "{host.name}"; user = "root"; transport = "openssh";'
             f' observer = "shell"; definitions = [ "{host.top}/etc" ]; }}' for host in self.hosts)
         stores = f"""
             storage = {{ backup_store = "{self.stores['main']}"; }};
-            stores = ( {{ name = "vault"; location = "{self.stores['vault']}"; }} );"""
+            stores = ( {{ name = "vault"; location = "{self.stores['vault']}"; }} );
+            backups = ( {{ match = "archive-*"; stores = [ "vault" ]; }} );"""
         (self.top / "xendeck.conf").write_text(f"""
             clusters = ( {{ name = "c"; migration = "console"; hosts = ( {hosts} );
                             shared_paths = [ "{self.nas}/*" ]; {self.cluster_settings} }} );
