@@ -1,6 +1,6 @@
 /* A renamed VM keeps its settings. An entry that names it follows it. A pattern
  * stays, so the VM gets its values in a rule of its own, or joins its list.
- * Only a kind of rule that it lacked comes from its new name, as for a new VM.
+ * Only backups or replicas that it lacked come from a pattern of its new name.
  * A namesake keeps what it has. */
 #include "core/config/confrename.h"
 
@@ -185,8 +185,9 @@ can_stay_in_place(const struct confrename *r, const struct confkey *own,
 	    parent_of(r->conf, &renamed), true);
 }
 
-/* Only the first rule that matches counts, so it may need another place. */
-static void
+/* Only the first rule that matches counts, so it may need another place.
+ * Returns whether a value would differ without those changes. */
+static bool
 follow_rule(struct buf *changes, const struct confrename *r,
     enum conf_section_id section)
 {
@@ -194,23 +195,30 @@ follow_rule(struct buf *changes, const struct confrename *r,
 	const char *rule = present_rule(&from, r, section);
 	const char *hiding =
 	    confkey_rule(&first, r->conf, section, r->cluster, r->to);
+	const bool is_own =
+	    rule != NULL && confrename_is_named(from.name, r->from);
+	const bool kept = !is_own || stays(r, from.cluster[0] != '\0');
+	struct conf_vm defaults = { .match = NULL };
 	char key[CONFKEY_TEXT];
-	bool is_own, is_taken, kept;
+	bool is_taken, is_needed;
 
-	if (rule == NULL)
-		return;
 	confkey_escape(to.name, r->to);
-	is_own = confrename_is_named(from.name, r->from);
 	is_taken = hiding != NULL && str_same(first.name, to.name);
-	if (!is_own && !is_taken && !any_differs(section, rule, hiding, false))
-		return;
-	kept = !is_own || stays(r, from.cluster[0] != '\0');
-	confkey_text(key, &from);
+	if (rule == NULL && (section != CONF_VM || is_taken || r->isolated))
+		return false;
+	if (rule == NULL) {
+		conf_section_defaults(CONF_VM, &defaults);
+		rule = (const char *)&defaults;
+	}
+	is_needed = any_differs(section, rule, hiding, false);
+	if (!is_own && !is_taken && !is_needed)
+		return false;
 	if (!kept && !r->to_elsewhere && !is_taken &&
 	    (hiding == NULL || hiding > rule) &&
 	    can_stay_in_place(r, &from, rule)) {
-		confedit_add(changes, key, "match", to.name);
-		return;
+		confedit_add(changes, confkey_text(key, &from), "match",
+		    to.name);
+		return is_needed;
 	}
 	if (r->conf->nclusters > 1 ||
 	    (hiding != NULL && first.cluster[0] != '\0'))
@@ -218,7 +226,8 @@ follow_rule(struct buf *changes, const struct confrename *r,
 		    r->conf->clusters[r->cluster].name);
 	copy_rule(changes, r->conf, &to, rule, is_own);
 	if (!kept)
-		confedit_add(changes, key, NULL, NULL);
+		confedit_add(changes, confkey_text(key, &from), NULL, NULL);
+	return is_needed;
 }
 
 /* Whether the VM is in that list under only its old name. */
@@ -298,22 +307,13 @@ follow_lists(struct buf *changes, const struct confrename *r,
 bool
 confrename_put(struct buf *changes, const struct confrename *r)
 {
-	static const enum conf_section_id rules[] = { CONF_VM, CONF_BACKUP,
-		CONF_REPLICA };
-	bool is_needed = false;
+	bool is_needed;
 
 	if (strcmp(r->from, r->to) == 0)
 		return false;
-	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++) {
-		struct confkey k;
-		const void *was = present_rule(&k, r, rules[i]);
-		const void *is =
-		    confkey_rule(&k, r->conf, rules[i], r->cluster, r->to);
-
-		is_needed |=
-		    was != NULL && any_differs(rules[i], was, is, false);
-		follow_rule(changes, r, rules[i]);
-	}
+	is_needed = follow_rule(changes, r, CONF_VM);
+	is_needed |= follow_rule(changes, r, CONF_BACKUP);
+	is_needed |= follow_rule(changes, r, CONF_REPLICA);
 	is_needed |= follow_lists(changes, r, CONF_GROUP, "vms");
 	is_needed |= follow_lists(changes, r, CONF_CHECK, "vms");
 	is_needed |= follow_lists(changes, r, CONF_REACTION, "match");

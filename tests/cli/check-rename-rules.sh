@@ -81,6 +81,13 @@ round='it gets a kind of rule that it had not, and no rule where nothing changes
 configure 'vms = ( { match = "*"; priority = 2; } ); backups = ( { match = "o*"; every = "6h"; } );'
 deck 0 c rename test1 orders
 lacks c.conf '"orders"'
+
+round='without a rule in vms, it keeps the defaults'
+configure 'vms = ( { match = "t*"; autostart = "no"; domain_controller = "no"; } );'
+deck 0 c rename orders test1
+setting vm.test1.autostart auto
+setting vm.test1.domain_controller auto
+deck 0 c rename test1 orders
 cp "$tmp/named.conf" "$tmp/c.conf"
 
 round='a stopped VM, and a rule that is left from a deleted one'
