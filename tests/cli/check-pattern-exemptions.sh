@@ -8,7 +8,7 @@ box() { expect 0 --demo=sandbox "$@" --yes; }
 box protect 'db*' --exclude xvdb --keep-daily 20
 says err 'Future VMs .* but no exclusion'
 box rule set 'db*' --domain-controller no --start-order 2
-says err '^db2 is no domain controller'
+says err '^Each of these 2 VMs is no domain controller' # a line each would fill the preview
 box unprotect 'web*'
 expect 0 --demo=sandbox config get
 says out '^backup.db1.exclude'

@@ -227,16 +227,17 @@ set_priority(struct rules_change *r, struct err *err)
 static void
 exempt_from_controller(struct rules_change *r)
 {
-	char key[CONFKEY_TEXT];
+	char key[CONFKEY_TEXT], several[sizeof r->subject];
 
 	for (size_t i = 0; i < r->vms.n; i++) {
 		protect_key(key, CONF_VM, vm_at(r, i), r->m);
 		confedit_add(&r->changes, key, "domain_controller", "no");
-		verb_preview(r->out,
-		    "%s is no domain controller, or the only one of its "
-		    "domain. Guard may fail it over to a replica.",
-		    vm_at(r, i)->name);
 	}
+	snprintf(several, sizeof several, "Each of these %zu VMs", r->vms.n);
+	verb_preview(r->out,
+	    "%s is no domain controller, or the only one of its domain. Guard "
+	    "may fail it over to a replica.",
+	    r->vms.n == 1 ? vm_at(r, 0)->name : several);
 }
 
 static int
