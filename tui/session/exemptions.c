@@ -89,9 +89,9 @@ is_repeated(const struct plan *p, size_t step, const struct model *m)
 	const struct request *r = &p->steps[step].req;
 
 	for (const struct step *s = p->steps; s < p->steps + step; s++)
-		if (moves_exemptions(&s->req, m) &&
-		    s->req.cluster == r->cluster &&
-		    str_same(s->req.name, r->name))
+		if (s->req.cluster == r->cluster &&
+		    str_same(s->req.name, r->name) &&
+		    moves_exemptions(&s->req, m))
 			return true;
 	return false;
 }
