@@ -57,14 +57,19 @@ movecopy_read(struct movecopy *m, struct taskrun *t)
 	}
 }
 
-/* Two names take turns. */
+const char *
+movecopy_mark_path(const struct movecopy *m, const char *disk, int64_t round)
+{
+	const char *name = strrchr(disk, '/') + 1;
+
+	return taskrun_text(m->t, "%.*sxdtmp.%s..%s.%d", (int)(name - disk),
+	    disk, m->t->args.token, name, (int)(round % 2));
+}
+
 static const char *
 mark_of(const struct movecopy *m, const struct movecopy_disk *d, int64_t round)
 {
-	const char *name = strrchr(d->path, '/') + 1;
-
-	return taskrun_text(m->t, "%.*sxdtmp.%s..%s.%d", (int)(name - d->path),
-	    d->path, m->t->args.token, name, (int)(round % 2));
+	return movecopy_mark_path(m, d->path, round);
 }
 
 static const char *

@@ -44,6 +44,9 @@ struct movecopy {
 
 /* Only reads the arguments, and leaves nothing to free. */
 void movecopy_read(struct movecopy *m, struct taskrun *t);
+/* Of a snapshot beside that disk. Two names take turns. */
+const char *
+movecopy_mark_path(const struct movecopy *m, const char *disk, int64_t round);
 /* Also connects the hosts. Call movecopy_close in any case. */
 int movecopy_open(struct movecopy *m, struct taskrun *t, struct err *err);
 void movecopy_close(struct movecopy *m);

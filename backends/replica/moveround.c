@@ -46,10 +46,7 @@ fail_to_mark(const struct movecopy *m, struct err *err)
 static const char *
 trial_of(const struct movecopy *m, const char *disk)
 {
-	const char *name = strrchr(disk, '/') + 1;
-
-	return taskrun_text(m->t, "%.*sxdtmp.%s..%s.0", (int)(name - disk),
-	    disk, m->t->args.token, name);
+	return movecopy_mark_path(m, disk, 0);
 }
 
 static int
