@@ -561,8 +561,9 @@ static const struct conf_setting fence[] = {
 	{ "level", CONF_INT, AT(conf_fence, level), .min = 1, .max = 9,
 	    .title = "Fence level",
 	    .doc = "Devices of one level must all be off, as with two power "
-	    "supplies. Without a level, this device alone is enough. A smart "
-	    "plug always shares the level of its host's other outlets." },
+	    "supplies. A host's outlets without a level must all be off too. "
+	    "Any other device without a level is enough alone. A smart plug "
+	    "always shares the level of its host's other outlets." },
 	{ "timeout", CONF_MS, AT(conf_fence, timeout_ms), .min = SECOND,
 	    .max = 10 * MINUTE, .def = MINUTE,
 	    .title = "Timeout",
