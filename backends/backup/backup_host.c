@@ -24,12 +24,34 @@ struct flow {
 	int64_t bytes; /* read so far */
 };
 
+/* As the step that opened the repository has found it. */
+static bool
+is_encrypted(const struct repository *r)
+{
+	return repository_read_cache(r, "encrypted") != NULL;
+}
+
+/* Whether the host may run borg. The passphrase opens all stores, and only the
+ * hosts under ha enable have it already. */
+static bool
+is_allowed(const struct repository *r, const char *name)
+{
+	const struct conf *conf = r->t->conf;
+	const uint32_t host = conf_find_host(conf, name);
+
+	if (conf->backup_on_host != TRI_AUTO)
+		return conf->backup_on_host == TRI_YES;
+	return !is_encrypted(r) ||
+	    (host != CONF_NO_HOST &&
+		conf->hosts[host].cluster == conf_ha_cluster(conf));
+}
+
 int
 backup_host_is_able(struct repository *r, const struct disk *d, struct err *err)
 {
 	const char *version;
 
-	if (!r->t->conf->backup_on_host || r->location[0] != '/' ||
+	if (!is_allowed(r, d->host) || r->location[0] != '/' ||
 	    strcmp(d->format, "raw") != 0)
 		return 0;
 	version =
@@ -156,7 +178,8 @@ backup_host_store(struct repository *r, const struct disk *d, int64_t bytes,
     const char *archive, const char *const *options, char sum[CKSUM_TEXT],
     struct err *err)
 {
-	const char *secret = taskrun_text(r->t, "%s\n", r->passphrase);
+	const char *secret =
+	    taskrun_text(r->t, "%s\n", is_encrypted(r) ? r->passphrase : "");
 	char **words = argvcopy_new(TOOL_ARGV("read_into_borg", d->path,
 	    archive, "--log-json", "--progress"));
 	struct tool host = TOOL_NONE, serve = TOOL_NONE;

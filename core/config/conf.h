@@ -475,7 +475,7 @@ struct conf {
 	char *backup_passphrase_file;   /* NULL: see passfile.h */
 	enum tristate backup_encrypt;   /* of the main store */
 	int64_t backup_kb_s;
-	bool backup_on_host;
+	enum tristate backup_on_host;
 	int snapshot_percent;
 	int64_t max_pause_ms;
 	struct conf_filter *filters;

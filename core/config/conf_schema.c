@@ -602,9 +602,12 @@ static const struct conf_setting storage[] = {
 	    .title = "Backup speed limit", .zero = "no limit",
 	    .doc = "Limit per second for each backup or restore, and "
 	    "for a verification's read of the newest backup; 0: no limit." },
-	{ "backup_on_host", CONF_BOOL, AT(conf, backup_on_host), .def = 1,
+	{ "backup_on_host", CONF_WORD, AT(conf, backup_on_host),
+	    .words = tristates, .def = TRI_AUTO,
 	    .title = "Run borg on the hosts",
-	    .doc = "Use borg on hosts that have it. They then see the passphrase." },
+	    .doc = "Use borg on hosts that have it, which gives them the "
+	    "passphrase of an encrypted store; auto: for such a store, only on "
+	    "hosts under ha enable, which have the passphrase already." },
 	{ "snapshot_percent", CONF_INT, AT(conf, snapshot_percent), .min = 1,
 	    .max = 100, .def = 20,
 	    .title = "Size of thick snapshots", .percent = true,
