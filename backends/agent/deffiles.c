@@ -268,11 +268,10 @@ may_show(const char *text, size_t len, enum caller_right right)
 /* 0, or an errno; EFBIG: it is too large for a definition. */
 static int
 read_file(const struct deffiles *d, struct arena *a, const char *path,
-    struct def_file *f)
+    struct def_file *f, enum caller_right *right)
 {
 	char text[DEFS_FILE_MAX + 1];
-	enum caller_right right;
-	int fd = caller_open(d->caller, path, &right);
+	int fd = caller_open(d->caller, path, right);
 	struct stat st;
 	size_t n = 0;
 	ssize_t got = 0;
@@ -291,7 +290,7 @@ read_file(const struct deffiles *d, struct arena *a, const char *path,
 		return errno;
 	if (n > DEFS_FILE_MAX)
 		return EFBIG;
-	if (!may_show(text, n, right))
+	if (!may_show(text, n, *right))
 		return EACCES;
 	f->path = path;
 	f->text = arena_strndup(a, text, n);
@@ -400,11 +399,12 @@ put_all(struct deffiles *d, struct buf *out)
 	buf_clear(&d->for_xl);
 	for (size_t i = 0; i < d->n; i++) {
 		const struct seen *s = &d->v[i];
+		enum caller_right right = CALLER_ELSEWHERE;
 		int error = s->error;
 
 		if (error == 0)
 			error = bytes + (size_t)s->st.st_size > DEFS_BYTES_MAX ?
-			    EFBIG : read_file(d, &a, s->path, &files[n]);
+			    EFBIG : read_file(d, &a, s->path, &files[n], &right);
 		/* Without the limit, it would be skipped as no guest's. */
 		if (error == EACCES && s->error == 0 && d->caller != NULL &&
 		    !defname_is_cfg(s->path))
@@ -415,7 +415,7 @@ put_all(struct deffiles *d, struct buf *out)
 		}
 		if (!take_guest(d, &a, &files[n]))
 			continue;
-		if (d->blank)
+		if (d->blank || right != CALLER_MAY_READ)
 			blank_out(&a, &files[n]);
 		bytes += files[n++].len;
 	}

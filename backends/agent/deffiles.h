@@ -22,7 +22,8 @@ void deffiles_free(struct deffiles *d);
 /* From now on passwords in them are blanked out. */
 void deffiles_blank(struct deffiles *d);
 /* From now on a file that this user may not read is sent only if it is a guest's
- * that root has put in place. caller is borrowed; NULL sets no limit. */
+ * that root has put in place, and without its passwords. caller is borrowed;
+ * NULL sets no limit. */
 void deffiles_for_caller(struct deffiles *d, const struct caller *caller);
 
 /* When it is worth looking again. */

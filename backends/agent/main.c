@@ -60,7 +60,8 @@ static const char help[] =
     "                 200); domain changes are reported at once\n"
     "  --definitions DIR  where the VMs' files are; may be repeated\n"
     "                 (default /etc/xen)\n"
-    "  --no-passwords mask VNC and SPICE passwords in them\n"
+    "  --no-passwords mask VNC and SPICE passwords in them (the default\n"
+    "                 without --interval)\n"
     "  --stats SOURCE of CPU and memory metrics (default xenstat)\n"
     "  --version      of the agent, and of the Xen it was built for\n"
     "Exit status: 0 input or output closed, 1 Xen failed, 2 usage, 3 not root\n"
@@ -75,6 +76,7 @@ struct agent {
 	struct watch *watch;
 	struct buf dirs;         /* of definitions, blanks between them */
 	bool no_passwords;
+	bool has_interval;       /* as whenever xendeck wrote the command */
 	bool xenctrl;            /* instead of libxenstat */
 	struct healthpoll health;
 	struct deffiles *defs;
@@ -464,7 +466,8 @@ start(struct agent *a)
 	healthpoll_init(&a->health);
 	a->defs = deffiles_new(a->dirs.len != 0 ? a->dirs.p : XEN_FOLDER);
 	deffiles_for_caller(a->defs, a->caller);
-	if (a->no_passwords)
+	/* The command of a restricted key needs no option to be safe. */
+	if (a->no_passwords || !a->has_interval)
 		deffiles_blank(a->defs);
 	dom0_xen_release("", found, sizeof found);
 	say_hello(a, found);
@@ -499,6 +502,7 @@ parse_interval(struct agent *a, const char *s)
 		return -1;
 	}
 	a->interval_ms = (int)v;
+	a->has_interval = true;
 	return 0;
 }
 

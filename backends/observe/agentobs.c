@@ -332,10 +332,16 @@ on_closed(void *arg, int status, const char *why)
 
 enum { DIRS_MAX = 16, ARGS = 11 + 2 * DIRS_MAX };
 
-/* sudoers may allow only the agent, so sudo gets its path and no shell. */
+/* sudoers may allow only the agent, so sudo gets its path and no shell. The agent
+ * masks passwords for the user of SUDO_UID. A login that may run a shell writes
+ * definitions, and so needs them whole. */
 static const char through_sudo[] = SUDO_FULL_PATH
     "; p=$(command -v \"$2\") || p=$2; s=; if " SUDO_IS_NEEDED("\"$p\"")
-    "; then s='sudo -n'; fi; shift 2; exec $s \"$p\" \"$@\"";
+    "; then s='sudo -n'; fi; shift 2; set -- \"$p\" \"$@\"; "
+    "if [ -n \"$s\" ] && $s -l sh >/dev/null 2>&1 </dev/null && "
+    "$s sh -c : >/dev/null 2>&1 </dev/null; then set -- sh -c "
+    "'" SUDO_FULL_PATH "; unset SUDO_UID; exec \"$@\"' xendeck \"$@\"; fi; "
+    "exec $s \"$@\"";
 
 static struct observer *
 agent_open(struct transport *t, const struct conf_host *host, int refresh_ms,

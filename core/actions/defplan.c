@@ -103,7 +103,8 @@ defplan_write(struct plan *p, const struct model *m, const struct vm *vm,
 	if (text[0] == '\0' || strlen(text) > DEFS_FILE_MAX)
 		return err_set(err, ERR_USAGE, "a definition must have 1 to %d "
 		    "bytes", DEFS_FILE_MAX);
-	if (check_host(m, vm, host, err) != 0 ||
+	if (def_check_unredacted(text, err) != 0 ||
+	    check_host(m, vm, host, err) != 0 ||
 	    check_seen(m, host, path, was, err) != 0)
 		return -1;
 	if (was != NULL)

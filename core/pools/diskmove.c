@@ -631,6 +631,8 @@ diskmove_definition(struct buf *out, const struct diskmove *h,
 	struct xlcfg cfg;
 	int rc;
 
+	if (def_check_unredacted(d->text, err) != 0)
+		return -1;
 	xlcfg_read(&cfg, &a, d->text, d->len);
 	disks = xlcfg_find(&cfg, "disk");
 	for (size_t i = 0; disks != NULL && i < disks->n; i++)

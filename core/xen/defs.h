@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "core/base/buf.h"
+#include "core/base/err.h"
 #include "core/xen/hostsetup.h"
 #include "core/xen/obs.h"
 
@@ -103,5 +104,7 @@ int def_compose(struct buf *out, const struct def *d);
 
 /* The text with its passwords blanked out, for what leaves the house. */
 int def_redact(struct buf *out, const char *text, size_t len);
+/* Refuses to write a text in which a password has been blanked out. */
+int def_check_unredacted(const char *text, struct err *err);
 
 #endif

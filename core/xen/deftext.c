@@ -184,3 +184,37 @@ def_redact(struct buf *out, const char *text, size_t len)
 	}
 	return buf_add(out, text + done, len - done);
 }
+
+/* Comment lines do not count. */
+static bool
+is_redacted(const char *text)
+{
+	const size_t len = strlen(text);
+	bool is_comment = false;
+
+	for (size_t i = 0; i < len; i++) {
+		const size_t key = secret(text + i, len - i);
+		size_t from, n;
+
+		if (i == 0 || text[i - 1] == '\n')
+			is_comment = text[i + strspn(text + i, " \t")] == '#';
+		if (key == 0 || is_comment)
+			continue;
+		from = value_after(text, i + key, len);
+		n = value_end(text, from, len) - from;
+		if ((n == 3 && memcmp(text + from, "***", n) == 0) ||
+		    (n == 5 && memcmp(text + from, "\"***\"", n) == 0))
+			return true;
+	}
+	return false;
+}
+
+int
+def_check_unredacted(const char *text, struct err *err)
+{
+	if (!is_redacted(text))
+		return 0;
+	return err_set(err, ERR_REFUSED, "the definition has a masked "
+	    "password. Use a login that can read its file, or that may run "
+	    "sudo sh");
+}

@@ -10,3 +10,12 @@ echo 'cpu_weight = 512' >>"$tmp/alpha/etc/web.cfg"
 deck 0 c def copy web --from alpha --to beta --yes
 says beta/etc/web.cfg '^cpu_weight = 512$'
 cmp "$tmp"/{alpha,beta}/etc/web.cfg || fail 'the definitions differ'
+
+round='a password that an agent has masked'
+printf '%s\n' '# vncpasswd=***' 'vcpus = 2' >>"$tmp/alpha/etc/web.cfg"
+deck 0 c def copy web --from alpha --to beta --yes
+for masked in 'vncpasswd = "***"' "vfb = [ 'vnc=1,vncpasswd=***' ]"; do
+	{ cat "$tmp/beta/etc/web.cfg" && echo "$masked"; } >"$tmp/alpha/etc/web.cfg"
+	deck 4 c def copy web --from alpha --to beta --yes
+	says err 'masked password'
+done

@@ -12,7 +12,7 @@ struct faketransport {
 	struct channel channel;
 	struct channel_cb cb;
 	void *arg;
-	char argv[512]; /* of the last exec, blanks between */
+	char argv[768]; /* of the last exec, blanks between */
 	bool open;      /* the channel */
 	char written[512]; /* to it so far */
 };

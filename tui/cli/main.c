@@ -289,6 +289,7 @@ main(int argc, char **argv)
 	set_locale();
 	signal(SIGPIPE, SIG_IGN);
 	signal(SIGXFSZ, SIG_IGN); /* a write tells, too */
+	unsetenv("SUDO_UID");     /* or a local agent would mask passwords */
 	if ((first = options_parse(&ctx, argc, argv)) >= 0)
 		find_command(&q, &ctx, first, argc, argv);
 	output_start(streams, q.head.verb != NULL && q.head.verb->exact);

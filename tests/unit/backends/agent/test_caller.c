@@ -132,6 +132,19 @@ test_which_files(void **state)
 }
 
 static void
+test_passwords(void **state)
+{
+	(void)state;
+	enter();
+	make_file("xen/a.cfg", 0, 0600, GUEST "vncpasswd = 'hidden'\n");
+	make_file("xen/b.cfg", 0, 0644, GUEST "vncpasswd = 'public'\n");
+	assert_false(sends(USER_TEXT, "xen", "hidden"));
+	assert_true(sends(USER_TEXT, "xen", "***"));
+	assert_true(sends(USER_TEXT, "xen", "public"));
+	assert_true(sends(NULL, "xen", "hidden"));
+}
+
+static void
 test_who_is_limited(void **state)
 {
 	static const char *const limited[] = { USER_TEXT, "54321", "", "x",
@@ -188,6 +201,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(test_which_files, leave),
+		cmocka_unit_test_teardown(test_passwords, leave),
 		cmocka_unit_test_teardown(test_who_is_limited, leave),
 		cmocka_unit_test_teardown(test_other_files_stay_unnamed, leave),
 		cmocka_unit_test_teardown(test_xen_folder_that_others_can_write,

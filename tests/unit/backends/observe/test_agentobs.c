@@ -188,7 +188,11 @@ expect_argv(struct fixture *f, const char *user, enum tristate sudo,
 #define ASKS \
 	"sh -c " SUDO_FULL_PATH "; p=$(command -v \"$2\") || p=$2; s=; if " \
 	SUDO_IS_NEEDED("\"$p\"") "; then s='sudo -n'; fi; shift 2; " \
-	"exec $s \"$p\" \"$@\" xendeck "
+	"set -- \"$p\" \"$@\"; " \
+	"if [ -n \"$s\" ] && $s -l sh >/dev/null 2>&1 </dev/null && " \
+	"$s sh -c : >/dev/null 2>&1 </dev/null; then set -- sh -c " \
+	"'" SUDO_FULL_PATH "; unset SUDO_UID; exec \"$@\"' xendeck \"$@\"; fi; " \
+	"exec $s \"$@\" xendeck "
 #define SUDO ASKS "must "
 
 static void
