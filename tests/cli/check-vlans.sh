@@ -120,7 +120,7 @@ says out 'xenbr0 filters VLANs'
 
 round='only a replica tells of the VLAN'
 rm "$tmp"/*/$script
-deck 0 c network add dmz --vlan 0 --yes
+deck 0 c network remove dmz --yes
 add 0 beta --dry-run
 lacks out VLAN
 mkdir -p "$tmp/beta/copies"
