@@ -29,6 +29,7 @@
 #include "core/model/bootentry.h"
 #include "core/model/crash.h"
 #include "core/model/wanted.h"
+#include "core/pools/drbdlink.h"
 #include "core/pools/privacy.h"
 #include "core/xen/defread.h"
 #include "core/xen/vdev.h"
@@ -477,6 +478,8 @@ prepare_network(struct plan *p, struct request *attach, const struct model *m)
 	buf_free(&spec);
 	def_read_nic(&nic, &mem, attach->arg);
 	nicfilter_prepare_cluster(p, &nic, 1, m, attach->host);
+	drbdlink_declare_nics(&p->risks, &nic, 1,
+	    model_host(m, attach->host)->cluster, m);
 	if (vifspec_is_tagged(&nic))
 		probe_line(&line, PROBE_VLAN, nic.bridge, NULL);
 	else if (nic.bridge != NULL && strchr(nic.bridge, '.') == NULL)

@@ -27,6 +27,7 @@
 #include "core/model/room.h"
 #include "core/network/vlan.h"
 #include "core/pools/bootcopy.h"
+#include "core/pools/drbdlink.h"
 #include "core/pools/lun.h"
 #include "core/pools/marks.h"
 #include "core/pools/precopy.h"
@@ -554,6 +555,7 @@ newvm_finish(struct plan *p, struct newvm *n, const struct model *m,
 	else
 		nicfilter_prepare_cluster(p, d.nics, d.nnics, m, n->host);
 	vlan_prepare_cluster(p, d.nics, d.nnics, m, n->host);
+	drbdlink_declare_nics(&p->risks, d.nics, d.nnics, n->cluster, m);
 	if (!n->restores)
 		add_checks(p, n, &d, m);
 	if (n->moved != NULL)

@@ -14,6 +14,7 @@
 #include "core/model/bridge.h"
 #include "core/network/netspec.h"
 #include "core/network/vlan.h"
+#include "core/pools/drbdlink.h"
 #include "core/xen/defread.h"
 #include "core/xen/vifspec.h"
 #include "core/xen/xledit.h"
@@ -232,6 +233,7 @@ hardware_add_nic(struct hardware *h, struct err *err)
 	    hardware_live(h, &a));
 	nicfilter_prepare_cluster(&h->checks, &nic, 1, h->m, h->host);
 	vlan_prepare_cluster(&h->checks, &nic, 1, h->m, h->host);
+	drbdlink_declare_nics(&h->p->risks, &nic, 1, h->vm->cluster, h->m);
 	if (vifspec_is_tagged(&nic))
 		return hardware_probe(h, PROBE_VLAN, nic.bridge,
 		    "the VLAN must work", err);
@@ -360,6 +362,7 @@ hardware_filter_nics(struct hardware *h, struct err *err)
 		}
 	xlpatch_diff(&h->patch, h->d->text, text.p);
 	nicfilter_prepare_cluster(&h->checks, nics, n, h->m, h->host);
+	drbdlink_declare_nics(&h->p->risks, nics, n, h->vm->cluster, h->m);
 	buf_free(&text);
 	return rc;
 }

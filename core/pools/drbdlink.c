@@ -1,7 +1,11 @@
-/* Judges the network link of a new mirror or pool. DRBD 8.4 encrypts
- * nothing, so a guest on the same bridge could divert and read the disk's data.
- * A host sends that to its peer's migration address. An iSCSI target admits
- * whoever has an address of its initiators. */
+/* Judges the network link of a mirror or pool. DRBD 8.4 encrypts nothing, so a
+ * guest on the same bridge could divert and read the disk's data. A NIC's
+ * filter does not stop that, since it drops only tags. A host sends the data to
+ * its peer's migration address. An iSCSI target admits whoever has an address
+ * of its initiators.
+ *
+ * The risk is declared when storage and guests first meet on a link. So a link
+ * that has both needs no record of the consent. */
 #include "core/pools/drbdlink.h"
 
 #include <stdio.h>
@@ -10,6 +14,7 @@
 #include "core/base/str.h"
 #include "core/config/confnet.h"
 #include "core/model/bridge.h"
+#include "core/model/mirror.h"
 #include "core/pools/pool.h"
 #include "core/xen/vifspec.h"
 
@@ -51,6 +56,17 @@ shares(const char *link, const char *bridge, const struct obs_nic *nic)
 		!vifspec_is_filtered(nic->script));
 }
 
+static bool
+find_nic(char bridge[DISK_PATH_MAX], const char *link,
+    const struct obs_nic *nics, size_t n, uint32_t host, const struct model *m)
+{
+	for (size_t i = 0; i < n; i++)
+		if (bridge_name(bridge, m, host, &nics[i]) &&
+		    shares(link, bridge, &nics[i]))
+			return true;
+	return false;
+}
+
 /* Any VM of the cluster may come to run on the host. */
 static bool
 find_guests(char bridge[DISK_PATH_MAX], const char *link, uint32_t host,
@@ -62,21 +78,35 @@ find_guests(char bridge[DISK_PATH_MAX], const char *link, uint32_t host,
 		if (defs == NULL || h->cluster != model_host(m, host)->cluster)
 			continue;
 		for (size_t i = 0; i < defs->n; i++)
-			for (size_t k = 0; k < defs->v[i]->nnics; k++)
-				if (bridge_name(bridge, m, host,
-					&defs->v[i]->nics[k]) &&
-				    shares(link, bridge, &defs->v[i]->nics[k]))
-					return true;
+			if (find_nic(bridge, link, defs->v[i]->nics,
+				defs->v[i]->nnics, host, m))
+				return true;
 	}
 	return false;
+}
+
+static const char *
+link_to_peer(uint32_t host, uint32_t peer, const struct model *m)
+{
+	return interface_to(m, host,
+	    conf_migration_address(&model_conf(m)->hosts[peer]));
+}
+
+static const char *
+link_to_portal(uint32_t host, const struct conf_pool *p, const struct model *m)
+{
+	char portal[CONFNET_TEXT];
+
+	snprintf(portal, sizeof portal, "%.*s", (int)strcspn(p->location, "/"),
+	    p->location);
+	return interface_to(m, host, portal);
 }
 
 static bool
 declare_from(struct risks *out, const char *subject, uint32_t host,
     uint32_t peer, const struct model *m)
 {
-	const char *link = interface_to(m, host,
-	    conf_migration_address(&model_conf(m)->hosts[peer]));
+	const char *link = link_to_peer(host, peer, m);
 	char bridge[DISK_PATH_MAX];
 
 	if (!find_guests(bridge, link, host, m))
@@ -135,17 +165,14 @@ admits_network(const char *initiators)
 static void
 declare_iscsi(struct risks *out, const struct pool *p, const struct model *m)
 {
-	const char *location = p->declared->location;
-	char portal[CONFNET_TEXT], bridge[DISK_PATH_MAX];
+	char bridge[DISK_PATH_MAX];
 
 	if (!admits_network(p->declared->initiators))
 		return;
-	snprintf(portal, sizeof portal, "%.*s", (int)strcspn(location, "/"),
-	    location);
 	FOR_EACH_HOST (h, m)
 		if (pool_on(m, p, h->id) != NULL &&
-		    find_guests(bridge, interface_to(m, h->id, portal), h->id,
-			m)) {
+		    find_guests(bridge, link_to_portal(h->id, p->declared, m),
+			h->id, m)) {
 			risks_add(out, RISK_EXPOSED,
 			    "iSCSI pool %.64s admits a whole network, so the "
 			    "guests on "
@@ -171,4 +198,75 @@ drbdlink_declare_pool(struct risks *out, const struct pool *p,
 		if (h->id != p->host && pool_on(m, p, h->id) != NULL)
 			declare(out, "the traffic of DRBD pool", p->name,
 			    p->host, h->id, m);
+}
+
+/* Whether the host has a mirror or a declared DRBD pool, and with which peer.
+ */
+static bool
+find_drbd_peer(uint32_t *peer, const struct host *h, const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	struct mirror_side s = { .path = NULL };
+
+	while (mirror_next_side(&s, m, h->id))
+		if (s.ours &&
+		    (*peer = mirror_peer(m, h->id, s.path)) != MODEL_NONE)
+			return true;
+	*peer = mirror_peer(m, h->id, "");
+	for (size_t i = 0; *peer != MODEL_NONE && i < conf->npools; i++)
+		if (poolkind_of(&conf->pools[i])->driver->access ==
+			POOL_MIRRORED &&
+		    conf_about(conf, conf->pools[i].cluster, h->cluster))
+			return true;
+	return false;
+}
+
+/* Whether one of the NICs would be the link's first. */
+static bool
+is_first(char bridge[DISK_PATH_MAX], const char *link,
+    const struct obs_nic *nics, size_t n, uint32_t host, const struct model *m)
+{
+	char other[DISK_PATH_MAX];
+
+	return find_nic(bridge, link, nics, n, host, m) &&
+	    !find_guests(other, link, host, m);
+}
+
+static void
+declare_nics_on(struct risks *out, const struct obs_nic *nics, size_t n,
+    const struct host *h, const struct model *m)
+{
+	const struct conf *conf = model_conf(m);
+	char bridge[DISK_PATH_MAX];
+	uint32_t peer;
+
+	if (find_drbd_peer(&peer, h, m) &&
+	    is_first(bridge, link_to_peer(h->id, peer, m), nics, n, h->id, m))
+		risks_add(out, RISK_EXPOSED,
+		    "DRBD's traffic is not encrypted, and the first guest on "
+		    "%.20s may read it. To avoid that, use another bridge",
+		    bridge);
+	for (size_t i = 0; i < conf->npools; i++) {
+		const struct conf_pool *p = &conf->pools[i];
+
+		if (poolkind_of(p)->driver->access == POOL_SERVED &&
+		    conf_about(conf, p->cluster, h->cluster) &&
+		    admits_network(p->initiators) &&
+		    is_first(bridge, link_to_portal(h->id, p, m), nics, n,
+			h->id, m))
+			risks_add(out, RISK_EXPOSED,
+			    "iSCSI pool %.64s admits a whole network, so the "
+			    "first guest on %.20s may read and write all its "
+			    "volumes. To avoid that, use another bridge",
+			    p->name != NULL ? p->name : p->location, bridge);
+	}
+}
+
+void
+drbdlink_declare_nics(struct risks *out, const struct obs_nic *nics, size_t n,
+    uint32_t cluster, const struct model *m)
+{
+	FOR_EACH_HOST (h, m)
+		if (h->cluster == cluster)
+			declare_nics_on(out, nics, n, h, m);
 }

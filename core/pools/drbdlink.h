@@ -13,5 +13,9 @@ void drbdlink_declare_mirror(struct risks *out, const struct vm *vm,
  * of an iSCSI pool that admits more than single addresses. */
 void drbdlink_declare_pool(struct risks *out, const struct pool *p,
     const struct model *m);
+/* The same for new NICs, if they are the first on the link of a mirror or of
+ * such a pool. */
+void drbdlink_declare_nics(struct risks *out, const struct obs_nic *nics,
+    size_t n, uint32_t cluster, const struct model *m);
 
 #endif

@@ -1,8 +1,8 @@
 #ifndef TUI_CALL_OPTION_LINK_H
 #define TUI_CALL_OPTION_LINK_H
 
-/* The option of each command that can put the first volume into a DRBD pool:
- * see core/pools/drbdlink.h. */
+/* The option of each command that can put the first volume into a DRBD pool,
+ * or the first guest on its link: see core/pools/drbdlink.h. */
 #define OPTION_SHARED_LINK                                                     \
 	{                                                                      \
 		"--shared-link",                                               \

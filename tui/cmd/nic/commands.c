@@ -2,6 +2,7 @@
 #include "tui/cmd/vm/commands.h"
 #include "core/actions/action.h"
 #include "tui/call/noun.h"
+#include "tui/call/option_link.h"
 
 static const struct verb verb_nic_add = {
 	.name = "nic add",
@@ -55,6 +56,7 @@ static const struct verb verb_nic_attach = {
 	.also = ALSO("network-attach"),
 	.title = "Attach a NIC until the VM stops",
 	.operands = { OPERAND_VM_LIST, { "SPEC", .type = IS_FIELD } },
+	.options = OPTIONS(OPTION_SHARED_LINK),
 	.help = "attach a network interface, until the VM stops",
 	.details = "See xl-network-configuration(5) for SPEC.",
 	.examples = "nic attach web1 bridge=xenbr0",

@@ -29,16 +29,34 @@ convert(const struct plancall *c)
 }
 
 static int
+tell_exposure(const struct plancall *c)
+{
+	const char *why = c->plan->risks.why[RISK_EXPOSED];
+
+	if (why == NULL)
+		return buf_puts(c->told, "no risk");
+	return buf_printf(c->told, "%.*s", (int)strcspn(why, "."), why);
+}
+
+static int
+judge_nic(const struct plancall *c)
+{
+	const struct obs_nic nic = { .bridge = plancall_option(c, "bridge"),
+		.script = plancall_option(c, "script") };
+
+	drbdlink_declare_nics(&c->plan->risks, &nic, 1, plancall_vm(c)->cluster,
+	    c->m);
+	return tell_exposure(c);
+}
+
+static int
 judge_link(const struct plancall *c)
 {
 	const struct vm *vm = plancall_vm(c);
-	const char *why;
 
 	drbdlink_declare_mirror(&c->plan->risks, vm, vm->def_host,
 	    plancall_host(c, "to"), c->m);
-	if ((why = c->plan->risks.why[RISK_EXPOSED]) == NULL)
-		return buf_puts(c->told, "no risk");
-	return buf_printf(c->told, "%.*s", (int)strcspn(why, "."), why);
+	return tell_exposure(c);
 }
 
 static int
@@ -100,6 +118,7 @@ verify(const struct plancall *c)
 static const struct plancommand commands[] = {
 	{ "convert", convert },
 	{ "link", judge_link },
+	{ "nic", judge_nic },
 	{ "upgrade", upgrade },
 	{ "end", end },
 	{ "choose", choose },
