@@ -41,7 +41,7 @@ enum alarm_kind {
 	ALARM_HA_HOLD,      /* raised on the cluster's first host */
 	ALARM_BACKUP,       /* failed or overdue */
 	ALARM_STORE,        /* short of space; on the cluster's first host */
-	ALARM_IDLE_STORE,   /* core/storage/store_use.h */
+	ALARM_IDLE_STORE,   /* core/protect/store_use.h */
 	ALARM_REPLICA,      /* failed or late */
 	ALARM_UNFINISHED,   /* a storage job; on its cluster's first host */
 	ALARM_MONITORING,   /* stale results, or database trouble */

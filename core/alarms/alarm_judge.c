@@ -26,7 +26,7 @@
 #include "core/model/storestate.h"
 #include "core/base/utf8.h"
 #include "core/model/wanted.h"
-#include "core/storage/store_use.h"
+#include "core/protect/store_use.h"
 
 /* --- Limits ------------------------------------------------------------------ */
 

@@ -366,3 +366,11 @@ confstore_from_here(const struct conf *c, const char *location)
 		return CONFSTORE_FOLDER;
 	return location;
 }
+
+bool
+confstore_is_undefined_main(const struct conf *conf, const char *store)
+{
+	return confstore_is_main(store) &&
+	    confstore_location(conf, store) == NULL &&
+	    conf_ha_cluster(conf) != CONF_NO_CLUSTER;
+}

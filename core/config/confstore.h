@@ -75,6 +75,10 @@ uint32_t confstore_host(const struct conf *c, const char *store);
  */
 const char *confstore_from_here(const struct conf *c, const char *location);
 
+/* Whether that is a main store without a location under ha enable, which has no
+ * default folder. */
+bool confstore_is_undefined_main(const struct conf *conf, const char *store);
+
 /* Refuses a new location that borg would refuse. One that is in the file
  * already must not keep guard from starting, so reading does not check this. */
 int confstore_check_new(const struct conf *before, const struct conf *after,

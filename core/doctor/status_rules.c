@@ -7,7 +7,7 @@
 #include "core/config/confkey.h"
 #include "core/doctor/status_priv.h"
 #include "core/model/vmrule.h"
-#include "core/storage/store_use.h"
+#include "core/protect/store_use.h"
 
 static bool
 lacks(const struct conf_backup *rule, const char *setting)

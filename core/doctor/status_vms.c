@@ -296,7 +296,7 @@ is_erasable(const struct vm *vm, const struct model *m)
 	for (size_t i = 0; i < all.n; i++) {
 		if (backupstate_notice(m, NOTICE_BACKUP, vm, all.v[i]) ==
 			NULL ||
-		    protect_is_undefined_main(model_conf(m), all.v[i]))
+		    confstore_is_undefined_main(model_conf(m), all.v[i]))
 			continue;
 		if (storestate_is_append_only(m, vm->cluster, all.v[i]))
 			return false;

@@ -275,21 +275,14 @@ protect_put_coverage(struct buf *out, const char *name, const struct pool *pool,
 	buf_puts(out, ".");
 }
 
-bool
-protect_is_undefined_main(const struct conf *conf, const char *store)
-{
-	return confstore_is_main(store) &&
-	    confstore_location(conf, store) == NULL &&
-	    conf_ha_cluster(conf) != CONF_NO_CLUSTER;
-}
-
 int
 protect_check_stores(const struct conf *conf, const struct conf_backup *rule,
     const char *given, struct err *err)
 {
 	const struct confstore_list was = confstore_of(conf, rule);
 
-	if (given != NULL && protect_is_undefined_main(conf, CONFSTORE_MAIN) &&
+	if (given != NULL &&
+	    confstore_is_undefined_main(conf, CONFSTORE_MAIN) &&
 	    items_has(given, ", ", CONFSTORE_MAIN, strlen(CONFSTORE_MAIN)))
 		return err_set(err, ERR_REFUSED,
 		    "--store: there is no store main, since ha enable allows "

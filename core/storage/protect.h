@@ -59,9 +59,6 @@ void protect_put_loss(struct buf *out, const struct conf_replica *rule);
 void protect_put_coverage(struct buf *out, const char *name,
     const struct pool *pool, const struct model *m);
 
-/* Whether that is a main store without a location under ha enable, which has no
- * default folder. */
-bool protect_is_undefined_main(const struct conf *conf, const char *store);
 /* Refuses a list for --store, or NULL, that has such a main store, or lacks a
  * store of that rule. Only the default folder may be left out. */
 int protect_check_stores(const struct conf *conf,

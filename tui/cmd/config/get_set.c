@@ -10,7 +10,7 @@
 #include "core/config/confstore.h"
 #include "core/hosts/leaving.h"
 #include "core/model/unmatched.h"
-#include "core/storage/store_use.h"
+#include "core/protect/store_use.h"
 #include "tui/call/form_fields.h"
 #include "tui/call/row_filter.h"
 #include "tui/cmd/config/entries.h"

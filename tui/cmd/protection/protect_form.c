@@ -146,7 +146,7 @@ verb_protect_offer_stores(struct field_offer *out,
 	struct buf present = BUF_INIT(BUF_UNLIMITED);
 
 	for (size_t i = 0; i < now.n; i++)
-		if (!protect_is_undefined_main(conf, now.v[i]))
+		if (!confstore_is_undefined_main(conf, now.v[i]))
 			buf_printf(&present, "%s,", now.v[i]);
 	for (size_t i = 0; present.len > 0 && i < conf->nstores; i++) {
 		char *more =

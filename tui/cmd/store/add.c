@@ -6,8 +6,8 @@
 #include "core/base/mem.h"
 #include "core/config/confedit.h"
 #include "core/config/confstore.h"
+#include "core/protect/store_use.h"
 #include "core/storage/protect.h"
-#include "core/storage/store_use.h"
 #include "tui/cmd/config/settings_options.h"
 #include "tui/cmd/store/store_recipe.h"
 #include "tui/session/passphrase.h"
@@ -70,7 +70,7 @@ plan_store(struct verb_result *out, const struct verb_call *call,
 	    confstore_is_main(call->args.v[0]);
 	if (only_shows && !encrypts && !declines &&
 	    (!exists ||
-		protect_is_undefined_main(model_conf(m), call->args.v[0]))) {
+		confstore_is_undefined_main(model_conf(m), call->args.v[0]))) {
 		buf_free(&changes);
 		return err_set(err, ERR_USAGE,
 		    "there is no store '%.64s'; see xendeck store list. A new "

@@ -1,11 +1,10 @@
 /* Which stores the schedules use, and how a further one joins them. */
-#include "core/storage/store_use.h"
+#include "core/protect/store_use.h"
 
 #include "core/base/quote.h"
 #include "core/base/str.h"
 #include "core/config/confkey.h"
 #include "core/model/storestate.h"
-#include "core/storage/protect.h"
 
 bool
 store_use_is_scheduled(const struct conf *conf, const char *store)
@@ -35,9 +34,9 @@ store_use_put_list(struct buf *out, const struct conf *conf, const char *store)
 
 	for (size_t i = 0; i < l.n; i++)
 		if (store_use_is_scheduled(conf, l.v[i]) &&
-		    !protect_is_undefined_main(conf, l.v[i]))
+		    !confstore_is_undefined_main(conf, l.v[i]))
 			buf_printf(out, "%s,", l.v[i]);
-	if (out->len == 0 && !protect_is_undefined_main(conf, CONFSTORE_MAIN))
+	if (out->len == 0 && !confstore_is_undefined_main(conf, CONFSTORE_MAIN))
 		buf_puts(out, CONFSTORE_MAIN ",");
 	buf_puts(out, store);
 }

@@ -1,5 +1,5 @@
-#ifndef CORE_STORAGE_STORE_USE_H
-#define CORE_STORAGE_STORE_USE_H
+#ifndef CORE_PROTECT_STORE_USE_H
+#define CORE_PROTECT_STORE_USE_H
 
 #include "core/base/buf.h"
 #include "core/config/confstore.h"
