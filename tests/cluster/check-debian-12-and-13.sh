@@ -1,6 +1,7 @@
 #!/bin/bash
 # alpha runs Debian 13, and beta 12. Each dies in turn, and must rejoin afterwards. The
 # pair must also return from a power cut after the newer Pacemaker has led.
+# long
 export SUITE=bookworm
 # The sandbox has no network to build an image with.
 [ "$EUID" != 0 ] || newer=$(SUITE=trixie "$(dirname "$0")/image") || exit 2

@@ -7,6 +7,7 @@
 #                       source skips the build
 #   PACKAGE=FILE        the Debian 12 machine has installed this package of xendeck,
 #                       in place of the build's program and source
+# long
 export SUITE=bookworm
 # The sandbox has no network to download anything with.
 if [ "$EUID" = 0 ]; then

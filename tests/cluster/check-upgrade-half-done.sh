@@ -2,6 +2,7 @@
 # 0.5.0 sets a pair up, and only guard's host gets the new xendeck. The pair must fail
 # over from the new program to the old one, and then from the old one to the new.
 # XENDECK_RELEASED names the old program; otherwise it is built from git, once.
+# long
 # shellcheck source=tests/cluster/rig.sh disable=SC2317
 . "$(dirname "$0")/rig.sh"
 # shellcheck source=tests/cluster/lib/release.sh

@@ -185,15 +185,20 @@ vm() { # NAME HOST [thin]
 	must on "$2" xl create "/etc/xen/$1.cfg"
 }
 
-# Records each fence device as verified, which spares a boot of each host. A cluster
-# that lets unverified devices cut, as those of earlier releases do, keeps them.
+# Records there that each fence device is verified, which spares a boot of each host.
+pass_devices_on() { # HOST
+	local other
+	for other in $(on "$1" xendeck ha-node unverified </dev/null); do
+		must on "$1" xendeck ha-node tested "$other" right </dev/null
+	done
+}
+
+# A cluster that lets unverified devices cut, as those of earlier releases do, keeps them.
 pass_devices() {
-	local host other
+	local host
 	for host in "${hosts[@]}"; do
 		on "$host" grep -qs 'fence_verified_only = true' /etc/xendeck/ha/xendeck.conf </dev/null || continue
-		for other in $(on "$host" xendeck ha-node unverified </dev/null); do
-			must on "$host" xendeck ha-node tested "$other" right </dev/null
-		done
+		pass_devices_on "$host"
 	done
 }
 
