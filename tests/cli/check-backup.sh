@@ -32,7 +32,7 @@ deck 0 c backup run
 says err 'Nothing to do'
 deck 0 c alarms
 
-store ''
+store 'backup_on_host = true;'
 head -c 3M /dev/urandom | tee "$tmp/second" >"$tmp/raw/db-root.img"
 deck 0 c backup create 'd*'
 [ -d "$tmp/alpha/borg" ] || fail 'borg did not run on the host'
