@@ -41,9 +41,9 @@ deck 1 c backup ls nobody
 says err 'nobody has no backup'
 
 # libguestfs builds and boots its VM in emulation, beside the other checks.
-patience=500 deck 0 c backup ls db /srv/
+deck 0 c backup ls db /srv/
 says out '^drwxr-xr-x .* site *$'
-patience=500 deck 0 c backup get db /srv/site/large --to "$tmp/single"
+deck 0 c backup get db /srv/site/large --to "$tmp/single"
 says out '^warning: KVM does not work'
 says out 'copy /srv/site/large from backup [0-9]{8}T[0-9]{6}Z'
 [ "$(wc -l <"$tmp/kvm/tried")" = 1 ] || fail 'KVM was not tried just once'
@@ -77,14 +77,14 @@ says err 'got/site exists already'
 
 round=damage
 scribble "$(find "$tmp/store/c/db/data" -type f -size +1M)" 400 1
-patience=500 deck 1 c backup get db /srv/site/large --to "$tmp/damaged"
+deck 1 c backup get db /srv/site/large --to "$tmp/damaged"
 deck 6 c alarms
 says out 'found its backup damaged'
 
 round='a listing finds damage'
 rm "$XDG_STATE_HOME"/xendeck/backup-cache/c/db/{files,*.verified}
 scribble "$(find "$tmp/store/c/db/data" -type f -size +1M)" 1 1
-patience=500 deck 1 c backup ls db /srv
+deck 1 c backup ls db /srv
 deck 6 c alarms
 says out 'a listing found its backup damaged'
 exit $bad

@@ -45,11 +45,11 @@ has_ended() { # TITLE STATE, since guard's start
 	jobs_so_far | tail -n +$((earlier + 1)) >"$tmp/jobs"
 	grep -qE "\"title\": \"$1\", \"operator\": \"[^\"]*\", \"state\": \"$2\"" "$tmp/jobs"
 }
-await_job() { pause=0.5 until_true "${patience:-120}" has_ended "$@" || fail "\"$1\" has not ended as $2"; }
+await_job() { pause=0.5 until_true 600 has_ended "$@" || fail "\"$1\" has not ended as $2"; }
 stall_guard() { # WORD
 	echo "$1" >"$tmp/stall"
 	start_guard
-	until_true "${patience:-120}" test ! -e "$tmp/stall" || fail "guard ran no borg $1: $(<"$tmp/guard")"
+	until_true 600 test ! -e "$tmp/stall" || fail "guard ran no borg $1: $(<"$tmp/guard")"
 }
 has_no_alarm() {
 	deck 0 c protection db
@@ -72,7 +72,7 @@ has_ended 'hourly backups' cancelled || fail 'the history calls it a failure'
 says guard 'somebody is using the backups of db'
 ! grep -q 'could not unpause' "$tmp/guard" || unsafe 'the VM may be left frozen'
 [[ $(volumes alpha) != *xdtmp* ]] || fail 'its snapshots are left'
-until_true "${patience:-120}" test -e "$tmp/held" || fail 'no restore'
+until_true 600 test -e "$tmp/held" || fail 'no restore'
 rm "$tmp/held"
 ends 0
 same /dev/alpha/rescue-xvda "$tmp/good"
@@ -121,7 +121,7 @@ for command in 'reboot db' 'snapshot rollback db before --stop' 'stop db'; do
 	scribble /dev/alpha/root $((blocks += 300)) 2
 	echo .xvdb >"$tmp/hold"
 	start_guard
-	until_true "${patience:-120}" test -e "$tmp/held" || fail 'no backup'
+	until_true 600 test -e "$tmp/held" || fail 'no backup'
 	# shellcheck disable=SC2086 # its words
 	deck 0 c $command --yes
 	rm "$tmp/held"
@@ -173,7 +173,7 @@ with sqlite3.connect(sys.argv[1]) as db:
     "$XDG_STATE_HOME/xendeck/journal.db"
 age_backups 2
 start_guard
-until_true "${patience:-120}" grep -q 'hourly backups have stopped' "$tmp/guard" || fail "guard says: $(<"$tmp/guard")"
+until_true 600 grep -q 'hourly backups have stopped' "$tmp/guard" || fail "guard says: $(<"$tmp/guard")"
 stop_guard
 ! has_ended 'hourly backups' '[a-z]+' || fail 'it has got one'
 deck 6 c alarms

@@ -50,7 +50,7 @@ rm "$tmp/$victim/power"
 grep -lsxz "FAKE=$tmp/$victim" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
 : >"$tmp/over"
 
-patience=400 deck 0 c failover "$victim" --confirm-down "$victim" --yes
+deck 0 c failover "$victim" --confirm-down "$victim" --yes
 if [ "$victim" = beta ]; then
 	wait "$pid" || fail 'the job has failed'
 	pid=

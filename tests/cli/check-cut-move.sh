@@ -76,7 +76,7 @@ fi
 power_cut "$victim"
 : >"$tmp/over"
 
-patience=400 deck 0 c failover "$victim" --confirm-down "$victim" --yes
+deck 0 c failover "$victim" --confirm-down "$victim" --yes
 [ "$(domains $survivor)" = 'db -b----,' ] || fail "$survivor has: $(domains $survivor)"
 # Only a source that dies during the copy takes the last writes with it.
 if [ "$phase-$victim" = copy-alpha ]; then

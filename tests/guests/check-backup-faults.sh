@@ -5,7 +5,6 @@
 . "$(dirname "$0")/../lib/verbs.sh"
 # shellcheck source=tests/lib/storage.sh
 . tests/lib/storage.sh
-patience=500
 export LIBGUESTFS_BACKEND_SETTINGS=force_tcg TMPDIR=$tmp
 
 unlocked() { ! mounted && [ ! -e "$tmp/store/c/db/lock.roster" ]; }

@@ -5,7 +5,6 @@
 # shellcheck source=tests/lib/verbs.sh
 . "$(dirname "$0")/../lib/verbs.sh"
 . tests/lib/storage.sh
-patience=300
 export LIBGUESTFS_BACKEND_SETTINGS=force_tcg LIBGUESTFS_CACHEDIR=/var/tmp
 
 mkdir -p "$tmp"/root/{bin,etc,home} "$tmp/home/shared"

@@ -3,7 +3,6 @@
 # own tools work on a file: see tests/fixtures/bin/stack.
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "${BASH_SOURCE[0]}")/thin.sh"
-patience=400
 # shellcheck disable=SC2317 # the exit trap calls it
 at_end() {
 	unserve

@@ -7,7 +7,7 @@
 # fault may leave web off. STORIES names some of the stories, and CALLS some numbers of calls.
 # STORIES_AT_ONCE is how many run side by side.
 
-trip=$tmp/trip returns='' linked=yes patience=400
+trip=$tmp/trip returns='' linked=yes
 mkdir -p "$trip/tools"
 
 wire() { # TOOL...

@@ -3,7 +3,6 @@
 # this machine's ssh knows them by their names.
 # shellcheck source=tests/lib/dom0.sh
 . tests/lib/dom0.sh
-patience=600
 
 plain_server() { # NAME ADDRESS
 	local root=$tmp/$1/root

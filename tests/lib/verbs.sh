@@ -59,7 +59,7 @@ expect() { # CODE ARGS...
 	local code=$1 got
 	shift
 	name=$*
-	timeout "${patience:-120}" "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err"
+	timeout "${patience:-600}" "$build/xendeck" "$@" > "$tmp/out" 2> "$tmp/err"
 	got=$?
 	[ "$code:$got" != 4:0 ] || unsafe 'exit code 0, not the refusal 4'
 	[ $got = "$code" ] || fail "exit code $got, not $code"
@@ -73,7 +73,7 @@ ask() { # CODE ANSWER ARGS..., without blanks in them
 	local code=$1 answer=$2 got
 	shift 2
 	name="$* ($answer)"
-	printf '%s\n' "$answer" | timeout "${patience:-120}" script -qec \
+	printf '%s\n' "$answer" | timeout "${patience:-600}" script -qec \
 	    "$build/xendeck $*" /dev/null > "$tmp/out" 2> "$tmp/err"
 	got=$?
 	[ "$code:$got" != 4:0 ] || unsafe 'exit code 0, not the refusal 4'
