@@ -34,7 +34,7 @@ hostoff hoststate bootentry outcome space vmgaps xlwords
 alarm_difference alarm_hold difference difference_state vmrule
 alarm_surge removal asidename defidentity ranges surge surgestate utc
 alarm_table blocker controller former surge_record windows healthitem pausestate remedy_ha slowboot
-load load_sum load_window obsload slow uptime
+load load_sum load_window obsload slow uptime confkey store_use
 
 agentexit agentobs beside clock confread confscan conftext confvalue hostcpus journal_db_read journal_follow link local monitors openssh
 opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs shellfacts

@@ -329,17 +329,15 @@ names_may_be_left_out(void **state)
 }
 
 static void
-a_rename_asks_about_rules(void **state)
+a_rename_that_loses_nothing_asks_nothing(void **state)
 {
 	(void)state;
 	conf_add_backup(&s.conf)->match = x_strdup("old-*");
 	scene_define(&s, 0, 77, "old-web");
 	scene_pass(&s, 2, 0xf);
-	scene_command(&s, "rename old-web attic", "Renames old-web in its");
-	assert_true(scene_shows(&s, "The backups rule \"old-*\" no longer"));
-	assert_int_equal(stage(), ACT_ASK);
-	press("y");
+	scene_press(&s, ":rename old-web attic<Enter>");
 	scene_serve(&s);
+	assert_int_equal(stage(), ACT_NONE);
 	assert_non_null(s.app.fx.plan);
 }
 
@@ -606,7 +604,7 @@ main(void)
 		TEST(less_is_asked_about),
 		TEST(names_may_be_left_out),
 		TEST(options_are_taken),
-		TEST(a_rename_asks_about_rules),
+		TEST(a_rename_that_loses_nothing_asks_nothing),
 		TEST(yes_asks_nothing),
 		TEST(cold_is_a_key_away),
 		TEST(cold_is_offered_where_it_helps),
