@@ -7,7 +7,12 @@
 both_have() { until_true 120 grep -qs "$1" "$(settings alpha)" && until_true 120 cmp -s "$(settings alpha)" "$(settings beta)" || fail "not on both hosts: $1"; }
 # shellcheck disable=SC2317 # until_true calls it
 runs_on() { [ "$(domains "$1")" = 'db -b----,' ]; }
-pacemaker_fences() { ssh -n "$1" stonith_admin --fence="$2" 2>"$tmp/err"; } # FROM HOST
+# shellcheck disable=SC2016 # the host's shell expands it
+pacemaker_fences() { # FROM HOST
+	local token
+	token=$(sed -n 's/.* name="token" value="\([^"]*\)".*/\1/p' "$tmp/cib.xml" | head -n 1)
+	printf 'action=off\nplug=%s\ntoken=%s\n' "$2" "$token" | ssh "$1" '"$UPDATE_ROOT/usr/sbin/fence_xendeck"' 2>"$tmp/err"
+}
 
 trust_devices
 enable_ha 0
