@@ -4,6 +4,12 @@ thin_hosts='alpha beta gamma'
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
+# Otherwise alpha would remove the keys from this machine's own /root/.ssh.
+unserve
+mkdir "$tmp/alpha/root"
+serve_env='HEALTH_ROOT=/nonexistent XENDOM_CONFIG=/nonexistent' serve alpha beta gamma
+configure
+
 without beta
 without beta gamma
 deck 0 c replicate db --to beta
