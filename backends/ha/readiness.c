@@ -271,10 +271,16 @@ static void
 check_former_peers(struct buf *rows, const struct conf *conf)
 {
 	struct arena mem = { NULL };
-	char *rest = peering_list_former(&mem,
-	    HOSTEXEC_AT(conf, conf_self(conf)), &(struct err){ 0 });
+	struct err err = { 0 };
+	char *rest =
+	    peering_list_former(&mem, HOSTEXEC_AT(conf, conf_self(conf)), &err);
 	const char *name;
 
+	if (rest == NULL)
+		buf_printf(rows,
+		    "health\tkeys of removed hosts\tunknown not checked: "
+		    "%.*s\n",
+		    (int)strcspn(err.msg, "\t\n"), err.msg);
 	while (rest != NULL && (name = strtok_r(rest, "\t\n", &rest)) != NULL)
 		buf_printf(rows,
 		    "health\tkey of %.64s\twarning that host was removed, but "

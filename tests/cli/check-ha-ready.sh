@@ -56,7 +56,11 @@ lacks $keys gamma
 says $keys admin
 says $keys beta
 on alpha 0 ha-node ready
-lacks $report 'key of'
+lacks $report 'keys? of'
+mock awk 'case $* in *authorized_keys) echo unreadable >&2 && exit 2 ;; esac; exec /usr/bin/awk "$@"'
+on alpha 0 ha-node ready
+says $report 'keys of removed hosts.unknown .*unreadable'
+rm "$bin/awk"
 
 round='clocks and logins'
 mock date 'exec /bin/date -d "2 hours" "$@"'
