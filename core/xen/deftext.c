@@ -141,16 +141,10 @@ string_end(const char *s, size_t at, size_t n)
 	return at < n ? at : n;
 }
 
-/* The first byte after the value: strings, several of which are one, or what
- * stands within a list's string. */
+/* The first byte after the strings at `at`, several of which are one. */
 static size_t
-value_end(const char *s, size_t at, size_t n)
+strings_end(const char *s, size_t at, size_t n)
 {
-	if (at == n || !is_quote(s[at])) {
-		while (at < n && strchr(",;'\"#]\n", s[at]) == NULL)
-			at++;
-		return at;
-	}
 	for (;;) {
 		size_t next = string_end(s, at, n);
 
@@ -163,49 +157,89 @@ value_end(const char *s, size_t at, size_t n)
 	}
 }
 
+/* A search for the passwords of a text. */
+struct search {
+	const char *s;
+	size_t n;
+	char within;     /* a string's quote, '#' in a comment, or '\0' */
+	size_t from, to; /* the last one; the search goes on at `to` */
+	bool is_quoted;
+};
+
+static bool
+is_escape(const struct search *x, size_t at)
+{
+	return is_quote(x->within) && x->s[at] == '\\' && at + 1 < x->n &&
+	    (x->s[at + 1] == '\\' || is_quote(x->s[at + 1]));
+}
+
+/* In a list's string, xl ends a password only at a comma. */
+static bool
+ends_bare_value(const struct search *x, char c)
+{
+	if (x->within == '\0')
+		return strchr(",;'\"#]\n", c) != NULL;
+	return c == ',' || c == '\n' || (is_quote(c) && c == x->within);
+}
+
+static void
+take_value(struct search *x)
+{
+	x->is_quoted = !is_quote(x->within) && is_quote(x->s[x->from]);
+	x->to = x->is_quoted ? strings_end(x->s, x->from, x->n) : x->from;
+	while (!x->is_quoted && x->to < x->n && !ends_bare_value(x, x->s[x->to]))
+		x->to += is_escape(x, x->to) ? 2 : 1;
+}
+
+static bool
+next_password(struct search *x)
+{
+	for (size_t i = x->to; i < x->n; i += is_escape(x, i) ? 2 : 1) {
+		const size_t key = secret(x->s + i, x->n - i);
+		const char c = x->s[i];
+
+		if (key > 0 &&
+		    (x->from = value_after(x->s, i + key, x->n)) < x->n) {
+			take_value(x);
+			return true;
+		}
+		if (c == '\n' || (is_quote(c) && c == x->within))
+			x->within = '\0';
+		else if (x->within == '\0' && (is_quote(c) || c == '#'))
+			x->within = c;
+	}
+	return false;
+}
+
+static const char *
+mask_of(const struct search *x)
+{
+	return x->is_quoted ? "\"***\"" : "***";
+}
+
 int
 def_redact(struct buf *out, const char *text, size_t len)
 {
+	struct search x = { .s = text, .n = len };
 	size_t done = 0;
 
-	for (size_t i = 0; i < len;) {
-		size_t key = secret(text + i, len - i), from;
-		const char *instead;
-
-		if (key == 0 || (from = value_after(text, i + key, len)) ==
-		    len) {
-			i++;
-			continue;
-		}
-		instead = is_quote(text[from]) ? "\"***\"" : "***";
-		buf_add(out, text + done, from - done);
-		buf_puts(out, instead);
-		i = done = value_end(text, from, len);
+	for (; next_password(&x); done = x.to) {
+		buf_add(out, text + done, x.from - done);
+		buf_puts(out, mask_of(&x));
 	}
 	return buf_add(out, text + done, len - done);
 }
 
-/* Comment lines do not count. */
+/* Comments do not count. */
 static bool
 is_redacted(const char *text)
 {
-	const size_t len = strlen(text);
-	bool is_comment = false;
+	struct search x = { .s = text, .n = strlen(text) };
 
-	for (size_t i = 0; i < len; i++) {
-		const size_t key = secret(text + i, len - i);
-		size_t from, n;
-
-		if (i == 0 || text[i - 1] == '\n')
-			is_comment = text[i + strspn(text + i, " \t")] == '#';
-		if (key == 0 || is_comment)
-			continue;
-		from = value_after(text, i + key, len);
-		n = value_end(text, from, len) - from;
-		if ((n == 3 && memcmp(text + from, "***", n) == 0) ||
-		    (n == 5 && memcmp(text + from, "\"***\"", n) == 0))
+	while (next_password(&x))
+		if (x.within != '#' && x.to - x.from == strlen(mask_of(&x)) &&
+		    memcmp(text + x.from, mask_of(&x), x.to - x.from) == 0)
 			return true;
-	}
 	return false;
 }
 

@@ -6,6 +6,7 @@
 #include "core/actions/comeback.h"
 #include "core/actions/defplan.h"
 #include "core/doctor/doctor_boot.h"
+#include "core/model/bootentry.h"
 #include "core/model/devreach.h"
 #include "core/model/notice.h"
 #include "core/storage/replica_autostart.h"
@@ -160,6 +161,20 @@ test_stale_copy(void **state)
 }
 
 static void
+test_masked_copy(void **state)
+{
+	struct def d = { .name = "web", .path = PATH };
+
+	(void)state;
+	begin(BOOTS "boot-copy\t" ENTRY "\t1 2\n", "\n");
+	d.text = "vncpasswd=\"***\"";
+	d.len = strlen(d.text);
+	assert_null(bootentry_stale(w.model, 0, &d));
+	d.text = "vncpasswd=\"abc\"";
+	assert_string_equal(bootentry_stale(w.model, 0, &d), ENTRY);
+}
+
+static void
 test_kernel_is_gone(void **state)
 {
 	const struct vm *vm = begin("file\t/boot/old\tno\n", "\n");
@@ -193,6 +208,7 @@ main(void)
 		cmocka_unit_test_teardown(test_return_gets_the_old_link, end),
 		cmocka_unit_test_teardown(test_restore_links_on_one_host, end),
 		cmocka_unit_test_teardown(test_stale_copy, end),
+		cmocka_unit_test_teardown(test_masked_copy, end),
 		cmocka_unit_test_teardown(test_kernel_is_gone, end),
 		cmocka_unit_test_teardown(test_stays_with_its_files, end),
 	};
