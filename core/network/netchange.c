@@ -26,16 +26,34 @@ link_of(char out[DISK_PATH_MAX], const char *bridge, int vlan,
 	return out;
 }
 
+/* Whether the NIC's address says that it was made for another network. */
+static bool
+is_of_another(const struct obs_nic *nic, const struct conf_network *n,
+    const struct conf *conf)
+{
+	uint32_t address;
+
+	if (n->subnet == NULL || confnet_read(&address, nic->ip) == NULL ||
+	    confnet_has(n, nic->ip))
+		return false;
+	for (size_t i = 0; i < conf->nnetworks; i++) {
+		const struct conf_network *other = &conf->networks[i];
+
+		if (other != n && other->vlan == n->vlan &&
+		    (other->subnet == NULL || confnet_has(other, nic->ip)))
+			return true;
+	}
+	return false;
+}
+
 /* Whether the NIC may have been made for that network on a bridge. */
 static bool
 fits(const struct obs_nic *nic, const struct conf_network *n,
     const struct model *m, uint32_t host)
 {
 	char own[DISK_PATH_MAX], wanted[DISK_PATH_MAX];
-	uint32_t address;
 
-	if (n->subnet != NULL && confnet_read(&address, nic->ip) != NULL &&
-	    !confnet_has(n, nic->ip))
+	if (is_of_another(nic, n, model_conf(m)))
 		return false;
 	if (n->trunk && !str_same(vifspec_suffix(nic->script), VIFSPEC_TRUNK))
 		return false;
@@ -44,8 +62,10 @@ fits(const struct obs_nic *nic, const struct conf_network *n,
 		link_of(wanted, n->bridge, n->vlan, m, host));
 }
 
-static bool
-has_fitting_nic(const struct vm *vm, const struct conf_network *n,
+/* The host on which the VM is defined or runs with a NIC that fits; or
+ * MODEL_NONE. */
+static uint32_t
+find_fitting_nic(const struct vm *vm, const struct conf_network *n,
     const struct model *m)
 {
 	const struct def *d =
@@ -53,8 +73,11 @@ has_fitting_nic(const struct vm *vm, const struct conf_network *n,
 
 	for (size_t i = 0; d != NULL && i < d->nnics; i++)
 		if (fits(&d->nics[i], n, m, vm->def_host))
-			return true;
-	return false;
+			return vm->def_host;
+	for (size_t i = 0; vm->ncopies > 0 && i < vm->detail.nnics; i++)
+		if (fits(&vm->detail.nics[i], n, m, vm->host))
+			return vm->host;
+	return MODEL_NONE;
 }
 
 static bool
@@ -76,11 +99,14 @@ check_network(const struct conf_network *was, const struct conf_network *is,
 	bool is_moved = false;
 	char text[150];
 
-	FOR_EACH_VM (vm, m)
-		if (has_fitting_nic(vm, was, m)) {
-			is_moved |= moves(was, is, m, vm->def_host);
-			words_list_add(&names, vm->name);
-		}
+	FOR_EACH_VM (vm, m) {
+		const uint32_t host = find_fitting_nic(vm, was, m);
+
+		if (host == MODEL_NONE)
+			continue;
+		is_moved |= moves(was, is, m, host);
+		words_list_add(&names, vm->name);
+	}
 	words_text(text, sizeof text, &names);
 	if (is_moved)
 		return err_set(err, ERR_REFUSED,
@@ -91,7 +117,8 @@ check_network(const struct conf_network *was, const struct conf_network *is,
 	if (names.n > 0 && was->trunk && !is->trunk)
 		return err_set(err, ERR_REFUSED,
 		    "NICs that fit the network %.64s would stay trunks: %s. "
-		    "For each, first run xendeck set VM --filter-nic NUMBER",
+		    "For each, first run xendeck set VM --filter-nic NUMBER, "
+		    "and if it runs, xendeck reboot VM --cold",
 		    was->name, text);
 	return 0;
 }

@@ -87,6 +87,9 @@ plan(struct verb_result *out, const struct verb_call *call,
 		    "--forwarding");
 	snprintf(entry, sizeof entry, "network.%s", name);
 	verb_settings_changes(&changes, entry, call);
+	if (was == NULL &&
+	    strchr(changes.p, '\t') == NULL) /* it sets nothing */
+		confedit_add(&changes, entry, "type", "bridge");
 	rc = settings_plan(out, changes.p, 0, m, err);
 	if (rc == 0 && vlan != NULL && strpbrk(vlan, "123456789") != NULL)
 		warn_of_unfiltered(out, m);
