@@ -270,3 +270,59 @@ drbdlink_declare_nics(struct risks *out, const struct obs_nic *nics, size_t n,
 		if (h->cluster == cluster)
 			declare_nics_on(out, nics, n, h, m);
 }
+
+int
+drbdlink_check_edit(const struct def *d, uint32_t cluster,
+    const struct model *m, struct err *err)
+{
+	struct risks risks = { 0 };
+	const char *why;
+	int rc = 0;
+
+	drbdlink_declare_nics(&risks, d->nics, d->nnics, cluster, m);
+	if ((why = risks.why[RISK_EXPOSED]) != NULL)
+		rc = err_set(err, ERR_REFUSED,
+		    "%.*s. To accept it, use xendeck nic add with "
+		    "--shared-link",
+		    (int)strcspn(why, "\n"), why);
+	risks_free(&risks);
+	return rc;
+}
+
+static int
+check_address(const struct mirror_side *s, const struct conf *next,
+    const struct model *m, struct err *err)
+{
+	const uint32_t peer = mirror_peer(m, s->host, s->path);
+	const char *name, *link;
+	uint32_t changed;
+
+	if (!s->ours || !s->fresh || peer == MODEL_NONE)
+		return 0;
+	name = model_host(m, peer)->name;
+	link = link_to_peer(s->host, peer, m);
+	changed = conf_find_host(next, name);
+	if (link == NULL || changed == CONF_NO_HOST ||
+	    str_same(link,
+		interface_to(m, s->host,
+		    conf_migration_address(&next->hosts[changed]))))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "the mirror %.64s would keep the old address of %.64s, on %.20s. "
+	    "First run xendeck unprotect VM --mirror for each mirrored VM",
+	    s->name, name, link);
+}
+
+int
+drbdlink_check_addresses(const struct conf *next, const struct model *m,
+    struct err *err)
+{
+	FOR_EACH_HOST (h, m) {
+		struct mirror_side s = { .path = NULL };
+
+		while (mirror_next_side(&s, m, h->id))
+			if (check_address(&s, next, m, err) != 0)
+				return -1;
+	}
+	return 0;
+}

@@ -17,5 +17,12 @@ void drbdlink_declare_pool(struct risks *out, const struct pool *p,
  * such a pool. */
 void drbdlink_declare_nics(struct risks *out, const struct obs_nic *nics,
     size_t n, uint32_t cluster, const struct model *m);
+/* Refuses such NICs in a typed definition, which cannot accept a risk. */
+int drbdlink_check_edit(const struct def *d, uint32_t cluster,
+    const struct model *m, struct err *err);
+/* Refuses an address that would put a host on another link than its mirrors,
+ * which keep theirs. */
+int drbdlink_check_addresses(const struct conf *next, const struct model *m,
+    struct err *err);
 
 #endif

@@ -13,6 +13,11 @@ everywhere shop
 everywhere web
 deck 4 c nic add shop xenbr0 --yes
 says err 'add --shared-link'
+# shellcheck disable=SC2016
+program editor 'echo "vif = [ \"bridge=xenbr0\" ]" >>"$1"'
+EDITOR=$tmp/editor deck 4 c edit shop
+says err 'first guest on xenbr0.*nic add with --shared-link'
+lacks alpha/etc/shop.cfg xenbr0
 
 if exhaustive; then
 	genisoimage -quiet -o "$tmp/one.iso" "$tmp/c.conf"
@@ -25,5 +30,6 @@ if exhaustive; then
 fi
 
 deck 0 c nic add shop xenbr0 --shared-link --yes
+EDITOR=$tmp/editor deck 0 c edit web
 deck 0 c nic add web xenbr0 --yes
 exit $bad

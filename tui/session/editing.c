@@ -15,6 +15,7 @@
 #include "core/base/str.h"
 #include "core/base/words.h"
 #include "core/model/libvirt.h"
+#include "core/pools/drbdlink.h"
 #include "core/safety/safety.h"
 #include "core/storage/backup.h"
 #include "core/xen/xlwords.h"
@@ -270,6 +271,7 @@ take(struct editing *e, struct buf *told, const struct buf *text,
 	} else if (defedit_take(&d, &mem, m, vm, text->p != NULL ? text->p : "",
 	    text->len, err) != 0 ||
 	    vlan_check_edit(&d, e->first, m, e->host, err) != 0 ||
+	    drbdlink_check_edit(&d, vm->cluster, m, err) != 0 ||
 	    make_plan(e, &missed, text->p, m, vm, err) != 0 ||
 	    finish_plan(e, &ended, m, err) != 0 ||
 	    plan_rule(e, &missed, &d, m, vm, err) != 0) {

@@ -29,6 +29,7 @@
 #include "core/hosts/leaving.h"
 #include "core/model/backupstate.h"
 #include "core/network/netchange.h"
+#include "core/pools/drbdlink.h"
 #include "core/validate/conf_fence.h"
 #include "tui/session/harevision.h"
 #include "tui/session/passphrase.h"
@@ -365,6 +366,8 @@ plan_changes(struct verb_result *out, const char *typed, uint32_t host,
 		rc = check_failover_kept(conf, &d.conf, err);
 	if (rc == 0)
 		rc = netchange_check(&d.conf, m, err);
+	if (rc == 0)
+		rc = drbdlink_check_addresses(&d.conf, m, err);
 	if (rc == 0)
 		rc = settings_rules_review(out, changes, &d.conf, m, err);
 	if (rc == 0)

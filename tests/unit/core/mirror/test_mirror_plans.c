@@ -1,4 +1,5 @@
 /* The planners of core/mirror, by the tables beside this file. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/mirror/choose_side.h"
@@ -57,6 +58,19 @@ judge_link(const struct plancall *c)
 	drbdlink_declare_mirror(&c->plan->risks, vm, vm->def_host,
 	    plancall_host(c, "to"), c->m);
 	return tell_exposure(c);
+}
+
+static int
+change_address(const struct plancall *c)
+{
+	struct conf next = *model_conf(c->m);
+	struct conf_host hosts[] = { next.hosts[0], next.hosts[1] };
+	char address[64];
+
+	snprintf(address, sizeof address, "%s", plancall_option(c, "h1"));
+	hosts[1].migration_address = address;
+	next.hosts = hosts;
+	return drbdlink_check_addresses(&next, c->m, c->err);
 }
 
 static int
@@ -119,6 +133,7 @@ static const struct plancommand commands[] = {
 	{ "convert", convert },
 	{ "link", judge_link },
 	{ "nic", judge_nic },
+	{ "address", change_address },
 	{ "upgrade", upgrade },
 	{ "end", end },
 	{ "choose", choose },
