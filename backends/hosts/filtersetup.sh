@@ -38,6 +38,7 @@ elements() {
 }
 
 # vif_filter.sh puts the guests' devices into the group. nft loads a file in one transaction.
+# NFS and iSCSI servers admit a host by its address, which a NAT guest borrows.
 print_rules() {
 	cat <<END
 # Written by xendeck, for the NICs with vif-nat-filtered and vif-route-filtered.
@@ -52,10 +53,11 @@ chain allowed { }
 chain to_host { type filter hook input priority 0; iifgroup 30820 jump restricted; }
 chain to_others { type filter hook forward priority 0; iifgroup 30820 ip daddr @kept_apart jump restricted; }
 chain restricted { ct state established,related accept; jump allowed; udp dport { 53, 67 } accept; tcp dport 53 accept; drop; }
-chain leaving { type filter hook postrouting priority 1000; oifgroup 30820 meta mark set 30820; }
+chain leaving { type filter hook postrouting priority 1000; oifgroup 30820 meta mark set 30820
+  iifgroup 30820 ct status snat meta l4proto { tcp, udp } th dport { 2049, 3260 } jump restricted; }
 }
 END
-	for range in $allowed; do echo "add rule inet xendeck_filter allowed ip saddr $range accept"; done
+	for range in $allowed; do echo "add rule inet xendeck_filter allowed ct original ip saddr $range accept"; done
 	elements "$@" | awk '{ print "add element inet xendeck_filter kept_apart { " $1 " } # " $2 }'
 }
 

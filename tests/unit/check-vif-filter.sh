@@ -84,14 +84,14 @@ machine() { # NAME LINK ADDRESS GATEWAY
 }
 server='
 import select, socket
-ports = [socket.socket(type=socket.SOCK_DGRAM) for _ in range(3)]
-for s, port in zip(ports, (53, 67, 623)):
+ports = [socket.socket(type=socket.SOCK_DGRAM) for _ in range(4)]
+for s, port in zip(ports, (53, 67, 623, 2049)):
     s.setsockopt(socket.IPPROTO_IP, 8, 1)  # IP_PKTINFO: the answer comes from the address that was asked
     s.bind(("", port))
-ssh = socket.create_server(("", 22))
+streams = [socket.create_server(("", port)) for port in (22, 2049, 3260)]
 while True:
-    for s in select.select(ports + [ssh], [], [])[0]:
-        if s is ssh:
+    for s in select.select(ports + streams, [], [])[0]:
+        if s in streams:
             s.accept()[0].sendall(b"x\n")
         else:
             _, info, _, sender = s.recvmsg(9, 99)
@@ -126,6 +126,7 @@ echo '192.0.2.3 STREAM' >/run/dns
 set_up 'bmc.example 192.0.2.2 @peer=192.0.2.2'
 export netdev=xenbr0
 apart=(tcp/192.0.2.{1,2}/22 udp/192.0.2.{1,3}/623)
+storage=(tcp/192.0.2.4/{2049,3260} udp/192.0.2.4/2049)
 
 ip=10.8.0.4 pv 4 vif-nat && machine old guest4 10.8.0.4/32 10.8.0.131
 ip=10.8.0.5 pv 5 vif-nat-filtered && machine nat guest5 10.8.0.5/32 10.8.0.132
@@ -138,9 +139,14 @@ done
 reaches host {tcp/10.8.0.5/22,udp/10.8.0.5/623,tcp/198.51.100.9/22}
 reaches lan tcp/198.51.100.9/22
 
+# Only a NAT guest has the host's address, which a storage server trusts.
+for machine in old routed host; do reaches $machine "${storage[@]}"; done
+reaches nat tcp/10.8.0.4/2049
+misses nat "${storage[@]}"
+
 # A network may allow it, for its own guests.
 set_up 'bmc.example 192.0.2.2 @peer=192.0.2.2' 10.8.0.5-10.8.0.9
-reaches nat "${apart[@]}"
+reaches nat "${apart[@]}" "${storage[@]}"
 misses routed "${apart[@]}"
 
 # A name that does not resolve and a host that was not asked keep their addresses.
