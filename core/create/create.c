@@ -344,6 +344,8 @@ put_rest(struct newvm *n, const struct create *c)
 		    "\"127.0.0.1\"\n");
 	if (c->windows)
 		buf_puts(text, "viridian = 1\nlocaltime = 1\n");
+	else if (c->iso != NULL && !windows_is_other_installer(c->iso))
+		buf_puts(text, WINDOWS_UNSURE " = 1\n");
 	if (c->windows || c->iso != NULL)
 		buf_puts(text,
 		    "vga = \"stdvga\"\nusb = 1\nusbdevice = [ \"tablet\" ]\n");

@@ -13,7 +13,7 @@ controller_named(const struct model *m, uint32_t cluster, const char *name,
 
 	if (rule != NULL && rule->domain_controller != TRI_AUTO)
 		return rule->domain_controller;
-	return windows_is_guest(definition) ? TRI_AUTO : TRI_NO;
+	return windows_is_possible(definition) ? TRI_AUTO : TRI_NO;
 }
 
 enum tristate
@@ -21,7 +21,7 @@ controller_of(const struct model *m, const struct vm *vm, uint32_t host)
 {
 	const struct def *d = def_of_vm(m, vm, MODEL_NONE);
 
-	if (host != MODEL_NONE && !windows_defines(d))
+	if (host != MODEL_NONE && (d == NULL || !windows_is_possible(d->text)))
 		d = hostneeds_def(m, vm, host);
 	return controller_named(m, vm->cluster, vm->name,
 	    d != NULL ? d->text : NULL);

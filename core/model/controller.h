@@ -5,7 +5,7 @@
 
 /* Whether a guest is one of several domain controllers of Active Directory.
  * Its older disks would then break the domain's replication. TRI_AUTO is for a
- * Windows guest about which the operator has said nothing. */
+ * guest that may run Windows, and about which the operator has said nothing. */
 
 /* The definition may be NULL. */
 enum tristate controller_named(const struct model *m, uint32_t cluster,

@@ -155,7 +155,7 @@ const struct gap_info gap_infos[GAP_KINDS] = {
 	    "guard uses no replica without max_loss", REMEDY_SET_MAX_LOSS,
 	    .alarm = GAP_ALARM_PROTECTION },
 	[GAP_UNANSWERED] = { "maybe-controller", "manual",
-	    "guard uses no replica of a Windows guest that may be a domain "
+	    "guard uses no replica of a guest that may be a Windows domain "
 	    "controller",
 	    REMEDY_ANSWER_CONTROLLER, .alarm = GAP_ALARM_PROTECTION },
 	[GAP_CONTROLLER] = { "controller", "manual",

@@ -13,6 +13,20 @@ windows_is_installer(const char *iso)
 	    str_base_name(iso));
 }
 
+bool
+windows_is_other_installer(const char *iso)
+{
+	static const char *const words[] = { "linux", "bsd", "debian", "ubuntu",
+		"devuan", "alpine", "fedora", "centos", "rocky", "rhel", "suse",
+		"nixos", "gentoo", "opnsense", "pfsense", "truenas", "vyos" };
+
+	for (const char *at = str_base_name(iso); *at != '\0'; at++)
+		for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+			if (str_begins_in_any_case(at, words[i]))
+				return true;
+	return false;
+}
+
 /* Whether the setting has a value other than 0 or the empty list. */
 static bool
 is_set(const struct xlcfg *c, const char *key)
@@ -22,25 +36,29 @@ is_set(const struct xlcfg *c, const char *key)
 	return s != NULL && s->n > 0 && xlcfg_number(c, key) != 0;
 }
 
-bool
-windows_is_guest(const char *definition)
+static bool
+sets(const char *definition, const char *key)
 {
 	struct arena a = { NULL };
 	struct xlcfg c;
 	bool is;
 
-	if (definition == NULL ||
-	    (strstr(definition, "viridian") == NULL &&
-		strstr(definition, "ms_vm_genid") == NULL))
+	if (definition == NULL || strstr(definition, key) == NULL)
 		return false;
 	xlcfg_read(&c, &a, definition, strlen(definition));
-	is = is_set(&c, "viridian") || is_set(&c, "ms_vm_genid");
+	is = is_set(&c, key);
 	arena_free(&a);
 	return is;
 }
 
 bool
-windows_defines(const struct def *d)
+windows_is_guest(const char *definition)
 {
-	return d != NULL && windows_is_guest(d->text);
+	return sets(definition, "viridian") || sets(definition, "ms_vm_genid");
+}
+
+bool
+windows_is_possible(const char *definition)
+{
+	return windows_is_guest(definition) || sets(definition, WINDOWS_UNSURE);
 }

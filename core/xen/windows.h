@@ -14,8 +14,15 @@ enum { WINDOWS_DISKS = 4 };
 
 /* Whether an ISO's name or path is like those of Microsoft's downloads. */
 bool windows_is_installer(const char *iso);
+/* Whether its name tells of another system, such as Linux or BSD. */
+bool windows_is_other_installer(const char *iso);
 /* Whether the definition, which may be NULL, has viridian or ms_vm_genid. */
 bool windows_is_guest(const char *definition);
-bool windows_defines(const struct def *d); /* the same */
+
+/* A definition has this setting if its installer's name told neither. */
+#define WINDOWS_UNSURE "xendeck_maybe_windows"
+
+/* As windows_is_guest, or it has that setting. */
+bool windows_is_possible(const char *definition);
 
 #endif

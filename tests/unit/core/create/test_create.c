@@ -8,6 +8,7 @@
 #include "core/pools/vmdisk.h"
 #include "core/safety/safety.h"
 #include "core/xen/defread.h"
+#include "core/xen/windows.h"
 #include "tests/lib/unit.h"
 #include "tests/lib/world.h"
 #include "tui/call/call.h"
@@ -178,6 +179,9 @@ takes_several_disks_and_nics(void **state)
 	has(all.p, "source=plain\nkind=template\ndisk=1\n");
 	plans(&verb_create, "--iso /a.iso new --pool san -f ,1G,2G");
 	has(result.preview, "new-xvdd,raw,xvdd,rw\", \"vdev=hdc,");
+	assert_true(windows_is_possible(strstr(result.preview, "name = ")));
+	plans(&verb_create, "--iso /FreeBSD-15.iso new --pool san");
+	assert_false(windows_is_possible(strstr(result.preview, "name = ")));
 }
 
 static void
