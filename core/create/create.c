@@ -332,6 +332,20 @@ put_firmware(struct newvm *n, const struct create *c, const struct model *m,
 	return rc;
 }
 
+/* Whether nothing tells of another system. */
+static bool
+may_be_windows(const struct create *c)
+{
+	if (c->iso != NULL)
+		return !windows_is_other_installer(c->iso);
+	if (!is(c->setup, "none"))
+		return false;
+	if (c->template != NULL)
+		return is(c->template_setup, "none") ||
+		    is(c->template_setup, "windows");
+	return !str_same(c->facts->system, "linux");
+}
+
 static void
 put_rest(struct newvm *n, const struct create *c)
 {
@@ -344,7 +358,7 @@ put_rest(struct newvm *n, const struct create *c)
 		    "\"127.0.0.1\"\n");
 	if (c->windows)
 		buf_puts(text, "viridian = 1\nlocaltime = 1\n");
-	else if (c->iso != NULL && !windows_is_other_installer(c->iso))
+	else if (n->type == VM_TYPE_HVM && may_be_windows(c))
 		buf_puts(text, WINDOWS_UNSURE " = 1\n");
 	if (c->windows || c->iso != NULL)
 		buf_puts(text,

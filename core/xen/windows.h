@@ -19,7 +19,7 @@ bool windows_is_other_installer(const char *iso);
 /* Whether the definition, which may be NULL, has viridian or ms_vm_genid. */
 bool windows_is_guest(const char *definition);
 
-/* A definition has this setting if its installer's name told neither. */
+/* A definition has this setting if create could not tell the system. */
 #define WINDOWS_UNSURE "xendeck_maybe_windows"
 
 /* As windows_is_guest, or it has that setting. */

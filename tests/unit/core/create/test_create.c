@@ -31,6 +31,7 @@ enum { GIB = 1 << 20, WORDS = 40 };
 	"h1\tpool\tlvm\tvg0\t104857600\t78643200\tid4\t\n"                     \
 	"\ttemplate\tcloud\t2097152\tcloud-init\tpvh\t\t0000000a\n"            \
 	"\ttemplate\tplain\t2097152\tdebian\tpvh\t1048576\t0000000b\n"         \
+	"\ttemplate\tasis\t2097152\tnone\thvm\t\t0000000f\n"                   \
 	"\ttemplate\tgaps\t2097152\tdebian\tpvh\t1024 1024\t0000000c\tacd\n"   \
 	"\tlisted\n"
 #define KEYS "tests/fuzz/corpus/authkeys/team"
@@ -179,6 +180,10 @@ takes_several_disks_and_nics(void **state)
 	has(all.p, "source=plain\nkind=template\ndisk=1\n");
 	plans(&verb_create, "--iso /a.iso new --pool san -f ,1G,2G");
 	has(result.preview, "new-xvdd,raw,xvdd,rw\", \"vdev=hdc,");
+	assert_true(windows_is_possible(strstr(result.preview, "name = ")));
+	plans(&verb_create, "-t plain --setup none --type hvm --no-start new");
+	assert_false(windows_is_possible(strstr(result.preview, "name = ")));
+	plans(&verb_create, "-t asis --no-start new");
 	assert_true(windows_is_possible(strstr(result.preview, "name = ")));
 	plans(&verb_create, "--iso /FreeBSD-15.iso new --pool san");
 	assert_false(windows_is_possible(strstr(result.preview, "name = ")));
