@@ -125,12 +125,12 @@ bridge_keep() {
 
 # --- Routed and NAT guests: see vif_hook.sh ---
 
-forward() { # HOOK-TEXT
-	mkdir -p "${hook%/*}" "${sysctl%/*}"
+# HOOK-TEXT. With the sysctl file of 0.5.0, the host would route for anybody.
+forward() {
+	mkdir -p "${hook%/*}"
 	replace "$hook" printf '%s\n' '# Written by xendeck host add.' "$1"
 	chmod 755 "$hook"
-	replace "$sysctl" echo 'net.ipv4.ip_forward = 1'
-	echo 1 >"$root/proc/sys/net/ipv4/ip_forward"
+	rm -f "$sysctl"
 }
 
 # --- SSH between hosts ---

@@ -161,7 +161,7 @@ survey_uplink() {
 }
 
 survey_forwarding() {
-	if [ -x "$hook" ] && [ -f "$sysctl" ] && grep -qsx 1 "$root/proc/sys/net/ipv4/ip_forward"; then
+	if [ -x "$hook" ] && grep -q ip_forward "$hook"; then
 		fact forwarding on yes
 	fi
 	nic=$(setting /etc/xen/xl.conf vif.default.gatewaydev)

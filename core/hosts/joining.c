@@ -276,7 +276,7 @@ describe(char out[TASK_VALUE], const struct server *s, enum provision_part part)
 		break;
 	case PROVISION_FORWARDING:
 		snprintf(out, TASK_VALUE,
-		    "forward packets for routed and NAT guests");
+		    "forward packets only for routed and NAT guests");
 		break;
 	case PROVISION_REBOOT:
 		snprintf(out, TASK_VALUE, "reboot into Xen");

@@ -221,11 +221,6 @@ uplink_warn_of_part(struct buf *out, const char *name, const struct server *s,
 {
 	if (part == PROVISION_BRIDGE && s->goal.bridge != NULL)
 		warn_of_bridge(out, name, s);
-	if (part == PROVISION_FORWARDING)
-		buf_printf(out,
-		    "%s will route between all its networks, unless a firewall "
-		    "limits that.\n",
-		    name);
 }
 
 void

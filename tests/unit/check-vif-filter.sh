@@ -24,10 +24,15 @@ program /run/bin/xenstore-read 'case $1 in */frontend-id | */handle) echo 1 ;; *
 program /run/bin/systemctl :
 program /run/bin/getent '[ "$2" = bmc.example ] && cat /run/dns'
 program $scripts/vif-bridge '[ "$1" = online ] || vif=$INTERFACE; ip link set "$vif" master "$bridge" up'
-program $scripts/vif-route 'ip link set "$vif" up && ip address add 192.0.2.1 dev "$vif" && ip route add "$ip" dev "$vif"'
+program $scripts/vif-route 'ip link set "$vif" up && ip address add 192.0.2.1 dev "$vif" && ip route add "$ip" dev "$vif" &&
+	command=$1 dev=$vif && . "${0%/*}/vif-post.d/xendeck.hook"'
 program $scripts/vif-nat 'ip link set "$vif" up && ip address add "${ip%.*}.$((${ip##*.} + 127))" dev "$vif" &&
-	ip route add "$ip" dev "$vif" && command=$1 vif_ip=$ip && . "${0%/*}/vif-post.d/xendeck.hook"'
-[ -z "${XEN_SCRIPTS:-}" ] || { cp "$XEN_SCRIPTS"/* $scripts && mount -t tmpfs none /var/log && mkdir /var/log/xen; }
+	ip route add "$ip" dev "$vif" && command=$1 dev=$vif vif_ip=$ip && . "${0%/*}/vif-post.d/xendeck.hook"'
+if [ -n "${XEN_SCRIPTS:-}" ]; then
+	cp "$XEN_SCRIPTS"/* $scripts
+	sed -i "s|/etc/xen/scripts|$scripts|" $scripts/xen-hotplug-common.sh
+	mount -t tmpfs none /var/log && mkdir /var/log/xen
+fi
 install -D backends/hosts/vif_hook.sh $scripts/vif-post.d/xendeck.hook
 set_up() { # NAMES [ALLOWED]
 	sh backends/hosts/filtersetup.sh "$(<backends/hosts/vif_filter.sh)" "/etc/xen/scripts/${needed:-vif-bridge-filtered}" \
@@ -117,10 +122,16 @@ misses() { # MACHINE TARGET...
 	for pid in "${asking[@]}"; do wait "$pid"; done
 }
 
-echo 1 >/proc/sys/net/ipv4/ip_forward
+echo 0 >/proc/sys/net/ipv4/ip_forward
 ip address add 192.0.2.1/24 dev xenbr0
 python3 -IS -c "$server" &
 machine lan switch 192.0.2.2/24 192.0.2.1
+ip link add management up type veth peer name plug
+ip address add 10.9.0.1/24 dev management
+machine bmc plug 10.9.0.2/24 10.9.0.1
+ip link add port master xenbr0 up type veth peer name bridged
+machine bridged bridged 172.16.0.2/24 172.16.0.1
+ip -n lan address add 172.16.0.1/24 dev eth0
 for n in 3 4; do ip -n lan address add 192.0.2.$n/24 dev eth0; done
 echo '192.0.2.3 STREAM' >/run/dns
 set_up 'bmc.example 192.0.2.2 @peer=192.0.2.2'
@@ -138,6 +149,21 @@ for guest in nat routed; do
 done
 reaches host {tcp/10.8.0.5/22,udp/10.8.0.5/623,tcp/198.51.100.9/22}
 reaches lan tcp/198.51.100.9/22
+
+# The host routes only for its guests, and bridges as before.
+reaches host tcp/10.9.0.2/22
+reaches bridged tcp/192.0.2.4/22
+misses lan tcp/10.9.0.2/22 tcp/10.8.0.{4,5}/22
+misses bmc tcp/192.0.2.4/22
+nft 'add table ip own; add chain ip own in { type nat hook prerouting priority -100; }
+    add rule ip own in tcp dport 2222 dnat to 10.8.0.5:22'
+reaches lan tcp/192.0.2.1/2222
+
+# An administrator who has switched forwarding on keeps it.
+nft flush chain ip xendeck transit
+ip=198.51.100.10 pv 8 vif-route
+reaches lan tcp/10.9.0.2/22
+misses lan tcp/10.8.0.5/22
 
 # Only a NAT guest has the host's address, which a storage server trusts.
 for machine in old routed host; do reaches $machine "${storage[@]}"; done
