@@ -10,6 +10,12 @@ alarm_holds_backups(const struct alarm *x)
 	return x->kind == ALARM_SURGE || x->kind == ALARM_DIFFERENCE;
 }
 
+bool
+alarm_accepts_disks(const struct alarm *x)
+{
+	return x->kind == ALARM_UNFINISHED && x->vm != MODEL_NONE;
+}
+
 static bool
 is_sibling(const struct alarm *y, const struct alarm *x)
 {

@@ -146,8 +146,7 @@ alarms_keep_ack(struct alarms *a, const struct alarm *x)
 	char what[ALARM_RECORD];
 
 	name_of(a, x, acked, what);
-	if (x->kind == ALARM_INCIDENT ||
-	    (x->kind == ALARM_UNFINISHED && x->vm != MODEL_NONE))
+	if (x->kind == ALARM_INCIDENT || alarm_accepts_disks(x))
 		put_notice(a, x, NOTICE_INCIDENT_ACK, x->item,
 		    x->acked_wall_ms + NOTICE_LASTING_MS);
 	else if (alarm_holds_backups(x) && alarm_hold_acked_ms(a, x) >= x->seen_ms)

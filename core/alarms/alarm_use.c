@@ -306,7 +306,8 @@ alarms_ack_all(struct alarms *a, const char *by, struct mono now,
 
 	for (size_t i = a->nlive; i-- > 0;)
 		if (a->live[i]->state == ALARM_ACTIVE && !a->live[i]->acked &&
-		    !alarm_holds_backups(a->live[i])) {
+		    !alarm_holds_backups(a->live[i]) &&
+		    !alarm_accepts_disks(a->live[i])) {
 			ack(a, i, by, now, wall_ms);
 			n++;
 		}
@@ -355,6 +356,11 @@ alarms_ack_named(struct alarms *a, const char *name, const char *by,
 		    (!known && !is_about(a, x, subject)) ||
 		    (known && (of == NULL || !is_incident_of(of, name))))
 			continue;
+		if (alarm_accepts_disks(x) && subject[0] == '\0') {
+			buf_printf(done, "To keep the half-changed disks of %s, run: "
+			    "xendeck acknowledge job-unfinished %s\n", x->name, x->name);
+			continue;
+		}
 		/* The operator may not have seen the later ones. */
 		if (x->kind == ALARM_SURGE) {
 			if (!alarm_hold_is_oldest(a, x))

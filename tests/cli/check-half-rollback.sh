@@ -61,7 +61,10 @@ rm "$tmp/merged"
 cp "$tmp/failing" "$bin/lvconvert"
 deck 1 c snapshot rollback web again --stop --yes
 at alpha 'xl create etc/web.cfg' || fail 'no boot'
+deck 0 c acknowledge job-unfinished
+says out 'To keep the half-changed disks of web, run'
 deck 0 c acknowledge job-unfinished web
+says out '^Acknowledged'
 deck 0 c stop web --yes
 deck 0 c start web
 exit $bad

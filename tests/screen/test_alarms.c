@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "core/alarms/alarm.h"
+#include "core/model/debtindex.h"
 #include "tests/lib/scene.h"
 #include "tests/lib/scene_failure.h"
 #include "tests/lib/scene_look.h"
@@ -372,6 +373,33 @@ a_surge_asks_first(void **state)
 }
 
 static void
+mixed_disks_ask_first(void **state)
+{
+	struct debt d;
+
+	(void)state;
+	debt_init(&d);
+	d.id = "key-1-1";
+	d.vm = "web1";
+	d.uuid = scene_find(&s, ALPHA, "web1")->uuid;
+	d.host = "alpha";
+	d.state = DEBT_LEFT;
+	d.disks = DEBT_MIXED;
+	debtindex_note(s.model, &(struct hostdebt){ .is_ours = true, .d = d });
+	scene_pass(&s, 70, 0xf);
+	assert_int_equal(alarms_count(s.alarms).active, 1);
+	scene_press(&s, "aAy");
+	assert_int_equal(alarms_count(s.alarms).acked, 0);
+	scene_press(&s, "a");
+	assert_true(scene_shows(&s, "Keep the half-changed disks?"));
+	assert_true(scene_shows(&s, "yes, give up their repair"));
+	scene_press(&s, "<Enter>");
+	assert_int_equal(alarms_count(s.alarms).acked, 0);
+	scene_press(&s, "ay");
+	assert_int_equal(alarms_count(s.alarms).acked, 1);
+}
+
+static void
 details_take_the_keys(void **state)
 {
 	(void)state;
@@ -407,6 +435,7 @@ main(void)
 		T(ack_all_asks_first),
 		T(enter_only_tells),
 		T(a_surge_asks_first),
+		T(mixed_disks_ask_first),
 		T(enter_only_tells),
 		T(all_runs_elsewhere),
 		T(silent_for_seconds),

@@ -133,8 +133,8 @@ cmd_alarm_ack(struct app *a)
 		app_say(a, STYLE_STATUS, "It has ended.");
 	} else if (x->acked) {
 		take_back(a, x);
-	} else if (alarm_holds_backups(x)) {
-		a->ui.menu = MENU_ACK_HOLD;
+	} else if (alarm_holds_backups(x) || alarm_accepts_disks(x)) {
+		a->ui.menu = alarm_accepts_disks(x) ? MENU_ACK_DISKS : MENU_ACK_HOLD;
 		a->ui.menu_at = ACK_ALL_NOT;
 		a->ui.menu_alarm = x->id;
 	} else {

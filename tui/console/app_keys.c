@@ -99,7 +99,7 @@ choose(struct app *a)
 		app_cancel_choose(a, at);
 	} else if (kind == MENU_ACK_ALL) {
 		app_ack_all_choose(a, at);
-	} else if (kind == MENU_ACK_HOLD) {
+	} else if (kind == MENU_ACK_HOLD || kind == MENU_ACK_DISKS) {
 		app_ack_hold_choose(a, at);
 	} else if (kind == MENU_FAULT) {
 		a->fx.control = true;

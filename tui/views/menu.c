@@ -77,6 +77,11 @@ static const struct lettered releases[ACK_ALL_N] = {
 	[ACK_ALL_YES] = { 'y', "yes, pruning may delete them" },
 };
 
+static const struct lettered keeps[ACK_ALL_N] = {
+	[ACK_ALL_NOT] = { 'n', "no, I will repair the VM" },
+	[ACK_ALL_YES] = { 'y', "yes, give up their repair" },
+};
+
 /* Those of a host come first, where one is selected. */
 static const enum reorg_goal goals[] = { REORG_EVACUATE, REORG_RETURN,
 	REORG_DOWN, MENU_MAINTENANCE, REORG_BALANCE, REORG_START };
@@ -128,6 +133,7 @@ menu_count(const struct ui *ui)
 		return 1;
 	case MENU_ACK_ALL:
 	case MENU_ACK_HOLD:
+	case MENU_ACK_DISKS:
 		return ACK_ALL_N;
 	case MENU_EDITED:
 		return EDITED_N - menu_edited(ui, 0);
@@ -152,6 +158,8 @@ menu_letter(const struct ui *ui, size_t i)
 		return acks[i].letter;
 	if (ui->menu == MENU_ACK_HOLD)
 		return releases[i].letter;
+	if (ui->menu == MENU_ACK_DISKS)
+		return keeps[i].letter;
 	if (ui->menu == MENU_EDITED)
 		return edits[menu_edited(ui, i)].letter;
 	if (ui->menu != MENU_GOALS)
@@ -175,6 +183,7 @@ entry_text(const struct ui *ui, size_t i, bool demo)
 	    ui->menu == MENU_CANCEL ? cancels[i].text :
 	    ui->menu == MENU_ACK_ALL ? acks[i].text :
 	    ui->menu == MENU_ACK_HOLD ? releases[i].text :
+	    ui->menu == MENU_ACK_DISKS ? keeps[i].text :
 	    ui->menu == MENU_EDITED ? edits[menu_edited(ui, i)].text :
 	    menu_faults[i].text;
 }
@@ -210,6 +219,8 @@ menu_title(char *out, size_t size, const struct frame *f)
 		snprintf(out, size, "Acknowledge all alarms?");
 	else if (f->ui->menu == MENU_ACK_HOLD)
 		snprintf(out, size, "Release the held backups?");
+	else if (f->ui->menu == MENU_ACK_DISKS)
+		snprintf(out, size, "Keep the half-changed disks?");
 	else if (f->ui->menu == MENU_GOALS)
 		snprintf(out, size, "Plan");
 	else if (f->ui->menu == MENU_PLACES)

@@ -62,7 +62,7 @@ struct layer {
 enum menu_kind { MENU_NONE, MENU_SORT, MENU_FAULT, MENU_SILENCE, MENU_COLUMNS,
 	MENU_FILTERS, MENU_COPY, MENU_LEAVE, MENU_GOALS,
 	MENU_PLACES, MENU_CANCEL, MENU_CANCEL_WORD, MENU_ACK_ALL, MENU_ACK_HOLD,
-	MENU_EDITED };
+	MENU_ACK_DISKS, MENU_EDITED };
 
 /* Whether a pane of the home screen is wanted; auto: when there is room. */
 enum pane_wish { PANE_AUTO, PANE_ON, PANE_OFF };

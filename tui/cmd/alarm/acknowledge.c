@@ -52,7 +52,8 @@ const struct verb verb_acknowledge = {
 	.details = "NAME limits it to the incidents of one host, VM or "
 		   "cluster. If NAME is a kind of alarm, such as "
 		   "job-unfinished, those alarms send no more reminders. "
-		   "VM limits that to one VM. Acknowledging a surge or a "
+		   "VM limits that to one VM, and is needed to keep its "
+		   "half-changed disks. Acknowledging a surge or a "
 		   "difference lets pruning delete the backups from before it. "
 		   "Of several surges of a VM, it takes only the oldest.",
 	.callings = "ack, dismiss, clear alarms, acknowledge alarms",
