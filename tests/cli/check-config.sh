@@ -51,6 +51,10 @@ says b.conf 'reserve = "1G"; } // rack 2'
 deck 0 c history
 says out 'done +set cluster.c.fence_delay'
 
+round='a shell command looks more often than the setting says'
+deck 0 c config set refresh 3s
+is refresh '3 s'
+
 round='a narrower rule inherits'
 deck 0 c config set vm.db1.description '"; } ); read_only = true; # \n'
 is vm.db1.description '"; } ); read_only = true; # \n'

@@ -90,6 +90,8 @@ void verb_open(const struct verb_ctx *ctx, struct session *s, struct conf *conf)
  * one is refused before any host is asked. 0, or the exit code after having said
  * what is wrong: then there is no session. */
 int verb_session(const struct verb_ctx *ctx, struct session *s, bool acts);
+/* The same with the user's own refresh, for a list that needs no host. */
+int verb_session_offline(const struct verb_ctx *ctx, struct session *s);
 
 /* Renews the model's inventory, and waits for that. */
 void verb_read_inventory(struct session *s, struct inventory_want want);

@@ -160,7 +160,9 @@ static int
 open_and_list(struct session *s, const struct verb_ctx *ctx,
     const struct verb_call *call, bool asks_hosts)
 {
-	int rc = verb_session(ctx, s, call->verb->plan != NULL);
+	int rc = call->verb->offline && call->verb->list != NULL ?
+	    verb_session_offline(ctx, s) :
+	    verb_session(ctx, s, call->verb->plan != NULL);
 
 	if (rc != 0)
 		return rc;

@@ -1,5 +1,6 @@
 /* What the commands share in the shell. */
 #include <stdarg.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -227,10 +228,10 @@ verb_open(const struct verb_ctx *ctx, struct session *s, struct conf *conf)
 	s->timeout_ms = ctx->timeout_ms;
 }
 
-int
-verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
+static int
+open_session(const struct verb_ctx *ctx, struct session *s, bool acts,
+    int refresh_ms)
 {
-	enum { REFRESH_MS = 500 };
 	struct err err = { 0 };
 	struct conf conf;
 	int rc;
@@ -244,8 +245,8 @@ verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
 		conf_free(&conf);
 		return rc;
 	}
-	if (conf.refresh_ms > REFRESH_MS)
-		conf.refresh_ms = REFRESH_MS;
+	if (conf.refresh_ms > refresh_ms)
+		conf.refresh_ms = refresh_ms;
 	verb_open(ctx, s, &conf);
 	s->brief = acts;
 	s->verbose = ctx->verbose;
@@ -259,6 +260,20 @@ verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
 		fprintf(stderr, "xendeck: cannot determine which hosts are in "
 		    "maintenance: %s\n", err.msg);
 	return 0;
+}
+
+int
+verb_session(const struct verb_ctx *ctx, struct session *s, bool acts)
+{
+	enum { REFRESH_MS = 500 };
+
+	return open_session(ctx, s, acts, REFRESH_MS);
+}
+
+int
+verb_session_offline(const struct verb_ctx *ctx, struct session *s)
+{
+	return open_session(ctx, s, false, INT_MAX);
 }
 
 int
