@@ -6,7 +6,9 @@
 
 #include "core/base/mem.h"
 #include "core/base/str.h"
+#include "core/base/words.h"
 #include "core/commands/task.h"
+#include "core/config/confkey.h"
 #include "core/ha/mains.h"
 #include "core/hosts/hacib.h"
 #include "core/hosts/hamembers.h"
@@ -497,6 +499,54 @@ add_unfencing(struct task *t, struct haplan *h)
 		    "--mirror\n");
 }
 
+static bool
+has_same_entries(const struct conf *a, const struct conf *b,
+    enum conf_section_id section)
+{
+	const struct confkind *kind = confkey_kind(section);
+	struct confkey k;
+
+	for (size_t i = 0;; i++) {
+		const void *x = confkey_entry_at(&k, a, kind, i);
+		const void *y = confkey_entry_at(&k, b, kind, i);
+
+		if (x == NULL || y == NULL)
+			return x == y;
+		if (!conf_section_equal(section, x, y))
+			return false;
+	}
+}
+
+/* An admin machine goes back to its own rules, which may prune sooner or lack a
+ * domain controller. The hosts' are not copied, since they can hold commands.
+ */
+static int
+check_own_rules(const struct haplan *h, struct err *err)
+{
+	static const enum conf_section_id rules[] = { CONF_VM, CONF_GROUP,
+		CONF_BACKUP, CONF_STORE, CONF_REPLICA, CONF_NETWORK };
+	struct words_list lists = { 0 };
+	char text[100];
+
+	if (!h->was_enabled || h->replace ||
+	    conf_self(h->stack.conf) != CONF_NO_HOST || !keeps_settings(h))
+		return 0;
+	if (h->theirs->nhosts == 0)
+		return err_set(err, ERR_REFUSED,
+		    "cannot read the settings of the hosts. To go on with "
+		    "those of this machine, add --replace-settings");
+	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
+		if (!has_same_entries(h->stack.conf, h->theirs, rules[i]))
+			words_list_add(&lists, conf_sections[rules[i]].key);
+	if (lists.n == 0)
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "this machine would go back to its older settings for %s. Copy "
+	    "those from " CONF_HA_FOLDER "/" CONF_HA_FILE " on a host to its "
+	    "own file; otherwise add --replace-settings",
+	    words_text(text, sizeof text, &lists));
+}
+
 int
 haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 {
@@ -507,7 +557,8 @@ haplan_disable(struct plan *p, struct haplan *h, struct err *err)
 		if (hastack_check_owner(&h->stack, i, err) != 0 ||
 		    check_mirrors(h, i, err) != 0)
 			return -1;
-	if (hamembers_check(&h->stack, err) != 0)
+	if (hamembers_check(&h->stack, err) != 0 ||
+	    check_own_rules(h, err) != 0)
 		return -1;
 	buf_init(&cib, TASK_MAX);
 	hacib_write_idle(&cib);

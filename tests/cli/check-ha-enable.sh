@@ -139,6 +139,10 @@ touch "$tmp/beta/off"
 deck 5 c ha disable --yes
 says err 'add --confirm-down beta'
 power_on beta
+on alpha 0 rule set db --domain-controller yes --yes
+deck 4 c ha disable --yes
+says err 'older settings for vms\..*--replace-settings'
+grep -zo 'vms = ([^)]*);' "$(settings alpha)" | tr '\0' '\n' >>"$tmp/c.conf"
 deck 0 c ha disable --yes
 [ -z "$(find "$tmp"/*/root -name '*.service' -o -name xendeck-ha.conf -o -name authkey -o -name fence_xendeck)" ] || fail 'files are left'
 ! grep -q '"hosts"' "$tmp/c.conf" "$(settings beta)" || fail 'HA is still set'

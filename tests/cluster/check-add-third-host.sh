@@ -27,7 +27,7 @@ for host in alpha beta gamma; do
 	has_short_consensus $host && fail "$host has the consensus of a pair"
 done
 status_says 'if gamma fails' || fail 'guard does not know gamma'
-deck ha disable --dry-run | grep gamma || fail 'the laptop cannot switch HA off'
+deck ha disable --replace-settings --dry-run | grep gamma || fail 'the laptop cannot switch HA off'
 deck ha enable --yes || fail 'the laptop cannot upgrade'
 has_nodes alpha 1:alpha 2:beta 3:gamma || fail 'the cluster lacks a node'
 [ "$(guard_pid alpha)" = "$first" ] || fail 'guard was restarted'

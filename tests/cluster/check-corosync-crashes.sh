@@ -29,6 +29,6 @@ for unit in pacemaker xendeck-ha-guard; do
 	done
 done
 
-must deck ha disable --yes
+must deck ha disable --replace-settings --yes
 [ "$(on alpha systemctl show -P Restart corosync)" = no ] || fail 'ha disable has left the restart'
 finish

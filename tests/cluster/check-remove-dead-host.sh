@@ -54,5 +54,5 @@ must add_host laptop delta
 wait_for 60 has_nodes alpha 1:alpha 2:beta "$(on delta crm_node -i):delta" || fail "alpha has other nodes: $(on alpha crm_node -l)"
 must wait_slowly 200 is_armed
 deck alarms | grep gamma && fail 'an alarm names the removed host'
-deck ha disable --yes || fail 'the laptop cannot switch HA off'
+deck ha disable --replace-settings --yes || fail 'the laptop cannot switch HA off'
 finish

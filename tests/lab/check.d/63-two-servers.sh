@@ -95,7 +95,7 @@ check "and is protected" is_protected alpha
 
 for name in ${CASES:-power blackout update split}; do "case_$name"; done
 
-check "HA is disabled" ends 0 . xd ha disable --yes
+check "HA is disabled" ends 0 . xd ha disable --replace-settings --yes
 for h in alpha beta; do check "$h runs no stack" not on $h 'pgrep corosync || pgrep pacemaker'; done
 check "and the guest runs on" guest_runs alpha check-local
 print_xl_create alpha

@@ -355,10 +355,13 @@ const struct verb verb_ha_enable = {
 const struct verb verb_ha_disable = {
 	.name = "ha disable",
 	.title = "Disable automatic failover",
-	.options =
-	    OPTIONS({ "--confirm-down", "HOST", IS_HOST | IS_REPEATED,
-			.help = "skip this unreachable host, which is off" },
-		OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
+	.options = OPTIONS({ "--confirm-down", "HOST", IS_HOST | IS_REPEATED,
+			       .help =
+				   "skip this unreachable host, which is off" },
+	    { "--replace-settings",
+		.help =
+		    "go on with this machine's rules instead of the hosts'" },
+	    OPTION_YES, OPTION_DRY_RUN, OPTION_JSON),
 	.help = "undo ha enable, and leave the VMs running",
 	.examples = "ha disable",
 	.run = run_disable,
