@@ -58,6 +58,9 @@ deck 4 c backup extract db --to "$tmp/image" --yes
 says err 'Risk: xvda of db would lose its encryption'
 [ ! -e "$tmp/image" ] || unsafe 'the disk lies in a plain file'
 deck 0 c backup extract db --to "$tmp/image" --no-encrypt --yes --dry-run
+deck 4 c backup get db /etc --to "$tmp/files" --yes
+says err 'Risk: files from xvda of db would lose their encryption'
+deck 0 c backup get db /etc --to "$tmp/files" --no-encrypt --dry-run
 deck 0 c backup key db --to "$tmp/key" --dry-run
 
 round='the volume is gone'

@@ -154,6 +154,11 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 		return -1;
 	verb_backup_warn(out, m);
 	backup_task(&t, &out->plan, BACKUP_SET(x), model_conf(m));
+	for (size_t i = 0; i < x->ndisks; i++)
+		if (x->disks[i].encrypted)
+			risks_add(&t.risks, RISK_PLAINTEXT,
+			    "files from %s of %s would lose their encryption",
+			    x->disks[i].vdev, x->vm);
 	stage = x_asprintf("%s/.xendeck-%08" PRIx32, to, t.token);
 	STEP_PUT(&t.args, .backup.id = x->id, .path = path, .to = to,
 	    .backup.stage = stage);
@@ -174,6 +179,7 @@ plan_get(struct verb_result *out, const struct verb_call *call,
 static const struct verb_option options[] = {
 	{ "--to", "DIR", IS_REQUIRED, .file = FILE_DIRECTORY,
 	    .help = "required: a directory on this machine" },
+	OPTION_NO_ENCRYPT,
 	{ "--backup", "ID", IS_POINT,
 	    .help = "or a day or time; by default the newest undamaged one" },
 	{ "--cluster", "NAME", IS_CLUSTER,
@@ -188,7 +194,7 @@ const struct verb verb_backup_ls = {
 	.title = "Browse a backup's files",
 	.operands = { OPERAND_VM,
 	    { "PATH", .type = IS_GUEST_PATH | IS_OPTIONAL } },
-	.options = options + 1,
+	.options = options + 2,
 	.help = "browse the files in a backup",
 	.search = "single directory",
 	.callings = "files, browse files",
