@@ -5,6 +5,7 @@
 
 #include "core/config/confrename.h"
 #include "core/model/controller.h"
+#include "core/pools/vmdisk.h"
 
 static bool
 is_answered(const struct model *m, uint32_t cluster, const char *name)
@@ -18,9 +19,14 @@ enum tristate
 saved_rule_controller(const struct manifest *x, uint32_t cluster,
     const struct model *m)
 {
+	const struct vm *vm = vmdisk_existing(m, cluster, x->vm);
+
 	if (!is_answered(m, cluster, x->vm) &&
 	    strstr(x->rules, "; domain_controller = \"yes\"") != NULL)
 		return TRI_YES;
+	/* The saved definition may be from before Windows was declared. */
+	if (vm != NULL && controller_of(m, vm, MODEL_NONE) == TRI_AUTO)
+		return TRI_AUTO;
 	return controller_named(m, cluster, x->vm, x->definition);
 }
 

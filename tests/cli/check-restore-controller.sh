@@ -13,6 +13,13 @@ restores() { # NAME ARGUMENT...
 	says out "^vm.c/$restored.domain_controller *yes"
 }
 
+round='a backup from before the guest was known as Windows'
+deck 0 c backup create db --yes
+echo 'viridian = 1' >>"$tmp/alpha/etc/db.cfg"
+deck 4 c backup restore db --stop --yes
+says err 'if db is one of several domain controllers'
+sed -i /viridian/d "$tmp/alpha/etc/db.cfg"
+
 deck 0 c rule set db --domain-controller yes --yes
 deck 0 c backup create db --yes
 deck 0 c rule delete db --yes
