@@ -1,9 +1,12 @@
-/* Finds the autostart entries that would not start a VM from its definition. */
+/* Finds what would boot from an outdated copy: an autostart entry instead of
+ * the definition, or a kernel instead of the host's. */
 #include "core/doctor/doctor_boot.h"
 
 #include "core/base/str.h"
 #include "core/doctor/doctor_fix.h"
 #include "core/model/bootentry.h"
+#include "core/model/defdiff.h"
+#include "core/pools/bootcopy.h"
 #include "core/xen/defs.h"
 
 static void
@@ -42,9 +45,28 @@ check_file(struct doctor *d, const struct host *h, const char *vm,
 		    h->name, vm, entry, def->path);
 }
 
+static void
+check_kernel(struct doctor *d, const struct vm *vm)
+{
+	static const struct fault pinned = { TOPIC_DEFINITIONS, GRADE_PROBLEM,
+		"Name the host's own kernel and ramdisk with `xendeck edit "
+		"%s`, once the guest has their modules." };
+	const struct def *def = def_of_vm(d->m, vm, MODEL_NONE);
+
+	for (size_t i = 0; def != NULL && i < def->nneeds; i++)
+		if (def->needs[i].kind == NEED_KERNEL &&
+		    bootcopy_is(model_conf(d->m), def->needs[i].path))
+			findings_check(&d->found, true, &pinned, vm->name,
+			    "%s boots a copy of %s from a failover or restore, "
+			    "which gets no updates.",
+			    vm->name, str_base_name(def->needs[i].path));
+}
+
 void
 doctor_boot(struct doctor *d)
 {
+	FOR_EACH_VM (vm, d->m)
+		check_kernel(d, vm);
 	FOR_EACH_HOST (h, d->m) {
 		const struct setup_fact *f = NULL;
 

@@ -175,6 +175,26 @@ test_masked_copy(void **state)
 }
 
 static void
+test_kernel_is_a_copy(void **state)
+{
+	static const char pinned[] =
+	    "name='web'\nkernel='" CONF_ISOS "/boot/1-2/vmlinuz'\n";
+	struct doctor d = { .m = NULL };
+
+	(void)state;
+	begin("\n", "\n");
+	d.m = w.model;
+	doctor_boot(&d);
+	assert_int_equal(d.found.n, 0);
+	world_report(&w, 0,
+	    &(struct def_file){ PATH, pinned, strlen(pinned), -1 }, 1);
+	doctor_boot(&d);
+	assert_int_equal(d.found.n, 1);
+	says(d.found.v[0].text, "web boots a copy of vmlinuz");
+	findings_free(&d.found);
+}
+
+static void
 test_kernel_is_gone(void **state)
 {
 	const struct vm *vm = begin("file\t/boot/old\tno\n", "\n");
@@ -209,6 +229,7 @@ main(void)
 		cmocka_unit_test_teardown(test_restore_links_on_one_host, end),
 		cmocka_unit_test_teardown(test_stale_copy, end),
 		cmocka_unit_test_teardown(test_masked_copy, end),
+		cmocka_unit_test_teardown(test_kernel_is_a_copy, end),
 		cmocka_unit_test_teardown(test_kernel_is_gone, end),
 		cmocka_unit_test_teardown(test_stays_with_its_files, end),
 	};
