@@ -164,6 +164,7 @@ survey_forwarding() {
 	if [ -x "$hook" ] && grep -q ip_forward "$hook"; then
 		fact forwarding on yes
 	fi
+	[ ! -e "$sysctl" ] || fact forwarding open yes
 	nic=$(setting /etc/xen/xl.conf vif.default.gatewaydev)
 	[ -z "$nic" ] || fact forwarding address "$(addresses dev "$nic" 2>/dev/null | sed -n 1p)"
 }

@@ -57,9 +57,18 @@ lacks_bridge(const struct server *s)
 }
 
 /* A new bridge takes the address that vif-route needs. */
+/* As 0.5.0 has set it up. That is mended without being asked for. */
+static bool
+routes_for_anybody(const struct server *s)
+{
+	return server_has(s, "forwarding", "open");
+}
+
 static bool
 lacks_forwarding(const struct server *s)
 {
+	if (routes_for_anybody(s))
+		return true;
 	return s->goal.forwarding &&
 	    (lacks_bridge(s) || !server_has(s, "forwarding", "on") ||
 		!server_has(s, "forwarding", "address"));
@@ -69,7 +78,7 @@ static bool
 needs_tools_of(const struct server *s, enum provision_part part)
 {
 	if (part == PROVISION_FORWARDING)
-		return s->goal.forwarding;
+		return s->goal.forwarding || routes_for_anybody(s);
 	return !server_runs_xen(s) ||
 	    (part == PROVISION_BRIDGE && lacks_bridge(s)) ||
 	    (part == PROVISION_POOL && thinpool_is_missing(s));
