@@ -99,9 +99,9 @@ copies_put_known(struct buf *args, const struct model *m, const struct vm *vm,
 
 /* A plan that is made again must be the same, so the token is not drawn. It
  * differs for each host and each history. */
-void
-copies_put_raise(struct buf *args, const struct model *m, const struct vm *vm,
-    uint32_t host)
+static void
+put_raise(struct buf *args, const struct model *m, const struct vm *vm,
+    uint32_t host, const char *salt)
 {
 	const struct lineage known = known_lineage(m, vm);
 	const char *name = name_of(m, host);
@@ -116,11 +116,19 @@ copies_put_raise(struct buf *args, const struct model *m, const struct vm *vm,
 		    current_successor(m, vm, i) != MODEL_NONE)
 			STEP_PUT(args,
 			    .copy.overrules = ONE_TEXT(name_of(m, i)));
+	hash = hash_more(hash, salt, strlen(salt));
 	hash = hash_more(hash, known.tokens, known.n * sizeof *known.tokens);
 	snprintf(token, sizeof token, "%08" PRIx32,
 	    (uint32_t)(hash ^ hash >> 32));
 	if (copyindex_is_reported(m, host))
 		STEP_PUT(args, .copy.generation_token = token);
+}
+
+void
+copies_put_raise(struct buf *args, const struct model *m, const struct vm *vm,
+    uint32_t host)
+{
+	put_raise(args, m, vm, host, "");
 }
 
 static void
@@ -255,14 +263,19 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 	const struct vm vm = { .cluster = model_host(m, host)->cluster,
 		.uuid = d->uuid,
 		.name = name };
+	const char *boot_id = model_host(m, host)->facts.boot_id;
 	struct task t;
-	bool any;
+	bool any, is_first;
 
 	snprintf(name, sizeof name, "%s", d->name);
+	/* After a total loss, an old host may turn up with the only records,
+	 * and may have had this one's name. */
+	is_first = known_lineage(m, &vm).n == 0;
 	task_init(&t, p, model_conf(m), host);
 	STEP_PUT(&t.args, .vm = name);
 	put_uuid(&t.args, &d->uuid);
-	copies_put_raise(&t.args, m, &vm, host);
+	put_raise(&t.args, m, &vm, host,
+	    is_first && boot_id != NULL ? boot_id : "");
 	put_disks(&t.args, d);
 	any = put_removed_hosts(&t.args, m, &vm);
 	FOR_EACH_HOST (h, m) {
@@ -273,12 +286,14 @@ copies_plan_restored(struct plan *p, const struct model *m, const struct def *d,
 			STEP_PUT(&t.args, .copy.overrules = ONE_TEXT(h->name));
 		any = true;
 	}
-	if (!any) {
+	if (!any && !is_first) {
 		task_free(&t);
 		return;
 	}
 	task_step(&t, TASK_FINISH, TASKSTEP_COPY_CLAIM,
-	    "record that an unreachable host may have other disks of %s", name);
+	    any ? "record that an unreachable host may have other disks of %s" :
+		  "record that these are the current disks of %s",
+	    name);
 	task_add(p, &t, "restore %s", name);
 }
 

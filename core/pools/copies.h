@@ -32,7 +32,8 @@ void copies_plan_outdate(struct plan *p, const struct model *m,
     const struct vm *vm, uint32_t chosen);
 /* For a lost VM that is restored to local disks: adds a step, which waits for
  * none, to record the absent hosts, as they may return with its old ones.
- * Those of a host that is proven off or removed are outdated. */
+ * Those of a host that is proven off or removed are outdated. A VM without any
+ * record gets one too. */
 void copies_plan_restored(struct plan *p, const struct model *m,
     const struct def *d, uint32_t host);
 
