@@ -42,6 +42,7 @@ elements() {
 print_rules() {
 	cat <<END
 # Written by xendeck, for the NICs with vif-nat-filtered and vif-route-filtered.
+include "/run/xendeck-transit*.nft"
 table inet xendeck_filter
 delete table inet xendeck_filter
 table inet xendeck_filter {

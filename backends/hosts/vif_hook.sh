@@ -8,24 +8,41 @@ xendeck_admit() {
 	    add set ip xendeck guests { type ipv4_addr; }
 	    add set ip xendeck links { type ifname; }
 	    add element ip xendeck links { \"$dev\" }
-	    add chain ip xendeck transit
 	    add chain ip xendeck through { type filter hook forward priority 0; }
 	    flush chain ip xendeck through
+	    add rule ip xendeck through iifname \"vif*\" accept
 	    add rule ip xendeck through iifname @links accept
 	    add rule ip xendeck through ct state established,related accept
 	    add rule ip xendeck through ct status dnat accept
-	    add rule ip xendeck through ip daddr @guests drop
-	    add rule ip xendeck through oifname != @links jump transit"
+	    add rule ip xendeck through ip daddr @guests drop"
 }
 
-# A host that does not forward yet does so only for its guests. A bridged packet can
-# pass these rules too, but it leaves by the bridge on which it came.
+# Nothing passes between the host's own links. A bridged packet can meet these rules
+# too, but it leaves by the bridge on which it came.
+xendeck_print_transit() {
+	local own
+	own=$(find /sys/class/net -type l ! -lname '*/vif*' ! -lname '*-emu' -printf '"%f"\n')
+	cat <<END
+table ip xendeck_transit
+delete table ip xendeck_transit
+table ip xendeck_transit {
+chain through { type filter hook forward priority 0
+  ct status dnat accept
+  iifname . oifname { $(sed 's/.*/& . &/' <<<"$own" | paste -sd ,) } accept
+  iifname { ${own//$'\n'/,} } oifname { ${own//$'\n'/,} } drop; }
+}
+END
+}
+
+# A host that does not forward yet does so only for its guests. The rules of
+# filtersetup.sh include that file, and so bring it back after a firewall's flush.
 xendeck_forward() {
-	local link switch=/proc/sys/net/ipv4/ip_forward
-	[ "$(<$switch)" = 0 ] || return 0
-	for link in $(ip -4 -o address show scope global | awk '!seen[$2]++ { print $2 }'); do
-		nft "add rule ip xendeck transit iifname \"$link\" oifname != \"$link\" drop" || return
-	done
+	local switch=/proc/sys/net/ipv4/ip_forward rules=/run/xendeck-transit.nft
+	if [ "$(<$switch)" = 0 ]; then
+		xendeck_print_transit >"$rules.$$"
+		mv "$rules.$$" $rules
+	fi
+	[ ! -e $rules ] || nft -f $rules || return
 	echo 1 >$switch
 }
 

@@ -819,7 +819,7 @@ static const struct conf_setting network[] = {
 	{ "reach_hosts", CONF_BOOL, AT(conf_network, reach_hosts),
 	    .title = "May reach the hosts",
 	    .doc = "For routed and nat: the guests in its range may reach the "
-	    "hosts and fence devices." },
+	    "hosts and fence devices, and with nat also NFS and iSCSI servers." },
 	{ .name = NULL },
 };
 

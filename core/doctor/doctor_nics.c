@@ -14,8 +14,10 @@ static const struct {
 	const char *text;
 } leaks[LEAKS] = {
 	[LEAK_HOSTS] = { { TOPIC_BRIDGES, GRADE_PROBLEM,
-			     CURE " If that is intended, run `xendeck network "
-				  "set NETWORK --reach-hosts yes`." },
+			     CURE
+			     " If that is intended, run `xendeck network "
+			     "set NETWORK --reach-hosts yes`, which also opens "
+			     "NFS and iSCSI servers to NAT guests." },
 	    "can reach the hosts and their fence devices" },
 	[LEAK_OWN_HOSTS] = { { TOPIC_BRIDGES, GRADE_PROBLEM,
 				 CURE " If that is intended, add their subnet "

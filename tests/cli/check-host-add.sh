@@ -105,6 +105,12 @@ if exhaustive; then
 	says err 'Skipped, as alpha is not in maintenance: limit dom0 to 6\.0G'
 fi
 
+round='a host that routes for anybody'
+sysctl=$tmp/beta/root/etc/sysctl.d/99-xendeck.conf
+install -D /dev/stdin "$sysctl" <<<'net.ipv4.ip_forward = 1'
+add 0 beta
+[ ! -e "$sysctl" ] || unsafe 'it will do so after its next boot'
+
 if ! exhaustive; then
 	observe_worlds
 	remove 0 beta

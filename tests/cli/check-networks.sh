@@ -63,12 +63,6 @@ holds beta/packages net-tools
 add 0 beta --forwarding --dry-run
 silent out
 
-round='a host that routes for anybody'
-sysctl=$tmp/beta/root/etc/sysctl.d/99-xendeck.conf
-install -D /dev/stdin "$sysctl" <<<'net.ipv4.ip_forward = 1'
-add 0 beta
-[ ! -e "$sysctl" ] || unsafe 'it will do so after its next boot'
-
 round=routed
 create 0 two --network public
 says beta/etc/two.cfg 'ip=198.51.100.[0-9]+,script=vif-route-filtered'

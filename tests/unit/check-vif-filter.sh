@@ -159,11 +159,9 @@ nft 'add table ip own; add chain ip own in { type nat hook prerouting priority -
     add rule ip own in tcp dport 2222 dnat to 10.8.0.5:22'
 reaches lan tcp/192.0.2.1/2222
 
-# An administrator who has switched forwarding on keeps it.
-nft flush chain ip xendeck transit
-ip=198.51.100.10 pv 8 vif-route
-reaches lan tcp/10.9.0.2/22
-misses lan tcp/10.8.0.5/22
+# A guest that an older hook has started is in no set.
+nft 'delete element ip xendeck links { vif4.0 }'
+reaches old tcp/10.8.0.5/22
 
 # Only a NAT guest has the host's address, which a storage server trusts.
 for machine in old routed host; do reaches $machine "${storage[@]}"; done
@@ -186,6 +184,15 @@ nft flush ruleset
 misses routed "${apart[@]}"
 sed -n 's/^ExecReload=-//p' /run/etc/systemd/system/nftables.service.d/xendeck.conf | sh
 reaches routed tcp/192.0.2.4/22
+misses lan tcp/10.9.0.2/22
+
+# An administrator who has switched forwarding on keeps it.
+nft delete table ip xendeck_transit
+rm /run/xendeck-transit.nft
+ip=10.8.0.8 pv 8 vif-nat-filtered && machine late guest8 10.8.0.8/32 10.8.0.135
+reaches host tcp/10.8.0.8/22
+reaches lan tcp/10.9.0.2/22
+misses lan tcp/10.8.0.8/22
 
 rm $scripts/xendeck-filter.nft
 ip=10.8.0.7 pv 7 vif-nat-filtered 2>/dev/null && leak 'the NIC is not filtered'

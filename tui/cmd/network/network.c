@@ -115,7 +115,7 @@ static const struct verb_option options[] = {
 	{ "--trunk", "yes|no", IS_CHOICE,
 	    .help = "its guests may use VLAN tags themselves" },
 	{ "--reach-hosts", "yes|no", IS_CHOICE,
-	    .help = "routed or NAT guests may reach hosts and BMCs" },
+	    .help = "its guests may reach hosts, BMCs, NFS and iSCSI" },
 	{ .name = NULL },
 };
 
