@@ -332,18 +332,15 @@ put_firmware(struct newvm *n, const struct create *c, const struct model *m,
 	return rc;
 }
 
-/* Whether nothing tells of another system. */
+/* Whether nothing tells of another system. An image was searched for Windows.
+ */
 static bool
 may_be_windows(const struct create *c)
 {
 	if (c->iso != NULL)
 		return !windows_is_other_installer(c->iso);
-	if (!is(c->setup, "none"))
-		return false;
-	if (c->template != NULL)
-		return is(c->template_setup, "none") ||
-		    is(c->template_setup, "windows");
-	return !str_same(c->facts->system, "linux");
+	return c->template != NULL && is(c->setup, "none") &&
+	    (is(c->template_setup, "none") || is(c->template_setup, "windows"));
 }
 
 static void

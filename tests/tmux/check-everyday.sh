@@ -45,7 +45,8 @@ confirm() { # [WORD]
 	fi
 }
 
-configure "storage = { backup_store = \"$work/store\"; backup_on_host = false; };"
+configure "storage = { backup_store = \"$work/store\"; backup_on_host = false; };
+    vms = ( { match = \"*\"; domain_controller = \"no\"; } );"
 head -c 1M /dev/urandom >"$work/base.img"
 deck template add base "$work/base.img" --type hvm --setup none >/dev/null || fail 'no template'
 
