@@ -56,7 +56,9 @@ lasting_group() { # HOST VG [SIZE]
 }
 
 # Gives the host what ha enable needs: a gateway, and the units that the image masks.
+# Without priority, the fence agent waits for an emulated CPU until its BMC seems dead.
 stock_for_ha() { # HOST
+	on "$1" 'sed -i "1s|.*|#!/usr/bin/env -S chrt --rr 1 /usr/bin/python3|" /usr/sbin/fence_ipmilan'
 	on "$1" 'sed -i "s/^XENDOMAINS_SAVE=.*/XENDOMAINS_SAVE=/" /etc/default/xendomains
 	    echo "  gateway 10.77.0.254" >>/etc/network/interfaces.d/xenbr0; ip route add default via 10.77.0.254
 	    systemctl -q unmask corosync pacemaker; sync'
