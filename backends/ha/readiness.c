@@ -278,7 +278,7 @@ check_former_peers(struct buf *rows, const struct conf *conf)
 
 	if (rest == NULL)
 		buf_printf(rows,
-		    "health\tkeys of removed hosts\tunknown not checked: "
+		    "health\tkey of a removed host\tunknown not checked: "
 		    "%.*s\n",
 		    (int)strcspn(err.msg, "\t\n"), err.msg);
 	while (rest != NULL && (name = strtok_r(rest, "\t\n", &rest)) != NULL)

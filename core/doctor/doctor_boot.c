@@ -19,6 +19,8 @@ check_file(struct doctor *d, const struct host *h, const char *vm,
 	static const struct fault inside = { TOPIC_XENDOMAINS, GRADE_HINT,
 		"Replace that folder in the setting \"definitions\", then run "
 		"`xendeck autostart enable %s`." };
+	static const struct fault masked = { TOPIC_XENDOMAINS, GRADE_UNKNOWN,
+		"Run this with a login that can read the files of %s." };
 	char name[OBS_NAME_MAX + 1];
 	const struct vm named = remedy_named_vm(name, h->cluster, vm);
 	const struct remedy link = { REMEDY_ENABLE_AUTOSTART, .vm = &named };
@@ -39,6 +41,12 @@ check_file(struct doctor *d, const struct host *h, const char *vm,
 		    "The definition %s on %s is an autostart entry, and goes "
 		    "when that is disabled.",
 		    entry, h->name);
+	else if (def_check_unredacted(def->text, &(struct err){ 0 }) != 0)
+		findings_check(&d->found, true, &masked, vm,
+		    "%s has a masked password, so it cannot be compared with "
+		    "%s "
+		    "on %s.",
+		    def->path, entry, h->name);
 	else if (bootentry_stale(d->m, h->id, def) == entry)
 		findings_check(&d->found, true, &stale, vm,
 		    "%s starts %s at boot from %s, which differs from %s.",

@@ -517,6 +517,13 @@ has_same_entries(const struct conf *a, const struct conf *b,
 	}
 }
 
+static bool
+has_same_main_store(const struct conf *a, const struct conf *b)
+{
+	return a->backup_encrypt == b->backup_encrypt &&
+	    str_same(a->backup_store, b->backup_store);
+}
+
 /* An admin machine goes back to its own rules, which may prune sooner or lack a
  * domain controller. The hosts' are not copied, since they can hold commands.
  */
@@ -538,6 +545,8 @@ check_own_rules(const struct haplan *h, struct err *err)
 	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
 		if (!has_same_entries(h->stack.conf, h->theirs, rules[i]))
 			words_list_add(&lists, conf_sections[rules[i]].key);
+	if (!has_same_main_store(h->stack.conf, h->theirs))
+		words_list_add(&lists, conf_sections[CONF_STORAGE].key);
 	if (lists.n == 0)
 		return 0;
 	return err_set(err, ERR_REFUSED,

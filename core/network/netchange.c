@@ -26,11 +26,23 @@ link_of(char out[DISK_PATH_MAX], const char *bridge, int vlan,
 	return out;
 }
 
+static bool
+moves(const struct conf_network *was, const struct conf_network *is,
+    const struct model *m, uint32_t host)
+{
+	char before[DISK_PATH_MAX], after[DISK_PATH_MAX];
+
+	return is->type != NETWORK_BRIDGE ||
+	    !str_same(link_of(before, was->bridge, was->vlan, m, host),
+		link_of(after, is->bridge, is->vlan, m, host));
+}
+
 /* Whether the NIC's address says that it was made for another network. */
 static bool
 is_of_another(const struct obs_nic *nic, const struct conf_network *n,
-    const struct conf *conf)
+    const struct model *m, uint32_t host)
 {
+	const struct conf *conf = model_conf(m);
 	uint32_t address;
 
 	if (n->subnet == NULL || confnet_read(&address, nic->ip) == NULL ||
@@ -39,7 +51,7 @@ is_of_another(const struct obs_nic *nic, const struct conf_network *n,
 	for (size_t i = 0; i < conf->nnetworks; i++) {
 		const struct conf_network *other = &conf->networks[i];
 
-		if (other != n && other->vlan == n->vlan &&
+		if (other != n && !moves(n, other, m, host) &&
 		    (other->subnet == NULL || confnet_has(other, nic->ip)))
 			return true;
 	}
@@ -53,7 +65,7 @@ fits(const struct obs_nic *nic, const struct conf_network *n,
 {
 	char own[DISK_PATH_MAX], wanted[DISK_PATH_MAX];
 
-	if (is_of_another(nic, n, model_conf(m)))
+	if (is_of_another(nic, n, m, host))
 		return false;
 	if (n->trunk && !str_same(vifspec_suffix(nic->script), VIFSPEC_TRUNK))
 		return false;
@@ -78,17 +90,6 @@ find_fitting_nic(const struct vm *vm, const struct conf_network *n,
 		if (fits(&vm->detail.nics[i], n, m, vm->host))
 			return vm->host;
 	return MODEL_NONE;
-}
-
-static bool
-moves(const struct conf_network *was, const struct conf_network *is,
-    const struct model *m, uint32_t host)
-{
-	char before[DISK_PATH_MAX], after[DISK_PATH_MAX];
-
-	return is->type != NETWORK_BRIDGE ||
-	    !str_same(link_of(before, was->bridge, was->vlan, m, host),
-		link_of(after, is->bridge, is->vlan, m, host));
 }
 
 static int

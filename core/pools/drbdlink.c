@@ -289,28 +289,37 @@ drbdlink_check_edit(const struct def *d, uint32_t cluster,
 	return rc;
 }
 
+/* An unknown link counts as another one. */
+static bool
+is_same_link(const char *was, const char *is, uint32_t host,
+    const struct model *m)
+{
+	const char *link = interface_to(m, host, was);
+
+	return str_same(was, is) ||
+	    (link != NULL && str_same(link, interface_to(m, host, is)));
+}
+
 static int
 check_address(const struct mirror_side *s, const struct conf *next,
     const struct model *m, struct err *err)
 {
 	const uint32_t peer = mirror_peer(m, s->host, s->path);
-	const char *name, *link;
-	uint32_t changed;
+	const struct conf_host *was;
+	uint32_t is;
 
 	if (!s->ours || !s->fresh || peer == MODEL_NONE)
 		return 0;
-	name = model_host(m, peer)->name;
-	link = link_to_peer(s->host, peer, m);
-	changed = conf_find_host(next, name);
-	if (link == NULL || changed == CONF_NO_HOST ||
-	    str_same(link,
-		interface_to(m, s->host,
-		    conf_migration_address(&next->hosts[changed]))))
+	was = &model_conf(m)->hosts[peer];
+	is = conf_find_host(next, was->name);
+	if (is == CONF_NO_HOST ||
+	    is_same_link(conf_migration_address(was),
+		conf_migration_address(&next->hosts[is]), s->host, m))
 		return 0;
 	return err_set(err, ERR_REFUSED,
-	    "the mirror %.64s would keep the old address of %.64s, on %.20s. "
-	    "First run xendeck unprotect VM --mirror for each mirrored VM",
-	    s->name, name, link);
+	    "the mirror %.64s would keep the old address of %.64s. First run "
+	    "xendeck unprotect VM --mirror for each mirrored VM",
+	    s->name, was->name);
 }
 
 int

@@ -56,10 +56,10 @@ lacks $keys gamma
 says $keys admin
 says $keys beta
 on alpha 0 ha-node ready
-lacks $report 'keys? of'
+lacks $report 'key of'
 mock awk 'case $* in *authorized_keys) echo unreadable >&2 && exit 2 ;; esac; exec /usr/bin/awk "$@"'
 on alpha 0 ha-node ready
-says $report 'keys of removed hosts.unknown .*unreadable'
+says $report 'key of a removed host.unknown .*unreadable'
 rm "$bin/awk"
 
 round='clocks and logins'

@@ -30,6 +30,7 @@ deck 4 c network set dmz --bridge br1 --yes
 deck 4 c network set dmz --type nat --vlan 0 --subnet 10.8.0.0/24 --yes
 
 round='another subnet first'
+deck 0 c network add elsewhere --bridge br7 --vlan 10
 deck 0 c network set dmz --subnet 203.0.113.0/24 --yes
 deck 4 c network set dmz --vlan 20 --yes
 deck 0 c network set dmz --subnet 192.0.2.0/24 --yes
