@@ -11,6 +11,7 @@
 #include "core/model/mirror.h"
 #include "core/model/notice.h"
 #include "tui/call/form_fields.h"
+#include "tui/session/guard_host.h"
 #include "tui/session/settings.h"
 
 static void
@@ -145,6 +146,10 @@ plan_group(struct verb_result *out, const uint32_t *hosts, size_t n,
 		    "these settings leave with %s, so run this on a host that "
 		    "stays",
 		    h->name);
+	for (size_t i = 0; i < n; i++)
+		if (guard_host_check_leaving(model_host(m, hosts[i]), m, err) !=
+		    0)
+			return -1;
 	for (size_t i = 0; i < n; i++)
 		leaving_plan(&out->plan, model_host(m, hosts[i]), m);
 	return remove_entries(out, hosts, n, m, err);

@@ -1,0 +1,23 @@
+/* Without ha enable, guard may live on one of its own hosts. Once that one is
+ * off, nothing is left that could raise an alarm. */
+#include "tui/session/guard_host.h"
+
+#include "backends/observe/link.h"
+#include "core/model/notice.h"
+
+int
+guard_host_check_leaving(const struct host *h, const struct model *m,
+    struct err *err)
+{
+	const struct conf *conf = model_conf(m);
+
+	if (!link_is_local(&conf->hosts[h->id]) ||
+	    (conf->nbackups + conf->nreplicas == 0 &&
+		notice_find(m, NOTICE_GUARD, h->cluster, "") == NULL))
+		return 0;
+	return err_set(err, ERR_REFUSED,
+	    "guard, these settings and any store in a folder would leave with "
+	    "%s. Set them up on a machine that stays, and run this there. If "
+	    "%s stays on for them, run instead: xendeck config unset host.%s",
+	    h->name, h->name, h->name);
+}
