@@ -20,7 +20,7 @@ inc() { # inc REGEX PATHS...: includes that match, in these places
 {
 	inc 'backends/|tui/' core | complain "core includes another layer"
 	inc 'tui/' backends | complain "backends includes tui"
-	inc 'backends/' tui | grep -vF '"backends/os/clock.h"' | grep -vE '^tui/(session/(wiring|wiring_observe|sandbox|work|memory|changes|outside|historyin|historyout|settings|settings_files|passphrase|userfiles|hanode|hahosts|harevision|hop[a-z]*|timelines)|guard/(monitoring|upgrade))\.c:' |
+	inc 'backends/' tui | grep -vF '"backends/os/clock.h"' | grep -vE '^tui/(session/(wiring|wiring_observe|sandbox|work|memory|changes|outside|historyin|historyout|settings|settings_files|passphrase|userfiles|guard_host|hanode|hahosts|harevision|hop[a-z]*|timelines)|guard/(monitoring|upgrade))\.c:' |
 	    complain "only the wiring in tui/session and tui/guard may include backends"
 	inc 'curses|ncurses|term\.h|libxl|xen|libssh2|libconfig|json|sqlite|sys/socket|netinet|netdb|sys/wait|sys/time|signal\.h|unistd\.h|fcntl\.h' core |
 	    complain "core is not pure"
