@@ -102,7 +102,7 @@ def lose_all_but_a_store(walk):
     for promise in promises:
         if store in promise.vm.stored:
             if store in promise.vm.stored_while_off:
-                walk.xendeck("start", promise.name, "--lose-unwritten", "--yes")
+                walk.xendeck("start", promise.name, "--lose-unwritten", "--keep-identity", "--yes")
             check(walk, promise, promise.vm.stored[store])
 
 

@@ -195,7 +195,7 @@ def both_die(walk, vm):
         cut_power(walk, host)
     for host in walk.world.hosts:
         boot(walk, host)
-    walk.insist("start", vm.name, "--lose-unwritten", "--yes")
+    walk.insist("start", vm.name, "--lose-unwritten", "--keep-identity", "--yes")
 
 
 def one_returns(walk, vm):

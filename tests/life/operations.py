@@ -398,7 +398,7 @@ def reboot_hosts(walk):
     for vm in ran:
         if not running(walk, vm):
             require(not vm.starts_at_boot, f"{vm.name} no longer starts at boot")
-            walk.insist("start", vm.name, "--lose-unwritten", "--yes")
+            walk.insist("start", vm.name, "--lose-unwritten", "--keep-identity", "--yes")
     require(sorted(domain.name for domain in walk.world.domains()) == sorted(vm.name for vm in ran),
             "other VMs run than before the reboot")
 

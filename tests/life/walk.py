@@ -170,7 +170,7 @@ class Walk:
                 self.insist("delete", vm.name, "--yes")
         for vm in self.truth.living():
             if self.truth.domain(vm) is None:
-                self.insist("start", vm.name, "--lose-unwritten", "--yes")
+                self.insist("start", vm.name, "--lose-unwritten", "--keep-identity", "--yes")
                 require(self.truth.domain(vm) is not None, f"start succeeded, but {vm.name} does not run")
             self.insist(*operations.backup_words(vm), "--dry-run")
 
