@@ -194,7 +194,7 @@ says alpha/root/run/xendeck-ready 'fence_delay.warning.*ha enable'
 cp -a "$tmp/unraised" "$(settings alpha)"
 
 round='a configuration that cannot be saved'
-deck 0 c ha disable --yes
+deck 0 c ha disable --replace-settings --yes
 rm "$tmp"/*.password
 mv "$tmp/first.conf" "$tmp/c.conf"
 mount --bind -r "$tmp/c.conf" "$tmp/c.conf"

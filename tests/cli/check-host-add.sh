@@ -110,6 +110,7 @@ sysctl=$tmp/beta/root/etc/sysctl.d/99-xendeck.conf
 install -D /dev/stdin "$sysctl" <<<'net.ipv4.ip_forward = 1'
 add 0 beta
 [ ! -e "$sysctl" ] || unsafe 'it will do so after its next boot'
+before=$(changes)
 
 if ! exhaustive; then
 	observe_worlds
