@@ -17,10 +17,15 @@ xendeck_admit() {
 	    add rule ip xendeck through ip daddr @guests drop"
 }
 
-# Nothing passes between the host's own links. A bridged packet can meet these rules
-# too, but it leaves by the bridge on which it came.
+# The device groups of routed and NAT guests; vif_filter.sh gives the first.
+# Unlike a set, they survive a firewall's flush.
+xendeck_filtered=30820 xendeck_unfiltered=30821
+
+# Only the guests' packets are routed. A bridged packet can meet these rules too. It
+# leaves by the bridge on which it came, but nft cannot compare two names. So a bridge
+# that appears later is let through to all such bridges.
 xendeck_print_transit() {
-	local own
+	local own guests="{ $xendeck_filtered, $xendeck_unfiltered }"
 	own=$(find /sys/class/net -type l ! -lname '*/vif*' ! -lname '*-emu' -printf '"%f"\n')
 	cat <<END
 table ip xendeck_transit
@@ -28,8 +33,13 @@ delete table ip xendeck_transit
 table ip xendeck_transit {
 chain through { type filter hook forward priority 0
   ct status dnat accept
+  iifgroup $guests accept
+  oifgroup $guests accept
   iifname . oifname { $(sed 's/.*/& . &/' <<<"$own" | paste -sd ,) } accept
-  iifname { ${own//$'\n'/,} } oifname { ${own//$'\n'/,} } drop; }
+  iifname { ${own//$'\n'/,} } drop
+  oifname { ${own//$'\n'/,} } drop
+  meta iifkind "bridge" meta oifkind "bridge" accept
+  drop; }
 }
 END
 }
@@ -38,7 +48,10 @@ END
 # filtersetup.sh include that file, and so bring it back after a firewall's flush.
 xendeck_forward() {
 	local switch=/proc/sys/net/ipv4/ip_forward rules=/run/xendeck-transit.nft
-	if [ "$(<$switch)" = 0 ]; then
+	if [ "$(<"/sys/class/net/$dev/netdev_group")" != $xendeck_filtered ]; then
+		ip link set dev "$dev" group $xendeck_unfiltered
+	fi
+	if [ "$(<$switch)" = 0 ] || [ -e $rules ]; then
 		xendeck_print_transit >"$rules.$$"
 		mv "$rules.$$" $rules
 	fi

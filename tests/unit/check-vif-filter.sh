@@ -155,6 +155,23 @@ reaches host tcp/10.9.0.2/22
 reaches bridged tcp/192.0.2.4/22
 misses lan tcp/10.9.0.2/22 tcp/10.8.0.{4,5}/22
 misses bmc tcp/192.0.2.4/22
+
+# That holds for links that appear later too, such as a VLAN's bridge or a tunnel.
+ip link add later up type bridge
+ip link add port1 master later up type veth peer name first
+ip link add port2 master later up type veth peer name second
+ip address add 10.7.0.1/24 dev later
+machine first first 10.7.0.2/24 10.7.0.1
+machine second second 10.7.0.3/24 10.7.0.1
+ip link add tunnel up type veth peer name remote
+ip address add 10.6.0.1/24 dev tunnel
+machine remote remote 10.6.0.2/24 10.6.0.1
+reaches first tcp/10.7.0.3/22
+reaches routed tcp/10.{6,7}.0.2/22
+for machine in first remote; do misses $machine tcp/10.9.0.2/22; done
+misses bmc tcp/10.{6,7}.0.2/22
+misses remote tcp/10.7.0.2/22
+
 nft 'add table ip own; add chain ip own in { type nat hook prerouting priority -100; }
     add rule ip own in tcp dport 2222 dnat to 10.8.0.5:22'
 reaches lan tcp/192.0.2.1/2222
