@@ -21,24 +21,21 @@ xendeck_admit() {
 # Unlike a set, they survive a firewall's flush.
 xendeck_filtered=30820 xendeck_unfiltered=30821
 
-# Only the guests' packets are routed. A bridged packet can meet these rules too. It
-# leaves by the bridge on which it came, but nft cannot compare two names. So a bridge
-# that appears later is let through to all such bridges.
+# Only the guests' packets are routed. A bridged packet can meet these rules too, but it
+# leaves by the bridge on which it came. Only through a set can nft compare two links.
 xendeck_print_transit() {
-	local own guests="{ $xendeck_filtered, $xendeck_unfiltered }"
-	own=$(find /sys/class/net -type l ! -lname '*/vif*' ! -lname '*-emu' -printf '"%f"\n')
+	local guests="{ $xendeck_filtered, $xendeck_unfiltered }"
 	cat <<END
 table ip xendeck_transit
 delete table ip xendeck_transit
 table ip xendeck_transit {
+set same { type iface_index . iface_index; flags dynamic; }
 chain through { type filter hook forward priority 0
   ct status dnat accept
-  iifgroup $guests accept
-  oifgroup $guests accept
-  iifname . oifname { $(sed 's/.*/& . &/' <<<"$own" | paste -sd ,) } accept
-  iifname { ${own//$'\n'/,} } drop
-  oifname { ${own//$'\n'/,} } drop
-  meta iifkind "bridge" meta oifkind "bridge" accept
+  iifgroup $guests accept; oifgroup $guests accept
+  iifname "vif*" accept; oifname "vif*" accept
+  add @same { iif . iif }
+  iif . oif @same accept
   drop; }
 }
 END
@@ -51,7 +48,7 @@ xendeck_forward() {
 	if [ "$(<"/sys/class/net/$dev/netdev_group")" != $xendeck_filtered ]; then
 		ip link set dev "$dev" group $xendeck_unfiltered
 	fi
-	if [ "$(<$switch)" = 0 ] || [ -e $rules ]; then
+	if [ "$(<$switch)" = 0 ]; then
 		xendeck_print_transit >"$rules.$$"
 		mv "$rules.$$" $rules
 	fi

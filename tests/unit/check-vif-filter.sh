@@ -156,21 +156,29 @@ reaches bridged tcp/192.0.2.4/22
 misses lan tcp/10.9.0.2/22 tcp/10.8.0.{4,5}/22
 misses bmc tcp/192.0.2.4/22
 
-# That holds for links that appear later too, such as a VLAN's bridge or a tunnel.
+# That holds for links that appear later too, such as a VLAN's bridge.
 ip link add later up type bridge
 ip link add port1 master later up type veth peer name first
 ip link add port2 master later up type veth peer name second
 ip address add 10.7.0.1/24 dev later
 machine first first 10.7.0.2/24 10.7.0.1
 machine second second 10.7.0.3/24 10.7.0.1
-ip link add tunnel up type veth peer name remote
-ip address add 10.6.0.1/24 dev tunnel
+ip link add other up type bridge
+ip link add port3 master other up type veth peer name remote
+ip address add 10.6.0.1/24 dev other
 machine remote remote 10.6.0.2/24 10.6.0.1
 reaches first tcp/10.7.0.3/22
 reaches routed tcp/10.{6,7}.0.2/22
 for machine in first remote; do misses $machine tcp/10.9.0.2/22; done
 misses bmc tcp/10.{6,7}.0.2/22
 misses remote tcp/10.7.0.2/22
+
+# A guest may have a script of its administrator's, or another name for its link.
+cp $scripts/vif-route{,-own}
+ip=198.51.100.10 pv 10 vif-route-own && machine own guest10 198.51.100.10/32 192.0.2.1
+ip link add guest11 up type veth peer name named
+ip=198.51.100.11 vif=named $scripts/vif-route online type_if=vif && machine named guest11 198.51.100.11/32 192.0.2.1
+reaches lan tcp/198.51.100.{10,11}/22
 
 nft 'add table ip own; add chain ip own in { type nat hook prerouting priority -100; }
     add rule ip own in tcp dport 2222 dnat to 10.8.0.5:22'
