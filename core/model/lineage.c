@@ -47,15 +47,24 @@ has_token(const struct lineage *l, uint32_t token)
 	return false;
 }
 
-/* A full list has forgotten its oldest tokens. Merges fill it too, so half its
- * length in generations is enough to have lost one. */
+static bool
+are_related(const struct lineage *a, const struct lineage *b)
+{
+	for (size_t i = 0; i < b->n; i++)
+		if (has_token(a, b->tokens[i]))
+			return true;
+	return false;
+}
+
+/* A full list has forgotten its oldest tokens, except the very first. Merges
+ * fill it too, so half its length in generations is enough to have lost one. */
 bool
 lineage_follows(const struct lineage *later, const struct lineage *earlier)
 {
 	if (later->generation < earlier->generation)
 		return false;
 	return earlier->n == 0 || has_token(later, earlier->tokens[0]) ||
-	    (later->n == LINEAGE_MAX &&
+	    (later->n == LINEAGE_MAX && are_related(later, earlier) &&
 		later->generation - earlier->generation >= LINEAGE_MAX / 2);
 }
 
@@ -73,6 +82,21 @@ add_token(struct lineage *l, const struct lineage *from, size_t i)
 		l->tokens[l->n++] = from->tokens[i];
 }
 
+/* Only a copy's own token keeps its place. */
+static void
+put_last(struct lineage *l, uint32_t token)
+{
+	size_t i = 0;
+
+	while (i < l->n - 1 && l->tokens[i] != token)
+		i++;
+	if (i == 0)
+		return;
+	memmove(l->tokens + i, l->tokens + i + 1,
+	    (l->n - 1 - i) * sizeof *l->tokens);
+	l->tokens[l->n - 1] = token;
+}
+
 /* The newest tokens of both come first, as the last ones may be dropped. */
 void
 lineage_merge(struct lineage *l, const struct lineage *other)
@@ -86,6 +110,8 @@ lineage_merge(struct lineage *l, const struct lineage *other)
 		add_token(&both, newer, i);
 		add_token(&both, older, i);
 	}
+	if (newer->n > 0)
+		put_last(&both, newer->tokens[newer->n - 1]);
 	*l = both;
 }
 
@@ -94,6 +120,8 @@ lineage_raise(struct lineage *l, uint32_t token)
 {
 	if (l->n < LINEAGE_MAX)
 		l->n++;
+	else /* the first generation's token stays */
+		l->tokens[LINEAGE_MAX - 2] = l->tokens[LINEAGE_MAX - 1];
 	memmove(l->tokens + 1, l->tokens, (l->n - 1) * sizeof *l->tokens);
 	l->tokens[0] = token;
 	l->generation++;

@@ -63,6 +63,39 @@ a_copy_stays_outdated_for_years(void **state)
 	}
 }
 
+/* As the disks that were restored after a total loss, and an old host's. */
+static void
+a_long_history_outdates_no_stranger(void **state)
+{
+	struct lineage old = { .n = 0 }, restored = { .n = 0 };
+
+	(void)state;
+	lineage_raise(&restored, 1);
+	for (uint32_t i = 2; i < 1000; i++) {
+		lineage_raise(&old, i);
+		assert_false(lineage_follows(&old, &restored));
+	}
+}
+
+static void
+merges_do_not_forget_an_absent_copy(void **state)
+{
+	struct lineage absent = { .n = 0 }, last, forced;
+
+	(void)state;
+	lineage_raise(&absent, 1);
+	last = absent;
+	for (uint32_t i = 2; i < 1000; i += 3) {
+		forced = last;
+		lineage_raise(&forced, i);
+		lineage_raise(&last, i + 1);
+		lineage_merge(&last, &forced);
+		lineage_raise(&last, i + 2);
+		assert_true(lineage_outdates(&last, &forced));
+		assert_true(lineage_outdates(&last, &absent));
+	}
+}
+
 static void
 malformed_text_is_refused(void **state)
 {
@@ -81,6 +114,8 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_ancestors_are_outdated),
 		cmocka_unit_test(a_copy_stays_outdated_for_years),
+		cmocka_unit_test(a_long_history_outdates_no_stranger),
+		cmocka_unit_test(merges_do_not_forget_an_absent_copy),
 		cmocka_unit_test(malformed_text_is_refused),
 	};
 
