@@ -19,5 +19,10 @@ echo 'backups = ( { match = "*"; every = "daily"; } );' >>"$tmp/c.conf"
 deck 4 c host remove alpha --dry-run
 says err 'guard.* would leave with alpha.*config unset host.alpha'
 deck 0 c host remove beta --dry-run
+
+round='it is this machine, but has an SSH login'
+uname -n >"$tmp/beta/host"
+deck 4 c host remove beta --dry-run
+says err 'guard.* would leave with beta'
 deck 0 c config unset host.alpha --yes
 exit $bad

@@ -3,7 +3,16 @@
 #include "tui/session/guard_host.h"
 
 #include "backends/observe/link.h"
+#include "core/base/str.h"
 #include "core/model/notice.h"
+
+/* Its entry may have a user or an address, and then goes by SSH. */
+static bool
+is_this_machine(const struct host *h, const struct conf *conf)
+{
+	return link_is_local(&conf->hosts[h->id]) ||
+	    str_same(h->facts.hostname, conf->machine);
+}
 
 int
 guard_host_check_leaving(const struct host *h, const struct model *m,
@@ -11,7 +20,7 @@ guard_host_check_leaving(const struct host *h, const struct model *m,
 {
 	const struct conf *conf = model_conf(m);
 
-	if (!link_is_local(&conf->hosts[h->id]) ||
+	if (!is_this_machine(h, conf) ||
 	    (conf->nbackups + conf->nreplicas == 0 &&
 		notice_find(m, NOTICE_GUARD, h->cluster, "") == NULL))
 		return 0;
