@@ -35,13 +35,14 @@ need_forwards() {
 	r=${UPDATE_ROOT:-} fix='; see xendeck host add --forwarding'
 	hook=$r/etc/xen/scripts/vif-post.d/xendeck.hook
 	nic=$(sed -n "s/^[[:space:]]*vif.default.gatewaydev[[:space:]]*=[ \"']*\([^\"']*\).*/\1/p" "$r/etc/xen/xl.conf" 2>/dev/null | tail -n 1)
+	[ -x "$hook" ] || hook= # Xen skips it
 	if ! grep -qsx 1 "$r/proc/sys/net/ipv4/ip_forward" && ! grep -qs ip_forward "$hook"; then
 		need_says no "IP forwarding is off$fix"
 	elif [ "$1" = vif-route ] && ! command -v ifconfig >/dev/null; then
 		need_says no "ifconfig is missing$fix"
 	elif [ "$1" = vif-route ] && [ -z "$(ip -4 -o address show dev "${nic:-eth0}" 2>/dev/null)" ]; then
 		need_says no "the gatewaydev of xl.conf, ${nic:-eth0}, has no address$fix"
-	elif [ "$1" = vif-nat ] && [ ! -x "$hook" ] &&
+	elif [ "$1" = vif-nat ] && [ -z "$hook" ] &&
 	    ! { nft list ruleset; iptables-save; } 2>/dev/null | grep -qiwE 'masquerade|snat'; then
 		need_says no "no rule translates addresses$fix"
 	else

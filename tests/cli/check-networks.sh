@@ -63,6 +63,12 @@ holds beta/packages net-tools
 add 0 beta --forwarding --dry-run
 silent out
 
+round='Xen skips a hook that is not executable'
+chmod -x "$tmp"/{alpha,beta}/root/etc/xen/scripts/vif-post.d/xendeck.hook
+create 1 two --network public
+says err 'IP forwarding is off'
+add 0 alpha beta --forwarding
+
 round=routed
 create 0 two --network public
 says beta/etc/two.cfg 'ip=198.51.100.[0-9]+,script=vif-route-filtered'
