@@ -140,6 +140,10 @@ deck 5 c ha disable --yes
 says err 'add --confirm-down beta'
 power_on beta
 on alpha 0 rule set db --domain-controller yes --yes
+touch "$tmp/beta/off"
+deck 4 c ha disable --confirm-down beta --yes
+says err 'older settings for vms\..*--replace-settings'
+power_on beta
 deck 4 c ha disable --yes
 says err 'older settings for vms\..*--replace-settings'
 grep -zo 'vms = ([^)]*);' "$(settings alpha)" | tr '\0' '\n' >>"$tmp/c.conf"
