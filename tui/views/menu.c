@@ -67,20 +67,30 @@ static const struct lettered cancels[CANCEL_N] = {
 	[CANCEL_IT] = { 'y', "yes, stop the running steps" },
 };
 
-static const struct lettered acks[ACK_ALL_N] = {
-	[ACK_ALL_NOT] = { 'n', "no" },
-	[ACK_ALL_YES] = { 'y', "yes, stop their escalation" },
+/* What an acknowledgement asks first. */
+struct ack_question {
+	const char *title;
+	struct lettered answers[ACK_ALL_N];
 };
 
-static const struct lettered releases[ACK_ALL_N] = {
-	[ACK_ALL_NOT] = { 'n', "no, keep the earlier backups" },
-	[ACK_ALL_YES] = { 'y', "yes, pruning may delete them" },
+static const struct ack_question ack_questions[] = {
+	[MENU_ACK_ALL] = { "Acknowledge all alarms?", {
+		[ACK_ALL_NOT] = { 'n', "no" },
+		[ACK_ALL_YES] = { 'y', "yes, stop their escalation" } } },
+	[MENU_ACK_HOLD] = { "Release the held backups?", {
+		[ACK_ALL_NOT] = { 'n', "no, keep the earlier backups" },
+		[ACK_ALL_YES] = { 'y', "yes, pruning may delete them" } } },
+	[MENU_ACK_DISKS] = { "Keep the half-changed disks?", {
+		[ACK_ALL_NOT] = { 'n', "no, I will repair the VM" },
+		[ACK_ALL_YES] = { 'y', "yes, give up their repair" } } },
 };
 
-static const struct lettered keeps[ACK_ALL_N] = {
-	[ACK_ALL_NOT] = { 'n', "no, I will repair the VM" },
-	[ACK_ALL_YES] = { 'y', "yes, give up their repair" },
-};
+static bool
+asks_ack(const struct ui *ui)
+{
+	return ui->menu < sizeof ack_questions / sizeof ack_questions[0] &&
+	    ack_questions[ui->menu].title != NULL;
+}
 
 /* Those of a host come first, where one is selected. */
 static const enum reorg_goal goals[] = { REORG_EVACUATE, REORG_RETURN,
@@ -154,12 +164,8 @@ menu_letter(const struct ui *ui, size_t i)
 
 	if (ui->menu == MENU_CANCEL)
 		return cancels[i].letter;
-	if (ui->menu == MENU_ACK_ALL)
-		return acks[i].letter;
-	if (ui->menu == MENU_ACK_HOLD)
-		return releases[i].letter;
-	if (ui->menu == MENU_ACK_DISKS)
-		return keeps[i].letter;
+	if (asks_ack(ui))
+		return ack_questions[ui->menu].answers[i].letter;
 	if (ui->menu == MENU_EDITED)
 		return edits[menu_edited(ui, i)].letter;
 	if (ui->menu != MENU_GOALS)
@@ -181,9 +187,7 @@ entry_text(const struct ui *ui, size_t i, bool demo)
 	    ui->menu == MENU_LEAVE ? menu_leaves[i] :
 	    ui->menu == MENU_SILENCE ? alarms_silences[i].text :
 	    ui->menu == MENU_CANCEL ? cancels[i].text :
-	    ui->menu == MENU_ACK_ALL ? acks[i].text :
-	    ui->menu == MENU_ACK_HOLD ? releases[i].text :
-	    ui->menu == MENU_ACK_DISKS ? keeps[i].text :
+	    asks_ack(ui) ? ack_questions[ui->menu].answers[i].text :
 	    ui->menu == MENU_EDITED ? edits[menu_edited(ui, i)].text :
 	    menu_faults[i].text;
 }
@@ -215,12 +219,8 @@ menu_title(char *out, size_t size, const struct frame *f)
 		    "Keep the text?");
 	else if (f->ui->menu == MENU_CANCEL || f->ui->menu == MENU_CANCEL_WORD)
 		cancel_title(out, size, f);
-	else if (f->ui->menu == MENU_ACK_ALL)
-		snprintf(out, size, "Acknowledge all alarms?");
-	else if (f->ui->menu == MENU_ACK_HOLD)
-		snprintf(out, size, "Release the held backups?");
-	else if (f->ui->menu == MENU_ACK_DISKS)
-		snprintf(out, size, "Keep the half-changed disks?");
+	else if (asks_ack(f->ui))
+		snprintf(out, size, "%s", ack_questions[f->ui->menu].title);
 	else if (f->ui->menu == MENU_GOALS)
 		snprintf(out, size, "Plan");
 	else if (f->ui->menu == MENU_PLACES)
