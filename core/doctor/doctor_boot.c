@@ -41,7 +41,7 @@ check_file(struct doctor *d, const struct host *h, const char *vm,
 		    "The definition %s on %s is an autostart entry, and goes "
 		    "when that is disabled.",
 		    entry, h->name);
-	else if (def_check_unredacted(def->text, &(struct err){ 0 }) != 0)
+	else if (def_is_redacted(def->text))
 		findings_check(&d->found, true, &masked, vm,
 		    "%s has a masked password, so it cannot be compared with "
 		    "%s "

@@ -56,7 +56,6 @@ lacks_bridge(const struct server *s)
 		!server_has(s, "bridge", s->goal.bridge));
 }
 
-/* A new bridge takes the address that vif-route needs. */
 /* As 0.5.0 has set it up. That is mended without being asked for. */
 static bool
 routes_for_anybody(const struct server *s)
@@ -64,6 +63,7 @@ routes_for_anybody(const struct server *s)
 	return server_has(s, "forwarding", "open");
 }
 
+/* A new bridge takes the address that vif-route needs. */
 static bool
 lacks_forwarding(const struct server *s)
 {

@@ -113,11 +113,12 @@ bootentry_stale(const struct model *m, uint32_t host, const struct def *d)
 	char sum[CKSUM_TEXT];
 
 	while ((f = bootentry_next_file(m, host, d->name, f)) != NULL) {
-		/* The host's sum is that of the text with its passwords. */
 		if (str_same(f->value, d->path) ||
-		    bootentry_is_backup(f->value) ||
-		    def_check_unredacted(d->text, &(struct err){ 0 }) != 0)
+		    bootentry_is_backup(f->value))
 			continue;
+		/* The host's sum is that of the text with its passwords. */
+		if (def_is_redacted(d->text))
+			return NULL;
 		cksum_text(sum, d->text, d->len);
 		if (!str_same(hostsetup_get(model_setup(m, host), "boot-copy",
 				  f->value),

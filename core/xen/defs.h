@@ -104,6 +104,7 @@ int def_compose(struct buf *out, const struct def *d);
 
 /* The text with its passwords blanked out, for what leaves the house. */
 int def_redact(struct buf *out, const char *text, size_t len);
+bool def_is_redacted(const char *text);
 /* Refuses to write a text in which a password has been blanked out. */
 int def_check_unredacted(const char *text, struct err *err);
 

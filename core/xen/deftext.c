@@ -231,8 +231,8 @@ def_redact(struct buf *out, const char *text, size_t len)
 }
 
 /* Comments do not count. */
-static bool
-is_redacted(const char *text)
+bool
+def_is_redacted(const char *text)
 {
 	struct search x = { .s = text, .n = strlen(text) };
 
@@ -246,7 +246,7 @@ is_redacted(const char *text)
 int
 def_check_unredacted(const char *text, struct err *err)
 {
-	if (!is_redacted(text))
+	if (!def_is_redacted(text))
 		return 0;
 	return err_set(err, ERR_REFUSED, "the definition has a masked "
 	    "password. Use a login that can read its file, or that may run "
