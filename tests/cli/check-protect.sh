@@ -68,9 +68,29 @@ gap 'failover is manual'
 
 exhaustive || exit 0
 
-round='with guard'
+round='guard is missing'
 deck 0 c cluster set c --on-host-down auto --unverified
 gap 'guard is not running'
+
+round='guard renews its notice while the storage is listed'
+install /dev/fd/0 "$tmp/guard-until" <<END
+#!/usr/bin/python3 -IS
+import sqlite3, sys
+with sqlite3.connect("$tmp/state/xendeck/journal.db", 60) as db:
+    db.execute("REPLACE INTO ready VALUES (?, ?, '', 1)", ("notice\\tguard\\tc\\t", int(sys.argv[1])))
+END
+mv "$tmp/alpha/bin/vgs" "$tmp/vgs"
+install /dev/fd/0 "$tmp/alpha/bin/vgs" <<END
+#!/bin/sh
+sleep 3 && $tmp/guard-until 4000000000000 && exec $tmp/vgs "\$@"
+END
+deck 0 c protection
+lacks out 'guard is not running'
+mv "$tmp/vgs" "$tmp/alpha/bin"
+"$tmp/guard-until" 1
+gap 'guard is not running'
+
+round='with guard'
 setsid "$build/xendeck" -c "$tmp/c.conf" guard >"$tmp/log" 2>&1 &
 pid=$!
 pause=1 until_true 120 is_protected || fail "it is not protected: $(tail -n 5 "$tmp/log")"

@@ -104,6 +104,9 @@ verb_read_inventory(struct session *s, struct inventory_want want)
 	while (work_probing(w) > 0)
 		preflight_wait(w, s);
 	work_close(w);
+	/* Guard's notices may have expired while slow hosts were awaited. */
+	if (s->reads_journal)
+		wiring_hear_guard(&s->conf, s->model);
 }
 
 static int

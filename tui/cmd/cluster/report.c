@@ -53,8 +53,6 @@ examine(struct session *s, const struct verb_call *call)
 	session_await(s, NEED_DEFS);
 	known_recall_hosts(s);
 	verb_read_inventory(s, verb_call_wants(call));
-	if (s->reads_journal)
-		wiring_hear_guard(&s->conf, s->model);
 	verb_doubt_guard(s);
 	alarms = verb_alarms_now(s);
 	if (s->reads_journal)
