@@ -30,7 +30,7 @@ pair_settings() {
 		on $h 'printf "#!/bin/sh\nenv >>/var/alarms\n" >/usr/local/bin/alarm; chmod +x /usr/local/bin/alarm; sync'
 	done
 	sed -i '0,/name = "[^"]*";/ s//& fence_delay = "20 s"; max_downtime = "120 s";/' "$conf"
-	echo 'refresh = "5 s"; stale = "60 s";
+	echo 'refresh = "15 s"; stale = "120 s";
 	    actions = ( { type = "script"; command = "/usr/local/bin/alarm"; alarms = [ "ha-*" ]; } );' >>"$conf"
 }
 
