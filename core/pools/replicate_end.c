@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "core/base/mem.h"
+#include "core/base/str.h"
 #include "core/commands/taskstep.h"
 #include "core/model/defdiff.h"
 #include "core/model/defpending.h"
@@ -73,13 +74,20 @@ replicate_plan_promotion(struct plan *p, char path[TASK_VALUE],
 static void
 drop(struct task *t, struct buf *listed, const struct volume *v)
 {
+	const bool is_set_aside = STEP_HAS(t->args.p, move.label);
+	const bool is_mark = marks_is_kept(v->name);
+
 	STEP_PUT(&t->args,
 	    .replica.dropped = ONE_ITEM(dropped_volume,
 		t->conf->hosts[v->host].name, v->path));
 	/* Of a replica that is set aside, the marks are not worth a line. */
-	if (!STEP_HAS(t->args.p, move.label) || !marks_is_kept(v->name))
-		buf_printf(listed, "\n  %s on %s", v->path,
-		    t->conf->hosts[v->host].name);
+	if (is_set_aside && is_mark)
+		return;
+	buf_printf(listed, "\n  %s on %s", v->path,
+	    t->conf->hosts[v->host].name);
+	/* Another tool may have taken some. */
+	if (!is_set_aside && !is_mark && str_begins(v->path, "/dev/zvol/"))
+		buf_puts(listed, ", with all its ZFS snapshots");
 }
 
 /* Those beside the replica, and their counterparts on other hosts. */

@@ -83,6 +83,7 @@ configure "$pools"
 deck 0 c replicate db --to beta --pool beta
 deck 0 c purge --all --yes
 deck 0 c replica delete db --yes
+says err 'replica.db..root on beta, with all its ZFS snapshots'
 deck 0 c snapshot db one --yes
 cp /dev/zvol/alpha/root "$tmp/one"
 deck 0 c move db --to beta --with-disks --no-encrypt --yes
