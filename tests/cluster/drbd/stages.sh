@@ -27,8 +27,10 @@ stage_armed() {
 }
 
 stage_mirrored() {
+	local risk=(--shared-link)
+	[ -z "${released:-}" ] || risk=() # an older release lacks the option
 	reach armed
-	must deck protect db --mirror --shared-link --yes
+	must deck protect db --mirror "${risk[@]}" --yes
 	must goes_on_writing alpha
 	must wait_slowly 300 in_sync
 }
