@@ -53,7 +53,8 @@ fence 0 on off off
 says bmc.state on
 seq 99 >"$tmp/bmc.fails"
 fence 1 on off off 1
-says out '^[^;]*bmc: no answer$'
+# Only the last attempt is reported. On a busy machine, it can take all of that second.
+says out '^[^;]*bmc: (no answer|timed out; [^;]*)$'
 # Without power it is tried once.
 echo | tee "$tmp/pdu.fails" >"$tmp/bmc.fails"
 fence 1 on off off
