@@ -216,7 +216,6 @@ reset
 [[ -e $tmp/shelly/off-0 && -e $tmp/tasmota/off-1 ]] || unsafe 'a plug is still on'
 ! grep -rq s3cr3t "$tmp"/{state,out,err,argv} || fail 'the password has leaked'
 [ ! -e "$tmp/other/requests" ] || fail 'the proxy was used'
-exhaustive || exit $bad
 
 agent() { # CODE LINE...
 	local got=0
@@ -224,6 +223,22 @@ agent() { # CODE LINE...
 	printf '%s\n' "${@:2}" | fence_plug >"$tmp/out" 2>"$tmp/err" || got=$?
 	[ $got = "$1" ] || fail "exit code $got"
 }
+
+round='bad input'
+for ip in '' "http://$other" "$other/x?" "$other\"" "a@$other" "$(printf %0300d 0)@$other"; do
+	agent 1 action=off "ip=$ip"
+	says err "expected the plug's name or IP address"
+done
+agent 1 action=off "ip=$other" plug=-1
+says err 'plug: expected a number'
+agent 1 action=off "ip=$other" ssl=1
+says err 'no option ssl$'
+agent 1 action=reboot "ip=$other"
+says err 'action: expected'
+[ ! -e "$tmp/other/requests" ] || fail 'it has sent a request'
+agent 1 "$(printf %020000d 0)"
+says err 'at most'
+exhaustive || exit $bad
 
 round='a busy Shelly, and one that hangs'
 plug=shelly
@@ -250,19 +265,4 @@ python3 -c 'import sys, xml.dom.minidom; xml.dom.minidom.parse(sys.argv[1])' "$t
 agent 0 action=monitor nodename=h pcmk_host_list=h "ip=$(address_of tasmota)" "mac=$(mac_of tasmota)" "password_script=head -n1 $tmp/password"
 agent 2 action=status "ip=$(address_of tasmota)" "mac=$(mac_of tasmota)" "password=$secret"
 says out '^Status: OFF$'
-
-round='bad input'
-for ip in '' "http://$other" "$other/x?" "$other\"" "a@$other" "$(printf %0300d 0)@$other"; do
-	agent 1 action=off "ip=$ip"
-	says err "expected the plug's name or IP address"
-done
-agent 1 action=off "ip=$other" plug=-1
-says err 'plug: expected a number'
-agent 1 action=off "ip=$other" ssl=1
-says err 'no option ssl$'
-agent 1 action=reboot "ip=$other"
-says err 'action: expected'
-[ ! -e "$tmp/other/requests" ] || fail 'it has sent a request'
-agent 1 "$(printf %020000d 0)"
-says err 'at most'
 exit $bad
