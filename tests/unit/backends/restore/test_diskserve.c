@@ -112,6 +112,40 @@ one_file_of_the_wrong_size_is_not_served(void **state)
 	files_remove_tree(top, NULL);
 }
 
+static void
+assert_not_served(const char *archive, const char *socket_path)
+{
+	struct spawn server;
+	int64_t segment;
+	struct err err;
+
+	assert_int_equal(diskserve_start(&server, socket_path, archive, SEGMENT,
+			     NULL),
+	    0);
+	assert_int_equal(waitpid(server.pid, NULL, 0), server.pid);
+	server.pid = 0;
+	assert_int_equal(diskserve_check(&server, &segment, &err), -1);
+	assert_non_null(strstr(err.msg, "a disk is missing"));
+	spawn_end(&server);
+	unlink(socket_path);
+}
+
+/* As when borg's mount has ended. A guest's files must not seem to be gone. */
+static void
+an_empty_archive_is_not_served(void **state)
+{
+	char top[] = "/tmp/xendeck-serve-XXXXXX", disk[SEGMENT], path[100];
+
+	(void)state;
+	assert_non_null(mkdtemp(top));
+	snprintf(path, sizeof path, "%s.socket", top);
+	assert_not_served(top, path);
+	put(disk, top, "00000000", 'a', 0);
+	assert_not_served(top, path);
+	files_remove_tree(top, NULL);
+	assert_not_served(top, path);
+}
+
 int
 main(void)
 {
@@ -119,6 +153,7 @@ main(void)
 		cmocka_unit_test(
 		    runs_of_zeros_are_served_and_a_lost_file_is_not),
 		cmocka_unit_test(one_file_of_the_wrong_size_is_not_served),
+		cmocka_unit_test(an_empty_archive_is_not_served),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
