@@ -3,6 +3,7 @@
 # cannot be backed up. One ha enable must upgrade it, restart no VM, send no mail for each VM
 # or store, and prune nothing that the old version kept. The old replicas and stores must go
 # on. The pair must then fail over, and rewind to a backup from before the upgrade.
+# long
 # shellcheck source=tests/cluster/rig.sh disable=SC2317
 . "$(dirname "$0")/rig.sh"
 # shellcheck source=tests/cluster/lib/release.sh
