@@ -52,9 +52,8 @@ echo >"$tmp/bmc.fails"
 fence 0 on off off
 says bmc.state on
 seq 99 >"$tmp/bmc.fails"
-fence 1 on off off 1
-# Only the last attempt is reported. On a busy machine, it can take all of that second.
-says out '^[^;]*bmc: (no answer|timed out; [^;]*)$'
+fence 1 on off off 5 # also the limit of each attempt, which a busy machine must keep
+says out '^[^;]*bmc: no answer$'
 # Without power it is tried once.
 echo | tee "$tmp/pdu.fails" >"$tmp/bmc.fails"
 fence 1 on off off
