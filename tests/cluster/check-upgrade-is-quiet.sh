@@ -32,8 +32,7 @@ must deck protect --all --yes
 pause=20 must wait_for 900 are_protected
 add_vault
 must deck protect --all --store on-alpha,on-beta,vault --yes
-deck_when_free backup create db --store vault
-old_backup=$(backups_of db vault | tail -n 1)
+back_up_with_old_version db
 must cp $R/alpha/vg0/db $R/db.first
 prune_with_old_version db
 say "the old version has sent $(count_mails) mails"
@@ -54,7 +53,7 @@ prunes_no_more db
 must dd if=/dev/urandom of=$R/alpha/vg0/db bs=64K count=1 conv=notrunc status=none
 must cp $R/alpha/vg0/db $R/db.expected
 deck_when_free replicate db --yes
-stores_go_on db "$old_backup"
+stores_go_on db
 sleep 300 # new alarms wait for their delay, and for each other
 deck status
 expect_mails 1 upgrade
@@ -71,9 +70,11 @@ wait_for 200 mailed 'restarted' || fail 'no mail reports the failover'
 expect_mails 2 failover
 
 say rewind
-deck_when_free rewind db --to "$old_backup" --store vault --yes
-cmp $R/db.first $R/beta/vg0/db || unsafe 'db lacks the data from before the upgrade'
-runs_only db beta || fail 'db does not run after its rewind'
-deck_when_free rewind db --undo --yes
-cmp $R/db.expected $R/beta/vg0/db || unsafe 'the undo has not brought the later data back'
+for store in on-beta vault; do
+	deck_when_free rewind db --to "$(<$R/old.$store)" --store $store --yes
+	cmp $R/db.first $R/beta/vg0/db || unsafe "db lacks the data that $store had before the upgrade"
+	runs_only db beta || fail 'db does not run after its rewind'
+	deck_when_free rewind db --undo --yes
+	cmp $R/db.expected $R/beta/vg0/db || unsafe 'the undo has not brought the later data back'
+done
 finish

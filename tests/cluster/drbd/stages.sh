@@ -28,7 +28,7 @@ stage_armed() {
 
 stage_mirrored() {
 	local risk=(--shared-link)
-	[ -z "${released:-}" ] || risk=() # an older release lacks the option
+	[ -z "${released:-}" ] || risk=() # 0.5.0 lacks the option
 	reach armed
 	must deck protect db --mirror "${risk[@]}" --yes
 	must goes_on_writing alpha

@@ -40,6 +40,7 @@ age_repository() { # FOLDER MACHINE USER
 # The old version prunes the aged backups of a VM on alpha, and $R/kept.STORE lists what it keeps.
 prune_with_old_version() { # VM
 	local store count
+	local -A bound=([on-beta]=42 [vault]=30) # a host's store also has 24 hourly slots
 	age_repository "/srv/xendeck-backups/store/c/$1" beta root
 	age_repository "/srv/xen/c/$1" vault borg
 	for store in on-beta vault; do
@@ -47,7 +48,7 @@ prune_with_old_version() { # VM
 		backups_of "$1" $store >"$R/kept.$store"
 		count=$(wc -l <"$R/kept.$store")
 		[ "$count" -gt 10 ] || fail "the old version has kept no old backups in $store"
-		[ "$count" -lt 45 ] || fail "the old version has not pruned $store"
+		[ "$count" -lt "${bound[$store]}" ] || fail "the old version has not pruned $store"
 	done
 }
 
@@ -62,12 +63,21 @@ prunes_no_more() { # VM
 	done
 }
 
-stores_go_on() { # VM OLD-BACKUP
+# Remembers the newest backup of each store, in $R/old.STORE.
+back_up_with_old_version() { # VM
+	local store
+	for store in on-beta vault; do
+		deck_when_free backup create "$1" --store $store
+		backups_of "$1" $store | tail -n 1 | must grep . >"$R/old.$store"
+	done
+}
+
+stores_go_on() { # VM
 	local store
 	for store in on-beta vault; do
 		deck_when_free backup verify "$1" --store $store
 		deck_when_free backup create "$1" --store $store
+		backups_of "$1" $store | grep -xf "$R/old.$store" || unsafe "the backup from before the upgrade has left $store"
 	done
-	backups_of "$1" vault | grep -x "$2" || unsafe 'the backup from before the upgrade has gone'
 	deck status | grep 'vault gets unencrypted backups' || unsafe 'status is silent about the server'
 }
