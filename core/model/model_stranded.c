@@ -5,6 +5,7 @@
  * off. */
 #include <string.h>
 
+#include "core/base/hash.h"
 #include "core/model/current.h"
 #include "core/model/defdiff.h"
 #include "core/model/devreach.h"
@@ -119,6 +120,19 @@ last_ran_ms(const struct model *m, const struct vm *vm,
 	return c->r.running ? c->r.ms : 0;
 }
 
+/* A VM without a UUID needs one for the journal, and for its lock on a host.
+ * Each process must give it the same, whichever other VMs it finds there. */
+static struct uuid
+stand_in_uuid(const struct vm *vm)
+{
+	struct uuid u = { "by name" };
+	uint64_t hash = hash_more(HASH_START, vm->name, strlen(vm->name));
+
+	for (size_t i = 0; i < sizeof hash; i++)
+		u.b[8 + i] = (uint8_t)(hash >> (8 * i));
+	return u;
+}
+
 static void
 seat(struct model *m, struct host_node *h, const struct vm *vm,
     const struct def *def)
@@ -127,7 +141,7 @@ seat(struct model *m, struct host_node *h, const struct vm *vm,
 
 	obs_dom_init(&d);
 	d.domid = LAST_DOMID - (uint32_t)h->nseats;
-	d.uuid = vm->uuid;
+	d.uuid = uuid_is_nil(&vm->uuid) ? stand_in_uuid(vm) : vm->uuid;
 	d.name = vm->name;
 	d.type = def->type;
 	d.flags = DOM_BLOCKED;

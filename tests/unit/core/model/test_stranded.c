@@ -13,18 +13,19 @@
 #include "tests/lib/world.h"
 
 static struct world w;
+static const char *name = "db";
 
 static const struct vm *
 db(void)
 {
-	return model_find_vm(w.model, 0, &(struct uuid){ { 0 } }, "db");
+	return model_find_vm(w.model, 0, &(struct uuid){ { 0 } }, name);
 }
 
 static void
 note(enum notice_kind kind, const char *text)
 {
 	notice_apply(w.model,
-	    &(struct notice){ kind, 0, "db", text,
+	    &(struct notice){ kind, 0, name, text,
 		model_wall_ms(w.model) - 1000 + NOTICE_LASTING_MS });
 }
 
@@ -39,8 +40,8 @@ lose_h1(const char *disk, const char *ran_on, unsigned domid)
 		{ "/etc/xen/db.cfg", def, 0, -1 },
 	};
 
-	files[1].len =
-	    (size_t)snprintf(def, sizeof def, "name='db'\ndisk=['%s']\n", disk);
+	files[1].len = (size_t)snprintf(def, sizeof def,
+	    "name='%s'\ndisk=['%s']\n", name, disk);
 	snprintf(record, sizeof record,
 	    "lost %u 00000000-0000-0000-0000-000000000000 a-boot h1", domid);
 	world_init(&w, 1, 2);
@@ -101,6 +102,30 @@ a_vm_on_shared_disks_fails_over_with_the_dead_host(void **state)
 	assert_non_null(vm_copy_on(db(), 1));
 }
 
+static struct uuid
+identity_of(const char *vm)
+{
+	name = vm;
+	lose_h1(local, "h1", 0);
+	return db()->uuid;
+}
+
+/* It names the VM in the journal, and its lock on a host. */
+static void
+a_stand_in_uuid_belongs_to_one_vm_in_every_process(void **state)
+{
+	struct uuid web, first, again;
+
+	(void)state;
+	web = identity_of("web");
+	world_free(&w);
+	first = identity_of("db");
+	world_free(&w);
+	again = identity_of("db");
+	assert_int_equal(uuid_cmp(&first, &again), 0);
+	assert_int_not_equal(uuid_cmp(&first, &web), 0);
+}
+
 #define TEST(f) cmocka_unit_test_teardown(f, tear_down)
 
 int
@@ -111,6 +136,7 @@ main(void)
 		TEST(a_vm_that_a_job_stopped_on_the_dead_host_is_there),
 		TEST(a_domain_on_the_dead_host_outranks_an_earlier_host),
 		TEST(a_vm_on_shared_disks_fails_over_with_the_dead_host),
+		TEST(a_stand_in_uuid_belongs_to_one_vm_in_every_process),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
