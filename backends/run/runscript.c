@@ -53,7 +53,9 @@ static const char boot[] = ENVIRONMENT
 	"eval \"$m\"\n";
 
 static const char main_text[] = ENVIRONMENT
-	"U=$1 S=$2 V=$3 R=$4 T=$5 P=$6 Q=$7 W=$8\n"
+	"U=$1 S=$2 V=$3 P=$6 Q=$7 W=$8\n"
+	/* Mock hosts that share a machine must not share the VMs' locks. */
+	"R=${RECORDS_ROOT:-}$4 T=${RECORDS_ROOT:-}$5\n"
 	"late='it was abandoned before it arrived'\n"
 	"every=1\n"
 	"shift 8\n"

@@ -18,8 +18,7 @@ world() {
 }
 
 # guest WORLD NAME: a definition there. Like most real ones, it has no UUID, unless
-# the check sets uuids=yes. That one is nobody else's, not even another run's: locks of
-# VMs are the machine's.
+# the check sets uuids=yes.
 guest() {
 	{
 		echo "name = \"$2\""
@@ -49,6 +48,15 @@ domains() {
 	done | sort | tr '\n' ',' 
 }
 
+# The records of runs have the VMs' locks, which no other check may meet. An isolated
+# check has a /run of its own for them.
+own_records() {
+	records_root=
+	[ -z "${CHECK_ISOLATED:-}" ] || return 0
+	records_root=$tmp/run-records
+	install -d -m 1777 "$records_root"/{run,tmp}
+}
+
 # serve WORLD...: makes them reachable; sets $port, and $sshd for unserve. A login has
 # $serve_env, and UPDATE_ROOT if its world has a folder "root". tests/run sets
 # LOGINS=mock; a check that is about SSH sets LOGINS=real first.
@@ -61,6 +69,7 @@ serve() {
 # session and an environment of its own. The port is one that no real sshd has.
 serve_mock() {
 	local w
+	own_records
 	mkdir -p "$tmp/masters" "$tmp/mock"
 	install /dev/fd/0 "$tmp/login" <<-X || return
 		#!/bin/sh
@@ -69,7 +78,7 @@ serve_mock() {
 		[ ! -d root ] || root=UPDATE_ROOT=\$1/root
 		exec setsid -w env -i --default-signal HOME="\$1" USER=$(id -un) FAKE="\$1" \\
 		    COPIES_DIR="\$1/copies" GATE_ROOT="\$1/gates" FILTER_ROOT="\$1/filter" LIBVIRT_ROOT="\$1" \$root MOCK_HOSTS="$tmp" \\
-		    PATH="$tmp/$1/bin:$PATH" ${serve_env:-HEALTH_ROOT=/nonexistent} sh -c "\$2"
+		    RECORDS_ROOT="$records_root" PATH="$tmp/$1/bin:$PATH" ${serve_env:-HEALTH_ROOT=/nonexistent} sh -c "\$2"
 	X
 	ln -sf "$PWD/tests/fixtures/bin/ssh" "$tmp/mock"
 	export MOCK_HOSTS=$tmp PATH=$tmp/mock:$PATH
@@ -88,6 +97,7 @@ serve_mock() {
 # A real sshd on loopback that is all of them, told apart by their keys.
 serve_sshd() {
 	local w
+	own_records
 	[ -e "$tmp/host" ] || ssh-keygen -q -t ed25519 -N '' -f "$tmp/host"
 	for w; do
 		[ -e "$tmp/$w/key" ] || ssh-keygen -q -t ed25519 -N '' -f "$tmp/$w/key"
@@ -110,7 +120,7 @@ serve_sshd() {
 			PasswordAuthentication no
 			KbdInteractiveAuthentication no
 			MaxStartups 1000
-			SetEnv PATH=$tmp/$1/bin:$PATH SHLVL=5 ${serve_env:-HEALTH_ROOT=/nonexistent}
+			SetEnv PATH=$tmp/$1/bin:$PATH SHLVL=5 RECORDS_ROOT=$records_root ${serve_env:-HEALTH_ROOT=/nonexistent}
 		X
 		! serve_again || break
 	done
