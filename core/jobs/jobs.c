@@ -347,7 +347,11 @@ jobs_pause(struct jobs *j, uint64_t id, bool paused)
 void
 jobs_set_words(struct jobs *j, uint64_t id, size_t step, const char *text)
 {
-	x_replace(&jobs_node_find(j, id)->job->steps[step].words, text);
+	struct jobs_node *n = jobs_node_find(j, id);
+
+	if (n == NULL)
+		return;
+	x_replace(&n->job->steps[step].words, text);
 	j->generation++;
 }
 

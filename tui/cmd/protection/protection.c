@@ -26,7 +26,7 @@
 
 /* --- protection --- */
 
-enum { BOTH = 2 * REMEDY_TEXT + 40 };
+enum { GAP_TEXT = NOTICE_TEXT + REMEDY_TEXT + 2, BOTH = 2 * GAP_TEXT + 40 };
 enum { GAP_COLUMN = 4 };
 enum { TALLY_BACKUP, TALLY_FAILOVER };
 
@@ -44,8 +44,7 @@ join(char out[BOTH], const char *lead, const char *a, const char *b)
 /* One half of a row, with its remedy checked. */
 struct half {
 	struct protection p;
-	char
-	    gap[NOTICE_TEXT + REMEDY_TEXT + 2]; /* with what precedes its fix */
+	char gap[GAP_TEXT]; /* with what precedes its fix */
 	bool is_blocked;
 };
 
