@@ -347,11 +347,12 @@ put_losses(struct buf *out, const struct incident *i, const struct model *m)
 		buf_printf(out,
 		    "The lost writes are kept on %s, but not merged back. "
 		    "Those of %s are in the volumes whose names begin with "
-		    "deleted.%s: see xendeck volume list.\n"
+		    "deleted.%s: see xendeck volume list %s.\n"
 		    "If you need them, copy such a VOLUME for a VM to read: "
 		    "xendeck volume clone VOLUME rescued --on %s\n"
 		    "If not, delete them for good: xendeck purge %s\n",
-		    kept->from, kept->name, kept->kept, kept->from, kept->kept);
+		    kept->from, kept->name, kept->kept, kept->name, kept->from,
+		    kept->kept);
 }
 
 void
