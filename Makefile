@@ -18,6 +18,11 @@ include config.mk
 
 VERSION = 0.6.0
 
+# The checks set these on the command line. The environment must not.
+SHARED   =
+SANITIZE =
+COVERAGE =
+
 # For the targets that build by a sub-make: all cores, unless -j was given.
 ALL_CORES = $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell nproc))
 
@@ -111,7 +116,8 @@ AGENT    = $(sort $(wildcard backends/agent/*.c))
 # how to tell that no VM is missing because it reboots.
 AGENT_SHARED = backends/os/clock.c backends/os/hostcpus.c backends/os/monitors.c backends/wire/wire.c backends/wire/wire_defs.c \
                backends/wire/wire_enc.c backends/wire/wire_fields.c backends/os/spawn.c backends/observe/health.sh \
-               backends/observe/sharemounts.sh backends/wire/wire_load.c backends/os/scan.c $(wildcard backends/meter/*.c)
+               backends/observe/sharemounts.sh backends/wire/wire_load.c backends/os/scan.c backends/os/testenv.c \
+               $(wildcard backends/meter/*.c)
 
 objs = $(patsubst %,$(B)/%.o,$(subst .,_,$(1:.c=)))
 
@@ -167,9 +173,9 @@ endif
 REACH_LOG = -DREACH_LOG='"$(abspath $(B))/logs/reached"'
 $(B)/tests/reach/record.o: EXTRA += $(REACH_LOG)
 
-# Only the builds of the checks let a variable change a time limit.
+# Only the builds of the checks let a variable change a limit.
 ifneq ($(SHARED)$(SANITIZE),)
-$(B)/backends/os/clock.o: EXTRA += -DCLOCK_FOR_CHECKS
+$(B)/backends/os/testenv.o: EXTRA += -DBUILT_FOR_CHECKS
 endif
 
 # The build of make coverage also counts the branches of these folders.

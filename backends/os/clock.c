@@ -1,14 +1,12 @@
-/* Reads the clocks, and $XENDECK_CLOCK. The Makefile defines CLOCK_FOR_CHECKS
- * for the builds of the checks. In any other, no variable can change a limit
- * that protects a real host. */
+/* Reads the clocks, and $XENDECK_CLOCK. */
 #include "backends/os/clock.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#ifndef CLOCK_FOR_CHECKS
-#define CLOCK_FOR_CHECKS 0
-#endif
+#include "backends/os/testenv.h"
+
+#define WORDS "XENDECK_CLOCK"
 
 enum { MS_NS = 1000000, SECOND_MS = 1000, FACTOR_MAX = 1000 };
 
@@ -52,9 +50,8 @@ clock_wall_s(void)
 /* The number after the last such key, as in "stretch=5 speed=50 stretch=1".
  * -1 if there is none from 0 to `most`. */
 static int64_t
-number_of(const char *key, int64_t most)
+number_of(const char *text, const char *key, int64_t most)
 {
-	const char *text = getenv("XENDECK_CLOCK");
 	int64_t number = -1;
 
 	while (text != NULL && (text = strstr(text, key)) != NULL) {
@@ -67,13 +64,13 @@ number_of(const char *key, int64_t most)
 static int64_t
 checks_number_of(const char *key, int64_t most)
 {
-	return CLOCK_FOR_CHECKS ? number_of(key, most) : -1;
+	return number_of(testenv_get(WORDS), key, most);
 }
 
 int
 clock_simulator_speed(void)
 {
-	int64_t speed = number_of("speed=", FACTOR_MAX);
+	int64_t speed = number_of(getenv(WORDS), "speed=", FACTOR_MAX);
 
 	return speed > 1 ? (int)speed : 1;
 }
@@ -81,7 +78,7 @@ clock_simulator_speed(void)
 int64_t
 clock_demo_s(void)
 {
-	int64_t seconds = number_of("demo=", UINT32_MAX);
+	int64_t seconds = number_of(getenv(WORDS), "demo=", UINT32_MAX);
 
 	return seconds > 0 ? seconds : 0;
 }

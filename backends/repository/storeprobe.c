@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "backends/observe/link.h"
+#include "backends/os/testenv.h"
 #include "backends/repository/backup_browse.h"
 #include "backends/repository/storelogin.h"
 #include "backends/repository/storemount.h"
@@ -30,7 +31,7 @@ enum space { SPACE_KNOWN, SPACE_HIDDEN /* by the login */, SPACE_FAILED };
 static void
 judge_space(struct storestate *s, int64_t used_kb, int64_t free_kb)
 {
-	const char *limit = getenv("XENDECK_STORE_PERCENT");
+	const char *limit = testenv_get("XENDECK_STORE_PERCENT");
 	double all_kb = (double)used_kb + (double)free_kb;
 
 	if (used_kb < 0 || free_kb < 0 || all_kb <= 0)

@@ -12,6 +12,7 @@
 
 #include "backends/os/argvcopy.h"
 #include "backends/os/spare.h"
+#include "backends/os/testenv.h"
 #include "backends/pool/mover.h"
 #include "backends/repository/borglock.h"
 #include "core/base/mem.h"
@@ -48,7 +49,7 @@ borg_readers_within(struct borg_readers_limits l)
 size_t
 borg_readers_count(const struct taskrun *t, int64_t bytes)
 {
-	const char *set = getenv("XENDECK_TEST_READERS");
+	const char *set = testenv_get("XENDECK_TEST_READERS");
 	const long forced = set != NULL ? strtol(set, NULL, 10) : 0;
 	struct borg_readers_limits l = { bytes, t->conf->backup_kb_s,
 		BORG_READERS_MAX, spare_memory_kb() };

@@ -16,6 +16,7 @@ found=$(find core backends tui -name '*.c' ! -path 'backends/agent/*' | sed 's/c
 ! grep -rnE "\('now'|CURRENT_TIME|unixepoch\(\)" backends || fail 'SQL reads a clock'
 found=$(grep -rlF '"XENDECK_CLOCK"' core backends tui)
 [ "$found" = backends/os/clock.c ] || fail "these read XENDECK_CLOCK: $found"
+! grep -rn 'getenv("XENDECK_' core backends tui | grep -vE '"XENDECK_(SIM|DEMO)_' || fail 'a release heeds a variable of the checks'
 
 cat >"$tmp/main.c" <<'END'
 #include <stdio.h>
@@ -30,9 +31,11 @@ main(void)
 END
 
 # The limit, the trial and the reports, as the Makefile builds them with these settings.
+# Those of the environment do not count.
 build() { # NAME [SETTING...]
-	env -u MAKEFLAGS -u SHARED -u SANITIZE make -s B="$tmp/$1" "${@:2}" "$tmp/$1/backends/os/clock.o" >/dev/null
-	cc -I. -o "$tmp/$1/show" "$tmp/main.c" "$tmp/$1/backends/os/clock.o"
+	local objects=("$tmp/$1"/backends/os/{clock,testenv}.o)
+	env -u MAKEFLAGS SHARED=yes SANITIZE=yes make -s B="$tmp/$1" "${@:2}" "${objects[@]}" >/dev/null
+	cc -I. -o "$tmp/$1/show" "$tmp/main.c" "${objects[@]}"
 }
 shows() { # NAME WORDS EXPECTED
 	found=$(XENDECK_CLOCK=$2 "$tmp/$1/show")

@@ -41,7 +41,7 @@ opensshfault proc quote remote resolve resolvechild scan shellbuild shelldefs sh
 shellfollow shellobs shellpace shellrun shellscript shellslow shelltools spawn ssh
 sshagent sshargs sshask sshauth sshchan sshcipher sshhonour sshhost sshkey sshlink sshmemo sshoptions
 sysparse tcp wire wire_apply wire_dec wire_defget wire_fields wire_json xentop xljson xlparse
-xltopo xsparse argvcopy logins
+xltopo xsparse argvcopy logins testenv
 counters devfacts lines loadmeter loadrows_network loadrows_storage shellload stack wire_load xlsched
 
 sim simdemo simfault simgen simlink simload simmake simmig simobs simop simpair simtext simtimer
