@@ -41,6 +41,16 @@ try 1 1 "echo >>$top/README"
 try 1 0 'exit 0'
 try 0 0 'exit 0'
 says out '^1 had passed before'
+
+round='a run that is ended after a pass on changed source'
+rm -r "$PASSES"
+write_check one "echo >>$top/README"
+write_check two "kill \$(cat $tmp/runner)"
+BORG=cold JOBS=1 sh -c 'echo $$ >"$1" && shift && exec "$@"' - "$tmp/runner" \
+    "$top/tests/run" "$top/build" check-own- >"$tmp/out" 2>"$tmp/err" && fail 'the run was not ended'
+says out '^ok .*check-own-one'
+[ ! -e "$PASSES/tests/cli/check-own-one.sh" ] || fail 'the pass is recorded'
+rm "$top/tests/cli/check-own-two.sh"
 unset PASSES
 
 round='ten tenths in a row run each check once'
