@@ -33,6 +33,7 @@ must cp $R/alpha/vg0/db $R/db.first
 pause=20 must wait_for 400 is_protected
 must wait_slowly 200 is_in_both_stores
 must wait_slowly 200 deck status
+must wait_for 200 is_idle alpha # a job that fails would put the next backup off
 
 say 'beta loses its store'
 must on beta umount -l /srv/xendeck-backups

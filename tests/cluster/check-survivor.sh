@@ -6,11 +6,10 @@
 . "$(dirname "$0")/rig.sh"
 
 both_run() { runs_only db beta && runs_only wiki beta; }
-is_idle() { [ "$(count_rows beta 'job WHERE NOT ended_ms')" = 0 ]; }
 explains_refusal() { deck alarms | grep 'wiki.*has been off'; }
 await_return() {
 	must wait_for 300 both_run
-	must wait_for 100 is_idle
+	must wait_for 100 is_idle beta
 }
 
 cluster_more='boot_grace = "30 s";'

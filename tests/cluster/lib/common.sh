@@ -19,6 +19,7 @@
 #   HOST/pid                  the parent of its init
 #   HOST/log                  errors from starting the container
 #   HOST/bmc-dead             its BMC does not answer while this exists
+#   HOST/bmc-waits            its BMC does not switch until this is gone
 
 rig=$(realpath "$(dirname "${BASH_SOURCE[0]}")/..")
 project=${rig%/tests/cluster}

@@ -110,6 +110,8 @@ count_rows() { # HOST 'TABLE [WHERE ...]'
 	on "$1" sqlite3 -readonly /var/lib/xendeck/journal.db "SELECT count(*) FROM $2"
 }
 
+is_idle() { [ "$(count_rows "$1" 'job WHERE NOT ended_ms')" = 0 ]; } # HOST
+
 knows_hold() { # HOST
 	[ "$(count_rows "$1" "ready WHERE alarm GLOB 'notice?hold?*' AND until_ms")" -gt 0 ]
 }
