@@ -31,6 +31,8 @@ await console "Next: repair $peer"
 screen capture-pane -pt console:
 screen send-keys -t console: J
 await console "done +fail over $peer"
+screen send-keys -t console: / 'fail over' Enter # later events may stand above the job
+await console "> .*done +fail over $peer"
 screen send-keys -t console: Enter
 await console '1 of 1 VM'
 screen capture-pane -pt console:

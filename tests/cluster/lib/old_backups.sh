@@ -11,6 +11,7 @@ boot_vault() {
 	local - root=$R/vault/root
 	set -e
 	install_machine vault 50 vault
+	mount -o remount,size=2G "$R/vault/disk" # borg wants room for a whole segment
 	create_mock_state vault 50
 	create_host_key vault 50
 	rm -f "$root"/etc/systemd/system/multi-user.target.wants/{corosync,pacemaker}.service

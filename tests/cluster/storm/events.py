@@ -120,9 +120,9 @@ def hold(referee, seconds):
     def resume():
         for host in referee.hosts:
             host.power_on()
-        return deck("guard", "resume").ok
+        return deck("ha", "resume").ok
 
-    deck("guard", "hold")
+    deck("ha", "hold")
     time.sleep(seconds)
     require(wait_for(SETTLE_S, resume, pause=10), "the hold cannot be ended")
 
