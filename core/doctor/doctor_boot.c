@@ -59,12 +59,20 @@ check_kernel(struct doctor *d, const struct vm *vm)
 	static const struct fault pinned = { TOPIC_DEFINITIONS, GRADE_PROBLEM,
 		"Name the host's own kernel and ramdisk with `xendeck edit "
 		"%s`, once the guest has their modules." };
+	static const struct fault away = { TOPIC_DEFINITIONS, GRADE_PROBLEM,
+		"When its host is back and the guest has the modules, name the "
+		"host's own kernel and ramdisk with `xendeck edit %s`." };
 	const struct def *def = def_of_vm(d->m, vm, MODEL_NONE);
+	const struct fault *fault = &pinned;
 
-	for (size_t i = 0; def != NULL && i < def->nneeds; i++)
+	if (def == NULL)
+		return;
+	if (model_host(d->m, vm->def_host)->health != HOST_LIVE)
+		fault = &away;
+	for (size_t i = 0; i < def->nneeds; i++)
 		if (def->needs[i].kind == NEED_KERNEL &&
 		    bootcopy_is(model_conf(d->m), def->needs[i].path))
-			findings_check(&d->found, true, &pinned, vm->name,
+			findings_check(&d->found, true, fault, vm->name,
 			    "%s boots a copy of %s from a failover or restore, "
 			    "which gets no updates.",
 			    vm->name, str_base_name(def->needs[i].path));

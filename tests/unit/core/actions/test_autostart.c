@@ -191,6 +191,14 @@ test_kernel_is_a_copy(void **state)
 	doctor_boot(&d);
 	assert_int_equal(d.found.n, 1);
 	says(d.found.v[0].text, "web boots a copy of vmlinuz");
+	says(d.found.v[0].fix, "Name the host's own kernel");
+	findings_free(&d.found);
+
+	d.found = (struct findings){ 0 };
+	world_link(&w, 0, LINK_DOWN, "no route");
+	doctor_boot(&d);
+	assert_int_equal(d.found.n, 1);
+	says(d.found.v[0].fix, "When its host is back");
 	findings_free(&d.found);
 }
 
