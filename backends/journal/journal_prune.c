@@ -154,23 +154,28 @@ shrink(struct journal_db *d, struct err *err)
 	return after > 0 && after < before;
 }
 
-/* Withdrawn notices go at once. Those that have only expired may hold again
- * once the clock is right, so the newest stay, and the others go slowly. The
- * last change stays, as readers count from it. */
+/* The newest withdrawals stay: a guard or a console that has not read one yet
+ * would keep its notice. Notices that have only expired may hold again once the
+ * clock is right, so the newest stay, and the others go slowly. The last change
+ * stays, as readers count from it. */
 static int
 delete_leftovers(struct journal_db *d, int64_t now_ms, struct err *err)
 {
 	if (journal_db_exec(d, outside_prune_sql, err) != 0 ||
+	    journal_db_exec(d,
+	    "DELETE FROM ready WHERE alarm IN (SELECT alarm FROM ready"
+	    " WHERE until_ms = 0 ORDER BY change DESC LIMIT -1 OFFSET 10000)",
+	    err) != 0 ||
 	    journal_db_run(d, journal_db_prepare(d, err,
 	    "DELETE FROM console WHERE key <> ? AND key NOT IN"
 	    " (SELECT console FROM job)", "s", d->key), err) != 0)
 		return -1;
 	return journal_db_run(d, journal_db_prepare(d, err,
 	    "DELETE FROM ready WHERE change < (SELECT max(change) FROM ready)"
-	    " AND (until_ms = 0 OR alarm IN (SELECT alarm FROM"
+	    " AND alarm IN (SELECT alarm FROM"
 	    "  (SELECT alarm, until_ms FROM ready WHERE until_ms BETWEEN 1 AND ?"
 	    "   ORDER BY until_ms DESC LIMIT -1 OFFSET 1000)"
-	    "  ORDER BY until_ms LIMIT 10))", "i", now_ms), err);
+	    "  ORDER BY until_ms LIMIT 10)", "i", now_ms), err);
 }
 
 static int

@@ -192,7 +192,44 @@ a_wrong_clock_deletes_no_notice(void **state)
 	journal_db_put_ready(&d, "decided", FAR_AHEAD_MS / 2, "", NULL);
 	journal_db_put_ready(&d, "last", 0, "", NULL);
 	sweep(JOURNAL_DB_MAX_BYTES);
-	assert_int_equal(number(&d, "SELECT sum(change) FROM ready"), 2 + 3);
+	assert_int_equal(number(&d, "SELECT count(*) FROM ready"), 3);
+}
+
+static void
+count_withdrawal(void *arg, const char *alarm, int64_t until_ms, const char *by)
+{
+	(void)by;
+	*(int *)arg += until_ms == 0 && strcmp(alarm, "hold") == 0;
+}
+
+/* A command that withdraws a notice may sweep before guard reads again. */
+static void
+a_sweep_hides_no_withdrawal_from_a_reader(void **state)
+{
+	int64_t change = 0;
+	int withdrawals = 0;
+
+	(void)state;
+	journal_db_put_ready(&d, "hold", FAR_AHEAD_MS + 1, "", NULL);
+	journal_db_get_ready(&d, &change, count_withdrawal, &withdrawals, NULL);
+	journal_db_put_ready(&d, "hold", 0, "", NULL);
+	journal_db_put_ready(&d, "last", 0, "", NULL);
+	sweep(JOURNAL_DB_MAX_BYTES);
+	journal_db_get_ready(&d, &change, count_withdrawal, &withdrawals, NULL);
+	assert_int_equal(withdrawals, 1);
+}
+
+static void
+old_withdrawals_go(void **state)
+{
+	(void)state;
+	run(&d,
+	    "WITH RECURSIVE n(i) AS"
+	    " (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 10005)"
+	    " INSERT INTO ready SELECT i, 0, '', i FROM n");
+	sweep(JOURNAL_DB_MAX_BYTES);
+	assert_int_equal(number(&d, "SELECT count(*) FROM ready"), 10000);
+	assert_int_equal(number(&d, "SELECT min(change) FROM ready"), 6);
 }
 
 static void
@@ -361,6 +398,8 @@ main(void)
 		TEST(old_routine_goes_and_news_stays),
 		TEST(hourly_backups_displace_nothing),
 		TEST(a_wrong_clock_deletes_no_notice),
+		TEST(a_sweep_hides_no_withdrawal_from_a_reader),
+		TEST(old_withdrawals_go),
 		TEST(the_peer_gets_the_end_of_a_long_job),
 	};
 
