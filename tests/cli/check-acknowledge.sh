@@ -14,11 +14,10 @@ round='alpha is back'
 deck 0 c replicate db
 deck 0 c alarms --incidents
 says out 'kept on alpha as db-lost'
+says out '^Next: xendeck acknowledge alpha'
 tr -s '\n ' ' ' <"$tmp/out" | grep -q 'begin with deleted.db-lost: see xendeck volume list db\.' || fail 'it names no list with the volumes'
 deck 0 c volume list db
 says out ' deleted\.db-lost\.'
-deck 0 c alarms --incidents
-says out '^Next: xendeck acknowledge alpha'
 deck 0 c alarms
 deck 1 c acknowledge gamma
 says err "'gamma' has no incident"

@@ -41,7 +41,7 @@ for host in "${hosts[@]}"; do
 	[ "$(count_rows "$host" "ready WHERE alarm GLOB 'notice?backups-postponed?*'")" = 1 ] ||
 	    fail "a guard on $host would not postpone the backup"
 done
-[ "$(count_rows "$guard" 'job WHERE NOT ended_ms')" = 0 ] || fail 'a job is open'
+is_idle "$guard" || fail 'a job is open'
 [ "$(count_rows "$guard" "ready WHERE alarm GLOB 'notice?unfinished?*' AND until_ms")" = 0 ] ||
     fail 'a task is unfinished'
 compgen -G "$R/xen/store/c/db/lock.*" && fail 'the repository is locked'
