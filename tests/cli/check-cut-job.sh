@@ -46,8 +46,7 @@ else
 	begin -c "$tmp/c.conf" backup create db --mode stop --yes
 fi
 until_true 120 test -e "$tmp/held" || fail 'the job has not reached its step'
-rm "$tmp/$victim/power"
-grep -lsxz "FAKE=$tmp/$victim" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
+cut_power "$victim"
 : >"$tmp/over"
 
 deck 0 c failover "$victim" --confirm-down "$victim" --yes

@@ -23,12 +23,6 @@ IFS=- read -r phase victim lost <<<"$1"
 round=$1
 [ "$victim" = alpha ] && survivor=beta || survivor=alpha
 
-power_cut() { # HOST
-	rm "$tmp/$1/power"
-	grep -lsxz "FAKE=$tmp/$1" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
-	stop_all "$1"
-}
-
 # The move waits in beta's first rename: before it, or after it for the phase "landed".
 hold_landing() {
 	mv "$tmp"/{alpha/bin/,}lvrename
@@ -73,7 +67,7 @@ if [ -n "$lost" ]; then
 	ends 137
 	lose_journal
 fi
-power_cut "$victim"
+cut_power "$victim"
 : >"$tmp/over"
 
 deck 0 c failover "$victim" --confirm-down "$victim" --yes

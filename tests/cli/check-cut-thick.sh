@@ -19,9 +19,6 @@ IFS=- read -r verb variant <<<"$1"
 [ "$variant" = source ] && victim=alpha || victim=beta
 round=$1
 
-processes_of() { grep -lsxz "FAKE=$tmp/$1" /proc/[0-9]*/environ | cut -d / -f 3; } # HOST
-end_processes() { xargs -r kill -KILL 2>/dev/null || true; }
-
 tools_guest alpha web lvm "type = 'pvh'"
 scribble /dev/alpha/web-disk 0 4
 cp /dev/alpha/web-disk "$tmp/written"
@@ -38,11 +35,10 @@ until_true 120 test -e "$tmp/held" || fail 'the move has not reached its phase'
 [ "$variant" != seen ] || until_true 120 has_reports || fail 'no report is stored'
 rm "$tmp/$victim/power"
 if [ "$variant" = seen ]; then
-	processes_of beta | grep -vxF "$(pgrep -s $(($(<"$tmp/held"))))" | end_processes
+	processes_with "FAKE=$tmp/beta" | grep -vxF "$(pgrep -s $(($(<"$tmp/held"))))" | xargs -r kill -KILL 2>/dev/null || true
 	sleep 5
 fi
-processes_of "$victim" | end_processes
-stop_all "$victim"
+cut_power "$victim"
 if [ "$verb" = migrate ]; then ends 7; else ends 1; fi
 
 # A step that needs the dead host is planned once, or guard would repeat it for ever.

@@ -28,10 +28,10 @@ start_job() { # ARGS...
 	MACHINE=$tmp begin -c "$tmp/c.conf" "$@" --yes
 	until_true 120 test -e "$tmp/held" || fail 'the job has not got that far'
 }
-signal_machine() { grep -lsxz "MACHINE=$tmp" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill "-$1" 2>/dev/null; }
+signal_machine() { processes_with "MACHINE=$tmp" | xargs -r kill "-$1" 2>/dev/null || true; } # SIGNAL
 kill_machine() {
 	signal_machine STOP
-	signal_machine KILL
+	end_processes_with "MACHINE=$tmp"
 	wait "$pid" 2>/dev/null
 	pid=
 	rm -f "$tmp/hold"

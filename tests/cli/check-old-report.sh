@@ -6,11 +6,6 @@ LOGINS=mock && . "$(dirname "$0")/../lib/thin.sh"
 
 fail_over() { deck "$1" c failover alpha --confirm-down alpha --yes "${@:2}"; } # CODE [ARGS...]
 has() { [ "$(domains beta)" = "$1" ] || fail "beta runs $(domains beta)"; }
-alpha_dies() {
-	rm "$tmp/alpha/power"
-	grep -lzsx "FAKE=$tmp/alpha" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
-	stop_all alpha
-}
 again() { # ROUND: both hosts are up and empty
 	round=$1
 	ln -f "$tmp/power" "$tmp/alpha/power"
@@ -39,7 +34,7 @@ deck 0 c list
 at alpha xl create -q etc/web.cfg
 deck 0 c list
 at alpha xl create -q etc/shop.cfg
-alpha_dies
+cut_power alpha
 fail_over 1
 has 'web -b----,'
 says err 'unknown whether shop ran on alpha.*xendeck start shop --confirm-down shop$'
@@ -57,7 +52,7 @@ done
 again 'a list has seen a migration, which then ended'
 echo "web--incoming 131072 1 --p--- $(</proc/sys/kernel/random/uuid)" >"$tmp/alpha/doms/99"
 deck 0 c list
-alpha_dies
+cut_power alpha
 fail_over 0 --without shop
 has 'web -b----,'
 
@@ -65,7 +60,7 @@ again 'guard has watched until the host died'
 at alpha xl create -q etc/web.cfg
 begin -c "$tmp/c.conf" guard
 pause=0.5 until_true 600 has_reports || fail 'the journal lacks the reports'
-alpha_dies
+cut_power alpha
 pause=0.5 until_true 600 is_final || fail 'guard has not marked the report'
 kill "$pid"
 ends 0
@@ -76,7 +71,7 @@ lacks err 'shop|unknown'
 round='the host was back, and nobody watched it again'
 ln -f "$tmp/power" "$tmp/alpha/power"
 deck 0 c list
-alpha_dies
+cut_power alpha
 fail_over 1
 says err 'unknown whether shop ran on alpha'
 exit "$bad"

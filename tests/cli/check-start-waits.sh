@@ -10,8 +10,7 @@ echo 3 >"$tmp/alpha/slow.stop"
 setsid "$build/xendeck" -c "$tmp/c.conf" reboot db --cold --yes >"$tmp/history" 2>&1 &
 pid=$!
 until_true 120 grep -qs 'begin shutdown' "$tmp/alpha/acts" || fail 'no shutdown'
-rm "$tmp/beta/power"
-grep -lsxz "FAKE=$tmp/beta" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null
+cut_power beta
 
 until_true 120 grep -q 'db is off, and its start waits: .*beta.*failover beta --confirm-down beta' "$tmp/history" ||
     fail 'the command does not name its obstacle'

@@ -96,14 +96,8 @@ is_booting() { :; }
 
 # Ends the processes that this check has started on that host.
 power_off() {
-	local pids
 	touch "$tmp/$1/off"
-	rm -f "$tmp/$1/power"
-	while pids=$(grep -lzsx "FAKE=$tmp/$1" /proc/[0-9]*/environ | cut -d / -f 3) && [ -n "$pids" ]; do
-		# shellcheck disable=SC2086
-		kill -KILL $pids 2>/dev/null
-	done
-	stop_all "$1"
+	cut_power "$1"
 	has_lost_power "$1"
 }
 power_on() {

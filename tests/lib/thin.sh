@@ -86,6 +86,23 @@ enter_own_mounts() { # each login from now on
 at() { "$tmp/login" "$tmp/$1" "${*:2}"; } # HOST COMMAND...
 
 stop_all() { rm -f "$tmp/$1"/doms/*; } # HOST
+
+processes_with() { grep -lsxzF "$1" /proc/[0-9]*/environ | cut -d / -f 3; } # NAME=VALUE
+
+# One of them may end, or start another, before the signal comes.
+end_processes_with() { # NAME=VALUE
+	local pids
+	while mapfile -t pids < <(processes_with "$1") && [ ${#pids[@]} != 0 ]; do
+		kill -KILL "${pids[@]}" 2>/dev/null || true
+	done
+}
+
+# A mock host takes no more logins, and all that ran on it ends.
+cut_power() { # HOST
+	rm -f "$tmp/$1/power"
+	end_processes_with "FAKE=$tmp/$1"
+	stop_all "$1"
+}
 debts() { compgen -G "$tmp/${1:-*}/copies/debt.*"; } # [HOST]
 expire_debts() { debts '*' | xargs -r sed -i "s/^\(debt.written.\).*/\1$(($(date +%s) - 100))/"; }
 lose_journal() { rm -r "$XDG_STATE_HOME"; }
