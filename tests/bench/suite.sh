@@ -19,5 +19,5 @@ plain=$seconds
 timed_make check
 awk -v check="$seconds" -v plain="$plain" \
     'BEGIN { printf "make check: %d s, %.1f times a plain build of %d s\n", check, check / plain, plain }'
-tail -n 1 "$work/log"
+grep ' passed, ' "$work/log"
 grep '^ok ' "$work/log" | sort -rnk 2 | head -n 5
