@@ -26,7 +26,16 @@ build=$(cd "$source_top" && cd "${XENDECK_BUILD:-build}" && pwd) || exit 1
 tmp=$(mktemp -dt XXX) || exit 1 # short, as its paths must fit on a screen
 pid=
 at_end() { :; } # what else a check has to clean up
-trap 'trap - ERR; [ -z "$pid" ] || kill -9 -- "-$pid"; at_end; rm -rf "$tmp"' EXIT
+nobody_carries_on() { ! pgrep -f "$tmp/[^ ]* carry-on" >/dev/null; }
+end_check() { # EXIT-CODE
+	trap - ERR
+	[ -z "$pid" ] || kill -9 -- "-$pid"
+	# A job in the background would wait for ever for hosts that end with the check.
+	[ "$1" != 0 ] || pause=0.4 until_true 120 nobody_carries_on
+	at_end
+	rm -rf "$tmp"
+}
+trap 'end_check $?' EXIT
 trap 'exit 1' USR1 # a subshell has failed
 enter_scratch "$tmp/.top"
 # shellcheck source=tests/lib/demo.sh
@@ -134,5 +143,4 @@ until_true() {
 	done
 }
 
-nobody_carries_on() { ! pgrep -f "$tmp/c.conf carry-on" >/dev/null; }
 tm() { tmux -S "$tmp/tmux" -f /dev/null "$@"; } # a terminal of the check's own
