@@ -12,6 +12,7 @@ link_tools() {
 world() {
 	mkdir -p "$tmp/$1/bin" "$tmp/$1/doms" "$tmp/$1/etc" "$tmp/$1/peers"
 	link_tools "$PWD/tests/fixtures/bin/dom0" "$tmp/$1/bin" xl xentop xenstore-{read,ls,watch} ssh sudo id
+	ln -sf "$PWD/tests/fixtures/bin/own-ls" "$tmp/$1/bin/ls"
 	echo "$1" > "$tmp/$1/host"
 	: > "$tmp/$1/acts"
 	[ "$1" != beta ] || : > "$tmp/$1/json-c" # so each story meets both layouts

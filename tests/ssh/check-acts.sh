@@ -86,10 +86,9 @@ says err 'h1'
 [ "$(count h2 'begin create web3')" = 0 ] || fail 'it was started'
 
 round='rebooting elsewhere when it is started'
-# The xl that will make it again. Only this check has a VM of that name: all that run
-# at the same time see it.
+# The xl that will make it again.
 cp /bin/sleep "$tmp/xl"
-"$tmp/xl" 60 > "$tmp/xl-turns.log" &
+FAKE=$tmp/h1 "$tmp/xl" 60 > "$tmp/xl-turns.log" &
 monitor=$!
 begin -c "$tmp/c.conf" start turns --on h2
 done_on h2 'end create turns'
