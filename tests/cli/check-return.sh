@@ -110,8 +110,9 @@ story_undone() { # the disks have arrived, but the move has failed
 	has_volumes beta '*'
 }
 
-story_left_saved() { # the update fails before its next poll has seen web go
+story_left_saved() { # the update fails before its next poll has seen web go, and cannot restore it
 	story_update_save && command=
+	echo '* xl restore *' >"$trip/at"
 	configure 'refresh = "60 s"; stale = "300 s";'
 	deck 1 c update alpha --stuck save --run false --yes
 	deck 6 c status
@@ -122,8 +123,8 @@ story_left_saved() { # the update fails before its next poll has seen web go
 
 story_bad_setting() {
 	thick && echo 'pool = "Pool-node1"' >>"$tmp/alpha/etc/web.cfg"
-	deck 1 c reboot web --cold --yes
-	says err Pool-node1
+	deck 4 c reboot web --cold --yes
+	says err 'web would not start again: alpha has no CPU pool Pool-node1'
 	lacks alpha/acts shutdown
 }
 
