@@ -5,6 +5,7 @@
  * left, the failover must fail.
  *
  * trial.h describes the variables that choose among the trials. */
+/* long */
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>

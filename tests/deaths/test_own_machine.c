@@ -7,6 +7,7 @@
  * other than the job's. An operator's own stop lasts.
  *
  * trial.h describes the variables that choose among the trials. */
+/* long */
 #include <err.h>
 #include <signal.h>
 #include <stdio.h>

@@ -57,6 +57,7 @@ round='ten tenths in a row run each check once'
 rm "$top/tests/cli/check-own-one.sh" "$tmp/runs"
 for number in {10..32}; do write_check "$number" 'exit 0'; done
 write_check long '# long'
+echo '/* long */' >"$top/tests/cli/test_check-own-unbuilt.c"
 for tenth in {20817..20826}; do
 	TENTH=$tenth run_checks || fail 'the run fails'
 	says out '^[23] passed'
