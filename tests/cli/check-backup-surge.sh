@@ -5,8 +5,8 @@ thin_hosts=alpha
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 
-rule() { # [MORE-SETTINGS]
-	configure "stores = ( { name = \"far\"; location = \"$tmp/far\"; } );
+rule() { # [MORE-SETTINGS STORES]
+	configure "${2:-}
 	    backups = ( { match = \"db\"; exclude = [ \"xvdb\" ]; keep_last = 1; keep_hourly = 0;
 	    keep_daily = 0; keep_weekly = 0; keep_monthly = 0; ${1:-} } );"
 }
@@ -98,7 +98,7 @@ listed "$id" '"changed_kb": 0,'
 [ "$(grep -c changed_kb "$tmp/out")" = 3 ] || fail 'the first backup has a figure'
 
 round='backups that read everything, and a further store'
-rule 'incremental = false; stores = [ "main", "far" ];'
+rule 'incremental = false; stores = [ "main", "far" ];' "stores = ( { name = \"far\"; location = \"$tmp/far\"; } );"
 back_up --store far
 back_up --store far
 far=$id
