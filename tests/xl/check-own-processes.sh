@@ -1,7 +1,6 @@
 #!/bin/bash
 # Mock hosts share this machine's processes with each other, and with other checks.
 # An xl that will make a VM again counts only on the host where it runs.
-# tier: all
 # shellcheck source=tests/lib/thin.sh
 . "$(dirname "$0")/../lib/thin.sh"
 need root # nobody else is told of xl's monitors
