@@ -106,8 +106,7 @@ ends 137
 misses 0
 until_true 60 grep -q 'end stop win' "$tmp/alpha/acts" || fail 'the host did not press again'
 until_true 60 grep -q 'end create win' "$tmp/alpha/acts" || fail 'it stays off'
-job_has_ended() { ! pgrep -f -- "$tmp/c.conf carry-on" >/dev/null; }
-until_true 60 job_has_ended || fail 'the job does not end'
+until_true 60 nobody_carries_on || fail 'the job does not end'
 
 round='the outcome of several VMs'
 misses 99
